@@ -14,7 +14,7 @@
 #define TEXT_SIZE 400
 #define LIST_SIZE 120
 
-/* What tells most comes first. Delayed messages, and those to a crashed node, are minor. */
+/* What tells most comes first. Messages to a crashed node are minor, and so are delays unless a rule has chosen the message. */
 enum topic { VIOLATION, CONFLICT, FAULT, LIE, LOSS, REASON, COMMIT, PROPOSAL, LEADER, MINOR };
 static const double weights[] = {1e9, 1e3, 12, 12, 12, 8, 3, 0, 3, 3};
 #define DECISIVE 1.5  /* the weight of reasons that lead to a disputed commit */
@@ -137,6 +137,9 @@ static void add_message(struct trace_story *story, const struct trace_event *eve
 		bool only_late = event->what == TRACE_SHAPED ||
 			(event->shaping != NULL && line->text[0] == ',' && !event->shaping->unsent);
 		line->topic = only_late ? MINOR : LIE;
+		if (only_late && event->shaping->delay_ns > 0 && strstr(line->text, "by rule ") != NULL) {
+			line->topic = LOSS;
+		}
 		line->withheld = event->shaping != NULL && event->shaping->unsent;
 		add_line(story, line, event->peer);
 	}
@@ -254,10 +257,10 @@ static bool is_decisive(const struct trace_story *story, const struct line *line
 	return false;
 }
 
-/* Is the line a crash whose validators restart at the same instant? The restart then tells both. */
+/* Is the line a crash, or its cause, whose validators restart at the same instant? The restart then tells all. */
 static bool restarts_at_once(const struct trace_story *story, const struct line *line)
 {
-	if (line->topic != FAULT || strcmp(line->text, "crash") != 0) {
+	if (line->topic != FAULT || (strcmp(line->text, "crash") != 0 && strstr(line->text, ": restart") == NULL)) {
 		return false;
 	}
 	for (const struct line *other = line + 1; other < story->lines + story->n && other->at_ns == line->at_ns; other++) {
@@ -268,15 +271,19 @@ static bool restarts_at_once(const struct trace_story *story, const struct line 
 	return false;
 }
 
-/* The first proposal that is disputed; the story's first line if there is none. */
-static const struct line *first_disputed(const struct trace_story *story)
+/* The first proposal that is disputed, or the first commit of the last instance before a stall; else the story's first line. */
+static const struct line *turning_point(const struct trace_story *story)
 {
+	const struct line *turn = story->lines;
 	for (const struct line *line = story->lines; line < story->lines + story->n; line++) {
 		if (line->topic == PROPOSAL && line->disputed) {
 			return line;
 		}
+		if (!story->violated && line->topic == COMMIT && (turn->topic != COMMIT || line->instance > turn->instance)) {
+			turn = line;
+		}
 	}
-	return story->lines;
+	return turn;
 }
 
 /* Twins withhold every kind of message from some validators. */
@@ -289,7 +296,7 @@ static bool is_similar(const struct line *a, const struct line *b)
 }
 
 /* A line is worth less for each earlier one on its topic, and much less if that one says nearly the same. Different commits of
- * one instance are always told, and the count begins anew with their first proposal, `turn`. Decisive reasons are
+ * one instance are always told, and the count begins anew at the turning point, `turn`. Decisive reasons are
  * counted apart from the others. */
 static double worth_of(const struct trace_story *story, const struct line *line, const struct line *turn)
 {
@@ -319,7 +326,7 @@ static double worth_of(const struct trace_story *story, const struct line *line,
 static bool choose_lines(struct trace_story *story)
 {
 	mark_disputed(story);
-	const struct line *turn = first_disputed(story);
+	const struct line *turn = turning_point(story);
 	size_t n_worthy = 0;
 	for (size_t i = 0; i < story->n; i++) {
 		story->lines[i].decisive = is_decisive(story, &story->lines[i]);

@@ -5,16 +5,21 @@
 
 #include "unfold.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define EVENTS_OF_PART 200 /* reading a part takes about as long as so many events */
+#define RULES_FEW 12       /* no other variant of chaos is tried; twice as many usually shrink to these */
 #define RULES_READABLE 50
+#define REDRAWN_EVENTS (SHRINK_EVENTS / 4)
+#define LONG_STALL_EVENTS 10000
 
 struct shrinker {
 	const struct frame *frame;
 	struct schedule *schedule; /* the smallest so far */
 	struct attempt *attempt;   /* its run */
 	uint64_t n_runs, n_events;
+	bool hasty; /* a run that reaches its limit of events counts as stalled */
 };
 
 static bool goes_on(const struct shrinker *shrinker)
@@ -36,17 +41,23 @@ static bool of_progress(const struct shrinker *shrinker)
 	return strcmp(shrinker->attempt->broken, "progress") == 0;
 }
 
+/* Does the candidate break the same invariant? */
+static bool breaks(struct shrinker *shrinker, struct schedule *candidate, struct attempt *attempt)
+{
+	attempt_run(attempt, shrinker->frame, candidate, NULL);
+	shrinker->n_runs++;
+	shrinker->n_events += attempt->events + EVENTS_OF_PART * candidate->parts.n;
+	if (shrinker->hasty && attempt_undecided(attempt)) {
+		snprintf(attempt->broken, sizeof(attempt->broken), "progress");
+	}
+	return strcmp(attempt->broken, shrinker->attempt->broken) == 0;
+}
+
 /* Takes ownership of the candidate, which replaces the schedule if it breaks the same invariant. */
 static bool accept(struct shrinker *shrinker, struct schedule candidate)
 {
 	struct attempt attempt;
-	bool good = goes_on(shrinker) && fits(shrinker->frame, &candidate);
-	if (good) {
-		attempt_run(&attempt, shrinker->frame, &candidate, NULL);
-		shrinker->n_runs++;
-		shrinker->n_events += attempt.events + EVENTS_OF_PART * candidate.parts.n;
-		good = strcmp(attempt.broken, shrinker->attempt->broken) == 0;
-	}
+	bool good = goes_on(shrinker) && fits(shrinker->frame, &candidate) && breaks(shrinker, &candidate, &attempt);
 	if (good) {
 		schedule_free(shrinker->schedule);
 		*shrinker->schedule = candidate;
@@ -55,6 +66,27 @@ static bool accept(struct shrinker *shrinker, struct schedule candidate)
 		schedule_free(&candidate);
 	}
 	return good;
+}
+
+/* Most events of a stall come after its cause. The step is therefore taken with a quarter of the events, and its result is
+ * accepted if the whole run stalls. Otherwise the step is repeated with all events. */
+static bool hastily(struct shrinker *shrinker, bool (*step)(struct shrinker *shrinker))
+{
+	if (!of_progress(shrinker) || shrinker->attempt->events < LONG_STALL_EVENTS) {
+		return step(shrinker);
+	}
+	struct schedule candidate = schedule_copy(shrinker->schedule);
+	struct attempt attempt = *shrinker->attempt;
+	struct shrinker trial = {.frame = shrinker->frame, .schedule = &candidate, .attempt = &attempt, .hasty = true};
+	candidate.n_events = attempt.events / 4;
+	bool smaller = step(&trial);
+	candidate.n_events = shrinker->schedule->n_events;
+	shrinker->n_events += trial.n_events;
+	if (!smaller) {
+		schedule_free(&candidate);
+		return false;
+	}
+	return accept(shrinker, candidate) || step(shrinker);
 }
 
 /* Removes parts: first many at once, then single ones. */
@@ -242,25 +274,79 @@ static void shorten_chaos(struct shrinker *shrinker, size_t part)
 	}
 }
 
-/* Rules for single instances keep their meaning when others are removed, but there may be many of them. Chaos stays if too
- * many rules are needed. */
-static void unfold(struct shrinker *shrinker)
+/* Accepts the rules that do the same as the chaos in `folded`, if the result has fewer than `most` parts. Rules for single
+ * instances keep their meaning when others are removed, but there may be many of them. */
+static bool unfold(struct shrinker *shrinker, const struct schedule *folded, size_t most)
 {
-	struct schedule folded = schedule_copy(shrinker->schedule), candidate;
-	const struct attempt attempt = *shrinker->attempt;
-	bool by_instance = !shrinker->frame->drawing.counts_views, unfolded = false;
-	for (int i = 0; i < 2 && !unfolded && goes_on(shrinker); i++, by_instance = !by_instance) {
-		unfolded = unfold_chaos(shrinker->frame, &folded, by_instance, &candidate) && accept(shrinker, candidate);
+	bool by_instance = !shrinker->frame->drawing.counts_views;
+	for (int i = 0; i < 2 && goes_on(shrinker); i++, by_instance = !by_instance) {
+		struct schedule candidate;
+		if (!unfold_chaos(shrinker->frame, folded, by_instance, &candidate)) {
+			continue;
+		}
+		if (candidate.parts.n >= most) {
+			schedule_free(&candidate);
+			return false;
+		}
+		if (accept(shrinker, candidate)) {
+			return true;
+		}
 	}
-	while (unfolded && shrinker->schedule->parts.n > RULES_READABLE && drop_parts(shrinker)) {
+	return false;
+}
+
+/* Rules can rarely be removed from a long run, since all later times would shift. Other variants of the same chaos often
+ * break the invariant sooner. Accepts the rules of the variant with the fewest parts, if these are below `n_parts`. */
+static bool redraw(struct shrinker *shrinker, struct schedule *folded, size_t n_parts)
+{
+	bool any = false;
+	for (size_t i = 0; i < SHRINK_RUNS && n_parts > 2 * RULES_FEW && shrinker->n_events < REDRAWN_EVENTS; i++) {
+		struct setting *variant = part_find(&folded->parts.all[i % folded->parts.n], "variant");
+		if (variant == NULL || !goes_on(shrinker)) {
+			continue;
+		}
+		struct attempt attempt;
+		int64_t before = variant->whole;
+		variant->whole = (int64_t)i;
+		if (breaks(shrinker, folded, &attempt) && unfold(shrinker, folded, n_parts)) {
+			n_parts = shrinker->schedule->parts.n;
+			any = true;
+		} else {
+			variant->whole = before;
+		}
 	}
-	if (unfolded && shrinker->schedule->parts.n > RULES_READABLE) {
-		schedule_free(shrinker->schedule);
-		*shrinker->schedule = folded;
-		*shrinker->attempt = attempt;
-	} else {
-		schedule_free(&folded);
+	return any;
+}
+
+/* Removes parts. Returns how many are left; SIZE_MAX: too many. */
+static size_t thin_out(struct shrinker *shrinker)
+{
+	while (hastily(shrinker, drop_parts) && shrinker->schedule->parts.n > RULES_READABLE) {
 	}
+	return shrinker->schedule->parts.n > RULES_READABLE ? SIZE_MAX : shrinker->schedule->parts.n;
+}
+
+/* Chaos stays only if none of its variants gives few enough rules. */
+static void replace_chaos(struct shrinker *shrinker)
+{
+	struct schedule folded = schedule_copy(shrinker->schedule);
+	size_t n_unfolded = SIZE_MAX, n_best = SIZE_MAX;
+	for (int round = 0; round < 2 && n_best > RULES_FEW; round++) {
+		struct schedule candidate = schedule_copy(&folded);
+		struct attempt attempt = *shrinker->attempt;
+		struct shrinker trial = {.frame = shrinker->frame, .schedule = &candidate, .attempt = &attempt};
+		size_t n_left = SIZE_MAX;
+		if (round == 0 ? unfold(&trial, &folded, SIZE_MAX) : redraw(&trial, &folded, n_unfolded)) {
+			n_unfolded = candidate.parts.n;
+			n_left = thin_out(&trial);
+		}
+		if (n_left >= n_best) {
+			schedule_free(&candidate);
+		} else if (accept(shrinker, candidate)) {
+			n_best = n_left;
+		}
+	}
+	schedule_free(&folded);
 }
 
 /* Tries the seed 1, and the frame's own liveness bound. */
@@ -277,20 +363,24 @@ static void use_defaults(struct shrinker *shrinker)
 bool shrink(const struct frame *frame, struct schedule *schedule, struct attempt *attempt)
 {
 	struct shrinker shrinker = {.frame = frame, .schedule = schedule, .attempt = attempt};
-	drop_parts(&shrinker);
+	bool has_chaos = false;
+	hastily(&shrinker, drop_parts);
 	lower(&shrinker, items_of_schedule);
 	for (size_t i = 0; i < schedule->parts.n; i++) {
 		if (part_is(&schedule->parts.all[i], "chaos")) {
 			shorten_chaos(&shrinker, i);
+			has_chaos = true;
 		}
 	}
-	unfold(&shrinker);
+	if (has_chaos) {
+		replace_chaos(&shrinker);
+	}
 	for (bool smaller = true; smaller && goes_on(&shrinker);) {
-		smaller = drop_parts(&shrinker);
+		smaller = hastily(&shrinker, drop_parts);
 		smaller |= drop_validators(&shrinker);
 		smaller |= lower(&shrinker, items_of_schedule);
 		smaller |= lower(&shrinker, clients_of_schedule);
-		smaller |= simplify_parts(&shrinker);
+		smaller |= hastily(&shrinker, simplify_parts);
 	}
 	bool minimal = goes_on(&shrinker);
 	use_defaults(&shrinker);

@@ -139,9 +139,12 @@ static int compare_links(const struct copies *a, const struct copies *b)
 	return compare(keys[i][0], keys[i][1]);
 }
 
+/* Restarts come first, since later rules do not see a dropped message. */
 static int by_order(const void *a, const void *b)
 {
-	return compare(((const struct copies *)a)->order, ((const struct copies *)b)->order);
+	const struct copies *x = a, *y = b;
+	int restarts = compare(x->fate != RESTARTS, y->fate != RESTARTS);
+	return restarts != 0 ? restarts : compare(x->order, y->order);
 }
 
 static int by_link(const void *a, const void *b)
@@ -176,7 +179,8 @@ static void keep_disturbed(struct record *record, sim_time end_ns)
 	qsort(record->all, record->n, sizeof(*record->all), by_order);
 }
 
-/* Joins entries that differ only in their receivers, or only in their senders. */
+/* Joins entries that differ only in their receivers, or only in their senders. Restarts without a message stay apart, since
+ * a validator may restart twice at one instant. */
 static void join(struct record *record, bool senders)
 {
 	size_t n = 0;
@@ -184,9 +188,9 @@ static void join(struct record *record, bool senders)
 		const struct copies *next = &record->all[i];
 		struct copies *same = record->all;
 		while (same < record->all + n &&
-			!(same->kind == next->kind && same->view == next->view && same->instance == next->instance &&
-				same->fate == next->fate && same->from_ns == next->from_ns && same->until_ns == next->until_ns &&
-				(senders ? same->to == next->to : same->from == next->from))) {
+			!(next->kind != ANY && same->kind == next->kind && same->view == next->view &&
+				same->instance == next->instance && same->fate == next->fate && same->from_ns == next->from_ns &&
+				same->until_ns == next->until_ns && (senders ? same->to == next->to : same->from == next->from))) {
 			same++;
 		}
 		if (same == record->all + n) {
@@ -226,14 +230,12 @@ static void put_rule(struct drawing *drawing, const char *message, const struct 
 	put_moment(drawing, "until", copies->until_ns);
 }
 
-static void put_restarts(struct drawing *drawing, const struct copies *copies)
+static void put_restart(struct drawing *drawing, const struct copies *copies)
 {
-	for (uint64_t nodes = copies->from; nodes != 0; nodes &= nodes - 1) {
-		draw_fault_named(drawing, "step");
-		put_moment(drawing, "at", copies->from_ns);
-		put_word(drawing, "action", "restart");
-		put_nodes(drawing, "node", nodes & -nodes);
-	}
+	draw_fault_named(drawing, "step");
+	put_moment(drawing, "at", copies->from_ns);
+	put_word(drawing, "action", "restart");
+	put_nodes(drawing, "node", copies->from);
 }
 
 static void put_rules(const struct frame *frame, const struct record *record, struct schedule *schedule)
@@ -247,7 +249,7 @@ static void put_rules(const struct frame *frame, const struct record *record, st
 	for (size_t i = 0; i < record->n; i++) {
 		const struct copies *copies = &record->all[i];
 		if (copies->kind == ANY) {
-			put_restarts(&drawing, copies);
+			put_restart(&drawing, copies);
 		} else if (copies->kind == MESSAGE_REQUEST) {
 			put_rule(&drawing, "request", copies);
 		} else if (copies->kind - MESSAGE_PROTOCOL < n_names) {

@@ -81,6 +81,7 @@ foreach name : [
   'sampled',
   'samples',
   'sessions',
+  'shrink',
   'slow_links',
   'stopping_rule',
   'stragglers',
