@@ -67,6 +67,25 @@ TEST(liars_cannot_forge_certificates)
 		"the signer must be `self`, or the sender");
 }
 
+/* The attack `forge-certificate` leaves proposals alone. The search sets fields to 0 and 1. */
+TEST(rules_change_certificates_within_tables)
+{
+	write_file("nested.lua",
+		"tolerates = 'n > 3f'\n"
+		"function request(t)\n"
+		"  if self == 0 then signed(0, 'old', 7); broadcast('proposal', t + 1, t, {{signed(0, 'new', 3, 3)}}) end\n"
+		"end\n"
+		"function message.proposal(from, instance, transaction, proofs)\n"
+		"  log(proofs[1][1][1] .. ' ' .. proofs[1][1][2] + (proofs[1][1][3] or 0)); commit(instance, transaction)\n"
+		"end\n");
+#define NESTED(how) \
+	TRACE("nested.lua") \
+	"--node 1 --kind reason --set 'faults=[{kind: rule, from_nodes: [0], action: replace, with: [proofs = " how "]}]'"
+	expect(NESTED("none"), 0, "new 6");
+	expect(NESTED("0"), 0, "old 7");
+	expect(NESTED("1"), 0, "new 7");
+}
+
 TEST(certificates_have_sizes_costs_and_stake)
 {
 	/* Three copies each: proposals and votes have 64 bytes and a transaction of 140. The decision has 56, a statement of 31,
