@@ -134,6 +134,16 @@ static transaction_id find_lost(const struct lab *lab, const struct accepted_set
 	return TRANSACTION_NONE;
 }
 
+/* Only attackers have executed an accepted request, although the run has waited for the others. That is no violation: a
+ * quorum may have stored the request, and a correct protocol may commit it only with the next one. */
+static void remark_unchecked(struct lab *lab)
+{
+	if (lab->ending.phase == PHASE_DRAINING && lab->clients->tentative_quorum == 0) {
+		outside_remark(lab->environment,
+			"`durability` was not checked for some accepted answers, because only attackers have executed their requests");
+	}
+}
+
 /* Checks that committed batches contain the accepted transactions: counts these for each instance, by what clients
  * accepted and by what the batches contain. */
 static void check_places(struct lab *lab)
@@ -146,7 +156,11 @@ static void check_places(struct lab *lab)
 	}
 	for (uint64_t instance = 1; instance < lab->watch->n_instances; instance++) {
 		const struct instance_record *record = watch_instance(lab, instance);
-		if (missing[instance] == 0 || !record->committed) {
+		if (missing[instance] == 0) {
+			continue;
+		}
+		if (!record->committed) {
+			remark_unchecked(lab);
 			continue;
 		}
 		for (uint32_t i = 0; i < record->batch->n; i++) {

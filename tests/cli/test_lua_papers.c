@@ -86,6 +86,18 @@ TEST(rules_change_certificates_within_tables)
 	expect(NESTED("1"), 0, "new 7");
 }
 
+/* The client believes the leader, which hides the request from the others. */
+TEST(a_note_tells_of_answers_that_only_attackers_have)
+{
+	write_file("hasty.lua",
+		"function request(t) if self == 0 then propose(t + 1, t); broadcast('entry', t + 1, t) end end\n"
+		"function message.entry(from, instance, tx) commit(instance, tx) end\n"
+		"local hides = parameter('hides', true, '')\nlie(function(to) return to == self or not hides end)\n");
+#define LIAR "--set 'attacks=[{kind: own-lie, nodes: [0]}]'"
+	expect(RUN("hasty.lua") LIAR, 0, "only attackers have executed");
+	expect(RUN("{kind: hasty.lua, hides: off}") LIAR " 2>&1 | grep -c 'only attackers'", 1, "0\n");
+}
+
 TEST(certificates_have_sizes_costs_and_stake)
 {
 	/* Three copies each: proposals and votes have 64 bytes and a transaction of 140. The decision has 56, a statement of 31,
