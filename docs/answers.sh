@@ -622,7 +622,7 @@ PBFT if requests must be answered within about one timeout, but $(at "$long" los
 
 With a limit of 0.5 s, PBFT keeps $(served pbft) of its service, and Jolteon $(served jolteon). They keep $(at "$long" served pbft) and $(at "$long" served jolteon) $(ends "$long").
 
-*Limits:* Tendermint, HotStuff, MonadBFT and QBFT lose less. How much they lose depends on the luck of the search: for QBFT, seeds disagree by up to twenty points.
+*Limits:* Tendermint, HotStuff, MonadBFT and QBFT lose less. A longer search may find worse attacks.
 
 *Theory:* PBFT keeps a slow leader that proposes just before the timeout. The other protocols change their leader in turn, and lose time whenever it is the liar's turn.
 END

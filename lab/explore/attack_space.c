@@ -17,6 +17,7 @@
 #define DEFAULTS .2 /* share of drawn parameters that keep their default */
 #define ENDS .15    /* share of the others at each end of their range */
 #define FINEST .003 /* the smallest step, as a share of a range */
+#define SIZES_MAX 8 /* of a list, in the combinations of a kind */
 
 struct attack_kind attack_kind_make(const struct attack *attack)
 {
@@ -146,49 +147,114 @@ static uint32_t one_of(double gene, uint32_t n)
 	return gene >= 1 ? n - 1 : (uint32_t)(gene * n);
 }
 
-/* Prints those of n nodes whose places in the order are from `first` to before `end`. */
-static void print_nodes(double order, uint32_t n, uint32_t first, uint32_t end, const char *word, FILE *out)
+/* Lists the n nodes in this order, counted from `origin`. The caller frees the list. */
+static uint32_t *nodes_in_order(double order, uint32_t origin, uint32_t n)
 {
-	uint32_t *places = memory_zeroed(n, sizeof(*places));
+	uint32_t *nodes = memory_zeroed(n, sizeof(*nodes));
 	struct random_stream stream = random_stream_make((uint64_t)(order * 1e9), RANDOM_ANALYSIS, 1);
-	random_permutation(&stream, places, n);
-	const char *before = "";
+	random_permutation(&stream, nodes, n);
+	for (uint32_t i = 0; i < n; i++) {
+		nodes[i] = (origin + (order < .5 ? i + one_of(2 * order, n) : nodes[i])) % n;
+	}
+	return nodes;
+}
+
+static int lowest_first(const void *a, const void *b)
+{
+	uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
+	return (x > y) - (x < y);
+}
+
+/* Sorts the nodes, and prints them. */
+static void print_nodes(uint32_t *nodes, uint32_t n, const char *word, FILE *out)
+{
+	qsort(nodes, n, sizeof(*nodes), lowest_first);
 	fputc('[', out);
 	for (uint32_t i = 0; i < n; i++) {
-		uint32_t place = order < .5 ? (i + n - one_of(2 * order, n)) % n : places[i];
-		if (place >= first && place < end) {
-			fprintf(out, "%s%s%u", before, word, i);
-			before = ", ";
-		}
+		fprintf(out, "%s%s%u", i == 0 ? "" : ", ", word, nodes[i]);
 	}
 	fputc(']', out);
-	free(places);
 }
 
-static void print_list(
-	const struct attack_space *space, const struct param *param, double gene, double order, FILE *out)
+/* All validators, with the attackers last. Lists count from the first of the others, so that they move with the attackers. */
+struct roles {
+	uint32_t *validators;
+	uint32_t n_others; /* all validators, if only the run determines the attackers */
+};
+
+static struct roles roles_make(const struct attack_space *space, const struct attack_choice *choice)
 {
-	bool of_clients = (param->flags & PARAM_CLIENTS) && space->n_clients > 0;
-	uint32_t n = of_clients ? space->n_clients : space->n_validators;
-	if (param->kind == PARAM_NODES) {
-		print_nodes(order, n, 0, 1 + one_of(gene, n), of_clients ? "client " : "", out);
-		return;
+	uint32_t n = space->n_validators;
+	bool leads = choice->attackers == ATTACKERS_LEADER && space->has_leader && space->n_liars == 1;
+	for (size_t i = 0; i < choice->n; i++) {
+		leads = leads && attack_on_nodes(space->kinds[choice->parts[i].kind].attack);
 	}
-	uint32_t n_first = 1 + one_of(gene, n - 1);
-	fputc('[', out);
-	print_nodes(order, n, 0, n_first, "", out);
-	fputs(", ", out);
-	print_nodes(order, n, n_first, n, "", out);
-	fputc(']', out);
+	double order = choice->attackers == ATTACKERS_ANY ? choice->order : 0;
+	uint32_t origin = choice->attackers == ATTACKERS_LAST ? 0 : space->n_liars;
+	return (struct roles){.validators = nodes_in_order(order, origin, n),
+		.n_others = leads || choice->attackers == ATTACKERS_DRAWN ? n : n - space->n_liars};
 }
 
-static void print_word(const char *choices, double gene, FILE *out)
+static bool lists_clients(const struct attack_space *space, const struct param *param)
+{
+	return (param->flags & PARAM_CLIENTS) && space->n_clients > 0;
+}
+
+/* The number of nodes from which a list is taken. Groups leave out the attackers, as some attacks require. */
+static uint32_t n_candidates(const struct attack_space *space, const struct param *param, uint32_t n_others)
+{
+	if (lists_clients(space, param)) {
+		return space->n_clients;
+	}
+	return param->kind == PARAM_GROUPS ? n_others : space->n_validators;
+}
+
+/* The number of sizes of a list, or of the first of two groups. */
+static uint32_t n_sizes(const struct attack_space *space, const struct param *param, uint32_t n_others)
+{
+	uint32_t n = n_candidates(space, param, n_others);
+	return param->kind == PARAM_GROUPS && n > 1 ? n - 1 : n;
+}
+
+static void print_list(const struct attack_space *space, const struct param *param, double gene, double order,
+	const struct roles *roles, FILE *out)
+{
+	uint32_t n = n_candidates(space, param, roles->n_others);
+	uint32_t size = 1 + one_of(gene, n_sizes(space, param, roles->n_others));
+	uint32_t *nodes = nodes_in_order(order, 0, n);
+	for (uint32_t i = 0; i < n && !lists_clients(space, param); i++) {
+		nodes[i] = roles->validators[nodes[i]];
+	}
+	if (param->kind == PARAM_NODES) {
+		print_nodes(nodes, size, lists_clients(space, param) ? "client " : "", out);
+	} else {
+		fputc('[', out);
+		print_nodes(nodes, size, "", out);
+		fputs(", ", out);
+		print_nodes(nodes + size, n - size, "", out);
+		fputc(']', out);
+	}
+	free(nodes);
+}
+
+static const char *words_of(const struct param *param)
+{
+	return param->kind == PARAM_BOOL ? "off|on" : param->choices;
+}
+
+static uint32_t n_words(const struct param *param)
 {
 	uint32_t n = 1;
-	for (const char *at = choices; *at != '\0'; at++) {
+	for (const char *at = words_of(param); *at != '\0'; at++) {
 		n += *at == '|';
 	}
-	for (uint32_t i = one_of(gene, n); i > 0; i--) {
+	return n;
+}
+
+static void print_word(const struct param *param, double gene, FILE *out)
+{
+	const char *choices = words_of(param);
+	for (uint32_t i = one_of(gene, n_words(param)); i > 0; i--) {
 		choices = strchr(choices, '|') + 1;
 	}
 	fprintf(out, "%.*s", (int)strcspn(choices, "|"), choices);
@@ -213,7 +279,8 @@ bool attack_kind_varies(const struct attack_space *space, const struct attack_ki
 		is_list(param) || range_of(space, kind, k, &range);
 }
 
-static void print_param(const struct attack_space *space, const struct attack_part *part, size_t k, FILE *out)
+static void print_param(
+	const struct attack_space *space, const struct attack_part *part, size_t k, const struct roles *roles, FILE *out)
 {
 	const struct attack_kind *kind = &space->kinds[part->kind];
 	const struct param *param = kind->params[k];
@@ -232,42 +299,38 @@ static void print_param(const struct attack_space *space, const struct attack_pa
 	}
 	fprintf(out, ", %s: ", param->name);
 	if (is_list(param)) {
-		print_list(space, param, gene < 0 ? .5 : gene, part->order, out);
+		print_list(space, param, gene < 0 ? .5 : gene, part->order, roles, out);
 	} else if (range_of(space, kind, k, &range)) {
 		print_number(param, &range, gene, out);
 	} else {
-		print_word(param->kind == PARAM_BOOL ? "off|on" : param->choices, gene, out);
+		print_word(param, gene, out);
 	}
 }
 
-static void print_attackers(const struct attack_space *space, const struct attack_choice *choice, FILE *out)
+static void print_attackers(
+	const struct attack_space *space, const struct attack_choice *choice, struct roles *roles, FILE *out)
 {
-	uint32_t n = space->n_validators;
-	bool leads = choice->attackers == ATTACKERS_LEADER && space->has_leader && space->n_liars == 1;
-	for (size_t i = 0; i < choice->n; i++) {
-		leads = leads && attack_on_nodes(space->kinds[choice->parts[i].kind].attack);
-	}
 	if (choice->attackers == ATTACKERS_DRAWN) {
 		fprintf(out, ", count: %u", space->n_liars);
-	} else if (leads) {
+	} else if (roles->n_others == space->n_validators) {
 		fputs(", nodes: leader", out);
 	} else {
-		uint32_t first = choice->attackers == ATTACKERS_LAST ? n - space->n_liars : 0;
 		fputs(", nodes: ", out);
-		print_nodes(choice->attackers == ATTACKERS_ANY ? choice->order : 0, n, first, first + space->n_liars, "", out);
+		print_nodes(roles->validators + roles->n_others, space->n_liars, "", out);
 	}
 }
 
 void attack_choice_text(const struct attack_space *space, const struct attack_choice *choice, FILE *out)
 {
+	struct roles roles = roles_make(space, choice);
 	fputc('[', out);
 	for (size_t i = 0; i < choice->n; i++) {
 		const struct attack_kind *kind = &space->kinds[choice->parts[i].kind];
 		const struct attack *attack = kind->attack;
 		fprintf(out, "%s{kind: %s", i == 0 ? "" : ", ", attack->plugin.name);
-		print_attackers(space, choice, out);
+		print_attackers(space, choice, &roles, out);
 		for (size_t k = 0; k < kind->n_params; k++) {
-			print_param(space, &choice->parts[i], k, out);
+			print_param(space, &choice->parts[i], k, &roles, out);
 		}
 		if (choice->from > 0) {
 			fprintf(out, ", from: %.3g s", choice->from * space->lasts_s);
@@ -284,6 +347,7 @@ void attack_choice_text(const struct attack_space *space, const struct attack_ch
 		fputc('}', out);
 	}
 	fputc(']', out);
+	free(roles.validators);
 }
 
 /* --- Drawing and changing --- */
@@ -298,6 +362,29 @@ struct attack_choice attack_choice_plain(const struct attack_space *space, size_
 	/* Attacks on the protocol do most harm at leaders. */
 	choice.attackers = attack_on_nodes(space->kinds[kind].attack) ? ATTACKERS_FIRST : ATTACKERS_DRAWN;
 	return choice;
+}
+
+bool attack_choice_combine(const struct attack_space *space, struct attack_choice *choice, size_t number)
+{
+	assert(choice->n == 1);
+	struct attack_part part = choice->parts[0];
+	const struct attack_kind *kind = &space->kinds[part.kind];
+	uint32_t n_others = space->n_validators - space->n_liars;
+	size_t value = 0;
+	for (size_t k = 0; k < kind->n_params; k++) {
+		const struct param *param = kind->params[k];
+		struct range range;
+		if (attack_kind_varies(space, kind, k) && !range_of(space, kind, k, &range)) {
+			size_t n = is_list(param) ? (size_t)fmin(n_sizes(space, param, n_others), SIZES_MAX) : n_words(param);
+			value = (value + number) % n; /* with the sum, the first combinations differ in all parameters */
+			number /= n;
+			part.genes[k] = ((double)value + .5) / (double)n;
+		}
+	}
+	if (number == 0) {
+		choice->parts[0] = part;
+	}
+	return number == 0;
 }
 
 static double within_range(double gene)
@@ -339,6 +426,12 @@ void attack_choice_draw(struct attack_choice *choice, struct random_stream *stre
 	draw_time(choice, WINDOWS, stream);
 }
 
+static void move_number(double *gene, const struct range *range, double step)
+{
+	double usual = range->is_signed ? .75 : .5;
+	*gene = within_range((*gene < 0 ? usual : *gene) + step);
+}
+
 static void change_param(
 	const struct attack_space *space, struct attack_part *part, size_t k, double step, struct random_stream *stream)
 {
@@ -350,9 +443,8 @@ static void change_param(
 	} else if (!range_of(space, kind, k, &range) || random_below(stream, 8) == 0) {
 		*gene = draw_gene(stream);
 	} else {
-		double usual = range.is_signed ? .75 : .5;
 		double size = step * real_pow(FINEST / step, random_unit(stream));
-		*gene = within_range((*gene < 0 ? usual : *gene) + size * random_normal(stream));
+		move_number(gene, &range, size * random_normal(stream));
 	}
 }
 
@@ -375,6 +467,34 @@ void attack_choice_change(
 			draw_time(choice, .5, stream);
 		}
 	} while (random_below(stream, 4) == 0);
+}
+
+void attack_choice_neighbours(const struct attack_space *space, const struct attack_choice *choice, double step,
+	struct random_stream *stream, struct attack_choice neighbours[2])
+{
+	neighbours[0] = neighbours[1] = *choice;
+	uint64_t n_numbers = 0;
+	for (size_t i = 0; i < choice->n; i++) {
+		const struct attack_kind *kind = &space->kinds[choice->parts[i].kind];
+		for (size_t k = 0; k < kind->n_params; k++) {
+			struct range range;
+			if (attack_kind_varies(space, kind, k) && range_of(space, kind, k, &range) &&
+				random_below(stream, ++n_numbers) == 0) { /* each number is equally likely to be the last one */
+				neighbours[0] = neighbours[1] = *choice;
+				move_number(&neighbours[0].parts[i].genes[k], &range, step);
+				move_number(&neighbours[1].parts[i].genes[k], &range, -step);
+			}
+		}
+	}
+}
+
+struct attack_choice attack_choice_moved(
+	const struct attack_space *space, const struct attack_choice *choice, size_t first)
+{
+	struct attack_choice moved = *choice;
+	moved.attackers = ATTACKERS_ANY;
+	moved.order = ((double)(first % space->n_validators) + .5) / (2. * space->n_validators);
+	return moved;
 }
 
 struct attack_choice attack_choice_pair(const struct attack_choice *one, const struct attack_choice *other)

@@ -38,7 +38,7 @@ enum attackers_chosen {
 	ATTACKERS_DRAWN, /* by the run's seed */
 	ATTACKERS_FIRST, /* validators from 0 on; in many protocols these are the first leaders */
 	ATTACKERS_LAST,
-	ATTACKERS_ANY,    /* the first ones in some order */
+	ATTACKERS_ANY,    /* the last ones in some order */
 	ATTACKERS_LEADER, /* a single liar is the validator that leads when the attack begins */
 	ATTACKERS_WAYS
 };
@@ -63,11 +63,20 @@ bool attack_kind_varies(const struct attack_space *space, const struct attack_ki
 
 /* The attack with its default parameters, during the whole run. */
 struct attack_choice attack_choice_plain(const struct attack_space *space, size_t kind);
+/* Gives a single attack one combination of its words and of the sizes of its lists, counted from 0. Long lists have only some
+ * of their sizes. False: the attack has fewer combinations, and stays as it is. */
+bool attack_choice_combine(const struct attack_space *space, struct attack_choice *choice, size_t number);
 /* Draws all parameters of a choice anew. Defaults and the ends of ranges are frequent. */
 void attack_choice_draw(struct attack_choice *choice, struct random_stream *stream);
 /* Changes one or a few of its settings. Numbers move by `step` of their ranges, or by much less. */
 void attack_choice_change(
 	const struct attack_space *space, struct attack_choice *choice, double step, struct random_stream *stream);
+/* Writes two copies in which one drawn number is higher and lower by `step` of its range, if the choice has a number. */
+void attack_choice_neighbours(const struct attack_space *space, const struct attack_choice *choice, double step,
+	struct random_stream *stream, struct attack_choice neighbours[2]);
+/* The same attack by neighbouring validators, from `first` modulo n_validators on. Its lists move with them. */
+struct attack_choice attack_choice_moved(
+	const struct attack_space *space, const struct attack_choice *choice, size_t first);
 /* Both attacks together. */
 struct attack_choice attack_choice_pair(const struct attack_choice *one, const struct attack_choice *other);
 /* Does it consist of the same attacks, whatever their parameters? */

@@ -24,6 +24,7 @@
 #define KINDS_CHANGED 6 /* so many of the worst kinds get changed copies, even if they are behind */
 #define HANDICAP .01    /* share of its effect that a second attack or a time window must add */
 #define PAIRS .15       /* share of changed attacks that get a second one beside them */
+#define PLANNED 12      /* a round has one turn of planned changes for so many entrants */
 
 /* The runs of each attack in each round, if the round has enough for ENTRANTS_MIN attacks. */
 static const unsigned replications[] = {1, 2, 2, 3, 4, 6, 10, 16};
@@ -58,6 +59,7 @@ struct search {
 	double sign; /* 1: a large KPI is worse */
 	struct random_stream stream;
 	uint64_t n_runs;
+	size_t n_turns; /* of planned changes */
 	char *honest;   /* the scenario's `attacks` without a lie */
 	bool any_value; /* some run had a value of the KPI */
 };
@@ -333,10 +335,39 @@ static struct attack_choice changed(
 	return choice;
 }
 
+/* Enters the changes that chance would seldom bring:
+ *
+ * 1. Damage often grows with a number up to a cliff, such as a timeout. The worst kinds get a neighbour on each side: first at
+ *    the ends of the range, then at a distance that halves with each round.
+ * 2. The worst attack moves to each validator in turn.
+ * 3. It gets each other kind in turn beside it. That kind has its defaults, since the settings that are worst alone often
+ *    silence the attacker. */
+static void enter_planned(struct search *search, struct field *field, const struct kinds *kinds, unsigned round)
+{
+	const struct attack_space *space = &search->space;
+	const struct attack_choice *worst = &kinds->worst[0].choice;
+	double step = round == 1 ? 1 : .5 / (1U << round);
+	for (size_t i = 0; i < kinds->n && i <= field->n_wanted / PLANNED; i++) {
+		struct attack_choice neighbours[2];
+		attack_choice_neighbours(space, &kinds->worst[i].choice, step, &search->stream, neighbours);
+		enter(search, field, &neighbours[0]);
+		enter(search, field, &neighbours[1]);
+		size_t turn = ++search->n_turns;
+		struct attack_choice moved = attack_choice_moved(space, worst, turn);
+		enter(search, field, &moved);
+		size_t kind = kinds->worst[turn % kinds->n].choice.parts[0].kind;
+		if (kind != worst->parts[0].kind) {
+			struct attack_choice plain = attack_choice_plain(space, kind);
+			struct attack_choice pair = attack_choice_pair(worst, &plain);
+			enter(search, field, &pair);
+		}
+	}
+}
+
 /* Fills a third of the field with the worst attacks and the worst of each kind, and the rest with changed copies of such
  * attacks. The worst of all also runs without its time window. The n entrants of the last round are in order. */
 static void enter_next(struct search *search, struct field *field, const struct entrant *last, size_t n,
-	const struct kinds *kinds, double step)
+	const struct kinds *kinds, unsigned round)
 {
 	size_t n_old = (field->n_wanted + 2) / 3;
 	struct attack_choice always = last->choice;
@@ -350,12 +381,13 @@ static void enter_next(struct search *search, struct field *field, const struct 
 			enter(search, field, &kinds->worst[i + 1].choice);
 		}
 	}
+	enter_planned(search, field, kinds, round);
 	size_t n_parents = n < n_old ? n : n_old;
 	size_t n_kinds = kinds->n < KINDS_CHANGED ? kinds->n : KINDS_CHANGED;
 	for (size_t i = 0; i < 20 * field->n_wanted && field->n < field->n_wanted; i++) {
 		const struct entrant *parent = i % 2 == 0 ? &last[draw_rank(search, n_parents)]
 												  : &kinds->worst[random_below(&search->stream, n_kinds)];
-		struct attack_choice choice = changed(search, &parent->choice, kinds, step);
+		struct attack_choice choice = changed(search, &parent->choice, kinds, .5 / round);
 		enter(search, field, &choice);
 	}
 }
@@ -512,7 +544,8 @@ static void find_honest(struct search *search, struct worst_case *result)
 	}
 }
 
-/* Each kind with its defaults, and then with drawn settings. Kinds with more parameters get more of them. */
+/* Each kind with its defaults, then with each combination of words and list sizes, and then with drawn settings. Kinds
+ * without parameters get fewer of these. */
 static void enter_first(struct search *search, struct field *field)
 {
 	const struct attack_space *space = &search->space;
@@ -522,10 +555,10 @@ static void enter_first(struct search *search, struct field *field)
 	}
 	for (size_t i = 0; i < 50 * field->n_wanted && field->n < field->n_wanted; i++) {
 		struct attack_choice choice = attack_choice_plain(space, i % space->n);
-		if (i >= space->n) {
+		if (i >= space->n && !attack_choice_combine(space, &choice, i / space->n - 1)) {
 			attack_choice_draw(&choice, &search->stream);
 		}
-		if (i < space->n || space->kinds[i % space->n].n_params > 0 || i / space->n % 4 == 1) {
+		if (i < space->n || space->kinds[i % space->n].n_params > 0 || i / space->n % 4 == 2) {
 			enter(search, field, &choice);
 		}
 	}
@@ -560,9 +593,9 @@ static void run_rounds(struct search *search, struct kinds *kinds)
 		size_t n_next = each / replications[round];
 		struct field next = field_make(n_next > ENTRANTS_MIN ? n_next : ENTRANTS_MIN);
 		if (n > 0) {
-			enter_next(search, &next, field.entrants, n, kinds, .5 / round);
+			enter_next(search, &next, field.entrants, n, kinds, round);
 		} else {
-			enter_next(search, &next, kinds->worst, kinds->n, kinds, .5 / round);
+			enter_next(search, &next, kinds->worst, kinds->n, kinds, round);
 		}
 		search->result->n_tried += next.n - (next.n + 2) / 3;
 		n_replications = each / next.n_wanted + (each < next.n_wanted);

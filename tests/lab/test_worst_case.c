@@ -93,6 +93,40 @@ static double mean_kpi(const char *frame, const char *name, const char *attacks)
 	return sum;
 }
 
+/* Searches with one liar and few runs, and compares the mean latency with that under an attack by hand. */
+static void compare_with_hand(const char *frame, const char *by_hand)
+{
+	struct study *study = study_open("%s", frame);
+	const struct worst_case_request request = {.file = study->file,
+		.kpi = "latency_mean_s",
+		.n_liars = 1,
+		.n_runs = 200,
+		.seed = 1,
+		.n_threads = 1,
+		.progress = ignore};
+	struct worst_case found;
+	worst_case_search(&request, &found);
+	assert_true(mean_kpi(frame, request.kpi, found.attacks[0]) >= .95 * mean_kpi(frame, request.kpi, by_hand));
+	worst_case_finish(&found);
+	study_close(study);
+}
+
+/* Only one size of the groups does this harm, and `equivocate` refuses groups that contain the attacker. */
+TEST(test_each_size_of_groups_is_tried)
+{
+	compare_with_hand("validators: 7\nprotocol: simplex\nnetwork: {latency: 30 ms}\n"
+					  "workload: {kind: requests, clients: 2}\nstop: {items: 12}\n",
+		"[{kind: equivocate, nodes: [0], groups: [[1, 2], [3, 4, 5, 6]]}]");
+}
+
+/* The latency grows with the delay, and drops when the validators replace the leader. */
+TEST(test_a_cliff_is_approached)
+{
+	compare_with_hand("validators: 4\nprotocol: {kind: pbft, view_timeout: 300 ms}\nnetwork: {latency: 5 ms}\n"
+					  "workload: {kind: requests, clients: 2, client_timeout: 400 ms}\nstop: {items: 6}\n",
+		"[{kind: slow-primary, nodes: [0], delay: 680 ms}]");
+}
+
 /* The best delay lies above `auto`, just before the clients' and the validators' timeouts have both expired. */
 TEST(test_automatic_delays_and_lists_are_varied)
 {

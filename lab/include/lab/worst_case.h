@@ -1,9 +1,9 @@
 /* The worst that liars can do: searches the attack that makes a KPI worst.
  *
- * The search draws attacks, alone and in pairs, with their parameters, attackers and times. It runs each once, then the worst
- * of them and small changes of these twice, and so on, with ever fewer attacks and more runs. All attacks of a round meet the same random
- * numbers, and each round has new ones, so that no attack stays ahead by luck. The result depends on the settings alone, not on
- * the threads and ranks. */
+ * The first round runs each attack with each of its words and list sizes, and then with drawn parameters, attackers and times,
+ * as far as its runs allow. The next rounds run the worst attacks, small changes of them and pairs, with ever fewer attacks and
+ * more runs. All attacks of a round meet the same random numbers, and each round has new ones, so that no attack stays ahead by
+ * luck. The result depends on the settings alone, not on the threads and ranks. */
 #ifndef LAB_WORST_CASE_H
 #define LAB_WORST_CASE_H
 
