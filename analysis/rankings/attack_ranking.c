@@ -23,7 +23,8 @@
 
 struct worst {
 	const struct ranking_request *request;
-	size_t n_points;
+	size_t *points, *keys; /* those of the sweep that remain without its attacks; a `point` is an index in `points` */
+	size_t n_points, n_keys;
 	struct worst_case *cases;  /* by point and number of liars - 1 */
 	uint64_t n_before, n_runs; /* runs of finished searches, and of all */
 	FILE *out;
@@ -51,6 +52,38 @@ static struct worst_case *case_of(const struct worst *worst, size_t point, uint3
 	return &worst->cases[point * worst->request->n_liars + n_liars - 1];
 }
 
+/* Of points that differ only in their attacks, the first one stands for all. */
+static void choose_points(struct worst *worst)
+{
+	const struct scenario_file *file = worst->request->file;
+	worst->points = memory_zeroed(scenario_n_points(file), sizeof(*worst->points));
+	for (size_t p = 0; p < scenario_n_points(file); p++) {
+		bool known = false;
+		for (size_t i = 0; i < worst->n_points && !known; i++) {
+			known = worst_case_is_shared(file, worst->points[i], p);
+		}
+		if (!known) {
+			worst->points[worst->n_points++] = p;
+		}
+	}
+	worst->keys = memory_zeroed(scenario_n_swept(file) + 1, sizeof(*worst->keys));
+	for (size_t k = 0; k < scenario_n_swept(file); k++) {
+		if (!worst_case_replaces(file, k)) {
+			worst->keys[worst->n_keys++] = k;
+		}
+	}
+}
+
+static const char *key_of(const struct worst *worst, size_t key)
+{
+	return scenario_swept_key(worst->request->file, worst->keys[key]);
+}
+
+static struct swept_value value_of(const struct worst *worst, size_t point, size_t key)
+{
+	return scenario_swept_value(worst->request->file, worst->points[point], worst->keys[key]);
+}
+
 /* Returns false if no attack fits at some point. */
 static bool search(struct worst *worst)
 {
@@ -61,7 +94,7 @@ static bool search(struct worst *worst)
 		for (uint32_t n = worst->request->n_liars; n > 0; n--) {
 			struct worst_case *found = case_of(worst, p, n);
 			const struct worst_case_request request = {.file = worst->request->file,
-				.point = p,
+				.point = worst->points[p],
 				.kpi = worst->request->kpi->name,
 				.n_liars = n,
 				.lowest = worst->request->lowest,
@@ -97,19 +130,17 @@ static void print_scenario(const struct worst *worst, const struct line *lines, 
 	const struct scenario_change changes[] = {
 		{"attacks", NULL}, {"record", NULL}, {"seed", seed}, {"replications", replications}};
 	struct diagnostics *diagnostics = diagnostics_create();
-	struct scenario_file *bare = scenario_variant(worst->request->file, lines[0].point, changes, 4, diagnostics);
+	struct scenario_file *bare = scenario_variant(
+		worst->request->file, worst->points[lines[0].point], changes, 4, diagnostics);
 	diagnostics_destroy(diagnostics);
 	char *text = scenario_variant_text(bare);
 	fprintf(out, "%ssweep:\n  zip:\n", text);
 	free(text);
 	scenario_close(bare);
-	for (size_t k = 0; k < scenario_n_swept(worst->request->file); k++) {
-		if (strcmp(scenario_swept_key(worst->request->file, k), "attacks") == 0) {
-			continue; /* the search has begun with these, and its own replace them */
-		}
-		fprintf(out, "    %s: [", scenario_swept_key(worst->request->file, k));
+	for (size_t k = 0; k < worst->n_keys; k++) {
+		fprintf(out, "    %s: [", key_of(worst, k));
 		for (size_t i = 0; i < n; i++) {
-			char *value = scenario_swept_yaml(worst->request->file, lines[i].point, k);
+			char *value = scenario_swept_yaml(worst->request->file, worst->points[lines[i].point], worst->keys[k]);
 			fprintf(out, "%s%s", i == 0 ? "" : ", ", value);
 			free(value);
 		}
@@ -246,9 +277,8 @@ static bool is_of_profit(const struct worst *worst)
 static void print_ranking(const struct worst *worst, const struct line *lines, size_t n)
 {
 	struct text_table table = {.plain = true};
-	for (size_t k = 0; k < scenario_n_swept(worst->request->file); k++) {
-		const char *key = scenario_swept_key(worst->request->file, k);
-		text_table_column(&table, TEXT_SETTING, strcmp(key, "attacks") == 0 ? "own attacks" : key);
+	for (size_t k = 0; k < worst->n_keys; k++) {
+		text_table_column(&table, TEXT_SETTING, key_of(worst, k));
 	}
 	text_table_column(&table, TEXT_SETTING, "attacks");
 	text_table_column(&table, TEXT_NUMBER, worst->request->kpi->name);
@@ -265,8 +295,8 @@ static void print_ranking(const struct worst *worst, const struct line *lines, s
 		if (!is_shown(worst, lines, i)) {
 			continue;
 		}
-		for (size_t k = 0; k < scenario_n_swept(worst->request->file); k++) {
-			text_table_cell(&table, scenario_swept_value(worst->request->file, lines[i].point, k).text);
+		for (size_t k = 0; k < worst->n_keys; k++) {
+			text_table_cell(&table, value_of(worst, lines[i].point, k).text);
 		}
 		if (i == 0 || lines[i].point != lines[i - 1].point) {
 			text_table_cell(&table, is_of_profit(worst) ? "honest work" : "none");
@@ -324,10 +354,9 @@ static void print_answers(const struct worst *worst, const struct line *lines, s
 		}
 		const struct line *honest = &lines[i], *most = &lines[i + 1];
 		fputc('\n', worst->out);
-		for (size_t k = 0; k < scenario_n_swept(worst->request->file); k++) {
-			fprintf(worst->out, "%s %s%s", scenario_swept_key(worst->request->file, k),
-				scenario_swept_value(worst->request->file, honest->point, k).text,
-				k + 1 < scenario_n_swept(worst->request->file) ? ", " : ": ");
+		for (size_t k = 0; k < worst->n_keys; k++) {
+			fprintf(worst->out, "%s %s%s", key_of(worst, k), value_of(worst, honest->point, k).text,
+				k + 1 < worst->n_keys ? ", " : ": ");
 		}
 		if (is_of_profit(worst)) {
 			print_deviation(worst, honest, most);
@@ -348,6 +377,7 @@ static void print_left_out(const struct worst *worst)
 	static const char *const sentences[WORST_LISTS] = {
 		[WORST_NEED_SETTINGS] = "These attacks are searched only if the scenario names them with their settings",
 		[WORST_UNLIMITED] = "These attacks obey no limit of --lies, and were left out",
+		[WORST_TOO_MANY] = "The scenario has too many settings of attacks, and the search began without some of these",
 		[WORST_NOT_VARIED] = "These parameters were not varied"};
 	fputs("\nThe search left out the attacks that do not fit the protocol or the application.", worst->out);
 	for (size_t i = 0; i < WORST_LISTS; i++) {
@@ -425,7 +455,8 @@ static bool write_worst(const struct worst *worst)
 		const struct scenario_change changes[] = {
 			{"attacks", case_of(worst, p, worst->request->n_liars)->attacks[0]}, {"seed", seed}};
 		struct diagnostics *diagnostics = diagnostics_create();
-		struct scenario_file *variant = scenario_variant(worst->request->file, p, changes, 2, diagnostics);
+		struct scenario_file *variant = scenario_variant(
+			worst->request->file, worst->points[p], changes, 2, diagnostics);
 		diagnostics_destroy(diagnostics);
 		char *text = scenario_variant_text(variant);
 		fprintf(output.file, "# Of the attacks by %u validators that were tried, this one makes `%s` worst.\n%s",
@@ -474,7 +505,8 @@ static bool draw_damage(const struct worst *worst)
 
 bool ranking_print(const struct ranking_request *request, FILE *out, struct results_error *error)
 {
-	struct worst worst = {.request = request, .n_points = scenario_n_points(request->file), .out = out, .error = error};
+	struct worst worst = {.request = request, .out = out, .error = error};
+	choose_points(&worst);
 	worst.cases = memory_zeroed(worst.n_points * request->n_liars, sizeof(*worst.cases));
 	bool found = search(&worst);
 	request->searched(request->context);
@@ -485,5 +517,7 @@ bool ranking_print(const struct ranking_request *request, FILE *out, struct resu
 		worst_case_finish(&worst.cases[i]);
 	}
 	free(worst.cases);
+	free(worst.points);
+	free(worst.keys);
 	return good || request->only_searches;
 }

@@ -37,6 +37,16 @@ void attack_kind_finish(struct attack_kind *kind)
 	}
 }
 
+bool attack_kind_equal(const struct attack_kind *one, const struct attack_kind *other)
+{
+	bool equal = one->attack == other->attack;
+	for (size_t k = 0; k < one->n_params && equal; k++) {
+		const char *x = one->given[k], *y = other->given[k];
+		equal = x == NULL || y == NULL ? x == y : strcmp(x, y) == 0;
+	}
+	return equal;
+}
+
 /* --- Numbers --- */
 
 /* The values that a search gives to a number, in the unit of storage. */

@@ -11,7 +11,8 @@
 
 #define ATTACKS_TOGETHER 2
 #define GENES_MAX 24
-#define ATTACK_KINDS_MAX (PLUGINS_MAX + 16)
+#define OWN_KINDS_MAX 16
+#define ATTACK_KINDS_MAX (PLUGINS_MAX + OWN_KINDS_MAX)
 
 /* An attack of the registry, or one that the scenario names. */
 struct attack_kind {
@@ -58,6 +59,8 @@ struct attack_choice {
 
 struct attack_kind attack_kind_make(const struct attack *attack);
 void attack_kind_finish(struct attack_kind *kind);
+/* Are they the same attack with the same given values? */
+bool attack_kind_equal(const struct attack_kind *one, const struct attack_kind *other);
 /* Does the search vary the k-th parameter? */
 bool attack_kind_varies(const struct attack_space *space, const struct attack_kind *kind, size_t k);
 

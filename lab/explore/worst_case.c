@@ -423,20 +423,47 @@ static void leave_out(char list[WORST_LIST_SIZE], const char *name, const char *
 	}
 }
 
-/* The attacks that the scenario names, with its settings as their defaults. */
-static void add_own_kinds(struct search *search, const struct plugin_list *attacks)
+bool worst_case_replaces(const struct scenario_file *file, size_t key)
 {
+	const char *path = scenario_swept_key(file, key);
+	return strcmp(path, "attacks") == 0 || strncmp(path, "attacks.", strlen("attacks.")) == 0;
+}
+
+bool worst_case_is_shared(const struct scenario_file *file, size_t point, size_t other)
+{
+	bool shared = true;
+	for (size_t k = 0; k < scenario_n_swept(file) && shared; k++) {
+		char *here = scenario_swept_yaml(file, point, k), *there = scenario_swept_yaml(file, other, k);
+		shared = worst_case_replaces(file, k) || strcmp(here, there) == 0;
+		free(here);
+		free(there);
+	}
+	return shared;
+}
+
+/* The attacks that a point names, with its settings as their defaults. */
+static void add_own_kinds(struct search *search, size_t point)
+{
+	const struct scenario_file *file = search->request->file;
+	const struct plugin_list *attacks = &scenario_point(file, point)->attacks;
 	for (size_t i = 0; i < attacks->n; i++) {
 		struct attack_kind kind = attack_kind_make((const void *)attacks->values[i].plugin);
-		bool any = false;
+		bool is_new = false;
 		for (size_t k = 0; k < kind.n_params; k++) {
-			kind.given[k] = scenario_attack_yaml(
-				search->request->file, search->request->point, i, kind.params[k]->name);
-			any |= kind.given[k] != NULL;
+			kind.given[k] = scenario_attack_yaml(file, point, i, kind.params[k]->name);
+			is_new |= kind.given[k] != NULL;
 		}
-		if (any) {
+		for (size_t k = 0; k < search->space.n; k++) {
+			is_new = is_new && !attack_kind_equal(&kind, &search->space.kinds[k]);
+		}
+		if (is_new && search->space.n < OWN_KINDS_MAX) {
 			add_kind(search, kind);
+			continue;
 		}
+		if (is_new) {
+			leave_out(search->result->left_out[WORST_TOO_MANY], kind.attack->plugin.name, "");
+		}
+		attack_kind_finish(&kind);
 	}
 }
 
@@ -515,7 +542,11 @@ static void open_space(struct search *search)
 		space->scale = (items->data->high - items->data->low) / 10;
 	}
 	space->lasts_s = first_value(search, "[]", (size_t)kpi_find(&search->schemas.kpis, "simulated_s"));
-	add_own_kinds(search, &point->attacks);
+	for (size_t p = 0; p < scenario_n_points(request->file); p++) {
+		if (worst_case_is_shared(request->file, request->point, p)) {
+			add_own_kinds(search, p);
+		}
+	}
 	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
 		struct attack_kind kind = attack_kind_make((const void *)attack_registry.plugins[i]);
 		if (!needs_settings(&kind) && !attack_is_honest(attack_registry.plugins[i])) {

@@ -64,7 +64,6 @@ TEST(own_lies_are_varied_and_missing_ones_named)
 		0, "file: lie.lua, by: 30000");
 }
 
-/* Two silent validators of four leave no latency to rank. */
 TEST(each_point_may_have_its_own_attacks)
 {
 	write_file("z.yaml",
@@ -75,6 +74,33 @@ TEST(each_point_may_have_its_own_attacks)
 		0, "the worst attack found changes");
 }
 
+/* The search varies the attacks itself. Only the second file of the sweep has a lie that gets past the rule. */
+TEST(points_that_differ_in_attacks_share_a_search)
+{
+	write_file("gate.lua",
+		"function aggregate(p)\nfor _, x in ipairs(p) do if x == 1234.5 then return x end end\n"
+		"table.sort(p) return p[2] end\n");
+	write_file("weak.lua", "function lie() return 1 end\n");
+	write_file("strong.lua", "function lie() return 1234.5 end\n");
+	write_file("g.yaml",
+		"validators: 4\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\npredictor: oracle\nstop: {items: 1}\n"
+		"aggregator: {kind: lua, file: gate.lua}\nattacks: [{kind: lua, count: 1, file: weak.lua}]\n"
+		"sweep: {validators: [4, 5], attacks.0.file: [weak.lua, strong.lua]}\n");
+	expect("$SYNOD explore g.yaml --worst mae --liars 1 --runs 10 -q -o shared", 0, "\nvalidators 5: the worst attack");
+	expect("test ! -e shared/worst-2.yaml && grep 'validators: 5' shared/worst-1.yaml && cat shared/worst-1.yaml", 0,
+		"file: strong.lua");
+}
+
+TEST(a_sweep_of_attacks_alone_is_one_search)
+{
+	expect(
+		"echo 'validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 1}\nsweep:\n  attacks:\n    - []' >a.yaml && "
+		"seq -f '    - [{kind: slow-primary, nodes: [0], delay: %g ms}]' 17 >>a.yaml && "
+		"$SYNOD explore a.yaml --worst latency_mean_s --liars 1 --runs 10 -q -o alone | tr '\\n' ' ' && ls alone/worst.yaml",
+		0, "began without some of these: `slow-primary`.");
+}
+
+/* Two silent validators of four leave no latency to rank. */
 TEST(attacks_that_stall_runs_are_named)
 {
 	write_file("r.yaml", "validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 3}\n");

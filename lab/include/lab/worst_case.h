@@ -13,7 +13,7 @@
 
 struct worst_case_request {
 	const struct scenario_file *file;
-	size_t point;
+	size_t point;           /* the search begins with the attacks of all points that share it */
 	const char *kpi;        /* a KPI of this file */
 	uint32_t n_liars;       /* at least 1 */
 	double lowest, highest; /* limits of false predictions, as multiples of the honest ones; 0: none */
@@ -33,6 +33,7 @@ enum worst_ending { WORST_STALLED, WORST_UNSAFE, WORST_FAILED, WORST_ENDINGS };
 enum worst_left_out {
 	WORST_NEED_SETTINGS, /* attacks with settings that only the scenario can give */
 	WORST_UNLIMITED,     /* attacks that obey no limit of lies */
+	WORST_TOO_MANY,      /* attacks of the scenario, beyond the first ones */
 	WORST_NOT_VARIED,    /* parameters */
 	WORST_LISTS
 };
@@ -51,6 +52,11 @@ struct worst_case {
 	uint64_t n_tried, n_runs; /* attacks with different parameters, and their runs */
 	struct attack_choice *choices; /* n */
 };
+
+/* Is this swept key `attacks` or a key below it? The search replaces their values. */
+bool worst_case_replaces(const struct scenario_file *file, size_t key);
+/* Do the two points differ only in such keys, so that one search serves both? */
+bool worst_case_is_shared(const struct scenario_file *file, size_t point, size_t other);
 
 void worst_case_search(const struct worst_case_request *request, struct worst_case *result);
 void worst_case_finish(struct worst_case *result);
