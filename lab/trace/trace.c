@@ -27,9 +27,10 @@ struct trace {
 	uint64_t n_violations; /* already reported */
 	struct attack_progress {
 		char begins[80], ends[80];
-		uint8_t *emitted;  /* by validator: 0: nothing reported yet, 1: the beginning, 2: the end */
-	} * attacks;           /* by attack */
-	size_t n_attacks_open; /* attacks with something left to report */
+		uint8_t *emitted;    /* by validator: 0: nothing reported yet, 1: the beginning, 2: the end */
+	} * attacks;             /* by attack */
+	size_t n_attacks_open;   /* attacks with something left to report */
+	sim_time attacks_due_ns; /* no attack begins or ends earlier */
 };
 
 /* An event at `at`, with further members. */
@@ -83,13 +84,22 @@ static void end_handler(struct trace *trace)
 static void emit_attack_changes(struct trace *trace, sim_time now)
 {
 	const struct lab *lab = trace->lab;
-	for (size_t a = 0; trace->started && trace->n_attacks_open > 0 && a < lab->scenario->attacks.n; a++) {
+	if (!trace->started || now < trace->attacks_due_ns) {
+		return;
+	}
+	trace->attacks_due_ns = SIM_NEVER;
+	for (size_t a = 0; trace->n_attacks_open > 0 && a < lab->scenario->attacks.n; a++) {
 		const struct attack_common *common = lab->scenario->attacks.values[a].settings;
 		struct attack_progress *attack = &trace->attacks[a];
-		if (common->from_ns > now || attack->emitted == NULL) {
+		if (attack->emitted == NULL) {
 			continue;
 		}
 		bool over = common->until_ns <= now;
+		sim_time due_ns = common->from_ns > now || common->nodes.leader ? common->from_ns : common->until_ns;
+		trace->attacks_due_ns = due_ns < trace->attacks_due_ns ? due_ns : trace->attacks_due_ns;
+		if (common->from_ns > now) {
+			continue;
+		}
 		for (uint32_t i = 0; i < lab->world.n_validators; i++) {
 			if (!lab->attacks.attackers[a][i] || attack->emitted[i] == 2 || (attack->emitted[i] == 1 && !over)) {
 				continue;
