@@ -159,11 +159,15 @@ static struct tree *entries_value(struct scenario_file *file, const struct parts
 	return list;
 }
 
-/* Timeouts may have doubled as long as the faults lasted, and may double again for each validator that stays faulty. */
+/* Timeouts may have doubled as long as the faults lasted, and may double again for each validator that stays faulty, and for
+ * each step, which may end a view early. */
 static sim_time long_bound_ns(const struct schedule *schedule, const struct scenario *point)
 {
-	int n_faulty = __builtin_popcountll(schedule_staying_faulty(schedule));
-	double doubled_ns = (double)schedule->span_ns * (double)(8U << (n_faulty < 8 ? n_faulty : 8));
+	int n = __builtin_popcountll(schedule_staying_faulty(schedule));
+	for (size_t i = 0; i < schedule->parts.n; i++) {
+		n += part_is(&schedule->parts.all[i], "step");
+	}
+	double doubled_ns = (double)schedule->span_ns * (double)(8U << (n < 8 ? n : 8));
 	return round_time(5 * (double)point->liveness_bound_ns + doubled_ns);
 }
 
