@@ -165,6 +165,13 @@ void draw_schedule(const struct frame *frames, uint64_t seed, uint64_t run, stru
 		draw_delays(drawing);
 	}
 	double style = frame->usual_kinds == 0 ? 1 : random_unit(&drawing->stream);
+	if (writer.liars != 0 && frame->has_views && twins_of(frame) != NULL && draw_chance(drawing, .12)) {
+		/* Only a split, which needs many calm views on each side. */
+		drawing->span_ns = schedule->span_ns = drawing->timeout_ns << (2 + draw_below(drawing, 4));
+		draw_arrivals(&writer);
+		draw_early_split(&writer);
+		return;
+	}
 	if (writer.liars != 0 && draw_chance(drawing, .15)) {
 		/* Only lies: faults would keep some of them from working. */
 	} else if (style < .6) {

@@ -33,6 +33,10 @@ void draw_chaos_scene(struct writer *writer);
 void draw_scene_fault(struct writer *writer);
 /* Adds a change of members, or up to two elections or transfers of the lead, which overlap and end views early. */
 void draw_steps(struct writer *writer, sim_time at_ns);
+/* Adds many such steps in quick succession, unless each would double the timeouts. */
+void draw_race(struct writer *writer, sim_time at_ns);
+/* Drops some kinds of messages by which validators catch up, from this time until the end of the span. */
+void hinder_catching_up(struct writer *writer, sim_time from_ns);
 /* Adds chaos from this time until the end of the span. */
 void draw_chaos(struct writer *writer, sim_time from_ns);
 
@@ -49,9 +53,12 @@ const struct plugin *twins_of(const struct frame *frame);
 /* Adds twins, of which the second one talks to the validators `second` in this view, and the first one to the others. */
 void draw_twins_in_view(struct writer *writer, uint64_t twins, uint32_t view, uint64_t second);
 
-/* Adds twins, and a partition with one of them on each side. */
-void draw_split(struct writer *writer, uint64_t twins);
-/* The same for several views from this one on, with random groups. */
+/* Adds twins, and a partition with one of them on each side, which begins at this time. Twins that have groups for earlier
+ * views name a `first_view` above 0. */
+void draw_split(struct writer *writer, uint64_t twins, sim_time from_ns, uint32_t first_view);
+/* The same with all liars, from the beginning or soon after it. */
+void draw_early_split(struct writer *writer);
+/* Adds twins with random groups in several views from this one on. */
 void draw_twins(struct writer *writer, uint64_t twins, uint32_t first_view);
 
 #endif

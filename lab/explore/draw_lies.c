@@ -4,6 +4,8 @@
 
 #include "attacks/attack.h"
 
+#include <math.h>
+
 /* All who may lie, or one of them. */
 static uint64_t some_liars(struct drawing *drawing, uint64_t liars)
 {
@@ -178,23 +180,58 @@ void draw_twins(struct writer *writer, uint64_t twins, uint32_t first_view)
 	}
 }
 
+/* The twins may fall silent for ever when the sides meet, or one side may hear the other one first. */
+static void end_split(struct writer *writer, uint64_t twins, uint64_t side, sim_time at_ns)
+{
+	struct drawing *drawing = &writer->drawing;
+	const struct frame *frame = writer->frame;
+	if (draw_chance(drawing, .4) && frame->outlasts && frame_tolerates(frame, writer->schedule, twins, twins)) {
+		draw_fault_named(drawing, "crash")->blame = BLAME_STAYS_DOWN;
+		put_nodes(drawing, "nodes", twins);
+		put_moment(drawing, "from", at_ns);
+	} else if (at_ns < drawing->span_ns && draw_chance(drawing, .5)) {
+		draw_fault_named(drawing, "cut");
+		put_nodes(drawing, "from_nodes", draw_everyone(drawing) & ~twins & ~side);
+		put_nodes(drawing, "to_nodes", side);
+		put_moment(drawing, "from", at_ns);
+		put_moment(drawing, "until", at_ns + draw_time(drawing, (double)(drawing->span_ns - at_ns)));
+	}
+}
+
 /* Each side goes its own way, and later meets the news of the other one. */
-void draw_split(struct writer *writer, uint64_t twins)
+void draw_split(struct writer *writer, uint64_t twins, sim_time from_ns, uint32_t first_view)
 {
 	struct drawing *drawing = &writer->drawing;
 	uint64_t others = draw_everyone(drawing) & ~twins, side = draw_some_nodes(drawing) & others;
-	if (side == 0 || side == others) {
+	if (__builtin_popcountll(others) < 2) {
 		return;
 	}
-	draw_part(drawing, "attacks", twins_of(writer->frame))->blame = BLAME_LIES;
-	put_nodes(drawing, "nodes", twins);
-	put_group(drawing, "groups", others & ~side);
-	put_group(drawing, "groups", side);
-	put_moment(drawing, "until", drawing->span_ns);
+	side = side == 0 || side == others ? UINT64_C(1) << draw_bit(drawing, others) : side;
+	for (uint32_t view = first_view; view < first_view + 12 && first_view > 0; view++) {
+		draw_twins_in_view(writer, twins, view, side);
+	}
+	if (first_view == 0) {
+		draw_part(drawing, "attacks", twins_of(writer->frame))->blame = BLAME_LIES;
+		put_nodes(drawing, "nodes", twins);
+		put_group(drawing, "groups", others & ~side);
+		put_group(drawing, "groups", side);
+		put_moment(drawing, "from", from_ns);
+		put_moment(drawing, "until", drawing->span_ns);
+	}
+	sim_time until_ns = from_ns + draw_time(drawing, (double)(drawing->span_ns - from_ns));
 	draw_fault_named(drawing, "partition");
 	put_group(drawing, "groups", (others & ~side) | twins);
 	put_group(drawing, "groups", side | twins);
-	put_moment(drawing, "until", draw_time(drawing, (double)drawing->span_ns));
+	put_moment(drawing, "from", from_ns);
+	put_moment(drawing, "until", until_ns);
+	end_split(writer, twins, side, until_ns);
+}
+
+void draw_early_split(struct writer *writer)
+{
+	struct drawing *drawing = &writer->drawing;
+	sim_time from_ns = draw_time(drawing, fmin((double)drawing->span_ns / 2, 8 * (double)drawing->delay_ns));
+	draw_split(writer, writer->liars, draw_chance(drawing, .6) ? 0 : from_ns, 0);
 }
 
 /* Attacks that tell groups of receivers different things threaten safety most, and are drawn more often. */
@@ -214,7 +251,7 @@ void draw_lie(struct writer *writer)
 	const struct frame *frame = writer->frame;
 	if (writer->liars != 0 && frame->has_views && draw_chance(drawing, .3) && twins_of(frame) != NULL) {
 		if (draw_chance(drawing, .25)) {
-			draw_split(writer, writer->liars);
+			draw_early_split(writer);
 		} else {
 			draw_twins(writer, some_liars(drawing, writer->liars), frame->first_view);
 		}

@@ -174,7 +174,7 @@ void draw_scene_fault(struct writer *writer)
 }
 
 /* Validators that catch up with the others would mend most of what a scene breaks. */
-static void hinder_catching_up(struct writer *writer)
+void hinder_catching_up(struct writer *writer, sim_time from_ns)
 {
 	struct drawing *drawing = &writer->drawing;
 	const struct frame *frame = writer->frame;
@@ -190,11 +190,14 @@ static void hinder_catching_up(struct writer *writer)
 	kinds &= candidates;
 	while (kinds != 0) {
 		draw_fault_named(drawing, "rule");
-		for (uint32_t i = 0; i < PART_SETTINGS_MAX - 2 && kinds != 0; i++, kinds &= kinds - 1) {
+		for (uint32_t i = 0; i < PART_SETTINGS_MAX - 3 && kinds != 0; i++, kinds &= kinds - 1) {
 			put_setting(drawing,
 				(struct setting){.name = "message", .type = SETTING_ENTRY, .word = names[__builtin_ctzll(kinds)]});
 		}
 		put_word(drawing, "action", "drop");
+		if (from_ns > 0) {
+			put_moment(drawing, "from", from_ns);
+		}
 		put_moment(drawing, "until", drawing->span_ns);
 	}
 }
@@ -237,7 +240,7 @@ static void set_scene(struct writer *writer, double n_timeouts)
 		schedule->n_items = 4 + schedule->n_items / 3;
 	}
 	bool all_late = draw_chance(drawing, .6) && slow_network(drawing);
-	hinder_catching_up(writer);
+	hinder_catching_up(writer, 0);
 	draw_leaders(writer);
 	/* Many protocols answer late messages. If the answers are late too, copies of them multiply without end. */
 	if (draw_chance(drawing, .15) && !all_late) {
@@ -281,6 +284,18 @@ void draw_steps(struct writer *writer, sim_time at_ns)
 	}
 }
 
+void draw_race(struct writer *writer, sim_time at_ns)
+{
+	struct drawing *drawing = &writer->drawing;
+	double delay_ns = (double)drawing->delay_ns + 1;
+	double gap_ns = delay_ns * real_pow(4 * (double)drawing->timeout_ns / delay_ns, random_unit(&drawing->stream));
+	for (uint32_t i = 2 + draw_below(drawing, 12); i > 0 && at_ns < drawing->span_ns && !writer->frame->backs_off;
+		 i--) {
+		draw_steps(writer, at_ns);
+		at_ns += draw_time(drawing, gap_ns);
+	}
+}
+
 void draw_chaos(struct writer *writer, sim_time from_ns)
 {
 	struct drawing *drawing = &writer->drawing;
@@ -297,6 +312,9 @@ void draw_chaos_scene(struct writer *writer)
 	struct drawing *drawing = &writer->drawing;
 	writer->schedule->scene = (struct scene){.first_view = writer->frame->first_view, .n_views = 4};
 	set_scene(writer, DRAW_ONE_OF(drawing, double, 4, 8, 16, 16, 32, 80));
+	if (draw_chance(drawing, .25)) {
+		draw_race(writer, some_moment_ns(drawing));
+	}
 	for (uint32_t i = draw_chance(drawing, .3) ? 1 + draw_below(drawing, 4) : 0; i > 0; i--) {
 		draw_steps(writer, some_moment_ns(drawing));
 	}

@@ -80,15 +80,15 @@ static const struct frame *small_case_of(const struct frame *frames, uint64_t ru
 	return NULL;
 }
 
-static void schedule_of(const struct search *search, uint64_t run, struct schedule *schedule)
+static uint32_t schedule_of(const struct search *search, uint64_t run, struct schedule *schedule)
 {
 	uint64_t number;
 	const struct frame *frame = small_case_of(search->frames, run, &number);
 	if (frame != NULL) {
 		small_case_schedule(frame, number, schedule);
-	} else {
-		vary_schedule(search->frames, &search->known, search->request->seed, run, schedule);
+		return STATES;
 	}
+	return vary_schedule(search->frames, &search->known, search->request->seed, run, schedule);
 }
 
 static struct explore_violation *violation_of(const struct explore_result *result, const char *invariant)
@@ -123,7 +123,7 @@ static size_t execute(void *context, size_t i, bool *is_last)
 	struct run_batch *batch = context;
 	struct outcome *outcome = &batch->outcomes[i];
 	struct schedule schedule;
-	schedule_of(batch->search, batch->first_run + i, &schedule);
+	outcome->reached.origin = schedule_of(batch->search, batch->first_run + i, &schedule);
 	outcome_of(batch->search, &schedule, outcome);
 	outcome->note.run = batch->first_run + i;
 	outcome->note.n_events = schedule.n_events;
@@ -175,6 +175,7 @@ static void condense(void *context, size_t n, FILE *record)
 		ends = search->request->first && outcome->note.attempt.broken[0] != '\0';
 	}
 	free(after->schedules);
+	known_age(after, batch->first_run + head.n_runs);
 	fwrite(&head, sizeof(head), 1, record);
 	for (size_t i = 0; i < head.n_runs; i++) {
 		if (is_notable(&batch->outcomes[i].note)) {

@@ -8,7 +8,8 @@
 
 #define INSTANCES 64 /* the latest ones */
 #define VALUES 4     /* of an instance */
-#define TIMER 1      /* in place of the kind of a handled message */
+#define ROOM (STATES / 2 / DANGERS)
+#define TIMER 1 /* in place of the kind of a handled message */
 #define RESTART 2
 
 struct validator {
@@ -53,6 +54,10 @@ static void begin(void *context, const struct trace_run *run)
 	novelty->run = *run;
 	novelty->rivals.run = &novelty->run;
 	novelty->rivals.n_validators = novelty->n_validators;
+	novelty->rivals.quorum = run->n_validators - (uint32_t)run->scenario->n_faulty;
+	for (uint32_t i = 0; i < novelty->n_validators; i++) {
+		novelty->rivals.liars |= (uint64_t)run->nodes[i].byzantine << i;
+	}
 }
 
 static uint8_t as_byte(uint64_t number)
@@ -62,7 +67,9 @@ static uint8_t as_byte(uint64_t number)
 
 static void reach_with(struct novelty *novelty, unsigned family, uint64_t hash, unsigned witnesses)
 {
-	uint32_t state = (uint32_t)(state_mix(hash, family) >> 40) % (STATES / 2) + (family >= OF_RIVALS ? STATES / 2 : 0);
+	uint32_t state = (uint32_t)(state_mix(hash, family) >> 40);
+	/* Each danger has its own room, so that the many harmless states leave some for the others. */
+	state = family < OF_RIVALS ? state % (STATES / 2) : STATES / 2 + (family - OF_RIVALS) * ROOM + state % ROOM;
 	struct reached *reached = novelty->reached;
 	if ((novelty->known[state / 64] >> state % 64 & 1) == 0 && reached->n < STATES_OF_RUN) {
 		novelty->known[state / 64] |= UINT64_C(1) << state % 64;

@@ -34,6 +34,7 @@ enum state_family {
 /* Plain data. */
 struct reached {
 	uint32_t n;
+	uint32_t origin; /* the state from which the run went on; STATES: none */
 	struct reached_state {
 		uint16_t state;
 		uint8_t family;    /* enum state_family */

@@ -8,16 +8,37 @@
 
 static unsigned strength(const struct bid *bid)
 {
-	unsigned n = 0;
-	while (n < BID_STEPS && bid->takers[n] != 0) {
-		n++;
-	}
-	return bid->committers != 0 ? STRENGTHS - 1 : n;
+	return bid->committers != 0 ? STRENGTHS - 1 : bid->strength;
+}
+
+/* Liars can join any quorum later. True: the bid has become stronger. */
+static bool add_taker(const struct rivals *rivals, struct bid *bid, unsigned step, uint32_t node)
+{
+	bid->takers[step] |= UINT64_C(1) << node;
+	bool has_quorum = (uint32_t)__builtin_popcountll(bid->takers[step] | rivals->liars) >= rivals->quorum;
+	unsigned old = bid->strength, new = 2 * step + 1 + (has_quorum && step < BID_STEPS - 1);
+	bid->strength = new > old ? new : old;
+	return new > old;
 }
 
 static void remove_bid(struct rivals *rivals, uint32_t i)
 {
 	memmove(&rivals->bids[i], &rivals->bids[i + 1], (--rivals->n_bids - i) * sizeof(*rivals->bids));
+}
+
+/* Has the value been proposed before, and then been overtaken by another one? */
+static bool comes_back(const struct rivals *rivals, const struct trace_event *event)
+{
+	unsigned own = 0;
+	bool overtaken = false;
+	for (const struct bid *bid = rivals->bids; bid < rivals->bids + rivals->n_bids; bid++) {
+		if (bid->instance == event->instance && bid->digest == event->digest) {
+			own = strength(bid) > own ? strength(bid) : own;
+		} else if (bid->instance == event->instance) {
+			overtaken |= own > 0 && strength(bid) >= own;
+		}
+	}
+	return overtaken;
 }
 
 /* Earlier bids that nobody has answered do not matter. If there is no room, the oldest bid of the highest instance goes. */
@@ -31,7 +52,8 @@ static void add_bid(struct rivals *rivals, const struct trace_event *event)
 		return;
 	}
 	for (uint32_t i = rivals->n_bids; i-- > 0;) {
-		if (rivals->bids[i].instance == event->instance && strength(&rivals->bids[i]) == 0) {
+		if (rivals->bids[i].instance == event->instance && strength(&rivals->bids[i]) == 0 &&
+			rivals->bids[i].view != event->view) {
 			remove_bid(rivals, i);
 		}
 	}
@@ -45,10 +67,12 @@ static void add_bid(struct rivals *rivals, const struct trace_event *event)
 		remove_bid(rivals, highest);
 	}
 	bool is_special = event->n_transactions == 0 && event->digest != 0; /* such as a change of members */
+	bool is_back = comes_back(rivals, event);
 	rivals->bids[rivals->n_bids++] = (struct bid){.backwards = (uint64_t)is_special << event->node,
 		.instance = event->instance,
 		.digest = event->digest,
 		.proposer = event->node,
+		.comes_back = is_back,
 		.view = UINT64_MAX};
 }
 
@@ -72,7 +96,7 @@ static bool may_begin_step(const struct bid *bid, unsigned handling)
 	return follows;
 }
 
-/* True: nobody has taken this step before, it is taken backwards, or a further log holds a contested value. */
+/* True: the bid is stronger, nobody has taken this step before, it is taken backwards, or a further log holds a contested value. */
 static bool take_step(struct rivals *rivals, struct bid *bid, uint32_t node, unsigned kind)
 {
 	struct voter *voter = &rivals->voters[node];
@@ -97,20 +121,34 @@ static bool take_step(struct rivals *rivals, struct bid *bid, uint32_t node, uns
 	bool backwards = was_for_rival && !rivals->run->nodes[node].byzantine;
 	rivals->step_kinds |= kind == STORED ? 0 : UINT64_C(1) << (kind - MESSAGE_PROTOCOL);
 	bid->kinds[step + 1] = kind;
-	bid->takers[step] |= own;
 	bid->backwards |= backwards ? own : 0;
-	return is_first || backwards || (has_rival && kind == STORED);
+	return add_taker(rivals, bid, step, node) || is_first || backwards || (has_rival && kind == STORED);
 }
 
-static bool votes_for_nothing(const struct message_format *formats, const struct message *message)
+/* The message's first field of this type, or NULL. */
+static const struct message_field *field_of(
+	const struct rivals *rivals, const struct message *message, enum field_type type)
 {
-	const struct message_format *format = message_format_of(formats, message->kind);
+	const struct message_format *format = message_format_of(rivals->run->protocol->messages, message->kind);
 	for (size_t i = 0; format != NULL && format->fields != NULL && format->fields[i].name != NULL; i++) {
-		if (format->fields[i].type == FIELD_VOTE) {
-			return message_get(message, &format->fields[i]) == 0;
+		if (format->fields[i].type == type) {
+			return &format->fields[i];
 		}
 	}
-	return false;
+	return NULL;
+}
+
+/* A message is not for the bid if it votes for nothing, or names another digest where votes repeat that of the proposal. */
+static bool may_be_for(struct rivals *rivals, const struct bid *bid, const struct message *message)
+{
+	const struct message_field *vote = field_of(rivals, message, FIELD_VOTE);
+	const struct message_field *field = vote != NULL ? vote : field_of(rivals, message, FIELD_DIGEST);
+	uint64_t digest = field != NULL ? message_get(message, field) : 0;
+	if (digest == 0) {
+		return vote == NULL;
+	}
+	rivals->votes_repeat |= digest == bid->said && message->kind != bid->kinds[0];
+	return digest == bid->said || !rivals->votes_repeat;
 }
 
 /* Does an honest validator send a kind for the first time in a view that it has left? */
@@ -132,6 +170,39 @@ static bool goes_back(struct rivals *rivals, uint32_t node, unsigned kind, uint6
 	return is_first && is_old && !rivals->run->nodes[node].byzantine;
 }
 
+/* A proposal's second digest is that of the block's parent. */
+static void note_link(struct rivals *rivals, const struct message *message)
+{
+	const struct message_format *format = message_format_of(rivals->run->protocol->messages, message->kind);
+	for (size_t i = 0; format != NULL && format->fields != NULL && format->fields[i].name != NULL; i++) {
+		uint64_t digest = format->fields[i].type == FIELD_DIGEST ? message_get(message, &format->fields[i]) : 0;
+		if (digest != 0 && digest != message->digest) {
+			rivals->links[message->digest % LINKS] = (struct link){message->digest, digest};
+		}
+	}
+}
+
+/* In a chain of blocks, the votes for the descendants of a block are its further steps. True: one of them is new. */
+static bool vote_for_ancestors(struct rivals *rivals, uint32_t node, const struct message *message, uint64_t view)
+{
+	bool is_new = false;
+	uint64_t block = message->digest;
+	for (unsigned depth = 1; depth < 8 && block != 0 && rivals->links[block % LINKS].block == block; depth++) {
+		block = rivals->links[block % LINKS].parent;
+		for (struct bid *bid = rivals->bids; bid < rivals->bids + rivals->n_bids; bid++) {
+			if (bid->said != block || bid->kinds[1] != message->kind || bid->kinds[2] != 0) {
+				continue;
+			}
+			bid->latest = view > bid->latest ? view : bid->latest;
+			if (depth < BID_STEPS) {
+				is_new |= bid->takers[depth] == 0;
+				is_new |= add_taker(rivals, bid, depth, node);
+			}
+		}
+	}
+	return is_new;
+}
+
 /* A bid has the view of its proposer's next message. Other messages belong to the latest bid of their view, unless they name
  * the instance or the digest of another one. */
 static bool note_sent(struct rivals *rivals, uint32_t node, const struct message *message)
@@ -149,28 +220,36 @@ static bool note_sent(struct rivals *rivals, uint32_t node, const struct message
 	bool proposes = false;
 	for (struct bid *bid = rivals->bids; bid < rivals->bids + rivals->n_bids; bid++) {
 		if (bid->kinds[0] == 0 && bid->proposer == node) {
-			bid->kinds[0] = message->kind;
+			bid->kinds[0] = rivals->proposal_kind = message->kind;
 			bid->view = view;
 			bid->said = message->digest;
 			proposes = true;
 		}
 		bid->backwards |= (uint64_t)backwards << node;
-		unsigned fit = 1U + 2 * (bid->instance == instance) + (bid->said == message->digest);
+		unsigned fit = 1U + (bid->instance == instance) + 2 * (bid->said == message->digest && bid->said != 0);
 		if (bid->view == view && fit >= best_fit) {
 			best_fit = fit;
 			meant = bid;
 		}
 	}
+	if (message->kind == rivals->proposal_kind) {
+		note_link(rivals, message);
+	} else if ((rivals->step_kinds >> kind & 1) != 0) {
+		proposes |= vote_for_ancestors(rivals, node, message, view);
+	}
 	bool is_closed = rivals->closed[instance % CLOSED] == instance + 1 && instance != UINT64_MAX;
-	bool counts = meant != NULL && !is_closed && is_usual && !votes_for_nothing(formats, message);
+	bool counts = meant != NULL && !is_closed && is_usual && may_be_for(rivals, meant, message);
 	return (counts && take_step(rivals, meant, node, message->kind)) || proposes || backwards;
 }
 
-/* True: the first commit of the instance. */
+/* True: the first commit of the instance. Those of liars break nothing. */
 static bool note_commit(struct rivals *rivals, const struct trace_event *event)
 {
 	struct bid *own = bid_with_value(rivals, event);
 	uint64_t committers = 0;
+	if (rivals->run->nodes[event->node].byzantine) {
+		return false;
+	}
 	if (own != NULL) {
 		own->committers |= UINT64_C(1) << event->node;
 	}
@@ -189,13 +268,33 @@ static bool note_commit(struct rivals *rivals, const struct trace_event *event)
 	return false;
 }
 
-/* Receivers may now hold other versions of the proposal. */
+/* Another version of a proposal is a further bid. */
 static void note_lie(struct rivals *rivals, const struct trace_event *event)
 {
-	struct bid *last = &rivals->bids[rivals->n_bids - (rivals->n_bids > 0)];
-	bool is_proposal = rivals->n_bids > 0 && last->proposer == event->node && last->kinds[0] == event->message->kind;
-	if (is_proposal && event->instead != NULL && event->instead->digest != event->message->digest) {
-		last->backwards |= UINT64_C(1) << event->node;
+	const struct message *lie = event->message;
+	if (lie->kind != rivals->proposal_kind || event->instead == NULL || event->instead->digest == lie->digest) {
+		return;
+	}
+	note_link(rivals, lie);
+	struct bid *honest = NULL;
+	for (struct bid *bid = rivals->bids; bid < rivals->bids + rivals->n_bids; bid++) {
+		if (bid->view == fault_view_of(rivals->run->protocol->messages, lie) && bid->said == lie->digest) {
+			return;
+		}
+		honest = bid->said == event->instead->digest && bid->proposer == event->node ? bid : honest;
+	}
+	if (honest != NULL) {
+		honest->backwards |= UINT64_C(1) << event->node;
+	}
+	if (honest != NULL && rivals->n_bids < BIDS) {
+		const struct message_field *field = field_of(rivals, lie, FIELD_BATCH);
+		const struct batch *batch = field == NULL ? NULL : (const void *)(uintptr_t)message_get(lie, field);
+		rivals->bids[rivals->n_bids++] = (struct bid){.instance = honest->instance,
+			.digest = batch != NULL ? batch->digest : lie->digest,
+			.view = honest->view,
+			.said = lie->digest,
+			.kinds = {lie->kind},
+			.proposer = event->node};
 	}
 }
 
@@ -229,21 +328,29 @@ bool rivals_note(struct rivals *rivals, const struct trace_event *event)
 	}
 }
 
-/* The first bid's strength; that of its rival plus 1, or 0 without a rival; and whether a step was taken backwards. */
+/* The first bid's strength; that of its rival plus 1, or 0 without a rival; and whether a step was taken backwards, or the two
+ * values take turns. */
 static unsigned danger_of(const struct bid *first, const struct bid *rival)
 {
 	bool backwards = first->backwards != 0 || (rival != NULL && rival->backwards != 0);
-	return strength(first) + (rival == NULL ? 0 : STRENGTHS * (1 + strength(rival))) + backwards * PAIRS;
+	bool take_turns = rival != NULL && (rival->comes_back || (rival->view < first->view && strength(first) >= 2));
+	return strength(first) + (rival == NULL ? 0 : STRENGTHS * (1 + strength(rival))) +
+		(take_turns ? 2 : backwards) * PAIRS;
 }
 
 unsigned danger_rank(unsigned danger)
 {
-	return (danger % STRENGTHS + 1) * (danger % PAIRS / STRENGTHS + 1) * (danger < PAIRS ? 2 : 3);
+	return (danger % STRENGTHS + 1) * (danger % PAIRS / STRENGTHS + 1) *
+		(danger < PAIRS              ? 2
+				: danger < 2 * PAIRS ? 3
+									 : 5);
 }
 
 static bool is_later(const struct bid *bid, const struct bid *first)
 {
-	return bid->instance == first->instance && (bid->view > first->view || (bid->view == first->view && bid > first));
+	uint64_t view = bid->latest > 0 ? bid->latest : bid->view,
+			 first_view = first->latest > 0 ? first->latest : first->view;
+	return bid->instance == first->instance && (view > first_view || (view == first_view && bid > first));
 }
 
 /* A bit for each thing that the validator has done for the bid. */

@@ -1,11 +1,14 @@
 /* How near a run is to two decisions for one instance.
  *
- * A *bid* is one proposal for an instance that most validators have not committed. Its strength is the number of steps that
- * some validator has taken after it in the same view, and greatest if some validator has committed it. Agreement breaks only
- * after a strong bid has got a rival, and the rival has become strong too. The *danger* therefore names the strengths of the
- * strongest bid and of a later one with another value. It also says whether something went *backwards*: an honest validator
- * took a step in a view that it had left or after the same step for a rival, a liar sent several versions, or the bid is no
- * ordinary one, such as a change of members. Nothing of this needs more from a protocol than its messages. */
+ * A *bid* is one proposal for an instance that most validators have not committed. Its *steps* are the kinds of messages that
+ * follow it in the same view, or the votes for its child and grandchild if blocks form a chain. Its strength grows when some
+ * validator takes a further step, and again when a quorum has. It is greatest if an honest validator has committed it.
+ *
+ * Agreement breaks only after a strong bid has got a rival, and the rival has become strong too. The *danger* therefore names
+ * the strengths of the strongest bid and of a later one with another value. It also says whether the two values take turns, or
+ * else whether something went *backwards*: an honest validator took a step in a view that it had left or after the same step
+ * for a rival, a liar sent several versions, or the bid is no ordinary one, such as a change of members. Nothing of this needs
+ * more from a protocol than its messages. */
 #ifndef LAB_EXPLORE_RIVALS_H
 #define LAB_EXPLORE_RIVALS_H
 
@@ -14,33 +17,40 @@
 #include "lab/trace.h"
 
 #define BID_STEPS 3
-#define STRENGTHS (BID_STEPS + 2)
+#define STRENGTHS (2 * BID_STEPS + 1)
 #define PAIRS (STRENGTHS * (STRENGTHS + 1))
-#define DANGERS (2 * PAIRS)
+#define DANGERS (3 * PAIRS)
 #define SEEN_KINDS 8
 #define SEEN_INSTANCES 4
-#define BIDS 16   /* of the lowest instances */
+#define BIDS 16 /* of the lowest instances */
+#define LINKS 256
 #define CLOSED 64 /* the latest instances */
 
 /* Validators are bits. */
 struct bid {
 	uint64_t instance, digest, view;
-	uint64_t said; /* the digest in the proposal's message, which may be that of a block */
+	uint64_t said;   /* the digest in the proposal's message, which may be that of a block */
+	uint64_t latest; /* the view of the latest step for a descendant of that block; 0: there is none */
 	uint64_t takers[BID_STEPS], committers;
 	uint64_t backwards;
 	unsigned kinds[BID_STEPS + 1]; /* of the proposal and of the steps; 0: not yet known */
 	uint32_t proposer;
+	bool comes_back;   /* another value has overtaken this one in between */
+	unsigned strength; /* unless it is committed */
 };
 
-/* Begins as zeros, with the first four members set. */
+/* Begins as zeros, with the first six members set. */
 struct rivals {
 	const struct trace_run *run;
 	uint32_t n_validators;
+	uint32_t quorum; /* all but f */
+	uint64_t liars;
 	uint64_t usual_kinds; /* as in the frame */
 	bool counts_views;
 	struct bid bids[BIDS];
 	uint32_t n_bids;
 	uint64_t step_kinds; /* a bit for each kind that has been a step */
+	bool votes_repeat;   /* the digest of their proposal */
 	struct voter {
 		/* The first one is for messages without an instance, the others are for the latest instances. */
 		struct spoken {
@@ -50,6 +60,10 @@ struct rivals {
 		unsigned handling; /* the kind of message; 0: a timer */
 	} voters[EXPLORE_VALIDATORS_MAX];
 	uint64_t closed[CLOSED]; /* instances plus 1 */
+	unsigned proposal_kind;  /* of the latest bid */
+	struct link {
+		uint64_t block, parent;
+	} links[LINKS]; /* by the block's digest, modulo their number */
 };
 
 /* Who has taken which steps for the two bids with the greatest danger. */

@@ -49,7 +49,8 @@ static const struct param params[] = {
 		.help = "view: all instances of a view are treated alike; instance: each has plans of its own; "
 				"message: each copy is disturbed independently"},
 	{PARAM(INT, "variant", struct fault_chaos, variant), RANGE(0, 1e9), .fallback = "0",
-		.help = "another number gives other decisions with the same seed"},
+		.help =
+			"another number gives other decisions with the same seed; within a thousand, they favour the same kinds"},
 	FAULT_WINDOW(struct fault_chaos),
 	PARAM_END,
 };
@@ -74,7 +75,7 @@ struct plan {
 	uint64_t id;     /* a hash of the view and of n_replans; 0: unused */
 	uint64_t chosen; /* the validators that disturbed steps treat differently */
 	uint64_t cut;    /* they reach only each other */
-	bool hear;       /* they still receive messages */
+	double way;      /* near 0: they still hear the others; near 1: the others still hear them */
 };
 
 struct step {
@@ -87,7 +88,7 @@ struct chaos {
 	struct shaper shaper;
 	const struct fault_chaos *settings;
 	struct world *world;
-	uint64_t salt, everyone;
+	uint64_t salt, habits, everyone;
 	uint64_t n_replans;
 	sim_time view_began_ns, planned_ns, wait_ns;
 	uint64_t seen[PLANS]; /* hashes of views */
@@ -205,7 +206,7 @@ static const struct plan *plan_of(struct chaos *chaos, uint32_t from, unsigned k
 	uint64_t id = mix(view, chaos->n_replans);
 	struct plan *plan = &chaos->plans[id % PLANS];
 	if (plan->id != id) {
-		*plan = (struct plan){.id = id, .chosen = few(chaos, mix(id, ASK_CHOSEN)), .hear = unit(id, ASK_HOW) < .4};
+		*plan = (struct plan){.id = id, .chosen = few(chaos, mix(id, ASK_CHOSEN)), .way = unit(id, ASK_HOW)};
 		plan->cut = unit(id, ASK_WHETHER) < chaos->settings->cuts ? choose_cut(chaos, id, from) : 0;
 		chaos->latest = *plan;
 	}
@@ -311,7 +312,7 @@ static void hide(struct chaos *chaos, uint64_t subject, uint64_t nodes)
 	uint64_t id = mix(subject, ASK_HIDE), both = nodes | hidden_now(chaos);
 	bool adds = nodes != 0 && (uint32_t)__builtin_popcountll(both) <= chaos->world->settings.n_faulty &&
 		unit(id, ASK_WHO_ELSE) < .6;
-	chaos->hidden = (struct plan){.id = id, .cut = adds ? both : nodes, .hear = unit(id, ASK_HOW) < .25};
+	chaos->hidden = (struct plan){.id = id, .cut = adds ? both : nodes, .way = unit(id, ASK_HOW)};
 	chaos->hidden_until_ns = sim_time_add(
 		chaos->world->now, times_or_never(chaos->wait_ns, 1U << mix(id, ASK_WHETHER) % 4));
 }
@@ -360,7 +361,7 @@ static void note_answer(struct chaos *chaos, uint32_t from, uint64_t transaction
 static bool separates(const struct plan *plan, uint32_t from, uint32_t to)
 {
 	bool cut_sends = (plan->cut & bit(from)) != 0, cut_receives = (plan->cut & bit(to)) != 0;
-	return cut_sends != cut_receives && (cut_sends || !plan->hear);
+	return cut_sends != cut_receives && (cut_sends ? plan->way < .88 : plan->way > .3);
 }
 
 static void shape(void *context, struct node *node, uint32_t to, struct message *copy, struct shaping *shaping)
@@ -392,7 +393,7 @@ static void shape(void *context, struct node *node, uint32_t to, struct message 
 	if (!chaos->open) {
 		return;
 	}
-	uint64_t habit = mix(chaos->salt + 1, kind);
+	uint64_t habit = mix(chaos->habits, kind);
 	if (!step->judged && (hidden_now(chaos) & bit(from)) == 0) {
 		consider_hiding(chaos, step, habit, from);
 	}
@@ -465,6 +466,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	chaos->settings = fault;
 	chaos->world = world;
 	chaos->salt = random_u64(&stream);
+	chaos->habits = mix(world->seed, (uint64_t)fault->variant / CHAOS_ALIKE);
 	chaos->everyone = UINT64_MAX >> (64 - world->n_validators);
 	chaos->wait_ns = fault->timeout_ns;
 	for (unsigned kind = MESSAGE_PROTOCOL; kind < KINDS; kind++) {

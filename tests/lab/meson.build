@@ -51,6 +51,7 @@ foreach name : [
   'jobs',
   'kpis',
   'kv',
+  'learning',
   'leaders',
   'liars',
   'members',

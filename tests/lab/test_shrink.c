@@ -37,7 +37,7 @@ TEST(rules_repeat_the_restarts_of_chaos)
 	struct study *study = study_open(FRAME, 3, "raft");
 	struct frame *frame = frame_of(study);
 	for (int i = 0; i < 4; i++) {
-		struct schedule folded = chaotic(frame, i / 2, i % 2), unfolded;
+		struct schedule folded = chaotic(frame, 1 + i / 2, i % 2), unfolded;
 		struct attempt with_chaos, with_rules;
 		attempt_run(&with_chaos, frame, &folded, NULL);
 		assert_true(unfold_chaos(frame, &folded, true, &unfolded));
@@ -55,7 +55,7 @@ TEST(another_variant_of_chaos_gives_few_rules)
 {
 	struct study *study = study_open(FRAME, 4, "{kind: pbft, quorum: 2}");
 	struct frame *frame = frame_of(study);
-	struct schedule schedule = chaotic(frame, 41, .5);
+	struct schedule schedule = chaotic(frame, 909, .5);
 	struct attempt attempt;
 	attempt_run(&attempt, frame, &schedule, NULL);
 	assert_string_equal(attempt.broken, "agreement");

@@ -210,10 +210,10 @@ TEST(chained)
 		{"forged-high", "jolteon", CHAIN_BROKEN, forged_high},
 		{"gap-as-parent", "jolteon", CHAIN_BROKEN, fast_hotstuff},
 		{"quorum-one-less", "monadbft", CHAIN_BROKEN " speculation", two_halves},
-		{"commit-short", "hotstuff", CHAIN_BROKEN, .run = 26},
+		{"commit-short", "hotstuff", CHAIN_BROKEN, .run = 61},
 		{"commit-short", "jolteon", CHAIN_BROKEN, one_certificate},
 		{"commit-short", "monadbft", CHAIN_BROKEN, two_blocks},
-		{"not-proposed-again", "monadbft", CHAIN_BROKEN " speculation", .run = 37},
+		{"not-proposed-again", "monadbft", CHAIN_BROKEN " speculation", .run = 251},
 		{"refusals-short", "monadbft", CHAIN_BROKEN " speculation", late_blocks},
 	};
 	find_bugs(bugs, sizeof(bugs) / sizeof(bugs[0]));

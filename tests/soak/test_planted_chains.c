@@ -54,7 +54,7 @@ TEST(chains)
 		{"gap-as-parent", "streamlet", CHAIN_BROKEN, two_chains},
 		{"epochs-from-0", "gasper", "early", first_epochs},
 		{"gap-as-parent", "gasper", "early", finality_gap},
-		{"votes-repeated", "gasper", CHAIN_BROKEN, .run = 48},
+		{"votes-repeated", "gasper", CHAIN_BROKEN, .run = 4},
 		{"slashed-counted", "gasper", "stalled", two_branches},
 		{"first-seen-kept", "authority", "late", equally_long},
 		{"surround-unnoticed", "gasper", "slashing", .run = 5},

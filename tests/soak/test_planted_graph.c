@@ -84,7 +84,7 @@ TEST(graph)
 {
 	static const struct bug bugs[] = {
 		{"quorum-one-less", "mysticeti", CHAIN_BROKEN, .run = 31},
-		{"commit-short", "mysticeti", CHAIN_BROKEN, .run = 113},
+		{"commit-short", "mysticeti", CHAIN_BROKEN, .run = 17},
 		{"anchor-early", "mysticeti", CHAIN_BROKEN, slow_slots, .settings = ", leaders: 4"},
 		{"commit-short", "bullshark", CHAIN_BROKEN, one_vote},
 		{"both-voted", "bullshark", CHAIN_BROKEN, two_headers},

@@ -25,10 +25,10 @@ TEST(pbft)
 {
 	static const struct bug bugs[] = {
 		{"quorum-one-less", "pbft", "agreement", .run = 37},
-		{"prepared-ignored", "pbft", "agreement", .run = 8},
-		{"null-skipped", "pbft", "agreement total-order", .run = 80},
-		{"watermark-off", "pbft", "agreement total-order", .settings = ", checkpoint_interval: 4", .run = 72},
-		{"reply-cache-dropped", "pbft", "exactly-once", .run = 8},
+		{"prepared-ignored", "pbft", "agreement", .run = 4},
+		{"null-skipped", "pbft", "agreement total-order", .run = 37},
+		{"watermark-off", "pbft", "agreement total-order", .settings = ", checkpoint_interval: 4", .run = 60},
+		{"reply-cache-dropped", "pbft", "exactly-once", .run = 5},
 		{"checkpoint-f", "pbft", "agreement", false_checkpoint, .settings = ", checkpoint_interval: 4"},
 		{"state-on-f", "pbft", "agreement", false_state, .settings = ", checkpoint_interval: 4"},
 	};

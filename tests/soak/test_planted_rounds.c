@@ -143,7 +143,7 @@ TEST(rounds)
 {
 	static const struct bug bugs[] = {
 		{"quorum-one-less", "tendermint", "agreement", .run = 31},
-		{"signer-twice", "tendermint", "agreement", .run = 3},
+		{"signer-twice", "tendermint", "agreement", .run = 0},
 		{"lock-dropped", "tendermint", "agreement", LOCKED},
 		{"lock-released", "tendermint", "agreement", OLD_LOCK},
 		{"prevotes-kept", "tendermint", "stalled", LIVELOCK},
@@ -156,7 +156,7 @@ TEST(rounds)
 		{"old-votes-counted", "qbft", "agreement", late_commits},
 		{"change-unproved", "qbft", "agreement", false_claim},
 		{"vote-forgotten", "qbft", "agreement", AMNESIA("qbft", "commit")},
-		{"ibft-quorum", "qbft", "agreement", .run = 149},
+		{"ibft-quorum", "qbft", "agreement", .run = 45},
 		{"ibft-lock", "qbft", "stalled", TWO_LOCKS},
 		{"forgets", "tendermint", "gossip", gossip},
 	};

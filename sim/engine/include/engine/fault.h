@@ -158,6 +158,7 @@ uint64_t fault_instance_of(const struct message_format *formats, const struct me
 /* How traces begin the cause of what the fault `chaos` does to a message. */
 #define FAULT_BY_CHAOS "by chaos"
 #define FAULT_CHAOS_RESTARTS "chaos: restart" /* of a receiver */
+#define CHAOS_ALIKE 1000                      /* successive variants that disturb the same kinds of messages most */
 
 struct drawing;
 
