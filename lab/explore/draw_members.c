@@ -58,7 +58,8 @@ bool draw_change_at(struct drawing *drawing, sim_time at_ns)
 {
 	if (may_change(drawing)) {
 		uint64_t one = draw_nodes(drawing, 1), some = draw_some_nodes(drawing);
-		draw_change(drawing, at_ns, DRAW_ONE_OF(drawing, uint64_t, one, draw_everyone(drawing) & ~one, some));
+		uint64_t members = DRAW_ONE_OF(drawing, uint64_t, one, draw_everyone(drawing) & ~one, some);
+		draw_change(drawing, at_ns, members != 0 ? members : one);
 	}
 	return may_change(drawing);
 }
