@@ -191,7 +191,7 @@ static void print_summary(const struct explore_request *request, const struct ex
 	if (result->undecided.n > 0) {
 		printf("\nThe limit of events left ");
 		print_runs(&result->undecided);
-		printf(" undecided: the protocol may have stopped in them. The same command with `--show %" PRIu64
+		printf(" undecided: the protocol may have stopped. The same command with `--show %" PRIu64
 			   "` prints the first schedule; run it with a higher `stop.events`.\n",
 			result->undecided.first[0]);
 	} else if (result->n_violations == 0 && result->n_runs > 0) {

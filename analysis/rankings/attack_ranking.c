@@ -459,7 +459,7 @@ static bool write_worst(const struct worst *worst)
 			worst->request->file, worst->points[p], changes, 2, diagnostics);
 		diagnostics_destroy(diagnostics);
 		char *text = scenario_variant_text(variant);
-		fprintf(output.file, "# Of the attacks by %u validators that were tried, this one makes `%s` worst.\n%s",
+		fprintf(output.file, "# Of the attacks tried with %u of the validators, this one makes `%s` worst.\n%s",
 			worst->request->n_liars, worst->request->kpi->name, text);
 		free(text);
 		scenario_close(variant);

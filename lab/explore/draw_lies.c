@@ -69,18 +69,41 @@ static const char *draw_source(struct drawing *drawing, const struct message_fie
 	}
 }
 
+static void put_change(struct drawing *drawing, const struct message_field *field, const char *source)
+{
+	put_setting(
+		drawing, (struct setting){.name = "with", .type = SETTING_CHANGE, .word = field->name, .source = source});
+}
+
 /* The liar claims to know nothing: it keeps only the subject. False: there are no others. */
 static bool put_ignorance(struct drawing *drawing, const struct message_field *const *fields, uint32_t n)
 {
 	uint32_t n_put = 0;
 	for (uint32_t i = 0; i < n && n_put < 6; i++) {
 		if (!is_subject(fields[i]) && fields[i]->type != FIELD_BATCH) {
-			put_setting(drawing,
-				(struct setting){.name = "with", .type = SETTING_CHANGE, .word = fields[i]->name, .source = "none"});
+			put_change(drawing, fields[i], "none");
 			n_put++;
 		}
 	}
 	return n_put > 0;
+}
+
+/* The liar moves the message to the next view or instance, and with it the statement of a script's certificate, which it then
+ * signs alone. `next` does that for a certificate, and 1 for those in a table. False: the message has no such fields. */
+static bool put_move(struct drawing *drawing, const struct message_field *const *fields, uint32_t n)
+{
+	uint64_t subjects = 0, others = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		subjects |= (uint64_t)is_subject(fields[i]) << i;
+		others |= (uint64_t)(fields[i]->type == FIELD_NUMBER) << i;
+	}
+	if (subjects == 0 || others == 0) {
+		return false;
+	}
+	put_change(drawing, fields[draw_bit(drawing, subjects)], "next");
+	const struct message_field *other = fields[draw_bit(drawing, others)];
+	put_change(drawing, other, draw_chance(drawing, .5) ? "next" : "1");
+	return true;
 }
 
 /* A small change of messages of one kind: another round, another value, an earlier certificate. Receivers may get different
@@ -117,14 +140,13 @@ static bool draw_small_change(struct writer *writer)
 	}
 	put_word(drawing, "action", "replace");
 	uint32_t n_changes = draw_chance(drawing, .3) ? 2 : 1;
-	if (draw_chance(drawing, .25) && put_ignorance(drawing, fields, n)) {
+	if (draw_chance(drawing, .25) ? put_ignorance(drawing, fields, n)
+								  : draw_chance(drawing, .25) && put_move(drawing, fields, n)) {
 		n_changes = 0;
 	}
 	for (uint32_t i = n_changes; i > 0; i--) {
 		const struct message_field *field = fields[draw_below(drawing, n)];
-		put_setting(drawing,
-			(struct setting){
-				.name = "with", .type = SETTING_CHANGE, .word = field->name, .source = draw_source(drawing, field)});
+		put_change(drawing, field, draw_source(drawing, field));
 	}
 	put_long_window(writer);
 	return true;
@@ -234,15 +256,15 @@ void draw_early_split(struct writer *writer)
 	draw_split(writer, writer->liars, draw_chance(drawing, .6) ? 0 : from_ns, 0);
 }
 
-/* Attacks that tell groups of receivers different things threaten safety most, and are drawn more often. */
+/* Grave attacks threaten safety most, and are drawn more often. */
 static const struct plugin *some_attack(struct writer *writer)
 {
 	const struct kinds *attacks = &writer->frame->attacks;
-	const struct plugin *kind = NULL;
-	for (int i = 0; i < 3 && (kind == NULL || ((const struct attack *)(const void *)kind)->groups == NULL); i++) {
-		kind = attacks->all[draw_below(&writer->drawing, attacks->n)];
+	uint32_t kind = draw_below(&writer->drawing, attacks->n);
+	for (int i = 0; i < 2 && !attacks->is_grave[kind]; i++) {
+		kind = draw_below(&writer->drawing, attacks->n);
 	}
-	return kind;
+	return attacks->all[kind];
 }
 
 void draw_lie(struct writer *writer)

@@ -52,6 +52,13 @@ static void find_sizes(struct frame *frame)
 	}
 }
 
+static bool is_grave(const struct plugin_value *value)
+{
+	const struct attack *attack = (const void *)value->plugin;
+	return attack->groups != NULL ||
+		(attack->needs != NULL && (attack->needs(value->settings) & NEEDS_CERTIFICATES) != 0);
+}
+
 /* A kind of fault or attack fits if the scenario accepts some of its settings. */
 static void find_kinds(struct frame *frame, const struct registry *registry, struct kinds *kinds)
 {
@@ -68,6 +75,8 @@ static void find_kinds(struct frame *frame, const struct registry *registry, str
 			}
 			struct scenario_file *file = schedule.parts.n == 0 ? NULL : schedule_scenario(&schedule, frame->file);
 			fits = file != NULL;
+			kinds->is_grave[kinds->n] = fits && registry == &attack_registry &&
+				is_grave(&scenario_point(file, 0)->attacks.values[0]);
 			scenario_close(file);
 			schedule_free(&schedule);
 		}
@@ -203,7 +212,7 @@ static bool measure_pace(struct frame *frame, char error[256])
 		bool is_smaller = schedule.n_validators < scenario->n_validators;
 		snprintf(error, 256, "with %u validators and no faults, it is %s: %.120s%s", schedule.n_validators,
 			attempt.verdict == VERDICTS ? "unfit" : verdict_name(attempt.verdict), attempt.reason,
-			is_smaller ? ". If the protocol needs more validators, its `tolerates` must say so" : "");
+			is_smaller ? ". A script that needs more validators must say so in `tolerates`" : "");
 		return false;
 	}
 	sim_time patience_ns = protocol_patience_of(frame->protocol, scenario->protocol.settings).most_ns;

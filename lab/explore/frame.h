@@ -38,6 +38,7 @@ struct frame {
 	uint32_t first_view;       /* 1 if the first messages of a run have a view above 0, otherwise 0 */
 	struct kinds {
 		const struct plugin *all[PLUGINS_MAX];
+		bool is_grave[PLUGINS_MAX]; /* the attack tells receivers different things, or falsifies proofs */
 		uint32_t n;
 	} faults, attacks; /* those that fit */
 };

@@ -364,15 +364,15 @@ static const struct certificate *replacement(struct node *node, const struct cer
 	return signed_alone(node, honest, value == honest->id + 1 ? 1 : 2 * value);
 }
 
-/* Replaces each certificate in these bytes of the body, also within tables: by another one that the liar has seen, or else
- * by a statement that only the liar has signed. */
-static void replace_all(struct node *node, struct message *copy, size_t begin, size_t end, bool by_seen)
+/* Replaces each certificate in these bytes of the body, also within tables: by another one that the liar has seen, if
+ * `which` is 0, or else by a statement that only the liar has signed, with this integer raised. */
+static void replace_all(struct node *node, struct message *copy, size_t begin, size_t end, uint64_t which)
 {
 	char *content = splice(node, copy, 0, 0, 0);
 	for (char *at = content + begin; at < content + end; at += *at == '{' ? 1 : value_skip(at) - at) {
 		if (*at == 'c') {
-			const struct certificate *honest = value_certificate(at), *seen = by_seen ? another(node, honest) : NULL;
-			value_set_certificate(at, seen != NULL ? seen : signed_alone(node, honest, 1 + copy->number % 2));
+			const struct certificate *honest = value_certificate(at), *seen = which == 0 ? another(node, honest) : NULL;
+			value_set_certificate(at, seen != NULL ? seen : signed_alone(node, honest, which));
 		}
 	}
 }
@@ -393,7 +393,7 @@ static void follow_place(struct node *node, struct message *copy, unsigned field
 		}
 		set_place(copy, kind, field, TYPE_IN_BODY, other == NULL ? 0 : other->id + 1);
 	} else if (*value == '{' && place != 0) { /* a rule has set a table to 0, or to another number */
-		replace_all(node, copy, bytes_before(copy, kind, field), bytes_before(copy, kind, field + 1), place == 1);
+		replace_all(node, copy, bytes_before(copy, kind, field), bytes_before(copy, kind, field + 1), place - 1);
 		set_place(copy, kind, field, TYPE_IN_BODY, 0);
 	} else if (field >= kind->n_placed && *value == 'i' && place != (uint64_t)integer_at(value) + 1) {
 		set_integer(node, copy, field, &(lua_Integer){(lua_Integer)(place - 1)});
@@ -421,7 +421,7 @@ void scripted_seal(struct node *node, struct message *copy, void *body)
 static void claim(struct node *node, struct message *copy)
 {
 	if (copy->kind >= MESSAGE_PROTOCOL && copy->body != NULL) {
-		replace_all(node, copy, 0, ((const struct body *)copy->body)->n_bytes, false);
+		replace_all(node, copy, 0, ((const struct body *)copy->body)->n_bytes, 1 + copy->number % 2);
 	}
 }
 

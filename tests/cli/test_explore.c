@@ -216,6 +216,26 @@ TEST(chaos_hides_validators_and_restarts_receivers)
 	expect("$SYNOD run p.yaml", 0, "completed");
 }
 
+TEST(a_single_validator_can_be_searched)
+{
+	write_pbft("");
+	expect("$SYNOD explore p.yaml --set protocol=raft --set validators=1 --runs 100", 0, "Nothing was found");
+}
+
+/* The statement must fit the message, so that a liar has to change both. */
+TEST(a_certificate_whose_signers_are_not_checked_is_found)
+{
+	write_file("unchecked.lua",
+		"tolerates = 'n > 3f'\nroles = {done = 'other'}\n"
+		"function request(t) broadcast('done', t + 1, {signed(self, 'decided', t + 1, t)}) end\n"
+		"function message.done(from, instance, proofs)\n"
+		"  if proofs[1][2] == instance then commit(instance, proofs[1][3]) end\n"
+		"end\n");
+	write_pbft("");
+	expect("$SYNOD explore p.yaml --set protocol=unchecked.lua --runs 200 --no-learning", 1,
+		"[instance = next, proofs = 1]");
+}
+
 TEST(a_story_tells_of_a_liars_further_message)
 {
 	write_file("fooled.lua",

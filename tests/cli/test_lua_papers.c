@@ -84,6 +84,7 @@ TEST(rules_change_certificates_within_tables)
 	expect(NESTED("none"), 0, "new 6");
 	expect(NESTED("0"), 0, "old 7");
 	expect(NESTED("1"), 0, "new 7");
+	expect(NESTED("3"), 0, "new 6"); /* there is no third integer to raise */
 }
 
 /* The client believes the leader, which hides the request from the others. */
