@@ -103,6 +103,19 @@ void tell_of_modules(const char *path, const struct results_header *header)
 	}
 }
 
+/* A result file has only the digests of its scripts and data files, so that its scenario reads the present ones. */
+static void note_changed_input(const char *path, const struct results_header *header, const struct scenario_file *file)
+{
+	int n;
+	const char *changed = header->inputs == NULL ? NULL : inputs_changed(header->inputs, scenario_inputs(file), &n);
+	if (changed != NULL) {
+		fprintf(stderr,
+			"synod: note: %.*s has changed since %s was made, and this command uses the present file: restore it, or run "
+			"the scenario again\n",
+			n, changed, path);
+	}
+}
+
 static struct scenario_file *scenario_of_result(
 	const char *path, const char *const *sets, size_t n_sets, struct diagnostics *diagnostics)
 {
@@ -120,6 +133,8 @@ static struct scenario_file *scenario_of_result(
 		header->scenario, strlen(header->scenario), path, ".", all, old + n_sets, diagnostics);
 	if (file == NULL) {
 		tell_of_modules(path, header);
+	} else {
+		note_changed_input(path, header, file);
 	}
 	results_close(results);
 	return file;

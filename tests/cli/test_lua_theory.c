@@ -44,6 +44,18 @@ TEST(theory_is_a_function_of_the_scenario)
 		"settings differ");
 }
 
+TEST(readers_of_a_result_notice_a_changed_script)
+{
+	write_file("mine.lua", "theory{source = 'me', messages = 15}\n" PROTOCOL);
+	expect(
+		"$SYNOD run s.yaml -q -o e.h5 && $SYNOD stats e.h5 --kpi messages_per_instance --theory 2>&1 | grep -c changed",
+		1, "0\n");
+	write_file("mine.lua", "theory{source = 'me', messages = 16}\n" PROTOCOL);
+	const char *note = "mine.lua has changed since e.h5 was made";
+	expect("$SYNOD stats e.h5 --kpi messages_per_instance --theory --json 2>&1 >/dev/null", 0, note);
+	expect("$SYNOD trace e.h5 2>&1 >/dev/null", 0, note);
+}
+
 TEST(numbers_that_a_script_leaves_out_are_not_zero)
 {
 	write_file("mine.lua", "theory{source = 'me'}\n" PROTOCOL);
