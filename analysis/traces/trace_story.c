@@ -23,8 +23,8 @@ static const double weights[] = {1e9, 1e3, 12, 12, 12, 8, 3, 0, 3, 3};
 struct line {
 	enum topic topic;
 	const char *word, *name; /* "drop"; the kind of message, or "" */
-	sim_time at_ns;
-	uint32_t node; /* the first one */
+	sim_time at_ns, last_ns; /* of the first and the last event that share the line */
+	uint32_t node;           /* the first one */
 	uint64_t view, instance, digest;
 	char nodes[LIST_SIZE], receivers[LIST_SIZE], text[TEXT_SIZE];
 	unsigned n_repeats;
@@ -118,6 +118,7 @@ static void add_line(struct trace_story *story, const struct line *new, uint32_t
 		adds = add_node(story, line->receivers, receiver);
 	}
 	line->n_repeats += !adds;
+	line->last_ns = new->at_ns;
 }
 
 static void add_message(struct trace_story *story, const struct trace_event *event, struct line *line)
@@ -346,11 +347,15 @@ static bool choose_lines(struct trace_story *story)
 
 static void print_line(const struct trace_story *story, const struct line *line, int width, FILE *out)
 {
-	char view[24] = "-";
+	char view[24] = "-", last[24] = "";
+	if (line->last_ns > line->at_ns) {
+		snprintf(last, sizeof(last), "%.3f", (double)line->last_ns / SIM_MS);
+	}
 	if (line->node < story->run.n_validators) {
 		snprintf(view, sizeof(view), "%" PRIu64, line->view);
 	}
-	fprintf(out, "%11.3f  %-*s %5s  %-9s ", (double)line->at_ns / SIM_MS, width, line->nodes, view, line->word);
+	fprintf(
+		out, "%11.3f %9s  %-*s %5s  %-9s ", (double)line->at_ns / SIM_MS, last, width, line->nodes, view, line->word);
 	if (line->name[0] != '\0') {
 		fprintf(out, "%s to %s", line->name, line->receivers);
 	}
@@ -374,7 +379,8 @@ void trace_story_print(struct trace_story *story, const char *prefix, FILE *out)
 	fprintf(out, "%s %s, %u validators (v0 ...), %u client%s%s%s\n", prefix,
 		excerpt(trace_protocol_name(run->scenario)).text, run->n_validators, run->n_clients,
 		run->n_clients == 1 ? "" : "s", story->liars[0] == '\0' ? "" : "; byzantine: ", story->liars);
-	fprintf(out, "%s%11s  %-*s %5s  what\n", prefix, "time (ms)", width, "nodes", trace_view_word(run->protocol));
+	fprintf(out, "%s%11s %9s  %-*s %5s  what\n", prefix, "time (ms)", "last", width, "nodes",
+		trace_view_word(run->protocol));
 	for (const struct line *line = story->lines; line < story->lines + story->n; line++) {
 		if (line->shown) {
 			fputs(prefix, out);

@@ -1,6 +1,7 @@
 /* The story of a run that breaks a protocol: the few lines of its trace that tell most.
  *
- * Equal events at several nodes, copies for several receivers, and repetitions share a line. */
+ * Equal events at several nodes, copies for several receivers, and repetitions share a line, which has the times of the
+ * first and the last of them. */
 #ifndef ANALYSIS_TRACE_STORY_H
 #define ANALYSIS_TRACE_STORY_H
 

@@ -101,6 +101,30 @@ TEST(a_story_tells_the_last_of_many_equal_views)
 	expect("grep -c ' fault .*restart' out.txt", 0, "1\n");
 }
 
+/* Validators 0 and 2 commit 10 ms apart. Validator 1 commits another batch if every status is lost. */
+TEST(a_finding_shows_what_led_to_two_commits)
+{
+	write_file("status.lua",
+		"tolerates = 'f = 0'\n"
+		"local told, asked\n"
+		"function request(t)\n"
+		"  if self == 0 then commit(1); send(2, 'decide') end\n"
+		"  if not asked then set_timer('report', 0.05 - self / 1000); set_timer('decide', 20, t) end\n"
+		"  asked = true\n"
+		"end\n"
+		"function message.decide(from) commit(1) end\n"
+		"function message.status(from, sender, lock) told = true end\n"
+		"function timer.report()\n"
+		"  for i = 1, 30 do log('reason ' .. i) end\n"
+		"  if self ~= 1 then send(1, 'status', self, 1234567890123456789) end\n"
+		"end\n"
+		"function timer.decide(t) commit(1, self == 1 and not told and t or nil); commit(2, t) end\n");
+	write_file("status.yaml",
+		"validators: 6\nprotocol: status.lua\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 1}\n");
+	expect("$SYNOD explore status.yaml --runs 500 --first -j 1 -o status", 1, "agreement broke");
+	expect("tr -s ' ' <status/agreement.yaml", 0, " 10.000 20.000 v0,v2 0 committed");
+}
+
 /* The liar withholds twenty kinds of messages, and then sends one that fails. */
 TEST(withheld_messages_leave_room_for_reasons)
 {
