@@ -49,8 +49,10 @@ static void begin(void *context, const struct trace_run *run)
 
 static void print_instance(const struct trace_text *text, const struct trace_event *event)
 {
-	fprintf(text->out, "%s %" PRIu64 ", %s %" PRIu64, instance_word(&text->run), event->instance,
-		trace_view_word(text->run.protocol), event->view);
+	/* A script does not report the view of a committed block, but only the view that its validator is in. */
+	bool of_validator = text->run.protocol->plugin.from_file != NULL && event->what != TRACE_PROPOSED;
+	fprintf(text->out, "%s %" PRIu64 ", %s%s %" PRIu64, instance_word(&text->run), event->instance,
+		of_validator ? "while in " : "", trace_view_word(text->run.protocol), event->view);
 	if (event->n_transactions == 0) {
 		fprintf(text->out, ": no transactions");
 	} else {
