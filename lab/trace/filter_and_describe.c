@@ -371,6 +371,18 @@ __attribute__((format(printf, 4, 5))) static size_t add(char *out, size_t n, siz
 	return n + (size_t)(added > 0 ? added : 0);
 }
 
+/* The length of `instead` without the last fields that `says` has too. */
+static int without_equal_end(const char *instead, const char *says)
+{
+	size_t length = strlen(instead);
+	int depth = 0; /* of tables */
+	for (size_t i = length, k = strlen(says); i > 0 && k > 0 && instead[i - 1] == says[k - 1]; i--, k--) {
+		depth += (instead[i - 1] == '}') - (instead[i - 1] == '{');
+		length = instead[i - 1] == ',' && depth == 0 ? i - 1 : length;
+	}
+	return (int)length;
+}
+
 void trace_describe_shaping(const struct trace_run *run, const struct trace_event *event, char *out, size_t size)
 {
 	static const struct shaping besides = {0};
@@ -407,6 +419,6 @@ void trace_describe_shaping(const struct trace_run *run, const struct trace_even
 		for (size_t i = 0; says[i] != '\0' && says[i] == instead[i]; i++) {
 			same = says[i] == ' ' && i > 0 && says[i - 1] == ',' ? i + 1 : same;
 		}
-		add(out, n, size, " instead of %s", instead + same);
+		add(out, n, size, " instead of %.*s", without_equal_end(instead + same, says + same), instead + same);
 	}
 }

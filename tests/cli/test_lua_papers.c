@@ -261,6 +261,16 @@ TEST(variables_may_have_the_names_of_calls)
 	expect(RUN("shadow.lua"), 0, "  56\n");
 }
 
+TEST(a_lie_repeats_only_the_changed_field)
+{
+	write_file("fields.lua",
+		"tolerates = 'n > 3f'\nfunction message.m(from, view, x, list) end\n"
+		"function request(t) if self == 3 then send(1, 'm', 1, 2, {3, 4}) end commit(t + 1, t) end\n");
+	expect(TRACE("fields.lua") "--kind lie --set 'faults=[{kind: rule, message: m, from_nodes: [3], "
+							   "action: replace, with: [x = 7]}]'",
+		0, "view 1, x 7, list {1: 3, 2: 4} instead of x 2\n");
+}
+
 TEST(scripts_are_listed_and_named)
 {
 	expect("$SYNOD list certified.lua", 0, "checks");
