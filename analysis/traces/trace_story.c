@@ -13,6 +13,7 @@
 #define KEPT_MAX 1000                 /* later events only repeat lines, or are commits and violations */
 #define TEXT_SIZE 400
 #define LIST_SIZE 120
+#define HASH_DIGITS 16 /* a number with so many digits is taken for a hash */
 
 /* What tells most comes first. Messages to a crashed node are minor, and so are delays unless a rule has chosen the message. */
 enum topic { VIOLATION, CONFLICT, FAULT, LIE, LOSS, REASON, COMMIT, PROPOSAL, LEADER, MINOR };
@@ -360,6 +361,12 @@ static void print_line(const struct trace_story *story, const struct line *line,
 		fprintf(out, "%s to %s", line->name, line->receivers);
 	}
 	for (const char *at = line->text; *at != '\0'; at++) {
+		size_t n_digits = strspn(at, "0123456789");
+		if (line->name[0] != '\0' && n_digits >= HASH_DIGITS) {
+			fprintf(out, "%.6s...", at); /* enough to find it in the trace */
+			at += n_digits - 1;
+			continue;
+		}
 		fputc((unsigned char)*at < ' ' ? ' ' : *at, out); /* the story may be a comment in a scenario */
 	}
 	if (line->n_repeats > 0) {
