@@ -18,7 +18,7 @@
 /* What tells most comes first. Messages to a crashed node are minor, and so are delays unless a rule has chosen the message. */
 enum topic { VIOLATION, CONFLICT, FAULT, LIE, LOSS, REASON, COMMIT, PROPOSAL, LEADER, MINOR };
 static const double weights[] = {1e9, 1e3, 12, 12, 12, 8, 3, 0, 3, 3};
-#define DECISIVE 1.5  /* the weight of reasons that lead to a disputed commit */
+#define DECISIVE 1.5  /* the weight of reasons and losses that lead to a disputed commit */
 #define BACKGROUND .1 /* the weight of normal progress before a disputed instance */
 
 struct line {
@@ -247,11 +247,23 @@ static void mark_disputed(struct trace_story *story)
 	}
 }
 
-/* Is the line a reason in a view in which a disputed batch is committed, or proposed for the last time? */
+/* Was the line's node the first to commit a disputed batch, before this line? */
+static bool follows_own_commit(const struct trace_story *story, const struct line *line)
+{
+	const struct line *other = story->lines;
+	while (other < line && !(other->topic == COMMIT && other->disputed && other->node == line->node)) {
+		other++;
+	}
+	return other < line;
+}
+
+/* Is the line a reason in a view in which a disputed batch is committed, or proposed for the last time? A lost message in
+ * such a view counts too if its sender has committed a disputed batch: it might have prevented the other commit. */
 static bool is_decisive(const struct trace_story *story, const struct line *line)
 {
 	const struct line *end = story->lines + story->n;
-	for (const struct line *other = story->lines; other < end && line->topic == REASON; other++) {
+	bool may_decide = line->topic == REASON || (line->topic == LOSS && follows_own_commit(story, line));
+	for (const struct line *other = story->lines; other < end && may_decide; other++) {
 		if (other->disputed && other->view == line->view && !has_same_batch(other + 1, end, other, other->topic)) {
 			return true;
 		}
@@ -298,7 +310,7 @@ static bool is_similar(const struct line *a, const struct line *b)
 }
 
 /* A line is worth less for each earlier one on its topic, and much less if that one says nearly the same. Different commits of
- * one instance are always told, and the count begins anew at the turning point, `turn`. Decisive reasons are
+ * one instance are always told, and the count begins anew at the turning point, `turn`. Decisive lines are
  * counted apart from the others. */
 static double worth_of(const struct trace_story *story, const struct line *line, const struct line *turn)
 {

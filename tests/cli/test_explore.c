@@ -125,6 +125,7 @@ TEST(a_finding_shows_what_led_to_two_commits)
 	expect("$SYNOD explore status.yaml --runs 500 --first -j 1 -o status", 1, "agreement broke");
 	expect("tr -s ' ' <status/agreement.yaml", 0, " 10.000 20.000 v0,v2 0 committed");
 	expect("cat status/agreement.yaml", 0, "lock 123456...\n");
+	expect("grep ' lost ' status/agreement.yaml", 0, "sender 0,");
 }
 
 /* The liar withholds twenty kinds of messages, and then sends one that fails. */
