@@ -27,11 +27,11 @@ enum {
 	STYLE_MARK, /* by enum space_time_mark_kind */
 	STYLE_LOST = 48,
 	STYLE_LIE,
-	STYLE_RESTART,
+	STYLE_RESTART, /* and the later kinds of marks */
 };
 
 static const char *const mark_names[SPACE_TIME_MARKS] = {
-	"committed", "timeout", "accepted by its client", "crash", "restart"};
+	"committed", "timeout", "accepted by its client", "crash", "restart", "conflicting commit"};
 
 struct pause {
 	double from_s, until_s;
@@ -55,7 +55,7 @@ struct drawing {
 
 static size_t mark_style(size_t kind)
 {
-	return kind == SPACE_TIME_RESTART ? STYLE_RESTART : STYLE_MARK + kind;
+	return kind >= SPACE_TIME_RESTART ? STYLE_RESTART + kind - SPACE_TIME_RESTART : STYLE_MARK + kind;
 }
 
 static double height(const struct drawing *drawing, double line)

@@ -25,6 +25,12 @@ struct lied {
 	uint32_t number, to;
 };
 
+struct commit {
+	sim_time at_ns;
+	uint32_t node;
+	uint64_t instance, digest;
+};
+
 struct sent_list {
 	struct sent *sent;
 	size_t n, capacity;
@@ -67,6 +73,8 @@ struct trace_figure {
 	struct space_time_word *words;
 	struct space_time_fault *faults;
 	size_t faults_capacity;
+	struct commit *commits; /* those with a mark */
+	size_t n_commits, commits_capacity;
 	size_t arrows_capacity, marks_capacity, downs_capacity, leads_capacity, words_capacity;
 	struct space_time figure;
 };
@@ -117,6 +125,7 @@ void trace_figure_destroy(struct trace_figure *trace)
 	free(trace->leads);
 	free(trace->words);
 	free(trace->faults);
+	free(trace->commits);
 	free(trace);
 }
 
@@ -305,6 +314,26 @@ static void add_mark(struct trace_figure *trace, const struct trace_event *event
 	shown(trace, event->at_ns);
 }
 
+static void add_commit(struct trace_figure *trace, const struct trace_event *event)
+{
+	trace->commits = memory_grow(
+		trace->commits, sizeof(*trace->commits), trace->n_commits + 1, &trace->commits_capacity);
+	trace->commits[trace->n_commits++] = (struct commit){event->at_ns, event->node, event->instance, event->digest};
+	add_mark(trace, event, SPACE_TIME_COMMIT);
+}
+
+/* Marks one of the two commits that break agreement, if the figure has it. */
+static void mark_conflict(struct trace_figure *trace, uint32_t node, uint64_t instance, uint64_t digest)
+{
+	for (size_t i = 0; i < trace->n_commits; i++) {
+		const struct commit *commit = &trace->commits[i];
+		if (commit->node == node && commit->instance == instance && commit->digest == digest) {
+			*ADD(trace, marks) = (struct space_time_mark){seconds(commit->at_ns), node, SPACE_TIME_CONFLICT};
+			return;
+		}
+	}
+}
+
 /* Adds a label above a lifeline. Of several labels at one instant, the one with the highest weight stays. */
 static void add_word(
 	struct trace_figure *trace, const struct trace_event *event, const char *before, uint64_t view, int weight)
@@ -421,6 +450,10 @@ static void on_event(void *context, const struct trace_event *event)
 	if (event->what == TRACE_FAULT && strcmp(event->text, "crash") != 0 && strcmp(event->text, "restart") != 0) {
 		befalls(trace, event);
 	}
+	if (event->what == TRACE_VIOLATED && strcmp(event->text, "agreement") == 0) {
+		mark_conflict(trace, event->node, event->instance, event->view); /* `view` is the first digest */
+		mark_conflict(trace, event->peer, event->instance, event->digest);
+	}
 	if (!in_window) {
 		return;
 	}
@@ -458,7 +491,7 @@ static void on_event(void *context, const struct trace_event *event)
 		}
 		break;
 	case TRACE_COMMITTED:
-		add_mark(trace, event, SPACE_TIME_COMMIT);
+		add_commit(trace, event);
 		break;
 	case TRACE_ACCEPTED:
 		add_mark(trace, event, SPACE_TIME_ACCEPTED);

@@ -126,6 +126,7 @@ TEST(a_finding_shows_what_led_to_two_commits)
 	expect("tr -s ' ' <status/agreement.yaml", 0, " 10.000 20.000 v0,v2 0 committed");
 	expect("cat status/agreement.yaml", 0, "lock 123456...\n");
 	expect("grep ' lost ' status/agreement.yaml", 0, "sender 0,");
+	expect("sed -n '/^# conflicting commit/,$p' status/agreement.dat | grep -c '^[-0-9]'", 0, "2\n");
 }
 
 /* The liar withholds twenty kinds of messages, and then sends one that fails. */

@@ -22,6 +22,7 @@ enum space_time_mark_kind {
 	SPACE_TIME_ACCEPTED,
 	SPACE_TIME_CRASH,
 	SPACE_TIME_RESTART,
+	SPACE_TIME_CONFLICT, /* a ring around a commit that breaks agreement */
 	SPACE_TIME_MARKS,
 };
 
