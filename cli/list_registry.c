@@ -157,12 +157,20 @@ static void print_params(const struct param *params, enum keys which, const stru
 /* Prints a protocol's messages with their fields, which traces show and rules match. */
 static void print_messages(const struct protocol *protocol)
 {
+	bool is_script = protocol->plugin.from_file != NULL;
 	printf("\n    messages and their fields\n");
 	for (size_t i = 0; protocol->message_names[i] != NULL; i++) {
 		const struct message_format *format = message_format_of(protocol->messages, MESSAGE_PROTOCOL + (unsigned)i);
 		printf("    %-20s ", protocol->message_names[i]);
+		if (is_script && format != NULL && format->fields == message_no_fields) {
+			printf("added by synod: the disk reports that a write of `stored` is complete\n");
+			continue;
+		}
 		for (size_t k = 0; format != NULL && format->fields[k].name != NULL; k++) {
-			printf("%s%s (%s)", k == 0 ? "" : ", ", format->fields[k].name, field_type_name(&format->fields[k]));
+			printf("%s%s", k == 0 ? "" : ", ", format->fields[k].name);
+			if (!is_script || format->fields[k].type != FIELD_NUMBER) { /* a script's other fields hold any value */
+				printf(" (%s)", field_type_name(&format->fields[k]));
+			}
 		}
 		printf("%s\n", format == NULL ? "not described" : format->fields[0].name == NULL ? "none" : "");
 	}

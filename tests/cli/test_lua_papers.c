@@ -274,7 +274,8 @@ TEST(a_lie_repeats_only_the_changed_field)
 TEST(scripts_are_listed_and_named)
 {
 	expect("$SYNOD list certified.lua", 0, "checks");
-	expect("$SYNOD list counter.lua", 0, "entry                instance (index), tx (number)");
+	expect("$SYNOD list counter.lua", 0, "entry                instance (index), tx\n");
+	expect("$SYNOD list $SOURCE/scenarios/lua/simplex.lua", 0, "written              added by synod");
 	expect("$SYNOD list $SOURCE/scenarios/lua/biweight.lua", 0, "aggregators\n");
 	expect("echo 'x = = 1' >bad.lua; $SYNOD list bad.lua", 2, "bad.lua:1:");
 	expect(TRACE("counter.lua"), 0, "# counter.lua, 4 validators");
