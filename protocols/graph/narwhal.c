@@ -96,6 +96,7 @@ static void abandon_own(struct node *node)
 		request_queue_push(&graph->waiting, node_arena(node), batch->transactions[i]);
 	}
 	graph->n_made--; /* the memory is never reused, since others may hold the block */
+	graph->n_ordered -= graph->n_ordered > graph->n_made; /* a twin's block has counted in its place */
 	graph->round = of(node)->certified_round;
 	graph->id = of(node)->certified_id;
 	of(node)->own = NULL;

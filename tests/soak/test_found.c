@@ -321,6 +321,27 @@ TEST(a_dag_at_rest_fetches_its_last_round)
 	}
 }
 
+/* One twin's block is ordered, and the other twin gives up its own. The memory of its next block was used again too early, so
+ * that nobody could send this block to a validator that lacked it. */
+TEST(a_twin_that_gives_up_a_block_keeps_its_next_one)
+{
+	assert_completes("validators: 4\n"
+					 "protocol: bullshark\n"
+					 "network: {latency: {kind: constant, value: 1 ms}}\n"
+					 "workload: {kind: kv, clients: 2, conflict: 1}\n"
+					 "stop: {items: 4}\n"
+					 "seed: 1\n"
+					 "faults:\n"
+					 "  - {kind: rule, from_nodes: [3], action: restart, until: 300 ms}\n"
+					 "  - {kind: rule, message: blocks, from_nodes: [0], action: restart, until: 300 ms}\n"
+					 "  - {kind: rule, message: fetch, action: restart, until: 300 ms}\n"
+					 "  - {kind: rule, message: vote, view: 4, action: drop, until: 200 ms}\n"
+					 "  - {kind: rule, view: 2, to_nodes: [0], action: drop, until: 300 ms}\n"
+					 "attacks:\n"
+					 "  - {kind: twins, nodes: [0], view: 1, groups: [[1, 2, 3], [0]], until: 300 ms}\n"
+					 "  - {kind: twins, nodes: [0], view: 4, groups: [[0], [1, 3]], until: 300 ms}\n");
+}
+
 /* A long chain is notarized, but not final. A validator that lacked all of it got no answer to its request. */
 TEST(a_long_chain_without_final_blocks_can_be_fetched)
 {
