@@ -8,6 +8,7 @@
  * A scene never changes the protocol's timeouts. It slows the network instead, until a timeout is a few delays, or less than one. */
 #include "draw.h"
 
+#include "protocols/questions.h"
 #include "sim/real.h"
 
 /* Mostly one of the scene's two validators, as a bit. */
@@ -287,10 +288,12 @@ void draw_steps(struct writer *writer, sim_time at_ns)
 void draw_race(struct writer *writer, sim_time at_ns)
 {
 	struct drawing *drawing = &writer->drawing;
+	const struct frame *frame = writer->frame;
+	bool doubles =
+		protocol_patience_of(frame->protocol, scenario_point(frame->file, frame->point)->protocol.settings).doubles;
 	double delay_ns = (double)drawing->delay_ns + 1;
 	double gap_ns = delay_ns * real_pow(4 * (double)drawing->timeout_ns / delay_ns, random_unit(&drawing->stream));
-	for (uint32_t i = 2 + draw_below(drawing, 12); i > 0 && at_ns < drawing->span_ns && !writer->frame->backs_off;
-		 i--) {
+	for (uint32_t i = 2 + draw_below(drawing, 12); i > 0 && at_ns < drawing->span_ns && !doubles; i--) {
 		draw_steps(writer, at_ns);
 		at_ns += draw_time(drawing, gap_ns);
 	}

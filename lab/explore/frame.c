@@ -251,7 +251,6 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 			scenario->network.topology.plugin == topology_registry.plugins[0],
 		.small_changes = scenario->network.gossip.plugin == NULL && protocol->messages != NULL,
 		.beyond = beyond,
-		.backs_off = protocol_patience_of(protocol, scenario->protocol.settings).doubles,
 	};
 	frame->drawing = (struct drawing){.shape = &scenario->shape,
 		.delay_ns = (sim_time)((double)scenario->shape.delay_p999_ns /

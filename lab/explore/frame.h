@@ -27,7 +27,6 @@ struct frame {
 	bool small_changes;     /* liars can change single fields, since the protocol describes its messages */
 	bool own_delays;        /* the network's delays can be replaced */
 	bool beyond;            /* schedules exceed what the protocol tolerates */
-	bool backs_off;         /* timeouts double with each failed view */
 	bool heals;             /* a correct protocol accepts every item once all faults have ended */
 	bool outlasts;          /* it also does so while tolerated validators stay faulty */
 	/* A bit for each of the protocol's first 64 kinds of messages: those of a run without faults, and further ones of a run in
