@@ -86,6 +86,7 @@ inc_workloads = include_directories('workloads/include', 'results/plain')
 inc_attacks = include_directories('attacks/include')
 inc_scenarios = include_directories('scenarios/reader/include', 'results/plain')
 inc_lab = include_directories('lab/include')
+inc_studies = include_directories('studies/include')
 inc_results = include_directories('results/include', 'results/plain', 'base/include') # plain: columns and KPIs, which protocols and workloads bring too
 inc_archive = include_directories('results/archive/include')
 inc_analysis = include_directories('analysis/include')
@@ -101,6 +102,7 @@ subdir('results')
 subdir('scenarios/reader')
 subdir('results/archive')
 subdir('lab')
+subdir('studies')
 subdir('analysis')
 subdir('cli')
 
@@ -147,10 +149,10 @@ exported = cc.get_supported_link_arguments('-Wl,--exclude-libs,libhdf5.a', '-Wl,
 # The program is build/synod; cli/ only lists what it is made of.
 synod = executable('synod', cli_sources,
   include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios,
-    inc_lab, inc_results, inc_archive, inc_analysis, inc_summary, inc_experiments, include_directories('cli')],
+    inc_lab, inc_studies, inc_results, inc_archive, inc_analysis, inc_summary, inc_experiments, include_directories('cli')],
   implicit_include_directories: false,
   c_args: '-DSYNOD_VERSION="@0@"'.format(meson.project_version()),
-  link_with: [libbuiltin, libarchives, libsummary, libexperiments, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
+  link_with: [libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
     libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm],
   export_dynamic: true, # to modules: what public_headers declare

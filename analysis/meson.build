@@ -106,7 +106,7 @@ experiments_sources = files(
 )
 inc_experiments = include_directories('effects', 'rankings', 'traces')
 libexperiments = static_library('experiments', experiments_sources,
-  include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab,
+  include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab, inc_studies,
     inc_analysis],
   implicit_include_directories: false)
 

@@ -1,7 +1,7 @@
 #include "command.h"
 #include "mpi_sweep.h"
 
-#include "lab/bench.h"
+#include "studies/bench.h"
 #include "protocols/protocol.h"
 #include "scenarios/scenario.h"
 

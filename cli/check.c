@@ -1,6 +1,6 @@
 #include "command.h"
 
-#include "lab/stopping_rule.h"
+#include "studies/stopping_rule.h"
 #include "scenarios/scenario.h"
 #include "scenarios/study.h"
 

@@ -2,7 +2,7 @@
 #include "command.h"
 #include "csv_argument.h"
 
-#include "lab/eval.h"
+#include "studies/eval.h"
 #include "sim/script.h"
 
 #include <stdlib.h>

@@ -7,11 +7,11 @@
 #include "shared_search.h"
 #include "trace_story.h"
 
-#include "lab/crash.h"
-#include "lab/explore.h"
+#include "studies/crash.h"
+#include "studies/explore.h"
 #include "base/param_kind.h"
 #include "base/quantity.h"
-#include "lab/worst_case.h"
+#include "studies/worst_case.h"
 
 #include <errno.h>
 #include <inttypes.h>

@@ -6,7 +6,7 @@ synod=$MESON_BUILD_ROOT/synod
 manuals=$MESON_INSTALL_DESTDIR_PREFIX/$1
 new=$(mktemp -d)
 trap 'rm -rf "$new"' EXIT
-sh "$MESON_SOURCE_ROOT/docs/reference.sh" "$synod" "$new"
+sh "$MESON_SOURCE_ROOT/tools/reference.sh" "$synod" "$new"
 
 # Turns Markdown into a manual page.
 page() { # NAME SECTION DESCRIPTION

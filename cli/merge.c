@@ -2,8 +2,8 @@
 #include "base/memory.h"
 #include "command.h"
 
-#include "lab/extend.h"
-#include "lab/run_all.h"
+#include "studies/extend.h"
+#include "studies/run_all.h"
 #include "results/output.h"
 #include "scenarios/scenario.h"
 

@@ -1,12 +1,12 @@
 /* `mpirun -n N synod run ...` and `srun --mpi=pmix synod run ...`: one sweep on N ranks.
  *
- * Each rank starts a worker, a separate process that executes the runs assigned by rank 0 (lab/dispatch.h).
+ * Each rank starts a worker, a separate process that executes the runs assigned by rank 0 (studies/dispatch.h).
  * The rank itself only forwards messages. If a run crashes its worker, the rank starts a new one, and all
  * others continue. */
 #ifndef CLI_MPI_SWEEP_H
 #define CLI_MPI_SWEEP_H
 
-#include "lab/dispatch.h"
+#include "studies/dispatch.h"
 
 /* The processors that this process may use, as set by a batch system or taskset. */
 unsigned processors_allowed(void);

@@ -2,7 +2,7 @@
 #define NEW_DATA_H
 
 #include "command.h"
-#include "lab/new_study.h"
+#include "studies/new_study.h"
 
 /* The options of `synod new` for a table, in the order of enum data_option. */
 #define NEW_DATA_OPTIONS \

@@ -1,7 +1,7 @@
 #include "progress.h"
 
 #include "base/memory.h"
-#include "lab/time_left.h"
+#include "studies/time_left.h"
 
 #include <math.h>
 #include <stdlib.h>

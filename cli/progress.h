@@ -2,7 +2,7 @@
 #ifndef CLI_PROGRESS_H
 #define CLI_PROGRESS_H
 
-#include "lab/run_all.h"
+#include "studies/run_all.h"
 
 struct progress;
 

@@ -8,9 +8,9 @@
 #include "crash_restart.h"
 #include "summary/summary.h"
 
-#include "lab/crash.h"
-#include "lab/extend.h"
-#include "lab/run_all.h"
+#include "studies/crash.h"
+#include "studies/extend.h"
+#include "studies/run_all.h"
 #include "results/output.h"
 #include "scenarios/scenario.h"
 #include "version.h"

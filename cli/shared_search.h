@@ -4,7 +4,7 @@
 #ifndef CLI_SHARED_SEARCH_H
 #define CLI_SHARED_SEARCH_H
 
-#include "lab/shared_batches.h"
+#include "studies/shared_batches.h"
 
 #include <limits.h>
 

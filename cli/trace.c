@@ -5,7 +5,7 @@
 #include "stored_run.h"
 #include "trace_figure.h"
 
-#include "lab/crash.h"
+#include "studies/crash.h"
 #include "lab/run.h"
 #include "results/output.h"
 #include "scenarios/scenario.h"

@@ -6,7 +6,7 @@
 
 #include "base/cleanup.h"
 #include "base/quantity.h"
-#include "lab/crash.h"
+#include "studies/crash.h"
 #include "protocols/protocol.h"
 #include "results/results.h"
 #include "results/verdict.h"

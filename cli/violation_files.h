@@ -2,7 +2,7 @@
 #ifndef CLI_VIOLATION_FILES_H
 #define CLI_VIOLATION_FILES_H
 
-#include "lab/explore.h"
+#include "studies/explore.h"
 
 /* Writes FOLDER/agreement.yaml, .txt and .svg, and says so. `file` is the scenario that was searched. Returns the exit
  * status. */

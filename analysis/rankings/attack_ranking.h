@@ -5,7 +5,7 @@
 #ifndef ANALYSIS_ATTACK_RANKING_H
 #define ANALYSIS_ATTACK_RANKING_H
 
-#include "lab/worst_case.h"
+#include "studies/worst_case.h"
 #include "results/results.h"
 
 struct ranking_request {
@@ -24,7 +24,7 @@ struct ranking_request {
 	/* Runs a scenario file into a result file. It reports its own errors. */
 	bool (*run)(void *context, const char *scenario, const char *result);
 	void *context;
-	struct sharing *sharing; /* ranks and a journal (lab/shared_batches.h); may be NULL */
+	struct sharing *sharing; /* ranks and a journal (studies/shared_batches.h); may be NULL */
 	bool only_searches;      /* another rank prints and writes */
 };
 

@@ -19,7 +19,7 @@
 #define KEY(kind, name, member) PARAM(kind, name, struct scenario, member)
 #define VALIDATORS_MAX 100000
 
-/* `replications.until`, used by lab/sweep/stopping_rule.c. */
+/* `replications.until`, used by studies/sweep/stopping_rule.c. */
 #define TARGET(kind, name, member) PARAM(kind, name, struct precision, member)
 
 static const struct param precision_params[] = {

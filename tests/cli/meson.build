@@ -1,4 +1,39 @@
-foreach name : ['commands', 'worst', 'pack', 'truth_files', 'awkward_names', 'cite', 'versions', 'notes', 'summary', 'bits', 'eval', 'external', 'lua', 'lua_papers', 'answers', 'predictors', 'trace', 'trace_page', 'report', 'effect', 'questions', 'calibrate', 'flaws', 'growth']
+foreach name : [
+  'answers',
+  'awkward_names',
+  'bits',
+  'calibrate',
+  'cite',
+  'commands',
+  'effect',
+  'eval',
+  'explore',
+  'external',
+  'flaws',
+  'growth',
+  'hints',
+  'lua',
+  'lua_limits',
+  'lua_papers',
+  'lua_theory',
+  'new_data',
+  'notes',
+  'oracle_rules',
+  'outputs',
+  'pack',
+  'predictors',
+  'questions',
+  'readings',
+  'repeat',
+  'report',
+  'studies',
+  'summary',
+  'trace',
+  'trace_page',
+  'truth_files',
+  'versions',
+  'worst',
+]
   test('cli/' + name,
     executable('test_cli_' + name, 'test_' + name + '.c', dependencies: [testing, libm]),
     suite: name == 'bits' ? ['cli', 'bits'] : 'cli', timeout: 600, priority: name == 'bits' ? 25 : 0,
@@ -6,23 +41,15 @@ foreach name : ['commands', 'worst', 'pack', 'truth_files', 'awkward_names', 'ci
     env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root(),
       'SHIPPED': meson.project_build_root() / 'shipped'})
 endforeach
-foreach name : ['explore', 'hints', 'repeat', 'outputs', 'studies']
-  test('cli/' + name, executable('test_cli_' + name, 'test_' + name + '.c', dependencies: [testing, libm]),
-    suite: 'cli', timeout: 300, depends: synod, env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root()})
-endforeach
-test('cli/readings', executable('test_cli_readings', 'test_readings.c', dependencies: [testing, libm]),
-  suite: 'cli', timeout: 300, depends: synod, env: {'SYNOD': synod.full_path()})
-test('cli/lua_theory', executable('test_cli_lua_theory', 'test_lua_theory.c', dependencies: [testing, libm]),
-  suite: 'cli', timeout: 120, depends: synod, env: {'SYNOD': synod.full_path()})
 test('cli/columns', find_program('columns.py'), args: [synod, files('earlier/columns')], suite: 'cli',
   timeout: 120)
 
 # The program itself, with runs that die where the test says so.
 planted = executable('synod_planted', 'planted.c', objects: synod.extract_all_objects(recursive: false),
-  include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_lab, inc_results],
+  include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_lab, inc_studies, inc_results],
   implicit_include_directories: false,
   link_args: '-Wl,--wrap=run_one',
-  link_with: [libbuiltin, libarchives, libsummary, libexperiments, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
+  link_with: [libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
     libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm])
 test('cli/crash',
@@ -30,8 +57,6 @@ test('cli/crash',
   suite: 'cli', timeout: 120,
   depends: [synod, planted],
   env: {'SYNOD': synod.full_path(), 'PLANTED': planted.full_path()})
-test('cli/new_data', executable('test_cli_new_data', 'test_new_data.c', dependencies: [testing, libm]),
-  suite: 'cli', timeout: 120, depends: synod, env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root()})
 foreach name : ['shards', 'shared_search']
   test('cli/' + name,
     executable('test_cli_' + name, 'test_' + name + '.c', dependencies: [testing, libm]),
@@ -46,7 +71,3 @@ test('cli/modules',
   depends: [synod] + mpi_module,
   env: {'BUILD': meson.project_build_root(), 'SOURCE': meson.project_source_root()} + (
     mpi.found() ? {'MODULE': mpi_module[0].full_path()} : {}))
-test('cli/lua_limits', executable('test_cli_lua_limits', 'test_lua_limits.c', dependencies: [testing, libm]),
-  suite: 'cli', timeout: 120, depends: synod, env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root()})
-test('cli/oracle_rules', executable('test_cli_oracle_rules', 'test_oracle_rules.c', dependencies: [testing, libm]),
-  suite: 'cli', timeout: 120, depends: synod, env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root()})

@@ -12,7 +12,7 @@ static void expect_of(const char *name, const char *commands)
 {
 	char command[2000];
 	snprintf(command, sizeof(command),
-		"name=%s; scenario=$SOURCE/scenarios/$name.yaml; all=$SOURCE/results/reference/$name.csv; first=$SHIPPED/$name.h5; %s",
+		"name=%s; scenario=$SOURCE/scenarios/$name.yaml; all=$SOURCE/tests/reference/$name.csv; first=$SHIPPED/$name.h5; %s",
 		name, commands);
 	expect(command, 0, NULL);
 }

@@ -49,7 +49,7 @@ TEST(the_demo_computes_its_sentences)
 {
 	write_file("runs.csv",
 		"protocol,verdict_reason,divergence,outage_max_s\nnone,\"a, b\",0.25,0\nraft,c,0,1\nraft,c,0,2\npbft,c,0,7\n");
-	expect("awk -v part=crash -f $SOURCE/docs/demo.awk runs.csv", 0,
+	expect("awk -v part=crash -f $SOURCE/tools/demo.awk runs.csv", 0,
 		"Raft stops for 1.5 s and PBFT for 7.0 s; without a protocol, the validators\n   disagree on 25.0 % ");
 }
 

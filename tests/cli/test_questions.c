@@ -68,15 +68,15 @@ TEST(each_is_answered_in_few_words)
 /* A page of one question, whose sentence is true. Then its number is wrong, and then its direction. */
 TEST(other_seeds_contradict_only_false_sentences)
 {
-	expect("mkdir -p docs scenarios/questions && touch docs/questions.md", 0, NULL);
+	expect("mkdir -p docs tools scenarios/questions && touch docs/questions.md", 0, NULL);
 	write_file("scenarios/questions/01-wait.yaml",
 		"replications: 8\nstop: {items: 10}\nvalidators: 4\nworkload: requests\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\nsweep: {protocol: [raft, pbft]}\n");
-	write_file("docs/answers.sh",
+	write_file("tools/answers.sh",
 		"answers() {\n\tquestion 01-wait 'How long?'\n}\n"
 		"answer_01() {\n\techo \"PBFT takes $(pair 01-wait latency_mean_s ms protocol raft pbft).\"\n}\n");
-	expect("sh $SOURCE/docs/questions.sh $SYNOD && cat docs/questions.md", 0, " more.");
-	const char *const check = "sh $SOURCE/docs/questions.sh $SYNOD --seeds 2";
+	expect("sh $SOURCE/tools/questions.sh $SYNOD && cat docs/questions.md", 0, " more.");
+	const char *const check = "sh $SOURCE/tools/questions.sh $SYNOD --seeds 2";
 	char command[200];
 	snprintf(command, sizeof(command), "%s > said.txt && test ! -s said.txt", check);
 	expect(command, 0, NULL);
@@ -89,18 +89,18 @@ TEST(other_seeds_contradict_only_false_sentences)
 /* Raft answers within 0.1 s on a fast network, but not on a slow one. */
 TEST(an_answer_holds_at_its_neighbours_or_says_where_it_ends)
 {
-	expect("mkdir -p docs scenarios/questions && touch docs/questions.md", 0, NULL);
+	expect("mkdir -p docs tools scenarios/questions && touch docs/questions.md", 0, NULL);
 	write_file("scenarios/questions/02-fast.yaml",
 		"# Neighbours:\n#   with five servers: --set validators=5\n#   on a slow network: --set 'network.latency=50 ms'\n"
 		"stop: {items: 2}\nvalidators: 3\nworkload: requests\nsweep: {protocol: [raft, none]}\n");
-	write_file("docs/answers.sh",
+	write_file("tools/answers.sh",
 		"answers() {\n\tquestion 02-fast 'Fast?'\n}\nanswer_02() {\n\techo \"Yes${END:+, but not $(ends \"$END\")}.\"\n}\n"
 		"holds_02() {\n\tcheck 'Raft is fast' \"$(value 02-fast latency_p50_s protocol raft) < 0.1\"\n}\n");
-	expect("END='with five servers' RESULTS=kept sh $SOURCE/docs/questions.sh $SYNOD", 1,
+	expect("END='with five servers' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD", 1,
 		"02, with five servers: the answer says that it ends here, but all its conclusions hold\n"
 		"02, on a slow network: it is false that Raft is fast (0.2");
 	expect(
-		"END='on a slow network' RESULTS=kept sh $SOURCE/docs/questions.sh $SYNOD >/dev/null && cat docs/questions.md",
+		"END='on a slow network' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD >/dev/null && cat docs/questions.md",
 		0, "Yes, but not on a slow network.\n\n*Also true* with five servers.");
 }
 

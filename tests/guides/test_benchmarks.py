@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests docs/benchmarks.py with a made-up table: test_benchmarks.py SOURCE PROGRAM."""
+"""Tests tools/benchmarks.py with a made-up table: test_benchmarks.py SOURCE PROGRAM."""
 import pathlib
 import subprocess
 import sys
@@ -14,7 +14,7 @@ SCENARIO = "validators: 7\nprotocol: pbft\nnetwork: {latency: 100 ms}\n" \
 
 def compare(folder, rows, status):
     (folder / "table.csv").write_text(HEADING + rows)
-    done = subprocess.run([SOURCE / "docs/benchmarks.py", folder / "table.csv", "--program", PROGRAM.resolve(),
+    done = subprocess.run([SOURCE / "tools/benchmarks.py", folder / "table.csv", "--program", PROGRAM.resolve(),
                            "--requests", "1", "-o", folder / "out"], capture_output=True, text=True)
     assert done.returncode == status, done
     return " ".join((done.stdout + done.stderr).split())

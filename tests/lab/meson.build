@@ -1,6 +1,6 @@
 # What the tests share: it runs scenario texts, and has protocols and applications made for tests.
 lab_tests_study = static_library('lab_tests_study', 'chain.c', 'fakes.c', 'json.c', 'study.c', 'toy.c', 'traced.c',
-  include_directories: [inc_sim, inc_protocols, inc_workloads, inc_scenarios, inc_results, inc_lab],
+  include_directories: [inc_sim, inc_protocols, inc_workloads, inc_scenarios, inc_results, inc_lab, inc_studies],
   implicit_include_directories: false,
   dependencies: [testing])
 
@@ -105,10 +105,10 @@ foreach name : [
   'worst_case',
 ]
   exe = executable('test_lab_' + name, 'test_' + name + '.c',
-    include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab,
-      include_directories('.', '../../lab', '../../workloads', '../../workloads/aggregators', '../../workloads/apps/common')],
+    include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab, inc_studies,
+      include_directories('.', '../../lab', '../../studies', '../../workloads', '../../workloads/aggregators', '../../workloads/apps/common')],
     implicit_include_directories: false,
-    link_with: [lab_tests_study, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libresults],
+    link_with: [lab_tests_study, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libresults],
     dependencies: [testing, all_plugins, gsl, threads, hdf5, xxhash, sleef, yaml, libm])
   # fltrain_learns trains many models: with the soak's. results_page reads docs/.
   test('lab/' + name, exe, suite: name == 'fltrain_learns' ? 'soak' : 'lab', timeout: 300,

@@ -2,7 +2,7 @@
  * is run. */
 #include "study.h"
 
-#include "lab/run_all.h"
+#include "studies/run_all.h"
 
 #include <pthread.h>
 #include <string.h>

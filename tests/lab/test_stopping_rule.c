@@ -1,6 +1,6 @@
 /* Stopping when a KPI is known well enough: at the right replication whatever comes first, and with intervals
  * that hold what they say. */
-#include "lab/stopping_rule.h"
+#include "studies/stopping_rule.h"
 
 #include <math.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 /* Feeds runs of known cost to the estimate. */
 #include "study.h"
 
-#include "lab/time_left.h"
+#include "studies/time_left.h"
 
 #include <math.h>
 

@@ -1,7 +1,7 @@
 /* The search for the worst attack. */
 #include "study.h"
 
-#include "lab/worst_case.h"
+#include "studies/worst_case.h"
 
 #include <math.h>
 

@@ -1,7 +1,7 @@
-# Searches (lab/explore). The tests run as many schedules as fit; `./dev soak` runs more.
-soak_links = [lab_tests_study, libbuiltin, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libresults]
+# Searches (studies/explore). The tests run as many schedules as fit; `./dev soak` runs more.
+soak_links = [lab_tests_study, libbuiltin, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libresults]
 soak_dependencies = [testing, all_plugins, gsl, threads, hdf5, xxhash, sleef, yaml, libm]
-soak_includes = [inc_sim, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab, include_directories('../lab')]
+soak_includes = [inc_sim, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab, inc_studies, include_directories('../lab')]
 test('soak/found',
   executable('test_found', 'test_found.c', 'payments.c',
     include_directories: soak_includes, implicit_include_directories: true,
@@ -26,12 +26,12 @@ test('soak/planted',
   executable('test_planted', 'test_planted.c', 'test_planted_chained.c', 'test_planted_chains.c', 'test_planted_graph.c',
     'test_planted_pbft.c', 'test_planted_raft.c', 'test_planted_rounds.c',
     include_directories: soak_includes, implicit_include_directories: true,
-    link_with: [lab_tests_study, libbuiltin, liblab, libscenarios, libattacks, libworkloads, libprotocols_planted,
+    link_with: [lab_tests_study, libbuiltin, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols_planted,
       libsim_planted, libsim, libresults],
     dependencies: soak_dependencies),
   suite: 'soak', timeout: 600, priority: 20)
 # The program with planted bugs: `synod_planted explore SCENARIO --set protocol.planted=quorum-one-less`.
 executable('synod_planted', objects: synod.extract_all_objects(recursive: false),
-  link_with: [libprotocols_planted, libsim_planted, libbuiltin, libarchives, libsummary, libexperiments, liblab, libscenarios, libattacks, libworkloads, libsim,
+  link_with: [libprotocols_planted, libsim_planted, libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libsim,
     libanalysis, libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, jansson, lua, libm], export_dynamic: true, build_by_default: false)

@@ -3,7 +3,7 @@
 
 #include "study.h"
 
-#include "lab/explore.h"
+#include "studies/explore.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* Finds planted bugs (protocols/planted.h): each by the check that it breaks, while the same run without it breaks
  * nothing. A bug that needs several rare events in a row has an exact schedule. The others are found by a
- * search (lab/explore.h). */
+ * search (studies/explore.h). */
 #ifndef TESTS_SOAK_TEST_PLANTED_H
 #define TESTS_SOAK_TEST_PLANTED_H
 

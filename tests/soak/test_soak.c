@@ -7,7 +7,7 @@
 #include "shipped.h"
 #include "study.h"
 
-#include "lab/explore.h"
+#include "studies/explore.h"
 #include "base/poison.h"
 
 #include "protocols/protocol.h"

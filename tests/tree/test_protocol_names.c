@@ -16,8 +16,8 @@ static struct {
 	bool needed;
 } allowed[] = {
 	{"scenarios/reader/versioned_defaults.c", NULL, "the table of earlier defaults"},
-	{"lab/bench/fixed_cases.c", NULL, "the scenarios of benchmarks"},
-	{"lab/bench/kernels.c", NULL, "the scenario of a benchmark"},
+	{"studies/bench/fixed_cases.c", NULL, "the scenarios of benchmarks"},
+	{"studies/bench/kernels.c", NULL, "the scenario of a benchmark"},
 	{"cli/bench.c", "raft", "the name of a benchmark"},
 	{"workloads/apps/requests.c", "protocol.fast_path = on", "a condition that `synod list` prints"},
 };

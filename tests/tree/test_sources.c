@@ -26,13 +26,14 @@ static const struct {
 	{"results/archive", "base sim scenarios results plain"},
 	{"results", "base"},
 	{"lab", "base tables sim engine protocols workloads attacks scenarios results plain"},
+	{"studies", "base tables sim engine protocols workloads attacks scenarios lab results plain"},
 	{"analysis/summary", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},
 	{"analysis/effects", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},
-	{"analysis/rankings", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},
+	{"analysis/rankings", "base sim engine protocols workloads attacks scenarios lab studies results plain analysis"},
 	{"analysis/traces", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},
 	{"analysis", "base tables results plain"},
 	{"cli",
-		"base tables sim engine protocols workloads attacks scenarios lab results plain archive analysis summary experiments"},
+		"base tables sim engine protocols workloads attacks scenarios lab studies results plain archive analysis summary experiments"},
 };
 
 /* Where public headers lie. */
@@ -48,6 +49,7 @@ static const struct {
 	{"attacks/include", "attacks"},
 	{"scenarios/reader/include", "scenarios"},
 	{"lab/include", "lab"},
+	{"studies/include", "studies"},
 	{"results/archive/include", "archive"},
 	{"results/include", "results"},
 	{"results/plain", "plain"},
@@ -67,6 +69,7 @@ static struct {
 	{"layer", "workloads/include/synod/workload.h", "includes synod/module.h only in a module"},
 	{"layer", "workloads/include/synod/aggregator.h", "includes synod/module.h only in a module"},
 	{"layer", "attacks/include/synod/attack.h", "includes synod/module.h only in a module"},
+	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
 	{.rule = NULL},
 };
 
@@ -245,7 +248,7 @@ TEST(structs_of_the_lab_are_small)
 {
 	for (size_t i = 0; i < tree.n; i++) {
 		const struct source *source = &tree.all[i];
-		if (!source_in(source->path, "lab")) {
+		if (!source_in(source->path, "lab") && !source_in(source->path, "studies")) {
 			continue;
 		}
 		for (const char *at = source->code; (at = strstr(at, "struct ")) != NULL;) {
@@ -266,7 +269,7 @@ TEST(structs_of_the_lab_are_small)
 /* The folders of the laboratory, from the lowest up: a folder calls itself and those before it. lab/ itself stands for
  * the files that lie directly in it. */
 static const char *const lab_folders[] = {
-	"lab/theory", "lab/measure", "lab/watch", "lab/trace", "lab", "lab/sweep", "lab/explore"};
+	"lab/theory", "lab/measure", "lab/watch", "lab/trace", "lab", "studies/sweep", "studies/explore"};
 
 /* The place of a file's folder in lab_folders; their number for all other files. */
 static size_t lab_rank(const char *path)

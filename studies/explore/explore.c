@@ -1,0 +1,436 @@
+/* The search: batches of runs, shared by threads and ranks. A run is a function of its number and of the earlier batches, and
+ * its outcome is plain data. Outcomes are merged in the order of the runs' numbers, whoever has executed them.
+ *
+ * The record of a batch (studies/shared_batches.h) is small, since a journal keeps all records. It has the notable runs, whose
+ * schedules are drawn again from their numbers, and the words of the known states that have changed. */
+#include "studies/explore.h"
+
+#include "attempt.h"
+#include "draw.h"
+#include "shrink.h"
+#include "small_cases.h"
+#include "vary.h"
+
+#include "base/clock.h"
+#include "base/memory.h"
+#include "studies/shared_batches.h"
+
+#include <assert.h>
+#include <math.h>
+#include <stddef.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define FIRST_BATCH 16 /* batches double from here, so that early violations are told early */
+#define CASE_EVERY 8   /* runs, as long as small cases are left */
+
+#define KNOWN_PLAIN offsetof(struct known_states, schedules) /* bytes without pointers */
+
+/* What a run has done, and how it has changed its schedule. */
+struct run_note {
+	uint64_t run;
+	struct attempt attempt;
+	uint64_t n_events, n_parts;
+	bool waits_long;
+	bool kept; /* later runs vary its schedule */
+};
+
+struct outcome {
+	struct run_note note;
+	struct reached reached; /* last, since only its beginning is used */
+};
+
+/* A record goes on with the notes and the changes. */
+struct record_head {
+	uint64_t n_runs, n_notes;
+	double elapsed_s;
+};
+
+struct changed_word {
+	uint32_t at, value;
+};
+
+/* What the runs of a batch depend on. Only `apply` changes it. */
+struct search {
+	const struct explore_request *request;
+	struct explore_result *result;
+	struct frame *frames;
+	struct known_states known;
+	double begun_s; /* earlier by the time of an interrupted search */
+};
+
+struct run_batch {
+	struct search *search;
+	uint64_t first_run;
+	struct outcome outcomes[EXPLORE_BATCH];
+	struct known_states after;
+};
+
+/* The frame whose small case the run tries, and the number of this case. NULL: the run is no small case. */
+static const struct frame *small_case_of(const struct frame *frames, uint64_t run, uint64_t *number)
+{
+	*number = run / CASE_EVERY;
+	for (size_t point = 0; run % CASE_EVERY == CASE_EVERY - 1 && point < scenario_n_points(frames->file); point++) {
+		uint64_t n = small_case_count(&frames[point]);
+		if (*number < n) {
+			return &frames[point];
+		}
+		*number -= n;
+	}
+	return NULL;
+}
+
+static uint32_t schedule_of(const struct search *search, uint64_t run, struct schedule *schedule)
+{
+	uint64_t number;
+	const struct frame *frame = small_case_of(search->frames, run, &number);
+	if (frame != NULL) {
+		small_case_schedule(frame, number, schedule);
+		return STATES;
+	}
+	return vary_schedule(search->frames, &search->known, search->request->seed, run, schedule);
+}
+
+static struct explore_violation *violation_of(const struct explore_result *result, const char *invariant)
+{
+	for (size_t i = 0; i < result->n_violations; i++) {
+		if (strcmp(result->violations[i].invariant, invariant) == 0) {
+			return &result->violations[i];
+		}
+	}
+	return NULL;
+}
+
+/* Confirming a stall takes long. Once `progress` is known to break, runs that reach their limit stay undecided. */
+static void outcome_of(const struct search *search, struct schedule *schedule, struct outcome *outcome)
+{
+	const struct frame *frame = &search->frames[schedule->point];
+	outcome->reached.n = 0;
+	if (search->request->counts || search->request->learns) {
+		const struct trace_sink sink = novelty_sink(&outcome->reached, frame);
+		attempt_run(&outcome->note.attempt, frame, schedule, &sink);
+		free(sink.context);
+	} else {
+		attempt_run(&outcome->note.attempt, frame, schedule, NULL);
+	}
+	if (outcome->note.attempt.verdict != VERDICT_LIMIT || violation_of(search->result, "progress") == NULL) {
+		attempt_confirm(&outcome->note.attempt, frame, schedule);
+	}
+}
+
+static size_t execute(void *context, size_t i, bool *is_last)
+{
+	struct run_batch *batch = context;
+	struct outcome *outcome = &batch->outcomes[i];
+	struct schedule schedule;
+	outcome->reached.origin = schedule_of(batch->search, batch->first_run + i, &schedule);
+	outcome_of(batch->search, &schedule, outcome);
+	outcome->note.run = batch->first_run + i;
+	outcome->note.n_events = schedule.n_events;
+	outcome->note.n_parts = schedule.parts.n;
+	outcome->note.waits_long = schedule.waits_long;
+	schedule_free(&schedule);
+	*is_last = batch->search->request->first && outcome->note.attempt.broken[0] != '\0';
+	return offsetof(struct outcome, reached.all) + outcome->reached.n * sizeof(*outcome->reached.all);
+}
+
+static bool is_notable(const struct run_note *note)
+{
+	const struct attempt *attempt = &note->attempt;
+	return note->kept || attempt->at_known_limit || attempt->broken[0] != '\0' || attempt_undecided(attempt);
+}
+
+static void write_changes(const struct known_states *before, const struct known_states *after, FILE *record)
+{
+	const char *old = (const char *)before, *new = (const char *)after;
+	for (uint32_t block = 0, end; block < KNOWN_PLAIN; block = end) {
+		end = block + 128 < KNOWN_PLAIN ? block + 128 : KNOWN_PLAIN;
+		bool differs = memcmp(old + block, new + block, end - block) != 0;
+		for (struct changed_word word = {block}; differs && word.at < end; word.at += sizeof(word.value)) {
+			memcpy(&word.value, new + word.at, sizeof(word.value));
+			if (memcmp(old + word.at, &word.value, sizeof(word.value)) != 0) {
+				fwrite(&word, sizeof(word), 1, record);
+			}
+		}
+	}
+}
+
+/* Adds the runs to a copy of the known states, with empty schedules in place of theirs. */
+static void condense(void *context, size_t n, FILE *record)
+{
+	struct run_batch *batch = context;
+	const struct search *search = batch->search;
+	struct known_states *after = &batch->after;
+	static const struct schedule empty;
+	struct record_head head = {.elapsed_s = clock_s(CLOCK_MONOTONIC) - search->begun_s};
+	*after = search->known;
+	after->schedules = NULL;
+	after->capacity = 0;
+	for (bool ends = false; head.n_runs < n && !ends; head.n_runs++) {
+		struct outcome *outcome = &batch->outcomes[head.n_runs];
+		size_t n_before = after->n_schedules;
+		known_add(after, &outcome->reached, search->request->learns ? &empty : NULL);
+		outcome->note.kept = after->n_schedules > n_before;
+		head.n_notes += is_notable(&outcome->note);
+		ends = search->request->first && outcome->note.attempt.broken[0] != '\0';
+	}
+	free(after->schedules);
+	known_age(after, batch->first_run + head.n_runs);
+	fwrite(&head, sizeof(head), 1, record);
+	for (size_t i = 0; i < head.n_runs; i++) {
+		if (is_notable(&batch->outcomes[i].note)) {
+			fwrite(&batch->outcomes[i].note, sizeof(struct run_note), 1, record);
+		}
+	}
+	write_changes(&search->known, after, record);
+}
+
+static void tell(const struct search *search, struct explore_violation *violation, const struct schedule *schedule,
+	const struct attempt *attempt)
+{
+	free(violation->scenario);
+	violation->scenario = schedule_text(schedule, search->frames->file);
+	memcpy(violation->reason, attempt->reason, sizeof(violation->reason));
+	if (search->request->found != NULL) {
+		search->request->found(search->request->context, violation);
+	}
+}
+
+/* Tells the caller at once, and again when the schedule is small. */
+static struct explore_violation *add_violation(
+	struct search *search, struct schedule *schedule, struct attempt attempt, uint64_t run)
+{
+	struct explore_result *result = search->result;
+	result->violations = memory_resize(result->violations, ++result->n_violations * sizeof(*result->violations));
+	struct explore_violation *violation = &result->violations[result->n_violations - 1];
+	*violation = (struct explore_violation){.first_run = run};
+	memcpy(violation->invariant, attempt.broken, sizeof(attempt.broken));
+	tell(search, violation, schedule, &attempt);
+	if (!search->request->whole) {
+		violation->minimal = shrink(&search->frames[schedule->point], schedule, &attempt);
+		violation->shrunk = true;
+		tell(search, violation, schedule, &attempt);
+	}
+	return violation;
+}
+
+static void count_run(struct explore_runs *runs, uint64_t run)
+{
+	if (runs->n < EXPLORE_NAMED) {
+		runs->first[runs->n] = run;
+	}
+	runs->n++;
+}
+
+/* Runs come in the order of their numbers. */
+static void merge(struct search *search, struct schedule *schedule, const struct run_note *note)
+{
+	const struct attempt *attempt = &note->attempt;
+	struct explore_result *result = search->result;
+	struct known_states *known = &search->known;
+	uint64_t run = note->run;
+	if (note->kept) {
+		known->schedules = memory_grow(
+			known->schedules, sizeof(*known->schedules), known->n_schedules + 1, &known->capacity);
+		known->schedules[known->n_schedules++] = schedule_copy(schedule);
+	}
+	if (attempt->at_known_limit) {
+		count_run(&result->at_known_limit, run);
+		result->known_limit = search->frames[schedule->point].traits.known_limit;
+	} else if (attempt_undecided(attempt)) {
+		count_run(&result->undecided, run);
+	} else if (attempt->broken[0] != '\0') {
+		struct explore_violation *violation = violation_of(result, attempt->broken);
+		violation = violation != NULL ? violation : add_violation(search, schedule, *attempt, run);
+		violation->n_runs++;
+	}
+}
+
+/* The schedule as the run has left it. */
+static void schedule_again(const struct search *search, const struct run_note *note, struct schedule *schedule)
+{
+	schedule_of(search, note->run, schedule);
+	if (schedule->parts.n != note->n_parts) {
+		scenario_close(attempt_fit(&search->frames[schedule->point], schedule));
+	}
+	assert(schedule->parts.n == note->n_parts);
+	schedule->n_events = note->n_events;
+	schedule->waits_long = note->waits_long;
+}
+
+static void apply(struct search *search, uint64_t first_run, const void *record, size_t n_bytes)
+{
+	const struct record_head *head = record;
+	const struct run_note *notes = (const void *)(head + 1);
+	struct explore_result *result = search->result;
+	struct schedule *schedules = memory_zeroed(head->n_notes, sizeof(*schedules));
+	for (size_t i = 0; i < head->n_notes; i++) {
+		schedule_again(search, &notes[i], &schedules[i]);
+	}
+	const void *end = (const char *)record + n_bytes;
+	for (const struct changed_word *word = (const void *)(notes + head->n_notes); word != end; word++) {
+		assert(word->at < KNOWN_PLAIN);
+		memcpy((char *)&search->known + word->at, &word->value, sizeof(word->value));
+	}
+	for (uint64_t i = 0, number; i < head->n_runs; i++) {
+		result->n_cases_tried += small_case_of(search->frames, first_run + i, &number) != NULL;
+	}
+	result->n_runs += head->n_runs;
+	result->n_states = search->known.n;
+	search->begun_s = fmin(search->begun_s, clock_s(CLOCK_MONOTONIC) - head->elapsed_s);
+	for (size_t i = 0; i < head->n_notes; i++) {
+		merge(search, &schedules[i], &notes[i]);
+		schedule_free(&schedules[i]);
+	}
+	free(schedules);
+	known_forget(&search->known);
+}
+
+/* The sizes of batches depend only on the numbers of their runs. */
+static uint64_t batch_size(uint64_t first_run)
+{
+	if (first_run < FIRST_BATCH) {
+		return FIRST_BATCH - first_run;
+	}
+	return first_run < EXPLORE_BATCH ? first_run : EXPLORE_BATCH;
+}
+
+/* False: another rank has ended the search. */
+static bool run_batch(struct search *search, struct run_batch *batch, size_t n)
+{
+	const struct explore_request *request = search->request;
+	batch->search = search;
+	batch->first_run = request->first_run + search->result->n_runs;
+	const struct shared_batch shared = {.context = batch,
+		.first_run = batch->first_run,
+		.n_runs = n,
+		.n_threads = request->n_threads,
+		.outcomes = batch->outcomes,
+		.outcome_size = sizeof(struct outcome),
+		.interrupted = request->interrupted,
+		.execute = execute,
+		.condense = condense};
+	size_t n_bytes;
+	void *record = shared_batch_run(request->sharing, &shared, &n_bytes);
+	if (record == NULL) {
+		return false;
+	}
+	apply(search, batch->first_run, record, n_bytes);
+	free(record);
+	return true;
+}
+
+static bool goes_on(const struct explore_request *request, struct explore_result *result, double begun_s)
+{
+	struct explore_progress now = {result->n_runs, result->n_states, 0, clock_s(CLOCK_MONOTONIC) - begun_s};
+	for (size_t i = 0; i < result->n_violations; i++) {
+		now.n_violations += result->violations[i].n_runs;
+	}
+	result->elapsed_s = now.elapsed_s;
+	if (request->progress != NULL && now.n_runs > 0) {
+		request->progress(request->context, &now);
+	}
+	return (request->for_s == 0 || now.n_runs == 0 || now.elapsed_s < request->for_s) &&
+		!(request->first && result->n_violations > 0);
+}
+
+static uint32_t larger(uint32_t a, uint32_t b)
+{
+	return a > b ? a : b;
+}
+
+/* Tells what the search tries, over all points. */
+static void describe(const struct frame *frames, struct explore_result *result)
+{
+	result->n_validators_min = UINT32_MAX;
+	result->protocol = frames->protocol->plugin.name;
+	for (size_t point = 0; point < scenario_n_points(frames->file); point++) {
+		const struct frame *frame = &frames[point];
+		uint32_t least = frame->sizes[0], most = frame->sizes[frame->n_sizes - 1];
+		result->n_validators_min = least < result->n_validators_min ? least : result->n_validators_min;
+		result->n_validators_max = larger(most, result->n_validators_max);
+		result->n_faulty_max = larger(frame_n_liars(frame, most), result->n_faulty_max);
+		result->n_staying_max = larger(frame->outlasts ? frame->n_faulty[most] : 0, result->n_staying_max);
+		result->n_attacks = larger(frame->attacks.n, result->n_attacks);
+		result->n_case_views = larger(small_case_views(frame), result->n_case_views);
+		result->n_cases += small_case_count(frame);
+		result->heals |= frame->heals;
+		result->changes_fields |= frame->small_changes;
+		if (strcmp(frame->protocol->plugin.name, frames->protocol->plugin.name) != 0) {
+			result->protocol = "several protocols";
+		}
+	}
+}
+
+/* NULL: no part of the schedule fits. */
+static char *text_of_run(const struct search *search, uint64_t run)
+{
+	struct schedule schedule;
+	schedule_of(search, run, &schedule);
+	scenario_close(attempt_fit(&search->frames[schedule.point], &schedule));
+	char *text = schedule_text(&schedule, search->frames->file);
+	schedule_free(&schedule);
+	return text;
+}
+
+bool explore(const struct explore_request *request, struct explore_result *result, char error[256])
+{
+	double begun_s = clock_s(CLOCK_MONOTONIC);
+	*result = (struct explore_result){0};
+	struct frame *frames = frames_create(request->file, request->beyond, error);
+	if (frames == NULL) {
+		return false;
+	}
+	for (size_t point = 0; point < scenario_n_points(request->file); point++) {
+		frames[point].interrupted = request->interrupted;
+	}
+	describe(frames, result);
+	struct search *search = memory_zeroed(1, sizeof(*search));
+	struct run_batch *batch = memory_zeroed(1, sizeof(*batch));
+	search->request = request;
+	search->result = result;
+	search->frames = frames;
+	search->begun_s = begun_s;
+	while (goes_on(request, result, search->begun_s) && !frame_is_interrupted(frames) &&
+		result->n_runs < request->n_runs) {
+		uint64_t left = request->n_runs - result->n_runs, n = batch_size(request->first_run + result->n_runs);
+		if (request->shows && (left <= n || !request->learns)) { /* the run depends only on earlier batches */
+			result->shown = text_of_run(search, request->first_run + request->n_runs - 1);
+			break;
+		}
+		if (!run_batch(search, batch, (size_t)(left < n ? left : n))) {
+			break;
+		}
+	}
+	free(batch);
+	known_free(&search->known);
+	free(search);
+	free(frames);
+	return true;
+}
+
+bool explore_scenarios(const struct explore_request *request, char **texts, char error[256])
+{
+	struct frame *frames = frames_create(request->file, request->beyond, error);
+	if (frames == NULL) {
+		return false;
+	}
+	struct search *search = memory_zeroed(1, sizeof(*search));
+	search->request = request;
+	search->frames = frames;
+	for (uint64_t i = 0; i < request->n_runs; i++) {
+		texts[i] = text_of_run(search, request->first_run + i);
+	}
+	free(search);
+	free(frames);
+	return true;
+}
+
+void explore_result_free(struct explore_result *result)
+{
+	for (size_t i = 0; i < result->n_violations; i++) {
+		free(result->violations[i].scenario);
+	}
+	free(result->violations);
+	free(result->shown);
+}

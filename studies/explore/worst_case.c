@@ -1,0 +1,683 @@
+/* Searches the attack that makes a KPI worst, by successive halving. */
+#include "studies/worst_case.h"
+
+#include "attack_space.h"
+#include "attacks/choose.h"
+#include "workloads/items.h"
+
+#include "base/memory.h"
+#include "studies/shared_batches.h"
+#include "protocols/protocol.h"
+#include "scenarios/plugin_settings.h"
+#include "sim/random.h"
+#include "workloads/models.h"
+
+#include <assert.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+#include <xxhash.h>
+
+#define FIRST_ROUND .3 /* its share of the runs; the later rounds have equal shares of the rest */
+#define BATCH 512      /* runs; an interrupted search repeats at most so many */
+#define ENTRANTS_MIN 8
+#define KINDS_CHANGED 6 /* so many of the worst kinds get changed copies, even if they are behind */
+#define HANDICAP .01    /* share of its effect that a second attack or a time window must add */
+#define PAIRS .15       /* share of changed attacks that get a second one beside them */
+#define PLANNED 12      /* a round has one turn of planned changes for so many entrants */
+
+/* The runs of each attack in each round, if the round has enough for ENTRANTS_MIN attacks. */
+static const unsigned replications[] = {1, 2, 2, 3, 4, 6, 10, 16};
+#define ROUNDS (sizeof(replications) / sizeof(replications[0]))
+
+struct entrant {
+	struct attack_choice choice;
+	double harm;   /* the mean of the KPI, larger for worse; -INFINITY: undefined, or as without the attack */
+	size_t number; /* in its round */
+};
+
+/* The entrants of a round, which all differ. */
+struct field {
+	struct entrant *entrants;
+	size_t n, n_wanted;
+	uint64_t *seen; /* n_wanted words, with a bit set for the hash of each text */
+};
+
+/* The worst attack of each kind, in the order in which the kinds left the search, last first. */
+struct kinds {
+	struct entrant worst[WORST_ATTACKS_MAX];
+	size_t n;
+};
+
+struct search {
+	const struct worst_case_request *request;
+	struct worst_case *result;
+	struct attack_space space;
+	struct scenario_file *bare; /* the scenario without an attack, for the schemas */
+	struct run_schemas schemas;
+	size_t kpi;
+	double sign; /* 1: a large KPI is worse */
+	struct random_stream stream;
+	uint64_t n_runs;
+	size_t n_turns; /* of planned changes */
+	char *honest;   /* the scenario's `attacks` without a lie */
+	bool any_value; /* some run had a value of the KPI */
+};
+
+struct outcome {
+	double value;    /* of the KPI; NaN: it is undefined, or the run failed */
+	int ending;      /* enum worst_ending; WORST_ENDINGS: another one */
+	char error[256]; /* of WORST_FAILED */
+};
+
+/* Runs that threads and ranks share, batch by batch. */
+struct round {
+	struct search *search;
+	char *const *attacks;
+	size_t n_attacks;
+	uint64_t n_replications, seed;
+	struct outcome *outcomes; /* by attack and replication */
+	struct model_cache *models;
+	size_t first; /* of the current batch */
+};
+
+/* The scenario with this attack. NULL: it does not fit. */
+static struct scenario_file *attacked(const struct worst_case_request *request, const char *attacks, uint64_t seed)
+{
+	char number[32];
+	snprintf(number, sizeof(number), "%llu", (unsigned long long)seed);
+	const struct scenario_change changes[] = {
+		{"attacks", attacks}, {"seed", number}, {"replications", NULL}, {"record", NULL}};
+	struct diagnostics *diagnostics = diagnostics_create();
+	struct scenario_file *file = scenario_variant(
+		request->file, request->point, changes, sizeof(changes) / sizeof(changes[0]), diagnostics);
+	diagnostics_destroy(diagnostics);
+	return file;
+}
+
+/* Runs the scenario with this attack. */
+static struct outcome run_once(const struct round *round, const char *attacks, uint64_t replication, size_t kpi)
+{
+	const struct search *search = round->search;
+	struct outcome outcome = {.value = NAN, .ending = WORST_ENDINGS};
+	struct scenario_file *file = attacked(search->request, attacks, round->seed);
+	if (file == NULL) {
+		return outcome;
+	}
+	struct run_request request = {.file = file,
+		.schemas = &search->schemas,
+		.replication = replication,
+		.memory = {memory_of_machine(), search->request->n_threads},
+		.models = round->models};
+	struct run_blocks blocks = {0};
+	struct run_summary summary;
+	if (run_one(&request, &blocks, &summary, outcome.error)) {
+		outcome.value = summary.kpis[kpi];
+		outcome.ending = summary.verdict == VERDICT_STALLED ? WORST_STALLED
+			: summary.verdict == VERDICT_UNSAFE             ? WORST_UNSAFE
+															: WORST_ENDINGS;
+	} else {
+		outcome.ending = WORST_FAILED;
+	}
+	run_blocks_finish(&blocks);
+	scenario_close(file);
+	return outcome;
+}
+
+/* A KPI of one run before the search. */
+static double first_value(struct search *search, const char *attacks, size_t kpi)
+{
+	const struct round round = {.search = search, .seed = 1};
+	return run_once(&round, attacks, 0, kpi).value;
+}
+
+static _Thread_local const char *running; /* for the crash handler */
+
+const char *worst_case_running(void)
+{
+	return running;
+}
+
+static size_t execute(void *context, size_t in_batch, bool *is_last)
+{
+	struct round *round = context;
+	size_t i = round->first + in_batch;
+	running = round->attacks[i / round->n_replications];
+	round->outcomes[i] = run_once(round, running, i % round->n_replications, round->search->kpi);
+	return sizeof(struct outcome);
+}
+
+static void condense(void *context, size_t n, FILE *record)
+{
+	const struct round *round = context;
+	fwrite(&round->outcomes[round->first], sizeof(struct outcome), n, record);
+}
+
+static void show_progress(void *context, size_t n_begun)
+{
+	const struct round *round = context;
+	const struct worst_case_request *request = round->search->request;
+	request->progress(request->context, round->search->n_runs + round->first + n_begun);
+}
+
+/* Runs are numbered through all rounds. */
+static void run_batches(struct round *round)
+{
+	const struct worst_case_request *request = round->search->request;
+	size_t n = round->n_attacks * round->n_replications;
+	for (; round->first < n; round->first += BATCH) {
+		const struct shared_batch batch = {.context = round,
+			.first_run = round->search->n_runs + round->first,
+			.n_runs = n - round->first < BATCH ? n - round->first : BATCH,
+			.n_threads = request->n_threads,
+			.outcomes = &round->outcomes[round->first],
+			.outcome_size = sizeof(struct outcome),
+			.execute = execute,
+			.condense = condense,
+			.progress = show_progress};
+		size_t n_bytes;
+		void *record = shared_batch_run(request->sharing, &batch, &n_bytes);
+		assert(record != NULL); /* all ranks end at the same run */
+		assert(n_bytes == batch.n_runs * batch.outcome_size);
+		memcpy(batch.outcomes, record, n_bytes);
+		free(record);
+	}
+}
+
+static char *text_of(const struct search *search, const struct attack_choice *choice)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *out = must(open_memstream(&text, &size));
+	attack_choice_text(&search->space, choice, out);
+	fclose(out);
+	return must(text);
+}
+
+/* The mean KPI of an attack; NaN: undefined. */
+static double mean_of(const struct round *round, size_t attack)
+{
+	double sum = 0, n_defined = 0;
+	for (uint64_t r = 0; r < round->n_replications; r++) {
+		double value = round->outcomes[attack * round->n_replications + r].value;
+		sum += isnan(value) ? 0 : value;
+		n_defined += !isnan(value);
+	}
+	return sum / n_defined;
+}
+
+/* Keeps the first attack that ends a run in each way. The runs of honest validators are the last ones of the round. */
+static void note_endings(const struct round *round)
+{
+	struct worst_case *result = round->search->result;
+	size_t n_runs = round->n_attacks * round->n_replications;
+	bool anyway[WORST_ENDINGS + 1] = {[WORST_ENDINGS] = true};
+	for (size_t i = n_runs - round->n_replications; i < n_runs; i++) {
+		anyway[round->outcomes[i].ending] = true;
+	}
+	for (size_t i = 0; i < n_runs; i++) {
+		const struct outcome *outcome = &round->outcomes[i];
+		if (!anyway[outcome->ending] && result->endings[outcome->ending] == NULL) {
+			result->endings[outcome->ending] = memory_copy_text(round->attacks[i / round->n_replications]);
+			if (outcome->ending == WORST_FAILED) {
+				snprintf(result->error, sizeof(result->error), "%s", outcome->error);
+			}
+		}
+	}
+}
+
+/* Runs each attack, and honest validators, with the same random numbers. Writes the mean harm. */
+static void run_round(struct search *search, struct entrant *entrants, size_t n, uint64_t n_replications, uint64_t seed)
+{
+	char **attacks = memory_zeroed(n + 1, sizeof(*attacks));
+	struct round round = {.search = search,
+		.attacks = attacks,
+		.n_attacks = n + 1,
+		.n_replications = n_replications,
+		.seed = seed,
+		.outcomes = memory_zeroed((n + 1) * n_replications, sizeof(struct outcome)),
+		.models = model_cache_create(MODEL_CACHE_BYTES)};
+	for (size_t i = 0; i < n; i++) {
+		attacks[i] = text_of(search, &entrants[i].choice);
+	}
+	attacks[n] = search->honest;
+	run_batches(&round);
+	note_endings(&round);
+	for (size_t i = 0; i < n; i++) {
+		double mean = mean_of(&round, i);
+		bool changes = !isnan(mean) && mean != mean_of(&round, n);
+		const struct attack_choice *choice = &entrants[i].choice;
+		double extras = (double)choice->n - 1 + (choice->from > 0 || choice->until < 1);
+		double handicap = HANDICAP * extras * fmax(fabs(mean - mean_of(&round, n)), 0);
+		entrants[i].harm = changes ? search->sign * mean - handicap : -INFINITY;
+		search->any_value |= !isnan(mean);
+		free(attacks[i]);
+	}
+	search->n_runs += (n + 1) * n_replications;
+	search->request->progress(search->request->context, search->n_runs);
+	model_cache_destroy(round.models);
+	free(round.outcomes);
+	free(attacks);
+}
+
+static int worst_first(const void *a, const void *b)
+{
+	const struct entrant *x = a, *y = b;
+	if (x->harm != y->harm) {
+		return x->harm < y->harm ? 1 : -1;
+	}
+	return (x->number > y->number) - (x->number < y->number);
+}
+
+/* Puts the kinds of a round, whose entrants are in order, before those of earlier rounds. */
+static void keep_kinds(struct kinds *kinds, const struct entrant *entrants, size_t n)
+{
+	struct kinds all = {.n = 0};
+	for (size_t i = 0; i < n + kinds->n && all.n < WORST_ATTACKS_MAX; i++) {
+		const struct entrant *next = i < n ? &entrants[i] : &kinds->worst[i - n];
+		bool known = next->choice.n > 1 && i > 0 &&
+			i < n; /* of pairs, only the worst attack of a round is interesting */
+		for (size_t k = 0; k < all.n && !known; k++) {
+			known = attack_choice_alike(&all.worst[k].choice, &next->choice);
+		}
+		if (!known) {
+			all.worst[all.n++] = *next;
+		}
+	}
+	*kinds = all;
+}
+
+static struct field field_make(size_t n_wanted)
+{
+	return (struct field){.entrants = memory_zeroed(n_wanted, sizeof(struct entrant)),
+		.n_wanted = n_wanted,
+		.seen = memory_zeroed(n_wanted, sizeof(uint64_t))};
+}
+
+static void field_finish(struct field *field)
+{
+	free(field->entrants);
+	free(field->seen);
+}
+
+/* Adds the attack, unless the field is full or has it. */
+static void enter(const struct search *search, struct field *field, const struct attack_choice *choice)
+{
+	char *text = text_of(search, choice);
+	uint64_t hash = XXH3_64bits(text, strlen(text));
+	uint64_t *word = &field->seen[(hash >> 32) % field->n_wanted];
+	uint64_t bits = UINT64_C(1) << (hash & 63) | UINT64_C(1) << (hash >> 6 & 63) | UINT64_C(1) << (hash >> 12 & 63);
+	free(text);
+	if (field->n < field->n_wanted && (*word & bits) != bits) {
+		*word |= bits;
+		field->entrants[field->n] = (struct entrant){.choice = *choice, .number = field->n};
+		field->n++;
+	}
+}
+
+/* A number below n; small ones are more likely. */
+static size_t draw_rank(struct search *search, size_t n)
+{
+	double u = random_unit(&search->stream);
+	return (size_t)(u * u * u * (double)n);
+}
+
+/* A changed copy of an attack, or sometimes a pair with one of another kind. */
+static struct attack_choice changed(
+	struct search *search, const struct attack_choice *from, const struct kinds *kinds, double step)
+{
+	struct attack_choice choice = *from;
+	const struct attack_choice *other = &kinds->worst[random_below(&search->stream, kinds->n)].choice;
+	if (choice.n == 1 && other->n == 1 && random_unit(&search->stream) < PAIRS && !attack_choice_alike(from, other)) {
+		return attack_choice_pair(from, other);
+	}
+	attack_choice_change(&search->space, &choice, step, &search->stream);
+	return choice;
+}
+
+/* Enters the changes that chance would seldom bring:
+ *
+ * 1. Damage often grows with a number up to a cliff, such as a timeout. The worst kinds get a neighbour on each side: first at
+ *    the ends of the range, then at a distance that halves with each round.
+ * 2. The worst attack moves to each validator in turn.
+ * 3. It gets each other kind in turn beside it. That kind has its defaults, since the settings that are worst alone often
+ *    silence the attacker. */
+static void enter_planned(struct search *search, struct field *field, const struct kinds *kinds, unsigned round)
+{
+	const struct attack_space *space = &search->space;
+	const struct attack_choice *worst = &kinds->worst[0].choice;
+	double step = round == 1 ? 1 : .5 / (1U << round);
+	for (size_t i = 0; i < kinds->n && i <= field->n_wanted / PLANNED; i++) {
+		struct attack_choice neighbours[2];
+		attack_choice_neighbours(space, &kinds->worst[i].choice, step, &search->stream, neighbours);
+		enter(search, field, &neighbours[0]);
+		enter(search, field, &neighbours[1]);
+		size_t turn = ++search->n_turns;
+		struct attack_choice moved = attack_choice_moved(space, worst, turn);
+		enter(search, field, &moved);
+		size_t kind = kinds->worst[turn % kinds->n].choice.parts[0].kind;
+		if (kind != worst->parts[0].kind) {
+			struct attack_choice plain = attack_choice_plain(space, kind);
+			struct attack_choice pair = attack_choice_pair(worst, &plain);
+			enter(search, field, &pair);
+		}
+	}
+}
+
+/* Fills a third of the field with the worst attacks and the worst of each kind, and the rest with changed copies of such
+ * attacks. The worst of all also runs without its time window. The n entrants of the last round are in order. */
+static void enter_next(struct search *search, struct field *field, const struct entrant *last, size_t n,
+	const struct kinds *kinds, unsigned round)
+{
+	size_t n_old = (field->n_wanted + 2) / 3;
+	struct attack_choice always = last->choice;
+	always.from = 0;
+	always.until = 1;
+	enter(search, field, &last->choice);
+	enter(search, field, &always);
+	for (size_t i = 0; i < n && field->n < n_old; i++) {
+		enter(search, field, &last[i].choice);
+		if (i + 1 < kinds->n) {
+			enter(search, field, &kinds->worst[i + 1].choice);
+		}
+	}
+	enter_planned(search, field, kinds, round);
+	size_t n_parents = n < n_old ? n : n_old;
+	size_t n_kinds = kinds->n < KINDS_CHANGED ? kinds->n : KINDS_CHANGED;
+	for (size_t i = 0; i < 20 * field->n_wanted && field->n < field->n_wanted; i++) {
+		const struct entrant *parent = i % 2 == 0 ? &last[draw_rank(search, n_parents)]
+												  : &kinds->worst[random_below(&search->stream, n_kinds)];
+		struct attack_choice choice = changed(search, &parent->choice, kinds, .5 / round);
+		enter(search, field, &choice);
+	}
+}
+
+/* Does the attack fit the scenario? It is then the next kind of the space, which owns it. */
+static bool add_kind(struct search *search, struct attack_kind kind)
+{
+	struct attack_space *space = &search->space;
+	struct scenario_file *file = NULL;
+	if (space->n < ATTACK_KINDS_MAX) {
+		space->kinds[space->n] = kind;
+		struct attack_choice plain = attack_choice_plain(space, space->n);
+		char *text = text_of(search, &plain);
+		file = attacked(search->request, text, 1);
+		free(text);
+	}
+	if (file == NULL) {
+		attack_kind_finish(&kind);
+		return false;
+	}
+	space->n++;
+	scenario_close(file);
+	return true;
+}
+
+static void leave_out(char list[WORST_LIST_SIZE], const char *name, const char *param)
+{
+	char entry[100];
+	snprintf(entry, sizeof(entry), "`%s%s%s`", name, param[0] == '\0' ? "" : ".", param);
+	size_t n = strlen(list);
+	if (strstr(list, entry) == NULL) {
+		snprintf(list + n, WORST_LIST_SIZE - n, "%s%s", n == 0 ? "" : ", ", entry);
+	}
+}
+
+bool worst_case_replaces(const struct scenario_file *file, size_t key)
+{
+	const char *path = scenario_swept_key(file, key);
+	return strcmp(path, "attacks") == 0 || strncmp(path, "attacks.", strlen("attacks.")) == 0;
+}
+
+bool worst_case_is_shared(const struct scenario_file *file, size_t point, size_t other)
+{
+	bool shared = true;
+	for (size_t k = 0; k < scenario_n_swept(file) && shared; k++) {
+		char *here = scenario_swept_yaml(file, point, k), *there = scenario_swept_yaml(file, other, k);
+		shared = worst_case_replaces(file, k) || strcmp(here, there) == 0;
+		free(here);
+		free(there);
+	}
+	return shared;
+}
+
+/* The attacks that a point names, with its settings as their defaults. */
+static void add_own_kinds(struct search *search, size_t point)
+{
+	const struct scenario_file *file = search->request->file;
+	const struct plugin_list *attacks = &scenario_point(file, point)->attacks;
+	for (size_t i = 0; i < attacks->n; i++) {
+		struct attack_kind kind = attack_kind_make((const void *)attacks->values[i].plugin);
+		bool is_new = false;
+		for (size_t k = 0; k < kind.n_params; k++) {
+			kind.given[k] = scenario_attack_yaml(file, point, i, kind.params[k]->name);
+			is_new |= kind.given[k] != NULL;
+		}
+		for (size_t k = 0; k < search->space.n; k++) {
+			is_new = is_new && !attack_kind_equal(&kind, &search->space.kinds[k]);
+		}
+		if (is_new && search->space.n < OWN_KINDS_MAX) {
+			add_kind(search, kind);
+			continue;
+		}
+		if (is_new) {
+			leave_out(search->result->left_out[WORST_TOO_MANY], kind.attack->plugin.name, "");
+		}
+		attack_kind_finish(&kind);
+	}
+}
+
+static bool needs_settings(const struct attack_kind *kind)
+{
+	bool needs = kind->attack->chooses;
+	for (size_t k = 0; k < kind->n_params; k++) {
+		needs |= (kind->params[k]->flags & PARAM_REQUIRED) && kind->params[k]->kind != PARAM_NODES;
+	}
+	return needs;
+}
+
+/* Does the space lack this attack, although it has others on the same thing? */
+static bool is_missing(const struct attack_space *space, const struct attack *attack)
+{
+	bool similar = false;
+	for (size_t i = 0; i < space->n; i++) {
+		const struct attack *other = space->kinds[i].attack;
+		if (strcmp(other->plugin.name, attack->plugin.name) == 0) {
+			return false;
+		}
+		similar |= attack_on_predictions(other) == attack_on_predictions(attack) &&
+			(other->poison == NULL) == (attack->poison == NULL);
+	}
+	return similar;
+}
+
+static void note_left_out(struct search *search)
+{
+	struct attack_space *space = &search->space;
+	struct worst_case *result = search->result;
+	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
+		struct attack_kind kind = attack_kind_make((const void *)attack_registry.plugins[i]);
+		if (needs_settings(&kind) && is_missing(space, kind.attack)) {
+			leave_out(result->left_out[WORST_NEED_SETTINGS], kind.attack->plugin.name, "");
+		}
+	}
+	size_t n_kept = 0;
+	for (size_t i = 0; i < space->n; i++) {
+		struct attack_kind *kind = &space->kinds[i];
+		if (kind->attack->poison != NULL && (space->highest > 0 || space->within > 0)) {
+			leave_out(result->left_out[WORST_UNLIMITED], kind->attack->plugin.name, "");
+			attack_kind_finish(kind);
+			continue;
+		}
+		for (size_t k = 0; k < kind->n_params; k++) {
+			if (!attack_kind_varies(space, kind, k) && kind->params[k]->kind != PARAM_PATH) {
+				leave_out(result->left_out[WORST_NOT_VARIED], kind->attack->plugin.name, kind->params[k]->name);
+			}
+		}
+		space->kinds[n_kept++] = *kind;
+	}
+	space->n = n_kept;
+}
+
+/* Finds the attacks that fit the scenario, and the length of a run without them. */
+static void open_space(struct search *search)
+{
+	const struct worst_case_request *request = search->request;
+	const struct scenario *point = scenario_point(request->file, request->point);
+	const struct protocol *protocol = (const void *)point->protocol.plugin;
+	sim_time timeout_ns = protocol_patience_of(protocol, point->protocol.settings).least_ns;
+	struct attack_space *space = &search->space;
+	*space = (struct attack_space){.n_validators = (uint32_t)point->n_validators,
+		.n_clients = point->shape.n_clients,
+		.n_liars = request->n_liars,
+		.has_leader = protocol->leader_based,
+		.lowest = request->lowest,
+		.highest = request->highest,
+		.within = request->within,
+		.scale = request->within,
+		.delay_ns = fmax((double)point->shape.delay_p999_ns, SIM_MS),
+		.timeout_ns = timeout_ns == SIM_NEVER ? 0 : (double)timeout_ns};
+	const struct items_app *items = items_of((const void *)point->workload.plugin);
+	if (space->scale == 0 && items != NULL && items->data != NULL) {
+		space->scale = (items->data->high - items->data->low) / 10;
+	}
+	space->lasts_s = first_value(search, "[]", (size_t)kpi_find(&search->schemas.kpis, "simulated_s"));
+	for (size_t p = 0; p < scenario_n_points(request->file); p++) {
+		if (worst_case_is_shared(request->file, request->point, p)) {
+			add_own_kinds(search, p);
+		}
+	}
+	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
+		struct attack_kind kind = attack_kind_make((const void *)attack_registry.plugins[i]);
+		if (!needs_settings(&kind) && !attack_is_honest(attack_registry.plugins[i])) {
+			add_kind(search, kind);
+		}
+	}
+	note_left_out(search);
+}
+
+/* Writes the attacks of a run without lies. Some KPIs, such as the attackers' share of all rewards, need attackers. */
+static void find_honest(struct search *search, struct worst_case *result)
+{
+	static const char *const harmless[] = {
+		"[]", "[{kind: inflation, count: %u, share: 0}]", "[{kind: replay, count: %u, probability: 0}]"};
+	for (size_t i = 0; i < sizeof(harmless) / sizeof(harmless[0]); i++) {
+		char text[100];
+		snprintf(text, sizeof(text), harmless[i], search->request->n_liars);
+		bool defined = !isnan(first_value(search, text, search->kpi));
+		if (i == 0 || defined) {
+			free(result->honest);
+			result->honest = memory_copy_text(text);
+		}
+		if (defined) {
+			return;
+		}
+	}
+}
+
+/* Each kind with its defaults, then with each combination of words and list sizes, and then with drawn settings. Kinds
+ * without parameters get fewer of these. */
+static void enter_first(struct search *search, struct field *field)
+{
+	const struct attack_space *space = &search->space;
+	const struct worst_case *similar = search->request->similar;
+	for (size_t i = 0; similar != NULL && similar->n_kinds == space->n && i < similar->n; i++) {
+		enter(search, field, &similar->choices[i]);
+	}
+	for (size_t i = 0; i < 50 * field->n_wanted && field->n < field->n_wanted; i++) {
+		struct attack_choice choice = attack_choice_plain(space, i % space->n);
+		if (i >= space->n && !attack_choice_combine(space, &choice, i / space->n - 1)) {
+			attack_choice_draw(&choice, &search->stream);
+		}
+		if (i < space->n || space->kinds[i % space->n].n_params > 0 || i / space->n % 4 == 2) {
+			enter(search, field, &choice);
+		}
+	}
+}
+
+/* Puts the entrants in order, and returns the number of those that have an effect. */
+static size_t order_field(struct field *field)
+{
+	qsort(field->entrants, field->n, sizeof(*field->entrants), worst_first);
+	size_t n = 0;
+	while (n < field->n && field->entrants[n].harm > -INFINITY) {
+		n++;
+	}
+	return n;
+}
+
+static void run_rounds(struct search *search, struct kinds *kinds)
+{
+	const struct worst_case_request *request = search->request;
+	size_t n_first = (size_t)(FIRST_ROUND * (double)request->n_runs);
+	size_t each = (request->n_runs - n_first) / (ROUNDS - 1), n_replications = 1;
+	struct field field = field_make(n_first > search->space.n ? n_first : search->space.n);
+	enter_first(search, &field);
+	search->result->n_tried = field.n;
+	for (unsigned round = 1;; round++) {
+		run_round(search, field.entrants, field.n, n_replications, random_replication_seed(request->seed, round) >> 32);
+		size_t n = order_field(&field);
+		keep_kinds(kinds, field.entrants, n);
+		if (kinds->n == 0 || round == ROUNDS) {
+			break;
+		}
+		size_t n_next = each / replications[round];
+		struct field next = field_make(n_next > ENTRANTS_MIN ? n_next : ENTRANTS_MIN);
+		if (n > 0) {
+			enter_next(search, &next, field.entrants, n, kinds, round);
+		} else {
+			enter_next(search, &next, kinds->worst, kinds->n, kinds, round);
+		}
+		search->result->n_tried += next.n - (next.n + 2) / 3;
+		n_replications = each / next.n_wanted + (each < next.n_wanted);
+		field_finish(&field);
+		field = next;
+	}
+	field_finish(&field);
+}
+
+void worst_case_search(const struct worst_case_request *request, struct worst_case *result)
+{
+	struct search search = {
+		.request = request, .result = result, .stream = random_stream_make(request->seed, RANDOM_ANALYSIS, 0)};
+	*result = (struct worst_case){0};
+	search.bare = attacked(request, "[]", 1);
+	run_schemas_init(&search.schemas, search.bare);
+	search.kpi = (size_t)kpi_find(&search.schemas.kpis, request->kpi);
+	search.sign = search.schemas.kpis.kpis[search.kpi]->more_is_better ? -1 : 1;
+	open_space(&search);
+	find_honest(&search, result);
+	search.honest = result->honest;
+	result->n_kinds = search.space.n;
+	struct kinds kinds = {.n = 0};
+	if (search.space.n > 0) {
+		run_rounds(&search, &kinds);
+	}
+	if (kinds.n == 0 && search.any_value) {
+		kinds.worst[kinds.n++].choice = attack_choice_plain(&search.space, 0);
+	}
+	result->n = kinds.n;
+	result->choices = memory_zeroed(result->n, sizeof(*result->choices));
+	for (size_t i = 0; i < result->n; i++) {
+		result->choices[i] = kinds.worst[i].choice;
+		result->attacks[i] = text_of(&search, &kinds.worst[i].choice);
+	}
+	result->n_runs = search.n_runs;
+	run_schemas_finish(&search.schemas);
+	scenario_close(search.bare);
+	for (size_t i = 0; i < search.space.n; i++) {
+		attack_kind_finish(&search.space.kinds[i]);
+	}
+}
+
+void worst_case_finish(struct worst_case *result)
+{
+	for (size_t i = 0; i < result->n; i++) {
+		free(result->attacks[i]);
+	}
+	for (size_t i = 0; i < WORST_ENDINGS; i++) {
+		free(result->endings[i]);
+	}
+	free(result->choices);
+	free(result->honest);
+}

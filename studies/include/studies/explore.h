@@ -1,0 +1,92 @@
+/* Searches a protocol for schedules of faults and lies that break it.
+ *
+ * The scenario is the frame: its protocol, its application and its settings hold in every run, and its sizes are the largest
+ * that are tried. Run number i of a search depends only on the scenario, the seed, i and, if the search learns, on the runs of
+ * earlier batches: the numbers of threads and ranks do not matter. */
+#ifndef LAB_EXPLORE_H
+#define LAB_EXPLORE_H
+
+#include "scenarios/scenario.h"
+
+#include <stdatomic.h>
+#include <stdint.h>
+
+/* Runs are started in batches of at most this size. A search by time ends after a whole batch. */
+#define EXPLORE_BATCH 256
+#define EXPLORE_NAMED 10
+
+/* All runs that broke the same invariant. */
+struct explore_violation {
+	char invariant
+		[32]; /* "agreement"; "progress": the run stalled although only tolerated faults were left; "execution": it
+	 * ended with an error, such as that of a script */
+	char reason[256]; /* of the first run */
+	uint64_t first_run, n_runs;
+	char *scenario; /* text that shows the violation again */
+	bool shrunk;    /* false: `scenario` is the whole schedule of the first run */
+	bool minimal;   /* without any single fault, lie or validator of `scenario`, the invariant does not break */
+};
+
+/* A number of runs, and the numbers of the first EXPLORE_NAMED of them. */
+struct explore_runs {
+	uint64_t n, first[EXPLORE_NAMED];
+};
+
+struct explore_progress {
+	uint64_t n_runs; /* finished */
+	uint64_t n_states;
+	uint64_t n_violations;
+	double elapsed_s;
+};
+
+struct explore_request {
+	const struct scenario_file *file;
+	uint64_t seed;
+	uint64_t first_run, n_runs; /* n_runs UINT64_MAX: unlimited */
+	double for_s;               /* 0: unlimited */
+	unsigned n_threads;
+	bool beyond; /* also schedules that exceed what the protocol tolerates */
+	bool first;  /* ends with the first violation */
+	bool counts; /* counts the states that validators reach */
+	bool learns; /* also varies the schedules that reach new ones */
+	bool shows;  /* the last run is not executed: result->shown is its schedule */
+	bool whole;  /* violations keep the schedules of their first runs, which are otherwise made minimal */
+	/* Once it is set, no further run begins, and shrinking stops. May be NULL. */
+	const atomic_bool *interrupted;
+	/* Both are called from the calling thread, and may be NULL: `progress` after each batch, and `found` when an invariant
+	 * first breaks, and again when its schedule has been shrunk. */
+	void (*progress)(void *context, const struct explore_progress *progress);
+	void (*found)(void *context, const struct explore_violation *violation);
+	void *context;
+	struct sharing *sharing; /* ranks and a journal (studies/shared_batches.h); may be NULL */
+};
+
+struct explore_result {
+	uint64_t n_runs;
+	uint64_t n_states;                  /* different states of the validators that were reached; 0 unless wanted */
+	struct explore_runs undecided;      /* they reached the limit of events, or could not be set up */
+	struct explore_runs at_known_limit; /* they stalled as the protocol declares in `known_limit` */
+	const char *known_limit;
+	double elapsed_s;
+	struct explore_violation *violations; /* in the order of their first runs */
+	size_t n_violations;
+	char *shown; /* text of a scenario; NULL: not wanted */
+	/* What was tried: */
+	const char *protocol; /* its name, or "several protocols" */
+	uint32_t n_validators_min, n_validators_max, n_faulty_max, n_attacks;
+	uint32_t n_staying_max;          /* validators that stay faulty for ever */
+	uint64_t n_cases, n_cases_tried; /* small cases, of up to `n_case_views` views */
+	uint32_t n_case_views;
+	bool heals;          /* a run that stalled although all faults had ended counted as a violation */
+	bool changes_fields; /* liars changed single fields of messages, which the protocol describes */
+};
+
+/* Returns false, with a sentence in `error`, if the scenario can't be searched. */
+bool explore(const struct explore_request *request, struct explore_result *result, char error[256]);
+void explore_result_free(struct explore_result *result);
+
+/* Runs nothing, and writes the schedules of a search without learning to texts[0 .. n_runs), as texts of scenarios, which the
+ * caller frees. Returns false as `explore` does. */
+bool explore_scenarios(const struct explore_request *request, char **texts, char error[256]);
+
+#endif

@@ -1,0 +1,98 @@
+#include "studies/crash.h"
+
+#include "base/cleanup.h"
+#include "base/poison.h"
+
+#include <assert.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define NO_RUN UINT64_MAX
+#define STACK_BYTES 65536
+
+/* Data for the signal handler, which receives no arguments. */
+static void (*watcher)(uint64_t run, const char *reason);
+static volatile sig_atomic_t dying;
+static _Thread_local volatile uint64_t current_run = NO_RUN;
+static _Thread_local char cause[160]; /* the text of a failed assertion */
+
+static void on_crash(int number, siginfo_t *info, void *context)
+{
+	/* A signal from another process concerns the program, not a run. */
+	bool own = info->si_code > 0 || info->si_pid == getpid();
+	if (own && current_run != NO_RUN) {
+		if (__atomic_exchange_n(&dying, 1, __ATOMIC_SEQ_CST)) {
+			for (;;) {
+				pause(); /* another thread has crashed first and ends the process */
+			}
+		}
+		/* snprintf does not allocate memory for strings, so a damaged heap does no harm. */
+		if (number != SIGABRT || cause[0] == '\0') {
+			snprintf(cause, sizeof(cause), "signal SIG%s", sigabbrev_np(number));
+		}
+		watcher(current_run, cause);
+	}
+	cleanup_now();
+	signal(number, SIG_DFL);
+	raise(number); /* delivered when the handler returns */
+}
+
+void crash_watch(void (*died)(uint64_t run, const char *reason))
+{
+	static const int deadly[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
+	watcher = died;
+	struct sigaction action = {.sa_sigaction = on_crash, .sa_flags = SA_SIGINFO | SA_ONSTACK};
+#ifdef SIM_POISONS
+	size_t n = 1; /* sanitizers handle the other signals */
+#else
+	size_t n = sizeof(deadly) / sizeof(*deadly);
+#endif
+	for (size_t i = 0; i < n; i++) {
+		sigaction(deadly[i], &action, NULL);
+	}
+}
+
+void crash_stack_init(struct crash_stack *stack)
+{
+	stack->memory = malloc(STACK_BYTES);
+	if (stack->memory != NULL) {
+		sigaltstack(&(stack_t){.ss_sp = stack->memory, .ss_size = STACK_BYTES}, NULL);
+	}
+}
+
+void crash_stack_finish(struct crash_stack *stack)
+{
+	if (stack->memory != NULL) {
+		sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL);
+		free(stack->memory);
+	}
+}
+
+void crash_enter(uint64_t run)
+{
+	cause[0] = '\0';
+	current_run = run;
+}
+
+void crash_leave(void)
+{
+	current_run = NO_RUN;
+}
+
+/* Replaces the C library's function behind `assert` to store its text, and prints the same message. The path
+ * is relative to the source tree, so that the reason does not depend on the build folder. */
+void __assert_fail(const char *text, const char *file, unsigned line, const char *function)
+{
+	const char *within = file;
+	while (strncmp(within, "../", 3) == 0) {
+		within += 3;
+	}
+	snprintf(cause, sizeof(cause), "assertion %.90s (%s:%u)", text, within, line);
+	fprintf(stderr, "synod: %s:%u: %s: Assertion `%s' failed.\n", within, line, function, text);
+	abort();
+}

@@ -1,0 +1,295 @@
+#include "base/clock.h"
+#include "base/memory.h"
+#include "dispatch_messages.h"
+#include "engine/topology.h"
+#include "studies/crash.h"
+#include "pool.h"
+#include "scenarios/study.h"
+#include "workloads/models.h"
+
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+struct thread {
+	_Atomic uint32_t part_done; /* of its run */
+	struct kept_links links;
+};
+
+struct sweep {
+	const struct run_all_request *request;
+	pthread_mutex_t lock;
+	uint64_t n_runs, n_replications;
+	uint64_t n_wanted; /* runs of its shard */
+	uint64_t next;     /* place in the order of runs */
+	uint64_t n_done, n_resumed, events;
+	struct thread *threads;
+	double started_s;
+	uint64_t memory; /* memory for all runs together */
+	struct model_cache *models;
+	bool stop;
+	bool failed;
+	char error[512];
+};
+
+/* The shard's first place in the order of runs: all points of a replication, then the next replication. */
+static uint64_t first_of(struct shard shard, uint64_t n_runs)
+{
+	uint64_t left = n_runs % shard.count; /* the first shards have one more each */
+	return n_runs / shard.count * shard.index + (shard.index < left ? shard.index : left);
+}
+
+static uint64_t n_runs_of(const struct scenario_file *file)
+{
+	return scenario_n_points(file) * (uint64_t)scenario_point(file, 0)->replications;
+}
+
+bool shard_has(struct shard shard, const struct scenario_file *file, uint64_t run)
+{
+	if (shard.count == 0) {
+		return true;
+	}
+	const struct search_settings *search = scenario_search(file);
+	if (search != NULL) {
+		uint64_t n_replications = (uint64_t)scenario_point(file, 0)->replications, n = search->n_lines * n_replications;
+		uint64_t place = run % n_replications * search->n_lines + search->line_of[run / n_replications];
+		return place >= first_of(shard, n) && place < first_of((struct shard){shard.index + 1, shard.count}, n);
+	}
+	if (scenario_point(file, 0)->until.n > 0) {
+		uint64_t point = run / (uint64_t)scenario_point(file, 0)->replications, n_points = scenario_n_points(file);
+		return point >= first_of(shard, n_points) &&
+			point < first_of((struct shard){shard.index + 1, shard.count}, n_points);
+	}
+	uint64_t n_runs = n_runs_of(file);
+	uint64_t place = place_of(run, scenario_n_points(file), (uint64_t)scenario_point(file, 0)->replications);
+	struct shard next = {shard.index + 1, shard.count};
+	return place >= first_of(shard, n_runs) && place < first_of(next, n_runs);
+}
+
+uint64_t shard_count(struct shard shard, const struct scenario_file *file)
+{
+	uint64_t n_runs = n_runs_of(file);
+	struct shard next = {shard.index + 1, shard.count};
+	if (scenario_search(file) != NULL) {
+		uint64_t n = 0;
+		for (uint64_t run = 0; run < n_runs; run++) {
+			n += shard_has(shard, file, run);
+		}
+		return n;
+	}
+	if (scenario_point(file, 0)->until.n > 0 && shard.count > 0) {
+		uint64_t n_points = scenario_n_points(file);
+		return (first_of(next, n_points) - first_of(shard, n_points)) * (n_runs / n_points);
+	}
+	return shard.count == 0 ? n_runs : first_of(next, n_runs) - first_of(shard, n_runs);
+}
+
+void stopping_rule_begin(
+	struct stopping_rule *until, const struct scenario_file *file, struct shard shard, const struct journal *journal)
+{
+	for (uint64_t run = 0, n_runs = until == NULL ? 0 : n_runs_of(file); run < n_runs; run++) {
+		if (!shard_has(shard, file, run)) {
+			stopping_rule_leave_out(until, run);
+		}
+		if (journal != NULL && journal_holds(journal, run)) {
+			stopping_rule_skip(until, run);
+		}
+	}
+}
+
+static uint64_t common_divisor(uint64_t a, uint64_t b)
+{
+	return b == 0 ? a : common_divisor(b, a % b);
+}
+
+/* The run at a place in the order of execution: a replication of all points, then the next one. Neighbouring points are
+ * far apart in this order, so that the first runs show how long the others take. */
+static uint64_t spread_run_at(const struct sweep *sweep, uint64_t place)
+{
+	uint64_t n_points = sweep->n_runs / sweep->n_replications, step = n_points * 618 / 1000 + 1;
+	while (common_divisor(step, n_points) != 1) {
+		step++;
+	}
+	return place % n_points * step % n_points * sweep->n_replications + place / n_points;
+}
+
+/* The next run that is not in the journal yet, or RUN_NONE. */
+static uint64_t next_run(struct sweep *sweep)
+{
+	const struct run_all_request *request = sweep->request;
+	const struct journal *journal = request->journal;
+	if (request->source != NULL) {
+		return request->source->take(request->source->context);
+	}
+	pthread_mutex_lock(&sweep->lock);
+	if (request->until != NULL) {
+		uint64_t run = sweep->stop ? RUN_NONE : stopping_rule_next_run(request->until);
+		pthread_mutex_unlock(&sweep->lock);
+		return run;
+	}
+	uint64_t run = RUN_NONE;
+	while (run == RUN_NONE && sweep->next < sweep->n_runs && !sweep->stop) {
+		run = spread_run_at(sweep, sweep->next++);
+		bool done = journal != NULL && journal_holds(journal, run);
+		run = done || !shard_has(request->shard, request->file, run) ? RUN_NONE : run;
+	}
+	pthread_mutex_unlock(&sweep->lock);
+	return run;
+}
+
+static uint64_t take(void *context, unsigned thread)
+{
+	struct sweep *sweep = context;
+	uint64_t run = next_run(sweep);
+	if (run == RUN_NONE) {
+		kept_links_finish(&sweep->threads[thread].links);
+	}
+	return run;
+}
+
+static void fail(struct sweep *sweep, const char *why)
+{
+	if (!sweep->failed) {
+		snprintf(sweep->error, sizeof(sweep->error), "%s", why);
+	}
+	sweep->failed = true;
+	sweep->stop = true;
+}
+
+static struct run_request request_of(const struct sweep *sweep, uint64_t run)
+{
+	const struct run_all_request *request = sweep->request;
+	return (struct run_request){
+		.file = request->file,
+		.schemas = request->schemas,
+		.point = run / sweep->n_replications,
+		.replication = run % sweep->n_replications,
+		.verbose = request->verbose,
+		.memory = {sweep->memory, request->n_threads},
+		.models = sweep->models,
+	};
+}
+
+/* Keeps the rows of a run and reports it. Called with the lock held. */
+static void keep(struct sweep *sweep, uint64_t run, const struct run_blocks *blocks, const struct run_summary *summary)
+{
+	const struct run_all_request *request = sweep->request;
+	struct results_error error = {0};
+	if (!stopping_rule_keeps(request->until, run)) {
+		return;
+	}
+	if (request->journal != NULL && !journal_append(request->journal, run, blocks, &error)) {
+		fail(sweep, error.text);
+		return;
+	}
+	sweep->n_done++;
+	sweep->events += summary->events;
+	if (request->until != NULL) {
+		stopping_rule_add(request->until, summary);
+		sweep->n_wanted = stopping_rule_n_runs(request->until);
+	}
+	request->finished(request->context, summary);
+}
+
+static void execute(void *context, unsigned thread, uint64_t run)
+{
+	struct sweep *sweep = context;
+	struct run_request request = request_of(sweep, run);
+	request.links = &sweep->threads[thread].links;
+	request.part_done = &sweep->threads[thread].part_done;
+	struct run_blocks blocks = {0};
+	struct run_summary summary;
+	char why[256];
+	double started_s = clock_s(CLOCK_THREAD_CPUTIME_ID);
+	bool ran = run_one(&request, &blocks, &summary, why);
+	crash_leave();
+	if (!ran) {
+		run_blocks_finish(&blocks);
+		run_failed(&request, why, &blocks, &summary);
+	}
+	summary.took_s = clock_s(CLOCK_THREAD_CPUTIME_ID) - started_s;
+	*request.part_done = 0;
+	const struct run_source *source = sweep->request->source;
+	if (source != NULL) {
+		source->keep(source->context, run, &blocks, &summary);
+	} else {
+		pthread_mutex_lock(&sweep->lock);
+		if (!sweep->stop) {
+			keep(sweep, run, &blocks, &summary);
+		}
+		pthread_mutex_unlock(&sweep->lock);
+	}
+	run_blocks_finish(&blocks);
+}
+
+/* Records the run that crashed an earlier process. */
+static void record_crash(struct sweep *sweep)
+{
+	const struct run_all_crashed *crashed = sweep->request->crashed;
+	const struct journal *journal = sweep->request->journal;
+	if (crashed == NULL || crashed->run >= sweep->n_runs || (journal != NULL && journal_holds(journal, crashed->run))) {
+		return;
+	}
+	struct run_request request = request_of(sweep, crashed->run);
+	struct run_blocks blocks = {0};
+	struct run_summary summary;
+	run_failed(&request, crashed->reason, &blocks, &summary);
+	keep(sweep, crashed->run, &blocks, &summary);
+	run_blocks_finish(&blocks);
+}
+
+static void show_progress(const struct sweep *sweep)
+{
+	uint32_t parts = 0;
+	for (unsigned i = 0; i < sweep->request->n_threads; i++) {
+		parts += sweep->threads[i].part_done;
+	}
+	const struct run_all_progress progress = {sweep->n_wanted, sweep->n_done, sweep->n_resumed, sweep->events,
+		clock_s(CLOCK_MONOTONIC) - sweep->started_s, parts / 1e4};
+	sweep->request->progress(sweep->request->context, &progress);
+}
+
+/* Reports progress. Returns false after an interruption. */
+static bool waiting(void *context)
+{
+	struct sweep *sweep = context;
+	pthread_mutex_lock(&sweep->lock);
+	show_progress(sweep);
+	bool interrupted = sweep->request->interrupted(sweep->request->context);
+	sweep->stop |= interrupted;
+	pthread_mutex_unlock(&sweep->lock);
+	return !interrupted;
+}
+
+enum run_all_outcome run_all(const struct run_all_request *request, char error[512])
+{
+	/* Not on the stack: after an interruption threads may still look at it. */
+	struct sweep *sweep = memory_zeroed(1, sizeof(*sweep));
+	sweep->request = request;
+	sweep->threads = memory_zeroed(request->n_threads, sizeof(*sweep->threads));
+	sweep->n_replications = (uint64_t)scenario_point(request->file, 0)->replications;
+	sweep->n_runs = n_runs_of(request->file);
+	sweep->n_wanted = shard_count(request->shard, request->file);
+	sweep->n_resumed = request->journal == NULL ? 0 : journal_count(request->journal);
+	sweep->n_done = sweep->n_resumed;
+	pthread_mutex_init(&sweep->lock, NULL);
+	stopping_rule_begin(request->until, request->file, request->shard, request->journal);
+	if (request->until != NULL) {
+		sweep->n_wanted = stopping_rule_n_runs(request->until);
+	}
+	sweep->models = model_cache_create(MODEL_CACHE_BYTES);
+	sweep->memory = memory_of_machine() / (request->n_processes + (request->n_processes == 0));
+	sweep->started_s = clock_s(CLOCK_MONOTONIC);
+	record_crash(sweep);
+	if (!pool_run(&(struct pool_work){sweep, take, execute, waiting}, request->n_threads)) {
+		return RUN_ALL_INTERRUPTED; /* the memory is freed when the program ends */
+	}
+	show_progress(sweep);
+	bool failed = sweep->failed;
+	snprintf(error, 512, "%s", sweep->error);
+	model_cache_destroy(sweep->models);
+	pthread_mutex_destroy(&sweep->lock);
+	free(sweep->threads);
+	free(sweep);
+	return failed ? RUN_ALL_FAILED : RUN_ALL_DONE;
+}

@@ -1,0 +1,378 @@
+#!/bin/sh
+# Answers the questions of scenarios/questions/: runs each, draws its figure, writes docs/questions.md, and says which of
+# its sentences have changed. No number is typed here: the functions below take them from the results.
+#
+#   sh tools/questions.sh SYNOD [05 ...]              from the top folder; all questions, or these alone
+#   sh tools/questions.sh SYNOD --seeds 9 [05 ...]    checks the page with nine other seeds instead; status 1: it is wrong
+#
+# The check answers the questions once for each seed and prints every sentence of the page that another seed contradicts:
+# its words must be the same, its numbers must lie within four standard errors of the difference, and of `20 ms instead of
+# 30 ms` the first must stay the smaller one. The functions therefore write each number with its standard error,
+# `28+-0.05 ms`, which is removed from the page.
+#
+# A scenario names the neighbouring settings that a referee would try. Each has a phrase and options, in a comment:
+#
+#   # Neighbours:
+#   #   with all predictions: --set workload.quorum=n
+#
+# The function holds_05 states the conclusions of answer 05 with `check`. They must be true for the scenario and for each
+# neighbour, unless the answer names the neighbour with `ends`: one of them must then be false. Otherwise the status is 1.
+#
+# RESULTS=FOLDER keeps the result files there, and takes those that it has.
+#
+# shellcheck disable=SC2030,SC2031 # `at` changes the folder of results only for the function that it calls
+set -eu
+synod=$1
+shift
+n_seeds=0
+if [ "${1:-}" = --seeds ]; then
+	n_seeds=$2
+	shift 2
+fi
+chosen=$* failed='' options=''
+top=${RESULTS:-$(mktemp -d)}
+mkdir -p "$top"
+page=docs/questions.md
+
+# What the functions have in common. number: what stands behind a name in JSON. shown: three digits, in a unit ($: the
+# price of a million). claim: a number with its standard error, which follows from the 95 % interval (Student's t, by
+# Cornish and Fisher's expansion).
+lib='
+function number(text, name,   at) {
+	at = index(text, "\"" name "\": ")
+	if (at == 0) return "?"
+	text = substr(text, at + length(name) + 4)
+	match(text, /^[^],}]*/)
+	return substr(text, 1, RLENGTH)
+}
+function digits(x,   text) {
+	text = sprintf("%.3g", x)
+	return text ~ /e\+/ ? sprintf("%.0f", text + 0) : text
+}
+function scale(unit) {
+	return unit == "ms" || unit == "g" || unit == "milliether" ? 1e3 : unit == "%" ? 100 : unit == "million" ? 1e-6 : unit == "$" ? 1e6 : 1
+}
+function shown(x, unit) { return x == "?" || x == "null" ? "?" : digits(x * scale(unit)) }
+function student(df) { return 1.96 + 2.37 / df + 2.82 / (df * df) }
+function claim(x, low, high, n, unit,   text) {
+	text = shown(x, unit) "+-" sprintf("%.3g", n > 1 ? (high - low) / 2 / student(n - 1) * scale(unit) : 0)
+	text = text (unit == "" ? "" : " " unit)
+	return high > low ? text " [" shown(low, unit) ", " shown(high, unit) "]" : text
+}
+'
+
+# stats FILE KPI OPTION... -- KEY=VALUE...: the JSON that `synod stats` has, of these runs alone, on one line.
+stats() {
+	file=$results/$1.h5 kpi=$2
+	shift 2
+	for word; do
+		case $word in
+		--*) set -- "$@" "$word" ;;
+		*=*) set -- "$@" --where "$word" ;;
+		*) set -- "$@" "$word" ;;
+		esac
+		shift
+	done
+	"$synod" stats "$file" --kpi "$kpi" --json "$@" | tr -d '\n'
+}
+
+# rows FILE KPI UNIT BY [KEY=VALUE...]: a line for each value of BY: the value, the claim and the mean, with tabs between.
+rows() {
+	of=$1 what=$2 unit=$3 by=$4
+	shift 4
+	stats "$of" "$what" --by "$by" "$@" | awk -v unit="$unit" "$lib"'{
+		sub(/"together": .*/, "")
+		n = split($0, group, "\"value\": \"")
+		for (i = 2; i <= n; i++) {
+			mean = number(group[i], "mean")
+			print substr(group[i], 1, index(group[i], "\", \"n\": ") - 1) "\t" \
+				claim(mean, number(group[i], "low"), number(group[i], "high"), number(group[i], "n"), unit) "\t" mean
+		}
+	}'
+}
+
+# column_of VALUE N: column N in the line of `rows` for this value. After a search, each value is followed by the attack on it.
+column_of() {
+	awk -F '\t' -v value="$1" -v n="$2" '
+		$1 == value || index($1, value ", [") == 1 { found = $n }
+		END { printf("%s", found == "" || found == "null" ? "?" : found) }'
+}
+
+# mean FILE KPI UNIT BY VALUE [KEY=VALUE...]: "28 ms [27.9, 28.1]". plain: without the interval.
+mean() {
+	in_file=$1 of_kpi=$2 in_unit=$3 by_key=$4 value=$5
+	shift 5
+	rows "$in_file" "$of_kpi" "$in_unit" "$by_key" "$@" | column_of "$value" 2
+}
+plain() {
+	mean "$@" | sed 's/ \[.*//'
+}
+
+# milli FILE KPI BY VALUE [KEY=VALUE...]: an amount in thousandths of an ether, without the unit.
+milli() {
+	in_file=$1 of_kpi=$2
+	shift 2
+	plain "$in_file" "$of_kpi" milliether "$@" | sed 's/ milliether//'
+}
+
+# value FILE KPI BY VALUE [KEY=VALUE...]: the mean alone, with all digits and in the KPI's own unit, for `check`.
+value() {
+	in_file=$1 of_kpi=$2 by_key=$3 value=$4
+	shift 4
+	rows "$in_file" "$of_kpi" "" "$by_key" "$@" | column_of "$value" 3
+}
+
+# pair FILE KPI UNIT BY FIRST SECOND [KEY=VALUE...]: by how much SECOND differs from FIRST: "8.6 ms [8.5, 8.7] less".
+pair() {
+	in_file=$1 of_kpi=$2 unit=$3 by_key=$4 first=$5 second=$6
+	shift 6
+	stats "$in_file" "$of_kpi" --by "$by_key" --against "$first" "$@" |
+		awk -v second="\"second\": \"$second\", " -v unit="$unit" "$lib"'{
+			at = index($0, second)
+			text = at > 0 ? substr($0, at) : ""
+			mean = number(text, "mean")
+			low = number(text, "low")
+			high = number(text, "high")
+			n = number(text, "n")
+			printf("%s", mean < 0 ? claim(-mean, -high, -low, n, unit) " less" : claim(mean, low, high, n, unit) " more")
+		}'
+}
+
+# power FILE KPI BY [KEY=VALUE...]: the exponent with which it grows.
+power() {
+	of=$1 what=$2 by=$3
+	shift 3
+	stats "$of" "$what" --by "$by" --fit power "$@" | awk "$lib"'{
+		printf("%s", claim(number($0, "exponent"), number($0, "low"), number($0, "high"), number($0, "values") - 1))
+	}'
+}
+
+# never FILE KPI BY VALUE [KEY=VALUE...]: in how many of the runs it never came: "3 of 10".
+never() {
+	in_file=$1 of_kpi=$2 by_key=$3 value=$4
+	shift 4
+	stats "$in_file" "$of_kpi" --survival --by "$by_key" "$@" | awk -v group="\"value\": \"$value\"" "$lib"'{
+		text = substr($0, index($0, group))
+		never = number(text, "never")
+		n = number(text, "n")
+		printf("%d+-%.3g of %d", never, sqrt(never * (1 - never / n)), n)
+	}'
+}
+
+# figure NAME FIGURE OPTION...: docs/figures/questions/FIGURE.svg, of NAME's results.
+figure() {
+	if [ -n "$seed" ]; then
+		return
+	fi
+	of=$1 drawn=$2
+	shift 2
+	"$synod" plot "$results/$of.h5" "$@" --format svg,png -o "$results/$drawn" >/dev/null
+	cp "$results/$drawn"/*.svg "docs/figures/questions/$drawn.svg"
+}
+
+# runs NAME: computes the results of scenarios/questions/NAME.yaml, if they are not there. If the scenario names a
+# search in its comment, the results are those of the worst attacks found.
+runs() {
+	scenario=scenarios/questions/$1.yaml
+	search=$(sed -n 's/^#   synod explore [^ ]* //p' "$scenario")
+	if [ -f "$results/$1.h5" ]; then
+		return
+	elif [ -n "$search" ]; then
+		printf '%s\n' "$search $options" |
+			xargs "$synod" explore "$scenario" -q ${seed:+--seed "$((seed + 1))"} -o "$results/$1.search" >"$results/$1.log" 2>&1 &&
+			cp "$results/$1.search/damage.h5" "$results/$1.h5"
+	else
+		printf '%s\n' "$options" |
+			xargs "$synod" run "$scenario" -q ${seed:+--set "seed=$seed"} -o "$results/$1.h5" >"$results/$1.log" 2>&1
+	fi || {
+		cat "$results/$1.log" >&2
+		exit 1
+	}
+}
+
+# neighbours: the lines `PHRASE: OPTIONS` of the current question's scenario.
+neighbours() {
+	sed -n '/^# Neighbours:/,/^[^#]/s/^#   \([^:]*: --\)/\1/p' "scenarios/questions/$name.yaml"
+}
+
+# at PHRASE FUNCTION ARGUMENT...: calls a function, such as `plain`, on the results of this neighbour.
+at() (
+	options=$(neighbours | awk -v phrase="$1: " 'index($0, phrase) == 1 { print substr($0, length(phrase) + 1) }')
+	if [ -z "$options" ]; then
+		echo "questions: $name.yaml has no neighbour \`$1\`" >&2
+		printf '?'
+		exit 1
+	fi
+	results=$results/$name-$(printf '%s' "$options" | cksum | cut -d ' ' -f 1)
+	mkdir -p "$results"
+	runs "$name"
+	shift
+	"$@"
+)
+
+# ends PHRASE: the phrase, in a sentence which says that the answer ends at this neighbour.
+ends() {
+	at "$1" printf '%s' "$1"
+	printf '%s\n' "$1" >>"$results/$name.ends"
+}
+
+# check CONCLUSION CONDITION: prints both if the condition is false. It is an expression of awk: "$(value ...) < 0.1".
+check() {
+	case $(awk "BEGIN { print(($2) ? 1 : 0) }" 2>/dev/null) in
+	1) ;;
+	0) echo "it is false that $1 ($2)" ;;
+	*) echo "?: a number is missing for \`$1\` ($2)" ;;
+	esac
+}
+
+# referee: tries the conclusions of the current question, adds what is wrong to wrong.txt, and prints the paragraph that
+# lists the neighbours for which they hold.
+referee() {
+	holds=holds_${name%%-*} about="${name%%-*}${seed:+, seed $seed}"
+	{ "$holds" || echo "?: $holds is missing or failed"; } | sed "s/^/$about: /" >>"$results/wrong.txt"
+	neighbours | sed 's/: --.*//' | while read -r phrase; do
+		broken=$(at "$phrase" "$holds" </dev/null) || broken="?: the runs failed"
+		if ! grep -qxF -e "$phrase" "$results/$name.ends"; then
+			printf '%s\n' "$phrase"
+		elif [ -z "$broken" ]; then
+			broken="the answer says that it ends here, but all its conclusions hold"
+		else
+			broken=$(printf '%s\n' "$broken" | grep '^?' || :)
+		fi
+		printf '%s\n' "$broken" | awk -v where="$about, $phrase: " 'NF { print where $0 }' >>"$results/wrong.txt"
+	done | awk '
+		NR > 1 { list = list (NR > 2 ? ", " : "") last }
+		{ last = $0 }
+		END { if (NR > 0) print "\n*Also true* " list (NR > 2 ? "," : "") (NR > 1 ? " and " : "") last "." }'
+}
+
+# question NAME TITLE OPTION...: runs scenarios/questions/NAME.yaml, draws its figure if there are options for it, and
+# answers it. The answer of a question that was not chosen stays as it is.
+question() {
+	name=$1 title=$2 heading="## ${1%%-*}. "
+	shift 2
+	echo
+	if [ -n "$chosen" ] && [ "${chosen#*"${name%%-*}"}" = "$chosen" ]; then
+		awk -v heading="$heading" '/^## / { on = index($0, heading) == 1 } on' "$page"
+		return
+	fi
+	runs "$name"
+	printf '%s%s\n\n' "$heading" "$title"
+	if [ $# -gt 0 ]; then
+		figure "$name" "$name" "$@"
+		printf '![%s](figures/questions/%s.svg)\n\n' "${name#*-}" "$name"
+	fi
+	: >"$results/$name.ends"
+	"answer_${name%%-*}"
+	if [ -n "$(neighbours)" ]; then
+		referee
+	fi
+}
+
+. tools/answers.sh
+
+# answer FOLDER [SEED]: the page with standard errors, from results in this folder, as FOLDER/questions.md.
+answer() {
+	results=$1 seed=${2:-}
+	mkdir -p "$results"
+	: >"$results/wrong.txt"
+	answers >"$results/answers.md"
+	cat -s "$results/answers.md" >"$results/questions.md"
+	if grep -n '?[ ,.;)]\|?$' "$results/questions.md" | grep -v '^[0-9]*:\(#\|!\[\)' >&2; then
+		echo "questions: a number is missing in these lines${seed:+ with seed $seed}" >&2
+		exit 1
+	fi
+}
+
+sentences() {
+	sed 's/\([.:?]\) /\1\n/g' "$@"
+}
+
+without_errors() {
+	sed -E 's/\+-[0-9]+(\.[0-9]+)?(e[-+][0-9]+)?//g' "$@"
+}
+
+# contradicted PAGE FILE...: prints each sentence of the page that the same sentence of another file contradicts, and that.
+contradicted() {
+	awk '
+		# Returns the words of a sentence, with # for each number, and keeps the numbers. Intervals are left out.
+		function words(text, file,   n, number, at, rest) {
+			gsub(/ \[-?[0-9.]+, -?[0-9.]+\]/, "", text)
+			while (match(text, /-?[0-9]+(\.[0-9]+)?(\+-[0-9]+(\.[0-9]+)?(e[-+][0-9]+)?)?/)) {
+				number = substr(text, RSTART, RLENGTH)
+				at = index(number, "+-")
+				value[file, FNR, ++n] = number + 0
+				before[FNR, n] = substr(text, 1, RSTART - 1)
+				variance[FNR, n] += at ? substr(number, at + 2) ^ 2 : 0
+				rest = rest before[FNR, n] "#"
+				text = substr(text, RSTART + RLENGTH)
+			}
+			count[FNR] = n
+			return rest text
+		}
+		function rounding(x) { return x == 0 ? 0 : 10 ^ (int(log(sqrt(x * x)) / log(10) + 100) - 102) }
+		function agree(line, file,   i, x, error, other) {
+			if (said[file, line] != said[1, line]) return 0
+			for (i = 1; i <= count[line]; i++) {
+				x = value[1, line, i]
+				other = value[file, line, i]
+				if (before[line, i] ~ /instead of $/ && (x - value[1, line, i - 1]) * (other - value[file, line, i - 1]) <= 0)
+					return 0
+				error = sqrt(2 * variance[line, i] / (n_files - 1))
+				if ((x - other) ^ 2 > (4 * error + rounding(x)) ^ 2) return 0
+			}
+			return 1
+		}
+		FNR == 1 { n_files++ }
+		{
+			sentence[n_files, FNR] = $0
+			said[n_files, FNR] = words($0, n_files)
+			n_lines = FNR > n_lines ? FNR : n_lines
+		}
+		END {
+			for (line = 1; line <= n_lines; line++) {
+				wrong = 0
+				for (file = 2; file <= n_files; file++) {
+					if (!agree(line, file)) {
+						if (!wrong++) print sentence[1, line]
+						print "  seed " file - 1 ": " sentence[file, line]
+					}
+				}
+			}
+		}' "$@"
+}
+
+if [ "$n_seeds" -gt 0 ]; then
+	sentences "$page" >"$top/page.txt"
+	set -- "$top/page.txt"
+	for seed in $(seq "$n_seeds"); do
+		answer "$top/$seed" "$seed" &
+	done
+	wait
+	for seed in $(seq "$n_seeds"); do
+		sentences "$top/$seed/questions.md" >"$top/$seed.txt"
+		set -- "$@" "$top/$seed.txt"
+	done
+	failed=$(contradicted "$@" | without_errors && for seed in $(seq "$n_seeds"); do cat "$top/$seed/wrong.txt"; done)
+else
+	mkdir -p docs/figures/questions
+	answer "$top"
+	without_errors "$top/questions.md" >"$top/page.md"
+	sentences "$page" >"$top/old.txt"
+	sentences "$top/page.md" >"$top/new.txt"
+	if cmp -s "$top/old.txt" "$top/new.txt"; then
+		echo "questions: no sentence has changed"
+	else
+		echo "questions: changed:"
+		diff "$top/old.txt" "$top/new.txt" | grep '^[<>]' || :
+	fi
+	cp "$top/page.md" "$page"
+	failed=$(cat "$top/wrong.txt")
+fi
+if [ -z "${RESULTS:-}" ]; then
+	rm -rf "$top"
+fi
+if [ -n "$failed" ]; then
+	printf '%s\n' "$failed"
+	exit 1
+fi
