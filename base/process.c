@@ -26,6 +26,8 @@
 #define READ_BYTES 65536 /* at once */
 
 static bool allowed;
+static const char **allowed_commands;
+static size_t n_allowed_commands;
 
 void programs_allow(void)
 {
@@ -35,6 +37,26 @@ void programs_allow(void)
 bool programs_allowed(void)
 {
 	return allowed;
+}
+
+void programs_allow_command(const char *command)
+{
+	allowed_commands = memory_resize(allowed_commands, (n_allowed_commands + 1) * sizeof(*allowed_commands));
+	allowed_commands[n_allowed_commands++] = command;
+}
+
+const char *programs_allowed_command(size_t i)
+{
+	return i < n_allowed_commands ? allowed_commands[i] : NULL;
+}
+
+bool programs_may_start(const char *command)
+{
+	bool may = allowed;
+	for (size_t i = 0; i < n_allowed_commands && !may; i++) {
+		may = strcmp(allowed_commands[i], command) == 0;
+	}
+	return may;
 }
 
 /* Appends the last line of the program's standard error to the message. */

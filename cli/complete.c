@@ -188,7 +188,7 @@ static void offer_options(const struct command *command, const char *begun)
 	for (const struct option_spec *option = command->options; option->name != NULL; option++) {
 		offer(begun, "", option->name, "");
 	}
-	offer_choices(begun, "", MODULE_OPTION "|" ALLOW_OPTION "|--help");
+	offer_choices(begun, "", MODULE_OPTION "|" ALLOW_OPTION "|" ALLOW_COMMAND_OPTION "|--help");
 }
 
 /* Offers the lists and their entries. */

@@ -5,6 +5,7 @@
 #include "source_root.h"
 
 #include "base/memory.h"
+#include "base/process.h"
 #include "lab/kept_answers.h"
 #include "protocols/protocol.h"
 #include "results/results.h"
@@ -142,7 +143,7 @@ static struct scenario_file *scenario_of_result(
 
 #define COMMANDS_MAX 16 /* that a message lists */
 
-/* Adds the commands with which a point starts programs. */
+/* Adds the commands with which a point starts programs, unless the user has allowed them. */
 static size_t add_commands(const struct scenario *point, const char *commands[COMMANDS_MAX], size_t n)
 {
 	const char *command;
@@ -152,7 +153,7 @@ static size_t add_commands(const struct scenario *point, const char *commands[CO
 			k++;
 		}
 		commands[k] = command;
-		n += k == n;
+		n += k == n && !programs_may_start(command);
 	}
 	return n;
 }
@@ -173,7 +174,7 @@ static bool may_start(const char *name, const struct scenario_file *file)
 {
 	const char *commands[COMMANDS_MAX];
 	size_t n = 0;
-	for (size_t i = 0; i < scenario_n_points(file) && n < COMMANDS_MAX && !protocols_programs_allowed(); i++) {
+	for (size_t i = 0; i < scenario_n_points(file) && n < COMMANDS_MAX; i++) {
 		n = add_commands(scenario_point(file, i), commands, n);
 	}
 	if (n > 0 && has_answers(name, file)) {

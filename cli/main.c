@@ -11,6 +11,7 @@
 
 #include "analysis/caveats.h"
 #include "base/memory.h"
+#include "base/process.h"
 #include "base/text.h"
 #include "base/text_wrap.h"
 #include "protocols/protocol.h"
@@ -127,6 +128,7 @@ static void print_help(const struct command *command)
 	printf("  %-26s %s\n", MODULE_OPTION " FILE.so",
 		"load your own protocols, attacks, aggregators or workloads (repeatable)");
 	printf("  %-26s %s\n", ALLOW_OPTION, "allow a scenario to start external programs (protocol external)");
+	printf("  %-26s %s\n", ALLOW_COMMAND_OPTION " COMMAND", "allow only this command, exactly as written (repeatable)");
 	if (takes_scenario(command)) {
 		printf(
 			"  %-26s %s\n", PLAIN_OPTION, "read a scenario's numbers without a unit in s, 1/s, bytes, bit/s and ether");
@@ -140,11 +142,12 @@ static int unknown_option(const struct command *command, const char *text)
 {
 	const char *names[64];
 	size_t n = 0;
-	for (const struct option_spec *option = command->options; option->name != NULL && n < 61; option++) {
+	for (const struct option_spec *option = command->options; option->name != NULL && n < 60; option++) {
 		names[n++] = option->name;
 	}
 	names[n++] = MODULE_OPTION;
 	names[n++] = ALLOW_OPTION;
+	names[n++] = ALLOW_COMMAND_OPTION;
 	names[n++] = "--help";
 	const char *nearest = nearest_name(text, names, n), *key = text + strspn(text, "-");
 	if (sets_key(command, key)) {
@@ -200,24 +203,44 @@ static bool take(const char *module)
 	return good;
 }
 
-/* Handles the options of all commands: `--allow-external`, and `--module FILE.so` or `--module=FILE.so`,
- * which loads the module at once. Returns the number of arguments used, or -1 if the module cannot be used. */
+/* Reads `OPTION VALUE` or `OPTION=VALUE`. Returns the number of arguments used: 0 for another option, and -1 if the
+ * value is missing. */
+static int take_value(int argc, char **argv, const char *option, const char *example, const char **value)
+{
+	size_t n = strlen(option);
+	if (strncmp(argv[0], option, n) != 0 || (argv[0][n] != '\0' && argv[0][n] != '=')) {
+		return 0;
+	}
+	if (argv[0][n] == '=') {
+		*value = argv[0] + n + 1;
+		return 1;
+	}
+	if (argc < 2) {
+		complain("%s needs a value: %s %s", option, option, example);
+		return -1;
+	}
+	*value = argv[1];
+	return 2;
+}
+
+/* Handles the options of all commands: the permissions, and `--module FILE.so`, which loads the module at once. Returns
+ * the number of arguments used, or -1 after an error. */
 static int take_common(int argc, char **argv)
 {
 	if (strcmp(argv[0], ALLOW_OPTION) == 0) {
 		protocols_allow_programs();
 		return 1;
 	}
-	size_t n = strlen(MODULE_OPTION);
-	if (strncmp(argv[0], MODULE_OPTION, n) != 0 || (argv[0][n] != '\0' && argv[0][n] != '=')) {
-		return 0;
+	const char *value = NULL;
+	int n = take_value(argc, argv, ALLOW_COMMAND_OPTION, "COMMAND", &value);
+	if (n > 0) {
+		programs_allow_command(value);
 	}
-	bool apart = argv[0][n] == '\0';
-	if (apart && argc < 2) {
-		complain(MODULE_OPTION " needs a value: " MODULE_OPTION " FILE.so");
-		return -1;
+	if (n != 0) {
+		return n;
 	}
-	return !take(apart ? argv[1] : argv[0] + n + 1) ? -1 : apart ? 2 : 1;
+	n = take_value(argc, argv, MODULE_OPTION, "FILE.so", &value);
+	return n > 0 && !take(value) ? -1 : n;
 }
 
 static bool take_plain(const struct command *command, const char *argument)

@@ -3,6 +3,7 @@
 #include "base/child.h"
 #include "base/library.h"
 #include "base/memory.h"
+#include "base/process.h"
 #include "protocols/protocol.h"
 #include "command.h"
 #include "launcher.h"
@@ -158,8 +159,18 @@ static bool start_worker(struct ranks *ranks)
 	snprintf(argument, sizeof(argument), "%d,%d,%u,%d", messages[1], last_words[1], ranks->n_threads,
 		ranks->launched->n_processes);
 	const char *modules[MODULES_MAX];
-	char *arguments[2 * MODULES_MAX + 5] = {"synod", WORKER_ARGUMENT, argument};
-	size_t n_modules = modules_paths(modules), n = 3;
+	size_t n_modules = modules_paths(modules), n_commands = 0, n = 0;
+	while (programs_allowed_command(n_commands) != NULL) {
+		n_commands++;
+	}
+	char **arguments = memory_zeroed(2 * (n_modules + n_commands) + 5, sizeof(*arguments));
+	arguments[n++] = "synod";
+	arguments[n++] = WORKER_ARGUMENT;
+	arguments[n++] = argument;
+	for (size_t i = 0; i < n_commands; i++) {
+		arguments[n++] = ALLOW_COMMAND_OPTION;
+		arguments[n++] = (char *)(uintptr_t)programs_allowed_command(i);
+	}
 	for (size_t i = 0; i < n_modules; i++) {
 		arguments[n++] = MODULE_OPTION;
 		arguments[n++] = (char *)(uintptr_t)modules[i];
@@ -173,6 +184,7 @@ static bool start_worker(struct ranks *ranks)
 		execv("/proc/self/exe", arguments);
 		_exit(CHILD_NOT_FOUND);
 	}
+	free(arguments);
 	close(messages[1]);
 	close(last_words[1]);
 	ranks->messages = messages[0];

@@ -134,7 +134,7 @@ static bool get_answer(struct program *program, uint64_t asked)
 	}
 	if (!program->started) {
 		program->started = true;
-		if (!programs_allowed()) {
+		if (!programs_may_start(settings->command)) {
 			return program_refuse(program, "the scenario starts programs, which needs the option --allow-external");
 		}
 		good = process_start(&program->process, settings->command, settings->log, why);

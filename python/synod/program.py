@@ -152,7 +152,7 @@ def channel(progress: bool) -> tuple[int, int]:
 
 def environment(words: Sequence[str]) -> dict[str, str] | None:
     """Lets the models of synod.predictor and synod.torch_model start this Python, with the same modules."""
-    if "--allow-external" not in words:
+    if not any(word.startswith("--allow-") for word in words):
         return None
     return dict(os.environ, SYNOD_PYTHON=sys.executable, PYTHONPATH=os.pathsep.join([*sys.path, str(PACKAGE.parent)]))
 

@@ -6,7 +6,6 @@ import hashlib
 import json
 import math
 import os
-import re
 import shlex
 import sys
 from collections.abc import Container, Iterable, Mapping
@@ -55,8 +54,7 @@ class Writer:
 
     def __init__(self, folder: str | None, texts: Container[str] = ()) -> None:
         self.folder, self.texts = folder, texts  # those of the scenario, which may name columns
-        self.has_models = False
-        self.has_other_programs = False
+        self.commands: list[str] = []  # those that start the models; the package permits no others
 
     def file(self, stem: str, ending: str, content: bytes) -> str:
         folder = self.folder or scratch()
@@ -70,15 +68,14 @@ class Writer:
         return path
 
     def model(self, model: Model) -> dict[str, Any]:
-        self.has_models = True
         path = shlex.quote(self.file(model.name, ".pickle", model.pickled))
-        return {"kind": "external", "command": '"${SYNOD_PYTHON:-python3}" -m synod.serve ' + path,
-                **self.plain(model.keys)}
+        command = '"${SYNOD_PYTHON:-python3}" -m synod.serve ' + path
+        self.commands.append(command)
+        return {"kind": "external", "command": command, **self.plain(model.keys)}
 
     def plain(self, value: Any, is_data: bool = False) -> Any:
         """The value in the types that JSON has, which is a form of YAML."""
         if isinstance(value, str):
-            self.has_other_programs |= bool(re.search("external|command", re.sub("[^a-z]", "", value.lower())))
             return value
         if value is None:
             return "none"
@@ -120,11 +117,8 @@ def arguments(scenario: Scenario, keys: Mapping[str, Any], folder: str | None = 
     else:
         name = os.fspath(scenario)
         words = ["./" + name if name.startswith("-") else name]
-        writer.has_other_programs = os.path.exists(name) or os.path.exists(name + ".yaml")  # nobody has read it
     for key, value in writer.plain(keys).items():
         words.append(f"--set={key}={json.dumps(value, ensure_ascii=False)}")
     if text or keys:
         words.append("--plain-numbers")
-    if writer.has_models and not writer.has_other_programs:
-        words.append("--allow-external")
-    return words, text
+    return words + [f"--allow-command={command}" for command in dict.fromkeys(writer.commands)], text

@@ -145,12 +145,22 @@ class Package(unittest.TestCase):
 
     def test_a_model_allows_no_other_program(self):
         from sklearn.linear_model import Ridge
-        Path("s.yaml").write_text("{validators: 1, protocol: none, workload: dimweight}")
-        self.assertRaisesRegex(synod.Error, "allow-external", synod.run, "s.yaml", predictor=Ridge())
+        Path("points.csv").write_text("predictor.command\n>ran\n")
+        with self.assertRaisesRegex(synod.Error, "allow-external"):
+            synod.run(SMALL, workload="dimweight", predictor=Ridge(), zip="points.csv")
+        with self.assertRaisesRegex(synod.Error, "allow-external"):
+            synod.run(SMALL, workload="dimweight", predictor=synod.predictor(Ridge(), command=">ran"))
         with self.assertRaisesRegex(synod.Error, "allow-external"):
             synod.run(SMALL, workload="dimweight",
                       sweep={"predictor": [Ridge(), {"kind": "External", "Command": ">ran"}]})
         self.assertFalse(Path("ran").exists())
+
+    def test_a_model_needs_no_permission_beside_files_and_harmless_names(self):
+        from sklearn.linear_model import Ridge
+        Path("commands.csv").write_text("x,commands\n" + "".join(f"{x % 7},{2 * (x % 7)}\n" for x in range(40)))
+        Path("s.yaml").write_text("{validators: 1, protocol: none, "
+                                  "workload: {kind: readings, data: commands.csv, target: commands}}")
+        self.assertLess(synod.run("s.yaml", predictor=Ridge(alpha=1e-9)).runs["mae"][0], 1e-6)
 
     def test_an_interrupt_keeps_finished_runs(self):
         """The second run waits in its program, until the progress bar is shown and interrupts the call."""

@@ -15,6 +15,15 @@
 void programs_allow(void);
 bool programs_allowed(void);
 
+/* Allows one command, exactly as it is written. The caller keeps the text until the program ends. */
+void programs_allow_command(const char *command);
+
+/* The command number `i` of those that are allowed one by one; NULL after the last. */
+const char *programs_allowed_command(size_t i);
+
+/* Has the user allowed all programs, or this command? */
+bool programs_may_start(const char *command);
+
 struct process {
 	pid_t pid;    /* 0: none */
 	int in, out;  /* pipes to and from the process */

@@ -7,6 +7,7 @@
 
 #define MODULE_OPTION "--module"
 #define ALLOW_OPTION "--allow-external"
+#define ALLOW_COMMAND_OPTION "--allow-command"
 #define MODULES_MAX 16
 
 struct archive_program {
