@@ -24,7 +24,7 @@
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
-#define SYNOD_ABI 33 /* headers f6a14aea7bcd7906 */
+#define SYNOD_ABI 34 /* headers 0b036bb66905c098 */
 
 #define SYNOD_MODULE_MAX 16 /* plugins of one sort in a module */
 

@@ -329,6 +329,15 @@ static void know_plugin(const struct plugin_value *value)
 	}
 }
 
+static bool refuse_none(
+	struct reader *reader, const struct tree *value, const struct param *param, const struct key_path *path)
+{
+	diagnostics_error(reader->diagnostics, value->place,
+		"%s: a run needs one, so it cannot be `none`: choose one of the %s, or omit the key to get the default, %s",
+		path_text(path).text, param->registry->plural, param->fallback);
+	return false;
+}
+
 bool read_plugin(struct reader *reader, const struct tree *value, const struct param *param, struct plugin_value *out,
 	const struct key_path *path)
 {
@@ -402,7 +411,7 @@ bool read_plugin(struct reader *reader, const struct tree *value, const struct p
 	}
 	if (!strcmp(kind->text, "none") && value->kind == TREE_SCALAR && !(param->flags & PARAM_REQUIRED)) {
 		*out = (struct plugin_value){NULL, NULL};
-		return true;
+		return !(param->flags & PARAM_ESSENTIAL) || refuse_none(reader, kind, param, path);
 	}
 	return refuse_word(reader, kind->place, kind->text, names, n, registry->plural, "%s: there is no %s `%s`",
 		path_text(path).text, registry->sort, excerpt(kind->text).text);

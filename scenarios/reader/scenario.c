@@ -11,6 +11,7 @@
 
 #include "protocols/protocol.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -253,6 +254,8 @@ static void read_points(struct scenario_file *file, struct diagnostics *diagnost
 			file->origins[file->n_points++] = i;
 		} else if (skip) {
 			report_skipped(file, i, state, skipped, diagnostics);
+		} else {
+			assert(diagnostics_count(diagnostics) > 0); /* no point vanishes without a sentence */
 		}
 		if (i % SCRATCH_POINTS == SCRATCH_POINTS - 1) {
 			arena_finish(&scratch);

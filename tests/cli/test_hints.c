@@ -18,6 +18,14 @@ TEST(scenarios_get_hints)
 	expect("$SYNOD check b.yaml --set stop.items=1,5 2>&1 | grep -c sweep", 1, "0");
 }
 
+TEST(none_cannot_remove_what_a_run_needs)
+{
+	expect("$SYNOD run b.yaml --set network.topology=none", 2, "network.topology: a run needs one");
+	expect("$SYNOD run b.yaml --set 'sweep.network.latency=[none, 25 ms]'", 2, "network.latency: a run needs one");
+	expect("$SYNOD run b.yaml --set 'workload={kind: fltrain, model: none}'", 2, "to get the default, logistic");
+	expect("$SYNOD run b.yaml --set workload.arrivals=none", 0, "completed");
+}
+
 TEST(commands_get_hints)
 {
 	expect("$SYNOD eval rows.csv krum", 2, "the rule comes first: write `synod eval krum rows.csv`");

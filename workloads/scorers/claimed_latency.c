@@ -206,8 +206,8 @@ static const struct param forest_params[] = {
 		.when = "data = none", .help = "mean latency that simulated liars claim"},
 	{PARAM(REAL, "claimed_sd", struct forest_settings, claimed_sd_ms), .max = 1e6, .fallback = "25", .unit = "ms",
 		.when = "data = none", .help = "standard deviation of the latency that simulated liars claim"},
-	{PARAM(PLUGIN, "learner", struct forest_settings, learner), .registry = &predictor_member_registry,
-		.fallback = "{kind: forest, trees: 50, depth: 6, child_weight: 10}",
+	{PARAM(PLUGIN, "learner", struct forest_settings, learner), .flags = PARAM_ESSENTIAL,
+		.registry = &predictor_member_registry, .fallback = "{kind: forest, trees: 50, depth: 6, child_weight: 10}",
 		.help = "predictor that classifies the ticks"},
 	PARAM_END,
 };

@@ -179,8 +179,8 @@ static const struct registry training_model_registry = {.sort = "model", .plural
 #define DATA_COLUMNS "...|label/class/target/y/any (label)"
 
 static const struct param params[] = {
-	{PARAM(PLUGIN, "model", struct fltrain, model), .registry = &training_model_registry, .fallback = "logistic",
-		.help = "the model that the nodes train (`synod list models`)"},
+	{PARAM(PLUGIN, "model", struct fltrain, model), .flags = PARAM_ESSENTIAL, .registry = &training_model_registry,
+		.fallback = "logistic", .help = "the model that the nodes train (`synod list models`)"},
 	{PARAM(INT, "hidden", struct fltrain, hidden), RANGE(1, 4096), .fallback = "32", .when = "model = mlp",
 		.help = "number of units in the hidden layer"},
 	{PARAM(TABLE, "data", struct fltrain, data.table), .fallback = "digits", .builtin = data_builtin,
@@ -207,8 +207,8 @@ static const struct param params[] = {
 		.fallback = "none", .help = "as `label`, for `test_data`"},
 	INT("evaluate_every", evaluate_every, 1, 1e6, "1",
 		"number of rounds from one test of the model to the next; the last model is always tested"),
-	{PARAM(PLUGIN, "shards", struct fltrain, data.shards), .registry = &spread_registry, .fallback = "equal",
-		.help = "distribution of the other rows over the nodes"},
+	{PARAM(PLUGIN, "shards", struct fltrain, data.shards), .flags = PARAM_ESSENTIAL, .registry = &spread_registry,
+		.fallback = "equal", .help = "distribution of the other rows over the nodes"},
 	CHOICE("data_for", data_for, "all|honest", "all",
 		"nodes among which `shards` distributes the rows. honest: each attacker gets a random sample of all rows instead"),
 	{PARAM(CHOICE, "weights", struct fltrain, weights), .choices = "equal|rows", .fallback = "equal",

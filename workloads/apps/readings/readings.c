@@ -129,8 +129,8 @@ static const struct registry data_registry = {
 	}
 
 static const struct param params[] = {
-	{PARAM(PLUGIN, "data", struct readings, keys.data), .fallback = "walk", .registry = &data_registry,
-		.help = "a CSV file, `digits`, or a generated random walk"},
+	{PARAM(PLUGIN, "data", struct readings, keys.data), .flags = PARAM_ESSENTIAL, .fallback = "walk",
+		.registry = &data_registry, .help = "a CSV file, `digits`, or a generated random walk"},
 	COLUMNS_KEY(sources,
 		"the columns that validators report, or the names under `source`; []: all columns of numbers without another "
 		"role, except identifiers"),
