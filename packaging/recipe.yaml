@@ -1,7 +1,7 @@
 # A conda package, with conda-forge as its only channel: rattler-build build --recipe packaging/recipe.yaml
 package:
   name: synod
-  version: 0.3.0
+  version: 0.4.0
 
 source:
   - path: ..

@@ -30,7 +30,7 @@ static const struct kpi_table *const laboratory[] = {
 	NULL,
 };
 
-#define RELEASE 3          /* the largest `since` */
+#define RELEASE 4          /* the largest `since` */
 #define KPI_TABLES_MAX 256 /* of protocols and applications */
 
 int kpi_find(const struct kpi_list *list, const char *name)
@@ -186,32 +186,42 @@ static void add_release(struct kpi_list *list, const struct scenario_file *file,
 	}
 }
 
+/* A reward rule in Lua is in no registry, so `gather` does not find its KPIs. */
+static void add_reward_scripts(struct kpi_list *list, const struct scenario_file *file, int first, int last)
+{
+	for (size_t i = 0; file != NULL && i < scenario_n_points(file); i++) {
+		const struct plugin *rule = scenario_point(file, i)->rewards.plugin;
+		const struct kpi_table *table = rule == NULL ? NULL : tables_of(rule, &reward_registry);
+		for (; table != NULL && table->kpis != NULL; table++) {
+			for (int release = first; release <= last; release++) {
+				insert(list, list->n, table->kpis, false, release);
+			}
+		}
+	}
+}
+
 void kpi_list_init(struct kpi_list *list, const struct scenario_file *file)
 {
 	list->n = 0;
 	add_release(list, file, 0);
 	list->n_before_digest = list->n;
-	for (int release = 1; release <= RELEASE; release++) {
+	for (int release = 1; release <= 3; release++) {
 		add_release(list, file, release);
 	}
+	/* Version 0.3 ends with the KPIs of a search, of a reward rule in Lua, and of a protocol's script. */
 	if (file == NULL || scenario_search(file) != NULL) {
 		insert(list, list->n, search_kpis.kpis, true, 3);
 	}
-	/* A rule in Lua is in no registry. Its files have had the treasury's KPIs only since 0.3, so these come last. */
-	for (size_t i = 0; file != NULL && i < scenario_n_points(file); i++) {
-		const struct plugin *rule = scenario_point(file, i)->rewards.plugin;
-		const struct kpi_table *table = rule == NULL ? NULL : tables_of(rule, &reward_registry);
-		for (; table != NULL && table->kpis != NULL; table++) {
-			for (int release = 0; release <= RELEASE; release++) {
-				insert(list, list->n, table->kpis, false, release);
-			}
-		}
-	}
+	add_reward_scripts(list, file, 0, 3);
 	for (size_t i = 0; file != NULL && i < scenario_n_points(file); i++) {
 		const struct protocol *protocol = (const void *)scenario_point(file, i)->protocol.plugin;
-		if (protocol->plugin.from_file != NULL && protocol->kpis != NULL) { /* a script's own */
-			insert(list, list->n, protocol->kpis->kpis, false, RELEASE);
+		if (protocol->plugin.from_file != NULL && protocol->kpis != NULL) {
+			insert(list, list->n, protocol->kpis->kpis, false, 3);
 		}
+	}
+	for (int release = 4; release <= RELEASE; release++) {
+		add_release(list, file, release);
+		add_reward_scripts(list, file, release, release);
 	}
 }
 

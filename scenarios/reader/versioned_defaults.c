@@ -30,6 +30,7 @@ static const struct {
 		"workload: {client_timeout.auto: [40, 2 s]}\n"},
 	{"0.2", "{}"},
 	{"0.3", "{}"},
+	{"0.4", "{}"},
 };
 #define N_VERSIONS (sizeof(versions) / sizeof(versions[0]))
 
@@ -121,7 +122,7 @@ void defaults_use(struct reader *reader, const struct tree *value)
 		}
 	}
 	if (map->kind != TREE_MAP) {
-		diagnostics_error(reader->diagnostics, value->place, "defaults must be 0.1, 0.2, 0.3 or a map, got %s",
+		diagnostics_error(reader->diagnostics, value->place, "defaults must be 0.1, 0.2, 0.3, 0.4 or a map, got %s",
 			value->kind == TREE_SCALAR ? excerpt(value->text).text : "a list");
 		return;
 	}
