@@ -82,6 +82,14 @@ TEST(yuma_pays_dividends_by_bonds)
 	expect("$SYNOD check t.yaml --set workload.vector=1", 1, "needs vectors");
 }
 
+TEST(allora_takes_the_median_until_a_loss_is_known)
+{
+	prints(EVAL("10\\n30\\n1000\\n", "allora"), "30");
+	prints(EVAL("item,x,truth\\n1,10,\\n1,30,\\n1,50,\\n1,1000,\\n2,1,0\\n2,2,0\\n2,9,0\\n", "allora") "| cut -d, -f3",
+		"40 2");
+	prints(EVAL("10\\n30\\n1001\\n", "allora") "--set 'regrets=[0, 0, 0]' | head -1", "347");
+}
+
 TEST(allora_learns_from_audits)
 {
 	prints(EVAL("110\\n100\\n102\\n", "allora") "--set 'regrets=[-0.1,0.1,0]'",
@@ -89,13 +97,13 @@ TEST(allora_learns_from_audits)
 	prints(RUN("a,b,c\\n100,102,110\\n", "classes: off", "aggregator: {kind: allora, regrets: [0.1, 0, -0.1]}",
 			   "reports", BY_SENDER("5")),
 		"1.851311 0.286048 0.020537");
-	/* The errors 1, 10 and 100 against the network's 37 give the regrets 0.2 log10(37) - 0, 0.2 and 0.4. */
+	/* The errors 1, 10 and 100 against the network's median of 10 give the regrets 0.2, 0 and -0.2. */
 	prints(EVAL("item,x,truth\\n1,1,0\\n1,10,0\\n1,100,0\\n2,100,\\n2,102,\\n2,110,\\n",
 			   "allora") "| grep decision | cut -d, -f3",
-		"37 100.776228");
+		"10 100.335092");
 	prints(RUN("a,b,c,truth\\n1,10,100,0\\n100,102,110,\\n", "classes: off",
 			   "aggregator: allora\\naudit: {share: 1, delay: 0 s}", "readings", DECISIONS),
-		"37 100.776228");
+		"10 100.335092");
 }
 
 #define SOURCES "10,20,30\\n11,19,32\\n9,22,29\\n20,10,45\\n"

@@ -157,12 +157,13 @@ static const struct param allora_params[] = {
 		RANGE(-1e3, 1e3)},
 	{OWN(REAL, "alpha", reals[2], "0.1", "share of the latest item in a regret"), .max = 1},
 	{OWN(REAL, "epsilon", reals[3], "0.01", "added to the standard deviation of the regrets"), RANGE(1e-100, 1e100)},
-	{OWN(NUMBERS, "regrets", list, NULL, "the first regret of each validator; unset: 0"), RANGE(-1e15, 1e15)},
+	{OWN(NUMBERS, "regrets", list, NULL, "the first regret of each validator, which stands for known losses; unset: 0"),
+		RANGE(-1e15, 1e15)},
 	{OWN(INT, "keep", count, "1000", "number of later items during which an item waits for its truth"), RANGE(1, 1e6)},
 	PARAM_END,
 };
 SHIPPED(allora,
-	"Allora's weights: a mean that favours validators whose errors on audited items were below the network's; the plain mean without `audit`");
+	"Allora's weights: a mean that favours validators whose errors on audited items were below the network's; the median until an `audit` has given a loss");
 
 static const struct param crh_params[] = {
 	COMMON,
