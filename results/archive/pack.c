@@ -86,6 +86,10 @@ static bool add_input(struct contents *contents, const char *name, const char *d
 	} else if (exists) {
 		contents->program->complain(
 			"%s has changed since the runs of %s: restore it, or run the scenario again", name, contents->result);
+	} else if (strstr(name, "\\n") != NULL) { /* as the list of inputs writes a line break */
+		contents->program->complain(
+			"the name %s has a line break, which an archive cannot keep: rename the file, and run the scenario again",
+			name);
 	} else {
 		contents->program->complain(
 			"the runs of %s used the file %s, which is not found here: run `synod pack` in the folder where this path "

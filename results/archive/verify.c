@@ -9,7 +9,6 @@
 
 #include "base/cleanup.h"
 #include "base/clock.h"
-#include "base/file_digest.h"
 #include "base/text.h"
 #include "results/results.h"
 #include "scenarios/scenario.h"
@@ -56,7 +55,8 @@ struct unpacked {
 	const struct archive_program *program;
 	const struct verify_request *request;
 	const char *folder, *temporary;
-	const char *result; /* its name in the folder */
+	const char *result;  /* its name in the folder */
+	const char *version; /* of the program that wrote the result */
 	struct modules modules;
 	double limit_s;
 	double deadline_s; /* by CLOCK_MONOTONIC */
@@ -143,12 +143,56 @@ static int verify_runs(const struct unpacked *archive)
 	return status < 0 ? ARCHIVE_FAILED : status;
 }
 
+/* Reads the next line that is no comment. False: there is none. */
+static bool next_data(FILE *file, char **line, size_t *capacity, ssize_t *n_bytes)
+{
+	while ((*n_bytes = getline(line, capacity, file)) > 0 && **line == '#') {
+	}
+	return *n_bytes > 0;
+}
+
+/* Compares the data of two figures, without their comments. */
+static bool same_data(const char *old, const char *new)
+{
+	FILE *files[2] = {fopen(old, "r"), fopen(new, "r")};
+	char *lines[2] = {NULL, NULL};
+	size_t capacities[2] = {0, 0};
+	bool same = files[0] != NULL && files[1] != NULL;
+	for (bool more = same; same && more;) {
+		ssize_t n_bytes[2];
+		more = next_data(files[0], &lines[0], &capacities[0], &n_bytes[0]);
+		same = next_data(files[1], &lines[1], &capacities[1], &n_bytes[1]) == more;
+		same = same && (!more || (n_bytes[0] == n_bytes[1] && memcmp(lines[0], lines[1], (size_t)n_bytes[0]) == 0));
+	}
+	for (size_t i = 0; i < 2; i++) {
+		if (files[i] != NULL) {
+			fclose(files[i]);
+		}
+		free(lines[i]);
+	}
+	return same;
+}
+
+/* Tells how the data of a figure compare. Another version may draw other data from the same result, such as another band.
+ * Such a figure is counted in `n_unverified`. */
+static int judge_figure(const struct unpacked *archive, const char *name, bool same, size_t *n_unverified)
+{
+	if (!same && strcmp(archive->version, archive->program->version) != 0) {
+		printf("figure %s: not verified, since synod %s draws it differently; verify it with synod %s\n",
+			excerpt(name).text, archive->program->version, excerpt(archive->version).text);
+		++*n_unverified;
+		return ARCHIVE_DONE;
+	}
+	printf("figure %s: %s\n", excerpt(name).text, same ? "reproduced" : "its data are not those of the result");
+	return same ? ARCHIVE_DONE : ARCHIVE_DIFFERS;
+}
+
 /* Draws a figure again from the result, into a new folder and under a name of synod's, and compares its data. Returns the
  * exit status. */
-static int verify_figure(const struct unpacked *archive, const char *script)
+static int verify_figure(const struct unpacked *archive, const char *script, size_t *n_unverified)
 {
 	struct drawn_figure figure;
-	char drawn[PATH_MAX], output[PATH_MAX], names[PATH_MAX], old[PATH_MAX], new[PATH_MAX], digests[2][33];
+	char drawn[PATH_MAX], output[PATH_MAX], names[PATH_MAX], old[PATH_MAX], new[PATH_MAX];
 	const size_t n_names = strlen(NAMES_OPTION);
 	const char *more[FIGURE_OPTIONS_MAX + 2];
 	size_t n = 0;
@@ -179,9 +223,7 @@ static int verify_figure(const struct unpacked *archive, const char *script)
 	}
 	snprintf(old, sizeof(old), "%.3700s/figures/%s.dat", archive->folder, figure.name);
 	snprintf(new, sizeof(new), "%.4000s/figure.dat", drawn);
-	bool same = file_digest(old, digests[0]) && file_digest(new, digests[1]) && strcmp(digests[0], digests[1]) == 0;
-	printf("figure %s: %s\n", excerpt(figure.name).text, same ? "reproduced" : "its data are not those of the result");
-	return same ? ARCHIVE_DONE : ARCHIVE_DIFFERS;
+	return judge_figure(archive, figure.name, same_data(old, new), n_unverified);
 }
 
 static int is_figure_script(const struct dirent *entry)
@@ -196,19 +238,20 @@ static int verify_figures(const struct unpacked *archive)
 	char path[PATH_MAX];
 	struct dirent **scripts = NULL;
 	int worst = ARCHIVE_DONE;
+	size_t n_unverified = 0;
 	snprintf(path, sizeof(path), "%.4000s/figures", archive->folder);
 	int n_scripts = scandir(path, &scripts, is_figure_script, alphasort);
 	for (int i = 0; i < n_scripts; i++) {
 		snprintf(path, sizeof(path), "%.3700s/figures/%s", archive->folder, scripts[i]->d_name);
 		bool is_over = worst != ARCHIVE_DONE && clock_s(CLOCK_MONOTONIC) >= archive->deadline_s;
-		int status = is_over ? ARCHIVE_FAILED : verify_figure(archive, path);
+		int status = is_over ? ARCHIVE_FAILED : verify_figure(archive, path, &n_unverified);
 		worst = status > worst ? status : worst;
 		free(scripts[i]);
 	}
 	free(scripts);
 	if (worst == ARCHIVE_DONE) {
 		printf("compared: the scenario, the numbers of the result%s; nothing else in the archive\n",
-			n_scripts > 0 ? ", and the data of these figures" : "");
+			n_scripts > (int)n_unverified ? ", and the data of the reproduced figures" : "");
 	}
 	return worst;
 }
@@ -259,7 +302,8 @@ static int verify_unpacked(
 		char *folder = found.gl_pathv[0], *name = strrchr(folder, '/');
 		*name++ = '\0';
 		double limit_s = limit_of(request, folder, results_header(results)->scenario);
-		struct unpacked archive = {program, request, folder, temporary, .result = name, .limit_s = limit_s,
+		struct unpacked archive = {program, request, folder, temporary, .result = name,
+			.version = results_header(results)->synod_version, .limit_s = limit_s,
 			.deadline_s = clock_s(CLOCK_MONOTONIC) + limit_s};
 		read_modules(results_header(results), &archive.modules);
 		if (!has_scenario(folder, results_header(results)->scenario)) {

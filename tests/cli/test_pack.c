@@ -130,6 +130,26 @@ TEST(programs_run_only_when_it_is_allowed)
 	}
 }
 
+TEST(a_figure_of_another_version_may_differ)
+{
+	need_archives();
+	expect(
+		"cd author && cp $SOURCE/tests/cli/earlier/format-2.h5 old.h5 && $SYNOD plot old.h5 --kind box -o o/box.svg && "
+		"sed -i '$s/[0-9]/5&/' o/box.dat && $SYNOD pack old.h5 --figures o -o ../reviewer/old.zip",
+		0, NULL);
+	expect(REVIEW "old.zip", 0,
+		"draws it differently; verify it with synod 0.1.0\ncompared: the scenario, the numbers of the result;");
+}
+
+TEST(a_name_with_a_line_break_is_blamed)
+{
+	need_archives();
+	write_table("author/two\nlines.csv", 10);
+	write_file("author/lines.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, data: \"two\\nlines.csv\"}\nstop: {items: 2}\n");
+	expect("cd author && $SYNOD run lines.yaml -q -o lines.h5 && $SYNOD pack lines.h5", 2, "has a line break");
+}
+
 TEST(figures_are_drawn_again)
 {
 	need_archives();
@@ -149,6 +169,9 @@ TEST(figures_are_drawn_again)
 	expect(REVIEW "speed.zip", 0, "speed.h5: reproduced\nfigure latency 7: reproduced\nfigure named: reproduced\n");
 	expect("cd reviewer && python3 -m zipfile -e speed.zip . && cat speed/README.txt && ls speed/figures | wc -l", 0,
 		"synod plot speed.h5 --kind=box --where=validators=7 --title='its title' -o 'drawn/latency 7.svg'\n");
+	expect("cd reviewer && sed -i '1i # a remark' speed/figures/*.dat && python3 -m zipfile -c remarks.zip speed", 0,
+		NULL);
+	expect(REVIEW "remarks.zip", 0, "figure latency 7: reproduced");
 	expect(
 		"cd reviewer && sed -i '$s/[0-9]/5&/' 'speed/figures/latency 7.dat' && python3 -m zipfile -c changed.zip speed",
 		0, NULL);

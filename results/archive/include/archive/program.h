@@ -18,6 +18,7 @@ struct archive_program {
 	char *(*shipped_script)(const char *name);
 	/* Is it a complete option of `plot`, such as "--kpi=mae", that only changes what a figure shows? */
 	bool (*is_figure_option)(const char *text);
+	const char *version;
 };
 
 #endif
