@@ -96,6 +96,28 @@ static bool take_stock(struct merge *merge, int shard, struct results_file *file
 	return true;
 }
 
+/* Takes the tables of the first shard, since shards of an earlier version lack some of today's columns. A file lists the
+ * tables of plugins by name, but a run writes them in the order of today's schemas. */
+static void take_schemas(struct merge *merge)
+{
+	struct table_schema *tables = merge->schemas.tables;
+	merge->schemas = merge->today;
+	for (enum table_id i = 0; i < TABLES_MAX; i++) {
+		const struct table_schema *schema = results_schema(merge->first, i);
+		tables[i] = schema ? *schema : (struct table_schema){0};
+	}
+	for (size_t wanted = TABLE_N, n_placed = TABLE_N; wanted < TABLES_MAX; wanted++) {
+		const char *name = merge->today.tables[wanted].name;
+		for (size_t i = n_placed; name != NULL && i < TABLES_MAX; i++) {
+			const struct table_schema found = tables[i];
+			if (found.name != NULL && same(found.name, name)) {
+				tables[i] = tables[n_placed];
+				tables[n_placed++] = found;
+			}
+		}
+	}
+}
+
 /* Reads the sweep of the first shard. */
 static bool begin(struct merge *merge)
 {
@@ -120,12 +142,7 @@ static bool begin(struct merge *merge)
 	merge->n_runs = shard_count((struct shard){0}, merge->file);
 	merge->holder = memory_zeroed(merge->n_runs, sizeof(*merge->holder));
 	run_schemas_init(&merge->today, merge->file);
-	/* Shards of an earlier version lack some of today's columns. */
-	merge->schemas = merge->today;
-	for (enum table_id i = 0; i < TABLES_MAX; i++) {
-		const struct table_schema *schema = results_schema(merge->first, i);
-		merge->schemas.tables[i] = schema ? *schema : (struct table_schema){0};
-	}
+	take_schemas(merge);
 	char why[256];
 	merge->until = stopping_rule_create(merge->file, &merge->schemas, why);
 	return true;

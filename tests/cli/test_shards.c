@@ -30,6 +30,17 @@ TEST(shards_make_the_whole)
 		0, NULL);
 }
 
+TEST(the_tables_of_plugins_keep_their_order)
+{
+	write_file("tables.yaml",
+		"validators: 4\nprotocol: raft\nworkload: dimweight\nrewards: proportional\nstop: {items: 10}\nreplications: 2\n"
+		"record: [rewards, path, disputes, decisions]\n");
+	expect(
+		"$SYNOD run tables.yaml -q -o all-tables.h5 && for i in 0 1; do $SYNOD run tables.yaml -q --shard $i/2 -o "
+		"tables-$i.h5; done && $SYNOD merge -o merged-tables.h5 tables-0.h5 tables-1.h5 && cmp all-tables.h5 merged-tables.h5",
+		0, NULL);
+}
+
 TEST(points_of_a_replication_stay_together)
 {
 	expect("$SYNOD show 0.h5 --csv | tail -n +2 | cut -d, -f1 | tr '\\n' ' '", 0, "0 1 5 6 10 ");
