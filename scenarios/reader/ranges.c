@@ -23,11 +23,59 @@ static bool read_as(enum range_kind kind, const char *text, double *out)
 	return fine;
 }
 
+/* The size of a unit in the unit of storage; 0: it is no unit of this kind. RANGE_PLAIN stands for money here. */
+static double unit_size(enum range_kind kind, const char *unit)
+{
+	char one[64];
+	double size = 0;
+	money amount = 0;
+	snprintf(one, sizeof(one), "1 %s", unit);
+	if (kind == RANGE_PLAIN) {
+		return quantity_amount(one, &amount) == QUANTITY_FINE ? (double)amount : 0;
+	}
+	return read_as(kind, one, &size) ? size : 0;
+}
+
 static double number_of(struct decimal number)
 {
 	char digits[64];
 	decimal_print(number, digits, sizeof(digits));
 	return strtod(digits, NULL);
+}
+
+const struct tree *range_in_one_unit(struct arena *arena, const struct tree *map)
+{
+	static const char *const names[] = {"from", "to", "step"};
+	struct quantity parts[3];
+	for (size_t i = 0; i < 3; i++) {
+		const struct tree *value = tree_get(map, names[i]);
+		if (!value || value->kind != TREE_SCALAR || !quantity_split(value->text, &parts[i])) {
+			return map;
+		}
+	}
+	for (enum range_kind kind = RANGE_PLAIN; kind <= RANGE_BANDWIDTH; kind++) {
+		double sizes[3];
+		size_t least = 2; /* a step is never 0, so it has a unit */
+		bool fits = true;
+		for (size_t i = 3; i-- > 0;) {
+			sizes[i] = *parts[i].unit ? unit_size(kind, parts[i].unit) : INFINITY;
+			fits = fits && sizes[i] > 0;
+			least = sizes[i] < sizes[least] ? i : least;
+		}
+		for (size_t i = 0; i < 3 && fits; i++) {
+			if (*parts[i].unit && strcmp(parts[i].unit, parts[least].unit) != 0) {
+				char text[100];
+				double number = number_of(parts[i].number) * (sizes[i] / sizes[least]);
+				snprintf(text, sizeof(text), "%.15g %s", number, parts[least].unit);
+				struct tree *value = tree_scalar(arena, arena_strdup(arena, text), tree_get(map, names[i])->place);
+				map = tree_map_put(arena, map, tree_key(map, names[i]), value);
+			}
+		}
+		if (fits) {
+			break;
+		}
+	}
+	return map;
 }
 
 static bool read_ends(const struct tree *map, struct open_range *range, struct diagnostics *diagnostics)

@@ -17,6 +17,10 @@ struct open_range {
 /* Reads {from, to}, with `factor` or `scale`. Returns false after an error. */
 bool open_range_read(const struct tree *map, struct open_range *range, struct diagnostics *diagnostics);
 
+/* Writes `from`, `to` and `step` of a linear range in the smallest of their units. Returns the map itself unless they have
+ * different units of one kind. */
+const struct tree *range_in_one_unit(struct arena *arena, const struct tree *map);
+
 /* The list `from`, `from` * `factor`, ... up to `to`, rounded to about four digits and without repetitions. Without a
  * factor, the values are 2 % apart, or a thousandth of the range if it reaches 0. NULL after an error. */
 struct tree *open_range_values(struct arena *arena, const struct open_range *range, struct diagnostics *diagnostics);

@@ -1,5 +1,7 @@
 #include "sweep.h"
 
+#include "ranges.h"
+
 #include "tables/headings.h"
 
 #include <string.h>
@@ -107,7 +109,7 @@ static bool read_range(const struct tree *map, struct range *range, struct diagn
 		exponent = quantity.number.exponent < exponent ? quantity.number.exponent : exponent;
 		if (*quantity.unit && *range->unit && strcmp(quantity.unit, range->unit) != 0) {
 			diagnostics_error(diagnostics, value->place,
-				"a range's `from`, `to` and `step` must have the same unit, got `%s` and `%s`",
+				"a range's `from`, `to` and `step` must have units of one kind, got `%s` and `%s`",
 				excerpt(range->unit).text, excerpt(quantity.unit).text);
 			return false;
 		}
@@ -131,7 +133,7 @@ static bool read_range(const struct tree *map, struct range *range, struct diagn
 struct tree *sweep_linear_range(struct arena *arena, const struct tree *map, struct diagnostics *diagnostics)
 {
 	struct range range;
-	if (!read_range(map, &range, diagnostics)) {
+	if (!read_range(range_in_one_unit(arena, map), &range, diagnostics)) {
 		return NULL;
 	}
 	int64_t step = range.step.mantissa, span;

@@ -89,6 +89,10 @@ TEST(test_ranges)
 	expect_points(
 		ATTACKED "sweep: {attacks.0.fraction: {from: 0, to: 0.5, step: 0.1}}\n", NULL, 0, "0;0.1;0.2;0.3;0.4;0.5");
 	expect_points(HEAD "sweep: {node.send: {from: 0, to: 30 us, step: 10 us}}\n", NULL, 0, "0 us;10 us;20 us;30 us");
+	expect_points(
+		HEAD "sweep: {node.send: {from: 0, to: 1.5 ms, step: 500 us}}\n", NULL, 0, "0 us;500 us;1000 us;1500 us");
+	expect_points(HEAD "sweep: {network.bandwidth: {from: 1 Gbit/s, to: 500 Mbit/s, step: -0.25 Gbit/s}}\n", NULL, 0,
+		"1000 Mbit/s;750 Mbit/s;500 Mbit/s");
 	expect_points(HEAD "sweep: {validators: {from: 10, to: 4, step: -3}}\n", NULL, 0, "10;7;4");
 	expect_points(HEAD "sweep: {validators: {from: 4, to: 9, step: 3}}\n", NULL, 0, "4;7");
 	struct scenario_file *file = read_right(
@@ -367,8 +371,8 @@ static const struct mistake mistakes[] = {
 	/* ranges */
 	{HEAD "sweep: {validators: {from: 4, to: 10, step: 0}}", "4:45",
 		"this `step` does not lead from the start of the range to its end"},
-	{HEAD "sweep: {node.send: {from: 1 us, to: 1 ms, step: 1 us}}", "4:37",
-		"a range's `from`, `to` and `step` must have the same unit, got `us` and `ms`"},
+	{HEAD "sweep: {node.send: {from: 1 us, to: 1 kB, step: 1 us}}", "4:37",
+		"a range's `from`, `to` and `step` must have units of one kind, got `us` and `kB`"},
 	{HEAD "sweep: {network.loss: {from: 0, to: 1, step: 1e-9}}", "4:23",
 		"the range has 1000000001 values, but at most 1000000 are allowed"},
 	{HEAD "sweep: {network.loss: {from: 0, to: 1}}", "4:23",
