@@ -72,6 +72,7 @@ analysis_sources = files(
   'statistics/intervals.c',
   'statistics/json_writer.c',
   'statistics/kpi_interval.c',
+  'statistics/limit_frame.c',
   'statistics/limit_table.c',
   'statistics/normality.c',
   'statistics/paired.c',

@@ -175,8 +175,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 {
 	const char *kpi = option_last(&values[OPTION_KPI]);
 	bool table = is_table(arguments[0]);
-	if (kpi == NULL && values[OPTION_STEADY].n == 0 &&
-		(table || n_arguments > 1 || values[OPTION_INFLUENCE].n > 0 || asks_for_comparisons(values))) {
+	if (kpi == NULL && values[OPTION_STEADY].n == 0 && (table || n_arguments > 1 || asks_for_comparisons(values))) {
 		complain(COMPARE_NEEDS_KPI);
 		return EXIT_USAGE;
 	}

@@ -3,6 +3,7 @@
 #include "figure_job.h"
 #include "results/where.h"
 #include "runs/study_keys.h"
+#include "statistics/limit_frame.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -220,15 +221,42 @@ static void order_kinds(
 	kinds[n] = NULL;
 }
 
+static bool shows_sample(const struct figure_kind *kind)
+{
+	return kind == &figure_influence || kind == &figure_scatter;
+}
+
 /* Without --kind, searches and scattered points have only their own figures, since curves and means over their points would
  * mislead. Other sweeps have only the other figures. */
-static bool suits_study(const struct figure_kind *kind, const struct frame *frame)
+static bool suits_study(const struct figure_kind *kind, const struct frame *frame, const char *kpi)
 {
 	struct search_keys search;
 	if (scenario_searches(frame_scenario(frame), &search)) {
-		return kind == &figure_limit;
+		return kind == &figure_limit ||
+			(shows_sample(kind) && asks_for_limit(frame, kpi) && scenario_samples(frame_scenario(frame)));
 	}
-	return kind != &figure_limit && frame_is_scattered(frame) == (kind == &figure_influence || kind == &figure_scatter);
+	return kind != &figure_limit && frame_is_scattered(frame) == shows_sample(kind);
+}
+
+/* Draws one kind. For a search, the figures of a sample show the limits unless the request names another KPI. */
+static enum figure_outcome draw_kind(struct figure_job *job, struct results_error *error)
+{
+	const struct figures_request *request = job->request;
+	const struct frame *runs = job->frame;
+	if (!shows_sample(job->kind) || !asks_for_limit(runs, request->kpi)) {
+		return job->kind->draw(job, error);
+	}
+	struct frame limits;
+	struct figure_job own = *job;
+	enum figure_outcome outcome = FIGURE_NOTHING;
+	if (limit_frame_open(&limits, runs, request->where, request->n_where, error) &&
+		(runs->given == NULL || frame_rename(&limits, runs->given, error))) {
+		own.frame = &limits;
+		own.by = job->by < 0 ? -1 : frame_factor(&limits, runs->factors[job->by].key);
+		outcome = job->kind->draw(&own, error);
+	}
+	limit_frame_close(&limits);
+	return outcome;
 }
 
 static int draw_kinds(const struct figures_request *request, const struct frame *frame, int by,
@@ -243,14 +271,14 @@ static int draw_kinds(const struct figures_request *request, const struct frame 
 						 : (request->kpi != NULL && !kind->takes_kpi) || (request->theory != NULL && !kind->theory)) {
 			continue;
 		}
-		if (only == NULL && request->theory == NULL && !suits_study(kind, frame)) {
+		if (only == NULL && request->theory == NULL && !suits_study(kind, frame, request->kpi)) {
 			continue;
 		}
 		struct figures_request own = *request;
 		own.drawn_kind = kind->name;
 		struct figure_job job = {.request = &own, .frame = frame, .kind = kind, .by = by};
 		name_files(&job);
-		enum figure_outcome outcome = kind->draw(&job, error);
+		enum figure_outcome outcome = draw_kind(&job, error);
 		if (outcome == FIGURE_FAILED) {
 			return error->other ? WRONG_REQUEST : WRONG_ENVIRONMENT;
 		}

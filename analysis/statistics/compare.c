@@ -1,6 +1,7 @@
 #include "analysis/compare.h"
 
 #include "base/memory.h"
+#include "limit_frame.h"
 #include "runs/study_keys.h"
 #include "table_parts.h"
 #include "tables.h"
@@ -377,6 +378,12 @@ static int print_request(const struct compare_request *request, FILE *out, struc
 		status = request->instead == INSTEAD_LIMITS
 			? limits_print(frame, request, out, error)
 			: steady_state_print(frame, request->format == COMPARE_JSON, request->latex, out, error);
+		frame_close(frame);
+		return status;
+	}
+	if (request->instead == INSTEAD_INFLUENCE && (request->kpi == NULL || asks_for_limit(frame, request->kpi))) {
+		snprintf(error->text, sizeof(error->text), COMPARE_NEEDS_KPI);
+		status = asks_for_limit(frame, NULL) ? limit_influence_print(frame, request, NULL, out, error) : WRONG_REQUEST;
 		frame_close(frame);
 		return status;
 	}

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "influence.h"
 #include "json_writer.h"
+#include "limit_frame.h"
 #include "study_sentences.h"
 #include "table_parts.h"
 
@@ -70,7 +71,17 @@ static void print_for_people(const struct kpi_data *data, const struct influence
 	free(one_group);
 }
 
-int influence_print(const struct kpi_data *data, FILE *out, struct results_error *error)
+static void add_all_keys(const struct influence *influence, struct grid *rows)
+{
+	for (size_t part = 0; part < influence->grouping.n_parts; part++) {
+		char name[2048];
+		grouping_part_name(&influence->grouping, part, name, sizeof(name));
+		add_keys(influence, part, name, rows);
+	}
+}
+
+/* `within`: an open object that takes the ranking; NULL: the ranking is the whole output. */
+static int print_ranking(const struct kpi_data *data, struct json *within, FILE *out, struct results_error *error)
 {
 	struct influence influence;
 	if (!influence_init(&influence, &data->frame, data->values, error)) {
@@ -78,19 +89,18 @@ int influence_print(const struct kpi_data *data, FILE *out, struct results_error
 	}
 	enum compare_format format = data->request->format;
 	struct grid rows = {0};
-	for (size_t part = 0; part < influence.grouping.n_parts && (format == COMPARE_JSON || format == COMPARE_CSV);
-		 part++) {
-		char name[2048];
-		grouping_part_name(&influence.grouping, part, name, sizeof(name));
-		add_keys(&influence, part, name, &rows);
-	}
-	if (format == COMPARE_JSON) {
+	if (within != NULL) {
+		add_all_keys(&influence, &rows);
+		grid_print_json(&rows, within, "influence");
+	} else if (format == COMPARE_JSON) {
 		struct json json = {out, false};
 		json_begin(&json, NULL, '{');
 		json_text(&json, "kpi", data->kpi);
+		add_all_keys(&influence, &rows);
 		grid_print_json(&rows, &json, "influence");
 		json_output_end(&json);
 	} else if (format == COMPARE_CSV) {
+		add_all_keys(&influence, &rows);
 		grid_print_csv(&rows, out);
 	} else if (format == COMPARE_WORDS) {
 		influence_sentences(&influence, data->kpi, SIZE_MAX, out);
@@ -99,4 +109,25 @@ int influence_print(const struct kpi_data *data, FILE *out, struct results_error
 	}
 	influence_finish(&influence);
 	return 0;
+}
+
+int influence_print(const struct kpi_data *data, FILE *out, struct results_error *error)
+{
+	return print_ranking(data, NULL, out, error);
+}
+
+int limit_influence_print(const struct frame *runs, const struct compare_request *request, struct json *within,
+	FILE *out, struct results_error *error)
+{
+	struct kpi_data data = {.kpi = LIMIT_KPI, .request = request};
+	if (!limit_frame_open(&data.frame, runs, request->where, request->n_where, error)) {
+		return WRONG_REQUEST;
+	}
+	double *values = memory_zeroed(data.frame.n_rows, sizeof(*values));
+	frame_values(&data.frame, LIMIT_KPI, values);
+	data.values = values;
+	int status = print_ranking(&data, within, out, error);
+	free(values);
+	limit_frame_close(&data.frame);
+	return status;
 }

@@ -224,10 +224,15 @@ int limits_print(
 	if (!limits_init(&limits, frame, frame_scenario(frame), request->where, request->n_where, error)) {
 		return WRONG_REQUEST;
 	}
+	const bool is_sampled = scenario_samples(frame_scenario(frame));
+	struct results_error unranked = {0};
 	if (request->format == COMPARE_JSON) {
 		struct json json = {out, false};
 		json_begin(&json, NULL, '{');
 		print_json(&limits, &json);
+		if (is_sampled) {
+			limit_influence_print(frame, request, &json, out, &unranked);
+		}
 		json_output_end(&json);
 	} else if (request->format == COMPARE_CSV) {
 		struct grid rows = {0};
@@ -240,6 +245,12 @@ int limits_print(
 		print_for_people(&limits, request->latex, out);
 		frame_verdicts(frame, NULL, verdicts, sizeof(verdicts));
 		fprintf(out, verdicts[0] == '\0' ? "%s" : "\n%s\n", verdicts);
+		if (is_sampled && request->latex == NULL) {
+			fputc('\n', out);
+			if (limit_influence_print(frame, request, NULL, out, &unranked) != 0) {
+				fprintf(out, "note: %s\n", unranked.text);
+			}
+		}
 	}
 	limits_finish(&limits);
 	return 0;

@@ -2,6 +2,7 @@
 #include "study_sentences.h"
 
 #include "base/memory.h"
+#include "limit_frame.h"
 #include "influence.h"
 #include "search_limits.h"
 
@@ -86,6 +87,9 @@ void influence_sentences(const struct influence *influence, const char *kpi, siz
 
 const char *influence_default_kpi(const struct frame *frame)
 {
+	if (schema_find(frame->schema, LIMIT_KPI) >= 0) {
+		return LIMIT_KPI;
+	}
 	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), low = INFINITY, high = -INFINITY;
 	frame_values(frame, "corruption_rate", values);
 	for (size_t row = 0; row < frame->n_rows; row++) {

@@ -3,6 +3,7 @@
 #ifndef ANALYSIS_TABLES_H
 #define ANALYSIS_TABLES_H
 
+#include "base/json.h"
 #include "comparisons.h"
 
 /* One table with a line for each group and each comparison. With request->full, every test, effect size and quantile, with
@@ -38,5 +39,8 @@ int limits_print(
 
 /* The sampled keys in the order of their influence on the KPI. */
 int influence_print(const struct kpi_data *data, FILE *out, struct results_error *error);
+/* The same for the limit of a search. `within`: an open object that takes the ranking; NULL: it is the whole output. */
+int limit_influence_print(const struct frame *runs, const struct compare_request *request, struct json *within,
+	FILE *out, struct results_error *error);
 
 #endif
