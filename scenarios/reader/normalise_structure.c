@@ -55,6 +55,10 @@ void name_kind(struct speller *speller, const struct registry *registry, struct 
 /* Is it a section inside `sweep`, as in {network: {loss: [0, 0.1]}}? Other maps there are ranges. */
 static bool is_section(const struct tree *value)
 {
+	const struct tree *distribution = tree_get(value, "distribution");
+	if (distribution && distribution->kind == TREE_SCALAR) {
+		return false;
+	}
 	return value->kind == TREE_MAP && value->n > 0 && !tree_get(value, "kind") && !tree_get(value, "from") &&
 		!tree_get(value, "to") && !tree_get(value, "step");
 }

@@ -4,12 +4,14 @@
 
 #include "sim/real.h"
 
+#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define SEARCH_FACTOR 1.02
 #define SEARCH_STEPS 1000
+#define NORMAL_REACH 6 /* standard deviations; no sample is large enough to reach them */
 #define WHOLE_MAX 9e15 /* larger doubles skip integers */
 
 static bool read_as(enum range_kind kind, const char *text, double *out)
@@ -124,9 +126,105 @@ static const char *check_numbers(const struct open_range *range, bool has_factor
 	return NULL;
 }
 
+/* Reads a member of a distribution, in the unit of its centre. A missing member leaves `out` as it is. */
+static bool read_member(const struct open_range *range, const char *name, double *out, struct diagnostics *diagnostics)
+{
+	const struct tree *value = tree_get(range->map, name);
+	struct quantity quantity;
+	if (!value) {
+		return true;
+	}
+	bool good = value->kind == TREE_SCALAR && quantity_split(value->text, &quantity);
+	if (good && range->kind == RANGE_PLAIN) {
+		*out = number_of(quantity.number);
+		good = *out == 0 || !strcmp(quantity.unit, range->unit);
+	} else if (good) {
+		good = read_as(range->kind, value->text, out);
+	}
+	if (!good) {
+		diagnostics_error(
+			diagnostics, value->place, "`%s` must be a number with the distribution's kind of unit", name);
+	}
+	return good;
+}
+
+static bool has_members(const struct tree *map, const char *allowed, const char *centre, const char *spread)
+{
+	bool has = tree_get(map, centre) && tree_get(map, spread);
+	for (size_t i = 0; i < map->n; i++) {
+		has = has && is_one_of(map->keys[i]->text, allowed);
+	}
+	return has;
+}
+
+/* The share of a distribution that lies below a value, before it is cut off. Bisection inverts the quantile function,
+ * which gives the same bits on every machine. */
+static double share_below(const struct open_range *range, double value)
+{
+	const double distance = range->logarithmic ? real_log(value / range->centre) : value - range->centre;
+	double low = 0, high = 1;
+	for (int step = 0; step < DBL_MANT_DIG - 1; step++) {
+		const double middle = (low + high) / 2;
+		*(real_normal_quantile(middle) <= distance / range->spread ? &low : &high) = middle;
+	}
+	return low;
+}
+
+static bool read_distribution(const struct tree *name, struct open_range *range, struct diagnostics *diagnostics)
+{
+	const struct tree *map = range->map;
+	const bool is_log = name->kind == TREE_SCALAR && !strcmp(name->text, "lognormal");
+	const struct tree *centre = tree_get(map, is_log ? "median" : "mean"), *sigma = tree_get(map, "sigma");
+	struct quantity quantity;
+	bool good = is_log ? has_members(map, "distribution|median|sigma|from|to", "median", "sigma")
+					   : has_members(map, "distribution|mean|sd|from|to", "mean", "sd");
+	good = good && (is_log || (name->kind == TREE_SCALAR && !strcmp(name->text, "normal")));
+	good = good && centre->kind == TREE_SCALAR && quantity_split(centre->text, &quantity);
+	if (!good ||
+		(is_log && (sigma->kind != TREE_SCALAR || quantity_real(sigma->text, &range->spread) != QUANTITY_FINE))) {
+		diagnostics_error(diagnostics, map->place,
+			"write {distribution: normal, mean: 20 ms, sd: 5 ms} or {distribution: lognormal, median: 20 ms, sigma: 0.25}; "
+			"`from` and `to` may cut it off");
+		return false;
+	}
+	range->is_normal = true;
+	range->logarithmic = is_log;
+	range->unit = quantity.unit;
+	range->centre = number_of(quantity.number);
+	for (enum range_kind kind = RANGE_DURATION; *range->unit && kind <= RANGE_BANDWIDTH; kind++) {
+		double stored;
+		if (read_as(kind, centre->text, &stored)) {
+			range->kind = kind;
+			range->centre = stored;
+		}
+	}
+	range->whole = range->kind == RANGE_BYTES;
+	if (!read_member(range, "sd", &range->spread, diagnostics)) {
+		return false;
+	}
+	const double reach = NORMAL_REACH * range->spread;
+	range->from = is_log ? range->centre * real_exp(-reach) : range->centre - reach;
+	range->to = is_log ? range->centre * real_exp(reach) : range->centre + reach;
+	if (!read_member(range, "from", &range->from, diagnostics) || !read_member(range, "to", &range->to, diagnostics)) {
+		return false;
+	}
+	if (range->spread > 0 && range->from < range->to && (!is_log || (range->centre > 0 && range->from >= 0))) {
+		range->shares[0] = tree_get(map, "from") ? share_below(range, range->from) : 0;
+		range->shares[1] = tree_get(map, "to") ? share_below(range, range->to) : 1;
+		return true;
+	}
+	diagnostics_error(diagnostics, map->place,
+		is_log ? "the distribution needs a `median` and a `sigma` above 0, and a `from` between 0 and its `to`"
+			   : "the distribution needs an `sd` above 0, and a `from` below its `to`");
+	return false;
+}
+
 bool open_range_read(const struct tree *map, struct open_range *range, struct diagnostics *diagnostics)
 {
 	*range = (struct open_range){.map = map};
+	if (tree_get(map, "distribution")) {
+		return read_distribution(tree_get(map, "distribution"), range, diagnostics);
+	}
 	const struct tree *factor = tree_get(map, "factor"), *scale = tree_get(map, "scale");
 	for (size_t i = 0; i < map->n; i++) {
 		const char *key = map->keys[i]->text;
@@ -239,9 +337,19 @@ struct tree *open_range_values(struct arena *arena, const struct open_range *ran
 	return list;
 }
 
+static double normal_at(const struct open_range *range, double share)
+{
+	const double low = range->shares[0], high = range->shares[1];
+	const double z = real_normal_quantile(fmin(fmax(low + share * (high - low), 1e-300), nextafter(1, 0)));
+	return range->logarithmic ? range->centre * real_exp(z * range->spread) : range->centre + z * range->spread;
+}
+
 struct tree *open_range_at(struct arena *arena, const struct open_range *range, double share)
 {
 	assert(share >= 0 && share < 1);
+	if (range->is_normal) {
+		return scalar_of(arena, range, rounded(range, normal_at(range, share), relative_width(range)));
+	}
 	/* Each integer stands for the interval up to the next one, so that the ends are as likely as their neighbours. */
 	double low = fmin(range->from, range->to), high = fmax(range->from, range->to) + range->whole;
 	double value = low + share * (high - low);

@@ -155,6 +155,8 @@ static void read_first_point(struct design *design)
 		struct tree *map = tree_get(root, section);
 		for (size_t i = 0; map && map->kind == TREE_MAP && i < map->n; i++) {
 			const struct tree *values = map->values[i], *first = tree_get(values, "from");
+			first = tree_get(values, "mean") && is_range(values) ? tree_get(values, "mean") : first;
+			first = tree_get(values, "median") && is_range(values) ? tree_get(values, "median") : first;
 			first = values->kind == TREE_LIST && values->n > 0 ? values->values[0] : first;
 			if (first) {
 				map = tree_map_put(arena, map, map->keys[i], tree_list_of(arena, first));
@@ -186,7 +188,8 @@ static bool read_open_range(struct design *design, const char *key, const struct
 	if (!open_range_read(map, range, design->diagnostics)) {
 		return false;
 	}
-	if (range->kind != RANGE_PLAIN || *range->unit || floor(range->from) != range->from) {
+	const double first = range->is_normal ? range->centre : range->from;
+	if (range->kind != RANGE_PLAIN || *range->unit || floor(first) != first) {
 		return true;
 	}
 	if (design->first_point.n_keys == 0) {
@@ -209,6 +212,15 @@ static bool read_ranges(struct design *design, const char *section, struct sampl
 		struct sampled key = {.name = map->keys[i]};
 		bool is_searched = searched && !strcmp(searched->text, key.name->text), is_sampled = sampled && !is_searched;
 		bool geometric = tree_get(values, "factor") != NULL, linear = !geometric && tree_get(values, "step");
+		if (is_range(values) && tree_get(values, "distribution")) {
+			linear = geometric = false; /* its reader refuses `step` and `factor` */
+			if (!is_sampled) {
+				diagnostics_error(design->diagnostics, values->place,
+					"a `distribution` is for sampled keys: put the key under `sweep`, and add `sample: 100`");
+				good = false;
+				continue;
+			}
+		}
 		if (!is_range(values) || !(is_sampled || geometric || (is_searched && !linear))) {
 			continue;
 		}

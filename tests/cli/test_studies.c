@@ -135,6 +135,42 @@ TEST(ranks_the_keys_of_a_formula)
 	expect("grep -c Pale figures/influence.gp", 1, "0\n");
 }
 
+/* A request takes five delays and the batch's delay, so the limit is (102 ms - batch_delay) / 5. */
+TEST(ranks_the_keys_of_a_limit)
+{
+	expect_of(SMALL
+		"sample: 24\nsweep: {network.latency: {from: 1 ms, to: 50 ms}, workload.size: {from: 10 B, to: 90 B}, "
+		"protocol.batch_delay: {from: 1 ms, to: 60 ms}}\nsearch: {largest: network.latency, while: latency_max_s < 102 ms}\n",
+		RUN "-o limits.h5", 0, NULL);
+	assert_true(number("$SYNOD stats limits.h5 --influence --csv | grep batch_delay.*falls | cut -d , -f 3") > .95);
+	expect("$SYNOD stats limits.h5", 0, "influence on limit");
+	expect("$SYNOD stats limits.h5 --json", 0, "\"influence\": [");
+	expect("$SYNOD plot limits.h5 --format svg -o limits && ls limits/*.svg", 0, "limits/influence");
+}
+
+#define COLUMN "$SYNOD show drawn.h5 --csv | tail -n +2 | cut -d , -f 5 | sort -g | sed -n "
+
+TEST(keys_are_sampled_from_distributions)
+{
+	/* A Sobol sample of 63 points has the quantiles i / 64, and 54 / 64 lies 1.00999 standard deviations above the mean. */
+	expect_of(SMALL "sample: 63\nsweep: {network.latency: {distribution: normal, mean: 20 ms, sd: 2000 us}}\n",
+		RUN "-o drawn.h5", 0, NULL);
+	assert_true(fabs(number(COLUMN "54p") - .02202) < 1e-9);
+	expect_of(SMALL
+		"sample: 63\nsweep: {network.latency: {distribution: lognormal, median: 20 ms, sigma: 0.5, from: 20 ms}}\n",
+		RUN "--force -o drawn.h5", 0, NULL);
+	assert_true(fabs(number(COLUMN "44p") - .02 * exp(.5 * 1.00999)) < 1e-5);
+	expect_of(SMALL "sample: 15\nsweep: {workload.clients: {distribution: lognormal, median: 8, sigma: 0.5}}\n",
+		RUN "--force -o drawn.h5", 0, NULL);
+	assert_true(number(COLUMN "1p") == 4);
+	expect_of(
+		SMALL "sweep: {network.latency: {distribution: normal, mean: 20 ms, sd: 2 ms}}\n", RUN, 2, "add `sample: 100`");
+	expect_of(SMALL "sample: 9\nsweep: {network.latency: {distribution: normal, mean: 20 ms, sd: 2}}\n", RUN, 2,
+		"`sd` must be");
+	expect_of(SMALL "sample: 9\nsweep: {network.latency: {distribution: gamma, mean: 20 ms}}\n", RUN, 2,
+		"write {distribution");
+}
+
 TEST(points_from_a_table)
 {
 	write_file("p.csv", "validators;network.latency [ms];protocol\n4;10;PBFT\n7;30;pbft\n5;20;pbft\n");
