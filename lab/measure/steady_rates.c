@@ -103,7 +103,8 @@ static double overdue(const struct measured *run)
 /* If the load exceeds the capacity by a share, the latency rises by this share of the time between arrivals. The median of
  * the last third of the answers is compared with the 90 % quantile of the first third, so that noise alone gives 0. With a
  * steady rise, they are 5/6 - 0.9/3 = 8/15 of the answers apart. Overdue items reveal a service that has ended,
- * if they are more than chance explains. */
+ * if they are more than chance explains. Under a heavy overload even the first answers are slow, so that no item seems
+ * overdue. Unanswered items therefore all count if they outnumber the answers. */
 static double queue_growth(const struct measured *run)
 {
 	const struct lab *lab = run->lab;
@@ -115,6 +116,9 @@ static double queue_growth(const struct measured *run)
 	size_t third = latencies->n / 3;
 	double n_items = (double)lab->items->n, n_unanswered = (double)(lab->items->n - lab->items->n_accepted);
 	double late = fmax(0, overdue(run) - 3 * sqrt(n_unanswered)) / n_items;
+	if (2 * n_unanswered - n_items > 3 * sqrt(n_items)) {
+		late = n_unanswered / n_items;
+	}
 	if (third < EARLY_LEAST || arrivals_ns <= 0) {
 		return late;
 	}

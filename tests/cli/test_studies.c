@@ -54,6 +54,16 @@ TEST(says_what_short_runs_can_hide)
 	expect(RUN "--set stop.time=13s | grep -c 'can hide'", 1, "0\n");
 }
 
+/* The leader sends each request of 10 kB three times, so 1 Mbit/s carries about four in a second. */
+TEST(a_heavy_overload_fails_in_a_short_run)
+{
+	expect_of("validators: 4\nprotocol: pbft\nnetwork: {bandwidth: 1 Mbit/s}\nstop: {time: 5 s}\n"
+			  "workload: {kind: requests, size: 10 kB, arrivals: regular}\n"
+			  "sweep: {workload.arrivals.rate: [1 /s, 100 /s, 300 /s]}\nsearch: {largest: workload.arrivals.rate}\n",
+		RUN "-o overload.h5", 0, NULL);
+	assert_true(number("$SYNOD stats overload.h5 --csv | tail -n 1 | cut -d , -f 2") == 1);
+}
+
 TEST(finds_exact_limits)
 {
 	expect_of(BY_DELAY, RUN "--json", 0, "\"limit\": 0.02,");
