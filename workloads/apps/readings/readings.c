@@ -164,6 +164,12 @@ static const struct param params[] = {
 	COLUMN_KEY(
 		time_format, "the form of the times as for strptime, with a blank between two columns; none: any usual form"),
 	{PARAM(BOOL, "sort", struct readings, keys.sort), .fallback = "off", .help = "on: sorts the items by their times"},
+	{PARAM(DURATION, "window", struct readings, keys.window_ns), .no_limit = {"off", SIM_NEVER},
+		.flags = PARAM_EXCLUDE_MIN, .max = 1e18, .fallback = "off", .unit = "s",
+		.help = "each period of this length is one item, with the last report of each source in it"},
+	{PARAM(DURATION, "max_age", struct readings, keys.max_age_ns), .no_limit = {"off", SIM_NEVER}, .max = 1e18,
+		.fallback = "off", .unit = "s",
+		.help = "the latest report of each source counts for later items too, until it is older than this"},
 	{PARAM(REAL, "speed", struct readings, speed), .flags = PARAM_EXCLUDE_MIN, .max = 1e15, .fallback = "1",
 		.help = "seconds of the file's time in one simulated second"},
 	{PARAM(REAL, "publish.deviation", struct readings, deviation), .flags = PARAM_PERCENT | PARAM_NONE, .max = 1e6,

@@ -20,7 +20,8 @@ struct table_keys {
 	int classes; /* enum classes_choice */
 	bool sort;
 	double training;
-	int64_t vector; /* INT64_MAX: all rows */
+	int64_t vector;                 /* INT64_MAX: all rows */
+	sim_time window_ns, max_age_ns; /* SIM_NEVER: off */
 };
 
 struct readings {
@@ -102,6 +103,7 @@ struct table_reader {
 	size_t time[2], n_time;
 	double *times_s; /* by row of the table; NULL: there are no times */
 	double first_s;  /* the moment from which they count */
+	double begin_s;  /* the time of the first item among `times_s`, from which the times of the items count */
 	bool has_classes;
 	struct name_index classes; /* in order of appearance, until reader_finish_classes */
 };
@@ -140,6 +142,16 @@ double rounded_for_people(double number);
 bool sources_read(struct table_reader *reader);
 bool features_read(struct table_reader *reader);
 const struct csv_table *digits_table(struct arena *arena);
+
+/* A list of the table's rows for each item. NULL: each row is an item. */
+struct item_rows {
+	uint32_t *first, *next; /* by item, and by row */
+};
+#define LIST_END UINT32_MAX
+/* item_rows.c. Sets the number of items. Without a column for items, rows of one report belong together by their time. */
+bool item_rows_group(struct table_reader *reader, size_t item_column, bool row_is_report, struct item_rows *rows);
+/* own_clocks.c. Applies `window` and `max_age` to items in the order of their times, which have *n_values reports. */
+bool clocks_join(struct table_reader *reader, uint32_t n_sources, size_t *n_values);
 /* vectors.c */
 bool vectors_join(struct table_reader *reader);
 

@@ -12,7 +12,6 @@
 #include <strings.h>
 
 #define ERRORS_SAMPLED 20000 /* for the typical error of a report */
-#define WHOLE_MAX 0x1p53     /* from here on, different whole numbers can be the same double */
 #define SD_PER_MEDIAN 1.4826 /* of the absolute value of a normal error */
 
 /* Cases in which a later row replaces a value of an earlier one. */
@@ -26,14 +25,12 @@ struct source_reader {
 	size_t item, source, truth;      /* columns */
 	size_t *reports, *claims, *ages; /* columns; claims and ages: NULL: none */
 	size_t n_columns;                /* of reports */
-	struct name_index sources, items;
-	uint32_t *next_row, *first_row; /* a list of the table's rows for each item; NULL: each row is an item */
-	size_t *latest;                 /* by source: the position of its latest report, from 1 */
+	struct name_index sources;
+	struct item_rows rows;
+	size_t *latest; /* by source: the position of its latest report, from 1 */
 	size_t n_values;
 	struct replaced reports_replaced, truths_replaced, times_replaced;
 };
-
-#define LIST_END UINT32_MAX
 
 /* --- Roles --- */
 
@@ -182,44 +179,6 @@ static bool take_columns(struct source_reader *own)
 
 /* --- Items --- */
 
-/* Links the rows of each item. Without a column for items, rows of reports belong together by their time. */
-static bool group_rows(struct source_reader *own)
-{
-	struct table_reader *reader = own->reader;
-	const struct csv_table *table = reader->table;
-	reader->data->n_rows = table->n_rows;
-	if (own->item == NO_COLUMN && own->source == NO_COLUMN) {
-		return true;
-	}
-	uint32_t *last_row = arena_array(&reader->scratch, uint32_t, table->n_rows);
-	own->first_row = arena_array(&reader->scratch, uint32_t, table->n_rows);
-	own->next_row = arena_array(&reader->scratch, uint32_t, table->n_rows);
-	for (uint32_t row = 0; row < table->n_rows; row++) {
-		char room[32];
-		const char *name = room;
-		if (own->item != NO_COLUMN) {
-			name = cell_name(table, row, own->item, room);
-		} else {
-			snprintf(room, sizeof(room), "%a", reader->times_s[row]);
-		}
-		if (*name == '\0') {
-			return reader_refuse(reader, "item", "%s, column `%s`: the cell is empty, but each row must name its item",
-				row_place(table, row).text, excerpt(table->column_names[own->item]).text);
-		}
-		if (name == room && own->item != NO_COLUMN && fabs(cell_number(table, row, own->item)) >= WHOLE_MAX) {
-			return reader_refuse(reader, "item",
-				"%s, column `%s`: the number has too many digits to tell items apart: put a letter before each number",
-				row_place(table, row).text, excerpt(table->column_names[own->item]).text);
-		}
-		uint32_t n_known = own->items.n, item = name_index_add(&own->items, name, &reader->scratch);
-		*(item == n_known ? &own->first_row[item] : &own->next_row[last_row[item]]) = row;
-		last_row[item] = row;
-		own->next_row[row] = LIST_END;
-	}
-	reader->data->n_rows = own->items.n;
-	return true;
-}
-
 static void count_replaced(struct replaced *replaced, uint32_t line)
 {
 	replaced->first_line = replaced->n == 0 || line < replaced->first_line ? line : replaced->first_line;
@@ -352,11 +311,11 @@ static bool read_items(struct source_reader *own)
 	for (uint32_t i = 0; i < data->n_rows; i++) {
 		struct reading_row *item = &data->rows[i];
 		*item = (struct reading_row){.time_s = real_nan(), .truth = real_nan(), .first = own->n_values};
-		for (uint32_t row = own->first_row == NULL ? i : own->first_row[i]; row != LIST_END;) {
+		for (uint32_t row = own->rows.first == NULL ? i : own->rows.first[i]; row != LIST_END;) {
 			if (!add_row(own, item, row)) {
 				return false;
 			}
-			row = own->next_row == NULL ? LIST_END : own->next_row[row];
+			row = own->rows.next == NULL ? LIST_END : own->rows.next[row];
 		}
 		data->facts.has_gaps |= item->n_reports < own->sources.n;
 	}
@@ -460,7 +419,7 @@ static bool read_truth_file(struct source_reader *own)
 		return false;
 	}
 	for (uint32_t i = 0; i < data->n_rows && keys.n > 0; i++) {
-		const uint32_t row = own->first_row == NULL ? i : own->first_row[i];
+		const uint32_t row = own->rows.first == NULL ? i : own->rows.first[i];
 		const char *name = key_of(reader->table, row, own->item, keys.times_s == NULL ? NULL : reader->times_s, room);
 		if (name_index_add(&names, name, &reader->scratch) != i) {
 			return reader_refuse(reader, "truth_file", "needs `item`, since some items have the same time");
@@ -555,9 +514,10 @@ bool sources_read(struct table_reader *reader)
 		return false;
 	}
 	reader_choose_classes(reader, own.reports, own.n_columns, own.truth);
-	if (!name_sources(&own) || !group_rows(&own) || !read_items(&own) ||
-		(reader->keys->truth_file != NULL && !read_truth_file(&own)) || !reader_finish_classes(reader, own.n_values) ||
-		!reader_order_times(reader, rows_ascend(reader))) {
+	if (!name_sources(&own) || !item_rows_group(reader, own.item, own.source != NO_COLUMN, &own.rows) ||
+		!read_items(&own) || (reader->keys->truth_file != NULL && !read_truth_file(&own)) ||
+		!reader_finish_classes(reader, own.n_values) || !reader_order_times(reader, rows_ascend(reader)) ||
+		!clocks_join(reader, own.sources.n, &own.n_values)) {
 		return false;
 	}
 	note_replaced(reader, &own.reports_replaced, "a second report of a source for the same item");

@@ -258,12 +258,12 @@ bool reader_order_times(struct table_reader *reader, bool may_sort)
 	if (late < data->n_rows) {
 		qsort(rows, data->n_rows, sizeof(*rows), by_time);
 	}
-	const double begin_s = rows[data->n_training].time_s;
+	reader->begin_s = rows[data->n_training].time_s;
 	for (size_t i = data->n_training + 1; i < data->n_rows; i++) {
 		data->is_series = data->is_series && rows[i].time_s > rows[i - 1].time_s;
 	}
 	for (size_t i = 0; i < data->n_rows; i++) {
-		rows[i].time_s -= begin_s;
+		rows[i].time_s -= reader->begin_s;
 	}
 	return true;
 }
@@ -310,7 +310,8 @@ static const char *key_of_tables(const struct table_keys *keys)
 		bool is_set;
 	} all[] = {{"sources", keys->sources.n > 0}, {"features", keys->features.n > 0}, {"time", keys->time.n > 0},
 		{"target", keys->target != NULL}, {"truth_file", keys->truth_file != NULL}, {"sd", keys->sd.n > 0},
-		{"age", keys->age.n > 0}, {"vector", keys->vector != 1}, {"classes", keys->classes == CLASSES_ON}};
+		{"age", keys->age.n > 0}, {"window", keys->window_ns != SIM_NEVER}, {"max_age", keys->max_age_ns != SIM_NEVER},
+		{"vector", keys->vector != 1}, {"classes", keys->classes == CLASSES_ON}};
 	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
 		if (all[i].is_set) {
 			return all[i].key;

@@ -84,6 +84,10 @@ bool vectors_join(struct table_reader *reader)
 {
 	struct readings_data *data = reader->data;
 	const int64_t wanted = reader->keys->vector == INT64_MAX ? (int64_t)data->n_rows : reader->keys->vector;
+	if (data->n_sources == 0 && (reader->keys->window_ns != SIM_NEVER || reader->keys->max_age_ns != SIM_NEVER)) {
+		return reader_refuse(reader, reader->keys->window_ns != SIM_NEVER ? "window" : "max_age",
+			"joins the reports of sources, but a table with a `target` has none");
+	}
 	if (wanted == 1) {
 		return true;
 	}

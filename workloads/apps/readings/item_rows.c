@@ -1,0 +1,51 @@
+/* Finds the rows of a table of sources that belong to one item. The lists are in the reader's scratch memory. */
+#include "readings.h"
+
+#include "base/text.h"
+#include "tables/take_columns.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define WHOLE_MAX 0x1p53 /* from here on, different whole numbers can be the same double */
+
+bool item_rows_group(struct table_reader *reader, size_t item_column, bool row_is_report, struct item_rows *rows)
+{
+	const struct csv_table *table = reader->table;
+	struct name_index items = {0};
+	reader->data->n_rows = table->n_rows;
+	if (item_column == NO_COLUMN && !row_is_report) {
+		return true;
+	}
+	if (item_column != NO_COLUMN && reader->keys->window_ns != SIM_NEVER) {
+		return reader_refuse(reader, "window", "makes items of times, but the column `%s` names the items: remove one",
+			excerpt(table->column_names[item_column]).text);
+	}
+	uint32_t *last_row = arena_array(&reader->scratch, uint32_t, table->n_rows);
+	rows->first = arena_array(&reader->scratch, uint32_t, table->n_rows);
+	rows->next = arena_array(&reader->scratch, uint32_t, table->n_rows);
+	for (uint32_t row = 0; row < table->n_rows; row++) {
+		char room[32];
+		const char *name = room;
+		if (item_column != NO_COLUMN) {
+			name = cell_name(table, row, item_column, room);
+		} else {
+			snprintf(room, sizeof(room), "%a", reader->times_s[row]);
+		}
+		if (*name == '\0') {
+			return reader_refuse(reader, "item", "%s, column `%s`: the cell is empty, but each row must name its item",
+				row_place(table, row).text, excerpt(table->column_names[item_column]).text);
+		}
+		if (name == room && item_column != NO_COLUMN && fabs(cell_number(table, row, item_column)) >= WHOLE_MAX) {
+			return reader_refuse(reader, "item",
+				"%s, column `%s`: the number has too many digits to tell items apart: put a letter before each number",
+				row_place(table, row).text, excerpt(table->column_names[item_column]).text);
+		}
+		uint32_t n_known = items.n, item = name_index_add(&items, name, &reader->scratch);
+		*(item == n_known ? &rows->first[item] : &rows->next[last_row[item]]) = row;
+		last_row[item] = row;
+		rows->next[row] = LIST_END;
+	}
+	reader->data->n_rows = items.n;
+	return true;
+}
