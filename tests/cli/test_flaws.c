@@ -17,4 +17,12 @@ TEST(schedules_show_the_flaws)
 	}
 }
 
+#define SEARCH "$SYNOD explore lua/flaws/raft-old-term --set protocol.corrected=off --runs 400 --first --seed 1 -q -j 1"
+
+TEST(learning_finds_what_chance_misses)
+{
+	expect(SEARCH, 1, "breaks agreement");
+	expect(SEARCH " --no-learning", 0, "Nothing was found");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -182,6 +182,28 @@ TEST(old_schedules_give_way_and_the_search_begins_anew)
 	free(known);
 }
 
+TEST(the_search_prefers_rare_states)
+{
+	static struct reached reached = {.origin = STATES};
+	struct known_states *known = calloc(1, sizeof(*known));
+	struct search search;
+	search_open(&search, "pbft");
+	for (int run = 0; run < 50; run++) { /* only the first run reaches state 2 */
+		reached.n = run == 0 ? 2 : 1;
+		reached.all[0] = (struct reached_state){.state = 1, .family = OF_VIEWS};
+		reached.all[1] = (struct reached_state){.state = 2, .family = OF_VIEWS};
+		known_add(known, &reached, &search.schedule);
+	}
+	int n_rare = 0;
+	for (int i = 0; i < 100; i++) {
+		n_rare += known_rare_state(&search.writer.drawing, known) == &known->by_state[2];
+	}
+	assert_true(n_rare > 90);
+	search_close(&search);
+	known_free(known);
+	free(known);
+}
+
 /* Eight elections let one validator's timeout grow to minutes, and the others need it, since a third one is down. */
 TEST(timeouts_that_steps_have_doubled_are_no_stall)
 {

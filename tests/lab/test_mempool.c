@@ -27,6 +27,15 @@ TEST(full_batches_close_at_once_and_blocks_carry_digests)
 	outcome_close(large);
 }
 
+/* Each request costs more than half of a block's gas, so that it has a batch and a block of its own. */
+TEST(blocks_keep_their_gas_limit)
+{
+	static const char text[] = POOL "protocol: {kind: pbft, batch_delay: 200 ms}\ncosts: {block_gas: %d}\n"
+									"workload: {kind: requests, clients: 4, outstanding: 3}\nstop: {items: 12}\n";
+	assert_run(run_text(text, 40000), "completed", "batches = 12, instances = 12");
+	assert_run(run_text(text, 30000000), "completed", "instances = 1");
+}
+
 /* Slow protocols would make the tests slow. */
 static bool is_tested(const struct protocol *protocol)
 {

@@ -41,6 +41,17 @@ TEST(test_missing_reveals_cost_a_deadline)
 		"items = 20, decided = 0");
 }
 
+/* The validator commits to its reports, and is down when their seals end. Its state needs no further command. */
+TEST(test_a_restarted_validator_reveals)
+{
+	assert_run(
+		run_text(NETWORK
+			"predictor: oracle\nstop: {items: 1}\n"
+			"workload: {kind: dimweight, arrivals: {kind: regular, rate: 100 /s}, reports: sealed, seal: 1 s, quorum: n, deadline: 30 s}\n"
+			"faults: [{kind: crash, nodes: [2], from: 500 ms, until: 2 s}]\n"),
+		"completed", "decided = 1, latency_max_s > 1.9, latency_max_s < 3");
+}
+
 static double bias_of(const char *direction)
 {
 	struct outcome *outcome = run_text(NETWORK
