@@ -4,6 +4,7 @@ base_sources = files(
   'child.c',
   'cleanup.c',
   'condition.c',
+  'facts.c',
   'file_digest.c',
   'foreign_file_formats.c',
   'json.c',

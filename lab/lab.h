@@ -55,6 +55,7 @@ struct run_number {
 /* Which validators attack, and what the laboratory does for them: attackers.h. */
 struct attack_state {
 	bool **attackers;      /* by attack, by validator */
+	bool *acted;           /* by attack: it has changed something */
 	bool alter_commands;   /* some attack changes commands */
 	bool waits_for_leader; /* some attack is on the leader, whichever validator that is */
 	bool sending;          /* an attack is sending a message of its own */

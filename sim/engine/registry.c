@@ -1,5 +1,6 @@
 #include "sim/registry.h"
 
+#include "base/facts.h"
 #include "base/notice.h"
 #include "engine/fault.h"
 #include "engine/gossip.h"
@@ -43,6 +44,15 @@ bool is_plugin_name(const char *name)
 	return n > 0 && name[n] == '\0' && n < PLUGIN_NAME_MAX;
 }
 
+static bool has_valid_facts(const struct plugin *plugin, char why[PLUGIN_WHY])
+{
+	bool good = facts_check(plugin->facts, plugin->params, why);
+	for (const struct param *param = plugin->params; good && param != NULL && param->name != NULL; param++) {
+		good = facts_check(param->facts, plugin->params, why);
+	}
+	return good;
+}
+
 bool registry_add(
 	const struct registry *registry, const struct plugin *plugin, const char *from, char why[REGISTRY_WHY])
 {
@@ -71,6 +81,10 @@ bool registry_add(
 	const char *lacks = registry->lacks == NULL ? NULL : registry->lacks(plugin);
 	if (lacks != NULL) {
 		return refuse(why, "%s: the %s '%s' has no `%s`", from, sort, plugin->name, lacks);
+	}
+	char mistake[PLUGIN_WHY];
+	if (!has_valid_facts(plugin, mistake)) {
+		return refuse(why, "%s: in the facts of the %s '%s', %s", from, sort, plugin->name, mistake);
 	}
 	registry->open[n] = plugin;
 	return true;

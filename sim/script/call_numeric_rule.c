@@ -335,6 +335,7 @@ bool script_complete(const struct script_host *host, struct plugin *plugin, cons
 		return false;
 	}
 	plugin->params = (*file)->params;
+	plugin->facts = (*file)->facts;
 	plugin->settings_size = (*file)->settings_size;
 	return true;
 }

@@ -381,9 +381,9 @@ void script_make_library(lua_State *lua)
 	static const char *const tables[] = {"concat", "insert", "pack", "remove", "sort", "unpack", NULL};
 	static const char *const basic[] = {"assert", "error", "getmetatable", "ipairs", "rawequal", "rawget", "rawlen",
 		"select", "tonumber", "type", NULL};
-	static const luaL_Reg own[] = {{"next", next}, {"pairs", script_pairs}, {"parameter", script_parameter},
-		{"pcall", call_safely}, {"print", print}, {"rawset", set_raw}, {"require", script_require},
-		{"setmetatable", set_metatable}, {"tostring", to_text}, {NULL, NULL}};
+	static const luaL_Reg own[] = {{"declare", script_declare_facts}, {"next", next}, {"pairs", script_pairs},
+		{"parameter", script_parameter}, {"pcall", call_safely}, {"print", print}, {"rawset", set_raw},
+		{"require", script_require}, {"setmetatable", set_metatable}, {"tostring", to_text}, {NULL, NULL}};
 	static const luaL_Reg random[] = {{"normal", draw_normal}, {"random", draw}, {NULL, NULL}};
 	lua_pushglobaltable(lua); /* luaopen_base fills this table */
 	copy(lua, "", luaopen_base, basic);

@@ -1,6 +1,8 @@
-/* The parameters that a script declares: `parameter("delta", "100 ms", "largest delay")`. */
+/* The parameters and facts that a script declares: `parameter("delta", "100 ms", "largest delay")` and
+ * `declare("needs vectors")`. */
 #include "state.h"
 
+#include "base/facts.h"
 #include "base/param_kind.h"
 #include "base/quantity.h"
 
@@ -196,4 +198,31 @@ int script_parameter(lua_State *lua)
 		lua_pushvalue(lua, 2);
 	}
 	return 1;
+}
+
+#define FACTS_BYTES_MAX 2000
+
+int script_declare_facts(lua_State *lua)
+{
+	struct script *script = script_of(lua);
+	struct declared *declared = &script->declared;
+	luaL_checkstring(lua, 1);
+	for (int i = 1; i <= lua_gettop(lua); i++) {
+		const char *phrase = luaL_checkstring(lua, i), *known = script->file->facts;
+		char why[PLUGIN_WHY], joined[FACTS_BYTES_MAX];
+		script_spend(lua, 1, FACTS_BYTES_MAX);
+		if (declared->arena == NULL) {
+			luaL_argcheck(lua, known != NULL && strstr(known, phrase) != NULL, i,
+				"declare facts where the file begins, and write a condition into the phrase: \"needs vectors if k > 1\"");
+			continue;
+		}
+		int n = known == NULL ? snprintf(joined, sizeof(joined), "%s", phrase)
+							  : snprintf(joined, sizeof(joined), "%s, %s", known, phrase);
+		luaL_argcheck(lua, n < FACTS_BYTES_MAX, i, "the script declares too many facts");
+		if (!facts_check(phrase, declared->params, why)) {
+			return luaL_error(lua, "%s", why);
+		}
+		declared->file->facts = arena_strdup(declared->arena, joined);
+	}
+	return 0;
 }

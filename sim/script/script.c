@@ -353,6 +353,7 @@ const struct script_file *script_read_for(const struct script_host *host, struct
 	file->n_bytes = path == NULL ? strlen(file->code) : file->n_bytes;
 	file->serial = ++n_read;
 	file->text = file->code;
+	file->facts = plugin->facts;
 	if (file->code == NULL) {
 		return NULL;
 	}

@@ -91,8 +91,9 @@ int script_require(lua_State *lua);
 void script_begin_libraries(lua_State *lua, int environment);
 /* failure.c: tells the script_reader of this thread. */
 void script_tell_libraries(const struct script_file *file);
-/* parameters.c: the function `parameter`. */
+/* parameters.c: the functions `parameter` and `declare`. */
 int script_parameter(lua_State *lua);
+int script_declare_facts(lua_State *lua);
 void script_declare(struct declared *declared, const struct param *param);
 
 #endif

@@ -171,10 +171,10 @@ struct shipped_settings {
 
 #define OWN(name_, i_, fallback_, help_) \
 	PARAM(REAL, name_, struct shipped_settings, reals[i_]), .fallback = fallback_, .help = help_
-#define SHIPPED(id_, name_, summary_) \
+#define SHIPPED(id_, name_, facts_, summary_) \
 	static struct rule_script id_##_script = {.shipped = name_ ".lua"}; \
 	const struct lua_strategy strategy_##id_ = { \
-		{.plugin = {PLUGIN(name_, id_##_params, struct shipped_settings), .summary = summary_, \
+		{.plugin = {PLUGIN(name_, id_##_params, struct shipped_settings), .summary = summary_, .facts = facts_, \
 			 .finish = strategy_finish, .self = offsetof(struct lua_settings, self)}, \
 			.treasury = &app_treasury, \
 			.share = lua_share, \
@@ -190,7 +190,7 @@ static const struct param yuma_params[] = {
 	{OWN("alpha", 2, "0.1", "share of the new bond in the moving average"), .flags = PARAM_EXCLUDE_MIN, .max = 1},
 	PARAM_END,
 };
-SHIPPED(yuma, "yuma",
+SHIPPED(yuma, "yuma", "needs vectors, weighs by stake, waits for all reports",
 	"shares in proportion to the dividends of Bittensor's Yuma consensus, for vectors of weights; the pool is the validators' half of the emission");
 
 static const struct param peer_prediction_params[] = {
@@ -198,5 +198,5 @@ static const struct param peer_prediction_params[] = {
 	{OWN("bin", 0, "1", "numbers have the same label if they round to the same multiple of it"), RANGE(1e-100, 1e100)},
 	PARAM_END,
 };
-SHIPPED(peer_prediction, "peer-prediction",
+SHIPPED(peer_prediction, "peer-prediction", NULL,
 	"shares in proportion to the agreement with other validators beyond chance, without a truth (Dasgupta and Ghosh 2013)");

@@ -126,6 +126,7 @@ struct param {
 	 * describes the form. The header is the first row that names one of them, and the plugin's table has these columns
 	 * alone, in this order and in these units. NULL: the file's own columns below its first row. */
 	const char *columns;
+	const char *facts; /* as in struct plugin, for every plugin with this parameter */
 };
 
 struct message_format;
@@ -173,6 +174,9 @@ struct plugin {
 	const struct plugin *(*from_file)(
 		struct arena *arena, const struct plugin *base, const char *path, char why[PLUGIN_WHY]);
 	size_t self; /* offset in the settings of a pointer to the plugin from the file; 0: there is none */
+	/* What it needs from other parts, what it offers them, and how it behaves: "needs vectors, depends on units if bin > 0".
+	 * `synod list facts` shows the phrases. NULL: none. */
+	const char *facts;
 };
 
 /* The beginning of a plugin: {PLUGIN("fang", params, struct attack_fang), .summary = "..."} */

@@ -17,6 +17,7 @@ struct kpi_list {
 	const struct kpi *kpis[KPIS_MAX];
 	bool ours[KPIS_MAX];    /* belongs to the laboratory */
 	size_t n_before_digest; /* /runs has the column `digest` after so many KPIs */
+	size_t n_before_idle;   /* the same for `idle_parts` */
 };
 
 /* `file`: NULL: all KPIs. */

@@ -11,6 +11,8 @@
  *
  * They follow those of the plugin in the settings, and scenarios set and sweep them like any others.
  *
+ * `declare("needs vectors", "weighs by stake")` gives the plugin these facts (base/facts.h).
+ *
  * For rules, script_apply does everything: numbers in, numbers out. Protocols keep a state with an environment for each
  * node, and add functions of their own with Lua's C interface (script_lua). */
 #ifndef SIM_SCRIPT_H
@@ -49,6 +51,7 @@ struct script_file {
 	const struct script_host *host; /* of a rule's calls; NULL: none */
 	const char *text;
 	const struct script_library *libraries;
+	const char *facts; /* the plugin's, and those that the script has given to `declare` (base/facts.h); NULL: none */
 };
 
 /* Reads a file, and runs it once to learn its parameters. They are added to those of `plugin`, whose settings become the

@@ -53,6 +53,11 @@ struct outside_ops {
 /* Is the validator under any attack, on the protocol or on predictions, at any time? /validators lists the same. */
 bool outside_attacks(const struct outside *outside, uint32_t validator);
 
+/* The scenario's rules that some replica has called. */
+struct rule_calls {
+	bool scorer, monitor, rewards;
+};
+
 struct outside {
 	const struct outside_ops *ops;
 	void *host; /* data of the ops: the laboratory's struct lab */
@@ -74,7 +79,8 @@ struct outside {
 	char remark[200]; /* outside_remark */
 	struct program *program;
 	bool asks_one;
-	struct economy *economy; /* workloads/economy.h; NULL: nothing is earned or spent */
+	struct economy *economy;  /* workloads/economy.h; NULL: nothing is earned or spent */
+	struct rule_calls *calls; /* NULL: they are not recorded */
 };
 
 #endif

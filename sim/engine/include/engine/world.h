@@ -235,6 +235,7 @@ struct loss_window {
 	double probability;
 	bool all;      /* all messages; false: only those between validators */
 	bool corrupts; /* messages are corrupted instead of lost */
+	bool *acted;   /* its fault's entry in world->faults_acted */
 };
 
 struct world_settings {
@@ -350,6 +351,7 @@ struct world {
 	struct workers *workers;         /* engine/workers.h; NULL: none */
 	struct thread *executors;        /* by validator; NULL: execution takes no time */
 	bool detours;                    /* there are routes, connections or workers */
+	bool *faults_acted;              /* by fault in the scenario's list: it has changed something */
 };
 
 void world_init(struct world *world, const struct world_settings *settings, const struct host_ops *ops, void *host);

@@ -1,0 +1,313 @@
+/* The tables of all facts, and the reading of declarations. */
+#include "base/facts.h"
+
+#include "base/param_kind.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+const struct fact_thing fact_things[] = {
+	{"predictions", "workload", "has none"},
+	{"items", "workload", "has no items whose values validators predict"},
+	{"numbers", "workload", "has classes", "set `workload.classes: off` if the values are numbers"},
+	{"classes", "workload", "has numbers"},
+	{"single values", "workload", "has vectors"},
+	{"vectors", "workload", "has single values", "set `workload.vector` in the workload `readings`"},
+	{"gaps", "workload", "has a report of every source for every item"},
+	{"gradients", "workload", "has none"},
+	{"a model", "workload", "has no trained models"},
+	{"trusted data", "workload", "has none"},
+	{"a range of values", "workload", "has neither models nor a table that give one"},
+	{"claimed latencies", "workload", "has none"},
+	{"true values", "workload", "has no items with a true value that audits could reveal"},
+	{"open reports", "workload", "has sealed reports", "set `workload.reports: open`"},
+	{"sealed reports", "workload", "has open reports", "set `workload.reports: sealed`"},
+	{"clients", "workload", "has none"},
+	{"messages in JSON", "workload", "has none"},
+
+	{"a leader", "protocol", "has no leader"},
+	{"proposals", "protocol", "has no proposals"},
+	{"votes", "protocol", "has no votes"},
+	{"votes for batches", "protocol", "has no votes for batches"},
+	{"second votes", "protocol", "has no votes that a validator could give twice"},
+	{"certificates", "protocol", "has no messages with evidence of other validators' votes"},
+	{"trusting followers", "protocol", "has no followers that trust their leader without proof",
+		"use `equivocate` for a lying leader"},
+	{"acknowledgements", "protocol", "has no acknowledgements of stored entries"},
+	{"terms", "protocol", "has no terms that validators adopt from received messages"},
+	{"reducible certificates", "protocol", "has no certificates from which a validator could leave out parts"},
+	{"campaigns", "protocol", "has no view changes that a single validator can request"},
+	{"a scripted lie", "protocol", "has no function that a script in Lua has declared with `lie`"},
+	{"mining", "protocol", "has no mining"},
+	{"slots", "protocol", "has no slots with proposals and votes"},
+	{"MACs", "protocol", "has no MACs", "PBFT has them with `authentication: macs`"},
+	{"a timeout", "protocol", "has no timeout to derive `delay: auto` from", "set `delay`"},
+	{"twins", "protocol", "cannot run two replicas of a validator"},
+
+	{"a mempool", "mempool", "has no mempool", "add `mempool: batches`"},
+	{"direct messages", "network.gossip", "forwards each message unchanged to all"},
+	{NULL},
+};
+
+const struct fact_trait fact_traits[] = {
+	{"weighs by stake", "A report counts in proportion to the stake of its sender."},
+	{"waits for all reports", "The result is right only with the reports of all validators."},
+	{"takes classes", "An aggregator counts equal values, and does not compute with them."},
+	{"takes gaps in vectors", "An aggregator uses the numbers that a vector has, and gets NaN for the others."},
+	{"reads stakes", "The key `stakes` can change the result."},
+	{"reads scores", "The scores of the reports can change the result."},
+	{"reads confidence", "The standard deviations or latencies that reports claim can change the result."},
+	{"reads audits", "The true values that audits reveal can change the result."},
+	{"stays within the honest range",
+		"The result lies between honest reports while the liars stay below the rule's bound."},
+	{"depends on units", "The result changes if the same data are given in another unit."},
+	{"depends on the order of classes", "The result changes if classes get other names, and so another order."},
+	{"depends on the order of reports", "The result changes if the same reports arrive in another order."},
+	{"depends on chance", "The result depends on random numbers."},
+	{"depends on time", "The result depends on the times of items or reports."},
+	{NULL},
+};
+
+static const char *after(const char *text, const char *beginning)
+{
+	size_t n = strlen(beginning);
+	return strncmp(text, beginning, n) == 0 ? text + n : NULL;
+}
+
+/* Sets the verb and the thing. False: the phrase is unknown. */
+static bool look_up(struct fact *fact)
+{
+	const char *needed = after(fact->phrase, "needs "), *offered = after(fact->phrase, "offers ");
+	if (needed == NULL && offered == NULL) {
+		const struct fact_trait *trait = fact_traits;
+		while (trait->name != NULL && strcmp(trait->name, fact->phrase) != 0) {
+			trait++;
+		}
+		fact->verb = FACT_TRAIT;
+		fact->thing = NULL;
+		return trait->name != NULL;
+	}
+	const char *name = needed != NULL ? needed : offered;
+	fact->verb = needed != NULL ? FACT_NEED : FACT_OFFER;
+	fact->thing = fact_things;
+	while (fact->thing->name != NULL && strcmp(fact->thing->name, name) != 0) {
+		fact->thing++;
+	}
+	return fact->thing->name != NULL;
+}
+
+static void copy_trimmed(char out[FACT_PHRASE_MAX], const char *text, size_t n)
+{
+	while (n > 0 && text[n - 1] == ' ') {
+		n--;
+	}
+	n = n < FACT_PHRASE_MAX ? n : FACT_PHRASE_MAX - 1;
+	memcpy(out, text, n);
+	out[n] = '\0';
+}
+
+/* Sets the phrase and the condition. */
+static bool split_next(const char **text, struct fact *fact)
+{
+	if (*text == NULL) {
+		return false;
+	}
+	const char *begin = *text + strspn(*text, ", "), *end = begin + strcspn(begin, ",");
+	const char *word_if = strstr(begin, " if ");
+	if (word_if == NULL || word_if > end) {
+		copy_trimmed(fact->phrase, begin, (size_t)(end - begin));
+		fact->condition[0] = '\0';
+	} else {
+		const char *condition = word_if + strlen(" if ");
+		copy_trimmed(fact->phrase, begin, (size_t)(word_if - begin));
+		copy_trimmed(fact->condition, condition, (size_t)(end - condition));
+	}
+	*text = end;
+	return end > begin;
+}
+
+bool fact_next(const char **text, struct fact *fact)
+{
+	if (!split_next(text, fact)) {
+		return false;
+	}
+	bool is_known = look_up(fact);
+	assert(is_known);
+	return is_known;
+}
+
+/* --- Conditions --- */
+
+/* The number that a word stands for in this parameter. False: the parameter has no such value. */
+static bool number_of_word(const struct param *param, const char *word, double *out)
+{
+	if (param->kind == PARAM_CHOICE || param->kind == PARAM_BOOL) {
+		const char *choice = param->kind == PARAM_BOOL ? "off|on" : param->choices;
+		for (int i = 0; *choice != '\0'; i++) {
+			size_t n = strcspn(choice, "|");
+			if (n == strlen(word) && strncmp(choice, word, n) == 0) {
+				*out = i;
+				return true;
+			}
+			choice += n + (choice[n] == '|');
+		}
+		return false;
+	}
+	struct param_word special;
+	for (size_t i = 0; (special = param_word(param, i)).words != NULL; i++) {
+		const char *rest = after(special.words, word);
+		if (!special.validators && rest != NULL && (*rest == '\0' || *rest == '|')) {
+			*out = (double)special.value;
+			return true;
+		}
+	}
+	char *end;
+	*out = strtod(word, &end);
+	if (param_kinds[param->kind].per_unit > 0) {
+		*out *= param_kinds[param->kind].per_unit;
+	}
+	return end != word && *end == '\0';
+}
+
+/* A chain equals each of its links. */
+static bool equals(const struct param *param, double value, double wanted)
+{
+	if ((param->flags & PARAM_CHAIN) == 0 || value == 0) {
+		return value == wanted;
+	}
+	int chain = (int)value;
+	while (chain != 0 && (chain & ((1 << PARAM_CHAIN_BITS) - 1)) != wanted) {
+		chain >>= PARAM_CHAIN_BITS;
+	}
+	return chain != 0;
+}
+
+enum answer { ANSWER_NO, ANSWER_YES, ANSWER_INVALID };
+
+/* Evaluates "KEY SIGN A|B". Without settings, a valid comparison holds. */
+static enum answer compare(
+	const char *key, const char *sign, char *words, const struct param *params, const void *settings)
+{
+	static const union {
+		double real;
+		int64_t wide[2];
+	} zero = {.wide = {0, 0}};
+	const struct param *param = param_find(params, key);
+	bool is_greater = strcmp(sign, ">") == 0, is_unequal = strcmp(sign, "!=") == 0;
+	if (param == NULL || !(is_greater || is_unequal || strcmp(sign, "=") == 0) || param->kind == PARAM_AMOUNT) {
+		return ANSWER_INVALID;
+	}
+	const void *at = settings == NULL ? (const void *)&zero : (const char *)settings + param->offset;
+	bool is_text = param->kind == PARAM_STRING, any = false;
+	double value = 0;
+	if (is_text ? is_greater : !param_number(param->kind, at, &value)) {
+		return ANSWER_INVALID;
+	}
+	char *rest = NULL;
+	for (const char *word = strtok_r(words, "|", &rest); word != NULL; word = strtok_r(NULL, "|", &rest)) {
+		double wanted;
+		if (is_text) {
+			const char *text = *(const char *const *)at;
+			any |= strcmp(text == NULL ? "none" : text, word) == 0;
+		} else if (number_of_word(param, word, &wanted)) {
+			any |= is_greater ? value > wanted : equals(param, value, wanted);
+		} else {
+			return ANSWER_INVALID;
+		}
+	}
+	return settings == NULL || any != is_unequal ? ANSWER_YES : ANSWER_NO;
+}
+
+static enum answer evaluate(const char *condition, const struct param *params, const void *settings)
+{
+	enum answer all = ANSWER_YES;
+	while (*condition != '\0') {
+		char key[FACT_PHRASE_MAX], sign[3], words[FACT_PHRASE_MAX];
+		int n = 0;
+		if (sscanf(condition, "%159s %2s %159s%n", key, sign, words, &n) != 3) {
+			return ANSWER_INVALID;
+		}
+		enum answer one = compare(key, sign, words, params, settings);
+		condition = condition[n] == '\0' ? "" : after(condition + n, " and ");
+		if (one == ANSWER_INVALID || condition == NULL) {
+			return ANSWER_INVALID;
+		}
+		all = one == ANSWER_NO ? ANSWER_NO : all;
+	}
+	return all;
+}
+
+bool facts_check(const char *text, const struct param *params, char why[PLUGIN_WHY])
+{
+	struct fact fact;
+	while (split_next(&text, &fact)) {
+		if (!look_up(&fact)) {
+			snprintf(why, PLUGIN_WHY, "`%s` is no known fact; `synod list facts` shows all", fact.phrase);
+			return false;
+		}
+		if (evaluate(fact.condition, params, NULL) == ANSWER_INVALID) {
+			snprintf(why, PLUGIN_WHY,
+				"the condition `%s` must compare a parameter with one of its values, such as `share > 0` or `mode = a|b`",
+				fact.condition);
+			return false;
+		}
+	}
+	return true;
+}
+
+/* --- The facts of a plugin --- */
+
+static void visit_text(const char *text, const struct plugin_value *value, const struct fact_visitor *visitor)
+{
+	struct fact fact;
+	while (fact_next(&text, &fact)) {
+		if (evaluate(fact.condition, value->plugin->params, value->settings) == ANSWER_YES) {
+			visitor->visit(visitor->context, value->plugin, &fact);
+		}
+	}
+}
+
+void facts_visit(const struct plugin_value *value, const struct fact_visitor *visitor)
+{
+	if (value->plugin == NULL) {
+		return;
+	}
+	visit_text(value->plugin->facts, value, visitor);
+	for (const struct param *param = value->plugin->params; param != NULL && param->name != NULL; param++) {
+		visit_text(param->facts, value, visitor);
+		if (value->settings == NULL) {
+			continue;
+		}
+		const void *at = (const char *)value->settings + param->offset;
+		const struct plugin_list *list = at;
+		if (param->kind == PARAM_PLUGIN) {
+			facts_visit(at, visitor);
+		}
+		for (size_t i = 0; param->kind == PARAM_PLUGINS && i < list->n; i++) {
+			facts_visit(&list->values[i], visitor);
+		}
+	}
+}
+
+struct search {
+	const char *phrase;
+	bool found;
+};
+
+static void find_phrase(void *context, const struct plugin *owner, const struct fact *fact)
+{
+	struct search *search = context;
+	search->found |= strcmp(fact->phrase, search->phrase) == 0;
+}
+
+bool plugin_declares(const struct plugin_value *value, const char *phrase)
+{
+	char why[PLUGIN_WHY];
+	bool is_known = facts_check(phrase, NULL, why);
+	assert(is_known);
+	struct search search = {phrase, false};
+	facts_visit(value, &(struct fact_visitor){find_phrase, &search});
+	return is_known && search.found;
+}
