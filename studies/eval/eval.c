@@ -139,7 +139,14 @@ static bool eval_aggregator(
 		return table_input_fail(it->input, "%s", error);
 	}
 	double *out = arena_array(it->arena, double, rows->dims);
-	aggregator_apply(rule, rows, (uint32_t)common->n_faulty, out, it->arena);
+	bool tied = false;
+	struct rows voted = *rows;
+	voted.tied = &tied;
+	aggregator_apply(rule, &voted, (uint32_t)common->n_faulty, out, it->arena);
+	if (tied && isnan(*out)) {
+		fputs("undecided\n", it->out);
+		return true;
+	}
 	eval_print_row(it, out, rows->dims);
 	return true;
 }

@@ -1,6 +1,8 @@
 /* Means, medians and majorities: rules that treat each coordinate separately, or count equal rows. */
 #include "rows.h"
 
+#include "sim/random.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -112,45 +114,63 @@ const struct aggregator aggregator_trimmed_mean = {
 	.uses_row_at = true,
 };
 
+/* In the order of the choices of `ties`. Only `weighted-majority` has TIES_AUTO. */
+enum ties { TIES_FIRST, TIES_RANDOM, TIES_UNDECIDED, TIES_AUTO };
+
 struct majority_settings {
 	struct aggregator_common common;
 	double bin;
+	int ties; /* enum ties */
 };
 
-/* Bins are centred on the multiples of their width, so that a whole number and values close to it share a bin. */
-static void majority_rows(
-	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
+#define TIES_ENTITY (UINT64_C(1) << 62) /* plus the item; the streams of scorers and scripts lie below it */
+#define NO_ROW UINT32_MAX
+
+/* The groups of rows with the most votes so far, in ascending order. Each is known by its row that arrived first. */
+struct winners {
+	uint32_t *rows, n;
+	uint64_t votes;
+};
+
+static void winners_offer(struct winners *winners, uint32_t row, uint64_t votes)
 {
-	const struct majority_settings *own = settings;
-	uint32_t n = rows->n, dims = rows->dims, best = 0, best_count = 0;
-	double *bins = arena_array(scratch, double, (size_t)n *dims);
-	bool *taken = arena_array(scratch, bool, n);
-	for (size_t i = 0; i < (size_t)n * dims; i++) {
-		bins[i] = floor(rows->values[i] / own->bin + 0.5);
+	if (votes > winners->votes) {
+		winners->votes = votes;
+		winners->n = 0;
 	}
-	const struct rows cells = {.n = n, .dims = dims, .values = bins};
-	for (uint32_t i = 0; i < n; i++) {
-		uint32_t count = 0;
-		for (uint32_t k = 0; k < n; k++) {
-			uint32_t d = 0;
-			while (d < dims && row_at(&cells, i)[d] == row_at(&cells, k)[d]) {
-				d++;
-			}
-			count += d == dims;
-		}
-		if (count > best_count || (count == best_count && rows->index[i] < rows->index[best])) {
-			best = i;
-			best_count = count;
-		}
+	if (votes == winners->votes) {
+		winners->rows[winners->n++] = row;
 	}
-	for (uint32_t i = 0; i < n; i++) {
-		uint32_t d = 0;
-		while (d < dims && row_at(&cells, i)[d] == row_at(&cells, best)[d]) {
-			d++;
-		}
-		taken[i] = d == dims;
+}
+
+/* The winner by the rule for ties. NO_ROW: there is none, and `out` says so. */
+static uint32_t winner_of(const struct winners *winners, enum ties ties, const struct rows *rows, double *out)
+{
+	assert(winners->n > 0);
+	uint32_t first = winners->rows[0];
+	if (winners->n == 1) {
+		return first;
 	}
-	rows_mean(rows, taken, out);
+	if (rows->tied != NULL) {
+		*rows->tied = true;
+	}
+	if (ties == TIES_UNDECIDED) {
+		for (uint32_t k = 0; k < rows->dims; k++) {
+			out[k] = NAN;
+		}
+		return NO_ROW;
+	}
+	if (ties == TIES_RANDOM) {
+		struct random_stream stream = random_stream_make(rows->seed, RANDOM_SCORER, TIES_ENTITY + rows->round);
+		return winners->rows[random_below(&stream, winners->n)];
+	}
+	if (ties == TIES_AUTO && !rows->classes) {
+		return winners->rows[(winners->n - 1) / 2]; /* liars cannot make it extreme */
+	}
+	for (uint32_t i = 1; i < winners->n; i++) {
+		first = rows->index[winners->rows[i]] < rows->index[first] ? winners->rows[i] : first;
+	}
+	return first;
 }
 
 static bool rows_equal(const double *a, const double *b, uint32_t dims)
@@ -162,37 +182,80 @@ static bool rows_equal(const double *a, const double *b, uint32_t dims)
 	return d == dims;
 }
 
+/* Bins are centred on the multiples of their width, so that a whole number and values close to it share a bin. */
+static void majority_rows(
+	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
+{
+	const struct majority_settings *own = settings;
+	const size_t n = rows->n, dims = rows->dims;
+	double *bins = arena_array(scratch, double, n *dims);
+	bool *taken = arena_array(scratch, bool, n);
+	struct winners winners = {.rows = arena_array(scratch, uint32_t, n)};
+	for (size_t i = 0; i < n * dims; i++) {
+		bins[i] = floor(rows->values[i] / own->bin + 0.5);
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		if (taken[i]) {
+			continue;
+		}
+		uint32_t count = 0, first = i;
+		for (uint32_t k = i; k < n; k++) {
+			if (rows_equal(bins + i * dims, bins + k * dims, rows->dims)) {
+				taken[k] = true;
+				count++;
+				first = rows->index[k] < rows->index[first] ? k : first;
+			}
+		}
+		winners_offer(&winners, first, count);
+	}
+	const uint32_t best = winner_of(&winners, (enum ties)own->ties, rows, out);
+	if (best == NO_ROW) {
+		return;
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		taken[i] = rows_equal(bins + i * dims, bins + best * dims, rows->dims);
+	}
+	rows_mean(rows, taken, out);
+}
+
 /* Equal rows are neighbours in ascending order. Their weights are added in whole millionths, so that ties do not depend
- * on the order of addition. Of tied rows the one in the middle wins (of two the lesser), since liars cannot make it
- * extreme. */
+ * on the order of addition. */
 static void weighted_majority_rows(
 	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
 {
-	uint32_t *ties = arena_array(scratch, uint32_t, rows->n), n_ties = 0;
-	uint64_t best = 0, weight = 0;
-	for (uint32_t i = 0; i < rows->n; i++) {
+	const struct majority_settings *own = settings;
+	struct winners winners = {.rows = arena_array(scratch, uint32_t, rows->n)};
+	uint64_t weight = 0;
+	for (uint32_t i = 0, first = 0; i < rows->n; i++) {
 		weight += rows->scores == NULL ? 1000000 : (uint64_t)(rows->scores[i] * 1e6 + .5);
-		if (i + 1 < rows->n && rows_equal(row_at(rows, i), row_at(rows, i + 1), rows->dims)) {
-			continue;
+		first = rows->index[i] < rows->index[first] ? i : first;
+		if (i + 1 == rows->n || !rows_equal(row_at(rows, i), row_at(rows, i + 1), rows->dims)) {
+			winners_offer(&winners, first, weight);
+			weight = 0;
+			first = i + 1;
 		}
-		if (weight >= best) {
-			n_ties = weight > best ? 0 : n_ties;
-			ties[n_ties++] = i;
-			best = weight;
-		}
-		weight = 0;
 	}
-	memcpy(out, row_at(rows, ties[(n_ties - 1) / 2]), rows->dims * sizeof(*out));
+	const uint32_t best = winner_of(&winners, (enum ties)own->ties, rows, out);
+	if (best != NO_ROW) {
+		memcpy(out, row_at(rows, best), rows->dims * sizeof(*out));
+	}
 }
+
+#define TIES_HELP \
+	"the winner of a tie. first: the value that arrived first; random: one drawn by the seed, whatever the order of " \
+	"arrival; undecided: the item closes without a value"
 
 static const struct param weighted_majority_params[] = {
 	AGGREGATOR_PARAMS("before = nnm", "number of liars, less than half of the predictions; used only with nnm"),
+	{PARAM(CHOICE, "ties", struct majority_settings, ties), .choices = "first|random|undecided|auto",
+		.fallback = "auto",
+		.help = TIES_HELP "; auto: of numbers the middle one (of two the lesser), and of classes the first"},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_weighted_majority = {
-	.plugin = {PLUGIN("weighted-majority", weighted_majority_params, struct aggregator_common),
-		.summary = "the value with the largest sum of scores; the middle one in a tie", .finish = aggregator_finish},
+	.plugin = {PLUGIN("weighted-majority", weighted_majority_params, struct majority_settings),
+		.summary = "the value with the largest sum of scores", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = weighted_majority_rows,
@@ -203,13 +266,14 @@ static const struct param majority_params[] = {
 		"before = nnm|arc", "number of liars, less than half of the predictions; used only with nnm and arc"),
 	{PARAM(REAL, "bin", struct majority_settings, bin), .flags = PARAM_EXCLUDE_MIN, .max = 1e300, .fallback = "1",
 		.help = "width of a bin, in the predictions' unit; bins are centred on its multiples"},
+	{PARAM(CHOICE, "ties", struct majority_settings, ties), .choices = "first|random|undecided", .fallback = "first",
+		.help = TIES_HELP},
 	PARAM_END,
 };
 
 const struct aggregator aggregator_majority = {
 	.plugin = {PLUGIN("majority", majority_params, struct majority_settings),
-		.summary = "mean of the bin with the most predictions; in a tie, the bin with the first prediction",
-		.finish = aggregator_finish},
+		.summary = "mean of the bin with the most predictions", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = majority_rows,

@@ -130,7 +130,8 @@ static struct rows bucketed(const struct rows *rows, uint32_t size, struct arena
 		.previous = rows->previous,
 		.seed = rows->seed,
 		.round = rows->round,
-		.unbucketed = unbucketed};
+		.unbucketed = unbucketed,
+		.tied = rows->tied};
 	return rows_ordered(&buckets, scratch);
 }
 

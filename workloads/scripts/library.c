@@ -303,6 +303,10 @@ static void push_aggregate(lua_State *lua, const struct plugin_value *rule, cons
 	struct arena scratch = {0};
 	aggregator_apply(rule, rows, n_faulty, out, &scratch);
 	arena_finish(&scratch);
+	if (isnan(*out)) { /* a tie with `ties = "undecided"` */
+		lua_pushboolean(lua, false);
+		return;
+	}
 	script_push_value(lua, &(struct script_value){.number = *out, .numbers = are_lists ? out : NULL, .n = rows->dims});
 }
 

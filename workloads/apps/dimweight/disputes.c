@@ -108,7 +108,7 @@ static void resolve(struct parcel_replica *replica, uint64_t parcel, uint32_t n,
 	double value;
 	aggregator_apply(rule, &rows, aggregator->uses_faulty ? (uint32_t)common->n_faulty : 0, &value, &scratch);
 	arena_finish(&scratch);
-	if (aggregator->uses_context && isnan(value)) {
+	if (isnan(value)) {
 		value = median_in_place(shared->values, n); /* the rule declines, but a dispute needs a result */
 	}
 	if (dispute[CASE_KIND] == DISPUTE_TARIFF) {

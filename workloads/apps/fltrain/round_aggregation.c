@@ -177,9 +177,12 @@ bool fltrain_aggregate(const struct fltrain_shared *shared, const struct rows *r
 		rule.plugin = &aggregator_weighted_mean.plugin; /* both have the same settings */
 	}
 	struct arena scratch = {0};
-	aggregator_apply(&rule, rows, n_faulty, out, &scratch);
+	bool tied = false;
+	struct rows voted = *rows;
+	voted.tied = &tied;
+	aggregator_apply(&rule, &voted, n_faulty, out, &scratch);
 	arena_finish(&scratch);
-	return !aggregator_uses_context(&rule) || !isnan(*out);
+	return !(aggregator_uses_context(&rule) || tied) || !isnan(*out);
 }
 
 /* Finds the gradients that the aggregator discards. It changes one row at a time by a little: the row is used in the

@@ -48,6 +48,7 @@ struct scoring {
 	const void *model;            /* the result of `prepare`; NULL: none */
 	const double *state;          /* the scorer's state at the replica before this item; NULL: it has none */
 	struct rule_context *context; /* for scorers with `uses_context`; NULL: an empty one */
+	bool classes;                 /* the predictions are numbers of classes: only their equality has a meaning */
 };
 
 /* The decision on a scored item. */
@@ -143,6 +144,8 @@ struct rows {
 	const double *const *starts;   /* NULL, or the address of each row in place of `values`; see `uses_row_at` */
 	struct stakes stakes;          /* by sender */
 	struct rule_context *context;  /* for aggregators with `uses_context`; NULL: an empty one */
+	bool classes;                  /* as in struct scoring */
+	bool *tied; /* NULL, or set to true if a vote has several winners. If it declines then, all of `out` is NaN */
 };
 
 struct aggregator {
