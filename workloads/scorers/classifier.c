@@ -279,6 +279,8 @@ static void classifier_begin(const void *settings, uint32_t n_participants, doub
 
 static void classifier_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	const struct scoring numbers = scoring_as_numbers(given, &scratch);
+	given = &numbers;
 	const struct classifier *model = given->model;
 	double features[WEIGHTS];
 	assert(model != NULL);

@@ -195,6 +195,8 @@ static void trees_score(
 
 static void isolation_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	const struct scoring numbers = scoring_as_numbers(given, &scratch);
+	given = &numbers;
 	const struct isolation_settings *own = settings;
 	if (own->method == METHOD_TREES) {
 		trees_score(own, given, scores, scratch);

@@ -39,6 +39,36 @@ uint32_t finite_copy(const struct scoring *given, double *finite)
 	return n_finite;
 }
 
+/* The class of at least half of the finite predictions; NaN: there is none. Of two such classes, either will do. */
+static double leading_class(const struct scoring *given, double *sorted)
+{
+	const uint32_t n = finite_copy(given, sorted), half = (n + 1) / 2;
+	gsl_sort(sorted, 1, n);
+	for (uint32_t i = 0; n > 0 && i + half <= n; i++) {
+		if (sorted[i] == sorted[i + half - 1]) {
+			return sorted[i];
+		}
+	}
+	return NAN;
+}
+
+struct scoring scoring_as_numbers(const struct scoring *given, double **scratch)
+{
+	struct scoring numbers = *given;
+	if (!given->classes) {
+		return numbers;
+	}
+	double *differs = *scratch;
+	const double leading = leading_class(given, differs);
+	for (uint32_t i = 0; i < given->n; i++) {
+		differs[i] = isfinite(given->predictions[i]) ? given->predictions[i] != leading : given->predictions[i];
+	}
+	*scratch += given->n;
+	numbers.predictions = differs;
+	numbers.classes = false;
+	return numbers;
+}
+
 static void score_0(double *scores, uint32_t n)
 {
 	for (uint32_t i = 0; i < n; i++) {
@@ -53,6 +83,8 @@ static void score_0(double *scores, uint32_t n)
  * exceed (n-1)/sqrt(n) and thus stays below 3 up to n = 10, this one is unbounded. */
 static void mad_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	const struct scoring numbers = scoring_as_numbers(given, &scratch);
+	given = &numbers;
 	const double *predictions = given->predictions;
 	uint32_t n = given->n, n_finite = finite_copy(given, scratch);
 	if (n_finite == 0) {
@@ -92,6 +124,8 @@ const struct scorer scorer_mad = {
  * (z/2)^2), and 1 if sd is 0. Since z is at most (n-1)/sqrt(n), it never reaches 3 among 10 or fewer predictions. */
 static void z_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	const struct scoring numbers = scoring_as_numbers(given, &scratch);
+	given = &numbers;
 	const double *predictions = given->predictions;
 	uint32_t n = given->n, n_finite = finite_copy(given, scratch);
 	gsl_sort(scratch, 1, n_finite);
@@ -142,6 +176,8 @@ static double sorted_quantile(const double *sorted, uint32_t n, double p)
  * 0. */
 static void iqr_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	const struct scoring numbers = scoring_as_numbers(given, &scratch);
+	given = &numbers;
 	const double *predictions = given->predictions;
 	uint32_t n = given->n, n_finite = finite_copy(given, scratch);
 	if (n_finite == 0) {

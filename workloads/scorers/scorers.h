@@ -16,6 +16,10 @@
 /* Copies the finite predictions; returns how many. */
 uint32_t finite_copy(const struct scoring *given, double *finite);
 
+/* The input for a scorer that measures distances. Classes become 0 if they are the class of at least half of the
+ * predictions, and 1 otherwise, so that their names have no effect. This takes n numbers from `*scratch`. */
+struct scoring scoring_as_numbers(const struct scoring *given, double **scratch);
+
 /* 1 for the finite ones, 0 for the others. */
 void scores_of_finite(const struct scoring *given, double *scores);
 
