@@ -18,6 +18,10 @@ end
 function aggregate(predictions, faulty, scores, context)
   assert(type(predictions[1]) == "number", "Chainlink's median takes single numbers, not vectors")
   local last = context.memory
+  -- A round needs 2f + 1 observations, of which f + 1 are valid. f belongs to the network, also if oracles are silent.
+  if #predictions + #context.rejected <= 2 * context.faulty or #predictions <= context.faulty then
+    return last.answer or false
+  end
   local answer = sort(predictions)[#predictions // 2 + 1]
   local due = not last.answer or deviates(answer, last.answer) or context.time - last.time > heartbeat + INSTANT
   if not due or answer < least or answer > most then

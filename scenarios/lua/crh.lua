@@ -6,9 +6,20 @@ local passes = parameter("passes", 10, "number of times that weights and estimat
 local divisor = parameter("divisor", "largest", "largest or sum: a weight is -ln(loss / this of all losses)")
 local classes = parameter("classes", false, "on: the values are classes, also if the workload does not say so")
 
+-- The class with the most weight. In a tie, the class of the lowest sender wins, so that names have no effect.
+local function vote(column, reports, weights)
+  local sums, best = {}, 1
+  for i, x in ipairs(column) do sums[x] = (sums[x] or 0) + ((weights and weights[i] or 1) * 1e9 + 0.5) // 1 end
+  for i, x in ipairs(column) do
+    local lead = sums[x] - sums[column[best]]
+    if lead > 0 or (lead == 0 and reports[i].sender < reports[best].sender) then best = i end
+  end
+  return column[best]
+end
+
 -- Returns the first estimate of an item, and the loss of a report.
-local function begin(column, votes)
-  if votes then return builtin("majority", column), function(x, estimate) return x == estimate and 0 or 1 end end
+local function begin(column, reports, votes)
+  if votes then return vote(column, reports), function(x, estimate) return x == estimate and 0 or 1 end end
   local mean, squares = builtin("mean", column), 0
   for _, x in ipairs(column) do squares = squares + (x - mean) ^ 2 end
   local s = math.sqrt(squares / #column)
@@ -31,7 +42,7 @@ function aggregate(predictions, faulty, scores, context)
   for k = 1, single and 1 or #predictions[1] do
     columns[k] = {}
     for i, row in ipairs(predictions) do columns[k][i] = single and row or row[k] end
-    estimates[k], loss[k] = begin(columns[k], votes)
+    estimates[k], loss[k] = begin(columns[k], context.reports, votes)
   end
   for pass = 1, passes + 1 do -- the last one only finds the losses to remember
     for i, report in ipairs(context.reports) do
@@ -42,7 +53,8 @@ function aggregate(predictions, faulty, scores, context)
     if pass > passes or not any then break end
     context.weights = weights
     for k, column in ipairs(columns) do
-      estimates[k] = builtin(votes and "weighted-majority" or "weighted-mean", column, {weights = weights})
+      estimates[k] = votes and vote(column, context.reports, weights)
+        or builtin("weighted-mean", column, {weights = weights})
     end
   end
   for i, report in ipairs(single and context.reports or {}) do context.memory[report.sender] = d[i] end

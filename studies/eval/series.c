@@ -21,7 +21,7 @@ struct series {
 	uint64_t n_items;
 	double time_s;
 	/* By sender. */
-	uint32_t n_senders;
+	uint32_t n_senders, n_network; /* so far, and in the whole file */
 	double *stakes, *ages_s, *weights, *credit_sums;
 	uint64_t *n_reports, *last_item; /* last_item: from 1 */
 	/* The current item. */
@@ -138,7 +138,8 @@ static bool aggregate(struct series *series)
 	const struct rows *reports = &series->reports;
 	struct aggregator_common *common = rule->settings;
 	const int64_t n_given = common->n_faulty; /* `auto` follows each item */
-	const struct rule_context *context = context_for(series, AGGREGATOR);
+	struct rule_context *context = context_for(series, AGGREGATOR);
+	context->n_faulty = n_given == PARAM_AUTO_VALUE ? (series->n_network - 1) / 3 : (uint32_t)n_given;
 	char error[256];
 	if (!eval_complete(series->it, rule, reports->n, 0)) {
 		return false;
@@ -215,6 +216,18 @@ static void learn_truth(struct series *series)
 	}
 }
 
+/* The number of senders in the whole file. Without their names, it is the most rows of an item. */
+static uint32_t count_network(const struct participants *file)
+{
+	uint32_t n = 1;
+	for (uint32_t row = 0, first = 0; row < file->n; row++) {
+		first = file->items != NULL && file->items[row] != file->items[first] ? row : first;
+		const uint32_t sender = file->senders == NULL ? row - first : file->senders[row];
+		n = sender < n ? n : sender + 1;
+	}
+	return n;
+}
+
 static void allocate(struct series *series)
 {
 	struct arena *arena = series->it->arena;
@@ -254,7 +267,7 @@ static void print_mean_credits(struct series *series)
 
 bool eval_series(const struct evaluation *it, const struct series_rules *rules, const struct participants *file)
 {
-	struct series series = {.it = it, .rules = rules, .file = file};
+	struct series series = {.it = it, .rules = rules, .file = file, .n_network = count_network(file)};
 	if (rules->scorer.plugin != NULL && file->dims != 1) {
 		return table_input_fail(it->input,
 			"a scorer scores a single column of numbers, but the file has %u: select one with --column", file->dims);

@@ -1,36 +1,5 @@
 /* Rules that know their senders and have a memory. The numbers of the shipped rules are computed from their sources. */
-#include "program.h"
-
-#include <math.h>
-
-/* The numbers in the output, after commas or line ends, are these to 6 decimals. */
-static void prints(const char *command, const char *wanted)
-{
-	struct output output = finish(start(command));
-	char rounded[2000] = "";
-	size_t n = 0;
-	for (char *word = strtok(output.out, ",\n"); word != NULL && n < 1900; word = strtok(NULL, ",\n")) {
-		char *end;
-		const double number = strtod(word, &end);
-		n += (size_t)(*end != '\0' ? sprintf(rounded + n, "%.40s ", word)
-								   : sprintf(rounded + n, "%.12g ", round(number * 1e6) / 1e6 + 0.0));
-	}
-	rounded[n - (n > 0)] = '\0';
-	if (output.status != 0 || strcmp(rounded, wanted) != 0) {
-		fail_msg("`%s` gave %d and\n%s, not\n%s\n%s", command, output.status, rounded, wanted, output.err);
-	}
-	output_free(&output);
-}
-
-#define EVAL(rows, rule) "printf -- '" rows "' | $SYNOD eval " rule " - "
-/* Runs a table with an item each second, and prints columns of a result table. */
-#define RUN(rows, workload, keys, table, columns) \
-	"printf '" rows "' >t.csv; printf 'protocol: pbft\\nrecord: [readings, reports]\\n" keys \
-	"\\nworkload: {kind: readings, " \
-	"data: t.csv, quorum: n, arrivals: {kind: regular, rate: 1 /s}, " workload "}' >t.yaml; " \
-	"$SYNOD run t.yaml -q -o t.h5 --force >&2 && $SYNOD show t.h5 --csv --table " table " | tail -n +2 | " columns
-#define DECISIONS "cut -d, -f10"
-#define BY_SENDER(column) "sort -t, -k2,3n -k3,3n | cut -d, -f" column
+#include "rule_outputs.h"
 
 ALL_TESTS_WITH(make_folder, remove_folder);
 
@@ -51,6 +20,41 @@ TEST(chainlink_reports_what_has_moved_or_is_due)
 		"2000 2000 1990");
 }
 
+/* Of seven oracles, five, four and six report. */
+#define FEW "a,b,c,d,e,f,g\\n1,2,3,4,5,,\\n,,,60,70,80,90\\n,10,20,30,40,50,9000\\n"
+
+TEST(chainlink_needs_the_observations_of_the_whole_network)
+{
+	prints(RUN(FEW, "classes: off", "aggregator: chainlink", "readings", DECISIONS), "3 3 40");
+	prints(RUN(FEW, "classes: off", "aggregator: {kind: chainlink, faulty: 1}", "readings", DECISIONS), "3 80 40");
+	prints(EVAL("item,x\\n1,1\\n1,2\\n1,3\\n1,4\\n2,50\\n2,60\\n3,7\\n3,8\\n3,9\\n", "chainlink") "| cut -d, -f3",
+		"3 3 8");
+	/* A rejected report is an invalid observation. */
+	prints(RUN("a,b,c,d,e,f,g\\n1,2,3,900,900,,\\n", "classes: off", "aggregator: chainlink\\nscorer: mad", "readings",
+			   DECISIONS),
+		"2");
+}
+
+TEST(chainlink_selects_the_upper_median_of_the_reports_that_a_leader_picks)
+{
+	write_file("t.csv", "a,b,c,d,e,f,g,h,i,j,truth\n0,0,0,100,101,102,103,104,105,106,0\n");
+	write_file("t.yaml",
+		"protocol: pbft\naggregator: chainlink\nnetwork: {latency: 10 ms}\nworkload: {kind: readings, data: t.csv}\n"
+		"attacks: [{kind: targeted, nodes: [0, 1, 2], offset: 900}, {kind: pick-reports, nodes: [0]}]\n"
+		"sweep: {workload.quorum: [n, auto]}\n");
+	prints(KPI_OF("mae", ""), "105 106");
+	prints(KPI_OF("mae", "--set attacks.0.offset=-900 --set attacks.1.direction=down"), "102 100");
+}
+
+TEST(durations_of_rules_are_in_the_time_of_the_table)
+{
+	write_file("t.csv", "time,truth,a,b,c,x\n0,50,50,50,50,1\n60,50.1,50.1,50.1,50.1,1\n61,50.2,50.2,50.2,50.2,1\n");
+	write_file("t.yaml",
+		"protocol: pbft\naggregator: {kind: chainlink, deviation: 5 %, heartbeat: 1 min}\n"
+		"workload: {kind: readings, data: t.csv, time: time, sources: [a, b, c]}\nsweep: {workload.speed: [1, 7, 0.1]}\n");
+	prints(KPI_OF("mae", ""), "0.033333 0.033333 0.033333");
+}
+
 #define QUOTES \
 	"item,source,value,sd,age,truth\\n1,a,100,10,0,110\\n2,a,10100,100,0,0\\n2,b,11000,1000,0,0\\n3,a,100,1,0,99\\n3,b,104,2,0,99\\n" \
 	"3,c,900,1,11,99\\n4,a,-100,1,0,-99\\n4,b,-104,2,0,-99\\n4,d,5,0,0,-99\\n5,a,100,2,0,0\\n5,b,103,1,9,0\\n5,c,500,1,0,0\\n"
@@ -64,6 +68,21 @@ TEST(pyth_leaves_out_old_quotes_and_gives_an_interval)
 		0, "coverage");
 	prints(EVAL("x,sd\\n1,.01\\n1.04,.02\\n", "pyth") "--set tick=0.01", "1.01 interval 0.98 1.04");
 	prints(EVAL("x,sd\\n1,.01\\n1.04,.02\\n", "pyth") "--set minimum=3", "undecided");
+}
+
+#define SLOTS \
+	"item,time,source,value,sd\\n1,0,a,100,1\\n1,0,b,102,1\\n1,0,c,110,1\\n2,0.4,c,110,1\\n3,9,b,90,1\\n4,10.4,c,110,1\\n"
+
+TEST(pyth_keeps_each_quote_until_it_is_replaced_or_old)
+{
+	prints(EVAL(SLOTS, "pyth") "| cut -d, -f3-", "102 95 109 102 95 109 100 91 109 100 90 110");
+	prints(RUN(SLOTS, "time: time, sd: sd, speed: 3", "aggregator: pyth", "readings", DECISIONS), "102 102 100 100");
+	/* The honest decision has no earlier lie in it. */
+	write_file("t.csv", "time,a,b,c,x,y,z\n0,10,20,30,1,1,1\n1,10,20,30,1,1,1\n");
+	write_file("t.yaml",
+		"protocol: pbft\naggregator: pyth\nworkload: {kind: readings, data: t.csv, time: time, sd: [x, y, z]}\n"
+		"attacks: [{kind: targeted, nodes: [0], offset: 100}]\n");
+	prints(KPI_OF("shift", ""), "5");
 }
 
 #define EPOCHS "item,stake,a,b\\n1,4,.8,.2\\n1,3,.7,.3\\n1,3,0,1\\n2,4,.8,.2\\n2,3,.7,.3\\n2,3,.7,.3\\n"

@@ -116,7 +116,7 @@ struct shipped_settings {
 		&name_##_script}
 
 static const struct param chainlink_params[] = {
-	COMMON,
+	AGGREGATOR_PARAMS(NULL, "f of the whole network: a report needs 2f + 1 predictions"),
 	{OWN(REAL, "deviation", reals[0], "0", "alpha: the relative change that causes a report"), .flags = PARAM_PERCENT,
 		.max = 1e6},
 	{OWN(DURATION, "heartbeat", duration_ns, "1 h", "DeltaC: any answer is reported if the last report is older"),
@@ -139,7 +139,7 @@ static const struct param pyth_params[] = {
 	PARAM_END,
 };
 SHIPPED(pyth,
-	"Pyth's aggregate: the median of all prices and the ends of their intervals, with an interval; predictions without a claimed sd (in a table: `workload.sd`), or older than `max_age`, do not count");
+	"Pyth's aggregate: the median of each validator's latest price and the ends of its interval; predictions without a claimed sd (in a table: `workload.sd`), or older than `max_age`, do not count");
 
 static const struct param yuma_params[] = {
 	COMMON,

@@ -100,8 +100,11 @@ struct items_outside {
 	uint32_t seen_stride;
 	/* Called when a client accepts a closing, while the item still has its details. NULL: not called. */
 	void (*accepted)(struct outside *outside, struct items_outside *items, const struct closing_view *closing);
-	struct rules *rules; /* the application's; NULL: none */
-	double effort;       /* of a prediction, in ether */
+	struct rules *rules;    /* the application's; NULL: none */
+	double effort;          /* of a prediction, in ether */
+	struct details *ahead;  /* of items_look_ahead; NULL: none */
+	uint64_t n_passed_over; /* added to an item's number for its random numbers, so that each look has new ones */
+	uint64_t n_ties;        /* of the accepted closings */
 };
 
 /* Applications without a model may use this many features of an item. */
@@ -158,7 +161,9 @@ bool training_start(struct outside *outside, struct items_outside *items, char e
  * the details to the free list. */
 struct details *items_look(struct outside *outside, struct items_outside *items, uint32_t index,
 	const struct item *real, bool again, double noise);
-/* For the item that was observed last. */
+/* Both are for the item that was observed last. */
+void items_record_observations(
+	struct outside *outside, const struct items_outside *items, uint32_t index, const struct item *real);
 double items_optimal_error(const struct items_outside *items, const struct item *real, const struct details *details);
 
 /* sealed_reports.c. Called only if reports are sealed. */
@@ -186,6 +191,10 @@ void items_draw(const struct items_outside *items, uint64_t seed, uint32_t index
  * when validators can observe it. */
 void items_expect(struct outside *outside, struct items_outside *items, uint32_t item);
 void items_show(struct outside *outside, void *state, uint32_t item);
+/* The predictions for the next item, before it is known whether there will be one. NULL: the run has failed. Then
+ * either the item arrives at once with these predictions, or items_pass_over discards them. */
+const struct details *items_look_ahead(struct outside *outside, struct items_outside *items);
+void items_pass_over(struct items_outside *items);
 /* The item will never be observable: it stays undecided. */
 static inline void items_give_up(
 	struct outside *outside, struct items_outside *items, uint32_t item, struct log_place place)

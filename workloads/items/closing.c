@@ -33,7 +33,7 @@ bool closing_heeds_confidence(const struct application *application)
 
 /* Step 3: the decision on the first n packed predictions. False: the rule declines. */
 static bool aggregate(const struct application *application, uint64_t item, const struct closing_room *room, uint32_t n,
-	uint32_t n_faulty)
+	uint32_t n_faulty, bool *tied)
 {
 	const struct application_settings *settings = &application->settings;
 	const struct plugin_value *rule = &settings->aggregator;
@@ -55,7 +55,9 @@ static bool aggregate(const struct application *application, uint64_t item, cons
 		.seed = settings->seed,
 		.round = item,
 		.stakes = settings->stakes,
-		.context = rules_aggregator_context(application)};
+		.context = rules_aggregator_context(application),
+		.classes = settings->classes,
+		.tied = tied};
 	for (uint32_t i = 0; i < n; i++) {
 		if (room->packed_confidence[i] > 0) {
 			rows.confidence = room->packed_confidence; /* some claim one */
@@ -64,7 +66,7 @@ static bool aggregate(const struct application *application, uint64_t item, cons
 	struct arena scratch = {0};
 	aggregator_apply_again(rule, &rows, n_faulty, room->order, room->decision, &scratch);
 	arena_finish(&scratch);
-	return !aggregator->uses_context || !isnan(room->decision[0]);
+	return !(aggregator->uses_context || *tied) || !isnan(room->decision[0]);
 }
 
 /* Step 4: how many of the first n packed predictions dispute the decision. */
@@ -126,6 +128,8 @@ static struct item_outcome decide(const struct application *application, const s
 			room->packed_confidence[n_accepted] = confidence[i];
 			room->packed_nodes[n_accepted] = given->nodes == NULL ? i : given->nodes[i];
 			n_accepted++;
+		} else {
+			rules_reject(application, given->nodes == NULL ? i : given->nodes[i]);
 		}
 	}
 	outcome.n_rejected = n - n_accepted;
@@ -134,7 +138,7 @@ static struct item_outcome decide(const struct application *application, const s
 	if (n_accepted == 0 || n_accepted < aggregator_n_min(&settings->aggregator, n_faulty)) {
 		return outcome;
 	}
-	if (!aggregate(application, given->item, room, n_accepted, n_faulty)) {
+	if (!aggregate(application, given->item, room, n_accepted, n_faulty, &outcome.tied)) {
 		return outcome;
 	}
 	outcome.decided = true;
@@ -158,6 +162,10 @@ struct item_outcome closing_decide_alone(
 	while (n_faulty > 0 && given->n < aggregator_n_min(&application->settings.aggregator, n_faulty)) {
 		n_faulty--;
 	}
+	struct rule_context *context = rules_aggregator_context(application);
+	if (context != NULL && context->n_faulty >= given->n) {
+		context->n_faulty = given->n - 1;
+	}
 	return decide(application, given, given->confidence, n_faulty, room);
 }
 
@@ -174,6 +182,7 @@ static struct scoring scoring_of(const struct application *application, const st
 		.model = application->model,
 		.state = application->n_scorer > 0 ? hearing->state_before : NULL,
 		.context = rules_scorer_context(application),
+		.classes = application->settings.classes,
 	};
 }
 
@@ -184,8 +193,7 @@ static void update_monitors(const struct application *application, struct hearin
 	double *series = hearing->state_after + application->n_scorer;
 	for (uint32_t i = 0; i < view->n; i++) {
 		const double *row = hearing->values + (size_t)i * view->dims;
-		double deviation = application->settings.absolute_deviations ? *row - *view->decision
-																	 : deviation_from(row, view->decision, view->dims);
+		double deviation = monitored_deviation(&application->settings, row, view->decision, view->dims);
 		hearing->alarms[i] = view->outcome.decided && isfinite(deviation) &&
 			monitor_see(&application->settings.monitor, deviation, series + hearing->nodes[i] * application->n_series);
 	}

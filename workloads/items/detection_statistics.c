@@ -306,6 +306,7 @@ static double detection_items(const struct measured *run)
 	return ratio((double)sum, (double)n);
 }
 
+KPI_VALUE(ties, (double)items_of_run(run)->n_ties);
 KPI_VALUE(identities_refused, (double)items_of_run(run)->scores->n_outsiders);
 
 /* The share of pairs of an attacked and an honest prediction in which the attacked one has the lower score; ties
@@ -410,5 +411,8 @@ const struct kpi items_scoring_kpis[] = {
 				"excludes attackers that are never rejected"},
 	{KPI(COUNT, "identities_refused", "predictions of unknown senders refused", identities_refused),
 		.help = "predictions refused because their sender is not a participant"},
+	{KPI(COUNT, "ties", "tied votes", ties), .since = 4,
+		.help =
+			"items in which several values had the most votes of `majority` or `weighted-majority`, so that `aggregator.ties` decided"},
 	{0},
 };

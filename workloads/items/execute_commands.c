@@ -415,8 +415,7 @@ static __attribute__((noinline)) bool audit(
 	const struct application *application = replica->application;
 	const struct item_outcome outcome = application_outcome(replica, command->subject);
 	double truth = command->argument.real[0];
-	double deviation = application->settings.absolute_deviations ? outcome.value - truth
-																 : deviation_from(&outcome.value, &truth, 1);
+	double deviation = monitored_deviation(&application->settings, &outcome.value, &truth, 1);
 	bool monitored = application->n_series > 0 && outcome.decided && isfinite(deviation);
 	/* Reverted blocks can put an audit before its item's decision, and no rule may decide with the truth. */
 	if (!monitored && (application->rules == NULL || !outcome.closed)) {

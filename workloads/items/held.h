@@ -156,6 +156,16 @@ static inline double deviation_from(const double *row, const double *other, uint
 	return length == 0 ? sqrt(distance) : sqrt(distance / length);
 }
 
+/* What a monitor sees of a prediction and the decision, or of a decision and the truth. */
+static inline double monitored_deviation(
+	const struct application_settings *settings, const double *row, const double *other, uint32_t dims)
+{
+	if (settings->classes && isfinite(*row - *other)) {
+		return *row != *other;
+	}
+	return settings->absolute_deviations ? *row - *other : deviation_from(row, other, dims);
+}
+
 /* execute_commands.c. Another replica has executed a prediction of this item that closed nothing, which led to this digest.
  * True: this replica's next entry is the same, and it has followed. Otherwise nothing has changed. */
 bool items_follow(struct application_replica *replica, uint64_t item, uint64_t digest);

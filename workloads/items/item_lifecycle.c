@@ -250,30 +250,63 @@ static void count_effort(struct outside *outside, const struct items_outside *it
 	}
 }
 
+/* Makes the item with this number, and the models that predict it. False: the run has failed. */
+static bool make_item(struct outside *outside, struct items_outside *items, uint32_t index, struct item *real)
+{
+	char error[256];
+	if (items->models != NULL && !models_refresh(items->models, outside_now(outside), error)) {
+		outside_fail(outside, "a model can't be trained", error);
+		return false;
+	}
+	memset(real->features, 0, ITEM_FEATURES_MIN * sizeof(*real->features)); /* most are unused, and stay unset */
+	real->truth = real->target = 0;
+	real->more = NULL;
+	if (items->app->happen != NULL) {
+		items->app->happen(outside, items, index, real);
+	} else {
+		items_draw(items, outside_seed(outside), index, real);
+	}
+	if (items->adversary != NULL) {
+		items->adversary->stamp(items->adversary, outside_now(outside), index + items->n_passed_over, real);
+	}
+	return true;
+}
+
+const struct details *items_look_ahead(struct outside *outside, struct items_outside *items)
+{
+	struct item real;
+	assert(items->ahead == NULL);
+	if (make_item(outside, items, items->n_items, &real)) {
+		items->ahead = items_look(outside, items, items->n_items, &real, false, 1);
+	}
+	return items->ahead;
+}
+
+void items_pass_over(struct items_outside *items)
+{
+	if (items->ahead != NULL) {
+		items->ahead->next_free = items->details_free;
+		items->details_free = items->ahead;
+		items->ahead = NULL;
+		items->n_passed_over++;
+	}
+}
+
 void items_show(struct outside *outside, void *state, uint32_t index)
 {
 	struct items_outside *items = state;
-	char error[256];
 	struct item_state *item = item_state(items, index);
+	struct item real;
 	item->arrived = outside_now(outside);
-	if (items->models != NULL && !models_refresh(items->models, outside_now(outside), error)) {
-		outside_fail(outside, "a model can't be trained", error);
+	if (!make_item(outside, items, index, &real)) {
 		return;
 	}
-	struct item real; /* most of its features are unused, and stay unset */
-	memset(real.features, 0, ITEM_FEATURES_MIN * sizeof(*real.features));
-	real.truth = real.target = 0;
-	real.more = NULL;
-	if (items->app->happen != NULL) {
-		items->app->happen(outside, state, index, &real);
-	} else {
-		items_draw(items, outside_seed(outside), index, &real);
-	}
-	if (items->adversary != NULL) {
-		items->adversary->stamp(items->adversary, outside_now(outside), index, &real);
-	}
 	outside_truth(outside, index, real.truth);
-	item->details = items_look(outside, items, index, &real, false, 1);
+	item->details = items->ahead != NULL ? items->ahead : items_look(outside, items, index, &real, false, 1);
+	items->ahead = NULL;
+	if (outside_records(outside, ITEMS_OBSERVATIONS)) {
+		items_record_observations(outside, items, index, &real);
+	}
 	item->optimal_error = items->app->measure == NULL ? real_nan() : items_optimal_error(items, &real, item->details);
 	scores_said(outside, items, item->details);
 	if (items->alarms != NULL) {
@@ -337,6 +370,7 @@ static void accept_closing(
 	item->n_rejected = outcome.n_rejected;
 	item->n_disputed = outcome.n_disputed;
 	item->decided = outcome.decided;
+	items->n_ties += outcome.tied;
 	if (items->adversary != NULL && outcome.decided) {
 		items->adversary->decided(items->adversary, items->dims == 1 ? &outcome.value : closing->decision, items->dims);
 	}
@@ -525,8 +559,8 @@ bool items_open(struct outside *outside, void *state, char error[256])
 	if (items->dims > 1) {
 		items->bodies = recycling_create(arena, (size_t)items->n_identities * items->dims * sizeof(double));
 	}
-	items->room = closing_room_make(n, items->dims, arena);
-	items->room.order = kept_order_create(n, arena);
+	items->room = closing_room_make(items->n_identities, items->dims, arena);
+	items->room.order = kept_order_create(items->n_identities, arena);
 	scores_start(outside, items);
 	alarms_start(outside, items);
 	return items->app->say != NULL || training_start(outside, items, error);

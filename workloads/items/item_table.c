@@ -124,6 +124,7 @@ struct scoring application_scoring(const struct application_replica *replica, ui
 		.item = item,
 		.model = replica->application->model,
 		.state = replica->application->n_scorer > 0 ? replica->state : NULL,
+		.classes = application->settings.classes,
 	};
 }
 

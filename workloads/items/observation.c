@@ -35,19 +35,19 @@ static struct details *allocate_details(struct outside *outside, struct items_ou
 	return details;
 }
 
-static void record_observation(struct outside *outside, const struct items_outside *items, uint32_t index,
-	uint32_t node, const struct item *item, const double *seen)
+void items_record_observations(
+	struct outside *outside, const struct items_outside *items, uint32_t index, const struct item *real)
 {
-	union cell cells[4 + FEATURES_MAX] = {
-		{.integer = index},
-		{.integer = node},
-		{.real = item->truth},
-		{.real = item->target},
-	};
-	for (uint32_t j = 0; j < items->app->n_features; j++) {
-		cells[4 + j].real = seen[j];
+	for (uint32_t i = 0; i < items->n_validators && items->app->say == NULL; i++) {
+		union cell cells[4 + FEATURES_MAX] = {
+			{.integer = index}, {.integer = i}, {.real = real->truth}, {.real = real->target}};
+		for (uint32_t j = 0; j < items->app->n_features; j++) {
+			cells[4 + j].real = items_seen(items, i)[j];
+		}
+		if (outside_alive(outside, i)) {
+			outside_row(outside, ITEMS_OBSERVATIONS, cells);
+		}
 	}
-	outside_row(outside, ITEMS_OBSERVATIONS, cells);
 }
 
 /* Each live validator observes the item and predicts its value. */
@@ -60,8 +60,8 @@ static void observe(struct outside *outside, struct items_outside *items, uint32
 			continue;
 		}
 		double *seen = items_seen(items, i);
-		struct random_stream stream = random_stream_make(
-			outside_seed(outside), RANDOM_OBSERVATION, ((uint64_t)i << 40) + noise_offset + index);
+		struct random_stream stream = random_stream_make(outside_seed(outside), RANDOM_OBSERVATION,
+			((uint64_t)i << 40) + noise_offset + index + items->n_passed_over);
 		if (items->app->say != NULL) {
 			details->confidence[i] = items->app->say(
 				outside_settings(outside), &stream, i, real, details->honest + (size_t)i * items->dims);
@@ -73,9 +73,6 @@ static void observe(struct outside *outside, struct items_outside *items, uint32
 		details->honest[i] = prediction_value(model, seen);
 		if (!items->models->settings.bare) {
 			details->confidence[i] = prediction_spread(model, seen);
-		}
-		if (!again && outside_records(outside, ITEMS_OBSERVATIONS)) {
-			record_observation(outside, items, index, i, real, seen);
 		}
 	}
 }
@@ -128,7 +125,7 @@ static void apply_attacks(struct outside *outside, struct items_outside *items, 
 		return;
 	}
 	const struct speech speech = {
-		.item = index,
+		.item = index + items->n_passed_over,
 		.now = outside_now(outside),
 		.dims = items->dims,
 		.alive = items->alive,

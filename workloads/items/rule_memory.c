@@ -31,13 +31,15 @@ struct shared_truth {
 struct item_facts {
 	sim_time arrived, closed; /* SIM_NEVER: not yet */
 	const double *ages_s;
-	double truth; /* for the KPIs; no rule sees it */
+	double time_s; /* in the user's table; NaN: the simulated time */
+	double truth;  /* for the KPIs; no rule sees it */
 };
 
 struct rules {
 	struct rule_context contexts[RULES];
 	struct script_memory_room rooms[RULES];
 	double *weights; /* by participant */
+	uint32_t *rejected;
 	struct remembered *free[SIZES];
 	struct shared_truth no_truth;
 	const struct recall *kept; /* of the earlier closing that a client is accepting; NULL: none */
@@ -66,6 +68,7 @@ struct rules *rules_create(struct application *application)
 		rules->rooms[i].arena = application->arena;
 	}
 	rules->weights = arena_array(application->arena, double, settings->n_participants);
+	rules->rejected = arena_array(application->arena, uint32_t, settings->n_participants);
 	return rules;
 }
 
@@ -77,7 +80,7 @@ static struct item_facts *facts_of(const struct application *application, uint64
 			application->arena, rules->items, sizeof(*rules->items), rules->n_items, item + 1, &rules->capacity);
 	}
 	while (rules->n_items <= item) {
-		rules->items[rules->n_items++] = (struct item_facts){SIM_NEVER, SIM_NEVER, NULL, real_nan()};
+		rules->items[rules->n_items++] = (struct item_facts){SIM_NEVER, SIM_NEVER, NULL, real_nan(), real_nan()};
 	}
 	return &rules->items[item];
 }
@@ -162,17 +165,20 @@ static double recall_digest(const struct recall *recall)
 void rules_recall(const struct application *application, const struct recall *recall, uint64_t item)
 {
 	const struct application_settings *settings = &application->settings;
+	const struct aggregator_common *aggregation = settings->aggregator.settings;
 	const struct item_facts *facts = facts_of(application, item);
 	const sim_time arrived = or_now(application, facts->arrived);
 	for (size_t i = 0; i < RULES; i++) {
 		struct rule_context *context = &application->rules->contexts[i];
 		*context = (struct rule_context){.item = item,
 			.seed = settings->seed,
-			.time_s = sim_time_to_s(arrived),
+			.time_s = isnan(facts->time_s) ? sim_time_to_s(arrived) : facts->time_s,
 			.age_s = sim_time_to_s(or_now(application, facts->closed) - arrived),
 			.earlier_s = facts->ages_s,
 			.stakes = settings->stakes,
 			.classes = settings->classes,
+			.n_faulty = aggregator_uses_context(&settings->aggregator) ? (uint32_t)aggregation->n_faulty : 0,
+			.rejected = application->rules->rejected,
 			.truths = recall->truths == NULL ? NULL : &recall->truths->known};
 		if (recall->remembered != NULL) {
 			context->n_told = recall->remembered->n_told[i];
@@ -185,6 +191,15 @@ void rules_recall_again(const struct application *application, const struct reca
 {
 	rules_recall(application, recall, item);
 	application->rules->contexts[AGGREGATOR].age_s = 0;
+}
+
+void rules_reject(const struct application *application, uint32_t sender)
+{
+	struct rules *rules = application->rules;
+	if (rules != NULL && sender < application->settings.n_participants) {
+		assert(rules->contexts[AGGREGATOR].n_rejected < application->settings.n_participants);
+		rules->rejected[rules->contexts[AGGREGATOR].n_rejected++] = sender;
+	}
 }
 
 void rules_begin_closing(const struct application_replica *replica, struct hearing *closed)
@@ -303,6 +318,11 @@ void rules_aged(const struct application *application, uint64_t item, const doub
 {
 	const size_t n_bytes = application->settings.n_validators * sizeof(*ages_s);
 	facts_of(application, item)->ages_s = memcpy(arena_alloc(application->arena, n_bytes), ages_s, n_bytes);
+}
+
+void rules_dated(const struct application *application, uint64_t item, double time_s)
+{
+	facts_of(application, item)->time_s = floor(time_s * 1e9 + .5) / 1e9; /* in steps of the simulated clock */
 }
 
 void rules_arrived(const struct application *application, uint64_t item, double truth)

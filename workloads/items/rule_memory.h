@@ -18,7 +18,9 @@ struct rules *rules_create(struct application *application);
 void rules_recall(const struct application *application, const struct recall *recall, uint64_t item);
 /* The same for new measurements of an item that has closed, which have no age. */
 void rules_recall_again(const struct application *application, const struct recall *recall, uint64_t item);
-/* The same for the closing that a replica computes. */
+/* Tells the aggregator's prepared context that the sender's report does not count. Also if there are no such rules. */
+void rules_reject(const struct application *application, uint32_t sender);
+/* Prepares the contexts for the closing that a replica computes. */
 void rules_begin_closing(const struct application_replica *replica, struct hearing *closed);
 /* After the decision: computes the credits, and keeps the results and the new memories in `closed`. */
 void rules_end_closing(const struct application *application, struct hearing *closed);
@@ -37,6 +39,8 @@ void rules_undo(struct application_replica *replica, const struct items_undo *un
 
 /* Announces how long before the item each validator's report was made. The numbers are copied. */
 void rules_aged(const struct application *application, uint64_t item, const double *ages_s);
+/* Announces the item's time in the user's table, which rules see in place of the simulated time. */
+void rules_dated(const struct application *application, uint64_t item, double time_s);
 void rules_arrived(const struct application *application, uint64_t item, double truth);
 /* Returns a reference to what the rules knew before the last closing, for a client that may accept it later. */
 struct recall rules_keep(const struct application *application);

@@ -94,11 +94,21 @@ static void set_truths(lua_State *lua, const struct rule_context *context)
 	lua_setfield(lua, -2, "truth");
 }
 
+static void set_rejected(lua_State *lua, const struct rule_context *context)
+{
+	lua_createtable(lua, (int)context->n_rejected, 0);
+	for (uint32_t i = 0; i < context->n_rejected; i++) {
+		lua_pushinteger(lua, context->rejected[i]);
+		lua_rawseti(lua, -2, (lua_Integer)i + 1);
+	}
+	lua_setfield(lua, -2, "rejected");
+}
+
 static void push_context(lua_State *lua, void *data)
 {
 	const struct call *call = data;
 	const struct rule_context *context = call->context;
-	lua_createtable(lua, 0, 8);
+	lua_createtable(lua, 0, 12);
 	set_integer(lua, "item", context->item);
 	set_number(lua, "time", context->time_s);
 	lua_pushboolean(lua, context->classes);
@@ -110,6 +120,11 @@ static void push_context(lua_State *lua, void *data)
 	}
 	lua_setfield(lua, -2, "reports");
 	set_truths(lua, context);
+	set_number(lua, "age", context->age_s);
+	if (call->role == ROLE_AGGREGATOR) {
+		set_integer(lua, "faulty", context->n_faulty);
+		set_rejected(lua, context);
+	}
 	if (context->decision != NULL) {
 		const uint32_t dims = call->reports->dims;
 		script_push_value(lua,

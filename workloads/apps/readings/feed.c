@@ -4,6 +4,7 @@
 
 #include "items/rule_memory.h"
 #include "items/table_split.h"
+#include "workloads/outside.h"
 
 #include <math.h>
 #include <string.h>
@@ -136,32 +137,49 @@ double feed_say(
 	return feed->claims[validator];
 }
 
-double feed_decide(struct outside *outside, struct feed *feed, uint32_t item, uint32_t n)
+/* The scorer's input for the first n packed reports. */
+static struct scoring packed_scoring(struct outside *outside, const struct feed *feed, uint32_t item, uint32_t n)
 {
-	if (n == 0) {
-		return real_nan();
-	}
 	struct scoring given = application_scoring(known_state(outside, outside_gateway(outside, 0)), item);
 	given.n = n;
 	given.predictions = feed->packed;
 	given.confidence = feed->packed_claims;
 	given.nodes = feed->nodes;
+	return given;
+}
+
+double feed_decide(struct outside *outside, struct feed *feed, uint32_t item, uint32_t n)
+{
+	if (n == 0) {
+		return real_nan();
+	}
+	const struct scoring given = packed_scoring(outside, feed, item, n);
+	const struct details *details = item_state(&feed->items, item)->details;
+	for (uint32_t i = 0; i < feed->items.n_identities; i++) {
+		if (details->attacked[i]) {
+			rules_reject(outside_shared(outside), i);
+		}
+	}
 	return closing_decide_alone(outside_shared(outside), &given, &feed->items.room).value;
 }
 
-static void announce_ages(const struct outside *outside, const struct feed *feed, uint32_t item)
+/* Tells the replicas what all know about the current row, as the item with this number. */
+static void announce_row(const struct outside *outside, const struct feed *feed, uint32_t item)
 {
 	if (feed->data->ages_s != NULL && feed->items.rules != NULL) {
 		rules_aged(outside_shared(outside), item, feed->ages_s);
+	}
+	if (feed->data->timed && feed->data->walk == NULL && feed->items.rules != NULL) {
+		rules_dated(outside_shared(outside), item, data_time_s(feed));
+	}
+	if (feed->data->facts.has_gaps) {
+		application_expect(outside_shared(outside), item, feed->n_reports);
 	}
 }
 
 static void show_row(struct outside *outside, struct feed *feed, uint32_t item)
 {
-	announce_ages(outside, feed, item);
-	if (feed->data->facts.has_gaps) {
-		application_expect(outside_shared(outside), item, feed->n_reports);
-	}
+	announce_row(outside, feed, item);
 	items_arrives(outside, feed, item);
 	if (item_state(&feed->items, item)->details != NULL) { /* otherwise a training has failed */
 		tally_arrived(outside, feed, item);
@@ -180,25 +198,26 @@ void feed_arrives(struct outside *outside, void *state, uint32_t item)
 
 /* --- Rows with times --- */
 
-/* The decision that all validators' honest reports of the current row would give. Models see exact features here. */
-static double honest_value(struct outside *outside, struct feed *feed)
+/* The decision that all reports of the current row would give, lies included. NaN: there is none. */
+static double reported_value(struct outside *outside, struct feed *feed)
 {
-	const struct models *models = feed->items.models;
+	struct items_outside *items = &feed->items;
+	const size_t dims = items->dims;
+	announce_row(outside, feed, items->n_items);
+	const struct details *details = items_look_ahead(outside, items);
 	uint32_t n = 0;
-	for (uint32_t i = 0; i < feed->items.n_validators; i++) {
-		double report = feed->truth;
-		if (models == NULL) {
-			report = feed->reports[i];
-		} else if (models->by_validator[i].predictor->tell == NULL) {
-			report = prediction_value(&models->by_validator[i], feed->data->values + feed->row->first);
+	for (uint32_t i = 0; details != NULL && i < outside->n_participants; i++) {
+		if (all_finite(details->sent + i * dims, items->dims)) {
+			memcpy(feed->packed + n * dims, details->sent + i * dims, dims * sizeof(*feed->packed));
+			feed->nodes[n] = i;
+			feed->packed_claims[n++] = details->confidence[i];
 		}
-		feed->nodes[n] = i;
-		feed->packed[n] = report;
-		feed->packed_claims[n] = feed->claims[i];
-		n += !isnan(report);
 	}
-	announce_ages(outside, feed, feed->items.n_items);
-	return feed_decide(outside, feed, feed->items.n_items, n);
+	if (n == 0) {
+		return real_nan();
+	}
+	const struct scoring given = packed_scoring(outside, feed, items->n_items, n);
+	return closing_decide(outside_shared(outside), &given, given.confidence, &items->room).value;
 }
 
 /* Has the value moved, or is the last item old? This is the rule of Chainlink's median: the first row is always
@@ -210,12 +229,13 @@ static bool publishes(struct outside *outside, struct feed *feed)
 		return true;
 	}
 	const double now_s = data_time_s(feed), old = feed->published_value;
-	const double value = settings->deviation < 0 ? old : honest_value(outside, feed);
+	const double value = settings->deviation < 0 ? old : reported_value(outside, feed);
 	const double rounding = (fabs(value) + fabs(old)) * 0x1p-51; /* 1.005 is exactly 0.5 % above 1 */
 	bool moved = settings->deviation >= 0 && value != old &&
 		(feed->data->facts.n_classes > 0 || !(fabs(value - old) + rounding < settings->deviation * fabs(old)));
 	bool is_old = (now_s - feed->published_s) * (1 + 1e-9) >= sim_time_to_s(settings->every_ns);
 	if (feed->items.n_items > 0 && !moved && !is_old) {
+		items_pass_over(&feed->items);
 		return false;
 	}
 	feed->published_value = value;
@@ -271,13 +291,12 @@ bool feed_open(struct outside *outside, void *state, char error[256])
 	const uint32_t n = outside_n_validators(outside);
 	feed->settings = outside_settings(outside);
 	feed->data = data_of(feed->settings);
-	double **arrays[] = {&feed->claims, &feed->ages_s, &feed->packed_claims};
-	for (size_t i = 0; i < sizeof(arrays) / sizeof(arrays[0]); i++) {
-		*arrays[i] = arena_array(arena, double, n);
-	}
+	feed->claims = arena_array(arena, double, n);
+	feed->ages_s = arena_array(arena, double, n);
 	feed->reports = arena_array(arena, double, (size_t)n * feed->data->dims);
-	feed->packed = arena_array(arena, double, (size_t)n * feed->data->dims);
-	feed->nodes = arena_array(arena, uint32_t, n);
+	feed->packed = arena_array(arena, double, (size_t)outside->n_participants * feed->data->dims);
+	feed->packed_claims = arena_array(arena, double, outside->n_participants);
+	feed->nodes = arena_array(arena, uint32_t, outside->n_participants);
 	feed->sources = arena_array(arena, struct source_tally, n);
 	feed->live.decision = feed->live.truth = real_nan();
 	feed->items.accepted = tally_accepted;

@@ -211,7 +211,7 @@ struct feed {
 	struct walk_period period;
 	/* The last row that was published. */
 	double published_value, published_s;
-	/* Scratch for a decision from honest reports. */
+	/* Scratch for a decision that is only tried. */
 	uint32_t *nodes;
 	double *packed, *packed_claims;
 
@@ -224,7 +224,7 @@ struct feed {
 	size_t judged_capacity, n_arrived, records_capacity;
 	struct source_tally *sources;
 	struct live_tally live;
-	uint64_t n_with_truth, n_judged, n_right, n_compared, n_outside, n_shifts;
+	uint64_t n_with_truth, n_judged, n_right, n_compared, n_outside, n_shifts, n_left_out;
 	double errors, distances, shifts;
 };
 
@@ -237,7 +237,7 @@ void feed_happens(struct outside *outside, void *state, uint64_t what);
 void feed_item(struct outside *outside, void *state, uint64_t index, struct item *item);
 double feed_say(
 	const void *settings, struct random_stream *stream, uint32_t validator, const struct item *item, double *row);
-/* The decision from the first n of the feed's packed reports alone; NaN: there is none. A vector is in the room of
+/* The decision from the first n of the feed's packed reports, without the item's lies; NaN: there is none. A vector is in the room of
  * the items. */
 double feed_decide(struct outside *outside, struct feed *feed, uint32_t item, uint32_t n);
 

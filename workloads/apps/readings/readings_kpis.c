@@ -208,6 +208,20 @@ static void record_reports(struct outside *outside, const struct closing_view *c
 	}
 }
 
+/* The validators' reports that the item has closed without. */
+static uint32_t count_left_out(
+	const struct items_outside *items, const struct closing_view *closing, const struct details *details)
+{
+	uint32_t n_sent = 0, n_heard = 0;
+	for (uint32_t i = 0; i < items->n_validators; i++) {
+		n_sent += all_finite(details->sent + (size_t)i * items->dims, items->dims);
+	}
+	for (uint32_t i = 0; i < closing->n; i++) {
+		n_heard += closing->nodes[i] < items->n_validators;
+	}
+	return n_sent > n_heard ? n_sent - n_heard : 0;
+}
+
 void tally_accepted(struct outside *outside, struct items_outside *items, const struct closing_view *closing)
 {
 	struct feed *feed = (struct feed *)items; /* its first member */
@@ -216,6 +230,7 @@ void tally_accepted(struct outside *outside, struct items_outside *items, const 
 	if (outside_records(outside, TABLE_REPORTS)) {
 		record_reports(outside, closing);
 	}
+	feed->n_left_out += count_left_out(items, closing, state->details);
 	if (!closing->outcome.decided) {
 		return;
 	}
@@ -357,6 +372,9 @@ KPI_VALUE(outside_share, ratio((double)FEED->n_outside, (double)FEED->n_compared
 KPI_VALUE(live_error, ratio(FEED->live.distances, FEED->live.judged));
 KPI_VALUE(age_mean, ratio(FEED->live.ages, FEED->live.aged_s));
 KPI_VALUE(published, ratio(FEED->items.n_items, (double)FEED->n_arrived));
+KPI_VALUE(left_out,
+	FEED->data->n_sources > 0 && FEED->items.common->validation == VALIDATION_OFF ? (double)FEED->n_left_out
+																				  : real_nan());
 KPI_VALUE(best_mae, if_numbers(FEED, best_distance(FEED)));
 KPI_VALUE(best_accuracy, if_classes(FEED, 1 - best_distance(FEED)));
 
@@ -391,6 +409,8 @@ static const struct kpi own_kpis[] = {
 		.shown = {.heading = "row MAE", .decimals = 4},
 		.help =
 			"with `vector`: mean absolute error of the single rows; `mae` is then that of the mean of an item's rows"},
+	{KPI(COUNT, "reports_left_out", "reports left out", left_out), .since = 4,
+		.help = "with a table of sources: reports that were sent, but did not count because their item closed first"},
 	{0},
 };
 

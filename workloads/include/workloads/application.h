@@ -66,6 +66,7 @@ struct application_settings {
 	struct plugin_value rewards;   /* no plugin: none */
 	const struct outside *outside; /* for the time; NULL: it is always 0 */
 	bool classes;
+	unsigned awaits; /* what the quorum needs beside its number of predictions: bits of enum quorum_wait */
 };
 
 /* floor((n-1)/3) + 1: at least one of them is honest. */
@@ -83,6 +84,7 @@ struct item_outcome {
 	uint32_t n_disputed;    /* accepted predictions further than the tolerance from the value */
 	uint32_t n_votes;       /* requests to close it, while it is open */
 	bool closed, decided;
+	bool tied; /* the aggregator's vote had several winners */
 };
 
 /* The predictions that an item was closed with, in order of arrival: n = the outcome's n_predictions. */

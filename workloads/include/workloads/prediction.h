@@ -140,7 +140,8 @@ struct prediction_model {
 	 * Random Forests, Machine Learning 45 (2001), section 10. */
 	double *importance;
 	uint32_t version;
-	bool poisoned; /* its own validator contributed poisoned rows */
+	bool poisoned;       /* its own validator contributed poisoned rows */
+	double claimed_rmse; /* on rows that its validator can know, which are never the items of a table */
 };
 
 /* The input of a training. */

@@ -29,7 +29,10 @@ struct rule_context {
 	double age_s;
 	const double *earlier_s;
 	struct stakes stakes;
-	bool classes; /* the values are classes */
+	bool classes;             /* the values are classes */
+	uint32_t n_faulty;        /* the liars that the aggregator assumes among all validators */
+	const uint32_t *rejected; /* for the aggregator: the senders whose reports have come, but do not count */
+	uint32_t n_rejected;
 	const struct known_truth *truths;
 	uint64_t n_told;        /* of the truths, those that the previous call knew */
 	const double *decision; /* for `credit`; NULL: there is none */
