@@ -7,6 +7,7 @@ summary_sources = files(
   'summary_columns.c',
   'summary_json.c',
   'summary_notes.c',
+  'vote_notes.c',
   'summary_studies.c',
 )
 libsummary = static_library('summary', summary_sources,

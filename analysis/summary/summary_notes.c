@@ -573,6 +573,7 @@ void summary_notes(const struct summary *summary, FILE *out)
 		print_unanswered(summary, out);
 		print_undecided(summary, out);
 	}
+	vote_notes(summary, out);
 	print_unlinked(summary, out);
 	print_lost_payload(summary, out);
 	bottleneck_notes(summary, out);

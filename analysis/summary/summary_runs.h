@@ -68,6 +68,8 @@ typedef bool run_test(const struct summary *summary, size_t point, const struct 
 /* Returns the number of runs that a note is about. Unless it is 0, begins the note and names their points, if the sweep
  * has others. */
 size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out);
+/* Prints notes on ties, and on reports that a quorum leaves out. */
+void vote_notes(const struct summary *summary, FILE *out);
 /* Prints notes on parts of the scenario that had no effect in any run. */
 void summary_notes(const struct summary *summary, FILE *out);
 

@@ -32,6 +32,7 @@ foreach name : [
   'trace_page',
   'truth_files',
   'versions',
+  'votes',
   'worst',
 ]
   test('cli/' + name,

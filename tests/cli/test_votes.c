@@ -1,0 +1,68 @@
+/* Decisions must not depend on accidents: the names of classes, the order of columns, or knowledge that nobody has. */
+#include "rule_outputs.h"
+
+ALL_TESTS_WITH(make_folder, remove_folder);
+
+/* Runs t.yaml on the table with three sets of names for its classes X, Y and Z. The KPI must be the same. */
+static void names_have_no_effect(const char *table, const char *kpi)
+{
+	char command[1000];
+	write_file("names.csv", table);
+	snprintf(command, sizeof(command),
+		"for names in 'y/XYZ/klm/' 'y/XYZ/mkl/' 'y/XYZ/lmk/'; do sed $names names.csv >t.csv; " KPI_OF(
+			"%s", "") " | paste -s; done | grep [0-9] | uniq -c | grep '^ *3'",
+		kpi);
+	expect(command, 0, NULL);
+}
+
+#define CROWD \
+	"truth,a,b,c,d,e,f,g\nX,X,X,X,Y,Y,Z,Z\nY,Y,Y,Y,Y,Y,X,Z\nZ,Z,X,Z,X,Y,Z,X\nX,X,X,X,X,X,X,Y\nZ,Z,Z,Z,Z,Z,Z,X\n"
+#define READINGS "protocol: central\nworkload: {kind: readings, data: t.csv, quorum: n}\n"
+
+TEST(names_of_classes_change_no_score_vote_or_alarm)
+{
+	write_file("t.yaml",
+		READINGS "sweep: {scorer: [mad, z-score, iqr, isolation, {kind: classifier, train: 100}, reputation]}\n");
+	names_have_no_effect(CROWD, "false_reject_rate");
+	prints(KPI_OF("false_reject_rate", "") " | head -1", "0.114286"); /* the 4 of 35 that contradict a majority */
+	write_file("t.yaml", READINGS "sweep: {aggregator: [majority, weighted-majority, crh]}\n");
+	names_have_no_effect("truth,a,b,c,d\nZ,Z,Z,X,X\nY,Y,Y,Y,Y\n", "accuracy");
+	write_file("t.yaml", READINGS "monitor: {kind: cusum, learn: 2, threshold: 1}\n");
+	names_have_no_effect("a,b,c\nX,X,X\nX,X,Y\nX,X,Z\nX,X,Z\nX,X,Z\n", "false_alarms_per_1000");
+}
+
+TEST(ties_are_counted_and_may_ignore_the_order)
+{
+	expect("(echo truth,a,b,c,d; yes up,up,up,down,down | head -20; echo up,up,up,up,down) >t.csv", 0, NULL);
+	write_file("t.yaml", READINGS "sweep: {workload.sources: [[a, b, c, d], [d, c, b, a]]}\n");
+	prints(KPI_OF("accuracy", ""), "1 0.047619");
+	prints(KPI_OF("ties", ""), "20 20");
+	expect("$SYNOD run t.yaml -q -o t.h5 --force", 0, "up to 20 items had a tie");
+	prints(KPI_OF("accuracy",
+			   "--set 'aggregator={kind: majority, ties: random}'") " | uniq | awk '{print ($1 > 0.2 && $1 < 0.8)}'",
+		"1");
+	prints(KPI_OF("decided", "--set 'aggregator={kind: weighted-majority, ties: undecided}'"), "1 1");
+	prints(EVAL("4\\n9\\n9\\n4\\n", "majority") "--set ties=undecided", "undecided");
+}
+
+TEST(a_note_counts_the_reports_after_the_quorum)
+{
+	write_file("t.csv", "a,b,c,d,e,f,g\n1,2,3,4,5,6,7\n1,2,3,4,5,6,\n1,2,3,,,,\n");
+	write_file("t.yaml", "protocol: raft\nworkload: {kind: readings, data: t.csv}\n");
+	expect("$SYNOD run t.yaml -q -o t.h5 --force", 0, "3 reports of the table came after the quorum");
+	expect("$SYNOD run t.yaml -q -o t.h5 --force --set workload.quorum=n 2>&1 | grep quorum", 1, NULL);
+}
+
+/* Of five rows, the lies move the second, and their end moves the fourth. */
+TEST(a_feed_publishes_what_the_reports_say)
+{
+	write_file("t.csv",
+		"time,truth,a,b,c,d\n0,8.5,8.5,8.5,8.5,8.5\n10,8.5,8.5,8.5,8.5,8.5\n20,8.5,8.5,8.5,8.5,8.5\n"
+		"30,8.5,8.5,8.5,8.5,8.5\n40,8.5,8.5,8.5,8.5,8.5\n");
+	write_file("t.yaml",
+		"protocol: pbft\nworkload: {kind: readings, data: t.csv, time: time, quorum: n, publish: {deviation: 1 %}}\n"
+		"attacks: [{kind: targeted, nodes: [2], offset: 40, from: 5 s, until: 25 s}]\n"
+		"sweep: {aggregator: [mean, median]}\n");
+	prints(KPI_OF("published", ""), "0.6 0.2");
+	prints(KPI_OF("live_error", "") " | awk '{print int($1 + 0.5)}'", "5 0");
+}
