@@ -53,7 +53,7 @@ static void weighted_mean_rows(
 const struct aggregator aggregator_weighted_mean = {
 	.plugin = {PLUGIN("weighted-mean", mean_params, struct aggregator_common),
 		.summary = "mean of the predictions, weighted by their scores; the plain mean if all scores are 0",
-		.when = "scorer != none", .finish = aggregator_finish},
+		.when = "scorer != none", .facts = "reads scores", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = weighted_mean_rows,
@@ -255,7 +255,10 @@ static const struct param weighted_majority_params[] = {
 
 const struct aggregator aggregator_weighted_majority = {
 	.plugin = {PLUGIN("weighted-majority", weighted_majority_params, struct majority_settings),
-		.summary = "the value with the largest sum of scores", .finish = aggregator_finish},
+		.summary = "the value with the largest sum of scores",
+		.facts =
+			"takes classes, reads scores, depends on the order of reports if ties = first|auto, depends on chance if ties = random, depends on the order of classes if ties = random",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = weighted_majority_rows,
@@ -273,7 +276,10 @@ static const struct param majority_params[] = {
 
 const struct aggregator aggregator_majority = {
 	.plugin = {PLUGIN("majority", majority_params, struct majority_settings),
-		.summary = "mean of the bin with the most predictions", .finish = aggregator_finish},
+		.summary = "mean of the bin with the most predictions",
+		.facts =
+			"takes classes, needs numbers if bin > 1, depends on the order of reports if ties = first, depends on chance if ties = random, depends on the order of classes if ties = random",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = majority_rows,

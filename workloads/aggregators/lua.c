@@ -104,10 +104,10 @@ struct shipped_settings {
 #define COMMON \
 	AGGREGATOR_PARAMS( \
 		"before = nnm|arc", "number of liars, less than half of the predictions; used only with nnm and arc")
-#define SHIPPED(name_, summary_) \
+#define SHIPPED(name_, facts_, summary_) \
 	static struct rule_script name_##_script = {.shipped = #name_ ".lua"}; \
 	const struct lua_aggregator aggregator_##name_ = { \
-		{.plugin = {PLUGIN(#name_, name_##_params, struct shipped_settings), .summary = summary_, \
+		{.plugin = {PLUGIN(#name_, name_##_params, struct shipped_settings), .summary = summary_, .facts = facts_, \
 			 .finish = aggregator_finish_by_sender, .self = offsetof(struct lua_settings, self)}, \
 			.uses_faulty = true, \
 			.n_min = n_min_one, \
@@ -125,7 +125,7 @@ static const struct param chainlink_params[] = {
 	{OWN(REAL, "max", reals[2], "1e300", "larger answers are never reported"), RANGE(-1e300, 1e300)},
 	PARAM_END,
 };
-SHIPPED(chainlink,
+SHIPPED(chainlink, "needs numbers, needs single values",
 	"Chainlink's median: the upper middle prediction if it has moved by `deviation` or is due, otherwise the last such value");
 
 static const struct param pyth_params[] = {
@@ -138,7 +138,7 @@ static const struct param pyth_params[] = {
 		.max = 1e15},
 	PARAM_END,
 };
-SHIPPED(pyth,
+SHIPPED(pyth, "needs numbers, needs single values, reads confidence",
 	"Pyth's aggregate: the median of each validator's latest price and the ends of its interval; predictions without a claimed sd (in a table: `workload.sd`), or older than `max_age`, do not count");
 
 static const struct param yuma_params[] = {
@@ -147,7 +147,7 @@ static const struct param yuma_params[] = {
 		.flags = PARAM_PERCENT | PARAM_EXCLUDE_MIN, .max = 1},
 	PARAM_END,
 };
-SHIPPED(yuma,
+SHIPPED(yuma, "needs numbers, needs vectors, weighs by stake, waits for all reports",
 	"Bittensor's Yuma consensus on vectors of weights: the servers' incentives, from weights that are clipped to what `kappa` of the stake supports");
 
 static const struct param allora_params[] = {
@@ -162,7 +162,7 @@ static const struct param allora_params[] = {
 	{OWN(INT, "keep", count, "1000", "number of later items during which an item waits for its truth"), RANGE(1, 1e6)},
 	PARAM_END,
 };
-SHIPPED(allora,
+SHIPPED(allora, "needs numbers, needs single values, reads audits",
 	"Allora's weights: a mean that favours validators whose errors on audited items were below the network's; the median until an `audit` has given a loss");
 
 static const struct param crh_params[] = {
@@ -173,5 +173,5 @@ static const struct param crh_params[] = {
 	{OWN(BOOL, "classes", flag, "off", "on: the values are classes, also if the workload does not say so")},
 	PARAM_END,
 };
-SHIPPED(crh,
+SHIPPED(crh, "takes classes",
 	"truth discovery: a mean or vote that favours validators near the estimates, within a vector or on earlier single numbers (Li and others 2014)");
