@@ -358,6 +358,26 @@ static void key_of_part(char out[LABEL_MAX], const char *part, size_t n_key, siz
 	}
 }
 
+/* Puts the transformations of `before: nnm` or `before: [clipping, nnm]` in front of the rule, in the order in which they
+ * apply: "clipping, nnm, then median". Returns false for any other part. */
+static bool put_before(char *out, size_t size, const char *part, size_t n)
+{
+	static const char before[] = "before: ";
+	size_t n_key = strlen(before);
+	if (n <= n_key || strncmp(part, before, n_key) != 0) {
+		return false;
+	}
+	size_t n_brackets = part[n_key] == '[' && part[n - 1] == ']';
+	const char *steps = part + n_key + n_brackets;
+	size_t n_steps = n - n_key - 2 * n_brackets;
+	if (n_steps > 0 && strncmp(steps, "none", n_steps) != 0) {
+		char *rule = memory_copy_text(out);
+		snprintf(out, size, "%.*s, then %s", (int)n_steps, steps, rule);
+		free(rule);
+	}
+	return true;
+}
+
 /* `keys`: with the names of the other keys: "partition, groups 0–3" instead of "partition 0–3". */
 static void spell_parts(char *out, size_t size, char *const *levels, size_t n_levels, size_t level, bool keys)
 {
@@ -376,7 +396,7 @@ static void spell_parts(char *out, size_t size, char *const *levels, size_t n_le
 			bool alike = other != NULL && n_other == n_kind && strncmp(other, kind, n_kind) == 0;
 			common = common && (!alike || has_part(levels[i], part, n));
 		}
-		if (!common) {
+		if (!common && !put_before(out, size, part, n)) {
 			size_t length = strlen(out), n_key = strcspn(part, ":");
 			n_key = n_key < n ? n_key : n;
 			size_t after = n_key < n ? n_key + 1 : n;

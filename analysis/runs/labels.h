@@ -47,7 +47,7 @@ void number_words(char out[LABEL_MAX], double number, const char *unit);
 void level_label(char out[LABEL_MAX], const char *key, const char *unit, const char *level);
 
 /* Writes a level such as `{kind: krum, faulty: 3}` as its kind and the keys that differ from other levels of this kind:
- * "krum", "trimmed-mean, before nnm". Other levels are copied. O(n_levels * length). */
+ * "krum", "nnm, then trimmed-mean". Other levels are copied. O(n_levels * length). */
 void level_words(char *out, size_t size, char *const *levels, size_t n_levels, size_t level);
 
 /* The same in at most max_characters. Lists of different lengths are their lengths, "4" for `[0, 1, 2, 3]`. If one level

@@ -104,16 +104,19 @@ TEST(test_maps)
 	assert_words(levels, n, 0, "mean");
 	assert_words(levels, n, 1, "krum");
 	assert_words(levels, n, 2, "trimmed-mean");
-	assert_words(levels, n, 3, "trimmed-mean, before nnm");
+	assert_words(levels, n, 3, "nnm, then trimmed-mean");
 	assert_words(levels, n, 4, "combined, of [mad, {kind: iqr}]");
 	assert_words(levels, n, 5, "combined, of mad + z-score");
-	assert_words(levels, n, 6, "mean, before nnm");
+	assert_words(levels, n, 6, "nnm, then mean");
 	assert_words(levels, n, 7, "{kind");
 	char *alone[] = {"{kind: krum, faulty: 3}"};
 	assert_words(alone, 1, 0, "krum");
+	char *chains[] = {"{kind: krum, before: none}", "{kind: krum, before: [clipping, nnm], faulty: 2}"};
+	assert_words(chains, 2, 0, "krum");
+	assert_words(chains, 2, 1, "clipping, nnm, then krum, faulty 2");
 	char small[6];
 	level_words(small, sizeof(small), levels, n, 3);
-	assert_string_equal(small, "trimm");
+	assert_string_equal(small, "nnm, ");
 }
 
 /* A list counts as its length. */
