@@ -36,6 +36,7 @@ static const struct option_spec options[] = {
 	{"--lies", NULL, "LOW:HIGH",
 		"with --worst: the smallest and the largest false prediction, as multiples of the honest one, such as 0.5:2; "
 		"or the largest offset that a lie adds or subtracts, such as +-5"},
+	{"--without", NULL, "ATTACK", "with --worst: leave out this attack, such as the slow `adaptive` (repeatable)"},
 	{"--set", NULL, "KEY=VALUE", "set a key, such as protocol=raft (repeatable)"},
 	FORCE_OPTION,
 	{"--quiet", "-q", NULL, "show no progress"},
@@ -55,6 +56,7 @@ enum {
 	OPTION_WORST,
 	OPTION_LIARS,
 	OPTION_LIES,
+	OPTION_WITHOUT,
 	OPTION_SET,
 	OPTION_FORCE,
 	OPTION_QUIET,
@@ -357,7 +359,7 @@ static int search_worst(const struct option_values *values, const char *scenario
 	long long n_liars = 0;
 	if (values[OPTION_FOR].n + values[OPTION_BEYOND].n + values[OPTION_FIRST].n + values[OPTION_SHOW].n > 0) {
 		complain(
-			"--worst cannot be combined with --for, --beyond, --first or --show; it takes --runs, --liars and --lies");
+			"--worst cannot be combined with --for, --beyond, --first or --show; it takes --runs, --liars, --lies and --without");
 		return EXIT_USAGE;
 	}
 	if (!option_number("--liars", option_last(&values[OPTION_LIARS]), 1, SIM_NODES_MAX, &n_liars)) {
@@ -369,6 +371,7 @@ static int search_worst(const struct option_values *values, const char *scenario
 		.directory = option_last(&values[OPTION_OUTPUT]),
 		.n_liars = n_liars,
 		.lies = option_last(&values[OPTION_LIES]),
+		.without = &values[OPTION_WITHOUT],
 		.n_runs = values[OPTION_RUNS].n > 0 ? request->n_runs : WORST_RUNS,
 		.seed = request->seed,
 		.n_threads = request->n_threads,
@@ -388,8 +391,8 @@ static int run_shared(const struct option_values *values, const char *const *arg
 	if (option_last(&values[OPTION_WORST]) != NULL) {
 		return search_worst(values, arguments[0], &request, shared);
 	}
-	if (values[OPTION_LIARS].n + values[OPTION_LIES].n > 0) {
-		complain("--liars and --lies need --worst KPI");
+	if (values[OPTION_LIARS].n + values[OPTION_LIES].n + values[OPTION_WITHOUT].n > 0) {
+		complain("--liars, --lies and --without need --worst KPI");
 		return EXIT_USAGE;
 	}
 	struct scenario_file *file = scenario_given(arguments[0], &values[OPTION_SET], false);
@@ -413,7 +416,7 @@ const struct command command_explore = {
 		"SCENARIO [--runs N | --for TIME] [-j N] [--seed S] [-o DIR] [--beyond] [--first] [--show RUN]\n"
 		"             [--set KEY=VALUE]... [--force] [--quiet]\n"
 		"       synod explore SCENARIO --worst KPI [--liars F] [--lies LOW:HIGH] [--runs N] [-j N] [--seed S] [-o DIR]\n"
-		"             [--set KEY=VALUE]... [--quiet]",
+		"             [--without ATTACK]... [--set KEY=VALUE]... [--quiet]",
 	.example = "  synod explore textbook-pbft.yaml --for 10min -o found\n"
 			   "      search for ten minutes, and write a scenario for each violation to found/\n",
 };

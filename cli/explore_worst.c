@@ -8,9 +8,12 @@
 
 #include "analysis/figures.h"
 #include "attack_ranking.h"
+#include "attacks/attack.h"
 #include "base/cleanup.h"
 #include "base/clock.h"
+#include "scenarios/plugin_settings.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
@@ -49,6 +52,33 @@ static bool run_scenario(void *context, const char *scenario, const char *result
 	int status = run_file(&(struct run_file){
 		.scenario = scenario, .output = result, .jobs = jobs, .quiet = options->quiet, .force = true});
 	return status == EXIT_DONE || status == EXIT_NO; /* an attack may make some runs fail */
+}
+
+/* Is each name of --without that of an attack? */
+static bool knows_attacks(const struct option_values *without)
+{
+	const char *names[PLUGINS_MAX];
+	size_t n = 0;
+	for (; attack_registry.plugins[n] != NULL; n++) {
+		assert(n < PLUGINS_MAX);
+		names[n] = attack_registry.plugins[n]->name;
+	}
+	for (size_t i = 0; i < without->n; i++) {
+		size_t k = 0;
+		while (k < n && strcmp(names[k], without->values[i]) != 0) {
+			k++;
+		}
+		if (k == n) {
+			const char *nearest = nearest_name(without->values[i], names, n);
+			if (nearest != NULL) {
+				complain("--without: there is no attack '%s'; did you mean '%s'?", without->values[i], nearest);
+			} else {
+				complain("--without: there is no attack '%s'; `synod list attacks` lists all", without->values[i]);
+			}
+			return false;
+		}
+	}
+	return true;
 }
 
 /* Reads the options that depend on the scenario. */
@@ -118,9 +148,13 @@ static int rank(struct worst *worst)
 	worst->request.gnuplot_data = gnuplot_data;
 	worst->progress = progress_create(worst->file, worst->options->quiet);
 	const struct ranking_request *request = &worst->request;
-	char settings[300];
+	char settings[2000];
 	snprintf(settings, sizeof(settings), "%s %u %a %a %a %" PRIu64 " %" PRIu64, request->kpi->name, request->n_liars,
 		request->lowest, request->highest, request->within, request->n_runs, request->seed);
+	for (size_t i = 0; i < request->n_without; i++) {
+		size_t n = strlen(settings);
+		snprintf(settings + n, sizeof(settings) - n, " %s", request->without[i]);
+	}
 	shared_search_begin(
 		worst->options->shared, worst->file, settings, request->only_searches ? NULL : worst->options->directory);
 	bool good = ranking_print(request, stdout, &error);
@@ -157,13 +191,15 @@ int find_worst_cases(const struct worst_options *options)
 		.run = run_scenario,
 		.context = &worst,
 		.sharing = &options->shared->sharing,
-		.only_searches = options->shared->sharing.rank > 0};
+		.only_searches = options->shared->sharing.rank > 0,
+		.without = options->without->values,
+		.n_without = options->without->n};
 	worst.file = scenario_given(options->scenario, options->sets, false);
 	if (worst.file == NULL) {
 		return EXIT_USAGE;
 	}
 	run_schemas_init(&worst.schemas, worst.file);
-	int status = prepare(&worst) ? rank(&worst) : EXIT_USAGE;
+	int status = knows_attacks(options->without) && prepare(&worst) ? rank(&worst) : EXIT_USAGE;
 	run_schemas_finish(&worst.schemas);
 	scenario_close(worst.file);
 	return status;

@@ -15,6 +15,7 @@ struct worst_options {
 	const char *directory; /* gets all files; NULL: nothing is kept */
 	long long n_liars;     /* 0: as many as the protocol tolerates */
 	const char *lies;      /* "0.5:2", limits of false predictions as multiples of the honest ones; NULL: none */
+	const struct option_values *without; /* attacks that the search leaves out */
 	uint64_t n_runs, seed;
 	unsigned n_threads;
 	bool quiet;

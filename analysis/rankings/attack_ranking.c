@@ -106,7 +106,9 @@ static bool search(struct worst *worst)
 				.similar = n == worst->request->n_liars ? NULL : case_of(worst, p, n + 1),
 				.progress = show_progress,
 				.context = worst,
-				.sharing = options->sharing};
+				.sharing = options->sharing,
+				.without = options->without,
+				.n_without = options->n_without};
 			worst_case_search(&request, found);
 			worst->n_before += found->n_runs;
 			if (found->n == 0) {
@@ -378,7 +380,8 @@ static void print_left_out(const struct worst *worst)
 		[WORST_NEED_SETTINGS] = "These attacks are searched only if the scenario names them with their settings",
 		[WORST_UNLIMITED] = "These attacks obey no limit of --lies, and were left out",
 		[WORST_TOO_MANY] = "The scenario has too many settings of attacks, and the search began without some of these",
-		[WORST_NOT_VARIED] = "These parameters were not varied"};
+		[WORST_NOT_VARIED] = "These parameters were not varied",
+		[WORST_EXCLUDED] = "These attacks were left out by --without"};
 	fputs("\nThe search left out the attacks that do not fit the protocol or the application.", worst->out);
 	for (size_t i = 0; i < WORST_LISTS; i++) {
 		char all[WORST_LIST_SIZE] = "";

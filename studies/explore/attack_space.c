@@ -192,6 +192,21 @@ struct roles {
 	uint32_t n_others; /* all validators, if only the run determines the attackers */
 };
 
+/* Moves the validators with the largest stakes to the end of the list. */
+static void put_richest_last(const struct attack_space *space, uint32_t *validators)
+{
+	assert(space->stakes != NULL);
+	for (uint32_t n = space->n_validators; n > space->n_validators - space->n_liars; n--) {
+		for (uint32_t i = 0; i + 1 < n; i++) {
+			uint32_t validator = validators[i];
+			if (space->stakes[validator] > space->stakes[validators[n - 1]]) {
+				validators[i] = validators[n - 1];
+				validators[n - 1] = validator;
+			}
+		}
+	}
+}
+
 static struct roles roles_make(const struct attack_space *space, const struct attack_choice *choice)
 {
 	uint32_t n = space->n_validators;
@@ -201,8 +216,12 @@ static struct roles roles_make(const struct attack_space *space, const struct at
 	}
 	double order = choice->attackers == ATTACKERS_ANY ? choice->order : 0;
 	uint32_t origin = choice->attackers == ATTACKERS_LAST ? 0 : space->n_liars;
-	return (struct roles){.validators = nodes_in_order(order, origin, n),
-		.n_others = leads || choice->attackers == ATTACKERS_DRAWN ? n : n - space->n_liars};
+	uint32_t *validators = nodes_in_order(order, origin, n);
+	if (choice->attackers == ATTACKERS_RICHEST) {
+		put_richest_last(space, validators);
+	}
+	return (struct roles){
+		.validators = validators, .n_others = leads || choice->attackers == ATTACKERS_DRAWN ? n : n - space->n_liars};
 }
 
 static bool lists_clients(const struct attack_space *space, const struct param *param)
@@ -369,8 +388,12 @@ struct attack_choice attack_choice_plain(const struct attack_space *space, size_
 	for (size_t k = 0; k < GENES_MAX; k++) {
 		choice.parts[0].genes[k] = -1;
 	}
-	/* Attacks on the protocol do most harm at leaders. */
-	choice.attackers = attack_on_nodes(space->kinds[kind].attack) ? ATTACKERS_FIRST : ATTACKERS_DRAWN;
+	/* Attacks on the protocol do most harm at leaders, and false predictions with large stakes. */
+	if (attack_on_nodes(space->kinds[kind].attack)) {
+		choice.attackers = ATTACKERS_FIRST;
+	} else {
+		choice.attackers = space->stakes != NULL ? ATTACKERS_RICHEST : ATTACKERS_DRAWN;
+	}
 	return choice;
 }
 
@@ -408,9 +431,10 @@ static double draw_gene(struct random_stream *stream)
 	return random_unit(stream) < DEFAULTS ? -1 : gene;
 }
 
-static void draw_attackers(struct attack_choice *choice, struct random_stream *stream)
+static void draw_attackers(const struct attack_space *space, struct attack_choice *choice, struct random_stream *stream)
 {
-	choice->attackers = (enum attackers_chosen)random_below(stream, ATTACKERS_WAYS);
+	uint64_t n_ways = space->stakes != NULL ? ATTACKERS_WAYS : ATTACKERS_RICHEST;
+	choice->attackers = (enum attackers_chosen)random_below(stream, n_ways);
 	choice->order = random_unit(stream);
 }
 
@@ -422,7 +446,7 @@ static void draw_time(struct attack_choice *choice, double share, struct random_
 	choice->until = part && fabs(first - second) > .01 ? fmax(first, second) : 1;
 }
 
-void attack_choice_draw(struct attack_choice *choice, struct random_stream *stream)
+void attack_choice_draw(const struct attack_space *space, struct attack_choice *choice, struct random_stream *stream)
 {
 	for (size_t i = 0; i < choice->n; i++) {
 		for (size_t k = 0; k < GENES_MAX; k++) {
@@ -431,7 +455,7 @@ void attack_choice_draw(struct attack_choice *choice, struct random_stream *stre
 		choice->parts[i].order = random_unit(stream);
 	}
 	if (random_below(stream, 2) == 0) {
-		draw_attackers(choice, stream);
+		draw_attackers(space, choice, stream);
 	}
 	draw_time(choice, WINDOWS, stream);
 }
@@ -472,7 +496,7 @@ void attack_choice_change(
 		if (n_varied > 0 && random_below(stream, 4) > 0) {
 			change_param(space, part, varied[random_below(stream, n_varied)], step, stream);
 		} else if (random_below(stream, 4) > 0) {
-			draw_attackers(choice, stream);
+			draw_attackers(space, choice, stream);
 		} else {
 			draw_time(choice, .5, stream);
 		}
@@ -505,6 +529,15 @@ struct attack_choice attack_choice_moved(
 	moved.attackers = ATTACKERS_ANY;
 	moved.order = ((double)(first % space->n_validators) + .5) / (2. * space->n_validators);
 	return moved;
+}
+
+struct attack_choice attack_choice_late(const struct attack_choice *choice, size_t turn)
+{
+	static const double starts[] = {.5, .25, .1, .75, .9};
+	struct attack_choice late = *choice;
+	late.from = starts[turn % (sizeof(starts) / sizeof(starts[0]))];
+	late.until = 1;
+	return late;
 }
 
 struct attack_choice attack_choice_pair(const struct attack_choice *one, const struct attack_choice *other)

@@ -27,6 +27,7 @@ struct attack_space {
 	size_t n;
 	uint32_t n_validators, n_clients, n_liars;
 	bool has_leader;
+	const double *stakes;   /* by validator; NULL: they are equal */
 	double lowest, highest; /* limits of false predictions, as multiples of the honest ones; 0: none */
 	double within;          /* limit of their distance from the honest ones; 0: none */
 	double scale;           /* the usual size of an `offset`; 0: offsets are not searched */
@@ -39,8 +40,9 @@ enum attackers_chosen {
 	ATTACKERS_DRAWN, /* by the run's seed */
 	ATTACKERS_FIRST, /* validators from 0 on; in many protocols these are the first leaders */
 	ATTACKERS_LAST,
-	ATTACKERS_ANY,    /* the last ones in some order */
-	ATTACKERS_LEADER, /* a single liar is the validator that leads when the attack begins */
+	ATTACKERS_ANY,     /* the last ones in some order */
+	ATTACKERS_LEADER,  /* a single liar is the validator that leads when the attack begins */
+	ATTACKERS_RICHEST, /* those with the largest stakes; only if stakes differ */
 	ATTACKERS_WAYS
 };
 
@@ -70,7 +72,7 @@ struct attack_choice attack_choice_plain(const struct attack_space *space, size_
  * of their sizes. False: the attack has fewer combinations, and stays as it is. */
 bool attack_choice_combine(const struct attack_space *space, struct attack_choice *choice, size_t number);
 /* Draws all parameters of a choice anew. Defaults and the ends of ranges are frequent. */
-void attack_choice_draw(struct attack_choice *choice, struct random_stream *stream);
+void attack_choice_draw(const struct attack_space *space, struct attack_choice *choice, struct random_stream *stream);
 /* Changes one or a few of its settings. Numbers move by `step` of their ranges, or by much less. */
 void attack_choice_change(
 	const struct attack_space *space, struct attack_choice *choice, double step, struct random_stream *stream);
@@ -80,6 +82,8 @@ void attack_choice_neighbours(const struct attack_space *space, const struct att
 /* The same attack by neighbouring validators, from `first` modulo n_validators on. Its lists move with them. */
 struct attack_choice attack_choice_moved(
 	const struct attack_space *space, const struct attack_choice *choice, size_t first);
+/* The same attack from a later time on, which differs from one turn to the next, until the end of the run. */
+struct attack_choice attack_choice_late(const struct attack_choice *choice, size_t turn);
 /* Both attacks together. */
 struct attack_choice attack_choice_pair(const struct attack_choice *one, const struct attack_choice *other);
 /* Does it consist of the same attacks, whatever their parameters? */

@@ -8,6 +8,7 @@
 #include "base/memory.h"
 #include "studies/shared_batches.h"
 #include "protocols/protocol.h"
+#include "protocols/questions.h"
 #include "scenarios/plugin_settings.h"
 #include "sim/random.h"
 #include "workloads/models.h"
@@ -341,7 +342,9 @@ static struct attack_choice changed(
  *    the ends of the range, then at a distance that halves with each round.
  * 2. The worst attack moves to each validator in turn.
  * 3. It gets each other kind in turn beside it. That kind has its defaults, since the settings that are worst alone often
- *    silence the attacker. */
+ *    silence the attacker.
+ * 4. The next worst kinds start late, after the attackers have earned trust.
+ * 5. The worst attack moves to the validators with the largest stakes. */
 static void enter_planned(struct search *search, struct field *field, const struct kinds *kinds, unsigned round)
 {
 	const struct attack_space *space = &search->space;
@@ -361,11 +364,20 @@ static void enter_planned(struct search *search, struct field *field, const stru
 			struct attack_choice pair = attack_choice_pair(worst, &plain);
 			enter(search, field, &pair);
 		}
+		if (i > 0) {
+			struct attack_choice late = attack_choice_late(&kinds->worst[i].choice, round - 1);
+			enter(search, field, &late);
+		}
+	}
+	if (space->stakes != NULL) {
+		struct attack_choice richest = *worst;
+		richest.attackers = ATTACKERS_RICHEST;
+		enter(search, field, &richest);
 	}
 }
 
 /* Fills a third of the field with the worst attacks and the worst of each kind, and the rest with changed copies of such
- * attacks. The worst of all also runs without its time window. The n entrants of the last round are in order. */
+ * attacks. The worst of all also runs without its time window, and with a late start. The n entrants of the last round are in order. */
 static void enter_next(struct search *search, struct field *field, const struct entrant *last, size_t n,
 	const struct kinds *kinds, unsigned round)
 {
@@ -375,6 +387,9 @@ static void enter_next(struct search *search, struct field *field, const struct 
 	always.until = 1;
 	enter(search, field, &last->choice);
 	enter(search, field, &always);
+	struct attack_choice late = attack_choice_late(&last->choice, round - 1);
+	enter(search, field, &late);
+	n_old++; /* the late start takes the place of a changed copy */
 	for (size_t i = 0; i < n && field->n < n_old; i++) {
 		enter(search, field, &last[i].choice);
 		if (i + 1 < kinds->n) {
@@ -392,12 +407,21 @@ static void enter_next(struct search *search, struct field *field, const struct 
 	}
 }
 
+static bool is_excluded(const struct worst_case_request *request, const struct attack *attack)
+{
+	bool excluded = false;
+	for (size_t i = 0; i < request->n_without; i++) {
+		excluded |= strcmp(request->without[i], attack->plugin.name) == 0;
+	}
+	return excluded;
+}
+
 /* Does the attack fit the scenario? It is then the next kind of the space, which owns it. */
 static bool add_kind(struct search *search, struct attack_kind kind)
 {
 	struct attack_space *space = &search->space;
 	struct scenario_file *file = NULL;
-	if (space->n < ATTACK_KINDS_MAX) {
+	if (space->n < ATTACK_KINDS_MAX && !is_excluded(search->request, kind.attack)) {
 		space->kinds[space->n] = kind;
 		struct attack_choice plain = attack_choice_plain(space, space->n);
 		char *text = text_of(search, &plain);
@@ -497,7 +521,9 @@ static void note_left_out(struct search *search)
 	struct worst_case *result = search->result;
 	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
 		struct attack_kind kind = attack_kind_make((const void *)attack_registry.plugins[i]);
-		if (needs_settings(&kind) && is_missing(space, kind.attack)) {
+		if (is_excluded(search->request, kind.attack)) {
+			leave_out(result->left_out[WORST_EXCLUDED], kind.attack->plugin.name, "");
+		} else if (needs_settings(&kind) && is_missing(space, kind.attack)) {
 			leave_out(result->left_out[WORST_NEED_SETTINGS], kind.attack->plugin.name, "");
 		}
 	}
@@ -519,6 +545,18 @@ static void note_left_out(struct search *search)
 	space->n = n_kept;
 }
 
+/* The stakes of the rules, or else those of the protocol. NULL: they are equal. */
+static const double *unequal_stakes(const struct scenario *point)
+{
+	const struct number_list *stakes = point->stakes.n > 0 ? &point->stakes
+														   : protocol_traits_of(&point->protocol).power;
+	bool differ = false;
+	for (size_t i = 1; stakes != NULL && stakes->n == (size_t)point->n_validators && i < stakes->n; i++) {
+		differ |= stakes->numbers[i] != stakes->numbers[0];
+	}
+	return differ ? stakes->numbers : NULL;
+}
+
 /* Finds the attacks that fit the scenario, and the length of a run without them. */
 static void open_space(struct search *search)
 {
@@ -531,6 +569,7 @@ static void open_space(struct search *search)
 		.n_clients = point->shape.n_clients,
 		.n_liars = request->n_liars,
 		.has_leader = protocol->leader_based,
+		.stakes = unequal_stakes(point),
 		.lowest = request->lowest,
 		.highest = request->highest,
 		.within = request->within,
@@ -575,8 +614,20 @@ static void find_honest(struct search *search, struct worst_case *result)
 	}
 }
 
-/* Each kind with its defaults, then with each combination of words and list sizes, and then with drawn settings. Kinds
- * without parameters get fewer of these. */
+/* Each attack on predictions with its defaults and a late start. A rule may withstand it only from the beginning. */
+static void enter_late(const struct search *search, struct field *field)
+{
+	for (size_t i = 0; i < search->space.n; i++) {
+		if (attack_on_predictions(search->space.kinds[i].attack)) {
+			struct attack_choice plain = attack_choice_plain(&search->space, i);
+			struct attack_choice late = attack_choice_late(&plain, 0);
+			enter(search, field, &late);
+		}
+	}
+}
+
+/* Each kind with its defaults, then late, then with each combination of words and list sizes, and then with drawn settings.
+ * Kinds without parameters get fewer of these. */
 static void enter_first(struct search *search, struct field *field)
 {
 	const struct attack_space *space = &search->space;
@@ -585,9 +636,12 @@ static void enter_first(struct search *search, struct field *field)
 		enter(search, field, &similar->choices[i]);
 	}
 	for (size_t i = 0; i < 50 * field->n_wanted && field->n < field->n_wanted; i++) {
+		if (i == space->n) {
+			enter_late(search, field);
+		}
 		struct attack_choice choice = attack_choice_plain(space, i % space->n);
 		if (i >= space->n && !attack_choice_combine(space, &choice, i / space->n - 1)) {
-			attack_choice_draw(&choice, &search->stream);
+			attack_choice_draw(space, &choice, &search->stream);
 		}
 		if (i < space->n || space->kinds[i % space->n].n_params > 0 || i / space->n % 4 == 2) {
 			enter(search, field, &choice);

@@ -64,6 +64,32 @@ TEST(own_lies_are_varied_and_missing_ones_named)
 		0, "file: lie.lua, by: 30000");
 }
 
+/* Only validator 13 of 20 can move this median, and a few runs find it. */
+TEST(the_largest_stake_lies)
+{
+	write_file("rich.yaml",
+		"validators: 20\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\npredictor: oracle\nstop: {items: 1}\n"
+		"aggregator: weighted-median\nstakes: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 30, 1, 1, 1, 1, 1, 1]\n");
+	expect("$SYNOD explore rich.yaml --worst mae --liars 1 --runs 20 -q -o rich >/dev/null && cat rich/worst.yaml", 0,
+		"nodes: [13]");
+}
+
+/* This rule takes the median, but believes all reports if they agreed on the first three items. */
+TEST(liars_first_earn_trust)
+{
+	write_file("trust.lua",
+		"function aggregate(p, f, scores, context)\nlocal m = context.memory\ntable.sort(p)\n"
+		"if (m.n or 0) >= 3 then return (p[1] + p[#p]) / 2 end\nm.n = p[1] == p[#p] and (m.n or 0) + 1 or -100\n"
+		"return p[2] end\n");
+	write_file("trust.yaml",
+		"validators: 4\nprotocol: none\nstop: {items: 8}\nscorer: none\naggregator: trust.lua\n"
+		"workload: {kind: readings, data: {kind: walk, every: 1 s, noise: 0}, quorum: n}\n");
+	expect("$SYNOD explore trust.yaml --worst mae --liars 1 --lies +-10 --runs 100 --without adaptive -q -o trust && "
+		   "grep ' from: ' trust/worst.yaml && ! grep adaptive trust/ranking.yaml",
+		0, "--without: `adaptive`");
+	expect("$SYNOD explore trust.yaml --worst mae --liars 1 --without adaptiv", 2, "did you mean 'adaptive'?");
+}
+
 TEST(each_point_may_have_its_own_attacks)
 {
 	write_file("z.yaml",

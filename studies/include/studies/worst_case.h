@@ -23,7 +23,9 @@ struct worst_case_request {
 	const struct worst_case *similar; /* a search with other liars, whose attacks are tried first; NULL: none */
 	void (*progress)(void *context, uint64_t n_done);
 	void *context;
-	struct sharing *sharing; /* ranks and a journal (studies/shared_batches.h); may be NULL */
+	struct sharing *sharing;    /* ranks and a journal (studies/shared_batches.h); may be NULL */
+	const char *const *without; /* names of attacks that the search leaves out */
+	size_t n_without;
 };
 
 /* Ways in which an attack can keep a run from completing, so that its KPI says little or has no value. */
@@ -35,6 +37,7 @@ enum worst_left_out {
 	WORST_UNLIMITED,     /* attacks that obey no limit of lies */
 	WORST_TOO_MANY,      /* attacks of the scenario, beyond the first ones */
 	WORST_NOT_VARIED,    /* parameters */
+	WORST_EXCLUDED,      /* attacks of the request's `without` */
 	WORST_LISTS
 };
 #define WORST_LIST_SIZE 1000
