@@ -54,6 +54,7 @@ const struct fact_thing fact_things[] = {
 const struct fact_trait fact_traits[] = {
 	{"weighs by stake", "A report counts in proportion to the stake of its sender."},
 	{"waits for all reports", "The result is right only with the reports of all validators."},
+	{"waits for 2f + 1 reports", "An aggregator needs that many reports, also if some validators have none."},
 	{"takes classes", "An aggregator counts equal values, and does not compute with them."},
 	{"takes gaps in vectors", "An aggregator uses the numbers that a vector has, and gets NaN for the others."},
 	{"reads stakes", "The key `stakes` can change the result."},

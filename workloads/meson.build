@@ -97,6 +97,7 @@ workloads_sources = files(
   'items/detection_statistics.c',
   'items/item_table.c',
   'items/observation.c',
+  'items/quorums.c',
   'items/rule_memory.c',
   'items/sealed_reports.c',
   'items/training_report.c',

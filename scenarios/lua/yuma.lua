@@ -5,6 +5,7 @@
 local kappa = parameter("kappa", 0.5, "share of the stake that must support a weight")
 local penalty = parameter("penalty", 1, "beta: how far bonds follow the clipped weights instead of the reported ones")
 local alpha = parameter("alpha", 0.1, "share of the new bond in the moving average")
+declare("needs vectors", "weighs by stake", "waits for all reports")
 
 -- Scales a table's numbers to the sum 1. Negative numbers count as 0, and zeros stay zeros.
 local function scaled(numbers)

@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "base/param_kind.h"
+#include "workloads/quorums.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -26,6 +27,11 @@ void point_content(const struct scenario *point, struct text *out)
 		if (param->kind != PARAM_NAMES) {
 			param_content(param, (const char *)point + param->offset, &sink.sink);
 		}
+	}
+	/* `quorum: auto` differs from its number if it waits for more. */
+	const struct workload_common *workload = point->workload.settings;
+	if (workload != NULL && quorum_awaits(workload, &point->scorer, &point->aggregator, &point->rewards) != 0) {
+		text_add(out, "auto");
 	}
 }
 

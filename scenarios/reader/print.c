@@ -3,6 +3,7 @@
 #include "scenario_file.h"
 
 #include "workloads/items.h"
+#include "workloads/quorums.h"
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
@@ -12,6 +13,7 @@ struct printer {
 	struct reader reader; /* for the trees of defaults */
 	struct text out;
 	const void *by_item[2]; /* settings whose `auto` follows each item's number of reports; NULL: none */
+	const void *by_rules;   /* the quorum, if its `auto` also waits for stake or for all reports; otherwise NULL */
 };
 
 static void indent(struct printer *printer, unsigned depth)
@@ -115,7 +117,10 @@ static void add_param(
 		text_add(&printer->out, " ");
 		bool was_auto = tree && tree->kind == TREE_SCALAR && (param->flags & PARAM_AUTO) &&
 			!strcmp(tree->text, "auto") && strcmp(value.bytes, "auto") != 0;
-		if (was_auto && (at == printer->by_item[0] || at == printer->by_item[1])) {
+		if (was_auto && at == printer->by_rules) {
+			text_add(&printer->out, "auto  # the rules may wait for more than ");
+			was_auto = false;
+		} else if (was_auto && (at == printer->by_item[0] || at == printer->by_item[1])) {
 			text_add(&printer->out, "auto  # if all sources report: ");
 			was_auto = false;
 		}
@@ -175,6 +180,11 @@ void scenario_print(const struct scenario_file *file, size_t point, FILE *out)
 	if (items && items->data && items->data->has_gaps) {
 		printer.by_item[0] = &((const struct workload_common *)scenario->workload.settings)->quorum;
 		printer.by_item[1] = &((const struct aggregator_common *)scenario->aggregator.settings)->n_faulty;
+	}
+	const struct workload_common *workload = scenario->workload.settings;
+	const unsigned awaits = quorum_awaits(workload, &scenario->scorer, &scenario->aggregator, &scenario->rewards);
+	if ((awaits & (AWAITS_STAKE | AWAITS_ALL)) != 0) {
+		printer.by_rules = &workload->quorum;
 	}
 	add_comment(&printer.out, file, point);
 	/* Omits keys without effect: the keys for predictions if the workload has none, and the keys for

@@ -26,6 +26,7 @@ foreach name : [
   'readings',
   'repeat',
   'report',
+  'stakes',
   'studies',
   'summary',
   'trace',

@@ -37,7 +37,7 @@ static inline void prints(const char *command, const char *wanted)
 
 /* Runs t.yaml with further options, and prints a KPI of each run. */
 #define KPI_OF(name, options) \
-	"$SYNOD run t.yaml -q -o t.h5 --force " options " >&2; " \
+	"rm -f t.h5; $SYNOD run t.yaml -q -o t.h5 " options " >&2; " \
 	"$SYNOD show t.h5 --json | sed -n 's/.*\"" name "\": *\\([^,}]*\\).*/\\1/p'"
 
 #endif

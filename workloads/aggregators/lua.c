@@ -125,7 +125,7 @@ static const struct param chainlink_params[] = {
 	{OWN(REAL, "max", reals[2], "1e300", "larger answers are never reported"), RANGE(-1e300, 1e300)},
 	PARAM_END,
 };
-SHIPPED(chainlink, "needs numbers, needs single values",
+SHIPPED(chainlink, "needs numbers, needs single values, waits for 2f + 1 reports",
 	"Chainlink's median: the upper middle prediction if it has moved by `deviation` or is due, otherwise the last such value");
 
 static const struct param pyth_params[] = {

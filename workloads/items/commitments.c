@@ -53,7 +53,7 @@ bool commitments_are_over(const struct application_replica *replica, uint64_t it
 	const struct commitment *list = latest(&replica->commitments, item);
 	const struct item_outcome outcome = application_outcome(replica, item);
 	return outcome.closed || outcome.n_predictions > 0 ||
-		(list != NULL && list->n == application_quorum(replica->application, item));
+		(list != NULL && quorum_is_met(application_quorum(replica->application, item), list->n, list->stake));
 }
 
 enum items_reject commitment_execute(struct application_replica *replica, const struct command *command)
@@ -81,8 +81,12 @@ enum items_reject commitment_execute(struct application_replica *replica, const 
 			.digest = digest_of(before) + entry_digest(DIGEST_COMMITMENT, item, app_digest(who, seal)),
 			.who = who,
 			.n = 1,
+			.stake = stake_of(&application->settings.stakes, who),
 		};
-		(*next)->n += before == NULL ? 0 : before->n;
+		if (before != NULL) {
+			(*next)->n += before->n;
+			(*next)->stake += before->stake;
+		}
 	}
 	set_latest(replica, item, *next);
 	return ITEMS_COUNTED;

@@ -60,6 +60,7 @@ void application_init(struct application *application, const struct application_
 		application->settings.dims = 1;
 	}
 	application->arena = arena;
+	quorums_start(application);
 	/* the plugin is the first member of a scorer */
 	const struct scorer *scorer = (const void *)settings->scorer.plugin;
 	if (scorer->prepare) {
@@ -105,6 +106,7 @@ void items_share(const void *settings, void *shared, const struct app_start *sta
 		.rewards = start->rewards == NULL ? (struct plugin_value){NULL, NULL} : *start->rewards,
 		.outside = start->outside,
 		.classes = items_n_classes(app) > 0,
+		.awaits = quorum_awaits(common, start->scorer, start->aggregator, start->rewards),
 	};
 	application_init(shared, &own, start->arena);
 }
@@ -304,6 +306,7 @@ static __attribute__((noinline)) void add_prediction(struct application_replica 
 		memcpy(hearing->rows + (size_t)number * dims, row, dims * sizeof(*row));
 	}
 	hearing->spoke[node / 64] |= UINT64_C(1) << (node % 64);
+	hearing_weigh(replica->application, hearing, node, number + 1);
 	heard->digest += prediction_digest(item, heard, number, row, dims);
 }
 

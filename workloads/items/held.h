@@ -3,6 +3,7 @@
 #define WORKLOADS_ITEMS_HELD_H
 
 #include "workloads/application.h"
+#include "workloads/quorums.h"
 
 #include <math.h>
 
@@ -10,6 +11,17 @@
 
 /* Items are stored in chunks, so that growth moves nothing and wastes less than one chunk. */
 #define CHUNK_ITEMS 256
+
+/* Reports are a quorum if they are at least n, and their senders hold at least this stake. */
+struct quorum {
+	uint32_t n;
+	double stake;
+};
+
+static inline bool quorum_is_met(struct quorum quorum, uint32_t n, double stake)
+{
+	return n >= quorum.n && stake >= quorum.stake;
+}
 
 /* A prediction or a vote on an item, with the digest of all entries up to it. Kept together for the cache. */
 struct heard {
@@ -24,11 +36,12 @@ struct heard {
  * have executed the same sequence share one history; each knows how many of the entries it has executed. A replica
  * that continues differently gets a copy of its part. A history returns to the free list when nobody refers to it. */
 struct hearing {
-	struct heard *heard; /* quorum + close_votes of them at most */
+	struct heard *heard; /* n_most + close_votes of them at most */
 	uint64_t *spoke;     /* by node, a bit: it has predicted */
 	uint64_t few;        /* storage of these bits for up to 64 participants */
 	double *rows;        /* of the predictions, in their order; NULL: predictions are single numbers */
-	uint32_t quorum;     /* of its item */
+	uint32_t quorum;     /* the number of predictions that closes it; rises while they lack stake */
+	double stake;        /* of the predictions */
 	uint32_t n_heard;    /* entries executed by the replica that is ahead */
 	uint32_t n_holders;  /* references: by replicas, undo records and struct application */
 	uint64_t item;
@@ -70,12 +83,19 @@ struct commitment {
 	uint64_t seal;
 	uint64_t digest; /* of the whole list */
 	uint32_t who, n; /* n: the length of the list */
+	double stake;    /* of the whole list */
 };
 
 /* A list for each item. */
 struct commitments {
 	struct commitment **by_item;
 	size_t n, capacity;
+};
+
+/* An item that only some validators report. */
+struct expected {
+	uint32_t n_reports;
+	struct quorum quorum;
 };
 
 struct application {
@@ -89,12 +109,14 @@ struct application {
 	/* Chunks that replicas share, by number; NULL: none yet. */
 	struct item_slot **alike;
 	size_t n_alike, alike_capacity;
-	const void *model;   /* the scorer's trained model */
-	size_t n_scorer;     /* size of the state of the scorer, */
-	size_t n_series;     /* of each monitor (one a participant, then the decisions' monitor), */
-	size_t n_state;      /* and of all of them together */
-	uint32_t *n_reports; /* by item: the validators that report it; NULL: all of them, always */
-	size_t n_reports_capacity;
+	const void *model;         /* the scorer's trained model */
+	size_t n_scorer;           /* size of the state of the scorer, */
+	size_t n_series;           /* of each monitor (one a participant, then the decisions' monitor), */
+	size_t n_state;            /* and of all of them together */
+	struct expected *expected; /* by item; NULL: all validators report, always */
+	size_t expected_capacity;
+	struct quorum full_quorum;            /* if all validators report */
+	uint32_t n_most;                      /* predictions that an item can close with */
 	struct rules *rules;                  /* NULL: no rule takes a context */
 	size_t recall_at;                     /* the number of the state that holds the digest of their memories */
 	struct commitments first_commitments; /* the latest list of length 1 that some replica has begun */
@@ -102,7 +124,12 @@ struct application {
 
 static inline uint32_t n_reports_of(const struct application *application, uint64_t item)
 {
-	return application->n_reports == NULL ? application->settings.n_validators : application->n_reports[item];
+	return application->expected == NULL ? application->settings.n_validators : application->expected[item].n_reports;
+}
+
+static inline struct quorum application_quorum(const struct application *application, uint64_t item)
+{
+	return application->expected == NULL ? application->full_quorum : application->expected[item].quorum;
 }
 
 struct application_replica {
@@ -182,11 +209,13 @@ bool commitments_are_over(const struct application_replica *replica, uint64_t it
 /* The commitments' part of the replica's digest, computed anew. */
 uint64_t commitments_digest(const struct application_replica *replica);
 
+/* quorums.c */
+void quorums_start(struct application *application);
+/* Announces the number of validators that report an item, at least 1, and their stake. Call it for all items in order, or
+ * for none. */
+void application_expect(struct application *application, uint64_t item, uint32_t n_reports, double stake);
+
 /* shared_history.c */
-/* Announces the number of validators that report an item, at least 1. Call it for all items in order, or for none. */
-void application_expect(struct application *application, uint64_t item, uint32_t n_reports);
-/* The number of predictions that close the item. */
-uint32_t application_quorum(const struct application *application, uint64_t item);
 void hearings_start(struct application *application);
 /* The item's history for a replica that has executed none of it yet, shared with the others. */
 struct hearing *hearing_join(struct application *application, uint64_t item);
@@ -194,6 +223,8 @@ struct hearing *hearing_join(struct application *application, uint64_t item);
  * history. */
 struct hearing *hearing_part(
 	struct application *application, struct hearing *hearing, uint32_t n_heard, uint32_t n_predictions);
+/* Counts the stake of the prediction that has just been appended, which is the n-th. */
+void hearing_weigh(const struct application *application, struct hearing *hearing, uint32_t sender, uint32_t n);
 void hearing_leave(struct application *application, struct hearing *hearing);
 /* Allocates the history's closing, and makes it the last one. */
 void hearing_closes(struct application *application, struct hearing *hearing);

@@ -529,12 +529,17 @@ bool items_outranked(const struct outside *outside, const struct command *comman
 		return false;
 	}
 	const double sign = higher ? 1 : -1, own = sign * details->sent[(size_t)command->identity * items->dims];
+	const struct application *application = outside_shared(outside);
 	uint32_t n_before = 0;
+	double stake = 0;
 	for (uint32_t i = 0; i < outside->n_participants; i++) {
 		double other = sign * details->sent[(size_t)i * items->dims];
-		n_before += isfinite(other) && (other > own || (other == own && i < command->identity));
+		if (isfinite(other) && (other > own || (other == own && i < command->identity))) {
+			n_before++;
+			stake += stake_of(&application->settings.stakes, i);
+		}
 	}
-	return n_before >= application_quorum(outside_shared(outside), command->subject);
+	return quorum_is_met(application_quorum(application, command->subject), n_before, stake);
 }
 
 bool items_open(struct outside *outside, void *state, char error[256])

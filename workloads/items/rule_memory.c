@@ -240,8 +240,8 @@ void rules_end_closing(const struct application *application, struct hearing *cl
 	struct closing_view *view = &closed->view;
 	const struct rule_context *aggregator = &rules->contexts[AGGREGATOR];
 	if (closed->weights == NULL) {
-		closed->weights = arena_array(application->arena, double, application->settings.quorum);
-		closed->credits = arena_array(application->arena, double, application->settings.quorum);
+		closed->weights = arena_array(application->arena, double, application->n_most);
+		closed->credits = arena_array(application->arena, double, application->n_most);
 	}
 	view->has_interval = aggregator->has_interval && view->outcome.decided;
 	memcpy(view->interval, aggregator->interval, sizeof(view->interval));

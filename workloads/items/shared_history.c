@@ -12,7 +12,7 @@ static struct hearing *allocate(struct application *application)
 {
 	const struct application_settings *settings = &application->settings;
 	struct arena *arena = application->arena;
-	size_t n = settings->quorum;
+	size_t n = application->n_most;
 	struct hearing *hearing = arena_new(arena, struct hearing);
 	hearing->heard = arena_array(arena, struct heard, n + settings->close_votes);
 	hearing->spoke = n_words(application) == 1 ? &hearing->few : arena_array(arena, uint64_t, n_words(application));
@@ -34,26 +34,6 @@ struct closing_room closing_room_make(uint32_t n, uint32_t dims, struct arena *a
 	};
 }
 
-void application_expect(struct application *application, uint64_t item, uint32_t n_reports)
-{
-	assert(n_reports >= 1);
-	assert(n_reports <= application->settings.n_validators);
-	application->n_reports = arena_grow(application->arena, application->n_reports, sizeof(*application->n_reports),
-		item, item + 1, &application->n_reports_capacity);
-	application->n_reports[item] = n_reports;
-}
-
-uint32_t application_quorum(const struct application *application, uint64_t item)
-{
-	const struct application_settings *settings = &application->settings;
-	if (application->n_reports == NULL) {
-		return settings->quorum;
-	}
-	uint32_t n = application->n_reports[item];
-	n -= settings->auto_quorum ? (n - 1) / 3 : 0;
-	return n < settings->quorum ? n : settings->quorum;
-}
-
 /* The caller has the only reference. */
 static struct hearing *acquire(struct application *application, uint64_t item)
 {
@@ -66,7 +46,8 @@ static struct hearing *acquire(struct application *application, uint64_t item)
 	memset(hearing->spoke, 0, n_words(application) * sizeof(*hearing->spoke));
 	hearing->n_heard = 0;
 	hearing->item = item;
-	hearing->quorum = application_quorum(application, item);
+	hearing->quorum = application_quorum(application, item).n;
+	hearing->stake = 0;
 	hearing->closed = false;
 	hearing->n_holders = 1;
 	return hearing;
@@ -75,14 +56,14 @@ static struct hearing *acquire(struct application *application, uint64_t item)
 void hearings_start(struct application *application)
 {
 	const struct application_settings *settings = &application->settings;
-	size_t each = (size_t)settings->quorum * (settings->dims + 5) + n_words(application) + 2 * application->n_state;
+	size_t each = (size_t)application->n_most * (settings->dims + 5) + n_words(application) + 2 * application->n_state;
 	uint32_t n = HEARINGS_MAX;
 	while (n > 1 && n * each > HEARINGS_NUMBERS_MAX) {
 		n /= 2;
 	}
 	application->n_hearings = n;
 	application->hearings = arena_array(application->arena, struct hearing *, n);
-	application->room = closing_room_make(settings->quorum, settings->dims, application->arena);
+	application->room = closing_room_make(application->n_most, settings->dims, application->arena);
 	application->lone = acquire(application, UINT64_MAX);
 	application->last = application->lone;
 	application->last->n_holders++;
@@ -110,15 +91,28 @@ struct hearing *hearing_join(struct application *application, uint64_t item)
 	return *place;
 }
 
+void hearing_weigh(const struct application *application, struct hearing *hearing, uint32_t sender, uint32_t n)
+{
+	assert(n <= hearing->quorum);
+	hearing->stake += stake_of(&application->settings.stakes, sender);
+	if (n == hearing->quorum && n < application->n_most &&
+		hearing->stake < application_quorum(application, hearing->item).stake) {
+		hearing->quorum++;
+	}
+}
+
 struct hearing *hearing_part(
 	struct application *application, struct hearing *hearing, uint32_t n_heard, uint32_t n_predictions)
 {
 	struct hearing *own = acquire(application, hearing->item);
 	size_t dims = application->settings.dims;
-	for (uint32_t i = 0; i < n_heard; i++) {
+	for (uint32_t i = 0, n = 0; i < n_heard; i++) {
 		own->heard[i] = hearing->heard[i];
 		uint32_t who = own->heard[i].who;
 		own->spoke[who / 64] |= (uint64_t)!own->heard[i].votes << (who % 64);
+		if (!own->heard[i].votes) {
+			hearing_weigh(application, own, who, ++n);
+		}
 	}
 	own->n_heard = n_heard;
 	if (own->rows != NULL) {
@@ -133,14 +127,14 @@ void hearing_closes(struct application *application, struct hearing *hearing)
 	const struct application_settings *settings = &application->settings;
 	struct arena *arena = application->arena;
 	if (hearing->view.scores == NULL) {
-		hearing->nodes = arena_array(arena, uint32_t, settings->quorum);
-		hearing->values = hearing->rows != NULL ? hearing->rows : arena_array(arena, double, settings->quorum);
-		hearing->confidence = arena_array(arena, double, settings->quorum);
+		hearing->nodes = arena_array(arena, uint32_t, application->n_most);
+		hearing->values = hearing->rows != NULL ? hearing->rows : arena_array(arena, double, application->n_most);
+		hearing->confidence = arena_array(arena, double, application->n_most);
 		hearing->room = application->room;
-		hearing->room.scores = arena_array(arena, double, settings->quorum);
-		hearing->room.accepted = arena_array(arena, bool, settings->quorum);
+		hearing->room.scores = arena_array(arena, double, application->n_most);
+		hearing->room.accepted = arena_array(arena, bool, application->n_most);
 		hearing->room.decision = arena_array(arena, double, settings->dims);
-		hearing->alarms = application->n_series > 0 ? arena_array(arena, bool, settings->quorum) : NULL;
+		hearing->alarms = application->n_series > 0 ? arena_array(arena, bool, application->n_most) : NULL;
 		hearing->state_before = arena_array(arena, double, application->n_state);
 		hearing->state_after = arena_array(arena, double, application->n_state);
 		hearing->view = (struct closing_view){

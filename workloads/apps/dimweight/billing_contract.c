@@ -108,7 +108,7 @@ void parcel_start(const void *settings, void *state, const struct app_start *sta
 	}
 	if (shared->bills) {
 		shared->values = arena_array(start->arena, double, start->n_validators);
-		shared->volumes = arena_array(start->arena, money, start->n_validators);
+		shared->volumes = arena_array(start->arena, money, shared->items.settings.n_participants);
 	}
 }
 
@@ -244,13 +244,13 @@ void parcel_rebill(struct parcel_replica *replica, uint64_t parcel, money bill)
 
 static void list_volume(struct parcel_replica *replica, const struct command *command)
 {
-	const struct application_settings *items = &replica->shared->items.settings;
 	money heard = parcel_cell(replica, command->subject, PARCEL_N_VOLUMES);
 	const double *cm3 = command->body;
 	if (heard == 0) {
 		parcel_set(
 			replica, command->subject, PARCEL_FIRST_VERSION, replica->tables[TABLE_ACCOUNTS].all[ACCOUNT_VERSION] + 1);
-		parcel_set(replica, command->subject, PARCEL_VOLUMES, (money)parcel_list(replica, items->quorum));
+		parcel_set(
+			replica, command->subject, PARCEL_VOLUMES, (money)parcel_list(replica, replica->shared->items.n_most));
 	}
 	size_t at = (size_t)(parcel_cell(replica, command->subject, PARCEL_VOLUMES) + heard);
 	bool sound = cm3 != NULL && *cm3 > 0 && *cm3 <= 1e12;

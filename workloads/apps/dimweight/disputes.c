@@ -1,5 +1,5 @@
 /* Disputes over parcels. States: open, investigating, resolved, closed, in this order. All validators measure again.
- * The quorum-th measurement resolves the dispute: the scenario's aggregator gives the new weight, and the bill is
+ * A quorum of measurements resolves the dispute: the scenario's aggregator gives the new weight, and the bill is
  * adjusted. See dimweight.h. */
 #include "dimweight.h"
 #include "items/rule_memory.h"
@@ -68,7 +68,7 @@ uint16_t dispute_open(struct parcel_replica *replica, const struct command *comm
 	if ((kinds >> kind & 1) != 0 || (dispute != NULL && dispute[CASE_STATE] != DISPUTE_CLOSED)) {
 		return PARCEL_DISPUTED;
 	}
-	size_t n = CASE_CELLS + (size_t)replica->shared->items.settings.quorum * REMEASURED_CELLS;
+	size_t n = CASE_CELLS + (size_t)replica->shared->items.n_most * REMEASURED_CELLS;
 	parcel_set(replica, parcel, PARCEL_CASE, (money)parcel_list(replica, n));
 	parcel_set(replica, parcel, PARCEL_KINDS, kinds | (money)1 << kind);
 	set(replica, parcel, CASE_KIND, kind);
@@ -136,10 +136,14 @@ uint16_t dispute_measure(struct parcel_replica *replica, const struct command *c
 		return ITEMS_NOT_FINITE;
 	}
 	money heard = dispute[CASE_N_MEASURED];
+	const struct stakes *stakes = &replica->shared->items.settings.stakes;
+	double stake = stake_of(stakes, command->sender);
 	for (money i = 0; i < heard; i++) {
-		if (dispute[CASE_CELLS + (size_t)i * REMEASURED_CELLS + REMEASURED_BY] == (money)command->sender) {
+		const uint32_t by = (uint32_t)dispute[CASE_CELLS + (size_t)i * REMEASURED_CELLS + REMEASURED_BY];
+		if (by == command->sender) {
 			return ITEMS_DUPLICATE;
 		}
+		stake += stake_of(stakes, by);
 	}
 	size_t at = CASE_CELLS + (size_t)heard * REMEASURED_CELLS;
 	set(replica, parcel, at + REMEASURED_BY, command->sender);
@@ -149,7 +153,7 @@ uint16_t dispute_measure(struct parcel_replica *replica, const struct command *c
 	set(replica, parcel, CASE_STATE, DISPUTE_INVESTIGATING);
 	*event = (struct app_event){
 		.kind = PARCEL_EVENT_MEASURED, .subject = parcel, .values = {(int64_t)heard, command->sender}};
-	if (heard == (money)replica->shared->items.settings.quorum) {
+	if (quorum_is_met(replica->shared->items.full_quorum, (uint32_t)heard, stake)) {
 		resolve(replica, parcel, (uint32_t)heard, event);
 	}
 	return ITEMS_COUNTED;

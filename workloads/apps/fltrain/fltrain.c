@@ -44,6 +44,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	int64_t n = shape->n_validators;
 	uint32_t n_features, n_classes;
 	if (common->quorum == PARAM_AUTO_VALUE) {
+		common->auto_quorum = !(fltrain->share > 0);
 		common->quorum = fltrain->share > 0 ? quorum_of_share(fltrain->share, (uint32_t)n) : n - (n - 1) / 3;
 	}
 	if (common->quorum > n) {
@@ -217,8 +218,9 @@ static const struct param params[] = {
 	INT("rounds", rounds, 1, 1e6, "200", "number of rounds until the session ends"),
 	{PARAM(INT, "quorum", struct fltrain, common.quorum), .flags = PARAM_AUTO | PARAM_N, RANGE(1, SIM_NODES_MAX),
 		.fallback = "auto",
-		.help = "number of gradients that a round waits for; auto: n - floor((n-1)/3), or `quorum_share` of the "
-				"validators if given"},
+		.help =
+			"number of gradients that a round waits for; auto: n - floor((n-1)/3) and the stake that the rules need, or `quorum_share` of the "
+			"validators if given"},
 	{PARAM(REAL, "quorum_share", struct fltrain, share), .flags = PARAM_NONE, RANGE(0.01, 1), .fallback = "none",
 		.when = "quorum = auto", .help = "quorum as a share of the validators, rounded up, such as 0.8"},
 	INT("patience", patience, 1, 1e9, "30",

@@ -35,6 +35,22 @@ static uint32_t n_wanted(const struct fltrain_shared *shared, const struct sessi
 	return share > 0 ? quorum_of_share(share, session->n_registered) : shared->quorum;
 }
 
+/* Do the round's gradients have what the rules wait for beside their number? */
+static bool satisfies_rules(const struct fltrain_shared *shared, const struct session *session)
+{
+	double total = 0, stake = 0;
+	uint32_t n_members = 0;
+	for (uint32_t i = 0; i < shared->n_validators && shared->awaits != 0; i++) {
+		if (fltrain_has(shared, i)) {
+			n_members++;
+			total += stake_of(&shared->stakes, i);
+			stake += session->rows[i] == NULL ? 0 : stake_of(&shared->stakes, i);
+		}
+	}
+	return (shared->awaits & AWAITS_ALL) != 0 ? session->n_rows == n_members
+											  : stake >= quorum_stake(shared->awaits, total);
+}
+
 static void update_digest(struct session *session)
 {
 	uint64_t numbers = (uint64_t)session->phase << 8 | session->settling | (uint64_t)session->n_fruitless << 16 |
@@ -182,7 +198,7 @@ static enum fltrain_reject submit(
 	latest[node] = (uint32_t)version + 1;
 	next->rows = rows;
 	next->latest = latest;
-	if (next->n_rows >= n_wanted(shared, next)) {
+	if (next->n_rows >= n_wanted(shared, next) && satisfies_rules(shared, next)) {
 		settle(shared, next, epoch);
 	}
 	return FL_FINE;
@@ -501,6 +517,7 @@ void fltrain_start(const void *settings, void *state, const struct app_start *st
 	shared->rewarded = start->rewards != NULL && start->rewards->plugin != NULL;
 	shared->n_validators = n;
 	shared->quorum = (uint32_t)fltrain->common.quorum;
+	shared->awaits = quorum_awaits(&fltrain->common, start->scorer, start->aggregator, start->rewards);
 	data.n_nodes = n;
 	data.seed = start->seed;
 	data.test_last = fltrain->test != 0;

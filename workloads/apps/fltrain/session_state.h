@@ -174,6 +174,7 @@ struct fltrain_shared {
 	struct session *first;
 	uint64_t seed; /* the run's */
 	uint32_t n_validators, n_numbers, quorum;
+	unsigned awaits;    /* bits of enum quorum_wait */
 	bool rewarded;      /* contributions are paid for */
 	double *row_values; /* room for the gradients of a round */
 	/* Of several sessions, this one's number, members (NULL: all validators) and first epoch. Session 0 has the others. */

@@ -163,6 +163,17 @@ double feed_decide(struct outside *outside, struct feed *feed, uint32_t item, ui
 	return closing_decide_alone(outside_shared(outside), &given, &feed->items.room).value;
 }
 
+/* The stake of the validators that report the current row. */
+static double reporting_stake(const struct outside *outside, const struct feed *feed)
+{
+	const struct application *application = outside_shared(outside);
+	double stake = 0;
+	for (size_t at = feed->row->first, end = at + feed->row->n_reports; at < end; at++) {
+		stake += stake_of(&application->settings.stakes, feed->data->senders[at]); /* 0 if it is no validator's */
+	}
+	return stake;
+}
+
 /* Tells the replicas what all know about the current row, as the item with this number. */
 static void announce_row(const struct outside *outside, const struct feed *feed, uint32_t item)
 {
@@ -173,7 +184,7 @@ static void announce_row(const struct outside *outside, const struct feed *feed,
 		rules_dated(outside_shared(outside), item, data_time_s(feed));
 	}
 	if (feed->data->facts.has_gaps) {
-		application_expect(outside_shared(outside), item, feed->n_reports);
+		application_expect(outside_shared(outside), item, feed->n_reports, reporting_stake(outside, feed));
 	}
 }
 

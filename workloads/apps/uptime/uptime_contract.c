@@ -303,7 +303,7 @@ static const struct closing_view *keep_closing(
 {
 	const struct application *items = &shared->items;
 	if (shared->closings[k] == NULL) {
-		size_t bytes = closing_bytes(items->settings.quorum, items->settings.dims);
+		size_t bytes = closing_bytes(items->n_most, items->settings.dims);
 		shared->closings[k] = arena_alloc(items->arena, sizeof(*closing) + bytes);
 	}
 	*shared->closings[k] = closing_copy(closing, shared->closings[k] + 1);

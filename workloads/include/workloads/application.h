@@ -17,7 +17,8 @@
  * Rules in Lua may have a memory and decline to decide (workloads/rule_context.h).
  *
  * If only some validators report an item, all know their number (application_expect). The quorum is then at most
- * this number, and a quorum or `faulty` that is `auto` follows it.
+ * this number, and a quorum or `faulty` that is `auto` follows it. A quorum that is `auto` also waits for what the rules
+ * need, such as two thirds of these validators' stake (workloads/quorums.h).
  *
  * Later predictions are counted as late and have no effect. Predictions that are NaN or infinite, or whose identity is
  * no participant, are refused: no scorer or aggregator sees them. An invalid claimed sd counts as no claim.

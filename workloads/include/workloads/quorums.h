@@ -1,8 +1,31 @@
-/* The number of gradients that a round of training waits for. The reader of scenarios checks it against the aggregator. */
+/* The reports that an item or a round of training waits for. */
 #ifndef WORKLOADS_QUORUMS_H
 #define WORKLOADS_QUORUMS_H
 
+#include "workloads/workload.h"
+
 #include <stdint.h>
+
+/* What `quorum: auto` waits for beside two thirds of the reports, as the facts of the rules demand. */
+enum quorum_wait {
+	/* More than two thirds of the stake. Liars with less than a third then hold less than half of what counts. */
+	AWAITS_STAKE = 1,
+	AWAITS_ALL = 2,
+	AWAITS_2F_PLUS_1 = 4, /* with the aggregator's f, if that many validators report */
+};
+
+/* The bits of enum quorum_wait; 0 unless the quorum is `auto`. Rules may be NULL, or have no plugin. */
+unsigned quorum_awaits(const struct workload_common *common, const struct plugin_value *scorer,
+	const struct plugin_value *aggregator, const struct plugin_value *rewards);
+
+/* The least stake of a quorum, if all who may report hold `total`. It allows for the rounding of sums. */
+static inline double quorum_stake(unsigned awaits, double total)
+{
+	if ((awaits & AWAITS_ALL) != 0) {
+		return total * (1 - 1e-12);
+	}
+	return (awaits & AWAITS_STAKE) != 0 ? total * (2. / 3 + 1e-12) : 0;
+}
 
 /* That share of n, rounded up. Computed in millionths, since .28 * 25 is above 7 in floating point. */
 static inline uint32_t quorum_of_share(double share, uint32_t n)
