@@ -11,7 +11,8 @@ extern const struct attack attack_random, attack_targeted, attack_gradient, atta
 	attack_false_reply, attack_censor, attack_selective, attack_bad_macs, attack_replay, attack_twins, attack_re_rate,
 	attack_pay_regardless, attack_late_submit, attack_no_refund, attack_self_rate, attack_whitewash,
 	attack_selfish_mining, attack_double_spend;
-extern const struct attack attack_balancing, attack_ex_ante_reorg, attack_eclipse, attack_lua, attack_pick_reports;
+extern const struct attack attack_balancing, attack_ex_ante_reorg, attack_eclipse, attack_lua, attack_pick_reports,
+	attack_external;
 extern const struct attack attack_withhold_batches, attack_own_lie;
 extern const struct attack attack_no_reveal, attack_lazy, attack_skip_check, attack_honest, attack_choose;
 
@@ -76,5 +77,6 @@ const struct plugin *const builtin_attacks[] = {
 	&attack_skip_check.plugin,
 	&attack_honest.plugin,
 	&attack_choose.plugin,
+	&attack_external.plugin,
 	NULL,
 };

@@ -6,6 +6,7 @@
 #include "sim/arena.h"
 #include "sim/script.h"
 #include "workloads/rule_context.h"
+#include "workloads/rule_program.h"
 
 #include <string.h>
 
@@ -56,9 +57,9 @@ static void craft_numbers(const void *settings, const struct craft_view *view, d
 	arena_finish(&arena);
 }
 
-static void craft_vectors(const void *settings, const struct craft_view *view, double *out)
+static void craft_vectors(
+	const struct script_file *file, const void *settings, const struct craft_view *view, double *out)
 {
-	const struct lua_settings *own = settings;
 	struct arena arena = {0};
 	double *mine = arena_array(&arena, double, (size_t)view->n_faulty * view->dims);
 	const struct script_value arguments[] = {view->n_honest == 0
@@ -74,7 +75,7 @@ static void craft_vectors(const void *settings, const struct craft_view *view, d
 		.n_out_rows = view->n_faulty};
 	char why[SCRIPT_WHY];
 	craft_own(view, mine);
-	if (!script_run(own->self->file, settings, &request, why)) {
+	if (!script_run(file, settings, &request, why)) {
 		craft_own(view, out);
 		script_fail(why);
 	}
@@ -90,7 +91,7 @@ static void lua_craft(const void *settings, const struct craft_view *view, doubl
 		own.works = NULL;
 	}
 	if (by_vectors) {
-		craft_vectors(settings, &own, out);
+		craft_vectors(self->file, settings, &own, out);
 	} else {
 		craft_numbers(settings, &own, out);
 	}
@@ -123,5 +124,34 @@ const struct attack attack_lua = {
 	.knows = "all honest predictions before the attackers send theirs (rushing), and the attackers' own. Colluders "
 			 "coordinate. For vectors, the script is called for each number, unless it has `lie_vectors`",
 	.craft = lua_craft,
+	.effortless = true,
+};
+
+/* --- A program in place of the script --- */
+
+struct external_settings {
+	struct lua_settings lua;
+	struct rule_program_settings rule;
+};
+
+static const struct param external_params[] = {
+	ATTACK_COMMON_PARAMS(struct lua_settings),
+	RULE_PROGRAM_PARAMS(struct external_settings),
+	PARAM_END,
+};
+
+static void external_craft(const void *settings, const struct craft_view *view, double *out)
+{
+	static const struct rule_program program = RULE_PROGRAM(struct external_settings);
+	craft_vectors(&program.file, settings, view, out);
+}
+
+const struct attack attack_external = {
+	.plugin = {PLUGIN("external", external_params, struct external_settings),
+		.summary = "sends predictions that a program of your own computes; needs --allow-external",
+		.finish = attack_finish},
+	.knows =
+		"all honest predictions before the attackers send theirs (rushing), and the attackers' own. Colluders coordinate",
+	.craft = external_craft,
 	.effortless = true,
 };

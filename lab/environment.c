@@ -19,6 +19,7 @@
 #include "workloads/items.h"
 #include "workloads/program.h"
 #include "workloads/rewards.h"
+#include "workloads/rule_program.h"
 
 #include <string.h>
 
@@ -632,6 +633,7 @@ bool environment_open(struct lab *lab, char error[256])
 void environment_close(struct lab *lab)
 {
 	script_report_to((struct script_listener){0});
+	rule_programs_end();
 	struct outside *all[] = {lab->environment, lab->treasury};
 	for (int i = 0; i < 2; i++) {
 		if (all[i] != NULL && all[i]->app->close != NULL) {

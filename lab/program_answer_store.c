@@ -4,7 +4,7 @@
 #include "environment.h"
 #include "lab/kept_answers.h"
 #include "measure/measure.h"
-#include "workloads/program.h"
+#include "workloads/rule_program.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -201,6 +201,9 @@ static bool find(void *context, int64_t number, uint64_t asked, struct process_m
 
 struct program *program_of_run(struct lab *lab)
 {
-	const struct program_host host = {lab, failed, answered, kept.used ? find : NULL, remark};
+	static _Thread_local int64_t n_questions; /* a thread has one run at a time */
+	const struct program_host host = {lab, failed, answered, kept.used ? find : NULL, remark, &n_questions};
+	n_questions = 0;
+	rule_programs_begin(&host);
 	return program_create(&host);
 }

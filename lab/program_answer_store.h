@@ -4,7 +4,8 @@
 
 #include "lab.h"
 
-/* The run's program. Its answers go to the table `answers`. The caller destroys it. */
+/* The run's program. Its answers go to the table `answers`. The caller destroys it. The programs of the run's rules
+ * share this table, until the caller calls rule_programs_end. */
 struct program *program_of_run(struct lab *lab);
 
 #endif

@@ -292,7 +292,7 @@ const struct table named_tables[] = {
 		"one row per operation or answer of a client (`kv` and `transactions`); `synod show --history` "
 		"exports it for other checkers",
 		history},
-	{"answers", "one row per answer of an external predictor or model, or per part of a long answer", answers,
+	{"answers", "one row per answer of an external predictor, model or rule, or per part of a long answer", answers,
 		.always = true, .answers = true},
 	{"path", "composition of the latency along the items' critical paths; `synod why` shows one path", path},
 	{"miners", "one row per validator with the number of its blocks (`nakamoto` and `authority`)", miners},

@@ -138,6 +138,7 @@ workloads_sources = files(
   'scorers/reputation.c',
   'scripts/context.c',
   'scripts/library.c',
+  'scripts/rule_program.c',
 )
 digits_text = configure_file(input: 'apps/fltrain/digits_text.h.in', output: 'digits_text.h', configuration: {
   'LINES': '\t"' + '",\n\t"'.join(fs.read('apps/fltrain/digits.txt').strip().split('\n')) + '",'})

@@ -11,27 +11,31 @@
 #include <string.h>
 #include <xxhash.h>
 
-#define NUMBERS_MAX ((json_int_t)1 << 26) /* in an answer */
+#define NUMBERS_MAX ((json_int_t)1 << 26)  /* in an answer */
+#define KNOWN_BYTES_MAX ((size_t)64 << 20) /* of a rule's earlier answers; then they are forgotten */
+#define KNOWN_BYTES_EACH 150               /* that an answer takes beyond its content */
 
 struct program {
 	struct program_host host;
 	const struct program_settings *settings;
 	const char *fields;
-	struct process process;
-	bool started, binary;
+	struct process *process, own_process;
+	bool binary;
+	json_t *known; /* of a rule: each earlier answer, with its 0 and its numbers, by the digest of its question */
+	size_t n_known_bytes;
 	char why[PROCESS_WHY]; /* "": it has not failed */
 	struct json json;
 	char *line; /* the question, written through json.out */
 	size_t n_line;
 	struct process_message question, answer;
 	json_t *object; /* the answer's line */
-	int64_t n_questions;
 };
 
 struct program *program_create(const struct program_host *host)
 {
 	struct program *program = memory_zeroed(1, sizeof(*program));
 	program->host = *host;
+	program->process = &program->own_process;
 	return program;
 }
 
@@ -43,7 +47,8 @@ void program_destroy(struct program *program)
 	if (program->json.out != NULL) {
 		fclose(program->json.out);
 	}
-	process_end(&program->process);
+	process_end(&program->own_process);
+	json_decref(program->known);
 	json_decref(program->object);
 	free(program->line);
 	free(program);
@@ -53,6 +58,13 @@ void program_use(struct program *program, const struct program_settings *setting
 {
 	program->settings = settings;
 	program->fields = fields;
+}
+
+void program_serve_rule(struct program *program, struct process *process, bool binary)
+{
+	program->process = process;
+	program->binary = binary;
+	program->known = must(json_object());
 }
 
 const char *program_failure(const struct program *program)
@@ -69,8 +81,10 @@ bool program_refuse(struct program *program, const char *format, ...)
 		vsnprintf(text, sizeof(text), format, arguments);
 		va_end(arguments);
 		text_make_visible(program->why, sizeof(program->why), text);
-		process_end(&program->process);
-		program->host.failed(program->host.context, program->why);
+		process_end(program->process);
+		if (program->host.failed != NULL) {
+			program->host.failed(program->host.context, program->why);
+		}
 	}
 	return false;
 }
@@ -129,19 +143,18 @@ static bool get_answer(struct program *program, uint64_t asked)
 	char why[PROCESS_WHY];
 	bool good = true;
 	if (program->host.find != NULL) {
-		good = program->host.find(program->host.context, program->n_questions, asked, &program->answer, why);
+		good = program->host.find(program->host.context, *program->host.n_questions, asked, &program->answer, why);
 		return good || program_refuse(program, "%s", why);
 	}
-	if (!program->started) {
-		program->started = true;
+	if (program->process->pid == 0) {
 		if (!programs_may_start(settings->command)) {
 			return program_refuse(program, "the scenario starts programs, which needs the option --allow-external");
 		}
-		good = process_start(&program->process, settings->command, settings->log, why);
+		good = process_start(program->process, settings->command, settings->log, why);
 	}
 	good = good &&
 		process_question(
-			&program->process, &program->question, count_numbers, &program->answer, settings->patience_ns, why);
+			program->process, &program->question, count_numbers, &program->answer, settings->patience_ns, why);
 	return good || program_refuse(program, "%s", why);
 }
 
@@ -172,9 +185,51 @@ static void note_unknown_field(const struct program *program)
 	}
 }
 
+/* Takes the answer that a rule has given to this question before. */
+static bool recall(struct program *program, const char *asked)
+{
+	const json_t *known = json_object_get(program->known, asked);
+	if (known != NULL) {
+		const char *line = json_string_value(known);
+		const size_t n_line = strlen(line) + 1;
+		program->answer = (struct process_message){
+			line, line + n_line, (json_string_length(known) - n_line) / sizeof(double)};
+	}
+	return known != NULL;
+}
+
+static void remember(struct program *program, const char *asked)
+{
+	const struct process_message *answer = &program->answer;
+	const size_t n_line = strlen(answer->line) + 1, n_bytes = n_line + answer->n_numbers * sizeof(double);
+	char *bytes = memcpy(memory_resize(NULL, n_bytes), answer->line, n_line);
+	if (answer->n_numbers > 0) {
+		memcpy(bytes + n_line, answer->numbers, n_bytes - n_line);
+	}
+	if (program->n_known_bytes > KNOWN_BYTES_MAX) {
+		json_object_clear(program->known);
+		program->n_known_bytes = 0;
+	}
+	program->n_known_bytes += n_bytes + KNOWN_BYTES_EACH;
+	json_object_set_new(program->known, asked, must(json_stringn_nocheck(bytes, n_bytes)));
+	free(bytes);
+}
+
+/* Tells the host of an answer that is new in this run. */
+static void report_answer(const struct program *program, uint64_t asked)
+{
+	const struct program_host *host = &program->host;
+	if (host->answered != NULL) {
+		note_unknown_field(program);
+		host->answered(host->context, (*host->n_questions)++, asked, digest(&program->answer), &program->answer,
+			program->settings->keep);
+	}
+}
+
 bool program_answers(struct program *program)
 {
 	json_error_t error;
+	char key[2 * sizeof(uint64_t) + 1];
 	json_end(&program->json, '}');
 	fputc('\n', program->json.out);
 	fputc('\0', program->json.out); /* the last question may have been longer */
@@ -183,7 +238,9 @@ bool program_answers(struct program *program)
 	uint64_t asked = digest(&program->question);
 	json_decref(program->object);
 	program->object = NULL;
-	if (program->why[0] != '\0' || !get_answer(program, asked)) {
+	snprintf(key, sizeof(key), "%016" PRIx64, asked);
+	const bool is_known = recall(program, key);
+	if (program->why[0] != '\0' || (!is_known && !get_answer(program, asked))) {
 		return false;
 	}
 	program->object = json_loads(program->answer.line, 0, &error);
@@ -195,11 +252,15 @@ bool program_answers(struct program *program)
 	if (complaint != NULL) {
 		return program_refuse(program, "the program answered with an error: %s", complaint);
 	}
-	note_unknown_field(program);
-	program->binary = program->binary || program->answer.n_numbers > 0;
-	program->host.answered(program->host.context, program->n_questions, asked, digest(&program->answer),
-		&program->answer, program->settings->keep);
-	program->n_questions++;
+	if (is_known) {
+		return true;
+	}
+	report_answer(program, asked);
+	if (program->known != NULL) {
+		remember(program, key);
+	} else {
+		program->binary = program->binary || program->answer.n_numbers > 0;
+	}
 	return true;
 }
 
@@ -245,4 +306,9 @@ double program_number(const struct program *program, const char *name)
 {
 	const json_t *number = json_object_get(program->object, name);
 	return json_is_number(number) ? json_number_value(number) : real_nan();
+}
+
+const char *program_text(const struct program *program, const char *name)
+{
+	return json_string_value(json_object_get(program->object, name));
 }

@@ -322,8 +322,11 @@ const struct tree *expand_kind(struct reader *reader, const struct tree *map, co
 }
 
 /* Plugins from a file find themselves in their settings. */
-static void know_plugin(const struct plugin_value *value)
+static void know_plugin(struct plugin_value *value)
 {
+	if (value->plugin->variant) {
+		value->plugin = value->plugin->variant(value->settings);
+	}
 	if (value->plugin->self > 0) {
 		memcpy((char *)value->settings + value->plugin->self, &value->plugin, sizeof(value->plugin));
 	}

@@ -192,6 +192,8 @@ static void name_point(void *context, size_t point, struct text *out)
 	}
 }
 
+static const char *find_command_among(const struct plugin_list *list, size_t *i);
+
 /* Finds the command number *i of a plugin and of those in it. */
 static const char *find_command(const struct plugin_value *value, size_t *i)
 {
@@ -203,19 +205,31 @@ static const char *find_command(const struct plugin_value *value, size_t *i)
 			found = (*i)-- == 0 ? *(const char *const *)at : NULL;
 		} else if (param->kind == PARAM_PLUGIN) {
 			found = find_command(at, i);
+		} else if (param->kind == PARAM_PLUGINS) {
+			found = find_command_among(at, i);
 		}
+	}
+	return found;
+}
+
+static const char *find_command_among(const struct plugin_list *list, size_t *i)
+{
+	const char *found = NULL;
+	for (size_t k = 0; k < list->n && !found; k++) {
+		found = find_command(&list->values[k], i);
 	}
 	return found;
 }
 
 const char *scenario_command(const struct scenario *point, size_t i)
 {
-	const struct plugin_value *const starters[] = {&point->protocol, &point->workload, &point->predictor};
+	const struct plugin_value *const starters[] = {
+		&point->protocol, &point->workload, &point->predictor, &point->scorer, &point->aggregator, &point->rewards};
 	const char *found = NULL;
 	for (size_t k = 0; k < sizeof(starters) / sizeof(starters[0]) && !found; k++) {
 		found = find_command(starters[k], &i);
 	}
-	return found;
+	return found ? found : find_command_among(&point->attacks, &i);
 }
 
 static void add_programs(struct inputs *inputs, const struct scenario *point)

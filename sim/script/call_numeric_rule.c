@@ -242,6 +242,9 @@ static void try_with_memory(struct kept *rule, const struct script_request *done
 bool script_run(
 	const struct script_file *file, const void *settings, const struct script_request *request, char why[SCRIPT_WHY])
 {
+	if (file->ask != NULL) {
+		return file->ask(file, settings, request, why);
+	}
 	struct script *script = script_for(file, settings, why);
 	if (script == NULL) {
 		return false;
@@ -265,41 +268,67 @@ bool script_apply(const struct script_file *file, const void *settings, const ch
 	return script_run(file, settings, &request, why);
 }
 
-/* Arguments: the environment, the name. */
-static int count_parameters(lua_State *lua)
+struct signature {
+	const char *function;
+	int place;        /* of a parameter, from 1 */
+	int n_parameters; /* -1: there is no such function */
+	char name[40];    /* of that parameter */
+};
+
+/* Arguments: the environment, the signature. */
+static int read_signature(lua_State *lua)
 {
+	struct signature *signature = lua_touserdata(lua, 2);
 	lua_Debug function;
-	int n = -1;
-	if (lua_getfield(lua, 1, *(const char **)lua_touserdata(lua, 2)) == LUA_TFUNCTION) {
+	if (lua_getfield(lua, 1, signature->function) == LUA_TFUNCTION) {
+		const char *name = lua_getlocal(lua, NULL, signature->place);
+		snprintf(signature->name, sizeof(signature->name), "%s", name != NULL ? name : "");
 		lua_getinfo(lua, ">u", &function);
-		n = function.nparams;
+		signature->n_parameters = function.nparams;
 	}
-	lua_pushinteger(lua, n);
-	return 1;
+	return 0;
 }
 
-int script_n_parameters(const struct script_file *file, const char *function)
+static struct signature signature_of(const struct script_file *file, const char *function, int place)
 {
+	struct signature signature = {function, place, -1, ""};
 	char why[SCRIPT_WHY];
 	struct script *script = script_for(file, NULL, why);
 	if (script == NULL) {
-		return -1;
+		return signature;
 	}
 	script->quiet = true;
 	bool good = script_begin(script, why);
 	script->quiet = false;
-	if (!good) {
-		return -1;
+	if (good) {
+		lua_pushcfunction(script->lua, read_signature);
+		lua_insert(script->lua, -2);
+		lua_pushlightuserdata(script->lua, &signature);
+		script_call(script, 2, 0, why);
 	}
-	lua_pushcfunction(script->lua, count_parameters);
-	lua_insert(script->lua, -2);
-	lua_pushlightuserdata(script->lua, &function);
-	if (!script_call(script, 2, 1, why)) {
-		return -1;
+	return signature;
+}
+
+int script_n_parameters(const struct script_file *file, const char *function)
+{
+	return signature_of(file, function, 1).n_parameters;
+}
+
+bool script_takes_context(const struct script_file *file, const char *function, int place)
+{
+	static _Thread_local char last[2 * SCRIPT_WHY]; /* a command may read a script several times */
+	const struct signature signature = signature_of(file, function, place);
+	const bool takes = signature.n_parameters >= place;
+	char note[sizeof(last)];
+	snprintf(note, sizeof(note),
+		"%s: the parameter `%s` of `%s` gets the rule's context, but was nil before version 0.3: name it `context`, or "
+		"remove it",
+		file->name, signature.name, function);
+	if (takes && strcmp(signature.name, "context") != 0 && strcmp(signature.name, "_") != 0 && strcmp(note, last) != 0) {
+		notice_note("%s", note);
+		memcpy(last, note, strlen(note) + 1);
 	}
-	int n = (int)lua_tointeger(script->lua, -1);
-	lua_pop(script->lua, 1);
-	return n;
+	return takes;
 }
 
 const struct script_file *script_read_rule(const struct script_host *host, struct arena *arena, const char *path,

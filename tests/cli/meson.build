@@ -9,6 +9,7 @@ foreach name : [
   'eval',
   'explore',
   'external',
+  'external_rules',
   'flaws',
   'growth',
   'hints',

@@ -3,6 +3,7 @@
 #include "rows.h"
 
 #include "scripts/rule_script.h"
+#include "workloads/rule_program.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -66,7 +67,7 @@ static const struct plugin *from_file(
 	}
 	made->script = arena_new(arena, struct rule_script);
 	made->script->file = file;
-	if (script_n_parameters(file, "aggregate") >= CONTEXT_PARAMETER) {
+	if (script_takes_context(file, "aggregate", CONTEXT_PARAMETER)) {
 		made->aggregator.uses_context = true;
 		made->aggregator.plugin.finish = aggregator_finish_by_sender;
 	}
@@ -86,6 +87,50 @@ const struct aggregator aggregator_lua = {
 	.n_min = n_min_one,
 	.aggregate_rows = lua_rows,
 };
+
+/* --- A program in place of the script --- */
+
+struct external_settings {
+	struct lua_settings lua;
+	struct rule_program_settings rule;
+	bool context, by_stake;
+};
+
+static const struct param external_params[] = {
+	AGGREGATOR_PARAMS(NULL, "number of liars, which each question names"),
+	RULE_PROGRAM_PARAMS(struct external_settings),
+	{PARAM(BOOL, "context", struct external_settings, context), .fallback = "off",
+		.help = "on: each question has the context and the memory that a rule in Lua has"},
+	{PARAM(BOOL, "by_stake", struct external_settings, by_stake), .fallback = "off",
+		.help = "on: the rule weighs by stake, so that the default quorum waits for enough stake"},
+	PARAM_END,
+};
+
+static const struct rule_program program = RULE_PROGRAM(struct external_settings);
+static struct rule_script program_script = {.file = &program.file};
+static const struct plugin *external_variant(const void *settings);
+
+#define EXTERNAL(context_, finish_, facts_) \
+	{ \
+		{.plugin = {PLUGIN("external", external_params, struct external_settings), \
+			 .summary = "an aggregator of your own, which a program computes; needs --allow-external", \
+			 .finish = (finish_), .self = offsetof(struct lua_settings, self), .variant = external_variant, \
+			 .facts = "takes classes, reads scores, weighs by stake if by_stake = on" facts_}, \
+			.uses_faulty = true, \
+			.n_min = n_min_one, \
+			.aggregate_rows = lua_rows, \
+			.uses_context = (context_)}, \
+			&program_script \
+	}
+const struct lua_aggregator aggregator_external = EXTERNAL(false, aggregator_finish, "");
+static const struct lua_aggregator with_context = EXTERNAL(
+	true, aggregator_finish_by_sender, ", reads stakes, reads confidence, reads audits");
+
+static const struct plugin *external_variant(const void *settings)
+{
+	const struct external_settings *own = settings;
+	return own->context ? &with_context.aggregator.plugin : &aggregator_external.aggregator.plugin;
+}
 
 /* --- Shipped rules. Their parameters are repeated here, with ranges, so that no script is read unless it is used. --- */
 

@@ -5,6 +5,7 @@
 #include "treasury_params.h"
 
 #include "scripts/rule_script.h"
+#include "workloads/rule_program.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -141,9 +142,8 @@ static const struct plugin *from_file(
 	}
 	made->script = arena_new(arena, struct rule_script);
 	made->script->file = file;
-	const int n_parameters = script_n_parameters(file, "weights");
-	made->has_weights = n_parameters >= 0;
-	made->strategy.uses_context = n_parameters < 0 || n_parameters >= CONTEXT_PARAMETER;
+	made->has_weights = script_n_parameters(file, "weights") >= 0;
+	made->strategy.uses_context = !made->has_weights || script_takes_context(file, "weights", CONTEXT_PARAMETER);
 	/* Only `weights` with a context sees credits. In other scripts, `credit` is the author's own function. */
 	if (made->strategy.uses_context && script_n_parameters(file, "credit") >= 0) {
 		made->strategy.credit = lua_credit;
@@ -161,6 +161,50 @@ const struct reward_strategy strategy_lua = {
 	.uses_quality = true,
 	.share = lua_share,
 };
+
+/* --- A program in place of the script --- */
+
+struct external_settings {
+	struct lua_settings lua;
+	struct rule_program_settings rule;
+	int answers;
+};
+
+static const struct param external_params[] = {
+	TREASURY_PARAMS,
+	RULE_PROGRAM_PARAMS(struct external_settings),
+	{PARAM(CHOICE, "answers", struct external_settings, answers), .choices = "weights|credit|both",
+		.fallback = "weights",
+		.help =
+			"the questions that the program answers: the weights of a session's participants, or the credits of an item's reports"},
+	PARAM_END,
+};
+
+static const struct rule_program program = RULE_PROGRAM(struct external_settings);
+static struct rule_script program_script = {.file = &program.file};
+static const struct plugin *external_variant(const void *settings);
+
+#define EXTERNAL(has_weights_, credit_) \
+	{ \
+		{.plugin = {PLUGIN("external", external_params, struct external_settings), \
+			 .summary = "shares in proportion to weights that a program of your own computes; needs --allow-external", \
+			 .finish = strategy_finish, .self = offsetof(struct lua_settings, self), .variant = external_variant, \
+			 .facts = "reads stakes"}, \
+			.treasury = &app_treasury, \
+			.uses_quality = true, \
+			.share = lua_share, \
+			.uses_context = true, \
+			.credit = (credit_)}, \
+			&program_script, (has_weights_) \
+	}
+const struct lua_strategy strategy_external = EXTERNAL(true, NULL);
+
+static const struct plugin *external_variant(const void *settings)
+{
+	static const struct lua_strategy with_credit = EXTERNAL(false, lua_credit), with_both = EXTERNAL(true, lua_credit);
+	static const struct lua_strategy *const variants[] = {&strategy_external, &with_credit, &with_both};
+	return &variants[((const struct external_settings *)settings)->answers]->strategy.plugin;
+}
 
 /* --- Shipped rules. Their parameters are repeated here, with ranges, so that no script is read unless it is used. --- */
 

@@ -170,7 +170,7 @@ STRATEGY(
 STRATEGY(hybrid, true, "hybrid", "70 % in proportion to scores, 20 % to quality, 10 % to reliability");
 
 extern const struct reward_strategy strategy_lua;
-extern const struct lua_strategy strategy_yuma, strategy_peer_prediction;
+extern const struct lua_strategy strategy_yuma, strategy_peer_prediction, strategy_external;
 
 const struct plugin *const builtin_rewards[] = {
 	&strategy_proportional.plugin,
@@ -180,5 +180,6 @@ const struct plugin *const builtin_rewards[] = {
 	&strategy_lua.plugin,
 	&strategy_yuma.strategy.plugin,
 	&strategy_peer_prediction.strategy.plugin,
+	&strategy_external.strategy.plugin,
 	NULL,
 };

@@ -1,8 +1,10 @@
 #include "workloads/builtin.h"
 
 #include "scorers.h"
+#include "scripts/rule_script.h"
 
 extern const struct scorer scorer_none, scorer_reputation, scorer_combined, scorer_latency, scorer_forest, scorer_lua;
+extern const struct lua_scorer scorer_external;
 
 const struct plugin *const builtin_scorers[] = {
 	&scorer_none.plugin,
@@ -12,5 +14,6 @@ const struct plugin *const builtin_scorers[] = {
 	&scorer_latency.plugin,
 	&scorer_forest.plugin,
 	&scorer_lua.plugin,
+	&scorer_external.scorer.plugin,
 	NULL,
 };

@@ -3,6 +3,7 @@
 
 #include "scripts/rule_script.h"
 #include "sim/real.h"
+#include "workloads/rule_program.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -16,11 +17,6 @@ struct lua_settings {
 #define CONTEXT_PARAMETER 3
 
 extern const struct scorer scorer_lua;
-
-struct lua_scorer {
-	struct scorer scorer;
-	const struct script_file *file;
-};
 
 /* Gives the script the finite predictions alone. */
 static void lua_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
@@ -75,7 +71,7 @@ static const struct plugin *from_file(
 	made->scorer = scorer_lua;
 	made->scorer.plugin = *base;
 	bool good = script_complete(&rule_host, &made->scorer.plugin, &made->file, arena, path, "score", why);
-	made->scorer.uses_context = good && script_n_parameters(made->file, "score") >= CONTEXT_PARAMETER;
+	made->scorer.uses_context = good && script_takes_context(made->file, "score", CONTEXT_PARAMETER);
 	return good ? &made->scorer.plugin : NULL;
 }
 
@@ -90,3 +86,41 @@ const struct scorer scorer_lua = {
 		.from_file = from_file, .self = offsetof(struct lua_settings, self)},
 	.score = lua_score,
 };
+
+/* --- A program in place of the script --- */
+
+struct external_settings {
+	struct lua_settings lua;
+	struct rule_program_settings rule;
+	bool context;
+};
+
+static const struct param external_params[] = {
+	THRESHOLD_PARAM("the program returns the scores"),
+	RULE_PROGRAM_PARAMS(struct external_settings),
+	{PARAM(BOOL, "context", struct external_settings, context), .fallback = "off",
+		.help = "on: each question has the context and the memory that a rule in Lua has"},
+	PARAM_END,
+};
+
+static const struct rule_program program = RULE_PROGRAM(struct external_settings);
+static const struct plugin *external_variant(const void *settings);
+
+#define EXTERNAL(context_, facts_) \
+	{ \
+		{.plugin = {PLUGIN("external", external_params, struct external_settings), \
+			 .summary = "a scorer of your own, which a program computes; needs --allow-external", \
+			 .self = offsetof(struct lua_settings, self), .variant = external_variant, \
+			 .facts = "reads confidence" facts_}, \
+			.score = lua_score, \
+			.uses_context = (context_)}, \
+			&program.file \
+	}
+const struct lua_scorer scorer_external = EXTERNAL(false, "");
+static const struct lua_scorer with_context = EXTERNAL(true, ", reads stakes, reads audits");
+
+static const struct plugin *external_variant(const void *settings)
+{
+	const struct external_settings *own = settings;
+	return own->context ? &with_context.scorer.plugin : &scorer_external.scorer.plugin;
+}

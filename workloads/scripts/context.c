@@ -10,13 +10,6 @@
 
 #define ROLE_SHIFT 56 /* in the entity of a random stream; the built-in scorers have the role 0 */
 
-struct call {
-	const struct script_file *file;
-	struct rule_context *context;
-	const struct rows *reports;
-	enum rule_role role;
-};
-
 static uint32_t sender_of(const struct rows *reports, uint32_t i)
 {
 	return reports->senders == NULL ? i : reports->senders[i];
@@ -34,28 +27,38 @@ static void set_integer(lua_State *lua, const char *name, uint64_t integer)
 	lua_setfield(lua, -2, name);
 }
 
-static void push_report(lua_State *lua, const struct call *call, uint32_t i)
+struct rule_report rule_report_of(const struct rule_call *call, uint32_t i)
 {
 	const struct rule_context *context = call->context;
-	const struct rows *reports = call->reports;
-	const uint32_t sender = sender_of(reports, i);
+	const double *confidence = call->reports->confidence;
+	const uint32_t sender = sender_of(call->reports, i);
+	struct rule_report report = {.sender = sender,
+		.stake = stake_of(&context->stakes, sender),
+		.age_s = context->age_s,
+		.sd = confidence != NULL && confidence[i] > 0 ? confidence[i] : (double)NAN,
+		.is_accepted = call->role != ROLE_CREDIT || context->accepted == NULL || context->accepted[i]};
+	if (context->earlier_s != NULL && sender < context->stakes.n_validators) {
+		report.age_s += context->earlier_s[sender];
+	}
+	return report;
+}
+
+static void push_report(lua_State *lua, const struct rule_call *call, uint32_t i)
+{
+	const struct rule_report report = rule_report_of(call, i);
 	lua_createtable(lua, 0, 6);
-	set_integer(lua, "sender", sender);
-	set_number(lua, "stake", stake_of(&context->stakes, sender));
+	set_integer(lua, "sender", report.sender);
+	set_number(lua, "stake", report.stake);
 	if (call->role == ROLE_WEIGHTS) {
-		set_number(lua, "credit", reports->values[i]);
+		set_number(lua, "credit", call->reports->values[i]);
 		return;
 	}
-	double age_s = context->age_s;
-	if (context->earlier_s != NULL && sender < context->stakes.n_validators) {
-		age_s += context->earlier_s[sender];
-	}
-	set_number(lua, "age", age_s);
-	if (reports->confidence != NULL && reports->confidence[i] > 0) {
-		set_number(lua, "sd", reports->confidence[i]);
+	set_number(lua, "age", report.age_s);
+	if (!isnan(report.sd)) {
+		set_number(lua, "sd", report.sd);
 	}
 	if (call->role == ROLE_CREDIT) {
-		lua_pushboolean(lua, context->accepted == NULL || context->accepted[i]);
+		lua_pushboolean(lua, report.is_accepted);
 		lua_setfield(lua, -2, "accepted");
 	}
 }
@@ -106,7 +109,7 @@ static void set_rejected(lua_State *lua, const struct rule_context *context)
 
 static void push_context(lua_State *lua, void *data)
 {
-	const struct call *call = data;
+	const struct rule_call *call = data;
 	const struct rule_context *context = call->context;
 	lua_createtable(lua, 0, 12);
 	set_integer(lua, "item", context->item);
@@ -154,7 +157,7 @@ static double entry(lua_State *lua, uint32_t i)
 	return number;
 }
 
-static void take_interval(lua_State *lua, const struct call *call)
+static void take_interval(lua_State *lua, const struct rule_call *call)
 {
 	struct rule_context *context = call->context;
 	context->has_interval = push_field(lua, "interval");
@@ -173,7 +176,7 @@ static void take_interval(lua_State *lua, const struct call *call)
 	lua_pop(lua, 1);
 }
 
-static void take_weights(lua_State *lua, const struct call *call)
+static void take_weights(lua_State *lua, const struct rule_call *call)
 {
 	struct rule_context *context = call->context;
 	context->has_weights = push_field(lua, "weights");
@@ -192,7 +195,7 @@ static void take_weights(lua_State *lua, const struct call *call)
 
 static void take_context(lua_State *lua, void *data)
 {
-	const struct call *call = data;
+	const struct rule_call *call = data;
 	struct rule_context *context = call->context;
 	if (call->role == ROLE_AGGREGATOR) {
 		take_interval(lua, call);
@@ -209,7 +212,7 @@ bool rule_call(const struct script_file *file, const void *settings, const struc
 	enum rule_role role, const struct rows *reports, char why[SCRIPT_WHY])
 {
 	struct rule_context empty = {.item = reports->round, .seed = reports->seed, .stakes = reports->stakes};
-	struct call call = {file, reports->context == NULL ? &empty : reports->context, reports, role};
+	struct rule_call call = {file, reports->context == NULL ? &empty : reports->context, reports, role};
 	struct random_stream random = random_stream_make(
 		call.context->seed, RANDOM_SCORER, ((uint64_t)role + 1) << ROLE_SHIFT | call.context->item);
 	struct script_request whole = *request;

@@ -16,6 +16,11 @@ struct lua_aggregator {
 	struct rule_script *script;
 };
 
+struct lua_scorer {
+	struct scorer scorer;
+	const struct script_file *file;
+};
+
 struct lua_strategy {
 	struct reward_strategy strategy;
 	struct rule_script *script;
@@ -27,6 +32,23 @@ const struct script_file *rule_script_file(struct rule_script *script, const str
 
 /* Each kind of call has random numbers of its own. */
 enum rule_role { ROLE_SCORER, ROLE_AGGREGATOR, ROLE_CREDIT, ROLE_WEIGHTS };
+
+/* The data of the further argument that rule_call passes. */
+struct rule_call {
+	const struct script_file *file;
+	struct rule_context *context;
+	const struct rows *reports;
+	enum rule_role role;
+};
+
+/* An entry of `context.reports`. */
+struct rule_report {
+	uint32_t sender;
+	double stake, age_s;
+	double sd; /* NaN: none is claimed */
+	bool is_accepted;
+};
+struct rule_report rule_report_of(const struct rule_call *call, uint32_t i);
 
 /* Calls a function like script_run, with the context as its further argument. `reports` describes the entries of
  * `context.reports`; with dims 0, they have no value. Without a context, the rule gets an empty one. */

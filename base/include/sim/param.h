@@ -177,6 +177,8 @@ struct plugin {
 	/* What it needs from other parts, what it offers them, and how it behaves: "needs vectors, depends on units if bin > 0".
 	 * `synod list facts` shows the phrases. NULL: none. */
 	const char *facts;
+	/* Returns the plugin that serves these settings, which has the same name and parameters. NULL: it is always this one. */
+	const struct plugin *(*variant)(const void *settings);
 };
 
 /* The beginning of a plugin: {PLUGIN("fang", params, struct attack_fang), .summary = "..."} */

@@ -31,6 +31,7 @@
 struct lua_State;
 struct script;
 struct script_host;
+struct script_request;
 
 /* A file that a script has loaded with `require`. */
 struct script_library {
@@ -52,6 +53,9 @@ struct script_file {
 	const char *text;
 	const struct script_library *libraries;
 	const char *facts; /* the plugin's, and those that the script has given to `declare` (base/facts.h); NULL: none */
+	/* For a rule that a program computes: takes the place of script_run. NULL: the file has code. */
+	bool (*ask)(const struct script_file *file, const void *settings, const struct script_request *request,
+		char why[SCRIPT_WHY]);
 };
 
 /* Reads a file, and runs it once to learn its parameters. They are added to those of `plugin`, whose settings become the
@@ -134,6 +138,10 @@ void script_push_value(struct lua_State *lua, const struct script_value *value);
 
 /* The number of parameters that a function of a rule's script names; -1: there is no such function. */
 int script_n_parameters(const struct script_file *file, const char *function);
+
+/* Does the function name the parameter at `place`, from 1, which gets the context? Before version 0.3 that parameter was nil,
+ * so it gets a note if its name suggests another meaning. */
+bool script_takes_context(const struct script_file *file, const char *function, int place);
 
 /* A table of plain values as bytes, at most SCRIPT_MEMORY_MAX of them. Without bytes, it is empty. */
 struct script_memory {

@@ -1,4 +1,4 @@
-/* A program of the user that answers the questions of one run: a predictor, or a model for training.
+/* A program of the user that answers the questions of one run: a predictor, a model for training, or a rule.
  *
  * A question is a line with a JSON object, and so is its answer:
  *
@@ -27,20 +27,21 @@ struct program_settings {
 };
 
 /* Parameters of a plugin with a `struct program_settings program`. */
-#define PROGRAM_PARAMS(type) \
-	{PARAM(STRING, "command", type, program.command), .flags = PARAM_REQUIRED | PARAM_COMMAND, \
+#define PROGRAM_PARAMS(type) PROGRAM_PARAMS_AT(type, program)
+#define PROGRAM_PARAMS_AT(type, member) \
+	{PARAM(STRING, "command", type, member.command), .flags = PARAM_REQUIRED | PARAM_COMMAND, \
 		.help = "shell command that starts the program, in the working directory of synod: `python3 mine.py`"}, \
-		{PARAM(DURATION, "patience", type, program.patience_ns), RANGE((double)SIM_MS, 1e12), .fallback = "60 s", \
+		{PARAM(DURATION, "patience", type, member.patience_ns), RANGE((double)SIM_MS, 1e12), .fallback = "60 s", \
 			.unit = "s", .help = "real time that the program may take for an answer"}, \
-		{PARAM(BOOL, "log", type, program.log), .fallback = "off", \
+		{PARAM(BOOL, "log", type, member.log), .fallback = "off", \
 			.help = "print what the program writes to standard error"}, \
 	{ \
-		PARAM(BOOL, "keep", type, program.keep), .fallback = "off", \
-												 .help = "store the answers in the result file, so that `verify` " \
-														 "needs no program; off: store only their digests" \
+		PARAM(BOOL, "keep", type, member.keep), .fallback = "off", \
+												.help = "store the answers in the result file, so that `verify` " \
+														"needs no program; off: store only their digests" \
 	}
 
-/* What the laboratory does for a program. */
+/* What the laboratory does for a program. It is zeroed outside a run. */
 struct program_host {
 	void *context;
 	void (*failed)(void *context, const char *why);
@@ -50,6 +51,7 @@ struct program_host {
 	/* Finds the answer that an earlier run has kept. False, with a sentence: there is none. NULL: a program answers. */
 	bool (*find)(void *context, int64_t number, uint64_t asked, struct process_message *answer, char why[PROCESS_WHY]);
 	void (*remark)(void *context, const char *text); /* a note for the user */
+	int64_t *n_questions;                            /* that all programs of the run have answered */
 };
 
 /* The process starts at the first question. */
@@ -59,6 +61,9 @@ void program_destroy(struct program *program);
 
 /* To be called before the first question. `fields` are those that answers may have, as "y, sd". Others get a note. */
 void program_use(struct program *program, const struct program_settings *settings, const char *fields);
+/* Makes it the program of a rule, whose answers depend on their questions alone. A repeated question gets the earlier answer.
+ * The process belongs to the caller, and may have served earlier runs. `binary` fixes the form of the questions' numbers. */
+void program_serve_rule(struct program *program, struct process *process, bool binary);
 /* NULL: the program has not failed. */
 const char *program_failure(const struct program *program);
 
@@ -75,6 +80,8 @@ size_t program_count(const struct program *program, const char *name);
 bool program_read(struct program *program, const char *name, double *out, size_t n);
 /* Reads a single number; NaN: the answer has none. */
 double program_number(const struct program *program, const char *name);
+/* Reads a text, which is valid until the next answer; NULL: the answer has none. */
+const char *program_text(const struct program *program, const char *name);
 /* The answer cannot be used: ends the run with this sentence. Returns false. */
 bool program_refuse(struct program *program, const char *format, ...) __attribute__((format(printf, 2, 3)));
 

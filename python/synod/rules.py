@@ -1,0 +1,85 @@
+"""Python functions as aggregators, scorers, lies and reward rules.
+
+`rule` packs a function for a scenario. `python3 -m synod.serve_rule` unpacks it, and answers the questions that
+docs/external-rules.md describes.
+"""
+from __future__ import annotations
+
+import functools
+import inspect
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any
+
+from .models import pickled
+
+# What a function may ask for after its first parameter, by the key of the scenario that it stands under.
+OFFERED = {"aggregator": ("faulty", "scores", "stakes", "rng", "context"),
+           "scorer": ("sd", "stakes", "rng", "context"),
+           "attacks": ("own", "rng"),
+           "rewards": ("stakes", "rng", "context")}
+
+
+@dataclass(frozen=True)
+class Rule:
+    """A value for a scenario's `aggregator`, `scorer` or `rewards`, or an entry of its `attacks`."""
+
+    function: Callable[..., Any] | None
+    credit: Callable[..., Any] | None = None
+    keys: dict[str, Any] = field(default_factory=dict)
+
+
+def rule(function: Callable[..., Any] | None = None, *, credit: Callable[..., Any] | None = None, **keys: Any) -> Rule:
+    """Gives a function further keys of the kind `external`, such as `count` for a lie, `threshold`, `name` or `keep`.
+
+    Without such keys, the function itself can stand in the scenario. A reward rule has a `function` that weighs the
+    participants of a session, or a function `credit` that judges the reports of each item, or both.
+    """
+    if not all(callable(one) for one in (function, credit) if one is not None) or (function or credit) is None:
+        raise TypeError("synod.rule needs a function, such as `def midrange(reports): ...`")
+    return Rule(function, credit, keys)
+
+
+def name_of(function: Callable[..., Any]) -> str:
+    """The name in tables and figures: `midrange`, or `trimmed(cut=2)` for a `functools.partial`."""
+    if isinstance(function, functools.partial):
+        given = [*map(repr, function.args), *(f"{key}={value!r}" for key, value in function.keywords.items())]
+        return f"{name_of(function.func)}({', '.join(given)})"
+    return str(getattr(function, "__name__", type(function).__name__)).strip("<>")
+
+
+def wanted(function: Callable[..., Any], role: str) -> list[str]:
+    """The parameters after the first one that synod fills. It leaves those with other names their defaults."""
+    try:
+        parameters = list(inspect.signature(function).parameters.values())
+    except ValueError:  # a built-in function, such as `max`
+        return []
+    named = [one for one in parameters if one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD)]
+    if not parameters or parameters[0].kind in (parameters[0].KEYWORD_ONLY, parameters[0].VAR_KEYWORD):
+        raise TypeError(f"the rule `{name_of(function)}` needs a first parameter, which gets the reports")
+    fixed = function.keywords if isinstance(function, functools.partial) else {}
+    further = [one for one in named if one is not parameters[0] and one.name not in fixed]
+    for one in further:
+        if one.name not in OFFERED[role] and one.default is one.empty:
+            raise TypeError(f"synod has no value for the parameter `{one.name}` of `{name_of(function)}`. Under "
+                            f"`{role}`, a function may name these after its first parameter: {', '.join(OFFERED[role])}."
+                            " Give other parameters a default, or set them with functools.partial")
+    return [one.name for one in further if one.name in OFFERED[role]]
+
+
+def packed(value: Rule, role: str) -> tuple[bytes, dict[str, Any]]:
+    """The content of the server's file, and the keys of the rule without its `command`."""
+    if value.credit is not None and role != "rewards":
+        raise TypeError("only a reward rule has a function `credit`")
+    types = {"aggregator": "aggregate", "scorer": "score", "attacks": "lie", "rewards": "weights"}
+    given = {types[role]: value.function, "credit": value.credit}
+    functions = {type_: (function, wanted(function, role)) for type_, function in given.items() if function is not None}
+    names = {name for _, parameters in functions.values() for name in parameters}
+    keys: dict[str, Any] = {"name": name_of(next(iter(functions.values()))[0]), "binary": True}
+    if role == "rewards":
+        keys["answers"] = "both" if len(functions) == 2 else next(iter(functions))
+    elif role != "attacks" and names & {"stakes", "rng", "context"}:
+        keys["context"] = True
+    if role == "aggregator" and "stakes" in names:
+        keys["by_stake"] = True
+    return pickled(functions), {**keys, **value.keys}

@@ -1,0 +1,303 @@
+#include "workloads/rule_program.h"
+
+#include "base/memory.h"
+#include "rule_script.h"
+#include "sim/real.h"
+
+#include <math.h>
+#include <pthread.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* A process that serves one command in all runs of a thread. */
+struct server {
+	struct server *next;
+	char *command;
+	struct process process;
+	struct program *program; /* of the present run; NULL: it has not asked yet */
+};
+
+static _Thread_local struct {
+	struct server *servers;
+	struct program_host host;
+} thread;
+
+/* The names of the arguments of each function, in the order of the plugins for Lua. */
+static const struct {
+	const char *function, *type, *arguments[3];
+} questions[] = {
+	{"aggregate", "aggregate", {"reports", "faulty", "scores"}},
+	{"score", "score", {"reports", "sd"}},
+	{"lie_vectors", "lie", {"honest", "own"}},
+	{"credit", "credit", {"reports"}},
+	{"weights", "weights", {"participants"}},
+};
+
+/* --- Processes --- */
+
+static pthread_key_t at_end;
+
+static void end_servers(void *first)
+{
+	for (struct server *server = first, *next; server != NULL; server = next) {
+		next = server->next;
+		program_destroy(server->program);
+		process_end(&server->process);
+		free(server->command);
+		free(server);
+	}
+}
+
+static void make_key(void)
+{
+	pthread_key_create(&at_end, end_servers);
+}
+
+static struct program *program_for(const struct rule_program_settings *settings)
+{
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	struct server *server = thread.servers;
+	while (server != NULL && strcmp(server->command, settings->program.command) != 0) {
+		server = server->next;
+	}
+	if (server == NULL) {
+		server = memory_zeroed(1, sizeof(*server));
+		*server = (struct server){.next = thread.servers, .command = memory_copy_text(settings->program.command)};
+		thread.servers = server;
+		pthread_once(&once, make_key);
+		pthread_setspecific(at_end, server);
+	}
+	if (server->program == NULL) {
+		server->program = program_create(&thread.host);
+		program_serve_rule(server->program, &server->process, settings->binary);
+	}
+	program_use(server->program, &settings->program, "result, interval, weights, memory");
+	return server->program;
+}
+
+void rule_programs_begin(const struct program_host *host)
+{
+	rule_programs_end();
+	thread.host = *host;
+}
+
+void rule_programs_end(void)
+{
+	for (struct server *server = thread.servers; server != NULL; server = server->next) {
+		program_destroy(server->program);
+		server->program = NULL;
+	}
+	thread.host = (struct program_host){0};
+}
+
+/* --- Questions --- */
+
+static void write_list(struct json *question, const char *name, const double *numbers, size_t n)
+{
+	json_begin(question, name, '[');
+	for (size_t i = 0; i < n; i++) {
+		json_number(question, NULL, numbers[i]);
+	}
+	json_end(question, ']');
+}
+
+/* Rows of single numbers are written as a plain list. */
+static void write_argument(
+	struct program *program, struct json *question, const char *name, const struct script_value *value, bool binary)
+{
+	const bool has_rows = value->n_rows > 0 && value->n > 1;
+	const size_t n = (size_t)value->n * (value->n_rows > 0 ? value->n_rows : 1);
+	if (value->is_nil) {
+		return;
+	}
+	if (value->numbers == NULL) {
+		json_number(question, name, value->number);
+	} else if (binary) {
+		write_list(question, "shape", (double[]){has_rows ? value->n_rows : (double)n, value->n}, 1 + has_rows);
+		program_write(program, name, value->numbers, n);
+	} else if (has_rows) {
+		json_begin(question, name, '[');
+		for (uint32_t i = 0; i < value->n_rows; i++) {
+			write_list(question, NULL, value->numbers + (size_t)i * value->n, value->n);
+		}
+		json_end(question, ']');
+	} else {
+		write_list(question, name, value->numbers, n);
+	}
+}
+
+static void write_reports(struct json *question, const struct rule_call *call)
+{
+	json_begin(question, "reports", '[');
+	for (uint32_t i = 0; i < call->reports->n; i++) {
+		const struct rule_report report = rule_report_of(call, i);
+		json_begin(question, NULL, '{');
+		json_numbers(question, {"sender", report.sender}, {"stake", report.stake});
+		if (call->role == ROLE_WEIGHTS) {
+			json_number(question, "credit", call->reports->values[i]);
+		} else {
+			json_numbers(question, {"age", report.age_s}, {"sd", report.sd});
+		}
+		if (call->role == ROLE_CREDIT) {
+			json_formatted(question, "accepted", report.is_accepted ? "true" : "false");
+		}
+		json_end(question, '}');
+	}
+	json_end(question, ']');
+}
+
+static void write_audits(struct json *question, const struct rule_context *context)
+{
+	assert(context->n_told <= truths_count(context->truths));
+	const size_t n = truths_count(context->truths) - context->n_told;
+	struct known_truth *audits = memory_zeroed(n + 1, sizeof(*audits));
+	for (const struct known_truth *at = context->truths; truths_count(at) > context->n_told; at = at->before) {
+		audits[at->number - context->n_told - 1] = *at;
+	}
+	json_begin(question, "audits", '[');
+	for (size_t i = 0; i < n; i++) {
+		json_begin(question, NULL, '{');
+		json_numbers(question, {"item", (double)audits[i].item}, {"truth", audits[i].truth});
+		json_end(question, '}');
+	}
+	json_end(question, ']');
+	free(audits);
+}
+
+/* The memory of a program is a text, with its 0. */
+static void write_context(struct json *question, const struct rule_call *call)
+{
+	const struct rule_context *context = call->context;
+	json_begin(question, "context", '{');
+	json_numbers(question, {"item", (double)context->item}, {"time", context->time_s});
+	json_formatted(question, "classes", context->classes ? "true" : "false");
+	write_reports(question, call);
+	write_audits(question, context);
+	if (context->decision != NULL && call->reports->dims > 1) {
+		write_list(question, "decision", context->decision, call->reports->dims);
+	} else if (context->decision != NULL) {
+		json_number(question, "decision", *context->decision);
+	}
+	json_text(question, "memory", context->memory.n > 0 ? (const char *)context->memory.bytes : "");
+	json_end(question, '}');
+}
+
+/* --- Answers --- */
+
+static bool read_result(struct program *program, const struct script_request *request)
+{
+	const size_t n = (size_t)request->n_out * (request->n_out_rows > 0 ? request->n_out_rows : 1);
+	if (!program_has(program, "result") && program_count(program, "result") == 0) {
+		for (size_t i = 0; i < n; i++) {
+			request->out[i] = real_nan();
+		}
+		return request->may_decline ||
+			program_refuse(
+				program, "the program's answer has no `result`; only an aggregator with a context may decline");
+	}
+	if (n == 1 && !isnan(program_number(program, "result"))) {
+		request->out[0] = program_number(program, "result");
+	} else if (!program_read(program, "result", request->out, n)) {
+		return false;
+	}
+	for (size_t i = 0; i < n; i++) {
+		if (!isfinite(request->out[i])) {
+			return program_refuse(
+				program, "the program's result must be finite, but its number %zu is %g", i + 1, request->out[i]);
+		}
+	}
+	return true;
+}
+
+static bool read_interval(struct program *program, const struct rule_call *call)
+{
+	double *interval = call->context->interval;
+	call->context->has_interval = program_has(program, "interval");
+	if (!call->context->has_interval) {
+		return true;
+	}
+	if (call->reports->dims > 1) {
+		return program_refuse(program, "an `interval` is for single numbers, but the reports are vectors");
+	}
+	return program_read(program, "interval", interval, 2) &&
+		((interval[0] <= interval[1] && isfinite(interval[1] - interval[0])) ||
+			program_refuse(program, "the program's `interval` must be two finite numbers in ascending order"));
+}
+
+static bool read_weights(struct program *program, const struct rule_call *call)
+{
+	struct rule_context *context = call->context;
+	context->has_weights = program_has(program, "weights");
+	if (!context->has_weights) {
+		return true;
+	}
+	double *weights = memory_zeroed(call->reports->n, sizeof(*weights));
+	bool good = program_read(program, "weights", weights, call->reports->n);
+	for (uint32_t i = 0; i < call->reports->n && good; i++) {
+		good = isfinite(weights[i]) || program_refuse(program, "the program's `weights` must be finite numbers");
+		if (context->weights != NULL) {
+			context->weights[rule_report_of(call, i).sender] = weights[i];
+		}
+	}
+	free(weights);
+	return good;
+}
+
+/* An answer without a memory leaves it as it is. */
+static bool read_memory(struct program *program, struct rule_context *context)
+{
+	const char *text = program_text(program, "memory");
+	struct script_memory_room *room = context->room;
+	if (text == NULL) {
+		context->memory_after = context->memory;
+		return !program_has(program, "memory") || program_refuse(program, "the program's `memory` must be a text");
+	}
+	const size_t n = strlen(text) + 1;
+	if (n > SCRIPT_MEMORY_MAX) {
+		return program_refuse(
+			program, "the rule's memory has grown beyond %zu MiB: remove old entries from it", SCRIPT_MEMORY_MAX >> 20);
+	}
+	if (room != NULL) {
+		room->bytes = arena_grow(room->arena, room->bytes, 1, 0, n, &room->capacity);
+		context->memory_after = (struct script_memory){memcpy(room->bytes, text, n), n};
+	}
+	return true;
+}
+
+static bool read_context(struct program *program, const struct rule_call *call)
+{
+	call->context->called = true;
+	return (call->role != ROLE_AGGREGATOR || (read_interval(program, call) && read_weights(program, call))) &&
+		read_memory(program, call->context);
+}
+
+bool rule_program_ask(
+	const struct script_file *file, const void *settings, const struct script_request *request, char why[SCRIPT_WHY])
+{
+	const struct rule_program_settings *own =
+		(const void *)((const char *)settings + ((const struct rule_program *)file)->offset);
+	const struct rule_call *call = request->further == NULL ? NULL : request->further->data;
+	struct program *program = program_for(own);
+	size_t kind = 0;
+	while (strcmp(questions[kind].function, request->function) != 0) {
+		kind++;
+		assert(kind < sizeof(questions) / sizeof(questions[0]));
+	}
+	struct json *question = program_question(program, questions[kind].type);
+	for (unsigned i = 0; i < request->n_arguments; i++) {
+		assert(questions[kind].arguments[i] != NULL);
+		write_argument(program, question, questions[kind].arguments[i], &request->arguments[i], own->binary && i == 0);
+	}
+	if (request->random != NULL) {
+		json_number(question, "seed", floor(random_unit(request->random) * 0x1p32));
+	}
+	if (call != NULL) {
+		write_context(question, call);
+	}
+	bool good = program_answers(program) && read_result(program, request) &&
+		(call == NULL || read_context(program, call));
+	if (!good) {
+		snprintf(why, SCRIPT_WHY, "%s", program_failure(program));
+	}
+	return good;
+}
