@@ -5,7 +5,9 @@ import('python').find_installation().install_sources(
   'synod/program.py',
   'synod/py.typed',
   'synod/result.py',
+  'synod/rules.py',
   'synod/scenario.py',
   'synod/serve.py',
+  'synod/serve_rule.py',
   pure: false, # a wheel also contains the program
   subdir: 'synod')

@@ -9,8 +9,9 @@ from .commands import Search, Trace, aggregate, call, explore, open, run, trace
 from .models import predictor, torch_model
 from .program import Error, Note
 from .result import Figure, Result, Statistics
+from .rules import rule
 
 __all__ = [
     "Error", "Figure", "Note", "Result", "Search", "Statistics", "Trace",
-    "aggregate", "call", "explore", "open", "predictor", "run", "torch_model", "trace",
+    "aggregate", "call", "explore", "open", "predictor", "rule", "run", "torch_model", "trace",
 ]

@@ -1,17 +1,16 @@
 """Python functions as aggregators, scorers, lies and reward rules.
 
-`rule` packs a function for a scenario. `python3 -m synod.serve_rule` unpacks it, and answers the questions that
-docs/external-rules.md describes.
+`with_rules` packs the functions of a scenario as models.py packs an estimator. serve_rule.py answers with them.
 """
 from __future__ import annotations
 
 import functools
 import inspect
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from .models import pickled
+from .models import Model, pickled
 
 # What a function may ask for after its first parameter, by the key of the scenario that it stands under.
 OFFERED = {"aggregator": ("faulty", "scores", "stakes", "rng", "context"),
@@ -62,24 +61,45 @@ def wanted(function: Callable[..., Any], role: str) -> list[str]:
     for one in further:
         if one.name not in OFFERED[role] and one.default is one.empty:
             raise TypeError(f"synod has no value for the parameter `{one.name}` of `{name_of(function)}`. Under "
-                            f"`{role}`, a function may name these after its first parameter: {', '.join(OFFERED[role])}."
+                            f"`{role}`, a function may name these further parameters: {', '.join(OFFERED[role])}."
                             " Give other parameters a default, or set them with functools.partial")
     return [one.name for one in further if one.name in OFFERED[role]]
 
 
-def packed(value: Rule, role: str) -> tuple[bytes, dict[str, Any]]:
-    """The content of the server's file, and the keys of the rule without its `command`."""
+def packed(value: Rule, role: str) -> Model:
     if value.credit is not None and role != "rewards":
         raise TypeError("only a reward rule has a function `credit`")
     types = {"aggregator": "aggregate", "scorer": "score", "attacks": "lie", "rewards": "weights"}
     given = {types[role]: value.function, "credit": value.credit}
     functions = {type_: (function, wanted(function, role)) for type_, function in given.items() if function is not None}
     names = {name for _, parameters in functions.values() for name in parameters}
-    keys: dict[str, Any] = {"name": name_of(next(iter(functions.values()))[0]), "binary": True}
+    keys: dict[str, Any] = {"binary": True}
     if role == "rewards":
         keys["answers"] = "both" if len(functions) == 2 else next(iter(functions))
     elif role != "attacks" and names & {"stakes", "rng", "context"}:
         keys["context"] = True
     if role == "aggregator" and "stakes" in names:
         keys["by_stake"] = True
-    return pickled(functions), {**keys, **value.keys}
+    keys.update(value.keys)
+    name = keys.pop("name", name_of(next(iter(functions.values()))[0]))
+    return Model(name, pickled({"rules": functions}), keys)
+
+
+def is_function(value: Any) -> bool:
+    return callable(value) and not isinstance(value, type) and not hasattr(value, "fit")
+
+
+def with_rules(value: Any, role: str = "") -> Any:
+    """A scenario, or a part of it, with its functions packed. `role` is the key of the scenario that leads to it."""
+    if isinstance(value, Mapping) and role and is_function(value.get("kind")):
+        value = Rule(value["kind"], None, {key: entry for key, entry in value.items() if key != "kind"})
+    if isinstance(value, Mapping):
+        roles = {key: role or str(key).split(".")[0] for key in value}
+        return {key: with_rules(entry, roles[key] if roles[key] in OFFERED else "") for key, entry in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [with_rules(entry, role) for entry in value]
+    if isinstance(value, Rule) or (role and is_function(value)):
+        if not role:
+            raise TypeError(f"a rule must stand under one of these keys: {', '.join(OFFERED)}")
+        return packed(value if isinstance(value, Rule) else Rule(value), role)
+    return value

@@ -6,6 +6,7 @@ import hashlib
 import json
 import math
 import os
+import re
 import shlex
 import sys
 from collections.abc import Container, Iterable, Mapping
@@ -13,6 +14,7 @@ from typing import Any, Union
 
 from .models import Model, predictor
 from .program import scratch, scratch_name
+from .rules import with_rules
 
 Scenario = Union[Mapping[str, Any], str, "os.PathLike[str]"]
 
@@ -57,7 +59,7 @@ class Writer:
         self.commands: list[str] = []  # those that start the models; the package permits no others
 
     def file(self, stem: str, ending: str, content: bytes) -> str:
-        folder = self.folder or scratch()
+        folder, stem = self.folder or scratch(), re.sub(r"\W+", "-", stem, flags=re.ASCII).strip("-")[:40]
         path = os.path.join(folder, f"{stem}-{hashlib.sha256(content).hexdigest()[:12]}{ending}")
         if not os.path.exists(path):
             os.makedirs(folder, exist_ok=True)
@@ -106,6 +108,7 @@ class Writer:
 
 def arguments(scenario: Scenario, keys: Mapping[str, Any], folder: str | None = None) -> tuple[list[str], str]:
     """The words and the input that give the program a scenario with changed keys. Its files go into `folder`."""
+    scenario, keys = with_rules(scenario), with_rules(keys)
     writer = Writer(folder, texts_of([scenario, keys]))
     words, text = ["-"], ""
     if isinstance(scenario, Mapping):

@@ -98,6 +98,11 @@ class Network:
         return answer
 
 
+def report(error: Exception) -> Message:
+    traceback.print_exc()
+    return {"error": f"{type(error).__name__}: {error}"}
+
+
 def main(path: str) -> None:
     for name in "OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS":
         os.environ[name] = "1"  # equal sums in every run; the runs themselves use the cores
@@ -107,6 +112,10 @@ def main(path: str) -> None:
     os.dup2(2, 1)  # what a model prints is no answer
     with open(path, "rb") as file:
         content = pickle.load(file)
+    if "rules" in content:
+        from .serve_rule import serve
+
+        return serve(content["rules"], answers, report)
     server = Estimators(**content) if "estimator" in content else Network(**content)
     for line in sys.stdin.buffer:
         question = json.loads(line)
@@ -115,8 +124,7 @@ def main(path: str) -> None:
         try:
             answer = getattr(server, question["type"])(question)
         except Exception as error:
-            traceback.print_exc()
-            answer = {"error": f"{type(error).__name__}: {error}"}
+            answer = report(error)
         doubles = answer.get("doubles", numpy.empty(0))
         if len(doubles) > 0:
             answer["doubles"] = len(doubles)

@@ -1,21 +1,21 @@
-"""`python3 -m synod.serve_rule FILE` answers questions with the functions that rules.py has packed.
+"""Answers questions with the functions that rules.py has packed.
 
-docs/external-rules.md describes the questions. An answer depends on its question alone, so one process serves many runs.
+docs/external-rules.md describes them. An answer depends on its question alone, so one process serves many runs.
 """
 from __future__ import annotations
 
 import base64
 import hashlib
 import json
-import os
 import pickle
 import random
 import sys
-import traceback
 import zlib
 from collections.abc import Callable
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, BinaryIO
+
+import numpy
 
 Message = dict[str, Any]
 JUDGED = {"score": "report", "credit": "report", "weights": "participant"}
@@ -27,8 +27,6 @@ class Context:
     """What a rule knows beyond the reports. An aggregator may set `interval` and `weights`."""
 
     def __init__(self, given: Message) -> None:
-        import numpy
-
         self.item, self.time, self.classes = given["item"], given["time"], given["classes"]
         reports = given["reports"]
         self.reports = SimpleNamespace(**{
@@ -55,8 +53,6 @@ class Context:
         return None
 
     def answer(self) -> Message:
-        import numpy
-
         lists = {name: numpy.asarray(value, float).ravel().tolist()
                  for name, value in (("interval", self.interval), ("weights", self.weights)) if value is not None}
         return {**lists, "memory": base64.b64encode(pickle.dumps((self._history, self.memory), 4)).decode()}
@@ -64,8 +60,6 @@ class Context:
 
 def arguments(question: Message, names: list[str], first: Any, context: Context | None) -> Message:
     """The values of the parameters that the function names after its first one."""
-    import numpy
-
     values = {}
     for name in names:
         if name == "context":
@@ -85,8 +79,6 @@ def arguments(question: Message, names: list[str], first: Any, context: Context 
 
 def checked(result: Any, question: Message, first: Any, name: str) -> Any:
     """The result as an array of the shape that the question needs. All liars may send the same lie."""
-    import numpy
-
     type_ = question["type"]
     if result is None:
         raise TypeError(f"`{name}` has returned None: it needs a `return`")
@@ -108,8 +100,6 @@ def checked(result: Any, question: Message, first: Any, name: str) -> Any:
 
 
 def answer_to(question: Message, numbers: bytes, function: Callable[..., Any], names: list[str]) -> bytes:
-    import numpy
-
     first: Any = numpy.frombuffer(numbers).reshape(question["shape"]).copy()
     context = Context(question["context"]) if "context" in question else None
     given = first
@@ -123,15 +113,9 @@ def answer_to(question: Message, numbers: bytes, function: Callable[..., Any], n
     return json.dumps({**answer, "doubles": result.size}).encode() + b"\n" + bytes(result.tobytes())
 
 
-def main(path: str) -> None:
-    for name in "OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS":
-        os.environ[name] = "1"  # equal sums in every run; the runs themselves use the cores
-    import numpy
-
-    answers = open(os.dup(1), "wb")
-    os.dup2(2, 1)  # what a rule prints is no answer
-    with open(path, "rb") as file:
-        functions = pickle.load(file)
+def serve(functions: dict[str, tuple[Callable[..., Any], list[str]]], answers: BinaryIO,
+          report: Callable[[Exception], Message]) -> None:
+    """Answers until the input ends. `report` makes the answer for an exception."""
     for line in sys.stdin.buffer:
         question = json.loads(line)
         numbers = sys.stdin.buffer.read(8 * question["doubles"])
@@ -141,15 +125,6 @@ def main(path: str) -> None:
         try:
             answer = answer_to(question, numbers, *functions[question["type"]])
         except Exception as error:
-            report(error)
-            answer = json.dumps({"error": f"{type(error).__name__}: {error}"}).encode() + b"\n"
+            answer = json.dumps(report(error)).encode() + b"\n"
         answers.write(answer)
         answers.flush()
-
-
-def report(error: Exception) -> None:
-    traceback.print_exc()
-
-
-if __name__ == "__main__":
-    main(sys.argv[1])

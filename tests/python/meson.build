@@ -5,3 +5,4 @@ if not has_packages
 endif
 test('python/package', find_program('test_package.py'), suite: 'python', timeout: 120, env: python_environment,
   depends: synod)
+test('python/rules', find_program('test_rules.py'), suite: 'python', timeout: 120, env: python_environment, depends: synod)

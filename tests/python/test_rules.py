@@ -1,0 +1,104 @@
+#!/usr/bin/env python3
+"""Python functions as rules, and the examples of docs/python-rules.md."""
+import contextlib
+import functools
+import importlib.util
+import io
+import os
+import re
+import sys
+import tempfile
+import unittest
+import warnings
+from pathlib import Path
+
+import synod
+
+if not all(map(importlib.util.find_spec, ["pandas", "cloudpickle"])):
+    print("NOT TRIED, for want of pandas or cloudpickle")
+    sys.exit(77)
+import numpy
+
+WALK = {"validators": 7, "protocol": "pbft", "stop": {"items": 20}, "record": ["decisions"],
+        "workload": {"kind": "readings", "data": {"kind": "walk", "noise": 1}, "quorum": "n", "deadline": 1}}
+
+
+def decisions(scenario=WALK, **keys):
+    table = synod.run(scenario, jobs=1, **keys).table("decisions")
+    return [list(rows.sort_values("item")["value"]) for _, rows in table.groupby("run")]
+
+
+class Rules(unittest.TestCase):
+    def setUp(self):
+        warnings.simplefilter("ignore", synod.Note)
+        folder = tempfile.TemporaryDirectory(prefix="synod-test-")
+        self.addCleanup(folder.cleanup)
+        os.chdir(folder.name)
+
+    def test_a_median_decides_as_the_built_in_one(self):
+        crash = [{"kind": "crash", "nodes": [0], "from": .05}]
+        built_in, own = decisions(faults=crash, sweep={"aggregator": ["median", numpy.median]})
+        self.assertEqual(len(own), 20)
+        self.assertEqual(built_in, own)
+
+    def test_vectors_and_parameters(self):
+        def trimmed(reports, cut):
+            return numpy.sort(reports, axis=0)[cut:-cut].mean(axis=0)
+
+        rules = [{"kind": "trimmed-mean", "faulty": 2}, functools.partial(trimmed, cut=2)]
+        runs = synod.run(WALK, workload={"kind": "vector", "quorum": "n"}, sweep={"aggregator": rules}).runs
+        self.assertAlmostEqual(runs["mae"][0], runs["mae"][1], 12)
+
+    def test_the_context_equals_that_of_lua(self):
+        def mine(reports, stakes, context):
+            context.memory["sum"] = context.memory.get("sum", 0) + sum(context.audits.values()) + context.time
+            return context.memory["sum"] + reports @ (stakes + context.reports.sender) + (context.truth(1) or 0)
+
+        Path("mine.lua").write_text("""function aggregate(reports, faulty, scores, context)
+            local sum = (context.memory.sum or 0) + context.time
+            for _, audit in ipairs(context.audits) do sum = sum + audit.truth end
+            context.memory.sum = sum
+            for i, report in ipairs(context.reports) do sum = sum + reports[i] * (report.stake + report.sender) end
+            return sum + (context.truth(1) or 0) end""")
+        lua, own = decisions(stakes=[1, 2, 3, 4, 5, 6, 7], audit={"share": 1, "delay": .01},
+                             sweep={"aggregator": ["mine.lua", mine]})
+        numpy.testing.assert_allclose(own, lua, rtol=1e-12)
+
+    def test_a_scorer_rejects_a_lie_and_verify_needs_no_python(self):
+        lie = synod.rule(lambda honest, own, rng: own + 50 + rng.random(len(own)), count=2, keep=True)
+        scorer = synod.rule(lambda reports: abs(reports - numpy.median(reports)) < 20, keep=True)
+        runs = synod.run(WALK, aggregator="mean", attacks=[lie], sweep={"scorer": ["none", scorer]}, output="r.h5").runs
+        self.assertGreater(runs["mae"][0], 13)
+        self.assertLess(runs["mae"][1], 1)
+        self.assertIn("reproduced", synod.call("verify", "r.h5"))
+
+    def test_rewards(self):
+        rules = [lambda participants, stakes: stakes * (participants.score > 0),
+                 synod.rule(credit=lambda reports, context: context.reports.sender == 6)]
+        result = synod.run(WALK, stakes=[0, 0, 0, 0, 0, 1, 1], sweep={"rewards": rules})
+        numpy.testing.assert_allclose(result.runs["reward_gini"], [5 / 7, 6 / 7])
+
+    def test_global_random_numbers_repeat(self):
+        first, again = (decisions(aggregator=lambda reports: numpy.random.choice(reports)) for _ in range(2))
+        self.assertEqual(first, again)
+
+    def test_mistakes_get_their_cause(self):
+        for rule, cause in [(lambda reports: reports, "must return one number"), (lambda reports: None, "`return`"),
+                            (lambda reports: reports[9], "IndexError")]:
+            self.assertRaisesRegex(synod.Error, cause, synod.run, WALK, aggregator=rule)
+        self.assertRaisesRegex(TypeError, "functools.partial", synod.run, WALK, aggregator=lambda reports, cut: 0)
+        self.assertRaisesRegex(TypeError, "under one of these keys", synod.run, WALK, monitor=synod.rule(max))
+
+    def test_the_examples_of_the_manual(self):
+        page = Path(os.environ["SOURCE"], "docs/python-rules.md").read_text()
+        with contextlib.redirect_stdout(io.StringIO()) as printed:
+            for example in re.findall(r"^```python\n(.*?)^```", page, re.MULTILINE | re.DOTALL):
+                exec(example.replace('"items": 50', '"items": 1'), {"__name__": "__main__"})
+        self.assertIn("attacks tried", printed.getvalue())
+
+
+outcome = unittest.main(exit=False).result
+print(f"[  PASSED  ] {outcome.testsRun - len(outcome.failures + outcome.errors)} test(s).")
+if not outcome.wasSuccessful():
+    print(f"[  FAILED  ] {len(outcome.failures + outcome.errors)} test(s), listed below:")
+sys.exit(not outcome.wasSuccessful())
