@@ -111,6 +111,12 @@ const char *protocol_broken_invariant(const struct protocol *protocol, const str
 															: NULL;
 }
 
+bool protocol_has_leader(const struct protocol *protocol)
+{
+	bool is_read = protocol->plugin.from_file == scripted_from_file && protocol->forgery != NULL;
+	return is_read ? ((const struct scripted_protocol *)protocol)->enters : protocol->leader_based;
+}
+
 bool protocol_has_lie(const struct protocol *protocol)
 {
 	bool is_read = protocol->plugin.from_file == scripted_from_file && protocol->forgery != NULL;

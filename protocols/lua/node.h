@@ -68,6 +68,7 @@ struct scripted_protocol {
 	bool signs;                    /* it uses hashes or certificates */
 	bool stores;                   /* it calls `stored`, so that a crash erases all else */
 	bool lies;                     /* it calls `lie` */
+	bool enters;                   /* it calls `enter`, and so has leaders */
 	struct kpi *kpis;
 	int summaries[SCRIPTED_KPIS]; /* own_checks.c */
 	unsigned n_kpis;

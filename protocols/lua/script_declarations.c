@@ -412,6 +412,7 @@ const struct plugin *scripted_from_file(
 	made->protocol.plugin.params = all_params(arena, made);
 	made->protocol.plugin.settings_size = made->file->settings_size;
 	made->protocol.plugin.facts = made->file->facts;
+	made->enters = scripted_uses(made->file, "enter");
 	if (scripted_uses(made->file, "stake")) {
 		made->protocol.enough = scripted_enough;
 		made->protocol.enough_replies = scripted_enough_replies;

@@ -1,8 +1,8 @@
-/* Checks that plugins are compatible: attacks with the protocol, workload and training, scorers with predictions. */
+/* Checks the settings of one part that refer to another part, such as a feature of the workload. needs.c checks the facts. */
+#include "needs.h"
 #include "point.h"
 
 #include "attacks/choose.h"
-#include "protocols/questions.h"
 #include "workloads/items.h"
 #include "workloads/prediction.h"
 #include "workloads/quorums.h"
@@ -14,129 +14,18 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The feature that an attack on nodes needs and the protocol lacks, for a message; NULL: none. */
-static const char *missing_need(const struct protocol *protocol, const void *settings, unsigned needs)
-{
-	const struct protocol_forgery none = {0}, *forgery = protocol->forgery ? protocol->forgery : &none;
-	bool votes = forgery->vote || forgery->grant;
-	const struct {
-		unsigned need;
-		bool is_there;
-		const char *missing;
-	} all[] = {
-		{NEEDS_PROPOSALS, forgery->propose, "no proposals"},
-		{NEEDS_VOTES, votes, "no votes"},
-		{NEEDS_BATCH_VOTES, forgery->vote, "no votes for batches"},
-		{NEEDS_SECOND_VOTES, votes, "no votes that a validator could give twice"},
-		{NEEDS_CERTIFICATES, forgery->claim, "no messages with evidence of other validators' votes"},
-		{NEEDS_TRUST, !protocol->byzantine,
-			"no followers that trust their leader without proof: use `equivocate` for a lying leader"},
-		{NEEDS_TRUST, protocol->leader_based, "no leader"},
-		{NEEDS_ACKNOWLEDGEMENTS, forgery->acknowledge, "no acknowledgements of stored entries"},
-		{NEEDS_TERMS, forgery->inflate, "no terms that validators adopt from received messages"},
-		{NEEDS_BENDING, forgery->bend, "no certificates from which a validator could leave out parts"},
-		{NEEDS_CAMPAIGNS, forgery->campaign, "no view changes that a single validator can request"},
-		{NEEDS_OWN_LIE, protocol_has_lie(protocol), "no function that a script in Lua has declared with `lie`"},
-		{NEEDS_MINING, protocol->mining, "no mining"},
-		{NEEDS_PLOTS, protocol->plots, "no slots with proposals and votes"},
-		{NEEDS_MACS, protocol->macs && protocol->macs(settings), "no MACs (PBFT has them with `authentication: macs`)"},
-		{NEEDS_PATIENCE, protocol_patience_of(protocol, settings).least_ns != SIM_NEVER,
-			"no timeout to derive `delay: auto` from: set `delay`"},
-	};
-	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
-		if ((needs & all[i].need) != 0 && !all[i].is_there) {
-			return all[i].missing;
-		}
-	}
-	return NULL;
-}
-
-/* Checks that the protocol has all features that attacks on nodes need. */
-static bool check_node_attacks(struct reader *reader, const struct tree *root, const struct scenario *scenario)
-{
-	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-	bool good = true;
-	for (size_t i = 0; i < scenario->attacks.n; i++) {
-		const struct plugin_value *value = &scenario->attacks.values[i];
-		const struct attack *attack = (const void *)value->plugin;
-		if (!attack || !value->settings || !attack_on_nodes(attack)) {
-			continue;
-		}
-		const struct attack_common *common = value->settings;
-		const char *missing = attack->needs
-			? missing_need(protocol, scenario->protocol.settings, attack->needs(value->settings))
-			: NULL;
-		unsigned needs = attack->needs ? attack->needs(value->settings) : 0;
-		if ((needs & NEEDS_MEMPOOL) != 0 && !scenario->mempool.plugin) {
-			missing = "no mempool: add `mempool: batches`";
-		}
-		if (!missing && scenario->network.gossip.plugin && attack->tamper && (needs & ~(unsigned)NEEDS_MEMPOOL) != 0) {
-			missing = "gossip, which forwards each message unchanged to all";
-		}
-		if (!missing && common->nodes.leader && !protocol->leader_based) {
-			missing = "no leader: name the validators";
-		}
-		if (missing) {
-			good = refuse_entry(reader, root, "attacks", i, NULL, "attack `%s` does not fit this scenario: `%s` has %s",
-				attack->plugin.name, protocol->plugin.name, missing);
-		}
-	}
-	return good;
-}
-
-/* Checks that there are models for attacks on observations or training data. */
-static bool has_models(const struct attack *attack, const struct app *workload, char error[256])
-{
-	const struct items_app *items = items_of(workload);
-	if (workload->numbers &&
-		(attack->uses_model || attack->identities || attack->stamp || (attack->poison && !attack->knows_classes))) {
-		snprintf(error, 256,
-			"attack `%s` works only on predictions of items, but validators in the workload `%s` send gradients",
-			attack->plugin.name, workload->plugin.name);
-		return false;
-	}
-	if (!items || !items->say || !(attack->uses_model || attack->poison) || (items->data && attack->data_suffice)) {
-		return true;
-	}
-	snprintf(
-		error, 256, "attack `%s` needs trained models, but `%s` has none", attack->plugin.name, workload->plugin.name);
-	return false;
-}
-
-/* Checks that the application has the rules that a misconduct breaks. */
-static bool knows_misconduct(const struct attack *attack, const struct app *workload, char error[256])
-{
-	for (size_t i = 0; workload->misconducts && workload->misconducts[i]; i++) {
-		if (strcmp(workload->misconducts[i], attack->plugin.name) == 0) {
-			return true;
-		}
-	}
-	snprintf(error, 256, "attack `%s` exploits rules that the workload `%s` does not have", attack->plugin.name,
-		workload->plugin.name);
-	return !attack->misconduct;
-}
-
-/* Checks attacks that need sealed reports, or open ones. */
-static bool suits_seals(const struct attack *attack, const struct workload_common *common, char error[256])
-{
-	bool sealed = common != NULL && common->reports == REPORTS_SEALED;
-	if (sealed && attack->defers) {
-		snprintf(error, 256, "attack `%s` must read predictions before they are ordered: set workload.reports: open",
-			attack->plugin.name);
-		return false;
-	}
-	snprintf(error, 256, "attack `%s` needs workload.reports: sealed", attack->plugin.name);
-	return sealed || !common || !attack->withholds;
-}
-
+/* The attack's needs must be met. */
 static bool suits_workload(
 	const struct plugin_value *value, const struct scenario *scenario, const char **name, char error[256])
 {
 	const struct app *workload = (const void *)scenario->workload.plugin;
 	const struct attack *attack = (const void *)value->plugin;
-	return knows_misconduct(attack, workload, error) && has_models(attack, workload, error) &&
-		suits_seals(attack, scenario->workload.settings, error) &&
-		(!attack->suits || attack->suits(value->settings, workload, name, error));
+	if (attack->misconduct && !part_fits_workload(&attack_registry, value, &scenario->workload)) {
+		snprintf(error, 256, "attack `%s` exploits rules that the workload `%s` does not have", attack->plugin.name,
+			workload->plugin.name);
+		return false;
+	}
+	return !attack->suits || attack->suits(value->settings, workload, name, error);
 }
 
 /* Checks the strategies of attack number `a`. Validators learn from one reward session after another. */
@@ -252,49 +141,6 @@ static bool check_drift(struct reader *reader, const struct tree *root, const st
 		items->feature_names[0]);
 }
 
-/* Checks that predictions with several numbers have a scorer that supports them. */
-static bool check_rows(struct reader *reader, const struct tree *root, const struct scenario *scenario)
-{
-	const struct app *app = (const void *)scenario->workload.plugin;
-	const struct items_app *items = items_of(app);
-	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
-	const void *settings = scenario->workload.settings;
-	if (!app || !scorer || !settings || scorer->accepts_all || (!items && !app->numbers)) {
-		return true;
-	}
-	uint32_t dims = items ? items_dims(items, settings) : app->numbers(settings);
-	if (dims == 1) {
-		return true;
-	}
-	return refuse_at(reader, root, "scorer",
-		"scorer: %s scores single numbers, but predictions of `%s` have %u dimensions: use `none`", scorer->plugin.name,
-		app->plugin.name, dims);
-}
-
-/* Checks that the workload has the additional claims that a rule judges. */
-static bool check_claims(struct reader *reader, const struct tree *root, const struct scenario *scenario)
-{
-	const struct items_app *items = items_of((const void *)scenario->workload.plugin);
-	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
-	if (!items || !scorer || !scorer->judges_claims || items->claims) {
-		return true;
-	}
-	return refuse_at(reader, root, "scorer", "scorer: `%s` scores claimed latencies, but predictions of `%s` have none",
-		scorer->plugin.name, items->app.plugin.name);
-}
-
-/* Checks that a monitor has predictions of a single value with an error. */
-static bool check_monitor(struct reader *reader, const struct tree *root, const struct scenario *scenario)
-{
-	const struct app *app = (const void *)scenario->workload.plugin;
-	const struct items_app *items = items_of(app);
-	if (!app || !scenario->monitoring.monitor.plugin || (items && items->monitored)) {
-		return true;
-	}
-	return refuse_at(reader, root, "monitor",
-		"monitor: monitors support predictions of `dimweight`, `vector` and `readings`, not of `%s`", app->plugin.name);
-}
-
 static bool check_stakes(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	const struct number_list *stakes = &scenario->stakes;
@@ -309,63 +155,21 @@ static bool check_stakes(struct reader *reader, const struct tree *root, const s
 	return stakes->n == 0 || total > 0 || refuse_at(reader, root, "stakes", "stakes: at least one must be above 0");
 }
 
-/* Checks that rules in Lua get the predictions that they need. */
-static bool check_scripts(struct reader *reader, const struct tree *root, const struct scenario *scenario)
+/* Checks that audits have true values to reveal to the rules that have a context. */
+static bool check_audits(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
-	const struct app *app = (const void *)scenario->workload.plugin;
-	const struct items_app *items = items_of(app);
 	const struct reward_strategy *rewards = (const void *)scenario->rewards.plugin;
-	if (!app || !scenario->workload.settings) {
-		return true;
-	}
-	if (rewards && rewards->credit && !items) {
-		return refuse_at(reader, root, "rewards",
-			"rewards: this rule judges the predictions of items, but `%s` has none: use another rule, or a workload such as `readings`",
-			app->plugin.name);
-	}
 	const bool hears_audits = scorer_uses_context(&scenario->scorer) ||
 		aggregator_uses_context(&scenario->aggregator) || (rewards && rewards->credit);
-	if (hears_audits && scenario->monitoring.audit_share > 0 && !(items && items->monitored)) {
-		return refuse_at(reader, root, "audit.share",
-			"audit.share: audits reveal true values of `dimweight`, `vector` and `readings`, not of `%s`",
-			app->plugin.name);
-	}
-	const char *aggregator = scenario->aggregator.plugin ? scenario->aggregator.plugin->name : "";
-	const bool vectors = items ? items_dims(items, scenario->workload.settings) > 1 : app->numbers != NULL;
-	if (vectors && is_one_of(aggregator, "chainlink|pyth|allora")) {
-		return refuse_at(reader, root, "aggregator",
-			"aggregator: `%s` takes single numbers, but the predictions are vectors: use another rule", aggregator);
-	}
-	const bool pays_yuma = rewards && !strcmp(rewards->plugin.name, "yuma");
-	if (!vectors && (pays_yuma || !strcmp(aggregator, "yuma"))) {
-		return refuse_at(reader, root, pays_yuma ? "rewards" : "aggregator",
-			"`yuma` needs vectors with a weight for each server: use the workload `readings` with `vector`");
-	}
-	return true;
-}
-
-/* Checks that classes are counted, and never averaged. */
-static bool check_votes(struct reader *reader, const struct tree *root, const struct scenario *scenario)
-{
-	const struct plugin_value *rule = &scenario->aggregator;
-	if (items_n_classes(items_of((const void *)scenario->workload.plugin)) == 0 || !rule->plugin || !rule->settings) {
+	if (!hears_audits || scenario->monitoring.audit_share == 0 || !scenario->workload.plugin ||
+		part_has(&workload_registry, &scenario->workload, "offers true values")) {
 		return true;
 	}
-	if (!rule->plugin->from_file && !is_one_of(rule->plugin->name, "majority|weighted-majority|crh")) {
-		return refuse_at(reader, root, "aggregator",
-			"aggregator: `%s` computes with numbers, but the values are classes: use `majority`, `weighted-majority`, `crh` or a "
-			"script, or set `workload.classes: off`",
-			rule->plugin->name);
-	}
-	const struct param *bin = rule->plugin->from_file ? NULL : param_find(rule->plugin->params, "bin");
-	if (bin && *(const double *)(const void *)((const char *)rule->settings + bin->offset) > 1) {
-		return refuse_at(reader, root, "aggregator.bin", "aggregator.bin would average classes: leave it out");
-	}
-	return ((const struct aggregator_common *)rule->settings)->before == MIXING_NONE ||
-		refuse_at(reader, root, "aggregator.before", "aggregator.before would average classes: leave it out");
+	return refuse_at(reader, root, "audit.share", "audit.share: `%s` has no true values that audits could reveal",
+		scenario->workload.plugin->name);
 }
 
-/* Checks that the predictor can learn the workload's values from each validator's rows of a table. */
+/* Checks that the predictor has enough rows of a table at each validator. */
 static bool check_learning(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	const struct items_app *items = items_of((const void *)scenario->workload.plugin);
@@ -374,11 +178,6 @@ static bool check_learning(struct reader *reader, const struct tree *root, const
 		return true;
 	}
 	bool classes = items_n_classes(items) > 0;
-	if (classes ? predictor->classifies == CLASSES_NEVER : predictor->only_classes) {
-		return refuse_at(reader, root, "predictor", "predictor: `%s` learns %s", predictor->plugin.name,
-			classes ? "numbers, but the target has classes: use `logistic`, `mlp`, `trees`, `forest` or `external`"
-					: "classes, but the values are numbers: use `linear`");
-	}
 	const struct training training = {.workload = items,
 		.workload_settings = scenario->workload.settings,
 		.predictor = &scenario->predictor,
@@ -500,48 +299,20 @@ static bool check_regions(struct reader *reader, const struct tree *root, const 
 	return true;
 }
 
-/* Checks scenarios with external programs as nodes: the workload must support them, and attacks cannot forge
- * their messages. */
-static bool check_programs(struct reader *reader, const struct tree *root, const struct scenario *scenario)
-{
-	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-	const struct app *app = (const void *)scenario->workload.plugin;
-	if (protocol == NULL || !protocol->external || app == NULL) {
-		return true;
-	}
-	if (app->words == NULL) {
-		return refuse_at(reader, root, "workload",
-			"the programs of protocol `external` support `requests` (echo), `broadcast` and `kv` (lin-kv), not `%s`",
-			app->plugin.name);
-	}
-	for (size_t i = 0; i < scenario->attacks.n; i++) {
-		const struct attack *attack = (const void *)scenario->attacks.values[i].plugin;
-		if (attack != NULL && attack->doubles) {
-			return refuse_entry(reader, root, "attacks", i, NULL,
-				"`%s` runs two replicas of a validator, which protocol `external` does not support",
-				attack->plugin.name);
-		}
-	}
-	return true;
-}
-
 bool check_compatibility(
 	struct reader *reader, const struct tree *root, const struct scenario *scenario, bool protocol, bool attacks)
 {
-	bool good = !attacks ||
-		((!protocol || check_node_attacks(reader, root, scenario)) && check_suiting_attacks(reader, root, scenario) &&
-			check_training_attacks(reader, root, scenario));
+	bool good = check_needs(reader, root, scenario, protocol, attacks);
+	if (good) { /* these checks rely on the needs */
+		good = !attacks ||
+			(check_suiting_attacks(reader, root, scenario) && check_training_attacks(reader, root, scenario));
+		good &= check_learning(reader, root, scenario);
+	}
 	good &= check_drift(reader, root, scenario);
-	good &= check_rows(reader, root, scenario);
-	good &= check_claims(reader, root, scenario);
-	good &= check_monitor(reader, root, scenario);
 	good &= check_stakes(reader, root, scenario);
-	good &= check_scripts(reader, root, scenario);
-	good &= check_votes(reader, root, scenario);
-	good &= check_learning(reader, root, scenario);
+	good &= check_audits(reader, root, scenario);
 	good &= check_paid_trainings(reader, root, scenario);
 	good &= check_session_quorums(reader, root, scenario);
 	good &= check_regions(reader, root, scenario);
-	good &= !protocol || check_programs(reader, root, scenario);
 	return good;
 }

@@ -1,8 +1,9 @@
 #include "lint.h"
+#include "needs.h"
+
 #include "base/memory.h"
 
 #include "attacks/attack.h"
-#include "engine/fault.h"
 #include "protocols/questions.h"
 #include "base/param_kind.h"
 #include "workloads/items.h"
@@ -478,24 +479,21 @@ static void lint_record(const struct lint_run *run, const struct tree *root)
 	}
 }
 
-/* Faults of the leader under protocols without one. */
-static void lint_faults(const struct lint_run *run, const struct tree *root)
+/* The unmet needs that the reader tolerates (needs.c). */
+static void lint_needs(const struct lint_run *run, const struct tree *root)
 {
-	const struct plugin_list *faults = &run->scenario->faults;
-	const struct protocol *protocol = (const void *)run->scenario->protocol.plugin;
-	const struct key_path up = {NULL, "faults", 0};
-	for (size_t i = 0; i < faults->n && !protocol->leader_based; i++) {
-		const struct plugin_value *fault = &faults->values[i];
-		const struct key_path path = {&up, NULL, i};
-		for (const struct param *param = fault->plugin->params; param->name; param++) {
-			const struct node_list *nodes = (const void *)((const char *)fault->settings + param->offset);
-			bool follows_leaders = strcmp(param->name, "schedule") == 0; /* of `asynchrony` */
-			if (follows_leaders || (param->kind == PARAM_NODES && nodes->leader)) {
-				const struct path_text name = path_text(&path);
-				note(run, name.text, tree_get(root, "faults")->values[i]->place,
-					"%s (%s) targets `leader`, but `%s` has no leader", name.text, fault->plugin->name,
-					protocol->plugin.name);
-			}
+	const struct scenario *scenario = run->scenario;
+	if (protocol_has_leader((const void *)scenario->protocol.plugin)) {
+		return;
+	}
+	const thing_set offers = scenario_offers(scenario);
+	for (struct part part = {0}; part_next(scenario, &part);) {
+		struct unmet_need unmet;
+		if (part_lacks(part.kind->registry, &part.value, offers, &unmet)) {
+			const struct tree *tree = tree_get(root, part.kind->key);
+			const struct part_key key = part_key(&part);
+			tree = part.kind->is_list ? tree->values[part.index] : tree;
+			note(run, key.text, tree->place, "%s: %s", key.text, need_sentence(scenario, &unmet).text);
 		}
 	}
 }
@@ -507,7 +505,7 @@ void lint_point(struct lint *lint, const struct tree *root, const struct scenari
 	lint_attacks(&run, root);
 	lint_instances(&run, root);
 	lint_record(&run, root);
-	lint_faults(&run, root);
+	lint_needs(&run, root);
 }
 
 void lint_report(const struct lint *lint, const struct lint_context *context, struct diagnostics *diagnostics)

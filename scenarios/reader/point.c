@@ -107,50 +107,24 @@ static bool check_faulty(struct reader *reader, const struct tree *root, struct 
 	return true;
 }
 
-/* Refuses a predictor if the workload does not use models. */
-static bool check_models(
-	struct reader *reader, const struct tree *root, struct scenario *scenario, const struct items_app *items)
-{
-	const struct app *app = (const void *)scenario->workload.plugin;
-	const struct tree *key = tree_key(root, "predictor");
-	if (!app->numbers && (!items || !items->say)) {
-		return true;
-	}
-	scenario->predictor = (struct plugin_value){NULL, NULL};
-	if (key) {
-		diagnostics_error(reader->diagnostics, key->place,
-			"`predictor` needs a workload whose items are predicted by models, but `%s` has %s", app->plugin.name,
-			app->numbers ? "models of its own" : "no models");
-	}
-	return !key;
-}
-
-/* Refuses settings for predictions if the workload has none. */
-static bool check_predictions(struct reader *reader, const struct tree *root, struct scenario *scenario)
+/* Removes the default predictor, scorer and aggregator that the workload has no use for. Those that the scenario names
+ * stay, and check_needs refuses them. */
+static void drop_unused_defaults(const struct tree *root, struct scenario *scenario)
 {
 	const struct app *workload = (const void *)scenario->workload.plugin;
-	if (!workload || !workload->has_clients) {
-		return !workload || check_models(reader, root, scenario, items_of(workload));
+	const struct items_app *items = items_of(workload);
+	if (!workload) {
+		return;
 	}
-	static const char *const names[] = {"predictor", "scorer", "aggregator"};
-	struct plugin_value *values[] = {&scenario->predictor, &scenario->scorer, &scenario->aggregator};
-	bool good = true;
-	for (size_t i = 0; i < 3; i++) {
-		if (tree_key(root, names[i])) {
-			diagnostics_error(reader->diagnostics, tree_key(root, names[i])->place,
-				"`%s` needs a workload with predictions, but `%s` has none", names[i], workload->plugin.name);
-			good = false;
-		}
-		*values[i] = (struct plugin_value){NULL, NULL};
+	if ((workload->has_clients || workload->numbers || (items && items->say)) && !tree_key(root, "predictor")) {
+		scenario->predictor = (struct plugin_value){NULL, NULL};
 	}
-	for (size_t i = 0; i < scenario->attacks.n; i++) {
-		const struct attack *attack = (const void *)scenario->attacks.values[i].plugin;
-		if (attack && attack_on_predictions(attack)) {
-			good = refuse_entry(reader, root, "attacks", i, NULL, "attack `%s` needs predictions, but `%s` has none",
-				attack->plugin.name, workload->plugin.name);
-		}
+	if (workload->has_clients && !tree_key(root, "scorer")) {
+		scenario->scorer = (struct plugin_value){NULL, NULL};
 	}
-	return good;
+	if (workload->has_clients && !tree_key(root, "aggregator")) {
+		scenario->aggregator = (struct plugin_value){NULL, NULL};
+	}
 }
 
 static void *setting_of(const struct plugin_value *value, const char *name)
@@ -384,10 +358,10 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	}
 	good &= check_record(reader, root, &scenario->record);
 	good &= check_series(reader, root, scenario);
-	bool fits = check_predictions(reader, root, scenario);
+	drop_unused_defaults(root, scenario);
 	good &= check_list(reader, root, "attacks", &scenario->attacks);
 	good &= check_list(reader, root, "faults", &scenario->faults);
-	fits &= check_faulty(reader, root, scenario) && finish_point(reader, root, scenario);
+	bool fits = check_faulty(reader, root, scenario) && finish_point(reader, root, scenario);
 	fits &= check_arrivals(reader, root, scenario);
 	fits &= check_meshes(reader, root, scenario);
 	if (good && fits) {

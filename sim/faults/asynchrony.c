@@ -163,6 +163,6 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 const struct fault fault_asynchrony = {
 	.plugin = {PLUGIN("asynchrony", params, struct fault_asynchrony),
 		.summary = "an adversary holds back each leader's messages until the next leader begins",
-		.finish = fault_finish_window},
+		.facts = "needs a leader if schedule = against-leaders", .finish = fault_finish_window},
 	.schedule = schedule,
 };

@@ -476,7 +476,7 @@ TEST(says_what_does_nothing)
 		   "'faults=[{kind: step, at: 10 ms, node: [0], action: transfer, to: 2}]' | grep -c note:",
 		1, "0");
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: isolate, nodes: leader, until: 1 s}]'", 0,
-		"note: faults.0 (isolate) targets `leader`, but `none` has no leader (point 0, protocol none)\n");
+		"note: faults.0: `isolate` with nodes = leader needs a leader, but `none` has none (point 0, protocol none)\n");
 	expect("$SYNOD check small.yaml --set sweep=none --set 'workload={kind: dimweight}' --set "
 		   "'predictor={kind: linear, train: 100}' --set "
 		   "'attacks=[{kind: label-flip, nodes: [1], from: 3 s, until: 7 s}]'",

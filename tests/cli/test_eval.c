@@ -296,7 +296,7 @@ TEST(scenarios_know_them)
 		"aggregator krum with faulty: 2 needs at least 7 predictions, but workload.quorum is 6");
 	expect("$SYNOD check krum.yaml --set sweep=none --set aggregator.kind=bulyan", 1, "needs at least 15 predictions");
 	expect("$SYNOD check krum.yaml --set sweep=none --set scorer=latency", 1,
-		"`latency` scores claimed latencies, but predictions of `dimweight` have none");
+		"`latency` needs claimed latencies, but `dimweight` has none");
 	expect("$SYNOD list scorers", 0, "isolation");
 	expect("$SYNOD list scorers", 0, "reputation");
 	expect("$SYNOD list attacks", 0, "`identities: validators` (the default)");

@@ -170,7 +170,7 @@ TEST(tells_attackers_against_whom_nothing_is_promised)
 	expect_note("validators: 100\nworkload: vector\nprotocol: pbft\nstop: {events: 100}\n",
 		"up to 2.0 million messages; `protocol.batch_delay: 5 ms`");
 	expect_note(REQUESTS "protocol: none\nfaults: [{kind: crash, nodes: leader, until: 1 s}]\n",
-		"faults.0 (crash) targets `leader`, but `none` has no leader");
+		"faults.0: `crash` with nodes = leader needs a leader, but `none` has none");
 	expect_note(REQUESTS "protocol: none\nfaults: [{kind: asynchrony}]\n", "faults.0 (asynchrony) targets `leader`");
 	expect_none(REQUESTS "protocol: pbft\nattacks: [{kind: equivocate, nodes: [0]}]\n");
 }
@@ -250,7 +250,7 @@ TEST(skips_what_does_not_fit)
 	write_file("unfit.yaml",
 		REQUESTS "protocol: pbft\nattacks: [{kind: lying-leader, nodes: [0]}]\n"
 				 "sweep: {protocol: [none, raft, pbft], network.loss: [0, 0.01]}\n");
-	expect("$SYNOD run -q unfit.yaml", 2, "does not fit this scenario: `pbft` has no followers");
+	expect("$SYNOD run -q unfit.yaml", 2, "needs trusting followers, but `pbft` has no followers");
 	expect("$SYNOD run -q unfit.yaml --skip-unfit -o unfit.h5", 0,
 		"note: skipped at protocol pbft, network.loss 0.01: attacks.0: attack `lying-leader` does not fit");
 	expect("$SYNOD run -q unfit.yaml --skip-unfit -o unfit.h5 --resume", 0, "already complete");

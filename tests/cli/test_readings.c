@@ -288,7 +288,7 @@ TEST(messages_name_the_place_and_the_key)
 		{"item,source,value\nx,,1.5\n", "}", "line 2, column `source`: the cell is empty"},
 		{"x,y\n1.5,2.5\n2,3\n3,4.5\n5,1\n", "target: y}", "too few rows to train"},
 		{"x,y\n1.5,2.5\n2,3\n", "target: y, training: 100 %}", "leaves no item"},
-		{"a,b\ncat,dog\n", "}\naggregator: mean", "use `majority`, `weighted-majority`"},
+		{"a,b\ncat,dog\n", "}\naggregator: mean", "use the aggregator majority, weighted-majority"},
 		{"a,b\ncat,cat\n", "}", "fewer than two classes"},
 	};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {

@@ -447,11 +447,11 @@ TEST(test_what_does_not_fit)
 		const char *protocol, *attack, *reason;
 	} cases[] = {
 		{"pbft", "lying-leader, nodes: leader", "use `equivocate` for a lying leader"},
-		{"none", "lying-leader, nodes: [0]", "`none` has no leader"},
-		{"none", "silent, nodes: leader", "`none` has no leader: name the validators"},
-		{"none", "withhold, nodes: [0]", "`none` has no votes"},
+		{"none", "lying-leader, nodes: [0]", "needs a leader, but `none` has none"},
+		{"none", "silent, nodes: leader", "with nodes = leader needs a leader, but `none` has none"},
+		{"none", "withhold, nodes: [0]", "needs votes, but `none` has none"},
 		{"none", "double-vote, nodes: [0]", "no votes that a validator could give twice"},
-		{"raft", "collude, nodes: [0]", "no votes for batches"},
+		{"raft", "collude, nodes: [0]", "needs votes for batches"},
 		{"raft", "forge-certificate, nodes: [0]", "no messages with evidence of other validators' votes"},
 		{"none", "slow-primary, nodes: [0]", "set `delay`"},
 		{"{kind: pbft, view_timeout: off}", "slow-primary, nodes: [0]", "set `delay`"},

@@ -261,7 +261,7 @@ TEST(test_what_does_not_fit)
 	refused("raft", REQUESTS, "bend-certificate, nodes: [0]",
 		"no certificates from which a validator could leave out parts");
 	refused("raft", REQUESTS, "campaign, nodes: [0]", "no view changes that a single validator can request");
-	refused("pbft", REQUESTS, "bad-macs, nodes: [0], to: [1]", "no MACs (PBFT has them with `authentication: macs`)");
+	refused("pbft", REQUESTS, "bad-macs, nodes: [0], to: [1]", "needs MACs, but `pbft` has none");
 	refused("pbft", REQUESTS, "censor, nodes: [0]",
 		"attacks.0.of: is missing: name the clients to censor, or set `item` to the number of an item");
 	refused("pbft", REQUESTS, "censor, nodes: [0], of: [1]", "names validator 1, which submits nothing here");

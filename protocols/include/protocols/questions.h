@@ -30,6 +30,9 @@ bool protocol_tolerates(
 /* The name of the script's own invariant whose violation the node reports with node_fail; NULL: the node has failed. */
 const char *protocol_broken_invariant(const struct protocol *protocol, const struct node *node);
 
+/* A script has leaders only if it calls `enter`. */
+bool protocol_has_leader(const struct protocol *protocol);
+
 /* A script's own lie gets each message that a liar is about to send, and gives further messages to the courier. protocol_lie
  * returns whether the true message is sent. */
 struct protocol_courier {

@@ -1,0 +1,147 @@
+#include "needs.h"
+
+#include "engine/fault.h"
+#include "protocols/protocol.h"
+#include "workloads/workload.h"
+#include "attacks/attack.h"
+
+#include <string.h>
+
+/* The part that would offer the thing. It has no kind if the thing belongs to the scenario as a whole. */
+static struct part holder_of(const struct scenario *scenario, const struct fact_thing *thing)
+{
+	for (struct part part = {0}; part_next(scenario, &part);) {
+		if (strcmp(part.kind->key, thing->holder) == 0) {
+			return part;
+		}
+	}
+	return (struct part){0};
+}
+
+struct need_sentence need_sentence(const struct scenario *scenario, const struct unmet_need *unmet)
+{
+	const struct fact *fact = &unmet->fact;
+	const struct part holder = holder_of(scenario, fact->thing);
+	char condition[FACT_PHRASE_MAX + 10] = "", subject[60] = "the scenario";
+	if (fact->condition[0] != '\0') {
+		snprintf(condition, sizeof(condition), " with %s", fact->condition);
+	}
+	if (holder.kind != NULL) {
+		snprintf(subject, sizeof(subject), "`%s`", holder.value.plugin->name);
+	}
+	struct need_sentence sentence;
+	snprintf(sentence.text, sizeof(sentence.text), "`%.40s`%s %s, but %s %.120s", unmet->owner->name, condition,
+		fact->phrase, subject, fact->thing->lack);
+	return sentence;
+}
+
+/* Adds "INTRO a, b or c." to the advice, unless there are no names. */
+static void add_names(struct text *advice, const char *intro, const char *const *names, size_t n)
+{
+	char joined[600];
+	if (n > 0) {
+		names_join(joined, sizeof(joined), names, n, " or ");
+		text_add(advice, advice->n > 0 ? "; or " : "");
+		text_add(advice, intro);
+		text_add(advice, joined);
+	}
+}
+
+/* Names the plugins that could replace the part. */
+static void add_substitutes(struct text *advice, const struct part *part, thing_set offers)
+{
+	const struct registry *registry = part->kind->registry;
+	const char *names[PLUGINS_MAX];
+	size_t n = 0;
+	for (const struct plugin *const *plugin = registry->plugins; *plugin != NULL; plugin++) {
+		struct unmet_need unmet;
+		if (strcmp((*plugin)->name, part->value.plugin->name) != 0 &&
+			!part_lacks(registry, &(struct plugin_value){*plugin, NULL}, offers, &unmet)) {
+			names[n++] = (*plugin)->name;
+		}
+	}
+	char intro[60];
+	snprintf(intro, sizeof(intro), "use the %s ", registry->sort);
+	add_names(advice, intro, names, n);
+}
+
+/* Names the protocols or workloads that can meet all needs which the part has of them. */
+static void add_holders(struct text *advice, const struct part *part, const struct part *holder)
+{
+	const struct registry *registry = holder->kind->registry;
+	const thing_set others = ~things_of_holder(holder->kind->key);
+	const char *names[PLUGINS_MAX];
+	size_t n = 0;
+	for (const struct plugin *const *plugin = registry->plugins; *plugin != NULL; plugin++) {
+		thing_set offers = others | part_offers(registry, &(struct plugin_value){*plugin, NULL});
+		struct unmet_need unmet;
+		if (strcmp((*plugin)->name, holder->value.plugin->name) != 0 &&
+			!part_lacks(part->kind->registry, &part->value, offers, &unmet)) {
+			names[n++] = (*plugin)->name;
+		}
+	}
+	char intro[60];
+	snprintf(intro, sizeof(intro), "use the %s ", registry->sort);
+	add_names(advice, intro, names, n);
+}
+
+static void refuse_need(struct reader *reader, const struct tree *root, const struct scenario *scenario,
+	const struct part *part, const struct unmet_need *unmet)
+{
+	const struct need_sentence sentence = need_sentence(scenario, unmet);
+	const char *key = part->kind->key, *sort = part->kind->registry->sort;
+	if (part->kind->is_list) {
+		refuse_entry(reader, root, key, part->index, NULL, "%s %s", sort, sentence.text);
+	} else {
+		refuse_at(reader, root, key, "%s: %s", key, sentence.text);
+	}
+	const struct part holder = holder_of(scenario, unmet->fact.thing);
+	struct text advice = {0};
+	if (unmet->fact.condition[0] != '\0') {
+		char setting[80];
+		snprintf(
+			setting, sizeof(setting), "change `%.*s`", (int)strcspn(unmet->fact.condition, " "), unmet->fact.condition);
+		text_add(&advice, setting);
+	} else if (unmet->fact.thing->advice != NULL) {
+		text_add(&advice, unmet->fact.thing->advice);
+	}
+	if (!part->kind->is_list) { /* another attack would answer another question */
+		add_substitutes(&advice, part, scenario_offers(scenario));
+	}
+	if (holder.kind != NULL) {
+		add_holders(&advice, part, &holder);
+	}
+	if (advice.n > 0) {
+		diagnostics_note(reader->diagnostics, "%s", advice.bytes);
+	}
+	text_free(&advice);
+}
+
+/* A sweep over protocols may aim faults at a leader that some of them lack. Such needs, and those for the leader of a
+ * script, get a note instead (lint.c). */
+static thing_set tolerated(const struct scenario *scenario, const struct part *part)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	static const struct plugin leader = {.facts = "offers a leader"};
+	bool is_tolerated = part->kind->registry == &fault_registry || (protocol != NULL && protocol->leader_based);
+	return is_tolerated ? part_offers(NULL, &(struct plugin_value){&leader, NULL}) : 0;
+}
+
+bool check_needs(
+	struct reader *reader, const struct tree *root, const struct scenario *scenario, bool protocol, bool attacks)
+{
+	thing_set offers = scenario_offers(scenario);
+	offers |= protocol ? 0 : things_of_holder("protocol");
+	offers |= scenario->workload.plugin != NULL ? 0 : things_of_holder("workload");
+	bool good = true;
+	for (struct part part = {0}; part_next(scenario, &part);) {
+		const struct registry *registry = part.kind->registry;
+		struct unmet_need unmet;
+		if ((registry != &attack_registry || attacks) && part_lacks(registry, &part.value, offers, &unmet) &&
+			part_lacks(registry, &part.value, offers | tolerated(scenario, &part), &unmet)) {
+			refuse_need(reader, root, scenario, &part, &unmet);
+			good = false;
+		}
+	}
+	return good;
+}
