@@ -83,6 +83,8 @@ struct csv_table {
 	 * all columns are numbers. */
 	const char *const *const *texts;
 	const uint32_t *lines; /* the line of each row in the file, from 1; NULL: not from a file */
+	/* For the program's own readers: the types and units of the columns. NULL: not from a file. */
+	const struct table_types *types;
 };
 
 struct param {

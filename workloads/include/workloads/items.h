@@ -16,6 +16,7 @@ struct data_findings {
 	char error[512];
 	char notes[DATA_NOTES_MAX][400];
 	size_t n_notes;
+	const char *account; /* lines for people about the use of each row and column; NULL: none */
 };
 
 /* What the user's data say about items and their values. */
