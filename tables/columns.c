@@ -391,15 +391,19 @@ static bool find_best(struct taking *taking, struct want *want, bool other)
 
 size_t column_called(const struct csv_table *table, const char *name)
 {
-	size_t n = table->column_names == NULL ? 0 : table->n_columns, alike = SIZE_MAX;
+	size_t n = table->column_names == NULL ? 0 : table->n_columns;
 	for (size_t i = 0; i < n; i++) {
-		const struct heading heading = heading_read(table->column_names[i]);
 		if (strcmp(table->column_names[i], name) == 0) {
 			return i;
 		}
-		alike = alike == SIZE_MAX && heading_matches(&heading, name) == HEADING_EQUALS ? i : alike;
 	}
-	return alike;
+	for (size_t i = 0; i < n; i++) {
+		const struct heading heading = heading_read(table->column_names[i]);
+		if (heading_matches(&heading, name) == HEADING_EQUALS) {
+			return i;
+		}
+	}
+	return SIZE_MAX;
 }
 
 /* Do the numbers of the column increase by one from row to row? */
