@@ -13,6 +13,7 @@
 #include "watch/watch.h"
 
 #include "protocols/questions.h"
+#include "workloads/application.h"
 
 #include <stdlib.h>
 
@@ -43,7 +44,10 @@ void replicas_start(struct lab *lab)
 {
 	struct arena *arena = &lab->world.arena;
 	lab->replicas = arena_new(arena, struct replicas);
-	lab->replicas->list = arena_array(arena, struct replica, lab->world.n_validators);
+	const bool is_shared = protocol_traits_of(&lab->scenario->protocol).one_replica_param != NULL;
+	lab->replicas->n = is_shared ? 1 : lab->world.n_validators;
+	lab->replicas->mask = is_shared ? 0 : UINT32_MAX;
+	lab->replicas->list = arena_array(arena, struct replica, lab->replicas->n);
 	lab->replicas->send_reply = lab->world.executors != NULL ? world_send_executed : node_send;
 	lab->replicas->keeps_replies = lab->app->has_clients && lab->app->execute != NULL;
 	lab->replicas->revocable = protocol_finality_of(lab->protocol, lab->scenario->protocol.settings) ==
@@ -58,7 +62,7 @@ void replicas_start(struct lab *lab)
 		lab->replicas->contributions = arena_array(
 			&lab->world.arena, struct app_contribution, n_items * lab->environment->n_participants);
 	}
-	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+	for (uint32_t i = 0; i < lab->replicas->n; i++) {
 		replica_init(lab, replica_of(lab, i));
 	}
 	states_start(lab);
@@ -354,6 +358,27 @@ void replica_publish(
 	}
 }
 
+/* Tells the other validators that share the replica. A report or a vote that closes nothing is no news to them. The item's
+ * client comes first, since the others keep a copy of a closing until it has accepted one. */
+static __attribute__((noinline)) void publish_to_others(
+	struct lab *lab, const struct node *node, transaction_id id, struct log_place place, const struct effect *effect)
+{
+	const struct transaction *transaction = transaction_of(lab, id);
+	const uint32_t n = lab->world.n_validators;
+	assert(lab->app->predicted);
+	if (effect->detail == NULL && effect->n_events == 0 && environment_of(lab, id) != lab->treasury &&
+		(transaction->command.kind == ITEMS_PREDICTION || transaction->command.kind == ITEMS_CLOSE)) {
+		return;
+	}
+	const uint32_t client = transaction->item < lab->items->n ? item_of(lab, transaction->item)->client : 0;
+	for (uint32_t i = 0; i < n; i++) {
+		struct node *other = &lab->world.nodes[(client + i) % n];
+		if (other != node && other->alive) {
+			replica_publish(lab, other, id, place, effect);
+		}
+	}
+}
+
 static inline void execute(
 	struct lab *lab, struct node *node, struct replica *replica, struct log_place place, transaction_id id, bool reply)
 {
@@ -370,6 +395,9 @@ static inline void execute(
 	void *undo = lab->replicas->revocable ? undo_log_add_command(lab, replica, id) : NULL;
 	struct effect effect = replica_execute(lab, replica, id, place, undo);
 	replica_publish(lab, node, id, place, &effect);
+	if (lab->replicas->mask == 0) {
+		publish_to_others(lab, node, id, place, &effect);
+	}
 	if (reply && app->has_clients) {
 		replica_send_reply(lab, node, id, effect.result, place.view, 0);
 	}
@@ -600,7 +628,7 @@ void replica_finish(struct lab *lab, struct replica *replica)
 void replicas_free(struct lab *lab)
 {
 	states_free(lab);
-	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+	for (uint32_t i = 0; i < lab->replicas->n; i++) {
 		replica_finish(lab, replica_of(lab, i));
 	}
 }
@@ -612,5 +640,5 @@ uint64_t replicas_bytes(const struct lab *lab)
 	uint64_t replies = lab->replicas->keeps_replies ? transactions->n - transactions->first : 0;
 	uint64_t n_unsettled = lab->replicas->revocable ? lab->watch->n_instances - lab->replicas->settled : 0;
 	uint64_t past = n_unsettled * sizeof(struct tentative);
-	return lab->world.n_validators * (transactions->n / 8 + replies * sizeof(struct reply) + past) + states_bytes(lab);
+	return lab->replicas->n * (transactions->n / 8 + replies * sizeof(struct reply) + past) + states_bytes(lab);
 }

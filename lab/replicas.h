@@ -52,6 +52,8 @@ struct replica {
 struct replicas {
 	void (*send_reply)(struct node *, uint32_t to, struct message *); /* at once, or after the time of the execution */
 	struct replica *list;                                             /* by validator */
+	uint32_t n;    /* of replicas: one for each validator, or one that all share */
+	uint32_t mask; /* turns a validator's number into its replica's */
 	uint32_t n_up; /* honest validators that are up, as counted by watch/invariants.c */
 	bool keeps_replies;
 	bool revocable;         /* finality is probabilistic */
@@ -70,7 +72,7 @@ struct replicas {
 
 static inline struct replica *replica_of(const struct lab *lab, uint32_t validator)
 {
-	return &lab->replicas->list[validator];
+	return &lab->replicas->list[validator & lab->replicas->mask];
 }
 
 /* Has the validator executed it? */

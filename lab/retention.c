@@ -33,7 +33,8 @@ static bool keeps_everything(const struct lab *lab)
 	}
 	bool too_uncertain = lab->replicas->revocable ? !lab->protocol->settles_for_good || node_may_miss(lab->world.nodes)
 												  : lab->world.gossip != NULL;
-	return too_uncertain || !lab->protocol->ordered || lab->members || lab->trace != NULL || lab->twins != NULL ||
+	bool needs_log = !lab->protocol->ordered && (!lab->protocol->forgets_batches || lab->mempool != NULL);
+	return too_uncertain || needs_log || lab->members || lab->trace != NULL || lab->twins != NULL ||
 		lab->node_attacks != NULL || lab->world.disks != NULL || lab->transactions->any_own ||
 		lab->watch->n_violations > 0 || lab->treasury != NULL ||
 		lab->scenario->costs.block_gas != INT64_MAX; /* gas is summed over all transactions at the end */
@@ -56,7 +57,7 @@ static uint64_t executed_by_all(const struct lab *lab)
 static uint64_t executed_word(const struct lab *lab, size_t word)
 {
 	uint64_t bits = UINT64_MAX;
-	for (uint32_t i = 0; i < lab->world.n_validators && !lab->replicas->shares_execution; i++) {
+	for (uint32_t i = 0; i < lab->replicas->n && !lab->replicas->shares_execution; i++) {
 		const struct replica *replica = replica_of(lab, i);
 		bits &= word < replica->executed_words ? replica->executed[word] : 0;
 	}
@@ -104,7 +105,7 @@ static uint64_t discardable_transactions(struct lab *lab, uint64_t executed)
 			continue;
 		}
 		if ((bits >> id % 64 & 1) == 0 || transaction->instance > executed ||
-			((lab->app->has_clients || lab->replicas->revocable) &&
+			(((lab->app->has_clients && lab->protocol->ordered) || lab->replicas->revocable) &&
 				(transaction->instance == 0 || !is_in_committed_batch(lab, transaction)))) {
 			break;
 		}
@@ -118,7 +119,8 @@ static uint64_t discardable_instances(struct lab *lab, uint64_t executed, uint64
 	sim_time stable_until = lab->replicas->revocable ? watch_stable_until(lab) : SIM_NEVER;
 	for (; instance <= executed && instance < lab->watch->n_instances; instance++) {
 		const struct instance_record *record = watch_instance(lab, instance);
-		if (instance > 0 && (!record->committed || record->divergence != NULL || record->committed_at > stable_until)) {
+		if ((instance > 0 || !lab->protocol->ordered) &&
+			(!record->committed || record->divergence != NULL || record->committed_at > stable_until)) {
 			break;
 		}
 		for (uint32_t i = 0; record->committed && i < record->batch->n; i++) {

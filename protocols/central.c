@@ -8,6 +8,7 @@
  * crash, asks the coordinator for it. The coordinator keeps all updates on stable storage. A validator cannot notice
  * that it lacks the last update. On links that may lose messages, an idle coordinator therefore repeats that one.
  * Both kinds of message are sent at growing intervals. */
+#include "numbered_ring.h"
 #include "solo.h"
 
 enum {
@@ -29,8 +30,8 @@ struct central_settings {
 };
 
 struct central {
-	const struct batch **log; /* by instance - 1; NULL: missing */
-	uint64_t applied;
+	const struct batch **log; /* a ring, by instance; NULL: missing */
+	uint64_t n_dropped, applied;
 	uint64_t last;      /* the highest known instance */
 	uint64_t asked;     /* the last instance of the latest request for updates; 0: none */
 	sim_time active_at; /* the last time at which an update arrived or was found missing */
@@ -57,25 +58,33 @@ static void start(struct node *node)
 	}
 }
 
+static const struct batch **update_at(const struct central *central, uint64_t instance)
+{
+	assert(central->last - instance < central->capacity);
+	return &central->log[recent_at(instance, central->capacity)];
+}
+
+/* Updates that all validators have applied make room for new ones, unless messages may be lost. */
 static void store(struct node *node, uint64_t instance, const struct batch *batch)
 {
 	struct central *central = node->state;
-	if (instance > central->last) {
-		central->log = arena_grow(
-			node_arena(node), central->log, sizeof(*central->log), central->last, instance, &central->capacity);
-		for (uint64_t i = central->last; i < instance; i++) {
-			central->log[i] = NULL;
+	while (central->last < instance) {
+		if (central->last - central->n_dropped >= central->capacity) {
+			central->n_dropped = node_may_miss(node) ? 0 : node_executed_by_all(node);
+			central->log = recent_grow(node_arena(node), central->log, sizeof(*central->log), central->n_dropped + 1,
+				central->last, &central->capacity);
 		}
-		central->last = instance;
+		central->last++;
+		*update_at(central, central->last) = NULL;
 	}
-	central->log[instance - 1] = batch;
+	*update_at(central, instance) = batch;
 }
 
 static void apply(struct node *node, bool reply)
 {
 	struct central *central = node->state;
-	while (central->applied < central->last && central->log[central->applied] != NULL) {
-		const struct batch *batch = central->log[central->applied++];
+	while (central->applied < central->last && *update_at(central, central->applied + 1) != NULL) {
+		const struct batch *batch = *update_at(central, ++central->applied);
 		node_committed(node, central->applied, 0, batch);
 		node_apply(node, central->applied, 0, batch, reply);
 	}
@@ -84,7 +93,7 @@ static void apply(struct node *node, bool reply)
 static struct message *update(struct node *node, enum message_class class, uint64_t instance)
 {
 	const struct central *central = node->state;
-	const struct batch *batch = central->log[instance - 1];
+	const struct batch *batch = *update_at(central, instance);
 	struct message *message = node_message(node, CENTRAL_UPDATE, class, CENTRAL_HEADER_BYTES + batch->size_bytes);
 	message->instance = instance;
 	message->digest = batch->digest;
@@ -142,7 +151,7 @@ static void on_request(struct node *node, const struct message *message)
 	node_log(node, "request -> apply and tell the others");
 	uint64_t instance = central->last + 1;
 	store(node, instance, node_batch(node, &transaction, 1));
-	node_proposed(node, instance, 0, central->log[instance - 1]);
+	node_proposed(node, instance, 0, *update_at(central, instance));
 	node_multicast(node, update(node, CLASS_AGREEMENT, instance));
 	apply(node, true);
 	if (node_may_miss(node)) {
@@ -157,7 +166,7 @@ static void fetch(struct node *node)
 	struct message *message = node_message(node, CENTRAL_FETCH, CLASS_CONTROL, CENTRAL_HEADER_BYTES);
 	message->instance = central->applied + 1;
 	for (uint64_t i = 1; i < CENTRAL_FETCH_MAX && central->applied + i < central->last; i++) {
-		message->extra |= (uint64_t)(central->log[central->applied + i] != NULL) << i;
+		message->extra |= (uint64_t)(*update_at(central, central->applied + i + 1) != NULL) << i;
 	}
 	central->asked = central->applied + CENTRAL_FETCH_MAX;
 	node_send(node, COORDINATOR, message);
@@ -274,6 +283,13 @@ static uint32_t leader(const struct node *node)
 	return COORDINATOR;
 }
 
+/* The coordinator may repeat its last update. */
+static uint64_t settled(const struct node *node)
+{
+	const struct central *central = node->state;
+	return central->applied == 0 ? 0 : central->applied - 1;
+}
+
 static const char *const message_names[] = {"update", "fetch", NULL};
 static const struct message_field update_fields[] = {
 	MESSAGE_FIELD("index", FIELD_INDEX, instance), MESSAGE_FIELD("batch", FIELD_BATCH, body), MESSAGE_FIELDS_END};
@@ -311,5 +327,6 @@ const struct protocol protocol_central = {
 	.restart = restart,
 	.view = solo_view,
 	.leader = leader,
+	.settled = settled,
 	.theory = theory,
 };

@@ -1,12 +1,48 @@
 /* None: no agreement, the baseline for the cost of consensus.
  *
  * A validator applies its client's transaction at once and sends it to the others, which apply it on arrival. Only
- * validity and integrity are promised. Differences between replicas are measured as divergence. */
+ * validity and integrity are promised. Differences between replicas are measured as divergence.
+ *
+ * With `replicas: one`, all validators share a replica, and nothing is sent. A transaction then costs the same for any number
+ * of validators, which suits questions about aggregators alone. */
 #include "solo.h"
 
 enum { NONE_UPDATE = MESSAGE_PROTOCOL }; /* instance: transaction; body: its batch */
 
 #define NONE_HEADER_BYTES 32
+
+enum replicas_choice { REPLICAS_EACH, REPLICAS_ONE };
+
+struct none_settings {
+	int replicas; /* enum replicas_choice */
+};
+
+static const struct param params[] = {
+	{PARAM(CHOICE, "replicas", struct none_settings, replicas), .choices = "each|one", .fallback = "each",
+		.help =
+			"each: every validator executes every report; one: all share one replica and send no messages, which is "
+			"fast, and enough to compare aggregators"},
+	PARAM_END,
+};
+
+static bool shares_replica(const void *settings)
+{
+	return ((const struct none_settings *)settings)->replicas == REPLICAS_ONE;
+}
+
+static struct protocol_traits traits(const void *settings)
+{
+	return (struct protocol_traits){.one_replica_param = shares_replica(settings) ? "replicas" : NULL};
+}
+
+static void broadcast(struct node *node, transaction_id transaction, const struct batch *batch)
+{
+	struct message *update = node_message(node, NONE_UPDATE, CLASS_AGREEMENT, NONE_HEADER_BYTES + batch->size_bytes);
+	update->instance = transaction;
+	update->digest = batch->digest;
+	update->body = batch;
+	node_multicast(node, update);
+}
 
 static void start(struct node *node)
 {
@@ -29,13 +65,11 @@ static void receive(struct node *node, const struct message *message)
 		return;
 	}
 	const struct batch *batch = node_batch(node, &transaction, 1);
-	node_log(node, "request -> apply and broadcast");
-	struct message *update = node_message(node, NONE_UPDATE, CLASS_AGREEMENT, NONE_HEADER_BYTES + batch->size_bytes);
-	update->instance = transaction;
-	update->digest = batch->digest;
-	update->body = batch;
+	node_log(node, shares_replica(node->settings) ? "request -> apply" : "request -> apply and broadcast");
 	node_proposed(node, transaction, 0, batch);
-	node_multicast(node, update);
+	if (!shares_replica(node->settings)) {
+		broadcast(node, transaction, batch);
+	}
 	node_committed(node, transaction, 0, batch);
 	node_apply(node, transaction, 0, batch, true);
 }
@@ -47,6 +81,12 @@ static void timer(struct node *node, unsigned which)
 
 static void restart(struct node *node)
 {
+}
+
+/* A validator never mentions a transaction again that it has executed. */
+static uint64_t settled(const struct node *node)
+{
+	return UINT64_MAX;
 }
 
 static const char *const message_names[] = {"update", NULL};
@@ -80,6 +120,7 @@ static const struct protocol_forgery forgery = {.role = role, .propose = forge_u
 static struct protocol_theory theory(const void *settings, uint32_t n_validators, uint32_t n_faulty)
 {
 	return (struct protocol_theory){.source = "one message to each validator",
+		.departs = shares_replica(settings),
 		.messages = n_validators - 1,
 		.steps = {THEORY_PROPOSAL},
 		.pipelined = true};
@@ -88,7 +129,7 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 const struct protocol protocol_none = {
 	.plugin =
 		{
-			.name = "none",
+			PLUGIN("none", params, struct none_settings),
 			.summary = "no agreement: validators execute requests at once, broadcast them, and decide from what they "
 					   "have received",
 		},
@@ -107,5 +148,8 @@ const struct protocol protocol_none = {
 	.forgery = &forgery,
 	.view = solo_view,
 	.leader = solo_leader,
+	.settled = settled,
+	.forgets_batches = true,
+	.traits = traits,
 	.theory = theory,
 };

@@ -17,6 +17,7 @@ scenarios_sources = files(
   'nearest_name.c',
   'needs.c',
   'node_costs.c',
+  'one_replica.c',
   'packed_name.c',
   'params.c',
   'parts.c',

@@ -364,6 +364,7 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	bool fits = check_faulty(reader, root, scenario) && finish_point(reader, root, scenario);
 	fits &= check_arrivals(reader, root, scenario);
 	fits &= check_meshes(reader, root, scenario);
+	fits &= check_one_replica(reader, root, scenario);
 	if (good && fits) {
 		intern_point(&reader->interned, scenario);
 		*out = *scenario;

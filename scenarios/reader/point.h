@@ -54,5 +54,7 @@ bool check_compatibility(
 	struct reader *reader, const struct tree *root, const struct scenario *scenario, bool protocol, bool attacks);
 /* mesh_conflicts.c: the same for a protocol whose messages travel in meshes. */
 bool check_meshes(struct reader *reader, const struct tree *root, const struct scenario *scenario);
+/* one_replica.c */
+bool check_one_replica(struct reader *reader, const struct tree *root, const struct scenario *scenario);
 
 #endif

@@ -61,6 +61,7 @@ foreach name : [
   'models',
   'monadbft',
   'nakamoto',
+  'one_replica',
   'options',
   'outages',
   'pace',

@@ -35,6 +35,12 @@ static const char *const scenarios[] = {
 	/* Appends overtake each other, more than are held: what is held waits for one that is sent later. */
 	"validators: 5\nprotocol: {kind: raft, batch: 3, window: 4}\nstop: {items: 9000%s}\n"
 	"network: {latency: {kind: exponential, min: 1 ms, mean: 25 ms}}\nworkload: {kind: requests, clients: 3, outstanding: 3}\n",
+	"validators: 4\nprotocol: none\nstop: {items: 9000%s}\nnetwork: {" PEAKS "}\n"
+	"workload: {kind: kv, clients: 3, outstanding: 2}\n",
+	"validators: 4\nprotocol: {kind: central, fetch_delay: 1 ms}\nstop: {items: 9000%s}\nnetwork: {" PEAKS "}\n"
+	"workload: {kind: requests, clients: 3, outstanding: 4, client_timeout: 6 ms}\n",
+	"validators: 4\nprotocol: central\nstop: {items: 5000%s}\nnetwork: {loss: 0.01, " PEAKS "}\n"
+	"workload: {kind: requests, clients: 3, outstanding: 4}\n",
 	/* Blocks that are not final yet hold transactions for minutes. */
 	"validators: 4\nprotocol: gasper\nstop: {items: 6000%s}\nnetwork: {" PEAKS "}\n"
 	"workload: {kind: requests, arrivals: {kind: poisson, rate: 5 /s}}\n",
@@ -159,6 +165,17 @@ TEST(a_decision_takes_at_most_50_bytes)
 		double each = (bytes_held(with_blocks[i], 16000) - bytes_held(with_blocks[i], 4000)) / 12000;
 		if (each > 50) {
 			fail_msg("%s: %.1f bytes", with_blocks[i], each);
+		}
+	}
+}
+
+TEST(baselines_keep_as_little)
+{
+	static const char *const baselines[] = {"none", "central"};
+	for (size_t i = 0; i < sizeof(baselines) / sizeof(baselines[0]) && !POISONED_FOR_GOOD; i++) {
+		double each = (bytes_held(baselines[i], 60000) - bytes_held(baselines[i], 20000)) / 40000;
+		if (each > 50) {
+			fail_msg("%s: %.1f bytes", baselines[i], each);
 		}
 	}
 }

@@ -28,6 +28,9 @@ struct protocol_traits {
 	const char *collecting_param;
 	const char
 		*leaders_key; /* the scenario's key for a list of the first views' leaders, which the search then draws */
+	/* All validators share one replica, so that a command is executed once and all learn its effect at once: the name of the
+	 * parameter that says so. */
+	const char *one_replica_param;
 };
 
 /* A step of the normal case, which takes one message delay. Votes need the protocol's `quorum`. */

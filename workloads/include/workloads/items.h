@@ -27,11 +27,13 @@ struct items_data {
 	sim_time lasts_ns;     /* SIM_NEVER: unlimited */
 	const char *predictor; /* NULL: that of all applications */
 
-	uint32_t n_classes;           /* values are classes from 0; 0: they are numbers */
-	double low, high;             /* the range of the values */
-	const double *feature_scales; /* the standard deviation of each feature; NULL: there are no features */
-	uint64_t key[2];              /* identifies the training rows */
-	bool has_gaps;                /* some source does not report some item */
+	uint32_t n_classes;              /* values are classes from 0; 0: they are numbers */
+	double low, high;                /* the range of the values */
+	const double *feature_scales;    /* the standard deviation of each feature; NULL: there are no features */
+	uint64_t key[2];                 /* identifies the training rows */
+	bool has_gaps;                   /* some source does not report some item */
+	const char *const *source_names; /* by validator; NULL: there are no sources */
+	uint64_t n_partial_vectors;      /* reports that are vectors, and lack some of their numbers */
 };
 
 struct items_app {
