@@ -21,9 +21,10 @@
 
 /* Limits that keep all runs together below half a minute of one core. */
 #define MESSAGES_MAX 1e8
-#define MESSAGES_PER_REPORT 8 /* what a report costs besides its messages */
+#define MESSAGES_PER_REPORT 8        /* what a report costs besides its messages */
+#define MESSAGES_PER_SHARED_REPORT 3 /* the same if validators share a replica */
 #define TRAINING_CELLS_MAX 2e5
-#define VALIDATORS_MAX 1000
+#define VALIDATORS_MAX 1000 /* unless they share a replica */
 
 #define FEATURE_NAMES_MAX 64 /* a column with more is no feature */
 #define MODELS 7
@@ -61,6 +62,7 @@ static const struct companion {
 #define N_COMPANIONS (sizeof(companions) / sizeof(companions[0]))
 
 struct study {
+	bool shares_replica; /* the validators of the scenario do */
 	struct scenario_draft draft;
 	const char *path, *data; /* of the scenario and of the table */
 	const struct csv_table *table;
@@ -154,6 +156,21 @@ static bool is_fixed(const char *key)
 	return found;
 }
 
+/* Does the user set a key that may need messages between validators? */
+static bool wants_messages(const struct data_values *set)
+{
+	static const char *const keys[] = {"protocol", "network", "mempool", "faults", "attacks", "node"};
+	bool wants = false;
+	for (size_t i = 0; i < set->n; i++) {
+		const char *key = set->values[i] + (strncmp(set->values[i], "sweep.", 6) == 0 ? 6 : 0);
+		wants = wants || strncmp(key, "sweep=", 6) == 0;
+		for (size_t k = 0; k < sizeof(keys) / sizeof(keys[0]); k++) {
+			wants = wants || strncmp(key, keys[k], strlen(keys[k])) == 0;
+		}
+	}
+	return wants;
+}
+
 static bool take_options(struct study *study, const struct data_values *values)
 {
 	struct scenario_draft *draft = &study->draft;
@@ -161,7 +178,9 @@ static bool take_options(struct study *study, const struct data_values *values)
 	const char *title = draft_format(draft, "Aggregators under attack on %s", slash == NULL ? study->data : slash + 1);
 	draft_propose(draft, "title", draft_name(draft, title), NULL);
 	draft_propose(draft, "validators", NULL, NULL);
-	draft_propose(draft, "protocol", "none", "the aggregators alone; pbft or raft adds agreement");
+	study->shares_replica = !wants_messages(&values[DATA_SET]);
+	draft_propose(draft, "protocol", study->shares_replica ? "{kind: none, replicas: one}" : "none",
+		"the aggregators alone; pbft or raft adds agreement");
 	draft_propose(draft, "workload.kind", "readings", NULL);
 	const char *dot = strrchr(study->data, '.');
 	draft_propose(draft, "workload.data",
@@ -550,7 +569,7 @@ static uint32_t propose_validators(struct study *study)
 	if (outline->n_sources == 0) {
 		n = outline->n_training >= (size_t)MODELS * ROWS_PER_WEIGHT * (outline->n_features + 1) ? MODELS : n;
 		comment = "each trains a model on its share of the training rows";
-	} else if (n > VALIDATORS_MAX) {
+	} else if (n > VALIDATORS_MAX && !study->shares_replica) {
 		n = VALIDATORS_MAX;
 		comment = "only the first sources, to save time";
 		fprintf(study->account, "To save time, only the first %u sources report.\n", n);
@@ -607,15 +626,16 @@ static unsigned propose_sweep(struct study *study, uint32_t n_validators)
 	return (classes ? 2u : 3u) * (3u + models);
 }
 
-/* Chooses as many items and replications as the time allows. Each report is a message to every validator. */
+/* Chooses as many items and replications as the time allows. Each report is a message to every replica. */
 static void propose_size(struct study *study, uint32_t n_validators, unsigned n_points)
 {
 	struct scenario_draft *draft = &study->draft;
 	const struct readings_outline *outline = &study->outline;
 	const double n_items = (double)outline->n_items;
 	const double n_reports = outline->n_sources == 0 ? n_validators : (double)outline->n_reports / n_items;
-	const double per_item = (fmin(n_reports, n_validators) + 2) *
-		(n_validators + MESSAGES_PER_REPORT + (double)outline->n_features / 4);
+	const double per_report = study->shares_replica ? MESSAGES_PER_SHARED_REPORT : n_validators + MESSAGES_PER_REPORT;
+	const double per_item = (fmin(n_reports, n_validators) + 2) * (per_report + (double)outline->n_features / 4) +
+		(study->shares_replica ? n_validators / 2.0 : 0);
 	const double n_fitting = fmax(1, floor(MESSAGES_MAX / REPLICATIONS_MIN / n_points / per_item));
 	if (n_fitting < n_items && !draft_setting(draft, "stop")->by_user && !draft_setting(draft, "stop.items")->by_user) {
 		draft_propose(draft, "stop.items", draft_format(draft, "%.0f", n_fitting),

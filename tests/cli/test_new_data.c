@@ -49,7 +49,10 @@ TEST(many_sources_get_fewer_items)
 	table("many.csv", "item,source,value", 6000, "int(i / 300), i % 300, int(i / 300) + i % 7 / 10");
 	expect("$SYNOD new some --data many.csv && ! grep '^stop' some.yaml", 0, "99 of the 300 validators lie");
 	table("more.csv", "item,source,value", 7200, "int(i / 600), i % 600, int(i / 600) + i % 7 / 10");
-	expect("$SYNOD new more --data more.csv && grep -A1 '^stop' more.yaml", 0, "items: 10 ");
+	expect("$SYNOD new more --data more.csv --set protocol=none && grep -A1 '^stop' more.yaml", 0, "items: 10 ");
+	expect("$SYNOD new all --data more.csv && ! grep '^stop' all.yaml && cat all.yaml", 0, "replicas: one");
+	expect("$SYNOD new cut --data many.csv --set 'faults=[{kind: isolate, nodes: [0]}]' && cat cut.yaml", 0,
+		"protocol: none");
 }
 
 TEST(units_in_headings_are_understood)
