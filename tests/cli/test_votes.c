@@ -66,3 +66,18 @@ TEST(a_feed_publishes_what_the_reports_say)
 	prints(KPI_OF("published", ""), "0.6 0.2");
 	prints(KPI_OF("live_error", "") " | awk '{print int($1 + 0.5)}'", "5 0");
 }
+
+/* The validators learn y = 3x and y = x. Only the items show that the second is right. */
+TEST(claims_know_nothing_of_the_items)
+{
+	write_file("t.csv", "x,y\n1,3\n1,1\n2,6\n2,2\n4,12\n4,4\n1,1\n2,2\n3,3\n4,4\n5,5\n6,6\n");
+	write_file("t.yaml",
+		"validators: 2\nprotocol: central\nworkload: {kind: readings, data: t.csv, target: y}\n"
+		"sweep: {aggregator: [mean, inverse-variance]}\n");
+	prints(KPI_OF("mae", ""), "3.5 3.5");
+	/* All learn from the same rows, of which the fifth lies 3 above the line through the others. */
+	write_file("t.csv", "x,y\n1,1\n2,2\n3,3\n4,4\n5,8\n1,90\n2,80\n3,70\n4,60\n5,50\n");
+	prints("$SYNOD run t.yaml -q -o t.h5 --force --set predictor.shards=shared --set record=[predictions] >&2; "
+		   "$SYNOD show t.h5 --csv --table predictions | tail -1 | cut -d, -f10",
+		"3");
+}

@@ -12,6 +12,7 @@
 /* Random stream of the common pool; those of validators' own rows are node + (version << 32). */
 #define ENTITY_POOL (UINT64_C(1) << 56)
 #define ENTITY_HELD_OUT (UINT64_C(2) << 56)
+#define ENTITY_UNSEEN (UINT64_C(3) << 56)
 
 /* `skewed`: the number of ranges of the target. Each contains as many rows as a validator learns from, so that a single
  * range can fill a sample without repetitions. */
@@ -294,16 +295,24 @@ static void pool_deal(const struct training *training, const struct training_row
 	assert(first == pool->n);
 }
 
+/* How many of the n training rows of a table are dealt to no single validator. */
+static size_t n_in_common(const struct training *training, enum shards shards, size_t n)
+{
+	const struct predictor_common *common = training->predictor->settings;
+	const struct shards_settings *settings = common->shards.settings;
+	if (shards == SHARDS_OVERLAPPING) {
+		return (size_t)(settings->overlap * (double)n + .5);
+	}
+	return shards == SHARDS_SHARED || shards == SHARDS_SKEWED ? n : 0;
+}
+
 /* A validator's share of the n training rows of a table: the common ones, and every n_validators-th of the others. */
 static struct training_rows table_deal(const struct training *training, enum shards shards, size_t n,
 	struct random_stream *own, bool *poisoned, struct arena *arena)
 {
 	const struct predictor_common *common = training->predictor->settings;
 	const struct shards_settings *settings = common->shards.settings;
-	size_t n_common = shards == SHARDS_SHARED || shards == SHARDS_SKEWED ? n : 0;
-	if (shards == SHARDS_OVERLAPPING) {
-		n_common = (size_t)(settings->overlap * (double)n + .5);
-	}
+	size_t n_common = n_in_common(training, shards, n);
 	size_t n_own = dealt_to(training, training->node, n - n_common);
 	struct training_rows rows = rows_make(n_common + n_own, training->workload->n_features, arena);
 	const struct training_rows pool = rows_part(&rows, 0, n_common);
@@ -413,6 +422,51 @@ bool samples_draw(const struct training *training, struct dataset *sample, struc
 	rows_draw(training, from, &own, &clean);
 	*held_out = dataset_of(&clean, random_u64(&seeds));
 	return true;
+}
+
+bool samples_unseen(const struct training *training, struct dataset *unseen, struct arena *arena)
+{
+	const struct predictor_common *common = training->predictor->settings;
+	const size_t n_table = items_n_training(training->workload, training->workload_settings);
+	const size_t n_common = n_in_common(training, shards_of(training), n_table), n_peers = training->n_validators - 1;
+	const size_t n_others = n_table - n_common - dealt_to(training, training->node, n_table - n_common);
+	const bool resamples = training->workload->resamples;
+	assert(n_table > 0);
+	if (!resamples && n_others == 0) {
+		return false;
+	}
+	const size_t n = resamples || (size_t)common->train < n_others ? (size_t)common->train : n_others;
+	const struct training_rows rows = rows_make(n, training->workload->n_features, arena);
+	struct random_stream stream = random_stream_make(
+		training->seed, RANDOM_TRAINING, ENTITY_UNSEEN + entity_of(training));
+	for (size_t i = 0; i < n; i++) {
+		struct table_rows from = drawn_rows(training);
+		if (!resamples) { /* evenly spaced among the rows of the others, which are dealt in turn */
+			const size_t other = i * n_others / n, turn = other / n_peers, peer = other % n_peers;
+			from = (struct table_rows){n_common + turn * (n_peers + 1) + peer + (peer >= training->node), 1};
+			assert(from.first < n_table);
+		}
+		const struct training_rows row = rows_part(&rows, i, 1);
+		rows_draw(training, from, &stream, &row);
+	}
+	*unseen = dataset_of(&rows, random_u64(&stream));
+	return true;
+}
+
+void samples_split(const struct dataset *sample, struct dataset *most, struct dataset *aside, struct arena *arena)
+{
+	const size_t n_aside = sample->n / 5, width = sample->n_features;
+	const struct training_rows parts[] = {
+		rows_make(sample->n - n_aside, sample->n_features, arena), rows_make(n_aside, sample->n_features, arena)};
+	for (size_t i = 0, filled[2] = {0}; i < sample->n; i++) {
+		const size_t part = i % 5 == 4, at = filled[part]++;
+		memcpy(parts[part].x + at * width, sample->x + i * width, width * sizeof(*sample->x));
+		parts[part].target[at] = sample->target[i];
+		parts[part].truth[at] = sample->truth[i];
+	}
+	*most = dataset_of(&parts[0], sample->seed);
+	*aside = dataset_of(&parts[1], sample->seed);
+	most->n_classes = sample->n_classes;
 }
 
 bool drift_by(const struct predictor_common *common, const struct items_app *workload, sim_time at_ns, double *by)

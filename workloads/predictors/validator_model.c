@@ -113,6 +113,39 @@ static void labels_range(struct prediction_model *model, const struct dataset *s
 	}
 }
 
+static bool train(struct prediction_model *model, const struct training *training, const struct dataset *sample,
+	struct arena *arena, char error[256])
+{
+	const struct predictor *method = (const void *)training->predictor->plugin; /* its first member */
+	const void *settings = training->predictor->settings;
+	return model->predictor == &predictor_one_by_one
+		? one_by_one_train(method, settings, model->model, sample, arena, error)
+		: method->train(settings, model->model, sample, arena, error);
+}
+
+/* The error that a validator claims if it learns from a table, without knowing the items. If it has learned from all
+ * training rows, a second model learns from four fifths of them and is tried on the others. An external program has only
+ * one model for each validator, so that it is tried on its own rows, as is a model with too few rows to spare. */
+static double table_claim(const struct prediction_model *model, const struct training *training,
+	const struct dataset *sample, size_t stride, struct arena *arena)
+{
+	const struct predictor *method = (const void *)training->predictor->plugin;
+	struct prediction_model tried = *model;
+	struct dataset rows, most;
+	char error[256];
+	if (!samples_unseen(training, &rows, arena)) {
+		samples_split(sample, &most, &rows, arena);
+		tried.model = arena_alloc(arena, model->predictor->model_size + 1);
+		if (rows.n == 0 || method->external || !train(&tried, training, &most, arena, error)) {
+			tried = *model;
+			rows = *sample;
+		}
+	}
+	struct random_stream stream = random_stream_make(rows.seed, RANDOM_OBSERVATION, training->node);
+	const struct dataset with = told(&tried, &rows, stride, &stream, arena);
+	return error_measure(&tried, &with, stride, arena).rmse;
+}
+
 /* Measures a model's held-out error, and the importance of its features. */
 static void measure(struct prediction_model *model, const struct training *training, const struct dataset *sample,
 	const struct dataset *held_out, struct arena *samples)
@@ -122,6 +155,10 @@ static void measure(struct prediction_model *model, const struct training *train
 	struct dataset with = told(model, held_out, stride, &stream, samples);
 	labels_range(model, sample);
 	model->held_out = error_measure(model, &with, stride, samples);
+	model->claimed_rmse = model->held_out.rmse;
+	if (items_n_training(model->workload, model->workload_settings) > 0) {
+		model->claimed_rmse = table_claim(model, training, sample, stride, samples);
+	}
 	if (training->importance) {
 		importance_measure(model, &with, stride, samples);
 	}
@@ -161,9 +198,7 @@ bool prediction_model_learn(
 		if (training->watch != NULL) {
 			training->watch(training->context, training, &sample);
 		}
-		const void *settings = training->predictor->settings;
-		trained = one_by_one ? one_by_one_train(method, settings, out->model, &sample, arena, error)
-							 : method->train(settings, out->model, &sample, arena, error);
+		trained = train(out, training, &sample, arena, error);
 	}
 	if (trained && !training->bare) {
 		measure(out, training, &sample, &held_out, &samples);
@@ -264,7 +299,7 @@ void prediction_gradient(const struct prediction_model *model, const double *see
 double prediction_spread(const struct prediction_model *model, const double *seen)
 {
 	const struct items_app *workload = model->workload;
-	double rmse = fmax(model->held_out.rmse, SPREAD_MIN);
+	double rmse = fmax(model->claimed_rmse, SPREAD_MIN);
 	double spread = model->predictor->spread == NULL ? real_nan() : model->predictor->spread(model->model, seen);
 	if (isnan(spread)) {
 		return rmse;
