@@ -59,6 +59,7 @@ struct hearing {
 	/* If rules take a context. The history holds a reference to both memories. */
 	struct recall recall_before;
 	struct remembered *remembered_after;
+	uint64_t closing_number; /* in the order in which closings were computed */
 	double *weights, *credits;
 };
 

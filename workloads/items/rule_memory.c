@@ -10,6 +10,10 @@ enum { SCORER, AGGREGATOR, CREDIT, RULES };
 
 #define SIZES 32 /* a `struct remembered` has room for 2^size bytes */
 
+/* Closings keep their memories for slower replicas, as many as fit into this. A replica that lags further computes the
+ * closing again. */
+#define KEPT_BYTES ((size_t)16 << 20)
+
 /* The memories of all rules after a closing. It returns to a free list when nobody refers to it. */
 struct remembered {
 	struct remembered *next_free;
@@ -45,6 +49,7 @@ struct rules {
 	const struct recall *kept; /* of the earlier closing that a client is accepting; NULL: none */
 	struct item_facts *items;
 	size_t n_items, capacity;
+	uint64_t n_closings;
 	uint64_t n_intervals, n_judged, n_covered;
 	double widths;
 	bool has_declined;
@@ -234,6 +239,27 @@ static void give_credits(const struct application *application, struct hearing *
 	view->credits = closed->credits;
 }
 
+void rules_release(struct rules *rules, struct hearing *closed)
+{
+	let_go(rules, closed->recall_before.remembered);
+	let_go(rules, closed->remembered_after);
+	closed->recall_before.remembered = closed->remembered_after = NULL;
+	closed->closed = false;
+}
+
+/* Numbers the closing, and releases those that came too long before it. O(1) unless the memories are large. */
+static void release_old_closings(const struct application *application, struct hearing *latest)
+{
+	const size_t n_kept = KEPT_BYTES >> latest->remembered_after->size;
+	latest->closing_number = ++application->rules->n_closings;
+	for (uint32_t i = 0; n_kept < application->n_hearings && i < application->n_hearings; i++) {
+		struct hearing *old = application->hearings[i];
+		if (old != NULL && old->remembered_after != NULL && old->closing_number + n_kept < latest->closing_number) {
+			rules_release(application->rules, old);
+		}
+	}
+}
+
 void rules_end_closing(const struct application *application, struct hearing *closed)
 {
 	struct rules *rules = application->rules;
@@ -255,6 +281,7 @@ void rules_end_closing(const struct application *application, struct hearing *cl
 	}
 	let_go(rules, closed->remembered_after);
 	closed->remembered_after = remember(application);
+	release_old_closings(application, closed);
 	closed->state_after[application->recall_at] = recall_digest(
 		&(struct recall){closed->remembered_after, closed->recall_before.truths});
 }

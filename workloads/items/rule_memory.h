@@ -24,6 +24,8 @@ void rules_reject(const struct application *application, uint32_t sender);
 void rules_begin_closing(const struct application_replica *replica, struct hearing *closed);
 /* After the decision: computes the credits, and keeps the results and the new memories in `closed`. */
 void rules_end_closing(const struct application *application, struct hearing *closed);
+/* Drops the references of a closing to its memories. A replica that reaches it later computes it again. */
+void rules_release(struct rules *rules, struct hearing *closed);
 /* The prepared contexts; NULL: there are no such rules. */
 struct rule_context *rules_scorer_context(const struct application *application);
 struct rule_context *rules_aggregator_context(const struct application *application);

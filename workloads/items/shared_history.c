@@ -1,5 +1,6 @@
 /* Histories of open items, shared by the replicas that execute the same sequence: struct hearing in held.h. */
 #include "held.h"
+#include "rule_memory.h"
 
 #include <string.h>
 
@@ -73,6 +74,9 @@ void hearings_start(struct application *application)
 void hearing_leave(struct application *application, struct hearing *hearing)
 {
 	if (--hearing->n_holders == 0) {
+		if (application->rules != NULL) {
+			rules_release(application->rules, hearing);
+		}
 		hearing->next_free = application->free;
 		application->free = hearing;
 	}
