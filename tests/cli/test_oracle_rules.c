@@ -137,6 +137,22 @@ TEST(crh_weighs_the_sources_of_a_vector)
 		"10.006516 20.247637 30.267186");
 }
 
+#define LABELS "0,0,0,1,1,1\\n0,0,0,1,1,1\\n0,0,1,1,1,0\\n0,1,1,0,0,1\\n1,0,1,0,0,1\\n"
+
+TEST(dawid_skene_overrules_the_majority)
+{
+	prints(EVAL(LABELS, "dawid-skene") "--set passes=0", "0 0 1 1 1 1");
+	prints(EVAL(LABELS, "dawid-skene"), "0 0 0 1 1 1");
+	prints("(cat $SOURCE/scenarios/lua/dawid-skene.lua; echo 'function aggregate(p, f, s, c) "
+		   "return probabilities_of(votes_of(p, c.reports), 5, 2)[1] end') >r.lua; " EVAL(
+			   LABELS, "r.lua") "--set passes=1",
+		"0.857143 0.857143 0.671233 0.178771 0.178771 0.223065");
+	prints(RUN("p,q,r,s,t\\nz,z,z,z,k\\nz,z,z,k,z\\nz,z,k,k,k\\nk,k,k,z,z\\nk,k,k,z,z\\nk,k,z,k,k\\n", "vector: all",
+			   "aggregator: dawid-skene", "readings", "cut -d, -f15"),
+		"z z z k k k");
+	expect("$SYNOD cite t.h5", 0, "Observer Error-Rates");
+}
+
 TEST(peer_prediction_pays_agreement_beyond_chance)
 {
 	prints(EVAL("1,1,0,0,1\\n1,0,0,0,1\\n", "peer-prediction"), "credits 0.4 0.4");
@@ -198,6 +214,17 @@ TEST(a_memory_keeps_plain_values)
 			EVAL("item,score,quality,reliability,stake\\n1,0,0,0,1\\n1,0,0,0,2\\n2,0,0,0,1\\n2,0,0,0,1\\n",
 				"r.lua") "--set pool=100",
 		"50 50 80 20");
+}
+
+/* A copy for each item would exceed the limit. The slow validator needs closings that have been released. */
+TEST(old_copies_of_a_memory_are_released)
+{
+	write_file("m.lua",
+		"function aggregate(p, f, s, c) local m = c.memory; m.n = (m.n or 0) + 1; m.s = m.s or ('x'):rep(1100):rep(1000); return m.n end\n");
+	write_file("t.yaml",
+		"protocol: pbft\nvalidators: 4\naggregator: m.lua\nworkload: {kind: readings, data: {kind: walk, every: 100 ms}}\n"
+		"stop: {items: 40, memory: 60 MB}\nfaults: [{kind: slow-link, to_nodes: [3], delay: 1 s, until: 0.5 s}]\n");
+	expect("$SYNOD run t.yaml -q -o t.h5 --force", 0, "completed");
 }
 
 TEST(scripts_call_builtin_rules_and_lie_on_vectors)
