@@ -286,6 +286,16 @@ static const struct column strategies[] = {
 	{.name = NULL},
 };
 
+static const struct column alarms[] = {
+	{"run", COLUMN_INT, "", "number of the run"},
+	{"item", COLUMN_INT, "", "number of the item that raised the alarm"},
+	{"validator", COLUMN_INT, "", "the validator whose reports have changed; -1: the decisions, according to audits"},
+	{"source", COLUMN_STRING, "", "name of its source in the file, if it has one"},
+	{"time_s", COLUMN_REAL, "s", "time of the alarm"},
+	{"planted", COLUMN_INT, "", "1: an attack or a drift of the scenario had begun; 0: it counts as a false alarm"},
+	{.name = NULL},
+};
+
 const struct table named_tables[] = {
 	{"leaders", "one row per leader of a view or term", leaders},
 	{"history",
@@ -297,6 +307,7 @@ const struct table named_tables[] = {
 	{"path", "composition of the latency along the items' critical paths; `synod why` shows one path", path},
 	{"miners", "one row per validator with the number of its blocks (`nakamoto` and `authority`)", miners},
 	{"strategies", "one row per period and strategy of the attack `choose`", strategies},
+	{"alarms", "one row per alarm of the `monitor`", alarms},
 	{.name = NULL},
 };
 

@@ -75,9 +75,27 @@ TEST(claims_know_nothing_of_the_items)
 		"validators: 2\nprotocol: central\nworkload: {kind: readings, data: t.csv, target: y}\n"
 		"sweep: {aggregator: [mean, inverse-variance]}\n");
 	prints(KPI_OF("mae", ""), "3.5 3.5");
-	/* All learn from the same rows, of which the fifth lies 3 above the line through the others. */
-	write_file("t.csv", "x,y\n1,1\n2,2\n3,3\n4,4\n5,8\n1,90\n2,80\n3,70\n4,60\n5,50\n");
+	/* All learn from the same rows, and the one that is set aside lies 3 above the line through the others. */
+	write_file("t.csv", "x,y\n1,1\n2,2\n3,3\n4,7\n5,5\n1,90\n2,80\n3,70\n4,60\n5,50\n");
 	prints("$SYNOD run t.yaml -q -o t.h5 --force --set predictor.shards=shared --set record=[predictions] >&2; "
 		   "$SYNOD show t.h5 --csv --table predictions | tail -1 | cut -d, -f10",
 		"3");
+}
+
+TEST(a_table_lists_the_alarms)
+{
+	expect(
+		"seq 0 79 | awk 'BEGIN {print \"north,east,west\"} {print 10 + $1 % 2 \",\" 20 + $1 % 2 * 2 + 30 * ($1 >= 60) \",\" 15}' >t.csv",
+		0, NULL);
+	write_file("t.yaml",
+		"protocol: central\nmonitor: {kind: cusum, learn: 30}\nrecord: [alarms]\n"
+		"workload: {kind: readings, data: t.csv, quorum: n, arrivals: {kind: regular, rate: 1 /s}}\n");
+#define ALARMS(options) \
+	"$SYNOD run t.yaml -q -o t.h5 --force " options " >&2; $SYNOD show t.h5 --csv --table alarms | tail -n +2 | "
+	prints(ALARMS("") "awk -F, '{print $2 \",\" $3 \",\" $4 \",\" ($5 > 60 && $5 < 62) \",\" $6}'", "60 1 east 1 0");
+	prints(
+		ALARMS(
+			"--set 'workload={kind: vector, quorum: n}' --set validators=4 --set stop.items=60 --set monitor.threshold=100 "
+			"--set 'attacks=[{kind: sign-flip, nodes: [2], from: 0.45 s}]'") "cut -d, -f3,6",
+		"2 1");
 }

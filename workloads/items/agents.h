@@ -104,7 +104,8 @@ struct items_outside {
 	double effort;          /* of a prediction, in ether */
 	struct details *ahead;  /* of items_look_ahead; NULL: none */
 	uint64_t n_passed_over; /* added to an item's number for its random numbers, so that each look has new ones */
-	uint64_t n_ties;        /* of the accepted closings */
+	const char *const *source_names; /* by validator; NULL: they have none */
+	uint64_t n_ties;                 /* of the accepted closings */
 };
 
 /* Applications without a model may use this many features of an item. */
@@ -151,7 +152,7 @@ void alarms_audited(struct outside *outside, const struct items_outside *items, 
 /* An item has closed at its client's validator. */
 void alarms_closing(struct outside *outside, struct items_outside *items, const struct closing_view *closing);
 /* An audit has given an alarm. */
-void alarms_of_decisions(const struct outside *outside, struct items_outside *items);
+void alarms_of_decisions(struct outside *outside, struct items_outside *items, uint64_t item);
 
 /* training_report.c */
 bool training_start(struct outside *outside, struct items_outside *items, char error[256]);
@@ -239,7 +240,7 @@ extern const struct table items_tables[];
 #define ITEMS_TABLES \
 	[ITEMS_PREDICTIONS] = {.name = "predictions"}, [ITEMS_OBSERVATIONS] = {.name = "observations"}, \
 	[ITEMS_MODELS] = {.name = "models"}, [ITEMS_IMPORTANCE] = {.name = "importance"}, \
-	[ITEMS_TRAINING] = {.name = "training"}, [ITEMS_ROC] = {.name = "roc"}
+	[ITEMS_TRAINING] = {.name = "training"}, [ITEMS_ROC] = {.name = "roc"}, [ITEMS_ALARMS] = {.name = "alarms"}
 
 /* Members of struct app that all applications on items share. */
 #define ITEMS_SHARED \

@@ -97,10 +97,20 @@ static void resume_audit(struct outside *outside, const struct alarms *alarms, u
 	}
 }
 
-/* An alarm about a change at that time. A later time, or SIM_NEVER, makes it a false alarm. */
-static void count_alarm(const struct outside *outside, struct alarms *alarms, sim_time changed_at)
+/* An alarm about a change at that time. A later time, or SIM_NEVER, makes it a false alarm. It is about the
+ * decisions if the sender is NODE_NONE. */
+static void count_alarm(
+	struct outside *outside, const struct items_outside *items, uint64_t item, uint32_t sender, sim_time changed_at)
 {
+	struct alarms *alarms = items->alarms;
 	sim_time now = outside_now(outside);
+	if (outside_records(outside, ITEMS_ALARMS)) {
+		const char *source = items->source_names != NULL && sender < items->n_validators ? items->source_names[sender]
+																						 : "";
+		const union cell cells[] = {{.integer = (int64_t)item}, {.integer = sender == NODE_NONE ? -1 : (int64_t)sender},
+			{.string = source}, {.real = sim_time_to_s(now)}, {.integer = changed_at <= now}};
+		outside_row(outside, ITEMS_ALARMS, cells);
+	}
 	if (changed_at > now) {
 		alarms->n_false++;
 	} else if (alarms->delay_ns == SIM_NEVER) {
@@ -116,7 +126,7 @@ void alarms_closing(struct outside *outside, struct items_outside *items, const 
 	}
 	for (uint32_t i = 0; closing->alarms != NULL && i < closing->n; i++) {
 		if (closing->alarms[i]) {
-			count_alarm(outside, items->alarms, scores_lied_from(items, closing->nodes[i]));
+			count_alarm(outside, items, closing->item, closing->nodes[i], scores_lied_from(items, closing->nodes[i]));
 		}
 	}
 }
@@ -132,9 +142,9 @@ static sim_time first_change(const struct items_outside *items)
 	return changed_at;
 }
 
-void alarms_of_decisions(const struct outside *outside, struct items_outside *items)
+void alarms_of_decisions(struct outside *outside, struct items_outside *items, uint64_t item)
 {
-	count_alarm(outside, items->alarms, first_change(items));
+	count_alarm(outside, items, item, NODE_NONE, first_change(items));
 }
 
 static const struct items_outside *items_of_run(const struct measured *run)
@@ -176,7 +186,7 @@ const struct kpi items_alarm_kpis[] = {
 		.help = "time of the first lie or drift that a monitor can detect"},
 	{KPI(VALUE, "false_alarms_per_1000", "false alarms in 1000 items", false_alarms),
 		.shown = {.heading = "false alarms", .decimals = 2},
-		.help = "false alarms per 1000 items: about validators that had not lied, or about decisions without a "
-				"drift"},
+		.help =
+			"alarms per 1000 items without a planted change: about validators that had not lied, or about decisions without a drift. A change in your own data counts here; `record: [alarms]` lists all alarms"},
 	{0},
 };

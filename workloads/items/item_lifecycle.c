@@ -436,7 +436,7 @@ static __attribute__((noinline)) void handle_effect(struct outside *outside, str
 		handle_closing(outside, items, node, effect->detail, place);
 	}
 	if (command->kind == ITEMS_AUDIT && effect->result != 0 && command->sender == node) {
-		alarms_of_decisions(outside, items);
+		alarms_of_decisions(outside, items, command->subject);
 	}
 }
 

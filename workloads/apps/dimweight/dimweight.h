@@ -244,6 +244,6 @@ void dimweight_value_gradient(
 /* dimweight_kpis.c */
 extern const struct kpi_table parcel_kpis[];
 extern const struct table parcel_tables[];
-enum { PARCEL_DISPUTES = ITEMS_ROC + 1 };
+enum { PARCEL_DISPUTES = ITEMS_N_TABLES };
 
 #endif

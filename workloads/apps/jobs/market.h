@@ -96,7 +96,7 @@ struct market {
 };
 
 /* Tables of its own, behind those of all items. */
-enum { JOBS_WORKERS = ITEMS_ROC + 1, JOBS_REPUTATION, JOBS_JOBS };
+enum { JOBS_WORKERS = ITEMS_N_TABLES, JOBS_REPUTATION, JOBS_JOBS };
 
 #define COMMAND_BYTES 48 /* on the wire */
 

@@ -311,6 +311,7 @@ bool feed_open(struct outside *outside, void *state, char error[256])
 	feed->sources = arena_array(arena, struct source_tally, n);
 	feed->live.decision = feed->live.truth = real_nan();
 	feed->items.accepted = tally_accepted;
+	feed->items.source_names = feed->data->n_sources > 0 ? feed->data->source_names : NULL;
 	if (!items_open(outside, state, error)) {
 		return false;
 	}

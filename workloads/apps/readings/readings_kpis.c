@@ -7,7 +7,7 @@
 
 #define ROUNDING 1e-12 /* relative: a mean of equal reports is not outside their range */
 
-enum { TABLE_READINGS = ITEMS_ROC + 1, TABLE_SOURCES, TABLE_REPORTS };
+enum { TABLE_READINGS = ITEMS_N_TABLES, TABLE_SOURCES, TABLE_REPORTS };
 
 static double ratio(double a, double b)
 {

@@ -162,7 +162,7 @@ struct site_counts {
 };
 
 /* Tables of its own, behind those of all items. */
-enum { UPTIME_SITES = ITEMS_ROC + 1, UPTIME_SENT, UPTIME_FOREST };
+enum { UPTIME_SITES = ITEMS_N_TABLES, UPTIME_SENT, UPTIME_FOREST };
 
 struct uptime_outside {
 	struct items_outside items; /* first */

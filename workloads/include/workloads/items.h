@@ -128,6 +128,8 @@ enum items_table {
 	ITEMS_IMPORTANCE,
 	ITEMS_TRAINING,
 	ITEMS_ROC,
+	ITEMS_ALARMS,
+	ITEMS_N_TABLES,
 };
 
 #endif
