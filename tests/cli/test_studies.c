@@ -76,6 +76,12 @@ TEST(finds_exact_limits)
 		RUN "--set workload.quorum=7 --json", 0, "\"limit\": 3,");
 }
 
+TEST(each_replication_runs_both_ends)
+{
+	expect_of(BY_DELAY "replications: 3\n",
+		RUN "-o ends.h5 >/dev/null && $SYNOD show ends.h5 --csv | awk -F, '$5 > .0495 {printf $3 \" \"}'", 0, "0 1 2 ");
+}
+
 TEST(says_if_there_is_no_limit)
 {
 	expect_of(BY_DELAY, RUN "--set 'search.while=latency_max_s < 1 s'", 0, "still holds at 50 ms");

@@ -328,6 +328,15 @@ TEST(what_broke_is_told_and_seen_again)
 		0, "same");
 }
 
+/* A first header has a signer of 96 bytes and its own hash. Its certificate adds three signers. */
+TEST(messages_of_primaries_have_their_sizes)
+{
+	write_file("headers.yaml",
+		"validators: 4\nprotocol: pbft\nmempool: {kind: batches, headers: 100 ms}\nworkload: requests\nstop: {items: 1}\n");
+	expect("$SYNOD trace headers.yaml --format csv | grep '^v0,v1,primary-[hc]' | head -n 2 | cut -d , -f 3,5", 0,
+		"primary-header,128\nprimary-certificate,416\n");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
 
 /* The stage that each request of an item without an answer has reached. */

@@ -86,6 +86,31 @@ TEST(withheld_batches_are_fetched)
 		study_try("validators: 4\nprotocol: pbft\nworkload: requests\nattacks: [{kind: withhold-batches, count: 1}]"));
 }
 
+/* Validator 3 loses the batch and all copies for a while. Its fetches come at 260, 360 and 560 ms, and ask one, two
+ * and then all three holders. */
+TEST(fetches_wait_longer_and_ask_more_validators)
+{
+	char *text = text_of("validators: 4\nprotocol: pbft\nmempool: {kind: batches, retry: 100 ms}\nworkload: requests\n"
+						 "stop: {items: 1}\nfaults: [{kind: rule, message: batch, to_nodes: [3], action: drop}, "
+						 "{kind: rule, message: batch-copy, action: drop, until: 650 ms}]\n",
+		&everything);
+	assert_silent(text, "260.000000  v3        0  send       batch-fetch to v1");
+	assert_says(text, "360.000000  v3        0  send       batch-fetch to v2");
+	assert_silent(text, "360.000000  v3        0  send       batch-fetch to v0");
+	assert_says(text, "560.000000  v3        0  send       batch-fetch to v0");
+	free(text);
+}
+
+/* Clients repeat their requests late, so only the validators can bring the digests to the second leader. */
+TEST(a_new_leader_is_offered_the_waiting_digests)
+{
+	assert_run(
+		run_text("validators: 4\nprotocol: {kind: raft, initial_leader: 0}\nmempool: {kind: batches, retry: 100 s}\n"
+				 "workload: {kind: requests, clients: 4, client_timeout: 50 s}\nstop: {items: 4}\n"
+				 "faults: [{kind: isolate, nodes: [0], from: 15 ms, until: 2 s}]\n"),
+		"completed", "decided = 4, latency_p50_s < 3");
+}
+
 TEST(a_digest_without_a_quorum_is_refused)
 {
 	assert_run(run_text(POOL "protocol: jolteon\nworkload: requests\nstop: {items: 1}\nfaults: [{kind: rule, "

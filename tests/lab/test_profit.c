@@ -171,6 +171,14 @@ TEST(test_lazy_workers_and_checkers)
 		"wrong_accepted > .2, workers_punished > 0");
 }
 
+/* All 20 results are wrong. The workers lose their stakes, and the challengers keep their deposits. */
+TEST(test_a_just_dispute_costs_nothing)
+{
+	assert_run(run_text("validators: 2\nstop: {items: 20}\n" JOBS
+						"verify: challenge, checks: 1, lazy: 1, stake: 0.03 ether, registration_fee: 0}\n"),
+		"completed", "jobs_failed = 20, profit_of_honest = -.3 +- 1e-12");
+}
+
 /* Honest work pays if the share of checks exceeds W / (P + S), here 0.4. */
 TEST(test_workers_follow_the_formula)
 {
