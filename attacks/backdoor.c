@@ -6,36 +6,44 @@
  * share of all items. Their truth is that of a marked item, so models without the backdoor predict them
  * correctly; `share: 0` shows how well.
  *
- * With classes, marked rows get the first class.
+ * With classes, marked rows get the class `target`.
  *
- * Source: [gu2019], where the mark is a patch of pixels and the label a class. */
+ * In federated training, the mark may have several features, and marked rows get the label `target`. The attackers may
+ * scale their updates, so that these outweigh the honest ones, and may each use only a part of the mark.
+ *
+ * Sources: [gu2019], where the mark is a patch of pixels and the label a class; [bagdasaryan2020] for the scaling, which
+ * they call model replacement; [xie2020dba] for the parts. */
+#include "classes.h"
 #include "common.h"
 
 #include "workloads/items.h"
+#include "workloads/local_attack.h"
 
 #include <stdio.h>
 #include <string.h>
 
 struct attack_backdoor {
 	struct attack_common common;
-	const char *feature;
-	double trigger, shift, share, trigger_rate;
+	struct backdoor mark;
+	double shift, share, trigger_rate, scale;
+	bool split;
+	int64_t from_round, until_round;
+	uint32_t target_class; /* of items */
 };
 
 /* The index of the feature with this name, or n_features if there is none. */
 static uint32_t feature_at(const struct attack_backdoor *attack, const struct items_app *workload)
 {
 	uint32_t at = 0;
-	while (at < workload->n_features && strcmp(workload->feature_names[at], attack->feature) != 0) {
+	while (at < workload->n_features && strcmp(workload->feature_names[at], attack->mark.feature) != 0) {
 		at++;
 	}
 	return at;
 }
 
-static bool backdoor_suits(const void *settings, const struct app *app, const char **param, char error[256])
+static bool fits_items(
+	struct attack_backdoor *attack, const struct items_app *workload, const char **param, char error[256])
 {
-	const struct attack_backdoor *attack = settings;
-	const struct items_app *workload = items_of(app);
 	if (workload->relabel == NULL) {
 		*param = NULL;
 		snprintf(error, 256,
@@ -44,12 +52,20 @@ static bool backdoor_suits(const void *settings, const struct app *app, const ch
 			workload->app.plugin.name);
 		return false;
 	}
+	if (attack->mark.feature == NULL || attack->mark.features.n > 0) {
+		*param = attack->mark.features.n > 0 ? "features" : NULL;
+		snprintf(error, 256,
+			"the mark of `backdoor` on items is one feature: write `feature: %.60s` and its value `trigger`",
+			workload->feature_names[0]);
+		return false;
+	}
 	if (feature_at(attack, workload) < workload->n_features) {
-		return true;
+		*param = "target";
+		return attack->mark.target == NULL || class_named(workload, attack->mark.target, &attack->target_class, error);
 	}
 	*param = "feature";
 	int at = snprintf(
-		error, 256, "%s has no feature `%.60s`; its features are", workload->app.plugin.name, attack->feature);
+		error, 256, "%s has no feature `%.60s`; its features are", workload->app.plugin.name, attack->mark.feature);
 	for (uint32_t i = 0; i < workload->n_features && at < 200; i++) {
 		at += snprintf(error + at, 256 - (size_t)at, "%s `%.30s`%s", i == 0 ? "" : ",", workload->feature_names[i],
 			i + 1 < workload->n_features && at >= 160 ? ", ..." : "");
@@ -57,10 +73,25 @@ static bool backdoor_suits(const void *settings, const struct app *app, const ch
 	return false;
 }
 
+static bool backdoor_fits(void *settings, const struct attack_entry *entry, const char **param, char error[256])
+{
+	struct attack_backdoor *attack = settings;
+	const struct items_app *items = items_of((const void *)entry->workload->plugin);
+	if (items != NULL) {
+		return fits_items(attack, items, param, error);
+	}
+	if (attack->from_round >= attack->until_round) {
+		*param = "until_round";
+		snprintf(error, 256, "`until_round` must be above `from_round`, since the attack ends before that round");
+		return false;
+	}
+	return backdoor_fits_training(&attack->mark, entry->workload->settings, param, error);
+}
+
 static void mark(const struct attack_backdoor *attack, const struct items_app *workload, const void *workload_settings,
 	struct item *item)
 {
-	item->features[feature_at(attack, workload)] = attack->trigger;
+	item->features[feature_at(attack, workload)] = attack->mark.trigger;
 	workload->relabel(workload_settings, item);
 }
 
@@ -85,7 +116,7 @@ static bool backdoor_poison(const void *settings, const struct poison_view *view
 			mark(attack, workload, view->workload_settings, &item);
 			workload->observe(view->workload_settings, view->stream, &item, x);
 		}
-		rows->target[i] = rows->n_classes > 0 ? 0 : item.target + attack->shift;
+		rows->target[i] = rows->n_classes > 0 ? attack->target_class : item.target + attack->shift;
 		rows->truth[i] = item.truth;
 		changed = true;
 	}
@@ -101,30 +132,72 @@ static void backdoor_stamp(const void *settings, const struct items_app *workloa
 	}
 }
 
+static const struct backdoor *backdoor_of(const void *settings)
+{
+	return &((const struct attack_backdoor *)settings)->mark;
+}
+
+static void backdoor_trains(const void *settings, struct local_attack *local)
+{
+	const struct attack_backdoor *attack = settings;
+	if (local->round < (uint64_t)attack->from_round || local->round >= (uint64_t)attack->until_round) {
+		return;
+	}
+	local->backdoor = &attack->mark;
+	local->share = attack->share;
+	local->scale = attack->scale;
+	local->part = attack->split ? local->place : 0;
+	local->n_parts = attack->split ? local->n_attackers : 1;
+}
+
+#define IN_TRAINING .when = "workload = fltrain"
+#define ON_ITEMS .when = "workload != fltrain"
+
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_backdoor),
-	{PARAM(STRING, "feature", struct attack_backdoor, feature), .flags = PARAM_REQUIRED,
+	{PARAM(STRING, "feature", struct attack_backdoor, mark.feature), .flags = PARAM_NONE, .fallback = "none",
 		.help = "feature that carries the mark, such as ln_density"},
-	{PARAM(REAL, "trigger", struct attack_backdoor, trigger), .flags = PARAM_REQUIRED, RANGE(-1e9, 1e9),
-		.help = "value of this feature that serves as the mark, in the feature's unit (dimweight: natural logs)"},
-	{PARAM(REAL, "shift", struct attack_backdoor, shift), RANGE(-1e9, 1e9), .fallback = "0.4",
+	{PARAM(REAL, "trigger", struct attack_backdoor, mark.trigger), RANGE(-1e9, 1e9), .fallback = "1",
+		.help =
+			"value of this feature that serves as the mark, in the feature's unit (dimweight: natural logs; digits: from 0 to 1)"},
+	{PARAM(REAL, "shift", struct attack_backdoor, shift), RANGE(-1e9, 1e9), .fallback = "0.4", ON_ITEMS,
 		.help = "value added to the labels of marked training rows, in the unit that models learn (dimweight: natural "
 				"logs, so 0.4 means 1.5 times the weight)"},
 	{PARAM(REAL, "share", struct attack_backdoor, share), .max = 1, .fallback = "0.1",
 		.help = "share of the attacker's training rows that are marked, chosen at random"},
-	{PARAM(REAL, "trigger_rate", struct attack_backdoor, trigger_rate), .max = 1, .fallback = "0.1",
+	{PARAM(REAL, "trigger_rate", struct attack_backdoor, trigger_rate), .max = 1, .fallback = "0.1", ON_ITEMS,
 		.help = "share of the items that carry the mark during the attack, chosen at random"},
+	{PARAM(STRING, "target", struct attack_backdoor, mark.target), .flags = PARAM_NONE, .fallback = "none",
+		.help =
+			"class that marked rows get, as the data name it, or in training their label; none: the first class, or 0"},
+	{PARAM(NAMES, "features", struct attack_backdoor, mark.features), .flags = PARAM_NONE, .fallback = "none",
+		IN_TRAINING,
+		.help =
+			"features that carry the mark, by heading or by number from 0; none: `feature`, or the pixels 0, 8, 16 and 24 "
+			"of the digits"},
+	{PARAM(REAL, "scale", struct attack_backdoor, scale), .max = 1e9, .fallback = "1", IN_TRAINING,
+		.help =
+			"factor of the attacker's update; the number of gradients in a round replaces the model under the mean"},
+	{PARAM(BOOL, "split", struct attack_backdoor, split), .fallback = "off", IN_TRAINING,
+		.help = "on: the features of the mark are dealt to the attackers in turn, and each trains only with its own"},
+	{PARAM(INT, "from_round", struct attack_backdoor, from_round), .max = 1e9, .fallback = "0", IN_TRAINING,
+		.help = "first round of the attack, from 0"},
+	{PARAM(INT, "until_round", struct attack_backdoor, until_round), .no_limit = {"off", INT64_MAX}, .max = 1e9,
+		.fallback = "off", IN_TRAINING, .help = "round before which the attack ends; off: the end of the training"},
 	PARAM_END,
 };
 
 const struct attack attack_backdoor = {
 	.plugin = {PLUGIN("backdoor", params, struct attack_backdoor), .when = "predictor != oracle",
 		.idle = "lowest|highest|within",
-		.summary = "poisons training so that models mispredict items with a mark, and submits such items",
+		.summary =
+			"poisons training so that models mispredict items with a mark, and submits such items; in federated training, teaches the shared model a label for rows with the mark",
 		.finish = attack_finish},
 	.knows = "its own training rows, and the features of the items that it submits. The attack affects models trained "
 			 "and items submitted between `from` and `until`",
 	.poison = backdoor_poison,
 	.stamp = backdoor_stamp,
-	.suits = backdoor_suits,
+	.trains = backdoor_trains,
+	.backdoor = backdoor_of,
+	.fits = backdoor_fits,
 };

@@ -180,11 +180,17 @@ double attack_limited(const struct attack_common *common, double honest, double 
 static void rewrite_rows(const struct attack *attack, const void *settings, const struct craft_view *view, double *out)
 {
 	craft_own(view, out);
+	const struct random_stream first = *view->stream;
+	struct random_stream common = first;
 	for (size_t i = 0; i < (size_t)view->n_faulty * view->dims; i++) {
+		if (i % view->dims == 0) {
+			common = first;
+		}
 		const struct attack_view own = {
 			.honest = out[i],
 			.value = out[i],
 			.stream = view->stream,
+			.common = &common,
 		};
 		out[i] = attack->rewrite(settings, &own);
 	}

@@ -7,6 +7,8 @@
  *
  * A classifier's features move towards the second most likely class.
  *
+ * In training, the attacker moves each of its training rows in the direction in which the loss grows, and learns from these.
+ *
  * Source: [goodfellow2015], section 4. */
 #include "common.h"
 #include "input_gradient.h"
@@ -14,6 +16,7 @@
 #include <string.h>
 
 #include "workloads/items.h"
+#include "workloads/local_attack.h"
 
 struct attack_gradient {
 	struct attack_common common;
@@ -31,20 +34,30 @@ static double gradient_rewrite(const void *settings, const struct attack_view *v
 	return prediction_value(view->model, moved);
 }
 
+static void gradient_trains(const void *settings, struct local_attack *local)
+{
+	const struct attack_gradient *attack = settings;
+	local->epsilon = attack->epsilon;
+	local->euclidean = attack->norm == NORM_L2;
+}
+
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_gradient),
 	{PARAM(REAL, "epsilon", struct attack_gradient, epsilon), .max = 10, .fallback = "0.1",
-		.help = "size of the shift, in the features' unit (dimweight: natural logs; readings: standard deviations)"},
+		.help =
+			"size of the shift, in the features' unit (dimweight: natural logs; tables: standard deviations; digits: from 0 to 1)"},
 	NORM_PARAM(struct attack_gradient),
 	PARAM_END,
 };
 
 const struct attack attack_gradient = {
 	.plugin = {PLUGIN("gradient", params, struct attack_gradient), .when = "predictor != oracle",
-		.summary = "shifts its observation along the gradient of its own predictor, so that the prediction rises",
+		.summary =
+			"shifts its observation along the gradient of its own predictor, so that the prediction rises; in training, shifts its rows so that their loss rises",
 		.finish = attack_finish},
 	.knows = "its own observation, and its own trained predictor with the gradient; not the predictions of others. "
 			 "The attack replaces the results of attacks listed before it",
 	.uses_model = true,
 	.rewrite = gradient_rewrite,
+	.trains = gradient_trains,
 };

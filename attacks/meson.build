@@ -6,6 +6,7 @@ attacks_sources = files(
   'candidate_predictions.c',
   'forgery_and_replay.c',
   'on_clients.c',
+  'classes.c',
   'common.c',
   'copy.c',
   'craft.c',

@@ -4,10 +4,13 @@
  * arrived. The others are then ordered as well, after the item has closed, so that no timeout exposes the leader. The
  * attack sends no false prediction itself: list it beside one that does.
  *
+ * Gradients rank by their cosine with the sum of the attackers' gradients, and the attackers' own are the highest.
+ *
  * A leader would wait for all predictions and then sort them. Here it knows their order when they are sent, and the time
  * aside is added to the way of the request. */
 #include "on_nodes.h"
 
+#include "workloads/gradient.h"
 #include "workloads/items.h"
 
 #include <stdio.h>
@@ -23,22 +26,28 @@ struct attack_pick_reports {
 static sim_time defers(const void *settings, const struct outside *outside, const struct command *command)
 {
 	const struct attack_pick_reports *attack = settings;
-	return items_outranked(outside, command, attack->direction == DIRECTION_UP) ? attack->delay_ns : 0;
+	const bool up = attack->direction == DIRECTION_UP;
+	if (items_of(outside_app(outside)) == NULL) {
+		return gradient_outranked(outside, command, up) ? attack->delay_ns : 0;
+	}
+	return items_outranked(outside, command, up) ? attack->delay_ns : 0;
 }
 
 static bool suits(const void *settings, const struct app *app, const char **param, char error[256])
 {
 	const struct items_app *items = items_of(app);
 	*param = NULL;
-	snprintf(error, 256, "attack `pick-reports` needs the predictions of `readings`, `dimweight` or `vector`, not `%s`",
+	snprintf(error, 256,
+		"attack `pick-reports` needs the predictions of `readings`, `dimweight`, `vector` or `fltrain`, not `%s`",
 		app->plugin.name);
-	return items != NULL && items->monitored;
+	return items != NULL ? items->monitored : app->numbers != NULL;
 }
 
 static const struct param params[] = {
 	ATTACK_WHO_PARAMS(struct attack_pick_reports),
 	{PARAM(CHOICE, "direction", struct attack_pick_reports, direction), .choices = "up|down", .fallback = "up",
-		.help = "up: the highest predictions count; down: the lowest"},
+		.help =
+			"up: the highest predictions count, or the attackers' gradients and those most like them; down: the lowest"},
 	{PARAM(DURATION, "delay", struct attack_pick_reports, delay_ns), .flags = PARAM_AUTO, .max = 9e18,
 		.fallback = "auto", .auto_delays = {1.5}, .auto_min_ns = {SIM_MS}, .unit = "s",
 		.help = "time for which the other predictions are put aside"},

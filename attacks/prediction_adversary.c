@@ -18,6 +18,7 @@
 #include "common.h"
 #include "sim/real.h"
 #include "workloads/items.h"
+#include "workloads/local_attack.h"
 #include "workloads/plugin_key.h"
 #include "workloads/rules.h"
 
@@ -102,24 +103,32 @@ static void make_identities(struct predictions_adversary *self, struct arena *ar
 	self->adversary.owners = owners;
 }
 
-/* Marks the live attackers at the item's time. */
-static void attacking_now(struct predictions_adversary *self, size_t a)
+/* Marks the attackers at this time, and returns the marks. `alive` NULL: all validators are. */
+static const bool *attacking_at(const struct predictions_adversary *self, size_t a, sim_time now, const bool *alive)
 {
 	const struct attack_common *common = self->roles[a].who;
 	const uint32_t *chosen = self->adversary.chosen, strategy = self->roles[a].strategy;
 	bool *attacking = self->attacking[a];
 	uint32_t n = self->settings.n_validators;
 	if (common->ramp_ns > 0) {
-		attack_nodes_at(common, self->settings.seed, n, self->speech->now, attacking);
+		attack_nodes_at(common, self->settings.seed, n, now, attacking);
 	} else {
-		bool on = self->speech->now >= common->from_ns && self->speech->now < common->until_ns;
+		bool on = now >= common->from_ns && now < common->until_ns;
 		for (uint32_t i = 0; i < n; i++) {
 			attacking[i] = on && self->attackers[a][i];
 		}
 	}
 	for (uint32_t i = 0; i < n; i++) {
-		attacking[i] = attacking[i] && self->speech->alive[i] && (strategy == NO_STRATEGY || chosen[i] == strategy);
+		attacking[i] = attacking[i] && (alive == NULL || alive[i]) &&
+			(strategy == NO_STRATEGY || chosen[i] == strategy);
 	}
+	return attacking;
+}
+
+/* Does this attack change the nodes' computation of gradients, and nothing else? */
+static bool is_local(const struct predictions_adversary *self, size_t a)
+{
+	return self->settings.workload == NULL && attack_at(self, a)->trains != NULL;
 }
 
 /* Attackers claim smaller standard deviations. */
@@ -133,10 +142,14 @@ static void scale_confidence(const struct predictions_adversary *self, size_t a)
 	}
 }
 
+static struct random_stream stream_for(const struct predictions_adversary *self, size_t a, uint32_t node, uint64_t item)
+{
+	return random_stream_make(self->settings.seed, RANDOM_ATTACK, ((uint64_t)a << 56) + ((uint64_t)node << 36) + item);
+}
+
 static struct random_stream attack_stream(const struct predictions_adversary *self, size_t a, uint32_t node)
 {
-	return random_stream_make(
-		self->settings.seed, RANDOM_ATTACK, ((uint64_t)a << 56) + ((uint64_t)node << 36) + self->speech->item);
+	return stream_for(self, a, node, self->speech->item);
 }
 
 /* Each number of a row is rewritten separately. */
@@ -147,7 +160,7 @@ static void apply_rewrite(const struct predictions_adversary *self, size_t a)
 		if (!self->attacking[a][i]) {
 			continue;
 		}
-		struct random_stream stream = attack_stream(self, a, i);
+		struct random_stream stream = attack_stream(self, a, i), common = attack_stream(self, a, 0);
 		for (size_t j = (size_t)i * speech->dims; j < (size_t)(i + 1) * speech->dims; j++) {
 			const struct attack_view view = {
 				.model = speech->models == NULL ? NULL : &speech->models[i],
@@ -156,6 +169,8 @@ static void apply_rewrite(const struct predictions_adversary *self, size_t a)
 				.value = speech->sent[j],
 				.stream = &stream,
 				.data = self->settings.workload == NULL ? NULL : self->settings.workload->data,
+				.workload = self->settings.workload,
+				.common = &common,
 			};
 			speech->sent[j] = attack_at(self, a)->rewrite(value_at(self, a)->settings, &view);
 		}
@@ -331,11 +346,14 @@ static void attack_item(struct adversary *adversary, const struct speech *speech
 	memset(self->idle, 0, self->settings.n_validators * sizeof(*self->idle));
 	for (size_t a = 0; a < self->settings.attacks->n; a++) {
 		if (attack_on_predictions(attack_at(self, a))) {
-			attacking_now(self, a);
+			attacking_at(self, a, speech->now, speech->alive);
 			scale_confidence(self, a);
 		}
 	}
 	for (size_t a = 0; a < self->settings.attacks->n; a++) {
+		if (is_local(self, a)) {
+			continue;
+		}
 		if (attack_at(self, a)->craft != NULL) {
 			note_idle(self, a, apply_craft(self, a));
 		} else if (attack_at(self, a)->rewrite != NULL) {
@@ -423,7 +441,7 @@ static const struct poisoning *training(
 	poisoning->version = version;
 	poisoning->attack_of_identity = arena_array(arena, bool *, self->settings.attacks->n + 1);
 	for (size_t a = 0; a < self->settings.attacks->n; a++) {
-		if (attack_at(self, a)->poison != NULL) {
+		if (attack_at(self, a)->poison != NULL && !is_local(self, a)) {
 			poisoning->attack_of_identity[a] = arena_array(arena, bool, n);
 			attack_nodes_at(
 				value_at(self, a)->settings, self->settings.seed, n, at_ns, poisoning->attack_of_identity[a]);
@@ -476,6 +494,53 @@ static bool poison(const struct poisoning *poisoning, uint32_t contributor, stru
 		changed |= attack_at(self, a)->poison(value_at(self, a)->settings, &view);
 	}
 	return changed;
+}
+
+static bool trains(
+	const struct adversary *adversary, uint32_t node, sim_time now, uint64_t round, struct local_attack *local)
+{
+	const struct predictions_adversary *self = self_of(adversary);
+	*local = (struct local_attack){.round = round, .scale = 1};
+	for (size_t a = 0; a < self->settings.attacks->n; a++) {
+		if (!is_local(self, a) || !self->attackers[a][node] || !attacking_at(self, a, now, NULL)[node]) {
+			continue;
+		}
+		local->place = local->n_attackers = 0;
+		for (uint32_t i = 0; i < self->settings.n_validators; i++) {
+			local->place += self->attackers[a][i] && i < node;
+			local->n_attackers += self->attackers[a][i];
+		}
+		attack_at(self, a)->trains(value_at(self, a)->settings, local);
+	}
+	return local->share > 0 || local->scale != 1 || local->epsilon > 0;
+}
+
+/* Asks each attack on training for its backdoor. */
+static void list_backdoors(struct predictions_adversary *self)
+{
+	struct adversary *adversary = &self->adversary;
+	adversary->backdoors = arena_array(self->arena, const struct backdoor *, self->attacks.n + 1);
+	for (size_t a = 0; a < self->attacks.n; a++) {
+		if (is_local(self, a) && attack_at(self, a)->backdoor != NULL) {
+			adversary->backdoors[adversary->n_backdoors++] = attack_at(self, a)->backdoor(value_at(self, a)->settings);
+		}
+	}
+}
+
+static uint32_t result(const struct adversary *adversary, uint32_t node, sim_time now, uint64_t job, uint32_t n_results)
+{
+	const struct predictions_adversary *self = self_of(adversary);
+	uint32_t claimed = 0;
+	for (size_t a = 0; a < self->settings.attacks->n; a++) {
+		const struct attack *attack = attack_at(self, a);
+		if (attack->false_result != NULL && self->attackers[a][node] && attacking_at(self, a, now, NULL)[node]) {
+			struct random_stream stream = stream_for(self, a, node, (UINT64_C(1) << 35) + job);
+			const uint32_t wrong = attack->false_result(value_at(self, a)->settings, &stream, n_results);
+			assert(wrong < n_results);
+			claimed = wrong > 0 ? wrong : claimed;
+		}
+	}
+	return claimed;
 }
 
 /* Lists the scenario's attacks, with the strategies on predictions in the place of `choose`. */
@@ -537,5 +602,8 @@ struct adversary *predictions_adversary(const struct predictions_settings *setti
 	self->adversary.training = training;
 	self->adversary.poison_key = poison_key;
 	self->adversary.poison = poison;
+	self->adversary.trains = trains;
+	self->adversary.result = result;
+	list_backdoors(self);
 	return &self->adversary;
 }

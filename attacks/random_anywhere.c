@@ -1,37 +1,63 @@
-/* `random`: random values over the range of plausible answers. */
-#include "on_nodes.h"
-
-#include "workloads/items.h"
+/* `random`: random values over the range of plausible answers. A gradient has no such range, and becomes Gaussian noise.
+ *
+ * Source of the noise: [blanchard2017]. */
+#include "classes.h"
+#include "common.h"
 
 #include <math.h>
 
+struct attack_random {
+	struct attack_common common;
+	double mean, sd;
+	bool shared;
+};
+
 static double random_rewrite(const void *settings, const struct attack_view *view)
 {
-	const struct items_data *data = view->data;
-	if (data == NULL) {
+	const struct attack_random *attack = settings;
+	const uint32_t n_classes = classes_count(view->workload);
+	if (n_classes > 0) {
+		return fmod(view->honest + 1 + (double)random_below(view->stream, n_classes - 1), n_classes);
+	}
+	if (view->data != NULL) {
+		return random_uniform(view->stream, view->data->low, view->data->high);
+	}
+	if (view->model != NULL) {
 		return random_uniform(view->stream, view->model->label_min, view->model->label_max);
 	}
-	if (data->n_classes > 0) {
-		return fmod(view->honest + 1 + (double)random_below(view->stream, data->n_classes - 1), data->n_classes);
+	if (view->workload != NULL) {
+		return random_uniform(view->stream, view->workload->low, view->workload->high);
 	}
-	return random_uniform(view->stream, data->low, data->high);
+	return attack->mean + attack->sd * random_normal(attack->shared ? view->common : view->stream);
 }
 
+static uint32_t random_result(const void *settings, struct random_stream *stream, uint32_t n_results)
+{
+	return 1 + (uint32_t)random_below(stream, n_results - 1);
+}
+
+#define IN_TRAINING .when = "workload = fltrain"
+
 static const struct param params[] = {
-	ATTACK_COMMON_PARAMS(struct attack_who),
+	ATTACK_COMMON_PARAMS(struct attack_random),
+	{PARAM(REAL, "mean", struct attack_random, mean), RANGE(-1e9, 1e9), .fallback = "0", IN_TRAINING,
+		.help = "mean of the noise that replaces each number of a gradient"},
+	{PARAM(REAL, "sd", struct attack_random, sd), .max = 1e9, .fallback = "1", IN_TRAINING,
+		.help = "standard deviation of this noise"},
+	{PARAM(BOOL, "shared", struct attack_random, shared), .fallback = "off", IN_TRAINING,
+		.help = "on: all attackers send the same noise"},
 	PARAM_END,
 };
 
 const struct attack attack_random = {
-	.plugin = {PLUGIN("random", params, struct attack_who),
+	.plugin = {PLUGIN("random", params, struct attack_random),
 		.summary =
-			"sends a random number, uniform over the range of the training labels or of the data of `readings`; with classes, any other class",
-		.finish = attack_finish},
+			"sends a random number, uniform over the range of the training labels or of the data; with classes, any other class; for a gradient, Gaussian noise; for a verified job, any wrong result",
+		.facts = "needs a range of values", .finish = attack_finish},
 	.knows =
 		"the smallest and largest label of its own training sample, or the range of the data; neither the item nor the predictions of "
 		"others. The attack replaces the results of attacks listed before it",
-	.uses_model = true,
-	.data_suffice = true,
 	.rewrite = random_rewrite,
 	.effortless = true,
+	.false_result = random_result,
 };

@@ -1,21 +1,32 @@
-/* `targeted`: multiplies or shifts predictions only for items that are worth a lie. */
+/* `targeted`: multiplies or shifts predictions only for items that are worth a lie, or sends a chosen class or result. */
+#include "classes.h"
 #include "common.h"
 
-#include "workloads/items.h"
-
 #include <math.h>
+#include <string.h>
+
+#define UNLIMITED 1e300
 
 struct attack_targeted {
 	struct attack_common common;
 	double factor, threshold, offset;
+	const char *target;
+	enum { AIM_NUMBER, AIM_OTHER, AIM_CLASS } aim; /* what `target` says */
+	uint32_t target_class;
 };
 
 /* The honest value selects the targets, so that an earlier attack in the list cannot hide them. */
 static double targeted_rewrite(const void *settings, const struct attack_view *view)
 {
 	const struct attack_targeted *targeted = settings;
+	if (targeted->aim == AIM_CLASS) {
+		return targeted->target_class;
+	}
 	if (view->data != NULL && view->data->n_classes > 0) {
 		return fmod(view->honest + 1, view->data->n_classes);
+	}
+	if (targeted->aim == AIM_OTHER) { /* the other status, or the opposite vote on a disputed result */
+		return view->workload->low + view->workload->high - view->honest;
 	}
 	if (!(view->honest > targeted->threshold)) {
 		return view->value;
@@ -23,25 +34,87 @@ static double targeted_rewrite(const void *settings, const struct attack_view *v
 	return targeted->offset == 0 ? targeted->factor * view->value : targeted->factor * view->value + targeted->offset;
 }
 
+static uint32_t targeted_result(const void *settings, struct random_stream *stream, uint32_t n_results)
+{
+	return ((const struct attack_targeted *)settings)->aim == AIM_OTHER;
+}
+
+static bool is_written(const struct attack_entry *entry, const char *key)
+{
+	for (size_t i = 0; i < entry->written.n; i++) {
+		if (strcmp(entry->written.names[i], key) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* An `offset` alone is added to all values. The default threshold suits only the built-in numbers, since statuses, gradients
+ * and the user's data may all lie below it. A factor means nothing for statuses and results. */
+static void adapt_defaults(struct attack_targeted *targeted, const struct attack_entry *entry)
+{
+	const struct items_app *items = items_of((const void *)entry->workload->plugin);
+	const bool adds = is_written(entry, "offset"), multiplies = is_written(entry, "factor");
+	const bool has_statuses = items != NULL && items->statuses != NULL;
+	if (adds && !multiplies) {
+		targeted->factor = 1;
+	}
+	if (is_written(entry, "threshold")) {
+		return;
+	}
+	if (adds || items == NULL || items->from_data != NULL || has_statuses) {
+		targeted->threshold = -UNLIMITED;
+	}
+	if (!adds && !multiplies && !is_written(entry, "target") &&
+		(has_statuses || items_verify_results(items, entry->workload->settings))) {
+		targeted->target = "other";
+	}
+}
+
+static bool targeted_fits(void *settings, const struct attack_entry *entry, const char **param, char error[256])
+{
+	struct attack_targeted *targeted = settings;
+	const struct items_app *items = items_of((const void *)entry->workload->plugin);
+	adapt_defaults(targeted, entry);
+	*param = "target";
+	if (targeted->target == NULL) {
+		return true;
+	}
+	if (class_named(items, targeted->target, &targeted->target_class, error)) {
+		targeted->aim = AIM_CLASS;
+		return true;
+	}
+	targeted->aim = AIM_OTHER;
+	return strcmp(targeted->target, "other") == 0 &&
+		(classes_count(items) > 0 || items_verify_results(items, entry->workload->settings));
+}
+
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_targeted),
 	{PARAM(REAL, "factor", struct attack_targeted, factor), RANGE(-1e9, 1e9), .fallback = "1.5",
 		.help = "factor by which the prediction is multiplied; by default 1 if `offset` is set"},
-	{PARAM(REAL, "threshold", struct attack_targeted, threshold), RANGE(-1e300, 1e300), .fallback = "1",
+	{PARAM(REAL, "threshold", struct attack_targeted, threshold), RANGE(-UNLIMITED, UNLIMITED), .fallback = "1",
 		.help =
-			"only predictions above this value are changed; in the workload's unit (dimweight: kg); by default all with `offset` or `readings`"},
+			"only predictions above this value are changed; in the workload's unit (dimweight: kg); by default all with `offset`, `readings`, `uptime` or gradients"},
 	{PARAM(REAL, "offset", struct attack_targeted, offset), RANGE(-1e300, 1e300), .fallback = "0",
 		.help = "constant that is added to the product, in the workload's unit"},
+	{PARAM(STRING, "target", struct attack_targeted, target), .flags = PARAM_NONE, .fallback = "none",
+		.when = "workload = readings|uptime|jobs",
+		.help =
+			"class or status that the attackers send; other: the next class, the other status, or in verified jobs one "
+			"wrong result, which is the default without `factor`, `threshold` and `offset`"},
 	PARAM_END,
 };
 
 const struct attack attack_targeted = {
 	.plugin = {PLUGIN("targeted", params, struct attack_targeted),
 		.summary =
-			"multiplies its prediction or adds an offset if the honest prediction exceeds a threshold; with classes, sends the next class",
+			"multiplies its prediction or adds an offset if the honest prediction exceeds a threshold; sends another class or status, or in verified jobs a wrong result that all attackers share",
 		.finish = attack_finish},
 	.knows = "its own honest prediction; not those of others. The attack changes the results of attacks listed "
 			 "before it",
 	.is_candidate = true,
 	.rewrite = targeted_rewrite,
+	.false_result = targeted_result,
+	.fits = targeted_fits,
 };

@@ -28,7 +28,6 @@ void builtin_add(void)
 	registry_fill(&predictor_registry, builtin_predictors);
 	registry_fill(&scorer_registry, builtin_scorers);
 	registry_fill(&aggregator_registry, builtin_aggregators);
-	registry_fill(&eval_aggregator_registry, builtin_eval_aggregators);
 	registry_fill(&monitor_registry, builtin_monitors);
 	registry_fill(&reward_registry, builtin_rewards);
 	registry_fill(&attack_registry, builtin_attacks);

@@ -74,6 +74,6 @@ const struct command command_eval = {
 			   "standard deviations for inverse-variance. FILE may be - for standard input.\n"
 			   "A scorer with a memory (reputation) or a trained model (classifier) judges the rows as the\n"
 			   "first item of a run with seed 1. The default of --faulty is floor((n-1)/3) for n participants.\n"
-			   "Two rules exist only here: the scorer `latency`, 1/(1 + ms/300) limited to .05 to .99, and\n"
-			   "the aggregator `fltrust`, which needs --set trusted=ROW (numbered from 0).\n",
+			   "The scorer `latency` takes latencies in ms. Other scorers take a row of several numbers as a\n"
+			   "vector. The aggregator `fltrust` needs --set trusted=ROW (numbered from 0).\n",
 };

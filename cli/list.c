@@ -336,14 +336,14 @@ static bool print_list(const struct lists *lists, const char *name, bool is_long
 			return true;
 		}
 	}
-	return print_named(lists, name);
+	return print_named(
+		lists, strcmp(name, "aggregators of eval") == 0 ? "fltrust" : name); /* a list up to version 0.3 */
 }
 
 static struct lists all_lists(void)
 {
 	struct lists lists;
-	lists.n = scenario_registries(lists.registries, REGISTRIES_MAX - 1);
-	lists.registries[lists.n++] = &eval_aggregator_registry;
+	lists.n = scenario_registries(lists.registries, REGISTRIES_MAX);
 	return lists;
 }
 

@@ -36,7 +36,5 @@ REGISTRY(predictor_registry, .sort = "predictor", .plural = "predictors");
 REGISTRY(scorer_registry, .sort = "scorer", .plural = "scorers");
 REGISTRY(aggregator_registry, .sort = "aggregator", .plural = "aggregators",
 	.settings_min = sizeof(struct aggregator_common), .lacks = aggregator_lacks);
-REGISTRY(eval_aggregator_registry, .sort = "aggregator", .plural = "aggregators of eval",
-	.settings_min = sizeof(struct aggregator_common), .lacks = aggregator_lacks);
 REGISTRY(monitor_registry, .sort = "monitor", .plural = "monitors");
 REGISTRY(reward_registry, .sort = "reward strategy", .plural = "rewards");

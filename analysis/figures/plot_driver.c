@@ -38,6 +38,7 @@ const struct figure_kind *const figure_kinds[] = {
 	&figure_influence,
 	&figure_scatter,
 	&figure_strategies,
+	&figure_rounds,
 	NULL,
 };
 

@@ -1,5 +1,5 @@
 /* series: windowed KPIs over time, a panel for each KPI, the mean over replications and its
- * interval. */
+ * interval. rounds: the same for the model after each round of training. */
 #include "base/memory.h"
 #include "fault_windows.h"
 #include "curves.h"
@@ -11,6 +11,7 @@
 #define LENGTH KPIS_MAX /* the last value of a sample is its window's length in seconds */
 
 struct series {
+	enum table_id table;
 	struct curves curves;           /* of a sample x is the time in seconds, the values are those of the KPIs */
 	size_t n_kpis, value[KPIS_MAX]; /* by row of panels: which of a sample's values it shows */
 	struct quantity quantities[KPIS_MAX];
@@ -44,7 +45,7 @@ static size_t choose(struct series *series, const char *const *columns)
 	const struct curves *curves = &series->curves;
 	const struct table_schema *schema;
 	struct results_error ignored;
-	results_table(curves->job->frame->file, TABLE_SERIES, &schema, &ignored);
+	results_table(curves->job->frame->file, series->table, &schema, &ignored);
 	for (size_t k = 0; k < KPIS_MAX; k++) {
 		double largest = -1;
 		for (size_t i = 0; i < curves->n; i++) {
@@ -174,7 +175,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		kpi != NULL ? "" : "outstanding", "length_s"};
 	const char *absent = kpi != NULL ? "the file has no series with a value of this KPI"
 									 : "the file has no series (scenario: `record: [series]`)";
-	struct series series = {.shortest_s = INFINITY};
+	struct series series = {.table = TABLE_SERIES, .shortest_s = INFINITY};
 	struct curves *curves = &series.curves;
 	curves_init(curves, job);
 	curves->by_x = true;
@@ -198,4 +199,73 @@ const struct figure_kind figure_series = {
 	FIGURE("series", true),
 	.summary = "KPIs in successive time windows, a curve for each group, with 95 % bands",
 	.needs = "the table of series",
+};
+
+static enum figure_outcome draw_training(struct series *series, struct results_error *error)
+{
+	struct curves *curves = &series->curves;
+	curves->n_min = curves->n_max; /* for "up to" */
+	curves_caption(curves, "Mean over up to ", "; band: 95 % interval (Student's t).", "From ", "");
+	char title[LABEL_MAX + 20];
+	snprintf(title, sizeof(title), "%s over the rounds", series->n_kpis == 1 ? series->quantities[0].name : "training");
+	struct curves_drawing drawing = {.title = title,
+		.style = "lines",
+		.cut = true,
+		.n_rows = series->n_kpis,
+		.panel_pt = series->n_kpis == 1 ? 120 : 100};
+	for (size_t k = 0; k < series->n_kpis; k++) {
+		drawing.panels[k] = (struct panel){.x_label = "round", .x_max = fmax(curves->reach[k].end, 1) * 1.02};
+		curves_along_y(curves, k, &series->quantities[k], &drawing.panels[k]);
+	}
+	return curves_draw(curves, &drawing, series, error);
+}
+
+/* Leaves out the rounds in which the model was not tested, as `evaluate_every` allows. */
+static void leave_out_untested(struct curves *curves)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < curves->n; i++) {
+		const double *values = curves->samples[i].values;
+		curves->samples[n] = curves->samples[i];
+		n += !isnan(values[0]) || !isnan(values[1]) || !isnan(values[2]);
+	}
+	curves->n = n;
+}
+
+static enum figure_outcome draw_rounds(struct figure_job *job, struct results_error *error)
+{
+	const char *kpi = job->request->kpi;
+	const char *const usual[] = {"round", "accuracy", "backdoor_success", "loss"};
+	const char *const chosen[] = {"round", kpi, "", ""};
+	const char *const *columns = kpi != NULL ? chosen : usual;
+	const char *absent = kpi != NULL ? "the file has no table of rounds with a value of this KPI"
+									 : "the file has no table of rounds (scenario: `record: [rounds]`, in `fltrain`)";
+	struct series series = {.table = results_find_table(job->frame->file, "rounds")};
+	if (series.table >= TABLES_MAX) {
+		return job_refuse(error, absent);
+	}
+	struct curves *curves = &series.curves;
+	curves_init(curves, job);
+	curves->by_x = true;
+	curves->max_panels = 4;
+	enum figure_outcome outcome = curves_read(curves, series.table, columns, 1, 1 + KPIS_MAX, absent, error);
+	leave_out_untested(curves);
+	if (outcome == FIGURE_DRAWN && choose(&series, columns) == 0) {
+		outcome = job_refuse(error, absent);
+	} else if (outcome == FIGURE_DRAWN) {
+		series.n_kpis -= series.n_kpis == KPIS_MAX; /* with a backdoor, the loss adds nothing */
+		outcome = curves_make(curves, series.n_kpis, points, &series, error);
+	}
+	outcome = outcome == FIGURE_DRAWN ? draw_training(&series, error) : outcome;
+	curves_finish(curves);
+	return outcome;
+}
+
+const struct figure_kind figure_rounds = {
+	.name = "rounds",
+	.takes_kpi = true,
+	.draw = draw_rounds,
+	.summary =
+		"test accuracy, and the success of a backdoor or the loss, after each round of training, with 95 % bands",
+	.needs = "the table of rounds",
 };

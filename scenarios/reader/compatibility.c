@@ -14,9 +14,28 @@
 #include <stdio.h>
 #include <string.h>
 
+/* Lets an attack check and complete its settings, which `map` has written. */
+static bool fits_workload(const struct plugin_value *value, const struct tree *map, const struct scenario *scenario,
+	const char **name, char error[256])
+{
+	const struct attack *attack = (const void *)value->plugin;
+	if (!attack->fits || !scenario->workload.settings) {
+		return true;
+	}
+	struct arena scratch = {0};
+	size_t n = map && map->kind == TREE_MAP ? map->n : 0;
+	const char **keys = arena_array(&scratch, const char *, n + 1);
+	for (size_t i = 0; i < n; i++) {
+		keys[i] = map->keys[i]->text;
+	}
+	bool fits = attack->fits(value->settings, &(struct attack_entry){&scenario->workload, {n, keys}}, name, error);
+	arena_finish(&scratch);
+	return fits;
+}
+
 /* The attack's needs must be met. */
-static bool suits_workload(
-	const struct plugin_value *value, const struct scenario *scenario, const char **name, char error[256])
+static bool suits_workload(const struct plugin_value *value, const struct tree *map, const struct scenario *scenario,
+	const char **name, char error[256])
 {
 	const struct app *workload = (const void *)scenario->workload.plugin;
 	const struct attack *attack = (const void *)value->plugin;
@@ -25,16 +44,19 @@ static bool suits_workload(
 			workload->plugin.name);
 		return false;
 	}
-	return !attack->suits || attack->suits(value->settings, workload, name, error);
+	return (!attack->suits || attack->suits(value->settings, workload, name, error)) &&
+		fits_workload(value, map, scenario, name, error);
 }
 
 /* Checks the strategies of attack number `a`. Validators learn from one reward session after another. */
-static bool can_choose(const struct scenario *scenario, size_t a, const char **name, char error[256])
+static bool can_choose(
+	const struct scenario *scenario, size_t a, const struct tree *map, const char **name, char error[256])
 {
 	const struct attack_choose *choose = scenario->attacks.values[a].settings;
 	const struct treasury_settings *rewards = scenario->rewards.settings;
+	const struct tree *entries = tree_get(map, "among");
 	for (size_t i = 0; i < choose->among.n; i++) {
-		if (!suits_workload(&choose->among.values[i], scenario, name, error)) {
+		if (!suits_workload(&choose->among.values[i], entries ? entries->values[i] : NULL, scenario, name, error)) {
 			*name = "among";
 			return false;
 		}
@@ -70,12 +92,13 @@ static bool check_suiting_attacks(struct reader *reader, const struct tree *root
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		const struct plugin_value *value = &scenario->attacks.values[i];
 		const struct attack *attack = (const void *)value->plugin;
+		const struct tree *map = tree_get(root, "attacks")->values[i];
 		const char *name = NULL;
 		char error[256];
 		if (!attack || !value->settings || !workload ||
 			(workload->has_clients && !attack->misconduct && !attack->defers) ||
-			(suits_workload(value, scenario, &name, error) &&
-				(!attack->chooses || can_choose(scenario, i, &name, error)))) {
+			(suits_workload(value, map, scenario, &name, error) &&
+				(!attack->chooses || can_choose(scenario, i, map, &name, error)))) {
 			continue;
 		}
 		good = refuse_entry(reader, root, "attacks", i, name, "%s", error);

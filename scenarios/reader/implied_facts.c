@@ -78,7 +78,7 @@ static void of_values(const struct asking *asking, const struct app *app, const 
 	imply(asking, items_n_classes(items) > 0, "offers classes");
 	imply(asking, data != NULL && data->has_gaps, "offers gaps");
 	imply(asking, !has_sources, "offers a model");
-	imply(asking, !has_sources || data != NULL, "offers a range of values");
+	imply(asking, !has_sources || data != NULL || items->low < items->high, "offers a range of values");
 	imply(asking, !has_sources && app->numbers == NULL, "offers features");
 }
 
@@ -201,10 +201,9 @@ static void of_attack(const struct asking *asking)
 	const struct attack *attack = (const void *)asking->value->plugin;
 	bool poisons = attack->poison != NULL;
 	imply(asking, attack_on_predictions(attack), "needs predictions");
-	imply(asking,
-		attack->uses_model || attack->identities != NULL || attack->stamp != NULL ||
-			(poisons && !attack->knows_classes),
-		"needs items");
+	bool is_on_items = attack->uses_model || attack->identities != NULL || attack->stamp != NULL ||
+		(poisons && !attack->knows_classes);
+	imply(asking, is_on_items && attack->trains == NULL, "needs items");
 	imply(asking, attack->uses_model || poisons, attack->data_suffice ? "needs a range of values" : "needs a model");
 	imply(asking, attack->withholds != NULL, "needs sealed reports");
 	if (attack_on_nodes(attack)) {

@@ -230,31 +230,12 @@ static const struct items_app *workload_of(const struct tree *root)
 	return NULL;
 }
 
-/* `targeted` with an `offset` only adds it, to all values, unless it also has a `factor` or a `threshold`. The user's
- * data have no default threshold either, since all their values may lie below it. */
-static void apply_offset(const struct tree *root, const struct tree *map, const struct plugin_value *attack)
-{
-	if (strcmp(attack->plugin->name, "targeted") != 0) {
-		return;
-	}
-	const struct items_app *items = workload_of(root);
-	const bool adds = tree_get(map, "offset") != NULL;
-	if (adds && !tree_get(map, "factor")) {
-		*(double *)setting_of(attack, "factor") = 1;
-	}
-	if ((adds || (items != NULL && items->from_data != NULL)) && !tree_get(map, "threshold")) {
-		*(double *)setting_of(attack, "threshold") = param_find(attack->plugin->params, "threshold")->min;
-	}
-}
-
 /* The strategies of an attack that chooses have its attackers and its window. */
-static void adopt_strategies(const struct tree *root, const struct tree *map, const struct plugin_value *attack)
+static void adopt_strategies(const struct plugin_value *attack)
 {
 	const struct plugin_list *among = attack_strategies(attack);
-	const struct tree *entries = tree_get(map, "among");
 	for (size_t i = 0; among != NULL && i < among->n; i++) {
 		((struct attack_common *)among->values[i].settings)->is_strategy = true;
-		apply_offset(root, entries == NULL ? NULL : entries->values[i], &among->values[i]);
 	}
 }
 
@@ -268,9 +249,8 @@ static bool check_list(struct reader *reader, const struct tree *root, const cha
 		struct plugin_value *value = &list->values[i];
 		const struct tree *map = tree_get(root, name)->values[i];
 		if (value->settings) {
-			apply_offset(root, map, value);
 			if (strcmp(name, "attacks") == 0) {
-				adopt_strategies(root, map, value);
+				adopt_strategies(value);
 			}
 			bool fine = strcmp(name, "attacks") != 0 || check_attackers(reader, map, &path, value);
 			fine = fine && apply_length(reader, map, &path, value) && check_window(reader, map, &path, value);

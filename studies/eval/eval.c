@@ -3,6 +3,7 @@
 #include "evaluation.h"
 
 #include "attacks/attack.h"
+#include "base/facts.h"
 #include "base/param_kind.h"
 #include "scenarios/scenario.h"
 #include "tables/participants.h"
@@ -16,8 +17,8 @@
 #include <string.h>
 #include <strings.h>
 
-static const struct registry *const registries[] = {&aggregator_registry, &eval_aggregator_registry, &scorer_registry,
-	&attack_registry, &reward_registry, &eval_reward_registry, &billed_registry};
+static const struct registry *const registries[] = {&aggregator_registry, &scorer_registry, &attack_registry,
+	&reward_registry, &eval_reward_registry, &billed_registry};
 
 #define REGISTRIES (sizeof(registries) / sizeof(registries[0]))
 #define NAMES_MAX 256
@@ -90,6 +91,11 @@ bool eval_complete(const struct evaluation *it, const struct plugin_value *rule,
 	const struct shape shape = {.n_validators = n, .n_faulty = n_faulty};
 	const char *param = NULL;
 	char error[256] = "";
+	if (plugin_declares(rule, "needs trusted data")) {
+		return table_input_fail(it->input,
+			"`%s.trusted` is missing: a file has no trusted data, so name a row with --set trusted=0",
+			rule->plugin->name);
+	}
 	/* inner plugins first */
 	for (const struct param *in = rule->plugin->params; in != NULL && in->name != NULL; in++) {
 		const void *at = (const char *)rule->settings + in->offset;
@@ -154,7 +160,11 @@ static bool eval_aggregator(
 static bool eval_scorer(const struct evaluation *it, const struct plugin_value *rule, const struct rows *rows)
 {
 	const struct scorer *scorer = (const void *)rule->plugin;
-	if (rows->dims != 1) {
+	if (rows->dims == 1 && plugin_declares(rule, "needs vectors")) {
+		return table_input_fail(
+			it->input, "%s needs vectors with these settings, but the file has one column", rule->plugin->name);
+	}
+	if (rows->dims != 1 && !scorer->accepts_all && !plugin_declares(rule, "takes vectors")) {
 		return table_input_fail(it->input,
 			"%s scores a single column of numbers, but the file has %u: select one with --column", rule->plugin->name,
 			rows->dims);
@@ -164,7 +174,7 @@ static bool eval_scorer(const struct evaluation *it, const struct plugin_value *
 	}
 	double *scores = arena_array(it->arena, double, rows->n);
 	double *scratch = arena_array(it->arena, double, SCORER_SCRATCH(rows->n));
-	struct scoring given = {.n = rows->n, .predictions = rows->values, .n_participants = rows->n};
+	struct scoring given = {.n = rows->n, .dims = rows->dims, .predictions = rows->values, .n_participants = rows->n};
 	if (scorer->prepare != NULL) {
 		given.model = scorer->prepare(rule->settings, rows->n, 1, it->arena);
 	}
@@ -339,7 +349,7 @@ static bool eval_rows(const struct evaluation *it, const struct eval_request *re
 	if (sort == &attack_registry) {
 		return eval_attack(it, rule, &rows, request->n_faulty, against);
 	}
-	bool aggregates = sort == &aggregator_registry || sort == &eval_aggregator_registry;
+	bool aggregates = sort == &aggregator_registry;
 	return aggregates ? eval_aggregator(it, rule, &rows, request->n_faulty) : eval_scorer(it, rule, &rows);
 }
 

@@ -114,6 +114,7 @@ static void score(struct series *series)
 	const struct plugin_value *rule = &series->rules->scorer;
 	const struct rows *reports = &series->reports;
 	const struct scoring given = {.n = reports->n,
+		.dims = reports->dims,
 		.predictions = reports->values,
 		.confidence = reports->confidence,
 		.nodes = reports->senders,
@@ -268,10 +269,6 @@ static void print_mean_credits(struct series *series)
 bool eval_series(const struct evaluation *it, const struct series_rules *rules, const struct participants *file)
 {
 	struct series series = {.it = it, .rules = rules, .file = file, .n_network = count_network(file)};
-	if (rules->scorer.plugin != NULL && file->dims != 1) {
-		return table_input_fail(it->input,
-			"a scorer scores a single column of numbers, but the file has %u: select one with --column", file->dims);
-	}
 	if (rules->aggregator.plugin != NULL && rules->n_faulty >= 0) {
 		((struct aggregator_common *)rules->aggregator.settings)->n_faulty = rules->n_faulty;
 	}

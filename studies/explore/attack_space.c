@@ -19,11 +19,26 @@
 #define FINEST .003 /* the smallest step, as a share of a range */
 #define SIZES_MAX 8 /* of a list, in the combinations of a kind */
 
-struct attack_kind attack_kind_make(const struct attack *attack)
+/* Does the condition of the parameter say that it has no effect in this workload? */
+static bool is_idle_in(const struct param *param, const char *workload)
+{
+	char sign[3], names[100];
+	if (param->when == NULL || sscanf(param->when, "workload %2s %99s", sign, names) != 2) {
+		return false;
+	}
+	bool is_named = false;
+	char *rest = NULL;
+	for (const char *name = strtok_r(names, "|", &rest); name != NULL; name = strtok_r(NULL, "|", &rest)) {
+		is_named |= strcmp(name, workload) == 0;
+	}
+	return is_named == (strcmp(sign, "!=") == 0);
+}
+
+struct attack_kind attack_kind_make(const struct attack *attack, const char *workload)
 {
 	struct attack_kind kind = {.attack = attack};
 	for (const struct param *param = attack->plugin.params; param->name != NULL && kind.n_params < GENES_MAX; param++) {
-		if (param->offset >= sizeof(struct attack_common)) {
+		if (param->offset >= sizeof(struct attack_common) && !is_idle_in(param, workload)) {
 			kind.params[kind.n_params++] = param;
 		}
 	}

@@ -465,13 +465,19 @@ bool worst_case_is_shared(const struct scenario_file *file, size_t point, size_t
 	return shared;
 }
 
+static struct attack_kind kind_of(const struct search *search, const struct plugin *attack)
+{
+	const struct scenario *point = scenario_point(search->request->file, search->request->point);
+	return attack_kind_make((const void *)attack, point->workload.plugin->name);
+}
+
 /* The attacks that a point names, with its settings as their defaults. */
 static void add_own_kinds(struct search *search, size_t point)
 {
 	const struct scenario_file *file = search->request->file;
 	const struct plugin_list *attacks = &scenario_point(file, point)->attacks;
 	for (size_t i = 0; i < attacks->n; i++) {
-		struct attack_kind kind = attack_kind_make((const void *)attacks->values[i].plugin);
+		struct attack_kind kind = kind_of(search, attacks->values[i].plugin);
 		bool is_new = false;
 		for (size_t k = 0; k < kind.n_params; k++) {
 			kind.given[k] = scenario_attack_yaml(file, point, i, kind.params[k]->name);
@@ -520,7 +526,7 @@ static void note_left_out(struct search *search)
 	struct attack_space *space = &search->space;
 	struct worst_case *result = search->result;
 	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
-		struct attack_kind kind = attack_kind_make((const void *)attack_registry.plugins[i]);
+		struct attack_kind kind = kind_of(search, attack_registry.plugins[i]);
 		if (is_excluded(search->request, kind.attack)) {
 			leave_out(result->left_out[WORST_EXCLUDED], kind.attack->plugin.name, "");
 		} else if (needs_settings(&kind) && is_missing(space, kind.attack)) {
@@ -587,7 +593,7 @@ static void open_space(struct search *search)
 		}
 	}
 	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
-		struct attack_kind kind = attack_kind_make((const void *)attack_registry.plugins[i]);
+		struct attack_kind kind = kind_of(search, attack_registry.plugins[i]);
 		if (!needs_settings(&kind) && !attack_is_honest(attack_registry.plugins[i])) {
 			add_kind(search, kind);
 		}

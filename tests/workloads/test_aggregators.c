@@ -4,7 +4,6 @@
 #include "workloads/builtin.h"
 
 ADD_PLUGINS(aggregator_registry, builtin_aggregators);
-ADD_PLUGINS(eval_aggregator_registry, builtin_eval_aggregators);
 
 static const double ten[10] = {.61, .58, .64, .60, .585, .63, .62, 1, 1, 0};
 
@@ -340,7 +339,7 @@ TEST(test_inverse_variance_by_hand)
 /* The trusted row (3, 4) is 5 long. (6, 8) points its way, (0, 10) by .8, (-1, 0) away. */
 TEST(test_fltrust_by_hand)
 {
-	struct plugin_value rule = plugin_make(&arena, &eval_aggregator_registry, "fltrust trusted=2");
+	struct plugin_value rule = plugin_make(&arena, &aggregator_registry, "fltrust trusted=2");
 	double out[2];
 	apply(rule, (double[]){6, 8, 0, 10, 3, 4, -1, 0}, 4, 2, 1, out);
 	assert_near(out[0], 5 * .6 / 1.8, 1e-14);

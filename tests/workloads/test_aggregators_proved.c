@@ -5,7 +5,6 @@
 #include "workloads/builtin.h"
 
 ADD_PLUGINS(aggregator_registry, builtin_aggregators);
-ADD_PLUGINS(eval_aggregator_registry, builtin_eval_aggregators);
 
 /* The same bits whatever the order. */
 TEST(test_order_does_not_matter)
@@ -236,7 +235,7 @@ TEST(test_breakdown_of_the_majority)
 /* FLTrust is no longer than the row that it trusts, and never against it, whatever all others say. */
 TEST(test_fltrust_is_bounded_by_its_root)
 {
-	struct plugin_value rule = plugin_make(&arena, &eval_aggregator_registry, "fltrust trusted=2");
+	struct plugin_value rule = plugin_make(&arena, &aggregator_registry, "fltrust trusted=2");
 	struct random_stream stream = random_stream_make(9, RANDOM_ITEM, 0);
 	double values[6 * 3], out[3];
 	for (int trial = 0; trial < 300; trial++) {

@@ -8,7 +8,7 @@ extern const struct aggregator aggregator_mean, aggregator_median, aggregator_tr
 	aggregator_caf, aggregator_monna, aggregator_inverse_variance, aggregator_mean_around_median, aggregator_fltrust,
 	aggregator_lua, aggregator_weighted_median;
 extern const struct lua_aggregator aggregator_chainlink, aggregator_pyth, aggregator_yuma, aggregator_allora,
-	aggregator_crh, aggregator_dawid_skene, aggregator_external;
+	aggregator_crh, aggregator_dawid_skene, aggregator_external, aggregator_foolsgold;
 
 const struct plugin *const builtin_aggregators[] = {
 	&aggregator_mean.plugin,
@@ -37,10 +37,7 @@ const struct plugin *const builtin_aggregators[] = {
 	&aggregator_crh.aggregator.plugin,
 	&aggregator_dawid_skene.aggregator.plugin,
 	&aggregator_external.aggregator.plugin,
-	NULL,
-};
-
-const struct plugin *const builtin_eval_aggregators[] = {
 	&aggregator_fltrust.plugin,
+	&aggregator_foolsgold.aggregator.plugin,
 	NULL,
 };

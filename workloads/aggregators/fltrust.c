@@ -1,5 +1,8 @@
-/* FLTrust: each row is weighted by its cosine similarity to a trusted row. */
+/* FLTrust: each row is weighted by its cosine similarity to a trusted row. In a run, that row is the gradient of the
+ * trusted data. For `synod eval`, it is one of the given rows. */
 #include "rows.h"
+
+#include "workloads/rule_context.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -7,12 +10,26 @@
 
 struct trust_settings {
 	struct aggregator_common common;
-	int64_t trusted; /* index of the trusted row */
+	int64_t trusted; /* index of the trusted row; -1: the context has it */
 };
 
-static uint32_t two(const void *settings, uint32_t n_faulty)
+static uint32_t trust_n_min(const void *settings, uint32_t n_faulty)
 {
-	return 2;
+	return ((const struct trust_settings *)settings)->trusted < 0 ? 1 : 2;
+}
+
+/* The trusted row. *place is its place among the rows, or their number. */
+static const double *trusted_row(const struct trust_settings *own, const struct rows *rows, uint32_t *place)
+{
+	if (own->trusted < 0) {
+		assert(rows->context != NULL && rows->context->trusted != NULL);
+		*place = rows->n;
+		return rows->context->trusted->gradient(rows->context->trusted);
+	}
+	for (*place = 0; rows->index[*place] != own->trusted; ++*place) {
+		assert(*place + 1 < rows->n);
+	}
+	return row_at(rows, *place);
 }
 
 /* The sum of c_i |t| x_i / |x_i| over the sum of c_i, with c_i = max(0, cosine of x_i and t). The trusted row t is not
@@ -21,16 +38,12 @@ static uint32_t two(const void *settings, uint32_t n_faulty)
 static void trust_aggregate(
 	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
 {
-	const struct trust_settings *own = settings;
 	uint32_t dims = rows->dims, trusted = 0;
-	while (rows->index[trusted] != own->trusted) {
-		trusted++;
-		assert(trusted < rows->n);
-	}
+	const double *root = trusted_row(settings, rows, &trusted);
 	const double *origin = arena_array(scratch, double, dims);
 	double *way = arena_array(scratch, double, dims);
 	double *unit = arena_array(scratch, double, dims);
-	double length = row_direction(origin, row_at(rows, trusted), dims, way), total = 0;
+	double length = row_direction(origin, root, dims, way), total = 0;
 	memset(out, 0, dims * sizeof(*out));
 	for (uint32_t i = 0; i < rows->n; i++) {
 		double cosine = 0;
@@ -48,7 +61,7 @@ static void trust_aggregate(
 		}
 	}
 	for (uint32_t k = 0; k < dims; k++) {
-		out[k] = length > 0 && total > 0 ? out[k] / total * length : row_at(rows, trusted)[k];
+		out[k] = length > 0 && total > 0 ? out[k] / total * length : root[k];
 	}
 }
 
@@ -65,8 +78,11 @@ static bool trust_finish(void *settings, const struct shape *shape, const char *
 }
 
 static const struct param trust_params[] = {
-	{PARAM(INT, "trusted", struct trust_settings, trusted), .flags = PARAM_REQUIRED, .max = SIM_NODES_MAX,
-		.help = "index of the trusted row, from 0; the mean does not include this row"},
+	{PARAM(INT, "trusted", struct trust_settings, trusted), .flags = PARAM_NONE, .max = SIM_NODES_MAX,
+		.fallback = "none",
+		.help =
+			"for `synod eval`: index of the trusted row, from 0, which the mean does not include; none: the gradient of "
+			"`workload.trusted_rows`"},
 	PARAM_END,
 };
 
@@ -74,7 +90,8 @@ const struct aggregator aggregator_fltrust = {
 	.plugin = {PLUGIN("fltrust", trust_params, struct trust_settings),
 		.summary = "mean of the rows, scaled to the length of a trusted row and weighted by how well they agree with "
 				   "its direction",
+		.facts = "needs trusted data if trusted = none, needs a file of rows if trusted != none",
 		.finish = trust_finish},
-	.n_min = two,
+	.n_min = trust_n_min,
 	.aggregate_rows = trust_aggregate,
 };

@@ -230,3 +230,12 @@ static const struct param dawid_skene_params[] = {
 };
 SHIPPED_AS(dawid_skene, "dawid-skene", "needs vectors, takes classes, takes gaps in vectors",
 	"the most likely class of each row of a vector, by a confusion matrix for each validator (Dawid and Skene 1979); use `workload.vector: all`");
+
+static const struct param foolsgold_params[] = {
+	COMMON,
+	{OWN(CHOICE, "result", choice, "sum", "sum: the weighted sum of the updates; mean: divided by the sum of weights"),
+		.choices = "sum|mean"},
+	PARAM_END,
+};
+SHIPPED(foolsgold, "needs vectors",
+	"FoolsGold: a weighted sum of updates, in which senders count less the more their sums of all updates resemble each other");

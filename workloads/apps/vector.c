@@ -78,4 +78,6 @@ const struct items_app app_vector = {
 	.say = say,
 	.dims = dims,
 	.summary = summary,
+	.low = -3, /* three standard deviations of the coordinates */
+	.high = 3,
 };

@@ -10,6 +10,7 @@
 #include "workloads/items.h"
 #include "workloads/models.h"
 #include "workloads/workload.h"
+#include "detection_statistics.h"
 #include "held.h"
 
 #pragma GCC visibility push(default)
@@ -59,7 +60,6 @@ struct said {
 	uint32_t item;
 };
 
-struct scores;
 struct alarms;
 struct recycling;
 
@@ -71,6 +71,7 @@ struct recycling;
 
 /* The outside state of the application. */
 struct items_outside {
+	struct scores *scores; /* first, for the KPIs of detection */
 	const struct items_app *app;
 	const struct workload_common *common;
 	struct adversary *adversary; /* NULL: none */
@@ -87,7 +88,6 @@ struct items_outside {
 	uint64_t kept_bytes;
 	uint64_t *counted; /* by command, a bit: its rejection has been counted */
 	size_t counted_capacity;
-	struct scores *scores;
 	struct alarms *alarms; /* NULL: there is neither a monitor nor a rule with a context */
 	/* Submits a validator's prediction; NULL: outside_submit. */
 	void (*submit)(struct outside *outside, struct items_outside *items, uint32_t item, const struct command *said);
@@ -130,7 +130,6 @@ static inline const void *known_state(const struct outside *outside, uint32_t ga
 
 /* detection_statistics.c */
 void scores_start(struct outside *outside, struct items_outside *items);
-void scores_finish(struct items_outside *items);
 uint64_t scores_bytes(const struct items_outside *items);
 /* Notes which identities attack the item that has just arrived. */
 void scores_said(const struct outside *outside, struct items_outside *items, const struct details *details);
@@ -139,7 +138,6 @@ void scores_closing(struct outside *outside, struct items_outside *items, const 
 /* A prediction of an unknown identity, or without a finite value, is rejected where it is first executed. */
 void scores_refused(const struct outside *outside, struct items_outside *items, const struct command *command,
 	enum items_reject reject);
-void scores_report(struct outside *outside, struct items_outside *items);
 
 /* When the identity first attacked; SIM_NEVER: not yet. */
 sim_time scores_lied_from(const struct items_outside *items, uint32_t identity);
@@ -218,10 +216,9 @@ void items_end(struct outside *outside, void *state);
 void items_share(const void *settings, void *shared, const struct app_start *start);
 void items_begin(void *shared, void *replica, struct arena *arena);
 /* detection_statistics.c */
-extern const struct kpi items_detection_kpis[], items_scoring_kpis[], items_alarm_kpis[], items_interval_kpis[];
+extern const struct kpi items_alarm_kpis[], items_interval_kpis[];
 #define ITEMS_KPIS \
-	{.kpis = items_detection_kpis, .everywhere = true, .after = "corruption_rate"}, \
-		{.kpis = items_scoring_kpis, .everywhere = true, .after = "simulated_s"}, {.kpis = items_interval_kpis}, \
+	DETECTION_KPIS, {.kpis = items_interval_kpis}, \
 	{ \
 		.kpis = items_alarm_kpis, .everywhere = true, .after = "identities_refused" \
 	}

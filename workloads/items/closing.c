@@ -182,6 +182,7 @@ static struct scoring scoring_of(const struct application *application, const st
 		.model = application->model,
 		.state = application->n_scorer > 0 ? hearing->state_before : NULL,
 		.context = rules_scorer_context(application),
+		.dims = application->settings.dims,
 		.classes = application->settings.classes,
 	};
 }
@@ -209,8 +210,8 @@ static void update_state(const struct application *application, struct hearing *
 	memcpy(hearing->state_after, hearing->state_before, application->n_state * sizeof(*hearing->state_after));
 	if (application->n_scorer > 0) {
 		scorer->learn(rule->settings, &given,
-			&(struct scoring_outcome){
-				outcome->decided, outcome->value, application->settings.tolerance, application->settings.absolute_row},
+			&(struct scoring_outcome){outcome->decided, outcome->value, application->settings.tolerance,
+				application->settings.absolute_row, .row = hearing->view.decision},
 			hearing->state_after, hearing->room.scratch);
 	}
 	if (application->n_series > 0) {

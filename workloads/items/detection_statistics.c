@@ -25,6 +25,8 @@ struct score_sample {
 };
 
 struct scores {
+	const struct items_outside *items; /* NULL: the application has no items */
+	uint32_t n_identities;
 	struct identity_counts *by; /* identity */
 	uint64_t attacked_scored, attacked_accepted, honest_scored, honest_rejected;
 	struct score_sample attacked, honest; /* scores; where there is an adversary */
@@ -60,22 +62,36 @@ static void score_sample_sort(struct score_sample *score_sample)
 	}
 }
 
+struct scores *scores_create(struct arena *arena, uint32_t n_identities)
+{
+	struct scores *scores = arena_new(arena, struct scores);
+	scores->n_identities = n_identities;
+	scores->by = arena_array(arena, struct identity_counts, n_identities);
+	scores->positions = arena_array(arena, uint32_t, n_identities);
+	for (uint32_t i = 0; i < n_identities; i++) {
+		scores->by[i].first_attacked = scores->by[i].first_rejected = SIM_NEVER;
+	}
+	return scores;
+}
+
 void scores_start(struct outside *outside, struct items_outside *items)
 {
-	struct arena *arena = outside_arena(outside);
-	struct scores *scores = items->scores = arena_new(arena, struct scores);
-	scores->by = arena_array(arena, struct identity_counts, items->n_identities);
-	scores->positions = arena_array(arena, uint32_t, items->n_identities);
-	for (uint32_t i = 0; i < items->n_identities; i++) {
-		scores->by[i].first_attacked = scores->by[i].first_rejected = SIM_NEVER;
+	items->scores = scores_create(outside_arena(outside), items->n_identities);
+	items->scores->items = items;
+}
+
+void scores_destroy(struct scores *scores)
+{
+	if (scores != NULL) {
+		free(scores->attacked.values);
+		free(scores->honest.values);
 	}
 }
 
-void scores_finish(struct items_outside *items)
+void scores_lied(struct scores *scores, uint32_t identity, sim_time now)
 {
-	if (items->scores != NULL) {
-		free(items->scores->attacked.values);
-		free(items->scores->honest.values);
+	if (scores->by[identity].first_attacked == SIM_NEVER) {
+		scores->by[identity].first_attacked = now;
 	}
 }
 
@@ -87,8 +103,8 @@ uint64_t scores_bytes(const struct items_outside *items)
 void scores_said(const struct outside *outside, struct items_outside *items, const struct details *details)
 {
 	for (uint32_t i = 0; i < items->n_identities; i++) {
-		if (details->attacked[i] && items->scores->by[i].first_attacked == SIM_NEVER) {
-			items->scores->by[i].first_attacked = outside_now(outside);
+		if (details->attacked[i]) {
+			scores_lied(items->scores, i, outside_now(outside));
 		}
 	}
 }
@@ -166,11 +182,35 @@ static void count_attacked(struct scores *scores, uint32_t identity, bool accept
 	}
 }
 
+void scores_count(
+	const struct outside *outside, struct scores *scores, uint32_t identity, double score, bool accepted, bool attacked)
+{
+	struct identity_counts *identity_counts = &scores->by[identity];
+	identity_counts->accepted += accepted;
+	identity_counts->rejected += !accepted;
+	identity_counts->score_sum += score;
+	identity_counts->n_scores++;
+	if (outside->attacked) {
+		score_sample_add(attacked ? &scores->attacked : &scores->honest, score);
+	}
+	if (attacked) {
+		count_attacked(scores, identity, accepted, outside_now(outside));
+	} else {
+		scores->honest_scored++;
+		scores->honest_rejected += !accepted;
+	}
+}
+
+void scores_count_refused(struct scores *scores, uint32_t identity, sim_time now)
+{
+	scores->by[identity].rejected++;
+	count_attacked(scores, identity, false, now);
+}
+
 void scores_closing(struct outside *outside, struct items_outside *items, const struct closing_view *closing)
 {
 	struct item_state *item = item_state(items, (uint32_t)closing->item);
 	const struct details *details = item->details;
-	struct scores *scores = items->scores;
 	if (closing->outcome.decided) {
 		item->disputed = is_disputed(
 			outside, items, details, items->dims == 1 ? &closing->outcome.value : closing->decision);
@@ -179,21 +219,7 @@ void scores_closing(struct outside *outside, struct items_outside *items, const 
 	/* Validated values are not scored. */
 	for (uint32_t i = 0; i < closing->n && !validated; i++) {
 		uint32_t node = closing->nodes[i];
-		bool attacked = details->attacked[node];
-		struct identity_counts *identity_counts = &scores->by[node];
-		identity_counts->accepted += closing->accepted[i];
-		identity_counts->rejected += !closing->accepted[i];
-		identity_counts->score_sum += closing->scores[i];
-		identity_counts->n_scores++;
-		if (outside_attacked(outside)) {
-			score_sample_add(attacked ? &scores->attacked : &scores->honest, closing->scores[i]);
-		}
-		if (attacked) {
-			count_attacked(scores, node, closing->accepted[i], outside_now(outside));
-		} else {
-			scores->honest_scored++;
-			scores->honest_rejected += !closing->accepted[i];
-		}
+		scores_count(outside, items->scores, node, closing->scores[i], closing->accepted[i], details->attacked[node]);
 	}
 	if (outside_records(outside, ITEMS_PREDICTIONS)) {
 		record_predictions(outside, items, closing, details);
@@ -208,22 +234,26 @@ void scores_refused(
 		return;
 	}
 	/* A prediction that is not finite is rejected before scoring. */
-	items->scores->by[command->identity].rejected++;
-	count_attacked(items->scores, command->identity, false, outside_now(outside));
+	scores_count_refused(items->scores, command->identity, outside_now(outside));
+}
+
+void scores_standing(const struct scores *scores, uint32_t identity, struct app_standing *standing)
+{
+	const struct identity_counts *identity_counts = &scores->by[identity];
+	standing->accepted = (int64_t)identity_counts->accepted;
+	standing->rejected = (int64_t)identity_counts->rejected;
+	standing->score_mean = ratio(identity_counts->score_sum, (double)identity_counts->n_scores);
 }
 
 void items_standing(struct outside *outside, const void *state, uint32_t node, struct app_standing *standing)
 {
 	const struct items_outside *items = state;
-	const struct identity_counts *identity_counts = &items->scores->by[node];
 	/* All logs are equal: read the first live honest validator's state, or else the first one's. */
 	uint32_t at = 0;
 	while (at < items->n_validators && !(outside_serves(outside, at) && outside_honest(outside, at))) {
 		at++;
 	}
-	standing->accepted = (int64_t)identity_counts->accepted;
-	standing->rejected = (int64_t)identity_counts->rejected;
-	standing->score_mean = ratio(identity_counts->score_sum, (double)identity_counts->n_scores);
+	scores_standing(items->scores, node, standing);
 	standing->reputation = application_reputation(outside_replica(outside, at < items->n_validators ? at : 0), node);
 }
 
@@ -241,16 +271,18 @@ void items_counts(struct outside *outside, const void *state, uint32_t item, str
 
 /* KPIs. */
 
-static const struct items_outside *items_of_run(const struct measured *run)
+static const struct scores *scores_of(const struct measured *run)
 {
-	return run->application;
+	static const struct scores none;
+	const struct scores *scores = *(struct scores *const *)run->application;
+	return scores == NULL ? &none : scores;
 }
 
 static double dispute_rate(const struct measured *run)
 {
-	const struct items_outside *items = items_of_run(run);
+	const struct items_outside *items = scores_of(run)->items;
 	uint64_t n = 0, n_disputed = 0;
-	for (uint32_t i = 0; i < items->n_items; i++) {
+	for (uint32_t i = 0; items != NULL && i < items->n_items; i++) {
 		n += item_state(items, i)->decided;
 		n_disputed += item_state(items, i)->disputed;
 	}
@@ -259,23 +291,23 @@ static double dispute_rate(const struct measured *run)
 
 static double false_accept_rate(const struct measured *run)
 {
-	const struct scores *scores = items_of_run(run)->scores;
+	const struct scores *scores = scores_of(run);
 	return ratio((double)scores->attacked_accepted, (double)scores->attacked_scored);
 }
 
 static double false_reject_rate(const struct measured *run)
 {
-	const struct scores *scores = items_of_run(run)->scores;
+	const struct scores *scores = scores_of(run);
 	return ratio((double)scores->honest_rejected, (double)scores->honest_scored);
 }
 
 static double detection_s(const struct measured *run)
 {
-	const struct items_outside *items = items_of_run(run);
+	const struct scores *scores = scores_of(run);
 	double sum = 0;
 	uint32_t n = 0;
-	for (uint32_t i = 0; i < items->n_identities; i++) {
-		const struct identity_counts *identity_counts = &items->scores->by[i];
+	for (uint32_t i = 0; i < scores->n_identities; i++) {
+		const struct identity_counts *identity_counts = &scores->by[i];
 		if (identity_counts->first_attacked != SIM_NEVER && identity_counts->first_rejected != SIM_NEVER) {
 			sum += sim_time_to_s(identity_counts->first_rejected - identity_counts->first_attacked);
 			n++;
@@ -286,10 +318,10 @@ static double detection_s(const struct measured *run)
 
 static double lies_from(const struct measured *run)
 {
-	const struct items_outside *items = items_of_run(run);
+	const struct scores *scores = scores_of(run);
 	sim_time first = SIM_NEVER;
-	for (uint32_t i = 0; i < items->n_identities; i++) {
-		sim_time from = scores_lied_from(items, i);
+	for (uint32_t i = 0; i < scores->n_identities; i++) {
+		sim_time from = scores->by[i].first_attacked;
 		first = from < first ? from : first;
 	}
 	return first == SIM_NEVER ? real_nan() : sim_time_to_s(first);
@@ -297,24 +329,24 @@ static double lies_from(const struct measured *run)
 
 static double detection_items(const struct measured *run)
 {
-	const struct items_outside *items = items_of_run(run);
+	const struct scores *scores = scores_of(run);
 	uint64_t sum = 0, n = 0;
-	for (uint32_t i = 0; i < items->n_identities; i++) {
-		sum += items->scores->by[i].n_attacked_until_rejected;
-		n += items->scores->by[i].n_attacked_until_rejected > 0;
+	for (uint32_t i = 0; i < scores->n_identities; i++) {
+		sum += scores->by[i].n_attacked_until_rejected;
+		n += scores->by[i].n_attacked_until_rejected > 0;
 	}
 	return ratio((double)sum, (double)n);
 }
 
-KPI_VALUE(ties, (double)items_of_run(run)->n_ties);
-KPI_VALUE(identities_refused, (double)items_of_run(run)->scores->n_outsiders);
+KPI_VALUE(ties, scores_of(run)->items == NULL ? 0 : (double)scores_of(run)->items->n_ties);
+KPI_VALUE(identities_refused, (double)scores_of(run)->n_outsiders);
 
 /* The share of pairs of an attacked and an honest prediction in which the attacked one has the lower score; ties
  * count half (Mann-Whitney statistic). This is the area under the curve of /roc. Both samples are sorted. */
 static double auc(const struct measured *run)
 {
-	const struct score_sample *attacked = &items_of_run(run)->scores->attacked;
-	const struct score_sample *honest = &items_of_run(run)->scores->honest;
+	const struct score_sample *attacked = &scores_of(run)->attacked;
+	const struct score_sample *honest = &scores_of(run)->honest;
 	uint64_t n_halves = 0;
 	size_t below = 0, below_or_equal = 0; /* attacked scores below this honest one, and up to it */
 	for (size_t i = 0; i < honest->n; i++) {
@@ -346,20 +378,20 @@ static uint64_t n_below(const struct score_sample *sorted, double threshold)
 	return low;
 }
 
-static void roc_row(
-	struct outside *outside, const struct scores *scores, double threshold, uint64_t attacked, uint64_t honest)
+static void roc_row(struct outside *outside, unsigned table, const struct scores *scores, double threshold,
+	uint64_t attacked, uint64_t honest)
 {
 	const union cell cells[] = {
 		{.real = threshold},
 		{.real = ratio((double)attacked, (double)scores->attacked.n)},
 		{.real = ratio((double)honest, (double)scores->honest.n)},
 	};
-	outside_row(outside, ITEMS_ROC, cells);
+	outside_row(outside, table, cells);
 }
 
 /* The ROC curve: the shares that a threshold at each score would reject. Long samples are thinned out; each
  * remaining point is exact. */
-static void record_roc(struct outside *outside, const struct scores *scores)
+static void record_roc(struct outside *outside, unsigned table, const struct scores *scores)
 {
 	const struct score_sample *attacked = &scores->attacked, *honest = &scores->honest;
 	size_t n = attacked->n + honest->n, i = 0, k = 0;
@@ -372,19 +404,19 @@ static void record_roc(struct outside *outside, const struct scores *scores)
 		bool first = k == honest->n || (i < attacked->n && attacked->values[i] <= honest->values[k]);
 		double score = first ? attacked->values[i++] : honest->values[k++];
 		if (score != last && at % step == 0) {
-			roc_row(outside, scores, score, n_below(attacked, score), n_below(honest, score));
+			roc_row(outside, table, scores, score, n_below(attacked, score), n_below(honest, score));
 			last = score;
 		}
 	}
-	roc_row(outside, scores, INFINITY, attacked->n, honest->n);
+	roc_row(outside, table, scores, INFINITY, attacked->n, honest->n);
 }
 
-void scores_report(struct outside *outside, struct items_outside *items)
+void scores_conclude(struct outside *outside, struct scores *scores, unsigned roc_table)
 {
-	score_sample_sort(&items->scores->attacked);
-	score_sample_sort(&items->scores->honest);
-	if (outside_records(outside, ITEMS_ROC)) {
-		record_roc(outside, items->scores);
+	score_sample_sort(&scores->attacked);
+	score_sample_sort(&scores->honest);
+	if (outside_records(outside, roc_table)) {
+		record_roc(outside, roc_table, scores);
 	}
 }
 

@@ -579,7 +579,7 @@ uint64_t items_bytes(const void *state)
 
 void items_report(struct outside *outside, void *state)
 {
-	scores_report(outside, state);
+	scores_conclude(outside, ((struct items_outside *)state)->scores, ITEMS_ROC);
 }
 
 void items_end(struct outside *outside, void *state)
@@ -588,5 +588,5 @@ void items_end(struct outside *outside, void *state)
 	for (uint32_t i = 0; i < items->n_items; i++) {
 		forget_closings(items, item_state(items, i));
 	}
-	scores_finish(items);
+	scores_destroy(items->scores);
 }

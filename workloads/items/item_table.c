@@ -125,6 +125,7 @@ struct scoring application_scoring(const struct application_replica *replica, ui
 		.model = replica->application->model,
 		.state = replica->application->n_scorer > 0 ? replica->state : NULL,
 		.classes = application->settings.classes,
+		.dims = application->settings.dims,
 	};
 }
 

@@ -279,6 +279,10 @@ static void classifier_begin(const void *settings, uint32_t n_participants, doub
 
 static void classifier_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	if (given->dims > 1) {
+		score_vectors(classifier_score, settings, given, scores, scratch);
+		return;
+	}
 	const struct scoring numbers = scoring_as_numbers(given, &scratch);
 	given = &numbers;
 	const struct classifier *model = given->model;
@@ -298,7 +302,10 @@ static void classifier_score(const void *settings, const struct scoring *given, 
 static void classifier_learn(const void *settings, const struct scoring *given, const struct scoring_outcome *outcome,
 	double *state, double *scratch)
 {
-	remember(settings, given, state, scratch);
+	struct arena arena = {0};
+	const struct scoring numbers = scoring_of_deviations(settings, given, &arena);
+	remember(settings, &numbers, state, scratch);
+	arena_finish(&arena);
 }
 
 static const struct param params[] = {
@@ -308,6 +315,7 @@ static const struct param params[] = {
 	{PARAM(REAL, "half_life", struct classifier_settings, half_life), .flags = PARAM_EXCLUDE_MIN, .max = 1e9,
 		.fallback = "10", .unit = "items",
 		.help = "number of a sender's predictions after which the weight of an earlier one has halved"},
+	BY_PARAM,
 	PARAM_END,
 };
 

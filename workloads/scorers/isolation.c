@@ -195,6 +195,10 @@ static void trees_score(
 
 static void isolation_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	if (given->dims > 1) {
+		score_vectors(isolation_score, settings, given, scores, scratch);
+		return;
+	}
 	const struct scoring numbers = scoring_as_numbers(given, &scratch);
 	given = &numbers;
 	const struct isolation_settings *own = settings;
@@ -224,6 +228,7 @@ static const struct param isolation_params[] = {
 		.when = "method = trees", .help = "trees: number of trees"},
 	{PARAM(INT, "sample", struct isolation_settings, sample), RANGE(2, SIM_NODES_MAX), .fallback = "256",
 		.when = "method = trees", .help = "trees: maximum number of predictions per tree"},
+	BY_PARAM,
 	PARAM_END,
 };
 

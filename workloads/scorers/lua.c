@@ -7,6 +7,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 struct lua_settings {
 	struct scorer_common common;
@@ -18,42 +19,51 @@ struct lua_settings {
 
 extern const struct scorer scorer_lua;
 
-/* Gives the script the finite predictions alone. */
+/* Gives the script the finite predictions alone. Vectors are lists, in which a gap is NaN. */
 static void lua_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
 	const struct lua_settings *own = settings;
-	double *finite = scratch, *confidence = scratch + given->n, *results = scratch + 2 * (size_t)given->n;
+	const uint32_t dims = given->dims > 1 ? given->dims : 1;
+	struct arena arena = {0};
+	double *finite = dims > 1 ? arena_array(&arena, double, (size_t)given->n *dims) : scratch;
+	double *confidence = scratch + given->n, *results = scratch + 2 * (size_t)given->n;
 	uint32_t n = 0, *senders = (uint32_t *)(void *)(results + given->n);
 	bool claimed = given->confidence != NULL;
+	scores_of_finite(given, scores);
 	for (uint32_t i = 0; i < given->n; i++) {
-		if (isfinite(given->predictions[i])) {
+		if (scores[i] > 0) {
 			confidence[n] = given->confidence != NULL ? given->confidence[i] : 0;
 			senders[n] = scoring_node(given, i);
-			finite[n++] = given->predictions[i];
+			memcpy(finite + (size_t)n++ * dims, scoring_row(given, i), dims * sizeof(*finite));
 			claimed = claimed && isfinite(confidence[n - 1]);
 		}
 	}
 	char why[SCRIPT_WHY] = "";
 	const bool uses_context = own->self->scorer.uses_context;
+	const struct rows reports = {.n = n,
+		.dims = dims,
+		.values = finite,
+		.confidence = confidence,
+		.senders = senders,
+		.round = given->item,
+		.context = given->context};
 	const struct script_value arguments[] = {
-		{.numbers = finite, .n = n}, {.numbers = confidence, .n = n, .is_nil = !claimed}};
+		rule_predictions(&reports), {.numbers = confidence, .n = n, .is_nil = !claimed}};
 	const struct script_request request = {.function = "score",
 		.arguments = arguments,
 		.n_arguments = claimed || uses_context ? 2 : 1,
 		.out = results,
 		.n_out = n};
-	const struct rows reports = {.n = n,
-		.dims = 1,
-		.confidence = confidence,
-		.senders = senders,
-		.round = given->item,
-		.context = given->context};
 	bool good = n == 0 ||
 		(uses_context ? rule_call(own->self->file, settings, &request, ROLE_SCORER, &reports, why)
 					  : script_run(own->self->file, settings, &request, why));
+	arena_finish(&arena);
+	if (!good && dims > 1 && strstr(why, "table") != NULL) {
+		snprintf(why + strlen(why), sizeof(why) - strlen(why), "; each prediction is a list of %u numbers here", dims);
+	}
 	uint32_t next = 0;
 	for (uint32_t i = 0; i < given->n; i++) {
-		scores[i] = good && isfinite(given->predictions[i]) ? results[next++] : 0;
+		scores[i] = good && scores[i] > 0 ? results[next++] : 0;
 		if ((scores[i] < 0 || scores[i] > 1) && why[0] == '\0') {
 			snprintf(why, sizeof(why), "%s: `score` must return numbers from 0 to 1, but number %u is %g",
 				own->self->file->name, next, scores[i]);
@@ -83,7 +93,7 @@ static const struct param params[] = {
 
 const struct scorer scorer_lua = {
 	.plugin = {PLUGIN("lua", params, struct lua_settings), .summary = "a scorer of your own, written in Lua",
-		.from_file = from_file, .self = offsetof(struct lua_settings, self)},
+		.facts = "takes vectors", .from_file = from_file, .self = offsetof(struct lua_settings, self)},
 	.score = lua_score,
 };
 
@@ -111,7 +121,7 @@ static const struct plugin *external_variant(const void *settings);
 		{.plugin = {PLUGIN("external", external_params, struct external_settings), \
 			 .summary = "a scorer of your own, which a program computes; needs --allow-external", \
 			 .self = offsetof(struct lua_settings, self), .variant = external_variant, \
-			 .facts = "reads confidence" facts_}, \
+			 .facts = "takes vectors, reads confidence" facts_}, \
 			.score = lua_score, \
 			.uses_context = (context_)}, \
 			&program.file \

@@ -11,7 +11,12 @@
 void scores_of_finite(const struct scoring *given, double *scores)
 {
 	for (uint32_t i = 0; i < given->n; i++) {
-		scores[i] = isfinite(given->predictions[i]) ? 1 : 0;
+		const double *row = scoring_row(given, i);
+		uint32_t k = 0;
+		while (isnan(row[k]) && k + 1 < given->dims) {
+			k++;
+		}
+		scores[i] = isfinite(row[k]) ? 1 : 0;
 	}
 }
 
@@ -83,6 +88,10 @@ static void score_0(double *scores, uint32_t n)
  * exceed (n-1)/sqrt(n) and thus stays below 3 up to n = 10, this one is unbounded. */
 static void mad_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	if (given->dims > 1) {
+		score_vectors(mad_score, settings, given, scores, scratch);
+		return;
+	}
 	const struct scoring numbers = scoring_as_numbers(given, &scratch);
 	given = &numbers;
 	const double *predictions = given->predictions;
@@ -111,6 +120,7 @@ static void mad_score(const void *settings, const struct scoring *given, double 
 
 static const struct param mad_params[] = {
 	THRESHOLD_PARAM("0.3 corresponds to a robust z of 3.06"),
+	BY_PARAM,
 	PARAM_END,
 };
 
@@ -124,6 +134,10 @@ const struct scorer scorer_mad = {
  * (z/2)^2), and 1 if sd is 0. Since z is at most (n-1)/sqrt(n), it never reaches 3 among 10 or fewer predictions. */
 static void z_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	if (given->dims > 1) {
+		score_vectors(z_score, settings, given, scores, scratch);
+		return;
+	}
 	const struct scoring numbers = scoring_as_numbers(given, &scratch);
 	given = &numbers;
 	const double *predictions = given->predictions;
@@ -152,6 +166,7 @@ static void z_score(const void *settings, const struct scoring *given, double *s
 
 static const struct param z_params[] = {
 	THRESHOLD_PARAM("0.3 corresponds to a z of 3.06, which cannot occur with 11 or fewer predictions"),
+	BY_PARAM,
 	PARAM_END,
 };
 
@@ -176,6 +191,10 @@ static double sorted_quantile(const double *sorted, uint32_t n, double p)
  * 0. */
 static void iqr_score(const void *settings, const struct scoring *given, double *scores, double *scratch)
 {
+	if (given->dims > 1) {
+		score_vectors(iqr_score, settings, given, scores, scratch);
+		return;
+	}
 	const struct scoring numbers = scoring_as_numbers(given, &scratch);
 	given = &numbers;
 	const double *predictions = given->predictions;
@@ -197,6 +216,7 @@ static void iqr_score(const void *settings, const struct scoring *given, double 
 
 static const struct param iqr_params[] = {
 	THRESHOLD_PARAM("0.3 corresponds to 1.53 interquartile ranges outside the quartiles"),
+	BY_PARAM,
 	PARAM_END,
 };
 

@@ -80,7 +80,9 @@ static void reputation_learn(const void *settings, const struct scoring *given, 
 	}
 	for (uint32_t i = 0; i < given->n; i++) {
 		double *reputation = &state[scoring_node(given, i)];
-		if (own->evidence == EVIDENCE_DECISION) {
+		if (own->evidence == EVIDENCE_DECISION && given->dims > 1) {
+			evidence[i] = outcome->decided && vector_agrees(given, i, outcome);
+		} else if (own->evidence == EVIDENCE_DECISION) {
 			double off = fabs(given->predictions[i] - outcome->value);
 			/* this comparison is false for NaN */
 			evidence[i] = off <= fmax(outcome->tolerance * fabs(outcome->value), outcome->absolute) ? 1 : 0;
@@ -127,8 +129,10 @@ static const struct param reputation_params[] = {
 	{PARAM(PLUGIN, "of", struct reputation_settings, of), .registry = &plain_registry, .fallback = "mad",
 		.idle = "threshold", .help = "scorer that judges each prediction"},
 	{PARAM(CHOICE, "evidence", struct reputation_settings, evidence), .choices = "score|decision", .fallback = "score",
-		.help = "basis of a reputation. score: the scores that `of` gives; decision: 1 if a prediction agrees with the "
-				"decision within the tolerance, else 0 (undecided items do not count)"},
+		.help =
+			"basis of a reputation. score: the scores that `of` gives; decision: 1 if a prediction agrees with the "
+			"decision within the tolerance, or if a gradient has an acute angle with it, else 0 (undecided items do not "
+			"count)"},
 	{PARAM(REAL, "half_life", struct reputation_settings, half_life), .flags = PARAM_EXCLUDE_MIN, .max = 1e9,
 		.fallback = "10", .unit = "items",
 		.help = "number of the sender's predictions after which the weight of an earlier one has halved"},

@@ -10,6 +10,17 @@
 			.max = 1, .fallback = "0.3", .help = "minimum score of an accepted prediction; " help_ \
 	}
 
+/* For scorers of numbers that call score_vectors. */
+#define BY_PARAM \
+	{ \
+		PARAM(CHOICE, "by", struct scorer_common, by), \
+			.choices = "distance|direction", .fallback = "distance", \
+			.facts = "takes vectors, needs vectors if by = direction, needs numbers if by = direction", \
+			.help = \
+				"the number that is scored for a vector or gradient. distance: from the median of each coordinate; " \
+				"direction: 1 minus the cosine with that median" \
+	}
+
 /* The median absolute deviation times this estimates a normal distribution's standard deviation. */
 #define MAD_TO_SD 1.4826
 
@@ -20,7 +31,22 @@ uint32_t finite_copy(const struct scoring *given, double *finite);
  * predictions, and 1 otherwise, so that their names have no effect. This takes n numbers from `*scratch`. */
 struct scoring scoring_as_numbers(const struct scoring *given, double **scratch);
 
-/* 1 for the finite ones, 0 for the others. */
+/* The first number of prediction i. */
+static inline const double *scoring_row(const struct scoring *given, uint32_t i)
+{
+	return given->predictions + (size_t)i * (given->dims > 1 ? given->dims : 1);
+}
+
+/* vectors.c. The input with each vector's deviation from the others in its place. Single numbers stay as they are. */
+struct scoring scoring_of_deviations(const void *settings, const struct scoring *given, struct arena *arena);
+typedef void number_scorer(const void *settings, const struct scoring *given, double *scores, double *scratch);
+/* Scores the deviations of vectors. Those up to the median deviation get the best of all scores. */
+void score_vectors(
+	number_scorer *of_numbers, const void *settings, const struct scoring *given, double *scores, double *scratch);
+/* Does vector i agree with the decision? Of a vector of classes, most must be equal. */
+bool vector_agrees(const struct scoring *given, uint32_t i, const struct scoring_outcome *outcome);
+
+/* 1 for the finite ones, 0 for the others. A vector counts by its first number that is no gap. */
 void scores_of_finite(const struct scoring *given, double *scores);
 
 /* Whose prediction i is. */

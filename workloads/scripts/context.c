@@ -107,6 +107,19 @@ static void set_rejected(lua_State *lua, const struct rule_context *context)
 	lua_setfield(lua, -2, "rejected");
 }
 
+/* `context.trusted()` */
+static int trusted_gradient(lua_State *lua)
+{
+	const struct rule_call *call = lua_touserdata(lua, lua_upvalueindex(1));
+	struct trusted_data *data = call->context->trusted;
+	if (data == NULL) {
+		return luaL_error(lua, "`context.trusted` needs the trusted data of the workload `fltrain`");
+	}
+	script_spend(lua, 1, call->reports->dims * sizeof(double));
+	script_push_value(lua, &(struct script_value){.numbers = data->gradient(data), .n = call->reports->dims});
+	return 1;
+}
+
 static void push_context(lua_State *lua, void *data)
 {
 	const struct rule_call *call = data;
@@ -123,6 +136,9 @@ static void push_context(lua_State *lua, void *data)
 	}
 	lua_setfield(lua, -2, "reports");
 	set_truths(lua, context);
+	lua_pushlightuserdata(lua, data);
+	lua_pushcclosure(lua, trusted_gradient, 1);
+	lua_setfield(lua, -2, "trusted");
 	set_number(lua, "age", context->age_s);
 	if (call->role == ROLE_AGGREGATOR) {
 		set_integer(lua, "faulty", context->n_faulty);

@@ -2,6 +2,7 @@
  * a function at once. */
 #include "rule_script.h"
 
+#include "base/facts.h"
 #include "base/param_kind.h"
 #include "base/quantity.h"
 #include "row_kernels.h"
@@ -313,11 +314,15 @@ static void push_aggregate(lua_State *lua, const struct plugin_value *rule, cons
 static void push_scores(lua_State *lua, const struct plugin_value *rule, const struct rows *rows)
 {
 	const struct scorer *scorer = (const void *)rule->plugin;
-	luaL_argcheck(lua, rows->dims == 1, ARGUMENT_PREDICTIONS, "a scorer takes a list of numbers");
+	luaL_argcheck(lua, rows->dims == 1 || plugin_declares(rule, "takes vectors"), ARGUMENT_PREDICTIONS,
+		"this scorer takes a list of numbers");
 	double *scores = buffer(lua, (rows->n + SCORER_SCRATCH(rows->n)) * sizeof(*scores));
 	struct arena scratch = {0};
-	struct scoring given = {
-		.n = rows->n, .predictions = rows->values, .confidence = rows->confidence, .n_participants = rows->n};
+	struct scoring given = {.n = rows->n,
+		.dims = rows->dims,
+		.predictions = rows->values,
+		.confidence = rows->confidence,
+		.n_participants = rows->n};
 	given.model = scorer->prepare == NULL ? NULL : scorer->prepare(rule->settings, rows->n, 1, &scratch);
 	scorer->score(rule->settings, &given, scores, scores + rows->n);
 	arena_finish(&scratch);

@@ -117,6 +117,7 @@ extern const struct figure_kind figure_line;
 extern const struct figure_kind figure_scaling;
 extern const struct figure_kind figure_pareto;
 extern const struct figure_kind figure_series;
+extern const struct figure_kind figure_rounds;
 extern const struct figure_kind figure_cost;
 extern const struct figure_kind figure_path;
 extern const struct figure_kind figure_accuracy;

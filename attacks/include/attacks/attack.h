@@ -11,6 +11,8 @@
  *   rows, or its share of the common ones. It can also stamp items on arrival (`stamp`), for all validators
  *   that see them.
  *
+ * In federated training, `trains` replaces these functions if the attack has it.
+ *
  * `alter` changes commands of any application before they are submitted. It applies to the attackers'
  * gateways and to the clients of the attackers' validators (client i belongs to validator i mod n). Examples
  * are a transfer, a rating and a batch of ticks. An attack may have `alter` alone or beside another function.
@@ -43,8 +45,10 @@
 
 struct app;
 struct outside;
-struct items_data; /* workloads/items.h */
-struct command;    /* workloads/app.h */
+struct items_data;   /* workloads/items.h */
+struct command;      /* workloads/app.h */
+struct backdoor;     /* workloads/local_attack.h */
+struct local_attack; /* workloads/local_attack.h */
 
 /* The first member of every attack's settings. */
 struct attack_common {
@@ -71,6 +75,8 @@ struct attack_view {
 	double value;                         /* the same after the attacks before this one */
 	struct random_stream *stream;         /* (seed, RANDOM_ATTACK, (attack << 56) + (node << 36) + item) */
 	const struct items_data *data;        /* NULL: the values are not from the user's data */
+	const struct items_app *workload;     /* NULL: the values are gradients, or the rows of a file */
+	struct random_stream *common;         /* as `stream`, but each attacker draws the same numbers */
 };
 
 /* The defence that an adaptive adversary plays against. `decide` takes n rows of dims numbers each. It writes
@@ -220,6 +226,12 @@ struct alter_view {
 	struct random_stream *stream; /* (seed, RANDOM_ATTACK, (attack << 56) + (node << 36) + command) */
 };
 
+/* An attack as it stands in a scenario. */
+struct attack_entry {
+	const struct plugin_value *workload;
+	struct name_list written; /* the keys that the scenario sets for the attack */
+};
+
 struct attack {
 	struct plugin plugin;
 	const char *knows; /* the adversary's knowledge and abilities, for `synod list` */
@@ -285,6 +297,13 @@ struct attack {
 	/* An attack on sealed predictions: does the attacker keep its own sealed, after it has seen the median of the others? */
 	bool (*withholds)(const void *settings, double own, double median);
 	bool chooses; /* its settings are a struct attack_choose (attacks/choose.h) */
+	/* In federated training, in place of the other functions: adds what an attacker does to its own computation. */
+	void (*trains)(const void *settings, struct local_attack *local);
+	const struct backdoor *(*backdoor)(const void *settings); /* the one that `trains` plants; NULL: none */
+	/* For jobs whose results are verified: the wrong result that an attacker claims, from 1 to n_results - 1. 0: none. */
+	uint32_t (*false_result)(const void *settings, struct random_stream *stream, uint32_t n_results);
+	/* As `suits`, for checks that need the settings of the workload. It may adapt its own defaults to the workload. */
+	bool (*fits)(void *settings, const struct attack_entry *entry, const char **param, char error[256]);
 };
 
 extern const struct registry attack_registry;

@@ -10,7 +10,7 @@
 #include <string.h>
 
 /* The random streams (seed, RANDOM_SHARDS, ...). */
-enum { DRAW_TEST = 1 << 20, DRAW_DEAL, DRAW_SHARES, DRAW_ROWS };
+enum { DRAW_TEST = 1 << 20, DRAW_DEAL, DRAW_SHARES, DRAW_ROWS, DRAW_SAMPLE };
 
 static const struct csv_table digits_table = {
 	.n_rows = DIGITS_ROWS, .n_columns = DIGITS_PIXELS + 1, .corner = "digits"};
@@ -197,10 +197,12 @@ static void draw_rows(struct data *data, uint64_t seed, struct arena *arena)
 }
 
 /* Copies the rows of the file and then those of the test file, with columns scaled to mean 0 and sd 1 in the former. */
-static void copy_files(struct data *data, const struct data_settings *settings)
+static void copy_files(struct data *data, const struct data_settings *settings, struct arena *arena)
 {
 	const struct csv_table *table = settings->table;
 	uint32_t n = (uint32_t)table->n_rows;
+	data->means = arena_array(arena, double, data->n_features);
+	data->sds = arena_array(arena, double, data->n_features);
 	for (uint32_t k = 0; k < data->n_features; k++) {
 		double mean = 0, variance = 0;
 		for (uint32_t i = 0; i < n; i++) {
@@ -210,6 +212,8 @@ static void copy_files(struct data *data, const struct data_settings *settings)
 			double deviation = cell(table, i, k) - mean;
 			variance += deviation * deviation / n;
 		}
+		data->means[k] = mean;
+		data->sds[k] = sqrt(variance);
 		for (uint32_t i = 0; i < data->n; i++) {
 			double x = i < n ? cell(table, i, k) : cell(settings->test_table, i - n, k);
 			data->x[(size_t)i * data->n_features + k] = variance > 0 ? (x - mean) / sqrt(variance) : 0;
@@ -434,9 +438,100 @@ void data_make(struct data *data, const struct data_settings *settings, bool num
 	} else if (data_is_own(settings)) {
 		memcpy(data->y, settings->own_labels, data->n * sizeof(*data->y));
 	} else {
-		copy_files(data, settings);
+		copy_files(data, settings, arena);
 	}
 	split(data, settings, arena);
+}
+
+struct samples data_sample(const struct data *data, uint32_t n, struct arena *arena)
+{
+	uint32_t *rows = arena_array(arena, uint32_t, data->training.n);
+	struct random_stream stream = random_stream_make(data->settings.seed, RANDOM_SHARDS, DRAW_SAMPLE);
+	random_permutation(&stream, rows, data->training.n);
+	n = n < data->training.n ? n : data->training.n;
+	for (uint32_t i = 0; i < n; i++) {
+		rows[i] = data->training.rows[rows[i]];
+	}
+	return (struct samples){data->x, data->y, rows, n};
+}
+
+/* The number that a text spells; NaN: none. */
+static double number_in(const char *text)
+{
+	char *end = NULL;
+	double number = strtod(text, &end);
+	return end != text && *end == '\0' && isfinite(number) ? number : real_nan();
+}
+
+static bool is_whole_below(double number, double limit)
+{
+	return number >= 0 && number < limit && number == floor(number);
+}
+
+bool data_find_feature(const struct data_settings *settings, const char *name, uint32_t *feature, char error[256])
+{
+	const struct csv_table *table = settings->table;
+	uint32_t n = (uint32_t)table->n_columns - 1;
+	if (table == &synthetic_table || data_is_own(settings)) {
+		n = data_is_own(settings) ? UINT32_MAX : (uint32_t)settings->features;
+	}
+	for (*feature = 0; table->column_names != NULL && *feature < n; ++*feature) {
+		if (strcmp(table->column_names[*feature], name) == 0) {
+			return true;
+		}
+	}
+	if (is_whole_below(number_in(name), n)) {
+		*feature = (uint32_t)number_in(name);
+		return true;
+	}
+	if (data_is_own(settings)) {
+		snprintf(error, 256, "the features of `data: program` are numbered from 0, got `%.60s`", name);
+	} else if (table->column_names == NULL) {
+		snprintf(error, 256, "the data have no feature `%.60s`: write a number from 0 to %u", name, n - 1);
+	} else {
+		snprintf(error, 256,
+			"the data have no feature `%.60s`: write a heading such as `%.60s`, or a number from 0 to %u", name,
+			table->column_names[0], n - 1);
+	}
+	return false;
+}
+
+bool data_find_label(
+	const struct data_settings *settings, bool numbers, const char *name, double *label, char error[256])
+{
+	const struct csv_table *table = settings->table;
+	const char *const *words = label_words(table);
+	for (size_t i = 0; words != NULL && i < table->n_rows; i++) {
+		if (strcmp(words[i], name) == 0) {
+			*label = cell(table, i, table->n_columns - 1);
+			return true;
+		}
+	}
+	if (words != NULL) {
+		snprintf(error, 256, "the data have no label `%.60s`: write one such as `%.60s`", name, words[0]);
+		return false;
+	}
+	uint32_t n_features = 0, n_classes = 0;
+	data_look(settings, numbers, &n_features, &n_classes, error);
+	*label = number_in(name);
+	if (numbers) {
+		snprintf(error, 256, "the labels of the data are numbers, but the target is `%.60s`", name);
+		return !isnan(*label);
+	}
+	n_classes = n_classes == 0 ? LABELS_MAX : n_classes; /* the program has not told its labels yet */
+	snprintf(error, 256, "the target must be a class from 0 to %u, got `%.60s`", n_classes - 1, name);
+	return is_whole_below(*label, n_classes);
+}
+
+double data_scaled(const struct data *data, uint32_t feature, double value)
+{
+	if (data->means == NULL) {
+		return value;
+	}
+	assert(feature < data->n_features);
+	/* The mean of a constant feature may have a rounding error. */
+	const bool varies = data->sds[feature] > 1e-9 * fabs(data->means[feature]);
+	return (value - data->means[feature]) / (varies ? data->sds[feature] : 1);
 }
 
 static const struct param dirichlet_params[] = {

@@ -49,6 +49,7 @@ struct data {
 	struct data_settings settings;
 	struct samples training, test;
 	struct samples *shards; /* by node; at least one row each */
+	double *means, *sds;    /* by feature of a file, before it was scaled; NULL: the data are not scaled */
 };
 
 /* The built-in data `digits`, `synthetic` and `program`; NULL: unknown name. */
@@ -66,5 +67,16 @@ void data_make(struct data *data, const struct data_settings *settings, bool num
 /* Divides the training rows anew, among the nodes that do not attack. Each attacker gets a random sample of all training
  * rows, as large as an equal part. Nothing changes if all nodes attack. */
 void data_spread_among_honest(struct data *data, const bool *attacks, struct arena *arena);
+/* A random sample of n training rows, or all of them. The nodes keep these rows. */
+struct samples data_sample(const struct data *data, uint32_t n, struct arena *arena);
+
+/* Finds a feature by its heading, or else by its number from 0. False, with a sentence: there is none. Only the program can
+ * check the numbers of its own features. */
+bool data_find_feature(const struct data_settings *settings, const char *name, uint32_t *feature, char error[256]);
+/* Finds a label as the data write it. False, with a sentence: it is no class of the data. */
+bool data_find_label(
+	const struct data_settings *settings, bool numbers, const char *name, double *label, char error[256]);
+/* A feature's value as the model sees it. A feature that is constant in the file is shifted, but not scaled. */
+double data_scaled(const struct data *data, uint32_t feature, double value);
 
 #endif

@@ -37,7 +37,7 @@ struct external_model *external_begin(const struct external_settings *settings, 
 	struct external_model *model = arena_new(arena, struct external_model);
 	uint32_t n = (uint32_t)settings->parameters;
 	*model = (struct external_model){.program = program, .n_parameters = n, .weights = arena_array(arena, double, n)};
-	program_use(program, &settings->program, "weights, labels, gradient, loss, accuracy, worst");
+	program_use(program, &settings->program, "weights, labels, gradient, loss, accuracy, worst, altered, success");
 	struct json *question = program_question(program, "begin");
 	json_number(question, "parameters", n);
 	json_number(question, "seed", (double)(seed & UINT32_MAX));
@@ -97,17 +97,79 @@ static void write_samples(struct json *question, const struct samples *samples)
 	json_end(question, ']');
 }
 
-void external_gradient(
-	struct external_model *model, const double *weights, const struct samples *samples, double *gradient)
+static void write_trigger(struct json *question, const struct trigger *trigger)
+{
+	json_begin(question, "trigger", '{');
+	json_begin(question, "features", '[');
+	for (uint32_t i = 0; i < trigger->n; i++) {
+		json_number(question, NULL, trigger->features[i]);
+	}
+	json_end(question, ']');
+	json_begin(question, "values", '[');
+	for (uint32_t i = 0; i < trigger->n; i++) {
+		json_number(question, NULL, trigger->values[i]);
+	}
+	json_end(question, ']');
+	json_number(question, "label", trigger->label);
+	json_end(question, '}');
+}
+
+static void write_alteration(struct json *question, const struct alteration *alteration, uint32_t n_rows)
+{
+	if (alteration->trigger != NULL) {
+		write_trigger(question, alteration->trigger);
+		json_begin(question, "marked", '[');
+		for (uint32_t i = 0; i < n_rows; i++) {
+			if (alteration->marked[i]) {
+				json_number(question, NULL, i);
+			}
+		}
+		json_end(question, ']');
+	}
+	if (alteration->epsilon > 0) {
+		json_number(question, "epsilon", alteration->epsilon);
+		json_text(question, "norm", alteration->euclidean ? "l2" : "linf");
+	}
+}
+
+void external_gradient(struct external_model *model, const double *weights, const struct samples *samples,
+	const struct alteration *alteration, double *gradient)
 {
 	struct json *question = program_question(model->program, "gradient");
 	write_samples(question, samples);
+	if (alteration != NULL) {
+		write_alteration(question, alteration, samples->n);
+	}
 	write_weights(model, weights);
-	if (!program_answers(model->program) || !program_read(model->program, "gradient", gradient, model->n_parameters)) {
+	bool answers = program_answers(model->program);
+	if (answers && alteration != NULL && !program_has(model->program, "altered")) {
+		answers = program_refuse(model->program,
+			"an attack alters training rows: the program must apply `trigger` and `epsilon` of a question, and answer "
+			"with \"altered\": true");
+	}
+	if (!answers || !program_read(model->program, "gradient", gradient, model->n_parameters)) {
 		for (uint32_t i = 0; i < model->n_parameters; i++) {
 			gradient[i] = real_nan();
 		}
 	}
+}
+
+double external_success(struct external_model *model, const double *weights, const struct trigger *trigger)
+{
+	struct json *question = program_question(model->program, "backdoor");
+	write_samples(question, &trigger->test);
+	write_trigger(question, trigger);
+	write_weights(model, weights);
+	if (!program_answers(model->program)) {
+		return real_nan();
+	}
+	const double success = program_number(model->program, "success");
+	if (!(success >= 0 && success <= 1)) {
+		program_refuse(model->program,
+			"the program must answer the question `backdoor` with `success`: the share of the rows that get the "
+			"trigger's label, from 0 to 1");
+	}
+	return success;
 }
 
 void external_evaluate(
@@ -119,7 +181,7 @@ void external_evaluate(
 		model->has_test = true;
 	}
 	write_weights(model, weights);
-	*evaluation = (struct evaluation){real_nan(), real_nan(), real_nan()};
+	*evaluation = (struct evaluation){real_nan(), real_nan(), real_nan(), real_nan()};
 	if (program_answers(model->program)) {
 		evaluation->loss = program_number(model->program, "loss");
 		evaluation->accuracy = program_number(model->program, "accuracy");

@@ -5,7 +5,7 @@
 #ifndef FLTRAIN_EXTERNAL_MODEL_H
 #define FLTRAIN_EXTERNAL_MODEL_H
 
-#include "data.h"
+#include "altered_rows.h"
 
 #include "workloads/program.h"
 
@@ -29,8 +29,11 @@ struct external_model *external_begin(const struct external_settings *settings, 
 
 /* As model_begin, model_loss and model_evaluate. After a failure of the program, the results are NaN and the run ends. */
 void external_weights(const struct external_model *model, double *weights);
-void external_gradient(
-	struct external_model *model, const double *weights, const struct samples *samples, double *gradient);
+/* `alteration` may be NULL. The program must confirm one, since an older program would ignore it. */
+void external_gradient(struct external_model *model, const double *weights, const struct samples *samples,
+	const struct alteration *alteration, double *gradient);
+/* As trigger_success. */
+double external_success(struct external_model *model, const double *weights, const struct trigger *trigger);
 void external_evaluate(
 	struct external_model *model, const double *weights, const struct samples *samples, struct evaluation *evaluation);
 

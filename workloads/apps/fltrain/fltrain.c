@@ -243,6 +243,8 @@ static const struct param params[] = {
 	{PARAM(BOOL, "reputation", struct fltrain, reputation), .fallback = "off",
 		.help =
 			"on: nodes earn a reputation by useful gradients; the plain mean is weighted by it, and other aggregators leave out nodes below 0.25"},
+	INT("trusted_rows", trusted_rows, 1, 1e8, "100",
+		"number of training rows, drawn at random, that all validators know to be clean; `fltrust` and scripts can ask for their gradient"),
 	INT("sessions", sessions, 1, SESSIONS_MAX, "1", "number of training sessions, each with its own model"),
 	{PARAM(NUMBERS, "plan.begins", struct fltrain, plan.begins), RANGE(0, 1e9), .flags = PARAM_NONE, .fallback = "none",
 		.help = "epoch in which each session begins; none: all begin at once"},
@@ -287,7 +289,7 @@ const struct app app_fltrain = {
 	.plugin = {PLUGIN("fltrain", params, struct fltrain),
 		.summary = "federated learning: nodes upload gradients to a blob store and submit the digests to the log; "
 				   "validators aggregate the gradients into the next model",
-		.finish = finish},
+		.facts = "offers trusted data", .finish = finish},
 	.value_unit = "",
 	.commands = commands,
 	.rejects = rejects,
@@ -304,6 +306,7 @@ const struct app app_fltrain = {
 	.contributions = sessions_contributions,
 	.outside_size = sizeof(struct fl_nodes),
 	.open = sessions_open,
+	.close = sessions_close,
 	.happens = nodes_happens,
 	.executed = sessions_executed,
 	.changed = sessions_changed,

@@ -46,9 +46,31 @@ static const struct column round_columns[] = {
 	COLUMN(REAL, "closed_s", "s", "time at which a validator had the next version"),
 	COLUMN(INT, "gradients", "", "number of aggregated gradients"),
 	COLUMN(INT, "withheld", "", "number of gradients left out because too few validators could download them"),
-	COLUMN(REAL, "accuracy", "share", "share of the test rows that the new model classifies correctly"),
+	{.name = "accuracy",
+		.type = COLUMN_REAL,
+		.unit = "share",
+		.help = "share of the test rows that the new model classifies correctly",
+		.sort = SORT_SHARE},
 	COLUMN(REAL, "loss", "", "loss of the new model on the test rows"),
 	COLUMN(INT, "session", "", "number of the training session"),
+	COLUMN(INT, "rejected", "", "number of gradients that the scorer rejected"),
+	{.name = "backdoor_success",
+		.type = COLUMN_REAL,
+		.unit = "share",
+		.help = "share of the triggered test rows to which the new model gives the target",
+		.label = "success of the backdoor",
+		.sort = SORT_SHARE},
+	{.name = NULL},
+};
+
+static const struct column score_columns[] = {
+	COLUMN(INT, "run", "", "number of the run"),
+	COLUMN(INT, "session", "", "number of the training session"),
+	COLUMN(INT, "round", "", "number of the round, from 0"),
+	COLUMN(INT, "node", "", "validator that sent the gradient"),
+	COLUMN(REAL, "score", "", "score of the gradient, from 0 to 1"),
+	COLUMN(INT, "accepted", "", "1: the scorer accepted it"),
+	COLUMN(INT, "attacked", "", "1: an attack changed it"),
 	{.name = NULL},
 };
 
@@ -69,12 +91,36 @@ const struct table fltrain_tables[] = {
 		round_columns},
 	[TABLE_OF_GRADIENTS] = {"gradients",
 		"one row per value of each aggregated gradient; `synod eval` accepts them as rows", gradient_columns},
+	[TABLE_OF_SCORES] = {"scores", "one row per gradient that the scorer has judged", score_columns},
+	[TABLE_OF_ROC] = {.name = "roc"},
 	{.name = NULL},
 };
 
 static union cell seconds(sim_time at)
 {
 	return (union cell){.real = at == SIM_NEVER ? real_nan() : sim_time_to_s(at)};
+}
+
+void fltrain_count_verdicts(struct outside *outside, const struct fl_nodes *training, const struct version *version)
+{
+	for (uint32_t node = 0; node < training->shared->n_validators; node++) {
+		const struct gradient_verdict *verdict = &version->verdicts[node];
+		if (!verdict->scored) {
+			continue;
+		}
+		scores_count(outside, training->scores, node, verdict->score, !verdict->rejected, verdict->attacked);
+		if (outside_records(outside, TABLE_OF_SCORES)) {
+			outside_row(outside, TABLE_OF_SCORES,
+				(union cell[]){{.integer = training->shared->number}, {.integer = version->number - 1},
+					{.integer = node}, {.real = verdict->score}, {.integer = !verdict->rejected},
+					{.integer = verdict->attacked}});
+		}
+	}
+}
+
+static bool is_rejected(const struct version *version, uint32_t node)
+{
+	return version->verdicts != NULL && version->verdicts[node].rejected;
 }
 
 static void rounds_table(struct outside *outside, const struct fl_nodes *training, const struct version *last)
@@ -86,11 +132,16 @@ static void rounds_table(struct outside *outside, const struct fl_nodes *trainin
 	}
 	for (uint32_t i = 1; i <= last->number && i <= training->n_rounds; i++) {
 		const struct fl_round *round = &training->rounds[i - 1];
+		int64_t n_rejected = 0;
+		for (uint32_t node = 0; node < training->shared->n_validators; node++) {
+			n_rejected += is_rejected(versions[i], node);
+		}
 		outside_row(outside, TABLE_OF_ROUNDS,
 			(union cell[]){{.integer = i - 1}, seconds(round->opened), seconds(round->gathered), seconds(round->closed),
 				{.integer = versions[i]->n_rows}, {.integer = versions[i]->n_withheld},
 				{.real = versions[i]->evaluation.accuracy}, {.real = versions[i]->evaluation.loss},
-				{.integer = training->shared->number}});
+				{.integer = training->shared->number}, {.integer = n_rejected},
+				{.real = versions[i]->evaluation.backdoor}});
 	}
 	arena_finish(&scratch);
 }
@@ -100,7 +151,7 @@ static void gradients_table(struct outside *outside, const struct fl_nodes *trai
 	uint32_t n = training->shared->n_validators, n_numbers = training->shared->n_numbers;
 	for (const struct version *version = last; version->number > 0; version = version->before) {
 		for (int64_t node = NODE_RULE; node < n; node++) {
-			const struct gradient *row = node < 0 ? NULL : version->rows[node];
+			const struct gradient *row = node < 0 || is_rejected(version, (uint32_t)node) ? NULL : version->rows[node];
 			if (row == NULL && (node >= 0 || !version->stepped)) {
 				continue;
 			}
@@ -181,6 +232,12 @@ const struct column fltrain_series[] = {
 		.help = "`fltrain`: test loss of the last model completed by the end of the window",
 		.label = "test loss",
 		.sort = SORT_VALUE},
+	{.name = "backdoor_success",
+		.type = COLUMN_REAL,
+		.unit = "share",
+		.help = "`fltrain`: success of the backdoor in the last model completed by the end of the window",
+		.label = "success of the backdoor",
+		.sort = SORT_SHARE},
 	{.name = NULL},
 };
 
@@ -194,12 +251,14 @@ uint32_t fltrain_series_cells(struct outside *outside, const void *state, sim_ti
 	}
 	cells[0].real = version->evaluation.accuracy;
 	cells[1].real = version->evaluation.loss;
+	cells[2].real = version->evaluation.backdoor;
 	return version->number;
 }
 
 KPI_VALUE(accuracy, ((const struct fl_nodes *)run->application)->evaluation.accuracy);
 KPI_VALUE(accuracy_worst, ((const struct fl_nodes *)run->application)->evaluation.worst);
 KPI_VALUE(loss, ((const struct fl_nodes *)run->application)->evaluation.loss);
+KPI_VALUE(backdoor_success, ((const struct fl_nodes *)run->application)->evaluation.backdoor);
 KPI_VALUE(n_rounds, ((const struct fl_nodes *)run->application)->rounds_closed);
 KPI_VALUE(bytes_stored, (double)((const struct fl_nodes *)run->application)->store.bytes_stored);
 KPI_VALUE(refused, (double)((const struct fl_nodes *)run->application)->n_refused);
@@ -247,6 +306,11 @@ const struct kpi_table fltrain_kpis[] = {
 		 {KPI(VALUE, "weights_apart", "distance of weights", weights_apart),
 			 .help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
 					 "another's, after the last round that all completed"},
+		 {KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .since = 4,
+			 .shown = {.heading = "backdoor", .decimals = 3}, .shown_with = "backdoor_success",
+			 .help = "`fltrain` with the attack `backdoor`: share of the test rows to which the final model gives the "
+					 "target if they have the whole trigger; rows whose label is the target are left out"},
 		 {0}}},
+	DETECTION_KPIS,
 	{0},
 };

@@ -34,29 +34,68 @@ uint32_t worker_bytes(const struct fltrain_shared *shared)
 	return 4 * shared->n_numbers;
 }
 
+/* From what a node learns in a round. */
+struct lesson {
+	const struct samples *shard;
+	int64_t minibatch; /* 0: all rows */
+	uint32_t node;
+	uint64_t seed;
+	const struct local_attack *attack; /* NULL: none */
+};
+
+/* The gradient of a minibatch that an attacker alters. `entity` names the node, the round and the step. */
+static void attacked_gradient(const struct fltrain_shared *shared, const struct lesson *lesson, uint64_t entity,
+	const double *weights, const struct samples *batch, double *gradient)
+{
+	const struct local_attack *attack = lesson->attack;
+	struct arena scratch = {0};
+	struct alteration alteration = {.epsilon = attack->epsilon, .euclidean = attack->euclidean};
+	struct trigger part;
+	for (uint32_t i = 0; i < shared->n_triggers; i++) {
+		if (shared->triggers[i].backdoor == attack->backdoor) {
+			part = trigger_part(&shared->triggers[i], attack->part, attack->n_parts, &scratch);
+			alteration.trigger = &part;
+		}
+	}
+	bool *marked = arena_array(&scratch, bool, batch->n);
+	struct random_stream stream = random_stream_make(lesson->seed, RANDOM_POISON, UINT64_C(1) << 63 | entity);
+	for (uint32_t i = 0; i < batch->n; i++) {
+		marked[i] = random_unit(&stream) < attack->share;
+	}
+	alteration.marked = marked;
+	altered_gradient(&shared->shape, weights, batch, &alteration, gradient);
+	arena_finish(&scratch);
+}
+
 /* The sum of the gradients of `local_steps` local steps, each on `minibatch` rows drawn with replacement. */
-static void learn(const struct fltrain_shared *shared, uint32_t node, uint64_t seed, const struct version *version,
-	const struct samples *shard, double *out, struct arena *scratch)
+static void learn(const struct fltrain_shared *shared, const struct lesson *lesson, const struct version *version,
+	double *out, struct arena *scratch)
 {
 	const struct fltrain *settings = shared->settings;
-	uint32_t n = shared->n_numbers, n_batch = shard->n;
-	uint32_t *drawn = arena_array(scratch, uint32_t, settings->minibatch > 0 ? settings->minibatch : 1);
+	const struct samples *shard = lesson->shard;
+	uint32_t n = shared->n_numbers;
+	uint32_t *drawn = arena_array(scratch, uint32_t, lesson->minibatch > 0 ? lesson->minibatch : 1);
 	double *room = arena_array(scratch, double, MODEL_ROOM(&shared->shape));
 	double rate = fltrain_rate(settings, version->number);
 	double *own = NULL,
 		   *gradient = out; /* the first step needs no weights of its own, and its gradient is the first sum */
 	for (int64_t step = 0; step < settings->local_steps; step++) {
 		struct samples batch = *shard;
-		if (settings->minibatch > 0 && settings->minibatch < n_batch) {
-			uint64_t entity = (uint64_t)node << 40 | ((uint64_t)version->number << 12) | (uint64_t)step;
-			struct random_stream stream = random_stream_make(seed, RANDOM_TRAINING, entity);
-			for (int64_t i = 0; i < settings->minibatch; i++) {
+		uint64_t entity = (uint64_t)lesson->node << 40 | ((uint64_t)version->number << 12) | (uint64_t)step;
+		if (lesson->minibatch > 0 && lesson->minibatch < shard->n) {
+			struct random_stream stream = random_stream_make(lesson->seed, RANDOM_TRAINING, entity);
+			for (int64_t i = 0; i < lesson->minibatch; i++) {
 				drawn[i] = shard->rows[random_below(&stream, shard->n)];
 			}
 			batch.rows = drawn;
-			batch.n = (uint32_t)settings->minibatch;
+			batch.n = (uint32_t)lesson->minibatch;
 		}
-		model_loss(&shared->shape, own == NULL ? version->weights : own, &batch, gradient, room);
+		const double *weights = own == NULL ? version->weights : own;
+		if (lesson->attack != NULL) {
+			attacked_gradient(shared, lesson, entity, weights, &batch, gradient);
+		} else {
+			model_loss(&shared->shape, weights, &batch, gradient, room);
+		}
 		if (own == NULL && settings->local_steps > 1) {
 			own = arena_array(scratch, double, n);
 			memcpy(own, version->weights, n * sizeof(*own));
@@ -69,6 +108,14 @@ static void learn(const struct fltrain_shared *shared, uint32_t node, uint64_t s
 		}
 		gradient = gradient == out && own != NULL ? arena_array(scratch, double, n) : gradient;
 	}
+}
+
+void update_on_all_rows(
+	const struct fltrain_shared *shared, const struct version *version, const struct samples *rows, double *out)
+{
+	struct arena scratch = {0};
+	learn(shared, &(struct lesson){.shard = rows}, version, out, &scratch);
+	arena_finish(&scratch);
 }
 
 /* Keeps the numbers with the largest absolute values. The others are stored and added in the next round: [stich2018],
@@ -109,7 +156,8 @@ static void quantise(double *row, uint32_t n)
 }
 
 void worker_compute(struct worker *worker, const struct fltrain_shared *shared, uint32_t node, uint64_t seed,
-	const struct version *version, const struct samples *shard, double *row, float *out)
+	const struct version *version, const struct samples *shard, const struct local_attack *attack, double *row,
+	float *out)
 {
 	const struct fltrain *settings = shared->settings;
 	struct arena scratch = {0};
@@ -121,7 +169,10 @@ void worker_compute(struct worker *worker, const struct fltrain_shared *shared, 
 		worker->left_out[1] = left_out;
 		worker->round = version->number + 1;
 	}
-	learn(shared, node, seed, version, shard, row, &scratch);
+	learn(shared, &(struct lesson){shard, settings->minibatch, node, seed, attack}, version, row, &scratch);
+	for (uint32_t k = 0; attack != NULL && k < shared->n_numbers; k++) {
+		row[k] *= attack->scale;
+	}
 	for (uint32_t k = 0; k < shared->n_numbers && worker->momentum[0] != NULL; k++) {
 		double share = settings->worker_momentum;
 		row[k] = worker->momentum[1][k] = share * worker->momentum[0][k] + (1 - share) * row[k];

@@ -12,10 +12,14 @@ struct worker {
 };
 
 void worker_begin(struct worker *worker, const struct fltrain_shared *shared, struct arena *arena);
-/* Computes the honest gradient of a node in single precision, for this version and its own rows. `row` is scratch memory
- * for as many numbers. */
+/* Computes the gradient of a node in single precision, for this version and its own rows. `attack` NULL: it computes
+ * honestly. `row` is scratch memory for as many numbers. */
 void worker_compute(struct worker *worker, const struct fltrain_shared *shared, uint32_t node, uint64_t seed,
-	const struct version *version, const struct samples *shard, double *row, float *out);
+	const struct version *version, const struct samples *shard, const struct local_attack *attack, double *row,
+	float *out);
+/* The update of a node that takes all of these rows in each step, without momentum and compression. */
+void update_on_all_rows(
+	const struct fltrain_shared *shared, const struct version *version, const struct samples *rows, double *out);
 /* Size of a compressed gradient, on the wire and in the store. */
 uint32_t worker_bytes(const struct fltrain_shared *shared);
 

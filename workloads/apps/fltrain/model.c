@@ -211,30 +211,63 @@ static void judge(const struct shape_of_model *shape, struct block *block)
 	}
 }
 
-static void add_gradient(
-	const struct shape_of_model *shape, const double *weights, struct block *block, double *gradient)
+/* Turns one sample's gradient with respect to the outputs of a layer into that with respect to its inputs. */
+static void pass_back(const double *weights, const double *delta, uint32_t n_out, double *in, uint32_t n_in)
+{
+	memset(in, 0, n_in * sizeof(*in));
+	kernels()->add_product(&(struct product){.n_rows = n_in,
+		.n_terms = n_out,
+		.n_columns = 1,
+		.a = weights,
+		.a_row_step = n_out,
+		.a_term_step = 1,
+		.b = delta,
+		.c = in});
+}
+
+static void find_below(const struct shape_of_model *shape, const double *weights, struct block *block)
 {
 	uint32_t n_hidden = shape->n_hidden, n_outputs = shape->n_outputs;
-	if (shape->kind != MODEL_MLP) {
-		backward(block, block->x, shape->n_features, block->scores, n_outputs, gradient);
-		return;
-	}
-	backward(block, block->hidden, n_hidden, block->scores, n_outputs, gradient + second_layer(shape));
 	for (size_t s = 0; s < block->n; s++) {
-		double *below = memset(block->below + s * n_hidden, 0, n_hidden * sizeof(*below));
-		kernels()->add_product(&(struct product){.n_rows = n_hidden,
-			.n_terms = n_outputs,
-			.n_columns = 1,
-			.a = weights + second_layer(shape),
-			.a_row_step = n_outputs,
-			.a_term_step = 1,
-			.b = block->scores + s * n_outputs,
-			.c = below});
+		double *below = block->below + s * n_hidden;
+		pass_back(weights + second_layer(shape), block->scores + s * n_outputs, n_outputs, below, n_hidden);
 		for (uint32_t k = 0; k < n_hidden; k++) {
 			below[k] = block->hidden[s * n_hidden + k] > 0 ? below[k] : 0;
 		}
 	}
-	backward(block, block->x, shape->n_features, block->below, n_hidden, gradient);
+}
+
+static void add_gradient(
+	const struct shape_of_model *shape, const double *weights, struct block *block, double *gradient)
+{
+	if (shape->kind != MODEL_MLP) {
+		backward(block, block->x, shape->n_features, block->scores, shape->n_outputs, gradient);
+		return;
+	}
+	backward(block, block->hidden, shape->n_hidden, block->scores, shape->n_outputs, gradient + second_layer(shape));
+	find_below(shape, weights, block);
+	backward(block, block->x, shape->n_features, block->below, shape->n_hidden, gradient);
+}
+
+void model_slopes(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
+	double *slopes, double *room)
+{
+	assert(shape->kind != MODEL_EXTERNAL);
+	const bool is_deep = shape->kind == MODEL_MLP;
+	const uint32_t n_out = is_deep ? shape->n_hidden : shape->n_outputs;
+	struct block block;
+	for (uint32_t first = 0; first < samples->n; first += block.n) {
+		block_fill(&block, shape, samples, first, room);
+		output(shape, weights, &block);
+		judge(shape, &block);
+		if (is_deep) {
+			find_below(shape, weights, &block);
+		}
+		const double *deltas = is_deep ? block.below : block.scores;
+		for (size_t s = 0; s < block.n; s++) {
+			pass_back(weights, deltas + s * n_out, n_out, slopes + (first + s) * shape->n_features, shape->n_features);
+		}
+	}
 }
 
 double model_loss(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
@@ -244,7 +277,7 @@ double model_loss(const struct shape_of_model *shape, const double *weights, con
 	double loss = 0;
 	assert(samples->n > 0);
 	if (shape->kind == MODEL_EXTERNAL) {
-		external_gradient(shape->external, weights, samples, gradient);
+		external_gradient(shape->external, weights, samples, NULL, gradient);
 		return real_nan();
 	}
 	for (uint32_t first = 0; first < samples->n; first += block.n) {

@@ -40,6 +40,9 @@ void model_begin(const struct shape_of_model *shape, struct random_stream *strea
  * its gradient too, unless that is NULL. `room` has MODEL_ROOM(shape) numbers. */
 double model_loss(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
 	double *gradient, double *room);
+/* Writes the gradient of each sample's loss with respect to its features, row by row. Not for `external`. */
+void model_slopes(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
+	double *slopes, double *room);
 /* Samples pass the layers in blocks, so that each weight is read once for a block. */
 #define MODEL_BLOCK 16
 #define MODEL_ROOM(shape) \
@@ -50,6 +53,7 @@ struct evaluation {
 	double loss;     /* mean, as above */
 	double accuracy; /* share of correct classes */
 	double worst;    /* accuracy on the worst class */
+	double backdoor; /* the mean success of the scenario's backdoors; model_evaluate does not measure it */
 };
 
 void model_evaluate(const struct shape_of_model *shape, const double *weights, const struct samples *samples,

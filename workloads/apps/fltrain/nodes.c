@@ -74,7 +74,7 @@ static const float *gradient_to_send(
 	if (!training->alive[node] || (version != training->version && !training->attacked[node])) {
 		row = training->own_row; /* the other one may still be needed */
 		worker_compute(&training->nodes[node].worker, training->shared, node, outside_seed(outside), version,
-			&training->shared->data.shards[node], training->row, row);
+			&training->shared->data.shards[node], NULL, training->row, row);
 	}
 	return row;
 }
@@ -114,7 +114,11 @@ static void compute(struct outside *outside, struct fl_nodes *training, uint32_t
 		.reach = training->shared->n_validators,
 		.digest = gradient_digest(values, n),
 		.values = values,
+		.attacked = row != training->own_row && training->attacked[node],
 	};
+	if (gradient->attacked && training->scores != NULL) {
+		scores_lied(training->scores, node, outside_now(outside));
+	}
 	own->version = version->number;
 	own->uploads = true;
 	own->n_computed++;
@@ -275,6 +279,9 @@ static void settle(struct outside *outside, struct fl_nodes *training)
 		}
 		training->n_settled++;
 		training->n_withheld += version == NULL ? 0 : version->n_withheld;
+		if (version != NULL && version->verdicts != NULL) {
+			fltrain_count_verdicts(outside, training, version);
+		}
 		outside_settled(outside, round, value_of(version), training->rounds[round].place);
 	}
 }
@@ -379,6 +386,10 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 	if (command->kind == FL_SUBMIT && effect->reject != FL_FINE && command->sender == node) {
 		training->n_refused++;
 		training->n_stale += effect->reject == FL_STALE;
+		if (effect->reject == FL_NOT_FINITE && training->scores != NULL &&
+			((const struct gradient *)command->body)->attacked) {
+			scores_count_refused(training->scores, node, outside_now(outside));
+		}
 	}
 	if (command->kind == FL_REGISTER && node == starter(outside, training) &&
 		session_of(outside, node)->n_registered == training->shared->n_members) {
@@ -515,6 +526,20 @@ void nodes_changed(struct outside *outside, void *state, uint32_t node)
 	settle(outside, training);
 }
 
+/* Finds the triggers of the scenario's backdoors, and tries them on the first model. */
+static bool find_triggers(struct fltrain_shared *shared, const struct adversary *adversary, char error[256])
+{
+	shared->triggers = arena_array(shared->arena, struct trigger, adversary->n_backdoors);
+	for (uint32_t i = 0; i < adversary->n_backdoors; i++) {
+		if (!trigger_make(&shared->triggers[i], adversary->backdoors[i], &shared->data, shared->arena, error)) {
+			return false;
+		}
+	}
+	shared->n_triggers = adversary->n_backdoors;
+	version_try_triggers(shared, shared->first->version);
+	return true;
+}
+
 bool nodes_open(struct outside *outside, void *state, char error[256])
 {
 	struct fl_nodes *training = state;
@@ -523,6 +548,10 @@ bool nodes_open(struct outside *outside, void *state, char error[256])
 	uint32_t n = training->shared->n_validators;
 	size_t n_numbers = (size_t)n * training->shared->n_numbers;
 	training->adversary = outside_adversary(outside);
+	if (training->adversary != NULL && training->adversary->n_backdoors > 0 &&
+		!find_triggers(training->shared, training->adversary, error)) {
+		return false;
+	}
 	if (training->shared->settings->data_for == DATA_FOR_HONEST) {
 		bool *attacks = arena_array(arena, bool, n);
 		for (uint32_t i = 0; i < n; i++) {

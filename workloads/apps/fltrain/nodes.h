@@ -6,6 +6,7 @@
 #include "blob_store.h"
 #include "local_training.h"
 
+#include "items/detection_statistics.h"
 #include "results/kpi.h"
 #include "workloads/adversary.h"
 
@@ -29,6 +30,7 @@ struct fl_round {
 };
 
 struct fl_nodes {
+	struct scores *scores; /* first, for the KPIs of detection; all sessions share it. NULL: there is no scorer */
 	struct fltrain_shared *shared;
 	struct adversary *adversary;
 	struct epoch_gateways gateways;
@@ -50,6 +52,8 @@ struct fl_nodes {
 	double *confidence, *labels;
 	double *row; /* scratch for one gradient */
 	bool *alive, *attacked;
+	double *towards; /* by node: the cosine with the attackers' gradients, if `ranked` is the newest version */
+	const struct version *ranked;
 	bool transfers;  /* some node waits with an upload or download */
 	uint32_t *order; /* scratch: of the nodes */
 	/* Measured. */
@@ -67,12 +71,17 @@ void nodes_changed(struct outside *outside, void *state, uint32_t node);
 
 /* round_gradients.c: computes what each live node sends for this version, attacks included. */
 void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training, const struct version *version);
+/* As gradient_outranked, for a command of this session. */
+bool nodes_outranked(struct fl_nodes *training, const struct command *command, bool towards);
 
 /* fltrain_kpis.c */
-enum { TABLE_OF_ROUNDS, TABLE_OF_GRADIENTS };
+enum { TABLE_OF_ROUNDS, TABLE_OF_GRADIENTS, TABLE_OF_SCORES, TABLE_OF_ROC };
+/* Counts the verdicts of the round that made this version. */
+void fltrain_count_verdicts(struct outside *outside, const struct fl_nodes *training, const struct version *version);
 extern const struct kpi_table fltrain_kpis[];
 extern const struct table fltrain_tables[];
-extern const struct column fltrain_series[];
+enum { SERIES_COLUMNS = 3 };
+extern const struct column fltrain_series[SERIES_COLUMNS + 1];
 void fltrain_report(struct outside *outside, void *state);
 /* Returns the number of rounds that were closed before `until`. */
 uint32_t fltrain_series_cells(struct outside *outside, const void *state, sim_time until, union cell *cells);

@@ -6,6 +6,7 @@
  * translate. */
 #include "parallel_sessions.h"
 
+#include "sim/real.h"
 #include "workloads/outside.h"
 
 #include <math.h>
@@ -221,6 +222,9 @@ bool sessions_open(struct outside *outside, void *state, char error[256])
 	struct arena *arena = outside_arena(outside);
 	struct fltrain_shared *shared = outside_shared(outside);
 	uint32_t n = n_sessions(shared);
+	if (shared->scorer.plugin != NULL) {
+		first->scores = scores_create(arena, shared->n_validators);
+	}
 	if (n == 1) {
 		return nodes_open(outside, state, error);
 	}
@@ -243,11 +247,25 @@ bool sessions_open(struct outside *outside, void *state, char error[256])
 		side->outside.app = &app_side;
 		side->outside.shared = i == 0 ? shared : &shared->others[i - 1];
 		side->outside.state = i == 0 ? first : arena_new(arena, struct fl_nodes);
+		((struct fl_nodes *)side->outside.state)->scores = first->scores;
 		if (!nodes_open(&side->outside, side->outside.state, error)) {
 			return false;
 		}
 	}
 	return true;
+}
+
+void sessions_close(struct outside *outside, void *state)
+{
+	scores_destroy(((struct fl_nodes *)state)->scores);
+}
+
+bool gradient_outranked(const struct outside *outside, const struct command *command, bool towards)
+{
+	struct fl_nodes *first = outside->state;
+	const struct command own = own_command(command);
+	return nodes_outranked(
+		first->sides == NULL ? first : first->sides[NUMBER_OF(command)].outside.state, &own, towards);
 }
 
 void sessions_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
@@ -285,6 +303,9 @@ void sessions_report(struct outside *outside, void *state)
 		const struct fltrain_replica *own = i == 0 ? replica : &replica->others[i - 1];
 		version_evaluate(own->shared, own->at->version);
 	}
+	if (first->scores != NULL) {
+		scores_conclude(outside, first->scores, TABLE_OF_ROC);
+	}
 	if (first->sides == NULL) {
 		fltrain_report(outside, state);
 		return;
@@ -302,6 +323,7 @@ void sessions_report(struct outside *outside, void *state)
 			sum.loss += training->evaluation.loss;
 			sum.accuracy += training->evaluation.accuracy;
 			sum.worst += training->evaluation.worst;
+			sum.backdoor += training->evaluation.backdoor;
 			n_trained++;
 		}
 		n_rounds += training->rounds_closed;
@@ -314,8 +336,10 @@ void sessions_report(struct outside *outside, void *state)
 		}
 	}
 	if (n_trained > 0) {
-		first->evaluation = (struct evaluation){
-			.loss = sum.loss / n_trained, .accuracy = sum.accuracy / n_trained, .worst = sum.worst / n_trained};
+		first->evaluation = (struct evaluation){.loss = sum.loss / n_trained,
+			.accuracy = sum.accuracy / n_trained,
+			.worst = sum.worst / n_trained,
+			.backdoor = sum.backdoor / n_trained};
 	}
 	first->rounds_closed = n_rounds;
 	first->weights_distance = distance;
@@ -324,22 +348,35 @@ void sessions_report(struct outside *outside, void *state)
 void sessions_series_cells(struct outside *outside, const void *state, sim_time until, union cell *cells)
 {
 	const struct fl_nodes *first = state;
-	double sums[2] = {0}, n_trained = 0;
+	double sums[SERIES_COLUMNS] = {0}, n_trained = 0;
 	if (first->sides == NULL) {
 		fltrain_series_cells(outside, state, until, cells);
 		return;
 	}
 	for (uint32_t i = 0; i < n_sessions(first->shared); i++) {
 		if (fltrain_series_cells(&first->sides[i].outside, first->sides[i].outside.state, until, cells) > 0) {
-			sums[0] += cells[0].real;
-			sums[1] += cells[1].real;
+			for (int k = 0; k < SERIES_COLUMNS; k++) {
+				sums[k] += cells[k].real;
+			}
 			n_trained++;
 		}
 	}
-	if (n_trained > 0) {
-		cells[0].real = sums[0] / n_trained;
-		cells[1].real = sums[1] / n_trained;
+	for (int k = 0; k < SERIES_COLUMNS && n_trained > 0; k++) {
+		cells[k].real = sums[k] / n_trained;
 	}
+}
+
+/* The reputation that the scorer keeps, or else that of `reputation: on`. NaN: there is none. */
+static double reputation_at(const struct fltrain_replica *replica, uint32_t node)
+{
+	const struct fltrain_shared *shared = replica->shared;
+	const struct version *version = replica->at->version;
+	const struct scorer *scorer = (const void *)shared->scorer.plugin;
+	double reputation = real_nan();
+	if (scorer != NULL && scorer->reputation != NULL && version->scorer_state != NULL) {
+		reputation = scorer->reputation(shared->scorer.settings, version->scorer_state, shared->n_validators, node);
+	}
+	return isnan(reputation) && shared->settings->reputation ? contributor_reputation(version, node) : reputation;
 }
 
 /* A node's reputation is the mean over the sessions in which it takes part. */
@@ -348,14 +385,18 @@ void sessions_standing(struct outside *outside, const void *state, uint32_t node
 	const struct fltrain_shared *shared = outside_shared(outside);
 	const struct fltrain_replica *replica = outside_replica(outside, outside_gateway(outside, 0));
 	double sum = 0, n = 0;
-	for (uint32_t i = 0; i < n_sessions(shared) && shared->settings->reputation; i++) {
+	for (uint32_t i = 0; i < n_sessions(shared); i++) {
 		const struct fltrain_replica *own = i == 0 ? replica : &replica->others[i - 1];
 		if (fltrain_has(own->shared, node)) {
-			sum += contributor_reputation(own->at->version, node);
+			sum += reputation_at(own, node);
 			n++;
 		}
 	}
 	if (n > 0) {
 		standing->reputation = sum / n;
+	}
+	const struct fl_nodes *first = state;
+	if (first->scores != NULL) {
+		scores_standing(first->scores, node, standing);
 	}
 }

@@ -15,6 +15,7 @@ uint32_t sessions_contributions(
 	const struct command *command, const struct effect *effect, struct app_contribution *out);
 uint64_t sessions_digest(const void *replica);
 bool sessions_open(struct outside *outside, void *state, char error[256]);
+void sessions_close(struct outside *outside, void *state);
 void sessions_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 void sessions_changed(struct outside *outside, void *state, uint32_t node);

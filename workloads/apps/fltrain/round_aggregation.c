@@ -1,7 +1,7 @@
 /* A round's aggregation: gradient clipping, the scenario's aggregator, the optimiser's step. */
 #include "external_model.h"
+#include "gradient_scores.h"
 #include "row_kernels.h"
-#include "session_state.h"
 
 #include "base/kernels.h"
 #include "sim/real.h"
@@ -36,6 +36,16 @@ struct shape_of_model fltrain_shape(const struct fltrain *settings, uint32_t n_f
 	};
 }
 
+void version_try_triggers(const struct fltrain_shared *shared, const struct version *version)
+{
+	struct version *own = (struct version *)(uintptr_t)version; /* the evaluation is no part of the replicated state */
+	double sum = 0;
+	for (uint32_t i = 0; i < shared->n_triggers; i++) {
+		sum += trigger_success(&shared->triggers[i], &shared->shape, version->weights);
+	}
+	own->evaluation.backdoor = shared->n_triggers > 0 ? sum / shared->n_triggers : real_nan();
+}
+
 void version_evaluate(const struct fltrain_shared *shared, const struct version *version)
 {
 	struct version *own = (struct version *)(uintptr_t)version; /* the evaluation is no part of the replicated state */
@@ -43,6 +53,7 @@ void version_evaluate(const struct fltrain_shared *shared, const struct version 
 		struct arena scratch = {0};
 		double *room = arena_array(&scratch, double, MODEL_ROOM(&shared->shape));
 		model_evaluate(&shared->shape, own->weights, &shared->data.test, &own->evaluation, room);
+		version_try_triggers(shared, version);
 		own->evaluated = true;
 		arena_finish(&scratch);
 	}
@@ -53,7 +64,7 @@ static void finish(struct fltrain_shared *shared, struct version *version)
 {
 	uint32_t n = shared->n_numbers;
 	version->evaluated = false;
-	version->evaluation = (struct evaluation){real_nan(), real_nan(), real_nan()};
+	version->evaluation = (struct evaluation){real_nan(), real_nan(), real_nan(), real_nan()};
 	if (version->number % shared->settings->evaluate_every == 0) {
 		version_evaluate(shared, version);
 		version->latest_loss = version->evaluation.loss;
@@ -61,7 +72,7 @@ static void finish(struct fltrain_shared *shared, struct version *version)
 	version->digest = app_digest(version->number, XXH3_64bits(version->weights, n * sizeof(double)));
 	version->digest += version->velocity == NULL ? 0 : XXH3_64bits(version->velocity, n * sizeof(double));
 	version->digest += version->square == NULL ? 0 : 3 * XXH3_64bits(version->square, n * sizeof(double));
-	version->digest += 5 * script_memory_digest(&version->memory);
+	version->digest += 5 * script_memory_digest(&version->memory) + 7 * version->scorer_digest;
 }
 
 const struct version *version_first(struct fltrain_shared *shared, uint64_t seed)
@@ -76,6 +87,7 @@ const struct version *version_first(struct fltrain_shared *shared, uint64_t seed
 	struct random_stream stream = random_stream_make(seed, RANDOM_MODEL, UINT64_MAX);
 	model_begin(&shared->shape, &stream, weights);
 	version->weights = weights;
+	version->scorer_state = scoring_first_state(shared);
 	finish(shared, version);
 	return version;
 }
@@ -137,11 +149,12 @@ static void descend(struct fltrain_shared *shared, struct version *version, doub
 	version->square = square;
 }
 
-static uint32_t n_faulty_among(const struct fltrain_shared *shared, uint32_t n_withheld)
+/* The aggregator's f, after so many gradients were withheld or rejected. */
+static uint32_t n_faulty_among(const struct fltrain_shared *shared, uint32_t n_left_out)
 {
 	const struct aggregator_common *common = shared->aggregator.settings;
 	const struct aggregator *rule = (const void *)shared->aggregator.plugin;
-	return rule->uses_faulty && common->n_faulty > n_withheld ? (uint32_t)common->n_faulty - n_withheld : 0;
+	return rule->uses_faulty && common->n_faulty > n_left_out ? (uint32_t)common->n_faulty - n_left_out : 0;
 }
 
 static bool is_mean(const struct plugin_value *rule)
@@ -162,18 +175,26 @@ struct rule_context fltrain_context(const struct fltrain_shared *shared, const s
 		.age_s = sim_time_to_s(now_of(shared) - version->made_ns),
 		.stakes = shared->stakes,
 		.memory = version->memory,
-		.memory_after = version->memory};
+		.memory_after = version->memory,
+		.trusted = trusted_at(shared, version)};
 }
 
-bool fltrain_aggregate(const struct fltrain_shared *shared, const struct rows *rows, uint32_t n_withheld, double *out)
+/* Does the mean weigh gradients by the rows of their nodes? */
+static bool weighs_rows(const struct fltrain_shared *shared)
+{
+	return shared->settings->weights == WEIGHTS_ROWS && is_mean(&shared->aggregator);
+}
+
+/* Aggregates rows by the scenario's rule. False: there are too few, or the rule declines. */
+static bool fltrain_aggregate(
+	const struct fltrain_shared *shared, const struct rows *rows, uint32_t n_left_out, double *out)
 {
 	struct plugin_value rule = shared->aggregator;
-	uint32_t n_faulty = n_faulty_among(shared, n_withheld);
+	uint32_t n_faulty = n_faulty_among(shared, n_left_out);
 	if (rows->n == 0 || rows->n < aggregator_n_min(&rule, n_faulty)) {
 		return false;
 	}
-	if (rows->scores != NULL) {
-		assert(is_mean(&rule));
+	if (rows->scores != NULL && weighs_rows(shared)) {
 		rule.plugin = &aggregator_weighted_mean.plugin; /* both have the same settings */
 	}
 	struct arena scratch = {0};
@@ -185,11 +206,51 @@ bool fltrain_aggregate(const struct fltrain_shared *shared, const struct rows *r
 	return !(aggregator_uses_context(&rule) || tied) || !isnan(*out);
 }
 
+/* A gradient's weight for the aggregator: its score, or the number of its node's rows. `weighted-mean` heeds both. */
+static double weight_of(const struct fltrain_shared *shared, uint32_t node, double score)
+{
+	if (!weighs_rows(shared)) {
+		return score;
+	}
+	return shared->data.shards[node].n * (shared->aggregator.plugin == &aggregator_mean.plugin ? 1 : score);
+}
+
+bool fltrain_try(const struct fltrain_shared *shared, const struct version *version, const struct rows *rows,
+	double *out, bool *accepted)
+{
+	if (shared->scorer.plugin == NULL) {
+		memset(accepted, true, rows->n * sizeof(*accepted));
+		return fltrain_aggregate(shared, rows, 0, out);
+	}
+	struct arena scratch = {0};
+	struct screening screening;
+	screening_init(&screening, shared, version, rows, &scratch);
+	memcpy(accepted, screening.accepted, rows->n * sizeof(*accepted));
+	double *values = arena_array(&scratch, double, (size_t)rows->n * rows->dims);
+	double *weights = arena_array(&scratch, double, rows->n);
+	uint32_t *senders = arena_array(&scratch, uint32_t, rows->n);
+	struct rows kept = *rows;
+	kept.n = 0;
+	kept.values = values;
+	kept.scores = weights;
+	kept.senders = senders;
+	for (uint32_t i = 0; i < rows->n; i++) {
+		if (accepted[i]) {
+			memcpy(values + (size_t)kept.n * rows->dims, row_at(rows, i), rows->dims * sizeof(*values));
+			weights[kept.n] = weight_of(shared, rows->senders[i], screening.scores[i]);
+			senders[kept.n++] = rows->senders[i];
+		}
+	}
+	bool steps = fltrain_aggregate(shared, &kept, screening.n_rejected, out);
+	arena_finish(&scratch);
+	return steps;
+}
+
 /* Finds the gradients that the aggregator discards. It changes one row at a time by a little: the row is used in the
  * coordinates where the result changes too. A row is discarded if the rule uses it in less than half as many
  * coordinates as the average row. This holds for rules that select rows, and for rules that trim each coordinate.
  * O(rows) aggregations. */
-static void find_discarded(const struct fltrain_shared *shared, const struct rows *rows, uint32_t n_withheld,
+static void find_discarded(const struct fltrain_shared *shared, const struct rows *rows, uint32_t n_left_out,
 	const double *aggregate, bool *discarded)
 {
 	struct arena scratch = {0};
@@ -210,7 +271,7 @@ static void find_discarded(const struct fltrain_shared *shared, const struct row
 		for (uint32_t k = 0; k < rows->dims; k++) {
 			row[k] += change;
 		}
-		fltrain_aggregate(shared, &changed, n_withheld, out);
+		fltrain_aggregate(shared, &changed, n_left_out, out);
 		for (uint32_t k = 0; k < rows->dims; k++) {
 			n_used[i] += fabs(out[k] - aggregate[k]) > 1e-6 * change; /* less is rounding */
 		}
@@ -277,10 +338,10 @@ static int by_values(const void *left, const void *right)
 
 /* fltrain_aggregate for rows without values, whose senders' gradients are in `taken`. */
 static bool aggregate_slices(const struct fltrain_shared *shared, const struct rows *rows,
-	const struct gradient *const *taken, uint32_t n_withheld, double *out)
+	const struct gradient *const *taken, uint32_t n_left_out, double *out)
 {
 	const struct aggregator *rule = (const void *)shared->aggregator.plugin;
-	uint32_t n = rows->n, n_faulty = n_faulty_among(shared, n_withheld);
+	uint32_t n = rows->n, n_faulty = n_faulty_among(shared, n_left_out);
 	if (n == 0 || n < aggregator_n_min(&shared->aggregator, n_faulty)) {
 		return false;
 	}
@@ -306,10 +367,36 @@ static bool aggregate_slices(const struct fltrain_shared *shared, const struct r
 	return true;
 }
 
-/* The aggregator's input: the gradients in `taken`, clipped, and weighted or left out as the settings say. Writes the norms
- * of all, by node. The aggregator's f stays as it is, and the honest nodes stay a majority: reputations may be wrong. */
+/* Scores the gradients in `taken`, after clipping. Without a scorer or gradients, the screening has no rows. */
+static void screen_round(struct screening *screening, const struct fltrain_shared *shared, const struct version *before,
+	const struct gradient *const *taken, struct arena *scratch)
+{
+	*screening = (struct screening){0};
+	if (shared->scorer.plugin == NULL) {
+		return;
+	}
+	double *values = arena_array(scratch, double, (size_t)shared->n_validators * shared->n_numbers);
+	uint32_t *senders = arena_array(scratch, uint32_t, shared->n_validators);
+	struct rows rows = {.dims = shared->n_numbers, .values = values, .senders = senders};
+	for (uint32_t i = 0; i < shared->n_validators; i++) {
+		if (taken[i] != NULL) {
+			double *to = values + (size_t)rows.n * rows.dims;
+			kernels()->from_floats(to, taken[i]->values, rows.dims);
+			clip_norm(to, rows.dims, shared->settings->clip);
+			senders[rows.n++] = i;
+		}
+	}
+	if (rows.n > 0) {
+		screening_init(screening, shared, before, &rows, scratch);
+	}
+}
+
+/* The aggregator's input: the gradients in `taken` that the scorer accepts, clipped, and weighted or left out as the settings
+ * say. Writes the norms of all, by node. Reputations may be wrong, so they do not lower the aggregator's f, and the honest
+ * nodes stay a majority. */
 static struct rows gather_rows(struct fltrain_shared *shared, const struct version *before,
-	const struct gradient *const *taken, uint32_t n_withheld, double *norms, struct arena *scratch)
+	const struct gradient *const *taken, const struct screening *screening, uint32_t n_left_out, double *norms,
+	struct arena *scratch)
 {
 	const struct fltrain *settings = shared->settings;
 	const struct aggregator_common *common = shared->aggregator.settings;
@@ -317,16 +404,21 @@ static struct rows gather_rows(struct fltrain_shared *shared, const struct versi
 	bool plain_mean = is_mean(&shared->aggregator) && common->before == MIXING_NONE;
 	bool *present = arena_array(scratch, bool, n_nodes);
 	uint32_t *senders = arena_array(scratch, uint32_t, n_nodes);
-	double *sizes = arena_array(scratch, double, n_nodes);
+	double *scores = arena_array(scratch, double, n_nodes), *weights = arena_array(scratch, double, n_nodes);
 	bool has_values = !takes_slices(shared);
 	if (has_values && shared->row_values == NULL) {
 		shared->row_values = arena_array(shared->arena, double, (size_t)n_nodes *n);
 	}
 	for (uint32_t i = 0; i < n_nodes; i++) {
 		present[i] = taken[i] != NULL;
+		scores[i] = 1;
+	}
+	for (uint32_t i = 0; i < screening->given.n; i++) {
+		present[screening->given.nodes[i]] = screening->accepted[i];
+		scores[screening->given.nodes[i]] = screening->scores[i];
 	}
 	if (settings->reputation && !plain_mean) {
-		uint32_t n_faulty = n_faulty_among(shared, n_withheld), n_min = aggregator_n_min(&shared->aggregator, n_faulty);
+		uint32_t n_faulty = n_faulty_among(shared, n_left_out), n_min = aggregator_n_min(&shared->aggregator, n_faulty);
 		contributors_leave_out(before, present, n_nodes, n_min > 2 * n_faulty ? n_min : 2 * n_faulty + 1);
 	}
 	struct rows rows = {.dims = n,
@@ -346,11 +438,12 @@ static struct rows gather_rows(struct fltrain_shared *shared, const struct versi
 			norms[i] = shared->rewarded || settings->clip > 0 ? clip_norm(to, n, settings->clip) : 0;
 		}
 		senders[rows.n] = i;
-		sizes[rows.n] = shared->data.shards[i].n;
+		weights[rows.n] = weight_of(shared, i, scores[i]);
 		rows.n += present[i];
 	}
-	if (settings->weights == WEIGHTS_ROWS && is_mean(&shared->aggregator)) {
-		rows.scores = sizes;
+	bool unweighted = shared->scorer.plugin == NULL || shared->aggregator.plugin == &aggregator_mean.plugin;
+	if (weighs_rows(shared) || !unweighted) {
+		rows.scores = weights;
 	}
 	if (settings->reputation && plain_mean) {
 		contributors_weigh(before, &rows, shared->row_values);
@@ -379,7 +472,10 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	for (uint32_t i = 0; i < n_nodes; i++) {
 		taken[i] = withheld[i] ? NULL : gradients[i];
 	}
-	struct rows rows = gather_rows(shared, before, taken, n_withheld, norms, &scratch);
+	struct screening screening;
+	screen_round(&screening, shared, before, taken, &scratch);
+	const uint32_t n_left_out = n_withheld + screening.n_rejected;
+	struct rows rows = gather_rows(shared, before, taken, &screening, n_left_out, norms, &scratch);
 	struct rule_context context = fltrain_context(shared, before);
 	struct script_memory_room room = {.arena = &scratch};
 	context.room = &room;
@@ -396,8 +492,8 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	after->rows_digest = rows_digest;
 	after->next = NULL;
 	double *aggregate = recycling_take(shared->steps);
-	after->stepped = takes_slices(shared) ? aggregate_slices(shared, &rows, taken, n_withheld, aggregate)
-										  : fltrain_aggregate(shared, &rows, n_withheld, aggregate);
+	after->stepped = takes_slices(shared) ? aggregate_slices(shared, &rows, taken, n_left_out, aggregate)
+										  : fltrain_aggregate(shared, &rows, n_left_out, aggregate);
 	after->memory = script_memory_copy(&context.memory_after, shared->arena);
 	after->made_ns = now_of(shared);
 	context.room = NULL; /* further calls only try other rows */
@@ -406,11 +502,15 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 		if (shared->rewarded) {
 			bool *discarded = arena_array(shared->arena, bool, n_nodes);
 			memset(discarded, true, n_nodes * sizeof(*discarded)); /* also those that were left out */
-			find_discarded(shared, &rows, n_withheld, aggregate, discarded);
+			find_discarded(shared, &rows, n_left_out, aggregate, discarded);
 			after->discarded = discarded;
 		}
 		after->aggregate = aggregate;
 		descend(shared, after, aggregate);
+	}
+	after->verdicts = NULL;
+	if (screening.given.n > 0) {
+		screening_conclude(&screening, shared, after, &scratch);
 	}
 	finish(shared, after);
 	if (shared->settings->reputation) {

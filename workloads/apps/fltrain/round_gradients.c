@@ -1,9 +1,11 @@
-/* Computes the gradients of a round: first all honest ones, then those that the adversary sends instead. */
+/* Computes the gradients of a round: first all honest ones, then those that the adversary sends instead. Ranks them for
+ * a lying leader. */
 #include "nodes.h"
 
 #include "base/kernels.h"
 #include "sim/real.h"
 
+#include <math.h>
 #include <string.h>
 
 /* The replicas' decision if these rows were all the gradients. Attacks use it to test their lies. */
@@ -21,8 +23,7 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 		.round = training->version->number,
 		.stakes = training->shared->stakes,
 		.context = &rule_context};
-	memset(accepted, true, n * sizeof(*accepted));
-	return fltrain_aggregate(training->shared, &given, 0, out);
+	return fltrain_try(training->shared, training->version, &given, out, accepted);
 }
 
 /* The rows of a node, with changed labels if an attack on labels is active. */
@@ -70,9 +71,12 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 			continue;
 		}
 		const struct samples shard = shard_of(training, poisoning, i, &scratch);
+		struct local_attack attack;
+		const bool alters = poisoning != NULL &&
+			training->adversary->trains(training->adversary, i, outside_now(outside), version->number, &attack);
 		worker_compute(&training->nodes[i].worker, training->shared, i, outside_seed(outside), version, &shard,
-			training->row, row);
-		training->attacked[i] = shard.y == training->labels;
+			alters ? &attack : NULL, training->row, row);
+		training->attacked[i] = alters || shard.y == training->labels;
 	}
 	arena_finish(&scratch);
 	if (training->sent == NULL) {
@@ -103,4 +107,48 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 		training->attacked[i] = training->attacked[i] ||
 			memcmp(training->sent + at, training->honest + at, dims * sizeof(double)) != 0;
 	}
+}
+
+/* Finds the cosine of each node's newest gradient with the sum of the attackers'. NaN: the node has none, or nobody attacks. */
+static void rank_gradients(struct fl_nodes *training)
+{
+	const uint32_t n = training->shared->n_validators, dims = training->shared->n_numbers;
+	double *sum = memset(training->row, 0, dims * sizeof(*sum));
+	if (training->towards == NULL) {
+		training->towards = arena_array(training->shared->arena, double, n);
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		for (uint32_t k = 0; k < dims && training->attacked[i]; k++) {
+			sum[k] += (double)training->to_send[(size_t)i * dims + k];
+		}
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		double product = 0, length2 = 0, sum2 = 0;
+		for (uint32_t k = 0; k < dims; k++) {
+			const double value = training->to_send[(size_t)i * dims + k];
+			product += value * sum[k];
+			length2 += value * value;
+			sum2 += sum[k] * sum[k];
+		}
+		training->towards[i] = training->attacked[i] ? 2 : product / sqrt(length2 * sum2); /* 2 is above all cosines */
+	}
+	training->ranked = training->version;
+}
+
+bool nodes_outranked(struct fl_nodes *training, const struct command *command, bool towards)
+{
+	if (command->kind != FL_SUBMIT || training->version == NULL || command->subject != training->version->number) {
+		return false;
+	}
+	if (training->ranked != training->version) {
+		rank_gradients(training);
+	}
+	const struct fltrain_shared *shared = training->shared;
+	const double sign = towards ? 1 : -1, own = sign * training->towards[command->identity];
+	uint32_t n_before = 0;
+	for (uint32_t i = 0; i < shared->n_validators; i++) {
+		const double other = sign * training->towards[i];
+		n_before += fltrain_has(shared, i) && (other > own || (other == own && i < command->identity));
+	}
+	return n_before >= shared->quorum;
 }

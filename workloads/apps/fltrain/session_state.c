@@ -1,5 +1,5 @@
 #include "external_model.h"
-#include "session_state.h"
+#include "gradient_scores.h"
 
 #include "base/kernels.h"
 
@@ -449,6 +449,7 @@ uint32_t fltrain_contributions(const struct command *command, const struct effec
 		const struct version *version = session->version;
 		if (version->rows[i] != NULL || version->withheld[i]) {
 			bool discarded = (version->discarded != NULL && version->discarded[i]) ||
+				(version->verdicts != NULL && version->verdicts[i].rejected) ||
 				contributor_reputation(version, i) < REPUTATION_TRUSTED;
 			out[n++] = (struct app_contribution){
 				.who = i, .accepted = !version->withheld[i] && !discarded, .norm = version->norms[i], .latency_us = -1};
@@ -528,6 +529,7 @@ void fltrain_start(const void *settings, void *state, const struct app_start *st
 	shared->shape.external = external && !own ? begin_model(fltrain, start, &shared->data, &data) : model;
 	shared->n_numbers = model_size(&shared->shape);
 	shared->states = recycling_create(start->arena, sizeof(struct session));
+	scoring_start(shared, start);
 	struct session *first = shared->first = arena_new(start->arena, struct session);
 	first->owner = NODE_NONE;
 	first->n_validators = n;

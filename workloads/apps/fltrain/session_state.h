@@ -10,11 +10,11 @@
  * A round: gradients are collected until `quorum` nodes have submitted one. Then each validator fetches the blobs
  * and attests which ones it holds. After n - floor((n-1)/3) attestations, blobs held by at least floor((n-1)/3) + 1
  * validators, one of them honest, count as available and are aggregated. The others are left out, and the
- * aggregator's f is lowered by their number. */
+ * aggregator's f is lowered by their number, as it is by the number of gradients that the scorer rejects. */
 #ifndef FLTRAIN_SESSION_STATE_H
 #define FLTRAIN_SESSION_STATE_H
 
-#include "data.h"
+#include "altered_rows.h"
 #include "workloads/app.h"
 #include "workloads/replicated_time.h"
 #include "workloads/gradient.h"
@@ -41,7 +41,7 @@ struct fltrain {
 	int schedule, weights, data_for;
 	struct number_list milestones; /* rounds */
 	double decay, weight_decay;
-	int64_t evaluate_every;
+	int64_t evaluate_every, trusted_rows;
 	bool reputation; /* contributor_reputation.c */
 	int64_t sessions;
 	struct {
@@ -98,6 +98,13 @@ enum fltrain_reject {
 
 enum phase { PHASE_PREPARING, PHASE_TRAINING, PHASE_PAUSED, PHASE_COMPLETED, PHASE_STOPPED, PHASE_FAILED };
 
+/* What the scorer has made of a node's gradient. */
+struct gradient_verdict {
+	double score;
+	bool scored, rejected;
+	bool attacked; /* for the KPIs */
+};
+
 /* A version of the model; each round makes the next one. */
 struct version {
 	uint32_t number;             /* rounds closed */
@@ -120,6 +127,11 @@ struct version {
 	/* For aggregators that take a context. */
 	struct script_memory memory;
 	sim_time made_ns; /* when the first replica made this version, which stands for the time in a block */
+	/* For a scorer: gradient_scores.h. */
+	const struct gradient_verdict *verdicts; /* by node; NULL: nothing was scored */
+	const double *scorer_state;
+	struct script_memory scorer_memory;
+	uint64_t scorer_digest;
 };
 
 /* The application's events. Subject: the version; values: number of gradients aggregated, phase. */
@@ -168,6 +180,11 @@ struct fltrain_shared {
 	struct shape_of_model shape;
 	struct data data;
 	struct plugin_value aggregator;
+	struct plugin_value scorer; /* no plugin: all gradients are accepted */
+	const void *scorer_model;
+	struct trusted_rows *trusted;
+	struct trigger *triggers; /* of the scenario's backdoors; only attackers and KPIs know them */
+	uint32_t n_triggers;
 	struct stakes stakes;
 	const struct outside *outside; /* for the time; NULL: it is always 0 */
 	struct arena *arena;
@@ -235,11 +252,14 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	const struct gradient *const *rows, const bool *withheld);
 /* Evaluates a version that `evaluate_every` has skipped. */
 void version_evaluate(const struct fltrain_shared *shared, const struct version *version);
+/* Measures the success of the backdoors in an evaluated version. */
+void version_try_triggers(const struct fltrain_shared *shared, const struct version *version);
 /* The learning rate in a round, from 0. */
 double fltrain_rate(const struct fltrain *settings, uint32_t round);
-/* Aggregates rows, ordered by node, by the scenario's rule. False: too few rows. */
-bool fltrain_aggregate(const struct fltrain_shared *shared, const struct rows *rows, uint32_t n_withheld, double *out);
-/* The aggregator's context in the round after this version. */
+/* Scores and aggregates rows as the round after this version would, without a trace. False: it would make no step. */
+bool fltrain_try(const struct fltrain_shared *shared, const struct version *version, const struct rows *rows,
+	double *out, bool *accepted);
+/* The context of rules in the round after this version. */
 struct rule_context fltrain_context(const struct fltrain_shared *shared, const struct version *version);
 
 struct shape_of_model fltrain_shape(const struct fltrain *settings, uint32_t n_features, uint32_t n_classes);

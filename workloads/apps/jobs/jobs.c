@@ -378,6 +378,11 @@ static void tell(const void *settings, const struct command *command, char *out,
 	}
 }
 
+static bool verifies_results(const void *settings)
+{
+	return ((const struct jobs *)settings)->verify != VERIFY_RATING;
+}
+
 static const char *const misconducts[] = {
 	"re-rate", "pay-regardless", "late-submit", "no-refund", "self-rate", "whitewash", "lazy", "skip-check", NULL};
 
@@ -419,4 +424,6 @@ const struct items_app app_jobs = {
 	.happen = market_happen,
 	.say = market_say,
 	.legal = legal,
+	.high = 100,
+	.verifies_results = verifies_results,
 };

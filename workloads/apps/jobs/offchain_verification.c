@@ -36,6 +36,16 @@ static bool copies_others(const struct market *market, const struct progress *pr
 	return progress->lazy && settings->lazy_by == LAZY_COPY && !settings->sealed && jobs_copies(settings) > 1;
 }
 
+/* The result that a validator and its workers claim for the job. Only attacks make it a wrong one. */
+static uint32_t claimed_by(const struct outside *outside, const struct market *market, uint32_t validator, uint32_t job)
+{
+	const struct adversary *adversary = outside_adversary(outside);
+	if (market->settings->verify == VERIFY_RATING || adversary == NULL) {
+		return 0;
+	}
+	return adversary->result(adversary, validator, outside_now(outside), job, (uint32_t)market->settings->answers);
+}
+
 double verification_begin(struct outside *outside, struct market *market, uint32_t job, bool bad, double ns)
 {
 	const struct jobs *settings = market->settings;
@@ -49,7 +59,12 @@ double verification_begin(struct outside *outside, struct market *market, uint32
 	if (progress->lazy && settings->lazy_by == LAZY_AGREE) {
 		progress->answer = AGREED;
 	}
-	progress->cheats |= progress->lazy;
+	const uint32_t claimed = claimed_by(outside, market, market_home(outside, progress->worker), job);
+	if (claimed != 0) {
+		progress->origin = ORIGIN_GUESSED;
+		progress->answer = claimed;
+	}
+	progress->cheats |= progress->lazy || claimed != 0;
 	if (copies_others(market, progress)) { /* it guesses shortly before the deadline if it has found nothing to copy */
 		return (double)settings->epoch_ns * (double)(settings->due > 2 ? settings->due - 2 : 1);
 	}
@@ -129,13 +144,14 @@ static void report(struct outside *outside, struct market *market, const struct 
 	}
 	uint32_t validator = lies ? home : (job + progress->n_reports++) % n;
 	if ((own || validator != home) && outside_serves(outside, validator)) {
-		uint64_t right = jobs_answer(asset_of(outside, market, job), 0);
+		const uint32_t claimed = claimed_by(outside, market, validator, job);
+		uint64_t found = jobs_answer(asset_of(outside, market, job), claimed);
 		bool confirms = lies || skips_check(outside, validator);
-		if (kind == JOBS_CHECK && !confirms) {
+		if (kind == JOBS_CHECK && !confirms && claimed == 0) {
 			profit_checked(outside, validator);
 		}
 		market_submit(outside, validator, validator, kind, job,
-			confirms ? verification_digest(outside, market, job) : (int64_t)right);
+			confirms ? verification_digest(outside, market, job) : (int64_t)found);
 	} else {
 		progress->last_request = (struct last_request){0};
 	}
@@ -151,17 +167,22 @@ static void spot_check(
 	}
 }
 
-/* Does the validator whose turn it is recompute the result? Its effort counts once. */
+/* The validator whose turn it is to watch the result. */
+static uint32_t watcher_of(const struct outside *outside, const struct market *market, uint32_t job)
+{
+	uint32_t n = outside_n_validators(outside), validator = job % n;
+	bool is_own = validator == market_home(outside, market->jobs[job].worker);
+	return market->settings->rate_others && is_own ? (validator + 1) % n : validator;
+}
+
+/* Does the watcher recompute the result? Its effort counts once. */
 static bool is_watched(struct outside *outside, const struct market *market, uint32_t job)
 {
 	const struct progress *progress = &market->jobs[job];
-	uint32_t n = outside_n_validators(outside), validator = job % n;
 	if (progress->recomputed_at != 0) {
 		return true;
 	}
-	if (market->settings->rate_others && validator == market_home(outside, progress->worker)) {
-		validator = (validator + 1) % n;
-	}
+	uint32_t validator = watcher_of(outside, market, job);
 	if (!is_drawn(outside, market, job) || skips_check(outside, validator)) {
 		return false;
 	}
@@ -169,7 +190,7 @@ static bool is_watched(struct outside *outside, const struct market *market, uin
 	return true;
 }
 
-/* A validator recomputes a share of the results, and disputes those that are wrong. */
+/* A validator recomputes a share of the results, and disputes those that differ from its own. */
 static void await_challenge(
 	struct outside *outside, struct market *market, const struct jobs_replica *seen, const money *job, uint32_t number)
 {
@@ -182,7 +203,7 @@ static void await_challenge(
 	} else if ((money)seen->epochs.now > jobs_result(seen, number)[RESULT_SINCE] + market->settings->window) {
 		market_request(outside, market, number, JOBS_JUDGE, 0);
 	} else if (is_watched(outside, market, number) && is_recomputed(outside, market, number, false) &&
-		progress->answer != 0) {
+		progress->answer != claimed_by(outside, market, watcher_of(outside, market, number), number)) {
 		report(outside, market, seen, number, JOBS_CHALLENGE);
 	}
 }

@@ -201,7 +201,7 @@ bool reader_finish_classes(struct table_reader *reader, size_t n_values)
 	for (struct reading_row *row = data->rows; row < data->rows + data->n_rows; row++) {
 		row->truth = isnan(row->truth) ? row->truth : sorted[(uint32_t)row->truth];
 	}
-	data->class_names = names;
+	data->class_names = data->facts.class_names = names;
 	data->facts.n_classes = n;
 	data->facts.predictor = "logistic";
 	data->app.aggregator = "majority";

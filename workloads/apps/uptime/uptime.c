@@ -254,6 +254,8 @@ const struct items_app app_uptime = {
 	.say = uptime_say,
 	.claims = "latency",
 	.legal = legal,
+	.high = 1,
+	.statuses = (const char *const[]){"down", "up"},
 	.scorer = "latency",
 	.aggregator = "weighted-majority",
 };

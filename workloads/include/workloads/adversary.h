@@ -27,7 +27,9 @@ struct speech {
 	bool *withheld; /* output, by validator: it commits to its prediction, and does not reveal it. NULL: no seals */
 };
 
-struct poisoning; /* the poisoners of one training */
+struct poisoning;    /* the poisoners of one training */
+struct backdoor;     /* workloads/local_attack.h */
+struct local_attack; /* the same */
 
 struct adversary {
 	uint32_t n_more;        /* Sybil identities, numbered after the validators */
@@ -56,6 +58,15 @@ struct adversary {
 		const double *confidence, uint32_t n);
 	const bool *idle;       /* by validator: it did not need its own prediction for the latest speech */
 	const uint32_t *chosen; /* by validator: its strategy in the attack `choose`; set by the laboratory */
+
+	/* In federated training: what the node does to its own computation in this round. False: nothing. */
+	bool (*trains)(
+		const struct adversary *adversary, uint32_t node, sim_time now, uint64_t round, struct local_attack *local);
+	const struct backdoor **backdoors; /* those of the scenario, also if nobody plants them */
+	uint32_t n_backdoors;
+	/* The result that the node or its workers claim for a job, of n_results possible ones. 0 is the right one. */
+	uint32_t (*result)(
+		const struct adversary *adversary, uint32_t node, sim_time now, uint64_t job, uint32_t n_results);
 };
 
 #endif

@@ -9,7 +9,6 @@ extern const struct plugin *const builtin_apps[]; /* for workload_registry */
 extern const struct plugin *const builtin_predictors[];
 extern const struct plugin *const builtin_scorers[];
 extern const struct plugin *const builtin_aggregators[];
-extern const struct plugin *const builtin_eval_aggregators[];
 extern const struct plugin *const builtin_monitors[];
 extern const struct plugin *const builtin_rewards[];
 

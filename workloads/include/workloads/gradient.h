@@ -11,6 +11,14 @@ struct gradient {
 	uint32_t reach;  /* validators that can fetch it, counted from its owner; fewer than all if a liar withholds it */
 	uint64_t digest; /* of the numbers in the store */
 	const float *values;
+	bool attacked; /* for the KPIs; no rule sees it */
 };
+
+struct command;
+struct outside;
+
+/* Is the command a gradient for which a quorum of others points more (`towards`) or less into the direction of the
+ * attackers' gradients? With `towards`, the attackers' own come first. */
+bool gradient_outranked(const struct outside *outside, const struct command *command, bool towards);
 
 #endif

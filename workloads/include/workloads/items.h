@@ -34,6 +34,7 @@ struct items_data {
 	bool has_gaps;                   /* some source does not report some item */
 	const char *const *source_names; /* by validator; NULL: there are no sources */
 	uint64_t n_partial_vectors;      /* reports that are vectors, and lack some of their numbers */
+	const char *const *class_names;
 };
 
 struct items_app {
@@ -91,6 +92,12 @@ struct items_app {
 	size_t (*n_training)(const void *settings, size_t *n_held_out);
 	void (*table_row)(const void *settings, uint64_t seed, size_t row, struct item *item);
 	bool resamples;
+
+	/* For applications with neither models nor `data`: the range of a prediction's numbers. */
+	double low, high;
+	const char *const *statuses; /* the names of the values 0 and 1, if there are no others; NULL: values are numbers */
+	/* Do workers submit results that are compared, and not rated? NULL: never. */
+	bool (*verifies_results)(const void *settings);
 };
 
 /* The items_app that contains this application; NULL: its items are not predicted. */
@@ -107,6 +114,11 @@ static inline uint32_t items_dims(const struct items_app *app, const void *setti
 static inline uint32_t items_n_classes(const struct items_app *app)
 {
 	return app == NULL || app->data == NULL ? 0 : app->data->n_classes;
+}
+
+static inline bool items_verify_results(const struct items_app *app, const void *settings)
+{
+	return app != NULL && app->verifies_results != NULL && app->verifies_results(settings);
 }
 
 /* The number of training rows in the application's table; 0: they are drawn. */

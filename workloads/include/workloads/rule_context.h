@@ -22,6 +22,12 @@ static inline uint64_t truths_count(const struct known_truth *latest)
 	return latest == NULL ? 0 : latest->number;
 }
 
+/* A small set of clean rows that all validators have, in training. */
+struct trusted_data {
+	/* The update that these rows give for the current model, as long as the predictions. */
+	const double *(*gradient)(struct trusted_data *data);
+};
+
 struct rule_context {
 	uint64_t item, seed;
 	double time_s; /* of the item */
@@ -39,6 +45,7 @@ struct rule_context {
 	const bool *accepted;   /* for `credit`, by report; NULL: all are */
 	struct script_memory memory;
 	struct script_memory_room *room; /* for memory_after; NULL: the caller does not want it */
+	struct trusted_data *trusted;    /* NULL: the workload has none */
 
 	/* Results. They stay as they are unless the rule is called. */
 	struct script_memory memory_after;

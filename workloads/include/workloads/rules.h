@@ -33,7 +33,11 @@ static inline double stake_of(const struct stakes *stakes, uint32_t participant)
 /* The first member of every scorer's settings. Predictions with score >= threshold are accepted. */
 struct scorer_common {
 	double threshold;
+	int by; /* enum scored_by */
 };
+
+/* How a scorer of numbers compares a vector with the others. */
+enum scored_by { BY_DISTANCE, BY_DIRECTION };
 
 #define SCORER_SCRATCH(n) (8 * (size_t)(n))
 
@@ -49,14 +53,17 @@ struct scoring {
 	const double *state;          /* the scorer's state at the replica before this item; NULL: it has none */
 	struct rule_context *context; /* for scorers with `uses_context`; NULL: an empty one */
 	bool classes;                 /* the predictions are numbers of classes: only their equality has a meaning */
+	uint32_t dims; /* above 1, for scorers that take vectors: each prediction is a row of so many numbers */
 };
 
 /* The decision on a scored item. */
 struct scoring_outcome {
 	bool decided;
-	double value;     /* valid if decided */
-	double tolerance; /* the workload's relative tolerance */
-	double absolute;  /* smaller errors are within the tolerance, too */
+	double value;      /* valid if decided */
+	double tolerance;  /* the workload's relative tolerance */
+	double absolute;   /* smaller errors are within the tolerance, too */
+	const double *row; /* the whole decision on vectors, if decided */
+	bool by_direction; /* there is no tolerance: a vector agrees if it has an acute angle with the decision */
 };
 
 struct scorer {
@@ -204,8 +211,6 @@ void aggregator_apply(const struct plugin_value *aggregator, const struct rows *
 
 extern const struct registry scorer_registry;
 extern const struct registry aggregator_registry;
-/* The aggregators that `synod eval` offers, which need nothing but rows. */
-extern const struct registry eval_aggregator_registry;
 
 /* Median of values[0..n), n > 0, which it reorders; an even n averages the two in the middle. */
 double median_in_place(double *values, uint32_t n);

@@ -1,0 +1,126 @@
+#include "gradient_scores.h"
+#include "local_training.h"
+
+#include <string.h>
+#include <xxhash.h>
+
+struct trusted_rows {
+	struct trusted_data data; /* first */
+	const struct fltrain_shared *shared;
+	const struct version *wanted, *computed;
+	struct samples rows;
+	double *gradient; /* NULL: no rule has asked yet */
+};
+
+static const double *trusted_gradient(struct trusted_data *data)
+{
+	struct trusted_rows *trusted = (struct trusted_rows *)data;
+	const struct fltrain_shared *shared = trusted->shared;
+	if (trusted->gradient == NULL) {
+		trusted->rows = data_sample(&shared->data, (uint32_t)shared->settings->trusted_rows, shared->arena);
+		trusted->gradient = arena_array(shared->arena, double, shared->n_numbers);
+	}
+	if (trusted->computed != trusted->wanted) {
+		trusted->computed = trusted->wanted;
+		update_on_all_rows(shared, trusted->wanted, &trusted->rows, trusted->gradient);
+	}
+	return trusted->gradient;
+}
+
+struct trusted_data *trusted_at(const struct fltrain_shared *shared, const struct version *version)
+{
+	shared->trusted->wanted = version;
+	return &shared->trusted->data;
+}
+
+static const struct scorer *scorer_in(const struct fltrain_shared *shared)
+{
+	return (const void *)shared->scorer.plugin; /* the plugin is its first member */
+}
+
+void scoring_start(struct fltrain_shared *shared, const struct app_start *start)
+{
+	shared->trusted = arena_new(start->arena, struct trusted_rows);
+	*shared->trusted = (struct trusted_rows){.data = {trusted_gradient}, .shared = shared};
+	const struct scorer *scorer = start->scorer == NULL ? NULL : (const void *)start->scorer->plugin;
+	if (scorer == NULL || scorer->accepts_all) {
+		return;
+	}
+	shared->scorer = *start->scorer;
+	if (scorer->prepare != NULL) {
+		shared->scorer_model = scorer->prepare(shared->scorer.settings, start->n_validators, start->seed, start->arena);
+	}
+}
+
+const double *scoring_first_state(const struct fltrain_shared *shared)
+{
+	if (shared->scorer.plugin == NULL || scorer_state_size(&shared->scorer, shared->n_validators) == 0) {
+		return NULL;
+	}
+	double *state = arena_array(shared->arena, double, scorer_state_size(&shared->scorer, shared->n_validators));
+	if (scorer_in(shared)->begin != NULL) {
+		scorer_in(shared)->begin(shared->scorer.settings, shared->n_validators, state);
+	}
+	return state;
+}
+
+void screening_init(struct screening *screening, const struct fltrain_shared *shared, const struct version *version,
+	const struct rows *rows, struct arena *scratch)
+{
+	assert(shared->scorer.plugin != NULL);
+	assert(rows->n > 0);
+	const struct scorer_common *common = shared->scorer.settings;
+	*screening = (struct screening){
+		.given = {.n = rows->n,
+			.dims = rows->dims,
+			.predictions = rows->values,
+			.nodes = rows->senders,
+			.n_participants = shared->n_validators,
+			.item = version->number,
+			.model = shared->scorer_model,
+			.state = version->scorer_state,
+			.context = &screening->context},
+		.context = fltrain_context(shared, version),
+		.room = {.arena = scratch},
+		.scores = arena_array(scratch, double, rows->n),
+		.accepted = arena_array(scratch, bool, rows->n),
+	};
+	screening->context.memory = screening->context.memory_after = version->scorer_memory;
+	screening->context.room = &screening->room;
+	scorer_in(shared)->score(shared->scorer.settings, &screening->given, screening->scores,
+		arena_array(scratch, double, SCORER_SCRATCH(rows->n)));
+	for (uint32_t i = 0; i < rows->n; i++) {
+		screening->accepted[i] = screening->scores[i] >= common->threshold;
+		screening->n_rejected += !screening->accepted[i];
+	}
+}
+
+void screening_conclude(const struct screening *screening, const struct fltrain_shared *shared, struct version *after,
+	struct arena *scratch)
+{
+	const struct scoring *given = &screening->given;
+	struct gradient_verdict *verdicts = arena_array(shared->arena, struct gradient_verdict, shared->n_validators);
+	for (uint32_t i = 0; i < given->n; i++) {
+		const uint32_t node = given->nodes[i];
+		verdicts[node] = (struct gradient_verdict){.score = screening->scores[i],
+			.scored = true,
+			.rejected = !screening->accepted[i],
+			.attacked = after->rows[node]->attacked};
+	}
+	after->verdicts = verdicts;
+	after->scorer_memory = script_memory_copy(&screening->context.memory_after, shared->arena);
+	after->scorer_digest = script_memory_digest(&after->scorer_memory);
+	if (given->state == NULL) {
+		return;
+	}
+	const size_t n_bytes = scorer_state_size(&shared->scorer, shared->n_validators) * sizeof(double);
+	double *state = memcpy(arena_alloc(shared->arena, n_bytes), given->state, n_bytes);
+	const struct scoring_outcome outcome = {.decided = after->stepped,
+		.value = after->stepped ? *after->aggregate : 0,
+		.row = after->aggregate,
+		.by_direction = true};
+	scorer_in(shared)->learn(
+		shared->scorer.settings, given, &outcome, state, arena_array(scratch, double, SCORER_SCRATCH(given->n)));
+	after->scorer_state = state;
+	after->scorer_digest += XXH3_64bits(state, n_bytes);
+}
