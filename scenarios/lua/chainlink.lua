@@ -9,6 +9,7 @@ local most = parameter("max", 1e15, "larger answers are never reported")
 declare("waits for 2f + 1 reports")
 
 local ROUNDING = 2 ^ -51 -- Chainlink computes with whole numbers, for which 1.005 is exactly 0.5 % above 1
+local RECENT = 255 -- reports that are kept for items with too few observations
 local INSTANT = 5e-10 -- less than the clock's nanosecond
 
 local function deviates(new, old)
@@ -16,18 +17,29 @@ local function deviates(new, old)
   return math.abs(new - old) + (math.abs(new) + math.abs(old)) * ROUNDING >= deviation * math.abs(old)
 end
 
+-- The answer that held at a time, since later items can close first. `recent` has the latest times and answers.
+local function answer_at(last, time)
+  local answer, since = last.answer or false, -math.huge
+  for at = 1, #(last.recent or ""), 16 do
+    local made, value = string.unpack("<dd", last.recent, at)
+    if since <= made and made <= time then answer, since = value, made end
+  end
+  return answer
+end
+
 function aggregate(predictions, faulty, scores, context)
   assert(type(predictions[1]) == "number", "Chainlink's median takes single numbers, not vectors")
   local last = context.memory
   -- A round needs 2f + 1 observations, of which f + 1 are valid. f belongs to the network, also if oracles are silent.
   if #predictions + #context.rejected <= 2 * context.faulty or #predictions <= context.faulty then
-    return last.answer or false
+    return answer_at(last, context.time)
   end
   local answer = sort(predictions)[#predictions // 2 + 1]
   local due = not last.answer or deviates(answer, last.answer) or context.time - last.time > heartbeat + INSTANT
   if not due or answer < least or answer > most then
     return last.answer or false
   end
+  last.recent = (last.recent or ""):sub(-16 * RECENT) .. string.pack("<dd", context.time, answer)
   -- Items can close out of order. An older one does not replace the last report.
   if not last.answer or context.time >= last.time then
     last.answer, last.time = answer, context.time

@@ -30,7 +30,8 @@ void point_content(const struct scenario *point, struct text *out)
 	}
 	/* `quorum: auto` differs from its number if it waits for more. */
 	const struct workload_common *workload = point->workload.settings;
-	if (workload != NULL && quorum_awaits(workload, &point->scorer, &point->aggregator, &point->rewards) != 0) {
+	if (workload != NULL && workload->auto_quorum &&
+		quorum_awaits(workload, &point->scorer, &point->aggregator, &point->rewards) != 0) {
 		text_add(out, "auto");
 	}
 }

@@ -29,6 +29,12 @@ TEST(chainlink_needs_the_observations_of_the_whole_network)
 	prints(RUN(FEW, "classes: off", "aggregator: {kind: chainlink, faulty: 1}", "readings", DECISIONS), "3 80 40");
 	prints(EVAL("item,x\\n1,1\\n1,2\\n1,3\\n1,4\\n2,50\\n2,60\\n3,7\\n3,8\\n3,9\\n", "chainlink") "| cut -d, -f3",
 		"3 3 8");
+	/* The single reports are the leader's, and would overtake the row before them. */
+	prints(RUN("a,b,c,d\\n1,2,3,4\\n70,,,\\n5,6,7,8\\n80,,,\\n90,,,\\n9,9,9,9\\n", "classes: off",
+			   "aggregator: chainlink", "readings",
+			   "wc -l") "; sed -i 's|rate: 1 /s|rate: 500 /s|' t.yaml; $SYNOD run t.yaml -q -o t.h5 --force >&2; "
+						"$SYNOD show t.h5 --csv --table readings | tail -n +2 | " DECISIONS,
+		"6 3 3 7 7 7 9");
 	/* A rejected report is an invalid observation. */
 	prints(RUN("a,b,c,d,e,f,g\\n1,2,3,900,900,,\\n", "classes: off", "aggregator: chainlink\\nscorer: mad", "readings",
 			   DECISIONS),
@@ -44,6 +50,25 @@ TEST(chainlink_selects_the_upper_median_of_the_reports_that_a_leader_picks)
 		"sweep: {workload.quorum: [n, auto]}\n");
 	prints(KPI_OF("mae", ""), "105 106");
 	prints(KPI_OF("mae", "--set attacks.0.offset=-900 --set attacks.1.direction=down"), "102 100");
+}
+
+/* Means of order statistics of normal errors. Their standard deviations are below 0.75, so that 0.16 is three standard
+ * errors of 200 items. */
+TEST(liars_shift_chainlinks_median_by_order_statistics)
+{
+	write_file("t.yaml",
+		"validators: 10\nprotocol: central\naggregator: chainlink\nstop: {items: 200}\n"
+		"workload: {kind: readings, data: {kind: walk, sd: 0, noise: 1}}\n"
+		"attacks: [{kind: targeted, nodes: [0, 1, 2], offset: 50}]\n"
+		"sweep: {attacks.0.offset: [-50, 50]}\n");
+#define NEAR(means) \
+	" | paste -s | awk '{split(\"" means "\", m); for (i in m) n += ($i - m[i]) ^ 2 < 0.16 ^ 2; print n}'"
+#define LARGE "--set validators=31 --set 'attacks.0.nodes=[0, 1, 2, 3, 4, 5, 6, 7, 8, 9]' "
+#define DOWN(nodes) "--set 'faults=[{kind: crash, nodes: [" nodes "]}]'"
+	prints(KPI_OF("bias", "--set workload.quorum=n") NEAR("-0.353 0.757"), "2");
+	prints(KPI_OF("bias", LARGE "--set workload.quorum=n") NEAR("-0.630 0.630"), "2");
+	prints(KPI_OF("bias", DOWN("7, 8, 9")) NEAR("-1.029 1.029"), "2");
+	prints(KPI_OF("bias", LARGE DOWN("21, 22, 23, 24, 25, 26, 27, 28, 29, 30")) NEAR("-1.586 1.586"), "2");
 }
 
 TEST(durations_of_rules_are_in_the_time_of_the_table)

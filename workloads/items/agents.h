@@ -50,7 +50,8 @@ struct item_state {
 	double optimal_error; /* error of the best estimate from all honest observations; NaN: unknown */
 	uint32_t n_predictions, n_rejected, n_disputed;
 	bool decided;
-	bool disputed; /* by some honest validator's own estimate */
+	bool disputed;  /* by some honest validator's own estimate */
+	bool held_back; /* its predictions waited for an earlier item */
 };
 
 /* A prediction that waits for its validator's processor. */
@@ -105,6 +106,7 @@ struct items_outside {
 	struct details *ahead;  /* of items_look_ahead; NULL: none */
 	uint64_t n_passed_over; /* added to an item's number for its random numbers, so that each look has new ones */
 	const char *const *source_names; /* by validator; NULL: they have none */
+	uint32_t after_complete;         /* 1 + the latest item with enough reports for its rule; 0: none */
 	uint64_t n_ties;                 /* of the accepted closings */
 };
 

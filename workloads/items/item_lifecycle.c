@@ -216,6 +216,31 @@ static void submit_predictions(struct outside *outside, struct items_outside *it
 	}
 }
 
+/* An item with fewer reports than its rule needs repeats the last decision. Its few reports would overtake those of the
+ * item that makes this decision, so they wait until that item is accepted. */
+static bool is_held_back(const struct outside *outside, struct items_outside *items, uint32_t index)
+{
+	if (!application_lacks_reports(outside_shared(outside), index)) {
+		items->after_complete = index + 1;
+		return false;
+	}
+	item_state(items, index)->held_back = items->after_complete > 0 &&
+		!outside_is_settled(outside, items->after_complete - 1);
+	return item_state(items, index)->held_back;
+}
+
+static void release_held_back(struct outside *outside, struct items_outside *items, uint32_t accepted)
+{
+	if (item_state(items, accepted)->held_back) {
+		return; /* those after it wait for the same item */
+	}
+	for (uint32_t i = accepted + 1; i < items->n_items && item_state(items, i)->held_back; i++) {
+		if (!outside_is_settled(outside, i)) {
+			submit_predictions(outside, items, i);
+		}
+	}
+}
+
 void items_expect(struct outside *outside, struct items_outside *items, uint32_t index)
 {
 	struct item_state *item = add_item(outside, items, index);
@@ -312,7 +337,9 @@ void items_show(struct outside *outside, void *state, uint32_t index)
 	if (items->alarms != NULL) {
 		alarms_arrived(outside, items, index, real.truth);
 	}
-	submit_predictions(outside, items, index);
+	if (!is_held_back(outside, items, index)) {
+		submit_predictions(outside, items, index);
+	}
 	if (items->effort > 0 || (items->adversary != NULL && items->adversary->chosen != NULL)) {
 		count_effort(outside, items, index);
 	}
@@ -384,6 +411,7 @@ static void accept_closing(
 	forget_closings(items, item);
 	items->n_settled++;
 	outside_settled(outside, index, outcome.decided ? outcome.value : real_nan(), place);
+	release_held_back(outside, items, index);
 	if (items->common->validation != VALIDATION_OFF) {
 		return; /* slower validators still compare it with their own prediction */
 	}

@@ -16,20 +16,27 @@ static unsigned awaits_of(const struct plugin_value *rule)
 unsigned quorum_awaits(const struct workload_common *common, const struct plugin_value *scorer,
 	const struct plugin_value *aggregator, const struct plugin_value *rewards)
 {
-	if (!common->auto_quorum) {
-		return 0;
-	}
 	const bool counts = aggregator != NULL && plugin_declares(aggregator, "waits for 2f + 1 reports");
-	return awaits_of(scorer) | awaits_of(aggregator) | awaits_of(rewards) | (counts ? AWAITS_2F_PLUS_1 : 0);
+	const unsigned awaits = counts ? AWAITS_2F_PLUS_1 : 0;
+	return common->auto_quorum ? awaits | awaits_of(scorer) | awaits_of(aggregator) | awaits_of(rewards) : awaits;
+}
+
+static uint32_t n_needed(const struct application_settings *settings)
+{
+	const struct aggregator_common *rule = settings->aggregator.settings;
+	return (settings->awaits & AWAITS_2F_PLUS_1) != 0 ? 2 * (uint32_t)rule->n_faulty + 1 : 1;
+}
+
+bool application_lacks_reports(const struct application *application, uint64_t item)
+{
+	return n_reports_of(application, item) < n_needed(&application->settings);
 }
 
 static struct quorum quorum_among(const struct application_settings *settings, uint32_t n_reports, double stake)
 {
 	uint32_t n = settings->auto_quorum ? n_reports - (n_reports - 1) / 3 : settings->quorum;
-	if ((settings->awaits & AWAITS_2F_PLUS_1) != 0) {
-		const struct aggregator_common *rule = settings->aggregator.settings;
-		const uint32_t needed = 2 * (uint32_t)rule->n_faulty + 1;
-		n = n < needed ? needed : n;
+	if (settings->auto_quorum && n < n_needed(settings)) {
+		n = n_needed(settings);
 	}
 	if ((settings->awaits & AWAITS_ALL) != 0 || n > n_reports) {
 		n = n_reports;

@@ -14,7 +14,7 @@ enum quorum_wait {
 	AWAITS_2F_PLUS_1 = 4, /* with the aggregator's f, if that many validators report */
 };
 
-/* The bits of enum quorum_wait; 0 unless the quorum is `auto`. Rules may be NULL, or have no plugin. */
+/* The bits of enum quorum_wait; only the last unless the quorum is `auto`. Rules may be NULL, or have no plugin. */
 unsigned quorum_awaits(const struct workload_common *common, const struct plugin_value *scorer,
 	const struct plugin_value *aggregator, const struct plugin_value *rewards);
 
