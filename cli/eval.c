@@ -6,6 +6,7 @@
 #include "sim/script.h"
 
 #include <stdlib.h>
+#include <unistd.h>
 
 static const struct option_spec options[] = {
 	{"--faulty", "-f", "F", "number of false rows to tolerate; for an attack: number of liars to add"},
@@ -41,7 +42,22 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return EXIT_USAGE;
 	}
 	script_report_to((struct script_listener){script_failed, NULL});
-	return eval_rule(&request, &input, stdout) ? EXIT_DONE : table_failed(&input);
+	if (!eval_is_array(input.path)) {
+		return eval_rule(&request, &input, stdout) ? EXIT_DONE : table_failed(&input);
+	}
+	FILE *out = isatty(STDOUT_FILENO) ? NULL
+									  : fdopen(dup(STDOUT_FILENO), "wb"); /* `stdout` escapes control characters */
+	if (out == NULL) {
+		complain("the result for an array is binary: send it to a file or a pipe");
+		return EXIT_USAGE;
+	}
+	int status = eval_rule(&request, &input, out) ? EXIT_DONE : table_failed(&input);
+	bool failed = ferror(out);
+	if (fclose(out) != 0 || failed) {
+		complain("the result cannot be written to standard output");
+		return EXIT_ENVIRONMENT;
+	}
+	return status;
 }
 
 const struct command command_eval = {
@@ -72,6 +88,7 @@ const struct command command_eval = {
 			   "stderr names the columns that were taken.\n"
 			   "The column `score` holds the weights for weighted-mean, the column `confidence` the\n"
 			   "standard deviations for inverse-variance. FILE may be - for standard input.\n"
+			   "For FILE.npy, a NumPy array of doubles, each row of the result is a line #N and N binary doubles.\n"
 			   "A scorer with a memory (reputation) or a trained model (classifier) judges the rows as the\n"
 			   "first item of a run with seed 1. The default of --faulty is floor((n-1)/3) for n participants.\n"
 			   "The scorer `latency` takes latencies in ms. Other scorers take a row of several numbers as a\n"

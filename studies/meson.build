@@ -5,6 +5,7 @@ studies_sources = files(
   'bench/kernels.c',
   'bench/print.c',
   'bench/whole_runs.c',
+  'eval/array.c',
   'eval/eval.c',
   'eval/rewards.c',
   'eval/series.c',

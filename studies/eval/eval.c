@@ -119,6 +119,11 @@ bool eval_complete(const struct evaluation *it, const struct plugin_value *rule,
 
 void eval_print_row(const struct evaluation *it, const double *row, uint32_t dims)
 {
+	if (eval_is_array(it->input->path)) {
+		fprintf(it->out, "#%u\n", dims);
+		fwrite(row, sizeof(*row), dims, it->out);
+		return;
+	}
 	for (uint32_t k = 0; k < dims; k++) {
 		/* avoids -0 */
 		fprintf(it->out, "%s%.17g", k == 0 ? "" : ",", row[k] == 0 ? 0 : row[k]);
@@ -341,7 +346,7 @@ static bool eval_rows(const struct evaluation *it, const struct eval_request *re
 		.latencies = strcmp(request->rule, "latency") == 0,
 	};
 	struct participants read;
-	if (!participants_read(it->input, &wanted, &read, it->arena)) {
+	if (!eval_read(it, &wanted, &read)) {
 		return false;
 	}
 	const struct rows rows = {
@@ -411,7 +416,7 @@ static bool eval_by_sender(const struct evaluation *it, const struct eval_reques
 		.needs_scores = strcmp(plugin->name, "weighted-median") == 0,
 		.by_sender = true};
 	struct participants read;
-	return participants_read(it->input, &wanted, &read, it->arena) && eval_series(it, &rules, &read);
+	return eval_read(it, &wanted, &read) && eval_series(it, &rules, &read);
 }
 
 static bool eval(const struct evaluation *it, const struct eval_request *request)

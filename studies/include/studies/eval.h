@@ -17,6 +17,9 @@ struct eval_request {
 	long long n_faulty; /* below 0: the rule's default */
 };
 
+/* Is it the name of an array in NumPy's format? Each row of the result is then `#N`, a line feed, and N binary doubles. */
+bool eval_is_array(const char *path);
+
 /* Prints the result as rows of numbers. False: see input->error. A script that fails goes to script_report_to. */
 bool eval_rule(const struct eval_request *request, struct table_input *input, FILE *out);
 
