@@ -5,20 +5,23 @@
 #include "studies/extend.h"
 #include "studies/run_all.h"
 #include "results/output.h"
+#include "results/show.h"
 #include "scenarios/scenario.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static const struct option_spec options[] = {
 	{"--output", "-o", "OUT.h5", "the merged result file"},
 	{"--partial", NULL, NULL,
 		"write a result even if runs are missing, also from one FILE.h5.journal; `synod run` with the same -o completes it"},
 	{"--force", NULL, NULL, "replace an existing result, even of another scenario"},
+	{"--postponed", NULL, NULL, "write the result that `synod run --postpone` has left in OUT.h5.journal"},
 	{0},
 };
 
-enum { OPTION_OUTPUT, OPTION_PARTIAL, OPTION_FORCE };
+enum { OPTION_OUTPUT, OPTION_PARTIAL, OPTION_FORCE, OPTION_POSTPONED };
 
 struct merge {
 	const char *output;
@@ -271,6 +274,21 @@ static int save_journal(const struct journal *journal, const char *path, const c
 	return EXIT_DONE;
 }
 
+static int write_postponed(const char *path, const char *output)
+{
+	struct results_error error;
+	struct journal *journal = access(output, F_OK) == 0 ? NULL : journal_read(path, &error);
+	if (journal == NULL) {
+		complain("--postponed needs the journal of `synod run --postpone`, and an output that does not exist");
+		return EXIT_USAGE;
+	}
+	if (!journal_complete_later(journal, output, &error)) {
+		complain("%s", error.text);
+		return EXIT_ENVIRONMENT;
+	}
+	return EXIT_DONE;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	struct merge merge = {.output = option_last(&values[OPTION_OUTPUT]), .paths = arguments, .n_paths = n_arguments};
@@ -282,6 +300,9 @@ static int run(const struct option_values *values, const char *const *arguments,
 	struct results_error error;
 	if (!output_check(merge.output, &result, &error)) {
 		return output_failed(&error);
+	}
+	if (values[OPTION_POSTPONED].n > 0) {
+		return write_postponed(arguments[0], merge.output);
 	}
 	int status = EXIT_USAGE;
 	bool may_be_journal = n_arguments == 1 && values[OPTION_PARTIAL].n > 0;

@@ -12,6 +12,7 @@
 #include "studies/extend.h"
 #include "studies/run_all.h"
 #include "results/output.h"
+#include "results/show.h"
 #include "scenarios/scenario.h"
 #include "version.h"
 
@@ -38,6 +39,8 @@ static const struct option_spec options[] = {
 	{"--verbose", "-v", NULL,
 		"print the error of each validator's model in each run, and the importance of its "
 		"features"},
+	{"--postpone", NULL, "FILE",
+		"for the Python package: a small sweep writes its runs to this file in binary, and leaves its result to `merge`"},
 	{0},
 };
 
@@ -55,7 +58,10 @@ enum {
 	OPTION_JSON,
 	OPTION_KPI,
 	OPTION_VERBOSE,
+	OPTION_POSTPONE,
 };
+
+#define POSTPONED_RUNS_MAX 200 /* writing a result file takes as long as about a hundred tiny runs */
 
 #define N_INTERRUPTS 3
 static const int interrupting[N_INTERRUPTS] = {SIGINT, SIGTERM, SIGHUP};
@@ -310,6 +316,23 @@ static void tell_of_open(const struct stopping_rule *until, uint64_t most, FILE 
 	}
 }
 
+/* Writes the result file or, with `runs_path`, perhaps only the table of runs. Takes ownership of the journal. */
+static bool complete(const struct job *job, struct journal *journal, const char *runs_path, struct results_error *error)
+{
+	bool whole = job->shard.count == 0 && journal_count(journal) == job->n_runs;
+	FILE *out = runs_path != NULL && whole && job->n_runs <= POSTPONED_RUNS_MAX ? fopen(runs_path, "wbx") : NULL;
+	if (out == NULL) {
+		return journal_complete(journal, error);
+	}
+	bool written = journal_show_binary(journal, &job->schemas->tables[TABLE_RUNS], out, error) && !ferror(out);
+	if (fclose(out) != 0 || !written) {
+		unlink(runs_path);
+		return journal_complete(journal, error);
+	}
+	journal_close(journal);
+	return true;
+}
+
 /* Executes the remaining runs. Takes ownership of the journal. */
 static int sweep(const struct option_values *values, const struct job *job, struct journal *journal,
 	const struct run_all_crashed *dead, unsigned n_threads)
@@ -373,7 +396,8 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 	if (outcome == RUN_ALL_FAILED || output == NULL) {
 		journal_close(journal);
 	}
-	if (outcome == RUN_ALL_FAILED || (output != NULL && !journal_complete(journal, &error))) {
+	if (outcome == RUN_ALL_FAILED ||
+		(output != NULL && !complete(job, journal, option_last(&values[OPTION_POSTPONE]), &error))) {
 		complain("%s", outcome == RUN_ALL_FAILED ? why : error.text);
 		if (output != NULL) {
 			tell_of_kept(n_done, job->n_needed, output);

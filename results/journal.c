@@ -4,7 +4,7 @@
  * When a journal is resumed, all data after the last complete record is dropped, such as a truncated record
  * or zeros after a power failure. Memory holds one offset for each run and the information that the writer
  * needs in advance (numbers of rows, widths of strings). */
-#include "results/results.h"
+#include "results/show.h"
 
 #include "base/memory.h"
 #include "h5_errors.h"
@@ -693,6 +693,20 @@ struct journal *journal_read(const char *path, struct results_error *error)
 const struct results_header *journal_header(const struct journal *journal)
 {
 	return &journal->header;
+}
+
+bool journal_complete_later(struct journal *journal, const char *path, struct results_error *error)
+{
+	assert(journal->path == NULL);
+	if (journal->n_held < journal->n_runs) {
+		results_fail(error, "%s lacks runs: continue it with `synod run`", journal->path_journal);
+		journal_close(journal);
+		return false;
+	}
+	journal->header.shard = NULL;
+	journal->path = memory_copy_text(path);
+	journal->path_partial = place_beside(path, ".partial");
+	return journal_complete(journal, error);
 }
 
 bool journal_save(const struct journal *from, const char *path, struct results_error *error)

@@ -5,13 +5,14 @@
 
 #include "reader.h"
 
+/* Without a file, it names no tables. */
 static void describe(struct results_file *file, const struct table_schema *schema, FILE *out)
 {
 	static const char *const types[] = {[COLUMN_REAL] = "real", [COLUMN_INT] = "integer", [COLUMN_STRING] = "text"};
 	struct json json = {.out = out};
 	json_begin(&json, NULL, '{');
 	json_begin(&json, "tables", '[');
-	for (int i = 0; i < TABLES_MAX; i++) {
+	for (int i = 0; i < TABLES_MAX && file != NULL; i++) {
 		const struct table_schema *other = results_schema(file, (enum table_id)i);
 		if (other != NULL) {
 			json_text(&json, NULL, schema_name(other, (enum table_id)i));
@@ -33,6 +34,21 @@ static void describe(struct results_file *file, const struct table_schema *schem
 	putc('\n', out);
 }
 
+static void write_part(void *out, const struct table_schema *schema, const struct block *block)
+{
+	const uint64_t sizes[] = {block->n_rows, block->text_bytes};
+	fwrite(sizes, sizeof(sizes), 1, out);
+	fwrite(block->cells, sizeof(*block->cells), block->n_cells, out);
+	fwrite(block->text_bytes > 0 ? block->text : "", 1, block->text_bytes, out);
+}
+
+bool journal_show_binary(
+	struct journal *journal, const struct table_schema *runs, FILE *out, struct results_error *error)
+{
+	describe(NULL, runs, out);
+	return journal_visit(journal, write_part, out, error);
+}
+
 int results_show_binary(struct results_file *file, const char *name, FILE *out, struct results_error *error)
 {
 	enum table_id table = results_find_table(file, name);
@@ -47,10 +63,7 @@ int results_show_binary(struct results_file *file, const char *name, FILE *out, 
 	for (uint64_t first = 0; first < n && read; first += READER_ROWS) {
 		read = results_read(file, table, first, n - first < READER_ROWS ? n - first : READER_ROWS, &block, error);
 		if (read) {
-			const uint64_t sizes[] = {block.n_rows, block.text_bytes};
-			fwrite(sizes, sizeof(sizes), 1, out);
-			fwrite(block.cells, sizeof(*block.cells), block.n_cells, out);
-			fwrite(block.text_bytes > 0 ? block.text : "", 1, block.text_bytes, out);
+			write_part(out, schema, &block);
 		}
 	}
 	block_finish(&block);

@@ -32,6 +32,12 @@ int results_show_table(struct results_file *file, const char *table, const char 
  * cells have 8 bytes, as in struct block. Returns 0, or -1 with `error` set. */
 int results_show_binary(struct results_file *file, const char *table, FILE *out, struct results_error *error);
 
+/* The same for the runs in a journal, whose schema is `runs`. */
+bool journal_show_binary(
+	struct journal *journal, const struct table_schema *runs, FILE *out, struct results_error *error);
+/* Turns a journal from journal_read, which has all runs of its sweep, into the result `path`, and closes it. */
+bool journal_complete_later(struct journal *journal, const char *path, struct results_error *error);
+
 /* Properties of a command that result files do not contain. */
 struct show_command {
 	bool by_client; /* submitted by a client with a node of its own, not by a validator's gateway */
