@@ -268,7 +268,9 @@ static void part_add(struct part *part, size_t column, size_t width)
 static void print_row(const struct layout *layout, const struct part *part, size_t row)
 {
 	int blanks = 0;
+	const bool marks = getenv(TEXT_MARKS_VARIABLE) != NULL;
 	for (size_t i = 0; i < part->n; i++) {
+		fputs(marks ? TEXT_CELL_MARK : "", layout->out);
 		size_t column = part->columns[i], upper = upper_part(layout, column);
 		const struct text_heading *heading = &layout->table->headings[column];
 		const char *text = row == UPPER_HEADING || row == HEADING ? heading->text : cell(layout, row, column);

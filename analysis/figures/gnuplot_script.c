@@ -398,7 +398,7 @@ bool plot_begin(struct plot *plot, const struct figures_request *request, const 
 size_t plot_block(struct plot *plot, const char *comment)
 {
 	char clean[512];
-	text_clean(clean, sizeof(clean), comment, 120);
+	text_clean(clean, sizeof(clean), comment, 400);
 	fprintf(plot->data, "%s# %s\n", plot->n_blocks > 0 ? "\n\n" : "", clean);
 	return plot->n_blocks++;
 }

@@ -12,6 +12,10 @@
 #include <stddef.h>
 #include <stdio.h>
 
+/* If this variable is set, each cell begins with a mark without width. The Python package then shows tables as HTML. */
+#define TEXT_MARKS_VARIABLE "SYNOD_MARK_CELLS"
+#define TEXT_CELL_MARK "\u2063"
+
 enum text_column {
 	TEXT_SETTING, /* settings precede the other columns */
 	TEXT_NAME,    /* a setting that is never shortened */
