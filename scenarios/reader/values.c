@@ -141,6 +141,25 @@ enum quantity_problem read_quantity(const struct reader *reader, enum param_kind
 	return problem;
 }
 
+/* Notes a number without a unit that was probably meant in milliseconds or Mbit/s. */
+static void note_implausible(
+	struct reader *reader, const struct tree *value, enum param_kind kind, const struct key_path *path)
+{
+	double plain;
+	if ((kind != PARAM_DURATION && kind != PARAM_BANDWIDTH) || quantity_real(value->text, &plain) != QUANTITY_FINE) {
+		return;
+	}
+	const struct path_text key = path_text(path);
+	bool long_delay = (strstr(key.text, "network.") && plain >= 1) || (strstr(key.text, "protocol.") && plain >= 50);
+	if (kind == PARAM_DURATION && long_delay) {
+		diagnostics_warning(reader->diagnostics, value->place,
+			"%s: %g means %g seconds; write `%g ms` for milliseconds, or `%g s`", key.text, plain, plain, plain, plain);
+	} else if (kind == PARAM_BANDWIDTH && plain > 0 && plain <= 1e4) {
+		diagnostics_warning(reader->diagnostics, value->place,
+			"%s: %g means %g bit/s; write it with a unit, such as `%g Mbit/s`", key.text, plain, plain, plain);
+	}
+}
+
 static bool read_number(
 	struct reader *reader, const struct tree *value, const struct param *param, void *at, const struct key_path *path)
 {
@@ -174,6 +193,9 @@ static bool read_number(
 			diagnostics_note(reader->diagnostics, "the number is too large");
 		}
 		return false;
+	}
+	if (reader->plain_numbers) {
+		note_implausible(reader, value, param->kind, path);
 	}
 	memcpy(at, &number, param_size(param->kind));
 	return true;
