@@ -1,8 +1,11 @@
 #include "input_gradient.h"
 
+#include "base/memory.h"
+#include "workloads/external_predictor.h"
 #include "workloads/items.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* The unit of a feature's shifts: its standard deviation in the user's data, otherwise 1. */
@@ -11,10 +14,27 @@ static double scale_of(const struct attack_view *view, uint32_t feature)
 	return view->data == NULL ? 1 : view->data->feature_scales[feature];
 }
 
+/* Lets a program predict all points of the differences at once. */
+static void foresee_differences(const struct attack_view *view, const double *x, double reach)
+{
+	size_t n = view->model->workload->n_features;
+	double *points = memory_zeroed(2 * n * n, sizeof(*points));
+	for (uint32_t i = 0; i < n; i++) {
+		double *above = memcpy(points + 2 * n * i, x, n * sizeof(*x)), *below = memcpy(above + n, x, n * sizeof(*x));
+		above[i] = x[i] + reach * scale_of(view, i);
+		below[i] = x[i] - reach * scale_of(view, i);
+	}
+	external_foresee(view->model, BATCH_PROBES, points, 2 * n);
+	free(points);
+}
+
 static void differences(const struct attack_view *view, const double *x, double reach, double *slope)
 {
 	const struct prediction_model *model = view->model;
 	double moved[FEATURES_MAX];
+	if (external_takes_batches(model)) {
+		foresee_differences(view, x, reach);
+	}
 	memcpy(moved, x, prediction_seen_n(model) * sizeof(*moved));
 	for (uint32_t i = 0; i < model->workload->n_features; i++) {
 		moved[i] = x[i] + reach * scale_of(view, i);
@@ -46,7 +66,7 @@ void gradient_project(const struct attack_view *view, enum norm norm, double eps
 	uint32_t n = view->model->workload->n_features;
 	double square_sum = 0;
 	for (uint32_t i = 0; i < n; i++) {
-		double scale = scale_of(view, i), off = scale > 0 ? (point[i] - centre[i]) / scale : 0;
+		double scale = scale_of(view, i), off = scale > 0 && !isnan(centre[i]) ? (point[i] - centre[i]) / scale : 0;
 		square_sum += off * off;
 		if (norm == NORM_LINF && fabs(off) > epsilon) {
 			point[i] = centre[i] + copysign(epsilon * scale, off);

@@ -25,18 +25,23 @@ struct range {
 	double mean, sd, min, max;
 };
 
+/* Gaps do not count. */
 static struct range range_of(const double *values, size_t n, size_t stride)
 {
 	struct range range = {0, 0, values[0], values[0]};
+	double n_values = 0;
+	for (size_t i = 0; i < n; i++) {
+		n_values += !isnan(values[i * stride]);
+	}
 	for (size_t i = 0; i < n; i++) {
 		double value = values[i * stride];
-		range.mean += value / (double)n;
+		range.mean += isnan(value) ? 0 : value / n_values;
 		range.min = fmin(range.min, value);
 		range.max = fmax(range.max, value);
 	}
 	for (size_t i = 0; i < n; i++) {
 		double off = values[i * stride] - range.mean;
-		range.sd += off * off / (double)n;
+		range.sd += isnan(off) ? 0 : off * off / n_values;
 	}
 	range.sd = sqrt(range.sd);
 	return range;

@@ -314,7 +314,7 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	struct scenario read = {0}, *scenario = &read;
 	const struct items_app *items = workload_of(root);
 	if (items != NULL && items->from_data != NULL) {
-		items = workload_of_data(reader, root);
+		items = workload_of_data(reader, root, items);
 		if (items == NULL) {
 			return POINT_WRONG;
 		}

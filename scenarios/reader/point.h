@@ -25,7 +25,7 @@ void intern_point(struct interned *interned, struct scenario *scenario);
 /* workload_data.c: the application that the data make of the scenario's workload; NULL after an error. */
 struct items_app;
 struct items_data;
-const struct items_app *workload_of_data(struct reader *reader, const struct tree *root);
+const struct items_app *workload_of_data(struct reader *reader, const struct tree *root, const struct items_app *base);
 /* Adds the number of validators and the end of the run, unless the scenario sets them. */
 const struct tree *with_data_defaults(const struct tree *root, const struct items_data *data, struct arena *arena);
 /* Replaces the workload's plugin by that application. */

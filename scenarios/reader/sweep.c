@@ -187,6 +187,9 @@ static const char *kind_label(struct arena *arena, const struct tree *tree)
 	}
 	if (tree->kind == TREE_MAP) {
 		const struct tree *kind = tree_get(tree, "kind");
+		if (tree_get(tree, "command") && tree_get(tree, "name")) { /* a program has the name that the user gives it */
+			kind = tree_get(tree, "name");
+		}
 		return kind && kind->kind == TREE_SCALAR ? kind->text : NULL;
 	}
 	if (tree->kind != TREE_LIST) {

@@ -53,12 +53,51 @@ static const struct prepared_workload *prepare(struct reader *reader, const stru
 	return prepared;
 }
 
-const struct items_app *workload_of_data(struct reader *reader, const struct tree *root)
+static const struct tree *with_key(const struct tree *map, const char *key, struct tree *value, struct arena *arena)
 {
-	const struct tree *tree = tree_get(root, "workload");
+	return tree_map_put(arena, map, tree_scalar(arena, key, value->place), value);
+}
+
+static bool is_classifier(const struct tree *predictor)
+{
+	const struct tree *kind = predictor->kind == TREE_MAP ? tree_get(predictor, "kind") : predictor;
+	for (size_t i = 0; kind && kind->kind == TREE_SCALAR && predictor_registry.plugins[i]; i++) {
+		const struct predictor *known = (const void *)predictor_registry.plugins[i];
+		if (known->only_classes && !strcmp(known->plugin.name, kind->text)) {
+			return true;
+		}
+	}
+	return is_on(predictor, "classifier");
+}
+
+/* The workload with the keys that follow from the predictor. NULL: they contradict it. */
+static const struct tree *for_predictor(struct reader *reader, const struct tree *root, const struct param *params)
+{
+	const struct tree *tree = tree_get(root, "workload"), *predictor = tree_get(root, "predictor");
+	bool raw = predictor && is_on(predictor, "raw");
+	if (is_on(tree, "raw") && !raw) {
+		diagnostics_error(reader->diagnostics, tree_get(tree, "raw")->place,
+			"workload.raw: only an `external` predictor with `raw: on` takes names and gaps: remove the key");
+		return NULL;
+	}
+	if (!predictor || tree->kind != TREE_MAP || !tree_get(tree, "data") || !param_find(params, "raw")) {
+		return tree;
+	}
+	struct tree *on = tree_scalar(reader->scratch, "on", predictor->place);
+	const struct tree *classes = tree_get(tree, "classes");
+	bool undecided = !classes || (classes->kind == TREE_SCALAR && !strcmp(classes->text, "auto"));
+	if (is_classifier(predictor) && tree_get(tree, "target") && undecided) {
+		tree = with_key(tree, "classes", on, reader->scratch);
+	}
+	return raw ? with_key(tree, "raw", on, reader->scratch) : tree;
+}
+
+const struct items_app *workload_of_data(struct reader *reader, const struct tree *root, const struct items_app *base)
+{
+	const struct tree *tree = for_predictor(reader, root, base->app.plugin.params);
 	const struct key_path path = {NULL, "workload", 0};
 	struct plugin_value workload = {0};
-	if (!read_plugin(reader, tree, param_find(scenario_params, "workload"), &workload, &path)) {
+	if (!tree || !read_plugin(reader, tree, param_find(scenario_params, "workload"), &workload, &path)) {
 		return NULL;
 	}
 	const struct prepared_workload *prepared = prepare(reader, &workload);
@@ -74,11 +113,6 @@ const struct items_app *workload_of_data(struct reader *reader, const struct tre
 			reader->diagnostics, (at ? at : data)->place, "workload.%s: %s", findings->param, findings->error);
 	}
 	return prepared->app;
-}
-
-static const struct tree *with_key(const struct tree *map, const char *key, struct tree *value, struct arena *arena)
-{
-	return tree_map_put(arena, map, tree_scalar(arena, key, value->place), value);
 }
 
 const struct tree *with_data_defaults(const struct tree *root, const struct items_data *data, struct arena *arena)

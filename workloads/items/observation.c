@@ -1,9 +1,12 @@
 /* Validators' observations of an item, their predictions, and the predictions that they send under attack. */
 #include "agents.h"
 
+#include "base/memory.h"
 #include "sim/real.h"
+#include "workloads/external_predictor.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 static struct details *allocate_details(struct outside *outside, struct items_outside *items)
@@ -50,6 +53,37 @@ void items_record_observations(
 	}
 }
 
+static struct random_stream observation_stream(struct outside *outside, uint32_t node, uint64_t number)
+{
+	return random_stream_make(outside_seed(outside), RANDOM_OBSERVATION, ((uint64_t)node << 40) + number);
+}
+
+/* Lets a program predict what the validator will probably observe of the items from number `first` on. */
+static void foresee(
+	struct outside *outside, const struct items_outside *items, uint32_t node, uint32_t first, double noise)
+{
+	const struct prediction_model *model = &items->models->by_validator[node];
+	const struct items_app *app = items->app;
+	size_t n = external_items_wanted(model, first), n_items = 0;
+	if (n == 0) {
+		return;
+	}
+	if (app->n_training != NULL && app->n_training(items->common, &n_items) > 0) {
+		n = n < n_items ? n : n_items;
+	} else if (app->happen != NULL) {
+		return;
+	}
+	double *x = memory_zeroed(n * app->n_features, sizeof(*x));
+	for (uint32_t k = 0; k < n; k++) {
+		struct item item;
+		struct random_stream stream = observation_stream(outside, node, (uint64_t)first + k + items->n_passed_over);
+		items_draw(items, outside_seed(outside), first + k, &item);
+		prediction_see(model, &item, outside_now(outside), noise, &stream, x + (size_t)k * app->n_features);
+	}
+	external_foresee(model, BATCH_ITEMS, x, n);
+	free(x);
+}
+
 /* Each live validator observes the item and predicts its value. */
 static void observe(struct outside *outside, struct items_outside *items, uint32_t index, const struct item *real,
 	bool again, double noise, struct details *details)
@@ -60,8 +94,7 @@ static void observe(struct outside *outside, struct items_outside *items, uint32
 			continue;
 		}
 		double *seen = items_seen(items, i);
-		struct random_stream stream = random_stream_make(outside_seed(outside), RANDOM_OBSERVATION,
-			((uint64_t)i << 40) + noise_offset + index + items->n_passed_over);
+		struct random_stream stream = observation_stream(outside, i, noise_offset + index + items->n_passed_over);
 		if (items->app->say != NULL) {
 			details->confidence[i] = items->app->say(
 				outside_settings(outside), &stream, i, real, details->honest + (size_t)i * items->dims);
@@ -69,6 +102,9 @@ static void observe(struct outside *outside, struct items_outside *items, uint32
 		}
 		const struct prediction_model *model = &items->models->by_validator[i];
 		double own = items->noise == NULL ? noise : noise * items->noise[i];
+		if (!again && external_takes_batches(model)) {
+			foresee(outside, items, i, index, own);
+		}
 		prediction_see(model, real, outside_now(outside), own, &stream, seen);
 		details->honest[i] = prediction_value(model, seen);
 		if (!items->models->settings.bare) {

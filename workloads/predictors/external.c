@@ -4,27 +4,67 @@
  * It has no gradient: attacks that need one use finite differences. */
 #include "predictors.h"
 
+#include "workloads/external_predictor.h"
+#include "workloads/items.h"
 #include "workloads/program.h"
 
+#include "base/memory.h"
+#include "base/param_kind.h"
 #include "sim/real.h"
 
+#include <jansson.h>
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <xxhash.h>
+
+#define OWN_PARAMS_MAX 32
+/* Batches of items grow, so that a short run wastes few predictions, and no answer takes very long. */
+#define BATCH_FIRST 256
+#define BATCH_MAX 4096
+
+union own_value {
+	double real;
+	int64_t integer;
+	const char *text;
+};
 
 struct external_settings {
 	struct predictor_common common;
 	struct program_settings program;
+	const char *file;
+	bool batch, raw, classifier;
+	const struct plugin *self;
+	union own_value own[OWN_PARAMS_MAX]; /* of the parameters that `file` declares */
+};
+
+/* The answer about a row of a batch. */
+struct foreseen {
+	uint64_t row; /* a hash of its features */
+	double y, sd;
+};
+
+struct answer_batch {
+	struct foreseen *answers; /* in the order of `row` */
+	size_t n, capacity;
 };
 
 /* The last answer about a single row. A prediction and its sd come from one answer. */
 struct last_answer {
 	double x[FEATURES_MAX], y;
 	double sd; /* NaN: none */
+	struct answer_batch batches[BATCH_KINDS];
+	uint64_t items_end; /* the first item after the last batch */
+	size_t n_items;     /* of that batch */
 };
 
 struct external_model {
 	struct program *program;
+	const struct external_settings *settings;
+	const struct items_app *workload;
+	struct arena *arena;
+	bool is_first; /* of the run */
 	uint32_t number, n_features, n_classes;
 	struct last_answer *last;
 };
@@ -34,6 +74,11 @@ static struct json *begin_question(
 {
 	struct json *question = program_question(model->program, type);
 	json_number(question, "model", model->number);
+	if (model->settings->batch) {
+		assert(n == 1 || stride == model->n_features);
+		program_write(model->program, "x", x, n * model->n_features);
+		return question;
+	}
 	json_begin(question, "x", '[');
 	for (size_t i = 0; i < n; i++) {
 		json_begin(question, NULL, '[');
@@ -46,19 +91,93 @@ static struct json *begin_question(
 	return question;
 }
 
+void external_prepare(void *model, const struct training *training, struct arena *arena)
+{
+	*(struct external_model *)model = (struct external_model){
+		.workload = training->workload, .arena = arena, .is_first = training->node == 0 && training->version == 0};
+}
+
+static void write_texts(struct json *question, const char *name, const char *const *texts, size_t n)
+{
+	json_begin(question, name, '[');
+	for (size_t i = 0; i < n; i++) {
+		json_text(question, NULL, texts[i]);
+	}
+	json_end(question, ']');
+}
+
+static void write_table(struct json *question, const struct external_model *model, const struct table_names *table)
+{
+	json_text(question, "target", table->target);
+	json_begin(question, "columns", '[');
+	for (uint32_t j = 0; j < model->n_features && table->features != NULL; j++) {
+		json_begin(question, NULL, '{');
+		json_text(question, "name", model->workload->feature_names[j]);
+		if (table->features[j].n > 0) {
+			write_texts(question, "names", table->features[j].names, table->features[j].n);
+		}
+		json_end(question, '}');
+	}
+	json_end(question, ']');
+	if (table->class_names != NULL) {
+		write_texts(question, "classes", table->class_names, model->n_classes);
+	}
+}
+
+static void write_own_params(struct json *question, const struct external_settings *own)
+{
+	json_begin(question, "parameters", '{');
+	for (const struct param *param = own->self->params; param->name != NULL; param++) {
+		if (param->offset < offsetof(struct external_settings, own)) {
+			continue;
+		}
+		const union own_value *value = (const void *)((const char *)own + param->offset);
+		if (param->kind == PARAM_REAL) {
+			json_number(question, param->name, value->real);
+		} else if (param->kind == PARAM_INT) {
+			json_whole(question, param->name, value->integer);
+		} else {
+			json_text(question, param->name, value->text);
+		}
+	}
+	json_end(question, '}');
+}
+
+/* The first question of a run. A failure shows at the next one. */
+static void ask_to_begin(const struct external_model *model)
+{
+	struct json *question = program_question(model->program, "begin");
+	const struct table_names *table = table_names_of(model->workload);
+	json_number(question, "features", model->n_features);
+	if (table != NULL) {
+		write_table(question, model, table);
+	}
+	if (model->settings->file != NULL) {
+		write_own_params(question, model->settings);
+	}
+	program_answers(model->program);
+}
+
 static bool external_train(
 	const void *settings, void *state, const struct dataset *sample, struct arena *arena, char error[256])
 {
 	const struct external_settings *own = settings;
 	struct external_model *model = state;
-	*model = (struct external_model){
-		sample->program, sample->model, sample->n_features, sample->n_classes, arena_new(arena, struct last_answer)};
+	model->program = sample->program;
+	model->settings = own;
+	model->number = sample->model;
+	model->n_features = sample->n_features;
+	model->n_classes = sample->n_classes;
+	model->last = arena_new(arena, struct last_answer);
 	model->last->sd = real_nan();
 	if (model->program == NULL) {
 		snprintf(error, 256, "the predictor `external` works only in runs");
 		return false;
 	}
 	program_use(model->program, &own->program, "y, sd");
+	if (model->is_first && (own->batch || own->raw || own->file != NULL)) {
+		ask_to_begin(model);
+	}
 	struct json *question = begin_question(model, "train", sample->x, sample->n, sample->n_features);
 	json_begin(question, "y", '[');
 	for (size_t i = 0; i < sample->n; i++) {
@@ -76,6 +195,11 @@ static bool external_train(
 	return true;
 }
 
+static bool is_prediction(const struct external_model *model, double y)
+{
+	return isfinite(y) && (model->n_classes == 0 || (y >= 0 && y < model->n_classes && y == floor(y)));
+}
+
 static void external_outputs(const void *state, const double *x, size_t n, size_t stride, double *outputs)
 {
 	const struct external_model *model = state;
@@ -85,14 +209,87 @@ static void external_outputs(const void *state, const double *x, size_t n, size_
 		outputs[i] = answered ? outputs[i] : real_nan(); /* the run ends */
 		if (!isfinite(outputs[i])) {
 			program_refuse(model->program, "the program's prediction is not a finite number");
-		} else if (model->n_classes > 0 &&
-			!(outputs[i] >= 0 && outputs[i] < model->n_classes && outputs[i] == floor(outputs[i]))) {
-			program_refuse(model->program, "the program's prediction must be a class from 0 to %u, but is %g",
+		} else if (!is_prediction(model, outputs[i])) {
+			program_refuse(model->program,
+				"the program's prediction must be a class from 0 to %u, but is %g; if the model predicts numbers, set "
+				"`workload.classes: off`",
 				model->n_classes - 1, outputs[i]);
 			outputs[i] = real_nan();
 		}
 	}
 }
+
+/* --- Batches --- */
+
+bool external_takes_batches(const struct prediction_model *model)
+{
+	return model->predictor->external && ((const struct external_settings *)model->predictor_settings)->batch;
+}
+
+size_t external_items_wanted(const struct prediction_model *model, uint64_t item)
+{
+	assert(external_takes_batches(model));
+	struct last_answer *last = ((const struct external_model *)model->model)->last;
+	if (item < last->items_end) {
+		return 0;
+	}
+	last->n_items = last->n_items == 0 ? BATCH_FIRST : BATCH_MAX;
+	last->items_end = item + last->n_items;
+	return last->n_items;
+}
+
+static uint64_t hash_of(const struct external_model *model, const double *x)
+{
+	return XXH3_64bits(x, model->n_features * sizeof(*x));
+}
+
+static int by_row(const void *left, const void *right)
+{
+	const struct foreseen *a = left, *b = right;
+	return (a->row > b->row) - (a->row < b->row);
+}
+
+/* Invalid answers are dropped. They end the run only if it asks for their rows. */
+void external_foresee(const struct prediction_model *of, enum batch_kind kind, const double *x, size_t n)
+{
+	assert(external_takes_batches(of));
+	assert(n > 0);
+	const struct external_model *model = of->model;
+	struct program *program = model->program;
+	struct answer_batch *batch = &model->last->batches[kind];
+	batch->n = 0;
+	if (n > batch->capacity) {
+		*batch = (struct answer_batch){arena_array(model->arena, struct foreseen, n), 0, n};
+	}
+	json_formatted(begin_question(model, "predict", x, n, model->n_features), "ahead", "true");
+	if (!program_answers(program) || program_count(program, "y") == 0) {
+		return;
+	}
+	double *y = memory_zeroed(2 * n, sizeof(*y)), *sd = y + n;
+	bool claims = program_has(program, "sd");
+	bool read = program_read(program, "y", y, n) && (!claims || program_read(program, "sd", sd, n));
+	for (size_t i = 0; i < n && read; i++) {
+		const struct foreseen answer = {hash_of(model, x + i * model->n_features), y[i], claims ? sd[i] : real_nan()};
+		if (is_prediction(model, answer.y) && !(answer.sd <= 0 || isinf(answer.sd))) {
+			batch->answers[batch->n++] = answer;
+		}
+	}
+	qsort(batch->answers, batch->n, sizeof(*batch->answers), by_row);
+	free(y);
+}
+
+/* NULL: no batch has this row. */
+static const struct foreseen *find_foreseen(const struct external_model *model, const double *x)
+{
+	const struct foreseen wanted = {hash_of(model, x)}, *found = NULL;
+	for (size_t kind = 0; kind < BATCH_KINDS && found == NULL; kind++) {
+		const struct answer_batch *batch = &model->last->batches[kind];
+		found = batch->n == 0 ? NULL : bsearch(&wanted, batch->answers, batch->n, sizeof(wanted), by_row);
+	}
+	return found;
+}
+
+/* --- Single rows --- */
 
 static double read_sd(struct program *program)
 {
@@ -108,7 +305,12 @@ static double external_output(const void *state, const double *x)
 	const struct external_model *model = state;
 	struct last_answer *last = model->last;
 	size_t bytes = model->n_features * sizeof(*x);
-	if (isnan(last->sd) || memcmp(last->x, x, bytes) != 0) {
+	const struct foreseen *foreseen = find_foreseen(model, x);
+	if (foreseen != NULL) {
+		memcpy(last->x, x, bytes);
+		last->y = foreseen->y;
+		last->sd = foreseen->sd;
+	} else if (isnan(last->sd) || memcmp(last->x, x, bytes) != 0) {
 		memcpy(last->x, x, bytes);
 		external_outputs(model, x, 1, 0, &last->y);
 		last->sd = read_sd(model->program);
@@ -128,12 +330,75 @@ static double external_spread(const void *state, const double *x)
 static const struct param params[] = {
 	PREDICTOR_COMMON_PARAMS(struct external_settings),
 	PROGRAM_PARAMS(struct external_settings),
+	{PARAM(BOOL, "batch", struct external_settings, batch), .fallback = "off",
+		.help = "ask about many items in one question, before they arrive; `x` is then one flat list"},
+	{PARAM(BOOL, "raw", struct external_settings, raw), .fallback = "off",
+		.help = "the model takes a table's columns with their names and gaps; sets `workload.raw`"},
+	{PARAM(BOOL, "classifier", struct external_settings, classifier), .fallback = "off",
+		.help = "the model predicts classes; sets `workload.classes`, unless the scenario does"},
+	{PARAM(PATH, "file", struct external_settings, file), .flags = PARAM_NONE, .fallback = "none",
+		.help = "a JSON file that declares further keys for the program, each as real, integer or text"},
 	PARAM_END,
 };
 
+/* The parameter with this declaration, as the n-th of the program's own. Its name is NULL if the type is unknown. */
+static struct param own_param(struct arena *arena, const char *name, const char *type, size_t n)
+{
+	struct param param = {.name = arena_strdup(arena, name),
+		.kind = PARAM_STRING,
+		.flags = PARAM_REQUIRED,
+		.offset = offsetof(struct external_settings, own) + n * sizeof(union own_value),
+		.help = "a parameter of the program"};
+	if (type != NULL && strcmp(type, "real") == 0) {
+		param.kind = PARAM_REAL;
+		param.max = 1e300;
+	} else if (type != NULL && strcmp(type, "integer") == 0) {
+		param.kind = PARAM_INT;
+		param.max = 0x1p53;
+	} else if (type == NULL || strcmp(type, "text") != 0) {
+		param.name = NULL;
+	}
+	param.min = -param.max;
+	return param;
+}
+
+/* A declaration with the name of one of synod's keys leaves this key as it is. */
+static const struct plugin *from_file(
+	struct arena *arena, const struct plugin *base, const char *path, char why[PLUGIN_WHY])
+{
+	struct predictor *made = arena_new(arena, struct predictor);
+	*made = predictor_external;
+	made->plugin = *base;
+	if (path == NULL) {
+		return &made->plugin;
+	}
+	size_t n_base = sizeof(params) / sizeof(params[0]) - 1, n = 0;
+	struct param *all = memcpy(
+		arena_array(arena, struct param, n_base + OWN_PARAMS_MAX + 1), base->params, n_base * sizeof(*all));
+	json_t *declared = json_load_file(path, JSON_REJECT_DUPLICATES, NULL);
+	bool good = json_is_object(declared) && json_object_size(declared) <= OWN_PARAMS_MAX;
+	for (void *at = json_object_iter(declared); at != NULL && good; at = json_object_iter_next(declared, at)) {
+		const char *name = json_object_iter_key(at);
+		if (param_find(params, name) == NULL) {
+			all[n_base + n] = own_param(arena, name, json_string_value(json_object_iter_value(at)), n);
+			good = all[n_base + n++].name != NULL;
+		}
+	}
+	json_decref(declared);
+	made->plugin.params = all;
+	if (!good) {
+		snprintf(why, PLUGIN_WHY,
+			"a predictor is a program, not a script, and its `file` must be a JSON object with at most %d types, such as "
+			"{\"alpha\": \"real\", \"depth\": \"integer\", \"kernel\": \"text\"}",
+			OWN_PARAMS_MAX);
+	}
+	return good ? &made->plugin : NULL;
+}
+
 const struct predictor predictor_external = {
 	.plugin = {PLUGIN("external", params, struct external_settings),
-		.summary = "your own program, which learns and predicts; needs --allow-external", .finish = predictor_finish},
+		.summary = "your own program, which learns and predicts; needs --allow-external", .finish = predictor_finish,
+		.from_file = from_file, .self = offsetof(struct external_settings, self)},
 	.model_size = sizeof(struct external_model),
 	.train = external_train,
 	.output = external_output,

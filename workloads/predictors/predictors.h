@@ -55,6 +55,8 @@ bool drift_by(const struct predictor_common *common, const struct items_app *wor
  * `who`. */
 bool sample_check(const struct dataset *sample, size_t n_min, const char *who, char error[256]);
 
+extern const struct predictor predictor_external;
+
 /* one_by_one.c: a classifier that consists of a regression for each class. Its settings are those of `regression`. */
 extern const struct predictor predictor_one_by_one;
 bool one_by_one_train(const struct predictor *regression, const void *settings, void *model,

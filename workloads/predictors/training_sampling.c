@@ -1,5 +1,6 @@
 /* The training rows of validators: their division among validators, noise of the labels, drift and poisoning. */
 #include "predictors.h"
+#include "workloads/external_predictor.h"
 #include "workloads/items.h"
 
 #include "sim/real.h"
@@ -366,6 +367,12 @@ static struct dataset dataset_of(const struct training_rows *rows, uint64_t seed
 	};
 }
 
+static bool has_names(const struct items_app *workload, uint32_t feature)
+{
+	const struct table_names *table = table_names_of(workload);
+	return table != NULL && table->features != NULL && table->features[feature].n > 0;
+}
+
 bool samples_check(const struct training *training, char error[256])
 {
 	const struct predictor_common *common = training->predictor->settings;
@@ -376,7 +383,8 @@ bool samples_check(const struct training *training, char error[256])
 	}
 	for (uint32_t i = 0; i < workload->n_features; i++) {
 		if (strcmp(workload->feature_names[i], drift->feature) == 0) {
-			return true;
+			snprintf(error, 256, "predictor.drift.feature: `%.60s` has names, and only numbers drift", drift->feature);
+			return !has_names(workload, i);
 		}
 	}
 	snprintf(error, 256, "predictor.drift.feature: %s has no feature `%.60s`; its first feature is `%s`",
@@ -479,7 +487,7 @@ bool drift_by(const struct predictor_common *common, const struct items_app *wor
 	double shift = settings->from_ns <= at_ns ? drift->shift(settings, at_ns) : 0;
 	for (uint32_t i = 0; i < workload->n_features; i++) {
 		bool moves = settings->feature == NULL || strcmp(settings->feature, workload->feature_names[i]) == 0;
-		by[i] = moves ? shift : 0;
+		by[i] = moves && !has_names(workload, i) ? shift : 0;
 	}
 	return shift != 0;
 }

@@ -1,6 +1,7 @@
 /* One validator's model: its training, and the computation of predictions from observations, for any predictor and
  * workload. */
 #include "predictors.h"
+#include "workloads/external_predictor.h"
 #include "workloads/items.h"
 #include "workloads/workload.h"
 
@@ -118,6 +119,9 @@ static bool train(struct prediction_model *model, const struct training *trainin
 {
 	const struct predictor *method = (const void *)training->predictor->plugin; /* its first member */
 	const void *settings = training->predictor->settings;
+	if (method->external) {
+		external_prepare(model->model, training, arena);
+	}
 	return model->predictor == &predictor_one_by_one
 		? one_by_one_train(method, settings, model->model, sample, arena, error)
 		: method->train(settings, model->model, sample, arena, error);

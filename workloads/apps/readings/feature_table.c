@@ -5,6 +5,7 @@
 #include "apps/fltrain/digits.h"
 #include "base/text.h"
 #include "items/table_split.h"
+#include "workloads/external_predictor.h"
 #include "workloads/plugin_key.h"
 
 #include <math.h>
@@ -39,9 +40,10 @@ static void take_default_features(struct feature_reader *own)
 		if (reader->used[i]) {
 			continue;
 		}
-		if (content == CONTENT_EMPTY || reader_is_label(reader, i) ||
-			(content == CONTENT_NAMES &&
-				column_n_different(table, i, &reader->keys->missing, NAMES_DEFAULT_MAX) > NAMES_DEFAULT_MAX)) {
+		if (!reader->keys->raw &&
+			(content == CONTENT_EMPTY || reader_is_label(reader, i) ||
+				(content == CONTENT_NAMES &&
+					column_n_different(table, i, &reader->keys->missing, NAMES_DEFAULT_MAX) > NAMES_DEFAULT_MAX))) {
 			others[n_others++] = table->column_names[i];
 		} else {
 			own->columns[own->n_columns++].column = i;
@@ -79,30 +81,32 @@ static bool take_columns(struct feature_reader *own)
 		reader_refuse(reader, "data", "has no column that may be a feature: name them in `features`");
 }
 
-/* A column of names has a feature for each name, which is 1 in the rows with this name. */
+/* A column of names has a feature for each name, which is 1 in the rows with this name. With `raw` it has one feature, the
+ * number of the name. */
 static bool name_features(struct feature_reader *own)
 {
 	struct table_reader *reader = own->reader;
 	const struct csv_table *table = reader->table;
 	const char **names = arena_array(reader->arena, const char *, FEATURES_MAX);
+	const bool raw = reader->keys->raw;
 	for (struct feature_column *at = own->columns; at < own->columns + own->n_columns; at++) {
 		const char *heading = table->column_names[at->column];
 		bool named = reader->profiles[at->column].content == CONTENT_NAMES;
-		for (size_t row = 0; named && row < table->n_rows && at->names.n < FEATURES_MAX; row++) {
+		for (size_t row = 0; named && row < table->n_rows && (raw || at->names.n < FEATURES_MAX); row++) {
 			char room[32];
 			if (!cell_is_missing(table, row, at->column, &reader->keys->missing, true)) {
 				name_index_add(&at->names, cell_name(table, row, at->column, room), &reader->scratch);
 			}
 		}
 		at->first = own->n_features;
-		own->n_features += named ? at->names.n : 1;
+		own->n_features += named && !raw ? at->names.n : 1;
 		if (own->n_features >= FEATURES_MAX) {
 			return reader_refuse(reader, "features",
 				"with the column `%s` there are more than %d features, one for each column of numbers and each name: name fewer columns",
 				excerpt(heading).text, FEATURES_MAX - 1);
 		}
 		names[at->first] = heading;
-		for (uint32_t i = 0; i < at->names.n; i++) {
+		for (uint32_t i = 0; i < at->names.n && !raw; i++) {
 			size_t size = strlen(heading) + strlen(at->names.names[i]) + 2;
 			char *name = arena_alloc(reader->arena, size);
 			snprintf(name, size, "%s=%s", heading, at->names.names[i]);
@@ -125,13 +129,17 @@ static bool read_features(struct feature_reader *own, size_t row, double *x, siz
 			char room[32];
 			uint32_t name = name_index_find(&at->names, cell_name(reader->table, row, at->column, room));
 			missing = name == NO_NAME;
-			x[at->first + (missing ? 0 : name)] = 1;
+			if (reader->keys->raw) {
+				x[at->first] = missing ? real_nan() : name;
+			} else {
+				x[at->first + (missing ? 0 : name)] = 1;
+			}
 		} else if (reader_value(reader, reader->table, row, at->column, false, &x[at->first])) {
 			missing = isnan(x[at->first]);
 		} else {
 			return false;
 		}
-		*gap = missing && *gap == NO_COLUMN ? at->column : *gap;
+		*gap = missing && !reader->keys->raw && *gap == NO_COLUMN ? at->column : *gap;
 	}
 	return true;
 }
@@ -173,16 +181,36 @@ static bool read_rows(struct feature_reader *own)
 			data->n_training == 0 ? "training row" : "item", data->n_rows);
 }
 
-/* The standard deviation of n numbers, `stride` bytes apart. */
+/* The standard deviation of n numbers, `stride` bytes apart, without the gaps. */
 static double sd_of(const double *first, size_t n, size_t stride)
 {
-	double mean = 0, squares = 0;
+	double mean = 0, squares = 0, n_values = 0;
 	for (size_t i = 0; i < n; i++) {
 		double value = *(const double *)(const void *)((const char *)first + i * stride), by = value - mean;
-		mean += by / (double)(i + 1);
-		squares += by * (value - mean);
+		if (!isnan(value)) {
+			mean += by / ++n_values;
+			squares += by * (value - mean);
+		}
 	}
-	return sqrt(squares / (double)n);
+	return sqrt(squares / fmax(n_values, 1));
+}
+
+/* Keeps the names for the models. Attacks do not shift their numbers. */
+static const struct feature_names *describe_raw(struct feature_reader *own, double *scales)
+{
+	struct arena *arena = own->reader->arena;
+	struct feature_names *features = arena_array(arena, struct feature_names, own->n_columns);
+	assert(own->n_columns == own->n_features);
+	for (size_t j = 0; j < own->n_columns; j++) {
+		const struct name_index *index = &own->columns[j].names;
+		const char **names = arena_array(arena, const char *, index->n);
+		for (uint32_t i = 0; i < index->n; i++) {
+			names[i] = arena_strdup(arena, index->names[i]);
+			scales[j] = 0;
+		}
+		features[j] = (struct feature_names){names, index->n};
+	}
+	return features;
 }
 
 static void describe(struct feature_reader *own)
@@ -198,6 +226,10 @@ static void describe(struct feature_reader *own)
 	for (const struct feature_column *at = own->columns; at < own->columns + own->n_columns; at++) {
 		noise[at->first] = at->names.n == 0 ? scales[at->first] : 0;
 	}
+	struct table_names *names = arena_new(reader->arena, struct table_names);
+	*names = (struct table_names){reader->table->column_names[own->target],
+		reader->keys->raw ? describe_raw(own, scales) : NULL, data->class_names};
+	data->names = names;
 	facts->feature_scales = scales;
 	data->noise_scales = noise;
 	facts->n_validators = VALIDATORS_DEFAULT;
@@ -253,6 +285,11 @@ static void value_gradient(
 /* A row with a mark keeps its target. */
 static void relabel(const void *settings, struct item *item)
 {
+}
+
+const struct table_names *table_names_of(const struct items_app *app)
+{
+	return app->table_row == table_row ? ((const struct readings_data *)app)->names : NULL;
 }
 
 bool features_read(struct table_reader *reader)

@@ -148,6 +148,8 @@ static const struct param params[] = {
 		.help = "a CSV file with the truth, and with the column `item` or `time`, or with as many rows as the data"},
 	COLUMN_KEY(target, "the column that validators learn to predict from the features"),
 	COLUMNS_KEY(features, "the columns that models learn from; []: all without another role, except identifiers"),
+	{PARAM(BOOL, "raw", struct readings, keys.raw), .fallback = "off",
+		.help = "each column is one feature, and rows with gaps stay; an `external` predictor with `raw` sets it"},
 	TRAINING_PARAM(struct readings, keys.training, "target != none or data = digits"),
 	SHUFFLE_PARAM(struct readings, shuffle, NULL),
 	{PARAM(CHOICE, "classes", struct readings, keys.classes), .choices = "auto|on|off", .fallback = "auto",

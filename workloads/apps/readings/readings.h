@@ -18,7 +18,7 @@ struct table_keys {
 	struct name_list sources, features, time, sd, age, missing;
 	const char *truth, *target, *item, *source, *value, *unit, *time_format;
 	int classes; /* enum classes_choice */
-	bool sort;
+	bool sort, raw;
 	double training;
 	int64_t vector;                 /* INT64_MAX: all rows */
 	sim_time window_ns, max_age_ns; /* SIM_NEVER: off */
@@ -75,6 +75,7 @@ struct readings_data {
 	uint32_t dims;
 	const struct reading_row *parts; /* NULL: `dims` is 1 */
 	/* Features. */
+	const struct table_names *names;
 	const double *noise_scales; /* the standard deviation of each; 0 for those that stand for a name */
 };
 

@@ -24,6 +24,7 @@ struct program_settings {
 	const char *command;
 	sim_time patience_ns; /* in real time */
 	bool log, keep;
+	const char *name;
 };
 
 /* Parameters of a plugin with a `struct program_settings program`. */
@@ -31,6 +32,8 @@ struct program_settings {
 #define PROGRAM_PARAMS_AT(type, member) \
 	{PARAM(STRING, "command", type, member.command), .flags = PARAM_REQUIRED | PARAM_COMMAND, \
 		.help = "shell command that starts the program, in the working directory of synod: `python3 mine.py`"}, \
+		{PARAM(STRING, "name", type, member.name), .flags = PARAM_NONE, .fallback = "none", \
+			.help = "the program's name in the tables and figures of a sweep"}, \
 		{PARAM(DURATION, "patience", type, member.patience_ns), RANGE((double)SIM_MS, 1e12), .fallback = "60 s", \
 			.unit = "s", .help = "real time that the program may take for an answer"}, \
 		{PARAM(BOOL, "log", type, member.log), .fallback = "off", \
