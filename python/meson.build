@@ -1,6 +1,11 @@
 import('python').find_installation().install_sources(
   'synod/__init__.py',
+  'synod/aggregation.py',
   'synod/commands.py',
+  'synod/estimators.py',
+  'synod/figure.py',
+  'synod/frames.py',
+  'synod/messages.py',
   'synod/models.py',
   'synod/program.py',
   'synod/py.typed',
@@ -8,6 +13,7 @@ import('python').find_installation().install_sources(
   'synod/rules.py',
   'synod/scenario.py',
   'synod/serve.py',
+  'synod/serve_estimator.py',
   'synod/serve_rule.py',
   pure: false, # a wheel also contains the program
   subdir: 'synod')

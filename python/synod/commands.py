@@ -2,18 +2,21 @@
 from __future__ import annotations
 
 import functools
+import html
 import io
-import json
 import os
+import re
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from .program import Error, Text, options, scratch_name, shows_progress, start
-from .result import Figure, Result, quietly
-from .scenario import Scenario, Writer, arguments, table_text, without_labels
+from .figure import Figure
+from .messages import reworded
+from .program import Error, Text, keywords, note, options, quietly, scratch_name, shows_progress, start
+from .result import Result
+from .scenario import Scenario, arguments, explained
 
 if TYPE_CHECKING:
     import pandas
@@ -41,18 +44,37 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
     path = os.fspath(output) if output is not None else INTERRUPTED.pop(key, "") or scratch_name(".h5")
     progress = shows_progress() if progress is None else progress
     words += common + options({"output": path, "jobs": jobs, "force": force, "allow_external": allow_external,
-                               "quiet": not progress, "json": True, "kpi": "decided"})
+                               "quiet": not progress, "postpone": f"{path}.runs" if output is None else None})
     try:
-        start(["run", *words], text, progress)
+        said = start(["run", *words], text, progress, marks=True).text
     except Error as error:
-        error.result = Result(path, common, output is None) if error.status == 1 and os.path.exists(path) else None
+        explained(error, scenario, {**(set or {}), **keys})
+        error.result = result_of(path, common, output is None, None) if error.status == 1 else None
         raise
     except KeyboardInterrupt:
         if output is None:
             INTERRUPTED[key] = path
         print("\nsynod: the finished runs are kept; the same call continues", file=sys.stderr)
         raise
-    return Result(path, common, output is None)
+    summary = []
+    for paragraph in reworded(re.sub(r"^results: .*\n", "", said, flags=re.MULTILINE)).split("\n\n"):
+        if paragraph.startswith("note: ") and "changes none of the table's KPIs" not in paragraph:
+            note(paragraph.removeprefix("note: ").strip())
+        else:
+            summary.append(paragraph)
+    result = result_of(path, common, output is None, "\n\n".join(summary))
+    assert result is not None
+    return result
+
+
+def result_of(path: str, common: Sequence[str], temporary: bool, summary: str | None) -> Result | None:
+    """The result that `synod run` has written or postponed."""
+    runs = Path(f"{path}.runs")
+    if temporary and runs.exists():
+        table = bytearray(runs.read_bytes())
+        runs.unlink()
+        return Result(path, common, temporary, summary, table)
+    return Result(path, common, temporary, summary) if os.path.exists(path) else None
 
 
 def open(path: str | os.PathLike[str], modules: Sequence[str | os.PathLike[str]] = ()) -> Result:
@@ -80,24 +102,29 @@ class Search:
 
 
 def explore(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str | os.PathLike[str] | None = None,
-            progress: bool | None = None, **more: Any) -> Search:
+            progress: bool | None = None, runs: int | None = None, for_: str | None = None, jobs: int | None = None,
+            seed: int | None = None, beyond: bool = False, no_learning: bool = False, first: bool = False,
+            show: int | None = None, worst: str | None = None, liars: int | None = None,
+            lies: tuple[float, float] | str | None = None, without: str | list[str] | None = None,
+            **more: Any) -> Search:
     """Searches for faults and lies that break a protocol, or with `worst="mae"` for those that harm a KPI most.
 
     `set` replaces keys of the scenario. `output` is the folder for the findings; the default lasts until Python
     ends. Other keywords are options of `synod explore`: `runs=1000`, `for_="10 min"`, `lies=(0.5, 2)`.
     """
+    given = {name: value for name, value in keywords(locals()).items() if name not in ("scenario", "set", "progress")}
     folder = Path(scratch_name("") if output is None else output)
     words, text = arguments(scenario, set or {}, None if output is None else f"{folder}-inputs")
     before = {path: path.stat().st_mtime_ns for path in folder.glob("*.yaml")}
     progress = shows_progress() if progress is None else progress
-    words += options({"output": folder, "quiet": not progress, **more})
+    words += options({"quiet": not progress, **given, "output": folder})
     said = start(["explore", *words], text, progress, answers=(0, 1))
     written = [path for path in sorted(folder.glob("*.yaml")) if before.get(path) != path.stat().st_mtime_ns]
-    return Search(said.text, said.status == 0, written)
+    return Search(Text(reworded(said.text)), said.status == 0, written)
 
 
 class Trace:
-    """The events of one run. It prints as `synod trace` does."""
+    """The events of one run. It prints as `synod trace` does, and a notebook plays it."""
 
     def __init__(self, words: Sequence[str], given: str, owner: object) -> None:
         self._words, self._given, self._owner = list(words), given, owner
@@ -120,6 +147,12 @@ class Trace:
         """Writes the trace in the format of the path's ending; `.html` is a page that plays it."""
         quietly([*self._words, f"--output={os.fspath(path)}"], self._given)
 
+    def _repr_html_(self) -> str:
+        """The page that plays the run, in a frame of its own."""
+        page = html.escape(quietly([*self._words, "--format=html"], self._given))
+        return (f'<iframe title="trace" sandbox="allow-scripts" style="width: 100%; height: 640px; border: 0" '
+                f'srcdoc="{page}"></iframe>')
+
     def __repr__(self) -> str:
         return self.text
 
@@ -134,29 +167,3 @@ def trace(scenario: Scenario, set: Mapping[str, Any] | None = None, **more: Any)
         if more.get(name) is not None and not isinstance(more[name], str):
             more[name] = f"{more[name]:.9f} s"
     return Trace(["trace", *words, *options(more)], text, scenario)
-
-
-def aggregate(rule: str | os.PathLike[str], rows: Any, faulty: int | None = None, **parameters: Any) -> Any:
-    """Applies an aggregator, built in or in Lua, as `synod eval` does. `parameters` are the rule's own.
-
-    `rows` has a row for each validator, and the result is an array. For single numbers, it is a number. In a
-    DataFrame, columns such as `score` and `confidence` have the meaning that `synod help eval` gives.
-    """
-    import numpy
-
-    if hasattr(rows, "columns"):
-        text = table_text(without_labels(rows, ()))
-    else:
-        rows = numpy.asarray(rows, float)
-        if rows.ndim not in (1, 2) or rows.size == 0:
-            raise Error(f"rows must be a list of numbers or a matrix, but have the shape {rows.shape}")
-        if not numpy.isfinite(rows).all():
-            raise Error("rows must have finite numbers only")
-        matrix = rows.reshape(len(rows), -1)
-        lines = [[f"value{k}" for k in range(matrix.shape[1])]] + [list(map(repr, row)) for row in matrix.tolist()]
-        text = "".join(",".join(line) + "\n" for line in lines)
-    texts = {key: json.dumps(value) for key, value in Writer(None).plain(parameters).items()}
-    words = ["eval", os.fspath(rule), "-", *options({"faulty": faulty, "set": texts})]
-    said = start(words, text).text if hasattr(rows, "columns") else quietly(words, text)
-    values = numpy.loadtxt(io.StringIO(said), delimiter=",", ndmin=1)
-    return float(values[0]) if rows.ndim == 1 and len(values) == 1 else values

@@ -7,6 +7,9 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
+from .estimators import check, is_classifier, printed
+from .program import note
+
 
 @dataclass(frozen=True)
 class Model:
@@ -15,6 +18,7 @@ class Model:
     name: str
     pickled: bytes = field(repr=False)
     keys: dict[str, Any]
+    is_estimator: bool = False
 
 
 def pickled(content: dict[str, Any]) -> bytes:
@@ -36,9 +40,14 @@ def predictor(estimator: Any, **keys: Any) -> Model:
     """Makes a scikit-learn estimator the validators' `predictor`. Each validator fits its own clone.
 
     `keys` are those of the predictor `external`, such as `cost` or `keep`. Without them, the estimator itself can
-    stand in the scenario. A `random_state` that is None comes from the run's seed.
+    stand in the scenario. `name` replaces scikit-learn's own in tables and figures. A `random_state` that is None comes
+    from the run's seed.
     """
-    return Model(type(estimator).__name__, pickled({"estimator": estimator}), keys)
+    check(estimator)
+    if hasattr(estimator, "n_features_in_"):
+        note("the estimator is already fitted, but each validator fits a new clone to its own rows")
+    keys = {"name": printed(estimator), "batch": True, "classifier": is_classifier(estimator), **keys}
+    return Model(type(estimator).__name__, pickled({"estimator": estimator}), keys, True)
 
 
 def torch_model(module: Any, x: Any = None, y: Any = None, loss: Callable[[Any, Any], Any] | None = None,

@@ -4,6 +4,7 @@ from __future__ import annotations
 import atexit
 import functools
 import itertools
+import json
 import os
 import re
 import selectors
@@ -12,19 +13,20 @@ import signal
 import subprocess
 import sys
 import tempfile
+import traceback
 import tty
 import warnings
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from .messages import sentences
+
 PACKAGE = Path(__file__).resolve().parent
 # The program redraws its bar with a carriage return, the text, and the code that clears the rest of the line.
 BAR = re.compile(rb"\r([^\r\n\x1b]*)\x1b\[K")
-# Places in a scenario that Python wrote, and the lines that quote it.
-PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
-FRAME = re.compile(r"^(synod: |--set .*?: )?error: |^results: .*\n", re.MULTILINE)  # of an error's message
 NUMBERS = itertools.count()
+REPORTED_NOTES_MAX = 5  # a model may warn in other words at each fit
 
 
 class Error(Exception):
@@ -89,6 +91,7 @@ def options(given: Mapping[str, Any]) -> list[str]:
     words = []
     for name, value in given.items():
         option = "--" + name.rstrip("_").replace("_", "-")  # `for_` and `from_` avoid Python's keywords
+        value = value.item() if getattr(value, "shape", None) == () else value  # NumPy's numbers and booleans
         if value is True:
             words.append(option)
         elif isinstance(value, Mapping):
@@ -100,6 +103,12 @@ def options(given: Mapping[str, Any]) -> list[str]:
         elif value is not None and value is not False:
             words += [f"{option}={one}" for one in several(value)]
     return words
+
+
+def keywords(variables: Mapping[str, Any]) -> dict[str, Any]:
+    """The options among a function's parameters. `more` has those of every command, such as `module`."""
+    named = {name: value for name, value in variables.items() if name not in ("self", "more")}
+    return {**named, **variables["more"]}
 
 
 def several(value: Any) -> list[Any]:
@@ -150,30 +159,46 @@ def channel(progress: bool) -> tuple[int, int]:
     return near, far
 
 
-def environment(words: Sequence[str]) -> dict[str, str] | None:
-    """Lets the models of synod.predictor and synod.torch_model start this Python, with the same modules."""
-    if not any(word.startswith("--allow-") for word in words):
-        return None
-    return dict(os.environ, SYNOD_PYTHON=sys.executable, PYTHONPATH=os.pathsep.join([*sys.path, str(PACKAGE.parent)]))
+def environment(words: Sequence[str], marks: bool, reports: str) -> dict[str, str] | None:
+    """Lets the user's models and rules start this Python, with the same modules. `marks` asks for marked, wide tables."""
+    more = {"SYNOD_MARK_CELLS": "1", "COLUMNS": "9999"} if marks else {}
+    if any(word.startswith("--allow-") for word in words):
+        more.update(SYNOD_PYTHON=sys.executable, PYTHONPATH=os.pathsep.join([*sys.path, str(PACKAGE.parent)]),
+                    SYNOD_REPORTS=reports)
+    return {**os.environ, **more} if more else None
 
 
-def warn(said: str) -> None:
-    """Gives each note as a warning about the user's own line."""
+def note(text: str) -> None:
+    """Gives a warning about the user's own line."""
     level, frame = 2, sys._getframe(1)
     while frame.f_back is not None and frame.f_globals.get("__package__") == __package__:
         level, frame = level + 1, frame.f_back
-    for note in re.split(r"\n+(?=\S)", said):
-        if note.strip() and not note.startswith("results: ") and scratch() not in note:
-            warnings.warn(re.sub(r"^(synod: )?(note: )?", "", note.strip()), Note, level)
+    warnings.warn(text, Note, level)
 
 
-def start(words: Sequence[str], given: str = "", progress: bool = False, answers: Sequence[int] = (0,)) -> Output:
+def take_reports(path: str) -> tuple[list[str], list[str]]:
+    """The notes and the first traceback that the user's models and rules have left. serve.py writes them."""
+    if not os.path.exists(path):
+        return [], []
+    with open(path, "rb") as file:
+        records = [json.loads(line) for line in file if line.endswith(b"\n")]
+    os.remove(path)
+    notes = list(dict.fromkeys(record["note"] for record in records if "note" in record))
+    tracebacks = ["\nTraceback (most recent call last):\n" + "".join(traceback.format_list(
+        [traceback.FrameSummary(*frame) for frame in record["frames"]])) + record["error"].rstrip()
+        for record in records if "frames" in record]
+    return notes[:REPORTED_NOTES_MAX], tracebacks[:1]
+
+
+def start(words: Sequence[str], given: str = "", progress: bool = False, answers: Sequence[int] = (0,),
+          marks: bool = False) -> Output:
     """Runs the program with `given` as its input. Exit statuses other than `answers` are errors."""
     near, far = channel(progress)
+    reports = scratch_name(".reports")
     with open(near, "rb", 0), open(far, "wb", 0) as errors, tempfile.TemporaryFile(buffering=0) as source:
         os.pwrite(source.fileno(), given.encode(), 0)
         process = subprocess.Popen([program(), *words], bufsize=0, stdin=source, stdout=subprocess.PIPE, stderr=errors,
-                                   env=environment(words))
+                                   env=environment(words, marks, reports))
         errors.close()
         with process:
             assert process.stdout is not None
@@ -186,11 +211,21 @@ def start(words: Sequence[str], given: str = "", progress: bool = False, answers
                 listen(output, near, heard)
                 process.wait()
                 raise
-    result, said = Output(heard[output], process.returncode), PLACE.sub(r"\1", heard[near].decode(errors="replace"))
+    result = Output(heard[output], process.returncode)
+    causes, notes = sentences(heard[near].decode(errors="replace"), scratch())
+    reported, tracebacks = take_reports(reports)
     if process.returncode == 130:
         raise KeyboardInterrupt
     if process.returncode not in answers:
-        message = FRAME.sub("", said.strip() or result.text.strip())
-        raise Error(message or f"synod ended with status {process.returncode}", process.returncode)
-    warn(said)
+        causes = causes or [result.text.strip() or f"synod ended with status {process.returncode}"]
+        raise Error("\n".join(causes + [f"note: {text}" for text in notes + reported] + tracebacks), process.returncode)
+    for text in notes + reported + causes:
+        note(text.removeprefix("note: "))
     return result
+
+
+def quietly(words: Sequence[str], given: str = "", marks: bool = False) -> Text:
+    """Repeats a command whose notes the user has seen."""
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", Note)
+        return start(words, given, marks=marks).text

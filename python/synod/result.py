@@ -6,18 +6,23 @@ import functools
 import json
 import math
 import os
-import shutil
-import warnings
+import threading
 import weakref
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from .program import Error, Note, Text, options, scratch_name, start
+from .figure import Figure
+from .messages import MARK, as_html, reworded
+from .program import Error, Text, keywords, options, quietly, scratch_name, start
 from .scenario import Writer
 
 if TYPE_CHECKING:
     import pandas
+
+# `plot` without a kind draws the first of these that the result has data for.
+USUAL_KINDS = ("limit", "influence", "line", "box")
+WRITING = threading.Lock()
 
 
 def categories(texts: list[str], numbers: Any) -> Any:
@@ -59,49 +64,16 @@ def read_table(data: bytearray) -> tuple[list[str], pandas.DataFrame]:
     return head["tables"], frame
 
 
-class Figure:
-    """A figure, which a notebook shows. `svg` is its text."""
-
-    def __init__(self, words: Sequence[str], given: str, owner: object) -> None:
-        self._words, self._given, self._owner = list(words), given, owner  # the owner keeps its files
-        folder = Path(scratch_name(""))
-        folder.mkdir()
-        try:
-            start([*words, f"--output={folder}/figure.svg"], given)
-            self.svg = (folder / "figure.svg").read_text(encoding="utf-8")
-        finally:
-            shutil.rmtree(folder)
-
-    def save(self, path: str | os.PathLike[str]) -> None:
-        """Writes the figure as PDF, PNG or SVG, by the ending of `path`."""
-        if isinstance(self._owner, Result):
-            os.fspath(self._owner)
-        quietly([*self._words, f"--output={os.fspath(path)}"], self._given)
-
-    def _repr_svg_(self) -> str:
-        return self.svg
-
-    def __repr__(self) -> str:
-        return "<synod.Figure>"
-
-
-def quietly(words: Sequence[str], given: str = "") -> Text:
-    """Repeats a command whose notes the user has seen."""
-    with warnings.catch_warnings():
-        warnings.simplefilter("ignore", Note)
-        return start(words, given).text
-
-
 def with_nan(members: list[tuple[str, Any]]) -> dict[str, Any]:
     return {name: math.nan if value is None else value for name, value in members}
 
 
 class Statistics:
-    """What `synod stats` says. It prints as the program's table."""
+    """What `synod stats` says. It prints as the program's table, and a notebook shows it as one."""
 
     def __init__(self, words: Sequence[str], owner: Result) -> None:
         self._words, self._owner = list(words), owner
-        self.text = start(words).text
+        self.text = Text(reworded(start(words).text))
 
     def _again(self, option: str) -> Text:
         os.fspath(self._owner)
@@ -151,14 +123,19 @@ class Statistics:
         """The table for a paper."""
         return self._again("--latex")
 
+    def _repr_html_(self) -> str:
+        os.fspath(self._owner)
+        return as_html(reworded(quietly(self._words, marks=True)))
+
     def __repr__(self) -> str:
         return self.text
 
 
 def remove_result(path: str, owner: int) -> None:
     if os.getpid() == owner:
-        with contextlib.suppress(OSError):
-            os.remove(path)
+        for ending in "", ".journal":
+            with contextlib.suppress(OSError):
+                os.remove(path + ending)
 
 
 def version_of(path: Path) -> tuple[int, int]:
@@ -166,21 +143,34 @@ def version_of(path: Path) -> tuple[int, int]:
     return status.st_mtime_ns, status.st_size
 
 
-def unpickled(content: bytes, common: Sequence[str]) -> Result:
+def unpickled(content: bytes, common: Sequence[str], summary: str | None = None) -> Result:
     path = scratch_name(".h5")
     Path(path).write_bytes(content)
-    return Result(path, common, temporary=True)
+    return Result(path, common, True, summary)
 
 
 class Result:
     """A result file. Get one from `synod.run` or `synod.open`."""
 
-    def __init__(self, path: str | os.PathLike[str], common: Sequence[str] = (), temporary: bool = False) -> None:
-        self.path = Path(os.path.abspath(path))
+    def __init__(self, path: str | os.PathLike[str], common: Sequence[str] = (), temporary: bool = False,
+                 summary: str | None = None, runs: bytearray | None = None) -> None:
+        """`summary` is the text of `synod run`. With `runs`, this table in binary, the file is still to be written."""
+        self._path = Path(os.path.abspath(path))
         self._common = list(common)  # options that each command on this file needs
-        self._version, self._temporary = version_of(self.path), temporary
+        self._version = None if runs is not None else version_of(self._path)
+        self._temporary, self._summary, self._runs = temporary, summary, runs
         if temporary:
-            weakref.finalize(self, remove_result, str(self.path), os.getpid())
+            weakref.finalize(self, remove_result, str(self._path), os.getpid())
+
+    @property
+    def path(self) -> Path:
+        """The result file. That of a small temporary result is written when it is first needed."""
+        if self._version is None:
+            with WRITING:
+                if not self._path.exists():
+                    start(["merge", "--postponed", f"--output={self._path}", f"{self._path}.journal"])
+            self._version = version_of(self._path)
+        return self._path
 
     def __fspath__(self) -> str:
         """Tables are read when they are needed, so that a file that was written again would give another's numbers."""
@@ -192,7 +182,7 @@ class Result:
     def __reduce_ex__(self, protocol: Any) -> Any:
         """A copy of a temporary result, also in another process, has its own file."""
         if self._temporary:
-            return unpickled, (self.path.read_bytes(), self._common)
+            return unpickled, (self.path.read_bytes(), self._common, self._summary)
         return super().__reduce_ex__(protocol)
 
     def _read(self, name: str) -> tuple[list[str], pandas.DataFrame]:
@@ -205,7 +195,14 @@ class Result:
 
     def table(self, name: str) -> pandas.DataFrame:
         """A table. Texts are categories, and undefined numbers NaN. Its `attrs` have `units` and `meanings`."""
-        return self._read(name)[1]
+        if name == "runs" and self._runs is not None:
+            return read_table(bytearray(self._runs))[1]
+        try:
+            return self._read(name)[1]
+        except Error:
+            if name == "runs" or name not in self.runs:
+                raise
+        raise Error(f'`{name}` is a column, and no table: write result.runs["{name}"]')
 
     __getitem__ = table
 
@@ -219,20 +216,53 @@ class Result:
         """The scenario, with all defaults."""
         return start(["show", os.fspath(self), "--scenario"]).text
 
-    def stats(self, kpi: str | None = None, **more: Any) -> Statistics:
-        """Compares a KPI. Keywords are the options of `synod stats`: `by="protocol"`, `where={"validators": 7}`."""
-        return Statistics(["stats", os.fspath(self), *self._common, *options({"kpi": kpi, **more})], self)
+    def stats(self, kpi: str | None = None, *, by: str | Sequence[str] | None = None, against: Any = None,
+              where: Mapping[str, Any] | None = None, worst_over: str | None = None, fit: str | None = None,
+              unpaired: bool = False, survival: bool = False, steady: bool = False, theory: bool = False,
+              influence: bool = False, bootstrap: bool = False, full: bool = False, words: bool = False,
+              **more: Any) -> Statistics:
+        """Compares a KPI: `by="protocol"`, `where={"validators": 7}`. `synod.call("help", "stats")` has each keyword."""
+        return Statistics(["stats", os.fspath(self), *self._common, *options(keywords(locals()))], self)
 
-    def plot(self, kind: str, **more: Any) -> Figure:
-        """Draws a figure. Keywords are the options of `synod plot`: `kpi="mae"`, `yrange=(0, 1)`, `width="column"`.
+    def plot(self, kind: str | None = None, *, kpi: str | None = None, by: str | None = None, x: str | None = None,
+             y: str | None = None, where: Mapping[str, Any] | None = None, theory: bool = False, log: str | None = None,
+             width: str | None = None, xrange: Any = None, yrange: Any = None, mark: Any = None,
+             title: str | None = None, note: str | None = None, xlabel: str | None = None, ylabel: str | None = None,
+             names: Mapping[str, str] | str | os.PathLike[str] | None = None, colours: str | Sequence[str] | None = None,
+             font: str | None = None, without: str | Sequence[str] | None = None, **more: Any) -> Figure:
+        """Draws a figure: `kpi="mae"`, `yrange=(0, 1)`, `width="column"`, `names={"pbft": "PBFT"}`.
 
-        `names` may be a dict, such as `{"pbft": "PBFT"}`. `synod.call("plot", "--list")` names the kinds.
+        `synod.call("plot", list=True)` names the kinds, and `synod.call("help", "plot")` explains each keyword.
+        Without a kind, it draws a search's limits, a sample's influences, a line along a swept number, or else boxes.
         """
-        if isinstance(more.get("names"), dict):
-            lines = "".join(f"{old} = {new}\n" for old, new in more["names"].items())
-            more["names"] = Writer(None).file("names", ".txt", lines.encode())
-        return Figure(["plot", os.fspath(self), *self._common, *options({"kind": kind, **more})], "", self)
+        given = keywords(locals())
+        if "ax" in given:
+            raise Error("synod draws its figures itself, and takes no `ax`: draw the DataFrame `result.plot(...).data` "
+                        "with matplotlib")
+        if isinstance(names, Mapping):
+            lines = "".join(f"{old} = {new}\n" for old, new in names.items())
+            given["names"] = Writer(None).file("names", ".txt", lines.encode())
+        given.update({key: ",".join(given[key]) for key in ("colours", "without") if isinstance(given[key], list)})
+        words = ["plot", os.fspath(self), *self._common]
+        for usual in USUAL_KINDS[:-1] if kind is None else ():
+            with contextlib.suppress(Error):
+                return Figure([*words, *options({**given, "kind": usual})], "", self)
+        return Figure([*words, *options({**given, "kind": kind or USUAL_KINDS[-1]})], "", self)
+
+    def _shown(self) -> str:
+        """The summary of the call, or for an opened file that of `synod show`."""
+        if self._summary is None:
+            text = quietly(["show", os.fspath(self), *self._common], marks=True)
+            self._summary = reworded(text.partition("\n\n")[2] or text)
+        return self._summary
+
+    def _repr_html_(self) -> str:
+        return as_html(self._shown())
 
     def __repr__(self) -> str:
-        verdicts = ", ".join(f"{n} {verdict}" for verdict, n in self.runs["verdict"].value_counts().items())
-        return f"<synod.Result of {len(self.runs)} runs: {verdicts}; tables: {', '.join(self.tables)}>"
+        return self._shown().replace(MARK, "").strip("\n")
+
+    def __getattr__(self, name: str) -> Any:
+        is_column = not name.startswith("_") and name not in vars(type(self)) and hasattr(self.runs, name)
+        advice = f": write result.runs.{name}, since `runs` is the DataFrame" if is_column else ""
+        raise AttributeError(f"a Result has no attribute `{name}`{advice}")

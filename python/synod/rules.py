@@ -97,7 +97,8 @@ def with_rules(value: Any, role: str = "") -> Any:
         roles = {key: role or str(key).split(".")[0] for key in value}
         return {key: with_rules(entry, roles[key] if roles[key] in OFFERED else "") for key, entry in value.items()}
     if isinstance(value, (list, tuple)):
-        return [with_rules(entry, role) for entry in value]
+        entries = [with_rules(entry, role) for entry in value]
+        return tuple(entries) if isinstance(value, tuple) else entries  # a tuple may name a column
     if isinstance(value, Rule) or (role and is_function(value)):
         if not role:
             raise TypeError(f"a rule must stand under one of these keys: {', '.join(OFFERED)}")

@@ -9,37 +9,10 @@ import os
 import pickle
 import sys
 import traceback
+import warnings
 from typing import Any
 
 Message = dict[str, Any]
-
-
-class Estimators:
-    """A clone of a scikit-learn estimator for each validator."""
-
-    def __init__(self, estimator: Any) -> None:
-        self.estimator = estimator
-        self.fitted: dict[int, Any] = {}
-
-    def train(self, question: Message) -> Message:
-        import numpy
-        from sklearn.base import clone
-
-        model = clone(self.estimator, safe=False)
-        for name, value in (model.get_params() if hasattr(model, "get_params") else {}).items():
-            if name.endswith("random_state") and value is None:
-                model.set_params(**{name: question["seed"]})
-        numpy.random.seed(question["seed"])
-        y = numpy.array(question["y"], int if "classes" in question else float)
-        model.fit(numpy.array(question["x"], float), y)
-        self.fitted[question["model"]] = model
-        return {}
-
-    def predict(self, question: Message) -> Message:
-        import numpy
-
-        y = self.fitted[question["model"]].predict(numpy.array(question["x"], float))
-        return {"y": numpy.asarray(y, float).ravel().tolist()}
 
 
 class Network:
@@ -98,8 +71,26 @@ class Network:
         return answer
 
 
+def tell(record: Message) -> None:
+    """Leaves a record for the Python that has started the run, in the file that it names."""
+    if "SYNOD_REPORTS" in os.environ:
+        with open(os.environ["SYNOD_REPORTS"], "ab", 0) as file:
+            file.write(json.dumps(record).encode() + b"\n")
+
+
+def note(text: str) -> None:
+    """Gives the user a warning of the class synod.Note."""
+    print(text, file=sys.stderr)
+    tell({"note": text})
+
+
 def report(error: Exception) -> Message:
-    traceback.print_exc()
+    """The answer to a failed question. The user's call shows the traceback, since only it has a notebook's lines."""
+    traceback.print_exception(type(error), error, error.__traceback__)
+    frames = [[frame.filename, frame.lineno, frame.name] for frame in traceback.extract_tb(error.__traceback__)
+              if os.path.dirname(frame.filename) != os.path.dirname(__file__)]
+    if frames:
+        tell({"frames": frames, "error": "".join(traceback.format_exception_only(type(error), error))})
     return {"error": f"{type(error).__name__}: {error}"}
 
 
@@ -112,10 +103,14 @@ def main(path: str) -> None:
     os.dup2(2, 1)  # what a model prints is no answer
     with open(path, "rb") as file:
         content = pickle.load(file)
+        content.update(pickle.load(file) if file.peek(1) else {})  # what the scenario adds to an estimator
+    warnings.showwarning = lambda message, category, *place: note(f"your code warns: {category.__name__}: {message}")
     if "rules" in content:
         from .serve_rule import serve
 
         return serve(content["rules"], answers, report)
+    from .serve_estimator import Estimators
+
     server = Estimators(**content) if "estimator" in content else Network(**content)
     for line in sys.stdin.buffer:
         question = json.loads(line)

@@ -8,32 +8,16 @@ import os
 import pickle
 import re
 import subprocess
-import sys
-import tempfile
-import unittest
-import warnings
 from pathlib import Path
 from unittest import mock
 
-import synod
+from common import DOCS, SMALL, Case, main, synod
 
-if not all(map(importlib.util.find_spec, ["pandas", "cloudpickle", "sklearn", "matplotlib"])):
-    print("NOT TRIED, for want of pandas, cloudpickle, scikit-learn or matplotlib")
-    sys.exit(77)
 import numpy
 import pandas
 
-DOCS = Path(os.environ["SOURCE"], "docs")
-SMALL = {"validators": 4, "protocol": "pbft", "workload": "requests", "stop": {"items": 5}}
 
-
-class Package(unittest.TestCase):
-    def setUp(self):
-        warnings.simplefilter("ignore", synod.Note)
-        folder = tempfile.TemporaryDirectory(prefix="synod-test-")
-        self.addCleanup(folder.cleanup)
-        os.chdir(folder.name)
-
+class Package(Case):
     def test_numbers_of_a_result_can_be_passed_back(self):
         first = synod.run(SMALL, sweep={"network.latency": ["7 ms", "2 s"], "workload.size": ["1 KiB"]}).runs
         again = synod.run(SMALL, sweep={"network.latency": first["network.latency"], "workload.size": [1024.0]})
@@ -146,11 +130,11 @@ class Package(unittest.TestCase):
     def test_a_model_allows_no_other_program(self):
         from sklearn.linear_model import Ridge
         Path("points.csv").write_text("predictor.command\n>ran\n")
-        with self.assertRaisesRegex(synod.Error, "allow-external"):
+        with self.assertRaisesRegex(synod.Error, "allow_external=True"):
             synod.run(SMALL, workload="dimweight", predictor=Ridge(), zip="points.csv")
-        with self.assertRaisesRegex(synod.Error, "allow-external"):
+        with self.assertRaisesRegex(synod.Error, "allow_external=True"):
             synod.run(SMALL, workload="dimweight", predictor=synod.predictor(Ridge(), command=">ran"))
-        with self.assertRaisesRegex(synod.Error, "allow-external"):
+        with self.assertRaisesRegex(synod.Error, "allow_external=True"):
             synod.run(SMALL, workload="dimweight",
                       sweep={"predictor": [Ridge(), {"kind": "External", "Command": ">ran"}]})
         self.assertFalse(Path("ran").exists())
@@ -228,8 +212,4 @@ class Package(unittest.TestCase):
                 self.assertTrue(cell["outputs"])
 
 
-outcome = unittest.main(exit=False).result
-print(f"[  PASSED  ] {outcome.testsRun - len(outcome.failures + outcome.errors)} test(s).")
-if not outcome.wasSuccessful():
-    print(f"[  FAILED  ] {len(outcome.failures + outcome.errors)} test(s), listed below:")
-sys.exit(not outcome.wasSuccessful())
+main()

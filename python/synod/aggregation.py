@@ -1,0 +1,146 @@
+"""Applies one rule to an array or a DataFrame, with `synod eval`."""
+from __future__ import annotations
+
+import csv
+import functools
+import io
+import json
+import math
+import os
+from collections.abc import Callable
+from typing import Any
+
+from .frames import is_frame, table_of
+from .models import Model
+from .program import Error, options, scratch_name, start
+from .rules import Rule, with_rules
+from .scenario import Writer
+
+PARTS = ("decision", "scores", "interval", "weights", "credits")
+Line = tuple[list[str], Any]  # the words at the beginning of a line of the result, and its numbers
+
+
+class Number(float):
+    """A decision with `interval`, `weights` and `credits`. Each is an array, or None if the rule has none."""
+
+    interval = weights = credits = None
+
+
+@functools.lru_cache(maxsize=None)
+def vector_class() -> Any:
+    """The same for a vector. The class is made late, since NumPy is imported only when it is needed."""
+    import numpy
+
+    class Vector(numpy.ndarray):  # type: ignore[misc]
+        interval = weights = credits = None
+
+        def __repr__(self) -> str:
+            return repr(numpy.asarray(self))
+
+        def __reduce_ex__(self, protocol: Any) -> Any:
+            return decision_of, (numpy.asarray(self), False, vars(self))
+
+    return Vector
+
+
+def decision_of(values: Any, is_single: bool, more: dict[str, Any]) -> Any:
+    if not more:
+        return float(values[0]) if is_single else values
+    decision = Number(values[0]) if is_single else values.view(vector_class())
+    vars(decision).update(more)
+    return decision
+
+
+def array_lines(words: list[str], rows: Any) -> list[Line]:
+    """Arrays travel in binary, in both directions."""
+    import numpy
+
+    path = scratch_name(".npy")
+    try:
+        numpy.save(path, numpy.ascontiguousarray(rows))
+        data, at, lines = start([*words, path]).data, 0, []
+    except Error as error:
+        message = str(error).replace(f"{path}: ", "").replace("a header with", "a DataFrame with")
+        raise Error(message, error.status) from None
+    finally:
+        os.remove(path)
+    while at < len(data):
+        end = data.index(b"\n", at) + 1
+        *head, last = data[at:end - 1].decode().split(",")
+        n = int(last[1:]) if last.startswith("#") else 0
+        lines.append((head, numpy.frombuffer(data, float, n, end) + 0.) if n > 0 else ([last], None))
+        at = end + 8 * n
+    return lines
+
+
+def frame_lines(words: list[str], rows: Any) -> list[Line]:
+    import numpy
+
+    table = table_of(rows)
+    stated = {key: json.dumps(value, ensure_ascii=False) for key, value in table.statement.items()}
+    lines: list[Line] = []
+    for cells in csv.reader(io.StringIO(start([*words, "-", *options({})], table.content.decode()).text)):
+        n_words = 2 if cells[1:2] and cells[1] in (*PARTS, "undecided") else int(cells[0] in (*PARTS, "undecided"))
+        lines.append((cells[:n_words], numpy.array(cells[n_words:], float) if cells[n_words:] else None))
+    return lines
+
+
+def series_frame(lines: list[Line]) -> Any:
+    """A row for each item. Vectors are arrays in their cells."""
+    import pandas
+
+    items: dict[str, dict[str, Any]] = {}
+    if lines[-1][0] == ["mean", "credits"]:
+        lines = lines[:-1]
+    for (item, part), values in lines:
+        if values is None:
+            part, values = "decision", [math.nan]
+        items.setdefault(item, {})[part] = values[0] if part == "decision" and len(values) == 1 else values
+    return pandas.DataFrame(list(items.values()), pandas.Index(list(items), name="item"))
+
+
+def aggregate(rule: str | os.PathLike[str] | Callable[..., Any] | Rule, rows: Any, faulty: int | None = None, **parameters: Any) -> Any:
+    """Applies an aggregator, built in, in Lua or a function, as `synod eval` does. `parameters` are the rule's own.
+
+    `rows` has a row for each validator, and the result is an array. For single numbers, it is a number. NaN means
+    that the rule does not decide. If the rule has an `interval`, `weights` or `credits`, they are attributes of the
+    result. In a DataFrame, columns such as `score`, `confidence` and `stake` have the meaning that
+    `synod.call("help", "eval")` gives. With a column `item`, rules with a memory give a DataFrame of all items.
+    """
+    import numpy
+
+    writer = Writer(None)
+    keys = writer.plain(parameters)
+    if not isinstance(rule, (str, os.PathLike)):
+        function = with_rules(rule, "aggregator")
+        if not isinstance(function, Model):
+            raise TypeError('the first argument is the rule, as in synod.aggregate("median", rows)')
+        keys = {**writer.model(function), **keys}
+        rule = str(keys.pop("kind"))
+    texts = {key: json.dumps(value) for key, value in keys.items()}
+    words = ["eval", os.fspath(rule), *options({"faulty": faulty, "set": texts, "allow_command": writer.commands})]
+    if is_frame(rows) and (rows.columns.dtype.kind not in "iu" or rows.isna().any(axis=None)):
+        lines = frame_lines(words, rows)
+    else:
+        try:
+            rows = numpy.asarray(rows, float)
+        except ValueError as error:
+            raise Error(f"rows must be numbers, or lists of numbers that have one length: {error}") from None
+        if rows.ndim not in (1, 2) or rows.size == 0:
+            raise Error(f"rows must be a list of numbers or a matrix, but have the shape {rows.shape}")
+        try:
+            lines = array_lines(words, rows)
+        except Error:
+            if numpy.isfinite(rows).all():
+                raise
+            raise Error("rows must have finite numbers only: drop the rows with NaN, which are no reports") from None
+    if any(len(head) == 2 for head, _ in lines):
+        return series_frame(lines)
+    results = [values for head, values in lines if not head]
+    more = {head[0]: values for head, values in lines if head and values is not None}
+    if not results and (["undecided"], None) not in lines:  # a reward rule
+        return more["credits"]
+    if len(results) > 1:  # scores or lies
+        return numpy.array(results).squeeze()
+    values = results[0] if results else numpy.full(rows.shape[1] if rows.ndim == 2 and not is_frame(rows) else 1, math.nan)
+    return decision_of(values, rows.ndim == 1 and len(values) == 1, more)

@@ -1,0 +1,128 @@
+"""Decides what an estimator of scikit-learn receives in a run: the user's own rows, and the values of swept keys."""
+from __future__ import annotations
+
+import contextlib
+import difflib
+import io
+import math
+import numbers
+import warnings
+from collections.abc import Mapping
+from typing import Any
+
+from .frames import name_of
+from .program import Error
+
+TRIAL_ROWS = 200
+
+
+def printed(value: Any) -> str:
+    """A value as scikit-learn prints it, in one line."""
+    text = " ".join(repr(value).split())
+    return str(getattr(value, "__name__", type(value).__name__)) if " at 0x" in text else text
+
+
+def check(estimator: Any) -> None:
+    """Refuses the usual values that are mistaken for an estimator."""
+    if isinstance(estimator, type):
+        raise TypeError(f"`{estimator.__name__}` is a class: write `{estimator.__name__}()` to make an estimator")
+    if not hasattr(estimator, "fit") or not hasattr(estimator, "predict"):
+        raise TypeError(f"`{printed(estimator)}` is no predictor, since it lacks `fit` or `predict`: give a regressor or "
+                        "a classifier, or a pipeline that ends with one")
+
+
+def is_classifier(estimator: Any) -> bool:
+    with contextlib.suppress(ImportError, AttributeError):  # an estimator need not come from scikit-learn
+        import sklearn.base
+
+        if sklearn.base.is_classifier(estimator):
+            return True
+    return getattr(estimator, "_estimator_type", None) == "classifier"
+
+
+def parameters_of(estimator: Any) -> dict[str, Any]:
+    return dict(estimator.get_params()) if hasattr(estimator, "get_params") else {}
+
+
+def selects_columns(estimator: Any) -> bool:
+    return any(type(part).__name__ == "ColumnTransformer" for part in (estimator, *parameters_of(estimator).values()))
+
+
+def rows_of(frame: Any, target: str, features: list[str], roles: list[str]) -> tuple[Any, Any] | None:
+    """The features and the target of a table. None: it lacks one of these columns, which the program will report."""
+    labels = {name_of(label): label for label in frame.columns}
+    if target not in labels or len(labels) < frame.shape[1]:
+        return None
+    frame = frame[frame[labels[target]].notna().to_numpy()]
+    x = frame[[labels[name] for name in features or labels if name in labels and name not in (target, *roles)]]
+    x = x.assign(**{name: frame.index.get_level_values(name) for name in features
+                    if name not in labels and name in frame.index.names})
+    return x, frame[labels[target]]
+
+
+def failure_on(estimator: Any, x: Any, y: Any) -> str | None:
+    """The error of an estimator that cannot learn these rows. It decides which rows the run has, so it is tried here.
+
+    Complete numbers need no trial: they give the same rows in both forms, and serve.py chooses the form.
+    """
+    import numpy
+    from sklearn.base import clone
+
+    gaps = x.isna().to_numpy()
+    if len(x) == 0 or (not gaps.any() and all(dtype.kind in "iufb" for dtype in x.dtypes)):
+        return None
+    some = numpy.union1d(numpy.arange(0, len(x), max(1, len(x) // TRIAL_ROWS)), gaps.argmax(axis=0))
+    state, why = numpy.random.get_state(), None
+    for rows in some, slice(None):  # a few rows may be too few, as for a rare class
+        try:
+            with warnings.catch_warnings(), contextlib.redirect_stdout(io.StringIO()):
+                warnings.simplefilter("ignore")
+                model = clone(estimator, safe=False)
+                model.fit(x.iloc[rows], y.iloc[rows])
+                model.predict(x.iloc[some])
+            return None
+        except Exception as error:
+            why = f"{type(error).__name__}: {str(error).strip()}"
+        finally:
+            numpy.random.set_state(state)
+    return why
+
+
+class Parameter:
+    """A parameter of estimators that a scenario sets, as `predictor.alpha`. Other values than numbers travel as texts."""
+
+    def __init__(self, given: list[Any], defaults: list[Any]) -> None:
+        ranges = [value for value in given if is_range(value)]
+        ends = [value[end] for value in ranges for end in value if is_number(value[end])]
+        values = [value for value in given if not is_range(value)]
+        if not all(map(is_number, values)):
+            self.type = "text"
+        elif all(isinstance(value, numbers.Integral) for value in values + ends) and \
+                not (ranges and any(isinstance(value, float) for value in defaults)):
+            self.type = "integer"
+        else:
+            self.type = "real"
+        self.values = {self.sent(value): value for value in values}
+        if len(self.values) < len({repr(value) for value in values}):
+            raise Error(f"the values {', '.join(map(printed, values))} cannot be told apart in a table: sweep "
+                        "`predictor` instead, with a synod.predictor(..., name=...) for each")
+
+    def sent(self, value: Any) -> Any:
+        if self.type != "text" or is_range(value):
+            return value
+        return value if isinstance(value, str) else printed(value)
+
+
+def is_number(value: Any) -> bool:
+    return isinstance(value, numbers.Real) and not isinstance(value, bool) and math.isfinite(value)
+
+
+def is_range(value: Any) -> bool:
+    return isinstance(value, Mapping) and ("from" in value or "kind" in value)
+
+
+def nearest_parameter(name: str, estimators: list[Any]) -> str:
+    """Advice for a key of `predictor` that neither synod nor an estimator has."""
+    names = sorted({known for estimator in estimators for known in parameters_of(estimator)})
+    near = [known for known in names if known.endswith(f"__{name}")] or difflib.get_close_matches(name, names, 1)
+    return f"did you mean `predictor.{near[0]}`?" if near else f"the model has: {', '.join(names) or 'no parameters'}"

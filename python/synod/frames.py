@@ -1,0 +1,195 @@
+"""Writes a DataFrame as CSV, and states the type of each column, so that the program guesses nothing."""
+from __future__ import annotations
+
+import datetime
+import decimal
+import numbers
+import re
+import sys
+from collections.abc import Container
+from typing import Any, NamedTuple
+
+from .program import Error, note
+
+DECIMAL = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?(e[-+]?\d+)?")
+CLASSES_MAX = 256
+EXACT_MAX = 2**53  # larger whole numbers are no doubles
+
+
+class Column(NamedTuple):
+    """A column as the program gets it. Other than numbers, its cells are `texts`, which stand for `values`."""
+
+    label: Any  # the frame's own name
+    type: str
+    dtype: Any
+    is_index: bool
+    texts: list[str]
+    values: Any  # a Series: a value for each text, and then one for a gap, if the column has gaps
+    may_be_classes: bool = False  # it has few whole numbers, such as 0 and 1
+
+
+class Table(NamedTuple):
+    content: bytes
+    columns: dict[str, Column]
+
+    @property
+    def statement(self) -> dict[str, Any]:
+        """A stated number is never a class, so the program's rule for whole numbers decides about these."""
+        types = {name: {"type": "number", "unit": "s"} if column.type == "duration" else column.type
+                 for name, column in self.columns.items() if not column.may_be_classes}
+        return {"form": {"exact": True}, "columns": types}
+
+
+def is_frame(value: Any) -> bool:
+    return "pandas" in sys.modules and isinstance(value, sys.modules["pandas"].DataFrame)
+
+
+def as_frame(value: Any) -> Any:
+    """A Series, an array or another library's frame as a DataFrame. Other values stay as they are."""
+    if hasattr(value, "to_pandas") and not is_frame(value):
+        value = value.to_pandas()
+    if is_frame(value) or getattr(value, "ndim", 0) == 0 or not hasattr(value, "dtype"):
+        return value
+    import pandas
+
+    if value.ndim > 2:
+        raise Error(f"a table has rows and columns, but this array has the shape {value.shape}: reshape it")
+    return pandas.DataFrame(value)
+
+
+def name_of(label: Any) -> str:
+    """The program's name for a column. The levels of a name are joined."""
+    if isinstance(label, tuple):
+        return "_".join(str(part) for part in label if str(part) != "")
+    return label if isinstance(label, str) else f"column{label}"
+
+
+def duration(value: Any) -> str:
+    """A timedelta of Python, pandas or NumPy."""
+    second = datetime.timedelta(seconds=1) if isinstance(value, datetime.timedelta) else type(value)(10**9, "ns")
+    return f"{value / second:.9f} s"
+
+
+def quoted(text: str) -> str:
+    return '"' + text.replace('"', '""') + '"'
+
+
+def type_of_values(values: list[Any]) -> str:
+    """The type of a column of objects, from its different values."""
+    import numpy
+
+    for name, kinds in (("boolean", (bool, numpy.bool_)), ("duration", (datetime.timedelta, numpy.timedelta64)),
+                        ("time", (datetime.date, numpy.datetime64)),
+                        ("number", (numbers.Real, decimal.Decimal, numpy.bool_))):
+        if values and all(isinstance(value, kinds) for value in values):
+            return name
+    return "class"
+
+
+def type_of(series: Any) -> str:
+    kind = "O" if series.dtype.name == "category" else series.dtype.kind
+    if kind == "c":
+        raise Error(f"the column `{series.name}` has complex numbers: give their parts as two columns")
+    if kind in "iu" and series.notna().any() and max(int(series.max()), -int(series.min())) > EXACT_MAX:
+        return "class"
+    known = {"b": "boolean", "i": "number", "u": "number", "f": "number", "M": "time", "m": "duration"}
+    if kind in known or series.dtype.name == "category":
+        return known.get(kind, "class")
+    if series.dtype.name.startswith("period"):
+        return "time"
+    return type_of_values(series.dropna().tolist())
+
+
+def text_of(value: Any, type_: str) -> str:
+    if type_ != "time":
+        return str(value)
+    import pandas
+
+    return str(pandas.Timestamp(getattr(value, "start_time", value)).isoformat())
+
+
+def are_decimals(texts: list[str]) -> bool:
+    """Are the texts measurements that were never converted, such as "1.50"? Codes such as "01" and "7" are not."""
+    return (all(DECIMAL.fullmatch(text) for text in texts) and any("." in text for text in texts)
+            and len({float(text) for text in texts}) == len(texts))
+
+
+def numbers_of(series: Any) -> Any:
+    import numpy
+
+    values = series.where(series.notna(), numpy.nan).to_numpy(float) if series.dtype == object else \
+        series.to_numpy(float, na_value=numpy.nan)
+    if numpy.isinf(values).any():
+        raise Error(f"the column `{series.name}` has an infinite number in the row "
+                    f"{series.index[numpy.isinf(values).argmax()]!r}: replace it, with NaN if the value is missing")
+    return values
+
+
+def written(series: Any, label: Any, is_index: bool, is_used: bool) -> tuple[Column, list[str]]:
+    """The description of a column, and its cells."""
+    import numpy
+    import pandas
+
+    type_ = type_of(series)
+    if type_ in ("number", "duration"):
+        seconds = pandas.to_timedelta(series) / pandas.Timedelta(seconds=1) if type_ == "duration" else series
+        values = numbers_of(seconds)
+        known = values[~numpy.isnan(values)]
+        few = type_ == "number" and len(known) > 0 and (known % 1 == 0).all() and numpy.ptp(known) < CLASSES_MAX
+        cells = ["" if text == "nan" else text.removesuffix(".0") for text in map(repr, values.tolist())]
+        return Column(label, type_, series.dtype, is_index, [], None, bool(few)), cells
+    gaps = series.isna().to_numpy()
+    try:
+        codes = pandas.factorize(series)[0]
+    except TypeError:
+        raise Error(f"the column `{label}` has lists or dicts in its cells: give each part a column") from None
+    first = numpy.unique(codes, return_index=True)[1]  # begins with the first gap, which has the code -1
+    values = series.iloc[numpy.roll(first, -int(gaps.any()))].reset_index(drop=True)
+    texts = [text_of(value, type_) for value in values.iloc[:len(values) - int(gaps.any())]]
+    if type_ == "class" and series.dtype.name != "category" and not is_index and are_decimals(texts):
+        note(f"the column `{label}` has numbers as texts, which are read as numbers: convert it with "
+             'pandas.to_numeric, or with .astype("category") if they are classes')
+        type_ = "number"
+    if type_ == "class" and is_index and not is_used:
+        type_ = "text"
+    cells = numpy.array([*map(quoted, texts), ""], object)[codes].tolist()
+    return Column(label, type_, series.dtype, is_index, texts, values), cells
+
+
+def index_columns(frame: Any, used: Container[str]) -> list[tuple[str, Any]]:
+    """The levels of the index, with their names. Numbers are left out unless the scenario names them."""
+    taken, levels = set(map(name_of, frame.columns)), []
+    for at, label in enumerate(frame.index.names):
+        level = frame.index.get_level_values(at)
+        unnamed = "time" if level.dtype.kind in "Mm" or level.dtype.name.startswith("period") else "index"
+        name = name_of(label) if label is not None else unnamed + (str(at) if frame.index.nlevels > 1 else "")
+        if name not in taken and (name in used or level.dtype.kind not in "iufmb"):
+            levels.append((name, level.to_series(name=name)))
+    return levels
+
+
+def table_of(frame: Any, used: Container[str] = ()) -> Table:
+    """`used` are the texts of the scenario, which may name columns."""
+    if frame.shape[0] == 0 or frame.shape[1] == 0:
+        raise Error(f"the DataFrame is empty, with the shape {frame.shape}: check the selection that made it")
+    columns, cells = dict[str, Column](), []
+    parts = [(name, name, series, True) for name, series in index_columns(frame, used)]
+    parts += [(name_of(label), label, series, False) for label, series in frame.items()]
+    for name, label, series, is_index in parts:
+        if name in columns:
+            raise Error(f"the DataFrame has two columns called `{name}`: rename or drop one of them")
+        columns[name], own = written(series, label, is_index, name in used)
+        cells.append(own)
+    lines = [",".join(map(quoted, columns)), *(",".join(row) or '""' for row in zip(*cells)), ""]
+    return Table("\n".join(lines).encode(), columns)
+
+
+def settings_text(frame: Any) -> str:
+    """A table of settings as CSV, such as the points of a sweep. Its index is a column unless it numbers the rows."""
+    frame = frame.set_axis([name_of(label) for label in frame.columns], axis=1)
+    for name in frame.columns[[kind.kind == "m" for kind in frame.dtypes]]:
+        frame[name] = frame[name].map(duration, na_action="ignore")
+    index = frame.index
+    if index.nlevels == 1 and index.name is None and index.dtype.kind == "M":
+        frame = frame.rename_axis("time")
+    return str(frame.to_csv(index=index.nlevels > 1 or index.name is not None or index.dtype.kind not in "iu"))

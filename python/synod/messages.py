@@ -1,0 +1,83 @@
+"""Rewords what the program says for a user of Python, and shows its tables as HTML."""
+from __future__ import annotations
+
+import html
+import itertools
+import re
+
+MARK = "\u2063"  # begins each cell of a table, if SYNOD_MARK_CELLS is set
+# Places in a scenario that Python wrote, and the lines that quote it.
+PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
+FRAME = re.compile(r"^(synod: |--set .*?: )?(error: |note: )?")
+FAILED = re.compile(r"^(\d+ of \d+ runs? failed) and \w+ excluded[^;]*; the first is run (\d+): (.*)", re.DOTALL)
+SWITCHES = ("allow-external beyond bootstrap csv first force full influence json latex narrow no-learning skip-unfit "
+            "skipped steady survival theory unpaired words").split()
+VALUED = ("against by colours faulty fit font for format from jobs kind kpi liars lies log mark module names node note "
+          "output pair point replication run runs seed set show title until where width without worst worst-over x "
+          "xlabel xrange y ylabel yrange").split()
+# A value is a placeholder, a number, a name of a key or a KPI, or whatever ends a quotation.
+OPTION = re.compile(r"(?<![\w'\"=-])--([a-z][a-z-]*)(?![\w-])"
+                    r"(?:[ =]([\w.]+=[\w.]*\w|[A-Z][A-Z.:]*[A-Z]\b|[A-Z]\b|\d+\b|\w+[._][\w.]*\w|[\w.,-]+(?=`)))?")
+LIST = re.compile(r"`synod (list|help) ([^`]+)`")
+
+
+def keyword(found: re.Match[str]) -> str:
+    option, value = found[1], found[2]
+    name = option.replace("-", "_") + "_" * (option in ("for", "from"))
+    if option in SWITCHES:
+        return f"{name}=True" + found[0][2 + len(option):]
+    if option not in VALUED:
+        return found[0]
+    if value is None:
+        return f"{name}="
+    parts = [part if re.fullmatch(r"[A-Z.:]+|\d+", part) else f'"{part}"' for part in value.split("=", 1)]
+    return f"{name}={parts[0]}" if len(parts) == 1 else f"{name}={{{parts[0]}: {parts[1]}}}"
+
+
+def reworded(text: str) -> str:
+    """Names Python's keywords and calls in place of the options and commands of the command line."""
+    text = re.sub(r"which `--kpi` shows", "which `.runs` has", text)
+    text = re.sub(r"`synod show FILE.h5` prints all of them if the run was written with -o", "`.runs` has all", text)
+    text = re.sub(r"`synod show` describes", "`.runs` describes", text)
+    text = re.sub(r"`synod plot --list`", '`synod.call("plot", list=True)`', text)
+    text = LIST.sub(lambda found: "`synod.call(" + ", ".join(f'"{word}"' for word in [found[1], *found[2].split()]) + ")`",
+                    text)
+    parts = re.split(r"(`synod [^`]*`)", text)  # a whole command line stays one
+    return "".join(part if at % 2 else OPTION.sub(keyword, part) for at, part in enumerate(parts))
+
+
+def sentences(said: str, scratch: str) -> tuple[list[str], list[str]]:
+    """The errors and the notes on the program's standard error. `scratch` is the folder of temporary files."""
+    said = re.sub(re.escape(scratch) + r"/table-\w+\.csv", "DataFrame", PLACE.sub(r"\1", said))
+    errors, notes = list[str](), list[str]()
+    for text in filter(None, map(str.strip, re.split(r"\n+(?=\S)", said))):
+        if text.startswith("results: ") or (scratch in text and re.search(r"\.h5\b", text) and "error: " not in text):
+            continue
+        is_note = re.match(r"(.*?: )?note: ", text) and not re.match(r"(.*?: )?error: ", text)
+        text = FAILED.sub(r"\3\n(\1; this is run \2)", FRAME.sub("", re.sub(r"^synod: ", "", text)))
+        text = reworded(re.sub(r"^- starts ", "the scenario starts ", text))
+        if is_note and not errors:
+            notes.append(text)
+        else:  # a note after an error belongs to it
+            errors.append(f"note: {text}" if is_note else text)
+    return errors, notes
+
+
+def table_html(rows: list[list[str]]) -> str:
+    lines = ["".join(f"<{tag}>{html.escape(cell.strip())}</{tag}>" for cell in row)
+             for tag, row in zip(itertools.chain(["th"], itertools.repeat("td")), rows)]
+    return f"<table>\n<thead><tr>{lines[0]}</tr></thead>\n<tbody>\n" + \
+        "".join(f"<tr>{line}</tr>\n" for line in lines[1:]) + "</tbody>\n</table>"
+
+
+def as_html(marked: str) -> str:
+    """The program's text, in which tables have marked cells. MathJax must not take a user's `$` for a formula."""
+    parts = []
+    for is_table, group in itertools.groupby(marked.split("\n"), lambda line: line.startswith(MARK)):
+        lines = list(group)
+        text = html.escape("\n".join(lines).strip("\n"))
+        if is_table:
+            parts.append(table_html([line.split(MARK)[1:] for line in lines]))
+        elif text:
+            parts.append(f'<pre style="white-space: pre-wrap">{text}</pre>')
+    return '<div class="tex2jax_ignore mathjax_ignore">\n' + "\n".join(parts) + "\n</div>"

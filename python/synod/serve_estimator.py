@@ -1,0 +1,164 @@
+"""Answers the questions of a run with an estimator of scikit-learn. It turns the program's numbers back into the rows
+and labels of the user's table."""
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Sequence
+from typing import Any
+
+import numpy
+
+from .serve import Message, note
+
+
+def restored(numbers: Any, column: Any) -> Any:
+    """Numbers in the column's own type. If noise or an attack has made whole numbers fractions, they stay floats."""
+    import pandas
+
+    series = pandas.Series(numbers)
+    if column is None or column.dtype == float:
+        return series
+    if column.type == "duration":
+        return pandas.to_timedelta(numpy.round(numbers * 1e9), "ns").to_series().astype(column.dtype)
+    with contextlib.suppress(TypeError, ValueError):
+        own = series.astype(column.dtype)
+        if column.dtype.kind == "f" or numpy.array_equal(own.astype(float), numbers, equal_nan=True):
+            return own
+    return series
+
+
+def values_of(names: list[str], column: Any) -> Any:
+    """The user's values for the program's names, and last that of a gap."""
+    import pandas
+
+    if column is not None and column.texts:
+        places = {text.lower() if column.type == "boolean" else text: at for at, text in enumerate(column.texts)}
+        with contextlib.suppress(KeyError):
+            chosen = [places[name.lower() if column.type == "boolean" else name] for name in names]
+            return column.values.iloc[[*chosen, -1]]
+    if column is None or not column.texts:
+        with contextlib.suppress(ValueError):
+            numbers = numpy.array([*names, names[0]], float)
+            return restored(numbers, column) if column is not None else pandas.Series(numbers).convert_dtypes().astype(
+                int if (numbers == numbers.round()).all() else float)
+    return pandas.Series([*names, numpy.nan], dtype=object)
+
+
+class Rows:
+    """The table of a run, as the question `begin` describes it. `tables` are the columns of the user's DataFrames."""
+
+    def __init__(self, begun: Message, tables: Sequence[Message], named: Sequence[str]) -> None:
+        self.features = begun.get("columns", [])
+        needed = [*self.features, {"name": begun.get("target")}]
+        self.known: Message = next((table for table in tables if all(
+            one["name"] in table and {name.lower() for name in one.get("names", ())} <=
+            {text.lower() for text in table[one["name"]].texts} for one in needed)), {})
+        self.target = self.known.get(begun.get("target", ""))
+        self.values = {one["name"]: values_of(one["names"], self.known.get(one["name"]))
+                       for one in self.features if "names" in one}
+        self.labels = values_of(begun["classes"], self.target).iloc[:-1] if "classes" in begun else None
+        self.unused = {name for name, column in self.known.items() if column.is_index and name not in named}
+
+    def column(self, name: str, numbers: Any) -> Any:
+        if name not in self.values:
+            return restored(numbers, self.known.get(name))
+        values, codes = self.values[name], numpy.nan_to_num(numbers, nan=-1)
+        if not ((codes == codes.round()) & (codes >= -1) & (codes < len(values) - 1)).all():
+            raise ValueError(f"an attack has written a number into `{name}`, which has names: choose another feature")
+        return values.iloc[codes.astype(int)]
+
+    def frame(self, x: Any) -> Any:
+        import pandas
+
+        names = {at: one["name"] for at, one in enumerate(self.features) if one["name"] not in self.unused}
+        return pandas.DataFrame({self.known[name].label if name in self.known else name:
+                                 self.column(name, x[:, at]).reset_index(drop=True) for at, name in names.items()})
+
+    def matrix(self, x: Any) -> Any:
+        return x[:, [one["name"] not in self.unused for one in self.features]] if self.features else x.copy()
+
+
+class Estimators:
+    """A clone of the estimator for each validator."""
+
+    def __init__(self, estimator: Any, tables: Sequence[Message] = (), named: Sequence[str] = (),
+                 values: Message | None = None, failure: str | None = None) -> None:
+        self.estimator, self.tables, self.named, self.values, self.failure = estimator, tables, named, values, failure
+        self.rows = Rows({}, (), ())
+        self.n_features = 0  # 0: the questions have lists of rows
+        self.fitted: dict[int, Any] = {}
+        # The forms that remain to be tried: is x a DataFrame, and has y the user's labels?
+        self.forms = [(False, False)]
+
+    def begin(self, question: Message) -> Message:
+        self.n_features, self.rows = question["features"], Rows(question, self.tables, self.named)
+        for name, sent in question.get("parameters", {}).items():
+            kind, values = (self.values or {})[name]
+            self.estimator.set_params(**{name: values.get(sent, float(sent) if kind == "real" else sent)})
+        has_names = any(name not in self.rows.unused and self.rows.known.get(name) and
+                        self.rows.known[name].type != "boolean" for name in self.rows.values)
+        frames = [True, False][not self.rows.features:2 - has_names]
+        self.forms = [(frame, labels) for labels in [True, False][self.rows.labels is None:] for frame in frames]
+        return {"doubles": numpy.zeros(1)}  # asks for the next questions in binary
+
+    def x_of(self, question: Message, as_frame: bool) -> Any:
+        x = numpy.array(question["weights"] if "weights" in question else question["x"], float)
+        x = x.reshape(-1, self.n_features) if x.ndim == 1 else x
+        return self.rows.frame(x) if as_frame else self.rows.matrix(x)
+
+    def fit(self, question: Message, as_frame: bool, as_labels: bool) -> Any:
+        from sklearn.base import clone
+
+        model = clone(self.estimator, safe=False)
+        for name, value in (model.get_params() if hasattr(model, "get_params") else {}).items():
+            if name.endswith("random_state") and value is None:
+                model.set_params(**{name: question["seed"]})
+        numpy.random.seed(question["seed"])
+        y: Any = numpy.array(question["y"], int if "classes" in question else float)
+        if as_labels:
+            y = self.rows.labels.iloc[y] if as_frame else numpy.asarray(self.rows.labels.tolist())[y]  # type: ignore
+        elif as_frame and "classes" not in question:
+            y = restored(y, self.rows.target if self.rows.target and self.rows.target.type == "number" else None)
+        if as_frame and hasattr(y, "iloc"):
+            y = y.reset_index(drop=True).rename(self.rows.target.label if self.rows.target else None)
+        x = self.x_of(question, as_frame)
+        model.fit(x, y)
+        if len(self.forms) > 1:
+            model.predict(x[:1])  # may fail only now
+        return model
+
+    def train(self, question: Message) -> Message:
+        errors: list[Exception] = []
+        for form in self.forms:
+            try:
+                self.fitted[question["model"]] = self.fit(question, *form)
+            except Exception as error:
+                errors.append(error)
+                continue
+            if errors:
+                note(f"the model gets {'numbered classes' if form[0] else 'a matrix of numbers'}, since it fails on "
+                     f"the table's own rows with {type(errors[0]).__name__}: {str(errors[0]).splitlines()[0]}")
+            self.forms = [form]
+            return {}
+        if self.failure is not None:
+            raise ValueError(f"the model fails on the table's rows with {self.failure}") from errors[0]
+        raise errors[0]
+
+    def predict(self, question: Message) -> Message:
+        as_frame, as_labels = self.forms[0]
+        try:
+            y = numpy.asarray(self.fitted[question["model"]].predict(self.x_of(question, as_frame))).ravel()
+            y = self.classes_of(y) if as_labels else y.astype(float)
+        except Exception:
+            if question.get("ahead"):  # the run may never need the row that fails
+                return {}
+            raise
+        return {"doubles": y} if self.n_features > 0 else {"y": y.tolist()}
+
+    def classes_of(self, labels: Any) -> Any:
+        numbers = {label: float(at) for at, label in enumerate(self.rows.labels)}  # type: ignore[arg-type]
+        try:
+            return numpy.array([numbers[label] for label in labels.tolist()])
+        except KeyError as error:
+            raise ValueError(f"the target is read as classes, but the model predicts {error}: use a classifier, or set "
+                             '`"classes": False` in the workload') from None

@@ -1,0 +1,39 @@
+"""What the tests of the Python package share."""
+import importlib.util
+import os
+import sys
+import tempfile
+import unittest
+import warnings
+from pathlib import Path
+
+import synod
+
+if not all(map(importlib.util.find_spec, ["pandas", "cloudpickle", "sklearn", "matplotlib"])):
+    print("NOT TRIED, for want of pandas, cloudpickle, scikit-learn or matplotlib")
+    sys.exit(77)
+
+DOCS = Path(os.environ["SOURCE"], "docs")
+SMALL = {"validators": 4, "protocol": "pbft", "workload": "requests", "stop": {"items": 5}}
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        warnings.simplefilter("ignore", synod.Note)
+        folder = tempfile.TemporaryDirectory(prefix="synod-test-")
+        self.addCleanup(folder.cleanup)
+        os.chdir(folder.name)
+
+
+def readings(data, predictor=None, **keys):
+    """A scenario in which one validator learns, or in which each source has a validator."""
+    more = {} if predictor is None else {"validators": 1, "predictor": predictor}
+    return {"protocol": "none", "workload": {"kind": "readings", "data": data, **keys}, **more}
+
+
+def main():
+    outcome = unittest.main(exit=False).result
+    print(f"[  PASSED  ] {outcome.testsRun - len(outcome.failures + outcome.errors)} test(s).")
+    if not outcome.wasSuccessful():
+        print(f"[  FAILED  ] {len(outcome.failures + outcome.errors)} test(s), listed below:")
+    sys.exit(not outcome.wasSuccessful())

@@ -1,0 +1,170 @@
+#!/usr/bin/env python3
+"""Estimators of scikit-learn get the user's own rows, and predict what they predict outside synod."""
+import os
+import warnings
+from pathlib import Path
+
+os.environ["OMP_NUM_THREADS"] = os.environ["OPENBLAS_NUM_THREADS"] = "1"  # a fork has no threads
+
+from common import Case, main, readings, synod  # noqa: E402
+from forked_server import forked_server  # noqa: E402
+
+import numpy  # noqa: E402
+import pandas  # noqa: E402
+from sklearn import compose, datasets, ensemble, impute, linear_model, model_selection  # noqa: E402
+from sklearn import neighbors, preprocessing, svm, tree  # noqa: E402
+from sklearn.base import BaseEstimator, clone  # noqa: E402
+from sklearn.feature_extraction.text import TfidfVectorizer  # noqa: E402
+from sklearn.linear_model import LogisticRegression, Ridge  # noqa: E402
+from sklearn.pipeline import make_pipeline  # noqa: E402
+
+columns = compose.make_column_transformer
+
+
+def houses(n=160):
+    random = numpy.random.default_rng(5)
+    city, area, rooms = random.choice(["Ulm", "Aue", "01"], n), random.normal(80, 20, n), random.integers(1, 6, n)
+    price = 3 * area + 20 * rooms + 50 * (city == "Ulm") + random.normal(0, 5, n)
+    return pandas.DataFrame({
+        "city": pandas.Series(city, dtype=object).mask(random.random(n) < .1), "area": area, "rooms": rooms,
+        "age": pandas.Series(random.uniform(0, 50, n)).mask(random.random(n) < .2),
+        "state": pandas.Categorical(random.choice(["old", "new"], n), ["old", "new", "ruin"]),
+        "garden": random.random(n) < .5,
+        "advert": [f"flat {i}, {'large' if size > 80 else 'cosy'}" for i, size in enumerate(area)],
+        "price": price, "grade": numpy.where(price > 330, "dear", numpy.where(price > 280, "fair", "cheap")),
+        "code": numpy.where(price > 320, 7, -3)})
+
+
+HOUSES = houses()
+NUMBERS = ["area", "rooms", "age"]
+
+
+def mixed():
+    names = make_pipeline(impute.SimpleImputer(strategy="most_frequent"), preprocessing.OneHotEncoder())
+    return columns((make_pipeline(impute.SimpleImputer(), preprocessing.StandardScaler()), NUMBERS), (names, ["city"]))
+
+
+def twelve():
+    by_type = columns((preprocessing.OrdinalEncoder(), compose.make_column_selector(dtype_include="category")),
+                      ("passthrough", compose.make_column_selector(dtype_include=["int64", "bool"])))
+    return [
+        ("price", make_pipeline(mixed(), Ridge())),
+        ("price", make_pipeline(columns(("passthrough", [1, 2])), linear_model.Lasso(.1))),
+        ("price", make_pipeline(by_type, tree.DecisionTreeRegressor(random_state=0))),
+        ("price", make_pipeline(columns((impute.KNNImputer(), NUMBERS)), neighbors.KNeighborsRegressor())),
+        ("price", make_pipeline(columns(("passthrough", NUMBERS)), ensemble.HistGradientBoostingRegressor(max_iter=5))),
+        ("price", compose.TransformedTargetRegressor(make_pipeline(mixed(), svm.SVR()), func=numpy.log,
+                                                     inverse_func=numpy.exp)),
+        ("price", model_selection.GridSearchCV(make_pipeline(mixed(), Ridge()), {"ridge__alpha": [.1, 100]}, cv=2)),
+        ("grade", make_pipeline(mixed(), LogisticRegression(class_weight={"dear": 9, "fair": 1, "cheap": .1}))),
+        ("code", make_pipeline(mixed(), svm.SVC(class_weight={7: .2, -3: 5}))),
+        ("grade", make_pipeline(columns((TfidfVectorizer(), "advert")), linear_model.RidgeClassifier())),
+        ("garden", make_pipeline(mixed(), ensemble.RandomForestClassifier(5, random_state=1))),
+        ("state", make_pipeline(columns((preprocessing.KBinsDiscretizer(3, strategy="uniform"), ["area"]),
+                                        (preprocessing.OneHotEncoder(), ["city", "garden"])), LogisticRegression())),
+    ]
+
+
+def decisions(scenario, **keys):
+    return synod.run(scenario, record=["decisions"], **keys)["decisions"].sort_values("item")["value"].to_numpy()
+
+
+class Counting(BaseEstimator):
+    """Predicts the first column, and writes down the number of rows of each call."""
+
+    def __init__(self, path, fails_above=numpy.inf):
+        self.path, self.fails_above = path, fails_above
+
+    def fit(self, x, y):
+        return self
+
+    def predict(self, x):
+        with open(self.path, "a") as file:
+            print(len(x), file=file)
+        if (numpy.asarray(x)[:, 0] > self.fails_above).any():
+            raise ValueError("too large")
+        return numpy.asarray(x)[:, 0]
+
+
+class Estimators(Case):
+    def test_twelve_estimators_predict_as_outside(self):
+        for target, estimator in twelve():
+            with self.subTest(estimator), warnings.catch_warnings():
+                warnings.filterwarnings("error", ".*matrix", synod.Note)
+                x, y = HOUSES.drop(columns=target), HOUSES[target]
+                wanted = clone(estimator).fit(x[:80], y[:80]).predict(x[80:])
+                if target != "price":
+                    wanted = numpy.searchsorted(sorted(y.unique()), wanted)
+                    self.assertGreater(len(set(wanted)), 1)
+                numpy.testing.assert_allclose(decisions(readings(HOUSES, estimator, target=target)), wanted, rtol=1e-12)
+
+    def test_a_bare_estimator_gets_the_matrix(self):
+        frame = HOUSES[["city", "area", "age", "price"]]
+        with self.assertWarnsRegex(synod.Note, "Ridge.. gets a matrix.*could not convert"):
+            got = decisions(readings(frame, Ridge(), target="price"))
+        x, y = pandas.get_dummies(frame.dropna().drop(columns="price")), frame.dropna()["price"]
+        n = len(x) - len(got)
+        numpy.testing.assert_allclose(got, Ridge().fit(x[:n], y[:n]).predict(x[n:]))
+
+    def test_an_estimator_for_arrays_gets_one(self):
+        class First(BaseEstimator):
+            def fit(self, x, y):
+                return self
+
+            def predict(self, x):
+                return x[:, 0]
+        with self.assertWarnsRegex(synod.Note, "gets a matrix"):
+            got = decisions(readings(HOUSES[["area", "price"]], First(), target="price"))
+        self.assertEqual(list(got), list(HOUSES["area"][80:]))
+
+    def test_a_file_has_its_own_columns_too(self):
+        HOUSES[["state", "area"]].eval("y = 10 * area").to_csv("t.csv", index=False)
+        model = make_pipeline(columns(("passthrough", [1])), Ridge(alpha=1e-9))
+        self.assertLess(synod.run(readings("t.csv", model, target="y")).runs["mae"][0], 1e-6)
+
+    def test_a_classifier_implies_classes(self):
+        iris = readings(datasets.load_iris(as_frame=True).frame, target="target", shuffle=True)
+        runs = synod.run(iris, sweep={"predictor": [LogisticRegression(max_iter=500), "logistic"]}).runs
+        self.assertGreater(runs["accuracy"].min(), .85)
+
+    def test_changes_of_features_and_labels_reach_the_model(self):
+        scenario = readings(HOUSES.drop(columns=["grade", "code"]), make_pipeline(mixed(), Ridge()), target="price")
+        scenario["stop"] = {"items": 4}
+        clean = decisions(scenario)
+        attacks = [{"kind": "gradient", "epsilon": 1}, {"kind": "pgd", "norm": "l2", "iterations": 2},
+                   {"kind": "poisoning"}, {"kind": "label-flip"},
+                   {"kind": "backdoor", "feature": "age", "trigger": 99, "trigger_rate": 1}]
+        changes = [{"attacks": [{**attack, "count": 1}]} for attack in attacks]
+        changes += [{"workload.noise": .5}, {"predictor.drift": {"kind": "jump", "size": 9, "from": "1 ns"}}]
+        for change in changes:
+            with self.subTest(change):
+                self.assertTrue((abs(decisions(scenario, set=change) - clean) > 1e-3).all())
+
+    def test_known_rows_are_predicted_together(self):
+        frame, log = pandas.DataFrame({"x": numpy.arange(2000) + .5, "y": .25}), Path("log").absolute()
+        for keys in {}, {"workload.noise": .1, "workload.shuffle": True}:
+            together = decisions(readings(frame, Counting(log), target="y"), set=keys)
+            self.assertLessEqual(len(log.read_text().split()), 3)
+            single = decisions(readings(frame, synod.predictor(Counting(log), batch=False), target="y"),
+                               set={**keys, "stop.items": 20})
+            self.assertEqual(list(together[:20]), list(single))
+            log.unlink()
+        failing = readings(frame, Counting(log, 1005), target="y")
+        self.assertEqual(len(decisions(failing, stop={"items": 5})), 5)
+        with self.assertRaisesRegex(synod.Error, '(?s)^[^\n]*too large.*in predict\n +raise ValueError'):
+            synod.run(failing, stop={"items": 6})
+
+    def test_names_and_swept_parameters(self):
+        scenario = readings(HOUSES[["area", "rooms", "price"]], target="price")
+        models = [Ridge(alpha=.1), Ridge(alpha=1e4), synod.predictor(Ridge(alpha=1e4), name="stiff")]
+        named = synod.run(scenario, validators=1, sweep={"predictor": models}).runs
+        self.assertEqual(list(named["predictor"]), ["Ridge(alpha=0.1)", "Ridge(alpha=10000.0)", "stiff"])
+        swept = synod.run(scenario, validators=1, predictor=make_pipeline(Ridge()), output="r.h5",
+                          sweep={"predictor.ridge__alpha": [.1, 10000], "predictor.ridge__fit_intercept": [True, False]})
+        self.assertEqual(list(swept.runs["predictor.ridge__alpha"]), [.1, .1, 1e4, 1e4])
+        self.assertEqual(list(swept.runs["mae"][::2]), list(named["mae"][:2]))
+        self.assertEqual(swept.runs["mae"].nunique(), 4)
+
+
+with forked_server():
+    main()

@@ -1,0 +1,144 @@
+#!/usr/bin/env python3
+"""What a user of a notebook sees: tables, figures, signatures, and the advice after typical mistakes."""
+import inspect
+import re
+import warnings
+from pathlib import Path
+
+from common import SMALL, Case, main, readings, synod
+
+import numpy
+import pandas
+from sklearn.linear_model import Ridge
+from sklearn.preprocessing import StandardScaler
+
+NOISY = {**SMALL, "network": {"latency": {"kind": "uniform", "min": 0.01, "max": 0.02}}, "replications": 3}
+PARCELS = {**SMALL, "workload": "dimweight"}
+SOURCES = pandas.DataFrame({"a": [1.5, 2.5, 3.5], "b": [2.5, 3.5, 4.5]})
+
+
+def rows_of(page):
+    return [re.findall(r"<t[hd]>(.*?)</t[hd]>", row) for row in re.findall(r"<tr>.*</tr>", page)]
+
+
+def mistakes():
+    """Each mistake, with a pattern for its cause and then its cure."""
+    run, result = synod.run, synod.run(NOISY, sweep={"validators": [4, 7]}, output="r.h5")
+    return [
+        (lambda: run(SMALL, network={"latency": 20}), "20 means 20 seconds; write `20 ms`"),
+        (lambda: run(SMALL, network={"bandwidth": 100}), "100 means 100 bit/s.*`100 Mbit/s`"),
+        (lambda: run(SMALL, validator=7, protocoll="raft"), "unknown key `protocoll`: did you mean `protocol`"),
+        (lambda: run(SMALL, validators=[4, 7]), "validators.*list.*sweep"),
+        (lambda: run(SMALL, record={"series"}), "cannot contain a set: write a list"),
+        (lambda: run(SOURCES), 'scenario is a dict, such as {"workload".*not a DataFrame'),
+        (lambda: run(SMALL, output="r.h5"), "r.h5.*another scenario.*force=True"),
+        (lambda: run(SMALL, protocol={"kind": "external", "command": "true"}), "program.*allow_external=True"),
+        (lambda: run(PARCELS, predictor=Ridge), r"is a class: write `Ridge\(\)`"),
+        (lambda: run(PARCELS, predictor=StandardScaler()), "lacks `fit` or `predict`: give a regressor"),
+        (lambda: run(PARCELS, predictor=Ridge(), sweep={"predictor.alpah": [1, 2]}), "alpah.*mean `predictor.alpha`"),
+        (lambda: run(readings(SOURCES, Ridge())), "needs features.*`workload.target`"),
+        (lambda: run(readings(SOURCES, target="y")), "no column `y`; it has `a`.*`b`"),
+        (lambda: run(readings(SOURCES.assign(y=[2, 3, 4]))), "no column `truth`.*name the column.*`workload.truth`"),
+        (lambda: run(readings(SOURCES[SOURCES["a"] > 9])), "is empty.*check the selection"),
+        (lambda: run(readings(SOURCES[["a", "a"]])), "two columns called `a`: rename"),
+        (lambda: run(readings(SOURCES.replace(2.5, numpy.inf))), "`a` has an infinite number in the row 1: replace"),
+        (lambda: run(readings(SOURCES.astype(str))), "`a` has numbers as texts.*to_numeric"),
+        (lambda: result["latency_mean_s"], r'is a column.*result.runs\["latency_mean_s"\]'),
+        (lambda: result.groupby("validators"), "no attribute `groupby`: write result.runs.groupby"),
+        (lambda: result["series"], "series.*record"),
+        (lambda: result.stats("latancy_mean_s"), "latancy_mean_s.*latency_mean_s"),
+        (lambda: result.stats(), "use kpi= to choose what to compare, for example"),
+        (lambda: result.plot("box", ax=None), r"takes no `ax`: draw the DataFrame.*\.data"),
+        (lambda: synod.aggregate("weighted-mean", [1, 2]), "needs a DataFrame with a column called `score`"),
+    ]
+
+
+class Notebooks(Case):
+    def test_typical_mistakes_get_their_cause_and_cure(self):
+        for mistake, wanted in mistakes():
+            with self.subTest(wanted), warnings.catch_warnings(record=True) as notes:
+                warnings.simplefilter("always", synod.Note)
+                try:
+                    mistake()
+                    said = "\n".join(str(note.message) for note in notes)
+                except (synod.Error, TypeError, AttributeError) as error:
+                    said = str(error)
+                self.assertRegex(said, "(?s)" + wanted)
+                self.assertNotRegex(said, r"--[a-z]|synod-\w+/")
+
+    def test_an_error_begins_with_its_cause(self):
+        with self.assertRaisesRegex(synod.Error, "^unknown key `bach`\nnote: known here.*\nnote: `PBFT` is read as `pbft`$"):
+            synod.run(SMALL, protocol="PBFT", bach=1)
+        with self.assertRaises(synod.Error) as caught:
+            synod.run(PARCELS, predictor={"kind": "external", "command": "read _; echo '{\"error\": \"boom\"}'"},
+                      allow_external=True)
+        self.assertEqual(str(caught.exception).count("boom"), 1)
+        self.assertIn("boom", str(caught.exception).splitlines()[0])
+        self.assertEqual(list(caught.exception.result.runs["verdict"]), ["failed"])
+
+    def test_results_and_statistics_are_tables(self):
+        result = synod.run(NOISY, sweep={"protocol": ["pbft", "raft"]}, output="r.h5", force=numpy.False_)
+        printed = [line.split() for line in synod.call("run", "r.h5", output="r.h5").splitlines()]
+        rows = rows_of(result._repr_html_())
+        self.assertEqual([row[0] for row in rows if "latency ms" in row or "±" in str(row)], ["protocol", "pbft", "raft"])
+        latency = rows[-1][rows[-3].index("latency ms")]
+        self.assertIn(latency, " ".join(sum(printed, [])))
+        self.assertIn(latency, repr(result))
+        self.assertIn("latency_mean_s", sum(rows_of(synod.open("r.h5")._repr_html_()), []))
+        statistics = result.stats("latency_mean_s")
+        self.assertEqual([row[0] for row in rows_of(statistics._repr_html_())[:4]],
+                         ["protocol", "pbft", "raft", "raft - pbft"])
+        self.assertIn("full=True", repr(statistics))
+        self.assertNotIn("<b>", synod.run(readings(SOURCES.assign(truth=1.25), unit="<b>"))._repr_html_())
+
+    def test_a_postponed_result_equals_one_that_is_written_at_once(self):
+        keys = {"sweep": {"protocol": ["pbft", "raft"]}, "record": ["transactions"], "compress": True}
+        later, now = synod.run(NOISY, **keys), synod.run(NOISY, output="r.h5", **keys)
+        pandas.testing.assert_frame_equal(later.runs, now.runs, check_exact=True)
+        self.assertEqual(later.runs.attrs, now.runs.attrs)
+        self.assertEqual(later.path.read_bytes(), now.path.read_bytes())
+
+    def test_figures_and_traces(self):
+        result = synod.run(NOISY, sweep={"validators": [4, 7, 10], "protocol": ["pbft", "raft"]})
+        means = 1000 * result.runs.groupby(["protocol", "validators"], observed=True)["latency_mean_s"].mean()
+        line = result.plot()
+        drawn = line.data[line.data["group"] == "raft"]
+        self.assertEqual(list(drawn["validators"]), [4, 7, 10])
+        numpy.testing.assert_allclose(drawn["mean latency (ms)"], means["raft"])
+        boxes = result.plot("box", by="protocol", where={"validators": 7}).data.dropna(subset=["value"])
+        numpy.testing.assert_allclose(boxes.groupby("x_name")["value"].mean()[["pbft", "raft"]], means[:, 7])
+        line.savefig("line.png")
+        self.assertEqual(line._repr_png_(), Path("line.png").read_bytes())
+        self.assertTrue(line.png.startswith(b"\x89PNG"))
+        self.assertRegex(synod.trace(SMALL)._repr_html_(), '(?s)^<iframe [^<>]*srcdoc="&lt;![^"]*&lt;script[^"]*"></iframe>$')
+
+    def test_signatures_have_the_options_of_the_program(self):
+        elsewhere = {"help", "module", "allow_external", "allow_command", "plain_numbers", "force"}
+        for command, function, others in [("plot", synod.Result.plot, {"output", "format", "list", "skipped"}),
+                                          ("stats", synod.Result.stats, {"csv", "json", "latex", "pair", "columns", "form"}),
+                                          ("explore", synod.explore, {"quiet", "scenario", "progress"})]:
+            options = re.findall(r"^  (?:-\w, )?--([a-z-]+)", synod.call("help", command), re.MULTILINE)
+            named = {name.rstrip("_") for name in inspect.signature(function).parameters} - {"self", "more"}
+            self.assertEqual(named - others, {option.replace("-", "_") for option in options} - elsewhere - others)
+
+    def test_a_scenario_may_be_a_text_and_the_version_is_known(self):
+        self.assertEqual(len(synod.run("validators: 4\nprotocol: pbft\nworkload: requests", {"stop.items": 2}).runs), 1)
+        self.assertRegex(synod.__version__, r"^\d+\.\d+\.\d+$")
+
+    def test_all_aggregators_give_their_decision(self):
+        rows = numpy.random.default_rng(1).uniform(1, 2, (11, 3))
+        self.assertEqual(synod.aggregate("median", rows.T).tolist(), numpy.median(rows.T, axis=0).tolist())
+        yuma = synod.aggregate("yuma", [[.5, .5], [.2, .8], [.4, .6]])
+        numpy.testing.assert_allclose(yuma, [10 / 27, 17 / 27])
+        self.assertEqual(len(yuma.credits), 3)
+        pyth = synod.aggregate("pyth", pandas.DataFrame({"price": [10, 11, 12], "sd": .5}))
+        self.assertTrue(pyth.interval[0] < pyth[0] == 11 < pyth.interval[1])
+        series = pandas.DataFrame({"item": list("pppqqq"), "value": [1, 2, 3, 7, 8, 9.5]})
+        self.assertEqual(synod.aggregate("weighted-median", series)["decision"].to_dict(), {"p": 2, "q": 8})
+        self.assertEqual(synod.aggregate(lambda reports: reports.max(), [1, 5, 2]), 5)
+        numpy.save("cut.npy", rows)
+        Path("cut.npy").write_bytes(Path("cut.npy").read_bytes()[:-1])
+        self.assertRaisesRegex(synod.Error, "must be complete", synod.call, "eval", "mean", "cut.npy")
+
+
+main()
