@@ -1,10 +1,12 @@
 # What do Raft and PBFT cost, compared with no agreement at all? Do they keep decisions right if 30 % of the validators
 # corrupt their predictions?
 #
-# Ten validators in eight cloud regions weigh parcels. Each one predicts the billable weight of every parcel with its own
-# model, trained on its own data. When all ten predictions are ordered (`quorum: n`), the application scores them, aggregates
-# the accepted ones, and decides. All protocols therefore decide from the same predictions. In half of the runs, three
-# validators attack (`fraction: 0.3`).
+# A carrier bills each parcel by its weight and size. Ten validators in eight cloud regions predict this billable weight,
+# each with a model that it has trained on its own data. A protocol puts the ten predictions of a parcel in order. A
+# scorer may then reject outliers, and an aggregator, such as the median, combines the others into the decision. A decision
+# is corrupted if it is more than 10 % off. In half of the runs, three validators lie.
+#
+# Each decision waits for all ten predictions (`quorum: n`), so all protocols decide from the same predictions.
 title: Cost of agreement, and decisions under attack
 seed: 42
 replications: 10

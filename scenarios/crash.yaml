@@ -1,11 +1,11 @@
 # What happens when the leader crashes? Validator 0, the first leader, is down from 5 s to 15 s.
 #
-# A parcel is decided with seven of ten predictions, so it does not wait for the crashed validator. If fewer than seven
-# arrive, the gateways close the item after the deadline.
+# Ten validators predict the weights of parcels. A parcel is decided with seven of the ten predictions, so it does not wait
+# for the crashed validator. If fewer than seven arrive before a deadline, the parcel is decided with those.
 #
 # Until the next leader begins, Raft and PBFT pause for about two seconds. Their replicas never decide an item
 # differently. `none` has no leader and never pauses, but each replica decides from the first seven predictions that it
-# receives. On nearly every item, replicas therefore decide differently (KPI `divergence`).
+# receives. On nearly every item, replicas therefore decide differently, which the column `divergence` counts.
 title: A crashed leader
 seed: 11
 replications: 10

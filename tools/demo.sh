@@ -16,8 +16,8 @@ simulate compare-protocols compare
 awk -v part=attack -f "$source/tools/demo.awk" "$folder/compare.csv"
 simulate crash crash
 awk -v part=crash -f "$source/tools/demo.awk" "$folder/crash.csv"
-"$synod" trace "$folder/crash.h5" --point 1 -o "$folder/run.html" >/dev/null
+"$synod" trace "$source/scenarios/trace-view-change.yaml" -o "$folder/run.html" >/dev/null
 "$synod" report "$folder/compare.h5" "$folder/crash.h5" --title 'The demo of synod' -o "$folder/report.html" \
-	--link 'Play a run: Raft replaces its crashed leader=run.html' >/dev/null
+	--link 'Play a run: four validators of PBFT replace their leader=run.html' >/dev/null
 echo "The report has the figures, the intervals and a run to play:"
 echo "  $folder/report.html"

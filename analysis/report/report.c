@@ -42,16 +42,27 @@ static void print_title(FILE *out, const char *scenario, const char *otherwise)
 	html_text(out, title == NULL ? otherwise : title, title == NULL ? strlen(otherwise) : n);
 }
 
+/* The kinds of figures that a section leaves out, as bits by their place in figure_kinds. */
+static uint64_t kind_bit(const char *name)
+{
+	size_t i = 0;
+	while (strcmp(figure_kinds[i]->name, name) != 0) {
+		i++;
+	}
+	assert(i < 64);
+	return UINT64_C(1) << i;
+}
+
 /* Adds the figures to the page in two versions: for wide screens and paper, and for narrow screens. */
 static bool put_figures(FILE *out, FILE *contents, size_t section, const char *wide, const char *narrow,
-	const char *left_out, struct results_error *error)
+	uint64_t left_out, struct results_error *error)
 {
 	bool good = true;
 	for (size_t i = 0; figure_kinds[i] != NULL && good; i++) {
 		char path[2][4200], prefix[64];
 		snprintf(path[0], sizeof(path[0]), "%s/%s.svg", wide, figure_kinds[i]->name);
 		snprintf(path[1], sizeof(path[1]), "%s/%s.svg", narrow, figure_kinds[i]->name);
-		if (access(path[0], R_OK) != 0 || strcmp(figure_kinds[i]->name, left_out) == 0) {
+		if (access(path[0], R_OK) != 0 || (left_out >> i & 1) != 0) {
 			continue; /* a figure is not drawn if the file has no data for it */
 		}
 		const char *name = figure_kinds[i]->name;
@@ -83,7 +94,7 @@ static bool has_flat_boxes(const struct frame *frame)
 }
 
 static bool draw_figures(FILE *out, FILE *contents, const struct report_request *request, size_t section,
-	const struct frame *frame, struct results_error *error)
+	const struct frame *frame, uint64_t shown, struct results_error *error)
 {
 	char folders[2][TEMPORARY_PATH];
 	size_t n = 0;
@@ -105,7 +116,7 @@ static bool draw_figures(FILE *out, FILE *contents, const struct report_request 
 		};
 		good = figures_plot(&figures, error) != WRONG_ENVIRONMENT; /* a file may have no suitable data for any figure */
 	}
-	const char *left_out = has_flat_boxes(frame) ? "box" : "";
+	const uint64_t left_out = shown | (has_flat_boxes(frame) ? kind_bit("box") : 0);
 	good = good && put_figures(out, contents, section, folders[0], folders[1], left_out, error);
 	while (n > 0) {
 		temporary_remove(folders[--n]);
@@ -113,9 +124,10 @@ static bool draw_figures(FILE *out, FILE *contents, const struct report_request 
 	return good;
 }
 
-/* Draws each finding of the answer: along a swept number, or else as bars. */
+/* Draws each finding of the answer: along a swept number, or else as bars. Adds the kinds that would repeat these figures to
+ * `shown`. */
 static bool draw_findings(FILE *out, const struct report_request *request, size_t section,
-	const struct finding *findings, size_t n, struct results_error *error)
+	const struct finding *findings, size_t n, uint64_t *shown, struct results_error *error)
 {
 	char folder[TEMPORARY_PATH], path[TEMPORARY_PATH + 32], prefix[64];
 	if (!temporary_create("report", folder)) {
@@ -143,6 +155,8 @@ static bool draw_findings(FILE *out, const struct report_request *request, size_
 		}
 		good = status != WRONG_ENVIRONMENT;
 		if (status == 0) {
+			const bool is_error = strcmp(figure.kpi, "corruption_rate") == 0 || strcmp(figure.kpi, "mae") == 0;
+			*shown |= kind_bit(is_error && strcmp(figure.kind, "cost") == 0 ? "accuracy" : figure.kind);
 			snprintf(path, sizeof(path), "%s/finding.svg", folder);
 			snprintf(prefix, sizeof(prefix), "a%zu-%zu-", section, i);
 			fprintf(out, "<figure>");
@@ -166,14 +180,15 @@ static void print_again(FILE *out, const char *path, const struct results_header
 	char digest[33];
 	const char *name = name_of(path);
 	results_digest(path, digest);
-	fprintf(out, "<p>This scenario as <code>again.yaml</code>, and with synod ");
+	fprintf(out,
+		"<p>Save the scenario below as <code>again.yaml</code>. These commands repeat and compare its runs, with synod ");
 	html_string(out, header->synod_version);
 	fprintf(out, " (source ");
 	html_string(out, header->source);
 	fprintf(out, ")%s", header->modules == NULL ? "" : " with the modules ");
 	html_string(out, header->modules == NULL ? "" : header->modules);
 	fprintf(out,
-		" on x86-64 Linux with the same versions of GSL and SLEEF</p>\n<pre>synod run again.yaml -o again.h5\nsynod diff again.h5 ");
+		" on x86-64 Linux with the same versions of GSL and SLEEF:</p>\n<pre>synod run again.yaml -o again.h5\nsynod diff again.h5 ");
 	html_shell(out, name);
 	fprintf(out, "</pre>\n");
 	if (digest[0] != '\0') {
@@ -185,9 +200,9 @@ static void print_again(FILE *out, const char *path, const struct results_header
 		html_string(out, header->inputs);
 		fprintf(out, "</pre>\n");
 	}
-	fprintf(out, "<pre>");
+	fprintf(out, "<details><summary>The text of the scenario</summary><pre>");
 	html_string(out, header->scenario);
-	fprintf(out, "</pre>\n");
+	fprintf(out, "</pre></details>\n");
 }
 
 /* Begins a part of a section, and enters it in the contents. The entry stays open for links to its figures. */
@@ -224,15 +239,15 @@ static void print_links(FILE *out, const struct report_request *request, size_t 
 	}
 }
 
-/* Writes the parts that follow the contents. `setting` is the scenario's comment after the question. */
+/* Writes the parts that follow the contents. `setting` is the scenario's comment after its first two paragraphs. */
 static bool print_parts(FILE *out, FILE *contents, const struct report_request *request, size_t section,
-	const struct frame *frame, const char *setting, struct results_error *error)
+	const struct frame *frame, const char *setting, uint64_t shown, struct results_error *error)
 {
 	const struct results_header *header = results_header(frame->file);
 	char *endings = NULL;
 	size_t bytes;
 	if (setting[strspn(setting, " \n")] != '\0') {
-		begin_part(out, contents, section, "scenario", "The scenario");
+		begin_part(out, contents, section, "scenario", "More about the scenario");
 		html_prose(out, setting, HTML_FLOWING);
 	}
 	FILE *text = must(open_memstream(&endings, &bytes));
@@ -247,10 +262,10 @@ static bool print_parts(FILE *out, FILE *contents, const struct report_request *
 		}
 		begin_part(out, contents, section, "numbers", "Numbers");
 		report_table(out, frame, request->kpis, request->n_kpis);
-		begin_part(out, contents, section, "figures", "All figures");
+		begin_part(out, contents, section, "figures", "Further figures");
 		fprintf(out, "<div class=\"figures\">\n");
 		fputs(":", contents);
-		good = draw_figures(out, contents, request, section, frame, error);
+		good = draw_figures(out, contents, request, section, frame, shown, error);
 		fprintf(out, "</div>\n");
 		begin_part(out, contents, section, "again", "Reproduce these results");
 		print_again(out, request->paths[section], header);
@@ -260,11 +275,11 @@ static bool print_parts(FILE *out, FILE *contents, const struct report_request *
 }
 
 /* Ends the comment after its first paragraph, and returns the rest. */
-static const char *cut_question(char *comment)
+static char *cut_paragraph(char *comment)
 {
 	char *end = strstr(comment, "\n\n");
 	if (end == NULL) {
-		return "";
+		return comment + strlen(comment);
 	}
 	*end = '\0';
 	return end + 2;
@@ -284,19 +299,21 @@ static bool print_section(FILE *out, const struct report_request *request, size_
 	}
 	const struct results_header *header = results_header(frame.file);
 	char *question = question_of(header->scenario), *parts = NULL;
-	const char *setting = cut_question(question);
+	char *explanation = cut_paragraph(question), *setting = cut_paragraph(explanation);
+	uint64_t shown = 0;
 	size_t bytes;
 	fprintf(out, "<section id=\"s%zu\">\n<h1>", section);
 	print_title(out, header->scenario, name_of(path));
 	fprintf(out, "</h1>\n<div class=\"question\">");
 	html_prose(out, question, HTML_FLOWING);
 	fprintf(out, "</div>\n");
+	html_prose(out, explanation, HTML_FLOWING);
 	struct finding findings[FINDINGS_MAX];
 	size_t n_findings = report_answer(out, &frame, findings);
 	FILE *body = must(open_memstream(&parts, &bytes)); /* follows the contents, which are written meanwhile */
 	fputs("<nav><h2>Contents</h2><ul>", out);
-	bool good = draw_findings(body, request, section, findings, n_findings, error) &&
-		print_parts(body, out, request, section, &frame, setting, error);
+	bool good = draw_findings(body, request, section, findings, n_findings, &shown, error) &&
+		print_parts(body, out, request, section, &frame, setting, shown, error);
 	fclose(body);
 	print_links(out, request, section);
 	fprintf(out, "</ul></nav>\n%s</section>\n", parts);

@@ -37,14 +37,14 @@ TEST(it_says_all)
 {
 	expect("cat s.html", 0, "<title>Quotes &quot; &amp; &lt;tags&gt;</title>");
 	expect("cat s.html", 0, "</h1>\n<div class=\"question\"><p>Does it matter who &lt;decides&gt;?</p>\n</div>");
-	expect("cat s.html", 0, "The scenario</h2>\n<pre>  PBFT   says `yes`</pre>");
+	expect("cat s.html", 0, "</div>\n<pre>  PBFT   says `yes`</pre>");
 	expect("cat s.html", 0, "Of 18 runs: 18 completed.");
 	expect("cat s.html", 0, "All 18 runs completed.</p><ul><li>With 7 validators, mean latency was <strong>");
 	expect("grep -A1 'class=\"answer\"' s.html", 0, "<nav><h2>Contents");
 	expect(
 		"for id in $(grep -o '<a href=\"#[^\"]*' s.html | cut -d '#' -f 2); do grep -q \"id=.$id\\\"\" s.html || exit 1; "
 		"echo $id; done",
-		0, "s0-figure-cost\n");
+		0, "s0-figure-box\n");
 	expect("grep -A2 '</nav>' s.html | grep -c 'class=\"finding\"'", 0, "1");
 	expect("echo 'pbft = PBFT & co' >names.txt; $SYNOD report s.h5 --names names.txt -o n.html "
 		   "--link 'a <run>=javascript:my run.html'; grep answer n.html",
