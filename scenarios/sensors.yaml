@@ -13,3 +13,4 @@ workload: {kind: readings, data: {kind: walk, sd: 1, every: 100 ms, noise: 0.2},
 attacks: [{kind: targeted, count: 2, offset: 5, from: 2 s}]
 sweep:
   aggregator: [mean, median, crh]
+record: [readings]

@@ -96,6 +96,13 @@ class Rules(unittest.TestCase):
                 exec(example.replace('"items": 50', '"items": 1'), {"__name__": "__main__"})
         self.assertIn("attacks tried", printed.getvalue())
 
+    def test_the_example_of_the_readme(self):
+        page = Path(os.environ["SOURCE"], "README.md").read_text()
+        example, shown = re.search(r"^```python\n(.*?)^```\n```text\n(.*?)^```", page, re.MULTILINE | re.DOTALL).groups()
+        with contextlib.redirect_stdout(io.StringIO()) as printed:
+            exec(example, {})
+        self.assertEqual(printed.getvalue(), shown)
+
 
 outcome = unittest.main(exit=False).result
 print(f"[  PASSED  ] {outcome.testsRun - len(outcome.failures + outcome.errors)} test(s).")
