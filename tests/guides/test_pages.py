@@ -24,6 +24,8 @@ def anchors(text):
 		for h in headings}
 
 
+installed = re.findall(r"install_data\(([^)]*)install_dir: manual[,)]", read("meson.build"))
+installed = set(re.findall(r"'([^']+)'", " ".join(installed)))
 used = set()
 for page in pages:
 	text = re.sub(r"^```.*?^```", "", read(page), flags=re.MULTILINE | re.DOTALL)
@@ -35,6 +37,8 @@ for page in pages:
 		used.add(path)
 		if not os.path.exists(path):
 			faults.append("%s: the link to %s leads nowhere" % (page, target))
+		elif not path.startswith("docs/") and path not in installed:
+			faults.append("%s: the link to %s is broken in the installed manual: add it to meson.build" % (page, target))
 		elif anchor and path.endswith(".md") and anchor not in anchors(read(path)):
 			faults.append("%s: %s has no heading #%s" % (page, path, anchor))
 for figure in glob.glob("docs/figures/**/*.svg", recursive=True):
