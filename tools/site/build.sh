@@ -1,0 +1,30 @@
+#!/bin/sh
+# Builds the manual's site with Sphinx. A broken link, or a page that navigation.md lacks, is an error.
+#
+#   sh tools/site/build.sh SYNOD FOLDER      from the top folder
+set -eu
+synod=$1
+site=$2
+PATH=/usr/bin:$PATH # Debian has Sphinx in its own folders, which another Python does not search
+pages=$(mktemp -d)
+trap 'rm -rf "$pages"' EXIT
+
+cp -r docs CONTRIBUTING.md LICENSE tools/site/* "$pages"
+cat README.md tools/site/navigation.md >"$pages/index.md"
+rm "$pages/navigation.md"
+# The source files to which pages link.
+grep -rhoE '\]\((\.\./)+[a-z]+/[^)#]*\.(c|h|lua|yaml)\)' docs | sed -E 's/^..(\.\.\/)+//; s/\)$//' | sort -u |
+	xargs cp --parents -t "$pages"
+# The notebooks become pages, with their stored outputs.
+find "$pages/docs" -name '*.ipynb' | while read -r notebook; do
+	mv "$notebook" "${notebook%.ipynb}-notebook.ipynb"
+done
+find "$pages/docs" -name '*.ipynb' -exec python3 -m nbconvert --log-level ERROR --to markdown {} +
+find "$pages" -name '*.md' -exec sed -i 's/\.ipynb)/-notebook.md)/g; s/^\(...\)csv\( .*\)\?$/\1text/' {} +
+mkdir "$pages/extra"
+"$synod" trace scenarios/trace-view-change.yaml -o "$pages/extra/run.html" >/dev/null
+
+rm -rf "$site"
+SYNOD_VERSION=$("$synod" --version | cut -d ' ' -f 2) PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 \
+	python3 -m sphinx -q -W --keep-going -j auto -d "$pages/_doctrees" "$pages" "$site"
+echo "$site/index.html"
