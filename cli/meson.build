@@ -41,6 +41,7 @@ cli_sources = files(
   'list_json.c',
   'list_registry.c',
   'list_scenarios.c',
+  'list_schema.c',
   'main.c',
   'merge.c',
   'new.c',

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/text.h"
 #include "command.h"
+#include "list_schema.h"
 #include "new_data.h"
 #include "new_script.h"
 #include "shipped_scenarios.h"
@@ -232,8 +233,12 @@ static int run(const struct option_values *values, const char *const *arguments,
 	int status = EXIT_DONE;
 	if (output_open(&output, path, &kind, &error)) {
 		struct draft draft = {output.file, path, like, like == NULL || own != NULL ? 0 : shipped_seconds(like)};
+		const bool is_file = output.partial != NULL;
 		print_scenario(&draft, text);
-		output_close(&output, true, &error);
+		fputs(is_file && strstr(text, SCHEMA_COMMENT) == NULL ? SCHEMA_COMMENT : "", output.file);
+		if (output_close(&output, true, &error) && is_file) {
+			schema_write_beside(path);
+		}
 	}
 	if (error.text[0] != '\0') {
 		status = output_failed(&error);
