@@ -11,7 +11,7 @@
 #define ATTACK_COMMON_PARAMS(type) \
 	ATTACK_WHO_PARAMS(type), \
 		{PARAM(REAL, "confidence", type, common.confidence), .flags = PARAM_EXCLUDE_MIN, RANGE(0, 1e9), \
-			.fallback = "1", .when = "aggregator = inverse-variance or scorer = latency|forest", \
+			.fallback = "1", .when = "a part reads confidence", \
 			.help = "factor by which the attackers overstate their confidence"}, \
 		{PARAM(REAL, "lowest", type, common.lowest), .flags = PARAM_NONE, RANGE(0, 1), .fallback = "none", \
 			.help = "the smallest false prediction, as a multiple of the attacker's honest one"}, \

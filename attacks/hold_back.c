@@ -27,13 +27,6 @@ static bool hold_back_alter(const void *settings, const struct alter_view *view,
 	return true;
 }
 
-static bool hold_back_suits(const void *settings, const struct app *app, const char **param, char error[256])
-{
-	*param = NULL;
-	snprintf(error, 256, "needs gradients in a blob store, as in `fltrain`; `%s` has none", app->plugin.name);
-	return app->numbers != NULL;
-}
-
 static const struct param params[] = {
 	ATTACK_WHO_PARAMS(struct attack_hold_back),
 	{PARAM(INT, "given_to", struct attack_hold_back, given_to), .max = SIM_NODES_MAX, .fallback = "0",
@@ -46,10 +39,9 @@ static const struct param params[] = {
 const struct attack attack_hold_back = {
 	.plugin = {PLUGIN("hold-back", params, struct attack_hold_back),
 		.summary = "announces the digest of a gradient that few or no validators can download (fltrain)",
-		.finish = attack_finish},
+		.facts = "needs gradients", .finish = attack_finish},
 	.knows = "only what all validators know. If at most floor((n-1)/3) validators can download the gradient, the "
 			 "round leaves it out without delay. If more can, the gradient counts, and the others must fetch it from "
 			 "them",
 	.alter = hold_back_alter,
-	.suits = hold_back_suits,
 };

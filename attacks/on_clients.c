@@ -11,23 +11,13 @@ static void false_reply_tamper(const void *settings, struct attack_copy *copy)
 	}
 }
 
-static bool false_reply_suits(const void *settings, const struct app *app, const char **param, char error[256])
-{
-	*param = NULL;
-	snprintf(error, 256,
-		"needs clients that receive results, as in `requests` and `kv`; in this application, each gateway reads its own "
-		"validator's state");
-	return false;
-}
-
 const struct attack attack_false_reply = {
 	.plugin = {PLUGIN("false-reply", attack_who_params, struct attack_who),
 		.summary = "sends clients a false result; all colluders send the same one (requests, kv)",
-		.finish = attack_nodes_finish},
+		.facts = "needs clients", .finish = attack_nodes_finish},
 	.knows = "the true result, from which all colluders derive the same false one. The attacker answers after it has "
 			 "executed the request. Otherwise it is an honest replica",
 	.tamper = false_reply_tamper,
-	.suits = false_reply_suits,
 };
 
 struct attack_censor {

@@ -31,6 +31,7 @@
 struct attack_role {
 	const struct attack_common *who; /* names the attackers and the window */
 	uint32_t strategy;               /* its place among the strategies of `choose`, or NO_STRATEGY */
+	bool *acted;                     /* the scenario's attack has changed something */
 };
 
 struct predictions_adversary {
@@ -40,6 +41,7 @@ struct predictions_adversary {
 	bool **attackers;               /* by attack and validator, at full strength */
 	bool **attacking;               /* the same for the current item */
 	double *honest, *own, *crafted; /* one row for each validator */
+	double *before;                 /* the rows before an attack that has not acted yet; NULL: not needed so far */
 	uint32_t *colluders;
 	struct craft_memory *memories; /* by attack */
 	/* Rows passed to the defence: the honest ones, then the colluders', with the claimed standard deviations. */
@@ -138,6 +140,7 @@ static void scale_confidence(const struct predictions_adversary *self, size_t a)
 	for (uint32_t i = 0; i < self->settings.n_validators; i++) {
 		if (self->attacking[a][i]) {
 			self->speech->confidence[i] /= common->confidence;
+			*self->roles[a].acted |= common->confidence != 1 && !isnan(self->speech->confidence[i]);
 		}
 	}
 }
@@ -314,8 +317,10 @@ static void withhold(const struct predictions_adversary *self, size_t a)
 	}
 	double median = n == 0 ? real_nan() : median_in_place(self->crafted, n);
 	for (uint32_t i = 0; i < self->settings.n_validators; i++) {
-		speech->withheld[i] |= self->attacking[a][i] &&
+		bool withholds = self->attacking[a][i] &&
 			attack_at(self, a)->withholds(value_at(self, a)->settings, speech->sent[(size_t)i * speech->dims], median);
+		speech->withheld[i] |= withholds;
+		*self->roles[a].acted |= withholds;
 	}
 }
 
@@ -335,7 +340,42 @@ static void echo(const struct predictions_adversary *self)
 				value_at(self, a)->settings, speech->sent[(size_t)owner * dims + j], &stream);
 		}
 		speech->attacked[n + k] = true;
+		*self->roles[a].acted = true;
 	}
+}
+
+static void remember_rows(struct predictions_adversary *self)
+{
+	size_t n = (size_t)self->settings.n_validators * self->speech->dims;
+	self->before = self->before != NULL ? self->before : arena_array(self->arena, double, n);
+	memcpy(self->before, self->speech->sent, n * sizeof(*self->before));
+}
+
+/* Does an attacker report something else than the remembered row? The application may round both. */
+static bool changes_reports(const struct predictions_adversary *self, size_t a)
+{
+	const struct items_app *workload = self->settings.workload;
+	const size_t dims = self->speech->dims;
+	const double last_class = (double)items_n_classes(workload) - 1;
+	for (uint32_t i = 0; i < self->settings.n_validators; i++) {
+		if (!self->attacking[a][i]) {
+			continue;
+		}
+		double *before = self->before + i * dims, *after = self->crafted;
+		memcpy(after, self->speech->sent + i * dims, dims * sizeof(*after));
+		if (workload != NULL && workload->legal != NULL) {
+			workload->legal(self->settings.workload_settings, before);
+			workload->legal(self->settings.workload_settings, after);
+		}
+		for (size_t j = 0; j < dims; j++) {
+			bool is_same_class = last_class > 0 && isfinite(after[j]) &&
+				fmin(fmax(floor(after[j] + .5), 0), last_class) == before[j];
+			if (before[j] != after[j] && !is_same_class && !(isnan(before[j]) && isnan(after[j]))) {
+				return true;
+			}
+		}
+	}
+	return false;
 }
 
 static void attack_item(struct adversary *adversary, const struct speech *speech)
@@ -354,6 +394,10 @@ static void attack_item(struct adversary *adversary, const struct speech *speech
 		if (is_local(self, a)) {
 			continue;
 		}
+		const bool is_watched = !*self->roles[a].acted && attack_on_predictions(attack_at(self, a));
+		if (is_watched) {
+			remember_rows(self);
+		}
 		if (attack_at(self, a)->craft != NULL) {
 			note_idle(self, a, apply_craft(self, a));
 		} else if (attack_at(self, a)->rewrite != NULL) {
@@ -361,6 +405,7 @@ static void attack_item(struct adversary *adversary, const struct speech *speech
 			note_idle(self, a, false);
 		}
 		limit(self, a);
+		*self->roles[a].acted |= is_watched && changes_reports(self, a);
 	}
 	for (size_t a = 0; a < self->settings.attacks->n; a++) {
 		if (attack_at(self, a)->withholds != NULL && speech->withheld != NULL) {
@@ -381,6 +426,7 @@ static void stamp(const struct adversary *adversary, sim_time now, uint64_t inde
 		if (attack->stamp != NULL && now >= common->from_ns && now < common->until_ns) {
 			struct random_stream stream = random_stream_make(
 				self->settings.seed, RANDOM_POISON, ((uint64_t)a << 56) + (UINT64_C(1) << 55) + index);
+			*self->roles[a].acted = true;
 			attack->stamp(common, self->settings.workload, self->settings.workload_settings, &stream, item);
 		}
 	}
@@ -445,6 +491,8 @@ static const struct poisoning *training(
 			poisoning->attack_of_identity[a] = arena_array(arena, bool, n);
 			attack_nodes_at(
 				value_at(self, a)->settings, self->settings.seed, n, at_ns, poisoning->attack_of_identity[a]);
+			/* Runs share their trained models, so that `poison` is not called in each. */
+			*self->roles[a].acted |= memchr(poisoning->attack_of_identity[a], true, n) != NULL;
 		}
 	}
 	return poisoning;
@@ -511,6 +559,7 @@ static bool trains(
 			local->n_attackers += self->attackers[a][i];
 		}
 		attack_at(self, a)->trains(value_at(self, a)->settings, local);
+		*self->roles[a].acted |= local->share > 0 || local->scale != 1 || local->epsilon > 0;
 	}
 	return local->share > 0 || local->scale != 1 || local->epsilon > 0;
 }
@@ -537,6 +586,7 @@ static uint32_t result(const struct adversary *adversary, uint32_t node, sim_tim
 			struct random_stream stream = stream_for(self, a, node, (UINT64_C(1) << 35) + job);
 			const uint32_t wrong = attack->false_result(value_at(self, a)->settings, &stream, n_results);
 			assert(wrong < n_results);
+			*self->roles[a].acted |= wrong > 0;
 			claimed = wrong > 0 ? wrong : claimed;
 		}
 	}
@@ -552,6 +602,7 @@ static void list_attacks(struct predictions_adversary *self, const struct plugin
 		most += among == NULL ? 0 : among->n;
 	}
 	self->attacks.values = arena_array(self->arena, struct plugin_value, most);
+	bool *acted = self->settings.acted != NULL ? self->settings.acted : arena_array(self->arena, bool, most);
 	self->roles = arena_array(self->arena, struct attack_role, most);
 	for (size_t a = 0; a < given->n; a++) {
 		const struct plugin_list *among = attack_strategies(&given->values[a]);
@@ -559,7 +610,8 @@ static void list_attacks(struct predictions_adversary *self, const struct plugin
 			const struct plugin_value *value = among == NULL ? &given->values[a] : &among->values[k];
 			if (among == NULL ||
 				(attack_on_predictions((const void *)value->plugin) && !attack_is_honest(value->plugin))) {
-				self->roles[self->attacks.n] = (struct attack_role){given->values[a].settings, among ? k : NO_STRATEGY};
+				self->roles[self->attacks.n] = (struct attack_role){
+					given->values[a].settings, among ? k : NO_STRATEGY, &acted[a]};
 				self->attacks.values[self->attacks.n++] = *value;
 			}
 		}

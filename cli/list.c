@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "command.h"
 #include "glossary.h"
+#include "list_facts.h"
 #include "list_json.h"
 #include "list_registry.h"
 #include "shipped_scenarios.h"
@@ -26,8 +27,8 @@ static const struct option_spec options[] = {
 #define NAMES_MAX 1024 /* candidates for spelling suggestions */
 
 /* Lists that are not registries. */
-static const char *const others[] = {"kpis", "keys", "tables", "scenarios", "glossary"};
-enum { LIST_KPIS, LIST_KEYS, LIST_TABLES, LIST_SCENARIOS, LIST_GLOSSARY, OTHERS };
+static const char *const others[] = {"kpis", "keys", "tables", "scenarios", "glossary", "facts"};
+enum { LIST_KPIS, LIST_KEYS, LIST_TABLES, LIST_SCENARIOS, LIST_GLOSSARY, LIST_FACTS, OTHERS };
 
 static void print_column(const struct column *column)
 {
@@ -329,7 +330,8 @@ static bool print_list(const struct lists *lists, const char *name, bool is_long
 		[LIST_KEYS] = print_keys,
 		[LIST_TABLES] = print_tables,
 		[LIST_SCENARIOS] = list_scenarios,
-		[LIST_GLOSSARY] = glossary_print};
+		[LIST_GLOSSARY] = glossary_print,
+		[LIST_FACTS] = list_facts};
 	for (size_t i = 0; i < OTHERS; i++) {
 		if (strcmp(others[i], name) == 0) {
 			print[i]();
@@ -400,14 +402,17 @@ const struct command command_list = {
 	COMMAND("list", 0, -1),
 	.summary = "list protocols, attacks, KPIs, keys and everything else, with parameters, units and defaults",
 	.usage = "[LIST | NAME]... [--json | --long]",
-	.example = "  synod list protocols\n"
-			   "  synod list keys kpis\n"
-			   "  synod list equivocate\n"
-			   "      every entry with this name, including KPIs, columns and keys\n"
-			   "  synod list protocol.batch\n"
-			   "      a parameter, by its name or its path in a scenario\n"
-			   "  synod list mine.lua\n"
-			   "      the parameters and messages of your script\n"
-			   "  synod list glossary\n"
-			   "      all terms; `synod list closing` explains only the term `closing`\n",
+	.example =
+		"  synod list protocols\n"
+		"  synod list keys kpis\n"
+		"  synod list equivocate\n"
+		"      every entry with this name, including KPIs, columns and keys\n"
+		"  synod list protocol.batch\n"
+		"      a parameter, by its name or its path in a scenario\n"
+		"  synod list mine.lua\n"
+		"      the parameters and messages of your script\n"
+		"  synod list facts\n"
+		"      what parts can need and offer; each entry shows its own facts, and the workloads that it works with\n"
+		"  synod list glossary\n"
+		"      all terms; `synod list closing` explains only the term `closing`\n",
 };

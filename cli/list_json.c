@@ -1,5 +1,6 @@
 #include "list_json.h"
 
+#include "list_facts.h"
 #include "list_registry.h"
 #include "shipped_scenarios.h"
 
@@ -102,6 +103,7 @@ static void add_plugins(struct lister *lister, const struct registry *registry)
 			json_end(json, '}');
 		}
 		json_end(json, ']');
+		list_facts_json(json, registry, plugin);
 		json_end(json, '}');
 	}
 }

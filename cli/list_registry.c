@@ -1,5 +1,6 @@
 #include "list_registry.h"
 
+#include "list_facts.h"
 #include "references.h"
 
 #include "attacks/choose.h"
@@ -215,6 +216,7 @@ static void print_plugin(
 	bool is_shipped = plugin->from_file != NULL && param_find(plugin->params, "file") == NULL;
 	const struct plugin *whole = is_shipped ? plugin->from_file(&arena, plugin, NULL, why) : plugin;
 	assert(whole != NULL);
+	list_facts_of(registry, whole);
 	print_params(whole->params, which, known, "    ");
 	if (registry == &protocol_registry && (plugin->from_file == NULL || is_shipped)) {
 		print_messages((const struct protocol *)whole);
@@ -381,6 +383,7 @@ bool list_script(const struct registry *const *registries, size_t n, const char 
 		}
 		if (made != NULL) {
 			printf("%s\n\n  %s: %s\n", registries[r]->plural, excerpt(path).text, made->summary);
+			list_facts_of(registries[r], made);
 			print_params(made->params, KEYS_ALL, NULL, "    ");
 		}
 		if (made != NULL && is_protocol) {

@@ -7,6 +7,7 @@
 #include "results/output.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
+#include "summary/summary.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -215,6 +216,22 @@ static bool copy_all(const struct merge *merge, struct journal *journal, struct 
 	return true;
 }
 
+/* Only all shards together show whether a part is idle in every run of a point. */
+static void note_idle_parts(const struct merge *merge)
+{
+	struct results_error error;
+	const struct table_schema *schema;
+	struct results_file *results = results_open(merge->output, &error);
+	const struct block *runs = results == NULL ? NULL : results_table(results, TABLE_RUNS, &schema, &error);
+	if (runs != NULL && schema_find(schema, "idle_parts") >= 0) {
+		struct summary *summary = summary_create(merge->file, &merge->schemas);
+		summary_read(summary, schema, runs);
+		summary_idle_notes(summary, stdout);
+		summary_destroy(summary);
+	}
+	results_close(results);
+}
+
 static int write_result(struct merge *merge, bool force, bool partial)
 {
 	struct results_error error = {0};
@@ -249,6 +266,7 @@ static int write_result(struct merge *merge, bool force, bool partial)
 	}
 	printf("results: %s, %llu of %llu runs\n", merge->output, (unsigned long long)n,
 		(unsigned long long)(merge->until == NULL ? merge->n_runs : stopping_rule_n_runs(merge->until)));
+	note_idle_parts(merge);
 	return EXIT_DONE;
 }
 

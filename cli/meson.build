@@ -38,6 +38,7 @@ cli_sources = files(
   'explore.c', 'violation_files.c',
   'glossary.c',
   'list.c',
+  'list_facts.c',
   'list_json.c',
   'list_registry.c',
   'list_scenarios.c',

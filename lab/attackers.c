@@ -9,6 +9,8 @@
 #include "protocols/questions.h"
 #include "watch/watch.h"
 
+#include <string.h>
+
 /* The role of a message. Messages of clients, gateways and workers are not the protocol's. */
 static enum message_role role_of(const struct lab *lab, const struct message *message)
 {
@@ -45,6 +47,7 @@ struct attackers {
 	struct versions *versions;
 	struct shaper shaper;
 	sim_time auto_delay_ns;
+	uint64_t n_sent; /* additional messages of all attacks */
 };
 
 /* What an attack may do to a message (struct attack_hands). */
@@ -91,6 +94,7 @@ static void hands_send(struct attack_copy *copy, uint32_t to, const struct messa
 		copy->node, content->kind, (enum message_class)content->class, content->size_bytes);
 	*message = *content;
 	message->from = copy->node->id;
+	attackers->n_sent++;
 	attackers->lab->attacks.sending = true;
 	if (is_of_worker(attackers->lab, message)) {
 		mempool_send(copy->node, message_worker(message), to, message);
@@ -201,10 +205,23 @@ static sim_time deferral_ns(const struct lab *lab, uint32_t to, transaction_id i
 		if (at->attack != NULL && at->attack->defers != NULL && lab->attacks.attackers[a][to] &&
 			is_active(at->common, lab->world.now) && environment_of(lab, id) == lab->environment) {
 			sim_time ns = at->attack->defers(at->settings, lab->environment, &transaction_of(lab, id)->command);
+			lab->attacks.acted[a] |= ns > 0;
 			longest_ns = ns > longest_ns ? ns : longest_ns;
 		}
 	}
 	return longest_ns;
+}
+
+/* Lets the attack tamper with the copy, and returns whether that has changed anything. */
+static bool tamper_changes(const struct node_attack *at, struct attack_copy *copy)
+{
+	const struct attackers *attackers = copy->context;
+	const uint64_t n_sent = attackers->n_sent;
+	unsigned char before[sizeof(*copy->message)];
+	memcpy(before, copy->message, sizeof(before));
+	at->attack->tamper(at->settings, copy);
+	return copy->withheld || copy->delay_ns > 0 || attackers->n_sent > n_sent ||
+		memcmp(before, (const unsigned char *)copy->message, sizeof(before)) != 0;
 }
 
 static void shape(void *context, struct node *node, uint32_t to, struct message *message, struct shaping *shaping)
@@ -252,7 +269,11 @@ static void shape(void *context, struct node *node, uint32_t to, struct message 
 			.hands = &hands,
 			.context = attackers,
 		};
-		at->attack->tamper(at->settings, &copy);
+		if (lab->attacks.acted[a]) {
+			at->attack->tamper(at->settings, &copy);
+		} else {
+			lab->attacks.acted[a] = tamper_changes(at, &copy);
+		}
 		shaping->delay_ns = sim_time_add(shaping->delay_ns, copy.delay_ns);
 		if (copy.withheld) {
 			shaping->unsent = true;
@@ -273,6 +294,7 @@ static bool is_ignored(const struct lab *lab, const struct node *node, transacti
 		const struct node_attack *at = &lab->node_attacks->attacks[a];
 		if (at->attack != NULL && at->attack->ignores != NULL && node->id < n && lab->attacks.attackers[a][node->id] &&
 			is_active(at->common, lab->world.now) && at->attack->ignores(at->settings, &request)) {
+			lab->attacks.acted[a] = true;
 			return true;
 		}
 	}
@@ -386,6 +408,7 @@ static void begin_crash(struct world *world, void *context, uint64_t argument)
 	world->n_changes_pending += back != SIM_NEVER;
 	world_changes_at(world, back);
 	world_call_at(world, back, end_crash, attacker, 0);
+	lab->attacks.acted[attacker->a] = true;
 	world->ports[attacker->node].n_crashes++;
 	world_crash(world, attacker->node);
 }
@@ -508,7 +531,7 @@ void attackers_alter(struct lab *lab, struct command *command)
 			.arena = &lab->world.arena,
 			.stream = &stream,
 		};
-		attack->alter(value->settings, &view, command);
+		lab->attacks.acted[a] |= attack->alter(value->settings, &view, command);
 	}
 }
 

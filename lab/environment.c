@@ -35,6 +35,7 @@ static struct adversary *adversary(struct lab *lab)
 		.workload = items,
 		.workload_settings = lab->scenario->workload.settings,
 		.seed = lab->seed,
+		.acted = lab->attacks.acted,
 		.n_validators = lab->world.n_validators,
 		.dims = items != NULL           ? items_dims(items, workload)
 			: lab->app->numbers != NULL ? lab->app->numbers(workload)
@@ -56,6 +57,7 @@ static bool host_misbehaves(const struct outside *outside, uint32_t validator, c
 		const struct attack_common *common = value->settings;
 		if (lab->attacks.attackers[a][validator] && lab->world.now >= common->from_ns &&
 			lab->world.now < common->until_ns && (name == NULL || strcmp(value->plugin->name, name) == 0)) {
+			lab->attacks.acted[a] |= name != NULL;
 			return true;
 		}
 	}
@@ -557,6 +559,7 @@ static struct outside *make(struct lab *lab, const struct app *app, const void *
 		.submitting = &scenario->submit,
 		.adversary = adversary,
 		.models = models,
+		.calls = arena_new(arena, struct rule_calls),
 		.program = app == lab->app ? program_of_run(lab) : NULL,
 	};
 	for (size_t i = 0; app->tables != NULL && app->tables[i].name != NULL; i++) {

@@ -5,6 +5,7 @@
 #include "clients.h"
 #include "replicas.h"
 #include "transaction_store.h"
+#include "idle_parts.h"
 #include "item_arrivals.h"
 #include "lab.h"
 #include "measure/kpis.h"
@@ -175,6 +176,7 @@ static void build(struct lab *lab, const struct run_request *request)
 	watch_start(lab);
 	outages_start(lab);
 	transactions_start(lab);
+	lab->attacks.acted = arena_array(&lab->world.arena, bool, scenario->attacks.n + 1);
 	environment_start(lab, request->models);
 	replicas_start(lab);
 	clients_start(lab);
@@ -204,6 +206,7 @@ static void runs_row(
 	size_t n = lab->measure->schemas->tables[TABLE_RUNS].n_columns;
 	union cell *cells = memory_zeroed(n, sizeof(*cells));
 	digest_text(&lab->world.digest, summary->digest);
+	idle_parts_write(lab, summary->idle_parts, sizeof(summary->idle_parts));
 	size_t at = run_row_begin(request, cells);
 	cells[at++].string = verdict_name(lab->ending.verdict);
 	cells[at++].string = lab->ending.verdict_reason;
@@ -215,6 +218,9 @@ static void runs_row(
 		}
 		if (i + 1 == list->n_before_digest) {
 			cells[at++].string = summary->digest;
+		}
+		if (i + 1 == list->n_before_idle) {
+			cells[at++].string = summary->idle_parts;
 		}
 	}
 	assert(at == n);
@@ -402,8 +408,6 @@ static void write_results(
 		.seed = lab->seed,
 		.events = lab->world.events,
 		.bytes = memory_held(lab),
-		.rules_acted = lab->world.rules_acted,
-		.steps_refused = lab->world.steps_refused,
 	};
 	environment_report(lab);
 	runs_row(lab, request, blocks, summary);

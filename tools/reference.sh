@@ -20,7 +20,7 @@ as_markdown() { # LIST...
 	{ end_item() }
 	/^$/ { print; next }
 	/^  [a-z0-9-]+: / { name = $1; sub(/:$/, "", name); sub(/^ *[^ ]+ /, ""); print "### `" name "`\n\n" toupper(substr($0, 1, 1)) substr($0, 2) ".\n"; next }
-	/^    (knows and can|with sealed reports|only where|source:)/ { sub(/^ +/, ""); print toupper(substr($0, 1, 1)) substr($0, 2) ".\n"; next }
+	/^    (knows and can|with sealed reports|only where|source:|needs:|offers:|traits:|works with)/ { sub(/^ +/, ""); print toupper(substr($0, 1, 1)) substr($0, 2) ".\n"; next }
 	/^ +[a-z_.0-9-]+  +/ { name = $1; sub(/^ *[^ ]+ +/, ""); item = "- `" name "`: " $0; next }
 	/^[a-z_]+: .*/ { name = $1; sub(/:$/, "", name); sub(/^[^ ]+ /, ""); print "### `" name "`\n\n" toupper(substr($0, 1, 1)) substr($0, 2) ".\n"; next }
 	/^  |^and / { sub(/^ +/, ""); print "\n" toupper(substr($0, 1, 1)) substr($0, 2) ".\n"; next }
@@ -39,6 +39,38 @@ page() {
 	printf -- '- [%s](%s.md)\n' "$title" "$name" >>"$new/README.md"
 }
 
+# The lines `works with` of these lists become one table for each, with a column for each workload.
+as_table() { # WORKLOADS
+	awk -v names="$1" '
+	function end_row() {
+		if (row == "") return
+		for (i = 1; i <= n; i++) row = row " " (index(usual, " " apps[i] ",") || usual ~ /all workloads/ ? "yes" : index(other, " " apps[i] ",") ? "other settings" : "no") " |"
+		print row; row = usual = other = ""
+	}
+	BEGIN { n = split(names, apps, " ") }
+	/^[a-z]+$/ {
+		end_row()
+		printf "\n## %s%s\n\n| |", toupper(substr($0, 1, 1)), substr($0, 2)
+		for (i = 1; i <= n; i++) printf " `%s` |", apps[i]
+		printf "\n|---|"
+		for (i = 1; i <= n; i++) printf "---|"
+		print ""
+	}
+	/^  [a-z0-9-]+: / { end_row(); name = $1; sub(/:$/, "", name); row = "| `" name "` |" }
+	/^    works with:/ { usual = $0 "," }
+	/^    works with other settings of:/ { other = $0 "," }
+	END { end_row() }'
+}
+
+combinations() {
+	printf '# Which parts work with which application\n\n'
+	printf 'A part works with an application that offers [what it needs](#facts). "Other settings" means that the application must have other settings or data than its defaults. A part may also need something of the protocol, or a minimum number of validators.\n'
+	"$synod" list --long protocols predictors scorers aggregators monitors rewards attacks faults |
+		as_table "$("$synod" list --long workloads | sed -n 's/^  \([a-z0-9-]*\): .*/\1/p' | tr '\n' ' ')"
+	printf '\n## Facts\n'
+	"$synod" list facts | sed -E '1d; s/^  (.*[^ ])  +(.*)/- `\1`: \2/; s/^  a (.*)/A \1:/'
+}
+
 printf '# Reference\n\nEverything that a scenario can say and a result file can hold. `synod list NAME` prints each entry. `./dev reference` writes these pages.\n\n' >"$new/README.md"
 page keys 'Keys of a scenario' keys
 page protocols 'Protocols' protocols
@@ -47,6 +79,8 @@ page workloads 'Applications' workloads arrivals parcels rewards datasets
 page predictions 'Predictors, scorers and aggregators' predictors members shardings drifts spreads scorers aggregators monitors
 page attacks 'Attacks' attacks
 page faults 'Faults' faults
+combinations >"$new/combinations.md"
+printf -- '- [Which parts work with which application](combinations.md)\n' >>"$new/README.md"
 page kpis 'KPIs' kpis
 page tables 'Tables of a result file' tables
 

@@ -38,6 +38,7 @@ struct line {
 	struct {
 		double mean, half, harm, harm_half; /* harm: the difference from runs without lies, above 0 for worse */
 		unsigned n_incomplete;              /* runs with another verdict than `completed` */
+		bool is_unpaid; /* a profit that may never be paid, since more runs are incomplete than with honest work */
 	} found;
 };
 
@@ -171,6 +172,11 @@ static bool open_file(const struct worst *worst, const char *name, struct output
 	return true;
 }
 
+static bool is_of_profit(const struct worst *worst)
+{
+	return strcmp(worst->request->kpi->name, "profit_of_attackers") == 0;
+}
+
 /* Reads the KPI from the runs of the lines. Those without lies are the first of their point. */
 static bool read_lines(const struct worst *worst, const char *path, struct line *lines, size_t n)
 {
@@ -209,6 +215,8 @@ static bool read_lines(const struct worst *worst, const char *path, struct line 
 		lines[i].found.half = mean_half_width(values, n_values);
 		lines[i].found.harm = n_harms == 0 ? NAN : harm / (double)n_harms;
 		lines[i].found.harm_half = mean_half_width(harms, n_harms);
+		lines[i].found.is_unpaid = is_of_profit(worst) &&
+			lines[i].found.n_incomplete > lines[honest].found.n_incomplete;
 	}
 	results_close(results);
 	return true;
@@ -217,6 +225,9 @@ static bool read_lines(const struct worst *worst, const char *path, struct line 
 static int worst_first(const void *a, const void *b)
 {
 	const struct line *x = a, *y = b;
+	if (x->found.is_unpaid != y->found.is_unpaid) {
+		return x->found.is_unpaid ? 1 : -1;
+	}
 	return (x->found.harm < y->found.harm) - (x->found.harm > y->found.harm);
 }
 
@@ -269,11 +280,6 @@ static bool is_shown(const struct worst *worst, const struct line *lines, size_t
 {
 	return worst->n_points == 1 || i <= SHOWN_MAX || lines[i - SHOWN_MAX - 1].point != lines[i].point ||
 		lines[i].found.n_incomplete > 0;
-}
-
-static bool is_of_profit(const struct worst *worst)
-{
-	return strcmp(worst->request->kpi->name, "profit_of_attackers") == 0;
 }
 
 static void print_ranking(const struct worst *worst, const struct line *lines, size_t n)
@@ -333,17 +339,24 @@ static void print_endings(const struct worst *worst, const struct worst_case *fo
 	}
 }
 
-static void print_deviation(const struct worst *worst, const struct line *honest, const struct line *most)
+/* The ranked lines of the point follow `honest`, before `end`. */
+static void print_deviation(const struct worst *worst, const struct line *honest, const struct line *end)
 {
-	if (most->found.harm - most->found.harm_half > 0) {
+	const struct line *most = honest + 1;
+	if (!most->found.is_unpaid && most->found.harm - most->found.harm_half > 0) {
 		fprintf(worst->out, "the most profitable deviation found earns %.4g ether, and honest work %.4g: %s\n",
 			most->found.mean, honest->found.mean, most->attacks);
-		if (most->found.n_incomplete > 0) {
-			fputs("Some of its runs did not complete, so that this profit may never be paid.\n", worst->out);
-		}
 	} else {
 		fprintf(worst->out, "no deviation was found that earns more than the %.4g ether of honest work.\n",
 			honest->found.mean);
+	}
+	const struct line *unpaid = most;
+	while (unpaid < end && unpaid->point == honest->point && !unpaid->found.is_unpaid) {
+		unpaid++;
+	}
+	if (unpaid < end && unpaid->point == honest->point) {
+		fputs("Deviations that keep runs from completing do not count, since their profit may never be paid.\n",
+			worst->out);
 	}
 }
 
@@ -361,7 +374,7 @@ static void print_answers(const struct worst *worst, const struct line *lines, s
 				k + 1 < worst->n_keys ? ", " : ": ");
 		}
 		if (is_of_profit(worst)) {
-			print_deviation(worst, honest, most);
+			print_deviation(worst, honest, lines + n);
 		} else if (most->found.harm - most->found.harm_half > 0) {
 			fprintf(worst->out, "the worst attack found changes `%s` from %.4g to %.4g.\n", worst->request->kpi->name,
 				honest->found.mean, most->found.mean);

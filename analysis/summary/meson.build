@@ -2,6 +2,7 @@
 summary_sources = files(
   'bottleneck_notes.c',
   'comparison_notes.c',
+  'idle_notes.c',
   'point_names.c',
   'summary.c',
   'summary_columns.c',

@@ -31,6 +31,7 @@ struct summary *summary_create(const struct scenario_file *file, const struct ru
 
 void summary_destroy(struct summary *summary)
 {
+	arena_finish(&summary->texts);
 	free(summary->values);
 	free(summary->runs);
 	free(summary);
@@ -69,8 +70,7 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	memcpy(values->digest, run->digest, sizeof(values->digest));
 	memcpy(values->remarks, run->remarks, sizeof(values->remarks));
 	values->kpis = hash_of(run->kpis, summary->schemas->kpis.n);
-	values->rules_acted = run->rules_acted;
-	values->steps_refused = run->steps_refused;
+	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
 	values->simulated_s = value_of(summary, run, "simulated_s");
 	values->at_reach = value_of(summary, run, "at_reach");
 	values->warmup_s = value_of(summary, run, "warmup_s");
@@ -82,7 +82,6 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->unanswered = value_of(summary, run, "unanswered");
 	values->in_progress = items_in_progress(value_of(summary, run, "throughput_per_s"),
 		value_of(summary, run, "latency_mean_s"), values->unanswered - value_of(summary, run, "overdue"));
-	values->read_back = run->verdict == VERDICT_FAILED;
 	values->limit = run_limit(scenario, run);
 	values->values = summary->values + index * kpis->n;
 	for (size_t i = 0; i < kpis->n; i++) { /* a column of counts has 0 for undefined */
@@ -110,8 +109,11 @@ void summary_read(struct summary *summary, const struct table_schema *schema, co
 		}
 		snprintf(run.digest, sizeof(run.digest), "%s",
 			block_get(runs, schema, row, (size_t)schema_find(schema, "digest")).string);
+		int idle = schema_find(schema, "idle_parts");
+		if (idle >= 0) {
+			snprintf(run.idle_parts, sizeof(run.idle_parts), "%s", block_get(runs, schema, row, (size_t)idle).string);
+		}
 		summary_add(summary, &run);
-		summary->runs[run.point * summary->n_replications + run.replication].read_back = true;
 	}
 }
 

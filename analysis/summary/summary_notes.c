@@ -4,7 +4,6 @@
 #include "analysis/saturation.h"
 #include "attacks/attack.h"
 #include "base/memory.h"
-#include "engine/fault.h"
 #include "protocols/protocol.h"
 #include "base/param_kind.h"
 #include "base/text.h"
@@ -16,8 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The simulated time of a point's longest run. Failed runs do not count. */
-static double longest_s(const struct summary *summary, size_t point)
+double summary_longest_s(const struct summary *summary, size_t point)
 {
 	double longest = 0;
 	for (size_t r = 0; r < summary->n_replications; r++) {
@@ -28,66 +26,6 @@ static double longest_s(const struct summary *summary, size_t point)
 		longest = run->present && run->simulated_s > longest ? run->simulated_s : longest;
 	}
 	return longest;
-}
-
-/* An entry of the list `faults` or `attacks`. */
-struct entry {
-	bool is_attack;
-	size_t i;
-};
-
-/* The beginning of the entry in s, if it is after the end of all runs of the point; otherwise NaN. At equal times, the
- * fault itself may have ended the run. */
-static double late_from_s(const struct summary *summary, size_t point, const struct entry *entry)
-{
-	const struct scenario *scenario = scenario_point(summary->file, point);
-	const struct plugin_list *list = entry->is_attack ? &scenario->attacks : &scenario->faults;
-	if (entry->i >= list->n) {
-		return NAN;
-	}
-	const void *settings = list->values[entry->i].settings;
-	double from_s = sim_time_to_s(entry->is_attack ? ((const struct attack_common *)settings)->from_ns
-												   : ((const struct fault_common *)settings)->from_ns);
-	return from_s > longest_s(summary, point) ? from_s : (double)NAN;
-}
-
-static bool is_late(const struct summary *summary, size_t point, const struct run_values *run, const void *entry)
-{
-	return run == summary_first_run(summary, point) && !isnan(late_from_s(summary, point, entry));
-}
-
-static void print_late(const struct summary *summary, const struct entry *entry, FILE *out)
-{
-	double from_s = INFINITY, end_s = 0;
-	if (summary_begin_note(summary, is_late, entry, out) == 0) {
-		return;
-	}
-	for (size_t p = 0; p < summary->n_points; p++) {
-		double late_s = summary_first_run(summary, p) == NULL ? (double)NAN : late_from_s(summary, p, entry);
-		if (late_s < from_s) {
-			from_s = late_s;
-			end_s = longest_s(summary, p);
-		}
-	}
-	fprintf(out, "%s.%zu (from %g s) never took effect: all runs with the same settings had ended by %g s\n",
-		entry->is_attack ? "attacks" : "faults", entry->i, from_s, end_s);
-}
-
-/* Notes attacks and faults that begin after the end of all runs. Usually `stop` is too short for them. */
-static void print_late_windows(const struct summary *summary, FILE *out)
-{
-	size_t n_faults = 0, n_attacks = 0;
-	for (size_t p = 0; p < summary->n_points; p++) {
-		const struct scenario *scenario = scenario_point(summary->file, p);
-		n_faults = scenario->faults.n > n_faults ? scenario->faults.n : n_faults;
-		n_attacks = scenario->attacks.n > n_attacks ? scenario->attacks.n : n_attacks;
-	}
-	for (size_t i = 0; i < n_faults; i++) {
-		print_late(summary, &(struct entry){false, i}, out);
-	}
-	for (size_t i = 0; i < n_attacks; i++) {
-		print_late(summary, &(struct entry){true, i}, out);
-	}
 }
 
 /* The time in which an attack acted, and the end of the run. */
@@ -104,7 +42,7 @@ static bool is_short(const struct summary *summary, size_t point, size_t i, stru
 	}
 	const struct attack *attack = (const void *)scenario->attacks.values[i].plugin;
 	const struct attack_common *common = scenario->attacks.values[i].settings;
-	double end_s = longest_s(summary, point);
+	double end_s = summary_longest_s(summary, point);
 	*span = (struct span){sim_time_to_s(common->from_ns), fmin(sim_time_to_s(common->until_ns), end_s), end_s};
 	return isfinite(end_s) && attack_on_predictions(attack) && attack->poison == NULL && span->from_s < span->until_s &&
 		span->until_s - span->from_s <= .9 * end_s && attack_number(common, (uint32_t)scenario->n_validators) > 0;
@@ -135,117 +73,6 @@ static void print_short_attacks(const struct summary *summary, FILE *out)
 				scenario_records(scenario, &result_tables[TABLE_SERIES]) ? "" : " (needs `record: [series]`)");
 			return; /* one note is enough */
 		}
-	}
-}
-
-/* The rule at this index of a scenario's faults, if it begins before the end; otherwise NULL. */
-static const struct fault_rule *rule_at(const struct scenario *scenario, size_t i, double end_s)
-{
-	const struct plugin_list *faults = &scenario->faults;
-	if (i >= faults->n || strcmp(faults->values[i].plugin->name, "rule") != 0) {
-		return NULL;
-	}
-	const struct fault_rule *rule = faults->values[i].settings;
-	return sim_time_to_s(rule->common.from_ns) > end_s ? NULL : rule;
-}
-
-static bool has_idle_rule(
-	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
-{
-	size_t i = *(const size_t *)context;
-	return (run->rules_acted >> i & 1) == 0 &&
-		rule_at(scenario_point(summary->file, point), i, longest_s(summary, point)) != NULL;
-}
-
-/* Notes rules that never matched a message. Usually their conditions are wrong. */
-static void print_idle_rules(const struct summary *summary, FILE *out)
-{
-	for (size_t i = 0; i < 64; i++) {
-		size_t n = 0, n_idle = 0;
-		bool told = true;
-		const struct fault_rule *rule = NULL;
-		for (size_t p = 0; p < summary->n_points; p++) {
-			const struct scenario *scenario = scenario_point(summary->file, p);
-			const struct fault_rule *here = i < scenario->faults.n ? rule_at(scenario, i, longest_s(summary, p)) : NULL;
-			rule = here != NULL ? here : rule;
-			for (size_t r = 0; here != NULL && r < summary->n_replications; r++) {
-				const struct run_values *run = &summary->runs[p * summary->n_replications + r];
-				n++;
-				n_idle += (run->rules_acted >> i & 1) == 0;
-				told = told && run->present && !run->read_back;
-			}
-		}
-		if (n_idle == 0 || !told) {
-			continue;
-		}
-		summary_begin_note(summary, has_idle_rule, &i, out);
-		fprintf(out, "faults.%zu (rule) matched no message", i);
-		if (rule->nth > 1) {
-			fprintf(out, " number %lld", (long long)rule->nth);
-		}
-		if (n_idle < n) {
-			fprintf(out, " in %zu of %zu runs", n_idle, n);
-		}
-		fputc('\n', out);
-	}
-}
-
-/* The usual reason why a live validator cannot perform a step. */
-static const char *why_refused(enum protocol_step action)
-{
-	static const char *const reasons[] = {
-		[STEP_CAMPAIGN] = "it was down, was already the leader, or has no vote",
-		[STEP_PROPOSE] = "it was down, was not the leader, or already had `window` open proposals",
-		[STEP_TRANSFER] = "it was down, was not the leader, or had no successor",
-		[STEP_RESTART] = "it was down",
-		[STEP_CHANGE_MEMBERSHIP] =
-			"it was down, was not the leader, was already changing the membership, or already had these members",
-	};
-	return reasons[action];
-}
-
-static bool has_refused_step(const struct summary *summary, size_t point, const struct run_values *run, const void *i)
-{
-	return (run->steps_refused >> *(const size_t *)i & 1) != 0;
-}
-
-/* Notes steps that no validator performed, if the runs reached their times. Such a step has no effect. */
-static void print_refused_steps(const struct summary *summary, FILE *out)
-{
-	for (size_t i = 0; i < 64; i++) {
-		size_t n = 0, n_refused = 0;
-		const struct plugin_value *fault = NULL;
-		for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
-			const struct plugin_list *faults = &scenario_point(summary->file, r / summary->n_replications)->faults;
-			const struct run_values *run = &summary->runs[r];
-			if (i < faults->n && strcmp(faults->values[i].plugin->name, "step") == 0 && run->present &&
-				!run->read_back) {
-				n++;
-				n_refused += run->steps_refused >> i & 1;
-				fault = run->steps_refused >> i & 1 ? &faults->values[i] : fault;
-			}
-		}
-		if (n_refused == 0) {
-			continue;
-		}
-		const struct fault_step *step = fault->settings;
-		const char *name = param_find(fault->plugin->params, "action")->choices;
-		for (int at = 0; at < step->action; at++) {
-			name = strchr(name, '|') + 1;
-		}
-		char who[24];
-		if (!step->node.leader) {
-			snprintf(who, sizeof(who), "validator %u", step->node.nodes[0]);
-		} else {
-			snprintf(who, sizeof(who), "the leader");
-		}
-		summary_begin_note(summary, has_refused_step, &i, out);
-		fprintf(out, "faults.%zu (step) had no effect: %s could not %.*s at %g s", i, who, (int)strcspn(name, "|"),
-			name, sim_time_to_s(step->common.from_ns));
-		if (n_refused < n) {
-			fprintf(out, " in %zu of %zu runs", n_refused, n);
-		}
-		fprintf(out, ": %s%s\n", why_refused(step->action), step->node.leader ? ", or there was no leader" : "");
 	}
 }
 
@@ -561,13 +388,31 @@ static void print_lost_payload(const struct summary *summary, FILE *out)
 	}
 }
 
+/* Explains the KPIs that the user has chosen, and that no run has a value of. Their help names what they need. */
+static void print_undefined_kpis(const struct summary *summary, FILE *out)
+{
+	for (size_t i = 0; i < summary->chosen.n; i++) {
+		size_t at = summary->chosen.kpis[i], n_runs = 0, n_defined = 0;
+		for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+			const struct run_values *run = &summary->runs[r];
+			if (run->present && run->verdict != VERDICT_FAILED) {
+				n_runs++;
+				n_defined += !isnan(run->values[at]);
+			}
+		}
+		const struct kpi *kpi = summary->schemas->kpis.kpis[at];
+		if (n_runs > 0 && n_defined == 0) {
+			fprintf(out, "\nnote: no run has a value of `%s`, which means: %s\n", kpi->name, kpi->help);
+		}
+	}
+}
+
 void summary_notes(const struct summary *summary, FILE *out)
 {
 	print_remarks(summary, out);
-	print_late_windows(summary, out);
+	summary_idle_notes(summary, out);
 	print_short_attacks(summary, out);
-	print_idle_rules(summary, out);
-	print_refused_steps(summary, out);
+	print_undefined_kpis(summary, out);
 	print_counts(summary, out);
 	if (scenario_search(summary->file) == NULL) { /* a search overloads the system on purpose */
 		print_unanswered(summary, out);

@@ -3,6 +3,7 @@
 #define CLI_SUMMARY_RUNS_H
 
 #include "bottleneck_notes.h"
+#include "sim/arena.h"
 #include "summary/summary.h"
 
 #include <xxhash.h>
@@ -13,9 +14,8 @@ struct run_values {
 	double *values; /* of all KPIs */
 	double simulated_s, at_reach, warmup_s, rare_reached;
 	double decided, undecided, items, unanswered, in_progress;
-	bool left_out;  /* clients got answers, but only for items of the warm-up */
-	bool read_back; /* the run comes from a file, which does not record the matches of rules, or it failed */
-	uint64_t rules_acted, steps_refused;
+	bool left_out;          /* clients got answers, but only for items of the warm-up */
+	const char *idle_parts; /* as in struct run_summary */
 	struct run_limit limit;
 	char reason[256];
 	char digest[33];
@@ -28,7 +28,8 @@ struct summary {
 	const struct run_schemas *schemas;
 	size_t n_points, n_replications;
 	struct run_values *runs;
-	double *values;                /* by run and KPI */
+	double *values; /* by run and KPI */
+	struct arena texts;
 	struct summary_columns chosen; /* by the user; none: the table shows those that the runs are about */
 };
 
@@ -70,7 +71,9 @@ typedef bool run_test(const struct summary *summary, size_t point, const struct 
 size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out);
 /* Prints notes on ties, and on reports that a quorum leaves out. */
 void vote_notes(const struct summary *summary, FILE *out);
-/* Prints notes on parts of the scenario that had no effect in any run. */
+/* The simulated time of a point's longest run; infinite if a run has failed. */
+double summary_longest_s(const struct summary *summary, size_t point);
+/* Prints all notes below the table. */
 void summary_notes(const struct summary *summary, FILE *out);
 
 #endif

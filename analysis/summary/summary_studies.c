@@ -30,6 +30,9 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 		if (i + 1 == kpis->n_before_digest) {
 			cells[at++].string = run->digest;
 		}
+		if (i + 1 == kpis->n_before_idle) {
+			cells[at++].string = run->idle_parts;
+		}
 	}
 	assert(at == summary->schemas->tables[TABLE_RUNS].n_columns);
 	block_append(rows, &summary->schemas->tables[TABLE_RUNS], cells);

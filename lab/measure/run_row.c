@@ -80,6 +80,9 @@ void run_failed(
 		if (i + 1 == request->schemas->kpis.n_before_digest) {
 			cells[at++].string = ""; /* a failed run has no digest */
 		}
+		if (i + 1 == request->schemas->kpis.n_before_idle) {
+			cells[at++].string = "";
+		}
 	}
 	assert(at == schema->n_columns);
 	block_append(&blocks->tables[TABLE_RUNS], schema, cells);

@@ -18,6 +18,9 @@ static const struct column runs_verdict[] = {
 static const struct column runs_digest = {
 	"digest", COLUMN_STRING, "", "XXH3-128 digest over every executed event and every decision"};
 
+static const struct column runs_idle = {"idle_parts", COLUMN_STRING, "",
+	"the attacks and faults that changed nothing, and the rules that were never called, such as `attacks.0 scorer`"};
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* A growing list of columns. */
@@ -139,6 +142,9 @@ static void add_runs(
 		add(columns, &column, value_unit);
 		if (i + 1 == kpis->n_before_digest) {
 			add(columns, &runs_digest, "");
+		}
+		if (i + 1 == kpis->n_before_idle) {
+			add(columns, &runs_idle, "");
 		}
 	}
 }

@@ -22,7 +22,7 @@ static const struct param params[] = {
 		.help = "number of votes that prepare or commit a batch or change the view; auto: ceil((n+f+1)/2); with "
 				"other values, PBFT can lose safety or liveness"},
 	{PARAM(INT, "reply_quorum", struct pbft_settings, reply_quorum), .flags = PARAM_AUTO, RANGE(1, 1e6),
-		.fallback = "auto", .unit = "validators", .when = "workload = requests|kv",
+		.fallback = "auto", .unit = "validators", .when = "the workload offers clients",
 		.help = "number of equal replies that a client needs; auto: f+1, or a quorum with `read_only`"},
 	{PARAM(INT, "checkpoint_interval", struct pbft_settings, checkpoint_interval), RANGE(1, 1e6), .fallback = "100",
 		.unit = "instances", .help = "K, the number of instances between checkpoints"},

@@ -40,8 +40,16 @@ static bool suits_workload(const struct plugin_value *value, const struct tree *
 	const struct app *workload = (const void *)scenario->workload.plugin;
 	const struct attack *attack = (const void *)value->plugin;
 	if (attack->misconduct && !part_fits_workload(&attack_registry, value, &scenario->workload)) {
-		snprintf(error, 256, "attack `%s` exploits rules that the workload `%s` does not have", attack->plugin.name,
-			workload->plugin.name);
+		const char *names[PLUGINS_MAX];
+		size_t n = 0;
+		for (const struct plugin *const *other = workload_registry.plugins; *other; other++) {
+			names[n] = (*other)->name;
+			n += part_fits_workload(&attack_registry, value, &(struct plugin_value){*other, NULL});
+		}
+		char fitting[100];
+		names_join(fitting, sizeof(fitting), names, n, " or ");
+		snprintf(error, 256, "attack `%s` exploits rules that the workload `%s` does not have%s%s", attack->plugin.name,
+			workload->plugin.name, n > 0 ? ": use the workload " : "", fitting);
 		return false;
 	}
 	return (!attack->suits || attack->suits(value->settings, workload, name, error)) &&

@@ -472,6 +472,17 @@ static void finish_shape(struct scenario *scenario)
 	shape->messages = protocol ? protocol->messages : NULL;
 }
 
+static void tell_faults_of_leaders(const struct scenario *scenario)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	for (size_t i = 0; protocol && i < scenario->faults.n; i++) {
+		struct fault_common *common = scenario->faults.values[i].settings;
+		if (common) {
+			common->leaderless = !protocol_has_leader(protocol);
+		}
+	}
+}
+
 /* Tentative execution and probabilistic finality need an application that can undo commands. */
 static bool check_undo(struct reader *reader, const struct tree *root, struct scenario *scenario)
 {
@@ -665,6 +676,7 @@ bool finish_point(struct reader *reader, const struct tree *root, struct scenari
 	bool attacks = finish_list(reader, &scenario->attacks, root, "attacks", &scenario->shape);
 	good &= attacks;
 	good &= check_compatibility(reader, root, scenario, protocol, attacks);
+	tell_faults_of_leaders(scenario);
 	good &= finish_list(reader, &scenario->faults, root, "faults", &scenario->shape);
 	good &= finish_rare(reader, root, &scenario->rare);
 	return good;

@@ -3,6 +3,7 @@
 #include "scenarios/parts.h"
 
 #include "attacks/choose.h"
+#include "base/memory.h"
 #include "base/param_kind.h"
 #include "engine/fault.h"
 #include "protocols/questions.h"
@@ -13,7 +14,7 @@
 #include "workloads/workload.h"
 
 #include <stdio.h>
-#include <string.h>
+#include <stdlib.h>
 
 struct asking {
 	const struct plugin_value *value;
@@ -88,7 +89,7 @@ static void of_dimensions(const struct asking *asking, const struct app *app, co
 	if (app->numbers != NULL) {
 		imply(asking, true, "offers gradients, offers vectors");
 		imply(asking, settings != NULL && app->numbers(settings) == 1, "offers single values");
-	} else if (settings == NULL && items != NULL && items->dims != NULL) {
+	} else if (settings == NULL && items != NULL && (items->dims != NULL || items->from_data != NULL)) {
 		imply(asking, true, "offers single values" MAYBE ", offers vectors" MAYBE);
 	} else {
 		bool is_single = items == NULL || items_dims(items, settings) == 1;
@@ -116,6 +117,8 @@ static void of_workload(const struct asking *asking)
 	imply(asking, items != NULL, "offers items");
 	imply(asking, items != NULL && items->claims != NULL, "offers claimed latencies");
 	imply(asking, items != NULL && items->monitored, "offers true values");
+	imply(asking, items != NULL && (items->from_data != NULL || items->data != NULL),
+		"offers a table, offers confidence");
 	of_values(asking, app, items);
 	of_dimensions(asking, app, items);
 }
@@ -126,12 +129,17 @@ static void of_predictor(const struct asking *asking)
 	imply(asking, true, "needs features");
 	imply(asking, predictor->classifies == CLASSES_NEVER, "needs numbers");
 	imply(asking, predictor->only_classes, "needs classes");
+	imply(asking, predictor->spread != NULL, "offers confidence");
+	imply(asking, predictor->tell != NULL, "knows the truth");
 }
 
-/* The user's script can read its whole context. */
+/* The user's script or program can read its whole context. */
 static void of_script(const struct asking *asking)
 {
-	imply(asking, asking->value->plugin->from_file != NULL, "reads stakes, reads audits, reads confidence");
+	const struct plugin *plugin = asking->value->plugin;
+	const struct param *command = param_find(plugin->params, "command");
+	bool is_program = command != NULL && (command->flags & PARAM_COMMAND) != 0;
+	imply(asking, plugin->from_file != NULL || is_program, "reads stakes, reads audits, reads confidence");
 }
 
 static void of_scorer(const struct asking *asking)
@@ -186,7 +194,10 @@ static void of_attack_on_nodes(const struct asking *asking, const struct attack 
 		{NEEDS_PATIENCE, "needs a timeout"},
 	};
 	const struct attack_common *common = asking->value->settings;
-	unsigned needs = attack->needs != NULL && common != NULL ? attack->needs(common) : 0;
+	void *zeroed = common == NULL ? memory_zeroed(1, attack->plugin.settings_size) : NULL;
+	const void *settings = common == NULL ? zeroed : common;
+	unsigned needs = attack->needs == NULL ? 0 : attack->needs(settings);
+	free(zeroed);
 	for (size_t i = 0; i < sizeof(all) / sizeof(all[0]); i++) {
 		imply(asking, (needs & all[i].bit) != 0, all[i].phrases);
 	}

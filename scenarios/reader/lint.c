@@ -167,10 +167,71 @@ static bool names_one_of(const char *text, const char *words)
 	return false;
 }
 
-/* Does `KEY OP VALUES` hold? `out` says it in words, "protocol.reads is lease". */
+/* A condition on facts: "a part reads stakes", "no part knows the truth" or "the workload offers clients". */
+struct fact_condition {
+	char article[4], subject[20];
+	const char *phrase; /* NULL: the condition has another form */
+};
+
+static struct fact_condition fact_condition_of(const char *when)
+{
+	struct fact_condition condition = {.phrase = NULL};
+	int n = 0;
+	if (sscanf(when, "%3[a-z]%*[ ]%19[a-z] %n", condition.article, condition.subject, &n) == 2 && n > 0) {
+		condition.phrase = when + n;
+	}
+	return condition;
+}
+
+static bool is_subject(const struct fact_condition *condition, const struct part_kind *kind)
+{
+	return !strcmp(condition->subject, "part") || !strcmp(condition->subject, kind->key);
+}
+
+static bool fact_condition_holds(const struct scenario *scenario, const struct fact_condition *condition)
+{
+	bool any = false;
+	for (struct part part = {0}; !any && part_next(scenario, &part);) {
+		any = is_subject(condition, part.kind) && part_has(part.kind->registry, &part.value, condition->phrase);
+	}
+	return any != !strcmp(condition->article, "no");
+}
+
+/* Adds the plugins that a condition on facts means: " (aggregator: pyth, lua; scorer: lua)". */
+static void add_meant_plugins(struct text *out, const char *when)
+{
+	const struct fact_condition condition = fact_condition_of(when ? when : "");
+	bool any = false;
+	for (const struct part_kind *kind = part_kinds; condition.phrase && !strstr(when, " or ") && kind->key; kind++) {
+		const char *names[PLUGINS_MAX];
+		size_t n = 0;
+		for (const struct plugin *const *plugin = kind->registry->plugins; *plugin && is_subject(&condition, kind);
+			 plugin++) {
+			names[n] = (*plugin)->name;
+			n += part_has(kind->registry, &(struct plugin_value){*plugin, NULL}, condition.phrase);
+		}
+		char joined[300];
+		if (n > 0) {
+			names_join(joined, sizeof(joined), names, n, ", ");
+			text_add(out, any ? "; " : " (");
+			text_add(out, kind->key);
+			text_add(out, ": ");
+			text_add(out, joined);
+			any = true;
+		}
+	}
+	text_add(out, any ? ")" : "");
+}
+
+/* Does `KEY OP VALUES` or a condition on facts hold? `out` says it in words, "protocol.reads is lease". */
 static bool condition_holds(const struct lint_run *run, const struct param *table, const void *settings,
 	const struct key_path *path, const char *when, char *out, size_t size)
 {
+	const struct fact_condition on_facts = fact_condition_of(when);
+	if (on_facts.phrase) {
+		snprintf(out, size, "%s", when);
+		return fact_condition_holds(run->scenario, &on_facts);
+	}
 	char key[100], op[3], values[100];
 	int n = sscanf(when, "%99s %2s %99[^\n]", key, op, values);
 	assert(n == 3);
@@ -232,7 +293,11 @@ __attribute__((format(printf, 7, 8))) static void note_unused(const struct lint_
 		vsnprintf(why, sizeof(why), format, arguments);
 		va_end(arguments);
 		snprintf(text, sizeof(text), "%s has no effect here: %s", finding->path, why);
-		finding->text = memory_copy_text(text);
+		struct text whole = {0};
+		text_add(&whole, text);
+		add_meant_plugins(&whole, when);
+		finding->text = memory_copy_text(whole.bytes);
+		text_free(&whole);
 	}
 }
 

@@ -85,6 +85,15 @@ static void add_holders(struct text *advice, const struct part *part, const stru
 	add_names(advice, intro, names, n);
 }
 
+/* Would other settings of the holder do? */
+static bool could_offer(const struct part *holder, const struct part *part)
+{
+	const struct plugin_value any = {holder->value.plugin, NULL};
+	thing_set offers = part_offers(holder->kind->registry, &any) | ~things_of_holder(holder->kind->key);
+	struct unmet_need unmet;
+	return !part_lacks(part->kind->registry, &part->value, offers, &unmet);
+}
+
 static void refuse_need(struct reader *reader, const struct tree *root, const struct scenario *scenario,
 	const struct part *part, const struct unmet_need *unmet)
 {
@@ -105,10 +114,11 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 	} else if (unmet->fact.thing->advice != NULL) {
 		text_add(&advice, unmet->fact.thing->advice);
 	}
-	if (!part->kind->is_list) { /* another attack would answer another question */
+	/* Another attack or protocol would answer another question. */
+	if (!part->kind->is_list && part->kind->registry != &protocol_registry) {
 		add_substitutes(&advice, part, scenario_offers(scenario));
 	}
-	if (holder.kind != NULL) {
+	if (holder.kind != NULL && (unmet->fact.thing->advice == NULL || !could_offer(&holder, part))) {
 		add_holders(&advice, part, &holder);
 	}
 	if (advice.n > 0) {

@@ -157,7 +157,11 @@ bool part_fits_workload(
 		return false;
 	}
 	if (attack == NULL || !attack->misconduct) {
-		return true;
+		const char *param;
+		char error[256];
+		bool is_asked = attack != NULL && attack->suits != NULL && value->settings != NULL &&
+			(!app->has_clients || attack->defers != NULL);
+		return !is_asked || attack->suits(value->settings, app, &param, error);
 	}
 	const char *const *known = app->misconducts;
 	while (known != NULL && *known != NULL && strcmp(*known, attack->plugin.name) != 0) {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #define NAMES_MAX 256
-#define DEPTH_MAX 4 /* of nested plugins, since some can contain plugins of their own sort */
+#define DEPTH_MAX 4 /* of nested plugins */
 
 /* Names of keys in other simulators and papers. */
 static const char *const other_names[][2] = {
@@ -76,6 +76,15 @@ static void add_registry(
 	}
 }
 
+/* Is the key that leads to these plugins already on the path? Some plugins contain plugins of their own sort. */
+static bool repeats(const struct key_path *path, const char *name)
+{
+	while (path && strcmp(path->word, name) != 0) {
+		path = path->up;
+	}
+	return path != NULL;
+}
+
 /* Searches a table and the tables of all plugins that it can refer to. */
 static void search(
 	struct words *out, const struct param *table, const char *key, const struct key_path *path, unsigned depth)
@@ -90,7 +99,7 @@ static void search(
 		} else if (!path && !strcmp(param->name, key)) {
 			words_add(out, out->swept ? path_text(&at).text : "the top");
 		}
-		if (!param->registry || depth == DEPTH_MAX) {
+		if (!param->registry || depth == DEPTH_MAX || repeats(path, param->name)) {
 			continue;
 		}
 		add_registry(out, param->registry, key, &at);
@@ -165,6 +174,24 @@ bool refuse_section(struct reader *reader, const struct tree *value, const struc
 	return false;
 }
 
+/* Finds the known keys that mean what the unknown one does. Returns their number, which is at most 2. */
+static size_t find_synonyms(const char *key, const char *const *known, size_t n_known, const char **out)
+{
+	static const char *const synonyms[][2] = {{"start", "from"}, {"begin", "from"}, {"at", "from"}, {"time", "from"},
+		{"end", "until"}, {"to", "to_nodes"}, {"to", "until"}, {"delay", "latency"}, {"number", "count"},
+		{"share", "fraction"}, {"validators", "nodes"}};
+	size_t n = 0;
+	for (size_t i = 0; i < sizeof(synonyms) / sizeof(synonyms[0]); i++) {
+		for (size_t k = 0; k < n_known && !strcmp(synonyms[i][0], key); k++) {
+			if (!strcmp(synonyms[i][1], known[k])) {
+				out[n++] = known[k];
+				break;
+			}
+		}
+	}
+	return n;
+}
+
 bool refuse_key(struct reader *reader, const struct tree *key, const struct param *table, const char *section,
 	const char *kind, const struct key_path *path)
 {
@@ -181,19 +208,23 @@ bool refuse_key(struct reader *reader, const struct tree *key, const struct para
 		}
 	}
 	const char *nearest = nearest_name(key->text, names, n);
-	static const char *const synonyms[][2] = {{"start", "from"}, {"begin", "from"}, {"at", "from"}, {"time", "from"},
-		{"end", "until"}, {"to", "until"}, {"delay", "latency"}, {"number", "count"}, {"share", "fraction"}};
-	for (size_t i = 0; i < sizeof(synonyms) / sizeof(synonyms[0]) && (path || *section); i++) {
-		for (size_t k = 0; k < n && !strcmp(synonyms[i][0], key->text); k++) {
-			if (!strcmp(synonyms[i][1], names[k])) {
-				const struct key_path at_synonym = {path, key->text, 0};
-				diagnostics_error(reader->diagnostics, key->place, "unknown key `%s`: it is called `%s` here",
-					excerpt(path_text(&at_synonym).text).text, names[k]);
-				return false;
-			}
-		}
+	const char *meant[NAMES_MAX];
+	size_t n_meant = path || *section ? find_synonyms(key->text, names, n, meant) : 0;
+	if (n_meant > 0) {
+		char joined[100];
+		names_join(joined, sizeof(joined), meant, n_meant, "` or `");
+		diagnostics_error(reader->diagnostics, key->place, "unknown key `%s`: it is called `%s` here",
+			excerpt(path_text(&at).text).text, joined);
+		return false;
 	}
 	char suggestion[700] = "";
+	const struct param *nodes = *section ? NULL : param_find(table, "nodes");
+	if (nodes && nodes->kind == PARAM_NODES && is_one_of(key->text, "count|fraction|number|share")) {
+		diagnostics_error(reader->diagnostics, key->place,
+			"unknown key `%s`: name the validators with `nodes`, such as nodes: [0, 1]",
+			excerpt(path_text(&at).text).text);
+		return false;
+	}
 	/* If only the end of a key is missing, the suggestion is the key of this table, even if another table has
 	 * the shorter word: `item` for `items`. */
 	if (!nearest || strncmp(nearest, key->text, strlen(key->text)) != 0) {

@@ -1,6 +1,7 @@
 /* The arrival of a copy: from the end of the network delay to the handler, with the queues of network cards
  * and processors. */
 #include "base/memory.h"
+#include "engine/fault.h"
 #include "latency_models.h"
 #include "world_inner.h"
 
@@ -17,6 +18,7 @@ static __attribute__((noinline, cold)) void trace_dropped(
 static void garbled_arrival(struct world *world, const struct node *node, const struct message *message)
 {
 	world->corrupted++;
+	fault_note_loss(world, true);
 	trace_dropped(world, node->id, message, "corrupted");
 }
 
@@ -180,6 +182,7 @@ static __attribute__((noinline)) bool is_stopped(
 	}
 	if (world->lossy && is_struck(world, node, message, world->loss_validators, world->loss_all, 0)) {
 		world->lost++;
+		fault_note_loss(world, false);
 		trace_dropped(world, node->id, message, "lost");
 		return true;
 	}
@@ -495,6 +498,7 @@ bool net_takes(struct world *world, uint32_t whom, uint32_t index)
 		/* is_cut has counted it */
 	} else if (world->lossy && is_struck(world, node, message, world->loss_validators, world->loss_all, 0)) {
 		world->lost++;
+		fault_note_loss(world, false);
 		trace_dropped(world, whom, message, "lost");
 	} else if (world->garbled && is_garbled(world, node, message)) {
 		garbled_arrival(world, node, message);

@@ -14,7 +14,7 @@ struct disk_fault {
 	const struct fault_disk *disk;
 	struct random_key key;
 	uint8_t *marks;
-	bool open;
+	bool open, *acted;
 };
 
 struct disk {
@@ -108,6 +108,7 @@ void node_write(struct node *node, const struct plugin_value *delay, struct disk
 			takes = slow < 0x1p63 ? (sim_time)(slow + .5) : SIM_NEVER;
 			added = sim_time_add(
 				added, draw(&fault->slow->delay, fault->key, (uint64_t)node->id << 32 | (uint32_t)number, node));
+			*fault->acted |= added > 0 || (slow > 0 && fault->slow->factor != 1) || fault->slow->factor == 0;
 		}
 	}
 	/* Factors multiply, and delays add up. */
@@ -123,6 +124,7 @@ void disk_written(struct world *world, uint32_t whom, uint32_t index)
 	for (const struct disk_fault *fault = world->disk_faults; fault != NULL; fault = fault->next) {
 		if (fault->disk != NULL && holds(fault, node)) {
 			sim_time until = fault->disk->stall ? fault->common->until_ns : 0;
+			*fault->acted |= fault->disk->stall;
 			stalls_until = until > stalls_until ? until : stalls_until;
 			cache_ns = fault->disk->cache_ns > cache_ns ? fault->disk->cache_ns : cache_ns;
 		}
@@ -200,6 +202,7 @@ static void crash(struct world *world, uint32_t whom, uint32_t twin)
 	disk->wiped = false;
 	for (const struct disk_fault *fault = world->disk_faults; fault != NULL; fault = fault->next) {
 		if (fault->disk != NULL && holds(fault, node)) {
+			*fault->acted = true;
 			torn |= fault->disk->unsynced == DISK_TORN;
 			disk->wiped |= fault->disk->wipe;
 		}
@@ -305,6 +308,7 @@ static void schedule(
 {
 	struct disk_fault *fault = arena_new(&world->arena, struct disk_fault);
 	*fault = content;
+	fault->acted = &world->faults_acted[index];
 	fault_key(world, &fault->key, index, 0);
 	fault->marks = arena_array(&world->arena, uint8_t, world->n_nodes);
 	const struct node_list *nodes = nodes_of(fault);
@@ -355,6 +359,7 @@ const struct fault fault_slow_disk = {
 		.summary = "writes to stable storage take longer", .finish = slow_finish},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
+	.idle_reason = "no write of its validators took longer",
 };
 
 /* Neither `wipe` nor `cache`: protocols rely on disks that keep what they have confirmed. */
@@ -372,4 +377,5 @@ const struct fault fault_disk = {
 		.summary = "writes stall, or a crash loses data that should be on stable storage", .finish = disk_finish},
 	.schedule = disk_schedule,
 	.draw = disk_draw,
+	.idle_reason = "no write of its validators stalled, and none of them crashed",
 };

@@ -2,6 +2,8 @@
  * and chooses its next victim whenever another validator begins to lead. The last victim's messages then go on their way.
  * No message is lost, and no validator lies.
  *
+ * If the protocol has no leaders, a random victim is kept until its messages are released.
+ *
  * The adversary learns of a leader when the leader itself does. A protocol that elects its leaders in retrospect gives it
  * this knowledge too late. Source: [miller2016]. */
 #include "fault_common.h"
@@ -18,7 +20,7 @@ static const struct param params[] = {
 	{PARAM(CHOICE, "schedule", struct fault_asynchrony, schedule), .choices = "against-leaders|at-random",
 		.fallback = "against-leaders",
 		.help = "the validator whose messages are held until the next leader begins: the latest leader, or, for "
-				"comparison, one drawn at random"},
+				"comparison, one drawn at random; without leaders, the next one is drawn after each `delay`"},
 	{PARAM(DURATION, "delay", struct fault_asynchrony, delay_ns), .flags = PARAM_EXCLUDE_MIN, RANGE(0, 9e18),
 		.fallback = "10 s", .unit = "s",
 		.help = "longest time for which a message is held; all held messages are then released together"},
@@ -67,6 +69,11 @@ static void release(struct asynchrony *state)
 	state->n_held = 0;
 }
 
+static bool draws_without_leaders(const struct asynchrony *state)
+{
+	return state->settings->common.leaderless && state->settings->schedule == AT_RANDOM;
+}
+
 /* One call is scheduled at a time, since most messages are released long before they are due. */
 static void expire(struct world *world, void *context, uint64_t argument)
 {
@@ -76,6 +83,7 @@ static void expire(struct world *world, void *context, uint64_t argument)
 		world_call_at(world, state->due_ns, expire, state, 0);
 	} else {
 		release(state);
+		state->victim = draws_without_leaders(state) ? NODE_NONE : state->victim;
 	}
 }
 
@@ -118,7 +126,13 @@ static void shape(void *context, struct node *from, uint32_t to, struct message 
 		return;
 	}
 	uint32_t leader = world->ops->leader(world);
-	if (leader != state->leader) {
+	if (draws_without_leaders(state)) {
+		/* A victim that stays silent for a whole `delay` is replaced too. */
+		if (state->victim == NODE_NONE || (state->n_held == 0 && world->now >= state->due_ns)) {
+			choose_victim(state, leader);
+			state->due_ns = sim_time_add(world->now, state->settings->delay_ns);
+		}
+	} else if (leader != state->leader) {
 		choose_victim(state, leader);
 	}
 	if (from->id == state->victim) {
@@ -165,4 +179,5 @@ const struct fault fault_asynchrony = {
 		.summary = "an adversary holds back each leader's messages until the next leader begins",
 		.facts = "needs a leader if schedule = against-leaders", .finish = fault_finish_window},
 	.schedule = schedule,
+	.idle_reason = "it held no message, because no victim was known or the victim sent none",
 };

@@ -86,6 +86,7 @@ struct step {
 
 struct chaos {
 	struct shaper shaper;
+	bool *acted;
 	const struct fault_chaos *settings;
 	struct world *world;
 	uint64_t salt, habits, everyone;
@@ -297,6 +298,7 @@ static void consider_restart(struct chaos *chaos, struct step *step, uint64_t ha
 	if (unit(step->id, ASK_CHOSEN) < .5 || (mix(step->id, ASK_WHO_ELSE) & bit(from)) != 0) {
 		step->restarted |= bit(from);
 		chaos->n_restarts++;
+		*chaos->acted = true;
 		fault_restart_soon(chaos->world, from);
 	}
 }
@@ -465,6 +467,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	chaos->shaper = (struct shaper){.shape = shape, .context = chaos};
 	chaos->settings = fault;
 	chaos->world = world;
+	chaos->acted = &world->faults_acted[index];
 	chaos->salt = random_u64(&stream);
 	chaos->habits = mix(world->seed, (uint64_t)fault->variant / CHAOS_ALIKE);
 	chaos->everyone = UINT64_MAX >> (64 - world->n_validators);
@@ -532,4 +535,5 @@ const struct fault fault_chaos = {
 		.summary = "in each view, random steps reach only some validators, and others are cut off", .finish = finish},
 	.schedule = schedule,
 	.draw = draw,
+	.idle_reason = "it drew no message to disturb",
 };

@@ -11,7 +11,7 @@ static const struct param params[] = {
 struct churn {
 	const struct fault_churn *settings;
 	struct random_stream stream;
-	bool open;
+	bool open, *acted;
 };
 
 /* Replaces one of u's peers by another, and keeps their order. O(peers). */
@@ -62,6 +62,8 @@ static void change_links(struct world *world, void *context, uint64_t argument)
 		world->n_link_changes++;
 		if (links_first_apart(links, world->n_validators) < world->n_validators) {
 			exchange(links, u, x, v, y);
+		} else {
+			*churn->acted = true;
 		}
 	}
 	double gap_ns = (double)churn->settings->every_ns * random_exponential(&churn->stream);
@@ -82,6 +84,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 {
 	struct churn *churn = arena_new(&world->arena, struct churn);
 	churn->settings = settings;
+	churn->acted = &world->faults_acted[index];
 	world_key(world, &churn->stream.key, RANDOM_FAULT, (uint64_t)1 << 62 | index);
 	if (world->links != NULL) {
 		fault_window_schedule(world,
@@ -95,4 +98,5 @@ const struct fault fault_churn = {
 		.summary = "links between validators disappear and reappear", .finish = fault_finish_window,
 		.when = "network.topology != full"},
 	.schedule = schedule,
+	.idle_reason = "the topology allowed no exchange of links",
 };

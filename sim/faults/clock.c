@@ -9,6 +9,17 @@
 
 __extension__ typedef __int128 wide;
 
+/* A clock, with the flag of the fault that has changed it last. The fault acts when the clock is used. */
+struct skewed_clock {
+	struct clock clock;
+	bool *acted;
+};
+
+static void note_use(const struct clock *clock)
+{
+	*((const struct skewed_clock *)clock)->acted = true;
+}
+
 static sim_time saturated(wide time)
 {
 	return time < 0 ? 0 : time > SIM_NEVER ? SIM_NEVER : (sim_time)time;
@@ -29,6 +40,7 @@ static wide unbounded(const struct clock *clock, sim_time now_ns)
 
 sim_time clock_shown(const struct clock *clock, sim_time now_ns)
 {
+	note_use(clock);
 	return saturated(unbounded(clock, now_ns));
 }
 
@@ -39,6 +51,7 @@ sim_time clock_when(const struct clock *clock, sim_time shown_ns)
 	if (shown_ns == SIM_NEVER) {
 		return SIM_NEVER;
 	}
+	note_use(clock);
 	if (ahead <= 0) {
 		return clock->base_ns;
 	}
@@ -83,14 +96,15 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 struct skew_state {
 	const struct fault_skew *settings;
 	uint8_t *marks;
+	bool *acted;
 };
 
 /* Changes a clock. Running timers keep their time by the clock, which now corresponds to another true time. */
-static void change_clock(struct world *world, struct node *node, int64_t drift, sim_time offset_ns)
+static void change_clock(struct world *world, struct node *node, int64_t drift, sim_time offset_ns, bool *acted)
 {
 	struct port *port = &world->ports[node->id];
 	if (port->clock == NULL) {
-		port->clock = arena_new(&world->arena, struct clock);
+		port->clock = &arena_new(&world->arena, struct skewed_clock)->clock;
 		*port->clock = (struct clock){.base_ns = world->now, .shown_ns = world->now};
 		for (int t = 0; t < NODE_TIMERS; t++) {
 			port->clock->timer_at[t] = port->timer_at[t];
@@ -98,6 +112,11 @@ static void change_clock(struct world *world, struct node *node, int64_t drift, 
 		node->skewed = true;
 	}
 	struct clock *clock = port->clock;
+	struct skewed_clock *skewed = (struct skewed_clock *)clock;
+	if (skewed->acted != NULL && skewed->acted != acted) {
+		*skewed->acted = true; /* later uses cannot be told apart */
+	}
+	skewed->acted = acted;
 	clock->shown_ns = saturated(unbounded(clock, world->now) + offset_ns);
 	clock->base_ns = world->now;
 	clock->drift += drift;
@@ -113,12 +132,13 @@ static void change(struct world *world, void *context, bool begins)
 	struct skew_state *state = context;
 	double parts = state->settings->drift_ppm * 1e6;
 	int64_t drift = (int64_t)(parts < 0 ? parts - .5 : parts + .5);
+	sim_time offset_ns = begins ? state->settings->offset_ns : 0;
 	if (begins) {
 		fault_mark(world, &state->settings->nodes, state->marks, 1);
 	}
 	for (uint32_t i = 0; i < world->n_validators; i++) {
 		if (state->marks[i] != 0) {
-			change_clock(world, &world->nodes[i], begins ? drift : -drift, begins ? state->settings->offset_ns : 0);
+			change_clock(world, &world->nodes[i], begins ? drift : -drift, offset_ns, state->acted);
 		}
 	}
 }
@@ -127,7 +147,8 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 {
 	const struct fault_skew *skew = settings;
 	struct skew_state *state = arena_new(&world->arena, struct skew_state);
-	*state = (struct skew_state){skew, arena_array(&world->arena, uint8_t, world->n_nodes)};
+	*state = (struct skew_state){
+		skew, arena_array(&world->arena, uint8_t, world->n_nodes), &world->faults_acted[index]};
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &skew->common,
 			.begins = "skew begins",
@@ -177,4 +198,5 @@ const struct fault fault_skew = {
 		.summary = "clocks have an offset or a drift, and the protocol's timers follow them", .finish = finish},
 	.schedule = schedule,
 	.draw = draw,
+	.idle_reason = "its validators set no timer and read no clock",
 };

@@ -64,6 +64,7 @@ struct outage {
 	bool pause;
 	uint32_t node;    /* NODE_NONE: no node */
 	uint32_t n_downs; /* for a pause: the node's number of crashes at its beginning, since a crash ends the pause */
+	bool *acted;      /* of its fault; NULL: the fault records this itself */
 };
 
 static void begin(struct world *world, struct outage *outage)
@@ -73,6 +74,9 @@ static void begin(struct world *world, struct outage *outage)
 	if (outage->pause && !world->nodes[node].alive) {
 		outage->node = NODE_NONE;
 		return;
+	}
+	if (outage->acted != NULL) {
+		*outage->acted = true;
 	}
 	world->ops->fault_began(world);
 	if (outage->pause) {
@@ -137,7 +141,7 @@ static void crash_begin(struct world *world, void *context, uint64_t argument)
 
 /* Schedules the ends at the start as well. An end then precedes all other events of its instant, which makes
  * windows half-open. Code that runs at the first crash also knows all scheduled changes. */
-static void schedule_once(struct world *world, const struct fault_crash *settings, bool pause)
+static void schedule_once(struct world *world, const struct fault_crash *settings, uint32_t index, bool pause)
 {
 	const struct node_list *nodes = &settings->nodes;
 	size_t n = nodes->leader ? 1 : nodes->n;
@@ -145,7 +149,7 @@ static void schedule_once(struct world *world, const struct fault_crash *setting
 	state->settings = settings;
 	for (size_t i = 0; i < n; i++) {
 		uint32_t node = nodes->leader ? NODE_NONE : nodes->nodes[i];
-		state->outages[i] = (struct outage){pause, node, 0};
+		state->outages[i] = (struct outage){pause, node, 0, &world->faults_acted[index]};
 		if (!pause && node != NODE_NONE) {
 			world->nodes[node].crashes = true; /* set from the start of the run */
 		}
@@ -263,7 +267,7 @@ static void schedule_rate(struct world *world, const struct fault_crash *setting
 	for (size_t i = 0; i < n; i++) {
 		struct crash_turn *turn = arena_new(&world->arena, struct crash_turn);
 		turn->rate = rate;
-		turn->outage.pause = pause;
+		turn->outage = (struct outage){.pause = pause, .acted = &world->faults_acted[index]};
 		turn->node = settings->nodes.leader ? NODE_NONE : settings->nodes.nodes[i];
 		/* The keys of fault_key lie below 2^40. */
 		world_key(world, &turn->stream.key, RANDOM_FAULT,
@@ -275,7 +279,7 @@ static void schedule_rate(struct world *world, const struct fault_crash *setting
 static void schedule_either(struct world *world, const struct fault_crash *settings, uint32_t index, bool pause)
 {
 	if (settings->every_ns == SIM_NEVER || settings->every_ns == 0) {
-		schedule_once(world, settings, pause);
+		schedule_once(world, settings, index, pause);
 	} else {
 		schedule_rate(world, settings, index, pause);
 	}
@@ -309,6 +313,7 @@ const struct fault fault_crash = {
 		.finish = finish},
 	.schedule = schedule,
 	.draw = draw,
+	.idle_reason = "there was no leader, or no crash was drawn",
 };
 
 const struct fault fault_pause = {
@@ -316,4 +321,5 @@ const struct fault fault_pause = {
 		.summary = "validators stop, then handle all messages that arrived meanwhile", .finish = pause_finish},
 	.schedule = pause_schedule,
 	.draw = draw,
+	.idle_reason = "there was no leader, its validators were down, or no pause was drawn",
 };

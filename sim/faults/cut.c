@@ -13,6 +13,7 @@ struct cut {
 	uint32_t n_words;
 	uint64_t *groups; /* CUT_GROUPS: n_words for each node, one bit for each group */
 	uint8_t *marks;   /* CUT_WAY: MARK_FROM, MARK_TO; CUT_ALONE: MARK_FROM */
+	bool *acted;
 };
 
 enum { MARK_FROM = 1, MARK_TO = 2 };
@@ -46,6 +47,7 @@ bool world_reaches(const struct world *world, uint32_t from, uint32_t to)
 	}
 	for (uint32_t i = 0; i < world->n_cuts; i++) {
 		if (stops(world->cuts[i], from, to, world->now)) {
+			*world->cuts[i]->acted = true;
 			return false;
 		}
 	}
@@ -68,10 +70,11 @@ static void force(struct world *world, struct cut *cut, bool begins)
 	net_filter(world);
 }
 
-static struct cut *cut_create(struct world *world, int kind)
+static struct cut *cut_create(struct world *world, int kind, uint32_t index)
 {
 	struct cut *cut = arena_new(&world->arena, struct cut);
 	cut->kind = kind;
+	cut->acted = &world->faults_acted[index];
 	cut->marks = arena_array(&world->arena, uint8_t, world->n_nodes);
 	return cut;
 }
@@ -154,7 +157,7 @@ static struct view_partition *view_partition_create(
 static void partition_schedule(struct world *world, const void *settings, uint32_t index)
 {
 	const struct fault_partition *partition = settings;
-	struct cut *cut = cut_create(world, CUT_GROUPS);
+	struct cut *cut = cut_create(world, CUT_GROUPS, index);
 	size_t n_groups = partition->groups.n + 1;
 	size_t n_words = (n_groups + 63) / 64;
 	cut->n_words = (uint32_t)n_words;
@@ -200,6 +203,7 @@ const struct fault fault_partition = {
 		.summary = "validators reach only members of their own group", .finish = partition_finish},
 	.schedule = partition_schedule,
 	.draw = partition_draw,
+	.idle_reason = "no message was sent from one group to another",
 };
 
 /* cut */
@@ -249,11 +253,11 @@ static void way_change(struct world *world, void *state, bool begins)
 	force(world, way->cut, begins);
 }
 
-static struct way *way_create(
-	struct world *world, const struct node_list *nodes, const struct node_list *from, const struct node_list *to)
+static struct way *way_create(struct world *world, uint32_t index, const struct node_list *nodes,
+	const struct node_list *from, const struct node_list *to)
 {
 	struct way *way = arena_new(&world->arena, struct way);
-	*way = (struct way){cut_create(world, nodes != NULL ? CUT_ALONE : CUT_WAY), nodes, from, to};
+	*way = (struct way){cut_create(world, nodes != NULL ? CUT_ALONE : CUT_WAY, index), nodes, from, to};
 	return way;
 }
 
@@ -265,7 +269,7 @@ static void cut_schedule(struct world *world, const void *settings, uint32_t ind
 			.begins = "cut begins",
 			.ends = "cut ends",
 			.change = way_change,
-			.state = way_create(world, NULL, &cut->from, &cut->to),
+			.state = way_create(world, index, NULL, &cut->from, &cut->to),
 			.links = true});
 }
 
@@ -281,6 +285,7 @@ const struct fault fault_cut = {
 		.summary = "all messages from some validators to others are lost, in one direction", .finish = cut_finish},
 	.schedule = cut_schedule,
 	.draw = cut_draw,
+	.idle_reason = "no message was sent over its links",
 };
 
 /* flap */
@@ -348,7 +353,7 @@ static void flap_schedule(struct world *world, const void *settings, uint32_t in
 	const struct fault_flap *flap = settings;
 	struct flapping *flapping = arena_new(&world->arena, struct flapping);
 	*flapping = (struct flapping){
-		flap, way_create(world, flap->nodes.given ? &flap->nodes : NULL, &flap->from, &flap->to)};
+		flap, way_create(world, index, flap->nodes.given ? &flap->nodes : NULL, &flap->from, &flap->to)};
 	struct cut *cut = flapping->way->cut;
 	cut->from_ns = flap->common.from_ns;
 	cut->down_ns = flap->down_ns;
@@ -379,6 +384,7 @@ const struct fault fault_flap = {
 		.finish = flap_finish},
 	.schedule = flap_schedule,
 	.draw = flap_draw,
+	.idle_reason = "no message was sent over its links while they were down",
 };
 
 /* isolate */
@@ -455,12 +461,12 @@ static void isolate_schedule(struct world *world, const void *settings, uint32_t
 		.links = true};
 	if (isolate->follow) {
 		struct isolation *isolation = arena_new(&world->arena, struct isolation);
-		isolation->cut = cut_create(world, CUT_ALONE);
+		isolation->cut = cut_create(world, CUT_ALONE, index);
 		window.change = isolate_change;
 		window.state = isolation;
 	} else {
 		window.change = way_change;
-		window.state = way_create(world, &isolate->nodes, NULL, NULL);
+		window.state = way_create(world, index, &isolate->nodes, NULL, NULL);
 	}
 	fault_window_schedule(world, &window);
 }
@@ -481,4 +487,5 @@ const struct fault fault_isolate = {
 		.summary = "validators lose contact with all others, in both directions", .finish = isolate_finish},
 	.schedule = isolate_schedule,
 	.draw = isolate_draw,
+	.idle_reason = "there was no leader to isolate, or no message to cut off",
 };

@@ -150,15 +150,56 @@ void fault_key(struct world *world, struct random_key *key, uint32_t index, uint
 	world_key(world, key, RANDOM_FAULT, (uint64_t)index << 8 | which);
 }
 
+/* Stands in for a fault's shaper until that has changed a copy, and costs nothing afterwards. */
+struct shaper_watch {
+	struct shaper *shaper, original;
+	bool *acted;
+};
+
+static bool is_same_fate(const struct shaping *a, const struct shaping *b)
+{
+	return a->unsent == b->unsent && a->by == b->by && a->dropped == b->dropped && a->way_ns == b->way_ns &&
+		a->delay_ns == b->delay_ns && a->not_before_ns == b->not_before_ns && a->n_duplicates == b->n_duplicates &&
+		a->holder == b->holder;
+}
+
+static void watch_shape(void *context, struct node *from, uint32_t to, struct message *copy, struct shaping *shaping)
+{
+	const struct shaper_watch *watch = context;
+	const struct shaping before = *shaping;
+	watch->original.shape(watch->original.context, from, to, copy, shaping);
+	if (!is_same_fate(&before, shaping)) {
+		*watch->acted = true;
+		watch->shaper->shape = watch->original.shape;
+		watch->shaper->context = watch->original.context;
+	}
+}
+
+static void watch_shaper(struct world *world, struct shaper *shaper, size_t index)
+{
+	struct shaper_watch *watch = arena_new(&world->arena, struct shaper_watch);
+	*watch = (struct shaper_watch){shaper, *shaper, &world->faults_acted[index]};
+	shaper->shape = watch_shape;
+	shaper->context = watch;
+}
+
 void world_faults(struct world *world, const struct plugin_list *list)
 {
 	/* `stabilise` can lose messages too, so each fault needs at most one window. */
 	world->loss_windows = arena_array(&world->arena, struct loss_window, list->n + 1);
 	world->cuts = arena_array(&world->arena, struct cut *, list->n + 1);
 	world->has_faults = list->n > 0;
+	world->faults_acted = arena_array(&world->arena, bool, list->n + 1);
+	struct shaper **end = &world->shapers;
+	while (*end != NULL) {
+		end = &(*end)->next;
+	}
 	for (size_t i = 0; i < list->n; i++) {
 		const struct fault *fault = (const struct fault *)list->values[i].plugin;
 		fault->schedule(world, list->values[i].settings, (uint32_t)i);
+		for (; *end != NULL; end = &(*end)->next) {
+			watch_shaper(world, *end, i);
+		}
 	}
 	net_filter(world);
 }

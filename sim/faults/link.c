@@ -152,6 +152,7 @@ const struct fault fault_slow_link = {
 		.summary = "messages from some nodes to others take longer", .finish = slow_finish},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
+	.idle_reason = "it delayed no message over its links",
 };
 
 /* duplicate */
@@ -200,6 +201,7 @@ const struct fault fault_duplicate = {
 		.summary = "messages arrive more than once", .finish = fault_finish_window},
 	.schedule = duplicate_schedule,
 	.draw = duplicate_draw,
+	.idle_reason = "it drew no message to duplicate",
 };
 
 /* reorder */
@@ -237,6 +239,7 @@ const struct fault fault_reorder = {
 	.plugin = {PLUGIN("reorder", reorder_params, struct fault_reorder),
 		.summary = "some messages are delayed, and later ones overtake them", .finish = fault_finish_window},
 	.schedule = reorder_schedule,
+	.idle_reason = "it drew no message to delay",
 };
 
 /* stabilise: partial synchrony with an unknown global stabilisation time. Source: [dwork1988]. */
@@ -274,7 +277,9 @@ static void stabilise_schedule(struct world *world, const void *settings, uint32
 	struct link_state *state = link_create(world, settings, index, stabilise_shape);
 	state->clients = true;
 	if (stabilise->loss > 0) {
-		fault_add_loss(world, &(struct loss_window){0, stabilise->common.until_ns, stabilise->loss, true, false});
+		fault_add_loss(world,
+			&(struct loss_window){
+				0, stabilise->common.until_ns, stabilise->loss, true, false, &world->faults_acted[index]});
 	}
 	link_schedule(world, &stabilise->common, state, "not stable", "stable");
 }
@@ -293,4 +298,5 @@ const struct fault fault_stabilise = {
 		.summary = "partial synchrony: messages are late or lost until the global stabilisation time"},
 	.schedule = stabilise_schedule,
 	.draw = stabilise_draw,
+	.idle_reason = "it delayed and lost no message",
 };

@@ -31,6 +31,15 @@ void fault_losses_change(struct world *world)
 	world->corrupt_all = in_force(world, 0, true, true);
 }
 
+void fault_note_loss(struct world *world, bool corrupts)
+{
+	for (uint32_t i = 0; i < world->n_loss_windows; i++) {
+		const struct loss_window *window = &world->loss_windows[i];
+		*window->acted |= window->corrupts == corrupts && window->probability > 0 && window->from_ns <= world->now &&
+			world->now <= window->until_ns;
+	}
+}
+
 static void change(struct world *world, void *state, bool begins)
 {
 	fault_losses_change(world);
@@ -44,11 +53,11 @@ void fault_add_loss(struct world *world, const struct loss_window *window)
 	fault_losses_change(world); /* a window from time 0 on also applies to messages sent at time 0 */
 }
 
-static void schedule(struct world *world, const struct fault_loss *settings, bool corrupts)
+static void schedule(struct world *world, const struct fault_loss *settings, uint32_t index, bool corrupts)
 {
 	fault_add_loss(world,
 		&(struct loss_window){settings->common.from_ns, settings->common.until_ns, settings->probability,
-			settings->among == 1, corrupts});
+			settings->among == 1, corrupts, &world->faults_acted[index]});
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &settings->common,
 			.begins = corrupts ? "corrupt begins" : "loss begins",
@@ -58,18 +67,19 @@ static void schedule(struct world *world, const struct fault_loss *settings, boo
 
 static void loss_schedule(struct world *world, const void *settings, uint32_t index)
 {
-	schedule(world, settings, false);
+	schedule(world, settings, index, false);
 }
 
 static void corrupt_schedule(struct world *world, const void *settings, uint32_t index)
 {
-	schedule(world, settings, true);
+	schedule(world, settings, index, true);
 }
 
 const struct fault fault_loss = {
 	.plugin = {PLUGIN("loss", loss_params, struct fault_loss), .summary = "each copy of a message may be lost",
 		.finish = fault_finish_window},
 	.schedule = loss_schedule,
+	.idle_reason = "it drew no message to lose",
 };
 
 const struct fault fault_corrupt = {
@@ -77,4 +87,5 @@ const struct fault fault_corrupt = {
 		.summary = "messages arrive damaged; receivers pay the usual processing cost and discard them",
 		.finish = fault_finish_window},
 	.schedule = corrupt_schedule,
+	.idle_reason = "it drew no message to corrupt",
 };

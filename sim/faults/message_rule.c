@@ -346,7 +346,6 @@ struct rule_state {
 	struct field_change *changes; /* of RULE_REPLACE: one for each entry of `with` */
 	bool *crashed;                /* of RULE_RESTART and RULE_CRASH: by validator */
 	int64_t n_matches;
-	uint64_t bit; /* of world->rules_acted; 0: the rule's place in the list is too high for a bit */
 	bool open;
 	char by[44], begins[36], ends[36];
 };
@@ -433,7 +432,6 @@ static void shape(void *context, struct node *from, uint32_t to, struct message 
 	}
 	const char *before = shaping->by;
 	shaping->by = state->by;
-	from->world->rules_acted |= state->bit;
 	switch ((enum rule_action)rule->action) {
 	case RULE_DROP:
 		shaping->dropped = state->by;
@@ -510,7 +508,6 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 		world->may_crash = true;
 		state->crashed = arena_array(&world->arena, bool, world->n_validators);
 	}
-	state->bit = index < 64 ? UINT64_C(1) << index : 0;
 	state->shaper = (struct shaper){.shape = shape, .context = state};
 	snprintf(state->by, sizeof(state->by), "by rule %u (faults.%u)", index, index);
 	snprintf(state->begins, sizeof(state->begins), "rule %u begins", index);
@@ -578,10 +575,22 @@ static void draw(struct drawing *drawing)
 	put_window(drawing);
 }
 
+static void explain_idle(const void *settings, char reason[256])
+{
+	int64_t nth = ((const struct fault_rule *)settings)->nth;
+	if (nth > 1) {
+		snprintf(reason, 256, "it matched fewer than %lld messages", (long long)nth);
+	} else {
+		snprintf(reason, 256, "it matched no message");
+	}
+}
+
 const struct fault fault_rule = {
 	.plugin = {PLUGIN("rule", params, struct fault_rule),
 		.summary = "individual messages are dropped, held, delayed, duplicated or replaced, or their senders crash",
 		.finish = finish},
 	.schedule = schedule,
 	.draw = draw,
+	.explain_idle = explain_idle,
+	.is_scripted = true,
 };

@@ -103,10 +103,10 @@ static void step_now(struct world *world, void *context, uint64_t index)
 	fault_tell(world, node, told[step->action]);
 	if (node != NODE_NONE && take(world, node, step)) {
 		world->n_steps++;
+		world->faults_acted[index] = true;
 		return;
 	}
 	world->n_steps_refused++;
-	world->steps_refused |= index < 64 ? UINT64_C(1) << index : 0;
 	fault_tell(world, node, refused[step->action]);
 }
 
@@ -151,9 +151,31 @@ static void draw(struct drawing *drawing)
 	}
 }
 
+static void explain_idle(const void *settings, char reason[256])
+{
+	static const char *const reasons[][2] = {
+		[STEP_CAMPAIGN] = {"campaign", "it was down, was already the leader, or has no vote"},
+		[STEP_PROPOSE] = {"propose", "it was down, was not the leader, or already had `window` open proposals"},
+		[STEP_TRANSFER] = {"transfer", "it was down, was not the leader, or had no successor"},
+		[STEP_RESTART] = {"restart", "it was down"},
+		[STEP_CHANGE_MEMBERSHIP] = {"change-membership",
+			"it was down, was not the leader, was already changing the membership, or already had these members"},
+	};
+	const struct fault_step *step = settings;
+	char who[24] = "the leader";
+	if (!step->node.leader) {
+		snprintf(who, sizeof(who), "validator %u", step->node.nodes[0]);
+	}
+	snprintf(reason, 256, "%s could not %s at %g s: %s%s", who, reasons[step->action][0],
+		sim_time_to_s(step->common.from_ns), reasons[step->action][1],
+		step->node.leader ? ", or there was no leader" : "");
+}
+
 const struct fault fault_step = {
 	.plugin = {PLUGIN("step", params, struct fault_step),
 		.summary = "a validator takes a step of the protocol at a given time", .finish = finish},
 	.schedule = schedule,
 	.draw = draw,
+	.explain_idle = explain_idle,
+	.is_scripted = true,
 };

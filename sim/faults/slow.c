@@ -31,7 +31,7 @@ struct slow_node {
 	const struct fault_slow_node *settings;
 	uint8_t *marks;
 	struct node_costs *costs; /* by validator: its costs since the last change */
-	bool open;
+	bool open, *acted;
 };
 
 static sim_time times(sim_time cost_ns, double factor)
@@ -77,6 +77,7 @@ static void change(struct world *world, void *context, bool begins)
 		if (slow->marks[i] != 0) {
 			slow->costs[i] = costs_of(world, i);
 			world->ports[i].costs = &slow->costs[i];
+			*slow->acted |= slow->settings->factor != 1 || slow->settings->delay_ns > 0;
 		}
 		if (slow->marks[i] != 0 && !begins) { /* work that began during the fault stays slow, and is no stall */
 			world_changes_at(world, world->ports[i].depart);
@@ -89,7 +90,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 {
 	struct slow_node *slow = arena_new(&world->arena, struct slow_node);
 	*slow = (struct slow_node){world->slow_nodes, settings, arena_array(&world->arena, uint8_t, world->n_nodes),
-		arena_array(&world->arena, struct node_costs, world->n_validators), false};
+		arena_array(&world->arena, struct node_costs, world->n_validators), false, &world->faults_acted[index]};
 	world->slow_nodes = slow;
 	world->queued = true; /* from the start, since messages must pass processors */
 	const struct fault_slow_node *fault = settings;
@@ -116,4 +117,5 @@ const struct fault fault_slow_node = {
 		.summary = "validators need longer for each message", .finish = finish},
 	.schedule = schedule,
 	.draw = draw,
+	.idle_reason = "there was no leader, or it changes no cost",
 };

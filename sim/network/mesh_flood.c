@@ -5,6 +5,8 @@
  * times. The world calls `run` at the time of the first entry, and `run` continues until the world has an event itself. */
 #include "mesh_inner.h"
 
+#include "engine/fault.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -180,6 +182,7 @@ static bool is_lost(struct world *world, const struct mesh_flood *flood, uint32_
 	if (world->loss_validators > 0 &&
 		random_unit_at(world->ports[from].loss, MESH_DRAW_LOSS + flood->number, to) < world->loss_validators) {
 		world->lost += flood->n_items;
+		fault_note_loss(world, false);
 		return true;
 	}
 	return false;

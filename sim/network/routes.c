@@ -6,6 +6,7 @@
  *
  * The copy stays one packet with its sender's name, so shapers and traces see it once. The table for a receiver is made
  * when a copy needs it. All memory comes from the world's arena. */
+#include "engine/fault.h"
 #include "world_inner.h"
 
 #include <string.h>
@@ -179,6 +180,7 @@ static void on_hop(struct world *world, void *context, uint64_t argument)
 	} else if (loss > 0 &&
 		random_unit_at(world->ports[journey->from].loss, DRAW_LOSS + journey->number, relay->id) < loss) {
 		world->lost++;
+		fault_note_loss(world, false);
 		drop(world, journey, "lost");
 	} else {
 		sim_time at_ns = world->now;

@@ -458,20 +458,20 @@ TEST(says_what_does_nothing)
 	expect("$SYNOD run small.yaml -q --set 'attacks=[{kind: silent, fraction: 0}]' | grep -c note:", 1, "0");
 	expect("$SYNOD run small.yaml -q --set sweep=none --set "
 		   "'faults=[{kind: rule, message: view-change, action: drop}]'",
-		0, "note: faults.0 (rule) matched no message\n");
+		0, "note: faults.0 (rule) had no effect: it matched no message\n");
 	expect("$SYNOD run small.yaml -q --set sweep=none --set "
 		   "'faults=[{kind: rule, message: commit, nth: 100000, action: drop}]'",
-		0, "note: faults.0 (rule) matched no message number 100000\n");
+		0, "note: faults.0 (rule) had no effect: it matched fewer than 100000 messages\n");
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: rule, message: commit, nth: 1, action: drop}]' "
 		   "--set 'sweep={faults.0.view: [0, 7]}'",
-		0, "note: faults.0.view 7: faults.0 (rule) matched no message in 4 of 8 runs\n");
+		0, "note: faults.0.view 7: faults.0 (rule) had no effect in 4 of 8 runs: it matched no message\n");
 	expect("$SYNOD run small.yaml -q --set sweep=none --set protocol=raft --set "
 		   "'faults=[{kind: step, at: 10 ms, node: [1], action: transfer, to: 2}]'",
 		0, "note: faults.0 (step) had no effect: validator 1 could not transfer at 0.01 s: it was down");
 	expect("$SYNOD run small.yaml -q --set protocol=pbft --set "
 		   "'sweep={faults: [[{kind: step, at: 10 ms, node: leader, action: propose}], "
 		   "[{kind: step, at: 10 ms, node: [2], action: propose}]]}'",
-		0, "(step) had no effect: validator 2 could not propose at 0.01 s in ");
+		0, "runs: validator 2 could not propose at 0.01 s");
 	expect("$SYNOD run small.yaml -q --set sweep=none --set protocol=raft --set "
 		   "'faults=[{kind: step, at: 10 ms, node: [0], action: transfer, to: 2}]' | grep -c note:",
 		1, "0");

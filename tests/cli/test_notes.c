@@ -57,8 +57,8 @@ TEST(tells_keys_in_vain)
 			"note.yaml:5:11: note: attacks.0 has no effect here: sybil has an effect only if "
 			"workload.identities is open\n"},
 		{PARCELS "attacks: [{kind: inflation, fraction: 0.25, confidence: 5}]\n",
-			"attacks.0.confidence has no effect here: it is ignored unless aggregator is "
-			"inverse-variance"},
+			"attacks.0.confidence has no effect here: it is ignored unless a part reads confidence "
+			"(scorer: "},
 		{PARCELS "attacks: [{kind: mimic, fraction: 0.25, pick: farthest, row: 2}]\n", "attacks.0.pick is fixed"},
 		{PARCELS "predictor: oracle\nattacks: [{kind: gradient, fraction: 0.25}]\n",
 			"attacks.0 has no effect here: gradient has an effect only if predictor is not oracle"},
@@ -71,7 +71,7 @@ TEST(tells_keys_in_vain)
 		{PARCELS "aggregator: {kind: median, faulty: 0}\n", "aggregator.before is nnm"},
 		{PARCELS "aggregator: {kind: krum, faulty: 0, s: 3}\n", "aggregator.before is bucketing"},
 		{PARCELS "aggregator: weighted-mean\n", "only if scorer is not none"},
-		{PARCELS "aggregator: inverse-variance\n", "only if predictor is gp or ensemble"},
+		{PARCELS "aggregator: inverse-variance\n", "only if a part offers confidence"},
 		{PARCELS "scorer: {kind: isolation, trees: 7}\n", "scorer.method is trees"},
 		{PARCELS "scorer: {kind: reputation, of: {kind: mad, threshold: 0.4}}\n",
 			"scorer.of.threshold has no effect here: scorer ignores it"},
@@ -171,7 +171,8 @@ TEST(tells_attackers_against_whom_nothing_is_promised)
 		"up to 2.0 million messages; `protocol.batch_delay: 5 ms`");
 	expect_note(REQUESTS "protocol: none\nfaults: [{kind: crash, nodes: leader, until: 1 s}]\n",
 		"faults.0: `crash` with nodes = leader needs a leader, but `none` has none");
-	expect_note(REQUESTS "protocol: none\nfaults: [{kind: asynchrony}]\n", "faults.0 (asynchrony) targets `leader`");
+	expect_note(REQUESTS "protocol: none\nfaults: [{kind: asynchrony}]\n",
+		"`asynchrony` with schedule = against-leaders needs a leader");
 	expect_none(REQUESTS "protocol: pbft\nattacks: [{kind: equivocate, nodes: [0]}]\n");
 }
 
@@ -252,7 +253,7 @@ TEST(skips_what_does_not_fit)
 				 "sweep: {protocol: [none, raft, pbft], network.loss: [0, 0.01]}\n");
 	expect("$SYNOD run -q unfit.yaml", 2, "needs trusting followers, but `pbft` has no followers");
 	expect("$SYNOD run -q unfit.yaml --skip-unfit -o unfit.h5", 0,
-		"note: skipped at protocol pbft, network.loss 0.01: attacks.0: attack `lying-leader` does not fit");
+		"note: skipped at protocol pbft, network.loss 0.01: attacks.0: attack `lying-leader` needs trusting followers");
 	expect("$SYNOD run -q unfit.yaml --skip-unfit -o unfit.h5 --resume", 0, "already complete");
 	expect("$SYNOD show unfit.h5 --table runs --csv | wc -l", 0, "3");
 }

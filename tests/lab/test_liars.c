@@ -253,9 +253,7 @@ TEST(test_what_does_not_fit)
 {
 	const char *parcels = "{kind: dimweight, arrivals: {kind: regular, rate: 20 /s}}\n"
 						  "predictor: {kind: linear, train: 50}";
-	refused("pbft", parcels, "false-reply, nodes: [0]",
-		"needs clients that receive results, as in `requests` and `kv`; in this application, each gateway reads its own "
-		"validator's state");
+	refused("pbft", parcels, "false-reply, nodes: [0]", "needs clients, but `dimweight` has none");
 	refused("pbft", REQUESTS, "false-ack, nodes: [0]", "no acknowledgements of stored entries");
 	refused("pbft", REQUESTS, "inflate-term, nodes: [0]", "no terms that validators adopt");
 	refused("raft", REQUESTS, "bend-certificate, nodes: [0]",

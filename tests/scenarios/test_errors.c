@@ -304,7 +304,7 @@ static const struct mistake mistakes[] = {
 	{PARCELS "faults: [{kind: loss, probability: 1.5}]", "4:36",
 		"faults.0.probability must be a probability in [0, 1], got 1.5"},
 	/* workloads */
-	{REQUESTS "scorer: mad", "4:1", "scorer: `mad` needs predictions, but `requests` has none"},
+	{REQUESTS "scorer: mad", "4:9", "scorer: `mad` needs predictions, but `requests` has none"},
 	{REQUESTS "attacks: [{kind: gradient, fraction: 0.3, epsilon: 1}]", "4:11",
 		"attacks.0: attack `gradient` needs predictions, but `requests` has none"},
 	{"validators: 4\nprotocol: pbft\nworkload: {kind: dimweight, quorum: 5}", "3:37",

@@ -295,7 +295,7 @@ TEST(test_steps)
 	host_assert_traced(host, {30, TRACE_RESTART, 1, 0, 0, 0}, {35, TRACE_MESSAGE, 1, 0, KIND, 5});
 	assert_int_equal(host->world.n_steps, 2);
 	assert_int_equal(host->world.n_steps_refused, 1);
-	assert_int_equal(host->world.steps_refused, 1 << 1);
+	assert_memory_equal(host->world.faults_acted, ((bool[]){true, false, true}), 3);
 	assert_int_equal(host->n_fault_ends, 1);
 	assert_string_equal(told.text,
 		"10 1 step: transfer; 20 2 step: campaign; 20 2 can't campaign now; 30 1 step: restart; "
@@ -321,7 +321,7 @@ TEST(test_steps_of_nobody)
 	world_run(&host->world);
 	assert_string_equal(steps, "");
 	assert_int_equal(host->world.n_steps_refused, 3);
-	assert_int_equal(host->world.steps_refused, 1 << 1 | 1 << 2 | 1 << 3);
+	assert_memory_equal(host->world.faults_acted, ((bool[]){true, false, false, false}), 4);
 	assert_false(host->world.nodes[1].alive);
 	host_destroy(host);
 }

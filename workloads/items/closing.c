@@ -8,6 +8,7 @@
 #include "workloads/rules.h"
 
 #include "sim/real.h"
+#include "workloads/rule_calls.h"
 
 #include <math.h>
 #include <string.h>
@@ -115,6 +116,7 @@ static struct item_outcome decide(const struct application *application, const s
 	uint32_t n = given->n, dims = settings->dims, n_accepted = 0;
 	struct item_outcome outcome = {.closed = true, .n_predictions = n, .value = real_nan()};
 
+	note_scorer_call(settings->outside);
 	scorer->score(settings->scorer.settings, given, room->scores, room->scratch);
 	for (uint32_t i = 0; i < n; i++) {
 		bool trusted = scorer->accepts_all || room->scores[i] >= scoring->threshold;
@@ -195,6 +197,8 @@ static void update_monitors(const struct application *application, struct hearin
 	for (uint32_t i = 0; i < view->n; i++) {
 		const double *row = hearing->values + (size_t)i * view->dims;
 		double deviation = monitored_deviation(&application->settings, row, view->decision, view->dims);
+		note_monitor_call(application->settings.outside, &application->settings.monitor,
+			series + hearing->nodes[i] * application->n_series);
 		hearing->alarms[i] = view->outcome.decided && isfinite(deviation) &&
 			monitor_see(&application->settings.monitor, deviation, series + hearing->nodes[i] * application->n_series);
 	}

@@ -7,6 +7,7 @@
 #include "workloads/workload.h"
 
 #include "sim/real.h"
+#include "workloads/rule_calls.h"
 
 #include <math.h>
 #include <string.h>
@@ -433,8 +434,12 @@ static __attribute__((noinline)) bool audit(
 	if (application->rules != NULL) {
 		rules_learn(replica, command->subject, truth, state, undo);
 	}
-	bool alarm = monitored &&
-		monitor_see(&application->settings.monitor, deviation, state + application->n_state - application->n_series);
+	bool alarm = false;
+	if (monitored) {
+		double *series = state + application->n_state - application->n_series;
+		note_monitor_call(application->settings.outside, &application->settings.monitor, series);
+		alarm = monitor_see(&application->settings.monitor, deviation, series);
+	}
 	change_state(replica, state, items_state_digest(state, application->n_state));
 	return alarm;
 }

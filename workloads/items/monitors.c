@@ -1,4 +1,6 @@
 #include "workloads/monitor.h"
+
+#include "workloads/rule_calls.h"
 #include "workloads/builtin.h"
 
 #include "sim/real.h"
@@ -24,6 +26,13 @@ static void learn(double *series, double value)
 	series[LEARNED]++;
 	series[MEAN] += by / series[LEARNED];
 	series[SQUARES] += by * (value - series[MEAN]);
+}
+
+void note_monitor_call(const struct outside *outside, const struct plugin_value *monitor, const double *series)
+{
+	if (outside != NULL && outside->calls != NULL) {
+		outside->calls->monitor |= series[LEARNED] >= (double)((const struct monitor_common *)monitor->settings)->learn;
+	}
 }
 
 bool monitor_see(const struct plugin_value *value, double number, double *series)

@@ -8,6 +8,7 @@
 #include "sim/real.h"
 #include "workloads/fees.h"
 #include "workloads/rule_context.h"
+#include "workloads/rule_calls.h"
 
 struct cells treasury_cells(struct treasury *treasury, uint64_t kind, uint64_t number, size_t n)
 {
@@ -200,6 +201,9 @@ static enum treasury_reject pay_out(
 			who[n] = i;
 			merits[n] = contribution_merit(&contribution, (enum consistency)treasury->settings->consistency);
 			merits[n].who = i;
+			if (merits[n].score > 0 || treasury->strategy->uses_context) { /* otherwise the shares are equal */
+				note_reward_call(treasury->given->outside);
+			}
 			merits[n++].credit = credit_in(treasury, number, i);
 		}
 	}

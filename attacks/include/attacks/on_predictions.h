@@ -13,6 +13,7 @@ struct predictions_settings {
 	uint64_t seed;
 	uint32_t n_validators;
 	uint32_t dims; /* numbers in a prediction */
+	bool *acted;   /* output, by attack: it has changed something; NULL: not wanted */
 };
 
 /* Allocated in the arena. The pointers in the settings must outlive it. */

@@ -31,10 +31,8 @@ struct run_summary {
 	const struct run_schemas *schemas;
 	uint64_t run, point, replication, seed;
 	uint64_t events;
-	uint64_t bytes;         /* memory at the end of the run, as counted by the laboratory (memory_use.c) */
-	uint64_t rules_acted;   /* one bit for each fault in the list: rules that have matched a message */
-	uint64_t steps_refused; /* the same for steps that were impossible */
-	double kpis[KPIS_MAX];  /* in the order of schemas->kpis; NaN for failed runs */
+	uint64_t bytes;        /* memory at the end of the run, as counted by the laboratory (memory_use.c) */
+	double kpis[KPIS_MAX]; /* in the order of schemas->kpis; NaN for failed runs */
 	enum verdict verdict;
 	char verdict_reason[256];
 	char digest[33];

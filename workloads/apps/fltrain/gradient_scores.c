@@ -1,5 +1,6 @@
 #include "gradient_scores.h"
 #include "local_training.h"
+#include "workloads/rule_calls.h"
 
 #include <string.h>
 #include <xxhash.h>
@@ -87,6 +88,7 @@ void screening_init(struct screening *screening, const struct fltrain_shared *sh
 	};
 	screening->context.memory = screening->context.memory_after = version->scorer_memory;
 	screening->context.room = &screening->room;
+	note_scorer_call(shared->outside);
 	scorer_in(shared)->score(shared->scorer.settings, &screening->given, screening->scores,
 		arena_array(scratch, double, SCORER_SCRATCH(rows->n)));
 	for (uint32_t i = 0; i < rows->n; i++) {

@@ -1,6 +1,7 @@
 /* Replicated state of `uptime`: websites, registered validators, and money. All values are integers in cells
  * (workloads/holdings.h). */
 #include "uptime.h"
+#include "workloads/rule_calls.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -240,6 +241,7 @@ static bool scores_low(struct uptime_shared *shared, const struct command *tick)
 		.model = items->model,
 	};
 	if (scorer->judges_claims) {
+		note_scorer_call(items->settings.outside);
 		scorer->score(common, &given, &score, scratch);
 	}
 	*tick_result = (struct tick_result){

@@ -13,6 +13,7 @@
 struct fault_common {
 	sim_time from_ns, until_ns;
 	sim_time lasts_ns; /* for the reader, which sets until_ns to from_ns plus this; SIM_NEVER: not given */
+	bool leaderless;   /* set by the reader: the protocol never has a leader */
 };
 
 /* The nodes are down, or suspended for `pause`, during the window. With every_ns they go down repeatedly
@@ -155,6 +156,9 @@ struct fault_step {
 uint64_t fault_view_of(const struct message_format *formats, const struct message *message);
 uint64_t fault_instance_of(const struct message_format *formats, const struct message *message);
 
+/* The network has lost or corrupted a copy: the faults that cause this at present have acted. */
+void fault_note_loss(struct world *world, bool corrupts);
+
 /* How traces begin the cause of what the fault `chaos` does to a message. */
 #define FAULT_BY_CHAOS "by chaos"
 #define FAULT_CHAOS_RESTARTS "chaos: restart" /* of a receiver */
@@ -169,6 +173,10 @@ struct fault {
 	/* Puts random settings for a search (engine/drawing.h), or none if the fault does not suit the protocol. The fault
 	 * must end, and stay within what protocols tolerate. NULL: the settings follow from the table of parameters. */
 	void (*draw)(struct drawing *drawing);
+	/* The likely reason if the fault has changed nothing in a run: "no message crossed it". A note adds the window. */
+	const char *idle_reason;
+	void (*explain_idle)(const void *settings, char reason[256]); /* in its place, for a reason with settings */
+	bool is_scripted; /* it describes single events, so that each run without them is worth a note */
 };
 
 extern const struct registry fault_registry;

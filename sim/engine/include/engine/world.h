@@ -342,8 +342,6 @@ struct world {
 	uint64_t lost, cut, corrupted; /* copies that were not delivered */
 	uint64_t unlinked;   /* copies that went directly to a validator although the topology has no link to it */
 	uint64_t duplicated; /* copies that the network has added */
-	/* One bit for each of the first 64 faults in the list: a rule has matched a message; a step was impossible. */
-	uint64_t rules_acted, steps_refused;
 	uint64_t n_steps, n_steps_refused; /* the scenario's steps that were performed, and those that were impossible */
 	uint64_t refused;                  /* messages refused for claims that their senders cannot prove */
 

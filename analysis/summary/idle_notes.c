@@ -1,0 +1,295 @@
+/* Notes on the parts that have changed nothing in any run of a point, with the likely reason. They follow from the
+ * scenario and the column `idle_parts`, so that they are the same for runs from threads, processes and files. */
+#include "summary_runs.h"
+
+#include "attacks/attack.h"
+#include "base/memory.h"
+#include "engine/fault.h"
+#include "scenarios/parts.h"
+#include "workloads/monitor.h"
+#include "workloads/rules.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define NOTES_MAX 12
+
+static bool lists(const char *idle_parts, const char *key)
+{
+	size_t n = strlen(key);
+	for (const char *at = idle_parts; (at = strstr(at, key)) != NULL; at += n) {
+		if ((at == idle_parts || at[-1] == ' ') && (at[n] == '\0' || at[n] == ' ')) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The runs of a point that have not failed. */
+struct tally {
+	size_t n, n_idle;
+};
+
+static struct tally tally_of(const struct summary *summary, size_t point, const char *key)
+{
+	struct tally tally = {0};
+	for (size_t r = 0; r < summary->n_replications; r++) {
+		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
+		if (run->present && run->verdict != VERDICT_FAILED) {
+			tally.n++;
+			tally.n_idle += lists(run->idle_parts, key);
+		}
+	}
+	return tally;
+}
+
+/* Does the sweep set a strength of the part to nothing at this point, as `probability: 0` and `factor: 1` do? */
+static bool is_baseline(const struct summary *summary, size_t point, const char *key)
+{
+	size_t n = strlen(key);
+	for (size_t k = 0; k < scenario_n_swept(summary->file); k++) {
+		const char *swept = scenario_swept_key(summary->file, k), *name = strrchr(swept, '.');
+		if (strncmp(swept, key, n) != 0 || swept[n] != '.') {
+			continue;
+		}
+		const struct swept_value value = scenario_swept_value(summary->file, point, k);
+		double number = value.is_int ? (double)value.integer : value.real;
+		bool is_place = strcmp(name, ".from") == 0 || strcmp(name, ".at") == 0;
+		if ((value.is_int || value.is_real) && !is_place && number == (strcmp(name, ".factor") == 0)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* --- Reasons --- */
+
+enum cause { CAUSE_LATE, CAUSE_NO_ITEMS, CAUSE_OWN };
+
+/* The note on one part, for all points at which the same plugin is idle for the same cause. */
+struct idle_note {
+	struct part part; /* at `point`: the first of them, or the one at which a late part begins earliest */
+	enum cause cause;
+	size_t point;
+	bool *points;
+	size_t n_idle;
+};
+
+static const struct fault *fault_of(const struct part *part)
+{
+	return part->kind->registry == &fault_registry ? (const void *)part->value.plugin : NULL;
+}
+
+static double from_s(const struct part *part)
+{
+	if (part->kind->registry == &attack_registry) {
+		return sim_time_to_s(((const struct attack_common *)part->value.settings)->from_ns);
+	}
+	return fault_of(part) == NULL ? 0 : sim_time_to_s(((const struct fault_common *)part->value.settings)->from_ns);
+}
+
+static enum cause cause_of(const struct summary *summary, size_t point, const struct part *part)
+{
+	if (from_s(part) > summary_longest_s(summary, point)) {
+		return CAUSE_LATE;
+	}
+	double n_closed = 0;
+	for (size_t r = 0; r < summary->n_replications; r++) {
+		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
+		n_closed += run->present && run->verdict != VERDICT_FAILED ? run->decided + run->undecided : 0;
+	}
+	return n_closed == 0 && !part->kind->is_list ? CAUSE_NO_ITEMS : CAUSE_OWN;
+}
+
+static const char *why_attack(const struct attack *attack)
+{
+	if (attack->poison != NULL) {
+		return "no model was trained on its attackers' data";
+	}
+	if (attack->withholds != NULL) {
+		return "its attackers revealed all their reports";
+	}
+	if (attack_on_predictions(attack)) {
+		return "its attackers sent no report that differed from their honest one";
+	}
+	if (attack->pauses != NULL) {
+		return "no crash was drawn";
+	}
+	if (attack->ignores != NULL || attack->defers != NULL) {
+		return "its attackers received none of the requests that it holds up";
+	}
+	if (attack->tamper != NULL) {
+		return "its attackers sent none of the messages that it changes, for example because they never led";
+	}
+	return attack->misconduct ? "its attackers never took the step whose rule it breaks"
+							  : "its attackers submitted none of the commands that it changes";
+}
+
+/* Prints ". Check `a` and `b`", with the attack's own parameters. */
+static void print_own_params(const struct attack *attack, FILE *out)
+{
+	const char *names[8];
+	size_t n = 0;
+	for (const struct param *param = attack->plugin.params; param != NULL && param->name != NULL && n < 8; param++) {
+		if (param->offset >= sizeof(struct attack_common)) {
+			names[n++] = param->name;
+		}
+	}
+	for (size_t i = 0; i < n; i++) {
+		const char *before = i + 1 == n ? " and " : ", ";
+		fprintf(out, "%s`%s`", i == 0 ? ". Check " : before, names[i]);
+	}
+}
+
+static void print_window(sim_time from_ns, sim_time until_ns, FILE *out)
+{
+	if (until_ns != SIM_NEVER && until_ns > from_ns) {
+		fprintf(out, " between %g s and %g s", sim_time_to_s(from_ns), sim_time_to_s(until_ns));
+	} else if (from_ns > 0) {
+		fprintf(out, " from %g s on", sim_time_to_s(from_ns));
+	}
+}
+
+static void print_own_reason(const struct part *part, FILE *out)
+{
+	const struct registry *registry = part->kind->registry;
+	const struct fault *fault = fault_of(part);
+	const void *settings = part->value.settings;
+	if (fault != NULL && fault->explain_idle != NULL) {
+		char reason[256];
+		fault->explain_idle(settings, reason);
+		fputs(reason, out);
+	} else if (fault != NULL) {
+		const struct fault_common *common = settings;
+		assert(fault->idle_reason != NULL);
+		fputs(fault->idle_reason, out);
+		print_window(common->from_ns, common->until_ns, out);
+	} else if (registry == &attack_registry) {
+		const struct attack_common *common = settings;
+		fputs(why_attack((const void *)part->value.plugin), out);
+		print_window(common->from_ns, common->until_ns, out);
+		print_own_params((const void *)part->value.plugin, out);
+	} else if (registry == &monitor_registry) {
+		fprintf(out,
+			"it was never called, because it first learns from %lld decided items. Lower `monitor.learn`, or run longer",
+			(long long)((const struct monitor_common *)settings)->learn);
+	} else if (registry == &scorer_registry) {
+		fputs("it was never called, because the workload scores no reports with these settings", out);
+	} else {
+		fputs("it was never called, because no reward session was paid out, or all scores in it were 0", out);
+	}
+}
+
+/* --- Notes --- */
+
+static bool is_in_note(const struct summary *summary, size_t point, const struct run_values *run, const void *note)
+{
+	return ((const struct idle_note *)note)->points[point];
+}
+
+/* The number of runs with the same plugin in the note's place. */
+static size_t n_runs_with(const struct summary *summary, const struct idle_note *note)
+{
+	size_t n = 0;
+	for (size_t p = 0; p < summary->n_points; p++) {
+		const struct plugin_list *faults = &scenario_point(summary->file, p)->faults;
+		if (note->part.index < faults->n && faults->values[note->part.index].plugin == note->part.value.plugin) {
+			n += tally_of(summary, p, "faults").n;
+		}
+	}
+	return n;
+}
+
+static void print_note(const struct summary *summary, const struct idle_note *note, FILE *out)
+{
+	const struct part *part = &note->part;
+	const struct part_key key = part_key(part);
+	summary_begin_note(summary, is_in_note, note, out);
+	if (note->cause == CAUSE_LATE) {
+		fprintf(out, "%s (from %g s) never took effect: all runs with the same settings had ended by %g s\n", key.text,
+			from_s(part), summary_longest_s(summary, note->point));
+		return;
+	}
+	fprintf(out, "%s (%s) had no effect", key.text, part->value.plugin->name);
+	size_t n = fault_of(part) != NULL && fault_of(part)->is_scripted ? n_runs_with(summary, note) : 0;
+	if (note->n_idle < n) {
+		fprintf(out, " in %zu of %zu runs", note->n_idle, n);
+	}
+	fputs(": ", out);
+	if (note->cause == CAUSE_NO_ITEMS) {
+		fputs("it was never called, because no item was closed", out);
+	} else {
+		print_own_reason(part, out);
+	}
+	fputc('\n', out);
+}
+
+struct idle_notes {
+	struct idle_note all[NOTES_MAX];
+	size_t n;
+	bool is_full; /* further notes are left out */
+};
+
+static void add_to_note(
+	struct idle_notes *notes, const struct summary *summary, size_t point, const struct part *part, size_t n_idle)
+{
+	const enum cause cause = cause_of(summary, point, part);
+	struct idle_note *note = notes->all;
+	while (note < notes->all + notes->n &&
+		(note->part.kind != part->kind || note->part.index != part->index || note->cause != cause ||
+			(cause != CAUSE_LATE && strcmp(note->part.value.plugin->name, part->value.plugin->name) != 0))) {
+		note++;
+	}
+	if (note == notes->all + NOTES_MAX) {
+		notes->is_full = true;
+		return;
+	}
+	if (note == notes->all + notes->n) {
+		notes->n++;
+		*note = (struct idle_note){*part, cause, point, memory_zeroed(summary->n_points, sizeof(bool))};
+	}
+	if (cause == CAUSE_LATE && from_s(part) < from_s(&note->part)) {
+		note->part = *part;
+		note->point = point;
+	}
+	note->points[point] = true;
+	note->n_idle += n_idle;
+}
+
+static void add_point(struct idle_notes *notes, const struct summary *summary, size_t point)
+{
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	for (struct part part = {0}; part_next(scenario, &part);) {
+		const struct part_key key = part_key(&part);
+		const struct tally tally = tally_of(summary, point, key.text);
+		bool is_scripted = fault_of(&part) != NULL && fault_of(&part)->is_scripted;
+		struct unmet_need unmet;
+		if (tally.n_idle == 0 || (!is_scripted && (tally.n_idle < tally.n || is_baseline(summary, point, key.text)))) {
+			continue;
+		}
+		/* The reader has a note of its own for an unmet need. */
+		if (!part_lacks(part.kind->registry, &part.value, scenario_offers(scenario), &unmet)) {
+			add_to_note(notes, summary, point, &part, tally.n_idle);
+		}
+	}
+}
+
+void summary_idle_notes(const struct summary *summary, FILE *out)
+{
+	struct idle_notes notes = {.n = 0};
+	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+		if (summary->runs[r].present && summary->runs[r].idle_parts[0] != '\0') {
+			size_t point = r / summary->n_replications;
+			add_point(&notes, summary, point);
+			r = (point + 1) * summary->n_replications - 1;
+		}
+	}
+	for (size_t i = 0; i < notes.n; i++) {
+		print_note(summary, &notes.all[i], out);
+		free(notes.all[i].points);
+	}
+	if (notes.is_full) {
+		fputs("\nnote: further parts had no effect. The column `idle_parts` of the table `runs` lists them\n", out);
+	}
+}

@@ -1,0 +1,153 @@
+#include "list_facts.h"
+
+#include "attacks/attack.h"
+#include "base/json.h"
+#include "base/memory.h"
+#include "scenarios/parts.h"
+#include "scenarios/scenario.h"
+#include "workloads/workload.h"
+
+#include <string.h>
+
+void list_facts(void)
+{
+	printf(
+		"facts\n\n"
+		"  a part declares `needs THING` or `offers THING`, and each need must be offered; these are the things\n\n");
+	for (const struct fact_thing *thing = fact_things; thing->name != NULL; thing++) {
+		printf("  %-32s  depends on `%s`\n", thing->name, thing->holder);
+	}
+	printf("\n  a part may also declare these traits\n\n");
+	for (const struct fact_trait *trait = fact_traits; trait->name != NULL; trait++) {
+		printf("  %-32s  %s\n", trait->name, trait->meaning);
+	}
+	printf("\n");
+}
+
+#define ENTRIES_MAX 64
+
+/* A line of the output. */
+struct entries {
+	const char *label, *json_name;
+	const char *all[ENTRIES_MAX];
+	size_t n;
+};
+
+enum { LINE_WORKS = FACT_TRAIT + 1, LINE_MAY_WORK, LINES };
+
+struct description {
+	struct entries lines[LINES]; /* first by the verbs of facts */
+	struct arena arena;
+};
+
+static void add_entry(struct entries *entries, const char *text)
+{
+	for (size_t i = 0; i < entries->n; i++) {
+		if (strcmp(entries->all[i], text) == 0) {
+			return;
+		}
+	}
+	if (entries->n < ENTRIES_MAX) {
+		entries->all[entries->n++] = text;
+	}
+}
+
+/* A fact that always holds makes the same one with a condition redundant. */
+static void add_fact(void *context, const struct plugin *owner, const struct fact *fact)
+{
+	struct description *description = context;
+	struct entries *entries = &description->lines[fact->verb];
+	const char *name = fact->thing == NULL ? fact->phrase : fact->thing->name;
+	for (size_t i = 0; i < entries->n; i++) {
+		if (strcmp(entries->all[i], name) == 0) {
+			return;
+		}
+	}
+	char text[2 * FACT_PHRASE_MAX + 8];
+	snprintf(text, sizeof(text), "%s%s%s", name, fact->condition[0] == '\0' ? "" : " if ", fact->condition);
+	add_entry(entries, arena_strdup(&description->arena, text));
+}
+
+/* The workload as a scenario that only names it completes it. It has no settings if it needs some. The scenarios are kept
+ * until the program ends, since each entry of a list asks for all workloads. */
+static struct plugin_value default_workload(size_t i)
+{
+	static struct scenario_file *files[PLUGINS_MAX];
+	const struct plugin *plugin = workload_registry.plugins[i];
+	if (files[i] == NULL) {
+		char text[200];
+		int n = snprintf(text, sizeof(text), "validators: 7\nprotocol: %s\nworkload: %s\n", "none", plugin->name);
+		struct diagnostics *diagnostics = diagnostics_create();
+		files[i] = scenario_parse(text, (size_t)n, "list", ".", NULL, 0, diagnostics);
+		diagnostics_destroy(diagnostics);
+	}
+	return files[i] == NULL ? (struct plugin_value){plugin, NULL} : scenario_point(files[i], 0)->workload;
+}
+
+static void add_workloads(struct description *description, const struct registry *registry, const struct plugin *plugin)
+{
+	struct plugin_value value = {plugin, NULL};
+	struct diagnostics *diagnostics = diagnostics_create();
+	if (registry == &attack_registry && !settings_fill(plugin, NULL, 0, &value, &description->arena, diagnostics)) {
+		value = (struct plugin_value){plugin, NULL};
+	}
+	diagnostics_destroy(diagnostics);
+	for (size_t i = 0; workload_registry.plugins[i] != NULL; i++) {
+		const struct plugin_value usual = default_workload(i), any = {workload_registry.plugins[i], NULL};
+		if (part_fits_workload(registry, &value, &usual)) {
+			add_entry(&description->lines[LINE_WORKS], any.plugin->name);
+		} else if (part_fits_workload(registry, &value, &any)) {
+			add_entry(&description->lines[LINE_MAY_WORK], any.plugin->name);
+		}
+	}
+}
+
+static struct description describe(const struct registry *registry, const struct plugin *plugin)
+{
+	struct description description = {
+		.lines = {
+			[FACT_NEED] = {"needs", "needs"},
+			[FACT_OFFER] = {"offers", "offers"},
+			[FACT_TRAIT] = {"traits", "traits"},
+			[LINE_WORKS] = {"works with", "works_with"},
+			[LINE_MAY_WORK] = {"works with other settings of", "works_with_other_settings_of"},
+		}};
+	part_visit(registry, &(struct plugin_value){plugin, NULL}, &(struct fact_visitor){add_fact, &description});
+	if (part_kind_of(registry) != NULL && registry != &workload_registry) {
+		add_workloads(&description, registry, plugin);
+	}
+	return description;
+}
+
+void list_facts_of(const struct registry *registry, const struct plugin *plugin)
+{
+	struct description description = describe(registry, plugin);
+	for (const struct entries *line = description.lines; line < description.lines + LINES; line++) {
+		if (line == &description.lines[LINE_WORKS] && line->n > 0 && workload_registry.plugins[line->n] == NULL) {
+			printf("    %s: all workloads\n", line->label);
+			continue;
+		}
+		for (size_t i = 0; i < line->n; i++) {
+			if (i == 0) {
+				printf("    %s: ", line->label);
+			}
+			printf("%s%s", line->all[i], i + 1 == line->n ? "\n" : ", ");
+		}
+	}
+	arena_finish(&description.arena);
+}
+
+void list_facts_json(struct json *json, const struct registry *registry, const struct plugin *plugin)
+{
+	struct description description = describe(registry, plugin);
+	for (const struct entries *line = description.lines; line < description.lines + LINES; line++) {
+		if (line->n > 0) {
+			json_begin(json, line->json_name, '[');
+			for (size_t i = 0; i < line->n; i++) {
+				json_text(json, NULL, line->all[i]);
+			}
+			json_end(json, ']');
+		}
+	}
+	arena_finish(&description.arena);
+}

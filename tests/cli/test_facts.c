@@ -1,0 +1,82 @@
+/* The needs and offers of parts, as `check` and `list` tell them. */
+#include "program.h"
+
+ALL_TESTS_WITH(make_folder, remove_folder);
+
+static void check(const char *keys, int status, const char *wanted)
+{
+	char text[1000];
+	snprintf(text, sizeof(text), "validators: 4\nprotocol: pbft\n%s\n", keys);
+	write_file("s.yaml", text);
+	expect("$SYNOD check s.yaml", status, wanted);
+}
+
+#define FIRST "function aggregate(p) return p[1] end\n"
+#define CLASSES "workload: {kind: readings, data: t.csv}\n"
+
+TEST(messages_name_the_parts_that_would_fit)
+{
+	check("workload: dimweight\naggregator: yuma", 1, "`yuma` needs vectors, but `dimweight` has single values");
+	check("workload: dimweight\naggregator: yuma", 1, "or use the aggregator mean, median, ");
+	check("workload: dimweight\naggregator: yuma", 1, "or use the workload vector, fltrain or readings");
+	check("workload: kv\nattacks: [{kind: selfish-mining, count: 1}]", 1, "note: use the protocol nakamoto\n");
+	check("workload: kv\nattacks: [{kind: lazy, count: 1}]", 1, "does not have: use the workload jobs\n");
+	check("workload: {kind: dimweight}\nrewards: {kind: tiered, sessions: 9}\n"
+		  "attacks: [{kind: choose, count: 1, among: [honest, no-reveal]}]",
+		1, "`no-reveal` needs sealed reports");
+}
+
+TEST(facts_depend_on_settings)
+{
+	write_file("t.csv", "a,b,c,d\ncat,cat,dog,dog\n");
+	check(CLASSES "aggregator: majority", 0, NULL);
+	check(CLASSES "aggregator: {kind: majority, bin: 2}", 1, "`majority` with bin > 1 needs numbers");
+	check(CLASSES "aggregator: {kind: majority, before: [clipping, nnm]}", 1, "change `before`");
+}
+
+TEST(scripts_declare_facts)
+{
+	write_file("t.csv", "a,b,c,d\ncat,cat,dog,dog\n");
+	write_file("a.lua", FIRST);
+	check(CLASSES "aggregator: a.lua", 0, NULL);
+	write_file("a.lua", "parameter('k', 1)\ndeclare('needs numbers if k > 1', 'depends on chance')\n" FIRST);
+	check(CLASSES "aggregator: a.lua", 0, NULL);
+	check(CLASSES "aggregator: {kind: a.lua, k: 2}", 1, "with k > 1 needs numbers, but `readings` has classes");
+	expect("$SYNOD list a.lua", 0, "numbers if k > 1");
+	write_file("a.lua", "declare('needs luck')\n" FIRST);
+	check(CLASSES "aggregator: a.lua", 1, "a.lua:1: `needs luck` is no known fact");
+	write_file("a.lua", "function aggregate(p) declare('needs numbers') return p[1] end\n");
+	expect("printf 'value\\n1\\n' | $SYNOD eval a.lua -", 2, "declare facts where the file begins");
+	expect("(echo \"declare('needs clients')\"; cat $SOURCE/scenarios/lua/two-phase-commit.lua) >p.lua", 0, NULL);
+	check("workload: dimweight", 0, NULL);
+	expect("$SYNOD check s.yaml --set protocol=p.lua", 1, "needs clients, but `dimweight` has none");
+}
+
+TEST(keys_have_an_effect_if_a_part_reads_them)
+{
+	check("workload: readings\nattacks: [{kind: targeted, count: 1, confidence: 100}]", 0,
+		"it is ignored unless a part reads confidence (scorer: ");
+	expect("$SYNOD check s.yaml --set aggregator=pyth 2>&1 | grep note:", 1, NULL);
+}
+
+/* A part that only names itself is refused for a need exactly if `list` does not say that it works with the workload. */
+TEST(list_agrees_with_check)
+{
+	expect("for part in scorer=mad scorer=latency aggregator=pyth aggregator=yuma monitor=cusum predictor=ridge; do "
+		   "works=$($SYNOD list ${part%=*}s --long | sed -n \"/^  ${part#*=}:/,/^\\$/s/^    works with://p\"),; "
+		   "for app in kv dimweight vector uptime fltrain readings; do "
+		   "echo \"{validators: 4, protocol: none, workload: $app}\" >s.yaml; "
+		   "$SYNOD check s.yaml --set $part >/dev/null 2>&1 && is=yes || is=no; "
+		   "case $works in *\" $app,\"*) said=yes;; *) said=no;; esac; "
+		   "[ $is = $said ] || { echo $part $app; exit 1; }; done; done",
+		0, NULL);
+	expect("$SYNOD list logistic", 0, "works with other settings of: readings\n");
+	expect("$SYNOD list --json pyth | tr -d ' \\n'", 0, "\"needs\":[\"predictions\",\"numbers\",\"singlevalues\"]");
+}
+
+TEST(unknown_keys_of_faults_get_the_right_hint)
+{
+	check("workload: kv\nfaults: [{kind: crash, count: 1}]", 1, "name the validators with `nodes`");
+	check("workload: kv\nfaults: [{kind: cut, to: [1]}]", 1, "it is called `to_nodes` or `until` here");
+	check("workload: kv\nstop: {count: 1}", 1, "it belongs under attacks, attacks.among\n");
+}
