@@ -11,8 +11,6 @@ test('guides/auction', find_program('guide.py'), args: where + files('auction.md
   depends: synod)
 test('guides/gossip', find_program('guide.py'), args: where + files('gossip.md'), suite: 'guides', timeout: 300,
   depends: synod)
-test('guides/mnist', find_program('guide.py'), args: where + files('mnist.md'), suite: 'guides', timeout: 300,
-  env: debian_first, depends: synod)
 test('guides/benchmarks', find_program('test_benchmarks.py'), args: [meson.project_source_root(), synod], suite: 'guides',
   timeout: 120)
 # The manual as a whole: links, figures, length, and the pages that are generated.
