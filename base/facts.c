@@ -66,6 +66,8 @@ const struct fact_trait fact_traits[] = {
 	{"takes vectors", "A scorer judges vectors and gradients as well as single values."},
 	{"takes gaps in vectors", "An aggregator uses the numbers that a vector has, and gets NaN for the others."},
 	{"knows the truth", "A predictor draws its predictions from the true value, and learns nothing."},
+	{"treats each number alone",
+		"An aggregator decides each number of a vector from that number's reports, so it can skip gaps."},
 	{"reads stakes", "The key `stakes` can change the result."},
 	{"reads scores", "The scores of the reports can change the result."},
 	{"reads confidence", "The standard deviations or latencies that reports claim can change the result."},

@@ -103,6 +103,7 @@ workloads_sources = files(
   'items/rule_memory.c',
   'items/sealed_reports.c',
   'items/training_report.c',
+  'items/vector_gaps.c',
   'environment_api.c',
   'predictors/builtin_predictors.c',
   'predictors/ensemble.c',

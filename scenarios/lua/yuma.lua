@@ -5,13 +5,13 @@
 local kappa = parameter("kappa", 0.5, "share of the stake that must support a weight")
 local penalty = parameter("penalty", 1, "beta: how far bonds follow the clipped weights instead of the reported ones")
 local alpha = parameter("alpha", 0.1, "share of the new bond in the moving average")
-declare("needs vectors", "weighs by stake", "waits for all reports")
+declare("needs vectors", "weighs by stake", "waits for all reports", "takes gaps in vectors")
 
--- Scales a table's numbers to the sum 1. Negative numbers count as 0, and zeros stay zeros.
+-- Scales a table's numbers to the sum 1. Negative numbers and gaps (NaN) count as 0, and zeros stay zeros.
 local function scaled(numbers)
   local sum, result = 0, {}
-  for _, x in pairs(numbers) do sum = sum + math.max(x, 0) end
-  for key, x in pairs(numbers) do result[key] = sum > 0 and math.max(x, 0) / sum or 0 end
+  for _, x in pairs(numbers) do sum = sum + (x > 0 and x or 0) end
+  for key, x in pairs(numbers) do result[key] = x > 0 and x / sum or 0 end
   return result
 end
 

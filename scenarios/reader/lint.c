@@ -8,6 +8,7 @@
 #include "base/param_kind.h"
 #include "workloads/items.h"
 #include "workloads/rewards.h"
+#include "workloads/rules.h"
 #include "workloads/workload.h"
 
 #include <stdarg.h>
@@ -563,6 +564,45 @@ static void lint_needs(const struct lint_run *run, const struct tree *root)
 	}
 }
 
+static bool takes_gaps(const struct plugin_value *rule)
+{
+	return plugin_declares(rule, "takes gaps in vectors") || plugin_declares(rule, "treats each number alone");
+}
+
+/* The rules that get stand-ins for the gaps in vectors (workloads/items/vector_gaps.h). */
+static void lint_gaps(const struct lint_run *run, const struct tree *root)
+{
+	const struct scenario *scenario = run->scenario;
+	const struct items_app *items = items_of((const void *)scenario->workload.plugin);
+	if (items == NULL || items->data == NULL || items->data->n_partial_vectors == 0) {
+		return;
+	}
+	const struct workload_common *common = scenario->workload.settings;
+	const struct aggregator_common *aggregation = scenario->aggregator.settings;
+	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
+	const struct reward_strategy *rewards = (const void *)scenario->rewards.plugin;
+	const struct {
+		const char *key, *name;
+		bool is_blind;
+	} parts[] = {{"aggregator", scenario->aggregator.plugin->name,
+					 aggregation->before == MIXING_NONE && !takes_gaps(&scenario->aggregator)},
+		{"aggregator", "before", aggregation->before != MIXING_NONE},
+		{"workload", "validation", common->validation != VALIDATION_OFF},
+		{"scorer", scorer->plugin.name, !scorer->accepts_all},
+		{"rewards", rewards == NULL ? "" : rewards->plugin.name,
+			rewards != NULL && rewards->credit != NULL && !takes_gaps(&scenario->rewards)}};
+	for (size_t i = 0; i < sizeof(parts) / sizeof(parts[0]); i++) {
+		const struct tree *tree = tree_get(root, parts[i].key);
+		if (parts[i].is_blind) {
+			note(run, parts[i].name, (tree == NULL ? root : tree)->place,
+				"%s: `%s` cannot take gaps, which %llu of the vectors have: in each gap it gets the %s of the other sources. "
+				"The mean, the median and `crh`, for example, use only the numbers that exist",
+				parts[i].key, parts[i].name, (unsigned long long)items->data->n_partial_vectors,
+				items->data->n_classes > 0 ? "commonest class" : "median");
+		}
+	}
+}
+
 void lint_point(struct lint *lint, const struct tree *root, const struct scenario *scenario, size_t point)
 {
 	const struct lint_run run = {lint, scenario, point};
@@ -571,6 +611,7 @@ void lint_point(struct lint *lint, const struct tree *root, const struct scenari
 	lint_instances(&run, root);
 	lint_record(&run, root);
 	lint_needs(&run, root);
+	lint_gaps(&run, root);
 }
 
 void lint_report(const struct lint *lint, const struct lint_context *context, struct diagnostics *diagnostics)

@@ -28,7 +28,8 @@ static const struct param mean_params[] = {
 
 const struct aggregator aggregator_mean = {
 	.plugin = {PLUGIN("mean", mean_params, struct aggregator_common),
-		.summary = "arithmetic mean; a single liar can move it anywhere", .finish = aggregator_finish},
+		.summary = "arithmetic mean; a single liar can move it anywhere",
+		.facts = "treats each number alone if before = none", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate = mean_aggregate,
@@ -53,7 +54,8 @@ static void weighted_mean_rows(
 const struct aggregator aggregator_weighted_mean = {
 	.plugin = {PLUGIN("weighted-mean", mean_params, struct aggregator_common),
 		.summary = "mean of the predictions, weighted by their scores; the plain mean if all scores are 0",
-		.when = "scorer != none", .facts = "reads scores", .finish = aggregator_finish},
+		.when = "scorer != none", .facts = "reads scores, treats each number alone if before = none",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = weighted_mean_rows,
@@ -76,7 +78,8 @@ static void median_rows(
 
 const struct aggregator aggregator_median = {
 	.plugin = {PLUGIN("median", mean_params, struct aggregator_common),
-		.summary = "median; the mean of the middle two for an even number of predictions", .finish = aggregator_finish},
+		.summary = "median; the mean of the middle two for an even number of predictions",
+		.facts = "treats each number alone if before = none", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate = median_aggregate,
@@ -106,7 +109,7 @@ static const struct param trimmed_mean_params[] = {
 const struct aggregator aggregator_trimmed_mean = {
 	.plugin = {PLUGIN("trimmed-mean", trimmed_mean_params, struct aggregator_common),
 		.summary = "mean without the f smallest and the f largest predictions (f: `faulty`; Yin and others 2018)",
-		.finish = aggregator_finish},
+		.facts = "treats each number alone if before = none", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
 	.aggregate = trimmed_mean_aggregate,

@@ -193,7 +193,7 @@ static const struct param yuma_params[] = {
 		.flags = PARAM_PERCENT | PARAM_EXCLUDE_MIN, .max = 1},
 	PARAM_END,
 };
-SHIPPED(yuma, "needs numbers, needs vectors, weighs by stake, waits for all reports",
+SHIPPED(yuma, "takes gaps in vectors, needs numbers, needs vectors, weighs by stake, waits for all reports",
 	"Bittensor's Yuma consensus on vectors of weights: the servers' incentives, from weights that are clipped to what `kappa` of the stake supports");
 
 static const struct param allora_params[] = {
@@ -219,7 +219,7 @@ static const struct param crh_params[] = {
 	{OWN(BOOL, "classes", flag, "off", "on: the values are classes, also if the workload does not say so")},
 	PARAM_END,
 };
-SHIPPED(crh, "takes classes",
+SHIPPED(crh, "takes classes, takes gaps in vectors",
 	"truth discovery: a mean or vote that favours validators near the estimates, within a vector or on earlier single numbers (Li and others 2014)");
 
 static const struct param dawid_skene_params[] = {

@@ -4,6 +4,7 @@
 #include "held.h"
 #include "row_kernels.h"
 #include "rule_memory.h"
+#include "vector_gaps.h"
 #include "workloads/monitor.h"
 #include "workloads/rules.h"
 
@@ -65,7 +66,9 @@ static bool aggregate(const struct application *application, uint64_t item, cons
 		}
 	}
 	struct arena scratch = {0};
-	aggregator_apply_again(rule, &rows, n_faulty, room->order, room->decision, &scratch);
+	if (!gaps_aggregate(application, &rows, n_faulty, room->decision, &scratch)) {
+		aggregator_apply_again(rule, &rows, n_faulty, room->order, room->decision, &scratch);
+	}
 	arena_finish(&scratch);
 	return !(aggregator->uses_context || *tied) || !isnan(room->decision[0]);
 }

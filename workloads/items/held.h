@@ -121,6 +121,7 @@ struct application {
 	struct rules *rules;                  /* NULL: no rule takes a context */
 	size_t recall_at;                     /* the number of the state that holds the digest of their memories */
 	struct commitments first_commitments; /* the latest list of length 1 that some replica has begun */
+	struct vector_gaps *gaps;             /* vector_gaps.h; NULL: no vector has any */
 };
 
 static inline uint32_t n_reports_of(const struct application *application, uint64_t item)

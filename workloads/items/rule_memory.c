@@ -1,5 +1,6 @@
 /* The memories, truths and times of rules that take a context: see rule_memory.h. */
 #include "rule_memory.h"
+#include "vector_gaps.h"
 
 #include "workloads/rewards.h"
 
@@ -227,7 +228,8 @@ static void give_credits(const struct application *application, struct hearing *
 {
 	struct closing_view *view = &closed->view;
 	struct rule_context *context = &application->rules->contexts[CREDIT];
-	const struct rows reports = {.n = view->n,
+	struct arena scratch = {0};
+	struct rows reports = {.n = view->n,
 		.dims = view->dims,
 		.values = view->values,
 		.confidence = view->confidence,
@@ -235,7 +237,9 @@ static void give_credits(const struct application *application, struct hearing *
 		.context = context};
 	context->decision = view->outcome.decided ? view->decision : NULL;
 	context->accepted = view->accepted;
+	reports.values = gaps_for_credit(application, closed->item, &reports, &scratch);
 	crediting(application)->credit(application->settings.rewards.settings, &reports, closed->credits);
+	arena_finish(&scratch);
 	view->credits = closed->credits;
 }
 

@@ -234,7 +234,7 @@ static const struct param yuma_params[] = {
 	{OWN("alpha", 2, "0.1", "share of the new bond in the moving average"), .flags = PARAM_EXCLUDE_MIN, .max = 1},
 	PARAM_END,
 };
-SHIPPED(yuma, "yuma", "needs vectors, weighs by stake, waits for all reports",
+SHIPPED(yuma, "yuma", "needs vectors, takes gaps in vectors, weighs by stake, waits for all reports",
 	"shares in proportion to the dividends of Bittensor's Yuma consensus, for vectors of weights; the pool is the validators' half of the emission");
 
 static const struct param peer_prediction_params[] = {

@@ -4,6 +4,7 @@
 
 #include "items/rule_memory.h"
 #include "items/table_split.h"
+#include "items/vector_gaps.h"
 #include "workloads/outside.h"
 
 #include <math.h>
@@ -295,6 +296,13 @@ void feed_happens(struct outside *outside, void *state, uint64_t what)
 	}
 }
 
+/* Attackers ask about an item before it is tallied. */
+static const bool *find_gaps(const void *context, uint64_t item, uint32_t participant)
+{
+	const struct feed *feed = context;
+	return vector_gaps_of(feed, item < feed->n_arrived ? feed->judged[item].row : feed->row, participant);
+}
+
 bool feed_open(struct outside *outside, void *state, char error[256])
 {
 	struct feed *feed = state;
@@ -314,6 +322,9 @@ bool feed_open(struct outside *outside, void *state, char error[256])
 	feed->items.source_names = feed->data->n_sources > 0 ? feed->data->source_names : NULL;
 	if (!items_open(outside, state, error)) {
 		return false;
+	}
+	if (feed->data->gaps != NULL) {
+		gaps_start(outside_shared(outside), find_gaps, feed);
 	}
 	if (feed->data->timed) {
 		outside_at(outside, 0, FEED_ROW);

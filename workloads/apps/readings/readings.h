@@ -74,6 +74,7 @@ struct readings_data {
 	/* With `vector`, each row stands for `dims` parts, and each report has as many values. */
 	uint32_t dims;
 	const struct reading_row *parts; /* NULL: `dims` is 1 */
+	const bool *gaps;                /* by value: it stands in for a missing one; NULL: no vector has a gap */
 	/* Features. */
 	const struct table_names *names;
 	const double *noise_scales; /* the standard deviation of each; 0 for those that stand for a name */
@@ -241,6 +242,9 @@ double feed_say(
 /* The decision from the first n of the feed's packed reports, without the item's lies; NaN: there is none. A vector is in the room of
  * the items. */
 double feed_decide(struct outside *outside, struct feed *feed, uint32_t item, uint32_t n);
+
+/* vectors.c. By number of a participant's vector for this row: it is a gap. NULL: none is. O(log reports). */
+const bool *vector_gaps_of(const struct feed *feed, const struct reading_row *row, uint32_t participant);
 
 /* readings_kpis.c */
 /* The current row has arrived, and has become this item; OUTSIDE_NO_ITEM: none. */

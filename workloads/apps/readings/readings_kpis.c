@@ -62,6 +62,23 @@ static double truth_of_part(const struct feed *feed, const struct reading_row *r
 	return feed->data->parts == NULL ? truth : row_part(feed->data, row, k)->truth;
 }
 
+static bool is_gap(const struct feed *feed, const struct reading_row *row, uint32_t participant, uint32_t k)
+{
+	const bool *gaps = feed->data->gaps == NULL ? NULL : vector_gaps_of(feed, row, participant);
+	return gaps != NULL && gaps[k];
+}
+
+/* Does any of these n participants report part k? `accepted`, unless NULL, says which of them count. */
+static bool is_reported(const struct feed *feed, const struct reading_row *row, const uint32_t *participants,
+	const bool *accepted, uint32_t n, uint32_t k)
+{
+	uint32_t i = 0;
+	while (i < n && ((accepted != NULL && !accepted[i]) || is_gap(feed, row, participants[i], k))) {
+		i++;
+	}
+	return i < n;
+}
+
 /* Records part k of the current row. */
 static void record_row(struct outside *outside, struct feed *feed, uint32_t item, uint32_t k)
 {
@@ -82,6 +99,9 @@ static void record_row(struct outside *outside, struct feed *feed, uint32_t item
 		}
 	}
 	for (uint32_t i = 0; details != NULL && i < feed->items.n_identities; i++) {
+		if (is_gap(feed, feed->row, i, k)) {
+			continue;
+		}
 		if (details->attacked[i]) {
 			widen(&record->lie_low, &record->lie_high, details->sent[i * dims + k]);
 		} else {
@@ -96,7 +116,7 @@ static void tally_sources(struct feed *feed, const double *reports, uint32_t k)
 	for (uint32_t i = 0; i < feed->items.n_validators; i++) {
 		struct source_tally *source = &feed->sources[i];
 		const double report = reports[(size_t)i * feed->data->dims + k];
-		if (isnan(report)) {
+		if (isnan(report) || is_gap(feed, feed->row, i, k)) {
 			continue;
 		}
 		source->n_reports++;
@@ -143,12 +163,13 @@ static uint32_t pack_honest(struct feed *feed, const struct details *details)
 }
 
 /* Do the n packed reports surround part k of the decision, or is one of them its class? */
-static bool is_inside(const struct feed *feed, uint32_t n, uint32_t k, double decision)
+static bool is_inside(const struct feed *feed, const struct reading_row *row, uint32_t n, uint32_t k, double decision)
 {
 	const double slack = ROUNDING * fabs(decision);
 	bool below = false, above = false, equal = false;
 	for (uint32_t i = 0; i < n; i++) {
-		const double report = feed->packed[(size_t)i * feed->data->dims + k];
+		const double report = is_gap(feed, row, feed->nodes[i], k) ? real_nan()
+																   : feed->packed[(size_t)i * feed->data->dims + k];
 		below |= report <= decision + slack;
 		above |= report >= decision - slack;
 		equal |= report == decision;
@@ -172,8 +193,15 @@ static void tally_part(const struct outside *outside, struct feed *feed, const s
 {
 	const struct judged_item *judged = &feed->judged[closing->item];
 	const double decision = closing->decision[k], truth = truth_of_part(feed, judged->row, judged->truth, k);
+	if (feed->data->gaps != NULL && !is_reported(feed, judged->row, closing->nodes, closing->accepted, closing->n, k)) {
+		return;
+	}
+	if (feed->data->gaps != NULL && !is_reported(feed, judged->row, feed->nodes, NULL, n_honest, k)) {
+		n_honest = 0;
+		honest = real_nan();
+	}
 	feed->n_compared += n_honest > 0;
-	feed->n_outside += n_honest > 0 && !is_inside(feed, n_honest, k, decision);
+	feed->n_outside += n_honest > 0 && !is_inside(feed, judged->row, n_honest, k, decision);
 	if (!isnan(honest)) {
 		feed->n_shifts++;
 		feed->shifts += distance(feed, decision, honest);

@@ -1,8 +1,14 @@
-/* The key `vector`: joins consecutive rows of a table of sources to items whose values are vectors. */
+/* The key `vector`: joins consecutive rows of a table of sources to items whose values are vectors. A source reports a
+ * vector if it has any of its numbers; the others are gaps (items/vector_gaps.h). */
 #include "readings.h"
 
+#include "base/sort_order.h"
+
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
+
+#define NUMBERS_MAX 200000000 /* in all vectors together, with their gaps */
 
 static uint32_t dims(const void *settings)
 {
@@ -18,66 +24,158 @@ static double mean(const double *row, uint32_t n)
 	return sum / n;
 }
 
-/* Scratch, by source. */
-struct gathered {
-	double *values, *variances, *ages_s;
-	uint32_t *n_values;
+static int by_value(const void *left, const void *right)
+{
+	return ORDER(*(const double *)left, *(const double *)right);
+}
+
+static int by_source(const void *left, const void *right)
+{
+	return ORDER(*(const uint32_t *)left, *(const uint32_t *)right);
+}
+
+struct joining {
+	const struct readings_data *from; /* with a row for each part */
+	struct readings_data *to;
+	bool *gaps;
+	size_t *report_of;  /* by source: its latest report, from 1 */
+	uint32_t *n_values; /* by report */
+	double *sorted;
+	size_t n_reports, n_empty_parts;
 };
 
-static void gather(const struct readings_data *data, const struct reading_row *rows, struct gathered *sources)
+/* The value for the gaps of a part: the median of its reports, or their commonest class. */
+static double stand_in(struct joining *joining, const struct reading_row *part)
 {
-	for (uint32_t i = 0; i < data->n_sources; i++) {
-		sources->n_values[i] = 0;
-		sources->variances[i] = sources->ages_s[i] = 0;
+	const uint32_t n = part->n_reports;
+	double *sorted = memcpy(joining->sorted, joining->from->values + part->first, n * sizeof(*sorted));
+	if (n == 0 || joining->from->facts.n_classes == 0) {
+		return n == 0 ? 0 : median_in_place(sorted, n);
 	}
-	for (uint32_t k = 0; k < data->dims; k++) {
-		for (size_t at = rows[k].first; at < rows[k].first + rows[k].n_reports; at++) {
-			const uint32_t source = data->senders[at];
-			sources->values[(size_t)source * data->dims + k] = data->values[at];
-			sources->variances[source] += data->claims == NULL ? 0 : data->claims[at] * data->claims[at];
-			sources->ages_s[source] = fmax(sources->ages_s[source], data->ages_s == NULL ? 0 : data->ages_s[at]);
-			sources->n_values[source]++;
+	qsort(sorted, n, sizeof(*sorted), by_value);
+	uint32_t best = 0, n_most = 0;
+	for (uint32_t i = 0, n_same = 0; i < n; i++) {
+		n_same = i > 0 && sorted[i] == sorted[i - 1] ? n_same + 1 : 1;
+		if (n_same > n_most) {
+			best = i;
+			n_most = n_same;
+		}
+	}
+	return sorted[best];
+}
+
+/* Lists the sources that report any part of each vector, in their order. There are at most as many as the parts have. */
+static void list_reports(struct joining *joining)
+{
+	const struct readings_data *from = joining->from;
+	struct readings_data *to = joining->to;
+	for (size_t item = 0; item < to->n_rows; item++) {
+		const struct reading_row *parts = from->rows + item * to->dims;
+		const size_t first = joining->n_reports;
+		double truth = 0;
+		for (const struct reading_row *part = parts; part < parts + to->dims; part++) {
+			for (size_t at = part->first; at < part->first + part->n_reports; at++) {
+				if (joining->report_of[from->senders[at]] <= first) {
+					to->senders[joining->n_reports++] = from->senders[at];
+					joining->report_of[from->senders[at]] = joining->n_reports;
+				}
+			}
+			truth += part->n_reports == 0 ? real_nan() : part->truth;
+		}
+		qsort(to->senders + first, joining->n_reports - first, sizeof(*to->senders), by_source);
+		to->rows[item] = (struct reading_row){.time_s = real_nan(),
+			.truth = truth / to->dims,
+			.first = first,
+			.n_reports = (uint32_t)(joining->n_reports - first),
+			.line = parts[to->dims - 1].line};
+	}
+}
+
+/* Copies part k of the item's vectors, and adds up their variances in `claims`. A vector's age is the largest. */
+static void join_part(
+	struct joining *joining, const struct reading_row *row, const struct reading_row *part, uint32_t k)
+{
+	const struct readings_data *from = joining->from;
+	struct readings_data *to = joining->to;
+	if (part->n_reports < row->n_reports) {
+		const double value = stand_in(joining, part);
+		joining->n_empty_parts += part->n_reports == 0;
+		for (size_t report = row->first; report < row->first + row->n_reports; report++) {
+			to->values[report * to->dims + k] = value;
+			joining->gaps[report * to->dims + k] = true;
+		}
+	}
+	for (size_t at = part->first; at < part->first + part->n_reports; at++) {
+		const size_t report = joining->report_of[from->senders[at]] - 1;
+		to->values[report * to->dims + k] = from->values[at];
+		joining->gaps[report * to->dims + k] = false;
+		joining->n_values[report]++;
+		if (to->claims != NULL) {
+			to->claims[report] += from->claims[at] * from->claims[at];
+		}
+		if (to->ages_s != NULL) {
+			to->ages_s[report] = fmax(to->ages_s[report], from->ages_s[at]);
 		}
 	}
 }
 
-/* Replaces the rows by vectors, in place: a vector's reports never take more room than those of its rows. Its claim is their
- * root mean square, and its age the largest. Returns the number of reports that lack a number, and are left out. */
-static size_t join(struct readings_data *data, struct arena *arena, struct arena *scratch)
+static void join_values(struct joining *joining)
 {
-	const uint32_t n = data->n_sources, n_dims = data->dims;
-	struct gathered sources = {arena_array(scratch, double, (size_t)n *n_dims), arena_array(scratch, double, n),
-		arena_array(scratch, double, n), arena_array(scratch, uint32_t, n)};
-	size_t n_reports = 0, n_left_out = 0;
-	data->parts = data->rows;
-	data->n_rows /= n_dims;
-	data->rows = arena_array(arena, struct reading_row, data->n_rows);
-	for (size_t item = 0; item < data->n_rows; item++) {
-		const struct reading_row *parts = data->parts + item * n_dims;
-		struct reading_row *row = &data->rows[item];
-		*row = (struct reading_row){.time_s = real_nan(), .first = n_reports, .line = parts[n_dims - 1].line};
-		for (uint32_t k = 0; k < n_dims; k++) {
-			row->truth += parts[k].truth;
+	struct readings_data *to = joining->to;
+	for (size_t item = 0; item < to->n_rows; item++) {
+		const struct reading_row *row = &to->rows[item];
+		for (size_t report = row->first; report < row->first + row->n_reports; report++) {
+			joining->report_of[to->senders[report]] = report + 1;
 		}
-		row->truth /= n_dims;
-		gather(data, parts, &sources);
-		for (uint32_t i = 0; i < n; i++) {
-			if (sources.n_values[i] < n_dims) {
-				n_left_out += sources.n_values[i] > 0;
-				continue;
-			}
-			memcpy(data->values + n_reports * n_dims, sources.values + (size_t)i * n_dims, n_dims * sizeof(double));
-			if (data->claims != NULL) {
-				data->claims[n_reports] = sqrt(sources.variances[i] / n_dims);
-			}
-			if (data->ages_s != NULL) {
-				data->ages_s[n_reports] = sources.ages_s[i];
-			}
-			data->senders[n_reports++] = i;
-			row->n_reports++;
+		for (uint32_t k = 0; k < to->dims; k++) {
+			join_part(joining, row, row_part(to, row, k), k);
 		}
 	}
-	return n_left_out;
+	for (size_t report = 0; report < joining->n_reports; report++) {
+		to->facts.n_partial_vectors += joining->n_values[report] < to->dims;
+		if (to->claims != NULL) {
+			to->claims[report] = sqrt(to->claims[report] / joining->n_values[report]);
+		}
+	}
+	to->gaps = to->facts.n_partial_vectors > 0 ? joining->gaps : NULL;
+}
+
+static bool join(struct table_reader *reader, uint32_t n_dims)
+{
+	struct readings_data *to = reader->data;
+	const struct readings_data from = *to;
+	struct arena *arena = reader->arena, *scratch = &reader->scratch;
+	struct joining joining = {.from = &from,
+		.to = to,
+		.report_of = arena_array(scratch, size_t, from.n_sources),
+		.sorted = arena_array(scratch, double, from.n_sources)};
+	size_t n_values = 0;
+	for (size_t i = 0; i < from.n_rows; i++) {
+		n_values += from.rows[i].n_reports;
+	}
+	to->dims = n_dims;
+	to->parts = from.rows;
+	to->n_rows /= n_dims;
+	to->rows = arena_array(arena, struct reading_row, to->n_rows);
+	to->senders = arena_array(arena, uint32_t, n_values);
+	list_reports(&joining);
+	const size_t n = joining.n_reports;
+	if (n * n_dims > NUMBERS_MAX && n * n_dims > 2 * n_values) {
+		return reader_refuse(reader, "vector",
+			"gives vectors with more than %d million numbers, most of which are gaps: join fewer rows",
+			NUMBERS_MAX / 1000000);
+	}
+	to->values = arena_array(arena, double, n *n_dims);
+	to->claims = from.claims == NULL ? NULL : arena_array(arena, double, n);
+	to->ages_s = from.ages_s == NULL ? NULL : arena_array(arena, double, n);
+	joining.gaps = arena_array(arena, bool, n *n_dims);
+	joining.n_values = arena_array(scratch, uint32_t, n);
+	join_values(&joining);
+	if (joining.n_empty_parts > 0) {
+		reader_note(reader, "%zu row%s no report: `row_mae` leaves out such rows, and `mae` their vectors",
+			joining.n_empty_parts, joining.n_empty_parts == 1 ? " has" : "s have");
+	}
+	return true;
 }
 
 bool vectors_join(struct table_reader *reader)
@@ -98,13 +196,19 @@ bool vectors_join(struct table_reader *reader)
 		return reader_refuse(
 			reader, "vector", "must divide the %zu rows of the table, got %lld", data->n_rows, (long long)wanted);
 	}
-	data->dims = (uint32_t)wanted;
 	data->app.dims = dims;
 	data->app.summary = mean;
-	const size_t n_left_out = join(data, reader->arena, &reader->scratch);
-	if (n_left_out > 0) {
-		reader_note(reader, "left out: %zu vector%s in which the source has an empty cell", n_left_out,
-			n_left_out == 1 ? "" : "s");
+	return join(reader, (uint32_t)wanted);
+}
+
+const bool *vector_gaps_of(const struct feed *feed, const struct reading_row *row, uint32_t participant)
+{
+	const struct readings_data *data = feed->data;
+	const uint32_t n = feed->items.n_validators;
+	if (data->gaps == NULL) {
+		return NULL;
 	}
-	return true;
+	const uint32_t source = participant < n ? participant : feed->items.adversary->owners[participant - n];
+	const uint32_t *sender = bsearch(&source, data->senders + row->first, row->n_reports, sizeof(source), by_source);
+	return sender == NULL ? NULL : data->gaps + (size_t)(sender - data->senders) * data->dims;
 }

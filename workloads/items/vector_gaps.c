@@ -1,0 +1,116 @@
+#include "vector_gaps.h"
+
+#include "row_kernels.h"
+
+#include "base/facts.h"
+#include "sim/real.h"
+
+#include <string.h>
+
+struct vector_gaps {
+	gaps_finder find;
+	const void *context;
+	bool aggregator_gets_nan, aggregates_each_number, credit_gets_nan;
+};
+
+void gaps_start(struct application *application, gaps_finder find, const void *context)
+{
+	const struct application_settings *settings = &application->settings;
+	const struct aggregator_common *common = settings->aggregator.settings;
+	const bool mixes = common->before != MIXING_NONE;
+	assert(settings->dims > 1);
+	application->gaps = arena_new(application->arena, struct vector_gaps);
+	*application->gaps = (struct vector_gaps){.find = find,
+		.context = context,
+		.aggregator_gets_nan = !mixes && plugin_declares(&settings->aggregator, "takes gaps in vectors"),
+		.aggregates_each_number = plugin_declares(&settings->aggregator, "treats each number alone"),
+		.credit_gets_nan = plugin_declares(&settings->rewards, "takes gaps in vectors")};
+}
+
+static const double *with_nan(
+	const struct vector_gaps *gaps, uint64_t item, const struct rows *rows, struct arena *scratch)
+{
+	double *values = arena_array(scratch, double, (size_t)rows->n * rows->dims);
+	for (uint32_t i = 0; i < rows->n; i++) {
+		const bool *missing = gaps->find(gaps->context, item, rows->senders[i]);
+		const double *row = row_at(rows, i);
+		for (uint32_t k = 0; k < rows->dims; k++) {
+			values[(size_t)i * rows->dims + k] = missing != NULL && missing[k] ? real_nan() : row[k];
+		}
+	}
+	return values;
+}
+
+/* A number has fewer reports than its item, and so fewer liars are assumed if the rule could not decide otherwise. */
+static uint32_t faulty_among_few(const struct application_settings *settings, uint32_t n, uint32_t n_faulty)
+{
+	if (settings->auto_faulty && n_faulty > (n - 1) / 3) {
+		n_faulty = (n - 1) / 3;
+	}
+	while (n_faulty > 0 && n < aggregator_n_min(&settings->aggregator, n_faulty)) {
+		n_faulty--;
+	}
+	return n_faulty;
+}
+
+static void aggregate_each_number(const struct application *application, const struct rows *rows, uint32_t n_faulty,
+	double *out, struct arena *scratch)
+{
+	const struct application_settings *settings = &application->settings;
+	const double *marked = with_nan(application->gaps, rows->round, rows, scratch);
+	double *values = arena_array(scratch, double, rows->n), *scores = arena_array(scratch, double, rows->n);
+	double *confidence = arena_array(scratch, double, rows->n);
+	uint32_t *senders = arena_array(scratch, uint32_t, rows->n);
+	struct rows column = *rows;
+	column.dims = 1;
+	column.values = values;
+	column.scores = scores;
+	column.confidence = rows->confidence == NULL ? NULL : confidence;
+	column.senders = senders;
+	for (uint32_t k = 0; k < rows->dims; k++) {
+		column.n = 0;
+		for (uint32_t i = 0; i < rows->n; i++) {
+			values[column.n] = marked[(size_t)i * rows->dims + k];
+			scores[column.n] = rows->scores[i];
+			confidence[column.n] = rows->confidence == NULL ? 0 : rows->confidence[i];
+			senders[column.n] = rows->senders[i];
+			column.n += !isnan(values[column.n]);
+		}
+		out[k] = rows->values[k]; /* a stand-in, if no row has this number */
+		if (column.n > 0) {
+			struct arena own = {0};
+			aggregator_apply(
+				&settings->aggregator, &column, faulty_among_few(settings, column.n, n_faulty), &out[k], &own);
+			arena_finish(&own);
+		}
+	}
+}
+
+bool gaps_aggregate(const struct application *application, const struct rows *rows, uint32_t n_faulty, double *out,
+	struct arena *scratch)
+{
+	const struct vector_gaps *gaps = application->gaps;
+	const struct plugin_value *rule = &application->settings.aggregator;
+	if (gaps == NULL || !(gaps->aggregator_gets_nan || gaps->aggregates_each_number)) {
+		return false;
+	}
+	assert(rows->senders != NULL);
+	assert(rows->scores != NULL);
+	if (gaps->aggregates_each_number) {
+		aggregate_each_number(application, rows, n_faulty, out, scratch);
+		return true;
+	}
+	struct rows ordered = rows_ordered(rows, scratch); /* with the stand-ins, since NaN has no order */
+	ordered.values = with_nan(gaps, rows->round, &ordered, scratch);
+	ordered.starts = NULL;
+	((const struct aggregator *)(const void *)rule->plugin)
+		->aggregate_rows(rule->settings, &ordered, n_faulty, out, scratch);
+	return true;
+}
+
+const double *gaps_for_credit(
+	const struct application *application, uint64_t item, const struct rows *rows, struct arena *scratch)
+{
+	const struct vector_gaps *gaps = application->gaps;
+	return gaps == NULL || !gaps->credit_gets_nan ? rows->values : with_nan(gaps, item, rows, scratch);
+}
