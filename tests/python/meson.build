@@ -5,6 +5,8 @@ if not has_packages
 endif
 test('python/package', find_program('test_package.py'), suite: 'python', timeout: 120, env: python_environment,
   depends: synod)
+test('python/clocks', find_program('test_clocks.py'), suite: 'python', timeout: 120, env: python_environment,
+  depends: synod)
 test('python/rules', find_program('test_rules.py'), suite: 'python', timeout: 120, env: python_environment, depends: synod)
 foreach name : ['estimators', 'notebooks']
   test('python/' + name, find_program('test_' + name + '.py'), suite: 'python', timeout: 120, env: python_environment,

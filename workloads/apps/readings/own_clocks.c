@@ -187,14 +187,15 @@ static bool set_clocks(struct table_reader *reader, struct clocks *clocks)
 		reader_refuse(reader, "time", "the times span more than 30,000 years: check their unit");
 }
 
+/* Among many reports with times, a few meet by chance. */
 static void note_lonely_reports(struct table_reader *reader, uint32_t n_sources)
 {
 	const struct readings_data *data = reader->data;
 	const struct table_keys *keys = reader->keys;
+	size_t n_alone = 0, n_several = 0;
 	for (size_t i = 0; i < data->n_rows; i++) {
-		if (data->rows[i].n_reports > 1) {
-			return;
-		}
+		n_alone += data->rows[i].n_reports == 1;
+		n_several += data->rows[i].n_reports > 1;
 	}
 	const char *advice = "check that `item` names the column that the reports of an item share";
 	if (keys->window_ns != SIM_NEVER || keys->max_age_ns != SIM_NEVER) {
@@ -204,8 +205,11 @@ static void note_lonely_reports(struct table_reader *reader, uint32_t n_sources)
 	} else if (keys->item == NULL && keys->source == NULL) {
 		advice = "name the column of the items in `item`, or set `time` and `window`";
 	}
-	if (n_sources > 1) {
+	if (n_sources > 1 && n_several == 0) {
 		reader_note(reader, "no item has two reports, so one source decides each item alone: %s", advice);
+	} else if (n_sources > 1 && data->timed && n_alone > n_several) {
+		reader_note(reader, "%zu of %zu items have only one report, which decides alone: %s", n_alone,
+			n_alone + n_several, advice);
 	}
 }
 
@@ -252,7 +256,8 @@ bool clocks_join(struct table_reader *reader, uint32_t n_sources, size_t *n_valu
 {
 	const struct readings_data *data = reader->data;
 	const struct table_keys *keys = reader->keys;
-	if (data->timed && reader->table->n_rows > 1 && data->n_rows > 1 && data->rows[data->n_rows - 1].time_s == 0) {
+	if (data->timed && (data->n_rows > 1 || reader->table->n_rows > n_sources) &&
+		data->rows[data->n_rows - 1].time_s == 0) {
 		reader_note(reader, "all times under `%s` are equal, so all items arrive at once: check `time` and its format",
 			excerpt(reader->table->column_names[reader->time[0]]).text);
 	}
