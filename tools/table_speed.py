@@ -31,7 +31,7 @@ print((table.drop(columns="truth").median(axis=1) - table["truth"]).abs().mean()
 """
 
 
-@dataclass
+@dataclass(order=True)
 class Measurement:
     seconds: float
     megabytes: float
@@ -56,7 +56,7 @@ def compare(synod: str, n_rows: int, n_sources: int, repeats: int) -> tuple[Meas
     settings = ["sweep=none", "aggregator=median", "replications=1", f"stop.items={n_rows}"]
     run = [synod, "run", scenario, "-q", "-j", "1", "--json", *(f"--set={setting}" for setting in settings)]
     turns = [(measure(run), measure([sys.executable, "-c", PANDAS])) for _ in range(repeats)]
-    own, other = (min(column, key=lambda measured: measured.seconds) for column in zip(*turns))
+    own, other = min(turn[0] for turn in turns), min(turn[1] for turn in turns)
     point = json.loads(own.output)["rows"][0]
     if point["decided"]["mean"] != n_rows or not math.isclose(point["mae"]["mean"], float(other.output), rel_tol=1e-9):
         sys.exit(f"synod has {point['decided']['mean']} items with the error {point['mae']['mean']}, "
