@@ -23,6 +23,7 @@ analysis_sources = files(
   'figures/line.c',
   'figures/lorenz.c',
   'figures/readings_course.c',
+  'figures/source_bars.c',
   'figures/point_estimate.c',
   'figures/gnuplot_script.c',
   'figures/gnuplot_text.c',

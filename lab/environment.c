@@ -12,6 +12,7 @@
 #include "attacks/on_predictions.h"
 #include "measure/kpis.h"
 #include "measure/measure.h"
+#include "measure/source_column.h"
 #include "protocols/questions.h"
 #include "sim/script.h"
 #include "base/param_kind.h"
@@ -414,7 +415,8 @@ static void host_row(struct outside *outside, unsigned table, const union cell *
 	const struct lab *lab = lab_in(outside);
 	union cell row[ROW_CELLS_MAX];
 	row[0].integer = (int64_t)lab->number.run;
-	size_t n = lab->measure->schemas->tables[table_of(outside, table)].n_columns;
+	const struct table_schema *schema = &lab->measure->schemas->tables[table_of(outside, table)];
+	size_t n = schema->n_columns - ends_with_source(schema);
 	assert(n <= ROW_CELLS_MAX);
 	memcpy(row + 1, cells, (n - 1) * sizeof(*cells));
 	measure_row(lab, table_of(outside, table), row);

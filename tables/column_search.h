@@ -40,6 +40,12 @@ void taking_begin(struct taking *taking);
 /* Finds the wanted columns. False: see `error`. */
 bool taking_find(struct taking *taking);
 
+/* source_names.c, if the request has sources. The row of each validator in the scratch memory, or NULL if no column names
+ * sources. False: see `error`. */
+bool taking_rows_of_sources(struct taking *taking, size_t **rows);
+/* The validators that n columns name, column by column. NULL: some cell names no source. */
+double *taking_numbers_of_sources(struct taking *taking, const size_t *columns, size_t n);
+
 /* Writes the error, and returns false. */
 bool taking_refuse(struct taking *taking, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void taking_refuse_unit(const char *name, const char *stated, const char *unit, char error[256]);

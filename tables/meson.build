@@ -11,6 +11,7 @@ tables_sources = files(
   'input.c',
   'network_tables.c',
   'participants.c',
+  'source_names.c',
   'spellings.c',
   'take_columns.c',
 )

@@ -172,7 +172,13 @@ static void read_names(struct taking *taking, struct taken *all, size_t n, const
 		}
 	}
 	double lowest = 0;
-	double *numbers = numeric ? NULL : names_numbers(&taking->scratch, taking->table, columns, n_same, &lowest);
+	double *numbers = NULL;
+	if (!numeric && taking->request->sources != NULL && strcmp(kind, "validator") == 0) {
+		numbers = taking_numbers_of_sources(taking, columns, n_same);
+	}
+	if (!numeric && numbers == NULL) {
+		numbers = names_numbers(&taking->scratch, taking->table, columns, n_same, &lowest);
+	}
 	if (!numeric && (numbers == NULL || lowest != 0)) {
 		numbers = names_number(taking, columns, n_same);
 	}
@@ -565,22 +571,22 @@ static size_t list_taken(struct taking *taking, struct taken *all)
 	return n;
 }
 
-static const struct csv_table *build(
-	struct taking *taking, struct arena *arena, const struct taken *all, size_t n, const struct numbered_row *rows)
+static const struct csv_table *build(struct taking *taking, struct arena *arena, const struct taken *all, size_t n,
+	const struct numbered_row *rows, size_t n_rows)
 {
 	const struct csv_table *table = taking->table;
 	struct csv_table *out = arena_new(arena, struct csv_table);
 	const char **names = arena_array(arena, const char *, n);
 	const char *const **texts = arena_array(arena, const char *const *, n);
-	uint32_t *lines = table->lines == NULL ? NULL : arena_array(arena, uint32_t, table->n_rows + 1);
-	double *cells = arena_array(arena, double, table->n_rows *n + 1);
+	uint32_t *lines = table->lines == NULL ? NULL : arena_array(arena, uint32_t, n_rows + 1);
+	double *cells = arena_array(arena, double, n_rows *n + 1);
 	for (size_t i = 0; i < n; i++) {
 		names[i] = arena_strdup(arena, all[i].name);
 		texts[i] = all[i].want->kind[0] == '\0' || column_is_numeric(table, all[i].column)
 			? NULL
 			: table->texts[all[i].column];
 	}
-	for (size_t i = 0; i < table->n_rows; i++) {
+	for (size_t i = 0; i < n_rows; i++) {
 		const size_t row = rows == NULL ? i : rows[i].row;
 		for (size_t k = 0; k < n; k++) {
 			cells[i * n + k] = all[k].numbers[row];
@@ -589,7 +595,7 @@ static const struct csv_table *build(
 			lines[i] = table->lines[row];
 		}
 	}
-	*out = (struct csv_table){.n_rows = table->n_rows,
+	*out = (struct csv_table){.n_rows = n_rows,
 		.n_columns = n,
 		.column_names = names,
 		.cells = cells,
@@ -640,9 +646,21 @@ static const struct csv_table *take(struct taking *taking, struct arena *arena)
 		}
 	}
 	if (taking->wants[0].ascending) {
-		return build(taking, arena, all, n, sort_ascending(taking, &all[0]));
+		return build(taking, arena, all, n, sort_ascending(taking, &all[0]), taking->table->n_rows);
 	}
-	return sort_rows(taking, &rows) ? build(taking, arena, all, n, rows) : NULL;
+	size_t *named = NULL;
+	if (taking->request->sources != NULL && taking->wants[taking->n_wants - 1].sorts &&
+		!taking_rows_of_sources(taking, &named)) {
+		return NULL;
+	}
+	if (named != NULL) {
+		rows = arena_array(&taking->scratch, struct numbered_row, taking->request->n_validators);
+		for (uint32_t i = 0; i < taking->request->n_validators; i++) {
+			rows[i] = (struct numbered_row){i, named[i]};
+		}
+		return build(taking, arena, all, n, rows, taking->request->n_validators);
+	}
+	return sort_rows(taking, &rows) ? build(taking, arena, all, n, rows, taking->table->n_rows) : NULL;
 }
 
 const struct csv_table *columns_take(struct arena *arena, const struct csv_table *table,

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define NAME_CHARACTERS 30
 #define SHOWN_MAX 6 /* windows in a caption */
 
 /* The name of a window, and whether the event begins or ends it. Most events say "begins" or "ends". */
@@ -73,6 +74,7 @@ bool fault_windows_read(struct fault_windows *windows, const struct frame *frame
 	}
 	int run = schema_find(schema, "run"), time = schema_find(schema, "time_s");
 	int node = schema_find(schema, "node"), event = schema_find(schema, "event");
+	int source = schema_find(schema, "source");
 	if (run < 0 || time < 0 || node < 0 || event < 0) {
 		return true;
 	}
@@ -81,9 +83,15 @@ bool fault_windows_read(struct fault_windows *windows, const struct frame *frame
 	for (size_t i = 0; i < block->n_rows; i++) {
 		size_t row = frame_row(frame, block_get(block, schema, i, (size_t)run).integer);
 		const char *text = block_get(block, schema, i, (size_t)event).string;
+		const size_t n_before = windows->n;
 		if (row != SIZE_MAX && text != NULL) {
 			fault_windows_add(windows, nodes, row, block_get(block, schema, i, (size_t)time).real,
 				block_get(block, schema, i, (size_t)node).integer, text);
+		}
+		if (source >= 0 && windows->n > n_before) {
+			struct fault_window *window = &windows->windows[n_before];
+			text_clean(
+				window->who, sizeof(window->who), block_get(block, schema, i, (size_t)source).string, NAME_CHARACTERS);
 		}
 	}
 	free(nodes);
@@ -106,12 +114,39 @@ static int compare_windows(const void *a, const void *b)
 		return x->until_s < y->until_s ? -1 : 1;
 	}
 	int what = strcmp(x->what, y->what);
+	if (what == 0 && x->row == y->row) {
+		return strcmp(x->who, y->who);
+	}
 	return what != 0 ? what : (x->row > y->row) - (x->row < y->row);
 }
 
 static bool same_window(const struct fault_window *x, const struct fault_window *y)
 {
 	return x->from_s == y->from_s && x->until_s == y->until_s && strcmp(x->what, y->what) == 0;
+}
+
+/* One window for n that differ only in their runs and sources. It names the sources if all runs have the same few. */
+static struct fault_window merged(const struct fault_window *same, size_t n)
+{
+	struct fault_window window = same[0];
+	size_t n_own = 1;
+	while (n_own < n && same[n_own].row == window.row) {
+		n_own++;
+	}
+	bool named = n % n_own == 0;
+	for (size_t i = 1; i < n && named; i++) {
+		if (i < n_own) {
+			named = *same[i].who != '\0' &&
+				strlen(window.who) + strlen(" and ") + strlen(same[i].who) < sizeof(window.who);
+			text_append(window.who, sizeof(window.who), " and %s", same[i].who);
+		} else {
+			named = strcmp(same[i].who, same[i % n_own].who) == 0 && same[i].row == same[i - i % n_own].row;
+		}
+	}
+	if (!named || *same[0].who == '\0') {
+		window.who[0] = '\0';
+	}
+	return window;
 }
 
 struct fault_windows fault_windows_common(
@@ -135,7 +170,7 @@ struct fault_windows fault_windows_common(
 			n_own += i == first || shared.windows[i].row != shared.windows[i - 1].row;
 		}
 		if (2 * n_own >= n_runs) {
-			shared.windows[shared.n++] = shared.windows[first];
+			shared.windows[shared.n++] = merged(&shared.windows[first], i - first);
 		}
 	}
 	return shared;
@@ -168,6 +203,9 @@ void fault_windows_describe(const struct fault_windows *shared, char *out, size_
 	for (size_t i = 0; i < shared->n && i < SHOWN_MAX; i++) {
 		const struct fault_window *window = &shared->windows[i];
 		text_append(out, size, "%s %s", i == 0 ? " Grey:" : ",", window->what);
+		if (*window->who != '\0') {
+			text_append(out, size, " of %s", window->who);
+		}
 		if (window->until_s == window->from_s) {
 			text_append(out, size, " at %.6g s", window->from_s);
 		} else if (isinf(window->until_s)) {

@@ -8,6 +8,7 @@
 struct fault_window {
 	char what[40];          /* "crash", "partition" */
 	double from_s, until_s; /* until_s: INFINITY: it never ended; equal times: a single moment (a step) */
+	char who[128];          /* the names of the sources that it hits; "": unknown, or not the same in all runs */
 	size_t row;             /* of the frame */
 };
 

@@ -34,6 +34,7 @@ const struct figure_kind *const figure_kinds[] = {
 	&figure_heat,
 	&figure_survival,
 	&figure_readings,
+	&figure_sources,
 	&figure_limit,
 	&figure_influence,
 	&figure_scatter,

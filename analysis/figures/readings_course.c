@@ -405,6 +405,7 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 	text_append(
 		caption, sizeof(caption), "%s", course->has_gaps ? " In gaps of the data only the decision is drawn." : "");
 	const char *x_label = describe_time(course, caption, sizeof(caption));
+	fault_windows_caption(&course->faults, &course->layout, caption, sizeof(caption));
 	layout_describe(&course->layout, NULL, caption, sizeof(caption));
 	name_values(course, label, sizeof(label));
 	layout_keys(&course->layout, keys, sizeof(keys));

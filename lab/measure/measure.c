@@ -1,4 +1,6 @@
 #include "measure.h"
+#include "source_column.h"
+#include "workloads/items.h"
 
 #include "base/memory.h"
 #include "item_arrivals.h"
@@ -7,6 +9,8 @@
 
 #include <stdlib.h>
 #include <string.h>
+
+#define NAMED_CELLS_MAX 128
 
 struct measure *measure_create(struct run_blocks *out, const struct run_schemas *schemas, sim_time warmup_ns)
 {
@@ -93,8 +97,27 @@ enum table_id measure_table(const struct lab *lab, const char *name)
 	return schemas == NULL ? TABLE_NONE : run_schemas_find(schemas, name);
 }
 
+/* Identities of Sybil attacks and clients have no source. */
+static void add_named_row(const struct lab *lab, enum table_id table, const union cell *cells)
+{
+	const struct table_schema *schema = &lab->measure->schemas->tables[table];
+	const struct items_app *items = items_of(lab->app);
+	const char *const *names = items == NULL || items->data == NULL ? NULL : items->data->source_names;
+	const int64_t validator = cells[validator_column(schema)].integer;
+	const size_t n = schema->n_columns - 1;
+	union cell row[NAMED_CELLS_MAX];
+	assert(n < NAMED_CELLS_MAX);
+	memcpy(row, cells, n * sizeof(*row));
+	row[n].string = names != NULL && validator >= 0 && validator < lab->world.n_validators ? names[validator] : "";
+	block_append(&lab->measure->out->tables[table], schema, row);
+}
+
 void measure_row(const struct lab *lab, enum table_id table, const union cell *cells)
 {
 	const struct measure *measure = lab->measure;
-	block_append(&measure->out->tables[table], &measure->schemas->tables[table], cells);
+	if (ends_with_source(&measure->schemas->tables[table])) {
+		add_named_row(lab, table, cells);
+	} else {
+		block_append(&measure->out->tables[table], &measure->schemas->tables[table], cells);
+	}
 }

@@ -1,5 +1,6 @@
 /* The columns of a result file. */
 #include "lab/run.h"
+#include "source_column.h"
 
 #include "base/memory.h"
 #include "protocols/protocol.h"
@@ -99,6 +100,23 @@ const char *scenario_value_unit(const struct scenario *scenario)
 	return unit == NULL ? "" : unit;
 }
 
+const struct column source_column = {"source", COLUMN_STRING, "", "name of the validator's source in the file"};
+
+static void add_source(struct columns *columns, const struct scenario_file *file)
+{
+	const struct table_schema there = {columns->n, columns->all};
+	if (validator_column(&there) < 0 || schema_find(&there, source_column.name) >= 0) {
+		return;
+	}
+	for (size_t i = 0; i < scenario_n_points(file); i++) {
+		const struct items_app *items = items_of((const struct app *)scenario_point(file, i)->workload.plugin);
+		if (items != NULL && items->data != NULL && items->data->source_names != NULL) {
+			add(columns, &source_column, "");
+			return;
+		}
+	}
+}
+
 static struct columns columns_of(const struct table *table, const struct scenario_file *file, const struct app *app)
 {
 	const char *unit = scenario_value_unit(scenario_point(file, 0));
@@ -111,6 +129,8 @@ static struct columns columns_of(const struct table *table, const struct scenari
 		add_own_columns(&columns, file, false, unit);
 	} else if (table == &result_tables[TABLE_SERIES]) {
 		add_own_columns(&columns, file, true, unit);
+	} else if (!table->features) {
+		add_source(&columns, file);
 	}
 	return columns;
 }

@@ -10,6 +10,8 @@ struct taken_table {
 	struct taken_table *next;
 	const struct csv_table *from, *to; /* to: NULL: refused, see `error` */
 	const char *columns, *chosen;
+	const struct source_names *sources;
+	uint32_t n_validators;
 	char note[256], error[256];
 };
 
@@ -19,7 +21,8 @@ static const struct taken_table *take_table(
 	const char *columns = intern_text(&reader->interned, request->columns);
 	const char *chosen = request->chosen ? intern_text(&reader->interned, request->chosen) : NULL;
 	for (struct taken_table *taken = reader->taken_tables; taken; taken = taken->next) {
-		if (taken->from == table && taken->columns == columns && taken->chosen == chosen) {
+		if (taken->from == table && taken->columns == columns && taken->chosen == chosen &&
+			taken->sources == request->sources && taken->n_validators == request->n_validators) {
 			return taken;
 		}
 	}
@@ -27,6 +30,8 @@ static const struct taken_table *take_table(
 	taken->from = table;
 	taken->columns = columns;
 	taken->chosen = chosen;
+	taken->sources = request->sources;
+	taken->n_validators = request->n_validators;
 	taken->to = columns_take(reader->arena, table, request, taken->note, taken->error);
 	taken->next = reader->taken_tables;
 	reader->taken_tables = taken;
@@ -49,6 +54,8 @@ bool read_columns(
 			.columns = reader->columns ? reader->columns : param->columns,
 			.key = selects ? param[1].name : NULL,
 			.chosen = selects ? *(const char **)((char *)plugin->settings + param[1].offset) : NULL,
+			.sources = reader->sources,
+			.n_validators = reader->sources ? reader->n_validators : 0,
 		};
 		const struct taken_table *taken = take_table(reader, *at, &request);
 		const struct key_path below = {path, param->name, 0};

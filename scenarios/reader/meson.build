@@ -14,6 +14,7 @@ scenarios_sources = files(
   'machine_presets.c',
   'mempool.c',
   'mesh_conflicts.c',
+  'named_validators.c',
   'nearest_name.c',
   'needs.c',
   'node_costs.c',

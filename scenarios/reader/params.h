@@ -35,6 +35,8 @@ struct default_tree;
 struct other_defaults;
 struct made_plugin;
 struct prepared_workload;
+struct known_sources;
+struct source_names;
 
 /* State that outlives the reading of one point. */
 struct reader {
@@ -50,6 +52,7 @@ struct reader {
 	struct width *widths;
 	struct made_plugin *made_plugins;
 	struct prepared_workload *prepared_workloads;
+	struct known_sources *known_sources;
 	const char *columns;   /* of files in the current plugin, instead of its own `columns`; NULL: those */
 	struct inputs *inputs; /* NULL: not wanted */
 	struct default_tree *defaults;
@@ -59,7 +62,8 @@ struct reader {
 	bool plain_numbers;           /* the key of this name is on */
 	const struct param *all_keys; /* more keys to search for an unknown key, besides its own table; NULL: none */
 	/* For the current point: */
-	uint32_t n_validators; /* 0: unknown, so that all node numbers are accepted */
+	uint32_t n_validators;              /* 0: unknown, so that all node numbers are accepted */
+	const struct source_names *sources; /* that the validators report (named_validators.h); NULL: none */
 	struct swept_cell **swept;
 	size_t n_swept;
 };

@@ -1,6 +1,8 @@
 /* Checks conditions between the keys of a scenario. */
 #include "point.h"
 
+#include "named_validators.h"
+
 #include "versioned_defaults.h"
 
 #include "attacks/choose.h"
@@ -311,6 +313,7 @@ bool is_on(const struct tree *root, const char *key)
 enum point_state check_point(struct reader *reader, const struct tree *root, struct scenario *out)
 {
 	reader->plain_numbers = is_on(root, "plain_numbers");
+	names_use(reader, NULL);
 	struct scenario read = {0}, *scenario = &read;
 	const struct items_app *items = workload_of(root);
 	if (items != NULL && items->from_data != NULL) {
@@ -321,6 +324,7 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 		root = with_data_defaults(root, items->data, reader->scratch);
 	}
 	reader->n_validators = read_validators(root);
+	names_use(reader, items == NULL ? NULL : items->data);
 	root = with_common_replies(reader, root);
 	bool good = read_params(
 		reader, with_workload_rules(root, items, reader->scratch), defaults_table(reader, NULL), NULL, scenario, NULL);

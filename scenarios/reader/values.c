@@ -1,6 +1,7 @@
 /* Converts values of parameters between the scenario's text and their stored form. The kinds are described in
  * base/param_kind.c. */
 #include "tables/csv.h"
+#include "named_validators.h"
 #include "params.h"
 
 #include "sim/distribution.h"
@@ -353,6 +354,9 @@ static bool read_node(struct reader *reader, const struct tree *value, const str
 		return false;
 	}
 	bool client = value->kind == TREE_SCALAR && (param->flags & PARAM_CLIENTS) && !strncmp(value->text, "client ", 7);
+	if (!client && names_source(reader, value, path)) {
+		return read_source(reader, value, out, path);
+	}
 	if (value->kind != TREE_SCALAR || quantity_integer(value->text + (client ? 7 : 0), &node) != QUANTITY_FINE ||
 		(client && (node < 0 || node >= SIM_NODES_MAX))) {
 		return refuse_value(reader, value, param, path);
@@ -570,7 +574,7 @@ static void note_swept(
 	const struct param_kind_info *info = &param_kinds[main ? main->kind : param->kind];
 	int64_t quantity;
 	cell->typed = true;
-	cell->unit = info->unit ? info->unit : param->unit ? param->unit : "";
+	cell->unit = info->unit ? info->unit : param->unit && !param_is_validator(param) ? param->unit : "";
 	if (is_word || value->kind != TREE_SCALAR || !info->read ||
 		(main && read_quantity(reader, main->kind, value->text, &quantity) != QUANTITY_FINE)) {
 		return;
@@ -608,6 +612,11 @@ bool read_value(
 	const struct tree *table = param->each ? as_table(reader, value, &distribution_registry) : NULL;
 	value = table ? table : value;
 	bool is_word = read_word(reader, value, param, at);
+	const struct tree *given = value;
+	value = is_word ? value : without_names(reader, value, param, path);
+	if (value == NULL) {
+		return false;
+	}
 	bool good = is_word                                            ? true
 		: param->each && value->kind != TREE_SCALAR                ? read_by_validator(reader, value, param, at, path)
 		: value->kind == TREE_LIST && (param->flags & PARAM_CHAIN) ? read_chain(reader, value, param, at, path)
@@ -618,7 +627,7 @@ bool read_value(
 		: storage == STORED_LIST                                   ? read_list(reader, value, param, at, path)
 																   : read_scalar(reader, value, param, at, path);
 	if (good) {
-		note_swept(reader, value, param, at, is_word);
+		note_swept(reader, given, param, at, is_word || value != given);
 	}
 	return good;
 }

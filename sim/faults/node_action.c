@@ -11,7 +11,7 @@ static const struct param params[] = {
 		.choices = "campaign|propose|transfer|restart|change-membership",
 		.help = "campaign: start an election or view change; propose: send waiting transactions; transfer: hand "
 				"over the lead; restart: crash and restart at once; change-membership: change the members"},
-	{PARAM(INT, "to", struct fault_step, to), .flags = PARAM_NONE, .fallback = "none",
+	{PARAM(INT, "to", struct fault_step, to), .flags = PARAM_NONE, .fallback = "none", .unit = "validator",
 		.help = "transfer: the new leader; none: the leader chooses"},
 	FAULT_NODES(struct fault_step, members, "members", 0, "change-membership: the new voters"),
 	FAULT_NODES(struct fault_step, learners, "learners", 0,

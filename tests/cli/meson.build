@@ -30,6 +30,7 @@ foreach name : [
   'repeat',
   'report',
   'stakes',
+  'sources',
   'studies',
   'summary',
   'trace',

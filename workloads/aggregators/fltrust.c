@@ -78,8 +78,8 @@ static bool trust_finish(void *settings, const struct shape *shape, const char *
 }
 
 static const struct param trust_params[] = {
-	{PARAM(INT, "trusted", struct trust_settings, trusted), .flags = PARAM_NONE, .max = SIM_NODES_MAX,
-		.fallback = "none",
+	{PARAM(INT, "trusted", struct trust_settings, trusted), .unit = "validator", .flags = PARAM_NONE,
+		.max = SIM_NODES_MAX, .fallback = "none",
 		.help =
 			"for `synod eval`: index of the trusted row, from 0, which the mean does not include; none: the gradient of "
 			"`workload.trusted_rows`"},

@@ -128,6 +128,7 @@ extern const struct figure_kind figure_reputation;
 extern const struct figure_kind figure_heat;
 extern const struct figure_kind figure_survival;
 extern const struct figure_kind figure_readings;
+extern const struct figure_kind figure_sources;
 extern const struct figure_kind figure_limit;
 extern const struct figure_kind figure_influence;
 extern const struct figure_kind figure_scatter;

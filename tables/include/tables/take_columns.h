@@ -28,6 +28,9 @@ struct columns_request {
 	const char *columns; /* of struct param (sim/columns.h) */
 	const char *chosen;  /* the heading of the last column, if the user named it; NULL: find it */
 	const char *key;     /* the key with which the user can name it, for messages; NULL: none */
+	/* The first n_validators of these sources are the validators, so that the file may name them. NULL: there are none. */
+	const struct source_names *sources;
+	uint32_t n_validators;
 };
 
 /* Returns a table with the wanted columns alone, or `table` itself if it is one. An optional column that is missing is left

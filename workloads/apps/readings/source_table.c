@@ -476,7 +476,7 @@ static void describe(struct source_reader *own)
 	struct readings_data *data = reader->data;
 	struct items_data *facts = &data->facts;
 	facts->n_validators = data->n_sources = own->sources.n;
-	data->source_names = own->sources.names;
+	facts->source_names = data->source_names = own->sources.names;
 	data->quantity = own->source == NO_COLUMN ? "value" : reader->table->column_names[own->reports[0]];
 	if (own->truth != NO_COLUMN && strcmp(reader->table->column_names[own->truth], "truth") != 0) {
 		data->quantity = reader->table->column_names[own->truth];

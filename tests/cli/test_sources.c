@@ -1,0 +1,150 @@
+/* The sources of a table: their names in keys, files, tables and figures, notes about their clocks, and gaps in their
+ * vectors. tests/python/test_clocks.py compares windows and ages with pandas. */
+#include "program.h"
+
+/* The errors are 0, 2 and 5. */
+#define THREE "truth,north,South (m),roof\n10,10,12,15\n20,20,22,25\n"
+#define SCENARIO "protocol: none\nworkload: {kind: readings, data: t.csv, quorum: n}\naggregator: weighted-median\n"
+#define RUN "$SYNOD run s.yaml --kpi mae "
+#define GAPS "truth,a,b,c,d\n5,5.5,6,,9\n8,,8.5,7,14\n3,2,,4,8\n6,6.5,5,6,11\n"
+#define VECTORS "$SYNOD run s.yaml --set workload.vector=all --kpi row_mae "
+
+static void begin(const char *table)
+{
+	write_file("t.csv", table);
+	write_file("s.yaml", SCENARIO);
+}
+
+TEST(files_of_values_go_by_name)
+{
+	begin(THREE);
+	write_file("v.csv", "validator,stake\nroof,10\nnorth,20\nsouth,70\n");
+	expect(RUN "--set stakes=v.csv", 0, " 2\n");
+	write_file("v.csv", "stake,sensor\n10,south\n99,cellar\n70,roof\n20,north\n");
+	expect(RUN "--set stakes=v.csv", 0, " 5\n");
+	expect(RUN "--set stakes=v.csv", 0, "left out: 1 row that names no source, first `cellar` in line 3");
+	expect(RUN "--set stakes=v.csv --set validators=2", 0, " 0\n");
+	write_file("v.csv", "name,stake\nrof,70\nnorth,20\nsouth,10\n");
+	expect(RUN "--set stakes=v.csv", 0, "`rof` in line 2 is no source, and is taken for `roof`");
+	write_file("v.csv", "name,stake\nx,70\ny,20\nz,10\n");
+	expect(RUN "--set stakes=v.csv", 0, "no name under `name` is that of a source");
+	write_file("v.csv", "name,stake\nroof,70\nnorth,20\n");
+	expect(RUN "--set stakes=v.csv", 2, "has no row for the source `South (m)`");
+	write_file("v.csv", "name,stake\nroof,70\nnorth,20\nRoof,10\n");
+	expect(RUN "--set stakes=v.csv", 2, "has two rows for the source `roof`");
+	write_file("v.csv", "node,send (ms)\nroof,3\nnorth,1\nsouth,2\n");
+	expect("$SYNOD check s.yaml --set node.send=v.csv", 0, "[1 ms, 2 ms, 3 ms]");
+}
+
+TEST(maps_of_values_go_by_name)
+{
+	begin(THREE);
+	expect(RUN "--set 'stakes={roof: 70, north: 20, 1: 10}'", 0, " 5\n");
+	expect(RUN "--set 'stakes={others: 1, south: 3}'", 0, " 2\n");
+	expect(RUN "--set 'stakes={roof: 70, north: 20}'", 2, "no value for the source `South (m)`");
+	expect(RUN "--set 'stakes={rof: 70, others: 1}'", 2, "did you mean `roof`?");
+	expect(RUN "--set 'stakes={roof: 70, 2: 1, others: 1}'", 2, "`roof` is named twice");
+	expect("$SYNOD check s.yaml --set 'node.send={roof: 3 ms, others: 1 ms}'", 0, "[1 ms, 1 ms, 3 ms]");
+}
+
+TEST(names_stand_for_validators)
+{
+	begin(THREE);
+	expect(RUN "--set 'attacks=[{kind: targeted, nodes: [north], offset: 100}]'", 0, " 5\n");
+	expect(RUN "--set 'faults=[{kind: crash, nodes: roof}]' --set aggregator=mean", 0, " 1\n");
+	expect(
+		"$SYNOD check s.yaml --set 'faults=[{kind: partition, groups: [[roof, north], [south]]}]'", 0, "[[0, 2], [1]]");
+	expect(RUN "--set 'aggregator={kind: monna, faulty: 1}' --set 'sweep.aggregator.trusted=[north, roof]' -o r.h5 | "
+			   "grep -c '^north .* 1\\(.0\\)\\?$\\|^roof .* 3.5$'",
+		0, "2");
+	expect("$SYNOD verify r.h5", 0, NULL);
+	expect(RUN "--set 'faults=[{kind: crash, nodes: [roof]}]' --set validators=2", 2, "no validator reports `roof`");
+	write_file("e.csv", "from,to\nroof,south\nroof,north\n");
+	expect("! $SYNOD check s.yaml --set network.topology=e.csv --set network.gossip=flood 2>&1 | grep 'order of app'",
+		0, NULL);
+}
+
+TEST(a_bare_number_is_a_position)
+{
+	begin("item,source,value,truth\nx,2,10,10\nx,17,12,10\nx,0,15,10\n");
+	expect(RUN "--set 'stakes={2: 9, others: 1}'", 0, " 5\n");
+	expect(RUN "--set 'stakes={2: 9, others: 1}'", 0, "write `source 2` for the source of this name");
+	expect(RUN "--set 'stakes={source 2: 9, others: 1}'", 0, " 0\n");
+	write_file("v.csv", "id,stake\n0,1\n2,9\n17,1\n");
+	expect(RUN "--set stakes=v.csv", 0, " 0\n");
+	write_file("v.csv", "id,stake\n0,1\n2,9\n1,1\n");
+	expect(RUN "--set stakes=v.csv", 0, " 5\n");
+}
+
+TEST(tables_and_figures_show_the_names)
+{
+	begin(THREE);
+	expect(RUN "--set 'record=[readings, reports, predictions, validators]' --set protocol=raft -o n.h5 "
+			   "--set 'faults=[{kind: pause, nodes: [roof], from: 1 ms, until: 5 ms}]'",
+		0, NULL);
+	expect("for t in reports predictions validators faults; do $SYNOD show n.h5 --table $t --csv > rows.csv && "
+		   "head -n 1 rows.csv | grep -q ',source$' && grep -q ',2,.*,roof$' rows.csv || exit 1; done",
+		0, NULL);
+	expect("$SYNOD plot n.h5 --kind sources -o f.svg && grep -c 'north\\|South (m)\\|roof' f.svg", 0, "3");
+	expect("$SYNOD plot n.h5 --kind readings --note none -o g.svg", 0, "pause of roof");
+}
+
+TEST(reports_that_never_meet_get_a_note)
+{
+	begin("time,source,value,truth\n5,a,20,20\n6,b,20.5,20\n7,c,29,20\n");
+	expect(RUN "--set workload.time=time", 0,
+		"no item has two reports, so one source decides each item alone: set `window`");
+	expect(RUN "--set workload.time=time --set 'workload.window=1 s'", 0, "raise `window` or `max_age`");
+	expect(
+		RUN "--set workload.time=time --set 'workload.window=10 s' 2> notes.txt && ! grep note notes.txt", 0, " 0.5\n");
+	begin("time,a,b\n5,1.5,\n6,,2\n7,2.5,3\n");
+	expect(RUN "--set workload.time=time", 0, "2 of 3 items have only one report");
+	begin("time,a,b\n5,1.5,2\n5,2.5,3\n");
+	expect(RUN "--set workload.time=time", 0, "all times under `time` are equal");
+	expect(RUN "--set 'workload.max_age=1 s'", 2, "workload.max_age: needs `time`");
+	begin("time,source,value\n5,a,1.5\n5,b,2\n5,a,2.5\n5,b,3\n");
+	expect(RUN "--set workload.time=time", 0, "all times under `time` are equal");
+	begin("time,a,b\n0,1.5,2\n9000000,2.5,3\n");
+	expect(RUN "--set workload.time=time --set 'workload.window=1 ms' --set 'workload.max_age=99 d'", 2,
+		"more than 50 million items");
+}
+
+TEST(rules_use_the_numbers_that_exist)
+{
+	begin(GAPS);
+	expect(VECTORS "--set aggregator=crh", 0, " 0.29616");
+	expect(VECTORS "--set aggregator=mean", 0, " 1.6146");
+	expect("! " VECTORS "--set 'sweep.aggregator=[crh, mean, weighted-median]' 2>&1 | grep gaps", 0, NULL);
+	expect(VECTORS "--set aggregator=geometric-median", 0,
+		"`geometric-median` cannot take gaps, which 3 of the vectors have");
+	expect(VECTORS "--set 'aggregator={kind: mean, before: nnm}'", 0, "`before` cannot take gaps");
+	/* Source a lies about its three numbers, which moves their means by 4 / 3, 4 / 3 and 1. */
+	expect(VECTORS "--set aggregator=mean --set 'attacks=[{kind: targeted, nodes: [a], offset: 4}]'", 0, " 2.531");
+	expect(VECTORS "--set aggregator=mean --set 'record=[readings]' -o v.h5 && $SYNOD show v.h5 --table sources --csv",
+		0, ",a,value,3,0.666666");
+}
+
+/* Worker e agrees in its only answer, and so has an infinite weight. The other items still need their majorities. */
+TEST(a_source_without_loss_decides_only_its_own_items)
+{
+	begin(
+		"truth,a,b,c,e\ncat,cat,cat,cat,cat\ndog,cat,dog,dog,\ncat,dog,cat,cat,\ndog,dog,cat,dog,\ncat,cat,cat,dog,\n");
+	expect(
+		"$SYNOD run s.yaml --set workload.vector=all --set aggregator=crh --set 'workload.sources=[a, b, c, e]' --kpi accuracy",
+		0, " 1\n");
+}
+
+TEST(yuma_takes_a_gap_for_0)
+{
+	write_file("y.yaml",
+		"protocol: none\nstakes: [30, 28, 22, 20]\naggregator: yuma\nrewards: yuma\nrecord: [reports]\n"
+		"workload: {kind: readings, data: t.csv, vector: 2, quorum: n}\n");
+	write_file("t.csv", "a,b,c,d\n0.7,0.6,0.5,0\n0.3,0.4,0.5,1\n");
+	expect("$SYNOD run y.yaml -o y0.h5 && $SYNOD show y0.h5 --table reports --csv > zero.csv", 0, NULL);
+	write_file("t.csv", "a,b,c,d\n0.7,0.6,0.5,\n0.3,0.4,0.5,1\n");
+	expect(
+		"$SYNOD run y.yaml -o y1.h5 && $SYNOD show y1.h5 --table reports --csv | cmp - zero.csv && grep ,d$ zero.csv",
+		0, ",0.0966");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
