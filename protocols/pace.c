@@ -50,7 +50,7 @@ sim_time pace_gap_ns(struct node *node, struct pace *pace, const struct pace_cos
 static sim_time inbox_done(const struct node *node)
 {
 	sim_time ahead = node_ahead_ns(node);
-	return sim_time_add(node_now(node), ahead == 0 ? 0 : ahead + 1);
+	return sim_time_add(node_now(node), ahead == 0 ? 0 : sim_time_add(ahead, 1));
 }
 
 void pace_arrived(struct node *node, struct pace *pace, bool is_first)

@@ -9,6 +9,10 @@
 
 enum { SAMPLED_DONE = MESSAGE_PROTOCOL }; /* sent to the node itself; instance: the transaction */
 
+#include <math.h>
+
+#define LONGEST_NS 9.2e18 /* that fits a sim_time */
+
 struct sampled_settings {
 	sim_time base_latency_ns;
 	double variability, throughput, tolerance;
@@ -60,7 +64,7 @@ static sim_time draw_ns(const struct node *node, transaction_id transaction)
 		sum += random_unit(&stream);
 	}
 	double factor = 1 + settings->variability * sum;
-	return factor < 0 ? 0 : (sim_time)((double)settings->base_latency_ns * factor);
+	return factor < 0 ? 0 : (sim_time)fmin((double)settings->base_latency_ns * factor, LONGEST_NS);
 }
 
 /* The time at which the transaction is accepted: together with the others of its item. A transaction of no item does not
@@ -81,7 +85,7 @@ static sim_time accepted_at(struct node *node, transaction_id transaction)
 	}
 	if (sampled->begins[item] == 0) {
 		sim_time at = now > sampled->free_at ? now : sampled->free_at;
-		sampled->free_at = sim_time_add(at, (sim_time)(1e9 / settings_of(node)->throughput));
+		sampled->free_at = sim_time_add(at, (sim_time)fmin(1e9 / settings_of(node)->throughput, LONGEST_NS));
 		sampled->begins[item] = sim_time_add(at, 1);
 	}
 	return now >= sampled->begins[item] ? now : sampled->begins[item] - 1;
@@ -121,7 +125,7 @@ static void receive(struct node *node, const struct message *message)
 static sim_time planned_wait_ns(const void *of)
 {
 	const struct sampled_settings *settings = of;
-	return (sim_time)((double)settings->base_latency_ns * (1 + 6 * settings->variability));
+	return (sim_time)fmin((double)settings->base_latency_ns * (1 + 6 * settings->variability), LONGEST_NS);
 }
 
 static void start(struct node *node)

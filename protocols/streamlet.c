@@ -64,7 +64,7 @@ struct streamlet {
 static const struct param params[] = {
 	PLANTED_PARAM(struct streamlet_settings) SIGNATURES_PARAM(struct streamlet_settings)
 		BATCH_PARAM(struct streamlet_settings, BATCH_MAX, "a block"),
-	{PARAM(DURATION, "delta", struct streamlet_settings, delta_ns), .flags = PARAM_AUTO, .min = SIM_TIMER_MIN,
+	{PARAM(DURATION, "delta", struct streamlet_settings, delta_ns), .flags = PARAM_AUTO, RANGE(SIM_TIMER_MIN, 1.15e18),
 		.fallback = "auto", .auto_delays = {2}, .auto_min_ns = {SIM_MS}, .unit = "s", .below = "liveness_bound",
 		.help =
 			"assumed maximum message delay; an epoch has time for a proposal and the votes, and lasts twice as long"},

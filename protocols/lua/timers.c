@@ -87,9 +87,9 @@ int scripted_set_timer(lua_State *lua)
 	struct node *node = scripted_node_of(lua);
 	unsigned timer = scripted_index_of(lua, 1, "timer");
 	lua_Number seconds = luaL_checknumber(lua, 2);
-	luaL_argcheck(lua, seconds >= 0 && seconds < 9e9, 2, "a timer needs a number of seconds, at least 0");
+	luaL_argcheck(lua, seconds >= 0 && isfinite(seconds), 2, "a timer needs a number of seconds, at least 0");
 	scripted_charge(lua, node, 1);
-	sim_time delay = (sim_time)llrint(seconds * 1e9);
+	sim_time delay = (sim_time)llrint(fmin(seconds, 9e9) * 1e9);
 	sim_time at_ns = sim_time_add(node_now(node), delay < SIM_TIMER_MIN ? SIM_TIMER_MIN : delay);
 	if (has_alarms(node, slot_of(timer))) {
 		add_alarm(lua, node, timer, at_ns);

@@ -5,9 +5,8 @@
 tolerates = "n > 5f, n >= 5c without liars"
 local blocks = require "blocks"
 local timeout = parameter("timeout", "20 delays", "time until validators vote to skip a leader: the paper's 3 Delta")
-local slots = parameter("leader_slots", 4, "number of slots in a leader's window")
+local slots = parameter("leader_slots", 4, "number of slots in a leader's window", 1, 1000)
 local echo = parameter("echo", false, "validators send each new certificate to all, as in the paper")
-assert(slots >= 1 and slots <= 1000, "`leader_slots` must be from 1 to 1000")
 local function percent(share) return (stake.n * share + 99) // 100 end
 local quorum, fast = percent(60), percent(80)
 

@@ -167,6 +167,10 @@ static bool check_drift(struct reader *reader, const struct tree *root, const st
 	if (!feature) {
 		return true;
 	}
+	if (items->n_features == 0) {
+		return refuse_at(reader, root, "predictor.drift.feature", "predictor.drift.feature: %s has no features here",
+			workload->plugin.name);
+	}
 	return refuse_at(reader, root, "predictor.drift.feature",
 		"predictor.drift.feature: %s has no feature `%.60s`; its first feature is `%s`", workload->plugin.name, feature,
 		items->feature_names[0]);

@@ -92,7 +92,7 @@ static void finish_costs(const struct reader *reader, struct scenario *scenario,
 		transaction = MEMPOOL_DIGEST_BYTES;
 	}
 	double check_ns = (double)(costs->verify_ns + mac_ns(scenario));
-	double round_ns = (double)costs->sign_ns + others * (double)(costs->send_ns + costs->receive_ns) +
+	double round_ns = (double)costs->sign_ns + others * ((double)costs->send_ns + (double)costs->receive_ns) +
 		fmax(fmin(others, 1), others / (double)scenario->cores) * check_ns;
 	const struct protocol_traits traits = protocol_traits_of(&scenario->protocol);
 	if (traits.aggregates) {
@@ -564,13 +564,13 @@ static sim_time queue_ns(const struct scenario *scenario)
 	enum { HEADER_BYTES = 64 };
 	const struct node_costs *costs = &scenario->node;
 	double bytes = HEADER_BYTES + (double)integer_setting(&scenario->workload, "size", 0);
-	double each_ns = (double)(costs->receive_ns + costs->send_ns) + (double)costs->execute_ns +
+	double each_ns = (double)costs->receive_ns + (double)costs->send_ns + (double)costs->execute_ns +
 		bytes * (double)costs->receive_mb_ns / 1e6 +
-		(double)(costs->verify_ns + costs->sign_ns) / (double)scenario->cores;
+		((double)costs->verify_ns + (double)costs->sign_ns) / (double)scenario->cores;
 	if (scenario->network.bandwidth_bps > 0) {
 		each_ns += bytes * (double)scenario->n_validators * 8e9 / scenario->network.bandwidth_bps;
 	}
-	return scale_time(requests_under_way(scenario), (sim_time)each_ns);
+	return scale_time(requests_under_way(scenario), (sim_time)fmin(each_ns, 9.2e18));
 }
 
 /* Makes the default client_timeout so long that clients do not repeat requests that only wait: for a slot, a planned

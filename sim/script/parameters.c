@@ -102,6 +102,14 @@ static void declare(lua_State *lua, struct declared *declared, const char *name)
 {
 	char text[40];
 	struct param param = param_of_default(lua, declared->arena, text);
+	if (!lua_isnoneornil(lua, 4)) {
+		luaL_argcheck(lua, param.kind == PARAM_REAL, 4, "only a number can have a range");
+		param.min = luaL_checknumber(lua, 4);
+		param.max = luaL_optnumber(lua, 5, param.max);
+		luaL_argcheck(lua,
+			param.min < param.max && param.min <= lua_tonumber(lua, 2) && lua_tonumber(lua, 2) <= param.max, 4,
+			"the smallest value must be below the largest, and the default between them");
+	}
 	param.name = arena_strdup(declared->arena, name);
 	param.help = arena_strdup(declared->arena, luaL_optstring(lua, 3, "a parameter of the script"));
 	param.offset = declared->settings_size;

@@ -127,7 +127,7 @@ TEST(test_ridge_by_hand)
 	assert_near(w, 1, 1e-15);
 	assert_near(method_of(value)->output(model, (double[]){10}), 12, 1e-13);
 	value = ridge_make(&f.arena, 1e-300);
-	expect_refusal(&f, value, "too small");
+	assert_near(method_of(value)->output(train(&f, value), (double[]){10}), 25.5, 1e-9); /* as without a penalty */
 }
 
 static struct plugin_value mlp_make(struct arena *arena, const char *activation, int64_t layers)

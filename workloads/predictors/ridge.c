@@ -49,11 +49,10 @@ static bool ridge_train(
 		}
 	}
 	/* If the penalty is lost in rounding, the matrix may not be positive definite, and GSL's error handler would end
-	 * the program. */
+	 * the program. Such a penalty is raised until it counts. */
 	bool finite = true;
 	for (uint32_t j = 0; j < p; j++) {
-		finite = finite && own->lambda > PENALTY_SHARE_MIN * square[j * p + j];
-		square[j * p + j] += own->lambda;
+		square[j * p + j] += fmax(own->lambda, PENALTY_SHARE_MIN * square[j * p + j]);
 		for (uint32_t k = 0; k < j; k++) {
 			square[k * p + j] = square[j * p + k];
 		}
@@ -73,9 +72,7 @@ static bool ridge_train(
 	}
 	arena_finish(&scratch);
 	if (!finite || !isfinite(ridge->intercept)) {
-		snprintf(error, 256,
-			"ridge: cannot fit the model: the penalty %g is too small, or the training values are too large",
-			own->lambda);
+		snprintf(error, 256, "ridge: cannot fit the model: the training values are too large");
 		return false;
 	}
 	return true;

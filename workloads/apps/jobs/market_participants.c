@@ -384,7 +384,9 @@ static void advance_job(struct outside *outside, struct market *market, uint32_t
 	case JOB_ASSIGNED:
 		if (!progress->started) {
 			begin_work(outside, market, number);
-			sim_time epochs_ns = market->settings->epoch_ns * (market->settings->due + market->settings->grace + 2);
+			const int64_t n_epochs = market->settings->due + market->settings->grace + 2;
+			const sim_time epoch_ns = market->settings->epoch_ns;
+			const sim_time epochs_ns = epoch_ns > SIM_NEVER / n_epochs ? SIM_NEVER : epoch_ns * n_epochs;
 			outside_awaits(outside, sim_time_add(outside_now(outside), epochs_ns));
 		} else if (verification_copy(outside, market, number)) {
 			progress->done_at = outside_now(outside);
