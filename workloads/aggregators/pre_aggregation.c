@@ -153,11 +153,14 @@ static struct rows clipped(const struct rows *rows, double longest, struct arena
 /* The length of the longest row that `arc` does not change. */
 static double arc_length(const struct rows *rows, uint32_t n_faulty, struct arena *scratch)
 {
-	uint32_t n = rows->n, n_clipped = (uint32_t)(2 * (uint64_t)n_faulty * (n - n_faulty) / n);
+	const uint32_t n = rows->n;
+	/* Gaps, a deadline or a scorer may leave few rows, of which less than half count as lies. */
+	n_faulty = 2 * (uint64_t)n_faulty < n ? n_faulty : (n - 1) / 2;
+	const uint32_t n_clipped = (uint32_t)(2 * (uint64_t)n_faulty * (n - n_faulty) / n);
 	double *lengths = arena_array(scratch, double, n);
 	const double *origin = arena_array(scratch, double, rows->dims);
 	double *unit = arena_array(scratch, double, rows->dims);
-	assert(2 * n_faulty < n); /* therefore n_clipped < n */
+	assert(n_clipped < n);
 	for (uint32_t i = 0; i < n; i++) {
 		lengths[i] = row_direction(origin, row_at(rows, i), rows->dims, unit);
 	}
