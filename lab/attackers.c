@@ -317,9 +317,9 @@ bool attackers_censor(const struct node *node, const struct message *message)
 
 bool attackers_intercept(const struct lab *lab)
 {
-	for (size_t a = 0; a < lab->scenario->attacks.n; a++) {
-		const struct attack *attack = (const struct attack *)lab->scenario->attacks.values[a].plugin;
-		if (attack->ignores != NULL || attack->hear != NULL) {
+	for (size_t a = 0; lab->node_attacks != NULL && a < lab->scenario->attacks.n; a++) {
+		const struct attack *attack = lab->node_attacks->attacks[a].attack;
+		if (attack != NULL && (attack->ignores != NULL || attack->hear != NULL)) {
 			return true;
 		}
 	}
@@ -535,6 +535,15 @@ void attackers_alter(struct lab *lab, struct command *command)
 	}
 }
 
+/* An attack without attackers is left out, since protocols repeat messages as soon as there is an adversary. */
+static bool attacks_nodes(const struct lab *lab, size_t a)
+{
+	const struct plugin_value *value = &lab->scenario->attacks.values[a];
+	const struct attack_common *common = value->settings;
+	return attack_on_nodes((const struct attack *)value->plugin) &&
+		(common->nodes.leader || memchr(lab->attacks.attackers[a], true, lab->world.n_validators) != NULL);
+}
+
 void attackers_start(struct lab *lab)
 {
 	const struct plugin_list *list = &lab->scenario->attacks;
@@ -546,8 +555,8 @@ void attackers_start(struct lab *lab)
 		lab->attacks.attackers[a] = arena_array(arena, bool, n);
 		attack_nodes(list->values[a].settings, lab->seed, n, lab->attacks.attackers[a]);
 		const struct attack *attack = (const struct attack *)list->values[a].plugin;
-		any = any || attack_on_nodes(attack);
-		any_changes_messages = any_changes_messages || (attack_on_nodes(attack) && attack->mine == NULL);
+		any = any || attacks_nodes(lab, a);
+		any_changes_messages = any_changes_messages || (attacks_nodes(lab, a) && attack->mine == NULL);
 		lab->attacks.alter_commands = lab->attacks.alter_commands || attack->alter != NULL;
 	}
 	if (!any) {
@@ -565,7 +574,7 @@ void attackers_start(struct lab *lab)
 	}
 	for (size_t a = 0; a < list->n; a++) {
 		const struct attack *attack = (const struct attack *)list->values[a].plugin;
-		if (!attack_on_nodes(attack)) {
+		if (!attacks_nodes(lab, a)) {
 			continue;
 		}
 		struct node_attack *at = &attackers->attacks[a];

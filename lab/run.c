@@ -9,6 +9,7 @@
 #include "item_arrivals.h"
 #include "lab.h"
 #include "measure/kpis.h"
+#include "engine/fault.h"
 #include "measure/measure.h"
 #include "mempool/mempool.h"
 #include "environment.h"
@@ -136,6 +137,21 @@ static bool uses_processors(const struct lab *lab)
 	return lab->app->worked != NULL && (!lab->app->predicted || (predictor != NULL && predictor->cost_ns > 0));
 }
 
+/* A fault that begins after `stop.time` is left out, since protocols repeat messages as soon as there are faults. */
+static void schedule_faults(struct lab *lab)
+{
+	const struct plugin_list *all = &lab->scenario->faults;
+	struct plugin_list within = {
+		all->n, all->n > 0 ? arena_array(&lab->world.arena, struct plugin_value, all->n) : NULL};
+	for (size_t i = 0; i < all->n; i++) {
+		const struct fault_common *common = all->values[i].settings;
+		if (common->from_ns <= lab->scenario->stop.time_ns) {
+			within.values[i] = all->values[i];
+		}
+	}
+	world_faults(&lab->world, &within);
+}
+
 static void build(struct lab *lab, const struct run_request *request)
 {
 	const struct scenario *scenario = lab->scenario;
@@ -182,7 +198,7 @@ static void build(struct lab *lab, const struct run_request *request)
 	clients_start(lab);
 	verdict_start(lab);
 	attackers_start(lab); /* before the faults, which do not apply to messages that an attacker withholds */
-	world_faults(&lab->world, &scenario->faults);
+	schedule_faults(lab);
 }
 
 /* The protocol's caveat goes before the reason. */

@@ -63,8 +63,10 @@ sim_time last_scheduled_change(const struct scenario *scenario)
 	sim_time last = 0;
 	for (size_t i = 0; i < scenario->faults.n; i++) {
 		const struct fault_common *common = scenario->faults.values[i].settings;
-		last = latest(last, window_change(common->from_ns, common->until_ns));
-		last = latest(last, release_of(&scenario->faults.values[i]));
+		if (common->from_ns <= scenario->stop.time_ns) {
+			last = latest(last, window_change(common->from_ns, common->until_ns));
+			last = latest(last, release_of(&scenario->faults.values[i]));
+		}
 	}
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		const struct attack_common *common = scenario->attacks.values[i].settings;

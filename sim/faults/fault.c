@@ -183,12 +183,12 @@ static void watch_shaper(struct world *world, struct shaper *shaper, size_t inde
 	shaper->context = watch;
 }
 
+/* An entry without a plugin only keeps the numbers of the others. */
 void world_faults(struct world *world, const struct plugin_list *list)
 {
 	/* `stabilise` can lose messages too, so each fault needs at most one window. */
 	world->loss_windows = arena_array(&world->arena, struct loss_window, list->n + 1);
 	world->cuts = arena_array(&world->arena, struct cut *, list->n + 1);
-	world->has_faults = list->n > 0;
 	world->faults_acted = arena_array(&world->arena, bool, list->n + 1);
 	struct shaper **end = &world->shapers;
 	while (*end != NULL) {
@@ -196,6 +196,10 @@ void world_faults(struct world *world, const struct plugin_list *list)
 	}
 	for (size_t i = 0; i < list->n; i++) {
 		const struct fault *fault = (const struct fault *)list->values[i].plugin;
+		if (fault == NULL) {
+			continue;
+		}
+		world->has_faults = true;
 		fault->schedule(world, list->values[i].settings, (uint32_t)i);
 		for (; *end != NULL; end = &(*end)->next) {
 			watch_shaper(world, *end, i);
