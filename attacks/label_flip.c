@@ -63,7 +63,7 @@ static const struct param params[] = {
 const struct attack attack_label_flip = {
 	.plugin = {PLUGIN("label-flip", params, struct attack_label_flip), .when = "predictor != oracle",
 		.idle = "lowest|highest|within", .summary = "flips labels in the training rows that it contributes",
-		.finish = attack_finish},
+		.facts = "depends on the order of classes", .finish = attack_finish},
 	.knows = "its own training rows: its whole sample, or its share (1/n) of common rows. The attack affects each "
 			 "training "
 			 "between `from` and `until`; the first one is at 0 s",

@@ -58,7 +58,7 @@ const struct attack attack_pick_reports = {
 	.plugin = {PLUGIN("pick-reports", params, struct attack_pick_reports),
 		.summary =
 			"as the leader, orders the highest or the lowest predictions of an item first, so that they are its quorum",
-		.finish = attack_nodes_finish},
+		.facts = "depends on the order of classes", .finish = attack_nodes_finish},
 	.knows = "all predictions of an item before it orders one. It has an effect while an attacker proposes, and if "
 			 "`workload.quorum` is below the number of predictions",
 	.defers = defers,

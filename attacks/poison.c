@@ -86,7 +86,7 @@ static const struct param params[] = {
 const struct attack attack_poisoning = {
 	.plugin = {PLUGIN("poisoning", params, struct attack_poisoning), .when = "predictor != oracle",
 		.idle = "lowest|highest|within", .summary = "replaces training rows that it contributes by extreme ones",
-		.finish = attack_finish},
+		.facts = "depends on the order of classes", .finish = attack_finish},
 	.knows = "its own training rows, and from them the ranges of features and labels. The attack affects each "
 			 "training between `from` and `until`; the first one is at 0 s",
 	.poison = poisoning_poison,

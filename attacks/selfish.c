@@ -123,7 +123,8 @@ static const struct param no_reveal_params[] = {
 
 const struct attack attack_no_reveal = {
 	.plugin = {PLUGIN("no-reveal", no_reveal_params, struct attack_no_reveal),
-		.summary = "commits to a prediction, and refuses to reveal it (`reports: sealed`)", .finish = attack_finish},
+		.summary = "commits to a prediction, and refuses to reveal it (`reports: sealed`)",
+		.facts = "depends on the order of classes if direction != any", .finish = attack_finish},
 	.knows =
 		"the others' predictions, since it reveals last, but only after it has committed to its own. The item then "
 		"waits for its deadline",

@@ -77,6 +77,8 @@ const struct fact_trait fact_traits[] = {
 	{"depends on units", "The result changes if the same data are given in another unit."},
 	{"depends on the order of classes", "The result changes if classes get other names, and so another order."},
 	{"depends on the order of reports", "The result changes if the same reports arrive in another order."},
+	{"breaks ties by sender", "In a tie between classes, the number of the sender decides."},
+	{"knows the truth", "The result uses true values that no audit has revealed."},
 	{"depends on chance", "The result depends on random numbers."},
 	{"depends on time", "The result depends on the times of items or reports."},
 	{NULL},

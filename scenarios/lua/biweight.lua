@@ -3,6 +3,8 @@
 
 local width = parameter("width", 6, "distance from which a prediction has no weight, in median absolute deviations")
 
+declare("needs single values")
+
 local function median(values)
 	table.sort(values)
 	local half = #values // 2

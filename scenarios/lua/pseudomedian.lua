@@ -1,6 +1,8 @@
 -- The median of the means of all pairs of predictions, each prediction with itself included.
 -- Hodges, Lehmann: Estimates of location based on rank tests, Annals of Mathematical Statistics 34(2), 1963.
 
+declare("needs single values")
+
 function aggregate(predictions)
 	local means, n = {}, #predictions
 	for i = 1, n do

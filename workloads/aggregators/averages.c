@@ -79,7 +79,8 @@ static void median_rows(
 const struct aggregator aggregator_median = {
 	.plugin = {PLUGIN("median", mean_params, struct aggregator_common),
 		.summary = "median; the mean of the middle two for an even number of predictions",
-		.facts = "treats each number alone if before = none", .finish = aggregator_finish},
+		.facts = "treats each number alone if before = none, stays within the honest range if before = none",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate = median_aggregate,
@@ -109,7 +110,8 @@ static const struct param trimmed_mean_params[] = {
 const struct aggregator aggregator_trimmed_mean = {
 	.plugin = {PLUGIN("trimmed-mean", trimmed_mean_params, struct aggregator_common),
 		.summary = "mean without the f smallest and the f largest predictions (f: `faulty`; Yin and others 2018)",
-		.facts = "treats each number alone if before = none", .finish = aggregator_finish},
+		.facts = "treats each number alone if before = none, stays within the honest range if before = none",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
 	.aggregate = trimmed_mean_aggregate,

@@ -171,7 +171,7 @@ static const struct param chainlink_params[] = {
 	{OWN(REAL, "max", reals[2], "1e300", "larger answers are never reported"), RANGE(-1e300, 1e300)},
 	PARAM_END,
 };
-SHIPPED(chainlink, "needs numbers, needs single values, waits for 2f + 1 reports",
+SHIPPED(chainlink, "needs numbers, needs single values, waits for 2f + 1 reports, depends on time if deviation > 0",
 	"Chainlink's median: the upper middle prediction if it has moved by `deviation` or is due, otherwise the last such value");
 
 static const struct param pyth_params[] = {
@@ -180,11 +180,11 @@ static const struct param pyth_params[] = {
 		.no_limit = {"off", SIM_NEVER}, .max = 9e18, .unit = "s"},
 	{OWN(INT, "minimum", count, "1", "with fewer quotes, the item stays undecided"), RANGE(1, SIM_NODES_MAX)},
 	{OWN(REAL, "tick", reals[0], "0",
-		 "the unit of Pyth's whole numbers; 0: 1 if all quotes are whole, else no rounding"),
+		 "the step of Pyth's whole numbers, in the predictions' unit; 0: 1 if all quotes are whole, else no rounding"),
 		.max = 1e15},
 	PARAM_END,
 };
-SHIPPED(pyth, "needs numbers, needs single values, reads confidence",
+SHIPPED(pyth, "needs numbers, needs single values, reads confidence, depends on time, depends on units if tick = 0",
 	"Pyth's aggregate: the median of each validator's latest price and the ends of its interval; predictions without a claimed sd (in a table: `workload.sd`), or older than `max_age`, do not count");
 
 static const struct param yuma_params[] = {
@@ -193,7 +193,8 @@ static const struct param yuma_params[] = {
 		.flags = PARAM_PERCENT | PARAM_EXCLUDE_MIN, .max = 1},
 	PARAM_END,
 };
-SHIPPED(yuma, "takes gaps in vectors, needs numbers, needs vectors, weighs by stake, waits for all reports",
+SHIPPED(yuma,
+	"takes gaps in vectors, needs numbers, needs vectors, weighs by stake, waits for all reports, depends on units",
 	"Bittensor's Yuma consensus on vectors of weights: the servers' incentives, from weights that are clipped to what `kappa` of the stake supports");
 
 static const struct param allora_params[] = {
@@ -219,7 +220,8 @@ static const struct param crh_params[] = {
 	{OWN(BOOL, "classes", flag, "off", "on: the values are classes, also if the workload does not say so")},
 	PARAM_END,
 };
-SHIPPED(crh, "takes classes, takes gaps in vectors",
+SHIPPED(crh,
+	"takes classes, takes gaps in vectors, breaks ties by sender, depends on the order of reports if classes = on",
 	"truth discovery: a mean or vote that favours validators near the estimates, within a vector or on earlier single numbers (Li and others 2014)");
 
 static const struct param dawid_skene_params[] = {
@@ -228,7 +230,8 @@ static const struct param dawid_skene_params[] = {
 		RANGE(0, 10000)},
 	PARAM_END,
 };
-SHIPPED_AS(dawid_skene, "dawid-skene", "needs vectors, takes classes, takes gaps in vectors",
+SHIPPED_AS(dawid_skene, "dawid-skene",
+	"needs vectors, takes classes, takes gaps in vectors, depends on the order of reports",
 	"the most likely class of each row of a vector, by a confusion matrix for each validator (Dawid and Skene 1979); use `workload.vector: all`");
 
 static const struct param foolsgold_params[] = {

@@ -72,7 +72,9 @@ const struct aggregator aggregator_weighted_median = {
 		.summary =
 			"median in which each prediction counts with its sender's stake times its score; the plain median if "
 			"all these weights are 0",
-		.facts = "treats each number alone if before = none, weighs by stake", .finish = aggregator_finish_by_sender},
+		.facts =
+			"treats each number alone if before = none, weighs by stake, stays within the honest range if before = none",
+		.finish = aggregator_finish_by_sender},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = aggregate_rows,

@@ -397,7 +397,8 @@ static const struct param own_params[] = {OWN_PARAMS, PARAM_END};
 #define MLP(PARAMS, FINISH) \
 	{ \
 		.plugin = {PLUGIN("mlp", PARAMS, struct mlp_settings), \
-			.summary = "a small neural network, trained by Adam; gradient by backpropagation", .finish = FINISH}, \
+			.summary = "a small neural network, trained by Adam; gradient by backpropagation", .finish = FINISH, \
+			.facts = "depends on the order of classes"}, \
 		.model_size = sizeof(struct mlp_model), .train = mlp_train, .output = mlp_output, .gradient = mlp_gradient, \
 		.classifies = CLASSES_ITSELF, \
 	}
@@ -413,7 +414,8 @@ static const struct param logistic_params[] = {
 
 const struct predictor predictor_logistic = {
 	.plugin = {PLUGIN("logistic", logistic_params, struct mlp_settings),
-		.summary = "multinomial logistic regression, trained by Adam; only for classes", .finish = predictor_finish},
+		.summary = "multinomial logistic regression, trained by Adam; only for classes", .finish = predictor_finish,
+		.facts = "depends on the order of classes"},
 	.model_size = sizeof(struct mlp_model),
 	.train = mlp_train,
 	.output = mlp_output,

@@ -171,6 +171,8 @@ static bool set(
 	return xgboost->set_param(booster, name, text) == 0;
 }
 
+#define SHARE_MIN 1e-37 /* XGBoost reads its settings as 32-bit floats, and refuses smaller ones */
+
 static bool set_all(const struct xgboost *xgboost, BoosterHandle booster, const struct trees_settings *own,
 	const struct dataset *sample, double base)
 {
@@ -186,10 +188,10 @@ static bool set_all(const struct xgboost *xgboost, BoosterHandle booster, const 
 		set(xgboost, booster, "seed", "%.0f", (double)random_below(&stream, 1u << 31)) &&
 		set(xgboost, booster, "base_score", "%.9g", base) &&
 		set(xgboost, booster, "max_depth", "%.0f", (double)own->depth) &&
-		set(xgboost, booster, "eta", "%.17g", forest ? 1 : own->eta) &&
+		set(xgboost, booster, "eta", "%.17g", forest ? 1 : fmax(own->eta, SHARE_MIN)) &&
 		set(xgboost, booster, "lambda", "%.17g", own->lambda) &&
-		set(xgboost, booster, "subsample", "%.17g", own->subsample) &&
-		set(xgboost, booster, feature_shares[own->method], "%.17g", own->colsample) &&
+		set(xgboost, booster, "subsample", "%.17g", fmax(own->subsample, SHARE_MIN)) &&
+		set(xgboost, booster, feature_shares[own->method], "%.17g", fmax(own->colsample, SHARE_MIN)) &&
 		set(xgboost, booster, "min_child_weight", "%.17g", own->child_weight) &&
 		set(xgboost, booster, "num_parallel_tree", "%.0f", forest ? (double)own->trees : 1);
 }
@@ -364,9 +366,12 @@ static const struct param trees_own_params[] = {TREES_PARAMS, PARAM_END};
 static const struct param forest_params[] = {PREDICTOR_COMMON_PARAMS(struct trees_settings), FOREST_PARAMS, PARAM_END};
 static const struct param forest_own_params[] = {FOREST_PARAMS, PARAM_END};
 
+/* XGBoost makes no split that gains less than 1e-6, in the squared unit of the labels. Classes with equal outputs are
+ * common, and the first of them wins. */
 #define TREES(NAME, SUMMARY, PARAMS, FINISH) \
 	{ \
-		.plugin = {PLUGIN(NAME, PARAMS, struct trees_settings), .summary = SUMMARY, .finish = FINISH}, \
+		.plugin = {PLUGIN(NAME, PARAMS, struct trees_settings), .summary = SUMMARY, .finish = FINISH, \
+			.facts = "depends on units, depends on the order of classes"}, \
 		.model_size = sizeof(struct trees_model), .train = trees_train, .output = trees_output, \
 		.classifies = CLASSES_ONE_BY_ONE, \
 	}

@@ -239,7 +239,9 @@ SHIPPED(yuma, "yuma", "needs vectors, takes gaps in vectors, weighs by stake, wa
 
 static const struct param peer_prediction_params[] = {
 	TREASURY_PARAMS,
-	{OWN("bin", 0, "1", "numbers have the same label if they round to the same multiple of it"), RANGE(1e-100, 1e100)},
+	{OWN("bin", 0, "1",
+		 "numbers have the same label if they round to the same multiple of it; in the predictions' unit"),
+		RANGE(1e-100, 1e100)},
 	PARAM_END,
 };
 SHIPPED(peer_prediction, "peer-prediction", NULL,

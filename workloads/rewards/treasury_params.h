@@ -20,7 +20,7 @@
 				"computing time credited for each epoch in which a validator was present; scores are whole numbers in " \
 				"proportion to this time, so small values make scores coarse"}, \
 		{PARAM(CHOICE, "consistency", struct treasury_settings, consistency), .choices = "norm|spread", \
-			.fallback = "norm", \
+			.fallback = "norm", .facts = "depends on units if consistency = norm", \
 			.help = "measure of quality. norm: the mean norm of gradients, up to 10; spread: how little the norms " \
 					"vary (1 - sd / mean)"}, \
 		{PARAM(CHOICE, "outliers", struct treasury_settings, outliers), .choices = "none|z|mad", .fallback = "none", \
