@@ -1,0 +1,28 @@
+/* Laws that every run obeys: each says which change of a scenario leaves which results alone. */
+#ifndef TESTS_LAWS_LAWS_H
+#define TESTS_LAWS_LAWS_H
+
+#include "outcome.h"
+
+/* The state of one attempt at a case. The caller closes the outcomes. */
+struct attempt {
+	struct dice dice;
+	struct example example;
+	struct outcome before, after;
+	char why[DIFFERENCE_BYTES];
+};
+
+enum ruling {
+	LAW_HOLDS,
+	LAW_BROKEN,     /* `why` has the difference */
+	LAW_IRRELEVANT, /* `check` refuses the example, or it lacks a condition of the law */
+};
+
+struct law {
+	const char *name;
+	enum ruling (*try)(struct attempt *attempt);
+};
+
+extern const struct law laws[]; /* ends with a NULL name */
+
+#endif

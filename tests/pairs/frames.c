@@ -1,0 +1,302 @@
+#include "frames.h"
+
+#include "isolated.h"
+
+#include "base/param_kind.h"
+#include "protocols/protocol.h"
+#include "workloads/workload.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+#include <xxhash.h>
+
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+
+static const char limits[] = "stop.items=8; stop.time=300 s; stop.events=20000; stop.memory=200 MB";
+
+/* Applications with other data than their default. All registered applications follow. */
+static const char *const applications[] = {
+	"workload.kind=dimweight; predictor.kind=linear; predictor.train=140",
+	"workload.kind=readings; workload.data.kind=file; workload.data.file=sources.csv; workload.time=time",
+	"workload.kind=readings; workload.data=claims.csv; workload.sd=[a_sd, b_sd, c_sd, d_sd, e_sd, f_sd, g_sd]",
+	"workload.kind=readings; workload.data=sources.csv; workload.vector=2; workload.sources=[a, b, c, d, e, f, g]",
+	"workload.kind=readings; workload.data=classes.csv; aggregator.kind=majority",
+	"workload.kind=readings; workload.data=features.csv; workload.target=y; workload.features=[u, v]",
+	"workload.kind=readings; workload.data=features.csv; workload.target=label; aggregator.kind=majority; "
+	"predictor.kind=logistic; predictor.epochs=2",
+	"workload.kind=fltrain; workload.data=features.csv; workload.label=label; workload.rounds=3",
+};
+
+static const char *const extras[] = {
+	"workload.quorum=n",
+	"workload.reports=sealed",
+	"workload.identities=open",
+	"rewards.kind=proportional; rewards.sessions=3; rewards.epochs=1; rewards.epoch=100 ms",
+	"scorer.kind=mad",
+	"aggregator.kind=weighted-median",
+	"monitor.kind=cusum; monitor.learn=3; audit.share=0.5; audit.delay=10 ms",
+	"mempool.kind=batches",
+	"protocol.authentication=macs",
+	"network.topology.kind=ring; network.gossip.kind=flood",
+	"node.sign=100 us; node.send=10 us; network.bandwidth=100 Mbit/s",
+	"attacks.0.kind=censor; attacks.0.of=[1]; attacks.0.count=2",
+	"workload.per_kg=0.001 ether",
+	"faulty=1",
+};
+
+struct frame {
+	size_t application, protocol; /* 0 is the usual one of each */
+	unsigned extras;              /* a bit for each */
+};
+
+#define TRIED_MAX 2048
+
+struct search {
+	const struct subjects *subjects;
+	struct framed *best;
+	struct frame frame; /* of the best */
+	char *text;
+	size_t n_tried;
+	uint64_t tried[TRIED_MAX]; /* hashes of texts: frames that differ only in what a subject replaces are equal */
+};
+
+/* The i-th part of the registry; NULL: it has fewer. */
+static const struct part *part_of(const struct registry *registry, size_t i)
+{
+	size_t n = 0;
+	const struct part *parts = parts_all(&n);
+	for (const struct part *part = parts; part < parts + n; part++) {
+		if (part->slots->param->registry == registry && !part_needs_program(part) && i-- == 0) {
+			return part;
+		}
+	}
+	return NULL;
+}
+
+static size_t n_parts_of(const struct registry *registry)
+{
+	size_t n = 0;
+	while (part_of(registry, n) != NULL) {
+		n++;
+	}
+	return n;
+}
+
+static void put_frame(struct draft *draft, struct frame frame)
+{
+	char path[DRAFT_PATH];
+	draft->n = 0;
+	draft_put_all(draft, "validators=%d; protocol.kind=pbft; %s", FRAME_VALIDATORS, limits);
+	if (frame.application < COUNT(applications)) {
+		draft_put_all(draft, "%s", applications[frame.application]);
+	} else {
+		part_put(draft, part_of(&workload_registry, frame.application - COUNT(applications)), 0, path);
+	}
+	if (frame.protocol > 0) {
+		part_put(draft, part_of(&protocol_registry, frame.protocol - 1), 0, path);
+	}
+	for (size_t i = 0; i < COUNT(extras); i++) {
+		if ((frame.extras >> i & 1) != 0) {
+			draft_put_all(draft, "%s", extras[i]);
+		}
+	}
+	for (size_t i = 0; i < draft->n; i++) {
+		draft->entries[i].is_subject = false;
+	}
+}
+
+/* Fulfils the first condition in the parameter's `when`, if it is about a plain key of the same table. */
+static void put_condition(struct draft *draft, const struct subjects *subjects, const char *path)
+{
+	const struct part *part = subjects->parts[0];
+	char name[DRAFT_PATH], sign[3], word[DRAFT_PATH], key[DRAFT_PATH];
+	if (subjects->param->when == NULL || sscanf(subjects->param->when, "%79s %2s %79[^| ]", name, sign, word) != 3) {
+		return;
+	}
+	const struct param *other = param_find(part != NULL ? part->plugin->params : scenario_params, name);
+	if (other == NULL || other->registry != NULL || (other->kind == PARAM_CHOICE && sign[0] != '=')) {
+		return;
+	}
+	const char *value = sign[0] == '=' ? word : param_example("", other);
+	if (value != NULL) {
+		path_join(key, path, name);
+		draft_put(draft, key, "%s", value);
+	}
+}
+
+/* Removes the example of a key that excludes this parameter. */
+static void remove_rival(struct draft *draft, const struct param *param, const char *path)
+{
+	static const char *const rivals[][2] = {
+		{"fraction", "count"}, {"nodes", "count"}, {"lasts", "until"}, {"from", "until"}};
+	for (size_t i = 0; i < COUNT(rivals); i++) {
+		if (strcmp(param->name, rivals[i][0]) == 0) {
+			char key[DRAFT_PATH];
+			path_join(key, path, rivals[i][1]);
+			draft_remove(draft, key);
+		}
+	}
+}
+
+/* Do all slots of the part belong to other parts? */
+static bool is_nested(const struct part *part)
+{
+	return part->slots->owner != NULL;
+}
+
+static bool put_subjects(struct framed *framed, const struct subjects *subjects)
+{
+	const struct part *first = subjects->parts[0], *second = subjects->parts[1];
+	char path[DRAFT_PATH] = "";
+	if (second != NULL && is_nested(first)) { /* which can then choose the other part as its owner */
+		first = subjects->parts[1];
+		second = subjects->parts[0];
+	}
+	bool fits = true;
+	if (first != NULL && subjects->slot_i != ANY_SLOT) {
+		fits = part_put_at(&framed->draft, first, subjects->slot_i, path);
+	} else if (first != NULL) {
+		fits = part_put(&framed->draft, first, subjects->variety, path);
+	}
+	fits = fits && (second == NULL || part_put(&framed->draft, second, subjects->variety, path));
+	if (fits && subjects->param != NULL) {
+		put_condition(&framed->draft, subjects, path);
+		remove_rival(&framed->draft, subjects->param, path);
+		path_join(framed->key, path, subjects->param->name);
+		draft_put(&framed->draft, framed->key, "%s", subjects->value)->is_subject = true;
+	}
+	return fits;
+}
+
+static bool has_idle_subject(const struct draft *draft, const char *said)
+{
+	for (size_t i = 0; i < draft->n; i++) {
+		const char *path = draft->entries[i].path, *kind = strstr(path, ".kind");
+		char note[DRAFT_PATH + 40];
+		snprintf(note, sizeof(note), " %.*s has no effect", (int)(kind != NULL ? (size_t)(kind - path) : strlen(path)),
+			path);
+		if (draft->entries[i].is_subject && strstr(said, note) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool is_new(struct search *search, const char *text)
+{
+	const uint64_t hash = XXH3_64bits(text, strlen(text));
+	for (size_t i = 0; i < search->n_tried; i++) {
+		if (search->tried[i] == hash) {
+			return false;
+		}
+	}
+	assert(search->n_tried < TRIED_MAX);
+	search->tried[search->n_tried++] = hash;
+	return true;
+}
+
+static void try_frame(struct search *search, struct frame frame)
+{
+	static struct framed framed;
+	if (search->best->fit == FIT_ACTS) {
+		return;
+	}
+	put_frame(&framed.draft, frame);
+	if (!put_subjects(&framed, search->subjects)) {
+		return;
+	}
+	draft_text(&framed.draft, search->text);
+	if (!is_new(search, search->text)) {
+		return;
+	}
+	char *said = NULL;
+	struct scenario_file *file = check_text(search->text, &said);
+	framed.fit = FIT_REFUSED;
+	if (file != NULL) {
+		framed.fit = has_idle_subject(&framed.draft, said) ? FIT_IDLE : FIT_ACTS;
+	}
+	if (framed.fit > search->best->fit) {
+		*search->best = framed;
+		search->frame = frame;
+	}
+	scenario_close(file);
+	free(said);
+}
+
+static size_t n_applications(void)
+{
+	return COUNT(applications) + n_parts_of(&workload_registry);
+}
+
+/* Tries each other application and protocol in the frame. */
+static void vary(struct search *search, struct frame frame)
+{
+	for (size_t i = 0, n = n_applications(); i < n; i++) {
+		try_frame(search, (struct frame){i, frame.protocol, frame.extras});
+	}
+	for (size_t i = 1, n = n_parts_of(&protocol_registry); i <= n; i++) {
+		try_frame(search, (struct frame){frame.application, i, frame.extras});
+	}
+}
+
+static void try_extras(struct search *search, struct frame frame)
+{
+	for (size_t i = 0; i < COUNT(extras); i++) {
+		try_frame(search, (struct frame){frame.application, frame.protocol, frame.extras | 1U << i});
+	}
+}
+
+/* By part. A process that replaces a crashed one finds them here. */
+static struct home {
+	bool is_known;
+	struct frame frame;
+} * homes;
+
+void frames_init(void)
+{
+	if (homes == NULL) {
+		homes = isolated_share(PARTS_MAX * sizeof(*homes));
+	}
+}
+
+/* The simplest frame in which the part acts alone. */
+static struct frame home_of(const struct part *part, char text[DRAFT_TEXT])
+{
+	static struct framed best;
+	if (part == NULL) {
+		return (struct frame){0};
+	}
+	size_t n = 0;
+	const ptrdiff_t part_i = part - parts_all(&n);
+	if (!homes[part_i].is_known) {
+		best.fit = FIT_APART;
+		struct search search = {&(struct subjects){.parts = {part}, .slot_i = ANY_SLOT}, &best, .text = text};
+		try_frame(&search, (struct frame){0});
+		try_extras(&search, (struct frame){0});
+		vary(&search, (struct frame){0});
+		for (unsigned i = 0; i < COUNT(extras) && best.fit == FIT_REFUSED; i++) {
+			vary(&search, (struct frame){.extras = 1U << i});
+		}
+		homes[part_i].is_known = true;
+		homes[part_i].frame = search.frame;
+	}
+	return homes[part_i].frame;
+}
+
+void frames_search(const struct subjects *subjects, struct framed *best, char text[DRAFT_TEXT])
+{
+	const struct frame a = home_of(subjects->parts[0], text), b = home_of(subjects->parts[1], text);
+	const struct frame both = {a.application != 0 ? a.application : b.application,
+		a.protocol + (a.protocol == 0) * b.protocol, a.extras | b.extras};
+	best->fit = FIT_APART;
+	struct search search = {subjects, best, .text = text};
+	try_frame(&search, (struct frame){subjects->variety % n_applications(), both.protocol, both.extras});
+	try_frame(&search, both);
+	if (best->fit == FIT_REFUSED && subjects->param != NULL && strcmp(subjects->value, "none") == 0) {
+		return; /* which most keys refuse in any frame */
+	}
+	try_frame(&search, (struct frame){b.application, b.protocol, both.extras});
+	vary(&search, both);
+	try_extras(&search, best->fit == FIT_IDLE ? search.frame : both);
+}
