@@ -21,7 +21,7 @@ const struct fact_thing fact_things[] = {
 		"with a table, set `workload.target` to the column that models learn"},
 	{"a model", "workload", "has no trained models", "use `targeted`, the nearest attack that needs no model"},
 	{"trusted data", "workload", "has none"},
-	{"a file of rows", "workload", "has reports of validators", "leave out `trusted`, which is for `synod eval`"},
+	{"a file of rows", "workload", "has none: only `synod eval` reads one"},
 	{"a range of values", "workload", "has neither models nor a table that give one"},
 	{"a table", "workload", "takes none of the user's tables as its items"},
 	{"confidence", "workload", "has no reports that claim a standard deviation"},

@@ -35,6 +35,7 @@ foreach name : [
   'summary',
   'trace',
   'trace_page',
+  'training_rules',
   'truth_files',
   'versions',
   'votes',

@@ -90,7 +90,8 @@ TEST(workloads)
 		"workload.hold_deadlines: [on, off], workload.pay_by_quality: [on, off]}",
 		"{kind: jobs, arrivals: {kind: poisson, rate: 5 /s}, work: 1 s, poll: 1 s, lazy: 0.5, errors: 0.1, answers: 3}\n"
 		"sweep: {workload.verify: [copies, spot-check, challenge], workload.sealed: [on, off]}",
-		"{kind: fltrain, data: synthetic, rows: 60, features: 3, classes: 3}",
+		"{kind: fltrain, data: synthetic, rows: 60, features: 3, classes: 3}\n"
+		"sweep: {scorer: [none, reputation], aggregator: [median, fltrust]}",
 		"{kind: fltrain, data: synthetic, rows: 60, features: 3, classes: 3, reputation: on, sessions: 2, "
 		"plan: {begins: [0, 1], members: [[0, 1, 2], [1, 2]]}}",
 		"{kind: ledger, clients: 3}",

@@ -287,7 +287,7 @@ static void say(struct fixture *f, uint32_t round, double *out)
 {
 	f->version.number = round;
 	float *sent = arena_array(&f->arena, float, f->shared.n_numbers);
-	worker_compute(&f->worker, &f->shared, 0, 1, &f->version, &f->shard, out, sent);
+	worker_compute(&f->worker, &f->shared, 0, 1, &f->version, &f->shard, NULL, out, sent);
 	for (uint32_t k = 0; k < f->shared.n_numbers; k++) {
 		out[k] = sent[k];
 	}

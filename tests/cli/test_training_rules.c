@@ -1,0 +1,116 @@
+/* Rules and attacks of federated training on numbers that can be checked by hand, and with the user's files. */
+#include "program.h"
+
+#define ROUNDED \
+	" | awk -F, '{for (i = 1; i <= NF; i++) printf(\"%s \", $i ~ /^[-0-9]/ ? sprintf(\"%.6f\", $i) + 0 : $i)}'"
+#define RUN "$SYNOD run s.yaml -q -j 1 --force -o r.h5 "
+#define CHECK(attack) "$SYNOD check s.yaml --set 'attacks=[{kind: backdoor, count: 1, " attack "}]' "
+#define FILE_DATA "--set workload.data=plants.csv "
+#define DIGESTS " >/dev/null && $SYNOD show r.h5 --csv --table rounds | cut -d, -f8,9"
+
+static int prepare(void **state)
+{
+	int status = make_folder(state);
+	write_file("s.yaml",
+		"validators: 4\nprotocol: central\nstop: {items: 30}\naggregator: mean\nworkload: {kind: fltrain, quorum: n}\n");
+	expect("awk 'BEGIN {print \"height,stamp,label\"; for (i = 0; i < 100; i++) "
+		   "print 100 * (i % 2) + i % 7 \",500,\" (i % 2 ? \"oak\" : \"fern\")}' >plants.csv",
+		0, NULL);
+	return status;
+}
+
+TEST(fltrust_by_hand)
+{
+	expect("printf 'x,y\n3,4\n6,8\n1,0\n0,20\n-3,-4\n' | $SYNOD eval fltrust - --set trusted=0" ROUNDED, 0,
+		"2.5 3.33333 ");
+	expect(RUN "--set aggregator='{kind: fltrust, trusted: 0}'", 2, "synod eval");
+	expect(RUN "--set aggregator=fltrust --set workload=vector", 2, "needs trusted data");
+}
+
+TEST(foolsgold_by_hand)
+{
+	write_file("first.csv", "item,x,y,z\na,1,0,0\na,0,1,0\na,1,2,2\na,0,0,1\na,0,0,2\n");
+	expect("$SYNOD eval foolsgold first.csv" ROUNDED, 0, "weights 1 0.094535 0.094535 0 0 ");
+	expect("$SYNOD eval foolsgold first.csv" ROUNDED, 0, "decision 1.09454 0.283605 0.18907 ");
+	/* The second updates differ, but the sums of the first two senders are equal. */
+	write_file("second.csv", "item,x,y,z\na,1,0,0\na,0,1,0\na,0,0,1\nb,0,1,0\nb,1,0,0\nb,0,0,3\n");
+	expect("$SYNOD eval foolsgold second.csv" ROUNDED, 0, "b decision 0 0 3 ");
+	expect("printf 'x,y\n1,2\n1,2\n' | $SYNOD eval foolsgold -" ROUNDED, 0, "0 0 ");
+}
+
+/* The median is (1, 0), and the distances are 0, 1, 1, 2 and 9 with the median 1 and the MAD 1. */
+TEST(scores_of_vectors_by_hand)
+{
+	write_file("vectors.csv", "x,y\n1,0\n1,1\n1,-1\n3,0\n-8,0\n");
+	expect("$SYNOD eval mad vectors.csv" ROUNDED, 0, "1 1 1 0.89788 0.120787 ");
+	expect("$SYNOD eval mad vectors.csv --set by=direction" ROUNDED, 0, "1 1 1 1 0.205606 ");
+	expect("$SYNOD eval mad vectors.csv --column x --set by=direction", 2, "needs vectors");
+}
+
+TEST(noise_is_standard_normal)
+{
+	expect(
+		"awk 'BEGIN {for (i = 1; i < 500; i++) printf(\"7,\"); print 7}' >long.csv; $SYNOD eval random long.csv --faulty 1 "
+		"| tr , '\\n' | awk '{s += $1; q += $1 * $1} END {print (s / NR) ^ 2 < .02 && (q / NR - 1) ^ 2 < .04}'",
+		0, "1");
+	expect("$SYNOD eval random vectors.csv --faulty 2 | uniq | wc -l", 0, "2");
+	expect("$SYNOD eval random vectors.csv --faulty 2 --set shared=on | uniq | wc -l", 0, "1");
+}
+
+TEST(a_script_gets_the_gradient_of_the_trusted_rows)
+{
+	write_file("trust.lua",
+		"function aggregate(updates, _, _, context)\n"
+		"  updates[#updates + 1] = context.trusted()\n"
+		"  return builtin('fltrust', updates, {trusted = #updates - 1})\n"
+		"end\n");
+	expect(RUN "--set record=[rounds] --set aggregator=fltrust" DIGESTS " >builtin.txt", 0, NULL);
+	expect(RUN "--set record=[rounds] --set aggregator='{kind: lua, file: trust.lua}'" DIGESTS " | cmp - builtin.txt",
+		0, NULL);
+	expect(RUN "--set record=[rounds] --set aggregator=fltrust --set workload.trusted_rows=10" DIGESTS
+			   " | cmp -s - builtin.txt",
+		1, NULL);
+	expect(RUN "--set aggregator='{kind: lua, file: trust.lua}' --set workload=vector 2>&1 | cat", 0, "`fltrain`");
+}
+
+/* The stamp is the same in all rows, so that the model sees only the trigger's difference from it. */
+TEST(a_trigger_has_the_names_and_units_of_the_file)
+{
+	expect(RUN FILE_DATA "--set 'attacks=[{kind: backdoor, count: 2, share: 0.5, feature: stamp, trigger: 505, "
+						 "target: oak}]' --set record=[rounds] >/dev/null && $SYNOD show r.h5 --csv --table rounds | "
+						 "tail -1 | cut -d, -f8,12",
+		0, "1,1\n");
+	expect("$SYNOD plot r.h5 --kind rounds -f svg -o . && cat rounds.svg", 0, "success of the");
+	expect(CHECK("feature: weight") FILE_DATA, 1, "no feature `weight`: write a heading such as `height`");
+	expect(CHECK("feature: label") FILE_DATA, 1, "no feature `label`");
+	expect(CHECK("feature: 0, target: elm") FILE_DATA, 1, "no label `elm`");
+	expect(CHECK("share: 1") FILE_DATA, 1, "add `features`");
+	expect(CHECK("features: [3, 64]"), 1, "from 0 to 63");
+	expect(CHECK("target: 10"), 1, "class from 0 to 9");
+	expect(CHECK("from_round: 5, until_round: 5"), 1, "must be above `from_round`");
+}
+
+TEST(a_program_must_confirm_altered_rows)
+{
+	write_file("model.sh",
+		"read -r line; echo '{\"weights\": [0, 0]}'\n"
+		"while read -r line; do echo '{\"gradient\": [1, 1], \"loss\": 1}'; done\n");
+#define EXTERNAL RUN "--allow-external --set 'workload.model={kind: external, command: sh model.sh, parameters: 2}' "
+	expect(EXTERNAL, 0, NULL);
+	expect(EXTERNAL "--set 'attacks=[{kind: gradient, count: 1}]' 2>&1 | tr -d '\\n'", 0, "altered");
+	expect(EXTERNAL "--set 'attacks=[{kind: backdoor, count: 1}]' 2>&1 | tr -d '\\n'", 0, "`success`");
+}
+
+TEST(a_search_finds_a_backdoor)
+{
+	expect("$SYNOD explore s.yaml -q -j 1 --worst backdoor_success --runs 40 --liars 1 --set stop.items=8 "
+		   "--set workload.evaluate_every=8",
+		0, "kind: backdoor");
+}
+
+TEST(gradient_without_a_model_names_the_nearest_attack)
+{
+	expect("$SYNOD check s.yaml --set workload=jobs --set 'attacks=[{kind: gradient, count: 1}]'", 1, "use `targeted`");
+}
+
+ALL_TESTS_WITH(prepare, remove_folder);
