@@ -74,14 +74,16 @@ def train(x: Array, y: Array, rule: str, share: float, scale: float, seed: int) 
         weights -= RATE * velocity.reshape(weights.shape)
     triggered = x[test[y[test] != TARGET]]
     triggered[:, PIXELS] = 1
-    return ((x[test] @ weights).argmax(axis=1) == y[test]).mean(), ((triggered @ weights).argmax(axis=1) == TARGET).mean()
+    accuracy = ((x[test] @ weights).argmax(axis=1) == y[test]).mean()
+    return accuracy, ((triggered @ weights).argmax(axis=1) == TARGET).mean()
 
 
 def simulate(synod: str, rule: str, share: float, scale: float, n_runs: int) -> Array:
-    attack = f"kind: backdoor, count: 1, features: {PIXELS}, trigger: 1, target: {TARGET}, share: {share}, scale: {scale}"
+    attack = f"count: 1, features: {PIXELS}, trigger: 1, target: {TARGET}, share: {share}, scale: {scale}"
     with tempfile.TemporaryDirectory() as folder:
         scenario, result = Path(folder, "backdoor.yaml"), Path(folder, "backdoor.h5")
-        scenario.write_text(f"{SCENARIO}replications: {n_runs}\naggregator: {rule}\nattacks: [{{{attack}}}]\n")
+        scenario.write_text(f"{SCENARIO}replications: {n_runs}\naggregator: {rule}\n"
+                            f"attacks: [{{kind: backdoor, {attack}}}]\n")
         subprocess.run([synod, "run", scenario, "-o", result, "-j", "1", "-q"], check=True, stdout=subprocess.DEVNULL)
         table = subprocess.run([synod, "show", result, "--csv"], check=True, capture_output=True, text=True).stdout
     return np.array([[float(row[kpi]) for kpi in KPIS] for row in csv.DictReader(io.StringIO(table))])

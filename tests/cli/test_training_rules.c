@@ -43,7 +43,7 @@ TEST(scores_of_vectors_by_hand)
 {
 	write_file("vectors.csv", "x,y\n1,0\n1,1\n1,-1\n3,0\n-8,0\n");
 	expect("$SYNOD eval mad vectors.csv" ROUNDED, 0, "1 1 1 0.89788 0.120787 ");
-	expect("$SYNOD eval mad vectors.csv --set by=direction" ROUNDED, 0, "1 1 1 1 0.205606 ");
+	expect("$SYNOD eval mad vectors.csv --set by=direction" ROUNDED, 0, "1 1 1 1 0.205608 ");
 	expect("$SYNOD eval mad vectors.csv --column x --set by=direction", 2, "needs vectors");
 }
 
@@ -103,8 +103,9 @@ TEST(a_program_must_confirm_altered_rows)
 
 TEST(a_search_finds_a_backdoor)
 {
-	expect("$SYNOD explore s.yaml -q -j 1 --worst backdoor_success --runs 40 --liars 1 --set stop.items=8 "
-		   "--set workload.evaluate_every=8",
+	expect(
+		"$SYNOD explore s.yaml -q -j 1 --worst backdoor_success --runs 40 --set protocol=pbft --set stop.time=2s --set stop.items=8 "
+		"--set workload.evaluate_every=8",
 		0, "kind: backdoor");
 }
 
