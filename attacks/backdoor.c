@@ -150,8 +150,8 @@ static void backdoor_trains(const void *settings, struct local_attack *local)
 	local->n_parts = attack->split ? local->n_attackers : 1;
 }
 
-#define IN_TRAINING .when = "workload = fltrain"
-#define ON_ITEMS .when = "workload != fltrain"
+#define IN_TRAINING .when = "the workload offers gradients"
+#define ON_ITEMS .when = "no part offers gradients"
 
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_backdoor),
@@ -188,7 +188,7 @@ static const struct param params[] = {
 };
 
 const struct attack attack_backdoor = {
-	.plugin = {PLUGIN("backdoor", params, struct attack_backdoor), .when = "predictor != oracle",
+	.plugin = {PLUGIN("backdoor", params, struct attack_backdoor), .when = "no part knows the truth",
 		.idle = "lowest|highest|within",
 		.summary =
 			"poisons training so that models mispredict items with a mark, and submits such items; in federated training, teaches the shared model a label for rows with the mark",

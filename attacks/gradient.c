@@ -51,7 +51,7 @@ static const struct param params[] = {
 };
 
 const struct attack attack_gradient = {
-	.plugin = {PLUGIN("gradient", params, struct attack_gradient), .when = "predictor != oracle",
+	.plugin = {PLUGIN("gradient", params, struct attack_gradient), .when = "no part knows the truth",
 		.summary =
 			"shifts its observation along the gradient of its own predictor, so that the prediction rises; in training, shifts its rows so that their loss rises",
 		.finish = attack_finish},

@@ -61,7 +61,7 @@ static const struct param params[] = {
 };
 
 const struct attack attack_label_flip = {
-	.plugin = {PLUGIN("label-flip", params, struct attack_label_flip), .when = "predictor != oracle",
+	.plugin = {PLUGIN("label-flip", params, struct attack_label_flip), .when = "no part knows the truth",
 		.idle = "lowest|highest|within", .summary = "flips labels in the training rows that it contributes",
 		.facts = "depends on the order of classes", .finish = attack_finish},
 	.knows = "its own training rows: its whole sample, or its share (1/n) of common rows. The attack affects each "

@@ -84,7 +84,7 @@ static const struct param params[] = {
 };
 
 const struct attack attack_poisoning = {
-	.plugin = {PLUGIN("poisoning", params, struct attack_poisoning), .when = "predictor != oracle",
+	.plugin = {PLUGIN("poisoning", params, struct attack_poisoning), .when = "no part knows the truth",
 		.idle = "lowest|highest|within", .summary = "replaces training rows that it contributes by extreme ones",
 		.facts = "depends on the order of classes", .finish = attack_finish},
 	.knows = "its own training rows, and from them the ranges of features and labels. The attack affects each "

@@ -36,7 +36,7 @@ static uint32_t random_result(const void *settings, struct random_stream *stream
 	return 1 + (uint32_t)random_below(stream, n_results - 1);
 }
 
-#define IN_TRAINING .when = "workload = fltrain"
+#define IN_TRAINING .when = "the workload offers gradients"
 
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_random),

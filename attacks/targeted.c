@@ -99,7 +99,7 @@ static const struct param params[] = {
 	{PARAM(REAL, "offset", struct attack_targeted, offset), RANGE(-1e300, 1e300), .fallback = "0",
 		.help = "constant that is added to the product, in the workload's unit"},
 	{PARAM(STRING, "target", struct attack_targeted, target), .flags = PARAM_NONE, .fallback = "none",
-		.when = "workload = readings|uptime|jobs",
+		.when = "the workload offers classes or the workload offers statuses or the workload offers jobs",
 		.help =
 			"class or status that the attackers send; other: the next class, the other status, or in verified jobs one "
 			"wrong result, which is the default without `factor`, `threshold` and `offset`"},

@@ -76,7 +76,7 @@ static struct plugin_value default_workload(size_t i)
 	const struct plugin *plugin = workload_registry.plugins[i];
 	if (files[i] == NULL) {
 		char text[200];
-		int n = snprintf(text, sizeof(text), "validators: 7\nprotocol: %s\nworkload: %s\n", "none", plugin->name);
+		int n = snprintf(text, sizeof(text), "validators: 7\nprotocol: none\nworkload: %s\n", plugin->name);
 		struct diagnostics *diagnostics = diagnostics_create();
 		files[i] = scenario_parse(text, (size_t)n, "list", ".", NULL, 0, diagnostics);
 		diagnostics_destroy(diagnostics);

@@ -377,7 +377,7 @@ bool list_script(const struct registry *const *registries, size_t n, const char 
 		bool is_protocol = registries[r] == &protocol_registry;
 		char other[PLUGIN_WHY];
 		for (const struct plugin *const *base = registries[r]->plugins; *base != NULL; base++) {
-			if ((*base)->from_file != NULL && strcmp((*base)->name, "lua") == 0) {
+			if ((*base)->from_file != NULL && param_find((*base)->params, "file") != NULL) {
 				made = (*base)->from_file(&arena, *base, path, is_protocol ? why : other);
 			}
 		}

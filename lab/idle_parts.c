@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-static bool is_idle_attack(const struct lab *lab, const struct part *part)
+static bool is_idle_attack(const struct lab *lab, const struct scenario_part *part)
 {
 	const struct attack *attack = (const void *)part->value.plugin;
 	const struct attack_common *common = part->value.settings;
@@ -25,7 +25,7 @@ static bool is_idle_attack(const struct lab *lab, const struct part *part)
 	return !lab->attacks.acted[part->index];
 }
 
-static bool is_idle(const struct lab *lab, const struct part *part)
+static bool is_idle(const struct lab *lab, const struct scenario_part *part)
 {
 	const struct registry *registry = part->kind->registry;
 	const struct rule_calls *calls = lab->environment->calls;
@@ -50,7 +50,7 @@ void idle_parts_write(const struct lab *lab, char *out, size_t size)
 {
 	size_t n = 0;
 	out[0] = '\0';
-	for (struct part part = {0}; part_next(lab->scenario, &part);) {
+	for (struct scenario_part part = {0}; part_next(lab->scenario, &part);) {
 		if (!is_idle(lab, &part)) {
 			continue;
 		}

@@ -4,6 +4,7 @@
 #   sh tools/reference.sh SYNOD            after a change of a parameter, key, KPI or table
 #   sh tools/reference.sh SYNOD --check    changes nothing; fails, and names the pages, if one is out of date
 #   sh tools/reference.sh SYNOD FOLDER     writes the pages there, for the manual pages
+# shellcheck disable=SC2016 # backquotes are Markdown
 set -eu
 synod=$(realpath "$1")
 to=${2:-reference}

@@ -69,19 +69,19 @@ enum cause { CAUSE_LATE, CAUSE_NO_ITEMS, CAUSE_OWN };
 
 /* The note on one part, for all points at which the same plugin is idle for the same cause. */
 struct idle_note {
-	struct part part; /* at `point`: the first of them, or the one at which a late part begins earliest */
+	struct scenario_part part; /* at `point`: the first of them, or the one at which a late part begins earliest */
 	enum cause cause;
 	size_t point;
 	bool *points;
 	size_t n_idle;
 };
 
-static const struct fault *fault_of(const struct part *part)
+static const struct fault *fault_of(const struct scenario_part *part)
 {
 	return part->kind->registry == &fault_registry ? (const void *)part->value.plugin : NULL;
 }
 
-static double from_s(const struct part *part)
+static double from_s(const struct scenario_part *part)
 {
 	if (part->kind->registry == &attack_registry) {
 		return sim_time_to_s(((const struct attack_common *)part->value.settings)->from_ns);
@@ -89,7 +89,7 @@ static double from_s(const struct part *part)
 	return fault_of(part) == NULL ? 0 : sim_time_to_s(((const struct fault_common *)part->value.settings)->from_ns);
 }
 
-static enum cause cause_of(const struct summary *summary, size_t point, const struct part *part)
+static enum cause cause_of(const struct summary *summary, size_t point, const struct scenario_part *part)
 {
 	if (from_s(part) > summary_longest_s(summary, point)) {
 		return CAUSE_LATE;
@@ -151,7 +151,7 @@ static void print_window(sim_time from_ns, sim_time until_ns, FILE *out)
 	}
 }
 
-static void print_own_reason(const struct part *part, FILE *out)
+static void print_own_reason(const struct scenario_part *part, FILE *out)
 {
 	const struct registry *registry = part->kind->registry;
 	const struct fault *fault = fault_of(part);
@@ -203,7 +203,7 @@ static size_t n_runs_with(const struct summary *summary, const struct idle_note 
 
 static void print_note(const struct summary *summary, const struct idle_note *note, FILE *out)
 {
-	const struct part *part = &note->part;
+	const struct scenario_part *part = &note->part;
 	const struct part_key key = part_key(part);
 	summary_begin_note(summary, is_in_note, note, out);
 	if (note->cause == CAUSE_LATE) {
@@ -231,8 +231,8 @@ struct idle_notes {
 	bool is_full; /* further notes are left out */
 };
 
-static void add_to_note(
-	struct idle_notes *notes, const struct summary *summary, size_t point, const struct part *part, size_t n_idle)
+static void add_to_note(struct idle_notes *notes, const struct summary *summary, size_t point,
+	const struct scenario_part *part, size_t n_idle)
 {
 	const enum cause cause = cause_of(summary, point, part);
 	struct idle_note *note = notes->all;
@@ -260,7 +260,7 @@ static void add_to_note(
 static void add_point(struct idle_notes *notes, const struct summary *summary, size_t point)
 {
 	const struct scenario *scenario = scenario_point(summary->file, point);
-	for (struct part part = {0}; part_next(scenario, &part);) {
+	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 		const struct part_key key = part_key(&part);
 		const struct tally tally = tally_of(summary, point, key.text);
 		bool is_scripted = fault_of(&part) != NULL && fault_of(&part)->is_scripted;

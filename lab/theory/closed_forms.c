@@ -8,6 +8,7 @@
 #include "sim/real.h"
 #include "workloads/rules.h"
 #include "workloads/workload.h"
+#include "base/facts.h"
 
 #include <math.h>
 #include <string.h>
@@ -165,7 +166,7 @@ static const char *why_not_only_delays(
 	bool client = end == HOPS_CLIENT, single = scenario->stop.items == 1;
 	const struct workload_common *common = scenario->workload.settings;
 	struct spread spread = spread_of(scenario);
-	bool requests = is_kind(&scenario->workload, "requests");
+	bool requests = plugin_declares(&scenario->workload, "has plain requests");
 	bool closed = common->arrivals.plugin == NULL && common->clients == 1 && common->outstanding == 1;
 	bool alone = requests && (single || closed);
 	bool pipelined = book->pipelined, in_order = book->in_order;
@@ -237,8 +238,8 @@ static uint32_t electorate(const struct scenario *scenario)
 	size_t n_down = 0;
 	for (size_t i = 0; i < scenario->faults.n; i++) {
 		const struct plugin_value *fault = &scenario->faults.values[i];
-		if (!is_kind(fault, "crash") || setting_of(fault, "nodes") == 0 || setting_of(fault, "from") > 0 ||
-			setting_of(fault, "until") < (double)SIM_NEVER) {
+		if (!plugin_declares(fault, "crashes validators") || setting_of(fault, "nodes") == 0 ||
+			setting_of(fault, "from") > 0 || setting_of(fault, "until") < (double)SIM_NEVER) {
 			return 0;
 		}
 		n_down += (size_t)setting_of(fault, "nodes");
@@ -300,7 +301,7 @@ static double queue_rate(const struct scenario *scenario)
 {
 	const struct workload_common *common = scenario->workload.settings;
 	bool is = textbook_of(scenario).is_queue && scenario->n_validators == 1 &&
-		is_kind(&scenario->workload, "requests") && common->arrivals.plugin != NULL &&
+		plugin_declares(&scenario->workload, "has plain requests") && common->arrivals.plugin != NULL &&
 		is_kind(&common->arrivals, "poisson") && spread_of(scenario).constant &&
 		scenario->attacks.n + scenario->faults.n == 0 && !scenario->shape.costs && scenario->network.bandwidth_bps <= 0;
 	return is ? setting_of(&common->arrivals, "rate") : 0;
@@ -401,22 +402,19 @@ static struct theory safety(const struct scenario *scenario, const char *kpi)
 /* The number of arbitrary predictions that an aggregator tolerates before the decision can be arbitrary, too. */
 static struct theory breakdown(const struct scenario *scenario, const char *kpi)
 {
-	static const char *const by_one[] = {"mean", "weighted-mean", "inverse-variance"};
-	static const char *const by_half[] = {"median", "geometric-median", "majority"};
 	const struct plugin_value *aggregator = &scenario->aggregator;
 	const struct workload_common *common = scenario->workload.settings;
-	if (aggregator->plugin == NULL || common->quorum <= 0 || setting_of(aggregator, "before") != 0 ||
-		!is_kind(&scenario->scorer, "none")) {
+	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
+	if (aggregator->plugin == NULL || common->quorum <= 0 || setting_of(aggregator, "before") != 0 || scorer == NULL ||
+		!scorer->accepts_all) {
 		return no_closed_form("known only for aggregators without a scorer and without `before`");
 	}
 	double half = floor(((double)common->quorum - 1) / 2);
-	for (size_t i = 0; i < 3; i++) {
-		if (is_kind(aggregator, by_one[i])) {
-			return (struct theory){0, 0, "breakdown point 0"};
-		}
-		if (is_kind(aggregator, by_half[i])) {
-			return (struct theory){half, 0, "breakdown point 1/2; Lopuhaa, Rousseeuw, Annals of Statistics 19, 1991"};
-		}
+	if (plugin_declares(aggregator, "has breakdown point 0")) {
+		return (struct theory){0, 0, "breakdown point 0"};
+	}
+	if (plugin_declares(aggregator, "has breakdown point 1/2")) {
+		return (struct theory){half, 0, "breakdown point 1/2; Lopuhaa, Rousseeuw, Annals of Statistics 19, 1991"};
 	}
 	const struct aggregator *rule = (const void *)aggregator->plugin; /* its first member, as its settings' */
 	double f = (double)((const struct aggregator_common *)aggregator->settings)->n_faulty;

@@ -9,12 +9,6 @@
 
 #include <string.h>
 
-static bool is_change(const struct plugin_value *fault)
-{
-	const struct fault_step *step = fault->settings;
-	return strcmp(fault->plugin->name, "step") == 0 && step->action == STEP_CHANGE_MEMBERSHIP;
-}
-
 void members_start(struct lab *lab)
 {
 	struct world *world = &lab->world;
@@ -24,7 +18,7 @@ void members_start(struct lab *lab)
 	}
 	bool membership = false;
 	for (size_t i = 0; i < faults->n; i++) {
-		membership |= is_change(&faults->values[i]);
+		membership |= fault_changes_members(&faults->values[i]);
 	}
 	for (uint32_t i = 0; i < world->n_validators; i++) {
 		membership |= lab->protocol->part(&world->nodes[0], i) != PART_VOTER;
@@ -80,7 +74,7 @@ bool membership_change_pending(const struct lab *lab)
 	const struct plugin_list *faults = &lab->scenario->faults;
 	for (size_t i = 0; i < faults->n; i++) {
 		const struct fault_common *common = faults->values[i].settings;
-		if (is_change(&faults->values[i]) && common->from_ns >= lab->world.now) {
+		if (fault_changes_members(&faults->values[i]) && common->from_ns >= lab->world.now) {
 			return true;
 		}
 	}

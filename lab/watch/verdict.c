@@ -39,14 +39,6 @@ void end_run(struct lab *lab, enum verdict verdict, const char *format, ...)
 	va_end(arguments);
 }
 
-/* The time at which a rule releases the messages that it holds, which may be after its end. */
-static sim_time release_of(const struct plugin_value *fault)
-{
-	const struct fault_rule *rule = fault->settings;
-	bool holds = strcmp(fault->plugin->name, "rule") == 0 && rule->action == RULE_HOLD;
-	return holds ? rule->release_ns : 0;
-}
-
 static sim_time latest(sim_time a, sim_time b)
 {
 	return a > b ? a : b;
@@ -65,7 +57,7 @@ sim_time last_scheduled_change(const struct scenario *scenario)
 		const struct fault_common *common = scenario->faults.values[i].settings;
 		if (common->from_ns <= scenario->stop.time_ns) {
 			last = latest(last, window_change(common->from_ns, common->until_ns));
-			last = latest(last, release_of(&scenario->faults.values[i]));
+			last = latest(last, fault_release_ns(&scenario->faults.values[i]));
 		}
 	}
 	for (size_t i = 0; i < scenario->attacks.n; i++) {

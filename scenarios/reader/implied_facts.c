@@ -116,6 +116,7 @@ static void of_workload(const struct asking *asking)
 	imply(asking, true, "offers predictions");
 	imply(asking, items != NULL, "offers items");
 	imply(asking, items != NULL && items->claims != NULL, "offers claimed latencies");
+	imply(asking, items != NULL && items->statuses != NULL, "offers statuses");
 	imply(asking, items != NULL && items->monitored, "offers true values");
 	imply(asking, items != NULL && (items->from_data != NULL || items->data != NULL),
 		"offers a table, offers confidence");

@@ -192,7 +192,7 @@ static bool is_subject(const struct fact_condition *condition, const struct part
 static bool fact_condition_holds(const struct scenario *scenario, const struct fact_condition *condition)
 {
 	bool any = false;
-	for (struct part part = {0}; !any && part_next(scenario, &part);) {
+	for (struct scenario_part part = {0}; !any && part_next(scenario, &part);) {
 		any = is_subject(condition, part.kind) && part_has(part.kind->registry, &part.value, condition->phrase);
 	}
 	return any != !strcmp(condition->article, "no");
@@ -553,7 +553,7 @@ static void lint_needs(const struct lint_run *run, const struct tree *root)
 		return;
 	}
 	const thing_set offers = scenario_offers(scenario);
-	for (struct part part = {0}; part_next(scenario, &part);) {
+	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 		struct unmet_need unmet;
 		if (part_lacks(part.kind->registry, &part.value, offers, &unmet)) {
 			const struct tree *tree = tree_get(root, part.kind->key);

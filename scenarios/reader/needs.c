@@ -8,20 +8,20 @@
 #include <string.h>
 
 /* The part that would offer the thing. It has no kind if the thing belongs to the scenario as a whole. */
-static struct part holder_of(const struct scenario *scenario, const struct fact_thing *thing)
+static struct scenario_part holder_of(const struct scenario *scenario, const struct fact_thing *thing)
 {
-	for (struct part part = {0}; part_next(scenario, &part);) {
+	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 		if (strcmp(part.kind->key, thing->holder) == 0) {
 			return part;
 		}
 	}
-	return (struct part){0};
+	return (struct scenario_part){0};
 }
 
 struct need_sentence need_sentence(const struct scenario *scenario, const struct unmet_need *unmet)
 {
 	const struct fact *fact = &unmet->fact;
-	const struct part holder = holder_of(scenario, fact->thing);
+	const struct scenario_part holder = holder_of(scenario, fact->thing);
 	char condition[FACT_PHRASE_MAX + 10] = "", subject[60] = "the scenario";
 	if (fact->condition[0] != '\0') {
 		snprintf(condition, sizeof(condition), " with %s", fact->condition);
@@ -48,7 +48,7 @@ static void add_names(struct text *advice, const char *intro, const char *const 
 }
 
 /* Names the plugins that could replace the part. */
-static void add_substitutes(struct text *advice, const struct part *part, thing_set offers)
+static void add_substitutes(struct text *advice, const struct scenario_part *part, thing_set offers)
 {
 	const struct registry *registry = part->kind->registry;
 	const char *names[PLUGINS_MAX];
@@ -66,7 +66,7 @@ static void add_substitutes(struct text *advice, const struct part *part, thing_
 }
 
 /* Names the protocols or workloads that can meet all needs which the part has of them. */
-static void add_holders(struct text *advice, const struct part *part, const struct part *holder)
+static void add_holders(struct text *advice, const struct scenario_part *part, const struct scenario_part *holder)
 {
 	const struct registry *registry = holder->kind->registry;
 	const thing_set others = ~things_of_holder(holder->kind->key);
@@ -86,7 +86,7 @@ static void add_holders(struct text *advice, const struct part *part, const stru
 }
 
 /* Would other settings of the holder do? */
-static bool could_offer(const struct part *holder, const struct part *part)
+static bool could_offer(const struct scenario_part *holder, const struct scenario_part *part)
 {
 	const struct plugin_value any = {holder->value.plugin, NULL};
 	thing_set offers = part_offers(holder->kind->registry, &any) | ~things_of_holder(holder->kind->key);
@@ -95,7 +95,7 @@ static bool could_offer(const struct part *holder, const struct part *part)
 }
 
 static void refuse_need(struct reader *reader, const struct tree *root, const struct scenario *scenario,
-	const struct part *part, const struct unmet_need *unmet)
+	const struct scenario_part *part, const struct unmet_need *unmet)
 {
 	const struct need_sentence sentence = need_sentence(scenario, unmet);
 	const char *key = part->kind->key, *sort = part->kind->registry->sort;
@@ -104,7 +104,7 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 	} else {
 		refuse_at(reader, root, key, "%s: %s", key, sentence.text);
 	}
-	const struct part holder = holder_of(scenario, unmet->fact.thing);
+	const struct scenario_part holder = holder_of(scenario, unmet->fact.thing);
 	struct text advice = {0};
 	if (unmet->fact.condition[0] != '\0') {
 		char setting[80];
@@ -129,7 +129,7 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 
 /* A sweep over protocols may aim faults at a leader that some of them lack. Such needs, and those for the leader of a
  * script, get a note instead (lint.c). */
-static thing_set tolerated(const struct scenario *scenario, const struct part *part)
+static thing_set tolerated(const struct scenario *scenario, const struct scenario_part *part)
 {
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
 	static const struct plugin leader = {.facts = "offers a leader"};
@@ -144,7 +144,7 @@ bool check_needs(
 	offers |= protocol ? 0 : things_of_holder("protocol");
 	offers |= scenario->workload.plugin != NULL ? 0 : things_of_holder("workload");
 	bool good = true;
-	for (struct part part = {0}; part_next(scenario, &part);) {
+	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 		const struct registry *registry = part.kind->registry;
 		struct unmet_need unmet;
 		if ((registry != &attack_registry || attacks) && part_lacks(registry, &part.value, offers, &unmet) &&

@@ -35,7 +35,7 @@ const struct part_kind *part_kind_of(const struct registry *registry)
 	return kind->key == NULL ? NULL : kind;
 }
 
-bool part_next(const struct scenario *scenario, struct part *part)
+bool part_next(const struct scenario *scenario, struct scenario_part *part)
 {
 	if (part->kind == NULL) {
 		part->kind = part_kinds;
@@ -57,7 +57,7 @@ bool part_next(const struct scenario *scenario, struct part *part)
 	return false;
 }
 
-struct part_key part_key(const struct part *part)
+struct part_key part_key(const struct scenario_part *part)
 {
 	struct part_key key;
 	snprintf(key.text, sizeof(key.text), part->kind->is_list ? "%s.%zu" : "%s", part->kind->key, part->index);
@@ -114,7 +114,7 @@ thing_set things_of_holder(const char *key)
 thing_set scenario_offers(const struct scenario *scenario)
 {
 	thing_set offers = 0;
-	for (struct part part = {0}; part_next(scenario, &part);) {
+	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 		offers |= part_offers(part.kind->registry, &part.value);
 	}
 	offers |= scenario->mempool.plugin != NULL ? things_of_holder("mempool") : 0;

@@ -14,6 +14,18 @@ const struct plugin *const builtin_faults[] = {&fault_crash.plugin, &fault_pause
 	&fault_duplicate.plugin, &fault_reorder.plugin, &fault_corrupt.plugin, &fault_stabilise.plugin,
 	&fault_asynchrony.plugin, &fault_rule.plugin, &fault_step.plugin, &fault_chaos.plugin, NULL};
 
+bool fault_changes_members(const struct plugin_value *fault)
+{
+	return fault->plugin == &fault_step.plugin &&
+		((const struct fault_step *)fault->settings)->action == STEP_CHANGE_MEMBERSHIP;
+}
+
+sim_time fault_release_ns(const struct plugin_value *fault)
+{
+	const struct fault_rule *rule = fault->settings;
+	return fault->plugin == &fault_rule.plugin && rule->action == RULE_HOLD ? rule->release_ns : 0;
+}
+
 bool fault_refuse(const char *name, const char **param, char error[256], const char *format, ...)
 {
 	va_list arguments;

@@ -149,7 +149,8 @@ static void slow_draw(struct drawing *drawing)
 
 const struct fault fault_slow_link = {
 	.plugin = {PLUGIN("slow-link", slow_params, struct fault_slow_link),
-		.summary = "messages from some nodes to others take longer", .finish = slow_finish},
+		.summary = "messages from some nodes to others take longer", .finish = slow_finish,
+		.facts = "only slows links"},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
 	.idle_reason = "it delayed no message over its links",

@@ -137,8 +137,9 @@ static bool eval_aggregator(
 {
 	struct aggregator_common *common = rule->settings;
 	char error[256];
-	if (strcmp(rule->plugin->name, "weighted-mean") == 0 && rows->scores == NULL) {
-		return table_input_fail(it->input, "weighted-mean needs a header with a column called `score` or `weight`");
+	if (plugin_declares(rule, "weighs by score") && rows->scores == NULL) {
+		return table_input_fail(
+			it->input, "%s needs a header with a column called `score` or `weight`", rule->plugin->name);
 	}
 	if (n_faulty >= 0) {
 		common->n_faulty = n_faulty;
@@ -334,6 +335,14 @@ static bool eval_attack(const struct evaluation *it, const struct plugin_value *
 	return true;
 }
 
+static bool has_needed_shape(const struct evaluation *it, const struct plugin_value *rule, uint32_t dims)
+{
+	const char *need = dims == 1 ? "needs vectors" : "needs single values";
+	return !plugin_declares(rule, need) ||
+		table_input_fail(
+			it->input, "%s %s, but each row has %u number%s", rule->plugin->name, need, dims, dims == 1 ? "" : "s");
+}
+
 /* Applies an aggregator, a scorer or an attack. */
 static bool eval_rows(const struct evaluation *it, const struct eval_request *request, const struct registry *sort,
 	const struct plugin_value *rule, const struct plugin_value *against)
@@ -341,12 +350,12 @@ static bool eval_rows(const struct evaluation *it, const struct eval_request *re
 	const struct participants_request wanted = {
 		.columns = request->columns,
 		.n_columns = request->n_columns,
-		.needs_scores = strcmp(request->rule, "weighted-mean") == 0,
-		.needs_confidence = strcmp(request->rule, "inverse-variance") == 0,
-		.latencies = strcmp(request->rule, "latency") == 0,
+		.needs_scores = plugin_declares(rule, "weighs by score"),
+		.needs_confidence = plugin_declares(rule, "weighs by confidence"),
+		.latencies = plugin_declares(rule, "takes milliseconds"),
 	};
 	struct participants read;
-	if (!eval_read(it, &wanted, &read)) {
+	if (!eval_read(it, &wanted, &read) || !has_needed_shape(it, rule, read.dims)) {
 		return false;
 	}
 	const struct rows rows = {
@@ -393,7 +402,7 @@ static bool knows_senders(const struct registry *sort, const struct plugin *plug
 {
 	const struct plugin_value rule = {plugin, NULL};
 	if (sort == &aggregator_registry) {
-		return aggregator_uses_context(&rule) || strcmp(plugin->name, "weighted-median") == 0;
+		return aggregator_uses_context(&rule) || plugin_declares(&rule, "weighs by stake");
 	}
 	if (sort == &reward_registry) {
 		return ((const struct reward_strategy *)(const void *)plugin)->credit != NULL;
@@ -413,10 +422,12 @@ static bool eval_by_sender(const struct evaluation *it, const struct eval_reques
 	}
 	const struct participants_request wanted = {.columns = request->columns,
 		.n_columns = request->n_columns,
-		.needs_scores = strcmp(plugin->name, "weighted-median") == 0,
+		.needs_scores = sort == &aggregator_registry && !aggregator_uses_context(rule),
 		.by_sender = true};
 	struct participants read;
-	return eval_read(it, &wanted, &read) && eval_series(it, &rules, &read);
+	return eval_read(it, &wanted, &read) &&
+		has_needed_shape(it, sort == &reward_registry ? &rules.rewards : rule, read.dims) &&
+		eval_series(it, &rules, &read);
 }
 
 static bool eval(const struct evaluation *it, const struct eval_request *request)

@@ -41,7 +41,7 @@ static void renew_chaos(struct writer *writer, sim_time at_ns)
 	struct part old = {0};
 	for (size_t i = parts->n; i-- > 0;) {
 		struct part *part = &parts->all[i];
-		if (part_is(part, "chaos")) {
+		if (part_declares(part, "disturbs whole views")) {
 			bool is_on = part_find(part, "from")->whole < at_ns && part_find(part, "until")->whole >= at_ns;
 			old = is_on && part_find(part, "timeout") != NULL ? *part : old; /* `thin_out` sets no timeout */
 			first = i;
@@ -74,9 +74,9 @@ static void end_some(struct writer *writer, sim_time at_ns)
 	bool hinders_anew = draw_chance(&writer->drawing, .35);
 	for (size_t i = parts->n; i-- > 0;) {
 		const struct part *part = &parts->all[i];
-		bool stays = part_is(part, "chaos") || part->kind == twins_of(writer->frame);
-		double chance = part->blame != BLAME_NONE || part_is(part, "slow-link") ? .1 : hinders_anew;
-		if (part_is(part, "step") || part->blame == BLAME_STAYS_DOWN ||
+		bool stays = part_declares(part, "disturbs whole views") || part->kind == twins_of(writer->frame);
+		double chance = part->blame != BLAME_NONE || part_declares(part, "only slows links") ? .1 : hinders_anew;
+		if (part_declares(part, "happens once") || part->blame == BLAME_STAYS_DOWN ||
 			(!stays && draw_chance(&writer->drawing, chance))) {
 			end_part(parts, i, at_ns);
 		}

@@ -310,7 +310,8 @@ static bool has_lasting_effects(const struct frame *frame, const struct schedule
 {
 	for (size_t i = 0; i < schedule->parts.n; i++) {
 		struct part *part = &schedule->parts.all[i];
-		if (part_find(part, "members") != NULL || part_is(part, "skew") || part->key == frame->traits.leaders_key) {
+		if (part_find(part, "members") != NULL || part_declares(part, "outlasts its window") ||
+			part->key == frame->traits.leaders_key) {
 			return true;
 		}
 	}

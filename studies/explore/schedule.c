@@ -1,6 +1,7 @@
 #include "schedule.h"
 
 #include "scenarios/variant.h"
+#include "base/facts.h"
 
 #include <assert.h>
 #include <inttypes.h>
@@ -38,9 +39,9 @@ uint64_t schedule_staying_faulty(const struct schedule *schedule)
 	return faulty;
 }
 
-bool part_is(const struct part *part, const char *kind)
+bool part_declares(const struct part *part, const char *phrase)
 {
-	return part->kind != NULL && strcmp(part->kind->name, kind) == 0;
+	return plugin_declares(&(struct plugin_value){part->kind, NULL}, phrase);
 }
 
 struct schedule schedule_copy(const struct schedule *schedule)
@@ -165,7 +166,7 @@ static sim_time long_bound_ns(const struct schedule *schedule, const struct scen
 {
 	int n = __builtin_popcountll(schedule_staying_faulty(schedule));
 	for (size_t i = 0; i < schedule->parts.n; i++) {
-		n += part_is(&schedule->parts.all[i], "step");
+		n += part_declares(&schedule->parts.all[i], "happens once");
 	}
 	double doubled_ns = (double)schedule->span_ns * (double)(8U << (n < 8 ? n : 8));
 	return round_time(5 * (double)point->liveness_bound_ns + doubled_ns);

@@ -32,7 +32,7 @@ const struct setting *part_blamed(const struct part *part);
 /* All validators that lie; and all that lie or are down for ever. */
 uint64_t schedule_liars(const struct schedule *schedule);
 uint64_t schedule_staying_faulty(const struct schedule *schedule);
-bool part_is(const struct part *part, const char *kind);
+bool part_declares(const struct part *part, const char *phrase);
 
 struct schedule schedule_copy(const struct schedule *schedule);
 void schedule_free(struct schedule *schedule);

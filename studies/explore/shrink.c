@@ -367,7 +367,7 @@ bool shrink(const struct frame *frame, struct schedule *schedule, struct attempt
 	hastily(&shrinker, drop_parts);
 	lower(&shrinker, items_of_schedule);
 	for (size_t i = 0; i < schedule->parts.n; i++) {
-		if (part_is(&schedule->parts.all[i], "chaos")) {
+		if (part_declares(&schedule->parts.all[i], "disturbs whole views")) {
 			shorten_chaos(&shrinker, i);
 			has_chaos = true;
 		}

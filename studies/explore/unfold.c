@@ -268,7 +268,7 @@ bool unfold_chaos(
 	*unfolded = schedule_copy(schedule);
 	for (size_t i = 0; i < schedule->parts.n; i++) {
 		struct part *part = &schedule->parts.all[i];
-		if (part_is(part, "chaos")) {
+		if (part_declares(part, "disturbs whole views")) {
 			const struct setting *until = part_find(part, "until");
 			sim_time until_ns = until == NULL ? schedule->span_ns : until->whole;
 			end_ns = until_ns > end_ns ? until_ns : end_ns;
@@ -289,7 +289,7 @@ bool unfold_chaos(
 	}
 	if (good) {
 		for (size_t i = unfolded->parts.n; i-- > 0;) {
-			if (part_is(&unfolded->parts.all[i], "chaos")) {
+			if (part_declares(&unfolded->parts.all[i], "disturbs whole views")) {
 				parts_remove(&unfolded->parts, i);
 			}
 		}

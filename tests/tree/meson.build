@@ -3,7 +3,7 @@ test('tree/sources',
   executable('test_tree_sources', 'test_sources.c', 'sources.c', dependencies: testing),
   suite: 'tree', env: {'SOURCE': meson.project_source_root()})
 test('tree/conditionals', find_program('test_conditionals.py'), args: meson.project_source_root(), suite: 'tree')
-test('tree/protocol_names',
-  executable('test_tree_protocol_names', 'test_protocol_names.c', 'sources.c', dependencies: testing),
+test('tree/plugin_names',
+  executable('test_tree_plugin_names', 'test_plugin_names.c', 'sources.c', dependencies: testing),
   suite: 'tree', env: {'SOURCE': meson.project_source_root()})
 test('tree/named_files', find_program('test_named_files.py'), args: meson.project_source_root(), suite: 'tree')

@@ -29,7 +29,8 @@ static const struct param mean_params[] = {
 const struct aggregator aggregator_mean = {
 	.plugin = {PLUGIN("mean", mean_params, struct aggregator_common),
 		.summary = "arithmetic mean; a single liar can move it anywhere",
-		.facts = "treats each number alone if before = none", .finish = aggregator_finish},
+		.facts = "is a mean, has breakdown point 0, treats each number alone if before = none",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate = mean_aggregate,
@@ -54,7 +55,9 @@ static void weighted_mean_rows(
 const struct aggregator aggregator_weighted_mean = {
 	.plugin = {PLUGIN("weighted-mean", mean_params, struct aggregator_common),
 		.summary = "mean of the predictions, weighted by their scores; the plain mean if all scores are 0",
-		.when = "scorer != none", .facts = "reads scores, treats each number alone if before = none",
+		.when = "scorer != none",
+		.facts =
+			"is a mean, weighs by score, has breakdown point 0, reads scores, treats each number alone if before = none",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
@@ -79,7 +82,8 @@ static void median_rows(
 const struct aggregator aggregator_median = {
 	.plugin = {PLUGIN("median", mean_params, struct aggregator_common),
 		.summary = "median; the mean of the middle two for an even number of predictions",
-		.facts = "treats each number alone if before = none, stays within the honest range if before = none",
+		.facts =
+			"has breakdown point 1/2, treats each number alone if before = none, stays within the honest range if before = none",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
@@ -283,7 +287,7 @@ const struct aggregator aggregator_majority = {
 	.plugin = {PLUGIN("majority", majority_params, struct majority_settings),
 		.summary = "mean of the bin with the most predictions",
 		.facts =
-			"takes classes, needs numbers if bin > 1, depends on the order of reports if ties = first, depends on chance if ties = random, depends on the order of classes if ties = random",
+			"has breakdown point 1/2, takes classes, needs numbers if bin > 1, depends on the order of reports if ties = first, depends on chance if ties = random, depends on the order of classes if ties = random",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,

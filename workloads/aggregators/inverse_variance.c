@@ -59,7 +59,9 @@ const struct aggregator aggregator_inverse_variance = {
 		.summary =
 			"mean with weights 1/sd^2, up to a limit, where sd is the standard deviation that a validator claims for "
 			"its prediction (Cochran 1937); the plain mean without such claims",
-		.when = "a part offers confidence", .facts = "reads confidence, treats each number alone if before = none",
+		.when = "a part offers confidence",
+		.facts =
+			"weighs by confidence, has breakdown point 0, reads confidence, treats each number alone if before = none",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,

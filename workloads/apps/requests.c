@@ -75,7 +75,8 @@ static const struct app_words words = {.workload = "echo", .ask = ask, .understa
 static const struct command_kind commands[] = {{"request", 0}, {NULL, 0}};
 
 const struct app app_requests = {
-	.plugin = {PLUGIN("requests", params, struct workload_common), .summary = "opaque requests of a given size"},
+	.plugin = {PLUGIN("requests", params, struct workload_common), .summary = "opaque requests of a given size",
+		.facts = "has plain requests"},
 	.value_unit = "",
 	.commands = commands,
 	.has_clients = true,

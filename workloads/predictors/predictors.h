@@ -13,7 +13,7 @@ extern const struct registry predictor_member_registry;
  * a struct predictor_common called `common`. */
 #define PREDICTOR_COMMON_PARAMS(type) \
 	{PARAM(INT, "train", type, common.train), RANGE(TRAINING_ROWS_MIN, 1e6), .fallback = "1000", \
-		.when = "workload != readings", \
+		.when = "no part offers a table", \
 		.help = "number of training rows of each validator, which observes them with its own noise"}, \
 		{PARAM(PLUGIN, "shards", type, common.shards), .registry = &sharding_registry, .fallback = "own", \
 			.help = "distribution of the training rows over validators (`synod list shardings`)"}, \

@@ -46,7 +46,7 @@ static const struct param latency_params[] = {
 
 const struct scorer scorer_latency = {
 	.plugin = {PLUGIN("latency", latency_params, struct scorer_common),
-		.summary = "1/(1 + L/300 ms) for the claimed latency L, limited to .05 to .99"},
+		.summary = "1/(1 + L/300 ms) for the claimed latency L, limited to .05 to .99", .facts = "takes milliseconds"},
 	.judges_claims = true,
 	.score = latency_score,
 };

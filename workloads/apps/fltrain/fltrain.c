@@ -213,7 +213,7 @@ static const struct param params[] = {
 	CHOICE("data_for", data_for, "all|honest", "all",
 		"nodes among which `shards` distributes the rows. honest: each attacker gets a random sample of all rows instead"),
 	{PARAM(CHOICE, "weights", struct fltrain, weights), .choices = "equal|rows", .fallback = "equal",
-		.when = "aggregator = mean|weighted-mean",
+		.when = "the aggregator is a mean",
 		.help = "weight of a gradient in the mean. rows: the number of its node's rows, as in FedAvg"},
 	INT("rounds", rounds, 1, 1e6, "200", "number of rounds until the session ends"),
 	{PARAM(INT, "quorum", struct fltrain, common.quorum), .flags = PARAM_AUTO | PARAM_N, RANGE(1, SIM_NODES_MAX),

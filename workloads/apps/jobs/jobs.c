@@ -391,7 +391,8 @@ const struct items_app app_jobs = {
 		{
 			.plugin = {PLUGIN("jobs", params, struct jobs), .finish = finish,
 				.summary = "a market for computing jobs: workers do the jobs, validators rate the results, and pay and "
-						   "reputation depend on the rating"},
+						   "reputation depend on the rating",
+				.facts = "offers jobs"},
 			.value_unit = "",
 			.commands = jobs_commands,
 			.rejects = jobs_rejects,

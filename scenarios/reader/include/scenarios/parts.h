@@ -24,20 +24,20 @@ extern const struct part_kind part_kinds[];
 /* NULL: the plugins of this registry are no parts, such as delays. */
 const struct part_kind *part_kind_of(const struct registry *registry);
 
-struct part {
+struct scenario_part {
 	const struct part_kind *kind;
 	size_t index; /* in its list */
 	struct plugin_value value;
 };
 
 /* Advances `part`, which is zeroed at first, to the scenario's next part with a plugin. False: there are no more. */
-bool part_next(const struct scenario *scenario, struct part *part);
+bool part_next(const struct scenario *scenario, struct scenario_part *part);
 
 /* "aggregator" or "attacks.2". */
 struct part_key {
 	char text[40];
 };
-struct part_key part_key(const struct part *part);
+struct part_key part_key(const struct scenario_part *part);
 
 /* Like facts_visit, with the facts that follow from the plugin's struct. A fact may be visited twice. Without settings,
  * the facts that depend on them have a condition. */

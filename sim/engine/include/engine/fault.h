@@ -179,6 +179,11 @@ struct fault {
 	bool is_scripted; /* it describes single events, so that each run without them is worth a note */
 };
 
+/* Is it a step that changes the membership? Its settings are then a struct fault_step. */
+bool fault_changes_members(const struct plugin_value *fault);
+/* The time at which a rule releases the messages that it holds, which may be after its end. 0 for other faults. */
+sim_time fault_release_ns(const struct plugin_value *fault);
+
 extern const struct registry fault_registry;
 
 #endif

@@ -1,5 +1,6 @@
-/* Outside protocols/, no code names a protocol or one of its parameters: it asks the protocol (protocols/questions.h).
- * Sentences for people may give them as examples. The names are read from the sources in protocols/. */
+/* Outside a plugin's own folder, no code compares its name: it asks for facts (base/facts.h). Outside protocols/, no code
+ * even names a protocol or one of its parameters: it asks the protocol (protocols/questions.h). Sentences for people may
+ * give names as examples. The names are read from the sources. */
 #include "sources.h"
 
 #include <ctype.h>
@@ -20,6 +21,7 @@ static struct {
 	{"studies/bench/kernels.c", NULL, "the scenario of a benchmark"},
 	{"cli/bench.c", "raft", "the name of a benchmark"},
 	{"workloads/apps/requests.c", "protocol.fast_path = on", "a condition that `synod list` prints"},
+	{"workloads/apps/jobs/worker_profit.c", "lazy", "an application knows the misconducts that it carries out by name"},
 };
 
 struct names {
@@ -57,11 +59,27 @@ static size_t name_length(const char *text)
 	return strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789_-");
 }
 
+/* Adds the names in `SHIPPED(pyth, ...`, and the first literal of other macros that define plugins. */
+static void collect_by_macros(struct names *names, const char *text)
+{
+	collect(names, text, "MISCONDUCT(");
+	collect(names, text, "STRATEGY(");
+	for (const char *at = text; (at = strstr(at, "\nSHIPPED(")) != NULL;) {
+		at += strlen("\nSHIPPED(");
+		assert_true(names->n < NAMES_MAX);
+		char *name = names->all[names->n++];
+		snprintf(name, sizeof(names->all[0]), "%.*s", (int)name_length(at), at);
+		for (char *c = name; (c = strchr(c, '_')) != NULL;) {
+			*c = '-';
+		}
+	}
+}
+
 /* Other sorts of plugins have these names, too. */
 static bool is_protocol(const char *text)
 {
 	return has(&protocols, text, name_length(text)) && strncmp(text, "lua", 3) != 0 &&
-		strncmp(text, "external", 8) != 0;
+		strncmp(text, "external", 8) != 0 && strncmp(text, "none", 4) != 0;
 }
 
 static bool begins(const char *text, const char *beginning)
@@ -89,6 +107,62 @@ static bool names_one(const char *text, const char *before)
 	return (one_word && is_protocol(text)) || begins(text, "protocol = ") || begins(text, "protocol != ");
 }
 
+/* The other kinds of plugins. */
+static struct kind {
+	const char *key, *folder;
+	struct names names;
+} kinds[] = {
+	{"workload", "workloads/apps"},
+	{"predictor", "workloads/predictors"},
+	{"scorer", "workloads/scorers"},
+	{"aggregator", "workloads/aggregators"},
+	{"monitor", "workloads/items"},
+	{"rewards", "workloads/rewards"},
+	{"attacks", "attacks"},
+	{"faults", "sim"},
+};
+
+/* Is the text "a" or "a|b", with a name of this kind? `none` and `lua` are words of many keys. */
+static bool lists_name(const struct kind *kind, const char *text)
+{
+	bool any = false;
+	for (size_t n; (n = name_length(text)) > 0; text += n + (text[n] == '|')) {
+		any |= has(&kind->names, text, n) && !begins(text, "none") && !begins(text, "lua");
+	}
+	return any && (*text == '\0' || begins(text, " or "));
+}
+
+/* Does the statement compare a plugin's name? Columns, events and keys have some of the same names. */
+static bool is_comparison(const char *before)
+{
+	static const char *const calls[] = {"strcmp(", "strncmp(", "strstr(", "is_one_of(", "is_kind(", "_is("};
+	static const char *const names[] = {"plugin->name", "plugin.name", "kind->name", ")->name", "rule,", "aggregator",
+		"scorer", "predictor", "is_kind(", "_is("};
+	const char *call = NULL;
+	for (size_t i = 0; i < COUNT(calls); i++) {
+		for (const char *at = before; (at = strstr(at, calls[i])) != NULL; at++) {
+			call = call == NULL || at > call ? at : call;
+		}
+	}
+	bool any = false;
+	for (size_t i = 0; call != NULL && i < COUNT(names); i++) {
+		any |= strstr(call, names[i]) != NULL;
+	}
+	return any;
+}
+
+/* Does the literal compare the name of a plugin of this kind, in code or in a condition such as "scorer = mad"? */
+static bool compares_name(const struct kind *kind, const char *text, const char *before)
+{
+	for (const char *at = text; (at = strstr(at, kind->key)) != NULL; at++) {
+		const char *sign = at + strlen(kind->key);
+		if ((begins(sign, " = ") || begins(sign, " != ")) && lists_name(kind, strchr(sign, '=') + 2)) {
+			return true;
+		}
+	}
+	return lists_name(kind, text) && is_comparison(before);
+}
+
 static bool is_allowed(const char *path, const char *text)
 {
 	for (size_t i = 0; i < COUNT(allowed); i++) {
@@ -113,7 +187,15 @@ static size_t n_offences(const struct source *source)
 		size_t length = strcspn(source->code + at + 1, "\"");
 		char *text = strndup(source->text + at + 1, length),
 			 *before = strndup(source->code + statement, at - statement);
-		if (names_one(text, before) && !is_allowed(source->path, text)) {
+		for (const struct kind *kind = kinds; kind < kinds + COUNT(kinds); kind++) {
+			if (!source_in(source->path, kind->folder) && compares_name(kind, text, before) &&
+				!is_allowed(source->path, text)) {
+				fprintf(stderr, "%s: \"%s\" compares the name of a plugin: ask for a fact (base/facts.h) instead\n",
+					source->path, text);
+				n++;
+			}
+		}
+		if (!source_in(source->path, "protocols") && names_one(text, before) && !is_allowed(source->path, text)) {
 			fprintf(stderr, "%s: \"%s\" names a protocol or its parameter: add a trait to protocols/traits.h instead\n",
 				source->path, text);
 			n++;
@@ -136,11 +218,24 @@ TEST(the_rule_tells_code_from_sentences)
 	assert_false(names_one("use a protocol with votes, such as pbft", ""));
 }
 
-TEST(only_protocols_name_protocols_and_their_parameters)
+TEST(the_rule_finds_comparisons_of_all_kinds)
+{
+	static const char *const examples[] = {
+		"fltrain", "oracle", "mad", "chainlink|pyth|allora", "cusum", "yuma", "targeted", "crash"};
+	for (size_t i = 0; i < COUNT(kinds); i++) {
+		char condition[80];
+		snprintf(condition, sizeof(condition), "a > 1 or %s != %s", kinds[i].key, examples[i]);
+		assert_true(compares_name(&kinds[i], examples[i], "if (is_one_of(value->plugin->name, "));
+		assert_true(compares_name(&kinds[i], condition, ".when = "));
+		assert_false(compares_name(&kinds[i], examples[i], "strcmp(event->text, "));
+	}
+}
+
+TEST(no_code_compares_the_names_of_other_plugins)
 {
 	size_t n = 0;
 	for (size_t i = 0; i < tree.n; i++) {
-		if (!source_in(tree.all[i].path, "protocols") && !source_in(tree.all[i].path, "tests")) {
+		if (!source_in(tree.all[i].path, "tests")) {
 			n += n_offences(&tree.all[i]);
 		}
 	}
@@ -173,6 +268,13 @@ int main(void)
 		if (source_in(tree.all[i].path, "protocols")) {
 			collect(&protocols, tree.all[i].text, "PLUGIN(\"");
 			collect(&params, tree.all[i].text, "PARAM(");
+		}
+		for (struct kind *kind = kinds; kind < kinds + COUNT(kinds); kind++) {
+			/* sim/network has delays, which are no parts. */
+			if (source_in(tree.all[i].path, kind->folder) && !source_in(tree.all[i].path, "sim/network")) {
+				collect(&kind->names, tree.all[i].text, "PLUGIN(\"");
+				collect_by_macros(&kind->names, tree.all[i].text);
+			}
 		}
 	}
 	int n_failed = tests_run();
