@@ -23,8 +23,8 @@ static const char *const applications[] = {
 	"workload.kind=readings; workload.data=sources.csv; workload.vector=2; workload.sources=[a, b, c, d, e, f, g]",
 	"workload.kind=readings; workload.data=classes.csv; aggregator.kind=majority",
 	"workload.kind=readings; workload.data=features.csv; workload.target=y; workload.features=[u, v]",
-	"workload.kind=readings; workload.data=features.csv; workload.target=label; aggregator.kind=majority; "
-	"predictor.kind=logistic; predictor.epochs=2",
+	("workload.kind=readings; workload.data=features.csv; workload.target=label; aggregator.kind=majority; "
+	 "predictor.kind=logistic; predictor.epochs=2"),
 	"workload.kind=fltrain; workload.data=features.csv; workload.label=label; workload.rounds=3",
 };
 
