@@ -189,6 +189,9 @@ static const char *kind_label(struct arena *arena, const struct tree *tree)
 		const struct tree *kind = tree_get(tree, "kind");
 		if (tree_get(tree, "command") && tree_get(tree, "name")) { /* a program has the name that the user gives it */
 			kind = tree_get(tree, "name");
+		} else if (tree_get(tree, "form") &&
+			tree_get(tree, "file")) { /* and a table with stated types that of its file */
+			kind = tree_get(tree, "file");
 		}
 		return kind && kind->kind == TREE_SCALAR ? kind->text : NULL;
 	}

@@ -1,6 +1,8 @@
 /* Trains the validators' models, and prints and records their errors. */
 #include "agents.h"
 
+#include "workloads/external_predictor.h"
+
 #include <stdio.h>
 
 static void print_model_error(
@@ -10,7 +12,7 @@ static void print_model_error(
 	fprintf(stderr,
 		"run %llu: validator %u: predictor %s: on held-out data mean absolute error %.4g %s, "
 		"root mean squared %.4g, R2 %.5f, bias %+.3g, %.2f %% within the tolerance",
-		(unsigned long long)outside_run(outside), node, outside_predictor(outside)->plugin->name, held_out->mae,
+		(unsigned long long)outside_run(outside), node, predictor_name(outside_predictor(outside)), held_out->mae,
 		app->app.value_unit, held_out->rmse, held_out->r2, held_out->bias, 100 * held_out->within_tolerance);
 	if (model->version > 0) {
 		fprintf(stderr, "; version %u", model->version);
@@ -30,7 +32,7 @@ static void record_model(struct outside *outside, const struct items_app *app, u
 		{.integer = node},
 		{.integer = model->version},
 		{.real = sim_time_to_s(at_ns)},
-		{.string = outside_predictor(outside)->plugin->name},
+		{.string = predictor_name(outside_predictor(outside))},
 		{.real = held_out->mae},
 		{.real = held_out->rmse},
 		{.real = held_out->r2},

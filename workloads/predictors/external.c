@@ -97,6 +97,13 @@ void external_prepare(void *model, const struct training *training, struct arena
 		.workload = training->workload, .arena = arena, .is_first = training->node == 0 && training->version == 0};
 }
 
+const char *predictor_name(const struct plugin_value *predictor)
+{
+	const struct external_settings *own = predictor->settings;
+	bool external = ((const struct predictor *)(const void *)predictor->plugin)->external;
+	return external && own->program.name != NULL ? own->program.name : predictor->plugin->name;
+}
+
 static void write_texts(struct json *question, const char *name, const char *const *texts, size_t n)
 {
 	json_begin(question, name, '[');

@@ -24,6 +24,9 @@ const struct table_names *table_names_of(const struct items_app *app);
 /* To be called before the training of a model of `external`. */
 void external_prepare(void *model, const struct training *training, struct arena *arena);
 
+/* The name that the user has given the model, or else that of its predictor. */
+const char *predictor_name(const struct plugin_value *predictor);
+
 /* A model keeps the answers to the last batch of each kind. */
 enum batch_kind { BATCH_ITEMS, BATCH_PROBES, BATCH_KINDS };
 
