@@ -12,7 +12,7 @@ from typing import Any
 
 from .frames import is_frame, table_of
 from .models import Model
-from .program import Error, options, scratch_name, start
+from .program import Error, note, options, scratch_name, start
 from .rules import Rule, with_rules
 from .scenario import Writer
 
@@ -36,6 +36,9 @@ def vector_class() -> Any:
 
         def __repr__(self) -> str:
             return repr(numpy.asarray(self))
+
+        def __array_wrap__(self, array: Any, *context: Any) -> Any:
+            return numpy.asarray(array)[()]  # what is computed from a decision is a plain array or number
 
         def __reduce_ex__(self, protocol: Any) -> Any:
             return decision_of, (numpy.asarray(self), False, vars(self))
@@ -99,7 +102,8 @@ def series_frame(lines: list[Line]) -> Any:
     return pandas.DataFrame(list(items.values()), pandas.Index(list(items), name="item"))
 
 
-def aggregate(rule: str | os.PathLike[str] | Callable[..., Any] | Rule, rows: Any, faulty: int | None = None, **parameters: Any) -> Any:
+def aggregate(rule: str | os.PathLike[str] | Callable[..., Any] | Rule, rows: Any, faulty: int | None = None,
+              **parameters: Any) -> Any:
     """Applies an aggregator, built in, in Lua or a function, as `synod eval` does. `parameters` are the rule's own.
 
     `rows` has a row for each validator, and the result is an array. For single numbers, it is a number. NaN means
@@ -142,5 +146,9 @@ def aggregate(rule: str | os.PathLike[str] | Callable[..., Any] | Rule, rows: An
         return more["credits"]
     if len(results) > 1:  # scores or lies
         return numpy.array(results).squeeze()
-    values = results[0] if results else numpy.full(rows.shape[1] if rows.ndim == 2 and not is_frame(rows) else 1, math.nan)
+    if not results:
+        note(f"`{rule}` leaves these reports undecided, which gives NaN: it may need more rows, or a DataFrame with a "
+             "column such as `sd`")
+    width = rows.shape[1] if rows.ndim == 2 and not is_frame(rows) else 1
+    values = results[0] if results else numpy.full(width, math.nan)
     return decision_of(values, rows.ndim == 1 and len(values) == 1, more)

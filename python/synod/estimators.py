@@ -27,8 +27,8 @@ def check(estimator: Any) -> None:
     if isinstance(estimator, type):
         raise TypeError(f"`{estimator.__name__}` is a class: write `{estimator.__name__}()` to make an estimator")
     if not hasattr(estimator, "fit") or not hasattr(estimator, "predict"):
-        raise TypeError(f"`{printed(estimator)}` is no predictor, since it lacks `fit` or `predict`: give a regressor or "
-                        "a classifier, or a pipeline that ends with one")
+        raise TypeError(f"`{printed(estimator)}` is no predictor, since it lacks `fit` or `predict`: give a "
+                        "regressor or a classifier, or a pipeline that ends with one")
 
 
 def is_classifier(estimator: Any) -> bool:
@@ -89,7 +89,7 @@ def failure_on(estimator: Any, x: Any, y: Any) -> str | None:
 
 
 class Parameter:
-    """A parameter of estimators that a scenario sets, as `predictor.alpha`. Other values than numbers travel as texts."""
+    """A parameter of estimators that a scenario sets, as `predictor.alpha`. Values are numbers or texts."""
 
     def __init__(self, given: list[Any], defaults: list[Any]) -> None:
         ranges = [value for value in given if is_range(value)]

@@ -17,26 +17,28 @@ if TYPE_CHECKING:
 
 def tick_names(script: str, axis: str) -> dict[int, str]:
     """The names along an axis of gnuplot's script, by their positions."""
-    line = re.search(rf"^set {axis}tics [^(\n]*\((['\"].*)\)$", script, re.MULTILINE)
-    ticks = re.findall(r"""(?:'((?:[^']|'')*)'|"((?:[^"\\]|\\.)*)") (\d+)(?:, |$)""", line[1] if line else "")
+    lines = re.findall(rf"^set {axis}tics [^(\n]*\((['\"].*)\)$", script, re.MULTILINE)  # upper panels have no names
+    ticks = re.findall(r"""(?:'((?:[^']|'')*)'|"((?:[^"\\]|\\.)*)") (\d+)(?:, |$)""", max(lines, key=len, default=""))
     return {int(at): plain.replace("''", "'") or re.sub(r"\\(.)", r"\1", escaped.replace("\\n", " "))
             for plain, escaped, at in ticks}
 
 
 def block_frame(block: str) -> pandas.DataFrame:
-    """A block of gnuplot's data file. Its comment is "SERIES: COLUMN, COLUMN", or only one of these parts."""
+    """A block of gnuplot's data file. Its comment is "SERIES: GROUP: COLUMN, COLUMN", or "COLUMN, COLUMN; GROUP"."""
     import pandas
 
     comment, *lines = block.strip("\n").split("\n")
     rows = [[float(cell) if re.fullmatch(r"[-+.\de]+|-?nan|-?inf", cell, re.IGNORECASE) else cell.strip('"')
              for cell in re.findall(r'"[^"]*"|\S+', line)] for line in lines if line.strip()]
-    series, _, names = comment[2:].rpartition(": ")
+    names, _, group = comment[2:].partition("; ") if ": " not in comment.partition("; ")[0] else (comment[2:], "", "")
+    series, _, names = names.rpartition(": ")
+    quantity, _, group = (series.partition(": ") if series else ("", "", group))
     frame = pandas.DataFrame(rows)
-    columns = re.split(r", (?![^(]*\))", names)
+    columns = [name.replace("\0", quantity) for name in  # the quantity may have a comma
+               re.split(r", (?![^(]*\))", names.replace(quantity, "\0") if quantity else names)]
     if len(set(columns)) != len(columns) or len(columns) != frame.shape[1]:
-        series, columns = comment[2:], ["x", "y", *(f"column{at}" for at in range(2, frame.shape[1]))]
+        quantity, columns = quantity or names, ["x", "y", *(f"column{at}" for at in range(2, frame.shape[1]))]
     frame.columns = columns[:frame.shape[1]]
-    quantity, _, group = series.partition(": ")
     frame.insert(0, "group", " ".join(group.split()))
     frame.insert(0, "series", quantity.rstrip(": "))
     return frame
@@ -91,7 +93,7 @@ class Figure:
         data = pandas.concat([frame for frame in frames if len(frame) > 0], ignore_index=True)
         for axis, column in ("x", "x"), ("y", "y"), ("y", "place"):
             names = tick_names(self._script, axis)
-            if any(re.search(r"[^-+.\de]", name) for name in names.values()) and column in data:
+            if any(names.values()) and list(names) == list(range(len(names))) and column in data:
                 data[f"{axis}_name"] = data[column].round().map(names)
         return data
 

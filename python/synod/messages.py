@@ -40,8 +40,7 @@ def reworded(text: str) -> str:
     text = re.sub(r"`synod show FILE.h5` prints all of them if the run was written with -o", "`.runs` has all", text)
     text = re.sub(r"`synod show` describes", "`.runs` describes", text)
     text = re.sub(r"`synod plot --list`", '`synod.call("plot", list=True)`', text)
-    text = LIST.sub(lambda found: "`synod.call(" + ", ".join(f'"{word}"' for word in [found[1], *found[2].split()]) + ")`",
-                    text)
+    text = LIST.sub(lambda found: '`synod.call("' + '", "'.join([found[1], *found[2].split()]) + '")`', text)
     parts = re.split(r"(`synod [^`]*`)", text)  # a whole command line stays one
     return "".join(part if at % 2 else OPTION.sub(keyword, part) for at, part in enumerate(parts))
 

@@ -160,7 +160,7 @@ def channel(progress: bool) -> tuple[int, int]:
 
 
 def environment(words: Sequence[str], marks: bool, reports: str) -> dict[str, str] | None:
-    """Lets the user's models and rules start this Python, with the same modules. `marks` asks for marked, wide tables."""
+    """Lets the user's models and rules start this Python, with the same modules. `marks` marks tables' cells."""
     more = {"SYNOD_MARK_CELLS": "1", "COLUMNS": "9999"} if marks else {}
     if any(word.startswith("--allow-") for word in words):
         more.update(SYNOD_PYTHON=sys.executable, PYTHONPATH=os.pathsep.join([*sys.path, str(PACKAGE.parent)]),

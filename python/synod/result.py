@@ -221,15 +221,16 @@ class Result:
               unpaired: bool = False, survival: bool = False, steady: bool = False, theory: bool = False,
               influence: bool = False, bootstrap: bool = False, full: bool = False, words: bool = False,
               **more: Any) -> Statistics:
-        """Compares a KPI: `by="protocol"`, `where={"validators": 7}`. `synod.call("help", "stats")` has each keyword."""
+        """Compares a KPI: `by="protocol"`, `where={"validators": 7}`. `synod.call("help", "stats")` has more."""
         return Statistics(["stats", os.fspath(self), *self._common, *options(keywords(locals()))], self)
 
     def plot(self, kind: str | None = None, *, kpi: str | None = None, by: str | None = None, x: str | None = None,
              y: str | None = None, where: Mapping[str, Any] | None = None, theory: bool = False, log: str | None = None,
              width: str | None = None, xrange: Any = None, yrange: Any = None, mark: Any = None,
              title: str | None = None, note: str | None = None, xlabel: str | None = None, ylabel: str | None = None,
-             names: Mapping[str, str] | str | os.PathLike[str] | None = None, colours: str | Sequence[str] | None = None,
-             font: str | None = None, without: str | Sequence[str] | None = None, **more: Any) -> Figure:
+             names: Mapping[str, str] | str | os.PathLike[str] | None = None,
+             colours: str | Sequence[str] | None = None, font: str | None = None,
+             without: str | Sequence[str] | None = None, **more: Any) -> Figure:
         """Draws a figure: `kpi="mae"`, `yrange=(0, 1)`, `width="column"`, `names={"pbft": "PBFT"}`.
 
         `synod.call("plot", list=True)` names the kinds, and `synod.call("help", "plot")` explains each keyword.

@@ -32,7 +32,7 @@ def is_list(value: Any) -> bool:
 
 
 def prepared(value: Any, key: str = "", is_swept: bool = False) -> Any:
-    """A part of a scenario in which all tables are DataFrames, all estimators are Models, and swept values are lists."""
+    """A part of a scenario in which tables are DataFrames, estimators are Models, and swept values are lists."""
     last = key.rpartition(".")[2]
     if key in SWEEPS and isinstance(value, Mapping):
         return {name: prepared(entry, str(name), True) for name, entry in value.items()}
@@ -149,7 +149,8 @@ class Writer:
         frames = [value if is_frame(value) else None if has_form else table_of_file(value) for value in data]
         roles = [name for key in ("time", "item") for names in self.columns(key) for name in names]
         cases = itertools.product(frames, self.columns("target"), self.columns("features") or [[]])
-        rows = [None if frame is None else rows_of(frame, target[0], features, roles) for frame, target, features in cases]
+        rows = [None if frame is None else rows_of(frame, target[0], features, roles)
+                for frame, target, features in cases]
         if not rows or None in rows:
             if selects_columns(estimator) and self.given.get("workload.kind", ["readings"]) == ["readings"]:
                 note(f"{name} selects columns, but gets a matrix with a column for each number and each name: give "

@@ -34,8 +34,8 @@ class Network:
     def forward(self, question: Message, rows: Message) -> tuple[Any, Any]:
         """The outputs and the labels of some rows, under the latest weights."""
         torch = self.torch
-        if "weights" in question:
-            torch.nn.utils.vector_to_parameters(torch.tensor(question["weights"], dtype=self.kind), self.parameters)
+        if "numbers" in question:
+            torch.nn.utils.vector_to_parameters(torch.tensor(question["numbers"], dtype=self.kind), self.parameters)
         outputs = self.module(self.x[rows["rows"]])
         if self.classes:
             return outputs, torch.tensor(rows["labels"], dtype=torch.long)
@@ -115,7 +115,7 @@ def main(path: str) -> None:
     for line in sys.stdin.buffer:
         question = json.loads(line)
         if "doubles" in question:
-            question["weights"] = numpy.frombuffer(sys.stdin.buffer.read(8 * question["doubles"]))
+            question["numbers"] = numpy.frombuffer(sys.stdin.buffer.read(8 * question["doubles"]))
         try:
             answer = getattr(server, question["type"])(question)
         except Exception as error:

@@ -102,7 +102,7 @@ class Estimators:
         return {"doubles": numpy.zeros(1)}  # asks for the next questions in binary
 
     def x_of(self, question: Message, as_frame: bool) -> Any:
-        x = numpy.array(question["weights"] if "weights" in question else question["x"], float)
+        x = numpy.array(question["numbers"] if "numbers" in question else question["x"], float)
         x = x.reshape(-1, self.n_features) if x.ndim == 1 else x
         return self.rows.frame(x) if as_frame else self.rows.matrix(x)
 
@@ -116,7 +116,7 @@ class Estimators:
         numpy.random.seed(question["seed"])
         y: Any = numpy.array(question["y"], int if "classes" in question else float)
         if as_labels:
-            y = self.rows.labels.iloc[y] if as_frame else numpy.asarray(self.rows.labels.tolist())[y]  # type: ignore
+            y = self.rows.labels.iloc[y] if as_frame else numpy.asarray(self.rows.labels.tolist())[y]
         elif as_frame and "classes" not in question:
             y = restored(y, self.rows.target if self.rows.target and self.rows.target.type == "number" else None)
         if as_frame and hasattr(y, "iloc"):
@@ -156,7 +156,7 @@ class Estimators:
         return {"doubles": y} if self.n_features > 0 else {"y": y.tolist()}
 
     def classes_of(self, labels: Any) -> Any:
-        numbers = {label: float(at) for at, label in enumerate(self.rows.labels)}  # type: ignore[arg-type]
+        numbers = {label: float(at) for at, label in enumerate(self.rows.labels)}
         try:
             return numpy.array([numbers[label] for label in labels.tolist()])
         except KeyError as error:

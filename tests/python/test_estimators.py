@@ -157,10 +157,13 @@ class Estimators(Case):
     def test_names_and_swept_parameters(self):
         scenario = readings(HOUSES[["area", "rooms", "price"]], target="price")
         models = [Ridge(alpha=.1), Ridge(alpha=1e4), synod.predictor(Ridge(alpha=1e4), name="stiff")]
-        named = synod.run(scenario, validators=1, sweep={"predictor": models}).runs
+        result = synod.run(scenario, validators=1, sweep={"predictor": models}, record=["models"])
+        named = result.runs
+        self.assertEqual(list(result["models"]["predictor"]), list(named["predictor"]))
         self.assertEqual(list(named["predictor"]), ["Ridge(alpha=0.1)", "Ridge(alpha=10000.0)", "stiff"])
         swept = synod.run(scenario, validators=1, predictor=make_pipeline(Ridge()), output="r.h5",
-                          sweep={"predictor.ridge__alpha": [.1, 10000], "predictor.ridge__fit_intercept": [True, False]})
+                          sweep={"predictor.ridge__alpha": [.1, 10000],
+                                 "predictor.ridge__fit_intercept": [True, False]})
         self.assertEqual(list(swept.runs["predictor.ridge__alpha"]), [.1, .1, 1e4, 1e4])
         self.assertEqual(list(swept.runs["mae"][::2]), list(named["mae"][:2]))
         self.assertEqual(swept.runs["mae"].nunique(), 4)

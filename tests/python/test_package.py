@@ -189,15 +189,18 @@ class Package(Case):
     def test_recipes(self):
         names = {}
         has_torch = importlib.util.find_spec("torch") is not None
-        for code in re.findall(r"^```python\n(.*?)^```", (DOCS / "python.md").read_text(), re.MULTILINE | re.DOTALL):
-            if has_torch or "import torch" not in code:
+        pages = (DOCS / "python.md").read_text() + (DOCS / "python-models.md").read_text()
+        for code in re.findall(r"^```python\n(.*?)^```", pages, re.MULTILINE | re.DOTALL):
+            self.assertLessEqual(code.count("\n"), 15)
+            if has_torch or "torch" not in code:
                 exec(code, names)
         for figure in "latency.pdf", "sweep.pdf":
             self.assertTrue(Path(figure).read_bytes().startswith(b"%PDF"))
         best, latency = names["best"], names["worst_latency"]
         self.assertLess(latency(best), min(latency(0.01), latency(1)))
-        mean, median = names["result"].runs["mae"]
+        mean, median = names["rents"].runs["mae"]
         self.assertLess(median, 0.8 * mean)
+        self.assertGreater(names["flowers"].runs["accuracy"][1], 0.9)
         if has_torch:
             self.assertGreater(names["trained"].runs["accuracy"][0], 0.8)
 
