@@ -9,8 +9,8 @@ local bin = parameter("bin", 1, "numbers have the same label if they round to th
 -- each of the two has given each label.
 local TASKS, SAME, ANY, FIRST, SECOND = 1, 2, 3, 4, 5
 
-local function label(value)
-  return (value / bin + 0.5) // 1
+local function label(value, is_class)
+  return is_class and value or (value / bin + 0.5) // 1
 end
 
 -- The pay times the number of tasks.
@@ -34,7 +34,9 @@ function credit(predictions, context)
         local key = one.sender << 32 | other.sender
         local pair = context.memory[key] or {0, 0, 0, {}, {}}
         local before = earned(pair)
-        for task = 1, #rows[i] do add_task(pair, label(rows[i][task]), label(rows[k][task])) end
+        for task = 1, #rows[i] do
+          add_task(pair, label(rows[i][task], context.classes), label(rows[k][task], context.classes))
+        end
         local gain = (earned(pair) - before) / #rows[i] / (n - 1)
         credits[i], credits[k], context.memory[key] = credits[i] + gain, credits[k] + gain, pair
       end
