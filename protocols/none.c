@@ -129,7 +129,9 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 const struct protocol protocol_none = {
 	.plugin =
 		{
-			PLUGIN("none", params, struct none_settings),
+			.name = "none",
+			.params = params,
+			.settings_size = sizeof(struct none_settings),
 			.summary = "no agreement: validators execute requests at once, broadcast them, and decide from what they "
 					   "have received",
 		},
