@@ -429,9 +429,24 @@ static enum figure_outcome boxes_draw(
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }
 
+/* The latency, or an error of the decisions if nothing takes time. */
+static const char *default_kpi(const struct figure_job *job)
+{
+	static const char *const errors[] = {"accuracy", "mae", "shift"};
+	for (size_t i = 0; i < sizeof(errors) / sizeof(errors[0]) && job_is_costless(job); i++) {
+		struct quantity quantity;
+		double *values;
+		if (job_kpi(job, errors[i], &values, &quantity)) {
+			free(values);
+			return errors[i];
+		}
+	}
+	return "latency_mean_s";
+}
+
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	const char *kpi = job->request->kpi != NULL ? job->request->kpi : "latency_mean_s";
+	const char *kpi = job->request->kpi != NULL ? job->request->kpi : default_kpi(job);
 	struct boxes boxes = {.violins = job->kind == &figure_violin};
 	if (boxes.violins && job->request->kind == NULL) {
 		return job_refuse(error, "similar to `box`; --kind violin draws it");

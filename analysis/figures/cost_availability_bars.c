@@ -249,6 +249,9 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	struct cost cost = {0};
+	if (!is_availability(job) && job_is_costless(job)) {
+		return job_refuse(error, "no run has messages or latency");
+	}
 	cost_read(&cost, job);
 	if (cost.n == 0) {
 		return job_refuse(error,

@@ -87,6 +87,27 @@ bool job_kpi(const struct figure_job *job, const char *kpi, double **values, str
 	return true;
 }
 
+static bool is_always_zero(const struct figure_job *job, const char *kpi)
+{
+	struct quantity quantity;
+	double *values;
+	if (!job_kpi(job, kpi, &values, &quantity)) {
+		return false;
+	}
+	bool is_zero = true;
+	for (size_t row = 0; row < job->frame->n_rows; row++) {
+		is_zero = is_zero && !(values[row] > 0);
+	}
+	free(values);
+	return is_zero;
+}
+
+bool job_is_costless(const struct figure_job *job)
+{
+	return job->request->kind == NULL && job->request->kpi == NULL && is_always_zero(job, "latency_mean_s") &&
+		is_always_zero(job, "messages_per_item");
+}
+
 const char *job_sampled_kpi(const struct figure_job *job)
 {
 	return job->request->kpi != NULL ? job->request->kpi : influence_default_kpi(job->frame);

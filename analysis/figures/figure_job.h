@@ -38,6 +38,9 @@ void replications_text(char *out, size_t size, size_t least, size_t most);
  * runs have no latency, throughput, messages or traffic. */
 bool job_kpi(const struct figure_job *job, const char *kpi, double **values, struct quantity *quantity);
 
+/* Does the user ask for all figures, of runs in which nothing takes time or messages? */
+bool job_is_costless(const struct figure_job *job);
+
 /* The KPI of a figure of sampled points: that of --kpi, the share of corrupted decisions if it varies, or the latency. */
 const char *job_sampled_kpi(const struct figure_job *job);
 /* The label of a key, or its path if another key has the same label. */

@@ -272,6 +272,12 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 		snprintf(error, 256, "external programs cannot be searched, since their runs cannot be repeated exactly");
 		return false;
 	}
+	const char *shared = protocol_traits_of(&scenario->protocol).one_replica_param;
+	if (shared != NULL) {
+		snprintf(error, 256, "its validators share one replica, so no schedule of messages exists: remove protocol.%s",
+			shared);
+		return false;
+	}
 	find_sizes(frame);
 	if (frame->n_sizes == 0) {
 		snprintf(

@@ -89,6 +89,15 @@ TEST(tables_and_figures_show_the_names)
 	expect("$SYNOD plot n.h5 --kind readings --note none -o g.svg", 0, "pause of roof");
 }
 
+TEST(one_replica_has_no_costs_and_no_schedules)
+{
+	begin(THREE);
+	expect(RUN
+		"--set protocol.replicas=one -o one.h5 && $SYNOD plot one.h5 -f svg -o all && test ! -f all/cost.svg && cat all/box.svg",
+		0, "mean absolute error");
+	expect("$SYNOD explore s.yaml --set protocol.replicas=one --runs 1", 2, "no schedule of messages exists");
+}
+
 TEST(reports_that_never_meet_get_a_note)
 {
 	begin("time,source,value,truth\n5,a,20,20\n6,b,20.5,20\n7,c,29,20\n");
