@@ -120,7 +120,8 @@ static const char *why_attack(const struct attack *attack)
 		return "its attackers received none of the requests that it holds up";
 	}
 	if (attack->tamper != NULL) {
-		return "its attackers sent none of the messages that it changes, for example because they never led";
+		return "its attackers sent none of the messages that it changes (proposals need a leader's turn, and some other "
+			   "messages a change of leader)";
 	}
 	return attack->misconduct ? "its attackers never took the step whose rule it breaks"
 							  : "its attackers submitted none of the commands that it changes";
@@ -169,6 +170,9 @@ static void print_own_reason(const struct scenario_part *part, FILE *out)
 		const struct attack_common *common = settings;
 		fputs(why_attack((const void *)part->value.plugin), out);
 		print_window(common->from_ns, common->until_ns, out);
+		if (attack_on_nodes((const void *)part->value.plugin)) {
+			fputs(". They still count as faulty, and clients may avoid them", out);
+		}
 		print_own_params((const void *)part->value.plugin, out);
 	} else if (registry == &monitor_registry) {
 		fprintf(out,

@@ -48,7 +48,8 @@ TEST(attacks_on_predictions)
 
 TEST(attacks_on_nodes)
 {
-	only_first_is_idle("attacks: [{kind: equivocate, nodes: [@]}]", "2", "0", "because they never led");
+	only_first_is_idle(
+		"attacks: [{kind: equivocate, nodes: [@]}]", "2", "0", "sent none of the messages that it changes");
 	only_first_is_idle("workload: requests\nattacks: [{kind: censor, nodes: [0], item: @}]", "900", "1",
 		"(censor) had no effect: its attackers received none of the requests");
 	only_first_is_idle(

@@ -152,4 +152,16 @@ TEST(finds_the_worst_attack)
 	expect("$SYNOD explore w.yaml --worst mae --liars 7", 2, "--liars must be less than 7");
 }
 
+/* Twins earn more under `central`, but make every run unsafe. */
+TEST(the_most_profitable_deviation_completes)
+{
+	write_file("p.yaml",
+		"validators: 4\nprotocol: central\nworkload: readings\nstop: {items: 20}\nrewards: proportional\n"
+		"costs: {prediction: 0.0001 ether, gas_price: 0}\n");
+	expect(
+		"$SYNOD explore p.yaml --worst profit_of_attackers --liars 1 --runs 150 -q -o paid >said; "
+		"grep 'twins.* 30$' said && grep 'keep runs from completing do not count' said && ! grep twins paid/worst.yaml",
+		0, NULL);
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);

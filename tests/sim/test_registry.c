@@ -31,6 +31,14 @@ static void assert_refused(const struct registry *registry, const struct plugin 
 	assert_null(registry->plugins[n]);
 }
 
+TEST(test_unknown_facts)
+{
+	const struct plugin plugin = {.name = "lucky", .summary = "a plugin", .settings_size = 64, .facts = "needs luck"};
+	char why[REGISTRY_WHY];
+	assert_false(registry_add(&small_registry, &plugin, "a.so", why));
+	assert_non_null(strstr(why, "'lucky', `needs luck` is no known fact"));
+}
+
 TEST(plugins_stand_in_the_order_in_which_they_come)
 {
 	assert_null(fruit_registry.plugins[0]);
