@@ -353,6 +353,24 @@ TEST(test_one_tree_by_hand)
 	assert_null(method_of(value)->gradient);
 }
 
+TEST(trees_learn_labels_in_a_large_unit)
+{
+	static double x[4] = {0, .25, .75, 1}, y[4] = {0, 2e-7, 8e-7, 10e-7};
+	SCOPED(fixture, f) = {.sample = {.n = 4, .n_features = 1, .x = x, .target = y, .truth = y}};
+	char error[256];
+	if (!xgboost_check(error)) {
+		skip();
+	}
+	struct plugin_value value = trees_make(&f.arena, "trees", 1);
+	set_int(value, "rounds", 1);
+	set_real(value, "eta", 1);
+	set_real(value, "lambda", 0);
+	void *model = train(&f, value);
+	for (size_t i = 0; i < 4; i++) {
+		assert_near(method_of(value)->output(model, &x[i]), y[i], 1e-12);
+	}
+}
+
 TEST(test_trees_and_forest)
 {
 	struct fixture f;

@@ -239,9 +239,38 @@ static bool agree(const struct xgboost *xgboost, const struct trees_model *trees
 	return true;
 }
 
+/* XGBoost makes no split that gains less than 1e-6, in the squared unit of the labels. It would learn nothing from labels
+ * that differ little, so it gets them multiplied by 2 to the power of this number. */
+static int magnification(const struct dataset *sample)
+{
+	double low = INFINITY, high = -INFINITY;
+	for (size_t i = 0; i < sample->n; i++) {
+		low = fmin(low, sample->target[i]);
+		high = fmax(high, sample->target[i]);
+	}
+	return high > low && high - low < 1.0 / 16 ? -ilogb(high - low) : 0;
+}
+
+/* Undoes the magnification of the labels. */
+static void shrink(struct trees_model *trees, int exponent)
+{
+	trees->base = ldexpf(trees->base, -exponent);
+	for (uint32_t t = 0; t < trees->n_trees && exponent != 0; t++) {
+		struct tree_node *nodes = (struct tree_node *)(uintptr_t)trees->trees[t]; /* no run has seen them yet */
+		for (uint32_t i = 0, last = 0; i <= last; i++) {
+			if (nodes[i].yes == i) {
+				nodes[i].value = ldexpf(nodes[i].value, -exponent);
+			}
+			last = nodes[i].yes > last ? nodes[i].yes : last;
+			last = nodes[i].no > last ? nodes[i].no : last;
+		}
+	}
+}
+
 static bool learn(const struct xgboost *xgboost, const struct trees_settings *own, struct trees_model *trees,
 	const struct dataset *sample, DMatrixHandle matrix, struct arena *arena, char error[256])
 {
+	const int exponent = magnification(sample);
 	double mean = 0;
 	for (size_t i = 0; i < sample->n; i++) {
 		mean += sample->target[i] / (double)sample->n;
@@ -252,7 +281,7 @@ static bool learn(const struct xgboost *xgboost, const struct trees_settings *ow
 	}
 	trees->n_features = sample->n_features;
 	trees->depth = (uint32_t)own->depth;
-	trees->base = (float)mean;
+	trees->base = (float)ldexp(mean, exponent);
 	bool learned = set_all(xgboost, booster, own, sample, (double)trees->base);
 	if (!learned) {
 		fail(xgboost, "accept a setting", error);
@@ -260,6 +289,9 @@ static bool learn(const struct xgboost *xgboost, const struct trees_settings *ow
 	learned = learned && grow(xgboost, own, trees, booster, matrix, arena, error) &&
 		agree(xgboost, trees, sample, booster, matrix, error);
 	xgboost->booster_free(booster);
+	if (learned) {
+		shrink(trees, exponent);
+	}
 	return learned;
 }
 
@@ -279,8 +311,9 @@ static bool trees_train(
 		x[i] = (float)sample->x[i];
 		finite = finite && isfinite(x[i]);
 	}
+	const int exponent = magnification(sample);
 	for (size_t i = 0; i < sample->n; i++) {
-		target[i] = (float)sample->target[i];
+		target[i] = (float)ldexp(sample->target[i], exponent);
 		finite = finite && isfinite(target[i]);
 	}
 	DMatrixHandle matrix;
@@ -366,8 +399,8 @@ static const struct param trees_own_params[] = {TREES_PARAMS, PARAM_END};
 static const struct param forest_params[] = {PREDICTOR_COMMON_PARAMS(struct trees_settings), FOREST_PARAMS, PARAM_END};
 static const struct param forest_own_params[] = {FOREST_PARAMS, PARAM_END};
 
-/* XGBoost makes no split that gains less than 1e-6, in the squared unit of the labels. Classes with equal outputs are
- * common, and the first of them wins. */
+/* XGBoost's least gain of a split still depends a little on the unit. Classes with equal outputs are common, and the first
+ * of them wins. */
 #define TREES(NAME, SUMMARY, PARAMS, FINISH) \
 	{ \
 		.plugin = {PLUGIN(NAME, PARAMS, struct trees_settings), .summary = SUMMARY, .finish = FINISH, \
