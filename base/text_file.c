@@ -12,8 +12,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
-/* Reads at most bytes_max bytes, and adds a NUL. Returns NULL with the cause in `error`. */
-static char *file_read(const char *path, size_t bytes_max, size_t *n_bytes, char error[256])
+char *text_file_bytes(const char *path, size_t bytes_max, size_t *n_bytes, char error[256])
 {
 	char *bytes = NULL;
 	struct stat status;
@@ -121,10 +120,12 @@ static char *to_utf8(const char *bytes, size_t n, size_t *n_out)
 char *text_read(const char *path, size_t bytes_max, char error[256])
 {
 	size_t n;
-	char *text = file_read(path, bytes_max, &n, error);
-	if (text == NULL) {
-		return NULL;
-	}
+	char *bytes = text_file_bytes(path, bytes_max, &n, error);
+	return bytes == NULL ? NULL : text_decode(bytes, n, error);
+}
+
+char *text_decode(char *text, size_t n, char error[256])
+{
 	const char *foreign = foreign_kind(text, n);
 	char *converted = foreign != NULL ? NULL : to_utf8(text, n, &n);
 	if (converted != NULL) {

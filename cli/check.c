@@ -3,6 +3,9 @@
 #include "studies/stopping_rule.h"
 #include "scenarios/scenario.h"
 #include "scenarios/study.h"
+#include "scenarios/table_statement.h"
+
+#include <string.h>
 
 static const struct option_spec options[] = {
 	{"--set", NULL, "KEY=VALUE", "set a key, such as stop.items=100 or attacks.0.count=2 (repeatable)"},
@@ -30,6 +33,13 @@ static bool check_search(const struct scenario_file *file, const char *given, ui
 	return why[0] == '\0';
 }
 
+static void print_as_comment(const char *lines)
+{
+	for (const char *line = lines; line != NULL && *line != '\0'; line = strchr(line, '\n') + 1) {
+		printf("# %.*s\n", (int)strcspn(line, "\n"), line);
+	}
+}
+
 static bool check(const struct option_values *values, const char *given)
 {
 	struct scenario_file *file = scenario_given(given, &values[OPTION_SET], values[OPTION_SKIP_UNFIT].n > 0);
@@ -51,6 +61,7 @@ static bool check(const struct option_values *values, const char *given)
 		}
 		printf("%s\n", n > 1 ? "; the first point:" : "");
 		scenario_print(file, 0, stdout);
+		print_as_comment(scenario_table_accounts(file));
 	}
 	bool is_good = file != NULL;
 	scenario_close(file);

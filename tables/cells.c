@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "column_search.h"
 #include "csv_number.h"
-#include "dates.h"
+#include "tables/column_types.h"
 #include "tables/csv.h"
 #include "tables/take_columns.h"
 
@@ -13,7 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <time.h>
 
 const char *cell_name(const struct csv_table *table, size_t row, size_t column, char room[32])
 {
@@ -38,8 +37,11 @@ bool cell_is_missing(
 			return true;
 		}
 	}
-	if (!isnan(number) || text == NULL) {
-		return false;
+	if (!isnan(number) || text == NULL) { /* a column without texts may have ambiguous numbers */
+		return isnan(number) && column_is_numeric(table, column);
+	}
+	if (table->types != NULL && table->types->columns[column].only_empty_is_missing) {
+		return *text == '\0';
 	}
 	return csv_is_missing(text) && !(names && cell_is_one_of(text, WORDS_MISSING_OR_NAME));
 }
@@ -100,6 +102,7 @@ size_t column_n_different(const struct csv_table *table, size_t column, const st
 /* --- Profiles --- */
 
 #define SAMPLE 1000
+#define BIAS_MAX .1      /* between columns that are alike, as a share of their values */
 #define SPREAD_RATIO 5.0 /* between columns that are alike */
 
 static int ascending(const void *a, const void *b)
@@ -112,11 +115,12 @@ struct column_profile column_profile(const struct csv_table *table, size_t colum
 	struct column_profile profile = {
 		.first_text = SIZE_MAX, .whole = true, .counts = table->n_rows > 4, .low = INFINITY, .high = -INFINITY};
 	double sample[SAMPLE];
-	size_t n_numbers = 0, n = 0, step = table->n_rows / SAMPLE + 1;
+	const size_t step = table->n_rows / SAMPLE + 1;
+	size_t n_numbers = 0, n = 0;
 	for (size_t row = 0; row < table->n_rows; row++) {
 		double number = cell_number(table, row, column);
 		profile.counts = profile.counts && number == cell_number(table, 0, column) + (double)row;
-		if (cell_is_missing(table, row, column, spellings, false)) {
+		if ((isnan(number) || spellings->n > 0) && cell_is_missing(table, row, column, spellings, false)) {
 			continue;
 		}
 		profile.n_values++;
@@ -124,7 +128,7 @@ struct column_profile column_profile(const struct csv_table *table, size_t colum
 			profile.first_text = row < profile.first_text ? row : profile.first_text;
 			continue;
 		}
-		if (n_numbers++ % step == 0) {
+		if (n_numbers++ == n * step) {
 			sample[n++] = number;
 		}
 		profile.whole = profile.whole && number == floor(number);
@@ -134,6 +138,7 @@ struct column_profile column_profile(const struct csv_table *table, size_t colum
 	if (profile.n_values > 0) {
 		/* A column without texts has only numbers, though some may be ambiguous. */
 		bool numbers = 2 * n_numbers >= profile.n_values || csv_text(table, 0, column) == NULL;
+		numbers = numbers && !column_is_stated(table, column, TYPE_CLASS);
 		profile.content = numbers ? CONTENT_NUMBERS : CONTENT_NAMES;
 	}
 	if (n > 0) {
@@ -146,16 +151,21 @@ struct column_profile column_profile(const struct csv_table *table, size_t colum
 
 bool column_is_time(const struct csv_table *table, size_t column)
 {
+	const enum table_type type = table_column(table, column).type;
+	if (type == TYPE_TIME || column_is_stated(table, column, TYPE_CLASS) ||
+		column_is_stated(table, column, TYPE_TEXT)) {
+		return type == TYPE_TIME;
+	}
 	const struct heading heading = heading_read(table->column_names[column]);
-	return (heading_has_word(&heading, WORDS_TIMESTAMP) && heading_has_only(&heading, WORDS_OF_TIMESTAMP)) ||
-		column_has_dates(table, column);
+	return heading_has_word(&heading, WORDS_TIMESTAMP) && heading_has_only(&heading, WORDS_OF_TIMESTAMP);
 }
 
 bool column_is_label(const struct csv_table *table, size_t column, const struct column_profile *profile)
 {
 	const char *name = table->column_names[column];
 	const struct heading heading = heading_read(name);
-	if (column_is_time(table, column) || heading_is_row_number(&heading)) {
+	if (column_is_time(table, column) || heading_is_row_number(&heading) ||
+		column_is_stated(table, column, TYPE_TEXT)) {
 		return true;
 	}
 	if (profile->content == CONTENT_NAMES) {
@@ -166,12 +176,62 @@ bool column_is_label(const struct csv_table *table, size_t column, const struct 
 	return profile->whole && !numbered && (profile->counts || heading_identifies(&heading));
 }
 
+struct column_profile profile_converted(
+	struct column_profile profile, const struct heading_unit *from, const struct heading_unit *to)
+{
+	profile.low = unit_convert(profile.low, from, to);
+	profile.high = unit_convert(profile.high, from, to);
+	profile.centre = unit_convert(profile.centre, from, to);
+	profile.spread = heading_convert(profile.spread, from, to);
+	return profile;
+}
+
+double column_sentinel(const struct csv_table *table, size_t column, const struct column_profile *profile)
+{
+	for (int sign = -1; sign <= 1 && profile->content == CONTENT_NUMBERS; sign += 2) {
+		const double end = sign < 0 ? profile->low : profile->high, range = profile->high - profile->low;
+		double gap = range;
+		size_t n = 0;
+		for (size_t row = 0; row < table->n_rows && fabs(end) >= 99 && end == floor(end) && gap > range / 2; row++) {
+			const double distance = sign * (end - cell_number(table, row, column));
+			n += distance == 0;
+			gap = distance > 0 && distance < gap ? distance : gap;
+		}
+		if (n > 1 && gap > range / 2 && gap < range) {
+			return end;
+		}
+	}
+	return NAN;
+}
+
+void columns_share_names(const struct csv_table *table, const struct column_profile *profiles, bool *shares)
+{
+	struct arena scratch = {0};
+	struct name_index index = {0};
+	const size_t n_rows = table->n_rows < SAMPLE ? table->n_rows : SAMPLE;
+	size_t *owners = arena_array(&scratch, size_t, n_rows * table->n_columns); /* by name; NO_COLUMN: several */
+	for (int counting = 0; counting < 2; counting++) {
+		for (size_t i = 0; i < table->n_columns; i++) {
+			size_t n_shared = 0;
+			for (size_t row = 0; row < n_rows && profiles[i].content == CONTENT_NAMES; row++) {
+				char room[32];
+				const uint32_t n_known = index.n,
+							   name = name_index_add(&index, cell_name(table, row, i, room), &scratch);
+				owners[name] = name == n_known || owners[name] == i ? i : NO_COLUMN;
+				n_shared += owners[name] == NO_COLUMN;
+			}
+			shares[i] = 2 * n_shared >= n_rows;
+		}
+	}
+	arena_finish(&scratch);
+}
+
 bool profiles_alike(const struct column_profile *one, const struct column_profile *other)
 {
 	/* Sources of a constant quantity differ only by their noise and bias, which are small beside it. */
 	double near = .02 * fabs(other->centre), apart = fabs(one->centre - other->centre);
 	double wide = fmax(one->spread, other->spread), narrow = fmin(one->spread, other->spread);
-	return apart <= fmax(.75 * wide, near) && wide <= SPREAD_RATIO * fmax(narrow, near);
+	return apart <= fmax(.75 * wide, BIAS_MAX * fabs(other->centre)) && wide <= SPREAD_RATIO * fmax(narrow, near);
 }
 
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n)
@@ -180,170 +240,11 @@ size_t profiles_middle(const struct column_profile *profiles, const size_t *colu
 	size_t best = 0, most = 0;
 	for (size_t i = 0; i < n; i += n / SAMPLE + 1) {
 		size_t n_alike = 0;
-		for (size_t k = 0; k < n; k++) {
+		for (size_t k = 0; k < n; k += n / SAMPLE + 1) {
 			n_alike += profiles_alike(&profiles[columns[k]], &profiles[columns[i]]);
 		}
 		best = n_alike > most ? i : best;
 		most = n_alike > most ? n_alike : most;
 	}
 	return columns[best];
-}
-
-/* --- Times --- */
-
-struct time_cells {
-	const struct csv_table *table;
-	const size_t *columns;
-	size_t n_columns;
-	int n_digits[2]; /* that the user's format needs in a column of numbers, which have lost their leading zeros */
-	double *first_s; /* set by the first form that fits all rows */
-};
-
-/* The length of the word at `format` if it has only digits, such as 4 for %H%M; otherwise 0. */
-static int digits_of(const char *format)
-{
-	int n = 0;
-	for (; format[0] == '%' && format[1] != '\0' && strchr("YymdHMSj", format[1]) != NULL; format += 2) {
-		n += 2 + 2 * (format[1] == 'Y') + (format[1] == 'j');
-	}
-	return *format == '\0' || *format == ' ' ? n : 0;
-}
-
-/* A way to read times: with a format of strptime, or else by date_read. */
-struct time_form {
-	const char *format;
-	enum date_order order;
-	size_t n_digits; /* the format has no separators, and needs this length; 0: any */
-};
-
-static const struct time_form forms[] = {{NULL, DATE_DAY_FIRST}, {NULL, DATE_MONTH_FIRST}, {"%Y%m%d", .n_digits = 8},
-	{"%Y%m%d%H", .n_digits = 10}, {"%Y%m%d%H%M", .n_digits = 12}, {"%Y%m%d%H%M%S", .n_digits = 14}, {"%d/%m/%y"},
-	{"%m/%d/%y"}, {"%d.%m.%y"}, {"%d/%m/%y %H:%M"}, {"%m/%d/%y %H:%M"}, {"%d/%m/%y %H:%M:%S"}, {"%m/%d/%y %H:%M:%S"},
-	{"%d/%m/%Y %H.%M.%S"}, {"%m/%d/%Y %H.%M.%S"}, {"%Y-%m-%d"}, {"%Y-%m"}, {"%H:%M"}};
-
-static void time_text(const struct time_cells *cells, size_t row, char text[200])
-{
-	size_t at = 0;
-	for (size_t i = 0; i < cells->n_columns; i++) {
-		char room[32];
-		const char *name = cell_name(cells->table, row, cells->columns[i], room);
-		int n_zeros = name == room ? cells->n_digits[i] - (int)strcspn(name, ".") : 0;
-		at += (size_t)snprintf(
-			text + at, 200 - at, "%.*s%.*s%.90s", (int)i, " ", n_zeros * (n_zeros > 0), "00000", name);
-	}
-}
-
-static bool time_read(const char *text, const struct time_form *form, int64_t *seconds, double *fraction)
-{
-	if (form->format == NULL) {
-		return date_read(text, form->order, seconds, fraction);
-	}
-	struct tm time = {.tm_mday = 1, .tm_year = 70};
-	const char *end = strptime(text, form->format, &time);
-	*fraction = 0;
-	if (end != NULL && *end == '.' && end[1] != '\0' && end[1 + strspn(end + 1, "0123456789")] == '\0' &&
-		strstr(form->format, "%S") != NULL) {
-		*fraction = strtod(end, NULL);
-		end = "";
-	}
-	bool fits = form->n_digits == 0 || (strlen(text) == form->n_digits && time.tm_year >= 0 && time.tm_year < 200);
-	long east_s = time.tm_gmtoff;
-	*seconds = timegm(&time) - east_s;
-	return end != NULL && *end == '\0' && fits;
-}
-
-/* Returns the number of rows before the first one that does not have this form. */
-static size_t times_read(const struct time_cells *cells, const struct time_form *form, double *times_s)
-{
-	int64_t begin = 0;
-	for (size_t row = 0; row < cells->table->n_rows; row++) {
-		char text[200];
-		int64_t seconds;
-		time_text(cells, row, text);
-		if (!time_read(text, form, &seconds, &times_s[row])) {
-			return row;
-		}
-		begin = row == 0 ? seconds : begin;
-		times_s[row] += (double)(seconds - begin);
-	}
-	*cells->first_s = isnan(*cells->first_s) ? (double)begin : *cells->first_s;
-	return cells->table->n_rows;
-}
-
-/* Plain numbers have the unit of their heading. Without one they are seconds, or times since 1970 in s, ms, us or ns. */
-static size_t numbers_read(const struct csv_table *table, size_t column, double *times_s, double *first_s)
-{
-	const struct heading heading = heading_read(table->column_names[column]);
-	double first = cell_number(table, 0, column), per_s = 1;
-	for (double unit = 1e3; unit <= 1e9; unit *= 1e3) {
-		per_s = first / unit >= 5e8 && first / unit < 5e9 ? unit : per_s;
-	}
-	if (heading.unit != NULL && heading.unit->dimension == UNIT_TIME) {
-		per_s = heading_convert(1, heading_unit("s"), heading.unit);
-	}
-	*first_s = first / per_s;
-	for (size_t row = 0; row < table->n_rows; row++) {
-		times_s[row] = (cell_number(table, row, column) - first) / per_s;
-		if (isnan(times_s[row])) {
-			return row;
-		}
-	}
-	return table->n_rows;
-}
-
-static bool refuse_time(const struct time_cells *cells, size_t row, const char *advice, char error[400])
-{
-	char text[200];
-	time_text(cells, row, text);
-	snprintf(error, 400, "has `%s` under `%s` in %s, %s", excerpt(text).text,
-		excerpt(cells->table->column_names[cells->columns[0]]).text, row_place(cells->table, row).text, advice);
-	return false;
-}
-
-/* Tries the usual forms. Two that read all rows must agree. *n_read: the most rows that any form reads. */
-static bool times_guess(const struct time_cells *cells, double *times_s, size_t *n_read, char error[400])
-{
-	const size_t n = cells->table->n_rows;
-	struct arena scratch = {0};
-	double *other = arena_array(&scratch, double, n);
-	size_t differs = n;
-	*n_read = 0;
-	for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]) && differs == n; i++) {
-		bool known = *n_read == n;
-		size_t n_own = times_read(cells, &forms[i], known ? other : times_s);
-		for (differs = known && n_own == n ? 0 : n; differs < n && other[differs] == times_s[differs];) {
-			differs++;
-		}
-		*n_read = n_own > *n_read ? n_own : *n_read;
-	}
-	arena_finish(&scratch);
-	return differs == n ||
-		refuse_time(cells, differs,
-			"which may begin with the day or with the month: set `time_format`, such as \"%d/%m/%Y\"", error);
-}
-
-bool cells_read_times(const struct csv_table *table, const size_t *columns, size_t n_columns, const char *format,
-	double *times_s, double *first_s, char error[400])
-{
-	assert(n_columns == 1 || n_columns == 2);
-	struct time_cells cells = {table, columns, n_columns, .first_s = first_s};
-	*first_s = NAN;
-	size_t n_read;
-	if (format != NULL) {
-		const char *blank = strrchr(format, ' ');
-		cells.n_digits[0] = digits_of(format);
-		cells.n_digits[1] = blank == NULL ? 0 : digits_of(blank + 1);
-		n_read = times_read(&cells, &(struct time_form){format}, times_s);
-		return n_read == table->n_rows || refuse_time(&cells, n_read, "which does not fit `time_format`", error);
-	}
-	if (!times_guess(&cells, times_s, &n_read, error)) {
-		return false;
-	}
-	if (n_read < table->n_rows && n_columns == 1 && !isnan(cell_number(table, 0, columns[0]))) {
-		n_read = numbers_read(table, columns[0], times_s, first_s);
-	}
-	return n_read == table->n_rows ||
-		refuse_time(&cells, n_read,
-			"which is no time in a usual form: correct it, or set `time_format` as for strptime, such as \"%d.%m.%Y %H:%M\"",
-			error);
 }

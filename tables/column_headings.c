@@ -60,6 +60,35 @@ static const struct heading_unit units[] = {
 	{"bits or bytes", UNIT_UNCLEAR, 1, "b/s|kb/s|mb/s|gb/s|bps|kbps|mbps|gbps"},
 };
 
+/* These count only where nothing but a unit can stand, and as they are written. */
+static const struct heading_unit measures[] = {
+	{"K", UNIT_TEMPERATURE, 9, "K|kelvin|Kelvin"},
+	{"°C", UNIT_TEMPERATURE, 9, "°C|ºC|℃|° C|C|degC|deg C|Deg C|celsius|Celsius", 9 * 273.15},
+	{"°F", UNIT_TEMPERATURE, 5, "°F|ºF|℉|° F|F|degF|deg F|Deg F|fahrenheit|Fahrenheit", 5 * 459.67},
+	{"Pa", UNIT_PRESSURE, 1, "Pa"},
+	{"hPa", UNIT_PRESSURE, 100, "hPa|mbar"},
+	{"kPa", UNIT_PRESSURE, 1e3, "kPa"},
+	{"bar", UNIT_PRESSURE, 1e5, "bar"},
+	{"m/s", UNIT_SPEED, 3600, "m/s"},
+	{"km/h", UNIT_SPEED, 1000, "km/h|kph"},
+	{"mph", UNIT_SPEED, 1609.344, "mph"},
+	{"ml", UNIT_VOLUME, 1, "ml|mL|cm3|cm³|cm^3"},
+	{"l", UNIT_VOLUME, 1e3, "l|L|litre|liter|litres|liters"},
+	{"m3", UNIT_VOLUME, 1e6, "m3|m³|m^3"},
+	{"W", UNIT_POWER, 1, "W"},
+	{"kW", UNIT_POWER, 1e3, "kW"},
+	{"MW", UNIT_POWER, 1e6, "MW"},
+	{"Wh", UNIT_ENERGY, 1, "Wh"},
+	{"kWh", UNIT_ENERGY, 1e3, "kWh"},
+	{"MWh", UNIT_ENERGY, 1e6, "MWh"},
+	{"mV", UNIT_VOLTAGE, 1, "mV"},
+	{"V", UNIT_VOLTAGE, 1e3, "V"},
+	{"µg/m³", UNIT_DENSITY, 1, "µg/m³|μg/m³|µg/m3|μg/m3|ug/m3|ug/m^3"},
+	{"mg/m³", UNIT_DENSITY, 1e3, "mg/m³|mg/m3|mg/m^3"},
+	{"ppb", UNIT_PARTS, 1, "ppb"},
+	{"ppm", UNIT_PARTS, 1e3, "ppm"},
+};
+
 static const struct heading_unit rate = {"1/s", UNIT_RATE, 1, ""};
 
 #define PER_SECOND "/s|/sec|/second| per sec| per second|_per_sec|_per_second"
@@ -89,8 +118,8 @@ static size_t spelled(const char *text, const char *spellings, int (*differ)(con
 {
 	size_t longest = 0;
 	for (const char *at = spellings; *at != '\0';) {
-		size_t n = strcspn(at, "|");
-		if (n > longest && differ(text, at, n) == 0 && is_boundary(text, n)) {
+		size_t n = (size_t)(strchrnul(at, '|') - at);
+		if (n > longest && (*text | ' ') == (*at | ' ') && differ(text, at, n) == 0 && is_boundary(text, n)) {
 			longest = n;
 		}
 		at += n + (at[n] == '|');
@@ -130,6 +159,32 @@ const struct heading_unit *heading_unit(const char *name)
 		}
 	}
 	return NULL;
+}
+
+const struct heading_unit *unit_spelled(const char *text)
+{
+	const size_t n = strlen(text);
+	for (size_t i = 0; i < N_OF(measures) && n > 0; i++) {
+		if (spelled(text, measures[i].spellings, strncmp) == n) {
+			return &measures[i];
+		}
+	}
+	return heading_unit_spelled(text);
+}
+
+bool units_agree(const struct heading_unit *one, const struct heading_unit *other)
+{
+	const bool by_name = one->dimension == UNIT_OTHER || one->dimension == UNIT_UNCLEAR;
+	return one->dimension == other->dimension && (!by_name || strcmp(one->name, other->name) == 0);
+}
+
+double unit_convert(double value, const struct heading_unit *from, const struct heading_unit *to)
+{
+	assert(units_agree(from, to));
+	if (from->zero == to->zero) {
+		return heading_convert(value, from, to);
+	}
+	return (value * from->size + (from->zero - to->zero)) / to->size;
 }
 
 /* Appends a word in lower case and in the singular. `latency` and `delay` are the same word. */

@@ -3,7 +3,7 @@
 #define COLUMN_SEARCH_H
 
 #include "base/text.h"
-#include "tables/headings.h"
+#include "tables/column_types.h"
 #include "tables/take_columns.h"
 
 #define WANTS_MAX 16

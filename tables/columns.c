@@ -7,6 +7,7 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #define MOMENTS_LEAST 8 /* fewer rows often rise by chance */
 
@@ -94,7 +95,7 @@ bool heading_converts(const struct heading *heading, const struct heading_unit *
 	const struct heading_unit *own = heading->unit;
 	return own == NULL ||
 		(unit != NULL ? own->dimension == unit->dimension
-					  : own->dimension == UNIT_SHARE || own->dimension == UNIT_RATE ||
+					  : own->dimension == UNIT_SHARE || own->dimension == UNIT_RATE || own->dimension == UNIT_OTHER ||
 					own->name[1] == '\0'); /* a letter may mean anything there */
 }
 
@@ -295,7 +296,7 @@ void taking_begin(struct taking *taking)
 	taking->headings = arena_array(&taking->scratch, struct heading, n + 1);
 	taking->used = arena_array(&taking->scratch, bool, n + 1);
 	for (size_t i = 0; i < n; i++) {
-		taking->headings[i] = heading_read(taking->table->column_names[i]);
+		taking->headings[i] = table_heading(taking->table, i);
 	}
 }
 
@@ -403,7 +404,14 @@ size_t column_called(const struct csv_table *table, const char *name)
 			return i;
 		}
 	}
-	return SIZE_MAX;
+	size_t alike = SIZE_MAX, n_alike = 0;
+	for (size_t i = 0; i < n; i++) { /* its unit is unknown to headings */
+		if (strcasecmp(table_column(table, i).stem, name) == 0) {
+			n_alike++;
+			alike = i;
+		}
+	}
+	return n_alike == 1 ? alike : SIZE_MAX;
 }
 
 /* Do the numbers of the column increase by one from row to row? */

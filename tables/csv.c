@@ -1,9 +1,13 @@
-/* Turns the rows of a table file into columns of numbers and texts. */
+/* Finds the rows and the columns of a table file that are its data. */
 #include "tables/csv.h"
 
 #include "column_search.h"
+#include "csv_header.h"
 #include "csv_number.h"
-#include "csv_rows.h"
+#include "csv_reader.h"
+#include "dates.h"
+#include "sim/columns.h"
+#include "unpack.h"
 
 #include "base/foreign.h"
 #include "base/text.h"
@@ -15,39 +19,7 @@
 #include <string.h>
 #include <strings.h>
 
-/* The unit of cells such as `20 ms`. All columns of a matrix have one unit. */
-struct csv_unit {
-	const struct heading_unit *stated, *common; /* that in the heading, and that of the numbers; NULL: none */
-	const struct csv_row *bare;                 /* the first row with a number without a unit, except 0 */
-	size_t bare_column;
-};
-
-struct csv_column {
-	uint32_t unit_cell;          /* from 1: the cell with the unit of each row; 0: none */
-	uint32_t cell;               /* in each row */
-	bool text;                   /* some cell is not a number, not even an ambiguous one */
-	const struct csv_row *wrong; /* the first row that has neither a number nor an allowed missing value */
-	size_t decimals;             /* of the latest number, from 1 */
-	bool changes, zeros;         /* their number changes; some end with 0 */
-	struct csv_unit *unit;
-};
-
-struct csv {
-	struct csv_rows rows;
-	struct csv_row *first; /* below the header */
-	const struct csv_request *request;
-	struct csv_notes *notes;
-	struct csv_table *table;
-	struct arena *arena, scratch;
-	uint32_t n_cells; /* of each row, up to the last column with a name */
-	struct csv_column *columns;
-	const char **names; /* of the columns; NULL: there is no header */
-};
-
-/* Fails with "line N: ...". Returns false. */
-static bool fail(struct csv *csv, const struct csv_row *row, const char *format, ...)
-	__attribute__((format(printf, 3, 4)));
-static bool fail(struct csv *csv, const struct csv_row *row, const char *format, ...)
+bool csv_fail(struct csv *csv, const struct csv_row *row, const char *format, ...)
 {
 	va_list arguments;
 	va_start(arguments, format);
@@ -59,39 +31,50 @@ static bool fail(struct csv *csv, const struct csv_row *row, const char *format,
 
 /* --- The header --- */
 
-static const char *add_unit(struct csv *csv, const char *name, const char *unit)
-{
-	size_t size = strlen(name) + strlen(unit) + 4;
-	char *text = arena_alloc(csv->arena, size);
-	snprintf(text, size, "%s%s(%s)", name, *name == '\0' ? "" : " ", unit);
-	return text;
-}
-
-/* Adds the units to the names of the columns, unless these have one, if the first row below the header has nothing else.
- * Returns true. */
-static bool take_row_of_units(struct csv *csv)
-{
-	const size_t n = csv->table->n_columns;
-	const char **names = arena_array(csv->arena, const char *, n);
-	bool units = false;
-	for (size_t i = 0; i < n; i++) {
-		const char *cell = csv->columns[i].cell < csv->first->n ? csv->first->cells[csv->columns[i].cell] : "0";
-		const struct heading heading = heading_read(cell), name = heading_read(csv->names[i]);
-		bool is_unit = heading.unit != NULL && heading.n_words == 1;
-		if (!is_unit && !csv_is_missing(cell)) {
-			return true;
-		}
-		names[i] = is_unit && name.unit != heading.unit ? add_unit(csv, csv->names[i], cell) : csv->names[i];
-		units |= is_unit;
-	}
-	csv->names = units ? names : csv->names;
-	csv->first += units;
-	return true;
-}
-
 static int compare_names(const void *a, const void *b)
 {
 	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+static bool is_in_row(const struct csv_row *row, const char *text)
+{
+	uint32_t i = 0;
+	while (i < row->n && strcasecmp(csv_cell(row, i), text) != 0) {
+		i++;
+	}
+	return i < row->n && *text != '\0';
+}
+
+/* Tells of a column without a name that has a value in the first rows. A first column usually numbers the rows. */
+static void leave_out_unnamed(struct csv *csv, uint32_t cell)
+{
+	const struct csv_row *row = csv->first, *end = csv->rows.rows + csv->rows.n;
+	while (row < end && row < csv->first + CSV_HEAD_ROWS && (cell >= row->n || *csv_cell(row, cell) == '\0')) {
+		row++;
+	}
+	double number;
+	if (row < end && row < csv->first + CSV_HEAD_ROWS) {
+		csv->types->n_unnamed++;
+		if (csv->any_columns && csv_number(csv_cell(row, cell), csv->rows.mark, &number) &&
+			(cell > 0 || number != floor(number))) {
+			text_add_note(csv->notes->note, "left out: column %u, which has no name", cell + 1);
+		}
+	}
+}
+
+/* The name of a column; NULL: it has none. */
+static const char *name_of(const struct csv *csv, const struct csv_row *header, uint32_t i)
+{
+	const char *cell = csv_cell(header, i);
+	if (csv->rows.statement->exact) {
+		return cell;
+	}
+	/* pandas names columns without a name so when it reads and writes them again. */
+	if (*cell != '\0' && strncmp(cell, "Unnamed: ", 9) != 0) {
+		return text_of_cell(cell);
+	}
+	const bool has_dates = i == 0 && csv->any_columns && date_is_usual(csv_cell(csv->first, 0), false);
+	return has_dates && !is_in_row(header, "index") ? "index" : NULL;
 }
 
 /* Chooses the columns from `first` on that have a name. `shift`: cells of each row before the first one of the header. */
@@ -100,16 +83,19 @@ static bool take_names(struct csv *csv, const struct csv_row *header, uint32_t f
 	size_t n = 0;
 	csv->names = arena_array(csv->arena, const char *, header->n + 1);
 	csv->columns = arena_array(&csv->scratch, struct csv_column, header->n + 1);
+	csv->types->n_unnamed = shift;
 	for (uint32_t i = first; i < header->n; i++) {
-		/* pandas names columns without a name so when it reads and writes them again. */
-		if (header->cells[i][0] != '\0' && strncmp(header->cells[i], "Unnamed: ", 9) != 0) {
-			csv->columns[n].cell = i + shift;
-			csv->n_cells = i + shift + 1;
-			csv->names[n++] = arena_strdup(csv->arena, text_of_cell(header->cells[i]));
+		const char *name = name_of(csv, header, i);
+		if (name == NULL) {
+			leave_out_unnamed(csv, i + shift);
+			continue;
 		}
+		csv->columns[n].cell = i + shift;
+		csv->n_cells = i + shift + 1;
+		csv->names[n++] = arena_strdup(csv->arena, name);
 	}
 	if (n == 0) {
-		return fail(csv, header, "the header row names no columns");
+		return csv_fail(csv, header, "the header row names no columns");
 	}
 	if (csv->columns[0].cell > 0 && csv->request->columns != NULL && strchr(csv->request->columns, '@') != NULL) {
 		csv->columns[n].cell = csv->columns[0].cell - 1; /* the rows may be sorted by it */
@@ -120,7 +106,7 @@ static bool take_names(struct csv *csv, const struct csv_row *header, uint32_t f
 	qsort(sorted, n, sizeof(*sorted), compare_names);
 	for (size_t i = 1; i < n; i++) {
 		if (strcmp(sorted[i - 1], sorted[i]) == 0) {
-			return fail(csv, header, "two %s are named `%s`: give each a different name",
+			return csv_fail(csv, header, "two %s are named `%s`: give each a different name",
 				csv->request->form == CSV_MATRIX ? "regions" : "columns", excerpt(sorted[i]).text);
 		}
 	}
@@ -133,12 +119,12 @@ static bool take_names(struct csv *csv, const struct csv_row *header, uint32_t f
 static bool title_check(struct csv *csv, const struct csv_row *header)
 {
 	const struct heading corner = heading_read(csv->table->corner);
-	for (const struct csv_row *row = csv->rows.rows; row < header && corner.unit == NULL && corner.way == WAY_UNKNOWN;
-		 row++) {
-		const struct heading title = heading_read(row->cells[0]);
+	for (const struct csv_row *row = csv->rows.rows;
+		 row < csv->rows.rows + csv->header && corner.unit == NULL && corner.way == WAY_UNKNOWN; row++) {
+		const struct heading title = heading_read(csv_cell(row, 0));
 		bool is_time = title.unit != NULL && title.unit->dimension == UNIT_TIME;
 		if (!row->comment && (title.way == WAY_ONE || (is_time && strcmp(title.unit->name, "ms") != 0))) {
-			return fail(csv, header,
+			return csv_fail(csv, header,
 				"the text above may state the unit or direction of the delays: write these into the first cell of the "
 				"header, such as `one way (ms)`");
 		}
@@ -151,7 +137,7 @@ static const struct csv_row *find_row(const struct csv *csv, const struct csv_ro
 {
 	const struct csv_row *alike = end;
 	for (const struct csv_row *row = csv->first; row < end; row++) {
-		const char *text = cell < row->n ? text_of_cell(row->cells[cell]) : "";
+		const char *text = cell < row->n ? text_of_cell(csv_cell(row, cell)) : "";
 		if (strcmp(text, name) == 0) {
 			return row;
 		}
@@ -179,10 +165,10 @@ static bool order_rows(struct csv *csv, const struct csv_row *header, uint32_t n
 			ordered[n_columns] = *row;
 			csv->names[n_columns] = csv->names[i];
 			csv->columns[n_columns++] = column;
-		} else if (n > 0 && column.cell < csv->first->n && !csv_is_value(csv->first->cells[column.cell], true)) {
+		} else if (n > 0 && column.cell < csv->first->n && !csv_is_value(csv_cell(csv->first, column.cell), true)) {
 			text_add_note(csv->notes->note, "left out: column %s", excerpt(csv->names[i]).text);
 		} else {
-			return fail(csv, header, "there is no row below for the column `%s`%s", excerpt(csv->names[i]).text,
+			return csv_fail(csv, header, "there is no row below for the column `%s`%s", excerpt(csv->names[i]).text,
 				csv_looks_like_values(csv->first) ? ": begin each row with the name of its region" : "");
 		}
 	}
@@ -190,12 +176,13 @@ static bool order_rows(struct csv *csv, const struct csv_row *header, uint32_t n
 		if (!used[i] && csv->first[i].hash) {
 			text_add_note(csv->notes->note, "left out: the comment in line %u", (unsigned)csv->first[i].line);
 		} else if (!used[i]) {
-			return fail(
-				csv, &csv->first[i], "row `%s` has no column of its own", excerpt(csv->first[i].cells[name_cell]).text);
+			return csv_fail(csv, &csv->first[i], "row `%s` has no column of its own",
+				excerpt(csv_cell(&csv->first[i], name_cell)).text);
 		}
 	}
 	memcpy(csv->first, ordered, n_columns * sizeof(*ordered));
 	csv->rows.n -= n - n_columns;
+	csv->types->n_rows[ROWS_COMMENT] += n - n_columns;
 	csv->table->n_columns = n_columns;
 	csv->table->row_names = csv->names;
 	return true;
@@ -212,7 +199,7 @@ static bool fill_diagonal(struct csv *csv, double *cells)
 			return false;
 		}
 		if (isnan(cells[i]) && i / n != i % n) {
-			return fail(csv, &csv->first[i / n], "column `%s` has no value", excerpt(csv->names[i % n]).text);
+			return csv_fail(csv, &csv->first[i / n], "column `%s` has no value", excerpt(csv->names[i % n]).text);
 		}
 		missing |= isnan(cells[i]);
 		cells[i] = isnan(cells[i]) ? 0 : cells[i];
@@ -230,20 +217,19 @@ static bool fill_diagonal(struct csv *csv, double *cells)
 /* Could the commas between the cells separate thousands, as in 1,234,567? */
 static bool is_one_number(const struct csv_row *row)
 {
-	size_t length = strlen(row->cells[0]);
+	size_t length = strlen(csv_cell(row, 0));
 	uint32_t i = 1;
-	while (i < row->n && strspn(row->cells[i], "0123456789") == 3 && row->cells[i][3] == '\0' &&
-		row->cells[i] == row->cells[i - 1] + (i == 1 ? length : 3) + 1) {
+	while (i < row->n && strspn(csv_cell(row, i), "0123456789") == 3 && csv_cell(row, i)[3] == '\0' && !row->spaced) {
 		i++;
 	}
-	length -= row->cells[0][0] == '-';
-	return row->n > 1 && i == row->n && length > 0 && length <= 3 && csv_is_value(row->cells[0], true);
+	length -= csv_cell(row, 0)[0] == '-';
+	return row->n > 1 && i == row->n && length > 0 && length <= 3 && csv_is_value(csv_cell(row, 0), true);
 }
 
 static bool has_decimals(const struct csv_row *row)
 {
 	uint32_t i = 0;
-	while (i < row->n && strpbrk(row->cells[i], ".,") == NULL) {
+	while (i < row->n && strpbrk(csv_cell(row, i), ".,") == NULL) {
 		i++;
 	}
 	return i < row->n;
@@ -258,9 +244,10 @@ static bool count_columns(struct csv *csv)
 	for (uint32_t i = 0; i < row->n; i++) {
 		csv->columns[i].cell = i;
 	}
-	if (csv_counts_columns(row, 0)) { /* pandas writes such a header */
+	const bool stated = csv->rows.statement->has_header_rows;
+	if (!stated && csv_counts_columns(row, 0)) { /* pandas writes such a header */
 		if (row->n > 2 && row + 1 < end && has_decimals(row + 1)) {
-			return fail(csv, row,
+			return csv_fail(csv, row,
 				"the numbers 0 to %u may be values or the columns' names: write a header such as `x,y`", row->n - 1);
 		}
 		static const char *const shown[] = {"0", "0,1", "0,1,..."};
@@ -270,7 +257,7 @@ static bool count_columns(struct csv *csv)
 	while (row < end && csv->rows.separator == ',' && is_one_number(row)) {
 		row++;
 	}
-	if (row == end) {
+	if (row == end && csv->rows.statement->separator == '\0') {
 		text_add_note(
 			csv->notes->note, "commas separate cells: if they separate thousands, write numbers such as 1900");
 	}
@@ -281,7 +268,10 @@ static bool count_columns(struct csv *csv)
 			snprintf(name, sizeof(name), "%u", i + 1);
 			csv->names[i] = arena_strdup(csv->arena, name);
 		}
-		text_add_note(csv->notes->note, "there is no header, so the columns are numbered from 1");
+	}
+	if (csv->request->form == CSV_TABLE && !stated) {
+		text_add_note(csv->notes->note, "there is no header, so the columns are numbered from 1%s",
+			csv->any_columns ? "; `form: {header: 1}` takes the first row for names" : "");
 	}
 	return true;
 }
@@ -291,25 +281,19 @@ static bool has_only_dashes(const struct csv_row *row)
 {
 	uint32_t n_dashes = 0, n_empty = 0;
 	for (uint32_t i = 0; i < row->n; i++) {
-		n_dashes += strcmp(row->cells[i], "-") == 0;
-		n_empty += row->cells[i][0] == '\0';
+		n_dashes += strcmp(csv_cell(row, i), "-") == 0;
+		n_empty += csv_cell(row, i)[0] == '\0';
 	}
 	return row->n > 1 && n_dashes > 0 && n_dashes + n_empty == row->n;
-}
-
-static bool is_in_row(const struct csv_row *row, const char *text)
-{
-	uint32_t i = 0;
-	while (i < row->n && strcasecmp(row->cells[i], text) != 0) {
-		i++;
-	}
-	return i < row->n && *text != '\0';
 }
 
 /* Reads the header, and decides which cells belong to the table. */
 static bool read_header(struct csv *csv, const struct csv_row *header)
 {
-	csv->first += has_only_dashes(csv->first);
+	const bool dashes = !csv->rows.statement->exact && !csv->rows.statement->has_header_rows &&
+		has_only_dashes(csv->first);
+	csv->first += dashes;
+	csv->types->n_rows[ROWS_HEADER] += dashes;
 	const struct csv_row *below = csv->first;
 	if (below == csv->rows.rows + csv->rows.n) {
 		return true; /* the caller says so */
@@ -317,19 +301,20 @@ static bool read_header(struct csv *csv, const struct csv_row *header)
 	uint32_t shift = below->n == header->n + 1 && csv->rows.separator != ',' &&
 		csv_may_name_row(&csv->rows, header, below);
 	if (csv->request->form != CSV_MATRIX) {
-		return take_names(csv, header, 0, shift) && take_row_of_units(csv);
+		return take_names(csv, header, 0, shift);
 	}
 	/* A number may stand before the names of the rows. */
-	uint32_t name_cell = below->n > 1 && (*below->cells[0] == '\0' || csv_is_value(below->cells[0], true)) &&
-		*below->cells[1] != '\0' && !csv_is_value(below->cells[1], true);
+	uint32_t name_cell = below->n > 1 && (*csv_cell(below, 0) == '\0' || csv_is_value(csv_cell(below, 0), true)) &&
+		*csv_cell(below, 1) != '\0' && !csv_is_value(csv_cell(below, 1), true);
 	uint32_t first = name_cell + 1 - shift;
-	const char *corner = first > 0 && first <= header->n ? header->cells[first - 1] : "";
+	const char *corner = first > 0 && first <= header->n ? csv_cell(header, first - 1) : "";
 	const uint32_t last = below->n - 1;
-	if (below->n == header->n && !is_in_row(header, below->cells[name_cell]) && is_in_row(header, below->cells[last]) &&
-		!csv_is_value(below->cells[last], true)) { /* the names stand behind the delays */
+	if (below->n == header->n && !is_in_row(header, csv_cell(below, name_cell)) &&
+		is_in_row(header, csv_cell(below, last)) &&
+		!csv_is_value(csv_cell(below, last), true)) { /* the names stand behind the delays */
 		name_cell = last;
 		first = 0;
-		corner = header->cells[last];
+		corner = csv_cell(header, last);
 	}
 	csv->table->corner = arena_strdup(csv->arena, corner);
 	if (!title_check(csv, header) || !take_names(csv, header, first, shift)) {
@@ -339,242 +324,158 @@ static bool read_header(struct csv *csv, const struct csv_row *header)
 	return order_rows(csv, header, name_cell);
 }
 
-/* Finds the header, removes all rows that are no data, and reads the names of the columns. */
-static bool find_rows(struct csv *csv)
+/* A row such as `#1042,30,20` is data if the first column only identifies the rows. */
+static bool has_numbered_name(const struct csv *csv, const struct csv_row *header, const struct csv_row *row)
 {
-	struct csv_rows *rows = &csv->rows;
-	const size_t at = csv_header_find(rows, csv->request->columns, csv->request->form != CSV_ROWS), n_all = rows->n;
-	size_t begin = 0;
-	while (begin < n_all && rows->rows[begin].comment) {
-		begin++;
-	}
-	if (begin == n_all) {
-		snprintf(csv->notes->error, 256, "is empty");
+	const char *cell = csv_cell(row, 0), *columns = csv->request->columns;
+	if (!row->hash || row->n != header->n || cell[1] == '\0' || cell[1 + strspn(cell + 1, "0123456789")] != '\0') {
 		return false;
 	}
-	const bool named = at < n_all;
-	const struct csv_row *header = &rows->rows[named ? at : begin];
-	const size_t first = rows->n = named ? at + 1 : begin;
+	const struct heading heading = heading_read(csv_cell(header, 0));
+	return heading_identifies(&heading) && columns != NULL && strchr(columns, '@') == NULL &&
+		(csv->any_columns || !column_is_wanted(csv_cell(header, 0), columns));
+}
+
+/* Removes the comments from the row `first` on. `header` may be NULL. */
+static void remove_comments(struct csv *csv, const struct csv_row *header, size_t first)
+{
+	struct csv_rows *rows = &csv->rows;
+	const size_t n_all = rows->n;
+	uint32_t kept_line = 0;
+	rows->n = first;
 	for (size_t i = first; i < n_all; i++) {
-		rows->rows[rows->n] = rows->rows[i];
-		rows->n += !rows->rows[i].comment;
+		const struct csv_row row = rows->rows[i];
+		const bool kept = row.comment && header != NULL && has_numbered_name(csv, header, &row);
+		kept_line = kept && kept_line == 0 ? row.line : kept_line;
+		rows->rows[rows->n] = row;
+		rows->n += !row.comment || kept;
 	}
-	const size_t n_rows = rows->n;
-	size_t n_comments = n_all - rows->n;
-	for (size_t i = 0; i < begin; i++) {
-		n_comments += rows->rows[i].hash && i != at;
+	csv->types->n_rows[ROWS_COMMENT] = n_all - rows->n;
+	if (kept_line > 0) {
+		text_add_note(csv->notes->note,
+			"line %u begins with #, and is read as data: a comment needs a blank after the #", kept_line);
 	}
-	const struct csv_row *unclear = csv_totals_remove(rows, first);
-	if (named && at > begin) {
-		text_add_note(csv->notes->note, "the header is line %u", header->line);
-	} else if (named && csv->request->form != CSV_MATRIX && csv_looks_like_values(header)) {
+}
+
+static void note_header(struct csv *csv, const struct csv_header *header, const struct csv_row *names, bool below_rows)
+{
+	if (header->stated) {
+		return;
+	}
+	if (header->n > 1 + (size_t)header->has_units) {
+		text_add_note(csv->notes->note, "the header is lines %u to %u, whose names are joined", names->line,
+			csv->rows.rows[header->first + header->n - 1].line);
+	} else if (below_rows) {
+		text_add_note(csv->notes->note, "the header is line %u", names->line);
+	} else if (csv->request->form != CSV_MATRIX && csv_looks_like_values(names)) {
 		text_add_note(
-			csv->notes->note, "line %u is taken for the header, although it is like a row of numbers", header->line);
+			csv->notes->note, "line %u is taken for the header, although it is like a row of numbers", names->line);
 	}
-	if (rows->minus_line > 0) {
+}
+
+static void note_rows(struct csv *csv, size_t n_comments, const struct csv_row *unclear)
+{
+	const size_t n_totals = csv->types->n_rows[ROWS_TOTAL];
+	if (csv->rows.minus_line > 0) {
 		text_add_note(
-			csv->notes->note, "typographic signs are read as minus signs, first in line %u", rows->minus_line);
+			csv->notes->note, "typographic signs are read as minus signs, first in line %u", csv->rows.minus_line);
 	}
 	if (n_comments > 0) {
 		text_add_note(csv->notes->note, "left out: %zu line%s with a comment", n_comments, n_comments == 1 ? "" : "s");
 	}
-	if (rows->n < n_rows) {
-		text_add_note(
-			csv->notes->note, "left out: %zu row%s with totals", n_rows - rows->n, n_rows - rows->n == 1 ? "" : "s");
+	if (n_totals > 0) {
+		text_add_note(csv->notes->note, "left out: %zu row%s with totals", n_totals, n_totals == 1 ? "" : "s");
 	}
 	if (unclear != NULL) {
 		text_add_note(csv->notes->note, "line %u is read as data; if it is a statistic of the rows above, delete it",
 			unclear->line);
 	}
-	if (!named && csv->request->form != CSV_ROWS && columns_need_names(csv->request->columns)) {
-		return fail(csv, header, "`%s` is not a name for a column: the first row must be the header",
-			excerpt(header->cells[0]).text);
+}
+
+/* Finds the header, removes all rows that are no data, and reads the names of the columns. */
+static bool find_rows(struct csv *csv)
+{
+	struct csv_rows *rows = &csv->rows;
+	size_t *fates = csv->types->n_rows, begin = 0, n_hashes = 0;
+	csv->types->n_file_rows = rows->n_skipped + rows->n_empty + rows->n;
+	while (begin < rows->n && rows->rows[begin].comment) {
+		begin++;
+	}
+	if (begin == rows->n) {
+		snprintf(csv->notes->error, 256,
+			rows->statement->n_skipped_lines > 0 ? "is empty below the lines that are skipped" : "is empty");
+		return false;
+	}
+	struct csv_header header = csv_header_find(rows, csv->request);
+	const bool named = header.n > 0;
+	const struct csv_row names = named ? csv_header_join(rows, &header, &csv->scratch) : rows->rows[begin];
+	const size_t first = header.first + header.n;
+	for (size_t i = 0; i < begin; i++) {
+		n_hashes += rows->rows[i].hash && i != header.first;
+	}
+	if (named) {
+		note_header(csv, &header, &names, header.first > begin);
+		csv->types->header_line = names.line;
+		csv->top = header.has_units && header.n == 2 ? &rows->rows[header.first] : NULL;
+	}
+	remove_comments(csv, named ? &names : NULL, first);
+	const size_t n_rows = rows->n;
+	const bool totals = !rows->statement->no_totals && !rows->statement->exact;
+	const struct csv_row *unclear = totals ? csv_totals_remove(rows, first) : NULL;
+	fates[ROWS_ABOVE] = rows->n_skipped + header.first;
+	fates[ROWS_HEADER] = header.n;
+	fates[ROWS_EMPTY] = rows->n_empty;
+	fates[ROWS_TOTAL] = n_rows - rows->n;
+	note_rows(csv, fates[ROWS_COMMENT] + n_hashes, unclear);
+	if (!named && !header.stated && csv->request->form != CSV_ROWS && !csv->any_columns &&
+		columns_need_names(csv->request->columns)) {
+		return csv_fail(csv, &names, "`%s` is not a name for a column: the first row must be the header",
+			excerpt(csv_cell(&names, 0)).text);
+	}
+	if (!named && csv->request->form == CSV_MATRIX) {
+		return csv_fail(csv, &names, "a matrix needs a header with the names of the regions");
 	}
 	csv->first = rows->rows + first;
-	return (first == rows->n || (named ? read_header(csv, header) : count_columns(csv))) &&
+	csv->header = header.first;
+	return (first == rows->n || (named ? read_header(csv, &names) : count_columns(csv))) &&
 		(csv->first < rows->rows + rows->n ||
-			fail(csv, header,
-				n_rows > rows->n ? "there are only totals and other statistics under the header, no values"
-								 : "there are no rows under the header"));
-}
-
-/* --- Cells --- */
-
-/* Returns a sentence about the first cell of a column that is no number. */
-static const char *describe(struct csv *csv, size_t column)
-{
-	const struct csv_row *row = csv->columns[column].wrong;
-	const char *text = row->cells[csv->columns[column].cell], mark = csv->rows.mark == ',' ? ',' : '.';
-	const struct heading_unit *unit;
-	const int n = (int)strlen(text);
-	char name[128], problem[100] = "is not a number", sentence[512];
-	double number;
-	snprintf(name, sizeof(name), "%zu", column + 1);
-	if (csv->names != NULL) {
-		snprintf(name, sizeof(name), "`%s`", excerpt(csv->names[column]).text);
-	}
-	if (csv_is_missing(text)) {
-		snprintf(problem, sizeof(problem), "%s", n == 0 ? "has no value" : "is a missing value");
-	} else if (csv->rows.separator != ',' && csv_may_be_thousands(text)) { /* 1.2340 has decimals */
-		snprintf(problem, sizeof(problem), "is ambiguous: write %.*s%s or %.*s%c%s0", n - 4, text, text + n - 3, n - 4,
-			text, mark, text + n - 3);
-	} else if (csv_number(text, mark, &number) || csv_quantity(text, mark, &number, &unit)) {
-		snprintf(problem, sizeof(problem), "%s",
-			csv->request->units ? "does not have the unit of the column"
-								: "is not a number: write the unit into the header");
-	} else if (strpbrk(text, "0123456789") && text[strspn(text, "0123456789.,'-+ \xc2\xa0\xe2\x80\xaf\x99")] == '\0') {
-		snprintf(problem, sizeof(problem), "is not a number: write it like 1234%c5%s", mark,
-			strchr(text, ' ') != NULL ? ", or two cells with a comma between them" : "");
-	}
-	snprintf(sentence, sizeof(sentence), n == 0 ? "line %u: column %s%s %s" : "line %u: column %s: `%s` %s", row->line,
-		name, excerpt(text).text, problem);
-	return arena_strdup(csv->arena, sentence);
-}
-
-static void read_cell(struct csv *csv, struct csv_column *column, const struct csv_row *row, double *out)
-{
-	const char *text = row->cells[column->cell];
-	struct csv_unit *unit = column->unit;
-	const bool number = csv_number(text, csv->rows.mark, out);
-	const struct heading_unit *own = number && column->unit_cell > 0
-		? heading_unit_spelled(row->cells[column->unit_cell - 1])
-		: NULL;
-	if (number && own == NULL) {
-		if (unit->bare == NULL && *out != 0) {
-			unit->bare = row;
-			unit->bare_column = (size_t)(column - csv->columns);
-		}
-		/* Versions such as 3.9 and 3.10 differ from numbers in that a 0 at the end counts. */
-		const char *mark = strchr(text, csv->rows.mark);
-		size_t decimals = mark == NULL ? 1 : strlen(mark);
-		column->changes |= column->decimals != 0 && column->decimals != decimals;
-		column->zeros |= decimals > 2 && mark[decimals - 1] == '0';
-		column->decimals = decimals;
-	} else if (csv->request->units && csv->names != NULL && column->wrong == NULL &&
-		(own != NULL || csv_quantity(text, csv->rows.mark, out, &own)) &&
-		(unit->common == NULL || own->dimension == unit->common->dimension)) {
-		unit->common = unit->common == NULL ? own : unit->common;
-		*out = heading_convert(*out, own, unit->common);
-	} else {
-		column->text |= csv->rows.separator == ',' || !csv_may_be_thousands(text);
-		bool may_be_missing = csv->request->missing || csv->request->form == CSV_MATRIX;
-		column->wrong = column->wrong == NULL && !(may_be_missing && csv_is_missing(text)) ? row : column->wrong;
-		*out = (double)NAN;
-	}
-}
-
-/* Reads the numbers. Returns NULL after an error. */
-static double *read_cells(struct csv *csv)
-{
-	struct csv_table *table = csv->table;
-	table->n_rows = (size_t)(csv->rows.rows + csv->rows.n - csv->first);
-	double *cells = arena_array(csv->arena, double, table->n_rows * table->n_columns);
-	uint32_t *lines = arena_array(csv->arena, uint32_t, table->n_rows);
-	for (size_t i = 0; i < table->n_rows; i++) {
-		struct csv_row *row = &csv->first[i];
-		while (row->n > csv->n_cells && row->cells[row->n - 1][0] == '\0') {
-			row->n--;
-		}
-		if (row->n != csv->n_cells) {
-			fail(csv, row, "the row has %u cell%s, but the %s has %u%s", row->n, row->n == 1 ? "" : "s",
-				csv->names == NULL ? "first row" : "header", csv->n_cells,
-				row->n > csv->n_cells && csv->rows.separator == ','
-					? ": write decimal commas as points, and texts with commas in quotes"
-					: "");
-			return NULL;
-		}
-		lines[i] = row->line;
-		for (size_t k = 0; k < table->n_columns; k++) {
-			read_cell(csv, &csv->columns[k], row, &cells[i * table->n_columns + k]);
-		}
-	}
-	table->lines = lines;
-	return cells;
-}
-
-/* Copies the columns of text. */
-static void copy_texts(struct csv *csv)
-{
-	struct csv_table *table = csv->table;
-	const char ***texts = NULL;
-	for (size_t i = 0; i < table->n_columns; i++) {
-		const struct csv_column *column = &csv->columns[i];
-		if (!column->text && !csv->request->texts && !(column->changes && column->zeros)) {
-			continue;
-		}
-		texts = texts == NULL ? arena_array(csv->arena, const char **, table->n_columns) : texts;
-		texts[i] = arena_array(csv->arena, const char *, table->n_rows);
-		for (size_t row = 0; row < table->n_rows; row++) {
-			char *text = arena_strdup(csv->arena, text_of_cell(csv->first[row].cells[column->cell]));
-			char *comma = csv->rows.mark == ',' && table->unreadable[i] == NULL ? strchr(text, ',') : NULL;
-			texts[i][row] = text;
-			if (comma != NULL) {
-				*comma = '.';
-			}
-		}
-	}
-	table->texts = (const char *const *const *)texts;
+			csv_fail(csv, &names,
+				fates[ROWS_TOTAL] > 0 ? "there are only totals and other statistics under the header, no values"
+									  : "there are no rows under the header"));
 }
 
 static bool read_table(struct csv *csv, char *text)
 {
-	struct csv_table *table = csv->table;
-	const bool matrix = csv->request->form == CSV_MATRIX;
-	if (!csv_rows_cut(&csv->rows, text, &csv->scratch, csv->notes->error) || !find_rows(csv)) {
+	static const struct table_statement nothing;
+	const struct table_statement *statement = csv->request->statement != NULL ? csv->request->statement : &nothing;
+	if (!csv_rows_cut(&csv->rows, text, statement, &csv->scratch, csv->notes->error) || !find_rows(csv) ||
+		!csv_find_stated(csv) || !csv_read_cells(csv)) {
 		return false;
 	}
-	const char **unreadable = arena_array(csv->arena, const char *, table->n_columns);
-	struct csv_unit *units = arena_array(&csv->scratch, struct csv_unit, table->n_columns);
-	for (size_t i = 0; i < table->n_columns; i++) {
-		const char *heading = matrix ? table->corner : csv->names != NULL ? csv->names[i] : "";
-		units[i].stated = units[i].common = heading_read(heading).unit;
-		csv->columns[i].unit = &units[matrix ? 0 : i];
-	}
-	/* A column `unit` belongs to the column before it or, if that has no numbers, to the next. */
-	for (size_t i = 0; i < table->n_columns && csv->request->units && csv->names != NULL && !matrix; i++) {
-		const struct heading heading = heading_read(csv->names[i]);
-		bool before = i > 0 && csv->columns[i - 1].cell < csv->first->n &&
-			csv_is_value(csv->first->cells[csv->columns[i - 1].cell], true);
-		size_t of = before ? i - 1 : i + 1;
-		if (of < table->n_columns && units[of].stated == NULL && heading_ends_with(&heading, "unit")) {
-			csv->columns[of].unit_cell = csv->columns[i].cell + 1;
-		}
-	}
-	double *cells = read_cells(csv);
-	if (cells == NULL) {
-		return false;
-	}
-	for (size_t i = 0; i < table->n_columns; i++) {
-		const struct csv_unit *unit = &units[i];
-		if (unit->stated == NULL && unit->common != NULL) { /* it follows from the cells */
-			const char **heading = matrix ? &table->corner : &csv->names[i];
-			*heading = add_unit(csv, *heading, unit->common->name);
-			struct csv_column *column = &csv->columns[unit->bare_column];
-			column->wrong = column->wrong == NULL ? unit->bare : column->wrong;
-		}
-		unreadable[i] = csv->columns[i].wrong != NULL ? describe(csv, i) : NULL;
-	}
-	table->cells = cells;
-	table->column_names = csv->names;
-	table->unreadable = unreadable;
-	copy_texts(csv);
-	return !matrix || fill_diagonal(csv, cells);
+	csv->types->separator = csv->rows.separator;
+	return csv->request->form == CSV_MATRIX ? fill_diagonal(csv, csv->cells) : csv_decide_types(csv);
 }
 
 const struct csv_table *csv_read(
 	struct arena *arena, const char *path, const struct csv_request *request, struct csv_notes *notes)
 {
 	notes->error[0] = notes->note[0] = '\0';
-	char *text = text_read(path, CSV_BYTES_MAX, notes->error);
+	char *text = unpack_text(path, CSV_BYTES_MAX, notes->error);
 	if (text == NULL) {
 		return NULL;
 	}
-	if (foreign_is_json(text)) {
+	if ((request->statement == NULL || !request->statement->exact) && foreign_is_json(text)) {
 		snprintf(notes->error, sizeof(notes->error), "is JSON: save its table as CSV");
 		free(text);
 		return NULL;
 	}
-	struct csv csv = {.request = request, .notes = notes, .arena = arena, .table = arena_new(arena, struct csv_table)};
+	struct csv csv = {.request = request,
+		.notes = notes,
+		.arena = arena,
+		.table = arena_new(arena, struct csv_table),
+		.types = arena_new(arena, struct table_types),
+		.any_columns = request->columns != NULL && strcmp(request->columns, "*") == 0};
+	csv.table->types = csv.types;
 	bool good = read_table(&csv, text);
 	arena_finish(&csv.scratch);
 	free(text);

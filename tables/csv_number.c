@@ -2,6 +2,7 @@
 
 #include "dates.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <math.h>
 #include <stdint.h>
@@ -15,36 +16,65 @@
 static bool rare_number(const char *text, char mark, double *out)
 {
 	char copy[NUMBER_BYTES_MAX + 1], *end;
-	int n = snprintf(copy, sizeof(copy), "%s", text);
+	const size_t n = strlen(text);
+	if (n > NUMBER_BYTES_MAX) {
+		return false;
+	}
+	memcpy(copy, text, n + 1);
 	if (mark == ',' && strchr(text, '.') == NULL && strchr(text, ',') != NULL) {
 		copy[strcspn(copy, ",")] = '.';
 	} else if (strchr(text, '.') != NULL && (mark == '\0' || (mark == ',' && csv_may_be_thousands(text)))) {
 		return false;
 	}
-	*out = strspn(copy, "0123456789+-.eE") == (size_t)n ? strtod(copy, &end) : (double)NAN;
+	*out = strspn(copy, "0123456789+-.eE") == n ? strtod(copy, &end) : (double)NAN;
 	return n > 0 && isfinite(*out) && *end == '\0';
+}
+
+#define DIGITS_MAX 19 /* that 64 bits hold */
+
+/* digits / 10^n, rounded like the result of strtod. */
+static double quotient(uint64_t digits, size_t n)
+{
+	static const double tens[] = {
+		1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17, 1e18, 1e19};
+	assert(n <= DIGITS_MAX);
+	if (digits <= UINT64_C(1) << 53) { /* both are exact */
+		return (double)digits / tens[n];
+	}
+	/* The whole quotient gets at least 62 bits. Its last bit tells whether there is a remainder, which decides ties. */
+	__extension__ typedef unsigned __int128 wide;
+	const uint64_t divisor = (uint64_t)tens[n];
+	const int shift = 62 + __builtin_clzll(digits) - __builtin_clzll(divisor);
+	if (shift < 0) {
+		return (double)digits;
+	}
+	const wide dividend = (wide)digits << shift;
+	const uint64_t whole = (uint64_t)(dividend / divisor);
+	const uint64_t scale_bits = (uint64_t)(1023 - shift) << 52;
+	double scale;
+	memcpy(&scale, &scale_bits, sizeof(scale));
+	return (double)(int64_t)(whole | ((wide)whole * divisor != dividend)) * scale;
+}
+
+static const char *add_digits(const char *at, uint64_t *digits)
+{
+	for (unsigned digit; (digit = (unsigned char)*at - (unsigned)'0') < 10; at++) {
+		*digits = *digits * 10 + digit;
+	}
+	return at;
 }
 
 bool csv_number(const char *text, char mark, double *out)
 {
-	/* A quotient of two numbers that doubles hold exactly is rounded like the result of strtod. */
-	static const double powers[] = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
 	uint64_t digits = 0;
-	size_t i = *text == '-', point = SIZE_MAX, first = i;
-	for (; i <= 16 && text[i] != '\0'; i++) {
-		unsigned digit = (unsigned char)text[i] - '0';
-		if (digit < 10) {
-			digits = digits * 10 + digit;
-		} else if (text[i] == mark && point == SIZE_MAX) {
-			point = i;
-		} else {
-			break;
-		}
+	const char *first = text + (*text == '-'), *point = add_digits(first, &digits);
+	const bool has_mark = *point == mark && mark != '\0';
+	const char *end = has_mark ? add_digits(point + 1, &digits) : point;
+	const size_t n_digits = (size_t)(end - first) - has_mark;
+	if (*end != '\0' || n_digits == 0 || n_digits > DIGITS_MAX) {
+		return (*end == '\0' || strchr("+.,eE", *end) != NULL) && rare_number(text, mark, out);
 	}
-	if (text[i] != '\0' || i == first || i > 16 || (point < i && i < first + 2)) {
-		return rare_number(text, mark, out);
-	}
-	double value = (double)digits / powers[point < i ? i - point - 1 : 0];
+	const double value = quotient(digits, (size_t)(end - point) - has_mark);
 	*out = *text == '-' ? -value : value;
 	return true;
 }
@@ -53,10 +83,9 @@ bool csv_quantity(const char *text, char mark, double *out, const struct heading
 {
 	char number[32];
 	size_t n = strspn(text, "0123456789+-.,");
-	snprintf(number, sizeof(number), "%.*s", (int)n, text);
-	*unit = n > 0 && n < sizeof(number) && csv_number(number, mark, out)
-		? heading_unit_spelled(text + n + strspn(text + n, " "))
-		: NULL;
+	memcpy(number, text, n < sizeof(number) ? n : 0);
+	number[n < sizeof(number) ? n : 0] = '\0';
+	*unit = csv_number(number, mark, out) ? heading_unit_spelled(text + n + strspn(text + n, " ")) : NULL;
 	return *unit != NULL;
 }
 
@@ -70,7 +99,7 @@ bool csv_may_be_thousands(const char *text)
 
 bool csv_is_missing(const char *text)
 {
-	return *text == '\0' || cell_is_one_of(text, WORDS_MISSING_NUMBER);
+	return *text == '\0' || (strchr(LETTERS_OF_MISSING, *text) != NULL && cell_is_one_of(text, WORDS_MISSING_NUMBER));
 }
 
 /* Skips signs that are neither letters nor ASCII digits: those of ASCII and Latin-1, U+2000 to U+2FFF (punctuation,
@@ -106,15 +135,12 @@ bool csv_is_value(const char *cell, bool strict)
 
 bool csv_is_nearly_value(const char *text)
 {
-	int64_t seconds;
-	double fraction;
 	const char *number = skip_signs(text), *rest = number;
 	while (isdigit((unsigned char)*rest)) {
 		rest = skip_signs(rest + 1);
 	}
 	return csv_is_value(text, true) || cell_is_one_of(text, WORDS_INFINITE) ||
-		(rest > number && (*rest == '\0' || heading_unit_spelled(rest) != NULL)) ||
-		date_read(text, DATE_DAY_FIRST, &seconds, &fraction) || date_read(text, DATE_MONTH_FIRST, &seconds, &fraction);
+		(rest > number && (*rest == '\0' || heading_unit_spelled(rest) != NULL)) || date_is_usual(text, false);
 }
 
 /* Is it one of the hyphens and dashes U+2010 to U+2014, the minus sign U+2212, or the small or wide hyphen? */

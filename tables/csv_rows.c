@@ -1,8 +1,8 @@
 #include "csv_rows.h"
 
 #include "csv_number.h"
-#include "sim/columns.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <math.h>
 #include <stdio.h>
@@ -10,12 +10,11 @@
 #include <string.h>
 #include <strings.h>
 
-/* The number of rows among which the header is searched. */
-#define HEAD_ROWS 100
 /* The first rows and bytes, which decide on the separator. */
 #define SAMPLE_ROWS 50
 #define SAMPLE_BYTES 100000
 #define ROW_CELLS_MAX 1000000
+#define TAIL_ROWS 16 /* which may be totals */
 
 static bool is_blank(char c)
 {
@@ -27,82 +26,125 @@ static bool is_end(char c)
 	return c == '\0' || c == '\n' || c == '\r';
 }
 
-static bool ends_cell(char separator, char c)
-{
-	return c == separator || is_end(c) || (separator == ' ' && c == '\t');
-}
+/* The place of the cutting within a row. */
+struct cutting {
+	char *at, *to; /* the next byte to read, and the place of the next cell */
+	uint32_t line;
+	bool filled;    /* some cell is. Empty cells in quotes count, since pandas writes missing values so. */
+	bool has_signs; /* the text may have typographic minus signs */
+	bool ends[256]; /* by byte: it ends a cell */
+};
 
 /* Removes blanks, also those that cannot break a line (U+00A0), from both ends. */
-static char *trim(char *text, char *end)
+static void trim(char **text, char **end)
 {
-	while (end > text && (is_blank(end[-1]) || (end > text + 1 && memcmp(end - 2, "\xc2\xa0", 2) == 0))) {
-		end -= is_blank(end[-1]) ? 1 : 2;
+	while (*end > *text && (is_blank((*end)[-1]) || (*end > *text + 1 && memcmp(*end - 2, "\xc2\xa0", 2) == 0))) {
+		*end -= is_blank((*end)[-1]) ? 1 : 2;
 	}
-	*end = '\0';
-	while (is_blank(*text) || strncmp(text, "\xc2\xa0", 2) == 0) {
-		text += is_blank(*text) ? 1 : 2;
+	while (*text < *end && (is_blank(**text) || ((*text)[0] == '\xc2' && (*text)[1] == '\xa0'))) {
+		*text += is_blank(**text) ? 1 : 2;
 	}
-	return text;
 }
 
-/* Cuts the cell at *at out, and moves *at behind it. Returns the separator that follows, '\n' at the end of the row, or '\0'
- * after an error. Empty cells in quotes count as *filled, since pandas writes missing values so. */
-static char cut(const struct csv_rows *rows, char **at, bool comment, char **cell, bool *filled, uint32_t *line)
+/* Removes the quotes within the cell that begins at `begin`, and sets *text_end. Returns the byte that ends the cell, or NULL after
+ * an error. */
+static char *unquote(const struct csv_rows *rows, struct cutting *cutting, char *begin, char **text_end)
+{
+	const uint32_t first_line = cutting->line;
+	char *end = begin, *to = begin;
+	for (; *end != '"' || end[1] == '"'; *to++ = *end++) {
+		if (*end == '\0') {
+			snprintf(rows->error, 256, "line %u: a cell begins with a quote and has none at its end", first_line);
+			return NULL;
+		}
+		cutting->line += *end == '\n' || (*end == '\r' && end[1] != '\n');
+		end += *end == '"';
+	}
+	for (end++; is_blank(*end) && !cutting->ends[(unsigned char)*end];) {
+		end++;
+	}
+	if (!cutting->ends[(unsigned char)*end]) {
+		snprintf(rows->error, 256,
+			"line %u: text follows the closing quote of `%.*s`: put the quotes around the whole cell", cutting->line,
+			(int)(to - begin < 40 ? to - begin : 40), begin);
+		return NULL;
+	}
+	*text_end = to;
+	return end;
+}
+
+/* Cuts the next cell out, and puts it behind the row's earlier ones. Returns the separator that follows, '\n' at the end of the
+ * row, or '\0' after an error. */
+static char cut(struct csv_rows *rows, struct cutting *cutting, struct csv_row *row)
 {
 	const char separator = rows->separator;
-	const uint32_t first_line = *line;
-	char *begin = *at, *end, *to; /* to: the end of the text without quotes */
-	while (*begin == ' ' || (*begin == '\t' && separator != '\t')) {
+	const bool exact = rows->statement->exact;
+	char *begin = cutting->at, *end, *text_end;
+	while (!exact && (*begin == ' ' || (*begin == '\t' && separator != '\t'))) {
 		begin++;
 	}
-	const bool quoted = *begin == '"' && !comment;
-	if (quoted) {
-		for (end = to = ++begin; *end != '"' || end[1] == '"'; *to++ = *end++) {
-			if (*end == '\0') {
-				snprintf(rows->error, 256, "line %u: a cell begins with a quote and has none at its end", first_line);
-				return '\0';
-			}
-			*line += *end == '\n' || (*end == '\r' && end[1] != '\n');
-			end += *end == '"';
-		}
-		for (end++; is_blank(*end) && !ends_cell(separator, *end);) {
-			end++;
-		}
-		if (!ends_cell(separator, *end)) {
-			snprintf(rows->error, 256,
-				"line %u: text follows the closing quote of `%.*s`: put the quotes around the whole cell", *line,
-				(int)(to - begin < 40 ? to - begin : 40), begin);
+	if (*begin == '"' && !row->comment) {
+		cutting->filled = true;
+		row->quoted |= row->n == 0;
+		if ((end = unquote(rows, cutting, ++begin, &text_end)) == NULL) {
 			return '\0';
 		}
 	} else {
-		for (end = begin; (unsigned char)*end > ' ' ? *end != separator : !ends_cell(separator, *end);) {
+		for (end = begin; !cutting->ends[(unsigned char)*end];) {
 			end++;
 		}
-		to = end;
+		text_end = end;
 	}
 	end += separator == ' ' ? strspn(end, " \t") : 0;
 	const bool last = is_end(*end);
-	*at = end + (end[0] == '\r' && end[1] == '\n' ? 2 : *end != '\0' && (last || separator != ' '));
-	*cell = trim(begin, to);
-	*filled |= **cell != '\0' || quoted;
+	cutting->at = end + (end[0] == '\r' && end[1] == '\n' ? 2 : *end != '\0' && (last || separator != ' '));
+	if (!exact) {
+		trim(&begin, &text_end);
+	}
+	size_t n = (size_t)(text_end - begin);
+	if (begin != cutting->to) {
+		memmove(cutting->to, begin, n);
+		row->spaced = true;
+	}
+	cutting->to[n] = '\0';
+	if (cutting->has_signs && csv_minus_replace(cutting->to)) {
+		n = strlen(cutting->to);
+		rows->minus_line = rows->minus_line == 0 ? row->line : rows->minus_line;
+	}
+	cutting->to += n + 1;
+	cutting->filled |= n > 0 || (exact && !last);
 	return last ? '\n' : separator;
 }
 
-/* The number of cells up to the last one that is filled. */
-static uint32_t width(const struct csv_row *row)
+void csv_row_open(struct csv_row *row, struct arena *arena)
 {
-	uint32_t n = row->n;
-	while (n > 0 && row->cells[n - 1][0] == '\0') {
-		n--;
+	if (row->open) {
+		return;
+	}
+	const char **cells = arena_array(arena, const char *, row->n);
+	for (uint32_t i = 0; i < row->n; i++) {
+		cells[i] = i == 0 ? row->text : csv_next_cell(cells[i - 1]);
+	}
+	row->cells = cells;
+	row->open = true;
+}
+
+uint32_t csv_width(const struct csv_row *row)
+{
+	uint32_t n = 0;
+	const char *cell = csv_cell(row, 0);
+	for (uint32_t i = 0; i < row->n; i++, cell = csv_next_cell(cell)) {
+		n = *cell != '\0' ? i + 1 : n;
 	}
 	return n;
 }
 
-static uint32_t count_values(const struct csv_row *row, bool strict)
+uint32_t csv_count_values(const struct csv_row *row, bool strict)
 {
 	uint32_t n = 0;
-	for (uint32_t i = 0; i < row->n; i++) {
-		n += csv_is_value(row->cells[i], strict);
+	const char *cell = csv_cell(row, 0);
+	for (uint32_t i = 0; i < row->n; i++, cell = csv_next_cell(cell)) {
+		n += csv_is_value(cell, strict);
 	}
 	return n;
 }
@@ -110,7 +152,7 @@ static uint32_t count_values(const struct csv_row *row, bool strict)
 bool csv_looks_like_values(const struct csv_row *row)
 {
 	uint32_t i = 0;
-	while (i < row->n && (row->cells[i][0] == '\0' || csv_is_value(row->cells[i], false))) {
+	while (i < row->n && (csv_cell(row, i)[0] == '\0' || csv_is_value(csv_cell(row, i), false))) {
 		i++;
 	}
 	return i == row->n;
@@ -120,20 +162,20 @@ bool csv_looks_like_values(const struct csv_row *row)
  * `leading` all other rows. It is a comment if it does not fit beside the row `model`. */
 static bool is_comment(const struct csv_row *row, const struct csv_row *model, bool leading)
 {
-	const char *cell = row->cells[0];
+	const char *cell = csv_cell(row, 0);
 	const size_t n_capitals = strspn(cell + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ/0");
 	const bool spreadsheet_error = n_capitals > 2 && (cell[1 + n_capitals] == '!' || cell[1 + n_capitals] == '?');
 	if (spreadsheet_error || csv_is_missing(cell)) {
 		return false;
 	}
-	if (row->n != model->n && width(row) != width(model)) {
+	if (row->n != model->n && csv_width(row) != csv_width(model)) {
 		return true;
 	}
-	const bool needs_number = csv_is_value(model->cells[0], false) && !csv_is_missing(model->cells[0]);
+	const bool needs_number = csv_is_value(csv_cell(model, 0), false) && !csv_is_missing(csv_cell(model, 0));
 	if (leading) {
 		return needs_number && cell[1] != '\0' && csv_looks_like_values(row);
 	}
-	return needs_number || (count_values(row, false) == 0 && count_values(model, false) > 0);
+	return needs_number || (csv_count_values(row, false) == 0 && csv_count_values(model, false) > 0);
 }
 
 /* Compares each row that begins with # with the next other row, or with the last one. O(rows). */
@@ -156,37 +198,51 @@ static void mark_comments(struct csv_rows *rows)
 	}
 }
 
-/* Cuts up to n_most rows. */
-static bool cut_rows(struct csv_rows *rows, char *at, uint32_t line, size_t n_most, struct arena *arena)
+static size_t count_bytes(const char *text, const char *end, char byte)
 {
-	char **cells = NULL;
-	size_t n_cells = 0, n_rows = 0;
-	const bool has_signs = strchr(at, '\xe2') != NULL || strchr(at, '\xef') != NULL;
-	for (rows->n = 0; *at != '\0' && rows->n < n_most; line++) {
-		struct csv_row row = {NULL, 0, line & 0x3fffffff, at[0] == '#' && (is_blank(at[1]) || is_end(at[1]))};
-		bool filled = row.comment;
-		row.hash = at[0] == '#' && !row.comment;
-		at += row.comment;
+	size_t n = 0;
+	for (const char *at = text; (at = memchr(at, byte, (size_t)(end - at))) != NULL; at++) {
+		n++;
+	}
+	return n;
+}
+
+/* Cuts up to n_most rows. */
+static bool cut_rows(struct csv_rows *rows, char *text, uint32_t line, size_t n_most, struct arena *arena)
+{
+	const struct table_statement *statement = rows->statement;
+	const bool comments = !statement->no_comments && !statement->exact;
+	const char *end = text + strlen(text);
+	const size_t n_lines = 1 + count_bytes(text, end, '\n') + count_bytes(text, end, '\r');
+	struct cutting cutting = {.at = text, .line = line, .ends = {['\0'] = true, ['\n'] = true, ['\r'] = true}};
+	cutting.ends[(unsigned char)rows->separator] = true;
+	cutting.ends['\t'] |= rows->separator == ' ';
+	cutting.has_signs = !statement->exact && (strchr(text, '\xe2') != NULL || strchr(text, '\xef') != NULL);
+	rows->rows = arena_array(arena, struct csv_row, n_lines < n_most ? n_lines : n_most);
+	for (rows->n = rows->n_empty = 0; *cutting.at != '\0' && rows->n < n_most; cutting.line++) {
+		const bool marked = comments && *cutting.at == '#';
+		struct csv_row row = {
+			.line = cutting.line, .comment = marked && (is_blank(cutting.at[1]) || is_end(cutting.at[1]))};
+		row.hash = marked && !row.comment;
+		row.text = cutting.to = cutting.at += row.comment;
+		cutting.filled = row.comment;
 		for (char next = rows->separator; next != '\n'; row.n++) {
-			cells = arena_grow(arena, cells, sizeof(*cells), row.n, row.n + 1, &n_cells);
 			if (row.n == ROW_CELLS_MAX) {
-				snprintf(rows->error, 256, "line %u: the row has more than %d cells", line, ROW_CELLS_MAX);
+				snprintf(rows->error, 256, "line %u: the row has more than %d cells", cutting.line, ROW_CELLS_MAX);
 				return false;
 			}
-			next = cut(rows, &at, row.comment, &cells[row.n], &filled, &line);
-			if (next == '\0') {
+			if ((next = cut(rows, &cutting, &row)) == '\0') {
 				return false;
 			}
 		}
-		for (uint32_t i = 0; i < row.n && has_signs; i++) {
-			if (csv_minus_replace(cells[i]) && rows->minus_line == 0) {
-				rows->minus_line = row.line;
-			}
-		}
-		if (filled) {
-			rows->rows = arena_grow(arena, rows->rows, sizeof(row), rows->n, rows->n + 1, &n_rows);
-			row.cells = memcpy(arena_array(arena, char *, row.n), cells, row.n * sizeof(*cells));
+		if (cutting.filled) {
 			rows->rows[rows->n++] = row;
+		}
+		rows->n_empty += !cutting.filled;
+	}
+	for (size_t i = 0; i < rows->n; i++) {
+		if (i <= CSV_HEAD_ROWS || i + TAIL_ROWS >= rows->n || rows->rows[i].hash) {
+			csv_row_open(&rows->rows[i], arena);
 		}
 	}
 	mark_comments(rows);
@@ -198,7 +254,7 @@ static bool has_units(const struct csv_row *row)
 {
 	double number;
 	for (uint32_t i = 1; i < row->n; i++) {
-		if (heading_unit_spelled(row->cells[i]) != NULL && csv_number(row->cells[i - 1], '.', &number)) {
+		if (heading_unit_spelled(csv_cell(row, i)) != NULL && csv_number(csv_cell(row, i - 1), '.', &number)) {
 			return true;
 		}
 	}
@@ -217,11 +273,11 @@ static size_t number_length(const char *cell)
 static bool has_one_column(const struct csv_rows *rows)
 {
 	const struct csv_row *row = rows->rows, *end = row + rows->n;
-	while (
-		row < end && (row->comment || (row->n == 1 && number_length(row->cells[0]) == 0))) { /* titles and the header */
+	while (row < end &&
+		(row->comment || (row->n == 1 && number_length(csv_cell(row, 0)) == 0))) { /* titles and the header */
 		row++;
 	}
-	const long first = row < end ? atol(row->cells[0]) : 0;
+	const long first = row < end ? atol(csv_cell(row, 0)) : 0;
 	bool counts = first == 0 || first == 1;
 	bool named = false;
 	for (const struct csv_row *above = rows->rows; above < row; above++) {
@@ -232,11 +288,11 @@ static bool has_one_column(const struct csv_rows *rows)
 		if (row->comment) {
 			continue;
 		}
-		if (row->n > 2 || row->cells[0][-1] == '"' || !number_length(row->cells[0]) ||
-			!number_length(row->cells[row->n - 1])) {
+		if (row->n > 2 || row->quoted || !number_length(csv_cell(row, 0)) ||
+			!number_length(csv_cell(row, row->n - 1))) {
 			return false;
 		}
-		counts = counts && atol(row->cells[0]) == next++;
+		counts = counts && atol(csv_cell(row, 0)) == next++;
 	}
 	return named && !counts;
 }
@@ -264,55 +320,58 @@ static size_t agreement(struct csv_rows *rows, char *sample, struct arena *arena
 	while (last > rows->rows && last->comment) {
 		last--;
 	}
-	return (rows->rows[0].n > 1 || last->cells[0][-1] == '"') && last->n == wanted && !units ? most : 0;
+	return (rows->rows[0].n > 1 || last->quoted) && last->n == wanted && !units ? most : 0;
 }
 
 /* Finds the mark before decimals. Spreadsheets separate cells by semicolons where decimals follow a comma, and 1.234 is a
  * thousand there. */
-static char find_mark(const struct csv_rows *rows)
+static void find_mark(struct csv_rows *rows, bool has_commas)
 {
 	const bool semicolons = rows->separator == ';';
 	bool points = false, commas = false;
 	double number;
-	for (size_t i = 0; i < rows->n; i++) {
-		for (uint32_t k = 0; k < rows->rows[i].n; k++) {
-			const char *cell = rows->rows[i].cells[k], *mark = strpbrk(cell, ".,");
-			char text[32];
-			snprintf(text, sizeof(text), "%.*s", mark == NULL ? 0 : (int)number_length(cell), cell);
-			mark = text + strcspn(text, ".,");
+	for (size_t i = 0; i < rows->n && (has_commas || !points); i++) {
+		const char *cell = csv_cell(&rows->rows[i], 0);
+		for (uint32_t k = 0; k < rows->rows[i].n; k++, cell = csv_next_cell(cell)) {
+			char text[32] = "";
+			const size_t n = strpbrk(cell, ".,") == NULL ? 0 : number_length(cell);
+			memcpy(text, cell, n < sizeof(text) ? n : sizeof(text) - 1);
+			const char *mark = text + strcspn(text, ".,");
 			const char *rest = *mark == '.' && strchr(mark, ',') != NULL ? mark + 1 : text; /* 234,5 of 1.234,5 */
 			bool clear = rest > text || !csv_may_be_thousands(text);
 			points |= *mark == ',' && strpbrk(mark + 1, ".,") != NULL; /* 1,234.5 and 1,234,567 */
 			if (*mark != '\0' && csv_number(rest, strchr(mark, ',') != NULL ? ',' : '.', &number)) {
 				if (clear && strchr(mark, ',') != NULL) {
-					return ',';
+					rows->mark = ',';
+					return;
 				}
 				points |= clear;
 				commas |= *mark == ',';
 			}
 		}
 	}
-	return points || !(semicolons || commas) ? '.' : semicolons && commas ? ',' : '\0';
+	rows->mark = semicolons && commas ? ',' : '\0';
+	if (points || !(semicolons || commas)) {
+		rows->mark = '.';
+	}
+	rows->mark_is_guess = !points;
 }
 
-bool csv_rows_cut(struct csv_rows *rows, char *text, struct arena *arena, char error[256])
+static char *next_line(char *text)
 {
-	const char *said = text + (*text == '"');
+	text += strcspn(text, "\r\n");
+	return text + (text[0] == '\r' && text[1] == '\n' ? 2 : *text != '\0');
+}
+
+static char find_separator(struct csv_rows *rows, const char *text)
+{
+	struct arena scratch = {0};
 	char separator = ',';
 	size_t most = 0;
-	uint32_t line = 1;
-	*rows = (struct csv_rows){.error = error};
-	if (strncasecmp(said, "sep=", 4) == 0 && !is_end(said[4])) { /* spreadsheets name their separator so */
-		separator = said[4];
-		text += strcspn(text, "\r\n");
-		text += text[0] == '\r' && text[1] == '\n' ? 2 : *text != '\0';
-		most = SIZE_MAX;
-		line = 2;
-	}
-	for (const char *other = "\t;,| "; *other != '\0' && most < SIZE_MAX; other++) {
+	for (const char *other = "\t;,| "; *other != '\0'; other++) {
 		rows->separator = *other;
-		char *sample = arena_array(arena, char, SAMPLE_BYTES + 1);
-		size_t n = agreement(rows, strncpy(sample, text, SAMPLE_BYTES), arena);
+		char *sample = arena_array(&scratch, char, SAMPLE_BYTES + 1);
+		size_t n = agreement(rows, memcpy(sample, text, strnlen(text, SAMPLE_BYTES)), &scratch);
 		if (*other == ',' && (n == 0 ? rows->n > 0 : has_one_column(rows))) {
 			separator = most == 0 ? '\t' : separator;
 		} else if (n > most) {
@@ -320,149 +379,37 @@ bool csv_rows_cut(struct csv_rows *rows, char *text, struct arena *arena, char e
 			most = n;
 		}
 	}
-	rows->separator = separator;
+	arena_finish(&scratch);
+	return separator;
+}
+
+bool csv_rows_cut(
+	struct csv_rows *rows, char *text, const struct table_statement *statement, struct arena *arena, char error[256])
+{
+	assert(statement != NULL);
+	char separator = statement->exact && statement->separator == '\0' ? ',' : statement->separator;
+	*rows = (struct csv_rows){.statement = statement, .error = error};
+	for (; rows->n_skipped < statement->n_skipped_lines && *text != '\0'; rows->n_skipped++) {
+		text = next_line(text);
+	}
+	const char *said = text + (*text == '"');
+	if (!statement->exact && strncasecmp(said, "sep=", 4) == 0 && !is_end(said[4])) { /* as spreadsheets say it */
+		separator = separator == '\0' ? said[4] : separator;
+		text = next_line(text);
+		rows->n_skipped++;
+	}
+	rows->separator = separator == '\0' ? find_separator(rows, text) : separator;
 	rows->minus_line = 0;
 	error[0] = '\0';
-	const bool unclear = separator == ';' || (separator != ',' && strchr(text, ',') != NULL);
-	bool good = cut_rows(rows, text, line, SIZE_MAX, arena);
-	rows->mark = unclear ? find_mark(rows) : '.';
+	const bool has_commas = strchr(text, ',') != NULL;
+	rows->has_blanks = strchr(next_line(text), ' ') != NULL;
+	const bool unclear = rows->separator == ';' || (rows->separator != ',' && has_commas);
+	const bool good = cut_rows(rows, text, rows->n_skipped + 1, SIZE_MAX, arena);
+	rows->mark = statement->marks.decimal != '\0' ? statement->marks.decimal : '.';
+	if (unclear && statement->marks.decimal == '\0' && !statement->exact) {
+		find_mark(rows, has_commas);
+	}
 	return good;
-}
-
-/* --- The header --- */
-
-bool csv_counts_columns(const struct csv_row *row, uint32_t first)
-{
-	uint32_t i = first;
-	double number;
-	while (i < row->n && csv_number(row->cells[i], '.', &number) && number == i - first) {
-		i++;
-	}
-	return i == row->n && i > first;
-}
-
-static uint32_t count_filled(const struct csv_row *row)
-{
-	uint32_t n = 0;
-	for (uint32_t i = 0; i < row->n; i++) {
-		n += row->cells[i][0] != '\0';
-	}
-	return n;
-}
-
-static uint32_t count_nearly_values(const struct csv_row *row)
-{
-	uint32_t n = 0;
-	for (uint32_t i = 0; i < row->n; i++) {
-		n += csv_is_nearly_value(row->cells[i]);
-	}
-	return n;
-}
-
-/* Counts the cells that are no names. With `strict`, cells such as `50%` may be names, but only beside other names. */
-static uint32_t count_no_names(const struct csv_row *row, bool strict)
-{
-	const uint32_t n_filled = count_filled(row);
-	return strict && count_nearly_values(row) == n_filled ? n_filled : count_values(row, strict);
-}
-
-/* In a table of any columns, a row of names may have gaps such as `NA`. These do not make it a row of values. */
-static bool is_names_with_gaps(const struct csv_row *row, const char *columns, bool strict)
-{
-	bool any_name = false;
-	if (columns == NULL || strcmp(columns, "*") != 0) {
-		return false;
-	}
-	for (uint32_t i = 0; i < row->n; i++) {
-		if (row->cells[i][0] != '\0' && !csv_is_missing(row->cells[i])) {
-			if (csv_is_nearly_value(row->cells[i]) || csv_is_value(row->cells[i], strict)) {
-				return false;
-			}
-			any_name = true;
-		}
-	}
-	return any_name;
-}
-
-/* Does a name of the row occur again below it, as labels and the ends of links do? A repeated header does not count. */
-static bool has_recurring_name(const struct csv_rows *rows, const struct csv_row *row)
-{
-	for (uint32_t i = 0, n_names = 0; i < row->n && n_names < 3; i++) {
-		const char *name = row->cells[i];
-		if (*name == '\0' || csv_is_value(name, true)) {
-			continue;
-		}
-		n_names++;
-		for (const struct csv_row *below = row + 1; below < rows->rows + rows->n; below++) {
-			uint32_t n_found = 0, n_same = 0;
-			for (uint32_t k = 0; k < below->n && k < row->n && !below->comment; k++) {
-				n_found += strcmp(below->cells[k], name) == 0;
-				n_same += strcmp(below->cells[k], row->cells[k]) == 0;
-			}
-			if (n_found > 0 && n_same < row->n) {
-				return true;
-			}
-		}
-	}
-	return false;
-}
-
-/* Is the first row the header, although it has values? Some of its names may be numbers. */
-static bool names_beside_values(const struct csv_row *row, const struct csv_row *below, bool strict)
-{
-	if (strict || (row->cells[0][0] == '\0' && csv_counts_columns(row, 1))) {
-		return count_nearly_values(below) > count_nearly_values(row);
-	}
-	return count_values(row, true) == 0 && count_values(below, true) > count_values(row, false);
-}
-
-bool csv_may_name_row(const struct csv_rows *rows, const struct csv_row *header, const struct csv_row *below)
-{
-	return header->n > 1 || rows->separator == ' ' || (rows->separator != ',' && below->cells[0][-1] == '"');
-}
-
-/* The header is the first row that names a wanted column above values, or else the first that names one, which may also be a
- * title, or else the first row of names above values. */
-size_t csv_header_find(const struct csv_rows *rows, const char *columns, bool strict)
-{
-	size_t best = rows->n, first = rows->n;
-	uint32_t n_most = 0; /* filled cells of rows with values, which may be remarks such as `runs,5` */
-	for (size_t i = 0, most = 0; i < rows->n && i < HEAD_ROWS && most < 3; i++) {
-		const struct csv_row *row = &rows->rows[i], *below = row + 1;
-		uint32_t n_filled = count_filled(row), n_values = count_no_names(row, strict), n_below = 0;
-		bool wanted = false;
-		for (uint32_t k = 0; k < row->n; k++) {
-			wanted = wanted ||
-				(columns != NULL && !csv_is_value(row->cells[k], strict) && column_is_wanted(row->cells[k], columns));
-		}
-		while (below < rows->rows + rows->n && below->comment) {
-			below++;
-		}
-		if (below < rows->rows + rows->n && below->n <= row->n + csv_may_name_row(rows, row, below)) {
-			n_below = csv_looks_like_values(below) ? count_filled(below) : count_values(below, strict);
-			n_below = is_names_with_gaps(below, columns, strict) ? 0 : n_below;
-		}
-		n_values = is_names_with_gaps(row, columns, strict) ? 0 : n_values;
-		const bool is_first = first == rows->n && !row->comment,
-				   like_below = below < rows->rows + rows->n && n_below == n_values;
-		if (is_first && strict && columns != NULL && like_below && (n_values > 0 || !wanted) &&
-			has_recurring_name(rows, row)) {
-			return rows->n;
-		}
-		/* Below other rows, a cell such as `5x` is a wrong value rather than a name. */
-		bool names = n_values == 0 && (is_first || wanted || !csv_looks_like_values(row));
-		names = names || (is_first && (wanted || (n_below > 0 && names_beside_values(row, below, strict))));
-		if (row->comment) { /* NumPy writes the header as a comment */
-			names = wanted && n_below > 0 && !(row->hash && (first < rows->n || row->n != below->n));
-		} else {
-			first = first == rows->n ? i : first;
-		}
-		size_t fit = names && (n_filled + wanted > n_most || (wanted && n_below > 0)) ? 2 * wanted + (n_below > 0) : 0;
-		best = fit > most ? i : best;
-		most = fit > most ? fit : most;
-		n_most = !row->comment && n_values > 0 && n_filled > n_most ? n_filled : n_most;
-	}
-	return best < rows->n || n_most > 0 ? best : first;
 }
 
 /* --- Totals --- */
@@ -478,8 +425,8 @@ static bool is_called(const char *cell, const char *words)
 static bool is_statistic(const struct csv_row *first, const struct csv_row *row, const char *words)
 {
 	for (uint32_t i = 0; i < row->n; i++) {
-		const struct csv_row *above = is_called(row->cells[i], words) ? first : row + 1;
-		while (above < row && (i >= above->n || strcasecmp(above->cells[i], row->cells[i]) != 0)) {
+		const struct csv_row *above = is_called(csv_cell(row, i), words) ? first : row + 1;
+		while (above < row && (i >= above->n || strcasecmp(csv_cell(above, i), csv_cell(row, i)) != 0)) {
 			above++;
 		}
 		if (above == row) {
@@ -493,8 +440,8 @@ static bool is_statistic(const struct csv_row *first, const struct csv_row *row,
 static bool is_named_below_numbers(const struct csv_row *first, const struct csv_row *row)
 {
 	for (uint32_t i = 0; i < row->n && i < first->n; i++) {
-		const char *above = first->cells[i];
-		if (csv_is_value(above, true) && !csv_is_missing(above) && is_called(row->cells[i], WORDS_STATISTIC)) {
+		const char *above = csv_cell(first, i);
+		if (csv_is_value(above, true) && !csv_is_missing(above) && is_called(csv_cell(row, i), WORDS_STATISTIC)) {
 			return true;
 		}
 	}
@@ -507,24 +454,27 @@ static bool has_sums(const struct csv_row *first, const struct csv_row *row, cha
 {
 	bool unnamed = false;
 	size_t n_additions = 0;
+	if (csv_count_values(row, true) == row->n) {
+		return false;
+	}
 	for (uint32_t i = 0; i < row->n; i++) {
 		double sum = 0, number, total;
 		bool filled = true, numeric = false;
 		for (const struct csv_row *above = first; above < row; above++) {
-			const char *cell = i < above->n ? above->cells[i] : "";
+			const char *cell = i < above->n ? csv_cell(above, i) : "";
 			filled = filled && *cell != '\0';
 			if (csv_number(cell, mark, &number)) {
 				numeric = true;
-				n_additions += row->cells[i][0] != '\0' && sum != 0 && number != 0;
+				n_additions += csv_cell(row, i)[0] != '\0' && sum != 0 && number != 0;
 				sum += number;
 			}
 		}
-		if (row->cells[i][0] == '\0') {
+		if (csv_cell(row, i)[0] == '\0') {
 			if (numeric && i > 0) { /* the first column may number the rows */
 				return false;
 			}
 			unnamed |= filled;
-		} else if (!csv_number(row->cells[i], mark, &total) || fabs(sum - total) > 1e-3 * fabs(total)) {
+		} else if (!csv_number(csv_cell(row, i), mark, &total) || fabs(sum - total) > 1e-3 * fabs(total)) {
 			return false;
 		}
 	}
@@ -534,14 +484,15 @@ static bool has_sums(const struct csv_row *first, const struct csv_row *row, cha
 /* Does the row have a cell `a Total`, below `a`? There may be empty cells between them. */
 static bool is_subtotal(const struct csv_row *first, const struct csv_row *row)
 {
-	for (uint32_t i = 0; i < row->n; i++) {
-		const char *blank = strrchr(row->cells[i], ' ');
+	const char *cell = csv_cell(row, 0);
+	for (uint32_t i = 0; i < row->n; i++, cell = csv_next_cell(cell)) {
+		const char *blank = strrchr(cell, ' ');
 		const struct csv_row *above = row;
-		while (blank != NULL && above > first && (above == row || i >= above->n || above->cells[i][0] == '\0')) {
+		while (blank != NULL && above > first && (above == row || i >= above->n || csv_cell(above, i)[0] == '\0')) {
 			above--;
 		}
-		const size_t n = blank == NULL || i >= above->n ? 0 : (size_t)(blank - row->cells[i]);
-		if (n > 0 && strncmp(above->cells[i], row->cells[i], n) == 0 && above->cells[i][n] == '\0' &&
+		const size_t n = blank == NULL || i >= above->n ? 0 : (size_t)(blank - cell);
+		if (n > 0 && strncmp(csv_cell(above, i), cell, n) == 0 && csv_cell(above, i)[n] == '\0' &&
 			is_called(blank + 1, WORDS_TOTAL)) {
 			return true;
 		}
@@ -554,7 +505,7 @@ const struct csv_row *csv_totals_remove(struct csv_rows *rows, size_t first)
 	struct csv_row *begin = rows->rows + first, *end = begin;
 	for (struct csv_row *row = begin; row < rows->rows + rows->n; row++) {
 		*end = *row;
-		end += !is_subtotal(begin, end);
+		end += !rows->has_blanks || !is_subtotal(begin, end);
 	}
 	rows->n = (size_t)(end - rows->rows);
 	while (end > begin && is_statistic(begin, end - 1, WORDS_STATISTIC)) {

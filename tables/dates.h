@@ -1,23 +1,45 @@
-/* Reads dates and times of day in the cells of tables. */
-#ifndef SIM_DATES_H
-#define SIM_DATES_H
+/* Reads a date or a time of day from a text, and lists the usual ways to write them. Unlike strptime, the reader uses every
+ * field, and knows the calendar. */
+#ifndef TABLES_DATES_H
+#define TABLES_DATES_H
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-/* The meaning of 03/04/2026. */
-enum date_order {
-	DATE_UNKNOWN, /* such dates are refused */
-	DATE_DAY_FIRST,
-	DATE_MONTH_FIRST,
+struct moment {
+	int64_t seconds; /* since 1970 in UTC; without a date, since midnight */
+	double fraction;
+	bool has_date, has_zone;
+	char unknown_zone[8]; /* the name of a zone whose offset is unknown, and counts as 0 */
 };
 
-/* Reads 2026-12-24T10:30:00.5+01:00, 24.12.2026 10:30, 24 Dec 2026 10:30 PM or 10:30:00, as seconds since 1970 and a fraction.
- * Without a date, 10:30 is refused, since it may be minutes and seconds. */
-bool date_read(const char *text, enum date_order order, int64_t *seconds, double *fraction);
+enum date_fit {
+	DATE_OTHER_FORM,
+	DATE_NO_SUCH_DAY, /* such as 30 February, or a Monday that is a Tuesday */
+	DATE_FITS,
+};
 
-/* The only order in which the dates of a column can be read, since a day is above 12. O(n). */
-enum date_order dates_order(const char *const *texts, size_t n);
+/* A way to write times. */
+struct date_form {
+	const char *format; /* as for strptime; any usual time of day may follow a format without one */
+	/* 0: the form has one meaning. Otherwise it competes with others, and a lower rank is preferred. */
+	unsigned rank;
+	bool weak;         /* other things are written so too, so that it counts only in a column that must have times */
+	unsigned n_digits; /* the text consists of so many digits; 0: any text */
+	bool stated;       /* by the user: years may have any number of digits */
+	bool leap;         /* dates without a year are in a leap year */
+};
+
+/* The last has no format. */
+extern const struct date_form date_forms[];
+
+enum date_fit date_read(const char *text, const struct date_form *form, struct moment *out);
+
+/* Has the text one of the usual forms? */
+bool date_is_usual(const char *text, bool also_weak);
+
+/* The first field of a format that cannot be read, such as "%Q"; NULL: none. */
+const char *date_unknown_field(const char *format);
 
 #endif

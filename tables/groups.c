@@ -3,7 +3,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "spellings.h"
-#include "tables/headings.h"
+#include "tables/column_types.h"
 #include "tables/take_columns.h"
 
 #include <ctype.h>
@@ -108,6 +108,9 @@ static bool has_no_group(const struct csv_table *table, size_t row, const size_t
 {
 	for (size_t i = 0; i < n_by; i++) {
 		const char *text = by[i] == SIZE_MAX ? NULL : csv_text(table, row, by[i]);
+		if (text != NULL && table_column(table, by[i]).only_empty_is_missing) {
+			text = *text == '\0' ? text : NULL;
+		}
 		if (text != NULL &&
 			(*text == '\0' || cell_is_one_of(text, WORDS_MISSING_NAME) ||
 				(strcasecmp(text, "NA") == 0 && table->unreadable[by[i]] == NULL))) {
@@ -196,12 +199,14 @@ bool groups_read(
 	}
 	*groups = (struct groups){n_rows, table->n_columns, table->column_names, cells, values};
 	for (size_t i = 0; i < request->n_by; i++) {
-		if (by[i] != SIZE_MAX) {
+		if (by[i] != SIZE_MAX && !table_column(table, by[i]).literal) {
 			join_spellings(input, groups, cells, by[i], arena);
+		}
+		if (by[i] != SIZE_MAX && !table_column(table, by[i]).only_empty_is_missing) {
 			note_na(input, groups, by[i]);
 		}
 	}
-	if (pair != SIZE_MAX) {
+	if (pair != SIZE_MAX && !table_column(table, pair).literal) {
 		join_spellings(input, groups, cells, pair, arena);
 	}
 	return true;

@@ -42,7 +42,9 @@ const struct csv_table *table_input_read(
 {
 	struct csv_notes notes;
 	const char *path = strcmp(input->path, "-") == 0 ? TEXT_INPUT : input->path;
-	const struct csv_table *table = csv_read(arena, path, request, &notes);
+	struct csv_request stated = *request;
+	stated.statement = input->statement;
+	const struct csv_table *table = csv_read(arena, path, &stated, &notes);
 	if (table == NULL) {
 		input->unreadable = strncmp(notes.error, "can't be read", 13) == 0;
 		table_input_fail(

@@ -3,8 +3,9 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "column_search.h"
-#include "dates.h"
 #include "spellings.h"
+#include "tables/account.h"
+#include "tables/csv.h"
 
 #include <math.h>
 #include <search.h>
@@ -18,7 +19,8 @@ struct taken {
 	size_t column;
 	const char *name;
 	const struct want *want;
-	double *numbers; /* by row */
+	double *numbers;            /* by row */
+	struct column_times *times; /* NULL: it is not read as times */
 };
 
 struct row_place row_place(const struct csv_table *table, size_t row)
@@ -192,96 +194,96 @@ static void read_names(struct taking *taking, struct taken *all, size_t n, const
 
 /* --- Times --- */
 
-/* Is the text a date in either order of day and month? */
-static bool is_date(const char *text)
-{
-	int64_t seconds;
-	double fraction;
-	return date_read(text, DATE_DAY_FIRST, &seconds, &fraction) ||
-		date_read(text, DATE_MONTH_FIRST, &seconds, &fraction);
-}
-
 bool column_has_dates(const struct csv_table *table, size_t column)
 {
-	return table->texts != NULL && table->texts[column] != NULL && is_date(table->texts[column][0]);
+	return table_column(table, column).type == TYPE_TIME;
 }
 
-/* Refuses the first cell of a column of times that is no date in this order. */
-static bool refuse_time(struct taking *taking, size_t column, size_t row, enum date_order order)
+/* Is the number a time since 1970 in the unit of its heading, or in any if that has none? Returns the units in a second, or 0. */
+static double date_units(double number, const struct heading *heading)
+{
+	const double units = times_epoch_units(number);
+	return heading->unit == NULL || heading->unit->size * units == 1e9 ? units : 0;
+}
+
+/* Times of day need their dates in the same column. */
+static bool check_times_of_day(struct taking *taking, const struct taken *taken)
 {
 	const struct csv_table *table = taking->table;
-	const char *text = table->texts[column][row];
-	const char *cause = "write a number, a date as 2026-12-24 10:30:00, or a time as 10:30:00";
-	if (row == 0 && !is_date(text) && column_has_numbers(table, column)) {
-		return taking_refuse(taking, "has an error in %.220s", table->unreadable[column]);
-	}
-	if (is_date(text)) {
-		cause = order == DATE_UNKNOWN ? "day and month are ambiguous, so write dates as 2026-12-24 10:30:00"
-									  : "other rows have day and month in the other order";
-	}
-	return taking_refuse(taking, "has `%s` under `%s` in %s: %s", excerpt(text).text,
-		excerpt(table->column_names[column]).text, row_place(table, row).text, cause);
-}
-
-/* The unit in which a number is a time between 1985 and 2128, in ns; 0: none. */
-static double date_unit(double number, double unit_ns)
-{
-	const double units[] = {1e9, 1e6, 1e3, 1};
-	for (size_t i = 0; i < 4; i++) {
-		double s = number * units[i] / 1e9;
-		if (s >= 5e8 && s < 5e9 && (unit_ns == 0 || unit_ns == units[i])) {
-			return units[i];
-		}
-	}
-	return 0;
-}
-
-/* Reads dates as seconds since the earliest, and numbers since 1970 as well, or converts other numbers. */
-static bool read_times(struct taking *taking, struct taken *taken, const struct heading *heading)
-{
-	const struct csv_table *table = taking->table;
-	const char *const *texts = column_is_numeric(table, taken->column) ? NULL : table->texts[taken->column];
-	const size_t n = table->n_rows;
 	const struct excerpt name = excerpt(table->column_names[taken->column]);
-	double *times = taken->numbers, earliest = INFINITY, last = times[n - 1];
-	const enum date_order order = texts == NULL ? DATE_UNKNOWN : dates_order(texts, n);
-	int64_t begin = 0, seconds = 0;
-	for (size_t i = 0; i < n; i++) {
-		if (texts != NULL && !date_read(texts[i], order, &seconds, &times[i])) {
-			return refuse_time(taking, taken->column, i, order);
-		}
-		begin = i == 0 ? seconds : begin;
-		times[i] += (double)(seconds - begin);
-		earliest = fmin(earliest, times[i]);
-	}
-	const double unit = texts != NULL ? 1e9 : date_unit(earliest, heading->unit == NULL ? 0 : heading->unit->size);
-	/* Spreadsheets count days from 1900. Such numbers are dates from 2000 to 2099, or seconds far from the beginning. */
-	if (unit == 0 && heading->unit == NULL && times[0] >= 36526 && last < 73051) {
-		text_add_note(taking->note,
-			"the numbers under `%s` are taken for seconds: if they are a spreadsheet's days, format them as dates",
-			name.text);
-	}
-	if (unit == 0) {
-		return convert(taking, taken->want, heading, table->column_names[taken->column], times, n);
-	}
-	const bool only_times = texts != NULL && texts[0][strspn(texts[0], "0123456789")] == ':';
-	for (size_t i = 0; i < table->n_columns && only_times; i++) {
-		bool day = column_has_dates(table, i) && strchr(table->texts[i][0], ':') == NULL;
+	for (size_t i = 0; i < table->n_columns; i++) {
+		bool day = column_has_dates(table, i) && csv_text(table, 0, i) != NULL &&
+			strchr(table->texts[i][0], ':') == NULL;
 		if (i != taken->column && (day || heading_has_word(&taking->headings[i], WORDS_DAY))) {
 			return taking_refuse(taking, "has times under `%s` and dates under `%s`: write both into one column",
 				name.text, excerpt(table->column_names[i]).text);
 		}
 	}
-	for (size_t i = 1; i < n && only_times && taken->want->ascending; i++) {
-		if (times[i] < times[i - 1] - 12 * 3600) {
+	for (size_t i = 1; i < table->n_rows && taken->want->ascending; i++) {
+		if (taken->numbers[i] < taken->numbers[i - 1] - 12 * 3600) {
 			return taking_refuse(taking, "may pass midnight under `%s` in %s: write dates as 2026-12-24 10:30:00",
 				name.text, row_place(table, i).text);
 		}
 	}
+	return true;
+}
+
+/* Converts plain numbers. Those since 1970 are counted from the earliest. */
+static bool read_plain_times(struct taking *taking, struct taken *taken, const struct heading *heading)
+{
+	const size_t n = taking->table->n_rows;
+	const char *name = taking->table->column_names[taken->column];
+	double *times = taken->numbers, earliest = INFINITY;
 	for (size_t i = 0; i < n; i++) {
-		times[i] = (times[i] - earliest) / (1e9 / unit);
+		earliest = fmin(earliest, times[i]);
+	}
+	const double units = date_units(earliest, heading);
+	if (units == 0) {
+		if (heading->unit == NULL && times[0] >= SHEET_DAY_FIRST && times[n - 1] < SHEET_DAY_LAST) {
+			text_add_note(taking->note,
+				"the numbers under `%s` are taken for seconds: if they are a spreadsheet's days, format them as dates",
+				excerpt(name).text);
+		}
+		return convert(taking, taken->want, heading, name, times, n);
+	}
+	for (size_t i = 0; i < n; i++) {
+		times[i] = (times[i] - earliest) / units;
+	}
+	text_add_note(taking->note, "the dates under `%s` are counted from the earliest", excerpt(name).text);
+	return true;
+}
+
+/* Reads dates as seconds since the earliest. */
+static bool read_times(struct taking *taking, struct taken *taken, const struct heading *heading)
+{
+	const struct csv_table *table = taking->table;
+	const size_t column = taken->column;
+	const struct excerpt name = excerpt(table->column_names[column]);
+	if (!column_has_dates(table, column) && column_is_numeric(table, column)) {
+		return read_plain_times(taking, taken, heading);
+	}
+	if (!column_has_dates(table, column) && column_has_numbers(table, column)) {
+		return taking_refuse(taking, "has an error in %.220s", table->unreadable[column]);
+	}
+	if (!column_has_dates(table, column)) {
+		return taking_refuse(taking,
+			"has `%s` under `%s` in %s: write a number, a date as 2026-12-24 10:30:00, or a time as 10:30:00",
+			excerpt(table->texts[column][0]).text, name.text, row_place(table, 0).text);
+	}
+	struct column_times *times = taken->times = arena_new(&taking->scratch, struct column_times);
+	if (!times_read(table, &(struct times_request){&column, 1}, taken->numbers, times)) {
+		return taking_refuse(taking, "%s", times->error);
+	}
+	if (!times->has_dates && !times->from_numbers && !check_times_of_day(taking, taken)) {
+		return false;
+	}
+	for (size_t i = 0; i < table->n_rows; i++) {
+		taken->numbers[i] -= times->low_s;
 	}
 	text_add_note(taking->note, "the dates under `%s` are counted from the earliest", name.text);
+	if (*times->doubt != '\0') {
+		text_add_note(taking->note, "%s", times->doubt);
+	}
 	return true;
 }
 
@@ -339,7 +341,7 @@ static bool check_durations(struct taking *taking, const struct taken *taken, co
 	if (want->dates || want->unit == NULL || want->unit->dimension != UNIT_TIME) {
 		return true;
 	}
-	while (n_dates < n && date_unit(taken->numbers[n_dates], heading->unit == NULL ? 0 : heading->unit->size) != 0) {
+	while (n_dates < n && date_units(taken->numbers[n_dates], heading) != 0) {
 		n_dates++;
 	}
 	const char *name = taking->table->column_names[taken->column], *chosen = taking->request->chosen;
@@ -354,9 +356,16 @@ static bool read_column(struct taking *taking, struct taken *taken)
 	const struct want *want = taken->want;
 	const struct heading *heading = &taking->headings[taken->column];
 	const bool numeric = column_is_numeric(table, taken->column), is_value = !want->dates && want->kind[0] == '\0';
+	const char *doubt = table_column(table, taken->column).doubt;
 	bool good = true;
+	if (doubt != NULL && numeric) {
+		text_add_note(taking->note, "%s", doubt);
+	}
 	if (column_is_ambiguous(table, taken->column) ||
-		(!numeric && (is_value || (!want->dates && column_has_marks(table, taken->column))))) {
+		(!numeric &&
+			(is_value ||
+				(!want->dates && column_has_marks(table, taken->column) &&
+					!column_is_stated(table, taken->column, TYPE_CLASS))))) {
 		return taking_refuse(taking, "has an error in %.220s", table->unreadable[taken->column]);
 	}
 	if (!want->rest && want->kind[0] == '\0') {
@@ -469,7 +478,9 @@ static struct numbered_row *sort_ascending(struct taking *taking, const struct t
 /* Is the column among all others that `...` takes? */
 static bool is_of_rest(const struct taking *taking, size_t column)
 {
+	const enum table_type type = table_column(taking->table, column).type;
 	return !taking->used[column] && !heading_is_row_number(&taking->headings[column]) &&
+		(type == TYPE_NUMBER || !column_is_stated(taking->table, column, type)) &&
 		(column_has_numbers(taking->table, column) || column_has_marks(taking->table, column));
 }
 
@@ -478,7 +489,9 @@ static bool is_missing(const struct csv_table *table, size_t row, size_t column)
 	if (column_is_numeric(table, column) || column_is_ambiguous(table, column)) {
 		return column_is_numeric(table, column) && isnan(table->cells[row * table->n_columns + column]);
 	}
-	return *table->texts[column][row] == '\0' || cell_is_one_of(table->texts[column][row], WORDS_MISSING_NAME);
+	const char *text = table->texts[column][row];
+	return *text == '\0' ||
+		(!table_column(table, column).only_empty_is_missing && cell_is_one_of(text, WORDS_MISSING_NAME));
 }
 
 /* Copies the table without the n rows that are marked. */
@@ -625,10 +638,38 @@ static const struct csv_table *take_matrix(struct taking *taking, struct arena *
 	return convert(taking, want, &heading, table->corner, cells, n) ? out : NULL;
 }
 
+/* Writes the account of the file, whose table was `whole` before rows were left out. */
+static void tell(
+	struct taking *taking, const struct csv_table *whole, const struct taken *all, size_t n, struct arena *arena)
+{
+	if (taking->request->account == NULL || whole->types == NULL) {
+		return;
+	}
+	struct table_use use = {
+		.columns = all == NULL ? NULL : arena_array(&taking->scratch, struct column_use, whole->n_columns)};
+	table_use_leave_out(&use, whole->n_rows - taking->table->n_rows, "with a missing value");
+	for (const struct taken *taken = all; all != NULL && taken < all + n; taken++) {
+		const struct want *want = taken->want;
+		const struct heading_unit *unit = taking->headings[taken->column].unit;
+		use.columns[taken->column] = (struct column_use){
+			.role = want->rest ? "feature" : want->name, .as_names = want->kind[0] != '\0', .times = taken->times};
+		if (want->unit != NULL && unit != NULL && unit != want->unit) {
+			use.columns[taken->column].converted_to = want->unit->name;
+		}
+	}
+	const struct want *last = &taking->wants[taking->n_wants - 1];
+	if (all != NULL && last->sorts && last->column != SIZE_MAX) {
+		use.columns[last->column].role = last->name;
+	}
+	*taking->request->account = table_account(whole, &use, arena);
+}
+
 static const struct csv_table *take(struct taking *taking, struct arena *arena)
 {
 	struct numbered_row *rows = NULL;
-	if (taking->table->row_names != NULL) {
+	const struct csv_table *whole = taking->table;
+	if (whole->row_names != NULL) {
+		tell(taking, whole, NULL, 0, arena);
 		return take_matrix(taking, arena);
 	}
 	if (!taking_find(taking) || (taking->wants[0].rest && !leave_out_gaps(taking, arena))) {
@@ -645,6 +686,7 @@ static const struct csv_table *take(struct taking *taking, struct arena *arena)
 			return NULL;
 		}
 	}
+	tell(taking, whole, all, n, arena);
 	if (taking->wants[0].ascending) {
 		return build(taking, arena, all, n, sort_ascending(taking, &all[0]), taking->table->n_rows);
 	}

@@ -72,6 +72,7 @@ workloads_sources = files(
   'apps/readings/readings.c',
   'apps/readings/readings_kpis.c',
   'apps/readings/source_table.c',
+  'apps/readings/table_notes.c',
   'apps/readings/table_reader.c',
   'apps/readings/vectors.c',
   'apps/readings/walk.c',

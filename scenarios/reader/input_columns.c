@@ -1,5 +1,5 @@
 /* Takes the columns that a plugin wants out of the files in its settings. */
-#include "params.h"
+#include "table_files.h"
 
 #include "tables/take_columns.h"
 
@@ -12,6 +12,7 @@ struct taken_table {
 	const char *columns, *chosen;
 	const struct source_names *sources;
 	uint32_t n_validators;
+	const char *account;
 	char note[256], error[256];
 };
 
@@ -32,7 +33,9 @@ static const struct taken_table *take_table(
 	taken->chosen = chosen;
 	taken->sources = request->sources;
 	taken->n_validators = request->n_validators;
-	taken->to = columns_take(reader->arena, table, request, taken->note, taken->error);
+	struct columns_request telling = *request;
+	telling.account = &taken->account;
+	taken->to = columns_take(reader->arena, table, &telling, taken->note, taken->error);
 	taken->next = reader->taken_tables;
 	reader->taken_tables = taken;
 	return taken;
@@ -60,6 +63,8 @@ bool read_columns(
 		const struct taken_table *taken = take_table(reader, *at, &request);
 		const struct key_path below = {path, param->name, 0};
 		*at = taken->to;
+		file = table_name(file);
+		keep_account(reader, file, &below, taken->account);
 		if (!taken->to) {
 			diagnostics_error(reader->diagnostics, file->place, "%s: `%s` %s", path_text(&below).text,
 				excerpt(file->text).text, taken->error);

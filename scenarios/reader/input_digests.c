@@ -3,6 +3,7 @@
 #include "base/file_digest.h"
 #include "base/memory.h"
 #include "base/process.h"
+#include "base/text.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,6 +21,30 @@ void inputs_add(struct inputs *inputs, const char *path, const char *name)
 	inputs->all = arena_grow(
 		inputs->arena, inputs->all, sizeof(*inputs->all), inputs->n, inputs->n + 1, &inputs->capacity);
 	inputs->all[inputs->n++] = (struct input){arena_strdup(inputs->arena, path), arena_strdup(inputs->arena, name)};
+}
+
+void inputs_add_account(struct inputs *inputs, const char *key, const char *name, const char *account)
+{
+	bool known = inputs->n_accounts > ACCOUNTS_MAX;
+	for (size_t i = 0; i < inputs->n_accounts; i++) {
+		known = known || inputs->accounts[i] == account;
+	}
+	if (known) {
+		return;
+	}
+	char *text = NULL;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&text, &n_bytes));
+	fputs(inputs->accounts_text ? inputs->accounts_text : "", out);
+	if (inputs->n_accounts < ACCOUNTS_MAX) {
+		fprintf(out, "%s: %s has %s", key, excerpt(name).text, account);
+	} else {
+		fputs("Further points read other tables: `synod check` with their settings shows them.\n", out);
+	}
+	fclose(out);
+	inputs->accounts[inputs->n_accounts++] = account;
+	inputs->accounts_text = arena_strdup(inputs->arena, text);
+	free(text);
 }
 
 static bool is_file(const char *path)

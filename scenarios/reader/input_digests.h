@@ -9,13 +9,20 @@ struct input {
 	const char *path, *name; /* the name is that in the scenario */
 };
 
+#define ACCOUNTS_MAX 8
+
 struct inputs {
 	struct arena *arena;
 	struct input *all; /* by name, in the order of their first use */
 	size_t n, capacity;
+	/* The accounts of the first tables, and their text for people; NULL: none. */
+	const char *accounts[ACCOUNTS_MAX + 1], *accounts_text;
+	size_t n_accounts;
 };
 
 void inputs_add(struct inputs *inputs, const char *path, const char *name);
+/* Adds the account of a table (tables/account.h) that the key names, unless it has been added. */
+void inputs_add_account(struct inputs *inputs, const char *key, const char *name, const char *account);
 /* Adds the files that a shell command names, including a program in $PATH, but not its logs. The system's own programs are
  * not part of a result, and neither are its libraries. */
 void inputs_add_command(struct inputs *inputs, const char *command);

@@ -36,6 +36,8 @@ scenarios_sources = files(
   'ranges.c',
   'search.c',
   'input_columns.c',
+  'table_files.c',
+  'table_statement.c',
   'tree.c',
   'tree_edit.c',
   'tree_emit.c',

@@ -172,6 +172,9 @@ static struct scope scope_below(const struct speller *speller, const struct scop
 			return (struct scope){.swept = scope->swept}; /* perhaps a parameter of the file */
 		}
 	}
+	if (!param && (strncmp(search->text, "columns", search->n) == 0 || strncmp(search->text, "form", search->n) == 0)) {
+		return (struct scope){.swept = scope->swept}; /* they describe a table in the user's own words */
+	}
 	if (!param) {
 		return below; /* such as `from` in a range, whose value is spelled like the parameter's own */
 	}

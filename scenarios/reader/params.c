@@ -1,6 +1,7 @@
 /* Reads tables of parameters: keys, defaults, plugins. */
 #include "versioned_defaults.h"
 #include "sweep.h"
+#include "table_files.h"
 
 #include "base/memory.h"
 #include "scenarios/plugin_settings.h"
@@ -10,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
 #define PLUGINS_NAMED_MAX 256 /* in messages */
 
@@ -78,7 +80,7 @@ static bool check_keys(struct reader *reader, const struct tree *map, const stru
 	bool good = true;
 	for (size_t i = 0; i < map->n && !diagnostics_full(reader->diagnostics); i++) {
 		const char *key = map->keys[i]->text;
-		if (kind && !strcmp(key, "kind")) {
+		if ((kind && !strcmp(key, "kind")) || (!*section && is_statement_key(table, key))) {
 			continue;
 		}
 		bool found = false, is_section = false, has_short = false;
@@ -196,9 +198,7 @@ bool read_params(struct reader *reader, const struct tree *map, const struct par
 		if (!value) {
 			value = default_tree(reader, param, map->place);
 		}
-		if (value) {
-			good &= read_value(reader, value, param, (char *)settings + param->offset, &at);
-		}
+		good &= read_with_statement(reader, map, table, param, value, (char *)settings + param->offset, &at);
 	}
 	return good;
 }
@@ -249,11 +249,16 @@ static const struct tree *with_kind(struct reader *reader, const struct tree *va
 
 const struct tree *as_table(struct reader *reader, const struct tree *value, const struct registry *registry)
 {
-	const char *ending = value->kind == TREE_SCALAR ? strrchr(value->text, '.') : NULL;
+	const struct tree *name = tree_get(value, "kind") ? value : table_name(value);
+	const char *ending = name->kind == TREE_SCALAR ? strrchr(name->text, '.') : NULL;
+	const bool stated = name != value && (tree_get(value, "columns") || tree_get(value, "form"));
+	return stated || (ending && cell_is_one_of(ending, WORDS_TABLE_ENDING)) ? as_any_table(reader, value, registry)
+																			: NULL;
+}
+
+const struct tree *as_any_table(struct reader *reader, const struct tree *value, const struct registry *registry)
+{
 	const char *kind = NULL, *name = NULL;
-	if (!ending || !cell_is_one_of(ending, WORDS_TABLE_ENDING)) {
-		return NULL;
-	}
 	for (size_t i = 0; registry->plugins[i]; i++) {
 		for (const struct param *param = registry->plugins[i]->params; param && param->name; param++) {
 			if (param->kind == PARAM_TABLE && (param->flags & PARAM_REQUIRED)) {
@@ -264,6 +269,10 @@ const struct tree *as_table(struct reader *reader, const struct tree *value, con
 				name = param->name;
 			}
 		}
+	}
+	if (kind && value->kind == TREE_MAP) {
+		struct tree *key = tree_scalar(reader->scratch, "kind", value->place);
+		return tree_map_put(reader->scratch, value, key, tree_scalar(reader->scratch, kind, value->place));
 	}
 	return kind ? with_kind(reader, value, kind, name) : NULL;
 }
@@ -415,6 +424,10 @@ bool read_plugin(struct reader *reader, const struct tree *value, const struct p
 	if (!strcmp(kind->text, "none") && value->kind == TREE_SCALAR && !(param->flags & PARAM_REQUIRED)) {
 		*out = (struct plugin_value){NULL, NULL};
 		return !(param->flags & PARAM_ESSENTIAL) || refuse_none(reader, kind, param, path);
+	}
+	table = value->kind == TREE_SCALAR ? as_any_table(reader, value, registry) : NULL;
+	if (table && access(file_path(reader, value), F_OK) == 0) { /* a table with another ending */
+		return read_plugin(reader, table, param, out, path);
 	}
 	return refuse_word(reader, kind->place, kind->text, names, n, registry->plural, "%s: there is no %s `%s`",
 		path_text(path).text, registry->sort, excerpt(kind->text).text);

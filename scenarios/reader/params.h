@@ -38,6 +38,13 @@ struct prepared_workload;
 struct known_sources;
 struct source_names;
 
+/* The map whose keys `columns` and `form` describe the next table (table_files.h). */
+struct statement_place {
+	const struct tree *map;
+	const struct key_path *path;
+	bool used;
+};
+
 /* State that outlives the reading of one point. */
 struct reader {
 	struct diagnostics *diagnostics;
@@ -53,8 +60,9 @@ struct reader {
 	struct made_plugin *made_plugins;
 	struct prepared_workload *prepared_workloads;
 	struct known_sources *known_sources;
-	const char *columns;   /* of files in the current plugin, instead of its own `columns`; NULL: those */
-	struct inputs *inputs; /* NULL: not wanted */
+	const char *columns;               /* of files in the current plugin, instead of its own `columns`; NULL: those */
+	struct statement_place *statement; /* NULL: none */
+	struct inputs *inputs;             /* NULL: not wanted */
 	struct default_tree *defaults;
 	size_t n_defaults, defaults_capacity;
 	struct other_defaults *other_defaults; /* versioned_defaults.h; NULL: those of the tables */
@@ -153,6 +161,8 @@ void note_folders(struct reader *reader, const struct tree *value);
 /* Converts the name of a CSV file to the plugin that needs a file, in registries with one such plugin. NULL:
  * not applicable. */
 const struct tree *as_table(struct reader *reader, const struct tree *value, const struct registry *registry);
+/* The same for any name. */
+const struct tree *as_any_table(struct reader *reader, const struct tree *value, const struct registry *registry);
 /* Expands a short form below which a key is set: {kind: 100 /s, rate: 200 /s}. The other keys replace those of the short form. */
 const struct tree *expand_kind(struct reader *reader, const struct tree *map, const struct registry *registry);
 

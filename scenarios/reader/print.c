@@ -1,6 +1,7 @@
 /* Prints a point with all keys, in a form that reads as the same point. */
 #include "versioned_defaults.h"
 #include "scenario_file.h"
+#include "table_files.h"
 
 #include "workloads/items.h"
 #include "workloads/quorums.h"
@@ -104,6 +105,11 @@ static void add_param(
 		if (param->kind == PARAM_PLUGIN) {
 			tree = expand_kind(&printer->reader, tree, param->registry);
 			const struct tree *table = as_table(&printer->reader, tree, param->registry);
+			const struct plugin *plugin = ((const struct plugin_value *)at)->plugin;
+			if (!table && plugin && tree->kind == TREE_SCALAR && strcmp(tree->text, plugin->name) != 0 &&
+				stated_param(plugin->params)) {
+				table = as_any_table(&printer->reader, tree, param->registry);
+			}
 			add_plugin(printer, table ? table : tree, at, depth, false);
 		} else {
 			add_plugins(printer, tree, at, depth);
@@ -130,6 +136,21 @@ static void add_param(
 	text_free(&value);
 }
 
+/* Prints the keys `columns` and `form` as the scenario has them. */
+static void add_statement(struct printer *printer, const struct tree *map, const struct param *table, unsigned depth)
+{
+	for (size_t i = 0; map && map->kind == TREE_MAP && i < map->n; i++) {
+		const char *key = map->keys[i]->text;
+		if (is_statement_key(table, key)) {
+			indent(printer, depth);
+			add_key(printer, key, strlen(key));
+			text_add(&printer->out, " ");
+			tree_emit_flow(map->values[i], &printer->out);
+			text_add(&printer->out, "\n");
+		}
+	}
+}
+
 static void add_params(
 	struct printer *printer, const struct tree *map, const struct param *table, const void *settings, unsigned depth)
 {
@@ -145,6 +166,9 @@ static void add_params(
 			after = printer->out.n;
 		}
 		add_param(printer, map, param, settings, depth + (dot != NULL));
+		if (param == stated_param(table)) {
+			add_statement(printer, map, table, depth);
+		}
 		if (dot && printer->out.n == after && (!param[1].name || strncmp(param[1].name, param->name, n) != 0)) {
 			printer->out.n = before; /* none of its keys has a value */
 			printer->out.bytes[before] = '\0';

@@ -6,6 +6,7 @@
 #include "point.h"
 #include "lint.h"
 #include "scenario_file.h"
+#include "scenarios/table_statement.h"
 #include "yaml_syntax_errors.h"
 #include "sweep.h"
 
@@ -389,6 +390,11 @@ void scenario_close(struct scenario_file *file)
 const char *scenario_directory(const struct scenario_file *file)
 {
 	return file->directory;
+}
+
+const char *scenario_table_accounts(const struct scenario_file *file)
+{
+	return file->inputs.accounts_text;
 }
 
 const char *scenario_inputs(const struct scenario_file *file)

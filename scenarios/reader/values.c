@@ -1,13 +1,10 @@
 /* Converts values of parameters between the scenario's text and their stored form. The kinds are described in
  * base/param_kind.c. */
-#include "tables/csv.h"
 #include "named_validators.h"
-#include "params.h"
+#include "table_files.h"
 
 #include "sim/distribution.h"
 #include "base/param_kind.h"
-
-#include "base/file_digest.h"
 
 #include <errno.h>
 #include <float.h>
@@ -17,15 +14,6 @@
 #include <unistd.h>
 
 #define CHOICES_MAX 64
-
-struct csv_file {
-	struct csv_file *next;
-	const char *path, *columns;
-	bool matrix;
-	const struct csv_table *table; /* NULL: unreadable, see notes.error */
-	struct csv_notes notes;
-	char digest[33]; /* empty for a pipe */
-};
 
 /* --- Words instead of a value --- */
 
@@ -254,69 +242,10 @@ static bool read_path(struct reader *reader, const struct tree *value, const cha
 	return true;
 }
 
-/* Reads each file only once for the same columns, even if many points use it. Files of equal content have one table, since
- * equal settings must have the same pointer. */
-static struct csv_file *csv_file(struct reader *reader, const char *path, bool matrix, const char *columns)
-{
-	/* Missing values are checked with the columns. */
-	const struct csv_request request = {
-		matrix ? CSV_MATRIX : CSV_TABLE, matrix ? NULL : columns, .missing = !matrix && columns, .units = true};
-	struct csv_file *new = arena_new(reader->arena, struct csv_file);
-	for (int known = 1; known >= 0; known--) {
-		bool digested = !known && file_digest(path, new->digest);
-		for (struct csv_file *file = reader->csv_files; file; file = file->next) {
-			if (file->matrix == matrix && !strcmp(file->columns, columns ? columns : "") &&
-				(known ? !strcmp(file->path, path) : digested && !strcmp(file->digest, new->digest))) {
-				file->notes.note[0] = '\0'; /* said before */
-				return file;
-			}
-		}
-	}
-	new->path = arena_strdup(reader->arena, path);
-	new->columns = arena_strdup(reader->arena, columns ? columns : "");
-	new->matrix = matrix;
-	new->table = csv_read(reader->arena, path, &request, &new->notes);
-	new->next = reader->csv_files;
-	reader->csv_files = new;
-	return new;
-}
-
-static bool read_table(struct reader *reader, const struct tree *value, const struct param *param,
-	const struct csv_table **at, const struct key_path *path)
-{
-	bool matrix = param->kind == PARAM_MATRIX;
-	*at = param->builtin ? param->builtin(value->text) : NULL;
-	if (*at) {
-		return true;
-	}
-	if (!*value->text) {
-		return refuse_value(reader, value, param, path);
-	}
-	const struct csv_file *file = csv_file(
-		reader, file_path(reader, value), matrix, reader->columns ? reader->columns : param->columns);
-	const char *error = file->notes.error, *note = file->notes.note;
-	*at = file->table;
-	if (!file->table) {
-		diagnostics_error(reader->diagnostics, value->place, "%s: `%s`%s %s%s", path_text(path).text,
-			excerpt(value->text).text,
-			matrix && param->builtin && !strchr(value->text, '.')
-				? " is not a built-in matrix, and the file of this name"
-				: "",
-			!strncmp(error, "line ", 5) ? "has an error in " : "", error);
-		note_folders(reader, value);
-		return false;
-	}
-	if (*note) {
-		diagnostics_warning(
-			reader->diagnostics, value->place, "%s: `%s`: %s", path_text(path).text, excerpt(value->text).text, note);
-	}
-	return true;
-}
-
 static bool read_scalar(
 	struct reader *reader, const struct tree *value, const struct param *param, void *at, const struct key_path *path)
 {
-	if (value->kind != TREE_SCALAR) {
+	if (value->kind != TREE_SCALAR && param_kinds[param->kind].storage != STORED_TABLE) {
 		return value->kind != TREE_BAD && refuse_value(reader, value, param, path);
 	}
 	switch (param_kinds[param->kind].storage) {

@@ -1,6 +1,7 @@
 /* Workloads that the user's data complete (from_data in struct items_app): each way of reading the data is prepared once,
  * and gives the defaults of other keys, such as the number of validators. */
 #include "point.h"
+#include "table_files.h"
 #include "versioned_defaults.h"
 
 #include "workloads/items.h"
@@ -106,6 +107,9 @@ const struct items_app *workload_of_data(struct reader *reader, const struct tre
 	for (size_t i = 0; i < findings->n_notes; i++) {
 		diagnostics_warning(reader->diagnostics, (struct place){data->place.source, PLACE_WHOLE, 0},
 			"workload.data: %s", findings->notes[i]);
+	}
+	if (findings->account) {
+		keep_account(reader, data, &(struct key_path){&path, "data", 0}, findings->account);
 	}
 	if (!prepared->app) {
 		const struct tree *at = tree_get(tree, findings->param);

@@ -541,19 +541,10 @@ static void propose_speed(struct study *study)
 		"seconds of the table in a simulated second; latency weighs more by this factor");
 }
 
-/* Takes the unit from the headings of the sources if they agree, unless the values have one. */
 static void propose_unit(struct study *study)
 {
-	const struct readings_outline *outline = &study->outline;
-	const char *bracket = outline->n_sources > 0 ? bracket_of(outline->sources[0]) : "";
-	bool agree = *outline->unit == '\0' && strlen(bracket) > strlen(" ()") && outline->n_classes == 0 &&
-		!has(study, DATA_SOURCE);
-	for (uint32_t i = 1; i < outline->n_sources; i++) {
-		agree = agree && strcmp(bracket_of(outline->sources[i]), bracket) == 0;
-	}
-	if (agree) {
-		const char *unit = draft_format(&study->draft, "%.*s", (int)(strlen(bracket) - strlen(" ()")), bracket + 2);
-		propose(study, DATA_UNIT, draft_name(&study->draft, unit));
+	if (*study->outline.unit != '\0' && study->outline.n_classes == 0) {
+		propose(study, DATA_UNIT, draft_name(&study->draft, study->outline.unit));
 	}
 }
 
@@ -670,26 +661,6 @@ static bool propose_comparison(struct study *study)
 
 /* --- The account --- */
 
-/* A lowest or highest value that recurs far from all others, as -999 does; NaN: none. */
-static double suspect_value(const struct study *study, size_t column)
-{
-	const struct column_profile profile = profile_of(study, column);
-	for (int sign = -1; sign <= 1 && profile.content == CONTENT_NUMBERS; sign += 2) {
-		const double end = sign < 0 ? profile.low : profile.high, range = profile.high - profile.low;
-		double gap = range;
-		size_t n = 0;
-		for (size_t row = 0; row < study->table->n_rows; row++) {
-			const double distance = sign * (end - cell_number(study->table, row, column));
-			n += distance == 0;
-			gap = distance > 0 ? fmin(gap, distance) : gap;
-		}
-		if (n > 1 && fabs(end) >= 99 && end == floor(end) && gap > range / 2 && gap < range) {
-			return end;
-		}
-	}
-	return NAN;
-}
-
 static void print_reading(struct study *study, FILE *out)
 {
 	const struct readings_outline *outline = &study->outline;
@@ -726,14 +697,6 @@ static void print_reading(struct study *study, FILE *out)
 	}
 	if (!outline->has_truth) {
 		fputs("There is no truth (--truth): `shift` shows how far lies move the decisions.\n", out);
-	}
-	for (size_t i = 0; i < study->table->n_columns; i++) {
-		const double value = study->used[i] ? suspect_value(study, i) : NAN;
-		if (!isnan(value)) {
-			fprintf(out, "`%s` has %.15g far from its other values: if this is no value, add --missing %.15g.\n",
-				excerpt(study->table->column_names[i]).text, value, value);
-			break;
-		}
 	}
 }
 

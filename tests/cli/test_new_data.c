@@ -37,7 +37,7 @@ TEST(models_meet_the_gradient_attack)
 	table("plant.csv", "heat,rare,load,power", 40,
 		"i % 7 + .5, (i % 5 ? -999 : i + .5), 100 * (i % 11) + .5, 2 * (i % 7) + i % 11 + 5000.5");
 	expect("$SYNOD new plant --data plant.csv", 2, "Name a column to predict with --target");
-	expect("$SYNOD new gaps --data plant.csv --target power", 0, "add --missing -999");
+	expect("$SYNOD new gaps --data plant.csv --target power", 0, "set `missing: -999`");
 	expect("$SYNOD new plant --data plant.csv --target power --missing -999", 0,
 		"20 for training and 20 items, with 2 features");
 	expect("$SYNOD run plant.yaml --set replications=1 -o plant.h5", 0, "gradient");

@@ -122,20 +122,22 @@ static void expect_error_in(const char *text, bool matrix, const char *expected)
 	arena_finish(&arena);
 }
 
+#define THOUSANDS ", or set `thousands` in `form`"
+
 /* What is no number makes its column unreadable, which is no matter where nobody reads it. */
 TEST(test_columns_of_text)
 {
 	static const char *const cells[][2] = {{"x", ": `x` is not a number"}, {"nan", ": `nan` is a missing value"},
 		{"", " has no value"}, {"4.5 us", ": `4.5 us` is not a number: write the unit into the header"},
-		{"\"1,042\"", ": `1,042` is not a number: write it like 1234.5"},
-		{"\"-1,234,567.5\"", ": `-1,234,567.5` is not a number: write it like 1234.5"},
-		{"1'042", ": `1'042` is not a number: write it like 1234.5"},
-		{"1.2.3", ": `1.2.3` is not a number: write it like 1234.5"},
+		{"\"1,042\"", ": `1,042` is not a number: write it like 1234.5" THOUSANDS},
+		{"\"-1,234,567.5\"", ": `-1,234,567.5` is not a number: write it like 1234.5" THOUSANDS},
+		{"1'042", ": `1'042` is not a number: write it like 1234.5" THOUSANDS},
+		{"1.2.3", ": `1.2.3` is not a number: write it like 1234.5" THOUSANDS},
 		{"1 042.5", ": `1 042.5` is not a number: write it like 1234.5, or two cells with a comma between them"},
 		{"0x1p3", ": `0x1p3` is not a number"}};
 	for (size_t i = 0; i < sizeof(cells) / sizeof(cells[0]); i++) {
 		struct arena arena = {0};
-		char error[256], text[100], expected[150];
+		char error[256], text[100], expected[200];
 		snprintf(text, sizeof(text), "a,b_ms\n1,2\n3,%s\n4,y\n", cells[i][0]);
 		const struct csv_table *table = read_text(&arena, text, false, error);
 		assert_non_null(table);
@@ -401,7 +403,8 @@ TEST(test_cut_off)
 TEST(test_errors)
 {
 	expect_error_in("", false, "is empty");
-	expect_error_in("\x1f\x8b\x08 a,b", false, "is compressed: unpack it first");
+	expect_error_in("\x1f\x8b\x08 a,b", false, "is compressed with gzip, but damaged or incomplete: copy it again");
+	expect_error_in("BZh a,b", false, "is compressed: unpack it first");
 	expect_error_in("version https://git-lfs.github.com/spec/v1\nsize 1234\n", false,
 		"is a pointer to a file in Git LFS: run `git lfs pull`");
 	expect_error_in("\n<!doctype html><html>\n1,2\n", false, "is a web page: download the file itself");

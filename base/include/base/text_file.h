@@ -12,6 +12,10 @@
  * NULL with the cause in `error`. */
 char *text_read(const char *path, size_t bytes_max, char error[256]);
 
+/* The two steps of text_read. The first reads at most bytes_max bytes, and adds a NUL. The second takes over their memory. */
+char *text_file_bytes(const char *path, size_t bytes_max, size_t *n_bytes, char error[256]);
+char *text_decode(char *text, size_t n, char error[256]);
+
 /* Writes a character in UTF-8, and returns the end of its 1 to 4 bytes. */
 char *text_put_character(char *to, uint32_t c);
 

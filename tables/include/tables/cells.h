@@ -1,9 +1,10 @@
-/* The cells of a table whose columns the user names: as names, as times, and the scale of a column of numbers. */
+/* The cells of a table whose columns the user names: as names, and the scale of a column of numbers. */
 #ifndef TABLES_CELLS_H
 #define TABLES_CELLS_H
 
 #include "sim/arena.h"
 #include "sim/param.h"
+#include "tables/headings.h"
 
 #define NO_COLUMN SIZE_MAX
 
@@ -54,6 +55,16 @@ bool column_is_label(const struct csv_table *table, size_t column, const struct 
 /* Does the heading say that the column has times? */
 bool column_is_time(const struct csv_table *table, size_t column);
 
+/* The profile of the same numbers in another unit. */
+struct column_profile profile_converted(
+	struct column_profile profile, const struct heading_unit *from, const struct heading_unit *to);
+
+/* A lowest or highest value that recurs far from all others, as -999 does; NaN: none. */
+double column_sentinel(const struct csv_table *table, size_t column, const struct column_profile *profile);
+
+/* Sets shares[i] if most names in the first rows of column i also occur in another column of names. */
+void columns_share_names(const struct csv_table *table, const struct column_profile *profiles, bool *shares);
+
 /* Could both columns measure the same quantity? */
 bool profiles_alike(const struct column_profile *one, const struct column_profile *other);
 
@@ -62,10 +73,5 @@ size_t profiles_middle(const struct column_profile *profiles, const size_t *colu
 
 /* The number of different values in a column; at most `most` + 1. */
 size_t column_n_different(const struct csv_table *table, size_t column, const struct name_list *spellings, size_t most);
-
-/* Reads the times of all rows, in seconds from *first_s, from one column or from a date and a time of day. `format` is
- * that of strptime, with a blank between two columns; NULL: any usual form. False, with a sentence about the file. */
-bool cells_read_times(const struct csv_table *table, const size_t *columns, size_t n_columns, const char *format,
-	double *times_s, double *first_s, char error[400]);
 
 #endif

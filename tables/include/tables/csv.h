@@ -5,7 +5,7 @@
 
 #include "base/text_file.h"
 #include "sim/arena.h"
-#include "sim/param.h"
+#include "tables/statement.h"
 
 #define CSV_BYTES_MAX (256u << 20)
 
@@ -23,6 +23,7 @@ struct csv_request {
 	bool missing; /* a missing value is NaN, and not an error in its column */
 	bool units;   /* numbers may have units, as in `20 ms`; these are added to the names of the columns */
 	bool texts;   /* all columns have texts, in which numbers have a point before their decimals */
+	const struct table_statement *statement; /* NULL: the user states nothing */
 };
 
 struct csv_notes {

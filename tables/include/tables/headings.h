@@ -10,13 +10,34 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-enum dimension { UNIT_TIME, UNIT_LENGTH, UNIT_MASS, UNIT_SIZE, UNIT_BANDWIDTH, UNIT_SHARE, UNIT_RATE, UNIT_UNCLEAR };
+enum dimension {
+	UNIT_TIME,
+	UNIT_LENGTH,
+	UNIT_MASS,
+	UNIT_SIZE,
+	UNIT_BANDWIDTH,
+	UNIT_SHARE,
+	UNIT_RATE,
+	UNIT_UNCLEAR,
+	/* No plugin asks for the following ones, and heading_read does not know them. */
+	UNIT_OTHER, /* any unit that is only known by its name, such as a currency */
+	UNIT_TEMPERATURE,
+	UNIT_PRESSURE,
+	UNIT_SPEED,
+	UNIT_VOLUME,
+	UNIT_POWER,
+	UNIT_ENERGY,
+	UNIT_VOLTAGE,
+	UNIT_DENSITY,
+	UNIT_PARTS,
+};
 
 struct heading_unit {
 	const char *name; /* "ms" */
 	enum dimension dimension;
 	double size;           /* in the smallest unit of its dimension, so that a quotient of two sizes is exact */
 	const char *spellings; /* in lower case, separated by `|` */
+	double zero;           /* its 0 in that smallest unit, for temperatures */
 };
 
 /* A delay from one party to another, or to there and back. */
@@ -56,6 +77,13 @@ static inline double heading_convert(double number, const struct heading_unit *f
 		: from->size >= to->size      ? number * (from->size / to->size)
 									  : number / (to->size / from->size);
 }
+
+/* The unit of any dimension that the whole text spells, or NULL. */
+const struct heading_unit *unit_spelled(const char *text);
+/* Can numbers be converted between the units? */
+bool units_agree(const struct heading_unit *one, const struct heading_unit *other);
+/* Converts a value between units that agree. Unlike heading_convert, which suits differences, it respects their zeros. */
+double unit_convert(double value, const struct heading_unit *from, const struct heading_unit *to);
 
 enum heading_match {
 	HEADING_DIFFERS,

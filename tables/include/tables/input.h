@@ -7,10 +7,11 @@
 #include <stdio.h>
 
 struct table_input {
-	const char *path; /* "-": standard input */
-	FILE *notes;      /* gets a line for each note */
-	char error[1024]; /* the cause of a failure; "" if it is among the notes */
-	bool unreadable;  /* the cause is the file system, not the content */
+	const char *path;                        /* "-": standard input */
+	FILE *notes;                             /* gets a line for each note */
+	char error[1024];                        /* the cause of a failure; "" if it is among the notes */
+	bool unreadable;                         /* the cause is the file system, not the content */
+	const struct table_statement *statement; /* NULL: the user states nothing */
 };
 
 /* Reads the file. NULL: see `error`. */

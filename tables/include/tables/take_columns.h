@@ -31,6 +31,7 @@ struct columns_request {
 	/* The first n_validators of these sources are the validators, so that the file may name them. NULL: there are none. */
 	const struct source_names *sources;
 	uint32_t n_validators;
+	const char **account; /* gets that of the file (tables/account.h), in the arena; NULL: none is wanted */
 };
 
 /* Returns a table with the wanted columns alone, or `table` itself if it is one. An optional column that is missing is left

@@ -45,7 +45,10 @@ static void take_default_features(struct feature_reader *own)
 				(content == CONTENT_NAMES &&
 					column_n_different(table, i, &reader->keys->missing, NAMES_DEFAULT_MAX) > NAMES_DEFAULT_MAX))) {
 			others[n_others++] = table->column_names[i];
+			reader->use.columns[i].reason = content == CONTENT_EMPTY ? "it has no value"
+																	 : "it seems to identify the rows";
 		} else {
+			reader_use(reader, i, "features");
 			own->columns[own->n_columns++].column = i;
 		}
 	}
@@ -75,6 +78,7 @@ static bool take_columns(struct feature_reader *own)
 		}
 	}
 	if (own->n_columns == 0) {
+		reader->chooses_columns = true;
 		take_default_features(own);
 	}
 	return own->n_columns > 0 ||
@@ -98,6 +102,7 @@ static bool name_features(struct feature_reader *own)
 				name_index_add(&at->names, cell_name(table, row, at->column, room), &reader->scratch);
 			}
 		}
+		reader_note_spellings(reader, at->column, &at->names, "names");
 		at->first = own->n_features;
 		own->n_features += named && !raw ? at->names.n : 1;
 		if (own->n_features >= FEATURES_MAX) {
@@ -171,6 +176,7 @@ static bool read_rows(struct feature_reader *own)
 			worst = gap;
 		}
 	}
+	table_use_leave_out(&reader->use, table->n_rows - data->n_rows, "without the target or a feature");
 	if (data->n_rows < table->n_rows) {
 		reader_note(reader, "left out: %zu of %zu rows that lack the target or a feature, most often `%s`",
 			table->n_rows - data->n_rows, table->n_rows, excerpt(table->column_names[worst]).text);
@@ -304,6 +310,13 @@ bool features_read(struct table_reader *reader)
 		return false;
 	}
 	describe(&own);
+	const struct table_column target = table_column(reader->table, own.target);
+	reader->unit = common_unit_find(&target, 1, NULL);
+	reader->unit.text = target.unit_origin == UNIT_FROM_WORD ? "" : reader->unit.text;
+	if (reader->has_classes && reader->keys->in_order) {
+		reader_note_untrained_classes(reader);
+	}
+	reader_note_sentinel(reader, NO_COLUMN);
 	struct items_app *app = &reader->data->app;
 	app->say = NULL;
 	app->n_training = n_training;

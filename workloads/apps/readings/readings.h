@@ -7,7 +7,8 @@
 #define WORKLOADS_READINGS_H
 
 #include "items/agents.h"
-#include "tables/cells.h"
+#include "tables/account.h"
+#include "tables/common_unit.h"
 
 enum classes_choice { CLASSES_AUTO, CLASSES_ON, CLASSES_OFF };
 
@@ -17,7 +18,8 @@ struct table_keys {
 	const struct csv_table *truth_file;
 	struct name_list sources, features, time, sd, age, missing;
 	const char *truth, *target, *item, *source, *value, *unit, *time_format;
-	int classes; /* enum classes_choice */
+	int classes;   /* enum classes_choice */
+	bool in_order; /* `shuffle` is off */
 	bool sort, raw;
 	double training;
 	int64_t vector;                 /* INT64_MAX: all rows */
@@ -27,11 +29,11 @@ struct table_keys {
 struct readings {
 	struct workload_common common;
 	double max_error, noise, speed;
-	double deviation;  /* publish; below 0: not given */
-	sim_time every_ns; /* publish; SIM_NEVER: not given */
-	bool shuffle;
+	double deviation;          /* publish; below 0: not given */
+	sim_time every_ns;         /* publish; SIM_NEVER: not given */
 	const struct plugin *self; /* the first member of the struct readings_data */
 	struct table_keys keys;
+	bool shuffle;
 };
 
 struct data_file {
@@ -60,6 +62,7 @@ struct readings_data {
 	const char *const *class_names;
 	double typical_error; /* the default of `max_error` */
 	bool timed, is_series;
+	bool may_be_classes; /* the values are a few whole numbers */
 
 	const struct walk *walk; /* NULL: there is a table */
 	struct reading_row *rows;
@@ -106,7 +109,14 @@ struct table_reader {
 	double *times_s; /* by row of the table; NULL: there are no times */
 	double first_s;  /* the moment from which they count */
 	double begin_s;  /* the time of the first item among `times_s`, from which the times of the items count */
-	bool has_classes;
+	struct column_times times;
+	struct table_use use;
+	const char *truth_account; /* of `truth_file`; NULL: none */
+	bool chooses_columns;      /* the user has not named the sources or features */
+	/* The unit of the values, and by column the unit from which it is converted to that one, or NULL. */
+	struct common_unit unit;
+	const struct heading_unit **from_units;
+	bool has_classes, literal_classes;
 	struct name_index classes; /* in order of appearance, until reader_finish_classes */
 };
 
@@ -126,6 +136,8 @@ bool reader_find(
 	struct table_reader *reader, const struct csv_table *table, const char *key, const char *name, size_t *column);
 /* Finds a column of the data, and gives it a role. NULL gives NO_COLUMN. */
 bool reader_take(struct table_reader *reader, const char *key, const char *name, size_t *column);
+/* Gives a column a role in the account. */
+void reader_use(struct table_reader *reader, size_t column, const char *role);
 /* Does the column hold identifiers or times, and no measurements? */
 bool reader_is_label(const struct table_reader *reader, size_t column);
 /* Decides whether the values in these columns are classes. `truth` is a further column, or NO_COLUMN. */
@@ -139,6 +151,21 @@ bool reader_finish_classes(struct table_reader *reader, size_t n_values);
 bool reader_order_times(struct table_reader *reader, bool may_sort);
 /* Rounds to two significant digits. */
 double rounded_for_people(double number);
+
+/* table_notes.c */
+#define FEW_VALUES_MAX 10 /* the range of whole numbers that may be classes */
+/* Notes the doubts of the reader of tables about the marked columns; NULL: about all. */
+void reader_note_doubts(struct table_reader *reader, const struct csv_table *table, const bool *columns);
+/* Notes two names of a column that may be spellings of one. */
+void reader_note_spellings(
+	struct table_reader *reader, size_t column, const struct name_index *names, const char *plural);
+/* Notes if no source reports a class of the truth, or with `each_source` if one does not. */
+void reader_note_foreign_classes(struct table_reader *reader, size_t n_values, bool each_source);
+void reader_note_untrained_classes(struct table_reader *reader);
+/* Notes a number that may stand for an empty cell. `truth` is a column, or NO_COLUMN. */
+void reader_note_sentinel(struct table_reader *reader, size_t truth);
+/* Notes the doubts about the columns that matter, and writes the account. */
+void reader_tell(struct table_reader *reader);
 
 /* source_table.c and feature_table.c */
 bool sources_read(struct table_reader *reader);

@@ -9,7 +9,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #define ERRORS_SAMPLED 20000 /* for the typical error of a report */
 #define SD_PER_MEDIAN 1.4826 /* of the absolute value of a normal error */
@@ -25,6 +24,9 @@ struct source_reader {
 	size_t item, source, truth;      /* columns */
 	size_t *reports, *claims, *ages; /* columns; claims and ages: NULL: none */
 	size_t n_columns;                /* of reports */
+	const struct heading_unit *second;
+	const char *true_source;               /* the name under `source` whose rows have the truth; NULL: none */
+	const struct heading_unit *truth_unit; /* from which it is converted; NULL: none */
 	struct name_index sources;
 	struct item_rows rows;
 	size_t *latest; /* by source: the position of its latest report, from 1 */
@@ -44,10 +46,9 @@ static const char *truth_name(const struct table_keys *keys, const struct csv_ta
 	if (keys->truth == NULL || strcmp(keys->truth, "auto") != 0) {
 		return keys->truth;
 	}
-	for (size_t i = 0; i < table->n_columns; i++) { /* with a unit */
-		if (strncasecmp(table->column_names[i], "truth (", 7) == 0 ||
-			strncasecmp(table->column_names[i], "truth [", 7) == 0) {
-			return if_present(table, "truth") != NULL ? "truth" : table->column_names[i];
+	for (size_t i = 0; i < table->n_columns && if_present(table, "truth") == NULL; i++) {
+		if (cell_is_one_of(table_column(table, i).stem, "truth")) { /* the first of several units */
+			return table->column_names[i];
 		}
 	}
 	return if_present(table, "truth");
@@ -56,11 +57,18 @@ static const char *truth_name(const struct table_keys *keys, const struct csv_ta
 static void note_other_scales(struct source_reader *own)
 {
 	struct table_reader *reader = own->reader;
-	size_t typical = profiles_middle(reader->profiles, own->reports, own->n_columns), n = 0;
+	struct column_profile *profiles = arena_array(&reader->scratch, struct column_profile, reader->table->n_columns);
+	for (size_t i = 0; i < own->n_columns; i++) {
+		const size_t column = own->reports[i];
+		const struct heading_unit *from = reader->from_units[column];
+		profiles[column] = from == NULL ? reader->profiles[column]
+										: profile_converted(reader->profiles[column], from, reader->unit.unit);
+	}
+	size_t typical = profiles_middle(profiles, own->reports, own->n_columns), n = 0;
 	const char **names = arena_array(&reader->scratch, const char *, own->n_columns);
 	for (size_t i = 0; i < own->n_columns; i++) {
 		names[n] = reader->table->column_names[own->reports[i]];
-		n += !profiles_alike(&reader->profiles[own->reports[i]], &reader->profiles[typical]);
+		n += !profiles_alike(&profiles[own->reports[i]], &profiles[typical]);
 	}
 	if (n > 0) {
 		reader_note(reader,
@@ -71,25 +79,47 @@ static void note_other_scales(struct source_reader *own)
 	}
 }
 
-/* Names the columns with numbers that are taken for identifiers or for text, since they may be sources after all. */
+/* Gives each column that is left out its reason, and names those that may be sources after all. */
 static void note_left_out(struct source_reader *own)
 {
 	struct table_reader *reader = own->reader;
 	const struct csv_table *table = reader->table;
+	const enum column_content content = reader->profiles[own->reports[0]].content;
 	const char **names = arena_array(&reader->scratch, const char *, table->n_columns);
 	size_t n = 0;
-	for (size_t i = 0, taken = 0; i < table->n_columns; i++) {
+	for (size_t i = 0; i < table->n_columns; i++) {
 		const struct column_profile *profile = &reader->profiles[i];
-		if (taken < own->n_columns && own->reports[taken] == i) {
-			taken++;
-		} else if (!reader->used[i] && profile->low <= profile->high && !column_is_time(table, i)) {
-			names[n++] = table->column_names[i];
+		struct column_use *use = &reader->use.columns[i];
+		if (use->role != NULL) {
+			continue;
+		}
+		if (profile->content == CONTENT_EMPTY || column_is_time(table, i)) {
+			use->reason = profile->content == CONTENT_EMPTY ? "it has no value" : "`time` does not name it";
+			continue;
+		}
+		const struct heading heading = table_heading(table, i);
+		const bool other_type = profile->content != content;
+		use->reason = other_type ? "the sources have another type" : "it seems to identify the rows";
+		names[n] = table->column_names[i];
+		if (!column_is_stated(table, i, TYPE_TEXT) && !(other_type && table_column(table, i).stated != NULL)) {
+			n += content == CONTENT_NUMBERS ? profile->low <= profile->high : !heading_identifies(&heading);
 		}
 	}
 	if (n > 0) {
-		reader_note(
-			reader, "taken for identifiers or text, unless `sources` names them: %s", reader_some_names(names, n).text);
+		reader_note(reader, "taken for identifiers or %s, unless `sources` names them: %s",
+			content == CONTENT_NUMBERS ? "text" : "numbers", reader_some_names(names, n).text);
 	}
+}
+
+/* Names that all differ are identifiers, unless other columns have them too. */
+static bool may_be_source(const struct table_reader *reader, size_t column, const bool *shares_names)
+{
+	if (!reader_is_label(reader, column)) {
+		return true;
+	}
+	const struct heading heading = table_heading(reader->table, column);
+	return shares_names[column] && table_column(reader->table, column).type == TYPE_CLASS &&
+		!column_is_time(reader->table, column) && !heading_ends_with(&heading, WORDS_ROW_NUMBER);
 }
 
 /* All columns of numbers without a role, or else all columns of names. */
@@ -98,20 +128,29 @@ static bool take_default_sources(struct source_reader *own)
 	struct table_reader *reader = own->reader;
 	const struct csv_table *table = reader->table;
 	bool named_truth = own->truth != NO_COLUMN && reader->profiles[own->truth].content == CONTENT_NAMES;
+	bool *shares_names = arena_array(&reader->scratch, bool, table->n_columns);
 	enum column_content content = named_truth ? CONTENT_NAMES : CONTENT_NUMBERS;
 	for (; content <= CONTENT_NAMES && own->n_columns == 0; content++) {
+		if (content == CONTENT_NAMES) {
+			columns_share_names(table, reader->profiles, shares_names);
+		}
 		for (size_t i = 0; i < table->n_columns; i++) {
-			own->reports[own->n_columns] = i;
-			own->n_columns += !reader->used[i] && reader->profiles[i].content == content && !reader_is_label(reader, i);
+			if (!reader->used[i] && reader->profiles[i].content == content && may_be_source(reader, i, shares_names)) {
+				own->reports[own->n_columns++] = i;
+				reader_use(reader, i, "sources");
+			}
 		}
 	}
 	if (own->n_columns == 0) {
 		return reader_refuse(reader, "data", "has no column that may be a source: name the sources in `sources`");
 	}
-	if (reader->profiles[own->reports[0]].content == CONTENT_NUMBERS) {
-		note_left_out(own);
-		note_other_scales(own);
+	if (own->n_columns > SIM_NODES_MAX) {
+		return reader_refuse(reader, "data",
+			"has %zu columns of sources, but the limit is %u validators: name some in `sources`", own->n_columns,
+			SIM_NODES_MAX);
 	}
+	reader->chooses_columns = true;
+	note_left_out(own);
 	return true;
 }
 
@@ -172,9 +211,82 @@ static bool take_columns(struct source_reader *own)
 		return reader_refuse(reader, "features", "needs `target`, the column that validators predict");
 	}
 	const char *truth = keys->truth_file == NULL ? truth_name(keys, reader->table) : NULL;
+	const size_t source = truth == NULL || if_present(reader->table, truth) != NULL
+		? NO_COLUMN
+		: column_called(reader->table, keys->source != NULL ? keys->source : "source");
+	for (size_t row = 0; row < reader->table->n_rows && source != NO_COLUMN && truth != NULL; row++) {
+		char room[32];
+		if (strcmp(cell_name(reader->table, row, source, room), truth) == 0) {
+			own->true_source = truth;
+			truth = NULL;
+		}
+	}
 	return take_each(reader, "sd", &keys->sd, &own->claims) && take_each(reader, "age", &keys->age, &own->ages) &&
 		reader_take(reader, "truth", truth, &own->truth) && take_reports(own) && has_each(own, "sd", &keys->sd) &&
 		has_each(own, "age", &keys->age);
+}
+
+/* --- Units --- */
+
+static void convert_column(struct table_reader *reader, size_t column, const struct common_unit *to)
+{
+	const struct table_column typed = table_column(reader->table, column);
+	reader->from_units[column] = common_unit_from(to, &typed);
+	reader->use.columns[column].converted_to = reader->from_units[column] == NULL ? NULL : to->text;
+}
+
+static const char *unit_for_people(const struct table_column *column)
+{
+	return column->unit_origin > UNIT_FROM_WORD ? column->unit_text : "no unit";
+}
+
+/* Converts the reports, their standard deviations and the truth to one unit, which is the truth's. Ages are in seconds. */
+static void choose_unit(struct source_reader *own, const struct table_column *truth)
+{
+	struct table_reader *reader = own->reader;
+	struct table_column *all = arena_array(&reader->scratch, struct table_column, own->n_columns + 1);
+	size_t n = 0;
+	if (truth != NULL) {
+		all[n++] = *truth;
+	}
+	for (size_t i = 0; i < own->n_columns; i++) {
+		all[n++] = table_column(reader->table, own->reports[i]);
+	}
+	struct common_unit *unit = &reader->unit;
+	*unit = common_unit_find(all, n, reader->keys->unit);
+	const struct common_unit seconds = {own->second, "s", .words_count = true};
+	for (size_t i = 0; i < own->n_columns; i++) {
+		convert_column(reader, own->reports[i], unit);
+		if (own->ages != NULL) {
+			convert_column(reader, own->ages[i], &seconds);
+		}
+		if (own->claims != NULL) { /* without a unit of their own, they have that of their reports */
+			const bool has_own = table_column(reader->table, own->claims[i]).unit_origin > UNIT_FROM_WORD;
+			convert_column(reader, own->claims[i], unit);
+			reader->from_units[own->claims[i]] = reader->from_units[has_own ? own->claims[i] : own->reports[i]];
+		}
+	}
+	if (own->truth != NO_COLUMN) {
+		convert_column(reader, own->truth, unit);
+	}
+	own->truth_unit = truth == NULL ? NULL : common_unit_from(unit, truth);
+	if (unit->odd != SIZE_MAX) {
+		reader_note(reader,
+			"`%s` has %s and `%s` has %s, and their numbers are compared as they are: state each `unit` in `columns`",
+			excerpt(all[unit->first].written).text, excerpt(all[unit->first].unit_text).text,
+			excerpt(all[unit->odd].written).text, excerpt(unit_for_people(&all[unit->odd])).text);
+	}
+	/* Words that differ are labels, and an ending is only a guess. */
+	const bool labels = unit->odd != SIZE_MAX && (truth == NULL || unit->first > 0);
+	if (labels || (unit->unit != NULL && !unit->converts && all[unit->first].unit_origin == UNIT_FROM_WORD)) {
+		unit->text = "";
+	}
+}
+
+/* Converts a report or a truth. */
+static double converted(const struct source_reader *own, double value, const struct heading_unit *from)
+{
+	return from == NULL ? value : unit_convert(value, from, own->reader->unit.unit);
 }
 
 /* --- Items --- */
@@ -205,8 +317,11 @@ static bool name_sources(struct source_reader *own)
 				"%s, column `%s`: the cell is empty, but each row must name its source", row_place(table, row).text,
 				excerpt(table->column_names[own->source]).text);
 		}
-		name_index_add(&own->sources, name, reader->arena);
+		if (own->true_source == NULL || strcmp(name, own->true_source) != 0) {
+			name_index_add(&own->sources, name, reader->arena);
+		}
 	}
+	reader_note_spellings(reader, own->source, &own->sources, "sources");
 	struct name_index chosen = {0};
 	for (size_t i = 0; i < wanted->n; i++) {
 		if (name_index_find(&own->sources, wanted->names[i]) == NO_NAME) {
@@ -234,6 +349,9 @@ static bool add_report(struct source_reader *own, struct reading_row *item, size
 		return false;
 	}
 	if (isnan(value)) {
+		if (own->source != NO_COLUMN) {
+			table_use_leave_out(&reader->use, 1, source == NO_NAME ? "of other sources" : "without a value");
+		}
 		return true;
 	}
 	if (own->claims != NULL && !reader_value(reader, table, row, own->claims[i], false, &claim)) {
@@ -252,18 +370,19 @@ static bool add_report(struct source_reader *own, struct reading_row *item, size
 	}
 	if (own->latest[source] > item->first) {
 		count_replaced(&own->reports_replaced, item->line);
+		table_use_leave_out(&reader->use, own->n_columns == 1, "replaced by a later row");
 	} else {
 		own->latest[source] = ++own->n_values;
 		item->n_reports++;
 	}
 	size_t at = own->latest[source] - 1;
-	data->values[at] = value;
+	data->values[at] = converted(own, value, reader->from_units[own->reports[i]]);
 	data->senders[at] = source;
 	if (data->claims != NULL) {
-		data->claims[at] = claim;
+		data->claims[at] = heading_convert(claim, reader->from_units[own->claims[i]], reader->unit.unit);
 	}
 	if (data->ages_s != NULL) {
-		data->ages_s[at] = isnan(age_s) ? 0 : age_s;
+		data->ages_s[at] = isnan(age_s) ? 0 : heading_convert(age_s, reader->from_units[own->ages[i]], own->second);
 	}
 	return true;
 }
@@ -282,14 +401,18 @@ static bool add_row(struct source_reader *own, struct reading_row *item, size_t 
 	struct table_reader *reader = own->reader;
 	double truth = real_nan();
 	item->line = reader->table->lines[row];
-	if (own->truth != NO_COLUMN && !reader_value(reader, reader->table, row, own->truth, reader->has_classes, &truth)) {
+	char room[32];
+	const bool is_truth = own->true_source != NULL && own->source != NO_COLUMN &&
+		strcmp(cell_name(reader->table, row, own->source, room), own->true_source) == 0;
+	const size_t column = is_truth ? own->reports[0] : own->truth;
+	if (column != NO_COLUMN && !reader_value(reader, reader->table, row, column, reader->has_classes, &truth)) {
 		return false;
 	}
-	replace(&item->truth, truth, item->line, &own->truths_replaced);
+	replace(&item->truth, converted(own, truth, own->truth_unit), item->line, &own->truths_replaced);
 	if (reader->times_s != NULL) {
 		replace(&item->time_s, reader->times_s[row], item->line, &own->times_replaced);
 	}
-	for (size_t i = 0; i < own->n_columns; i++) {
+	for (size_t i = 0; i < own->n_columns && !is_truth; i++) {
 		if (!add_report(own, item, row, i)) {
 			return false;
 		}
@@ -371,7 +494,6 @@ static bool find_truth_keys(struct source_reader *own, struct truth_keys *keys)
 	const bool by_time = own->item == NO_COLUMN;
 	const size_t *shared = by_time ? reader->time : &own->item;
 	const size_t n_shared = by_time ? reader->n_time : 1;
-	char error[400];
 	if (n_shared == 0 || file->n_columns == 1) {
 		return may_go_by_order(reader);
 	}
@@ -384,13 +506,17 @@ static bool find_truth_keys(struct source_reader *own, struct truth_keys *keys)
 	if (!by_time) {
 		return true;
 	}
-	double first_s;
+	const struct times_request request = {keys->columns, keys->n, reader->keys->time_format, "time_format"};
+	struct column_times times;
 	keys->times_s = arena_array(&reader->scratch, double, file->n_rows);
-	if (!cells_read_times(file, keys->columns, keys->n, reader->keys->time_format, keys->times_s, &first_s, error)) {
-		return reader_refuse(reader, "truth_file", "%s", error);
+	if (!times_read(file, &request, keys->times_s, &times)) {
+		return reader_refuse(reader, "truth_file", "%s", times.error);
+	}
+	if (*times.doubt != '\0') {
+		reader_note(reader, "`truth_file`: %s", times.doubt);
 	}
 	for (size_t row = 0; row < file->n_rows; row++) {
-		keys->times_s[row] += first_s - reader->first_s;
+		keys->times_s[row] += times.first_s - reader->first_s;
 	}
 	return true;
 }
@@ -406,18 +532,34 @@ static const char *key_of(
 	return room;
 }
 
-static bool read_truth_file(struct source_reader *own)
+/* Writes the account of the truth's file, which follows that of the data. */
+static void tell_truth_file(struct source_reader *own, const struct truth_keys *keys, size_t column, size_t n_matched)
+{
+	struct table_reader *reader = own->reader;
+	const struct csv_table *file = reader->keys->truth_file;
+	struct table_use use = {
+		arena_array(&reader->scratch, struct column_use, file->n_columns), .missing = reader->keys->missing};
+	bool *matters = arena_array(&reader->scratch, bool, file->n_columns);
+	use.columns[column] = (struct column_use){
+		"truth", .as_names = reader->has_classes, .converted_to = own->truth_unit == NULL ? NULL : reader->unit.text};
+	for (size_t i = 0; i < keys->n; i++) {
+		use.columns[keys->columns[i]] = (struct column_use){"item", .as_names = true};
+	}
+	table_use_leave_out(&use, file->n_rows - n_matched, "of items that the data lack");
+	matters[column] = true;
+	reader_note_doubts(reader, file, matters);
+	reader->truth_account = table_account(file, &use, &reader->scratch);
+}
+
+static bool read_truth_file(struct source_reader *own, const struct truth_keys *found, size_t column)
 {
 	struct table_reader *reader = own->reader;
 	struct readings_data *data = reader->data;
 	const struct csv_table *file = reader->keys->truth_file;
-	struct truth_keys keys = {0};
+	const struct truth_keys keys = *found;
 	struct name_index names = {0}; /* of the items, in their order */
-	size_t column, n_matched = 0;
+	size_t n_matched = 0;
 	char room[32];
-	if (!find_truth_keys(own, &keys) || !find_truth(reader, &keys, &column)) {
-		return false;
-	}
 	for (uint32_t i = 0; i < data->n_rows && keys.n > 0; i++) {
 		const uint32_t row = own->rows.first == NULL ? i : own->rows.first[i];
 		const char *name = key_of(reader->table, row, own->item, keys.times_s == NULL ? NULL : reader->times_s, room);
@@ -435,13 +577,15 @@ static bool read_truth_file(struct source_reader *own)
 		if (!reader_value(reader, file, row, column, reader->has_classes, &truth)) {
 			return false;
 		}
-		replace(&data->rows[item].truth, truth, file->lines[row], &own->truths_replaced);
+		replace(
+			&data->rows[item].truth, converted(own, truth, own->truth_unit), file->lines[row], &own->truths_replaced);
 		n_matched++;
 	}
 	if (n_matched > 0 && n_matched < file->n_rows) {
 		reader_note(
 			reader, "left out: %zu rows of `truth_file` whose items have no row in the data", file->n_rows - n_matched);
 	}
+	tell_truth_file(own, &keys, column, n_matched);
 	return n_matched > 0 ||
 		reader_refuse(reader, "truth_file", "has none of the data's items under `%s`",
 			excerpt(file->column_names[keys.columns[0]]).text);
@@ -488,6 +632,9 @@ static void describe(struct source_reader *own)
 	}
 	double error = 3 * typical_error(data, own->n_values, &reader->scratch);
 	data->typical_error = rounded_for_people(error > 0 ? error : (facts->high - facts->low) / 100);
+	if (data->may_be_classes && data->typical_error >= facts->high - facts->low) {
+		data->typical_error = .5; /* a decision must round to the truth, or else none could be wrong */
+	}
 }
 
 static void note_replaced(struct table_reader *reader, const struct replaced *replaced, const char *what)
@@ -509,13 +656,28 @@ static bool rows_ascend(const struct table_reader *reader)
 
 bool sources_read(struct table_reader *reader)
 {
-	struct source_reader own = {.reader = reader};
+	struct source_reader own = {.reader = reader, .second = heading_unit("s")};
 	if (!take_columns(&own)) {
 		return false;
 	}
 	reader_choose_classes(reader, own.reports, own.n_columns, own.truth);
+	const struct csv_table *file = reader->keys->truth_file;
+	struct truth_keys keys = {0};
+	size_t truth = own.truth;
 	if (!name_sources(&own) || !item_rows_group(reader, own.item, own.source != NO_COLUMN, &own.rows) ||
-		!read_items(&own) || (reader->keys->truth_file != NULL && !read_truth_file(&own)) ||
+		(file != NULL && (!find_truth_keys(&own, &keys) || !find_truth(reader, &keys, &truth)))) {
+		return false;
+	}
+	if (!reader->has_classes && truth != NO_COLUMN) {
+		const struct table_column column = table_column(file != NULL ? file : reader->table, truth);
+		choose_unit(&own, &column);
+	} else if (!reader->has_classes) {
+		choose_unit(&own, NULL);
+	}
+	if (reader->chooses_columns && reader->profiles[own.reports[0]].content == CONTENT_NUMBERS) {
+		note_other_scales(&own);
+	}
+	if (!read_items(&own) || (file != NULL && !read_truth_file(&own, &keys, truth)) ||
 		!reader_finish_classes(reader, own.n_values) || !reader_order_times(reader, rows_ascend(reader)) ||
 		!clocks_join(reader, own.sources.n, &own.n_values)) {
 		return false;
@@ -524,5 +686,9 @@ bool sources_read(struct table_reader *reader)
 	note_replaced(reader, &own.truths_replaced, "another truth than an earlier row of the same item");
 	note_replaced(reader, &own.times_replaced, "another time than an earlier row of the same item");
 	describe(&own);
+	if (reader->has_classes) {
+		reader_note_foreign_classes(reader, own.n_values, reader->chooses_columns);
+	}
+	reader_note_sentinel(reader, own.truth);
 	return true;
 }

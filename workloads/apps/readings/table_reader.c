@@ -3,6 +3,7 @@
 
 #include "base/sort_order.h"
 #include "base/text.h"
+#include "tables/classes.h"
 #include "tables/take_columns.h"
 
 #include <math.h>
@@ -24,7 +25,11 @@ bool reader_refuse(struct table_reader *reader, const char *key, const char *for
 void reader_note(struct table_reader *reader, const char *format, ...)
 {
 	struct data_findings *findings = reader->findings;
-	assert(findings->n_notes < DATA_NOTES_MAX);
+	if (findings->n_notes == DATA_NOTES_MAX) {
+		snprintf(findings->notes[DATA_NOTES_MAX - 1], sizeof(findings->notes[0]),
+			"more notes follow when these are settled");
+		return;
+	}
 	va_list arguments;
 	va_start(arguments, format);
 	vsnprintf(findings->notes[findings->n_notes++], sizeof(findings->notes[0]), format, arguments);
@@ -81,7 +86,16 @@ bool reader_take(struct table_reader *reader, const char *key, const char *name,
 			reader, key, "the column `%s` is named twice: give each column one role", excerpt(name).text);
 	}
 	reader->used[*column] = true;
+	reader_use(reader, *column, key);
 	return true;
+}
+
+void reader_use(struct table_reader *reader, size_t column, const char *role)
+{
+	struct column_use *use = &reader->use.columns[column];
+	use->as_names = strcmp(role, "item") == 0 || strcmp(role, "source") == 0;
+	use->role = strcmp(role, "sources") == 0 ? "source" : role;
+	use->role = strcmp(role, "features") == 0 ? "feature" : use->role;
 }
 
 bool reader_is_label(const struct table_reader *reader, size_t column)
@@ -91,6 +105,12 @@ bool reader_is_label(const struct table_reader *reader, size_t column)
 
 /* --- Values and classes --- */
 
+/* Has the user or a unit in the cells said that the column has numbers? */
+static bool is_measured(const struct csv_table *table, size_t column)
+{
+	return column_is_stated(table, column, TYPE_NUMBER) || table_column(table, column).unit_origin == UNIT_FROM_CELLS;
+}
+
 void reader_choose_classes(struct table_reader *reader, const size_t *columns, size_t n, size_t truth)
 {
 	bool names = true, whole = true, headed = true;
@@ -99,7 +119,7 @@ void reader_choose_classes(struct table_reader *reader, const size_t *columns, s
 		const struct column_profile *profile = &reader->profiles[columns[i]];
 		const struct heading heading = heading_read(reader->table->column_names[columns[i]]);
 		names = names && profile->content != CONTENT_NUMBERS;
-		whole = whole && profile->whole && profile->first_text == SIZE_MAX;
+		whole = whole && profile->whole && profile->first_text == SIZE_MAX && !is_measured(reader->table, columns[i]);
 		headed = headed && heading_has_word(&heading, "class|label|digit|category|species");
 		low = fmin(low, profile->low);
 		high = fmax(high, profile->high);
@@ -118,12 +138,24 @@ void reader_choose_classes(struct table_reader *reader, const size_t *columns, s
 	for (size_t i = 0; i < n && two; i++) {
 		two = column_n_different(reader->table, columns[i], &reader->keys->missing, 2) <= 2;
 	}
+	names = names || (truth != NO_COLUMN && column_is_stated(reader->table, truth, TYPE_CLASS));
 	bool guessed = names || two || (whole && headed && high - low < CLASSES_MAX);
 	reader->has_classes = reader->keys->classes == CLASSES_AUTO ? guessed : reader->keys->classes == CLASSES_ON;
 	if (reader->keys->classes == CLASSES_AUTO && guessed && !names) {
 		reader_note(reader,
 			"the whole numbers from %g to %g are taken for classes; `classes: off` takes them for numbers", low, high);
 	}
+	for (size_t i = 0; i <= n && reader->has_classes; i++) {
+		if (i < n || truth != NO_COLUMN) {
+			reader->use.columns[i < n ? columns[i] : truth].as_names = true;
+		}
+	}
+	if (truth != NO_COLUMN) {
+		whole = whole && reader->profiles[truth].whole;
+		low = fmin(low, reader->profiles[truth].low);
+		high = fmax(high, reader->profiles[truth].high);
+	}
+	reader->data->may_be_classes = !reader->has_classes && whole && high - low <= FEW_VALUES_MAX && fabs(low) <= 1;
 }
 
 static bool refuse_text(struct table_reader *reader, const struct csv_table *table, size_t row, size_t column)
@@ -131,8 +163,12 @@ static bool refuse_text(struct table_reader *reader, const struct csv_table *tab
 	const char *key = table == reader->table ? "data" : "truth_file";
 	char room[32];
 	const struct excerpt text = excerpt(cell_name(table, row, column, room));
-	if (text.text[0] == '\0') { /* an ambiguous number */
-		return reader_refuse(reader, key, "has an error in %s", table->unreadable[column]);
+	const bool has_marks = strpbrk(text.text, "0123456789") != NULL &&
+		text.text[strspn(text.text, "0123456789+-.,' ")] == '\0';
+	if (text.text[0] == '\0' || has_marks || column_is_stated(table, column, table_column(table, column).type)) {
+		const char *cause = table->unreadable[column];
+		return reader_refuse(
+			reader, key, "has an error in %s", cause != NULL ? cause : "a column of times, which are no values");
 	}
 	return reader_refuse(reader, key,
 		"%s, column `%s`: `%s` is not a number. Correct it, set `missing: %s` if it stands for no value, or `classes: on` "
@@ -157,7 +193,10 @@ bool reader_value(
 	}
 	char room[32];
 	const char *name = cell_name(table, row, column, room);
-	if (!isnan(*value)) { /* 1.0 is 1 */
+	const struct table_column *typed = table->types == NULL ? NULL : &table->types->columns[column];
+	const bool decorated = typed != NULL && (typed->unit_origin == UNIT_FROM_CELLS || typed->marks.thousands != NULL);
+	reader->literal_classes |= typed != NULL && typed->literal;
+	if (!isnan(*value) && !decorated) { /* 1.0 is 1 */
 		snprintf(room, sizeof(room), "%.15g", *value);
 		name = room;
 	}
@@ -168,32 +207,45 @@ bool reader_value(
 			row_place(table, row).text, excerpt(table->column_names[column]).text, excerpt(name).text, CLASSES_MAX);
 }
 
-/* Numbers come first, in their order. */
-static int by_class_name(const void *left, const void *right)
+/* Lists one spelling of each class in their order, and writes the place of each spelling in that list. Returns their number. */
+static uint32_t order_classes(struct table_reader *reader, const char **names, double *places)
 {
-	const char *a = *(const char *const *)left, *b = *(const char *const *)right;
-	char *a_end, *b_end;
-	double x = strtod(a, &a_end), y = strtod(b, &b_end);
-	x = *a_end == '\0' && isfinite(x) ? x : INFINITY;
-	y = *b_end == '\0' && isfinite(y) ? y : INFINITY;
-	return x != y ? ORDER(x, y) : strcmp(a, b);
+	const struct name_index *all = &reader->classes;
+	uint32_t same[CLASSES_MAX], n = 0;
+	assert(all->n <= CLASSES_MAX);
+	const uint32_t second = classes_find_same(all->names, all->n, same);
+	for (uint32_t c = 0; c < all->n; c++) {
+		same[c] = reader->literal_classes ? c : same[c];
+		names[n] = all->names[c];
+		n += same[c] == c;
+	}
+	if (n < all->n) {
+		reader_note(reader,
+			"`%s` is taken for the class `%s`%s; list the `classes` of a column in `columns` to keep spellings apart",
+			excerpt(all->names[second]).text, excerpt(all->names[same[second]]).text,
+			all->n - n > 1 ? ", and other spellings are joined likewise" : "");
+	}
+	qsort(names, n, sizeof(*names), classes_order);
+	for (uint32_t c = 0; c < n; c++) {
+		places[name_index_find(all, names[c])] = c;
+	}
+	for (uint32_t c = 0; c < all->n; c++) {
+		places[c] = places[same[c]];
+	}
+	return n;
 }
 
 bool reader_finish_classes(struct table_reader *reader, size_t n_values)
 {
 	struct readings_data *data = reader->data;
-	uint32_t n = reader->classes.n;
 	if (!reader->has_classes) {
 		return true;
 	}
+	const char **names = arena_array(reader->arena, const char *, reader->classes.n);
+	double sorted[CLASSES_MAX];
+	const uint32_t n = order_classes(reader, names, sorted);
 	if (n < 2) {
 		return reader_refuse(reader, "data", "has fewer than two classes: name other columns, or set `classes: off`");
-	}
-	const char **names = memcpy(arena_array(reader->arena, const char *, n), reader->classes.names, n * sizeof(*names));
-	double sorted[CLASSES_MAX];
-	qsort(names, n, sizeof(*names), by_class_name);
-	for (uint32_t c = 0; c < n; c++) {
-		sorted[name_index_find(&reader->classes, names[c])] = c;
 	}
 	for (size_t i = 0; i < n_values; i++) {
 		data->values[i] = sorted[(uint32_t)data->values[i]];
@@ -213,7 +265,6 @@ bool reader_finish_classes(struct table_reader *reader, size_t n_values)
 static bool read_times(struct table_reader *reader)
 {
 	const struct table_keys *keys = reader->keys;
-	char error[400];
 	if (keys->time.n == 0) {
 		return (keys->time_format == NULL && !keys->sort) ||
 			reader_refuse(reader, keys->sort ? "sort" : "time_format", "needs `time`, the column with the times");
@@ -227,9 +278,18 @@ static bool read_times(struct table_reader *reader)
 		}
 	}
 	reader->times_s = arena_array(&reader->scratch, double, reader->table->n_rows);
-	return cells_read_times(reader->table, reader->time, reader->n_time, keys->time_format, reader->times_s,
-			   &reader->first_s, error) ||
-		reader_refuse(reader, "time", "the table %s", error);
+	const struct times_request request = {reader->time, reader->n_time, keys->time_format, "time_format"};
+	if (!times_read(reader->table, &request, reader->times_s, &reader->times)) {
+		return reader_refuse(reader, "time", "the table %s", reader->times.error);
+	}
+	if (*reader->times.doubt != '\0') {
+		reader_note(reader, "%s", reader->times.doubt);
+	}
+	reader->first_s = reader->times.first_s;
+	for (size_t i = 0; i < reader->n_time; i++) {
+		reader->use.columns[reader->time[i]].times = &reader->times;
+	}
+	return true;
 }
 
 static int by_time(const void *left, const void *right)
@@ -270,24 +330,14 @@ bool reader_order_times(struct table_reader *reader, bool may_sort)
 
 /* --- The whole --- */
 
-/* "°C" of "temperature (°C)". */
-static const char *unit_in_heading(const char *heading, struct arena *arena)
-{
-	size_t n = strlen(heading);
-	const char *open = n == 0 ? NULL : strrchr(heading, heading[n - 1] == ']' ? '[' : '(');
-	if (open == NULL || open == heading || open[-1] != ' ' || strchr(")]", heading[n - 1]) == NULL) {
-		return "";
-	}
-	char *unit = arena_strdup(arena, open + 1);
-	unit[strlen(unit) - 1] = '\0';
-	return unit;
-}
-
 static bool read_table(struct table_reader *reader)
 {
 	const struct csv_table *table = reader->table;
 	struct readings_data *data = reader->data;
 	reader->used = arena_array(&reader->scratch, bool, table->n_columns);
+	reader->use.columns = arena_array(&reader->scratch, struct column_use, table->n_columns);
+	reader->from_units = arena_array(&reader->scratch, const struct heading_unit *, table->n_columns);
+	reader->unit.text = "";
 	reader->profiles = arena_array(&reader->scratch, struct column_profile, table->n_columns);
 	for (size_t i = 0; i < table->n_columns; i++) {
 		reader->profiles[i] = column_profile(table, i, &reader->keys->missing);
@@ -298,7 +348,8 @@ static bool read_table(struct table_reader *reader)
 	}
 	data->facts.n_items = (int64_t)(data->n_rows - data->n_training);
 	data->facts.lasts_ns = SIM_NEVER;
-	data->app.app.value_unit = unit_in_heading(data->quantity, reader->arena);
+	data->app.app.value_unit = reader->unit.text;
+	reader_tell(reader);
 	return true;
 }
 
@@ -326,6 +377,7 @@ const struct items_app *readings_from_data(
 	struct table_keys keys = ((const struct readings *)settings)->keys;
 	struct readings_data *data = arena_new(arena, struct readings_data);
 	struct table_reader reader = {.keys = &keys, .data = data, .findings = findings, .arena = arena};
+	keys.in_order = !((const struct readings *)settings)->shuffle;
 	data->app = *base;
 	data->dims = 1;
 	data->app.data = &data->facts;

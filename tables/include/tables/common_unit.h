@@ -1,0 +1,23 @@
+/* Finds the one unit in which several columns of the same quantity are compared. */
+#ifndef TABLES_COMMON_UNIT_H
+#define TABLES_COMMON_UNIT_H
+
+#include "tables/column_types.h"
+
+struct common_unit {
+	const struct heading_unit *unit; /* NULL: no column has one */
+	const char *text;                /* as it is written; "": none */
+	bool converts;                   /* some column has another unit that agrees */
+	bool words_count;                /* endings such as `_kg` are units */
+	/* The first column whose unit does not agree, or that has none although others are converted; SIZE_MAX: none. */
+	size_t odd;
+	size_t first; /* the column that has `unit` */
+};
+
+/* The unit is that of the first column that has one. If the columns differ, it is `wanted` if that agrees; NULL: none. */
+struct common_unit common_unit_find(const struct table_column *columns, size_t n, const char *wanted);
+
+/* The unit from which a column's numbers are converted; NULL: they stay as they are. */
+const struct heading_unit *common_unit_from(const struct common_unit *common, const struct table_column *column);
+
+#endif

@@ -1,0 +1,25 @@
+/* Reads numbers as people decorate them: with marks between thousands, a currency, a unit, or as a duration. */
+#ifndef TABLES_NOTATION_H
+#define TABLES_NOTATION_H
+
+#include "tables/statement.h"
+
+/* `-$1,234.50` or `(1.234,50 EUR)`, taken apart. */
+struct written_number {
+	char numeral
+		[64];      /* the digits with their marks and an exponent; blanks of all kinds are ' ', and apostrophes '\'' */
+	char unit[32]; /* before or behind it; "": none */
+	bool negative, bracketed;
+	bool attached; /* the unit begins with a letter directly behind the digits, as in `5a` */
+};
+
+/* False if the text is no single number. `unit` may stand before the number, like a currency; NULL: none. */
+bool number_split(const char *text, const char *unit, struct written_number *out);
+
+/* False if the numeral does not have these marks in their places. */
+bool number_value(const struct written_number *number, struct number_marks marks, double *out);
+
+/* Reads `1:30:00`, `-1 days +23:59:58.5`, `2 days, 0:00:01` or `PT1H30M` as seconds. */
+bool duration_read(const char *text, double *seconds);
+
+#endif

@@ -1,0 +1,151 @@
+/* Tells the user where a table may mean something else than what was read, and writes its account. */
+#include "readings.h"
+
+#include "base/text.h"
+#include "tables/classes.h"
+
+#include <math.h>
+#include <string.h>
+
+#define TRUTH_FILE "workload.truth_file has "
+
+void reader_note_doubts(struct table_reader *reader, const struct csv_table *table, const bool *columns)
+{
+	const char **others = arena_array(&reader->scratch, const char *, table->n_columns);
+	const char *first = NULL;
+	size_t n = 0;
+	for (size_t i = 0; i < table->n_columns; i++) {
+		const struct table_column column = table_column(table, i);
+		if (column.doubt != NULL && (columns == NULL || columns[i])) {
+			others[n] = column.written;
+			n += first != NULL;
+			first = first == NULL ? column.doubt : first;
+		}
+	}
+	if (first != NULL) {
+		reader_note(reader, "%s%s%s%s", table == reader->table ? "" : "`truth_file`: ", first,
+			n > 0 ? "; also check " : "", reader_some_names(others, n).text);
+	}
+}
+
+void reader_note_spellings(
+	struct table_reader *reader, size_t column, const struct name_index *names, const char *plural)
+{
+	uint32_t *same = arena_array(&reader->scratch, uint32_t, names->n);
+	const uint32_t second = classes_find_same(names->names, names->n, same);
+	if (second < names->n && !table_column(reader->table, column).literal) {
+		reader_note(reader, "column `%s`: `%s` and `%s` count as two %s: spell them alike if they are one",
+			excerpt(reader->table->column_names[column]).text, excerpt(names->names[same[second]]).text,
+			excerpt(names->names[second]).text, plural);
+	}
+}
+
+void reader_note_foreign_classes(struct table_reader *reader, size_t n_values, bool each_source)
+{
+	const struct readings_data *data = reader->data;
+	bool *is_true = arena_array(&reader->scratch, bool, data->facts.n_classes), has_truth = false, any = false;
+	bool *agrees = arena_array(&reader->scratch, bool, data->n_sources);
+	bool *reports = arena_array(&reader->scratch, bool, data->n_sources);
+	const char **names = arena_array(&reader->scratch, const char *, data->n_sources);
+	uint32_t a_truth = 0, n = 0;
+	for (size_t i = 0; i < data->n_rows; i++) {
+		if (!isnan(data->rows[i].truth)) {
+			a_truth = (uint32_t)data->rows[i].truth;
+			has_truth = is_true[a_truth] = true;
+		}
+	}
+	for (size_t i = 0; i < n_values; i++) {
+		reports[data->senders[i]] = true;
+		agrees[data->senders[i]] |= is_true[(uint32_t)data->values[i]];
+		any |= is_true[(uint32_t)data->values[i]];
+	}
+	for (uint32_t i = 0; i < data->n_sources; i++) {
+		names[n] = data->source_names[i];
+		n += reports[i] && !agrees[i];
+	}
+	if (has_truth && !any) {
+		reader_note(reader,
+			"no source reports a class of the truth, so every decision is wrong: the truth has `%s`, and a source `%s`",
+			excerpt(data->class_names[a_truth]).text, excerpt(data->class_names[(uint32_t)data->values[0]]).text);
+	} else if (has_truth && n > 0 && each_source) {
+		reader_note(reader,
+			"%s never report%s a class of the truth: if that is no source, name the sources in `sources`",
+			reader_some_names(names, n).text, n == 1 ? "s" : "");
+	}
+}
+
+void reader_note_untrained_classes(struct table_reader *reader)
+{
+	const struct readings_data *data = reader->data;
+	bool *trained = arena_array(&reader->scratch, bool, data->facts.n_classes);
+	const char **names = arena_array(&reader->scratch, const char *, data->facts.n_classes);
+	size_t n = 0;
+	for (size_t i = 0; i < data->n_rows; i++) {
+		const uint32_t class = (uint32_t)data->rows[i].truth;
+		if (i >= data->n_training && !trained[class]) {
+			names[n++] = data->class_names[class];
+		}
+		trained[class] = true;
+	}
+	if (n > 0) {
+		reader_note(reader, "the %zu training rows lack the class%s %s, which no model can then predict: %s",
+			data->n_training, n == 1 ? "" : "es", reader_some_names(names, n).text,
+			data->timed ? "raise `training`" : "set `shuffle: on` if the table is sorted");
+	}
+}
+
+/* -1 often stands for no vote among classes that are numbered from 0. */
+static bool has_minus_one(const struct table_reader *reader, size_t column, size_t truth)
+{
+	const struct column_profile *profile = &reader->profiles[column];
+	return truth != NO_COLUMN && column != truth && profile->whole && profile->low == -1 &&
+		reader->profiles[truth].whole && reader->profiles[truth].low >= 0 &&
+		reader->profiles[truth].high <= FEW_VALUES_MAX;
+}
+
+void reader_note_sentinel(struct table_reader *reader, size_t truth)
+{
+	for (size_t i = 0; i < reader->table->n_columns; i++) {
+		const struct column_use *use = &reader->use.columns[i];
+		if (use->role == NULL || use->times != NULL || strcmp(use->role, "item") == 0 ||
+			table_column(reader->table, i).only_empty_is_missing) {
+			continue;
+		}
+		const struct excerpt name = excerpt(reader->table->column_names[i]);
+		if (has_minus_one(reader, i, truth)) {
+			reader_note(
+				reader, "`%s` has -1, which the truth never has: if this is no value, set `missing: -1`", name.text);
+			return;
+		}
+		const double value = use->as_names ? NAN : column_sentinel(reader->table, i, &reader->profiles[i]);
+		if (!isnan(value)) {
+			reader_note(reader, "`%s` has %.15g far from its other values: if this is no value, set `missing: %.15g`",
+				name.text, value, value);
+			return;
+		}
+	}
+}
+
+void reader_tell(struct table_reader *reader)
+{
+	const struct csv_table *table = reader->table;
+	if (table->types == NULL) {
+		return;
+	}
+	bool *matters = arena_array(&reader->scratch, bool, table->n_columns);
+	for (size_t i = 0; i < table->n_columns; i++) {
+		const struct column_use *use = &reader->use.columns[i];
+		const bool meant_as_names = use->as_names && (!reader->has_classes || reader->keys->classes == CLASSES_ON);
+		matters[i] = use->role != NULL ? !meant_as_names && use->times == NULL : reader->chooses_columns;
+	}
+	reader_note_doubts(reader, table, matters);
+	reader->use.profiles = reader->profiles;
+	reader->use.missing = reader->keys->missing;
+	const char *account = table_account(table, &reader->use, reader->arena);
+	if (reader->truth_account != NULL) {
+		char *both = arena_alloc(reader->arena, strlen(account) + strlen(reader->truth_account) + sizeof(TRUTH_FILE));
+		stpcpy(stpcpy(stpcpy(both, account), TRUTH_FILE), reader->truth_account);
+		account = both;
+	}
+	reader->findings->account = account;
+}
