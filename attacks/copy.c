@@ -166,7 +166,7 @@ static const struct param mimic_params[] = {
 const struct attack attack_mimic = {
 	.plugin = {PLUGIN("mimic", mimic_params, struct attack_mimic),
 		.summary = "all colluders copy the prediction of one honest participant",
-		.facts = "depends on the order of reports if pick = fixed, depends on the order of classes if pick != fixed",
+		.facts = "depends on the order of reports, depends on the order of classes if pick != fixed",
 		.finish = attack_finish},
 	.knows = "all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The attack "
 			 "replaces the results of attacks listed before it",
