@@ -31,15 +31,34 @@ class Network:
     def vector(self, parts: list[Any]) -> Any:
         return self.torch.cat([part.detach().reshape(-1) for part in parts]).double().numpy()
 
-    def forward(self, question: Message, rows: Message) -> tuple[Any, Any]:
-        """The outputs and the labels of some rows, under the latest weights."""
+    def take(self, question: Message, rows: Message) -> tuple[Any, Any]:
+        """Loads the latest weights, and returns copies of the features and labels of some rows."""
         torch = self.torch
         if "numbers" in question:
             torch.nn.utils.vector_to_parameters(torch.tensor(question["numbers"], dtype=self.kind), self.parameters)
-        outputs = self.module(self.x[rows["rows"]])
-        if self.classes:
-            return outputs, torch.tensor(rows["labels"], dtype=torch.long)
-        return outputs.reshape(-1), torch.tensor(rows["labels"], dtype=self.kind)
+        return self.x[rows["rows"]], torch.tensor(rows["labels"], dtype=torch.long if self.classes else self.kind)
+
+    def forward(self, x: Any) -> Any:
+        outputs = self.module(x)
+        return outputs if self.classes else outputs.reshape(-1)
+
+    def mark(self, x: Any, places: list[int], trigger: Message) -> Any:
+        """Gives the trigger to some rows. The features of an image are numbered as if it were flattened."""
+        flat = x.reshape(len(x), -1)
+        if max(trigger["features"]) >= flat.shape[1]:
+            raise ValueError(f"the backdoor names feature {max(trigger['features'])}, but rows have {flat.shape[1]}")
+        for feature, value in zip(trigger["features"], trigger["values"]):
+            flat[places, feature] = value
+        return flat.reshape(x.shape)
+
+    def perturb(self, x: Any, labels: Any, epsilon: float, norm: str) -> Any:
+        """Moves each row in the direction in which its loss grows most."""
+        if not x.is_floating_point():
+            raise ValueError("the attack `gradient` needs features that are real numbers, but `x` has integers")
+        x.requires_grad_()
+        slopes = self.torch.autograd.grad(self.loss(self.forward(x), labels), x)[0].reshape(len(x), -1)
+        ways = self.torch.nn.functional.normalize(slopes, eps=1e-30) if norm == "l2" else slopes.sign()
+        return x.detach() + epsilon * ways.reshape(x.shape)
 
     def begin(self, question: Message) -> Message:
         if ("x" in question) == (self.x is not None):
@@ -52,16 +71,33 @@ class Network:
 
     def gradient(self, question: Message) -> Message:
         self.module.train()
-        loss = self.loss(*self.forward(question, question))
-        parts = self.torch.autograd.grad(loss, self.parameters, allow_unused=True)
-        return {"doubles": self.vector([self.torch.zeros_like(weights) if part is None else part
-                                        for weights, part in zip(self.parameters, parts)])}
+        x, labels = self.take(question, question)
+        answer: Message = {"altered": True} if "trigger" in question or "epsilon" in question else {}
+        if "trigger" in question:
+            x = self.mark(x, question["marked"], question["trigger"])
+            labels[question["marked"]] = question["trigger"]["label"]
+        if "epsilon" in question:
+            x = self.perturb(x, labels, question["epsilon"], question["norm"])
+        parts = self.torch.autograd.grad(self.loss(self.forward(x), labels), self.parameters, allow_unused=True)
+        answer["doubles"] = self.vector([self.torch.zeros_like(weights) if part is None else part
+                                         for weights, part in zip(self.parameters, parts)])
+        return answer
+
+    def backdoor(self, question: Message) -> Message:
+        x, labels = self.take(question, question)
+        target = question["trigger"]["label"]
+        self.module.eval()
+        with self.torch.no_grad():
+            outputs = self.forward(self.mark(x, list(range(len(x))), question["trigger"]))
+        hits = outputs.argmax(dim=1) == target if self.classes else (outputs - target).abs() < (outputs - labels).abs()
+        return {"success": hits.double().mean().item()}
 
     def evaluate(self, question: Message) -> Message:
         self.test = question if "rows" in question else self.test
         self.module.eval()
         with self.torch.no_grad():
-            outputs, labels = self.forward(question, self.test)
+            x, labels = self.take(question, self.test)
+            outputs = self.forward(x)
             loss = self.loss(outputs, labels)
         answer = {"loss": loss.item() if loss.isfinite() else None}
         if self.classes:
