@@ -11,14 +11,18 @@ local function product(x, y)
   return sum
 end
 
--- Adds each update to its sender's sum of all updates, and returns these sums.
+-- Adds each update to its sender's sum of all updates. Returns the sums of these senders, and then those of all others.
+-- In the paper, all nodes take part in each round. Here, an attacker must not escape because its partners are late.
 local function remember(predictions, context)
-  local sums = {}
+  local sums, present = {}, {}
   for i, update in ipairs(predictions) do
     local sender = context.reports[i].sender
     local sum = context.memory[sender] or {}
     for k, x in ipairs(update) do sum[k] = (sum[k] or 0) + x end
-    sums[i], context.memory[sender] = sum, sum
+    sums[i], context.memory[sender], present[sender] = sum, sum, true
+  end
+  for sender, sum in pairs(context.memory) do
+    if not present[sender] then sums[#sums + 1] = sum end
   end
   return sums
 end
@@ -59,6 +63,7 @@ end
 function aggregate(predictions, _, _, context)
   if type(predictions[1]) ~= "table" then error("FoolsGold needs vectors, but the predictions are single numbers") end
   local weights, total, update = weights_of(cosines_of(remember(predictions, context))), 0, {}
+  weights = table.move(weights, 1, #predictions, 1, {})
   for _, weight in ipairs(weights) do total = total + weight end
   local divisor = result == "mean" and total > 0 and total or 1
   for k = 1, #predictions[1] do
