@@ -3,8 +3,10 @@
 
 #include "base/memory.h"
 #include "base/param_kind.h"
+#include "scenarios/parts.h"
 #include "sim/random.h"
 #include "sim/real.h"
+#include "workloads/workload.h"
 
 #include <assert.h>
 #include <math.h>
@@ -19,22 +21,22 @@
 #define FINEST .003 /* the smallest step, as a share of a range */
 #define SIZES_MAX 8 /* of a list, in the combinations of a kind */
 
-/* Does the condition of the parameter say that it has no effect in this workload? */
-static bool is_idle_in(const struct param *param, const char *workload)
+/* Does the parameter have an effect only if the workload offers something that this one lacks, or the other way round? */
+static bool is_idle_in(const struct param *param, const struct plugin_value *workload)
 {
-	char sign[3], names[100];
-	if (param->when == NULL || sscanf(param->when, "workload %2s %99s", sign, names) != 2) {
+	static const char with[] = "the workload ", without[] = "no part offers ";
+	const char *when = param->when;
+	if (when == NULL || strstr(when, " or ") != NULL) {
 		return false;
 	}
-	bool is_named = false;
-	char *rest = NULL;
-	for (const char *name = strtok_r(names, "|", &rest); name != NULL; name = strtok_r(NULL, "|", &rest)) {
-		is_named |= strcmp(name, workload) == 0;
+	if (strncmp(when, with, strlen(with)) == 0) {
+		return !part_has(&workload_registry, workload, when + strlen(with));
 	}
-	return is_named == (strcmp(sign, "!=") == 0);
+	return strncmp(when, without, strlen(without)) == 0 &&
+		part_has(&workload_registry, workload, strstr(when, "offers"));
 }
 
-struct attack_kind attack_kind_make(const struct attack *attack, const char *workload)
+struct attack_kind attack_kind_make(const struct attack *attack, const struct plugin_value *workload)
 {
 	struct attack_kind kind = {.attack = attack};
 	for (const struct param *param = attack->plugin.params; param->name != NULL && kind.n_params < GENES_MAX; param++) {

@@ -59,7 +59,7 @@ struct attack_choice {
 	double from, until; /* shares of the run; 0 and 1: all of it */
 };
 
-struct attack_kind attack_kind_make(const struct attack *attack, const char *workload);
+struct attack_kind attack_kind_make(const struct attack *attack, const struct plugin_value *workload);
 void attack_kind_finish(struct attack_kind *kind);
 /* Are they the same attack with the same given values? */
 bool attack_kind_equal(const struct attack_kind *one, const struct attack_kind *other);

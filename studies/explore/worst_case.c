@@ -185,14 +185,19 @@ static void run_batches(struct round *round)
 	}
 }
 
-static char *text_of(const struct search *search, const struct attack_choice *choice)
+static char *text_in(const struct attack_space *space, const struct attack_choice *choice)
 {
 	char *text = NULL;
 	size_t size;
 	FILE *out = must(open_memstream(&text, &size));
-	attack_choice_text(&search->space, choice, out);
+	attack_choice_text(space, choice, out);
 	fclose(out);
 	return must(text);
+}
+
+static char *text_of(const struct search *search, const struct attack_choice *choice)
+{
+	return text_in(&search->space, choice);
 }
 
 /* The mean KPI of an attack; NaN: undefined. */
@@ -468,7 +473,7 @@ bool worst_case_is_shared(const struct scenario_file *file, size_t point, size_t
 static struct attack_kind kind_of(const struct search *search, const struct plugin *attack)
 {
 	const struct scenario *point = scenario_point(search->request->file, search->request->point);
-	return attack_kind_make((const void *)attack, point->workload.plugin->name);
+	return attack_kind_make((const void *)attack, &point->workload);
 }
 
 /* The attacks that a point names, with its settings as their defaults. */
@@ -601,6 +606,27 @@ static void open_space(struct search *search)
 	note_left_out(search);
 }
 
+/* A backdoor's success is measured only if the scenario names its trigger, which nobody needs to plant. */
+static void try_unplanted(struct search *search, struct worst_case *result)
+{
+	struct attack_space empty = search->space;
+	empty.n_liars = 0;
+	for (size_t i = 0; i < empty.n; i++) {
+		if (empty.kinds[i].attack->backdoor == NULL) {
+			continue;
+		}
+		struct attack_choice choice = attack_choice_plain(&empty, i);
+		choice.attackers = ATTACKERS_DRAWN;
+		char *text = text_in(&empty, &choice);
+		if (!isnan(first_value(search, text, search->kpi))) {
+			free(result->honest);
+			result->honest = text;
+			return;
+		}
+		free(text);
+	}
+}
+
 /* Writes the attacks of a run without lies. Some KPIs, such as the attackers' share of all rewards, need attackers. */
 static void find_honest(struct search *search, struct worst_case *result)
 {
@@ -618,6 +644,7 @@ static void find_honest(struct search *search, struct worst_case *result)
 			return;
 		}
 	}
+	try_unplanted(search, result);
 }
 
 /* Each attack on predictions with its defaults and a late start. A rule may withstand it only from the beginning. */

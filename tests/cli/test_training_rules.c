@@ -35,6 +35,8 @@ TEST(foolsgold_by_hand)
 	/* The second updates differ, but the sums of the first two senders are equal. */
 	write_file("second.csv", "item,x,y,z\na,1,0,0\na,0,1,0\na,0,0,1\nb,0,1,0\nb,1,0,0\nb,0,0,3\n");
 	expect("$SYNOD eval foolsgold second.csv" ROUNDED, 0, "b decision 0 0 3 ");
+	write_file("late.csv", "item,x,y\na,1,0\na,1,0\na,0,1\nb,,\nb,1,0\nb,0,1\n");
+	expect("$SYNOD eval foolsgold late.csv" ROUNDED, 0, "b decision 0 1 ");
 	expect("printf 'x,y\n1,2\n1,2\n' | $SYNOD eval foolsgold -" ROUNDED, 0, "0 0 ");
 }
 
@@ -106,7 +108,7 @@ TEST(a_search_finds_a_backdoor)
 	expect(
 		"$SYNOD explore s.yaml -q -j 1 --worst backdoor_success --runs 40 --set protocol=pbft --set stop.time=2s --set stop.items=8 "
 		"--set workload.evaluate_every=8",
-		0, "kind: backdoor");
+		0, "the worst attack found changes `backdoor_success` from 0.0");
 }
 
 TEST(gradient_without_a_model_names_the_nearest_attack)
