@@ -57,6 +57,7 @@ mkdir -p docs/figures/gallery
 	draw scatter keys.yaml gallery/scatter --kpi latency_mean_s
 	draw lorenz rewards gallery/lorenz --set='sweep={attacks.0.count: [0, 2, 4]}' --set=rewards=hybrid --set=stop.items=100
 	draw reputation jobs gallery/reputation --where attacks.0.from=0
+	draw rounds backdoor gallery/rounds
 	draw strategies selfish-validators gallery/strategies
 	draw readings crash gallery/readings --set='record=[readings]' --set='stop={time: 30 s}' \
 		--set='workload={kind: readings, data: {kind: walk, every: 250 ms, sd: 1, noise: 0.3}, unit: USD}' \

@@ -208,6 +208,11 @@ void fltrain_report(struct outside *outside, void *state)
 	training->evaluation = last->evaluation;
 	training->rounds_closed = last->number;
 	training->weights_distance = weights_distance(outside, training, last);
+	if (training->ranked != NULL && training->shared->settings->staleness > 0) {
+		outside_remark(outside,
+			"gradients that `pick-reports` puts aside count in the next round, which weakens the attack: set "
+			"`workload.staleness: 0`");
+	}
 	remark(outside, training->shared, last);
 	if (outside_records(outside, TABLE_OF_ROUNDS)) {
 		rounds_table(outside, training, last);
