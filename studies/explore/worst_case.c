@@ -723,6 +723,45 @@ static void run_rounds(struct search *search, struct kinds *kinds)
 	field_finish(&field);
 }
 
+/* A digest of the scenario with this attack and all defaults. */
+static uint64_t settings_digest(const struct search *search, const char *attacks)
+{
+	struct scenario_file *file = attacked(search->request, attacks, 1);
+	if (file == NULL) {
+		return XXH3_64bits(attacks, strlen(attacks));
+	}
+	char *text = NULL;
+	size_t size;
+	FILE *out = must(open_memstream(&text, &size));
+	scenario_print(file, 0, out);
+	fclose(out);
+	uint64_t digest = XXH3_64bits(must(text), size);
+	free(text);
+	scenario_close(file);
+	return digest;
+}
+
+/* An attack of the scenario can have the same settings as one of the registry. The result has it once. */
+static void report_kinds(const struct search *search, const struct kinds *kinds, struct worst_case *result)
+{
+	uint64_t digests[WORST_ATTACKS_MAX];
+	result->choices = memory_zeroed(kinds->n, sizeof(*result->choices));
+	for (size_t i = 0; i < kinds->n; i++) {
+		char *text = text_of(search, &kinds->worst[i].choice);
+		digests[result->n] = settings_digest(search, text);
+		size_t same = 0;
+		while (digests[same] != digests[result->n]) {
+			same++;
+		}
+		if (same < result->n) {
+			free(text);
+			continue;
+		}
+		result->choices[result->n] = kinds->worst[i].choice;
+		result->attacks[result->n++] = text;
+	}
+}
+
 void worst_case_search(const struct worst_case_request *request, struct worst_case *result)
 {
 	struct search search = {
@@ -743,12 +782,7 @@ void worst_case_search(const struct worst_case_request *request, struct worst_ca
 	if (kinds.n == 0 && search.any_value) {
 		kinds.worst[kinds.n++].choice = attack_choice_plain(&search.space, 0);
 	}
-	result->n = kinds.n;
-	result->choices = memory_zeroed(result->n, sizeof(*result->choices));
-	for (size_t i = 0; i < result->n; i++) {
-		result->choices[i] = kinds.worst[i].choice;
-		result->attacks[i] = text_of(&search, &kinds.worst[i].choice);
-	}
+	report_kinds(&search, &kinds, result);
 	result->n_runs = search.n_runs;
 	run_schemas_finish(&search.schemas);
 	scenario_close(search.bare);

@@ -90,6 +90,16 @@ TEST(liars_first_earn_trust)
 	expect("$SYNOD explore trust.yaml --worst mae --liars 1 --without adaptiv", 2, "did you mean 'adaptive'?");
 }
 
+/* The ranking would otherwise be a sweep with two equal points, which is refused. */
+TEST(an_own_attack_with_default_settings_is_ranked_once)
+{
+	write_file("twice.yaml",
+		"validators: 4\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\npredictor: oracle\nstop: {items: 1}\n"
+		"scorer: none\naggregator: mean\nattacks: [{kind: sign-flip, count: 1, factor: 1}]\n");
+	expect(
+		"$SYNOD explore twice.yaml --worst mae --liars 1 --runs 1 --without adaptive -q", 0, "the worst attack found");
+}
+
 TEST(each_point_may_have_its_own_attacks)
 {
 	write_file("z.yaml",
