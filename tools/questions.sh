@@ -18,6 +18,9 @@
 # The function holds_05 states the conclusions of answer 05 with `check`. They must be true for the scenario and for each
 # neighbour, unless the answer names the neighbour with `ends`: one of them must then be false. Otherwise the status is 1.
 #
+# Options that begin with `--worst` are those of a search, which has no conclusions of its own. An answer reads its result
+# with `worst`, and names the attack with `attack`. With other seeds, the attacks that it found are run again.
+#
 # RESULTS=FOLDER keeps the result files there, and takes those that it has.
 #
 # shellcheck disable=SC2030,SC2031 # `at` changes the folder of results only for the function that it calls
@@ -36,7 +39,7 @@ page=docs/questions.md
 
 # What the functions have in common. number: what stands behind a name in JSON. shown: three digits, in a unit ($: the
 # price of a million). claim: a number with its standard error, which follows from the 95 % interval (Student's t, by
-# Cornish and Fisher's expansion).
+# Cornish and Fisher's expansion), and with that interval unless its ends look alike.
 lib='
 function number(text, name,   at) {
 	at = index(text, "\"" name "\": ")
@@ -57,7 +60,7 @@ function student(df) { return 1.96 + 2.37 / df + 2.82 / (df * df) }
 function claim(x, low, high, n, unit,   text) {
 	text = shown(x, unit) "+-" sprintf("%.3g", n > 1 ? (high - low) / 2 / student(n - 1) * scale(unit) : 0)
 	text = text (unit == "" ? "" : " " unit)
-	return high > low ? text " [" shown(low, unit) ", " shown(high, unit) "]" : text
+	return shown(low, unit) != shown(high, unit) ? text " [" shown(low, unit) ", " shown(high, unit) "]" : text
 }
 '
 
@@ -98,21 +101,18 @@ column_of() {
 		END { printf("%s", found == "" || found == "null" ? "?" : found) }'
 }
 
-# mean FILE KPI UNIT BY VALUE [KEY=VALUE...]: "28 ms [27.9, 28.1]". plain: without the interval.
+# mean FILE KPI UNIT BY VALUE [KEY=VALUE...]: "28 ms [27.9, 28.1]".
 mean() {
 	in_file=$1 of_kpi=$2 in_unit=$3 by_key=$4 value=$5
 	shift 5
 	rows "$in_file" "$of_kpi" "$in_unit" "$by_key" "$@" | column_of "$value" 2
-}
-plain() {
-	mean "$@" | sed 's/ \[.*//'
 }
 
 # milli FILE KPI BY VALUE [KEY=VALUE...]: an amount in thousandths of an ether, without the unit.
 milli() {
 	in_file=$1 of_kpi=$2
 	shift 2
-	plain "$in_file" "$of_kpi" milliether "$@" | sed 's/ milliether//'
+	mean "$in_file" "$of_kpi" milliether "$@" | sed 's/ milliether//'
 }
 
 # value FILE KPI BY VALUE [KEY=VALUE...]: the mean alone, with all digits and in the KPI's own unit, for `check`.
@@ -147,21 +147,77 @@ power() {
 	}'
 }
 
-# never FILE KPI BY VALUE [KEY=VALUE...]: in how many of the runs it never came: "3 of 10".
+# never FILE KPI BY VALUE [KEY=VALUE...]: the share of the runs in which it never came, with Wilson's interval:
+# "30 % [10.8, 60.3]". never_percent: the number alone, for `check`.
 never() {
 	in_file=$1 of_kpi=$2 by_key=$3 value=$4
 	shift 4
 	stats "$in_file" "$of_kpi" --survival --by "$by_key" "$@" | awk -v group="\"value\": \"$value\"" "$lib"'{
 		text = substr($0, index($0, group))
-		never = number(text, "never")
 		n = number(text, "n")
-		printf("%d+-%.3g of %d", never, sqrt(never * (1 - never / n)), n)
+		share = number(text, "never") / n
+		middle = (share + 1.9208 / n) / (1 + 3.8416 / n)
+		half = 1.96 * sqrt(share * (1 - share) / n + 0.9604 / (n * n)) / (1 + 3.8416 / n)
+		printf("%s", claim(share, share == 0 ? 0 : middle - half, middle + half, n, "%"))
 	}'
 }
+never_percent() {
+	never "$@" | sed 's/+-.*//'
+}
+
+# worst KPI UNIT [POINT]: the claim under the worst attack that the search found with all its liars, at the point of the
+# sweep whose values begin like this. worst_value KPI [POINT]: the mean alone. worst_row: their line of `rows`, which
+# begins with the whole attack.
+worst_row() {
+	rows "$name" "$1" "$2" attacks | awk -F '\t' -v point="${3:-}" '
+		FILENAME != "-" { if (sub(/^      - /, "")) attacks[++n] = $0; next }
+		substr($0, 1, length(point)) == point { last = attacks[FNR] "\t" $2 "\t" $3 }
+		END { print last }' "$(unseeded)/$name.search/damage.yaml" -
+}
+worst() {
+	worst_row "$@" | awk -F '\t' '{ printf("%s", NF ? $2 : "?") }' | sed 's/ milliether//'
+}
+worst_value() {
+	worst_row "$1" "" "${2:-}" | awk -F '\t' '{ printf("%s", NF ? $3 : "?") }'
+}
+
+# attack [POINT]: that attack in words. It is the one that the page's own seed finds.
+attack() {
+	as_on_page worst_row simulated_s "" "${1:-}" | attack_words
+}
+
+# attack_words: "`censor` with `mimic` from 4 s on", for the attacks in a line of `rows`.
+attack_words() {
+	awk -F '\t' '
+		function time(key) { return match(list, key ": [^,}]*") ? substr(list, RSTART + length(key) + 2, RLENGTH - length(key) - 2) : "" }
+		{
+			list = $1 ~ /kind: / ? $1 : "kind: " $1
+			for (rest = list; match(rest, /kind: [a-z-]*/); rest = substr(rest, RSTART + RLENGTH)) {
+				kind = "`" substr(rest, RSTART + 6, RLENGTH - 6) "`"
+				words = words == "" ? kind : words == kind ? "two kinds of " kind : words " with " kind
+			}
+			from = time("from")
+			until = time("until")
+			if (from != "") words = words " from " from (until == "" ? " on" : "")
+			if (until != "") words = words " until " until
+		}
+		END { printf("%s", words == "" ? "?" : words) }'
+}
+
+# unseeded: the folder with the current results for the page's own seed.
+unseeded() {
+	printf '%s\n' "$top${results#"$top${seed:+/$seed}"}"
+}
+
+# as_on_page FUNCTION ARGUMENT...: calls the function on these results.
+as_on_page() (
+	results=$(unseeded) seed=''
+	"$@"
+)
 
 # figure NAME FIGURE OPTION...: docs/figures/questions/FIGURE.svg, of NAME's results.
 figure() {
-	if [ -n "$seed" ]; then
+	if [ "$n_seeds" -gt 0 ]; then
 		return
 	fi
 	of=$1 drawn=$2
@@ -171,13 +227,15 @@ figure() {
 }
 
 # runs NAME: computes the results of scenarios/questions/NAME.yaml, if they are not there. If the scenario names a
-# search in its comment, the results are those of the worst attacks found.
+# search in its comment, or the options are those of a search, the results are those of the worst attacks found.
 runs() {
 	scenario=scenarios/questions/$1.yaml
 	search=$(sed -n 's/^#   synod explore [^ ]* //p' "$scenario")
 	if [ -f "$results/$1.h5" ]; then
 		return
-	elif [ -n "$search" ]; then
+	elif [ -n "$seed" ] && [ "${options#--worst}" != "$options" ]; then
+		"$synod" run "$(unseeded)/$1.search/damage.yaml" -q --set "seed=$((seed + 2))" -o "$results/$1.h5" >"$results/$1.log" 2>&1
+	elif [ -n "$search" ] || [ "${options#--worst}" != "$options" ]; then
 		printf '%s\n' "$search $options" |
 			xargs "$synod" explore "$scenario" -q ${seed:+--seed "$((seed + 1))"} -o "$results/$1.search" >"$results/$1.log" 2>&1 &&
 			cp "$results/$1.search/damage.h5" "$results/$1.h5"
@@ -190,12 +248,12 @@ runs() {
 	}
 }
 
-# neighbours: the lines `PHRASE: OPTIONS` of the current question's scenario.
+# neighbours: the lines `PHRASE: OPTIONS` of the current question's scenario, with those of searches.
 neighbours() {
-	sed -n '/^# Neighbours:/,/^[^#]/s/^#   \([^:]*: --\)/\1/p' "scenarios/questions/$name.yaml"
+	sed -n 's/^#   \([^:]*: --\)/\1/p' "scenarios/questions/$name.yaml"
 }
 
-# at PHRASE FUNCTION ARGUMENT...: calls a function, such as `plain`, on the results of this neighbour.
+# at PHRASE FUNCTION ARGUMENT...: calls a function, such as `mean`, on the results of this neighbour.
 at() (
 	options=$(neighbours | awk -v phrase="$1: " 'index($0, phrase) == 1 { print substr($0, length(phrase) + 1) }')
 	if [ -z "$options" ]; then
@@ -225,25 +283,29 @@ check() {
 	esac
 }
 
-# referee: tries the conclusions of the current question, adds what is wrong to wrong.txt, and prints the paragraph that
-# lists the neighbours for which they hold.
+# check_worst CONCLUSION PHRASE KPI CONDITION [POINT]: the same for the worst attack that a search finds: "< 0.1". Neighbours
+# have no searches.
+check_worst() {
+	if [ -z "$options" ]; then
+		check "$1" "$(at "$2" worst_value "$3" "${5:-}") $4"
+	fi
+}
+
+# referee: tries the conclusions of the current question, and adds what is wrong to wrong.txt.
 referee() {
 	holds=holds_${name%%-*} about="${name%%-*}${seed:+, seed $seed}"
 	{ "$holds" || echo "?: $holds is missing or failed"; } | sed "s/^/$about: /" >>"$results/wrong.txt"
-	neighbours | sed 's/: --.*//' | while read -r phrase; do
+	neighbours | sed '/: --worst /d; s/: --.*//' | while read -r phrase; do
 		broken=$(at "$phrase" "$holds" </dev/null) || broken="?: the runs failed"
-		if ! grep -qxF -e "$phrase" "$results/$name.ends"; then
-			printf '%s\n' "$phrase"
-		elif [ -z "$broken" ]; then
-			broken="the answer says that it ends here, but all its conclusions hold"
-		else
-			broken=$(printf '%s\n' "$broken" | grep '^?' || :)
+		if grep -qxF -e "$phrase" "$results/$name.ends"; then
+			if [ -z "$broken" ]; then
+				broken="the answer says that it ends here, but all its conclusions hold"
+			else
+				broken=$(printf '%s\n' "$broken" | grep '^?' || :)
+			fi
 		fi
 		printf '%s\n' "$broken" | awk -v where="$about, $phrase: " 'NF { print where $0 }' >>"$results/wrong.txt"
-	done | awk '
-		NR > 1 { list = list (NR > 2 ? ", " : "") last }
-		{ last = $0 }
-		END { if (NR > 0) print "\n*Also true* " list (NR > 2 ? "," : "") (NR > 1 ? " and " : "") last "." }'
+	done
 }
 
 # question NAME TITLE OPTION...: runs scenarios/questions/NAME.yaml, draws its figure if there are options for it, and
@@ -343,6 +405,9 @@ contradicted() {
 }
 
 if [ "$n_seeds" -gt 0 ]; then
+	if grep -qs -e '^#   .* --worst ' scenarios/questions/*.yaml; then
+		answer "$top" # has the attacks that searches find
+	fi
 	sentences "$page" >"$top/page.txt"
 	set -- "$top/page.txt"
 	for seed in $(seq "$n_seeds"); do

@@ -6,6 +6,9 @@
 # Neighbours:
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}' --set replications=5
 #   with all ten predictions: --set workload.quorum=n --set replications=5
+#
+# Searches, with the options of `synod explore`:
+#   three liars: --worst mae --liars 3 --runs 400 --set 'sweep={aggregator: [median]}'
 title: Wrong state by number of liars
 seed: 24
 replications: 10

@@ -6,6 +6,9 @@
 # Neighbours:
 #   with a tolerance of 5 %: --set workload.tolerance=0.05
 #   with all predictions: --set workload.quorum=n
+#
+# Searches, with the options of `synod explore`:
+#   three liars: --worst corruption_rate --liars 3 --runs 400 --set 'sweep={aggregator: [median]}' --set 'zip={protocol: [none]}' --set 'predictor={kind: linear, train: 300}'
 title: Ensembles and robust aggregation
 seed: 25
 replications: 10

@@ -7,6 +7,9 @@
 #   with one attacker: --set attacks.0.count=1 --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.1]}'
 #   with all ten predictions: --set workload.quorum=n --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.1]}'
 #   with one attacker among 31 validators: --set validators=31 --set attacks.0.count=1 --set replications=5 --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.1]}'
+#
+# Searches, with the options of `synod explore`:
+#   three liars: --worst mae --liars 3 --runs 400 --set protocol=none --set 'sweep={scorer: [mad]}'
 title: Detection of subtle attacks
 seed: 26
 replications: 20

@@ -1,14 +1,18 @@
 # Which reward rule makes lying unprofitable?
 #
-# Three of ten validators work honestly, report 1.5 times the weight of each parcel, do so only at the end, or copy the
-# predictions of others. The scorer rejects false predictions. The pool is 0.1 ether, and a validator's work costs 0.004.
+# Three of ten validators work honestly, report 1.5 times the weight of each parcel, do so only at the end, report one
+# standard deviation more than the mean of the others (`alie`), or copy their predictions. The scorer rejects large lies. The
+# pool is 0.1 ether, and a validator's work costs 0.004.
 #
 # Neighbours:
-#   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
-#   with sealed reports: --set workload.reports=sealed
+#   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}' --set replications=8
+#   with sealed reports: --set workload.reports=sealed --set replications=8
+#
+# Searches, with the options of `synod explore`:
+#   three validators: --worst profit_of_attackers --liars 3 --runs 400
 title: What liars earn
 seed: 34
-replications: 8
+replications: 24
 stop: {items: 100}
 validators: 10
 protocol: pbft
@@ -31,4 +35,5 @@ sweep:
     - [{kind: honest, count: 3}]
     - [{kind: targeted, count: 3, threshold: 0}]
     - [{kind: targeted, count: 3, threshold: 0, from: 4.5 s}]
+    - [{kind: alie, count: 3, z: 1}]
     - [{kind: free-rider, count: 3}]

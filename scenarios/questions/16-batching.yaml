@@ -8,6 +8,7 @@
 #   with the rule `tiered`: --set rewards=tiered --set 'sweep={submit.batch: [1, 20]}'
 title: Gas by size of the batches
 seed: 36
+replications: 3
 stop: {items: 50}
 validators: 20
 protocol: pbft

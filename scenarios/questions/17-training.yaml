@@ -10,6 +10,9 @@
 #   against `fang`: --set 'attacks=[{kind: fang, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against `label-flip`: --set 'attacks=[{kind: label-flip, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against short opposite gradients: --set attacks.0.epsilon=0.5 --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
+#
+# Searches, with the options of `synod explore`:
+#   three attackers: --worst accuracy --liars 3 --runs 200 --without adaptive --set protocol=pbft --set 'sweep={aggregator: [{kind: median, before: nnm, faulty: 3}]}' --set 'zip={validators: [10]}'
 title: Training under attack
 seed: 37
 replications: 5

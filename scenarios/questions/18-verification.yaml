@@ -1,16 +1,21 @@
 # Which verification of results is cheapest if some workers are lazy?
 #
 # Lazy workers submit a guess, which is right once in 100 times. Results are rated, compared with that of another worker,
-# or recomputed by a validator. A job and
-# a check each pay 0.01 ether. The work costs 0.005, and so does an offence that is found.
+# or recomputed by a validator. A job and a check each pay 0.01 ether. The work costs 0.005. An offence that is found costs
+# a quarter of the stake of 0.02.
 #
 # Neighbours:
-#   if wrong results look good: --set workload.plausible=75
-#   with two possible answers: --set workload.answers=2
+#   if wrong results look good: --set workload.plausible=75 --set replications=10
+#   with two possible answers: --set workload.answers=2 --set replications=20
 #   with 2000 jobs: --set stop.items=2000 --set replications=8
+#   with ten times the stake: --set 'workload.stake=0.2 ether' --set replications=120 --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
+#   if two of the four validators skip their checks: --set 'attacks=[{kind: skip-check, count: 2}]' --set 'zip={workload.verify: [rating, copies, spot-check, spot-check], workload.checks: [1, 1, 0.1, 0.5]}'
+#
+# Searches, with the options of `synod explore`:
+#   one validator: --worst job_profit_lazy --liars 1 --runs 200 --set 'zip={workload.verify: [spot-check], workload.checks: [0.5]}'
 title: Profit of a lazy worker by share of checks
 seed: 38
-replications: 5
+replications: 40
 stop: {items: 600}
 validators: 4
 protocol: pbft

@@ -1,12 +1,15 @@
 # Which reward rule resists selfish contributors?
 #
 # Seven validators train a classifier together and are paid for their gradients. One of them works honestly, or computes
-# its gradients from the others. `synod explore --worst profit_of_attackers --liars 1` ranks this kind of deviation first.
+# its gradients from the others.
 #
 # Neighbours:
 #   with the geometric median: --set aggregator=geometric-median
 #   with the median after `nnm`: --set 'aggregator={kind: median, before: nnm}'
 #   with the geometric median and free training: --set aggregator=geometric-median --set costs.gradient=0
+#
+# Searches, with the options of `synod explore`:
+#   one validator: --worst profit_of_attackers --liars 1 --runs 200
 title: What a selfish contributor can earn
 replications: 10
 stop: {items: 15}

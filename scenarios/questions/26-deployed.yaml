@@ -1,15 +1,23 @@
 # Which deployed rule has the least error under the worst attack?
 #
-# Three validators with 30 % of the stake lie about a random walk. Allora learns each true value after a second. The
-# attacks are fixed, since a search with `synod explore --worst mae` takes minutes for rules in Lua.
+# Three validators with 30 % of the stake lie about a random walk, from the beginning or after 4 s. Allora learns each true
+# value after a second. The searches leave out `adaptive`, which is slow against rules in Lua, so the sweep has it.
+# Validator 0 orders the reports. Only the last search lets it censor them, or use a large stake in `twins`.
 #
 # Neighbours:
-#   with half of the validators: --set validators=6 --set 'stakes=[3, 3, 3, 7, 7, 7]'
-#   with 25 % of the stake: --set validators=12
+#   if one liar holds the 30 %: --set 'stakes=[30, 8, 8, 8, 8, 8, 8, 8, 7, 7]' --set 'sweep.attacks=[[{kind: targeted, nodes: [0], offset: 1000}], [{kind: adaptive, nodes: [0], reach: 30, steps: 2}]]'
+#   with half of the validators: --set validators=6 --set 'stakes=[3, 3, 3, 7, 7, 7]' --set replications=12
+#   with the default quorum: --set workload.quorum=auto --set replications=3
+#   with 400 items: --set stop.items=400 --set 'sweep.attacks=[[{kind: targeted, nodes: [0, 1, 2], offset: 1000, from: 4 s}], [{kind: targeted, nodes: [0], offset: 1000}, {kind: targeted, nodes: [1, 2], offset: 400}]]'
+#
+# Searches, with the options of `synod explore`:
+#   three liars: --worst mae --liars 3 --lies +-1000 --runs 150 --without adaptive --without censor
+#   one liar: --worst mae --liars 1 --lies +-1000 --runs 150 --without adaptive --without censor --without twins --set 'stakes=[30, 8, 8, 8, 8, 8, 8, 8, 7, 7]'
+#   one liar that may censor: --worst mae --liars 1 --lies +-1000 --runs 150 --without adaptive --set 'stakes=[30, 8, 8, 8, 8, 8, 8, 8, 7, 7]' --set 'sweep.aggregator=[weighted-median]'
 title: Error of deployed rules under an adaptive attack
 seed: 46
-replications: 4
-stop: {items: 40}
+replications: 5
+stop: {items: 100}
 validators: 10
 protocol: central
 workload: {kind: readings, data: {kind: walk, every: 200 ms, sd: 1, noise: 1}, quorum: n}
@@ -18,5 +26,6 @@ sweep:
   aggregator: [weighted-median, chainlink, pyth, allora, crh]
   attacks:
     - [{kind: targeted, nodes: [0, 1, 2], offset: 1000}]
+    - [{kind: targeted, nodes: [0, 1, 2], offset: 1000, from: 4 s}]
     - [{kind: targeted, nodes: [0], offset: 1000}, {kind: targeted, nodes: [1, 2], offset: 400}]
     - [{kind: adaptive, nodes: [0, 1, 2], reach: 30, steps: 2}]

@@ -3,7 +3,7 @@
 
 #include <glob.h>
 
-#define WORDS_MAX 200 /* of an answer */
+#define WORDS_MAX 280 /* of an answer */
 
 static glob_t questions;
 
@@ -101,7 +101,25 @@ TEST(an_answer_holds_at_its_neighbours_or_says_where_it_ends)
 		"02, on a slow network: it is false that Raft is fast (0.2");
 	expect(
 		"END='on a slow network' RESULTS=kept sh $SOURCE/tools/questions.sh $SYNOD >/dev/null && cat docs/questions.md",
-		0, "Yes, but not on a slow network.\n\n*Also true* with five servers.");
+		0, "Yes, but not on a slow network.");
+}
+
+/* The mean follows a liar to the limit of its lies. Other seeds run the same attack again. */
+TEST(an_answer_names_the_worst_attack_with_an_interval)
+{
+	expect("mkdir -p docs tools scenarios/questions && : > docs/questions.md", 0, NULL);
+	write_file("scenarios/questions/03-liar.yaml",
+		"# Searches:\n#   one liar: --worst mae --liars 1 --lies +-4 --runs 20 --without adaptive\n"
+		"stop: {items: 2}\nvalidators: 4\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\npredictor: oracle\n"
+		"scorer: none\naggregator: mean\n");
+	write_file("tools/answers.sh",
+		"answers() {\n\tquestion 03-liar 'How bad?'\n}\n"
+		"answer_03() {\n\techo \"Under $(at 'one liar' attack), the error is $(at 'one liar' worst mae kg).\"\n}\n"
+		"holds_03() {\n\tcheck_worst 'the error is small' 'one liar' mae \"< $LIMIT\"\n}\n");
+	expect("LIMIT=0.5 RESULTS=found sh $SOURCE/tools/questions.sh $SYNOD", 1, "03: it is false that the error is small");
+	expect("grep -E '^Under `[a-z-]+`.*, the error is (0.9|1)[.0-9]* kg \\[' docs/questions.md && "
+		   "LIMIT=2 RESULTS=found sh $SOURCE/tools/questions.sh $SYNOD --seeds 1 && ls found/1/03-liar-*/03-liar.h5",
+		0, NULL);
 }
 
 ALL_TESTS_WITH(find, remove_folder);

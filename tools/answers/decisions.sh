@@ -1,0 +1,305 @@
+# The answers about decisions: aggregators, scorers, monitors and training. Read by tools/answers.sh.
+# shellcheck shell=sh disable=SC2154 # tools/questions.sh sets `options`
+
+holds_04() {
+	share_of() {
+		value 04-liars "$1" attacks.0.nodes "$4, [0], $4" "protocol=$2" "aggregator=$3"
+	}
+	check "PBFT agrees with three liars, but not with four" \
+		"$(share_of unsafe pbft median "[0, 1, 2]") == 0 && $(share_of unsafe pbft median "[0, 1, 2, 3]") > 0.5"
+	check "a lying leader splits Raft" "$(share_of unsafe raft median "[0]") > 0.5"
+	check "three liars corrupt the mean" "$(share_of corruption_rate pbft mean "[0, 1, 2]") > 0.5"
+	check "they seldom corrupt the median" "$(share_of corruption_rate pbft median "[0, 1, 2]") < 0.1"
+	check_worst "so does the worst attack" "three liars" corruption_rate "< 0.1"
+}
+
+answer_04() {
+	three="[0, 1, 2], [0], [0, 1, 2]" four="[0, 1, 2, 3], [0], [0, 1, 2, 3]" five="[0, 1, 2, 3, 4], [0], [0, 1, 2, 3, 4]"
+	wrong() {
+		mean 04-liars corruption_rate % attacks.0.nodes "$2" protocol=pbft "aggregator=$1"
+	}
+	unsafe() {
+		mean 04-liars unsafe % attacks.0.nodes "$2" "protocol=$1" aggregator=median
+	}
+	honest() {
+		mean 04-liars "$1" "$2" attacks.0.nodes "[], [], []" protocol=pbft aggregator=median
+	}
+	runs 04-central
+	cat <<END
+Under PBFT, more than a third of them. With three liars among ten validators, replicas diverge in $(unsafe pbft "$three") of the runs, and with four in $(unsafe pbft "$four"). Under Raft, one liar is enough if it is the leader ($(unsafe raft "[0], [0], [0]") of the runs).
+
+Replicas can also agree on wrong values. With the mean, two liars corrupt $(wrong mean "[0, 1], [0], [0, 1]") of the decisions, and three $(wrong mean "$three"). With the median, three liars corrupt $(wrong median "$three"), four $(wrong median "$four") and five $(wrong median "$five").
+
+*A single party* needs no messages, but corrupts $(mean 04-central corruption_rate % attacks.0.nodes "[0]") of the decisions if it lies. Protection against three liars costs $(honest latency_mean_s ms) and $(honest messages_per_item "") messages for each parcel.
+
+*Theory:* PBFT guarantees agreement with three liars among ten validators. Raft's followers believe their leader. Decisions use the first seven predictions, so four liars can be the majority.
+
+*Limits:* liars report 1.5 times the weight. Smaller lies do less harm to the mean. Against the median, the worst attack found for three liars is $(at "three liars" attack). It raises the error from $(honest mae g) to $(at "three liars" worst mae g), and corrupts $(at "three liars" worst corruption_rate %) of the decisions.
+END
+}
+
+holds_05() {
+	wrong_by() {
+		value 05-aggregation corruption_rate aggregator "$1" "attacks.0={kind: targeted, count: $2, threshold: 0}" protocol=raft \
+			"predictor={kind: ${3:-linear, train: 300}}"
+	}
+	check "the median halves the wrong decisions under attack" "$(wrong_by median 3) < 0.5 * $(wrong_by mean 3)"
+	check_worst "no lie does much more harm to the median" "three liars" corruption_rate "< 0.5"
+	check "ensembles do not help" "$(wrong_by mean 0 "ensemble, train: 300, of: [linear, mlp, gp]") > $(wrong_by mean 0) - 0.01"
+}
+
+answer_05() {
+	truth="{kind: targeted, count: 0, threshold: 0}" far="{kind: targeted, count: 3, threshold: 0}" near="{kind: alie, count: 3}"
+	lie="{kind: targeted, count: 1, threshold: 0}"
+	one="predictor={kind: linear, train: 300}" three="predictor={kind: ensemble, train: 300, of: [linear, mlp, gp]}"
+	wrong() {
+		mean 05-aggregation corruption_rate % aggregator "$1" "attacks.0=$2" "${3:-$one}" "protocol=${4:-raft}"
+	}
+	cat <<END
+Robust aggregators help, ensembles do not. If three of ten validators report 1.5 times the weight of each parcel, $(wrong mean "$far") of the decisions are wrong by more than 2 % with the mean, and $(wrong median "$far") with the median. Without liars, $(wrong mean "$truth") are wrong with the mean, and $(wrong median "$truth") with the median. Liars that stay close to the honest predictions (\`alie\`) do little harm: $(wrong mean "$near") with the mean. The worst predictions that a search finds against the median, those of $(at "three liars" attack), make $(at "three liars" worst corruption_rate %) wrong.
+
+With ensembles of three models and no liars, the mean is wrong in $(wrong mean "$truth" "$three") of decisions instead of $(wrong mean "$truth").
+
+*A single party* is wrong in $(wrong mean "$truth" "" central) of its decisions if it is honest, and in $(wrong mean "$lie" "" central) if it lies. Question 04 has the costs.
+
+*Theory:* the median of seven predictions tolerates three lies. An ensemble helps only if its models are equally good.
+
+*Limits:* a linear model is best for these data ([predictors](predictors.md)).
+END
+}
+
+holds_06() {
+	of_mad() {
+		value 06-subtle "$1" scorer mad "attacks.0.epsilon=$2"
+	}
+	check "mad finds large lies at once" "$(of_mad detection_items 0.1) < 3 && $(of_mad auc 0.1) > 0.95"
+	check "it is no better than chance for small lies" "$(of_mad auc 0.003) < 0.6"
+	check "z-score rejects no attacker" \
+		"$(never_percent 06-subtle detection_s scorer z-score attacks.0.epsilon=0.1) == 100"
+}
+
+answer_06() {
+	lies() {
+		mean 06-subtle detection_items "" scorer "$1" "attacks.0.epsilon=$2"
+	}
+	auc() {
+		mean 06-subtle auc "" scorer mad "attacks.0.epsilon=$1"
+	}
+	cat <<END
+After a few lies, if the lies are large. If attackers shift their predictions by 10 %, the scorer \`mad\` first rejects an attacker after $(lies mad 0.1) lies, and \`reputation\` after $(lies reputation 0.1). If the shift is 0.3 %, \`mad\` needs $(lies mad 0.003) lies, and its rejections are no better than chance. The area under its ROC curve is then $(auc 0.003), compared with $(auc 0.1) at 10 %. The scorer \`z-score\` rejects no attacker in $(never 06-subtle detection_s scorer z-score attacks.0.epsilon=0.1) of the runs.
+
+Clever liars stay close to the honest predictions. The most harmful attack found against \`mad\` is $(at "three liars" attack). It raises the error from $(at "three liars" mean 06-subtle mae g attacks "mad, none") to $(at "three liars" worst mae g), and the area under the curve falls to $(at "three liars" worst auc "").
+
+*Theory:* none of seven values can be more than 2.27 standard deviations from their mean, so \`z-score\` never reaches its threshold of 3. It does $(ends "with one attacker among 31 validators").
+
+*Limits:* scorers that detect smaller lies also reject honest predictions.
+END
+}
+
+holds_10() {
+	error_of() {
+		value 10-accuracy mae aggregator mean "workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}${2:-}}" \
+			"predictor.bias=$1" validators=9
+	}
+	check "the mean halves independent errors" "$(error_of 0) < 0.5 * $(error_of 0 ", quorum: 1")"
+	check "a common error remains" "$(error_of 0.05) > 1.1 * $(error_of 0)"
+	check "voting on one prediction is worse than combining" "$(error_of 0 ", validation: tolerance") > $(error_of 0)"
+	check "voting decides most parcels" "$(value 10-accuracy decided aggregator mean \
+		"workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, validation: tolerance}" predictor.bias=0 validators=9) > 30"
+}
+
+answer_10() {
+	one="{kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, quorum: 1}"
+	all="{kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}}"
+	validated="{kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, validation: tolerance}"
+	noisy="with random errors of 20 %"
+	error() {
+		mean 10-accuracy mae g aggregator "${3:-mean}" "workload=$1" "predictor.bias=$2" "validators=${4:-9}"
+	}
+	price() {
+		mean 10-accuracy "$1" "$2" aggregator mean "workload=$all" predictor.bias=0 validators=9
+	}
+	cat <<END
+Yes, if their errors are independent. The mean error of a single validator is $(error "$one" 0). If the predictions of a quorum are combined, the error is $(error "$all" 0) with the mean, and $(error "$all" 0 median) with the median. Errors that all validators make remain: if all predict 5 % too much, the error is $(error "$one" 0.05) for a single validator and $(error "$all" 0.05) for the mean.
+
+Validators can also vote on the prediction of one of them, instead of combining all. The error is then $(error "$validated" 0), because the votes only exclude values that are far off.
+
+*A single party* without agreement has an error of $(error "$all" 0 mean 1), like one validator: accuracy comes from combining, not agreement. Combining with agreement costs $(price latency_mean_s ms) and $(price messages_per_item "") messages for each parcel.
+
+*Theory:* the mean of seven independent errors is 2.6 times smaller than one of them.
+
+*Limits:* no validator lies (question 05). Voting fails $(ends "$noisy"): it decides only $(at "$noisy" mean 10-accuracy decided "" aggregator mean "workload=$validated" predictor.bias=0 validators=9) of 60 parcels.
+END
+}
+
+holds_11() {
+	missed() {
+		never_percent 11-drift alarm_delay_s attacks.0.count "$1"
+	}
+	check "one validator's jump is nearly always noticed" "$(missed "1, 1000, 0") <= 10"
+	check "a common jump seldom causes an alarm" "$(missed "0, 25, 0") > 50"
+	check "false alarms are rare" "$(value 11-drift false_alarms_per_1000 attacks.0.count "1, 1000, 0") < 5"
+	check "true values reveal it" "$(missed "0, 25, 0.3") == 0"
+}
+
+answer_11() {
+	alone="1, 1000, 0" all="0, 25, 0" audited="0, 25, 0.3" low="with half the threshold"
+	cat <<END
+Yes, if other models stay accurate. If the predictions of one validator jump by 5 %, the monitor \`cusum\` raises an alarm after $(mean 11-drift alarm_delay_s ms attacks.0.count "$alone"), with $(mean 11-drift false_alarms_per_1000 "" attacks.0.count "$alone") false alarms per 1000 items.
+
+If the predictions of *all* validators jump, there is no alarm in $(never 11-drift alarm_delay_s attacks.0.count "$all") of the runs. The monitor then needs true values. If it learns the true value of three items in ten, each with a delay of one second, the alarm comes after $(mean 11-drift alarm_delay_s ms attacks.0.count "$audited").
+
+*Theory:* the monitor compares predictions with decisions, and a common error changes both.
+
+*Limits:* a validator that lies from the beginning causes no alarm. There are $(at "$low" mean 11-drift false_alarms_per_1000 "" attacks.0.count "$alone") false alarms per 1000 items $(ends "$low"), and one validator's jump causes no new alarm in $(at "$low" never 11-drift alarm_delay_s attacks.0.count "$alone") of the runs.
+END
+}
+
+holds_12() {
+	factor() {
+		echo "$(value 12-computing "$1" validators 64 protocol=raft predictor.cost=0.05) /" \
+			"$(value 12-computing "$1" validators 1 protocol=raft predictor.cost=0.05)"
+	}
+	check "64 validators do about 64 times the work" "(work = $(factor cpu_per_item_s)) > 55 && work < 75"
+	check "the error falls about with the square root" "(error = $(factor mae)) > 0.1 && error < 0.25"
+}
+
+answer_12() {
+	of() {
+		mean 12-computing "$1" "$2" validators "$4" "protocol=$3" "predictor.cost=$5"
+	}
+	common="with a common error of 5 %"
+	cat <<END
+With n validators, the work is n times as large, but the error falls only with the square root of n. A single prediction takes 50 ms and has an error of $(of mae g raft 1 0.05). With 64 validators, the error is $(of mae g raft 64 0.05). All processors together then need $(of cpu_per_item_s ms raft 64 0.05) for an item under Raft, and $(of cpu_per_item_s ms pbft 64 0.05) under PBFT.
+
+*A single party* answers after $(of latency_mean_s ms central 1 0.05). If 64 validators predict and one of them orders the predictions (\`central\`), an answer takes $(of latency_mean_s ms central 64 0.05) and $(of cpu_per_item_s ms central 64 0.05) of processor time. Agreement under PBFT raises this to $(of latency_mean_s ms pbft 64 0.05) and $(of cpu_per_item_s ms pbft 64 0.05).
+
+*Theory:* the error of the mean of n independent predictions falls with 1/sqrt(n). PBFT also verifies n^2 votes for each instance.
+
+*Limits:* the errors must be independent (question 10). The error falls only from $(at "$common" of mae g raft 1 0.05) to $(at "$common" of mae g raft 64 0.05) $(ends "$common").
+END
+}
+
+holds_17() {
+	three() {
+		value 17-training accuracy aggregator "$1" attacks.0.count=3
+	}
+	check "the median after nnm withstands three attackers" "$(three "{kind: median, before: nnm}") > 0.85"
+	check "the median and the geometric median withstand them" "$(three median) > 0.75 && $(three geometric-median) > 0.75"
+	check_worst "it also withstands the worst attack" "three attackers" accuracy "> 0.8"
+	check "Krum has too few gradients for them" "\"$(three krum)\" == \"?\""
+}
+
+answer_17() {
+	accuracy() {
+		mean 17-training accuracy % aggregator "$1" "attacks.0.count=$2"
+	}
+	nnm="{kind: median, before: nnm}" all="with all ten gradients" unequal="with unequal shards"
+	cat <<END
+The median after \`nnm\` (nearest-neighbour mixing) withstands three attackers among ten validators in all settings tried. The attackers send gradients with the opposite sign and ten times the length. With the mean and one attacker, the model recognises $(accuracy mean 1) of the digits instead of $(accuracy mean 0). With three, it recognises $(accuracy "$nnm" 3) with the median after \`nnm\`, $(accuracy median 3) with the median alone and $(accuracy geometric-median 3) with the geometric median.
+
+Each round uses the first seven gradients. Four attackers can then be the majority, and all aggregators fail (median: $(accuracy median 4)). Krum needs 2f + 3 gradients, so it cannot be used against three. This changes $(ends "$all"): Krum reaches $(at "$all" accuracy krum 3) against three attackers and $(at "$all" accuracy krum 4) against four, where the median after \`nnm\` reaches $(at "$all" accuracy "$nnm" 4).
+
+The median alone fails against three attackers $(ends "$unequal") ($(at "$unequal" accuracy median 3)), and the geometric median reaches $(at "$unequal" accuracy geometric-median 3). After \`nnm\`, the median keeps $(at "$unequal" accuracy "$nnm" 3).
+
+*Limits:* rules know the number of attackers, up to three. The worst attack found against the median after \`nnm\` is $(at "three attackers" attack), which leaves $(at "three attackers" worst accuracy %) under PBFT. That search leaves out \`adaptive\`. Against weaker attacks, \`nnm\` gains little or nothing.
+END
+}
+
+holds_19() {
+	worst_error() {
+		value 19-worst-aggregator mae aggregator "$1" attackers=2
+	}
+	check "the median beats Krum and the mean" \
+		"$(worst_error median) < $(worst_error krum) && $(worst_error median) < $(worst_error mean)"
+	check "so does the trimmed mean" \
+		"$(worst_error trimmed-mean) < $(worst_error krum) && $(worst_error trimmed-mean) < $(worst_error mean)"
+}
+
+answer_19() {
+	error() {
+		mean 19-worst-aggregator mae g aggregator "$1" "attackers=$2"
+	}
+	cat <<END
+The median and the trimmed mean. Two of seven validators report between half and twice their prediction. The worst attack found raises the mean error to $(error median 2) with the median ($(attack median)), and to $(error trimmed-mean 2) with the trimmed mean ($(attack trimmed-mean)). It is $(error krum 2) with Krum ($(attack krum)), and $(error mean 2) with the mean ($(attack mean)). Without liars, the median's error is $(error median 0) and Krum's $(error krum 0), because Krum takes the prediction of a single validator.
+END
+}
+
+holds_23() {
+	right() {
+		value 23-classifiers "$1" predictor.shards "$2"
+	}
+	check "the majority beats its best member" "$(right accuracy own) > $(right best_accuracy own)"
+	check "one model with all images beats the majority" "$(right best_accuracy shared) > $(right accuracy own)"
+}
+
+answer_23() {
+	right() {
+		mean 23-classifiers "$1" % predictor.shards "$2"
+	}
+	cat <<END
+Yes if each has only a part of the data, but one classifier with all data is better still. Seven validators each train a logistic regression on a seventh of 898 handwritten digits. Their majority recognises $(right accuracy own) of the other digits, and the best of them $(right best_accuracy own). If each learns from all 898, the best one recognises $(right best_accuracy shared).
+
+*Theory:* a majority removes errors that its members make independently, such as those from small samples. It keeps the errors that they share.
+
+*Limits:* nobody lies here. The best validator is chosen afterwards, on the same digits, which flatters it.
+END
+}
+
+largest() {
+	LC_ALL=C sort -t "$(printf '\t')" -g -k 3 | tail -n 1
+}
+
+# swept_26 AGGREGATOR: the line of `rows` for the scenario's attack with the largest error.
+swept_26() {
+	rows 26-deployed mae "" attacks "aggregator=$1" | largest
+}
+
+# worst_26 AGGREGATOR LIARS: the same among the attacks of the scenario and of the search, for 1 or 3 liars.
+one_26="if one liar holds the 30 %"
+worst_26() {
+	if [ "$2" = 1 ]; then
+		at "$one_26" swept_26 "$1"
+		at "one liar" worst_row mae "" "$1,"
+	else
+		swept_26 "$1"
+		at "three liars" worst_row mae "" "$1,"
+	fi | largest
+}
+
+holds_26() {
+	error_of() {
+		if [ -z "$options" ]; then worst_26 "$1" 3; else swept_26 "$1"; fi | cut -f 3
+	}
+	for rule in chainlink pyth allora crh; do
+		check "the weighted median has less error than $rule" "$(error_of weighted-median) < $(error_of "$rule")"
+	done
+	check "weighted means fail" "$(error_of allora) > 2 && $(error_of crh) > 2"
+}
+
+answer_26() {
+	half="with half of the validators" first="with the default quorum" censor="one liar that may censor"
+	cell() {
+		echo "$(worst_26 "$1" "$2" | cut -f 2), $(as_on_page worst_26 "$1" "$2" | attack_words)"
+	}
+	table() {
+		for rule in weighted-median chainlink pyth allora crh; do
+			echo "| \`$rule\` | $(cell "$rule" 3) | $(cell "$rule" 1) | $(at "$half" swept_26 "$rule" | cut -f 2) |"
+		done
+	}
+	cat <<END
+It depends on how the stake is divided. Liars hold 30 % of the stake, and shift reports by up to 1000, or use \`adaptive\` (figure). Honest reports have an error of 1, and all reports count (\`quorum: n\`). The table shows the mean error of 100 items under the worst attack found.
+
+| | three liars of ten | one liar of ten | three liars of six |
+|---|---|---|---|
+$(table)
+
+Only the median weighted by stake keeps a small error in all three cases. Chainlink and Pyth count validators here, so they are better $(ends "$one_26"), and fail against three liars of six. The weighted median also loses its lead $(ends "$first"): three liars of ten then cause an error of $(at "$first" swept_26 weighted-median | cut -f 2).
+
+The table assumes that no report is censored. If the liar with the large stake also orders the reports (\`central\`), $(at "$censor" attack) raises the weighted median's error to $(at "$censor" worst mae "").
+
+*Theory:* Allora and CRH take weighted means, so their errors grow with the lie. Allora trusts liars that start late, until it learns the truth. Its mean error therefore falls to $(at "with 400 items" swept_26 allora | cut -f 2) with 400 items. CRH gives no weight to the worst source, so one extreme liar hides the others.
+
+*Limits:* the last column has the scenario's four attacks, without a search. With \`quorum: n\`, a silent liar also stops all decisions. Honest validators are equally accurate, which favours medians. Yuma takes only vectors.
+END
+}

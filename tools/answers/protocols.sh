@@ -1,0 +1,286 @@
+# The answers about protocols: their speed, their cost and their faults. Read by tools/answers.sh.
+# shellcheck shell=sh
+
+holds_01() {
+	growth() {
+		echo "$(value 01-overhead "$1" validators 61 "protocol=$2" "node.crypto=$3") /" \
+			"$(value 01-overhead "$1" validators 4 "protocol=$2" "node.crypto=$3")"
+	}
+	check "messages grow about linearly under Raft and HotStuff" \
+		"$(growth messages_per_instance raft none) < 30 && $(growth messages_per_instance hotstuff none) < 30"
+	check "messages grow quadratically under PBFT" "$(growth messages_per_instance pbft none) > 200"
+	check "the latency hardly grows without signatures" "$(growth latency_mean_s pbft none) < 1.2"
+	check "signatures slow HotStuff most" "$(growth latency_mean_s hotstuff ed25519) > $(growth latency_mean_s pbft ed25519)"
+}
+
+answer_01() {
+	latency() {
+		mean 01-overhead latency_mean_s ms validators "$2" "protocol=$1" "node.crypto=$3"
+	}
+	cat <<END
+With n validators, the number of messages grows with n^$(power 01-overhead messages_per_instance validators protocol=raft node.crypto=none) under Raft and HotStuff, and with n^$(power 01-overhead messages_per_instance validators protocol=pbft node.crypto=none) under PBFT. If signatures take no time, the latency hardly grows: under PBFT from $(latency pbft 4 none) with four validators to $(latency pbft 61 none) with 61. With 61 validators and ed25519 signatures, it is $(latency raft 61 ed25519) under Raft, $(latency pbft 61 ed25519) under PBFT and $(latency hotstuff 61 ed25519) under HotStuff.
+
+*Theory:* an instance takes 2(n-1) messages under Raft, 8(n-1) under HotStuff and 2n(n-1) under PBFT. HotStuff's leaders verify lists of signatures here. The paper uses threshold signatures, which cost less.
+
+*Limits:* there is one request at a time, in one data centre.
+END
+}
+
+holds_02() {
+	slowest() {
+		value 02-throughput latency_p99_s protocol "$1" "workload.arrivals.rate=$2"
+	}
+	check "a moderate load costs almost no latency" "$(slowest pbft 4000) < 1.2 * $(slowest pbft 1000)"
+	check "overload costs much" "$(slowest pbft 16000) > 3 * $(slowest pbft 1000)"
+	check "one instance at a time is slower" "$(slowest "{kind: pbft, window: 1}" 1000) > $(slowest pbft 1000)"
+}
+
+answer_02() {
+	p99() {
+		mean 02-throughput latency_p99_s ms protocol "$1" "workload.arrivals.rate=$2"
+	}
+	served() {
+		mean 02-throughput throughput_per_s "" protocol "$1" "workload.arrivals.rate=$2"
+	}
+	cat <<END
+Almost none, until the processors are always busy. Under PBFT, the p99 latency (99 % of the requests are answered faster) is $(p99 pbft 1000) at 1000 requests/s, and $(p99 pbft 4000) at 4000/s. At 16000/s, it is $(p99 pbft 16000), and only $(served pbft 16000) requests/s are answered.
+
+Other settings are worse. With one instance at a time (\`window: 1\`), the p99 latency is $(p99 "{kind: pbft, window: 1}" 1000) at 1000 requests/s. With \`window: 200\`, it is $(p99 "{kind: pbft, window: 200}" 1000), because the leader proposes many small batches that all require votes. With \`batch: 1\`, only $(served "{kind: pbft, batch: 1}" 1000) requests/s are answered.
+
+*Theory:* verifying a signature takes 0.1 ms, so a validator can handle at most 10000 requests/s. With \`batch: 1\`, each request takes 13 verifications, which allows 769/s.
+
+*Limits:* clients do not repeat unanswered requests (\`client_timeout: off\`).
+END
+}
+
+holds_03() {
+	wait_for() {
+		value 03-optimistic latency_mean_s protocol.fast_path "$1" workload.concurrency=off "workload.conflict=$2"
+	}
+	check "the fast path saves a tenth of the wait without conflicts" "$(wait_for on 0) < 0.9 * $(wait_for off 0)"
+	check "it saves next to nothing if all updates conflict" "$(wait_for on 1) > 0.95 * $(wait_for off 1)"
+}
+
+answer_03() {
+	of() {
+		mean 03-optimistic "$1" "$2" protocol.fast_path "$3" workload.concurrency=off "workload.conflict=$4"
+	}
+	far="between cloud regions" silent="with one silent validator"
+	cat <<END
+Yes, it saves one round of votes. If all updates use different objects, instances commit in $(of commit_mean_s ms on 0) instead of $(of commit_mean_s ms off 0), with $(of messages_per_instance "" on 0) messages instead of $(of messages_per_instance "" off 0). Clients wait $(pair 03-optimistic latency_mean_s ms protocol.fast_path off on workload.concurrency=off workload.conflict=0). If half of the updates use the same object, clients wait $(pair 03-optimistic latency_mean_s ms protocol.fast_path off on workload.concurrency=off workload.conflict=0.5). If all updates use the same object, the fast path saves nothing.
+
+*Optimistic concurrency* is expensive: an update fails if another client has changed the object first. If half of the updates use the same object, 200 updates succeed, after $(mean 03-optimistic aborts "" protocol.fast_path on workload.concurrency=optimistic workload.conflict=0.5) failed attempts.
+
+*Theory:* the fast path takes two message delays (20 ms) instead of three (30 ms).
+
+*Limits:* the fast path needs all votes. It saves little $(ends "$far"): clients wait $(at "$far" of latency_mean_s ms on 0) instead of $(at "$far" of latency_mean_s ms off 0). It does harm $(ends "$silent"): they wait $(at "$silent" of latency_mean_s ms on 0) instead of $(at "$silent" of latency_mean_s ms off 0).
+END
+}
+
+holds_07() {
+	varying="jitter: {kind: exponential, mean: 5 ms}"
+	timely() {
+		value 07-second within protocol "$1" "network.latency={kind: regions, matrix: $2, $varying${3:-}}"
+	}
+	check "Raft, PBFT and Tendermint are in time between cloud regions" \
+		"$(timely raft aws) >= 0.99 && $(timely pbft aws) >= 0.99 && $(timely tendermint aws) >= 0.99"
+	check "the leader's place matters on the internet" \
+		"$(timely pbft internet) > 0.2 + $(timely pbft internet ", place: [sa, ap, jp, au, na, eu]")"
+}
+
+answer_07() {
+	jitter="jitter: {kind: exponential, mean: 5 ms}"
+	cloud="{kind: regions, matrix: aws, $jitter}" north="{kind: regions, matrix: internet, $jitter}"
+	south="{kind: regions, matrix: internet, $jitter, place: [sa, ap, jp, au, na, eu]}"
+	p99() {
+		mean 07-second latency_p99_s ms protocol "$1" "network.latency=$cloud"
+	}
+	within() {
+		mean 07-second within % protocol "$1" "network.latency=$2"
+	}
+	cat <<END
+Between cloud regions, yes: 99 % of the requests are answered within $(p99 raft) under Raft, $(p99 pbft) under PBFT and $(p99 tendermint) under Tendermint. HotStuff answers $(within hotstuff "$cloud") within a second.
+
+Over the internet, it depends on the leader. With a leader in North America, Raft answers $(within raft "$north") within a second and PBFT $(within pbft "$north"). With a leader in South America, Raft answers $(within raft "$south") and PBFT $(within pbft "$south"). Tendermint, whose leaders take turns, answers $(within tendermint "$north"), and HotStuff $(within hotstuff "$north").
+
+*Theory:* an answer takes four message delays under Raft, five under PBFT and Tendermint, and nine under HotStuff. Under Tendermint, requests also wait for the previous instance.
+
+*Limits:* Tendermint answers only $(at "with one validator down" within tendermint "$cloud") in time between cloud regions $(ends "with one validator down") (not the first leader).
+END
+}
+
+holds_08() {
+	serves() {
+		value 08-partitions availability protocol "$1" "faults=[{kind: partition, groups: [[$2]], from: 10 s, until: 20 s}]"
+	}
+	check "halves stop Raft and PBFT" "$(serves raft "0, 1, 2, 3") < 0.75 && $(serves pbft "0, 1, 2, 3") < 0.75"
+	check "four of seven are enough for Raft alone" "$(serves raft "0, 1, 2") > 0.8 && $(serves pbft "0, 1, 2") < 0.75"
+	check "nothing stops without a protocol" "$(serves none "0, 1, 2, 3") > 0.95"
+}
+
+answer_08() {
+	whole="faults=[]" halves="faults=[{kind: partition, groups: [[0, 1, 2, 3]], from: 10 s, until: 20 s}]"
+	three="faults=[{kind: partition, groups: [[0, 1, 2]], from: 10 s, until: 20 s}]"
+	served() {
+		mean 08-partitions availability % protocol "$1" "$2"
+	}
+	cat <<END
+It stops every group of validators that is smaller than a quorum. Eight validators are split into halves for 10 s of a 30 s run. Under Raft, requests are answered in $(served raft "$halves") of these 30 seconds, and under PBFT in $(served pbft "$halves"). After the partition, Raft needs $(mean 08-partitions recovery_s ms protocol raft "$halves") until the next answer, and PBFT $(mean 08-partitions recovery_s ms protocol pbft "$halves"). If seven validators are divided into three and four, Raft continues with the majority ($(served raft "$three")). PBFT needs five validators and stops ($(served pbft "$three")).
+
+Without a protocol (\`none\`), nothing stops, but replicas differ at $(mean 08-partitions divergence % protocol none "$halves") of the positions in the log. Even without a partition they differ at $(mean 08-partitions divergence % protocol none "$whole"), because they receive updates in different orders.
+
+*Theory:* during a partition, a system cannot be both consistent and available (CAP theorem).
+
+*Limits:* clients can reach all validators.
+END
+}
+
+holds_09() {
+	timely() {
+		value 09-architecture within protocol "$1" validators=4 attacks.0.count=0
+	}
+	check "Raft and PBFT meet the target with four validators" "$(timely raft) >= 0.9 && $(timely pbft) >= 0.9"
+	check_worst "a liar makes PBFT miss it" "one liar" within "< 0.9"
+	check "Tendermint and HotStuff miss it" "$(timely tendermint) < 0.9 && $(timely hotstuff) < 0.9"
+	if rows 09-architecture within "" validators protocol=raft attacks.0.count=0 2>/dev/null | grep -q '^3'; then
+		check "three validators are too few" "$(value 09-architecture within validators 3 protocol=raft attacks.0.count=0) < 0.9"
+	fi
+}
+
+answer_09() {
+	of() {
+		mean 09-architecture "$1" "$2" protocol "$3" "validators=$4" "attacks.0.count=$5"
+	}
+	short="in a run of five seconds" tight="with a deadline of 250 ms" two="with a quorum of two predictions"
+	cat <<END
+Four validators under Raft or PBFT. The target is to weigh 90 % of the parcels within half a second each, even if one validator is down. If that is the first leader, Raft achieves $(of within % raft 4 0) in a minute, and PBFT $(of within % pbft 4 0). Under Tendermint ($(of within % tendermint 4 0)) and HotStuff ($(of within % hotstuff 4 0)), parcels wait whenever the missing validator should lead.
+
+Parcels are late only until the leader is replaced: later, PBFT achieves $(at "after the first ten seconds" of within % pbft 4 0). So the target is missed $(ends "$short") (Raft: $(at "$short" of within % raft 4 0), PBFT: $(at "$short" of within % pbft 4 0)). It is also missed $(ends "$tight") (Raft: $(at "$tight" of within % raft 4 0)).
+
+A million parcels cost $(of cost_per_item "$" raft 4 1) under Raft and $(of cost_per_item "$" pbft 4 1) under PBFT. If one validator lies about weights, $(of corruption_rate % pbft 4 1) of the decisions are wrong. Unlike Raft, PBFT also stays consistent under lies in protocol messages (question 04), but it misses the target. Under the worst attack found, $(at "one liar" attack), it achieves $(at "one liar" worst within %).
+
+*Theory:* with three validators, the default quorum needs all three predictions. Three suffice for Raft $(ends "$two") ($(at "$two" of within % raft 3 0)).
+END
+}
+
+holds_13() {
+	slowest() {
+		value 13-load latency_p99_s protocol "$1" "workload.arrivals=$2"
+	}
+	check "a slow rise changes little" "$(slowest pbft ramp) < 1.2 * $(slowest pbft poisson)"
+	check "a burst multiplies the latency" "$(slowest pbft burst) > 3 * $(slowest pbft poisson)"
+	check "larger batches help Tendermint in a burst" \
+		"$(slowest "{kind: tendermint, batch: 4096}" burst) < $(slowest tendermint burst)"
+}
+
+answer_13() {
+	p99() {
+		mean 13-load latency_p99_s ms protocol "$1" "workload.arrivals=$2"
+	}
+	cat <<END
+At 1000 requests a second, 99 % are answered within $(p99 raft poisson) under Raft, $(p99 pbft poisson) under PBFT and $(p99 tendermint poisson) under Tendermint. A rate that rises slowly to 2000 changes little (PBFT: $(p99 pbft ramp)).
+
+If *5000 requests* arrive at once, 99 % are answered within $(p99 raft burst) under Raft, $(p99 pbft burst) under PBFT and $(p99 tendermint burst) under Tendermint, which decides one batch of 400 after another. With \`batch: 4096\`, Tendermint needs $(p99 "{kind: tendermint, batch: 4096}" burst).
+
+*Theory:* most of this time is needed to verify 5000 signatures. A burst therefore matters less $(ends "between cloud regions"), where PBFT needs $(at "between cloud regions" p99 pbft burst) instead of $(at "between cloud regions" p99 pbft poisson).
+
+*Limits:* any number of requests can wait. With a limit (\`workload.queue\`), clients repeat refused requests after their timeout.
+END
+}
+
+loser_21() {
+	rows 21-clever-liar served_in_time % protocol attackers=1 | LC_ALL=C sort -t "$(printf '\t')" -g -k 3 |
+		sed -n '1s/{kind: \([a-z]*\).*/\1/p'
+}
+
+holds_21() {
+	check "PBFT loses most service" "\"$(loser_21)\" == \"pbft\""
+}
+
+answer_21() {
+	served() {
+		rows 21-clever-liar served_in_time % protocol attackers=1 | column_of "{kind: $1, view_timeout: 1 s}" 2
+	}
+	long="with a limit of 2.5 s"
+	cat <<END
+PBFT if requests must be answered within about one timeout, but $(at "$long" loser_21 | sed 's/^j/J/') if they may wait longer. One of four validators lies, and all protocols wait one second for a leader. Service is the share of time in which no request has waited beyond a limit, under the worst attack found.
+
+With a limit of 0.5 s, PBFT keeps $(served pbft) of its service under $(attack "{kind: pbft"), and Jolteon $(served jolteon) under $(attack "{kind: jolteon"). They keep $(at "$long" served pbft) and $(at "$long" served jolteon) $(ends "$long").
+
+*Limits:* Tendermint, HotStuff, MonadBFT and QBFT lose less.
+
+*Theory:* PBFT keeps a slow leader that proposes just before the timeout. The other protocols change their leader in turn, and lose time whenever it is the liar's turn.
+END
+}
+
+holds_22() {
+	live() {
+		value 22-moving-truth live_error protocol "$1" "faults=$2"
+	}
+	check "agreement adds error" "$(live none none) < $(live raft none) && $(live none none) < $(live pbft none)"
+	check "Raft and PBFT add least" "$(live raft none) < $(live tendermint none) && $(live pbft none) < $(live tendermint none)"
+	check "HotStuff adds most" "$(live tendermint none) < $(live hotstuff none)"
+	check "PBFT with a crash beats HotStuff without" "$(live pbft crash) < $(live hotstuff none)"
+}
+
+answer_22() {
+	live() {
+		mean 22-moving-truth live_error "" protocol "$1" "faults=$2"
+	}
+	all() {
+		echo "$(live none "$1") | $(live raft "$1") | $(live pbft "$1") | $(live tendermint "$1") | $(live hotstuff "$1") |"
+	}
+	cat <<END
+Of four protocols, Raft and PBFT add least, and HotStuff most. The truth is a random walk with σ = 1 after a second. Four validators report it exactly every 100 ms, and a message takes 20 ms. The table shows the mean distance between the latest decision and the truth (\`live_error\`) during 20 s. PBFT with a crash is still more accurate than HotStuff without one.
+
+| | no agreement | Raft | PBFT | Tendermint | HotStuff |
+|---|---|---|---|---|---|
+| without a fault | $(all none)
+| the first leader is down for 4 s | $(all crash)
+
+*Theory:* with a latency L and a period T, the error is σ √(2/π) (2/3) ((L+T)^1.5 − L^1.5) / T. It grows only with the square root of a long latency.
+
+*Limits:* the cost of a crash depends on the timeouts, which are the protocols' defaults, and on the length of the run.
+END
+}
+
+# down_24 N: the runs in which N validators have crashed.
+down_24() {
+	case $1 in
+	0) echo faults=none ;;
+	2) echo 'faults=[{kind: crash, nodes: [3, 6]}]' ;;
+	3) echo 'faults=[{kind: crash, nodes: [3, 6, 9]}]' ;;
+	4) echo 'faults=[{kind: crash, nodes: [0, 3, 6, 9]}]' ;;
+	esac
+}
+
+holds_24() {
+	of_24() {
+		value 24-one-round "$1" protocol "$2" "$(down_24 "$3")"
+	}
+	check "one round is faster" "$(of_24 commit_mean_s minimmit 0) < $(of_24 commit_mean_s simplex 0)"
+	check "so is the fast path, in the median" "$(of_24 commit_p50_s votor 0) < $(of_24 commit_p50_s simplex 0)"
+	check "Minimmit has the fastest blocks" "$(of_24 block_time_mean_s minimmit 0) < $(of_24 block_time_mean_s votor 0)"
+	check "Minimmit stops first" "$(of_24 instances minimmit 3) == 0 && $(of_24 instances simplex 3) > 0"
+	check "Votor stops last" "$(of_24 instances simplex 4) == 0 && $(of_24 instances votor 4) > 0"
+}
+
+answer_24() {
+	ms() {
+		mean 24-one-round "$1_mean_s" ms protocol "$2" "$(down_24 "$3")"
+	}
+	cat <<END
+It saves one of three message delays, and tolerates two liars of eleven instead of three. Minimmit also stops after fewer crashes than Simplex, whereas Votor falls back to two rounds. The table shows the time from proposal to commit, with delays of about 20 ms.
+
+| crashed validators | Simplex | Minimmit | Votor |
+|---|---|---|---|
+| 0 | $(ms commit simplex 0) | $(ms commit minimmit 0) | $(ms commit votor 0) |
+| 2 | $(ms commit simplex 2) | $(ms commit minimmit 2) | $(ms commit votor 2) |
+| 3 | $(ms commit simplex 3) | stops | $(ms commit votor 3) |
+| 4 | stops | stops | $(ms commit votor 4) |
+
+Without crashes, a block follows after $(ms block_time simplex 0), $(ms block_time minimmit 0) and $(ms block_time votor 0), since a view ends with eight, five and seven votes.
+
+*Limits:* each crashed leader also costs a timeout, which dominates the clients' latency. If delays spread widely, a rare pause can raise Votor's mean above Simplex's.
+END
+}

@@ -1,0 +1,199 @@
+# The answers about rewards, disputes and the verification of work. Read by tools/answers.sh.
+# shellcheck shell=sh disable=SC2154 # tools/questions.sh sets `options`
+
+honest_14="[{kind: honest, count: 3}]" lie_14="[{kind: targeted, count: 3, threshold: 0}]"
+late_14="[{kind: targeted, count: 3, threshold: 0, from: 4.5 s}]" copy_14="[{kind: free-rider, count: 3}]"
+small_14="[{kind: alie, count: 3, z: 1}]"
+exclude="{kind: proportional, outliers: mad, exclude: on}"
+
+holds_14() {
+	profit() {
+		value 14-rewards profit_of_attackers rewards "$1" "attacks=$2"
+	}
+	for rule in proportional hybrid "$exclude"; do
+		check "a small lie pays more than honest work" "$(profit "$rule" "$small_14") > $(profit "$rule" "$honest_14")"
+		check "a large lie pays less than honest work" "$(profit "$rule" "$lie_14") < $(profit "$rule" "$honest_14")"
+		check "copying pays more" "$(profit "$rule" "$copy_14") > $(profit "$rule" "$honest_14")"
+	done
+	check "exclusion punishes liars most" "$(profit "$exclude" "$lie_14") < $(profit hybrid "$lie_14") - 0.0035"
+}
+
+answer_14() {
+	all() {
+		for rule in proportional hybrid "$exclude"; do
+			printf ' %s |' "$(milli 14-rewards profit_of_attackers rewards "$rule" "attacks=$1")"
+		done
+	}
+	# shellcheck disable=SC2317 # `at` calls it
+	excluded() {
+		milli 14-rewards profit_of_attackers rewards "$exclude" "attacks=$1"
+	}
+	error_under() {
+		mean 14-rewards mae g rewards proportional "attacks=$1"
+	}
+	most() {
+		at "three validators" worst profit_of_attackers milliether "$1"
+	}
+	far="between cloud regions" sealed="with sealed reports"
+	cat <<END
+None of the rules tried. They punish only lies that the scorer rejects. A small lie (\`alie\`, one standard deviation) saves the work and is accepted, but raises the error from $(error_under "$honest_14") to $(error_under "$small_14"). The table shows the profit of each of three deviating validators among ten, in milliether. Their work would cost 4.
+
+| | \`proportional\` | \`hybrid\` | exclusion |
+|---|---|---|---|
+| honest |$(all "$honest_14")
+| large lie |$(all "$lie_14")
+| the same in the last tenth |$(all "$late_14")
+| small lie |$(all "$small_14")
+| copy |$(all "$copy_14")
+| best deviation found | $(most proportional) | $(most hybrid) | $(most "{") |
+
+The best deviation is $(at "three validators" attack proportional) under \`proportional\`, $(at "three validators" attack hybrid) under \`hybrid\`, and $(at "three validators" attack "{") under exclusion. A leader that censors the others keeps them from being paid.
+
+Excluding outliers (\`outliers: mad, exclude: on\`) punishes large lies most, but by chance also $(mean 14-rewards honest_punished "" rewards "$exclude" "attacks=$honest_14") of seven honest validators. It is unreliable $(ends "$far"), where large lies earn $(at "$far" excluded "$lie_14"). Copies and small lies stop paying $(ends "$sealed"): under exclusion, a copy then earns $(at "$sealed" excluded "$copy_14"), and a small lie $(at "$sealed" excluded "$small_14") (question 25).
+
+*Theory:* the rules also pay for presence and speed ([rewards](workloads/rewards.md)).
+
+*Limits:* liars gain nothing from wrong decisions here.
+END
+}
+
+holds_15() {
+	liars=$(rows 15-disputes gas "" attacks.0.count | cut -f 1 | sort -n | tail -n 1)
+	gas() {
+		value 15-disputes gas workload.disputes "$1" "attacks.0.count=$2"
+	}
+	check "disputes add less than 20 % to the gas of honest validators" "$(gas on 0) < 1.2 * $(gas off 0)"
+	check "liars dispute most parcels" "$(value 15-disputes disputes_opened workload.disputes on "attacks.0.count=$liars") > 50"
+	check "liars add more than half to the gas" "$(gas on "$liars") > 1.5 * $(gas off "$liars")"
+}
+
+answer_15() {
+	of() {
+		mean 15-disputes "$1" "$2" workload.disputes "$3" "attacks.0.count=$4"
+	}
+	excess() { # what customers pay too much, as a share of the right bill
+		echo "$(value 15-disputes charged workload.disputes "$1" attacks.0.count=3) $(of overcharged "" "$1" 3)" |
+			sed 's/+-/ /; s/[][,]//g' |
+			awk '{ k = 100 / ($1 - $2); printf("%.2g+-%.2g %% [%.2g, %.2g]", k * $2, k * $3, k * $4, k * $5) }'
+	}
+	scorer="with the scorer \`mad\`"
+	cat <<END
+They cost little if all validators are honest. There are then $(of disputes_opened "" on 0) disputes per 100 parcels. They raise the gas (the cost of transactions) from $(of gas million off 0) to $(of gas million on 0).
+
+If three of ten validators lie and no scorer rejects their predictions, they dispute most parcels ($(of disputes_opened "" on 3) of 100), because the decision differs from their predictions. This takes $(of gas million on 3) gas. In return, customers pay $(excess on) too much instead of $(excess off).
+
+There are $(at "with one liar" of disputes_opened "" on 1) disputes with one liar. Three such liars do little harm $(ends "$scorer"): there are then $(at "$scorer" of disputes_opened "" on 3) disputes, and the gas is $(at "$scorer" of gas million on 3). But the worst attack found against this scorer, $(at "three liars" attack), causes $(at "three liars" worst disputes_opened "") disputes in 25 parcels.
+
+*Theory:* in each dispute, all validators measure the parcel again, which takes as many transactions as the first time.
+
+*Limits:* the median decides. With the mean, disputes repeat the error.
+END
+}
+
+holds_16() {
+	check "batches save between 35 and 50 % of the gas" \
+		"(share = $(value 16-batching reward_gas submit.batch 20) / $(value 16-batching reward_gas submit.batch 1)) > 0.5 && share < 0.65"
+}
+
+answer_16() {
+	gas() {
+		mean 16-batching reward_gas million submit.batch "$1"
+	}
+	cat <<END
+Nearly half. To register, record and pay twenty validators during ten epochs takes $(gas 1) gas if each transaction is for one validator. It takes $(gas 5) if a transaction is for five validators, and $(gas 20) if it is for all.
+
+*Theory:* a transaction that records contributions costs 27800 gas, and 22200 more for each validator in it. Batches save only the fixed cost of each transaction.
+
+*Limits:* if one part of a batch is refused, the whole batch is refused.
+END
+}
+
+holds_18() {
+	job() {
+		value 18-verification "$1" workload.verify "$2, $3"
+	}
+	check "laziness pays with few checks" "$(job job_profit_lazy spot-check 0.1) > $(job job_profit_honest spot-check 0.1)"
+	check "it does not with half" "$(job job_profit_lazy spot-check 0.5) < $(job job_profit_honest spot-check 0.5)"
+	check "it pays under ratings" "$(job job_profit_lazy rating 1) > $(job job_profit_honest rating 1)"
+	check "checks are cheaper than copies" "$(job right_result_cost spot-check 0.5) < $(job right_result_cost copies 1)"
+	check "ratings are cheaper than copies" "$(job right_result_cost rating 1) < $(job right_result_cost copies 1)"
+	check "ratings accept few wrong results" "$(job wrong_accepted rating 1) < 0.05"
+	check "copies accept few wrong results" "$(job wrong_accepted copies 1) < 0.005"
+	check_worst "one dishonest validator takes most of the deterrence" "one validator" job_profit_lazy "> 0.0035"
+}
+
+answer_18() {
+	job() {
+		milli 18-verification "$1" workload.verify "$2, $3"
+	}
+	wrong() {
+		mean 18-verification wrong_accepted % workload.verify "$1, $2"
+	}
+	plausible="if wrong results look good" two="with two possible answers" rich="with ten times the stake"
+	skipped="if two of the four validators skip their checks"
+	cat <<END
+Spot checks are the cheapest method tried that makes laziness unprofitable, if the checkers are honest. Of 30 workers, 30 % guess. An honest worker's profit is 5 milliether a job (dashed). A lazy worker's is $(job job_profit_lazy spot-check 0.1) if a tenth of the results is checked, and $(job job_profit_lazy spot-check 0.5) if half is. A right result then costs $(job right_result_cost spot-check 0.5), against $(job right_result_cost copies 1) with two \`copies\`.
+
+A tenth of checks is enough $(ends "$rich"). Laziness then earns $(at "$rich" job job_profit_lazy spot-check 0.1), and a right result costs $(at "$rich" job right_result_cost spot-check 0.1). But $(at "$rich" wrong spot-check 0.1) of the results are accepted although wrong, instead of $(wrong spot-check 0.5).
+
+Ratings cost only $(job right_result_cost rating 1) and accept $(wrong rating 1), but laziness pays until the reputation is lost.
+
+With half of the results checked, laziness earns $(at "$skipped" job job_profit_lazy spot-check 0.5) $(ends "$skipped"). The worst attack found for one validator, $(at "one validator" attack), lets it earn $(at "one validator" worst job_profit_lazy milliether).
+
+*Theory:* work pays if the share of checks exceeds effort / (pay + lost stake). This is 1/3, or 1/12 with the larger stake.
+
+*Limits:* ratings accept $(at "$plausible" wrong rating 1) $(ends "$plausible") (75 points instead of 50). Copies accept $(at "$two" wrong copies 1) $(ends "$two") instead of 100.
+END
+}
+
+holds_20() {
+	for rule in proportional tiered hybrid "$exclude"; do
+		check "a forged gradient earns a quarter more than honest work" \
+			"$(value 20-selfish profit_of_attackers rewards "$rule" attacks=alie) > 1.25 * $(value 20-selfish profit_of_attackers rewards "$rule" "attacks=honest")"
+	done
+}
+
+answer_20() {
+	profit() {
+		milli 20-selfish profit_of_attackers rewards "$1" "attacks=${2:-alie}"
+	}
+	cat <<END
+None of \`proportional\`, \`tiered\`, \`hybrid\` and the exclusion of outliers. One of seven validators computes its gradients from those of the others (\`alie\`), and saves training that costs 6 milliether. Under \`proportional\`, its profit is $(profit proportional) milliether, against $(profit proportional honest) for honest work. If outliers are excluded, it is $(profit "$exclude"). The best deviation found under \`proportional\` is $(at "one validator" attack proportional), which earns $(at "one validator" worst profit_of_attackers milliether proportional).
+
+Other aggregators do not prevent this. The profit is $(at "with the geometric median" profit proportional) with the geometric median, and $(at "with the median after \`nnm\`" profit proportional) with the median after \`nnm\`. Little gain remains $(ends "with the geometric median and free training"): $(at "with the geometric median and free training" profit proportional) against $(at "with the geometric median and free training" profit proportional honest).
+
+*Theory:* the rules pay for gradients that the aggregator accepts. A gradient near the middle is seldom rejected.
+
+*Limits:* the validator sees the other gradients before it sends its own.
+END
+}
+
+holds_25() {
+	case $options in
+	*costs.prediction*) effort=0.008 ;;
+	*) effort=0.002 ;;
+	esac
+	gain() {
+		echo "($(value 25-copying profit_of_attackers workload.seal "$1" "workload.data.sd=$2") - (0.1 / 7 - $effort))"
+	}
+	check "copying pays if the truth moves slowly" "$(gain 0 2) > 0 && $(gain 1 0.5) > 0"
+	check "it does not if the truth moves fast or the seal is long" "$(gain 0 8) < 0 && $(gain 1 4) < 0 && $(gain 4 2) < 0"
+}
+
+answer_25() {
+	profit() {
+		milli 25-copying profit_of_attackers workload.seal "$1" "workload.data.sd=$2"
+	}
+	three="with three copiers" none="without a scorer"
+	cat <<END
+For a single copier, when the truth moves by two to three times the error of a report before a copy can be used. Reports are sealed, and have an error of 0.5. The truth is a random walk that moves by σ in a second. One of seven validators repeats the latest decision, and saves work worth 2 milliether. Honest work earns 12.3 (dashed).
+
+With \`seal: 0 s\`, copying earns $(profit 0 2) at σ = 2, but only $(profit 0 8) at σ = 8. With a seal of 1 s, it pays at σ = 0.5 and loses at σ = 4. With 4 s, it already loses at σ = 2.
+
+Copiers protect each other from the scorer \`mad\`. At σ = 8 and \`seal: 0 s\`, each earns $(at "with two copiers" profit 0 8) with two copiers, and $(at "$three" profit 0 8) $(ends "$three"). The best deviation found there for two validators, $(at "two validators" attack 0), is no copy: it keeps others from being paid, and earns $(at "two validators" worst profit_of_attackers milliether 0). Seals do not deter copying $(ends "$none"): it earns $(at "$none" profit 4 8) even with a seal of 4 s.
+
+*Theory:* a copy of age t has an error of σ √t. A truth half as fast needs four times the age, and each decision waits for the seal.
+
+*Limits:* presence is paid too. Copying therefore pays at much higher speeds $(ends "if work costs four times as much").
+END
+}
