@@ -1,5 +1,5 @@
 # The questions of docs/questions.md, read by tools/questions.sh. The folder tools/answers/ has the words of their answers,
-# at most 280 for each. Numbers come from the results, by the commands in $(...). The functions holds_... state the
+# at most 350 for each. Numbers come from the results, by the commands in $(...). The functions holds_... state the
 # conclusions that are tried at a scenario's neighbours.
 
 . tools/answers/protocols.sh

@@ -3,7 +3,7 @@
 
 #include <glob.h>
 
-#define WORDS_MAX 280 /* of an answer */
+#define WORDS_MAX 350 /* of an answer, with its tables and intervals */
 
 static glob_t questions;
 
