@@ -155,11 +155,13 @@ static bool split_next(const char **text, struct fact *fact)
 	return end > begin;
 }
 
-bool fact_next(const char **text, struct fact *fact)
+bool fact_next(const char **text, const char *wanted, struct fact *fact)
 {
-	if (!split_next(text, fact)) {
-		return false;
-	}
+	do {
+		if (*text == NULL || (wanted != NULL && strstr(*text, wanted) == NULL) || !split_next(text, fact)) {
+			return false;
+		}
+	} while (wanted != NULL && after(fact->phrase, wanted) == NULL);
 	bool is_known = look_up(fact);
 	assert(is_known);
 	return is_known;
@@ -289,7 +291,7 @@ bool facts_check(const char *text, const struct param *params, char why[PLUGIN_W
 static void visit_text(const char *text, const struct plugin_value *value, const struct fact_visitor *visitor)
 {
 	struct fact fact;
-	while (fact_next(&text, &fact)) {
+	while (fact_next(&text, visitor->wanted, &fact)) {
 		if (evaluate(fact.condition, value->plugin->params, value->settings) == ANSWER_YES) {
 			visitor->visit(visitor->context, value->plugin, &fact);
 		}
@@ -335,6 +337,6 @@ bool plugin_declares(const struct plugin_value *value, const char *phrase)
 	bool is_known = facts_check(phrase, NULL, why);
 	assert(is_known);
 	struct search search = {phrase, false};
-	facts_visit(value, &(struct fact_visitor){find_phrase, &search});
+	facts_visit(value, &(struct fact_visitor){find_phrase, &search, phrase});
 	return is_known && search.found;
 }

@@ -25,7 +25,7 @@ struct asking {
 static void imply(const struct asking *asking, bool holds, const char *phrases)
 {
 	struct fact fact;
-	while (holds && fact_next(&phrases, &fact)) {
+	while (holds && fact_next(&phrases, asking->visitor->wanted, &fact)) {
 		if (!asking->only_traits || fact.verb == FACT_TRAIT) {
 			asking->visitor->visit(asking->visitor->context, asking->value->plugin, &fact);
 		}

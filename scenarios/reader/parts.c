@@ -77,8 +77,8 @@ static void find_phrase(void *context, const struct plugin *owner, const struct 
 
 bool part_has(const struct registry *registry, const struct plugin_value *value, const char *phrase)
 {
-	struct phrase_search search = {phrase, plugin_declares(value, phrase)};
-	part_visit(registry, value, &(struct fact_visitor){find_phrase, &search});
+	struct phrase_search search = {phrase, plugin_declares(value, phrase)}; /* which also checks the phrase */
+	part_visit(registry, value, &(struct fact_visitor){find_phrase, &search, phrase});
 	return search.found;
 }
 
@@ -98,7 +98,7 @@ static void add_offer(void *offers, const struct plugin *owner, const struct fac
 thing_set part_offers(const struct registry *registry, const struct plugin_value *value)
 {
 	thing_set offers = 0;
-	part_visit(registry, value, &(struct fact_visitor){add_offer, &offers});
+	part_visit(registry, value, &(struct fact_visitor){add_offer, &offers, "offers "});
 	return offers;
 }
 
@@ -142,7 +142,7 @@ bool part_lacks(
 	const struct registry *registry, const struct plugin_value *value, thing_set offers, struct unmet_need *unmet)
 {
 	struct need_search search = {offers, value->settings != NULL, false, unmet};
-	part_visit(registry, value, &(struct fact_visitor){find_unmet, &search});
+	part_visit(registry, value, &(struct fact_visitor){find_unmet, &search, "needs "});
 	return search.found;
 }
 

@@ -58,7 +58,7 @@ static bool is_hopeless(const struct example *example, const struct part *part)
 		{"needs numbers", FORM_ANY & ~(FORM_CLASSES | FORM_LEARNED_CLASSES)},
 	};
 	struct fact fact;
-	for (const char *text = part->plugin->facts; fact_next(&text, &fact);) {
+	for (const char *text = part->plugin->facts; fact_next(&text, NULL, &fact);) {
 		for (size_t i = 0; i < sizeof(offers) / sizeof(offers[0]); i++) {
 			if (*fact.condition == '\0' && strcmp(fact.phrase, offers[i].need) == 0 &&
 				(offers[i].forms & example->form) == 0) {

@@ -43,8 +43,9 @@ struct fact {
 	char condition[FACT_PHRASE_MAX]; /* the words after `if`; "": the fact always holds */
 };
 
-/* Reads the next phrase of a valid declaration, and advances `*text`, which may be NULL. False: there are no more. */
-bool fact_next(const char **text, struct fact *fact);
+/* Reads the next phrase of a valid declaration that begins with `wanted`, and advances `*text`. Both may be NULL. False:
+ * there are no more. */
+bool fact_next(const char **text, const char *wanted, struct fact *fact);
 
 /* Are all phrases known, and do their conditions name parameters of this table? `text` may be NULL. */
 bool facts_check(const char *text, const struct param *params, char why[PLUGIN_WHY]);
@@ -53,6 +54,7 @@ struct fact_visitor {
 	/* `owner` is the plugin that was asked, or one in its settings. */
 	void (*visit)(void *context, const struct plugin *owner, const struct fact *fact);
 	void *context;
+	const char *wanted; /* only phrases that begin so, such as "needs "; NULL: all */
 };
 
 /* Visits the declared facts that hold with the plugin's settings. Without settings, it visits all, whatever their
