@@ -549,7 +549,9 @@ static void lint_record(const struct lint_run *run, const struct tree *root)
 static void lint_needs(const struct lint_run *run, const struct tree *root)
 {
 	const struct scenario *scenario = run->scenario;
-	if (protocol_has_leader((const void *)scenario->protocol.plugin)) {
+	const struct app *app = (const void *)scenario->workload.plugin;
+	if (protocol_has_leader((const void *)scenario->protocol.plugin) &&
+		(!app->has_clients || scenario->attacks.n == 0)) {
 		return;
 	}
 	const thing_set offers = scenario_offers(scenario);

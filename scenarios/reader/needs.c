@@ -2,7 +2,7 @@
 
 #include "engine/fault.h"
 #include "protocols/protocol.h"
-#include "workloads/workload.h"
+#include "workloads/app.h"
 #include "attacks/attack.h"
 
 #include <string.h>
@@ -127,14 +127,27 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 	text_free(&advice);
 }
 
-/* A sweep over protocols may aim faults at a leader that some of them lack. Such needs, and those for the leader of a
- * script, get a note instead (lint.c). */
+static thing_set offers_in(const char *facts)
+{
+	const struct plugin plugin = {.facts = facts};
+	return part_offers(NULL, &(struct plugin_value){&plugin, NULL});
+}
+
+/* The needs that get a note instead (lint.c), because scenarios of earlier versions may leave them unmet: a leader for
+ * faults and for attacks on scripts, and gradients for attacks on the commands of clients. */
 static thing_set tolerated(const struct scenario *scenario, const struct scenario_part *part)
 {
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-	static const struct plugin leader = {.facts = "offers a leader"};
-	bool is_tolerated = part->kind->registry == &fault_registry || (protocol != NULL && protocol->leader_based);
-	return is_tolerated ? part_offers(NULL, &(struct plugin_value){&leader, NULL}) : 0;
+	const struct app *app = (const void *)scenario->workload.plugin;
+	const struct attack *attack = part->kind->registry == &attack_registry ? (const void *)part->value.plugin : NULL;
+	thing_set things = 0;
+	if (part->kind->registry == &fault_registry || (protocol != NULL && protocol->leader_based)) {
+		things |= offers_in("offers a leader");
+	}
+	if (attack != NULL && attack->alter != NULL && app != NULL && app->has_clients) {
+		things |= offers_in("offers gradients");
+	}
+	return things;
 }
 
 bool check_needs(

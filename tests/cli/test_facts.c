@@ -26,6 +26,12 @@ TEST(messages_name_the_parts_that_would_fit)
 		1, "`no-reveal` needs sealed reports");
 }
 
+TEST(what_earlier_versions_accepted_gets_a_note)
+{
+	check("workload: kv\nattacks: [{kind: hold-back, count: 1}]", 0, "note: attacks.0: `hold-back` needs gradients");
+	check("workload: vector\nattacks: [{kind: hold-back, count: 1}]", 1, "needs gradients");
+}
+
 TEST(facts_depend_on_settings)
 {
 	write_file("t.csv", "a,b,c,d\ncat,cat,dog,dog\n");
