@@ -12,10 +12,11 @@ static const struct option_spec options[] = {
 		"write the delays between pairs of nodes to this file, if they are needed (default: print them in a comment)"},
 	{"--clients", "-c", "TEXT", "names of clients begin with this text (default: c0, c1 ... and client0, client1 ...)"},
 	FORCE_OPTION,
+	TABLE_OPTIONS,
 	{0},
 };
 
-enum { OPTION_MATRIX, OPTION_CLIENTS, OPTION_FORCE };
+enum { OPTION_MATRIX, OPTION_CLIENTS, OPTION_FORCE, OPTION_COLUMNS };
 
 /* Prints nothing that names a matrix which was not written. */
 static int calibrate(const struct message_log *log, const char *matrix, bool force)
@@ -39,7 +40,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 	struct arena arena = {0};
 	struct table_input input = {.path = arguments[0], .notes = stderr};
 	struct message_log log;
-	int status = message_log_read(&input, option_last(&values[OPTION_CLIENTS]), &log, &arena)
+	int status = table_options_read(values + OPTION_COLUMNS, &input, &arena) &&
+			message_log_read(&input, option_last(&values[OPTION_CLIENTS]), &log, &arena)
 		? calibrate(&log, option_last(&values[OPTION_MATRIX]), values[OPTION_FORCE].n > 0)
 		: table_failed(&input);
 	arena_finish(&arena);

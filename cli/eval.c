@@ -14,10 +14,11 @@ static const struct option_spec options[] = {
 	{"--against", NULL, "RULE", "the aggregator that an adaptive attack optimises against"},
 	{"--column", "-c", "NAME",
 		"a column with values (repeatable; default: all columns with numbers, without identifiers)"},
+	TABLE_OPTIONS,
 	{0},
 };
 
-enum { OPTION_FAULTY, OPTION_SET, OPTION_AGAINST, OPTION_COLUMN };
+enum { OPTION_FAULTY, OPTION_SET, OPTION_AGAINST, OPTION_COLUMN, OPTION_COLUMNS };
 
 /* Ends the program, since a rule without a result prints nothing. */
 static void script_failed(void *context, const char *why)
@@ -26,7 +27,7 @@ static void script_failed(void *context, const char *why)
 	exit(EXIT_USAGE);
 }
 
-static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
+static int evaluate(const struct option_values *values, const char *const *arguments, struct arena *arena)
 {
 	struct eval_request request = {
 		.rule = arguments[0],
@@ -38,7 +39,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		.n_faulty = -1,
 	};
 	struct table_input input = {.path = arguments[1], .notes = stderr};
-	if (!option_number("--faulty", option_last(&values[OPTION_FAULTY]), 0, SIM_NODES_MAX, &request.n_faulty)) {
+	if (!option_number("--faulty", option_last(&values[OPTION_FAULTY]), 0, SIM_NODES_MAX, &request.n_faulty) ||
+		!table_options_read(values + OPTION_COLUMNS, &input, arena)) {
 		return EXIT_USAGE;
 	}
 	script_report_to((struct script_listener){script_failed, NULL});
@@ -57,6 +59,14 @@ static int run(const struct option_values *values, const char *const *arguments,
 		complain("the result cannot be written to standard output");
 		return EXIT_ENVIRONMENT;
 	}
+	return status;
+}
+
+static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
+{
+	struct arena arena = {0};
+	const int status = evaluate(values, arguments, &arena);
+	arena_finish(&arena);
 	return status;
 }
 

@@ -2,6 +2,7 @@
 #define NEW_DATA_H
 
 #include "command.h"
+#include "csv_argument.h"
 #include "studies/new_study.h"
 
 /* The options of `synod new` for a table, in the order of enum data_option. */
@@ -19,9 +20,7 @@
 		{"--time", NULL, "COLUMNS", "the column with the times, or a date and a time of day"}, \
 		{"--time-format", NULL, "FORMAT", "the form of the times, as for strptime"}, \
 		{"--missing", NULL, "TEXT", "a spelling of an empty cell, such as -200 (repeatable)"}, \
-	{ \
-		"--unit", NULL, "UNIT", "the unit of the values" \
-	}
+		{"--unit", NULL, "UNIT", "the unit of the values"}, TABLE_OPTIONS
 
 /* The text of a scenario for the table, which will be saved at `path`. *account says how the table is read. The caller
  * frees both. Returns NULL after an error message. */

@@ -13,6 +13,7 @@
 #include "studies/run_all.h"
 #include "results/output.h"
 #include "results/show.h"
+#include "scenarios/table_statement.h"
 #include "scenarios/scenario.h"
 #include "version.h"
 
@@ -481,6 +482,7 @@ static int execute(const struct option_values *values, const struct scenario_fil
 		.source = SYNOD_SOURCE,
 		.modules = modules_text(),
 		.inputs = output == NULL ? NULL : scenario_inputs(file),
+		.tables = scenario_table_accounts(file),
 		.seed = scenario_point(file, 0)->seed,
 		.compress = scenario_point(file, 0)->compress,
 		.shard = shard.count > 0 ? part : NULL,

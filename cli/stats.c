@@ -39,6 +39,7 @@ static const struct option_spec options[] = {
 	{"--latex", NULL, NULL, "print the tables for LaTeX (booktabs), and the notes as comments"},
 	{"--influence", NULL, NULL,
 		"rank the keys of a `sample` or a table of points by their influence on the KPI (default for a `sample`)"},
+	TABLE_OPTIONS,
 	{0},
 };
 
@@ -61,6 +62,8 @@ enum {
 	OPTION_JSON,
 	OPTION_LATEX,
 	OPTION_INFLUENCE,
+	OPTION_COLUMNS,
+	OPTION_FORM,
 };
 
 /* Is the file a table, by its name? Otherwise it is a result file. */
@@ -68,9 +71,10 @@ static bool is_table(const char *path)
 {
 	static const char *const endings[] = {".csv", ".tsv", ".tab", ".txt", ".dat"};
 	size_t n = strlen(path);
+	n -= n > 3 && strcasecmp(path + n - 3, ".gz") == 0 ? 3 : 0;
 	bool table = strcmp(path, "-") == 0;
 	for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
-		table = table || (n > 4 && strcasecmp(path + n - 4, endings[i]) == 0);
+		table = table || (n > 4 && strncasecmp(path + n - 4, endings[i], 4) == 0);
 	}
 	return table;
 }
@@ -174,7 +178,7 @@ static const char *contradiction(const struct option_values *values, bool table,
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	const char *kpi = option_last(&values[OPTION_KPI]);
-	bool table = is_table(arguments[0]);
+	bool table = is_table(arguments[0]) || values[OPTION_COLUMNS].n + values[OPTION_FORM].n > 0;
 	if (kpi == NULL && values[OPTION_STEADY].n == 0 && (table || n_arguments > 1 || asks_for_comparisons(values))) {
 		complain(COMPARE_NEEDS_KPI);
 		return EXIT_USAGE;
@@ -210,7 +214,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	struct arena arena = {0};
 	struct sheet sheet;
 	if (table) {
-		int status = stats_table_read(&request, &sheet, &arena);
+		int status = stats_table_read(values + OPTION_COLUMNS, &request, &sheet, &arena);
 		if (status != EXIT_DONE) {
 			arena_finish(&arena);
 			return status;

@@ -46,6 +46,9 @@ char *description_write(
 			put_number(out, column->more_is_better);
 		}
 	}
+	if (header->tables != NULL) {
+		put_text(out, header->tables);
+	}
 	fclose(out);
 	return must(bytes);
 }
@@ -110,5 +113,6 @@ bool description_read(const char *bytes, size_t n_bytes, struct arena *arena, st
 		schemas[i].columns = columns;
 		is_good = fields.is_good && (i < TABLE_N || schemas[i].n_columns == 0 || schemas[i].name != NULL);
 	}
+	header->tables = is_good && fields.at < fields.end ? take_text(&fields) : NULL;
 	return is_good;
 }

@@ -201,6 +201,7 @@ static bool read_header(struct results_file *file, struct results_error *error)
 	}
 	header->modules = read_text(file->file, "modules");
 	header->inputs = read_inputs(file->file);
+	header->tables = read_text(file->file, "data_tables");
 	header->shard = read_text(file->file, "shard");
 	return read_integer(file->file, "seed", H5T_NATIVE_UINT64, &header->seed) || lacks(file, "seed", error);
 }

@@ -57,6 +57,7 @@ struct results_header header_copy(const struct results_header *header)
 		.compress = header->compress,
 		.modules = header->modules ? memory_copy_text(header->modules) : NULL,
 		.inputs = header->inputs ? memory_copy_text(header->inputs) : NULL,
+		.tables = header->tables ? memory_copy_text(header->tables) : NULL,
 		.shard = header->shard ? memory_copy_text(header->shard) : NULL,
 	};
 }
@@ -69,5 +70,6 @@ void header_finish(struct results_header *header)
 	text_free(header->modules);
 	text_free(header->inputs);
 	text_free(header->shard);
+	text_free(header->tables);
 	*header = (struct results_header){0};
 }

@@ -75,6 +75,11 @@ static void print_header(struct results_file *file, FILE *out)
 		fprintf(out, "%s%.*s\n", line == header->inputs ? "inputs   " : "         ", bytes, line);
 		line += bytes + (line[bytes] == '\n');
 	}
+	for (const char *line = header->tables ? header->tables : ""; *line != '\0';) {
+		int bytes = (int)strcspn(line, "\n");
+		fprintf(out, "%s%.*s\n", line == header->tables ? "data     " : "         ", bytes, line);
+		line += bytes + (line[bytes] == '\n');
+	}
 	if (header->shard != NULL) {
 		fprintf(out, "shard    %s: the file has only these runs of the sweep\n", header->shard);
 	}

@@ -93,6 +93,16 @@ static bool write_inputs(hid_t file, const char *text)
 	return written;
 }
 
+/* Writes as many whole lines of the account as an attribute holds. */
+static bool write_tables(hid_t file, const char *text)
+{
+	char part[60000];
+	snprintf(part, sizeof(part), "%s", text);
+	char *end = strrchr(part, '\n');
+	*(end != NULL ? end + 1 : part) = '\0';
+	return write_text(file, "data_tables", part);
+}
+
 /* Writes the scenario as a dataset with one string, since it may be too long for an attribute. */
 static bool write_scenario(hid_t file, const char *text)
 {
@@ -122,6 +132,7 @@ static bool write_header(struct writer *writer, const struct results_header *hea
 		write_attribute(writer->file, "seed", H5T_STD_U64LE, &header->seed) &&
 		(!header->modules || write_text(writer->file, "modules", header->modules)) &&
 		(!header->inputs || write_inputs(writer->file, header->inputs)) &&
+		(!header->tables || write_tables(writer->file, header->tables)) &&
 		(!header->shard || write_text(writer->file, "shard", header->shard)) &&
 		write_scenario(writer->file, header->scenario);
 }

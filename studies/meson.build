@@ -28,6 +28,8 @@ studies_sources = files(
   'explore/vary.c',
   'explore/worst_case.c',
   'new_study/draft.c',
+  'new_study/roles.c',
+  'new_study/stated_types.c',
   'new_study/study.c',
   'sweep/bisection.c',
   'sweep/crash_handler.c',

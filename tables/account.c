@@ -123,7 +123,7 @@ static void print_content(const struct csv_table *table, size_t column, const st
 	const struct table_column typed = table_column(table, column);
 	size_t n_missing = 0;
 	if (own->role == NULL) {
-		fprintf(out, "%s: %s", table_type_names[typed.type], own->reason != NULL ? own->reason : "nothing asks for it");
+		fprintf(out, "%s: %s", table_type_names[typed.type], own->reason != NULL ? own->reason : "it has no role");
 	} else if (own->times != NULL) {
 		print_times(own->times, out);
 	} else if (typed.type == TYPE_UNKNOWN) {

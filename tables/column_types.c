@@ -111,6 +111,9 @@ static void read_name(struct csv *csv, size_t i)
 			set_unit(csv, typed, strcmp(inside, "in") == 0 ? "inch" : inside, UNIT_FROM_BRACKETS);
 		}
 	}
+	if (typed->unit_origin == UNIT_FROM_BRACKETS && csv->columns[i].unit->in_cells) {
+		typed->unit_origin = UNIT_FROM_CELLS;
+	}
 	const struct heading heading = heading_read(name);
 	if (typed->unit == NULL && heading.unit != NULL && heading.n_words > 1 && heading.aside[heading.n_words - 1] &&
 		!csv->rows.statement->exact) {
@@ -131,6 +134,13 @@ static size_t find_column(const struct csv *csv, const struct name_index *index,
 	}
 	for (size_t i = 0; i < csv->table->n_columns; i++) {
 		if (strcmp(csv->typed[i].written, name) == 0) {
+			return i;
+		}
+	}
+	for (size_t i = 0; i < csv->table->n_columns; i++) {
+		const char *open = last_bracket(index->names[i]);
+		if (open != NULL && open[-1] == ' ' && strlen(name) + 1 == (size_t)(open - index->names[i]) &&
+			strncmp(index->names[i], name, strlen(name)) == 0) {
 			return i;
 		}
 	}
@@ -294,6 +304,9 @@ static struct trial try_marks(struct csv *csv, size_t i, struct number_marks mar
 		trial.grouped |= marks.thousands != NULL && strchr(number.numeral, *marks.thousands) != NULL;
 		if (keep) {
 			*number_at(csv, row, i) = value;
+		}
+		if (keep && csv->request->texts && !isnan(value)) {
+			csv->texts[i][row] = sentence(csv, "%.17g", value);
 		}
 	}
 	return trial;

@@ -55,3 +55,10 @@ struct common_unit common_unit_find(const struct table_column *columns, size_t n
 	common.odd = common.converts && common.odd == SIZE_MAX ? bare : common.odd;
 	return common;
 }
+
+const struct heading_unit *column_sure_unit(const struct csv_table *table, size_t column)
+{
+	const struct table_column typed = table_column(table, column);
+	const bool known = typed.unit_origin == UNIT_FROM_BRACKETS && typed.unit->dimension != UNIT_OTHER;
+	return known || typed.unit_origin >= UNIT_FROM_CELLS ? typed.unit : NULL;
+}

@@ -15,7 +15,7 @@ struct cell {
 	size_t length;
 };
 
-const char *csv_add_unit(struct csv *csv, const char *name, const char *unit)
+static const char *add_unit(struct csv *csv, const char *name, const char *unit)
 {
 	size_t size = strlen(name) + strlen(unit) + 4;
 	char *text = arena_alloc(csv->arena, size);
@@ -94,17 +94,24 @@ static void count_decimals(struct csv_column *column, const char *text, size_t l
 	column->decimals = decimals;
 }
 
+/* Among decimal commas, a point may begin the decimals too, unless the user has stated the comma. */
+static bool has_other_mark(const struct csv_column *column, const char *text)
+{
+	return column->strict && column->mark == ',' && strchr(text, '.') != NULL;
+}
+
 /* Reads a number that has its unit in the cell, or in `own`. */
 static bool read_quantity(
 	struct csv *csv, struct csv_column *column, const char *text, const struct heading_unit *own, double *out)
 {
 	struct csv_unit *unit = column->unit;
 	if (!csv->request->units || csv->names == NULL || column->wrong != NULL ||
-		(own == NULL && (column->strict || !csv_quantity(text, column->mark, out, &own))) ||
+		(own == NULL && (has_other_mark(column, text) || !csv_quantity(text, column->mark, out, &own))) ||
 		(unit->common != NULL && own->dimension != unit->common->dimension)) {
 		return false;
 	}
 	unit->common = unit->common == NULL ? own : unit->common;
+	unit->in_cells = true;
 	*out = heading_convert(*out, own, unit->common);
 	return true;
 }
@@ -129,10 +136,7 @@ static void read_cell(struct csv *csv, size_t i, const struct csv_row *row, cons
 	struct csv_column *column = &csv->columns[i];
 	const struct table_column *typed = &csv->typed[i];
 	const char *text = cells[column->cell].text;
-	bool number = csv_number(text, column->mark, out);
-	if (number && column->strict && column->mark == ',') {
-		number = strchr(text, '.') == NULL;
-	}
+	bool number = csv_number(text, column->mark, out) && !has_other_mark(column, text);
 	if (number && typed->only_empty_is_missing) {
 		number = !csv_cell_is_missing(csv, i, text);
 	}
@@ -304,9 +308,11 @@ bool csv_read_cells(struct csv *csv)
 	}
 	for (size_t i = 0; i < table->n_columns; i++) {
 		const struct csv_unit *unit = &units[i];
-		if (unit->stated == NULL && unit->common != NULL) { /* it follows from the cells */
+		if (unit->in_cells) {
 			const char **heading = csv->request->form == CSV_MATRIX ? &table->corner : &csv->names[i];
-			*heading = csv_add_unit(csv, *heading, unit->common->name);
+			*heading = heading_read(*heading).unit != NULL ? *heading : add_unit(csv, *heading, unit->common->name);
+		}
+		if (unit->in_cells && unit->stated == NULL) {
 			struct csv_column *column = &csv->columns[unit->bare_column];
 			column->wrong = column->wrong == NULL ? unit->bare : column->wrong;
 		}

@@ -14,6 +14,7 @@ struct csv_unit {
 	const struct heading_unit *stated, *common; /* that in the heading, and that of the numbers; NULL: none */
 	const struct csv_row *bare;                 /* the first row with a number without a unit, except 0 */
 	size_t bare_column;
+	bool in_cells;
 };
 
 struct csv_column {
@@ -64,7 +65,5 @@ bool csv_decide_types(struct csv *csv);
 bool csv_cell_is_missing(const struct csv *csv, size_t column, const char *text);
 /* Returns a sentence about the cell of a column in this row, which is no number. */
 const char *csv_describe(struct csv *csv, size_t column, const struct csv_row *row);
-/* Adds a unit in brackets to a name. */
-const char *csv_add_unit(struct csv *csv, const char *name, const char *unit);
 
 #endif

@@ -1,8 +1,9 @@
 #include "tables/participants.h"
 
 #include "tables/cells.h"
-#include "tables/headings.h"
+#include "tables/column_types.h"
 #include "tables/take_columns.h"
+#include "tables/times.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -12,6 +13,10 @@
 static bool identifies(const struct csv_table *table, size_t column)
 {
 	const struct heading heading = heading_read(table->column_names == NULL ? "" : table->column_names[column]);
+	const enum table_type type = table_column(table, column).type;
+	if (column_is_stated(table, column, type) && type != TYPE_NUMBER) {
+		return true;
+	}
 	bool has_text = false, has_values = csv_text(table, 0, column) == NULL;
 	for (size_t row = 0; row < table->n_rows && !has_values; row++) {
 		const char *text = csv_text(table, row, column);
@@ -91,16 +96,36 @@ static bool has_role(const size_t roles[ROLES], size_t column)
 	return has;
 }
 
+/* Dates count from the first row. */
+static bool copy_times(
+	struct table_input *input, const struct csv_table *table, size_t column, const double **out, struct arena *arena)
+{
+	double *times_s = arena_array(arena, double, table->n_rows);
+	struct column_times times;
+	*out = times_s;
+	if (!times_read(table, &(struct times_request){&column, 1, .gaps = true}, times_s, &times)) {
+		return table_input_refuse(input, "the table %s", times.error);
+	}
+	if (*times.doubt != '\0') {
+		table_input_note(input, "%s", times.doubt);
+	}
+	return true;
+}
+
 static bool copy_numbers(struct table_input *input, const struct csv_table *table, size_t column, enum role role,
 	const double **out, struct arena *arena)
 {
 	if (column == SIZE_MAX) {
 		return true;
 	}
+	const struct heading heading = table_heading(table, column);
+	const bool since_1970 = heading.unit == NULL && times_epoch_units(cell_number(table, 0, column)) > 1;
+	if (role == ROLE_TIME && (table_column(table, column).type == TYPE_TIME || since_1970)) {
+		return copy_times(input, table, column, out, arena);
+	}
 	if (table->unreadable[column] != NULL) {
 		return table_input_refuse(input, "%s", table->unreadable[column]);
 	}
-	const struct heading heading = heading_read(table->column_names[column]);
 	bool converts = (role == ROLE_AGE || role == ROLE_TIME) && heading.unit != NULL &&
 		heading.unit->dimension == UNIT_TIME;
 	double *values = arena_array(arena, double, table->n_rows);
@@ -152,6 +177,77 @@ static bool copy_sender_roles(struct table_input *input, const struct csv_table 
 	return true;
 }
 
+/* Has an item several rows? Otherwise the column only names the rows. */
+static bool has_series(const struct csv_table *table, size_t item)
+{
+	const struct name_list none = {0};
+	return item != SIZE_MAX && column_n_different(table, item, &none, table->n_rows) < table->n_rows;
+}
+
+/* Finds the columns that are no values. A rule that knows no senders takes them for values if it has no others, or if the user
+ * has chosen them; it also takes ages and times, unless there are several items. */
+static void find_roles(
+	const struct csv_table *table, const struct participants_request *wanted, const bool *chosen, size_t roles[ROLES])
+{
+	for (size_t i = 0; i < ROLES; i++) {
+		roles[i] = find_role(table, role_names[i], true);
+	}
+	for (size_t i = 0; i < table->n_columns && table->column_names != NULL && roles[ROLE_TIME] == SIZE_MAX; i++) {
+		roles[ROLE_TIME] = column_is_time(table, i) && !chosen[i] && table->n_columns > 1 ? i : SIZE_MAX;
+	}
+	if (wanted->by_sender) {
+		return;
+	}
+	roles[ROLE_SD] = SIZE_MAX;
+	if (!has_series(table, roles[ROLE_ITEM])) {
+		roles[ROLE_ITEM] = roles[ROLE_AGE] = roles[ROLE_SENDER] = SIZE_MAX;
+		const bool has_dates = roles[ROLE_TIME] != SIZE_MAX && table_column(table, roles[ROLE_TIME]).type == TYPE_TIME;
+		roles[ROLE_TIME] = has_dates ? roles[ROLE_TIME] : SIZE_MAX;
+	}
+	const size_t score = find_role(table, WORDS_SCORE, wanted->needs_scores);
+	const size_t confidence = find_role(table, WORDS_CONFIDENCE, wanted->needs_confidence);
+	bool has_values = wanted->n_columns > 0;
+	for (size_t i = 0; i < table->n_columns; i++) {
+		has_values = has_values || (i != score && i != confidence && !has_role(roles, i) && !identifies(table, i));
+	}
+	for (size_t i = 0; i < ROLES; i++) {
+		roles[i] = roles[i] != SIZE_MAX && (chosen[roles[i]] || (!has_values && i != ROLE_ITEM)) ? SIZE_MAX : roles[i];
+	}
+}
+
+/* Returns n rows of `size` bytes with the row i at places[i]; NULL for NULL. */
+static const void *moved(const void *rows, size_t size, const uint32_t *places, uint32_t n, struct arena *arena)
+{
+	char *out = rows == NULL ? NULL : arena_alloc(arena, size * n);
+	for (uint32_t i = 0; i < n && out != NULL; i++) {
+		memcpy(out + size * places[i], (const char *)rows + size * i, size);
+	}
+	return out;
+}
+
+/* Brings the rows of each item together. */
+static void order_by_item(const struct csv_table *table, size_t column, struct participants *out, struct arena *arena)
+{
+	struct name_index names = {0};
+	const uint32_t *items = number_names(table, column, &names, arena), n = out->n;
+	uint32_t *next = arena_array(arena, uint32_t, names.n + 1), *places = arena_array(arena, uint32_t, n);
+	for (uint32_t row = 0; row < n; row++) {
+		next[items[row] + 1]++;
+	}
+	for (uint32_t item = 1; item < names.n; item++) {
+		next[item] += next[item - 1];
+	}
+	for (uint32_t row = 0; row < n; row++) {
+		places[row] = next[items[row]]++;
+	}
+	out->item_names = names.names;
+	out->items = moved(items, sizeof(*items), places, n, arena);
+	out->lines = moved(table->lines, sizeof(*table->lines), places, n, arena);
+	out->values = moved(out->values, out->dims * sizeof(double), places, n, arena);
+	out->scores = moved(out->scores, sizeof(double), places, n, arena);
+	out->confidence = moved(out->confidence, sizeof(double), places, n, arena);
+}
+
 bool participants_read(
 	struct table_input *input, const struct participants_request *wanted, struct participants *out, struct arena *arena)
 {
@@ -166,9 +262,6 @@ bool participants_read(
 	const size_t score = find_role(table, WORDS_SCORE, wanted->needs_scores);
 	const size_t confidence = find_role(table, WORDS_CONFIDENCE, wanted->needs_confidence);
 	size_t dims = 0, roles[ROLES];
-	for (size_t i = 0; i < ROLES; i++) {
-		roles[i] = wanted->by_sender ? find_role(table, role_names[i], true) : SIZE_MAX;
-	}
 	size_t *taken = arena_array(arena, size_t, table->n_columns);
 	bool *chosen = arena_array(arena, bool, table->n_columns);
 	for (size_t i = 0; i < wanted->n_columns; i++) {
@@ -177,6 +270,10 @@ bool participants_read(
 			return table_input_refuse(input, "there is no column `%s`", wanted->columns[i]);
 		}
 		chosen[column] = true;
+	}
+	find_roles(table, wanted, chosen, roles);
+	if (!wanted->by_sender && !wanted->by_item && roles[ROLE_ITEM] != SIZE_MAX) {
+		table_input_note(input, "this rule takes the rows of all items together");
 	}
 	for (size_t i = 0; i < table->n_columns; i++) {
 		if (i == score || i == confidence || has_role(roles, i) ||
@@ -188,20 +285,23 @@ bool participants_read(
 			return table_input_refuse(input, "%s%s", table->unreadable[i],
 				no_numbers && table->n_columns > 1 ? "; --column selects other columns" : "");
 		}
+		if (table_column(table, i).doubt != NULL) {
+			table_input_note(input, "%s", table_column(table, i).doubt);
+		}
 		taken[dims++] = i;
 	}
 	if (dims == 0) {
 		return table_input_refuse(input,
 			"found no column of values (identifiers, `score` and `confidence` do not count): name one with --column");
 	}
-	if (table->n_rows > SIM_NODES_MAX && roles[ROLE_ITEM] == SIZE_MAX) {
+	if (table->n_rows > SIM_NODES_MAX && (roles[ROLE_ITEM] == SIZE_MAX || !(wanted->by_sender || wanted->by_item))) {
 		return table_input_refuse(input, "there are more than %u rows", SIM_NODES_MAX);
 	}
 	const struct heading_unit *ms = wanted->latencies ? heading_unit("ms") : NULL;
 	double *values = arena_array(arena, double, table->n_rows *dims);
 	for (size_t i = 0; i < dims; i++) {
 		/* Only the scorer of latencies expects a unit. A letter may mean anything. */
-		const struct heading heading = heading_read(table->column_names != NULL ? table->column_names[taken[i]] : "");
+		const struct heading heading = table_heading(table, taken[i]);
 		const struct heading_unit *unit = heading.unit;
 		char word[32];
 		if (ms != NULL && heading_has_unknown_unit(&heading, UNIT_TIME, word)) {
@@ -213,7 +313,8 @@ bool participants_read(
 		if (ms != NULL && note[0] != '\0') {
 			fprintf(input->notes, "synod: note: %s: %s\n", table_input_name(input), note);
 		}
-		bool converts = ms != NULL && unit != NULL && (unit->dimension == UNIT_TIME || unit->name[1] != '\0');
+		bool converts = ms != NULL && unit != NULL &&
+			(unit->dimension == UNIT_TIME || unit->dimension >= UNIT_OTHER || unit->name[1] != '\0');
 		if (converts && unit->dimension != UNIT_TIME) {
 			return table_input_refuse(input, "column `%s` is in %s; a latency must be a time, such as latency_ms",
 				table->column_names[taken[i]], unit->name);
@@ -227,7 +328,11 @@ bool participants_read(
 	if (table->n_columns > 1) {
 		tell_taken(input, table, taken, dims);
 	}
-	return copy_role(input, table, score, false, &out->scores, arena) &&
+	const bool good = copy_role(input, table, score, false, &out->scores, arena) &&
 		(wanted->by_sender ? copy_sender_roles(input, table, roles, out, arena)
 						   : copy_role(input, table, confidence, true, &out->confidence, arena));
+	if (good && wanted->by_item && roles[ROLE_ITEM] != SIZE_MAX) {
+		order_by_item(table, roles[ROLE_ITEM], out, arena);
+	}
+	return good;
 }

@@ -1,6 +1,7 @@
 /* Reads a cluster's log of messages from a table file. */
 #include "analysis/calibrate.h"
 
+#include "tables/column_types.h"
 #include "tables/headings.h"
 #include "tables/input.h"
 #include "tables/take_columns.h"
@@ -35,7 +36,7 @@ static bool find_columns(struct reading *reading)
 	}
 	for (enum column column = SIZE; column <= RECEIVED; column++) {
 		const char *name = table->column_names[reading->at[column]];
-		const struct heading heading = heading_read(name);
+		const struct heading heading = table_heading(table, reading->at[column]);
 		char word[32];
 		reading->units[column] = heading.unit == NULL && column == SIZE ? heading_unit("bytes") : heading.unit;
 		if (reading->units[column] == NULL ||

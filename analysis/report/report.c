@@ -200,6 +200,11 @@ static void print_again(FILE *out, const char *path, const struct results_header
 		html_string(out, header->inputs);
 		fprintf(out, "</pre>\n");
 	}
+	if (header->tables != NULL) {
+		fprintf(out, "<p>The tables were read as follows:</p>\n<pre>");
+		html_string(out, header->tables);
+		fprintf(out, "</pre>\n");
+	}
 	fprintf(out, "<details><summary>The text of the scenario</summary><pre>");
 	html_string(out, header->scenario);
 	fprintf(out, "</pre></details>\n");

@@ -218,6 +218,12 @@ static bool check_learning(struct reader *reader, const struct tree *root, const
 		.predictor = &scenario->predictor,
 		.n_validators = reader->n_validators};
 	size_t needed = !classes && predictor->gradient ? items->n_features + 1 : 2;
+	const size_t n_rows = items->n_training ? items_n_training(items, training.workload_settings) : 0;
+	if (!items->data && n_rows > 0 && n_rows <= items->n_features) {
+		diagnostics_warning(reader->diagnostics, tree_get(root, "workload")->place,
+			"workload.data: %zu training row%s too few for a model of %u features: add rows, or raise workload.training",
+			n_rows, n_rows == 1 ? " is" : "s are", items->n_features);
+	}
 	if (!items->data || samples_least(&training) >= needed) {
 		return true;
 	}

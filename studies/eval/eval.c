@@ -6,6 +6,7 @@
 #include "base/facts.h"
 #include "base/param_kind.h"
 #include "scenarios/scenario.h"
+#include "tables/column_types.h"
 #include "tables/participants.h"
 #include "tables/take_columns.h"
 #include "workloads/billed.h"
@@ -192,15 +193,14 @@ static bool eval_scorer(const struct evaluation *it, const struct plugin_value *
 }
 
 /* Does the heading of the volume state cubic metres, or no unit? Other units of volume are not converted. */
-static bool in_cubic_metres(const char *heading)
+static bool in_cubic_metres(const struct csv_table *table, size_t column)
 {
-	char letters[16] = "";
-	for (size_t n = 0; *heading != '\0' && n < sizeof(letters) - 1; heading++) {
-		if (isalpha((unsigned char)*heading)) {
-			letters[n++] = (char)tolower((unsigned char)*heading);
-		}
+	const struct heading_unit *unit = table_column(table, column).unit;
+	const struct heading heading = table_heading(table, column);
+	if (unit != NULL && unit->dimension == UNIT_VOLUME) {
+		return strcmp(unit->name, "m3") == 0;
 	}
-	return strcmp(letters, "volume") == 0 || strcmp(letters, "volumem") == 0;
+	return (heading.unit == NULL || heading.unit == heading_unit("m")) && heading_has_only(&heading, "volume|m3|m³|3");
 }
 
 static bool eval_tariff(const struct evaluation *it, const struct plugin_value *rule)
@@ -214,7 +214,7 @@ static bool eval_tariff(const struct evaluation *it, const struct plugin_value *
 	}
 	const struct columns_request wanted = {.columns = columns};
 	size_t at[2];
-	if (columns_locate(table, &wanted, at, error) && !in_cubic_metres(table->column_names[at[1]])) {
+	if (columns_locate(table, &wanted, at, error) && !in_cubic_metres(table, at[1])) {
 		return table_input_fail(it->input,
 			"%s: column `%s` must be in cubic metres, and be called `volume` or `volume_m3`",
 			table_input_name(it->input), table->column_names[at[1]]);
@@ -353,10 +353,14 @@ static bool eval_rows(const struct evaluation *it, const struct eval_request *re
 		.needs_scores = plugin_declares(rule, "weighs by score"),
 		.needs_confidence = plugin_declares(rule, "weighs by confidence"),
 		.latencies = plugin_declares(rule, "takes milliseconds"),
+		.by_item = sort == &aggregator_registry,
 	};
 	struct participants read;
 	if (!eval_read(it, &wanted, &read) || !has_needed_shape(it, rule, read.dims)) {
 		return false;
+	}
+	if (read.items != NULL && (read.scores != NULL || !wanted.needs_scores)) {
+		return eval_series(it, &(struct series_rules){.aggregator = *rule, .n_faulty = request->n_faulty}, &read);
 	}
 	const struct rows rows = {
 		.n = read.n, .dims = read.dims, .values = read.values, .scores = read.scores, .confidence = read.confidence};

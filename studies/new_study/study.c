@@ -1,16 +1,15 @@
 /* `synod new --data`: proposes roles for the columns of a table, and a comparison of aggregators under attack.
  *
  * The application `readings` reads each proposal as a scenario, and the next proposal follows from what it has found. */
-#include "studies/new_study.h"
+#include "study.h"
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "draft.h"
 #include "scenarios/scenario.h"
-#include "tables/known_words.h"
+#include "scenarios/table_statement.h"
+#include "stated_types.h"
 #include "tables/cells.h"
 #include "tables/csv.h"
-#include "tables/take_columns.h"
 #include "workloads/readings_outline.h"
 
 #include <assert.h>
@@ -26,56 +25,12 @@
 #define TRAINING_CELLS_MAX 2e5
 #define VALIDATORS_MAX 1000 /* unless they share a replica */
 
-#define FEATURE_NAMES_MAX 64 /* a column with more is no feature */
 #define MODELS 7
 #define ROWS_PER_WEIGHT 5 /* that each model needs */
 #define REPLICATIONS_MIN 3
 #define REPLICATIONS_MAX 10
 
-static const struct {
-	const char *key, *comment;
-	const char *headings; /* the words of a heading that suggests the role */
-} roles[DATA_OPTIONS] = {
-	[DATA_SOURCES] = {"workload.sources", "each validator reports one"},
-	[DATA_ITEM] = {"workload.item", "rows with the same name here are one item", WORDS_ROLE_ITEM},
-	[DATA_SOURCE] = {"workload.source", "each name here is a validator", WORDS_ROLE_SOURCE},
-	[DATA_VALUE] = {"workload.value", "what the source reports", WORDS_ROLE_VALUE},
-	[DATA_TRUTH] = {"workload.truth", "errors are measured from it", WORDS_ROLE_TRUTH},
-	[DATA_TRUTH_FILE] = {"workload.truth_file", "errors are measured from it"},
-	[DATA_TARGET] = {"workload.target", "validators learn to predict it", WORDS_ROLE_TARGET},
-	[DATA_FEATURES] = {"workload.features", "they learn from these"},
-	[DATA_TIME] = {"workload.time", "items arrive at these times"},
-	[DATA_TIME_FORMAT] = {"workload.time_format"},
-	[DATA_MISSING] = {"workload.missing", "stands for an empty cell"},
-	[DATA_UNIT] = {"workload.unit"},
-};
-
-/* A column such as `a_sd` accompanies the reports of column `a`, and is no source. */
-static const struct companion {
-	const char *key, *comment;
-	const char *endings; /* of its heading */
-} companions[] = {
-	{"workload.sd", "the standard deviations that the reports claim", "sd|std|stdev|stddev"},
-	{"workload.age", "the ages of the reports in seconds", "age"},
-};
-
-#define N_COMPANIONS (sizeof(companions) / sizeof(companions[0]))
-
-struct study {
-	bool shares_replica; /* the validators of the scenario do */
-	struct scenario_draft draft;
-	const char *path, *data; /* of the scenario and of the table */
-	const struct csv_table *table;
-	struct name_list missing;
-	bool *used; /* by column: it has a role */
-	/* The latest proposal that was accepted. */
-	struct scenario_file *file;
-	struct readings_outline outline;
-	FILE *account, *messages;
-	char *error;
-};
-
-__attribute__((format(printf, 2, 3))) static void refuse(struct study *study, const char *format, ...)
+void study_refuse(struct study *study, const char *format, ...)
 {
 	assert(study->error == NULL);
 	va_list arguments;
@@ -83,22 +38,6 @@ __attribute__((format(printf, 2, 3))) static void refuse(struct study *study, co
 	int length = vasprintf(&study->error, format, arguments);
 	va_end(arguments);
 	must(length < 0 ? NULL : study->error);
-}
-
-static bool has_key(struct study *study, const char *key)
-{
-	const char *value = draft_setting(&study->draft, key)->value;
-	return value != NULL && !cell_is_one_of(value, "none|[]");
-}
-
-static bool has(struct study *study, enum data_option role)
-{
-	return has_key(study, roles[role].key);
-}
-
-static void propose(struct study *study, enum data_option role, const char *value)
-{
-	draft_propose(&study->draft, roles[role].key, value, roles[role].comment);
 }
 
 /* --- What the user says --- */
@@ -142,6 +81,9 @@ static const char *option_as_yaml(struct study *study, enum data_option role, co
 		return listed(study, given, role != DATA_MISSING);
 	}
 	const char *text = last_given(given);
+	if (role == DATA_COLUMNS || role == DATA_FORM) {
+		return text + strspn(text, " ") == strchr(text, '{') ? text : draft_format(&study->draft, "{%s}", text);
+	}
 	return role == DATA_TRUTH_FILE ? from_scenario(study, text) : draft_name(&study->draft, text);
 }
 
@@ -184,17 +126,24 @@ static bool take_options(struct study *study, const struct data_values *values)
 	draft_propose(draft, "workload.kind", "readings", NULL);
 	const char *dot = strrchr(study->data, '.');
 	draft_propose(draft, "workload.data",
-		dot != NULL && strcmp(dot, ".csv") == 0 ? file : draft_format(draft, "{kind: file, file: %s}", file), NULL);
+		dot != NULL && cell_is_one_of(dot, ".csv|.tsv|.gz") ? file
+															: draft_format(draft, "{kind: file, file: %s}", file),
+		NULL);
 	for (enum data_option role = DATA_SOURCES; role < DATA_OPTIONS; role++) {
-		propose(study, role, values[role].n == 0 ? NULL : option_as_yaml(study, role, &values[role]));
-		draft_setting(draft, roles[role].key)->by_user = values[role].n > 0;
+		study_propose(study, role, values[role].n == 0 ? NULL : option_as_yaml(study, role, &values[role]));
+		draft_setting(draft, study_roles[role].key)->by_user = values[role].n > 0;
 	}
 	for (size_t i = 0; i < values[DATA_SET].n; i++) {
 		char *value = arena_strdup(&draft->arena, values[DATA_SET].values[i]), *key = strsep(&value, "=");
 		if (value == NULL || is_fixed(key)) {
-			refuse(study, "--set %s: %s", excerpt(values[DATA_SET].values[i]).text,
+			study_refuse(study, "--set %s: %s", excerpt(values[DATA_SET].values[i]).text,
 				value == NULL ? "write KEY=VALUE, such as workload.truth=reference"
 							  : "--data writes this key itself; change it in the scenario afterwards");
+			return false;
+		}
+		if (strncmp(key, "workload.columns", 16) == 0 || strncmp(key, "workload.form", 13) == 0) {
+			study_refuse(
+				study, "--set %s: state this with --columns or --form", excerpt(values[DATA_SET].values[i]).text);
 			return false;
 		}
 		*draft_setting(draft, key) = (struct draft_setting){key, value, .by_user = true};
@@ -214,11 +163,9 @@ static char *draft_text(const struct study *study)
 	return text;
 }
 
-enum telling { TELL_NOTHING, TELL_ERRORS, TELL_ALL };
-
 /* Reads the draft as a scenario. Its keys are given as if by --set, since there is no file whose lines errors could
  * name. */
-static bool accepted(struct study *study, enum telling telling)
+bool study_accepted(struct study *study, enum telling telling)
 {
 	struct scenario_draft *draft = &study->draft;
 	static const char empty[] = "workload: {kind: readings}\n";
@@ -252,282 +199,6 @@ static bool accepted(struct study *study, enum telling telling)
 	return file != NULL;
 }
 
-/* --- Roles --- */
-
-/* The names that a key's value lists. */
-static struct name_list names_of(struct study *study, const char *key)
-{
-	struct name_index names = {0};
-	if (!has_key(study, key)) {
-		return (struct name_list){0};
-	}
-	char *rest = arena_strdup(&study->draft.arena, draft_setting(&study->draft, key)->value);
-	const char *ends = *rest == '[' ? ",]" : "";
-	rest += *rest == '[';
-	while (rest != NULL && *(rest += strspn(rest, " ,]")) != '\0') {
-		const char quote[2] = {*rest == '"' || *rest == '\'' ? *rest++ : '\0'};
-		name_index_add(&names, strsep(&rest, *quote != '\0' ? quote : ends), &study->draft.arena);
-	}
-	return (struct name_list){.names = names.names, .n = names.n};
-}
-
-static void mark_key(struct study *study, const char *key)
-{
-	const struct name_list names = names_of(study, key);
-	for (size_t i = 0; i < names.n; i++) {
-		size_t column = column_called(study->table, names.names[i]);
-		if (column != NO_COLUMN) {
-			study->used[column] = true;
-		}
-	}
-}
-
-/* The end of a heading with its unit, " (K)" of "air (K)"; the empty end if it has none. */
-static const char *bracket_of(const char *heading)
-{
-	const char *end = heading + strlen(heading);
-	if (end == heading || strchr(")]", end[-1]) == NULL) {
-		return end;
-	}
-	const char *open = strrchr(heading, end[-1] == ']' ? '[' : '(');
-	return open == NULL || open == heading || open[-1] != ' ' ? end : open - 1;
-}
-
-static bool heading_suggests(const char *text, enum data_option role, const char *all)
-{
-	const struct heading heading = heading_read(text);
-	return heading_has_word(&heading, roles[role].headings) && heading_has_only(&heading, all);
-}
-
-/* The only column without a role whose heading suggests this one; NO_COLUMN: none. */
-static size_t suggested(struct study *study, enum data_option role)
-{
-	const char *all = draft_format(&study->draft, "%s|id|name|ground%s", roles[role].headings,
-		role == DATA_TRUTH ? "|value|label|class|price" : "");
-	size_t found = NO_COLUMN, n = 0;
-	for (size_t i = 0; i < study->table->n_columns; i++) {
-		const char *name = study->table->column_names[i];
-		const char *bare = draft_format(&study->draft, "%.*s", (int)(bracket_of(name) - name), name);
-		if (!study->used[i] && (heading_suggests(name, role, all) || heading_suggests(bare, role, all))) {
-			found = i;
-			n++;
-		}
-	}
-	return n == 1 ? found : NO_COLUMN;
-}
-
-static void guess(struct study *study, enum data_option role)
-{
-	size_t column = draft_setting(&study->draft, roles[role].key)->by_user ? NO_COLUMN : suggested(study, role);
-	if (column != NO_COLUMN) {
-		propose(study, role, draft_name(&study->draft, study->table->column_names[column]));
-		study->used[column] = true;
-	}
-}
-
-static void guess_by_headings(struct study *study)
-{
-	bool may_have_rows = !has(study, DATA_TARGET) && !has(study, DATA_FEATURES) && !has(study, DATA_SOURCES);
-	if (has(study, DATA_SOURCE) || has(study, DATA_VALUE) ||
-		(may_have_rows && suggested(study, DATA_SOURCE) != NO_COLUMN && suggested(study, DATA_VALUE) != NO_COLUMN)) {
-		guess(study, DATA_SOURCE);
-		guess(study, DATA_VALUE);
-		guess(study, DATA_ITEM);
-	}
-	if (!has(study, DATA_TARGET) && !has(study, DATA_FEATURES) && !has(study, DATA_TRUTH_FILE)) {
-		guess(study, DATA_TRUTH);
-	}
-	if (!has(study, DATA_SOURCES) && !has(study, DATA_SOURCE) && !has(study, DATA_VALUE) && !has(study, DATA_TRUTH) &&
-		!has(study, DATA_TRUTH_FILE)) {
-		guess(study, DATA_TARGET);
-	}
-}
-
-static void propose_time(struct study *study, const char *columns)
-{
-	propose(study, DATA_TIME, columns);
-	/* Until the span is known, any span must fit the simulated clock. */
-	draft_propose(&study->draft, "workload.speed", has(study, DATA_TIME) ? "1e9" : NULL, NULL);
-}
-
-/* Reads the table with the columns that seem to hold its times, or else without times. */
-static bool read_with_times(struct study *study)
-{
-	const char **names = arena_array(&study->draft.arena, const char *, study->table->n_columns);
-	size_t n = 0;
-	for (size_t i = 0; i < study->table->n_columns && !has(study, DATA_TIME); i++) {
-		names[n] = study->table->column_names[i];
-		n += !study->used[i] && column_is_time(study->table, i);
-	}
-	const char *columns = n == 0 ? NULL : draft_names(&study->draft, names, n);
-	propose_time(study, columns);
-	bool needed = has(study, DATA_TIME_FORMAT) || (has(study, DATA_SOURCE) && !has(study, DATA_ITEM));
-	if (n == 0 || needed) {
-		return accepted(study, TELL_ERRORS);
-	}
-	if (accepted(study, TELL_NOTHING)) {
-		return true;
-	}
-	propose_time(study, NULL);
-	fprintf(
-		study->account, "The times in %s are unsorted or unclear, and not used: --time shows the reason.\n", columns);
-	return accepted(study, TELL_ERRORS);
-}
-
-static struct column_profile profile_of(const struct study *study, size_t column)
-{
-	return column_profile(study->table, column, &study->missing);
-}
-
-/* The column that this one accompanies; NO_COLUMN: none. */
-static size_t accompanied(struct study *study, size_t column, const struct companion *companion)
-{
-	const char *heading = study->table->column_names[column], *bracket = bracket_of(heading);
-	char *stem = arena_strdup(&study->draft.arena, heading), *ending = stem + (bracket - heading);
-	*ending = '\0';
-	while (ending > stem && strchr("_-. ", ending[-1]) == NULL) {
-		ending--;
-	}
-	if (ending <= stem + 1 || !cell_is_one_of(ending, companion->endings)) {
-		return NO_COLUMN;
-	}
-	const struct column_profile profile = profile_of(study, column);
-	if (profile.content != CONTENT_NUMBERS || profile.low < 0) {
-		return NO_COLUMN;
-	}
-	ending[-1] = '\0';
-	const size_t with_unit = column_called(study->table, draft_format(&study->draft, "%s%s", stem, bracket));
-	return with_unit != NO_COLUMN ? with_unit : column_called(study->table, stem);
-}
-
-static bool is_companion(struct study *study, size_t column)
-{
-	bool found = false;
-	for (size_t i = 0; i < N_COMPANIONS; i++) {
-		found = found || accompanied(study, column, &companions[i]) != NO_COLUMN;
-	}
-	return found;
-}
-
-/* Names the companions if each column of reports has one. */
-static void choose_companions(struct study *study, const struct companion *companion)
-{
-	const struct csv_table *table = study->table;
-	const struct name_list reports = names_of(study, roles[has(study, DATA_SOURCE) ? DATA_VALUE : DATA_SOURCES].key);
-	const char **of_column = arena_array(&study->draft.arena, const char *, table->n_columns);
-	const char **names = arena_array(&study->draft.arena, const char *, reports.n);
-	for (size_t i = 0; i < table->n_columns; i++) {
-		const size_t column = study->used[i] ? NO_COLUMN : accompanied(study, i, companion);
-		if (column != NO_COLUMN) {
-			of_column[column] = table->column_names[i];
-		}
-	}
-	bool complete = reports.n > 0;
-	for (size_t i = 0; i < reports.n && complete; i++) {
-		const size_t column = column_called(table, reports.names[i]);
-		names[i] = column == NO_COLUMN ? NULL : of_column[column];
-		complete = names[i] != NULL;
-	}
-	if (complete) {
-		draft_propose(&study->draft, companion->key, draft_names(&study->draft, names, reports.n), companion->comment);
-	}
-	mark_key(study, companion->key);
-}
-
-/* Names the sources that measure the same quantity. */
-static bool choose_sources(struct study *study)
-{
-	const struct readings_outline *outline = &study->outline;
-	struct arena *arena = &study->draft.arena;
-	struct column_profile *profiles = arena_array(arena, struct column_profile, study->table->n_columns);
-	size_t *columns = arena_array(arena, size_t, outline->n_sources), n_columns = 0, n = 0;
-	const char **names = arena_array(arena, const char *, outline->n_sources);
-	for (uint32_t i = 0; i < outline->n_sources; i++) {
-		const size_t column = column_called(study->table, outline->sources[i]);
-		if (column == NO_COLUMN) { /* the application has found rows of `source` and `value` */
-			return true;
-		}
-		profiles[column] = profile_of(study, column);
-		columns[n_columns] = column;
-		n_columns += !is_companion(study, column);
-	}
-	const struct column_profile *typical = &profiles[n_columns > 0 ? profiles_middle(profiles, columns, n_columns) : 0];
-	for (size_t i = 0; i < n_columns; i++) {
-		names[n] = study->table->column_names[columns[i]];
-		if (outline->n_classes > 0 || profiles_alike(&profiles[columns[i]], typical)) {
-			n++;
-		}
-	}
-	if (n < 2 || 2 * n <= n_columns) {
-		refuse(study,
-			"%s: the columns %s do not seem to be sources of one quantity. Name a column to predict with --target, "
-			"or the sources with --sources, or --item, --source and --value if each row has one report. "
-			"Name columns of claimed standard deviations with --set 'workload.sd=[...]'",
-			study->data, draft_names(&study->draft, outline->sources, outline->n_sources));
-		return false;
-	}
-	if (n < n_columns) {
-		fputs("Columns on another scale are no sources, unless --sources names them.\n", study->account);
-	}
-	propose(study, DATA_SOURCES, draft_names(&study->draft, names, n));
-	return true;
-}
-
-/* The number of values of a column that may be a feature; otherwise 0. */
-static size_t n_feature_values(const struct study *study, size_t column)
-{
-	const struct column_profile profile = profile_of(study, column);
-	bool is_label = column_is_label(study->table, column, &profile) ||
-		(profile.content == CONTENT_NAMES &&
-			column_n_different(study->table, column, &study->missing, FEATURE_NAMES_MAX) > FEATURE_NAMES_MAX);
-	return study->used[column] || is_label ? 0 : profile.n_values;
-}
-
-/* Names the features, except those whose gaps would cost most rows. */
-static void choose_features(struct study *study)
-{
-	const struct csv_table *table = study->table;
-	size_t *n_values = arena_array(&study->draft.arena, size_t, table->n_columns), most = 0, n = 0;
-	const char **names = arena_array(&study->draft.arena, const char *, table->n_columns);
-	for (size_t i = 0; i < table->n_columns; i++) {
-		n_values[i] = n_feature_values(study, i);
-		most = n_values[i] > most ? n_values[i] : most;
-	}
-	for (size_t i = 0; i < table->n_columns; i++) {
-		if (2 * n_values[i] > most) {
-			names[n++] = table->column_names[i];
-		} else if (n_values[i] > 0) {
-			fprintf(study->account, "`%s` is no feature, since only %zu rows have a value.\n",
-				excerpt(table->column_names[i]).text, n_values[i]);
-		}
-	}
-	propose(study, DATA_FEATURES, draft_names(&study->draft, names, n));
-}
-
-static bool choose_roles(struct study *study)
-{
-	for (enum data_option role = DATA_SOURCES; role <= DATA_TIME; role++) {
-		if (role != DATA_TRUTH_FILE) {
-			mark_key(study, roles[role].key);
-		}
-	}
-	guess_by_headings(study);
-	study->missing = names_of(study, roles[DATA_MISSING].key);
-	if (has(study, DATA_TARGET) && !has(study, DATA_FEATURES)) {
-		choose_features(study);
-	}
-	bool has_sources = has(study, DATA_SOURCES) || has(study, DATA_SOURCE);
-	if (!read_with_times(study) || (!has(study, DATA_TARGET) && !has_sources && !choose_sources(study))) {
-		return false;
-	}
-	mark_key(study, roles[DATA_SOURCES].key);
-	mark_key(study, roles[DATA_FEATURES].key);
-	for (size_t i = 0; i < N_COMPANIONS; i++) {
-		choose_companions(study, &companions[i]);
-	}
-	return accepted(study, TELL_ERRORS);
-}
-
 /* --- The comparison --- */
 
 /* Leaves a second or more between items, so that the heartbeats of a protocol do not have to fill years. */
@@ -544,7 +215,7 @@ static void propose_speed(struct study *study)
 static void propose_unit(struct study *study)
 {
 	if (*study->outline.unit != '\0' && study->outline.n_classes == 0) {
-		propose(study, DATA_UNIT, draft_name(&study->draft, study->outline.unit));
+		study_propose(study, DATA_UNIT, draft_name(&study->draft, study->outline.unit));
 	}
 }
 
@@ -576,6 +247,10 @@ static void propose_training(struct study *study)
 	const double n_most = fmax(TRAINING_CELLS_MAX / outline->n_features, 20.0 * outline->n_features);
 	const char *share = draft_format(&study->draft, "%.2g %%", fmin(50, 100 * n_most / n_rows));
 	draft_propose(&study->draft, "workload.training", share, "the first rows; the others are the items");
+	if (outline->span_s == 0 && !study_has(study, DATA_TIME)) {
+		draft_propose(
+			&study->draft, "workload.shuffle", "off", "on: each run draws the training rows, as a sorted table needs");
+	}
 	draft_propose(&study->draft, "predictor.kind", NULL, NULL);
 	if (draft_setting(&study->draft, "predictor")->by_user || draft_setting(&study->draft, "predictor.kind")->by_user) {
 		draft_propose(&study->draft, "skip_unfit", "on", "some predictors have no gradient");
@@ -638,10 +313,39 @@ static void propose_size(struct study *study, uint32_t n_validators, unsigned n_
 		"each has other liars but the same rows, so intervals hold only for this table");
 }
 
+/* The lines of the account that concern columns. */
+static const char *about_columns(struct study *study)
+{
+	return arena_strdup(&study->draft.arena, strchr(scenario_table_accounts(study->file), '\n'));
+}
+
+/* Writes the guesses about the table into the scenario, unless the table would then be read differently. */
+static bool propose_types(struct study *study)
+{
+	struct scenario_draft *draft = &study->draft;
+	const struct readings_outline before = study->outline;
+	const char *account = about_columns(study);
+	const struct draft_setting columns = *draft_setting(draft, study_roles[DATA_COLUMNS].key),
+							   form = *draft_setting(draft, study_roles[DATA_FORM].key);
+	const char *types = stated_columns(draft, &before, !study_has(study, DATA_TIME_FORMAT));
+	draft_setting(draft, columns.key)->value = types;
+	study_propose(study, DATA_FORM, stated_form(draft, &before));
+	if (before.n_classes > 0) {
+		draft_propose(draft, "workload.classes", "on", NULL);
+	}
+	if (study_accepted(study, TELL_NOTHING) && strcmp(account, about_columns(study)) == 0 &&
+		before.n_items == study->outline.n_items && before.n_reports == study->outline.n_reports) {
+		return true;
+	}
+	*draft_setting(draft, columns.key) = columns;
+	*draft_setting(draft, form.key) = form;
+	return study_accepted(study, TELL_ERRORS);
+}
+
 static bool propose_comparison(struct study *study)
 {
 	if (study->outline.n_sources == 1) {
-		refuse(study, "%s has one source, and aggregators need several: name them with --sources or --source",
+		study_refuse(study, "%s has one source, and aggregators need several: name them with --sources or --source",
 			study->data);
 		return false;
 	}
@@ -652,11 +356,11 @@ static bool propose_comparison(struct study *study)
 		propose_training(study);
 	}
 	draft_propose(&study->draft, "workload.quorum", "n", "a decision waits for all reports");
-	if (study->outline.n_sources == 0 && !accepted(study, TELL_ERRORS)) {
+	if (study->outline.n_sources == 0 && !study_accepted(study, TELL_ERRORS)) {
 		return false;
 	}
 	propose_size(study, n_validators, propose_sweep(study, n_validators));
-	return accepted(study, TELL_ALL);
+	return study_accepted(study, TELL_ALL) && propose_types(study);
 }
 
 /* --- The account --- */
@@ -664,36 +368,24 @@ static bool propose_comparison(struct study *study)
 static void print_reading(struct study *study, FILE *out)
 {
 	const struct readings_outline *outline = &study->outline;
-	fprintf(out, "%s has %zu rows: ", study->data, study->table->n_rows);
+	fputs(strchr(scenario_table_accounts(study->file), ' ') + 1, out); /* without the key */
 	if (outline->n_sources > 0) {
-		fprintf(out, "%zu items with %zu reports of %u sources.\n", outline->n_items, outline->n_reports,
+		fprintf(out, "These are %zu items with %zu reports of %u sources.\n", outline->n_items, outline->n_reports,
 			outline->n_sources);
 	} else {
-		fprintf(out, "%zu for training and %zu items, with %u features.\n", outline->n_training, outline->n_items,
-			outline->n_features);
-	}
-	for (size_t i = DATA_SOURCES; i < DATA_OPTIONS + N_COMPANIONS; i++) {
-		const char *key = i < DATA_OPTIONS ? roles[i].key : companions[i - DATA_OPTIONS].key;
-		const struct draft_setting *setting = draft_setting(&study->draft, key);
-		if (setting->value != NULL) {
-			fprintf(out, "  %-12s %s\n", strchr(setting->key, '.') + 1, setting->value);
-		}
-	}
-	const char **others = arena_array(&study->draft.arena, const char *, study->table->n_columns);
-	size_t n_others = 0;
-	mark_key(study, roles[DATA_TIME].key);
-	for (size_t i = 0; i < study->table->n_columns; i++) {
-		others[n_others] = study->table->column_names[i];
-		n_others += !study->used[i] && *others[n_others] != '\0';
-	}
-	if (n_others > 0) {
-		fprintf(out, "  %-12s %s\n", "not used", draft_names(&study->draft, others, n_others));
+		fprintf(out, "Of the used rows, %zu are for training and %zu are items, with %u features.\n",
+			outline->n_training, outline->n_items, outline->n_features);
 	}
 	if (outline->n_classes > 0) {
 		fprintf(out, "The values are %u classes.\n", outline->n_classes);
 	} else {
 		fprintf(out, "The values are numbers from %g to %g. An error above %g is a wrong decision (`max_error`).\n",
 			outline->low, outline->high, outline->max_error);
+	}
+	if (outline->may_be_classes) {
+		fputs(
+			"If these few whole numbers are classes, add --set workload.classes=on, or `classes: on` to the workload.\n",
+			out);
 	}
 	if (!outline->has_truth) {
 		fputs("There is no truth (--truth): `shift` shows how far lies move the decisions.\n", out);
@@ -730,21 +422,35 @@ static char *scenario_with_question(struct study *study)
 	return text;
 }
 
+static bool read_table(struct study *study, const struct data_values values[DATA_OPTIONS])
+{
+	struct arena *arena = &study->draft.arena;
+	const char *columns = values[DATA_COLUMNS].n == 0 ? NULL : last_given(&values[DATA_COLUMNS]);
+	const char *form = values[DATA_FORM].n == 0 ? NULL : last_given(&values[DATA_FORM]);
+	const struct table_statement *given = table_statement_parse(columns, form, arena, study->messages);
+	if (given == NULL) {
+		return false;
+	}
+	struct table_statement *statement = memcpy(arena_new(arena, struct table_statement), given, sizeof(*given));
+	statement->more_missing = (struct name_list){values[DATA_MISSING].n, values[DATA_MISSING].values};
+	const struct csv_request request = {CSV_TABLE, "*", .missing = true, .units = true, .statement = statement};
+	struct csv_notes notes;
+	study->table = csv_read(arena, study->data, &request, &notes);
+	if (study->table == NULL) {
+		study_refuse(study, "%s: %s", study->data, notes.error);
+		return false;
+	}
+	study->used = arena_array(arena, bool, study->table->n_columns);
+	return true;
+}
+
 struct new_study new_study_design(const struct data_values values[DATA_OPTIONS], const char *path, FILE *messages)
 {
 	struct study study = {.path = path, .data = last_given(&values[DATA_FILE]), .messages = messages};
-	struct csv_notes notes = {0};
 	char *choices;
 	size_t n_choices, n_account;
 	study.account = must(open_memstream(&choices, &n_choices));
-	study.table = csv_read(
-		&study.draft.arena, study.data, &(struct csv_request){CSV_TABLE, "*", .missing = true, .units = true}, &notes);
-	if (study.table == NULL) {
-		refuse(&study, "%s: %s", study.data, notes.error);
-	} else {
-		study.used = arena_array(&study.draft.arena, bool, study.table->n_columns);
-	}
-	bool good = study.table != NULL && take_options(&study, values) && choose_roles(&study) &&
+	bool good = read_table(&study, values) && take_options(&study, values) && study_choose_roles(&study) &&
 		propose_comparison(&study);
 	fclose(study.account);
 	struct new_study result = {.error = study.error};

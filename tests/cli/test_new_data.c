@@ -14,12 +14,13 @@ TEST(columns_of_one_scale_are_sources)
 {
 	table("wide.csv", "date,a,b: #2,c,d,height,Reference", 12,
 		"1700 + 29 * i \"-01-01\", i + 1.5, i + 1.5, i + 1.5, i + 1.5, 900.5 + i % 2, i + .25");
-	expect("mkdir sub && $SYNOD new sub/wide --data wide.csv", 0,
-		"  sources      [a, \"b: #2\", c, d]\n  truth        Reference\n  time         [date]\n  not used     [height]\n");
+	expect("mkdir sub && $SYNOD new sub/wide --data wide.csv", 0, "  b: #2      source    number from 1.5 to 12.5\n");
+	expect("cat sub/wide.yaml", 0, "    date: {type: time, format: \"%Y-%m-%d\"}\n    a: {type: number}\n");
+	expect("$SYNOD check sub/wide.yaml", 0, "#   height     not used  number: `sources` does not name it\n");
 	/* One of four adds 5 * 5.6, which moves the mean by 7 and the median not at all. */
 	expect("$SYNOD run sub/wide.yaml --set replications=1 >said && grep -E '^mean +targeted' said", 0, " 8.25");
 	expect("grep -E '^median.*targeted' said", 0, " 1.25");
-	expect("$SYNOD new untimed --data wide.csv --set workload.time=none", 0, "not used     [date, height]");
+	expect("$SYNOD new untimed --data wide.csv --set workload.time=none", 0, "date       not used");
 }
 
 TEST(rows_of_classes_have_a_truth_in_another_file)
@@ -39,7 +40,7 @@ TEST(models_meet_the_gradient_attack)
 	expect("$SYNOD new plant --data plant.csv", 2, "Name a column to predict with --target");
 	expect("$SYNOD new gaps --data plant.csv --target power", 0, "set `missing: -999`");
 	expect("$SYNOD new plant --data plant.csv --target power --missing -999", 0,
-		"20 for training and 20 items, with 2 features");
+		"20 are for training and 20 are items, with 2 features");
 	expect("$SYNOD run plant.yaml --set replications=1 -o plant.h5", 0, "gradient");
 	expect("$SYNOD verify plant.h5", 0, NULL);
 }
@@ -58,9 +59,9 @@ TEST(many_sources_get_fewer_items)
 TEST(units_in_headings_are_understood)
 {
 	table("air.csv", "a [hPa],b [hPa],reference", 6, "i + .5, i + .25, i + .75");
-	expect("$SYNOD new air --data air.csv", 0, "  unit         hPa\n");
+	expect("$SYNOD new air --data air.csv && cat air.yaml", 0, "  unit: hPa\n");
 	table("warm.csv", "a (K),b (K),reference (K)", 6, "i + .5, i + .25, i + .75");
-	expect("$SYNOD new warm --data warm.csv", 0, "  truth        \"reference (K)\"\n");
+	expect("$SYNOD new warm --data warm.csv", 0, "  reference (K)  truth ");
 	table("mixed.csv", "a (old),b (new)", 6, "i + .5, i + .25");
 	expect("$SYNOD new mixed --data mixed.csv && ! grep unit: mixed.yaml", 0, NULL);
 }
@@ -84,14 +85,15 @@ TEST(the_commands_in_the_comments_draw_into_the_folder_of_the_study)
 TEST(claims_and_ages_follow_their_sources)
 {
 	table("sd.csv", "b.std,a,b,a_sd,a_age,b_age,truth", 6, "2, i + 100.5, i + 100.25, 1, 0, 1, i + 100");
-	expect("$SYNOD new sd --data sd.csv >said && ! grep 'not used' said && cat said", 0,
-		"  sources      [a, b]\n  truth        truth\n  sd           [a_sd, b.std]\n  age          [a_age, b_age]\n");
-	expect("$SYNOD new one --data sd.csv --sources b,a", 0, "  sd           [b.std, a_sd]\n");
+	expect("$SYNOD new sd --data sd.csv >said && ! grep 'not used' said && grep -E '^  (sources|sd|age):' sd.yaml | "
+		   "sed 's/ *#.*//'",
+		0, "  sources: [a, b]\n  sd: [a_sd, b.std]\n  age: [a_age, b_age]\n");
+	expect("$SYNOD new one --data sd.csv --sources b,a && cat one.yaml", 0, "  sd: [b.std, a_sd]");
 	table("part.csv", "a,b,a_sd", 6, "i + 100.5, i + 100.25, 1");
-	expect("$SYNOD new part --data part.csv", 0, "  not used     [a_sd]\n");
+	expect("$SYNOD new part --data part.csv", 0, "  a_sd  not used");
 	table("other.csv", "a,b,u,v", 6, "i + 100.5, i + 100.25, 1.5, 1.5");
 	expect("$SYNOD new other --data other.csv", 2, "--set 'workload.sd=[...]'");
-	expect("$SYNOD new other --data other.csv --set 'workload.sd=[u, v]'", 0, "  sd           [u, v]\nThe values");
+	expect("$SYNOD new other --data other.csv --set 'workload.sd=[u, v]'", 0, "  v  sd  ");
 }
 
 TEST(mistakes_leave_no_scenario)

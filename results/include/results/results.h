@@ -35,7 +35,8 @@ struct results_header {
 	/* The data files and programs that the runs have read: a line "DIGEST  NAME" for each, as `xxh128sum` prints it;
 	 * "unknown" is the digest of a pipe. NULL: none, or the file is older than these digests. */
 	const char *inputs;
-	const char *shard; /* "1/3": the file contains a part of the sweep's runs, numbered from 0/3; NULL: all runs */
+	const char *shard;  /* "1/3": the file contains a part of the sweep's runs, numbered from 0/3; NULL: all runs */
+	const char *tables; /* lines for people about the rows and columns of the data files; NULL: none */
 };
 
 /* The first file in `old` that has another digest in `new`, which are `inputs` of two headers. Returns the length of its

@@ -8,7 +8,7 @@
 
 struct column_use {
 	const char *role;                 /* such as "source"; NULL: the column is not used */
-	const char *reason;               /* why not; NULL: nothing asks for it */
+	const char *reason;               /* why not; NULL: it has no role */
 	bool as_names;                    /* its values are classes or names, although they may be numbers */
 	const char *converted_to;         /* the unit in which it is used, if that is another one */
 	const struct column_times *times; /* if it is used as times */

@@ -20,4 +20,7 @@ struct common_unit common_unit_find(const struct table_column *columns, size_t n
 /* The unit from which a column's numbers are converted; NULL: they stay as they are. */
 const struct heading_unit *common_unit_from(const struct common_unit *common, const struct table_column *column);
 
+/* The column's unit, unless it may also be a label or a part of the name; otherwise NULL. */
+const struct heading_unit *column_sure_unit(const struct csv_table *table, size_t column);
+
 #endif

@@ -98,6 +98,12 @@
 #define WORDS_ROLE_ITEM "item|question|task|round"
 #define WORDS_ROLE_SOURCE "source|sensor|worker|annotator|rater|exchange|node|validator|device"
 #define WORDS_ROLE_VALUE "value|answer|label|reading|price|rating|prediction"
+/* These count if no heading has the former. They are those of platforms for crowd work, and of loggers. */
+#define WORDS_EXPORT_ITEM \
+	"hit|unit|image|photo|document|doc|sentence|tweet|example|instance|object|subject|sample|pair|clip|case"
+#define WORDS_EXPORT_SOURCE \
+	"turker|coder|judge|labeler|labeller|participant|contributor|reviewer|user|oracle|provider|station|site"
+#define WORDS_EXPORT_VALUE "response|judgment|judgement|annotation|vote|choice|measurement|score"
 #define WORDS_ROLE_TRUTH "truth|true|gold|reference|observation|observed|actual"
 #define WORDS_ROLE_TARGET "target|class|label|outcome"
 

@@ -10,6 +10,7 @@ struct participants_request {
 	bool needs_scores, needs_confidence; /* such a column may have any usual name, such as `weight` or `sd` */
 	bool latencies;                      /* the values are converted to ms */
 	bool by_sender; /* for rules that know senders: the further columns of struct participants have roles */
+	bool by_item;   /* for other rules: if an item has several rows, `items` is set, and the rows are in its order */
 };
 
 struct participants {

@@ -20,6 +20,9 @@ struct readings_outline readings_outline(const void *settings)
 		.n_fewest_reports = data->n_sources,
 		.unit = data->app.app.value_unit,
 		.span_s = data->timed ? data->rows[data->n_rows - 1].time_s : 0,
+		.may_be_classes = data->may_be_classes,
+		.table = data->table,
+		.uses = data->uses,
 		.max_error = readings->max_error};
 	for (size_t i = data->n_training; i < data->n_rows; i++) {
 		outline.n_reports += data->rows[i].n_reports;

@@ -65,6 +65,8 @@ struct readings_data {
 	bool may_be_classes; /* the values are a few whole numbers */
 
 	const struct walk *walk; /* NULL: there is a table */
+	const struct csv_table *table;
+	const struct column_use *uses; /* by column */
 	struct reading_row *rows;
 	size_t n_rows, n_training; /* the rows after the training rows are the items */
 	double *values;
@@ -109,7 +111,6 @@ struct table_reader {
 	double *times_s; /* by row of the table; NULL: there are no times */
 	double first_s;  /* the moment from which they count */
 	double begin_s;  /* the time of the first item among `times_s`, from which the times of the items count */
-	struct column_times times;
 	struct table_use use;
 	const char *truth_account; /* of `truth_file`; NULL: none */
 	bool chooses_columns;      /* the user has not named the sources or features */

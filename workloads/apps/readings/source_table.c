@@ -181,6 +181,9 @@ static bool take_reports(struct source_reader *own)
 			return false;
 		}
 	}
+	for (size_t i = 0; i < table->n_columns && own->n_columns > 0; i++) {
+		reader->use.columns[i].reason = "`sources` does not name it";
+	}
 	return own->n_columns > 0 || take_default_sources(own);
 }
 

@@ -113,13 +113,14 @@ static bool is_measured(const struct csv_table *table, size_t column)
 
 void reader_choose_classes(struct table_reader *reader, const size_t *columns, size_t n, size_t truth)
 {
-	bool names = true, whole = true, headed = true;
+	bool names = true, whole = true, headed = true, measured = false;
 	double low = INFINITY, high = -INFINITY;
 	for (size_t i = 0; i < n; i++) {
 		const struct column_profile *profile = &reader->profiles[columns[i]];
 		const struct heading heading = heading_read(reader->table->column_names[columns[i]]);
 		names = names && profile->content != CONTENT_NUMBERS;
-		whole = whole && profile->whole && profile->first_text == SIZE_MAX && !is_measured(reader->table, columns[i]);
+		whole = whole && profile->whole && profile->first_text == SIZE_MAX;
+		measured = measured || is_measured(reader->table, columns[i]);
 		headed = headed && heading_has_word(&heading, "class|label|digit|category|species");
 		low = fmin(low, profile->low);
 		high = fmax(high, profile->high);
@@ -139,7 +140,7 @@ void reader_choose_classes(struct table_reader *reader, const size_t *columns, s
 		two = column_n_different(reader->table, columns[i], &reader->keys->missing, 2) <= 2;
 	}
 	names = names || (truth != NO_COLUMN && column_is_stated(reader->table, truth, TYPE_CLASS));
-	bool guessed = names || two || (whole && headed && high - low < CLASSES_MAX);
+	bool guessed = names || (!measured && (two || (whole && headed && high - low < CLASSES_MAX)));
 	reader->has_classes = reader->keys->classes == CLASSES_AUTO ? guessed : reader->keys->classes == CLASSES_ON;
 	if (reader->keys->classes == CLASSES_AUTO && guessed && !names) {
 		reader_note(reader,
@@ -278,16 +279,18 @@ static bool read_times(struct table_reader *reader)
 		}
 	}
 	reader->times_s = arena_array(&reader->scratch, double, reader->table->n_rows);
+	struct column_times *times = arena_new(reader->arena, struct column_times);
 	const struct times_request request = {reader->time, reader->n_time, keys->time_format, "time_format"};
-	if (!times_read(reader->table, &request, reader->times_s, &reader->times)) {
-		return reader_refuse(reader, "time", "the table %s", reader->times.error);
+	if (!times_read(reader->table, &request, reader->times_s, times)) {
+		return reader_refuse(reader, "time", "the table %s", times->error);
 	}
-	if (*reader->times.doubt != '\0') {
-		reader_note(reader, "%s", reader->times.doubt);
+	if (*times->doubt != '\0') {
+		reader_note(reader, "%s", times->doubt);
 	}
-	reader->first_s = reader->times.first_s;
+	reader->first_s = times->first_s;
+	times->format = reader->n_time == 1 ? times->format : NULL; /* that of neither column */
 	for (size_t i = 0; i < reader->n_time; i++) {
-		reader->use.columns[reader->time[i]].times = &reader->times;
+		reader->use.columns[reader->time[i]].times = times;
 	}
 	return true;
 }
@@ -335,7 +338,8 @@ static bool read_table(struct table_reader *reader)
 	const struct csv_table *table = reader->table;
 	struct readings_data *data = reader->data;
 	reader->used = arena_array(&reader->scratch, bool, table->n_columns);
-	reader->use.columns = arena_array(&reader->scratch, struct column_use, table->n_columns);
+	data->table = table;
+	data->uses = reader->use.columns = arena_array(reader->arena, struct column_use, table->n_columns);
 	reader->from_units = arena_array(&reader->scratch, const struct heading_unit *, table->n_columns);
 	reader->unit.text = "";
 	reader->profiles = arena_array(&reader->scratch, struct column_profile, table->n_columns);

@@ -6,6 +6,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
+struct column_use;
+struct csv_table;
+
 /* The pointers are valid as long as the scenario. */
 struct readings_outline {
 	const char *const *sources; /* their names */
@@ -18,6 +21,9 @@ struct readings_outline {
 	bool has_truth;          /* for any item */
 	double span_s;           /* from the first item to the last; 0: there are no times */
 	double max_error;        /* of a correct decision */
+	bool may_be_classes;     /* the values are a few whole numbers */
+	const struct csv_table *table;
+	const struct column_use *uses; /* by column (tables/account.h) */
 };
 
 /* `settings` are the checked ones of `readings` with a table. */

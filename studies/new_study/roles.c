@@ -1,0 +1,376 @@
+/* Proposes roles for the columns of a table: by their headings, and by what `readings` finds in them. */
+#include "study.h"
+
+#include "base/text.h"
+#include "tables/account.h"
+#include "tables/common_unit.h"
+#include "tables/take_columns.h"
+
+#include <string.h>
+
+#define FEATURE_NAMES_MAX 64 /* a column with more is no feature */
+#define UNITS_COMPARED 100
+
+const struct study_role study_roles[DATA_OPTIONS] = {
+	[DATA_SOURCES] = {"workload.sources", "each validator reports one"},
+	[DATA_ITEM] = {"workload.item", "rows with the same name here are one item", WORDS_ROLE_ITEM, WORDS_EXPORT_ITEM},
+	[DATA_SOURCE] = {"workload.source", "each name here is a validator", WORDS_ROLE_SOURCE, WORDS_EXPORT_SOURCE},
+	[DATA_VALUE] = {"workload.value", "what the source reports", WORDS_ROLE_VALUE, WORDS_EXPORT_VALUE},
+	[DATA_TRUTH] = {"workload.truth", "errors are measured from it", WORDS_ROLE_TRUTH},
+	[DATA_TRUTH_FILE] = {"workload.truth_file", "errors are measured from it"},
+	[DATA_TARGET] = {"workload.target", "validators learn to predict it", WORDS_ROLE_TARGET},
+	[DATA_FEATURES] = {"workload.features", "they learn from these"},
+	[DATA_TIME] = {"workload.time", "items arrive at these times"},
+	[DATA_TIME_FORMAT] = {"workload.time_format"},
+	[DATA_MISSING] = {"workload.missing", "stands for an empty cell"},
+	[DATA_UNIT] = {"workload.unit"},
+	[DATA_COLUMNS] = {"workload.columns"},
+	[DATA_FORM] = {"workload.form"},
+};
+
+/* A column such as `a_sd` accompanies the reports of column `a`, and is no source. */
+static const struct companion {
+	const char *key, *comment;
+	const char *endings; /* of its heading */
+} companions[] = {
+	{"workload.sd", "the standard deviations that the reports claim", "sd|std|stdev|stddev"},
+	{"workload.age", "the ages of the reports in seconds", "age"},
+};
+
+#define N_COMPANIONS (sizeof(companions) / sizeof(companions[0]))
+
+static bool has_key(struct study *study, const char *key)
+{
+	const char *value = draft_setting(&study->draft, key)->value;
+	return value != NULL && !cell_is_one_of(value, "none|[]");
+}
+
+bool study_has(struct study *study, enum data_option role)
+{
+	return has_key(study, study_roles[role].key);
+}
+
+void study_propose(struct study *study, enum data_option role, const char *value)
+{
+	draft_propose(&study->draft, study_roles[role].key, value, study_roles[role].comment);
+}
+
+/* The names that a key's value lists. */
+static struct name_list names_of(struct study *study, const char *key)
+{
+	struct name_index names = {0};
+	if (!has_key(study, key)) {
+		return (struct name_list){0};
+	}
+	char *rest = arena_strdup(&study->draft.arena, draft_setting(&study->draft, key)->value);
+	const char *ends = *rest == '[' ? ",]" : "";
+	rest += *rest == '[';
+	while (rest != NULL && *(rest += strspn(rest, " ,]")) != '\0') {
+		const char quote[2] = {*rest == '"' || *rest == '\'' ? *rest++ : '\0'};
+		name_index_add(&names, strsep(&rest, *quote != '\0' ? quote : ends), &study->draft.arena);
+	}
+	return (struct name_list){.names = names.names, .n = names.n};
+}
+
+static void mark_key(struct study *study, const char *key)
+{
+	const struct name_list names = names_of(study, key);
+	for (size_t i = 0; i < names.n; i++) {
+		size_t column = column_called(study->table, names.names[i]);
+		if (column != NO_COLUMN) {
+			study->used[column] = true;
+		}
+	}
+}
+
+static bool heading_suggests(const char *text, const char *words, const char *all)
+{
+	const struct heading heading = heading_read(text);
+	return heading_has_word(&heading, words) && heading_has_only(&heading, all);
+}
+
+/* Counts the columns without a role whose headings have one of the words. *found is the last. */
+static size_t count_suggested(struct study *study, enum data_option role, const char *words, size_t *found)
+{
+	const char *all = draft_format(
+		&study->draft, "%s|id|name|ground%s", words, role == DATA_TRUTH ? "|value|label|class|price" : "");
+	size_t n = 0;
+	for (size_t i = 0; i < study->table->n_columns; i++) {
+		const char *name = study->table->column_names[i];
+		const bool is_answer = role == DATA_VALUE && strncmp(name, "Answer.", 7) == 0; /* of Mechanical Turk */
+		if (!study->used[i] &&
+			(is_answer || heading_suggests(name, words, all) ||
+				heading_suggests(table_column(study->table, i).stem, words, all))) {
+			*found = i;
+			n++;
+		}
+	}
+	return n;
+}
+
+/* The only column without a role whose heading suggests this one; NO_COLUMN: none. */
+static size_t suggested(struct study *study, enum data_option role)
+{
+	size_t found = NO_COLUMN, n = count_suggested(study, role, study_roles[role].headings, &found);
+	if (n == 0 && study_roles[role].others != NULL) {
+		n = count_suggested(study, role, study_roles[role].others, &found);
+	}
+	return n == 1 ? found : NO_COLUMN;
+}
+
+static void guess(struct study *study, enum data_option role)
+{
+	size_t column = draft_setting(&study->draft, study_roles[role].key)->by_user ? NO_COLUMN : suggested(study, role);
+	if (column != NO_COLUMN) {
+		study_propose(study, role, draft_name(&study->draft, study->table->column_names[column]));
+		study->used[column] = true;
+	}
+}
+
+static void guess_by_headings(struct study *study)
+{
+	bool may_have_rows = !study_has(study, DATA_TARGET) && !study_has(study, DATA_FEATURES) &&
+		!study_has(study, DATA_SOURCES);
+	if (study_has(study, DATA_SOURCE) || study_has(study, DATA_VALUE) ||
+		(may_have_rows && suggested(study, DATA_SOURCE) != NO_COLUMN && suggested(study, DATA_VALUE) != NO_COLUMN)) {
+		guess(study, DATA_SOURCE);
+		guess(study, DATA_VALUE);
+		guess(study, DATA_ITEM);
+	}
+	if (!study_has(study, DATA_TARGET) && !study_has(study, DATA_FEATURES) && !study_has(study, DATA_TRUTH_FILE)) {
+		guess(study, DATA_TRUTH);
+	}
+	if (!study_has(study, DATA_SOURCES) && !study_has(study, DATA_SOURCE) && !study_has(study, DATA_VALUE) &&
+		!study_has(study, DATA_TRUTH) && !study_has(study, DATA_TRUTH_FILE)) {
+		guess(study, DATA_TARGET);
+	}
+}
+
+static void propose_time(struct study *study, const char *columns)
+{
+	study_propose(study, DATA_TIME, columns);
+	/* Until the span is known, any span must fit the simulated clock. */
+	draft_propose(&study->draft, "workload.speed", study_has(study, DATA_TIME) ? "1e9" : NULL, NULL);
+}
+
+/* Reads the table with the columns that seem to hold its times, or else without times. */
+static bool read_with_times(struct study *study)
+{
+	const char **names = arena_array(&study->draft.arena, const char *, study->table->n_columns);
+	size_t n = 0;
+	for (size_t i = 0; i < study->table->n_columns && !study_has(study, DATA_TIME); i++) {
+		names[n] = study->table->column_names[i];
+		n += !study->used[i] && column_is_time(study->table, i);
+	}
+	const char *columns = n == 0 ? NULL : draft_names(&study->draft, names, n);
+	propose_time(study, columns);
+	bool needed = study_has(study, DATA_TIME_FORMAT) || (study_has(study, DATA_SOURCE) && !study_has(study, DATA_ITEM));
+	if (n == 0 || needed) {
+		return study_accepted(study, TELL_ERRORS);
+	}
+	if (study_accepted(study, TELL_NOTHING)) {
+		return true;
+	}
+	propose_time(study, NULL);
+	fprintf(
+		study->account, "The times in %s are unsorted or unclear, and not used: --time shows the reason.\n", columns);
+	return study_accepted(study, TELL_ERRORS);
+}
+
+static struct column_profile profile_of(const struct study *study, size_t column)
+{
+	return column_profile(study->table, column, &study->missing);
+}
+
+/* The column that this one accompanies; NO_COLUMN: none. */
+static size_t accompanied(struct study *study, size_t column, const struct companion *companion)
+{
+	char *stem = arena_strdup(&study->draft.arena, table_column(study->table, column).stem),
+		 *ending = stem + strlen(stem);
+	const char *bracket = study->table->column_names[column] + strlen(stem);
+	while (ending > stem && strchr("_-. ", ending[-1]) == NULL) {
+		ending--;
+	}
+	if (ending <= stem + 1 || !cell_is_one_of(ending, companion->endings)) {
+		return NO_COLUMN;
+	}
+	const struct column_profile profile = profile_of(study, column);
+	if (profile.content != CONTENT_NUMBERS || profile.low < 0) {
+		return NO_COLUMN;
+	}
+	ending[-1] = '\0';
+	const size_t with_unit = column_called(study->table, draft_format(&study->draft, "%s%s", stem, bracket));
+	return with_unit != NO_COLUMN ? with_unit : column_called(study->table, stem);
+}
+
+static bool is_companion(struct study *study, size_t column)
+{
+	bool found = false;
+	for (size_t i = 0; i < N_COMPANIONS; i++) {
+		found = found || accompanied(study, column, &companions[i]) != NO_COLUMN;
+	}
+	return found;
+}
+
+/* Names the companions if each column of reports has one. */
+static void choose_companions(struct study *study, const struct companion *companion)
+{
+	const struct csv_table *table = study->table;
+	const struct name_list reports = names_of(
+		study, study_roles[study_has(study, DATA_SOURCE) ? DATA_VALUE : DATA_SOURCES].key);
+	const char **of_column = arena_array(&study->draft.arena, const char *, table->n_columns);
+	const char **names = arena_array(&study->draft.arena, const char *, reports.n);
+	for (size_t i = 0; i < table->n_columns; i++) {
+		const size_t column = study->used[i] ? NO_COLUMN : accompanied(study, i, companion);
+		if (column != NO_COLUMN) {
+			of_column[column] = table->column_names[i];
+		}
+	}
+	bool complete = reports.n > 0;
+	for (size_t i = 0; i < reports.n && complete; i++) {
+		const size_t column = column_called(table, reports.names[i]);
+		names[i] = column == NO_COLUMN ? NULL : of_column[column];
+		complete = names[i] != NULL;
+	}
+	if (complete) {
+		draft_propose(&study->draft, companion->key, draft_names(&study->draft, names, reports.n), companion->comment);
+	}
+	mark_key(study, companion->key);
+}
+
+/* The unit of the truth, or else the commonest one among the first columns; NULL: there is none. Unknown words in brackets may
+ * be labels. */
+static const struct heading_unit *usual_unit(struct study *study, const size_t *columns, size_t n)
+{
+	const struct name_list truth = names_of(study, study_roles[DATA_TRUTH].key);
+	const size_t of_truth = truth.n == 0 ? NO_COLUMN : column_called(study->table, truth.names[0]);
+	const struct heading_unit *best = of_truth == NO_COLUMN ? NULL : column_sure_unit(study->table, of_truth);
+	size_t most = best == NULL ? 0 : SIZE_MAX;
+	for (size_t i = 0; i < n && i < UNITS_COMPARED; i++) {
+		const struct heading_unit *unit = column_sure_unit(study->table, columns[i]);
+		size_t n_agree = 0;
+		for (size_t k = 0; k < n && k < UNITS_COMPARED && unit != NULL; k++) {
+			const struct heading_unit *other = column_sure_unit(study->table, columns[k]);
+			n_agree += other != NULL && units_agree(unit, other);
+		}
+		best = n_agree > most ? unit : best;
+		most = n_agree > most ? n_agree : most;
+	}
+	return best;
+}
+
+/* Converts the profiles to one unit, and removes the columns of other quantities. Returns the number of those that stay. */
+static size_t keep_one_quantity(struct study *study, struct column_profile *profiles, size_t *columns, size_t n)
+{
+	const struct heading_unit *usual = usual_unit(study, columns, n);
+	size_t n_kept = 0;
+	for (size_t i = 0; i < n; i++) {
+		const size_t column = columns[i];
+		const struct heading_unit *unit = table_column(study->table, column).unit;
+		const bool converted = study->outline.table->n_columns == study->table->n_columns &&
+			study->outline.uses[column].converted_to != NULL;
+		const struct heading_unit *to = converted ? unit_spelled(study->outline.uses[column].converted_to) : NULL;
+		if (to != NULL) {
+			profiles[column] = profile_converted(profiles[column], unit, to);
+		}
+		columns[n_kept] = column;
+		n_kept += usual == NULL || column_sure_unit(study->table, column) == NULL || units_agree(unit, usual);
+	}
+	return n_kept;
+}
+
+/* Names the sources that measure the same quantity. */
+static bool choose_sources(struct study *study)
+{
+	const struct readings_outline *outline = &study->outline;
+	struct arena *arena = &study->draft.arena;
+	struct column_profile *profiles = arena_array(arena, struct column_profile, study->table->n_columns);
+	size_t *columns = arena_array(arena, size_t, outline->n_sources), n_columns = 0, n = 0;
+	const char **names = arena_array(arena, const char *, outline->n_sources);
+	for (uint32_t i = 0; i < outline->n_sources; i++) {
+		const size_t column = column_called(study->table, outline->sources[i]);
+		if (column == NO_COLUMN) { /* the application has found rows of `source` and `value` */
+			return true;
+		}
+		profiles[column] = profile_of(study, column);
+		columns[n_columns] = column;
+		n_columns += !is_companion(study, column);
+	}
+	const size_t n_kept = keep_one_quantity(study, profiles, columns, n_columns);
+	const struct column_profile *typical = &profiles[n_kept > 0 ? profiles_middle(profiles, columns, n_kept) : 0];
+	for (size_t i = 0; i < n_kept; i++) {
+		names[n] = study->table->column_names[columns[i]];
+		if (outline->n_classes > 0 || profiles_alike(&profiles[columns[i]], typical)) {
+			n++;
+		}
+	}
+	if (n < 2 || 2 * n <= n_columns) {
+		study_refuse(study,
+			"%s: the columns %s do not seem to be sources of one quantity. Name a column to predict with --target, "
+			"or the sources with --sources, or --item, --source and --value if each row has one report. "
+			"Name columns of claimed standard deviations with --set 'workload.sd=[...]'",
+			study->data, draft_names(&study->draft, outline->sources, outline->n_sources));
+		return false;
+	}
+	if (n < n_columns) {
+		fputs("Columns on another scale or in another unit are no sources, unless --sources names them.\n",
+			study->account);
+	}
+	study_propose(study, DATA_SOURCES, draft_names(&study->draft, names, n));
+	return true;
+}
+
+/* The number of values of a column that may be a feature; otherwise 0. */
+static size_t n_feature_values(const struct study *study, size_t column)
+{
+	const struct column_profile profile = profile_of(study, column);
+	bool is_label = column_is_label(study->table, column, &profile) ||
+		(profile.content == CONTENT_NAMES &&
+			column_n_different(study->table, column, &study->missing, FEATURE_NAMES_MAX) > FEATURE_NAMES_MAX);
+	return study->used[column] || is_label ? 0 : profile.n_values;
+}
+
+/* Names the features, except those whose gaps would cost most rows. */
+static void choose_features(struct study *study)
+{
+	const struct csv_table *table = study->table;
+	size_t *n_values = arena_array(&study->draft.arena, size_t, table->n_columns), most = 0, n = 0;
+	const char **names = arena_array(&study->draft.arena, const char *, table->n_columns);
+	for (size_t i = 0; i < table->n_columns; i++) {
+		n_values[i] = n_feature_values(study, i);
+		most = n_values[i] > most ? n_values[i] : most;
+	}
+	for (size_t i = 0; i < table->n_columns; i++) {
+		if (2 * n_values[i] > most) {
+			names[n++] = table->column_names[i];
+		} else if (n_values[i] > 0) {
+			fprintf(study->account, "`%s` is no feature, since only %zu rows have a value.\n",
+				excerpt(table->column_names[i]).text, n_values[i]);
+		}
+	}
+	study_propose(study, DATA_FEATURES, draft_names(&study->draft, names, n));
+}
+
+bool study_choose_roles(struct study *study)
+{
+	for (enum data_option role = DATA_SOURCES; role <= DATA_TIME; role++) {
+		if (role != DATA_TRUTH_FILE) {
+			mark_key(study, study_roles[role].key);
+		}
+	}
+	guess_by_headings(study);
+	study->missing = names_of(study, study_roles[DATA_MISSING].key);
+	if (study_has(study, DATA_TARGET) && !study_has(study, DATA_FEATURES)) {
+		choose_features(study);
+	}
+	bool has_sources = study_has(study, DATA_SOURCES) || study_has(study, DATA_SOURCE);
+	if (!read_with_times(study) || (!study_has(study, DATA_TARGET) && !has_sources && !choose_sources(study))) {
+		return false;
+	}
+	mark_key(study, study_roles[DATA_SOURCES].key);
+	mark_key(study, study_roles[DATA_FEATURES].key);
+	for (size_t i = 0; i < N_COMPANIONS; i++) {
+		choose_companions(study, &companions[i]);
+	}
+	return study_accepted(study, TELL_ERRORS);
+}

@@ -1,0 +1,43 @@
+/* The state of `synod new --data`, which roles.c and study.c share. */
+#ifndef LAB_NEW_STUDY_STUDY_H
+#define LAB_NEW_STUDY_STUDY_H
+
+#include "draft.h"
+#include "sim/param.h"
+#include "studies/new_study.h"
+#include "workloads/readings_outline.h"
+
+struct study {
+	bool shares_replica; /* the validators of the scenario do */
+	struct scenario_draft draft;
+	const char *path, *data; /* of the scenario and of the table */
+	const struct csv_table *table;
+	struct name_list missing;
+	bool *used; /* by column: it has a role */
+	/* The latest proposal that was accepted. */
+	struct scenario_file *file;
+	struct readings_outline outline;
+	FILE *account, *messages;
+	char *error;
+};
+
+struct study_role {
+	const char *key, *comment;
+	const char *headings; /* the words of a heading that suggests the role */
+	const char *others;   /* and those that do if no heading has the former */
+};
+
+extern const struct study_role study_roles[DATA_OPTIONS];
+
+void study_refuse(struct study *study, const char *format, ...) __attribute__((format(printf, 2, 3)));
+
+enum telling { TELL_NOTHING, TELL_ERRORS, TELL_ALL };
+
+/* Reads the draft as a scenario. If that is accepted, it becomes `file` and `outline`. */
+bool study_accepted(struct study *study, enum telling telling);
+
+bool study_has(struct study *study, enum data_option role);
+void study_propose(struct study *study, enum data_option role, const char *value);
+bool study_choose_roles(struct study *study);
+
+#endif
