@@ -102,16 +102,22 @@ def type_of(series: Any) -> str:
 
 def text_of(value: Any, type_: str) -> str:
     if type_ != "time":
-        return str(value)
+        return str(value).removesuffix(".0") if isinstance(value, float) else str(value)
     import pandas
 
     return str(pandas.Timestamp(getattr(value, "start_time", value)).isoformat())
 
 
 def are_decimals(texts: list[str]) -> bool:
-    """Are the texts measurements that were never converted, such as "1.50"? Codes such as "01" and "7" are not."""
-    return (all(DECIMAL.fullmatch(text) for text in texts) and any("." in text for text in texts)
-            and len({float(text) for text in texts}) == len(texts))
+    """Are the texts different numbers that were never converted, such as "1.50"? Codes such as "01" are not."""
+    return all(map(DECIMAL.fullmatch, texts)) and 0 < len({float(text) for text in texts}) == len(texts)
+
+
+def may_be_classes(values: Any) -> bool:
+    import numpy
+
+    known = values[~numpy.isnan(values)]
+    return bool(len(known) > 0 and (known % 1 == 0).all() and numpy.ptp(known) < CLASSES_MAX)
 
 
 def numbers_of(series: Any) -> Any:
@@ -125,7 +131,7 @@ def numbers_of(series: Any) -> Any:
     return values
 
 
-def written(series: Any, label: Any, is_index: bool, is_used: bool) -> tuple[Column, list[str]]:
+def written(series: Any, label: Any, is_index: bool, is_used: bool, are_votes: bool) -> tuple[Column, list[str]]:
     """The description of a column, and its cells."""
     import numpy
     import pandas
@@ -134,10 +140,9 @@ def written(series: Any, label: Any, is_index: bool, is_used: bool) -> tuple[Col
     if type_ in ("number", "duration"):
         seconds = pandas.to_timedelta(series) / pandas.Timedelta(seconds=1) if type_ == "duration" else series
         values = numbers_of(seconds)
-        known = values[~numpy.isnan(values)]
-        few = type_ == "number" and len(known) > 0 and (known % 1 == 0).all() and numpy.ptp(known) < CLASSES_MAX
+        few = type_ == "number" and may_be_classes(values)
         cells = ["" if text == "nan" else text.removesuffix(".0") for text in map(repr, values.tolist())]
-        return Column(label, type_, series.dtype, is_index, [], None, bool(few)), cells
+        return Column(label, type_, series.dtype, is_index, [], None, few), cells
     gaps = series.isna().to_numpy()
     try:
         codes = pandas.factorize(series)[0]
@@ -146,14 +151,18 @@ def written(series: Any, label: Any, is_index: bool, is_used: bool) -> tuple[Col
     first = numpy.unique(codes, return_index=True)[1]  # begins with the first gap, which has the code -1
     values = series.iloc[numpy.roll(first, -int(gaps.any()))].reset_index(drop=True)
     texts = [text_of(value, type_) for value in values.iloc[:len(values) - int(gaps.any())]]
-    if type_ == "class" and series.dtype.name != "category" and not is_index and are_decimals(texts):
+    few = False
+    if type_ == "class" and series.dtype.kind in "OU" and series.dtype.name != "category" and \
+            (is_used or not is_index) and are_decimals(texts):
         note(f"the column `{label}` has numbers as texts, which are read as numbers: convert it with "
              'pandas.to_numeric, or with .astype("category") if they are classes')
-        type_ = "number"
+        type_, few = "number", may_be_classes(numpy.array(texts, float))
+    if type_ == "boolean" and are_votes:
+        type_, texts = "class", [str(int(text == "True")) for text in texts]
     if type_ == "class" and is_index and not is_used:
         type_ = "text"
     cells = numpy.array([*map(quoted, texts), ""], object)[codes].tolist()
-    return Column(label, type_, series.dtype, is_index, texts, values), cells
+    return Column(label, type_, series.dtype, is_index, texts, values, few), cells
 
 
 def index_columns(frame: Any, used: Container[str]) -> list[tuple[str, Any]]:
@@ -168,8 +177,8 @@ def index_columns(frame: Any, used: Container[str]) -> list[tuple[str, Any]]:
     return levels
 
 
-def table_of(frame: Any, used: Container[str] = ()) -> Table:
-    """`used` are the texts of the scenario, which may name columns."""
+def table_of(frame: Any, used: Container[str] = (), are_votes: bool = False) -> Table:
+    """`used` are the columns that the scenario names. `are_votes`: booleans are compared with columns of 0 and 1."""
     if frame.shape[0] == 0 or frame.shape[1] == 0:
         raise Error(f"the DataFrame is empty, with the shape {frame.shape}: check the selection that made it")
     columns, cells = dict[str, Column](), []
@@ -178,7 +187,7 @@ def table_of(frame: Any, used: Container[str] = ()) -> Table:
     for name, label, series, is_index in parts:
         if name in columns:
             raise Error(f"the DataFrame has two columns called `{name}`: rename or drop one of them")
-        columns[name], own = written(series, label, is_index, name in used)
+        columns[name], own = written(series, label, is_index, name in used, are_votes)
         cells.append(own)
     lines = [",".join(map(quoted, columns)), *(",".join(row) or '""' for row in zip(*cells)), ""]
     return Table("\n".join(lines).encode(), columns)

@@ -93,7 +93,9 @@ class Writer:
                   if is_frame(value) and (key.rpartition(".")[2] in DATA_KEYS or key.endswith("data.file"))]
         self.labels = {label for frame in frames for label in (*frame.columns, *frame.index.names)} - {None}
         self.named = [name for key in COLUMN_KEYS for names in self.columns(key) for name in names]
-        self.tables = {id(frame): table_of(frame, self.named) for frame in frames}
+        self.has_sources = self.given.get("workload.kind") == ["readings"] and "workload.target" not in self.given
+        self.tables = {id(frame): table_of(frame, self.named, self.has_sources) for frame in frames}
+        self.has_frame = any(map(is_frame, self.given.get("workload.data", ())))  # which takes `workload.columns`
         self.estimators = [pickle.loads(model.pickled)["estimator"] for model in self.given.get("predictor", ())
                            if isinstance(model, Model) and model.is_estimator]
         self.parameters: dict[str, Parameter] = {}
@@ -118,9 +120,9 @@ class Writer:
 
     def note_no_truth(self) -> None:
         """The program's summary leaves out errors that it cannot measure, but `runs` has them as NaN."""
-        named = any(f"workload.{key}" in self.given for key in ("truth", "truth_file", "target"))
+        named = any(f"workload.{key}" in self.given for key in ("truth", "truth_file"))
         lacking = [table for table in self.tables.values() if "truth" not in map(str.lower, table.columns)]
-        if lacking and not named and self.given.get("workload.kind") == ["readings"]:
+        if lacking and not named and self.has_sources:
             note("the table has no column `truth`, so errors such as `mae` are NaN: name the column with the true "
                  "values in `workload.truth`, or set this key to None")
 
@@ -135,8 +137,12 @@ class Writer:
             os.replace(unfinished, path)
         return path
 
-    def table(self, table: Table) -> Any:
-        return self.file("table", ".csv", table.content)
+    def table(self, table: Table, key: str) -> dict[str, Any]:
+        """The file of a DataFrame, with its types. The user's `columns` add units, or state other types."""
+        statement = table.statement
+        for stated in self.given.get("workload.columns", ())[-1:] if key.startswith("workload.data") else ():
+            statement["columns"].update({self.column(label): self.plain(one) for label, one in stated.items()})
+        return {"file": self.file("table", ".csv", table.content), **statement}
 
     def own_rows(self, estimator: Any, name: str) -> dict[str, Any] | None:
         """What serve_estimator.py needs to rebuild the user's rows. With a `failure`, they are not for this estimator.
@@ -207,7 +213,8 @@ class Writer:
             return value if math.isfinite(value) else str(float(value))
         if isinstance(value, Mapping):
             before = "" if key in ("", *SWEEPS) else f"{key}."
-            return {str(name): self.entry(f"{before}{name}", entry, key in SWEEPS) for name, entry in value.items()}
+            return {str(name): self.entry(f"{before}{name}", entry, key in SWEEPS) for name, entry in value.items()
+                    if f"{before}{name}" != "workload.columns" or not self.has_frame}
         if isinstance(value, os.PathLike):
             return os.fspath(value)
         if isinstance(value, datetime.timedelta):
@@ -217,7 +224,7 @@ class Writer:
         if isinstance(value, Model):
             return self.model(value)
         if id(value) in self.tables:
-            return self.table(self.tables[id(value)])
+            return self.table(self.tables[id(value)], key)
         if is_frame(value):
             return self.file("table", ".csv", settings_text(value).encode())
         if hasattr(value, "fit"):

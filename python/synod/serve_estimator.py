@@ -16,8 +16,13 @@ def restored(numbers: Any, column: Any) -> Any:
     import pandas
 
     series = pandas.Series(numbers)
-    if column is None or column.dtype == float:
+    if column is not None and column.values is not None and numpy.isnan(numbers).all():
+        return column.values.iloc[[-1] * len(numbers)]
+    if column is None or column.dtype == float or (column.texts and column.type != "number"):
         return series
+    if column.texts:  # numbers that the frame has as texts
+        places = pandas.Index(numpy.array(column.texts, float)).get_indexer(numbers)
+        return column.values.iloc[places] if ((places >= 0) | numpy.isnan(numbers)).all() else series
     if column.type == "duration":
         return pandas.to_timedelta(numpy.round(numbers * 1e9), "ns").to_series().astype(column.dtype)
     with contextlib.suppress(TypeError, ValueError):
@@ -118,7 +123,7 @@ class Estimators:
         if as_labels:
             y = self.rows.labels.iloc[y] if as_frame else numpy.asarray(self.rows.labels.tolist())[y]
         elif as_frame and "classes" not in question:
-            y = restored(y, self.rows.target if self.rows.target and self.rows.target.type == "number" else None)
+            y = restored(y, self.rows.target if self.rows.target and not self.rows.target.texts else None)
         if as_frame and hasattr(y, "iloc"):
             y = y.reset_index(drop=True).rename(self.rows.target.label if self.rows.target else None)
         x = self.x_of(question, as_frame)

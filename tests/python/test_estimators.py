@@ -23,7 +23,7 @@ columns = compose.make_column_transformer
 
 def houses(n=160):
     random = numpy.random.default_rng(5)
-    city, area, rooms = random.choice(["Ulm", "Aue", "01"], n), random.normal(80, 20, n), random.integers(1, 6, n)
+    city, area, rooms = random.choice(["Ulm", "NA", "01"], n), random.normal(80, 20, n), random.integers(1, 6, n)
     price = 3 * area + 20 * rooms + 50 * (city == "Ulm") + random.normal(0, 5, n)
     return pandas.DataFrame({
         "city": pandas.Series(city, dtype=object).mask(random.random(n) < .1), "area": area, "rooms": rooms,
