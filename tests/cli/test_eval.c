@@ -199,7 +199,7 @@ TEST(scores)
 	expect("$SYNOD eval combined ten.csv --set 'of=[mad, iqr]' | awk '$1 < .3' | wc -l", 0, "3\n");
 	refuses("$SYNOD eval combined ten.csv --set 'of=[]'", "combined.of must name at least one");
 	refuses("$SYNOD eval combined ten.csv --set 'of=[mda]'", "did you mean `mad`?");
-	refuses("$SYNOD eval mad seven.csv", "mad scores a single column of numbers, but the file has 3");
+	refuses("$SYNOD eval forest seven.csv", "forest scores a single column of numbers, but the file has 3");
 }
 
 TEST(scores_of_the_first_item)

@@ -14,7 +14,7 @@ static const char *entry(char text[200], const struct attack *attack, const char
 {
 	size_t n = (size_t)snprintf(text, 200, "{kind: %s, nodes: %s", attack->plugin.name, nodes);
 	for (const struct param *param = attack->plugin.params; param->name != NULL; param++) {
-		if ((param->flags & PARAM_REQUIRED) != 0) {
+		if ((param->flags & PARAM_REQUIRED) != 0 || strcmp(param->name, "feature") == 0) {
 			const char *value = param->kind == PARAM_NODES ? "[1, 2]"
 				: param->kind == PARAM_STRING              ? "ln_density"
 														   : "1";

@@ -4,15 +4,17 @@
 
 #include "settings.h"
 
+#include "base/param_kind.h"
+
 #define DIMS_MAX 4
 #define N_MAX 16
 
-/* The r-th of all rules that are no scripts, or NULL. */
+/* The r-th of all rules that are no scripts and need no trusted row, or NULL. */
 static inline const char *rule_name(size_t r)
 {
 	const struct plugin *const *rule = aggregator_registry.plugins;
 	for (; *rule != NULL; rule++) {
-		if ((*rule)->self == 0 && r-- == 0) {
+		if ((*rule)->self == 0 && param_find((*rule)->params, "trusted") == NULL && r-- == 0) {
 			return (*rule)->name;
 		}
 	}
