@@ -52,4 +52,5 @@ END
 		--xlabel "movement of the truth in a second" --title "profit of copying"
 	question 26-deployed "Which deployed rule has the least error under the worst attack?" \
 		--kind box --kpi mae --by aggregator --log y --where "attacks=[{kind: adaptive, nodes: [0, 1, 2], reach: 30, steps: 2}]"
+	question 27-backdoor "Which defence stops a backdoor?" --kind box --kpi backdoor_success --by aggregator
 }

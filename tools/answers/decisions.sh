@@ -303,3 +303,36 @@ The table assumes that no report is censored. If the liar with the large stake a
 *Limits:* the last column has the scenario's four attacks, without a search. With \`quorum: n\`, a silent liar also stops all decisions. Honest validators are equally accurate, which favours medians. Yuma takes only vectors.
 END
 }
+
+holds_27() {
+	check "the backdoor enters the mean" "$(value 27-backdoor backdoor_success aggregator mean) > 0.9"
+	check_worst "the median stops the worst attack" "three attackers" backdoor_success "< 0.08"
+	check "the median stops the backdoor" "$(value 27-backdoor backdoor_success aggregator median) < 0.08"
+}
+
+answer_27() {
+	success() {
+		mean 27-backdoor backdoor_success % aggregator "$1"
+	}
+	unequal="with unequal shards" both="with unequal shards and a lying leader"
+	table() {
+		for rule in mean median fltrust foolsgold; do
+			echo "| \`$rule\` | $(success "$rule") | $(at "$unequal" success "$rule") | $(at "$unequal" mean 27-backdoor accuracy % aggregator "$rule") |"
+		done
+	}
+	cat <<END
+The median, while the attackers are a minority of each round. Three of ten nodes teach the model to read a digit with a stroke at its edge as 0. Each round uses the first seven gradients.
+
+| | success | success with unequal shards | accuracy with unequal shards |
+|---|---|---|---|
+$(table)
+
+With unequal shards, the median costs most accuracy, and FLTrust and FoolsGold fail in some runs.
+
+A lying leader can fill each round with the attackers' gradients and those most like them. With equal shards, the success under the median stays at $(at "with a lying leader" success median). But $(ends "$both"), it rises to $(at "$both" success median), and the accuracy falls to $(at "$both" mean 27-backdoor accuracy % aggregator median).
+
+The median fails $(ends "with four attackers") ($(at "with four attackers" success median)). FoolsGold still stops them ($(at "with four attackers" success foolsgold)).
+
+*Limits:* the model is a softmax regression, and trains for 80 rounds. FoolsGold needs attackers that resemble each other. The worst attack found against the median is $(at "three attackers" attack), with a success of $(at "three attackers" worst backdoor_success %). That search leaves out \`adaptive\`.
+END
+}
