@@ -18,6 +18,8 @@ VALUED = ("against by colours faulty fit font for format from jobs kind kpi liar
 # A value is a placeholder, a number, a name of a key or a KPI, or whatever ends a quotation.
 OPTION = re.compile(r"(?<![\w'\"=-])--([a-z][a-z-]*)(?![\w-])"
                     r"(?:[ =]([\w.]+=[\w.]*\w|[A-Z][A-Z.:]*[A-Z]\b|[A-Z]\b|\d+\b|\w+[._][\w.]*\w|[\w.,-]+(?=`)))?")
+# Whole command lines, rows of tables, the long settings below them, and the commands that a user has to review.
+VERBATIM = re.compile(rf"(`synod [^`]*`|^(?:{MARK}|\(\d+\)  ).*|(?<=--allow-external)(?:\n  .*)+)", re.MULTILINE)
 LIST = re.compile(r"`synod (list|help) ([^`]+)`")
 
 
@@ -41,7 +43,7 @@ def reworded(text: str) -> str:
     text = re.sub(r"`synod show` describes", "`.runs` describes", text)
     text = re.sub(r"`synod plot --list`", '`synod.call("plot", list=True)`', text)
     text = LIST.sub(lambda found: '`synod.call("' + '", "'.join([found[1], *found[2].split()]) + '")`', text)
-    parts = re.split(r"(`synod [^`]*`)", text)  # a whole command line stays one
+    parts = VERBATIM.split(text)
     return "".join(part if at % 2 else OPTION.sub(keyword, part) for at, part in enumerate(parts))
 
 

@@ -69,6 +69,8 @@ class Notebooks(Case):
     def test_an_error_begins_with_its_cause(self):
         with self.assertRaisesRegex(synod.Error, "^unknown key `bach`\nnote: known here.*\nnote: `PBFT` is read as"):
             synod.run(SMALL, protocol="PBFT", bach=1)
+        with self.assertRaisesRegex(synod.Error, "allow_external=True\n  mine --seed 1 --force$"):
+            synod.run(PARCELS, predictor={"kind": "external", "command": "mine --seed 1 --force"})
         with self.assertRaises(synod.Error) as caught:
             synod.run(PARCELS, predictor={"kind": "external", "command": "read _; echo '{\"error\": \"boom\"}'"},
                       allow_external=True)
