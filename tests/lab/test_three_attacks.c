@@ -120,6 +120,18 @@ TEST(ratings_and_results_of_jobs)
 		{JOBS "verify: challenge, checks: 1, quorum: 6", "", "targeted", "wrong_accepted", MEDIAN, .3});
 }
 
+TEST(a_scorer_counts_agreement_in_vectors_of_classes)
+{
+	struct outcome *outcome = run_text(
+		"validators: 7\nprotocol: central\nscorer: mad\naggregator: dawid-skene\n"
+		"workload: {kind: readings, data: %s, vector: 3, quorum: n}\nrecord: [validators]\n"
+		"attacks: [{kind: targeted, nodes: [0], target: ant}, "
+		"{kind: targeted, nodes: [1], target: bee}]\n",
+		sources);
+	assert_kpis(outcome, "false_accept_rate = 0, false_reject_rate = 0, accuracy = 1");
+	outcome_close(outcome);
+}
+
 TEST(a_chosen_class_is_the_only_lie)
 {
 	struct outcome *outcome = run_text("validators: 7\nprotocol: central\nrecord: [decisions]\n"
