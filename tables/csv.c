@@ -362,6 +362,11 @@ static void note_header(struct csv *csv, const struct csv_header *header, const 
 	if (header->stated) {
 		return;
 	}
+	if (header->may_go_on) {
+		text_add_note(csv->notes->note,
+			"line %u is read as data, although no later row has its names: `form: {header: 2}` joins it to the header",
+			csv->rows.rows[header->first + 1].line);
+	}
 	if (header->n > 1 + (size_t)header->has_units) {
 		text_add_note(csv->notes->note, "the header is lines %u to %u, whose names are joined", names->line,
 			csv->rows.rows[header->first + header->n - 1].line);

@@ -112,6 +112,7 @@ static bool read_quantity(
 	}
 	unit->common = unit->common == NULL ? own : unit->common;
 	unit->in_cells = true;
+	column->fractions |= column->mark != '\0' && strchr(text, column->mark) != NULL;
 	*out = heading_convert(*out, own, unit->common);
 	return true;
 }

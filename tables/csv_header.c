@@ -211,7 +211,8 @@ static bool has_values_below(const struct csv_rows *rows, const struct csv_row *
 static bool is_like_data(const struct csv_rows *rows, const struct csv_row *row)
 {
 	uint32_t i = 0;
-	while (i < row->n && (csv_is_missing(csv_cell(row, i)) || !has_values_below(rows, row, i))) {
+	while (i < row->n &&
+		(csv_is_missing(csv_cell(row, i)) || is_quantity(csv_cell(row, i)) || !has_values_below(rows, row, i))) {
 		i++;
 	}
 	return i == row->n;
@@ -230,6 +231,12 @@ static bool is_unit(const char *cell)
 		cell_is_one_of(cell, "$|€|£|¥|" WORDS_CURRENCY);
 }
 
+static bool is_abbreviation(const char *cell)
+{
+	const size_t n = strspn(cell, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+	return n > 1 && n <= 4 && cell[n] == '\0';
+}
+
 /* Are most cells of the row units, with numbers below them? With `only`, all others must be missing values. */
 static bool has_units(const struct csv_rows *rows, const struct csv_row *row, bool only)
 {
@@ -237,7 +244,8 @@ static bool has_units(const struct csv_rows *rows, const struct csv_row *row, bo
 	for (uint32_t i = 0; i < row->n && !(only && n_others > 0); i++) {
 		const char *cell = csv_cell(row, i);
 		if (!csv_is_missing(cell)) {
-			const bool counts = !is_quantity(cell) && is_unit(cell) && has_values_below(rows, row, i);
+			const bool counts = !is_quantity(cell) && (is_unit(cell) || (only && is_abbreviation(cell))) &&
+				has_values_below(rows, row, i);
 			n_units += counts;
 			n_others += !counts;
 		}
@@ -362,6 +370,16 @@ static struct csv_header stated_header(const struct csv_rows *rows, size_t begin
 	return (struct csv_header){first, first + n <= rows->n ? n : rows->n - first, .stated = true};
 }
 
+/* Does the row consist of names that no later row has? */
+static bool has_own_names(const struct csv_rows *rows, const struct csv_row *row)
+{
+	uint32_t i = 0;
+	while (i < row->n && !csv_is_missing(csv_cell(row, i)) && !is_quantity(csv_cell(row, i))) {
+		i++;
+	}
+	return i == row->n && row->n > 1 && !row->comment && !has_recurring_name(rows, row);
+}
+
 struct csv_header csv_header_find(const struct csv_rows *rows, const struct csv_request *request)
 {
 	const struct table_statement *statement = rows->statement;
@@ -385,27 +403,37 @@ struct csv_header csv_header_find(const struct csv_rows *rows, const struct csv_
 	const struct csv_row *row = &rows->rows[at];
 	const size_t top = named != SIZE_MAX ? at : top_of_names(rows, at);
 	if (top < at && has_units(rows, row, false)) {
-		return (struct csv_header){at - 1, 2};
+		const size_t first = has_equal_names(row - 1) ? top : at - 1;
+		return (struct csv_header){first, at - first + 1};
 	}
 	if (top < at && (names_only_index(row) || has_equal_names(row))) {
 		return (struct csv_header){top, at - top + 1};
 	}
 	const bool units_follow = at + 2 < rows->n && row[1].n == row->n && !row[1].comment &&
 		has_units(rows, row + 1, true);
-	return (struct csv_header){at, 1 + units_follow};
+	struct csv_header header = {at, 1 + units_follow};
+	const bool any_columns = request->columns != NULL && strcmp(request->columns, "*") == 0;
+	if (any_columns && !units_follow && at + 4 < rows->n && row[1].n == row->n && has_own_names(rows, row + 1)) {
+		header.n += !is_like_data(rows, row + 1);
+		header.may_go_on = header.n == 1 && (has_equal_names(row + 1) || at + 20 < rows->n) &&
+			!has_own_names(rows, row + 2);
+	}
+	return header;
 }
 
 /* --- Joining --- */
 
-/* Do all columns of numbers have the same word in this row, which must then be their unit? */
-static bool has_one_word(const struct csv_row *row)
+/* In a row that belongs to the header, a few capitals such as NTU are a unit too. */
+static bool has_only_units(const struct csv_row *row)
 {
-	const char *word = csv_cell(row, row->n - 1);
-	uint32_t n = 0;
-	for (uint32_t i = 0; i < row->n; i++) {
-		n += strcmp(csv_cell(row, i), word) == 0;
+	uint32_t i = 0;
+	for (; i < row->n; i++) {
+		const char *cell = csv_cell(row, i);
+		if (!csv_is_missing(cell) && !is_unit(cell) && !is_abbreviation(cell)) {
+			break;
+		}
 	}
-	return *word != '\0' && n > 1 && n + (*csv_cell(row, 0) != '\0' && n < row->n) == count_filled(row);
+	return i == row->n;
 }
 
 static char *append(char *to, const char *begin, const char *part)
@@ -440,8 +468,9 @@ struct csv_row csv_header_join(const struct csv_rows *rows, struct csv_header *h
 	if (header->n == 1) {
 		return *top;
 	}
-	header->has_units = has_units(rows, last, false) || (header->n == 2 && has_one_word(last));
-	const struct csv_row *lowest = last - (header->has_units || names_only_index(last));
+	header->has_units = has_units(rows, last, false) || has_only_units(last);
+	const bool has_index = !header->has_units && names_only_index(last);
+	const struct csv_row *lowest = last - (header->has_units || has_index);
 	/* An empty cell above the lowest names belongs to the cell at its left, with which it was merged. */
 	const char **parts = arena_array(arena, const char *, header->n *n);
 	for (size_t k = 0; k < header->n; k++) {
@@ -456,11 +485,11 @@ struct csv_row csv_header_join(const struct csv_rows *rows, struct csv_header *h
 	struct csv_row joined = {.text = to, .n = n & CSV_CELLS_MASK, .line = top->line};
 	for (uint32_t i = 0; i < n; i++, to++) {
 		const char *begin = to;
-		for (size_t k = i == 0 && names_only_index(last) ? header->n - 1 : 0; k < header->n; k++) {
+		for (size_t k = i == 0 && has_index ? header->n - 1 : 0; k < header->n; k++) {
 			const char *part = parts[k * n + i];
 			if (top + k < last || !header->has_units) {
 				to = append(to, begin, part);
-			} else if (is_unit(part) || i > 0) {
+			} else if (is_unit(part) || i > 0 || has_only_units(last)) {
 				to = append_unit(to, begin, part);
 			}
 		}

@@ -8,6 +8,7 @@
 struct csv_header {
 	size_t first, n; /* rows; without a header, n is 0 and the data begin at `first` */
 	bool stated;
+	bool may_go_on; /* the next row is taken for data, but may have further names */
 	bool has_units; /* in its last row; set by csv_header_join */
 };
 

@@ -297,6 +297,26 @@ static bool has_one_column(const struct csv_rows *rows)
 	return named && !counts;
 }
 
+/* Rows that lack their last cells agree with a header. Counts the rows from the first with several cells on, if none is longer and
+ * most have several; otherwise 0. */
+static size_t count_below_widest(const struct csv_rows *rows)
+{
+	size_t n = 0, n_several = 0;
+	uint32_t widest = 0;
+	for (const struct csv_row *row = rows->rows; row < rows->rows + rows->n; row++) {
+		if (row->comment || (widest == 0 && row->n == 1)) {
+			continue;
+		}
+		widest = widest == 0 ? row->n : widest;
+		if (row->n > widest) {
+			return 0;
+		}
+		n++;
+		n_several += row->n > 1;
+	}
+	return 2 * n_several > n ? n : 0;
+}
+
 /* The number of rows that agree on the number of cells, if the separator is this one; 0: it cannot be. */
 static size_t agreement(struct csv_rows *rows, char *sample, struct arena *arena)
 {
@@ -313,7 +333,7 @@ static size_t agreement(struct csv_rows *rows, char *sample, struct arena *arena
 		most = rows->rows[i].n > 1 && n_equal > most ? n_equal : most;
 	}
 	if (rows->separator != ' ' || most == 0) {
-		return most;
+		return most == 0 || count_below_widest(rows) < most ? most : count_below_widest(rows);
 	}
 	/* R writes quoted names before the rows, and none into the header. */
 	const struct csv_row *last = &rows->rows[rows->n - 1];
@@ -363,18 +383,30 @@ static char *next_line(char *text)
 	return text + (text[0] == '\r' && text[1] == '\n' ? 2 : *text != '\0');
 }
 
+/* Has the first row with several cells only names? */
+static bool has_header(const struct csv_rows *rows)
+{
+	size_t i = 0;
+	while (i < rows->n && (rows->rows[i].comment || csv_width(&rows->rows[i]) < 2)) {
+		i++;
+	}
+	return i < rows->n && csv_count_values(&rows->rows[i], false) == 0;
+}
+
 static char find_separator(struct csv_rows *rows, const char *text)
 {
 	struct arena scratch = {0};
 	char separator = ',';
 	size_t most = 0;
+	bool named_between_tabs = false; /* tabs are blanks too, so that titles could decide for blanks */
 	for (const char *other = "\t;,| "; *other != '\0'; other++) {
 		rows->separator = *other;
 		char *sample = arena_array(&scratch, char, SAMPLE_BYTES + 1);
 		size_t n = agreement(rows, memcpy(sample, text, strnlen(text, SAMPLE_BYTES)), &scratch);
 		if (*other == ',' && (n == 0 ? rows->n > 0 : has_one_column(rows))) {
 			separator = most == 0 ? '\t' : separator;
-		} else if (n > most) {
+		} else if (n > most && !(*other == ' ' && named_between_tabs)) {
+			named_between_tabs = *other == '\t' && 2 * n > rows->n && has_header(rows);
 			separator = *other;
 			most = n;
 		}

@@ -36,7 +36,7 @@ foreach name : [
   'trace',
   'trace_page',
   'training_rules',
-  'truth_files',
+  'truth_files', 'typed_tables',
   'versions',
   'votes',
   'worst',

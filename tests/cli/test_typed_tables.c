@@ -1,0 +1,92 @@
+/* Users' tables from the file to the result: types, units, times, headers, and the account. */
+#include "program.h"
+
+#define SCENARIO "protocol: none\nworkload: {kind: readings, data: t.csv, quorum: n%s}\n"
+#define ABC "truth,a,b,c\n"
+#define DAYS(first, second) "date,a\n" first ",1.5\n" second ",2.5\n"
+
+static const struct {
+	const char *table, *keys, *kpi;
+	const char *value; /* of the KPI; NULL: the table is refused */
+	const char *words; /* of a note or the error; NULL: any */
+} rows[] = {
+	{"truth (g),a (kg)\n1500,1.5\n2500,2.75\n", "", "mae", "125"},
+	{"truth (°C),a (°F)\n20,68\n25,86\n", "", "mae", "2.5"},
+	{"truth (g),a (m)\n1.5,2.5\n", "", "mae", "1", "`truth (g)` has g and `a (m)` has m"},
+	{ABC "No,NO,NO,YES\nYes,YES,YES,YES\n", "", "accuracy", "1", "`NO` is taken for the class `No`"},
+	{ABC "x,cat,cat,dog\ny,dog,dog,dog\n", "", "accuracy", "0", "no source reports a class of the truth"},
+	{"truth,a\n$42.50,$42.75\n\"$1,043.00\",\"$1,043.25\"\n", "", "mae", "0.25"},
+	{"truth,a\n950,\"1,010\"\n", "", "mae", "60", "the comma in `1,010` is taken to separate thousands"},
+	{"truth,a\n950,\"1,010\"\n", ", form: {decimal: ','}", "mae", "948.99"},
+	{ABC "cat,cat,cat,cat\ndog,dog,dog,cat\nfox,fox,fox,dog\nowl,owl,owl,owl\nelk,elk,elk,elk\n", "", "accuracy", "1"},
+	{DAYS("04-05-14", "04-06-14"), ", time: date", "simulated_s", "2678400", "\"%m-%d-%y\" fits too"},
+	{DAYS("04-05-14", "04-06-14"), ", time: date, columns: {date: {format: '%m-%d-%y'}}", "simulated_s", "86400"},
+	{DAYS("2026-03-29 01:30 CET", "2026-03-29 03:00 CEST"), ", time: date", "simulated_s", "1800"},
+	{DAYS("2026-03-29 01:30 XT", "2026-03-29 03:00 YT"), ", time: date", "simulated_s", NULL, "the zone `YT`"},
+	{DAYS("46000.5", "46000.75"), ", time: date", "simulated_s", "0.25", "unit: days"},
+	{DAYS("2026-02-28", "2026-02-30"), ", time: date", "simulated_s", NULL, "line 3, but the calendar has no such day"},
+	{"item,source,value\nq1,ann,cat\nq1,bo,cat\nq2,ann,7\nq2,bo,dog\n", "", "decided", "2"},
+	{"Report,,,\nitem,by,label,truth\nq1,ann,cat,cat\nq2,ann,dog,cat\n", ", source: by, value: label", "accuracy",
+		"0.5"},
+	{"ann,x,cat\nbo,y,dog\n", ", source: 1, item: 2, value: 3", "decided", "2", "there is no header"},
+	{"truth,a\nms,s\n1500,2\n", "", "mae", "500"},
+	{"truth,a,b\n1.5,2,3\n2.5,3\n", "", "mae", "0.75", "1 row has too few cells, first in line 3"},
+	{ABC "1,1,-1,-1\n0,0,-1,0\n1,1,-1,1\n", "", "decided", "3", "set `missing: -1`"},
+	{"item,source,value\n1,ref,5.5\n1,a,6\n", ", truth: ref", "mae", "0.5"},
+	{"truth,# 1\nNA,NA\n01,1\n", ", form: {exact: on}, columns: {truth: class, '# 1': class}", "accuracy", "0.5"},
+	{"truth,a\n90,0:02:00\n", ", columns: {a: duration}", "mae", "30"},
+	{"truth,a\n1,Y\n0,true\n", ", columns: {a: boolean, truth: boolean}", "accuracy", "0.5"},
+	{"a,b\n1,x\n", ", columns: {b: number}", "mae", NULL, "line 2: column `b`: `x` is not a number"},
+	{"a,b\nx,z\n", ", columns: {b: {classes: [x, y]}}", "mae", NULL, "`z` is none of its `classes`"},
+	{"a,b\n1,2\n", ", columns: {c: number}", "mae", NULL, "has no column `c`, which `columns` names"},
+};
+
+TEST(tables_are_read_as_they_are_meant)
+{
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		char text[400];
+		write_file("t.csv", rows[i].table);
+		snprintf(text, sizeof(text), SCENARIO, rows[i].keys);
+		write_file("s.yaml", text);
+		snprintf(text, sizeof(text),
+			"$SYNOD run s.yaml --kpi %s >said 2>&1 && cat said && grep -qE '^completed +%s$' said || ! cat said",
+			rows[i].kpi, rows[i].value != NULL ? rows[i].value : "");
+		expect(text, rows[i].value == NULL, rows[i].words);
+	}
+}
+
+TEST(results_keep_the_account_of_a_packed_table)
+{
+	write_file("t.data", "Title\ntruth,a,id\n# remark\n1.5,2,7\n\n2.5,,8\nTotal,4,\n");
+	write_file("s.yaml", "protocol: none\nworkload: {kind: readings, data: t.packed}\n");
+	expect("gzip <t.data >t.packed && $SYNOD run s.yaml -o s.h5 && $SYNOD show s.h5", 0,
+		"has 7 rows: 2 used, 1 above the header, 1 of the header, 1 with a comment, 1 empty, 1 with totals\n");
+}
+
+TEST(eval_decides_each_item)
+{
+	write_file("e.csv", "item,stake,value\n1,5,100\n2,5,200\n1,5,102\n2,5,202\n");
+	expect("$SYNOD eval mean e.csv", 0, "1,decision,101\n2,decision,201\n");
+	write_file("e.csv", "item,timestamp,value\n1,2026-01-01,\"1,100\"\n");
+	expect("$SYNOD eval chainlink e.csv --form '{thousands: \",\"}'", 0, "1,decision,1100");
+}
+
+TEST(studies_without_meaning_get_a_note)
+{
+	expect(
+		"(echo x,target; seq 30 | awk '{ print $1 / 2 \",\" ($1 > 20 ? \"c\" : $1 > 10 ? \"b\" : \"a\") }') >f.csv && "
+		"$SYNOD new f --data f.csv --target target",
+		0, "lack the class `c`, which no model can then predict: set `shuffle: on`");
+	write_file("c.csv", ABC "0,0,0,3\n1,1,3,1\n2,0,2,2\n3,3,3,0\n");
+	expect("$SYNOD new c --data c.csv", 0, "An error above 0.5 is a wrong decision (`max_error`).\nIf these few");
+	write_file("h.csv", "HITId,WorkerId,Answer\nh1,w1,cat\nh1,w2,dog\n");
+	expect("$SYNOD new h --data h.csv", 0, "1 items with 2 reports");
+	write_file("p.csv",
+		"parcel,length,width,height,weight\n#1042,30,20,10,2\n#1043,40,30,20,5\n1044,50,40,30,9\n1045,20,20,20,3\n");
+	write_file(
+		"p.yaml", "validators: 4\nprotocol: pbft\nworkload: {kind: dimweight, data: p.csv}\nstop: {items: 20}\n");
+	expect("$SYNOD check p.yaml", 0, "2 training rows are too few");
+	expect("$SYNOD check p.yaml", 0, "has 5 rows: 4 used");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
