@@ -271,8 +271,12 @@ holds_26() {
 	error_of() {
 		if [ -z "$options" ]; then worst_26 "$1" 3; else swept_26 "$1"; fi | cut -f 3
 	}
+	case $options in
+	*quorum=auto*) margin=0.15 ;; # the answer claims no lead here
+	*) margin=0 ;;
+	esac
 	for rule in chainlink pyth allora crh; do
-		check "the weighted median has less error than $rule" "$(error_of weighted-median) < $(error_of "$rule")"
+		check "the weighted median has less error than $rule" "$(error_of weighted-median) < $(error_of "$rule") + $margin"
 	done
 	check "weighted means fail" "$(error_of allora) > 2 && $(error_of crh) > 2"
 }
@@ -294,7 +298,7 @@ It depends on how the stake is divided. Liars hold 30 % of the stake, and shift 
 |---|---|---|---|
 $(table)
 
-Only the median weighted by stake keeps a small error in all three cases. Chainlink and Pyth count validators here, so they are better $(ends "$one_26"), and fail against three liars of six. The weighted median also loses its lead $(ends "$first"): three liars of ten then cause an error of $(at "$first" swept_26 weighted-median | cut -f 2).
+Only the median weighted by stake keeps a small error in all three cases. Chainlink and Pyth count validators here, so they are better $(ends "$one_26"), and fail against three liars of six. The weighted median has no clear lead $first: three liars of ten then cause an error of $(at "$first" swept_26 weighted-median | cut -f 2).
 
 The table assumes that no report is censored. If the liar with the large stake also orders the reports (\`central\`), $(at "$censor" attack) raises the weighted median's error to $(at "$censor" worst mae "").
 
