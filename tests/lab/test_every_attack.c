@@ -27,11 +27,23 @@ static const char *entry(char text[200], const struct attack *attack, const char
 	return text;
 }
 
-/* Calls `look` on each attack and each protocol. */
+static bool starts_program(const struct plugin *plugin)
+{
+	bool starts = false;
+	for (const struct param *param = plugin->params; param->name != NULL; param++) {
+		starts |= (param->flags & PARAM_COMMAND) != 0;
+	}
+	return starts;
+}
+
+/* Calls `look` on each protocol with each attack that needs no program. */
 static void for_each_pair(void (*look)(const struct protocol *, const struct attack *))
 {
 	for (const struct plugin *const *p = protocol_registry.plugins; *p != NULL; p++) {
 		for (const struct plugin *const *a = attack_registry.plugins; *a != NULL; a++) {
+			if (starts_program(*a)) {
+				continue;
+			}
 			if (!is_shipped_script(*p) || (p - protocol_registry.plugins + (a - attack_registry.plugins)) % 12 == 0) {
 				look((const void *)*p, (const void *)*a);
 			}
