@@ -98,7 +98,8 @@ class Figure:
         return data
 
     def _repr_svg_(self) -> str:
-        return self.svg
+        """Without the XML declaration, which nbconvert refuses."""
+        return self.svg[self.svg.index("<svg"):]
 
     def _repr_png_(self) -> bytes:
         return self.png

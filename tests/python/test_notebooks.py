@@ -110,6 +110,7 @@ class Notebooks(Case):
         numpy.testing.assert_allclose(drawn["mean latency (ms)"], means["raft"])
         boxes = result.plot("box", by="protocol", where={"validators": 7}).data.dropna(subset=["value"])
         numpy.testing.assert_allclose(boxes.groupby("x_name")["value"].mean()[["pbft", "raft"]], means[:, 7])
+        self.assertTrue(line._repr_svg_().startswith("<svg"))
         line.savefig("line.png")
         self.assertEqual(line._repr_png_(), Path("line.png").read_bytes())
         self.assertTrue(line.png.startswith(b"\x89PNG"))
