@@ -46,12 +46,13 @@ static const char *truth_name(const struct table_keys *keys, const struct csv_ta
 	if (keys->truth == NULL || strcmp(keys->truth, "auto") != 0) {
 		return keys->truth;
 	}
-	for (size_t i = 0; i < table->n_columns && if_present(table, "truth") == NULL; i++) {
+	const char *plain = if_present(table, "truth");
+	for (size_t i = 0; i < table->n_columns && plain == NULL; i++) {
 		if (cell_is_one_of(table_column(table, i).stem, "truth")) { /* the first of several units */
 			return table->column_names[i];
 		}
 	}
-	return if_present(table, "truth");
+	return plain;
 }
 
 static void note_other_scales(struct source_reader *own)
