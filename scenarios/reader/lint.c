@@ -580,6 +580,7 @@ static void lint_gaps(const struct lint_run *run, const struct tree *root)
 		return;
 	}
 	const struct workload_common *common = scenario->workload.settings;
+	const char *advice = items->data->n_classes > 0 ? "`crh` and `dawid-skene`" : "The mean, the median and `crh`";
 	const struct aggregator_common *aggregation = scenario->aggregator.settings;
 	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
 	const struct reward_strategy *rewards = (const void *)scenario->rewards.plugin;
@@ -598,9 +599,9 @@ static void lint_gaps(const struct lint_run *run, const struct tree *root)
 		if (parts[i].is_blind) {
 			note(run, parts[i].name, (tree == NULL ? root : tree)->place,
 				"%s: `%s` cannot take gaps, which %llu of the vectors have: in each gap it gets the %s of the other sources. "
-				"The mean, the median and `crh`, for example, use only the numbers that exist",
+				"%s, for example, use only the values that exist",
 				parts[i].key, parts[i].name, (unsigned long long)items->data->n_partial_vectors,
-				items->data->n_classes > 0 ? "commonest class" : "median");
+				items->data->n_classes > 0 ? "commonest class" : "median", advice);
 		}
 	}
 }
