@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#define OTHER_COLUMNS_MAX 100 /* of a table of sources: its truth, times and identifiers */
+
 struct prepared_workload {
 	struct prepared_workload *next;
 	const char *key;             /* interned: the parameters that concern the data */
@@ -93,6 +95,28 @@ static const struct tree *for_predictor(struct reader *reader, const struct tree
 	return raw ? with_key(tree, "raw", on, reader->scratch) : tree;
 }
 
+/* The columns of the workload's file, if all but a few of them would become validators; otherwise 0. */
+static size_t n_default_sources(const struct tree *root, const struct tree *tree, const struct plugin_value *workload)
+{
+	const struct param *data = param_find(workload->plugin->params, "data");
+	const struct plugin_value *kind = data ? (const void *)((const char *)workload->settings + data->offset) : NULL;
+	const struct param *file = kind && kind->plugin ? param_find(kind->plugin->params, "file") : NULL;
+	if (!file || file->kind != PARAM_TABLE || tree_get(root, "validators") || tree_get(tree, "sources") ||
+		tree_get(tree, "source") || tree_get(tree, "target") || tree_get(tree, "sd") || tree_get(tree, "age")) {
+		return 0;
+	}
+	return (*(const struct csv_table *const *)(const void *)((const char *)kind->settings + file->offset))->n_columns;
+}
+
+static const struct items_app *refuse_sources(
+	struct reader *reader, const struct tree *data, size_t n, const char *what)
+{
+	diagnostics_error(reader->diagnostics, data->place,
+		"workload.data: has %zu %s, but a run has at most %g validators: name some in `sources`, or set `validators`",
+		n, what, param_find(scenario_params, "validators")->max);
+	return NULL;
+}
+
 const struct items_app *workload_of_data(struct reader *reader, const struct tree *root, const struct items_app *base)
 {
 	const struct tree *tree = for_predictor(reader, root, base->app.plugin.params);
@@ -100,6 +124,11 @@ const struct items_app *workload_of_data(struct reader *reader, const struct tre
 	struct plugin_value workload = {0};
 	if (!tree || !read_plugin(reader, tree, param_find(scenario_params, "workload"), &workload, &path)) {
 		return NULL;
+	}
+	const size_t n_most = (size_t)param_find(scenario_params, "validators")->max;
+	const size_t n_columns = n_default_sources(root, tree, &workload);
+	if (n_columns > n_most + OTHER_COLUMNS_MAX) {
+		return refuse_sources(reader, tree_get(tree, "data"), n_columns, "columns");
 	}
 	const struct prepared_workload *prepared = prepare(reader, &workload);
 	const struct data_findings *findings = &prepared->findings;
@@ -115,6 +144,9 @@ const struct items_app *workload_of_data(struct reader *reader, const struct tre
 		const struct tree *at = tree_get(tree, findings->param);
 		diagnostics_error(
 			reader->diagnostics, (at ? at : data)->place, "workload.%s: %s", findings->param, findings->error);
+	}
+	if (prepared->app && prepared->app->data->n_validators > n_most && !tree_get(root, "validators")) {
+		return refuse_sources(reader, data, prepared->app->data->n_validators, "sources");
 	}
 	return prepared->app;
 }

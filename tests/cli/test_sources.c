@@ -98,6 +98,12 @@ TEST(one_replica_has_no_costs_and_no_schedules)
 	expect("$SYNOD explore s.yaml --set protocol.replicas=one --runs 1", 2, "no schedule of messages exists");
 }
 
+TEST(too_many_sources_are_refused)
+{
+	begin("item,source,value\n");
+	expect("seq -f x,s%g,1.5 100001 >> t.csv && " RUN, 2, "has 100001 sources, but a run has at most 100000");
+}
+
 TEST(reports_that_never_meet_get_a_note)
 {
 	begin("time,source,value,truth\n5,a,20,20\n6,b,20.5,20\n7,c,29,20\n");
