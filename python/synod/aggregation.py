@@ -80,8 +80,9 @@ def frame_lines(words: list[str], rows: Any) -> list[Line]:
     import numpy
 
     table = table_of(rows)
+    stated = {key: json.dumps(value, ensure_ascii=False) for key, value in table.statement.items() if value}
     lines: list[Line] = []
-    for cells in csv.reader(io.StringIO(start([*words, "-"], table.content.decode()).text)):
+    for cells in csv.reader(io.StringIO(start([*words, "-", *options(stated)], table.content.decode()).text)):
         n_words = 2 if cells[1:2] and cells[1] in (*PARTS, "undecided") else int(cells[0] in (*PARTS, "undecided"))
         lines.append((cells[:n_words], numpy.array(cells[n_words:], float) if cells[n_words:] else None))
     return lines

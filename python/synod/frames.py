@@ -13,6 +13,7 @@ from .program import Error, note
 
 DECIMAL = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?(e[-+]?\d+)?")
 CLASSES_MAX = 256
+STATED_NUMBERS_MAX = 1000
 EXACT_MAX = 2**53  # larger whole numbers are no doubles
 
 
@@ -34,9 +35,14 @@ class Table(NamedTuple):
 
     @property
     def statement(self) -> dict[str, Any]:
-        """A stated number is never a class, so the program's rule for whole numbers decides about these."""
+        """A stated number is never a class, so the program's rule for whole numbers decides about these.
+
+        The numbers of a wide table are not stated, since a command line is limited. They have only one reading.
+        """
+        is_wide = len(self.columns) > STATED_NUMBERS_MAX
         types = {name: {"type": "number", "unit": "s"} if column.type == "duration" else column.type
-                 for name, column in self.columns.items() if not column.may_be_classes}
+                 for name, column in self.columns.items()
+                 if not column.may_be_classes and not (is_wide and column.type == "number")}
         return {"form": {"exact": True}, "columns": types}
 
 

@@ -141,6 +141,10 @@ class Notebooks(Case):
         self.assertTrue(pyth.interval[0] < pyth[0] == 11 < pyth.interval[1])
         series = pandas.DataFrame({"item": list("pppqqq"), "value": [1, 2, 3, 7, 8, 9.5]})
         self.assertEqual(synod.aggregate("weighted-median", series)["decision"].to_dict(), {"p": 2, "q": 8})
+        self.assertEqual(list(synod.aggregate("mean", SOURCES.set_axis(["1", "2"], axis=1).set_axis(list("#pq")))),
+                         [2.5, 3.5])
+        wide = pandas.DataFrame(numpy.full((2, 1001), .5)).add_prefix("w")
+        self.assertEqual(len(synod.aggregate("mean", wide)), 1001)
         self.assertEqual(synod.aggregate(lambda reports: reports.max(), [1, 5, 2]), 5)
         numpy.save("cut.npy", rows)
         Path("cut.npy").write_bytes(Path("cut.npy").read_bytes()[:-1])
