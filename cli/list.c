@@ -7,6 +7,7 @@
 #include "list_facts.h"
 #include "list_json.h"
 #include "list_registry.h"
+#include "list_schema.h"
 #include "shipped_scenarios.h"
 
 #include "lab/run.h"
@@ -21,6 +22,7 @@
 static const struct option_spec options[] = {
 	{"--json", NULL, NULL, "print JSON: an object with a member for each list"},
 	{"--long", NULL, NULL, "print every entry of a long list with its parameters"},
+	{"--schema", NULL, NULL, "print a JSON Schema of scenarios, with which editors complete keys and show their help"},
 	{0},
 };
 
@@ -366,6 +368,14 @@ bool list_has(const char *name)
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	const struct lists lists = all_lists();
+	if (values[2].n > 0 && (n_arguments > 0 || values[1].n > 0)) {
+		complain("--schema describes whole scenarios: leave out the names and --long");
+		return EXIT_USAGE;
+	}
+	if (values[2].n > 0) {
+		list_schema(stdout);
+		return EXIT_DONE;
+	}
 	if (values[0].n > 0) {
 		if (!list_json(arguments, (size_t)n_arguments)) {
 			complain("there is no list or entry with this name; `synod list --json` prints all names");
@@ -401,7 +411,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 const struct command command_list = {
 	COMMAND("list", 0, -1),
 	.summary = "list protocols, attacks, KPIs, keys and everything else, with parameters, units and defaults",
-	.usage = "[LIST | NAME]... [--json | --long]",
+	.usage = "[LIST | NAME]... [--json | --long | --schema]",
 	.example =
 		"  synod list protocols\n"
 		"  synod list keys kpis\n"

@@ -15,6 +15,8 @@ test('guides/benchmarks', find_program('test_benchmarks.py'), args: [meson.proje
   timeout: 120)
 # The manual as a whole: links, figures, length, and the pages that are generated.
 test('guides/pages', find_program('test_pages.py'), args: meson.project_source_root(), suite: 'guides')
+test('guides/schema', find_program('test_schema.py'), args: [meson.project_source_root(), synod], suite: 'guides',
+  env: debian_first, depends: synod)
 test('guides/interface', find_program('test_interface.py'), args: meson.project_source_root(), suite: 'guides')
 test('guides/reference', find_program('sh'), args: [files('../../tools/reference.sh'), synod, '--check'], suite: 'guides',
   depends: synod)
