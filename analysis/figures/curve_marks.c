@@ -103,15 +103,21 @@ static void draw_interval(
 		block, every, curve->first < curve->n ? curve->first : 0, low, low, style);
 }
 
-/* With several panels, each lists the notes of its curves in its upper left corner. */
-static void write_notes(const struct curve *all, const struct axis *colours, struct plot *plot)
+/* With several panels, each lists the notes of its curves in its upper left corner, or in the lower one if the curves begin
+ * at the top. */
+static void write_notes(const struct curve *all, const struct axis *colours, bool is_below, struct plot *plot)
 {
+	size_t n_notes = 0;
+	for (size_t c = 0; c < colours->n; c++) {
+		n_notes += all[c].note[0] != '\0';
+	}
+	const double top = is_below ? (3 + 8 * (double)n_notes) / plot->page.panel_pt : 1;
 	for (size_t c = 0, n = 0; c < colours->n; c++) {
 		if (all[c].note[0] != '\0') {
 			fputs("set label ", plot->script);
 			gnuplot_text(plot->script, all[c].note, GNUPLOT_LABEL);
 			fprintf(plot->script, " at graph 0.04, graph %.4f left front tc rgb colour(%zu) font font_note\n",
-				1 - (5 + 8 * (double)n++) / plot->page.panel_pt, plot_style(colours->styles[c]));
+				top - (5 + 8 * (double)n++) / plot->page.panel_pt, plot_style(colours->styles[c]));
 		}
 	}
 }
@@ -130,7 +136,7 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 		drawing->behind(of, all->panel, plot, panel);
 	}
 	if (axes[AXIS_PANEL].n > 1) {
-		write_notes(all, colours, plot);
+		write_notes(all, colours, drawing->falls, plot);
 	}
 	if (drawing->diagonal != NULL) {
 		size_t block = plot_block(plot, drawing->diagonal);

@@ -82,6 +82,7 @@ struct curves_drawing {
 	bool cut;                         /* cut bands at the lower end of the panel, which gnuplot does not do */
 	struct panel panels[CURVES_ROWS]; /* by row: labels, ranges and scales */
 	const char *diagonal;             /* the meaning of a dotted diagonal from 0 to 100 %; NULL: no diagonal */
+	bool falls;                       /* the curves begin at the top */
 	/* Draws the background of the p-th panel; NULL: none. */
 	void (*behind)(const void *of, size_t p, struct plot *plot, const struct panel *panel);
 };

@@ -97,6 +97,16 @@ static void write_name(FILE *out, const char *name)
 }
 
 /* All cells have the same decimals: those for three digits of the largest, or up to two more to tell the smallest from 0. */
+/* A round distance that gives two to five ticks. */
+static double tick_step(double span)
+{
+	const double power = pow(10, floor(log10(span / 2))), digit = span / 2 / power;
+	if (digit >= 5) {
+		return 5 * power;
+	}
+	return digit >= 2 ? 2 * power : power;
+}
+
 static void write_number(const struct heat *heat, double value, FILE *out)
 {
 	double largest = fmax(fabs(heat->low), fabs(heat->high));
@@ -136,14 +146,8 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 	fprintf(plot->script,
 		"set colorbox vertical user origin graph %.4f, graph 0.02 size graph %.4f, graph 0.96 noborder\n",
 		1 + 5 / plot->panel_width, 7 / plot->panel_width);
-	fprintf(plot->script, "set cbtics font font_note offset -0.6, 0 scale 0\nset cbtics norotate (");
-	for (int i = 0; i < 3; i++) {
-		double at = heat->low + (top - heat->low) * i / 2;
-		fprintf(plot->script, "%s'", i > 0 ? ", " : "");
-		write_number(heat, at, plot->script);
-		fprintf(plot->script, "' %.10g", at);
-	}
-	fputs(")\n", plot->script);
+	fprintf(
+		plot->script, "set cbtics %.10g norotate font font_note offset -0.6, 0 scale 0\n", tick_step(top - heat->low));
 	fprintf(plot->script, "set ytics scale 0 (");
 	for (size_t j = 0; j < y->n; j++) {
 		fprintf(plot->script, "%s", j > 0 ? ", " : "");

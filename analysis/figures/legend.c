@@ -20,10 +20,10 @@ static bool is_tint(const struct legend_item *item)
 static void item_text(const struct legend_item *item, char out[512])
 {
 	char text[512] = "";
-	if (is_tint(item)) {
-		strcpy(text, item->kind == LEGEND_FULL_TINT ? "full: " : "pale: ");
-	}
 	text_append(text, sizeof(text), "%s", item->text);
+	if (is_tint(item)) {
+		text_append(text, sizeof(text), item->kind == LEGEND_FULL_TINT ? " (dark)" : " (light)");
+	}
 	text_clean(out, 512, text, LABEL_CHARACTERS);
 }
 

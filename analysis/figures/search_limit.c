@@ -4,6 +4,7 @@
 #include "figure_job.h"
 #include "statistics/search_limits.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -82,8 +83,11 @@ static void draw_setting(const struct limit_figure *figure, const struct group *
 	}
 	plot_block(plot, "the means at each searched value: x, y");
 	fputs("NaN NaN\n", plot->data);
+	double reached = -INFINITY;
 	for (size_t i = 0; i < n; i++) {
-		if (means[i].n > 0) {
+		/* Beyond the capacity, the throughput may fall again. The line leaves out these runs, and does not turn back. */
+		if (means[i].n > 0 && !(figure->by_throughput && limits->search.largest && means[i].x < reached)) {
+			reached = means[i].x;
 			fprintf(plot->data, "%.10g %.10g\n", means[i].x, means[i].y);
 		}
 	}
@@ -95,8 +99,8 @@ static void draw_setting(const struct limit_figure *figure, const struct group *
 		"data index %zu using 1:2 with lines ls %zu, \\\n"
 		"\t'' index %zu using 1:($3 == 1 ? $2 : NaN) with points ls %zu, \\\n"
 		"\t'' index %zu using 1:($3 == 0 ? $2 : NaN) with points pt 2 ps 0.7 lw 1.2 lc rgb colour(%zu), \\\n"
-		"\t'' index %zu using 1:2 with points pt 6 ps 1.4 lw 1.2 lc rgb grey_dark",
-		block + 1, style, block, style, block, style, block + 2);
+		"\t'' index %zu using 1:2 with points pt 6 ps 1.4 lw 1.2 lc rgb colour(%zu)",
+		block + 1, style, block, style, block, style, block + 2, style);
 }
 
 /* "pbft: 4300/s (4210 to 4390)". */
@@ -243,6 +247,10 @@ static enum figure_outcome draw_figure(struct limit_figure *figure, struct figur
 	if (condition->sign[0] != '\0') {
 		struct quantity kpi = frame_quantity(job->frame, frame_column(job->frame, condition->name), 1);
 		text_append(title, sizeof(title), " for %s%s", kpi.name, limits->search.written + strlen(condition->name));
+		const char *unit = frame_column(job->frame, condition->name)->unit;
+		if (isdigit((unsigned char)title[strlen(title) - 1]) && !kpi.share && unit != NULL && unit[0] != '\0') {
+			text_append(title, sizeof(title), " %s", unit);
+		}
 	} else {
 		text_append(title, sizeof(title), " for %s runs", condition->name);
 	}

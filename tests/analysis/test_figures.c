@@ -589,7 +589,7 @@ TEST_WITH(test_bar_labels, folder_setup, folder_teardown)
 	expect_text(file_text(figures, "cost-messages_per_instance.gp"), "with labels");
 	/* In a grey print, tints could be taken for colours. */
 	expect_figures(FIGURES(path, figures, .kind = "accuracy", .by = "protocol"), 0);
-	expect_text(file_text(figures, "accuracy-by-protocol.gp"), "'pale: no attackers'");
+	expect_text(file_text(figures, "accuracy-by-protocol.gp"), "'no attackers (light)'");
 	/* Colours within a group have different lines. */
 	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "corruption_rate"), 0);
 	expect_text(file_text(figures, "box-corruption_rate.gp"), "point ls 2\n", NOT "set object rectangle");
