@@ -6,12 +6,11 @@ least of several calls. CHECKOUT is a built checkout of another version, whose s
 """
 from __future__ import annotations
 
-import contextlib
-import ctypes
 import os
 import resource
 import subprocess
 import sys
+import tempfile
 import time
 import warnings
 from collections.abc import Callable
@@ -20,14 +19,10 @@ from typing import Any
 import synod
 
 N_ROWS = 100_000
-PR_SET_CHILD_SUBREAPER = 36
 Times = tuple[float, float]
 
 
 def now() -> Times:
-    with contextlib.suppress(ChildProcessError):
-        while True:
-            os.wait()
     children = resource.getrusage(resource.RUSAGE_CHILDREN)
     return time.perf_counter(), time.process_time() + children.ru_utime + children.ru_stime
 
@@ -55,10 +50,7 @@ def median() -> None:
 
 
 def forest() -> None:
-    """The time of the predictions is that of a run with all items, less that of a run with one item.
-
-    The two runs repeat a stored scenario, so that neither writes the table.
-    """
+    """Counts from the end of the fit to the end of the call. Processor time includes the program's whole run."""
     import numpy
     import pandas
     from sklearn.ensemble import RandomForestRegressor
@@ -66,13 +58,31 @@ def forest() -> None:
     random = numpy.random.default_rng(1)
     x = pandas.DataFrame(random.random((N_ROWS + 4000, 5)).round(4), columns=list("abcde"))
     y = (x["a"] * x["b"] + random.normal(0, .1, len(x))).round(4)
-    model = RandomForestRegressor(30, random_state=1)
-    workload = {"kind": "readings", "data": x.assign(y=y), "target": "y", "training": 4000 / len(x)}
-    first = synod.run({"validators": 1, "protocol": "none", "workload": workload, "predictor": model,
-                       "stop": {"items": 1}})
-    many, one = (least(lambda: synod.run(first, {"stop.items": n}, allow_external=True), 3) for n in (N_ROWS, 1))
-    model.fit(x[:4000], y[:4000])
-    show("forest / one call of predict", (many[0] - one[0], many[1] - one[1]),
+    with tempfile.NamedTemporaryFile() as log:
+        path = log.name
+
+        class Forest(RandomForestRegressor):  # type: ignore[misc]
+            """Writes down the clocks of its own process around each prediction. The first follows the fit."""
+
+            def predict(self, rows: Any) -> Any:
+                before = time.perf_counter(), time.process_time()
+                values = super().predict(rows)
+                with open(path, "a") as file:
+                    print(*before, time.process_time(), file=file)
+                return values
+
+        workload = {"kind": "readings", "data": x.assign(y=y), "target": "y", "training": 4000 / len(x)}
+        scenario = {"validators": 1, "protocol": "none", "workload": workload, "predictor": Forest(30, random_state=1)}
+        times = []
+        for _ in range(3):
+            log.truncate(0)
+            before = now()[1] - time.process_time()
+            synod.run(scenario)
+            end, program = time.perf_counter(), now()[1] - time.process_time() - before
+            clocks = numpy.loadtxt(path)
+            times.append((end - clocks[0, 0], program + clocks[-1, 2] - clocks[0, 1]))
+    model = RandomForestRegressor(30, random_state=1).fit(x[:4000], y[:4000])
+    show("forest / one call of predict", (min(times)[0], min(processor for _, processor in times)),
          least(lambda: model.predict(x[4000:]), 3))
 
 
@@ -83,7 +93,6 @@ def small_call() -> Times:
 
 def main(arguments: list[str]) -> None:
     warnings.simplefilter("ignore", synod.Note)
-    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)  # so that the time of a model's Python counts
     if arguments == ["--small"]:
         print(*small_call())
         return
