@@ -24,7 +24,10 @@
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
-#define SYNOD_ABI 34 /* headers 0b036bb66905c098 */
+#define SYNOD_ABI 34 /* headers 63f6900d51823960 */
+
+/* The aggregators of `synod eval` had a registry of their own up to version 0.3. */
+#define eval_aggregator_registry aggregator_registry
 
 #define SYNOD_MODULE_MAX 16 /* plugins of one sort in a module */
 
