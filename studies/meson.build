@@ -17,6 +17,7 @@ studies_sources = files(
   'explore/draw_members.c',
   'explore/draw_scene.c',
   'explore/explore.c',
+  'explore/fitting_attacks.c',
   'explore/frame.c',
   'explore/known.c',
   'explore/novelty.c',

@@ -3,6 +3,7 @@
 
 #include "attack_space.h"
 #include "attacks/choose.h"
+#include "fitting_attacks.h"
 #include "workloads/items.h"
 
 #include "base/memory.h"
@@ -82,26 +83,12 @@ struct round {
 	size_t first; /* of the current batch */
 };
 
-/* The scenario with this attack. NULL: it does not fit. */
-static struct scenario_file *attacked(const struct worst_case_request *request, const char *attacks, uint64_t seed)
-{
-	char number[32];
-	snprintf(number, sizeof(number), "%llu", (unsigned long long)seed);
-	const struct scenario_change changes[] = {
-		{"attacks", attacks}, {"seed", number}, {"replications", NULL}, {"record", NULL}};
-	struct diagnostics *diagnostics = diagnostics_create();
-	struct scenario_file *file = scenario_variant(
-		request->file, request->point, changes, sizeof(changes) / sizeof(changes[0]), diagnostics);
-	diagnostics_destroy(diagnostics);
-	return file;
-}
-
 /* Runs the scenario with this attack. */
 static struct outcome run_once(const struct round *round, const char *attacks, uint64_t replication, size_t kpi)
 {
 	const struct search *search = round->search;
 	struct outcome outcome = {.value = NAN, .ending = WORST_ENDINGS};
-	struct scenario_file *file = attacked(search->request, attacks, round->seed);
+	struct scenario_file *file = scenario_attacked(search->request, attacks, round->seed);
 	if (file == NULL) {
 		return outcome;
 	}
@@ -185,19 +172,9 @@ static void run_batches(struct round *round)
 	}
 }
 
-static char *text_in(const struct attack_space *space, const struct attack_choice *choice)
-{
-	char *text = NULL;
-	size_t size;
-	FILE *out = must(open_memstream(&text, &size));
-	attack_choice_text(space, choice, out);
-	fclose(out);
-	return must(text);
-}
-
 static char *text_of(const struct search *search, const struct attack_choice *choice)
 {
-	return text_in(&search->space, choice);
+	return attacks_text(&search->space, choice);
 }
 
 /* The mean KPI of an attack; NaN: undefined. */
@@ -412,150 +389,6 @@ static void enter_next(struct search *search, struct field *field, const struct 
 	}
 }
 
-static bool is_excluded(const struct worst_case_request *request, const struct attack *attack)
-{
-	bool excluded = false;
-	for (size_t i = 0; i < request->n_without; i++) {
-		excluded |= strcmp(request->without[i], attack->plugin.name) == 0;
-	}
-	return excluded;
-}
-
-/* Does the attack fit the scenario? It is then the next kind of the space, which owns it. */
-static bool add_kind(struct search *search, struct attack_kind kind)
-{
-	struct attack_space *space = &search->space;
-	struct scenario_file *file = NULL;
-	if (space->n < ATTACK_KINDS_MAX && !is_excluded(search->request, kind.attack)) {
-		space->kinds[space->n] = kind;
-		struct attack_choice plain = attack_choice_plain(space, space->n);
-		char *text = text_of(search, &plain);
-		file = attacked(search->request, text, 1);
-		free(text);
-	}
-	if (file == NULL) {
-		attack_kind_finish(&kind);
-		return false;
-	}
-	space->n++;
-	scenario_close(file);
-	return true;
-}
-
-static void leave_out(char list[WORST_LIST_SIZE], const char *name, const char *param)
-{
-	char entry[100];
-	snprintf(entry, sizeof(entry), "`%s%s%s`", name, param[0] == '\0' ? "" : ".", param);
-	size_t n = strlen(list);
-	if (strstr(list, entry) == NULL) {
-		snprintf(list + n, WORST_LIST_SIZE - n, "%s%s", n == 0 ? "" : ", ", entry);
-	}
-}
-
-bool worst_case_replaces(const struct scenario_file *file, size_t key)
-{
-	const char *path = scenario_swept_key(file, key);
-	return strcmp(path, "attacks") == 0 || strncmp(path, "attacks.", strlen("attacks.")) == 0;
-}
-
-bool worst_case_is_shared(const struct scenario_file *file, size_t point, size_t other)
-{
-	bool shared = true;
-	for (size_t k = 0; k < scenario_n_swept(file) && shared; k++) {
-		char *here = scenario_swept_yaml(file, point, k), *there = scenario_swept_yaml(file, other, k);
-		shared = worst_case_replaces(file, k) || strcmp(here, there) == 0;
-		free(here);
-		free(there);
-	}
-	return shared;
-}
-
-static struct attack_kind kind_of(const struct search *search, const struct plugin *attack)
-{
-	const struct scenario *point = scenario_point(search->request->file, search->request->point);
-	return attack_kind_make((const void *)attack, &point->workload);
-}
-
-/* The attacks that a point names, with its settings as their defaults. */
-static void add_own_kinds(struct search *search, size_t point)
-{
-	const struct scenario_file *file = search->request->file;
-	const struct plugin_list *attacks = &scenario_point(file, point)->attacks;
-	for (size_t i = 0; i < attacks->n; i++) {
-		struct attack_kind kind = kind_of(search, attacks->values[i].plugin);
-		bool is_new = false;
-		for (size_t k = 0; k < kind.n_params; k++) {
-			kind.given[k] = scenario_attack_yaml(file, point, i, kind.params[k]->name);
-			is_new |= kind.given[k] != NULL;
-		}
-		for (size_t k = 0; k < search->space.n; k++) {
-			is_new = is_new && !attack_kind_equal(&kind, &search->space.kinds[k]);
-		}
-		if (is_new && search->space.n < OWN_KINDS_MAX) {
-			add_kind(search, kind);
-			continue;
-		}
-		if (is_new) {
-			leave_out(search->result->left_out[WORST_TOO_MANY], kind.attack->plugin.name, "");
-		}
-		attack_kind_finish(&kind);
-	}
-}
-
-static bool needs_settings(const struct attack_kind *kind)
-{
-	bool needs = kind->attack->chooses;
-	for (size_t k = 0; k < kind->n_params; k++) {
-		needs |= (kind->params[k]->flags & PARAM_REQUIRED) && kind->params[k]->kind != PARAM_NODES;
-	}
-	return needs;
-}
-
-/* Does the space lack this attack, although it has others on the same thing? */
-static bool is_missing(const struct attack_space *space, const struct attack *attack)
-{
-	bool similar = false;
-	for (size_t i = 0; i < space->n; i++) {
-		const struct attack *other = space->kinds[i].attack;
-		if (strcmp(other->plugin.name, attack->plugin.name) == 0) {
-			return false;
-		}
-		similar |= attack_on_predictions(other) == attack_on_predictions(attack) &&
-			(other->poison == NULL) == (attack->poison == NULL);
-	}
-	return similar;
-}
-
-static void note_left_out(struct search *search)
-{
-	struct attack_space *space = &search->space;
-	struct worst_case *result = search->result;
-	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
-		struct attack_kind kind = kind_of(search, attack_registry.plugins[i]);
-		if (is_excluded(search->request, kind.attack)) {
-			leave_out(result->left_out[WORST_EXCLUDED], kind.attack->plugin.name, "");
-		} else if (needs_settings(&kind) && is_missing(space, kind.attack)) {
-			leave_out(result->left_out[WORST_NEED_SETTINGS], kind.attack->plugin.name, "");
-		}
-	}
-	size_t n_kept = 0;
-	for (size_t i = 0; i < space->n; i++) {
-		struct attack_kind *kind = &space->kinds[i];
-		if (kind->attack->poison != NULL && (space->highest > 0 || space->within > 0)) {
-			leave_out(result->left_out[WORST_UNLIMITED], kind->attack->plugin.name, "");
-			attack_kind_finish(kind);
-			continue;
-		}
-		for (size_t k = 0; k < kind->n_params; k++) {
-			if (!attack_kind_varies(space, kind, k) && kind->params[k]->kind != PARAM_PATH) {
-				leave_out(result->left_out[WORST_NOT_VARIED], kind->attack->plugin.name, kind->params[k]->name);
-			}
-		}
-		space->kinds[n_kept++] = *kind;
-	}
-	space->n = n_kept;
-}
-
 /* The stakes of the rules, or else those of the protocol. NULL: they are equal. */
 static const double *unequal_stakes(const struct scenario *point)
 {
@@ -592,18 +425,7 @@ static void open_space(struct search *search)
 		space->scale = (items->data->high - items->data->low) / 10;
 	}
 	space->lasts_s = first_value(search, "[]", (size_t)kpi_find(&search->schemas.kpis, "simulated_s"));
-	for (size_t p = 0; p < scenario_n_points(request->file); p++) {
-		if (worst_case_is_shared(request->file, request->point, p)) {
-			add_own_kinds(search, p);
-		}
-	}
-	for (size_t i = 0; attack_registry.plugins[i] != NULL; i++) {
-		struct attack_kind kind = kind_of(search, attack_registry.plugins[i]);
-		if (!needs_settings(&kind) && !attack_is_honest(attack_registry.plugins[i])) {
-			add_kind(search, kind);
-		}
-	}
-	note_left_out(search);
+	fitting_attacks_find(space, request, search->result);
 }
 
 /* A backdoor's success is measured only if the scenario names its trigger, which nobody needs to plant. */
@@ -617,7 +439,7 @@ static void try_unplanted(struct search *search, struct worst_case *result)
 		}
 		struct attack_choice choice = attack_choice_plain(&empty, i);
 		choice.attackers = ATTACKERS_DRAWN;
-		char *text = text_in(&empty, &choice);
+		char *text = attacks_text(&empty, &choice);
 		if (!isnan(first_value(search, text, search->kpi))) {
 			free(result->honest);
 			result->honest = text;
@@ -726,7 +548,7 @@ static void run_rounds(struct search *search, struct kinds *kinds)
 /* A digest of the scenario with this attack and all defaults. */
 static uint64_t settings_digest(const struct search *search, const char *attacks)
 {
-	struct scenario_file *file = attacked(search->request, attacks, 1);
+	struct scenario_file *file = scenario_attacked(search->request, attacks, 1);
 	if (file == NULL) {
 		return XXH3_64bits(attacks, strlen(attacks));
 	}
@@ -767,7 +589,7 @@ void worst_case_search(const struct worst_case_request *request, struct worst_ca
 	struct search search = {
 		.request = request, .result = result, .stream = random_stream_make(request->seed, RANDOM_ANALYSIS, 0)};
 	*result = (struct worst_case){0};
-	search.bare = attacked(request, "[]", 1);
+	search.bare = scenario_attacked(request, "[]", 1);
 	run_schemas_init(&search.schemas, search.bare);
 	search.kpi = (size_t)kpi_find(&search.schemas.kpis, request->kpi);
 	search.sign = search.schemas.kpis.kpis[search.kpi]->more_is_better ? -1 : 1;

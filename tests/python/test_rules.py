@@ -98,7 +98,7 @@ class Rules(unittest.TestCase):
 
     def test_the_example_of_the_readme(self):
         page = Path(os.environ["SOURCE"], "README.md").read_text()
-        example, shown = re.search(r"^```python\n(.*?)^```\n```text\n(.*?)^```", page, re.MULTILINE | re.DOTALL).groups()
+        example, shown = re.search(r"^```python\n(.*?)^```\n```text\n(.*?)^```", page, re.M | re.S).groups()
         with contextlib.redirect_stdout(io.StringIO()) as printed:
             exec(example, {})
         self.assertEqual(printed.getvalue(), shown)
