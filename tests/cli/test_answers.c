@@ -56,6 +56,24 @@ TEST(a_program_claims_its_accuracy)
 	expect(CLAIMING("sd 0"), 1, "`sd` must be above 0");
 }
 
+/* The stored answers of version 0.3 have no question for a claim, and must still stand for their program. */
+TEST(a_program_is_asked_for_its_error_on_a_table_only_if_it_counts)
+{
+	write_file("t.csv", "x,y\n1,2\n4,8\n3,6\n2,4\n4,9\n1,3\n2,5\n1,1\n3,7\n2,3\n4,7\n3,5\n");
+	write_file("count.py",
+		"import json, sys\n"
+		"for line in sys.stdin:\n"
+		"    print(file=open('asked', 'a'))\n"
+		"    print(json.dumps({'y': [7] * len(json.loads(line)['x'])}), flush=True)\n");
+	write_file("t.yaml",
+		"validators: 3\nprotocol: central\nworkload: {kind: readings, data: t.csv, target: y}\n"
+		"predictor: {kind: external, command: exec python3 count.py}\nattacks: [{kind: targeted, count: 1}]\n");
+	expect(
+		"asked() { rm -f asked; $SYNOD run t.yaml -q --allow-external -o t.h5 --force --set $1 >&2; wc -l <asked; }; "
+		"echo $(($(asked aggregator=inverse-variance) - $(asked aggregator=median))) more",
+		0, "3 more");
+}
+
 /* One answer for all questions: ten rows, and a single weight as a binary double. */
 #define LABELS "\\\"labels\\\": [0, 1, 0, 1, 0, 1, 0, 1, 0, 1]"
 #define MODEL(answer, numbers) "echo $$ >>pids\nwhile read x; do printf \"{" answer "}\\n" numbers "\"; done\n"

@@ -99,3 +99,14 @@ TEST(a_table_lists_the_alarms)
 			"--set 'attacks=[{kind: sign-flip, nodes: [2], from: 0.45 s}]'") "cut -d, -f3,6",
 		"2 1");
 }
+
+/* Neither an attack nor a recorded table asks for the claims here. */
+TEST(scripts_get_the_claims_of_models)
+{
+	write_file("s.lua", "function score(p, sd) for i in ipairs(p) do p[i] = sd and 1 or 0 end return p end\n");
+	write_file("c.lua",
+		"function credit(p, context) for i in ipairs(p) do p[i] = assert(context.reports[i].sd) end return p end\n");
+	write_file("t.yaml", "validators: 4\nprotocol: central\nworkload: dimweight\nstop: {items: 5}\n");
+	prints(KPI_OF("decided", "--set scorer=s.lua"), "5");
+	expect("$SYNOD run t.yaml -q -o t.h5 --force --set 'rewards={kind: c.lua}'", 0, "completed");
+}

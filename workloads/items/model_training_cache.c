@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "sim/node.h"
 #include "workloads/adversary.h"
+#include "workloads/external_predictor.h"
 #include "workloads/plugin_key.h"
 #include "workloads/items.h"
 #include "workloads/workload.h"
@@ -227,6 +228,9 @@ static bool train_version(struct models *models, uint32_t version, sim_time at_n
 		struct prediction_model *model = &models->by_validator[i];
 		learned = model_cache_take(
 			settings->watch != NULL ? NULL : settings->cache, key, &training, model, settings->arena, error);
+		if (learned && settings->reads_claims) {
+			external_claim(model, &training);
+		}
 		if (learned && settings->learned != NULL) {
 			settings->learned(settings->context, i, model, at_ns);
 		}

@@ -1,7 +1,10 @@
 /* Trains the validators' models, and prints and records their errors. */
 #include "agents.h"
 
+#include "base/facts.h"
 #include "workloads/external_predictor.h"
+#include "workloads/rewards.h"
+#include "workloads/rule_context.h"
 
 #include <stdio.h>
 
@@ -85,10 +88,22 @@ static void model_trained(void *context, uint32_t node, const struct prediction_
 	}
 }
 
+/* The user's scripts find the claims in the context of an item. */
+static bool rules_read_claims(const struct application *application)
+{
+	const struct application_settings *rules = &application->settings;
+	const struct reward_strategy *rewards = (const void *)rules->rewards.plugin; /* its first member */
+	return (aggregator_uses_context(&rules->aggregator) && rules->aggregator.plugin->from_file != NULL) ||
+		(rewards != NULL && rewards->credit != NULL && rewards->plugin.from_file != NULL) ||
+		plugin_declares(&rules->scorer, "reads confidence") ||
+		plugin_declares(&rules->aggregator, "reads confidence") || plugin_declares(&rules->rewards, "reads confidence");
+}
+
 bool training_start(struct outside *outside, struct items_outside *items, char error[256])
 {
 	bool importance = outside_verbose(outside) || outside_records(outside, ITEMS_MODELS);
-	bool claims = outside_records(outside, ITEMS_PREDICTIONS) || closing_heeds_confidence(outside_shared(outside));
+	bool reads_claims = outside_records(outside, ITEMS_PREDICTIONS) || rules_read_claims(outside_shared(outside));
+	bool claims = reads_claims || closing_heeds_confidence(outside_shared(outside));
 	const struct models_settings settings = {
 		.workload = items->app,
 		.workload_settings = items->common,
@@ -104,6 +119,7 @@ bool training_start(struct outside *outside, struct items_outside *items, char e
 		.context = outside,
 		.arena = outside_arena(outside),
 		.program = outside_program(outside),
+		.reads_claims = reads_claims,
 	};
 	items->models = models_create(&settings, error);
 	return items->models != NULL;

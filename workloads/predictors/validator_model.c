@@ -160,7 +160,7 @@ static void measure(struct prediction_model *model, const struct training *train
 	labels_range(model, sample);
 	model->held_out = error_measure(model, &with, stride, samples);
 	model->claimed_rmse = model->held_out.rmse;
-	if (items_n_training(model->workload, model->workload_settings) > 0) {
+	if (!model->predictor->external && items_n_training(model->workload, model->workload_settings) > 0) {
 		model->claimed_rmse = table_claim(model, training, sample, stride, samples);
 	}
 	if (training->importance) {
@@ -220,6 +220,22 @@ void prediction_model_measure(struct prediction_model *model, const struct train
 	assert(drawn); /* the same draw succeeded at the training */
 	if (drawn) {
 		measure(model, training, &sample, &held_out, &samples);
+	}
+	arena_finish(&samples);
+}
+
+void external_claim(struct prediction_model *model, const struct training *training)
+{
+	if (!model->predictor->external || items_n_training(model->workload, model->workload_settings) == 0) {
+		return;
+	}
+	struct arena samples = {0};
+	struct dataset sample;
+	char error[256];
+	bool drawn = samples_draw(training, &sample, NULL, &model->poisoned, &samples, error);
+	assert(drawn); /* the same draw succeeded at the training */
+	if (drawn) {
+		model->claimed_rmse = table_claim(model, training, &sample, prediction_seen_n(model), &samples);
 	}
 	arena_finish(&samples);
 }

@@ -189,7 +189,7 @@ static const struct plugin *external_variant(const void *settings);
 		{.plugin = {PLUGIN("external", external_params, struct external_settings), \
 			 .summary = "shares in proportion to weights that a program of your own computes; needs --allow-external", \
 			 .finish = strategy_finish, .self = offsetof(struct lua_settings, self), .variant = external_variant, \
-			 .facts = "reads stakes"}, \
+			 .facts = "reads stakes, reads confidence if answers != weights"}, \
 			.treasury = &app_treasury, \
 			.uses_quality = true, \
 			.share = lua_share, \

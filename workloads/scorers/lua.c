@@ -82,6 +82,12 @@ static const struct plugin *from_file(
 	made->scorer.plugin = *base;
 	bool good = script_complete(&rule_host, &made->scorer.plugin, &made->file, arena, path, "score", why);
 	made->scorer.uses_context = good && script_takes_context(made->file, "score", CONTEXT_PARAMETER);
+	if (good && script_n_parameters(made->file, "score") != 1) { /* the second parameter gets the claims */
+		const size_t size = strlen(made->scorer.plugin.facts) + sizeof(", reads confidence");
+		char *facts = arena_alloc(arena, size);
+		snprintf(facts, size, "%s, reads confidence", made->scorer.plugin.facts);
+		made->scorer.plugin.facts = facts;
+	}
 	return good ? &made->scorer.plugin : NULL;
 }
 

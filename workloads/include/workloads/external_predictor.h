@@ -24,6 +24,10 @@ const struct table_names *table_names_of(const struct items_app *app);
 /* To be called before the training of a model of `external`. */
 void external_prepare(void *model, const struct training *training, struct arena *arena);
 
+/* Measures the error that a program's model claims if it has learned from a table; other models have theirs already.
+ * This takes a further question, which results of version 0.3 lack. So it is asked only if something reads claims. */
+void external_claim(struct prediction_model *model, const struct training *training);
+
 /* The name that the user has given the model, or else that of its predictor. */
 const char *predictor_name(const struct plugin_value *predictor);
 

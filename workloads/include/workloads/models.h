@@ -48,6 +48,7 @@ struct models_settings {
 	void *context;
 	struct arena *arena;     /* the run's */
 	struct program *program; /* the run's; NULL: none */
+	bool reads_claims;       /* a rule or a recorded table reads the standard deviations that the models claim */
 };
 
 struct models {
