@@ -1,6 +1,5 @@
 #include "list_facts.h"
 
-#include "attacks/attack.h"
 #include "base/json.h"
 #include "base/memory.h"
 #include "scenarios/parts.h"
@@ -86,12 +85,7 @@ static struct plugin_value default_workload(size_t i)
 
 static void add_workloads(struct description *description, const struct registry *registry, const struct plugin *plugin)
 {
-	struct plugin_value value = {plugin, NULL};
-	struct diagnostics *diagnostics = diagnostics_create();
-	if (registry == &attack_registry && !settings_fill(plugin, NULL, 0, &value, &description->arena, diagnostics)) {
-		value = (struct plugin_value){plugin, NULL};
-	}
-	diagnostics_destroy(diagnostics);
+	const struct plugin_value value = part_by_default(plugin, &description->arena);
 	for (size_t i = 0; workload_registry.plugins[i] != NULL; i++) {
 		const struct plugin_value usual = default_workload(i), any = {workload_registry.plugins[i], NULL};
 		if (part_fits_workload(registry, &value, &usual)) {

@@ -3,6 +3,8 @@
 #include "engine/fault.h"
 #include "protocols/protocol.h"
 #include "workloads/app.h"
+#include "workloads/rules.h"
+#include "workloads/workload.h"
 #include "attacks/attack.h"
 
 #include <string.h>
@@ -53,13 +55,15 @@ static void add_substitutes(struct text *advice, const struct scenario_part *par
 	const struct registry *registry = part->kind->registry;
 	const char *names[PLUGINS_MAX];
 	size_t n = 0;
+	struct arena arena = {0};
 	for (const struct plugin *const *plugin = registry->plugins; *plugin != NULL; plugin++) {
+		const struct plugin_value usual = part_by_default(*plugin, &arena);
 		struct unmet_need unmet;
-		if (strcmp((*plugin)->name, part->value.plugin->name) != 0 &&
-			!part_lacks(registry, &(struct plugin_value){*plugin, NULL}, offers, &unmet)) {
+		if (strcmp((*plugin)->name, part->value.plugin->name) != 0 && !part_lacks(registry, &usual, offers, &unmet)) {
 			names[n++] = (*plugin)->name;
 		}
 	}
+	arena_finish(&arena);
 	char intro[60];
 	snprintf(intro, sizeof(intro), "use the %s ", registry->sort);
 	add_names(advice, intro, names, n);
@@ -113,6 +117,10 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 		text_add(&advice, setting);
 	} else if (unmet->fact.thing->advice != NULL) {
 		text_add(&advice, unmet->fact.thing->advice);
+	}
+	if (part->kind->registry == &scorer_registry &&
+		((const struct scorer *)(const void *)part->value.plugin)->accepts_all) {
+		text_add(&advice, "remove `scorer`");
 	}
 	/* Another attack or protocol would answer another question. */
 	if (!part->kind->is_list && part->kind->registry != &protocol_registry) {

@@ -4,6 +4,7 @@
 #include "attacks/attack.h"
 #include "engine/fault.h"
 #include "protocols/protocol.h"
+#include "scenarios/plugin_settings.h"
 #include "scenarios/scenario.h"
 #include "workloads/app.h"
 #include "workloads/monitor.h"
@@ -62,6 +63,15 @@ struct part_key part_key(const struct scenario_part *part)
 	struct part_key key;
 	snprintf(key.text, sizeof(key.text), part->kind->is_list ? "%s.%zu" : "%s", part->kind->key, part->index);
 	return key;
+}
+
+struct plugin_value part_by_default(const struct plugin *plugin, struct arena *arena)
+{
+	struct plugin_value value;
+	struct diagnostics *diagnostics = diagnostics_create();
+	const bool is_complete = settings_fill(plugin, NULL, 0, &value, arena, diagnostics);
+	diagnostics_destroy(diagnostics);
+	return is_complete ? value : (struct plugin_value){plugin, NULL};
 }
 
 struct phrase_search {

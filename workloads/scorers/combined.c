@@ -130,7 +130,7 @@ static const struct param combined_params[] = {
 
 const struct scorer scorer_combined = {
 	.plugin = {PLUGIN("combined", combined_params, struct combined_settings),
-		.summary = "geometric mean of several scorers' scores", .finish = combined_finish},
+		.summary = "geometric mean of several scorers' scores", .facts = "takes vectors", .finish = combined_finish},
 	.score = combined_score,
 	.prepare = combined_prepare,
 	.state_size = combined_state_size,

@@ -145,7 +145,8 @@ static const struct param reputation_params[] = {
 
 const struct scorer scorer_reputation = {
 	.plugin = {PLUGIN("reputation", reputation_params, struct reputation_settings),
-		.summary = "exponentially weighted mean of the sender's past scores", .finish = reputation_finish},
+		.summary = "exponentially weighted mean of the sender's past scores", .facts = "takes vectors",
+		.finish = reputation_finish},
 	.score = reputation_score,
 	.prepare = reputation_prepare,
 	.state_size = reputation_state_size,

@@ -39,6 +39,9 @@ struct part_key {
 };
 struct part_key part_key(const struct scenario_part *part);
 
+/* The plugin as a scenario that only names it sets it. It has no settings if it needs some. */
+struct plugin_value part_by_default(const struct plugin *plugin, struct arena *arena);
+
 /* Like facts_visit, with the facts that follow from the plugin's struct. A fact may be visited twice. Without settings,
  * the facts that depend on them have a condition. */
 void part_visit(const struct registry *registry, const struct plugin_value *value, const struct fact_visitor *visitor);
