@@ -355,6 +355,16 @@ static void lint_timer(const struct lint_run *run, const struct param *table, co
 static void lint_params(const struct lint_run *run, const struct param *table, const void *settings,
 	const struct tree *map, const struct key_path *path, const char *ignored, const char *owner);
 
+static bool invents_identities(const struct scenario *scenario, const struct plugin *plugin)
+{
+	for (size_t i = 0; i < scenario->attacks.n; i++) {
+		if (scenario->attacks.values[i].plugin == plugin) {
+			return ((const struct attack *)(const void *)plugin)->identities != NULL;
+		}
+	}
+	return false;
+}
+
 static void lint_plugin(const struct lint_run *run, const struct plugin_value *value, const struct tree *tree,
 	const struct key_path *path, const char *ignored, const char *owner)
 {
@@ -364,8 +374,11 @@ static void lint_plugin(const struct lint_run *run, const struct plugin_value *v
 	if (value->plugin->when) {
 		char words[300];
 		bool applies = any_holds(run, NULL, NULL, NULL, value->plugin->when, words, sizeof(words));
-		note_unused(run, path, tree->place, NULL, value->plugin->when, applies, "%s has an effect only if %s",
-			value->plugin->name, words);
+		const char *load = invents_identities(run->scenario, value->plugin)
+			? ", except that its refused reports add messages, and so change which reports arrive first"
+			: "";
+		note_unused(run, path, tree->place, NULL, value->plugin->when, applies, "%s has an effect only if %s%s",
+			value->plugin->name, words, load);
 	}
 	/* An attack may use training data that the predictor ignores. */
 	bool ignores = !ignored && (run->scenario->attacks.n == 0 || value->plugin != run->scenario->predictor.plugin);
@@ -422,6 +435,36 @@ static uint32_t fewest_with_faulty(const struct protocol *protocol, const void *
 	return n < 100 ? n : 0;
 }
 
+static int compare_stakes(const void *left, const void *right)
+{
+	const double a = *(const double *)left, b = *(const double *)right;
+	return (a > b) - (a < b);
+}
+
+/* Attackers that are drawn at random among validators with unequal stakes. */
+static void lint_drawn_stake(const struct lint_run *run, const char *path, struct place place, uint32_t n_attackers)
+{
+	const struct number_list *stakes = &run->scenario->stakes;
+	if (n_attackers >= stakes->n) {
+		return;
+	}
+	double *sorted = memory_zeroed(stakes->n, sizeof(*sorted)), least = 0, most = 0, total = 0;
+	memcpy(sorted, stakes->numbers, stakes->n * sizeof(*sorted));
+	qsort(sorted, stakes->n, sizeof(*sorted), compare_stakes);
+	for (size_t i = 0; i < stakes->n; i++) {
+		least += i < n_attackers ? sorted[i] : 0;
+		most += i < n_attackers ? sorted[stakes->n - 1 - i] : 0;
+		total += sorted[i];
+	}
+	free(sorted);
+	if (least < most) {
+		note(run, path, place,
+			"%s: `fraction` counts validators, and each run draws them anew, so that they hold %.3g %% to %.3g %% of the "
+			"stake; `nodes` names them",
+			path, 100 * least / total, 100 * most / total);
+	}
+}
+
 /* Attacks without attackers, and attacks on protocols that tolerate none. */
 static void lint_attacks(const struct lint_run *run, const struct tree *root)
 {
@@ -448,6 +491,8 @@ static void lint_attacks(const struct lint_run *run, const struct tree *root)
 			note(run, name.text, place,
 				"%s: faulty is 0, so that %s with %u validators guarantees nothing if one of them is Byzantine; %s",
 				name.text, protocol->plugin.name, n, more);
+		} else if (common->fraction > 0) {
+			lint_drawn_stake(run, name.text, place, attack_count(common->fraction, n));
 		}
 	}
 }
@@ -532,7 +577,8 @@ static void lint_record(const struct lint_run *run, const struct tree *root)
 		} else if (asked && i >= TABLE_N) {
 			bool brought = has_table(app, tables[i]) || (rewards != NULL && has_table(rewards->treasury, tables[i]));
 			note_unused(run, &path, tree->place, NULL, tables[i]->name, brought,
-				"%s stays empty, because `%s` has no such table", tables[i]->name, app->plugin.name);
+				"%s stays empty, because `%s` has no such table%s", tables[i]->name, app->plugin.name,
+				app->predicted && !strcmp(tables[i]->name, "scores") ? "; `predictions` has each report's score" : "");
 		}
 	}
 	if (of_predictions) {

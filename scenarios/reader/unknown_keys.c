@@ -225,6 +225,12 @@ bool refuse_key(struct reader *reader, const struct tree *key, const struct para
 			excerpt(path_text(&at).text).text);
 		return false;
 	}
+	if (nodes && param_find(table, "fraction") && is_one_of(key->text, "stake|stakes")) {
+		diagnostics_error(reader->diagnostics, key->place,
+			"unknown key `%s`: give all validators their `stakes` at the top, and name the attackers with `nodes`",
+			excerpt(path_text(&at).text).text);
+		return false;
+	}
 	/* If only the end of a key is missing, the suggestion is the key of this table, even if another table has
 	 * the shorter word: `item` for `items`. */
 	if (!nearest || strncmp(nearest, key->text, strlen(key->text)) != 0) {

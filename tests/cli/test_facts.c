@@ -19,6 +19,8 @@ TEST(messages_name_the_parts_that_would_fit)
 	check("workload: dimweight\naggregator: yuma", 1, "`yuma` needs vectors, but `dimweight` has single values");
 	check("workload: dimweight\naggregator: yuma", 1, "or use the aggregator mean, median, ");
 	check("workload: dimweight\naggregator: yuma", 1, "or use the workload vector, fltrain or readings");
+	expect("$SYNOD check s.yaml 2>&1 | grep fltrust", 1, NULL); /* it needs trusted data by default */
+	check("workload: kv\nscorer: none", 1, "note: remove `scorer`");
 	check("workload: kv\nattacks: [{kind: selfish-mining, count: 1}]", 1, "note: use the protocol nakamoto\n");
 	check("workload: kv\nattacks: [{kind: lazy, count: 1}]", 1, "does not have: use the workload jobs\n");
 	check("workload: {kind: dimweight}\nrewards: {kind: tiered, sessions: 9}\n"
@@ -68,7 +70,8 @@ TEST(keys_have_an_effect_if_a_part_reads_them)
 /* A part that only names itself is refused for a need exactly if `list` does not say that it works with the workload. */
 TEST(list_agrees_with_check)
 {
-	expect("for part in scorer=mad scorer=latency aggregator=pyth aggregator=yuma monitor=cusum predictor=ridge; do "
+	expect("for part in scorer=mad scorer=latency scorer=reputation aggregator=pyth aggregator=yuma aggregator=fltrust "
+		   "monitor=cusum predictor=ridge; do "
 		   "works=$($SYNOD list ${part%=*}s --long | sed -n \"/^  ${part#*=}:/,/^\\$/s/^    works with://p\"),; "
 		   "for app in kv dimweight vector uptime fltrain readings; do "
 		   "echo \"{validators: 4, protocol: none, workload: $app}\" >s.yaml; "
@@ -85,4 +88,18 @@ TEST(unknown_keys_of_faults_get_the_right_hint)
 	check("workload: kv\nfaults: [{kind: crash, count: 1}]", 1, "name the validators with `nodes`");
 	check("workload: kv\nfaults: [{kind: cut, to: [1]}]", 1, "it is called `to_nodes` or `until` here");
 	check("workload: kv\nstop: {count: 1}", 1, "it belongs under attacks, attacks.among\n");
+}
+
+TEST(a_fraction_of_validators_is_no_fraction_of_the_stake)
+{
+	check(
+		"workload: readings\naggregator: weighted-median\nstakes: [1, 6, 2, 1]\nattacks: [{kind: random, fraction: 0.5}]",
+		0, "so that they hold 20 % to 80 % of the stake");
+	expect("$SYNOD check s.yaml --set 'stakes=[3, 3, 3, 3]' 2>&1 | grep note:", 1, NULL);
+	expect("$SYNOD check s.yaml --set attacks.0.stake=0.3", 1, "name the attackers with `nodes`");
+}
+
+TEST(a_note_names_the_table_with_the_scores)
+{
+	check("workload: readings\nrecord: [scores]", 0, "`predictions` has each report's score");
 }

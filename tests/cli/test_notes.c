@@ -55,7 +55,7 @@ TEST(tells_keys_in_vain)
 		{HEAD "protocol: raft\nworkload: {kind: kv, keys: 5, conflict: 1}\n", "workload.conflict is not 1"},
 		{PARCELS "attacks: [{kind: sybil, fraction: 0.25}]\n",
 			"note.yaml:5:11: note: attacks.0 has no effect here: sybil has an effect only if "
-			"workload.identities is open\n"},
+			"workload.identities is open, except that its refused reports add messages"},
 		{PARCELS "attacks: [{kind: inflation, fraction: 0.25, confidence: 5}]\n",
 			"attacks.0.confidence has no effect here: it is ignored unless a part reads confidence "
 			"(scorer: "},
