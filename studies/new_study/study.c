@@ -5,12 +5,15 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "scenarios/parts.h"
 #include "scenarios/scenario.h"
 #include "scenarios/table_statement.h"
 #include "stated_types.h"
 #include "tables/cells.h"
 #include "tables/csv.h"
 #include "workloads/readings_outline.h"
+#include "workloads/rule_context.h"
+#include "workloads/workload.h"
 
 #include <assert.h>
 #include <math.h>
@@ -260,6 +263,41 @@ static void propose_training(struct study *study)
 	}
 }
 
+/* The simple rules that need only the reports: votes for classes, and for numbers the mean and the rules with a bound. */
+static bool is_candidate(const struct plugin_value *rule, bool classes)
+{
+	if (rule->settings == NULL || aggregator_uses_context(rule) || plugin_declares(rule, "weighs by stake")) {
+		return false;
+	}
+	if (classes) {
+		return plugin_declares(rule, "takes classes");
+	}
+	return !plugin_declares(rule, "reads scores") &&
+		(plugin_declares(rule, "is a mean") || plugin_declares(rule, "stays within the honest range"));
+}
+
+/* Returns the number of aggregators. Those that read scores come last. */
+static unsigned propose_aggregators(struct study *study)
+{
+	struct scenario_draft *draft = &study->draft;
+	const struct plugin_value *workload = &scenario_point(study->file, 0)->workload;
+	const char *plain = "", *scored = "";
+	unsigned n = 0;
+	for (const struct plugin *const *plugin = aggregator_registry.plugins; *plugin != NULL; plugin++) {
+		const struct plugin_value rule = part_by_default(*plugin, &draft->arena);
+		if (is_candidate(&rule, study->outline.n_classes > 0) &&
+			part_fits_workload(&aggregator_registry, &rule, workload)) {
+			const char **names = plugin_declares(&rule, "reads scores") ? &scored : &plain;
+			*names = draft_format(draft, "%s, %s", *names, (*plugin)->name);
+			n++;
+		}
+	}
+	assert(n > 0);
+	const char *all = draft_format(draft, "%s%s", plain, scored);
+	draft_propose(draft, "sweep.aggregator", draft_format(draft, "[%s]", all + strlen(", ")), NULL);
+	return n;
+}
+
 /* Returns the number of points. */
 static unsigned propose_sweep(struct study *study, uint32_t n_validators)
 {
@@ -274,8 +312,7 @@ static unsigned propose_sweep(struct study *study, uint32_t n_validators)
 		const double offset = study->outline.max_error > 0 ? 5 * study->outline.max_error : 1;
 		lie = draft_format(draft, ", offset: %g}]  # add this to their values", offset);
 	}
-	draft_propose(
-		draft, "sweep.aggregator", classes ? "[majority, weighted-majority]" : "[mean, median, trimmed-mean]", NULL);
+	const unsigned n_aggregators = propose_aggregators(study);
 	const char *gradient = draft_format(draft,
 		"\n    - [{kind: gradient, count: %u, epsilon: 1}]  # shift each feature by a standard deviation", n_liars);
 	draft_propose(draft, "sweep.attacks",
@@ -289,7 +326,7 @@ static unsigned propose_sweep(struct study *study, uint32_t n_validators)
 	if (!models && n_fewest < study->outline.n_sources && n_fewest <= 2 * (size_t)n_liars + n_left_out) {
 		fputs("Sources have gaps, so the liars may send half or more of an item's reports.\n", study->account);
 	}
-	return (classes ? 2u : 3u) * (3u + models);
+	return n_aggregators * (3u + models);
 }
 
 /* Chooses as many items and replications as the time allows. Each report is a message to every replica. */

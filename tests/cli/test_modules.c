@@ -110,6 +110,27 @@ TEST(what_does_not_fit_is_refused)
 	expect("(cat small.yaml; echo 'module: all.so') >with.yaml; $INSTALLED run with.yaml", 2, "there is no protocol");
 }
 
+#define WITH_FACTS(facts) CC "-DFACTS='\"" facts "\"' facts.c -o facts.so && $INSTALLED "
+
+TEST(a_module_declares_facts)
+{
+	write_file("facts.c",
+		"#include \"synod/module.h\"\n"
+		"static void first(const void *s, const struct rows *rows, uint32_t f, double *out, struct arena *a)\n"
+		"{ *out = *rows->values; }\n"
+		"static const struct aggregator rule = {.aggregate_rows = first, .plugin = {.name = \"first\", .summary = \"\",\n"
+		".settings_size = sizeof(struct aggregator_common), .facts = FACTS}};\n"
+		"SYNOD_MODULE(.name = \"facts\", .aggregators = {&rule});\n");
+	write_file("vectors.yaml", "validators: 4\nprotocol: none\nworkload: vector\naggregator: first\n");
+	write_file("t.csv", "a,b,c,d\n1.5,2.5,3.5,4.5\n2.5,1.5,3.5,5.5\n");
+	expect(WITH_FACTS("needs single values, stays within the honest range") "check vectors.yaml --module facts.so", 1,
+		"`first` needs single values, but `vector` has vectors");
+	expect("$INSTALLED list first --module facts.so", 0, "traits: stays within the honest range\n");
+	expect("$INSTALLED new t.yaml --data t.csv --sources a,b,c,d --module facts.so >&2 && cat t.yaml", 0,
+		"aggregator: [mean, median, trimmed-mean, first]");
+	expect(WITH_FACTS("needs luck") "list --module facts.so", 2, "`needs luck` is no known fact");
+}
+
 TEST(a_changed_module_is_another_build)
 {
 	expect(
