@@ -111,6 +111,14 @@ TEST(a_search_finds_a_backdoor)
 		0, "the worst attack found changes `backdoor_success` from 0.0");
 }
 
+/* The server executes each repeated request, but nobody hears of it. */
+TEST(training_under_a_silent_server_stalls)
+{
+#define SILENT(from) "--set stop.events=300000 --set 'attacks=[{kind: silent, nodes: [0], from: " from "}]' 2>&1 | cat"
+	expect(RUN SILENT("0 s"), 0, "no progress");
+	expect(RUN "--set workload.stop_at=1s " SILENT("0.2 s"), 0, "no progress");
+}
+
 TEST(gradient_without_a_model_names_the_nearest_attack)
 {
 	expect("$SYNOD check s.yaml --set workload=jobs --set 'attacks=[{kind: gradient, count: 1}]'", 1, "use `targeted`");

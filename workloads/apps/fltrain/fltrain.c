@@ -116,6 +116,7 @@ static const struct command_kind commands[] = {[FL_REGISTER] = {"register", 0},
 	[FL_SUBMIT] = {"submit", 0},
 	[FL_ATTEST] = {"attest", 0},
 	[FL_TICK] = {"tick", COMMAND_RECURS},
+	[FL_INSIST] = {"insist", COMMAND_RECURS},
 	{NULL, 0}};
 
 static const char *const rejects[] = {[FL_FINE] = "",

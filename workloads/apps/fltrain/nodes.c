@@ -370,9 +370,15 @@ static uint32_t starter(const struct outside *outside, const struct fl_nodes *tr
 	return other;
 }
 
-static void begin_session(struct outside *outside, struct fl_nodes *training, uint32_t by)
+/* Asks for another phase of the session. Such a request is repeated until the node sees the result, which it never does if the
+ * server's messages are lost. Late repetitions are therefore no progress, so that such a run ends as stalled. */
+static void request_phase(struct outside *outside, struct fl_nodes *training, uint32_t by, uint16_t kind)
 {
-	submit(outside, training, by, (struct command){.kind = FL_START});
+	if (++training->n_requests <= 2 * session_start_epochs(training->shared->settings)) {
+		submit(outside, training, by, (struct command){.kind = kind});
+	} else {
+		submit(outside, training, by, (struct command){.kind = FL_INSIST, .argument = {.integer = {kind, 0}}});
+	}
 }
 
 void nodes_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
@@ -393,7 +399,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 	}
 	if (command->kind == FL_REGISTER && node == starter(outside, training) &&
 		session_of(outside, node)->n_registered == training->shared->n_members) {
-		begin_session(outside, training, node);
+		request_phase(outside, training, node, FL_START);
 	}
 	if (command->kind == FL_TICK && effect->reject == FL_FINE && effect->result != 0 &&
 		training->n_settled < training->n_rounds && session_awaits_time(training->shared, session_of(outside, node))) {
@@ -436,7 +442,7 @@ static void start(struct outside *outside, struct fl_nodes *training)
 	}
 	uint32_t by = starter(outside, training);
 	if (by != NODE_NONE) {
-		begin_session(outside, training, by);
+		request_phase(outside, training, by, FL_START);
 	}
 	outside_at(
 		outside, sim_time_add(outside_now(outside), training->shared->settings->epoch_ns), WHAT(HAPPENS_START, 0, 0));
@@ -465,7 +471,7 @@ static void control_session(struct outside *outside, struct fl_nodes *training)
 	if (kind != FL_TICK && !again) {
 		training->last_request_at = now;
 		training->last_request_kind = kind;
-		submit(outside, training, owner, (struct command){.kind = kind});
+		request_phase(outside, training, owner, kind);
 	}
 }
 

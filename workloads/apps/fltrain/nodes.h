@@ -43,6 +43,7 @@ struct fl_nodes {
 	bool recycles;               /* no table needs old gradients at the end */
 	sim_time last_request_at;    /* the owner's last request: time and kind */
 	uint16_t last_request_kind;
+	uint64_t n_requests; /* to start the session or to change its phase */
 	/* All nodes' gradients for the newest version, computed when the first validator has it, since attackers see the
 	 * honest ones first. */
 	const struct version *version;

@@ -246,12 +246,16 @@ bool session_awaits_time(const struct fltrain_shared *shared, const struct sessi
 		(session->phase == PHASE_TRAINING && (!session->settling || session->n_attested > n_liars(shared)));
 }
 
+uint64_t session_start_epochs(const struct fltrain *settings)
+{
+	uint64_t most = FRUITLESS_MAX * (uint64_t)settings->patience;
+	return most > START_EPOCHS_MIN ? most : START_EPOCHS_MIN;
+}
+
 /* After `patience` epochs a round goes on with the gradients and attestations that there are. */
 static void check_patience(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
 {
-	uint64_t most = FRUITLESS_MAX * (uint64_t)shared->settings->patience;
-	if (next->phase == PHASE_PREPARING &&
-		epoch >= shared->begins + (most > START_EPOCHS_MIN ? most : START_EPOCHS_MIN)) {
+	if (next->phase == PHASE_PREPARING && epoch >= shared->begins + session_start_epochs(shared->settings)) {
 		end_session(shared, next, PHASE_FAILED);
 	}
 	if (next->phase != PHASE_TRAINING || epoch - next->since < (uint64_t)shared->settings->patience) {
@@ -315,6 +319,12 @@ static enum fltrain_reject apply(
 	if (command->identity >= shared->n_validators) {
 		return FL_STRANGER;
 	}
+	struct command meant;
+	if (command->kind == FL_INSIST) {
+		meant = *command;
+		meant.kind = (uint16_t)command->argument.integer[0];
+		command = &meant;
+	}
 	switch ((enum fltrain_command)command->kind) {
 	case FL_REGISTER:
 		return take_stake(shared, next, command);
@@ -330,6 +340,7 @@ static enum fltrain_reject apply(
 	case FL_PAUSE:
 	case FL_RESUME:
 	case FL_STOP:
+	case FL_INSIST:
 		break;
 	}
 	return change_phase(shared, next, command, epoch);

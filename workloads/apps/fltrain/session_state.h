@@ -78,6 +78,7 @@ enum fltrain_command {
 	FL_SUBMIT, /* subject: the model version; argument: the digest; body: a struct gradient */
 	FL_ATTEST, /* subject: the version; body: by node, a bit: its blob is held */
 	FL_TICK,   /* workloads/replicated_time.h */
+	FL_INSIST, /* argument: FL_START or one of the owner's commands, which has been requested very often */
 };
 
 enum fltrain_reject {
@@ -239,6 +240,8 @@ void fltrain_execute(
 void fltrain_undo(void *replica, const struct command *command, const void *undo);
 uint64_t fltrain_digest(const void *replica);
 
+/* The epochs after which a session that has not started is given up. */
+uint64_t session_start_epochs(const struct fltrain *settings);
 /* Will the passing of epochs alone change this state, when `patience` ends? */
 bool session_awaits_time(const struct fltrain_shared *shared, const struct session *session);
 
