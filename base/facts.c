@@ -28,7 +28,7 @@ const struct fact_thing fact_things[] = {
 	{"statuses", "workload", "has none"},
 	{"jobs", "workload", "has none"},
 	{"claimed latencies", "workload", "has none"},
-	{"true values", "workload", "has none that monitors and audits can use"},
+	{"true values", "workload", "has none that audits could reveal"},
 	{"open reports", "workload", "has sealed reports", "set `workload.reports: open`"},
 	{"sealed reports", "workload", "has open reports", "set `workload.reports: sealed`"},
 	{"clients", "workload", "has none: each gateway reads the state of its own validator"},

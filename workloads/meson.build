@@ -34,6 +34,7 @@ workloads_sources = files(
   'apps/dimweight/parcel_items.c',
   'apps/dimweight/parcel_distributions.c',
   'apps/fltrain/altered_rows.c',
+  'apps/fltrain/gradient_alarms.c',
   'apps/fltrain/gradient_scores.c',
   'apps/fltrain/contributor_reputation.c',
   'apps/fltrain/data.c',

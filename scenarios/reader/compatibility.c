@@ -190,11 +190,11 @@ static bool check_stakes(struct reader *reader, const struct tree *root, const s
 	return stakes->n == 0 || total > 0 || refuse_at(reader, root, "stakes", "stakes: at least one must be above 0");
 }
 
-/* Checks that audits have true values to reveal to the rules that have a context. */
+/* Checks that audits have true values to reveal to the monitor, and to the rules that have a context. */
 static bool check_audits(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	const struct reward_strategy *rewards = (const void *)scenario->rewards.plugin;
-	const bool hears_audits = scorer_uses_context(&scenario->scorer) ||
+	const bool hears_audits = scenario->monitoring.monitor.plugin != NULL || scorer_uses_context(&scenario->scorer) ||
 		aggregator_uses_context(&scenario->aggregator) || (rewards && rewards->credit);
 	if (!hears_audits || scenario->monitoring.audit_share == 0 || !scenario->workload.plugin ||
 		part_has(&workload_registry, &scenario->workload, "offers true values")) {

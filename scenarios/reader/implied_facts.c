@@ -162,7 +162,7 @@ static void of_aggregator(const struct asking *asking)
 
 static void of_monitor(const struct asking *asking)
 {
-	imply(asking, true, "needs true values, reads audits");
+	imply(asking, true, "needs predictions, reads audits");
 }
 
 static void of_reward_rule(const struct asking *asking)

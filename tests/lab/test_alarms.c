@@ -32,6 +32,34 @@ TEST(test_what_all_see_wrong)
 	outcome_close(audited);
 }
 
+#define TRAINING(more) \
+	"validators: 5\nprotocol: pbft\naggregator: median\nrecord: [alarms]\n" \
+	"workload: {kind: fltrain, quorum: n, rounds: 60, data: synthetic, rows: 300, classes: 3, rate: 0.01" more "}\n" \
+	"attacks: [{kind: sign-flip, nodes: [3], factor: 10, from: 3 s}]\n"
+#define WATCHED "monitor: {kind: cusum, learn: 25, threshold: 30}\n"
+
+TEST(a_node_begins_to_lie_in_training)
+{
+	struct outcome *without = run_text(TRAINING("")), *with = run_text(TRAINING("") WATCHED);
+	assert_kpis(without, "alarm_delay_s = nan, false_alarms_per_1000 = nan");
+	assert_kpis(with, "change_from_s > 2.9, alarm_delay_s < .5, false_alarms_per_1000 = 0");
+	assert_string_equal(without->summary.digest, with->summary.digest);
+	outcome_close(without);
+	outcome_close(with);
+	assert_run(run_text(TRAINING(", sessions: 2") WATCHED), "completed", "alarm_delay_s < .5");
+}
+
+TEST(statuses_and_ratings_have_monitors)
+{
+#define LATE_LIAR(workload) \
+	"validators: 5\nprotocol: pbft\nstop: {items: 100}\nmonitor: {kind: cusum, learn: 10}\n" \
+	"workload: {quorum: n, " workload "}\n" \
+	"attacks: [{kind: random, nodes: [3], from: 6 s}]\n"
+	assert_run(run_text(LATE_LIAR("kind: uptime, websites: 5, interval: 0.5 s")), "completed", "alarm_delay_s < 3");
+	assert_run(
+		run_text(LATE_LIAR("kind: jobs, arrivals: {kind: regular, rate: 5 /s}")), "completed", "alarm_delay_s < 3");
+}
+
 /* Where replicas execute before they commit, and take back what they did, the alarms are the same ones. */
 TEST(test_undone)
 {

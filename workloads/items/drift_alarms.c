@@ -1,6 +1,7 @@
 /* Compares the monitors' alarms with the actual attacks and drifts. Audits tell the monitors and the rules in Lua the
  * true value of some items. */
 #include "agents.h"
+#include "alarm_counts.h"
 #include "rule_memory.h"
 
 #include "results/kpi.h"
@@ -19,8 +20,7 @@ struct audit {
 struct alarms {
 	const struct monitoring *monitoring;
 	sim_time drifts_from; /* start of the drift of all observations; SIM_NEVER: none */
-	sim_time delay_ns;    /* from a change to its first alarm; SIM_NEVER: no alarm yet */
-	uint64_t n_false;
+	struct alarm_counts counts;
 	struct audit *audits; /* in the order of their items */
 	uint32_t n_audits;
 	size_t capacity;
@@ -35,7 +35,8 @@ void alarms_start(struct outside *outside, struct items_outside *items)
 		return;
 	}
 	items->alarms = arena_new(outside_arena(outside), struct alarms);
-	*items->alarms = (struct alarms){.monitoring = monitoring, .drifts_from = SIM_NEVER, .delay_ns = SIM_NEVER};
+	*items->alarms = (struct alarms){
+		.monitoring = monitoring, .drifts_from = SIM_NEVER, .counts = {.table = ITEMS_ALARMS, .delay_ns = SIM_NEVER}};
 	const struct drift *drift = predictor == NULL ? NULL : (const void *)predictor->drift.plugin; /* its first member */
 	if (drift != NULL && drift->shift != NULL) {
 		items->alarms->drifts_from = ((const struct drift_settings *)predictor->drift.settings)->from_ns;
@@ -97,25 +98,27 @@ static void resume_audit(struct outside *outside, const struct alarms *alarms, u
 	}
 }
 
-/* An alarm about a change at that time. A later time, or SIM_NEVER, makes it a false alarm. It is about the
- * decisions if the sender is NODE_NONE. */
+void alarm_count(struct outside *outside, struct alarm_counts *counts, uint64_t item, uint32_t sender,
+	const char *source, sim_time changed_at)
+{
+	sim_time now = outside_now(outside);
+	if (outside_records(outside, counts->table)) {
+		const union cell cells[] = {{.integer = (int64_t)item}, {.integer = sender == NODE_NONE ? -1 : (int64_t)sender},
+			{.string = source}, {.real = sim_time_to_s(now)}, {.integer = changed_at <= now}};
+		outside_row(outside, counts->table, cells);
+	}
+	if (changed_at > now) {
+		counts->n_false++;
+	} else if (counts->delay_ns == SIM_NEVER) {
+		counts->delay_ns = now - changed_at;
+	}
+}
+
 static void count_alarm(
 	struct outside *outside, const struct items_outside *items, uint64_t item, uint32_t sender, sim_time changed_at)
 {
-	struct alarms *alarms = items->alarms;
-	sim_time now = outside_now(outside);
-	if (outside_records(outside, ITEMS_ALARMS)) {
-		const char *source = items->source_names != NULL && sender < items->n_validators ? items->source_names[sender]
-																						 : "";
-		const union cell cells[] = {{.integer = (int64_t)item}, {.integer = sender == NODE_NONE ? -1 : (int64_t)sender},
-			{.string = source}, {.real = sim_time_to_s(now)}, {.integer = changed_at <= now}};
-		outside_row(outside, ITEMS_ALARMS, cells);
-	}
-	if (changed_at > now) {
-		alarms->n_false++;
-	} else if (alarms->delay_ns == SIM_NEVER) {
-		alarms->delay_ns = now - changed_at;
-	}
+	const bool is_named = items->source_names != NULL && sender < items->n_validators;
+	alarm_count(outside, &items->alarms->counts, item, sender, is_named ? items->source_names[sender] : "", changed_at);
 }
 
 void alarms_closing(struct outside *outside, struct items_outside *items, const struct closing_view *closing)
@@ -160,7 +163,7 @@ static bool has_monitor(const struct items_outside *items)
 static double alarm_delay(const struct measured *run)
 {
 	const struct alarms *alarms = items_of_run(run)->alarms;
-	return alarms == NULL || alarms->delay_ns == SIM_NEVER ? real_nan() : sim_time_to_s(alarms->delay_ns);
+	return alarms == NULL || alarms->counts.delay_ns == SIM_NEVER ? real_nan() : sim_time_to_s(alarms->counts.delay_ns);
 }
 
 static double change_from(const struct measured *run)
@@ -173,20 +176,9 @@ static double change_from(const struct measured *run)
 static double false_alarms(const struct measured *run)
 {
 	const struct items_outside *items = items_of_run(run);
-	return !has_monitor(items) || items->n_settled == 0 ? real_nan()
-														: 1000 * (double)items->alarms->n_false / items->n_settled;
+	return !has_monitor(items) || items->n_settled == 0
+		? real_nan()
+		: 1000 * (double)items->alarms->counts.n_false / items->n_settled;
 }
 
-const struct kpi items_alarm_kpis[] = {
-	{KPI(TIME, "alarm_delay_s", "time to the alarm", alarm_delay), .shown = {.heading = "alarm s", .decimals = 3},
-		.help =
-			"mean time from a validator's first lie, or from the beginning of a drift, to the monitor's first alarm "
-			"about it; undefined without an alarm"},
-	{KPI(TIME, "change_from_s", "beginning of the change", change_from),
-		.help = "time of the first lie or drift that a monitor can detect"},
-	{KPI(VALUE, "false_alarms_per_1000", "false alarms in 1000 items", false_alarms),
-		.shown = {.heading = "false alarms", .decimals = 2},
-		.help =
-			"alarms per 1000 items without a planted change: about validators that had not lied, or about decisions without a drift. A change in your own data counts here; `record: [alarms]` lists all alarms"},
-	{0},
-};
+const struct kpi items_alarm_kpis[] = {ALARM_KPIS(alarm_delay, change_from, false_alarms), {0}};

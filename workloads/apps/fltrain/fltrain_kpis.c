@@ -1,4 +1,5 @@
 #include "nodes.h"
+#include "gradient_alarms.h"
 #include "kpi_value.h"
 
 #include "results/tables.h"
@@ -93,6 +94,7 @@ const struct table fltrain_tables[] = {
 		"one row per value of each aggregated gradient; `synod eval` accepts them as rows", gradient_columns},
 	[TABLE_OF_SCORES] = {"scores", "one row per gradient that the scorer has judged", score_columns},
 	[TABLE_OF_ROC] = {.name = "roc"},
+	[TABLE_OF_ALARMS] = {.name = "alarms"},
 	{.name = NULL},
 };
 
@@ -317,5 +319,6 @@ const struct kpi_table fltrain_kpis[] = {
 					 "target if they have the whole trigger; rows whose label is the target are left out"},
 		 {0}}},
 	DETECTION_KPIS,
+	{.kpis = gradient_alarm_kpis, .everywhere = true, .after = "identities_refused"},
 	{0},
 };

@@ -1,5 +1,7 @@
 #include "nodes.h"
+#include "gradient_alarms.h"
 #include "kpi_value.h"
+#include "parallel_sessions.h"
 
 #include "sim/real.h"
 #include "workloads/economy.h"
@@ -118,6 +120,9 @@ static void compute(struct outside *outside, struct fl_nodes *training, uint32_t
 	};
 	if (gradient->attacked && training->scores != NULL) {
 		scores_lied(training->scores, node, outside_now(outside));
+	}
+	if (gradient->attacked && training->alarms != NULL) {
+		gradient_alarms_lied(training->alarms, node, outside_now(outside));
 	}
 	own->version = version->number;
 	own->uploads = true;
@@ -281,6 +286,9 @@ static void settle(struct outside *outside, struct fl_nodes *training)
 		training->n_withheld += version == NULL ? 0 : version->n_withheld;
 		if (version != NULL && version->verdicts != NULL) {
 			fltrain_count_verdicts(outside, training, version);
+		}
+		if (version != NULL && training->alarms != NULL) {
+			gradient_alarms_see(outside, training, version, sessions_item(outside, round));
 		}
 		outside_settled(outside, round, value_of(version), training->rounds[round].place);
 	}

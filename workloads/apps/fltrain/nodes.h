@@ -31,6 +31,7 @@ struct fl_round {
 
 struct fl_nodes {
 	struct scores *scores; /* first, for the KPIs of detection; all sessions share it. NULL: there is no scorer */
+	struct gradient_alarms *alarms; /* all sessions share them. NULL: there is no monitor */
 	struct fltrain_shared *shared;
 	struct adversary *adversary;
 	struct epoch_gateways gateways;
@@ -76,7 +77,7 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 bool nodes_outranked(struct fl_nodes *training, const struct command *command, bool towards);
 
 /* fltrain_kpis.c */
-enum { TABLE_OF_ROUNDS, TABLE_OF_GRADIENTS, TABLE_OF_SCORES, TABLE_OF_ROC };
+enum { TABLE_OF_ROUNDS, TABLE_OF_GRADIENTS, TABLE_OF_SCORES, TABLE_OF_ROC, TABLE_OF_ALARMS };
 /* Counts the verdicts of the round that made this version. */
 void fltrain_count_verdicts(struct outside *outside, const struct fl_nodes *training, const struct version *version);
 extern const struct kpi_table fltrain_kpis[];

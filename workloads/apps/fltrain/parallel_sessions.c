@@ -5,6 +5,7 @@
  * translates rounds into the run's items and finds the session's replicas. With one session there is nothing to
  * translate. */
 #include "parallel_sessions.h"
+#include "gradient_alarms.h"
 
 #include "sim/real.h"
 #include "workloads/outside.h"
@@ -216,6 +217,11 @@ static void side_fail(struct outside *outside, const char *why, const char error
 
 static const struct app app_side = {.happens = nodes_happens};
 
+uint32_t sessions_item(const struct outside *outside, uint32_t round)
+{
+	return outside->app == &app_side ? item_in(outside, round) : round;
+}
+
 bool sessions_open(struct outside *outside, void *state, char error[256])
 {
 	struct fl_nodes *first = state;
@@ -225,6 +231,7 @@ bool sessions_open(struct outside *outside, void *state, char error[256])
 	if (shared->scorer.plugin != NULL) {
 		first->scores = scores_create(arena, shared->n_validators);
 	}
+	first->alarms = gradient_alarms_create(outside, shared);
 	if (n == 1) {
 		return nodes_open(outside, state, error);
 	}
@@ -248,6 +255,7 @@ bool sessions_open(struct outside *outside, void *state, char error[256])
 		side->outside.shared = i == 0 ? shared : &shared->others[i - 1];
 		side->outside.state = i == 0 ? first : arena_new(arena, struct fl_nodes);
 		((struct fl_nodes *)side->outside.state)->scores = first->scores;
+		((struct fl_nodes *)side->outside.state)->alarms = first->alarms;
 		if (!nodes_open(&side->outside, side->outside.state, error)) {
 			return false;
 		}

@@ -15,6 +15,8 @@ uint32_t sessions_contributions(
 	const struct command *command, const struct effect *effect, struct app_contribution *out);
 uint64_t sessions_digest(const void *replica);
 bool sessions_open(struct outside *outside, void *state, char error[256]);
+/* The run's item for a round of the session that has this view of the laboratory. */
+uint32_t sessions_item(const struct outside *outside, uint32_t round);
 void sessions_close(struct outside *outside, void *state);
 void sessions_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);

@@ -1,5 +1,6 @@
 /* A round's aggregation: gradient clipping, the scenario's aggregator, the optimiser's step. */
 #include "external_model.h"
+#include "gradient_alarms.h"
 #include "gradient_scores.h"
 #include "row_kernels.h"
 
@@ -508,6 +509,7 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 		after->aggregate = aggregate;
 		descend(shared, after, aggregate);
 	}
+	after->deviations = shared->monitored ? alarms_deviations(shared, after) : NULL;
 	after->verdicts = NULL;
 	if (screening.given.n > 0) {
 		screening_conclude(&screening, shared, after, &scratch);

@@ -527,6 +527,7 @@ void fltrain_start(const void *settings, void *state, const struct app_start *st
 	shared->stakes = (struct stakes){start->stakes.numbers, (uint32_t)start->stakes.n, n};
 	shared->outside = start->outside;
 	shared->rewarded = start->rewards != NULL && start->rewards->plugin != NULL;
+	shared->monitored = start->monitor != NULL && start->monitor->plugin != NULL;
 	shared->n_validators = n;
 	shared->quorum = (uint32_t)fltrain->common.quorum;
 	shared->awaits = quorum_awaits(&fltrain->common, start->scorer, start->aggregator, start->rewards);

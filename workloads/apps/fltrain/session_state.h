@@ -133,6 +133,7 @@ struct version {
 	const double *scorer_state;
 	struct script_memory scorer_memory;
 	uint64_t scorer_digest;
+	const double *deviations; /* for a monitor: gradient_alarms.h */
 };
 
 /* The application's events. Subject: the version; values: number of gradients aggregated, phase. */
@@ -192,7 +193,8 @@ struct fltrain_shared {
 	struct session *first;
 	uint64_t seed; /* the run's */
 	uint32_t n_validators, n_numbers, quorum;
-	unsigned awaits;    /* bits of enum quorum_wait */
+	unsigned awaits; /* bits of enum quorum_wait */
+	bool monitored;
 	bool rewarded;      /* contributions are paid for */
 	double *row_values; /* room for the gradients of a round */
 	/* Of several sessions, this one's number, members (NULL: all validators) and first epoch. Session 0 has the others. */

@@ -1,0 +1,38 @@
+/* Counts and records the monitors' alarms, in applications on items and in training. */
+#ifndef WORKLOADS_ITEMS_ALARM_COUNTS_H
+#define WORKLOADS_ITEMS_ALARM_COUNTS_H
+
+#include "results/kpi.h"
+#include "workloads/app.h"
+
+#pragma GCC visibility push(default)
+
+struct alarm_counts {
+	unsigned table;    /* the number of `alarms` among the application's tables */
+	sim_time delay_ns; /* from a change to its first alarm; SIM_NEVER: no alarm yet */
+	uint64_t n_false;
+};
+
+/* Counts an alarm about a change at that time. A later time, or SIM_NEVER, makes it a false alarm. It is about the decisions
+ * if the sender is NODE_NONE. */
+void alarm_count(struct outside *outside, struct alarm_counts *counts, uint64_t item, uint32_t sender,
+	const char *source, sim_time changed_at);
+
+/* The KPIs of alarms, with the application's functions for their values. */
+#define ALARM_KPIS(delay, change_from, false_alarms) \
+	{KPI(TIME, "alarm_delay_s", "time to the alarm", delay), .shown = {.heading = "alarm s", .decimals = 3}, \
+		.help = \
+			"mean time from a validator's first lie, or from the beginning of a drift, to the monitor's first alarm " \
+			"about it; undefined without an alarm"}, \
+		{KPI(TIME, "change_from_s", "beginning of the change", change_from), \
+			.help = "time of the first lie or drift that a monitor can detect"}, \
+	{ \
+		KPI(VALUE, "false_alarms_per_1000", "false alarms in 1000 items", false_alarms), \
+			.shown = {.heading = "false alarms", .decimals = 2}, \
+			.help = \
+				"alarms per 1000 items without a planted change: about validators that had not lied, or about decisions without a drift. A change in your own data counts here; `record: [alarms]` lists all alarms" \
+	}
+
+#pragma GCC visibility pop
+
+#endif
