@@ -23,11 +23,17 @@ JUDGED = {"score": "report", "credit": "report", "weights": "participant"}
 HISTORIES: dict[str, tuple[str, dict[int, float]]] = {}
 
 
+class NeedsTrusted(BaseException):
+    """Ends the call of a rule, which is repeated with the trusted gradient. `except Exception` lets it pass."""
+
+
 class Context:
     """What a rule knows beyond the reports. An aggregator may set `interval` and `weights`."""
 
     def __init__(self, given: Message) -> None:
         self.item, self.time, self.classes = given["item"], given["time"], given["classes"]
+        self.age, self.faulty, self._trusted = given["age"], given.get("faulty"), given.get("trusted")
+        self.rejected = numpy.array(given["rejected"], int) if "rejected" in given else None
         reports = given["reports"]
         self.reports = SimpleNamespace(**{
             name: numpy.array([report[name] for report in reports], {"sender": int, "accepted": bool}.get(name, float))
@@ -51,6 +57,12 @@ class Context:
             if item in truths:
                 return truths[item]
         return None
+
+    def trusted(self) -> Any:
+        """In `fltrain`, the gradient of the trusted rows."""
+        if self._trusted is None:
+            raise NeedsTrusted
+        return numpy.array(self._trusted, float)
 
     def answer(self) -> Message:
         lists = {name: numpy.asarray(value, float).ravel().tolist()
@@ -124,6 +136,8 @@ def serve(functions: dict[str, tuple[Callable[..., Any], list[str]]], answers: B
         numpy.random.seed(seed)
         try:
             answer = answer_to(question, numbers, *functions[question["type"]])
+        except NeedsTrusted:
+            answer = b'{"needs": "trusted"}\n'
         except Exception as error:
             answer = json.dumps(report(error)).encode() + b"\n"
         answers.write(answer)

@@ -72,6 +72,34 @@ class Rules(unittest.TestCase):
         self.assertLess(runs["mae"][1], 1)
         self.assertIn("reproduced", synod.call("verify", "r.h5"))
 
+    def test_rules_in_training_get_the_whole_context(self):
+        def scorer(updates, context):
+            return updates @ context.trusted() > -1
+
+        def mine(updates, context):
+            assert (context.faulty, list(context.rejected), len(updates)) == (1, [3], 3) and context.age > 0
+            return context.trusted() * (context.faulty + context.rejected[0] + context.age)
+
+        Path("mine.lua").write_text("""function aggregate(updates, _, _, context)
+            local update = context.trusted()
+            for k, x in ipairs(update) do update[k] = x * (context.faulty + context.rejected[1] + context.age) end
+            return update end""")
+        training = {"validators": 4, "protocol": "central", "record": ["decisions"],
+                    "workload": {"kind": "fltrain", "quorum": "n", "rounds": 3, "rate": .01},
+                    "attacks": [{"kind": "sign-flip", "nodes": [3], "factor": 1000}]}
+        lua, own = decisions(training, scorer=scorer, sweep={"aggregator": ["mine.lua", mine]})
+        self.assertLess(lua[2], lua[0])
+        numpy.testing.assert_allclose(own, lua, rtol=1e-12)
+        self.assertRaisesRegex(synod.Error, "`fltrain`", synod.run, WALK, scorer=scorer)
+
+    def test_a_scorer_gets_whole_vectors(self):
+        def scorer(rows):
+            return numpy.linalg.norm(rows - numpy.median(rows, axis=0), axis=1) < 100
+
+        runs = synod.run(WALK, workload={"kind": "vector", "quorum": "n"}, scorer=scorer,
+                         attacks=[{"kind": "targeted", "count": 2, "offset": 1000}]).runs
+        self.assertEqual((runs["false_accept_rate"][0], runs["false_reject_rate"][0]), (0, 0))
+
     def test_rewards(self):
         rules = [lambda participants, stakes: stakes * (participants.score > 0),
                  synod.rule(credit=lambda reports, context: context.reports.sender == 6)]

@@ -71,7 +71,7 @@ static struct program *program_for(const struct rule_program_settings *settings)
 		server->program = program_create(&thread.host);
 		program_serve_rule(server->program, &server->process, settings->binary);
 	}
-	program_use(server->program, &settings->program, "result, interval, weights, memory");
+	program_use(server->program, &settings->program, "result, interval, weights, memory, needs");
 	return server->program;
 }
 
@@ -165,14 +165,25 @@ static void write_audits(struct json *question, const struct rule_context *conte
 }
 
 /* The memory of a program is a text, with its 0. */
-static void write_context(struct json *question, const struct rule_call *call)
+static void write_context(struct json *question, const struct rule_call *call, const double *trusted)
 {
 	const struct rule_context *context = call->context;
 	json_begin(question, "context", '{');
-	json_numbers(question, {"item", (double)context->item}, {"time", context->time_s});
+	json_numbers(question, {"item", (double)context->item}, {"time", context->time_s}, {"age", context->age_s});
 	json_formatted(question, "classes", context->classes ? "true" : "false");
 	write_reports(question, call);
 	write_audits(question, context);
+	if (call->role == ROLE_AGGREGATOR) {
+		json_number(question, "faulty", context->n_faulty);
+		json_begin(question, "rejected", '[');
+		for (uint32_t i = 0; i < context->n_rejected; i++) {
+			json_number(question, NULL, context->rejected[i]);
+		}
+		json_end(question, ']');
+	}
+	if (trusted != NULL) {
+		write_list(question, "trusted", trusted, call->reports->dims);
+	}
 	if (context->decision != NULL && call->reports->dims > 1) {
 		write_list(question, "decision", context->decision, call->reports->dims);
 	} else if (context->decision != NULL) {
@@ -271,13 +282,10 @@ static bool read_context(struct program *program, const struct rule_call *call)
 		read_memory(program, call->context);
 }
 
-bool rule_program_ask(
-	const struct script_file *file, const void *settings, const struct script_request *request, char why[SCRIPT_WHY])
+/* `trusted` is NULL until the program needs it. */
+static bool ask(
+	struct program *program, const struct script_request *request, bool binary, double seed, const double *trusted)
 {
-	const struct rule_program_settings *own =
-		(const void *)((const char *)settings + ((const struct rule_program *)file)->offset);
-	const struct rule_call *call = request->further == NULL ? NULL : request->further->data;
-	struct program *program = program_for(own);
 	size_t kind = 0;
 	while (strcmp(questions[kind].function, request->function) != 0) {
 		kind++;
@@ -286,16 +294,45 @@ bool rule_program_ask(
 	struct json *question = program_question(program, questions[kind].type);
 	for (unsigned i = 0; i < request->n_arguments; i++) {
 		assert(questions[kind].arguments[i] != NULL);
-		write_argument(program, question, questions[kind].arguments[i], &request->arguments[i], own->binary && i == 0);
+		write_argument(program, question, questions[kind].arguments[i], &request->arguments[i], binary && i == 0);
 	}
 	if (request->random != NULL) {
-		json_number(question, "seed", floor(random_unit(request->random) * 0x1p32));
+		json_number(question, "seed", seed);
 	}
-	if (call != NULL) {
-		write_context(question, call);
+	if (request->further != NULL) {
+		write_context(question, request->further->data, trusted);
 	}
-	bool good = program_answers(program) && read_result(program, request) &&
-		(call == NULL || read_context(program, call));
+	return program_answers(program);
+}
+
+/* Repeats the question with the trusted gradient, which is long and costly, and which most rules do without. */
+static bool ask_again(struct program *program, const struct script_request *request, bool binary, double seed)
+{
+	const struct rule_call *call = request->further == NULL ? NULL : request->further->data;
+	const char *needs = program_text(program, "needs");
+	if (needs == NULL || strcmp(needs, "trusted") != 0 || call == NULL) {
+		return program_refuse(program, "the program's `needs` can only be \"trusted\", and only with `context: on`");
+	}
+	struct trusted_data *data = call->context->trusted;
+	if (data == NULL) {
+		return program_refuse(program, "`context.trusted` needs the trusted data of the workload `fltrain`");
+	}
+	return ask(program, request, binary, seed, data->gradient(data)) &&
+		(!program_has(program, "needs") ||
+			program_refuse(program, "the program's answer has `needs`, although the context has `trusted`"));
+}
+
+bool rule_program_ask(
+	const struct script_file *file, const void *settings, const struct script_request *request, char why[SCRIPT_WHY])
+{
+	const struct rule_program_settings *own =
+		(const void *)((const char *)settings + ((const struct rule_program *)file)->offset);
+	const struct rule_call *call = request->further == NULL ? NULL : request->further->data;
+	struct program *program = program_for(own);
+	const double seed = request->random == NULL ? 0 : floor(random_unit(request->random) * 0x1p32);
+	bool good = ask(program, request, own->binary, seed, NULL) &&
+		(!program_has(program, "needs") || ask_again(program, request, own->binary, seed)) &&
+		read_result(program, request) && (call == NULL || read_context(program, call));
 	if (!good) {
 		snprintf(why, SCRIPT_WHY, "%s", program_failure(program));
 	}

@@ -171,6 +171,7 @@ static sim_time now_of(const struct fltrain_shared *shared)
 struct rule_context fltrain_context(const struct fltrain_shared *shared, const struct version *version)
 {
 	return (struct rule_context){.item = version->number,
+		.n_faulty = n_faulty_among(shared, 0),
 		.seed = shared->seed,
 		.time_s = sim_time_to_s(version->made_ns),
 		.age_s = sim_time_to_s(now_of(shared) - version->made_ns),
@@ -216,6 +217,19 @@ static double weight_of(const struct fltrain_shared *shared, uint32_t node, doub
 	return shared->data.shards[node].n * (shared->aggregator.plugin == &aggregator_mean.plugin ? 1 : score);
 }
 
+/* Tells the aggregator's context the senders whose gradients the scorer has rejected. */
+static void name_rejected(struct rule_context *context, const struct screening *screening, struct arena *scratch)
+{
+	uint32_t *rejected = arena_array(scratch, uint32_t, screening->n_rejected + 1);
+	context->rejected = rejected;
+	context->n_rejected = 0;
+	for (uint32_t i = 0; i < screening->given.n; i++) {
+		if (!screening->accepted[i]) {
+			rejected[context->n_rejected++] = screening->given.nodes[i];
+		}
+	}
+}
+
 bool fltrain_try(const struct fltrain_shared *shared, const struct version *version, const struct rows *rows,
 	double *out, bool *accepted)
 {
@@ -231,6 +245,9 @@ bool fltrain_try(const struct fltrain_shared *shared, const struct version *vers
 	double *weights = arena_array(&scratch, double, rows->n);
 	uint32_t *senders = arena_array(&scratch, uint32_t, rows->n);
 	struct rows kept = *rows;
+	struct rule_context context = *rows->context;
+	name_rejected(&context, &screening, &scratch);
+	kept.context = &context;
 	kept.n = 0;
 	kept.values = values;
 	kept.scores = weights;
@@ -480,6 +497,9 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	struct rule_context context = fltrain_context(shared, before);
 	struct script_memory_room room = {.arena = &scratch};
 	context.room = &room;
+	if (screening.n_rejected > 0) {
+		name_rejected(&context, &screening, &scratch);
+	}
 	rows.context = &context;
 	*after = *before;
 	after->number = before->number + 1;
