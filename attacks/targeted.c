@@ -6,6 +6,7 @@
 #include <string.h>
 
 #define UNLIMITED 1e300
+#define FOR_NUMBERS "the workload offers numbers"
 
 struct attack_targeted {
 	struct attack_common common;
@@ -91,12 +92,13 @@ static bool targeted_fits(void *settings, const struct attack_entry *entry, cons
 
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_targeted),
-	{PARAM(REAL, "factor", struct attack_targeted, factor), RANGE(-1e9, 1e9), .fallback = "1.5",
+	{PARAM(REAL, "factor", struct attack_targeted, factor), RANGE(-1e9, 1e9), .fallback = "1.5", .when = FOR_NUMBERS,
 		.help = "factor by which the prediction is multiplied; by default 1 if `offset` is set"},
 	{PARAM(REAL, "threshold", struct attack_targeted, threshold), RANGE(-UNLIMITED, UNLIMITED), .fallback = "1",
+		.when = FOR_NUMBERS,
 		.help =
 			"only predictions above this value are changed; in the workload's unit (dimweight: kg); by default all with `offset`, `readings`, `uptime` or gradients"},
-	{PARAM(REAL, "offset", struct attack_targeted, offset), RANGE(-1e300, 1e300), .fallback = "0",
+	{PARAM(REAL, "offset", struct attack_targeted, offset), RANGE(-1e300, 1e300), .fallback = "0", .when = FOR_NUMBERS,
 		.help = "constant that is added to the product, in the workload's unit"},
 	{PARAM(STRING, "target", struct attack_targeted, target), .flags = PARAM_NONE, .fallback = "none",
 		.when = "the workload offers classes or the workload offers statuses or the workload offers jobs",

@@ -2,6 +2,7 @@
  * rule keeps its memory from item to item, and an item's truth is known from the next item on. */
 #include "evaluation.h"
 
+#include "base/facts.h"
 #include "sim/real.h"
 #include "workloads/rewards.h"
 #include "workloads/rule_context.h"
@@ -36,6 +37,14 @@ static double cell_or(const double *column, uint32_t row, double otherwise)
 	return column == NULL || isnan(column[row]) ? otherwise : column[row];
 }
 
+/* May a vector have gaps, which are NaN? Only an aggregator that declares it takes them, and no step before it does. */
+static bool takes_gaps(const struct series_rules *rules)
+{
+	const struct aggregator_common *common = rules->aggregator.settings;
+	return rules->aggregator.plugin != NULL && rules->scorer.plugin == NULL && rules->rewards.plugin == NULL &&
+		common->before == MIXING_NONE && plugin_declares(&rules->aggregator, "takes gaps in vectors");
+}
+
 /* Adds a row to the current item, whose first row is `first`. A row without any value is no report. */
 static bool add_row(struct series *series, uint32_t first, uint32_t row)
 {
@@ -46,7 +55,7 @@ static bool add_row(struct series *series, uint32_t first, uint32_t row)
 	for (uint32_t k = 0; k < file->dims; k++) {
 		n_missing += isnan(values[k]);
 	}
-	if (n_missing > 0 && n_missing < file->dims) {
+	if (n_missing > 0 && n_missing < file->dims && !takes_gaps(series->rules)) {
 		return table_input_refuse(series->it->input, "line %u: some values are missing", file->lines[row]);
 	}
 	if (series->last_item[sender] == series->n_items + 1) {
@@ -63,7 +72,7 @@ static bool add_row(struct series *series, uint32_t first, uint32_t row)
 	series->senders[i] = sender;
 	series->scores[i] = cell_or(file->scores, row, 1);
 	series->confidence[i] = cell_or(file->confidence, row, 0) > 0 ? file->confidence[row] : real_nan();
-	series->reports.n += n_missing == 0;
+	series->reports.n += n_missing < file->dims;
 	return true;
 }
 
@@ -133,6 +142,23 @@ static void score(struct series *series)
 	}
 }
 
+/* As aggregator_check, which must not take a gap for a number that is not finite. */
+static bool check_reports(
+	const struct plugin_value *rule, const struct rows *reports, uint32_t n_faulty, char error[256])
+{
+	struct arena scratch = {0};
+	const size_t n = (size_t)reports->n * reports->dims;
+	double *values = arena_array(&scratch, double, n + 1);
+	for (size_t i = 0; i < n; i++) {
+		values[i] = isnan(reports->values[i]) ? 0 : reports->values[i];
+	}
+	struct rows filled = *reports;
+	filled.values = values;
+	const bool good = aggregator_check(rule, &filled, n_faulty, error);
+	arena_finish(&scratch);
+	return good;
+}
+
 static bool aggregate(struct series *series)
 {
 	const struct plugin_value *rule = &series->rules->aggregator;
@@ -145,7 +171,7 @@ static bool aggregate(struct series *series)
 	if (!eval_complete(series->it, rule, reports->n, 0)) {
 		return false;
 	}
-	if (!aggregator_check(rule, reports, (uint32_t)common->n_faulty, error)) {
+	if (!check_reports(rule, reports, (uint32_t)common->n_faulty, error)) {
 		return table_input_fail(series->it->input, "%s", error);
 	}
 	struct arena scratch = {0};

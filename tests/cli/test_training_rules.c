@@ -40,6 +40,22 @@ TEST(foolsgold_by_hand)
 	expect("printf 'x,y\n1,2\n1,2\n' | $SYNOD eval foolsgold -" ROUNDED, 0, "0 0 ");
 }
 
+/* The first source is always right where others can tell, and decides the last item alone. */
+TEST(dawid_skene_takes_gaps_and_needs_labels)
+{
+	expect("printf 'a,b,c,d,e\n0,0,1,1,1\n0,,1,1,\n0,0,,1,\n' | $SYNOD eval dawid-skene -" ROUNDED, 0, "0 0 1 1 1 ");
+	expect("printf 'a,b\n0,1\n0,\n' | $SYNOD eval foolsgold -", 2, "some values are missing");
+	expect(RUN "--set aggregator=dawid-skene", 2, "needs a table");
+}
+
+TEST(an_offset_for_classes_gets_a_note)
+{
+	write_file("votes.csv", "a,b,c,d\ncat,cat,cat,dog\ndog,dog,dog,cat\n");
+	write_file("votes.yaml",
+		"protocol: central\nworkload: {kind: readings, data: votes.csv}\nattacks: [{kind: targeted, count: 1, offset: 5}]\n");
+	expect("$SYNOD check votes.yaml 2>&1 | cat", 0, "offset has no effect here");
+}
+
 /* The median is (1, 0), and the distances are 0, 1, 1, 2 and 9 with the median 1 and the MAD 1. */
 TEST(scores_of_vectors_by_hand)
 {

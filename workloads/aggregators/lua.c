@@ -231,7 +231,7 @@ static const struct param dawid_skene_params[] = {
 	PARAM_END,
 };
 SHIPPED_AS(dawid_skene, "dawid-skene",
-	"needs vectors, takes classes, takes gaps in vectors, depends on the order of reports",
+	"needs a table, needs vectors, takes classes, takes gaps in vectors, depends on the order of reports",
 	"the most likely class of each row of a vector, by a confusion matrix for each validator (Dawid and Skene 1979); use `workload.vector: all`");
 
 static const struct param foolsgold_params[] = {
