@@ -116,7 +116,10 @@ static const char *why_attack(const struct attack *attack)
 	if (attack->pauses != NULL) {
 		return "no crash was drawn";
 	}
-	if (attack->ignores != NULL || attack->defers != NULL) {
+	if (attack->defers != NULL) {
+		return "no attacker was the leader, or `workload.quorum` left it no reports to choose from";
+	}
+	if (attack->ignores != NULL) {
 		return "its attackers received none of the requests that it holds up";
 	}
 	if (attack->tamper != NULL) {

@@ -293,7 +293,8 @@ const struct kpi_table fltrain_kpis[] = {
 			 []){{KPI(SHARE, "accuracy", "accuracy", accuracy), .more_is_better = true,
 					 .shown = {.heading = "accuracy", .decimals = 3},
 					 .help =
-						 "`fltrain`: final test accuracy, at the first live honest validator; NaN for numeric labels"},
+						 "`fltrain`: final test accuracy, at the first live honest validator; NaN for numeric labels. "
+						 "`readings`: share of the decisions that are the true class"},
 		 {KPI(SHARE, "accuracy_worst", "accuracy on the worst class", accuracy_worst), .more_is_better = true,
 			 .help = "`fltrain`: final test accuracy on the worst class, which shows whose data was ignored"},
 		 {KPI(VALUE, "loss", "test loss", loss), .shown = {.heading = "loss", .decimals = -4}, .shown_with = "rounds",
