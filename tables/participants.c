@@ -248,6 +248,38 @@ static void order_by_item(const struct csv_table *table, size_t column, struct p
 	out->confidence = moved(out->confidence, sizeof(double), places, n, arena);
 }
 
+static bool copy_values(struct table_input *input, const struct csv_table *table,
+	const struct participants_request *wanted, const size_t *taken, size_t dims, double *values)
+{
+	const struct heading_unit *ms = wanted->latencies ? heading_unit("ms") : NULL;
+	for (size_t i = 0; i < dims; i++) {
+		/* Only the scorer of latencies expects a unit. A letter may mean anything. */
+		const struct heading heading = table_heading(table, taken[i]);
+		const struct heading_unit *unit = heading.unit;
+		char word[32];
+		if (ms != NULL && heading_has_unknown_unit(&heading, UNIT_TIME, word)) {
+			return table_input_refuse(input, "column `%s` has an unknown unit, `%s`: write one such as latency_ms",
+				table->column_names[taken[i]], word);
+		}
+		char note[256] = "";
+		heading_note_factor(&heading, note);
+		if (ms != NULL && note[0] != '\0') {
+			fprintf(input->notes, "synod: note: %s: %s\n", table_input_name(input), note);
+		}
+		bool converts = ms != NULL && unit != NULL &&
+			(unit->dimension == UNIT_TIME || unit->dimension >= UNIT_OTHER || unit->name[1] != '\0');
+		if (converts && unit->dimension != UNIT_TIME) {
+			return table_input_refuse(input, "column `%s` is in %s; a latency must be a time, such as latency_ms",
+				table->column_names[taken[i]], unit->name);
+		}
+		for (size_t row = 0; row < table->n_rows; row++) {
+			double cell = table->cells[row * table->n_columns + taken[i]];
+			values[row * dims + i] = converts ? heading_convert(cell, unit, ms) : cell;
+		}
+	}
+	return true;
+}
+
 bool participants_read(
 	struct table_input *input, const struct participants_request *wanted, struct participants *out, struct arena *arena)
 {
@@ -297,32 +329,9 @@ bool participants_read(
 	if (table->n_rows > SIM_NODES_MAX && (roles[ROLE_ITEM] == SIZE_MAX || !(wanted->by_sender || wanted->by_item))) {
 		return table_input_refuse(input, "there are more than %u rows", SIM_NODES_MAX);
 	}
-	const struct heading_unit *ms = wanted->latencies ? heading_unit("ms") : NULL;
 	double *values = arena_array(arena, double, table->n_rows *dims);
-	for (size_t i = 0; i < dims; i++) {
-		/* Only the scorer of latencies expects a unit. A letter may mean anything. */
-		const struct heading heading = table_heading(table, taken[i]);
-		const struct heading_unit *unit = heading.unit;
-		char word[32];
-		if (ms != NULL && heading_has_unknown_unit(&heading, UNIT_TIME, word)) {
-			return table_input_refuse(input, "column `%s` has an unknown unit, `%s`: write one such as latency_ms",
-				table->column_names[taken[i]], word);
-		}
-		char note[256] = "";
-		heading_note_factor(&heading, note);
-		if (ms != NULL && note[0] != '\0') {
-			fprintf(input->notes, "synod: note: %s: %s\n", table_input_name(input), note);
-		}
-		bool converts = ms != NULL && unit != NULL &&
-			(unit->dimension == UNIT_TIME || unit->dimension >= UNIT_OTHER || unit->name[1] != '\0');
-		if (converts && unit->dimension != UNIT_TIME) {
-			return table_input_refuse(input, "column `%s` is in %s; a latency must be a time, such as latency_ms",
-				table->column_names[taken[i]], unit->name);
-		}
-		for (size_t row = 0; row < table->n_rows; row++) {
-			double cell = table->cells[row * table->n_columns + taken[i]];
-			values[row * dims + i] = converts ? heading_convert(cell, unit, ms) : cell;
-		}
+	if (!copy_values(input, table, wanted, taken, dims, values)) {
+		return false;
 	}
 	*out = (struct participants){.n = (uint32_t)table->n_rows, .dims = (uint32_t)dims, .values = values};
 	if (table->n_columns > 1) {
