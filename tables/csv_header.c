@@ -1,6 +1,7 @@
 #include "csv_header.h"
 
 #include "csv_number.h"
+#include "dates.h"
 #include "notation.h"
 #include "sim/columns.h"
 #include "tables/cells.h"
@@ -207,9 +208,14 @@ static bool has_values_below(const struct csv_rows *rows, const struct csv_row *
 	return 2 * n_values > n;
 }
 
-/* Is the row of names rather one of data, like those below it? */
+/* Is the row of names rather one of data, like those below it? A date above dates is no name. */
 static bool is_like_data(const struct csv_rows *rows, const struct csv_row *row)
 {
+	for (uint32_t k = 0; k < row->n && row + 1 < rows->rows + rows->n && k < row[1].n; k++) {
+		if (date_is_usual(csv_cell(row, k), false) && date_is_usual(csv_cell(row + 1, k), false)) {
+			return true;
+		}
+	}
 	uint32_t i = 0;
 	while (i < row->n &&
 		(csv_is_missing(csv_cell(row, i)) || is_quantity(csv_cell(row, i)) || !has_values_below(rows, row, i))) {
