@@ -49,6 +49,29 @@ static enum ruling all_is_same(struct attempt *attempt, bool adds_part, struct l
 	return ran != LAW_HOLDS ? ran : holds_if(same_results(&attempt->before, &attempt->after, like, attempt->why));
 }
 
+/* Rounding can turn a comparison, as in the search of an adaptive attack. A difference between the two runs does not count
+ * if the second one also changes when its numbers change in their last digits. */
+static enum ruling unless_by_rounding(struct attempt *attempt, enum ruling ruling)
+{
+	static struct side side;
+	if (ruling != LAW_BROKEN || attempt->after.file == NULL) {
+		return ruling;
+	}
+	side = *attempt->after.side;
+	const double unit = attempt->example.unit;
+	for (int i = 1; i <= 8 && ruling == LAW_BROKEN; i++) {
+		struct outcome nudged = {.side = &side};
+		char why[DIFFERENCE_BYTES];
+		attempt->example.unit = unit * (1 + i * 1e-14);
+		if (outcome_check(&nudged, &attempt->example) && outcome_run(&nudged) &&
+			!same_decisions(&attempt->after, &nudged, (struct likeness){.rounding = 1e-6 * fmin(unit, 1)}, why)) {
+			ruling = LAW_IRRELEVANT;
+		}
+		outcome_close(&nudged);
+	}
+	return ruling;
+}
+
 static bool depends_on_order(const struct attempt *attempt)
 {
 	return declares(attempt, "depends on the order of reports") ||
@@ -129,7 +152,7 @@ static enum ruling names(struct attempt *attempt)
 }
 
 /* The decisions stay the same if sources change places with their stakes and their lies. All reports count, no vote ends
- * in a tie, and no plugin depends on chance or on the order of reports. */
+ * in a tie, and no plugin depends on chance or on the order of reports or classes. */
 static enum ruling places(struct attempt *attempt)
 {
 	struct example *example = &attempt->example;
@@ -138,7 +161,8 @@ static enum ruling places(struct attempt *attempt)
 	if (dice_chance(&attempt->dice, 0.5)) {
 		put_attack_on_reports(attempt);
 	}
-	if (!checks_before(attempt) || declares(attempt, "depends on chance") || depends_on_order(attempt)) {
+	if (!checks_before(attempt) || declares(attempt, "depends on chance") || depends_on_order(attempt) ||
+		(example_has_classes(example) && declares(attempt, "depends on the order of classes"))) {
 		return LAW_IRRELEVANT;
 	}
 	size_t order[SOURCES_MAX];
@@ -155,8 +179,8 @@ static enum ruling places(struct attempt *attempt)
 	if (has_ties(attempt) || !counts_all_in_order(&attempt->before) || !counts_all_in_order(&attempt->after)) {
 		return LAW_IRRELEVANT;
 	}
-	return holds_if(
-		same_decisions(&attempt->before, &attempt->after, (struct likeness){.rounding = 1e-6}, attempt->why));
+	const struct likeness like = {.rounding = 1e-6};
+	return unless_by_rounding(attempt, holds_if(same_decisions(&attempt->before, &attempt->after, like, attempt->why)));
 }
 
 /* No result changes if all stakes are doubled, or multiplied by another power of 2. Without the key, each stake is 1. */
@@ -190,7 +214,8 @@ static enum ruling units(struct attempt *attempt)
 		return LAW_IRRELEVANT;
 	}
 	example->unit = ldexp(dice_chance(&attempt->dice, 0.5) ? 0x1p-20 : 2, (int)dice_below(&attempt->dice, 20));
-	return all_is_same(attempt, false, (struct likeness){.unit = example->unit, .rounding = 1e-6});
+	const struct likeness like = {.unit = example->unit, .rounding = 1e-6};
+	return unless_by_rounding(attempt, all_is_same(attempt, false, like));
 }
 
 /* `speed` changes neither decisions nor errors if no item takes time. No fault or attack has a time of its own. All

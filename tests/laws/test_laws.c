@@ -12,6 +12,7 @@
 
 #define SAMPLE_CASES 8
 #define ATTEMPTS_MAX 1000
+#define CASE_SECONDS 120 /* an adaptive attack on a rule in Lua can take many seconds */
 
 /* What the child tells the parent. */
 struct progress {
@@ -52,6 +53,7 @@ static void run_case(void *context, size_t i)
 	const struct series *series = context;
 	struct progress *progress = series->progress;
 	const char *name = series->law->name;
+	isolated_allow(CASE_SECONDS);
 	attempt.dice = (struct dice){.seed = XXH3_64bits_withSeed(name, strlen(name), series->first + i)};
 	attempt.before.side = &progress->sides[0];
 	attempt.after.side = &progress->sides[1];
