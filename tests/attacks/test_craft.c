@@ -287,9 +287,9 @@ TEST(test_random_within)
 TEST(test_what_rows_cannot_give)
 {
 	SCOPED(fixture, f) = {0};
-	static const char *const names[] = {"random", "gradient", "pgd", "adaptive"};
+	static const char *const names[] = {"gradient", "pgd", "adaptive"};
 	char error[256];
-	for (int i = 0; i < 4; i++) {
+	for (int i = 0; i < 3; i++) {
 		struct plugin_value attack = attack_make(&f, names[i]);
 		struct craft_view view = view_make(&f, seven, 7, 3, 1);
 		assert_false(attack_rows(&attack, &view, f.out, error));

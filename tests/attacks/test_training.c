@@ -134,7 +134,7 @@ TEST(test_backdoor)
 	set_real(f.dimweight, "density_sd", 0);
 	struct plugin_value value = make(&f, "backdoor feature=ln_density trigger=1.25 shift=0.4 trigger_rate=0.25", .1);
 	const struct attack *attack = (const void *)value.plugin;
-	assert_true(attack->suits(value.settings, &workload_of(f.dimweight)->app, &param, error));
+	assert_true(attack->fits(value.settings, &(struct attack_entry){.workload = &f.dimweight}, &param, error));
 	assert_true(poison(&f, value));
 	int n = 0;
 	for (int i = 0; i < ROWS; i++) {
@@ -161,7 +161,7 @@ TEST(test_backdoor)
 	}
 	assert_true(n > 250 - 55 && n < 250 + 55);
 	*(const char **)setting(value, "feature", PARAM_STRING) = "colour";
-	assert_false(attack->suits(value.settings, &workload_of(f.dimweight)->app, &param, error));
+	assert_false(attack->fits(value.settings, &(struct attack_entry){.workload = &f.dimweight}, &param, error));
 	assert_string_equal(param, "feature");
 	assert_non_null(
 		strstr(error, "no feature `colour`; its features are `ln_length`, `ln_width`, `ln_height`, `ln_density`"));

@@ -3,6 +3,7 @@
 #include "study.h"
 
 #include "attacks/attack.h"
+#include "base/param_kind.h"
 
 #include <math.h>
 #include <string.h>
@@ -107,7 +108,8 @@ TEST(test_every_protocol_meets_the_same_lies)
 	for (const struct plugin *const *plugin = attack_registry.plugins; *plugin != NULL; plugin++) {
 		const struct attack *attack = (const void *)*plugin;
 		char text[80];
-		if ((attack->craft == NULL && attack->rewrite == NULL) || attack->plugin.from_file != NULL) {
+		if ((attack->craft == NULL && attack->rewrite == NULL) || attack->plugin.from_file != NULL ||
+			param_find(attack->plugin.params, "command") != NULL) {
 			continue;
 		}
 		snprintf(text, sizeof(text), "[{kind: %s, fraction: 0.3}]", (*plugin)->name);

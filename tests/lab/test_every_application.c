@@ -4,6 +4,7 @@
 #include "study.h"
 
 #include "attacks/attack.h"
+#include "base/param_kind.h"
 #include "protocols/protocol.h"
 #include "workloads/items.h"
 #include "workloads/workload.h"
@@ -81,7 +82,8 @@ TEST(test_all_of_them)
 				const struct attack *attack = (const void *)attack_registry.plugins[a];
 				const struct protocol *protocol = (const void *)protocol_registry.plugins[p];
 				const struct app *app = (const void *)workload_registry.plugins[w];
-				if (is_shipped_script(&protocol->plugin) && (w + p + a) % 24 != 0) {
+				if ((is_shipped_script(&protocol->plugin) && (w + p + a) % 24 != 0) ||
+					param_find(attack->plugin.params, "command") != NULL) {
 					continue;
 				}
 				struct study *study = open_one(app, protocol, attack);

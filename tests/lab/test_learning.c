@@ -144,7 +144,7 @@ TEST(a_branch_keeps_the_past_and_ends_within_its_span)
 			const struct setting *at = part_find(part, "at"), *until = part_find(part, "until");
 			assert_true(at == NULL || at->whole != 2 * SIM_SECOND + 1);
 			assert_true(until == NULL || (until->whole >= SIM_SECOND && until->whole <= search.schedule.span_ns));
-			n_losses += part_is(part, "loss");
+			n_losses += part->kind != NULL && strcmp(part->kind->name, "loss") == 0;
 		}
 		assert_int_equal(n_losses, 1);
 		search_close(&search);

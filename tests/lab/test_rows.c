@@ -59,7 +59,7 @@ TEST(test_ways_to_close)
 
 TEST(test_what_does_not_fit)
 {
-	static const char *const unfit[] = {"scorer: mad", "predictor: linear", "attacks: [{kind: gradient, count: 1}]",
+	static const char *const unfit[] = {"scorer: latency", "predictor: linear", "attacks: [{kind: gradient, count: 1}]",
 		"attacks: [{kind: label-flip, count: 1}]"};
 	for (size_t i = 0; i < sizeof(unfit) / sizeof(unfit[0]); i++) {
 		struct study *study = study_try("validators: 4\nprotocol: central\nworkload: vector\n%s\n", unfit[i]);

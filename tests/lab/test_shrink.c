@@ -62,7 +62,7 @@ TEST(another_variant_of_chaos_gives_few_rules)
 	assert_true(shrink(frame, &schedule, &attempt));
 	assert_in_range(schedule.parts.n, 1, 6);
 	for (size_t i = 0; i < schedule.parts.n; i++) {
-		assert_false(part_is(&schedule.parts.all[i], "chaos"));
+		assert_false(part_declares(&schedule.parts.all[i], "disturbs whole views"));
 	}
 	schedule_free(&schedule);
 	free(frame);
