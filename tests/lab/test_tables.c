@@ -1,4 +1,5 @@
 /* All parameter tables there are, found from the scenario's keys: whatever is added later is tested too. */
+#include "base/facts.h"
 #include "scenarios/scenario.h"
 
 #include <stdio.h>
@@ -72,11 +73,28 @@ static void check_names(const struct param *table, const char *names)
 	}
 }
 
+/* Is it a condition on facts, such as "a part reads stakes"? Its phrase must then be known. */
+static bool check_fact_condition(const char *when)
+{
+	char article[4], subject[20], phrase[100], why[PLUGIN_WHY];
+	if (sscanf(when, "%3[a-z]%*[ ]%19[a-z] %99[^\n]", article, subject, phrase) != 3) {
+		return false;
+	}
+	char *next = strstr(phrase, " or ");
+	if (next != NULL) {
+		*next = '\0';
+	}
+	if (!facts_check(phrase, NULL, why)) {
+		fail_msg("`%s`: %s", when, why);
+	}
+	return true;
+}
+
 /* Conditions name what there is, and are written as they are read. */
 static void check_conditions(const struct plugin *plugin, const struct param *param)
 {
 	char key[100], op[3], values[100];
-	if (param->when) {
+	if (param->when && !check_fact_condition(param->when)) {
 		assert_int_equal(sscanf(param->when, "%99s %2s %99[^\n]", key, op, values), 3);
 		assert_true(!strcmp(op, "=") || !strcmp(op, "!=") || !strcmp(op, ">"));
 		check_key(plugin, param, param->when);
@@ -85,7 +103,7 @@ static void check_conditions(const struct plugin *plugin, const struct param *pa
 		assert_true(param->kind == PARAM_DURATION || param->kind == PARAM_DURATION_RANGE);
 		check_key(plugin, param, param->below);
 	}
-	if (plugin && plugin->when) {
+	if (plugin && plugin->when && !check_fact_condition(plugin->when)) {
 		check_key(NULL, NULL, plugin->when);
 	}
 	if (plugin) {
