@@ -93,12 +93,23 @@ static const char *last_bracket(const char *name)
 	return open == name || open == name + n - 2 ? NULL : open;
 }
 
+/* `Binance US` is not in microseconds, but `DELAY_US` is. */
+static bool ends_with_country(const char *name)
+{
+	const char *last = strrchr(name, 'U');
+	return last != NULL && (strcmp(last, "US") == 0 || strcmp(last, "US)") == 0) &&
+		strpbrk(name, "abcdefghijklmnopqrstuvwxyz") != NULL;
+}
+
 /* Finds the stem of the name, and its unit unless the column has one. */
 static void read_name(struct csv *csv, size_t i)
 {
 	struct table_column *typed = &csv->typed[i];
 	const char *name = csv->names == NULL ? "" : csv->names[i], *open = last_bracket(name);
 	typed->stem = name;
+	if (ends_with_country(name)) {
+		return;
+	}
 	if (open != NULL) {
 		char *stem = arena_strdup(csv->arena, name), *inside = stem + (open - name) + 1;
 		inside[strlen(inside) - 1] = '\0';
@@ -236,6 +247,7 @@ struct trial {
 	char unit_text[32];              /* in the first cell that has one */
 	size_t bare;                     /* the first row without a unit, except 0; the number of rows: none */
 	bool attached, grouped, bracketed;
+	bool unit_is_guess; /* it is the last word of the heading, which may be a name, as in `Station S` */
 };
 
 static bool is_no_value(const struct csv *csv, size_t i, const char *text)
@@ -253,7 +265,10 @@ static bool convert_cell(struct csv *csv, struct trial *trial, const char *unit,
 {
 	if (trial->unit_text[0] == '\0') {
 		snprintf(trial->unit_text, sizeof(trial->unit_text), "%s", unit);
-		trial->unit = trial->unit != NULL ? trial->unit : unit_called(csv, unit);
+		const struct heading_unit *first = unit_called(csv, unit);
+		if (trial->unit == NULL || (trial->unit_is_guess && !units_agree(first, trial->unit))) {
+			trial->unit = first;
+		}
 	}
 	if (strcmp(unit, trial->unit->name) == 0) {
 		return true;
@@ -273,7 +288,7 @@ static struct trial try_marks(struct csv *csv, size_t i, struct number_marks mar
 {
 	const struct table_column *typed = &csv->typed[i];
 	const size_t n = csv->table->n_rows;
-	struct trial trial = {.marked = n, .bare = n};
+	struct trial trial = {.marked = n, .bare = n, .unit_is_guess = typed->unit_origin == UNIT_FROM_WORD};
 	/* Unknown words in brackets may be labels, as in `price (Kraken)`. */
 	if (typed->unit_origin == UNIT_FROM_STATEMENT || (typed->unit != NULL && typed->unit->dimension != UNIT_OTHER)) {
 		trial.unit = typed->unit;
@@ -589,29 +604,101 @@ static void check_plain_marks(struct csv *csv, size_t i)
 	doubt_marks(csv, i, row, false);
 }
 
-/* Numbers are in doubt if only some have a unit, or if the column of their units has several that are not converted. */
-static void check_units(struct csv *csv, size_t i)
+/* Numbers are in doubt if only some have a unit. */
+static void check_bare_numbers(struct csv *csv, size_t i)
 {
 	const struct csv_column *column = &csv->columns[i];
 	struct table_column *typed = &csv->typed[i];
-	if (typed->type != TYPE_NUMBER || column->unit->bare == NULL || typed->doubt != NULL) {
-		return;
-	}
-	if (column->wrong == column->unit->bare && csv->unreadable[i] != NULL) {
+	if (typed->type == TYPE_NUMBER && typed->doubt == NULL && column->wrong != NULL &&
+		column->wrong == column->unit->bare) {
 		typed->doubt = csv->unreadable[i];
 	}
-	size_t k = column->unit_cell > 0 ? 0 : csv->table->n_columns, row = 1;
-	while (k < csv->table->n_columns && csv->columns[k].cell + 1 != column->unit_cell) {
-		k++;
+}
+
+/* --- Columns of units --- */
+
+/* The unit that column k gives to the number in column i; NULL: there is no number, or it needs no such unit. */
+static const char *unit_beside(struct csv *csv, size_t row, size_t i, size_t k)
+{
+	const double value = *number_at(csv, row, i);
+	struct written_number number;
+	if (isnan(value) || (value == 0 && *csv->texts[k][row] == '\0') ||
+		(csv->texts[i] != NULL && number_split(csv->texts[i][row], NULL, &number) && number.unit[0] != '\0')) {
+		return NULL;
 	}
-	const char **units = k < csv->table->n_columns ? csv->texts[k] : NULL;
-	while (units != NULL && row < csv->table->n_rows && (*units[row] == '\0' || strcmp(units[row], units[0]) == 0)) {
-		row++;
+	return csv->texts[k][row];
+}
+
+/* Converts the numbers of column i from the units in column k, unless these were converted as they were read. Returns whether
+ * the rows have different units. */
+static bool convert_by_column(struct csv *csv, size_t i, size_t k)
+{
+	struct table_column *typed = &csv->typed[i];
+	const size_t n = csv->table->n_rows;
+	const struct heading_unit *to = typed->unit != NULL && typed->unit->dimension != UNIT_OTHER ? typed->unit : NULL;
+	size_t first = n, other = n, misfit = n;
+	for (size_t row = 0; row < n; row++) {
+		const char *text = unit_beside(csv, row, i, k);
+		if (text == NULL || (first < n && strcmp(text, csv->texts[k][first]) == 0)) {
+			continue;
+		}
+		const struct heading_unit *unit = unit_spelled(text);
+		other = first < n && other == n ? row : other;
+		first = first == n ? row : first;
+		to = to == NULL && row == first ? unit : to;
+		if (misfit == n && (unit == NULL || to == NULL || !units_agree(unit, to))) {
+			misfit = row;
+		}
 	}
-	if (units != NULL && row < csv->table->n_rows && typed->doubt == NULL) {
+	if (misfit < n && other < n && typed->doubt == NULL) {
+		const size_t row = misfit == first ? other : misfit;
 		typed->doubt = sentence(csv,
-			"column `%s` has numbers in `%s` and in `%s`, see line %u, which are not converted",
-			excerpt(typed->written).text, excerpt(units[0]).text, excerpt(units[row]).text, csv->first[row].line);
+			"column `%s` has numbers in `%s` and in `%s`, see line %u, which are compared as they are: correct the unit, or use only rows of one quantity",
+			excerpt(typed->written).text, excerpt(csv->texts[k][first]).text, excerpt(csv->texts[k][row]).text,
+			csv->first[row].line);
+	}
+	if (misfit < n || first == n) {
+		return false;
+	}
+	const bool done = csv->columns[i].unit->in_cells && csv->columns[i].wrong == NULL;
+	for (size_t row = first; row < n && !done; row++) {
+		const char *text = unit_beside(csv, row, i, k);
+		if (text != NULL) {
+			*number_at(csv, row, i) = unit_convert(*number_at(csv, row, i), unit_spelled(text), to);
+		}
+	}
+	if (typed->unit != to) {
+		set_unit(csv, typed, to->name, UNIT_FROM_CELLS);
+	}
+	csv->typed[k].gives_units = true;
+	return other < n;
+}
+
+/* A column that is just called `unit` may be meant for other numbers too. */
+static void doubt_other_numbers(struct csv *csv, size_t i, size_t k)
+{
+	for (struct table_column *other = csv->typed; other < csv->typed + csv->table->n_columns; other++) {
+		if (other->type == TYPE_NUMBER && other->unit == NULL && other->doubt == NULL &&
+			(other->stated == NULL || other->stated->type == TYPE_UNKNOWN)) {
+			other->doubt = sentence(csv,
+				"column `%s` is not converted, since `%s` belongs only to `%s`: put a column of units behind it too, or state its `type` in `columns`",
+				excerpt(other->written).text, excerpt(csv->typed[k].written).text, excerpt(csv->typed[i].written).text);
+		}
+	}
+}
+
+static void use_unit_columns(struct csv *csv)
+{
+	const size_t n = csv->table->n_columns;
+	for (size_t i = 0; i < n; i++) {
+		if (csv->columns[i].unit_cell == 0 || csv->typed[i].type != TYPE_NUMBER || csv->unreadable[i] != NULL) {
+			continue;
+		}
+		const size_t k = i + 1 < n && csv->columns[i + 1].cell + 1 == csv->columns[i].unit_cell ? i + 1 : i - 1;
+		assert(k < n && csv->columns[k].cell + 1 == csv->columns[i].unit_cell);
+		if (csv->texts[k] != NULL && convert_by_column(csv, i, k) && heading_read(csv->names[k]).n_words == 1) {
+			doubt_other_numbers(csv, i, k);
+		}
 	}
 }
 
@@ -625,7 +712,8 @@ bool csv_decide_types(struct csv *csv)
 			return false;
 		}
 		check_plain_marks(csv, i);
-		check_units(csv, i);
+		check_bare_numbers(csv, i);
 	}
+	use_unit_columns(csv);
 	return true;
 }

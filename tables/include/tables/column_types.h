@@ -25,6 +25,7 @@ struct table_column {
 	const struct heading_unit *unit;    /* NULL: none */
 	const char *unit_text;              /* as it is written; "": none */
 	enum unit_origin unit_origin;
+	bool gives_units; /* its cells are the units of the numbers beside them */
 	struct number_marks marks;
 	const char *doubt; /* a sentence for users of this column, if it has other readings; NULL: none */
 };

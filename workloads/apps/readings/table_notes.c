@@ -126,6 +126,24 @@ void reader_note_sentinel(struct table_reader *reader, size_t truth)
 	}
 }
 
+/* A column `unit` converts only the numbers beside it. */
+static void note_unused_units(struct table_reader *reader)
+{
+	const struct csv_table *table = reader->table;
+	const struct name_list none = {0};
+	for (size_t i = 0; i < table->n_columns && !reader->has_classes; i++) {
+		char room[32];
+		const struct table_column column = table_column(table, i);
+		const bool follows_numbers = i > 0 && table_column(table, i - 1).type == TYPE_NUMBER;
+		if (reader->use.columns[i].role == NULL && !column.gives_units &&
+			cell_is_one_of(column.written, "unit|units") && !follows_numbers &&
+			unit_spelled(cell_name(table, 0, i, room)) != NULL && column_n_different(table, i, &none, 1) > 1) {
+			reader_note(reader, "the units under `%s` differ, but convert nothing: move this column behind its numbers",
+				column.written);
+		}
+	}
+}
+
 void reader_tell(struct table_reader *reader)
 {
 	const struct csv_table *table = reader->table;
@@ -134,11 +152,15 @@ void reader_tell(struct table_reader *reader)
 	}
 	bool *matters = arena_array(&reader->scratch, bool, table->n_columns);
 	for (size_t i = 0; i < table->n_columns; i++) {
-		const struct column_use *use = &reader->use.columns[i];
+		struct column_use *use = &reader->use.columns[i];
+		if (use->role == NULL && table_column(table, i).gives_units) {
+			use->role = "unit";
+		}
 		const bool meant_as_names = use->as_names && (!reader->has_classes || reader->keys->classes == CLASSES_ON);
 		matters[i] = use->role != NULL ? !meant_as_names && use->times == NULL : reader->chooses_columns;
 	}
 	reader_note_doubts(reader, table, matters);
+	note_unused_units(reader);
 	reader->use.profiles = reader->profiles;
 	reader->use.missing = reader->keys->missing;
 	const char *account = table_account(table, &reader->use, reader->arena);

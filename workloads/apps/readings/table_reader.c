@@ -171,6 +171,10 @@ static bool refuse_text(struct table_reader *reader, const struct csv_table *tab
 		return reader_refuse(
 			reader, key, "has an error in %s", cause != NULL ? cause : "a column of times, which are no values");
 	}
+	const struct table_column typed = table_column(table, column);
+	if (typed.type != TYPE_NUMBER && typed.doubt != NULL) {
+		return reader_refuse(reader, key, "needs numbers, but %s", typed.doubt);
+	}
 	return reader_refuse(reader, key,
 		"%s, column `%s`: `%s` is not a number. Correct it, set `missing: %s` if it stands for no value, or `classes: on` "
 		"if the values are classes",
