@@ -31,7 +31,9 @@ struct clocks {
 	struct latest_report *latest; /* by source */
 	double truth;
 	int64_t truth_tick;
+	size_t truth_row;
 	uint32_t line;
+	bool *report_counts, *truth_counts; /* by report and by row: some item has it */
 	/* The result. The first pass only counts, and has no `to`. */
 	struct readings_data *to;
 	size_t n_items, n_values;
@@ -62,6 +64,7 @@ static void take_row(struct clocks *clocks, size_t i)
 	if (!isnan(row->truth)) {
 		clocks->truth = row->truth;
 		clocks->truth_tick = tick;
+		clocks->truth_row = i;
 	}
 	clocks->line = row->line;
 }
@@ -105,6 +108,7 @@ static void add_item(struct clocks *clocks, int64_t now)
 		for (uint32_t i = 0; i < clocks->n_live; i++) {
 			const uint32_t source = clocks->live[i];
 			const size_t at = clocks->n_values + i, old = clocks->latest[source].at;
+			clocks->report_counts[old] = true;
 			to->senders[at] = source;
 			to->values[at] = from->values[old];
 			to->ages_s[at] = (double)age_of(clocks, source, now) / clocks->ticks_per_s;
@@ -112,6 +116,7 @@ static void add_item(struct clocks *clocks, int64_t now)
 				to->claims[at] = from->claims[old];
 			}
 		}
+		clocks->truth_counts[clocks->truth_row] |= !isnan(clocks->truth);
 		to->facts.has_gaps |= clocks->n_live < clocks->n_sources;
 	}
 	clocks->n_items++;
@@ -213,6 +218,26 @@ static void note_lonely_reports(struct table_reader *reader, uint32_t n_sources)
 	}
 }
 
+/* Counts the rows of the table of which no item has anything. */
+static void count_unused_rows(struct table_reader *reader, const struct clocks *clocks)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < clocks->from->n_rows; i++) {
+		const struct reading_row *row = &clocks->from->rows[i];
+		size_t n_unused = 0;
+		for (size_t at = row->first; at < row->first + row->n_reports; at++) {
+			n_unused += !clocks->report_counts[at];
+		}
+		if (reader->row_is_report) {
+			n += n_unused + (reader->truth_has_rows && !isnan(row->truth) && !clocks->truth_counts[i]);
+		} else {
+			n += n_unused > 0 && n_unused == row->n_reports && !clocks->truth_counts[i];
+		}
+	}
+	table_use_leave_out(&reader->use, n,
+		clocks->carries ? "replaced or too old for any item" : "replaced by a later row of their window");
+}
+
 static bool join(struct table_reader *reader, uint32_t n_sources, size_t *n_values)
 {
 	struct readings_data *data = reader->data;
@@ -246,7 +271,10 @@ static bool join(struct table_reader *reader, uint32_t n_sources, size_t *n_valu
 	data->facts.has_gaps = false;
 	data->is_series = true;
 	clocks.to = data;
+	clocks.report_counts = arena_array(&reader->scratch, bool, *n_values);
+	clocks.truth_counts = arena_array(&reader->scratch, bool, from.n_rows);
 	pass(&clocks, &reader->scratch);
+	count_unused_rows(reader, &clocks);
 	assert(clocks.n_items == data->n_rows);
 	*n_values = clocks.n_values;
 	return true;

@@ -113,6 +113,8 @@ struct table_reader {
 	double begin_s;  /* the time of the first item among `times_s`, from which the times of the items count */
 	struct table_use use;
 	const char *truth_account; /* of `truth_file`; NULL: none */
+	bool row_is_report;        /* the table has a column `source` */
+	bool truth_has_rows;       /* one of the sources in that column is the truth */
 	bool chooses_columns;      /* the user has not named the sources or features */
 	/* The unit of the values, and by column the unit from which it is converted to that one, or NULL. */
 	struct common_unit unit;

@@ -183,7 +183,8 @@ static bool take_reports(struct source_reader *own)
 		}
 	}
 	for (size_t i = 0; i < table->n_columns && own->n_columns > 0; i++) {
-		reader->use.columns[i].reason = "`sources` does not name it";
+		const bool has_times = table_column(table, i).type == TYPE_TIME;
+		reader->use.columns[i].reason = has_times ? "`time` does not name it" : "`sources` does not name it";
 	}
 	return own->n_columns > 0 || take_default_sources(own);
 }
@@ -279,6 +280,12 @@ static void choose_unit(struct source_reader *own, const struct table_column *tr
 			"`%s` has %s and `%s` has %s, and their numbers are compared as they are: state each `unit` in `columns`",
 			excerpt(all[unit->first].written).text, excerpt(all[unit->first].unit_text).text,
 			excerpt(all[unit->odd].written).text, excerpt(unit_for_people(&all[unit->odd])).text);
+	}
+	const struct heading_unit *label = reader->keys->unit == NULL ? NULL : unit_spelled(reader->keys->unit);
+	if (label != NULL && unit->unit != NULL && unit->unit->dimension != UNIT_OTHER && unit->odd == SIZE_MAX &&
+		(!units_agree(label, unit->unit) || unit_convert(1, label, unit->unit) != 1)) {
+		reader_note(reader, "the numbers are in %s, and `unit: %s` only labels them: correct or remove this key",
+			excerpt(unit->text).text, excerpt(reader->keys->unit).text);
 	}
 	/* Words that differ are labels, and an ending is only a guess. */
 	const bool labels = unit->odd != SIZE_MAX && (truth == NULL || unit->first > 0);
@@ -664,6 +671,8 @@ bool sources_read(struct table_reader *reader)
 	if (!take_columns(&own)) {
 		return false;
 	}
+	reader->row_is_report = own.source != NO_COLUMN;
+	reader->truth_has_rows = own.true_source != NULL && reader->keys->truth_file == NULL;
 	reader_choose_classes(reader, own.reports, own.n_columns, own.truth);
 	const struct csv_table *file = reader->keys->truth_file;
 	struct truth_keys keys = {0};
