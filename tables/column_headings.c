@@ -131,7 +131,18 @@ static const struct heading_unit *unit_at(const char *text, size_t *n)
 {
 	const struct heading_unit *unit = NULL;
 	*n = 0;
+	/* A spelling has no digit, and contains the whole first word. Wide tables have many headings without one. */
+	char word[16] = {(char)tolower((unsigned char)*text)};
+	for (size_t i = 1; *text != '\0' && i + 1 < sizeof(word) && !is_boundary(text, i); i++) {
+		word[i] = (char)tolower((unsigned char)text[i]);
+	}
+	if (strpbrk(word, "0123456789") != NULL) {
+		return NULL;
+	}
 	for (size_t i = 0; i < N_OF(units); i++) {
+		if (i >= N_EXACT && strstr(units[i].spellings, word) == NULL) {
+			continue;
+		}
 		size_t n_spelled = spelled(text, units[i].spellings, i < N_EXACT ? strncmp : strncasecmp);
 		if (n_spelled > *n) {
 			*n = n_spelled;

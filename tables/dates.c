@@ -402,6 +402,11 @@ enum date_fit date_read(const char *text, const struct date_form *form, struct m
 bool date_is_usual(const char *text, bool also_weak)
 {
 	struct moment moment;
+	int number;
+	if (isalpha((unsigned char)*text) && read_name(text, months, 1, &number) == NULL &&
+		read_name(text, weekdays, 0, &number) == NULL) {
+		return false;
+	}
 	const bool has_digits = strpbrk(text, "0123456789") != NULL;
 	for (const struct date_form *form = date_forms; has_digits && form->format != NULL; form++) {
 		if ((also_weak || !form->weak) && date_read(text, form, &moment) != DATE_OTHER_FORM) {
