@@ -76,7 +76,7 @@ static void print_times(const struct column_times *times, FILE *out)
 	print_moment(times->first_s + times->high_s, out);
 }
 
-/* Prints the commonest names. Returns the number of missing cells. */
+/* Prints the commonest names, and the rarest one, which may be misspelt. Returns the number of missing cells. */
 static size_t print_names(const struct csv_table *table, size_t column, const struct table_use *use, FILE *out)
 {
 	struct arena scratch = {0};
@@ -101,7 +101,14 @@ static size_t print_names(const struct csv_table *table, size_t column, const st
 		fprintf(out, "%s%s (%zu)", i == 0 ? ": " : ", ", excerpt(names.names[best]).text, counts[best]);
 		counts[best] = 0;
 	}
-	fputs(counted && names.n > NAMES_SHOWN ? ", ..." : "", out);
+	if (counted && names.n > NAMES_SHOWN) {
+		uint32_t rarest = 0;
+		for (uint32_t k = 1; k < names.n; k++) {
+			rarest = counts[k] > 0 && (counts[rarest] == 0 || counts[k] <= counts[rarest]) ? k : rarest;
+		}
+		fprintf(out, ", %s%s (%zu)", names.n > NAMES_SHOWN + 1 ? "..., " : "", excerpt(names.names[rarest]).text,
+			counts[rarest]);
+	}
 	arena_finish(&scratch);
 	return counted ? n_missing : 0;
 }

@@ -108,12 +108,32 @@ static size_t count_suggested(struct study *study, enum data_option role, const 
 	return n;
 }
 
+/* A heading such as `unit` or `sample` names no items if its cells are units, or if the table has times and a source would have
+ * several reports for most items. */
+static bool may_name_items(struct study *study, size_t column)
+{
+	const struct csv_table *table = study->table;
+	const struct name_list source = names_of(study, study_roles[DATA_SOURCE].key), none = {0};
+	const size_t sources = source.n == 0 ? NO_COLUMN : column_called(table, source.names[0]);
+	bool timed = study_has(study, DATA_TIME);
+	for (size_t i = 0; i < table->n_columns && !timed; i++) {
+		timed = column_is_time(table, i);
+	}
+	if (!timed || sources == NO_COLUMN) {
+		return !table_column(table, column).gives_units;
+	}
+	const size_t n_sources = column_n_different(table, sources, &none, table->n_rows);
+	const size_t n_most = n_sources == 0 ? 0 : table->n_rows / 2 / n_sources;
+	return !table_column(table, column).gives_units && column_n_different(table, column, &none, n_most) > n_most;
+}
+
 /* The only column without a role whose heading suggests this one; NO_COLUMN: none. */
 static size_t suggested(struct study *study, enum data_option role)
 {
 	size_t found = NO_COLUMN, n = count_suggested(study, role, study_roles[role].headings, &found);
 	if (n == 0 && study_roles[role].others != NULL) {
 		n = count_suggested(study, role, study_roles[role].others, &found);
+		n -= n == 1 && role == DATA_ITEM && !may_name_items(study, found);
 	}
 	return n == 1 ? found : NO_COLUMN;
 }

@@ -10,14 +10,38 @@
 
 #define PLAIN_COLUMNS_MAX 40 /* a wider table does not list its columns of plain numbers */
 
+/* Adds the time of day to the format of a date, if all cells write it in one way. The format works without it too. */
+static const char *whole_format(
+	struct scenario_draft *draft, const struct csv_table *table, size_t column, const struct column_times *times)
+{
+	static const char *const clocks[] = {" %H:%M:%S", "T%H:%M:%S", " %H:%M", "T%H:%M", " %I:%M:%S %p", " %I:%M %p",
+		" %H:%M:%S%z", "T%H:%M:%S%z", " %H:%M%z", "T%H:%M%z"};
+	struct arena scratch = {0};
+	double *times_s = arena_array(&scratch, double, table->n_rows);
+	const char *whole = NULL;
+	for (size_t i = 0; i < sizeof(clocks) / sizeof(clocks[0]) && whole == NULL; i++) {
+		const struct times_request request = {&column, 1, draft_format(draft, "%s%s", times->format, clocks[i])};
+		struct column_times read;
+		if (times_read(table, &request, times_s, &read) && read.first_s == times->first_s &&
+			read.low_s == times->low_s && read.high_s == times->high_s) {
+			whole = request.format;
+		}
+	}
+	arena_finish(&scratch);
+	return whole != NULL ? whole : times->format;
+}
+
 /* The guesses about a column that is used. */
-static struct stated_column guesses(const struct csv_table *table, size_t i, const struct column_use *use)
+static struct stated_column guesses(
+	struct scenario_draft *draft, const struct csv_table *table, size_t i, const struct column_use *use)
 {
 	const struct table_column column = table_column(table, i);
 	struct stated_column guessed = {.name = column.written, .type = column.type};
 	if (use->times != NULL) {
 		guessed.type = TYPE_TIME;
-		guessed.format = use->times->from_numbers ? NULL : use->times->format;
+		if (!use->times->from_numbers && use->times->format != NULL) {
+			guessed.format = whole_format(draft, table, i, use->times);
+		}
 	} else if (column.type == TYPE_TIME ||
 		(use->as_names && table->unreadable[i] != NULL && column.type == TYPE_NUMBER)) {
 		guessed.type = TYPE_CLASS;
@@ -72,14 +96,14 @@ const char *stated_columns(struct scenario_draft *draft, const struct readings_o
 			print_column(draft, column.stated, out);
 			continue;
 		}
-		const struct stated_column guessed = guesses(table, i, use);
+		const struct stated_column guessed = guesses(draft, table, i, use);
 		const bool plain = guessed.type == TYPE_NUMBER && guessed.unit == NULL && guessed.marks.decimal == '\0' &&
 			guessed.marks.thousands == NULL;
 		if (use->role != NULL && guessed.type != TYPE_UNKNOWN && (with_times || use->times == NULL) &&
 			(!plain || table->n_columns <= PLAIN_COLUMNS_MAX)) {
 			print_column(draft, &guessed, out);
 			const bool doubted = use->times != NULL ? *use->times->doubt != '\0' : column.doubt != NULL;
-			fputs(doubted ? "  # check this: the cells have another reading" : "", out);
+			fputs(doubted ? "  # check this: `synod new` printed a note on this column" : "", out);
 		}
 	}
 	fclose(out);

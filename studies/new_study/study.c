@@ -28,6 +28,7 @@
 #define TRAINING_CELLS_MAX 2e5
 #define VALIDATORS_MAX 1000 /* unless they share a replica */
 
+#define CLASSES_LISTED 40
 #define MODELS 7
 #define ROWS_PER_WEIGHT 5 /* that each model needs */
 #define REPLICATIONS_MIN 3
@@ -414,7 +415,11 @@ static void print_reading(struct study *study, FILE *out)
 			outline->n_training, outline->n_items, outline->n_features);
 	}
 	if (outline->n_classes > 0) {
-		fprintf(out, "The values are %u classes.\n", outline->n_classes);
+		fprintf(out, "The values are %u classes", outline->n_classes);
+		for (uint32_t i = 0; i < outline->n_classes && i < CLASSES_LISTED; i++) {
+			fprintf(out, "%s%s", i == 0 ? ": " : ", ", excerpt(outline->classes[i]).text);
+		}
+		fputs(outline->n_classes > CLASSES_LISTED ? " and more.\n" : ".\n", out);
 	} else {
 		fprintf(out, "The values are numbers from %g to %g. An error above %g is a wrong decision (`max_error`).\n",
 			outline->low, outline->high, outline->max_error);

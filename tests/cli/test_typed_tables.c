@@ -3,6 +3,7 @@
 
 #define SCENARIO "protocol: none\nworkload: {kind: readings, data: t.csv, quorum: n%s}\n"
 #define ABC "truth,a,b,c\n"
+#define LONG "item,source,"
 #define DAYS(first, second) "date,a\n" first ",1.5\n" second ",2.5\n"
 
 static const struct {
@@ -12,6 +13,15 @@ static const struct {
 } rows[] = {
 	{"truth (g),a (kg)\n1500,1.5\n2500,2.75\n", "", "mae", "125"},
 	{"truth (°C),a (°F)\n20,68\n25,86\n", "", "mae", "2.5"},
+	{LONG "value,unit\n1,ref,20,°C\n1,a,68.9,°F\n2,ref,0,°C\n2,a,274.15,K\n", ", truth: ref", "mae", "0.75"},
+	{LONG "value,unit\n1,ref,1,m\n1,a,\"1,500\",mm\n", ", truth: ref, columns: {value: {unit: m, thousands: ','}}",
+		"mae", "0.5"},
+	{LONG "value,unit\n1,ref,20.5,°C\n1,a,21.5,hPa\n", ", truth: ref", "mae", "1", "in `°C` and in `hPa`, see line 3"},
+	{"item,value,source,unit\n1,2.5,ref,m\n1,3.5,a,cm\n", ", truth: ref", "mae", "1",
+		"`unit` differ, but convert nothing"},
+	{"a,truth,unit\n2,1,m\n3,100,cm\n", "", "mae", "1.5", "`a` is not converted, since `unit` belongs only to `truth`"},
+	{"truth,Binance US,Station S\n$1.50,$2.50,$3.50\n", "", "mae", "1.5"},
+	{"truth (g),a (g)\n1.5,2.5\n", ", unit: kg", "mae", "1", "the numbers are in g, and `unit: kg` only labels them"},
 	{"truth (g),a (m)\n1.5,2.5\n", "", "mae", "1", "`truth (g)` has g and `a (m)` has m"},
 	{ABC "No,NO,NO,YES\nYes,YES,YES,YES\n", "", "accuracy", "1", "`NO` is taken for the class `No`"},
 	{ABC "x,cat,cat,dog\ny,dog,dog,dog\n", "", "accuracy", "0", "no source reports a class of the truth"},
@@ -61,6 +71,26 @@ TEST(results_keep_the_account_of_a_packed_table)
 	write_file("s.yaml", "protocol: none\nworkload: {kind: readings, data: t.packed}\n");
 	expect("gzip <t.data >t.packed && $SYNOD run s.yaml -o s.h5 && $SYNOD show s.h5", 0,
 		"has 7 rows: 2 used, 1 above the header, 1 of the header, 1 with a comment, 1 empty, 1 with totals\n");
+}
+
+TEST(a_log_of_sensors_gets_its_roles_and_its_account)
+{
+	write_file("l.csv",
+		"time,sensor,value,unit\n2026-03-01 10:00:03,a,20.5,°C\n2026-03-01 10:00:04,a,21.5,°C\n2026-03-01 10:00:05,b,68,°F\n");
+	expect("$SYNOD new l --data l.csv --set workload.window=1min", 0,
+		"4 rows: 2 used, 1 replaced by a later row of their window");
+	expect("cat l.yaml", 0, "format: \"%Y-%m-%d %H:%M:%S\"");
+	write_file("m.csv", "time,sensor,value,sample\n1,a,1.5,x\n1,b,2,x\n2,a,3,x\n2,b,4,x\n");
+	expect("$SYNOD new m --data m.csv", 0, "2 items with 4 reports");
+	write_file("w.csv", "time,a,b\n1,1.5,2\n2,3,\n3,4,\n");
+	expect("$SYNOD new w --data w.csv --sources a,b --set workload.window=1min", 0, "4 rows: 2 used, 1 replaced");
+}
+
+TEST(rare_classes_are_shown)
+{
+	write_file("r.csv", "a,b\ncat,cat\ndog,dog\ndgo,dog\nelk,elk\nowl,owl\ncat,cat\ndog,dog\nelk,elk\nowl,owl\n");
+	expect("$SYNOD new r --data r.csv", 0, "5 classes: cat, dgo, dog, elk, owl.");
+	expect("$SYNOD check r.yaml", 0, "..., dgo (1)");
 }
 
 TEST(eval_decides_each_item)

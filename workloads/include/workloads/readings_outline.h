@@ -14,7 +14,8 @@ struct readings_outline {
 	const char *const *sources; /* their names */
 	uint32_t n_sources;         /* 0: the table has features */
 	uint32_t n_features, n_classes;
-	double low, high; /* of the values */
+	const char *const *classes; /* their names */
+	double low, high;           /* of the values */
 	size_t n_training, n_items, n_reports;
 	size_t n_fewest_reports; /* of an item that has any */
 	const char *unit;        /* of the values; "": none */
