@@ -75,6 +75,11 @@ char *data_folder(const char *name);
 struct scenario_file;
 struct scenario_file *scenario_given(const char *name, const struct option_values *sets, bool skip_unfit);
 
+/* Reads the scenario of a result file, and starts no program. Returns NULL on error. */
+struct diagnostics;
+struct scenario_file *scenario_of_result(
+	const char *path, const char *const *sets, size_t n_sets, struct diagnostics *diagnostics);
+
 /* Set while a command runs scenarios of its own, about which users need no notes. */
 extern bool scenario_notes_hidden;
 

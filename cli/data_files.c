@@ -117,7 +117,7 @@ static void note_changed_input(const char *path, const struct results_header *he
 	}
 }
 
-static struct scenario_file *scenario_of_result(
+struct scenario_file *scenario_of_result(
 	const char *path, const char *const *sets, size_t n_sets, struct diagnostics *diagnostics)
 {
 	struct results_error error = {0};
@@ -229,6 +229,10 @@ struct scenario_file *scenario_given(const char *name, const struct option_value
 	struct diagnostics *diagnostics = diagnostics_create();
 	struct scenario_file *file = is_result(path) ? scenario_of_result(path, all, n, diagnostics)
 												 : scenario_read(path, all, n, diagnostics);
+	if (is_input) {
+		clearerr(stdin);
+		lseek(STDIN_FILENO, 0, SEEK_SET); /* for the next reader of the copy */
+	}
 	if (file == NULL || !scenario_notes_hidden) {
 		diagnostics_print(diagnostics, stderr);
 	}

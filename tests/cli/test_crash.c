@@ -52,6 +52,11 @@ TEST(without_a_result_file_as_well)
 	expect("grep 'note:' some.txt | grep -vc 'clients limit'", 1, "0");
 }
 
+TEST(a_scenario_on_standard_input_is_read_again)
+{
+	expect("cat small.yaml | PLANT=0=assert,5=assert $PLANTED run - -q -j 1", 1, "2 of 12 runs failed");
+}
+
 TEST(they_are_left_out)
 {
 	expect("PLANT=2=assert $PLANTED run small.yaml -q -o s.h5", 1, "1 of 12 runs failed");
