@@ -5,6 +5,7 @@
 #include "lab/kpi_list.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
+#include "summary/summary.h"
 
 #include <errno.h>
 #include <string.h>
@@ -25,6 +26,7 @@ static const struct option_spec options[] = {
 		"first write returns -1"},
 	{"--run", NULL, "R", "number of the run for --transaction and --history (default: 0)"},
 	{"--binary", NULL, NULL, "write a whole table in the binary form that the Python package reads"},
+	{"--summary", NULL, NULL, "print the summary of `synod run` again; this reads the files that the scenario names"},
 	{0},
 };
 
@@ -39,6 +41,7 @@ enum {
 	OPTION_KEY,
 	OPTION_RUN,
 	OPTION_BINARY,
+	OPTION_SUMMARY,
 };
 
 /* Parses the last value of a numeric option, if there is one. */
@@ -79,6 +82,55 @@ static int show(struct results_file *file, const struct option_values *where, st
 	int status = results_show(file, where->values, where->n, kpis.kpis, kpis.n, out, error);
 	text_wrap_end(&wrapping, 0);
 	return status;
+}
+
+/* Is each row a run of the scenario? A table of points may have changed since the file was written. */
+static bool are_runs_of(const struct scenario_file *file, const struct table_schema *schema, const struct block *runs)
+{
+	int point = schema_find(schema, "point"), replication = schema_find(schema, "replication");
+	bool good = point >= 0 && replication >= 0 && schema_find(schema, "verdict") >= 0 &&
+		schema_find(schema, "verdict_reason") >= 0 && schema_find(schema, "digest") >= 0;
+	for (size_t row = 0; good && row < runs->n_rows; row++) {
+		good = (uint64_t)block_get(runs, schema, row, (size_t)point).integer < scenario_n_points(file) &&
+			(uint64_t)block_get(runs, schema, row, (size_t)replication).integer <
+				(uint64_t)scenario_point(file, 0)->replications;
+	}
+	return good;
+}
+
+static int show_summary(const char *path, struct results_file *results, struct results_error *error)
+{
+	const char *const no_sets[1] = {0};
+	struct diagnostics *diagnostics = diagnostics_create();
+	struct scenario_file *file = scenario_of_result(path, no_sets, 0, diagnostics);
+	if (file == NULL) {
+		diagnostics_print(diagnostics, stderr);
+	}
+	diagnostics_destroy(diagnostics);
+	if (file == NULL) {
+		snprintf(error->text, sizeof(error->text), "--summary needs the scenario; leave it out to see the runs");
+		return 1;
+	}
+	const struct table_schema *schema;
+	const struct block *runs = results_table(results, TABLE_RUNS, &schema, error);
+	int n_changed;
+	if (runs != NULL &&
+		(!are_runs_of(file, schema, runs) ||
+			inputs_changed(results_header(results)->inputs, scenario_inputs(file), &n_changed) != NULL)) {
+		snprintf(error->text, sizeof(error->text), "the runs no longer fit their scenario; leave out --summary");
+		runs = NULL;
+	}
+	if (runs != NULL) {
+		struct run_schemas schemas;
+		run_schemas_init(&schemas, file);
+		struct summary *summary = summary_create(file, &schemas);
+		summary_read(summary, schema, runs);
+		summary_print(summary, SUMMARY_TABLE, stdout);
+		summary_destroy(summary);
+		run_schemas_finish(&schemas);
+	}
+	scenario_close(file);
+	return runs == NULL ? -1 : 0;
 }
 
 /* A carriage return ends a line in YAML, but would be escaped like every control character. */
@@ -153,9 +205,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return EXIT_USAGE;
 	}
 	if (values[OPTION_WHERE].n > 0 &&
-		values[OPTION_TRANSACTION].n + values[OPTION_SCENARIO].n + values[OPTION_HISTORY].n > 0) {
-		complain("--where can't be used with --scenario, --transaction or --history; --run N selects the run of a "
-				 "transaction or history");
+		values[OPTION_TRANSACTION].n + values[OPTION_SCENARIO].n + values[OPTION_HISTORY].n + values[OPTION_SUMMARY].n >
+			0) {
+		complain("--where can't be used with --scenario, --summary, --transaction or --history; --run N selects the "
+				 "run of a transaction or history");
 		return EXIT_USAGE;
 	}
 	struct results_error error = {0};
@@ -165,6 +218,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		if (values[OPTION_SCENARIO].n > 0) {
 			print_scenario(results_header(file)->scenario);
 			status = 0;
+		} else if (values[OPTION_SUMMARY].n > 0) {
+			status = show_summary(arguments[0], file, &error);
 		} else if (values[OPTION_TRANSACTION].n > 0) {
 			status = results_show_transaction(file, run_number, transaction, &show_words, stdout, &error);
 		} else if (values[OPTION_HISTORY].n > 0) {
@@ -189,7 +244,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 const struct command command_show = {
 	COMMAND("show", 1, 1),
 	.summary = "print the contents of a result file: overview, violations, tables, or one transaction",
-	.usage = "FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]... [--scenario]\n"
+	.usage = "FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]... [--scenario | --summary]\n"
 			 "          [--transaction N [--run R]] [--history edn|json|porcupine [--key K] [--run R]]",
 	.example = "  synod show results/demo.h5\n"
 			   "  synod show results/demo.h5 --csv --table decisions > decisions.csv\n"

@@ -104,7 +104,12 @@ void summary_read(struct summary *summary, const struct table_schema *schema, co
 		bool failed = run.verdict == VERDICT_FAILED;
 		for (size_t i = 0; i < summary->schemas->kpis.n; i++) {
 			const struct kpi *kpi = summary->schemas->kpis.kpis[i];
-			union cell cell = block_get(runs, schema, row, (size_t)schema_find(schema, kpi->name));
+			int column = schema_find(schema, kpi->name);
+			if (column < 0) { /* in a file of an earlier version */
+				run.kpis[i] = (double)NAN;
+				continue;
+			}
+			union cell cell = block_get(runs, schema, row, (size_t)column);
 			run.kpis[i] = kpi->sort != SORT_COUNT ? cell.real : failed ? (double)NAN : (double)cell.integer;
 		}
 		snprintf(run.digest, sizeof(run.digest), "%s",

@@ -251,10 +251,14 @@ class Result:
         return Figure([*words, *options({**given, "kind": kind or USUAL_KINDS[-1]})], "", self)
 
     def _shown(self) -> str:
-        """The summary of the call, or for an opened file that of `synod show`."""
+        """The summary of the call, or that of the file. If its scenario's files are gone, it is the table of runs."""
         if self._summary is None:
-            text = quietly(["show", os.fspath(self), *self._common], marks=True)
-            self._summary = reworded(text.partition("\n\n")[2] or text)
+            words = ["show", os.fspath(self), *self._common]
+            try:
+                self._summary = reworded(quietly([*words, "--summary"], marks=True))
+            except Error:
+                text = quietly(words, marks=True)
+                self._summary = reworded(text.partition("\n\n")[2] or text)
         return self._summary
 
     def _repr_html_(self) -> str:
