@@ -44,10 +44,6 @@ def parameters_of(estimator: Any) -> dict[str, Any]:
     return dict(estimator.get_params()) if hasattr(estimator, "get_params") else {}
 
 
-def selects_columns(estimator: Any) -> bool:
-    return any(type(part).__name__ == "ColumnTransformer" for part in (estimator, *parameters_of(estimator).values()))
-
-
 def rows_of(frame: Any, target: str, features: list[str], roles: list[str]) -> tuple[Any, Any] | None:
     """The features and the target of a table. None: it lacks one of these columns, which the program will report."""
     labels = {name_of(label): label for label in frame.columns}

@@ -12,8 +12,12 @@ from typing import Any, NamedTuple
 from .program import Error, note
 
 DECIMAL = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?(e[-+]?\d+)?")
+QUANTITY = re.compile(r"\s*[-+]?(?!0\d)(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?\s*[a-zA-Zµ°%/]*\s*")  # such as 20 ms
+GAPS = {"", "na", "n/a", "#n/a", "nan", "null", "none", "-"}
 CLASSES_MAX = 256
+DATES_MIN = 10**7  # whole numbers such as 20261224 may be dates
 STATED_NUMBERS_MAX = 1000
+STATED_NAMES_BYTES_MAX = 30_000
 EXACT_MAX = 2**53  # larger whole numbers are no doubles
 
 
@@ -26,7 +30,16 @@ class Column(NamedTuple):
     is_index: bool
     texts: list[str]
     values: Any  # a Series: a value for each text, and then one for a gap, if the column has gaps
-    may_be_classes: bool = False  # it has few whole numbers, such as 0 and 1
+    is_stated: bool = True  # False: it is read as in a file, since its numbers may be classes or dates, or have units
+
+
+class Use(NamedTuple):
+    """What a scenario does with a table."""
+
+    named: Container[str] = ()  # the columns that its keys name
+    times: Container[str] = ()  # those of them in `time`
+    has_sources: bool = False  # booleans are then compared with columns of 0 and 1
+    is_raw: bool = False  # an estimator gets the cells, so texts stay texts
 
 
 class Table(NamedTuple):
@@ -35,14 +48,11 @@ class Table(NamedTuple):
 
     @property
     def statement(self) -> dict[str, Any]:
-        """A stated number is never a class, so the program's rule for whole numbers decides about these.
-
-        The numbers of a wide table are not stated, since a command line is limited. They have only one reading.
-        """
-        is_wide = len(self.columns) > STATED_NUMBERS_MAX
+        """The numbers of a wide table are not stated, since a command line is limited. They have only one reading."""
+        is_wide = len(self.columns) > STATED_NUMBERS_MAX or len("".join(self.columns).encode()) > STATED_NAMES_BYTES_MAX
         types = {name: {"type": "number", "unit": "s"} if column.type == "duration" else column.type
                  for name, column in self.columns.items()
-                 if not column.may_be_classes and not (is_wide and column.type == "number")}
+                 if column.is_stated and not (is_wide and column.type == "number")}
         return {"form": {"exact": True}, "columns": types}
 
 
@@ -119,11 +129,22 @@ def are_decimals(texts: list[str]) -> bool:
     return all(map(DECIMAL.fullmatch, texts)) and 0 < len({float(text) for text in texts}) == len(texts)
 
 
-def may_be_classes(values: Any) -> bool:
+def are_quantities(texts: list[str], codes: Any) -> bool:
+    """Are most cells numbers, perhaps with units? Words for a gap do not count. `codes` are the cells' texts."""
     import numpy
 
-    known = values[~numpy.isnan(values)]
-    return bool(len(known) > 0 and (known % 1 == 0).all() and numpy.ptp(known) < CLASSES_MAX)
+    votes = [0 if text.strip().lower() in GAPS else 1 if QUANTITY.fullmatch(text) else -1 for text in texts]
+    return bool(numpy.array([*votes, 0])[codes].sum() > 0)
+
+
+def are_plain_numbers(values: Any, is_time: bool) -> bool:
+    """A stated number is never a class or a date, so the program's rules must decide about some whole numbers."""
+    import numpy
+
+    known = values[numpy.isfinite(values)]
+    if len(known) == 0 or (known % 1 != 0).any():
+        return True
+    return bool(not is_time and numpy.ptp(known) >= CLASSES_MAX and known.min() < DATES_MIN)
 
 
 def numbers_of(series: Any) -> Any:
@@ -137,18 +158,18 @@ def numbers_of(series: Any) -> Any:
     return values
 
 
-def written(series: Any, label: Any, is_index: bool, is_used: bool, are_votes: bool) -> tuple[Column, list[str]]:
+def written(series: Any, label: Any, is_index: bool, use: Use) -> tuple[Column, list[str]]:
     """The description of a column, and its cells."""
     import numpy
     import pandas
 
-    type_ = type_of(series)
+    type_, is_used, is_time = type_of(series), name_of(label) in use.named, name_of(label) in use.times
     if type_ in ("number", "duration"):
         seconds = pandas.to_timedelta(series) / pandas.Timedelta(seconds=1) if type_ == "duration" else series
         values = numbers_of(seconds)
-        few = type_ == "number" and may_be_classes(values)
+        is_stated = type_ != "number" or are_plain_numbers(values, is_time)
         cells = ["" if text == "nan" else text.removesuffix(".0") for text in map(repr, values.tolist())]
-        return Column(label, type_, series.dtype, is_index, [], None, few), cells
+        return Column(label, type_, series.dtype, is_index, [], None, is_stated), cells
     gaps = series.isna().to_numpy()
     try:
         codes = pandas.factorize(series)[0]
@@ -157,18 +178,22 @@ def written(series: Any, label: Any, is_index: bool, is_used: bool, are_votes: b
     first = numpy.unique(codes, return_index=True)[1]  # begins with the first gap, which has the code -1
     values = series.iloc[numpy.roll(first, -int(gaps.any()))].reset_index(drop=True)
     texts = [text_of(value, type_) for value in values.iloc[:len(values) - int(gaps.any())]]
-    few = False
-    if type_ == "class" and series.dtype.kind in "OU" and series.dtype.name != "category" and \
-            (is_used or not is_index) and are_decimals(texts):
-        note(f"the column `{label}` has numbers as texts, which are read as numbers: convert it with "
-             'pandas.to_numeric, or with .astype("category") if they are classes')
-        type_, few = "number", may_be_classes(numpy.array(texts, float))
-    if type_ == "boolean" and are_votes:
+    is_stated = True
+    if type_ == "class" and series.dtype.kind in "OU" and series.dtype.name != "category" and (is_used or not is_index):
+        if are_decimals(texts):
+            type_, is_stated = "number", are_plain_numbers(numpy.array(texts, float), is_time)
+        elif not use.is_raw and are_quantities(texts, codes):
+            type_, is_stated = "number", False
+            texts = ["" if text.lower() in GAPS else text for text in map(str.strip, texts)]
+        if type_ == "number":
+            note(f"the column `{label}` has numbers as texts, which are read as in a file: convert it with "
+                 'pandas.to_numeric, or with .astype("category") if they are classes')
+    if type_ == "boolean" and use.has_sources:
         type_, texts = "class", [str(int(text == "True")) for text in texts]
     if type_ == "class" and is_index and not is_used:
         type_ = "text"
     cells = numpy.array([*map(quoted, texts), ""], object)[codes].tolist()
-    return Column(label, type_, series.dtype, is_index, texts, values, few), cells
+    return Column(label, type_, series.dtype, is_index, texts, values, is_stated), cells
 
 
 def index_columns(frame: Any, used: Container[str]) -> list[tuple[str, Any]]:
@@ -183,20 +208,31 @@ def index_columns(frame: Any, used: Container[str]) -> list[tuple[str, Any]]:
     return levels
 
 
-def table_of(frame: Any, used: Container[str] = (), are_votes: bool = False) -> Table:
-    """`used` are the columns that the scenario names. `are_votes`: booleans are compared with columns of 0 and 1."""
+def table_of(frame: Any, use: Use = Use()) -> Table:
     if frame.shape[0] == 0 or frame.shape[1] == 0:
         raise Error(f"the DataFrame is empty, with the shape {frame.shape}: check the selection that made it")
     columns, cells = dict[str, Column](), []
-    parts = [(name, name, series, True) for name, series in index_columns(frame, used)]
+    parts = [(name, name, series, True) for name, series in index_columns(frame, use.named)]
     parts += [(name_of(label), label, series, False) for label, series in frame.items()]
     for name, label, series, is_index in parts:
         if name in columns:
             raise Error(f"the DataFrame has two columns called `{name}`: rename or drop one of them")
-        columns[name], own = written(series, label, is_index, name in used, are_votes)
+        columns[name], own = written(series, label, is_index, use)
         cells.append(own)
     lines = [",".join(map(quoted, columns)), *(",".join(row) or '""' for row in zip(*cells)), ""]
     return Table("\n".join(lines).encode(), columns)
+
+
+def note_mixed_sources(table: Table, named: Container[str]) -> None:
+    """Sources are all numbers or all classes. Booleans and categories of numbers look as if they were both."""
+    free = {name: one for name, one in table.columns.items()
+            if name not in named and name.lower() != "truth" and not one.is_index}
+    numbers = [name for name, one in free.items() if one.type == "number"]
+    classes = [name for name, one in free.items()
+               if one.type == "class" and one.texts and all(map(DECIMAL.fullmatch, one.texts))]
+    if numbers and classes:
+        note(f"the column `{numbers[0]}` has numbers, and `{classes[0]}` has classes, so not both are sources: give "
+             "them one type with .astype, or name the sources in `workload.sources`")
 
 
 def settings_text(frame: Any) -> str:

@@ -8,7 +8,7 @@ import re
 MARK = "\u2063"  # begins each cell of a table, if SYNOD_MARK_CELLS is set
 # Places in a scenario that Python wrote, and the lines that quote it.
 PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
-FRAME = re.compile(r"^(synod: |--set .*?: )?(error: |note: )?")
+FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error: |note: )?")
 FAILED = re.compile(r"^(\d+ of \d+ runs? failed) and \w+ excluded[^;]*; the first is run (\d+): (.*)", re.DOTALL)
 SWITCHES = ("allow-external beyond bootstrap csv first force full influence json latex narrow no-learning skip-unfit "
             "skipped steady survival theory unpaired words").split()
@@ -56,7 +56,7 @@ def sentences(said: str, scratch: str) -> tuple[list[str], list[str]]:
             continue
         is_note = re.match(r"(.*?: )?note: ", text) and not re.match(r"(.*?: )?error: ", text)
         text = FAILED.sub(r"\3\n(\1; this is run \2)", FRAME.sub("", re.sub(r"^synod: ", "", text)))
-        text = reworded(re.sub(r"^- starts ", "the scenario starts ", text))
+        text = reworded(re.sub(r"^- starts ", "the scenario starts ", re.sub(r"^(-|standard input): ", "", text)))
         if is_note and not errors:
             notes.append(text)
         else:  # a note after an error belongs to it

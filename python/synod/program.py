@@ -218,6 +218,9 @@ def start(words: Sequence[str], given: str = "", progress: bool = False, answers
         raise KeyboardInterrupt
     if process.returncode not in answers:
         causes = causes or [result.text.strip() or f"synod ended with status {process.returncode}"]
+        last = tracebacks[0].splitlines()[-1] if tracebacks else ""
+        if last.partition(": ")[2][:40] not in "\n".join(causes):  # a search reports only what its runs lack
+            causes = [f"your code has failed with {last}", *causes]
         raise Error("\n".join(causes + [f"note: {text}" for text in notes + reported] + tracebacks), process.returncode)
     for text in notes + reported + causes:
         note(text.removeprefix("note: "))

@@ -6,10 +6,11 @@ from __future__ import annotations
 
 import functools
 import inspect
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping, ValuesView
 from dataclasses import dataclass, field
 from typing import Any
 
+from .frames import is_frame
 from .models import Model, pickled
 
 # What a function may ask for after its first parameter, by the key of the scenario that it stands under.
@@ -89,14 +90,23 @@ def is_function(value: Any) -> bool:
     return callable(value) and not isinstance(value, type) and not hasattr(value, "fit")
 
 
-def with_rules(value: Any, role: str = "") -> Any:
-    """A scenario, or a part of it, with its functions packed. `role` is the key of the scenario that leads to it."""
+def has_objects(values: Any) -> bool:
+    """Is this a list, an array or a Series with a function or a model?"""
+    is_row = isinstance(values, list) or (getattr(values, "ndim", 0) == 1 and getattr(values, "dtype", None) == object)
+    return is_row and any(callable(one) or hasattr(one, "fit") or isinstance(one, (Rule, Model)) for one in values)
+
+
+def with_rules(value: Any, role: str = "", key: str = "") -> Any:
+    """The value of a key, or a whole scenario, with its functions packed. `role` is the key that leads to it."""
     if isinstance(value, Mapping) and role and is_function(value.get("kind")):
         value = Rule(value["kind"], None, {key: entry for key, entry in value.items() if key != "kind"})
     if isinstance(value, Mapping):
-        roles = {key: role or str(key).split(".")[0] for key in value}
-        return {key: with_rules(entry, roles[key] if roles[key] in OFFERED else "") for key, entry in value.items()}
-    if isinstance(value, (list, tuple)):
+        roles = {name: role or str(name).split(".")[0] for name in value}
+        return {name: with_rules(entry, roles[name] if roles[name] in OFFERED else "", name)
+                for name, entry in value.items()}
+    if is_frame(value) and key in ("sweep", "zip") and any(map(has_objects, value.to_dict("list").values())):
+        return with_rules(value.to_dict("list"))
+    if isinstance(value, (list, tuple)) or (role and (isinstance(value, (Iterator, ValuesView)) or has_objects(value))):
         entries = [with_rules(entry, role) for entry in value]
         return tuple(entries) if isinstance(value, tuple) else entries  # a tuple may name a column
     if isinstance(value, Rule) or (role and is_function(value)):

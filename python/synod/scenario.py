@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import contextlib
+import csv
 import datetime
 import hashlib
 import itertools
@@ -11,24 +12,32 @@ import os
 import pickle
 import re
 import shlex
+import warnings
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Union
 
-from .estimators import Parameter, check, failure_on, nearest_parameter, parameters_of, rows_of, selects_columns
-from .frames import Table, as_frame, duration, is_frame, name_of, settings_text, table_of
+from .estimators import Parameter, check, failure_on, nearest_parameter, parameters_of, rows_of
+from .frames import Table, Use, as_frame, duration, is_frame, name_of, note_mixed_sources, settings_text, table_of
 from .models import Model, pickled, predictor
-from .program import Error, note, scratch, scratch_name
-from .rules import with_rules
+from .program import Error, note, quietly, scratch, scratch_name
+from .rules import OFFERED, has_objects, with_rules
 
 Scenario = Union[Mapping[str, Any], str, "os.PathLike[str]"]
 SWEEPS = ("sweep", "zip")
+TRUTH = re.compile(r"truth([ _(\[].*)?", re.IGNORECASE)  # a unit may follow
 DATA_KEYS = ("data", "truth_file")
-COLUMN_KEYS = ("sources", "features", "time", "sd", "age", "truth", "target", "item", "source", "value")
+LIST_KEYS = ("sources", "features", "time", "sd", "age")
+COLUMN_KEYS = (*LIST_KEYS, "truth", "target", "item", "source", "value")
+FORM_KEYS = ("workload.missing", "workload.columns", "workload.form", "workload.data.columns", "workload.data.form")
 
 
 def is_list(value: Any) -> bool:
     return isinstance(value, Iterable) and not isinstance(value, (str, bytes, Mapping, set, frozenset)) and \
         not is_frame(value) and not hasattr(value, "fit") and getattr(value, "ndim", 1) > 0
+
+
+def is_estimator(value: Any) -> bool:
+    return isinstance(value, Model) and value.is_estimator
 
 
 def prepared(value: Any, key: str = "", is_swept: bool = False) -> Any:
@@ -45,6 +54,10 @@ def prepared(value: Any, key: str = "", is_swept: bool = False) -> Any:
         return {name: prepared(entry, f"{key}.{name}" if key else str(name)) for name, entry in value.items()}
     if last in DATA_KEYS or key.endswith("data.file"):
         return as_frame(value)
+    if key.startswith("workload.") and last in COLUMN_KEYS and (is_frame(value) or hasattr(value, "to_frame") and
+                                                                last not in LIST_KEYS and hasattr(value, "iloc")):
+        raise TypeError(f"`{key}` takes names of columns, and not their values: add the values to the DataFrame in "
+                        f'`workload.data`, as in frame.assign(y=values), and write "{last}": "y"')
     if key == "predictor" and isinstance(value, (list, tuple)):
         return [prepared(entry, key) for entry in value]
     if key == "predictor" and hasattr(value, "named_parameters") and not hasattr(value, "fit"):
@@ -83,7 +96,8 @@ def table_of_file(path: Any) -> Any:
 class Writer:
     """Writes one scenario. The files that it needs are named by their contents, so equal calls give equal results."""
 
-    def __init__(self, folder: str | None, given: Iterable[tuple[str, Any]] = ()) -> None:
+    def __init__(self, folder: str | None, given: Iterable[tuple[str, Any]] = (), is_draft: bool = False) -> None:
+        """`given` are the scenario's settings. In a draft, estimators take the table's rows without a trial."""
         self.folder = folder
         self.commands: list[str] = []  # those that start the models; the package permits no others
         self.given: dict[str, list[Any]] = {}
@@ -93,18 +107,26 @@ class Writer:
                   if is_frame(value) and (key.rpartition(".")[2] in DATA_KEYS or key.endswith("data.file"))]
         self.labels = {label for frame in frames for label in (*frame.columns, *frame.index.names)} - {None}
         self.named = [name for key in COLUMN_KEYS for names in self.columns(key) for name in names]
-        self.has_sources = self.given.get("workload.kind") == ["readings"] and "workload.target" not in self.given
-        self.tables = {id(frame): table_of(frame, self.named, self.has_sources) for frame in frames}
         self.has_frame = any(map(is_frame, self.given.get("workload.data", ())))  # which takes `workload.columns`
-        self.estimators = [pickle.loads(model.pickled)["estimator"] for model in self.given.get("predictor", ())
-                           if isinstance(model, Model) and model.is_estimator]
+        self.estimators = {model.pickled: pickle.loads(model.pickled)["estimator"]
+                           for model in self.given.get("predictor", ()) if is_estimator(model)}
+        self.rows = self.own_rows() if self.estimators and not is_draft else []
+        self.failures = {packed: next(filter(None, (failure_on(estimator, *case) for case in self.rows)), None)
+                         for packed, estimator in self.estimators.items() if self.rows or is_draft}
+        self.has_sources = self.given.get("workload.kind", ["readings"]) == ["readings"] and \
+            "workload.target" not in self.given and not self.estimators
+        use = Use(self.named, sum(self.columns("time"), []), self.has_sources, None in self.failures.values())
+        self.tables = {id(frame): table_of(frame, use) for frame in frames}
         self.parameters: dict[str, Parameter] = {}
         for key, values in self.given.items():
             name = key.removeprefix("predictor.")
-            defaults = [known[name] for known in map(parameters_of, self.estimators) if name != key and name in known]
+            defaults = [known[name] for known in map(parameters_of, self.estimators.values())
+                        if name != key and name in known]
             if defaults:
                 self.parameters[name] = Parameter(values, defaults)
-        self.names: dict[str, list[str]] = {}  # the commands and keys of the models with each name
+        # The commands and keys of the models with each name. A built-in rule in the scenario keeps its name.
+        self.names = {value: [value] for key in ("predictor", *OFFERED) for value in self.given.get(key, ())
+                      if isinstance(value, str)}
 
     def column(self, value: Any) -> Any:
         """The program's name of a column that the scenario names as its frame does, such as 0 or ("v", "a")."""
@@ -118,13 +140,17 @@ class Writer:
         values = [self.column(value) for value in self.given.get(f"workload.{key}", ())]
         return [list(map(str, value)) if isinstance(value, list) else [str(value)] for value in values]
 
-    def note_no_truth(self) -> None:
+    def note_sources(self) -> None:
         """The program's summary leaves out errors that it cannot measure, but `runs` has them as NaN."""
+        if not self.has_sources or "workload.kind" not in self.given:
+            return
         named = any(f"workload.{key}" in self.given for key in ("truth", "truth_file"))
-        lacking = [table for table in self.tables.values() if "truth" not in map(str.lower, table.columns)]
-        if lacking and not named and self.has_sources:
+        lacking = [table for table in self.tables.values() if not any(map(TRUTH.fullmatch, table.columns))]
+        if lacking and not named:
             note("the table has no column `truth`, so errors such as `mae` are NaN: name the column with the true "
                  "values in `workload.truth`, or set this key to None")
+        for table in self.tables.values() if not self.columns("sources") + self.columns("value") else ():
+            note_mixed_sources(table, self.named)
 
     def file(self, stem: str, ending: str, content: bytes) -> str:
         folder, stem = self.folder or scratch(), re.sub(r"\W+", "-", stem, flags=re.ASCII).strip("-")[:40]
@@ -144,41 +170,35 @@ class Writer:
             statement["columns"].update({self.column(label): self.plain(one) for label, one in stated.items()})
         return {"file": self.file("table", ".csv", table.content), **statement}
 
-    def own_rows(self, estimator: Any, name: str) -> dict[str, Any] | None:
-        """What serve_estimator.py needs to rebuild the user's rows. With a `failure`, they are not for this estimator.
-
-        None: the scenario's table is not known here.
-        """
-        data = [value for key in ("workload.data", "workload.data.file") for value in self.given.get(key, ())
+    def data(self) -> list[Any]:
+        return [value for key in ("workload.data", "workload.data.file") for value in self.given.get(key, ())
                 if not isinstance(value, Mapping)]
-        has_form = any(f"workload.{key}" in self.given for key in ("missing", "columns", "form"))
-        frames = [value if is_frame(value) else None if has_form else table_of_file(value) for value in data]
+
+    def own_rows(self) -> list[tuple[Any, Any]]:
+        """The features and the target, for each choice of table and columns. Empty: some of them are not known here."""
+        has_form = any(key in self.given for key in FORM_KEYS)
+        frames = [value if is_frame(value) else None if has_form else table_of_file(value) for value in self.data()]
         roles = [name for key in ("time", "item") for names in self.columns(key) for name in names]
         cases = itertools.product(frames, self.columns("target"), self.columns("features") or [[]])
         rows = [None if frame is None else rows_of(frame, target[0], features, roles)
                 for frame, target, features in cases]
-        if not rows or None in rows:
-            if selects_columns(estimator) and self.given.get("workload.kind", ["readings"]) == ["readings"]:
-                note(f"{name} selects columns, but gets a matrix with a column for each number and each name: give "
-                     "`workload.data` as a DataFrame and `workload.target` in this call")
-            return None
-        failure = next(filter(None, (failure_on(estimator, *case) for case in rows if case)), None)
-        if failure is not None:
-            note(f"{name} gets a matrix of numbers, with a column for each name and without the rows with gaps, since "
-                 f"it fails on the table's own rows with {failure.splitlines()[0]}")
-        tables = [self.tables[id(frame)].columns for frame in frames if id(frame) in self.tables]
-        return {"tables": tables, "named": self.named, "failure": failure}
+        return [] if None in rows else list(filter(None, rows))
 
     def estimator(self, model: Model) -> tuple[bytes, dict[str, Any]]:
         """What the scenario adds to the file of an estimator, and to its keys."""
         estimator = pickle.loads(model.pickled)["estimator"]
         own = {name: one for name, one in self.parameters.items() if name in parameters_of(estimator)}
-        name = model.keys["name"]
-        rows = self.own_rows(estimator, name if len(name) <= 60 else model.name)
-        keys: dict[str, Any] = {"raw": rows is not None and rows["failure"] is None}
+        failure = self.failures.get(model.pickled)
+        if failure is not None:
+            note(f"{model.keys['name'] if len(model.keys['name']) <= 60 else model.name} gets a matrix of numbers, "
+                 "with a column for each name and without the rows with gaps, since it fails on the table's own rows "
+                 f"with {failure.splitlines()[0]}")
+        tables = [self.tables[id(frame)].columns for frame in self.data() if id(frame) in self.tables and self.rows]
+        rows = {"tables": tables, "named": self.named, "failure": failure}
+        keys: dict[str, Any] = {"raw": model.pickled in self.failures and failure is None}
         if own:
             keys["file"] = self.file("parameters", ".json", json.dumps({name: own[name].type for name in own}).encode())
-        return pickled({**(rows or {}), "values": {name: (one.type, one.values) for name, one in own.items()}}), keys
+        return pickled({**rows, "values": {name: (one.type, one.values) for name, one in own.items()}}), keys
 
     def model(self, model: Model) -> dict[str, Any]:
         more, keys = self.estimator(model) if model.is_estimator else (b"", {})
@@ -249,16 +269,23 @@ def arguments(scenario: Scenario, keys: Mapping[str, Any], folder: str | None = 
         example = ', such as {"workload": {"kind": "readings", "data": frame}}' if is_frame(scenario) else ""
         raise TypeError(f"a scenario is a dict{example}, a path or a result, but not a {type(scenario).__name__}")
     scenario, keys = prepared(with_rules(scenario)), prepared(with_rules(keys))
-    words, text = ["-"], ""
     if isinstance(scenario, Mapping):
         sections = [scenario.get(name) for name in SWEEPS if name not in keys]
         swept = [key for section in sections if isinstance(section, Mapping) for key in section]
         added = {key: value for key, value in keys.items() if "." not in key and key not in swept}  # --set ends a sweep
         keys = {key: value for key, value in keys.items() if key not in added}
         scenario = {**scenario, **added}
-    writer = Writer(folder, given_settings(scenario if isinstance(scenario, Mapping) else {}, keys))
+    given = given_settings(scenario if isinstance(scenario, Mapping) else {}, keys)
+    if not isinstance(scenario, Mapping) and any(is_estimator(value) for _, value in given):
+        given += [(key, value) for key, value in table_settings(scenario, keys, given) if key not in dict(given)]
+    writer = Writer(folder, given)
+    writer.note_sources()
+    return command_line(scenario, keys, writer)
+
+
+def command_line(scenario: Scenario, keys: Mapping[str, Any], writer: Writer) -> tuple[list[str], str]:
+    words, text = ["-"], ""
     if isinstance(scenario, Mapping):
-        writer.note_no_truth()
         text = json.dumps(writer.plain(scenario), indent=1, ensure_ascii=False)
     elif is_yaml(scenario):
         text = str(scenario)
@@ -272,6 +299,33 @@ def arguments(scenario: Scenario, keys: Mapping[str, Any], folder: str | None = 
     return words + [f"--allow-command={command}" for command in dict.fromkeys(writer.commands)], text
 
 
+def table_settings(scenario: Scenario, keys: Mapping[str, Any], given: list[tuple[str, Any]]) -> list[tuple[str, Any]]:
+    """The keys with which a scenario in YAML chooses its table and columns. The program reads and prints them."""
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            words, text = command_line(scenario, keys, Writer(None, given, is_draft=True))
+        printed = quietly(["check", *words], text)
+    except Error:
+        return []
+    heading = printed.partition("\n")[0]
+    swept = set(re.findall(r"workload[\w.]*", heading.partition("; swept: ")[2])) - dict(given).keys()
+    section = re.search(r"^workload:\n  kind: readings\n((?: .*\n)+)", printed, re.MULTILINE)
+    if section is None or any(f"{key}.".split(".")[1] in ("", "kind", "data", *COLUMN_KEYS) for key in swept):
+        return []
+    found: list[tuple[str, Any]] = []
+    for name, value in re.findall(r"^(?:  |    (?=file:|columns:|form:))(\w+): ?(.*)", section[1], re.MULTILINE):
+        names = next(csv.reader([value.removeprefix("[").removesuffix("]")], skipinitialspace=True, escapechar="\\"))
+        if name == "file" and not {"workload.data", "workload.data.file"} & dict(given).keys():
+            folder = "" if words[0].endswith((".h5", ".hdf5")) else os.path.dirname(words[0])
+            found.append(("workload.data.file", os.path.join(folder, names[0])))
+        elif f"workload.{name}" in FORM_KEYS and value not in ("[]", "{}", "none"):
+            found.append(("workload.form", {}))
+        elif name in COLUMN_KEYS and value not in ("[]", "none", "auto"):
+            found.append((f"workload.{name}", names))
+    return found
+
+
 def given_settings(scenario: Mapping[str, Any], keys: Mapping[str, Any]) -> list[tuple[str, Any]]:
     """The settings of a scenario and of the keys that replace its own. Replaced tables stay, since they are written."""
     changed = list(settings(keys))
@@ -280,11 +334,15 @@ def given_settings(scenario: Mapping[str, Any], keys: Mapping[str, Any]) -> list
 
 
 def explained(error: Error, scenario: Scenario, keys: Mapping[str, Any]) -> None:
-    """Adds the parameters of the scenario's estimators to an error about an unknown key of `predictor`."""
-    found = re.search(r"unknown key `(?:sweep\.|zip\.)?predictor\.(\w+)`.*", str(error))
-    parts = [scenario, keys] if found else []
-    estimators = [pickle.loads(value.pickled)["estimator"] if isinstance(value, Model) else value
-                  for part in parts for key, value in settings(part) if key == "predictor"
-                  and (getattr(value, "is_estimator", False) or hasattr(value, "get_params"))]
+    """Adds what only the package knows to an error: the parameters of estimators, and how a function gets keys."""
+    given = [*settings(scenario), *settings(keys)]
+    estimators = [pickle.loads(value.pickled)["estimator"] if is_estimator(value) else value for key, value in given
+                  if key == "predictor" and (is_estimator(value) or hasattr(value, "get_params"))]
+    found = re.search(r"unknown key `(?:sweep\.|zip\.)?(predictor\.)?(\w+)`", str(error))
     if found and estimators:
-        error.args = (f"unknown key `predictor.{found[1]}`: {nearest_parameter(found[1], estimators)}",)
+        advice = nearest_parameter(found[2], estimators)
+        if found[1] or advice.endswith((f".{found[2]}`?", f"__{found[2]}`?")):
+            error.args = (f"unknown key `{found[1] or ''}{found[2]}`: {advice}",)
+    if "the attackers are missing" in str(error) and \
+            any(has_objects(value if isinstance(value, list) else [value]) for key, value in given if key == "attacks"):
+        error.args = (f"{error}\nnote: a function gets these keys with synod.rule(function, count=3)",)

@@ -97,6 +97,10 @@ class Estimators:
 
     def begin(self, question: Message) -> Message:
         self.n_features, self.rows = question["features"], Rows(question, self.tables, self.named)
+        is_digits = question.get("target") == "digit" and self.n_features == 64  # whose matrix is its rows
+        if "target" in question and not self.rows.features and self.failure is None and not is_digits:
+            note("the model gets a matrix of numbers, with a column for each name and without the rows with gaps, "
+                 "since pandas does not find the table's columns: give `workload.data` as a DataFrame in this call")
         for name, sent in question.get("parameters", {}).items():
             kind, values = (self.values or {})[name]
             self.estimator.set_params(**{name: values.get(sent, float(sent) if kind == "real" else sent)})

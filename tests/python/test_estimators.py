@@ -122,6 +122,23 @@ class Estimators(Case):
         model = make_pipeline(columns(("passthrough", [1])), Ridge(alpha=1e-9))
         self.assertLess(synod.run(readings("t.csv", model, target="y")).runs["mae"][0], 1e-6)
 
+    def test_a_scenario_in_yaml_may_name_the_table(self):
+        os.mkdir("study")
+        frame = HOUSES[["state", "area", "age"]].eval("y = 10 * area").rename(columns={"area": "area, net"})
+        frame.to_csv("study/my table.csv", index=False)
+        Path("study/s.yaml").write_text("validators: 1\nprotocol: none\nworkload:\n  kind: readings\n  target: y\n"
+                                        "  data: my table.csv\n  features: [state, 'area, net', age]\n")
+        model = make_pipeline(columns(("passthrough", ["area, net"])), Ridge(alpha=1e-9))
+        for keys in {}, {"workload.data": frame}:
+            runs = synod.run("study/s.yaml", keys, predictor=model).runs
+            self.assertLess(runs["mae"][0], 1e-6)
+            self.assertEqual(runs["decided"][0], 80)
+        with self.assertWarnsRegex(synod.Note, "Ridge.. gets a matrix.*could not convert"):
+            synod.run("study/s.yaml", predictor=Ridge())
+        frame.to_csv("study/my table.csv", index=False, sep=";")
+        with self.assertWarnsRegex(synod.Note, "gets a matrix.*as a DataFrame"):
+            synod.run("study/s.yaml", predictor=Ridge())
+
     def test_a_classifier_implies_classes(self):
         iris = readings(datasets.load_iris(as_frame=True).frame, target="target", shuffle=True)
         runs = synod.run(iris, sweep={"predictor": [LogisticRegression(max_iter=500), "logistic"]}).runs

@@ -100,6 +100,26 @@ class Frames(Case):
         self.assertEqual(runs(votes.set_axis(["first", "second"]))["accuracy"], .5)
         self.assertEqual(runs(pandas.DataFrame({"a": [0, 1], "b": [0, 1], "truth": [0., 0.]}))["accuracy"], .5)
 
+    def test_no_source_is_lost_in_silence(self):
+        frame = pandas.DataFrame({"b": [1.5, 2, 2], "truth": [1.5, 2, 1]})
+        for cells, keys in [([1.5, "n/a", 1], {}), (["1.5 kg", "2 kg", "1 kg"], {}), ([" 1.5", "+2", "1."], {}),
+                            ([1.5, "err", 1], {"missing": ["err"]})]:
+            with self.assertWarnsRegex(synod.Note, "`a` has numbers as texts"):
+                self.assertAlmostEqual(synod.run(readings(frame.assign(a=cells), **keys)).runs["mae"][0], 1 / 6)
+        self.assertRaisesRegex(synod.Error, "`err` is not a number", synod.run, readings(frame.assign(a=[1, "err", 2])))
+        with self.assertWarnsRegex(synod.Note, "`a` has classes, so not both are sources"):
+            synod.run(readings(frame.assign(a=pandas.Categorical([1.5, 2, 1]))))
+
+    def test_booleans_are_votes_beside_a_scenario_in_yaml(self):
+        votes = {"workload.data": (SOURCES > 1.7).assign(c=SOURCES["a"] > 2, truth=[0, 1, 1])}
+        result = synod.run("protocol: none\nworkload: {kind: readings, quorum: n}", votes)
+        self.assertEqual(result.runs["accuracy"][0], 1)
+
+    def test_whole_numbers_may_be_dates(self):
+        for days in [20240131, 20240201, 20250101], ["20240131", "20240201", "20250101"]:
+            result = synod.run(readings(SOURCES.assign(t=days), time="t"), record=["decisions"])
+            self.assertEqual(list(result["decisions"]["arrived_s"] / 86400), [0, 1, 336])
+
     def test_times_of_all_kinds(self):
         hours = pandas.date_range("2024-10-27 01:30", periods=3, freq="60min", tz="Europe/Berlin")  # the clocks go back
         for times in (hours, hours - hours[0], hours.tz_convert(None), hours.tz_convert(None).astype(str),

@@ -87,12 +87,26 @@ class Notebooks(Case):
         latency = rows[-1][rows[-3].index("latency ms")]
         self.assertIn(latency, " ".join(sum(printed, [])))
         self.assertIn(latency, repr(result))
-        self.assertIn("latency_mean_s", sum(rows_of(synod.open("r.h5")._repr_html_()), []))
+        self.assertEqual(rows_of(synod.open("r.h5")._repr_html_()), rows)
         statistics = result.stats("latency_mean_s")
         self.assertEqual([row[0] for row in rows_of(statistics._repr_html_())[:4]],
                          ["protocol", "pbft", "raft", "raft - pbft"])
         self.assertIn("full=True", repr(statistics))
         self.assertNotIn("<b>", synod.run(readings(SOURCES.assign(truth=1.25), unit="<b>"))._repr_html_())
+
+    def test_an_opened_result_without_its_data_shows_its_runs(self):
+        synod.run(readings(SOURCES.assign(truth=1.25)), output="r.h5")
+        self.assertNotIn("replication", repr(synod.open("r.h5")))
+        next(Path("r-inputs").iterdir()).unlink()
+        self.assertRegex(repr(synod.open("r.h5")), "^run +replication .* mae")
+
+    def test_advice_knows_the_objects_of_python(self):
+        with self.assertRaisesRegex(TypeError, "`workload.target` takes names of columns"):
+            synod.run(readings(SOURCES, "linear", target=SOURCES["a"]))
+        with self.assertRaisesRegex(synod.Error, "did you mean `predictor.alpha`"):
+            synod.run(readings(SOURCES, Ridge(), target="a"), sweep={"alpha": [1, 2]})
+        with self.assertRaisesRegex(synod.Error, r"synod.rule\(function, count=3\)"):
+            synod.run(readings(SOURCES), attacks=[max])
 
     def test_a_postponed_result_equals_one_that_is_written_at_once(self):
         keys = {"sweep": {"protocol": ["pbft", "raft"]}, "record": ["transactions"], "compress": True}
@@ -145,6 +159,7 @@ class Notebooks(Case):
                          [2.5, 3.5])
         wide = pandas.DataFrame(numpy.full((2, 1001), .5)).add_prefix("w")
         self.assertEqual(len(synod.aggregate("mean", wide)), 1001)
+        self.assertEqual(len(synod.aggregate("mean", wide.iloc[:, :700].add_prefix("long name " * 20))), 700)
         self.assertEqual(synod.aggregate(lambda reports: reports.max(), [1, 5, 2]), 5)
         numpy.save("cut.npy", rows)
         Path("cut.npy").write_bytes(Path("cut.npy").read_bytes()[:-1])

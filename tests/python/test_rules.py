@@ -41,6 +41,17 @@ class Rules(unittest.TestCase):
         self.assertEqual(len(own), 20)
         self.assertEqual(built_in, own)
 
+    def test_functions_in_any_collection_keep_their_names(self):
+        import pandas
+        rules = {"built in": "mean", "own": numpy.mean}
+        table = pandas.DataFrame({"aggregator": rules.values()})
+        for keys in {"sweep": {"aggregator": rules.values()}}, {"zip": table}:
+            self.assertEqual(list(synod.run(WALK, stop={"items": 1}, **keys).runs["aggregator"]), ["mean", "mean (2)"])
+
+    def test_a_search_begins_its_error_with_the_exception(self):
+        with self.assertRaisesRegex(synod.Error, "(?s)^[^\n]*IndexError.*in <lambda>"):
+            synod.explore({**WALK, "aggregator": lambda reports: reports[99]}, worst="mae", liars=1, runs=2, jobs=1)
+
     def test_vectors_and_parameters(self):
         def trimmed(reports, cut):
             return numpy.sort(reports, axis=0)[cut:-cut].mean(axis=0)
