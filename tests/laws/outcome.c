@@ -119,8 +119,10 @@ static bool same_kpis(const struct outcome *a, const struct outcome *b, struct l
 		const bool has_unit = column->unit != NULL && strcmp(column->unit, "kg") == 0;
 		const bool is_error = has_unit || strcmp(column->name, "accuracy") == 0 ||
 			strcmp(column->name, "corruption_rate") == 0;
-		if (column->sort == SORT_NONE || schema_find(&b->schemas.tables[TABLE_RUNS], column->name) < 0 ||
-			(only_errors && !is_error)) {
+		/* `divergence` compares the bits of decisions, which another unit may round otherwise. */
+		const bool compares_bits = like.unit > 0 && strcmp(column->name, "divergence") == 0;
+		if (column->sort == SORT_NONE || compares_bits ||
+			schema_find(&b->schemas.tables[TABLE_RUNS], column->name) < 0 || (only_errors && !is_error)) {
 			continue;
 		}
 		const struct likeness own = {.unit = has_unit ? like.unit : 1, .rounding = like.rounding};
