@@ -116,7 +116,7 @@ TEST(begins_scenarios)
 	expect(
 		"printf '# Mine?\\nvalidators: 9\\nreplications: 70\\n' >own.yaml; $SYNOD new other --like ./own.yaml; cat other.yaml",
 		0, "# Mine?\n\n# `synod report`");
-	expect("tail -n 2 other.yaml", 0, "validators: 9\nreplications: 70\n");
+	expect("tail -n 3 other.yaml", 0, "validators: 9\nreplications: 70\n");
 	expect("$SYNOD new coins --like bitcoin && grep -A 1 -e '^# synod gives' coins.yaml", 0, "\n# overloaded");
 	expect("$SYNOD new a --like liar", 2, "did you mean `questions/04-liars.yaml`?");
 	expect("$SYNOD new a.lua", 2, "a.lua is the name of a script: add --kind with ");
@@ -670,7 +670,7 @@ TEST(lists_what_there_is)
 	expect("$SYNOD list 'leader change'", 0, "  leader change: ");
 	expect("$SYNOD list closng", 2, "did you mean 'closing'?");
 	expect("$SYNOD list textbook-pbft", 0, "scenarios\n\n  textbook-pbft  ");
-	expect("$SYNOD list --json | python3 -m json.tool", 0, "    \"scenarios\": [\n        \"bucketing.yaml\",");
+	expect("$SYNOD list --json | python3 -m json.tool", 0, "    \"scenarios\": [\n        \"backdoor.yaml\",");
 	expect("$SYNOD list protocols keys kpis tables scenarios --json | python3 -m json.tool", 0, "\"Which reward rule");
 	expect("$SYNOD list crash_at --json", 2, "there is no list or entry");
 	expect("$SYNOD list crash --json", 0, "{\"faults\": [{\"name\": \"crash\", \"help\": \"validators stop");

@@ -192,7 +192,7 @@ TEST(other_attacks_find_their_messages)
 	expect("$SYNOD trace mine.yaml --set protocol=byzantine.lua --set stop.items=1 --kind prepare --node 2 "
 		   "--set 'attacks=[{kind: double-vote, nodes: [1]}]'",
 		0, "prepare from v1: instance 1, digest 13208273591692682945");
-	expect("$SYNOD check mine.yaml --set 'attacks=[{kind: withhold, nodes: [1]}]'", 1, "no votes");
+	expect("$SYNOD check mine.yaml --set 'attacks=[{kind: withhold, nodes: [1]}]'", 1, "needs votes");
 }
 
 /* Each line of a script is wrong in its own way. */
