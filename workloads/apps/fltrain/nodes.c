@@ -58,6 +58,7 @@ static void open_round(struct outside *outside, struct fl_nodes *training, uint3
 			training->n_rounds, training->n_rounds + 1, &training->rounds_capacity);
 		training->rounds[training->n_rounds++] = (struct fl_round){
 			.opened = outside_now(outside), .gathered = SIM_NEVER, .closed = SIM_NEVER};
+		training->n_requests = 0;
 		outside_item(
 			outside, outside_gateway(outside, (uint32_t)(training->n_rounds - 1) % training->shared->n_validators));
 	}
@@ -382,7 +383,9 @@ static uint32_t starter(const struct outside *outside, const struct fl_nodes *tr
  * server's messages are lost. Late repetitions are therefore no progress, so that such a run ends as stalled. */
 static void request_phase(struct outside *outside, struct fl_nodes *training, uint32_t by, uint16_t kind)
 {
-	if (++training->n_requests <= 2 * session_start_epochs(training->shared->settings)) {
+	training->n_requests += training->request_executed;
+	training->request_executed = false;
+	if (training->n_requests <= 2 * session_start_epochs(training->shared->settings)) {
 		submit(outside, training, by, (struct command){.kind = kind});
 	} else {
 		submit(outside, training, by, (struct command){.kind = FL_INSIST, .argument = {.integer = {kind, 0}}});
@@ -405,6 +408,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 			scores_count_refused(training->scores, node, outside_now(outside));
 		}
 	}
+	training->request_executed |= command->kind >= FL_START && command->kind <= FL_STOP;
 	if (command->kind == FL_REGISTER && node == starter(outside, training) &&
 		session_of(outside, node)->n_registered == training->shared->n_members) {
 		request_phase(outside, training, node, FL_START);

@@ -44,7 +44,10 @@ struct fl_nodes {
 	bool recycles;               /* no table needs old gradients at the end */
 	sim_time last_request_at;    /* the owner's last request: time and kind */
 	uint16_t last_request_kind;
-	uint64_t n_requests; /* to start the session or to change its phase */
+	/* Requests to start the session or to change its phase: how many in this round have followed an executed one, and whether
+	 * one has been executed since the last. */
+	uint64_t n_requests;
+	bool request_executed;
 	/* All nodes' gradients for the newest version, computed when the first validator has it, since attackers see the
 	 * honest ones first. */
 	const struct version *version;
