@@ -260,6 +260,18 @@ static bool is_no_value(const struct csv *csv, size_t i, const char *text)
 	return missing;
 }
 
+/* Is the sign known to belong to another currency than this code? */
+static bool is_other_currency(const char *sign, const char *code)
+{
+	static const char *const signs[][2] = {{"USD", "$"}, {"EUR", "€"}, {"GBP", "£"}};
+	for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++) {
+		if (strcasecmp(code, signs[i][0]) == 0) {
+			return strstr(sign, signs[i][1]) == NULL;
+		}
+	}
+	return false;
+}
+
 /* Converts a number from the unit in its cell to that of the column. The first such unit is the column's if it has none. */
 static bool convert_cell(struct csv *csv, struct trial *trial, const char *unit, double *value)
 {
@@ -280,7 +292,8 @@ static bool convert_cell(struct csv *csv, struct trial *trial, const char *unit,
 	}
 	/* `$5` may stand under `price (USD)`. */
 	return own == NULL && trial->unit->dimension == UNIT_OTHER && strcmp(unit, trial->unit_text) == 0 &&
-		!isalpha((unsigned char)*unit) && isalpha((unsigned char)*trial->unit->name);
+		!isalpha((unsigned char)*unit) && isalpha((unsigned char)*trial->unit->name) &&
+		!is_other_currency(unit, trial->unit->name);
 }
 
 /* Reads the column with these marks. With `keep`, the numbers replace those of the table. */
@@ -395,7 +408,7 @@ static size_t read_decorated(struct csv *csv, size_t i, size_t first_row)
 {
 	struct table_column *typed = &csv->typed[i];
 	const size_t n = csv->table->n_rows;
-	const bool stated = typed->type == TYPE_NUMBER, strict = csv->columns[i].strict;
+	const bool stated = column_is_stated(csv->table, i, TYPE_NUMBER), strict = csv->columns[i].strict;
 	const char *rare = strict ? NULL : rare_thousands(csv, i);
 	const struct number_marks marks[2] = {strict ? typed->marks : (struct number_marks){'.', rare != NULL ? rare : ","},
 		{',', rare != NULL ? rare : "."}};

@@ -159,6 +159,8 @@ double rounded_for_people(double number);
 #define FEW_VALUES_MAX 10 /* the range of whole numbers that may be classes */
 /* Notes the doubts of the reader of tables about the marked columns; NULL: about all. */
 void reader_note_doubts(struct table_reader *reader, const struct csv_table *table, const bool *columns);
+/* Tells if only one of these columns has a unit, and their numbers are far apart, as 0.5 and `50 %` are. */
+void reader_note_truth_scale(struct table_reader *reader, size_t truth, size_t report);
 /* Notes two names of a column that may be spellings of one. */
 void reader_note_spellings(
 	struct table_reader *reader, size_t column, const struct name_index *names, const char *plural);

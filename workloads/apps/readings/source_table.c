@@ -687,6 +687,9 @@ bool sources_read(struct table_reader *reader)
 	} else if (!reader->has_classes) {
 		choose_unit(&own, NULL);
 	}
+	if (!reader->has_classes && own.truth != NO_COLUMN) {
+		reader_note_truth_scale(reader, own.truth, own.reports[0]);
+	}
 	if (reader->chooses_columns && reader->profiles[own.reports[0]].content == CONTENT_NUMBERS) {
 		note_other_scales(&own);
 	}

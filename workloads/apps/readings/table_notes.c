@@ -40,6 +40,23 @@ void reader_note_spellings(
 	}
 }
 
+void reader_note_truth_scale(struct table_reader *reader, size_t truth, size_t report)
+{
+	const struct table_column of_truth = table_column(reader->table, truth),
+							  of_report = table_column(reader->table, report);
+	const struct column_profile *one = &reader->profiles[truth], *other = &reader->profiles[report];
+	const bool truth_has_unit = of_truth.unit_origin > UNIT_FROM_WORD;
+	if (truth_has_unit != (of_report.unit_origin > UNIT_FROM_WORD) && reader->unit.odd == SIZE_MAX &&
+		one->n_values > 0 && other->n_values > 0 && !profiles_alike(one, other) &&
+		(one->high < other->low || other->high < one->low)) {
+		const struct table_column *with = truth_has_unit ? &of_truth : &of_report;
+		const struct table_column *without = truth_has_unit ? &of_report : &of_truth;
+		reader_note(reader,
+			"`%s` is in %s, but `%s` has no unit and is on another scale: state each `unit` in `columns`",
+			excerpt(with->written).text, excerpt(with->unit_text).text, excerpt(without->written).text);
+	}
+}
+
 void reader_note_foreign_classes(struct table_reader *reader, size_t n_values, bool each_source)
 {
 	const struct readings_data *data = reader->data;
@@ -134,11 +151,12 @@ static void note_unused_units(struct table_reader *reader)
 	for (size_t i = 0; i < table->n_columns && !reader->has_classes; i++) {
 		char room[32];
 		const struct table_column column = table_column(table, i);
-		const bool follows_numbers = i > 0 && table_column(table, i - 1).type == TYPE_NUMBER;
+		const bool told = i > 0 && table_column(table, i - 1).doubt != NULL;
 		if (reader->use.columns[i].role == NULL && !column.gives_units &&
-			cell_is_one_of(column.written, "unit|units") && !follows_numbers &&
+			cell_is_one_of(column.written, "unit|units") && !told &&
 			unit_spelled(cell_name(table, 0, i, room)) != NULL && column_n_different(table, i, &none, 1) > 1) {
-			reader_note(reader, "the units under `%s` differ, but convert nothing: move this column behind its numbers",
+			reader_note(reader,
+				"the units under `%s` differ, but convert nothing: put this column right behind its numbers, and write no unit into their heading",
 				column.written);
 		}
 	}

@@ -6,11 +6,13 @@
 #include "tables/classes.h"
 #include "tables/take_columns.h"
 
+#include <ctype.h>
 #include <math.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 bool reader_refuse(struct table_reader *reader, const char *key, const char *format, ...)
 {
@@ -212,6 +214,21 @@ bool reader_value(
 			row_place(table, row).text, excerpt(table->column_names[column]).text, excerpt(name).text, CLASSES_MAX);
 }
 
+/* The letter case of short names may matter, as in `Aa` and `AA`, so that they are not joined. */
+static void note_short_spellings(struct table_reader *reader, const char *const *names, uint32_t n)
+{
+	for (uint32_t c = 0; c < n && !reader->literal_classes; c++) {
+		for (uint32_t k = 0; k < c; k++) {
+			if (strcasecmp(names[k], names[c]) == 0) {
+				reader_note(reader,
+					"`%s` and `%s` count as two classes: spell them alike if they are one, or else list the `classes` of a column in `columns`",
+					excerpt(names[k]).text, excerpt(names[c]).text);
+				return;
+			}
+		}
+	}
+}
+
 /* Lists one spelling of each class in their order, and writes the place of each spelling in that list. Returns their number. */
 static uint32_t order_classes(struct table_reader *reader, const char **names, double *places)
 {
@@ -230,6 +247,7 @@ static uint32_t order_classes(struct table_reader *reader, const char **names, d
 			excerpt(all->names[second]).text, excerpt(all->names[same[second]]).text,
 			all->n - n > 1 ? ", and other spellings are joined likewise" : "");
 	}
+	note_short_spellings(reader, names, n);
 	qsort(names, n, sizeof(*names), classes_order);
 	for (uint32_t c = 0; c < n; c++) {
 		places[name_index_find(all, names[c])] = c;
@@ -337,6 +355,36 @@ bool reader_order_times(struct table_reader *reader, bool may_sort)
 
 /* --- The whole --- */
 
+/* A source that never says `1 star`, but only `2 stars` and `3 stars`, has classes like the others. */
+static void find_counted_classes(struct table_reader *reader)
+{
+	const struct csv_table *table = reader->table;
+	struct column_profile *as_names = arena_array(&reader->scratch, struct column_profile, table->n_columns);
+	bool any_counted = false, any_names = false;
+	for (size_t i = 0; i < table->n_columns; i++) {
+		const struct table_column column = table_column(table, i);
+		const bool counted = column.stated == NULL && column.unit_origin == UNIT_FROM_CELLS &&
+			column.unit->dimension == UNIT_OTHER && isalpha((unsigned char)*column.unit_text) &&
+			reader->profiles[i].whole;
+		as_names[i].content = counted ? CONTENT_NAMES : reader->profiles[i].content;
+		any_counted |= counted;
+	}
+	for (size_t i = 0; i < table->n_columns && any_counted; i++) {
+		any_names |= reader->profiles[i].content == CONTENT_NAMES;
+	}
+	if (!any_names) {
+		return;
+	}
+	bool *shares = arena_array(&reader->scratch, bool, table->n_columns), names_share = false;
+	columns_share_names(table, as_names, shares);
+	for (size_t i = 0; i < table->n_columns; i++) {
+		names_share |= shares[i] && reader->profiles[i].content == CONTENT_NAMES;
+	}
+	for (size_t i = 0; i < table->n_columns && names_share; i++) {
+		reader->profiles[i].content = shares[i] ? CONTENT_NAMES : reader->profiles[i].content;
+	}
+}
+
 static bool read_table(struct table_reader *reader)
 {
 	const struct csv_table *table = reader->table;
@@ -350,6 +398,7 @@ static bool read_table(struct table_reader *reader)
 	for (size_t i = 0; i < table->n_columns; i++) {
 		reader->profiles[i] = column_profile(table, i, &reader->keys->missing);
 	}
+	find_counted_classes(reader);
 	if (!read_times(reader) || !(reader->keys->target != NULL ? features_read(reader) : sources_read(reader)) ||
 		!vectors_join(reader)) {
 		return false;
