@@ -3,9 +3,11 @@
  * (workloads/apps/jobs/market_participants.c). */
 #include "on_nodes.h"
 
-#define MISCONDUCT(symbol_, name_, summary_, knows_) \
+#define MISCONDUCT(symbol_, name_, summary_, knows_) MISCONDUCT_WITH(symbol_, name_, NULL, summary_, knows_)
+#define MISCONDUCT_WITH(symbol_, name_, facts_, summary_, knows_) \
 	const struct attack attack_##symbol_ = { \
-		.plugin = {PLUGIN(name_, attack_who_params, struct attack_who), .summary = summary_, .finish = attack_finish}, \
+		.plugin = {PLUGIN(name_, attack_who_params, struct attack_who), .summary = summary_, .facts = facts_, \
+			.finish = attack_finish}, \
 		.knows = knows_, \
 		.misconduct = true, \
 	}
@@ -27,7 +29,8 @@ MISCONDUCT(whitewash, "whitewash",
 	"the attacker's workers do the least work that is accepted, and register under a new name once their "
 	"reputation is too low (jobs)",
 	"its workers' reputation. A `registration_fee` prevents this");
-MISCONDUCT(lazy, "lazy", "the attacker's workers do not compute their results, and save the effort (jobs)",
+MISCONDUCT_WITH(lazy, "lazy", "skips the work",
+	"the attacker's workers do not compute their results, and save the effort (jobs)",
 	"nothing of the right result. `lazy_by` says what the workers submit");
 MISCONDUCT(skip_check, "skip-check", "confirms results without recomputing them, and saves the effort (jobs)",
 	"the submitted result. With `spot-check` the attacker is still paid; with `challenge` it disputes nothing");

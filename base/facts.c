@@ -73,6 +73,7 @@ const struct fact_trait fact_traits[] = {
 	{"has breakdown point 1/2", "Liars need half of the reports to move the result arbitrarily far."},
 	{"takes milliseconds", "A scorer judges latencies, which `eval` converts to this unit."},
 	{"has plain requests", "Each item of a workload is one opaque request, as the theory of protocols assumes."},
+	{"skips the work", "The workers of an attack submit results that they have not computed."},
 	{"crashes validators", "A fault takes its validators down, so that they lose their volatile state."},
 	{"disturbs whole views", "A fault draws events of its own for each view, which `explore` can unfold into rules."},
 	{"happens once", "A fault has a moment instead of a window, and may end a view early."},

@@ -21,7 +21,6 @@ static struct {
 	{"studies/bench/kernels.c", NULL, "the scenario of a benchmark"},
 	{"cli/bench.c", "raft", "the name of a benchmark"},
 	{"workloads/apps/requests.c", "protocol.fast_path = on", "a condition that `synod list` prints"},
-	{"workloads/apps/jobs/worker_profit.c", "lazy", "an application knows the misconducts that it carries out by name"},
 };
 
 struct names {
@@ -63,6 +62,7 @@ static size_t name_length(const char *text)
 static void collect_by_macros(struct names *names, const char *text)
 {
 	collect(names, text, "MISCONDUCT(");
+	collect(names, text, "MISCONDUCT_WITH(");
 	collect(names, text, "STRATEGY(");
 	for (const char *at = text; (at = strstr(at, "\nSHIPPED(")) != NULL;) {
 		at += strlen("\nSHIPPED(");

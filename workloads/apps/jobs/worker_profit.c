@@ -4,11 +4,10 @@
 
 #include "kpi_value.h"
 
+#include "base/facts.h"
 #include "sim/real.h"
 #include "workloads/economy.h"
 #include "workloads/outside.h"
-
-#include <string.h>
 
 /* Requesters and the operator pay for their own commands, whichever gateway they use. */
 static uint32_t payer(const struct outside *outside, const struct command *command)
@@ -61,7 +60,7 @@ bool profit_is_lazy(struct outside *outside, struct market *market, uint32_t job
 	}
 	choices_use(choices, progress->worker, market_item(market, job));
 	progress->strategy = choices->current[progress->worker];
-	return strcmp(choices->among->values[progress->strategy].plugin->name, "lazy") == 0;
+	return plugin_declares(&choices->among->values[progress->strategy], "skips the work");
 }
 
 static bool is_computed(const struct progress *progress)
