@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/memory.h"
+#include "protocols/protocol.h"
 #include "scenarios/parts.h"
 #include "scenarios/scenario.h"
 #include "workloads/workload.h"
@@ -85,7 +86,10 @@ static struct plugin_value default_workload(size_t i)
 
 static void add_workloads(struct description *description, const struct registry *registry, const struct plugin *plugin)
 {
-	const struct plugin_value value = part_by_default(plugin, &description->arena);
+	struct plugin_value value = {plugin, NULL};
+	if (registry != &protocol_registry) { /* the defaults of a protocol are complete only with a network */
+		value = part_by_default(plugin, &description->arena);
+	}
 	for (size_t i = 0; workload_registry.plugins[i] != NULL; i++) {
 		const struct plugin_value usual = default_workload(i), any = {workload_registry.plugins[i], NULL};
 		if (part_fits_workload(registry, &value, &usual)) {
