@@ -424,7 +424,7 @@ static size_t read_decorated(struct csv *csv, size_t i, size_t first_row)
 		return trial->misfit < n ? trial->misfit : trial->bare;
 	}
 	const bool words = !stated && from_cells && trial->marked == n && trial->unit->dimension == UNIT_OTHER &&
-		islower((unsigned char)*trial->unit_text);
+		(islower((unsigned char)*trial->unit_text) || strstr(trial->unit_text, "★") != NULL);
 	if (!stated && trial->attached && trial->marked == n && trial->unit->dimension >= UNIT_OTHER) { /* 5a */
 		doubt_words(csv, i, first_row, "classes");
 		return 0;
@@ -687,16 +687,46 @@ static bool convert_by_column(struct csv *csv, size_t i, size_t k)
 	return other < n;
 }
 
-/* A column that is just called `unit` may be meant for other numbers too. */
-static void doubt_other_numbers(struct csv *csv, size_t i, size_t k)
+/* Are the numbers of column `other` close to those of column i only if the units in column k are theirs too? */
+static bool shares_units(struct csv *csv, size_t other, size_t i, size_t k)
 {
-	for (struct table_column *other = csv->typed; other < csv->typed + csv->table->n_columns; other++) {
-		if (other->type == TYPE_NUMBER && other->unit == NULL && other->doubt == NULL &&
-			(other->stated == NULL || other->stated->type == TYPE_UNKNOWN)) {
-			other->doubt = sentence(csv,
-				"column `%s` is not converted, since `%s` belongs only to `%s`: put a column of units behind it too, or state its `type` in `columns`",
-				excerpt(other->written).text, excerpt(csv->typed[k].written).text, excerpt(csv->typed[i].written).text);
+	const struct heading heading = heading_read(csv->names[other]);
+	double size = 0, as_written = 0, converted = 0;
+	for (size_t row = 0; row < csv->table->n_rows; row++) {
+		const double value = *number_at(csv, row, other), beside = *number_at(csv, row, i);
+		const struct heading_unit *unit = unit_spelled(csv->texts[k][row]);
+		if (!isnan(value) && (unit == NULL || !units_agree(unit, csv->typed[i].unit))) {
+			return false;
 		}
+		if (!isnan(value) && !isnan(beside)) {
+			size += fabs(beside);
+			as_written += fabs(value - beside);
+			converted += fabs(unit_convert(value, unit, csv->typed[i].unit) - beside);
+		}
+	}
+	return 5 * converted < size && 2 * converted < as_written && !heading_identifies(&heading) &&
+		!column_is_time(csv->table, other);
+}
+
+/* A column that is just called `unit` may be meant for other numbers than those of column i too. */
+static void convert_other_numbers(struct csv *csv, size_t i, size_t k)
+{
+	for (size_t other = 0; other < csv->table->n_columns; other++) {
+		struct table_column *typed = &csv->typed[other];
+		if (typed->type != TYPE_NUMBER || typed->unit != NULL || typed->doubt != NULL ||
+			column_is_stated(csv->table, other, TYPE_NUMBER)) {
+			continue;
+		}
+		const bool shares = shares_units(csv, other, i, k);
+		if (shares) {
+			set_unit(csv, typed, csv->typed[i].unit->name, UNIT_FROM_CELLS);
+			convert_by_column(csv, other, k);
+		}
+		typed->doubt = sentence(csv,
+			shares
+				? "column `%s` is converted by `%s`, as `%s` is: if that is wrong, state its `type` in `columns`"
+				: "column `%s` is not converted, since `%s` belongs only to `%s`: put a column of units behind it too, or state its `type` in `columns`",
+			excerpt(typed->written).text, excerpt(csv->typed[k].written).text, excerpt(csv->typed[i].written).text);
 	}
 }
 
@@ -710,7 +740,7 @@ static void use_unit_columns(struct csv *csv)
 		const size_t k = i + 1 < n && csv->columns[i + 1].cell + 1 == csv->columns[i].unit_cell ? i + 1 : i - 1;
 		assert(k < n && csv->columns[k].cell + 1 == csv->columns[i].unit_cell);
 		if (csv->texts[k] != NULL && convert_by_column(csv, i, k) && heading_read(csv->names[k]).n_words == 1) {
-			doubt_other_numbers(csv, i, k);
+			convert_other_numbers(csv, i, k);
 		}
 	}
 }

@@ -100,7 +100,9 @@ static void note_left_out(struct source_reader *own)
 		}
 		const struct heading heading = table_heading(table, i);
 		const bool other_type = profile->content != content;
-		use->reason = other_type ? "the sources have another type" : "it seems to identify the rows";
+		if (use->reason == NULL) {
+			use->reason = other_type ? "the sources have another type" : "it seems to identify the rows";
+		}
 		names[n] = table->column_names[i];
 		if (!column_is_stated(table, i, TYPE_TEXT) && !(other_type && table_column(table, i).stated != NULL)) {
 			n += content == CONTENT_NUMBERS ? profile->low <= profile->high : !heading_identifies(&heading);
@@ -121,6 +123,35 @@ static bool may_be_source(const struct table_reader *reader, size_t column, cons
 	const struct heading heading = table_heading(reader->table, column);
 	return shares_names[column] && table_column(reader->table, column).type == TYPE_CLASS &&
 		!column_is_time(reader->table, column) && !heading_ends_with(&heading, WORDS_ROW_NUMBER);
+}
+
+/* Do the cells have more than digits, such as a currency, although nothing is stated? */
+static bool is_decorated(const struct table_column *column)
+{
+	const bool has_unit = column->unit_origin == UNIT_FROM_CELLS && column->unit->dimension >= UNIT_OTHER;
+	return column->stated == NULL && (has_unit || column->marks.thousands != NULL);
+}
+
+/* Beside sources with plain numbers, a column with `12,400` or `20 °C` is a source only if its numbers or its unit fit. */
+static void leave_out_other_quantities(struct source_reader *own)
+{
+	struct table_reader *reader = own->reader;
+	const size_t middle = profiles_middle(reader->profiles, own->reports, own->n_columns);
+	const struct table_column typical = table_column(reader->table, middle);
+	size_t n = 0;
+	for (size_t i = 0; i < own->n_columns; i++) {
+		const size_t at = own->reports[i];
+		const struct table_column column = table_column(reader->table, at);
+		const bool converts = column.unit != NULL && typical.unit != NULL && units_agree(column.unit, typical.unit);
+		if (is_decorated(&typical) || !is_decorated(&column) || converts ||
+			profiles_alike(&reader->profiles[at], &reader->profiles[middle])) {
+			own->reports[n++] = at;
+		} else {
+			reader->use.columns[at] = (struct column_use){.reason = "it has another form and scale than the sources"};
+		}
+	}
+	assert(n > 0);
+	own->n_columns = n;
 }
 
 /* All columns of numbers without a role, or else all columns of names. */
@@ -149,6 +180,9 @@ static bool take_default_sources(struct source_reader *own)
 		return reader_refuse(reader, "data",
 			"has %zu columns of sources, but the limit is %u validators: name some in `sources`", own->n_columns,
 			SIM_NODES_MAX);
+	}
+	if (reader->profiles[own->reports[0]].content == CONTENT_NUMBERS) {
+		leave_out_other_quantities(own);
 	}
 	reader->chooses_columns = true;
 	note_left_out(own);

@@ -130,6 +130,7 @@ void reader_choose_classes(struct table_reader *reader, const size_t *columns, s
 	bool two = whole && (high == low + 1 || (low == -1 && high == 1));
 	if (truth != NO_COLUMN) { /* coarse sensors may show only two values of a truth that has others */
 		const struct column_profile *profile = &reader->profiles[truth];
+		measured = measured || column_is_stated(reader->table, truth, TYPE_NUMBER);
 		two = two && profile->whole && profile->low >= low && profile->high <= high;
 	}
 	const struct csv_table *file = reader->keys->truth_file;
