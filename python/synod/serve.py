@@ -4,6 +4,7 @@ docs/predictors.md and docs/workloads/fltrain.md describe the questions.
 """
 from __future__ import annotations
 
+import glob
 import json
 import os
 import pickle
@@ -137,6 +138,8 @@ def main(path: str) -> None:
 
     answers = open(os.dup(1), "wb")
     os.dup2(2, 1)  # what a model prints is no answer
+    if not os.path.exists(path):  # an archive keeps the files of other folders here; the name has a digest
+        path = next(glob.iglob("outside/**/" + glob.escape(os.path.basename(path)), recursive=True), path)
     with open(path, "rb") as file:
         content = pickle.load(file)
         content.update(pickle.load(file) if file.peek(1) else {})  # what the scenario adds to an estimator

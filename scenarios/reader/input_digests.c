@@ -79,13 +79,34 @@ static bool is_log(const char *command, const char *at, const char *word)
 	return (at > command && at[-1] == '>') || (n > 4 && !strcmp(word + n - 4, ".log"));
 }
 
+static bool is_outside(const char *word)
+{
+	return *word == '/' || strstr(word, "../") != NULL;
+}
+
+/* Adds the files whose names stand in quotes, since they contain signs that end a word. */
+static void add_quoted(struct inputs *inputs, const char *command, const char *between, bool confined)
+{
+	char *words = memory_copy_text(command);
+	for (char *open = strpbrk(words, "'\""), *close; open && (close = strchr(open + 1, *open));
+		 open = strpbrk(close + 1, "'\"")) {
+		const char *word = open + 1;
+		*close = '\0';
+		if (strpbrk(word, between) && !is_log(command, command + (open - words), word) &&
+			!(confined && is_outside(word)) && is_file(word)) {
+			inputs_add(inputs, word, word);
+		}
+	}
+	free(words);
+}
+
 void inputs_add_command(struct inputs *inputs, const char *command)
 {
 	static const char between[] = " \t\n'\"`;|&<>()=";
 	bool confined = reads_archive_alone() && !programs_allowed();
 	char *words = memory_copy_text(command), *rest = NULL;
 	for (char *word = strtok_r(words, between, &rest); word; word = strtok_r(NULL, between, &rest)) {
-		if (is_log(command, command + (word - words), word) || (confined && (*word == '/' || strstr(word, "../")))) {
+		if (is_log(command, command + (word - words), word) || (confined && is_outside(word))) {
 			continue;
 		}
 		if (is_file(word)) {
@@ -95,6 +116,7 @@ void inputs_add_command(struct inputs *inputs, const char *command)
 		}
 	}
 	free(words);
+	add_quoted(inputs, command, between, confined);
 }
 
 const char *inputs_text(const struct inputs *inputs)

@@ -48,6 +48,12 @@ class Rules(unittest.TestCase):
         for keys in {"sweep": {"aggregator": rules.values()}}, {"zip": table}:
             self.assertEqual(list(synod.run(WALK, stop={"items": 1}, **keys).runs["aggregator"]), ["mean", "mean (2)"])
 
+    def test_an_archive_has_the_function_wherever_the_result_is(self):
+        result = synod.run(WALK, stop={"items": 1}, aggregator=max, output=os.path.abspath("my study/r.h5"))
+        synod.call("pack", result, output="r.zip")
+        os.rename("my study", "gone")
+        self.assertIn("reproduced", synod.call("verify", "r.zip", allow_external=True))
+
     def test_a_search_begins_its_error_with_the_exception(self):
         with self.assertRaisesRegex(synod.Error, "(?s)^[^\n]*IndexError.*in <lambda>"):
             synod.explore({**WALK, "aggregator": lambda reports: reports[99]}, worst="mae", liars=1, runs=2, jobs=1)
