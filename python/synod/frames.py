@@ -13,6 +13,7 @@ from .program import Error, note
 
 DECIMAL = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?(e[-+]?\d+)?")
 QUANTITY = re.compile(r"\s*[-+]?(?!0\d)(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?\s*[a-zA-Zµ°%/]*\s*")  # such as 20 ms
+CODE = re.compile(r"\d+[a-zA-Z]")  # such as 5G, which is rather a name than a quantity
 GAPS = {"", "na", "n/a", "#n/a", "nan", "null", "none", "-"}
 CLASSES_MAX = 256
 DATES_MIN = 10**7  # whole numbers such as 20261224 may be dates
@@ -40,6 +41,7 @@ class Use(NamedTuple):
     times: Container[str] = ()  # those of them in `time`
     has_sources: bool = False  # booleans are then compared with columns of 0 and 1
     is_raw: bool = False  # an estimator gets the cells, so texts stay texts
+    takes_classes: bool = False  # as features or reports; otherwise categories of numbers count as numbers
 
 
 class Table(NamedTuple):
@@ -133,7 +135,8 @@ def are_quantities(texts: list[str], codes: Any) -> bool:
     """Are most cells numbers, perhaps with units? Words for a gap do not count. `codes` are the cells' texts."""
     import numpy
 
-    votes = [0 if text.strip().lower() in GAPS else 1 if QUANTITY.fullmatch(text) else -1 for text in texts]
+    votes = [0 if text.strip().lower() in GAPS else 1 if QUANTITY.fullmatch(text) and not CODE.fullmatch(text) else -1
+             for text in texts]
     return bool(numpy.array([*votes, 0])[codes].sum() > 0)
 
 
@@ -188,6 +191,8 @@ def written(series: Any, label: Any, is_index: bool, use: Use) -> tuple[Column, 
         if type_ == "number":
             note(f"the column `{label}` has numbers as texts, which are read as in a file: convert it with "
                  'pandas.to_numeric, or with .astype("category") if they are classes')
+    if series.dtype.name == "category" and not use.takes_classes and are_decimals(texts):
+        type_, is_stated = "number", False
     if type_ == "boolean" and use.has_sources:
         type_, texts = "class", [str(int(text == "True")) for text in texts]
     if type_ == "class" and is_index and not is_used:
@@ -229,7 +234,7 @@ def note_mixed_sources(table: Table, named: Container[str]) -> None:
             if name not in named and name.lower() != "truth" and not one.is_index}
     numbers = [name for name, one in free.items() if one.type == "number"]
     classes = [name for name, one in free.items()
-               if one.type == "class" and one.texts and all(map(DECIMAL.fullmatch, one.texts))]
+               if one.type == "class" and one.texts and all(map(QUANTITY.fullmatch, one.texts))]
     if numbers and classes:
         note(f"the column `{numbers[0]}` has numbers, and `{classes[0]}` has classes, so not both are sources: give "
              "them one type with .astype, or name the sources in `workload.sources`")

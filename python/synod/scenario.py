@@ -113,9 +113,10 @@ class Writer:
         self.rows = self.own_rows() if self.estimators and not is_draft else []
         self.failures = {packed: next(filter(None, (failure_on(estimator, *case) for case in self.rows)), None)
                          for packed, estimator in self.estimators.items() if self.rows or is_draft}
-        self.has_sources = self.given.get("workload.kind", ["readings"]) == ["readings"] and \
-            "workload.target" not in self.given and not self.estimators
-        use = Use(self.named, sum(self.columns("time"), []), self.has_sources, None in self.failures.values())
+        kinds = self.given.get("workload.kind", ["readings"])
+        self.has_sources = kinds == ["readings"] and "workload.target" not in self.given and not self.estimators
+        use = Use(self.named, sum(self.columns("time"), []), self.has_sources, None in self.failures.values(),
+                  "readings" in kinds)
         self.tables = {id(frame): table_of(frame, use) for frame in frames}
         self.parameters: dict[str, Parameter] = {}
         for key, values in self.given.items():
@@ -314,12 +315,13 @@ def table_settings(scenario: Scenario, keys: Mapping[str, Any], given: list[tupl
     if section is None or any(f"{key}.".split(".")[1] in ("", "kind", "data", *COLUMN_KEYS) for key in swept):
         return []
     found: list[tuple[str, Any]] = []
+    is_exact = re.search(r"\bexact: (on|true)\b", section[1])  # as the package writes it, so pandas can read it
     for name, value in re.findall(r"^(?:  |    (?=file:|columns:|form:))(\w+): ?(.*)", section[1], re.MULTILINE):
         names = next(csv.reader([value.removeprefix("[").removesuffix("]")], skipinitialspace=True, escapechar="\\"))
         if name == "file" and not {"workload.data", "workload.data.file"} & dict(given).keys():
             folder = "" if words[0].endswith((".h5", ".hdf5")) else os.path.dirname(words[0])
             found.append(("workload.data.file", os.path.join(folder, names[0])))
-        elif f"workload.{name}" in FORM_KEYS and value not in ("[]", "{}", "none"):
+        elif f"workload.{name}" in FORM_KEYS and value not in ("[]", "{}", "none") and not is_exact:
             found.append(("workload.form", {}))
         elif name in COLUMN_KEYS and value not in ("[]", "none", "auto"):
             found.append((f"workload.{name}", names))

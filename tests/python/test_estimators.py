@@ -133,6 +133,8 @@ class Estimators(Case):
             runs = synod.run("study/s.yaml", keys, predictor=model).runs
             self.assertLess(runs["mae"][0], 1e-6)
             self.assertEqual(runs["decided"][0], 80)
+        earlier = synod.run("study/s.yaml", {"workload.data": frame})
+        self.assertLess(synod.run(earlier, predictor=model).runs["mae"][0], 1e-6)
         with self.assertWarnsRegex(synod.Note, "Ridge.. gets a matrix.*could not convert"):
             synod.run("study/s.yaml", predictor=Ridge())
         frame.to_csv("study/my table.csv", index=False, sep=";")

@@ -109,6 +109,15 @@ class Frames(Case):
         self.assertRaisesRegex(synod.Error, "`err` is not a number", synod.run, readings(frame.assign(a=[1, "err", 2])))
         with self.assertWarnsRegex(synod.Note, "`a` has classes, so not both are sources"):
             synod.run(readings(frame.assign(a=pandas.Categorical([1.5, 2, 1]))))
+        codes = pandas.DataFrame({"a": ["4G", "5G"], "truth": ["4G", "4G"]})
+        self.assertEqual(synod.run(readings(codes)).runs["accuracy"][0], .5)
+
+    def test_training_keeps_a_feature_with_categories_of_numbers(self):
+        label = numpy.random.default_rng(1).integers(0, 2, 100)
+        data = pandas.DataFrame({"x": pandas.Categorical(3 * label), "label": label})
+        result = synod.run({"validators": 1, "protocol": "none", "workload": {"kind": "fltrain", "data": data}},
+                           stop={"items": 50})
+        self.assertEqual(result.runs["accuracy"][0], 1)
 
     def test_booleans_are_votes_beside_a_scenario_in_yaml(self):
         votes = {"workload.data": (SOURCES > 1.7).assign(c=SOURCES["a"] > 2, truth=[0, 1, 1])}
