@@ -5,7 +5,8 @@ return {
   ignore = {"131", "212"}, -- globals that only synod reads; arguments that a handler does not need
   globals = {"message", "timer"},
   read_globals = {
-    "self", "n", "f", "parameter", "declare", "send", "multicast", "propose", "commit", "digest", "executed", "set_timer",
+    "self", "n", "f", "parameter", "declare", "send", "multicast", "propose", "commit", "digest", "executed",
+	"set_timer",
     "cancel_timer", "enter", "now", "log", "traits", "theory",
     "broadcast", "coin", "collect", "collected", "hash", "invariant", "kpi", "leader_of", "lie", "recovery", "signed",
     "fitting", "size", "stake", "stored", "verify",
