@@ -324,7 +324,8 @@ bool script_takes_context(const struct script_file *file, const char *function, 
 		"%s: the parameter `%s` of `%s` gets the rule's context, but was nil before version 0.3: name it `context`, or "
 		"remove it",
 		file->name, signature.name, function);
-	if (takes && strcmp(signature.name, "context") != 0 && strcmp(signature.name, "_") != 0 && strcmp(note, last) != 0) {
+	if (takes && strcmp(signature.name, "context") != 0 && strcmp(signature.name, "_") != 0 &&
+		strcmp(note, last) != 0) {
 		notice_note("%s", note);
 		memcpy(last, note, strlen(note) + 1);
 	}

@@ -158,8 +158,8 @@ TEST(nobody_starts_programs_unasked)
 	expect("$SYNOD check kv.yaml", 1, "allow them with --allow-external");
 	expect("$SYNOD check kv.yaml --allow-external --set protocol.keep=on", 1, "it belongs under workload.model");
 	expect("$SYNOD run kv.yaml --set protocol=raft -q", 0, "completed");
-	expect("$SYNOD run kv.yaml --allow-external --set workload=ledger", 2,
-		"use the workload requests, kv or broadcast");
+	expect(
+		"$SYNOD run kv.yaml --allow-external --set workload=ledger", 2, "use the workload requests, kv or broadcast");
 }
 
 TEST(a_register_is_judged)

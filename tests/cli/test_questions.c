@@ -116,7 +116,8 @@ TEST(an_answer_names_the_worst_attack_with_an_interval)
 		"answers() {\n\tquestion 03-liar 'How bad?'\n}\n"
 		"answer_03() {\n\techo \"Under $(at 'one liar' attack), the error is $(at 'one liar' worst mae kg).\"\n}\n"
 		"holds_03() {\n\tcheck_worst 'the error is small' 'one liar' mae \"< $LIMIT\"\n}\n");
-	expect("LIMIT=0.5 RESULTS=found sh $SOURCE/tools/questions.sh $SYNOD", 1, "03: it is false that the error is small");
+	expect(
+		"LIMIT=0.5 RESULTS=found sh $SOURCE/tools/questions.sh $SYNOD", 1, "03: it is false that the error is small");
 	expect("grep -E '^Under `[a-z-]+`.*, the error is (0.9|1)[.0-9]* kg \\[' docs/questions.md && "
 		   "LIMIT=2 RESULTS=found sh $SOURCE/tools/questions.sh $SYNOD --seeds 1 && ls found/1/03-liar-*/03-liar.h5",
 		0, NULL);
