@@ -98,6 +98,15 @@ TEST(lies_reach_negative_values)
 	expect_exact(NONE TABLE "}\nattacks: [{kind: targeted, count: 1, offset: 4}]", "shift", 2);
 }
 
+/* All begin with equal reputations, so the honest decision is 10, and that with the lie is 13. */
+TEST(the_honest_decision_has_not_learned_from_the_lie)
+{
+	write_file("t.csv", "truth,a,b,c\n10,4,16,10\n");
+	expect_exact(NONE TABLE "classes: off, quorum: n}\nscorer: reputation\naggregator: weighted-mean\n"
+							"attacks: [{kind: targeted, nodes: [2], offset: 9}]",
+		"shift", 3);
+}
+
 /* --- Features --- */
 
 TEST(names_are_features_and_items_are_not_training_rows)

@@ -269,6 +269,8 @@ struct hearing *closing_of(const struct application_replica *replica, struct hea
 		}
 	}
 	const struct scoring given = scoring_of(application, closed);
+	closed->view.learned = given.state;
+	closed->view.n_learned = application->n_scorer;
 	closed->view.outcome = closing_decide(application, &given, closed->confidence, &closed->room);
 	if (n_state > 0) {
 		update_state(application, closed);
@@ -300,6 +302,7 @@ struct closing_view closing_copy(const struct closing_view *closing, void *room)
 	memcpy(accepted, closing->accepted, n * sizeof(*accepted));
 	bool *alarms = closing->alarms == NULL ? NULL : memcpy(accepted + n, closing->alarms, n * sizeof(*alarms));
 	struct closing_view copy = *closing;
+	copy.learned = NULL;
 	copy.nodes = nodes;
 	copy.values = values;
 	copy.confidence = confidence;

@@ -352,7 +352,7 @@ void items_show(struct outside *outside, void *state, uint32_t index)
 
 static size_t kept_bytes(const struct closing_view *closing)
 {
-	return sizeof(struct kept_closing) + closing_bytes(closing->n, closing->dims);
+	return sizeof(struct kept_closing) + closing->n_learned * sizeof(double) + closing_bytes(closing->n, closing->dims);
 }
 
 static void keep_closing(struct outside *outside, struct items_outside *items, uint32_t node,
@@ -360,8 +360,14 @@ static void keep_closing(struct outside *outside, struct items_outside *items, u
 {
 	struct item_state *item = item_state(items, (uint32_t)closing->item);
 	struct kept_closing *kept = must(malloc(kept_bytes(closing)));
-	*kept = (struct kept_closing){
-		.next = item->kept, .place = place, .closing = closing_copy(closing, kept + 1), .node = node};
+	double *learned = (double *)(void *)(kept + 1);
+	*kept = (struct kept_closing){.next = item->kept,
+		.place = place,
+		.closing = closing_copy(closing, learned + closing->n_learned),
+		.node = node};
+	if (closing->learned != NULL) {
+		kept->closing.learned = memcpy(learned, closing->learned, closing->n_learned * sizeof(*learned));
+	}
 	if (items->rules != NULL) {
 		kept->recall = rules_keep(outside_shared(outside));
 	}

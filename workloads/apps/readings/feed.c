@@ -149,12 +149,16 @@ static struct scoring packed_scoring(struct outside *outside, const struct feed 
 	return given;
 }
 
-double feed_decide(struct outside *outside, struct feed *feed, uint32_t item, uint32_t n)
+double feed_decide(struct outside *outside, struct feed *feed, const struct closing_view *closing, uint32_t n)
 {
 	if (n == 0) {
 		return real_nan();
 	}
-	const struct scoring given = packed_scoring(outside, feed, item, n);
+	const uint32_t item = (uint32_t)closing->item;
+	struct scoring given = packed_scoring(outside, feed, item, n);
+	if (closing->learned != NULL) {
+		given.state = closing->learned; /* a validator's own state may have learned from this item and its lies */
+	}
 	const struct details *details = item_state(&feed->items, item)->details;
 	for (uint32_t i = 0; i < feed->items.n_identities; i++) {
 		if (details->attacked[i]) {

@@ -273,7 +273,7 @@ double feed_say(
 	const void *settings, struct random_stream *stream, uint32_t validator, const struct item *item, double *row);
 /* The decision from the first n of the feed's packed reports, without the item's lies; NaN: there is none. A vector is in the room of
  * the items. */
-double feed_decide(struct outside *outside, struct feed *feed, uint32_t item, uint32_t n);
+double feed_decide(struct outside *outside, struct feed *feed, const struct closing_view *closing, uint32_t n);
 
 /* vectors.c. By number of a participant's vector for this row: it is a gap. NULL: none is. O(log reports). */
 const bool *vector_gaps_of(const struct feed *feed, const struct reading_row *row, uint32_t participant);

@@ -265,7 +265,7 @@ void tally_accepted(struct outside *outside, struct items_outside *items, const 
 	const uint32_t n = pack_honest(feed, state->details);
 	const double *honest = closing->decision;
 	if (!has_only_honest(closing, state->details, n)) {
-		honest = isnan(feed_decide(outside, feed, item, n)) ? NULL : items->room.decision;
+		honest = isnan(feed_decide(outside, feed, closing, n)) ? NULL : items->room.decision;
 	}
 	for (uint32_t k = 0; k < closing->dims; k++) {
 		tally_part(outside, feed, closing, k, n, honest == NULL ? real_nan() : honest[k]);

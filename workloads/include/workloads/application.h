@@ -104,6 +104,9 @@ struct closing_view {
 	bool has_interval;
 	double interval[2];
 	const double *weights, *credits; /* of each prediction; NULL: none */
+	/* What the scorer had learned before this item. NULL: it learns nothing, or this is a copy. */
+	const double *learned;
+	size_t n_learned;
 };
 
 /* The commands. */
