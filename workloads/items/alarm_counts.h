@@ -5,8 +5,6 @@
 #include "results/kpi.h"
 #include "workloads/app.h"
 
-#pragma GCC visibility push(default)
-
 struct alarm_counts {
 	unsigned table;    /* the number of `alarms` among the application's tables */
 	sim_time delay_ns; /* from a change to its first alarm; SIM_NEVER: no alarm yet */
@@ -32,7 +30,5 @@ void alarm_count(struct outside *outside, struct alarm_counts *counts, uint64_t 
 			.help = \
 				"alarms per 1000 items without a planted change: about validators that had not lied, or about decisions without a drift. A change in your own data counts here; `record: [alarms]` lists all alarms" \
 	}
-
-#pragma GCC visibility pop
 
 #endif
