@@ -189,7 +189,7 @@ static const struct param params[] = {
 
 const struct attack attack_backdoor = {
 	.plugin = {PLUGIN("backdoor", params, struct attack_backdoor), .when = "no part knows the truth",
-		.idle = "lowest|highest|within",
+		.idle = "lowest|highest|within", .facts = "marks items",
 		.summary =
 			"poisons training so that models mispredict items with a mark, and submits such items; in federated training, teaches the shared model a label for rows with the mark",
 		.finish = attack_finish},

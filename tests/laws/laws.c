@@ -276,7 +276,7 @@ static enum ruling protocols(struct attempt *attempt)
 		same_decisions(&attempt->before, &attempt->after, (struct likeness){.rounding = 1e-6}, attempt->why));
 }
 
-/* A further attack without attackers changes no result. */
+/* A further attack without attackers changes no result, unless it marks items. */
 static enum ruling no_attackers(struct attempt *attempt)
 {
 	struct example *example = &attempt->example;
@@ -293,7 +293,10 @@ static enum ruling no_attackers(struct attempt *attempt)
 	example_put(example, &attempt->dice, attack, path);
 	path_join(key, path, "count");
 	draft_put(&example->draft, key, "0");
-	return all_is_same(attempt, true, EXACTLY);
+	const enum ruling ruling = all_is_same(attempt, true, EXACTLY);
+	const bool is_excused = ruling == LAW_BROKEN && attempt->after.file != NULL &&
+		outcome_declares(&attempt->after, "marks items");
+	return is_excused ? LAW_IRRELEVANT : ruling;
 }
 
 /* A further fault whose `from` lies after `stop.time` changes no result. */
