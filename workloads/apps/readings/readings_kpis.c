@@ -437,7 +437,7 @@ static const struct kpi own_kpis[] = {
 		.shown = {.heading = "row MAE", .decimals = 4},
 		.help =
 			"with `vector`: mean absolute error of the single rows; `mae` is then that of the mean of an item's rows"},
-	{KPI(COUNT, "reports_left_out", "reports left out", left_out), .since = 4,
+	{KPI(VALUE, "reports_left_out", "reports left out", left_out), .since = 4,
 		.help = "with a table of sources: reports that were sent, but did not count because their item closed first"},
 	{0},
 };
