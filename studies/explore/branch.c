@@ -48,10 +48,10 @@ static void renew_chaos(struct writer *writer, sim_time at_ns)
 			end_part(parts, i, at_ns);
 		}
 	}
-	if (draw_chance(&writer->drawing, .1)) {
+	if (draw_fitted(&writer->drawing, FITTED_ENDS_CHAOS)) {
 		return;
 	}
-	if (old.n > 0 && draw_chance(&writer->drawing, .3)) {
+	if (old.n > 0 && draw_fitted(&writer->drawing, FITTED_SIMILAR_CHAOS)) {
 		struct setting *variant = part_find(&old, "variant");
 		variant->whole += draw_below(&writer->drawing, CHAOS_ALIKE) - variant->whole % CHAOS_ALIKE;
 		part_find(&old, "from")->whole = at_ns;
@@ -71,11 +71,12 @@ static void renew_chaos(struct writer *writer, sim_time at_ns)
 static void end_some(struct writer *writer, sim_time at_ns)
 {
 	struct parts *parts = &writer->schedule->parts;
-	bool hinders_anew = draw_chance(&writer->drawing, .35);
+	bool hinders_anew = draw_fitted(&writer->drawing, FITTED_HINDERS_ANEW);
 	for (size_t i = parts->n; i-- > 0;) {
 		const struct part *part = &parts->all[i];
 		bool stays = part_declares(part, "disturbs whole views") || part->kind == twins_of(writer->frame);
-		double chance = part->blame != BLAME_NONE || part_declares(part, "only slows links") ? .1 : hinders_anew;
+		bool rarely_ends = part->blame != BLAME_NONE || part_declares(part, "only slows links");
+		double chance = rarely_ends ? fitted_share(FITTED_ENDS_LIE) : hinders_anew;
 		if (part_declares(part, "happens once") || part->blame == BLAME_STAYS_DOWN ||
 			(!stays && draw_chance(&writer->drawing, chance))) {
 			end_part(parts, i, at_ns);
@@ -91,7 +92,9 @@ static void thin_out(struct drawing *drawing, sim_time at_ns)
 {
 	sim_time back_ns = draw_time(drawing, (double)(4 * drawing->timeout_ns >> draw_below(drawing, 7)));
 	draw_fault_named(drawing, "chaos");
-	put_real(drawing, "steps", DRAW_ONE_OF(drawing, double, .05, .1, .2));
+	enum fitted_percent lost = DRAW_ONE_OF(
+		drawing, enum fitted_percent, FITTED_THINS_LIGHTLY, FITTED_THINS_MODERATELY, FITTED_THINS_HEAVILY);
+	put_real(drawing, "steps", fitted_share(lost));
 	put_real(drawing, "cuts", 0);
 	put_word(drawing, "per", "message");
 	put_whole(drawing, "variant", draw_below(drawing, 1000000));
@@ -117,11 +120,11 @@ static void regroup_twins(struct writer *writer, sim_time at_ns, uint32_t view)
 			parts_remove(parts, i);
 		}
 	}
-	if ((twins != 0 || !has_twins) && draw_chance(&writer->drawing, .12)) {
+	if ((twins != 0 || !has_twins) && draw_fitted(&writer->drawing, FITTED_BRANCH_SPLITS)) {
 		draw_split(writer, twins != 0 ? twins : writer->liars, at_ns, twins != 0 ? view + 1 : 0);
 		return;
 	}
-	if (twins == 0 && view < 4 && draw_chance(&writer->drawing, .4)) {
+	if (twins == 0 && view < 4 && draw_fitted(&writer->drawing, FITTED_BRANCH_ADDS_TWINS)) {
 		twins = writer->liars;
 		for (uint32_t earlier = 0; earlier <= view; earlier++) {
 			draw_twins_in_view(writer, twins, earlier, 0);
@@ -151,16 +154,16 @@ void branch_off(struct writer *writer, sim_time at_ns, uint32_t view)
 	renew_span(writer, at_ns);
 	renew_chaos(writer, at_ns);
 	end_some(writer, at_ns);
-	if (draw_chance(drawing, .3)) {
+	if (draw_fitted(drawing, FITTED_THINS_OUT)) {
 		thin_out(drawing, at_ns);
 	}
-	regroup_twins(writer, at_ns, view - (view > 0 && draw_chance(drawing, .1)));
-	if (writer->liars != 0 && draw_chance(drawing, .25)) {
+	regroup_twins(writer, at_ns, view - (view > 0 && draw_fitted(drawing, FITTED_REGROUPS_EARLIER)));
+	if (writer->liars != 0 && draw_fitted(drawing, FITTED_BRANCH_ADDS_LIE)) {
 		lie_from(writer, at_ns);
 	}
-	if (draw_chance(drawing, .2)) {
+	if (draw_fitted(drawing, FITTED_BRANCH_ADDS_STEPS)) {
 		draw_steps(writer, at_ns);
-	} else if (draw_chance(drawing, .08)) {
+	} else if (draw_fitted(drawing, FITTED_BRANCH_ADDS_RACE)) {
 		draw_race(writer, at_ns);
 	}
 }

@@ -18,11 +18,11 @@ uint64_t draw_liars(struct writer *writer)
 	const struct frame *frame = writer->frame;
 	uint32_t n = drawing->n_validators, most = frame->beyond ? n : frame_n_liars(frame, n);
 	uint64_t liars = 0, left = draw_everyone(drawing);
-	if (most == 0 || !draw_chance(drawing, .6)) {
+	if (most == 0 || !draw_fitted(drawing, FITTED_HAS_LIARS)) {
 		return 0;
 	}
 	/* A lying leader does most, and most protocols rotate their leaders. */
-	uint32_t next = draw_chance(drawing, .4) ? frame->first_view % n : draw_bit(drawing, left);
+	uint32_t next = draw_fitted(drawing, FITTED_FIRST_LEADER_LIES) ? frame->first_view % n : draw_bit(drawing, left);
 	for (uint32_t wanted = 1 + draw_below(drawing, most); wanted > 0; next = draw_bit(drawing, left)) {
 		left &= ~(UINT64_C(1) << next);
 		if (frame_tolerates(frame, writer->schedule, liars | UINT64_C(1) << next, 0)) {
@@ -59,7 +59,7 @@ void draw_lasting_crash(struct writer *writer)
 		return;
 	}
 	sim_time at_ns = draw_time(drawing, (double)(drawing->span_ns >> draw_below(drawing, 4)));
-	if (kinds != 0 && draw_chance(drawing, .25)) {
+	if (kinds != 0 && draw_fitted(drawing, FITTED_CRASH_AFTER_MESSAGE)) {
 		draw_fault_named(drawing, "rule")->blame = BLAME_STAYS_DOWN;
 		put_word(drawing, "message", frame->protocol->message_names[draw_bit(drawing, kinds)]);
 		put_nodes(drawing, "from_nodes", node);
@@ -68,8 +68,8 @@ void draw_lasting_crash(struct writer *writer)
 		draw_fault_named(drawing, "crash")->blame = BLAME_STAYS_DOWN;
 		put_nodes(drawing, "nodes", node);
 	}
-	if (draw_chance(drawing, .85)) {
-		put_moment(drawing, "from", draw_chance(drawing, .4) ? drawing->span_ns : at_ns);
+	if (draw_fitted(drawing, FITTED_CRASH_LATER)) {
+		put_moment(drawing, "from", draw_fitted(drawing, FITTED_CRASH_AFTER_FAULTS) ? drawing->span_ns : at_ns);
 	}
 }
 
@@ -105,7 +105,7 @@ static void draw_arrivals(struct writer *writer)
 	if (param_find(workload->plugin->params, "outstanding") == NULL || common->arrivals.plugin != NULL) {
 		return;
 	}
-	if (draw_chance(drawing, .4)) {
+	if (draw_fitted(drawing, FITTED_OPEN_ARRIVALS)) {
 		double rate = writer->schedule->n_items / sim_time_to_s(drawing->span_ns) * (1U << draw_below(drawing, 3));
 		draw_part(drawing, "workload.arrivals", NULL);
 		put_word(drawing, "kind", "poisson");
@@ -122,7 +122,7 @@ static void draw_random_faults(struct writer *writer)
 	struct drawing *drawing = &writer->drawing;
 	writer->kinds = random_u64(&drawing->stream);
 	writer->kinds |= UINT64_C(1) << draw_below(drawing, writer->frame->faults.n) % 64;
-	if (draw_chance(drawing, .3)) {
+	if (draw_fitted(drawing, FITTED_BACKGROUND_LOSS)) {
 		draw_fault_named(drawing, "loss");
 		put_real(drawing, "probability", (1 + draw_below(drawing, 5)) / 100.);
 		put_word(drawing, "among", "all");
@@ -142,14 +142,17 @@ static void draw_random_faults(struct writer *writer)
 static const struct frame *draw_sizes(struct drawing *drawing, const struct frame *frames, struct schedule *schedule)
 {
 	const struct frame *frame = &frames[random_below(&drawing->stream, scenario_n_points(frames->file))];
-	double small = draw_chance(drawing, .1) ? .999 : random_unit(&drawing->stream);
+	double small = draw_fitted(drawing, FITTED_LARGEST_CLUSTER) ? .999 : random_unit(&drawing->stream);
 	uint32_t n_items = frame->n_items < ITEMS_MAX ? frame->n_items : ITEMS_MAX;
 	uint32_t n_clients = frame->n_clients < CLIENTS_MAX ? frame->n_clients : CLIENTS_MAX;
 	*schedule = (struct schedule){.point = frame->point, .n_events = frame->n_events};
 	schedule->seed = 1 + draw_below(drawing, 1000000);
 	schedule->n_validators = frame->sizes[(uint32_t)(small * small * frame->n_sizes)];
-	schedule->n_items = n_items <= 8 && draw_chance(drawing, .7) ? n_items : 1 + draw_below(drawing, n_items);
-	schedule->n_clients = n_clients == 0 || draw_chance(drawing, .5) ? n_clients : 1 + draw_below(drawing, n_clients);
+	schedule->n_items = n_items <= 8 && draw_fitted(drawing, FITTED_ALL_ITEMS) ? n_items
+																			   : 1 + draw_below(drawing, n_items);
+	schedule->n_clients = n_clients == 0 || draw_fitted(drawing, FITTED_ALL_CLIENTS)
+		? n_clients
+		: 1 + draw_below(drawing, n_clients);
 	schedule->span_ns = round_time((double)frame->drawing.pace_ns * random_uniform(&drawing->stream, .3, 4.3));
 	return frame;
 }
@@ -161,30 +164,30 @@ void draw_schedule(const struct frame *frames, uint64_t seed, uint64_t run, stru
 	struct writer writer = writer_make(frame, schedule, first.stream);
 	struct drawing *drawing = &writer.drawing;
 	writer.liars = draw_liars(&writer);
-	if (frame->own_delays && drawing->delay_ns > 0 && draw_chance(drawing, .5)) {
+	if (frame->own_delays && drawing->delay_ns > 0 && draw_fitted(drawing, FITTED_OWN_DELAYS)) {
 		draw_delays(drawing);
 	}
 	double style = frame->usual_kinds == 0 ? 1 : random_unit(&drawing->stream);
-	if (writer.liars != 0 && frame->has_views && twins_of(frame) != NULL && draw_chance(drawing, .12)) {
+	if (writer.liars != 0 && frame->has_views && twins_of(frame) != NULL && draw_fitted(drawing, FITTED_ONLY_SPLIT)) {
 		/* Only a split, which needs many calm views on each side. */
 		drawing->span_ns = schedule->span_ns = drawing->timeout_ns << (2 + draw_below(drawing, 4));
 		draw_arrivals(&writer);
 		draw_early_split(&writer);
 		return;
 	}
-	if (writer.liars != 0 && draw_chance(drawing, .15)) {
+	if (writer.liars != 0 && draw_fitted(drawing, FITTED_ONLY_LIES)) {
 		/* Only lies: faults would keep some of them from working. */
-	} else if (style < .6) {
+	} else if (style < fitted_share(FITTED_CHAOS_SCENE)) {
 		draw_chaos_scene(&writer);
-	} else if (style < .82) {
+	} else if (style < fitted_share(FITTED_ANY_SCENE)) {
 		draw_scene(&writer);
 	} else {
 		draw_random_faults(&writer);
 	}
 	draw_arrivals(&writer);
-	writer.lies_last = frame->outlasts && draw_chance(drawing, .15) &&
+	writer.lies_last = frame->outlasts && draw_fitted(drawing, FITTED_LIES_LAST) &&
 		frame_tolerates(frame, schedule, writer.liars, writer.liars);
-	if (draw_chance(drawing, .25)) {
+	if (draw_fitted(drawing, FITTED_LASTING_CRASHES)) {
 		for (uint32_t i = frame->n_faulty[schedule->n_validators] + draw_below(drawing, 1 + schedule->n_validators / 3);
 			 i > 0; i--) {
 			draw_lasting_crash(&writer);

@@ -2,6 +2,7 @@
 #ifndef LAB_EXPLORE_DRAW_H
 #define LAB_EXPLORE_DRAW_H
 
+#include "fitted.h"
 #include "frame.h"
 
 struct writer {

@@ -9,7 +9,7 @@
 /* All who may lie, or one of them. */
 static uint64_t some_liars(struct drawing *drawing, uint64_t liars)
 {
-	return draw_chance(drawing, .6) ? UINT64_C(1) << draw_bit(drawing, liars) : liars;
+	return draw_fitted(drawing, FITTED_ONE_LIAR) ? UINT64_C(1) << draw_bit(drawing, liars) : liars;
 }
 
 /* Mostly the whole span. */
@@ -19,7 +19,7 @@ static void put_long_window(struct writer *writer)
 	if (writer->lies_last) {
 		return;
 	}
-	if (draw_chance(drawing, .7)) {
+	if (draw_fitted(drawing, FITTED_LIE_THROUGHOUT)) {
 		put_moment(drawing, "until", drawing->span_ns);
 	} else {
 		put_window(drawing);
@@ -102,7 +102,7 @@ static bool put_move(struct drawing *drawing, const struct message_field *const 
 	}
 	put_change(drawing, fields[draw_bit(drawing, subjects)], "next");
 	const struct message_field *other = fields[draw_bit(drawing, others)];
-	put_change(drawing, other, draw_chance(drawing, .5) ? "next" : "1");
+	put_change(drawing, other, draw_coin(drawing) ? "next" : "1");
 	return true;
 }
 
@@ -132,16 +132,17 @@ static bool draw_small_change(struct writer *writer)
 	draw_fault_named(drawing, "rule")->blame = BLAME_LIES;
 	put_word(drawing, "message", protocol->message_names[kind]);
 	put_nodes(drawing, "from_nodes", some_liars(drawing, writer->liars));
-	if (draw_chance(drawing, .6)) {
+	if (draw_fitted(drawing, FITTED_CHANGE_FOR_SOME)) {
 		put_nodes(drawing, "to_nodes", draw_some_nodes(drawing));
 	}
-	if (writer->frame->has_views && draw_chance(drawing, .3)) {
+	if (writer->frame->has_views && draw_fitted(drawing, FITTED_CHANGE_IN_ONE_VIEW)) {
 		put_whole(drawing, "view", writer->frame->first_view + draw_below(drawing, 4));
 	}
 	put_word(drawing, "action", "replace");
-	uint32_t n_changes = draw_chance(drawing, .3) ? 2 : 1;
-	if (draw_chance(drawing, .25) ? put_ignorance(drawing, fields, n)
-								  : draw_chance(drawing, .25) && put_move(drawing, fields, n)) {
+	uint32_t n_changes = draw_fitted(drawing, FITTED_TWO_CHANGES) ? 2 : 1;
+	if (draw_fitted(drawing, FITTED_CLAIMS_IGNORANCE)
+			? put_ignorance(drawing, fields, n)
+			: draw_fitted(drawing, FITTED_MOVES_MESSAGE) && put_move(drawing, fields, n)) {
 		n_changes = 0;
 	}
 	for (uint32_t i = n_changes; i > 0; i--) {
@@ -195,7 +196,8 @@ void draw_twins_in_view(struct writer *writer, uint64_t twins, uint32_t view, ui
 void draw_twins(struct writer *writer, uint64_t twins, uint32_t first_view)
 {
 	struct drawing *drawing = &writer->drawing;
-	double split = DRAW_ONE_OF(drawing, double, 0, 0, .3, .7);
+	double few = fitted_share(FITTED_TWINS_DIVIDE_FEW), many = fitted_share(FITTED_TWINS_DIVIDE_MANY);
+	double split = DRAW_ONE_OF(drawing, double, 0, 0, few, many);
 	for (uint32_t view = first_view, n = 3 + draw_below(drawing, 5); view < first_view + n; view++) {
 		uint64_t some = random_u64(&drawing->stream), one = DRAW_ONE_OF(drawing, uint64_t, 0, UINT64_MAX);
 		draw_twins_in_view(writer, twins, view, draw_chance(drawing, split) ? some : one);
@@ -207,11 +209,12 @@ static void end_split(struct writer *writer, uint64_t twins, uint64_t side, sim_
 {
 	struct drawing *drawing = &writer->drawing;
 	const struct frame *frame = writer->frame;
-	if (draw_chance(drawing, .4) && frame->outlasts && frame_tolerates(frame, writer->schedule, twins, twins)) {
+	if (draw_fitted(drawing, FITTED_TWINS_FALL_SILENT) && frame->outlasts &&
+		frame_tolerates(frame, writer->schedule, twins, twins)) {
 		draw_fault_named(drawing, "crash")->blame = BLAME_STAYS_DOWN;
 		put_nodes(drawing, "nodes", twins);
 		put_moment(drawing, "from", at_ns);
-	} else if (at_ns < drawing->span_ns && draw_chance(drawing, .5)) {
+	} else if (at_ns < drawing->span_ns && draw_fitted(drawing, FITTED_ONE_SIDE_FIRST)) {
 		draw_fault_named(drawing, "cut");
 		put_nodes(drawing, "from_nodes", draw_everyone(drawing) & ~twins & ~side);
 		put_nodes(drawing, "to_nodes", side);
@@ -253,7 +256,7 @@ void draw_early_split(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
 	sim_time from_ns = draw_time(drawing, fmin((double)drawing->span_ns / 2, 8 * (double)drawing->delay_ns));
-	draw_split(writer, writer->liars, draw_chance(drawing, .6) ? 0 : from_ns, 0);
+	draw_split(writer, writer->liars, draw_fitted(drawing, FITTED_SPLIT_AT_ONCE) ? 0 : from_ns, 0);
 }
 
 /* Grave attacks threaten safety most, and are drawn more often. */
@@ -271,13 +274,14 @@ void draw_lie(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
 	const struct frame *frame = writer->frame;
-	if (writer->liars != 0 && frame->has_views && draw_chance(drawing, .3) && twins_of(frame) != NULL) {
-		if (draw_chance(drawing, .25)) {
+	if (writer->liars != 0 && frame->has_views && draw_fitted(drawing, FITTED_TWINS) && twins_of(frame) != NULL) {
+		if (draw_fitted(drawing, FITTED_TWINS_SPLIT)) {
 			draw_early_split(writer);
 		} else {
 			draw_twins(writer, some_liars(drawing, writer->liars), frame->first_view);
 		}
-	} else if (writer->liars != 0 && frame->small_changes && draw_chance(drawing, .35) && draw_small_change(writer)) {
+	} else if (writer->liars != 0 && frame->small_changes && draw_fitted(drawing, FITTED_SMALL_CHANGE) &&
+		draw_small_change(writer)) {
 		return;
 	} else if (frame->attacks.n > 0) {
 		draw_attack(writer, some_attack(writer));

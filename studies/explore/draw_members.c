@@ -13,10 +13,10 @@ static void draw_change(struct drawing *drawing, sim_time at_ns, uint64_t member
 	put_moment(drawing, "at", at_ns);
 	put_word(drawing, "action", "change-membership");
 	put_word(drawing, "node", "leader");
-	put_word(drawing, "joint", draw_chance(drawing, .5) ? "on" : "off");
+	put_word(drawing, "joint", draw_coin(drawing) ? "on" : "off");
 	put_nodes(drawing, "members", members);
 	uint64_t learners = draw_nodes(drawing, 1) & ~members;
-	if (learners != 0 && draw_chance(drawing, .5)) {
+	if (learners != 0 && draw_fitted(drawing, FITTED_LEARNER)) {
 		put_nodes(drawing, "learners", learners);
 	}
 }
@@ -41,7 +41,7 @@ static void draw_fault_near(struct drawing *drawing, sim_time at_ns)
 	}
 	put_moment(drawing, "from", from_ns);
 	put_moment(drawing, "until", from_ns + draw_time(drawing, (double)(drawing->span_ns >> draw_below(drawing, 4))));
-	if (!drawing->has_leases && draw_chance(drawing, .7)) {
+	if (!drawing->has_leases && draw_fitted(drawing, FITTED_ELECTION_NEAR_CHANGE)) {
 		draw_fault_named(drawing, "step");
 		put_moment(drawing, "at", from_ns + draw_delays(drawing, 40));
 		put_word(drawing, "action", "campaign");
@@ -67,17 +67,17 @@ bool draw_change_at(struct drawing *drawing, sim_time at_ns)
 void draw_changes(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
-	if (!may_change(drawing) || !draw_chance(drawing, .5)) {
+	if (!may_change(drawing) || !draw_fitted(drawing, FITTED_CHANGES_MEMBERS)) {
 		return;
 	}
 	sim_time at_ns = draw_time(drawing, (double)drawing->span_ns / 4);
 	uint64_t members = draw_everyone(drawing);
-	bool one_by_one = draw_chance(drawing, .5);
+	bool one_by_one = draw_fitted(drawing, FITTED_ONE_BY_ONE);
 	for (uint32_t i = 1 + draw_below(drawing, 5); i > 0; i--) {
 		uint64_t next = members ^ draw_nodes(drawing, 1);
 		members = one_by_one && next != 0 ? next : draw_nodes(drawing, 1 + draw_below(drawing, drawing->n_validators));
 		draw_change(drawing, at_ns, members);
-		if (draw_chance(drawing, .7)) {
+		if (draw_fitted(drawing, FITTED_FAULT_NEAR_CHANGE)) {
 			draw_fault_near(drawing, at_ns);
 		}
 		at_ns += draw_delays(drawing, 10);

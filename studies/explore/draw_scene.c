@@ -15,8 +15,9 @@
 static uint64_t someone(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
-	return draw_chance(drawing, .6) ? UINT64_C(1) << writer->schedule->scene.chosen[draw_below(drawing, 2)]
-									: draw_nodes(drawing, 1);
+	return draw_fitted(drawing, FITTED_CHOSEN_VALIDATOR)
+		? UINT64_C(1) << writer->schedule->scene.chosen[draw_below(drawing, 2)]
+		: draw_nodes(drawing, 1);
 }
 
 /* Some validators, but not none. */
@@ -55,14 +56,14 @@ static void lose(struct writer *writer, uint32_t kind, uint32_t view, uint64_t f
 	if (to != draw_everyone(drawing) || kind == ALL_KINDS) {
 		put_nodes(drawing, "to_nodes", to);
 	}
-	bool holds = writer->frame->has_views && draw_chance(drawing, .15);
+	bool holds = writer->frame->has_views && draw_fitted(drawing, FITTED_HOLDS);
 	put_word(drawing, "action", holds ? "hold" : "drop");
 	if (writer->frame->has_views) {
 		put_moment(drawing, "until", holds ? some_moment_ns(drawing) : drawing->span_ns);
 		return;
 	}
 	/* A view takes about one timeout. */
-	put_moment(drawing, "from", draw_chance(drawing, .5) ? 0 : view * drawing->timeout_ns);
+	put_moment(drawing, "from", draw_fitted(drawing, FITTED_LOST_FROM_START) ? 0 : view * drawing->timeout_ns);
 	put_moment(drawing, "until", (view + 1 + draw_below(drawing, 4)) * drawing->timeout_ns);
 }
 
@@ -70,7 +71,7 @@ static void lose(struct writer *writer, uint32_t kind, uint32_t view, uint64_t f
 static uint32_t some_kind(struct writer *writer)
 {
 	const struct frame *frame = writer->frame;
-	uint64_t further = draw_chance(&writer->drawing, .6) ? 0 : frame->recovery_kinds;
+	uint64_t further = draw_fitted(&writer->drawing, FITTED_USUAL_KIND) ? 0 : frame->recovery_kinds;
 	return draw_bit(&writer->drawing, frame->usual_kinds | further);
 }
 
@@ -94,10 +95,10 @@ static void lose_in_view(struct writer *writer, uint32_t view)
 		lose(writer, kind, view, all, one);
 		break;
 	case 4:
-		lose(writer, kind, view, one, draw_chance(drawing, .5) ? all : group);
+		lose(writer, kind, view, one, draw_fitted(drawing, FITTED_HITS_ALL) ? all : group);
 		break;
 	case 5:
-		lose(writer, kind, view, all, draw_chance(drawing, .5) ? all : group);
+		lose(writer, kind, view, all, draw_fitted(drawing, FITTED_HITS_ALL) ? all : group);
 		break;
 	case 6:
 		lose(writer, ALL_KINDS, view, one, all);
@@ -109,12 +110,12 @@ static void lose_in_view(struct writer *writer, uint32_t view)
 		draw_fault_named(drawing, "rule");
 		put_word(drawing, "message", writer->frame->protocol->message_names[kind]);
 		put_whole(drawing, "view", writer->frame->has_views ? view : 0);
-		put_nodes(drawing, "from_nodes", draw_chance(drawing, .5) ? all : group);
+		put_nodes(drawing, "from_nodes", draw_fitted(drawing, FITTED_HITS_ALL) ? all : group);
 		put_word(drawing, "action", "restart");
 		put_moment(drawing, "until", drawing->span_ns);
 		break;
 	default: /* a partition */
-		group = draw_chance(drawing, .5) ? one : group;
+		group = draw_fitted(drawing, FITTED_CUTS_OFF_ONE) ? one : group;
 		lose(writer, ALL_KINDS, view, group, all & ~group);
 		lose(writer, ALL_KINDS, view, all & ~group, group);
 		break;
@@ -145,7 +146,7 @@ static void draw_moment(struct writer *writer)
 	case 0:
 	case 1: /* a restart */
 		draw_fault_named(drawing, "crash");
-		put_nodes(drawing, "nodes", draw_chance(drawing, .5) ? all : group);
+		put_nodes(drawing, "nodes", draw_fitted(drawing, FITTED_HITS_ALL) ? all : group);
 		until_ns = at_ns + SIM_SECOND / 1000;
 		break;
 	case 2:
@@ -154,7 +155,7 @@ static void draw_moment(struct writer *writer)
 		break;
 	case 3:
 		draw_fault_named(drawing, "cut");
-		put_nodes(drawing, draw_chance(drawing, .5) ? "from_nodes" : "to_nodes", one);
+		put_nodes(drawing, draw_coin(drawing) ? "from_nodes" : "to_nodes", one);
 		break;
 	default:
 		draw_campaign(drawing, at_ns, one);
@@ -167,7 +168,7 @@ static void draw_moment(struct writer *writer)
 void draw_scene_fault(struct writer *writer)
 {
 	const struct scene *scene = &writer->schedule->scene;
-	if (draw_chance(&writer->drawing, .2)) {
+	if (draw_fitted(&writer->drawing, FITTED_AT_A_TIME)) {
 		draw_moment(writer);
 	} else {
 		lose_in_view(writer, scene->first_view + draw_below(&writer->drawing, scene->n_views));
@@ -182,7 +183,8 @@ void hinder_catching_up(struct writer *writer, sim_time from_ns)
 	const char *const *names = frame->protocol->message_names;
 	double share = random_unit(&drawing->stream) * 2;
 	/* A protocol may need its other kinds to get anywhere. */
-	uint64_t kinds = 0, candidates = draw_chance(drawing, .35) ? frame->announcing_kinds : UINT64_MAX;
+	uint64_t kinds = 0,
+			 candidates = draw_fitted(drawing, FITTED_HINDERS_ONLY_NEWS) ? frame->announcing_kinds : UINT64_MAX;
 	for (uint32_t kind = 0; kind < 64 && names[kind] != NULL; kind++) {
 		bool usual = ((frame->usual_kinds & ~frame->announcing_kinds) >> kind & 1) != 0,
 			 recovers = (frame->recovery_kinds >> kind & 1) != 0;
@@ -220,7 +222,7 @@ static bool slow_network(struct drawing *drawing)
 static void draw_leaders(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
-	if (writer->frame->traits.leaders_key == NULL || !draw_chance(drawing, .4)) {
+	if (writer->frame->traits.leaders_key == NULL || !draw_fitted(drawing, FITTED_DRAWS_LEADERS)) {
 		return;
 	}
 	draw_part(drawing, writer->frame->traits.leaders_key, NULL);
@@ -240,11 +242,11 @@ static void set_scene(struct writer *writer, double n_timeouts)
 	if (schedule->n_items > 8) {
 		schedule->n_items = 4 + schedule->n_items / 3;
 	}
-	bool all_late = draw_chance(drawing, .6) && slow_network(drawing);
+	bool all_late = draw_fitted(drawing, FITTED_SLOW_NETWORK) && slow_network(drawing);
 	hinder_catching_up(writer, 0);
 	draw_leaders(writer);
 	/* Many protocols answer late messages. If the answers are late too, copies of them multiply without end. */
-	if (draw_chance(drawing, .15) && !all_late) {
+	if (draw_fitted(drawing, FITTED_DUPLICATES) && !all_late) {
 		draw_fault_named(drawing, "rule");
 		put_word(drawing, "action", "duplicate");
 		put_whole(drawing, "copies", 2);
@@ -256,7 +258,8 @@ void draw_scene(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
 	struct scene *scene = &writer->schedule->scene;
-	scene->first_view = draw_chance(drawing, .6) ? writer->frame->first_view : draw_below(drawing, 6);
+	scene->first_view = draw_fitted(drawing, FITTED_FROM_FIRST_VIEW) ? writer->frame->first_view
+																	 : draw_below(drawing, 6);
 	scene->n_views = 1 + draw_below(drawing, 2U << draw_below(drawing, 3));
 	set_scene(writer, 4 * (2 + scene->n_views * (1 + draw_below(drawing, 3))));
 	for (uint32_t i = 1 + draw_below(drawing, 2 + 2 * scene->n_views); i > 0; i--) {
@@ -267,12 +270,12 @@ void draw_scene(struct writer *writer)
 void draw_steps(struct writer *writer, sim_time at_ns)
 {
 	struct drawing *drawing = &writer->drawing;
-	if (draw_chance(drawing, .35) && draw_change_at(drawing, at_ns)) {
+	if (draw_fitted(drawing, FITTED_STEP_CHANGES_MEMBERS) && draw_change_at(drawing, at_ns)) {
 		return;
 	}
 	bool transfers = (drawing->shape->steps >> STEP_TRANSFER & 1) != 0;
 	for (uint32_t i = 1 + draw_below(drawing, 2); i > 0; i--) {
-		if (transfers && draw_chance(drawing, .3)) {
+		if (transfers && draw_fitted(drawing, FITTED_STEP_TRANSFERS)) {
 			draw_fault_named(drawing, "step");
 			put_moment(drawing, "at", at_ns);
 			put_word(drawing, "action", "transfer");
@@ -315,10 +318,10 @@ void draw_chaos_scene(struct writer *writer)
 	struct drawing *drawing = &writer->drawing;
 	writer->schedule->scene = (struct scene){.first_view = writer->frame->first_view, .n_views = 4};
 	set_scene(writer, DRAW_ONE_OF(drawing, double, 4, 8, 16, 16, 32, 80));
-	if (draw_chance(drawing, .25)) {
+	if (draw_fitted(drawing, FITTED_CHAOS_WITH_RACE)) {
 		draw_race(writer, some_moment_ns(drawing));
 	}
-	for (uint32_t i = draw_chance(drawing, .3) ? 1 + draw_below(drawing, 4) : 0; i > 0; i--) {
+	for (uint32_t i = draw_fitted(drawing, FITTED_CHAOS_WITH_STEPS) ? 1 + draw_below(drawing, 4) : 0; i > 0; i--) {
 		draw_steps(writer, some_moment_ns(drawing));
 	}
 	draw_chaos(writer, 0);

@@ -1,23 +1,19 @@
 #include "known.h"
 
+#include "fitted.h"
+
 #include "base/memory.h"
 
 #include <math.h>
 #include <stdlib.h>
-
-#define RENEWED 64 /* runs, up to which a state is rare */
-#define STALE 300  /* runs, after which a state's schedule gives way more and more easily */
-#define EPOCH 5000 /* runs between two beginnings, at least */
-#define COMPARED 6 /* the rarest of so many states is chosen; of more in a family of dangers */
-#define LATE 48    /* timeouts, after which a state counts as twice as common */
 
 /* A state does not tell all that matters, so that its schedule may lead nowhere. It therefore gets another one now and then. */
 static bool suits_better(
 	const struct known_states *known, const struct known_state *state, const struct reached_state *now)
 {
 	const struct reached_state *old = &state->reached;
-	uint64_t age = (known->n_runs - state->kept_at) / STALE;
-	bool renews = state->n_runs < RENEWED && state->n_runs % 8 == 7 && now->at_ns <= old->at_ns * 3 / 2;
+	uint64_t age = (known->n_runs - state->kept_at) / FITTED_STALE_RUNS;
+	bool renews = state->n_runs < FITTED_RARE_RUNS && state->n_runs % 8 == 7 && now->at_ns <= old->at_ns * 3 / 2;
 	return now->witnesses < old->witnesses + (now->at_ns != old->at_ns ? age * age : 0) ||
 		(now->witnesses == old->witnesses && (renews || now->at_ns < old->at_ns / 2));
 }
@@ -66,7 +62,7 @@ void known_add(struct known_states *known, const struct reached *reached, const 
 /* After a while, a few schedules have all states through their descendants, and findings become rarer. */
 void known_age(struct known_states *known, uint64_t n_runs)
 {
-	if (known->n_runs < EPOCH || known->n_runs < n_runs / 4) {
+	if (known->n_runs < FITTED_EPOCH_RUNS || known->n_runs < n_runs / 4) {
 		return;
 	}
 	known->n_runs = 0;
@@ -105,10 +101,10 @@ static const struct known_family *some_danger(struct drawing *drawing, const str
 {
 	const struct known_family *chosen = NULL;
 	double sum = 0;
-	for (unsigned danger = 0; danger < DANGERS; danger++) {
-		const struct known_family *family = &known->families[OF_RIVALS + danger];
+	for (unsigned i = 0; i < DANGERS; i++) {
+		const struct known_family *family = &known->families[OF_RIVALS + i];
 		if (family->n > 0) {
-			double rank = danger_rank(danger), weight = rank * rank / sqrt(family->n_visits + 100.);
+			double rank = danger_rank(danger_at(i)), weight = rank * rank / sqrt(family->n_visits + 100.);
 			sum += weight;
 			chosen = draw_chance(drawing, weight / sum) ? family : chosen;
 		}
@@ -119,19 +115,21 @@ static const struct known_family *some_danger(struct drawing *drawing, const str
 /* A state with one witness more must be about twice as rare to be preferred. */
 static double commonness(const struct drawing *drawing, const struct known_state *state)
 {
-	double lateness = (double)state->reached.at_ns / (double)drawing->timeout_ns / LATE;
+	double lateness = (double)state->reached.at_ns / (double)drawing->timeout_ns / FITTED_LATE_TIMEOUTS;
 	return ldexp((state->n_runs + 4.) * (1 + lateness * lateness), state->reached.witnesses);
 }
 
 const struct known_state *known_rare_state(struct drawing *drawing, const struct known_states *known)
 {
 	const struct known_state *rarest = NULL;
-	const struct known_family *family = draw_chance(drawing, .75) ? some_danger(drawing, known) : NULL;
+	const struct known_family *family = draw_fitted(drawing, FITTED_CHOOSES_DANGER) ? some_danger(drawing, known)
+																					: NULL;
 	while (family == NULL || family->n == 0) { /* states that span several views and values are nearest to violations */
 		family = &known->families[DRAW_ONE_OF(
 			drawing, int, OF_SPREAD, OF_MESSAGES, OF_REASONS, OF_VALUES, OF_VALUES, OF_VIEWS, OF_VIEWS, OF_VIEWS)];
 	}
-	for (int i = family < &known->families[OF_RIVALS] ? COMPARED : 4 * COMPARED; i > 0; i--) {
+	for (int i = family < &known->families[OF_RIVALS] ? FITTED_COMPARED_STATES : 4 * FITTED_COMPARED_STATES; i > 0;
+		 i--) {
 		uint32_t drawn = draw_below(drawing, family->n) % FAMILY_MAX;
 		const struct known_state *state = &known->by_state[family->states[drawn]];
 		rarest = rarest == NULL || commonness(drawing, state) < commonness(drawing, rarest) ? state : rarest;

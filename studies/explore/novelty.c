@@ -9,14 +9,24 @@
 #define INSTANCES 64 /* the latest ones */
 #define VALUES 4     /* of an instance */
 #define ROOM (STATES / 2 / DANGERS)
-#define TIMER 1 /* in place of the kind of a handled message */
-#define RESTART 2
+#define RESTART 2 /* in place of the kind of the last message */
+
+/* How the view of a message compares with the highest one in which its receiver has sent. */
+enum age { AGE_CURRENT, AGE_OLDER, AGE_NEWER, AGES = 4 };
+
+/* What a validator is handling. */
+struct input {
+	bool is_timer;
+	uint32_t kind; /* of a message */
+	enum age age;
+};
 
 struct validator {
 	uint64_t view, n_commits;
-	uint64_t reason;         /* a hash of the latest one */
-	uint64_t sent_view;      /* the highest of its messages */
-	uint32_t handling, sent; /* the kind and age of the message that it is handling; the kind of its last message */
+	uint64_t reason;    /* a hash of the latest one */
+	uint64_t sent_view; /* the highest of its messages */
+	uint32_t sent;      /* the kind of its last message */
+	struct input handling;
 };
 
 struct instance {
@@ -73,8 +83,11 @@ static void reach_with(struct novelty *novelty, unsigned family, uint64_t hash, 
 	struct reached *reached = novelty->reached;
 	if ((novelty->known[state / 64] >> state % 64 & 1) == 0 && reached->n < STATES_OF_RUN) {
 		novelty->known[state / 64] |= UINT64_C(1) << state % 64;
-		reached->all[reached->n++] = (struct reached_state){
-			(uint16_t)state, (uint8_t)family, as_byte(novelty->view), as_byte(witnesses), novelty->now_ns};
+		reached->all[reached->n++] = (struct reached_state){.state = (uint16_t)state,
+			.family = (uint8_t)family,
+			.view = as_byte(novelty->view),
+			.witnesses = as_byte(witnesses),
+			.at_ns = novelty->now_ns};
 	}
 }
 
@@ -116,7 +129,7 @@ static void reach_standing(struct novelty *novelty, bool has_lasted)
 {
 	struct standing standing;
 	if (rivals_standing(&novelty->rivals, &standing)) {
-		reach_with(novelty, OF_RIVALS + standing.danger, standing.hash + has_lasted, standing.witnesses);
+		reach_with(novelty, OF_RIVALS + danger_index(standing.danger), standing.hash + has_lasted, standing.witnesses);
 	}
 }
 
@@ -156,10 +169,24 @@ static void note_in_view(struct novelty *novelty, uint32_t sender, const struct 
 	view->senders |= (uint64_t)(view->kind == message->kind) << sender;
 }
 
+static struct input message_input(const struct validator *receiver, const struct message *message)
+{
+	struct input input = {.kind = message->kind, .age = AGE_CURRENT};
+	if (message->view != receiver->sent_view) {
+		input.age = message->view < receiver->sent_view ? AGE_OLDER : AGE_NEWER;
+	}
+	return input;
+}
+
+static uint64_t hash_input(struct input input)
+{
+	return input.is_timer ? 1 : (uint64_t)input.kind * AGES + input.age;
+}
+
 static void note_sent(struct novelty *novelty, uint32_t sender, const struct message *message)
 {
 	struct validator *validator = &novelty->validators[sender];
-	reach(novelty, OF_MESSAGES, state_mix(state_mix(validator->sent, validator->handling), message->kind));
+	reach(novelty, OF_MESSAGES, state_mix(state_mix(validator->sent, hash_input(validator->handling)), message->kind));
 	validator->sent = message->kind;
 	if (novelty->views_begin_anew || message->view > validator->sent_view) {
 		validator->sent_view = message->view;
@@ -206,14 +233,11 @@ static void note(void *context, const struct trace_event *event)
 		reach_standing(novelty, false);
 	}
 	switch (event->what) {
-	case TRACE_RECEIVE: {
-		unsigned age = (event->message->view < validator->sent_view) +
-			2U * (event->message->view > validator->sent_view);
-		validator->handling = (uint32_t)event->message->kind << 2 | age;
+	case TRACE_RECEIVE:
+		validator->handling = message_input(validator, event->message);
 		return;
-	}
 	case TRACE_TIMER:
-		validator->handling = TIMER;
+		validator->handling = (struct input){.is_timer = true};
 		return;
 	case TRACE_FAULT:
 		validator->sent = RESTART;

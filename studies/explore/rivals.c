@@ -1,7 +1,10 @@
 #include "rivals.h"
 
+#include "fitted.h"
+
 #include "engine/fault.h"
 
+#include <assert.h>
 #include <string.h>
 
 #define STORED 1 /* in place of a kind of message: the validator has appended the value to its log */
@@ -9,6 +12,12 @@
 static unsigned strength(const struct bid *bid)
 {
 	return bid->committers != 0 ? STRENGTHS - 1 : bid->strength;
+}
+
+static bool is_closed(const struct rivals *rivals, uint64_t instance)
+{
+	const struct closed *closed = &rivals->closed[instance % CLOSED];
+	return closed->is_set && closed->instance == instance;
 }
 
 /* Liars can join any quorum later. True: the bid has become stronger. */
@@ -48,7 +57,7 @@ static void add_bid(struct rivals *rivals, const struct trace_event *event)
 	const struct bid *last = &rivals->bids[rivals->n_bids - (rivals->n_bids > 0)];
 	bool is_known = rivals->n_bids > 0 && last->kinds[0] == 0 && last->instance == event->instance &&
 		last->digest == event->digest;
-	if (is_known || rivals->closed[event->instance % CLOSED] == event->instance + 1) {
+	if (is_known || is_closed(rivals, event->instance)) {
 		return;
 	}
 	for (uint32_t i = rivals->n_bids; i-- > 0;) {
@@ -163,9 +172,10 @@ static bool goes_back(struct rivals *rivals, uint32_t node, unsigned kind, uint6
 	if (instance > spoken->instance) {
 		*spoken = (struct spoken){.instance = instance};
 	}
-	uint64_t *sent_in = &spoken->sent_in[kind % SEEN_KINDS];
-	bool is_first = view >= *sent_in, is_old = view < spoken->view || (rivals->counts_views && view < general->view);
-	*sent_in = is_first ? view + 1 : *sent_in;
+	uint64_t *unused_from = &spoken->unused_from[kind % SEEN_KINDS];
+	bool is_first = view >= *unused_from,
+		 is_old = view < spoken->view || (rivals->counts_views && view < general->view);
+	*unused_from = is_first ? view + 1 : *unused_from;
 	spoken->view = view > spoken->view ? view : spoken->view;
 	return is_first && is_old && !rivals->run->nodes[node].byzantine;
 }
@@ -237,8 +247,7 @@ static bool note_sent(struct rivals *rivals, uint32_t node, const struct message
 	} else if ((rivals->step_kinds >> kind & 1) != 0) {
 		proposes |= vote_for_ancestors(rivals, node, message, view);
 	}
-	bool is_closed = rivals->closed[instance % CLOSED] == instance + 1 && instance != UINT64_MAX;
-	bool counts = meant != NULL && !is_closed && is_usual && may_be_for(rivals, meant, message);
+	bool counts = meant != NULL && !is_closed(rivals, instance) && is_usual && may_be_for(rivals, meant, message);
 	return (counts && take_step(rivals, meant, node, message->kind)) || proposes || backwards;
 }
 
@@ -259,7 +268,7 @@ static bool note_commit(struct rivals *rivals, const struct trace_event *event)
 	if (own != NULL && 2 * (uint32_t)__builtin_popcountll(committers) <= rivals->n_validators) {
 		return committers == UINT64_C(1) << event->node;
 	}
-	rivals->closed[event->instance % CLOSED] = event->instance + 1;
+	rivals->closed[event->instance % CLOSED] = (struct closed){.instance = event->instance, .is_set = true};
 	for (uint32_t i = rivals->n_bids; i-- > 0;) {
 		if (rivals->bids[i].instance == event->instance) {
 			remove_bid(rivals, i);
@@ -328,22 +337,51 @@ bool rivals_note(struct rivals *rivals, const struct trace_event *event)
 	}
 }
 
-/* The first bid's strength; that of its rival plus 1, or 0 without a rival; and whether a step was taken backwards, or the two
- * values take turns. */
-static unsigned danger_of(const struct bid *first, const struct bid *rival)
+/* `rival` may be NULL. */
+static struct danger danger_of(const struct bid *first, const struct bid *rival)
 {
-	bool backwards = first->backwards != 0 || (rival != NULL && rival->backwards != 0);
-	bool take_turns = rival != NULL && (rival->comes_back || (rival->view < first->view && strength(first) >= 2));
-	return strength(first) + (rival == NULL ? 0 : STRENGTHS * (1 + strength(rival))) +
-		(take_turns ? 2 : backwards) * PAIRS;
+	struct danger danger = {.strength = strength(first), .has_rival = rival != NULL};
+	if (first->backwards != 0 || (rival != NULL && rival->backwards != 0)) {
+		danger.course = COURSE_BACKWARDS;
+	}
+	if (rival != NULL) {
+		danger.rival_strength = strength(rival);
+		if (rival->comes_back || (rival->view < first->view && danger.strength >= 2)) {
+			danger.course = COURSE_TAKING_TURNS;
+		}
+	}
+	return danger;
 }
 
-unsigned danger_rank(unsigned danger)
+/* A rival without any strength is more than no rival. */
+static unsigned rivalry(struct danger danger)
 {
-	return (danger % STRENGTHS + 1) * (danger % PAIRS / STRENGTHS + 1) *
-		(danger < PAIRS              ? 2
-				: danger < 2 * PAIRS ? 3
-									 : 5);
+	return danger.has_rival ? 1 + danger.rival_strength : 0;
+}
+
+unsigned danger_rank(struct danger danger)
+{
+	static const unsigned weights[COURSES] = {[COURSE_ORDINARY] = FITTED_WEIGHT_ORDINARY,
+		[COURSE_BACKWARDS] = FITTED_WEIGHT_BACKWARDS,
+		[COURSE_TAKING_TURNS] = FITTED_WEIGHT_TAKING_TURNS};
+	return (danger.strength + 1) * (rivalry(danger) + 1) * weights[danger.course];
+}
+
+unsigned danger_index(struct danger danger)
+{
+	assert(danger.strength < STRENGTHS);
+	assert(danger.rival_strength < STRENGTHS);
+	return (danger.course * (STRENGTHS + 1) + rivalry(danger)) * STRENGTHS + danger.strength;
+}
+
+struct danger danger_at(unsigned index)
+{
+	assert(index < DANGERS);
+	unsigned rival = index / STRENGTHS % (STRENGTHS + 1);
+	return (struct danger){.strength = index % STRENGTHS,
+		.has_rival = rival > 0,
+		.rival_strength = rival > 0 ? rival - 1 : 0,
+		.course = (enum course)(index / STRENGTHS / (STRENGTHS + 1))};
 }
 
 static bool is_later(const struct bid *bid, const struct bid *first)
@@ -353,19 +391,32 @@ static bool is_later(const struct bid *bid, const struct bid *first)
 	return bid->instance == first->instance && (view > first_view || (view == first_view && bid > first));
 }
 
-/* A bit for each thing that the validator has done for the bid. */
-static uint64_t part_of(const struct bid *bid, uint32_t node)
+/* The hash of what the validator has done for the bid, which may be NULL. */
+static uint64_t hash_deeds(const struct bid *bid, uint32_t node)
 {
-	uint64_t part = 2 * (bid->committers >> node & 1) + (bid->backwards >> node & 1);
-	for (unsigned step = 0; step < BID_STEPS; step++) {
-		part = 2 * part + (bid->takers[step] >> node & 1);
+	if (bid == NULL) {
+		return 0;
 	}
-	return part;
+	uint64_t hash = 2 * (bid->committers >> node & 1) + (bid->backwards >> node & 1);
+	for (unsigned step = 0; step < BID_STEPS; step++) {
+		hash = 2 * hash + (bid->takers[step] >> node & 1);
+	}
+	return hash;
+}
+
+/* The number of things that these validators have done for the bid. */
+static unsigned count_deeds(const struct bid *bid, uint64_t nodes)
+{
+	int n = __builtin_popcountll(bid->committers & nodes) + __builtin_popcountll(bid->backwards & nodes);
+	for (unsigned step = 0; step < BID_STEPS; step++) {
+		n += __builtin_popcountll(bid->takers[step] & nodes);
+	}
+	return (unsigned)n;
 }
 
 bool rivals_standing(const struct rivals *rivals, struct standing *standing)
 {
-	const struct bid *end = rivals->bids + rivals->n_bids, *shown[2] = {rivals->bids};
+	const struct bid *end = rivals->bids + rivals->n_bids, *worst = rivals->bids, *worst_rival = NULL;
 	if (rivals->n_bids == 0) {
 		return false;
 	}
@@ -376,19 +427,20 @@ bool rivals_standing(const struct rivals *rivals, struct standing *standing)
 			if ((rival != NULL || later == first) &&
 				danger_rank(danger_of(first, rival)) > danger_rank(standing->danger)) {
 				standing->danger = danger_of(first, rival);
-				shown[0] = first;
-				shown[1] = rival;
+				worst = first;
+				worst_rival = rival;
 			}
 		}
 	}
-	for (uint32_t node = 0; node < rivals->n_validators;
-		 node++) { /* a sum, since numbers of validators do not matter */
+	/* The hash is a sum, since the numbers of validators do not matter. */
+	uint64_t honest = 0;
+	for (uint32_t node = 0; node < rivals->n_validators; node++) {
 		bool lies = rivals->run->nodes[node].byzantine;
-		standing->hash += state_mix(
-			state_mix(lies, part_of(shown[0], node)), shown[1] == NULL ? 0 : part_of(shown[1], node));
-		for (const struct bid *bid = rivals->bids; bid < end && !lies; bid++) {
-			standing->witnesses += (unsigned)__builtin_popcountll(part_of(bid, node));
-		}
+		honest |= (uint64_t)!lies << node;
+		standing->hash += state_mix(state_mix(lies, hash_deeds(worst, node)), hash_deeds(worst_rival, node));
+	}
+	for (const struct bid *bid = rivals->bids; bid < end; bid++) {
+		standing->witnesses += count_deeds(bid, honest);
 	}
 	return true;
 }

@@ -18,8 +18,7 @@
 
 #define BID_STEPS 3
 #define STRENGTHS (2 * BID_STEPS + 1)
-#define PAIRS (STRENGTHS * (STRENGTHS + 1))
-#define DANGERS (3 * PAIRS)
+#define DANGERS (COURSES * (STRENGTHS + 1) * STRENGTHS)
 #define SEEN_KINDS 8
 #define SEEN_INSTANCES 4
 #define BIDS 16 /* of the lowest instances */
@@ -54,22 +53,35 @@ struct rivals {
 	struct voter {
 		/* The first one is for messages without an instance, the others are for the latest instances. */
 		struct spoken {
-			uint64_t instance, view;      /* the highest view */
-			uint64_t sent_in[SEEN_KINDS]; /* by kind, modulo their number: one more than the highest view */
+			uint64_t instance, view; /* the highest view */
+			uint64_t
+				unused_from[SEEN_KINDS]; /* by kind, modulo their number: no message has this view or a higher one */
 		} spoken[1 + SEEN_INSTANCES];
 		unsigned handling; /* the kind of message; 0: a timer */
 	} voters[EXPLORE_VALIDATORS_MAX];
-	uint64_t closed[CLOSED]; /* instances plus 1 */
-	unsigned proposal_kind;  /* of the latest bid */
+	struct closed {
+		uint64_t instance;
+		bool is_set;
+	} closed[CLOSED];       /* instances that most validators have committed, modulo their number */
+	unsigned proposal_kind; /* of the latest bid */
 	struct link {
 		uint64_t block, parent;
 	} links[LINKS]; /* by the block's digest, modulo their number */
 };
 
+enum course { COURSE_ORDINARY, COURSE_BACKWARDS, COURSE_TAKING_TURNS, COURSES };
+
+struct danger {
+	unsigned strength; /* of the first bid; below STRENGTHS */
+	bool has_rival;
+	unsigned rival_strength;
+	enum course course;
+};
+
 /* Who has taken which steps for the two bids with the greatest danger. */
 struct standing {
 	uint64_t hash;
-	unsigned danger;    /* below DANGERS */
+	struct danger danger;
 	unsigned witnesses; /* steps of honest validators for all bids: the fewer, the more can be forgotten */
 };
 
@@ -78,7 +90,10 @@ bool rivals_note(struct rivals *rivals, const struct trace_event *event);
 /* False: nothing is open. */
 bool rivals_standing(const struct rivals *rivals, struct standing *standing);
 /* Greater for dangers that are nearer to a violation. */
-unsigned danger_rank(unsigned danger);
+unsigned danger_rank(struct danger danger);
+/* Tables have an entry for each danger. These functions convert between a danger and its index, which is below DANGERS. */
+unsigned danger_index(struct danger danger);
+struct danger danger_at(unsigned index);
 
 static inline uint64_t state_mix(uint64_t hash, uint64_t value)
 {

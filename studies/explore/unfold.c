@@ -13,15 +13,18 @@
 #define RULES_MAX 400
 #define ANY UINT64_MAX
 
-/* Other fates are delays, in ns. */
-enum { ARRIVES = 0, DROPPED = -1, RESTARTS = -2 };
+struct fate {
+	enum { ARRIVES, DELAYED, DROPPED, RESTARTS } what;
+	sim_time delay_ns; /* 0 unless it is delayed */
+};
 
 /* One copy of a message, and later all copies that one rule concerns. Validators are bits; `from` 0: any sender.
  * With the kind ANY, `from` restarts without a message. */
 struct copies {
 	uint64_t kind, view, instance, from, to;
 	sim_time from_ns, until_ns;
-	int64_t fate;
+	struct fate fate;
+	bool follows; /* earlier copies on its link had another fate */
 	size_t order;
 };
 
@@ -81,7 +84,8 @@ static void note_sent(struct record *record, const struct trace_event *event)
 }
 
 /* The copy is among the latest ones. A liar may have changed it. */
-static void note_fate(struct record *record, uint32_t from, uint32_t to, const struct trace_event *event, int64_t fate)
+static void note_fate(
+	struct record *record, uint32_t from, uint32_t to, const struct trace_event *event, struct fate fate)
 {
 	struct copies copy = copies_of(record, from, event);
 	for (size_t i = record->n; i-- > 0 && record->all[i].from_ns == event->at_ns;) {
@@ -105,21 +109,27 @@ static void note(void *context, const struct trace_event *event)
 	if (event->what == TRACE_SEND) {
 		note_sent(record, event);
 	} else if (event->what == TRACE_DROP && by_chaos(event->text)) {
-		note_fate(record, event->peer, event->node, event, DROPPED);
+		note_fate(record, event->peer, event->node, event, (struct fate){.what = DROPPED});
 	} else if (event->shaping != NULL && by_chaos(event->shaping->by) && event->shaping->dropped == NULL) {
-		note_fate(record, event->node, event->peer, event, event->shaping->delay_ns);
+		sim_time delay_ns = event->shaping->delay_ns;
+		note_fate(record, event->node, event->peer, event, (struct fate){delay_ns > 0 ? DELAYED : ARRIVES, delay_ns});
 	} else if (event->what == TRACE_FAULT && strcmp(event->text, FAULT_CHAOS_RESTARTS) == 0) {
 		add(record,
 			(struct copies){
-				.kind = ANY, .from = UINT64_C(1) << event->node, .from_ns = event->at_ns, .fate = RESTARTS});
+				.kind = ANY, .from = UINT64_C(1) << event->node, .from_ns = event->at_ns, .fate.what = RESTARTS});
 	} else if (event->what == TRACE_FAULT && record->restarts && event->node < record->n_validators) {
 		struct copies sent = record->last_sent[event->node];
 		if (sent.from != 0 && sent.from_ns == event->at_ns && strcmp(event->text, "crash") == 0) {
 			sent.to = 0;
-			sent.fate = RESTARTS;
+			sent.fate = (struct fate){.what = RESTARTS};
 			add(record, sent);
 		}
 	}
+}
+
+static bool is_same_fate(struct fate a, struct fate b)
+{
+	return a.what == b.what && a.delay_ns == b.delay_ns;
 }
 
 static int compare(uint64_t a, uint64_t b)
@@ -143,7 +153,7 @@ static int compare_links(const struct copies *a, const struct copies *b)
 static int by_order(const void *a, const void *b)
 {
 	const struct copies *x = a, *y = b;
-	int restarts = compare(x->fate != RESTARTS, y->fate != RESTARTS);
+	int restarts = compare(x->fate.what != RESTARTS, y->fate.what != RESTARTS);
 	return restarts != 0 ? restarts : compare(x->order, y->order);
 }
 
@@ -160,18 +170,18 @@ static void keep_disturbed(struct record *record, sim_time end_ns)
 	qsort(record->all, record->n, sizeof(*record->all), by_link);
 	for (size_t i = 0, next; i < record->n; i = next) {
 		struct copies run = record->all[i];
-		bool first = run.until_ns == 0 && run.fate != RESTARTS;
+		bool first = !run.follows && run.fate.what != RESTARTS;
 		for (next = i + 1; next < record->n && compare_links(&run, &record->all[next]) == 0; next++) {
-			if (record->all[next].fate != run.fate || run.fate == RESTARTS) {
-				record->all[next].until_ns = 1; /* not the first of its link */
+			if (!is_same_fate(record->all[next].fate, run.fate) || run.fate.what == RESTARTS) {
+				record->all[next].follows = true;
 				break;
 			}
 		}
-		bool last = next == record->n || record->all[next].until_ns == 0;
+		bool last = next == record->n || !record->all[next].follows;
 		run.until_ns = last ? end_ns : record->all[next].from_ns;
 		run.until_ns = run.until_ns > run.from_ns ? run.until_ns : run.from_ns + 1;
 		run.from_ns = first ? 0 : run.from_ns;
-		if (run.fate != ARRIVES) {
+		if (run.fate.what != ARRIVES) {
 			record->all[n++] = run;
 		}
 	}
@@ -189,8 +199,9 @@ static void join(struct record *record, bool senders)
 		struct copies *same = record->all;
 		while (same < record->all + n &&
 			!(next->kind != ANY && same->kind == next->kind && same->view == next->view &&
-				same->instance == next->instance && same->fate == next->fate && same->from_ns == next->from_ns &&
-				same->until_ns == next->until_ns && (senders ? same->to == next->to : same->from == next->from))) {
+				same->instance == next->instance && is_same_fate(same->fate, next->fate) &&
+				same->from_ns == next->from_ns && same->until_ns == next->until_ns &&
+				(senders ? same->to == next->to : same->from == next->from))) {
 			same++;
 		}
 		if (same == record->all + n) {
@@ -218,11 +229,11 @@ static void put_rule(struct drawing *drawing, const char *message, const struct 
 	if (copies->to != 0) {
 		put_nodes(drawing, "to_nodes", copies->to);
 	}
-	if (copies->fate > 0) {
+	if (copies->fate.what == DELAYED) {
 		put_word(drawing, "action", "delay");
-		put_length(drawing, "delay", copies->fate);
+		put_length(drawing, "delay", copies->fate.delay_ns);
 	} else {
-		put_word(drawing, "action", copies->fate == DROPPED ? "drop" : "restart");
+		put_word(drawing, "action", copies->fate.what == DROPPED ? "drop" : "restart");
 	}
 	if (copies->from_ns > 0) {
 		put_moment(drawing, "from", copies->from_ns);

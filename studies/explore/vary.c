@@ -4,16 +4,11 @@
 
 #include <string.h>
 
-#define VARIED .7        /* share of the runs */
-#define YOUNG 700        /* runs after a beginning, of which only half as many are varied */
-#define PARTS_MAX 96     /* longer schedules are not varied */
-#define TIMEOUTS_MAX 150 /* no run is continued from a later state */
-
 /* Moves a part in time by a tenth of the span, at most. */
 static void move_times(struct drawing *drawing, struct part *part)
 {
 	sim_time by_ns = draw_time(drawing, (double)(drawing->span_ns / 10 >> draw_below(drawing, 6)));
-	bool earlier = draw_chance(drawing, .5);
+	bool earlier = draw_coin(drawing);
 	for (struct setting *setting = part->settings; setting < part->settings + part->n; setting++) {
 		earlier &= setting->type != SETTING_MOMENT || setting->whole > by_ns;
 	}
@@ -70,14 +65,14 @@ static void change(struct writer *writer, const struct known_states *known)
 		break;
 	case 1:
 	case 2:
-		if (schedule->scene.n_views > 0 && draw_chance(drawing, .8)) {
+		if (schedule->scene.n_views > 0 && draw_fitted(drawing, FITTED_ADDS_SCENE_FAULT)) {
 			draw_scene_fault(writer);
 		} else {
 			draw_fault(writer);
 		}
 		break;
 	case 3:
-		if (draw_chance(drawing, .7)) {
+		if (draw_fitted(drawing, FITTED_ADDS_LIE)) {
 			draw_lie(writer);
 		} else {
 			draw_lasting_crash(writer);
@@ -101,7 +96,7 @@ static void change(struct writer *writer, const struct known_states *known)
 /* Just before the state or after it. Sometimes earlier, since messages that are on their way may spoil it. */
 static sim_time moment_near(struct drawing *drawing, sim_time at_ns)
 {
-	if (draw_chance(drawing, .8)) {
+	if (draw_fitted(drawing, FITTED_CONTINUES_AT_STATE)) {
 		return at_ns + draw_below(drawing, 2);
 	}
 	sim_time back_ns = draw_time(drawing, (double)(drawing->timeout_ns >> draw_below(drawing, 7)));
@@ -115,8 +110,9 @@ uint32_t vary_schedule(const struct frame *frames, const struct known_states *kn
 		.stream = random_stream_make(seed, RANDOM_SPLITTING, run), .timeout_ns = frames->drawing.timeout_ns};
 	const struct known_state *state = known->n_schedules > 0 && known->n_runs > 0 ? known_rare_state(&first, known)
 																				  : NULL;
-	if (state == NULL || !draw_chance(&first, known->n_runs < YOUNG ? VARIED / 2 : VARIED) ||
-		known->schedules[state->schedule].parts.n > PARTS_MAX) {
+	double varied = fitted_share(FITTED_VARIED) / (known->n_runs < FITTED_YOUNG_RUNS ? 2 : 1);
+	if (state == NULL || !draw_chance(&first, varied) ||
+		known->schedules[state->schedule].parts.n > FITTED_MOST_PARTS) {
 		draw_schedule(frames, seed, run, schedule);
 		return STATES;
 	}
@@ -131,9 +127,9 @@ uint32_t vary_schedule(const struct frame *frames, const struct known_states *kn
 	}
 	sim_time at_ns = moment_near(&writer.drawing, state->reached.at_ns);
 	double how = random_unit(&writer.drawing.stream);
-	bool continues = frame->usual_kinds != 0 && at_ns > 0 && at_ns < TIMEOUTS_MAX * frame->drawing.timeout_ns &&
-		how < .85;
-	if (continues && frame->outlasts && how < .12) {
+	bool continues = frame->usual_kinds != 0 && at_ns > 0 && at_ns < FITTED_LAST_TIMEOUTS * frame->drawing.timeout_ns &&
+		how < fitted_share(FITTED_CONTINUES);
+	if (continues && frame->outlasts && how < fitted_share(FITTED_CONTINUES_CALMLY)) {
 		branch_to_calm(&writer, at_ns);
 	} else if (continues) {
 		branch_off(&writer, at_ns, state->reached.view);

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #define FRAME "validators: 4\nprotocol: %s\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 20}\n"
-#define COMMITTED (STRENGTHS - 1)
 
 struct search {
 	struct study *study;
@@ -69,8 +68,10 @@ TEST(a_block_grows_stronger_with_the_votes_for_its_descendants)
 	bool dangers[DANGERS] = {false};
 	search_open(&search, "chained-hotstuff");
 	find_dangers(&search, dangers);
-	for (unsigned danger = 0; danger < DANGERS; danger++) {
-		assert_int_equal(dangers[danger], danger <= COMMITTED); /* each strength, and no rival */
+	for (unsigned i = 0; i < DANGERS; i++) {
+		struct danger danger = danger_at(i);
+		assert_int_equal(danger_index(danger), i);
+		assert_int_equal(dangers[i], !danger.has_rival && danger.course == COURSE_ORDINARY); /* each strength */
 	}
 	search_close(&search);
 }
@@ -91,8 +92,8 @@ TEST(values_that_take_turns_are_a_danger_of_their_own)
 			drop(&search, "prevote", 1, "from_nodes", 1);
 		}
 		find_dangers(&search, dangers);
-		for (unsigned danger = 2 * PAIRS; danger < DANGERS; danger++) {
-			take_turns |= dangers[danger];
+		for (unsigned i = 0; i < DANGERS; i++) {
+			take_turns |= dangers[i] && danger_at(i).course == COURSE_TAKING_TURNS;
 		}
 		assert_int_equal(take_turns, returns);
 		search_close(&search);
@@ -116,10 +117,10 @@ TEST(votes_for_another_value_strengthen_no_bid)
 	assert_int_equal(search.schedule.parts.n, 2);
 	find_dangers(&search, dangers);
 	bool has_rival = false;
-	for (unsigned danger = 0; danger < DANGERS; danger++) {
-		bool is_contested = dangers[danger] && danger % PAIRS >= STRENGTHS;
+	for (unsigned i = 0; i < DANGERS; i++) {
+		bool is_contested = dangers[i] && danger_at(i).has_rival;
 		has_rival |= is_contested;
-		assert_false(is_contested && danger % STRENGTHS > 2); /* no precommit of round 0 is for its value */
+		assert_false(is_contested && danger_at(i).strength > 2); /* no precommit of round 0 is for its value */
 	}
 	assert_true(has_rival);
 	search_close(&search);
