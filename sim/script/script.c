@@ -264,8 +264,7 @@ void script_spend(struct lua_State *lua, int64_t n_steps, size_t bytes_copied)
 
 int64_t script_steps(const struct script *script)
 {
-	return (CALL_WORK - script->work_left) / STEP_WORK +
-		(int64_t)script->n_seconds * (SCRIPT_STEPS_MAX / SCRIPT_SECONDS_MAX);
+	return (CALL_WORK - script->work_left) / STEP_WORK;
 }
 
 size_t script_bytes(const struct script *script)

@@ -208,7 +208,7 @@ void script_draw_from(struct script *script, struct random_stream *random);
 void script_spend(struct lua_State *lua, int64_t n_steps, size_t bytes_copied);
 /* Pushes a value as text and returns it, like luaL_tolstring but without addresses: "table", "function". */
 const char *script_text(struct lua_State *lua, int i, size_t *n);
-/* The steps of the last call. Each full second of the thread that fell into it counts as its share of SCRIPT_STEPS_MAX. */
+/* The steps of the last call. Their number is the same on every machine. */
 int64_t script_steps(const struct script *script);
 /* The bytes that the state uses. */
 size_t script_bytes(const struct script *script);
