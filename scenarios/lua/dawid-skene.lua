@@ -8,10 +8,11 @@ declare("needs a table", "needs vectors", "takes gaps in vectors")
 local LEAST = 1e-10 -- of a sum of probabilities, so that no label rules a class out
 local SETTLED = 1e-9 -- the passes end when no probability changes by more
 
--- Returns each item's votes, and the classes. A vote is a source's cell for its label: source * #classes + label.
+-- Returns each item's votes, the classes, and each source's different votes.
+-- A vote is a source's cell for its label: source * #classes + label.
 -- Classes are numbered as they appear in the reports of the lowest senders, so that their names have no effect.
 local function votes_of(predictions, reports)
-  local order, classes, numbers, votes = {}, {}, {}, {}
+  local order, classes, numbers, votes, used = {}, {}, {}, {}, {}
   for i = 1, #predictions do order[i] = i end
   table.sort(order, function(a, b) return reports[a].sender < reports[b].sender end)
   for _, i in ipairs(order) do
@@ -20,27 +21,34 @@ local function votes_of(predictions, reports)
     end
   end
   for source, i in ipairs(order) do
+    local own, seen = {}, {}
     for item, x in ipairs(predictions[i]) do
       votes[item] = votes[item] or {}
-      if x == x then table.insert(votes[item], (source - 1) * #classes + numbers[x]) end
+      if x == x then
+        local cell = (source - 1) * #classes + numbers[x]
+        table.insert(votes[item], cell)
+        if not seen[cell] then own[#own + 1], seen[cell] = cell, true end
+      end
     end
+    table.sort(own)
+    used[source] = own
   end
-  return votes, classes
+  return votes, classes, used
 end
 
--- For one true class: the logarithm of its prior times the probability of each item's votes.
-local function log_joint(votes, probabilities, n_sources, n_classes)
+-- For one true class: the logarithm of its prior times the probability of each item's votes. `used` lists the cells
+-- with a vote, for each source. The others have the least probability, and cost no time if there are many classes.
+local function log_joint(votes, probabilities, used, n_classes)
   local cells, prior, joint = {}, 0, {}
-  for cell = 1, n_sources * n_classes do cells[cell] = 0 end
   for item, list in ipairs(votes) do
     local p = probabilities[item]
     prior = prior + p / #votes
-    for i = 1, #list do cells[list[i]] = cells[list[i]] + p end
+    for i = 1, #list do cells[list[i]] = (cells[list[i]] or 0) + p end
   end
-  for first = 1, #cells, n_classes do
-    local last, sum = first + n_classes - 1, 0
-    for cell = first, last do sum = sum + math.max(cells[cell], LEAST) end
-    for cell = first, last do cells[cell] = math.log(math.max(cells[cell], LEAST) / sum) end
+  for _, own in ipairs(used) do
+    local sum = (n_classes - #own) * LEAST
+    for i = 1, #own do sum = sum + math.max(cells[own[i]], LEAST) end
+    for i = 1, #own do cells[own[i]] = math.log(math.max(cells[own[i]], LEAST) / sum) end
   end
   for item, list in ipairs(votes) do
     local sum = math.log(math.max(prior, LEAST))
@@ -51,7 +59,7 @@ local function log_joint(votes, probabilities, n_sources, n_classes)
 end
 
 -- Returns P[class][item], which starts as the shares of the votes.
-local function probabilities_of(votes, n_sources, n_classes)
+local function probabilities_of(votes, used, n_classes)
   local P = {}
   for class = 1, n_classes do
     P[class] = {}
@@ -63,7 +71,7 @@ local function probabilities_of(votes, n_sources, n_classes)
   end
   for _ = 1, passes do
     local joint, change = {}, 0
-    for class = 1, n_classes do joint[class] = log_joint(votes, P[class], n_sources, n_classes) end
+    for class = 1, n_classes do joint[class] = log_joint(votes, P[class], used, n_classes) end
     for item = 1, #votes do
       local largest, sum = -math.huge, 0
       for _, of in ipairs(joint) do largest = math.max(largest, of[item]) end
@@ -84,8 +92,8 @@ end
 
 function aggregate(predictions, faulty, scores, context)
   assert(type(predictions[1]) == "table", "Dawid and Skene's model needs the labels of many items in one vector")
-  local votes, classes = votes_of(predictions, context.reports)
-  local P, decisions = probabilities_of(votes, #predictions, #classes), {}
+  local votes, classes, used = votes_of(predictions, context.reports)
+  local P, decisions = probabilities_of(votes, used, #classes), {}
   for item = 1, #votes do
     local best = 1
     for class = 2, #classes do

@@ -168,9 +168,10 @@ TEST(dawid_skene_overrules_the_majority)
 {
 	prints(EVAL(LABELS, "dawid-skene") "--set passes=0", "0 0 1 1 1 1");
 	prints(EVAL(LABELS, "dawid-skene"), "0 0 0 1 1 1");
-	prints("(cat $SOURCE/scenarios/lua/dawid-skene.lua; echo 'function aggregate(p, f, s, c) "
-		   "return probabilities_of(votes_of(p, c.reports), 5, 2)[1] end') >r.lua; " EVAL(
-			   LABELS, "r.lua") "--set passes=1",
+	prints(
+		"(cat $SOURCE/scenarios/lua/dawid-skene.lua; echo 'function aggregate(p, f, s, c) "
+		"local votes, _, used = votes_of(p, c.reports) return probabilities_of(votes, used, 2)[1] end') >r.lua; " EVAL(
+			LABELS, "r.lua") "--set passes=1",
 		"0.857143 0.857143 0.671233 0.178771 0.178771 0.223065");
 	prints(RUN("p,q,r,s,t\\nz,z,z,z,k\\nz,z,z,k,z\\nz,z,k,k,k\\nk,k,k,z,z\\nk,k,k,z,z\\nk,k,z,k,k\\n", "vector: all",
 			   "aggregator: dawid-skene", "readings", "cut -d, -f15"),
