@@ -29,11 +29,11 @@ struct selfish {
 };
 
 /* NULL: there is none. */
-static const struct attack_choose *choosing_attack(const struct lab *lab)
+static const struct plugin_value *choosing_attack(const struct lab *lab)
 {
 	for (size_t a = 0; a < lab->scenario->attacks.n; a++) {
 		if (attack_strategies(&lab->scenario->attacks.values[a]) != NULL) {
-			return lab->scenario->attacks.values[a].settings;
+			return &lab->scenario->attacks.values[a];
 		}
 	}
 	return NULL;
@@ -135,7 +135,7 @@ static void start_validators(struct lab *lab, struct choices *choices)
 void economy_start(struct lab *lab)
 {
 	const struct cost_settings *costs = &lab->scenario->costs;
-	const struct attack_choose *choose = choosing_attack(lab);
+	const struct plugin_value *attack = choosing_attack(lab);
 	struct arena *arena = &lab->world.arena;
 	if (lab->app->has_clients && lab->treasury == NULL) {
 		return;
@@ -147,11 +147,13 @@ void economy_start(struct lab *lab)
 	if (lab->treasury != NULL) {
 		lab->treasury->economy = economy;
 	}
-	if (choose == NULL) {
+	if (attack == NULL) {
 		return;
 	}
+	const struct attack_choose *choose = attack->settings;
 	economy->choices = arena_new(arena, struct choices);
-	*economy->choices = (struct choices){.among = &choose->among,
+	*economy->choices = (struct choices){.attack = attack->plugin->name,
+		.among = &choose->among,
 		.every = (uint32_t)choose->every,
 		.kept = 1 - 1 / (double)choose->memory,
 		.arena = arena};

@@ -125,7 +125,7 @@ void economy_reported(struct outside *outside, uint32_t validator, uint64_t item
 	if (!adversary->idle[validator]) {
 		economy->purses[validator].effort += effort;
 	}
-	if (adversary->chosen != NULL && outside_misbehaves(outside, validator, "choose")) {
+	if (adversary->chosen != NULL && outside_misbehaves(outside, validator, economy->choices->attack)) {
 		choices_use(economy->choices, validator, item);
 	}
 }

@@ -50,7 +50,7 @@ bool profit_is_lazy(struct outside *outside, struct market *market, uint32_t job
 	struct worker *worker = &market->workers[progress->worker];
 	struct choices *choices = choices_of(outside);
 	uint32_t home = market_home(outside, progress->worker);
-	progress->chosen = choices != NULL && outside_misbehaves(outside, home, "choose");
+	progress->chosen = choices != NULL && outside_misbehaves(outside, home, choices->attack);
 	if (!progress->chosen) {
 		return worker->lazy || outside_misbehaves(outside, home, "lazy");
 	}

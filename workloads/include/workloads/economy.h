@@ -12,6 +12,7 @@
 /* Parties that choose among strategies by Thompson sampling: a party draws a plausible mean profit for each strategy
  * from what it has seen, and takes the strategy with the largest draw. Source: [russo2018]. */
 struct choices {
+	const char *attack;              /* the name of the attack that lets them choose, for outside_misbehaves */
 	const struct plugin_list *among; /* the strategies, which are attacks */
 	uint32_t every;                  /* items or jobs for which a party keeps a strategy */
 	double kept;                     /* share of its weight that an observation keeps with each later one */
