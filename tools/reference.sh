@@ -84,6 +84,8 @@ combinations >"$new/combinations.md"
 printf -- '- [Which parts work with which application](combinations.md)\n' >>"$new/README.md"
 page kpis 'KPIs' kpis
 page tables 'Tables of a result file' tables
+sh ../tools/gallery.sh "$synod" >"$new/gallery.md"
+printf -- '- [Gallery of figures](gallery.md)\n' >>"$new/README.md"
 
 if [ "$to" = --check ]; then
 	diff -rq "$new" reference >&2 || {
