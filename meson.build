@@ -176,6 +176,7 @@ install_data('cli/completion.zsh', rename: '_synod', install_dir: data_folder / 
 manual = data_folder / 'doc/synod'
 install_data('README.md', 'CONTRIBUTING.md', 'LICENSE', install_dir: manual)
 install_subdir('docs', install_dir: manual)
+install_subdir('examples', install_dir: manual)
 # The sources to which the manual links. tests/guides/test_pages.py keeps this list complete.
 install_data('attacks/fang.c', 'protocols/streamlet.c', 'scenarios/lua/minimmit.lua', 'scenarios/lua/simplex.lua',
   'scenarios/lua/votor.lua', 'workloads/aggregators/mean_around_median.c', 'workloads/apps/ledger.c',
