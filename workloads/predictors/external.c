@@ -338,13 +338,16 @@ static const struct param params[] = {
 	PREDICTOR_COMMON_PARAMS(struct external_settings),
 	PROGRAM_PARAMS(struct external_settings),
 	{PARAM(BOOL, "batch", struct external_settings, batch), .fallback = "off",
-		.help = "ask about many items in one question, before they arrive; `x` is then one flat list"},
+		.help =
+			"ask about many items in one question, before they arrive; `x` is then one flat list, row after row, or binary after a binary answer; such a question has `ahead: true`, and after the answer `{}` synod asks for each row when it needs it"},
 	{PARAM(BOOL, "raw", struct external_settings, raw), .fallback = "off",
-		.help = "the model takes a table's columns with their names and gaps; sets `workload.raw`"},
+		.help =
+			"the model takes a table's columns with their names and gaps, and a gap is `null` or NaN; `begin` lists the `columns`, each with its `name`; a column of texts also has `names`, and its feature is a position in this list; sets `workload.raw`"},
 	{PARAM(BOOL, "classifier", struct external_settings, classifier), .fallback = "off",
 		.help = "the model predicts classes; sets `workload.classes`, unless the scenario does"},
 	{PARAM(PATH, "file", struct external_settings, file), .flags = PARAM_NONE, .fallback = "none",
-		.help = "a JSON file that declares further keys for the program, each as real, integer or text"},
+		.help =
+			"a JSON file that declares further keys for the program, each as real, integer or text; `begin` has their values as `parameters`"},
 	PARAM_END,
 };
 

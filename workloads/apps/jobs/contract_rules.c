@@ -1,5 +1,14 @@
 /* The rules for commands on jobs, one function each, with their reasons for rejection. Deployed contracts lack some
- * of these rules; each of those can be switched off by a setting. */
+ * of these rules; each of those can be switched off by a setting.
+ *
+ * These parties may send the transactions:
+ *
+ *   worker     register, claim, submit, and finalise to be paid for a completed job
+ *   requester  create, assign, cancel before the assignment, judge (not with `rating`), challenge (with `spot-check`),
+ *              and refund of a failed, cancelled or expired job
+ *   validator  rate, close, check (with `spot-check`), challenge (with `challenge`)
+ *   operator   verify, unverify, slash after an expired job or a wrong result, pause to refuse new work, resume
+ *   anyone     expire, after the deadline of an assigned job */
 #include "contract.h"
 
 #include <math.h>
