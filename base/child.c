@@ -1,6 +1,7 @@
 #include "base/child.h"
 
 #include "base/cleanup.h"
+#include "base/system.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -8,21 +9,12 @@
 #include <signal.h>
 #include <stdint.h>
 #include <stdio.h>
-#include <sys/prctl.h>
 #include <unistd.h>
 
 pid_t child_fork(void)
 {
-	pid_t parent = getpid();
 	fflush(NULL);
-	pid_t process = fork();
-	if (process == 0) {
-		prctl(PR_SET_PDEATHSIG, SIGKILL);
-		if (getppid() != parent) {
-			_exit(CHILD_NOT_STARTED); /* the parent has ended before the request for the signal */
-		}
-	}
-	return process;
+	return system_fork();
 }
 
 static _Noreturn void become(const struct child_program *program)

@@ -1,8 +1,8 @@
 #include "base/cleanup.h"
 
-#include <dirent.h>
+#include "base/system.h"
+
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdatomic.h>
@@ -25,31 +25,10 @@ static _Thread_local sigset_t mask;
 static atomic_flag prepared = ATOMIC_FLAG_INIT;
 static pid_t owner; /* a child that has not yet started its program inherits the handlers, but removes nothing */
 
-/* Removes what the folder contains, and closes it. Stacks of signal handlers are small, so the depth is limited. */
-static void empty_folder(int folder, int depth)
-{
-	_Alignas(struct dirent64) char entries[1024];
-	for (ssize_t n; folder >= 0 && (n = getdents64(folder, entries, sizeof(entries))) > 0;) {
-		for (ssize_t at = 0; at < n;) {
-			const struct dirent64 *entry = (const void *)(entries + at);
-			bool is_inner = strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0;
-			if (is_inner && unlinkat(folder, entry->d_name, 0) != 0 && depth < 20) {
-				empty_folder(openat(folder, entry->d_name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC), depth + 1);
-				unlinkat(folder, entry->d_name, AT_REMOVEDIR);
-			}
-			at += entry->d_reclen;
-		}
-	}
-	if (folder >= 0) {
-		close(folder);
-	}
-}
-
 static void remove_all(const char *path)
 {
 	if (unlink(path) != 0) { /* not a file */
-		empty_folder(open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC), 0);
-		rmdir(path);
+		system_remove_folder(path);
 	}
 }
 

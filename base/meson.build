@@ -18,11 +18,18 @@ base_sources = files(
   'param_kind.c',
   'process.c',
   'quantity.c',
+  'system/assertions.c',
+  'system/common.c',
+  'system/control_groups.c',
   'text_escape.c',
   'text_file.c',
   'text_table.c',
   'text_wrap.c',
 )
+portable = get_option('portable') or host_machine.system() != 'linux'
+base_sources += files(portable ? 'system/portable.c' : 'system/linux.c')
+# Before glibc 2.34, timers have a library of their own.
+rt = cc.find_library('rt', required: false)
 # The kernels once more, for processors with AVX2. The program chooses a path when it runs (base/kernels.h).
 kernels_avx2 = []
 if host_machine.cpu_family() == 'x86_64'
@@ -33,4 +40,4 @@ libbase = static_library('base', base_sources,
   link_whole: kernels_avx2,
   include_directories: inc_base,
   implicit_include_directories: false,
-  dependencies: [threads, xxhash, libm, dl])
+  dependencies: [threads, xxhash, libm, dl, rt])

@@ -3,9 +3,9 @@
 #include "base/cleanup.h"
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <assert.h>
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -15,8 +15,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -112,8 +110,7 @@ static bool spawn(struct process *process, const char *command, const int pipes[
 	posix_spawnattr_setsigdefault(&attributes, &all);
 	const char *const arguments[] = {"sh", "-c", command, NULL};
 	cleanup_before_start();
-	int status = posix_spawn(&process->pid, "/bin/sh", &actions, &attributes, (char *const *)(uintptr_t)arguments,
-		(char *const *)(uintptr_t)environment);
+	int status = system_spawn(&process->pid, "/bin/sh", &actions, &attributes, arguments, environment);
 	posix_spawn_file_actions_destroy(&actions);
 	posix_spawnattr_destroy(&attributes);
 	free(environment);
@@ -128,15 +125,15 @@ bool process_start(struct process *process, const char *command, bool shows, cha
 	int pipes[4];
 	*process = (struct process){.in = -1, .out = -1, .log = -1};
 	/* Other processes started at the same time must not inherit the pipes. */
-	if (pipe2(pipes, O_CLOEXEC) != 0) {
+	if (!system_pipe(pipes)) {
 		return fail(process, why, "cannot create a pipe to the program: %s", strerror(errno));
 	}
-	if (pipe2(pipes + 2, O_CLOEXEC) != 0) {
+	if (!system_pipe(pipes + 2)) {
 		close(pipes[0]);
 		close(pipes[1]);
 		return fail(process, why, "cannot create a pipe from the program: %s", strerror(errno));
 	}
-	process->log = shows ? -1 : memfd_create("synod-external", MFD_CLOEXEC);
+	process->log = shows ? -1 : system_nameless_file();
 	if (process->log >= 0) {
 		fcntl(process->log, F_SETFL, O_APPEND);
 	}
@@ -150,107 +147,7 @@ bool process_start(struct process *process, const char *command, bool shows, cha
 	return good || fail(process, why, "'%.100s' can't be started: %s", command, strerror(errno));
 }
 
-/* --- Detection of idle processes --- */
-
-/* Reads how often the thread has run. Returns false if it is running or waiting for a disk. */
-static bool read_thread(const char *folder, const char *thread, uint64_t *ran)
-{
-	char path[340], text[400];
-	snprintf(path, sizeof(path), "%s/%s/stat", folder, thread);
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	ssize_t n = fd < 0 ? -1 : read(fd, text, sizeof(text) - 1);
-	if (fd >= 0) {
-		close(fd);
-	}
-	if (n <= 0) {
-		return true; /* the thread has just ended */
-	}
-	text[n] = '\0';
-	const char *state = strrchr(text, ')');
-	if (state == NULL || strchr("SZXTtI", state[2]) == NULL) {
-		return false;
-	}
-	unsigned long long slices = 0, id = strtoull(thread, NULL, 10);
-	snprintf(path, sizeof(path), "%s/%s/schedstat", folder, thread);
-	fd = open(path, O_RDONLY | O_CLOEXEC);
-	n = fd < 0 ? -1 : read(fd, text, sizeof(text) - 1);
-	if (fd >= 0) {
-		close(fd);
-	}
-	if (n > 0) {
-		text[n] = '\0';
-		sscanf(text, "%*u %*u %llu", &slices);
-	}
-	*ran = (*ran * UINT64_C(0x9e3779b97f4a7c15)) ^ (id << 32) ^ slices;
-	return true;
-}
-
-/* Whether all threads of the process and of its children sleep. `ran` changes if any has run in the meantime. */
-static bool all_sleep(pid_t pid, uint64_t *ran)
-{
-	char folder[64], path[340], children[1024];
-	snprintf(folder, sizeof(folder), "/proc/%d/task", (int)pid);
-	DIR *threads = opendir(folder);
-	bool all = true;
-	for (struct dirent *thread; threads != NULL && all && (thread = readdir(threads)) != NULL;) {
-		if (thread->d_name[0] == '.') {
-			continue;
-		}
-		all = read_thread(folder, thread->d_name, ran);
-		snprintf(path, sizeof(path), "%s/%s/children", folder, thread->d_name);
-		int fd = open(path, O_RDONLY | O_CLOEXEC);
-		ssize_t n = fd < 0 ? -1 : read(fd, children, sizeof(children) - 1);
-		if (fd >= 0) {
-			close(fd);
-		}
-		children[n > 0 ? n : 0] = '\0';
-		for (char *at = children, *end; all && *at != '\0'; at = end) {
-			long child = strtol(at, &end, 10);
-			if (end == at) {
-				break;
-			}
-			all = all_sleep((pid_t)child, ran);
-		}
-	}
-	if (threads != NULL) {
-		closedir(threads);
-	}
-	return all;
-}
-
-/* Two checks are needed, since one thread may have woken another during the first. */
-static bool is_idle(const struct process *process)
-{
-	int unread = 0, unheard = 0;
-	uint64_t first = 0, second = 0;
-	if (ioctl(process->in, FIONREAD, &unread) != 0 || unread > 0 || !all_sleep(process->pid, &first) ||
-		!all_sleep(process->pid, &second) || first != second) {
-		return false;
-	}
-	return ioctl(process->out, FIONREAD, &unheard) == 0 && unheard == 0 && ioctl(process->in, FIONREAD, &unread) == 0 &&
-		unread == 0;
-}
-
 /* --- Lines --- */
-
-/* Writing to a dead process must not end synod by SIGPIPE. */
-static ssize_t write_quietly(int fd, const char *bytes, size_t n)
-{
-	sigset_t pipe, before, pending;
-	struct timespec none = {0, 0};
-	sigemptyset(&pipe);
-	sigaddset(&pipe, SIGPIPE);
-	sigpending(&pending);
-	pthread_sigmask(SIG_BLOCK, &pipe, &before);
-	ssize_t written = write(fd, bytes, n);
-	int why = errno;
-	if (written < 0 && why == EPIPE && !sigismember(&pending, SIGPIPE)) {
-		sigtimedwait(&pipe, NULL, &none);
-	}
-	pthread_sigmask(SIG_SETMASK, &before, NULL);
-	errno = why;
-	return written;
-}
 
 /* Reads the available output, but not for ever from a process that writes without end. Returns false if the process has
  * closed it. */
@@ -310,7 +207,8 @@ bool process_ask(struct process *process, const char *line, sim_time patience_ns
 	for (struct pollfd out = {.fd = process->out, .events = POLLIN};;) {
 		while (n_written <= n) { /* the newline follows the text */
 			bool ends = n_written == n;
-			ssize_t written = write_quietly(process->in, ends ? "\n" : line + n_written, ends ? 1 : n - n_written);
+			ssize_t written = system_write_quietly(
+				process->in, ends ? "\n" : line + n_written, ends ? 1 : n - n_written);
 			if (written < 0 && errno == EPIPE) {
 				read_output(process);
 				return died(process, why);
@@ -328,19 +226,16 @@ bool process_ask(struct process *process, const char *line, sim_time patience_ns
 			return fail(
 				process, why, "the program's answer to one line is longer than %zu MiB", PROCESS_OUTPUT_MAX >> 20);
 		}
-		if (n_written > n && is_idle(process)) {
+		if (n_written > n && system_is_idle(process->pid, process->in, process->out)) {
 			break;
 		}
 		if (clock_ns(CLOCK_MONOTONIC) > until) {
-			int unread = 0;
-			ioctl(process->in, FIONREAD, &unread);
 			return fail(process, why,
-				unread > 0 ? "the program did not read its input within %g s of real time"
-						   : "the program was still busy after %g s of real time",
+				system_has_unread(process->in) ? "the program did not read its input within %g s of real time"
+											   : "the program was still busy after %g s of real time",
 				sim_time_to_s(patience_ns));
 		}
-		struct timespec wait = {0, 20000};
-		ppoll(&out, 1, &wait, NULL);
+		system_poll(&out, 1, 20000);
 	}
 	if (memchr(process->output, '\0', process->n_output) != NULL) {
 		return fail(process, why, "the program's answer contains a NUL byte");
@@ -359,9 +254,9 @@ static ssize_t write_question(const struct process *process, const struct proces
 	size_t n_line = strlen(question->line), n = n_line + question->n_numbers * sizeof(double);
 	while (*n_written < n) {
 		bool line = *n_written < n_line;
-		ssize_t written = line
-			? write_quietly(process->in, question->line + *n_written, n_line - *n_written)
-			: write_quietly(process->in, (const char *)question->numbers + (*n_written - n_line), n - *n_written);
+		ssize_t written = line ? system_write_quietly(process->in, question->line + *n_written, n_line - *n_written)
+							   : system_write_quietly(process->in,
+									 (const char *)question->numbers + (*n_written - n_line), n - *n_written);
 		if (written < 0) {
 			return errno == EAGAIN || errno == EINTR ? (ssize_t)(n - *n_written) : -1;
 		}
@@ -414,8 +309,7 @@ bool process_question(struct process *process, const struct process_message *que
 				sim_time_to_s(patience_ns));
 		}
 		struct pollfd ends[] = {{.fd = process->out, .events = POLLIN}, {.fd = process->in, .events = POLLOUT}};
-		struct timespec wait = {left_ns / SIM_SECOND, left_ns % SIM_SECOND};
-		ppoll(ends, left > 0 ? 2 : 1, &wait, NULL);
+		system_poll(ends, left > 0 ? 2 : 1, left_ns);
 		left_ns = until - clock_ns(CLOCK_MONOTONIC);
 	}
 	if (process->n_output > n_answer) {

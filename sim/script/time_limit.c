@@ -7,15 +7,15 @@
 #include "state.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
-#include <time.h>
 #include <unistd.h>
 
 static _Thread_local struct script *volatile running;
-static _Thread_local timer_t timer;
+static _Thread_local struct system_timer *timer;
 static _Thread_local bool has_timer;
 static pthread_key_t at_end;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
@@ -38,7 +38,7 @@ static void on_second(int number)
 static void delete_timer(void *unused)
 {
 	if (has_timer) {
-		timer_delete(timer);
+		system_timer_stop(timer);
 	}
 }
 
@@ -58,18 +58,16 @@ static void prepare_process(void)
 static void start_timer(void)
 {
 	pthread_once(&once, prepare_process);
-	struct sigevent event = {.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = SIGVTALRM};
-	event._sigev_un._tid = gettid(); /* older versions of glibc have no public name for this member */
-	if (timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &timer) != 0) {
+	timer = system_timer_start(SIGVTALRM, SIM_SECOND);
+	if (timer == NULL) {
 		out_of_memory("the timer for scripts");
 	}
 	has_timer = true;
-	pthread_setspecific(at_end, &timer);
+	pthread_setspecific(at_end, timer);
 	sigset_t own;
 	sigemptyset(&own);
 	sigaddset(&own, SIGVTALRM);
 	pthread_sigmask(SIG_UNBLOCK, &own, NULL);
-	timer_settime(timer, 0, &(struct itimerspec){.it_interval.tv_sec = 1, .it_value.tv_sec = 1}, NULL);
 }
 
 struct script *script_time(struct script *script)

@@ -2,14 +2,12 @@
 
 #include "base/cleanup.h"
 #include "base/poison.h"
+#include "base/system.h"
 
-#include <assert.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <unistd.h>
 
 #define NO_RUN UINT64_MAX
@@ -19,7 +17,24 @@
 static void (*watcher)(uint64_t run, const char *reason);
 static volatile sig_atomic_t dying;
 static _Thread_local volatile uint64_t current_run = NO_RUN;
-static _Thread_local char cause[160]; /* the text of a failed assertion */
+
+static const struct {
+	int number;
+	const char *reason;
+} deadly[] = {{SIGABRT, "signal SIGABRT"}, {SIGSEGV, "signal SIGSEGV"}, {SIGBUS, "signal SIGBUS"},
+	{SIGFPE, "signal SIGFPE"}, {SIGILL, "signal SIGILL"}};
+
+static const char *reason_of(int number)
+{
+	if (number == SIGABRT && system_failed_assertion()[0] != '\0') {
+		return system_failed_assertion();
+	}
+	size_t i = 0;
+	while (deadly[i].number != number) {
+		i++;
+	}
+	return deadly[i].reason;
+}
 
 static void on_crash(int number, siginfo_t *info, void *context)
 {
@@ -31,11 +46,7 @@ static void on_crash(int number, siginfo_t *info, void *context)
 				pause(); /* another thread has crashed first and ends the process */
 			}
 		}
-		/* snprintf does not allocate memory for strings, so a damaged heap does no harm. */
-		if (number != SIGABRT || cause[0] == '\0') {
-			snprintf(cause, sizeof(cause), "signal SIG%s", sigabbrev_np(number));
-		}
-		watcher(current_run, cause);
+		watcher(current_run, reason_of(number));
 	}
 	cleanup_now();
 	signal(number, SIG_DFL);
@@ -44,7 +55,6 @@ static void on_crash(int number, siginfo_t *info, void *context)
 
 void crash_watch(void (*died)(uint64_t run, const char *reason))
 {
-	static const int deadly[] = {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
 	watcher = died;
 	struct sigaction action = {.sa_sigaction = on_crash, .sa_flags = SA_SIGINFO | SA_ONSTACK};
 #ifdef SIM_POISONS
@@ -53,7 +63,7 @@ void crash_watch(void (*died)(uint64_t run, const char *reason))
 	size_t n = sizeof(deadly) / sizeof(*deadly);
 #endif
 	for (size_t i = 0; i < n; i++) {
-		sigaction(deadly[i], &action, NULL);
+		sigaction(deadly[i].number, &action, NULL);
 	}
 }
 
@@ -75,24 +85,10 @@ void crash_stack_finish(struct crash_stack *stack)
 
 void crash_enter(uint64_t run)
 {
-	cause[0] = '\0';
 	current_run = run;
 }
 
 void crash_leave(void)
 {
 	current_run = NO_RUN;
-}
-
-/* Replaces the C library's function behind `assert` to store its text, and prints the same message. The path
- * is relative to the source tree, so that the reason does not depend on the build folder. */
-void __assert_fail(const char *text, const char *file, unsigned line, const char *function)
-{
-	const char *within = file;
-	while (strncmp(within, "../", 3) == 0) {
-		within += 3;
-	}
-	snprintf(cause, sizeof(cause), "assertion %.90s (%s:%u)", text, within, line);
-	fprintf(stderr, "synod: %s:%u: %s: Assertion `%s' failed.\n", within, line, function, text);
-	abort();
 }

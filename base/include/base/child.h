@@ -8,7 +8,8 @@
 #define CHILD_NOT_STARTED 126 /* exit statuses, as in a shell */
 #define CHILD_NOT_FOUND 127
 
-/* Copies this process, and returns as fork does. The copy is killed when the calling thread ends. */
+/* Copies this process, and returns as fork does. The copy is killed when this process ends. The calling thread must
+ * outlive it. */
 pid_t child_fork(void);
 
 struct child_program {
