@@ -25,6 +25,7 @@
  *
  * Sources: the principle of an adversary that optimises against a known rule: [fang2020], section 3; golden section:
  * Kiefer, Sequential Minimax Search for a Maximum, Proceedings of the AMS 4(3), 1953. */
+#include "base/sort_order.h"
 #include "candidate_predictions.h"
 #include "common.h"
 #include "craft.h"
@@ -222,7 +223,7 @@ static void refine(struct search *search, struct point below, struct point best,
 static void refine_between(struct search *search)
 {
 	size_t n = search->n_points;
-	qsort(search->points, n, sizeof(*search->points), by_shift);
+	sort_stable(search->points, n, sizeof(*search->points), by_shift);
 	for (size_t i = 0; i + 1 < n; i++) {
 		if (search->points[i].regime != search->points[i + 1].regime) {
 			bisect_regime(search, search->points[i], search->points[i + 1]);

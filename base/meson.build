@@ -18,6 +18,7 @@ base_sources = files(
   'param_kind.c',
   'process.c',
   'quantity.c',
+  'sort_stable.c',
   'system/assertions.c',
   'system/common.c',
   'system/control_groups.c',

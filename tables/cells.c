@@ -142,7 +142,7 @@ struct column_profile column_profile(const struct csv_table *table, size_t colum
 		profile.content = numbers ? CONTENT_NUMBERS : CONTENT_NAMES;
 	}
 	if (n > 0) {
-		qsort(sample, n, sizeof(*sample), ascending);
+		sort_stable(sample, n, sizeof(*sample), ascending);
 		profile.centre = sample[n / 2];
 		profile.spread = sample[n - 1 - n / 10] - sample[n / 10];
 	}

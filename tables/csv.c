@@ -10,6 +10,7 @@
 #include "unpack.h"
 
 #include "base/foreign.h"
+#include "base/sort_order.h"
 #include "base/text.h"
 
 #include <math.h>
@@ -103,7 +104,7 @@ static bool take_names(struct csv *csv, const struct csv_row *header, uint32_t f
 	}
 	csv->table->n_columns = n;
 	const char **sorted = memcpy(arena_array(&csv->scratch, const char *, n), csv->names, n * sizeof(*sorted));
-	qsort(sorted, n, sizeof(*sorted), compare_names);
+	sort_stable(sorted, n, sizeof(*sorted), compare_names);
 	for (size_t i = 1; i < n; i++) {
 		if (strcmp(sorted[i - 1], sorted[i]) == 0) {
 			return csv_fail(csv, header, "two %s are named `%s`: give each a different name",

@@ -118,7 +118,7 @@ struct spellings spellings_find(const char *const *names, size_t n)
 		return two;
 	}
 	const char **sorted = memcpy(memory_resize(NULL, n * sizeof(*sorted)), names, n * sizeof(*sorted));
-	qsort(sorted, n, sizeof(*sorted), compare_names);
+	sort_stable(sorted, n, sizeof(*sorted), compare_names);
 	for (size_t i = 1; i < n && two.first == NULL; i++) {
 		if (strcasecmp(sorted[i - 1], sorted[i]) == 0 && strcmp(sorted[i - 1], sorted[i]) != 0) {
 			two = (struct spellings){sorted[i - 1], sorted[i]};

@@ -408,7 +408,7 @@ static struct numbered_row *order_by(struct taking *taking, size_t column, bool 
 		rows[i] = (struct numbered_row){numeric ? table->cells[i * table->n_columns + column] : numbers[i], i};
 		*ascend = *ascend && (i == 0 || rows[i].number > rows[i - 1].number);
 	}
-	qsort(rows, n, sizeof(*rows), by_number);
+	sort_stable(rows, n, sizeof(*rows), by_number);
 	return rows;
 }
 
@@ -469,7 +469,7 @@ static struct numbered_row *sort_ascending(struct taking *taking, const struct t
 	for (size_t i = 0; i < n; i++) {
 		rows[i] = (struct numbered_row){taken->numbers[i], i};
 	}
-	qsort(rows, n, sizeof(*rows), by_number);
+	sort_stable(rows, n, sizeof(*rows), by_number);
 	text_add_note(taking->note, "the rows are sorted by `%s`, since %s is out of order",
 		excerpt(taking->table->column_names[taken->column]).text, row_place(taking->table, first).text);
 	return rows;

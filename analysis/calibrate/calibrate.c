@@ -60,8 +60,8 @@ static struct timeline *timelines_of(const struct message_log *log, const struct
 			nodes[log->messages[i].to].n_handled++;
 		}
 	}
-	qsort(sent, log->n, sizeof(const struct logged_message *), compare_sent);
-	qsort(handled, n_handled, sizeof(const struct logged_message *), compare_handled);
+	sort_stable(sent, log->n, sizeof(const struct logged_message *), compare_sent);
+	sort_stable(handled, n_handled, sizeof(const struct logged_message *), compare_handled);
 	*pointers = sent;
 	for (uint32_t i = 0; i < log->n_nodes; i++) {
 		nodes[i].sent = sent;
@@ -495,7 +495,7 @@ static size_t print_outliers(const struct calibration *it, const double *values,
 			outliers[n_outliers++] = (struct outlier){k, outliers[k].n, 0, off};
 		}
 	}
-	qsort(outliers, n_outliers, sizeof(*outliers), compare_outliers);
+	sort_stable(outliers, n_outliers, sizeof(*outliers), compare_outliers);
 	for (size_t k = 0; k < n_outliers && k < OUTLIERS_MAX; k++) {
 		size_t group = outliers[k].group;
 		fprintf(out, "# Disagrees: %s%s%s takes %s %s than the mean (%zu messages).\n",

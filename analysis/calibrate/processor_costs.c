@@ -2,6 +2,7 @@
 #include "calibration.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_multifit.h>
@@ -129,7 +130,7 @@ static size_t find_piles(struct gap *gaps, size_t n, double most, struct gap *pi
 {
 	double *values = memory_zeroed(2 * n + 1, sizeof(*values)), *widths = values + n, narrowest = INFINITY;
 	size_t n_piles = 0, n_narrow = 0;
-	qsort(gaps, n, sizeof(*gaps), compare_gaps);
+	sort_stable(gaps, n, sizeof(*gaps), compare_gaps);
 	for (size_t first = 0, next; first < n; first = next) {
 		for (next = first; next < n && gaps[next].kind == gaps[first].kind &&
 			 gaps[next].n_copies == gaps[first].n_copies && gaps[next].n_messages == gaps[first].n_messages;

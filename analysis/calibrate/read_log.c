@@ -1,6 +1,7 @@
 /* Reads a cluster's log of messages from a table file. */
 #include "analysis/calibrate.h"
 
+#include "base/sort_order.h"
 #include "tables/column_types.h"
 #include "tables/headings.h"
 #include "tables/input.h"
@@ -109,7 +110,7 @@ static struct names names_of(const struct reading *reading, enum column first, e
 			names.sorted[n++] = cell(reading, i, column);
 		}
 	}
-	qsort(names.sorted, n, sizeof(const char *), compare_names);
+	sort_stable(names.sorted, n, sizeof(const char *), compare_names);
 	for (size_t i = 0; i < n; i++) {
 		if (names.n == 0 || strcmp(names.sorted[names.n - 1], names.sorted[i]) != 0) {
 			names.sorted[names.n++] = names.sorted[i];

@@ -1,6 +1,7 @@
 #include "attack_fault_effect.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
 
@@ -385,7 +386,7 @@ static void print_validators(const struct effect *effect)
 	for (uint32_t i = 0; i < n; i++) {
 		all[i] = delayed_at(effect, i);
 	}
-	qsort(all, n, sizeof(*all), compare_delayed);
+	sort_stable(all, n, sizeof(*all), compare_delayed);
 	static const char *const headings[] = {"validator", "difference", "95 % from", "to"};
 	struct text_table table = {.plain = true};
 	for (size_t i = 0; i < sizeof(headings) / sizeof(headings[0]); i++) {

@@ -134,7 +134,7 @@ static void place(struct curves *curves)
 	}
 	curves->n = n;
 	if (n > 0) { /* else `samples` may be NULL */
-		qsort(curves->samples, n, sizeof(*curves->samples), curves->by_x ? compare_by_x : compare);
+		sort_stable(curves->samples, n, sizeof(*curves->samples), curves->by_x ? compare_by_x : compare);
 	}
 }
 

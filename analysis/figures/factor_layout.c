@@ -47,7 +47,7 @@ static bool factor_inert(const struct layout *layout, size_t f, const double *co
 		}
 		settings[n++] = (struct setting){others, frame->replication[row], row};
 	}
-	qsort(settings, n, sizeof(*settings), compare_settings);
+	sort_stable(settings, n, sizeof(*settings), compare_settings);
 	bool inert = true;
 	for (size_t i = 1; i < n && inert; i++) {
 		const struct setting *a = &settings[i - 1], *b = &settings[i];
@@ -187,7 +187,7 @@ static struct numbered_level *rank_levels(const struct factor *factor, size_t *c
 		sorted[i].level = i;
 		level_number(factor->levels[i], &sorted[i].number);
 	}
-	qsort(sorted, factor->n_levels, sizeof(*sorted), by_number);
+	sort_stable(sorted, factor->n_levels, sizeof(*sorted), by_number);
 	for (size_t i = 0; i < factor->n_levels; i++) {
 		rank[sorted[i].level] = i;
 	}
@@ -423,7 +423,7 @@ void layout_merge_panels(struct layout *layout)
 			placed[n++] = (struct placed){panels->of_row[row], place, layout->frame->replication[row], row};
 		}
 	}
-	qsort(placed, n, sizeof(*placed), compare_placed);
+	sort_stable(placed, n, sizeof(*placed), compare_placed);
 	for (size_t p = 0, i = 0; p < panels->n; p++) {
 		for (first[p] = i; i < n && placed[i].panel == p;) {
 			i++;
@@ -568,7 +568,7 @@ size_t layout_values(const struct layout *layout, const double *values, const si
 			samples[n_samples++] = (struct sample){frame->replication[row], row, values[row]};
 		}
 	}
-	qsort(samples, n_samples, sizeof(*samples), compare_samples);
+	sort_stable(samples, n_samples, sizeof(*samples), compare_samples);
 	size_t n = 0;
 	for (size_t i = 0; i < n_samples;) {
 		double sum = 0;

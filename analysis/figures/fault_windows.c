@@ -1,6 +1,7 @@
 #include "fault_windows.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "gnuplot_script.h"
 
 #include <math.h>
@@ -164,7 +165,7 @@ struct fault_windows fault_windows_common(
 			shared.windows[n++] = windows->windows[i];
 		}
 	}
-	qsort(shared.windows, n, sizeof(*shared.windows), compare_windows);
+	sort_stable(shared.windows, n, sizeof(*shared.windows), compare_windows);
 	for (size_t i = 0, first, n_own; i < n;) {
 		for (first = i, n_own = 0; i < n && same_window(&shared.windows[i], &shared.windows[first]); i++) {
 			n_own += i == first || shared.windows[i].row != shared.windows[i - 1].row;

@@ -52,7 +52,7 @@ static void points(void *of, size_t row, struct curve *curve)
 		}
 	}
 	if (curve->n > 1) { /* whole attacks may be swept in any order */
-		qsort(curve->points, curve->n, sizeof(*curve->points), by_attackers);
+		sort_stable(curve->points, curve->n, sizeof(*curve->points), by_attackers);
 	}
 	if (severity->curves.x == frame_factor(layout->frame, "attacks")) {
 		keep_highest(severity, curve);

@@ -2,6 +2,7 @@
  * knee of each curve. */
 #include "curves.h"
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -108,7 +109,7 @@ static size_t front(const struct curves *curves, size_t p, struct point *out)
 			}
 		}
 	}
-	qsort(out, n, sizeof(*out), compare_points);
+	sort_stable(out, n, sizeof(*out), compare_points);
 	double least = INFINITY;
 	for (size_t i = n; i-- > 0;) {
 		if (out[i].y.mean < least) {

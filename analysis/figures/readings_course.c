@@ -130,7 +130,7 @@ static double usual_distance(const struct course *course, struct span span)
 		distances[n] = cell(course, i, TIME) - cell(course, i - 1, TIME);
 		n += distances[n] > 0;
 	}
-	qsort(distances, n, sizeof(*distances), by_size);
+	sort_stable(distances, n, sizeof(*distances), by_size);
 	const double usual_s = n > 0 ? distances[(n - 1) / 2] : INFINITY;
 	free(distances);
 	return usual_s;

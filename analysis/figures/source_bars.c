@@ -96,7 +96,7 @@ static void make_bars(struct sources *sources)
 			n += isfinite(value) != 0;
 		}
 	}
-	qsort(bars, n, sizeof(*bars), by_rank);
+	sort_stable(bars, n, sizeof(*bars), by_rank);
 	sources->n_valued = sources->n_bars = n;
 	if (n > SHOWN_MAX) {
 		memmove(bars + SHOWN_MAX / 2, bars + n - SHOWN_MAX / 2, SHOWN_MAX / 2 * sizeof(*bars));

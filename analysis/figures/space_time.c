@@ -1,6 +1,7 @@
 #include "analysis/space_time.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "fault_windows.h"
 #include "figure_job.h"
 
@@ -109,7 +110,7 @@ static double typical_arrow_s(const struct space_time *figure, double *room)
 		room[n] = figure->arrows[i].until_s - figure->arrows[i].from_s;
 		n += room[n] > 0;
 	}
-	qsort(room, n, sizeof(*room), by_value);
+	sort_stable(room, n, sizeof(*room), by_value);
 	return n == 0 ? 0 : room[n / 2];
 }
 
@@ -130,7 +131,7 @@ static void find_pauses(struct drawing *drawing)
 	for (size_t i = 0; i < figure->n_marks; i++) {
 		times[n++] = figure->marks[i].at_s;
 	}
-	qsort(times, n, sizeof(*times), by_value);
+	sort_stable(times, n, sizeof(*times), by_value);
 	for (size_t i = 1; i < n && drawing->pause_s > 0; i++) {
 		if (times[i] - times[i - 1] > PAUSE * drawing->pause_s) {
 			drawing->pauses[drawing->n_pauses++] = (struct pause){times[i - 1], times[i]};

@@ -1,6 +1,7 @@
 #include "attack_ranking.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
 
@@ -430,7 +431,7 @@ static bool rank(struct worst *worst)
 	for (size_t i = 0, end; i < n && good; i = end) {
 		struct worst_case *found = case_of(worst, lines[i].point, worst->request->n_liars);
 		end = i + 1 + found->n;
-		qsort(lines + i + 1, found->n, sizeof(*lines), worst_first);
+		sort_stable(lines + i + 1, found->n, sizeof(*lines), worst_first);
 		for (size_t k = 0; k < found->n; k++) {
 			found->attacks[k] = lines[i + 1 + k].attacks;
 		}

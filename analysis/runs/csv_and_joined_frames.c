@@ -140,7 +140,7 @@ static int64_t *read_seeds(const struct frame *frame)
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		seeds[row] = sorted[row] = block_get(frame->runs, frame->schema, frame->row_at[row], column).integer;
 	}
-	qsort(sorted, frame->n_rows, sizeof(*sorted), order_integers);
+	sort_stable(sorted, frame->n_rows, sizeof(*sorted), order_integers);
 	return seeds;
 }
 

@@ -58,7 +58,7 @@ size_t *first_rows(const char *const *texts, size_t n_rows)
 	for (size_t row = 0; row < n_rows; row++) {
 		sorted[row] = (struct text_at){.text = texts[row], .row = row};
 	}
-	qsort(sorted, n_rows, sizeof(*sorted), compare_texts);
+	sort_stable(sorted, n_rows, sizeof(*sorted), compare_texts);
 	for (size_t i = 0; i < n_rows; i++) {
 		bool same = i > 0 && strcmp(sorted[i].text, sorted[i - 1].text) == 0;
 		first[sorted[i].row] = same ? first[sorted[i - 1].row] : sorted[i].row;
@@ -83,7 +83,7 @@ static void factor_number(struct factor *factor, const char *const *texts, size_
 	for (size_t i = 0; i < n && !numeric; i++) {
 		levels[i].number = 0;
 	}
-	qsort(levels, n, sizeof(*levels), compare_first);
+	sort_stable(levels, n, sizeof(*levels), compare_first);
 	factor->n_levels = n;
 	factor->ascends = numeric;
 	factor->levels = memory_zeroed(n, sizeof(*factor->levels));
@@ -157,7 +157,7 @@ bool factor_is_number(const struct factor *factor)
 		n++;
 	}
 	bool distinct = n == factor->n_levels;
-	qsort(numbers, n, sizeof(*numbers), compare_numbers);
+	sort_stable(numbers, n, sizeof(*numbers), compare_numbers);
 	for (size_t i = 1; i < n; i++) {
 		distinct &= numbers[i] != numbers[i - 1];
 	}
@@ -424,7 +424,7 @@ static void index_runs(struct frame *frame)
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		order[row] = (struct run_at){frame->run[row], row};
 	}
-	qsort(order, frame->n_rows, sizeof(*order), compare_runs);
+	sort_stable(order, frame->n_rows, sizeof(*order), compare_runs);
 	frame->by_run = memory_zeroed(frame->n_rows, sizeof(*frame->by_run));
 	for (size_t i = 0; i < frame->n_rows; i++) {
 		frame->by_run[i] = order[i].row;
@@ -462,7 +462,7 @@ static void find_repeated(struct frame *frame)
 		sorted[row] = (struct digest_at){block_get(frame->runs, frame->schema, at, (size_t)point).integer,
 			block_get(frame->runs, frame->schema, at, (size_t)digest).string, row};
 	}
-	qsort(sorted, frame->n_rows, sizeof(*sorted), compare_digests);
+	sort_stable(sorted, frame->n_rows, sizeof(*sorted), compare_digests);
 	for (size_t first = 0, last; first < frame->n_rows; first = last) {
 		const char *text = sorted[first].digest;
 		bool equal = text != NULL && text[0] != '\0';

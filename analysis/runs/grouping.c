@@ -1,6 +1,7 @@
 #include "grouping.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "results/where.h"
 
 #include <math.h>
@@ -51,14 +52,14 @@ static size_t number_settings(const struct frame *frame, uint32_t bits, size_t *
 	for (size_t row = 0; row < n_rows; row++) {
 		sorted[row] = row;
 	}
-	qsort_r(sorted, n_rows, sizeof(*sorted), compare_rows, &(struct order){frame, bits});
+	sort_stable_with(sorted, n_rows, sizeof(*sorted), compare_rows, &(struct order){frame, bits});
 	for (size_t i = 0; i < n_rows; i++) {
 		if (i == 0 || compare_factors(frame, bits, sorted[i - 1], sorted[i]) != 0) {
 			first_row[n++] = sorted[i];
 		}
 		of_row[sorted[i]] = first_row[n - 1];
 	}
-	qsort(first_row, n, sizeof(*first_row), compare_sizes);
+	sort_stable(first_row, n, sizeof(*first_row), compare_sizes);
 	size_t *number = memory_zeroed(n_rows, sizeof(*number));
 	for (size_t i = 0; i < n; i++) {
 		number[first_row[i]] = i;
@@ -132,7 +133,7 @@ static void find_groups(struct grouping *grouping, const size_t *part, const siz
 		sorted[row] = row;
 	}
 	struct sorting sorting = {frame, part, level};
-	qsort_r(sorted, frame->n_rows, sizeof(*sorted), compare_cells, &sorting);
+	sort_stable_with(sorted, frame->n_rows, sizeof(*sorted), compare_cells, &sorting);
 	grouping->groups = memory_zeroed(frame->n_rows, sizeof(*grouping->groups));
 	for (size_t i = 0; i < frame->n_rows; i++) {
 		size_t row = sorted[i];
@@ -199,7 +200,7 @@ static void find_same(struct grouping *grouping, const double *values)
 		sorted[i] = i;
 	}
 	struct equality equality = {grouping, values};
-	qsort_r(sorted, grouping->n, sizeof(*sorted), compare_groups_in_order, &equality);
+	sort_stable_with(sorted, grouping->n, sizeof(*sorted), compare_groups_in_order, &equality);
 	for (size_t i = 0, first = 0; i < grouping->n; i++) {
 		first = i > 0 && compare_groups(&sorted[i - 1], &sorted[i], &equality) == 0 ? first : sorted[i];
 		grouping->groups[sorted[i]].same = first;

@@ -1,6 +1,7 @@
 #include "analysis/compare.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "limit_frame.h"
 #include "runs/study_keys.h"
 #include "table_parts.h"
@@ -270,7 +271,7 @@ static int average_rows(struct kpi_data *data, double *values, struct results_er
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		sorted[row] = row;
 	}
-	qsort_r(sorted, frame->n_rows, sizeof(*sorted), compare_cells, frame);
+	sort_stable_with(sorted, frame->n_rows, sizeof(*sorted), compare_cells, frame);
 	size_t other = SIZE_MAX, n_other = 0; /* the last group with a value, and its number of values */
 	error->text[0] = '\0';
 	for (size_t first = 0, last; first < frame->n_rows; first = last) {

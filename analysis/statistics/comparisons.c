@@ -186,7 +186,7 @@ static void find_repeated(struct comparisons *all)
 		size_t a = all->list[i].a->same, b = all->list[i].b->same;
 		sorted[i] = (struct compared){a < b ? a : b, a < b ? b : a, i};
 	}
-	qsort(sorted, all->n, sizeof(*sorted), compare_compared);
+	sort_stable(sorted, all->n, sizeof(*sorted), compare_compared);
 	for (size_t i = 0; i < all->n; i++) {
 		struct comparison *comparison = &all->list[sorted[i].place];
 		if (comparison->n == 0) {

@@ -1,6 +1,7 @@
 #include "tests.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <assert.h>
 #include <float.h>
@@ -134,7 +135,7 @@ static struct ranked *rank_all(const struct observations *groups, size_t n, doub
 			ranked[at++] = (struct ranked){.value = groups[i].values[k], .group = i};
 		}
 	}
-	qsort(ranked, total, sizeof(*ranked), compare_ranked);
+	sort_stable(ranked, total, sizeof(*ranked), compare_ranked);
 	*ties = 0;
 	for (size_t first = 0, last; first < total; first = last) {
 		/* Values that only differ by rounding are ties, as for signed ranks. */

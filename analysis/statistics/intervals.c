@@ -2,6 +2,7 @@
 
 #include "analysis/mean_share_interval.h"
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <assert.h>
 #include <gsl/gsl_cdf.h>
@@ -134,7 +135,7 @@ static int compare_reals(const void *a, const void *b)
 void stats_sort(double *values, size_t n)
 {
 	if (n > 1) {
-		qsort(values, n, sizeof(*values), compare_reals);
+		sort_stable(values, n, sizeof(*values), compare_reals);
 	}
 }
 

@@ -1,6 +1,7 @@
 #include "estimates.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "tests.h"
 
 #include <gsl/gsl_cdf.h>
@@ -41,7 +42,7 @@ static int compare_points(const void *a, const void *b)
 static double runs_p(struct point *points, size_t n)
 {
 	size_t counts[2] = {0}, runs = 0;
-	qsort(points, n, sizeof(*points), compare_points);
+	sort_stable(points, n, sizeof(*points), compare_points);
 	for (size_t i = 0; i < n; i++) {
 		counts[points[i].residual > 0]++;
 		runs += i == 0 || (points[i].residual > 0) != (points[i - 1].residual > 0);

@@ -77,7 +77,7 @@ static void signed_ranks(struct paired *paired, const double *differences, size_
 		free(ranks);
 		return;
 	}
-	qsort(ranks, n_ranks, sizeof(*ranks), compare_sizes);
+	sort_stable(ranks, n_ranks, sizeof(*ranks), compare_sizes);
 	for (size_t first = 0, last; first < n_ranks; first = last) {
 		/* Sizes that only differ by rounding are ties. */
 		double limit = ranks[first].size + dust;
@@ -163,7 +163,7 @@ void holm_adjust(double *p, size_t n)
 			entries[n_entries++] = (struct holm_entry){p[i], i};
 		}
 	}
-	qsort(entries, n_entries, sizeof(*entries), compare_entries);
+	sort_stable(entries, n_entries, sizeof(*entries), compare_entries);
 	double largest = 0;
 	for (size_t i = 0; i < n_entries; i++) {
 		largest = fmax(largest, fmin(1, (double)(n_entries - i) * entries[i].p));

@@ -61,7 +61,7 @@ static struct limit limit_of(const struct limits *limits, const double *hidden, 
 		.rows = memory_zeroed(n, sizeof(size_t))};
 	size_t *rows = memory_zeroed(n, sizeof(*rows));
 	memcpy(rows, part_rows, n * sizeof(*rows));
-	qsort_r(rows, n, sizeof(*rows), compare_rows, (void *)(uintptr_t)limits);
+	sort_stable_with(rows, n, sizeof(*rows), compare_rows, (void *)(uintptr_t)limits);
 	const int64_t *replication = limits->frame->replication;
 	for (size_t first = 0, end = 0; first < n; first = end) {
 		while (end < n && replication[rows[end]] == replication[rows[first]]) {

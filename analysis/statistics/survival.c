@@ -18,7 +18,7 @@ static int compare_lifetimes(const void *a, const void *b)
 static void sort_lifetimes(struct lifetime *lifetimes, size_t n)
 {
 	if (n > 1) {
-		qsort(lifetimes, n, sizeof(*lifetimes), compare_lifetimes);
+		sort_stable(lifetimes, n, sizeof(*lifetimes), compare_lifetimes);
 	}
 }
 

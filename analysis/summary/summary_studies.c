@@ -75,7 +75,7 @@ void summary_print_spread(const struct summary *summary, FILE *out)
 			means[n] = summary_estimate(summary, point, columns.kpis[i]).mean;
 			n += !isnan(means[n]);
 		}
-		qsort(means, n, sizeof(*means), compare_numbers);
+		sort_stable(means, n, sizeof(*means), compare_numbers);
 		text_table_cell(&table, summary->schemas->kpis.kpis[columns.kpis[i]]->name);
 		text_table_number(&table, (double)n);
 		if (n > 0) {

@@ -1,5 +1,6 @@
 /* Costs and rewards. */
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "environment.h"
 #include "item_arrivals.h"
 #include "kpis.h"
@@ -35,7 +36,7 @@ static double reward_gini(const struct measured *run)
 {
 	double *values, sum = 0, weighted = 0;
 	uint32_t n = gather(run->lab, true, &values);
-	qsort(values, n, sizeof(*values), ascending);
+	sort_stable(values, n, sizeof(*values), ascending);
 	for (uint32_t i = 0; i < n; i++) {
 		sum += values[i];
 		weighted += (2. * i + 1 - n) * (values[i] - values[0]); /* the factors add up to 0 */

@@ -45,7 +45,7 @@ void samples_sort(struct samples *samples)
 	int64_t *other = n < DIGITS / 4 ? NULL : malloc(n * sizeof(*other));
 	if (other == NULL) {
 		if (n > 0) {
-			qsort(values, n, sizeof(*values), order_integers);
+			sort_stable(values, n, sizeof(*values), order_integers);
 		}
 		return;
 	}

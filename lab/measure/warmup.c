@@ -44,7 +44,7 @@ static sim_time settled_at(const struct packed *arrivals, const struct packed *l
 	for (size_t i = 0; i < n; i++) {
 		samples[i] = (struct sample){packed_at(arrivals, i), packed_at(latencies, i)};
 	}
-	qsort(samples, n, sizeof(*samples), compare);
+	sort_stable(samples, n, sizeof(*samples), compare);
 	for (size_t i = 0; i < n; i++) {
 		values[i] = (double)samples[i].latency;
 	}

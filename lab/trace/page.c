@@ -2,6 +2,7 @@
 #include "page.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -87,7 +88,7 @@ static void drop_distant_events(struct trace_page *page)
 	for (size_t i = 0; i < list->n; i++) {
 		distances[i] = distance(page, list->events[i].position);
 	}
-	qsort(distances, list->n, sizeof(*distances), compare_distances);
+	sort_stable(distances, list->n, sizeof(*distances), compare_distances);
 	uint64_t too_far = distances[TRACE_PAGE_EVENTS];
 	free(distances);
 	size_t n_kept = 0;
@@ -208,7 +209,7 @@ static int compare_latencies(const void *a, const void *b)
 
 static void keep_slowest_items(struct trace_page *page)
 {
-	qsort(page->items, page->n_items, sizeof(*page->items), compare_latencies);
+	sort_stable(page->items, page->n_items, sizeof(*page->items), compare_latencies);
 	while (page->n_items > ITEMS_MAX) {
 		free(page->items[--page->n_items].steps);
 	}

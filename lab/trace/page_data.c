@@ -3,6 +3,7 @@
 
 #include "base/json.h"
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "page_lines.h"
 
 #include <inttypes.h>
@@ -113,7 +114,7 @@ static struct texts sort_texts(const struct page_events *list)
 	for (size_t i = 0; i < list->n; i++) {
 		sorted.texts[i] = list->events[i].text;
 	}
-	qsort(sorted.texts, list->n, sizeof(char *), compare_texts);
+	sort_stable(sorted.texts, list->n, sizeof(char *), compare_texts);
 	for (size_t i = 0; i < list->n; i++) {
 		if (i == 0 || strcmp(sorted.texts[i], sorted.texts[sorted.n - 1]) != 0) {
 			sorted.texts[sorted.n++] = sorted.texts[i];

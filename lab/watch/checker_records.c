@@ -159,7 +159,7 @@ void watch_conclude(struct lab *lab)
 	for (size_t i = 0; i < n; i++) {
 		lab->watch->violations[i].order = (uint32_t)i;
 	}
-	qsort(lab->watch->violations, n, sizeof(*lab->watch->violations), by_time);
+	sort_stable(lab->watch->violations, n, sizeof(*lab->watch->violations), by_time);
 	const struct violation *first = lab->watch->violations;
 	while (first < lab->watch->violations + n && first->liveness) {
 		first++;

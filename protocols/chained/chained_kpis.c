@@ -1,5 +1,6 @@
 /* The KPIs of all chained protocols. */
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "chained.h"
 
 #include <stdlib.h>
@@ -23,7 +24,7 @@ static double views_given_up(const struct measured *run)
 	for (uint32_t i = 0; i < n; i++) {
 		given_up[i] = (struct report){chained_of(&run->nodes[i])->n_given_up, chained_weight(&run->nodes[0], i)};
 	}
-	qsort(given_up, n, sizeof(*given_up), descending);
+	sort_stable(given_up, n, sizeof(*given_up), descending);
 	uint64_t all = 0, weight = 0;
 	for (uint32_t i = 0; i < n && weight < chained_quorum_weight(&run->nodes[0]); i++) {
 		all = given_up[i].value;
@@ -48,7 +49,7 @@ static double blocks_lost(const struct measured *run)
 			ids[n++] = (struct report){blocks->lost[k], chained_weight(&run->nodes[0], i)};
 		}
 	}
-	qsort(ids, n, sizeof(*ids), descending);
+	sort_stable(ids, n, sizeof(*ids), descending);
 	uint32_t n_lost = 0;
 	uint64_t weight = 0, quorum = chained_quorum_weight(&run->nodes[0]);
 	for (size_t i = 0; i < n; i++) {

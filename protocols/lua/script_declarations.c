@@ -3,6 +3,7 @@
 #include "message_values.h"
 
 #include "base/param_kind.h"
+#include "base/sort_order.h"
 #include "example.h"
 #include "sim/distribution.h"
 
@@ -31,7 +32,7 @@ static const char **function_names(lua_State *lua, struct arena *arena, const ch
 		}
 		names[(*n)++] = arena_strdup(arena, lua_tostring(lua, -2));
 	}
-	qsort(names, *n, sizeof(*names), compare_names);
+	sort_stable(names, *n, sizeof(*names), compare_names);
 	lua_pop(lua, 1);
 	return names;
 }

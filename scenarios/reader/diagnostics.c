@@ -1,6 +1,7 @@
 #include "diagnostics.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <stdarg.h>
 #include <stdlib.h>
@@ -335,7 +336,7 @@ void diagnostics_print(const struct diagnostics *diagnostics, FILE *out)
 {
 	struct diagnostic *sorted = must(malloc(sizeof(diagnostics->all)));
 	memcpy(sorted, diagnostics->all, sizeof(diagnostics->all));
-	qsort(sorted, diagnostics->n, sizeof(*sorted), compare);
+	sort_stable(sorted, diagnostics->n, sizeof(*sorted), compare);
 	for (size_t i = 0; i < diagnostics->n; i++) {
 		for (size_t k = 0; k < i && sorted[i].note; k++) { /* each note once */
 			sorted[i].note = sorted[k].note && !strcmp(sorted[k].note, sorted[i].note) ? NULL : sorted[i].note;

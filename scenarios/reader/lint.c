@@ -6,6 +6,7 @@
 #include "attacks/attack.h"
 #include "protocols/questions.h"
 #include "base/param_kind.h"
+#include "base/sort_order.h"
 #include "workloads/items.h"
 #include "workloads/rewards.h"
 #include "workloads/rules.h"
@@ -450,7 +451,7 @@ static void lint_drawn_stake(const struct lint_run *run, const char *path, struc
 	}
 	double *sorted = memory_zeroed(stakes->n, sizeof(*sorted)), least = 0, most = 0, total = 0;
 	memcpy(sorted, stakes->numbers, stakes->n * sizeof(*sorted));
-	qsort(sorted, stakes->n, sizeof(*sorted), compare_stakes);
+	sort_stable(sorted, stakes->n, sizeof(*sorted), compare_stakes);
 	for (size_t i = 0; i < stakes->n; i++) {
 		least += i < n_attackers ? sorted[i] : 0;
 		most += i < n_attackers ? sorted[stakes->n - 1 - i] : 0;

@@ -117,7 +117,7 @@ static void find_lines(struct scenario_file *file, size_t key, bool largest, str
 		placed[point] = (struct placed){
 			origin - sweep_index(sweep, origin, key) * stride, largest ? value : -value, point};
 	}
-	qsort(placed, n, sizeof(*placed), compare_placed);
+	sort_stable(placed, n, sizeof(*placed), compare_placed);
 	search->first = arena_array(&file->arena, size_t, n + 1);
 	search->points = arena_array(&file->arena, size_t, n);
 	search->line_of = arena_array(&file->arena, size_t, n);

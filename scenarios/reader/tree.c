@@ -4,6 +4,7 @@
 
 #include "base/memory.h"
 #include "base/quantity.h"
+#include "base/sort_order.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -141,7 +142,7 @@ void tree_check_keys(const struct tree *map, struct diagnostics *diagnostics)
 	for (size_t i = 0; i < map->n; i++) {
 		sorted[i] = (struct keyed){map->keys[i]->text, i};
 	}
-	qsort(sorted, map->n, sizeof(*sorted), compare_keyed);
+	sort_stable(sorted, map->n, sizeof(*sorted), compare_keyed);
 	for (size_t i = 1; i < map->n; i++) {
 		if (!strcmp(sorted[i].text, sorted[i - 1].text)) {
 			const struct tree *first = map->keys[sorted[i - 1].index];

@@ -5,6 +5,7 @@
 
 #include "sim/distribution.h"
 #include "base/param_kind.h"
+#include "base/sort_order.h"
 
 #include <errno.h>
 #include <float.h>
@@ -338,7 +339,7 @@ static bool read_nodes(struct reader *reader, const struct tree *value, const st
 	if (!good) {
 		return false;
 	}
-	qsort(nodes, n, sizeof(*nodes), compare_nodes);
+	sort_stable(nodes, n, sizeof(*nodes), compare_nodes);
 	for (size_t i = 1; i < n; i++) {
 		if (nodes[i] == nodes[i - 1]) {
 			diagnostics_error(reader->diagnostics, value->place, "%s: %s %u is named twice", path_text(path).text,

@@ -2,6 +2,7 @@
 #include "latency_vector.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "sim/real.h"
 #include "tables/network_tables.h"
 
@@ -82,7 +83,7 @@ static bool empirical_finish(void *settings, const struct shape *shape, const ch
 	}
 	double *sorted = memory_resize(NULL, n * sizeof(*sorted));
 	memcpy(sorted, samples->cells, n * sizeof(*sorted));
-	qsort(sorted, n, sizeof(*sorted), compare);
+	sort_stable(sorted, n, sizeof(*sorted), compare);
 	/* The smallest sample that is at least as large as 99.9 % of them. */
 	empirical->p999_ns = delay_of(sorted[(n * 999 + 999) / 1000 - 1] * 1e6);
 	free(sorted);

@@ -463,7 +463,7 @@ static struct links *edge_list_link(const void *settings, struct arena *arena, u
 		sim_time ns = row_delay_ns(file, i);
 		delays[i] = u < v ? (struct link_delay){u, v, ns, NOT_GIVEN} : (struct link_delay){v, u, NOT_GIVEN, ns};
 	}
-	qsort(delays, file->n_rows, sizeof(*delays), compare_delays);
+	sort_stable(delays, file->n_rows, sizeof(*delays), compare_delays);
 	for (size_t i = 0; i < file->n_rows; i++) {
 		struct link_delay *last = n_edges == 0 ? NULL : &delays[n_edges - 1];
 		if (last == NULL || last->u != delays[i].u || last->v != delays[i].v) {
@@ -566,7 +566,7 @@ void links_move_delay(const struct links *links, uint32_t a, uint32_t b, uint32_
 	if (delay != NULL) {
 		sim_time ns = a < b ? delay->ns : delay->back_ns, back_ns = a < b ? delay->back_ns : delay->ns;
 		*delay = x < y ? (struct link_delay){x, y, ns, back_ns} : (struct link_delay){y, x, back_ns, ns};
-		qsort(links->delays, links->n_delays, sizeof(*links->delays), compare_delays);
+		sort_stable(links->delays, links->n_delays, sizeof(*links->delays), compare_delays);
 	}
 }
 

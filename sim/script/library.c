@@ -5,6 +5,7 @@
 #include "state.h"
 
 #include "base/notice.h"
+#include "base/sort_order.h"
 
 #include <lualib.h>
 #include <math.h>
@@ -137,7 +138,7 @@ static void push_sorted(lua_State *lua, lua_Integer n)
 		keys[i++] = key_at(lua, -2);
 	}
 	script_charge(lua, n * (int64_t)log2((double)n + 1) * (STEP_WORK / 4));
-	qsort(keys, (size_t)n, sizeof(*keys), compare_keys);
+	sort_stable(keys, (size_t)n, sizeof(*keys), compare_keys);
 	lua_createtable(lua, n < 1000000 ? (int)n : 0, 0);
 	for (i = 0; i < n; i++) {
 		push_key(lua, &keys[i]);

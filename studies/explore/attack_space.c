@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "base/param_kind.h"
+#include "base/sort_order.h"
 #include "scenarios/parts.h"
 #include "sim/random.h"
 #include "sim/real.h"
@@ -195,7 +196,7 @@ static int lowest_first(const void *a, const void *b)
 /* Sorts the nodes, and prints them. */
 static void print_nodes(uint32_t *nodes, uint32_t n, const char *word, FILE *out)
 {
-	qsort(nodes, n, sizeof(*nodes), lowest_first);
+	sort_stable(nodes, n, sizeof(*nodes), lowest_first);
 	fputc('[', out);
 	for (uint32_t i = 0; i < n; i++) {
 		fprintf(out, "%s%s%u", i == 0 ? "" : ", ", word, nodes[i]);

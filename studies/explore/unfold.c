@@ -3,6 +3,7 @@
 #include "attempt.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "engine/fault.h"
 #include "engine/world.h"
 
@@ -167,7 +168,7 @@ static int by_link(const void *a, const void *b)
 static void keep_disturbed(struct record *record, sim_time end_ns)
 {
 	size_t n = 0;
-	qsort(record->all, record->n, sizeof(*record->all), by_link);
+	sort_stable(record->all, record->n, sizeof(*record->all), by_link);
 	for (size_t i = 0, next; i < record->n; i = next) {
 		struct copies run = record->all[i];
 		bool first = !run.follows && run.fate.what != RESTARTS;
@@ -186,7 +187,7 @@ static void keep_disturbed(struct record *record, sim_time end_ns)
 		}
 	}
 	record->n = n;
-	qsort(record->all, record->n, sizeof(*record->all), by_order);
+	sort_stable(record->all, record->n, sizeof(*record->all), by_order);
 }
 
 /* Joins entries that differ only in their receivers, or only in their senders. Restarts without a message stay apart, since

@@ -7,6 +7,7 @@
 #include "workloads/items.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "studies/shared_batches.h"
 #include "protocols/protocol.h"
 #include "protocols/questions.h"
@@ -507,7 +508,7 @@ static void enter_first(struct search *search, struct field *field)
 /* Puts the entrants in order, and returns the number of those that have an effect. */
 static size_t order_field(struct field *field)
 {
-	qsort(field->entrants, field->n, sizeof(*field->entrants), worst_first);
+	sort_stable(field->entrants, field->n, sizeof(*field->entrants), worst_first);
 	size_t n = 0;
 	while (n < field->n && field->entrants[n].harm > -INFINITY) {
 		n++;

@@ -1,6 +1,7 @@
 #include "studies/extend.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -79,7 +80,7 @@ static uint64_t *map_points(const struct scenario_file *old, const struct scenar
 	for (size_t i = 0; i < n_new; i++) {
 		keys[i] = (struct point_key){settings_hash(new, i), i};
 	}
-	qsort(keys, n_new, sizeof(*keys), compare_keys);
+	sort_stable(keys, n_new, sizeof(*keys), compare_keys);
 	bool all = true;
 	for (size_t i = 0; i < n_old && all; i++) {
 		struct point_key wanted = {settings_hash(old, i), i};

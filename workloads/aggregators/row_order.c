@@ -1,6 +1,8 @@
 /* The ascending order of rows, which makes results independent of the order of arrival. */
 #include "row_kernels.h"
 
+#include "base/sort_order.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -62,7 +64,7 @@ static void sort_keys(const struct rows *rows, struct key *keys, uint32_t n)
 {
 	if (n > INSERTED_MAX) {
 		struct rows context = *rows;
-		qsort_r(keys, n, sizeof(*keys), compare_keys, &context);
+		sort_stable_with(keys, n, sizeof(*keys), compare_keys, &context);
 		return;
 	}
 	for (uint32_t i = 1; i < n; i++) {

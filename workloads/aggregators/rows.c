@@ -1,6 +1,8 @@
 /* Sums of rows, and distances between them. */
 #include "row_kernels.h"
 
+#include "base/sort_order.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -111,7 +113,7 @@ static int by_distance(const void *left, const void *right)
 void near_rows_sort(struct near_row *rows, size_t n)
 {
 	if (n > INSERTED_MAX) {
-		qsort(rows, n, sizeof(*rows), by_distance);
+		sort_stable(rows, n, sizeof(*rows), by_distance);
 		return;
 	}
 	for (size_t i = 1; i < n; i++) {

@@ -7,6 +7,8 @@
  * Sources: [shejwalkar2021], Algorithm 2 (DnC); [allouah2025caf], Algorithm 2 (CAF). */
 #include "rows.h"
 
+#include "base/sort_order.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -186,7 +188,7 @@ static void dnc_aggregate(
 	for (uint32_t i = 0; i < n; i++) {
 		order[i] = (struct suspect){spread.apart[i], i};
 	}
-	qsort(order, n, sizeof(*order), compare);
+	sort_stable(order, n, sizeof(*order), compare);
 	for (uint32_t i = 0; i < n - n_cut; i++) {
 		taken[order[i].row] = true;
 	}

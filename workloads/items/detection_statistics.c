@@ -3,6 +3,7 @@
 #include "agents.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "results/kpi.h"
 #include "sim/real.h"
 #include "workloads/outside.h"
@@ -58,7 +59,7 @@ static int ascending(const void *a, const void *b)
 static void score_sample_sort(struct score_sample *score_sample)
 {
 	if (score_sample->n > 0) {
-		qsort(score_sample->values, score_sample->n, sizeof(*score_sample->values), ascending);
+		sort_stable(score_sample->values, score_sample->n, sizeof(*score_sample->values), ascending);
 	}
 }
 

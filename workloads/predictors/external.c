@@ -10,6 +10,7 @@
 
 #include "base/memory.h"
 #include "base/param_kind.h"
+#include "base/sort_order.h"
 #include "sim/real.h"
 
 #include <jansson.h>
@@ -281,7 +282,7 @@ void external_foresee(const struct prediction_model *of, enum batch_kind kind, c
 			batch->answers[batch->n++] = answer;
 		}
 	}
-	qsort(batch->answers, batch->n, sizeof(*batch->answers), by_row);
+	sort_stable(batch->answers, batch->n, sizeof(*batch->answers), by_row);
 	free(y);
 }
 

@@ -1,4 +1,5 @@
 /* The training rows of validators: their division among validators, noise of the labels, drift and poisoning. */
+#include "base/sort_order.h"
 #include "predictors.h"
 #include "workloads/external_predictor.h"
 #include "workloads/items.h"
@@ -195,7 +196,7 @@ static void skew(const struct training *training, double alpha, const struct tra
 	for (size_t i = 0; i < pool->n; i++) {
 		ranked[i] = (struct ranked){pool->target[i], i};
 	}
-	qsort(ranked, pool->n, sizeof(*ranked), ranked_compare);
+	sort_stable(ranked, pool->n, sizeof(*ranked), ranked_compare);
 	struct random_stream stream = random_stream_make(training->seed, RANDOM_SHARDS, entity_of(training));
 	double share[CLUSTERS], most = -INFINITY, sum = 0;
 	size_t taken[CLUSTERS] = {0};

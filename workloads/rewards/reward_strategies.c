@@ -1,6 +1,7 @@
 /* Reward strategies. Each is a formula on integers that divides a pool; every term is rounded down. */
 #include "treasury_params.h"
 
+#include "base/sort_order.h"
 #include "scripts/rule_script.h"
 #include "workloads/builtin.h"
 
@@ -62,7 +63,7 @@ static bool tiered(const struct sharing *given, money *amounts)
 	for (uint32_t i = 0; i < n; i++) {
 		ranks[i] = (struct rank){given->merits[i].score, i};
 	}
-	qsort(ranks, n, sizeof(*ranks), by_rank);
+	sort_stable(ranks, n, sizeof(*ranks), by_rank);
 	bool good = true;
 	for (uint32_t first = 0, end = 0; first < n; first = end) {
 		money tiers = 0; /* of the places first … end - 1, in hundredths */
@@ -119,7 +120,7 @@ static bool minimum(const struct sharing *given, money *amounts)
 			amounts[i] = least;
 		}
 	}
-	qsort(ranks, n_above, sizeof(*ranks), by_rank);
+	sort_stable(ranks, n_above, sizeof(*ranks), by_rank);
 	take_equally(ranks, n_above, least, owed, amounts);
 	return true;
 }

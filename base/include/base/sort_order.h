@@ -1,8 +1,15 @@
-/* Comparisons for qsort and bsearch. */
+/* Sorting, and comparisons for it. */
 #ifndef BASE_ORDER_H
 #define BASE_ORDER_H
 
+#include <stddef.h>
 #include <stdint.h>
+
+/* Like qsort, but equal elements keep their order. qsort leaves their order to the C library, on which no result may
+ * depend. Takes O(n log n) time, and memory for a copy of the elements. */
+void sort_stable(void *elements, size_t n, size_t size, int (*compare)(const void *a, const void *b));
+void sort_stable_with(
+	void *elements, size_t n, size_t size, int (*compare)(const void *a, const void *b, void *context), void *context);
 
 /* -1, 0 or 1: a is smaller than, equal to or larger than b. */
 #define ORDER(a, b) (((a) > (b)) - ((a) < (b)))

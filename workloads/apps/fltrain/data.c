@@ -1,3 +1,4 @@
+#include "base/sort_order.h"
 #include "data.h"
 #include "digits.h"
 
@@ -255,7 +256,7 @@ static void sort_by_label(const struct data *data, uint32_t *rows, uint32_t n, s
 	for (uint32_t i = 0; i < n; i++) {
 		order[i] = (struct labelled){data->y[rows[i]], i, rows[i]};
 	}
-	qsort(order, n, sizeof(*order), by_label);
+	sort_stable(order, n, sizeof(*order), by_label);
 	for (uint32_t i = 0; i < n; i++) {
 		rows[i] = order[i].row;
 	}

@@ -5,6 +5,7 @@
 #include "row_kernels.h"
 
 #include "base/kernels.h"
+#include "base/sort_order.h"
 #include "sim/real.h"
 
 #include <math.h>
@@ -370,7 +371,7 @@ static bool aggregate_slices(const struct fltrain_shared *shared, const struct r
 		ordered[i] = (struct placed_gradient){taken[rows->senders[i]], i};
 		assert(ordered[i].gradient->n == rows->dims);
 	}
-	qsort(ordered, n, sizeof(*ordered), by_values);
+	sort_stable(ordered, n, sizeof(*ordered), by_values);
 	for (uint32_t first = 0; first < rows->dims; first += SLICE_COLUMNS) {
 		struct arena room = {0};
 		uint32_t width = rows->dims - first < SLICE_COLUMNS ? rows->dims - first : SLICE_COLUMNS;

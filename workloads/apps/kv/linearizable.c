@@ -1,6 +1,7 @@
 #include "linearizable.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <stdlib.h>
 
@@ -104,7 +105,7 @@ static void check_pair(struct checking *checking, const struct cluster *a, const
 
 static void check_zones(struct checking *checking)
 {
-	qsort(checking->clusters, checking->n, sizeof(*checking->clusters), by_end);
+	sort_stable(checking->clusters, checking->n, sizeof(*checking->clusters), by_end);
 	/* Clusters are sorted by their earliest ends. Each is compared only with `furthest`: of the clusters before it, the
 	 * one with the greatest latest start. This finds a conflict if there is one. Let x and y conflict, x before y, and
 	 * let z, also before y, have a greater latest start than x. If z does not conflict with y, then z's earliest end is
@@ -127,7 +128,7 @@ size_t linear_check(struct linear_operation *operations, size_t n, linear_tell *
 	if (n == 0) {
 		return 0;
 	}
-	qsort(operations, n, sizeof(*operations), by_cluster);
+	sort_stable(operations, n, sizeof(*operations), by_cluster);
 	struct checking checking = {.clusters = memory_zeroed(n, sizeof(struct cluster))};
 	size_t n_keys = 0;
 	for (size_t at = 0; at < n;) {

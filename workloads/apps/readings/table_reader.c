@@ -249,7 +249,7 @@ static uint32_t order_classes(struct table_reader *reader, const char **names, d
 			all->n - n > 1 ? ", and other spellings are joined likewise" : "");
 	}
 	note_short_spellings(reader, names, n);
-	qsort(names, n, sizeof(*names), classes_order);
+	sort_stable(names, n, sizeof(*names), classes_order);
 	for (uint32_t c = 0; c < n; c++) {
 		places[name_index_find(all, names[c])] = c;
 	}
@@ -342,7 +342,7 @@ bool reader_order_times(struct table_reader *reader, bool may_sort)
 			rows[late].line, excerpt(reader->table->column_names[reader->time[0]]).text, rows[late - 1].line);
 	}
 	if (late < data->n_rows) {
-		qsort(rows, data->n_rows, sizeof(*rows), by_time);
+		sort_stable(rows, data->n_rows, sizeof(*rows), by_time);
 	}
 	reader->begin_s = rows[data->n_training].time_s;
 	for (size_t i = data->n_training + 1; i < data->n_rows; i++) {

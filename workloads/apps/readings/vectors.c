@@ -52,7 +52,7 @@ static double stand_in(struct joining *joining, const struct reading_row *part)
 	if (n == 0 || joining->from->facts.n_classes == 0) {
 		return n == 0 ? 0 : median_in_place(sorted, n);
 	}
-	qsort(sorted, n, sizeof(*sorted), by_value);
+	sort_stable(sorted, n, sizeof(*sorted), by_value);
 	uint32_t best = 0, n_most = 0;
 	for (uint32_t i = 0, n_same = 0; i < n; i++) {
 		n_same = i > 0 && sorted[i] == sorted[i - 1] ? n_same + 1 : 1;
@@ -82,7 +82,7 @@ static void list_reports(struct joining *joining)
 			}
 			truth += part->n_reports == 0 ? real_nan() : part->truth;
 		}
-		qsort(to->senders + first, joining->n_reports - first, sizeof(*to->senders), by_source);
+		sort_stable(to->senders + first, joining->n_reports - first, sizeof(*to->senders), by_source);
 		to->rows[item] = (struct reading_row){.time_s = real_nan(),
 			.truth = truth / to->dims,
 			.first = first,

@@ -2,6 +2,7 @@
 #include "cycles.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -319,7 +320,7 @@ static void add_realtime_order(struct analysis *analysis, size_t n)
 			events[n_events++] = (struct event){txn->answered, i, true};
 		}
 	}
-	qsort(events, n_events, sizeof(*events), by_moment);
+	sort_stable(events, n_events, sizeof(*events), by_moment);
 	struct dependencies *dependencies = &analysis->dependencies;
 	uint32_t latest = NO_TXN;
 	for (size_t i = 0; i < n_events; i++) {
@@ -373,10 +374,10 @@ uint64_t anomalies_find(const struct txn *history, size_t n, anomaly_report *rep
 		}
 	}
 	if (n_appends > 0) {
-		qsort(appends, n_appends, sizeof(*appends), by_element);
+		sort_stable(appends, n_appends, sizeof(*appends), by_element);
 	}
 	if (n_reads > 0) {
-		qsort(reads, n_reads, sizeof(*reads), by_length);
+		sort_stable(reads, n_reads, sizeof(*reads), by_length);
 	}
 	for (size_t a = 0, r = 0; a < n_appends || r < n_reads;) {
 		bool unread = r == n_reads || (a < n_appends && appends[a].key < reads[r].key);

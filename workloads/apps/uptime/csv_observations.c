@@ -2,6 +2,7 @@
  * latency. Those of one website within one `interval` form a check. */
 #include "uptime.h"
 
+#include "base/sort_order.h"
 #include "tables/take_columns.h"
 
 #include <math.h>
@@ -85,7 +86,7 @@ const struct recorded *recorded_read(const struct uptime *uptime, struct arena *
 			.row = i,
 		};
 	}
-	qsort(places, n, sizeof(*places), by_place);
+	sort_stable(places, n, sizeof(*places), by_place);
 	for (uint32_t i = 0; i < n; i++) {
 		const struct place_in_time *at = &places[i];
 		if (i == 0 || at->round != at[-1].round || at->website != at[-1].website) {
