@@ -106,7 +106,7 @@ function describe() {
 		`${run.protocol}${caveat}, ${several(run.validators, 'validator')}` +
 		(run.clients > 0 ? `, ${several(run.clients, 'client')}` : '') +
 		`; run ${run.run}: point ${run.point}, replication ` +
-		`${run.replication}, seed ${run.seed}.` +
+		`${run.replication}.` +
 		(liars === '' ? '' : ` Byzantine: ${liars}.`) +
 		(verdict === '' ? '' : ` Verdict: ${verdict.replace('all 1 items', 'the only item')}.`);
 	element('view').textContent = run.view;

@@ -12,6 +12,7 @@ trap 'rm -rf "$pages"' EXIT
 cp -r docs CONTRIBUTING.md LICENSE tools/site/* "$pages"
 cat README.md tools/site/navigation.md >"$pages/index.md"
 rm "$pages/navigation.md"
+cp /usr/share/javascript/lunr/lunr.min.js "$pages/static"
 # The source files to which pages link.
 grep -rhoE '\]\((\.\./)+[a-z]+/[^)#]*\.(c|h|lua|yaml)\)' docs | sed -E 's/^..(\.\.\/)+//; s/\)$//' | sort -u |
 	xargs cp --parents -t "$pages"

@@ -1,0 +1,31 @@
+"""An extension of Sphinx that writes the text of each section to sections.js, which static/search.js searches."""
+import json
+import pathlib
+from typing import Any
+
+
+def passages(section: Any) -> list[str]:
+    """The paragraphs, rows of tables and listings of a section, without those of its subsections."""
+    found = []
+    for node in section.children:
+        if node.tagname in ("paragraph", "row", "literal_block", "desc_signature"):
+            found.append(" ".join(node.astext().split()))
+        elif node.tagname not in ("section", "title", "#text"):
+            found += passages(node)
+    return found
+
+
+def write_sections(app: Any, exception: Exception | None) -> None:
+    if exception is not None:
+        return
+    sections = []
+    for page in sorted(app.env.found_docs):
+        for node in app.env.get_doctree(page).findall(lambda node: node.tagname == "section"):
+            sections.append({"link": f"{page}.html#{node['ids'][0]}", "page": app.env.titles[page].astext(),
+                             "heading": node[0].astext(), "passages": passages(node)})
+    pathlib.Path(app.outdir, "sections.js").write_text(f"const sections = {json.dumps(sections)};\n")
+
+
+def setup(app: Any) -> dict[str, bool]:
+    app.connect("build-finished", write_sections)
+    return {"parallel_read_safe": True}
