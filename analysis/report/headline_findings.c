@@ -393,7 +393,7 @@ size_t report_answer(FILE *out, const struct frame *frame, struct finding findin
 		}
 	}
 	fputs("</ul><p class=\"note\">", out);
-	fputs(n > 0 && frame->n_factors > 0 ? "Each is the largest difference of its KPI. " : "", out);
+	fputs(n > 0 && frame->n_factors > 0 ? "Each line names the two settings that differ most. " : "", out);
 	fputs(n > 0 && has_unsafe(frame) ? "Costs, latencies and outages exclude unsafe runs." : "", out);
 	fputs("</p></div>\n", out);
 	return n;

@@ -124,6 +124,21 @@ static bool draw_figures(FILE *out, FILE *contents, const struct report_request 
 	return good;
 }
 
+/* The further kinds of figures that would repeat bars of this KPI. */
+static uint64_t kinds_with_bars_of(const char *kpi)
+{
+	static const struct {
+		const char *kpi, *kind;
+	} repeats[] = {{"corruption_rate", "accuracy"}, {"mae", "accuracy"}, {"latency_mean_s", "box"},
+		{"outage_max_s", "availability"}};
+	for (size_t i = 0; i < sizeof(repeats) / sizeof(repeats[0]); i++) {
+		if (strcmp(kpi, repeats[i].kpi) == 0) {
+			return kind_bit(repeats[i].kind);
+		}
+	}
+	return 0;
+}
+
 /* Draws each finding of the answer: along a swept number, or else as bars. Adds the kinds that would repeat these figures to
  * `shown`. */
 static bool draw_findings(FILE *out, const struct report_request *request, size_t section,
@@ -155,8 +170,10 @@ static bool draw_findings(FILE *out, const struct report_request *request, size_
 		}
 		good = status != WRONG_ENVIRONMENT;
 		if (status == 0) {
-			const bool is_error = strcmp(figure.kpi, "corruption_rate") == 0 || strcmp(figure.kpi, "mae") == 0;
-			*shown |= kind_bit(is_error && strcmp(figure.kind, "cost") == 0 ? "accuracy" : figure.kind);
+			*shown |= kind_bit(figure.kind);
+			if (strcmp(figure.kind, "cost") == 0) {
+				*shown |= kinds_with_bars_of(figure.kpi);
+			}
 			snprintf(path, sizeof(path), "%s/finding.svg", folder);
 			snprintf(prefix, sizeof(prefix), "a%zu-%zu-", section, i);
 			fprintf(out, "<figure>");

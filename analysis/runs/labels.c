@@ -44,6 +44,7 @@ static const struct word key_words[] = {
 	{"audit.share", "audited items (share)"},
 	{"rewards", "reward rule"},
 	{"workload.arrivals.rate", "arrival rate"},
+	{"workload.reports", "kind of reports"},
 	{"workload.size", "request size"},
 };
 
@@ -378,6 +379,22 @@ static bool put_before(char *out, size_t size, const char *part, size_t n)
 	return true;
 }
 
+static bool has_no_attackers(const char *level)
+{
+	static const char count[] = "count: 0", fraction[] = "fraction: 0";
+	return has_part(level, count, strlen(count)) || has_part(level, fraction, strlen(fraction));
+}
+
+/* Is this level the only one without attackers? */
+static bool is_baseline(char *const *levels, size_t n_levels, size_t level)
+{
+	bool alone = has_no_attackers(levels[level]);
+	for (size_t i = 0; alone && i < n_levels; i++) {
+		alone = i == level || !(has_no_attackers(levels[i]) || strcmp(levels[i], "[]") == 0);
+	}
+	return alone;
+}
+
 /* `keys`: with the names of the other keys: "partition, groups 0–3" instead of "partition 0–3". */
 static void spell_parts(char *out, size_t size, char *const *levels, size_t n_levels, size_t level, bool keys)
 {
@@ -386,6 +403,10 @@ static void spell_parts(char *out, size_t size, char *const *levels, size_t n_le
 	if (kind == levels[level] || kind == NULL) {
 		const char *whole = strcmp(levels[level], "[]") == 0 ? "none" : levels[level];
 		spell_kind(out, size, whole, strlen(whole));
+		return;
+	}
+	if (is_baseline(levels, n_levels, level)) {
+		snprintf(out, size, "no attack");
 		return;
 	}
 	spell_kind(out, size, kind, n_kind);

@@ -200,11 +200,12 @@ TEST(test_lists_in_words)
 	static char *crashes[] = {"[{kind: crash, nodes: [4]}]", "[{kind: crash, nodes: [0, 3]}]",
 		"[{kind: crash, nodes: leader}]", "[{kind: pause, nodes: 4}]", "[{kind: pause, nodes: 0}]"};
 	static char *faults[] = {"[]", "[{kind: partition, groups: [[0, 1]]}]", "[{kind: partition, groups: [[0, 7]]}]"};
+	static char *attacks[] = {"{kind: alie, count: 0}", "{kind: alie, count: 3}", "{kind: fang, fraction: 0}"};
 	const struct {
 		char **levels;
 		size_t n, level;
 		const char *expected;
-	} cases[] = {{nodes, 3, 1, "4"}, {nodes, 3, 2, "0"}, {alike, 2, 1, "2, 3"}, {faults, 3, 0, "none"},
+	} cases[] = {{attacks, 2, 0, "no attack"}, {attacks, 3, 0, "alie, count 0"}, {nodes, 3, 1, "4"}, {nodes, 3, 2, "0"}, {alike, 2, 1, "2, 3"}, {faults, 3, 0, "none"},
 		{faults, 3, 2, "partition, groups 0, 7"}, {crashes, 5, 0, "crash, validator 4"},
 		{crashes, 5, 1, "crash, validators 0, 3"}, {crashes, 5, 2, "crash, the leader"},
 		{crashes, 5, 3, "pause, validator 4"}, {words, 2, 0, "of a + b + c + d + e + f"},
