@@ -129,8 +129,7 @@ static uint64_t kinds_with_bars_of(const char *kpi)
 {
 	static const struct {
 		const char *kpi, *kind;
-	} repeats[] = {{"corruption_rate", "accuracy"}, {"mae", "accuracy"}, {"latency_mean_s", "box"},
-		{"outage_max_s", "availability"}};
+	} repeats[] = {{"corruption_rate", "accuracy"}, {"mae", "accuracy"}, {"outage_max_s", "availability"}};
 	for (size_t i = 0; i < sizeof(repeats) / sizeof(repeats[0]); i++) {
 		if (strcmp(kpi, repeats[i].kpi) == 0) {
 			return kind_bit(repeats[i].kind);

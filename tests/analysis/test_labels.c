@@ -205,11 +205,11 @@ TEST(test_lists_in_words)
 		char **levels;
 		size_t n, level;
 		const char *expected;
-	} cases[] = {{attacks, 2, 0, "no attack"}, {attacks, 3, 0, "alie, count 0"}, {nodes, 3, 1, "4"}, {nodes, 3, 2, "0"}, {alike, 2, 1, "2, 3"}, {faults, 3, 0, "none"},
-		{faults, 3, 2, "partition, groups 0, 7"}, {crashes, 5, 0, "crash, validator 4"},
-		{crashes, 5, 1, "crash, validators 0, 3"}, {crashes, 5, 2, "crash, the leader"},
-		{crashes, 5, 3, "pause, validator 4"}, {words, 2, 0, "of a + b + c + d + e + f"},
-		{groups, 2, 0, "0, 1 | 2–4 | 7"}};
+	} cases[] = {{attacks, 2, 0, "no attack"}, {attacks, 3, 0, "alie, count 0"}, {nodes, 3, 1, "4"}, {nodes, 3, 2, "0"},
+		{alike, 2, 1, "2, 3"}, {faults, 3, 0, "none"}, {faults, 3, 2, "partition, groups 0, 7"},
+		{crashes, 5, 0, "crash, validator 4"}, {crashes, 5, 1, "crash, validators 0, 3"},
+		{crashes, 5, 2, "crash, the leader"}, {crashes, 5, 3, "pause, validator 4"},
+		{words, 2, 0, "of a + b + c + d + e + f"}, {groups, 2, 0, "0, 1 | 2–4 | 7"}};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		char shown[200];
 		level_short(shown, sizeof(shown), cases[i].levels, cases[i].n, cases[i].level, 24);
