@@ -1,5 +1,6 @@
 # What everyone stands on. The headers in include/sim/ have the names by which modules include them.
 base_sources = files(
+  'abort_guard.c',
   'arena.c',
   'child.c',
   'cleanup.c',

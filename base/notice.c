@@ -1,5 +1,7 @@
 #include "base/notice.h"
 
+#include "base/abort_guard.h"
+
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,5 +24,6 @@ void notice_relay(const char *name, const char *line)
 _Noreturn void notice_abort(const char *why)
 {
 	fprintf(stderr, "synod: %s\n", why);
+	abort_guards_remove();
 	abort();
 }

@@ -1,5 +1,6 @@
 #include "modules.h"
 
+#include "base/abort_guard.h"
 #include "base/file_digest.h"
 #include "base/library.h"
 #include "base/memory.h"
@@ -167,5 +168,6 @@ bool module_load(const char *path, char why[MODULE_WHY])
 	snprintf(text + length, sizeof(text) - length, "%s%s %s", n_paths == 0 ? "" : ", ", module->name, digest);
 	references[n_paths] = module->references;
 	paths[n_paths++] = whole;
+	abort_guards_enable();
 	return true;
 }

@@ -1,4 +1,5 @@
 /* Builds the world of one run from a checked scenario and runs it. */
+#include "base/abort_guard.h"
 #include "base/memory.h"
 #include "attackers.h"
 #include "measure/backlog.h"
@@ -244,11 +245,22 @@ static void runs_row(
 	free(cells);
 }
 
+static void finish_node(void *node)
+{
+	lab_of(node)->protocol->finish(node);
+}
+
+/* A module that has aborted may abort again when it frees its state. The first cause is the one to report. */
 static void free_run(struct lab *lab)
 {
 	trace_finish(lab);
 	for (uint32_t i = 0; i < lab->world.n_validators && lab->protocol->finish != NULL; i++) {
-		lab->protocol->finish(&lab->world.nodes[i]);
+		char cause[ABORT_CAUSE];
+		if (lab->ending.verdict != VERDICT_COMPLETED) {
+			abort_guard_call(finish_node, &lab->world.nodes[i], cause);
+		} else {
+			finish_node(&lab->world.nodes[i]);
+		}
 	}
 	environment_close(lab);
 	replicas_free(lab);
@@ -339,8 +351,9 @@ static void choose_ops(struct lab *lab, const struct run_request *request, struc
 }
 
 /* From the first event to the last. */
-static void execute(struct lab *lab)
+static void execute_events(void *context)
 {
+	struct lab *lab = context;
 	/* The run stops at once if an external program can't be started. */
 	for (uint32_t i = 0; i < lab->world.n_validators && !lab->world.stopped; i++) {
 		if (lab->twins != NULL) {
@@ -361,6 +374,21 @@ static void execute(struct lab *lab)
 		trajectory_continue(lab, lab->ending.trajectory);
 	}
 	world_run(&lab->world);
+}
+
+/* If a module aborts, the run fails. An invariant that has broken earlier is the likely cause, and stays the verdict. */
+static void execute(struct lab *lab)
+{
+	char cause[ABORT_CAUSE], error[256];
+	if (abort_guard_call(execute_events, lab, cause) || environment_around(lab->environment)->error[0] != '\0') {
+		return;
+	}
+	snprintf(error, sizeof(error), "a module has aborted at %g s: %s", sim_time_to_s(lab->world.now), cause);
+	if (lab->watch->n_violations > 0) {
+		end_run(lab, VERDICT_LIMIT, "%s", error);
+	} else {
+		outside_fail(lab->environment, "a module has aborted", error);
+	}
 }
 
 /* Checks that need the whole run, and the verdict. */

@@ -1,5 +1,6 @@
 #include "studies/crash.h"
 
+#include "base/abort_guard.h"
 #include "base/cleanup.h"
 #include "base/poison.h"
 #include "base/system.h"
@@ -12,6 +13,7 @@
 
 #define NO_RUN UINT64_MAX
 #define STACK_BYTES 65536
+#define NULL_PAGES_BYTES 65536 /* an address below this comes from a null pointer */
 
 /* Data for the signal handler, which receives no arguments. */
 static void (*watcher)(uint64_t run, const char *reason);
@@ -36,8 +38,19 @@ static const char *reason_of(int number)
 	return deadly[i].reason;
 }
 
+/* These crashes happen before any memory is damaged, so that a module's run can end as after an assertion. */
+static void leave_if_harmless(int number, const siginfo_t *info)
+{
+	if (number == SIGSEGV && info->si_code == SEGV_MAPERR && (uintptr_t)info->si_addr < NULL_PAGES_BYTES) {
+		abort_guard_jump("a null pointer");
+	} else if (number == SIGFPE && info->si_code == FPE_INTDIV) {
+		abort_guard_jump("a division by zero");
+	}
+}
+
 static void on_crash(int number, siginfo_t *info, void *context)
 {
+	leave_if_harmless(number, info);
 	/* A signal from another process concerns the program, not a run. */
 	bool own = info->si_code > 0 || info->si_pid == getpid();
 	if (own && current_run != NO_RUN) {
