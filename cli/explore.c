@@ -2,11 +2,13 @@
 #include "base/text.h"
 #include "command.h"
 #include "violation_files.h"
+#include "modules.h"
 #include "mpi_sweep.h"
 #include "explore_worst.h"
 #include "shared_search.h"
 #include "trace_story.h"
 
+#include "protocols/protocol.h"
 #include "studies/crash.h"
 #include "studies/explore.h"
 #include "base/param_kind.h"
@@ -207,6 +209,17 @@ static void print_summary(const struct explore_request *request, const struct ex
 	}
 }
 
+/* Another run would tell another story, so only the schedule is shown. on_found has written its file. */
+static void print_unrepeatable(const struct explore_violation *violation, const char *folder)
+{
+	printf("This run does not repeat, so its scenario may not show the violation again.\n%s", violation->difference);
+	if (folder != NULL) {
+		printf("  %s/%s.yaml: its schedule\n", folder, violation->invariant);
+	} else {
+		printf("\n%s", violation->scenario);
+	}
+}
+
 static int report(const struct watcher *watcher, const struct explore_result *result)
 {
 	const struct explore_request *request = watcher->request;
@@ -224,7 +237,9 @@ static int report(const struct watcher *watcher, const struct explore_result *re
 		const struct explore_violation *violation = &result->violations[i];
 		printf("\n%s broke in %" PRIu64 " run%s, first in run %" PRIu64 ": %s\n", violation->invariant,
 			violation->n_runs, violation->n_runs == 1 ? "" : "s", violation->first_run, violation->reason);
-		if (watcher->folder != NULL) {
+		if (violation->difference[0] != '\0') {
+			print_unrepeatable(violation, watcher->folder);
+		} else if (watcher->folder != NULL) {
 			status = violation_write(violation, request->file, watcher->folder, watcher->force);
 		} else {
 			violation_tell(violation, request->file, " ", stdout);
@@ -268,6 +283,7 @@ static bool read_request(const struct option_values *values, struct explore_requ
 	request->seed = (uint64_t)seed;
 	request->beyond = values[OPTION_BEYOND].n > 0;
 	request->counts = true;
+	request->repeats = (modules_text() != NULL || protocols_programs_allowed()) && !request->shows;
 	request->learns = values[OPTION_NO_LEARNING].n == 0;
 	request->first = values[OPTION_FIRST].n > 0 && !request->shows;
 	return true;
@@ -333,6 +349,7 @@ static int search(const struct option_values *values, struct explore_request *re
 	if (!good) {
 		shared_search_end(shared, true);
 		complain("this scenario cannot be searched: %s", error);
+		fputs(result.difference, stderr);
 		return EXIT_USAGE;
 	}
 	int status = report(&watcher, &result);

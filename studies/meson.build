@@ -21,6 +21,7 @@ studies_sources = files(
   'explore/frame.c',
   'explore/known.c',
   'explore/novelty.c',
+  'explore/repeat.c',
   'explore/rivals.c',
   'explore/schedule.c',
   'explore/shrink.c',

@@ -7,6 +7,7 @@
 
 #include "attempt.h"
 #include "draw.h"
+#include "repeat.h"
 #include "shrink.h"
 #include "small_cases.h"
 #include "vary.h"
@@ -22,6 +23,7 @@
 #include <string.h>
 
 #define FIRST_BATCH 16 /* batches double from here, so that early violations are told early */
+#define N_REPEATED 4   /* runs that are tested before the search begins */
 #define CASE_EVERY 8   /* runs, as long as small cases are left */
 
 #define KNOWN_PLAIN offsetof(struct known_states, schedules) /* bytes without pointers */
@@ -196,6 +198,13 @@ static void tell(const struct search *search, struct explore_violation *violatio
 	}
 }
 
+static bool repeats(const struct search *search, struct explore_violation *violation, struct schedule *schedule,
+	const struct attempt *attempt)
+{
+	return !search->request->repeats ||
+		repeat_finding(&search->frames[schedule->point], schedule, attempt, violation->difference);
+}
+
 /* Tells the caller at once, and again when the schedule is small. */
 static struct explore_violation *add_violation(
 	struct search *search, struct schedule *schedule, struct attempt attempt, uint64_t run)
@@ -205,9 +214,11 @@ static struct explore_violation *add_violation(
 	struct explore_violation *violation = &result->violations[result->n_violations - 1];
 	*violation = (struct explore_violation){.first_run = run};
 	memcpy(violation->invariant, attempt.broken, sizeof(attempt.broken));
+	bool can_shrink = repeats(search, violation, schedule, &attempt);
 	tell(search, violation, schedule, &attempt);
-	if (!search->request->whole) {
+	if (!search->request->whole && can_shrink) {
 		violation->minimal = shrink(&search->frames[schedule->point], schedule, &attempt);
+		violation->minimal &= repeats(search, violation, schedule, &attempt);
 		violation->shrunk = true;
 		tell(search, violation, schedule, &attempt);
 	}
@@ -373,6 +384,22 @@ static char *text_of_run(const struct search *search, uint64_t run)
 	return text;
 }
 
+/* Faults make a protocol draw its timeouts, so the test takes schedules of the search itself. */
+static bool first_runs_repeat(const struct search *search, char error[256])
+{
+	bool good = true;
+	for (uint64_t run = 0; run < N_REPEATED && good && search->request->repeats; run++) {
+		struct schedule schedule;
+		schedule_of(search, run, &schedule);
+		good = repeat_schedule(&search->frames[schedule.point], &schedule, search->result->difference);
+		schedule_free(&schedule);
+	}
+	if (!good) {
+		snprintf(error, 256, "its runs do not repeat, so that a finding could not be shown again");
+	}
+	return good;
+}
+
 bool explore(const struct explore_request *request, struct explore_result *result, char error[256])
 {
 	double begun_s = clock_s(CLOCK_MONOTONIC);
@@ -391,7 +418,8 @@ bool explore(const struct explore_request *request, struct explore_result *resul
 	search->result = result;
 	search->frames = frames;
 	search->begun_s = begun_s;
-	while (goes_on(request, result, search->begun_s) && !frame_is_interrupted(frames) &&
+	bool good = first_runs_repeat(search, error);
+	while (good && goes_on(request, result, search->begun_s) && !frame_is_interrupted(frames) &&
 		result->n_runs < request->n_runs) {
 		uint64_t left = request->n_runs - result->n_runs, n = batch_size(request->first_run + result->n_runs);
 		if (request->shows && (left <= n || !request->learns)) { /* the run depends only on earlier batches */
@@ -406,7 +434,7 @@ bool explore(const struct explore_request *request, struct explore_result *resul
 	known_free(&search->known);
 	free(search);
 	free(frames);
-	return true;
+	return good;
 }
 
 bool explore_scenarios(const struct explore_request *request, char **texts, char error[256])

@@ -14,6 +14,7 @@
 /* Runs are started in batches of at most this size. A search by time ends after a whole batch. */
 #define EXPLORE_BATCH 256
 #define EXPLORE_NAMED 10
+#define EXPLORE_DIFFERENCE 1024 /* bytes of the lines that show how two runs of one schedule differ */
 
 /* All runs that broke the same invariant. */
 struct explore_violation {
@@ -25,6 +26,8 @@ struct explore_violation {
 	char *scenario; /* text that shows the violation again */
 	bool shrunk;    /* false: `scenario` is the whole schedule of the first run */
 	bool minimal;   /* without any single fault, lie or validator of `scenario`, the invariant does not break */
+	char
+		difference[EXPLORE_DIFFERENCE]; /* "": the run repeats. Otherwise `scenario` may not show the violation again */
 };
 
 /* A number of runs, and the numbers of the first EXPLORE_NAMED of them. */
@@ -45,12 +48,13 @@ struct explore_request {
 	uint64_t first_run, n_runs; /* n_runs UINT64_MAX: unlimited */
 	double for_s;               /* 0: unlimited */
 	unsigned n_threads;
-	bool beyond; /* also schedules that exceed what the protocol tolerates */
-	bool first;  /* ends with the first violation */
-	bool counts; /* counts the states that validators reach */
-	bool learns; /* also varies the schedules that reach new ones */
-	bool shows;  /* the last run is not executed: result->shown is its schedule */
-	bool whole;  /* violations keep the schedules of their first runs, which are otherwise made minimal */
+	bool beyond;  /* also schedules that exceed what the protocol tolerates */
+	bool first;   /* ends with the first violation */
+	bool counts;  /* counts the states that validators reach */
+	bool learns;  /* also varies the schedules that reach new ones */
+	bool shows;   /* the last run is not executed: result->shown is its schedule */
+	bool whole;   /* violations keep the schedules of their first runs, which are otherwise made minimal */
+	bool repeats; /* the runs execute a user's code, so that the first schedules and each finding run again */
 	/* Once it is set, no further run begins, and shrinking stops. May be NULL. */
 	const atomic_bool *interrupted;
 	/* Both are called from the calling thread, and may be NULL: `progress` after each batch, and `found` when an invariant
@@ -70,7 +74,8 @@ struct explore_result {
 	double elapsed_s;
 	struct explore_violation *violations; /* in the order of their first runs */
 	size_t n_violations;
-	char *shown; /* text of a scenario; NULL: not wanted */
+	char *shown;                         /* text of a scenario; NULL: not wanted */
+	char difference[EXPLORE_DIFFERENCE]; /* if the search is refused because runs do not repeat */
 	/* What was tried: */
 	const char *protocol; /* its name, or "several protocols" */
 	uint32_t n_validators_min, n_validators_max, n_faulty_max, n_attacks;
