@@ -131,7 +131,8 @@ public_headers = {
   'workloads/items': files('workloads/items/agents.h', 'workloads/items/detection_statistics.h',
     'workloads/items/held.h'),
   'attacks': files('attacks/common.h', 'attacks/craft.h', 'attacks/include/attacks/attack.h'),
-  'synod': files('cli/synod/module.h', 'protocols/include/synod/protocol.h', 'workloads/include/synod/workload.h',
+  'synod': files('cli/synod/module.h', 'protocols/include/synod/protocol.h', 'protocols/include/synod/glue.h',
+    'workloads/include/synod/workload.h',
     'workloads/include/synod/aggregator.h', 'attacks/include/synod/attack.h'),
 }
 if not is_wheel # pip would put the headers where no module finds them
@@ -157,6 +158,7 @@ synod = executable('synod', cli_sources,
   link_with: [libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
     libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm],
+  link_whole: libglue,
   export_dynamic: true, # to modules: what public_headers declare
   link_args: exported,
   install: true)

@@ -40,3 +40,7 @@ libprotocols = static_library('protocols', protocols_sources,
   include_directories: [inc_sim, inc_protocols, include_directories('.')],
   implicit_include_directories: false,
   dependencies: [jansson, lua_headers])
+# Only modules call these functions, so the program links the library as a whole.
+libglue = static_library('glue', 'glue/application.c', 'glue/disk.c', 'glue/events.c',
+  include_directories: [inc_sim, inc_protocols, include_directories('.')],
+  implicit_include_directories: false)

@@ -48,6 +48,16 @@ foreach name : [
     env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root(),
       'SHIPPED': meson.project_build_root() / 'shipped'})
 endforeach
+module_includes = [inc_sim, inc_protocols, inc_workloads, inc_attacks, include_directories('../../cli', '../../protocols')]
+glued = shared_module('glued', 'glued.c', name_prefix: '', name_suffix: 'so', include_directories: module_includes)
+# Only `./dev libraries` builds this module. The linter takes its flags from here.
+shared_module('libraft', '../../examples/libraft/glue.c', name_prefix: '', name_suffix: 'so', include_directories: module_includes,
+  link_args: '-lraft', build_by_default: false)
+test('cli/glue',
+  executable('test_cli_glue', 'test_glue.c', include_directories: inc_sim, dependencies: [testing, libm]),
+  suite: 'cli', timeout: 120,
+  depends: [synod, glued],
+  env: {'SYNOD': synod.full_path(), 'GLUED': glued.full_path()})
 test('cli/columns', find_program('columns.py'), args: [synod, files('earlier/columns')], suite: 'cli',
   timeout: 120)
 

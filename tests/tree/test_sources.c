@@ -25,6 +25,7 @@ static const struct {
 	{"scenarios", "base tables sim engine protocols workloads attacks plain"},
 	{"results/archive", "base sim scenarios results plain"},
 	{"results", "base"},
+	{"examples", "protocols"},
 	{"lab", "base tables sim engine protocols workloads attacks scenarios results plain"},
 	{"studies", "base tables sim engine protocols workloads attacks scenarios lab results plain"},
 	{"analysis/summary", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},

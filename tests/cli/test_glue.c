@@ -1,0 +1,80 @@
+/* synod/glue.h, and the search of modules that abort or do not repeat. */
+#include "program.h"
+
+#include "base/poison.h"
+
+#define RUN "$SYNOD run --module $GLUED glued.yaml -q "
+#define TRACE "$SYNOD trace --module $GLUED glued.yaml "
+#define EXPLORE "$SYNOD explore --module $GLUED glued.yaml -j 1 --runs 50 --first "
+#define CRASH "--set 'faults=[{kind: crash, nodes: [0], from: 70 ms, until: 90 ms}]' "
+#define DISK(fault, from) \
+	"--set 'faults=[{kind: crash, nodes: [0], from: " from ", until: 90 ms}, {kind: disk, nodes: [0], " fault "}]' "
+
+static int prepare(void **state)
+{
+	int status = make_folder(state);
+	write_file("glued.yaml",
+		"validators: 3\nprotocol: {kind: glued, write_delay: 5 ms}\nnetwork: {latency: 10 ms}\n"
+		"workload: {kind: kv, clients: 1}\nstop: {items: 6}\n");
+	return status;
+}
+
+TEST(a_sync_takes_its_time)
+{
+	expect(RUN, 0, " 40          25 ");
+	expect(TRACE "| grep -m 1 'v2 .* committed  instance 1,'", 0, " 25.000000 ");
+	/* A blocking sync holds back the messages, here the log. */
+	expect(TRACE "--set protocol.sync=blocks | grep -m 1 'v1 .* committed'", 0, " 25.000000 ");
+	expect(TRACE "--set protocol.sync=never | grep -m 1 'v1 .* committed'", 0, " 20.000000 ");
+}
+
+TEST(a_crash_loses_what_is_not_synced)
+{
+	expect(RUN CRASH, 0, "completed");
+	expect(RUN CRASH "--set protocol.sync=blocks", 0, "completed");
+	expect(RUN CRASH "--set protocol.sync=never", 0, "agreement broken");
+	expect(RUN DISK("cache: 1 s", "70 ms") "--set protocol.sync=blocks", 0, "agreement broken");
+	expect(RUN DISK("wipe: on", "70 ms"), 0, "agreement broken");
+	/* The first write lasts from 10 to 15 ms, and the flaw shows only if its record survives. */
+	expect(RUN DISK("unsynced: lost, cache: 1 ns", "12 ms") "--set protocol.flaw=abort", 0, "completed");
+	expect(RUN DISK("unsynced: torn", "12 ms") "--set protocol.flaw=abort --set replications=12", 1, " completed, ");
+}
+
+TEST(entries_are_compared_when_they_are_applied_again)
+{
+	expect(RUN CRASH "--set protocol.flaw=reversed", 0, "agreement broken at 0.09 s");
+}
+
+TEST(the_search_finds_only_the_missing_sync)
+{
+	expect(EXPLORE, 0, "Nothing was found");
+	expect(EXPLORE "--set protocol.sync=never", 1, "breaks agreement");
+}
+
+TEST(an_abort_is_a_finding)
+{
+	expect(EXPLORE "--set protocol.flaw=assert -o found", 1, "breaks execution: a module has aborted at ");
+	expect("grep -c '^  - ' found/execution.yaml", 0, "1\n");
+	expect(
+		"$SYNOD run --module $GLUED found/execution.yaml", 1, "s: assertion flaw != FLAW_ASSERT (tests/cli/glued.c:");
+	expect(RUN CRASH "--set protocol.flaw=abort --set replications=3 -j 2", 1, "at 0.09 s: a call of abort()");
+#ifndef SIM_POISONS /* the sanitizer reports it */
+	expect(RUN CRASH "--set protocol.flaw=null-pointer --set replications=3 -j 1", 1, "at 0.09 s: a null pointer");
+#endif
+}
+
+TEST(runs_that_differ_are_not_searched)
+{
+	expect(EXPLORE "--set protocol.flaw=clock", 2, "its runs do not repeat");
+	expect(EXPLORE "--set protocol.flaw=clock 2>&1 | grep -c 'v0 .* send .* log'", 0, "2\n");
+}
+
+TEST(a_finding_that_does_not_repeat_says_so)
+{
+	expect(EXPLORE "--set protocol.flaw=rare -o rare >said; grep -c 'shows it again' said; cat said", 0,
+		"This run does not repeat");
+	expect("grep -c 'shows it again' said", 1, "0\n");
+	expect("ls rare/execution.yaml", 0, NULL);
+}
+
+ALL_TESTS_WITH(prepare, remove_folder);
