@@ -7,6 +7,7 @@
 #include "tables/input.h"
 #include "tables/take_columns.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -60,13 +61,45 @@ static const char *cell(const struct reading *reading, size_t row, enum column c
 	return csv_text(reading->table, row, reading->at[column]);
 }
 
-/* Reads a number of at least 0, multiplied by `size`. A double cannot hold nanoseconds since 1970. */
+/* A decimal number times `size`, rounded. Its whole part is computed with integers, since a double cannot hold
+ * nanoseconds since 1970. The product must fit. */
+static int64_t decimal_times(const char *text, double size)
+{
+	const char *end = text + strspn(text, "0123456789.");
+	long exponent = *end == '\0' ? 0 : strtol(end + 1, NULL, 10);
+	long n_whole = (long)strspn(text, "0123456789") + exponent; /* the digits that are left before the point */
+	int64_t whole = 0;
+	double fraction = 0, divisor = 1;
+	for (; n_whole < 0; n_whole++) {
+		divisor *= 10;
+	}
+	for (const char *at = text; at < end; at++) {
+		if (*at != '.' && n_whole > 0) {
+			whole = whole * 10 + (*at - '0');
+			n_whole--;
+		} else if (*at != '.' && divisor < 1e30) {
+			fraction = fraction * 10 + (*at - '0');
+			divisor *= 10;
+		}
+	}
+	for (; n_whole > 0; n_whole--) {
+		whole *= 10;
+	}
+	return whole * (int64_t)size + llround(fraction / (divisor / size));
+}
+
+/* Reads a number of at least 0, multiplied by the whole number `size`. */
 static bool read_whole(const char *text, double size, int64_t *value)
 {
 	char *end;
-	const long double number = roundl(strtold(text, &end) * (long double)size);
-	*value = number >= 0 && number < 9e18L ? (int64_t)number : -1;
-	return *text >= '.' && *text <= '9' && end[0] == '\0' && *value >= 0;
+	const double roughly = strtod(text, &end) * size;
+	assert(size >= 1);
+	if (*text < '.' || *text > '9' || *end != '\0' || !(roughly < 9e18)) {
+		return false;
+	}
+	bool is_decimal = strpbrk(text, "xX") == NULL;
+	*value = is_decimal && roughly >= 0.25 ? decimal_times(text, size) : llround(roughly);
+	return true;
 }
 
 /* Names of nodes or kinds. */
