@@ -2,6 +2,7 @@
 #include "base/poison.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -95,15 +96,14 @@ static struct arena_block *arena_block_add(struct arena *arena, size_t size)
 {
 	struct arena_block *block = size <= ARENA_KEPT_BLOCK_MAX ? kept_take(size) : NULL;
 	if (block == NULL) {
-		const int flags = MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE;
-		block = mmap(NULL, size, PROT_READ | PROT_WRITE, flags, -1, 0);
-		if (block == MAP_FAILED) {
+		block = system_map(size);
+		if (block == NULL) {
 			arena_out_of_memory(arena, size);
 		}
 		if (size >= ARENA_HUGE_PAGE && size <= ARENA_BLOCK_MAX) {
 			/* Such blocks hold the states of many nodes, which events touch in random order. Larger ones may stay mostly
 			 * unused. A refusal only costs time. */
-			(void)madvise(block, size, MADV_HUGEPAGE);
+			system_prefer_huge_pages(block, size);
 		}
 	}
 	block->next = arena->blocks;

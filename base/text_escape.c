@@ -1,5 +1,8 @@
 #include "base/text.h"
 
+#include "base/memory.h"
+#include "base/system.h"
+
 #include <errno.h>
 #include <stdarg.h>
 #include <string.h>
@@ -140,9 +143,9 @@ static bool is_cut(const char *text, size_t n)
 	return n < (first < 0xc2 || first > 0xf4 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4);
 }
 
-static ssize_t write_visibly(void *cookie, const char *bytes, size_t n)
+static bool write_visibly(void *context, const char *bytes, size_t n)
 {
-	struct visible *to = cookie;
+	struct visible *to = context;
 	size_t at = 0, end = n;
 	bool good = true;
 	while (to->n_cut > 0 && at < n) {
@@ -159,23 +162,22 @@ static ssize_t write_visibly(void *cookie, const char *bytes, size_t n)
 	for (; end < n; end++) {
 		to->cut[to->n_cut++] = bytes[end];
 	}
-	return good ? (ssize_t)n : 0;
+	return good;
 }
 
-static void guard(FILE **stream, struct visible *to, int buffering)
+static FILE *guard(int fd, int buffering)
 {
-	FILE *visible = fopencookie(to, "w", (cookie_io_functions_t){.write = write_visibly});
-	if (visible != NULL) {
-		setvbuf(visible, NULL, buffering, 65536);
-		*stream = visible;
-	}
+	struct visible *to = memory_zeroed(1, sizeof(*to));
+	to->fd = fd;
+	FILE *visible = system_stream(write_visibly, to);
+	setvbuf(visible, NULL, buffering, 65536);
+	return visible;
 }
 
 void text_guard_output(void)
 {
-	static struct visible out = {.fd = STDOUT_FILENO}, error = {.fd = STDERR_FILENO};
-	guard(&stdout, &out, isatty(STDOUT_FILENO) ? _IOLBF : _IOFBF);
-	guard(&stderr, &error, _IOLBF);
+	system_set_stdout(guard(STDOUT_FILENO, isatty(STDOUT_FILENO) ? _IOLBF : _IOFBF));
+	system_set_stderr(guard(STDERR_FILENO, _IOLBF));
 }
 
 void text_print_json(FILE *out, const char *text)

@@ -1,22 +1,22 @@
 #include "base/text_wrap.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <stdbool.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <unistd.h>
 
 size_t text_screen_width(size_t otherwise)
 {
 	const char *columns = getenv("COLUMNS");
 	long chosen = columns == NULL ? 0 : strtol(columns, NULL, 10);
-	struct winsize size;
 	if (chosen > 0 && chosen < 10000) {
 		return (size_t)chosen;
 	}
-	return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : otherwise;
+	size_t width = system_terminal_width(STDOUT_FILENO);
+	return width > 0 ? width : otherwise;
 }
 
 static bool begins_character(char c)

@@ -7,6 +7,7 @@
 #include "analysis/figures.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/text_split.h"
 #include "lab/run.h"
 #include "scenarios/scenario.h"
 
@@ -227,7 +228,7 @@ void complete(const struct command *const *commands, const char *line)
 {
 	char *text = memory_copy_text(line), *rest = text, *last = text, *before = NULL, *first = NULL, *results = NULL;
 	size_t n = 0;
-	for (char *word; (word = strsep(&rest, " ")) != NULL;) {
+	for (char *word; (word = text_split(&rest, " ")) != NULL;) {
 		if (*word != '\0' || rest == NULL) {
 			before = last;
 			last = word;

@@ -1,6 +1,7 @@
 #include "crash_restart.h"
 
 #include "base/cleanup.h"
+#include "base/system.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -64,5 +65,5 @@ void restart_now(uint64_t run, const char *reason)
 	sigemptyset(&none);
 	pthread_sigmask(SIG_SETMASK, &none, NULL);
 	cleanup_now();
-	execve("/proc/self/exe", kept_arguments, environment);
+	execve(system_program(), kept_arguments, environment);
 }

@@ -11,11 +11,11 @@
 #include "results/results.h"
 #include "scenarios/scenario.h"
 #include "base/param_kind.h"
+#include "base/system.h"
 
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -38,12 +38,7 @@ static char *readable(const char *root, const char *folder)
 char *data_folder(const char *name)
 {
 	char program[PATH_MAX];
-	ssize_t n = readlink("/proc/self/exe", program, sizeof(program) - 1);
-	program[n < 0 ? 0 : n] = '\0';
-	char *slash = strrchr(program, '/');
-	if (slash != NULL) {
-		*slash = '\0';
-	}
+	system_program_folder(program);
 	const char *source = strcmp(name, "gnuplot") == 0 ? "analysis/figures/gnuplot" : name;
 	char *installed;
 	char *beside;
@@ -195,7 +190,7 @@ static bool may_start(const char *name, const struct scenario_file *file)
  * again after a crash. */
 static void keep_input(void)
 {
-	int copy = memfd_create("scenario", 0);
+	int copy = system_nameless_file();
 	char part[4096];
 	off_t at = 0;
 	for (ssize_t n; copy > STDIN_FILENO && at < INPUT_PARTS_MAX * (off_t)sizeof(part) &&

@@ -12,6 +12,7 @@
 
 #include "lab/run.h"
 #include "scenarios/scenario.h"
+#include "base/system.h"
 #include "base/text_wrap.h"
 #include "base/param_kind.h"
 #include "workloads/rules.h"
@@ -357,10 +358,10 @@ bool list_has(const char *name)
 	char *unread;
 	size_t n_bytes;
 	FILE *shown = stdout;
-	stdout = must(open_memstream(&unread, &n_bytes));
+	system_set_stdout(must(open_memstream(&unread, &n_bytes)));
 	bool found = print_list(&lists, name, false);
 	fclose(stdout);
-	stdout = shown;
+	system_set_stdout(shown);
 	free(unread);
 	return found;
 }
@@ -384,7 +385,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return EXIT_DONE;
 	}
 	struct text_wrapping wrapping;
-	stdout = text_wrap_begin(&wrapping, stdout);
+	system_set_stdout(text_wrap_begin(&wrapping, stdout));
 	if (n_arguments == 0) {
 		print_overview(&lists);
 	}
@@ -399,7 +400,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 			break;
 		}
 	}
-	stdout = text_wrap_end(&wrapping, 0);
+	system_set_stdout(text_wrap_end(&wrapping, 0));
 	if (n_printed < n_arguments && why[0] != '\0') {
 		complain("%s", why);
 	} else if (n_printed < n_arguments) {

@@ -12,6 +12,7 @@
 #include "analysis/caveats.h"
 #include "base/memory.h"
 #include "base/process.h"
+#include "base/system.h"
 #include "base/text.h"
 #include "base/text_wrap.h"
 #include "protocols/protocol.h"
@@ -21,9 +22,6 @@
 
 #include <gsl/gsl_errno.h>
 #include <errno.h>
-#ifdef __GLIBC__
-#include <malloc.h>
-#endif
 #include <signal.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -69,7 +67,7 @@ bool option_number(const char *option, const char *text, long long min, long lon
 static void print_usage(void)
 {
 	struct text_wrapping wrapping;
-	stdout = text_wrap_begin(&wrapping, stdout);
+	system_set_stdout(text_wrap_begin(&wrapping, stdout));
 	printf("synod " SYNOD_VERSION
 		   ": a simulator of consensus protocols\n\nusage: synod COMMAND [OPTION...] [ARGUMENT...]\n\n");
 	for (size_t i = 0; commands[i] != NULL; i++) {
@@ -77,7 +75,7 @@ static void print_usage(void)
 	}
 	printf(
 		"\n`synod help COMMAND` describes a command's options, with an example. `synod --version` prints the version.\n");
-	stdout = text_wrap_end(&wrapping, 0);
+	system_set_stdout(text_wrap_end(&wrapping, 0));
 }
 
 /* What a new user sees first: commands that work in any folder, for the program as it was called. */
@@ -114,7 +112,7 @@ static bool takes_scenario(const struct command *command)
 static void print_help(const struct command *command)
 {
 	struct text_wrapping wrapping;
-	stdout = text_wrap_begin(&wrapping, stdout);
+	system_set_stdout(text_wrap_begin(&wrapping, stdout));
 	printf("synod %s: %s\n\n", command->name, command->summary);
 	usage_print(stdout, command);
 	printf("\noptions:\n");
@@ -135,7 +133,7 @@ static void print_help(const struct command *command)
 	}
 	printf("  %-26s %s\n", "-h, --help", "print this text");
 	printf("\nexample:\n%s", command->example);
-	stdout = text_wrap_end(&wrapping, 0);
+	system_set_stdout(text_wrap_end(&wrapping, 0));
 }
 
 static int unknown_option(const struct command *command, const char *text)
@@ -276,9 +274,9 @@ static int run_command(const struct command *command, int argc, char **argv)
 		}
 		if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {
 			struct text_wrapping wrapping;
-			stdout = text_wrap_begin(&wrapping, stdout);
+			system_set_stdout(text_wrap_begin(&wrapping, stdout));
 			print_help(command);
-			stdout = text_wrap_end(&wrapping, 0);
+			system_set_stdout(text_wrap_end(&wrapping, 0));
 			status = EXIT_DONE;
 			continue;
 		}
@@ -372,21 +370,11 @@ static int help(int n_names, char **names)
 	return EXIT_DONE;
 }
 
-/* Keeps freed memory within the process, since the next run of a sweep needs it again. Otherwise the system
- * would have to clear it each time. */
-static void keep_memory(void)
-{
-#ifdef __GLIBC__
-	mallopt(M_MMAP_THRESHOLD, 4 << 20);
-	mallopt(M_TRIM_THRESHOLD, 256 << 20);
-#endif
-}
-
 int main(int argc, char **argv)
 {
 	text_guard_output();
 	restart_keep(argv);
-	keep_memory();
+	system_begin(argv[0]);
 	builtin_add();
 	scenario_find_scripts_with(shipped_script);
 	gsl_set_error_handler_off(); /* its default handler ends the program; results without a value are printed as

@@ -3,6 +3,7 @@
 #include "argument_errors.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/text_split.h"
 #include "command.h"
 #include "list_schema.h"
 #include "new_data.h"
@@ -59,7 +60,7 @@ static void print_command(const struct draft *draft, const char *indent, const c
 {
 	fprintf(draft->out, "#     %s", indent);
 	char *text = must(strndup(line, n)), *rest = text;
-	for (char *word; (word = strsep(&rest, " ")) != NULL;) {
+	for (char *word; (word = text_split(&rest, " ")) != NULL;) {
 		if (has_ending(word, ".yaml") || has_ending(word, ".h5")) {
 			print_name(draft, strrchr(word, '.'));
 		} else if (strcmp(word, "it-figures") == 0) {

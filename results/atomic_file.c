@@ -1,6 +1,7 @@
 #include "atomic_file.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 #include "h5_errors.h"
 
 #include <assert.h>
@@ -8,7 +9,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -135,7 +135,7 @@ int place_lock(const char *path, const char *output, const char *magic, bool *lo
 		if (fd < 0) {
 			return -1;
 		}
-		*locked = flock(fd, LOCK_EX | LOCK_NB) == 0;
+		*locked = system_lock(fd, true);
 		int cause = *locked ? 0 : errno;
 		if (cause != 0 && cause != ENOLCK && cause != ENOSYS && cause != EOPNOTSUPP) {
 			close(fd);
@@ -155,7 +155,7 @@ int place_lock(const char *path, const char *output, const char *magic, bool *lo
 bool place_is_free(const char *output, struct results_error *error)
 {
 	int fd = open(output, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-	bool taken = fd >= 0 && flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+	bool taken = fd >= 0 && !system_lock(fd, false) && errno == EWOULDBLOCK;
 	if (fd >= 0) {
 		close(fd);
 	}

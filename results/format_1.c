@@ -3,6 +3,7 @@
 #include "base/child.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
+#include "base/system.h"
 #include "h5_errors.h"
 #include "reader.h"
 #include "writer.h"
@@ -122,7 +123,7 @@ static void child(const char *path, const char *to, int tell)
 static bool run_child(const char *path, const char *to, struct results_error *error)
 {
 	int ends[2], status = 0;
-	if (pipe2(ends, O_CLOEXEC) != 0) {
+	if (!system_pipe(ends)) {
 		return results_fail(error, "cannot read %s: %s", path, results_cause(errno));
 	}
 	pid_t process = child_fork();

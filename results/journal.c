@@ -7,6 +7,7 @@
 #include "results/show.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 #include "h5_errors.h"
 #include "atomic_file.h"
 #include "schema_copy.h"
@@ -20,7 +21,6 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 #include <xxhash.h>
@@ -421,7 +421,10 @@ struct journal *journal_open_nameless(int fd, const struct results_header *heade
 {
 	struct journal *journal = create(header, schemas, n_runs, error);
 	struct stat status = {0};
-	journal->fd = fd >= 0 ? fd : memfd_create("synod-journal", 0);
+	journal->fd = fd >= 0 ? fd : system_nameless_file();
+	if (fd < 0 && journal->fd >= 0) {
+		fcntl(journal->fd, F_SETFD, 0); /* the program keeps the file if it starts again after a crash */
+	}
 	if (journal->fd < 0 || fstat(journal->fd, &status) != 0 || !begin(journal, true, (uint64_t)status.st_size, error)) {
 		journal_close(journal);
 		return NULL;

@@ -1,6 +1,7 @@
 #include "journal_record.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -144,7 +145,7 @@ bool write_at(int fd, struct iovec *parts, int n_parts, uint64_t offset)
 			n_parts--;
 			continue;
 		}
-		ssize_t n = pwritev(fd, parts, n_parts, (off_t)offset);
+		ssize_t n = system_write_at(fd, parts, n_parts, (off_t)offset);
 		if (n < 0 && errno == EINTR) {
 			continue;
 		}

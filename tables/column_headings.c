@@ -118,7 +118,7 @@ static size_t spelled(const char *text, const char *spellings, int (*differ)(con
 {
 	size_t longest = 0;
 	for (const char *at = spellings; *at != '\0';) {
-		size_t n = (size_t)(strchrnul(at, '|') - at);
+		size_t n = strcspn(at, "|");
 		if (n > longest && (*text | ' ') == (*at | ' ') && differ(text, at, n) == 0 && is_boundary(text, n)) {
 			longest = n;
 		}
@@ -274,7 +274,7 @@ bool cell_is_one_of(const char *text, const char *words)
 {
 	const size_t length = strlen(text);
 	for (size_t n; *words != '\0'; words += n + (words[n] == '|')) {
-		n = (size_t)(strchrnul(words, '|') - words);
+		n = strcspn(words, "|");
 		if (n == length && strncasecmp(text, words, n) == 0) {
 			return true;
 		}

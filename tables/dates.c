@@ -386,7 +386,8 @@ enum date_fit date_read(const char *text, const struct date_form *form, struct m
 		return DATE_OTHER_FORM;
 	}
 	const bool names_weekday = form->stated &&
-		(strcasestr(form->format, "%a") != NULL || strstr(form->format, "%c") != NULL);
+		(strstr(form->format, "%a") != NULL || strstr(form->format, "%A") != NULL ||
+			strstr(form->format, "%c") != NULL);
 	const char *at = names_weekday ? NULL : read_name(text, weekdays, 0, &fields.of[WEEKDAY]);
 	at = scan(at == NULL ? text : at + strspn(at, ",. "), form->format, &fields);
 	if (at != NULL && *form->format == '\0') {

@@ -67,11 +67,6 @@ static int compare_spellings(const void *a, const void *b)
 	return a_number && b_number ? ORDER(x, y) : a_number != b_number ? b_number - a_number : compare_letters(a, b);
 }
 
-static void keep(void *text)
-{
-	(void)text; /* the arena owns it */
-}
-
 /* Gives names that differ only in letter case or in the form of accents, and equal numbers, the spelling of the first, so that they are one group. */
 static void join_spellings(const struct table_input *input, const struct groups *groups, const char **cells,
 	size_t column, struct arena *arena)
@@ -95,7 +90,9 @@ static void join_spellings(const struct table_input *input, const struct groups 
 		}
 		*cell = spelling;
 	}
-	tdestroy(spellings, keep);
+	while (spellings != NULL) {
+		tdelete(*(struct spelling **)spellings, &spellings, compare);
+	}
 	if (other != NULL) {
 		double number;
 		table_input_note(input, "column %s: %s is taken for %s%s", groups->names[column], other, first,

@@ -163,7 +163,8 @@ bool number_value(const struct written_number *number, struct number_marks marks
 		if (!fits) {
 			return false;
 		}
-		to = mempcpy(to, at, n);
+		memcpy(to, at, n);
+		to += n;
 		at += n + !last;
 		if (last) {
 			break;

@@ -13,13 +13,12 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-#include <uchar.h>
 
 /* For each combining mark: letters without and with it, in turn. These are the canonical compositions of Unicode. */
 /* clang-format off */
 static const struct {
-	char16_t mark;
-	const char16_t *pairs;
+	uint_least16_t mark;
+	const uint_least16_t *pairs;
 } compositions[] = {
 	{0x0300, u"AÀEÈIÌOÒUÙaàeèiìoòuùÜǛüǜNǸnǹЕЀИЍеѐиѝĒḔēḕŌṐōṑWẀwẁÂẦâầĂẰăằÊỀêềÔỒôồƠỜơờƯỪưừYỲyỳ"},
 	{0x0301, u"AÁEÉIÍOÓUÚYÝaáeéiíoóuúyýCĆcćLĹlĺNŃnńRŔrŕSŚsśZŹzźÜǗüǘGǴgǵÅǺåǻÆǼæǽØǾøǿΑΆΕΈΗΉΙΊΟΌΥΎΩΏϊΐαάεέ"
@@ -66,7 +65,8 @@ static uint32_t compose(uint32_t letter, uint32_t mark)
 		return letter + 1 + (mark - 0x11a8);
 	}
 	for (size_t i = 0; i < sizeof(compositions) / sizeof(compositions[0]); i++) {
-		for (const char16_t *pair = compositions[i].pairs; compositions[i].mark == mark && *pair != 0; pair += 2) {
+		for (const uint_least16_t *pair = compositions[i].pairs; compositions[i].mark == mark && *pair != 0;
+			 pair += 2) {
 			if (pair[0] == letter) {
 				return pair[1];
 			}
@@ -96,7 +96,8 @@ const char *spelling_composed(struct arena *arena, const char *text)
 			to = text_put_character(last_at, both); /* never longer than its parts */
 		} else {
 			last_at = to;
-			to = mempcpy(to, text, n);
+			memcpy(to, text, n);
+			to += n;
 		}
 		last = both != 0 ? both : c;
 	}

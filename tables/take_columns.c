@@ -108,11 +108,6 @@ static int compare_texts(const void *a, const void *b)
 	return strcmp(((const struct name *)a)->text, ((const struct name *)b)->text);
 }
 
-static void keep(void *name)
-{
-	(void)name; /* the arena owns it */
-}
-
 /* Numbers the names in n columns together, from 0 in order of appearance. Returns the numbers, column by column. */
 static double *names_number(struct taking *taking, const size_t *columns, size_t n)
 {
@@ -131,7 +126,9 @@ static double *names_number(struct taking *taking, const size_t *columns, size_t
 		n_names += same == name;
 		numbers[i % n * table->n_rows + i / n] = same->number;
 	}
-	tdestroy(known, keep);
+	while (known != NULL) {
+		tdelete(*(struct name **)known, &known, compare_texts);
+	}
 	text_add_note(taking->note, "the names under `%s` are numbered from 0 in order of appearance",
 		excerpt(table->column_names[columns[0]]).text);
 	const struct spellings two = spellings_find(names, n_names);

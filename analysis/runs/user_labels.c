@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/text_file.h"
+#include "base/text_split.h"
 #include "labels.h"
 
 #include <stdlib.h>
@@ -70,7 +71,7 @@ bool given_names_read(struct given_names *names, const char *path, struct result
 	size_t n_lines = 0;
 	bool good = true;
 	for (; good && rest != NULL; n_lines++) {
-		good = add_line(names, strsep(&rest, "\n"));
+		good = add_line(names, text_split(&rest, "\n"));
 	}
 	if (!good) {
 		snprintf(error->text, sizeof(error->text),

@@ -2,6 +2,7 @@
 #include "grid.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -108,7 +109,7 @@ struct comments {
 	bool in_line;
 };
 
-static ssize_t write_comments(void *context, const char *bytes, size_t n)
+static bool write_comments(void *context, const char *bytes, size_t n)
 {
 	struct comments *comments = context;
 	for (size_t i = 0; i < n; i++) {
@@ -119,18 +120,12 @@ static ssize_t write_comments(void *context, const char *bytes, size_t n)
 		}
 		comments->in_line = !ends;
 	}
-	return (ssize_t)n;
-}
-
-static int close_comments(void *context)
-{
-	free(context);
-	return 0;
+	return true;
 }
 
 FILE *latex_comments_open(FILE *latex)
 {
 	struct comments *comments = memory_zeroed(1, sizeof(*comments));
 	comments->latex = latex;
-	return must(fopencookie(comments, "w", (cookie_io_functions_t){.write = write_comments, .close = close_comments}));
+	return system_stream(write_comments, comments);
 }

@@ -9,12 +9,38 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/file.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#ifdef __ELF__
+#include <elf.h>
+#endif
+
+/* An ELF file ends with its section headers. The loader of macOS checks the length of a file itself. */
+bool system_library_is_cut(const char *path)
+{
+#ifdef __ELF__
+	struct stat status = {0};
+	Elf64_Ehdr header = {0};
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	size_t n = fd < 0 || fstat(fd, &status) != 0 ? 0 : (size_t)status.st_size;
+	bool elf = n >= SELFMAG && read(fd, &header, sizeof(header)) >= SELFMAG &&
+		memcmp(header.e_ident, ELFMAG, SELFMAG) == 0;
+	if (fd >= 0) {
+		close(fd);
+	}
+	return elf &&
+		(n < sizeof(header) || header.e_shoff > n || (size_t)header.e_shnum * header.e_shentsize > n - header.e_shoff);
+#else
+	return false;
+#endif
+}
 
 pid_t system_wait(pid_t process, int *status, uint64_t *peak_bytes)
 {
@@ -98,6 +124,26 @@ FILE *system_stream(bool (*write_bytes)(void *context, const char *bytes, size_t
 #else
 	return must(fopencookie(stream, "w", (cookie_io_functions_t){.write = write_stream, .close = close_stream}));
 #endif
+}
+
+#ifdef SYSTEM_MUSL_STREAMS_H
+FILE *system_stdout, *system_stderr;
+
+__attribute__((constructor)) static void begin_streams(void)
+{
+	system_stdout = musl_stdout();
+	system_stderr = musl_stderr();
+}
+#endif
+
+void system_set_stdout(FILE *stream)
+{
+	stdout = stream;
+}
+
+void system_set_stderr(FILE *stream)
+{
+	stderr = stream;
 }
 
 /* --- Memory and processors --- */

@@ -4,17 +4,19 @@
 #include "base/cleanup.h"
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/text_split.h"
 
 #include <errno.h>
 #include <limits.h>
 #include <signal.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define POLL_US 5000
+#define POLL_MS 5
 
 /* Variables that say where programs find code. */
 static const struct search_path {
@@ -35,7 +37,7 @@ static bool make_absolute(const struct search_path *variable)
 	bool has_here = getcwd(here, sizeof(here)) != NULL && strpbrk(here, variable->separators) == NULL;
 	FILE *out = must(open_memstream(&new, &n_new));
 	char *entries = memory_copy_text(old), *rest = entries;
-	for (const char *entry; (entry = strsep(&rest, variable->separators)) != NULL;) {
+	for (const char *entry; (entry = text_split(&rest, variable->separators)) != NULL;) {
 		if (*entry == '/' || (variable->of_libraries && strchr(entry, '/') == NULL)) {
 			fprintf(out, ":%s", entry);
 		} else if (has_here) {
@@ -71,7 +73,7 @@ static bool ends_before(pid_t process, double deadline_s)
 		if (clock_s(CLOCK_MONOTONIC) >= deadline_s) {
 			return false;
 		}
-		usleep(POLL_US);
+		poll(NULL, 0, POLL_MS);
 	}
 }
 

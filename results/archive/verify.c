@@ -9,6 +9,7 @@
 
 #include "base/cleanup.h"
 #include "base/clock.h"
+#include "base/system.h"
 #include "base/text.h"
 #include "results/results.h"
 #include "scenarios/scenario.h"
@@ -104,7 +105,7 @@ static int run_there(const struct unpacked *archive, const char *command, const 
 {
 	char paths[MODULES_MAX][PATH_MAX], result[PATH_MAX];
 	snprintf(result, sizeof(result), "%s%s", archive->result[0] == '-' ? "./" : "", archive->result); /* no option */
-	const char *arguments[ARGUMENTS_MAX + 1] = {"/proc/self/exe", command, result};
+	const char *arguments[ARGUMENTS_MAX + 1] = {system_program(), command, result};
 	size_t n = 3;
 	for (size_t i = 0; i < archive->modules.n; i++) {
 		snprintf(paths[i], PATH_MAX, "%.4000s/%s.so", archive->temporary, archive->modules.names[i]);

@@ -1,30 +1,24 @@
 #include "engine/ring.h"
 
 #include "base/memory.h"
+#include "base/system.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 
 #define RING_MIN 16
-/* Rings of at least this many bytes use pages directly from the system. Pages grow without a copy and cost
- * nothing until they are used. */
+/* Rings of at least this many bytes use pages directly from the system. Pages cost nothing until they are used,
+ * and on Linux they grow without a copy. */
 #define RING_MAPPED ((size_t)1 << 20)
 
 static char *extend(void *old, size_t from, size_t to)
 {
 	unpoison(old, from);
 	if (from >= RING_MAPPED) {
-		void *moved = mremap(old, from, to, MREMAP_MAYMOVE);
-		return must(moved == MAP_FAILED ? NULL : moved);
+		return must(system_map_more(old, from, to));
 	}
-	char *memory;
-	if (to >= RING_MAPPED) {
-		memory = mmap(NULL, to, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
-		must(memory == MAP_FAILED ? NULL : memory);
-	} else {
-		memory = memory_zeroed(1, to);
-	}
+	char *memory = to >= RING_MAPPED ? must(system_map(to)) : memory_zeroed(1, to);
 	if (from > 0) {
 		memcpy(memory, old, from);
 	}

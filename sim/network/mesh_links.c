@@ -4,8 +4,9 @@
  * off. The members on each side of a partition are therefore connected, and a crash changes few links. */
 #include "mesh_inner.h"
 
+#include "base/system.h"
+
 #include <string.h>
-#include <sys/mman.h>
 
 /* Random numbers of meshes come after those of single validators and messages. */
 #define FIRST_NAME (UINT64_C(1) << 32)
@@ -29,7 +30,7 @@ static void *new_piece(struct mesh_network *network, size_t size)
 		network->spare_bytes = size > 8 * HUGE_PAGE ? size : 8 * HUGE_PAGE;
 		network->spare = arena_alloc(arena, network->spare_bytes + HUGE_PAGE);
 		network->spare += -(uintptr_t)network->spare & (HUGE_PAGE - 1);
-		madvise(network->spare, network->spare_bytes, MADV_HUGEPAGE);
+		system_prefer_huge_pages(network->spare, network->spare_bytes);
 	}
 	network->spare += size;
 	network->spare_bytes -= size;

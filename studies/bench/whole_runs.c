@@ -2,13 +2,13 @@
 #include "measure.h"
 
 #include "base/child.h"
+#include "base/system.h"
 #include "studies/run_all.h"
 #include "scenarios/scenario.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -81,8 +81,8 @@ bool bench_scenario(const char *text, struct bench_protocol *out)
 	bool told = pid > 0 && read(ends[0], &all, sizeof(all)) == (ssize_t)sizeof(all);
 	close(ends[0]);
 	int status;
-	struct rusage usage;
-	if (pid < 0 || wait4(pid, &status, 0, &usage) != pid || !told || status != 0) {
+	uint64_t peak_bytes;
+	if (pid < 0 || system_wait(pid, &status, &peak_bytes) != pid || !told || status != 0) {
 		return false;
 	}
 	*out = (struct bench_protocol){
@@ -91,7 +91,7 @@ bool bench_scenario(const char *text, struct bench_protocol *out)
 		.ns_per_event = all.processor_s * 1e9 / all.events,
 		.messages_per_s = all.messages / all.processor_s,
 		.ms_per_decision = all.processor_s * 1e3 / all.decided,
-		.peak_mb = (double)usage.ru_maxrss / 1024,
+		.peak_mb = (double)peak_bytes / (1 << 20),
 		.bytes = all.bytes,
 		.messages = (uint64_t)all.messages,
 	};

@@ -2,6 +2,7 @@
 #include "study.h"
 
 #include "base/text.h"
+#include "base/text_split.h"
 #include "tables/account.h"
 #include "tables/common_unit.h"
 #include "tables/take_columns.h"
@@ -67,7 +68,7 @@ static struct name_list names_of(struct study *study, const char *key)
 	rest += *rest == '[';
 	while (rest != NULL && *(rest += strspn(rest, " ,]")) != '\0') {
 		const char quote[2] = {*rest == '"' || *rest == '\'' ? *rest++ : '\0'};
-		name_index_add(&names, strsep(&rest, *quote != '\0' ? quote : ends), &study->draft.arena);
+		name_index_add(&names, text_split(&rest, *quote != '\0' ? quote : ends), &study->draft.arena);
 	}
 	return (struct name_list){.names = names.names, .n = names.n};
 }

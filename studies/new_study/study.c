@@ -5,6 +5,7 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/text_split.h"
 #include "scenarios/parts.h"
 #include "scenarios/scenario.h"
 #include "scenarios/table_statement.h"
@@ -72,7 +73,7 @@ static const char *listed(struct study *study, const struct data_values *given, 
 			whole = whole || strcmp(study->table->column_names[k], given->values[i]) == 0;
 		}
 		char *rest = arena_strdup(arena, given->values[i]);
-		for (char *name; (name = strsep(&rest, whole ? "" : ",")) != NULL;) {
+		for (char *name; (name = text_split(&rest, whole ? "" : ",")) != NULL;) {
 			name_index_add(&names, name + strspn(name, " "), arena);
 		}
 	}
@@ -138,7 +139,7 @@ static bool take_options(struct study *study, const struct data_values *values)
 		draft_setting(draft, study_roles[role].key)->by_user = values[role].n > 0;
 	}
 	for (size_t i = 0; i < values[DATA_SET].n; i++) {
-		char *value = arena_strdup(&draft->arena, values[DATA_SET].values[i]), *key = strsep(&value, "=");
+		char *value = arena_strdup(&draft->arena, values[DATA_SET].values[i]), *key = text_split(&value, "=");
 		if (value == NULL || is_fixed(key)) {
 			study_refuse(study, "--set %s: %s", excerpt(values[DATA_SET].values[i]).text,
 				value == NULL ? "write KEY=VALUE, such as workload.truth=reference"

@@ -14,6 +14,9 @@
 struct pool {
 	struct pool_work work;
 	atomic_uint n_begun;
+	pthread_mutex_t lock; /* of n_ended */
+	pthread_cond_t ended;
+	unsigned n_ended;
 	pthread_t threads[];
 };
 
@@ -31,13 +34,23 @@ static void *serve(void *context)
 	}
 	crash_stack_finish(&stack);
 	arena_thread_finish();
+	pthread_mutex_lock(&pool->lock);
+	pool->n_ended++;
+	pthread_cond_signal(&pool->ended);
+	pthread_mutex_unlock(&pool->lock);
 	return NULL;
 }
 
-static bool ends_within(pthread_t thread, sim_time pause_ns)
+static bool all_end_within(struct pool *pool, unsigned n_threads, sim_time pause_ns)
 {
 	sim_time until_ns = clock_ns(CLOCK_REALTIME) + pause_ns;
-	return pthread_timedjoin_np(thread, NULL, &(struct timespec){until_ns / SIM_SECOND, until_ns % SIM_SECOND}) == 0;
+	const struct timespec until = {until_ns / SIM_SECOND, until_ns % SIM_SECOND};
+	pthread_mutex_lock(&pool->lock);
+	while (pool->n_ended < n_threads && pthread_cond_timedwait(&pool->ended, &pool->lock, &until) == 0) {
+	}
+	bool ended = pool->n_ended == n_threads;
+	pthread_mutex_unlock(&pool->lock);
+	return ended;
 }
 
 bool pool_run(const struct pool_work *work, unsigned n_threads)
@@ -45,6 +58,8 @@ bool pool_run(const struct pool_work *work, unsigned n_threads)
 	/* Not on the stack, since threads may outlive this call. */
 	struct pool *pool = memory_zeroed(1, sizeof(*pool) + n_threads * sizeof(pthread_t));
 	pool->work = *work;
+	pthread_mutex_init(&pool->lock, NULL);
+	pthread_cond_init(&pool->ended, NULL);
 	unsigned n = 0;
 	while (n < n_threads && pthread_create(&pool->threads[n], NULL, serve, pool) == 0) {
 		n++;
@@ -52,12 +67,17 @@ bool pool_run(const struct pool_work *work, unsigned n_threads)
 	if (n == 0) {
 		serve(pool);
 	}
-	while (n > 0) {
-		n -= ends_within(pool->threads[n - 1], work->waits_itself ? 0 : PAUSE_NS);
+	for (bool ended = n == 0; !ended;) {
+		ended = all_end_within(pool, n, work->waits_itself ? 0 : PAUSE_NS);
 		if (work->waiting != NULL && !work->waiting(work->context)) {
 			return false;
 		}
 	}
+	for (unsigned i = 0; i < n; i++) {
+		pthread_join(pool->threads[i], NULL);
+	}
+	pthread_cond_destroy(&pool->ended);
+	pthread_mutex_destroy(&pool->lock);
 	free(pool);
 	return true;
 }

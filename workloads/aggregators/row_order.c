@@ -2,11 +2,11 @@
 #include "row_kernels.h"
 
 #include "base/sort_order.h"
+#include "base/system.h"
 
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 /* Insertion is faster than qsort up to this number of rows. */
 #define INSERTED_MAX 48
@@ -194,7 +194,7 @@ double *rows_room(const struct rows *rows, struct arena *arena)
 	char *room = arena_alloc(arena, bytes);
 	if (bytes >= 4 * HUGE_PAGE) {
 		size_t skipped = -(uintptr_t)room % HUGE_PAGE;
-		(void)madvise(room + skipped, (bytes - skipped) / HUGE_PAGE * HUGE_PAGE, MADV_HUGEPAGE);
+		system_prefer_huge_pages(room + skipped, (bytes - skipped) / HUGE_PAGE * HUGE_PAGE);
 		for (size_t at = skipped; at < bytes; at += HUGE_PAGE) {
 			room[at] = 0; /* reading first would map a shared page of zeros */
 		}

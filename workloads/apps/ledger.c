@@ -18,7 +18,7 @@ struct ledger {
 
 /* Commands. The subject is the account that pays, or that receives a deposit. */
 enum { DEPOSIT, TRANSFER }; /* arguments: the receiver of a transfer, and the amount */
-enum { FINE, NO_FUNDS, OVERFLOW };
+enum { FINE, NO_FUNDS, TOTAL_TOO_LARGE };
 enum { DEPOSITED, TRANSFERRED };
 
 /* A result contains the reason for a refusal in its highest bits, and the account's balance. */
@@ -86,7 +86,7 @@ static void execute(
 	struct books *books = replica;
 	int64_t amount = command->argument.integer[1];
 	if (command->kind == DEPOSIT && books->paid_in > INT64_MAX - amount) {
-		effect->reject = OVERFLOW; /* this also protects accounts, since none holds more than the total */
+		effect->reject = TOTAL_TOO_LARGE; /* this also protects accounts, since none holds more than the total */
 	} else if (command->kind == TRANSFER && books->balances[command->subject] < amount) {
 		effect->reject = NO_FUNDS;
 	} else {

@@ -26,6 +26,15 @@ void system_program_folder(char folder[PATH_MAX]);
 /* The condition and place of the assertion that has failed in this thread. Empty: none. */
 const char *system_failed_assertion(void);
 
+/* The name of a shared library's file: SYSTEM_LIBRARY("libarchive", ".13"). The version may be empty. */
+#ifdef __APPLE__
+#define SYSTEM_LIBRARY(name, version) name version ".dylib"
+#else
+#define SYSTEM_LIBRARY(name, version) name ".so" version
+#endif
+/* Is the file a truncated library, on which the loader would crash? */
+bool system_library_is_cut(const char *path);
+
 /* --- Other processes --- */
 
 /* Like fork, but the copy is killed when this process ends. The calling thread must outlive the copy. */
@@ -66,6 +75,9 @@ size_t system_terminal_width(int fd);
 /* A stream that passes what is written to it to a function, which returns false on failure. The stream owns `context`,
  * and frees it when it is closed. */
 FILE *system_stream(bool (*write_bytes)(void *context, const char *bytes, size_t n_bytes), void *context);
+/* Puts a stream in the place of standard output or error. */
+void system_set_stdout(FILE *stream);
+void system_set_stderr(FILE *stream);
 
 /* --- Memory --- */
 
