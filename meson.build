@@ -18,6 +18,9 @@ add_project_arguments('-D_GNU_SOURCE', '-ffp-contract=off', '-fno-math-errno', '
 add_project_arguments(cc.get_define('NDEBUG') == '' ? '-UNDEBUG' : '-Wp,-UNDEBUG', language: 'c')
 # What modules may call is visible; nobody else's function ever takes its place, so that it is inlined as before.
 add_project_arguments(cc.get_supported_arguments('-fno-semantic-interposition'), language: 'c')
+if host_machine.cpu_family() != 'x86_64' # bytes of text compare as they do there
+  add_project_arguments('-fsigned-char', language: 'c')
+endif
 add_project_arguments(cc.get_supported_arguments('-Wshadow', '-Wstrict-prototypes',
   '-Wmissing-prototypes', '-Wvla', '-Wno-missing-field-initializers', '-Wno-unused-parameter',
   '-Wimplicit-fallthrough', '-Wcast-qual', '-Wundef',
@@ -37,17 +40,23 @@ threads = dependency('threads')
 # library, whose orders give other last digits. The program therefore contains the static library, and GSL calls
 # that. The shared library is left for systems without the static one.
 gslcblas = cc.find_library('gslcblas', static: true, required: false)
-if gslcblas.found()
-  gslcblas = declare_dependency(link_args: '-l:libgslcblas.a')
-else
+if not gslcblas.found()
   gslcblas = cc.find_library('gslcblas')
+elif host_machine.system() != 'darwin' # whose linker lacks -l:
+  gslcblas = declare_dependency(link_args: '-l:libgslcblas.a')
 endif
 gsl = declare_dependency(dependencies: [cc.find_library('gsl'), gslcblas, libm])
+# Compilers for ARM fuse multiplications and additions unless they are told not to. check_blas.c explains its statuses.
+gsl_fuses = host_machine.cpu_family() != 'x86_64'
 if meson.can_run_host_binaries()
   cblas = cc.run(files('sim/random/check_blas.c'), name: 'GSL calls its own BLAS', args: '-ffp-contract=off', dependencies: gsl)
-  if not cblas.compiled() or cblas.returncode() != 0
+  if not cblas.compiled() or cblas.returncode() not in [0, 2]
     error('GSL does not call its own BLAS: install GSL with libgslcblas.a (Debian: libgsl-dev), or build it from its sources')
   endif
+  gsl_fuses = cblas.returncode() == 2
+endif
+if gsl_fuses
+  warning('this system\'s GSL fuses multiplications, so the last digits of results may differ from those of other machines; see docs/install.md')
 endif
 yaml = dependency('yaml-0.1')
 sleef = dependency('sleef')
@@ -135,26 +144,28 @@ public_headers = {
     'workloads/include/synod/workload.h',
     'workloads/include/synod/aggregator.h', 'attacks/include/synod/attack.h'),
 }
-if not is_wheel # pip would put the headers where no module finds them
-  foreach folder, headers : public_headers
-    install_headers(headers, subdir: 'synod' / folder)
-  endforeach
-  # Copies of built-in protocols include the list of planted bugs. It is no part of the binary interface: no public header
-  # includes it, and its macros are empty outside the test build.
-  install_headers('protocols/planted.h', subdir: 'synod/protocols')
-  import('pkgconfig').generate(name: 'synod', description: 'what modules of synod are built against',
-    subdirs: ['synod', 'synod/protocols', 'synod/workloads', 'synod/attacks'],
-    install_dir: data_folder / 'pkgconfig',
-    extra_cflags: module_flags)
-endif
+# Copies of built-in protocols include the list of planted bugs. It is no part of the binary interface: no public header
+# includes it, and its macros are empty outside the test build.
+include_folder = is_wheel ? get_option('datadir') / 'include' : get_option('includedir')
+foreach folder, headers : public_headers
+  install_data(headers, folder == 'protocols' ? 'protocols/planted.h' : [], install_dir: include_folder / 'synod' / folder)
+endforeach
+module_folders = ['synod', 'synod/protocols', 'synod/workloads', 'synod/attacks']
+# A wheel does not know where it will be installed.
+module_includes = []
+foreach folder : module_folders
+  module_includes += is_wheel ? '-I${pcfiledir}/../../include/' + folder : []
+endforeach
+import('pkgconfig').generate(name: 'synod', description: 'what modules of synod are built against',
+  subdirs: module_folders, install_dir: data_folder / 'pkgconfig', extra_cflags: module_includes + module_flags)
 exported = cc.get_supported_link_arguments('-Wl,--exclude-libs,libhdf5.a', '-Wl,--exclude-libs,libexact_lua.a')
 
 # The program is build/synod; cli/ only lists what it is made of.
-synod = executable('synod', cli_sources,
+synod = executable('synod', cli_sources, 'sim/random/hypot.c',
   include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios,
     inc_lab, inc_studies, inc_results, inc_archive, inc_analysis, inc_summary, inc_experiments, include_directories('cli')],
   implicit_include_directories: false,
-  c_args: '-DSYNOD_VERSION="@0@"'.format(meson.project_version()),
+  c_args: ['-DSYNOD_VERSION="@0@"'.format(meson.project_version()), gsl_fuses ? '-DSYNOD_FUSED' : []],
   link_with: [libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
     libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm],

@@ -49,6 +49,33 @@ static bool fails_more(struct results_file *results, const char *again)
 	return more;
 }
 
+/* The length of the commit in a header's `source`. */
+static size_t commit_length(const char *source)
+{
+	const char *mark = strstr(source, FUSED_MARK);
+	return mark == NULL ? strlen(source) : (size_t)(mark - source);
+}
+
+/* Says how the program that wrote the file differs from this one. */
+static void name_causes(const char *path, const struct results_header *header)
+{
+	size_t n = commit_length(header->source), n_own = commit_length(SYNOD_SOURCE);
+	bool file_fuses = n != strlen(header->source), this_fuses = n_own != strlen(SYNOD_SOURCE);
+	if (n != n_own || strncmp(header->source, SYNOD_SOURCE, n) != 0) {
+		printf("%s was written by synod %s (%s): verify it with that version.\n", path, header->synod_version,
+			header->source);
+	}
+	if (file_fuses) {
+		printf("%s was written with a GSL that fuses multiplications, which changes last digits: verify it with the "
+			   "build that wrote it.\n",
+			path);
+	} else if (this_fuses) {
+		printf("This synod's GSL fuses multiplications, which changes last digits: verify %s with synod's portable "
+			   "wheel or archive.\n",
+			path);
+	}
+}
+
 static int compare(const char *path, const char *again, struct results_file *results)
 {
 	const struct results_header *header = results_header(results);
@@ -63,9 +90,8 @@ static int compare(const char *path, const char *again, struct results_file *res
 		return EXIT_NO;
 	}
 	printf("%s: %s\n", path, difference == 0 ? "reproduced" : "not reproduced, since a number differs");
-	if (difference != 0 && strcmp(header->source, SYNOD_SOURCE) != 0) {
-		printf("%s was written by synod %s (%s): verify it with that version.\n", path, header->synod_version,
-			header->source);
+	if (difference != 0) {
+		name_causes(path, header);
 	}
 	return difference == 0 ? EXIT_DONE : EXIT_NO;
 }

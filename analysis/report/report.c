@@ -204,7 +204,7 @@ static void print_again(FILE *out, const char *path, const struct results_header
 	fprintf(out, ")%s", header->modules == NULL ? "" : " with the modules ");
 	html_string(out, header->modules == NULL ? "" : header->modules);
 	fprintf(out,
-		" on x86-64 Linux with the same versions of GSL and SLEEF:</p>\n<pre>synod run again.yaml -o again.h5\nsynod diff again.h5 ");
+		" on Linux with the same versions of GSL and SLEEF:</p>\n<pre>synod run again.yaml -o again.h5\nsynod diff again.h5 ");
 	html_shell(out, name);
 	fprintf(out, "</pre>\n");
 	if (digest[0] != '\0') {

@@ -150,14 +150,14 @@ TEST(a_changed_module_is_another_build)
 		0, NULL);
 }
 
-/* What the program shows to modules is what the headers beside it declare, and the BLAS for GSL. */
+/* What the program shows to modules is what the headers beside it declare, and the BLAS and hypot for GSL. */
 TEST(nothing_else_is_visible)
 {
 #ifdef SIM_POISONS
 	skip(); /* clang's sanitizers show their own */
 #endif
 	expect(
-		"nm -D --defined-only $INSTALLED | awk '{print $3}' | grep -v '^_\\|@\\|^data_start\\|^cblas_' >seen; wc -l <seen; "
+		"nm -D --defined-only $INSTALLED | awk '{print $3}' | grep -v '^_\\|@\\|^data_start\\|^cblas_\\|^hypot$' >seen; wc -l <seen; "
 		"for s in $(cat seen); do grep -rqw $s $DESTDIR/*/*/include || echo $s is not declared; done >hidden; "
 		"grep -q '^node_send$' seen && ! grep . hidden",
 		0, NULL);
