@@ -1,22 +1,34 @@
 # A conda package, with conda-forge as its only channel: rattler-build build --recipe packaging/recipe.yaml
+# The variable SYNOD_SOURCES may name a folder with the sources random123/ and lua/. `./dev conda` takes Debian's.
+context:
+  local_sources: ${{ env.get("SYNOD_SOURCES", default="") }}
+
 package:
   name: synod
   version: 0.4.0
 
 source:
   - path: ..
-  - git: https://github.com/DEShawResearch/random123.git # headers only; conda-forge has no package of them
-    tag: v1.14.0
-    target_directory: random123
-  - git: https://github.com/lua/lua.git # conda-forge's package has no static library, which the build changes
-    tag: v5.4.8
-    target_directory: lua
+  # conda-forge has neither these headers nor Lua's static library, which the build changes.
+  - if: local_sources
+    then:
+      - path: ${{ local_sources }}/random123
+        target_directory: random123
+      - path: ${{ local_sources }}/lua
+        target_directory: lua
+    else:
+      - git: https://github.com/DEShawResearch/random123.git
+        tag: v1.14.0
+        target_directory: random123
+      - git: https://github.com/lua/lua.git
+        tag: v5.4.8
+        target_directory: lua
 
 build:
   number: 0
   script:
     - export CPPFLAGS="$CPPFLAGS -I$SRC_DIR/random123/include"
-    - (cd lua && rm lua.c ltests.c onelua.c && $CC $CFLAGS -DLUA_COMPAT_5_3 -fPIC -c ./*.c && $AR rcs liblua.a ./*.o)
+    - (cd lua && rm -f lua.c luac.c ltests.c onelua.c && $CC $CFLAGS -DLUA_COMPAT_5_3 -fPIC -c ./*.c && $AR rcs liblua.a ./*.o)
     - meson setup build --prefix="$PREFIX" --libdir=lib -Dlua=lua -Dmpi=disabled -Dxgboost=disabled -Dpython=yes -Dtests=false
     - ninja -C build program
     - meson install -C build --no-rebuild

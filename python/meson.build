@@ -15,5 +15,4 @@ import('python').find_installation().install_sources(
   'synod/serve.py',
   'synod/serve_estimator.py',
   'synod/serve_rule.py',
-  pure: false, # a wheel also contains the program
   subdir: 'synod')

@@ -3,6 +3,7 @@
 #include "base/child.h"
 #include "base/cleanup.h"
 #include "base/clock.h"
+#include "base/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -94,8 +95,13 @@ bool run_gnuplot(const char *directory, const char *script, unsigned seconds_max
 	char path[300];
 	snprintf(path, sizeof(path), "./%s", script);
 	static const char partial[] = "partial = '" FIGURE_PARTIAL "'";
+	/* The packages bring their own gnuplot. */
+	char folder[PATH_MAX], own[PATH_MAX + 32];
+	system_program_folder(folder);
+	snprintf(own, sizeof(own), "%s/../lib/synod/gnuplot", folder);
+	const char *gnuplot = folder[0] != '\0' && access(own, X_OK) == 0 ? own : "gnuplot";
 	/* -d: without the settings of the system and the user. */
-	const char *const arguments[] = {"gnuplot", "-d", "-e", partial, path, NULL};
+	const char *const arguments[] = {gnuplot, "-d", "-e", partial, path, NULL};
 	pid_t process = child_start(&(struct child_program){arguments, directory, true, prepare, &ends[1]});
 	if (process < 0) {
 		snprintf(error->text, sizeof(error->text), "gnuplot can't be started: %s", strerror(errno));

@@ -1,0 +1,108 @@
+"""Adds the libraries, gnuplot and their licences to an unpacked wheel. dist.sh calls it with conda-forge's Python.
+
+    bundle.py PREFIX LIBRARIES SOURCES TOOLS
+
+PREFIX is the wheel's folder of data, with bin/synod. The other three are folders of the cache. `auditwheel repair`
+does not add these libraries itself: it misses those that synod loads on demand, and it expects every system to have
+GLib and X11.
+"""
+import json
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from auditwheel.lddtree import ldd
+
+PACKAGING = Path(__file__).resolve().parent
+DEBIAN_TOOLS_ONLY = ("libsleef-dev", "libxgboost-dev", "libarchive-dev")  # headers; their code has other packages
+ORIGINS = """\
+synod's own source is under the MIT licence. The program contains GSL, which is under the GNU General Public License,
+version 3 or later (GPL-3.txt). These terms therefore apply to the compiled program. The other files here are the
+licences of everything that the package contains.
+
+The source of synod, with the scripts that have built this package, is the file synod-{version}-source.tar.gz. The
+source of GSL is in the files gsl_*. `./dev dist` writes both beside the packages. If you pass a package on, pass them
+on too.
+
+These parts are from Debian 12. There, `apt-get source NAME=VERSION` gives their sources:
+
+{debian}
+
+These shared libraries are conda-forge's. Some are under the GNU Lesser General Public License, and you may replace them
+in lib/synod/. The recipe in each conda package (info/recipe/) names its source:
+
+{conda}
+"""
+
+
+def output_of(*words: object) -> str:
+    return subprocess.run([str(word) for word in words], check=True, stdout=subprocess.PIPE, text=True).stdout
+
+
+def needed_from(folder: Path, program: Path) -> dict[str, Path]:
+    """The libraries in the folder that the program needs, directly or not, by the names under which it needs them."""
+    found = ldd(program, ldpaths={"conf": [], "env": [str(folder)], "interp": []}).libraries
+    return {name: (folder / name).resolve() for name in found if (folder / name).exists()}
+
+
+def add_conda_licences(environment: Path, files: set[Path], licences: Path) -> list[str]:
+    """Copies the licences of the packages to which the files belong, and returns a line for each package."""
+    lines = []
+    for path in sorted((environment / "conda-meta").glob("*.json")):
+        package = json.loads(path.read_text())
+        if files & {environment / name for name in package["files"]}:
+            shutil.copytree(Path(package["extracted_package_dir"]) / "info/licenses", licences / package["name"])
+            lines.append(f"    {package['name']} {package['version']} {package['build']}: {package['license']}")
+    return lines
+
+
+def add_debian_licences(unpacked: Path, sources: Path, licences: Path) -> list[str]:
+    """The same for Debian's binary and source packages."""
+    versions = {}
+    for package in sorted(unpacked.glob("*.deb")):
+        binary, name, version = output_of(
+            "dpkg-deb", "--show", "--showformat=${Package} ${source:Package} ${source:Version}", package).split()
+        if binary not in DEBIAN_TOOLS_ONLY:
+            shutil.copyfile(unpacked / "usr/share/doc" / binary / "copyright", licences / f"{name}.txt")
+            versions[name] = version
+    for changelog in sorted(sources.glob("*/debian/changelog")):
+        name, version = changelog.read_text().split()[:2]
+        shutil.copyfile(changelog.with_name("copyright"), licences / f"{name}.txt")
+        versions[name] = version.strip("()")
+    for name in "Apache-2.0", "LGPL-2.1":  # Debian's files refer to these texts
+        shutil.copyfile(f"/usr/share/common-licenses/{name}", licences / f"{name}.txt")
+    return [f"    {name}={version}" for name, version in sorted(versions.items())]
+
+
+def main(prefix: Path, libraries: Path, sources: Path, tools: Path) -> None:
+    folder = prefix / "lib/synod"
+    folder.mkdir(parents=True)
+    gnuplot, libarchive = libraries / "gnuplot/src/gnuplot", libraries / "libarchive/.libs/libarchive.so.13"
+    conda = needed_from(libraries / "cairo/lib", gnuplot) | needed_from(libraries / "cairo/lib", libarchive)
+    built = {"gnuplot-program": gnuplot, libarchive.name: libarchive,
+             "libxgboost.so.0": libraries / "xgboost/libxgboost.so.0",
+             "libsleef.so.3": next(libraries.glob("debian/usr/lib/*/libsleef.so.3"))}
+    for name, path in (conda | built).items():
+        shutil.copy(path, folder / name)
+        output_of(tools / f"bin/{libraries.name}-conda-linux-gnu-strip", folder / name)
+        output_of("patchelf", "--set-rpath", "$ORIGIN", folder / name)
+    output_of("patchelf", "--set-rpath", "$ORIGIN/../lib/synod", prefix / "bin/synod")
+    shutil.copy(PACKAGING / "gnuplot.sh", folder / "gnuplot")
+    shutil.copy(PACKAGING / "fonts.conf", folder)
+    for font in "DejaVuSans.ttf", "DejaVuSans-Bold.ttf":
+        shutil.copy(libraries / "debian/usr/share/fonts/truetype/dejavu" / font, folder)
+
+    licences = prefix / "share/doc/synod/licences"
+    licences.mkdir()
+    shutil.copy(PACKAGING / "GPL-3.txt", licences)
+    shutil.copyfile(PACKAGING.parent / "debian/copyright", licences / "synod.txt")
+    shutil.copyfile(next(tools.glob("share/licenses/gcc*/RUNTIME.LIBRARY.EXCEPTION")), licences / "libstdc++.txt")
+    (licences / "README.txt").write_text(ORIGINS.format(
+        version=prefix.parent.name.removeprefix("synod-").removesuffix(".data"),
+        debian="\n".join(add_debian_licences(libraries / "debian", sources, licences)),
+        conda="\n".join(add_conda_licences(libraries / "cairo", set(conda.values()), licences))))
+
+
+if __name__ == "__main__":
+    main(*(Path(word).resolve() for word in sys.argv[1:]))

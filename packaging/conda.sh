@@ -1,0 +1,29 @@
+#!/bin/sh
+# Builds recipe.yaml from the last commit into build/conda/, installs the package, and uses it. `./dev conda` calls it.
+# shellcheck disable=SC2317 # `once` calls the function
+set -eu
+. packaging/common.sh
+
+here=$cache/conda
+processor=$(uname -m)
+channel=$PWD/build/conda
+
+download_sources() {
+	apt_for "$processor" source librandom123 lua5.4
+	mv librandom123-*/ random123
+	tar -xzf lua5.4_*.orig.tar.gz # Debian's changes are for its own way of building
+	mv lua-*/src lua
+}
+
+once "$cache/$processor/apt" read_package_lists "$processor"
+once "$here/sources" download_sources
+once "$here/tools" from_conda rattler-build
+export_commit "$here/source"
+rm -rf "$channel" "$here/installed"
+SYNOD_SOURCES=$here/sources "$here/tools/bin/rattler-build" build --recipe "$here/source/packaging/recipe.yaml" \
+	--channel conda-forge --output-dir "$channel"
+once "$here/installed" from_conda --channel "file://$channel" synod
+build/synod run crash -q --force --set replications=1 -o "$here/ordinary.h5" >/dev/null
+check "the installed package reproduces a result of the ordinary build" "$here/installed/bin/synod" verify "$here/ordinary.h5"
+check "Python runs a scenario" "$here/installed/bin/python" -c "import synod; print(synod.run('textbook-pbft').runs)"
+counts

@@ -1,0 +1,125 @@
+#!/bin/sh
+# Provides the libraries and the gnuplot of the packages for one processor, in the cache's folder of that name.
+#
+#   libraries.sh PROCESSOR
+#
+# Debian's static libraries link against glibc 2.28 as they are. A library is built from Debian's source package if
+# Debian's build of it needs a newer glibc, or if it fuses multiplications, which gives other last digits.
+# shellcheck disable=SC2046,SC2086 # lists of flags and files are split into words
+set -eu
+. packaging/common.sh
+
+processor=$1
+here=$cache/$processor
+sources=$cache/sources
+debian=$here/debian/usr
+host=$processor-conda-linux-gnu
+flags="-O2 -fPIC -ffp-contract=off -fsigned-char -fstack-protector -w"
+jobs=$(getconf _NPROCESSORS_ONLN)
+export PATH="$tools/bin:$PATH"
+
+download_sources() {
+	apt_for "$processor" source dmlc-core gnuplot gsl libarchive musl xgboost
+}
+
+unpack_debian() {
+	apt_for "$processor" download libgsl-dev libhdf5-dev zlib1g-dev libaec-dev libyaml-dev librandom123-dev libsleef-dev \
+		libsleef3 libxxhash-dev libjansson-dev liblua5.4-dev libxgboost-dev libarchive-dev fonts-dejavu-core
+	for package in *.deb; do
+		dpkg-deb --extract "$package" .
+	done
+	# Without their shared forms, the linker takes the static libraries. SLEEF has none.
+	find . -name 'lib*.so' ! -name libsleef.so -delete
+	# Debian names curl for HDF5's driver of cloud storage, which synod never links.
+	sed -i 's/^Libs.private:.*//' usr/lib/*/pkgconfig/hdf5*.pc
+}
+
+# configure SOURCE OPTION...
+configure() {
+	source=$1
+	shift
+	sh "$sources/$source"-*/configure --build="$(uname -m)-linux-gnu" --host="$host" --disable-dependency-tracking \
+		CC="$host-gcc" CXX="$host-g++" CFLAGS="$flags" "$@"
+}
+
+# glibc's inexact functions differ between processors and between its versions. These are musl's, in plain arithmetic.
+# Its exp, log and pow have the algorithms of glibc, so they rarely differ from those of an ordinary build.
+build_libm() {
+	musl=$(echo "$sources"/musl-*/)
+	make -f "$musl/Makefile" srcdir="$musl" ARCH="$processor" obj/include/bits/alltypes.h
+	for name in acos asin atan atan2 cos cosh erf exp exp_data exp2f_data expf expm1 log log_data log10 log1p log1pf log2 \
+		log2_data logf logf_data pow pow_data powf powf_data sin sinh tan tanh __cos __expo2 '__math_*' __rem_pio2 \
+		__rem_pio2_large __sin __tan; do
+		"$host-gcc" $flags -std=c99 -nostdinc -ffreestanding -frounding-math -fvisibility=hidden -U__FP_FAST_FMA \
+			-D_XOPEN_SOURCE=700 -I"$musl/arch/$processor" -I"$musl/arch/generic" -I"$musl/src/include" \
+			-I"$musl/src/internal" -Iobj/include -I"$musl/include" -c "$musl"/src/math/$name.c
+	done
+	"$host-ar" rcs libplain_math.a ./*.o
+}
+
+# Only the parts that synod uses are built.
+build_gsl() {
+	configure gsl --disable-shared
+	for part in gsl blas block cblas cdf complex err fit integration linalg matrix multifit permutation poly qrng randist \
+		rng sort specfunc statistics sys vector; do
+		make -j "$jobs" -C $part
+	done
+	"$host-ar" qcs libgslcblas.a cblas/*.o
+	"$host-ar" qcs libgsl.a $(find . -name '*.o' ! -path './cblas/*')
+}
+
+# One translation unit compiles several times faster than XGBoost's own build. It has the parts that train trees for
+# squared errors on one thread. Registries must be defined before their first use.
+build_xgboost() {
+	xgboost=$(echo "$sources"/xgboost-*/)
+	dmlc=$(echo "$sources"/dmlc-core-*/)
+	printf '#include <dmlc/registry.h>\n#undef DMLC_REGISTRY_LINK_TAG\n#define DMLC_REGISTRY_LINK_TAG(tag)\n' >all.cc
+	printf '#include "%s"\n' "$dmlc"src/*.cc "$dmlc"src/io/*.cc "$xgboost"src/predictor/predictor.cc "$xgboost"src/*.cc \
+		"$xgboost"src/*/*.cc "$xgboost"rabit/src/engine.cc "$xgboost"rabit/src/allreduce_base.cc | awk '!seen[$0]++' |
+		grep -vE '/(azure|hdfs|s3)_filesys.cc|/(cli_main|config|auc|hinge|[a-z]*_metric|(multiclass|rank|aft)_obj).cc' |
+		grep -vE '/(gblinear[a-z_]*|linear/[a-z_]*|survival_util|updater_(approx|refresh)).cc' >>all.cc
+	echo '{ global: XG*; local: *; };' >exported
+	"$host-g++" $flags -std=c++14 -DDMLC_LOG_CUSTOMIZE=1 -DDMLC_LOG_STACK_TRACE=0 -DXGBOOST_BUILTIN_PREFETCH_PRESENT=1 \
+		-fvisibility-inlines-hidden -fno-semantic-interposition -I"$xgboost/include" -I"$xgboost/rabit/include" \
+		-I"$dmlc/include" -c all.cc "$xgboost/rabit/src/rabit_c_api.cc"
+	"$host-g++" -shared -s -pthread -static-libstdc++ -static-libgcc -Wl,--version-script=exported,--no-undefined \
+		-o libxgboost.so.0 ./*.o "$here/libm/libplain_math.a"
+}
+
+# For ZIP files alone, with the zlib that cairo needs too.
+build_libarchive() {
+	mkdir zlib
+	ln -s "$debian/include/zlib.h" "$debian/include/zconf.h" zlib
+	ln -s "$here/cairo/lib/libz.so.1" zlib/libz.so
+	configure libarchive --disable-static --disable-acl --disable-xattr --without-bz2lib --without-libb2 --without-iconv \
+		--without-lz4 --without-zstd --without-lzma --without-openssl --without-xml2 --without-expat \
+		CPPFLAGS="-I$PWD/zlib" LDFLAGS="-L$PWD/zlib"
+	make -j "$jobs" libarchive.la
+}
+
+# With conda-forge's cairo and Pango for PDF and PNG.
+build_gnuplot() {
+	headers="$(printf -- "-I$here/cairo/include/%s " cairo pango-1.0 harfbuzz glib-2.0 ../lib/glib-2.0/include)"
+	libraries=$(printf "$here/cairo/lib/lib%s " pangocairo-1.0.so.0 pango-1.0.so.0 cairo.so.2 gobject-2.0.so.0 glib-2.0.so.0)
+	PKG_CONFIG_LIBDIR=/nonexistent configure gnuplot --prefix=/nonexistent --without-x --without-qt --disable-wxwidgets \
+		--without-gd --without-lua --without-libcerf --without-latex --without-readline --disable-plugins \
+		CFLAGS="$flags -O1" LDFLAGS="-Wl,-rpath-link,$here/cairo/lib,--as-needed" CAIROPANGO_CFLAGS="$headers" \
+		CAIROPANGO_LIBS="$libraries" CAIROPDF_CFLAGS="$headers" CAIROPDF_LIBS="$libraries"
+	grep -q 'define HAVE_CAIROPDF' config.h
+	make -C src timestamp.h
+	make -j "$jobs" -C src gnuplot
+}
+
+need_conda_tools
+once "$here/apt" read_package_lists "$processor"
+once "$sources" download_sources
+once "$here/debian" unpack_debian
+once "$here/cairo" from_conda --platform "linux-${processor#x86_}" pango=1.56 cairo=1.18
+once "$here/libm" build_libm
+once "$here/xgboost" build_xgboost
+if [ "$processor" = aarch64 ]; then
+	once "$here/gsl" build_gsl
+	cp -p "$here"/gsl/libgsl*.a "$debian/lib/$processor-linux-gnu"
+fi
+once "$here/libarchive" build_libarchive
+once "$here/gnuplot" build_gnuplot

@@ -1,0 +1,73 @@
+#!/bin/sh
+# Uses the packages of `./dev dist` as an ordinary user, in a minimal Debian 11 and 13. `./dev dist-test` calls it as root.
+#
+# The four systems stay in the cache: of each release one without Python, and one with Python and pandas.
+# shellcheck disable=SC2016,SC2317 # the inner shells expand the commands, and `once` and `check` call the functions
+set -eu
+. packaging/common.sh
+
+processor=$(uname -m)
+wheel=synod-$version-py3-none-manylinux_2_28_$processor.whl
+name=synod-$version-linux-$processor
+
+make_system() {
+	debootstrap --variant=minbase "$1" . ${MIRROR:+"$MIRROR"}
+}
+
+add_python() {
+	cp -a "$1/." .
+	rm .done
+	chroot . apt-get update
+	chroot . apt-get install -y --no-install-recommends python3-pip python3-pandas python3-cloudpickle
+}
+
+# as_user ROOT COMMANDS: in a private mount namespace, whose mounts end with the commands.
+as_user() {
+	unshare --mount --propagation private sh -c 'mount -t proc proc "$1/proc" && exec chroot --userspec=1000:1000 "$1" \
+		env -i --chdir=/home/user HOME=/home/user LANG=C.UTF-8 PATH="/home/user/.local/bin:/home/user/any folder/bin:/usr/bin:/bin" \
+		sh -euc "$2"' sh "$@"
+}
+
+new_home() {
+	rm -rf "$1/home/user"
+	mkdir "$1/home/user"
+	cp "$dist/$wheel" "$dist/$name.tar.gz" "$given"/* "$1/home/user"
+	chown -R 1000:1000 "$1/home/user"
+}
+
+use_program() {
+	check "$1: a scenario runs" as_user "$2" 'synod run sensors -o sensors.h5'
+	check "$1: figures in SVG, PNG and PDF" as_user "$2" 'for format in svg png pdf; do
+		synod plot sensors.h5 --kind box --kpi mae --format $format -o figures; test -s figures/box*.$format; done'
+	check "$1: a report" as_user "$2" 'synod report sensors.h5 -o report.html; grep -q "<svg" report.html'
+	check "$1: verify reproduces the ordinary build's linear models and trees" as_user "$2" 'synod verify ordinary.h5'
+	check "$1: pack and verify" as_user "$2" 'synod pack sensors.h5 --figures figures -o paper.zip; synod verify paper.zip'
+	check "$1: the manual, licences and headers" as_user "$2" 'cd "$(dirname "$(command -v synod)")/.."
+		ls share/doc/synod/docs/tutorial.md share/doc/synod/licences/gsl.txt include/synod/synod/protocol.h'
+}
+
+given=$(mktemp -d)
+trap 'rm -rf "$given"' EXIT
+build/synod run crash -q --set replications=1 --set stop.items=100 -o "$given/ordinary.h5" \
+	--set 'sweep={predictor.kind: [linear, ridge, trees, forest, gp]}' >/dev/null
+sed -n '/^```python/,/^```$/{/^```/!p;/^```$/q}' README.md >"$given/readme.py"
+cat >>"$given/readme.py" <<'END'
+result.plot(kind="box", kpi="mae").save("python.svg")
+END
+
+check "auditwheel confirms the tag" says "\"manylinux_2_28_$processor\"" "$tools/bin/auditwheel" show "$dist/$wheel"
+for release in bullseye trixie; do
+	bare=$cache/$processor/$release
+	once "$bare" make_system $release
+	once "$bare-python" add_python "$bare"
+	new_home "$bare"
+	check "$release: the archive unpacks" as_user "$bare" \
+		"! command -v python3 gnuplot; tar -xzf $name.tar.gz; mv $name 'any folder'"
+	use_program "$release, archive" "$bare"
+	new_home "$bare-python"
+	check "$release: pip installs the wheel" as_user "$bare-python" \
+		"PIP_BREAK_SYSTEM_PACKAGES=1 python3 -m pip install --user --no-index $wheel"
+	check "$release: the README's example, with a figure" as_user "$bare-python" 'python3 readme.py; grep -q "<svg" python.svg'
+	use_program "$release, wheel" "$bare-python"
+done
+counts
