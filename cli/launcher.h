@@ -3,23 +3,20 @@
 #ifndef CLI_LAUNCHER_H
 #define CLI_LAUNCHER_H
 
-#include <sched.h>
 #include <stdbool.h>
 #include <stddef.h>
 
-#define PROCESSOR_SETS 8 /* 1024 processors each */
-
 struct launched {
 	int rank, n_ranks;
-	int n_processes;                      /* ranks on this machine, including this one */
-	cpu_set_t processors[PROCESSOR_SETS]; /* that they may use together */
+	int n_processes; /* ranks on this machine, including this one */
 	void (*send)(int rank, const void *bytes, size_t n_bytes);
 	/* Does not wait. False: no message has arrived. The caller frees the bytes. */
 	bool (*receive)(int *rank, void **bytes, size_t *n_bytes);
 	void (*finish)(void);
 };
 
-#define LAUNCHED_BEGIN "synod_launched"
-typedef const struct launched *(*launched_begin)(void);
+#define LAUNCHED_BEGIN "synod_join_ranks"
+/* `processors` has a bit for each processor of this rank, and gets those of the other ranks on this machine too. */
+typedef const struct launched *(*launched_begin)(void *processors, size_t n_bytes);
 
 #endif

@@ -4,18 +4,15 @@
 #include "base/file_digest.h"
 #include "base/library.h"
 #include "base/memory.h"
+#include "base/system.h"
 #include "sim/registry.h"
 #include "synod/module.h"
 #include "version.h"
 
-#include <elf.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 static const char *paths[MODULES_MAX];
 static const char *references[MODULES_MAX];
@@ -47,23 +44,6 @@ const char *modules_build(void)
 {
 	snprintf(build, sizeof(build), SYNOD_VERSION " (" SYNOD_SOURCE ")%s%s", n_paths == 0 ? "" : " with ", text);
 	return build;
-}
-
-/* Checks for the end of an ELF file, the section headers, since loading a truncated library would crash the
- * program. */
-static bool is_cut(const char *path)
-{
-	struct stat status = {0};
-	Elf64_Ehdr header = {0};
-	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	size_t n = fd < 0 || fstat(fd, &status) != 0 ? 0 : (size_t)status.st_size;
-	bool elf = n >= SELFMAG && read(fd, &header, sizeof(header)) >= SELFMAG &&
-		memcmp(header.e_ident, ELFMAG, SELFMAG) == 0;
-	if (fd >= 0) {
-		close(fd);
-	}
-	return elf &&
-		(n < sizeof(header) || header.e_shoff > n || (size_t)header.e_shnum * header.e_shentsize > n - header.e_shoff);
 }
 
 /* Were the module and the program built from the same headers? Compares versions and sizes. */
@@ -148,7 +128,7 @@ bool module_load(const char *path, char why[MODULE_WHY])
 	char digest[33];
 	char *whole = realpath(path, NULL);
 	bool readable = whole != NULL && file_digest(whole, digest);
-	if (!readable || is_cut(whole)) {
+	if (!readable || system_library_is_cut(whole)) {
 		snprintf(why, MODULE_WHY, "--module %s: %s", path,
 			readable ? "the file is truncated: build it again" : strerror(errno));
 		free(whole);

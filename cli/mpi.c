@@ -4,7 +4,6 @@
 #include <mpi.h>
 #include <stdint.h>
 #include <stdlib.h>
-#include <unistd.h>
 
 #define TAG_SIZE 1
 #define TAG_PIECE 2
@@ -56,23 +55,22 @@ static void finish(void)
 	MPI_Finalize();
 }
 
-__attribute__((visibility("default"))) const struct launched *synod_launched(void);
+__attribute__((visibility("default"))) const struct launched *synod_join_ranks(void *processors, size_t n_bytes);
 
-const struct launched *synod_launched(void)
+const struct launched *synod_join_ranks(void *processors, size_t n_bytes)
 {
 	static struct launched launched = {.send = post, .receive = fetch, .finish = finish};
 	MPI_Comm machine;
-	/* mpirun binds each rank to few processors, but not itself. Slurm gives each task its own. */
-	pid_t job = getenv("OMPI_COMM_WORLD_RANK") == NULL ? 0 : getppid();
-	if (MPI_Init(NULL, NULL) != MPI_SUCCESS) {
+	int provided;
+	/* The program has several threads, but only the first calls MPI. */
+	if (MPI_Init_thread(NULL, NULL, MPI_THREAD_FUNNELED, &provided) != MPI_SUCCESS) {
 		return NULL;
 	}
 	MPI_Comm_rank(MPI_COMM_WORLD, &launched.rank);
 	MPI_Comm_size(MPI_COMM_WORLD, &launched.n_ranks);
 	MPI_Comm_split_type(MPI_COMM_WORLD, MPI_COMM_TYPE_SHARED, 0, MPI_INFO_NULL, &machine);
 	MPI_Comm_size(machine, &launched.n_processes);
-	sched_getaffinity(job, sizeof(launched.processors), launched.processors);
-	MPI_Allreduce(MPI_IN_PLACE, launched.processors, sizeof(launched.processors), MPI_BYTE, MPI_BOR, machine);
+	MPI_Allreduce(MPI_IN_PLACE, processors, (int)n_bytes, MPI_BYTE, MPI_BOR, machine);
 	MPI_Comm_free(&machine);
 	return &launched;
 }

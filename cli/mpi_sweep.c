@@ -4,6 +4,7 @@
 #include "base/library.h"
 #include "base/memory.h"
 #include "base/process.h"
+#include "base/system.h"
 #include "protocols/protocol.h"
 #include "command.h"
 #include "launcher.h"
@@ -13,7 +14,6 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
-#include <sched.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,9 +22,11 @@
 #include <unistd.h>
 
 #define FIRST 0
+#define MPI_MODULE SYSTEM_LIBRARY("synod-mpi", "")
 
 struct ranks {
 	const struct launched *launched;
+	struct system_processors processors; /* that the ranks on this machine may use together */
 	unsigned n_threads;
 	pid_t worker;   /* 0: none */
 	int messages;   /* the socket to the worker */
@@ -38,9 +40,10 @@ static void post_send(void *context, unsigned worker, enum dispatch_kind kind, c
 
 unsigned processors_allowed(void)
 {
-	cpu_set_t set[PROCESSOR_SETS];
-	bool known = sched_getaffinity(0, sizeof(set), set) == 0;
-	return known ? (unsigned)CPU_COUNT_S(sizeof(set), set) : 1;
+	struct system_processors own;
+	system_processors_of(0, &own);
+	unsigned n = system_processors_count(&own);
+	return n > 0 ? n : 1;
 }
 
 /* --- The launcher --- */
@@ -59,17 +62,11 @@ static unsigned number_of(const char *const *names)
 /* Finds the MPI module beside the program, or installed. */
 static launched_begin find_module(void)
 {
-	static const char *const places[] = {"synod-mpi.so", "../lib/synod/synod-mpi.so"};
-	char program[PATH_MAX], path[PATH_MAX + 32];
-	ssize_t n = readlink("/proc/self/exe", program, sizeof(program) - 1);
-	program[n < 0 ? 0 : n] = '\0';
-	char *slash = strrchr(program, '/');
-	if (slash == NULL) {
-		return NULL;
-	}
-	slash[1] = '\0';
-	for (size_t i = 0; i < sizeof(places) / sizeof(*places); i++) {
-		snprintf(path, sizeof(path), "%s%s", program, places[i]);
+	static const char *const places[] = {MPI_MODULE, "../lib/synod/" MPI_MODULE};
+	char folder[PATH_MAX], path[PATH_MAX + 32];
+	system_program_folder(folder);
+	for (size_t i = 0; folder[0] != '\0' && i < sizeof(places) / sizeof(*places); i++) {
+		snprintf(path, sizeof(path), "%s/%s", folder, places[i]);
 		if (access(path, R_OK) != 0) {
 			continue;
 		}
@@ -106,14 +103,17 @@ struct ranks *ranks_join(unsigned n_threads)
 		return NULL;
 	}
 	launched_begin begin = find_module();
-	const struct launched *launched = begin == NULL ? NULL : begin();
+	/* mpirun binds each rank to few processors, but not itself. Slurm gives each task its own. */
+	struct system_processors processors;
+	system_processors_of(getenv("OMPI_COMM_WORLD_RANK") == NULL ? 0 : getppid(), &processors);
+	const struct launched *launched = begin == NULL ? NULL : begin(&processors, sizeof(processors));
 	if (launched == NULL || (launched->n_ranks == 1 && n_ranks > 1)) {
 		if (number_of(ranks_by) == FIRST) {
 			complain("an MPI launcher has started several copies of this program, %s",
-				begin == NULL
-					? "but the MPI module synod-mpi.so is missing: install libopenmpi-dev and build everything (`ninja "
-					  "-C build`), or use --shard I/N and `synod merge`, which need no MPI"
-					: "but Open MPI cannot connect them; under Slurm use srun --mpi=pmix");
+				begin == NULL ? "but the MPI module " MPI_MODULE
+								" is missing: install libopenmpi-dev and build everything "
+								"(`ninja -C build`), or use --shard I/N and `synod merge`, which need no MPI"
+							  : "but Open MPI cannot connect them; under Slurm use srun --mpi=pmix");
 		}
 		exit(EXIT_ENVIRONMENT);
 	}
@@ -122,8 +122,9 @@ struct ranks *ranks_join(unsigned n_threads)
 		return NULL;
 	}
 	struct ranks *ranks = memory_zeroed(1, sizeof(*ranks));
-	int n_processors = CPU_COUNT_S(sizeof(launched->processors), launched->processors) / launched->n_processes;
+	int n_processors = (int)system_processors_count(&processors) / launched->n_processes;
 	ranks->launched = launched;
+	ranks->processors = processors;
 	ranks->n_threads = n_threads > 0 ? n_threads : n_processors < 1 ? 1 : (unsigned)n_processors;
 	return ranks;
 }
@@ -139,12 +140,14 @@ bool ranks_is_dispatcher(const struct ranks *ranks)
  * those of its own job. */
 static void unbind(const struct ranks *ranks)
 {
-	const cpu_set_t *job = ranks->launched->processors;
-	cpu_set_t set[PROCESSOR_SETS];
-	sched_getaffinity(0, sizeof(set), set);
-	CPU_AND_S(sizeof(set), set, set, job);
-	if ((unsigned)CPU_COUNT_S(sizeof(set), set) < ranks->n_threads) {
-		sched_setaffinity(0, sizeof(set), job);
+	const struct system_processors *job = &ranks->processors;
+	struct system_processors own;
+	system_processors_of(0, &own);
+	for (size_t i = 0; i < SYSTEM_PROCESSORS_MAX / 64; i++) {
+		own.bits[i] &= job->bits[i];
+	}
+	if (system_processors_count(&own) < ranks->n_threads) {
+		system_processors_use(job);
 	}
 }
 
@@ -152,10 +155,10 @@ static bool start_worker(struct ranks *ranks)
 {
 	int messages[2], last_words[2];
 	ranks->worker = 0;
-	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, messages) != 0 || pipe2(last_words, O_CLOEXEC) != 0) {
+	if (!system_socket_pair(messages) || !system_pipe(last_words)) {
 		return false;
 	}
-	char argument[64];
+	char argument[64], name[PATH_MAX];
 	snprintf(argument, sizeof(argument), "%d,%d,%u,%d", messages[1], last_words[1], ranks->n_threads,
 		ranks->launched->n_processes);
 	const char *modules[MODULES_MAX];
@@ -164,7 +167,7 @@ static bool start_worker(struct ranks *ranks)
 		n_commands++;
 	}
 	char **arguments = memory_zeroed(2 * (n_modules + n_commands) + 5, sizeof(*arguments));
-	arguments[n++] = "synod";
+	arguments[n++] = realpath(system_program(), name) != NULL ? name : "synod";
 	arguments[n++] = WORKER_ARGUMENT;
 	arguments[n++] = argument;
 	for (size_t i = 0; i < n_commands; i++) {
@@ -181,7 +184,7 @@ static bool start_worker(struct ranks *ranks)
 		unbind(ranks);
 		fcntl(messages[1], F_SETFD, 0);
 		fcntl(last_words[1], F_SETFD, 0);
-		execv("/proc/self/exe", arguments);
+		execv(system_program(), arguments);
 		_exit(CHILD_NOT_FOUND);
 	}
 	free(arguments);
