@@ -179,6 +179,17 @@ TEST(work_that_varies_is_found)
 	output_free(&output);
 }
 
+/* A double would round the times since 1970 to 256 ns, which is more than these delays differ. */
+TEST(nanoseconds_since_1970_are_exact)
+{
+	expect("log() { awk -v form=$2 'BEGIN {print \"from,to,kind,size_bytes,sent_'$1',received_'$1'\"; "
+		   "for (i = 1; i <= 200; i++) printf(\"n%d,n%d,vote,64,\" form \",\" form \"\\n\", i % 2, 1 - i % 2, "
+		   "i * 100003, i * 100003 + 300 + i * 37 % 41)}' >exact.csv && $SYNOD calibrate exact.csv; }; "
+		   "log ns %d >near && log s 1766500000.%09d | cmp - near && log ms 1.766500000%09de12 | cmp - near && "
+		   "log us 1766500000%09dE-3 | cmp - near && cat near",
+		0, "latency");
+}
+
 /* A proxy logs a leader that sends every 8 ms, and two followers. No processor works. */
 TEST(a_regular_load_is_no_work)
 {
