@@ -5,7 +5,9 @@
 #include <assert.h>
 #include <glob.h>
 #include <string.h>
+#ifdef __linux__
 #include <sys/prctl.h>
+#endif
 
 static struct part parts[PARTS_MAX];
 static size_t n_parts;
@@ -168,7 +170,9 @@ static void add_slots(const struct param *table, const struct part *owner, const
 const struct part *parts_all(size_t *n)
 {
 	if (n_parts == 0) {
+#ifdef __linux__
 		prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0); /* clearing huge pages would take half of the time of short cases */
+#endif
 		glob_t scripts;
 		glob(DATA_FOLDER "../../../scenarios/lua/*.lua", 0, NULL, &scripts);
 		glob(DATA_FOLDER "*.lua", GLOB_APPEND, NULL, &scripts);

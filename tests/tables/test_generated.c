@@ -1,6 +1,7 @@
 /* Writes random typed tables in the forms that people use, and reads them with and without a statement.
  *
  * With the argument N, as `./dev forms` gives it, the program tries N tables and prints the counts. */
+#include "base/cleanup.h"
 #include "tables/cells.h"
 #include "tables/classes.h"
 #include "tables/column_types.h"
@@ -9,11 +10,11 @@
 
 #include "test.h"
 
+#include <fcntl.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -312,13 +313,22 @@ struct counts {
 	size_t stated[OUTCOMES], guessed[OUTCOMES], clean[OUTCOMES], n_clean, n_failed;
 };
 
+/* Opens an empty file, which is removed when the program ends. */
+static int create_file(char path[TEMPORARY_PATH])
+{
+	if (!temporary_create("tables", path)) {
+		abort();
+	}
+	strncat(path, "/table", TEMPORARY_PATH - 1 - strlen(path));
+	return open(path, O_WRONLY | O_CREAT, 0600);
+}
+
 static struct counts try_tables(size_t n)
 {
 	struct counts counts = {0};
 	static struct made_table made;
-	char path[32], text[16384];
-	const int file = memfd_create("table", 0);
-	snprintf(path, sizeof(path), "/proc/self/fd/%d", file);
+	char path[TEMPORARY_PATH], text[16384];
+	const int file = create_file(path);
 	for (size_t seed = 1; seed <= n; seed++) {
 		make_table(&made, seed);
 		FILE *out = fmemopen(text, sizeof(text), "w");
@@ -354,9 +364,8 @@ static void numbers_have_the_bits_that_strtod_gives(void **state)
 	struct csv_notes notes;
 	enum { N = 4000 };
 	static double wanted[N];
-	char path[32], text[40];
-	const int file = memfd_create("table", 0);
-	snprintf(path, sizeof(path), "/proc/self/fd/%d", file);
+	char path[TEMPORARY_PATH], text[40];
+	const int file = create_file(path);
 	dprintf(file, "x\n");
 	generator = 1;
 	for (size_t i = 0; i < N; i++) {

@@ -200,12 +200,11 @@ static int print_bits(void)
 	return 0;
 }
 
+static const char *self;
+
 static void read_bits(const char *prefix, char *libm, char *bits, size_t size)
 {
-	char self[4096], command[5000];
-	ssize_t n = readlink("/proc/self/exe", self, sizeof(self) - 1);
-	assert_true(n > 0);
-	self[n] = '\0';
+	char command[5000];
 	snprintf(command, sizeof(command), "%s '%s' --bits", prefix, self);
 	FILE *pipe = popen(command, "r");
 	assert_non_null(pipe);
@@ -231,5 +230,6 @@ int main(int argc, char **argv)
 	if (argc == 2 && strcmp(argv[1], "--bits") == 0) {
 		return print_bits();
 	}
+	self = argv[0];
 	return tests_run();
 }
