@@ -176,9 +176,6 @@ static int io_snapshot_get(struct raft_io *io, struct raft_io_snapshot_get *requ
 	return 0;
 }
 
-static const char *const message_names[] = {
-	"append-entries", "append-result", "request-vote", "vote-result", "install-snapshot", "timeout-now", NULL};
-
 static int io_send(
 	struct raft_io *io, struct raft_io_send *request, const struct raft_message *sent, raft_io_send_cb done)
 {
@@ -388,9 +385,9 @@ static struct protocol_patience patience(const void *settings)
 
 static const struct protocol libraft = {
 	.plugin = {PLUGIN("libraft", params, struct settings), .summary = "Canonical's Raft library in C"},
-	GLUE_PROTOCOL(start_glue),
+	GLUE_PROTOCOL(start_glue, "append-entries", "append-result", "request-vote", "vote-result", "install-snapshot",
+		"timeout-now"),
 	GLUE_MAJORITY,
-	.message_names = message_names,
 	.patience = patience,
 };
 

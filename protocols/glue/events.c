@@ -64,11 +64,13 @@ const struct glue_bytes *glue_copy(const void *bytes, size_t size)
 
 void glue_send(uint32_t to, struct message head, const void *bytes, size_t size)
 {
-	if (to >= glue_node()->n_validators || head.kind >= GLUE_KINDS) {
-		glue_fail("glue_send got kind %u for validator %u, but kinds are below %d and validators below %u", head.kind,
-			to, GLUE_KINDS, glue_node()->n_validators);
+	if (to >= glue_node()->n_validators) {
+		glue_fail("validator %u sends a message to %d, which is no validator", glue_node()->id, (int)to);
 	}
-	head.kind += MESSAGE_PROTOCOL;
+	if (head.kind >= GLUE_KINDS) {
+		glue_fail("a message has the kind %u, but kinds end at %d", head.kind, GLUE_KINDS - 1);
+	}
+	head.kind += GLUE_FIRST_KIND;
 	head.size_bytes = head.size_bytes > 0 ? head.size_bytes : (uint32_t)size;
 	head.body = glue_copy(bytes, size);
 	glue_disk_send(to, &head);
@@ -170,10 +172,10 @@ void glue_receive(struct node *node, const struct message *message)
 		on_request(node, message);
 	} else if (message->kind == GLUE_SYNCED) {
 		glue_disk_synced();
-	} else if (message->kind >= MESSAGE_PROTOCOL) {
+	} else if (message->kind >= GLUE_FIRST_KIND) {
 		const struct glue_bytes *body = message->body;
 		struct message head = *message;
-		head.kind -= MESSAGE_PROTOCOL;
+		head.kind -= GLUE_FIRST_KIND;
 		host->glue->receive(host->state, &head, memcpy(glue_alloc(body->size), body->bytes, body->size), body->size);
 	}
 	report_leader(node);
@@ -188,15 +190,24 @@ void glue_timer(struct node *node, unsigned timer)
 	report_leader(node);
 }
 
-static const struct message_field fields[] = {MESSAGE_FIELD("view", FIELD_VIEW, view),
-	MESSAGE_FIELD("index", FIELD_INDEX, instance), MESSAGE_FIELD("digest", FIELD_DIGEST, digest), MESSAGE_FIELDS_END};
+static const struct message_field fields[] = {
+	MESSAGE_FIELD("view", FIELD_VIEW, view), MESSAGE_FIELD("index", FIELD_INDEX, instance), MESSAGE_FIELDS_END};
 
-#define EIGHT_KINDS \
-	{fields}, {fields}, {fields}, {fields}, {fields}, {fields}, {fields}, \
+#define TEN_KINDS \
+	{fields}, {fields}, {fields}, {fields}, {fields}, {fields}, {fields}, {fields}, {fields}, \
 	{ \
 		fields \
 	}
-const struct message_format glue_messages[GLUE_KINDS + 1] = {EIGHT_KINDS, EIGHT_KINDS, EIGHT_KINDS, EIGHT_KINDS};
+const struct message_format glue_messages[GLUE_KINDS + 2] = {{message_no_fields}, TEN_KINDS, TEN_KINDS, TEN_KINDS};
+
+static bool tell(const struct message *message, char *out, size_t size)
+{
+	snprintf(out, size, "digest %04x", (unsigned)(message->digest >> 48));
+	return message->digest != 0;
+}
+
+const struct protocol_words glue_words = {
+	.view = "view", .timer_names = (const char *const[]){"tick", NULL}, .tell = tell};
 
 bool glue_stores(const void *settings)
 {

@@ -4,8 +4,11 @@
 
 #include "synod/glue.h"
 
-#define GLUE_KINDS 32                               /* of a library's messages */
-#define GLUE_SYNCED (MESSAGE_PROTOCOL + GLUE_KINDS) /* from the disk to its validator */
+enum {
+	GLUE_SYNCED = MESSAGE_PROTOCOL, /* from the disk to its validator */
+	GLUE_FIRST_KIND,                /* of the library */
+};
+#define GLUE_KINDS 30
 
 struct glue_bytes {
 	size_t size;

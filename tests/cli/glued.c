@@ -128,17 +128,14 @@ static void start_glue(struct node *node)
 	glue_start(node, &glue);
 }
 
-static const char *const names[] = {"log", "snapshot", NULL};
-
 static const struct protocol glued = {
 	.plugin = {PLUGIN("glued", params, struct settings), .summary = "validator 0 stores and orders all requests"},
-	GLUE_PROTOCOL(start_glue),
+	GLUE_PROTOCOL(start_glue, "log", "snapshot"),
 	.client = CLIENT_COORDINATOR,
 	.quorum = glue_majority,
 	.faulty_most = no_faults,
 	.faulty_rule = "f = 0",
 	.reply_quorum = glue_one_reply,
-	.message_names = names,
 };
 
 SYNOD_MODULE(.name = "glued", .protocols = {&glued});

@@ -52,8 +52,9 @@ _Noreturn void glue_fail(const char *format, ...) __attribute__((format(printf, 
 void *glue_alloc(size_t size);
 void *glue_realloc(void *old, size_t size);
 
-/* Sends a copy of the bytes. `head` has the kind (an index of `message_names`), the class, and the fields that traces and
- * rules see: view, instance and digest. Its size_bytes is the size on the wire; 0: `size`. */
+/* Sends a copy of the bytes. `head` has the kind (0 for the first name in GLUE_PROTOCOL), the class, and the size on the wire
+ * (0: `size`). Traces, rules and lies see only its view and instance. If its digest is that of the bytes (node_digest), the
+ * search also notices runs that differ in them. */
 void glue_send(uint32_t to, struct message head, const void *bytes, size_t size);
 
 /* The disk has GLUE_FILES files, which are lists of records. A crash loses the records that no sync has made safe, and the
@@ -83,11 +84,14 @@ void glue_apply(uint64_t index, const transaction_id *transactions, uint32_t n, 
 uint64_t glue_snapshot(void);
 void glue_restore(uint64_t snapshot);
 
-/* The members of `struct protocol` for a library. `start_` is the module's function that calls glue_start. */
-#define GLUE_PROTOCOL(start_) \
-	.ordered = true, .state_size = sizeof(void *), .messages = glue_messages, .stores = glue_stores, \
-	.start = (start_), .receive = glue_receive, .timer = glue_timer, .restart = glue_restart, .finish = glue_finish, \
-	.view = glue_view, .stored_view = glue_stored_view, .leader = glue_leader
+/* The members of `struct protocol` for a library. `start_` is the module's function that calls glue_start. The names of up to
+ * 30 kinds of messages follow. */
+#define GLUE_PROTOCOL(start_, ...) \
+	.ordered = true, .state_size = sizeof(void *), \
+	.message_names = (const char *const[]){"synced", __VA_ARGS__, NULL}, .messages = glue_messages, \
+	.words = &glue_words, .stores = glue_stores, .start = (start_), .receive = glue_receive, .timer = glue_timer, \
+	.restart = glue_restart, .finish = glue_finish, .view = glue_view, .stored_view = glue_stored_view, \
+	.leader = glue_leader
 /* Further members, if a leader and a majority commit, as in Raft and Paxos. */
 #define GLUE_MAJORITY \
 	.leader_based = true, .client = CLIENT_HINTED, .quorum = glue_majority, .faulty_most = glue_minority, \
@@ -97,6 +101,7 @@ void glue_start(struct node *node, const struct glue *glue);
 
 /* Only the two macros need the rest. */
 extern const struct message_format glue_messages[];
+extern const struct protocol_words glue_words;
 bool glue_stores(const void *settings);
 void glue_receive(struct node *node, const struct message *message);
 void glue_timer(struct node *node, unsigned timer);
