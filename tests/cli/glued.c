@@ -1,5 +1,5 @@
 /* A module on synod/glue.h. Validator 0 stores each request, and sends its whole log to validator 1 and a snapshot to the
- * others. The settings choose how it syncs, and how it misbehaves when it restarts with a log. */
+ * others. The settings choose how it syncs, and how it misbehaves: mostly when it restarts with a log. */
 #include "synod/glue.h"
 
 #include <stdlib.h>
@@ -28,7 +28,7 @@ struct server {
 	uint32_t n_written, n_applied;
 };
 
-static uint64_t n_ticks, n_restarts; /* they outlast a run */
+static uint64_t n_ticks, n_runs; /* they outlast a run */
 
 static const struct settings *settings(void)
 {
@@ -97,7 +97,7 @@ static void start(void *state)
 	}
 	int flaw = server->n_written > 0 ? settings()->flaw : FLAW_NONE;
 	assert(flaw != FLAW_ASSERT);
-	if (flaw == FLAW_ABORT || (flaw == FLAW_RARE && n_restarts++ == 8)) {
+	if (flaw == FLAW_ABORT) {
 		abort();
 	}
 	for (uint32_t i = 0; i < server->n_written; i++) {
@@ -126,6 +126,9 @@ static void start_glue(struct node *node)
 {
 	static const struct glue glue = {sizeof(struct server), start, receive, request, tell_others, view, leader};
 	glue_start(node, &glue);
+	if (settings()->flaw == FLAW_RARE && node->id == 0 && ++n_runs == 40) {
+		glue_fail("only this run fails");
+	}
 }
 
 static const struct protocol glued = {

@@ -54,7 +54,7 @@ TEST(the_search_finds_only_the_missing_sync)
 TEST(an_abort_is_a_finding)
 {
 	expect(EXPLORE "--set protocol.flaw=assert -o found", 1, "breaks execution: a module has aborted at ");
-	expect("grep -c '^  - ' found/execution.yaml", 0, "1\n");
+	expect("cat found/execution.yaml", 0, "# Each of its faults");
 	expect(
 		"$SYNOD run --module $GLUED found/execution.yaml", 1, "s: assertion flaw != FLAW_ASSERT (tests/cli/glued.c:");
 	expect(RUN CRASH "--set protocol.flaw=abort --set replications=3 -j 2", 1, "at 0.09 s: a call of abort()");
