@@ -26,6 +26,7 @@ studies_sources = files(
   'explore/schedule.c',
   'explore/shrink.c',
   'explore/small_cases.c',
+  'explore/timeline.c',
   'explore/unfold.c',
   'explore/vary.c',
   'explore/worst_case.c',

@@ -1,8 +1,11 @@
 /* Delta debugging (Zeller, 2002): each step tries a smaller schedule, and keeps it if the same invariant breaks. Steps are
  * repeated until none succeeds. They follow from the types of the settings, and the kinds of faults and attacks refuse
- * settings that make no sense. */
+ * settings that make no sense.
+ *
+ * No step takes the end of a fault away. A protocol whose flaw is corrected therefore completes the schedule. */
 #include "shrink.h"
 
+#include "timeline.h"
 #include "unfold.h"
 
 #include <stdio.h>
@@ -13,13 +16,16 @@
 #define RULES_READABLE 50
 #define REDRAWN_EVENTS (SHRINK_EVENTS / 4)
 #define LONG_STALL_EVENTS 10000
+#define VIEWS_RUNS 1200 /* the most for removing views */
+#define VIEWS_SEEDS 24  /* that are tried for each removal, if the seed matters */
 
 struct shrinker {
 	const struct frame *frame;
 	struct schedule *schedule; /* the smallest so far */
 	struct attempt *attempt;   /* its run */
 	uint64_t n_runs, n_events;
-	bool hasty; /* a run that reaches its limit of events counts as stalled */
+	uint64_t n_view_runs; /* of `n_runs`, for removing views */
+	bool hasty;           /* a run that reaches its limit of events counts as stalled */
 };
 
 static bool goes_on(const struct shrinker *shrinker)
@@ -206,14 +212,21 @@ static bool shorten_set(struct shrinker *shrinker, size_t part, size_t i)
 	return any;
 }
 
+/* The power of ten for which the first digit stands, at least 1 us. */
+static sim_time first_digit_unit(sim_time ns)
+{
+	sim_time unit = 1000;
+	while (unit <= ns / 10) {
+		unit *= 10;
+	}
+	return unit;
+}
+
 /* Tries rounder times, the roundest first. */
 static bool round_setting(struct shrinker *shrinker, size_t part, size_t i)
 {
 	struct setting setting = *setting_at(shrinker, part, i);
-	sim_time ns = setting.whole, unit = 1000;
-	while (unit <= ns / 10) {
-		unit *= 10;
-	}
+	sim_time ns = setting.whole, unit = first_digit_unit(ns);
 	for (; ns > 0 && unit >= 1000 && ns % unit != 0; unit /= 10) {
 		for (sim_time k = 0; k < 2; k++) {
 			setting.whole = (ns / unit + k) * unit;
@@ -225,13 +238,32 @@ static bool round_setting(struct shrinker *shrinker, size_t part, size_t i)
 	return false;
 }
 
-/* Removes a setting, which then has its default: a rule without `view` holds for all views. A fault or lie without `until`
- * does not end, which only safety allows. */
+static bool is_end(const struct setting *setting)
+{
+	return setting->type == SETTING_MOMENT && setting->name != NULL && strcmp(setting->name, "until") == 0;
+}
+
+/* Lets the part last as long as the longest one, which may make others needless. The faults before a stall only get rounder
+ * ends, since longer ones would add views to the story. */
+static bool simplify_end(struct shrinker *shrinker, size_t part, size_t i)
+{
+	struct setting end = *setting_at(shrinker, part, i);
+	sim_time last_ns = schedule_last_moment_ns(shrinker->schedule);
+	if (of_progress(shrinker)) {
+		return round_setting(shrinker, part, i);
+	}
+	if (end.whole == last_ns) {
+		return false;
+	}
+	end.whole = last_ns;
+	return try_setting(shrinker, part, i, end) || round_setting(shrinker, part, i);
+}
+
+/* Removes a setting, which then has its default: a rule without `view` holds for all views. */
 static bool drop_setting(struct shrinker *shrinker, size_t part, size_t i)
 {
 	const struct setting *setting = setting_at(shrinker, part, i);
-	if (setting->name == NULL || setting == part_blamed(&shrinker->schedule->parts.all[part]) ||
-		(of_progress(shrinker) && strcmp(setting->name, "until") == 0)) {
+	if (setting->name == NULL || setting == part_blamed(&shrinker->schedule->parts.all[part]) || is_end(setting)) {
 		return false;
 	}
 	struct schedule candidate = schedule_copy(shrinker->schedule);
@@ -252,12 +284,140 @@ static bool simplify_parts(struct shrinker *shrinker)
 				any = true;
 			} else if (has_nodes(setting_at(shrinker, part, i))) {
 				any |= shorten_set(shrinker, part, i);
+			} else if (is_end(setting_at(shrinker, part, i))) {
+				any |= simplify_end(shrinker, part, i);
 			} else if (type == SETTING_MOMENT || type == SETTING_LENGTH) {
 				any |= round_setting(shrinker, part, i);
 			}
 		}
 	}
 	return any;
+}
+
+static void observe(struct shrinker *shrinker, struct schedule *schedule, struct timeline *timeline)
+{
+	struct attempt attempt;
+	const struct trace_sink sink = timeline_sink(timeline, shrinker->frame, schedule, of_progress(shrinker));
+	attempt_run(&attempt, shrinker->frame, schedule, &sink);
+	shrinker->n_runs++;
+	shrinker->n_events += attempt.events;
+}
+
+/* Ends all faults and lies at this time, at the latest. */
+static bool end_all(struct shrinker *shrinker, sim_time at_ns)
+{
+	struct schedule candidate = schedule_copy(shrinker->schedule);
+	for (struct part *part = candidate.parts.all; part < candidate.parts.all + candidate.parts.n; part++) {
+		struct setting *until = part_find(part, "until");
+		if (until != NULL && until->whole > at_ns) {
+			until->whole = at_ns;
+		} else if (until == NULL && part->blame != BLAME_NONE && !of_progress(shrinker) &&
+			part->n < PART_SETTINGS_MAX) {
+			part->settings[part->n++] = (struct setting){.name = "until", .type = SETTING_MOMENT, .whole = at_ns};
+		}
+	}
+	return accept(shrinker, candidate);
+}
+
+static sim_time round_up(sim_time ns)
+{
+	sim_time unit = first_digit_unit(ns);
+	return (ns + unit - 1) / unit * unit;
+}
+
+/* No fault needs to outlast a broken invariant. If the finding needs the end of the faults, this end comes as early as halving
+ * allows, and at a round time. */
+static void end_early(struct shrinker *shrinker)
+{
+	struct timeline timeline;
+	observe(shrinker, shrinker->schedule, &timeline);
+	if (!of_progress(shrinker) && timeline.until_ns != SIM_NEVER) {
+		end_all(shrinker, round_up(timeline.until_ns + 1));
+	}
+	sim_time last_ns = schedule_last_moment_ns(shrinker->schedule);
+	while (last_ns > shrinker->frame->drawing.timeout_ns && end_all(shrinker, round_up(last_ns / 2))) {
+		last_ns = round_up(last_ns / 2);
+	}
+	sim_time unit = first_digit_unit(last_ns);
+	while (unit >= 1000 && last_ns % unit != 0 && !end_all(shrinker, last_ns / unit * unit)) {
+		unit /= 10;
+	}
+}
+
+/* Takes ownership of the candidate, and accepts it if it needs fewer views than `timeline` has. It then replaces the timeline. */
+static bool accept_fewer_views(struct shrinker *shrinker, struct schedule candidate, struct timeline *timeline)
+{
+	struct attempt attempt;
+	struct timeline shorter = {.n_views = timeline->n_views};
+	shrinker->n_view_runs++;
+	if (goes_on(shrinker) && fits(shrinker->frame, &candidate) && breaks(shrinker, &candidate, &attempt)) {
+		observe(shrinker, &candidate, &shorter);
+	}
+	if (shorter.n_views >= timeline->n_views) {
+		schedule_free(&candidate);
+		return false;
+	}
+	schedule_free(shrinker->schedule);
+	*shrinker->schedule = candidate;
+	*shrinker->attempt = attempt;
+	*timeline = shorter;
+	return true;
+}
+
+/* Later views have other leaders once some views are gone. If leaders take turns, the faults can follow them. If random
+ * timeouts choose them, another seed may bring the old ones back. */
+static bool drop_these_views(
+	struct shrinker *shrinker, struct timeline *timeline, uint32_t first, uint32_t n, uint32_t n_seeds)
+{
+	uint32_t n_tries = 2 + n_seeds;
+	for (uint32_t i = 0; i < n_tries && shrinker->n_view_runs < VIEWS_RUNS; i++) {
+		if (i == 1 && n % shrinker->schedule->n_validators == 0) {
+			continue;
+		}
+		struct schedule candidate = schedule_copy(shrinker->schedule);
+		timeline_remove_views(timeline, shrinker->frame, &candidate, first, n);
+		if (i == 1) {
+			schedule_rotate(&candidate, n);
+		} else if (i > 1) {
+			candidate.seed = 1 + shrinker->n_view_runs;
+		}
+		if (accept_fewer_views(shrinker, candidate, timeline)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool seed_matters(struct shrinker *shrinker)
+{
+	struct attempt attempt;
+	struct schedule other = *shrinker->schedule;
+	other.seed++;
+	return !breaks(shrinker, &other, &attempt) || attempt.simulated_s != shrinker->attempt->simulated_s;
+}
+
+/* Removes views with their faults and their time: first many at once, then single ones. As many views as there are validators
+ * are always tried, since the leaders then stay the same. */
+static bool drop_views(struct shrinker *shrinker)
+{
+	struct timeline timeline;
+	if (!shrinker->frame->has_views || shrinker->n_view_runs >= VIEWS_RUNS) {
+		return false;
+	}
+	observe(shrinker, shrinker->schedule, &timeline);
+	uint32_t n_before = timeline.n_views, n_validators = shrinker->schedule->n_validators;
+	uint32_t n_seeds = seed_matters(shrinker) ? VIEWS_SEEDS : 0, n = n_validators;
+	while (4 * n <= n_before) {
+		n *= 2;
+	}
+	for (; n > 0; n = n > n_validators ? n / 2 : n - 1) {
+		for (uint32_t first = shrinker->frame->first_view; first + n < timeline.n_views && goes_on(shrinker);) {
+			if (!drop_these_views(shrinker, &timeline, first, n, n_seeds)) {
+				first += n > n_validators ? n / 2 : 1;
+			}
+		}
+	}
+	return timeline.n_views < n_before;
 }
 
 /* Tries chaos that begins later, by bisection. */
@@ -360,6 +520,18 @@ static void use_defaults(struct shrinker *shrinker)
 	accept(shrinker, candidate);
 }
 
+/* Repeats the small steps until none succeeds. */
+static void simplify(struct shrinker *shrinker)
+{
+	for (bool smaller = true; smaller && goes_on(shrinker);) {
+		smaller = hastily(shrinker, drop_parts);
+		smaller |= drop_validators(shrinker);
+		smaller |= lower(shrinker, items_of_schedule);
+		smaller |= lower(shrinker, clients_of_schedule);
+		smaller |= hastily(shrinker, simplify_parts);
+	}
+}
+
 bool shrink(const struct frame *frame, struct schedule *schedule, struct attempt *attempt)
 {
 	struct shrinker shrinker = {.frame = frame, .schedule = schedule, .attempt = attempt};
@@ -375,13 +547,14 @@ bool shrink(const struct frame *frame, struct schedule *schedule, struct attempt
 	if (has_chaos) {
 		replace_chaos(&shrinker);
 	}
-	for (bool smaller = true; smaller && goes_on(&shrinker);) {
-		smaller = hastily(&shrinker, drop_parts);
-		smaller |= drop_validators(&shrinker);
-		smaller |= lower(&shrinker, items_of_schedule);
-		smaller |= lower(&shrinker, clients_of_schedule);
-		smaller |= hastily(&shrinker, simplify_parts);
+	end_early(&shrinker);
+	simplify(&shrinker);
+	while (goes_on(&shrinker) && drop_views(&shrinker)) {
+		end_early(&shrinker);
+		simplify(&shrinker);
 	}
+	end_early(&shrinker);
+	hastily(&shrinker, drop_parts);
 	bool minimal = goes_on(&shrinker);
 	use_defaults(&shrinker);
 	if (attempt->events < schedule->n_events) {
