@@ -279,8 +279,9 @@ uint64_t values_hash(const char *from, size_t n)
 
 static void tell_certificate(const struct certificate *certificate, FILE *out)
 {
+	const char *signers = certificate->n_signers == 1 ? "signer" : "signers";
 	if (certificate->content.n_certificates > TOLD_MAX) {
-		fprintf(out, "<... signed by %u>", certificate->n_signers);
+		fprintf(out, "<... with %u %s>", certificate->n_signers, signers);
 		return;
 	}
 	fputc('<', out);
@@ -288,7 +289,7 @@ static void tell_certificate(const struct certificate *certificate, FILE *out)
 		at = value_tell(at, out);
 		fputc(' ', out);
 	}
-	fprintf(out, "signed by %u>", certificate->n_signers);
+	fprintf(out, "with %u %s>", certificate->n_signers, signers);
 }
 
 const char *value_tell(const char *from, FILE *out)

@@ -58,7 +58,7 @@ TEST(liars_cannot_forge_certificates)
 	expect(RUN("certified.lua") REPLACE("next"), 0, "completed");
 	expect(RUN("certified.lua") REPLACE("none"), 0, "completed");
 	expect(RUN("{kind: certified.lua, checks: off}") REPLACE("next") " || true", 0, "agreement broken");
-	expect(TRACE("certified.lua") REPLACE("earlier") " --node 1 --kind decided | grep -c '<vote 1 0 signed by 3>'", 0,
+	expect(TRACE("certified.lua") REPLACE("earlier") " --node 1 --kind decided | grep -c '<vote 1 0 with 3 signers>'", 0,
 		"2\n");
 	expect(RUN("certified.lua") "--set 'attacks=[{kind: own-lie, nodes: [0]}]'", 0, "completed");
 	expect(RUN("{kind: certified.lua, checks: off}") "--set 'attacks=[{kind: own-lie, nodes: [0]}]' || true", 0,
@@ -229,7 +229,7 @@ TEST(endless_timers_and_chains_of_certificates_end)
 	write_file("deep.lua",
 		"function message.m(from, c) end\n"
 		"function start() local c for i = 1, 100 do c = signed(self, i, c) end multicast('m', c) end\n" LONE);
-	expect(TRACE("deep.lua") "--kind m", 0, "c <... signed by 1>");
+	expect(TRACE("deep.lua") "--kind m", 0, "c <... with 1 signer>");
 }
 
 TEST(the_search_names_a_known_limit)
