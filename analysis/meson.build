@@ -103,6 +103,8 @@ subdir('summary')
 experiments_sources = files(
   'effects/effect.c',
   'rankings/attack_ranking.c',
+  'traces/story_record.c',
+  'traces/story_relevance.c',
   'traces/trace_figure.c',
   'traces/trace_story.c',
 )

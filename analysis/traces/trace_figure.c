@@ -1,7 +1,6 @@
 #include "trace_figure.h"
 
 #include "base/memory.h"
-#include "trace_story.h"
 
 #include "engine/world.h"
 

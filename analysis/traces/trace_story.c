@@ -1,412 +1,541 @@
 #include "trace_story.h"
 
+#include "story_relevance.h"
+
 #include "base/memory.h"
 #include "base/text.h"
-#include "engine/world.h"
 
-#include <assert.h>
 #include <inttypes.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define EVENT_LINES (STORY_LINES - 3) /* beside two headings, and a remark on omitted lines */
-#define KEPT_MAX 1000                 /* later events only repeat lines, or are commits and violations */
-#define TEXT_SIZE 400
+#define STATE_LINES 6                 /* of these, for the validators at the end of a stall */
+#define TRIES (4 * STORY_LINES)       /* steps that may not fit any more */
 #define LIST_SIZE 120
 #define HASH_DIGITS 16 /* a number with so many digits is taken for a hash */
 
-/* What tells most comes first. Messages to a crashed node are minor, and so are delays unless a rule has chosen the message. */
-enum topic { VIOLATION, CONFLICT, FAULT, LIE, LOSS, REASON, COMMIT, PROPOSAL, LEADER, MINOR };
-static const double weights[] = {1e9, 1e3, 12, 12, 12, 8, 3, 0, 3, 3};
-#define DECISIVE 1.5  /* the weight of reasons and losses that lead to a disputed commit */
-#define BACKGROUND .1 /* the weight of normal progress before a disputed instance */
+/* A step is worth `relevant` times its relevance, plus `rare` times its rarity. Each shown step of the same shape multiplies
+ * the first term by SHOWN_RELEVANT, and the second one by SHOWN_RARE. The numbers were fitted to the published flaws. */
+static const struct weight {
+	double relevant, rare;
+} weights[TOPICS] = {
+	[TOPIC_VIOLATION] = {0, 1e3},
+	[TOPIC_FAULT] = {1, .8},
+	[TOPIC_LIE] = {1.5, 1},
+	[TOPIC_MESSAGE] = {1, .7},
+	[TOPIC_CLIENT] = {.2, 0},
+	[TOPIC_REASON] = {.6, 1.2},
+	[TOPIC_COMMIT] = {3, .2},
+	[TOPIC_PROPOSAL] = {2, 0},
+	[TOPIC_LEADER] = {1, .2},
+};
+#define SHOWN_RELEVANT .9
+#define SHOWN_RARE .6
+#define EARLY .4      /* the factor of the rarity for ordinary steps before the turning point */
+#define FOR_CLIENT .1 /* the same for the answer to a client, which asks again and again */
+#define LEAST_WORTH .12
 
+/* A step or a shape. */
+struct group {
+	const struct deed *deed; /* of a step: the first one that is told; NULL: it has none */
+	double relevance;
+	double foreground; /* the factor of its rarity */
+	bool is_tried, is_shown;
+	uint32_t n_steps, n_shown; /* of a shape */
+};
+
+/* Deeds of one step. */
 struct line {
-	enum topic topic;
-	const char *word, *name; /* "drop"; the kind of message, or "" */
-	sim_time at_ns, last_ns; /* of the first and the last event that share the line */
-	uint32_t node;           /* the first one */
-	uint64_t view, instance, digest;
-	char nodes[LIST_SIZE], receivers[LIST_SIZE], text[TEXT_SIZE];
+	const struct deed *deed; /* the first one */
+	sim_time at_ns, last_ns;
 	unsigned n_repeats;
-	double worth;
-	bool withheld;
-	bool disputed; /* see mark_disputed */
-	bool decisive; /* see is_decisive */
-	bool shown;
+	struct node_set nodes;
+	struct node_set reached, lost, withheld, late; /* the receivers for which this holds with some sender */
+	sim_time late_ns;
+	const char *lost_by;
 };
 
 struct trace_story {
-	sim_time until_ns;
-	struct trace_run run;
-	struct line *lines;
-	size_t n, capacity;
-	uint64_t *views; /* of the validators */
-	char liars[LIST_SIZE];
-	bool violated; /* the story has ended */
+	struct story_record record;
+	struct group *groups;
+	uint32_t *told, n_told; /* for each deed that can be told, one of its acts; ascending */
+	struct line lines[EVENT_LINES];
+	uint32_t n_lines, most_lines;
 };
 
 struct trace_story *trace_story_create(sim_time until_ns)
 {
 	struct trace_story *story = memory_zeroed(1, sizeof(*story));
-	story->until_ns = until_ns;
+	story_record_init(&story->record, until_ns);
 	return story;
 }
 
 void trace_story_destroy(struct trace_story *story)
 {
-	free(story->lines);
-	free(story->views);
+	story_record_finish(&story->record);
+	free(story->groups);
+	free(story->told);
 	free(story);
-}
-
-/* False: the list has the node already. */
-static bool add_node(const struct trace_story *story, char list[LIST_SIZE], uint32_t node)
-{
-	char name[TRACE_NODE_NAME];
-	trace_node_name(&story->run, node, name);
-	size_t n = strlen(list), length = strlen(name);
-	for (const char *at = list; (at = strstr(at, name)) != NULL; at += length) {
-		if (at[length] == ',' || at[length] == '\0') {
-			return false;
-		}
-	}
-	if (n + 2 * TRACE_NODE_NAME < LIST_SIZE) {
-		snprintf(list + n, LIST_SIZE - n, "%s%s", n == 0 ? "" : ",", name);
-	} else if (list[n - 1] != '.') {
-		snprintf(list + n, LIST_SIZE - n, ",...");
-	}
-	return true;
-}
-
-static void begin(void *context, const struct trace_run *run)
-{
-	struct trace_story *story = context;
-	story->run = *run;
-	story->views = memory_zeroed(run->n_validators + run->n_clients, sizeof(*story->views));
-	for (uint32_t i = 0; i < run->n_validators; i++) {
-		if (run->nodes[i].byzantine) {
-			add_node(story, story->liars, i);
-		}
-	}
-}
-
-/* Messages share a line if they have the same sender, and other events if they have the same view. */
-static bool is_alike(const struct line *old, const struct line *new)
-{
-	bool of_message = new->name[0] != '\0';
-	bool same_place = of_message ? old->node == new->node : old->view == new->view || new->topic == COMMIT;
-	return old->topic == new->topic && old->word == new->word &&same_place &&strcmp(old->name, new->name) == 0 &&
-		strcmp(old->text, new->text) == 0 && (new->topic != FAULT || old->at_ns == new->at_ns);
-}
-
-static void add_line(struct trace_story *story, const struct line *new, uint32_t receiver)
-{
-	size_t i = 0;
-	while (i < story->n && !is_alike(&story->lines[i], new)) {
-		i++;
-	}
-	if (i == story->n) {
-		if (story->n >= KEPT_MAX && new->topic != VIOLATION &&new->topic != COMMIT) {
-			return;
-		}
-		story->lines = memory_grow(story->lines, sizeof(*story->lines), ++story->n, &story->capacity);
-		story->lines[i] = *new;
-	}
-	struct line *line = &story->lines[i];
-	bool adds = add_node(story, line->nodes, new->node);
-	if (receiver != NODE_NONE) {
-		adds = add_node(story, line->receivers, receiver);
-	}
-	line->n_repeats += !adds;
-	line->last_ns = new->at_ns;
-}
-
-static void add_message(struct trace_story *story, const struct trace_event *event, struct line *line)
-{
-	line->name = trace_message_name(story->run.protocol, event->message->kind);
-	if (event->what == TRACE_DROP) {
-		char content[256];
-		trace_describe(&story->run, event->message, content, sizeof(content));
-		snprintf(line->text, sizeof(line->text), ", %.100s: %s", event->text, content);
-		line->topic = strcmp(event->text, "down") == 0 ? MINOR : LOSS;
-		line->word = "lost";
-		line->node = event->peer;
-		line->view = story->views[event->peer];
-		add_line(story, line, event->node);
-	} else if (event->what == TRACE_LIE || event->shaping->dropped == NULL) {
-		trace_describe_shaping(&story->run, event, line->text, sizeof(line->text));
-		bool only_late = event->what == TRACE_SHAPED ||
-			(event->shaping != NULL && line->text[0] == ',' && !event->shaping->unsent);
-		line->topic = only_late ? MINOR : LIE;
-		if (only_late && event->shaping->delay_ns > 0 && strstr(line->text, "by rule ") != NULL) {
-			line->topic = LOSS;
-		}
-		line->withheld = event->shaping != NULL && event->shaping->unsent;
-		add_line(story, line, event->peer);
-	}
-}
-
-static void add_other(struct trace_story *story, const struct trace_event *event, struct line *line, enum topic topic)
-{
-	struct trace_text text = {.out = must(fmemopen(line->text, sizeof(line->text) - 1, "w")), .run = story->run};
-	trace_print_details(&text, event);
-	fclose(text.out);
-	line->topic = topic;
-	add_line(story, line, NODE_NONE);
-}
-
-static void on_event(void *context, const struct trace_event *event)
-{
-	struct trace_story *story = context;
-	if (story->violated || (event->at_ns >= story->until_ns && event->what != TRACE_VIOLATED)) {
-		return;
-	}
-	if (event->node < story->run.n_validators && event->what != TRACE_DROP) {
-		story->views[event->node] = event->node_view;
-	}
-	struct line line = {.word = trace_words[event->what],
-		.name = "",
-		.at_ns = event->at_ns,
-		.node = event->node,
-		.view = event->node_view,
-		.instance = event->instance,
-		.digest = event->digest};
-	switch (event->what) {
-	case TRACE_DROP:
-	case TRACE_LIE:
-	case TRACE_SHAPED:
-		add_message(story, event, &line);
-		break;
-	case TRACE_FAULT:
-		if (strncmp(event->text, "rule ", 5) != 0) { /* a rule shows in its messages */
-			add_other(story, event, &line, FAULT);
-		}
-		break;
-	case TRACE_ROLLBACK:
-	case TRACE_REVOKED:
-		add_other(story, event, &line, FAULT);
-		break;
-	case TRACE_REASON:
-		add_other(story, event, &line, REASON);
-		break;
-	case TRACE_COMMITTED:
-		add_other(story, event, &line, COMMIT);
-		break;
-	case TRACE_PROPOSED:
-		add_other(story, event, &line, PROPOSAL);
-		break;
-	case TRACE_LEADS:
-		add_other(story, event, &line, LEADER);
-		break;
-	case TRACE_VIOLATED:
-		add_other(story, event, &line, VIOLATION);
-		story->violated = true;
-		break;
-	default:
-		break;
-	}
 }
 
 struct trace_sink trace_story_sink(struct trace_story *story)
 {
-	return (struct trace_sink){story, begin, on_event};
+	return story_record_sink(&story->record);
 }
 
-/* Is the line a commit, or its proposal, of an instance in which another batch is committed too? */
-static bool is_disputed(const struct trace_story *story, const struct line *line)
+/* --- Lines --- */
+
+static bool is_empty(const struct node_set *set)
 {
-	bool committed = false, contradicted = false;
-	for (size_t i = 0; i < story->n && (line->topic == COMMIT || line->topic == PROPOSAL); i++) {
-		const struct line *other = &story->lines[i];
-		if (other->topic == COMMIT && other->instance == line->instance) {
-			committed |= other->digest == line->digest;
-			contradicted |= other->digest != line->digest;
-		}
-	}
-	return committed && contradicted;
+	return memcmp(set, &(struct node_set){0}, sizeof(*set)) == 0;
 }
 
-/* Does the story have a line with this topic, instance and batch, from `from` on and before `until`? */
-static bool has_same_batch(const struct line *from, const struct line *until, const struct line *line, enum topic topic)
+/* A copy that is still on its way in the end counts as arrived, unless it is late. */
+static void add_copies(struct line *line, const struct copies *copies)
 {
-	while (from < until && (from->topic != topic || from->instance != line->instance || from->digest != line->digest)) {
-		from++;
+	for (size_t i = 0; i < STORY_NODES / 64; i++) {
+		uint64_t received = copies->received.words[i], late = copies->late.words[i];
+		uint64_t missing = copies->meant.words[i] & ~received & ~copies->replaced.words[i];
+		uint64_t withheld = missing & copies->withheld.words[i];
+		line->reached.words[i] |= received | (missing & ~withheld & ~late);
+		line->lost.words[i] |= missing & ~withheld & late;
+		line->withheld.words[i] |= withheld;
+		line->late.words[i] |= received & late;
 	}
-	return from < until;
+	line->late_ns = copies->late_ns > line->late_ns ? copies->late_ns : line->late_ns;
+	line->lost_by = line->lost_by == NULL ? copies->lost_by : line->lost_by;
 }
 
-/* Marks different commits of one instance, and the first and the last proposal of each. A batch may be proposed in many views. */
-static void mark_disputed(struct trace_story *story)
+/* The line that a deed can join: one of its step, after which its node has done nothing else. Each node's deeds thus keep
+ * their order. NULL: there is none. */
+static struct line *line_to_join(struct trace_story *story, const struct deed *deed)
 {
-	struct line *end = story->lines + story->n;
-	for (struct line *line = story->lines; line < end; line++) {
-		bool is_between = line->topic == PROPOSAL && has_same_batch(story->lines, line, line, PROPOSAL) &&
-			has_same_batch(line + 1, end, line, PROPOSAL);
-		line->disputed = !is_between && is_disputed(story, line);
-	}
-}
-
-/* Was the line's node the first to commit a disputed batch, before this line? */
-static bool follows_own_commit(const struct trace_story *story, const struct line *line)
-{
-	const struct line *other = story->lines;
-	while (other < line && !(other->topic == COMMIT && other->disputed && other->node == line->node)) {
-		other++;
-	}
-	return other < line;
-}
-
-/* Is the line a reason in a view in which a disputed batch is committed, or proposed for the last time? A lost message in
- * such a view counts too if its sender has committed a disputed batch: it might have prevented the other commit. */
-static bool is_decisive(const struct trace_story *story, const struct line *line)
-{
-	const struct line *end = story->lines + story->n;
-	bool may_decide = line->topic == REASON || (line->topic == LOSS && follows_own_commit(story, line));
-	for (const struct line *other = story->lines; other < end && may_decide; other++) {
-		if (other->disputed && other->view == line->view && !has_same_batch(other + 1, end, other, other->topic)) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/* Is the line a crash, or its cause, whose validators restart at the same instant? The restart then tells all. */
-static bool restarts_at_once(const struct trace_story *story, const struct line *line)
-{
-	if (line->topic != FAULT || (strcmp(line->text, "crash") != 0 && strstr(line->text, ": restart") == NULL)) {
-		return false;
-	}
-	for (const struct line *other = line + 1; other < story->lines + story->n && other->at_ns == line->at_ns; other++) {
-		if (other->topic == FAULT && strcmp(other->text, "restart") == 0 && strcmp(other->nodes, line->nodes) == 0) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/* The first proposal that is disputed, or the first commit of the last instance before a stall; else the story's first line. */
-static const struct line *turning_point(const struct trace_story *story)
-{
-	const struct line *turn = story->lines;
-	for (const struct line *line = story->lines; line < story->lines + story->n; line++) {
-		if (line->topic == PROPOSAL && line->disputed) {
+	for (struct line *line = story->lines + story->n_lines; line-- > story->lines;) {
+		if (line->deed->step == deed->step) {
 			return line;
 		}
-		if (!story->violated && line->topic == COMMIT && (turn->topic != COMMIT || line->instance > turn->instance)) {
-			turn = line;
+		if (node_set_has(&line->nodes, deed->node)) {
+			break;
 		}
 	}
-	return turn;
+	return NULL;
 }
 
-/* Twins withhold every kind of message from some validators. */
-static bool is_similar(const struct line *a, const struct line *b)
+/* False: the shown steps need too many lines. */
+static bool make_lines(struct trace_story *story)
 {
-	if (a->name[0] != '\0') {
-		return (strcmp(a->name, b->name) == 0 || (a->withheld && b->withheld)) && a->view == b->view;
+	const struct story_record *record = &story->record;
+	story->n_lines = 0;
+	for (uint32_t i = 0; i < story->n_told; i++) {
+		const struct deed *deed = story_deed_of(record, story->told[i]);
+		if (!story->groups[deed->step].is_shown) {
+			continue;
+		}
+		struct line *line = line_to_join(story, deed);
+		if (line == NULL && story->n_lines == story->most_lines) {
+			return false;
+		}
+		if (line == NULL) {
+			line = &story->lines[story->n_lines++];
+			*line = (struct line){.deed = deed, .at_ns = story_time_of(record, story->told[i])};
+		}
+		sim_time last_ns = story_time_of(record, deed->last_act);
+		line->last_ns = last_ns > line->last_ns ? last_ns : line->last_ns;
+		line->n_repeats += deed->n_handlers - 1;
+		node_set_add(&line->nodes, deed->node);
+		add_copies(line, &deed->copies);
 	}
-	return strcmp(a->text, b->text) == 0 && (a->topic != FAULT || strcmp(a->nodes, b->nodes) == 0);
+	return true;
 }
 
-/* A line is worth less for each earlier one on its topic, and much less if that one says nearly the same. Different commits of
- * one instance are always told, and the count begins anew at the turning point, `turn`. Decisive lines are
- * counted apart from the others. */
-static double worth_of(const struct trace_story *story, const struct line *line, const struct line *turn)
+/* --- The choice of steps --- */
+
+/* Is the deed a crash, or its cause, whose validator restarts at the same instant? The restart then tells all. */
+static bool restarts_at_once(const struct story_record *record, const struct deed *deed)
 {
-	if (line->disputed) {
-		return line->topic == COMMIT ? weights[CONFLICT] : weights[LIE];
+	if (strcmp(deed->text, "crash") != 0 && strstr(deed->text, ": restart") == NULL) {
+		return false;
 	}
-	if (restarts_at_once(story, line)) {
-		return 0;
-	}
-	double weight = weights[line->topic], n_on_topic = 0, n_similar = 0;
-	if (line < turn && line->topic >= REASON) {
-		weight *= BACKGROUND;
-	}
-	for (const struct line *other = line < turn ? story->lines : turn; other < line; other++) {
-		if (other->topic == line->topic && (other->decisive || !line->decisive) && other->worth > 0) {
-			n_on_topic++;
-			n_similar += is_similar(other, line);
+	sim_time at_ns = story_time_of(record, deed->first_act);
+	for (uint32_t act = deed->first_act; act < record->n_acts && story_time_of(record, act) == at_ns; act++) {
+		const struct deed *other = story_deed_of(record, act);
+		if (other->topic == TOPIC_FAULT && other->node == deed->node && strcmp(other->text, "restart") == 0) {
+			return true;
 		}
 	}
-	if (line->decisive) {
-		return DECISIVE * weight / (1 + n_on_topic / 4);
-	}
-	return weight / (1 + n_similar) / (1 + n_on_topic / 4);
+	return false;
 }
 
-/* Returns whether lines are left out. */
-static bool choose_lines(struct trace_story *story)
+/* Messages that no node ever sends to another one are a protocol's own signals, such as the end of a write. */
+static bool can_be_told(const struct story_record *record, const struct deed *deed)
 {
-	mark_disputed(story);
-	const struct line *turn = turning_point(story);
-	size_t n_worthy = 0;
-	for (size_t i = 0; i < story->n; i++) {
-		story->lines[i].decisive = is_decisive(story, &story->lines[i]);
-		story->lines[i].worth = worth_of(story, &story->lines[i], turn);
-		n_worthy += story->lines[i].worth > 0;
+	if (deed->name == NULL) {
+		return deed->topic != TOPIC_FAULT || !restarts_at_once(record, deed);
 	}
-	for (size_t n = 0; n < EVENT_LINES && n < n_worthy; n++) {
-		struct line *best = NULL;
-		for (struct line *line = story->lines; line < story->lines + story->n; line++) {
-			best = !line->shown && (best == NULL || line->worth > best->worth) ? line : best;
+	struct line line = {0};
+	add_copies(&line, &deed->copies);
+	bool has_copies = !is_empty(&line.reached) || !is_empty(&line.lost) || !is_empty(&line.withheld);
+	return has_copies && record->between_nodes[deed->kind];
+}
+
+static double foreground_of(const struct story_record *record, uint32_t act, sim_time turn_ns)
+{
+	const struct handler *handler = &record->handlers[record->acts[act].handler];
+	enum topic topic = story_deed_of(record, act)->topic;
+	if (topic == TOPIC_REASON && handler->cause != STORY_NONE &&
+		story_deed_of(record, handler->cause)->topic == TOPIC_CLIENT) {
+		return FOR_CLIENT;
+	}
+	bool is_ordinary = topic != TOPIC_VIOLATION && topic != TOPIC_FAULT && topic != TOPIC_LIE;
+	return is_ordinary && handler->at_ns < turn_ns ? EARLY : 1;
+}
+
+/* A message is told at its first act, since its receivers may have any copy. Another deed is told where it matters most. */
+static void find_steps(struct trace_story *story)
+{
+	const struct story_record *record = &story->record;
+	struct relevance relevance = story_relevance(record);
+	uint32_t *best = memory_zeroed(record->n_deeds + 1, sizeof(*best));
+	story->groups = memory_zeroed(record->n_groups + 1, sizeof(*story->groups));
+	story->told = memory_zeroed(record->n_deeds + 1, sizeof(*story->told));
+	for (uint32_t act = 0; act < record->n_acts; act++) {
+		const struct deed *deed = story_deed_of(record, act);
+		uint32_t *own = &best[record->acts[act].deed];
+		if (act == deed->first_act || (deed->name == NULL && relevance.of_act[act] > relevance.of_act[*own])) {
+			*own = act;
 		}
-		assert(best != NULL);
-		best->shown = true;
+		story->groups[deed->step].relevance = fmax(story->groups[deed->step].relevance, relevance.of_act[act]);
 	}
-	return n_worthy > EVENT_LINES;
+	for (uint32_t act = 0; act < record->n_acts; act++) {
+		const struct deed *deed = story_deed_of(record, act);
+		struct group *step = &story->groups[deed->step];
+		if (act != best[record->acts[act].deed] || !can_be_told(record, deed)) {
+			continue;
+		}
+		story->told[story->n_told++] = act;
+		if (step->deed == NULL) {
+			step->deed = deed;
+			step->foreground = foreground_of(record, act, relevance.turn_ns);
+			story->groups[deed->shape].n_steps++;
+		}
+	}
+	free(best);
+	free(relevance.of_act);
 }
 
-static void print_line(const struct trace_story *story, const struct line *line, int width, FILE *out)
+static double worth_of(const struct trace_story *story, const struct group *step)
 {
+	const struct group *shape = &story->groups[step->deed->shape];
+	struct weight weight = weights[step->deed->topic];
+	if (step->deed->topic == TOPIC_CLIENT && story->record.broken.of_clients) {
+		weight = weights[TOPIC_LIE];
+	}
+	double relevance = step->relevance, rarity = step->foreground / sqrt(shape->n_steps);
+	for (uint32_t i = 0; i < shape->n_shown; i++) {
+		relevance *= SHOWN_RELEVANT;
+		rarity *= SHOWN_RARE;
+	}
+	return weight.relevant * relevance + weight.rare * rarity;
+}
+
+/* Of two steps with the same worth, the later one is nearer to the finding. NULL: no further step is worth a line. */
+static struct group *best_step(const struct trace_story *story)
+{
+	struct group *best = NULL;
+	double most = LEAST_WORTH;
+	for (struct group *step = story->groups; step < story->groups + story->record.n_groups; step++) {
+		double worth = step->deed == NULL || step->is_tried ? 0 : worth_of(story, step);
+		if (worth >= most) {
+			most = worth;
+			best = step;
+		}
+	}
+	return best;
+}
+
+static void choose_steps(struct trace_story *story)
+{
+	find_steps(story);
+	for (int i = 0; i < TRIES; i++) {
+		struct group *step = best_step(story);
+		if (step == NULL) {
+			break;
+		}
+		step->is_tried = step->is_shown = true;
+		step->is_shown = make_lines(story);
+		story->groups[step->deed->shape].n_shown += step->is_shown;
+	}
+	make_lines(story);
+}
+
+/* --- Text --- */
+
+struct list {
+	char text[LIST_SIZE];
+};
+
+static struct list list_of(const struct trace_run *run, const struct node_set *set)
+{
+	struct list list = {"-"};
+	size_t n = 0;
+	for (uint32_t node = 0; node < STORY_NODES; node++) {
+		char name[TRACE_NODE_NAME];
+		if (!node_set_has(set, node)) {
+			continue;
+		}
+		if (n + 2 * (size_t)TRACE_NODE_NAME >= LIST_SIZE) {
+			snprintf(list.text + n, LIST_SIZE - n, ",...");
+			break;
+		}
+		trace_node_name(run, node, name);
+		n += (size_t)snprintf(list.text + n, LIST_SIZE - n, "%s%s", n == 0 ? "" : ",", name);
+	}
+	return list;
+}
+
+/* A script may have views in its messages without reporting them. Its validators then seem to stay in view 0. */
+static bool knows_views(const struct story_record *record)
+{
+	return record->reports_views || !record->sends_views;
+}
+
+/* The story may be a comment in a scenario, so that the text must stay on its line. */
+static void print_text(const struct story_record *record, const struct deed *deed, FILE *out)
+{
+	const char *at = deed->text;
+	if ((deed->topic == TOPIC_COMMIT || deed->topic == TOPIC_PROPOSAL) && !knows_views(record)) {
+		fprintf(out, "%.*s", (int)strcspn(at, ",:"), at);
+		at += strcspn(at, ":");
+	}
+	for (; *at != '\0'; at++) {
+		size_t n_digits = strspn(at, "0123456789");
+		if (deed->name != NULL && n_digits >= HASH_DIGITS) {
+			fprintf(out, "%.6s...", at); /* enough to find it in the trace */
+			at += n_digits - 1;
+		} else {
+			fputc((unsigned char)*at < ' ' ? ' ' : *at, out);
+		}
+	}
+}
+
+static struct list receivers_of(const struct trace_run *run, const struct node_set *set)
+{
+	for (uint32_t node = 0; node < run->n_validators; node++) {
+		if (!node_set_has(set, node)) {
+			return list_of(run, set);
+		}
+	}
+	return (struct list){"all"};
+}
+
+/* " to v0,v1 (lost to v2; late at v1, 910.000)" */
+static void print_receivers(const struct trace_run *run, const struct line *line, FILE *out)
+{
+	struct {
+		const char *words;
+		struct node_set nodes;
+	} notes[] = {{"withheld from", line->withheld}, {"lost to"}, {"partly lost to"}, {"late at", line->late}};
+	for (size_t i = 0; i < STORY_NODES / 64; i++) {
+		notes[1].nodes.words[i] = line->lost.words[i] & ~line->reached.words[i];
+		notes[2].nodes.words[i] = line->lost.words[i] & line->reached.words[i];
+	}
+	if (!is_empty(&line->reached)) {
+		fprintf(out, " to %s", receivers_of(run, &line->reached).text);
+	} else if (!is_empty(&line->lost)) {
+		fprintf(out, " to %s, %s", receivers_of(run, &line->lost).text,
+			line->lost_by != NULL ? line->lost_by : "still delayed");
+		notes[1].nodes = (struct node_set){0};
+	}
+	bool any = false;
+	for (size_t i = 0; i < sizeof(notes) / sizeof(notes[0]); i++) {
+		if (!is_empty(&notes[i].nodes)) {
+			fprintf(out, "%s%s %s", any ? "; " : " (", notes[i].words, list_of(run, &notes[i].nodes).text);
+			any = true;
+		}
+	}
+	if (!is_empty(&line->late)) {
+		fprintf(out, ", %.3f", (double)line->late_ns / SIM_MS);
+	}
+	fputs(any ? ")" : "", out);
+}
+
+static const char *word_of(const struct line *line)
+{
+	if (line->deed->name == NULL || line->deed->topic == TOPIC_LIE || !is_empty(&line->reached)) {
+		return line->deed->word;
+	}
+	return is_empty(&line->lost) ? "lie" : "lost";
+}
+
+static void print_line(const struct story_record *record, const struct line *line, int width, FILE *out)
+{
+	const struct trace_run *run = &record->run;
+	const struct deed *deed = line->deed;
 	char view[24] = "-", last[24] = "";
 	if (line->last_ns > line->at_ns) {
 		snprintf(last, sizeof(last), "%.3f", (double)line->last_ns / SIM_MS);
 	}
-	if (line->node < story->run.n_validators) {
-		snprintf(view, sizeof(view), "%" PRIu64, line->view);
+	if (deed->node < run->n_validators && (deed->has_own_view || knows_views(record))) {
+		snprintf(view, sizeof(view), "%" PRIu64, deed->view);
 	}
-	fprintf(
-		out, "%11.3f %9s  %-*s %5s  %-9s ", (double)line->at_ns / SIM_MS, last, width, line->nodes, view, line->word);
-	if (line->name[0] != '\0') {
-		fprintf(out, "%s to %s", line->name, line->receivers);
+	fprintf(out, "%11.3f %9s  %-*s %5s  %-9s ", (double)line->at_ns / SIM_MS, last, width,
+		list_of(run, &line->nodes).text, view, word_of(line));
+	if (deed->name != NULL) {
+		fputs(deed->name, out);
+		print_receivers(run, line, out);
 	}
-	for (const char *at = line->text; *at != '\0'; at++) {
-		size_t n_digits = strspn(at, "0123456789");
-		if (line->name[0] != '\0' && n_digits >= HASH_DIGITS) {
-			fprintf(out, "%.6s...", at); /* enough to find it in the trace */
-			at += n_digits - 1;
-			continue;
-		}
-		fputc((unsigned char)*at < ' ' ? ' ' : *at, out); /* the story may be a comment in a scenario */
-	}
+	print_text(record, deed, out);
 	if (line->n_repeats > 0) {
 		fprintf(out, " (and %u more)", line->n_repeats);
 	}
 	fputc('\n', out);
 }
 
-void trace_story_print(struct trace_story *story, const char *prefix, FILE *out)
+/* --- The end of a failure or a stall --- */
+
+static void print_last_event(const struct story_record *record, const char *prefix, FILE *out)
 {
-	bool has_more = choose_lines(story);
-	int width = 5;
-	for (const struct line *line = story->lines; line < story->lines + story->n; line++) {
-		width = line->shown && (int)strlen(line->nodes) > width ? (int)strlen(line->nodes) : width;
+	const struct handler *last = &record->handlers[record->n_handlers - 1];
+	char node[TRACE_NODE_NAME], sender[TRACE_NODE_NAME];
+	if (last->cause == STORY_NONE && last->timer == NULL) {
+		return;
 	}
-	const struct trace_run *run = &story->run;
-	fprintf(out, "%s %s, %u validators (v0 ...), %u client%s%s%s\n", prefix,
-		excerpt(trace_protocol_name(run->scenario)).text, run->n_validators, run->n_clients,
-		run->n_clients == 1 ? "" : "s", story->liars[0] == '\0' ? "" : "; byzantine: ", story->liars);
-	fprintf(out, "%s%11s %9s  %-*s %5s  what\n", prefix, "time (ms)", "last", width, "nodes",
-		trace_view_word(run->protocol));
-	for (const struct line *line = story->lines; line < story->lines + story->n; line++) {
-		if (line->shown) {
-			fputs(prefix, out);
-			print_line(story, line, width, out);
+	trace_node_name(&record->run, last->node, node);
+	fprintf(out, "%s The last event, at %.3f ms: ", prefix, (double)last->at_ns / SIM_MS);
+	if (last->timer != NULL) {
+		fprintf(out, "the timer `%s` of %s expires\n", excerpt(last->timer).text, node);
+		return;
+	}
+	const struct deed *message = story_deed_of(record, last->cause);
+	trace_node_name(&record->run, message->node, sender);
+	fprintf(out, "%s receives %s from %s", node, message->name, sender);
+	print_text(record, message, out);
+	fputc('\n', out);
+}
+
+static bool ends_alike(const struct story_record *record, const struct last_state *a, const struct last_state *b)
+{
+	bool have_reasons = a->reason != STORY_NONE && b->reason != STORY_NONE;
+	bool same_reason = have_reasons ? story_deed_of(record, a->reason)->step == story_deed_of(record, b->reason)->step
+									: a->reason == b->reason;
+	return a->is_down == b->is_down && a->executed == b->executed && a->view == b->view && same_reason;
+}
+
+/* A validator that has executed more than another live one is not the one that is stuck. */
+static bool is_stuck(const struct story_record *record, const struct last_state *state)
+{
+	bool is_ahead = false, is_behind = false;
+	for (uint32_t i = 0; i < record->run.n_validators; i++) {
+		const struct last_state *other = &record->validators[i];
+		is_ahead |= !other->is_down && !other->lies && other->executed < state->executed;
+		is_behind |= other->executed > state->executed;
+	}
+	return is_behind || !is_ahead;
+}
+
+static void print_state(const struct story_record *record, const struct last_state *state, bool are_many, FILE *out)
+{
+	const struct protocol *protocol = record->run.protocol;
+	bool has_word = protocol->words != NULL && protocol->words->instance != NULL;
+	const char *instance = has_word ? protocol->words->instance : "instance";
+	const char *is = are_many ? "are" : "is";
+	if (state->is_down) {
+		fprintf(out, " %s down", is);
+	} else if (!is_stuck(record, state)) {
+		fprintf(out, " %s ahead", is);
+	} else if (protocol->ordered) {
+		fprintf(out, " %s stuck at %s %" PRIu64, is, instance, state->executed + 1);
+	} else {
+		fprintf(out, " %s stuck", is);
+	}
+	if (knows_views(record)) {
+		fprintf(out, ", in %s %" PRIu64, trace_view_word(protocol), state->view);
+	}
+	fputs(". Last commit: ", out);
+	if (state->executed == 0) {
+		fputs("none.", out);
+	} else {
+		fprintf(out, "%s %" PRIu64 ".", instance, state->executed);
+	}
+	if (state->reason == STORY_NONE) {
+		fputs(" No reason is logged.\n", out);
+		return;
+	}
+	fprintf(out, " Last reason, at %.3f ms: ", (double)story_time_of(record, state->reason) / SIM_MS);
+	print_text(record, story_deed_of(record, state->reason), out);
+	fputc('\n', out);
+}
+
+/* Validators that end alike share a line. Stuck ones come first. */
+static void print_states(const struct story_record *record, const char *prefix, FILE *out)
+{
+	uint32_t n_validators = record->run.n_validators, n_lines = 0;
+	struct node_set told = {0};
+	for (uint32_t turn = 0; turn < 2 * n_validators && n_lines < STATE_LINES; turn++) {
+		const struct last_state *state = &record->validators[turn % n_validators];
+		bool waits = turn < n_validators && (state->is_down || !is_stuck(record, state));
+		if (waits || node_set_has(&told, turn % n_validators)) {
+			continue;
+		}
+		struct node_set alike = {0};
+		uint32_t n = 0;
+		for (uint32_t i = 0; i < n_validators; i++) {
+			if (ends_alike(record, state, &record->validators[i])) {
+				node_set_add(&alike, i);
+				node_set_add(&told, i);
+				n++;
+			}
+		}
+		fprintf(out, "%s %s", prefix, list_of(&record->run, &alike).text);
+		print_state(record, state, n > 1, out);
+		n_lines++;
+	}
+}
+
+static void print_heading(const struct story_record *record, const char *prefix, FILE *out)
+{
+	const struct trace_run *run = &record->run;
+	struct node_set liars = {0};
+	for (uint32_t i = 0; i < run->n_validators; i++) {
+		if (record->validators[i].lies) {
+			node_set_add(&liars, i);
 		}
 	}
-	if (has_more) {
-		fprintf(out, "%s The trace has further events.\n", prefix);
+	fprintf(out, "%s %s, %u validators (v0 ...), %u client%s", prefix, excerpt(trace_protocol_name(run->scenario)).text,
+		run->n_validators, run->n_clients, run->n_clients == 1 ? "" : "s");
+	if (!is_empty(&liars)) {
+		fprintf(out, "; byzantine: %s", list_of(run, &liars).text);
 	}
+	fputc('\n', out);
+}
+
+void trace_story_print(struct trace_story *story, const char *prefix, FILE *out)
+{
+	const struct story_record *record = &story->record;
+	const struct trace_run *run = &record->run;
+	if (record->validators == NULL) {
+		return; /* the run has not begun */
+	}
+	story->most_lines = record->broken.is_set ? EVENT_LINES : EVENT_LINES - STATE_LINES;
+	choose_steps(story);
+	int width = 5;
+	for (const struct line *line = story->lines; line < story->lines + story->n_lines; line++) {
+		int own = (int)strlen(list_of(run, &line->nodes).text);
+		width = own > width ? own : width;
+	}
+	print_heading(record, prefix, out);
+	fprintf(out, "%s%11s %9s  %-*s %5s  what\n", prefix, "time (ms)", "last", width, "nodes",
+		trace_view_word(run->protocol));
+	for (const struct line *line = story->lines; line < story->lines + story->n_lines; line++) {
+		fputs(prefix, out);
+		print_line(record, line, width, out);
+	}
+	if (record->stalled) {
+		print_states(record, prefix, out);
+	} else if (!record->broken.is_set && record->n_handlers > 0) {
+		print_last_event(record, prefix, out);
+	}
+	fprintf(out, "%s The trace has further events.\n", prefix);
 }

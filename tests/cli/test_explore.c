@@ -143,6 +143,56 @@ TEST(withheld_messages_leave_room_for_reasons)
 	expect("$SYNOD explore silent.yaml --runs 500 --first -j 1", 1, "reason    reason 8");
 }
 
+/* The failing message is one of many, and no fault touches it. */
+TEST(the_story_of_a_failure_ends_with_its_event)
+{
+	write_file("fails.lua",
+		"tolerates = 'f = 0'\nlocal restarted\nfunction restart() restarted = true end\n"
+		"function message.count(from, number) assert(number ~= 77 or not restarted) end\n"
+		"function request(t) for i = 1, self == 0 and 99 or 0 do send(1, 'count', i) end commit(1, t) end\n");
+	write_file("fails.yaml", "validators: 2\nprotocol: fails.lua\nworkload: requests\nstop: {items: 1}\n");
+	expect("$SYNOD explore fails.yaml --runs 500 --first -j 1", 1, "v1 receives count from v0: number 77\n");
+}
+
+/* A restarted validator takes part in no second instance, and all are needed. */
+TEST(the_story_of_a_stall_ends_with_the_stuck_validators)
+{
+	write_file("sulks.lua",
+		"tolerates = 'f = 0'\nlocal restarted\nfunction restart() restarted = true end\n"
+		"function request(t)\n"
+		"  if t > 0 and restarted then return log('has restarted -> refuse') end\n"
+		"  for old = 0, t do commit(old + 1, old) end\n"
+		"end\n");
+	write_file("sulks.yaml", "validators: 1\nprotocol: sulks.lua\nworkload: requests\nstop: {items: 2}\n");
+	expect("$SYNOD explore sulks.yaml --runs 500 --first -j 1 >out.txt", 1, NULL);
+	expect("cat out.txt", 0, "v0 is stuck at instance 2, in view 0. Last commit: instance 1. Last reason, at ");
+	expect("grep stuck out.txt", 0, " ms: has restarted -> refuse\n");
+}
+
+/* Validator 0 logs 200 other reasons, and relays a value that it has changed long before the two commits. */
+TEST(a_story_tells_rare_reasons_and_the_causes_of_a_commit)
+{
+	write_file("relay.lua",
+		"tolerates = 'f = 0'\nlocal restarted, asked\n"
+		"function request(t) if self == 0 and not asked then asked = true; set_timer('tick', 0.01, t, 1) end end\n"
+		"function restart() restarted, asked = true, false end\n"
+		"function timer.tick(t, i)\n"
+		"  log(i == 50 and restarted and 'once' or 'tick ' .. i)\n"
+		"  send(1, 'noise', i)\n"
+		"  if i < 200 then return set_timer('tick', 0.001, t, i + 1) end\n"
+		"  commit(1, t); send(1, 'relay', t, restarted and 1 or 0)\n"
+		"end\n"
+		"function message.noise(from, number) end\n"
+		"function message.relay(from, t, skips) send(0, 'ask', t, skips) end\n"
+		"function message.ask(from, t, skips) send(1, 'decide', t, skips) end\n"
+		"function message.decide(from, t, skips) commit(1, skips == 0 and t or nil) end\n");
+	write_file("relay.yaml", "validators: 2\nprotocol: relay.lua\nworkload: requests\nstop: {items: 1}\n");
+	expect("$SYNOD explore relay.yaml --runs 100 -j 1 -o relay", 1, "agreement broke");
+	expect("cat relay/agreement.yaml", 0, "reason    once\n");
+	expect("grep -o 'sent  *[a-z]* to v.: t 0, skips 1' relay/agreement.yaml | awk '{printf \"%s \", $2}'", 0,
+		"relay ask decide ");
+}
+
 /* A finding of the search: only validator 2 commits, and it restarts before it sends another message. */
 TEST(a_finalization_outlasts_a_restart)
 {

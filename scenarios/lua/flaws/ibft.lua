@@ -39,7 +39,7 @@ function message.proposal(from, instance, view, transactions, prepares)
   if instance ~= views.instance or view ~= views.view or from ~= views.leader(view) then return end
   if prepared_in >= view then return end
   relock(prepares)
-  if lock and digest(lock.transactions) ~= digest(transactions) then return end
+  if lock and digest(lock.transactions) ~= digest(transactions) then return log("locked on another block -> ignore") end
   prepared_in = view
   broadcast("prepare", instance, view, transactions)
 end

@@ -55,6 +55,7 @@ end
 function views.requested()
   if proposed or views.leader(views.view) ~= self then return end
   local may, transactions = allowed(reports, views.view)
+  if not may and #reports >= quorum then log("the reports allow no value -> no proposal") end
   if not may or (views.view == 0 and #views.waiting() == 0) then return end
   proposed, transactions = true, transactions or views.waiting()
   propose(views.instance, transactions)
