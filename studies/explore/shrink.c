@@ -401,7 +401,7 @@ static bool seed_matters(struct shrinker *shrinker)
 static bool drop_views(struct shrinker *shrinker)
 {
 	struct timeline timeline;
-	if (!shrinker->frame->has_views || shrinker->n_view_runs >= VIEWS_RUNS) {
+	if (shrinker->n_view_runs >= VIEWS_RUNS) {
 		return false;
 	}
 	observe(shrinker, shrinker->schedule, &timeline);
