@@ -296,6 +296,11 @@ static bool take_kind(void *context, const char *word)
 			found = true;
 		}
 	}
+	struct trace_kinds *kinds = chosen->kinds;
+	if (messages_are_open(chosen->protocol->messages) && kinds->n_names < TRACE_OWN_NAMES) {
+		snprintf(kinds->names[kinds->n_names++], sizeof(kinds->names[0]), "%s", word);
+		found = true;
+	}
 	if (found) {
 		return true;
 	}

@@ -68,8 +68,7 @@ static void arrived_for(const struct item_requests *item, struct item_request *r
 	}
 	if (event->what == TRACE_DROP) {
 		char from[TRACE_NODE_NAME], to[TRACE_NODE_NAME];
-		const char *name = message->kind == MESSAGE_READ ? "request"
-														 : trace_message_name(item->run.protocol, message->kind);
+		const char *name = message->kind == MESSAGE_READ ? "request" : trace_name_of(item->run.protocol, message);
 		trace_node_name(&item->run, event->peer, from);
 		trace_node_name(&item->run, event->node, to);
 		snprintf(request->lost, sizeof(request->lost), "%.20s from %s to %s at %.6f ms: %.100s", name, from, to,

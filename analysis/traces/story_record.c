@@ -187,7 +187,7 @@ static uint32_t add_message(
 	struct deed deed = {.topic = topic,
 		.word = topic == TOPIC_LIE ? "lie" : "sent",
 		.text = text,
-		.name = trace_message_name(record->run.protocol, message->kind),
+		.name = trace_name_of(record->run.protocol, message),
 		.kind = message->kind,
 		.node = event->node,
 		.view = event->node_view,

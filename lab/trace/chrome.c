@@ -96,7 +96,7 @@ static void begin(void *context, const struct trace_run *run)
 /* The fields of a message as a JSON object, or "" where the protocol does not describe them. */
 static void put_fields(const struct trace_run *run, const struct message *message, char *out, size_t size)
 {
-	const struct message_format *format = message_format_of(run->protocol->messages, message->kind);
+	const struct message_format *format = message_format_for(run->protocol->messages, message);
 	out[0] = '\0';
 	if (format == NULL || format->fields[0].name == NULL) {
 		return;
@@ -188,7 +188,7 @@ static void print_flow(
 {
 	uint64_t n = (uint64_t)chrome->run.n_validators + chrome->run.n_clients;
 	uint64_t id = (message->number * n + message->from) * n + to;
-	struct json *json = open_event(chrome, phase, node, trace_message_name(chrome->run.protocol, message->kind));
+	struct json *json = open_event(chrome, phase, node, trace_name_of(chrome->run.protocol, message));
 	json_text(json, "cat", "message");
 	json_formatted(json, "id", "\"0x%" PRIx64 "\"", id);
 	/* The arrow is bound to the slice that is open at its time, so it must lie inside the slice and not at
@@ -298,7 +298,7 @@ static void handle(struct trace_chrome *chrome, const struct trace_event *event)
 	char name[120];
 	switch (event->what) {
 	case TRACE_RECEIVE:
-		begin_slice(chrome, event, trace_message_name(chrome->run.protocol, event->message->kind));
+		begin_slice(chrome, event, trace_name_of(chrome->run.protocol, event->message));
 		trace_describe(&chrome->run, event->message, chrome->slice.tells, sizeof(chrome->slice.tells));
 		put_fields(&chrome->run, event->message, chrome->slice.fields, sizeof(chrome->slice.fields));
 		if (event->peer != event->node) {
@@ -310,13 +310,13 @@ static void handle(struct trace_chrome *chrome, const struct trace_event *event)
 		print_instant(chrome, event, event->text);
 		return;
 	case TRACE_DROP:
-		snprintf(name, sizeof(name), "%s dropped: %s", trace_message_name(chrome->run.protocol, event->message->kind),
-			event->text);
+		snprintf(
+			name, sizeof(name), "%s dropped: %s", trace_name_of(chrome->run.protocol, event->message), event->text);
 		print_instant(chrome, event, name);
 		return;
 	case TRACE_LIE:
 	case TRACE_SHAPED:
-		snprintf(name, sizeof(name), "%s %s", trace_message_name(chrome->run.protocol, event->message->kind),
+		snprintf(name, sizeof(name), "%s %s", trace_name_of(chrome->run.protocol, event->message),
 			event->what == TRACE_LIE ? "is a lie" : "is shaped");
 		print_instant(chrome, event, name);
 		return;

@@ -35,6 +35,13 @@ const char *const trace_words[TRACE_N] = {
 
 static bool has(const struct trace_kinds *kinds, const struct protocol *protocol, const struct message *message)
 {
+	for (unsigned i = 0; i < kinds->n_names; i++) {
+		const struct message_format *own = message_format_for(protocol->messages, message);
+		if (own != NULL && own->name != NULL &&
+			(strcmp(kinds->names[i], own->name) == 0 || strcmp(kinds->names[i], protocol->messages->name) == 0)) {
+			return true;
+		}
+	}
 	const struct protocol_words *words = protocol == NULL ? NULL : protocol->words;
 	bool phased = kinds->phases != 0 && words != NULL && words->phase != NULL && message->kind >= MESSAGE_PROTOCOL &&
 		!mempool_has_kind(message->kind);
@@ -44,7 +51,8 @@ static bool has(const struct trace_kinds *kinds, const struct protocol *protocol
 
 static bool any_message(const struct trace_kinds *kinds)
 {
-	return (kinds->kinds[0] | kinds->kinds[1] | kinds->kinds[2] | kinds->kinds[3] | kinds->phases) != 0;
+	return (kinds->kinds[0] | kinds->kinds[1] | kinds->kinds[2] | kinds->kinds[3] | kinds->phases | kinds->n_names) !=
+		0;
 }
 
 bool trace_message_wanted(const struct trace_filter *filter, const struct message *message)
@@ -89,6 +97,12 @@ const char *trace_message_name(const struct protocol *protocol, unsigned kind)
 		}
 	}
 	return mempool_has_kind(kind) ? mempool_kind_name(kind) : "message";
+}
+
+const char *trace_name_of(const struct protocol *protocol, const struct message *message)
+{
+	const struct message_format *own = message_format_for(protocol->messages, message);
+	return own != NULL && own->name != NULL ? own->name : trace_message_name(protocol, message->kind);
 }
 
 /* The names of the protocol's own kinds, which end with NULL. Modules may have none. */
@@ -275,7 +289,7 @@ static void describe_gossip(const struct trace_run *run, const struct message *m
 		[GOSSIP_MISSING] = "missing transactions of the ",
 		[GOSSIP_VALIDATED] = "validated "};
 	size_t n = (size_t)snprintf(
-		out, size, "%s%s of %s, ", parts[gossip_part_of(message)], trace_message_name(run->protocol, said->kind), who);
+		out, size, "%s%s of %s, ", parts[gossip_part_of(message)], trace_name_of(run->protocol, said), who);
 	trace_describe(run, said, out + n, n < size ? size - n : 0);
 }
 
@@ -283,7 +297,7 @@ static void describe_gossip(const struct trace_run *run, const struct message *m
 static void describe_fields(const struct protocol *protocol, const struct message *message, char *out, size_t size)
 {
 	const struct protocol_words *words = protocol->words;
-	const struct message_format *format = message_format_of(protocol->messages, message->kind);
+	const struct message_format *format = message_format_for(protocol->messages, message);
 	char more[200] = "";
 	bool tells = words != NULL && words->tell != NULL && words->tell(message, more, sizeof(more));
 	if (tells && protocol->plugin.from_file != NULL) {

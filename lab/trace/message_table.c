@@ -42,7 +42,7 @@ static void print_seconds(FILE *out, sim_time ns)
 /* Prints fields without commas, so that readers of the table need not support quotes. */
 static void print_fields(const struct trace_csv *csv, const struct message *message)
 {
-	const struct message_format *format = message_format_of(csv->run.protocol->messages, message->kind);
+	const struct message_format *format = message_format_for(csv->run.protocol->messages, message);
 	for (size_t i = 0; format != NULL && format->fields[i].name != NULL; i++) {
 		char value[32];
 		message_print_value(&format->fields[i], message_get(message, &format->fields[i]), value);
@@ -68,7 +68,7 @@ static void on_event(void *context, const struct trace_event *event)
 	char from[TRACE_NODE_NAME], to[TRACE_NODE_NAME];
 	trace_node_name(&csv->run, event->peer, from);
 	trace_node_name(&csv->run, event->node, to);
-	fprintf(csv->out, "%s,%s,%s,%u,%u", from, to, trace_message_name(csv->run.protocol, event->message->kind), number,
+	fprintf(csv->out, "%s,%s,%s,%u,%u", from, to, trace_name_of(csv->run.protocol, event->message), number,
 		event->message->size_bytes);
 	print_seconds(csv->out, sent->at_ns[number]);
 	if (event->what == TRACE_RECEIVE) {

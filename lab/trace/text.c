@@ -53,7 +53,9 @@ static void print_instance(const struct trace_text *text, const struct trace_eve
 	bool of_validator = text->run.protocol->plugin.from_file != NULL && event->what != TRACE_PROPOSED;
 	fprintf(text->out, "%s %" PRIu64 ", %s%s %" PRIu64, instance_word(&text->run), event->instance,
 		of_validator ? "while in " : "", trace_view_word(text->run.protocol), event->view);
-	if (event->n_transactions == 0) {
+	if (text->run.protocol->external) { /* a program reports a value, which synod only compares */
+		fprintf(text->out, ": digest %04x", (unsigned)(event->digest >> 48));
+	} else if (event->n_transactions == 0) {
 		fprintf(text->out, ": no transactions");
 	} else {
 		fprintf(text->out, ": %u transaction%s, digest %04x", event->n_transactions, plural(event->n_transactions),
@@ -68,7 +70,7 @@ static void print_message(const struct trace_text *text, const struct trace_even
 	const struct message *message = event->message;
 	trace_node_name(&text->run, event->peer, peer);
 	trace_describe(&text->run, message, tells, sizeof(tells));
-	const char *name = trace_message_name(text->run.protocol, message->kind);
+	const char *name = trace_name_of(text->run.protocol, message);
 	if (event->what == TRACE_LIE || event->what == TRACE_SHAPED) {
 		char becomes[600];
 		trace_describe_shaping(&text->run, event, becomes, sizeof(becomes));

@@ -34,6 +34,12 @@ const struct message_format *message_format_of(const struct message_format *form
 	return NULL;
 }
 
+const struct message_format *message_format_for(const struct message_format *formats, const struct message *message)
+{
+	const struct message_format *format = message_format_of(formats, message->kind);
+	return format != NULL && format->describes_itself ? *(const struct message_format *const *)message->body : format;
+}
+
 const struct message_field *message_field_find(const struct message_format *format, const char *name)
 {
 	const struct message_field *field = format->fields;

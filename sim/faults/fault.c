@@ -136,9 +136,12 @@ void fault_mark(struct world *world, const struct node_list *list, uint8_t *mark
 static uint64_t named_value(const struct message_format *formats, const struct message *message, size_t offset,
 	enum field_type type, uint64_t stored)
 {
-	const struct message_format *format = message_format_of(formats, message->kind);
+	const struct message_format *format = message_format_for(formats, message);
 	for (size_t i = 0; format != NULL && format->fields != NULL && format->fields[i].name != NULL; i++) {
 		const struct message_field *field = &format->fields[i];
+		if (format->name != NULL && field->type == type) { /* the message describes itself */
+			return message_get(message, field);
+		}
 		if (field->or_none && field->type != FIELD_VALIDATOR && field->place == FIELD_IN_MESSAGE &&
 			field->offset == offset) {
 			return field->type == type ? message_get(message, field) : FIELD_NONE;

@@ -45,8 +45,12 @@ static bool use_earlier(struct field_change *change, unsigned kind, uint64_t *va
 bool field_change_apply(
 	struct field_change *change, struct node *node, struct message *copy, const struct message_format *formats)
 {
-	const struct message_format *format = message_format_of(formats, copy->kind);
+	const struct message_format *format = message_format_for(formats, copy);
 	const struct message_field *field = format == NULL ? NULL : message_field_find(format, change->name);
+	if (field == NULL && format != NULL && format->name != NULL) {
+		format = formats; /* the fields that all such messages have */
+		field = message_field_find(format, change->name);
+	}
 	if (field == NULL || field->type == FIELD_COUNT) {
 		return false;
 	}

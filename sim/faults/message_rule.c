@@ -57,6 +57,26 @@ static void add_kind(struct fault_rule *rule, unsigned kind)
 	rule->kinds[kind / 64] |= UINT64_C(1) << kind % 64;
 }
 
+static bool has_kind(const struct fault_rule *rule, unsigned kind)
+{
+	return (rule->kinds[kind / 64] >> kind % 64 & 1) != 0;
+}
+
+/* Messages that describe themselves may have any name and any fields, which are compared when they are sent. */
+static void add_open_kinds(struct fault_rule *rule, const struct message_format *formats)
+{
+	for (unsigned i = 0; formats[i].fields != NULL; i++) {
+		if (formats[i].describes_itself) {
+			add_kind(rule, MESSAGE_PROTOCOL + i);
+		}
+	}
+}
+
+static bool has_open_kinds(const struct fault_rule *rule)
+{
+	return messages_are_open(rule->formats) && has_kind(rule, MESSAGE_PROTOCOL);
+}
+
 /* "`name` is no message of the protocol", with the nearest name or a list of all names. */
 static bool refuse_name(
 	const char *name, const char *what, const char *const *names, size_t n, const struct shape *shape, char error[256])
@@ -103,6 +123,11 @@ static bool finish_messages(struct fault_rule *rule, const struct shape *shape, 
 		while (i < n && strcmp(name, names[i]) != 0) {
 			i++;
 		}
+		if (messages_are_open(shape->messages) &&
+			(i == n || (i + 1 < n && message_format_of(shape->messages, kinds[i])->describes_itself))) {
+			add_open_kinds(rule, shape->messages);
+			continue;
+		}
 		unsigned of_mempool = MEMPOOL_SUBMISSION;
 		while (of_mempool < MEMPOOL_KINDS_END && strcmp(name, mempool_kind_name(of_mempool)) != 0) {
 			of_mempool++;
@@ -144,11 +169,6 @@ static struct condition condition_read(const char *text)
 		condition.value += 1 + strspn(condition.value + 1, " ");
 	}
 	return condition;
-}
-
-static bool has_kind(const struct fault_rule *rule, unsigned kind)
-{
-	return (rule->kinds[kind / 64] >> kind % 64 & 1) != 0;
 }
 
 /* Parses a value in the format of traces. A digest is compared by its first 4 hexadecimal digits, and a batch
@@ -210,6 +230,8 @@ static bool finish_fields(struct fault_rule *rule, const struct shape *shape, co
 				n += same == n;
 			}
 		}
+		static const struct message_field any_number = {.type = FIELD_NUMBER};
+		found = found == NULL && has_open_kinds(rule) ? &any_number : found;
 		uint64_t value;
 		if (found == NULL) {
 			return refuse_name(condition.name, "field of this message", names, n, shape, error);
@@ -232,7 +254,7 @@ static bool finish_changes(
 			return fault_refuse("with", param, error,
 				"must have the form `FIELD = VALUE`, where VALUE is a number, `next`, `previous`, `none` or `earlier`");
 		}
-		bool found = false;
+		bool found = has_open_kinds(rule);
 		for (unsigned kind = 0; kind < KINDS && !found; kind++) {
 			const struct message_format *format = has_kind(rule, kind) ? message_format_of(shape->messages, kind)
 																	   : NULL;
@@ -371,8 +393,33 @@ static bool means(const struct world *world, const struct node_list *list, uint3
 	return !list->given || (low < list->n && list->nodes[low] == node);
 }
 
+/* Does a message that describes itself have one of the rule's names, and its fields? */
+static bool description_matches(const struct fault_rule *rule, const struct message *message)
+{
+	const struct message_format *own = message_format_for(rule->formats, message), *all = rule->formats;
+	bool named = rule->message.n == 0;
+	for (size_t i = 0; i < rule->message.n && !named; i++) {
+		const char *name = rule->message.names[i];
+		named = strcmp(name, own->name) == 0 || strcmp(name, all->name) == 0 || strcmp(name, "all") == 0;
+	}
+	for (size_t i = 0; i < rule->fields.n && named; i++) {
+		struct condition condition = condition_read(rule->fields.names[i]);
+		const struct message_field *field = message_field_find(own, condition.name);
+		field = field != NULL ? field : message_field_find(all, condition.name);
+		uint64_t value;
+		if (field == NULL || !value_read(field, condition.value, &value) || !equals(message, field, value)) {
+			return false;
+		}
+	}
+	return named;
+}
+
 static bool fields_match(const struct rule_state *state, const struct message *message)
 {
+	const struct message_format *formats = state->settings->formats;
+	if (messages_are_open(formats) && message_format_for(formats, message)->name != NULL) {
+		return description_matches(state->settings, message);
+	}
 	size_t n = state->settings->fields.n;
 	for (size_t i = 0; i < n; i++) {
 		const struct wanted_field *wanted = &state->fields[message->kind * n + i];

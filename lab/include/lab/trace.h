@@ -90,11 +90,15 @@ struct trace_sink {
 	void (*event)(void *context, const struct trace_event *event);
 };
 
+#define TRACE_OWN_NAMES 16
+
 /* Names of events, messages and phases: bits of enum trace_what, of kinds, and of what words->phase says. */
 struct trace_kinds {
 	uint32_t whats;
 	uint64_t kinds[4];
 	uint64_t phases;
+	char names[TRACE_OWN_NAMES][48]; /* of messages that describe themselves */
+	unsigned n_names;
 };
 
 /* The wanted events: half-open in time; an empty list of nodes or kinds means all. */
@@ -118,6 +122,8 @@ extern const char trace_client_timeout[];
 const char *trace_timer_name(const struct protocol *protocol, unsigned timer);
 /* "request", "prepare": the kind of a message under this protocol. */
 const char *trace_message_name(const struct protocol *protocol, unsigned kind);
+/* The same, or the message's own name if it describes itself. */
+const char *trace_name_of(const struct protocol *protocol, const struct message *message);
 /* The kind of a message in figures: its phase, if the protocol has phases. A message that is passed on by gossip has its own
  * kind. Clients' kinds come first, and one for a mempool comes last. The name is NULL after the last kind; kinds without a name count as the last one. */
 #define TRACE_CLIENT_KINDS (MESSAGE_PROTOCOL - 1)

@@ -103,6 +103,10 @@ struct message_format {
 	/* Called after a change: sets what follows from the other fields, such as digests, sizes and the sender's own
 	 * signature. `body` is the copy's own; NULL without a body. A NULL function: nothing follows. */
 	void (*seal)(struct node *node, struct message *copy, void *body);
+	/* Each message of this kind has a name and fields of its own, as the lines of external programs do. Its body begins
+	 * with a pointer to its own format, which outlives the run. */
+	bool describes_itself;
+	const char *name; /* of such an own format; of the kind: the name that means all such messages */
 };
 
 #define MESSAGE_BODY(body) .body_bytes = sizeof(body)
@@ -138,5 +142,13 @@ void message_print_value(const struct message_field *field, uint64_t value, char
 const char *field_type_name(const struct message_field *field);
 
 #pragma GCC visibility pop
+
+/* The message's own format if it describes itself, otherwise that of its kind, or NULL. */
+const struct message_format *message_format_for(const struct message_format *formats, const struct message *message);
+/* Does the protocol have messages whose names are known only when they are sent? */
+static inline bool messages_are_open(const struct message_format *formats)
+{
+	return formats != NULL && formats[0].describes_itself;
+}
 
 #endif
