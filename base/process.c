@@ -20,8 +20,13 @@
 #include <time.h>
 #include <unistd.h>
 
-#define READ_MAX 1000000 /* bytes, after which the time and other limits are checked */
-#define READ_BYTES 65536 /* at once */
+#define READ_MAX 1000000              /* bytes, after which the time and other limits are checked */
+#define READ_BYTES 65536              /* at once */
+#define LOG_CHECKED_EVERY 64          /* lines */
+#define WATCH_NS 20000                /* the shortest time between two looks at a process */
+#define WAIT_NS (100 * SIM_MS)        /* between two checks of the limits */
+#define DONE_WAIT_NS (2 * SIM_SECOND) /* after the first output, for a first `done` where idleness can't be seen */
+#define LAST_WORDS_BYTES 16384        /* of standard error, enough for the stack that Go prints after a panic */
 
 static bool allowed;
 static const char **allowed_commands;
@@ -57,12 +62,36 @@ bool programs_may_start(const char *command)
 	return may;
 }
 
-/* Appends the last line of the program's standard error to the message. */
+/* Writes the line of this text that says why a program has ended. Go and Rust say it before the stack. Python says it
+ * last, after the place. */
+static void write_last_words(char *text, char *out, size_t size)
+{
+	const char *chosen = "", *place = NULL;
+	char *rest = NULL;
+	for (char *line = strtok_r(text, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+		chosen = line[strspn(line, " ")] == '\0' ? chosen : line;
+		if (strncmp(line, "panic: ", 7) == 0 || strncmp(line, "fatal error: ", 13) == 0 ||
+			strstr(line, "' panicked at ") != NULL) {
+			break;
+		}
+		if (strncmp(line, "  File \"", 8) == 0) {
+			place = strrchr(line, '/') == NULL ? line + 8 : strrchr(line, '/') + 1;
+		}
+	}
+	const char *number = place == NULL ? NULL : strstr(place, "\", line ");
+	if (number == NULL) {
+		snprintf(out, size, "; its last line on standard error: %.120s", chosen);
+	} else {
+		snprintf(out, size, " at %.*s:%ld: %.120s", (int)(number - place), place, strtol(number + 8, NULL, 10), chosen);
+	}
+}
+
+/* Appends the last words on the program's standard error to the message. */
 __attribute__((format(printf, 3, 4))) static bool fail(
 	const struct process *process, char why[PROCESS_WHY], const char *format, ...)
 {
 	va_list arguments;
-	char words[120] = {0};
+	char words[LAST_WORDS_BYTES] = {0};
 	cleanup_wait_for_end();
 	va_start(arguments, format);
 	vsnprintf(why, PROCESS_WHY, format, arguments);
@@ -70,13 +99,8 @@ __attribute__((format(printf, 3, 4))) static bool fail(
 	off_t end = process->log >= 0 ? lseek(process->log, 0, SEEK_END) : 0;
 	off_t from = end > (off_t)sizeof(words) - 1 ? end - (off_t)sizeof(words) + 1 : 0;
 	if (end > 0 && pread(process->log, words, sizeof(words) - 1, from) > 0) {
-		for (size_t n = strlen(words); n > 0 && (words[n - 1] == '\n' || words[n - 1] == ' ');) {
-			words[--n] = '\0';
-		}
-		const char *last = strrchr(words, '\n');
 		size_t length = strlen(why);
-		snprintf(why + length, PROCESS_WHY - length, "; its last line on standard error: %s",
-			last == NULL ? words : last + 1);
+		write_last_words(words, why + length, PROCESS_WHY - length);
 	}
 	return false;
 }
@@ -164,6 +188,10 @@ static bool read_output(struct process *process)
 			return n < 0 && (errno == EAGAIN || errno == EINTR);
 		}
 		process->n_output += (size_t)n;
+		if (n < READ_BYTES && process->says_done) { /* saves a call; the next question shows that it has ended */
+			process->output[process->n_output] = '\0';
+			return true;
+		}
 	}
 }
 
@@ -184,67 +212,8 @@ static void cut_log(const struct process *process)
 {
 	struct stat log;
 	if (process->log >= 0 && fstat(process->log, &log) == 0 && log.st_size > READ_MAX) {
-		int cut = ftruncate(process->log, 0);
-		assert(cut == 0);
+		process_forget_log(process);
 	}
-}
-
-bool process_ask(struct process *process, const char *line, sim_time patience_ns, char why[PROCESS_WHY])
-{
-	size_t n = strlen(line), n_written = 0;
-	sim_time until = sim_time_add(clock_ns(CLOCK_MONOTONIC), patience_ns);
-	process->n_output = 0;
-	if (!read_output(process)) {
-		return died(process, why);
-	}
-	if (process->n_output > 0 && process->asked) { /* output before the first line is allowed */
-		return fail(process, why,
-			"the program wrote a line between two messages to it: '%.*s'; to act later, ask "
-			"synod for a timer",
-			(int)strcspn(process->output, "\n"), process->output);
-	}
-	process->asked = true;
-	for (struct pollfd out = {.fd = process->out, .events = POLLIN};;) {
-		while (n_written <= n) { /* the newline follows the text */
-			bool ends = n_written == n;
-			ssize_t written = system_write_quietly(
-				process->in, ends ? "\n" : line + n_written, ends ? 1 : n - n_written);
-			if (written < 0 && errno == EPIPE) {
-				read_output(process);
-				return died(process, why);
-			}
-			if (written <= 0) {
-				break; /* the process has enough to read */
-			}
-			n_written += (size_t)written;
-		}
-		if (!read_output(process)) {
-			return died(process, why);
-		}
-		cut_log(process);
-		if (process->n_output > PROCESS_OUTPUT_MAX) {
-			return fail(
-				process, why, "the program's answer to one line is longer than %zu MiB", PROCESS_OUTPUT_MAX >> 20);
-		}
-		if (n_written > n && system_is_idle(process->pid, process->in, process->out)) {
-			break;
-		}
-		if (clock_ns(CLOCK_MONOTONIC) > until) {
-			return fail(process, why,
-				system_has_unread(process->in) ? "the program did not read its input within %g s of real time"
-											   : "the program was still busy after %g s of real time",
-				sim_time_to_s(patience_ns));
-		}
-		system_poll(&out, 1, 20000);
-	}
-	if (memchr(process->output, '\0', process->n_output) != NULL) {
-		return fail(process, why, "the program's answer contains a NUL byte");
-	}
-	if (process->n_output > 0 && process->output[process->n_output - 1] != '\n') {
-		return fail(process, why, "the program's answer ends without a newline: '%.60s'",
-			strrchr(process->output, '\n') == NULL ? process->output : strrchr(process->output, '\n') + 1);
-	}
-	return true;
 }
 
 /* Writes as much of the question as the pipe takes. Returns the number of bytes that are left, or -1 if the process has
@@ -263,6 +232,118 @@ static ssize_t write_question(const struct process *process, const struct proces
 		*n_written += (size_t)written;
 	}
 	return 0;
+}
+
+/* Removes the line `done` from the end of the output. False: the output ends in another way. */
+static bool take_done(struct process *process)
+{
+	const char *output = process->output;
+	size_t end = process->n_output, n = strlen(PROCESS_DONE);
+	if (end == 0 || output[--end] != '\n') {
+		return false;
+	}
+	end -= end > 0 && output[end - 1] == '\r';
+	if (end < n || memcmp(output + end - n, PROCESS_DONE, n) != 0 || (end > n && output[end - n - 1] != '\n')) {
+		return false;
+	}
+	process->n_output = end - n;
+	process->output[process->n_output] = '\0';
+	return true;
+}
+
+static bool lose_patience(const struct process *process, sim_time patience_ns, char why[PROCESS_WHY])
+{
+	double patience_s = sim_time_to_s(patience_ns);
+	if (system_has_unread(process->in)) {
+		return fail(process, why, "the program did not read its input within %g s of real time", patience_s);
+	}
+	if (process->says_done) {
+		return fail(process, why, "the program did not end its answer with the line `done` within %g s of real time",
+			patience_s);
+	}
+	if (!system_sees_idle()) {
+		return fail(process, why,
+			"on this system, a program must end each answer with the line `done`, and flush its output; only Linux "
+			"shows when a program is idle");
+	}
+	return fail(process, why, "the program was still busy after %g s of real time", patience_s);
+}
+
+/* Sends the question, and reads until the answer has ended. The first answer shows how the program ends its answers. */
+static bool exchange(
+	struct process *process, const struct process_message *question, sim_time patience_ns, char why[PROCESS_WHY])
+{
+	bool is_first = process->n_asked++ == 0, watches = !process->says_done && system_sees_idle();
+	sim_time began = clock_ns(CLOCK_MONOTONIC), until = sim_time_add(began, patience_ns), now = began;
+	for (size_t n_written = 0;;) {
+		ssize_t left = write_question(process, question, &n_written);
+		struct pollfd ends[] = {{.fd = process->out, .events = POLLIN}, {.fd = process->in, .events = POLLOUT}};
+		sim_time wait_ns = watches ? WATCH_NS + (now - began) / 16 : WAIT_NS;
+		bool is_quiet = left < 0 || system_poll(ends, left > 0 ? 2 : 1, wait_ns) == 0;
+		if (!read_output(process) || left < 0) {
+			return died(process, why);
+		}
+		if (left == 0 && (is_first || process->says_done) && take_done(process)) {
+			process->says_done = true;
+			return true;
+		}
+		cut_log(process);
+		if (process->n_output > PROCESS_OUTPUT_MAX) {
+			return fail(
+				process, why, "the program's answer to one line is longer than %zu MiB", PROCESS_OUTPUT_MAX >> 20);
+		}
+		if (left == 0 && watches && system_is_idle(process->pid, process->in, process->out)) {
+			return true;
+		}
+		now = clock_ns(CLOCK_MONOTONIC);
+		if (!watches && !process->says_done && !is_quiet && now + DONE_WAIT_NS < until) {
+			until = now + DONE_WAIT_NS;
+		}
+		if (now > until) {
+			return lose_patience(process, patience_ns, why);
+		}
+	}
+}
+
+bool process_ask(struct process *process, const char *line, sim_time patience_ns, char why[PROCESS_WHY])
+{
+	process->n_output = 0;
+	if (!read_output(process)) {
+		return died(process, why);
+	}
+	if (process->n_output > 0 && process->n_asked > 0) { /* output before the first line is allowed */
+		return fail(process, why,
+			"the program wrote a line between two messages to it: '%.*s'; to act later, ask "
+			"synod for a timer",
+			(int)strcspn(process->output, "\n"), process->output);
+	}
+	if (process->n_asked % LOG_CHECKED_EVERY == 0) {
+		cut_log(process);
+	}
+	/* One write, so that the process wakes up once. */
+	char *whole = memory_resize(NULL, strlen(line) + 2);
+	stpcpy(stpcpy(whole, line), "\n");
+	bool good = exchange(process, &(struct process_message){.line = whole}, patience_ns, why);
+	free(whole);
+	if (!good) {
+		return false;
+	}
+	if (memchr(process->output, '\0', process->n_output) != NULL) {
+		return fail(process, why, "the program's answer contains a NUL byte");
+	}
+	if (process->n_output > 0 && process->output[process->n_output - 1] != '\n') {
+		return fail(process, why, "the program's answer ends without a newline: '%.60s'",
+			strrchr(process->output, '\n') == NULL ? process->output : strrchr(process->output, '\n') + 1);
+	}
+	return true;
+}
+
+void process_forget_log(const struct process *process)
+{
+	if (process->log >= 0) {
+		int cut = ftruncate(process->log, 0);
+		assert(cut == 0);
+	}
 }
 
 bool process_question(struct process *process, const struct process_message *question,

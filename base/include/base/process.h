@@ -1,9 +1,9 @@
 /* Programs of the user that a run starts. They receive lines and answer with lines.
  *
- * For process_ask, a program has finished its answer when it is idle: it has read its whole input, and all its threads and children
- * sleep. It need not signal the end, and real time does not decide which lines answer which question. A program that
- * sleeps on a real clock also counts as idle. Its later output is read with the next question. This works on Linux
- * only, since it uses /proc. */
+ * For process_ask, a program ends each answer with the line `done`, if its first answer ends so. Any other program has
+ * finished its answer when it is idle: it has read its whole input, and all its threads and children sleep. Real time
+ * therefore does not decide which lines answer which question. A program that sleeps on a real clock also counts as
+ * idle, and its later output is an error. Only Linux shows that a program is idle. */
 #ifndef SIM_PROCESS_H
 #define SIM_PROCESS_H
 
@@ -25,14 +25,16 @@ const char *programs_allowed_command(size_t i);
 bool programs_may_start(const char *command);
 
 struct process {
-	pid_t pid;    /* 0: none */
-	int in, out;  /* pipes to and from the process */
-	bool asked;   /* it has received a line */
-	int log;      /* the file for its standard error; -1: synod's own standard error */
-	char *output; /* its answer lines, and an incomplete line after the last newline */
+	pid_t pid;        /* 0: none */
+	int in, out;      /* pipes to and from the process */
+	uint64_t n_asked; /* the lines that it has received */
+	bool says_done;   /* it ends each answer with PROCESS_DONE */
+	int log;          /* the file for its standard error; -1: synod's own standard error */
+	char *output;     /* its answer lines, and an incomplete line after the last newline */
 	size_t n_output, capacity;
 };
 
+#define PROCESS_DONE "done"
 #define PROCESS_WHY 240
 #define PROCESS_OUTPUT_MAX ((size_t)16 << 20) /* bytes of an answer */
 
@@ -40,11 +42,14 @@ struct process {
  * returns false and the reason in `why`. */
 bool process_start(struct process *process, const char *command, bool shows, char why[PROCESS_WHY]);
 
-/* Sends a line and waits until the process is idle, for at most `patience_ns` of real time. `output` then has complete
- * lines with their newlines, and ends with a 0. Returns false if the process has ended, has written before it was
- * asked, does not become idle, or has written a NUL byte or more than PROCESS_OUTPUT_MAX. `why` then has the reason and
+/* Sends a line and waits for the end of the answer, for at most `patience_ns` of real time. `output` then has complete
+ * lines with their newlines, without `done`, and ends with a 0. Returns false if the process has ended, has written before it was
+ * asked, does not end its answer, or has written a NUL byte or more than PROCESS_OUTPUT_MAX. `why` then has the reason and
  * its last words. */
 bool process_ask(struct process *process, const char *line, sim_time patience_ns, char why[PROCESS_WHY]);
+
+/* What the process has written to standard error so far will not count as its last words. */
+void process_forget_log(const struct process *process);
 
 /* A question or an answer: a line, and numbers that follow it as binary doubles. */
 struct process_message {
