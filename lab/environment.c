@@ -555,6 +555,7 @@ static struct outside *make(struct lab *lab, const struct app *app, const void *
 		.n_validators = lab->world.n_validators,
 		.attacked = scenario->attacks.n > 0,
 		.verbose = lab->verbose,
+		.has_programs = lab->protocol->external,
 		.asks_one = lab->protocol->client == CLIENT_OWN_VALIDATOR,
 		.predictor = &scenario->predictor,
 		.monitoring = &scenario->monitoring,

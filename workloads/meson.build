@@ -83,6 +83,7 @@ workloads_sources = files(
   'apps/transactions/cycles.c',
   'apps/transactions/dependency_graph.c',
   'apps/transactions/immutable_lists.c',
+  'apps/transactions/list_append_words.c',
   'apps/transactions/transactions_app.c',
   'apps/uptime/uptime_contract.c',
   'apps/uptime/csv_observations.c',

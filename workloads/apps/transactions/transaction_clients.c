@@ -2,6 +2,7 @@
 #include "kpi_value.h"
 
 #include "base/memory.h"
+#include "workloads/outside.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -13,6 +14,9 @@ bool txn_open(struct outside *outside, void *state, char error[256])
 	struct txn_clients *clients = state;
 	const struct txn_settings *settings = outside_settings(outside);
 	clients->appended = arena_array(outside_arena(outside), uint32_t, settings->keys);
+	if (outside->has_programs) {
+		outside_hold(outside); /* until the last reads have begun */
+	}
 	return true;
 }
 
@@ -48,7 +52,7 @@ static void add_list(struct text *text, const struct list *list)
 }
 
 /* Records an operation as [["append",3,1],["r",3,null]]; after the answer with the lists that were read. */
-static void record_history(struct outside *outside, uint32_t item, const struct txn *txn, enum operation_type type)
+static void record_history(struct outside *outside, const struct txn *txn, enum operation_type type)
 {
 	if (!outside_keeps_history(outside)) {
 		return;
@@ -69,7 +73,7 @@ static void record_history(struct outside *outside, uint32_t item, const struct 
 	add(&text, "]");
 	outside_history(outside, type,
 		&(struct client_operation){
-			.client = txn->client, .number = item, .what = "txn", .key = -1, .value = text.bytes});
+			.client = txn->client, .number = txn->id, .what = "txn", .key = -1, .value = text.bytes});
 	free(text.bytes);
 }
 
@@ -113,35 +117,103 @@ static void submit(struct outside *outside, uint32_t item, const struct txn *txn
 	const struct txn_settings *settings = outside_settings(outside);
 	const struct command command = {
 		COMMAND_BY(txn->client, kind, txn->ops[0].key, (uint32_t)settings->common.size_bytes + 8 * txn->n_ops),
-		.body = txn->ops, .n_body = txn->n_ops};
+		.argument = {.integer = {txn->id - item}}, .body = txn->ops, .n_body = txn->n_ops};
 	outside_submit(outside, item, &command);
 }
 
-void txn_arrives(struct outside *outside, void *state, uint32_t item)
+/* Adds a transaction to the history, and submits it. Items arrive in the order of their numbers. */
+static void invoke(
+	struct outside *outside, struct txn_clients *clients, uint32_t item, struct txn txn, enum txn_command kind)
 {
-	struct txn_clients *clients = state;
+	txn.id = item > clients->n_txns ? item : (uint32_t)clients->n_txns;
+	txn.invoked = ++clients->clock;
+	clients->txns = arena_grow(outside_arena(outside), clients->txns, sizeof(*clients->txns), clients->n_txns,
+		txn.id + (size_t)1, &clients->capacity);
+	clients->n_txns = txn.id + (size_t)1;
+	clients->txns[txn.id] = txn;
+	record_history(outside, &txn, OPERATION_INVOKE);
+	submit(outside, item, &txn, kind);
+}
+
+/* A program receives each transaction as one command, and must itself isolate it. */
+static void draw_transaction(struct outside *outside, struct txn_clients *clients, uint32_t item, uint32_t client)
+{
 	const struct txn_settings *settings = outside_settings(outside);
 	struct random_stream stream = random_stream_make(outside_seed(outside), RANDOM_ITEM, item);
-	struct arena *arena = outside_arena(outside);
 	uint32_t n = 1 + (uint32_t)random_below(&stream, (uint64_t)settings->length);
-	struct txn_op *ops = arena_array(arena, struct txn_op, n);
+	struct txn_op *ops = arena_array(outside_arena(outside), struct txn_op, n);
 	bool writes = false;
 	for (uint32_t i = 0; i < n; i++) {
 		ops[i] = draw_operation(settings, clients, &stream);
 		writes = writes || ops[i].element != 0;
 	}
-	bool at_once = settings->isolation == TXN_SERIALIZABLE;
+	bool at_once = settings->isolation == TXN_SERIALIZABLE || outside->has_programs;
 	if (!at_once) {
 		put_reads_first(ops, n);
 	}
-	size_t n_txns = item + (size_t)1; /* items arrive in the order of their numbers */
-	clients->txns = arena_grow(
-		arena, clients->txns, sizeof(*clients->txns), clients->n_txns, n_txns, &clients->capacity);
-	clients->n_txns = n_txns;
-	clients->txns[item] = (struct txn){
-		.ops = ops, .n_ops = n, .client = outside_client(outside, item), .id = item, .invoked = ++clients->clock};
-	record_history(outside, item, &clients->txns[item], OPERATION_INVOKE);
-	submit(outside, item, &clients->txns[item], at_once && writes ? TXN_WHOLE : TXN_READ);
+	invoke(outside, clients, item, (struct txn){.ops = ops, .n_ops = n, .client = client},
+		at_once && writes ? TXN_WHOLE : TXN_READ);
+}
+
+void txn_arrives(struct outside *outside, void *state, uint32_t item)
+{
+	((struct txn_clients *)state)->n_open++;
+	draw_transaction(outside, state, item, outside_client(outside, item));
+}
+
+/* Reads the keys, as an item of its own. */
+static void read_keys(
+	struct outside *outside, struct txn_clients *clients, uint32_t client, const struct txn_op *ops, uint32_t n)
+{
+	struct txn_op *kept = arena_array(outside_arena(outside), struct txn_op, n);
+	memcpy(kept, ops, n * sizeof(*ops));
+	invoke(outside, clients, outside_item(outside, client), (struct txn){.ops = kept, .n_ops = n, .client = client},
+		TXN_READ);
+}
+
+/* No checker sees the state of a program. At the end, a client therefore reads all lists, so that each lost append shows. */
+static void read_all_lists(struct outside *outside, struct txn_clients *clients, uint32_t client)
+{
+	const struct txn_settings *settings = outside_settings(outside);
+	struct txn_op ops[TXN_OPS_MAX];
+	uint32_t n = 0;
+	for (uint32_t place = 0; place < settings->keys; place++) {
+		for (uint32_t list = 0; list * (uint64_t)settings->appends < clients->appended[place]; list++) {
+			ops[n++] = (struct txn_op){.key = place + (uint32_t)settings->keys * list};
+			if (n == TXN_OPS_MAX) {
+				read_keys(outside, clients, client, ops, n);
+				n = 0;
+			}
+		}
+	}
+	if (n > 0) {
+		read_keys(outside, clients, client, ops, n);
+	}
+}
+
+/* After an error, the client tries again with new elements. Returns whether the item is done. */
+static bool after_program_answer(
+	struct outside *outside, struct txn_clients *clients, uint32_t item, const struct txn *txn)
+{
+	const struct workload_common *common = outside_settings(outside);
+	uint32_t n_validators = outside_n_validators(outside);
+	if (txn->status != TXN_OK && clients->reads_last) {
+		invoke(outside, clients, item, (struct txn){.ops = txn->ops, .n_ops = txn->n_ops, .client = txn->client},
+			TXN_READ);
+		return false;
+	}
+	if (txn->status != TXN_OK) {
+		draw_transaction(outside, clients, item, txn->client);
+		return false;
+	}
+	if (!clients->reads_last && --clients->n_open == 0 && !outside_wants_items(outside)) {
+		clients->reads_last = true;
+		for (uint32_t i = 0; i < common->clients && i < n_validators; i++) {
+			read_all_lists(outside, clients, n_validators + i);
+		}
+		outside_let_go(outside);
+	}
+	return true;
 }
 
 /* The lists have been read: submits the appends. False: there are none. */
@@ -166,21 +238,20 @@ bool txn_answered(struct outside *outside, void *state, const struct command *co
 {
 	struct txn_clients *clients = state;
 	uint32_t item = outside_item_of(outside, command->number);
-	struct txn *txn = &clients->txns[item];
+	struct txn *txn = &clients->txns[item + (uint32_t)command->argument.integer[0]];
 	const struct txn_outcome *outcome = txn_outcome_of(outside_shared(outside), command->number, result);
 	if (command->kind == TXN_READ && outcome != NULL && submit_appends(outside, item, txn, outcome)) {
 		return false;
 	}
 	txn->answered = ++clients->clock;
-	if (outcome == NULL) {
-		return true; /* a forged result that no replica gave: the operation stays open */
+	if (outcome != NULL) { /* after a forged result or a program's vague error, the operation stays open */
+		bool failed = (result & TXN_RESULT_ABORTED) != 0;
+		txn->status = failed ? TXN_FAILED : TXN_OK;
+		txn->results = command->kind == TXN_WHOLE ? outcome->lists : txn->results;
+		clients->n_aborts += failed;
+		record_history(outside, txn, failed ? OPERATION_FAIL : OPERATION_OK);
 	}
-	bool failed = (result & TXN_RESULT_ABORTED) != 0;
-	txn->status = failed ? TXN_FAILED : TXN_OK;
-	txn->results = command->kind == TXN_WHOLE ? outcome->lists : txn->results;
-	clients->n_aborts += failed;
-	record_history(outside, item, txn, failed ? OPERATION_FAIL : OPERATION_OK);
-	return true;
+	return !outside->has_programs || after_program_answer(outside, clients, item, txn);
 }
 
 /* --- Anomalies --- */
@@ -263,6 +334,11 @@ void txn_report(struct outside *outside, void *state)
 {
 	const struct workload_common *common = outside_settings(outside);
 	analyse(outside, state, false);
+	if (outside->has_programs && !((const struct txn_clients *)state)->reads_last) {
+		outside_remark(outside,
+			"the run ended before the last reads, so lost appends may not show: end it with `stop.items` alone");
+		return;
+	}
 	if (common->arrivals.plugin == NULL && common->clients * common->outstanding == 1) {
 		outside_remark(outside,
 			"no two transactions overlapped, so the check of `isolation` saw no concurrency: raise `workload.clients`");

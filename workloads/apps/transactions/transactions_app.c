@@ -70,8 +70,7 @@ static void set_list(struct txn_replica *replica, uint32_t key, const struct lis
 	replica->lists[key] = list;
 }
 
-/* The number that identifies these lists; stores them for the client. */
-static uint64_t result_of(
+uint64_t txn_result_of(
 	struct txn_shared *shared, const struct command *command, const struct list *const *lists, bool aborted)
 {
 	uint64_t result = command->kind;
@@ -106,7 +105,7 @@ static void read(const void *replica, const struct command *command, struct effe
 	for (uint32_t i = 0; i < command->n_body; i++) {
 		lists[i] = list_at(own, ops[i].key);
 	}
-	effect->result = result_of(own->shared, command, lists, false);
+	effect->result = txn_result_of(own->shared, command, lists, false);
 }
 
 /* Has one of the lists that it appends to changed since its client read it? */
@@ -143,7 +142,7 @@ static void execute(
 			set_list(own, ops[i].key, lists[i]);
 		}
 	}
-	effect->result = result_of(own->shared, command, lists, aborted);
+	effect->result = txn_result_of(own->shared, command, lists, aborted);
 	effect->reject = aborted ? TXN_ABORTED : TXN_COUNTED;
 }
 
@@ -207,6 +206,7 @@ const struct app app_transactions = {
 	.undo = undo_command,
 	.read = read,
 	.digest = digest,
+	.words = &txn_words,
 	.outside_size = sizeof(struct txn_clients),
 	.open = txn_open,
 	.arrives = txn_arrives,

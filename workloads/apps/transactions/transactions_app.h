@@ -2,6 +2,7 @@
  *
  *   transactions_app.c     parameters, the lists at the replicas, the plugin
  *   transaction_clients.c  clients, their history, and its check for anomalies
+ *   list_append_words.c    requests and answers of external programs
  *   anomalies.c            finds anomalies; based on cycles.c, dependency_graph.c and immutable_lists.c
  *
  * A command's result is one number. With it the client looks up in `outcomes` what the replica read: in a real
@@ -28,7 +29,8 @@ struct txn_settings {
 	int isolation; /* enum txn_isolation */
 };
 
-/* A command's body is the transaction's operations (struct txn_op). */
+/* A command's body is the transaction's operations (struct txn_op). Its place in the history is that of its item plus
+ * argument.integer[0]. */
 enum txn_command {
 	TXN_READ,   /* reads the keys */
 	TXN_WHOLE,  /* reads and appends in order */
@@ -64,12 +66,20 @@ static inline const struct txn_outcome *txn_outcome_of(
 	return outcome;
 }
 
+/* The number that identifies these lists, which the command has read. Stores them for the client. */
+uint64_t txn_result_of(
+	struct txn_shared *shared, const struct command *command, const struct list *const *lists, bool aborted);
+
+extern const struct app_words txn_words;
+
 /* transaction_clients.c: outside the replicas. */
 struct txn_clients {
-	struct txn *txns; /* by item */
+	struct txn *txns; /* by item; with external programs, each further attempt has a place of its own */
 	size_t n_txns, capacity;
 	uint32_t *appended; /* number of appends, by list in use */
 	uint32_t clock;     /* counts the clients' events */
+	uint32_t n_open;    /* with external programs: items without an answer */
+	bool reads_last;    /* their last reads have begun */
 	uint64_t n_aborts;
 	uint64_t n_anomalies[ANOMALY_N];
 	bool analysed; /* the history has been checked, which is done once */

@@ -144,6 +144,9 @@ struct app_words {
 	void (*ask)(const void *settings, const struct command *command, char *out, size_t size);
 	bool (*understand)(const void *settings, const struct command *command, const struct program_answer *answer,
 		uint64_t *result, char why[200]);
+	/* In place of `understand`, for results that refer to the memory that replicas share. */
+	bool (*understand_shared)(void *shared, const struct command *command, const struct program_answer *answer,
+		uint64_t *result, char why[200]);
 };
 
 /* The arguments of `start`. */
