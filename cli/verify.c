@@ -7,7 +7,7 @@
 #include "base/cleanup.h"
 #include "base/quantity.h"
 #include "studies/crash.h"
-#include "protocols/protocol.h"
+#include "protocols/external.h"
 #include "results/results.h"
 #include "results/verdict.h"
 #include "version.h"
@@ -92,6 +92,9 @@ static int compare(const char *path, const char *again, struct results_file *res
 	printf("%s: %s\n", path, difference == 0 ? "reproduced" : "not reproduced, since a number differs");
 	if (difference != 0) {
 		name_causes(path, header);
+	}
+	if (difference != 0 && programs_causes_of_difference() != NULL) {
+		puts(programs_causes_of_difference());
 	}
 	return difference == 0 ? EXIT_DONE : EXIT_NO;
 }

@@ -23,12 +23,15 @@ bool external_parse(
 {
 	const struct lab *lab = lab_of(node);
 	const struct command *command = &transaction_of(lab, transaction)->command;
-	if (strcmp(answer->type, "error") == 0) {
+	if (strcmp(answer->type, "error") == 0 && answer->code != PROGRAM_GIVEN_UP) {
 		struct environment *environment = environment_around(lab->environment);
 		environment->refused.at = lab->world.now;
 		environment->refused.node = node->id;
 		environment->refused.transaction = transaction;
 		environment->refused.code = answer->code;
+	}
+	if (lab->app->words->understand_shared != NULL) {
+		return lab->app->words->understand_shared(lab->environment->shared, command, answer, result, why);
 	}
 	return lab->app->words->understand(lab->common, command, answer, result, why);
 }

@@ -19,6 +19,7 @@ studies_sources = files(
   'explore/explore.c',
   'explore/fitting_attacks.c',
   'explore/frame.c',
+  'explore/program_probes.c',
   'explore/known.c',
   'explore/novelty.c',
   'explore/repeat.c',

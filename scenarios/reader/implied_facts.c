@@ -41,7 +41,7 @@ static void of_protocol(const struct asking *asking)
 	const void *settings = asking->value->settings;
 	const struct protocol_forgery none = {0}, *forgery = protocol->forgery != NULL ? protocol->forgery : &none;
 	imply(asking, protocol->external, "needs messages in JSON");
-	imply(asking, !protocol->external, "offers twins");
+	imply(asking, true, "offers twins");
 	imply(asking, protocol_has_leader(protocol), "offers a leader");
 	imply(asking, !protocol->byzantine, "offers trusting followers");
 	imply(asking, forgery->propose != NULL, "offers proposals");

@@ -21,6 +21,7 @@ struct scenario_file {
 	struct inputs inputs;
 	struct made_plugin *made_plugins;     /* by files that the scenario names; also used by its variants */
 	const struct search_settings *search; /* NULL: none */
+	const struct tree **presets;          /* by point, or NULL: a map from dotted paths to values (variant_preset) */
 };
 
 /* sweep_design.c: the file's root with lists instead of its table of points, its sample, and the ranges that have no step.

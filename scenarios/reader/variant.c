@@ -21,6 +21,10 @@ struct scenario_file *variant_begin(const struct scenario_file *frame, size_t po
 	file->defaults = frame->defaults;
 	file->made_plugins = frame->made_plugins;
 	file->root = sweep_point(&frame->sweep, &file->arena, frame->root, frame->origins[point], diagnostics);
+	const struct tree *preset = frame->presets == NULL ? NULL : frame->presets[point];
+	for (size_t i = 0; preset != NULL && i < preset->n; i++) {
+		variant_set(file, preset->keys[i]->text, preset->values[i], diagnostics);
+	}
 	return file;
 }
 
@@ -94,6 +98,34 @@ struct scenario_file *variant_finish(struct scenario_file *file, struct diagnost
 	return file;
 }
 
+/* NULL after an error. */
+static struct tree *parse_change(
+	struct scenario_file *file, const struct scenario_change *change, struct diagnostics *diagnostics)
+{
+	struct source *source = arena_new(&file->arena, struct source);
+	*source = (struct source){
+		.name = change->path, .text = arena_strdup(&file->arena, change->value), .n_bytes = strlen(change->value)};
+	return tree_parse(&file->arena, source, diagnostics);
+}
+
+void variant_preset(const struct scenario_file *frame, size_t point, const struct scenario_change *changes, size_t n)
+{
+	assert(point < frame->n_points);
+	struct scenario_file *file = (struct scenario_file *)(uintptr_t)frame; /* its readers see no change */
+	struct diagnostics *silent = diagnostics_create();
+	struct tree *map = variant_map(file, n);
+	for (size_t i = 0; i < n; i++) {
+		struct tree *value = parse_change(file, &changes[i], silent);
+		assert(value != NULL);
+		variant_add(map, variant_scalar(file, changes[i].path, strlen(changes[i].path)), value);
+	}
+	if (file->presets == NULL) {
+		file->presets = arena_array(&file->arena, const struct tree *, file->n_points);
+	}
+	file->presets[point] = map;
+	diagnostics_destroy(silent);
+}
+
 struct scenario_file *scenario_variant(const struct scenario_file *frame, size_t point,
 	const struct scenario_change *changes, size_t n_changes, struct diagnostics *diagnostics)
 {
@@ -102,11 +134,7 @@ struct scenario_file *scenario_variant(const struct scenario_file *frame, size_t
 	for (size_t i = 0; i < n_changes; i++) {
 		struct tree *value = NULL;
 		if (changes[i].value != NULL) {
-			struct source *source = arena_new(&file->arena, struct source);
-			*source = (struct source){.name = changes[i].path,
-				.text = arena_strdup(&file->arena, changes[i].value),
-				.n_bytes = strlen(changes[i].value)};
-			value = tree_parse(&file->arena, source, diagnostics);
+			value = parse_change(file, &changes[i], diagnostics);
 			file->root = value == NULL ? NULL : file->root;
 		}
 		variant_set(file, changes[i].path, value, diagnostics);

@@ -3,6 +3,7 @@
 #include "fault_common.h"
 
 #include "engine/latency.h"
+#include "sim/services.h"
 
 #include <string.h>
 
@@ -46,6 +47,11 @@ static struct disk *disk_of(struct node *node)
 		(*disk)->end = &(*disk)->first;
 	}
 	return *disk;
+}
+
+void node_use_disk(struct node *node)
+{
+	disk_of(node);
 }
 
 bool node_stores(const struct node *node, const struct plugin_value *delay)

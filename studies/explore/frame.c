@@ -2,6 +2,7 @@
 
 #include "attempt.h"
 #include "draw.h"
+#include "program_probes.h"
 
 #include "attacks/attack.h"
 #include "base/memory.h"
@@ -173,8 +174,8 @@ static struct observation watch(
 }
 
 /* Finds out what the protocol sends if validator 0, often the first leader, is down, and how long it waits if all
- * messages between validators are lost. */
-static void watch_recovery(struct frame *frame)
+ * messages between validators are lost. `known_ns`: that time, if it is above 0. */
+static void watch_recovery(struct frame *frame, sim_time known_ns)
 {
 	struct attempt attempt;
 	struct schedule schedule = plain(frame, frame->sizes[0]);
@@ -187,7 +188,9 @@ static void watch_recovery(struct frame *frame)
 	frame->has_views = seen.last_view > 0;
 	frame->drawing.counts_views &= !seen.views_restart; /* scripts do not say it */
 	sim_time timeout_ns = protocol_patience_of(frame->protocol, point_of(frame)->protocol.settings).least_ns;
-	if (timeout_ns == SIM_NEVER) {
+	if (known_ns > 0) {
+		timeout_ns = known_ns;
+	} else if (timeout_ns == SIM_NEVER) {
 		schedule.n_events = 2000;
 		draw_fault_named(&drawing, "loss");
 		put_real(&drawing, "probability", 1);
@@ -269,8 +272,7 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 	frame->outlasts = frame->heals && clients_outlast(frame) &&
 		scenario->network.topology.plugin == topology_registry.plugins[0];
 	if (protocol->external) {
-		snprintf(error, 256, "external programs cannot be searched, since their runs cannot be repeated exactly");
-		return false;
+		programs_separate(frame);
 	}
 	const char *shared = protocol_traits_of(&scenario->protocol).one_replica_param;
 	if (shared != NULL) {
@@ -284,10 +286,11 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 			error, 256, "its settings need more than %d validators, the limit of a search", EXPLORE_VALIDATORS_MAX);
 		return false;
 	}
+	sim_time timeout_ns = protocol->external ? programs_probe(frame, plain(frame, frame->sizes[0])) : 0;
 	if (!measure_pace(frame, error)) {
 		return false;
 	}
-	watch_recovery(frame);
+	watch_recovery(frame, timeout_ns);
 	find_kinds(frame, &fault_registry, &frame->faults);
 	find_kinds(frame, &attack_registry, &frame->attacks);
 	return true;

@@ -24,6 +24,7 @@ struct frame {
 	uint32_t n_clients, n_items;
 	uint64_t n_events;      /* the most of a run, until it is repeated */
 	struct drawing drawing; /* without its stream, parts, validators and span */
+	struct shape shape;     /* of external programs, with the messages that they have sent */
 	bool small_changes;     /* liars can change single fields, since the protocol describes its messages */
 	bool own_delays;        /* the network's delays can be replaced */
 	bool beyond;            /* schedules exceed what the protocol tolerates */

@@ -3,6 +3,7 @@
 #include "repeat.h"
 
 #include "base/notice.h"
+#include "protocols/external.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -59,6 +60,13 @@ static struct recording record(const struct frame *frame, struct schedule *sched
 	attempt_run(&recording.attempt, frame, schedule, &(struct trace_sink){&recorder, begin, note});
 	fclose(text.out);
 	return recording;
+}
+
+/* With new processes, as in `synod run`. A later run then shows what a program remembers after `reset`. */
+static struct recording record_anew(const struct frame *frame, struct schedule *schedule)
+{
+	programs_end_idle();
+	return record(frame, schedule);
 }
 
 /* The reasons of failures are not compared, since a program's last words may contain an address. */
@@ -128,7 +136,7 @@ static bool run_again(const struct frame *frame, struct schedule *schedule, cons
 
 bool repeat_schedule(const struct frame *frame, struct schedule *schedule, char difference[EXPLORE_DIFFERENCE])
 {
-	struct recording first = record(frame, schedule);
+	struct recording first = record_anew(frame, schedule);
 	bool same = run_again(frame, schedule, &first, difference);
 	free(first.text);
 	return same;
@@ -140,7 +148,7 @@ bool repeat_finding(const struct frame *frame, struct schedule *schedule, const 
 	char difference[EXPLORE_DIFFERENCE])
 {
 	assert(found->broken[0] != '\0');
-	struct recording first = record(frame, schedule);
+	struct recording first = record_anew(frame, schedule);
 	bool same = run_again(frame, schedule, &first, difference);
 	if (same && strcmp(first.attempt.broken, found->broken) != 0 && !attempt_undecided(&first.attempt) &&
 		!frame_is_interrupted(frame)) {

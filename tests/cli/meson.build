@@ -10,6 +10,7 @@ foreach name : [
   'explore',
   'external',
   'external_rules',
+  'program_lines',
   'facts',
   'flaws',
   'growth',

@@ -18,7 +18,7 @@ static const char scenario[] = "validators: 3\n"
 /* A register each key: `one`: n0 keeps them all, and the others ask it; `each`: everyone has his own; `unsure`: as
  * `one`, but some requests it refuses, and of some it does not say whether it has done them. */
 static const char store[] =
-	"import json, sys\n"
+	"import json, sys\nfrom lines import lines\n"
 	"node, values, n = None, {}, 0\n"
 	"def say(to, **body):\n"
 	"    print(json.dumps({'src': node, 'dest': to, 'body': body}), flush=True)\n"
@@ -37,7 +37,7 @@ static const char store[] =
 	"        return {'type': 'error', 'code': 22}\n"
 	"    values[key] = b['to'] if b['type'] == 'cas' else b['value']\n"
 	"    return {'type': b['type'] + '_ok'}\n"
-	"for line in sys.stdin:\n"
+	"for line in lines():\n"
 	"    m = json.loads(line)\n"
 	"    b = m['body']\n"
 	"    if b['type'] == 'init':\n"
@@ -54,9 +54,9 @@ static const char store[] =
 
 /* Says at first that it can't serve. */
 static const char busy[] =
-	"import json, sys\n"
+	"import json, sys\nfrom lines import lines\n"
 	"known, n = [], 0\n"
-	"for line in sys.stdin:\n"
+	"for line in lines():\n"
 	"    m = json.loads(line)\n"
 	"    b, answer = m['body'], {}\n"
 	"    if b['type'] in ('echo', 'broadcast', 'read', 'write'):\n"
@@ -70,7 +70,7 @@ static const char busy[] =
 /* Learns the links of all nodes, asks Maelstrom's services, and ends with an error if an answer is not the expected one.
  * Keys and values may be any JSON. */
 static const char services[] =
-	"import json, sys\n"
+	"import json, sys\nfrom lines import lines\n"
 	"a, b = [1, {'b': 2, 'a': 1}], {'x': None}\n"
 	"asked = [('lin-kv', {'type': 'read', 'key': a}, {'type': 'error', 'code': 20}),\n"
 	"    ('lin-kv', {'type': 'cas', 'key': a, 'from': 1, 'to': 2}, {'type': 'error', 'code': 20}),\n"
@@ -85,7 +85,7 @@ static const char services[] =
 	"    ('lin-tso', {'type': 'read'}, {'type': 'error', 'code': 10})]\n"
 	"def say(where, body):\n"
 	"    print(json.dumps({'src': node, 'dest': where, 'body': body}), flush=True)\n"
-	"for line in sys.stdin:\n"
+	"for line in lines():\n"
 	"    m = json.loads(line)\n"
 	"    b = m['body']\n"
 	"    if 'in_reply_to' in b:\n"
@@ -106,12 +106,12 @@ static const char services[] =
 
 /* Each mode is one way in which n1 serves its client. */
 static const char echo_node[] =
-	"import json, sys\n"
+	"import json, sys\nfrom lines import lines\n"
 	"mode, store, known = sys.argv[1], {}, []\n"
 	"odd = {'a\\0': 'b\\0c', 'n': [2 ** 63, -7 ** 900], 's': '\\\\u0000' + '1' * 30}\n"
 	"def say(src, dest, **body):\n"
 	"    print(json.dumps({'src': src, 'dest': dest, 'body': body}), flush=True)\n"
-	"for line in sys.stdin:\n"
+	"for line in lines():\n"
 	"    m = json.loads(line)\n"
 	"    me, src, b = m['dest'], m['src'], m['body']\n"
 	"    kind = b['type']\n"
@@ -139,6 +139,30 @@ static const char echo_node[] =
 	"            say(me, other, type='number', number=b['message'])\n"
 	"        say(me, src, type=kind + '_ok', in_reply_to=b['msg_id'], echo=b.get('echo'), messages=known)\n";
 
+/* These programs are Maelstrom's nodes. They say `done` only on systems that cannot see that they are idle. */
+static const char lines[] = "import os, sys\n"
+							"def lines():\n"
+							"    for line in sys.stdin:\n"
+							"        yield line\n"
+							"        if 'SAYS_DONE' in os.environ: print('done', flush=True)\n";
+
+static void find_out_about_idleness(void)
+{
+	struct output output = finish(start(RUN "--set protocol.command='echo; cat >/dev/null'"));
+	if (strstr(output.out, "must end each answer with the line `done`") != NULL ||
+		strstr(output.err, "must end each answer with the line `done`") != NULL) {
+		setenv("SAYS_DONE", "1", 1);
+	}
+	output_free(&output);
+}
+
+static void need_idleness(void)
+{
+	if (getenv("SAYS_DONE") != NULL) {
+		skip();
+	}
+}
+
 static int prepare(void **state)
 {
 	int status = make_folder(state);
@@ -149,6 +173,8 @@ static int prepare(void **state)
 	write_file("echo.yaml",
 		"validators: 2\nprotocol: {kind: external, command: python3 -S node.py plain}\n"
 		"network: {latency: 10 ms}\nworkload: {kind: requests, clients: 2}\nstop: {items: 12}\n");
+	write_file("lines.py", lines);
+	find_out_about_idleness();
 	return status;
 }
 
@@ -158,8 +184,8 @@ TEST(nobody_starts_programs_unasked)
 	expect("$SYNOD check kv.yaml", 1, "allow them with --allow-external");
 	expect("$SYNOD check kv.yaml --allow-external --set protocol.keep=on", 1, "it belongs under workload.model");
 	expect("$SYNOD run kv.yaml --set protocol=raft -q", 0, "completed");
-	expect(
-		"$SYNOD run kv.yaml --allow-external --set workload=ledger", 2, "use the workload requests, kv or broadcast");
+	expect("$SYNOD run kv.yaml --allow-external --set workload=ledger", 2,
+		"use the workload requests, kv, transactions or broadcast");
 }
 
 TEST(a_register_is_judged)
@@ -234,6 +260,7 @@ TEST(lost_messages_without_timers_get_a_note)
 
 TEST(who_falls_silent_is_named)
 {
+	need_idleness();
 	write_file("silent.sh",
 		"read x; n=${x#*'dest\":\"'}; n=${n%%'\"'*}\n"
 		"echo \"{'src':'$n','dest':'synod','body':{'type':'init_ok','in_reply_to':1}}\" | tr \"'\" '\"'; cat >/dev/null\n");
@@ -263,6 +290,7 @@ TEST(what_fails_is_said)
 		{"read x; printf 'a\\0b\\n'; cat", "n0: the program's answer contains a NUL byte"},
 		{"read x; yes oh no >&2", "n0: the program was still busy after 0.3 s"},
 	};
+	need_idleness();
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		char command[400];
 		write_file("broken.sh", cases[i].program);

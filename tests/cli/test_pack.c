@@ -107,7 +107,7 @@ TEST(programs_run_only_when_it_is_allowed)
 	need_archives();
 	write_file("author/echo.py",
 		"import sys, json, os, time, reply\ntime.sleep(int(os.environ.get('SECONDS', 0)))\n"
-		"for line in sys.stdin:\n    print(json.dumps(reply.to(json.loads(line))), flush=True)\n");
+		"for line in sys.stdin:\n    print(json.dumps(reply.to(json.loads(line))), 'done', sep='\\n', flush=True)\n");
 	write_file("author/reply.py",
 		"def to(m):\n    return {'src': m['dest'], 'dest': m['src'], 'body': {'type': m['body']['type'] + '_ok',\n"
 		"        'in_reply_to': m['body']['msg_id'], 'echo': m['body'].get('echo')}}\n");

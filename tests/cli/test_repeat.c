@@ -33,7 +33,7 @@ TEST(files_of_a_program_are_checked_if_its_command_names_them)
 	write_file("echo.py",
 		"import sys, json\nopen('hidden.txt')\nfor line in sys.stdin:\n    m = json.loads(line)\n    b = m['body']\n"
 		"    print(json.dumps({'src': m['dest'], 'dest': m['src'], 'body': {'type': b['type'] + '_ok',\n"
-		"        'in_reply_to': b['msg_id'], 'echo': b.get('echo')}}), flush=True)\n");
+		"        'in_reply_to': b['msg_id'], 'echo': b.get('echo')}}), 'done', sep='\\n', flush=True)\n");
 	write_file("echo.yaml",
 		"validators: 1\nprotocol: {kind: external, command: python3 echo.py named.txt}\nworkload: requests\n"
 		"stop: {items: 2}\n");

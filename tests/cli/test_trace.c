@@ -29,7 +29,8 @@ TEST(every_pair_of_protocol_and_workload_has_a_trace)
 	write_file("pair.yaml", "validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 1, time: 20 s}\n");
 	write_file("node.sh",
 		"read x; n=${x#*'dest\":\"'}; n=${n%%'\"'*}\n"
-		"echo '{\"src\":\"'$n'\",\"dest\":\"synod\",\"body\":{\"type\":\"init_ok\"}}'; cat >/dev/null\n");
+		"echo '{\"src\":\"'$n'\",\"dest\":\"synod\",\"body\":{\"type\":\"init_ok\"}}'; echo done\n"
+		"while read x; do echo done; done\n");
 	write_file("gnuplot", "#!/bin/sh\necho > ${4%gp}svg.partial\n");
 	write_file("pairs.sh",
 		"chmod +x gnuplot; PATH=$PWD:$PATH\n"

@@ -9,4 +9,7 @@
 void service_request(struct node *node, sim_time delay_ns, struct message *message);
 void service_reply(struct node *node, sim_time delay_ns, struct message *message);
 
+/* The node stores its state outside the simulation, so that node_wiped is to tell it when that is lost. */
+void node_use_disk(struct node *node);
+
 #endif

@@ -8,6 +8,10 @@
 
 struct tree;
 
+/* All later variants of the point begin with these values, which must be valid YAML. They replace those of an earlier
+ * call. The point itself stays as it is. No other thread may use the frame during the call. */
+void variant_preset(const struct scenario_file *frame, size_t point, const struct scenario_change *changes, size_t n);
+
 struct scenario_file *variant_begin(const struct scenario_file *frame, size_t point, struct diagnostics *diagnostics);
 
 /* A copy of text[0..n), an empty list, and an empty map. */
