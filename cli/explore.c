@@ -4,6 +4,7 @@
 #include "violation_files.h"
 #include "modules.h"
 #include "mpi_sweep.h"
+#include "explore_assumptions.h"
 #include "explore_worst.h"
 #include "shared_search.h"
 #include "trace_story.h"
@@ -30,6 +31,10 @@ static const struct option_spec options[] = {
 	{"--seed", NULL, "S", "another seed searches other schedules (default: 1)"},
 	{"--output", "-o", "DIR", "write a scenario, a trace and a figure of each violation into this folder"},
 	{"--beyond", NULL, NULL, "also try more liars than the protocol tolerates"},
+	{"--strict", NULL, NULL,
+		"a validator that stays behind is a violation, also if the protocol does not promise `totality`"},
+	{"--break-assumptions", NULL, NULL,
+		"then search again without each assumption, to learn which ones the protocol needs"},
 	{"--no-learning", NULL, NULL, "draw every schedule anew, instead of varying those that reach new states"},
 	{"--first", NULL, NULL, "end the search at the first violation"},
 	{"--show", NULL, "RUN", "only print the schedule of this run, as a scenario"},
@@ -52,6 +57,8 @@ enum {
 	OPTION_SEED,
 	OPTION_OUTPUT,
 	OPTION_BEYOND,
+	OPTION_STRICT,
+	OPTION_BREAK_ASSUMPTIONS,
 	OPTION_NO_LEARNING,
 	OPTION_FIRST,
 	OPTION_SHOW,
@@ -111,7 +118,7 @@ static void on_found(void *context, const struct explore_violation *violation)
 {
 	struct watcher *watcher = context;
 	clear_progress(watcher);
-	if (!violation->shrunk) {
+	if (!violation->shrunk && !violation->is_note) {
 		printf("run %" PRIu64 " breaks %s: %s\n", violation->first_run, violation->invariant, violation->reason);
 	}
 	fflush(stdout);
@@ -164,6 +171,7 @@ static void print_tried(const struct explore_request *request, const struct expl
 			result->n_cases_tried, result->n_cases, result->n_case_views, result->n_case_views == 1 ? "" : "s");
 	}
 	putchar('\n');
+	assumptions_print(&result->assumes);
 	if (!result->changes_fields && (request->beyond || result->n_faulty_max > 0)) {
 		puts("The protocol does not describe its messages, or uses gossip: liars have not changed individual fields.");
 	}
@@ -184,7 +192,7 @@ static void print_summary(const struct explore_request *request, const struct ex
 {
 	printf("%ssearched %" PRIu64 " schedules of %s in %.1f s, %.0f a second; they reached %" PRIu64
 		   " different states of the validators\n\n",
-		result->n_violations > 0 ? "\n" : "", result->n_runs, protocol_name(request), result->elapsed_s,
+		explore_n_broken(result) > 0 ? "\n" : "", result->n_runs, protocol_name(request), result->elapsed_s,
 		(double)result->n_runs / result->elapsed_s, result->n_states);
 	print_tried(request, result);
 	if (result->at_known_limit.n > 0) {
@@ -198,7 +206,7 @@ static void print_summary(const struct explore_request *request, const struct ex
 		printf(" undecided: the protocol may have stopped. The same command with `--show %" PRIu64
 			   "` prints the first schedule; run it with a higher `stop.events`.\n",
 			result->undecided.first[0]);
-	} else if (result->n_violations == 0 && result->n_runs > 0) {
+	} else if (explore_n_broken(result) == 0 && result->n_runs > 0) {
 		bool goes_on = result->heals && result->at_known_limit.n == 0;
 		printf("\nNothing was found: no invariant broke%s. Other schedules may still break the protocol.\n",
 			goes_on ? ", and every run went on once its faults had ended" : "");
@@ -214,9 +222,24 @@ static void print_unrepeatable(const struct explore_violation *violation, const 
 {
 	printf("This run does not repeat, so its scenario may not show the violation again.\n%s", violation->difference);
 	if (folder != NULL) {
-		printf("  %s/%s.yaml: its schedule\n", folder, violation->invariant);
+		printf("  %s/%s.yaml: its schedule\n", folder, violation->name);
 	} else {
 		printf("\n%s", violation->scenario);
+	}
+}
+
+static void print_heading(const struct explore_violation *violation)
+{
+	if (violation->is_note) {
+		printf("\nnote: in run %" PRIu64 ", %s. This is no violation, since the protocol does not declare `promises "
+			   "totality`; `--strict` makes it one.\n",
+			violation->first_run, violation->reason);
+		return;
+	}
+	printf("\n%s broke in %" PRIu64 " run%s, first in run %" PRIu64 ": %s\n", violation->invariant, violation->n_runs,
+		violation->n_runs == 1 ? "" : "s", violation->first_run, violation->reason);
+	if (violation->causes != 0) {
+		printf("  The count includes all such stalls with %s.\n", violation->causes_text);
 	}
 }
 
@@ -235,8 +258,7 @@ static int report(const struct watcher *watcher, const struct explore_result *re
 	print_summary(request, result);
 	for (size_t i = 0; i < result->n_violations && status == EXIT_DONE; i++) {
 		const struct explore_violation *violation = &result->violations[i];
-		printf("\n%s broke in %" PRIu64 " run%s, first in run %" PRIu64 ": %s\n", violation->invariant,
-			violation->n_runs, violation->n_runs == 1 ? "" : "s", violation->first_run, violation->reason);
+		print_heading(violation);
 		if (violation->difference[0] != '\0') {
 			print_unrepeatable(violation, watcher->folder);
 		} else if (watcher->folder != NULL) {
@@ -246,7 +268,7 @@ static int report(const struct watcher *watcher, const struct explore_result *re
 			printf("\n%s", violation->scenario);
 		}
 	}
-	if (status == EXIT_DONE && result->n_violations + result->undecided.n > 0) {
+	if (status == EXIT_DONE && explore_n_broken(result) + result->undecided.n > 0) {
 		return EXIT_NO;
 	}
 	return status;
@@ -282,7 +304,8 @@ static bool read_request(const struct option_values *values, struct explore_requ
 	request->n_threads = (unsigned)n_threads;
 	request->seed = (uint64_t)seed;
 	request->beyond = values[OPTION_BEYOND].n > 0;
-	request->counts = true;
+	request->strict = values[OPTION_STRICT].n > 0;
+	request->counts = request->notes = true;
 	request->repeats = (modules_text() != NULL || protocols_programs_allowed()) && !request->shows;
 	request->learns = values[OPTION_NO_LEARNING].n == 0;
 	request->first = values[OPTION_FIRST].n > 0 && !request->shows;
@@ -315,16 +338,21 @@ static int help_search(struct explore_request *request)
 	return EXIT_DONE;
 }
 
-static int search(const struct option_values *values, struct explore_request *request, struct shared_search *shared)
+static int search(const struct option_values *values, const char *scenario, struct explore_request *request,
+	struct shared_search *shared)
 {
+	bool breaks_assumptions = values[OPTION_BREAK_ASSUMPTIONS].n > 0 && !request->shows;
+	if (breaks_assumptions && !assumptions_can_be_broken(request->file)) {
+		return EXIT_USAGE;
+	}
 	const char *folder = shared->sharing.rank == 0 ? option_last(&values[OPTION_OUTPUT]) : NULL;
 	if (folder != NULL && mkdir(folder, 0777) != 0 && errno != EEXIST) {
 		complain("%s: %s", folder, strerror(errno));
 		return EXIT_ENVIRONMENT;
 	}
 	char settings[100];
-	snprintf(settings, sizeof(settings), "%" PRIu64 " %d %d %d", request->seed, request->beyond, request->learns,
-		request->first);
+	snprintf(settings, sizeof(settings), "%" PRIu64 " %d %d %d %d", request->seed, request->beyond, request->learns,
+		request->first, request->strict);
 	shared_search_begin(shared, request->file, settings, request->shows ? NULL : folder);
 	request->sharing = &shared->sharing;
 	if (shared->sharing.rank > 0) {
@@ -354,6 +382,14 @@ static int search(const struct option_values *values, struct explore_request *re
 	}
 	int status = report(&watcher, &result);
 	shared_search_end(shared, !atomic_load(&interrupted));
+	if (breaks_assumptions && (status == EXIT_DONE || status == EXIT_NO)) {
+		const struct broken_assumptions again = {
+			scenario, &values[OPTION_SET], request, &result, folder, watcher.force};
+		signal(SIGINT, on_interrupt);
+		int trouble = assumptions_break(&again);
+		signal(SIGINT, SIG_DFL);
+		status = trouble != EXIT_DONE ? trouble : status;
+	}
 	explore_result_free(&result);
 	return status;
 }
@@ -374,9 +410,11 @@ static int search_worst(const struct option_values *values, const char *scenario
 	struct shared_search *shared)
 {
 	long long n_liars = 0;
-	if (values[OPTION_FOR].n + values[OPTION_BEYOND].n + values[OPTION_FIRST].n + values[OPTION_SHOW].n > 0) {
+	if (values[OPTION_FOR].n + values[OPTION_BEYOND].n + values[OPTION_FIRST].n + values[OPTION_SHOW].n +
+			values[OPTION_STRICT].n + values[OPTION_BREAK_ASSUMPTIONS].n >
+		0) {
 		complain(
-			"--worst cannot be combined with --for, --beyond, --first or --show; it takes --runs, --liars, --lies and --without");
+			"--worst cannot be combined with --strict, --break-assumptions, --for, --beyond, --first or --show; it takes --runs, --liars, --lies and --without");
 		return EXIT_USAGE;
 	}
 	if (!option_number("--liars", option_last(&values[OPTION_LIARS]), 1, SIM_NODES_MAX, &n_liars)) {
@@ -414,7 +452,7 @@ static int run_shared(const struct option_values *values, const char *const *arg
 	}
 	struct scenario_file *file = scenario_given(arguments[0], &values[OPTION_SET], false);
 	request.file = file;
-	int status = file == NULL ? EXIT_USAGE : search(values, &request, shared);
+	int status = file == NULL ? EXIT_USAGE : search(values, arguments[0], &request, shared);
 	scenario_close(file);
 	return status;
 }
@@ -431,7 +469,7 @@ const struct command command_explore = {
 	.summary = "search for a schedule of faults and lies that breaks a protocol",
 	.usage =
 		"SCENARIO [--runs N | --for TIME] [-j N] [--seed S] [-o DIR] [--beyond] [--first] [--show RUN]\n"
-		"             [--set KEY=VALUE]... [--force] [--quiet]\n"
+		"             [--strict] [--break-assumptions] [--set KEY=VALUE]... [--force] [--quiet]\n"
 		"       synod explore SCENARIO --worst KPI [--liars F] [--lies LOW:HIGH] [--runs N] [-j N] [--seed S] [-o DIR]\n"
 		"             [--without ATTACK]... [--set KEY=VALUE]... [--quiet]",
 	.example = "  synod explore textbook-pbft.yaml --for 10min -o found\n"

@@ -10,10 +10,11 @@
 
 #define LINE_EVERY_S 60.0
 #define TERMINAL_EVERY_S .5
+#define VIOLATION_AFTER_S 1.0 /* the summary of a shorter sweep comes soon enough */
 #define BAR_WIDTH 30
 
 struct progress {
-	bool quiet, is_terminal, shown;
+	bool quiet, is_terminal, shown, told_violation;
 	double last_line_s;
 	struct time_left *left;
 };
@@ -46,8 +47,19 @@ static void format_time(char text[32], double seconds)
 	}
 }
 
+static void tell_violation(struct progress *progress, const struct run_all_progress *now)
+{
+	if (now->violation != NULL && !progress->told_violation && !progress->quiet &&
+		now->elapsed_s >= VIOLATION_AFTER_S && now->n_done < now->n_runs) {
+		progress->told_violation = true;
+		fprintf(
+			stderr, "%ssynod: %s; the simulation goes on\n", progress->is_terminal ? "\r\033[K" : "", now->violation);
+	}
+}
+
 void progress_show(struct progress *progress, const struct run_all_progress *now)
 {
+	tell_violation(progress, now);
 	double every_s = progress->is_terminal ? TERMINAL_EVERY_S : LINE_EVERY_S;
 	if (progress->quiet || now->elapsed_s - progress->last_line_s < every_s || now->n_done == now->n_runs) {
 		return;

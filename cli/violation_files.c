@@ -185,7 +185,7 @@ int violation_keep(
 	struct output_kind kind = {.endings = "yaml", .begins = "# Found by synod explore", .force = force};
 	char path[4096];
 	kind.inputs = scenario_paths(file, &kind.n_inputs);
-	snprintf(path, sizeof(path), "%s/%s.yaml", folder, violation->invariant);
+	snprintf(path, sizeof(path), "%s/%s.yaml", folder, violation->name);
 	if (!copy_inputs(file, folder)) {
 		return EXIT_ENVIRONMENT;
 	}
@@ -214,7 +214,7 @@ int violation_write(
 		struct output output;
 		struct output_kind kind = {.endings = files[i].ending, .begins = files[i].begins, .force = force};
 		kind.inputs = scenario_paths(file, &kind.n_inputs);
-		snprintf(path, sizeof(path), "%s/%s.%s", folder, violation->invariant, files[i].ending);
+		snprintf(path, sizeof(path), "%s/%s.%s", folder, violation->name, files[i].ending);
 		if (output_open(&output, path, &kind, &error)) {
 			files[i].write(violation, &shown, output.file);
 			status = output_close(&output, true, &error) ? EXIT_DONE : output_failed(&error);
@@ -226,7 +226,7 @@ int violation_write(
 		}
 	}
 	if (status == EXIT_DONE) {
-		snprintf(path, sizeof(path), "%s/%s.svg", folder, violation->invariant);
+		snprintf(path, sizeof(path), "%s/%s.svg", folder, violation->name);
 		draw(&shown, path, force);
 	}
 	forget(&shown);

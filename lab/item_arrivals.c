@@ -156,6 +156,14 @@ static void on_next_request(struct world *world, void *context, uint64_t client)
 	}
 }
 
+void items_add_one(struct lab *lab)
+{
+	assert(lab->app->has_clients);
+	lab->items->max = lab->items->n + 1;
+	lab->items->arrivals_over = false;
+	world_call_at(&lab->world, lab->world.now, on_next_request, lab, nth_client(lab, lab->items->n));
+}
+
 /* The pause between an answer and the client's next request in a closed loop, in ns (`slotted` in protocol.h). */
 static sim_time pause_ns(struct lab *lab, uint32_t item)
 {

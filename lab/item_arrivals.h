@@ -50,6 +50,8 @@ void items_start(struct lab *lab);
 void items_redraw_arrival(struct lab *lab);
 /* Adds an item that arrives now at this client. Existing items may move. */
 uint32_t item_new(struct lab *lab, uint32_t client);
+/* Lets one more item arrive now, although the arrivals are over. Only for applications with clients. */
+void items_add_one(struct lab *lab);
 /* The item's client has accepted the answer. */
 void items_accepted(struct lab *lab, uint32_t item);
 /* The gateway of that validator, or of the next live honest member. */

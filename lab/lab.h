@@ -73,8 +73,11 @@ struct ending {
 	bool stalled;          /* no waiting item would ever have been accepted, even if the verdict is `unsafe` */
 	enum verdict verdict;
 	char verdict_reason[256];
+	double n_behind;               /* validators, as watch/totality.c has found; NaN: not judged */
 	uint32_t n_holds;              /* applications that keep the run going beyond its items (outside_hold) */
 	struct trajectory *trajectory; /* towards a rare event: rare_events.h. NULL: an ordinary run */
+	struct probe *probe;           /* the run goes on after its end: watch/totality.h. NULL: an ordinary run */
+	const struct violation_listener *listener; /* struct run_request; NULL once it has been told */
 	struct memory_allowance allowance;
 	_Atomic uint32_t *part_done; /* struct run_request */
 	uint64_t protocol_bytes;     /* what the protocol holds outside the arena, as last counted */

@@ -15,7 +15,9 @@
 #include "mempool/mempool.h"
 #include "environment.h"
 #include "protocol_faults.h"
+#include "watch/assumptions.h"
 #include "watch/members.h"
+#include "watch/totality.h"
 #include "measure/outages.h"
 #include "trace/critical_path.h"
 #include "rare_events.h"
@@ -129,6 +131,7 @@ static const struct host_ops ops = {
 	.links = faults_check_quorum,
 	.step = faults_step,
 	.forge = faults_forge,
+	.spares = assumptions_spare,
 };
 
 /* Does the application use validators' processors? */
@@ -177,7 +180,7 @@ static void build(struct lab *lab, const struct run_request *request)
 		.events_max = (uint64_t)scenario->stop.events,
 		.branches = lab->ending.trajectory != NULL,
 		.kept_links = request->links,
-		.transport = scenario->network.transport.settings,
+		.transport = assumptions_transport(scenario),
 		.clients = scenario->network.clients.settings,
 	};
 	if (!lab->macs) {
@@ -200,6 +203,7 @@ static void build(struct lab *lab, const struct run_request *request)
 	verdict_start(lab);
 	attackers_start(lab); /* before the faults, which do not apply to messages that an attacker withholds */
 	schedule_faults(lab);
+	assumptions_start(lab);
 }
 
 /* The protocol's caveat goes before the reason. */
@@ -298,6 +302,7 @@ static bool begin(struct lab *lab, const struct run_request *request, struct run
 	lab->verbose = request->verbose;
 	lab->ending.allowance = request->memory;
 	lab->ending.part_done = request->part_done;
+	lab->ending.listener = request->listener;
 	build(lab, request);
 	if (!environment_open(lab, error)) {
 		return false;
@@ -492,6 +497,28 @@ static bool run_trajectory(const struct run_request *request, struct trajectory 
 	return made;
 }
 
+static void run_probe(const struct run_request *request, struct probe *probe)
+{
+	struct run_request quiet = {.file = request->file,
+		.schemas = request->schemas,
+		.point = request->point,
+		.replication = request->replication,
+		.memory = request->memory,
+		.models = request->models};
+	struct run_blocks rows = {0};
+	struct host_ops direct;
+	char error[256];
+	struct lab *lab = memory_zeroed(1, sizeof(*lab));
+	lab->ending.probe = probe;
+	if (begin(lab, &quiet, &rows, error)) {
+		choose_ops(lab, &quiet, &direct);
+		execute(lab);
+		totality_conclude_probe(lab);
+	}
+	free_run(lab);
+	run_blocks_finish(&rows);
+}
+
 bool run_one(const struct run_request *request, struct run_blocks *blocks, struct run_summary *summary, char error[256])
 {
 	struct host_ops direct;
@@ -510,6 +537,7 @@ bool run_one(const struct run_request *request, struct run_blocks *blocks, struc
 		made = rare_estimate(request, run_trajectory, &rarity, error);
 	}
 	if (made) {
+		totality_judge(lab, request, &(const struct probe_ops){run_probe, items_add_one});
 		check_whole_run(lab);
 		write_results(lab, request, blocks, summary);
 	}

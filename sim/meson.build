@@ -76,6 +76,7 @@ sim_sources = files(
   'faults/cut.c',
   'faults/drawing.c',
   'faults/fault.c',
+  'faults/guarantees.c',
   'faults/link.c',
   'faults/loss.c',
   'faults/message_field_change.c',

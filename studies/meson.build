@@ -28,6 +28,7 @@ studies_sources = files(
   'explore/shrink.c',
   'explore/small_cases.c',
   'explore/timeline.c',
+  'explore/stall_causes.c',
   'explore/unfold.c',
   'explore/vary.c',
   'explore/worst_case.c',

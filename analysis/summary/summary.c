@@ -435,6 +435,12 @@ enum summary_alarm summary_alarm(const struct summary *summary, FILE *out)
 			alarm = alarm == SUMMARY_FINE ? alarming[k].alarm : alarm;
 		}
 	}
+	const struct run_values *behind = alarm == SUMMARY_FINE ? summary_first_behind(summary) : NULL;
+	if (behind != NULL) {
+		fprintf(
+			out, "synod: run %zu leaves a validator behind: %s\n", (size_t)(behind - summary->runs), behind->reason);
+		return SUMMARY_BAD;
+	}
 	return alarm;
 }
 

@@ -407,8 +407,44 @@ static void print_undefined_kpis(const struct summary *summary, FILE *out)
 	}
 }
 
+static bool leaves_behind(const struct summary *summary, size_t point, const struct run_values *run, const void *kpi)
+{
+	return run->verdict == VERDICT_COMPLETED && run->values[*(const int *)kpi] > 0;
+}
+
+const struct run_values *summary_first_behind(const struct summary *summary)
+{
+	int kpi = kpi_find(&summary->schemas->kpis, "validators_behind");
+	assert(kpi >= 0);
+	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+		if (summary->runs[r].present && leaves_behind(summary, r / summary->n_replications, &summary->runs[r], &kpi)) {
+			return &summary->runs[r];
+		}
+	}
+	return NULL;
+}
+
+/* Notes validators that stay behind where this is no violation. The verdict's reason ends with their description. */
+static void print_behind(const struct summary *summary, FILE *out)
+{
+	const struct run_values *first = summary_first_behind(summary);
+	if (first == NULL) {
+		return;
+	}
+	int kpi = kpi_find(&summary->schemas->kpis, "validators_behind");
+	size_t n = summary_begin_note(summary, leaves_behind, &kpi, out);
+	const char *what = strstr(first->reason, "validator ");
+	if (summary_present(summary) > 1) {
+		fprintf(out, "%zu of %zu runs leave%s validators behind. In run %zu, ", n, summary_present(summary),
+			n == 1 ? "s" : "", (size_t)(first - summary->runs));
+	}
+	fprintf(out, "%s. Further requests do not help, although it is honest and connected (KPI `validators_behind`)\n",
+		what != NULL ? what : first->reason);
+}
+
 void summary_notes(const struct summary *summary, FILE *out)
 {
+	print_behind(summary, out);
 	print_remarks(summary, out);
 	summary_idle_notes(summary, out);
 	print_short_attacks(summary, out);

@@ -73,6 +73,8 @@ size_t summary_begin_note(const struct summary *summary, run_test *concerns, con
 void vote_notes(const struct summary *summary, FILE *out);
 /* The simulated time of a point's longest run; infinite if a run has failed. */
 double summary_longest_s(const struct summary *summary, size_t point);
+/* The first completed run that leaves a validator behind; NULL: there is none. */
+const struct run_values *summary_first_behind(const struct summary *summary);
 /* Prints all notes below the table. */
 void summary_notes(const struct summary *summary, FILE *out);
 

@@ -119,6 +119,11 @@ static double first_violation(const struct measured *run)
 	return real_nan();
 }
 
+static double validators_behind(const struct measured *run)
+{
+	return run->lab->ending.n_behind;
+}
+
 const struct kpi_table divergence_kpis = {
 	.kpis =
 		(const struct kpi[]){
@@ -134,5 +139,9 @@ const struct kpi_table safety_kpis = {
 	.kpis = (const struct kpi[]){{KPI(COUNT, "safety_violations", "safety violations", safety_violations),
 									 .help = "violations of invariants"},
 		{KPI(TIME, "first_violation_s", "first violation", first_violation), .help = "time of the first violation"},
+		{KPI(VALUE, "validators_behind", "validators left behind", validators_behind), .since = 4, .unit = "nodes",
+			.help =
+				"honest validators that are up and connected, but do not execute what others have executed, not even "
+				"after 21 further requests; no value if the run has not completed, or if `totality` cannot be judged"},
 		{0}},
 };

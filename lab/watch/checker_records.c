@@ -104,6 +104,39 @@ static const char *blame_signers(struct lab *lab, const char *detail)
 	return arena_strdup(&lab->world.arena, text);
 }
 
+/* "agreement broken at 0.04 s at validators 1 and 2, instance 1". A violation without an instance has its detail
+ * instead. */
+static void describe_violation(const struct lab *lab, const struct violation *first, char *out, size_t size)
+{
+	uint32_t before = first->transaction ? lab->world.n_validators : 0;
+	const char *c = first->transaction ? "c" : "";
+	size_t n = (size_t)snprintf(out, size, "%s broken at %.9g s at %s%s %s%u", first->invariant,
+		sim_time_to_s(first->at), first->transaction ? "client" : "validator",
+		first->node_a != first->node_b ? "s" : "", c, first->node_a - before);
+	if (first->node_a != first->node_b) {
+		n += (size_t)snprintf(out + n, size - n, " and %s%u", c, first->node_b - before);
+	}
+	if (first->transaction || first->instance > 0) {
+		snprintf(out + n, size - n, ", %s %llu", first->transaction ? "transaction" : "instance",
+			(unsigned long long)first->instance);
+	} else {
+		snprintf(out + n, size - n, ": %s", first->detail);
+	}
+}
+
+/* Violations between clients are found at the end of a run, when the verdict follows at once. */
+static void tell_listener(struct lab *lab, const struct violation *violation)
+{
+	const struct violation_listener *listener = lab->ending.listener;
+	if (listener != NULL && !violation->liveness && !lab->world.stopped &&
+		violation->node_a < lab->world.n_validators) {
+		char reason[sizeof(lab->ending.verdict_reason)];
+		describe_violation(lab, violation, reason, sizeof(reason));
+		listener->tell(listener->context, lab->number.run, reason);
+		lab->ending.listener = NULL;
+	}
+}
+
 void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t b, uint64_t instance, uint64_t value_a,
 	uint64_t value_b, const char *detail)
 {
@@ -118,7 +151,9 @@ void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t
 	if (lab->watch->n_violations < VIOLATIONS_MAX) {
 		detail = strcmp(invariant, "agreement") == 0 ? blame_signers(lab, detail) : detail;
 		lab->watch->violations[lab->watch->n_violations] = (struct violation){invariant, lab->world.now, a, b, instance,
-			value_a, value_b, detail, 0, strcmp(invariant, "liveness") == 0, false};
+			value_a, value_b, detail, 0, strcmp(invariant, "liveness") == 0 || strcmp(invariant, "totality") == 0,
+			false};
+		tell_listener(lab, &lab->watch->violations[lab->watch->n_violations]);
 	}
 	lab->watch->n_violations++;
 }
@@ -127,28 +162,6 @@ static int by_time(const void *a, const void *b)
 {
 	const struct violation *x = a, *y = b;
 	return x->at != y->at ? ORDER(x->at, y->at) : ORDER(x->order, y->order);
-}
-
-/* "agreement broken at 0.04 s at validators 1 and 2, instance 1". A violation without an instance has its detail
- * instead. */
-static void describe_violation(struct lab *lab, const struct violation *first)
-{
-	uint32_t before = first->transaction ? lab->world.n_validators : 0;
-	const char *c = first->transaction ? "c" : "";
-	char *out = lab->ending.verdict_reason;
-	size_t size = sizeof(lab->ending.verdict_reason);
-	size_t n = (size_t)snprintf(out, size, "%s broken at %.9g s at %s%s %s%u", first->invariant,
-		sim_time_to_s(first->at), first->transaction ? "client" : "validator",
-		first->node_a != first->node_b ? "s" : "", c, first->node_a - before);
-	if (first->node_a != first->node_b) {
-		n += (size_t)snprintf(out + n, size - n, " and %s%u", c, first->node_b - before);
-	}
-	if (first->transaction || first->instance > 0) {
-		snprintf(out + n, size - n, ", %s %llu", first->transaction ? "transaction" : "instance",
-			(unsigned long long)first->instance);
-	} else {
-		snprintf(out + n, size - n, ": %s", first->detail);
-	}
 }
 
 /* Sorts violations by time, since the final checks may find earlier ones. The verdict names the first safety
@@ -168,7 +181,7 @@ void watch_conclude(struct lab *lab)
 		return; /* slow, not unsafe: the verdict stays the same */
 	}
 	lab->ending.verdict = VERDICT_UNSAFE;
-	describe_violation(lab, first);
+	describe_violation(lab, first, lab->ending.verdict_reason, sizeof(lab->ending.verdict_reason));
 }
 
 /* The transaction that wrote the value, as a decimal number; "" for the initial value. */

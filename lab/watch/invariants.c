@@ -403,6 +403,17 @@ static void check_leader_completeness(struct lab *lab, struct node *node, uint64
 	}
 }
 
+/* The last instance that any validator has executed. */
+static uint64_t last_executed(const struct lab *lab)
+{
+	uint64_t last = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		uint64_t applied = replica_of(lab, i)->applied;
+		last = applied > last ? applied : last;
+	}
+	return last;
+}
+
 /* The latest view has a new leader. Proposals of earlier leaders may fail. */
 static void change_leader(
 	struct lab *lab, const struct node *node, uint64_t height, uint64_t view, enum lead_cause cause)
@@ -412,11 +423,7 @@ static void change_leader(
 	watch->leader_view = view;
 	watch->leader = node->id;
 	if (cause != LEAD_TURN) {
-		watch->last_proposed = 0;
-		for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-			uint64_t applied = replica_of(lab, i)->applied;
-			watch->last_proposed = applied > watch->last_proposed ? applied : watch->last_proposed;
-		}
+		watch->last_proposed = last_executed(lab);
 	}
 	if (watch->leader_failed_at != SIM_NEVER && cause == LEAD_CHANGE) {
 		total_add(&lab->measure->elections, lab->world.now - watch->leader_failed_at);
@@ -521,6 +528,7 @@ void watch_restarted(struct lab *lab, struct node *node)
 {
 	count_up(lab);
 	watch_view(node);
+	lab->watch->reported[node->id].recovers_with = last_executed(lab) + 1;
 	if (lab->protocol->leader_based && node->id == lab->watch->leader && lab->protocol->leader(node) == node->id) {
 		lab->watch->leader_failed_at = SIM_NEVER;
 	}

@@ -12,6 +12,7 @@
 #include "lab.h"
 #include "members.h"
 #include "environment.h"
+#include "totality.h"
 #include "watch.h"
 
 #include "engine/fault.h"
@@ -19,15 +20,12 @@
 #include <stdarg.h>
 #include <string.h>
 
-/* The limit of a drain if liveness_bound is off. */
-#define DRAIN_NS (30 * SIM_SECOND)
-
 /* The maximum number of scheduled changes to wait for without any progress. */
 #define WAITS_MAX 100
 
 void end_run(struct lab *lab, enum verdict verdict, const char *format, ...)
 {
-	if (lab->world.stopped) {
+	if (lab->world.stopped || (verdict == VERDICT_COMPLETED && lab->ending.probe != NULL && totality_probes(lab))) {
 		return;
 	}
 	lab->world.stopped = true;
@@ -166,6 +164,9 @@ static bool all_have_same_history(const struct lab *lab)
  * have the same history. */
 static bool all_executed(const struct lab *lab)
 {
+	if (lab->ending.probe != NULL && totality_is_probing(lab)) {
+		return !totality_waits(lab);
+	}
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
 		const struct node *node = &lab->world.nodes[i];
 		const struct replica *replica = replica_of(lab, i);

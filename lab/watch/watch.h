@@ -51,6 +51,8 @@ struct violation {
 };
 
 #define VIOLATIONS_MAX 1000
+/* The limit of a drain if liveness_bound is off. */
+#define DRAIN_NS (30 * SIM_SECOND)
 
 struct watch {
 	struct instance_record *instances; /* by number, a ring (ring.h) */
@@ -65,6 +67,8 @@ struct watch {
 	struct reported {
 		uint64_t height, view; /* the highest that it has reported; height: 0 where views span all instances */
 		uint64_t committed;    /* the last instance that it has committed */
+		uint64_t
+			recovers_with;     /* the first instance that nobody had executed at its restart; 0: it has not restarted */
 		struct signer *signer; /* its votes: slashing.c. NULL: none reported */
 		bool slashable;        /* it has signed contradictory votes */
 	} * reported;              /* by validator */

@@ -158,13 +158,35 @@ static int recovery(lua_State *lua)
 	return 0;
 }
 
-static transaction_id transaction_at(lua_State *lua, const struct node *node, int i)
+static bool is_submitted(lua_State *lua, const struct node *node, int i)
 {
 	lua_Integer transaction = lua_isinteger(lua, i) ? lua_tointeger(lua, i) : -1;
-	if (transaction < 0 || transaction >= TRANSACTION_NONE || !node_submitted(node, (transaction_id)transaction)) {
-		luaL_error(lua, "%s is not a transaction that a client has submitted", script_text(lua, i, NULL));
+	return transaction >= 0 && transaction < TRANSACTION_NONE && node_submitted(node, (transaction_id)transaction);
+}
+
+static transaction_id transaction_at(lua_State *lua, const struct node *node, int i)
+{
+	if (!is_submitted(lua, node, i)) {
+		luaL_error(lua, "%s is not a transaction that a client has submitted%s", script_text(lua, i, NULL),
+			scripted_protocol_of(node)->model.liars ? "; liars can invent one, so check `submitted(transaction)`" : "");
 	}
-	return (transaction_id)transaction;
+	return (transaction_id)lua_tointeger(lua, i);
+}
+
+/* Has a client submitted this transaction, or all in this list? The call stands for a check of the clients' signatures. */
+static int submitted(lua_State *lua)
+{
+	const struct node *node = scripted_node_of(lua);
+	bool is_list = lua_type(lua, 1) == LUA_TTABLE, all = is_list || is_submitted(lua, node, 1);
+	lua_Integer n = is_list ? (lua_Integer)lua_rawlen(lua, 1) : 0;
+	script_spend(lua, n, 0);
+	for (lua_Integer k = 1; k <= n && all; k++) {
+		lua_rawgeti(lua, 1, k);
+		all = is_submitted(lua, node, -1);
+		lua_pop(lua, 1);
+	}
+	lua_pushboolean(lua, all);
+	return 1;
 }
 
 /* A transaction, a list of them, or nil for none. The result is `one`, or memory on the stack of the call. */
@@ -398,7 +420,7 @@ int scripted_add_calls(lua_State *lua)
 	static const luaL_Reg calls[] = {{"coin", coin}, {"commit", commit}, {"digest", digest}, {"enter", enter},
 		{"executed", executed}, {"fitting", fitting}, {"hash", hash}, {"leader_of", leader_of}, {"lie", lie},
 		{"log", log_reason}, {"now", now}, {"propose", propose}, {"recovery", recovery}, {"size", size},
-		{"stored", scripted_stored}, {NULL, NULL}};
+		{"stored", scripted_stored}, {"submitted", submitted}, {NULL, NULL}};
 	struct scripted_context *context = script_context(lua);
 	const struct node *node = context->node;
 	const struct scripted_protocol *made = context->settings != NULL ? context->settings->self : context->made;

@@ -127,14 +127,18 @@ bool scripted_uses(const struct script_file *file, const char *name)
 }
 
 static const char *const later_calls[] = {"broadcast", "coin", "collect", "collected", "fitting", "hash", "invariant",
-	"kpi", "leader_of", "lie", "recovery", "signed", "size", "stake", "stored", "verify", NULL};
+	"kpi", "leader_of", "lie", "recovery", "signed", "size", "stake", "stored", "verify", "submitted", NULL};
+#define N_KNOWN_TO_LIBRARIES 16 /* libraries are older than the other calls */
 
 /* A name that is also called, or that a library may call, is only assigned as the parameter of a function. */
 uint32_t scripted_find_hidden(const struct script_file *file)
 {
 	uint32_t hidden = 0;
 	bool requires = occurrences(file->text, "require") == CALLED;
-	for (unsigned i = 0; !requires && later_calls[i] != NULL; i++) {
+	for (unsigned i = 0; later_calls[i] != NULL; i++) {
+		if (requires && i < N_KNOWN_TO_LIBRARIES) {
+			continue;
+		}
 		unsigned found = occurrences(file->text, later_calls[i]);
 		hidden |= (found & (ASSIGNED | DECLARED | CALLED)) == ASSIGNED ? 1u << i : 0;
 	}

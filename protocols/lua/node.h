@@ -89,6 +89,7 @@ struct scripted_settings {
 	int64_t quorum; /* the stake that can make progress */
 	sim_time patience_ns;
 	bool doubles;
+	struct protocol_traits traits; /* as the script states them, without pointers */
 	char known_limit[SCRIPTED_LIMIT_BYTES];
 };
 

@@ -94,8 +94,8 @@ static bool flag(lua_State *lua, const char *name)
 
 static int call_traits(lua_State *lua)
 {
-	static const char *const keys[] = {
-		"batch", "window", "leases", "patience", "doubles", "quorum", "known_limit", "leaders_in_a_row", NULL};
+	static const char *const keys[] = {"batch", "window", "leases", "patience", "doubles", "quorum", "known_limit",
+		"leaders_in_a_row", "max_delay", "max_amnesia", NULL};
 	check_keys(lua, "unknown trait", keys);
 	struct protocol_traits traits = {.batch = whole_number(lua, "batch")};
 	traits.window = whole_number(lua, "window");
@@ -103,6 +103,9 @@ static int call_traits(lua_State *lua)
 	double patience_s = number(lua, "patience"), quorum = number(lua, "quorum");
 	bool doubles = flag(lua, "doubles");
 	traits.leaders_in_a_row = (uint32_t)fmin((double)whole_number(lua, "leaders_in_a_row"), UINT32_MAX);
+	traits.max_delay_ns = llrint(fmin(number(lua, "max_delay"), 9e9) * 1e9);
+	traits.max_amnesia = (uint32_t)fmin((double)whole_number(lua, "max_amnesia"), UINT32_MAX);
+	traits.limits_amnesia = lua_getfield(lua, 1, "max_amnesia") != LUA_TNIL;
 	int type = lua_getfield(lua, 1, "known_limit");
 	if (type != LUA_TNIL && (type != LUA_TSTRING || lua_rawlen(lua, -1) >= SCRIPTED_LIMIT_BYTES)) {
 		return luaL_error(lua, "`known_limit` must be a sentence of fewer than %d bytes", SCRIPTED_LIMIT_BYTES);
@@ -209,13 +212,13 @@ static bool ask(
 struct protocol_traits scripted_traits(const void *settings)
 {
 	const struct scripted_settings *own = settings;
-	struct answers answers = {.context = {.n_validators = own->n_validators, .n_faulty = own->n_faulty}};
+	struct answers answers = {.traits = own->traits};
 	char why[SCRIPT_WHY];
 	if (own->n_validators == 0 && own->self != NULL) {
 		answers.context.n_validators = own->self->example_n;
 		answers.context.n_faulty = own->self->example_f;
+		ask(own, "traits", &answers, why);
 	}
-	ask(own, "traits", &answers, why);
 	answers.traits.aggregates = own->signatures != SIGNATURES_LIST;
 	answers.traits.power = own->power.n > 0 ? &own->power : NULL;
 	answers.traits.known_limit = own->known_limit[0] != '\0' ? own->known_limit : NULL;
@@ -241,6 +244,7 @@ bool scripted_finish(void *settings, const struct shape *shape, const char **par
 	own->quorum = answers.quorum > 0 ? (int64_t)ceil(answers.quorum) : own->stakes.n - own->stakes.f - own->stakes.c;
 	own->patience_ns = answers.patience_s < 9e9 ? llrint(answers.patience_s * 1e9) : SIM_NEVER;
 	own->doubles = answers.doubles;
+	own->traits = answers.traits;
 	memcpy(own->known_limit, answers.known_limit, sizeof(own->known_limit));
 	return true;
 }

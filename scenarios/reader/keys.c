@@ -274,5 +274,34 @@ const struct param scenario_params[] = {
 		.no_limit = {"off|unlimited", SIM_NEVER}, .fallback = "off", .unit = "s", .when = "checkers = on",
 		.help = "maximum time without an acceptance after all faults and attacks have ended; a longer time "
 				"violates the invariant `liveness`"},
+	{KEY(CHOICE, "assumes.reliable_links", assumes.reliable_links), .choices = "auto|off|on", .fallback = "auto",
+		.help =
+			"each message between correct validators arrives exactly once, so `explore` holds messages back instead "
+			"of dropping them, also while their receiver is down; auto: on if the protocol declares `assumes "
+			"reliable links`, or with `assumes.max_delay`"},
+	{KEY(CHOICE, "assumes.ordered_links", assumes.ordered_links), .choices = "auto|off|on", .fallback = "auto",
+		.help =
+			"in `explore`, no message overtakes an earlier one on its link, or is repeated; auto: on if the protocol "
+			"declares `assumes ordered links`"},
+	{KEY(DURATION, "assumes.max_delay", assumes.max_delay_ns), .flags = PARAM_AUTO | PARAM_EXCLUDE_MIN,
+		.no_limit = {"off|unlimited", SIM_NEVER}, .fallback = "auto", .unit = "s",
+		.help =
+			"longest network delay between honest validators in `explore`, which then neither slows down validators "
+			"nor changes their clocks; auto: the protocol's trait `max_delay`, or off"},
+	{KEY(INT, "assumes.max_amnesia", assumes.max_amnesia), .flags = PARAM_AUTO,
+		.no_limit = {"unlimited|off", INT64_MAX}, .fallback = "auto", .unit = "nodes",
+		.help =
+			"most validators that lack their memory at once in `explore`: from a crash until they execute an instance "
+			"that is newer than their restart; those that stay down count, but may always crash; 0: no restarts; "
+			"auto: the protocol's trait `max_amnesia`, or 0 with `assumes.max_delay`, or else unlimited"},
+	{KEY(BOOL, "assumes.enforced", assumes.enforced), .fallback = "off",
+		.help = "on: the scenario's own faults obey the assumptions, as in the findings of `explore`: lost messages "
+				"arrive late, delays end at their bound, and surplus restarts are left out"},
+	{KEY(CHOICE, "promises.totality", promises.totality), .choices = "auto|off|on", .fallback = "auto",
+		.help =
+			"on: a validator that stays behind breaks the invariant `totality`; off: it only gets a note; auto: on if "
+			"the protocol declares `promises totality`"},
+	{KEY(BOOL, "promises.progress", promises.progress), .fallback = "on",
+		.help = "off: `explore` checks only safety, as for a protocol that cannot replace its leader"},
 	PARAM_END,
 };

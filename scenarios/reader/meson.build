@@ -1,4 +1,5 @@
 scenarios_sources = files(
+  'assumptions.c',
   'by_validator.c',
   'compatibility.c',
   'versioned_defaults.c',

@@ -349,6 +349,7 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	fits &= check_arrivals(reader, root, scenario);
 	fits &= check_meshes(reader, root, scenario);
 	fits &= check_one_replica(reader, root, scenario);
+	fits = fits && (!good || finish_assumptions(reader, root, scenario));
 	if (good && fits) {
 		intern_point(&reader->interned, scenario);
 		*out = *scenario;

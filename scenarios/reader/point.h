@@ -54,6 +54,8 @@ bool check_compatibility(
 	struct reader *reader, const struct tree *root, const struct scenario *scenario, bool protocol, bool attacks);
 /* mesh_conflicts.c: the same for a protocol whose messages travel in meshes. */
 bool check_meshes(struct reader *reader, const struct tree *root, const struct scenario *scenario);
+/* assumptions.c: resolves `assumes` and `promises` in a point that is otherwise valid and complete. */
+bool finish_assumptions(struct reader *reader, const struct tree *root, struct scenario *scenario);
 /* one_replica.c */
 bool check_one_replica(struct reader *reader, const struct tree *root, const struct scenario *scenario);
 

@@ -31,7 +31,9 @@ void net_drop(struct world *world, uint32_t to, uint32_t index, const char *why)
 
 __attribute__((noinline, cold)) void net_lose(struct world *world, uint32_t to, uint32_t index)
 {
-	net_drop(world, to, index, "down");
+	if (world->guarantees == NULL || !guarantees_keep_unhandled(world, to, index)) {
+		net_drop(world, to, index, "down");
+	}
 }
 
 /* A multicast arrives everywhere at once, including nodes that are down. */
@@ -119,7 +121,8 @@ static bool is_garbled(const struct world *world, const struct node *node, const
 static __attribute__((noinline)) bool is_cut(
 	struct world *world, uint32_t from, const struct node *node, const struct message *message)
 {
-	if (world_reaches(world, from, node->id)) {
+	if ((world->guarantees != NULL && guarantees_bridge(world, from, node->id)) ||
+		world_reaches(world, from, node->id)) {
 		return false;
 	}
 	world->cut++;
@@ -346,6 +349,9 @@ __attribute__((noinline)) void net_arrive_from(struct world *world, uint32_t fro
 {
 	struct node *node = &world->nodes[whom];
 	struct packet *packet = packet_at(world, index);
+	if (world->guarantees != NULL && guarantees_keep(world, whom, index)) {
+		return;
+	}
 	if (!node->alive) {
 		net_lose(world, whom, index);
 		return;

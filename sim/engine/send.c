@@ -312,6 +312,9 @@ static inline __attribute__((always_inline)) bool send_single(
 		 shaper != NULL && !shaping.unsent && shaping.dropped == NULL; shaper = shaper->next) {
 		shaper->shape(shaper->context, node, to, &packet->message, &shaping);
 	}
+	if (world->guarantees != NULL) {
+		guarantees_shape(world, node->id, to, &shaping);
+	}
 	if (world->tracer != NULL) {
 		trace_shaped(node, to, message, &packet->message, &shaping);
 	}

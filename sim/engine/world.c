@@ -452,7 +452,7 @@ void world_crash(struct world *world, uint32_t whom)
 		return;
 	}
 	node->alive = false;
-	world->n_link_changes++;
+	world_links_change(world);
 	world->ports[whom].n_downs++;
 	fault_tell(world, whom, "crash");
 	for (unsigned t = 0; t < NODE_TIMERS; t++) {
@@ -477,7 +477,7 @@ void world_restart(struct world *world, uint32_t whom)
 		return;
 	}
 	node->alive = true;
-	world->n_link_changes++;
+	world_links_change(world);
 	fault_tell(world, whom, "restart");
 	world->ports[whom].depart = world->now;
 	digest_add(&world->digest, (uint64_t)world->now, (uint64_t)whom << 44 | 0xff02);

@@ -108,7 +108,8 @@ static inline void packet_release(struct world *world, uint32_t index, struct pa
 static inline void net_filter(struct world *world)
 {
 	world->watched = world->tracer != NULL || world->shapers != NULL || world->garbled;
-	world->filtered = world->lossy || world->watched || world->n_cuts > 0 || world->n_paused > 0;
+	world->filtered = world->lossy || world->watched || world->n_cuts > 0 || world->n_paused > 0 ||
+		world->guarantees != NULL;
 }
 
 /* Faulty clocks, in faults/clock.c. clock_shown: the time that the clock shows. clock_when: the first true
@@ -130,6 +131,31 @@ static inline void timer_set(struct node *node, unsigned timer, sim_time at_ns)
 		port->timer_queued[timer] = at_ns;
 		queue_push(&world->queue, at_ns, handle_make(EVENT_TIMER, node->id, timer));
 	}
+}
+
+/* In faults/guarantees.c; they need world->guarantees. The first changes the fate that shapers have given to a copy. */
+void guarantees_shape(struct world *world, uint32_t from, uint32_t to, struct shaping *shaping);
+/* Do messages on this link pass cuts, in order to meet the bound on delays? */
+bool guarantees_bridge(const struct world *world, uint32_t from, uint32_t to);
+/* Takes over a packet that arrives now, if it must wait for its link or its receiver. */
+bool guarantees_keep(struct world *world, uint32_t to, uint32_t packet);
+/* The same for a packet that had arrived, but whose receiver has crashed before handling it. */
+bool guarantees_keep_unhandled(struct world *world, uint32_t to, uint32_t packet);
+void guarantees_retry_soon(struct world *world);
+
+/* Links have been cut or healed, or a validator has crashed or restarted. */
+static inline void world_links_change(struct world *world)
+{
+	world->n_link_changes++;
+	if (world->guarantees != NULL) {
+		guarantees_retry_soon(world);
+	}
+}
+
+/* Must a fault leave out a crash from which the validator would return? */
+static inline bool world_spares(struct world *world, uint32_t validator)
+{
+	return world->ops->spares != NULL && world->ops->spares(world, validator);
 }
 
 /* In disk.c. */

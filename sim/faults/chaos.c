@@ -533,7 +533,7 @@ static void draw(struct drawing *drawing)
 const struct fault fault_chaos = {
 	.plugin = {PLUGIN("chaos", params, struct fault_chaos),
 		.summary = "in each view, random steps reach only some validators, and others are cut off", .finish = finish,
-		.facts = "disturbs whole views"},
+		.facts = "disturbs whole views, loses messages"},
 	.schedule = schedule,
 	.draw = draw,
 	.idle_reason = "it drew no message to disturb",

@@ -59,7 +59,7 @@ static void change_links(struct world *world, void *context, uint64_t argument)
 	uint32_t x = (uint32_t)random_below(&churn->stream, world->n_validators), y = some_peer(churn, links, x);
 	if (u != x && u != y && v != x && v != y && !world_linked(world, u, x) && !world_linked(world, v, y)) {
 		exchange(links, u, v, x, y);
-		world->n_link_changes++;
+		world_links_change(world);
 		if (links_first_apart(links, world->n_validators) < world->n_validators) {
 			exchange(links, u, x, v, y);
 		} else {
@@ -96,7 +96,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 const struct fault fault_churn = {
 	.plugin = {PLUGIN("churn", params, struct fault_churn),
 		.summary = "links between validators disappear and reappear", .finish = fault_finish_window,
-		.when = "network.topology != full"},
+		.when = "network.topology != full", .facts = "loses messages"},
 	.schedule = schedule,
 	.idle_reason = "the topology allowed no exchange of links",
 };

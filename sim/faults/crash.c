@@ -120,6 +120,15 @@ static void crash_end(struct world *world, void *context, uint64_t i)
 	end(world, &state->outages[i]);
 }
 
+static void begin_unless_spared(struct world *world, struct outage *outage, sim_time until_ns)
+{
+	if (!outage->pause && until_ns != SIM_NEVER && world_spares(world, outage->node)) {
+		outage->node = NODE_NONE;
+	} else {
+		begin(world, outage);
+	}
+}
+
 static void crash_begin(struct world *world, void *context, uint64_t argument)
 {
 	struct crash_state *state = context;
@@ -128,14 +137,14 @@ static void crash_begin(struct world *world, void *context, uint64_t argument)
 		world->n_changes_pending--;
 		state->outages[0].node = world->ops->leader(world);
 		if (state->outages[0].node != NODE_NONE) { /* otherwise there is no leader */
-			begin(world, &state->outages[0]);
+			begin_unless_spared(world, &state->outages[0], state->settings->common.until_ns);
 		}
 		return;
 	}
 	for (size_t i = 0; i < nodes->n; i++) {
 		/* The check for a remaining quorum follows the last of them. */
 		world->n_changes_pending -= i + 1 == nodes->n;
-		begin(world, &state->outages[i]);
+		begin_unless_spared(world, &state->outages[i], state->settings->common.until_ns);
 	}
 }
 
@@ -173,6 +182,9 @@ static void soon_ends(struct world *world, void *context, uint64_t node)
 static void soon_begins(struct world *world, void *context, uint64_t node)
 {
 	sim_time until_ns = *(const sim_time *)context;
+	if (until_ns != SIM_NEVER && world_spares(world, (uint32_t)node)) {
+		return;
+	}
 	if (until_ns != SIM_NEVER) {
 		world->n_changes_pending++;
 		world_call_at(world, until_ns, soon_ends, NULL, node);
@@ -237,7 +249,7 @@ static void rate_crashes(struct world *world, void *context, uint64_t argument)
 	const struct fault_crash *settings = turn->rate->settings;
 	uint32_t node = settings->nodes.leader ? world->ops->leader(world) : turn->node;
 	if (node == NODE_NONE || turn->rate->n_down >= settings->at_once || !world->nodes[node].alive ||
-		world_paused(world, node)) {
+		world_paused(world, node) || (!turn->outage.pause && world_spares(world, node))) {
 		plan_crash(world, turn);
 		return;
 	}
@@ -310,7 +322,7 @@ static void draw(struct drawing *drawing)
 const struct fault fault_crash = {
 	.plugin = {PLUGIN("crash", params, struct fault_crash),
 		.summary = "validators stop, lose data that is not on stable storage, and restart at `until`", .finish = finish,
-		.facts = "crashes validators"},
+		.facts = "crashes validators, loses messages if every != off"},
 	.schedule = schedule,
 	.draw = draw,
 	.idle_reason = "there was no leader, or no crash was drawn",
@@ -318,7 +330,8 @@ const struct fault fault_crash = {
 
 const struct fault fault_pause = {
 	.plugin = {PLUGIN("pause", pause_params, struct fault_crash),
-		.summary = "validators stop, then handle all messages that arrived meanwhile", .finish = pause_finish},
+		.summary = "validators stop, then handle all messages that arrived meanwhile", .finish = pause_finish,
+		.facts = "makes validators late"},
 	.schedule = pause_schedule,
 	.draw = draw,
 	.idle_reason = "there was no leader, its validators were down, or no pause was drawn",

@@ -66,7 +66,7 @@ static void force(struct world *world, struct cut *cut, bool begins)
 	} else {
 		world->cuts[i] = world->cuts[--world->n_cuts];
 	}
-	world->n_link_changes++;
+	world_links_change(world);
 	net_filter(world);
 }
 
@@ -200,7 +200,8 @@ static void partition_draw(struct drawing *drawing)
 
 const struct fault fault_partition = {
 	.plugin = {PLUGIN("partition", partition_params, struct fault_partition),
-		.summary = "validators reach only members of their own group", .finish = partition_finish},
+		.summary = "validators reach only members of their own group", .finish = partition_finish,
+		.facts = "loses messages"},
 	.schedule = partition_schedule,
 	.draw = partition_draw,
 	.idle_reason = "no message was sent from one group to another",
@@ -282,7 +283,8 @@ static void cut_draw(struct drawing *drawing)
 
 const struct fault fault_cut = {
 	.plugin = {PLUGIN("cut", cut_params, struct fault_cut),
-		.summary = "all messages from some validators to others are lost, in one direction", .finish = cut_finish},
+		.summary = "all messages from some validators to others are lost, in one direction", .finish = cut_finish,
+		.facts = "loses messages"},
 	.schedule = cut_schedule,
 	.draw = cut_draw,
 	.idle_reason = "no message was sent over its links",
@@ -333,7 +335,7 @@ static void flap_turns(struct world *world, void *context, uint64_t down)
 		world_changes_at(world, next);
 		world_call_at(world, next, flap_turns, flapping, !down);
 	}
-	world->n_link_changes++;
+	world_links_change(world);
 	if (world->now == settings->common.from_ns) {
 		return; /* the window reports its own beginning and end */
 	}
@@ -381,7 +383,7 @@ static void flap_draw(struct drawing *drawing)
 
 const struct fault fault_flap = {
 	.plugin = {PLUGIN("flap", flap_params, struct fault_flap), .summary = "links go down and up repeatedly",
-		.finish = flap_finish},
+		.finish = flap_finish, .facts = "loses messages"},
 	.schedule = flap_schedule,
 	.draw = flap_draw,
 	.idle_reason = "no message was sent over its links while they were down",
@@ -428,7 +430,7 @@ void fault_follow(struct world *world)
 		}
 		isolation->cut->marks[leader] = MARK_FROM;
 		isolation->node = leader;
-		world->n_link_changes++;
+		world_links_change(world);
 		fault_tell(world, leader, "isolate follows the leader");
 	}
 }
@@ -484,7 +486,8 @@ static void isolate_draw(struct drawing *drawing)
 
 const struct fault fault_isolate = {
 	.plugin = {PLUGIN("isolate", isolate_params, struct fault_isolate),
-		.summary = "validators lose contact with all others, in both directions", .finish = isolate_finish},
+		.summary = "validators lose contact with all others, in both directions", .finish = isolate_finish,
+		.facts = "loses messages"},
 	.schedule = isolate_schedule,
 	.draw = isolate_draw,
 	.idle_reason = "there was no leader to isolate, or no message to cut off",

@@ -199,7 +199,7 @@ static void duplicate_draw(struct drawing *drawing)
 
 const struct fault fault_duplicate = {
 	.plugin = {PLUGIN("duplicate", duplicate_params, struct fault_duplicate),
-		.summary = "messages arrive more than once", .finish = fault_finish_window},
+		.summary = "messages arrive more than once", .finish = fault_finish_window, .facts = "repeats messages"},
 	.schedule = duplicate_schedule,
 	.draw = duplicate_draw,
 	.idle_reason = "it drew no message to duplicate",
@@ -296,7 +296,8 @@ static void stabilise_draw(struct drawing *drawing)
 
 const struct fault fault_stabilise = {
 	.plugin = {PLUGIN("stabilise", stabilise_params, struct fault_stabilise),
-		.summary = "partial synchrony: messages are late or lost until the global stabilisation time"},
+		.summary = "partial synchrony: messages are late or lost until the global stabilisation time",
+		.facts = "loses messages at random if loss > 0"},
 	.schedule = stabilise_schedule,
 	.draw = stabilise_draw,
 	.idle_reason = "it delayed and lost no message",

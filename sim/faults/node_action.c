@@ -70,6 +70,9 @@ static bool take(struct world *world, uint32_t whom, const struct fault_step *st
 	if (step->action != STEP_RESTART) {
 		return world->ops->step != NULL && world->ops->step(world, node, step);
 	}
+	if (world_spares(world, whom)) {
+		return false;
+	}
 	world->ops->fault_began(world);
 	world->n_changes_pending++; /* a quorum counts as reachable until the restart */
 	world->restarts = true;

@@ -16,6 +16,11 @@ bool attempt_undecided(const struct attempt *attempt)
 		attempt->verdict != VERDICT_STALLED;
 }
 
+bool attempt_stalls(const struct attempt *attempt)
+{
+	return strcmp(attempt->broken, "progress") == 0 || strcmp(attempt->broken, "totality") == 0;
+}
+
 static bool fits_alone(const struct frame *frame, const struct schedule *schedule, size_t part)
 {
 	struct schedule alone = *schedule;
@@ -74,15 +79,18 @@ void attempt_run(
 	}
 	struct run_schemas schemas;
 	run_schemas_init(&schemas, file);
-	const struct run_request request = {.file = file, .schemas = &schemas, .trace = sink};
+	const struct run_request request = {
+		.file = file, .schemas = &schemas, .trace = sink, .skips_totality = !schedule->judges_totality};
 	struct run_blocks blocks = {0};
 	struct run_summary summary;
 	char error[256] = "";
+	bool leaves_behind = false;
 	if (run_one(&request, &blocks, &summary, error)) {
 		attempt->verdict = summary.verdict;
 		memcpy(attempt->reason, summary.verdict_reason, sizeof(attempt->reason));
 		attempt->events = summary.events;
 		attempt->simulated_s = kpi_of(&summary, "simulated_s");
+		leaves_behind = kpi_of(&summary, "validators_behind") > 0;
 	} else {
 		attempt->verdict = VERDICT_FAILED;
 		snprintf(attempt->reason, sizeof(attempt->reason), "%s", error);
@@ -90,6 +98,9 @@ void attempt_run(
 	}
 	if (attempt->verdict == VERDICT_UNSAFE) {
 		snprintf(attempt->broken, sizeof(attempt->broken), "%.*s", (int)strcspn(attempt->reason, " "), attempt->reason);
+	} else if (leaves_behind) {
+		snprintf(attempt->broken, sizeof(attempt->broken), "totality");
+		snprintf(attempt->reason, sizeof(attempt->reason), "%s", strstr(summary.verdict_reason, "validator "));
 	} else if (frame->heals && (attempt->verdict == VERDICT_STALLED || attempt->verdict == VERDICT_LIMIT)) {
 		attempt->at_known_limit = frame_may_stall(frame, schedule);
 		if (attempt->verdict == VERDICT_STALLED && !attempt->at_known_limit) {
@@ -110,7 +121,7 @@ void attempt_confirm(struct attempt *attempt, const struct frame *frame, struct 
 		schedule->n_events = n_events;
 		attempt_run(attempt, frame, schedule, NULL);
 	}
-	if (attempt->verdict != VERDICT_STALLED || attempt->broken[0] == '\0') {
+	if (!attempt_stalls(attempt)) {
 		return;
 	}
 	struct attempt longer;

@@ -12,13 +12,22 @@ struct attempt {
 	char broken[32];
 	enum verdict verdict; /* VERDICTS: no part of the schedule fits the scenario */
 	bool at_known_limit;  /* it stalled, and the protocol declares that it may */
+	bool is_note;         /* it has left a validator behind, which the search allows; set by the search */
 	char reason[256];
 	double simulated_s;
 	uint64_t events;
 };
 
+static inline bool attempt_violates(const struct attempt *attempt)
+{
+	return attempt->broken[0] != '\0' && !attempt->is_note;
+}
+
 /* Has the run neither ended nor stalled? */
 bool attempt_undecided(const struct attempt *attempt);
+
+/* Has it broken `progress` or `totality`? */
+bool attempt_stalls(const struct attempt *attempt);
 
 /* The schedule as a scenario. Parts that do not fit are removed from it first. NULL: nothing fits. */
 struct scenario_file *attempt_fit(const struct frame *frame, struct schedule *schedule);

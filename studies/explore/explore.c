@@ -10,6 +10,7 @@
 #include "repeat.h"
 #include "shrink.h"
 #include "small_cases.h"
+#include "stall_causes.h"
 #include "vary.h"
 
 #include "base/clock.h"
@@ -33,7 +34,7 @@ struct run_note {
 	uint64_t run;
 	struct attempt attempt;
 	uint64_t n_events, n_parts;
-	bool waits_long;
+	bool waits_long, judges_totality;
 	bool kept; /* later runs vary its schedule */
 };
 
@@ -103,10 +104,38 @@ static struct explore_violation *violation_of(const struct explore_result *resul
 	return NULL;
 }
 
+/* The known violation that stands for this run. NULL: there is none. */
+static struct explore_violation *explaining(
+	const struct explore_result *result, const struct schedule *schedule, const struct attempt *attempt)
+{
+	unsigned causes = stall_causes(schedule);
+	for (size_t i = 0; i < result->n_violations; i++) {
+		struct explore_violation *known = &result->violations[i];
+		if (strcmp(known->invariant, attempt->broken) == 0 && known->is_note == attempt->is_note &&
+			(known->causes & ~causes) == 0) {
+			return known;
+		}
+	}
+	return NULL;
+}
+
+size_t explore_n_broken(const struct explore_result *result)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < result->n_violations; i++) {
+		n += !result->violations[i].is_note;
+	}
+	return n;
+}
+
 /* Confirming a stall takes long. Once `progress` is known to break, runs that reach their limit stay undecided. */
 static void outcome_of(const struct search *search, struct schedule *schedule, struct outcome *outcome)
 {
 	const struct frame *frame = &search->frames[schedule->point];
+	bool demands_totality = search->request->strict ||
+		scenario_point(frame->file, frame->point)->promises.totality == STATED_ON;
+	bool wants_note = search->request->notes && violation_of(search->result, "totality") == NULL;
+	schedule->judges_totality = frame->heals && (demands_totality || wants_note);
 	outcome->reached.n = 0;
 	if (search->request->counts || search->request->learns) {
 		const struct trace_sink sink = novelty_sink(&outcome->reached, frame);
@@ -118,6 +147,7 @@ static void outcome_of(const struct search *search, struct schedule *schedule, s
 	if (outcome->note.attempt.verdict != VERDICT_LIMIT || violation_of(search->result, "progress") == NULL) {
 		attempt_confirm(&outcome->note.attempt, frame, schedule);
 	}
+	outcome->note.attempt.is_note = !demands_totality && strcmp(outcome->note.attempt.broken, "totality") == 0;
 }
 
 static size_t execute(void *context, size_t i, bool *is_last)
@@ -131,8 +161,9 @@ static size_t execute(void *context, size_t i, bool *is_last)
 	outcome->note.n_events = schedule.n_events;
 	outcome->note.n_parts = schedule.parts.n;
 	outcome->note.waits_long = schedule.waits_long;
+	outcome->note.judges_totality = strcmp(outcome->note.attempt.broken, "totality") == 0;
 	schedule_free(&schedule);
-	*is_last = batch->search->request->first && outcome->note.attempt.broken[0] != '\0';
+	*is_last = batch->search->request->first && attempt_violates(&outcome->note.attempt);
 	return offsetof(struct outcome, reached.all) + outcome->reached.n * sizeof(*outcome->reached.all);
 }
 
@@ -174,7 +205,7 @@ static void condense(void *context, size_t n, FILE *record)
 		known_add(after, &outcome->reached, search->request->learns ? &empty : NULL);
 		outcome->note.kept = after->n_schedules > n_before;
 		head.n_notes += is_notable(&outcome->note);
-		ends = search->request->first && outcome->note.attempt.broken[0] != '\0';
+		ends = search->request->first && attempt_violates(&outcome->note.attempt);
 	}
 	free(after->schedules);
 	known_age(after, batch->first_run + head.n_runs);
@@ -212,7 +243,12 @@ static struct explore_violation *add_violation(
 	struct explore_result *result = search->result;
 	result->violations = memory_resize(result->violations, ++result->n_violations * sizeof(*result->violations));
 	struct explore_violation *violation = &result->violations[result->n_violations - 1];
-	*violation = (struct explore_violation){.first_run = run};
+	*violation = (struct explore_violation){.first_run = run, .is_note = attempt.is_note};
+	size_t n_alike = 1;
+	for (const struct explore_violation *known = result->violations; known < violation; known++) {
+		n_alike += strcmp(known->invariant, attempt.broken) == 0;
+	}
+	snprintf(violation->name, sizeof(violation->name), n_alike > 1 ? "%s-%zu" : "%s", attempt.broken, n_alike);
 	memcpy(violation->invariant, attempt.broken, sizeof(attempt.broken));
 	bool can_shrink = repeats(search, violation, schedule, &attempt);
 	tell(search, violation, schedule, &attempt);
@@ -220,6 +256,8 @@ static struct explore_violation *add_violation(
 		violation->minimal = shrink(&search->frames[schedule->point], schedule, &attempt);
 		violation->minimal &= repeats(search, violation, schedule, &attempt);
 		violation->shrunk = true;
+		violation->causes = attempt_stalls(&attempt) && !violation->is_note ? stall_causes(schedule) : 0;
+		stall_causes_describe(violation->causes, violation->causes_text, sizeof(violation->causes_text));
 		tell(search, violation, schedule, &attempt);
 	}
 	return violation;
@@ -251,7 +289,7 @@ static void merge(struct search *search, struct schedule *schedule, const struct
 	} else if (attempt_undecided(attempt)) {
 		count_run(&result->undecided, run);
 	} else if (attempt->broken[0] != '\0') {
-		struct explore_violation *violation = violation_of(result, attempt->broken);
+		struct explore_violation *violation = explaining(result, schedule, attempt);
 		violation = violation != NULL ? violation : add_violation(search, schedule, *attempt, run);
 		violation->n_runs++;
 	}
@@ -267,6 +305,7 @@ static void schedule_again(const struct search *search, const struct run_note *n
 	assert(schedule->parts.n == note->n_parts);
 	schedule->n_events = note->n_events;
 	schedule->waits_long = note->waits_long;
+	schedule->judges_totality = note->judges_totality;
 }
 
 static void apply(struct search *search, uint64_t first_run, const void *record, size_t n_bytes)
@@ -335,14 +374,14 @@ static bool goes_on(const struct explore_request *request, struct explore_result
 {
 	struct explore_progress now = {result->n_runs, result->n_states, 0, clock_s(CLOCK_MONOTONIC) - begun_s};
 	for (size_t i = 0; i < result->n_violations; i++) {
-		now.n_violations += result->violations[i].n_runs;
+		now.n_violations += result->violations[i].is_note ? 0 : result->violations[i].n_runs;
 	}
 	result->elapsed_s = now.elapsed_s;
 	if (request->progress != NULL && now.n_runs > 0) {
 		request->progress(request->context, &now);
 	}
 	return (request->for_s == 0 || now.n_runs == 0 || now.elapsed_s < request->for_s) &&
-		!(request->first && result->n_violations > 0);
+		!(request->first && explore_n_broken(result) > 0);
 }
 
 static uint32_t larger(uint32_t a, uint32_t b)
@@ -366,6 +405,9 @@ static void describe(const struct frame *frames, struct explore_result *result)
 		result->n_case_views = larger(small_case_views(frame), result->n_case_views);
 		result->n_cases += small_case_count(frame);
 		result->heals |= frame->heals;
+		if (point == 0 || !assumes_anything(&result->assumes)) {
+			result->assumes = scenario_point(frames->file, point)->assumes;
+		}
 		result->changes_fields |= frame->small_changes;
 		if (strcmp(frame->protocol->plugin.name, frames->protocol->plugin.name) != 0) {
 			result->protocol = "several protocols";

@@ -267,7 +267,7 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 		frame->n_clients = common->clients < 1000 ? (uint32_t)common->clients : 1000;
 	}
 	/* Where nothing is agreed on, a lost prediction stays lost. */
-	frame->heals = !beyond && (frame->app->has_clients || protocol->ordered);
+	frame->heals = !beyond && scenario->promises.progress && (frame->app->has_clients || protocol->ordered);
 	/* In other topologies, faulty validators may separate the others. */
 	frame->outlasts = frame->heals && clients_outlast(frame) &&
 		scenario->network.topology.plugin == topology_registry.plugins[0];
@@ -278,6 +278,12 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 	if (shared != NULL) {
 		snprintf(error, 256, "its validators share one replica, so no schedule of messages exists: remove protocol.%s",
 			shared);
+		return false;
+	}
+	if (assumes_of_links(&scenario->assumes) && scenario_indirect_way(scenario) != NULL) {
+		snprintf(error, 256,
+			"assumptions about links hold only for direct messages: remove `%s`, or switch them off in `assumes`",
+			scenario_indirect_way(scenario));
 		return false;
 	}
 	find_sizes(frame);

@@ -147,14 +147,35 @@ static struct tree *part_value(struct scenario_file *file, const struct part *pa
 	return map;
 }
 
-/* NULL: the list has no entries. */
-static struct tree *entries_value(struct scenario_file *file, const struct parts *parts, const char *key)
+/* Reliable links would hold the messages of a rule that drops them, so the scenario says so. Only validators that stay
+ * faulty may lose some. */
+static struct part with_reliable_links(const struct schedule *schedule, struct part part)
 {
+	struct setting *action = part_find(&part, "action");
+	const struct setting *from = part_find(&part, "from_nodes");
+	bool of_faulty = from != NULL && from->type == SETTING_NODES &&
+		(from->nodes & ~schedule_staying_faulty(schedule)) == 0;
+	if (action != NULL && strcmp(action->word, "drop") == 0 && part.blame == BLAME_NONE && !of_faulty) {
+		action->word = "hold";
+	}
+	return part;
+}
+
+/* NULL: the list has no entries. */
+static struct tree *entries_value(
+	struct scenario_file *file, const struct schedule *schedule, const char *key, bool holds)
+{
+	const struct parts *parts = &schedule->parts;
 	struct tree *list = NULL;
 	for (size_t i = 0; i < parts->n; i++) {
 		if (strcmp(parts->all[i].key, key) == 0) {
 			list = list == NULL ? variant_list(file, parts->n) : list;
-			variant_add(list, NULL, part_value(file, &parts->all[i]));
+			if (holds) {
+				const struct part part = with_reliable_links(schedule, parts->all[i]);
+				variant_add(list, NULL, part_value(file, &part));
+			} else {
+				variant_add(list, NULL, part_value(file, &parts->all[i]));
+			}
 		}
 	}
 	return list;
@@ -202,8 +223,15 @@ struct scenario_file *schedule_scenario(const struct schedule *schedule, const s
 			variant_set(file, schedule->parts.all[i].key, part_value(file, &schedule->parts.all[i]), silent);
 		}
 	}
-	variant_set(file, "faults", entries_value(file, &schedule->parts, "faults"), silent);
-	variant_set(file, "attacks", entries_value(file, &schedule->parts, "attacks"), silent);
+	bool reliable = point->assumes.reliable_links == STATED_ON;
+	if (assumes_anything(&point->assumes)) {
+		variant_set(file, "assumes.enforced", word_value(file, "on"), silent);
+	}
+	if (reliable && point->network.loss > 0) {
+		variant_set(file, "network.loss", word_value(file, "0"), silent);
+	}
+	variant_set(file, "faults", entries_value(file, schedule, "faults", reliable), silent);
+	variant_set(file, "attacks", entries_value(file, schedule, "attacks", false), silent);
 	file = variant_finish(file, silent);
 	diagnostics_destroy(silent);
 	return file;

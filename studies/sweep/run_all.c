@@ -27,6 +27,7 @@ struct sweep {
 	double started_s;
 	uint64_t memory; /* memory for all runs together */
 	struct model_cache *models;
+	char violation[300]; /* the first one; "": none */
 	bool stop;
 	bool failed;
 	char error[512];
@@ -191,12 +192,24 @@ static void keep(struct sweep *sweep, uint64_t run, const struct run_blocks *blo
 	request->finished(request->context, summary);
 }
 
+static void note_violation(void *context, uint64_t run, const char *reason)
+{
+	struct sweep *sweep = context;
+	pthread_mutex_lock(&sweep->lock);
+	if (sweep->violation[0] == '\0') {
+		snprintf(sweep->violation, sizeof(sweep->violation), "run %llu is unsafe: %s", (unsigned long long)run, reason);
+	}
+	pthread_mutex_unlock(&sweep->lock);
+}
+
 static void execute(void *context, unsigned thread, uint64_t run)
 {
 	struct sweep *sweep = context;
 	struct run_request request = request_of(sweep, run);
 	request.links = &sweep->threads[thread].links;
 	request.part_done = &sweep->threads[thread].part_done;
+	const struct violation_listener listener = {note_violation, sweep};
+	request.listener = &listener;
 	struct run_blocks blocks = {0};
 	struct run_summary summary;
 	char why[256];
@@ -245,7 +258,8 @@ static void show_progress(const struct sweep *sweep)
 		parts += sweep->threads[i].part_done;
 	}
 	const struct run_all_progress progress = {sweep->n_wanted, sweep->n_done, sweep->n_resumed, sweep->events,
-		clock_s(CLOCK_MONOTONIC) - sweep->started_s, parts / 1e4};
+		clock_s(CLOCK_MONOTONIC) - sweep->started_s, parts / 1e4,
+		sweep->violation[0] == '\0' ? NULL : sweep->violation};
 	sweep->request->progress(sweep->request->context, &progress);
 }
 

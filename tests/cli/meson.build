@@ -1,5 +1,6 @@
 foreach name : [
   'answers',
+  'assumptions',
   'awkward_names',
   'bits',
   'calibrate',
@@ -34,6 +35,7 @@ foreach name : [
   'sources',
   'studies',
   'summary',
+  'totality',
   'trace',
   'trace_page',
   'training_rules',

@@ -241,7 +241,7 @@ static const struct param params[] = {
 
 const struct app app_ledger = {
 	.plugin = {PLUGIN("ledger", params, struct ledger),
-		.summary = "accounts with deposits and transfers, which conserve money"},
+		.summary = "accounts with deposits and transfers, which conserve money", .facts = "takes further requests"},
 	.value_unit = "",
 	.commands = commands,
 	.rejects = rejects,

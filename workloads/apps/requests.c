@@ -76,7 +76,7 @@ static const struct command_kind commands[] = {{"request", 0}, {NULL, 0}};
 
 const struct app app_requests = {
 	.plugin = {PLUGIN("requests", params, struct workload_common), .summary = "opaque requests of a given size",
-		.facts = "has plain requests"},
+		.facts = "has plain requests, takes further requests"},
 	.value_unit = "",
 	.commands = commands,
 	.has_clients = true,

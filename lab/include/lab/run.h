@@ -49,6 +49,12 @@ struct path_listener;
 struct model_cache;
 struct kept_links;
 
+/* Learns of a run's first violation of safety when it happens, in the run's thread. */
+struct violation_listener {
+	void (*tell)(void *context, uint64_t run, const char *reason);
+	void *context;
+};
+
 struct run_request {
 	const struct scenario_file *file;
 	const struct run_schemas *schemas;
@@ -61,6 +67,8 @@ struct run_request {
 	struct kept_links *links;          /* of this thread's last run (engine/topology.h); NULL: not kept */
 	/* Gets the finished part of the run from time to time, in ten thousandths, for other threads; NULL: not wanted. */
 	_Atomic uint32_t *part_done;
+	const struct violation_listener *listener; /* NULL: none */
+	bool skips_totality; /* a run that ends with a lagging validator is not repeated, and has no `validators_behind` */
 };
 
 /* Runs one replication of one point. Fills `blocks`, which must be zeroed, and `summary`. Thread-safe for

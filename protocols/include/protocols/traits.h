@@ -31,6 +31,11 @@ struct protocol_traits {
 	/* All validators share one replica, so that a command is executed once and all learn its effect at once: the name of the
 	 * parameter that says so. */
 	const char *one_replica_param;
+	/* Assumptions that the search for flaws obeys: the defaults of the scenario's `assumes.max_delay` and, if
+	 * `limits_amnesia` is set, of `assumes.max_amnesia`. */
+	sim_time max_delay_ns;
+	bool limits_amnesia;
+	uint32_t max_amnesia;
 };
 
 /* A step of the normal case, which takes one message delay. Votes need the protocol's `quorum`. */

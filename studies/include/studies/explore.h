@@ -16,8 +16,12 @@
 #define EXPLORE_NAMED 10
 #define EXPLORE_DIFFERENCE 1024 /* bytes of the lines that show how two runs of one schedule differ */
 
-/* All runs that broke the same invariant. */
+/* All runs that broke the same invariant. Stalls with different causes are different violations. */
 struct explore_violation {
+	char name[48];         /* of its files: the invariant, with a number from its second violation on */
+	unsigned causes;       /* of a stall whose schedule has been shrunk (stall_causes.h); otherwise 0 */
+	char causes_text[160]; /* "a liar and a restart"; "": no causes are known */
+	bool is_note;          /* a validator stays behind, but neither the protocol nor the user demands `totality` */
 	char invariant
 		[32]; /* "agreement"; "progress": the run stalled although only tolerated faults were left; "execution": it
 	 * ended with an error, such as that of a script */
@@ -55,6 +59,8 @@ struct explore_request {
 	bool shows;   /* the last run is not executed: result->shown is its schedule */
 	bool whole;   /* violations keep the schedules of their first runs, which are otherwise made minimal */
 	bool repeats; /* the runs execute a user's code, so that the first schedules and each finding run again */
+	bool strict;  /* a validator that stays behind breaks `totality`, also if the protocol does not promise it */
+	bool notes;   /* without such a demand, the first run with such a validator becomes a note */
 	/* Once it is set, no further run begins, and shrinking stops. May be NULL. */
 	const atomic_bool *interrupted;
 	/* Both are called from the calling thread, and may be NULL: `progress` after each batch, and `found` when an invariant
@@ -82,9 +88,13 @@ struct explore_result {
 	uint32_t n_staying_max;          /* validators that stay faulty for ever */
 	uint64_t n_cases, n_cases_tried; /* small cases, of up to `n_case_views` views */
 	uint32_t n_case_views;
-	bool heals;          /* a run that stalled although all faults had ended counted as a violation */
-	bool changes_fields; /* liars changed single fields of messages, which the protocol describes */
+	bool heals;                 /* a run that stalled although all faults had ended counted as a violation */
+	struct assumptions assumes; /* of the first point that has any */
+	bool changes_fields;        /* liars changed single fields of messages, which the protocol describes */
 };
+
+/* The number of violations that are more than notes. */
+size_t explore_n_broken(const struct explore_result *result);
 
 /* Returns false, with a sentence in `error`, if the scenario can't be searched. */
 bool explore(const struct explore_request *request, struct explore_result *result, char error[256]);

@@ -13,7 +13,8 @@ struct run_all_progress {
 	uint64_t n_runs, n_done, n_resumed;
 	uint64_t events;
 	double elapsed_s;
-	double running; /* the finished parts of the runs that are being executed, added up; 0: unknown */
+	double running;        /* the finished parts of the runs that are being executed, added up; 0: unknown */
+	const char *violation; /* the first of safety in this process, perhaps in a run that goes on; NULL: none */
 };
 
 /* A run that crashed an earlier process, according to that process (studies/crash.h). */

@@ -213,7 +213,7 @@ static const char *const rejects[] = {[KV_COUNTED] = "", [KV_ABORTED] = "aborted
 
 const struct app app_kv = {
 	.plugin = {PLUGIN("kv", params, struct kv_settings), .summary = "a key-value store with gets and puts",
-		.finish = finish},
+		.finish = finish, .facts = "takes further requests"},
 	.value_unit = "",
 	.commands = commands,
 	.rejects = rejects,

@@ -192,7 +192,7 @@ static const char *const rejects[] = {[TXN_COUNTED] = "", [TXN_ABORTED] = "abort
 
 const struct app app_transactions = {
 	.plugin = {PLUGIN("transactions", params, struct txn_settings),
-		.summary = "transactions that read and append to several lists"},
+		.summary = "transactions that read and append to several lists", .facts = "takes further requests"},
 	.value_unit = "",
 	.commands = commands,
 	.rejects = rejects,

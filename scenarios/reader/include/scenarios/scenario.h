@@ -86,6 +86,34 @@ struct rare_settings {
 	double above; /* the bound, in s or as a number */
 };
 
+/* A switch whose default the protocol declares. The reader resolves STATED_AUTO. */
+enum stated { STATED_AUTO, STATED_OFF, STATED_ON };
+
+/* `assumes`: the model of the protocol's paper, beside the number of faulty validators. */
+struct assumptions {
+	int reliable_links, ordered_links; /* enum stated */
+	sim_time max_delay_ns;             /* SIM_NEVER: no bound */
+	int64_t max_amnesia;               /* INT64_MAX: no bound */
+	bool enforced;                     /* the run's faults obey the assumptions */
+};
+
+static inline bool assumes_of_links(const struct assumptions *assumes)
+{
+	return assumes->reliable_links == STATED_ON || assumes->ordered_links == STATED_ON ||
+		assumes->max_delay_ns != SIM_NEVER;
+}
+
+static inline bool assumes_anything(const struct assumptions *assumes)
+{
+	return assumes_of_links(assumes) || assumes->max_amnesia != INT64_MAX;
+}
+
+/* `promises`: what counts as a violation, beside the invariants of safety. */
+struct promises {
+	int totality; /* enum stated */
+	bool progress;
+};
+
 /* The checked settings of one point. All `auto` values are resolved, except that of `warmup`. */
 struct scenario {
 	const char *title;
@@ -129,6 +157,8 @@ struct scenario {
 	struct plugin_value mempool; /* settings of type struct mempool_settings; no plugin: no mempool */
 	int replies;                 /* enum repliers */
 	bool first_commit;           /* the KPIs of first commits are measured */
+	struct assumptions assumes;
+	struct promises promises;
 };
 
 /* The value of a swept key at a point, as stored in the result file. */
@@ -204,6 +234,9 @@ const struct scenario *scenario_point(const struct scenario_file *file, size_t p
 
 /* Do the protocol's messages travel in meshes (sim/mesh.h), as Gasper's do with `keys`? */
 bool scenario_has_meshes(const struct scenario *scenario);
+
+/* The key by which other validators pass messages on, so that no assumption about links can be enforced; NULL: none. */
+const char *scenario_indirect_way(const struct scenario *scenario);
 
 /* The i-th command with which the point starts programs, first that of the protocol; NULL: there are no more. */
 const char *scenario_command(const struct scenario *point, size_t i);

@@ -92,6 +92,8 @@ struct host_ops {
 	void (*links)(struct world *world);
 	bool (*step)(struct world *world, struct node *node, const struct fault_step *step);
 	bool (*forge)(struct node *node, uint32_t to, struct message *copy);
+	/* Must a fault leave out a crash of this validator from which it would return? NULL: never. */
+	bool (*spares)(struct world *world, uint32_t validator);
 };
 
 struct shaping;
@@ -350,6 +352,8 @@ struct world {
 	struct thread *executors;        /* by validator; NULL: execution takes no time */
 	bool detours;                    /* there are routes, connections or workers */
 	bool *faults_acted;              /* by fault in the scenario's list: it has changed something */
+	struct guarantees *guarantees;   /* engine/guarantees.h; NULL: faults act without limits */
+	struct coins *coins;             /* the common coins that have been drawn; NULL: none */
 };
 
 void world_init(struct world *world, const struct world_settings *settings, const struct host_ops *ops, void *host);

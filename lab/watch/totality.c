@@ -1,0 +1,244 @@
+/* A validator that lags at the end of a run is not yet left behind, since many protocols catch up only with the next request.
+ * Further requests would change the run's results. The run is therefore repeated as a probe, which goes on where the run has
+ * ended. It sends single requests, and waits for `liveness_bound` after the 1st, the 5th and the 21st. A validator is behind
+ * if it then still lacks an instance that others had executed before the probe. */
+#include "totality.h"
+
+#include "members.h"
+#include "replicas.h"
+#include "watch.h"
+
+#include "base/facts.h"
+#include "engine/fault.h"
+#include "protocols/questions.h"
+#include "workloads/outside.h"
+
+#include <string.h>
+
+#define PROBE_REQUESTS 21
+#define PROBE_EVENTS 1000000 /* beside three times as many as the run had */
+
+struct probe {
+	const struct probe_ops *ops;
+	sim_time begins_ns; /* the end of the run */
+	uint64_t wanted;    /* the last instance that an honest validator had executed */
+	bool *lags;         /* by validator */
+	uint32_t n_requests;
+	struct scenario scenario; /* the run's, without its end */
+	/* The result: */
+	bool is_decided;
+	uint32_t n_behind, first_behind;
+};
+
+static bool is_judged(const struct lab *lab, uint32_t validator)
+{
+	return is_live_member(lab, validator) && !lab->world.nodes[validator].byzantine;
+}
+
+/* --- The probe --- */
+
+static uint32_t count_behind(const struct lab *lab, uint32_t *first)
+{
+	const struct probe *probe = lab->ending.probe;
+	uint32_t n = 0;
+	for (uint32_t i = lab->world.n_validators; i-- > 0;) {
+		if (probe->lags[i] && replica_of(lab, i)->applied < probe->wanted && is_judged(lab, i)) {
+			*first = i;
+			n++;
+		}
+	}
+	return n;
+}
+
+static void lift_limits(struct lab *lab, struct probe *probe)
+{
+	probe->scenario = *lab->scenario;
+	probe->scenario.stop.time_ns = probe->scenario.stop.arrivals_ns = lab->ending.end_ns = SIM_NEVER;
+	probe->scenario.stop.views = INT64_MAX;
+	probe->scenario.stop.events = (int64_t)(4 * lab->world.events + PROBE_EVENTS);
+	if (probe->scenario.liveness_bound_ns == SIM_NEVER || probe->scenario.liveness_bound_ns < DRAIN_NS) {
+		probe->scenario.liveness_bound_ns = DRAIN_NS;
+	}
+	lab->scenario = &probe->scenario;
+}
+
+bool totality_is_probing(const struct lab *lab)
+{
+	return lab->ending.probe->n_requests > 0;
+}
+
+bool totality_probes(struct lab *lab)
+{
+	struct probe *probe = lab->ending.probe;
+	uint32_t first;
+	if (probe->n_requests == 0) {
+		if (lab->world.now != probe->begins_ns) {
+			return false; /* the protocol is not deterministic */
+		}
+		lift_limits(lab, probe);
+	}
+	if (probe->n_requests == PROBE_REQUESTS || count_behind(lab, &first) == 0) {
+		return false;
+	}
+	probe->n_requests++;
+	lab->ending.phase = PHASE_RUNNING;
+	probe->ops->add_item(lab);
+	note_progress(lab);
+	return true;
+}
+
+bool totality_waits(const struct lab *lab)
+{
+	uint32_t n = lab->ending.probe->n_requests, first;
+	return (n == 1 || n == 5 || n == PROBE_REQUESTS) && count_behind(lab, &first) > 0;
+}
+
+void totality_conclude_probe(struct lab *lab)
+{
+	struct probe *probe = lab->ending.probe;
+	probe->n_behind = count_behind(lab, &probe->first_behind);
+	probe->is_decided = probe->n_behind == 0 ||
+		(probe->n_requests == PROBE_REQUESTS && lab->ending.verdict == VERDICT_COMPLETED);
+}
+
+/* --- The run itself --- */
+
+/* The honest replica that has executed the most. */
+static const struct replica *foremost(const struct lab *lab)
+{
+	const struct replica *best = NULL;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		if (!lab->world.nodes[i].byzantine && (best == NULL || replica_of(lab, i)->applied > best->applied)) {
+			best = replica_of(lab, i);
+		}
+	}
+	return best;
+}
+
+static bool has_waited_in_vain(const struct lab *lab)
+{
+	return lab->ending.quiet_until > 0 && lab->ending.quiet_until != SIM_NEVER;
+}
+
+/* A validator lags if it lacks transactions, unless the first instance that it lacks may still be on its way. */
+static uint32_t find_lagging(struct lab *lab, const struct replica *best, bool *lags)
+{
+	sim_time now = lab->world.now, bound_ns = lab->scenario->liveness_bound_ns;
+	sim_time recent_ns = now - (bound_ns < now / 2 ? bound_ns : now / 2);
+	uint32_t n = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		const struct replica *replica = replica_of(lab, i);
+		if (replica->applied < best->applied && replica->history != best->history && is_judged(lab, i)) {
+			sim_time committed_ns = watch_instance(lab, replica->applied + 1)->committed_at;
+			lags[i] = has_waited_in_vain(lab) || committed_ns <= recent_ns || committed_ns <= lab->world.change_ns;
+			n += lags[i];
+		}
+	}
+	return n;
+}
+
+static bool has_fault(const struct scenario *scenario, const char *phrase, bool only_lasting)
+{
+	for (size_t i = 0; i < scenario->faults.n; i++) {
+		const struct fault_common *common = scenario->faults.values[i].settings;
+		bool lasts = common->until_ns == SIM_NEVER || common->until_ns > scenario->stop.time_ns;
+		if ((lasts || !only_lasting) && common->from_ns <= scenario->stop.time_ns &&
+			plugin_declares(&scenario->faults.values[i], phrase)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Do the messages between honest validators arrive in the end? In a sparse topology, faulty validators may separate them. */
+static bool is_connected(const struct lab *lab)
+{
+	const struct world *world = &lab->world;
+	return world->settings.loss == 0 && !has_fault(lab->scenario, "loses messages", true) &&
+		(world->links == NULL || lab->replicas->n_up == world->n_validators);
+}
+
+static bool tolerates_liars(const struct lab *lab)
+{
+	uint32_t n = lab->world.n_validators, f = (uint32_t)lab->scenario->n_faulty, n_liars = 0;
+	uint64_t liars = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		n_liars += lab->world.nodes[i].byzantine;
+		liars |= (uint64_t)lab->world.nodes[i].byzantine << i % 64;
+	}
+	if (n <= 64) {
+		return protocol_tolerates(&lab->scenario->protocol, n, f, liars, 0);
+	}
+	return n_liars <= (lab->protocol->byzantine ? f : 0);
+}
+
+/* A promise holds only under its assumptions. Without `enforced`, any fault may have broken them. */
+static bool is_promised(const struct lab *lab)
+{
+	const struct scenario *scenario = lab->scenario;
+	bool may_be_broken = assumes_anything(&scenario->assumes) && !scenario->assumes.enforced && lab->world.has_faults;
+	return scenario->promises.totality == STATED_ON && !may_be_broken && tolerates_liars(lab) &&
+		!has_fault(scenario, "loses stored data", false);
+}
+
+static void report(struct lab *lab, const struct probe *probe)
+{
+	uint32_t first = probe->first_behind;
+	unsigned long long last = replica_of(lab, first)->applied;
+	char what[160], others[48] = "";
+	if (probe->n_behind > 1) {
+		snprintf(others, sizeof(others), "; %u validators are behind in all", probe->n_behind);
+	}
+	snprintf(what, sizeof(what), "validator %u stays behind: it has executed %llu of %llu instances%s", first, last,
+		(unsigned long long)probe->wanted, others);
+	char *reason = lab->ending.verdict_reason;
+	if (!is_promised(lab)) {
+		size_t n = strlen(reason);
+		snprintf(reason + n, sizeof(lab->ending.verdict_reason) - n, "; %s", what);
+		return;
+	}
+	watch_violated(lab, "totality", first, first, last + 1, last, probe->wanted,
+		"executed instances only up to one (value_a) before the last (value_b), also after further requests");
+	lab->ending.verdict = VERDICT_STALLED;
+	snprintf(reason, sizeof(lab->ending.verdict_reason), "totality broken: %s", what);
+}
+
+/* Programs may keep files, so that they are repeated only on request. */
+static bool can_probe(const struct lab *lab)
+{
+	return plugin_declares(&lab->scenario->workload, "takes further requests") && lab->treasury == NULL &&
+		(!lab->protocol->external || lab->scenario->promises.totality == STATED_ON);
+}
+
+void totality_judge(struct lab *lab, const struct run_request *request, const struct probe_ops *ops)
+{
+	const struct replica *best = foremost(lab);
+	lab->ending.n_behind = real_nan();
+	if (request->skips_totality || !lab->scenario->checkers || !lab->protocol->ordered || lab->replicas->revocable ||
+		lab->ending.verdict != VERDICT_COMPLETED || lab->watch->n_violations > 0 || best == NULL) {
+		return;
+	}
+	struct probe probe = {.ops = ops,
+		.begins_ns = lab->world.now,
+		.wanted = best->applied,
+		.lags = arena_array(&lab->world.arena, bool, lab->world.n_validators)};
+	if (find_lagging(lab, best, probe.lags) == 0) {
+		lab->ending.n_behind = 0;
+		return;
+	}
+	if (!is_connected(lab)) {
+		return;
+	}
+	if (can_probe(lab)) {
+		ops->repeat(request, &probe);
+	}
+	if (probe.is_decided) {
+		lab->ending.n_behind = probe.n_behind;
+	} else if (has_waited_in_vain(lab)) {
+		outside_remark(lab->environment,
+			"a validator lags at the end, but `totality` was not checked, because no further requests could be committed");
+	}
+	if (lab->ending.n_behind > 0) {
+		report(lab, &probe);
+	}
+}

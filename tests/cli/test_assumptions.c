@@ -1,0 +1,100 @@
+/* Assumptions: the search obeys those that a script or a scenario states, and finds the violation without each. */
+#include "program.h"
+
+/* Validator 0 numbers the requests, and a request counts when the last validator has it. Nothing is repeated. The parameter
+ * `needs` makes the script fail at a message that breaks an assumption. */
+static int setup(void **state)
+{
+	make_folder(state);
+	write_file("links.lua",
+		"tolerates, clients = 'n > 2f', 'first'\n"
+		"local needs = parameter('needs', 'nothing', 'what the script checks')\n"
+		"declare('assumes reliable links if needs = once', 'assumes ordered links if needs = order')\n"
+		"traits{max_delay = needs == 'time' and 0.03 or nil}\n"
+		"local last, known, seen = 0, {}, {}\n"
+		"function request(transaction)\n"
+		"  if self ~= 0 or known[transaction] then return end\n"
+		"  last, known[transaction] = last + 1, true\n"
+		"  multicast('entry', last, transaction, now())\n"
+		"  commit(last, transaction)\n"
+		"end\n"
+		"function message.entry(from, instance, transaction, sent)\n"
+		"  assert(needs ~= 'once' or not seen[instance], 'repeated')\n"
+		"  assert(needs ~= 'order' or instance > last, 'overtaken')\n"
+		"  assert(needs ~= 'time' or now() - sent <= 0.03, 'late')\n"
+		"  last, seen[instance] = instance, true\n"
+		"  commit(instance, transaction)\n"
+		"end\n");
+	write_file(
+		"links.yaml", "validators: 3\nprotocol: links.lua\nworkload: {kind: requests, clients: 3}\nstop: {items: 8}\n");
+	return 0;
+}
+
+#define EXPLORE "$SYNOD explore links.yaml -q -j 1 "
+#define RUN "$SYNOD run links.yaml --strict "
+
+TEST(reliable_links_lose_and_repeat_nothing)
+{
+	expect(EXPLORE "--runs 250 --strict --set protocol.needs=once", 0, "no message between correct validators is lost");
+	expect(
+		EXPLORE "--runs 100 --strict --first --set protocol.needs=once --set assumes.reliable_links=off", 1, "breaks");
+	expect("for run in 0 1 2 3 4 5 6 8 9 10 11 12; do " EXPLORE
+		   "--no-learning --show $run --set assumes.reliable_links=on; "
+		   "done > shown.txt; grep -q 'action: hold' shown.txt && ! grep 'action: drop' shown.txt",
+		0, NULL);
+}
+
+TEST(ordered_links_keep_the_order)
+{
+	expect(EXPLORE "--runs 150 --set protocol.needs=order", 0, "messages keep their order");
+	expect(EXPLORE "--runs 250 --strict --set protocol.needs=order --set assumes.reliable_links=on", 0,
+		"Nothing was found");
+}
+
+TEST(delays_keep_their_bound)
+{
+	expect(EXPLORE "--runs 250 --strict --set protocol.needs=time", 0, "messages take at most 0.03 s");
+}
+
+TEST(the_option_tells_which_assumptions_are_needed)
+{
+	expect(EXPLORE
+		"--runs 100 --first --break-assumptions --set protocol.needs=order --set assumes.max_amnesia=1 -o broken "
+		"> said.txt && grep -q '`ordered_links` is needed' said.txt && grep -q '`max_amnesia` may not be' said.txt",
+		0, NULL);
+	expect("$SYNOD run broken/without-ordered_links/execution.yaml", 1, "overtaken");
+	expect(EXPLORE "--break-assumptions", 2, "needs assumptions");
+}
+
+#define FAULTS(list) "--set 'faults=[" list "]' "
+#define ENFORCED "--set assumes.enforced=on "
+
+TEST(only_enforced_assumptions_change_a_run)
+{
+	static const char *const faults[] = {FAULTS("{kind: crash, nodes: [2], until: 1 s}"),
+		FAULTS("{kind: isolate, nodes: [2], until: 1 s}"),
+		FAULTS("{kind: rule, to_nodes: [2], action: drop, until: 1 s}")};
+	for (size_t i = 0; i < sizeof(faults) / sizeof(faults[0]); i++) {
+		char command[400];
+		const char *const run = RUN "--set workload.arrivals='{kind: regular, rate: 4 /s}' --set protocol.needs=once";
+		snprintf(command, sizeof(command), "%s %s", run, faults[i]);
+		expect(command, 1, "validator 2 stays behind");
+		snprintf(command, sizeof(command), "%s %s" ENFORCED, run, faults[i]);
+		expect(command, 0, "completed");
+	}
+	expect(RUN ENFORCED "--set protocol.needs=once " FAULTS("{kind: loss, probability: 0.1}"), 2,
+		"fault `loss` cannot obey assumes.reliable_links");
+}
+
+/* Validator 1 recovers with the first request after its restart, and only then may validator 2 crash. */
+TEST(restarts_wait_for_earlier_recoveries)
+{
+	expect(
+		"$SYNOD trace links.yaml --kind fault " ENFORCED "--set assumes.max_amnesia=1 --set assumes.reliable_links=on "
+		"--set workload.arrivals='{kind: regular, rate: 1 /s}' " FAULTS(
+			"{kind: crash, nodes: [1, 2], from: 2100 ms, until: 2200 ms}, {kind: step, action: restart, node: [2], at: 2300 ms},"
+			"{kind: step, action: restart, node: [2], at: 3500 ms}") "| awk '$NF == \"crash\" {printf \"%d %s,\", $1, $2}'",
+		0, "2100 v1,3500 v2,");
+}
+
+ALL_TESTS_WITH(setup, remove_folder);

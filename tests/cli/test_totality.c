@@ -1,0 +1,114 @@
+/* Validators that stay behind, stalls with different causes, and violations in runs that go on. */
+#include "program.h"
+
+/* Validator 0 orders the requests. With `resends`, each entry carries all earlier ones. */
+static int setup(void **state)
+{
+	make_folder(state);
+	write_file("lead.lua",
+		"tolerates, clients = 'n > 2f', 'first'\n"
+		"local resends = parameter('resends', false, 'an entry carries the whole log')\n"
+		"local promises = parameter('promises', false, 'it declares totality')\n"
+		"declare('promises totality if promises = on')\n"
+		"local entries, known = {}, {}\n"
+		"function request(transaction)\n"
+		"  if self ~= 0 or known[transaction] then return end\n"
+		"  entries[#entries + 1], known[transaction] = transaction, true\n"
+		"  broadcast('entries', resends and entries or {[#entries] = transaction})\n"
+		"end\n"
+		"function message.entries(from, some)\n"
+		"  for instance, transaction in pairs(some) do commit(instance, transaction) end\n"
+		"end\n");
+	write_file("lead.yaml",
+		"validators: 3\nprotocol: lead.lua\nworkload: {kind: kv, clients: 1}\nstop: {items: 5}\n"
+		"faults: [{kind: isolate, nodes: [1], from: 60 ms, until: 1 s}]\n");
+	return 0;
+}
+
+#define RUN "$SYNOD run lead.yaml "
+#define EXPLORE "$SYNOD explore lead.yaml -q -j 1 --runs 40 "
+
+TEST(a_run_names_the_validator)
+{
+	expect(RUN, 0, "note: validator 1 stays behind: it has executed 2 of 5 instances");
+	expect(RUN "--strict", 1, "completed");
+	expect(RUN "--set protocol.promises=on", 0, "stalled; the first is run 0: totality broken: validator 1");
+	expect(RUN "--set promises.totality=on -o r.h5 >/dev/null; $SYNOD show r.h5 --csv --table violations", 0,
+		",totality,1 1,3,");
+}
+
+TEST(catching_up_with_the_next_request_is_correct)
+{
+	expect(RUN "--strict --set protocol.resends=on --set protocol.promises=on", 0, "completed        5");
+}
+
+TEST(a_validator_without_a_connection_is_not_judged)
+{
+	expect(RUN "--strict --set protocol.promises=on --set faults.0.until=off", 0, "completed");
+}
+
+TEST(restarted_validators_and_runs_by_time_are_judged)
+{
+	expect(RUN "--strict --set 'faults=[{kind: crash, nodes: [1, 2], from: 35 ms, until: 55 ms}]'", 1,
+		"2 validators are behind");
+	expect(RUN "--strict --set 'stop={time: 5 s}'", 1, "validator 1 stays behind");
+	expect(RUN "--strict --set 'stop={time: 5 s}' --set protocol.resends=on --set faults.0.until='4999 ms'", 0,
+		"completed");
+}
+
+TEST(the_search_notes_it_or_counts_it)
+{
+	expect(EXPLORE "-o noted", 0, "This is no violation");
+	expect("$SYNOD run noted/totality.yaml --strict", 1, "stays behind");
+	expect(EXPLORE "--first --strict", 1, "breaks totality");
+	expect(EXPLORE "--first --set protocol.promises=on", 1, "breaks totality");
+	expect(EXPLORE "--set protocol.promises=on --set protocol.resends=on", 0, "Nothing was found");
+}
+
+/* The script is stopped by a lost message, and also by a restart, which ends its timer. */
+TEST(one_stall_does_not_hide_another)
+{
+	write_file("two.lua",
+		"tolerates, clients = 'f = 0', 'first'\nlocal last, known = 0, {}\n"
+		"function request(transaction)\n"
+		"  if self == 0 and not known[transaction] then known[transaction] = true send(1, 'ask', transaction) end\n"
+		"end\n"
+		"function message.ask(from, transaction) send(0, 'answer', transaction) end\n"
+		"function message.answer(from, transaction) set_timer('wait', 0.5, transaction) end\n"
+		"function timer.wait(transaction) last = last + 1 broadcast('decide', last, transaction) end\n"
+		"function message.decide(from, instance, transaction) commit(instance, transaction) end\n");
+	expect(
+		"$SYNOD explore lead.yaml -q -j 1 --runs 200 --set protocol=two.lua -o two > said.txt; test -f two/progress-2.yaml && "
+		"grep -q 'stalls with a restart' said.txt && grep -q 'stalls with disturbed messages' said.txt",
+		0, NULL);
+	expect(EXPLORE "--set protocol=two.lua --set promises.progress=off", 0, "Nothing was found");
+}
+
+TEST(a_violation_is_printed_while_its_run_goes_on)
+{
+	write_file("split.lua",
+		"function request(transaction) commit(1, self == 1 and transaction or nil) set_timer('tick', 1) end\n"
+		"function timer.tick() set_timer('tick', 1) end\n");
+	expect(RUN
+		"--set protocol=split.lua --set liveness_bound=off --set 'stop={time: 1e8 s}' 2> said.txt & "
+		"until grep -q 'run 0 is unsafe: agreement broken at 0.01 s.*goes on' said.txt; do kill -0 $! || exit 1; sleep 0.1; done; "
+		"kill $!",
+		0, NULL);
+}
+
+TEST(scripts_can_tell_invented_transactions)
+{
+	write_file("known.lua",
+		"function request(transaction)\n"
+		"  assert(submitted(transaction) and submitted{transaction} and submitted{})\n"
+		"  assert(not (submitted(99) or submitted{transaction, 99} or submitted(-1) or submitted('0') or submitted(nil)))\n"
+		"  commit(transaction + 1, transaction)\n"
+		"end\n");
+	expect(RUN "--strict --set protocol=known.lua", 0, "completed");
+	write_file("own.lua",
+		"require 'blocks'\n"
+		"function request(transaction) submitted = (submitted or 0) + 1 commit(transaction + 1, transaction) end\n");
+	expect(RUN "--strict --set protocol=own.lua", 0, "completed");
+}
+
+ALL_TESTS_WITH(setup, remove_folder);
