@@ -87,7 +87,7 @@ static bool wait_for(pid_t process, double until_s)
 bool run_gnuplot(const char *directory, const char *script, unsigned seconds_max, struct results_error *error)
 {
 	int ends[2];
-	if (pipe2(ends, O_CLOEXEC) != 0) {
+	if (!system_pipe(ends)) {
 		snprintf(error->text, sizeof(error->text), "gnuplot can't be started: %s", strerror(errno));
 		return false;
 	}
