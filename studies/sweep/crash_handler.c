@@ -52,7 +52,8 @@ static void on_crash(int number, siginfo_t *info, void *context)
 {
 	leave_if_harmless(number, info);
 	/* A signal from another process concerns the program, not a run. */
-	bool own = info->si_code > 0 || info->si_pid == getpid();
+	bool sent = info->si_code <= 0 || info->si_code == SI_USER || info->si_code == SI_QUEUE;
+	bool own = !sent || info->si_pid == getpid();
 	if (own && current_run != NO_RUN) {
 		if (__atomic_exchange_n(&dying, 1, __ATOMIC_SEQ_CST)) {
 			for (;;) {

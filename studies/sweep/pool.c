@@ -10,6 +10,7 @@
 #include <stdlib.h>
 
 #define PAUSE_NS (SIM_SECOND / 5)
+#define STACK_BYTES_MIN ((size_t)8 << 20) /* as is usual with glibc; macOS would give 512 KiB, and musl 128 KiB */
 
 struct pool {
 	struct pool_work work;
@@ -53,6 +54,24 @@ static bool all_end_within(struct pool *pool, unsigned n_threads, sim_time pause
 	return ended;
 }
 
+/* Returns the number of threads that could be started. */
+static unsigned start_threads(struct pool *pool, unsigned n_threads)
+{
+	pthread_attr_t attributes;
+	size_t stack_bytes = 0;
+	pthread_attr_init(&attributes);
+	pthread_attr_getstacksize(&attributes, &stack_bytes);
+	if (stack_bytes < STACK_BYTES_MIN) {
+		pthread_attr_setstacksize(&attributes, STACK_BYTES_MIN);
+	}
+	unsigned n = 0;
+	while (n < n_threads && pthread_create(&pool->threads[n], &attributes, serve, pool) == 0) {
+		n++;
+	}
+	pthread_attr_destroy(&attributes);
+	return n;
+}
+
 bool pool_run(const struct pool_work *work, unsigned n_threads)
 {
 	/* Not on the stack, since threads may outlive this call. */
@@ -60,10 +79,7 @@ bool pool_run(const struct pool_work *work, unsigned n_threads)
 	pool->work = *work;
 	pthread_mutex_init(&pool->lock, NULL);
 	pthread_cond_init(&pool->ended, NULL);
-	unsigned n = 0;
-	while (n < n_threads && pthread_create(&pool->threads[n], NULL, serve, pool) == 0) {
-		n++;
-	}
+	unsigned n = start_threads(pool, n_threads);
 	if (n == 0) {
 		serve(pool);
 	}
