@@ -11,7 +11,7 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <threads.h>
+#include <pthread.h>
 
 /* Whatever the kind can't do without. */
 static void write_required(const struct attack *attack, char text[200])
@@ -46,20 +46,20 @@ struct another {
 	struct outcome *outcome;
 };
 
-static int run_another(void *context)
+static void *run_another(void *context)
 {
 	struct another *another = context;
 	another->outcome = study_run(another->study, 0, 0);
-	return 0;
+	return NULL;
 }
 
 static bool runs_the_same(struct study *study, const char *what)
 {
 	struct another another = {.study = study};
-	thrd_t thread;
-	assert_int_equal(thrd_create(&thread, run_another, &another), thrd_success);
+	pthread_t thread;
+	assert_int_equal(pthread_create(&thread, NULL, run_another, &another), 0);
 	struct outcome *first = study_run(study, 0, 0);
-	thrd_join(thread, NULL);
+	pthread_join(thread, NULL);
 	struct outcome *second = another.outcome;
 	bool completed = first->summary.verdict == VERDICT_COMPLETED;
 	bool same = strcmp(first->summary.digest, second->summary.digest) == 0 &&

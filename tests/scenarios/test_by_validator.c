@@ -2,6 +2,7 @@
 #include "fakes.h"
 
 #include <stdio.h>
+#include <unistd.h>
 
 #define FOUR "validators: 4\nprotocol: pbft\nworkload: requests\n"
 

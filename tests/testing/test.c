@@ -1,6 +1,5 @@
 #include "test.h"
 
-#include <errno.h>
 #include <stdlib.h>
 
 #define TESTS_MAX 200
@@ -28,5 +27,5 @@ void test_add(int line, const struct CMUnitTest *test)
 
 int tests_run(void)
 {
-	return _cmocka_run_group_tests(program_invocation_short_name, tests, n_tests, tests_setup, tests_teardown);
+	return _cmocka_run_group_tests("tests", tests, n_tests, tests_setup, tests_teardown);
 }
