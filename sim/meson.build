@@ -97,6 +97,7 @@ sim_sources = files(
   'network/mesh_links.c',
   'network/regions_measured.c',
   'network/routes.c',
+  'network/slow_start.c',
   'network/topology.c',
   'random/random.c',
   'random/real.c',

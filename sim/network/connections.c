@@ -1,7 +1,8 @@
 /* Connections: a model of TCP with one record for each sender, receiver and worker, and without packets. A copy that has
  * left the sender's card passes four steps:
  *
- * 1. The window. A byte leaves when the byte that is one window before it has been acknowledged.
+ * 1. The window. A byte leaves when the byte that is one window before it has been acknowledged. With slow start, the
+ *    congestion window (slow_start.h) applies if it is smaller.
  * 2. Nagle's algorithm, in Minshall's form as in Linux. The last segment of a copy is usually not full. It waits while an
  *    earlier such segment has no acknowledgement, or until later copies fill it.
  * 3. Loss. A copy that `network.loss` takes is sent again.
@@ -9,11 +10,13 @@
  *
  * Acknowledgements take one delay, cost nothing and are never lost. Only step 2 needs an event. The records are in a hash
  * table, since most pairs of nodes in a large world never talk. All memory comes from the world's arena. */
+#include "slow_start.h"
 #include "world_inner.h"
 
+#include <math.h>
 #include <string.h>
 
-#define SEGMENT_BYTES 1448 /* of data in a packet of 1500 bytes */
+#define SEGMENT_BYTES TRANSPORT_SEGMENT_BYTES
 /* Linux's limits of the retransmission timeout, which is a round trip and TIMEOUT_MIN_NS in a steady network. */
 #define TIMEOUT_MIN_NS (200 * SIM_MS)
 #define TIMEOUT_MAX_NS (120 * SIM_SECOND)
@@ -27,6 +30,10 @@ static const struct param params[] = {
 	{PARAM(BYTES, "window", struct transport_settings, window_bytes), .no_limit = {"unlimited|off", INT64_MAX},
 		RANGE(4000, 1e12), .fallback = "unlimited", .unit = "bytes",
 		.help = "most bytes that one connection has under way without an acknowledgement"},
+	{PARAM(CHOICE, "slow_start", struct transport_settings, slow_start), .choices = "off|on|once", .fallback = "off",
+		.help = "on: a connection sends 14 kB in its first round trip and twice as much in each further one, and falls "
+				"back while it is idle, as by default in Linux; once: it never falls back, as with "
+				"tcp_slow_start_after_idle=0"},
 	PARAM_END,
 };
 
@@ -64,10 +71,12 @@ struct connection {
 	struct sent_bytes *sent;
 	size_t sent_first, sent_end, sent_capacity;
 	int64_t n_bytes_sent;
-	double byte_ns;   /* the sum of the times for which all bytes so far were under way */
-	sim_time sent_ns; /* when the last of them leaves */
+	double byte_ns;                /* the sum of the times for which all bytes so far were under way */
+	sim_time sent_ns;              /* when the last of them leaves */
+	struct congestion *congestion; /* NULL: no slow start */
 
 	/* Nagle's algorithm. */
+	bool has_nagle;
 	sim_time partial_acknowledged_ns; /* for the last segment that was not full */
 	struct copy *waiting;             /* copies that end in the segment that waits */
 	size_t n_waiting, waiting_capacity;
@@ -77,6 +86,7 @@ struct connection {
 struct connections {
 	struct transport_settings settings;
 	double loss;
+	unsigned kind_apart; /* transport_set_apart; MESSAGE_NONE: there is none */
 	struct connection_slot {
 		uint64_t key;
 		struct connection *connection; /* NULL: the slot is free */
@@ -97,6 +107,27 @@ void connections_start(struct world *world)
 	for (uint32_t i = 0; i < world->n_nodes; i++) {
 		world_shape(world, i);
 	}
+}
+
+void transport_set_apart(struct world *world, unsigned kind)
+{
+	assert(world->connections != NULL);
+	world->connections->kind_apart = kind;
+}
+
+double transport_n_waits(const struct transport_settings *settings, double n_bytes)
+{
+	double window_bytes = (double)settings->window_bytes, n_waits = 0;
+	int64_t flight_bytes = settings->slow_start == SLOW_START_OFF ? INT64_MAX : TRANSPORT_FIRST_WINDOW_BYTES;
+	for (; flight_bytes < settings->window_bytes / 2 && n_bytes > (double)flight_bytes; flight_bytes *= 2) {
+		n_bytes -= (double)flight_bytes;
+		n_waits++;
+	}
+	if (flight_bytes < settings->window_bytes && n_bytes > (double)flight_bytes) {
+		n_bytes -= (double)flight_bytes;
+		n_waits++;
+	}
+	return n_waits + floor(n_bytes / window_bytes);
 }
 
 static struct connection_slot *slot_of(const struct connections *all, uint64_t key)
@@ -126,12 +157,19 @@ static struct connection *connection_of(struct world *world, uint32_t to, const 
 {
 	struct connections *all = world->connections;
 	uint64_t machine = is_for_worker(world, message) ? 1 + message_worker(message) : 0;
+	bool is_apart = message->kind == all->kind_apart;
+	machine += is_apart ? WORKERS_MAX + 1 : 0;
 	uint64_t key = (machine * SIM_NODES_MAX + message->from) * SIM_NODES_MAX + to;
 	struct connection_slot *slot = slot_of(all, key);
 	struct connection *connection = slot->connection;
 	if (connection == NULL) {
 		connection = arena_new(&world->arena, struct connection);
 		connection->left_ns = -1;
+		connection->has_nagle = all->settings.nagle || is_apart;
+		if (all->settings.slow_start != SLOW_START_OFF) {
+			connection->congestion = arena_new(&world->arena, struct congestion);
+			congestion_init(connection->congestion);
+		}
 		*slot = (struct connection_slot){key, connection};
 		if (2 * ++all->n > all->capacity) {
 			grow_table(world);
@@ -178,16 +216,26 @@ static void push_sent(struct world *world, struct connection *connection, struct
 	connection->n_bytes_sent += bytes.n_bytes;
 }
 
+/* The window that applies at present, if that of the settings is `limit_bytes`. */
+static int64_t window_of(const struct connection *connection, int64_t limit_bytes)
+{
+	const struct congestion *congestion = connection->congestion;
+	return congestion != NULL && congestion->window_bytes < limit_bytes ? congestion->window_bytes : limit_bytes;
+}
+
 /* Waits from at_ns until the window has room, and returns that time. */
-static sim_time wait_for_room(struct connection *connection, int64_t window_bytes, sim_time at_ns)
+static sim_time wait_for_room(struct connection *connection, int64_t limit_bytes, sim_time at_ns)
 {
 	for (; connection->sent_first < connection->sent_end; connection->sent_first++) {
 		const struct sent_bytes *oldest = &connection->sent[connection->sent_first];
-		if (connection->n_bytes_sent < window_bytes && oldest->acknowledged_ns > at_ns) {
+		if (connection->n_bytes_sent < window_of(connection, limit_bytes) && oldest->acknowledged_ns > at_ns) {
 			break;
 		}
 		at_ns = later_of(at_ns, oldest->acknowledged_ns);
 		connection->n_bytes_sent -= oldest->n_bytes;
+		if (connection->congestion != NULL) {
+			congestion_acknowledge(connection->congestion, oldest->n_bytes);
+		}
 	}
 	return at_ns;
 }
@@ -197,11 +245,19 @@ static sim_time wait_for_room(struct connection *connection, int64_t window_byte
 static sim_time pass_window(
 	struct world *world, struct connection *connection, struct copy *copy, sim_time card_ns, int64_t n_bytes)
 {
-	int64_t window_bytes = world->connections->settings.window_bytes;
+	const struct connections *all = world->connections;
+	struct congestion *congestion = connection->congestion;
+	int64_t limit_bytes = all->settings.window_bytes;
 	double ns_per_byte = n_bytes > 0 ? (double)(copy->ready_ns - card_ns) / (double)n_bytes : 0;
-	sim_time at_ns = wait_for_room(connection, window_bytes, later_of(card_ns, connection->sent_ns)), first_ns = at_ns;
+	sim_time at_ns = wait_for_room(connection, limit_bytes, later_of(card_ns, connection->sent_ns)), first_ns = at_ns;
+	if (all->settings.slow_start == SLOW_START_ON && connection->n_bytes_sent == 0) {
+		sim_time trip_ns = sim_time_add(copy->way_ns, copy->back_ns);
+		congestion_resume(congestion, at_ns - connection->sent_ns, sim_time_add(trip_ns, TIMEOUT_MIN_NS));
+	}
+	bool has_waited = false;
 	for (int64_t n_sent = 0; n_sent < n_bytes;) {
-		at_ns = wait_for_room(connection, window_bytes, at_ns);
+		at_ns = wait_for_room(connection, limit_bytes, at_ns);
+		int64_t window_bytes = window_of(connection, limit_bytes);
 		int64_t n_free = window_bytes - connection->n_bytes_sent;
 		int64_t n_part = n_free < n_bytes - n_sent ? n_free : n_bytes - n_sent;
 		n_sent += n_part;
@@ -209,7 +265,13 @@ static sim_time pass_window(
 		/* A delay of the whole copy counts once, at its end. A copy that a rule holds for ever counts as lost. */
 		bool is_last = n_sent == n_bytes && copy->not_before_ns != SIM_NEVER;
 		sim_time arrives_ns = is_last ? arrival_ns(copy, at_ns) : sim_time_add(at_ns, way_ns(copy, at_ns));
-		push_sent(world, connection, (struct sent_bytes){sim_time_add(arrives_ns, copy->back_ns), n_part});
+		sim_time acknowledged_ns = sim_time_add(arrives_ns, copy->back_ns);
+		push_sent(world, connection, (struct sent_bytes){acknowledged_ns, n_part});
+		if (congestion != NULL) {
+			has_waited = window_bytes < limit_bytes && (has_waited || n_part == n_free);
+			const struct departure departure = {at_ns, acknowledged_ns, connection->n_bytes_sent, has_waited};
+			congestion_send(congestion, &departure);
+		}
 		connection->byte_ns += (double)n_part * ((double)(arrives_ns - at_ns) + (double)copy->back_ns);
 	}
 	connection->sent_ns = copy->ready_ns = later_of(copy->ready_ns, at_ns);
@@ -264,7 +326,7 @@ static sim_time transmit(struct world *world, struct connection *connection, con
 	sim_time arrives_ns = arrival_ns(copy, at_ns);
 	if (all->loss > 0) {
 		/* The gap to the previous copy stands for that to the next one. Nagle's algorithm would hold a small one back. */
-		sim_time next_ns = connection->left_ns < 0 || all->settings.nagle ? SIM_NEVER : at_ns - connection->left_ns;
+		sim_time next_ns = connection->left_ns < 0 || connection->has_nagle ? SIM_NEVER : at_ns - connection->left_ns;
 		if (packet_at(world, copy->packet)->message.size_bytes > SEGMENT_BYTES) {
 			next_ns = 0;
 		}
@@ -335,7 +397,7 @@ void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time
 	const struct connections *all = world->connections;
 	const struct message *message = &packet_at(world, packet)->message;
 	struct connection *connection = connection_of(world, to, message);
-	bool has_window = all->settings.window_bytes != INT64_MAX;
+	bool has_window = all->settings.window_bytes != INT64_MAX || connection->congestion != NULL;
 	sim_time whole_ns = sim_time_add(shaping->way_ns, shaping->delay_ns);
 	sim_time unslowed_ns = later_of(whole_ns - shaping->slow_ns, 0);
 	struct copy copy = {.to = to,
@@ -347,7 +409,7 @@ void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time
 		.not_before_ns = later_of(shaping->not_before_ns, sim_time_add(left_ns, whole_ns)),
 		.duplicate_after_ns = shaping->duplicate_after_ns,
 		.n_duplicates = shaping->n_duplicates};
-	if (has_window || all->settings.nagle || all->loss > 0) {
+	if (has_window || connection->has_nagle || all->loss > 0) {
 		copy.back_ns = world_way_ns(world, to, message->from, message->number);
 	}
 	sim_time first_ns = left_ns;
@@ -360,7 +422,7 @@ void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time
 	if (shaping->holder != NULL) {
 		release(world, connection, first_ns);
 		shaping->holder->hold(shaping->holder, to, packet, arrival_ns(&copy, copy.ready_ns), shaping->way_ns);
-	} else if (all->settings.nagle) {
+	} else if (connection->has_nagle) {
 		pass_nagle(world, connection, &copy, first_ns, message->size_bytes);
 	} else {
 		transmit(world, connection, &copy, first_ns);

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Compares the model of connections with Linux's TCP: compare_tcp.py TCP_REPLAY, as root.
+"""Compares the model of connections with Linux's TCP: compare_tcp.py TCP_REPLAY [steady|slow-start], as root.
 
 Two network namespaces of this process have a TUN device each, and a relay delays the packets between them. Neither has
 another interface, and both end with the process. Each case sends messages over real sockets. The program TCP_REPLAY
 (tcp_replay.c) then sends messages of the same sizes at the same times in the model, or in the same turns. Prints the
-mean delays as a table, and fails if a pair differs by more than 15 %.
+mean delays as a table, or the medians in slow start. Fails if a pair differs by more than 15 %, or 20 % in slow start.
 """
 import collections
 import contextlib
@@ -15,6 +15,7 @@ import random
 import select
 import signal
 import socket
+import statistics
 import struct
 import subprocess
 import sys
@@ -25,7 +26,8 @@ ADDRESSES = ("10.0.0.1", "10.0.0.2")
 CLONE_NEWNET, TUNSETIFF, IFF_TUN, IFF_NO_PI = 0x40000000, 0x400454CA, 0x1, 0x1000
 SND_WND_OFFSET = 228  # of tcpi_snd_wnd in struct tcp_info
 UNLIMITED = 2**63 - 1
-TOLERANCE = 0.15
+TOLERANCE, SLOW_START_TOLERANCE = 0.15, 0.2
+VOTE_BYTES = 100
 libc = ctypes.CDLL(None, use_errno=True)
 
 
@@ -173,39 +175,93 @@ def cases(round_trip_s):
     yield "100 B, TCP_NODELAY, 2 % loss", stream, False, 100, 0.02, (3, 400 * scale)
 
 
+def model_delays_s(replay, round_trip_s, messages, nagle=False, slow_start=False, window=UNLIMITED, loss=0, n_turns=0):
+    """`messages` has the time and the size of each."""
+    lines = [f"{round(round_trip_s / 2 * 1e9)} {int(nagle)} {int(slow_start)} {window} {loss} {n_turns}"]
+    lines += [f"{round((at - messages[0][0]) * 1e9)} {size}" for at, size in messages]
+    done = subprocess.run([replay], input="\n".join(lines), capture_output=True, text=True, check=True)
+    return [int(line) / 1e9 for line in done.stdout.split()]
+
+
 def model_s(replay, round_trip_s, nagle, window, loss, size, sent, in_turns):
     """With loss, the messages are repeated a hundred times, so that the model's mean has little noise."""
     period_s = sent[-1] - sent[0] + round_trip_s
-    lines = [f"{round(round_trip_s / 2 * 1e9)} {int(nagle)} {window} {loss} {len(sent) * in_turns}"]
-    sent = sent[:1] if in_turns else sent
-    for i in range(100 if loss > 0 else 1):
-        lines += [f"{round((at - sent[0] + i * period_s) * 1e9)} {size}" for at in sent]
-    done = subprocess.run([replay], input="\n".join(lines), capture_output=True, text=True, check=True)
-    return float(done.stdout) / 1e9
+    times = sent[:1] if in_turns else sent
+    messages = [(at + i * period_s, size) for i in range(100 if loss > 0 else 1) for at in times]
+    return statistics.mean(model_delays_s(replay, round_trip_s, messages, nagle, False, window, loss,
+                                          len(sent) * in_turns))
 
 
-def main(replay):
-    try:
-        os.nice(-15)  # other processes would delay the packets
-        network = Network()
-    except OSError as error:
-        sys.exit(f"compare_tcp.py needs root, network namespaces, /dev/net/tun and the program `ip`: {error}")
-    print("| round trip | messages | Linux, ms | model, ms | error |\n|---|---|---|---|---|")
-    worst = 0
+# The two comparisons yield a round trip, a name, and the real and the simulated delay.
+
+def steady(network, replay):
     for round_trip_s in (0.02, 0.2):
         for name, case, nagle, size, loss, arguments in cases(round_trip_s):
             with network.delayed(round_trip_s, loss):
                 sent, arrived, window = case(network, round_trip_s, nagle, size, *arguments)
-            real_s = (sum(arrived) - sum(sent)) / len(sent)
-            simulated_s = model_s(replay, round_trip_s, nagle, window, loss, size, sent, case is rounds)
-            error = simulated_s / real_s - 1
-            worst = max(worst, abs(error))
             name += "" if window == UNLIMITED else f" (window {window // 1000} kB)"
+            yield (round_trip_s, name, (sum(arrived) - sum(sent)) / len(sent),
+                   model_s(replay, round_trip_s, nagle, window, loss, size, sent, case is rounds))
+
+
+def blocks(network, size, pause_s, vote_every_s):
+    """A leader sends a block on a new connection, and three more, each after a pause. It may send votes in the pauses.
+    Returns all messages, and the delays of the blocks."""
+    sender, receiver = network.connect(0, False)
+    messages, delays_s = [], []
+    for turn in range(4):
+        end = time.monotonic() + (pause_s if turn > 0 else 0)
+        while vote_every_s is not None and time.monotonic() + 2 * vote_every_s < end:
+            messages.append((time.monotonic(), VOTE_BYTES))
+            sender.sendall(bytes(VOTE_BYTES))
+            receive(receiver, VOTE_BYTES)
+            time.sleep(max(messages[-1][0] + vote_every_s - time.monotonic(), 0))
+        time.sleep(max(end - time.monotonic(), 0))
+        messages.append((time.monotonic(), size))
+        thread = in_background(sender.sendall, bytes(size))
+        delays_s.append(receive(receiver, size) - messages[-1][0])
+        thread.join()
+    return messages, delays_s
+
+
+def slow_start(network, replay):
+    for round_trip_s in (0.08, 0.2):
+        for size in (50_000, 250_000, 1_000_000):
+            for pause_s, vote_every_s in ((1, None), (4, None), (2, 0.15)):
+                with network.delayed(round_trip_s, 0):
+                    messages, real_s = blocks(network, size, pause_s, vote_every_s)
+                delays_s = model_delays_s(replay, round_trip_s, messages, slow_start=True)
+                simulated_s = [delay_s for delay_s, message in zip(delays_s, messages) if message[1] == size]
+                if pause_s == 1:
+                    yield round_trip_s, f"{size // 1000} kB on a new connection", real_s[0], simulated_s[0]
+                name = f"{size // 1000} kB after {pause_s} s" + (" idle" if vote_every_s is None else " with votes")
+                yield round_trip_s, name, statistics.median(real_s[1:]), statistics.median(simulated_s[1:])
+
+
+COMPARISONS = {"steady": (steady, TOLERANCE), "slow-start": (slow_start, SLOW_START_TOLERANCE)}
+
+
+def main(replay, *names):
+    if not set(names) <= set(COMPARISONS):
+        sys.exit(f"compare_tcp.py compares {' and '.join(COMPARISONS)}, got {' '.join(names)}")
+    try:
+        os.nice(-15)  # other processes would delay the packets
+        with contextlib.suppress(PermissionError):
+            os.sched_setscheduler(0, os.SCHED_RR, os.sched_param(1))
+        network = Network()
+    except OSError as error:
+        sys.exit(f"compare_tcp.py needs root, network namespaces, /dev/net/tun and the program `ip`: {error}")
+    print("| round trip | messages | Linux, ms | model, ms | error |\n|---|---|---|---|---|")
+    n_missed = 0
+    for compare, tolerance in (COMPARISONS[name] for name in names or COMPARISONS):
+        for round_trip_s, name, real_s, simulated_s in compare(network, replay):
+            error = simulated_s / real_s - 1
+            n_missed += abs(error) > tolerance
             print(f"| {round_trip_s * 1e3:.0f} ms | {name} | {real_s * 1e3:.1f} | {simulated_s * 1e3:.1f} | "
                   f"{error * 100:+.0f} % |", flush=True)
-    if worst > TOLERANCE:
-        sys.exit(f"the model differs from Linux by up to {worst * 100:.0f} %, more than {TOLERANCE * 100:.0f} %")
+    if n_missed > 0:
+        sys.exit(f"the model differs from Linux by more than the tolerance in {n_missed} of these rows")
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    main(*sys.argv[1:])

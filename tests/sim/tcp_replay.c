@@ -1,7 +1,7 @@
-/* The model's side of `./dev tcp` (compare_tcp.py): sends messages over one simulated connection, and prints their mean
- * delay in ns.
+/* The model's side of `./dev tcp` (compare_tcp.py): sends messages over one simulated connection, and prints the
+ * delay of each in ns, in the order of arrival.
  *
- * Standard input has a line "ONE_WAY_NS NAGLE WINDOW_BYTES LOSS N_TURNS", and a line "TIME_NS BYTES" for each message. If N_TURNS
+ * Standard input has a line "ONE_WAY_NS NAGLE SLOW_START WINDOW_BYTES LOSS N_TURNS", and a line "TIME_NS BYTES" for each message. If N_TURNS
  * is above 0, both nodes send these messages. Each answers the other's messages until it has sent so many. */
 #include "host.h"
 
@@ -21,15 +21,16 @@ int main(void)
 {
 	uint64_t n_turns;
 	sim_time one_way_ns, at_ns;
-	int nagle;
+	int nagle, slow_start;
 	int64_t window_bytes;
 	double loss;
-	if (scanf("%" SCNd64 "%d%" SCNd64 "%lf%" SCNu64, &one_way_ns, &nagle, &window_bytes, &loss, &n_turns) != 5) {
+	if (scanf("%" SCNd64 "%d%d%" SCNd64 "%lf%" SCNu64, &one_way_ns, &nagle, &slow_start, &window_bytes, &loss,
+			&n_turns) != 6) {
 		return 2;
 	}
 	struct host_latency latency = host_constant(one_way_ns);
 	struct world_settings settings = host_settings(2, &latency);
-	settings.transport = &(struct transport_settings){nagle != 0, window_bytes};
+	settings.transport = &(struct transport_settings){nagle != 0, window_bytes, slow_start};
 	settings.loss = loss;
 	struct host *host = host_create(&settings);
 	host->user = &n_turns;
@@ -41,11 +42,9 @@ int main(void)
 		}
 	}
 	world_run(&host->world);
-	double sum_ns = 0;
 	for (size_t i = 0; i < host->n; i++) {
-		sum_ns += (double)host->trace[i].at - (double)host->trace[i].instance;
+		printf("%" PRId64 "\n", host->trace[i].at - (sim_time)host->trace[i].instance);
 	}
-	printf("%.0f\n", sum_ns / (double)host->n);
 	host_destroy(host);
 	return 0;
 }

@@ -118,6 +118,76 @@ TEST(test_the_card_and_the_window_work_side_by_side)
 	EXPECT(host, 210 * MS);
 }
 
+static struct host *starting_slowly(enum slow_start slow_start, int64_t window_bytes)
+{
+	static struct host_latency latency;
+	latency = host_constant(10 * MS);
+	struct world_settings settings = host_settings(2, &latency);
+	settings.transport = &(struct transport_settings){false, window_bytes, slow_start};
+	return host_create(&settings);
+}
+
+#define FIRST 14480 /* bytes in the first round trip */
+
+/* k round trips carry 2^k - 1 first windows, until the settings' window is reached. */
+TEST(test_slow_start_doubles_in_each_round_trip)
+{
+	static const struct {
+		uint32_t size_bytes;
+		int64_t window_bytes;
+		int n_waits;
+	} cases[] = {{FIRST - 1, INT64_MAX, 0}, {FIRST + 1, INT64_MAX, 1}, {7 * FIRST - 1, INT64_MAX, 2},
+		{7 * FIRST + 1, INT64_MAX, 3}, {1000000, INT64_MAX, 6}, {9 * FIRST + 1, 3 * FIRST, 4}, {9001, 4500, 2}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct host *host = starting_slowly(SLOW_START_ON, cases[i].window_bytes);
+		host_send(host, 0, 1, KIND, cases[i].size_bytes, 0);
+		EXPECT(host, (10 + 20 * cases[i].n_waits) * MS);
+		const struct transport_settings settings = {false, cases[i].window_bytes, SLOW_START_ON};
+		assert_int_equal(transport_n_waits(&settings, cases[i].size_bytes), cases[i].n_waits);
+	}
+}
+
+/* The first message leaves until 60 ms, and makes the window 16 first ones. Each timeout of 220 ms halves it. */
+TEST(test_the_window_falls_back_in_an_idle_time)
+{
+	for (int n_timeouts = 0; n_timeouts <= 6; n_timeouts++) {
+		for (enum slow_start mode = SLOW_START_ON; mode <= SLOW_START_ONCE; mode++) {
+			struct host *host = starting_slowly(mode, INT64_MAX);
+			sim_time at_ns = (60 + 220 * n_timeouts + 100) * MS;
+			host_send(host, 0, 1, KIND, 15 * FIRST, 0);
+			host_send_at(host, at_ns, 0, 1, KIND, 16 * FIRST, 1);
+			int n_waits = n_timeouts < 4 ? n_timeouts : 4;
+			EXPECT(host, 70 * MS, at_ns + (10 + 20 * (mode == SLOW_START_ON ? n_waits : 0)) * MS);
+		}
+	}
+}
+
+/* They preserve a window that has grown, and do not make it grow. */
+TEST(test_small_messages_leave_the_window_as_it_is)
+{
+	for (uint32_t first_bytes = 1; first_bytes <= 15 * FIRST; first_bytes += 15 * FIRST - 1) {
+		struct host *host = starting_slowly(SLOW_START_ON, INT64_MAX);
+		host_send(host, 0, 1, KIND, first_bytes, 0);
+		for (uint32_t k = 1; k <= 100; k++) {
+			host_send_at(host, k * 200 * MS, 0, 1, KIND, k < 100 ? 5000 : 15 * FIRST, k);
+		}
+		world_run(&host->world);
+		assert_int_equal(host->trace[100].at, 20000 * MS + (first_bytes == 1 ? 70 : 10) * MS);
+		host_destroy(host);
+	}
+}
+
+TEST(test_a_kind_set_apart_has_its_own_connection_with_nagle)
+{
+	struct host *host = connected(NULL, false, INT64_MAX, 0);
+	transport_set_apart(&host->world, KIND + 1);
+	host_send_at(host, 0, 0, 1, KIND, 100, 0);
+	host_send_at(host, 1 * MS, 0, 1, KIND + 1, 2000, 1);
+	host_send_at(host, 2 * MS, 0, 1, KIND + 1, 2000, 2);
+	host_send_at(host, 3 * MS, 0, 1, KIND, 100, 3);
+	EXPECT(host, 10 * MS, 11 * MS, 31 * MS, 13 * MS);
+}
+
 static void crash_and_restart(struct world *world, void *context, uint64_t node)
 {
 	world_crash(world, (uint32_t)node);
