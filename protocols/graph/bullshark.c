@@ -8,6 +8,8 @@
 static const struct param params[] = {
 	GRAPH_PARAMS(struct graph_settings, GRAPH_LEADER_TIMEOUT_PARAM(struct graph_settings), ),
 	SIGNATURES_PARAM(struct narwhal_settings) GRAPH_REPLIES_PARAM,
+	GRAPH_LEADER_PARAMS("|every-second",
+		"; every-second: each turn skips one validator of that order, as in the authors' program, so that half of an even number never lead"),
 	PARAM_END,
 };
 

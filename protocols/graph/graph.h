@@ -160,6 +160,8 @@ struct graph_known {
 };
 
 enum graph_replies { REPLIES_ALL, REPLIES_PROPOSER };
+enum graph_order { ORDER_ROTATE, ORDER_RANDOM, ORDER_EVERY_SECOND };
+enum graph_dead_leader { DEAD_LEADER_ONCE, DEAD_LEADER_ALWAYS };
 
 /* The settings of each protocol begin with these. */
 struct graph_settings {
@@ -173,6 +175,8 @@ struct graph_settings {
 	sim_time bulk_ns;  /* full blocks of all validators take so much longer */
 	sim_time base_ns;  /* the base timeout of all protocols, or leader_timeout if that is longer */
 	int replies;       /* enum graph_replies */
+	int order;         /* enum graph_order; not in Tusk */
+	int leader_wait;   /* enum graph_dead_leader; not in Tusk */
 };
 
 /* `...`: GRAPH_LEADER_TIMEOUT_PARAM and a comma, or nothing. */
@@ -195,6 +199,20 @@ struct graph_settings {
 						   "about three delays", \
 			.help = "maximum time that a validator waits for the leaders' blocks, and for votes for earlier leaders' " \
 					"blocks, after a quorum of the round's blocks has arrived" \
+	}
+
+/* `more`: further choices of `leader`, and their help. */
+#define GRAPH_LEADER_PARAMS(more, more_help) \
+	{PARAM(CHOICE, "leader", struct graph_settings, order), .choices = "rotate|random" more, .fallback = "rotate", \
+		.help = \
+			"rotate: leaders take turns by their numbers, or are drawn by unequal `power`; random: they take turns, " \
+			"whatever their power, in an order that is drawn once for each replication" more_help}, \
+	{ \
+		PARAM(CHOICE, "leader_wait", struct graph_settings, leader_wait), \
+			.choices = "once|always", .fallback = "once", \
+			.help = \
+				"how often validators wait `leader_timeout` for a silent leader: once, until it sends a block again, or " \
+				"always, in each of its turns" \
 	}
 
 #define GRAPH_REPLIES_PARAM \
@@ -254,6 +272,8 @@ struct graph {
 	size_t own_size; /* of a level's `own` */
 	uint64_t total;  /* in units of power */
 	double *times;   /* scratch for graph_drawn, by validator */
+	uint32_t *order; /* of the leaders; NULL: they rotate by their numbers, or are drawn by power */
+	bool draws;      /* graph_drawn gives the leaders */
 	struct graph_turn *turns[GRAPH_TURNS];
 	uint64_t waits_in;      /* the round whose leaders the timer waits for */
 	uint64_t patient_until; /* before this round, the wait lasts a base timeout instead of leader_timeout */
@@ -373,7 +393,7 @@ bool graph_weighs(const void *settings);
 /* The k-th of n_leaders leaders. With equal power validators take turns; otherwise the leaders are drawn by power. */
 static inline uint32_t graph_turn(const struct node *node, uint64_t turn, uint32_t k)
 {
-	return graph_of(node)->power != NULL ? graph_drawn(node, turn, k) : (uint32_t)((turn + k) % node->n_validators);
+	return graph_of(node)->draws ? graph_drawn(node, turn, k) : (uint32_t)((turn + k) % node->n_validators);
 }
 
 /* The inverse: the k of validator `who`. It is n_leaders or more if the validator is no leader. */
@@ -381,7 +401,7 @@ static inline uint32_t graph_place(const struct node *node, uint64_t turn, uint3
 {
 	const struct graph *graph = graph_of(node);
 	uint32_t n = node->n_validators, k = 0;
-	if (graph->power == NULL) {
+	if (!graph->draws) {
 		uint32_t first = (uint32_t)(turn % n);
 		return who - first + (who < first ? n : 0);
 	}

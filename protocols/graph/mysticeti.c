@@ -15,7 +15,7 @@
  *
  * - A block also waits for votes for the leaders of the round before its last, as in Starfish (2025). Otherwise a
  *   lying validator could prevent certificates.
- * - After a timeout, nodes do not wait for that leader again until it has sent a block. In the authors' program, its
+ * - After a timeout, nodes do not wait for that leader again until it has sent a block (`leader_wait`). In the authors' program, its
  *   connection would be closed.
  * - Validators make no blocks while all work is settled. */
 #include "graph.h"
@@ -46,6 +46,7 @@ static const struct param params[] = {
 	{PARAM(INT, "leaders", struct graph_settings, leaders), .flags = PARAM_N, RANGE(1, SIM_NODES_MAX), .fallback = "1",
 		.help = "leaders per round, whose blocks commit after three message delays; `n`: all validators"},
 	GRAPH_REPLIES_PARAM,
+	GRAPH_LEADER_PARAMS("", ""),
 	PARAM_END,
 };
 

@@ -266,7 +266,8 @@ void graph_timer(struct node *node, unsigned which)
 			"a leader's block, or votes for an earlier leader's, are missing after the timeout -> continue without them");
 		graph->n_timeouts++;
 		wait_longer(node);
-		for (uint32_t leader; (leader = missing_leader(node, graph->waits_in)) != NODE_NONE;) {
+		bool waits_once = graph_settings_of(node)->leader_wait == DEAD_LEADER_ONCE;
+		for (uint32_t leader; waits_once && (leader = missing_leader(node, graph->waits_in)) != NODE_NONE;) {
 			bits_add(graph->absent, leader);
 			graph->has_absent = true;
 		}

@@ -111,6 +111,12 @@ void graph_start_power(struct node *node)
 			graph->power[i] = weight_of(weights_in(settings), i);
 		}
 	}
+	if (graph_settings_of(node)->order != ORDER_ROTATE) {
+		struct random_stream beacon = node_beacon(node, 0);
+		graph->order = arena_array(node_arena(node), uint32_t, n);
+		random_permutation(&beacon, graph->order, n);
+	}
+	graph->draws = graph->power != NULL || graph->order != NULL;
 	graph->quorum -= PLANTED(graph_settings_of(node), QUORUM_ONE_LESS);
 }
 
@@ -150,6 +156,10 @@ static void draw(const struct node *node, struct graph_turn *turn)
 uint32_t graph_drawn(const struct node *node, uint64_t turn, uint32_t k)
 {
 	struct graph *graph = graph_of(node);
+	if (graph->order != NULL) {
+		uint64_t step = graph_settings_of(node)->order == ORDER_EVERY_SECOND ? 2 : 1;
+		return graph->order[(step * turn + k) % node->n_validators];
+	}
 	struct graph_turn **kept = &graph->turns[turn % GRAPH_TURNS];
 	if (*kept == NULL) {
 		*kept = arena_alloc(node_arena(node), sizeof(**kept) + graph->n_leaders * sizeof(uint32_t));
