@@ -44,6 +44,7 @@ void clients_start(struct lab *lab)
 	lab->clients->reply_quorum = lab->protocol->reply_quorum(
 		lab->scenario->protocol.settings, (uint32_t)lab->scenario->n_faulty);
 	bool asks_own = lab->scenario->mempool.plugin != NULL || protocol_traits_of(&lab->scenario->protocol).forwards;
+	asks_own |= lab->scenario->proposals == PROPOSALS_OWN && lab->protocol->client == CLIENT_BROADCAST;
 	lab->clients->policy = asks_own ? CLIENT_OWN_FIRST : lab->protocol->client;
 	lab->clients->notes_turns = asks_own;
 	if (lab->scenario->replies == REPLIERS_PROPOSER) {

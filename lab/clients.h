@@ -70,8 +70,8 @@ struct client {
 
 struct clients {
 	struct client *list;       /* by node: validators' gateways, then clients */
-	enum client_policy policy; /* the protocol's, unless there is a mempool or validators forward requests */
-	bool notes_turns;          /* in these two cases, only the validator that a client has asked knows its request */
+	enum client_policy policy; /* the protocol's, unless there is a mempool, forwarding or `proposals: own` */
+	bool notes_turns;          /* in these cases, only the validator that a client has asked knows its request */
 	int backoff_max;           /* the highest number of retries with a timeout of its own */
 	uint32_t reply_quorum;
 	uint64_t *matching; /* scratch: validators with one result, for enough_replies. NULL: their number decides */
@@ -81,6 +81,7 @@ struct clients {
 	uint32_t n_counts, counts_capacity, count_free;
 	struct reply_set *sets; /* where there are such replies */
 	uint32_t n_sets, sets_capacity, set_free;
+	void (*receive_own)(struct node *node, const struct message *message); /* the function behind own_requests.c */
 };
 
 /* clients.c */
@@ -95,6 +96,9 @@ void clients_restart(struct lab *lab, struct node *node);
 
 /* proposer_replies.c: call it before other functions are put in front of `ops`. */
 void proposer_replies_start(struct lab *lab, struct host_ops *ops);
+
+/* own_requests.c: with `proposals: own`, puts itself in front of ops->receive. */
+void own_requests_start(struct lab *lab, struct host_ops *ops);
 
 /* Does a client of the protocol believe a single reply, however many validators may be faulty? */
 static inline bool protocol_has_one_reply(const struct protocol *protocol, const void *settings)

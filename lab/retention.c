@@ -2,6 +2,7 @@
 
 #include "item_arrivals.h"
 #include "measure/measure.h"
+#include "mempool/mempool.h"
 #include "replicas.h"
 #include "engine/ring.h"
 #include "watch/replica_states.h"
@@ -221,7 +222,8 @@ void discard_old_state(struct lab *lab)
 	if (retention == NULL) {
 		retention = lab->items->retention = arena_new(&lab->world.arena, struct retention);
 	}
-	if (!world_landed(&lab->world, &retention->flights)) {
+	if (!world_landed(&lab->world, &retention->flights) ||
+		(lab->mempool != NULL && !mempool_has_handled(lab->mempool))) {
 		return;
 	}
 	retention->never = retention->never || keeps_everything(lab);

@@ -335,6 +335,7 @@ static void choose_ops(struct lab *lab, const struct run_request *request, struc
 	if (attackers_intercept(lab)) {
 		direct->receive = attackers_receive;
 	}
+	own_requests_start(lab, direct);
 	bool has_mempool = lab->scenario->mempool.plugin != NULL;
 	if (lab->replicas->shares_execution) {
 		direct->apply = replica_apply_shared;

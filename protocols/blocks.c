@@ -314,7 +314,13 @@ void blocks_request(
 	struct node *node, struct blocks *blocks, struct request_queue *queue, const struct message *message, uint64_t view)
 {
 	transaction_id transaction = (transaction_id)message->instance;
-	if (node_executed(node, transaction)) {
+	if ((message->flags & REQUEST_NOTICE) != 0) {
+		if (blocks->noticed == NULL) {
+			blocks->noticed = arena_new(node_arena(node), struct request_queue);
+		}
+		request_queue_has_work(node, blocks->noticed);
+		request_queue_push(blocks->noticed, node_arena(node), transaction);
+	} else if (node_executed(node, transaction)) {
 		node_log(node, "request already executed -> resend reply");
 		node_reply(node, transaction, view);
 	} else if (growing_bits_add(&blocks->known, node_arena(node), transaction)) {
@@ -340,10 +346,7 @@ static bool is_unsettled(const struct node *node, const struct blocks *blocks, c
 
 bool blocks_have_work(struct node *node, const struct blocks *blocks, struct request_queue *queue)
 {
-	while (queue->n > 0 && node_executed(node, request_queue_first(queue))) {
-		request_queue_pop(queue);
-	}
-	if (queue->n > 0) {
+	if (request_queue_has_work(node, queue)) {
 		return true;
 	}
 	for (const struct block *block = blocks->open; block != NULL; block = block->next_open) {
@@ -351,7 +354,7 @@ bool blocks_have_work(struct node *node, const struct blocks *blocks, struct req
 			return true;
 		}
 	}
-	return false;
+	return blocks->noticed != NULL && request_queue_has_work(node, blocks->noticed);
 }
 
 static bool is_beyond_final(const struct blocks *blocks, const struct block *block)

@@ -81,7 +81,8 @@ struct blocks {
 	size_t n_lost, lost_capacity;
 	/* Blocks without transactions are no instances; they only make their ancestors final. */
 	bool skips_empty;
-	uint32_t n_sent; /* the number of blocks in the answer to the last request, or the maximum */
+	uint32_t n_sent;               /* the number of blocks in the answer to the last request, or the maximum */
+	struct request_queue *noticed; /* requests that other validators will propose (REQUEST_NOTICE); NULL: none so far */
 };
 
 void blocks_begin(struct node *node, struct blocks *blocks, uint32_t quorum, unsigned fetch_kind, sim_time patience_ns);
@@ -115,7 +116,8 @@ bool blocks_finalize(struct node *node, struct blocks *blocks, struct block *blo
  * first. */
 void blocks_speculate(struct node *node, struct blocks *blocks, struct block *block);
 
-/* Handles a request: repeats the reply if the transaction is executed, and otherwise queues the transaction once. */
+/* Handles a request: repeats the reply if the transaction is executed, and otherwise queues the transaction once. A notice
+ * only gives the node work. */
 void blocks_request(struct node *node, struct blocks *blocks, struct request_queue *queue,
 	const struct message *message, uint64_t view);
 

@@ -52,6 +52,15 @@ static inline transaction_id request_queue_pop(struct request_queue *queue)
 	return transaction;
 }
 
+/* Removes executed transactions from the head of the queue. Returns whether a transaction is left. */
+static inline bool request_queue_has_work(const struct node *node, struct request_queue *queue)
+{
+	while (queue->n > 0 && node_executed(node, request_queue_first(queue))) {
+		request_queue_pop(queue);
+	}
+	return queue->n > 0;
+}
+
 /* Returns the transaction that was popped last to the head of the queue. */
 static inline void request_queue_put_back(struct request_queue *queue, transaction_id transaction)
 {

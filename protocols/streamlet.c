@@ -400,7 +400,8 @@ static const struct protocol_words words = {.view = "epoch", .instance = "height
 static struct protocol_traits traits(const void *settings)
 {
 	const struct streamlet_settings *own = settings;
-	return (struct protocol_traits){.batch = own->batch, .aggregates = own->signatures == SIGNATURES_AGGREGATE};
+	return (struct protocol_traits){
+		.batch = own->batch, .aggregates = own->signatures == SIGNATURES_AGGREGATE, .takes_turns = true};
 }
 
 const struct protocol protocol_streamlet = {

@@ -88,7 +88,7 @@ static bool batches_queue(const struct scenario *scenario, const struct run_summ
 	if (transport == NULL || kpi_of(run, "connection_busy") < BUSY_QUEUE) {
 		return false;
 	}
-	double n_windows = floor((double)mempool->size_bytes / (double)transport->window_bytes);
+	double n_windows = transport_n_waits(transport, (double)mempool->size_bytes) + mempool->nagle;
 	double trip_s = 2 * sim_time_to_s(scenario->shape.delay_p999_ns);
 	return kpi_of(run, "batch_quorum_mean_s") > (n_windows + 1.25) * trip_s;
 }

@@ -26,7 +26,9 @@ static void offer(const struct lab *lab, struct node *node, transaction_id diges
 {
 	const struct protocol *protocol = lab->protocol;
 	uint32_t to = node->id;
-	if (protocol->client == CLIENT_BROADCAST || (again && asks_leader(protocol))) {
+	if (lab->mempool->proposes_own) {
+		to = node->id;
+	} else if (protocol->client == CLIENT_BROADCAST || (again && asks_leader(protocol))) {
 		node_multicast(node, offer_message(node, digest));
 	} else if (protocol->client == CLIENT_COORDINATOR) {
 		to = 0;
@@ -34,6 +36,14 @@ static void offer(const struct lab *lab, struct node *node, transaction_id diges
 		to = protocol->leader(node);
 	}
 	node_send(node, to, offer_message(node, digest));
+}
+
+/* Offers the digest to the validator's own protocol, unless that would only pass it on to the leader. */
+static void offer_here(const struct lab *lab, struct node *node, transaction_id digest)
+{
+	if (!asks_leader(lab->protocol) || lab->protocol->leader(node) == node->id) {
+		node_send(node, node->id, offer_message(node, digest));
+	}
 }
 
 static void offer_again(struct world *world, void *context, uint64_t n_attempts);
@@ -74,7 +84,7 @@ static void begin_waiting(struct lab *lab, struct node *node, struct pooled_batc
 /* If the protocol wants each request at all validators, each of them has it from its own primary. */
 void digest_learn(struct lab *lab, struct node *node, struct pooled_batch *batch)
 {
-	if (lab->protocol->client == CLIENT_BROADCAST) {
+	if (lab->protocol->client == CLIENT_BROADCAST && !lab->mempool->proposes_own) {
 		node_send(node, node->id, offer_message(node, batch->digest));
 	} else if (batch->origin == node->id) {
 		offer(lab, node, batch->digest, false);
@@ -84,20 +94,39 @@ void digest_learn(struct lab *lab, struct node *node, struct pooled_batch *batch
 	}
 }
 
-void digest_certify(struct lab *lab, struct node *node, struct pooled_batch *batch)
+static void number_digest(struct lab *lab, struct pooled_batch *batch)
 {
 	struct mempool *mempool = lab->mempool;
+	if (batch->digest != TRANSACTION_NONE) {
+		return;
+	}
 	mempool->certified = arena_grow(&lab->world.arena, mempool->certified, sizeof(struct pooled_batch *),
 		mempool->n_certified, mempool->n_certified + 1, &mempool->certified_capacity);
 	batch->digest = (transaction_id)mempool->n_certified;
 	mempool->certified[mempool->n_certified++] = batch;
+}
+
+void digest_receive(struct lab *lab, struct node *node, struct pooled_batch *batch)
+{
+	if ((!lab->mempool->proposes_own || batch->origin == node->id) && node->alive) {
+		number_digest(lab, batch);
+		offer_here(lab, node, batch->digest);
+	}
+}
+
+void digest_certify(struct lab *lab, struct node *node, struct pooled_batch *batch)
+{
+	struct mempool *mempool = lab->mempool;
+	number_digest(lab, batch);
 	if (mempool->primaries != NULL) {
 		node_log(node, "a quorum has acknowledged the batch -> keep its digest for the next header");
 		primary_add(lab, batch);
 		return;
 	}
 	node_log(node, "a quorum has acknowledged the batch -> offer its digest to the protocol");
-	offer(lab, node, batch->digest, false);
+	if (mempool->voters == NULL) { /* otherwise each validator offers it when it stores the batch */
+		offer(lab, node, batch->digest, false);
+	}
 	begin_waiting(lab, node, batch);
 }
 
@@ -328,12 +357,20 @@ static void receive(struct node *node, const struct message *message)
 	}
 }
 
+static void receive_with_batches(struct node *node, const struct message *message)
+{
+	if (!voter_holds_back(lab_of(node), node, message)) {
+		receive(node, message);
+	}
+}
+
 void mempool_start(struct lab *lab, struct host_ops *ops)
 {
 	struct mempool *mempool = arena_new(&lab->world.arena, struct mempool);
 	lab->mempool = mempool;
 	mempool->settings = lab->scenario->mempool.settings;
 	mempool->inner = *ops;
+	mempool->proposes_own = lab->scenario->proposals == PROPOSALS_OWN || lab->protocol->client == CLIENT_OWN_FIRST;
 	mempool->offered = arena_array(&lab->world.arena, struct pooled_batch *, lab->world.n_validators);
 	grow_expansions(mempool, &lab->world.arena);
 	ops->proposed = proposed;
@@ -346,6 +383,10 @@ void mempool_start(struct lab *lab, struct host_ops *ops)
 	ops->valid = NULL;
 	ops->fitting = ops->fitting != NULL ? fitting : NULL;
 	ops->receive = receive;
+	if (mempool->settings->propose != PROPOSE_CERTIFIED) {
+		voters_start(lab);
+		ops->receive = receive_with_batches;
+	}
 	if (lab->protocol->client == CLIENT_HINTED) {
 		ops->leads = leads;
 		ops->follows = follows;

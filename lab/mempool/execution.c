@@ -147,13 +147,17 @@ static const struct pooled_batch *first_missing(const struct node *node, struct 
 	return waits ? next_missing(node, &executor->steps[executor->first], &executor->n_present) : NULL;
 }
 
-/* Asks validators that have acknowledged the batch: one at first, and other ones and twice as many in each further attempt. */
-static void fetch(struct node *node, const struct pooled_batch *batch, uint64_t n_attempts)
+/* Asks validators that have acknowledged the batch. If a digest has no certificate that names them, it asks any others. */
+void pool_fetch(struct node *node, const struct pooled_batch *batch, uint64_t n_attempts)
 {
+	bool asks_any = lab_of(node)->mempool->voters != NULL;
+	uint32_t n = asks_any ? node->n_validators - 1 : batch->n_signers;
+	assert(n > 0);
 	uint64_t n_asked = UINT64_C(1) << (n_attempts < 20 ? n_attempts : 20);
-	uint64_t first = ((uint64_t)node->id + batch->number + n_asked - 1) % batch->n_signers;
+	uint64_t first = ((uint64_t)node->id + batch->number + n_asked - 1) % n;
 	for (uint32_t to = 0, rank = 0; to < node->n_validators; to++) {
-		if (has_bit(batch->signers, to) && (rank++ + batch->n_signers - first) % batch->n_signers < n_asked) {
+		bool may_ask = asks_any ? to != node->id : has_bit(batch->signers, to);
+		if (may_ask && (rank++ + n - first) % n < n_asked) {
 			assert(to != node->id);
 			mempool_send(node, batch->worker, to, pool_message(node, MEMPOOL_FETCH, batch));
 		}
@@ -165,7 +169,7 @@ static void fetch_missing(struct node *node, const struct step *step, uint64_t n
 	const struct pooled_batch *batch;
 	for (uint32_t i = 0; (batch = next_missing(node, step, &i)) != NULL; i++) {
 		node_log(node, "a batch to execute is missing -> fetch it");
-		fetch(node, batch, n_attempts);
+		pool_fetch(node, batch, n_attempts);
 	}
 }
 

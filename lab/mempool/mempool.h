@@ -4,11 +4,13 @@
  *   workers.c    collects batches, sends them, and counts their acknowledgements
  *   primaries.c  with `headers`: certifies digests in rounds before they are offered
  *   digests.c    offers digests to the protocol, and translates its reports
+ *   voters.c     unless digests are certified: holds back messages until their batches are there
  *   execution.c  fetches missing batches, and executes instances when their batches are there
  *   answers.c    replies to clients
  *
  * The protocol takes a digest for a transaction. Digests are numbered from 0 as their batches reach a quorum, so no
- * validator can name a batch without one. The mempool replaces the digests in each report by their requests. Checkers,
+ * validator can name a batch without one. If `propose` says so, a batch has its digest as soon as a validator may propose it.
+ * The mempool replaces the digests in each report by their requests. Checkers,
  * replicas, KPIs and traces therefore see requests, as they do without a mempool.
  *
  * All validators share one copy of each batch. Memory comes from the run's arena. */
@@ -43,9 +45,13 @@ struct pooled_batch {
 	uint32_t number, origin, worker;
 	uint32_t size_bytes;
 	uint64_t gas;                /* 0 if blocks have no limit */
-	transaction_id digest;       /* TRANSACTION_NONE: no quorum has acknowledged it yet */
+	transaction_id digest;       /* TRANSACTION_NONE: no validator may propose it yet */
 	uint64_t *holders, *signers; /* a bit for each validator; signers: the acknowledgements until the quorum */
+	uint64_t
+		*fetchers; /* the same for validators that have asked the sender of a message for it; NULL: no voter waits */
 	uint32_t n_signers;
+	bool has_quorum;
+	bool is_stored_by_origin; /* before, it may only send the batch, and neither propose it nor vote for it */
 	sim_time closed_ns;
 	struct pooled_batch *next_offered;
 };
@@ -55,6 +61,7 @@ struct mempool {
 	struct host_ops inner;           /* the functions that handle the translated reports */
 	struct pool_worker *workers;     /* by validator and worker */
 	struct primary *primaries;       /* by validator; NULL: there are none */
+	struct voters *voters;           /* NULL: validators vote without the batches */
 	uint32_t *next_worker;           /* by node: the worker that gets its next request */
 	uint32_t *part_of;               /* scratch, by node: its part in a batch, from 1 on; otherwise 0 */
 	uint32_t *receivers;             /* scratch */
@@ -65,6 +72,7 @@ struct mempool {
 	size_t n_expansions, expansions_capacity;
 	struct executor *executors; /* two for each validator, since it may have a twin */
 	bool one_answers;           /* only the validator that has collected a batch answers its requests */
+	bool proposes_own;          /* a validator proposes only the batches that it has collected */
 
 	/* For KPIs. */
 	uint64_t n_batches, n_requests, n_fetched;
@@ -93,6 +101,10 @@ static inline const struct pooled_batch *mempool_batch_of(const struct mempool *
 
 /* The requests that a request, a read, a reply or a message of a worker is about. `one` is room for a single request. */
 struct request_list requests_in(const struct lab *lab, const struct message *message, transaction_id *one);
+
+/* Have the validators handled all messages that they held back at a certain time? That is the time of the first call after the
+ * latest one that returned true. The bodies of such messages must stay in memory. */
+bool mempool_has_handled(struct mempool *mempool);
 
 /* The number of transactions that the protocol may name: digests, or else requests. */
 size_t protocol_n_transactions(const struct lab *lab);

@@ -23,6 +23,11 @@ static inline void set_bit(uint64_t *set, uint32_t i)
 	set[i >> 6] |= UINT64_C(1) << (i & 63);
 }
 
+static inline bool has_stored(const struct pooled_batch *batch, uint32_t validator)
+{
+	return validator == batch->origin ? batch->is_stored_by_origin : has_bit(batch->holders, validator);
+}
+
 /* The time of the next attempt after so many failed attempts. */
 static inline sim_time retry_at(const struct lab *lab, uint64_t n_attempts)
 {
@@ -57,13 +62,24 @@ void primary_receive(struct lab *lab, struct node *node, const struct message *m
 void digest_learn(struct lab *lab, struct node *node, struct pooled_batch *batch);
 /* A quorum has acknowledged the batch: numbers its digest and gives it to the protocol or the primary. */
 void digest_certify(struct lab *lab, struct node *node, struct pooled_batch *batch);
+/* Unless digests are certified: the validator has stored the batch, and offers its digest if it may propose it. */
+void digest_receive(struct lab *lab, struct node *node, struct pooled_batch *batch);
 /* The same object for all batches with one digest. O(1), except for O(requests) in the first
  * call. Digests that do not exist are left out. */
 struct expansion *digests_expand(struct lab *lab, const struct batch *digests);
 /* The expansion that has these requests. */
 const struct expansion *digests_behind(const struct lab *lab, const struct batch *requests);
 
+/* voters.c */
+void voters_start(struct lab *lab);
+/* Keeps the message for later if it names a batch that the validator lacks. O(its digests, and the waiting messages). */
+bool voter_holds_back(struct lab *lab, struct node *node, const struct message *message);
+/* The validator has received a batch that it lacked. */
+void voter_continue(struct lab *lab, struct node *node);
+
 /* execution.c */
+/* Asks for a missing batch: one validator at first, and other ones and twice as many in each further attempt. */
+void pool_fetch(struct node *node, const struct pooled_batch *batch, uint64_t n_attempts);
 void execution_start(struct lab *lab, struct host_ops *ops);
 /* Has the validator's protocol executed the digest? Its requests may still wait for a missing batch. */
 bool execution_has(const struct node *node, transaction_id digest);

@@ -2,6 +2,7 @@
  *
  * A crash loses the open batch. Closed batches are on stable storage. The work for a request is one entry in an array. */
 #include "attackers.h"
+#include "engine/transport.h"
 #include "engine/workers.h"
 #include "measure/backlog.h"
 #include "mempool_inner.h"
@@ -55,6 +56,9 @@ void pool_workers_start(struct lab *lab)
 	workers_start(world, n_workers + has_primaries, pool_receive);
 	if (has_primaries) {
 		primaries_start(lab);
+	}
+	if (mempool->settings->nagle) {
+		transport_set_apart(world, MEMPOOL_BATCH);
 	}
 }
 
@@ -110,7 +114,7 @@ static void resend_batch(struct world *world, void *context, uint64_t n_attempts
 	struct lab *lab = world->host;
 	const struct pooled_batch *batch = context;
 	struct node *node = &world->nodes[batch->origin];
-	if (batch->digest != TRANSACTION_NONE || world_defer(world, node->id, resend_batch, context, n_attempts)) {
+	if (batch->has_quorum || world_defer(world, node->id, resend_batch, context, n_attempts)) {
 		return;
 	}
 	const struct pool_worker *worker = worker_of(lab->mempool, batch->origin, batch->worker);
@@ -130,10 +134,25 @@ bool pool_is_quorum(const struct lab *lab, const struct node *node, const uint64
 	return lab->protocol->solo ? n > node->n_validators / 2 : is_quorum(lab, node, set);
 }
 
+static void store(struct lab *lab, struct node *node, struct pooled_batch *batch, bool is_fetched)
+{
+	if (has_stored(batch, node->id)) {
+		return;
+	}
+	batch->is_stored_by_origin |= node->id == batch->origin;
+	set_bit(batch->holders, node->id);
+	lab->mempool->n_fetched += is_fetched;
+	execution_continue(lab, node);
+	if (lab->mempool->voters != NULL) {
+		voter_continue(lab, node);
+		digest_receive(lab, node, batch);
+	}
+}
+
 static void add_signer(struct lab *lab, struct node *node, struct pooled_batch *batch, uint32_t signer)
 {
 	assert(batch->origin == node->id);
-	if (batch->digest != TRANSACTION_NONE || has_bit(batch->signers, signer)) {
+	if (batch->has_quorum || has_bit(batch->signers, signer)) {
 		return;
 	}
 	set_bit(batch->signers, signer);
@@ -141,11 +160,13 @@ static void add_signer(struct lab *lab, struct node *node, struct pooled_batch *
 	if (!pool_is_quorum(lab, node, batch->signers, batch->n_signers)) {
 		return;
 	}
+	batch->has_quorum = true;
 	struct pool_worker *worker = worker_of(lab->mempool, node->id, batch->worker);
 	worker->last_certified = batch->number > worker->last_certified ? batch->number : worker->last_certified;
 	worker->certified_ns = lab->world.now;
 	total_add(&lab->mempool->acknowledged, lab->world.now - batch->closed_ns);
 	digest_certify(lab, node, batch);
+	store(lab, node, batch, false);
 }
 
 /* Stores the requests in the batch, grouped by client, and otherwise in their order. */
@@ -193,14 +214,21 @@ static void close_batch(struct lab *lab, struct node *node, struct pool_worker *
 		.digest = TRANSACTION_NONE,
 		.holders = arena_array(arena, uint64_t, set_words(lab)),
 		.signers = arena_array(arena, uint64_t, set_words(lab)),
+		.is_stored_by_origin = mempool->voters == NULL,
 		.closed_ns = lab->world.now,
 		.gas = worker->open_gas,
 	};
+	if (mempool->voters != NULL) {
+		batch->fetchers = arena_array(arena, uint64_t, set_words(lab));
+	}
 	group_by_client(lab, batch, worker->open, (uint32_t)worker->n_open);
 	mempool->n_requests += worker->n_open;
 	worker->n_open = 0;
 	set_bit(batch->holders, node->id);
 	send_batch(lab, node, batch, CLASS_AGREEMENT);
+	if (mempool->settings->propose == PROPOSE_AT_ONCE) {
+		store(lab, node, batch, false);
+	}
 	add_signer(lab, node, batch, node->id);
 	if (node_may_miss(node)) {
 		world_call_at(&lab->world, retry_at(lab, 0), resend_batch, batch, 0);
@@ -267,15 +295,6 @@ static void on_submission(struct lab *lab, struct node *node, const struct messa
 	}
 }
 
-static void store(struct lab *lab, struct node *node, struct pooled_batch *batch, bool is_fetched)
-{
-	if (!has_bit(batch->holders, node->id)) {
-		set_bit(batch->holders, node->id);
-		lab->mempool->n_fetched += is_fetched;
-		execution_continue(lab, node);
-	}
-}
-
 void pool_receive(struct node *node, const struct message *message)
 {
 	struct lab *lab = lab_of(node);
@@ -292,8 +311,9 @@ void pool_receive(struct node *node, const struct message *message)
 		add_signer(lab, node, batch, message->from);
 		break;
 	case MEMPOOL_FETCH:
-		assert(has_bit(batch->holders, node->id)); /* only signers are asked */
-		mempool_send(node, batch->worker, message->from, pool_message(node, MEMPOOL_COPY, batch));
+		if (has_bit(batch->holders, node->id)) {
+			mempool_send(node, batch->worker, message->from, pool_message(node, MEMPOOL_COPY, batch));
+		}
 		break;
 	case MEMPOOL_COPY:
 		store(lab, node, batch, true);

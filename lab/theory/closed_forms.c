@@ -101,6 +101,9 @@ static const char *why_not_normal(const struct scenario *scenario)
 	if (scenario->mempool.plugin != NULL || scenario->replies == REPLIERS_PROPOSER) {
 		return "`mempool` or `replies` changes the way of requests";
 	}
+	if (scenario->proposals == PROPOSALS_OWN) {
+		return "`proposals` changes the way of requests";
+	}
 	if (network->transport.plugin != NULL || network->clients.plugin != NULL) {
 		return "connections or the places of clients change the delays";
 	}

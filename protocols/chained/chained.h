@@ -373,8 +373,10 @@ extern const struct kpi_table chained_kpi_tables[];
 static inline struct protocol_traits chained_traits(const void *settings)
 {
 	const struct chained_settings *chained = settings;
-	return (struct protocol_traits){
-		.batch = chained->batch, .aggregates = chained->signatures == SIGNATURES_AGGREGATE, .power = &chained->power};
+	return (struct protocol_traits){.batch = chained->batch,
+		.aggregates = chained->signatures == SIGNATURES_AGGREGATE,
+		.power = &chained->power,
+		.takes_turns = chained->leader != LEADER_STABLE};
 }
 
 #define CHAINED_FAMILY_WITH(traits_) \

@@ -342,6 +342,7 @@ static struct protocol_traits traits(const void *settings)
 {
 	const struct gasper_settings *gasper = settings;
 	return (struct protocol_traits){.batch = gasper->chain.batch,
+		.takes_turns = true,
 		.power = &gasper->chain.power,
 		.mesh_param = gasper->keys > 0 ? "keys" : NULL,
 		.peers_param = "peers"};

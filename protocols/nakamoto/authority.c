@@ -79,7 +79,7 @@ static const struct protocol_words words = {.instance = "height", .timer_names =
 static struct protocol_traits traits(const void *settings)
 {
 	const struct nakamoto_settings *chain = settings;
-	return (struct protocol_traits){.batch = chain->batch};
+	return (struct protocol_traits){.batch = chain->batch, .takes_turns = true};
 }
 
 const struct protocol protocol_authority = {

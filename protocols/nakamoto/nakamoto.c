@@ -257,6 +257,9 @@ static void on_transaction(struct node *node, const struct message *message)
 
 bool nakamoto_on_request(struct node *node, const struct message *message)
 {
+	if ((message->flags & REQUEST_NOTICE) != 0) {
+		return false; /* validators make blocks without requests too */
+	}
 	if (node_executed(node, (transaction_id)message->instance)) {
 		node_log(node, "request already executed -> resend reply");
 		node_reply(node, (transaction_id)message->instance, 0);
@@ -283,7 +286,7 @@ static void on_request(struct node *node, const struct message *message)
 	transaction_id transaction = (transaction_id)message->instance;
 	if (nakamoto_on_request(node, message)) {
 		confirm_request(node, message);
-		if (!growing_bits_test(&nakamoto_of(node)->included, transaction)) {
+		if ((message->flags & REQUEST_OWN) == 0 && !growing_bits_test(&nakamoto_of(node)->included, transaction)) {
 			broadcast_transaction(node, transaction);
 		}
 	}
@@ -375,7 +378,7 @@ static sim_time planned_wait_ns(const void *of)
 static struct protocol_traits traits(const void *settings)
 {
 	const struct nakamoto_settings *chain = settings;
-	return (struct protocol_traits){.batch = chain->batch, .power = &chain->power};
+	return (struct protocol_traits){.batch = chain->batch, .power = &chain->power, .takes_turns = true};
 }
 
 static struct protocol_theory theory(const void *settings, uint32_t n_validators, uint32_t n_faulty)

@@ -60,6 +60,12 @@ bool rounds_on_request(struct node *node, const struct message *message)
 	struct rounds *rounds = rounds_of(node);
 	transaction_id transaction = (transaction_id)message->instance;
 	bool is_relayed = (message->flags & ROUNDS_RELAYED) != 0;
+	if ((message->flags & REQUEST_NOTICE) != 0) {
+		request_queue_has_work(node, &rounds->noticed);
+		request_queue_push(&rounds->noticed, node_arena(node), transaction);
+		rounds_start_status(node, false);
+		return true;
+	}
 	if (node_executed(node, transaction) && !is_relayed) {
 		node_log(node, "request already executed -> resend reply");
 		node_reply(node, transaction, rounds->round);
@@ -100,11 +106,8 @@ void rounds_relay(struct node *node, uint32_t to)
 
 bool rounds_has_requests(struct node *node)
 {
-	struct request_queue *requests = &rounds_of(node)->requests;
-	while (requests->n > 0 && node_executed(node, request_queue_first(requests))) {
-		request_queue_pop(requests);
-	}
-	return requests->n > 0;
+	struct rounds *rounds = rounds_of(node);
+	return request_queue_has_work(node, &rounds->requests) || request_queue_has_work(node, &rounds->noticed);
 }
 
 /* Removes transactions that the proposer considers invalid. */

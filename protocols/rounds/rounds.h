@@ -164,6 +164,7 @@ struct rounds {
 
 	struct request_queue requests;
 	struct growing_bits known, own; /* own: requests that no other validator may propose */
+	struct request_queue noticed;   /* requests that other validators will propose (REQUEST_NOTICE) */
 
 	/* The decided heights, without the first n_dropped stretches, which all validators have executed. last_proof is
 	 * that of the last block. If it is NULL, the votes are still in the log, in round `decided_in`. */

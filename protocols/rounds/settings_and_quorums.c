@@ -72,8 +72,10 @@ bool rounds_enough(const struct node *node, const uint64_t *validators)
 struct protocol_traits rounds_traits(const void *settings)
 {
 	const struct rounds_settings *rounds = settings;
-	return (struct protocol_traits){
-		.batch = rounds->batch, .aggregates = rounds->signatures == SIGNATURES_AGGREGATE, .power = &rounds->power};
+	return (struct protocol_traits){.takes_turns = true,
+		.batch = rounds->batch,
+		.aggregates = rounds->signatures == SIGNATURES_AGGREGATE,
+		.power = &rounds->power};
 }
 
 uint64_t rounds_view(const struct node *node)

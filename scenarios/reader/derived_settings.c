@@ -108,7 +108,7 @@ static void finish_costs(const struct reader *reader, struct scenario *scenario,
 	bulk_ns += (n_links + 1) * (double)costs->receive_mb_ns * message / 1e6;
 	if (transport != NULL && transport->window_bytes > 0) {
 		double round_trip_ns = 2 * (double)shape->delay_p999_ns / transport_n_delays(transport);
-		bulk_ns += floor(2 * message / (double)transport->window_bytes) * round_trip_ns;
+		bulk_ns += transport_n_waits(transport, 2 * message) * round_trip_ns;
 	}
 	if (bytes_per_ns > 0) {
 		double largest = fmax((others + 1) * (HEADER_BYTES + batch), 2 * (double)traits.chunk_bytes);
@@ -579,6 +579,7 @@ static sim_time queue_ns(const struct scenario *scenario)
  * - If clients ask all validators at once, a repetition only replaces lost messages. It waits for the slowest of these
  *   protocols, HotStuff, which takes 17 delays for a batch.
  * - If clients ask their own validator first, all validators propose batches at once.
+ * - With `proposals: own`, a request waits for the turns of all other validators, each of up to 8 delays or a planned pause.
  * - In a mempool, a request first waits for its batch to close and to reach a quorum. */
 static void lengthen_client_timeout(struct scenario *scenario)
 {
@@ -612,8 +613,14 @@ static void lengthen_client_timeout(struct scenario *scenario)
 		batch_ns = sim_time_add(batch_ns, mempool_headers_wait_ns(scenario));
 		*timeout_ns = sim_time_add(*timeout_ns > long_ns ? *timeout_ns : long_ns, batch_ns);
 	}
-	if (protocol->planned_wait_ns) {
-		*timeout_ns = sim_time_add(*timeout_ns, protocol->planned_wait_ns(scenario->protocol.settings));
+	sim_time planned_ns = protocol->planned_wait_ns ? protocol->planned_wait_ns(scenario->protocol.settings) : 0;
+	*timeout_ns = sim_time_add(*timeout_ns, planned_ns);
+	if (scenario->proposals == PROPOSALS_OWN && protocol_traits_of(&scenario->protocol).takes_turns) {
+		static const struct param turn = {.kind = PARAM_DURATION, .flags = PARAM_AUTO, .auto_delays = {8}};
+		sim_time turn_ns = PARAM_AUTO_VALUE;
+		resolve_auto(&turn, &turn_ns, &scenario->shape);
+		turn_ns = sim_time_add(turn_ns, planned_ns);
+		*timeout_ns = sim_time_add(*timeout_ns, scale_time((double)scenario->n_validators, turn_ns));
 	}
 }
 
@@ -667,6 +674,7 @@ bool finish_point(struct reader *reader, const struct tree *root, struct scenari
 		good &= !workload || check_validation(reader, root, scenario);
 		good &= !workload || check_replies(reader, root, scenario);
 		good &= !workload || check_mempool(reader, root, scenario);
+		good &= check_proposals(reader, root, scenario);
 	}
 	good &= protocol;
 	finish_shape(scenario);

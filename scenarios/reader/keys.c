@@ -86,6 +86,9 @@ const struct param scenario_params[] = {
 		.help =
 			"validators that answer a request; all: as the protocol defines; proposer: only the one that has proposed "
 			"it, or collected its batch in a `mempool`, and the client believes it; also written `protocol.replies`"},
+	{KEY(CHOICE, "proposals", proposals), .choices = "all|own", .fallback = "all",
+		.help = "requests that a leader proposes; all: as the protocol defines; own: each client sends to its own "
+				"validator only, and its requests, or their batches in a `mempool`, wait for that validator's turn"},
 	{KEY(PLUGIN, "network.latency", network.latency), .flags = PARAM_ESSENTIAL, .registry = &latency_registry,
 		.fallback = "{kind: constant, value: 10 ms}", .help = "one-way delay of messages"},
 	{KEY(BANDWIDTH, "network.bandwidth", network.bandwidth_bps), .flags = PARAM_EXCLUDE_MIN,

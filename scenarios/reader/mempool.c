@@ -1,4 +1,4 @@
-/* The keys `mempool` and `replies`, which apply to every protocol. lab/mempool/mempool.h describes the mempool. */
+/* The keys `mempool`, `proposals` and `replies`, which apply to many protocols. lab/mempool/mempool.h describes the mempool. */
 #include "point.h"
 
 #include "engine/transport.h"
@@ -28,6 +28,14 @@ static const struct param batches_params[] = {
 		.help =
 			"digests first pass through Narwhal's rounds of certified headers, as in Narwhal-HotStuff; the value is "
 			"the shortest time between two headers of a validator"},
+	{SETTING(CHOICE, "propose", propose), .choices = "certified|received|at-once", .fallback = "certified",
+		.help = "when a leader may propose a batch; certified: once a quorum has acknowledged it, and validators vote "
+				"without it; received: once the leader has stored it, and validators handle a proposal only when they "
+				"have stored its batches, where a validator stores its own batch after the quorum; at-once: the same, "
+				"but it stores its own batch when it closes it"},
+	{SETTING(BOOL, "nagle", nagle), .fallback = "off",
+		.help = "on: batches have connections of their own, on which Nagle's algorithm holds back the end of a batch "
+				"until the previous one is acknowledged; needs `network.transport`"},
 	PARAM_END,
 };
 
@@ -76,7 +84,8 @@ static double exchange_ns(const struct scenario *scenario, double bytes)
 	}
 	double ns = (double)scenario->n_validators * bytes * ns_per_byte;
 	if (transport != NULL && transport->window_bytes > 0) {
-		ns += floor(bytes / (double)transport->window_bytes) * 2 * (double)scenario->shape.delay_p999_ns;
+		const struct mempool_settings *settings = scenario->mempool.settings;
+		ns += (transport_n_waits(transport, bytes) + settings->nagle) * 2 * (double)scenario->shape.delay_p999_ns;
 	}
 	return ns;
 }
@@ -109,6 +118,44 @@ sim_time mempool_headers_wait_ns(const struct scenario *scenario)
 	return (sim_time)fmin(3 * round_ns, RETRY_MAX_NS);
 }
 
+bool check_proposals(struct reader *reader, const struct tree *root, const struct scenario *scenario)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	bool is_own_anyway = protocol->client == CLIENT_OWN_FIRST && protocol->plugin.from_file == NULL;
+	if (scenario->proposals != PROPOSALS_OWN || is_own_anyway || protocol_traits_of(&scenario->protocol).takes_turns) {
+		return true;
+	}
+	return refuse_at(reader, root, "proposals",
+		"proposals: `own` needs leaders that take turns and can leave requests to each other, which `%s` does not have "
+		"with these settings: remove `proposals`",
+		protocol->plugin.name);
+}
+
+/* Only a quorum of votes shows that a batch without a certificate is available. */
+static bool check_received(struct reader *reader, const struct tree *root, const struct scenario *scenario)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	const struct mempool_settings *settings = scenario->mempool.settings;
+	if (settings->headers_ns != SIM_NEVER) {
+		return refuse_at(reader, root, "mempool.propose",
+			"mempool: with `headers`, leaders propose only certified digests: remove `headers` or `propose`");
+	}
+	if (settings->propose == PROPOSE_AT_ONCE && protocol->client == CLIENT_OWN_FIRST) {
+		return refuse_at(reader, root, "mempool.propose",
+			"mempool: validators of `%s` adopt fetched blocks without their batches, so a quorum must have these first: "
+			"use `propose: received`",
+			protocol->plugin.name);
+	}
+	bool has_proposals = protocol->forgery != NULL && protocol->forgery->propose != NULL;
+	if (!has_proposals || protocol->solo || protocol->plots != NULL) {
+		return refuse_at(reader, root, "mempool.propose",
+			"mempool: a batch without a certificate needs a quorum that votes for it, which `%s` does not have: remove "
+			"`propose`",
+			protocol->plugin.name);
+	}
+	return true;
+}
+
 bool check_mempool(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
@@ -137,5 +184,9 @@ bool check_mempool(struct reader *reader, const struct tree *root, const struct 
 			"mempool: with `workload.validation: tolerance`, validators vote on single values, which a digest does not "
 			"show: remove one of the two");
 	}
-	return true;
+	if (settings->nagle && scenario->network.transport.plugin == NULL) {
+		return refuse_at(
+			reader, root, "mempool.nagle", "mempool: `nagle` needs connections: add `network.transport: tcp`");
+	}
+	return settings->propose == PROPOSE_CERTIFIED || check_received(reader, root, scenario);
 }

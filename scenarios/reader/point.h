@@ -37,6 +37,7 @@ const struct tree *with_common_replies(struct reader *reader, const struct tree 
 bool finish_mempool(struct reader *reader, const struct tree *root, struct scenario *scenario);
 /* Checks that the protocol and the workload, which must both be valid, suit the mempool. */
 bool check_mempool(struct reader *reader, const struct tree *root, const struct scenario *scenario);
+bool check_proposals(struct reader *reader, const struct tree *root, const struct scenario *scenario);
 
 /* rare_event.c: parses `rare.event`. */
 bool finish_rare(struct reader *reader, const struct tree *root, struct rare_settings *rare);

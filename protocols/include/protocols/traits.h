@@ -36,7 +36,14 @@ struct protocol_traits {
 	sim_time max_delay_ns;
 	bool limits_amnesia;
 	uint32_t max_amnesia;
+	/* All validators take turns at proposing, and can leave each request to the one that has received it (`proposals: own`).
+	 * That validator gets the request with REQUEST_OWN, and all others get it with REQUEST_NOTICE. */
+	bool takes_turns;
 };
+
+/* A flag of a request: another validator will propose it. The receiver takes its turns until the request is executed, but
+ * neither proposes the request nor replies to this message. */
+#define REQUEST_NOTICE (1 << 10)
 
 /* A step of the normal case, which takes one message delay. Votes need the protocol's `quorum`. */
 enum theory_step {

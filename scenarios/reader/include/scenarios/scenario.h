@@ -38,11 +38,15 @@ struct network_settings {
 	struct plugin_value clients;   /* settings of type struct client_places; no plugin: the latency places them */
 };
 
+enum mempool_propose { PROPOSE_CERTIFIED, PROPOSE_RECEIVED, PROPOSE_AT_ONCE };
+
 /* `mempool`: lab/mempool/mempool.h. */
 struct mempool_settings {
 	int64_t size_bytes, n_workers;
 	sim_time delay_ns, retry_ns;
 	sim_time headers_ns; /* SIM_NEVER: no primaries */
+	int propose;         /* enum mempool_propose */
+	bool nagle;
 };
 extern const struct registry mempool_registry;
 #define MEMPOOL_DIGEST_BYTES 32
@@ -51,6 +55,7 @@ struct scenario;
 sim_time mempool_headers_wait_ns(const struct scenario *scenario);
 
 enum repliers { REPLIERS_ALL, REPLIERS_PROPOSER };
+enum proposals { PROPOSALS_ALL, PROPOSALS_OWN };
 
 /* The maximum number of windows in a run that records its series. The run then ends with the verdict `limit`. */
 #define SERIES_WINDOWS_MAX 1000000
@@ -159,6 +164,7 @@ struct scenario {
 	bool first_commit;           /* the KPIs of first commits are measured */
 	struct assumptions assumes;
 	struct promises promises;
+	int proposals; /* enum proposals */
 };
 
 /* The value of a swept key at a point, as stored in the result file. */
