@@ -5,9 +5,10 @@
 # first_commit_latency_s.
 #
 # The program waits 5 s in every view (consensus/src/timer.rs), and its leaders follow the sorted public keys (leader.rs). Each
-# request goes from a client on its validator's machine to all validators, and is never repeated. The program passes on at most
-# 90 requests a second for each validator; the scenario has no such limit. It has no Nagle's algorithm, since the program's
-# requests have connections of their own, and other messages are rare on each link.
+# request goes from a client on its validator's machine to all validators, and is never repeated. It is a batch of its own, since
+# the published logs limit a batch to 600 bytes, and a block to 50 kB of digests. Batches travel as in
+# networks/hotstuff-batched.yaml. The program passes on at most 90 requests a second for each validator; the scenario has no such
+# limit. networks/hotstuff-own.yaml has blocks with whole requests.
 #
 # The machines are m5d.8xlarge in us-east-1, eu-north-1, ap-southeast-2, us-west-1 and ap-northeast-1 of AWS; the scenario has the
 # nearest regions of Azure. `window` and `receive_per_mb` are fitted, once for all scenarios (docs/networks.md).
@@ -16,12 +17,12 @@ replications: 5
 stop: {time: 20 s}
 warmup: 5 s
 validators: 10
-protocol: {kind: chained-hotstuff, view_timeout: 5 s, timeout_growth: 1, leader: random, batch: 65536}
+protocol: {kind: chained-hotstuff, view_timeout: 5 s, timeout_growth: 1, leader: random, batch: 1562}
+mempool: {kind: batches, size: 1 B, retry: 100 s, propose: at-once, nagle: on}
 replies: proposer
-kpi: {first_commit: on}
 node: {like: server, receive_per_mb: 13 ms}
 network:
-  transport: {kind: tcp, nagle: off, window: 1.5 MB}
+  transport: {kind: tcp, nagle: off, slow_start: on, window: 1.5 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions

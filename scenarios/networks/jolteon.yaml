@@ -7,19 +7,19 @@
 # The timers and the size of a batch are those of benchmark/data/2-chain/README.md. The timeout is constant
 # (consensus/src/timer.rs), leaders follow the sorted public keys (leader.rs), and blocks have no limit (proposer.rs).
 #
-# The program's validators learn a digest from its batch. Here it follows in a message of its own, after a quorum has the batch.
-# With Nagle's algorithm, these messages would delay votes and proposals, which are otherwise rare on each link. It is therefore
-# off. Machines, regions, clients and the two fitted numbers are those of networks/hotstuff.yaml.
+# A leader proposes each batch that it has received, and its own after a quorum (mempool/src/mempool.rs). Validators vote when they
+# have the batches (consensus/src/core.rs). The program never sets TCP_NODELAY. This delays only batches, since votes and
+# proposals have separate connections. Machines, regions, clients and the two fitted numbers are those of networks/hotstuff.yaml.
 title: Jolteon on five cloud regions
 stop: {time: 15 s}
 warmup: 4 s
 validators: 10
 protocol: {kind: jolteon, view_timeout: 5 s, timeout_growth: 1, leader: random, batch: 65536}
-mempool: {kind: batches, size: 500 kB, delay: 100 ms, retry: 5 s}
+mempool: {kind: batches, size: 500 kB, delay: 100 ms, retry: 5 s, propose: received, nagle: on}
 replies: proposer
 node: {like: server, receive_per_mb: 13 ms}
 network:
-  transport: {kind: tcp, nagle: off, window: 1.5 MB}
+  transport: {kind: tcp, nagle: off, slow_start: on, window: 1.5 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions

@@ -22,7 +22,7 @@ mempool: {kind: batches, size: 500 kB, delay: 200 ms, workers: 1, headers: 200 m
 replies: proposer
 node: {like: server, receive_per_mb: 13 ms}
 network:
-  transport: {kind: tcp, nagle: on, window: 1.5 MB}
+  transport: {kind: tcp, nagle: on, slow_start: on, window: 1.5 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions

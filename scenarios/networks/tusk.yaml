@@ -7,6 +7,7 @@
 # The timers and the size of a batch are those of benchmark/data/paper-data/README.md. The program learns the leader of a wave one
 # round later than the paper (`coin`). It never sets TCP_NODELAY, and its headers, votes and certificates share one connection
 # (network/src/reliable_sender.rs). The last validators are down, and their clients are not started (benchmark/benchmark/remote.py).
+# A validator votes for a header when it has its batches (primary/src/core.rs).
 #
 # Leaders take turns by their public keys (consensus/src/lib.rs); in the program, only every second key leads. It also never commits
 # a header that the next round leaves out. Machines, regions, clients and the two fitted numbers are those of networks/hotstuff.yaml.
@@ -16,11 +17,11 @@ stop: {time: 60 s}
 warmup: 10 s
 validators: 10
 protocol: {kind: tusk, coin: next-round, leader: random, batch: 65536}
-mempool: {kind: batches, size: 500 kB, delay: 200 ms, workers: 1, retry: 10 s}
+mempool: {kind: batches, size: 500 kB, delay: 200 ms, workers: 1, retry: 10 s, propose: received}
 replies: proposer
 node: {like: server, receive_per_mb: 13 ms}
 network:
-  transport: {kind: tcp, nagle: on, window: 1.5 MB}
+  transport: {kind: tcp, nagle: on, slow_start: on, window: 1.5 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions
