@@ -126,16 +126,6 @@ FILE *system_stream(bool (*write_bytes)(void *context, const char *bytes, size_t
 #endif
 }
 
-#ifdef SYSTEM_MUSL_STREAMS_H
-FILE *system_stdout, *system_stderr;
-
-__attribute__((constructor)) static void begin_streams(void)
-{
-	system_stdout = musl_stdout();
-	system_stderr = musl_stderr();
-}
-#endif
-
 void system_set_stdout(FILE *stream)
 {
 	stdout = stream;

@@ -5,16 +5,13 @@
 
 #include <stdio.h>
 
-extern FILE *system_stdout, *system_stderr;
+/* All files share one pair, also in programs without base/. */
+__attribute__((weak)) FILE *system_stdout, *system_stderr;
 
-static inline FILE *musl_stdout(void)
+__attribute__((constructor)) static void begin_streams(void)
 {
-	return stdout;
-}
-
-static inline FILE *musl_stderr(void)
-{
-	return stderr;
+	system_stdout = stdout;
+	system_stderr = stderr;
 }
 
 #undef stdout
