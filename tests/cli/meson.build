@@ -79,7 +79,8 @@ test('cli/crash',
   env: {'SYNOD': synod.full_path(), 'PLANTED': planted.full_path()})
 foreach name : ['shards', 'shared_search']
   test('cli/' + name,
-    executable('test_cli_' + name, 'test_' + name + '.c', dependencies: [testing, libm]),
+    executable('test_cli_' + name, 'test_' + name + '.c', include_directories: inc_base, link_with: libbase,
+      dependencies: [testing, libm]),
     suite: 'cli', timeout: 120,
     depends: [synod, planted] + mpi_module,
     env: {'SYNOD': synod.full_path(), 'PLANTED': planted.full_path(), 'SOURCE': meson.project_source_root()} + (

@@ -1,6 +1,8 @@
 /* One sweep in parts, and on the ranks of a launcher: the bytes of one run of it. */
 #include "program.h"
 
+#include "base/system.h"
+
 static const char small[] = "validators: 4\n"
 							"stop: {items: 20}\n"
 							"network: {latency: {kind: normal, mean: 10 ms, sd: 2 ms}}\n"
@@ -140,6 +142,9 @@ TEST(ranks_give_the_same_bytes)
 /* An external program notes how many threads synod has, and where they may run. Its run fails then. */
 TEST(threads_stay_within_the_job_s_processors)
 {
+	if (!system_sees_idle()) {
+		skip(); /* only the forms for Linux know which processors a process may use */
+	}
 	write_file("note.sh",
 		"ls /proc/$PPID/task | wc -l >>threads; sed -n 's/Cpus_allowed_list:.//p' /proc/$PPID/status >>where\n");
 	write_file("bound.sh",
