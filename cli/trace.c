@@ -1,6 +1,7 @@
 /* synod trace: prints one run's messages as text, a table, Chrome's trace events, a page that plays them, or a space-time
  * figure. */
 #include "base/memory.h"
+#include "base/text_split.h"
 #include "command.h"
 #include "stored_run.h"
 #include "trace_figure.h"
@@ -169,7 +170,8 @@ static void print_reasons(const struct diagnostics *diagnostics)
 	}
 	diagnostics_print(diagnostics, stream);
 	fclose(stream);
-	for (char *rest = text, *line = strsep(&rest, "\n"); line != NULL && *line != '\0'; line = strsep(&rest, "\n")) {
+	for (char *rest = text, *line = text_split(&rest, "\n"); line != NULL && *line != '\0';
+		 line = text_split(&rest, "\n")) {
 		bool is_set = strncmp(line, set, strlen(set)) == 0;
 		fprintf(stderr, "%s%s\n", is_set ? "--" : "", line + (is_set ? strlen(set) : 0));
 	}
@@ -217,7 +219,7 @@ static bool each_word(const char *list, bool (*take)(void *context, const char *
 {
 	char *copy = memory_copy_text(list), *rest = copy;
 	bool good = true;
-	for (char *word = strsep(&rest, ","); good && word != NULL; word = strsep(&rest, ",")) {
+	for (char *word = text_split(&rest, ","); good && word != NULL; word = text_split(&rest, ",")) {
 		good = take(context, word);
 	}
 	free(copy);

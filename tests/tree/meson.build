@@ -7,3 +7,5 @@ test('tree/plugin_names',
   executable('test_tree_plugin_names', 'test_plugin_names.c', 'sources.c', dependencies: testing),
   suite: 'tree', env: {'SOURCE': meson.project_source_root()})
 test('tree/named_files', find_program('test_named_files.py'), args: meson.project_source_root(), suite: 'tree')
+test('tree/system_calls', find_program('test_system_calls.py'), args: [meson.project_source_root(), cc.cmd_array()],
+  suite: 'tree')
