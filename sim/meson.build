@@ -110,6 +110,7 @@ sim_sources = files(
   'script/memory.c',
   'script/parameters.c',
   'script/pattern_work.c',
+  'script/prepared_states.c',
   'script/require.c',
   'script/script.c',
   'script/shipped.c',

@@ -45,17 +45,27 @@ static void *cut(struct small_blocks *small, size_t size)
 	return small->chunks[small->n_chunks - 1] + small->bytes_left;
 }
 
-static void *take(struct small_blocks *small, size_t size)
+static void *take(struct script *script, size_t size)
 {
-	if (!has_list(size)) {
-		return must(malloc(size));
+	struct small_blocks *small = &script->small;
+	struct image *image = &script->image;
+	void **block = has_list(size) ? small->first_free[list_of(size)] : NULL;
+	if (block != NULL) {
+		small->first_free[list_of(size)] = *block;
+		return block;
 	}
-	void **block = small->first_free[list_of(size)];
-	if (block == NULL) {
-		return cut(small, size);
+	if (image->is_open && 16 * list_of(size) <= image->capacity - image->n_used) {
+		char *begin = image->begin + image->n_used;
+		image->n_used += 16 * list_of(size);
+		return begin;
 	}
-	small->first_free[list_of(size)] = *block;
-	return block;
+	image->is_open = false;
+	return has_list(size) ? cut(small, size) : must(malloc(size));
+}
+
+static bool is_in_image(const struct script *script, const void *block)
+{
+	return (uintptr_t)block - (uintptr_t)script->image.begin < script->image.n_used;
 }
 
 static bool is_in_chunk(const struct small_blocks *small, const void *block)
@@ -68,10 +78,13 @@ static bool is_in_chunk(const struct small_blocks *small, const void *block)
 	return false;
 }
 
-static void give_back(struct small_blocks *small, void **block, size_t size)
+static void give_back(struct script *script, void **block, size_t size)
 {
+	struct small_blocks *small = &script->small;
 	if (!has_list(size) || (small->has_overflowed && !is_in_chunk(small, block))) {
-		free(block);
+		if (!is_in_image(script, block)) {
+			free(block);
+		}
 		return;
 	}
 	*block = small->first_free[list_of(size)];
@@ -84,7 +97,7 @@ void *script_allocate(void *data, void *old, size_t old_size, size_t size)
 	old_size = old == NULL ? 0 : old_size;
 	if (size == 0) {
 		if (old != NULL) {
-			give_back(&script->small, old, old_size);
+			give_back(script, old, old_size);
 		}
 		script->bytes -= old_size;
 		return NULL;
@@ -101,13 +114,13 @@ void *script_allocate(void *data, void *old, size_t old_size, size_t size)
 		script->is_large = lua_gc(script->lua, LUA_GCSETPAUSE, USUAL_PAUSE) >= 0;
 	}
 	if (old == NULL) {
-		return take(&script->small, size);
+		return take(script, size);
 	}
-	if (!has_list(old_size) && !has_list(size)) {
+	if (!has_list(old_size) && !has_list(size) && !is_in_image(script, old)) {
 		return must(realloc(old, size));
 	}
-	void *block = memcpy(take(&script->small, size), old, size < old_size ? size : old_size);
-	give_back(&script->small, old, old_size);
+	void *block = memcpy(take(script, size), old, size < old_size ? size : old_size);
+	give_back(script, old, old_size);
 	return block;
 }
 

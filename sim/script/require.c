@@ -10,6 +10,39 @@
 #define LIBRARIES_MAX 100
 #define ENVIRONMENT "synod.environment" /* in Lua's registry */
 #define LOADED "synod.loaded"           /* by name: what the library has returned */
+#define COMPILED "synod.compiled"       /* by file: the library's function, until it is called */
+
+static void push_compiled(lua_State *lua, const struct script_library *library)
+{
+	if (luaL_loadbufferx(lua, library->code, library->n_bytes, library->name, "b") != LUA_OK) {
+		lua_error(lua);
+	}
+}
+
+void script_load_libraries(lua_State *lua)
+{
+	lua_newtable(lua);
+	for (const struct script_library *library = script_of(lua)->file->libraries; library != NULL;
+		 library = library->next) {
+		push_compiled(lua, library);
+		lua_setfield(lua, -2, library->name);
+	}
+	lua_setfield(lua, LUA_REGISTRYINDEX, COMPILED);
+}
+
+/* A function gets its environment once, so that a second run of the file loads the library again. */
+static void take_compiled(lua_State *lua, const struct script_library *library)
+{
+	lua_getfield(lua, LUA_REGISTRYINDEX, COMPILED);
+	if (lua_getfield(lua, -1, library->name) == LUA_TNIL) {
+		lua_pop(lua, 2);
+		push_compiled(lua, library);
+		return;
+	}
+	lua_pushnil(lua);
+	lua_setfield(lua, -3, library->name);
+	lua_remove(lua, -2);
+}
 
 void script_begin_libraries(lua_State *lua, int environment)
 {
@@ -91,9 +124,7 @@ int script_require(lua_State *lua)
 	lua_pushboolean(lua, false);
 	lua_setfield(lua, loaded, name);
 	script_spend(lua, 0, library->n_bytes);
-	if (luaL_loadbufferx(lua, library->code, library->n_bytes, file_name, "b") != LUA_OK) {
-		return lua_error(lua);
-	}
+	take_compiled(lua, library);
 	lua_getfield(lua, LUA_REGISTRYINDEX, ENVIRONMENT);
 	lua_setupvalue(lua, -2, 1);
 	lua_call(lua, 0, 1);

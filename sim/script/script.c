@@ -154,17 +154,15 @@ bool script_call(struct script *script, int n_arguments, int n_results, char why
 }
 
 /* Prepares what script_begin needs: the library at 1, its metatable for environments at 2, the file's function at 3, and
- * at 4 a function that returns a new function with the given table as its environment. */
+ * at 4 a function that returns a new function with the given table as its environment. Nothing of this depends on the
+ * host or the settings. */
 static int prepare(lua_State *lua)
 {
 	const struct script_file *file = script_of(lua)->file;
 	char chunk[LUA_IDSIZE];
 	snprintf(chunk, sizeof(chunk), "@%s", file->name);
 	script_make_library(lua);
-	if (script_of(lua)->host != NULL) {
-		script_of(lua)->host->prepare(lua);
-		lua_settop(lua, 1);
-	}
+	script_load_libraries(lua);
 	lua_createtable(lua, 0, 2);
 	lua_pushvalue(lua, 1);
 	lua_setfield(lua, 2, "__index");
@@ -209,19 +207,39 @@ bool script_begin(struct script *script, char why[SCRIPT_WHY])
 	return script_call(script, USED, 1, why);
 }
 
-struct script *script_open(
-	const struct script_host *host, const struct script_file *file, const void *settings, char why[SCRIPT_WHY])
+static struct script *prepare_state(const struct script_file *file, char why[SCRIPT_WHY])
 {
-	struct script *script = memory_zeroed(1, sizeof(*script));
-	script->host = host;
-	script->file = file;
-	script->settings = settings;
+	struct script *script = script_create(file);
 	script->lua = must(lua_newstate(script_allocate, script));
 	script_collect_seldom(script);
 	*(struct script **)lua_getextraspace(script->lua) = script;
 	lua_sethook(script->lua, on_limit, LUA_MASKCOUNT, 1);
 	lua_pushcfunction(script->lua, prepare);
 	if (!script_call(script, 0, USED, why)) {
+		script_close(script);
+		return NULL;
+	}
+	script_copy_prepared(script);
+	return script;
+}
+
+struct script *script_open(
+	const struct script_host *host, const struct script_file *file, const void *settings, char why[SCRIPT_WHY])
+{
+	struct script *script = script_reuse(file);
+	script = script != NULL ? script : prepare_state(file, why);
+	if (script == NULL) {
+		return NULL;
+	}
+	script->host = host;
+	script->file = file;
+	script->settings = settings;
+	if (host == NULL) {
+		return script;
+	}
+	lua_pushcfunction(script->lua, host->prepare);
+	lua_pushvalue(script->lua, LIBRARY);
+	if (!script_call(script, 1, 0, why)) {
 		script_close(script);
 		return NULL;
 	}
@@ -233,7 +251,7 @@ void script_close(struct script *script)
 	if (script != NULL) {
 		lua_close(script->lua);
 		script_free_chunks(script);
-		free(script);
+		script_retire(script);
 	}
 }
 

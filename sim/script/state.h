@@ -33,6 +33,13 @@ struct small_blocks {
 	bool has_overflowed;         /* some small blocks come from malloc */
 };
 
+/* prepared_states.c: the memory of the blocks that a state has when it is prepared. */
+struct image {
+	char *begin; /* NULL: the state has none */
+	size_t n_used, capacity;
+	bool is_open; /* all blocks so far lie in it, and the next ones will */
+};
+
 struct script {
 	lua_State *lua;
 	const struct script_file *file;
@@ -44,6 +51,8 @@ struct script {
 	volatile sig_atomic_t n_seconds, late; /* time_limit.c */
 	size_t bytes;
 	struct small_blocks small;
+	struct image image;
+	struct prepared_copy *copy;  /* NULL: the state cannot be used again */
 	bool is_large;               /* it has once had more than SMALL_SCRIPT_BYTES (allocator.c) */
 	bool quiet;                  /* `print` writes nothing */
 	char where[LUA_IDSIZE + 16]; /* the line at which memory ended */
@@ -70,6 +79,13 @@ static inline void script_charge(lua_State *lua, int64_t work)
 void *script_allocate(void *data, void *old, size_t old_size, size_t size);
 void script_collect_seldom(struct script *script);
 void script_free_chunks(struct script *script);
+/* prepared_states.c: a prepared state that has been closed; NULL: there is none. */
+struct script *script_reuse(const struct script_file *file);
+/* A script without a Lua state, and the copy that is made once this is prepared. */
+struct script *script_create(const struct script_file *file);
+void script_copy_prepared(struct script *script);
+/* Keeps or frees a script whose Lua state is closed. */
+void script_retire(struct script *script);
 /* Sets `where` to the line that the script has reached. */
 void script_locate(struct script *script);
 /* time_limit.c: counts this thread's seconds for a script; NULL: for none. Returns the former one. */
@@ -88,6 +104,7 @@ char *script_read_text(struct arena *arena, const char *path, size_t *n, char wh
 const char *script_dump(lua_State *lua, struct arena *arena, size_t *n_bytes);
 /* require.c: the function `require`, and what it needs before the file runs. */
 int script_require(lua_State *lua);
+void script_load_libraries(lua_State *lua);
 void script_begin_libraries(lua_State *lua, int environment);
 /* failure.c: tells the script_reader of this thread. */
 void script_tell_libraries(const struct script_file *file);

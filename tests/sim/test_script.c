@@ -2,6 +2,7 @@
 #include "sim/real.h"
 #include "sim/script.h"
 
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -247,5 +248,46 @@ TEST(scripts_declare_their_parameters)
 	assert_true(out == 410.75);
 	assert_null(script_with(&arena, "parameter('faulty', 1)", why));
 	assert_non_null(strstr(why, ":1: bad argument #1 to 'parameter' (this parameter exists already)"));
+	arena_finish(&arena);
+}
+
+/* The file sets a variable, and fills small and large blocks. Its second state is the first one, restored. */
+TEST(a_state_that_is_opened_again_is_new)
+{
+	struct arena arena = {0};
+	char why[SCRIPT_WHY] = "";
+	const struct script_file *file = script_with(&arena,
+		"assert(not seen) seen = {}\n"
+		"for i = 1, 500 do seen['key ' .. i] = ('x'):rep(i) end\n",
+		why);
+	assert_string_equal(why, "");
+	size_t bytes[3][2];
+	for (int i = 0; i < 3; i++) {
+		struct script *script = script_open(NULL, file, &(struct base){0}, why);
+		bytes[i][0] = script_bytes(script);
+		assert_true(script_begin(script, why));
+		bytes[i][1] = script_bytes(script);
+		script_close(script);
+		assert_memory_equal(bytes[i], bytes[0], sizeof(bytes[0]));
+	}
+	assert_true(bytes[0][1] > bytes[0][0] + 100000);
+	arena_finish(&arena);
+}
+
+/* Stands in for the timer, which sends this signal once in each second of the processor. */
+static int tick(struct lua_State *state)
+{
+	return raise(SIGVTALRM);
+}
+
+TEST(the_processors_clock_adds_no_steps)
+{
+	struct arena arena = {0};
+	char why[SCRIPT_WHY] = "";
+	const struct script_host host = {.prepare = tick};
+	struct script *script = script_open(&host, script_with(&arena, "", why), &(struct base){0}, why);
+	assert_non_null(script);
+	assert_in_range(script_steps(script), 0, 10);
+	script_close(script);
 	arena_finish(&arena);
 }
