@@ -114,13 +114,19 @@ static const char *after(const char *text, const char *beginning)
 	return strncmp(text, beginning, n) == 0 ? text + n : NULL;
 }
 
+/* A search looks facts up in each of its runs, and most names differ in their first letter. */
+static bool is_same(const char *name, const char *wanted)
+{
+	return name[0] == wanted[0] && strcmp(name, wanted) == 0;
+}
+
 /* Sets the verb and the thing. False: the phrase is unknown. */
 static bool look_up(struct fact *fact)
 {
 	const char *needed = after(fact->phrase, "needs "), *offered = after(fact->phrase, "offers ");
 	if (needed == NULL && offered == NULL) {
 		const struct fact_trait *trait = fact_traits;
-		while (trait->name != NULL && strcmp(trait->name, fact->phrase) != 0) {
+		while (trait->name != NULL && !is_same(trait->name, fact->phrase)) {
 			trait++;
 		}
 		fact->verb = FACT_TRAIT;
@@ -130,7 +136,7 @@ static bool look_up(struct fact *fact)
 	const char *name = needed != NULL ? needed : offered;
 	fact->verb = needed != NULL ? FACT_NEED : FACT_OFFER;
 	fact->thing = fact_things;
-	while (fact->thing->name != NULL && strcmp(fact->thing->name, name) != 0) {
+	while (fact->thing->name != NULL && !is_same(fact->thing->name, name)) {
 		fact->thing++;
 	}
 	return fact->thing->name != NULL;

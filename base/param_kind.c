@@ -61,7 +61,7 @@ const struct param_kind_info param_kinds[] = {
 const struct param *param_find(const struct param *table, const char *name)
 {
 	for (const struct param *param = table; param != NULL && param->name != NULL; param++) {
-		if (strcmp(param->name, name) == 0) {
+		if (param->name[0] == name[0] && strcmp(param->name, name) == 0) {
 			return param;
 		}
 	}

@@ -56,7 +56,8 @@ const struct tree *param_tree(const struct tree *map, const struct param *param)
 	if (map && map->kind == TREE_MAP) {
 		size_t n = (size_t)(dot - param->name);
 		for (size_t i = 0; i < map->n; i++) {
-			if (!strncmp(map->keys[i]->text, param->name, n) && !map->keys[i]->text[n]) {
+			const char *key = map->keys[i]->text;
+			if (key[0] == param->name[0] && !strncmp(key, param->name, n) && !key[n]) {
 				const struct tree *value = map->values[i];
 				bool alone = (param->flags & PARAM_SHORT) && value->kind != TREE_MAP;
 				return alone ? value : tree_get(value, dot + 1);
@@ -85,6 +86,9 @@ static bool check_keys(struct reader *reader, const struct tree *map, const stru
 		}
 		bool found = false, is_section = false, has_short = false;
 		for (const struct param *param = table; param && param->name; param++) {
+			if (param->name[0] != (*section ? *section : *key)) {
+				continue;
+			}
 			const char *word;
 			size_t n = param_key(param, section, &word);
 			if (n && strlen(key) == n && !memcmp(word, key, n)) {

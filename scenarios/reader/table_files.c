@@ -21,11 +21,16 @@ struct csv_file {
 	char digest[33]; /* empty for a pipe */
 };
 
+static bool names_table(const struct param *param)
+{
+	return param->kind == PARAM_TABLE || param->kind == PARAM_MATRIX ||
+		(param->kind == PARAM_PLUGIN && strcmp(param->name, "data") == 0);
+}
+
 const struct param *stated_param(const struct param *table)
 {
 	for (const struct param *param = table; param != NULL && param->name != NULL; param++) {
-		if (param->kind == PARAM_TABLE || param->kind == PARAM_MATRIX ||
-			(param->kind == PARAM_PLUGIN && strcmp(param->name, "data") == 0)) {
+		if (names_table(param)) {
 			return param;
 		}
 	}
@@ -34,7 +39,8 @@ const struct param *stated_param(const struct param *table)
 
 bool is_statement_key(const struct param *table, const char *key)
 {
-	return is_one_of(key, "columns|form") && stated_param(table) != NULL && param_find(table, key) == NULL;
+	return (strcmp(key, "columns") == 0 || strcmp(key, "form") == 0) && stated_param(table) != NULL &&
+		param_find(table, key) == NULL;
 }
 
 static const struct tree *statement_key(const struct tree *map)
@@ -55,7 +61,8 @@ static bool refuse_unused(struct reader *reader, const struct tree *map, const s
 bool read_with_statement(struct reader *reader, const struct tree *map, const struct param *table,
 	const struct param *param, const struct tree *value, void *at, const struct key_path *path)
 {
-	if (param != stated_param(table) || param_find(table, "columns") != NULL || param_find(table, "form") != NULL) {
+	if (!names_table(param) || param != stated_param(table) || param_find(table, "columns") != NULL ||
+		param_find(table, "form") != NULL) {
 		return value == NULL || read_value(reader, value, param, at, path);
 	}
 	/* The map around `data` stays in force for the file within it, unless that has a statement of its own. */

@@ -9,7 +9,7 @@ static size_t find(const struct tree *map, const char *key)
 {
 	if (map && map->kind == TREE_MAP) {
 		for (size_t i = 0; i < map->n; i++) {
-			if (!strcmp(map->keys[i]->text, key)) {
+			if (map->keys[i]->text[0] == key[0] && !strcmp(map->keys[i]->text, key)) {
 				return i;
 			}
 		}

@@ -23,10 +23,15 @@ static int index_of(const char *text, const char *words)
 {
 	size_t n = strlen(text);
 	int i = 0;
-	for (const char *word = words; word; word = strchr(word, '|') ? strchr(word, '|') + 1 : NULL, i++) {
-		if (strcspn(word, "|") == n && !strncmp(word, text, n)) {
+	for (const char *word = words; word; i++) {
+		const char *end = word;
+		while (*end != '\0' && *end != '|') {
+			end++;
+		}
+		if ((size_t)(end - word) == n && !memcmp(word, text, n)) {
 			return i;
 		}
+		word = *end == '|' ? end + 1 : NULL;
 	}
 	return -1;
 }
