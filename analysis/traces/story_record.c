@@ -20,7 +20,7 @@ struct story_slot {
 	uint32_t index;
 };
 
-enum key_of { OF_DEED = 1, OF_STEP, OF_SHAPE, OF_PATTERN, OF_MESSAGE, OF_OWN_MESSAGE };
+enum key_of { OF_DEED = 1, OF_STEP, OF_SHAPE, OF_PATTERN, OF_KIND, OF_MESSAGE, OF_OWN_MESSAGE };
 
 static uint64_t mix(uint64_t hash, uint64_t value)
 {
@@ -131,6 +131,7 @@ static uint32_t find_deed(struct story_record *record, const struct trace_event 
 	struct deed *deed = &record->deeds[record->n_deeds];
 	*deed = *new;
 	deed->text = arena_strdup(&record->arena, new->text);
+	deed->name = new->name == NULL ? NULL : arena_strdup(&record->arena, new->name);
 	deed->step = group_of(record, OF_STEP, step);
 	deed->shape = group_of(record, OF_SHAPE, hashes.shape);
 	deed->pattern = group_of(record, OF_PATTERN, hashes.pattern);
@@ -180,6 +181,21 @@ static uint32_t add_report(struct story_record *record, const struct trace_event
 
 /* --- Messages --- */
 
+/* The messages of a program have one kind, and names of their own. */
+static unsigned kind_named(struct story_record *record, const char *name)
+{
+	uint64_t hash = 0;
+	for (; *name != '\0'; name++) {
+		hash = mix(hash, (unsigned char)*name);
+	}
+	uint32_t *kind = index_of(record, OF_KIND, hash);
+	if (*kind == STORY_NONE) {
+		record->n_kinds += record->n_kinds < STORY_KINDS - 1;
+		*kind = record->n_kinds;
+	}
+	return *kind;
+}
+
 static uint32_t add_message(
 	struct story_record *record, const struct trace_event *event, enum topic topic, const char *text)
 {
@@ -188,10 +204,10 @@ static uint32_t add_message(
 		.word = topic == TOPIC_LIE ? "lie" : "sent",
 		.text = text,
 		.name = trace_name_of(record->run.protocol, message),
-		.kind = message->kind,
 		.node = event->node,
 		.view = event->node_view,
 		.instance = message->instance};
+	deed.kind = kind_named(record, deed.name);
 	if (message->kind >= MESSAGE_PROTOCOL) {
 		uint64_t view = fault_view_of(record->run.protocol->messages, message);
 		deed.has_own_view = view != UINT64_MAX;
@@ -243,7 +259,7 @@ static void note_sent(struct story_record *record, const struct trace_event *eve
 	trace_describe(&record->run, event->message, text + 2, sizeof(text) - 2);
 	uint32_t act = add_message(record, event, kind < MESSAGE_GOSSIP ? TOPIC_CLIENT : TOPIC_MESSAGE, text);
 	add_receivers(record, event, &copies_of(record, act)->meant);
-	record->between_nodes[kind] |= event->what == TRACE_SEND;
+	record->between_nodes[story_deed_of(record, act)->kind] |= event->what == TRACE_SEND;
 	*sending_of(record, event->node, event->peer, event->message) = act;
 }
 
@@ -337,12 +353,13 @@ static void note_at_validator(struct story_record *record, const struct trace_ev
 	struct last_state *state = &record->validators[event->node];
 	state->view = event->node_view;
 	record->reports_views |= event->node_view > 0;
+	if (event->what ==
+		(record->run.protocol->external ? TRACE_COMMITTED : TRACE_EXECUTED)) { /* programs execute on their own */
+		state->executed = event->instance > state->executed ? event->instance : state->executed;
+	}
 	switch (event->what) {
 	case TRACE_REASON:
 		state->reason = add_report(record, event, TOPIC_REASON);
-		break;
-	case TRACE_EXECUTED:
-		state->executed = event->instance > state->executed ? event->instance : state->executed;
 		break;
 	case TRACE_COMMITTED:
 		record->calm_ns = event->at_ns;
@@ -396,7 +413,7 @@ static void note(void *context, const struct trace_event *event)
 		record->broken = (struct broken){true, event->of_clients, event->node, event->peer, event->instance};
 		break;
 	case TRACE_VERDICT:
-		record->stalled = strncmp(event->text, "stalled", 7) == 0 || strncmp(event->text, "limit", 5) == 0;
+		record->stalled = strncmp(event->text, "failed", strlen("failed")) != 0;
 		break;
 	default:
 		if (event->node < record->run.n_validators) {

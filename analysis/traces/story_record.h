@@ -9,6 +9,7 @@
 #include "lab/trace.h"
 
 #define STORY_NONE UINT32_MAX
+#define STORY_KINDS 256 /* of messages; further ones count as the last one */
 #define STORY_NODES 256 /* further ones are in no set */
 
 struct node_set {
@@ -52,7 +53,7 @@ struct deed {
 	enum topic topic;
 	const char *word, *text;
 	const char *name; /* the kind of message; NULL: it is none */
-	unsigned kind;
+	unsigned kind;    /* a number for this name; 0: it is none */
 	uint32_t node, step, shape;
 	uint32_t pattern; /* like the step, but the same in every view */
 	uint32_t first_act, last_act, n_handlers;
@@ -88,10 +89,10 @@ struct story_record {
 	struct handler *handlers;
 	uint32_t n_deeds, n_acts, n_handlers, n_groups; /* steps, shapes and patterns are below n_groups */
 	struct last_state *validators;
-	bool between_nodes[UINT8_MAX + 1]; /* by kind of message: some node has sent one to another node */
-	sim_time calm_ns;                  /* the last commit, or the last beginning or end of a fault */
-	bool reports_views, sends_views;   /* some validator, or some message, has a view above 0 */
-	bool stalled;
+	bool between_nodes[STORY_KINDS]; /* by kind of message: some node has sent one to another node */
+	sim_time calm_ns;                /* the last commit, or the last beginning or end of a fault */
+	bool reports_views, sends_views; /* some validator, or some message, has a view above 0 */
+	bool stalled; /* the run has ended without a violation or a failure, so that some validator is left behind */
 	struct broken {
 		bool is_set, of_clients;
 		uint32_t node, peer;
@@ -103,6 +104,7 @@ struct story_record {
 	size_t deeds_capacity, acts_capacity, handlers_capacity;
 	struct story_slot *slots;
 	size_t n_slots, n_used;
+	unsigned n_kinds;
 };
 
 /* Events from `until_ns` on are ignored, except for the violation. */

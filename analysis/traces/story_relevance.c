@@ -20,7 +20,7 @@ struct judge {
 	const struct story_record *record;
 	double *acts, *handlers;
 	sim_time turn_ns;
-	bool proposes[UINT8_MAX + 1]; /* by kind of message: it carries a marked proposal */
+	bool proposes[STORY_KINDS]; /* by kind of message: it carries a marked proposal */
 };
 
 static void raise_to(double *relevance, double least)

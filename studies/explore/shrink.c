@@ -249,7 +249,7 @@ static bool simplify_end(struct shrinker *shrinker, size_t part, size_t i)
 {
 	struct setting end = *setting_at(shrinker, part, i);
 	sim_time last_ns = schedule_last_moment_ns(shrinker->schedule);
-	if (of_progress(shrinker)) {
+	if (attempt_stalls(shrinker->attempt)) {
 		return round_setting(shrinker, part, i);
 	}
 	if (end.whole == last_ns) {
@@ -297,7 +297,8 @@ static bool simplify_parts(struct shrinker *shrinker)
 static void observe(struct shrinker *shrinker, struct schedule *schedule, struct timeline *timeline)
 {
 	struct attempt attempt;
-	const struct trace_sink sink = timeline_sink(timeline, shrinker->frame, schedule, of_progress(shrinker));
+	const struct trace_sink sink = timeline_sink(
+		timeline, shrinker->frame, schedule, attempt_stalls(shrinker->attempt));
 	attempt_run(&attempt, shrinker->frame, schedule, &sink);
 	shrinker->n_runs++;
 	shrinker->n_events += attempt.events;
@@ -311,7 +312,7 @@ static bool end_all(struct shrinker *shrinker, sim_time at_ns)
 		struct setting *until = part_find(part, "until");
 		if (until != NULL && until->whole > at_ns) {
 			until->whole = at_ns;
-		} else if (until == NULL && part->blame != BLAME_NONE && !of_progress(shrinker) &&
+		} else if (until == NULL && part->blame != BLAME_NONE && !attempt_stalls(shrinker->attempt) &&
 			part->n < PART_SETTINGS_MAX) {
 			part->settings[part->n++] = (struct setting){.name = "until", .type = SETTING_MOMENT, .whole = at_ns};
 		}
@@ -331,7 +332,7 @@ static void end_early(struct shrinker *shrinker)
 {
 	struct timeline timeline;
 	observe(shrinker, shrinker->schedule, &timeline);
-	if (!of_progress(shrinker) && timeline.until_ns != SIM_NEVER) {
+	if (!attempt_stalls(shrinker->attempt) && timeline.until_ns != SIM_NEVER) {
 		end_all(shrinker, round_up(timeline.until_ns + 1));
 	}
 	sim_time last_ns = schedule_last_moment_ns(shrinker->schedule);
