@@ -64,6 +64,24 @@ static void stop_if_interrupted(void *context, const struct trace_event *event)
 	}
 }
 
+/* A hash of the words of an error. Words with digits are times, validators and addresses, which differ between runs with the
+ * same cause. */
+static uint32_t failure_of(const char *error)
+{
+	char words[256];
+	size_t n = 0;
+	for (const char *word = error; *word != '\0'; word += strspn(word, " ")) {
+		size_t length = strcspn(word, " ");
+		if (strcspn(word, "0123456789") >= length) {
+			memcpy(words + n, word, length);
+			n += length;
+		}
+		word += length;
+	}
+	assert(n < sizeof(words));
+	return (uint32_t)node_digest(words, n) | 1;
+}
+
 void attempt_run(
 	struct attempt *attempt, const struct frame *frame, struct schedule *schedule, const struct trace_sink *sink)
 {
@@ -95,6 +113,8 @@ void attempt_run(
 		attempt->verdict = VERDICT_FAILED;
 		snprintf(attempt->reason, sizeof(attempt->reason), "%s", error);
 		snprintf(attempt->broken, sizeof(attempt->broken), "execution");
+		bool is_script = frame->protocol->plugin.from_file != NULL;
+		attempt->failure = is_script ? 0 : failure_of(error); /* the errors of scripts quote what liars have sent */
 	}
 	if (attempt->verdict == VERDICT_UNSAFE) {
 		snprintf(attempt->broken, sizeof(attempt->broken), "%.*s", (int)strcspn(attempt->reason, " "), attempt->reason);

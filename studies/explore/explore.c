@@ -25,6 +25,7 @@
 
 #define FIRST_BATCH 16 /* batches double from here, so that early violations are told early */
 #define N_REPEATED 4   /* runs that are tested before the search begins */
+#define FAILURES_MAX 8 /* findings of `execution`; the last one stands for all further causes */
 #define CASE_EVERY 8   /* runs, as long as small cases are left */
 
 #define KNOWN_PLAIN offsetof(struct known_states, schedules) /* bytes without pointers */
@@ -109,10 +110,10 @@ static struct explore_violation *explaining(
 	const struct explore_result *result, const struct schedule *schedule, const struct attempt *attempt)
 {
 	unsigned causes = stall_causes(schedule);
-	for (size_t i = 0; i < result->n_violations; i++) {
+	for (size_t i = 0, n_failures = 0; i < result->n_violations; i++) {
 		struct explore_violation *known = &result->violations[i];
 		if (strcmp(known->invariant, attempt->broken) == 0 && known->is_note == attempt->is_note &&
-			(known->causes & ~causes) == 0) {
+			(known->causes & ~causes) == 0 && (known->failure == attempt->failure || ++n_failures == FAILURES_MAX)) {
 			return known;
 		}
 	}
@@ -243,7 +244,7 @@ static struct explore_violation *add_violation(
 	struct explore_result *result = search->result;
 	result->violations = memory_resize(result->violations, ++result->n_violations * sizeof(*result->violations));
 	struct explore_violation *violation = &result->violations[result->n_violations - 1];
-	*violation = (struct explore_violation){.first_run = run, .is_note = attempt.is_note};
+	*violation = (struct explore_violation){.first_run = run, .is_note = attempt.is_note, .failure = attempt.failure};
 	size_t n_alike = 1;
 	for (const struct explore_violation *known = result->violations; known < violation; known++) {
 		n_alike += strcmp(known->invariant, attempt.broken) == 0;

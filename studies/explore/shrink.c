@@ -56,7 +56,7 @@ static bool breaks(struct shrinker *shrinker, struct schedule *candidate, struct
 	if (shrinker->hasty && attempt_undecided(attempt)) {
 		snprintf(attempt->broken, sizeof(attempt->broken), "progress");
 	}
-	return strcmp(attempt->broken, shrinker->attempt->broken) == 0;
+	return strcmp(attempt->broken, shrinker->attempt->broken) == 0 && attempt->failure == shrinker->attempt->failure;
 }
 
 /* Takes ownership of the candidate, which replaces the schedule if it breaks the same invariant. */

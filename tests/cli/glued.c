@@ -5,7 +5,7 @@
 #include <stdlib.h>
 
 enum { SYNC_LATER, SYNC_BLOCKS, SYNC_NEVER };
-enum { FLAW_NONE, FLAW_ASSERT, FLAW_ABORT, FLAW_NULL, FLAW_REVERSED, FLAW_CLOCK, FLAW_RARE };
+enum { FLAW_NONE, FLAW_ASSERT, FLAW_ABORT, FLAW_NULL, FLAW_REVERSED, FLAW_CLOCK, FLAW_RARE, FLAW_TWO };
 enum { LOG, SNAPSHOT };
 #define ENTRIES_MAX 1000
 
@@ -18,7 +18,7 @@ static const struct param params[] = {
 	GLUE_PARAMS,
 	{PARAM(CHOICE, "sync", struct settings, sync), .choices = "later|blocks|never", .fallback = "later",
 		.help = "sync"},
-	{PARAM(CHOICE, "flaw", struct settings, flaw), .choices = "none|assert|abort|null-pointer|reversed|clock|rare",
+	{PARAM(CHOICE, "flaw", struct settings, flaw), .choices = "none|assert|abort|null-pointer|reversed|clock|rare|two",
 		.fallback = "none", .help = "flaw"},
 	PARAM_END,
 };
@@ -62,6 +62,9 @@ static void apply_next(void *state)
 static bool request(void *state, transaction_id transaction)
 {
 	struct server *server = state;
+	if (settings()->flaw == FLAW_TWO && transaction == 0 && node_now(glue_node()) > 100 * SIM_MS) {
+		glue_fail("a late request at an %s time", node_now(glue_node()) / SIM_MS % 2 == 0 ? "even" : "odd");
+	}
 	if (glue_node()->id != 0 || server->n_written == ENTRIES_MAX) {
 		return false;
 	}

@@ -63,6 +63,13 @@ TEST(an_abort_is_a_finding)
 #endif
 }
 
+TEST(one_failure_does_not_hide_another)
+{
+	expect("$SYNOD explore --module $GLUED glued.yaml -j 1 --runs 50 --set protocol.flaw=two >two; "
+		   "grep -c 'breaks execution' two",
+		0, "2\n");
+}
+
 TEST(runs_that_differ_are_not_searched)
 {
 	expect(EXPLORE "--set protocol.flaw=clock", 2, "its runs do not repeat");

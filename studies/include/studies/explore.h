@@ -32,6 +32,7 @@ struct explore_violation {
 	bool minimal;   /* without any single fault, lie or validator of `scenario`, the invariant does not break */
 	char
 		difference[EXPLORE_DIFFERENCE]; /* "": the run repeats. Otherwise `scenario` may not show the violation again */
+	uint32_t failure;                   /* differs between the findings of `execution` */
 };
 
 /* A number of runs, and the numbers of the first EXPLORE_NAMED of them. */
