@@ -25,8 +25,10 @@ void assumptions_start(struct lab *lab)
 /* A validator that will stay down counts from the start, since its crash may come while another one recovers. */
 static bool lacks_memory(const struct lab *lab, uint32_t validator)
 {
+	const struct reported *reported = &lab->watch->reported[validator];
+	uint64_t reached = lab->protocol->external ? reported->committed : replica_of(lab, validator)->applied;
 	return !lab->world.nodes[validator].alive || faults_keep_down(&lab->scenario->faults, validator) ||
-		replica_of(lab, validator)->applied < lab->watch->reported[validator].recovers_with;
+		reached < reported->recovers_with;
 }
 
 bool assumptions_spare(struct world *world, uint32_t validator)

@@ -528,7 +528,10 @@ void watch_restarted(struct lab *lab, struct node *node)
 {
 	count_up(lab);
 	watch_view(node);
-	lab->watch->reported[node->id].recovers_with = last_executed(lab) + 1;
+	/* Programs report only commits. */
+	uint64_t last = lab->protocol->external ? lab->watch->n_instances - (lab->watch->n_instances > 0)
+											: last_executed(lab);
+	lab->watch->reported[node->id].recovers_with = last + 1;
 	if (lab->protocol->leader_based && node->id == lab->watch->leader && lab->protocol->leader(node) == node->id) {
 		lab->watch->leader_failed_at = SIM_NEVER;
 	}

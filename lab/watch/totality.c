@@ -203,11 +203,9 @@ static void report(struct lab *lab, const struct probe *probe)
 	snprintf(reason, sizeof(lab->ending.verdict_reason), "totality broken: %s", what);
 }
 
-/* Programs may keep files, so that they are repeated only on request. */
 static bool can_probe(const struct lab *lab)
 {
-	return plugin_declares(&lab->scenario->workload, "takes further requests") && lab->treasury == NULL &&
-		(!lab->protocol->external || lab->scenario->promises.totality == STATED_ON);
+	return plugin_declares(&lab->scenario->workload, "takes further requests") && lab->treasury == NULL;
 }
 
 void totality_judge(struct lab *lab, const struct run_request *request, const struct probe_ops *ops)

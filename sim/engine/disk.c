@@ -268,8 +268,8 @@ static bool stores(const struct shape *shape, const char **param, char error[256
 {
 	return shape->stores ||
 		fault_refuse("nodes", param, error,
-			"have no disks, because this protocol stores nothing: use raft, or pbft without tentative and "
-			"fast_path");
+			"have no disks, because this protocol stores nothing: use raft, pbft without tentative and fast_path, "
+			"or programs with `folder: private`");
 }
 
 static bool slow_finish(void *settings, const struct shape *shape, const char **param, char error[256])

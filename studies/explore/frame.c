@@ -6,9 +6,11 @@
 
 #include "attacks/attack.h"
 #include "base/memory.h"
+#include "base/text.h"
 #include "engine/fault.h"
 #include "engine/topology.h"
 #include "engine/transport.h"
+#include "protocols/external.h"
 #include "protocols/questions.h"
 
 #include <math.h>
@@ -294,6 +296,9 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 	}
 	sim_time timeout_ns = protocol->external ? programs_probe(frame, plain(frame, frame->sizes[0])) : 0;
 	if (!measure_pace(frame, error)) {
+		if (protocol->external && programs_open_keys(scenario->protocol.settings).folder) {
+			text_add_note(error, "in a search, " PROGRAM_KEY_FOLDER " is `private` by default");
+		}
 		return false;
 	}
 	watch_recovery(frame, timeout_ns);

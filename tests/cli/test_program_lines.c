@@ -63,7 +63,8 @@ static const char elect[] = "from runner import *\n"
 							"serve(handle)\n";
 
 /* One node with lists in a file. `forgets`: it never reads the file. `slow`: it answers after 50 ms. `mute`: it ignores the
- * first request. `says`: it sends the body in the file of this name to synod, in which ME is its name. */
+ * first request. `says`: it sends the body in the file of this name to synod, in which ME is its name. `tells`: it logs
+ * each `init`. `commits`: it reports commits. `cuts`: it answers only one operation. */
 static const char lists[] =
 	"from runner import *\n"
 	"def handle(me, src, b, m):\n"
@@ -81,6 +82,7 @@ static const char lists[] =
 	"        for op in b['txn']:\n"
 	"            if op[0] == 'append': lists.setdefault(str(op[1]), []).append(op[2])\n"
 	"            else: op[2] = list(lists.get(str(op[1]), []))\n"
+	"        if 'commits' in mode: say('synod', type='committed', index=b['msg_id'], value=0)\n"
 	"        with open('lists', 'w') as f: json.dump(lists, f)\n"
 	"        later[b['msg_id']] = src, dict(type='txn_ok', in_reply_to=b['msg_id'], txn=b['txn'][:1 if 'cuts' in mode else None])\n"
 	"        say('synod', type='timer', msg_id=b['msg_id'], after_ms=50 if 'slow' in mode else 0)\n"
@@ -205,6 +207,18 @@ TEST(a_client_gives_up)
 	expect(LISTS("mute"), 0, "has not answered msg_id 1");
 	expect(LISTS("mute") "--set protocol.give_up='2 s'", 0, "completed");
 	expect(LISTS("mute") "--set validators=2 --set faults='[{kind: crash, nodes: [1], from: 1 s}]'", 0, "completed");
+}
+
+#define TWO_RESTARTS \
+	"--set validators=2 --set protocol.log=on --set assumes='{max_amnesia: 1, enforced: on}' " \
+	"--set faults='[" RESTART ", {kind: step, at: 150 ms, action: restart, node: [1]}]' 2>&1 | grep -c '^init'"
+
+/* Validator 1 may restart only if validator 0 has committed something new since its own restart. */
+TEST(commits_end_the_amnesia_of_a_program)
+{
+	expect(LISTS("tells") TWO_RESTARTS, 0, "3");
+	expect(LISTS("tells commits") TWO_RESTARTS, 0, "4");
+	expect(LISTS("") "--set promises.totality=on", 2, "cannot be checked for programs");
 }
 
 TEST(a_missing_done_is_named)
