@@ -11,8 +11,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define EVENTS_OF_PART 200 /* reading a part takes about as long as so many events */
-#define RULES_FEW 12       /* no other variant of chaos is tried; twice as many usually shrink to these */
+#define EVENTS_OF_PART 200    /* reading a part takes about as long as so many events */
+#define PROGRAM_EVENT_COST 40 /* an event of an external program takes at least as long as so many others */
+#define RULES_FEW 12          /* no other variant of chaos is tried; twice as many usually shrink to these */
 #define RULES_READABLE 50
 #define REDRAWN_EVENTS (SHRINK_EVENTS / 4)
 #define LONG_STALL_EVENTS 10000
@@ -34,6 +35,11 @@ static bool goes_on(const struct shrinker *shrinker)
 		!frame_is_interrupted(shrinker->frame);
 }
 
+static uint64_t cost_of(const struct shrinker *shrinker, const struct attempt *attempt)
+{
+	return attempt->events * (shrinker->frame->protocol->external ? PROGRAM_EVENT_COST : 1);
+}
+
 static bool fits(const struct frame *frame, const struct schedule *schedule)
 {
 	struct scenario_file *file = frame_tolerates(frame, schedule, 0, 0) ? schedule_scenario(schedule, frame->file)
@@ -52,7 +58,7 @@ static bool breaks(struct shrinker *shrinker, struct schedule *candidate, struct
 {
 	attempt_run(attempt, shrinker->frame, candidate, NULL);
 	shrinker->n_runs++;
-	shrinker->n_events += attempt->events + EVENTS_OF_PART * candidate->parts.n;
+	shrinker->n_events += cost_of(shrinker, attempt) + EVENTS_OF_PART * candidate->parts.n;
 	if (shrinker->hasty && attempt_undecided(attempt)) {
 		snprintf(attempt->broken, sizeof(attempt->broken), "progress");
 	}
@@ -301,7 +307,7 @@ static void observe(struct shrinker *shrinker, struct schedule *schedule, struct
 		timeline, shrinker->frame, schedule, attempt_stalls(shrinker->attempt));
 	attempt_run(&attempt, shrinker->frame, schedule, &sink);
 	shrinker->n_runs++;
-	shrinker->n_events += attempt.events;
+	shrinker->n_events += cost_of(shrinker, &attempt);
 }
 
 /* Ends all faults and lies at this time, at the latest. */
