@@ -18,7 +18,7 @@ static const char runner[] =
 	"        sys.stdout.write(''.join(out) + 'done\\n')\n"
 	"        out.clear()\n";
 
-/* Elects a leader, and answers clients while it knows one. Only with `stores` does its vote survive a crash. */
+/* Elects a leader, and answers clients while it knows one. */
 static const char elect[] = "from runner import *\n"
 							"def enter(new):\n"
 							"    global term, leader, votes\n"
@@ -29,7 +29,7 @@ static const char elect[] = "from runner import *\n"
 							"    global term, leader, votes, others, heard, waiting, period\n"
 							"    kind = b['type']\n"
 							"    if kind == 'init':\n"
-							"        term = int(open('term').read()) if os.path.exists('term') else 0\n"
+							"        term = 0\n"
 							"        leader, votes, heard, waiting = None, set(), False, []\n"
 							"        others, period = [n for n in b['node_ids'] if n != me], 100 + b['seed'] % 100\n"
 							"    elif kind == 'timer_ok' and leader != me and not heard:\n"
@@ -37,7 +37,6 @@ static const char elect[] = "from runner import *\n"
 							"        votes = {me}\n"
 							"        for n in others: say(n, type='ask', term=term, urgent=False, note='x')\n"
 							"    elif kind == 'ask' and b['term'] > term:\n"
-							"        assert 'aborts' not in mode or b['term'] < 4, 'a late term'\n"
 							"        enter(b['term'])\n"
 							"        heard = True\n"
 							"        say('synod', type='reason', text='a later term -> vote')\n"
@@ -64,7 +63,7 @@ static const char elect[] = "from runner import *\n"
 
 /* One node with lists in a file. `forgets`: it never reads the file. `slow`: it answers after 50 ms. `mute`: it ignores the
  * first request. `says`: it sends the body in the file of this name to synod, in which ME is its name. `tells`: it logs
- * each `init`. `commits`: it reports commits. `cuts`: it answers only one operation. */
+ * each `init`. `commits`: it reports commits. `cuts`: it answers only one operation. `aborts`: it does so at a restart. */
 static const char lists[] =
 	"from runner import *\n"
 	"def handle(me, src, b, m):\n"
@@ -72,6 +71,7 @@ static const char lists[] =
 	"    if b['type'] == 'init':\n"
 	"        later, kept = {}, os.path.exists('lists') and 'forgets' not in mode\n"
 	"        lists = json.load(open('lists')) if kept else {}\n"
+	"        assert 'aborts' not in mode or not kept, 'restarted'\n"
 	"        if 'says' in mode: say('synod', **json.loads(open(sys.path[0] + '/says').read().replace('ME', me)))\n"
 	"        if 'tells' in mode: print('init', b['seed'], b['now_ms'], os.listdir('.'), *mode, file=sys.stderr)\n"
 	"    elif b['type'] == 'timer_ok':\n"
@@ -230,22 +230,30 @@ TEST(a_missing_done_is_named)
 		1, "within 0.3 s of real time");
 }
 
-#define EXPLORE(mode) \
-	"$SYNOD explore elect.yaml --allow-external -j 1 -q --set protocol.command='python3 -S elect.py " mode "' "
-
-TEST(the_search_finds_an_unstored_vote)
+TEST(the_search_learns_the_types_of_messages)
 {
-	expect(EXPLORE("") "--runs 300 --first -o found", 1, "election-safety broke");
-	expect("grep -c 'folder: private.*messages: .ask term, vote term' found/election-safety.yaml", 0, "1");
-	expect("$SYNOD run found/election-safety.yaml --allow-external", 0, "election-safety broken");
-	expect("$SYNOD run found/election-safety.yaml --allow-external --set protocol.command='python3 -S elect.py stores'",
-		0, "completed");
+	expect(
+		"$SYNOD explore elect.yaml --allow-external -j 1 --set stop.items=1 --set protocol.byzantine=on --set faulty=1 "
+		"--show 0",
+		0, "folder: private, give_up: 1 s, messages: [ask term urgent, vote term, beat term]");
+}
+
+#define EXPLORE(mode) \
+	"$SYNOD explore lists.yaml --allow-external -j 1 -q --runs 50 --first --set stop.items=2 " \
+	"--set protocol='{kind: external, command: python3 -S lists.py " mode "}' "
+
+TEST(a_finding_repeats_and_completes_when_corrected)
+{
+	expect(EXPLORE("forgets") "-o found", 1, "isolation broke");
+	expect("$SYNOD run found/isolation.yaml --allow-external", 0, "isolation broken");
+	expect("$SYNOD run found/isolation.yaml --allow-external --set protocol.command='python3 -S lists.py'", 0,
+		"completed");
 }
 
 TEST(an_abort_is_a_finding)
 {
-	expect(EXPLORE("stores aborts") "--runs 100 --first -o aborted", 1, "AssertionError: a late term");
-	expect("$SYNOD run aborted/execution.yaml --allow-external", 1, "at elect.py:19: AssertionError");
+	expect(EXPLORE("aborts") "-o aborted", 1, "at lists.py:7: AssertionError: restarted");
+	expect("grep -c '^  - ' aborted/execution.yaml", 0, "1\n");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
