@@ -30,7 +30,10 @@ static void find_reply_kinds(struct lab *lab)
 	if (lab->app->read != NULL && protocol->reads != NULL) {
 		lab->clients->reads = protocol->reads(settings);
 	}
-	if (lab->clients->reads == READS_LEADER) {
+	if (lab->common->endorsers.n > 0) {
+		lab->clients->reads = READS_ALL;
+		lab->clients->read_quorum = (uint32_t)lab->common->n_endorsements;
+	} else if (lab->clients->reads == READS_LEADER) {
 		lab->clients->read_quorum = 1;
 	} else if (lab->clients->reads == READS_ALL) {
 		lab->clients->read_quorum = protocol->read_quorum(settings, n, f);
@@ -126,6 +129,13 @@ static void order_read(struct lab *lab, uint32_t id, transaction_id transaction)
 	client_ask_leader(lab, id, transaction);
 }
 
+/* The endorsers have different versions, or some have not answered. */
+static void ask_endorsers_again(struct lab *lab, uint32_t id, transaction_id transaction)
+{
+	replies_release(lab, transaction_of(lab, transaction));
+	client_ask_all(lab, id, transaction);
+}
+
 /* The client's later requests go to the next validator, unless another request has made it turn to that one since this
  * one was sent. A gateway stays with its own validator. */
 static void turn_to_next(struct lab *lab, uint32_t id, transaction_id transaction)
@@ -147,7 +157,7 @@ void client_repeat(struct lab *lab, uint32_t id, transaction_id transaction, uin
 		return;
 	}
 	if (lab->clients->reads == READS_ALL && transaction_of(lab, transaction)->unordered) {
-		order_read(lab, id, transaction);
+		(lab->clients->endorsers != NULL ? ask_endorsers_again : order_read)(lab, id, transaction);
 		return;
 	}
 	switch (lab->clients->policy) {
@@ -230,7 +240,13 @@ static __attribute__((noinline)) bool count_sorted_reply(
 		return true;
 	}
 	transaction_id id = (transaction_id)message->instance;
-	if (tally.n_answered == lab->world.n_validators && transaction_of(lab, id)->unordered) {
+	if (lab->clients->endorsers != NULL) {
+		/* If they differ for longer, one of them lags, and the client backs off. */
+		bool is_recent = lab->world.now - transaction->sent_at < lab->common->client_timeout_ns;
+		if (transaction->unordered && tally.n_answered == lab->common->endorsers.n && is_recent) {
+			ask_endorsers_again(lab, node->id, id);
+		}
+	} else if (tally.n_answered == lab->world.n_validators && transaction_of(lab, id)->unordered) {
 		order_read(lab, node->id, id); /* all have replied, and too few replies match */
 	}
 	return false;

@@ -82,6 +82,7 @@ struct clients {
 	struct reply_set *sets; /* where there are such replies */
 	uint32_t n_sets, sets_capacity, set_free;
 	void (*receive_own)(struct node *node, const struct message *message); /* the function behind own_requests.c */
+	struct endorsers *endorsers;                                           /* NULL: the protocol answers reads */
 };
 
 /* clients.c */
@@ -99,6 +100,11 @@ void proposer_replies_start(struct lab *lab, struct host_ops *ops);
 
 /* own_requests.c: with `proposals: own`, puts itself in front of ops->receive. */
 void own_requests_start(struct lab *lab, struct host_ops *ops);
+
+/* endorsers.c: with `workload.endorsers`, puts itself in front of ops->receive. */
+void endorsers_start(struct lab *lab, struct host_ops *ops);
+/* The validator's thread has been charged for the batch, and its replica is about to execute it. O(transactions). */
+void endorser_begins_block(struct lab *lab, const struct node *node, const struct batch *batch);
 
 /* Does a client of the protocol believe a single reply, however many validators may be faulty? */
 static inline bool protocol_has_one_reply(const struct protocol *protocol, const void *settings)

@@ -2,6 +2,7 @@ lab_sources = files(
   'attacker_coalitions.c',
   'attackers.c',
   'clients.c',
+  'endorsers.c',
   'environment.c',
   'external_node_requests.c',
   'protocol_faults.c',

@@ -455,6 +455,9 @@ void replica_charge_execution(struct node *node, const struct batch *batch)
 		n_new += !replica_has_executed(replica, batch->transactions[i]);
 	}
 	world_execute(node->world, node->id, n_new);
+	if (lab_of(node)->clients->endorsers != NULL) {
+		endorser_begins_block(lab_of(node), node, batch);
+	}
 }
 
 void replica_apply(struct node *node, uint64_t instance, uint64_t view, const struct batch *batch, bool reply)

@@ -193,6 +193,11 @@ void client_ask_all(struct lab *lab, uint32_t id, transaction_id transaction)
 	if (world_defer(&lab->world, id, ask_all_deferred, lab, transaction)) {
 		return; /* a gateway is suspended together with its validator */
 	}
+	if (lab->clients->endorsers != NULL && transaction_of(lab, transaction)->unordered) {
+		const struct node_list *endorsers = &lab->common->endorsers;
+		node_send_many(node, endorsers->nodes, (uint32_t)endorsers->n, request_message(lab, node, transaction));
+		return;
+	}
 	node_multicast(node, request_message(lab, node, transaction));
 	if (id < lab->world.n_validators) {
 		node_send(node, id, request_message(lab, node, transaction));

@@ -336,6 +336,7 @@ static void choose_ops(struct lab *lab, const struct run_request *request, struc
 		direct->receive = attackers_receive;
 	}
 	own_requests_start(lab, direct);
+	endorsers_start(lab, direct);
 	bool has_mempool = lab->scenario->mempool.plugin != NULL;
 	if (lab->replicas->shares_execution) {
 		direct->apply = replica_apply_shared;

@@ -401,6 +401,26 @@ static bool check_replies(struct reader *reader, const struct tree *root, const 
 		(long long)common->reply_quorum);
 }
 
+static bool check_endorsers(struct reader *reader, const struct tree *root, const struct scenario *scenario)
+{
+	const struct workload_common *common = scenario->workload.settings;
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	if (common->endorsers.n == 0) {
+		return true;
+	}
+	if (protocol->external || protocol_traits_of(&scenario->protocol).one_replica_param != NULL) {
+		return refuse_at(reader, root, "workload.endorsers",
+			"workload.endorsers need a replica of their own in synod, which `%s` does not have here: remove them",
+			protocol->plugin.name);
+	}
+	if (!protocol->solo && protocol->reads != NULL && protocol->reads(scenario->protocol.settings) != READS_ORDERED) {
+		return refuse_at(reader, root, "workload.endorsers",
+			"workload.endorsers answer all reads, so the protocol's own way to answer them has no effect: remove one of "
+			"the two");
+	}
+	return true;
+}
+
 /* The longest time for which an item may wait on purpose: for the application, for predictions, or for its deadline. */
 static sim_time workload_wait_ns(const struct scenario *scenario)
 {
@@ -674,6 +694,7 @@ bool finish_point(struct reader *reader, const struct tree *root, struct scenari
 		good &= !workload || check_validation(reader, root, scenario);
 		good &= !workload || check_replies(reader, root, scenario);
 		good &= !workload || check_mempool(reader, root, scenario);
+		good &= !workload || check_endorsers(reader, root, scenario);
 		good &= check_proposals(reader, root, scenario);
 	}
 	good &= protocol;

@@ -33,6 +33,7 @@ foreach name : [
   'disks',
   'elections',
   'epochs',
+  'endorsers',
   'ethereum',
   'every_application',
   'every_attack',

@@ -9,6 +9,35 @@
 /* Entries of all replicas' stores together: 2 GiB. */
 #define ENTRIES_MAX (INT64_C(1) << 28)
 
+static bool finish_endorsers(struct kv_settings *kv, const struct shape *shape, const char **param, char error[256])
+{
+	const struct node_list *endorsers = &kv->common.endorsers;
+	*param = "endorsers";
+	if (endorsers->leader) {
+		snprintf(error, 256, "must list validators by their numbers: `leader` is not a fixed validator");
+		return false;
+	}
+	if (endorsers->n > 0 && kv->concurrency != KV_CONCURRENCY_OPTIMISTIC) {
+		snprintf(
+			error, 256, "needs `concurrency: optimistic`, which compares the endorsed version with the present one");
+		return false;
+	}
+	for (size_t i = 0; i < endorsers->n; i++) {
+		if (endorsers->nodes[i] >= shape->n_validators) {
+			snprintf(error, 256, "must be below the number of validators, %u", shape->n_validators);
+			return false;
+		}
+	}
+	*param = "endorsements";
+	if (kv->common.n_endorsements == PARAM_AUTO_VALUE) {
+		kv->common.n_endorsements = (int64_t)endorsers->n / 2 + 1;
+	} else if (kv->common.n_endorsements > (int64_t)endorsers->n) {
+		snprintf(error, 256, "must be at most the number of `endorsers`, %zu", endorsers->n);
+		return false;
+	}
+	return true;
+}
+
 static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	const struct kv_settings *kv = settings;
@@ -20,7 +49,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 			(long long)kv->common.clients, (long long)kv->keys, shape->n_validators);
 		return false;
 	}
-	return true;
+	return finish_endorsers(settings, shape, param, error);
 }
 
 static const struct param params[] = {
@@ -31,6 +60,15 @@ static const struct param params[] = {
 	{PARAM(CHOICE, "concurrency", struct kv_settings, concurrency), .choices = "off|optimistic", .fallback = "off",
 		.help = "optimistic concurrency: a put contains the version that its client knows, aborts if the key has "
 				"a newer one, and is retried"},
+	{PARAM(CHOICE, "aborted", struct kv_settings, aborted), .choices = "retry|drop", .fallback = "retry",
+		.when = "concurrency = optimistic",
+		.help = "what a client does with an aborted put; a dropped one counts as answered, and in the KPI `aborts`"},
+	{PARAM(NODES, "endorsers", struct kv_settings, common.endorsers),
+		.help = "validators from which a client reads the version before each put, as from Fabric's peers; they answer "
+				"at once from their executed state, which may be old, and answer gets in the same way"},
+	{PARAM(INT, "endorsements", struct kv_settings, common.n_endorsements), .flags = PARAM_AUTO,
+		RANGE(1, SIM_NODES_MAX), .fallback = "auto",
+		.help = "number of `endorsers` whose answers must be equal; otherwise the client asks again; auto: a majority"},
 	CLIENT_PARAMS(
 		NULL, "share of the operations on one key that all clients share; the others use keys of a single client"),
 	PARAM_END,

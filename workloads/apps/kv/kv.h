@@ -19,11 +19,14 @@ enum kv_concurrency {
 	                            * one */
 };
 
+enum kv_aborted { KV_ABORTED_RETRY, KV_ABORTED_DROP };
+
 struct kv_settings {
 	struct workload_common common;
 	int64_t keys; /* private keys of each client */
 	double reads;
 	int concurrency; /* enum kv_concurrency */
+	int aborted;     /* enum kv_aborted */
 };
 
 /* The commands. The subject is the key. A put's argument.integer[0] is the version that its client knows. */
@@ -70,7 +73,7 @@ struct kv_operation {
 	transaction_id retry; /* the command that repeats an aborted one; 0: none, since command 0 repeats none */
 	bool put, aborted;
 	bool untold;   /* aborted without information about the key */
-	bool then_put; /* a get that reads the version for a repeated put */
+	bool then_put; /* a get that reads the version for an endorsed or repeated put */
 };
 
 struct kv_clients {

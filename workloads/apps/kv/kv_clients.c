@@ -112,12 +112,22 @@ static transaction_id submit(
 	return id;
 }
 
+static bool has_endorsers(struct outside *outside)
+{
+	return ((const struct kv_settings *)outside_settings(outside))->common.endorsers.n > 0;
+}
+
 void kv_arrives(struct outside *outside, void *state, uint32_t item)
 {
 	uint32_t client = outside_client(outside, item);
 	struct random_stream stream = random_stream_make(outside_seed(outside), RANDOM_ITEM, item);
 	struct kv_choice choice = kv_choose(outside_settings(outside), &stream, client - outside_n_validators(outside));
-	submit(outside, state, item, client, choice);
+	if (choice.put && has_endorsers(outside)) {
+		transaction_id get = submit(outside, state, item, client, (struct kv_choice){choice.key, false});
+		operation_of(state, get)->then_put = true;
+	} else {
+		submit(outside, state, item, client, choice);
+	}
 }
 
 void kv_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
@@ -145,9 +155,11 @@ bool kv_answered(struct outside *outside, void *state, const struct command *com
 		*known_version(outside, clients, command->sender, command->subject) = entry.version;
 		operation->untold = aborted && entry.version == (uint64_t)command->argument.integer[0];
 	}
-	bool then_put = operation->then_put, goes_on = aborted || then_put;
+	bool then_put = operation->then_put;
+	const struct kv_settings *settings = outside_settings(outside);
+	bool goes_on = then_put || (aborted && (open || settings->aborted == KV_ABORTED_RETRY));
 	if (goes_on) {
-		bool looks = open || operation->untold;
+		bool looks = open || operation->untold || (aborted && has_endorsers(outside));
 		transaction_id next = outside_n_commands(outside);
 		clients->n_retries += aborted;
 		operation->retry = next;
@@ -254,6 +266,7 @@ void kv_judge(struct outside *outside, void *state)
 	transaction_id n_commands = outside_n_commands(outside);
 	uint64_t n_parts = 1 + n_commands / PART;
 	n_parts = n_parts < PARTS_MAX ? n_parts : PARTS_MAX;
+	bool checks_gets = !has_endorsers(outside);
 	struct linear_operation *history = NULL;
 	size_t capacity = 0;
 	for (uint64_t part = 0; part < n_parts; part++) {
@@ -261,7 +274,7 @@ void kv_judge(struct outside *outside, void *state)
 		size_t n = 0;
 		for (transaction_id i = 0; i < n_commands && i / CHUNK < clients->n_chunks; i++) {
 			const struct kv_operation *operation = operation_of(clients, i);
-			if (operation->key >= from && operation->key < to) {
+			if (operation->key >= from && operation->key < to && (operation->put || checks_gets)) {
 				history = memory_grow(history, sizeof(*history), n + 1, &capacity);
 				n += take_part(operation, i, &history[n]);
 			}
@@ -270,6 +283,10 @@ void kv_judge(struct outside *outside, void *state)
 	}
 	free(history);
 	const struct workload_common *common = outside_settings(outside);
+	if (!checks_gets && ((const struct kv_settings *)outside_settings(outside))->reads > 0) {
+		outside_remark(outside,
+			"`linearizability` was checked only for puts, since `workload.endorsers` may answer gets with old values");
+	}
 	if (outside_asks_one(outside) && common->clients < outside_n_validators(outside)) {
 		outside_remark(outside,
 			"`linearizability` was checked only at the validators that have a client: set `workload.clients` to at "

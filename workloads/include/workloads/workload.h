@@ -34,6 +34,9 @@ struct workload_common {
 	bool auto_quorum, auto_faulty;
 	int reports;      /* enum reports */
 	sim_time seal_ns; /* sealed reports: the least time from an item's arrival until they are revealed */
+	/* kv: the validators that answer reads from their own state (lab/endorsers.c), and how many of them must agree. */
+	struct node_list endorsers;
+	int64_t n_endorsements;
 };
 
 /* REPORTS_SEALED: validators commit to their predictions before they reveal them. */

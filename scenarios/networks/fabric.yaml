@@ -1,0 +1,46 @@
+# How does the size of Hyperledger Fabric's blocks change the latency and the aborts?
+#
+# Validators 0 to 2 are the ordering service, and 3 to 5 are the peers of three organisations. A client has a majority of the peers
+# endorse a transaction, and submits it through its own peer. Raft orders blocks that are cut by size or time. Each peer validates
+# them, and aborts a transaction if its key has changed since the endorsement. Here, 2 % of the transactions use one common key.
+#
+# `batch` is MaxMessageCount and `batch_delay` is BatchTimeout. They and Raft's timers have the usual values of configtx.yaml:
+# ticks of 500 ms, an election after ten of them, and five blocks in flight. If PreferredMaxBytes holds fewer transactions, use that
+# number for `batch`.
+#
+# The size of a transaction, the time to validate it (`execute`) and the delays are assumptions: measure your own. The scenario is
+# compared with no measurement. Keep `execute` for the orderers too: it does not delay their blocks, and a client turns to them
+# after a timeout.
+title: Hyperledger Fabric with Raft in one data centre
+replications: 3
+stop: {time: 60 s}
+warmup: 4 s
+validators: 6
+faulty: 1
+protocol:
+  kind: raft
+  learners: [3, 4, 5]
+  forward: on
+  batch: 10
+  batch_delay: 2 s
+  window: 5
+  heartbeat: 500 ms
+  election_timeout: [5 s, 10 s]
+node: {like: server, execute: 1 ms}
+network:
+  latency: 250 us
+  transport: tcp
+  clients: {beside: [3, 4, 5]}
+workload:
+  kind: kv
+  clients: 6
+  keys: 10000
+  reads: 0
+  size: 3 kB
+  conflict: 0.02
+  concurrency: optimistic
+  endorsers: [3, 4, 5]
+  aborted: drop
+  arrivals: {kind: poisson, rate: 100 /s}
+sweep:
+  protocol.batch: [10, 100, 500]
