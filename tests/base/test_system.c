@@ -138,6 +138,38 @@ TEST(a_copy_ends_with_its_killed_parent_even_after_exec)
 	close(ends[0]);
 }
 
+TEST(a_process_that_waits_for_input_is_idle_where_that_can_be_seen)
+{
+	int to[2], from[2];
+	char byte;
+	assert_true(system_pipe(to));
+	assert_true(system_pipe(from));
+	pid_t process = system_fork();
+	if (process == 0) {
+		close(to[1]);
+		while (read(to[0], &byte, 1) == 1 && write(from[1], &byte, 1) == 1) {
+		}
+		_exit(0);
+	}
+	assert_int_equal(write(to[1], "x", 1), 1);
+	assert_int_equal(system_poll(&(struct pollfd){.fd = from[0], .events = POLLIN}, 1, PATIENCE_NS), 1);
+	assert_false(system_is_idle(process, to[1], from[0])); /* its answer is unread */
+	assert_int_equal(read(from[0], &byte, 1), 1);
+	for (int i = 0; i < 20000 && system_sees_idle() && !system_is_idle(process, to[1], from[0]); i++) {
+		poll(NULL, 0, 1);
+	}
+	assert_int_equal(system_is_idle(process, to[1], from[0]), system_sees_idle());
+	for (int i = 0; i < 2; i++) {
+		close(to[i]);
+		close(from[i]);
+	}
+	int status;
+	uint64_t peak_bytes;
+	assert_int_equal(system_wait(process, &status, &peak_bytes), process);
+	assert_int_equal(status, 0);
+	assert_in_range(peak_bytes, 100000, system_memory());
+}
+
 TEST(pages_keep_their_bytes_when_they_grow)
 {
 	const size_t bytes = (size_t)1 << 20;
