@@ -87,7 +87,7 @@ static void find_work(struct calibration *it, struct transit *transits)
 	}
 	if (it->n_early > it->n / 20) {
 		memset(work->receive_ns, 0, it->log->n_kinds * sizeof(*work->receive_ns));
-		*work = (struct work){.receive_ns = work->receive_ns};
+		*work = (struct work){.receive_ns = work->receive_ns, .byte.most = work->byte.most};
 		it->n_early = transits_find(it->log, it->nodes, work, transits);
 	}
 }
@@ -381,8 +381,12 @@ static void print_sections(const struct calibration *it, const char *matrix, str
 		fprintf(out, "  loss: %.4g\n", (double)lost.k / (double)lost.n);
 	}
 	if (it->work.seen) {
-		fprintf(out, "node: {send: %s, receive: %s, sign: %s}\n", time_text(it->work.send.mean).text,
+		fprintf(out, "node: {send: %s, receive: %s, sign: %s", time_text(it->work.send.mean).text,
 			time_text(it->work.receive.mean).text, time_text(it->work.sign.mean).text);
+		if (it->work.byte.found.n > 0) {
+			fprintf(out, ", receive_per_mb: %s", time_text(1e6 * it->work.byte.found.mean).text);
+		}
+		fputs("}\n", out);
 	}
 }
 
@@ -394,6 +398,26 @@ static void print_interval(const char *name, struct text value, struct text low,
 static void print_work(const char *name, const struct interval *cost, FILE *out)
 {
 	print_interval(name, time_text(cost->mean), time_text(cost->low), time_text(cost->high), out);
+}
+
+static void print_bytes(const struct calibration *it, FILE *out)
+{
+	const struct byte_cost *byte = &it->work.byte;
+	if (byte->found.n > 0) {
+		fprintf(out, "# Bytes: `receive_per_mb` is estimated from %zu large messages of the kind %s that waited.\n",
+			byte->found.n, it->log->kinds[byte->kind]);
+	} else if (isnan(byte->most)) {
+		fprintf(out, "# Bytes: the log cannot show `receive_per_mb`, since hardly any message has %d bytes.\n",
+			LARGE_BYTES);
+	} else {
+		fprintf(out,
+			"# Bytes: the log cannot show `receive_per_mb`, except that it is at most %s. The delay or the bandwidth "
+			"includes it.\n",
+			time_text(1e6 * byte->most).text);
+	}
+	fputs(
+		"# Capacity: the window of a connection is not estimated. `synod calibrate --to` fits such keys to a load test.\n",
+		out);
 }
 
 static void print_intervals(const struct calibration *it, struct tally lost, FILE *out)
@@ -420,6 +444,10 @@ static void print_intervals(const struct calibration *it, struct tally lost, FIL
 		print_work("send", &it->work.send, out);
 		print_work("receive", &it->work.receive, out);
 		print_work("sign", &it->work.sign, out);
+		const struct interval *byte = &it->work.byte.found;
+		if (byte->n > 0) {
+			print_work("per MB", &(struct interval){byte->n, 1e6 * byte->mean, 1e6 * byte->low, 1e6 * byte->high}, out);
+		}
 		fprintf(out,
 			"#\n# Processor: estimated from %zu messages that waited for an earlier one. `receive` includes "
 			"`verify`%s.\n",
@@ -429,6 +457,7 @@ static void print_intervals(const struct calibration *it, struct tally lost, FIL
 			  "them.\n",
 			out);
 	}
+	print_bytes(it, out);
 	if (!sizes_differ(it->log) && it->card.low <= 0) {
 		fputs("# Network card: all messages have about the same size, so that the bandwidth is unknown.\n", out);
 	} else if (it->card.low <= 0) {

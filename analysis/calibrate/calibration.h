@@ -12,6 +12,15 @@ struct timeline {
 	size_t n_sent, n_handled;
 };
 
+#define LARGE_BYTES 4000 /* smaller messages do not show the cost of a byte */
+
+/* The cost of receiving a byte, in ns. */
+struct byte_cost {
+	struct interval found; /* n = 0: it is unknown, and 0 */
+	uint32_t kind;         /* of the messages that show it */
+	double most;           /* a higher cost contradicts the log; NaN: it has too few large messages */
+};
+
 /* The costs of a processor, in ns. */
 struct work {
 	bool seen;               /* messages have waited for each other; otherwise the costs are unknown, and 0 */
@@ -21,6 +30,7 @@ struct work {
 	struct interval send;    /* one copy */
 	double copies_each;      /* not 0: all messages have so many copies, and `sign` contains both costs */
 	double spread_ns;        /* the deviation of work from these costs */
+	struct byte_cost byte;   /* in addition to `receive` */
 };
 
 /* Estimates the costs from times between two handlers of a validator. If the second message had to wait, this time is the

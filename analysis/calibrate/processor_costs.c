@@ -6,6 +6,7 @@
 
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_multifit.h>
+#include <gsl/gsl_statistics_double.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -16,6 +17,8 @@
 struct gap {
 	double ns;
 	uint32_t kind;
+	double size_bytes;
+	bool from_client;
 	double n_copies, n_messages;
 	double weight;
 	double unhindered_ns; /* the gap if both messages had taken the shortest time of their senders */
@@ -26,8 +29,9 @@ static bool same_message(const struct logged_message *a, const struct logged_mes
 	return a->sent_ns == b->sent_ns && a->number == b->number && a->kind == b->kind;
 }
 
-static size_t take_gaps(const struct timeline *node, uint32_t n_nodes, struct gap *gaps)
+static size_t take_gaps(const struct message_log *log, const struct timeline *node, struct gap *gaps)
 {
+	const uint32_t n_nodes = log->n_nodes;
 	size_t s = 0, n = 0;
 	double *shortest = memory_zeroed(n_nodes, sizeof(*shortest)); /* by sender */
 	for (uint32_t i = 0; i < n_nodes; i++) {
@@ -48,6 +52,8 @@ static size_t take_gaps(const struct timeline *node, uint32_t n_nodes, struct ga
 			const struct logged_message *first = node->handled[i - 1], *second = node->handled[i];
 			gap.ns = at - first->received_ns;
 			gap.unhindered_ns = second->sent_ns + shortest[second->from] - first->sent_ns - shortest[first->from];
+			gap.size_bytes = second->size_bytes;
+			gap.from_client = second->from >= log->n_validators;
 			gaps[n++] = gap;
 		}
 	}
@@ -272,15 +278,13 @@ static struct interval interval_of(size_t n, double cost, double error)
 	return (struct interval){n, cost, fmax(cost - reach, 0), cost + reach};
 }
 
-void work_estimate(const struct message_log *log, const struct timeline *nodes, struct work *work)
+/* The costs that do not depend on sizes. Sorts the gaps. */
+static void estimate_by_kind(const struct message_log *log, struct gap *gaps, size_t n, struct work *work)
 {
-	struct gap *gaps = memory_zeroed(3 * log->n + 1, sizeof(*gaps)), *piles = gaps + log->n, *near = piles + log->n;
-	size_t n = 0, n_near = 0;
+	struct gap *piles = memory_zeroed(2 * n + 1, sizeof(*piles)), *near = piles + n;
+	size_t n_near = 0;
 	double width = .03;
 	*work = (struct work){.receive_ns = memory_zeroed(log->n_kinds, sizeof(*work->receive_ns))};
-	for (uint32_t i = 0; i < log->n_validators; i++) {
-		n += take_gaps(&nodes[i], log->n_nodes, gaps + n);
-	}
 	size_t n_piles = find_piles(gaps, n, .9 * shortest_way(log), piles, &width);
 	struct costs costs;
 	costs_init(&costs, piles, n_piles, log->n_kinds);
@@ -305,5 +309,112 @@ void work_estimate(const struct message_log *log, const struct timeline *nodes, 
 		}
 	}
 	costs_finish(&costs);
+	free(piles);
+}
+
+/* --- The cost of a byte --- */
+
+/* Verifying signatures costs more than this for each of their bytes, and is no cost of bytes. */
+#define BYTE_NS_MOST 200
+#define SOONER_SHARE .02 /* of the large messages may contradict a cost */
+
+/* A processor cannot handle a message sooner after the previous one than its bytes cost. A network card gives no such limit,
+ * since small messages overtake large ones. */
+static double most_per_byte(const struct gap *gaps, size_t n, double *values)
+{
+	size_t n_large = 0;
+	for (size_t i = 0; i < n; i++) {
+		if (gaps[i].size_bytes >= LARGE_BYTES) {
+			values[n_large++] = gaps[i].ns / gaps[i].size_bytes;
+		}
+	}
+	stats_sort(values, n_large);
+	return n_large < PILE_LEAST ? (double)NAN : values[(size_t)(SOONER_SHARE * (double)n_large)];
+}
+
+/* The mean size of the cheapest kind, whose bytes are a part of `receive`. */
+static double size_within_receive(const struct gap *gaps, size_t n, const struct work *work)
+{
+	double least = INFINITY;
+	for (size_t first = 0, next; first < n; first = next) {
+		double sum = 0;
+		for (next = first; next < n && gaps[next].kind == gaps[first].kind; next++) {
+			sum += gaps[next].size_bytes;
+		}
+		if (work->receive_ns[gaps[first].kind] == work->receive.mean) {
+			least = fmin(least, sum / (double)(next - first));
+		}
+	}
+	return least;
+}
+
+/* The pile of the further time for each byte, among the large messages of one kind. Those of clients are left out, since a busy
+ * card passes them on at the same distances. `n` is 0 if there is no pile. */
+static struct interval pile_per_byte(
+	const struct gap *gaps, size_t n, const struct work *work, double small_bytes, double *values)
+{
+	const double per_mb = 1e6; /* piles are at least 1 wide */
+	size_t n_large = 0;
+	for (const struct gap *gap = gaps; gap < gaps + n; gap++) {
+		const double other_ns = work->receive.mean + work->sign.mean * gap->n_messages +
+			work->send.mean * gap->n_copies;
+		if (gap->size_bytes >= small_bytes + LARGE_BYTES && !gap->from_client) {
+			values[n_large++] = per_mb * (gap->ns - other_ns) / (gap->size_bytes - small_bytes);
+		}
+	}
+	if (n_large < PILE_LEAST) {
+		return (struct interval){0};
+	}
+	stats_sort(values, n_large);
+	const double at = half_sample_mode(values, n_large);
+	const double reach = at > 0 ? at * pile_width(values, n_large, at) : 0;
+	if (reach == 0) {
+		return (struct interval){0};
+	}
+	const size_t first = (size_t)lround(stats_ecdf(values, n_large, at - reach - .5) * (double)n_large);
+	const size_t n_pile = (size_t)lround(stats_ecdf(values, n_large, at + reach + .5) * (double)n_large) - first;
+	const double error = gsl_stats_sd(values + first, 1, n_pile) / sqrt((double)n_pile);
+	return interval_of(n_pile, values[first + n_pile / 2] / per_mb, error / per_mb);
+}
+
+/* `gaps` are sorted by kind. */
+static struct byte_cost estimate_per_byte(const struct gap *gaps, size_t n, const struct work *work)
+{
+	double *values = memory_zeroed(n + 1, sizeof(*values));
+	struct byte_cost cost = {.most = most_per_byte(gaps, n, values)};
+	const double small_bytes = size_within_receive(gaps, n, work);
+	for (size_t first = 0, next; first < n && work->seen; first = next) {
+		for (next = first; next < n && gaps[next].kind == gaps[first].kind;) {
+			next++;
+		}
+		const struct interval found = pile_per_byte(gaps + first, next - first, work, small_bytes, values);
+		const bool is_visible = found.mean * LARGE_BYTES > work->spread_ns + 2;
+		if (found.n > cost.found.n && is_visible && found.mean <= fmin(1.1 * cost.most, BYTE_NS_MOST)) {
+			cost.found = found;
+			cost.kind = gaps[first].kind;
+		}
+	}
+	free(values);
+	return cost;
+}
+
+void work_estimate(const struct message_log *log, const struct timeline *nodes, struct work *work)
+{
+	struct gap *gaps = memory_zeroed(log->n + 1, sizeof(*gaps));
+	size_t n = 0;
+	for (uint32_t i = 0; i < log->n_validators; i++) {
+		n += take_gaps(log, &nodes[i], gaps + n);
+	}
+	estimate_by_kind(log, gaps, n, work);
+	const struct byte_cost byte = estimate_per_byte(gaps, n, work);
+	if (byte.found.n > 0) {
+		for (size_t i = 0; i < n; i++) {
+			gaps[i].ns -= byte.found.mean * gaps[i].size_bytes;
+			gaps[i].unhindered_ns -= byte.found.mean * gaps[i].size_bytes;
+		}
+		free(work->receive_ns);
+		estimate_by_kind(log, gaps, n, work);
+	}
+	work->byte = work->seen ? byte : (struct byte_cost){.most = byte.most};
 	free(gaps);
 }

@@ -15,6 +15,11 @@ static struct transit *transit_of(
 	return &transits[message - log->messages];
 }
 
+static double receive_ns(const struct work *work, const struct logged_message *message)
+{
+	return work->receive_ns[message->kind] + work->byte.found.mean * message->size_bytes;
+}
+
 /* As in sim/engine/send.c and sim/engine/arrive.c: the processor handles messages in order of arrival, and sends all messages of a
  * handler before the next one. */
 static size_t replay(
@@ -25,7 +30,7 @@ static size_t replay(
 	size_t s = 0, n_early = 0;
 	for (size_t i = 0; i <= node->n_handled; i++) {
 		double handled = i < node->n_handled ? node->handled[i]->received_ns : INFINITY;
-		double start = i < node->n_handled ? handled - work->receive_ns[node->handled[i]->kind] : handled;
+		double start = i < node->n_handled ? handled - receive_ns(work, node->handled[i]) : handled;
 		double busy_until = free_at;
 		for (size_t first = s; s < node->n_sent && node->sent[s]->sent_ns < handled; s++) {
 			const struct logged_message *sent = node->sent[s], *before = s == first ? NULL : node->sent[s - 1];

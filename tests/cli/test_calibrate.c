@@ -82,11 +82,23 @@ TEST(known_cards_are_found)
 		snprintf(network, sizeof(network), "latency: {kind: %s}, bandwidth: 100 Mbit/s", laws[i]);
 		struct output output = calibrated(network, COSTS);
 		within(output.out, "bandwidth: ", 100, .02);
+		assert_non_null(strstr(output.out, "the log cannot show `receive_per_mb`"));
 		within(output.out, i < 2 ? "median: " : "mean: ", i < 2 ? 2 : 3, .01);
 		within(output.out, i < 2 ? "sigma: " : "min: ", i == 0 ? .3 : i == 1 ? .05 : 1, .02);
 		within(output.out, " receive: ", 90, .001);
 		output_free(&output);
 	}
+}
+
+/* The processor's cost for each byte once passed for a slow card. */
+TEST(the_cost_of_a_byte_is_found)
+{
+	struct output output = calibrated("latency: {kind: lognormal, median: 2 ms, sigma: 0.1}",
+		"node: {send: 5 us, receive: 10 us, receive_per_mb: 40 ms}\n");
+	within(output.out, "receive_per_mb: ", 40, .001);
+	within(output.out, " receive: ", 10, .01);
+	assert_null(strstr(output.out, "bandwidth:"));
+	output_free(&output);
 }
 
 /* A card that is not there: if messages of 100 bytes took a millisecond each, most would seem to have waited for one
