@@ -1,6 +1,7 @@
 analysis_sources = files(
   'calibrate/calibrate.c',
   'calibrate/delay_laws.c',
+  'calibrate/measured_curves.c',
   'calibrate/processor_costs.c',
   'calibrate/queued_delay_fit.c',
   'calibrate/read_log.c',

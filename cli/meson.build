@@ -29,6 +29,7 @@ cli_sources = files(
   'argument_errors.c',
   'bench.c',
   'calibrate.c',
+  'calibrate_rows.c',
   'check.c',
   'complete.c',
   'cite.c',

@@ -1,6 +1,7 @@
 import('python').find_installation().install_sources(
   'synod/__init__.py',
   'synod/aggregation.py',
+  'synod/calibration.py',
   'synod/commands.py',
   'synod/estimators.py',
   'synod/figure.py',

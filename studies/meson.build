@@ -32,6 +32,14 @@ studies_sources = files(
   'explore/unfold.c',
   'explore/vary.c',
   'explore/worst_case.c',
+  'fit/advice.c',
+  'fit/fit.c',
+  'fit/fitted_keys.c',
+  'fit/measured_rows.c',
+  'fit/minimise.c',
+  'fit/ranges.c',
+  'fit/report.c',
+  'fit/trials.c',
   'new_study/draft.c',
   'new_study/roles.c',
   'new_study/stated_types.c',
@@ -51,4 +59,4 @@ libstudies = static_library('studies', studies_sources,
   include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_results, inc_lab,
     inc_studies, include_directories('../lab')], # the search also reads the inner state of a run
   implicit_include_directories: false,
-  dependencies: [xxhash, threads])
+  dependencies: [gsl, xxhash, threads])

@@ -6,6 +6,7 @@
 The manual's page docs/python.md has more examples. `synod.call("list", "keys")` describes all keys of a scenario.
 """
 from .aggregation import aggregate
+from .calibration import Calibration, calibrate
 from .commands import Search, Trace, call, explore, open, run, trace
 from .figure import Figure
 from .models import predictor, torch_model
@@ -14,8 +15,8 @@ from .result import Result, Statistics
 from .rules import rule
 
 __all__ = [
-    "Error", "Figure", "Note", "Result", "Search", "Statistics", "Trace",
-    "aggregate", "call", "explore", "open", "predictor", "rule", "run", "torch_model", "trace",
+    "Calibration", "Error", "Figure", "Note", "Result", "Search", "Statistics", "Trace",
+    "aggregate", "calibrate", "call", "explore", "open", "predictor", "rule", "run", "torch_model", "trace",
 ]
 
 

@@ -19,6 +19,7 @@ scenarios_sources = files(
   'nearest_name.c',
   'needs.c',
   'node_costs.c',
+  'number_keys.c',
   'one_replica.c',
   'packed_name.c',
   'params.c',

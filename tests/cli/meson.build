@@ -13,6 +13,7 @@ foreach name : [
   'external_rules',
   'program_lines',
   'facts',
+  'fit',
   'flaws',
   'growth',
   'hints',

@@ -5,6 +5,7 @@
 	"OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 ASAN_OPTIONS=detect_leaks=0 mpirun --oversubscribe "
 #define SCENARIO "validators: 4\nprotocol: pbft\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 2}\n"
 #define WITHOUT_TIMES " | sed 's/ in [0-9.]* s, [0-9]* a second//'"
+#define FIT "calibrate s.yaml --to rows.csv --fit network.latency --figure none -q -j 1"
 #define WORST "explore s.yaml --worst latency_mean_s --runs 40 -q -j 1 -o "
 
 /* The states that are reached depend on all that was learnt before the interruption. */
@@ -31,6 +32,8 @@ TEST(ranks_find_the_same)
 		   "-n 3 $SYNOD explore s.yaml --runs 150 -q -j 1" WITHOUT_TIMES " >ranks.txt; cmp whole.txt ranks.txt",
 		0, NULL);
 	expect("$SYNOD " WORST "one && " MPIRUN "-n 2 $SYNOD " WORST "two && diff -r one two", 0, NULL);
+	write_file("rows.csv", "validators,latency (ms)\n4,70\n7,80\n");
+	expect("$SYNOD " FIT " >alone.txt && " MPIRUN "-n 2 $SYNOD " FIT " | cmp alone.txt", 0, NULL);
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

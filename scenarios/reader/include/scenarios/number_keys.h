@@ -1,0 +1,20 @@
+/* The keys of a scenario that hold one number, by their dotted paths, and a scenario's text with other values for them. */
+#ifndef SCENARIOS_NUMBER_KEYS_H
+#define SCENARIOS_NUMBER_KEYS_H
+
+#include "scenarios/scenario.h"
+
+struct number_key {
+	const struct param *param;
+	double value;         /* in the unit of storage, such as ns; infinite: a word such as `unlimited` */
+	double least, most;   /* of the parameter's range; `most` may be infinite */
+	bool is_by_validator; /* the validators have different values */
+};
+
+/* Finds a key such as `network.transport.window`, also if it has its default. False: the point has no such number. */
+bool scenario_number_key(const struct scenario *point, const char *path, struct number_key *key);
+
+/* The text of the file with these changes, as --set makes them, and without its comments. The caller frees it. */
+char *scenario_changed_text(const struct scenario_file *file, const struct scenario_change *changes, size_t n_changes);
+
+#endif

@@ -1,0 +1,165 @@
+/* synod calibrate --to: finds the values with which the rows were simulated, and says what the rows leave open. */
+#include "program.h"
+
+#include <math.h>
+
+#define CLUSTER \
+	"validators: 3\nprotocol: raft\nstop: {items: 40}\n" \
+	"workload: {kind: requests, size: 50 kB, outstanding: 8}\n" \
+	"node: {receive_per_mb: 13 ms}\n" \
+	"network: {latency: 1 ms, transport: {kind: tcp, window: 200 kB}, clients: {beside: all, latency: 10 us}}\n"
+#define BOTH " --fit node.receive_per_mb,network.transport.window"
+#define FIT "$SYNOD calibrate mine.yaml --figure none --to "
+
+/* Writes a row for each delay, with the throughput of a cluster that has other values than the scenario. */
+static void measure(const char *delays_ms)
+{
+	char command[800];
+	write_file("mine.yaml", CLUSTER);
+	snprintf(command, sizeof(command),
+		"(echo 'network.latency (ms),throughput (1/s)'; for ms in %s; do printf $ms,; $SYNOD run mine.yaml -q "
+		"--set node.receive_per_mb=30ms --set network.transport.window=80kB --set network.latency=${ms}ms "
+		"--kpi throughput_per_s | awk 'NR == 2 { print $2 }'; done) >rows.csv",
+		delays_ms);
+	expect(command, 0, NULL);
+}
+
+/* The first number of this name behind `after` in the output of --json. */
+static double number_of(const char *json, const char *after, const char *name)
+{
+	const char *at = strstr(json, after);
+	at = at == NULL ? NULL : strstr(at, name);
+	if (at == NULL) {
+		fail_msg("no %s behind %s in:\n%s", name, after, json);
+		return 0;
+	}
+	return strtod(strchr(at, ':') + 1, NULL);
+}
+
+static void is_found(const char *json, const char *key, double truth)
+{
+	const double fitted = number_of(json, key, "\"fitted\"");
+	if (fabs(fitted / truth - 1) > .05 || number_of(json, key, "\"low\"") > truth ||
+		number_of(json, key, "\"high\"") < truth) {
+		fail_msg("%s is not %g:\n%s", key, truth, json);
+	}
+}
+
+TEST(known_values_are_found_by_any_number_of_threads)
+{
+	measure("0.01 0.05 1 10 40");
+	expect("echo 20, >>rows.csv && " FIT "rows.csv" BOTH " --json -j 1 -o one.yaml >one.json", 0, NULL);
+	struct output output = finish(start(FIT "rows.csv" BOTH " --json -j 3 | tee three.json"));
+	is_found(output.out, "node.receive_per_mb", .030);
+	is_found(output.out, "network.transport.window", 80e3);
+	assert_non_null(strstr(output.out, "\"advice\": []"));
+	assert_true(number_of(output.out, "\"rows\": \"left out\"", "\"median\"") < .05);
+	assert_true(number_of(output.out, "\"rows\": \"left out\"", "\"median_before\"") > .5);
+	const double predicted = number_of(output.out, "\"predicted\"", "\"simulated\"");
+	assert_true(number_of(output.out, "\"predicted\"", "\"low\"") < predicted);
+	assert_true(number_of(output.out, "\"predicted\"", "\"high\"") > predicted);
+	output_free(&output);
+	expect("cmp one.json three.json && cmp one.yaml mine-fitted.yaml", 0, NULL);
+	output = finish(start("$SYNOD run mine-fitted.yaml --set network.latency=20ms --json"));
+	assert_true(number_of(output.out, "\"throughput_per_s\"", "\"mean\"") == predicted);
+	output_free(&output);
+}
+
+/* Only the first row shows the processor. A fit that keeps its value from the whole fit would predict that row well. */
+TEST(a_row_that_is_left_out_has_no_part_in_its_prediction)
+{
+	measure("0.01 200 400");
+	struct output output = finish(start(FIT "rows.csv" BOTH " --json"));
+	assert_true(fabs(number_of(output.out, "\"row\": 1", "\"error\"")) < .05);
+	assert_true(fabs(number_of(output.out, "\"row\": 1", "\"error_left_out\"")) > .2);
+	output_free(&output);
+}
+
+TEST(open_questions_are_told)
+{
+	measure("5");
+	expect(FIT "rows.csv" BOTH, 0, "cannot tell `node.receive_per_mb` and `network.transport.window` apart");
+	expect(FIT "rows.csv" BOTH, 0, "Measure row 1 again with `");
+	expect(FIT "rows.csv --fit node.receive_per_mb,workload.client_timeout=10s:100s", 0,
+		"say nothing about `workload.client_timeout`");
+	expect("grep -c '^ *client_timeout' mine-fitted.yaml", 1, NULL);
+	expect(FIT "rows.csv --fit network.transport.window=1MB:1200kB", 0, "miss 1 of the 1 fitted measurements");
+}
+
+TEST(a_key_without_a_value_is_found)
+{
+	measure("0.01 0.05");
+	struct output output = finish(start(FIT "rows.csv --fit node.receive_per_mb --set node.receive_per_mb=0s "
+											"--set network.transport.window=80kB --rows all --json"));
+	is_found(output.out, "node.receive_per_mb", .030);
+	output_free(&output);
+}
+
+/* The search begins where runs stall, and reaches a network without losses. */
+TEST(runs_that_stall_do_not_end_the_fit)
+{
+	write_file("mine.yaml",
+		"validators: 4\nprotocol: pbft\nnetwork: {latency: 10 ms, loss: 0.5}\nworkload: requests\n"
+		"stop: {items: 5}\nliveness_bound: 200 ms\n");
+	write_file("rows.csv", "latency (ms)\n50\n");
+	expect(FIT "rows.csv", 0, "Row 1: 1 of 1 runs did not complete");
+	expect(FIT "rows.csv --fit network.loss | grep -E '^1 .* 50 +50 +0 %'", 0, NULL);
+	expect(FIT "rows.csv --fit network.latency --set network.loss=1", 2, "no run has a value of `latency_mean_s`");
+}
+
+/* A request of PBFT takes five delays. */
+TEST(tables_have_any_spelling)
+{
+	write_file("mine.yaml", "validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 3}\n");
+	static const char *const tables[] = {"network.latency,latency_mean_s\n10 ms,0.04\n20 ms,\n",
+		"\xef\xbb\xbfOur cluster;\r\nNetwork.Latency (s);Mean latency (ms)\r\n0,01;40\r\n0,02;n/a\r\n",
+		"day,network.latency_us,latency\nMonday,10000,40 ms\nFriday,20000,\n", "way,took_ms\n10 ms,40\n20 ms,\n"};
+	for (size_t i = 0; i < sizeof(tables) / sizeof(*tables); i++) {
+		write_file("rows.csv", tables[i]);
+		struct output output = finish(
+			start(i < 3 ? FIT "rows.csv --json"
+						: FIT "rows.csv --json --as way=network.latency --as took_ms=latency_mean_s"));
+		assert_float_equal(number_of(output.out, "\"row\": 1", "\"error\""), .25, 1e-6);
+		assert_float_equal(number_of(output.out, "\"row\": 2", "\"simulated\""), .1, 1e-6);
+		assert_true((strstr(output.err, "`day`") != NULL) == (i == 2));
+		output_free(&output);
+	}
+	expect("$SYNOD calibrate mine.yaml --to rows.csv --as way=network.latency --as took_ms=latency_mean_s && "
+		   "grep -q 'mean latency (ms)' figures/mine-compared.svg",
+		0, NULL);
+}
+
+TEST(mistakes_are_told)
+{
+	static const struct {
+		const char *table, *options, *said;
+	} cases[] = {
+		{"validators,latency\n4,20\n", "", "has no unit that suits the KPI `latency_mean_s`"},
+		{"validators,throughput (1/h)\n4,20\n", "", "has no unit that suits"},
+		{"validators,workload.size (tons),latency_ms\n4,20,5\n", "", "line 2: the scenario does not accept"},
+		{"validators,latency_ms\n4,fast\n5,7\n6,8\n", "", "line 2"},
+		{"validators,latency_ms\n4,-1\n", "", "line 2: `latency_ms` cannot be -1"},
+		{"validators,rtt (ms)\n4,20\n", "", "no column has a KPI"},
+		{"servers,latency_ms\n3,20\n5,30\n", "", "no column has a key"},
+		{"validators,latency_ms\n3,20\n0,30\n", "", "line 3: the scenario does not accept"},
+		{"network.latnecy,latency_ms\n3 ms,20\n", "", "did you mean"},
+		{"validators,latency_ms\n3,20\n", "--fit node.recieve", "did you mean"},
+		{"validators,latency_ms\n3,20\n", "--fit protocol", "not a key with one number"},
+		{"validators,latency_ms\n3,20\n", "--fit validators", "is a column"},
+		{"validators,latency_ms\n3,20\n", "--fit node.send=2ms:1ms", "two rising values"},
+		{"validators,latency_ms\n3,20\n", "--fit node.send --rows 2", "rows from 1 to 1"},
+		{"validators,latency_ms\n3,20\n", "--fit node.send -o mine.yaml --force", "reads this file"},
+		{"validators,latency_ms\n3,20\n", "--set 'sweep={protocol: [raft, pbft]}'", "sweeps `protocol`"},
+		{"validators,latency_ms\n3,20\n", "--matrix m.csv", "is for a log"},
+	};
+	write_file("mine.yaml", CLUSTER);
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		char command[300];
+		write_file("rows.csv", cases[i].table);
+		snprintf(command, sizeof(command), FIT "rows.csv %s", cases[i].options);
+		expect(command, 2, cases[i].said);
+	}
+	expect("$SYNOD calibrate mine.yaml --fit node.send", 2, "--to ROWS.csv");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);

@@ -1,0 +1,30 @@
+#!/usr/bin/env python3
+"""synod.calibrate with a DataFrame."""
+import math
+from pathlib import Path
+
+import synod
+from common import SMALL, Case, main
+
+import pandas
+
+
+class Calibration(Case):
+    def test_a_frame_is_fitted_and_a_gap_is_predicted(self):
+        """A request of PBFT takes five delays, whatever the number of validators."""
+        frame = pandas.DataFrame({"servers": [4, 7, 10], "latency": pandas.to_timedelta([100, 100, None], unit="ms")})
+        found = synod.calibrate(SMALL, frame, {"network.latency": ("1 ms", "1 s")}, rows=[1],
+                                set={"network.latency": .005}, names={"servers": "validators"})
+        self.assertAlmostEqual(found.keys["fitted"][0], .02, delta=.0003)
+        self.assertEqual(list(found.rows["use"]), ["fitted", "left out", "predicted"])
+        self.assertAlmostEqual(found.rows["before"][1], .025)
+        self.assertTrue(math.isnan(found.rows["measured"][2]))
+        for result in synod.run(found.scenario), synod.run(SMALL, found.values):
+            self.assertEqual(result.runs["latency_mean_s"][0], found.rows["simulated"][0])
+        self.assertIn("left out", repr(found))
+        self.assertEqual(found.plot().data["measured"].count(), 2)
+        found.plot().save("fit.pdf")
+        self.assertEqual(Path("fit.pdf").read_bytes()[:4], b"%PDF")
+
+
+main()
