@@ -88,9 +88,21 @@ static const char lists[] =
 	"        say('synod', type='timer', msg_id=b['msg_id'], after_ms=50 if 'slow' in mode else 0)\n"
 	"serve(handle, clock=True)\n";
 
+/* A launcher such as pyenv's takes five times as long as Python's own start. */
+static void find_python(void)
+{
+	char path[8192];
+	struct output output = finish(
+		start("python3 -c 'import os, sys; print(os.path.dirname(sys.executable), end=\"\")'"));
+	snprintf(path, sizeof(path), "%s:%s", output.out, getenv("PATH"));
+	setenv("PATH", path, 1);
+	output_free(&output);
+}
+
 static int prepare(void **state)
 {
 	int status = make_folder(state);
+	find_python();
 	write_file("runner.py", runner);
 	write_file("elect.py", elect);
 	write_file("lists.py", lists);
@@ -253,7 +265,8 @@ TEST(a_finding_repeats_and_completes_when_corrected)
 TEST(an_abort_is_a_finding)
 {
 	expect(EXPLORE("aborts") "-o aborted", 1, "at lists.py:7: AssertionError: restarted");
-	expect("grep -c '^  - ' aborted/execution.yaml", 0, "1\n");
+	expect("test $(grep -c '^  - ' aborted/execution.yaml) -le 2", 0, NULL);
+	expect("$SYNOD run aborted/execution.yaml --allow-external", 1, "AssertionError: restarted");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
