@@ -17,12 +17,14 @@ TEST(schedules_show_the_flaws)
 	}
 }
 
-#define SEARCH "$SYNOD explore lua/flaws/raft-old-term --set protocol.corrected=off --runs 400 --first --seed 1 -q -j 1"
+#define SEARCH "$SYNOD explore lua/flaws/raft-old-term --set protocol.corrected=off --runs 600 --first --seed 1 -q -j 1"
 
 TEST(learning_finds_what_chance_misses)
 {
-	expect(SEARCH, 1, "breaks agreement");
+	expect(SEARCH " -o learned", 1, "breaks agreement");
 	expect(SEARCH " --no-learning", 0, "Nothing was found");
+	expect("$SYNOD run learned/agreement.yaml --set protocol.corrected=on", 0, "completed");
+	expect("grep '^  - ' learned/agreement.yaml | grep -vc until", 1, "0\n");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -4,9 +4,11 @@
 #include "explore/attempt.h"
 #include "explore/branch.h"
 #include "explore/known.h"
+#include "studies/explore.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #define FRAME "validators: 4\nprotocol: %s\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 20}\n"
 
@@ -227,4 +229,60 @@ TEST(timeouts_that_steps_have_doubled_are_no_stall)
 	attempt_confirm(&attempt, search.frame, &search.schedule);
 	assert_int_equal(attempt.verdict, VERDICT_COMPLETED);
 	search_close(&search);
+}
+
+/* In twelve views, only the right one of two validators may answer, and a wrong one undoes all. The script has no rival proposals,
+ * so that only its messages and reasons guide the search. */
+static const char ladder[] =
+	"tolerates = 'f = 0'\n"
+	"traits{patience = 0.1}\n"
+	"local rungs, rung, view, heard, waiting, decided = {1, 2, 2, 1, 2, 1, 1, 2, 1, 2, 2, 1}, 0, 0, {}, nil, false\n"
+	"function request(t) if self == 0 and not waiting then waiting = t; timer.view() end end\n"
+	"function restart() if waiting then timer.view() end end\n"
+	"function timer.view()\n"
+	"  if not decided and heard[1] ~= heard[2] then\n"
+	"    rung = heard[rungs[rung + 1]] and rung + 1 or 0\n"
+	"    log('rung ' .. rung)\n"
+	"  end\n"
+	"  if not decided and (rung == #rungs or (heard[1] and heard[2])) then\n"
+	"    decided = true\n"
+	"    commit(1, rung < #rungs and waiting or nil)\n"
+	"  end\n"
+	"  view, heard = view + 1, {}\n"
+	"  multicast(decided and 'decide' or 'ask', view, waiting)\n"
+	"  send(1, 'rung' .. rung, view)\n"
+	"  set_timer('view', 0.1)\n"
+	"end\n"
+	"for i = 0, #rungs do message['rung' .. i] = function(from, view) end end\n"
+	"function message.ask(from, view, t) send(0, 'answer', view) end\n"
+	"function message.answer(from, view) heard[from] = true end\n"
+	"function message.decide(from, view, t) commit(1, t) end\n";
+
+TEST(learning_climbs_a_ladder_that_chance_does_not)
+{
+	char path[] = "ladder-XXXXXX", error[256];
+	int file = mkstemp(path);
+	assert_int_equal(write(file, ladder, strlen(ladder)), strlen(ladder));
+	close(file);
+	struct study *study = study_open(
+		"validators: 3\nprotocol: {kind: lua, file: %s}\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 1}\n",
+		path);
+	for (int learns = 0; learns < 2; learns++) {
+		const struct explore_request request = {.file = study->file,
+			.seed = 5,
+			.n_runs = 2000,
+			.n_threads = 1,
+			.first = true,
+			.learns = learns,
+			.whole = true};
+		struct explore_result result;
+		assert_true(explore(&request, &result, error));
+		assert_int_equal(result.n_violations, learns);
+		if (learns) {
+			assert_string_equal(result.violations[0].invariant, "agreement");
+		}
+		explore_result_free(&result);
+	}
+	unlink(path);
+	study_close(study);
 }
