@@ -168,6 +168,9 @@ static uint32_t add_report(struct story_record *record, const struct trace_event
 	struct trace_text text = {.out = must(fmemopen(details, sizeof(details) - 1, "w")), .run = record->run};
 	trace_print_details(&text, event);
 	tell_transactions(event->batch, text.out);
+	if (event->what == TRACE_VIOLATED && !event->of_clients && event->detail != NULL && event->detail[0] != '\0') {
+		fprintf(text.out, " (%s)", event->detail);
+	}
 	fclose(text.out);
 	const struct deed deed = {.topic = topic,
 		.word = trace_words[event->what],
@@ -210,9 +213,9 @@ static uint32_t add_message(
 	deed.kind = kind_named(record, deed.name);
 	if (message->kind >= MESSAGE_PROTOCOL) {
 		uint64_t view = fault_view_of(record->run.protocol->messages, message);
-		deed.has_own_view = view != UINT64_MAX;
-		deed.view = deed.has_own_view ? view : deed.view;
-		record->sends_views |= deed.has_own_view && view > 0;
+		deed.view = view != UINT64_MAX ? view : deed.view;
+		record->has_views[deed.kind] |= view != UINT64_MAX && view > 0;
+		record->sends_views |= record->has_views[deed.kind];
 		deed.instance = fault_instance_of(record->run.protocol->messages, message);
 	}
 	return add_act(record, event, &deed);

@@ -59,7 +59,6 @@ struct deed {
 	uint32_t first_act, last_act, n_handlers;
 	uint64_t view, instance; /* of the message, if it has them; otherwise the node's view, and UINT64_MAX */
 	uint64_t digest;
-	bool has_own_view;
 	struct copies copies;
 };
 
@@ -90,6 +89,7 @@ struct story_record {
 	uint32_t n_deeds, n_acts, n_handlers, n_groups; /* steps, shapes and patterns are below n_groups */
 	struct last_state *validators;
 	bool between_nodes[STORY_KINDS]; /* by kind of message: some node has sent one to another node */
+	bool has_views[STORY_KINDS];     /* the same: some have a view above 0 */
 	sim_time calm_ns;                /* the last commit, or the last beginning or end of a fault */
 	bool reports_views, sends_views; /* some validator, or some message, has a view above 0 */
 	bool stalled; /* the run has ended without a violation or a failure, so that some validator is left behind */

@@ -337,6 +337,10 @@ static void print_receivers(const struct trace_run *run, const struct line *line
 		const char *words;
 		struct node_set nodes;
 	} notes[] = {{"withheld from", line->withheld}, {"lost to"}, {"partly lost to"}, {"late at", line->late}};
+	if (line->lost_by == NULL) {
+		notes[1].words = "still delayed for";
+		notes[2].words = "partly still delayed for";
+	}
 	for (size_t i = 0; i < STORY_NODES / 64; i++) {
 		notes[1].nodes.words[i] = line->lost.words[i] & ~line->reached.words[i];
 		notes[2].nodes.words[i] = line->lost.words[i] & line->reached.words[i];
@@ -366,7 +370,10 @@ static const char *word_of(const struct line *line)
 	if (line->deed->name == NULL || line->deed->topic == TOPIC_LIE || !is_empty(&line->reached)) {
 		return line->deed->word;
 	}
-	return is_empty(&line->lost) ? "lie" : "lost";
+	if (is_empty(&line->lost)) {
+		return "lie";
+	}
+	return line->lost_by != NULL ? "lost" : "sent";
 }
 
 static void print_line(const struct story_record *record, const struct line *line, int width, FILE *out)
@@ -377,7 +384,8 @@ static void print_line(const struct story_record *record, const struct line *lin
 	if (line->last_ns > line->at_ns) {
 		snprintf(last, sizeof(last), "%.3f", (double)line->last_ns / SIM_MS);
 	}
-	if (deed->node < run->n_validators && (deed->has_own_view || knows_views(record))) {
+	bool has_view = deed->name == NULL ? knows_views(record) : record->has_views[deed->kind] || !record->sends_views;
+	if (deed->node < run->n_validators && has_view) {
 		snprintf(view, sizeof(view), "%" PRIu64, deed->view);
 	}
 	fprintf(out, "%11.3f %9s  %-*s %5s  %-9s ", (double)line->at_ns / SIM_MS, last, width,
