@@ -384,7 +384,8 @@ static struct protocol_patience patience(const void *settings)
 }
 
 static const struct protocol libraft = {
-	.plugin = {PLUGIN("libraft", params, struct settings), .summary = "Canonical's Raft library in C"},
+	.plugin = {PLUGIN("libraft", params, struct settings), .summary = "Canonical's Raft library in C",
+		.facts = "promises totality"},
 	GLUE_PROTOCOL(start_glue, "append-entries", "append-result", "request-vote", "vote-result", "install-snapshot",
 		"timeout-now"),
 	GLUE_MAJORITY,
