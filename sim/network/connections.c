@@ -153,29 +153,33 @@ static void grow_table(struct world *world)
 	}
 }
 
-static struct connection *connection_of(struct world *world, uint32_t to, const struct message *message)
+/* It is called once for each connection: noinline keeps the path of the other messages short. */
+static __attribute__((noinline)) struct connection *open_connection(
+	struct world *world, struct connection_slot *slot, uint64_t key, bool is_apart)
 {
 	struct connections *all = world->connections;
-	uint64_t machine = is_for_worker(world, message) ? 1 + message_worker(message) : 0;
-	bool is_apart = message->kind == all->kind_apart;
-	machine += is_apart ? WORKERS_MAX + 1 : 0;
-	uint64_t key = (machine * SIM_NODES_MAX + message->from) * SIM_NODES_MAX + to;
-	struct connection_slot *slot = slot_of(all, key);
-	struct connection *connection = slot->connection;
-	if (connection == NULL) {
-		connection = arena_new(&world->arena, struct connection);
-		connection->left_ns = -1;
-		connection->has_nagle = all->settings.nagle || is_apart;
-		if (all->settings.slow_start != SLOW_START_OFF) {
-			connection->congestion = arena_new(&world->arena, struct congestion);
-			congestion_init(connection->congestion);
-		}
-		*slot = (struct connection_slot){key, connection};
-		if (2 * ++all->n > all->capacity) {
-			grow_table(world);
-		}
+	struct connection *connection = arena_new(&world->arena, struct connection);
+	connection->left_ns = -1;
+	connection->has_nagle = all->settings.nagle || is_apart;
+	if (all->settings.slow_start != SLOW_START_OFF) {
+		connection->congestion = arena_new(&world->arena, struct congestion);
+		congestion_init(connection->congestion);
+	}
+	*slot = (struct connection_slot){key, connection};
+	if (2 * ++all->n > all->capacity) {
+		grow_table(world);
 	}
 	return connection;
+}
+
+static inline struct connection *connection_of(struct world *world, uint32_t to, const struct message *message)
+{
+	struct connections *all = world->connections;
+	bool is_apart = message->kind == all->kind_apart;
+	uint64_t machine = is_for_worker(world, message) ? 1 + message_worker(message) : 0;
+	uint64_t key = ((2 * machine + is_apart) * SIM_NODES_MAX + message->from) * SIM_NODES_MAX + to;
+	struct connection_slot *slot = slot_of(all, key);
+	return slot->connection != NULL ? slot->connection : open_connection(world, slot, key, is_apart);
 }
 
 sim_time connection_in_order(struct world *world, uint32_t to, const struct message *message, sim_time at_ns)
@@ -194,14 +198,14 @@ static sim_time way_ns(const struct copy *copy, sim_time at_ns)
 	return at_ns < copy->slow_until_ns ? sim_time_add(copy->way_ns, copy->slow_ns) : copy->way_ns;
 }
 
-static sim_time arrival_ns(const struct copy *copy, sim_time at_ns)
+static inline sim_time arrival_ns(const struct copy *copy, sim_time at_ns)
 {
 	return later_of(sim_time_add(at_ns, way_ns(copy, at_ns)), copy->not_before_ns);
 }
 
 /* Step 1. */
 
-static void push_sent(struct world *world, struct connection *connection, struct sent_bytes bytes)
+static inline void push_sent(struct world *world, struct connection *connection, struct sent_bytes bytes)
 {
 	if (connection->sent_end == connection->sent_capacity && 2 * connection->sent_first > connection->sent_end) {
 		connection->sent_end -= connection->sent_first;
@@ -217,47 +221,50 @@ static void push_sent(struct world *world, struct connection *connection, struct
 }
 
 /* The window that applies at present, if that of the settings is `limit_bytes`. */
-static int64_t window_of(const struct connection *connection, int64_t limit_bytes)
+static int64_t window_of(const struct congestion *congestion, int64_t limit_bytes)
 {
-	const struct congestion *congestion = connection->congestion;
 	return congestion != NULL && congestion->window_bytes < limit_bytes ? congestion->window_bytes : limit_bytes;
 }
 
 /* Waits from at_ns until the window has room, and returns that time. */
-static sim_time wait_for_room(struct connection *connection, int64_t limit_bytes, sim_time at_ns)
+static inline sim_time wait_for_room(
+	struct connection *connection, struct congestion *congestion, int64_t limit_bytes, sim_time at_ns)
 {
 	for (; connection->sent_first < connection->sent_end; connection->sent_first++) {
 		const struct sent_bytes *oldest = &connection->sent[connection->sent_first];
-		if (connection->n_bytes_sent < window_of(connection, limit_bytes) && oldest->acknowledged_ns > at_ns) {
+		if (connection->n_bytes_sent < window_of(congestion, limit_bytes) && oldest->acknowledged_ns > at_ns) {
 			break;
 		}
 		at_ns = later_of(at_ns, oldest->acknowledged_ns);
 		connection->n_bytes_sent -= oldest->n_bytes;
-		if (connection->congestion != NULL) {
-			congestion_acknowledge(connection->congestion, oldest->n_bytes);
+		if (congestion != NULL) {
+			congestion_acknowledge(congestion, oldest->n_bytes);
 		}
 	}
 	return at_ns;
 }
 
 /* Sends the copy's bytes in parts that fit into the window, and sets its `ready_ns`. The card begins to transmit them at
- * card_ns. Returns the time at which the first byte leaves. O(parts). */
-static sim_time pass_window(
-	struct world *world, struct connection *connection, struct copy *copy, sim_time card_ns, int64_t n_bytes)
+ * card_ns. Returns the time at which the first byte leaves. O(parts). `congestion` is that of the connection. The
+ * function is inlined, so that connections without it do not pay for slow start. */
+static inline __attribute__((always_inline)) sim_time pass_window(struct world *world, struct connection *connection,
+	struct congestion *congestion, struct copy *copy, sim_time card_ns, int64_t n_bytes)
 {
 	const struct connections *all = world->connections;
-	struct congestion *congestion = connection->congestion;
 	int64_t limit_bytes = all->settings.window_bytes;
 	double ns_per_byte = n_bytes > 0 ? (double)(copy->ready_ns - card_ns) / (double)n_bytes : 0;
-	sim_time at_ns = wait_for_room(connection, limit_bytes, later_of(card_ns, connection->sent_ns)), first_ns = at_ns;
-	if (all->settings.slow_start == SLOW_START_ON && connection->n_bytes_sent == 0) {
+	sim_time at_ns = wait_for_room(connection, congestion, limit_bytes, later_of(card_ns, connection->sent_ns));
+	sim_time first_ns = at_ns;
+	if (congestion != NULL && all->settings.slow_start == SLOW_START_ON && connection->n_bytes_sent == 0) {
 		sim_time trip_ns = sim_time_add(copy->way_ns, copy->back_ns);
 		congestion_resume(congestion, at_ns - connection->sent_ns, sim_time_add(trip_ns, TIMEOUT_MIN_NS));
 	}
 	bool has_waited = false;
 	for (int64_t n_sent = 0; n_sent < n_bytes;) {
-		at_ns = wait_for_room(connection, limit_bytes, at_ns);
-		int64_t window_bytes = window_of(connection, limit_bytes);
+		if (n_sent > 0) {
+			at_ns = wait_for_room(connection, congestion, limit_bytes, at_ns);
+		}
+		int64_t window_bytes = window_of(congestion, limit_bytes);
 		int64_t n_free = window_bytes - connection->n_bytes_sent;
 		int64_t n_part = n_free < n_bytes - n_sent ? n_free : n_bytes - n_sent;
 		n_sent += n_part;
@@ -416,8 +423,10 @@ void connection_send(struct world *world, uint32_t to, uint32_t packet, sim_time
 	if (message->from < world->n_validators && left_ns != SIM_NEVER) {
 		first_ns = later_of(world->now, left_ns - wire_ns(&world->ports[message->from], message->size_bytes));
 	}
-	if (has_window) {
-		first_ns = pass_window(world, connection, &copy, first_ns, message->size_bytes);
+	if (connection->congestion != NULL) {
+		first_ns = pass_window(world, connection, connection->congestion, &copy, first_ns, message->size_bytes);
+	} else if (has_window) {
+		first_ns = pass_window(world, connection, NULL, &copy, first_ns, message->size_bytes);
 	}
 	if (shaping->holder != NULL) {
 		release(world, connection, first_ns);
