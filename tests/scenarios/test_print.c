@@ -78,6 +78,7 @@ TEST(test_text)
 		"  view_timeout: 1 s  # auto\n"
 		"  quorum: 3  # auto\n"
 		"replies: all\n"
+		"proposals: all\n"
 		"network:\n"
 		"  latency:\n"
 		"    kind: constant\n"
@@ -126,7 +127,16 @@ TEST(test_text)
 		"warmup: 0 s\n"
 		"liveness_bound: 30 s  # auto\n"
 		"checkers: on\n"
-		"liveness_after: off\n");
+		"liveness_after: off\n"
+		"assumes:\n"
+		"  reliable_links: off\n"
+		"  ordered_links: off\n"
+		"  max_delay: off  # auto\n"
+		"  max_amnesia: unlimited  # auto\n"
+		"  enforced: off\n"
+		"promises:\n"
+		"  totality: off\n"
+		"  progress: on\n");
 	free(text);
 	scenario_close(file);
 }
