@@ -51,6 +51,7 @@ const struct fact_thing fact_things[] = {
 	{"slots", "protocol", "has no slots with proposals and votes"},
 	{"MACs", "protocol", "has none", "set `authentication: macs` in a protocol with this key"},
 	{"a timeout", "protocol", "has no timeout to derive `delay: auto` from", "set `delay`"},
+	{"a common coin", "protocol", "is no script that calls `coin`"},
 	{"twins", "protocol", "cannot run two replicas of a validator"},
 
 	{"a mempool", "mempool", "has none", "add `mempool: batches`"},

@@ -407,7 +407,8 @@ static struct protocol_traits traits(const void *settings)
 const struct protocol protocol_streamlet = {
 	.plugin = {PLUGIN("streamlet", params, struct streamlet_settings),
 		.summary = "Streamlet (Chan, Shi, AFT 2020): one block per epoch, final after three notarized ones in "
-				   "consecutive epochs"},
+				   "consecutive epochs",
+		.facts = "promises totality"},
 	.byzantine = true,
 	.ordered = true,
 	.leader_based = true,

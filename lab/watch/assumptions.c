@@ -1,6 +1,5 @@
 #include "assumptions.h"
 
-#include "replicas.h"
 #include "watch.h"
 
 #include "engine/guarantees.h"
@@ -25,10 +24,8 @@ void assumptions_start(struct lab *lab)
 /* A validator that will stay down counts from the start, since its crash may come while another one recovers. */
 static bool lacks_memory(const struct lab *lab, uint32_t validator)
 {
-	const struct reported *reported = &lab->watch->reported[validator];
-	uint64_t reached = lab->protocol->external ? reported->committed : replica_of(lab, validator)->applied;
 	return !lab->world.nodes[validator].alive || faults_keep_down(&lab->scenario->faults, validator) ||
-		reached < reported->recovers_with;
+		watch_reached(lab, validator) < lab->watch->reported[validator].recovers_with;
 }
 
 bool assumptions_spare(struct world *world, uint32_t validator)

@@ -34,6 +34,7 @@
 #include "members.h"
 #include "engine/ring.h"
 #include "client_promises.h"
+#include "totality.h"
 #include "watch.h"
 
 /* Counts the honest validators that are up. */
@@ -190,6 +191,9 @@ void watch_committed(struct node *node, uint64_t instance, uint64_t view, const 
 		durability_recommitted(node, record, instance, batch->digest);
 	}
 	check_commit_order(lab, node, instance);
+	if (lab->ending.probe != NULL && lab->protocol->external && totality_is_probing(lab)) {
+		check_completion(lab); /* programs execute nothing, so a commit ends the wait for them */
+	}
 	if (record->proposed_at == SIM_NEVER) {
 		return;
 	}
@@ -401,6 +405,11 @@ static void check_leader_completeness(struct lab *lab, struct node *node, uint64
 			return;
 		}
 	}
+}
+
+uint64_t watch_reached(const struct lab *lab, uint32_t validator)
+{
+	return lab->protocol->external ? lab->watch->reported[validator].committed : replica_of(lab, validator)->applied;
 }
 
 /* The last instance that any validator has executed. */

@@ -10,6 +10,7 @@
 
 #include "base/facts.h"
 #include "engine/fault.h"
+#include "engine/guarantees.h"
 #include "protocols/questions.h"
 #include "workloads/outside.h"
 
@@ -35,14 +36,21 @@ static bool is_judged(const struct lab *lab, uint32_t validator)
 	return is_live_member(lab, validator) && !lab->world.nodes[validator].byzantine;
 }
 
+/* A protocol without a promise of progress may never commit a further request. Its stall is then as long a wait as any. */
+static bool has_stalled_for_good(const struct lab *lab)
+{
+	sim_time idle_ns = lab->world.now - lab->ending.last_progress;
+	return !lab->scenario->promises.progress && lab->ending.verdict == VERDICT_STALLED &&
+		(queue_is_empty(&lab->world.queue) || idle_ns >= lab->scenario->liveness_bound_ns);
+}
+
 /* --- The probe --- */
 
-static uint32_t count_behind(const struct lab *lab, uint32_t *first)
+static uint32_t count_behind(const struct lab *lab, const struct probe *probe, uint32_t *first)
 {
-	const struct probe *probe = lab->ending.probe;
 	uint32_t n = 0;
 	for (uint32_t i = lab->world.n_validators; i-- > 0;) {
-		if (probe->lags[i] && replica_of(lab, i)->applied < probe->wanted && is_judged(lab, i)) {
+		if (probe->lags[i] && watch_reached(lab, i) < probe->wanted && is_judged(lab, i)) {
 			*first = i;
 			n++;
 		}
@@ -77,7 +85,7 @@ bool totality_probes(struct lab *lab)
 		}
 		lift_limits(lab, probe);
 	}
-	if (probe->n_requests == PROBE_REQUESTS || count_behind(lab, &first) == 0) {
+	if (probe->n_requests == PROBE_REQUESTS || count_behind(lab, lab->ending.probe, &first) == 0) {
 		return false;
 	}
 	probe->n_requests++;
@@ -90,26 +98,33 @@ bool totality_probes(struct lab *lab)
 bool totality_waits(const struct lab *lab)
 {
 	uint32_t n = lab->ending.probe->n_requests, first;
-	return (n == 1 || n == 5 || n == PROBE_REQUESTS) && count_behind(lab, &first) > 0;
+	return (n == 1 || n == 5 || n == PROBE_REQUESTS) && count_behind(lab, lab->ending.probe, &first) > 0;
 }
 
 void totality_conclude_probe(struct lab *lab)
 {
 	struct probe *probe = lab->ending.probe;
-	probe->n_behind = count_behind(lab, &probe->first_behind);
-	probe->is_decided = probe->n_behind == 0 ||
+	probe->n_behind = count_behind(lab, lab->ending.probe, &probe->first_behind);
+	probe->is_decided = probe->n_behind == 0 || (probe->n_requests > 0 && has_stalled_for_good(lab)) ||
 		(probe->n_requests == PROBE_REQUESTS && lab->ending.verdict == VERDICT_COMPLETED);
 }
 
 /* --- The run itself --- */
 
-/* The honest replica that has executed the most. */
-static const struct replica *foremost(const struct lab *lab)
+static bool will_crash(const struct lab *lab, uint32_t validator)
 {
-	const struct replica *best = NULL;
+	return lab->world.now < lab->world.change_ns && faults_keep_down(&lab->scenario->faults, validator);
+}
+
+/* The honest validator that has executed the most; NODE_NONE: there is none. Few papers promise that others learn what only a
+ * crashed validator has executed. */
+static uint32_t foremost(const struct lab *lab)
+{
+	uint32_t best = NODE_NONE;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		if (!lab->world.nodes[i].byzantine && (best == NULL || replica_of(lab, i)->applied > best->applied)) {
-			best = replica_of(lab, i);
+		if ((best == NODE_NONE || watch_reached(lab, i) > watch_reached(lab, best)) && is_judged(lab, i) &&
+			!will_crash(lab, i)) {
+			best = i;
 		}
 	}
 	return best;
@@ -117,19 +132,19 @@ static const struct replica *foremost(const struct lab *lab)
 
 static bool has_waited_in_vain(const struct lab *lab)
 {
-	return lab->ending.quiet_until > 0 && lab->ending.quiet_until != SIM_NEVER;
+	return (lab->ending.quiet_until > 0 && lab->ending.quiet_until != SIM_NEVER) || has_stalled_for_good(lab);
 }
 
 /* A validator lags if it lacks transactions, unless the first instance that it lacks may still be on its way. */
-static uint32_t find_lagging(struct lab *lab, const struct replica *best, bool *lags)
+static uint32_t find_lagging(struct lab *lab, uint32_t best, bool *lags)
 {
 	sim_time now = lab->world.now, bound_ns = lab->scenario->liveness_bound_ns;
 	sim_time recent_ns = now - (bound_ns < now / 2 ? bound_ns : now / 2);
 	uint32_t n = 0;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		const struct replica *replica = replica_of(lab, i);
-		if (replica->applied < best->applied && replica->history != best->history && is_judged(lab, i)) {
-			sim_time committed_ns = watch_instance(lab, replica->applied + 1)->committed_at;
+		bool lacks_any = lab->protocol->external || replica_of(lab, i)->history != replica_of(lab, best)->history;
+		if (watch_reached(lab, i) < watch_reached(lab, best) && lacks_any && is_judged(lab, i)) {
+			sim_time committed_ns = watch_instance(lab, watch_reached(lab, i) + 1)->committed_at;
 			lags[i] = has_waited_in_vain(lab) || committed_ns <= recent_ns || committed_ns <= lab->world.change_ns;
 			n += lags[i];
 		}
@@ -184,7 +199,7 @@ static bool is_promised(const struct lab *lab)
 static void report(struct lab *lab, const struct probe *probe)
 {
 	uint32_t first = probe->first_behind;
-	unsigned long long last = replica_of(lab, first)->applied;
+	unsigned long long last = watch_reached(lab, first);
 	char what[160], others[48] = "";
 	if (probe->n_behind > 1) {
 		snprintf(others, sizeof(others), "; %u validators are behind in all", probe->n_behind);
@@ -203,22 +218,25 @@ static void report(struct lab *lab, const struct probe *probe)
 	snprintf(reason, sizeof(lab->ending.verdict_reason), "totality broken: %s", what);
 }
 
-static bool can_probe(const struct lab *lab)
+/* Programs may keep files, so that they are repeated only on request. */
+static bool can_be_judged(const struct lab *lab)
 {
-	return plugin_declares(&lab->scenario->workload, "takes further requests") && lab->treasury == NULL;
+	const struct scenario *scenario = lab->scenario;
+	bool has_log = lab->protocol->external ? scenario->promises.totality == STATED_ON : lab->protocol->ordered;
+	return scenario->checkers && has_log && !lab->replicas->revocable && lab->watch->n_violations == 0 &&
+		(lab->ending.verdict == VERDICT_COMPLETED || has_stalled_for_good(lab));
 }
 
 void totality_judge(struct lab *lab, const struct run_request *request, const struct probe_ops *ops)
 {
-	const struct replica *best = foremost(lab);
+	uint32_t best = !request->skips_totality && can_be_judged(lab) ? foremost(lab) : NODE_NONE;
 	lab->ending.n_behind = real_nan();
-	if (request->skips_totality || !lab->scenario->checkers || !lab->protocol->ordered || lab->replicas->revocable ||
-		lab->ending.verdict != VERDICT_COMPLETED || lab->watch->n_violations > 0 || best == NULL) {
+	if (best == NODE_NONE) {
 		return;
 	}
 	struct probe probe = {.ops = ops,
 		.begins_ns = lab->world.now,
-		.wanted = best->applied,
+		.wanted = watch_reached(lab, best),
 		.lags = arena_array(&lab->world.arena, bool, lab->world.n_validators)};
 	if (find_lagging(lab, best, probe.lags) == 0) {
 		lab->ending.n_behind = 0;
@@ -227,7 +245,10 @@ void totality_judge(struct lab *lab, const struct run_request *request, const st
 	if (!is_connected(lab)) {
 		return;
 	}
-	if (can_probe(lab)) {
+	if (has_stalled_for_good(lab)) {
+		probe.n_behind = count_behind(lab, &probe, &probe.first_behind);
+		probe.is_decided = true;
+	} else if (plugin_declares(&lab->scenario->workload, "takes further requests") && lab->treasury == NULL) {
 		ops->repeat(request, &probe);
 	}
 	if (probe.is_decided) {

@@ -117,6 +117,9 @@ static inline struct instance_record *watch_instance(struct lab *lab, uint64_t i
 										 : watch_instance_new(lab, instance);
 }
 
+/* The last instance that the validator has executed or, if it is a program, has reported as committed. */
+uint64_t watch_reached(const struct lab *lab, uint32_t validator);
+
 void watch_proposed(struct node *, uint64_t instance, uint64_t view, const struct batch *);
 void watch_placed(struct node *, uint64_t instance, uint64_t view, uint32_t proposer, sim_time sent_ns);
 void watch_committed(struct node *, uint64_t instance, uint64_t view, const struct batch *);

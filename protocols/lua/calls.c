@@ -1,6 +1,8 @@
 /* The functions that a protocol's script may call, beside those of all scripts. */
 #include "values.h"
 
+#include "sim/coin.h"
+
 #define AHEAD_MAX 10000000 /* instances, each of which the laboratory keeps a record of */
 #define REPORT_STEPS 20    /* of a call that the laboratory records */
 
@@ -315,8 +317,22 @@ static int coin(lua_State *lua)
 {
 	struct node *node = scripted_node_of(lua);
 	struct writer writer = writer_make(lua, node, "a coin's argument");
-	struct random_stream stream = node_beacon(node, values_put_all(&writer, 1));
-	lua_pushnumber(lua, random_unit(&stream));
+	lua_pushnumber(lua, node_coin(node, values_put_all(&writer, 1)));
+	return 1;
+}
+
+/* The coin as a liar may know it. */
+static int revealed(lua_State *lua)
+{
+	struct node *node = scripted_node_of(lua);
+	struct writer writer = writer_make(lua, node, "a coin's argument");
+	uint64_t number = values_put_all(&writer, 1);
+	script_spend(lua, REPORT_STEPS, 0);
+	if (node_coin_is_revealed(node, number)) {
+		lua_pushnumber(lua, node_coin(node, number));
+	} else {
+		lua_pushnil(lua);
+	}
 	return 1;
 }
 
@@ -419,8 +435,8 @@ int scripted_add_calls(lua_State *lua)
 {
 	static const luaL_Reg calls[] = {{"coin", coin}, {"commit", commit}, {"digest", digest}, {"enter", enter},
 		{"executed", executed}, {"fitting", fitting}, {"hash", hash}, {"leader_of", leader_of}, {"lie", lie},
-		{"log", log_reason}, {"now", now}, {"propose", propose}, {"recovery", recovery}, {"size", size},
-		{"stored", scripted_stored}, {"submitted", submitted}, {NULL, NULL}};
+		{"log", log_reason}, {"now", now}, {"propose", propose}, {"recovery", recovery}, {"revealed", revealed},
+		{"size", size}, {"stored", scripted_stored}, {"submitted", submitted}, {NULL, NULL}};
 	struct scripted_context *context = script_context(lua);
 	const struct node *node = context->node;
 	const struct scripted_protocol *made = context->settings != NULL ? context->settings->self : context->made;

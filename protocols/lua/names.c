@@ -127,7 +127,8 @@ bool scripted_uses(const struct script_file *file, const char *name)
 }
 
 static const char *const later_calls[] = {"broadcast", "coin", "collect", "collected", "fitting", "hash", "invariant",
-	"kpi", "leader_of", "lie", "recovery", "signed", "size", "stake", "stored", "verify", "submitted", NULL};
+	"kpi", "leader_of", "lie", "recovery", "signed", "size", "stake", "stored", "verify", "submitted", "revealed",
+	NULL};
 #define N_KNOWN_TO_LIBRARIES 16 /* libraries are older than the other calls */
 
 /* A name that is also called, or that a library may call, is only assigned as the parameter of a function. */

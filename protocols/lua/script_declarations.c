@@ -389,6 +389,17 @@ static void read_script(
 	}
 }
 
+static const char *with_coin(struct arena *arena, const char *facts)
+{
+	static const char offer[] = "offers a common coin";
+	if (facts == NULL) {
+		return offer;
+	}
+	char *all = arena_alloc(arena, strlen(facts) + sizeof(offer) + strlen(", "));
+	sprintf(all, "%s, %s", facts, offer);
+	return all;
+}
+
 const struct plugin *scripted_from_file(
 	struct arena *arena, const struct plugin *base, const char *path, char why[PLUGIN_WHY])
 {
@@ -413,6 +424,9 @@ const struct plugin *scripted_from_file(
 	made->protocol.plugin.params = all_params(arena, made);
 	made->protocol.plugin.settings_size = made->file->settings_size;
 	made->protocol.plugin.facts = made->file->facts;
+	if (scripted_uses(made->file, "coin")) {
+		made->protocol.plugin.facts = with_coin(arena, made->file->facts);
+	}
 	made->enters = scripted_uses(made->file, "enter");
 	if (scripted_uses(made->file, "stake")) {
 		made->protocol.enough = scripted_enough;

@@ -112,7 +112,8 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 
 const struct protocol protocol_qbft = {
 	.plugin = {PLUGIN("qbft", params, struct qbft_settings),
-		.summary = "QBFT, the Istanbul BFT consensus algorithm (Moniz, arXiv 2002.03613)", .finish = finish},
+		.summary = "QBFT, the Istanbul BFT consensus algorithm (Moniz, arXiv 2002.03613)", .finish = finish,
+		.facts = "promises totality"},
 	ROUNDS_PROTOCOL,
 	.state_size = sizeof(struct qbft),
 	.message_names = qbft_message_names,

@@ -83,12 +83,6 @@ static bool check_enforced(struct reader *reader, const struct tree *root, const
 bool finish_assumptions(struct reader *reader, const struct tree *root, struct scenario *scenario)
 {
 	const struct protocol_traits traits = protocol_traits_of(&scenario->protocol);
-	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
 	resolve_all(scenario, &traits);
-	if (protocol != NULL && protocol->external && scenario->promises.totality == STATED_ON) {
-		return refuse_at(reader, root, "promises.totality",
-			"promises.totality cannot be checked for programs: remove it, and give each validator a client, which stalls "
-			"the run if its validator stays behind");
-	}
 	return !scenario->assumes.enforced || check_enforced(reader, root, scenario);
 }

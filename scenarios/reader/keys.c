@@ -305,6 +305,7 @@ const struct param scenario_params[] = {
 			"on: a validator that stays behind breaks the invariant `totality`; off: it only gets a note; auto: on if "
 			"the protocol declares `promises totality`"},
 	{KEY(BOOL, "promises.progress", promises.progress), .fallback = "on",
-		.help = "off: `explore` checks only safety, as for a protocol that cannot replace its leader"},
+		.help =
+			"off: `explore` counts no stalls, as for a protocol that cannot replace its leader; `totality` is then also judged in stalled runs"},
 	PARAM_END,
 };

@@ -491,9 +491,30 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 			.early = true});
 }
 
+/* Without leaders, a run depends on which messages each validator gets first. */
+static void draw_races(struct drawing *drawing)
+{
+	put_length(drawing, "timeout", round_time(DRAW_ONE_OF(drawing, double, .5, 1, 2) * (double)drawing->timeout_ns));
+	put_real(drawing, "steps", DRAW_ONE_OF(drawing, double, .3, .5, .7));
+	put_real(drawing, "cuts", 0);
+	put_real(drawing, "late", 1);
+	put_real(drawing, "deciders", DRAW_ONE_OF(drawing, double, 0, 1));
+	put_real(drawing, "requests", DRAW_ONE_OF(drawing, double, 0, .4));
+	if (draw_chance(drawing, .3)) {
+		put_real(drawing, "restarts", DRAW_ONE_OF(drawing, double, .05, .15, .4));
+	}
+	put_word(drawing, "per", "message");
+	put_whole(drawing, "variant", draw_below(drawing, 1000000));
+	put_window(drawing);
+}
+
 /* Half of the draws leave out each of the rarer faults, since a frequent fault hides others. */
 static void draw(struct drawing *drawing)
 {
+	if (drawing->is_leaderless && draw_chance(drawing, .7)) {
+		draw_races(drawing);
+		return;
+	}
 	double timeouts = DRAW_ONE_OF(drawing, double, .5, 1.5, 2.5, 2.5, 4);
 	put_length(drawing, "timeout", round_time(timeouts * (double)drawing->timeout_ns));
 	bool hides = draw_chance(drawing, .5);

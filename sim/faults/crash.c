@@ -197,6 +197,9 @@ void fault_crash_soon(struct world *world, uint32_t node, sim_time until_ns)
 	assert(world->may_crash);
 	sim_time *kept_ns = arena_new(&world->arena, sim_time);
 	*kept_ns = until_ns;
+	if (until_ns == SIM_NEVER && world->guarantees != NULL) {
+		guarantees_give_up(world, node);
+	}
 	world_changes_at(world, world->now);
 	world_call_at(world, world->now, soon_begins, kept_ns, node);
 }

@@ -88,6 +88,18 @@ static inline uint64_t fault_counter(const struct node *from, const struct messa
 void fault_restart_soon(struct world *world, uint32_t node);
 void fault_crash_soon(struct world *world, uint32_t node, sim_time until_ns);
 
+/* In guarantees.c: the validator is about to crash for ever. It needs world->guarantees. */
+void guarantees_give_up(struct world *world, uint32_t validator);
+
+/* Learns each common coin when the first honest validator draws it, within that validator's handler. */
+struct coin_watcher {
+	struct coin_watcher *next;
+	void (*drawn)(void *context, double coin);
+	void *context;
+};
+/* The watcher must live as long as the world. */
+void fault_watch_coins(struct world *world, struct coin_watcher *watcher);
+
 /* Adds a window of loss or corruption with a probability. */
 void fault_add_loss(struct world *world, const struct loss_window *window);
 /* Updates the probabilities after such a window has opened or closed. */

@@ -37,23 +37,34 @@ static bool lists(const struct node_list *list, uint32_t validator)
 	return found;
 }
 
-bool faults_keep_down(const struct plugin_list *faults, uint32_t validator)
+static bool keep_down(const struct plugin_list *faults, uint32_t validator, bool with_rules)
 {
 	for (size_t i = 0; i < faults->n; i++) {
 		const struct plugin_value *fault = &faults->values[i];
 		const struct fault_crash *crash = fault->settings;
 		const struct fault_rule *rule = fault->settings;
-		if (fault->plugin == NULL || ((const struct fault_common *)fault->settings)->until_ns != SIM_NEVER) {
+		if (((const struct fault_common *)fault->settings)->until_ns != SIM_NEVER) {
 			continue;
 		}
 		if (fault->plugin == &fault_crash.plugin && crash->every_ns == SIM_NEVER && lists(&crash->nodes, validator)) {
 			return true;
 		}
-		if (fault->plugin == &fault_rule.plugin && rule->action == RULE_CRASH && lists(&rule->from, validator)) {
+		if (with_rules && fault->plugin == &fault_rule.plugin && rule->action == RULE_CRASH &&
+			lists(&rule->from, validator)) {
 			return true;
 		}
 	}
 	return false;
+}
+
+bool faults_keep_down(const struct plugin_list *faults, uint32_t validator)
+{
+	return keep_down(faults, validator, true);
+}
+
+void guarantees_give_up(struct world *world, uint32_t validator)
+{
+	world->guarantees->stays_down[validator] = true;
 }
 
 void world_guarantee(struct world *world, const struct plugin_list *faults, bool reliable, sim_time max_delay_ns)
@@ -65,7 +76,7 @@ void world_guarantee(struct world *world, const struct plugin_list *faults, bool
 	all->max_delay_ns = max_delay_ns;
 	all->stays_down = arena_array(&world->arena, bool, world->n_validators);
 	for (uint32_t i = 0; i < world->n_validators; i++) {
-		all->stays_down[i] = faults_keep_down(faults, i);
+		all->stays_down[i] = keep_down(faults, i, false); /* a rule may never match */
 		world_shape(world, i);
 	}
 	world->guarantees = all;

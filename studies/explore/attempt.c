@@ -120,7 +120,10 @@ void attempt_run(
 		snprintf(attempt->broken, sizeof(attempt->broken), "%.*s", (int)strcspn(attempt->reason, " "), attempt->reason);
 	} else if (leaves_behind) {
 		snprintf(attempt->broken, sizeof(attempt->broken), "totality");
-		snprintf(attempt->reason, sizeof(attempt->reason), "%s", strstr(summary.verdict_reason, "validator "));
+		const char *what = strstr(summary.verdict_reason, "validator ");
+		snprintf(attempt->reason, sizeof(attempt->reason), "%s", what != NULL ? what : summary.verdict_reason);
+	} else if (attempt->verdict == VERDICT_LIMIT && !scenario_point(file, 0)->promises.progress) {
+		attempt->verdict = VERDICT_STALLED; /* it was safe so far, and need not end */
 	} else if (frame->heals && (attempt->verdict == VERDICT_STALLED || attempt->verdict == VERDICT_LIMIT)) {
 		attempt->at_known_limit = frame_may_stall(frame, schedule);
 		if (attempt->verdict == VERDICT_STALLED && !attempt->at_known_limit) {

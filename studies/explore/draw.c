@@ -164,7 +164,7 @@ void draw_schedule(const struct frame *frames, uint64_t seed, uint64_t run, stru
 	struct writer writer = writer_make(frame, schedule, first.stream);
 	struct drawing *drawing = &writer.drawing;
 	writer.liars = draw_liars(&writer);
-	if (frame->own_delays && drawing->delay_ns > 0 && draw_fitted(drawing, FITTED_OWN_DELAYS)) {
+	if (frame_has_own_delays(frame) && drawing->delay_ns > 0 && draw_fitted(drawing, FITTED_OWN_DELAYS)) {
 		draw_delays(drawing);
 	}
 	double style = frame->usual_kinds == 0 ? 1 : random_unit(&drawing->stream);
@@ -177,6 +177,8 @@ void draw_schedule(const struct frame *frames, uint64_t seed, uint64_t run, stru
 	}
 	if (writer.liars != 0 && draw_fitted(drawing, FITTED_ONLY_LIES)) {
 		/* Only lies: faults would keep some of them from working. */
+	} else if (drawing->is_leaderless && style < 1 && draw_fitted(drawing, FITTED_LEADERLESS_SCENE)) {
+		draw_leaderless_scene(&writer);
 	} else if (style < fitted_share(FITTED_CHAOS_SCENE)) {
 		draw_chaos_scene(&writer);
 	} else if (style < fitted_share(FITTED_ANY_SCENE)) {

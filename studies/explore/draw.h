@@ -41,6 +41,9 @@ void hinder_catching_up(struct writer *writer, sim_time from_ns);
 /* Adds chaos from this time until the end of the span. */
 void draw_chaos(struct writer *writer, sim_time from_ns);
 
+/* draw_leaderless.c: makes the schedule a scene for a protocol without leaders. */
+void draw_leaderless_scene(struct writer *writer);
+
 /* draw_members.c: adds changes of members, where the protocol has them. */
 void draw_changes(struct writer *writer);
 /* Adds a single one. False: the protocol has none. */

@@ -136,7 +136,7 @@ static void outcome_of(const struct search *search, struct schedule *schedule, s
 	bool demands_totality = search->request->strict ||
 		scenario_point(frame->file, frame->point)->promises.totality == STATED_ON;
 	bool wants_note = search->request->notes && violation_of(search->result, "totality") == NULL;
-	schedule->judges_totality = frame->heals && (demands_totality || wants_note);
+	schedule->judges_totality = !frame->beyond && (demands_totality || wants_note);
 	outcome->reached.n = 0;
 	if (search->request->counts || search->request->learns) {
 		const struct trace_sink sink = novelty_sink(&outcome->reached, frame);

@@ -73,6 +73,13 @@ enum fitted_percent {
 	FITTED_CHAOS_WITH_RACE = 25,      /* chaos comes with many steps in quick succession */
 	FITTED_CHAOS_WITH_STEPS = 30,     /* chaos comes with a few single steps */
 
+	/* Protocols without leaders (draw_leaderless.c); tried on flaws in Bracha's and Ben-Or's protocols */
+	FITTED_LEADERLESS_SCENE = 60, /* the faults are such a scene */
+	FITTED_BROKEN_BROADCAST = 30, /* a validator crashes in the middle of a broadcast */
+	FITTED_WITHHOLDS_KIND = 70,   /* liars that withhold messages do so with this kind */
+	FITTED_CAMPS = 40,            /* two camps hear their own members first */
+	FITTED_RACES = 75,            /* chaos delays single messages */
+
 	/* Variations of a known schedule (vary.c) */
 	FITTED_VARIED = 70,             /* a run varies a known schedule */
 	FITTED_CONTINUES = 85,          /* a variation keeps the run until its state */

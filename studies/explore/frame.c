@@ -99,6 +99,7 @@ struct observation {
 	sim_time first_further_ns; /* the first message of such a kind; 0: there is none */
 	sim_time first_timer_ns;   /* the latest first expiry of a timer of the protocol; 0: there is none */
 	const char *timers[NODE_TIMERS];
+	uint64_t multicasters;                       /* the validators that have sent a message of the protocol to all */
 	sim_time first_sent_ns[64], first_commit_ns; /* by kind; SIM_NEVER: there is no commit */
 };
 
@@ -158,6 +159,8 @@ static void observe(void *context, const struct trace_event *event)
 			seen->first_sent_ns[kind] = event->at_ns;
 		}
 		seen->kinds |= further;
+		seen->multicasters |= event->peer == NODE_NONE && event->node < seen->n_validators ? UINT64_C(1) << event->node
+																						   : 0;
 		note_view(seen, event->message, view);
 	}
 }
@@ -175,6 +178,31 @@ static struct observation watch(
 	return seen;
 }
 
+/* No message between validators arrives. Reliable links lose none, so a rule holds them back. */
+static void draw_silence(const struct frame *frame, struct drawing *drawing)
+{
+	if (point_of(frame)->assumes.reliable_links != STATED_ON) {
+		draw_fault_named(drawing, "loss");
+		put_real(drawing, "probability", 1);
+		return;
+	}
+	drawing->n_validators = frame->sizes[0];
+	draw_fault_named(drawing, "rule");
+	put_nodes(drawing, "from_nodes", draw_everyone(drawing));
+	put_nodes(drawing, "to_nodes", draw_everyone(drawing));
+	put_word(drawing, "action", "hold");
+	put_moment(drawing, "until", (sim_time)LONGEST_NS);
+}
+
+/* Chains and slots have no leaders either, but their schedules need views. */
+static bool lacks_leaders(const struct frame *frame)
+{
+	const struct protocol *protocol = frame->protocol;
+	return !protocol_has_leader(protocol) && protocol->ordered && !protocol->solo &&
+		protocol->planned_wait_ns == NULL &&
+		protocol_finality_of(protocol, point_of(frame)->protocol.settings) == FINALITY_CERTAIN;
+}
+
 /* Finds out what the protocol sends if validator 0, often the first leader, is down, and how long it waits if all
  * messages between validators are lost. `known_ns`: that time, if it is above 0. */
 static void watch_recovery(struct frame *frame, sim_time known_ns)
@@ -190,14 +218,19 @@ static void watch_recovery(struct frame *frame, sim_time known_ns)
 	frame->has_views = seen.last_view > 0;
 	frame->drawing.counts_views &= !seen.views_restart; /* scripts do not say it */
 	sim_time timeout_ns = protocol_patience_of(frame->protocol, point_of(frame)->protocol.settings).least_ns;
+	bool has_timers = true;
 	if (known_ns > 0) {
 		timeout_ns = known_ns;
 	} else if (timeout_ns == SIM_NEVER) {
 		schedule.n_events = 2000;
-		draw_fault_named(&drawing, "loss");
-		put_real(&drawing, "probability", 1);
+		draw_silence(frame, &drawing);
 		timeout_ns = watch(frame, &schedule, 0, &attempt).first_timer_ns;
+		has_timers = timeout_ns > 0;
 		timeout_ns = timeout_ns > 0 ? timeout_ns : seen.first_further_ns;
+	}
+	frame->drawing.is_leaderless &= !frame->has_views || !has_timers; /* rounds that time out have leaders */
+	if (frame->drawing.is_leaderless) {
+		frame->drawing.has_leader = frame->drawing.counts_views = false;
 	}
 	double least_ns = 4 * (double)frame->drawing.delay_ns;
 	if (frame->protocol->planned_wait_ns != NULL) { /* a scene must outlast a few of these waits */
@@ -224,6 +257,10 @@ static bool measure_pace(struct frame *frame, char error[256])
 	double pace_ns = attempt.simulated_s * 1e9 + 10 * (double)scenario->shape.delay_p999_ns +
 		(patience_ns == SIM_NEVER ? 0 : (double)patience_ns);
 	frame->usual_kinds = seen.kinds;
+	/* Many scripts have a fixed leader that they do not report. Only this leader sends to all. */
+	bool all_act = (uint32_t)__builtin_popcountll(seen.multicasters) == schedule.n_validators;
+	frame->drawing.is_leaderless = lacks_leaders(frame) && seen.kinds != 0 &&
+		(all_act || scenario->assumes.reliable_links == STATED_ON);
 	for (unsigned kind = 0; kind < 64; kind++) {
 		frame->announcing_kinds |= (uint64_t)(seen.first_sent_ns[kind] >= seen.first_commit_ns) << kind & seen.kinds;
 	}
@@ -231,6 +268,20 @@ static bool measure_pace(struct frame *frame, char error[256])
 	frame->n_events = 50000 + 50 * attempt.events;
 	frame->drawing.pace_ns = round_time(fmin(fmax(pace_ns, 1e7), LONGEST_NS));
 	return true;
+}
+
+/* f is a share of all validators. Fewer voters tolerate fewer faults. */
+static bool all_vote(const struct plugin_value *protocol)
+{
+	bool is_given = false;
+	for (const struct param *param = protocol->plugin->params; param != NULL && param->name != NULL; param++) {
+		if (param->kind == PARAM_NODES &&
+			(strcmp(param->name, "members") == 0 || strcmp(param->name, "learners") == 0)) {
+			is_given |=
+				((const struct node_list *)(const void *)((const char *)protocol->settings + param->offset))->n > 0;
+		}
+	}
+	return !is_given;
 }
 
 /* Clients must be able to turn to other validators, and gateways are down with their validators. */
@@ -252,8 +303,6 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 		.app = (const void *)scenario->workload.plugin,
 		.traits = protocol_traits_of(&scenario->protocol),
 		.n_items = scenario->stop.items < 1000 ? (uint32_t)scenario->stop.items : 1000,
-		.own_delays = scenario->network.gossip.plugin == NULL &&
-			scenario->network.topology.plugin == topology_registry.plugins[0],
 		.small_changes = scenario->network.gossip.plugin == NULL && protocol->messages != NULL,
 		.beyond = beyond,
 	};
@@ -271,7 +320,7 @@ static bool prepare(struct frame *frame, const struct scenario_file *file, size_
 	/* Where nothing is agreed on, a lost prediction stays lost. */
 	frame->heals = !beyond && scenario->promises.progress && (frame->app->has_clients || protocol->ordered);
 	/* In other topologies, faulty validators may separate the others. */
-	frame->outlasts = frame->heals && clients_outlast(frame) &&
+	frame->outlasts = !beyond && clients_outlast(frame) && all_vote(&scenario->protocol) &&
 		scenario->network.topology.plugin == topology_registry.plugins[0];
 	if (protocol->external) {
 		programs_separate(frame);
@@ -336,6 +385,12 @@ static bool has_lasting_effects(const struct frame *frame, const struct schedule
 		}
 	}
 	return false;
+}
+
+bool frame_has_own_delays(const struct frame *frame)
+{
+	const struct network_settings *network = &point_of(frame)->network;
+	return network->gossip.plugin == NULL && network->topology.plugin == topology_registry.plugins[0];
 }
 
 bool frame_tolerates(

@@ -26,7 +26,6 @@ struct frame {
 	struct drawing drawing; /* without its stream, parts, validators and span */
 	struct shape shape;     /* of external programs, with the messages that they have sent */
 	bool small_changes;     /* liars can change single fields, since the protocol describes its messages */
-	bool own_delays;        /* the network's delays can be replaced */
 	bool beyond;            /* schedules exceed what the protocol tolerates */
 	bool heals;             /* a correct protocol accepts every item once all faults have ended */
 	bool outlasts;          /* it also does so while tolerated validators stay faulty */
@@ -46,6 +45,8 @@ struct frame {
 /* Returns a frame for each point, which the caller frees. NULL, with a sentence in `error`: the scenario can't be searched. */
 struct frame *frames_create(const struct scenario_file *file, bool beyond, char error[256]);
 
+/* Can a schedule replace the network's delays? */
+bool frame_has_own_delays(const struct frame *frame);
 /* Does the protocol tolerate the schedule's liars and the validators that stay down, together with these? */
 bool frame_tolerates(
 	const struct frame *frame, const struct schedule *schedule, uint64_t more_liars, uint64_t more_down);

@@ -97,4 +97,49 @@ TEST(restarts_wait_for_earlier_recoveries)
 		0, "2100 v1,3500 v2,");
 }
 
+/* Validator 0 draws the coin at 0.1 s. Validator 2 checks the first vote that it gets. */
+TEST(adversaries_learn_the_coin_when_it_is_drawn)
+{
+	write_file("coin.lua",
+		"tolerates = 'n > 3f'\nlocal first\n"
+		"local differs = parameter('differs', true, 'the first vote must differ from the coin')\n"
+		"function start()\n"
+		"  if self < 2 then send(2, 'vote', self) end\n"
+		"  set_timer('draw', self == 0 and 0.1 or 0.05)\n"
+		"  set_timer('check', 0.2)\n"
+		"end\n"
+		"function request(transaction) set_timer('answer', 0.3, transaction) end\n"
+		"function timer.answer(transaction) commit(transaction + 1, transaction) end\n"
+		"function message.vote(from, value) first = first or value end\n"
+		"function timer.draw() assert(not revealed('first'), 'known too early') if self == 0 then coin('first') end end\n"
+		"function timer.check()\n"
+		"  assert(revealed('first') == coin('first'), 'unknown')\n"
+		"  assert(self ~= 2 or (first ~= math.floor(2 * coin('first'))) == differs, 'wrong order')\n"
+		"end\n");
+#define COIN RUN "--set protocol=coin.lua --set validators=4 --set replications=8 "
+	expect(COIN FAULTS("{kind: against-coin, nodes: [2]}"), 0, "completed");
+	expect(COIN "--set protocol.differs=off " FAULTS("{kind: against-coin, nodes: [2], first: with}"), 0, "completed");
+	expect(COIN FAULTS("{kind: against-coin, nodes: [1]}"), 1, "wrong order");
+	expect(COIN FAULTS("{kind: against-coin, nodes: [2], field: bit}"), 2, "which no message of the protocol has");
+	expect(RUN FAULTS("{kind: against-coin, nodes: [2]}"), 2, "needs a common coin");
+}
+
+/* Best-effort broadcast is not reliable: its sender may crash when only some validators have the message. */
+TEST(a_sender_crashes_within_a_broadcast)
+{
+	write_file("spread.lua",
+		"declare('assumes reliable links', 'promises totality')\n"
+		"local relays = parameter('relays', false, 'each validator passes a new entry on')\nlocal seen = {}\n"
+		"function request(transaction) if self == 0 then message.entry(self, transaction + 1, transaction) end end\n"
+		"function message.entry(from, instance, transaction)\n"
+		"  if seen[instance] then return end\n"
+		"  seen[instance] = true\n"
+		"  if relays or from == self then multicast('entry', instance, transaction) end\n"
+		"  commit(instance, transaction)\n"
+		"end\n");
+#define SPREAD EXPLORE "--runs 100 --first --set protocol=spread.lua --set promises.progress=off "
+	expect(SPREAD, 1, "breaks totality");
+	expect(SPREAD "--set protocol.relays=on", 0, "Nothing was found");
+}
+
 ALL_TESTS_WITH(setup, remove_folder);

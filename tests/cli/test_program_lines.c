@@ -230,7 +230,13 @@ TEST(commits_end_the_amnesia_of_a_program)
 {
 	expect(LISTS("tells") TWO_RESTARTS, 0, "3");
 	expect(LISTS("tells commits") TWO_RESTARTS, 0, "4");
-	expect(LISTS("") "--set promises.totality=on", 2, "cannot be checked for programs");
+}
+
+/* The only client asks validator 0, and the nodes never talk to each other. */
+TEST(totality_is_judged_by_the_commits_of_programs)
+{
+	expect(LISTS("commits") "--set validators=2 --strict", 0, "completed");
+	expect(LISTS("commits") "--set validators=2 --set promises.totality=on", 0, "totality broken: validator 1");
 }
 
 TEST(a_missing_done_is_named)

@@ -84,6 +84,11 @@ TEST(one_stall_does_not_hide_another)
 	expect(EXPLORE "--set protocol=two.lua --set promises.progress=off", 0, "Nothing was found");
 }
 
+TEST(learners_do_not_let_more_voters_stay_down)
+{
+	expect(EXPLORE "--set validators=5 --set 'protocol={kind: raft, learners: [3, 4]}'", 0, "All faults end");
+}
+
 TEST(a_violation_is_printed_while_its_run_goes_on)
 {
 	write_file("split.lua",

@@ -65,9 +65,10 @@ struct drawing {
 	sim_time timeout_ns; /* about how long validators wait for a leader */
 	sim_time delay_ns;   /* the longest usual delay of a message */
 	bool has_leader, has_clients;
-	bool has_leases;   /* clocks may drift only a little, and no validator may begin an election early */
-	bool has_slots;    /* the protocol acts at fixed times of the clock */
-	bool counts_views; /* views go on from one instance to the next */
+	bool is_leaderless; /* all validators act alike, on the first messages that they get */
+	bool has_leases;    /* clocks may drift only a little, and no validator may begin an election early */
+	bool has_slots;     /* the protocol acts at fixed times of the clock */
+	bool counts_views;  /* views go on from one instance to the next */
 };
 
 /* The result is valid until the next part is added. */

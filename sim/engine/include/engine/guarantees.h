@@ -8,7 +8,7 @@
  * random losses remain. No message takes longer than `max_delay_ns`, which may be SIM_NEVER. */
 void world_guarantee(struct world *world, const struct plugin_list *faults, bool reliable, sim_time max_delay_ns);
 
-/* Does one of these faults crash the validator for ever? O(faults * their validators). */
+/* May one of these faults crash the validator for ever? O(faults * their validators). */
 bool faults_keep_down(const struct plugin_list *faults, uint32_t validator);
 
 #endif
