@@ -37,7 +37,8 @@ def compiler(zig: str, system: str, folder: pathlib.Path) -> list[str]:
                           capture_output=True, check=True).stderr
     headers = re.findall(r"^ (/\S+)$", said.partition("search starts here")[2], re.M)
     triple = re.findall(r"-triple (\S+)", said)[0]
-    options = ["-include", "../base/system/musl_streams.h"] if system == "musl" else []
+    # Without the macro, the header of cmocka 1.1 overlooks that musl has uintptr_t.
+    options = ["-include", "../base/system/musl_streams.h", "-D_UINTPTR_T_DEFINED"] if system == "musl" else []
     return [zig, "clang", "-target", triple, "-nostdinc", *(f"-isystem{path}" for path in [*headers, folder]), *options,
             "-fsyntax-only"]
 
