@@ -8,6 +8,7 @@
 
 #define LEAST_ERROR .03 /* no measurement is taken to be more exact */
 #define WIDE_OCTAVES .5 /* values that differ by more do not determine their key */
+#define STEEP 6         /* times the margin */
 #define FAR_OUTSIDE 4   /* times the margin; independent keys that are both at their ends reach 2 */
 
 struct profile {
@@ -34,7 +35,7 @@ static bool was_tried(const struct profile *profile, const struct fit_trial *tri
 	return !isnan(trial->point.values[0]) && trial_is_known(profile->fit, &trial->point, profile->set);
 }
 
-/* Among the points that were tried and fit. */
+/* Among the points that were tried and fit. One beside the best point is no better start, since it may be at another key's end. */
 static struct fit_point outermost(const struct profile *profile, size_t key, double sign)
 {
 	struct fit_point found = profile->fit->best;
@@ -44,7 +45,8 @@ static struct fit_point outermost(const struct profile *profile, size_t key, dou
 			found = trial->point;
 		}
 	}
-	return found;
+	const struct fit_point *best = &profile->fit->best;
+	return fabs(octaves_between(best->values[key], found.values[key])) > WIDE_OCTAVES / 2 ? found : *best;
 }
 
 /* Can the key be halved or doubled alone? It may then be a limit that does not bind, and has no slope. */
@@ -73,20 +75,39 @@ static struct fit_point make_up_for(const struct profile *profile, struct fit_po
 	return search.best;
 }
 
-/* The end between a point that fits and one that does not. */
+/* The key is halfway. The other keys have their best values, stay as inside, or go halfway too: the first way that fits, or else
+ * the nearest. */
+static struct fit_point point_between(
+	const struct profile *profile, struct fit_point inside, struct fit_point outside, size_t key)
+{
+	struct fit_point ways[] = {profile->fit->best, inside, inside};
+	for (size_t k = 0; k < profile->fit->n_keys; k++) {
+		ways[2] = point_moved(profile->fit, ways[2], k, octaves_between(inside.values[k], outside.values[k]) / 2);
+	}
+	ways[0].values[key] = ways[1].values[key] = ways[2].values[key];
+	size_t nearest = 0;
+	for (size_t way = 1; way < 3 && rise_at(profile, ways[nearest]) > 1; way++) {
+		nearest = rise_at(profile, ways[way]) < rise_at(profile, ways[nearest]) ? way : nearest;
+	}
+	return ways[nearest];
+}
+
+/* The end between a point that fits and one that does not. Where the cost rises steeply, it may have a step, as at a window of
+ * one more message. The range then includes all values up to the second point. */
 static struct fit_end end_between(
 	const struct profile *profile, struct fit_point inside, struct fit_point outside, size_t key)
 {
 	const struct fit *fit = profile->fit;
-	while (fabs(octaves_between(inside.values[key], outside.values[key])) > .14) {
-		struct fit_point middle = inside;
-		for (size_t k = 0; k < fit->n_keys; k++) {
-			middle = point_moved(fit, middle, k, octaves_between(inside.values[k], outside.values[k]) / 2);
-		}
+	while (fabs(octaves_between(inside.values[key], outside.values[key])) >
+		(rise_at(profile, outside) > STEEP ? .07 : .14)) {
+		const struct fit_point middle = point_between(profile, inside, outside, key);
 		if (middle.values[key] == inside.values[key] || middle.values[key] == outside.values[key]) {
 			return (struct fit_end){inside.values[key], false, inside};
 		}
 		*(rise_at(profile, middle) <= 1 ? &inside : &outside) = middle;
+	}
+	if (rise_at(profile, outside) > STEEP) {
+		return (struct fit_end){outside.values[key], false, inside};
 	}
 	const double near = sqrt(rise_at(profile, inside)), far = sqrt(rise_at(profile, outside));
 	assert(near <= far);
@@ -196,8 +217,11 @@ void ranges_find(struct fit *fit, struct row_set set)
 		struct fit_key *own = &fit->keys[key];
 		struct fit_point given = fit->best;
 		given.values[key] = own->start;
-		own->is_unseen = own->partner == FIT_NO_KEY && own->ends[0].is_open && own->ends[1].is_open &&
-			rise_at(&profile, given) <= 1;
-		fit->best = own->is_unseen ? given : fit->best;
+		/* A limit that does not bind keeps the scenario's value, and not one that chance has favoured. */
+		const bool is_free = own->partner == FIT_NO_KEY && (own->ends[0].is_open || own->ends[1].is_open);
+		own->is_unseen = is_free && own->ends[0].is_open && own->ends[1].is_open && rise_at(&profile, given) <= 1;
+		if (own->is_unseen || (is_free && rise_at(&profile, given) <= .25)) {
+			fit->best = given;
+		}
 	}
 }

@@ -83,6 +83,10 @@ TEST(open_questions_are_told)
 	expect(FIT "rows.csv --fit node.receive_per_mb,workload.client_timeout=10s:100s", 0,
 		"say nothing about `workload.client_timeout`");
 	expect("grep -c '^ *client_timeout' mine-fitted.yaml", 1, NULL);
+	measure("20 40");
+	expect(FIT "rows.csv" BOTH, 0, "only an upper limit for `node.receive_per_mb`");
+	expect("grep 'receive_per_mb: 13 ms$' mine-fitted.yaml", 0, NULL);
+	measure("5");
 	expect(FIT "rows.csv --fit network.transport.window=1MB:1200kB", 0, "miss 1 of the 1 fitted measurements");
 }
 
