@@ -2,6 +2,7 @@
  * or by chance, and the same way twice. And what a partition must and must not do. */
 #include "study.h"
 
+#include "base/facts.h"
 #include "engine/digest.h"
 #include "engine/fault.h"
 
@@ -143,11 +144,11 @@ TEST(every_kind_with_gateways)
 	}
 }
 
-/* No kind is missing above. */
+/* No kind is missing above. Only scripts have a common coin, so tests/cli/test_assumptions.c has its scheduler. */
 TEST(all_kinds)
 {
 	for (size_t i = 0; fault_registry.plugins[i] != NULL; i++) {
-		bool found = false;
+		bool found = plugin_declares(&(struct plugin_value){fault_registry.plugins[i], NULL}, "needs a common coin");
 		for (size_t f = 0; f < N_FAULTS; f++) {
 			found |= strcmp(faults[f].kind, fault_registry.plugins[i]->name) == 0;
 		}
