@@ -78,7 +78,7 @@ def add_debian_licences(unpacked: Path, sources: Path, licences: Path) -> list[s
 def main(prefix: Path, libraries: Path, sources: Path, tools: Path) -> None:
     folder = prefix / "lib/synod"
     folder.mkdir(parents=True)
-    gnuplot, libarchive = libraries / "gnuplot/src/gnuplot", libraries / "libarchive/.libs/libarchive.so.13"
+    gnuplot, libarchive = libraries / "gnuplot/src/gnuplot", libraries / "libarchive/libarchive.so.13"
     conda = needed_from(libraries / "cairo/lib", gnuplot) | needed_from(libraries / "cairo/lib", libarchive)
     built = {"gnuplot-program": gnuplot, libarchive.name: libarchive,
              "libxgboost.so.0": libraries / "xgboost/libxgboost.so.0",

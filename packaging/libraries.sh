@@ -20,6 +20,7 @@ export PATH="$tools/bin:$PATH"
 
 download_sources() {
 	apt_for "$processor" source dmlc-core gnuplot gsl libarchive musl xgboost
+	find . -type f -exec touch -d 2023-01-01 {} + # after Debian's patches, make would run autoconf
 }
 
 unpack_debian() {
@@ -91,10 +92,11 @@ build_libarchive() {
 	mkdir zlib
 	ln -s "$debian/include/zlib.h" "$debian/include/zconf.h" zlib
 	ln -s "$here/cairo/lib/libz.so.1" zlib/libz.so
-	configure libarchive --disable-static --disable-acl --disable-xattr --without-bz2lib --without-libb2 --without-iconv \
+	configure libarchive --disable-acl --disable-xattr --without-bz2lib --without-libb2 --without-iconv \
 		--without-lz4 --without-zstd --without-lzma --without-openssl --without-xml2 --without-expat \
 		CPPFLAGS="-I$PWD/zlib" LDFLAGS="-L$PWD/zlib"
-	make -j "$jobs" libarchive.la
+	"$host-gcc" $flags -O1 -DHAVE_CONFIG_H -I. -Izlib -shared -Wl,--no-undefined -o libarchive.so.13 \
+		"$sources"/libarchive-*/libarchive/*.c zlib/libz.so
 }
 
 # With conda-forge's cairo and Pango for PDF and PNG.
@@ -102,11 +104,11 @@ build_gnuplot() {
 	headers="$(printf -- "-I$here/cairo/include/%s " cairo pango-1.0 harfbuzz glib-2.0 ../lib/glib-2.0/include)"
 	libraries=$(printf "$here/cairo/lib/lib%s " pangocairo-1.0.so.0 pango-1.0.so.0 cairo.so.2 gobject-2.0.so.0 glib-2.0.so.0)
 	PKG_CONFIG_LIBDIR=/nonexistent configure gnuplot --prefix=/nonexistent --without-x --without-qt --disable-wxwidgets \
-		--without-gd --without-lua --without-libcerf --without-latex --without-readline --disable-plugins \
+		--without-gd --without-lua --without-libcerf --without-latex --without-readline --disable-plugins --no-create \
 		CFLAGS="$flags -O1" LDFLAGS="-Wl,-rpath-link,$here/cairo/lib,--as-needed" CAIROPANGO_CFLAGS="$headers" \
 		CAIROPANGO_LIBS="$libraries" CAIROPDF_CFLAGS="$headers" CAIROPDF_LIBS="$libraries"
+	./config.status config.h src/Makefile # Debian's source lacks some other folders
 	grep -q 'define HAVE_CAIROPDF' config.h
-	make -C src timestamp.h
 	make -j "$jobs" -C src gnuplot
 }
 
