@@ -15,7 +15,8 @@ from pathlib import Path
 from auditwheel.lddtree import ldd
 
 PACKAGING = Path(__file__).resolve().parent
-DEBIAN_TOOLS_ONLY = ("libsleef-dev", "libxgboost-dev", "libarchive-dev")  # headers; their code has other packages
+# These packages give only headers, or another package has their licence.
+WITHOUT_LICENCE = ("libsleef-dev", "libxgboost-dev", "libarchive-dev", "libglib2.0-dev", "libgsl-dev")
 ORIGINS = """\
 synod's own source is under the MIT licence. The program contains GSL, which is under the GNU General Public License,
 version 3 or later (GPL-3.txt). These terms therefore apply to the compiled program. The other files here are the
@@ -49,11 +50,14 @@ def needed_from(folder: Path, program: Path) -> dict[str, Path]:
 def add_conda_licences(environment: Path, files: set[Path], licences: Path) -> list[str]:
     """Copies the licences of the packages to which the files belong, and returns a line for each package."""
     lines = []
-    for path in sorted((environment / "conda-meta").glob("*.json")):
-        package = json.loads(path.read_text())
-        if files & {environment / name for name in package["files"]}:
-            shutil.copytree(Path(package["extracted_package_dir"]) / "info/licenses", licences / package["name"])
-            lines.append(f"    {package['name']} {package['version']} {package['build']}: {package['license']}")
+    found = [json.loads(path.read_text()) for path in sorted(environment.glob("conda-meta/*.json"))]
+    packages = {package["name"]: package for package in found}
+    for name, package in packages.items():
+        if files & {environment / file for file in package["files"]}:
+            owner = packages["freetype"] if name == "libfreetype6" else package
+            if name != "libgcc":  # libstdc++.txt has its licence
+                shutil.copytree(Path(owner["extracted_package_dir"]) / "info/licenses", licences / name)
+            lines.append(f"    {name} {package['version']} {package['build']}: {package['license']}")
     return lines
 
 
@@ -63,7 +67,7 @@ def add_debian_licences(unpacked: Path, sources: Path, licences: Path) -> list[s
     for package in sorted(unpacked.glob("*.deb")):
         binary, name, version = output_of(
             "dpkg-deb", "--show", "--showformat=${Package} ${source:Package} ${source:Version}", package).split()
-        if binary not in DEBIAN_TOOLS_ONLY:
+        if binary not in WITHOUT_LICENCE:
             shutil.copyfile(unpacked / "usr/share/doc" / binary / "copyright", licences / f"{name}.txt")
             versions[name] = version
     for changelog in sorted(sources.glob("*/debian/changelog")):
@@ -72,6 +76,7 @@ def add_debian_licences(unpacked: Path, sources: Path, licences: Path) -> list[s
         versions[name] = version.strip("()")
     for name in "Apache-2.0", "LGPL-2.1":  # Debian's files refer to these texts
         shutil.copyfile(f"/usr/share/common-licenses/{name}", licences / f"{name}.txt")
+    shutil.copyfile("/usr/share/doc/libpcre2-8-0/copyright", licences / "pcre2.txt")  # conda-forge's package lacks it
     return [f"    {name}={version}" for name, version in sorted(versions.items())]
 
 

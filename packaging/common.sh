@@ -89,6 +89,7 @@ emulator() {
 # export_commit FOLDER: the files of the last commit. A synod that is built from them prints this commit as its source.
 export_commit() {
 	git diff --quiet HEAD || say "this builds the last commit, without the changes since"
+	! grep -qsx "$(git rev-parse HEAD)" "$1/cli/commit.txt" || return 0
 	rm -rf "$1"
 	mkdir -p "$1"
 	git archive HEAD | tar -x -C "$1"

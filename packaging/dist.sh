@@ -7,7 +7,7 @@ set -eu
 
 wheel_bytes_max=40000000
 # The functions of the C library's libm whose results IEEE 754 prescribes. All others must come from libplain_math.a.
-exact='(ceil|floor|fmax|fmin|fmod|frexp|ldexp|l?l?round|l?l?rint|modf|nearbyint|nextafter|scalbn|sqrt|trunc)[fl]?'
+exact='(ceil|fabs|floor|fmax|fmin|fmod|frexp|ilogb|ldexp|l?l?round|l?l?rint|modf|nearbyint|nextafter|scalbn|sqrt|trunc)[fl]?'
 
 # The wheel as `pip wheel` makes it, but with static libraries and glibc 2.28.
 build_wheel() {
@@ -15,10 +15,12 @@ build_wheel() {
 	flags="-isystem $here/debian/usr/include -isystem $here/debian/usr/include/$processor-linux-gnu -B$libraries"
 	cross_file "$processor" "$host-" "$here/debian" "$flags" "$(emulator "$processor")" >"$work/cross.ini"
 	hidden=$(cd "$libraries" && printf %s: *.a)libhdf5.a
+	# These functions are linked first, before the linker can find the system's.
+	plain=$("$host-nm" "$here/libm/libplain_math.a" | awk '$2 == "T" { printf "-u,%s,", $3 }')
 	cat >>"$work/cross.ini" <<-END
 		[built-in options]
 		c_link_args = ['-s', '-pthread', '-L$libraries', '-Wl,-rpath,$libraries,--exclude-libs,$hidden',
-		  '-Wl,--whole-archive,$here/libm/libplain_math.a,--no-whole-archive']
+		  '-Wl,$plain$here/libm/libplain_math.a', '-lm', '-ldl']
 	END
 	_PYTHON_HOST_PLATFORM=linux-$processor python -m build --wheel --no-isolation --skip-dependency-check --outdir "$work" \
 		-Cbuild-dir="$work/build" -Csetup-args=--cross-file="$work/cross.ini" -Csetup-args=-Dxgboost=enabled \
@@ -44,14 +46,16 @@ package() {
 	prefix=$tree/synod-$version.data/data
 	# There, the program finds its libraries by a relative path, before and after the installation.
 	mv "$prefix/../scripts" "$prefix/bin"
-	python "$cache/source/packaging/bundle.py" "$prefix" "$here" "$cache/sources" "$tools"
+	python packaging/bundle.py "$prefix" "$here" "$cache/sources" "$tools"
 	check_arithmetic "$prefix/bin/synod" "$prefix/lib/synod/libxgboost.so.0"
 
 	wheel pack --dest-dir "$work" "$tree" >/dev/null
 	platform=manylinux_2_28_$processor
-	auditwheel repair --plat "$platform" --only-plat --wheel-dir "$dist" "$work"/*.whl >"$work/auditwheel.log" 2>&1 ||
-		fail "auditwheel refuses the wheel: $(tail -n 3 "$work/auditwheel.log")"
 	wheel=$dist/synod-$version-py3-none-$platform.whl
+	rm -f "$wheel"
+	auditwheel repair --only-plat --wheel-dir "$dist" "$work"/*.whl >"$work/auditwheel.log" 2>&1 ||
+		fail "auditwheel refuses the wheel: $(tail -n 3 "$work/auditwheel.log")"
+	[ -e "$wheel" ] || fail "auditwheel has chosen another tag than $platform: see $work/auditwheel.log"
 	[ "$(wc -c <"$wheel")" -lt $wheel_bytes_max ] || fail "$wheel has more than $wheel_bytes_max bytes"
 
 	name=synod-$version-linux-$processor

@@ -25,7 +25,7 @@ download_sources() {
 
 unpack_debian() {
 	apt_for "$processor" download libgsl-dev libhdf5-dev zlib1g-dev libaec-dev libyaml-dev librandom123-dev libsleef-dev \
-		libsleef3 libxxhash-dev libjansson-dev liblua5.4-dev libxgboost-dev libarchive-dev fonts-dejavu-core
+		libsleef3 libxxhash-dev libjansson-dev liblua5.4-dev libxgboost-dev libarchive-dev libglib2.0-dev fonts-dejavu-core
 	for package in *.deb; do
 		dpkg-deb --extract "$package" .
 	done
@@ -48,9 +48,9 @@ configure() {
 build_libm() {
 	musl=$(echo "$sources"/musl-*/)
 	make -f "$musl/Makefile" srcdir="$musl" ARCH="$processor" obj/include/bits/alltypes.h
-	for name in acos asin atan atan2 cos cosh erf exp exp_data exp2f_data expf expm1 log log_data log10 log1p log1pf log2 \
-		log2_data logf logf_data pow pow_data powf powf_data sin sinh tan tanh __cos __expo2 '__math_*' __rem_pio2 \
-		__rem_pio2_large __sin __tan; do
+	for name in acos acosh asin asinh atan atan2 atanh cos cosh erf exp exp_data exp2f_data expf expm1 log log_data log10 \
+		log1p log1pf log2 log2_data logf logf_data pow pow_data powf powf_data sin sincos sinh tan tanh __cos __expo2 \
+		'__math_*' __rem_pio2 __rem_pio2_large __sin __tan; do
 		"$host-gcc" $flags -std=c99 -nostdinc -ffreestanding -frounding-math -fvisibility=hidden -U__FP_FAST_FMA \
 			-D_XOPEN_SOURCE=700 -I"$musl/arch/$processor" -I"$musl/arch/generic" -I"$musl/src/include" \
 			-I"$musl/src/internal" -Iobj/include -I"$musl/include" -c "$musl"/src/math/$name.c
@@ -99,9 +99,10 @@ build_libarchive() {
 		"$sources"/libarchive-*/libarchive/*.c zlib/libz.so
 }
 
-# With conda-forge's cairo and Pango for PDF and PNG.
+# With conda-forge's cairo and Pango for PDF and PNG. GLib's headers are Debian's.
 build_gnuplot() {
-	headers="$(printf -- "-I$here/cairo/include/%s " cairo pango-1.0 harfbuzz glib-2.0 ../lib/glib-2.0/include)"
+	headers="$(printf -- "-I$here/cairo/include/%s " cairo pango-1.0 harfbuzz) -I$debian/include/glib-2.0"
+	headers="$headers -I$debian/lib/$processor-linux-gnu/glib-2.0/include"
 	libraries=$(printf "$here/cairo/lib/lib%s " pangocairo-1.0.so.0 pango-1.0.so.0 cairo.so.2 gobject-2.0.so.0 glib-2.0.so.0)
 	PKG_CONFIG_LIBDIR=/nonexistent configure gnuplot --prefix=/nonexistent --without-x --without-qt --disable-wxwidgets \
 		--without-gd --without-lua --without-libcerf --without-latex --without-readline --disable-plugins --no-create \
