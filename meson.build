@@ -46,11 +46,10 @@ threads = dependency('threads')
 # GSL's own BLAS adds from the first element to the last. conda-forge installs others under the name of its shared
 # library, whose orders give other last digits. The program therefore contains the static library, and GSL calls
 # that. The shared library is left for systems without the static one.
-gslcblas = cc.find_library('gslcblas', static: true, required: false)
-if not gslcblas.found()
-  gslcblas = cc.find_library('gslcblas')
-elif host_machine.system() != 'darwin' # whose linker lacks -l:
+if cc.links('int main(void) { return 0; }', name: 'GSL\'s static BLAS', args: '-l:libgslcblas.a')
   gslcblas = declare_dependency(link_args: '-l:libgslcblas.a')
+else
+  gslcblas = cc.find_library('gslcblas')
 endif
 gsl = declare_dependency(dependencies: [cc.find_library('gsl'), gslcblas, libm])
 # Compilers for ARM fuse multiplications and additions unless they are told not to. check_blas.c explains its statuses.
@@ -164,7 +163,7 @@ foreach folder : module_folders
   module_includes += is_wheel ? '-I${pcfiledir}/../../include/' + folder : []
 endforeach
 import('pkgconfig').generate(name: 'synod', description: 'what modules of synod are built against',
-  subdirs: module_folders, install_dir: data_folder / 'pkgconfig', extra_cflags: module_includes + module_flags)
+  subdirs: is_wheel ? [] : module_folders, install_dir: data_folder / 'pkgconfig', extra_cflags: module_includes + module_flags)
 exported = cc.get_supported_link_arguments('-Wl,--exclude-libs,libhdf5.a', '-Wl,--exclude-libs,libexact_lua.a')
 
 # The program is build/synod; cli/ only lists what it is made of.
