@@ -15,6 +15,14 @@ TEST(results_are_readable)
 	}
 }
 
+/* Debian 12 on ARM has written this file. Such a build reproduces it. */
+TEST(verify_names_a_gsl_that_fuses)
+{
+	expect("$SYNOD verify $SOURCE/tests/cli/earlier/fused.h5 | grep 'fused.h5 was written with a GSL that fuses' || "
+		   "$SYNOD --version | grep -e -fused",
+		0, "fuse");
+}
+
 TEST(results_are_repeated_with_their_defaults)
 {
 	expect("$SYNOD verify $SOURCE/tests/cli/earlier/format-1.h5", 0, "format-1.h5: reproduced");
