@@ -56,12 +56,12 @@ same_figure() {
 	cmp ./*/box.svg
 }
 
-for scenario in "$source"/scenarios/*.yaml; do
+for scenario in x86_64/share/synod/scenarios/*.yaml; do
 	name=$(basename "$scenario" .yaml)
 	n_runs=$(($(wc -l <"$source/tests/reference/$name.csv") - 1))
 	replications=$(on x86_64 check "$name" | sed -n 's/^replications: //p')
 	n=$(awk -F, -v name="$name.yaml" -v times="$replications" -v most="$seconds" -v n_runs=$n_runs \
-		'$1 == name { n = int($2 * times / most) + 1; print n < n_runs ? n : n_runs }' "$source/scenarios/seconds.csv")
+		'$1 == name { n = int($2 * times / most) + 1; print n < n_runs ? n : n_runs }' x86_64/share/synod/scenarios/seconds.csv)
 	shard=
 	[ "${n:-1}" = 1 ] || shard="--shard $((n - 1))/$n"
 	check "$name $shard" same_file "$name" "$name" $shard
