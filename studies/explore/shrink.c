@@ -336,9 +336,11 @@ static sim_time round_up(sim_time ns)
  * allows, and at a round time. */
 static void end_early(struct shrinker *shrinker)
 {
-	struct timeline timeline;
-	observe(shrinker, shrinker->schedule, &timeline);
-	if (!attempt_stalls(shrinker->attempt) && timeline.until_ns != SIM_NEVER) {
+	struct timeline timeline = {.until_ns = SIM_NEVER};
+	if (!attempt_stalls(shrinker->attempt)) {
+		observe(shrinker, shrinker->schedule, &timeline);
+	}
+	if (timeline.until_ns != SIM_NEVER) {
 		end_all(shrinker, round_up(timeline.until_ns + 1));
 	}
 	sim_time last_ns = schedule_last_moment_ns(shrinker->schedule);
