@@ -52,6 +52,8 @@ const struct fact_thing fact_things[] = {
 	{"MACs", "protocol", "has none", "set `authentication: macs` in a protocol with this key"},
 	{"a timeout", "protocol", "has no timeout to derive `delay: auto` from", "set `delay`"},
 	{"a common coin", "protocol", "is no script that calls `coin`"},
+	{"simulated writes", "protocol", "has programs that write real files, of which a crash loses all or nothing",
+		"use `disk` with `wipe: on` alone"},
 	{"twins", "protocol", "cannot run two replicas of a validator"},
 
 	{"a mempool", "mempool", "has none", "add `mempool: batches`"},

@@ -42,6 +42,7 @@ static void of_protocol(const struct asking *asking)
 	const struct protocol_forgery none = {0}, *forgery = protocol->forgery != NULL ? protocol->forgery : &none;
 	imply(asking, protocol->external, "needs messages in JSON");
 	imply(asking, true, "offers twins");
+	imply(asking, !protocol->external, "offers simulated writes");
 	imply(asking, protocol_has_leader(protocol), "offers a leader");
 	imply(asking, !protocol->byzantine, "offers trusting followers");
 	imply(asking, forgery->propose != NULL, "offers proposals");

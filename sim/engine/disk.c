@@ -362,7 +362,8 @@ static void slow_draw(struct drawing *drawing)
 
 const struct fault fault_slow_disk = {
 	.plugin = {PLUGIN("slow-disk", slow_params, struct fault_slow_disk),
-		.summary = "writes to stable storage take longer", .finish = slow_finish, .facts = "makes validators late"},
+		.summary = "writes to stable storage take longer", .finish = slow_finish,
+		.facts = "needs simulated writes, makes validators late"},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
 	.idle_reason = "no write of its validators took longer",
@@ -381,7 +382,9 @@ static void disk_draw(struct drawing *drawing)
 const struct fault fault_disk = {
 	.plugin = {PLUGIN("disk", disk_params, struct fault_disk),
 		.summary = "writes stall, or a crash loses data that should be on stable storage", .finish = disk_finish,
-		.facts = "makes validators late if stall = on, loses messages if stall = on, "
+		.facts = "needs simulated writes if stall = on, needs simulated writes if cache > 0, "
+				 "needs simulated writes if unsynced = torn, "
+				 "makes validators late if stall = on, loses messages if stall = on, "
 				 "loses stored data if wipe = on, loses stored data if cache > 0"},
 	.schedule = disk_schedule,
 	.draw = disk_draw,
