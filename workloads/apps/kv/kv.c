@@ -30,7 +30,7 @@ static bool finish_endorsers(struct kv_settings *kv, const struct shape *shape, 
 	}
 	*param = "endorsements";
 	if (kv->common.n_endorsements == PARAM_AUTO_VALUE) {
-		kv->common.n_endorsements = (int64_t)endorsers->n / 2 + 1;
+		kv->common.n_endorsements = endorsers->n > 0 ? (int64_t)endorsers->n / 2 + 1 : PARAM_AUTO_VALUE;
 	} else if (kv->common.n_endorsements > (int64_t)endorsers->n) {
 		snprintf(error, 256, "must be at most the number of `endorsers`, %zu", endorsers->n);
 		return false;
