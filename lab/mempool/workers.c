@@ -59,6 +59,7 @@ void pool_workers_start(struct lab *lab)
 	}
 	if (mempool->settings->nagle) {
 		transport_set_apart(world, MEMPOOL_BATCH);
+		transport_set_apart(world, MEMPOOL_COPY);
 	}
 }
 

@@ -34,8 +34,9 @@ static const struct param batches_params[] = {
 				"have stored its batches, where a validator stores its own batch after the quorum; at-once: the same, "
 				"but it stores its own batch when it closes it"},
 	{SETTING(BOOL, "nagle", nagle), .fallback = "off",
-		.help = "on: batches have connections of their own, on which Nagle's algorithm holds back the end of a batch "
-				"until the previous one is acknowledged; needs `network.transport`"},
+		.help =
+			"on: batches have connections of their own, and so have fetched ones; on these, Nagle's algorithm holds back the end of a batch "
+			"until the previous one is acknowledged; needs `network.transport`"},
 	PARAM_END,
 };
 

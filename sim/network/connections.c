@@ -20,6 +20,7 @@
 /* Linux's limits of the retransmission timeout, which is a round trip and TIMEOUT_MIN_NS in a steady network. */
 #define TIMEOUT_MIN_NS (200 * SIM_MS)
 #define TIMEOUT_MAX_NS (120 * SIM_SECOND)
+#define N_LANES 4                     /* connections from one machine to another, at most */
 #define N_TRIES_MAX 256               /* a copy that is lost so often never arrives */
 #define DRAW_LOSS (UINT64_C(5) << 48) /* a counter of the key `loss`, after that of routes.c */
 
@@ -86,7 +87,7 @@ struct connection {
 struct connections {
 	struct transport_settings settings;
 	double loss;
-	unsigned kind_apart; /* transport_set_apart; MESSAGE_NONE: there is none */
+	uint8_t lane_of[UINT8_MAX + 1], n_apart; /* by kind: 0, or its number among the kinds of transport_set_apart */
 	struct connection_slot {
 		uint64_t key;
 		struct connection *connection; /* NULL: the slot is free */
@@ -112,7 +113,9 @@ void connections_start(struct world *world)
 void transport_set_apart(struct world *world, unsigned kind)
 {
 	assert(world->connections != NULL);
-	world->connections->kind_apart = kind;
+	assert(kind <= UINT8_MAX);
+	assert(world->connections->n_apart + 1 < N_LANES);
+	world->connections->lane_of[kind] = ++world->connections->n_apart;
 }
 
 double transport_n_waits(const struct transport_settings *settings, double n_bytes)
@@ -175,11 +178,11 @@ static __attribute__((noinline)) struct connection *open_connection(
 static inline struct connection *connection_of(struct world *world, uint32_t to, const struct message *message)
 {
 	struct connections *all = world->connections;
-	bool is_apart = message->kind == all->kind_apart;
+	unsigned lane = all->lane_of[message->kind];
 	uint64_t machine = is_for_worker(world, message) ? 1 + message_worker(message) : 0;
-	uint64_t key = ((2 * machine + is_apart) * SIM_NODES_MAX + message->from) * SIM_NODES_MAX + to;
+	uint64_t key = ((N_LANES * machine + lane) * SIM_NODES_MAX + message->from) * SIM_NODES_MAX + to;
 	struct connection_slot *slot = slot_of(all, key);
-	return slot->connection != NULL ? slot->connection : open_connection(world, slot, key, is_apart);
+	return slot->connection != NULL ? slot->connection : open_connection(world, slot, key, lane > 0);
 }
 
 sim_time connection_in_order(struct world *world, uint32_t to, const struct message *message, sim_time at_ns)

@@ -106,6 +106,18 @@ TEST(nagle_holds_back_the_end_of_a_batch)
 	assert_run(run_text(text, "on"), "completed", "batch_quorum_mean_s = .0263333 +- 1e-6");
 }
 
+/* The followers fetch two batches at once, and the end of the second waits for a round trip. */
+TEST(fetched_batches_have_nagle_too)
+{
+	static const char text[] =
+		"validators: 3\nprotocol: {kind: raft, initial_leader: 0, batch: 2, batch_delay: 1 s}\n"
+		"mempool: {kind: batches, size: 1 B, propose: at-once, nagle: %s}\nnetwork: {transport: tcp}\n"
+		"workload: {kind: requests, outstanding: 2}\nstop: {items: 2}\n"
+		"faults: [{kind: rule, message: batch, action: drop}]\n";
+	assert_run(run_text(text, "off"), "completed", "first_commit_consensus_s = .04 +- 1e-9");
+	assert_run(run_text(text, "on"), "completed", "first_commit_consensus_s = .06 +- 1e-9");
+}
+
 TEST(settings_without_an_effect_are_refused)
 {
 	static const char *const refused[] = {"protocol: nakamoto\nmempool: {kind: batches, propose: received}",

@@ -30,7 +30,7 @@ extern const struct registry transport_registry;
 struct world;
 
 /* Gives the messages of one kind connections of their own, which use Nagle's algorithm. The world must have connections. Call
- * it before world_run. */
+ * it before world_run, for at most three kinds. */
 void transport_set_apart(struct world *world, unsigned kind);
 
 /* The mean share of its window that the busiest connection has had under way so far; 0 without a window. */
