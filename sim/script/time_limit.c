@@ -35,17 +35,17 @@ static void on_second(int number)
 	}
 }
 
-static void delete_timer(void *unused)
+/* On macOS, the thread's variables may be gone by now. */
+static void delete_timer(void *own)
 {
-	if (has_timer) {
-		system_timer_stop(timer);
-	}
+	system_timer_stop(own);
 }
 
 /* A child process inherits no timers. */
 static void forget_timer(void)
 {
 	has_timer = false;
+	pthread_setspecific(at_end, NULL);
 }
 
 static void prepare_process(void)
@@ -58,6 +58,7 @@ static void prepare_process(void)
 static void start_timer(void)
 {
 	pthread_once(&once, prepare_process);
+	free(timer); /* that of the parent process, if any */
 	timer = system_timer_start(SIGVTALRM, SIM_SECOND);
 	if (timer == NULL) {
 		out_of_memory("the timer for scripts");

@@ -107,7 +107,7 @@ unsigned system_processors_count(const struct system_processors *set);
 void system_processors_use(const struct system_processors *set);
 
 /* Sends the calling thread a signal for each `period_ns` of its processor time. NULL: the system has no timer left. The
- * thread stops its timer before it ends. A child process inherits no timer, and must not stop one. */
+ * thread stops its timer before it ends. A child process inherits no timer, and passes the old pointer to `free`. */
 struct system_timer *system_timer_start(int signal_number, int64_t period_ns);
 void system_timer_stop(struct system_timer *timer);
 
