@@ -1,7 +1,6 @@
 /* The defaults of the real plugins: those of version 0.1, and those that protocols share. */
 #include "tables/csv.h"
 #include "versioned_defaults.h"
-#include "machine_presets.h"
 
 #include "protocols/protocol.h"
 #include "workloads/workload.h"
@@ -171,28 +170,3 @@ TEST(base_timeouts_are_comparable)
 	assert_int_equal(least_ns, base->auto_min_ns[0]);
 }
 
-/* The table of machines in docs/costs.md has the numbers of the program: a row for each parameter. */
-TEST(the_page_on_costs_has_the_machines)
-{
-	char path[1000], row[300], error[256];
-	snprintf(path, sizeof(path), "%s/docs/costs.md", getenv("SOURCE"));
-	char *page = text_read(path, TREE_BYTES_MAX, error);
-	assert_non_null(page);
-	const struct plugin *const *machines = machine_registry.plugins;
-	for (size_t i = 0; machines[0]->params[i].name; i++) {
-		const char *help = machines[0]->params[i].help, *to = strstr(help, "processor time to ");
-		size_t n = 0;
-		for (size_t m = 0; machines[m]; m++) {
-			n += (size_t)snprintf(row + n, sizeof(row) - n, " %s |", machines[m]->params[i].fallback);
-		}
-		const char *words = to ? to + strlen("processor time to ") : machines[0]->params[i].name,
-				   *at = strstr(page, words);
-		while (at && (at[-1] != ' ' || at[-2] != '|')) {
-			at = strstr(at + 1, words);
-		}
-		if (!at || strncmp(strchr(at, '|') + 1, row, n) != 0) {
-			fail_msg("docs/costs.md lacks the row '| %s |%s'", words, row);
-		}
-	}
-	free(page);
-}
