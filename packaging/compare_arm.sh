@@ -26,10 +26,9 @@ on() (
 	$start bin/synod "$@"
 )
 
-# Status 1 is an answer too, such as a found violation.
 on_both() {
 	for processor in x86_64 aarch64; do
-		on $processor "$@" >$processor/said.txt || [ $? = 1 ] || return
+		on $processor "$@" >$processor/said.txt || return
 	done
 }
 
