@@ -191,6 +191,9 @@ void hinder_catching_up(struct writer *writer, sim_time from_ns)
 		kinds |= (uint64_t)(!usual && draw_chance(drawing, recovers ? share / 8 : share)) << kind;
 	}
 	kinds &= candidates;
+	if (messages_are_open(frame->protocol->messages)) {
+		kinds &= ~UINT64_C(1); /* the name of the first kind means all messages */
+	}
 	while (kinds != 0) {
 		draw_fault_named(drawing, "rule");
 		for (uint32_t i = 0; i < PART_SETTINGS_MAX - 3 && kinds != 0; i++, kinds &= kinds - 1) {
