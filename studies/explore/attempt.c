@@ -144,7 +144,7 @@ void attempt_confirm(struct attempt *attempt, const struct frame *frame, struct 
 		schedule->n_events = n_events;
 		attempt_run(attempt, frame, schedule, NULL);
 	}
-	if (!attempt_stalls(attempt)) {
+	if (!attempt_stalls(attempt) || attempt->verdict != VERDICT_STALLED) {
 		return;
 	}
 	struct attempt longer;
@@ -153,6 +153,8 @@ void attempt_confirm(struct attempt *attempt, const struct frame *frame, struct 
 	attempt_run(&longer, frame, schedule, NULL);
 	if (longer.verdict == VERDICT_LIMIT) { /* it has stayed busy without progress for much longer than its own bound */
 		schedule->waits_long = false;
+	} else if (strcmp(longer.broken, "totality") == 0 && strcmp(attempt->broken, "totality") == 0) {
+		schedule->waits_long = false; /* the others stay busy, so that long waits would make shrinking slow */
 	} else {
 		*attempt = longer;
 	}
