@@ -109,11 +109,11 @@ static void advise_measurement(struct fit *fit, struct row_set set, size_t key, 
 	const struct fit_kpi *kpi = &fit->kpis[best_kpi];
 	const char *unit = strcmp(kpi->unit, "1/s") == 0 ? "/s" : kpi->unit;
 	const char *blank = kpi->unit[0] == '\0' ? "" : " ";
-	advise(fit,
-		"Measure row %zu again with `%s: %s`. Its `%s` would be %.4g%s%s if `%s` is %s, and %.4g%s%s if it is %s.",
+	advise(fit, "Measure row %zu again with `%s: %s`. Its `%s` would be %s%s%s if `%s` is %s, and %s%s%s if it is %s.",
 		best->from + 1, fit->columns[best->column].key, fit->rows[best->row].settings[best->column], kpi->kpi->name,
-		values[0] * kpi->scale, blank, unit, fit->keys[key].path, key_text(fit, key, rivals[0].values[key]).text,
-		values[1] * kpi->scale, blank, unit, key_text(fit, key, rivals[1].values[key]).text);
+		fit_number_text(values[0] * kpi->scale).text, blank, unit, fit->keys[key].path,
+		key_text(fit, key, rivals[0].values[key]).text, fit_number_text(values[1] * kpi->scale).text, blank, unit,
+		key_text(fit, key, rivals[1].values[key]).text);
 }
 
 /* --- Keys --- */

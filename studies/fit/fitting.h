@@ -85,4 +85,9 @@ void ranges_find(struct fit *fit, struct row_set set);
 /* Says what the rows leave open, and which measurement would help. */
 void advice_give(struct fit *fit, struct row_set set);
 
+/* --- report.c --- */
+
+/* Four digits, without an exponent for large numbers; "-" for NaN. */
+struct fit_text fit_number_text(double value);
+
 #endif

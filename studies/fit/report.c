@@ -89,8 +89,7 @@ static void add_percent(struct text_table *table, double error, bool has_sign)
 	text_table_cell(table, text);
 }
 
-/* Four digits, without an exponent for large numbers. */
-static struct fit_text number_text(double value)
+struct fit_text fit_number_text(double value)
 {
 	struct fit_text text = {"-"};
 	if (!isnan(value)) {
@@ -164,15 +163,15 @@ static void add_row(const struct fit *fit, size_t row_i, size_t kpi, bool has_ra
 	if (fit->n_keys > 0) {
 		text_table_cell(table, use_of(row));
 	}
-	text_table_cell(table, number_text(row->measured[kpi] * scale).text);
-	text_table_cell(table, number_text(row->after->kpis[kpi] * scale).text);
+	text_table_cell(table, fit_number_text(row->measured[kpi] * scale).text);
+	text_table_cell(table, fit_number_text(row->after->kpis[kpi] * scale).text);
 	add_percent(table, error_of(row, kpi, row->after), true);
 	if (fit->n_folds > 0) {
 		add_percent(table, error_of(row, kpi, row->left_out), true);
 	}
 	if (has_ranges) {
-		snprintf(text, sizeof(text), "%s to %s", number_text(row->low[kpi] * scale).text,
-			number_text(row->high[kpi] * scale).text);
+		snprintf(text, sizeof(text), "%s to %s", fit_number_text(row->low[kpi] * scale).text,
+			fit_number_text(row->high[kpi] * scale).text);
 		text_table_cell(table, isnan(row->low[kpi]) ? "" : text);
 	}
 }
@@ -228,7 +227,7 @@ static void print_errors(const struct fit *fit, size_t width, FILE *out)
 		}
 		text_table_cell(&table, fit->kpis[i / 2].kpi->name);
 		text_table_cell(&table, rows_name(fit, i % 2 == 0));
-		text_table_cell(&table, number_text((double)errors.n).text);
+		text_table_cell(&table, fit_number_text((double)errors.n).text);
 		add_percent(&table, errors.median, false);
 		add_percent(&table, errors.worst, true);
 		if (fit->n_keys > 0) {
