@@ -147,7 +147,8 @@ static void survey(const struct bug *bug, uint64_t n_runs)
 		} else {
 			char *text = without_bug(bug, result.violations[0].scenario);
 			struct found sound = run(bug, text, false);
-			bool stalls = strcmp(result.violations[0].invariant, "progress") == 0;
+			const char *broken = result.violations[0].invariant;
+			bool stalls = strcmp(broken, "progress") == 0 || strcmp(broken, "totality") == 0;
 			bool fails = sound.n_violations != 0 || (stalls && strcmp(sound.verdict, "stalled") == 0);
 			printf(" %" PRIu64 " (%s%s)", result.violations[0].first_run + 1, result.violations[0].invariant,
 				fails ? "; fails without the bug, too" : "");
