@@ -17,8 +17,11 @@ import (
 	"os"
 	"regexp"
 	"runtime"
+	"runtime/debug"
 	"strconv"
 	"strings"
+	"syscall"
+	"unsafe"
 
 	"go.etcd.io/etcd/raft"
 	"go.etcd.io/etcd/raft/raftpb"
@@ -30,7 +33,7 @@ var (
 	writeMs       = flag.Int("write", 0, "time of a write to the disk, in ms")
 	snapshotEvery = flag.Uint64("snapshot", 100000, "entries between snapshots")
 	preVote       = flag.Bool("pre-vote", false, "elections begin with a poll")
-	output        = bufio.NewWriter(os.Stdout)
+	output        = bufio.NewWriter(pipe(1))
 )
 
 type line struct {
@@ -85,6 +88,26 @@ type server struct {
 }
 
 const diskTimer = 1 << 30
+
+// Standard input or output. With os.File, each line would wake a thread of Go's scheduler, which slows a search.
+type pipe uintptr
+
+func (p pipe) Read(data []byte) (int, error) { return p.call(syscall.SYS_READ, data) }
+
+func (p pipe) Write(data []byte) (int, error) {
+	for rest := data; len(rest) > 0; {
+		rest = rest[must(p.call(syscall.SYS_WRITE, rest)):]
+	}
+	return len(data), nil
+}
+
+func (p pipe) call(number uintptr, data []byte) (int, error) {
+	n, _, err := syscall.RawSyscall(number, uintptr(p), uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)))
+	if err != 0 || n == 0 {
+		return 0, io.EOF
+	}
+	return int(n), nil
+}
 
 func must[T any](value T, err error) T {
 	check(err)
@@ -300,6 +323,7 @@ func (s *server) goOn() {
 
 func main() {
 	flag.Parse()
+	debug.SetGCPercent(400)
 	runtime.GOMAXPROCS(1) // further threads only cost time
 	defer func() {        // synod shows the last line of standard error, which would otherwise be part of a stack
 		if cause := recover(); cause != nil {
@@ -309,7 +333,7 @@ func main() {
 		}
 	}()
 	var s *server
-	for input := json.NewDecoder(os.Stdin); input.More(); check(output.Flush()) {
+	for input := json.NewDecoder(pipe(0)); input.More(); check(output.Flush()) {
 		var in line
 		check(input.Decode(&in))
 		switch in.Body.Type {
