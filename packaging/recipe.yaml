@@ -48,6 +48,7 @@ requirements:
     - jansson
     - libaec
     - libarchive
+    - pandas # chooses a Python for which pandas exists
     - python
     - sleef
     - xxhash
