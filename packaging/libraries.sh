@@ -61,8 +61,8 @@ build_libm() {
 # Only the parts that synod uses are built.
 build_gsl() {
 	configure gsl --disable-shared
-	for part in gsl blas block cblas cdf complex err fit integration linalg matrix multifit permutation poly qrng randist \
-		rng sort specfunc statistics sys vector; do
+	for part in gsl blas block cblas cdf complex err fit integration linalg matrix multifit multifit_nlinear permutation \
+		poly qrng randist rng sort specfunc statistics sys vector; do
 		make -j "$jobs" -C $part
 	done
 	"$host-ar" qcs libgslcblas.a cblas/*.o
