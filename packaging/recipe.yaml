@@ -30,6 +30,7 @@ build:
     - export CPPFLAGS="$CPPFLAGS -I$SRC_DIR/random123/include"
     - (cd lua && rm -f lua.c luac.c ltests.c onelua.c && $CC $CFLAGS -DLUA_COMPAT_5_3 -fPIC -c ./*.c && $AR rcs liblua.a ./*.o)
     - meson setup build --prefix="$PREFIX" --libdir=lib -Dlua=lua -Dmpi=disabled -Dxgboost=disabled -Dpython=yes -Dtests=false
+      -Dpython.purelibdir="$SP_DIR" # Meson itself may run on another Python
     - ninja -C build program
     - meson install -C build --no-rebuild
 
