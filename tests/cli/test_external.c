@@ -125,6 +125,10 @@ static const char echo_node[] =
 	"        if kind == 'ts_ok':\n"
 	"            client, asked = store[b['in_reply_to']]\n"
 	"            say(me, client, type='echo_ok', in_reply_to=asked['msg_id'], echo=asked['echo'])\n"
+	"    elif kind == 'entry':\n"
+	"        say(me, b['client'], type='echo_ok', in_reply_to=b['id'] + 1000 * (mode == 'misquote'), echo=b['echo'])\n"
+	"    elif src[0] == 'c' and me == 'n1' and mode in ('quote', 'misquote'):\n"
+	"        say(me, 'n0', type='entry', client=src, id=b['msg_id'], echo=b['echo'])\n"
 	"    elif src[0] == 'c' and me == 'n1' and mode in ('forward', 'invent'):\n"
 	"        say(src, 'n0', **dict(b, msg_id=b['msg_id'] + 1000 * (mode == 'invent')))\n"
 	"    elif kind == 'echo' and mode == 'service':\n"
@@ -232,7 +236,16 @@ TEST(a_request_is_forwarded)
 	/* The client asks n1 again if the reply of n0 is lost. */
 	expect(AS("forward") "--set faults='[{kind: rule, message: reply, to_nodes: [client 1], nth: 1, action: drop}]'", 0,
 		"completed");
-	expect(AS("invent"), 1, "n1: the program forwarded a request that no client had sent it");
+	expect(AS("invent"), 1, "n1: the program forwarded a request that no client had sent");
+}
+
+/* A new leader answers the requests that it finds in its log. */
+TEST(any_node_may_answer_a_request)
+{
+	expect(AS("quote"), 0, "completed");
+	expect(AS("quote") "--set faults='[{kind: rule, message: reply, to_nodes: [client 1], nth: 1, action: drop}]'", 0,
+		"completed");
+	expect(AS("misquote"), 1, "n0: the program answered a request that no client had sent");
 }
 
 TEST(lines_between_nodes_arrive_unchanged)
