@@ -5,6 +5,7 @@
 #include "base/param_kind.h"
 
 #include <ctype.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Spellings that tables/column_headings.c does not have, since they are no units of columns, or have another usual one there. */
@@ -35,7 +36,21 @@ static const char *usual_unit(const char *unit, const char *const *units)
 	}
 	/* `requests/s` is `/s` for a rate. */
 	const char *noun = units == rate_units && strlen(unit) > 2 ? strchr(unit + 1, '/') : NULL;
-	return units[n] || !noun ? units[n] : usual_unit(noun, units);
+	const bool is_other = (known && known->dimension == UNIT_BANDWIDTH) || strpbrk(unit, "0123456789");
+	return units[n] || !noun || is_other ? units[n] : usual_unit(noun, units);
+}
+
+/* The power of ten with which the unit of a rate begins: 3 for `ktx/s` and `k/s`, and 0 for `keys/s`. */
+static int rate_exponent(const char *unit)
+{
+	char word[USUAL_MAX];
+	snprintf(word, sizeof(word), "%.*s", (int)strcspn(unit, " /"), unit);
+	const bool is_prefix = word[0] &&
+		(!word[1] || cell_is_one_of(word + 1, "tx|txs|txn|txns|op|ops|req|reqs|msg|msgs|requests|items"));
+	if (cell_is_one_of(word, "thousand") || (is_prefix && tolower((unsigned char)word[0]) == 'k')) {
+		return 3;
+	}
+	return cell_is_one_of(word, "million") || (is_prefix && word[0] == 'M') ? 6 : 0;
 }
 
 /* Does the mark separate thousands? A single one can also be a decimal point or comma. */
@@ -167,6 +182,15 @@ bool usual_number(const struct param *param, const char *text, char out[USUAL_MA
 	}
 	if (!unit) {
 		return false;
+	}
+	if (info->units == rate_units && rate_exponent(quantity.unit) > 0) {
+		quantity.number.exponent += rate_exponent(quantity.unit);
+		for (; quantity.number.exponent > 0 && llabs(quantity.number.mantissa) < INT32_MAX;
+			 quantity.number.exponent--) {
+			quantity.number.mantissa *= 10; /* 2500, and not 25e2 */
+		}
+		decimal_print(quantity.number, number, USUAL_MAX / 2);
+		n = strlen(number);
 	}
 	while (!*unit && n > 0 && number[n - 1] == ' ') {
 		n--;

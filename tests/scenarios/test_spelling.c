@@ -23,6 +23,8 @@ static const struct {
 	{"stop: {time: 2 days}", "stop: {time: 2 d}", 1},
 	{"stop: {time: 1 min 30 s}", "stop: {time: 90 s}", 1},
 	{"stop: {time: 1h30m}", "stop: {time: 5400 s}", 1},
+	{"workload: {kind: requests, arrivals: 2.5 ktx/s}", "workload: {kind: requests, arrivals: 2500 /s}", 1},
+	{"workload: {kind: requests, arrivals: 3 keys/s}", "workload: {kind: requests, arrivals: 3 /s}", 1},
 	{"workload: {kind: requests, arrivals: {rate: 50 requests/s}}",
 		"workload: {kind: requests, arrivals: {rate: 50 /s}}", 1},
 	/* marks between digits and typeset blanks */
