@@ -21,7 +21,7 @@ static const struct option_spec options[] = {
 		"each row once)"},
 	{"--kpi", NULL, "KPI,...", "use only these KPIs of the table"},
 	{"--as", NULL, "COLUMN=NAME", "a column has this key or KPI; `none` leaves it out (repeatable)"},
-	{"--set", NULL, "KEY=VALUE", "set a key in all rows (repeatable)"},
+	{"--set", NULL, "KEY=VALUE", "set a key of the scenario; a column with this key replaces the value (repeatable)"},
 	{"--output", "-o", "FILE.yaml", "the fitted scenario (default: NAME-fitted.yaml beside the scenario)"},
 	{"--figure", NULL, "FILE.svg",
 		"the figure, also as .png or .pdf; a folder gets all three, and `none` draws none (default: in figures/)"},

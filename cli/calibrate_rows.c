@@ -89,7 +89,7 @@ static void name_outputs(struct job *job, const char *scenario)
 		.force = job->values[CALIBRATE_FORCE].n > 0};
 }
 
-/* Can the written scenario be read? Its data files may lie in another folder. */
+/* Can the written scenario be read? Files that a command names may lie in another folder. */
 static void check_written(const struct job *job)
 {
 	if (scenario_inputs(job->fit.request.file) == NULL) {
@@ -110,7 +110,7 @@ static int write_scenario(const struct job *job, FILE *account)
 	struct output output;
 	const bool opened = output_open(&output, job->output, &job->kind, &error);
 	if (opened) {
-		fit_print_scenario(&job->fit, output.file);
+		fit_print_scenario(&job->fit, job->folder, output.file);
 	}
 	const bool is_file = output.path != NULL;
 	if (!output_close(&output, opened, &error) || !opened) {

@@ -1,11 +1,16 @@
 /* Follows a dotted path through the tables of parameters of a checked point. */
 #include "scenarios/number_keys.h"
 
+#include "normalise_spelling.h"
 #include "scenario_file.h"
 
+#include <ctype.h>
+#include <limits.h>
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 static bool take_number(const struct param *param, const void *at, struct number_key *key)
 {
@@ -77,7 +82,69 @@ bool scenario_number_key(const struct scenario *point, const char *path, struct 
 	return find_in_table(scenario_params, point, path, key);
 }
 
-char *scenario_changed_text(const struct scenario_file *file, const struct scenario_change *changes, size_t n_changes)
+bool scenario_has_parameters(const struct scenario_file *file, const char *path)
+{
+	const struct tree *map = tree_at(file->root, path);
+	return tree_get(map, "kind") != NULL && map->n > 1;
+}
+
+const char *scenario_usual_spelling(struct arena *arena, const char *path, const char *value)
+{
+	struct speller speller = {.table = scenario_params, .arena = arena, .diagnostics = diagnostics_create()};
+	const struct source source = {.name = path, .text = value, .n_bytes = strlen(value)};
+	struct tree *tree = tree_parse(arena, &source, speller.diagnostics);
+	if (tree != NULL && tree->kind == TREE_SCALAR && isalpha((unsigned char)value[0])) {
+		spell_setting(&speller, path, tree);
+		value = tree->kind == TREE_SCALAR && speller.first != NULL ? tree->text : value;
+	}
+	diagnostics_destroy(speller.diagnostics);
+	return value;
+}
+
+static const char *folder_of(const struct scenario_file *file)
+{
+	return file->directory == NULL || file->directory[0] == '\0' ? "." : file->directory;
+}
+
+static bool is_same_file(const char *one, const char *other)
+{
+	struct stat a, b;
+	return stat(one, &a) == 0 && stat(other, &b) == 0 && a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+}
+
+/* The whole path of a data file that lies beside the scenario, in place of its name. Other values stay as they are. */
+static struct tree *whole_path(struct arena *arena, const struct scenario_file *file, struct tree *value)
+{
+	const struct input *input = file->inputs.all;
+	for (size_t i = 0; i < file->inputs.n; i++) {
+		char beside[PATH_MAX], whole[PATH_MAX];
+		snprintf(beside, sizeof(beside), "%s/%s", folder_of(file), input[i].name);
+		if (strcmp(input[i].name, value->text) == 0 && is_same_file(beside, input[i].path) &&
+			realpath(beside, whole) != NULL) {
+			value = tree_scalar(arena, arena_strdup(arena, whole), value->place);
+			value->quoted = true;
+		}
+	}
+	return value;
+}
+
+static struct tree *with_whole_paths(struct arena *arena, const struct scenario_file *file, const struct tree *tree)
+{
+	struct tree *copy = arena_new(arena, struct tree);
+	*copy = *tree;
+	if (tree->kind == TREE_SCALAR) {
+		return whole_path(arena, file, copy);
+	}
+	copy->values = arena_array(arena, struct tree *, tree->n + 1);
+	for (size_t i = 0; i < tree->n; i++) {
+		const bool is_command = tree->kind == TREE_MAP && strcmp(tree->keys[i]->text, "command") == 0;
+		copy->values[i] = is_command ? tree->values[i] : with_whole_paths(arena, file, tree->values[i]);
+	}
+	return copy;
+}
+
+char *scenario_changed_text(
+	const struct scenario_file *file, const struct scenario_change *changes, size_t n_changes, const char *folder)
 {
 	struct arena arena = {0};
 	struct diagnostics *silent = diagnostics_create();
@@ -87,6 +154,9 @@ char *scenario_changed_text(const struct scenario_file *file, const struct scena
 		const struct tree *changed = sweep_override(&arena, root, changes[i].path, value, silent);
 		/* A key that --set has swept cannot be overridden. Its swept values then still count. */
 		root = changed != NULL ? changed : root;
+	}
+	if (!is_same_file(folder, folder_of(file))) {
+		root = with_whole_paths(&arena, file, root);
 	}
 	if (file->defaults != NULL) {
 		struct tree *name = tree_scalar(&arena, "defaults", root->place);

@@ -134,8 +134,9 @@ static bool advise_alone(struct fit *fit, size_t key)
 	const struct fit_text low = key_text(fit, key, own->ends[0].value), high = key_text(fit, key, own->ends[1].value);
 	const bool is_rough = own->ends[1].value >= ROUGH * own->ends[0].value;
 	if (own->is_unseen) {
-		advise(fit, "The rows say nothing about `%s`: all values from %s to %s fit about as well. It is not changed.",
-			own->path, low.text, high.text);
+		advise(fit, "The rows say nothing about `%s`: all values from %s to %s fit about as well. %s", own->path,
+			low.text, high.text,
+			isnan(fit->best.values[key]) ? "It is not changed." : "The scenario's own value fits worse.");
 	} else if (is_rough && own->ends[0].is_open != own->ends[1].is_open) {
 		const bool is_upper = own->ends[0].is_open;
 		static const char *const sides[] = {"a lower", "an upper"};

@@ -9,7 +9,8 @@
 #include <string.h>
 
 #define FOLDS_MAX 5
-#define CURVE_POINTS 16 /* rows are added until the curves have about so many points */
+#define SAME_COST (.03 * .03) /* as if one measurement were off by 3 % */
+#define CURVE_POINTS 16       /* rows are added until the curves have about so many points */
 
 /* --- Curves --- */
 
@@ -195,6 +196,22 @@ static bool check_values(const struct fit *fit, struct row_set set)
 	return true;
 }
 
+/* A key that is 0, unlimited or `auto` begins the search at a number that stands for it. If it has not moved, it keeps the
+ * scenario's own value, unless that fits worse. The number could bind in settings beyond the rows. */
+static void keep_given_values(struct fit *fit, struct row_set set)
+{
+	const double most = errors_at(fit, &fit->best, set, NULL) + SAME_COST;
+	for (size_t key = 0; key < fit->n_keys; key++) {
+		const struct fit_key *own = &fit->keys[key];
+		struct fit_point point = fit->best;
+		point.values[key] = NAN;
+		const bool may_return = fit->best.values[key] == own->start && (own->is_unseen || !own->has_limits);
+		if (may_return && errors_at(fit, &point, set, NULL) <= most) {
+			fit->best = point;
+		}
+	}
+}
+
 static bool fit_keys(struct fit *fit)
 {
 	struct row_set fitted = new_set(fit);
@@ -210,11 +227,8 @@ static bool fit_keys(struct fit *fit)
 	}
 	fit->stage = "finding the ranges";
 	ranges_find(fit, fitted);
+	keep_given_values(fit, fitted);
 	advice_give(fit, fitted);
-	for (size_t key = 0; key < fit->n_keys; key++) {
-		const struct fit_key *own = &fit->keys[key];
-		fit->best.values[key] = own->is_unseen && own->start != own->given.value ? (double)NAN : fit->best.values[key];
-	}
 	find_prediction_ranges(fit);
 	if (fit->request.rows == NULL) {
 		fit->stage = "fitting again without some rows";
@@ -269,7 +283,7 @@ char *fit_identity(const struct fit *fit)
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	fprintf(out, "fit %d %d\n", fit->request.draws_curves, fit->request.rows == NULL);
 	for (const struct fit_key *key = fit->keys; key < fit->keys + fit->n_keys; key++) {
-		fprintf(out, "%s %a %a %a\n", key->path, key->start, key->least, key->most);
+		fprintf(out, "%s %a %a %a %d\n", key->path, key->start, key->least, key->most, key->has_limits);
 	}
 	for (const struct fit_row *row = fit->rows; row < fit->rows + fit->n_table_rows; row++) {
 		for (size_t column = 0; column < fit->n_columns; column++) {

@@ -191,7 +191,7 @@ static bool read_key(struct fit *fit, char *item)
 	if (range != NULL) {
 		*range++ = '\0';
 	}
-	struct fit_key key = {.path = item};
+	struct fit_key key = {.path = item, .has_limits = range != NULL};
 	if (!check_unused(fit, item) || (!find_given(fit, &key) && !refuse_key(fit, item))) {
 		return false;
 	}
@@ -221,15 +221,21 @@ static bool read_key(struct fit *fit, char *item)
 static bool check_sweep(const struct fit *fit)
 {
 	const struct scenario_file *file = fit->request.file;
-	for (size_t swept = 0; swept < scenario_n_swept(file) && scenario_n_points(file) > 1; swept++) {
+	for (size_t swept = 0; swept < scenario_n_swept(file); swept++) {
 		const char *path = scenario_swept_key(file, swept);
+		for (size_t key = 0; key < fit->n_keys; key++) {
+			if (strcmp(fit->keys[key].path, path) == 0) {
+				return table_input_fail(
+					fit->request.table, "the scenario sweeps `%s`, so it cannot be fitted: give it one value", path);
+			}
+		}
 		size_t n_set = 0;
 		for (size_t column = 0; column < fit->n_columns; column++) {
 			for (size_t row = 0; row < fit->n_table_rows && strcmp(fit->columns[column].key, path) == 0; row++) {
 				n_set += fit->rows[row].settings[column] != NULL;
 			}
 		}
-		if (n_set < fit->n_table_rows) {
+		if (n_set < fit->n_table_rows && scenario_n_points(file) > 1) {
 			return table_input_fail(fit->request.table,
 				"the scenario sweeps `%s`, and the table does not give it in each row: add this column, or remove the sweep "
 				"with --set sweep=none --set zip=none",

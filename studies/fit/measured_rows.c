@@ -22,11 +22,24 @@
 static const struct {
 	const char *names, *key;
 } usual_keys[] = {
-	{"load|offered|offeredload|rate", "workload.arrivals.rate"},
+	{"load|offered|offeredload|rate|sendrate|inputrate", "workload.arrivals.rate"},
 	{"node", "validators"},
 	{"client", "workload.clients"},
 	{"requestsize", "workload.size"},
 };
+
+/* Usual headings of KPIs, besides their names and labels. A heading has `delay` for `latency`. */
+static const struct {
+	const char *names, *kpi;
+} usual_kpis[] = {
+	{"avgdelay|averagedelay|delayavg|delayaverage", "latency_mean_s"},
+	{"p50delay|delaymedian", "latency_p50_s"},
+	{"p95delay", "latency_p95_s"},
+	{"p99delay", "latency_p99_s"},
+	{PER_SECOND, "throughput_per_s"},
+};
+
+static const struct heading_unit thousands_per_second = {"k/s", UNIT_RATE, 1000, "", 0};
 
 /* Keys that a user can change in most clusters. The advice tries them, even if the table does not. */
 static const char *const changeable_keys[] = {"validators", "workload.size", "workload.arrivals.rate"};
@@ -49,20 +62,40 @@ struct name {
 	bool is_odd;                     /* the unit has a factor, or is a rate per minute or hour */
 };
 
+static const struct heading_unit *per_second(void)
+{
+	return heading_read("load (1/s)").unit;
+}
+
+/* The factor of `ktx/s` or `ktps`, alone or with the thing that is counted. A word has lost its plural's s. */
+static bool has_prefix(const char *word, char prefix)
+{
+	return word[0] == prefix && (word[1] == '\0' || cell_is_one_of(word + 1, COUNTED "|" PER_SECOND "|tp|rp|qp"));
+}
+
 static struct name name_of(struct heading heading)
 {
 	struct name name = {.unit = heading.unit, .is_odd = heading.multiple[0] != '\0'};
-	const bool by_word = heading.unit == NULL && heading.n_words > 1 && heading_ends_with(&heading, PER_SECOND);
-	if (by_word || (heading.unit == heading_unit("s") && heading_ends_with(&heading, COUNTED))) {
-		name.unit = heading_read("load (1/s)").unit;
+	const bool by_word = heading.unit == NULL && heading.n_words > 1 &&
+		heading_ends_with(&heading, PER_SECOND "|ktp|krp|kqp|mtp");
+	if (by_word || (heading.unit == heading_unit("s") && heading_ends_with(&heading, COUNTED "|ktx|kreq|kop"))) {
+		name.unit = per_second();
 	}
+	name.is_odd |= heading.unit == NULL && heading.n_words > 2 && heading_ends_with(&heading, "min"); /* tx/min */
 	const bool is_rate = name.unit != NULL && name.unit->dimension == UNIT_RATE;
 	for (unsigned i = 0; i < heading.n_words; i++) {
 		char word[sizeof(name.letters)];
 		snprintf(
 			word, sizeof(word), "%.*s", heading.starts[i + 1] - heading.starts[i], heading.letters + heading.starts[i]);
-		name.is_odd |= is_rate && heading.aside[i] && !cell_is_one_of(word, "s|sec|second|in");
-		const bool is_unit = heading.aside[i] || (is_rate && cell_is_one_of(word, COUNTED "|" PER_SECOND));
+		const bool is_counted = is_rate && cell_is_one_of(word, COUNTED "|" PER_SECOND);
+		const bool is_thousand = is_rate && i > 0 && (has_prefix(word, 'k') || strcmp(word, "thousand") == 0);
+		const bool is_factor = i > 0 && !is_counted && !is_thousand &&
+			(is_rate || (name.unit == NULL && heading.bracketed == i + 1)) &&
+			(has_prefix(word, 'k') || has_prefix(word, 'm') || cell_is_one_of(word, "thousand|million") ||
+				(is_rate && strncmp(word + (word[0] == 'x'), "10", 2) == 0));
+		name.unit = is_thousand ? &thousands_per_second : name.unit;
+		name.is_odd |= is_factor || (is_rate && heading.aside[i] && !cell_is_one_of(word, "s|sec|second|in"));
+		const bool is_unit = heading.aside[i] || is_counted || is_thousand || is_factor;
 		if (!is_unit || heading.way != WAY_UNKNOWN) {
 			const size_t n = strlen(name.letters);
 			snprintf(name.letters + n, sizeof(name.letters) - n, "%s", word);
@@ -92,6 +125,11 @@ static const struct kpi *find_kpi(const struct kpi_list *list, const char *text)
 	for (size_t i = 0; i < list->n; i++) {
 		if (is_called(&name, list->kpis[i]->label) || is_called(&name, list->kpis[i]->shown.heading)) {
 			return list->kpis[i];
+		}
+	}
+	for (size_t i = 0; i < sizeof(usual_kpis) / sizeof(*usual_kpis); i++) {
+		if (cell_is_one_of(name.letters, usual_kpis[i].names)) {
+			return find_kpi(list, usual_kpis[i].kpi);
 		}
 	}
 	return NULL;
@@ -147,15 +185,14 @@ static bool find_scale(const struct reading *reading, size_t column, struct fit_
 	const struct heading words = table_heading(reading->table, column);
 	const struct name name = name_of(words);
 	const char *own = kpi_column(kpi->kpi, scenario_value_unit(scenario_point(reading->fit->request.file, 0))).unit;
-	const struct heading_unit *unit = strcmp(own, "1/s") == 0 ? heading_read("load (1/s)").unit
-															  : heading_unit_spelled(own);
+	const struct heading_unit *unit = strcmp(own, "1/s") == 0 ? per_second() : heading_unit_spelled(own);
 	kpi->unit = unit == NULL || unit->dimension == UNIT_SHARE ? "" : unit->name;
 	kpi->scale = 1;
 	char word[32];
 	const bool is_unknown = unit != NULL && heading_has_unknown_unit(&words, unit->dimension, word);
 	const bool needs_unit = unit != NULL && unit->dimension == UNIT_TIME;
 	const bool is_exact = strcmp(heading, kpi->kpi->name) == 0;
-	if (is_exact || (name.unit == NULL && !needs_unit && !is_unknown)) {
+	if (is_exact || (name.unit == NULL && !needs_unit && !is_unknown && !name.is_odd)) {
 		return true;
 	}
 	if (name.unit == NULL || unit == NULL || name.is_odd || is_unknown || !units_agree(name.unit, unit)) {
@@ -226,7 +263,7 @@ static bool find_kind(const struct heading_unit *unit, struct param *param, cons
 	for (size_t i = 0; i < sizeof(kinds) / sizeof(*kinds); i++) {
 		if (kinds[i].dimension == unit->dimension) {
 			param->kind = kinds[i].kind;
-			*stored = heading_unit(kinds[i].unit);
+			*stored = unit->dimension == UNIT_RATE ? per_second() : heading_unit(kinds[i].unit);
 			return true;
 		}
 	}
@@ -268,13 +305,27 @@ static const char *other_unit(const struct reading *reading, size_t column, cons
 		unit[strcspn(unit, ")]")] = '\0';
 		return unit + (strncmp(unit, "1/", 2) == 0);
 	}
-	if (name->unit != NULL) {
+	if (name->unit != NULL || name->is_odd) {
 		return name->is_odd ? "?" : name->unit->name;
 	}
 	if (is_number && number.param->kind == PARAM_BYTES) {
 		return "B";
 	}
 	return (is_number && number.param->kind == PARAM_RATE) || strcmp(key, "workload.arrivals.rate") == 0 ? "/s" : "";
+}
+
+static void note_surprises(const struct reading *reading, const char *heading, const char *key)
+{
+	if (scenario_has_parameters(reading->fit->request.file, key)) {
+		table_input_note(reading->input,
+			"the column `%s` replaces all settings under `%s`, also those of --set; a column `%s.kind` would keep them",
+			excerpt(heading).text, key, key);
+	}
+	if (strcmp(key, "faulty") == 0) {
+		table_input_note(reading->input,
+			"`faulty` is the number of faults that the protocol tolerates, and stops no validator; for that, write cells "
+			"such as `[{kind: crash, nodes: [9]}]` into a column `faults`");
+	}
 }
 
 static bool add_key(struct reading *reading, size_t column, const char *key)
@@ -304,13 +355,15 @@ static bool add_key(struct reading *reading, size_t column, const char *key)
 		if (cell_is_missing(table, row, column, &(struct name_list){0}, true)) {
 			n_gaps++;
 		} else {
-			fit->rows[row].settings[fit->n_columns] = setting_of(reading, row, column, &name, unit);
+			fit->rows[row].settings[fit->n_columns] = scenario_usual_spelling(
+				&fit->arena, key, setting_of(reading, row, column, &name, unit));
 		}
 	}
 	if (n_gaps > 0) {
 		table_input_note(reading->input, "%zu of the rows have no `%s`, and get the scenario's value", n_gaps,
 			excerpt(heading).text);
 	}
+	note_surprises(reading, heading, key);
 	fit->columns[fit->n_columns++].key = key;
 	return true;
 }

@@ -129,7 +129,8 @@ static void print_keys(const struct fit *fit, size_t width, FILE *out)
 		write_range(key, range, sizeof(range));
 		text_table_cell(&table, key->path);
 		text_table_cell(&table, fit_value_text(key->given.param, key->given.value).text);
-		text_table_cell(&table, key->is_unseen ? "-" : fit_value_text(key->given.param, fitted_value(fit, i)).text);
+		const bool is_unchanged = key->is_unseen && isnan(fit->best.values[i]);
+		text_table_cell(&table, is_unchanged ? "-" : fit_value_text(key->given.param, fitted_value(fit, i)).text);
 		text_table_cell(&table, range);
 	}
 	text_table_print(&table, width, out);
@@ -373,7 +374,7 @@ void fit_print_json(const struct fit *fit, const char *account, FILE *out)
 
 /* --- The scenario --- */
 
-void fit_print_scenario(const struct fit *fit, FILE *out)
+void fit_print_scenario(const struct fit *fit, const char *folder, FILE *out)
 {
 	struct scenario_change changes[FIT_KEYS_MAX];
 	struct fit_text values[FIT_KEYS_MAX];
@@ -384,15 +385,18 @@ void fit_print_scenario(const struct fit *fit, FILE *out)
 		char range[160];
 		write_range(key, range, sizeof(range));
 		values[i] = fit_value_text(key->given.param, fitted_value(fit, i));
-		if (key->is_unseen) {
+		const bool is_kept = isnan(fit->best.values[i]);
+		if (key->is_unseen && is_kept) {
 			fprintf(out, "#   %s is not changed, since the rows say nothing about it\n", key->path);
 		} else {
 			fprintf(out, "#   %s: %s; about as good: %s%s\n", key->path, values[i].text, range,
 				key->partner != FIT_NO_KEY ? ", if another key makes up for it" : "");
+		}
+		if (!is_kept) {
 			changes[n++] = (struct scenario_change){key->path, values[i].text};
 		}
 	}
-	char *text = scenario_changed_text(fit->request.file, changes, n);
+	char *text = scenario_changed_text(fit->request.file, changes, n, folder);
 	fputs(text, out);
 	free(text);
 }

@@ -4,6 +4,7 @@
 
 #include "base/memory.h"
 #include "base/param_kind.h"
+#include "base/sort_order.h"
 #include "lab/run.h"
 #include "sim/real.h"
 #include "studies/shared_batches.h"
@@ -87,6 +88,22 @@ struct fit_text fit_value_text(const struct param *param, double value)
 
 /* --- Rows --- */
 
+static size_t depth_of(const char *path)
+{
+	size_t n = 0;
+	for (; *path != '\0'; path++) {
+		n += *path == '.';
+	}
+	return n;
+}
+
+/* As in a sweep, a whole section comes before its keys, which it would otherwise replace. */
+static int compare_paths(const void *a, const void *b)
+{
+	const struct scenario_change *one = a, *other = b;
+	return ORDER(depth_of(one->path), depth_of(other->path));
+}
+
 struct scenario_file *row_scenario(
 	const struct fit *fit, const struct fit_row *row, const struct fit_point *point, struct diagnostics *diagnostics)
 {
@@ -104,6 +121,7 @@ struct scenario_file *row_scenario(
 			changes[n++] = (struct scenario_change){fit->keys[key].path, texts[key].text};
 		}
 	}
+	sort_stable(changes, n, sizeof(*changes), compare_paths);
 	return scenario_variant(fit->request.file, 0, changes, n, diagnostics);
 }
 

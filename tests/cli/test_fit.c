@@ -99,6 +99,59 @@ TEST(a_key_without_a_value_is_found)
 	output_free(&output);
 }
 
+/* The search needs numbers for these keys. They would bind in a prediction for a slower network. */
+TEST(keys_that_have_not_moved_stay_off_or_auto)
+{
+	write_file("mine.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, client_timeout: off}\nstop: {items: 3}\n");
+	write_file("rows.csv", "network.latency (ms),latency (ms)\n10,50\n20000,\n");
+	expect(FIT
+		"rows.csv --fit workload.client_timeout,node.send,protocol.view_timeout | grep -E 'predicted +- +100000'",
+		0, NULL);
+	expect("grep -E '^ *(send|view_timeout|client_timeout: 1)' mine-fitted.yaml", 1, NULL);
+	write_file("mine.yaml", CLUSTER);
+	write_file("rows.csv", "throughput (1/s)\n1000\n");
+	expect(FIT "rows.csv --fit network.transport.window=10MB:20MB --set network.transport.window=4kB", 0,
+		"own value fits worse");
+	expect("grep 'window: 10 MB$' mine-fitted.yaml", 0, NULL);
+}
+
+TEST(a_fitted_scenario_in_another_folder_finds_its_data)
+{
+	write_file("mine.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 3}\n"
+		"network: {latency: {kind: regions, matrix: rtt.csv}}\n");
+	write_file("rtt.csv", "round trip (ms),a,b\na,20,20\nb,20,20\n");
+	write_file("rows.csv", "latency (ms)\n50\n");
+	expect(FIT "rows.csv --fit node.send && grep 'matrix: rtt.csv' mine-fitted.yaml", 0, NULL);
+	expect(
+		"mkdir far && " FIT "rows.csv --fit node.send -o far/it.yaml && cd far && $SYNOD run it.yaml", 0, "completed");
+}
+
+TEST(a_column_of_protocols_keeps_the_other_columns)
+{
+	write_file("mine.yaml",
+		"validators: 4\nprotocol: {kind: pbft, batch: 7}\nnetwork: {latency: 10 ms}\nworkload: requests\nstop: {items: 3}\n");
+	write_file("rows.csv", "protocol.batch_delay (ms),Protocol,Avg latency (ms)\n100,PBFT,150\n100,Raft,140\n");
+	expect(FIT "rows.csv | grep -E '^latency_mean_s +all +2 +0 % +0 %'", 0, NULL);
+	expect(FIT "rows.csv", 0, "replaces all settings under `protocol`");
+}
+
+TEST(rates_may_be_in_thousands)
+{
+	write_file(
+		"mine.yaml", "validators: 4\nprotocol: pbft\nworkload: {kind: requests, arrivals: 1 /s}\nstop: {items: 3}\n");
+	static const char *const tables[] = {"load (ktx/s),throughput (kops/s)\n0.2,0.1\n",
+		"load_ktps,Throughput (kTPS)\n0.2,0.1\n", "workload.arrivals.rate (k/s),TPS\n0.2,100\n"};
+	for (size_t i = 0; i < sizeof(tables) / sizeof(*tables); i++) {
+		write_file("rows.csv", tables[i]);
+		struct output output = finish(start(FIT "rows.csv --json"));
+		assert_float_equal(number_of(output.out, "\"row\": 1", "\"workload.arrivals.rate\""), 200, 1e-6);
+		assert_float_equal(number_of(output.out, "\"row\": 1", "\"measured\""), 100, 1e-6);
+		output_free(&output);
+	}
+}
+
 /* The search begins where runs stall, and reaches a network without losses. */
 TEST(runs_that_stall_do_not_end_the_fit)
 {
@@ -140,6 +193,10 @@ TEST(mistakes_are_told)
 	} cases[] = {
 		{"validators,latency\n4,20\n", "", "has no unit that suits the KPI `latency_mean_s`"},
 		{"validators,throughput (1/h)\n4,20\n", "", "has no unit that suits"},
+		{"validators,done (1000 tx/s)\n4,20\n", "--as 'done (1000 tx/s)=throughput_per_s'", "has no unit that suits"},
+		{"validators,done (tx/min)\n4,20\n", "--as 'done (tx/min)=throughput_per_s'", "has no unit that suits"},
+		{"validators,throughput (millions)\n4,20\n", "", "has no unit that suits"},
+		{"validators,latency_ms\n3,20\n", "--fit node.send --set 'sweep={node.send: [1 ms]}'", "cannot be fitted"},
 		{"validators,workload.size (tons),latency_ms\n4,20,5\n", "", "line 2: the scenario does not accept"},
 		{"validators,latency_ms\n4,fast\n5,7\n6,8\n", "", "line 2"},
 		{"validators,latency_ms\n4,-1\n", "", "line 2: `latency_ms` cannot be -1"},

@@ -73,8 +73,9 @@ struct fit_key {
 	const char *path;
 	struct number_key given;
 	double start, least, most;  /* of the search; all are above 0 */
+	bool has_limits;            /* the user has chosen `least` and `most` */
 	struct fit_end ends[2];     /* the low and the high one */
-	bool is_unseen;             /* the rows say nothing about it, so that the scenario keeps its own value */
+	bool is_unseen;             /* the rows say nothing about it, within the search */
 	size_t partner;             /* a key that can make up for it; FIT_NO_KEY: none */
 	struct fit_point rivals[2]; /* both fit, although they differ in this key, and in its partner */
 };
@@ -136,7 +137,7 @@ bool fit_column_names_curves(const struct fit *fit, size_t column);
 void fit_print_account(const struct fit *fit, size_t width, FILE *out);
 /* `account` is the text for people. */
 void fit_print_json(const struct fit *fit, const char *account, FILE *out);
-/* Prints the scenario with the fitted values. */
-void fit_print_scenario(const struct fit *fit, FILE *out);
+/* Prints the scenario with the fitted values, for a file in `folder`. */
+void fit_print_scenario(const struct fit *fit, const char *folder, FILE *out);
 
 #endif

@@ -14,7 +14,14 @@ struct number_key {
 /* Finds a key such as `network.transport.window`, also if it has its default. False: the point has no such number. */
 bool scenario_number_key(const struct scenario *point, const char *path, struct number_key *key);
 
-/* The text of the file with these changes, as --set makes them, and without its comments. The caller frees it. */
-char *scenario_changed_text(const struct scenario_file *file, const struct scenario_change *changes, size_t n_changes);
+/* Does the file give a plugin with parameters at this path? */
+bool scenario_has_parameters(const struct scenario_file *file, const char *path);
+/* The usual spelling of a name as a value of this key: `raft` for `Raft`. Other values stay as they are. */
+const char *scenario_usual_spelling(struct arena *arena, const char *path, const char *value);
+
+/* The text of the file with these changes, as --set makes them, and without its comments. If `folder`, for which it is meant, is
+ * not the file's own, data files get their whole paths. The caller frees the text. */
+char *scenario_changed_text(
+	const struct scenario_file *file, const struct scenario_change *changes, size_t n_changes, const char *folder);
 
 #endif
