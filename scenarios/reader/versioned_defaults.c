@@ -6,6 +6,9 @@
 #define TOP "scenario"                  /* the line with the scenario's own keys */
 #define PLAIN_TIMEOUTS "plain timeouts" /* the line for `plain_timeouts` (params.h) */
 
+/* Keys that came after 0.3, with the values that keep the results of earlier versions. Their stored maps lack these keys. */
+#define LATER_KEYS "protocol external: {give_up: never}\n"
+
 /* The defaults of earlier versions where they differ from today's. */
 static const struct {
 	const char *version, *text;
@@ -27,9 +30,9 @@ static const struct {
 		"protocol gasper: {batch: 64}\n"
 		"protocol mysticeti: {ask_after.auto: [0.1, 1 us]}\n"
 		"protocol bullshark: {ask_after.auto: [0.1, 1 us]}\n"
-		"workload: {client_timeout.auto: [40, 2 s]}\n"},
-	{"0.2", "{}"},
-	{"0.3", "{}"},
+		"workload: {client_timeout.auto: [40, 2 s]}\n" LATER_KEYS},
+	{"0.2", LATER_KEYS},
+	{"0.3", LATER_KEYS},
 	{"0.4", "{}"},
 };
 #define N_VERSIONS (sizeof(versions) / sizeof(versions[0]))
@@ -107,6 +110,13 @@ static void name_line(char name[200], const struct registry *registry, const str
 	snprintf(name, 200, "%s %s", registry->sort, plugin->name);
 }
 
+static const struct tree *parse(struct reader *reader, const char *name, const char *text)
+{
+	struct source *source = arena_new(reader->arena, struct source);
+	*source = (struct source){.name = name, .text = text, .n_bytes = strlen(text)};
+	return tree_parse(reader->arena, source, reader->diagnostics);
+}
+
 void defaults_use(struct reader *reader, const struct tree *value)
 {
 	const struct tree *map = value;
@@ -115,10 +125,7 @@ void defaults_use(struct reader *reader, const struct tree *value)
 	}
 	for (size_t i = 0; i < N_VERSIONS && value->kind == TREE_SCALAR; i++) {
 		if (!strcmp(value->text, versions[i].version)) {
-			struct source *source = arena_new(reader->arena, struct source);
-			*source = (struct source){
-				.name = versions[i].version, .text = versions[i].text, .n_bytes = strlen(versions[i].text)};
-			map = tree_parse(reader->arena, source, reader->diagnostics);
+			map = parse(reader, versions[i].version, versions[i].text);
 		}
 	}
 	if (map->kind != TREE_MAP) {
@@ -129,12 +136,16 @@ void defaults_use(struct reader *reader, const struct tree *value)
 	reader->plain_timeouts = tree_get(map, PLAIN_TIMEOUTS) != NULL;
 	const struct registry *registries[REGISTRIES_MAX];
 	size_t n = scenario_registries(registries, REGISTRIES_MAX);
+	const struct tree *later_keys = parse(reader, "later keys", LATER_KEYS);
 	add_table(reader, NULL, scenario_params, NULL, tree_get(map, TOP));
 	for (size_t r = 0; r < n; r++) {
 		const char *sort = registries[r]->sort;
 		const struct tree *all = tree_get(map, sort);
 		for (const struct plugin *const *plugin = registries[r]->plugins; *plugin; plugin++) {
-			add_table(reader, *plugin, (*plugin)->params, all, get_joined(map, sort, ' ', (*plugin)->name));
+			const struct tree *own = get_joined(map, sort, ' ', (*plugin)->name);
+			const struct tree *later = own ? get_joined(later_keys, sort, ' ', (*plugin)->name) : NULL;
+			const struct param *table = (*plugin)->params;
+			add_table(reader, *plugin, later ? with_defaults(reader->arena, table, later) : table, all, own);
 		}
 	}
 }
