@@ -82,6 +82,7 @@ const struct fact_trait fact_traits[] = {
 	{"disturbs whole views", "A fault draws events of its own for each view, which `explore` can unfold into rules."},
 	{"happens once", "A fault has a moment instead of a window, and may end a view early."},
 	{"outlasts its window", "The effect of a fault remains after its end."},
+	{"delays messages", "A fault can delay messages by any time."},
 	{"only slows links", "A fault delays messages, and loses none."},
 	{"loses messages", "A fault can keep messages from a validator for as long as it lasts."},
 	{"loses messages at random",

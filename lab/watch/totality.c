@@ -1,7 +1,7 @@
 /* A validator that lags at the end of a run is not yet left behind, since many protocols catch up only with the next request.
  * Further requests would change the run's results. The run is therefore repeated as a probe, which goes on where the run has
  * ended. It sends single requests, and waits for `liveness_bound` after the 1st, the 5th and the 21st. A validator is behind
- * if it then still lacks an instance that others had executed before the probe. */
+ * if it then still lacks an instance that others had executed before the probe, unless it may only be slow. */
 #include "totality.h"
 
 #include "members.h"
@@ -173,6 +173,12 @@ static bool is_connected(const struct lab *lab)
 		(world->links == NULL || lab->replicas->n_up == world->n_validators);
 }
 
+/* No finite wait tells a validator that is stuck from one that a fault slows down for ever. */
+static bool may_be_slow(const struct scenario *scenario)
+{
+	return has_fault(scenario, "makes validators late", true) || has_fault(scenario, "delays messages", true);
+}
+
 static bool tolerates_liars(const struct lab *lab)
 {
 	uint32_t n = lab->world.n_validators, f = (uint32_t)lab->scenario->n_faulty, n_liars = 0;
@@ -251,7 +257,10 @@ void totality_judge(struct lab *lab, const struct run_request *request, const st
 	} else if (plugin_declares(&lab->scenario->workload, "takes further requests") && lab->treasury == NULL) {
 		ops->repeat(request, &probe);
 	}
-	if (probe.is_decided) {
+	if (probe.is_decided && probe.n_behind > 0 && may_be_slow(lab->scenario)) {
+		outside_remark(lab->environment,
+			"a validator lags at the end, but `totality` was not checked, because it may only be slow");
+	} else if (probe.is_decided) {
 		lab->ending.n_behind = probe.n_behind;
 	} else if (has_waited_in_vain(lab)) {
 		outside_remark(lab->environment,

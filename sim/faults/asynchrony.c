@@ -177,7 +177,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 const struct fault fault_asynchrony = {
 	.plugin = {PLUGIN("asynchrony", params, struct fault_asynchrony),
 		.summary = "an adversary holds back each leader's messages until the next leader begins",
-		.facts = "needs a leader if schedule = against-leaders", .finish = fault_finish_window},
+		.facts = "needs a leader if schedule = against-leaders, delays messages", .finish = fault_finish_window},
 	.schedule = schedule,
 	.idle_reason = "it held no message, because no victim was known or the victim sent none",
 };

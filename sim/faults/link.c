@@ -150,7 +150,7 @@ static void slow_draw(struct drawing *drawing)
 const struct fault fault_slow_link = {
 	.plugin = {PLUGIN("slow-link", slow_params, struct fault_slow_link),
 		.summary = "messages from some nodes to others take longer", .finish = slow_finish,
-		.facts = "only slows links"},
+		.facts = "only slows links, delays messages"},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
 	.idle_reason = "it delayed no message over its links",
@@ -238,7 +238,8 @@ static void reorder_schedule(struct world *world, const void *settings, uint32_t
 
 const struct fault fault_reorder = {
 	.plugin = {PLUGIN("reorder", reorder_params, struct fault_reorder),
-		.summary = "some messages are delayed, and later ones overtake them", .finish = fault_finish_window},
+		.summary = "some messages are delayed, and later ones overtake them", .finish = fault_finish_window,
+		.facts = "delays messages"},
 	.schedule = reorder_schedule,
 	.idle_reason = "it drew no message to delay",
 };

@@ -635,7 +635,9 @@ static void explain_idle(const void *settings, char reason[256])
 const struct fault fault_rule = {
 	.plugin = {PLUGIN("rule", params, struct fault_rule),
 		.summary = "individual messages are dropped, held, delayed, duplicated or replaced, or their senders crash",
-		.finish = finish, .facts = "loses messages if action = drop, repeats messages if action = duplicate"},
+		.finish = finish,
+		.facts = "loses messages if action = drop, repeats messages if action = duplicate, "
+				 "delays messages if action = delay"},
 	.schedule = schedule,
 	.draw = draw,
 	.explain_idle = explain_idle,

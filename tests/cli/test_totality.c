@@ -47,6 +47,15 @@ TEST(a_validator_without_a_connection_is_not_judged)
 	expect(RUN "--strict --set protocol.promises=on --set faults.0.until=off", 0, "completed");
 }
 
+TEST(a_slow_validator_is_not_behind)
+{
+	expect(RUN "--strict --set protocol=pbft --set validators=4 "
+			   "--set 'faults=[{kind: rule, to_nodes: [3], action: delay, delay: 300 s}]'",
+		0, "it may only be slow");
+	expect(RUN "--strict --set protocol.promises=on --set 'faults=[{kind: slow-node, nodes: [1], delay: 200 s}]'", 0,
+		"it may only be slow");
+}
+
 TEST(restarted_validators_and_runs_by_time_are_judged)
 {
 	expect(RUN "--strict --set 'faults=[{kind: crash, nodes: [1, 2], from: 35 ms, until: 55 ms}]'", 1,
