@@ -77,6 +77,7 @@ void cores_stop(struct cores *cores, const struct node *node)
 		cores->busy_ns -= left_ns > 0 && cores->free_at[i] != SIM_NEVER ? left_ns : 0;
 		cores->free_at[i] = now;
 	}
+	cores->busy_ns = later_of(cores->busy_ns, 0); /* the time that was left may include the protocol's own work */
 	cores->own_busy_ns = node->busy_ns;
 }
 
