@@ -26,7 +26,9 @@ static void print_assumption(const struct assumptions *assumes, enum assumption 
 	} else if (which == ORDERED_LINKS) {
 		fputs("messages keep their order", stdout);
 	} else if (which == MAX_DELAY) {
-		printf("messages take at most %g s, and validators are never late", sim_time_to_s(assumes->max_delay_ns));
+		printf(
+			"messages take at most %g s, and validators are never late, so the search ignores `node` and the bandwidth",
+			sim_time_to_s(assumes->max_delay_ns));
 	} else if (assumes->max_amnesia == 0) {
 		fputs("no validator restarts", stdout);
 	} else {

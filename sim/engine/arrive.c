@@ -531,6 +531,10 @@ void net_give_to(
 void net_crash(struct world *world, uint32_t whom)
 {
 	struct port *port = &world->ports[whom];
+	if (world->guarantees != NULL && (port->in_service || port->card_n > 0)) {
+		guarantees_await(
+			world, whom, later_of(port->in_service ? port->service_at : 0, world->nodes[whom].ingress_until));
+	}
 	for (uint32_t i = 0; i < port->waiting_n; i++) {
 		uint64_t handle = port->waiting[(port->waiting_first + i) % port->waiting_capacity];
 		net_lose(world, whom, handle_which(handle));

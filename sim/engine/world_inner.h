@@ -141,6 +141,8 @@ bool guarantees_bridge(const struct world *world, uint32_t from, uint32_t to);
 bool guarantees_keep(struct world *world, uint32_t to, uint32_t packet);
 /* The same for a packet that had arrived, but whose receiver has crashed before handling it. */
 bool guarantees_keep_unhandled(struct world *world, uint32_t to, uint32_t packet);
+/* The validator has crashed, and the copies in its card and processor come back by `at_ns`. Later ones wait for them. */
+void guarantees_await(struct world *world, uint32_t validator, sim_time at_ns);
 void guarantees_retry_soon(struct world *world);
 
 /* Links have been cut or healed, or a validator has crashed or restarted. */

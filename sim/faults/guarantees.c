@@ -22,6 +22,8 @@ struct guarantees {
 	bool reliable;
 	sim_time max_delay_ns;
 	bool *stays_down; /* by validator */
+	sim_time
+		*opens_ns; /* by validator: earlier messages wait, since copies from before its crash may still come back */
 	struct waiting *waiting;
 	size_t n_waiting, capacity;
 	uint32_t n_by_link[LINK_SLOTS]; /* links may share a slot */
@@ -75,6 +77,7 @@ void world_guarantee(struct world *world, const struct plugin_list *faults, bool
 	all->reliable = reliable;
 	all->max_delay_ns = max_delay_ns;
 	all->stays_down = arena_array(&world->arena, bool, world->n_validators);
+	all->opens_ns = arena_array(&world->arena, sim_time, world->n_validators);
 	for (uint32_t i = 0; i < world->n_validators; i++) {
 		all->stays_down[i] = keep_down(faults, i, false); /* a rule may never match */
 		world_shape(world, i);
@@ -137,7 +140,8 @@ static uint32_t sender_of(const struct world *world, uint32_t packet)
 
 static bool is_blocked(const struct world *world, uint32_t from, uint32_t to)
 {
-	return !world->nodes[to].alive || (!guarantees_bridge(world, from, to) && !world_reaches(world, from, to));
+	return !world->nodes[to].alive || world->now < world->guarantees->opens_ns[to] ||
+		(!guarantees_bridge(world, from, to) && !world_reaches(world, from, to));
 }
 
 /* Delivers the waiting messages whose links work again. */
@@ -175,6 +179,15 @@ void guarantees_retry_soon(struct world *world)
 	}
 }
 
+void guarantees_await(struct world *world, uint32_t validator, sim_time at_ns)
+{
+	struct guarantees *all = world->guarantees;
+	if (all->reliable && validator < world->n_validators && at_ns != SIM_NEVER) {
+		all->opens_ns[validator] = later_of(all->opens_ns[validator], later_of(at_ns, world->now) + 1);
+		world_call_at(world, all->opens_ns[validator], retry_now, NULL, 0);
+	}
+}
+
 static bool must_arrive(const struct world *world, uint32_t to, uint32_t packet)
 {
 	const struct message *message = &packet_at(world, packet)->message;
@@ -207,12 +220,29 @@ bool guarantees_keep(struct world *world, uint32_t to, uint32_t packet)
 	return true;
 }
 
+/* Moves the last waiting copy before those that were sent later on its link. */
+static void restore_order(struct world *world)
+{
+	struct guarantees *all = world->guarantees;
+	struct waiting *last = &all->waiting[all->n_waiting - 1];
+	for (struct waiting *other = all->waiting; other < last; other++) {
+		const struct message *a = &packet_at(world, other->packet)->message,
+							 *b = &packet_at(world, last->packet)->message;
+		if (other->to == last->to && a->from == b->from && a->number > b->number) {
+			const struct waiting later = *other;
+			*other = *last;
+			*last = later;
+		}
+	}
+}
+
 bool guarantees_keep_unhandled(struct world *world, uint32_t to, uint32_t packet)
 {
 	if (!must_arrive(world, to, packet)) {
 		return false;
 	}
 	add_waiting(world, to, packet);
+	restore_order(world);
 	guarantees_retry_soon(world);
 	return true;
 }

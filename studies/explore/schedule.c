@@ -230,6 +230,12 @@ struct scenario_file *schedule_scenario(const struct schedule *schedule, const s
 	if (reliable && point->network.loss > 0) {
 		variant_set(file, "network.loss", word_value(file, "0"), silent);
 	}
+	if (point->assumes.max_delay_ns != SIM_NEVER) { /* queues would add to the bound */
+		variant_set(file, "node", NULL, silent);
+		if (point->network.bandwidth_bps > 0) {
+			variant_set(file, "network.bandwidth", word_value(file, "unlimited"), silent);
+		}
+	}
 	variant_set(file, "faults", entries_value(file, schedule, "faults", reliable), silent);
 	variant_set(file, "attacks", entries_value(file, schedule, "attacks", false), silent);
 	file = variant_finish(file, silent);

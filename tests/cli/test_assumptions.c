@@ -54,6 +54,8 @@ TEST(ordered_links_keep_the_order)
 TEST(delays_keep_their_bound)
 {
 	expect(EXPLORE "--runs 250 --strict --set protocol.needs=time", 0, "messages take at most 0.03 s");
+	expect(EXPLORE "--runs 50 --set protocol.needs=time --set node.receive=1ms --set network.bandwidth='1 Mbit/s'", 0,
+		"Nothing was found");
 }
 
 TEST(the_option_tells_which_assumptions_are_needed)
@@ -84,6 +86,23 @@ TEST(only_enforced_assumptions_change_a_run)
 	}
 	expect(RUN ENFORCED "--set protocol.needs=once " FAULTS("{kind: loss, probability: 0.1}"), 2,
 		"fault `loss` cannot obey assumes.reliable_links");
+}
+
+/* At the crash, one entry is in the processor, and others wait for it. */
+TEST(messages_that_a_crash_interrupts_keep_their_order)
+{
+	expect(RUN ENFORCED
+		"--set protocol.needs=order --set assumes.reliable_links=on --set stop.items=90 "
+		"--set node.receive='[0 s, 0 s, 50 ms]' --set 'faults=[{kind: step, at: 45 ms, action: restart, node: [2]}]'",
+		0, "completed");
+}
+
+TEST(a_crash_may_end_more_work_than_the_cores_have_done)
+{
+	expect(
+		"$SYNOD run links.yaml --set stop.items=30 --set node='{cores: 4, verify: 1 ms}' --set 'faults=["
+		"{kind: slow-node, nodes: [2], delay: 300 ms, from: 15 ms}, {kind: crash, nodes: [2], from: 100 ms, until: 500 ms}]'",
+		0, "completed");
 }
 
 /* Validator 1 recovers with the first request after its restart, and only then may validator 2 crash. */
