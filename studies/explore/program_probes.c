@@ -153,12 +153,22 @@ static char *list_types(const struct probes *probes, bool all_fields)
 	return text;
 }
 
+bool programs_lack_shared_key(const struct frame *frame)
+{
+	const struct workload_common *common = scenario_point(frame->file, frame->point)->workload.settings;
+	const char *workload = frame->app->words->workload;
+	return workload != NULL && strcmp(workload, "lin-kv") == 0 && common->conflict == 0;
+}
+
 /* A value of NULL leaves its key open. */
 static void set_keys(const struct frame *frame, const char *give_up, const char *messages)
 {
 	struct program_open_keys open = programs_open_keys(scenario_point(frame->file, frame->point)->protocol.settings);
-	struct scenario_change changes[3];
+	struct scenario_change changes[4];
 	size_t n = 0;
+	if (programs_lack_shared_key(frame)) {
+		changes[n++] = (struct scenario_change){"workload.conflict", "0.5"};
+	}
 	if (open.folder) {
 		changes[n++] = (struct scenario_change){PROGRAM_KEY_FOLDER, "private"};
 	}

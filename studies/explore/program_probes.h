@@ -5,7 +5,10 @@
 
 #include "frame.h"
 
-/* Gives the programs private folders. Call it before the first run. */
+/* Each client of a program asks one validator. With only private keys, a store that replicates nothing would pass. */
+bool programs_lack_shared_key(const struct frame *frame);
+
+/* Gives the programs private folders, and their clients a shared key. Call it before the first run. */
 void programs_separate(const struct frame *frame);
 
 /* Makes a few runs like `plain`, with and without faults. Sets the keys, and the frame's protocol and shape. Returns the

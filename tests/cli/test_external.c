@@ -203,6 +203,24 @@ TEST(a_register_is_judged)
 		"linearizability broken");
 }
 
+#define UNREPLICATED \
+	"kv.yaml --allow-external -q -j 1 --set protocol.command='python3 -S store.py each' --set workload.conflict=0 "
+
+/* With private keys, every client reads only its own writes, from its own validator. */
+TEST(a_store_that_replicates_nothing_does_not_pass_in_silence)
+{
+	expect("$SYNOD run " UNREPLICATED, 0, "was not checked across validators");
+	expect("$SYNOD explore " UNREPLICATED "--runs 1", 2, "a search raises workload.conflict to 0.5");
+}
+
+TEST(a_trace_shows_no_value_for_a_refusal)
+{
+	expect(
+		"$SYNOD trace kv.yaml --allow-external --set protocol.command='python3 -S busy.py' --set stop='{time: 50 ms}' "
+		"--kind reply",
+		0, "an error: the command had no effect");
+}
+
 /* As Maelstrom's codes have it: what was refused has failed, of the rest nobody knows. Clients go on either way. */
 TEST(errors_say_what_they_know)
 {

@@ -192,6 +192,10 @@ static void tell_result(const void *settings, const struct command *command, uin
 		snprintf(out, size, "an error: the command may or may not have been executed");
 		return;
 	}
+	if (aborted && entry.version == (uint64_t)command->argument.integer[0]) { /* see `understand` */
+		snprintf(out, size, "an error: the command had no effect");
+		return;
+	}
 	if (entry.value != TRANSACTION_NONE) {
 		snprintf(value, sizeof(value), "%u", entry.value);
 	}

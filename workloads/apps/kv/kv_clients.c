@@ -291,6 +291,10 @@ void kv_judge(struct outside *outside, void *state)
 		outside_remark(outside,
 			"`linearizability` was checked only at the validators that have a client: set `workload.clients` to at "
 			"least the number of validators");
+	} else if (outside_asks_one(outside) && common->conflict == 0 && outside_n_validators(outside) > 1) {
+		outside_remark(outside,
+			"`linearizability` was not checked across validators, since each client has its own validator and its own "
+			"keys: set `workload.conflict` above 0");
 	}
 }
 
