@@ -13,6 +13,7 @@
 #include "studies/crash.h"
 #include "studies/explore.h"
 #include "base/param_kind.h"
+#include "base/process.h"
 #include "base/quantity.h"
 #include "studies/worst_case.h"
 
@@ -95,7 +96,8 @@ static double time_left(const struct explore_request *request, const struct expl
 static void show_progress(void *context, const struct explore_progress *now)
 {
 	struct watcher *watcher = context;
-	if (!watcher->quiet && now->elapsed_s - watcher->shown_s >= (watcher->is_terminal ? .5 : 60)) {
+	bool has_ended = watcher->request->first && now->n_violations > 0;
+	if (!watcher->quiet && !has_ended && now->elapsed_s - watcher->shown_s >= (watcher->is_terminal ? .5 : 60)) {
 		watcher->shown_s = now->elapsed_s;
 		double left_s = time_left(watcher->request, now);
 		dprintf(STDERR_FILENO,
@@ -108,7 +110,7 @@ static void show_progress(void *context, const struct explore_progress *now)
 
 static void clear_progress(const struct watcher *watcher)
 {
-	if (watcher->is_terminal && watcher->shown_s > 0) {
+	if (watcher->is_terminal && !watcher->quiet) {
 		dprintf(STDERR_FILENO, "\r\033[K");
 	}
 }
@@ -122,6 +124,9 @@ static void on_found(void *context, const struct explore_violation *violation)
 		printf("run %" PRIu64 " breaks %s: %s\n", violation->first_run, violation->invariant, violation->reason);
 	}
 	fflush(stdout);
+	if (!violation->shrunk && watcher->is_terminal && !watcher->quiet) {
+		dprintf(STDERR_FILENO, "shrinking the schedule of run %" PRIu64, violation->first_run);
+	}
 	if (watcher->folder != NULL && watcher->status == EXIT_DONE) {
 		watcher->status = violation_keep(violation, watcher->request->file, watcher->folder, watcher->force);
 	}
@@ -306,7 +311,8 @@ static bool read_request(const struct option_values *values, struct explore_requ
 	request->beyond = values[OPTION_BEYOND].n > 0;
 	request->strict = values[OPTION_STRICT].n > 0;
 	request->counts = request->notes = true;
-	request->repeats = (modules_text() != NULL || protocols_programs_allowed()) && !request->shows;
+	bool allows_programs = protocols_programs_allowed() || programs_allowed_command(0) != NULL;
+	request->repeats = (modules_text() != NULL || allows_programs) && !request->shows;
 	request->learns = values[OPTION_NO_LEARNING].n == 0;
 	request->first = values[OPTION_FIRST].n > 0 && !request->shows;
 	return true;

@@ -2,7 +2,9 @@
 
 #include "base/file_digest.h"
 #include "base/memory.h"
+#include "base/process.h"
 #include "command.h"
+#include "modules.h"
 #include "trace_figure.h"
 #include "trace_story.h"
 
@@ -106,6 +108,8 @@ static void write_story(const struct explore_violation *violation, const struct 
 	fprintf(out, "# Found by synod explore: %s.\n", violation->reason);
 	if (violation->minimal) {
 		fputs("# Each of its faults, lies and validators is needed for this to happen.\n", out);
+	} else {
+		fputs("# The shrinking ended early, so some faults may be needless. Another --seed may find fewer.\n", out);
 	}
 	fputs("#\n", out);
 	tell(shown, "#", out);
@@ -199,11 +203,18 @@ int violation_keep(
 int violation_write(
 	const struct explore_violation *violation, const struct scenario_file *file, const char *folder, bool force)
 {
+	char again[96];
+	const char *allowance = protocols_programs_allowed() ? " --allow-external" : "";
+	if (programs_allowed_command(0) != NULL) {
+		allowance = " --allow-command ...";
+	}
+	snprintf(again, sizeof(again), "shows it again with `synod run%s%s`", allowance,
+		modules_text() != NULL ? " --module ..." : "");
 	const struct {
 		const char *ending, *begins, *what;
 		void (*write)(const struct explore_violation *violation, const struct shown *shown, FILE *out);
 	} files[] = {
-		{"yaml", "# Found by synod explore", "shows it again with `synod run`", write_story},
+		{"yaml", "# Found by synod explore", again, write_story},
 		{"txt", "# ", "its trace", write_trace},
 	};
 	struct shown shown = show_again(violation, file);

@@ -266,10 +266,24 @@ TEST(the_search_learns_the_types_of_messages)
 
 TEST(a_finding_repeats_and_completes_when_corrected)
 {
-	expect(EXPLORE("forgets") "-o found", 1, "isolation broke");
+	expect(EXPLORE("forgets") "-o found", 1, "isolation.yaml: shows it again with `synod run --allow-external`");
 	expect("$SYNOD run found/isolation.yaml --allow-external", 0, "isolation broken");
 	expect("$SYNOD run found/isolation.yaml --allow-external --set protocol.command='python3 -S lists.py'", 0,
 		"completed");
+}
+
+TEST(a_program_that_is_allowed_by_name_must_repeat_too)
+{
+	write_file("unsteady.py",
+		"from runner import *\n"
+		"def handle(me, src, b, m):\n"
+		"    if b['type'] == 'echo':\n"
+		"        say(me, type='noise', text=os.urandom(8).hex())\n"
+		"        say(src, type='echo_ok', in_reply_to=b['msg_id'], echo=b['echo'])\n"
+		"serve(handle)\n");
+	expect("$SYNOD explore lists.yaml -j 1 --runs 4 --set workload=requests --allow-command 'python3 -S unsteady.py' "
+		   "--set protocol.command='python3 -S unsteady.py'",
+		2, "its runs do not repeat");
 }
 
 TEST(an_abort_is_a_finding)
