@@ -562,6 +562,16 @@ static void doubt_names(struct csv *csv, size_t i, size_t misfit)
 	}
 }
 
+/* Are all cells numbers without a unit of their own, if the stated mark separates thousands? */
+static bool has_stated_thousands(struct csv *csv, size_t i)
+{
+	if (csv->typed[i].marks.thousands == NULL) {
+		return false;
+	}
+	const struct trial trial = try_marks(csv, i, csv->typed[i].marks, false);
+	return trial.misfit == csv->table->n_rows && trial.grouped && trial.unit_text[0] == '\0';
+}
+
 static void guess_type(struct csv *csv, size_t i)
 {
 	struct table_column *typed = &csv->typed[i];
@@ -580,8 +590,9 @@ static void guess_type(struct csv *csv, size_t i)
 		typed->type = TYPE_TIME;
 		return;
 	}
-	/* Callers that want all texts, or no units, read only plain numbers. */
-	const size_t misfit = csv->request->texts || !csv->request->units ? first : read_decorated(csv, i, first);
+	/* Callers that want all texts, or no units, read only plain numbers, and those with a stated mark between thousands. */
+	const bool reads = (!csv->request->texts && csv->request->units) || has_stated_thousands(csv, i);
+	const size_t misfit = reads ? read_decorated(csv, i, first) : first;
 	if (misfit == n) {
 		return;
 	}
