@@ -168,8 +168,8 @@ static struct measured_curves curves_of(struct fit *fit)
 		}
 		if (row->after != NULL) {
 			const double x = axis == NULL ? (double)i + 1 : row->numbers[fit->axis] / axis->per_unit;
-			figure.points[figure.n_points++] = (struct curve_point){
-				numbers[row->curve], x, row->measured, row->after->kpis, row->is_fitted};
+			figure.points[figure.n_points++] = (struct curve_point){numbers[row->curve], x, row->measured,
+				row->after->kpis, row->is_fitted, i < fit->n_table_rows && !row->is_measured};
 		}
 	}
 	return figure;

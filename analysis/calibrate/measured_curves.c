@@ -35,12 +35,13 @@ static void draw_curve(struct plot *plot, const struct measured_curves *figure, 
 	const struct quantity *y, double x_scale)
 {
 	char comment[400];
-	snprintf(comment, sizeof(comment), "%s: %.100s: x, simulated, measured, fitted", y->name, figure->names[curve]);
+	snprintf(comment, sizeof(comment), "%s: %.100s: x, simulated, measured, fitted, predicted", y->name,
+		figure->names[curve]);
 	const size_t block = plot_block(plot, comment), style = plot_style(curve);
 	for (const struct curve_point *point = figure->points; point < figure->points + figure->n_points; point++) {
 		if (point->curve == curve) {
-			fprintf(plot->data, "%.10g %.10g %.10g %d\n", point->x * x_scale, fabs(point->simulated[kpi] * y->scale),
-				fabs(point->measured[kpi] * y->scale), point->is_fitted);
+			fprintf(plot->data, "%.10g %.10g %.10g %d %d\n", point->x * x_scale, fabs(point->simulated[kpi] * y->scale),
+				fabs(point->measured[kpi] * y->scale), point->is_fitted, point->is_predicted);
 		}
 	}
 	size_t n_points = 0;
@@ -50,6 +51,9 @@ static void draw_curve(struct plot *plot, const struct measured_curves *figure, 
 	fputs(curve == 0 ? "plot " : ", \\\n\t", plot->script);
 	if (figure->x_key != NULL && n_points > 1) {
 		fprintf(plot->script, "data index %zu using 1:2 with lines ls %zu", block, style);
+		fprintf(plot->script,
+			", \\\n\t'' index %zu using 1:($5 == 1 ? $2 : NaN) with points pt 2 ps 0.6 lw 1.2 lc rgb colour(%zu)",
+			block, style);
 	} else {
 		fprintf(
 			plot->script, "data index %zu using 1:2 with points pt 2 ps 0.6 lw 1.2 lc rgb colour(%zu)", block, style);

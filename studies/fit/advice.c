@@ -151,6 +151,28 @@ static bool advise_alone(struct fit *fit, size_t key)
 	return is_rough || own->is_unseen;
 }
 
+/* Real tails come from pauses and varying delays. A fit without them raises the costs instead, and spoils the other KPIs. */
+static void advise_on_tails(struct fit *fit, struct row_set set)
+{
+	for (size_t kpi = 0; kpi < fit->n_kpis && fit->n_kpis > 1; kpi++) {
+		const char *name = fit->kpis[kpi].kpi->name;
+		const bool is_tail = strstr(name, "_p9") != NULL || strstr(name, "_max") != NULL;
+		size_t n = 0, n_low = 0;
+		for (size_t i = 0; i < set.n && is_tail; i++) {
+			const double measured = fit->rows[set.rows[i]].measured[kpi];
+			n += !isnan(measured);
+			n_low += trial_outcome(fit, &fit->best, set.rows[i])->kpis[kpi] < (1 - POOR_ERROR) * measured;
+		}
+		if (n > 0 && 2 * n_low >= n) {
+			advise(fit,
+				"The simulated `%s` is too low, which can distort the fit of the other KPIs. A long tail needs a cause in the "
+				"scenario, such as a `network.latency` that varies. Add one, or choose the other KPIs with --kpi.",
+				name);
+			return;
+		}
+	}
+}
+
 static void advise_on_errors(struct fit *fit, struct row_set set)
 {
 	const size_t n_values = errors_count(fit, set);
@@ -177,6 +199,7 @@ void advice_give(struct fit *fit, struct row_set set)
 {
 	struct probes probes = {.n = 0};
 	advise_on_errors(fit, set);
+	advise_on_tails(fit, set);
 	for (size_t key = 0; key < fit->n_keys; key++) {
 		const size_t other = fit->keys[key].partner;
 		if (other != FIT_NO_KEY && (other > key || fit->keys[other].partner != key)) {

@@ -23,9 +23,9 @@ static const struct {
 	const char *names, *key;
 } usual_keys[] = {
 	{"load|offered|offeredload|rate|sendrate|inputrate", "workload.arrivals.rate"},
-	{"node", "validators"},
+	{"node|replica|server|clustersize", "validators"},
 	{"client", "workload.clients"},
-	{"requestsize", "workload.size"},
+	{"requestsize|valuesize|payload|payloadsize|txsize|transactionsize", "workload.size"},
 };
 
 /* Usual headings of KPIs, besides their names and labels. A heading has `delay` for `latency`. */
@@ -414,7 +414,11 @@ static bool add_column(struct reading *reading, size_t column)
 	if (key != NULL) {
 		return add_key(reading, column, key);
 	}
-	const struct name name = name_of(table_heading(reading->table, column));
+	struct name name = name_of(table_heading(reading->table, column));
+	const size_t n_letters = strlen(name.letters);
+	if (strstr(heading, "(B)") != NULL && n_letters > 0 && name.letters[n_letters - 1] == 'b') {
+		name.letters[n_letters - 1] = '\0'; /* the reader of tables takes these bytes for a label */
+	}
 	for (size_t i = 0; i < sizeof(usual_keys) / sizeof(*usual_keys); i++) {
 		if (cell_is_one_of(name.letters, usual_keys[i].names)) {
 			table_input_note(
@@ -511,6 +515,20 @@ static bool take_scenario(const struct reading *reading, struct fit_row *row, co
 	return true;
 }
 
+/* Does the row have a load, although the scenario's clients send a request only after an answer? */
+static bool lacks_arrivals(const struct fit *fit, const struct fit_row *row)
+{
+	bool has_load = false, has_kind = false;
+	for (size_t column = 0; column < fit->n_columns; column++) {
+		const char *key = row->settings[column] == NULL ? "" : fit->columns[column].key;
+		has_load |= strcmp(key, "workload.arrivals.rate") == 0;
+		has_kind |= strcmp(key, "workload.arrivals") == 0 || strcmp(key, "workload.arrivals.kind") == 0;
+	}
+	struct number_key number;
+	return has_load && !has_kind &&
+		!scenario_number_key(scenario_point(fit->request.file, 0), "workload.arrivals.rate", &number);
+}
+
 static bool check_row(const struct reading *reading, size_t row_i)
 {
 	struct fit *fit = reading->fit;
@@ -519,7 +537,11 @@ static bool check_row(const struct reading *reading, size_t row_i)
 	struct scenario_file *file = row_scenario(fit, row, &fit->best, diagnostics);
 	if (file == NULL) {
 		diagnostics_print(diagnostics, reading->input->notes);
-		table_input_refuse(reading->input, "line %u: the scenario does not accept the keys of this row", row->line);
+		table_input_refuse(reading->input, "line %u: the scenario does not accept the keys of this row%s", row->line,
+			lacks_arrivals(fit, row)
+				? "; a column of loads needs arrivals with a rate: add `arrivals: {kind: poisson, rate: "
+				  "100 /s}` to the scenario's `workload`"
+				: "");
 	}
 	const bool good = file != NULL && take_scenario(reading, row, file);
 	scenario_close(file);

@@ -193,6 +193,33 @@ static void find_rivals(const struct profile *profile, size_t one, size_t other)
 	}
 }
 
+static void cover(struct fit *fit, struct fit_point point)
+{
+	for (size_t key = 0; key < fit->n_keys; key++) {
+		struct fit_key *own = &fit->keys[key];
+		const double value = point.values[key];
+		if (value < own->ends[0].value || value > own->ends[1].value) {
+			const size_t side = value > own->ends[1].value;
+			own->ends[side] = (struct fit_end){value, value <= own->least || value >= own->most, point};
+			own->rivals[side] = point;
+		}
+	}
+}
+
+/* The profile of one key can meet a point that fits and lies beyond the ends of another key. Each range includes such points. */
+static void cover_fitting_points(const struct profile *profile)
+{
+	struct fit *fit = profile->fit;
+	for (const struct fit_trial *trial = fit->trials; trial != NULL; trial = trial->next) {
+		if (was_tried(profile, trial) && rise_at(profile, trial->point) <= 1) {
+			cover(fit, trial->point);
+		}
+	}
+	for (size_t i = 0; i < 2 * fit->n_keys; i++) {
+		cover(fit, fit->keys[i / 2].ends[i % 2].point);
+	}
+}
+
 void ranges_find(struct fit *fit, struct row_set set)
 {
 	struct profile profile;
@@ -208,6 +235,7 @@ void ranges_find(struct fit *fit, struct row_set set)
 			own->partner = FIT_NO_KEY;
 		}
 	} while (++n_rounds < 3 && take_better(&profile));
+	cover_fitting_points(&profile);
 	for (size_t key = 0; key < fit->n_keys; key++) {
 		for (size_t other = key + 1; other < fit->n_keys; other++) {
 			find_rivals(&profile, key, other);

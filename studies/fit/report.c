@@ -241,10 +241,11 @@ static void print_errors(const struct fit *fit, size_t width, FILE *out)
 
 static void print_remarks(const struct fit *fit, FILE *out)
 {
-	size_t n_left_out = 0;
+	size_t n_left_out = 0, n_predicted = 0;
 	for (size_t i = 0; i < fit->n_table_rows; i++) {
 		const struct fit_row *row = &fit->rows[i];
 		n_left_out += row->is_measured && left_out(row) != NULL;
+		n_predicted += !row->is_measured;
 		if (row->after->n_unfinished > 0) {
 			fprintf(out, "\nRow %zu: %u of %u runs did not complete, so its KPIs may mislead. The first is %s\n", i + 1,
 				row->after->n_unfinished, row->after->n_runs, row->after->reason);
@@ -254,6 +255,12 @@ static void print_remarks(const struct fit *fit, FILE *out)
 		fprintf(out, "\nThe fit was repeated %zu times, so that each row was left out once.\n", fit->n_folds);
 	} else if (n_left_out == 0 && fit->n_keys > 0) {
 		fputs("\nNo row was left out, so the error of a prediction is unknown.\n", out);
+	}
+	if (n_predicted > 0 && fit->n_keys > 0) {
+		fputs(
+			"\nThe range of a prediction covers only the doubt about the fitted keys, and the real value may lie outside it. "
+			"Expect errors like those of rows that were left out, and larger ones beyond the measured sizes and loads.\n",
+			out);
 	}
 }
 

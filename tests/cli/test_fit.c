@@ -186,6 +186,40 @@ TEST(tables_have_any_spelling)
 		0, NULL);
 }
 
+TEST(a_spreadsheet_leads_to_a_prediction)
+{
+	write_file("mine.yaml", "validators: 3\nprotocol: raft\nworkload: requests\nstop: {items: 20}\n");
+	write_file("rows.csv",
+		"Replicas,Payload (B),Throughput (1/s),p99 latency (ms)\n3,\"1,024\",\"1,000\",9\n5,512,990,9\n9,512,,\n");
+	struct output output = finish(
+		start("$SYNOD calibrate mine.yaml --to rows.csv --form '{thousands: \",\"}' --fit network.latency --json"));
+	assert_true(number_of(output.out, "\"row\": 1", "\"measured\"") == 1000);
+	assert_true(number_of(output.out, "\"row\": 1", "\"workload.size\"") == 1024);
+	assert_true(number_of(output.out, "\"row\": 3", "\"validators\"") == 9);
+	assert_non_null(strstr(output.out, "The simulated `latency_p99_s` is too low"));
+	assert_non_null(strstr(output.out, "The range of a prediction covers only"));
+	output_free(&output);
+	expect("grep -c ' 1$' figures/mine-fitted.dat", 0, "2"); /* one cross in each panel */
+	expect("$SYNOD stats rows.csv --kpi throughput --by replicas --form '{thousands: \",\"}'", 0, " 1000");
+}
+
+/* The longest delay that fits is met only in the search for the shortest write. */
+TEST(a_range_includes_the_values_that_the_advice_names)
+{
+	write_file("mine.yaml",
+		"validators: 3\nprotocol: {kind: raft, heartbeat: 100 ms, election_timeout: [1 s, 2 s]}\nnode: {like: server}\n"
+		"network: {latency: 100 us, transport: tcp}\nworkload: {kind: requests, client_timeout: off}\nstop: {items: 30}\n");
+	write_file(
+		"rows.csv", "nodes,clients,throughput\n3,1,610\n3,16,6900\n3,128,21400\n5,1,570\n5,16,5800\n5,128,15900\n");
+	struct output output = finish(
+		start(FIT "rows.csv --rows all --fit network.latency,node.receive,protocol.write_delay --json"));
+	const char *named = strstr(output.out, "fit about as well as ");
+	assert_non_null(named);
+	const double delay_us = strtod(named + strlen("fit about as well as "), NULL);
+	assert_true(delay_us > 100 && delay_us < 1e6 * number_of(output.out, "network.latency", "\"high\"") + .5);
+	output_free(&output);
+}
+
 TEST(mistakes_are_told)
 {
 	static const struct {
@@ -201,7 +235,8 @@ TEST(mistakes_are_told)
 		{"validators,latency_ms\n4,fast\n5,7\n6,8\n", "", "line 2"},
 		{"validators,latency_ms\n4,-1\n", "", "line 2: `latency_ms` cannot be -1"},
 		{"validators,rtt (ms)\n4,20\n", "", "no column has a KPI"},
-		{"servers,latency_ms\n3,20\n5,30\n", "", "no column has a key"},
+		{"boxes,latency_ms\n3,20\n5,30\n", "", "no column has a key"},
+		{"load,latency_ms\n100,20\n", "", "add `arrivals: {kind: poisson"},
 		{"validators,latency_ms\n3,20\n0,30\n", "", "line 3: the scenario does not accept"},
 		{"network.latnecy,latency_ms\n3 ms,20\n", "", "did you mean"},
 		{"validators,latency_ms\n3,20\n", "--fit node.recieve", "did you mean"},

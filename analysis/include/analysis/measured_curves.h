@@ -9,6 +9,7 @@ struct curve_point {
 	double x;
 	const double *measured, *simulated; /* by KPI; NaN: none */
 	bool is_fitted;
+	bool is_predicted; /* the user has asked for it in a row without measurements */
 };
 
 struct measured_curves {
