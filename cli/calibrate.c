@@ -55,6 +55,21 @@ static int calibrate(const struct message_log *log, const char *matrix, bool for
 	return status;
 }
 
+/* A log may have any name. */
+static bool is_scenario(const char *path)
+{
+	const char *dot = strrchr(path, '.');
+	if (dot == NULL || (strcmp(dot, ".yaml") != 0 && strcmp(dot, ".yml") != 0)) {
+		return false;
+	}
+	struct diagnostics *silent = diagnostics_create();
+	struct scenario_file *file = scenario_read(path, NULL, 0, silent);
+	const bool is_read = file != NULL;
+	scenario_close(file);
+	diagnostics_destroy(silent);
+	return is_read;
+}
+
 /* Refuses the options of the command's other form. */
 static bool check_options(const struct option_values *values, const char *argument)
 {
@@ -67,8 +82,7 @@ static bool check_options(const struct option_values *values, const char *argume
 			return false;
 		}
 	}
-	const char *dot = strrchr(argument, '.');
-	if (!has_rows && dot != NULL && (strcmp(dot, ".yaml") == 0 || strcmp(dot, ".yml") == 0)) {
+	if (!has_rows && is_scenario(argument)) {
 		complain("a scenario needs measured rows: add --to ROWS.csv");
 		return false;
 	}

@@ -64,7 +64,8 @@ class Calibration:
 def table_text(frame: Any) -> str:
     """The frame as CSV, with its durations in seconds."""
     for name in frame.columns[[kind.kind == "m" for kind in frame.dtypes]]:
-        frame = frame.assign(**{f"{name} (s)": frame[name].dt.total_seconds()}).drop(columns=name)
+        heading = f"{str(name).removesuffix('_s')} (s)"
+        frame = frame.assign(**{heading: frame[name].dt.total_seconds()}).drop(columns=name)
     return settings_text(frame)
 
 

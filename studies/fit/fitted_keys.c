@@ -136,7 +136,7 @@ static bool read_search(struct fit *fit, struct fit_key *key, char *range)
 	if (colon == NULL || !read_bound(param, range, &key->least) || !read_bound(param, colon + 1, &key->most) ||
 		key->least <= 0 || key->least >= key->most) {
 		return table_input_fail(fit->request.table,
-			"--fit %s=LOW:HIGH needs two rising values above 0, and each must be %s", key->path,
+			"the search of `%s` needs two rising values above 0, as in LOW:HIGH, and each must be %s", key->path,
 			param_kinds[param->kind].expected);
 	}
 	return true;

@@ -256,6 +256,8 @@ TEST(mistakes_are_told)
 		expect(command, 2, cases[i].said);
 	}
 	expect("$SYNOD calibrate mine.yaml --fit node.send", 2, "--to ROWS.csv");
+	expect("$SYNOD calibrate mine.yaml", 2, "--to ROWS.csv");
+	expect("$SYNOD trace mine.yaml -o log.csv && mv log.csv log.yaml && $SYNOD calibrate log.yaml", 0, "network:");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);

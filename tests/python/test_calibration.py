@@ -12,7 +12,8 @@ import pandas
 class Calibration(Case):
     def test_a_frame_is_fitted_and_a_gap_is_predicted(self):
         """A request of PBFT takes five delays, whatever the number of validators."""
-        frame = pandas.DataFrame({"servers": [4, 7, 10], "latency": pandas.to_timedelta([100, 100, None], unit="ms")})
+        latencies = pandas.to_timedelta([100, 100, None], unit="ms")
+        frame = pandas.DataFrame({"servers": [4, 7, 10], "latency_mean_s": latencies})
         found = synod.calibrate(SMALL, frame, {"network.latency": ("1 ms", "1 s")}, rows=[1],
                                 set={"network.latency": .005}, names={"servers": "validators"})
         self.assertAlmostEqual(found.keys["fitted"][0], .02, delta=.0003)
