@@ -1,5 +1,5 @@
 /* A library's files on the validator's device (node_write). Each sync is one write of the device, whose parts are the
- * records that it covers. */
+ * records that it covers. The device chooses among the waiting syncs, so that a library cannot rely on an order between files. */
 #include "host.h"
 
 struct held_message {
@@ -13,6 +13,7 @@ struct glue_sync {
 	struct glue_sync *next;
 	struct glue_file *file;
 	size_t begin, end; /* the numbers of its records */
+	bool blocks;
 	void (*done)(void *context);
 	void *context;
 	struct held_message *held, **held_end;
@@ -88,6 +89,7 @@ void glue_sync(unsigned file)
 {
 	struct glue_file *own = own_file(file);
 	own_disk()->blocking = add_sync(own, NULL, NULL);
+	own_disk()->blocking->blocks = true;
 	if (!node_caches(glue_node())) {
 		own->n_safe = own->n_written;
 	}
@@ -126,6 +128,29 @@ static void keep_parts(const struct disk_record *write, uint32_t n_parts)
 	}
 }
 
+/* Moves the oldest sync of a random file to the front. Nothing overtakes a blocking sync, since the library would have asked
+ * for it only afterwards. */
+static void choose_next(struct glue_disk *disk)
+{
+	struct glue_sync *before[GLUE_FILES]; /* of each sync that may overtake the first */
+	bool waits[GLUE_FILES] = {false};
+	size_t n = 0;
+	for (struct glue_sync *sync = disk->first; !sync->blocks && sync->next != NULL; sync = sync->next) {
+		waits[sync->file - disk->files] = true;
+		if (!waits[sync->next->file - disk->files]) {
+			before[n++] = sync;
+		}
+	}
+	size_t choice = n > 0 ? glue_random(n + 1) : 0;
+	if (choice < n) {
+		struct glue_sync *chosen = before[choice]->next;
+		before[choice]->next = chosen->next;
+		disk->last = disk->last == chosen ? before[choice] : disk->last;
+		chosen->next = disk->first;
+		disk->first = chosen;
+	}
+}
+
 void glue_disk_synced(void)
 {
 	struct glue_disk *disk = own_disk();
@@ -136,6 +161,7 @@ void glue_disk_synced(void)
 	}
 	disk->first = sync->next;
 	if (disk->first != NULL) {
+		choose_next(disk);
 		begin_write(disk->first);
 	}
 	if (disk->blocking == sync) {

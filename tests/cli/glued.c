@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 
-enum { SYNC_LATER, SYNC_BLOCKS, SYNC_NEVER };
+enum { SYNC_LATER, SYNC_BLOCKS, SYNC_NEVER, SYNC_OTHER };
 enum { FLAW_NONE, FLAW_ASSERT, FLAW_ABORT, FLAW_NULL, FLAW_REVERSED, FLAW_CLOCK, FLAW_RARE, FLAW_TWO };
 enum { LOG, SNAPSHOT };
 #define ENTRIES_MAX 1000
@@ -16,7 +16,7 @@ struct settings {
 
 static const struct param params[] = {
 	GLUE_PARAMS,
-	{PARAM(CHOICE, "sync", struct settings, sync), .choices = "later|blocks|never", .fallback = "later",
+	{PARAM(CHOICE, "sync", struct settings, sync), .choices = "later|blocks|never|other", .fallback = "later",
 		.help = "sync"},
 	{PARAM(CHOICE, "flaw", struct settings, flaw), .choices = "none|assert|abort|null-pointer|reversed|clock|rare|two",
 		.fallback = "none", .help = "flaw"},
@@ -72,6 +72,11 @@ static bool request(void *state, transaction_id transaction)
 	glue_write(0, &transaction, sizeof(transaction));
 	if (settings()->sync == SYNC_LATER) {
 		glue_sync_later(0, apply_next, server);
+		return true;
+	}
+	if (settings()->sync == SYNC_OTHER) { /* it waits for a later sync of another file */
+		glue_sync_later(0, NULL, NULL);
+		glue_sync_later(1, apply_next, server);
 		return true;
 	}
 	if (settings()->sync == SYNC_BLOCKS) {

@@ -40,6 +40,16 @@ TEST(a_crash_loses_what_is_not_synced)
 	expect(RUN DISK("unsynced: torn", "12 ms") "--set protocol.flaw=abort --set replications=12", 1, " completed, ");
 }
 
+/* The requests arrive at 10 ms, and the device then completes a sync every 5 ms. In the order of the calls, each entry would be
+ * safe before it is applied. */
+TEST(a_sync_may_overtake_one_of_another_file)
+{
+	expect(RUN "--set protocol.sync=other --set workload.clients=3 --set replications=12", 0, "completed");
+	expect(RUN "--set protocol.sync=other --set workload.clients=3 --set replications=12 "
+			   "--set 'faults=[{kind: crash, nodes: [0], from: 27 ms, until: 90 ms}]'",
+		0, "of 12 runs are unsafe");
+}
+
 TEST(entries_are_compared_when_they_are_applied_again)
 {
 	expect(RUN CRASH "--set protocol.flaw=reversed", 0, "agreement broken at 0.09 s");

@@ -58,7 +58,8 @@ void *glue_realloc(void *old, size_t size);
 void glue_send(uint32_t to, struct message head, const void *bytes, size_t size);
 
 /* The disk has GLUE_FILES files, which are lists of records. A crash loses the records that no sync has made safe, and the
- * fault `disk` can tear a sync between two records. The disk executes one sync after another.
+ * fault `disk` can tear a sync between two records. The disk executes one sync at a time. The syncs of one file keep their
+ * order, but a sync may overtake a waiting glue_sync_later of another file.
  *
  * - glue_write appends a copy of the bytes.
  * - glue_sync blocks: the records are safe at once, and later messages leave when `write_delay` has passed.
