@@ -27,7 +27,7 @@ static const struct param params[] = {
 };
 
 /* Each record is the whole content of its file, so only the last one counts. */
-enum { VOTE_FILE, LOG_FILE };
+enum { VOTE_FILE, LOG_FILE, SNAPSHOT_FILE };
 
 struct vote {
 	raft_term term;
@@ -42,7 +42,7 @@ struct link {
 struct log {
 	raft_index first, last;
 	const struct link *end;
-	const struct raft_snapshot *snapshot;
+	const struct raft_snapshot *snapshot; /* the latest; SNAPSHOT_FILE may have a later one after a crash */
 };
 
 struct server {
@@ -153,20 +153,32 @@ static void snapshot_stored(void *context)
 	request->cb(request, 0);
 }
 
+/* The log may drop entries only when the snapshot that replaces them is safe. */
+static void own_snapshot_stored(void *context)
+{
+	struct server *server = context;
+	struct log *log = &server->log;
+	log->snapshot = last_record(SNAPSHOT_FILE, NULL);
+	if (log->snapshot->index >= log->first + server->raft.snapshot.trailing) {
+		log->first = log->snapshot->index + 1 - server->raft.snapshot.trailing;
+	}
+	snapshot_stored(&server->raft.snapshot.put);
+}
+
 /* `trailing` is 0 for a snapshot from the leader, which replaces the whole log. */
 static int io_snapshot_put(struct raft_io *io, unsigned trailing, struct raft_io_snapshot_put *request,
 	const struct raft_snapshot *snapshot, raft_io_snapshot_put_cb done)
 {
 	struct log *log = &((struct server *)io->impl)->log;
-	if (trailing == 0) {
-		*log = (struct log){.first = snapshot->index + 1, .last = snapshot->index};
-	} else if (snapshot->index >= log->first + trailing) {
-		log->first = snapshot->index + 1 - trailing;
-	}
-	log->snapshot = copy_snapshot(snapshot);
-	glue_write(LOG_FILE, log, sizeof(*log));
 	request->cb = done;
-	glue_sync_later(LOG_FILE, snapshot_stored, request);
+	if (trailing == 0) {
+		*log = (struct log){.first = snapshot->index + 1, .last = snapshot->index, .snapshot = copy_snapshot(snapshot)};
+		glue_write(LOG_FILE, log, sizeof(*log));
+		glue_sync_later(LOG_FILE, snapshot_stored, request);
+	} else {
+		glue_write(SNAPSHOT_FILE, snapshot, sizeof(*snapshot));
+		glue_sync_later(SNAPSHOT_FILE, own_snapshot_stored, io->impl);
+	}
 	return 0;
 }
 
@@ -310,6 +322,10 @@ static void start(void *state)
 	struct raft *raft = &server->raft;
 	const struct settings *settings = glue_node()->settings;
 	server->log = *(const struct log *)last_record(LOG_FILE, &(struct log){.first = 1});
+	const struct raft_snapshot *own = last_record(SNAPSHOT_FILE, NULL);
+	if (own != NULL && (server->log.snapshot == NULL || own->index > server->log.snapshot->index)) {
+		server->log.snapshot = own;
+	}
 	if (server->log.last == 0) {
 		bootstrap(&server->log);
 	}
