@@ -17,6 +17,7 @@
 #include <string.h>
 
 #define PROBE_REQUESTS 21
+#define SECOND_WAIT 5        /* it follows this request */
 #define PROBE_EVENTS 1000000 /* beside three times as many as the run had */
 
 struct probe {
@@ -25,9 +26,11 @@ struct probe {
 	uint64_t wanted;    /* the last instance that an honest validator had executed */
 	bool *lags;         /* by validator */
 	uint32_t n_requests;
+	uint64_t n_lacking;       /* instances, after the second wait */
 	struct scenario scenario; /* the run's, without its end */
 	/* The result: */
 	bool is_decided;
+	bool advances; /* a lagging validator has still executed instances after the second wait */
 	uint32_t n_behind, first_behind;
 };
 
@@ -54,6 +57,15 @@ static uint32_t count_behind(const struct lab *lab, const struct probe *probe, u
 			*first = i;
 			n++;
 		}
+	}
+	return n;
+}
+
+static uint64_t count_lacking(const struct lab *lab, const struct probe *probe)
+{
+	uint64_t n = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		n += probe->lags[i] && watch_reached(lab, i) < probe->wanted ? probe->wanted - watch_reached(lab, i) : 0;
 	}
 	return n;
 }
@@ -88,7 +100,9 @@ bool totality_probes(struct lab *lab)
 	if (probe->n_requests == PROBE_REQUESTS || count_behind(lab, lab->ending.probe, &first) == 0) {
 		return false;
 	}
-	probe->n_requests++;
+	if (probe->n_requests++ == SECOND_WAIT) {
+		probe->n_lacking = count_lacking(lab, probe);
+	}
 	lab->ending.phase = PHASE_RUNNING;
 	probe->ops->add_item(lab);
 	note_progress(lab);
@@ -98,13 +112,14 @@ bool totality_probes(struct lab *lab)
 bool totality_waits(const struct lab *lab)
 {
 	uint32_t n = lab->ending.probe->n_requests, first;
-	return (n == 1 || n == 5 || n == PROBE_REQUESTS) && count_behind(lab, lab->ending.probe, &first) > 0;
+	return (n == 1 || n == SECOND_WAIT || n == PROBE_REQUESTS) && count_behind(lab, lab->ending.probe, &first) > 0;
 }
 
 void totality_conclude_probe(struct lab *lab)
 {
 	struct probe *probe = lab->ending.probe;
 	probe->n_behind = count_behind(lab, lab->ending.probe, &probe->first_behind);
+	probe->advances = count_lacking(lab, probe) < probe->n_lacking;
 	probe->is_decided = probe->n_behind == 0 || (probe->n_requests > 0 && has_stalled_for_good(lab)) ||
 		(probe->n_requests == PROBE_REQUESTS && lab->ending.verdict == VERDICT_COMPLETED);
 }
@@ -173,10 +188,11 @@ static bool is_connected(const struct lab *lab)
 		(world->links == NULL || lab->replicas->n_up == world->n_validators);
 }
 
-/* No finite wait tells a validator that is stuck from one that a fault slows down for ever. */
-static bool may_be_slow(const struct scenario *scenario)
+/* No finite wait tells a validator that is stuck from one that catches up step by step, or that a fault slows down for ever. */
+static bool may_be_slow(const struct scenario *scenario, const struct probe *probe)
 {
-	return has_fault(scenario, "makes validators late", true) || has_fault(scenario, "delays messages", true);
+	return probe->advances || has_fault(scenario, "makes validators late", true) ||
+		has_fault(scenario, "delays messages", true);
 }
 
 static bool tolerates_liars(const struct lab *lab)
@@ -257,7 +273,7 @@ void totality_judge(struct lab *lab, const struct run_request *request, const st
 	} else if (plugin_declares(&lab->scenario->workload, "takes further requests") && lab->treasury == NULL) {
 		ops->repeat(request, &probe);
 	}
-	if (probe.is_decided && probe.n_behind > 0 && may_be_slow(lab->scenario)) {
+	if (probe.is_decided && probe.n_behind > 0 && may_be_slow(lab->scenario, &probe)) {
 		outside_remark(lab->environment,
 			"a validator lags at the end, but `totality` was not checked, because it may only be slow");
 	} else if (probe.is_decided) {

@@ -56,6 +56,23 @@ TEST(a_slow_validator_is_not_behind)
 		"it may only be slow");
 }
 
+TEST(a_validator_may_fetch_one_entry_with_each_request)
+{
+	write_file("fetch.lua",
+		"tolerates, clients = 'n > 2f', 'first'\nlocal entries, known, have = {}, {}, 0\n"
+		"function request(transaction)\n"
+		"  if self ~= 0 or known[transaction] then return end\n"
+		"  entries[#entries + 1], known[transaction] = transaction, true\n"
+		"  broadcast('entry', #entries, transaction)\n"
+		"end\n"
+		"function message.entry(from, instance, transaction)\n"
+		"  if instance > have + 1 then send(0, 'fetch', have + 1) end\n"
+		"  if instance == have + 1 then have = instance commit(instance, transaction) end\n"
+		"end\n"
+		"function message.fetch(from, instance) send(from, 'entry', instance, entries[instance]) end\n");
+	expect(RUN "--strict --set protocol=fetch.lua --set stop.items=40", 0, "it may only be slow");
+}
+
 TEST(restarted_validators_and_runs_by_time_are_judged)
 {
 	expect(RUN "--strict --set 'faults=[{kind: crash, nodes: [1, 2], from: 35 ms, until: 55 ms}]'", 1,
