@@ -1,8 +1,15 @@
 #include "base/abort_guard.h"
 
+#include "base/cleanup.h"
+
 #include <setjmp.h>
 #include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
+
+#define STATUS_AFTER_EXIT 3
 
 struct guard {
 	sigjmp_buf place;
@@ -12,8 +19,23 @@ struct guard {
 static bool is_enabled;
 static _Thread_local struct guard *innermost;
 
+/* A handler of `exit` must not jump back. It can only keep a search from ending in silence, perhaps with status 0. */
+static void tell_exit(void)
+{
+	if (innermost != NULL) {
+		fputs("synod: error: exit() was called during a run. If a module calls abort() instead, only its run fails.\n",
+			stderr);
+		fflush(NULL);
+		cleanup_now();
+		_exit(STATUS_AFTER_EXIT);
+	}
+}
+
 void abort_guards_enable(void)
 {
+	if (!is_enabled) {
+		atexit(tell_exit);
+	}
 	is_enabled = true;
 }
 

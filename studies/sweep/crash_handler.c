@@ -45,6 +45,8 @@ static void leave_if_harmless(int number, const siginfo_t *info)
 		abort_guard_jump("a null pointer");
 	} else if (number == SIGFPE && info->si_code == FPE_INTDIV) {
 		abort_guard_jump("a division by zero");
+	} else if (number == SIGILL && info->si_code == ILL_ILLOPN) {
+		abort_guard_jump("an illegal instruction, such as that of __builtin_trap()");
 	}
 }
 

@@ -1,4 +1,5 @@
 /* This program is built once for each form of base/system.h. */
+#include "base/abort_guard.h"
 #include "base/cleanup.h"
 #include "base/system.h"
 #include "control_groups.h"
@@ -90,6 +91,27 @@ TEST_WITH(a_folder_is_removed_without_following_links, create_folder, remove_fol
 	system_remove_folder(inside("gone"));
 	assert_int_not_equal(access(inside("gone"), F_OK), 0);
 	assert_int_equal(access(inside("kept/file"), F_OK), 0);
+}
+
+static void leave(void *context)
+{
+	close(STDERR_FILENO);
+	exit(0);
+}
+
+TEST(a_module_that_exits_reports_no_success)
+{
+	int status;
+	char cause[ABORT_CAUSE];
+	fflush(NULL);
+	pid_t child = fork();
+	if (child == 0) {
+		abort_guards_enable();
+		abort_guard_call(leave, NULL, cause);
+		_exit(0);
+	}
+	assert_int_equal(waitpid(child, &status, 0), child);
+	assert_int_equal(WEXITSTATUS(status), 3);
 }
 
 TEST(exec_closes_new_descriptors)
