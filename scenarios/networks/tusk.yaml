@@ -10,7 +10,8 @@
 # A validator votes for a header when it has its batches (primary/src/core.rs).
 #
 # Leaders take turns by their public keys (consensus/src/lib.rs); in the program, only every second key leads. It also never commits
-# a header that the next round leaves out. Machines, regions, clients and the two fitted numbers are those of networks/hotstuff.yaml.
+# a header that the next round leaves out. Machines, regions, clients and the fitted cost of a byte are those of networks/hotstuff.yaml.
+# The window is fitted to three of Tusk's rows. Votes wait for batches, so the window of the longest connection limits the rounds.
 title: Narwhal with Tusk on five cloud regions
 replications: 3
 stop: {time: 60 s}
@@ -21,7 +22,7 @@ mempool: {kind: batches, size: 500 kB, delay: 200 ms, workers: 1, retry: 10 s, p
 replies: proposer
 node: {like: server, receive_per_mb: 13 ms}
 network:
-  transport: {kind: tcp, nagle: on, slow_start: on, window: 1.5 MB}
+  transport: {kind: tcp, nagle: on, slow_start: on, window: 2.2 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions
