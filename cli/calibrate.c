@@ -5,6 +5,7 @@
 
 #include "analysis/calibrate.h"
 #include "base/memory.h"
+#include "scenarios/scenario.h"
 
 #include <stdlib.h>
 #include <string.h>
