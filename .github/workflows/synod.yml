@@ -8,7 +8,7 @@ jobs:
   linux:
     name: ${{ matrix.name }}
     runs-on: ubuntu-latest
-    container: debian:12
+    container: {image: "debian:12", options: --init} # `--init` collects the processes that tests orphan
     strategy:
       fail-fast: false
       matrix:
