@@ -100,5 +100,18 @@ for question in "crash.h5 --kpi latency_mean_s" "crash.h5 --kpi mae --unpaired" 
 	"byzantine-limit-safety.h5 --kpi unsafe --by protocol" limit.h5; do
 	check "stats $question --json" same_text stats $question --json
 done
+
+# Few means depend on the precision of `long double`, so this compares those of many pairs of groups.
+on x86_64 run ../limit.yaml -q -o many.h5 --set search=null --set stop.items=2 --set replications=20 \
+	--set "sweep={network.latency.mean: [$(seq -s ', ' -f '%g ms' 10 49)]}" >/dev/null
+cp x86_64/many.h5 aarch64
+check "stats of 40 groups" same_text stats many.h5 --kpi latency_mean_s --json
+
+sed '/^sweep\|^search/d' limit.yaml >fit.yaml
+printf 'validators,latency (ms)\n4,70\n7,80\n10,95\n' >rows.csv
+on x86_64 trace ../fit.yaml -o ../log.csv >/dev/null
+check "calibrate from a log" same_text calibrate ../log.csv
+check "calibrate --fit" same_text calibrate ../fit.yaml --to ../rows.csv --fit network.latency.mean,node.receive \
+	--set stop.items=5 --figure none -q -j 1 --json
 check "a figure" same_figure
 counts

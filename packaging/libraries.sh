@@ -69,6 +69,30 @@ build_gsl() {
 	"$host-ar" qcs libgsl.a $(find . -name '*.o' ! -path './cblas/*')
 }
 
+# GSL computes means and variances in `long double`, whose significand has 64 bits on x86-64 and 113 on ARM. There, each
+# such operation is a call. This copy of the library calls functions that round the result to 64 bits, with ties to even.
+install_gsl() {
+	cd "$here/gsl"
+	mkdir -p rounding
+	cat >rounding/rounded.c <<-'END'
+		static long double rounded(long double value)
+		{
+			union { long double value; unsigned __int128 bits; } number = {value};
+			number.bits = (number.bits + (1ULL << 48) - 1 + (number.bits >> 49 & 1)) >> 49 << 49;
+			return number.value;
+		}
+		long double rounded_add(long double a, long double b) { return rounded(a + b); }
+		long double rounded_sub(long double a, long double b) { return rounded(a - b); }
+		long double rounded_mul(long double a, long double b) { return rounded(a * b); }
+		long double rounded_div(long double a, long double b) { return rounded(a / b); }
+	END
+	"$host-gcc" $flags -c rounding/rounded.c -o rounding/rounded.o
+	printf '__%stf3 rounded_%s\n' add add sub sub mul mul div div >rounding/names
+	"$host-objcopy" --redefine-syms=rounding/names libgsl.a "$1/libgsl.a"
+	"$host-ar" qs "$1/libgsl.a" rounding/rounded.o
+	cp -p libgslcblas.a "$1"
+}
+
 # One translation unit compiles several times faster than XGBoost's own build. It has the parts that train trees for
 # squared errors on one thread. Registries must be defined before their first use.
 build_xgboost() {
@@ -122,7 +146,7 @@ once "$here/libm" build_libm
 once "$here/xgboost" build_xgboost
 if [ "$processor" = aarch64 ]; then
 	once "$here/gsl" build_gsl
-	cp -p "$here"/gsl/libgsl*.a "$debian/lib/$processor-linux-gnu"
+	(install_gsl "$debian/lib/$processor-linux-gnu")
 fi
 once "$here/libarchive" build_libarchive
 once "$here/gnuplot" build_gnuplot
