@@ -137,6 +137,13 @@ build_gnuplot() {
 	make -j "$jobs" -C src gnuplot
 }
 
+# After a change of this script, everything that it has compiled is compiled again.
+if [ -e "$here/libraries.sh" ] && ! cmp -s packaging/libraries.sh "$here/libraries.sh"; then
+	rm -rf "$here/libm" "$here/xgboost" "$here/gsl" "$here/libarchive" "$here/gnuplot"
+fi
+mkdir -p "$here"
+cp packaging/libraries.sh "$here"
+
 need_conda_tools
 once "$here/apt" read_package_lists "$processor"
 once "$sources" download_sources
