@@ -7,6 +7,7 @@ does not add these libraries itself: it misses those that synod loads on demand,
 GLib and X11.
 """
 import json
+import re
 import shutil
 import subprocess
 import sys
@@ -80,7 +81,18 @@ def add_debian_licences(unpacked: Path, sources: Path, licences: Path) -> list[s
     return [f"    {name}={version}" for name, version in sorted(versions.items())]
 
 
+def complete_installation(prefix: Path) -> None:
+    """Mends what a wheel's installation gets wrong, since it has no fixed prefix and only one place for each source."""
+    description = prefix / "share/pkgconfig/synod.pc"
+    description.write_text(re.sub(r"(?m)^prefix=.*", "prefix=${pcfiledir}/../..", description.read_text()))
+    manual = prefix / "share/doc/synod"
+    for linked in "attacks/fang.c", "protocols/streamlet.c", "workloads/apps/ledger.c":  # they are also in examples/
+        (manual / linked).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(manual / "examples" / Path(linked).name, manual / linked)
+
+
 def main(prefix: Path, libraries: Path, sources: Path, tools: Path) -> None:
+    complete_installation(prefix)
     folder = prefix / "lib/synod"
     folder.mkdir(parents=True)
     gnuplot, libarchive = libraries / "gnuplot/src/gnuplot", libraries / "libarchive/libarchive.so.13"

@@ -60,6 +60,7 @@ package() {
 
 	name=synod-$version-linux-$processor
 	mv "$prefix" "$work/$name"
+	echo "The program is bin/synod. Its manual begins at share/doc/synod/README.md." >"$work/$name/README.txt"
 	tar -czf "$dist/$name.tar.gz" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner -C "$work" "$name"
 	du -h "$wheel" "$dist/$name.tar.gz"
 }

@@ -1,5 +1,7 @@
 #!/bin/sh
 # The packages have this script as lib/synod/gnuplot. It starts their gnuplot with their fonts.
-FONTCONFIG_FILE=${0%/*}/fonts.conf
+script=$0
+[ ! -L "$script" ] || script=$(readlink -f "$script")
+FONTCONFIG_FILE=${script%/*}/fonts.conf
 export FONTCONFIG_FILE
-exec "$0-program" "$@"
+exec "$script-program" "$@"
