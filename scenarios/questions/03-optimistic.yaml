@@ -8,6 +8,9 @@
 #   with ten validators: --set validators=10 --set replications=2
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
 #   with one silent validator: --set 'attacks=[{kind: silent, nodes: [3]}]'
+#
+# Searches, with the options of `synod explore`:
+#   one liar: --worst latency_mean_s --liars 1 --runs 200 --set 'sweep={protocol.fast_path: [off, on]}'
 title: An optimistic path
 seed: 23
 replications: 5

@@ -185,6 +185,7 @@ holds_17() {
 		value 17-training accuracy aggregator "$1" attacks.0.count=3
 	}
 	check "the median after nnm withstands three attackers" "$(three "{kind: median, before: nnm}") > 0.85"
+	case $options in *adaptive*) return ;; esac # this attack takes minutes against the other rules
 	check "the median and the geometric median withstand them" "$(three median) > 0.75 && $(three geometric-median) > 0.75"
 	check_worst "it also withstands the worst attack" "three attackers" accuracy "> 0.8"
 	check "Krum has too few gradients for them" "\"$(three krum)\" == \"?\""
@@ -202,7 +203,7 @@ Each round uses the first seven gradients. Four attackers can then be the majori
 
 The median alone fails against three attackers $(ends "$unequal") ($(at "$unequal" accuracy median 3)), and the geometric median reaches $(at "$unequal" accuracy geometric-median 3). After \`nnm\`, the median keeps $(at "$unequal" accuracy "$nnm" 3).
 
-*Limits:* rules know the number of attackers, up to three. The worst attack found against the median after \`nnm\` is $(at "three attackers" attack), which leaves $(at "three attackers" worst accuracy %) under PBFT. That search leaves out \`adaptive\`. Against weaker attacks, \`nnm\` gains little or nothing.
+*Limits:* rules know the number of attackers, up to three. The worst attack found against the median after \`nnm\` is $(at "three attackers" attack), which leaves $(at "three attackers" worst accuracy %) under PBFT. That search leaves out the slow attack \`adaptive\`, which leaves $(at "against \`adaptive\`" accuracy "$nnm" 3). Against weaker attacks, \`nnm\` gains little or nothing.
 END
 }
 
@@ -337,6 +338,6 @@ A lying leader can fill each round with the attackers' gradients and those most 
 
 The median fails $(ends "with four attackers") ($(at "with four attackers" success median)). FoolsGold still stops them ($(at "with four attackers" success foolsgold)).
 
-*Limits:* the model is a softmax regression, and trains for 80 rounds. FoolsGold needs attackers that resemble each other. The worst attack found against the median is $(at "three attackers" attack), with a success of $(at "three attackers" worst backdoor_success %). That search leaves out \`adaptive\`.
+*Limits:* the model is a softmax regression, and trains for 80 rounds. FoolsGold needs attackers that resemble each other. The worst attack found against the median is $(at "three attackers" attack), with a success of $(at "three attackers" worst backdoor_success %). That search leaves out \`adaptive\`, which plants no backdoor.
 END
 }

@@ -73,7 +73,7 @@ Yes, it saves one round of votes. If all updates use different objects, instance
 
 *Theory:* the fast path takes two message delays (20 ms) instead of three (30 ms).
 
-*Limits:* the fast path needs all votes. It saves little $(ends "$far"): clients wait $(at "$far" of latency_mean_s ms on 0) instead of $(at "$far" of latency_mean_s ms off 0). It does harm $(ends "$silent"): they wait $(at "$silent" of latency_mean_s ms on 0) instead of $(at "$silent" of latency_mean_s ms off 0).
+*Limits:* the fast path needs all votes. It saves little $(ends "$far"): clients wait $(at "$far" of latency_mean_s ms on 0) instead of $(at "$far" of latency_mean_s ms off 0). It does harm $(ends "$silent"): they wait $(at "$silent" of latency_mean_s ms on 0) instead of $(at "$silent" of latency_mean_s ms off 0). Under the worst attack found for one liar, $(at "one liar" attack on), they wait $(at "one liar" worst latency_mean_s ms on).
 END
 }
 
