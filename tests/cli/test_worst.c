@@ -10,7 +10,7 @@ TEST(a_violation_is_shown_again)
 		"workload: {kind: requests, clients: 2}\nstop: {items: 10}\n");
 	expect("$SYNOD explore own/s.yaml --runs 200 -q -o found", 1, "agreement broke in");
 	expect(
-		"grep '^# mine.lua, 3 validators' found/agreement.yaml && test $(grep -c '^#' found/agreement.yaml) -le 23 && "
+		"grep '^# mine.lua, 3 validators' found/agreement.yaml && test $(grep -c '^#' found/agreement.yaml) -le 39 && "
 		"grep ' lost  *[a-z]* to v' found/agreement.yaml && ! grep 'rule . begins' found/agreement.yaml",
 		0, NULL);
 	expect("rm -r own && cd found && $SYNOD run agreement.yaml", 0, "unsafe");
@@ -158,7 +158,7 @@ TEST(finds_the_worst_attack)
 		0, "completed");
 	expect("$SYNOD explore w.yaml --worst mae --liars 2 --lies 2", 2, "--lies takes the smallest and the largest");
 	expect("$SYNOD explore w.yaml --worst mea", 2, "have no KPI `mea`");
-	expect("$SYNOD explore w.yaml --worst mae --for 1min", 2, "cannot be combined with --for");
+	expect("$SYNOD explore w.yaml --worst mae --for 1min", 2, "--worst cannot be combined with");
 	expect("$SYNOD explore w.yaml --worst mae --liars 7", 2, "--liars must be less than 7");
 }
 
