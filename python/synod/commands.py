@@ -106,7 +106,7 @@ def explore(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output:
             seed: int | None = None, beyond: bool = False, no_learning: bool = False, first: bool = False,
             show: int | None = None, worst: str | None = None, liars: int | None = None,
             lies: tuple[float, float] | str | None = None, without: str | list[str] | None = None,
-            **more: Any) -> Search:
+            strict: bool = False, break_assumptions: bool = False, **more: Any) -> Search:
     """Searches for faults and lies that break a protocol, or with `worst="mae"` for those that harm a KPI most.
 
     `set` replaces keys of the scenario. `output` is the folder for the findings; the default lasts until Python

@@ -58,8 +58,8 @@ TEST(liars_cannot_forge_certificates)
 	expect(RUN("certified.lua") REPLACE("next"), 0, "completed");
 	expect(RUN("certified.lua") REPLACE("none"), 0, "completed");
 	expect(RUN("{kind: certified.lua, checks: off}") REPLACE("next") " || true", 0, "agreement broken");
-	expect(TRACE("certified.lua") REPLACE("earlier") " --node 1 --kind decided | grep -c '<vote 1 0 with 3 signers>'", 0,
-		"2\n");
+	expect(TRACE("certified.lua") REPLACE("earlier") " --node 1 --kind decided | grep -c '<vote 1 0 with 3 signers>'",
+		0, "2\n");
 	expect(RUN("certified.lua") "--set 'attacks=[{kind: own-lie, nodes: [0]}]'", 0, "completed");
 	expect(RUN("{kind: certified.lua, checks: off}") "--set 'attacks=[{kind: own-lie, nodes: [0]}]' || true", 0,
 		"agreement broken");

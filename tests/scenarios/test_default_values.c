@@ -169,4 +169,3 @@ TEST(base_timeouts_are_comparable)
 	assert_true(delays == base->auto_delays[0]);
 	assert_int_equal(least_ns, base->auto_min_ns[0]);
 }
-
