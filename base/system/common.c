@@ -3,6 +3,7 @@
 #include "base/system.h"
 
 #include "base/memory.h"
+#include "base/poison.h"
 #include "control_groups.h"
 
 #include <errno.h>
@@ -18,6 +19,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#ifdef SIM_POISONS
+#include <sanitizer/lsan_interface.h>
+#endif
 #ifdef __ELF__
 #include <elf.h>
 #endif
@@ -119,6 +123,9 @@ FILE *system_stream(bool (*write_bytes)(void *context, const char *bytes, size_t
 {
 	struct stream *stream = memory_zeroed(1, sizeof(*stream));
 	*stream = (struct stream){write_bytes, context};
+#ifdef SIM_POISONS /* The sanitizer hides the pointer to the cookie of an open stream from its own search for leaks. */
+	__lsan_ignore_object(stream);
+#endif
 #ifdef __APPLE__
 	return must(funopen(stream, NULL, write_stream, NULL, close_stream));
 #else
