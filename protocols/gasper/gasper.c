@@ -66,7 +66,7 @@ static const struct param params[] = {
 
 static bool waits_for_finality(const struct gasper_settings *settings)
 {
-	return settings->chain.rules == &gasper_rules_final;
+	return settings->chain.confirmations == PARAM_AUTO_VALUE;
 }
 
 static bool check_keys(const struct gasper_settings *settings, const char **param, char error[256])
@@ -110,7 +110,7 @@ static bool finish(void *of, const struct shape *shape, const char **param, char
 		return false;
 	}
 	settings->chain.rule = NAKAMOTO_GHOST;
-	settings->chain.rules = settings->chain.confirmations == PARAM_AUTO_VALUE ? &gasper_rules_final : &gasper_rules;
+	settings->chain.rules = waits_for_finality(settings) ? &gasper_rules_final : &gasper_rules;
 	return true;
 }
 

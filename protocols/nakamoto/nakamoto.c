@@ -330,8 +330,11 @@ void nakamoto_receive(struct node *node, const struct message *message)
 
 void nakamoto_expect(const struct node *node, const struct message *message)
 {
-	__builtin_prefetch(&nakamoto_of(node)->pool);
-	__builtin_prefetch(&nakamoto_of(node)->store);
+	const struct nakamoto *chain = nakamoto_of(node);
+	if (chain != NULL) { /* the receiver may be a client */
+		__builtin_prefetch(&chain->pool);
+		__builtin_prefetch(&chain->store);
+	}
 }
 
 static void timer(struct node *node, unsigned which)

@@ -50,7 +50,7 @@ static bool look(struct cluster *cluster, uint32_t to, const struct message *mes
 		assert_int_equal(message_get(message, field), value);
 	}
 	assert_memory_equal(&before, message, sizeof(before));
-	*seen |= UINT64_C(1) << (message->kind - MESSAGE_PROTOCOL);
+	*seen |= UINT64_C(1) << message->kind;
 	return false;
 }
 

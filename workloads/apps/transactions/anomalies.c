@@ -355,8 +355,8 @@ uint64_t anomalies_find(const struct txn *history, size_t n, anomaly_report *rep
 		.context = context,
 		.dependencies = {.n_txns = (uint32_t)n, .n_nodes = (uint32_t)n}};
 	size_t n_appends = 0, n_reads = 0, capacity_appends = 0, capacity_reads = 0;
-	struct append *appends = NULL;
-	struct list_read *reads = NULL;
+	struct append *appends = memory_grow(NULL, sizeof(*appends), 1, &capacity_appends);
+	struct list_read *reads = memory_grow(NULL, sizeof(*reads), 1, &capacity_reads);
 	for (uint32_t i = 0; i < n; i++) {
 		const struct txn *txn = &history[i];
 		for (uint32_t k = 0; k < txn->n_ops; k++) {
@@ -373,12 +373,8 @@ uint64_t anomalies_find(const struct txn *history, size_t n, anomaly_report *rep
 			check_internal_consistency(&analysis, i);
 		}
 	}
-	if (n_appends > 0) {
-		sort_stable(appends, n_appends, sizeof(*appends), by_element);
-	}
-	if (n_reads > 0) {
-		sort_stable(reads, n_reads, sizeof(*reads), by_length);
-	}
+	sort_stable(appends, n_appends, sizeof(*appends), by_element);
+	sort_stable(reads, n_reads, sizeof(*reads), by_length);
 	for (size_t a = 0, r = 0; a < n_appends || r < n_reads;) {
 		bool unread = r == n_reads || (a < n_appends && appends[a].key < reads[r].key);
 		uint32_t key = unread ? appends[a].key : reads[r].key;
