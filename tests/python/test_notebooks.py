@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """What a user of a notebook sees: tables, figures, signatures, and the advice after typical mistakes."""
 import inspect
+import pydoc
 import re
 import warnings
 from pathlib import Path
@@ -140,6 +141,16 @@ class Notebooks(Case):
             options = re.findall(r"^  (?:-\w, )?--([a-z-]+)", synod.call("help", command), re.MULTILINE)
             named = {name.rstrip("_") for name in inspect.signature(function).parameters} - {"self", "more"}
             self.assertEqual(named - others, {option.replace("-", "_") for option in options} - elsewhere - others)
+
+    def test_help_begins_with_all_functions(self):
+        screen = "\n".join(pydoc.plain(pydoc.render_doc(synod)).splitlines()[:32])
+        shown = dict(re.findall(r"^ +([\w.]+)\((.*?)\)  ", screen.partition("functions")[2], re.MULTILINE))
+        functions = {name: getattr(synod, name) for name in synod.__all__ if name.islower()}
+        functions.update({f"Result.{name}": getattr(synod.Result, name) for name in ("stats", "plot", "table")})
+        self.assertEqual(set(shown), set(functions))
+        for name in set(shown) - {"call"}:
+            self.assertLessEqual(set(re.findall(r"\w+", shown[name])),
+                                 set(inspect.signature(functions[name]).parameters), name)
 
     def test_a_scenario_may_be_a_text_and_the_version_is_known(self):
         self.assertEqual(len(synod.run("validators: 4\nprotocol: pbft\nworkload: requests", {"stop.items": 2}).runs), 1)
