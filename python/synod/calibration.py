@@ -11,7 +11,7 @@ from typing import Any
 from .figure import Figure
 from .frames import is_frame, settings_text
 from .program import options, scratch_name, several, shows_progress, start
-from .scenario import Scenario, arguments
+from .scenario import Scenario, Writer, arguments
 
 
 class DrawnFigure(Figure):
@@ -91,8 +91,7 @@ def calibrate(scenario: Scenario, to: Any, fit: str | Sequence[str] | Mapping[st
     folder = Path(scratch_name(""))
     folder.mkdir()
     if is_frame(to):
-        (folder / "measured.csv").write_text(table_text(to), encoding="utf-8")
-        to = folder / "measured.csv"
+        to = Writer(None).file("table", ".csv", table_text(to).encode())  # messages call such a file "DataFrame"
     fitted = None if fit is None else Path(folder / "fitted.yaml" if output is None else output)
     inputs = None if output is None else os.path.splitext(output)[0] + "-inputs"
     words, text = arguments(scenario, set or {}, inputs)
