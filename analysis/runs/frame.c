@@ -140,7 +140,7 @@ void factor_level(char *out, size_t size, const struct factor *factor, size_t le
 	} else if (factor->scale != 1) {
 		snprintf(out, size, "%.6g", strtod(factor->levels[level], NULL) * factor->scale);
 	} else {
-		level_short(out, size, factor->levels, factor->n_levels, level, max_characters);
+		level_short(out, size, factor->key, factor->levels, factor->n_levels, level, max_characters);
 	}
 }
 
@@ -181,7 +181,7 @@ void factor_level_label(char out[LABEL_MAX], const struct factor *factor, size_t
 {
 	char words[4 * LABEL_MAX], written[LABEL_MAX];
 	double number;
-	level_short(words, sizeof(words), factor->levels, factor->n_levels, level, LEVEL_NAMED);
+	level_short(words, sizeof(words), factor->key, factor->levels, factor->n_levels, level, LEVEL_NAMED);
 	if (factor->given != NULL && factor->given[level] != NULL) {
 		snprintf(out, LABEL_MAX, "%s", factor->given[level]);
 	} else if (factor->renamed && level_number(words, &number)) {
@@ -217,18 +217,21 @@ bool factor_reads(const struct factor *factor, size_t level, const char *text)
 			value_reads(text, factor->unit, number));
 }
 
-/* Is `what` the level, as `KEY=VALUE`, as a value that is not a number, or as figures show it? */
+/* Is `what` the level, as `KEY=VALUE`, as a value that is not a number, or as figures show it? An attack may also be
+ * spelt like any other plugin, "alie, count 0". */
 static bool means_level(const char *what, const struct factor *factor, size_t level)
 {
 	size_t n = strlen(factor->key);
 	if (strncmp(what, factor->key, n) == 0 && what[n] == '=') {
 		return factor_reads(factor, level, what + n + 1);
 	}
-	char shown[LABEL_MAX];
+	char shown[LABEL_MAX], spelt[4 * LABEL_MAX];
 	double number;
 	factor_level_label(shown, factor, level);
+	level_short(spelt, sizeof(spelt), "", factor->levels, factor->n_levels, level, LEVEL_NAMED);
 	return strcmp(what, shown) == 0 ||
-		(!level_number(factor->levels[level], &number) && factor_reads(factor, level, what));
+		(!level_number(factor->levels[level], &number) &&
+			(factor_reads(factor, level, what) || strcmp(what, spelt) == 0));
 }
 
 /* Refuses a given name that another level has as well. */
@@ -337,7 +340,7 @@ static size_t place_first(const struct factor *factor, const char *first, size_t
 		at += n + strspn(at + n, ", ");
 		for (size_t level = 0; level < factor->n_levels; level++) {
 			char words[LABEL_MAX];
-			level_words(words, sizeof(words), factor->levels, factor->n_levels, level);
+			level_words(words, sizeof(words), factor->key, factor->levels, factor->n_levels, level);
 			if (places[level] == SIZE_MAX && text_reads(name, words)) {
 				places[level] = n_named;
 				n_found++;

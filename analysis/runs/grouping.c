@@ -387,6 +387,6 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 			level_label(out, factor->key, factor->unit, text);
 		}
 	} else {
-		level_words(out, LEVEL_WORDS_MAX, grouping->names, grouping->n_levels, level);
+		level_words(out, LEVEL_WORDS_MAX, factor->key, grouping->names, grouping->n_levels, level);
 	}
 }

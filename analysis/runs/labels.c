@@ -379,24 +379,26 @@ static bool put_before(char *out, size_t size, const char *part, size_t n)
 	return true;
 }
 
-static bool has_no_attackers(const char *level)
+/* The only level of a swept attack that has no attackers; SIZE_MAX: there is none, or the key is no attack. */
+static size_t baseline_of(const char *key, char *const *levels, size_t n_levels)
 {
 	static const char count[] = "count: 0", fraction[] = "fraction: 0";
-	return has_part(level, count, strlen(count)) || has_part(level, fraction, strlen(fraction));
-}
-
-/* Is this level the only one without attackers? */
-static bool is_baseline(char *const *levels, size_t n_levels, size_t level)
-{
-	bool alone = has_no_attackers(levels[level]);
-	for (size_t i = 0; alone && i < n_levels; i++) {
-		alone = i == level || !(has_no_attackers(levels[i]) || strcmp(levels[i], "[]") == 0);
+	char words[LABEL_MAX];
+	key_words_only(words, sizeof(words), key);
+	size_t baseline = SIZE_MAX, n = 0;
+	for (size_t i = 0; i < n_levels && strcmp(words, "attacks") == 0; i++) {
+		if (has_part(levels[i], count, strlen(count)) || has_part(levels[i], fraction, strlen(fraction)) ||
+			strcmp(levels[i], "[]") == 0) {
+			baseline = i;
+			n++;
+		}
 	}
-	return alone;
+	return n == 1 ? baseline : SIZE_MAX;
 }
 
 /* `keys`: with the names of the other keys: "partition, groups 0–3" instead of "partition 0–3". */
-static void spell_parts(char *out, size_t size, char *const *levels, size_t n_levels, size_t level, bool keys)
+static void spell_parts(
+	char *out, size_t size, size_t baseline, char *const *levels, size_t n_levels, size_t level, bool keys)
 {
 	size_t n_kind, n, n_other;
 	const char *kind = kind_of(levels[level], &n_kind);
@@ -405,7 +407,7 @@ static void spell_parts(char *out, size_t size, char *const *levels, size_t n_le
 		spell_kind(out, size, whole, strlen(whole));
 		return;
 	}
-	if (is_baseline(levels, n_levels, level)) {
+	if (level == baseline) {
 		snprintf(out, size, "no attack");
 		return;
 	}
@@ -429,15 +431,16 @@ static void spell_parts(char *out, size_t size, char *const *levels, size_t n_le
 	}
 }
 
-static void spell(char *out, size_t size, char *const *levels, size_t n_levels, size_t level, bool keys)
+static void spell(
+	char *out, size_t size, size_t baseline, char *const *levels, size_t n_levels, size_t level, bool keys)
 {
-	spell_parts(out, size, levels, n_levels, level, keys);
+	spell_parts(out, size, baseline, levels, n_levels, level, keys);
 	lists_in_words(out, size);
 }
 
-void level_words(char *out, size_t size, char *const *levels, size_t n_levels, size_t level)
+void level_words(char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level)
 {
-	spell(out, size, levels, n_levels, level, true);
+	spell(out, size, baseline_of(key, levels, n_levels), levels, n_levels, level, true);
 }
 
 static bool all_differ(char *const *words, size_t n)
@@ -472,7 +475,8 @@ static bool lengths_differ(char *const *levels, size_t n_levels)
 
 #define ALIKE_MAX 64 /* with more levels, only the long ones are shortened */
 
-void level_short(char *out, size_t size, char *const *levels, size_t n_levels, size_t level, size_t max_characters)
+void level_short(
+	char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level, size_t max_characters)
 {
 	if (lengths_differ(levels, n_levels)) {
 		double n;
@@ -480,7 +484,8 @@ void level_short(char *out, size_t size, char *const *levels, size_t n_levels, s
 		snprintf(out, size, "%g", n);
 		return;
 	}
-	level_words(out, size, levels, n_levels, level);
+	const size_t baseline = baseline_of(key, levels, n_levels);
+	spell(out, size, baseline, levels, n_levels, level, true);
 	if (n_levels > ALIKE_MAX && text_length(out) <= max_characters) {
 		return;
 	}
@@ -496,12 +501,12 @@ void level_short(char *out, size_t size, char *const *levels, size_t n_levels, s
 	bool fit = true;
 	for (size_t i = 0; i < n_levels; i++) {
 		words[i] = memory_zeroed(size, 1);
-		spell(words[i], size, levels, n_levels, i, true);
+		spell(words[i], size, baseline, levels, n_levels, i, true);
 		fit = fit && text_length(words[i]) <= max_characters;
 	}
 	for (int keys = 0; !fit && keys < 2 && (keys == 0 || !all_differ(words, n_levels)); keys++) {
 		for (size_t i = 0; i < n_levels; i++) {
-			spell(words[i], size, levels, n_levels, i, keys);
+			spell(words[i], size, baseline, levels, n_levels, i, keys);
 		}
 	}
 	name_cut(out, size, (const char *const *)words, n_levels, level, max_characters);

@@ -47,13 +47,15 @@ void number_words(char out[LABEL_MAX], double number, const char *unit);
 void level_label(char out[LABEL_MAX], const char *key, const char *unit, const char *level);
 
 /* Writes a level such as `{kind: krum, faulty: 3}` as its kind and the keys that differ from other levels of this kind:
- * "krum", "nnm, then trimmed-mean". Other levels are copied. O(n_levels * length). */
-void level_words(char *out, size_t size, char *const *levels, size_t n_levels, size_t level);
+ * "krum", "nnm, then trimmed-mean". If `key` is an attack, its only level without attackers is "no attack". Other levels
+ * are copied. O(n_levels * length). */
+void level_words(char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level);
 
 /* The same in at most max_characters. Lists of different lengths are their lengths, "4" for `[0, 1, 2, 3]`. If one level
  * is longer, all omit the names of their keys, "partition 0, 7", unless two would look alike. Texts that are still too long are shortened where they agree with other levels.
  * O(n_levels^2 * length) in that case. */
-void level_short(char *out, size_t size, char *const *levels, size_t n_levels, size_t level, size_t max_characters);
+void level_short(
+	char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level, size_t max_characters);
 
 /* Does a name contain a comma? A list of them then needs semicolons: "raft, mean: 3; raft, median: 5". */
 bool names_hold_commas(char *const *names, size_t n);

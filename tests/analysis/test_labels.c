@@ -90,7 +90,7 @@ TEST(test_units)
 static void assert_words(char *const *levels, size_t n, size_t level, const char *expected)
 {
 	char words[64];
-	level_words(words, sizeof(words), levels, n, level);
+	level_words(words, sizeof(words), "", levels, n, level);
 	assert_string_equal(words, expected);
 }
 
@@ -115,7 +115,7 @@ TEST(test_maps)
 	assert_words(chains, 2, 0, "krum");
 	assert_words(chains, 2, 1, "clipping, nnm, then krum, faulty 2");
 	char small[6];
-	level_words(small, sizeof(small), levels, n, 3);
+	level_words(small, sizeof(small), "", levels, n, 3);
 	assert_string_equal(small, "nnm, ");
 }
 
@@ -173,7 +173,7 @@ TEST(test_levels_that_begin_alike)
 		"{kind: partition, groups: [[0, 1, 2, 3, 4], [5]], from: 10 s}", "none"};
 	char shown[5][200];
 	for (size_t i = 0; i < 5; i++) {
-		level_short(shown[i], sizeof(shown[i]), levels, 5, i, 24);
+		level_short(shown[i], sizeof(shown[i]), "", levels, 5, i, 24);
 		assert_true(text_length(shown[i]) <= 24);
 		for (size_t k = 0; k < i; k++) {
 			assert_string_not_equal(shown[i], shown[k]);
@@ -184,9 +184,9 @@ TEST(test_levels_that_begin_alike)
 	static char *groups[] = {
 		"{kind: partition, groups: [[0, 1, 2, 3]]}", "{kind: partition, groups: [[0, 7]]}", "flap"};
 	static char *ways[] = {"{kind: cut, from_nodes: [0, 1, 2]}", "{kind: cut, to_nodes: [0, 1, 2]}"};
-	level_short(shown[0], sizeof(shown[0]), groups, 3, 0, 24);
-	level_short(shown[1], sizeof(shown[1]), groups, 3, 1, 24);
-	level_short(shown[2], sizeof(shown[2]), ways, 2, 0, 22);
+	level_short(shown[0], sizeof(shown[0]), "", groups, 3, 0, 24);
+	level_short(shown[1], sizeof(shown[1]), "", groups, 3, 1, 24);
+	level_short(shown[2], sizeof(shown[2]), "", ways, 2, 0, 22);
 	assert_string_equal(shown[0], "partition, groups 0–3");
 	assert_string_equal(shown[1], "partition, groups 0, 7");
 	assert_string_equal(shown[2], "cut, from_nodes 0–2");
@@ -212,9 +212,10 @@ TEST(test_lists_in_words)
 		{words, 2, 0, "of a + b + c + d + e + f"}, {groups, 2, 0, "0, 1 | 2–4 | 7"}};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
 		char shown[200];
-		level_short(shown, sizeof(shown), cases[i].levels, cases[i].n, cases[i].level, 24);
+		level_short(shown, sizeof(shown), "attacks.0", cases[i].levels, cases[i].n, cases[i].level, 24);
 		assert_string_equal(shown, cases[i].expected);
 	}
+	assert_words(attacks, 2, 0, "alie, count 0"); /* of a key that is no attack */
 	const struct column outage = {"outage_max_s", COLUMN_REAL, "s", "", "longest outage", SORT_TIME};
 	assert_string_equal(quantity_describe(&outage, 60000).axis, "longest outage (h)");
 }
