@@ -155,7 +155,7 @@ static enum figure_outcome draw_squares(
 	const bool grid = job->request->width != FIGURE_COLUMN || panels->n == 1;
 	double largest[MAX_KPIS] = {0}, least[MAX_KPIS] = {0};
 	size_t n_min = SIZE_MAX, n_max = 0, n_bars = 0, widest[MAX_KPIS] = {0};
-	char title[400], caption[1500], keys[200], zeros[400] = "";
+	char title[400], caption[1500], zeros[400] = "";
 	measure_squares(accuracy, squares, grid, zeros, sizeof(zeros));
 	for (size_t i = 0; i < n; i++) {
 		const struct bars *bars = &squares[i].bars;
@@ -166,9 +166,8 @@ static enum figure_outcome draw_squares(
 		n_max = bars->n_max > n_max ? bars->n_max : n_max;
 		n_bars = bars->n_bars > n_bars ? bars->n_bars : n_bars;
 	}
-	layout_keys(layout, keys, sizeof(keys));
-	snprintf(title, sizeof(title), "%s%s",
-		job->request->kpi != NULL ? accuracy->quantities[0].name : "accuracy of decisions", keys);
+	layout_title(layout, job->request->kpi != NULL ? accuracy->quantities[0].name : "accuracy of decisions", title,
+		sizeof(title));
 	describe(accuracy, n_min, n_max, zeros, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,

@@ -367,9 +367,8 @@ static enum figure_outcome boxes_draw(
 	if (boxes->log_y && boxes->least <= 0) {
 		return job_refuse(error, "a logarithmic axis cannot show values of 0 or less");
 	}
-	char title[400], caption[1500], keys[200], count[64];
-	layout_keys(&boxes->layout, keys, sizeof(keys));
-	snprintf(title, sizeof(title), "%s%s", boxes->quantity.name, keys);
+	char title[400], caption[1500], count[64];
+	layout_title(&boxes->layout, boxes->quantity.name, title, sizeof(title));
 	replications_text(count, sizeof(count), boxes->n_min, boxes->n_max);
 	snprintf(caption, sizeof(caption),
 		boxes->violins          ? "Over %s: density, median and quartiles."

@@ -6,6 +6,7 @@
 #include "base/memory.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define MAX_PANELS 4
 #define COLOURS_MAX 6
@@ -179,13 +180,9 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 		n_max = panel->bars.n_max > n_max ? panel->bars.n_max : n_max;
 		n_bars = panel->bars.n_bars > n_bars ? panel->bars.n_bars : n_bars;
 	}
-	char title[400] = "", caption[1500], keys[200];
-	layout_keys(layout, keys, sizeof(keys));
-	snprintf(title, sizeof(title), "%s%s",
-		cost->n == 1               ? cost->panels[0].quantity.name
-			: is_availability(job) ? "service"
-								   : "cost",
-		keys);
+	char title[400], caption[1500];
+	const char *subject = is_availability(job) ? "availability and outages" : "costs";
+	layout_title(layout, cost->n == 1 ? cost->panels[0].quantity.name : subject, title, sizeof(title));
 	bars_caption(n_min, n_max, n_shares, cost->n, caption, sizeof(caption));
 	bool two = cost->accuracy.frame != NULL && cost->panels[cost->n - 1].accuracy;
 	layout_describe(layout, two && cost->n > 1 ? "Costs" : NULL, caption, sizeof(caption));
@@ -201,8 +198,8 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	}
 	layout_describe_runs(layout, caption, sizeof(caption));
 	bool wide = cost->n > 2 || n_bars > 10;
-	/* Names need no label under each panel, since the title has their key. */
-	bool named = cost->n > 1 && x->n_factors == 1 && !factor_is_number(&job->frame->factors[x->factors[0]]);
+	/* Names need no label under each panel if the title has their key. */
+	bool named = cost->n > 1 && x->n_factors == 1 && strstr(title, layout_x_label(layout)) != NULL;
 	const char *x_label = named && job->request->x_label == NULL ? NULL : layout_x_label(layout);
 	struct page page = {.title = title,
 		.caption = caption,

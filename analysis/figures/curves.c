@@ -504,6 +504,7 @@ static void fill_legend(
 	const struct curves *curves, const struct curves_drawing *drawing, char texts[][3 * LABEL_MAX], struct page *page)
 {
 	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
+	page->legend_heading = colours->heading;
 	for (size_t c = 0; c < colours->n; c++) {
 		const struct curve *curve = &curves->all[c];
 		const char *note = curves->layout.axes[AXIS_PANEL].n == 1 ? curve->note : "";
@@ -623,12 +624,10 @@ enum figure_outcome curves_draw(
 {
 	const struct axis *panels = &curves->layout.axes[AXIS_PANEL], *colours = &curves->layout.axes[AXIS_COLOUR];
 	bool grid = drawing->n_rows == 0;
-	char title[400], keys[200];
+	char title[400];
 	struct layout named = curves->layout;
 	named.axes[AXIS_X].n_factors = 0; /* the axis names its key */
-	named.axes[AXIS_PANEL].n_factors *= colours->n_factors == 0;
-	layout_keys(&named, keys, sizeof(keys));
-	snprintf(title, sizeof(title), "%s%s", drawing->title, keys);
+	layout_title(&named, drawing->title, title, sizeof(title));
 	say_coinciding(curves, drawing, grid ? 1 : drawing->n_rows);
 	count_hiding(curves, drawing, grid ? 1 : drawing->n_rows);
 	layout_describe_runs(&curves->layout, curves->caption, sizeof(curves->caption));

@@ -72,7 +72,7 @@ struct curves {
 };
 
 struct curves_drawing {
-	const char *title;                /* the key of the colours is added */
+	const char *title;                /* layout_title adds keys */
 	const char *style;                /* gnuplot's: "lines", "steps", "points" */
 	size_t n_rows;                    /* rows of panels, one for each KPI; 0: one KPI, whose panels form a grid */
 	double panel_pt;                  /* 0: as in a grid */

@@ -310,6 +310,7 @@ static void axis_number(struct axis *axis, const struct layout *layout, bool pla
 		code[row] = index[code[row]] > 0 ? index[code[row]] - 1 : 0;
 	}
 	axis_colour(axis, layout);
+	axis_set_heading(axis, frame);
 	free(ranked);
 	free(index);
 }

@@ -23,6 +23,8 @@ struct axis {
 	char **whole;   /* the same in up to TIC_SHOWN characters; only if x has one key */
 	size_t *styles; /* of colours: a value has the same one in all figures of a file */
 	size_t *of_row;
+	/* The keys, "reports: ", if neither the names nor the title state one of them; otherwise "". */
+	char heading[LABEL_MAX];
 };
 
 enum axis_id { AXIS_X, AXIS_COLOUR, AXIS_TINT, AXIS_PANEL, AXIS_N };
@@ -94,7 +96,9 @@ void layout_describe_runs(const struct layout *layout, char *out, size_t size);
  * determines the colour, and other keys determine up to max_panels panels. */
 void layout_lines(struct layout *layout, int by, size_t max_panels);
 
-/* "by protocol and scorer": the keys on an axis, for a title; "" where there are none. */
-void layout_keys(const struct layout *layout, char *out, size_t size);
+/* "SUBJECT for each protocol and attack". The title omits keys that a heading or the names of their values state. */
+void layout_title(const struct layout *layout, const char *subject, char *out, size_t size);
+/* Sets `heading`, for layout_finish. */
+void axis_set_heading(struct axis *axis, const struct frame *frame);
 
 #endif

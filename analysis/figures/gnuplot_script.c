@@ -87,7 +87,9 @@ static double head_pt(const struct plot *plot)
 /* Breaks a panel's title into lines of its width. */
 static size_t wrap_title(const struct plot *plot, const char *title, char out[512])
 {
-	text_clean(out, 512, title, LABEL_CHARACTERS);
+	char whole[512] = "";
+	text_append(whole, sizeof(whole), "%s%s", plot->page.panels->heading, title);
+	text_clean(out, 512, whole, LABEL_CHARACTERS);
 	return text_break(out, TEXT_PT, plot->panel_width + 4);
 }
 

@@ -51,17 +51,18 @@ struct legend_item {
 struct page {
 	const char *title;
 	const char *caption;
-	bool wide;                 /* 17.5 cm, else 8.5 */
-	size_t columns, rows;      /* of panels */
-	size_t n_panels;           /* in a grid that is filled row by row; 0: rows and columns have meanings */
-	double panel_pt;           /* height of a panel */
-	const char *x_label;       /* the longest label along x; NULL: none, or a short one */
-	const char *y_label;       /* the longest label along y */
-	double left_pt;            /* space for names along y; 0: for numbers */
-	const struct axis *panels; /* their titles; NULL: none */
-	bool inner_x;              /* every row has tics and a label along x, not only the last one */
-	bool shared_y;             /* only the first column has a label and numbers along y */
-	const struct axis *x;      /* names along x; NULL: numbers */
+	bool wide;                  /* 17.5 cm, else 8.5 */
+	size_t columns, rows;       /* of panels */
+	size_t n_panels;            /* in a grid that is filled row by row; 0: rows and columns have meanings */
+	double panel_pt;            /* height of a panel */
+	const char *x_label;        /* the longest label along x; NULL: none, or a short one */
+	const char *y_label;        /* the longest label along y */
+	double left_pt;             /* space for names along y; 0: for numbers */
+	const struct axis *panels;  /* their titles; NULL: none */
+	bool inner_x;               /* every row has tics and a label along x, not only the last one */
+	bool shared_y;              /* only the first column has a label and numbers along y */
+	const struct axis *x;       /* names along x; NULL: numbers */
+	const char *legend_heading; /* NULL or "": none */
 	size_t n_legend;
 	struct legend_item legend[LEGEND_MAX];
 	size_t tints[TINTS_MAX], n_tints; /* the colours of bars that have two tints */

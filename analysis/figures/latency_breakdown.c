@@ -108,9 +108,8 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 	}
 	struct quantity latency = quantity_describe(
 		&(struct column){.name = "mean latency", .unit = "s", .sort = SORT_TIME}, parts->largest);
-	char title[400], caption[1500] = "Along the critical path of each item.", keys[200];
-	layout_keys(&parts->layout, keys, sizeof(keys));
-	snprintf(title, sizeof(title), "composition of latency%s", keys);
+	char title[400], caption[1500] = "Along the critical path of each item.";
+	layout_title(&parts->layout, "composition of the latency", title, sizeof(title));
 	layout_describe(&parts->layout, NULL, caption, sizeof(caption));
 	layout_describe_runs(&parts->layout, caption, sizeof(caption));
 	const char *x_label = x->n_factors > 1 ? NULL : layout_x_label(&parts->layout);

@@ -77,25 +77,58 @@ void layout_describe(const struct layout *layout, const char *subject, char *out
 	}
 }
 
-void layout_keys(const struct layout *layout, char *out, size_t size)
+/* Do the names of a key's values leave open what they are? "7 validators" and "fast path on" do not. */
+static bool values_omit_key(const struct factor *factor)
 {
-	size_t n = 0, i = 0;
-	for (size_t a = 0; a < AXIS_N; a++) {
-		n += layout->axes[a].n_factors;
+	bool omit = false;
+	for (size_t level = 0; level < factor->n_levels && !omit; level++) {
+		char name[LABEL_MAX];
+		factor_level_label(name, factor, level);
+		omit = strstr(name, factor->bare) == NULL;
 	}
-	out[0] = '\0';
-	if (n > 0) {
-		text_append(out, size, " by ");
+	return omit && !factor_is_number(factor);
+}
+
+/* Keys at the top of a scenario are nouns: `protocol`, `attacks.0.kind`. Others may be any word: `workload.verify`. */
+static bool is_noun(const struct factor *factor)
+{
+	const char *rest = factor->key + strcspn(factor->key, ".");
+	rest += strspn(rest, ".0123456789");
+	return *rest == '\0' || strcmp(rest, "kind") == 0;
+}
+
+void axis_set_heading(struct axis *axis, const struct frame *frame)
+{
+	char keys[LABEL_MAX] = "";
+	bool needed = false;
+	for (size_t k = 0; k < axis->n_factors; k++) {
+		const struct factor *factor = &frame->factors[axis->factors[k]];
+		text_append(keys, sizeof(keys), "%s%s", k > 0 ? ", " : "", factor->bare);
+		needed |= !is_noun(factor) && values_omit_key(factor);
 	}
-	/* The most important axis comes first. */
+	if (needed) {
+		text_append(axis->heading, sizeof(axis->heading), "%s: ", keys);
+	}
+}
+
+void layout_title(const struct layout *layout, const char *subject, char *out, size_t size)
+{
 	static const enum axis_id order[] = {AXIS_PANEL, AXIS_COLOUR, AXIS_X, AXIS_TINT};
+	const struct factor *named[FACTORS_MAX];
+	size_t n = 0;
 	for (size_t a = 0; a < AXIS_N; a++) {
 		const struct axis *axis = &layout->axes[order[a]];
 		for (size_t k = 0; k < axis->n_factors; k++) {
-			char word[LABEL_MAX];
-			key_prose(word, &layout->frame->factors[axis->factors[k]]);
-			list_append(out, size, word, i++, n);
+			named[n] = &layout->frame->factors[axis->factors[k]];
+			n += is_noun(named[n]) && values_omit_key(named[n]);
 		}
+	}
+	snprintf(out, size, "%s%s", subject, n > 0 ? " for each " : "");
+	for (size_t i = 0; i < n; i++) {
+		char word[LABEL_MAX], noun[LABEL_MAX + 8];
+		key_prose(word, named[i]);
+		snprintf(noun, sizeof(noun), "%s%s", word_is_plural(word) ? "set of " : "", word);
+		list_append(out, size, noun, i, n);
 	}
 }
 

@@ -119,6 +119,10 @@ size_t plot_legend(struct plot *plot, double y, bool draw)
 	for (size_t rows = 2; !place_columns(plot, n_columns, lefts) && n_columns > 1; rows++) {
 		n_columns = (n + rows - 1) / rows;
 	}
+	n_rows += n > 0 && page->legend_heading != NULL && page->legend_heading[0] != '\0';
+	if (draw && n_rows > 0) {
+		plot_label(plot, PAD_PT, y, page->legend_heading, "left tc rgb grey_dark font font_text");
+	}
 	for (size_t i = 0; i < n; i++) {
 		const double x = lefts[i % n_columns], text_x = x + symbol_pt(page) + 3;
 		char text[512];

@@ -393,7 +393,7 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 {
 	const struct axis *panels = &course->layout.axes[AXIS_PANEL];
 	char caption[1500] = "One replication. A decision holds from its acceptance until that of a later item.";
-	char label[2 * LABEL_MAX], keys[200], title[300];
+	char label[2 * LABEL_MAX], title[300];
 	/* Lies may at most triple the axis. */
 	double room = course->honest.high - course->honest.low;
 	room = room > 0 ? room : fmax(fabs(course->honest.high), 1);
@@ -408,8 +408,7 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 	fault_windows_caption(&course->faults, &course->layout, caption, sizeof(caption));
 	layout_describe(&course->layout, NULL, caption, sizeof(caption));
 	name_values(course, label, sizeof(label));
-	layout_keys(&course->layout, keys, sizeof(keys));
-	snprintf(title, sizeof(title), "truth, reports and decisions%s", keys);
+	layout_title(&course->layout, "truth, reports and decisions", title, sizeof(title));
 	const size_t columns = panels->n > 3 ? 2 : 1;
 	struct page page = {.title = title,
 		.caption = caption,

@@ -119,7 +119,8 @@ static enum figure_outcome draw_panels(
 	size_t columns = n_panels > 6 && n_panels != 9 ? 4 : grid_columns(n_panels);
 	struct panel panel = {.y_label = scatter->quantity.axis};
 	size_t n_points = set_y(scatter, job->request->logarithmic, &panel);
-	char caption[800], verdicts[256];
+	char title[LABEL_MAX + 32], caption[800], verdicts[256];
+	snprintf(title, sizeof(title), "%s at the sampled settings", scatter->quantity.name);
 	snprintf(caption, sizeof(caption), "Each marker is one of %zu points, with its mean over the replications.%s%s",
 		n_points, scatter->ranked ? " The keys are in the order of their influence." : "",
 		(scatter->grouping.key_bits & (scatter->grouping.key_bits - 1)) != 0 ? " Other keys vary from point to point."
@@ -129,7 +130,7 @@ static enum figure_outcome draw_panels(
 	}
 	frame_verdicts(job->frame, NULL, verdicts, sizeof(verdicts));
 	text_append(caption, sizeof(caption), " %s", verdicts);
-	struct page page = {.title = scatter->quantity.name,
+	struct page page = {.title = title,
 		.caption = caption,
 		.wide = n_panels > 1,
 		.columns = columns,
@@ -145,6 +146,7 @@ static enum figure_outcome draw_panels(
 		page.x_label = text_length(label) > text_length(page.x_label) ? label : page.x_label;
 	}
 	const struct axis *colours = &scatter->layout.axes[AXIS_COLOUR];
+	page.legend_heading = colours->heading;
 	for (size_t i = 0; colours->n > 1 && i < colours->n; i++) {
 		page.legend[page.n_legend++] = (struct legend_item){
 			LEGEND_POINT, plot_style(colours->styles[i]), colours->names[i]};

@@ -4,7 +4,6 @@
 #include "figure_job.h"
 #include "statistics/search_limits.h"
 
-#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -237,26 +236,47 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 	}
 }
 
+/* "highest arrival rate with mean latency below 1 s", "most attackers with completed runs". */
+static void write_title(const struct limits *limits, char *out, size_t size)
+{
+	static const char *const ends[2][2] = {{"lowest", "highest"}, {"fewest", "most"}};
+	static const char *const signs[2][2] = {{"above", "below"}, {"of at least", "of at most"}};
+	const struct condition *condition = &limits->search.condition;
+	char key[LABEL_MAX];
+	key_prose(key, limits->factor);
+	snprintf(out, size, "%s %s with ", ends[word_is_plural(key)][limits->search.largest], key);
+	if (condition->sign[0] == '\0') {
+		text_append(out, size, "%s runs", condition->name);
+		return;
+	}
+	const struct column *column = frame_column(limits->frame, condition->name);
+	const struct quantity kpi = frame_quantity(limits->frame, column, fabs(condition->bound));
+	const char *comma = strstr(kpi.name, ", "); /* "latency, 99th percentile" */
+	if (comma != NULL) {
+		text_append(out, size, "%.*s (%s)", (int)(comma - kpi.name), kpi.name, comma + 2);
+	} else {
+		text_append(out, size, "%s", kpi.name);
+	}
+	const bool rate = strncmp(kpi.unit, "1/", 2) == 0;
+	text_append(out, size, " %s %g%s%s", signs[condition->sign[1] == '='][condition->sign[0] == '<'],
+		condition->bound * kpi.scale, rate || kpi.unit[0] == '\0' ? "" : " ", kpi.unit + rate);
+}
+
 static enum figure_outcome draw_figure(struct limit_figure *figure, struct figure_job *job, struct results_error *error)
 {
 	const struct limits *limits = &figure->limits;
 	const struct grouping *grouping = &limits->grouping;
 	char title[400], caption[600], names[LEGEND_MAX][2 * LABEL_MAX];
-	snprintf(title, sizeof(title), "%s limit of %s", limits->search.largest ? "upper" : "lower", limits->factor->bare);
 	const struct condition *condition = &limits->search.condition;
-	if (condition->sign[0] != '\0') {
-		struct quantity kpi = frame_quantity(job->frame, frame_column(job->frame, condition->name), 1);
-		text_append(title, sizeof(title), " for %s%s", kpi.name, limits->search.written + strlen(condition->name));
-		const char *unit = frame_column(job->frame, condition->name)->unit;
-		if (isdigit((unsigned char)title[strlen(title) - 1]) && !kpi.share && unit != NULL && unit[0] != '\0') {
-			text_append(title, sizeof(title), " %s", unit);
-		}
-	} else {
-		text_append(title, sizeof(title), " for %s runs", condition->name);
-	}
+	write_title(limits, title, sizeof(title));
 	write_caption(figure, caption, sizeof(caption));
-	struct page page = {
-		.title = title, .caption = caption, .columns = 1, .rows = 1, .panel_pt = 140, .y_label = figure->kpi.axis};
+	struct page page = {.title = title,
+		.caption = caption,
+		.columns = 1,
+		.rows = 1,
+		.panel_pt = 140,
+		.y_label = figure->kpi.axis,
+		.legend_heading = figure->layout.axes[AXIS_COLOUR].heading};
 	for (size_t part = 0; part < grouping->n_parts; part++) {
 		name_limit(figure, part, names[part]);
 		page.legend[page.n_legend++] = (struct legend_item){

@@ -207,7 +207,8 @@ static enum figure_outcome draw_training(struct series *series, struct results_e
 	curves->n_min = curves->n_max; /* for "up to" */
 	curves_caption(curves, "Mean over up to ", "; band: 95 % interval (Student's t).", "From ", "");
 	char title[LABEL_MAX + 20];
-	snprintf(title, sizeof(title), "%s over the rounds", series->n_kpis == 1 ? series->quantities[0].name : "training");
+	snprintf(
+		title, sizeof(title), "%s from round to round", series->n_kpis == 1 ? series->quantities[0].name : "training");
 	struct curves_drawing drawing = {.title = title,
 		.style = "lines",
 		.cut = true,

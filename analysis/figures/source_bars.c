@@ -19,7 +19,7 @@ static const struct measure {
 	bool more_is_better;
 } measures[] = {
 	{"mae", "mean absolute error", 1, false},
-	{"accuracy", "accuracy (%)", 100, true},
+	{"accuracy", "accuracy", 100, true},
 	{"reports", "reports", 1, true},
 };
 
@@ -154,19 +154,20 @@ static void draw_bars(const struct sources *sources, struct plot *plot)
 
 static enum figure_outcome draw_page(const struct sources *sources, struct figure_job *job, struct results_error *error)
 {
-	const char *unit = sources->schema->columns[sources->value_column].unit;
-	char caption[400], label[LABEL_MAX];
+	const char *unit = sources->measure->factor == 100 ? "%" : sources->schema->columns[sources->value_column].unit;
+	char caption[400], label[LABEL_MAX], title[LABEL_MAX];
 	double longest = 0, largest = 0;
 	for (size_t i = 0; i < sources->n_bars; i++) {
 		longest = fmax(longest, text_pt(sources->bars[i].name, TEXT_PT));
 		largest = fmax(largest, sources->bars[i].value);
 	}
 	snprintf(label, sizeof(label), "%s", sources->measure->label);
-	if (sources->measure == measures && *unit != '\0') {
+	if (*unit != '\0') {
 		text_append(label, sizeof(label), " (%s)", unit);
 	}
 	write_caption(sources, job->frame, caption, sizeof(caption));
-	const struct page page = {.title = "sources",
+	snprintf(title, sizeof(title), "%s of each source", sources->measure->label);
+	const struct page page = {.title = title,
 		.caption = caption,
 		.columns = 1,
 		.rows = 1,

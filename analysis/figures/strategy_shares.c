@@ -151,7 +151,7 @@ static enum figure_outcome draw_curves(struct shares *shares, struct results_err
 	}
 	curves_caption(curves, "Mean over ", spread, "From ", "");
 	curves_caption_add(curves, " Shares are of the choosers' reports or jobs.%s", error_sentence(curves->job));
-	struct curves_drawing drawing = {.title = "strategies over time",
+	struct curves_drawing drawing = {.title = "choice of strategies over time",
 		.style = "lines",
 		.cut = true,
 		.n_rows = shares->n_strategies + 1,

@@ -123,8 +123,7 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 {
 	struct curves *curves = &waiting->curves;
 	const struct time_words *words = words_of(waiting->kpi);
-	char y_label[64], title[64], absent[LABEL_MAX];
-	snprintf(title, sizeof(title), "waiting for %s", words->end);
+	char y_label[64], absent[LABEL_MAX];
 	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->end);
 	curves_caption(curves, "Kaplan-Meier over ", "; band: 95 % interval (Greenwood, log-log).", "From ", "");
 	curves_caption_add(curves, "%s", waiting->has_medians ? " Numbers: the medians." : "");
@@ -142,7 +141,7 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	bool cut = waiting->last_event > 0 && waiting->longest > 2 * waiting->last_event;
 	double end = cut ? 1.2 * waiting->last_event : waiting->longest;
 	curves_caption_add(curves, "%s", cut ? " The axis ends after the last event." : "");
-	const struct curves_drawing drawing = {.title = title,
+	const struct curves_drawing drawing = {.title = waiting->quantity.name,
 		.falls = true,
 		.more = {{LEGEND_TEXT, 0, name_absent(curves, words, absent)}},
 		.style = "lines",

@@ -378,8 +378,7 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 		snprintf(out, LEVEL_WORDS_MAX, "%s %s", factor->bare, text);
 	} else if (text[0] != '[' && level_number(text, &number)) {
 		size_t n = strlen(factor->bare);
-		bool counted = n > 2 && factor->bare[n - 1] == 's' && strchr("aius", factor->bare[n - 2]) == NULL &&
-			number >= 0 && floor(number) == number;
+		bool counted = word_is_plural(factor->bare) && number >= 0 && floor(number) == number;
 		if (counted) { /* "no attackers", "1 attacker" */
 			snprintf(out, LEVEL_WORDS_MAX, "%s %.*s", number == 0 ? "no" : text, (int)(number == 1 ? n - 1 : n),
 				factor->bare);

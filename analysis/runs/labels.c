@@ -44,7 +44,6 @@ static const struct word key_words[] = {
 	{"audit.share", "audited items (share)"},
 	{"rewards", "reward rule"},
 	{"workload.arrivals.rate", "arrival rate"},
-	{"workload.reports", "kind of reports"},
 	{"workload.size", "request size"},
 };
 
@@ -514,6 +513,12 @@ void level_short(
 		free(words[i]);
 	}
 	free(words);
+}
+
+bool word_is_plural(const char *word)
+{
+	size_t n = strlen(word);
+	return n > 2 && word[n - 1] == 's' && strchr("aius", word[n - 2]) == NULL;
 }
 
 bool names_hold_commas(char *const *names, size_t n)

@@ -57,6 +57,9 @@ void level_words(char *out, size_t size, const char *key, char *const *levels, s
 void level_short(
 	char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level, size_t max_characters);
 
+/* Is it a plural, such as "attackers", but not "loss" or "bias"? */
+bool word_is_plural(const char *word);
+
 /* Does a name contain a comma? A list of them then needs semicolons: "raft, mean: 3; raft, median: 5". */
 bool names_hold_commas(char *const *names, size_t n);
 

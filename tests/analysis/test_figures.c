@@ -499,8 +499,8 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 	expect_figures(FIGURES(path, figures, .kind = "box", .names = names, .log = log, .x_label = "Arm {a}"), 0);
 	fclose(log);
 	expect_text(said, "do not contain `pbtf`, which", "no new names for `", "`scorer`, `", NOT "`pbft`");
-	expect_text(file_text(figures, "box.gp"), "'Latenz by Protokoll'", "„schön“", "{/x", "a_1^2}", "$\\mu$", "%%'",
-		"'ohne'", "'Arm {a}'", "'Latenz (ms)'", NOT "'none'");
+	expect_text(file_text(figures, "box.gp"), "'Latenz for each Protokoll'", "„schön“", "{/x", "a_1^2}", "$\\mu$",
+		"%%'", "'ohne'", "'Arm {a}'", "'Latenz (ms)'", NOT "'none'");
 	expect_figures(FIGURES(path, figures, .kind = "cost", .y_label = "costs"), 2, "select one with --kpi");
 	expect_figures(FIGURES(path, figures, .x_label = "x"), 2, "need --kind");
 	/* A long name of the key along x has the same room as a long label. */

@@ -30,6 +30,14 @@ TEST_WITH(test_colours_stay, folder_setup, folder_teardown)
 		SCRIPT(.kind = "box", .colours = "qbft, tusk,mad,pbft", WHERE("protocol=pbft")), "colour(4)", NOT "colour(3)");
 }
 
+/* "mad scorer" and "30 % attackers" name their keys, and "raft" does not. */
+TEST_WITH(test_titles_name_only_open_keys, folder_setup, folder_teardown)
+{
+	sweep_write(in_folder(state, "r.h5"), &(struct sweep){0});
+	expect_text(SCRIPT(.kind = "box"), "'mean latency for each protocol'");
+	expect_text(SCRIPT(.kind = "accuracy"), "'accuracy of decisions'");
+}
+
 TEST_WITH(test_axes_take_units, folder_setup, folder_teardown)
 {
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");

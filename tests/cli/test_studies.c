@@ -40,6 +40,7 @@ TEST(finds_the_capacity_of_a_processor)
 	assert_true(number("$SYNOD show capacity.h5 --csv | wc -l") <= 1 + 12);
 	expect("$SYNOD report capacity.h5 -o r.html && cat r.html", 0, "The upper limit of <code>workload.arrivals.rate");
 	expect("$SYNOD plot capacity.h5 -o limit.svg && cat limit.svg", 0, "throughput (1/s)");
+	expect("cat limit.gp", 0, "'highest arrival rate with latency (99th");
 }
 
 /* Requests take 0.25 s, which is 5 % of a run of 5.1 s. */
