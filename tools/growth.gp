@@ -23,14 +23,14 @@ do for [i = 1:5] {
 }
 set multiplot
 set label 1 "how a run's time and memory grow (PBFT, one core)" at screen 0.013, 0.95 left font font_title tc rgb grey_dark
-set label 2 "time (ms)" at screen 0.013, 0.70 center rotate by 90 font font_text tc rgb grey_dark
-set label 3 "peak memory (MB)" at screen 0.013, 0.33 center rotate by 90 font font_text tc rgb grey_dark
+set label 2 "time (ms)" at screen 0.013, 0.72 center rotate by 90 font font_text tc rgb grey_dark
+set label 3 "peak memory (MB)" at screen 0.013, 0.365 center rotate by 90 font font_text tc rgb grey_dark
 set label 4 "Logarithmic axes. The number is the exponent over the last three points. Median of three runs; memory with the program's own 5 MB." at screen 0.013, 0.04 left font font_note tc rgb grey_note
 set logscale xy
 unset key
 do for [column = 2:3] {
-	set tmargin at screen (column == 2 ? 0.88 : 0.51)
-	set bmargin at screen (column == 2 ? 0.55 : 0.18)
+	set tmargin at screen (column == 2 ? 0.88 : 0.525)
+	set bmargin at screen (column == 2 ? 0.56 : 0.205)
 	set yrange [(column == 2 ? 0.5 : 3):(column == 2 ? 5000 : 300)]
 	do for [i = 1:5] {
 		set lmargin at screen left(i)
@@ -40,7 +40,7 @@ do for [column = 2:3] {
 		if (column == 2) { set format x "" } else { set format x "%g" }
 		if (i == 1) { set format y "%g" } else { set format y "" }
 		set label 5 sprintf("%.2f", exponent[(column - 2) * 5 + i]) at graph 0.06, 0.9 left font font_text tc rgb colour(column - 1)
-		if (column == 3) { set label 6 word("items validators clients outstanding runs", i) at screen left(i) + 0.075, 0.10 center font font_text tc rgb grey_dark }
+		if (column == 3) { set label 6 word("items validators clients outstanding runs", i) at screen left(i) + 0.075, 0.095 center font font_text tc rgb grey_dark }
 		plot "growth.dat" index i - 1 using 1:(column(column)) with linespoints ls column - 1 notitle
 		unset label 1; unset label 2; unset label 3; unset label 4; unset label 6
 	}

@@ -1,8 +1,12 @@
 /* The lines, markers, bands and error bars of one panel of curves (curves.h). */
 #include "curves.h"
 
+#include "text_width.h"
+
 #include <math.h>
 #include <string.h>
+
+#define NOTE_ROW_PT 8.0
 
 /* Begins the command `plot`, or its next part. */
 static FILE *next_part(struct plot *plot, bool *begun)
@@ -103,21 +107,40 @@ static void draw_interval(
 		block, every, curve->first < curve->n ? curve->first : 0, low, low, style);
 }
 
-/* With several panels, each lists the notes of its curves in its upper left corner, or in the lower one if the curves begin
- * at the top. */
-static void write_notes(const struct curve *all, const struct axis *colours, bool is_below, struct plot *plot)
+/* The number of notes that fit side by side above a panel. */
+static size_t notes_in_row(const struct curves *curves, const struct plot *plot, double *step_pt)
 {
-	size_t n_notes = 0;
-	for (size_t c = 0; c < colours->n; c++) {
-		n_notes += all[c].note[0] != '\0';
+	*step_pt = 0;
+	for (size_t i = 0; i < curves->n_curves; i++) {
+		*step_pt = fmax(*step_pt, text_pt(curves->all[i].note, NOTE_PT));
 	}
-	const double top = is_below ? (3 + 8 * (double)n_notes) / plot->page.panel_pt : 1;
-	for (size_t c = 0, n = 0; c < colours->n; c++) {
+	*step_pt += *step_pt > 0 ? 5 : 0;
+	return *step_pt > 0 ? (size_t)fmax(1, (plot->panel_width + 5) / *step_pt) : 0;
+}
+
+double curves_notes_pt(const struct curves *curves, const struct plot *plot)
+{
+	double step_pt;
+	const size_t n = notes_in_row(curves, plot, &step_pt);
+	const struct axis *axes = curves->layout.axes;
+	return n > 0 && axes[AXIS_PANEL].n > 1 ? NOTE_ROW_PT * ceil((double)axes[AXIS_COLOUR].n / (double)n) : 0;
+}
+
+/* With several panels, the notes of the curves are above each panel, where no curve can cross them. */
+static void write_notes(const struct curves *curves, const struct curve *all, struct plot *plot)
+{
+	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
+	double step_pt;
+	const size_t n = notes_in_row(curves, plot, &step_pt);
+	for (size_t c = 0; c < colours->n && n > 0; c++) {
+		const size_t row = c / n;
 		if (all[c].note[0] != '\0') {
 			fputs("set label ", plot->script);
 			gnuplot_text(plot->script, all[c].note, GNUPLOT_LABEL);
-			fprintf(plot->script, " at graph 0.04, graph %.4f left front tc rgb colour(%zu) font font_note\n",
-				top - (5 + 8 * (double)n++) / plot->page.panel_pt, plot_style(colours->styles[c]));
+			fprintf(plot->script, " at graph %.4f, graph %.4f left tc rgb colour(%zu) font font_note\n",
+				step_pt * (double)(c % n) / plot->panel_width,
+				1 + (plot->page.top_pt - 3 - NOTE_ROW_PT * (double)row) / plot->page.panel_pt,
+				plot_style(colours->styles[c]));
 		}
 	}
 }
@@ -136,7 +159,7 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 		drawing->behind(of, all->panel, plot, panel);
 	}
 	if (axes[AXIS_PANEL].n > 1) {
-		write_notes(all, colours, drawing->falls, plot);
+		write_notes(curves, all, plot);
 	}
 	if (drawing->diagonal != NULL) {
 		size_t block = plot_block(plot, drawing->diagonal);

@@ -654,6 +654,7 @@ enum figure_outcome curves_draw(
 										  : 130,
 		.panels = panels->n > 1 ? panels : NULL,
 		.x_label = drawing->panels[0].x_label,
+		.top_pt = drawing->top_pt,
 		.inner_x = chosen.n % columns != 0,
 		.shared_y = !own_y};
 	for (size_t row = 0; row < n_rows; row++) {
@@ -667,6 +668,8 @@ enum figure_outcome curves_draw(
 		tics[page.n_x_tics++] = curves->all[0].points[i].x;
 	}
 	struct plot plot;
+	plot_measure(&plot, curves->job->request, &page);
+	page.top_pt += curves_notes_pt(curves, &plot);
 	if (!plot_begin(&plot, curves->job->request, curves->job->name, &page, error)) {
 		free(own);
 		free(chosen.at);

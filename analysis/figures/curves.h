@@ -76,13 +76,13 @@ struct curves_drawing {
 	const char *style;                /* gnuplot's: "lines", "steps", "points" */
 	size_t n_rows;                    /* rows of panels, one for each KPI; 0: one KPI, whose panels form a grid */
 	double panel_pt;                  /* 0: as in a grid */
+	double top_pt;                    /* room for labels above each panel */
 	bool over_time;                   /* limit the x axis to the time in which something changes */
 	bool tics_at_points;              /* on a logarithmic x axis */
 	struct legend_item more[2];       /* further items of the legend, if they have a text */
 	bool cut;                         /* cut bands at the lower end of the panel, which gnuplot does not do */
 	struct panel panels[CURVES_ROWS]; /* by row: labels, ranges and scales */
 	const char *diagonal;             /* the meaning of a dotted diagonal from 0 to 100 %; NULL: no diagonal */
-	bool falls;                       /* the curves begin at the top */
 	/* Draws the background of the p-th panel; NULL: none. */
 	void (*behind)(const void *of, size_t p, struct plot *plot, const struct panel *panel);
 };
@@ -138,6 +138,8 @@ bool colours_meet(const struct curves *curves, size_t n_rows, size_t a, size_t b
 /* Draws the curves `all` of one panel; after plot_panel. */
 void curves_draw_panel(const struct curves *curves, const struct curves_drawing *drawing, const struct curve *all,
 	const struct panel *panel, struct plot *plot, const void *of);
+/* The room for the notes of the curves above each panel of a measured plot. */
+double curves_notes_pt(const struct curves *curves, const struct plot *plot);
 
 /* Draws the page. Adds the verdicts of the runs to the caption. */
 enum figure_outcome curves_draw(

@@ -81,7 +81,8 @@ static double head_pt(const struct plot *plot)
 {
 	const struct page *page = &plot->page;
 	double lines = LEADING_PT * (double)(plot->n_title_lines - 1);
-	return page->panels == NULL ? 4 : lines + (page->inner_x && page->rows > 1 ? 19 : 13);
+	double title = lines + (page->inner_x && page->rows > 1 ? 19 : 13);
+	return page->top_pt + (page->panels == NULL ? 4 : title);
 }
 
 /* Breaks a panel's title into lines of its width. */
@@ -368,6 +369,10 @@ bool plot_begin(struct plot *plot, const struct figures_request *request, const 
 	double inside = plot->width - 2 * PAD_PT;
 	size_t n_title = title[0] == '\0' ? 0 : text_break(title, TITLE_PT, inside);
 	size_t n_caption = caption[0] == '\0' ? 0 : text_break(caption, NOTE_PT, inside);
+	if (request->mark.axis != '\0' && page->n_legend < LEGEND_MAX) { /* beside the line, curves could cross the text */
+		snprintf(plot->mark, sizeof(plot->mark), "%g %s", request->mark.at, request->mark.unit);
+		plot->page.legend[plot->page.n_legend++] = (struct legend_item){LEGEND_STROKE, PLOT_BOUND, plot->mark};
+	}
 	size_t n_legend = plot_legend(plot, 0, false);
 	set_sizes(plot, n_legend, n_title, n_caption);
 	if (plot->height > HEIGHT_MAX_PT && page->left_pt == 0) { /* names along y need their height */
@@ -595,7 +600,7 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	plot->has_x_label |= panel->x_label != NULL;
 	char label[512];
 	if (panel->title != NULL && page->panels != NULL) {
-		double y = top + 7 + LEADING_PT * (double)(wrap_title(plot, panel->title, label) - 1);
+		double y = top + page->top_pt + 7 + LEADING_PT * (double)(wrap_title(plot, panel->title, label) - 1);
 		for (char *line = strtok(label, "\n"); line != NULL; line = strtok(NULL, "\n")) {
 			plot_label(plot, left + plot->panel_width / 2, y, line, "center tc rgb grey_dark font font_text");
 			y -= LEADING_PT;
@@ -603,7 +608,7 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	}
 	if (has_y && y_label != NULL) {
 		size_t n = wrap_y(page, y_label, label);
-		double x = left - 37 - LEADING_PT * (double)(n - 1);
+		double x = left - 39 - LEADING_PT * (double)(n - 1);
 		for (char *line = strtok(label, "\n"); line != NULL; line = strtok(NULL, "\n")) {
 			plot_label(plot, x, (top + bottom) / 2, line, "center rotate by 90 tc rgb grey_dark font font_text");
 			x += LEADING_PT;

@@ -21,6 +21,7 @@
 #define LABEL_CHARACTERS 120
 #define LEGEND_MAX 24
 #define TINTS_MAX 6
+#define PLOT_BOUND 26   /* the style of a dashed line across a panel */
 #define PLOT_SHADE 0.12 /* opacity of the grey of faults */
 
 enum legend_kind {
@@ -67,6 +68,7 @@ struct page {
 	struct legend_item legend[LEGEND_MAX];
 	size_t tints[TINTS_MAX], n_tints; /* the colours of bars that have two tints */
 	double right_pt;                  /* further space to the right of the panels */
+	double top_pt;                    /* and above each panel */
 	const double *x_tics;             /* on a logarithmic axis, instead of round numbers */
 	size_t n_x_tics;
 };
@@ -103,6 +105,7 @@ struct plot {
 	bool wrong_x_range, wrong_y_range;  /* the user's ranges do not fit these axes */
 	struct figure_range x_data, y_data; /* of all panels */
 	char x_unit[24], y_unit[24];        /* of the last panel; "": none */
+	char mark[64];                      /* the value of the user's mark, for the legend */
 	bool marked;                        /* some panel has the user's mark */
 };
 

@@ -126,7 +126,7 @@ static void draw_f(const void *of, size_t p, struct plot *plot, const struct pan
 		if (is_new && f >= panel->x_min && f <= panel->x_max) {
 			fprintf(plot->script,
 				"set arrow from first %.10g, graph 0 to first %.10g, graph 1 nohead back ls %d\n"
-				"set label 'f = %g' at first %.10g, graph 1 right offset -0.3, -0.3 tc rgb grey_note font font_note\n",
+				"set label 'f = %g' at first %.10g, graph 1 center offset 0, 0.5 tc rgb grey_note font font_note\n",
 				f, f, STYLE_GUIDE, f, f);
 		}
 		double most = borne(severity, &severity->curves.all[p * n_colours + c]);
@@ -192,6 +192,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 		.style = "lines",
 		.n_rows = severity->n_kpis > 1 ? severity->n_kpis : 0,
 		.cut = true,
+		.top_pt = any ? 7 : 0,
 		.behind = draw_f};
 	for (size_t row = 0; row < severity->n_kpis; row++) {
 		describe_steps(severity, row);

@@ -59,7 +59,7 @@ static void draw_panel(const struct bars *bars, size_t part, bool with_names, st
 		"%g noborder, \\\n"
 		"\t'' index %zu using 2:1:(0):2:($1-0.36):($1+0.36) with boxxyerror fc rgb colour(%zu) fs solid 1 noborder, \\\n"
 		"\t'' index %zu using 4:1:($5-$4):(0) with vectors nohead ls 21, \\\n"
-		"\t'' index %zu using 5:1:(sprintf($3 < 9.95 ? ' %%.1f' : ' %%.0f', $3)) with labels left tc rgb grey_dark font "
+		"\t'' index %zu using 5:1:(sprintf($3 < 9.95 ? '%%.1f' : '%%.0f', $3)) with labels left offset 0.4, 0 tc rgb grey_dark font "
 		"font_note\n",
 		block, style, PLOT_PALE, block, style, block, block);
 }

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 
 #define LOGARITHMIC_FROM 20 /* the ratio of an axis's ends */
+#define POINTER_PT 6.0      /* the height of a triangle above the panel */
 #define COLLAPSED .7        /* of the throughput at a lower load */
 
 struct limit_figure {
@@ -31,17 +32,6 @@ static bool is_drawn(const struct limit_figure *figure, size_t row)
 		(!figure->panel.log_y || figure->y[row] > 0);
 }
 
-/* Did the run find the limit of its replication? */
-static bool is_at_limit(const struct limits *limits, size_t part, size_t row)
-{
-	const struct limit *limit = &limits->of_part[part];
-	size_t i = 0;
-	while (i < limit->n && limit->rows[i] != row) {
-		i++;
-	}
-	return i < limit->n;
-}
-
 /* The mean of some runs. */
 struct centre {
 	double x, y, n;
@@ -54,13 +44,43 @@ static void centre_add(struct centre *centre, const struct limit_figure *figure,
 	centre->y += (figure->y[row] - centre->y) / centre->n;
 }
 
+/* The mean of the runs at a setting's limit; x is NaN if the setting has no limit. */
+static struct centre centre_at_limit(const struct limit_figure *figure, size_t part)
+{
+	const struct limit *limit = &figure->limits.of_part[part];
+	struct centre centre = {0};
+	for (size_t i = 0; i < limit->n; i++) {
+		if (limit->rows[i] != SIZE_MAX && is_drawn(figure, limit->rows[i])) {
+			centre_add(&centre, figure, limit->rows[i]);
+		}
+	}
+	centre.x = limit->value.n > 0 && centre.n > 0 ? centre.x : (double)NAN;
+	return centre;
+}
+
+/* Limits of one bound lie at one height, among the runs that found them. Each therefore has a triangle in its own row above
+ * the panel, with a line down to these runs. */
+static void point_to_limit(const struct limit_figure *figure, size_t part, struct plot *plot)
+{
+	const struct panel *panel = &figure->panel;
+	const struct centre at = centre_at_limit(figure, part);
+	const size_t style = plot_style(figure->layout.axes[AXIS_COLOUR].styles[colour_of(figure, part)]);
+	const double row = 1 + POINTER_PT * ((double)(figure->limits.grouping.n_parts - part) - .5) / plot->page.panel_pt;
+	if (at.x >= panel->x_min && at.x <= panel->x_max) {
+		fprintf(plot->script,
+			"set arrow from first %.10g, first %.10g to first %.10g, graph %.4f nohead back lw 0.6 lc rgb colour(%zu)\n"
+			"set label '' at first %.10g, graph %.4f front point pt 11 ps 0.8 lc rgb colour(%zu)\n",
+			at.x, fmin(fmax(at.y, panel->y_min), panel->y_max), at.x, row, style, at.x, row, style);
+	}
+}
+
 /* Writes the blocks of a setting, and continues the command `plot`. */
 static void draw_setting(const struct limit_figure *figure, const struct group *groups, size_t n, struct plot *plot)
 {
 	const struct limits *limits = &figure->limits;
 	const struct axis *colours = &figure->layout.axes[AXIS_COLOUR];
 	size_t part = groups->part, style = plot_style(colours->styles[colour_of(figure, part)]);
-	struct centre *means = memory_zeroed(n, sizeof(*means)), ring = {0};
+	struct centre *means = memory_zeroed(n, sizeof(*means)), at_limit = centre_at_limit(figure, part);
 	char comment[300];
 	snprintf(comment, sizeof(comment), "%.80s: x, y, does the run count?, searched value",
 		colours->names[colour_of(figure, part)]);
@@ -75,9 +95,6 @@ static void draw_setting(const struct limit_figure *figure, const struct group *
 			fprintf(plot->data, "%.10g %.10g %d %.10g\n", figure->x[row], figure->y[row],
 				limits->outcomes[row] == SEARCH_HOLDS, limits->values[row]);
 			centre_add(&means[i], figure, row);
-			if (is_at_limit(limits, part, row)) {
-				centre_add(&ring, figure, row);
-			}
 		}
 	}
 	plot_block(plot, "the means at each searched value: x, y");
@@ -91,15 +108,13 @@ static void draw_setting(const struct limit_figure *figure, const struct group *
 		}
 	}
 	free(means);
-	bool found = limits->of_part[part].value.n > 0 && ring.n > 0;
 	plot_block(plot, "the mean of the runs at the limit: x, y");
-	fprintf(plot->data, "%.10g %.10g\n", found ? ring.x : (double)NAN, ring.y);
+	fprintf(plot->data, "%.10g %.10g\n", at_limit.x, at_limit.y);
 	fprintf(plot->script,
 		"data index %zu using 1:2 with lines ls %zu, \\\n"
 		"\t'' index %zu using 1:($3 == 1 ? $2 : NaN) with points ls %zu, \\\n"
-		"\t'' index %zu using 1:($3 == 0 ? $2 : NaN) with points pt 2 ps 0.7 lw 1.2 lc rgb colour(%zu), \\\n"
-		"\t'' index %zu using 1:2 with points pt 6 ps 1.4 lw 1.2 lc rgb colour(%zu)",
-		block + 1, style, block, style, block, style, block + 2, style);
+		"\t'' index %zu using 1:($3 == 0 ? $2 : NaN) with points pt 2 ps 0.7 lw 1.2 lc rgb colour(%zu)",
+		block + 1, style, block, style, block, style);
 }
 
 /* "pbft: 4300/s (4210 to 4390)". */
@@ -222,7 +237,7 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 	char count[64];
 	replications_text(count, sizeof(count), least, most);
 	snprintf(out, size,
-		"Legend: the limit, %s %s%s. Rings: the runs at the limit. Each marker is a run; crosses miss the condition%s%s.",
+		"Legend: the limit, %s %s%s. Triangles point to the runs at the limit. Each marker is a run; crosses miss the condition%s%s.",
 		most > 1 ? "as the mean over" : "from", count, most > 1 ? " (95 % interval)" : "",
 		figure->has_bound ? " (dashed)" : "",
 		search_watches_queue(limits->search.key, &limits->search.condition) ? " or have a growing queue" : "");
@@ -275,6 +290,7 @@ static enum figure_outcome draw_figure(struct limit_figure *figure, struct figur
 		.columns = 1,
 		.rows = 1,
 		.panel_pt = 140,
+		.top_pt = POINTER_PT * (double)grouping->n_parts,
 		.y_label = figure->kpi.axis,
 		.legend_heading = figure->layout.axes[AXIS_COLOUR].heading};
 	for (size_t part = 0; part < grouping->n_parts; part++) {
@@ -289,9 +305,11 @@ static enum figure_outcome draw_figure(struct limit_figure *figure, struct figur
 	plot_panel(&plot, &figure->panel);
 	double bound = condition->bound * figure->kpi.scale;
 	if (figure->has_bound && bound >= figure->panel.y_min && bound <= figure->panel.y_max) {
-		fprintf(plot.script,
-			"set arrow from graph 0, first %.10g to graph 1, first %.10g nohead lw 1 dt 2 lc rgb grey_dark\n", bound,
-			bound);
+		fprintf(plot.script, "set arrow from graph 0, first %.10g to graph 1, first %.10g nohead ls %d\n", bound, bound,
+			PLOT_BOUND);
+	}
+	for (size_t part = 0; part < grouping->n_parts; part++) {
+		point_to_limit(figure, part, &plot);
 	}
 	for (size_t i = 0, n; i < grouping->n; i += n) {
 		n = grouping_part_size(grouping, i);

@@ -147,7 +147,7 @@ static void draw_bars(const struct sources *sources, struct plot *plot)
 	fprintf(plot->script,
 		")\nplot data index %zu using 2:1:(0):2:($1-0.36):($1+0.36) with boxxyerror fc rgb colour(%zu) fs solid 1 "
 		"noborder, \\\n"
-		"\t'' index %zu using 2:1:(sprintf($2 < 999.5 ? ' %%.3g' : ' %%.0f', $2)) with labels left tc rgb grey_dark font "
+		"\t'' index %zu using 2:1:(sprintf($2 < 999.5 ? '%%.3g' : '%%.0f', $2)) with labels left offset 0.4, 0 tc rgb grey_dark font "
 		"font_note\n",
 		block, plot_style(0), block);
 }

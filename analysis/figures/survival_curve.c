@@ -142,7 +142,6 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	double end = cut ? 1.2 * waiting->last_event : waiting->longest;
 	curves_caption_add(curves, "%s", cut ? " The axis ends after the last event." : "");
 	const struct curves_drawing drawing = {.title = waiting->quantity.name,
-		.falls = true,
 		.more = {{LEGEND_TEXT, 0, name_absent(curves, words, absent)}},
 		.style = "lines",
 		.panels = {{.x_label = waiting->quantity.axis,

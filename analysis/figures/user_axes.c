@@ -88,14 +88,7 @@ void user_axes_mark(struct plot *plot, const struct panel *panel)
 		x ? "set arrow from first %.10g, graph 0 to first %.10g, graph 1"
 		  : "set arrow from graph 0, first %.10g to graph 1, first %.10g",
 		at, at);
-	fprintf(plot->script, " nohead lw 1 dt 2 lc rgb grey_dark\n");
-	char text[64];
-	snprintf(text, sizeof(text), "%g %s", mark->at, mark->unit);
-	fputs("set label ", plot->script);
-	gnuplot_text(plot->script, text, GNUPLOT_LABEL);
-	fprintf(
-		plot->script, x ? " at first %.10g, graph 1 offset 0.4, -0.4" : " at graph 0, first %.10g offset 0.4, 0.5", at);
-	fputs(" left front tc rgb grey_dark font font_note\n", plot->script);
+	fprintf(plot->script, " nohead ls %d\n", PLOT_BOUND);
 	plot->marked = true;
 }
 

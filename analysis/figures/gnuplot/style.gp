@@ -71,11 +71,12 @@ do for [c = 1:12] {
 # A number above a bar: three digits, with halves rounded up.
 shown(x) = sprintf(abs(x) >= 100 ? "%.0f" : "%.3g", x * (1 + 1e-9))
 
-# Error bars; the grid; lines for orientation; the rings of limits; the points of a Pareto front.
+# Error bars; the grid; lines for orientation; the rings of knees; the points of a Pareto front; bounds.
 set style line 21 lc rgb "#000000" lw 1 dt 1
 set style line 23 lc rgb grey_note lw 1 dt (2, 6)
 set style line 24 lc rgb grey_dark lw 1.2 pt 6 ps 1.4
 set style line 25 lc rgb "#c4c4c4" pt 7 ps 1.2
+set style line 26 lc rgb grey_dark lw 1 dt 2
 set style line 22 lc rgb grey_pale lw 0.8 dt 1
 
 set border 3 lc rgb grey_dark lw 1
