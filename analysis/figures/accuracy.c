@@ -182,28 +182,36 @@ static enum figure_outcome draw_squares(
 		page_fit_label(&page, accuracy->quantities[k].axis);
 	}
 	bars_legend(&page, layout);
+	struct bars *shown = memory_zeroed(n, sizeof(*shown));
+	size_t n_shown = 0;
+	for (size_t i = 0; i < n; i++) { /* the panels of a quantity have one axis */
+		squares[i].bars.widest = widest[i / panels->n];
+		squares[i].bars.largest = largest[i / panels->n];
+		squares[i].bars.least = least[i / panels->n];
+		shown[n_shown] = squares[i].bars;
+		n_shown += squares[i].shown;
+	}
+	page.n_panels = panels->n == 1 ? n_shown : 0;
+	bars_choose_form(&page, job->request, shown, n_shown);
+	free(shown);
 	struct plot plot;
 	if (!plot_begin(&plot, job->request, job->name, &page, error)) {
 		return FIGURE_FAILED;
 	}
 	/* Panels below each other belong together by their title. */
 	for (size_t i = 0; i < n; i++) {
-		size_t at = grid ? i : i % accuracy->n * panels->n + i / accuracy->n, k = at / panels->n;
+		size_t at = grid ? i : i % accuracy->n * panels->n + i / accuracy->n;
 		struct square *square = &squares[at];
-		square->bars.widest = widest[k]; /* the panels of a row have one axis */
-		const double room = bars_place_numbers(&square->bars, &plot);
 		struct panel panel = {.column = square->column,
 			.row = square->row,
 			.title = square->titled ? panels->names[at % panels->n] : NULL,
-			.x_label = layout_x_label(layout),
-			.y_label = accuracy->quantities[k].axis,
-			.y_min = least[k] * 1.06,
-			.y_max = largest[k] > 0 ? largest[k] * room : 1,
-			.y_whole = accuracy->quantities[k].share,
-			.y_above = square->bars.numbers};
+			.x_label = layout_x_label(layout)};
+		if (page.n_panels > 0) {
+			panel.column = square->row % page.columns;
+			panel.row = square->row / page.columns;
+		}
 		if (square->shown) {
-			plot_panel(&plot, &panel);
-			bars_draw(&plot, &square->bars);
+			bars_draw(&plot, &square->bars, panel);
 		}
 	}
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;

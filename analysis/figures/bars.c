@@ -1,12 +1,16 @@
 #include "bars.h"
 
 #include "point_estimate.h"
+#include "text_width.h"
+#include "user_axes.h"
 
 #include <math.h>
 #include <string.h>
 
 #define GROUP_WIDTH 0.8
 #define NOTE_HEIGHT_PT 6.5
+#define ROW_PT 9.0            /* of a lying bar */
+#define LYING_MIN_PT 70.0     /* the width of a panel with lying bars */
 #define NOTE_CHARACTER_PT 4.2 /* of a digit at 7 pt, the widest common sans font */
 
 static bool bar_interval(const struct bars *bars, size_t x, size_t colour, size_t tint, struct interval *interval)
@@ -28,19 +32,95 @@ static size_t number_length(double number)
 	return (size_t)snprintf(text, sizeof(text), fabs(number) >= 100 ? "%.0f" : "%.3g", number);
 }
 
-double bars_place_numbers(struct bars *bars, const struct plot *plot)
+static size_t n_in_group(const struct bars *bars)
 {
-	const struct axis *axes = bars->layout->axes;
-	size_t n_side_by_side = axes[AXIS_COLOUR].n * axes[AXIS_TINT].n;
-	double group_pt = plot->panel_width / (double)axes[AXIS_X].n;
-	double step_pt = n_side_by_side > 1 ? group_pt * GROUP_WIDTH / (double)n_side_by_side : group_pt;
-	double length_pt = (double)bars->widest * NOTE_CHARACTER_PT;
-	bars->upright = length_pt + 2 > step_pt;
-	bars->numbers = step_pt >= NOTE_HEIGHT_PT;
-	if (!bars->numbers) {
-		return 1.06;
+	return bars->layout->axes[AXIS_COLOUR].n * bars->layout->axes[AXIS_TINT].n;
+}
+
+/* The distance between standing bars. */
+static double step_pt(const struct bars *bars, const struct plot *plot)
+{
+	double group_pt = plot->panel_width / (double)bars->layout->axes[AXIS_X].n;
+	return n_in_group(bars) > 1 ? group_pt * GROUP_WIDTH / (double)n_in_group(bars) : group_pt;
+}
+
+static double number_pt(const struct bars *bars)
+{
+	return (double)bars->widest * NOTE_CHARACTER_PT;
+}
+
+static bool numbers_touch(const struct bars *bars, const struct plot *plot)
+{
+	return number_pt(bars) + 2 > step_pt(bars, plot);
+}
+
+/* Lying bars have a row each. A group of several bars begins with a row for its name. */
+static size_t rows_of_group(const struct bars *bars)
+{
+	return n_in_group(bars) + (n_in_group(bars) > 1);
+}
+
+static bool is_heading(const struct bars *bars, size_t row)
+{
+	return n_in_group(bars) > 1 && row % rows_of_group(bars) == 0;
+}
+
+/* Writes "aggregator: mean" for the first row of a group, and "no scorer, 30 % attackers" for the others. */
+static void name_row(const struct bars *bars, size_t row, char out[512])
+{
+	const struct axis *axes = bars->layout->axes, *colours = &axes[AXIS_COLOUR], *tints = &axes[AXIS_TINT];
+	const size_t in_group = row % rows_of_group(bars);
+	char name[512] = "";
+	if (in_group > 0) {
+		const char *colour = colours->names[(in_group - 1) / tints->n], *tint = tints->names[(in_group - 1) % tints->n];
+		text_append(name, sizeof(name), "%s%s%s%s", colours->heading, colour,
+			*colour != '\0' && *tint != '\0' ? ", " : "", tint);
+	} else if (axes[AXIS_X].n_factors > 0) {
+		text_append(
+			name, sizeof(name), "%s: %s", layout_x_label(bars->layout), axes[AXIS_X].names[row / rows_of_group(bars)]);
 	}
-	return 1 / fmax(.5, 1 - ((bars->upright ? length_pt : NOTE_HEIGHT_PT) + 5) / plot->page.panel_pt);
+	text_clean(out, 512, name, LABEL_CHARACTERS);
+}
+
+static bool has_room(const struct figures_request *request, const struct page *lying)
+{
+	struct plot plot;
+	return plot_measure(&plot, request, lying) && plot.panel_width >= LYING_MIN_PT;
+}
+
+void bars_choose_form(struct page *page, const struct figures_request *request, const struct bars *all, size_t n)
+{
+	struct plot plot;
+	struct page lying = *page;
+	bool touch = false;
+	plot_measure(&plot, request, page);
+	lying.x = NULL;
+	lying.x_label = page->y_label;
+	lying.n_legend = 0;
+	lying.panel_pt = 0;
+	lying.top_pt = 4;
+	lying.inner_x = lying.shared_y = true;
+	for (const struct bars *bars = all; bars < all + n; bars++) {
+		const size_t n_rows = bars->layout->axes[AXIS_X].n * rows_of_group(bars);
+		touch |= numbers_touch(bars, &plot);
+		lying.shared_y &= bars->layout == all->layout;
+		lying.panel_pt = fmax(lying.panel_pt, ROW_PT * (double)n_rows + 2);
+		for (size_t row = 0; row < n_rows; row++) {
+			char name[512];
+			name_row(bars, row, name);
+			lying.left_pt = fmax(lying.left_pt, PAD_PT + 5 + text_pt(name, is_heading(bars, row) ? TEXT_PT : NOTE_PT));
+		}
+	}
+	const bool own_axes = request->x_label != NULL || request->y_label != NULL || request->mark.axis != '\0' ||
+		range_is_given(&request->x_range) || range_is_given(&request->y_range);
+	struct page in_row = lying; /* a list of panels needs the names only once */
+	in_row.columns = page->n_panels;
+	in_row.rows = 1;
+	if (touch && !own_axes && plot.page.wide && page->n_panels > 1 && has_room(request, &in_row)) {
+		*page = in_row;
+	} else if (touch && !own_axes && has_room(request, &lying)) {
+		*page = lying;
+	}
 }
 
 void bars_measure(struct bars *bars)
@@ -104,14 +184,113 @@ static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size
 	(*n)++;
 }
 
+/* One block of the data, with bars of one style. */
+struct bar_block {
+	size_t block, style;
+	double opacity;
+	char hatching[120]; /* "": none */
+	bool empty;
+};
+
+static void draw_standing(struct plot *plot, const struct bars *bars, const struct bar_block *own)
+{
+	const size_t block = own->block;
+	double width = GROUP_WIDTH / (double)n_in_group(bars);
+	width *= bars->layout->axes[AXIS_X].n == 1 && width > 0.5 ? 0.4 : width < 0.5 ? 0.86 : 0.7;
+	fprintf(plot->script,
+		"data index %zu using 1:2:(%.4g) with boxes fc rgb colour(%zu) fs transparent solid %g noborder, \\\n", block,
+		width, own->style, own->opacity);
+	if (own->hatching[0] != '\0') {
+		fprintf(plot->script, "\t'' index %zu using 1:2:(%.4g) with boxes %s, \\\n", block, width, own->hatching);
+	}
+	/* The line at the end also shows bars of height 0. */
+	fprintf(plot->script,
+		"\t'' index %zu using ($1-%.4g):2:(%.4g):(0) with vectors nohead lw 1.6 lc rgb colour(%zu), \\\n"
+		"\t'' index %zu using 1:3:(0):($5 > 2 ? $4-$3 : NaN) with vectors nohead ls 21",
+		block, width / 2, width, own->style, block);
+	for (int end = 3; end <= 4; end++) { /* the ends of an error bar, or two runs */
+		fprintf(plot->script,
+			", \\\n\t'' index %zu using ($1-%.4g):($5 > 2 && $4-$3 > %.4g ? $%d : NaN):(%.4g):(0) with vectors nohead ls 21"
+			", \\\n\t'' index %zu using 1:($5 == 2 ? $%d : NaN) with points ls 21 pt 7 ps 0.25",
+			block, width / 6, bars->largest * .01, end, width / 3, block, end);
+	}
+	if (step_pt(bars, plot) >= NOTE_HEIGHT_PT && !own->empty) { /* gnuplot 5.4 crashes if no label has a place */
+		fprintf(plot->script,
+			", \\\n\t'' index %zu using 1:(valid(4) ? $4 : $2):(shown($2)) with labels %s tc rgb grey_dark font font_note",
+			block, numbers_touch(bars, plot) ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
+	}
+}
+
+/* The names tell the bars apart, so that they need no hatching. */
+static void draw_lying(struct plot *plot, const struct bar_block *own)
+{
+	const size_t block = own->block;
+	fprintf(plot->script,
+		"data index %zu using 2:(row($1)):(0):2:(row($1)-0.38):(row($1)+0.38) with boxxyerror fc rgb colour(%zu) "
+		"fs transparent solid %g noborder, \\\n"
+		"\t'' index %zu using 2:(row($1)-0.38):(0):(0.76) with vectors nohead lw 1.6 lc rgb colour(%zu), \\\n"
+		"\t'' index %zu using 3:(row($1)):($5 > 2 ? $4-$3 : NaN):(0) with vectors nohead ls 21",
+		block, own->style, own->opacity, block, own->style, block);
+	for (int end = 3; end <= 4; end++) {
+		fprintf(plot->script,
+			", \\\n\t'' index %zu using ($5 == 2 ? $%d : NaN):(row($1)) with points ls 21 pt 7 ps 0.25", block, end);
+	}
+	if (!own->empty) {
+		fprintf(plot->script,
+			", \\\n\t'' index %zu using (end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(row($1)):(shown($2)) "
+			"with labels left offset 0.5, 0 tc rgb grey_dark font font_note",
+			block);
+	}
+}
+
+static void begin_standing(struct plot *plot, const struct bars *bars, struct panel *panel)
+{
+	const double above_pt = numbers_touch(bars, plot) ? number_pt(bars) : NOTE_HEIGHT_PT;
+	panel->y_above = step_pt(bars, plot) >= NOTE_HEIGHT_PT;
+	const double room = panel->y_above ? 1 / fmax(.5, 1 - (above_pt + 5) / plot->page.panel_pt) : 1.06;
+	panel->y_label = bars->quantity->axis;
+	panel->y_min = bars->least * 1.06;
+	panel->y_max = bars->largest > 0 ? bars->largest * room : 1;
+	panel->y_whole = bars->quantity->share;
+	plot_panel(plot, panel);
+}
+
+/* Also writes the names, and defines row(x), which turns the place of a standing bar into that of a lying one. */
+static void begin_lying(struct plot *plot, const struct bars *bars, struct panel *panel)
+{
+	const size_t n_of_group = rows_of_group(bars), n_rows = bars->layout->axes[AXIS_X].n * n_of_group;
+	const double room = 1 / fmax(.5, 1 - (number_pt(bars) + 4) / plot->panel_width);
+	panel->x_label = bars->quantity->axis;
+	panel->x_min = bars->least * 1.06;
+	panel->x_max = bars->largest > panel->x_min ? panel->x_min + (bars->largest - panel->x_min) * room : 1;
+	panel->y_min = .4 - (double)n_rows;
+	panel->y_max = .6;
+	plot_panel(plot, panel);
+	if (bars->quantity->share && panel->x_max > 104 && panel->x_min == 0) {
+		fputs("set xtics 0, 50, 100\n", plot->script);
+	}
+	fprintf(plot->script,
+		"unset grid\nset grid xtics back ls 22\nunset ytics\n"
+		"row(x) = -%zu * floor(x + 0.5) - (x - floor(x + 0.5)) * %.10g - %g\n",
+		n_of_group, (double)n_in_group(bars) / GROUP_WIDTH, n_of_group > 1 ? (double)n_of_group / 2 : 0);
+	for (size_t row = 0; row < n_rows && (panel->column == 0 || plot->stacked || !plot->page.shared_y); row++) {
+		char name[512];
+		name_row(bars, row, name);
+		const bool heads = is_heading(bars, row);
+		fputs("set label ", plot->script);
+		gnuplot_text(plot->script, name, GNUPLOT_LABEL);
+		fprintf(plot->script, " at graph %.4f, first -%zu %s\n", (heads ? PAD_PT - plot->left : -4) / plot->panel_width,
+			row, heads ? "left tc rgb '#000000' font font_text" : "right tc rgb grey_dark font font_note");
+	}
+}
+
 /* One block and one style for each colour and tint; without colours, for each group and tint. */
-void bars_draw(struct plot *plot, const struct bars *bars)
+void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 {
 	const struct axis *axes = bars->layout->axes;
-	bool by_x = axes[AXIS_COLOUR].n_factors == 0;
+	const bool by_x = axes[AXIS_COLOUR].n_factors == 0, lying = plot->page.x == NULL;
 	size_t n_colours = by_x ? axes[AXIS_X].n : axes[AXIS_COLOUR].n;
-	double width = GROUP_WIDTH / (double)(axes[AXIS_COLOUR].n * axes[AXIS_TINT].n);
-	width *= axes[AXIS_X].n == 1 && width > 0.5 ? 0.4 : width < 0.5 ? 0.86 : 0.7;
+	(lying ? begin_lying : begin_standing)(plot, bars, &panel);
 	const char *comma = "plot ";
 	for (size_t c = 0; c < n_colours; c++) {
 		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
@@ -126,34 +305,18 @@ void bars_draw(struct plot *plot, const struct bars *bars)
 			if (n == 0) {
 				fprintf(plot->data, "0 NaN NaN NaN 0\n");
 			}
-			size_t shown = by_x ? layout_x_colour(bars->layout, c) : axes[AXIS_COLOUR].styles[c],
-				   style = plot_style(shown);
+			size_t shown = by_x ? layout_x_colour(bars->layout, c) : axes[AXIS_COLOUR].styles[c];
 			bool pale = axes[AXIS_TINT].n == 2 && tint == 0;
-			char fill[120], hatched[200] = "";
-			if (!by_x && plot_hatching(shown, pale, fill)) {
-				snprintf(hatched, sizeof(hatched), "\t'' index %zu using 1:2:(%.4g) with boxes %s, \\\n", block, width,
-					fill);
+			struct bar_block own = {block, plot_style(shown), pale ? PLOT_PALE : 1.0, .empty = n == 0};
+			if (by_x || !plot_hatching(shown, pale, own.hatching)) {
+				own.hatching[0] = '\0';
 			}
-			/* The line at the end also shows bars of height 0. */
-			fprintf(plot->script,
-				"%sdata index %zu using 1:2:(%.4g) with boxes fc rgb colour(%zu) "
-				"fs transparent solid %g noborder, \\\n%s"
-				"\t'' index %zu using ($1-%.4g):2:(%.4g):(0) with vectors nohead lw 1.6 "
-				"lc rgb colour(%zu), \\\n"
-				"\t'' index %zu using 1:3:(0):($5 > 2 ? $4-$3 : NaN) with vectors nohead ls 21",
-				comma, block, width, style, pale ? PLOT_PALE : 1.0, hatched, block, width / 2, width, style, block);
-			for (int end = 3; end <= 4; end++) { /* the ends of an error bar, or two runs */
-				fprintf(plot->script,
-					", \\\n\t'' index %zu using ($1-%.4g):($5 > 2 && $4-$3 > %.4g ? $%d : NaN):(%.4g):(0) with vectors nohead ls 21"
-					", \\\n\t'' index %zu using 1:($5 == 2 ? $%d : NaN) with points ls 21 pt 7 ps 0.25",
-					block, width / 6, bars->largest * .01, end, width / 3, block, end);
-			}
+			fputs(comma, plot->script);
 			comma = ", \\\n\t";
-			if (bars->numbers && n > 0) { /* gnuplot 5.4 crashes if no label has a place */
-				fprintf(plot->script,
-					", \\\n\t'' index %zu using 1:(valid(4) ? $4 : $2):(shown($2)) "
-					"with labels %s tc rgb grey_dark font font_note",
-					block, bars->upright ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
+			if (lying) {
+				draw_lying(plot, &own);
+			} else {
+				draw_standing(plot, bars, &own);
 			}
 		}
 	}

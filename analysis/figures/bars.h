@@ -1,4 +1,5 @@
-/* Bars of one quantity with error bars: groups along x, colours and two tints within a group. */
+/* Bars of one quantity with error bars: groups along x, colours and two tints within a group. If their
+ * numbers would have to be rotated, the bars lie in rows instead, each beside its name. */
 #ifndef ANALYSIS_BARS_H
 #define ANALYSIS_BARS_H
 
@@ -14,8 +15,6 @@ struct bars {
 	size_t n_min, n_max; /* replications of a bar */
 	size_t n_bars;
 	size_t widest; /* characters of the longest mean that is printed at a bar */
-	bool upright;  /* these numbers are rotated */
-	bool numbers;  /* print the mean above each bar, which needs space above the longest */
 };
 
 /* Measures the bars of one panel. */
@@ -25,11 +24,11 @@ bool bars_are_zero(const struct bars *bars);
 /* Adds the name of a quantity that is not shown, since it is always 0, to the caption. `panel`: only in this one; "": in all.
  * `first`: nothing was added before. */
 void bars_describe_zero(const struct quantity *quantity, const char *panel, bool first, char *caption, size_t size);
-/* Decides how the means are printed in the panels of this plot, and returns the factor by which the axis must exceed the
- * longest bar. Call bars_measure before. */
-double bars_place_numbers(struct bars *bars, const struct plot *plot);
-/* Writes the data and the plot command; after plot_panel. */
-void bars_draw(struct plot *plot, const struct bars *bars);
+/* Adapts a finished page to lying bars if they suit its n measured panels. The page may get other columns and rows if it has
+ * `n_panels`. The user's options for x and y keep bars standing. */
+void bars_choose_form(struct page *page, const struct figures_request *request, const struct bars *all, size_t n);
+/* Sets the axes of a panel that has its place, title and label along x, and draws it. */
+void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel);
 
 /* Fills the legend with the colours and the two tints. */
 void bars_legend(struct page *page, const struct layout *layout);

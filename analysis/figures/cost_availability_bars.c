@@ -217,28 +217,21 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 		page.inner_x = false;
 	}
 	page.n_panels = cost->n;
+	struct bars bars[MAX_PANELS];
 	for (size_t i = 0; i < cost->n; i++) {
+		bars[i] = cost->panels[i].bars;
 		page_fit_label(&page, cost->panels[i].quantity.axis);
 	}
 	page.rows = (cost->n + page.columns - 1) / page.columns;
 	bars_legend(&page, two && cost->accuracy.axes[AXIS_TINT].n > 1 ? &cost->accuracy : layout);
+	bars_choose_form(&page, job->request, bars, cost->n);
 	struct plot plot;
 	if (!plot_begin(&plot, job->request, job->name, &page, error)) {
 		return FIGURE_FAILED;
 	}
 	for (size_t i = 0; i < cost->n; i++) {
-		struct bars *bars = &cost->panels[i].bars;
-		const double room = bars_place_numbers(bars, &plot), top = bars->largest > 0 ? bars->largest * room : 1;
-		struct panel panel = {.column = i % page.columns,
-			.row = i / page.columns,
-			.x_label = x_label,
-			.y_label = cost->panels[i].quantity.axis,
-			.y_min = bars->least * 1.06,
-			.y_max = top,
-			.y_whole = cost->panels[i].quantity.share,
-			.y_above = bars->numbers};
-		plot_panel(&plot, &panel);
-		bars_draw(&plot, bars);
+		bars_draw(
+			&plot, &bars[i], (struct panel){.column = i % page.columns, .row = i / page.columns, .x_label = x_label});
 	}
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }

@@ -18,7 +18,6 @@
 #include <unistd.h>
 
 #define TURNED_PT 14.0 /* distance between names that are rotated by 35 degrees */
-#define NOTE_PT 7.0
 #define TITLE_PT 9.5
 #define LEADING_PT 9.0         /* between the lines of an axis's label */
 #define CAPTION_COLUMN_MAX 320 /* characters: seven lines of one column */
@@ -138,9 +137,9 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	const char *y_label = plot->request->y_label != NULL ? plot->request->y_label : page->y_label;
 	double numbers = 47 + LEADING_PT * (double)(wrap_y(page, y_label == NULL ? "" : y_label, own) - 1);
 	double first = page->left_pt > 0 ? page->left_pt : numbers,
-		   others = !page->shared_y               ? numbers
-		: range_is_given(&plot->request->x_range) ? 18
-												  : 8;
+		   others = !page->shared_y                                    ? first
+		: page->left_pt > 0 || range_is_given(&plot->request->x_range) ? 18
+																	   : 8;
 	double right = plot_right_pt(page);
 	plot->left = first;
 	double free_pt = plot->width - first - right - others * (double)(page->columns - 1);
@@ -354,12 +353,22 @@ static bool check_names(const struct plot *plot, struct results_error *error)
 	return true;
 }
 
+bool plot_measure(struct plot *plot, const struct figures_request *request, const struct page *page)
+{
+	*plot = (struct plot){.request = request};
+	page = set_width(plot, page);
+	const double usual_pt = page->wide ? PLOT_PAGE_PT : PLOT_COLUMN_PT;
+	plot->width = request->width_pt > 0 ? request->width_pt : usual_pt;
+	set_sizes(plot, 0, 2, 7);
+	return plot->height <= HEIGHT_MAX_PT;
+}
+
 bool plot_begin(struct plot *plot, const struct figures_request *request, const char *name, const struct page *page,
 	struct results_error *error)
 {
-	*plot = (struct plot){.request = request, .name = name};
-	page = set_width(plot, page);
-	plot->width = request->width_pt > 0 ? request->width_pt : page->wide ? PLOT_PAGE_PT : PLOT_COLUMN_PT;
+	plot_measure(plot, request, page);
+	plot->name = name;
+	page = &plot->page;
 	char title[512], caption[2048];
 	text_clean(title, sizeof(title), chosen(request->title, page->title), 200);
 	text_clean(caption, sizeof(caption), chosen(request->note, page->caption), 1500);

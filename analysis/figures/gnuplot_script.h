@@ -17,6 +17,7 @@
 #define PLOT_BAND 0.18       /* opacity of bands */
 #define PLOT_EPSILON 1e-9    /* relative: numbers that differ by less are printed alike, and are no range for an axis */
 #define TEXT_PT 8.0
+#define NOTE_PT 7.0
 #define PAD_PT 6.0 /* around the page */
 #define LABEL_CHARACTERS 120
 #define LEGEND_MAX 24
@@ -112,6 +113,8 @@ struct plot {
 /* Room to the right of the panels. */
 double plot_right_pt(const struct page *page);
 
+/* Sets the widths of a plot, and writes nothing. Does its height fit on a page, with a title of two lines and a long caption? */
+bool plot_measure(struct plot *plot, const struct figures_request *request, const struct page *page);
 /* Opens the files and writes everything up to the first panel. */
 bool plot_begin(struct plot *plot, const struct figures_request *request, const char *name, const struct page *page,
 	struct results_error *error);

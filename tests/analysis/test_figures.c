@@ -587,9 +587,12 @@ TEST_WITH(test_bar_labels, folder_setup, folder_teardown)
 	struct figures_request request = *FIGURES(path, figures, .kind = "cost", .kpi = "messages_per_instance");
 	expect_figures(&request, 0);
 	expect_text(file_text(figures, "cost-messages_per_instance.gp"), "with labels");
-	/* In a grey print, tints could be taken for colours. */
+	/* Twelve bars lie in named rows, unless an option refers to their axes. In a grey print, tints could be taken for colours. */
 	expect_figures(FIGURES(path, figures, .kind = "accuracy", .by = "protocol"), 0);
-	expect_text(file_text(figures, "accuracy-by-protocol.gp"), "'no attackers (light)'");
+	expect_text(file_text(figures, "accuracy-by-protocol.gp"), "'protocol: raft'", "'mad scorer, no attackers'",
+		"row(x) = -5 * floor(x + 0.5) - (x - floor(x + 0.5)) * 5 - 2.5\n", NOT "rotate by 90");
+	expect_figures(FIGURES(path, figures, .kind = "accuracy", .by = "protocol", .y_range = {0, 90}), 0);
+	expect_text(file_text(figures, "accuracy-by-protocol.gp"), "'no attackers (light)'", "set yrange [0:90]");
 	/* Colours within a group have different lines. */
 	expect_figures(FIGURES(path, figures, .kind = "box", .kpi = "corruption_rate"), 0);
 	expect_text(file_text(figures, "box-corruption_rate.gp"), "point ls 2\n", NOT "set object rectangle");
