@@ -28,6 +28,7 @@ analysis_sources = files(
   'figures/point_estimate.c',
   'figures/gnuplot_script.c',
   'figures/gnuplot_text.c',
+  'figures/palette.c',
   'figures/pareto.c',
   'figures/latency_breakdown.c',
   'figures/strategy_shares.c',

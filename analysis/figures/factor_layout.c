@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "palette.h"
 
 #include <assert.h>
 #include <math.h>
@@ -226,15 +227,26 @@ static const struct factor *colouring_key(const struct axis *axis, const struct 
 static void axis_colour(struct axis *axis, const struct layout *layout)
 {
 	const struct factor *key = colouring_key(axis, layout->frame);
+	struct palette *palette = layout->frame->palette;
 	if (key == NULL) {
+		axis->styles[0] = palette != NULL ? PALETTE_GREY + 2 * PLOT_COLOURS : 0; /* with a solid line */
 		return;
 	}
+	/* Other axes show no colours, and take none from the palette. */
+	const bool coloured = axis == &layout->axes[AXIS_COLOUR] ||
+		(axis == &layout->axes[AXIS_X] && layout->axes[AXIS_COLOUR].n_factors == 0 && !key->ascends);
+	size_t *styles = memory_zeroed(key->n_levels, sizeof(*styles));
+	for (size_t level = 0; level < key->n_levels; level++) {
+		styles[level] = level_style(key, level);
+	}
+	palette_levels(coloured ? palette : NULL, key, styles);
 	size_t n_groups[PLOT_COLOURS] = {0}, most = 0;
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
 		if (layout->used[row]) {
-			axis->styles[axis->of_row[row]] = level_style(key, key->of_row[row]);
+			axis->styles[axis->of_row[row]] = styles[key->of_row[row]];
 		}
 	}
+	free(styles);
 	for (size_t i = 0; i < axis->n && axis->n_factors > 1; i++) {
 		size_t colour = axis->styles[i] % PLOT_COLOURS;
 		axis->styles[i] = colour + PLOT_COLOURS * (2 + n_groups[colour]++);

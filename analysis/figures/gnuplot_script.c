@@ -253,10 +253,11 @@ static const struct page *set_width(struct plot *plot, const struct page *page)
 	plot->page = *page;
 	plot->n_side_by_side = page->columns;
 	plot->n_below = page->rows;
-	plot->stacked = plot->request->width == FIGURE_COLUMN && page->columns > 1;
+	const enum figure_width width = plot->request->width;
+	plot->stacked = width == FIGURE_COLUMN && page->columns > 1;
 	bool long_caption = text_length(chosen(plot->request->note, page->caption)) > CAPTION_COLUMN_MAX;
-	plot->page.wide = plot->request->width == FIGURE_FITTING ? page->wide || long_caption
-															 : plot->request->width == FIGURE_PAGE;
+	plot->page.wide = width == FIGURE_PAGE || (width != FIGURE_COLUMN && page->wide) ||
+		(width == FIGURE_FITTING && long_caption);
 	if (plot->stacked) {
 		plot->page.rows = page->n_panels > 0 ? page->n_panels : page->rows * page->columns;
 		plot->page.columns = 1;

@@ -1,6 +1,7 @@
 /* path: the composition of the mean latency, a stacked bar for each group. */
 #include "base/memory.h"
 #include "figure_job.h"
+#include "palette.h"
 #include "statistics/estimates.h"
 
 #include <math.h>
@@ -121,9 +122,16 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		.panel_pt = 150,
 		.x_label = x_label,
 		.x = x};
+	size_t colours[PARTS_MAX];
+	const char *shown[PARTS_MAX];
+	for (size_t p = 0; p < parts->n; p++) {
+		shown[p] = parts->seen[p] ? parts->names[p] : NULL;
+		colours[p] = p;
+	}
+	palette_colours(job->request->palette, "latency", shown, parts->n, colours);
 	for (size_t p = parts->n; p-- > 0;) { /* in the order of the stack, which also holds in a grey print */
 		if (parts->seen[p]) {
-			page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, p, explained(parts->names[p])};
+			page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, colours[p], explained(parts->names[p])};
 		}
 	}
 	struct plot plot;
@@ -150,12 +158,12 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		}
 		fprintf(plot.script,
 			"%sdata index %zu using 1:3:($1-%g):($1+%g):2:3 with boxxyerror fc rgb colour(%zu) lw 0.5 fs solid 1 border rgb '#ffffff'",
-			comma, block, WIDTH / 2, WIDTH / 2, plot_style(p));
+			comma, block, WIDTH / 2, WIDTH / 2, plot_style(colours[p]));
 		comma = ", \\\n\t";
 		if (numbers) {
 			fprintf(plot.script,
 				"%s'' index %zu using 1:(($2+$3)/2):($3-$2 > %.6g ? shown($3-$2) : '') with labels tc rgb ink(%zu) font font_note",
-				comma, block, parts->largest * latency.scale * NUMBER_PT / page.panel_pt, plot_style(p));
+				comma, block, parts->largest * latency.scale * NUMBER_PT / page.panel_pt, plot_style(colours[p]));
 		}
 	}
 	if (numbers && comma[0] == ',') { /* the last part ends at the sum */

@@ -216,7 +216,8 @@ static void order_kinds(
 		kinds[n++] = &figure_accuracy;
 	}
 	for (const struct figure_kind *const *kind = figure_kinds; *kind != NULL; kind++) {
-		if (!(single && *kind == &figure_line) && !(accuracy && *kind == &figure_accuracy)) {
+		const bool wanted = (request->left_out >> (kind - figure_kinds) & 1) == 0;
+		if (wanted && !(single && *kind == &figure_line) && !(accuracy && *kind == &figure_accuracy)) {
 			kinds[n++] = *kind;
 		}
 	}
@@ -253,6 +254,7 @@ static enum figure_outcome draw_kind(struct figure_job *job, struct results_erro
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	if (limit_frame_open(&limits, runs, request->where, request->n_where, error) &&
 		(runs->given == NULL || frame_rename(&limits, runs->given, error))) {
+		limits.palette = runs->palette;
 		own.frame = &limits;
 		own.by = job->by < 0 ? -1 : frame_factor(&limits, runs->factors[job->by].key);
 		outcome = job->kind->draw(&own, error);
@@ -454,6 +456,7 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 	}
 	frame_place_levels(&frame, full.colours);
 	frame_name_late_attacks(&frame);
+	frame.palette = full.palette;
 	if (status == DONE && full.kpi != NULL) {
 		status = check_kpi(&frame, full.kpi, error);
 	}

@@ -3,6 +3,7 @@
 #include "analysis/figures.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
+#include "figures/palette.h"
 #include "report_css.h"
 #include "report_parts.h"
 #include "results/output.h"
@@ -53,17 +54,30 @@ static uint64_t kind_bit(const char *name)
 	return UINT64_C(1) << i;
 }
 
-/* Adds the figures to the page in two versions: for wide screens and paper, and for narrow screens. */
-static bool put_figures(FILE *out, FILE *contents, size_t section, const char *wide, const char *narrow,
-	uint64_t left_out, struct results_error *error)
+/* Begins a part of a section, and enters it in the contents. The entry stays open for links to its figures. */
+static void begin_part(FILE *out, FILE *contents, size_t section, const char *id, const char *heading)
 {
-	bool good = true;
+	fprintf(out, "<h2 id=\"s%zu-%s\">%s</h2>\n", section, id, heading);
+	fprintf(contents, "\n<li><a href=\"#s%zu-%s\">%s</a>", section, id, heading);
+}
+
+/* Adds the figures to the page in two versions: for wide screens and paper, and for narrow screens. */
+static bool put_figures(
+	FILE *out, FILE *contents, size_t section, const char *wide, const char *narrow, struct results_error *error)
+{
+	bool good = true, begun = false;
 	for (size_t i = 0; figure_kinds[i] != NULL && good; i++) {
 		char path[2][4200], prefix[64];
 		snprintf(path[0], sizeof(path[0]), "%s/%s.svg", wide, figure_kinds[i]->name);
 		snprintf(path[1], sizeof(path[1]), "%s/%s.svg", narrow, figure_kinds[i]->name);
-		if (access(path[0], R_OK) != 0 || (left_out >> i & 1) != 0) {
+		if (access(path[0], R_OK) != 0) {
 			continue; /* a figure is not drawn if the file has no data for it */
+		}
+		if (!begun) {
+			begin_part(out, contents, section, "figures", "Further figures");
+			fputs("<div class=\"figures\">\n", out);
+			fputs(":", contents);
+			begun = true;
 		}
 		const char *name = figure_kinds[i]->name;
 		fprintf(contents, " <a href=\"#s%zu-figure-%s\">%s</a>", section, name, name);
@@ -74,6 +88,7 @@ static bool put_figures(FILE *out, FILE *contents, size_t section, const char *w
 		}
 		fprintf(out, "</figure>\n");
 	}
+	fputs(begun ? "</div>\n" : "", out);
 	return good;
 }
 
@@ -110,14 +125,15 @@ static bool draw_figures(FILE *out, FILE *contents, const struct report_request 
 			.path = request->paths[section],
 			.directory = folders[n],
 			.formats = FIGURE_SVG,
-			.width = n == 0 ? FIGURE_FITTING : FIGURE_COLUMN,
+			.width = n == 0 ? FIGURE_SCREEN : FIGURE_COLUMN,
 			.names = request->names,
 			.gnuplot_data = request->gnuplot_data,
+			.palette = frame->palette,
+			.left_out = shown | (has_flat_boxes(frame) ? kind_bit("box") : 0),
 		};
 		good = figures_plot(&figures, error) != WRONG_ENVIRONMENT; /* a file may have no suitable data for any figure */
 	}
-	const uint64_t left_out = shown | (has_flat_boxes(frame) ? kind_bit("box") : 0);
-	good = good && put_figures(out, contents, section, folders[0], folders[1], left_out, error);
+	good = good && put_figures(out, contents, section, folders[0], folders[1], error);
 	while (n > 0) {
 		temporary_remove(folders[--n]);
 	}
@@ -129,18 +145,18 @@ static uint64_t kinds_with_bars_of(const char *kpi)
 {
 	static const struct {
 		const char *kpi, *kind;
-	} repeats[] = {{"corruption_rate", "accuracy"}, {"mae", "accuracy"}, {"outage_max_s", "availability"}};
+	} repeats[] = {{"corruption_rate", "accuracy"}, {"corruption_rate", "heat"}, {"latency_mean_s", "box"},
+		{"mae", "accuracy"}, {"outage_max_s", "availability"}};
+	uint64_t kinds = 0;
 	for (size_t i = 0; i < sizeof(repeats) / sizeof(repeats[0]); i++) {
-		if (strcmp(kpi, repeats[i].kpi) == 0) {
-			return kind_bit(repeats[i].kind);
-		}
+		kinds |= strcmp(kpi, repeats[i].kpi) == 0 ? kind_bit(repeats[i].kind) : 0;
 	}
-	return 0;
+	return kinds;
 }
 
 /* Draws each finding of the answer: along a swept number, or else as bars. Adds the kinds that would repeat these figures to
  * `shown`. */
-static bool draw_findings(FILE *out, const struct report_request *request, size_t section,
+static bool draw_findings(FILE *out, const struct report_request *request, size_t section, struct palette *palette,
 	const struct finding *findings, size_t n, uint64_t *shown, struct results_error *error)
 {
 	char folder[TEMPORARY_PATH], path[TEMPORARY_PATH + 32], prefix[64];
@@ -161,7 +177,8 @@ static bool draw_findings(FILE *out, const struct report_request *request, size_
 			.name = "finding",
 			.force = true,
 			.names = request->names,
-			.gnuplot_data = request->gnuplot_data};
+			.gnuplot_data = request->gnuplot_data,
+			.palette = palette};
 		int status = findings[i].by == NULL ? WRONG_REQUEST : figures_plot(&figure, error);
 		if (status == WRONG_REQUEST && findings[i].by != NULL) {
 			figure.kind = "cost";
@@ -226,13 +243,6 @@ static void print_again(FILE *out, const char *path, const struct results_header
 	fprintf(out, "</pre></details>\n");
 }
 
-/* Begins a part of a section, and enters it in the contents. The entry stays open for links to its figures. */
-static void begin_part(FILE *out, FILE *contents, size_t section, const char *id, const char *heading)
-{
-	fprintf(out, "<h2 id=\"s%zu-%s\">%s</h2>\n", section, id, heading);
-	fprintf(contents, "\n<li><a href=\"#s%zu-%s\">%s</a>", section, id, heading);
-}
-
 /* Enters the page's other result files and the user's links in the contents. */
 static void print_links(FILE *out, const struct report_request *request, size_t section)
 {
@@ -275,19 +285,19 @@ static bool print_parts(FILE *out, FILE *contents, const struct report_request *
 	bool good = results_show_endings(frame->file, text, error) == 0;
 	fclose(text);
 	if (good) {
-		begin_part(out, contents, section, "endings", "How the runs ended");
-		html_prose(out, endings, HTML_LINES);
+		char all_completed[64]; /* as the answer has said */
+		snprintf(all_completed, sizeof(all_completed), "\nOf %zu runs: %zu completed.\n", frame->n_rows, frame->n_rows);
+		if (strcmp(endings, all_completed) != 0 || header->shard != NULL) {
+			begin_part(out, contents, section, "endings", "How the runs ended");
+			html_prose(out, endings, HTML_LINES);
+		}
 		if (header->shard != NULL) {
 			fprintf(
 				out, "<p>The file is part %s of its sweep: the other runs are in other files.</p>\n", header->shard);
 		}
 		begin_part(out, contents, section, "numbers", "Numbers");
 		report_table(out, frame, request->kpis, request->n_kpis);
-		begin_part(out, contents, section, "figures", "Further figures");
-		fprintf(out, "<div class=\"figures\">\n");
-		fputs(":", contents);
 		good = draw_figures(out, contents, request, section, frame, shown, error);
-		fprintf(out, "</div>\n");
 		begin_part(out, contents, section, "again", "Reproduce these results");
 		print_again(out, request->paths[section], header);
 	}
@@ -307,7 +317,7 @@ static char *cut_paragraph(char *comment)
 }
 
 static bool print_section(FILE *out, const struct report_request *request, size_t section, struct given_names *names,
-	struct results_error *error)
+	struct palette *palette, struct results_error *error)
 {
 	struct frame frame;
 	const char *path = request->paths[section];
@@ -317,6 +327,12 @@ static bool print_section(FILE *out, const struct report_request *request, size_
 	if (!frame_rename(&frame, names, error)) {
 		frame_close(&frame);
 		return false;
+	}
+	frame.palette = palette;
+	if (frame.n_factors > 0 &&
+		!frame.factors[0].ascends) { /* most figures compare the first key: it gets the clearest colours */
+		size_t colours[PALETTE_MAX];
+		palette_levels(palette, &frame.factors[0], colours);
 	}
 	const struct results_header *header = results_header(frame.file);
 	char *question = question_of(header->scenario), *parts = NULL;
@@ -333,7 +349,7 @@ static bool print_section(FILE *out, const struct report_request *request, size_
 	size_t n_findings = report_answer(out, &frame, findings);
 	FILE *body = must(open_memstream(&parts, &bytes)); /* follows the contents, which are written meanwhile */
 	fputs("<nav><h2>Contents</h2><ul>", out);
-	bool good = draw_findings(body, request, section, findings, n_findings, &shown, error) &&
+	bool good = draw_findings(body, request, section, palette, findings, n_findings, &shown, error) &&
 		print_parts(body, out, request, section, &frame, setting, shown, error);
 	fclose(body);
 	print_links(out, request, section);
@@ -365,8 +381,9 @@ static bool print_page(
 		fprintf(out, "%s\n", report_css[i]);
 	}
 	fprintf(out, "</style>\n</head>\n<body>\n");
+	struct palette palette = {.n = 0};
 	for (size_t i = 0; i < request->n_paths; i++) {
-		if (!print_section(out, request, i, names, error)) {
+		if (!print_section(out, request, i, names, &palette, error)) {
 			return false;
 		}
 	}

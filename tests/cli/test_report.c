@@ -15,6 +15,7 @@ static const char scenario[] = "# Does it matter who <decides>?\n"
 							   "workload: requests\n"
 							   "replications: 3\n"
 							   "sweep: {protocol: [none, raft, pbft], validators: [4, 7]}\n"
+							   "series: {window: 100 ms}\n"
 							   "record: [transactions, series]\n";
 
 /* Two validators of four lie. */
@@ -38,13 +39,13 @@ TEST(it_says_all)
 	expect("cat s.html", 0, "<title>Quotes &quot; &amp; &lt;tags&gt;</title>");
 	expect("cat s.html", 0, "</h1>\n<div class=\"question\"><p>Does it matter who &lt;decides&gt;?</p>\n</div>");
 	expect("cat s.html", 0, "</div>\n<pre>  PBFT   says `yes`</pre>");
-	expect("cat s.html", 0, "Of 18 runs: 18 completed.");
+	expect("grep -c '18 completed' s.html", 1, "0"); /* the answer says so */
 	expect("cat s.html", 0, "All 18 runs completed.</p><ul><li>With 7 validators, mean latency was <strong>");
 	expect("grep -A1 'class=\"answer\"' s.html", 0, "<nav><h2>Contents");
 	expect(
 		"for id in $(grep -o '<a href=\"#[^\"]*' s.html | cut -d '#' -f 2); do grep -q \"id=.$id\\\"\" s.html || exit 1; "
 		"echo $id; done",
-		0, "s0-figure-box\n");
+		0, "s0-figure-series\n");
 	expect("grep -A2 '</nav>' s.html | grep -c 'class=\"finding\"'", 0, "1");
 	expect("echo 'pbft = PBFT & co' >names.txt; $SYNOD report s.h5 --names names.txt -o n.html "
 		   "--link 'a <run>=javascript:my run.html'; grep answer n.html",
@@ -64,6 +65,7 @@ TEST(what_broke_is_told)
 		"$SYNOD run unsafe.yaml -q -o u.h5; $SYNOD show u.h5 | grep 'is broken at' | head -1 >first.txt; test -s first.txt",
 		0, NULL);
 	expect("$SYNOD report u.h5 -o u.html && grep -cF \"$(cat first.txt)\" u.html", 0, "1");
+	expect("cat u.html", 0, "Of 1 run: 1 unsafe.");
 	expect("grep -c 'class=\"unsafe\">1 unsafe' u.html", 0, "1");
 }
 
@@ -76,7 +78,9 @@ TEST(outages_are_told)
 		"sweep: {protocol: [pbft, hotstuff]}\nfaults: [{kind: crash, nodes: [0], from: 2.5 s, until: 6 s}]\n");
 	expect("$SYNOD run outage.yaml -q -o o.h5 && $SYNOD report o.h5 -o o.html; grep answer o.html", 0,
 		"All 10 runs completed.</p><ul><li>Longest outage was ");
-	expect("grep -c 'href=.#s0-figure-box' o.html", 0, "1\n");
+	expect("grep -c figure-box o.html", 1, "0"); /* the answer has bars of the latency */
+	expect("$SYNOD run outage.yaml -q -o p.h5 --set protocol=pbft && $SYNOD report p.h5 -o p.html && cat p.html", 0,
+		"href=\"#s0-figure-box");
 	expect("cat o.html s.html | grep -c 'question\"><p>'", 0, "1\n"); /* only the other scenario has a comment */
 	write_file("liar.yaml",
 		"validators: 4\nstop: {time: 8 s}\nworkload: requests\nreplications: 2\nsweep: {protocol: [raft, pbft]}\n"

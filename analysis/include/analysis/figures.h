@@ -33,6 +33,7 @@ enum figure_width {
 	FIGURE_FITTING, /* a column, or the page if the figure does not fit */
 	FIGURE_COLUMN,  /* with panels below each other */
 	FIGURE_PAGE,
+	FIGURE_SCREEN, /* like FIGURE_FITTING, but a caption of any length fits into a column */
 };
 
 /* The part of an axis to show, low == high: as the figure chooses. */
@@ -88,6 +89,8 @@ struct figures_request {
 	const char *colours;                  /* values that get the first colours, separated by commas; NULL: none */
 	unsigned without;                     /* of enum figure_part */
 	bool say_skipped;                     /* `log` gets the reason for each kind that is not drawn */
+	struct palette *palette;              /* shared by the figures of a report (figures/palette.h); NULL: none */
+	uint64_t left_out;                    /* kinds that are not drawn, as bits by their place in figure_kinds */
 };
 
 struct figure_job;
