@@ -12,6 +12,7 @@
 
 #include "lab/run.h"
 #include "scenarios/scenario.h"
+#include "sim/distribution.h"
 #include "base/system.h"
 #include "base/text_wrap.h"
 #include "base/param_kind.h"
@@ -227,22 +228,50 @@ struct lists {
 	size_t n;
 };
 
-/* Prints a parameter by its name or its path in a scenario: `batch`, `protocol.batch`, `attacks.0.epsilon`. */
+/* Adds the innermost registries through which a path leads: that of arrivals for `workload.arrivals.rate`. False: the path
+ * does not begin with a key of the table that takes plugins. */
+static bool follow_path(const struct param *table, const char *path, struct lists *reached)
+{
+	bool found = false;
+	for (const struct param *param = table; param != NULL && param->name != NULL; param++) {
+		const struct registry *registry = param->each != 0 ? &distribution_registry : param->registry;
+		const size_t n = strlen(param->name);
+		if (registry == NULL || strncmp(path, param->name, n) != 0 || path[n] != '.') {
+			continue;
+		}
+		bool is_done = false;
+		for (size_t i = 0; registry->plugins[i] != NULL; i++) {
+			is_done |= follow_path(registry->plugins[i]->params, path + n + strspn(path + n, ".0123456789"), reached);
+		}
+		for (size_t r = 0; r < reached->n; r++) {
+			is_done |= reached->registries[r] == registry;
+		}
+		if (!is_done) {
+			assert(reached->n < REGISTRIES_MAX);
+			reached->registries[reached->n++] = registry;
+		}
+		found = true;
+	}
+	return found;
+}
+
+/* Prints a parameter by its name or its path in a scenario: `batch`, `protocol.batch`, `attacks.0.epsilon`. A name may have a
+ * dot itself, as `store.nodes` has, so the longest end of the path counts. */
 static bool print_param_named(const struct lists *lists, const char *name)
 {
-	const char *dot = strrchr(name, '.'), *last = dot == NULL ? name : dot + 1;
-	size_t n_first = strcspn(name, ".");
-	const struct registry *only = NULL;
-	for (const struct param *param = scenario_params; dot != NULL && param->name != NULL; param++) {
-		if (strncmp(param->name, name, n_first) == 0 && param->name[n_first] == '\0') {
-			only = param->registry;
-		}
-	}
+	struct lists reached = {.n = 0};
+	const bool is_path = follow_path(scenario_params, name, &reached);
+	lists = is_path ? &reached : lists;
 	bool found = false;
-	for (size_t r = 0; r < lists->n; r++) {
-		if (dot == NULL || lists->registries[r] == only) {
-			found = print_param_of(lists->registries[r], last) || found;
+	for (const char *end = name; *end != '\0' && !found && (is_path || end == name); end += *end == '.') {
+		for (size_t r = 0; r < lists->n; r++) {
+			found = print_param_of(lists->registries[r], end) || found;
+			if (is_path && strcmp(end, "kind") == 0) {
+				list_names(lists->registries[r]);
+				found = true;
+			}
 		}
+		end += strcspn(end, ".");
 	}
 	return found;
 }

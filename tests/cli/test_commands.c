@@ -645,6 +645,12 @@ TEST(lists_what_there_is)
 		"predictors: linear, ridge, trees, forest, mlp, gp, ensemble, oracle, external, logistic\n\n  train ");
 	expect("$SYNOD list protocol.batch | grep -c predictors", 1, "0");
 	expect("$SYNOD list attacks.0.epsilon | grep -c '^  epsilon '", 0, "3\n");
+	expect("$SYNOD list network.transport.slow_start", 0, "transports: tcp\n\n  slow_start ");
+	expect("$SYNOD list workload.arrivals.rate", 0, "arrivals: poisson, regular\n\n  rate ");
+	expect("$SYNOD list workload.store.nodes", 0, "\n\n  store.nodes ");
+	expect("$SYNOD list node.send.sigma", 0, "distributions: lognormal\n");
+	expect("$SYNOD list network.latency.kind", 0, "constant, uniform, ");
+	expect("$SYNOD list network.transport.batch", 2, "there is no list or entry");
 	expect("$SYNOD list stop", 0, "  stop.memory ");
 	expect("$SYNOD list mac", 0, "  node.mac ");
 	expect("$SYNOD list raft", 0, "default 0.9; only where reads = lease\n");
