@@ -92,8 +92,9 @@ static void finish_costs(const struct reader *reader, struct scenario *scenario,
 		transaction = MEMPOOL_DIGEST_BYTES;
 	}
 	double check_ns = (double)(costs->verify_ns + mac_ns(scenario));
+	double n_cores = fmax((double)scenario->cores, 1); /* 0 after a wrong value */
 	double round_ns = (double)costs->sign_ns + others * ((double)costs->send_ns + (double)costs->receive_ns) +
-		fmax(fmin(others, 1), others / (double)scenario->cores) * check_ns;
+		fmax(fmin(others, 1), others / n_cores) * check_ns;
 	const struct protocol_traits traits = protocol_traits_of(&scenario->protocol);
 	if (traits.aggregates) {
 		round_ns += (double)costs->aggregate_ns + (double)costs->verify_aggregate_ns;
@@ -586,7 +587,7 @@ static sim_time queue_ns(const struct scenario *scenario)
 	double bytes = HEADER_BYTES + (double)integer_setting(&scenario->workload, "size", 0);
 	double each_ns = (double)costs->receive_ns + (double)costs->send_ns + (double)costs->execute_ns +
 		bytes * (double)costs->receive_mb_ns / 1e6 +
-		((double)costs->verify_ns + (double)costs->sign_ns) / (double)scenario->cores;
+		((double)costs->verify_ns + (double)costs->sign_ns) / fmax((double)scenario->cores, 1);
 	if (scenario->network.bandwidth_bps > 0) {
 		each_ns += bytes * (double)scenario->n_validators * 8e9 / scenario->network.bandwidth_bps;
 	}

@@ -26,6 +26,13 @@ TEST(none_cannot_remove_what_a_run_needs)
 	expect("$SYNOD run b.yaml --set workload.arrivals=none", 0, "completed");
 }
 
+TEST(wrong_values_do_not_reach_the_code_that_uses_them)
+{
+	expect("$SYNOD check b.yaml --set node.cores=0", 1, "node.cores must be a whole number from 1 to 1024");
+	expect("$SYNOD check b.yaml --set 'workload={kind: uptime, profiles: [good, slow]}'", 1,
+		"workload.profiles must name only good, ok and noisy, but entry 2");
+}
+
 TEST(commands_get_hints)
 {
 	expect("$SYNOD eval rows.csv krum", 2, "the rule comes first: write `synod eval krum rows.csv`");

@@ -26,6 +26,13 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		snprintf(error, 256, "must name at least one of good, ok and noisy");
 		return false;
 	}
+	for (size_t i = 0; uptime->data == NULL && i < uptime->profiles.n && i < shape->n_validators; i++) {
+		if (uptime_profile_named(uptime->profiles.names[i]) == NULL) {
+			*param = "profiles";
+			snprintf(error, 256, "must name only good, ok and noisy, but entry %zu is another word", i + 1);
+			return false;
+		}
+	}
 	if (uptime->data != NULL && !recorded_check_columns(uptime, shape->n_validators, error)) {
 		*param = "data";
 		return false;

@@ -198,5 +198,7 @@ struct profile {
 };
 
 extern const struct profile uptime_profiles[]; /* end with a NULL name */
+/* NULL: no profile has this name. */
+const struct profile *uptime_profile_named(const char *name);
 
 #endif

@@ -139,14 +139,13 @@ void uptime_happen(struct outside *outside, void *state, uint64_t index, struct 
 	own->truths[index] = item->truth;
 }
 
-static const struct profile *profile_of(const struct uptime *settings, uint32_t validator)
+const struct profile *uptime_profile_named(const char *name)
 {
-	const char *name = settings->profiles.names[validator % settings->profiles.n];
 	const struct profile *profile = uptime_profiles;
-	while (strcmp(profile->name, name) != 0) {
+	while (profile->name != NULL && strcmp(profile->name, name) != 0) {
 		profile++;
 	}
-	return profile;
+	return profile->name == NULL ? NULL : profile;
 }
 
 /* A validator's observation. Latencies are whole microseconds, at least one. */
@@ -162,7 +161,8 @@ double uptime_say(
 			return real_nan();
 		}
 	} else {
-		const struct profile *profile = profile_of(uptime, validator);
+		const struct profile *profile = uptime_profile_named(uptime->profiles.names[validator % uptime->profiles.n]);
+		assert(profile != NULL);
 		bool wrong = random_unit(stream) < uptime->wrong_status;
 		*row = wrong ? 1 - item->truth : item->truth;
 		latency_ms = visit != NULL ? visit->latencies_ms[validator]
