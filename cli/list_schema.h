@@ -4,8 +4,9 @@
 
 #include <stdio.h>
 
-/* The schema knows every key and the names of plugins and choices, in the spelling of the reference. It leaves numbers,
- * units and combinations to `synod check`. */
+/* The schema knows every key, also in sweeps, the names of plugins and choices, and the ranges of plain numbers. It leaves units,
+ * combinations and the parameters of scripts to `synod check`. It accepts what `check` accepts, unless a wrong setting is
+ * replaced at every point of a sweep. */
 void list_schema(FILE *out);
 
 /* The comment that leads the YAML language server from a scenario to the schema in its folder. The name is relative, since a

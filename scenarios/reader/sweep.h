@@ -9,6 +9,8 @@
 
 #include "normalise_spelling.h"
 
+#include "scenarios/study.h"
+
 #define SWEEP_POINTS_MAX 1000000
 
 struct sweep_key {
@@ -39,9 +41,6 @@ struct tree *sweep_linear_range(struct arena *arena, const struct tree *map, str
 
 /* Reads the lists of `sweep`, `zip` and `sample`. Without them there is one point. */
 bool sweep_read(struct arena *arena, const struct tree *root, struct sweep *out, struct diagnostics *diagnostics);
-
-/* May the path be swept? Some keys, such as the title and the seed, are the same at all points. */
-bool sweep_allows(const char *path);
 
 /* The index of the key's value at a point. */
 size_t sweep_index(const struct sweep *sweep, size_t point, size_t key);

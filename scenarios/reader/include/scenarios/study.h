@@ -25,4 +25,7 @@ const struct search_settings *scenario_search(const struct scenario_file *file);
 /* Do so many keys vary from each point to the next that a table of the points shows nothing? */
 bool scenario_is_sampled(const struct scenario_file *file);
 
+/* May the path be swept? Some keys, such as the title and the seed, are the same at all points. */
+bool sweep_allows(const char *path);
+
 #endif
