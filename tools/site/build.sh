@@ -28,4 +28,16 @@ mkdir "$pages/extra"
 rm -rf "$site"
 SYNOD_VERSION=$("$synod" --version | cut -d ' ' -f 2) PYTHONPATH=python PYTHONDONTWRITEBYTECODE=1 \
 	python3 -m sphinx -q -W --keep-going -j auto -d "$pages/_doctrees" "$pages" "$site"
+# Debian 12 has the theme's script as two modules, which a browser does not load from a folder. One plain script replaces them.
+scripts=$site/_static/scripts
+if grep -q '^import Gumshoe' "$scripts/furo.js"; then
+	sed '/^import Gumshoe/d' "$scripts/gumshoe-patched.js" "$scripts/furo.js" >"$pages/furo.js"
+	mv "$pages/furo.js" "$scripts"
+fi
+# Debian's theme also expects a web server that has one of its style sheets.
+styles=$site/_static/styles
+if grep -q 'url(/javascript/normalize.css/' "$styles/furo.css"; then
+	cp /usr/share/javascript/normalize.css/normalize.css "$styles"
+	sed -i 's|url(/javascript/normalize.css/|url(|' "$styles/furo.css"
+fi
 echo "$site/index.html"
