@@ -78,6 +78,7 @@ struct new_view {
 };
 
 enum chained_leader { LEADER_ROTATE, LEADER_RANDOM, LEADER_STABLE, LEADER_REPUTATION };
+enum chained_pending { PENDING_QUEUE, PENDING_SET };
 enum chained_synchronizer { SYNCHRONIZER_TIMEOUT, SYNCHRONIZER_CERTIFICATE, SYNCHRONIZER_NAIVE };
 
 /* The settings of each protocol begin with these. */
@@ -89,6 +90,7 @@ struct chained_settings {
 	double timeout_growth;
 	int leader;
 	int synchronizer;
+	int pending;
 	int speculative;       /* MonadBFT only */
 	sim_time vote_pace_ns; /* MonadBFT only */
 	sim_time base_ns;      /* the base timeout: what `view_timeout: auto` gives */
@@ -105,7 +107,15 @@ struct chained_settings {
 			.no_limit = {"off|unlimited", SIM_NEVER}, .min = SIM_TIMER_MIN, BASE_TIMEOUT, .below = "liveness_bound", \
 			.help = "time without progress after which a validator gives up a view; it grows with each view given " \
 					"up since the last final block"}, \
-		TIMEOUT_GROWTH_PARAM(type), POWER_PARAM(type, power, POWER_HELP)
+		TIMEOUT_GROWTH_PARAM(type), POWER_PARAM(type, power, POWER_HELP), \
+	{ \
+		PARAM(CHOICE, "pending", type, pending), \
+			.choices = "queue|set", .fallback = "queue", \
+			.help = \
+				"how a validator keeps waiting requests. queue: it proposes the oldest first, and keeps them until they are final; " \
+				"set: it proposes them in a random order of its own, and forgets them when it sees them in a block. Those of an " \
+				"abandoned block are then lost, unless a client or `mempool.retry` repeats them" \
+	}
 
 /* `more_choices` and `more_help`: the protocol's own choices, in the order of enum chained_leader. */
 #define CHAINED_PARAM_LEADER(type, more_choices, more_help) \
@@ -173,7 +183,8 @@ struct chained {
 	const struct chained_rules *rules;
 	struct blocks blocks;
 	struct request_queue waiting;
-	uint32_t quorum; /* with stake: the fewest validators that can be a quorum */
+	struct pending_set *set; /* NULL: the requests stay in `waiting` */
+	uint32_t quorum;         /* with stake: the fewest validators that can be a quorum */
 	uint64_t view;
 	/* On stable storage, with the blocks: the first views in which the node may still vote and propose, its highest
 	 * certificate, and HotStuff's lock. */
@@ -270,6 +281,29 @@ static inline bool chained_is_quorum(const struct node *node, uint32_t n, const 
 void chained_start_stake(struct node *node);
 /* The leader of a turn, with unequal power. O(log n). */
 uint32_t chained_leader_by_stake(const struct node *node, uint64_t turn);
+
+/* `pending: set` (pending_set.c). Each request costs O(log of the waiting ones). */
+void pending_set_start(struct node *node);
+bool pending_set_has_work(struct node *node);
+struct block *pending_set_propose(struct node *node, uint32_t max);
+void pending_set_forget(struct node *node, const struct batch *batch);
+
+/* Whether a request waits, or a block with requests is not final yet. */
+static inline bool chained_has_work(struct node *node)
+{
+	struct chained *chained = chained_of(node);
+	return (chained->set != NULL && pending_set_has_work(node)) ||
+		blocks_have_work(node, &chained->blocks, &chained->waiting);
+}
+
+/* Creates the block of the current view after the tip, with waiting requests. */
+static inline struct block *chained_new_block(struct node *node)
+{
+	struct chained *chained = chained_of(node);
+	uint32_t max = (uint32_t)chained_settings_of(node)->batch;
+	return chained->set != NULL ? pending_set_propose(node, max)
+								: blocks_propose(node, &chained->blocks, &chained->waiting, chained->view, max);
+}
 
 /* The pacemaker (pacemaker.c). */
 uint32_t chained_leader(const struct node *node, uint64_t view);

@@ -14,6 +14,7 @@ protocols_sources += files(
   'monad_recovery.c',
   'monadbft.c',
   'pacemaker.c',
+  'pending_set.c',
   'shared_callbacks.c',
   'stake.c',
 )

@@ -135,7 +135,7 @@ void monad_on_timeout(struct node *node, const struct message *message)
 		monad_enter(node, said->last, message->from);
 	}
 	if (message->view < chained->view || (again && message->view == chained->view) ||
-		(knows_less && !blocks_have_work(node, &chained->blocks, &chained->waiting))) {
+		(knows_less && !chained_has_work(node))) {
 		node_log(node, "the sender has fallen behind -> send the latest proposal or certificate");
 		monad_show(node, message->from, 0);
 	}

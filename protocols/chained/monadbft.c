@@ -273,8 +273,7 @@ void monad_propose_new(struct node *node, const struct certificate *high, const 
 	}
 	blocks->tip = parent;
 	blocks->justified = high->next;
-	struct block *block = blocks_propose(
-		node, blocks, &chained->waiting, chained->view, (uint32_t)chained_settings_of(node)->batch);
+	struct block *block = chained_new_block(node);
 	blocks_link(blocks, block);
 	struct tip *tip = chained_take(node, &chained->proofs, sizeof(*tip), block->instance);
 	*tip = (struct tip){.id = block->id,
@@ -296,7 +295,7 @@ static void propose(struct node *node)
 	uint64_t view = chained->view;
 	const struct monad_timeouts *timeouts = monad_opener(node);
 	if (view < chained->propose_from || view < chained->vote_from || chained_leader(node, view) != node->id ||
-		(timeouts == NULL && !blocks_have_work(node, &chained->blocks, &chained->waiting))) {
+		(timeouts == NULL && !chained_has_work(node))) {
 		return;
 	}
 	if (chained->high->next == view) {

@@ -117,8 +117,7 @@ static __attribute__((noinline)) void start_timer(struct node *node)
 
 void chained_watch(struct node *node)
 {
-	struct chained *chained = chained_of(node);
-	if (!blocks_have_work(node, &chained->blocks, &chained->waiting)) {
+	if (!chained_has_work(node)) {
 		node_timer_cancel(node, CHAINED_TIMER_VIEW);
 	} else if (!node_timer_runs(node, CHAINED_TIMER_VIEW)) {
 		start_timer(node);

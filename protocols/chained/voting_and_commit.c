@@ -180,7 +180,7 @@ static void propose(struct node *node)
 	uint64_t view = chained->view;
 	if (view < chained->propose_from || chained_leader(node, view) != node->id ||
 		(chained->unannounced != chained->high && chained->final_alone != blocks->final->view + 1 &&
-			!blocks_have_work(node, blocks, &chained->waiting))) {
+			!chained_has_work(node))) {
 		return;
 	}
 	struct block *tip = blocks_find(blocks, chained->high->id);
@@ -191,8 +191,7 @@ static void propose(struct node *node)
 	chained_lead(node);
 	blocks->tip = tip;
 	blocks->justified = chained->high->next;
-	struct block *block = blocks_propose(
-		node, blocks, &chained->waiting, view, (uint32_t)chained_settings_of(node)->batch);
+	struct block *block = chained_new_block(node);
 	blocks_link(blocks, block);
 	struct justification *justification = chained_take(node, &chained->proofs, sizeof(*justification), block->instance);
 	*justification = (struct justification){chained->high, chained->high->next == view ? NULL : chained->timeouts};
@@ -280,6 +279,9 @@ struct block *chained_add_block(struct node *node, const struct message *message
 		}
 		blocks_fill(node, blocks, block, said, view);
 		blocks_link(blocks, block);
+		if (chained_of(node)->set != NULL) {
+			pending_set_forget(node, block->batch);
+		}
 	}
 	if (!block->chained) {
 		blocks_retrieve(node, blocks, block, message->from);
@@ -400,6 +402,9 @@ void chained_start(struct node *node, const struct chained_rules *rules)
 	struct certificate *genesis = arena_new(node_arena(node), struct certificate);
 	chained->high = chained->settled = chained->older[0] = chained->older[1] = genesis;
 	chained->locked = chained->blocks.genesis;
+	if (chained_settings_of(node)->pending == PENDING_SET) {
+		pending_set_start(node);
+	}
 	if (rules->is_phased) {
 		node_timer_set(node, CHAINED_TIMER_FIRST, node_now(node));
 	}

@@ -291,3 +291,38 @@ TEST(nothing_left_to_propose)
 			"faults: [{kind: slow-node, nodes: [1], delay: 30 ms, until: 60 s}]\n"),
 		"completed", "");
 }
+
+#define PENDING_SET \
+	"validators: 7\nprotocol: {kind: %s, pending: set, view_timeout: 200 ms, timeout_growth: 1}\n" \
+	"faults: [{kind: crash, nodes: [3]}]\nstop: {items: 1000}\n" \
+	"workload: {kind: requests, clients: 7, client_timeout: %s, arrivals: {kind: regular, rate: 200 /s}}\n%s"
+
+/* The block before the dead leader's view is abandoned. It has the requests of one turn of 20 ms, which are four. HotStuff's
+ * leaders collect their own votes, and MonadBFT recovers the block. */
+TEST(a_set_loses_the_requests_of_abandoned_blocks)
+{
+	static const char *const protocols[] = {"jolteon", "chained-hotstuff", "hotstuff", "monadbft"};
+	for (size_t i = 0; i < 4; i++) {
+		struct outcome *outcome = run_text(PENDING_SET, protocols[i], "off", "");
+		double n_abandoned = kpi(outcome, "blocks_lost");
+		assert_true(i < 2 ? n_abandoned >= 9 : n_abandoned == 0);
+		assert_near(kpi(outcome, "decided"), 1000 - 4 * n_abandoned, i < 2 ? 4 : 0);
+		outcome_close(outcome);
+		static const char *const parts[] = {
+			"", "proposals: own", "mempool: {kind: batches, delay: 20 ms, propose: received}"};
+		for (size_t k = 0; k < (i == 0 ? 1 : 3); k++) { /* in Jolteon, validator 2 never commits its own requests */
+			assert_run(run_text(PENDING_SET, protocols[i], "1 s", parts[k]), "completed", "decided = 1000");
+		}
+	}
+}
+
+/* Half of the requests can be served. In a queue, those that end at the time t have waited t / 2, which is 1 s on average. */
+TEST(a_set_serves_some_requests_at_once_under_overload)
+{
+	static const char text[] =
+		"validators: 4\nprotocol: {kind: jolteon, batch: 10, pending: %s}\nstop: {time: 4 s}\nkpi: {first_commit: on}\n"
+		"workload: {kind: requests, client_timeout: off, arrivals: {kind: regular, rate: 1000 /s}}\n";
+	assert_run(
+		run_text(text, "queue"), "completed", "first_commit_latency_s = 1.05 +- .05, first_commit_per_s = 500 +- 10");
+	assert_run(run_text(text, "set"), "completed", "first_commit_latency_s < .3, first_commit_per_s = 500 +- 10");
+}
