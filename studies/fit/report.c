@@ -239,6 +239,21 @@ static void print_errors(const struct fit *fit, size_t width, FILE *out)
 	text_table_print(&table, width, out);
 }
 
+/* Names the rows whose throughput is above (`sign` 1) or below (-1) the offered load by more than a tenth. */
+static void print_unsteady(const struct fit *fit, double sign, const char *sentences, FILE *out)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < fit->n_table_rows; i++) {
+		const struct fit_outcome *outcome = fit->rows[i].after;
+		if (outcome->n_unfinished == 0 && sign * (outcome->served - 1) > .1) {
+			fprintf(out, "%s row %zu", n++ == 0 ? "\nIn" : ",", i + 1);
+		}
+	}
+	if (n > 0) {
+		fprintf(out, ", %s\n", sentences);
+	}
+}
+
 static void print_remarks(const struct fit *fit, FILE *out)
 {
 	size_t n_left_out = 0, n_predicted = 0;
@@ -251,6 +266,14 @@ static void print_remarks(const struct fit *fit, FILE *out)
 				row->after->n_unfinished, row->after->n_runs, row->after->reason);
 		}
 	}
+	print_unsteady(fit, 1,
+		"synod serves more requests than arrive after `warmup`, since earlier ones were still waiting. "
+		"These KPIs describe no steady state: lengthen `warmup` and the runs.",
+		out);
+	print_unsteady(fit, -1,
+		"synod serves fewer requests than arrive. The latency may then depend on the length of a run: "
+		"let `stop` and `warmup` match the measurement.",
+		out);
 	if (fit->n_folds > 0) {
 		fprintf(out, "\nThe fit was repeated %zu times, so that each row was left out once.\n", fit->n_folds);
 	} else if (n_left_out == 0 && fit->n_keys > 0) {

@@ -170,7 +170,7 @@ size_t row_add_changed(struct fit *fit, size_t row, size_t column, double number
 
 /* Plain data, which ranks exchange. */
 struct run_outcome {
-	double kpis[FIT_KPIS_MAX], n_events;
+	double kpis[FIT_KPIS_MAX], n_events, served;
 	enum verdict verdict;
 	char reason[256];
 };
@@ -187,6 +187,12 @@ struct plan {
 	struct run_outcome *outcomes;
 	size_t n, capacity;
 };
+
+static double kpi_or_nan(const struct run_summary *summary, const char *name)
+{
+	const int at = kpi_find(&summary->schemas->kpis, name);
+	return at < 0 ? (double)NAN : summary->kpis[at];
+}
 
 static void simulate(
 	const struct fit *fit, const struct scenario_file *file, unsigned replication, struct run_outcome *outcome)
@@ -205,9 +211,9 @@ static void simulate(
 		outcome->n_events = (double)summary.events;
 		snprintf(outcome->reason, sizeof(outcome->reason), "%s", summary.verdict_reason);
 		for (size_t kpi = 0; kpi < fit->n_kpis; kpi++) {
-			const int at = kpi_find(&schemas.kpis, fit->kpis[kpi].kpi->name);
-			outcome->kpis[kpi] = at < 0 ? (double)NAN : summary.kpis[at];
+			outcome->kpis[kpi] = kpi_or_nan(&summary, fit->kpis[kpi].kpi->name);
 		}
+		outcome->served = kpi_or_nan(&summary, "steady_throughput_per_s") / kpi_or_nan(&summary, "offered_per_s");
 	}
 	run_blocks_finish(&blocks);
 	run_schemas_finish(&schemas);
@@ -219,6 +225,7 @@ static size_t execute(void *context, size_t i, bool *is_last)
 	const struct planned_run *run = &plan->runs[i];
 	struct run_outcome *outcome = &plan->outcomes[i];
 	outcome->verdict = VERDICT_FAILED;
+	outcome->served = NAN;
 	for (size_t kpi = 0; kpi < FIT_KPIS_MAX; kpi++) {
 		outcome->kpis[kpi] = NAN;
 	}
@@ -260,6 +267,7 @@ static void take_means(struct fit *fit, const struct run_outcome *runs, struct f
 	}
 	for (unsigned i = 0; i < outcome->n_runs; i++) {
 		outcome->n_events += runs[i].n_events;
+		outcome->served += runs[i].served / outcome->n_runs;
 		outcome->failed |= runs[i].verdict == VERDICT_FAILED;
 		if (runs[i].verdict != VERDICT_COMPLETED && outcome->n_unfinished++ == 0) {
 			char reason[300];

@@ -165,6 +165,20 @@ TEST(runs_that_stall_do_not_end_the_fit)
 }
 
 /* A request of PBFT takes five delays. */
+/* The server handles 1,000 requests a second, and begins after the first second. */
+TEST(rows_without_a_steady_state_are_named)
+{
+	write_file("mine.yaml",
+		"validators: 1\nprotocol: central\nnode: {receive: 1 ms}\nstop: {time: 2 s}\n"
+		"faults: [{kind: pause, nodes: [0], until: 1 s}]\n"
+		"workload: {kind: requests, client_timeout: off, arrivals: {kind: regular, rate: 100 /s}}\n");
+	write_file("rows.csv", "load (1/s),warmup (s),latency (ms)\n100,1.5,20\n400,1,20\n2000,1,20\n300,1,20\n");
+	struct output output = finish(start(FIT "rows.csv | tr '\\n' ' '"));
+	assert_non_null(strstr(output.out, "In row 2, row 4, synod serves more"));
+	assert_non_null(strstr(output.out, "In row 3, synod serves fewer"));
+	output_free(&output);
+}
+
 TEST(tables_have_any_spelling)
 {
 	write_file("mine.yaml", "validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 3}\n");

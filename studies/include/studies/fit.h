@@ -37,6 +37,7 @@ struct fit_kpi {
 struct fit_outcome {
 	double kpis[FIT_KPIS_MAX];
 	double n_events;
+	double served; /* the throughput after the warm-up over the offered load; NaN: there is no such load */
 	unsigned n_runs, n_unfinished; /* the second are stalled, unsafe, at a limit or failed */
 	bool failed;
 	const char *reason; /* of the first unfinished run */
