@@ -1,7 +1,8 @@
-# Links a test with the main() that runs it (test.h).
+# Links a test with the main() that runs it (test.h). Optimising a test's own code would take longer than it saves.
 testing = declare_dependency(
   link_with: static_library('testing', 'test.c', 'main.c', dependencies: cmocka),
   include_directories: include_directories('.'),
+  compile_args: ['-O0', '-U_FORTIFY_SOURCE'],
   dependencies: cmocka)
 # Plugins with settings, for tests without scenarios (plugins.h).
 plugins_of_tests = declare_dependency(
