@@ -6,7 +6,9 @@ end_to_end_latency_ms. Each system is a scenario in scenarios/networks/. The las
 
 The rows that differ only in their load are a curve. A row is light if its published latency is at most 1.5 times the
 lowest of its curve. With --fit, three keys are fitted to three light rows without faults: the first and the last one
-with 10 validators, and the last one with 20. All other rows are predicted.
+with 10 validators, and the last one with 20. All other rows are predicted. The logs of HotStuff's runs with faults do
+not state their timeout. There, the timeout is fitted in place of the cost of a byte, and the third row is the first one
+with a validator down.
 """
 import argparse
 import csv
@@ -20,9 +22,11 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parent.parent
 SCENARIOS = {"narwhal-hotstuff": "narwhal", "hotstuff-baseline": "hotstuff"}
-KEYS = "node.receive_per_mb,network.transport.window,network.clients.latency=50us:10s"
+KEYS = "network.transport.window,network.clients.latency=50us:10s"
+UNKNOWN_TIMEOUT = {"hotstuff-baseline", "hotstuff-batched"}
 LIGHT = 1.5
 BUNDLED_FROM = 10_000  # requests a second
+REQUESTS_PER_ROW = 10_000_000  # in all replications of a row with several validators down
 Row = dict[str, Any]
 
 
@@ -42,9 +46,11 @@ def read_systems(path: Path) -> dict[str, list[Row]]:
 
 
 def settings(row: Row, bundle: int) -> Row:
-    """With validators down, a turn of all leaders takes long, and their order matters."""
+    """A turn of all leaders takes long if validators are down, so these runs last as long as the measured ones. If
+    several are down, the latency depends much on the order of the leaders, and each replication draws another one."""
     nodes, faulty, workers = row["curve"]
-    seconds, warmup = (80, 20) if faulty else (20, 8) if bundle > 1 else (12, 5)
+    seconds, warmup = (300, 0) if faulty else (45, 20) if bundle > 1 else (12, 5)
+    orders = min(200, max(20, int(REQUESTS_PER_ROW * bundle / (row["offered_tx_s"] * seconds))))
     return {
         "validators": nodes,
         "faults": f"[{{kind: crash, nodes: {list(range(nodes - faulty, nodes))}}}]" if faulty else "[]",
@@ -54,19 +60,23 @@ def settings(row: Row, bundle: int) -> Row:
         "workload.arrivals.rate (1/s)": row["offered_tx_s"] / bundle,
         "stop.time (s)": seconds,
         "warmup (s)": warmup,
-        "replications": 5 if faulty else 1,
+        "replications": orders if faulty > 1 else 1 + faulty,
         "seed": int(row["offered_tx_s"]) + nodes,  # rows must not share their luck
         "first_commit_latency (ms)": row["end_to_end_latency_ms"],
         "first_commit_per_s": row["end_to_end_tx_s"] / bundle,
     }
 
 
-def fitted_rows(rows: list[Row]) -> str:
-    def light(nodes: int) -> list[int]:
-        own = [i for i, row in enumerate(rows) if row["light"] and row["curve"][:2] == (nodes, 0)]
+def fit_options(system: str, rows: list[Row]) -> list[str]:
+    def light(nodes: int, faulty: int) -> list[int]:
+        own = [i for i, row in enumerate(rows) if row["light"] and row["curve"][:2] == (nodes, faulty)]
         return sorted(own, key=lambda i: float(rows[i]["offered_tx_s"]))
 
-    return ",".join(str(i + 1) for i in light(10)[:1] + light(10)[-1:] + light(20)[-1:])
+    keys, third = f"node.receive_per_mb,{KEYS}", light(20, 0)[-1:]
+    if system in UNKNOWN_TIMEOUT:
+        keys, third = f"{KEYS},protocol.view_timeout=1s:60s", light(10, 1)[:1]
+    chosen = light(10, 0)[:1] + light(10, 0)[-1:] + third
+    return [f"--fit={keys}", "--rows=" + ",".join(str(i + 1) for i in chosen)]
 
 
 def calibrate(system: str, rows: list[Row], options: argparse.Namespace) -> Any:
@@ -80,7 +90,7 @@ def calibrate(system: str, rows: list[Row], options: argparse.Namespace) -> Any:
     words = ["calibrate", f"networks/{SCENARIOS.get(system, system)}", f"--to={base}.csv", f"--figure={base}.svg",
              "--json", "--set=sweep=none", "--set=zip=none", "--set=kpi.first_commit=on"]
     if options.fit:
-        words += [f"--fit={KEYS}", f"--rows={fitted_rows(rows)}", f"--output={base}.yaml"]
+        words += [*fit_options(system, rows), f"--output={base}.yaml"]
     text = subprocess.run([options.program, *words], stdout=subprocess.PIPE, text=True, check=True).stdout
     Path(f"{base}.json").write_text(text)
     found = json.loads(text)

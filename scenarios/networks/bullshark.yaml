@@ -14,9 +14,9 @@ validators: 10
 protocol: {kind: bullshark, leader_timeout: 5 s, leader_wait: always, leader: every-second, batch: 65536}
 mempool: {kind: batches, size: 500 kB, delay: 200 ms, workers: 1, retry: 10 s, propose: received}
 replies: proposer
-node: {like: server, receive_per_mb: 13 ms}
+node: {like: server, receive_per_mb: 6.5 ms}
 network:
-  transport: {kind: tcp, nagle: on, slow_start: on, window: 1.5 MB}
+  transport: {kind: tcp, nagle: on, slow_start: on, window: 2.77 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions

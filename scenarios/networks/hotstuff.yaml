@@ -11,14 +11,15 @@
 # limit. networks/hotstuff-own.yaml has blocks with whole requests.
 #
 # The machines are m5d.8xlarge in us-east-1, eu-north-1, ap-southeast-2, us-west-1 and ap-northeast-1 of AWS; the scenario has the
-# nearest regions of Azure. `window` and `receive_per_mb` are fitted, once for all scenarios (docs/networks.md).
+# nearest regions of Azure. `window` and `receive_per_mb` are fitted to the peaks of all published systems
+# (docs/networks.md).
 title: HotStuff on five cloud regions
 replications: 5
 stop: {time: 20 s}
 warmup: 5 s
 validators: 10
-protocol: {kind: chained-hotstuff, view_timeout: 5 s, timeout_growth: 1, leader: random, batch: 1562}
-mempool: {kind: batches, size: 1 B, retry: 100 s, propose: at-once, nagle: on}
+protocol: {kind: chained-hotstuff, view_timeout: 5 s, timeout_growth: 1, leader: random, pending: set, batch: 1562}
+mempool: {kind: batches, size: 1 B, retry: 1 h, propose: at-once, nagle: on}
 replies: proposer
 node: {like: server, receive_per_mb: 13 ms}
 network:

@@ -7,15 +7,18 @@
 # The timers and the size of a batch are those of benchmark/data/2-chain/README.md. The timeout is constant
 # (consensus/src/timer.rs), leaders follow the sorted public keys (leader.rs), and blocks have no limit (proposer.rs).
 #
+# Validators keep digests in a hash set, and remove them when they see them in a block (proposer.rs). No digest is offered twice,
+# so `retry` is long. Shorten it if you add faults that lose messages.
+#
 # A leader proposes each batch that it has received, and its own after a quorum (mempool/src/mempool.rs). Validators vote when they
 # have the batches (consensus/src/core.rs). The program never sets TCP_NODELAY. This delays only batches, since votes and
 # proposals have separate connections. Machines, regions, clients and the two fitted numbers are those of networks/hotstuff.yaml.
 title: Jolteon on five cloud regions
-stop: {time: 15 s}
-warmup: 4 s
+stop: {time: 20 s}
+warmup: 10 s # until the backlog from TCP's slow start has gone
 validators: 10
-protocol: {kind: jolteon, view_timeout: 5 s, timeout_growth: 1, leader: random, batch: 65536}
-mempool: {kind: batches, size: 500 kB, delay: 100 ms, retry: 5 s, propose: received, nagle: on}
+protocol: {kind: jolteon, view_timeout: 5 s, timeout_growth: 1, leader: random, pending: set, batch: 65536}
+mempool: {kind: batches, size: 500 kB, delay: 100 ms, retry: 1 h, propose: received, nagle: on}
 replies: proposer
 node: {like: server, receive_per_mb: 13 ms}
 network:

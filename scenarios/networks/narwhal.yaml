@@ -12,7 +12,8 @@
 # certificate of the primaries' latest round (hotstuff/src/proposer.rs). The timeout of 5 s is that of networks/jolteon.yaml.
 #
 # The published consensus latency begins at a primary's header, and first_commit_consensus_s only at the leader's proposal.
-# Machines, regions, clients and the two fitted numbers are those of networks/hotstuff.yaml.
+# Machines, regions and clients are those of networks/hotstuff.yaml. `window` and `receive_per_mb` are fitted to three published
+# rows (docs/networks.md).
 title: Narwhal-HotStuff on five cloud regions
 stop: {time: 16 s}
 warmup: 4 s
@@ -20,9 +21,9 @@ validators: 10
 protocol: {kind: jolteon, view_timeout: 5 s, timeout_growth: 1, leader: random, batch: 65536}
 mempool: {kind: batches, size: 500 kB, delay: 200 ms, workers: 1, headers: 200 ms, retry: 10 s}
 replies: proposer
-node: {like: server, receive_per_mb: 13 ms}
+node: {like: server, receive_per_mb: 13.9 ms}
 network:
-  transport: {kind: tcp, nagle: on, slow_start: on, window: 1.5 MB}
+  transport: {kind: tcp, nagle: on, slow_start: on, window: 1.84 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions

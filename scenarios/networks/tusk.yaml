@@ -10,8 +10,9 @@
 # A validator votes for a header when it has its batches (primary/src/core.rs).
 #
 # Leaders take turns by their public keys (consensus/src/lib.rs); in the program, only every second key leads. It also never commits
-# a header that the next round leaves out. Machines, regions, clients and the fitted cost of a byte are those of networks/hotstuff.yaml.
-# The window is fitted to three of Tusk's rows. Votes wait for batches, so the window of the longest connection limits the rounds.
+# a header that the next round leaves out. Machines, regions and clients are those of networks/hotstuff.yaml. `window` and
+# `receive_per_mb` are fitted to three published rows (docs/networks.md). Votes wait for batches, so the window of the longest
+# connection limits the rounds.
 title: Narwhal with Tusk on five cloud regions
 replications: 3
 stop: {time: 60 s}
@@ -20,9 +21,9 @@ validators: 10
 protocol: {kind: tusk, coin: next-round, leader: random, batch: 65536}
 mempool: {kind: batches, size: 500 kB, delay: 200 ms, workers: 1, retry: 10 s, propose: received}
 replies: proposer
-node: {like: server, receive_per_mb: 13 ms}
+node: {like: server, receive_per_mb: 6.5 ms}
 network:
-  transport: {kind: tcp, nagle: on, slow_start: on, window: 2.2 MB}
+  transport: {kind: tcp, nagle: on, slow_start: on, window: 2.77 MB}
   clients: {beside: all, latency: 50 us}
   latency:
     kind: regions
