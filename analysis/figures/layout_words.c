@@ -80,13 +80,16 @@ void layout_describe(const struct layout *layout, const char *subject, char *out
 /* Do the names of a key's values leave open what they are? "7 validators" and "fast path on" do not. */
 static bool values_omit_key(const struct factor *factor)
 {
+	if (factor_is_number(factor)) {
+		return false;
+	}
 	bool omit = false;
 	for (size_t level = 0; level < factor->n_levels && !omit; level++) {
 		char name[LABEL_MAX];
 		factor_level_label(name, factor, level);
 		omit = strstr(name, factor->bare) == NULL;
 	}
-	return omit && !factor_is_number(factor);
+	return omit;
 }
 
 /* Keys at the top of a scenario are nouns: `protocol`, `attacks.0.kind`. Others may be any word: `workload.verify`. */

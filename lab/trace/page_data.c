@@ -169,15 +169,16 @@ static void print_cuts(const struct trace_page *page, struct json *json)
 /* [from, until, node, view]. An interval that is too short to be seen in the whole run is only needed near an event. */
 static void print_leads(const struct trace_page *page, struct json *json)
 {
-	const struct page_event *event = page->events.events, *end = event + page->events.n;
+	const struct page_event *events = page->events.events;
+	size_t at = 0;
 	begin_line(json, "leads");
 	for (size_t i = 0; i < page->n_leads; i++) {
 		const struct page_lead *lead = &page->leads[i];
 		sim_time until_ns = lead->until_ns < page->end_ns ? lead->until_ns : page->end_ns;
-		while (event < end && event->at_ns < lead->from_ns) {
-			event++;
+		while (at < page->events.n && events[at].at_ns < lead->from_ns) {
+			at++;
 		}
-		if (until_ns - lead->from_ns > page->end_ns / 2000 || (event < end && event->at_ns <= until_ns)) {
+		if (until_ns - lead->from_ns > page->end_ns / 2000 || (at < page->events.n && events[at].at_ns <= until_ns)) {
 			json_begin(json, NULL, '[');
 			json_wholes(json, lead->from_ns, until_ns, lead->node);
 			json_formatted(json, NULL, "%" PRIu64, lead->view);
