@@ -2,8 +2,9 @@
 
 This package calls the program `synod`, and reads its result files::
 
-    result = synod.run({"validators": 7, "workload": "requests"},
-                       sweep={"protocol": ["pbft", "raft"]}, replications=5)
+    delays = {"kind": "lognormal", "median": "10 ms", "sigma": 0.3}
+    result = synod.run({"validators": 7, "workload": "requests", "network": {"latency": delays}},
+                       sweep={"protocol": ["pbft", "raft"]}, replications=8)
     result.runs  # a pandas DataFrame, with a row for each run
     result.stats("latency_mean_s", by="protocol")
     result.plot("box", kpi="latency_mean_s").save("latency.pdf")

@@ -173,7 +173,7 @@ class Result:
         return self._path
 
     def __fspath__(self) -> str:
-        """Tables are read when they are needed, so that a file that was written again would give another's numbers."""
+        """Tables are read when they are needed, so a file that was overwritten would give the numbers of other runs."""
         if self.path.exists() and version_of(self.path) != self._version:
             raise Error(f"{self.path} was written again after this result was made: give each call its own `output`, "
                         "or read the new file with synod.open")

@@ -195,9 +195,43 @@ static void advise_on_errors(struct fit *fit, struct row_set set)
 	}
 }
 
+/* Near saturation, a growing queue gives any latency if the run ends at the right time. Names the largest such change. */
+static void advise_on_length(struct fit *fit, struct row_set set)
+{
+	struct fit_point longer = fit->best;
+	longer.is_longer = true;
+	trials_run(fit, &longer, 1, set);
+	size_t worst_row = 0, worst_kpi = 0;
+	double worst = 0;
+	for (size_t i = 0; i < set.n; i++) {
+		const size_t row = set.rows[i];
+		const double *once = trial_outcome(fit, &fit->best, row)->kpis, *twice = trial_outcome(fit, &longer, row)->kpis;
+		for (size_t kpi = 0; kpi < fit->n_kpis; kpi++) {
+			const double change = fabs(log_ratio(&fit->kpis[kpi], twice[kpi], once[kpi]));
+			const bool is_total = fit->kpis[kpi].kpi->sort == SORT_COUNT;
+			if (change > worst && !is_total && !isnan(fit->rows[row].measured[kpi] + once[kpi] + twice[kpi])) {
+				worst = change;
+				worst_row = row;
+				worst_kpi = kpi;
+			}
+		}
+	}
+	if (worst > POOR_ERROR) {
+		const struct fit_kpi *kpi = &fit->kpis[worst_kpi];
+		advise(fit,
+			"The fitted values depend on the length of the runs. In runs that are twice as long, the `%s` of row %zu is %s%s%s instead of %s. "
+			"Fit again with longer runs, at best as long as the measurement.",
+			kpi->kpi->name, worst_row + 1,
+			fit_number_text(trial_outcome(fit, &longer, worst_row)->kpis[worst_kpi] * kpi->scale).text,
+			kpi->unit[0] == '\0' ? "" : " ", kpi->unit,
+			fit_number_text(trial_outcome(fit, &fit->best, worst_row)->kpis[worst_kpi] * kpi->scale).text);
+	}
+}
+
 void advice_give(struct fit *fit, struct row_set set)
 {
 	struct probes probes = {.n = 0};
+	advise_on_length(fit, set);
 	advise_on_errors(fit, set);
 	advise_on_tails(fit, set);
 	for (size_t key = 0; key < fit->n_keys; key++) {

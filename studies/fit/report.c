@@ -271,7 +271,7 @@ static void print_remarks(const struct fit *fit, FILE *out)
 		"These KPIs describe no steady state: lengthen `warmup` and the runs.",
 		out);
 	print_unsteady(fit, -1,
-		"synod serves fewer requests than arrive. The latency may then depend on the length of a run: "
+		"synod serves fewer requests than arrive: a queue grows, requests are lost, or the runs are short. The latency may then depend on the length of a run: "
 		"let `stop` and `warmup` match the measurement.",
 		out);
 	if (fit->n_folds > 0) {

@@ -23,7 +23,7 @@
 
 struct fit_point point_given(void)
 {
-	struct fit_point point;
+	struct fit_point point = {.is_longer = false};
 	for (size_t key = 0; key < FIT_KEYS_MAX; key++) {
 		point.values[key] = NAN;
 	}
@@ -37,7 +37,7 @@ bool points_equal(const struct fit *fit, const struct fit_point *one, const stru
 			return false;
 		}
 	}
-	return true;
+	return one->is_longer == other->is_longer;
 }
 
 double value_moved(const struct param *param, double value, double octaves)
@@ -104,11 +104,14 @@ static int compare_paths(const void *a, const void *b)
 	return ORDER(depth_of(one->path), depth_of(other->path));
 }
 
+static const char *const length_keys[] = {"stop.items", "stop.time", "stop.arrivals"};
+#define N_LENGTHS (sizeof(length_keys) / sizeof(length_keys[0]))
+
 struct scenario_file *row_scenario(
 	const struct fit *fit, const struct fit_row *row, const struct fit_point *point, struct diagnostics *diagnostics)
 {
-	struct scenario_change changes[FIT_COLUMNS_MAX + FIT_KEYS_MAX];
-	struct fit_text texts[FIT_KEYS_MAX];
+	struct scenario_change changes[FIT_COLUMNS_MAX + FIT_KEYS_MAX + N_LENGTHS];
+	struct fit_text texts[FIT_KEYS_MAX], lengths[N_LENGTHS];
 	size_t n = 0;
 	for (size_t column = 0; column < fit->n_columns; column++) {
 		if (row->settings[column] != NULL) {
@@ -122,6 +125,18 @@ struct scenario_file *row_scenario(
 		}
 	}
 	sort_stable(changes, n, sizeof(*changes), compare_paths);
+	struct scenario_file *file = scenario_variant(fit->request.file, 0, changes, n, diagnostics);
+	if (file == NULL || !point->is_longer) {
+		return file;
+	}
+	for (size_t i = 0; i < N_LENGTHS; i++) {
+		struct number_key key;
+		if (scenario_number_key(scenario_point(file, 0), length_keys[i], &key) && isfinite(key.value)) {
+			lengths[i] = fit_value_text(key.param, 2 * key.value);
+			changes[n++] = (struct scenario_change){length_keys[i], lengths[i].text};
+		}
+	}
+	scenario_close(file);
 	return scenario_variant(fit->request.file, 0, changes, n, diagnostics);
 }
 

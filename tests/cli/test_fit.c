@@ -165,6 +165,20 @@ TEST(runs_that_stall_do_not_end_the_fit)
 }
 
 /* A request of PBFT takes five delays. */
+/* Only a growing queue explains this latency. */
+TEST(a_fit_that_depends_on_the_length_of_the_runs_is_told)
+{
+	write_file("mine.yaml",
+		"validators: 1\nprotocol: central\nnode: {receive: 1 ms}\nstop: {time: 1 s}\n"
+		"workload: {kind: requests, client_timeout: off, arrivals: {kind: regular, rate: 100 /s}}\n");
+	write_file("rows.csv", "load (1/s),latency (ms)\n500,100\n");
+	expect(FIT "rows.csv --fit node.receive --json | grep -q 'twice as long, the `latency_mean_s` of row 1 is 1[78]'",
+		0, NULL);
+	expect("cp rows.csv items.csv && " FIT
+		   "items.csv --fit node.receive --set 'stop={items: 500}' | grep -q 'twice as long'",
+		0, NULL);
+}
+
 /* The server handles 1,000 requests a second, and begins after the first second. */
 TEST(rows_without_a_steady_state_are_named)
 {

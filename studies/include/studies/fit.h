@@ -61,6 +61,7 @@ struct fit_row {
 /* Values of the fitted keys, in the units of storage. NaN: the scenario's own. */
 struct fit_point {
 	double values[FIT_KEYS_MAX];
+	bool is_longer; /* the runs are twice as long as `stop` says */
 };
 
 /* The end of the values that fit about as well as the best one. */
