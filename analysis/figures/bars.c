@@ -216,7 +216,7 @@ static void draw_standing(struct plot *plot, const struct bars *bars, const stru
 	}
 	if (step_pt(bars, plot) >= NOTE_HEIGHT_PT && !own->empty) { /* gnuplot 5.4 crashes if no label has a place */
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using 1:(valid(4) ? $4 : $2):(shown($2)) with labels %s tc rgb grey_dark font font_note",
+			", \\\n\t'' index %zu using 1:(end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(shown($2)) with labels %s tc rgb grey_dark font font_note",
 			block, numbers_touch(bars, plot) ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
 	}
 }
@@ -250,7 +250,8 @@ static void begin_standing(struct plot *plot, const struct bars *bars, struct pa
 	const double room = panel->y_above ? 1 / fmax(.5, 1 - (above_pt + 5) / plot->page.panel_pt) : 1.06;
 	panel->y_label = bars->quantity->axis;
 	panel->y_min = bars->least * 1.06;
-	panel->y_max = bars->largest > 0 ? bars->largest * room : 1;
+	const double top = bars->largest > 0 ? bars->largest * room : -panel->y_min * (room - 1);
+	panel->y_max = top > 0 ? top : 1;
 	panel->y_whole = bars->quantity->share;
 	plot_panel(plot, panel);
 }

@@ -17,7 +17,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define TURNED_PT 14.0 /* distance between names that are rotated by 35 degrees */
+#define TIC_NUMBER_PT 27 /* the room for a number of four digits on an axis */
+#define TURNED_PT 14.0   /* distance between names that are rotated by 35 degrees */
 #define TITLE_PT 9.5
 #define LEADING_PT 9.0         /* between the lines of an axis's label */
 #define CAPTION_COLUMN_MAX 320 /* characters: seven lines of one column */
@@ -520,7 +521,8 @@ static void write_x(struct plot *plot, const struct panel *panel, bool shown)
 				out, "%s%.10g%s", i == 0 ? "set xtics (" : ", ", page->x_tics[i], i + 1 == page->n_x_tics ? ")\n" : "");
 		}
 	} else if (page->x == NULL) {
-		double step = tic_step(panel->x_max - panel->x_min, plot->panel_width > 160 ? 6 : 4);
+		const double n_fitting = fmax(1.5, floor(plot->panel_width / TIC_NUMBER_PT));
+		double step = tic_step(panel->x_max - panel->x_min, plot->panel_width > 160 ? 6 : fmin(4, n_fitting));
 		step = panel->x_whole ? ceil(step == 2.5 ? 5 : step) : step;
 		fprintf(out, "set xrange [%.10g:%.10g]\nset xtics autofreq %.10g norotate\n", panel->x_min, panel->x_max, step);
 	} else {
