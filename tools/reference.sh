@@ -29,12 +29,12 @@ as_markdown() { # LIST...
 	END { end_item() }' several=$(($# > 1))
 }
 
-# page NAME TITLE LIST...: one page with these lists.
+# page NAME TITLE FIRST_PARAGRAPH LIST...: one page with these lists.
 page() {
-	name=$1 title=$2
-	shift 2
+	name=$1 title=$2 first=$3
+	shift 3
 	{
-		printf '# %s\n\n' "$title"
+		printf '# %s\n\n%s\n\n' "$title" "$first"
 		"$synod" list --long "$@" | as_markdown "$@"
 	} | cat -s >"$new/$name.md"
 	printf -- '- [%s](%s.md)\n' "$title" "$name" >>"$new/README.md"
@@ -73,17 +73,26 @@ combinations() {
 }
 
 printf '# Reference\n\nEverything that a scenario can say and a result file can hold. `synod list NAME` prints each entry. `./dev reference` writes these pages.\n\n' >"$new/README.md"
-page keys 'Keys of a scenario' keys precisions
-page protocols 'Parameters of protocols' protocols
-page network 'Parameters of networks' latencies delays topologies gossip distributions machines transports placements mempools
-page workloads 'Parameters of applications' workloads arrivals parcels 'billed quantities' rewards models datasets
-page predictions 'Parameters of predictors, scorers and aggregators' predictors members shardings drifts spreads scorers aggregators monitors
-page attacks 'Parameters of attacks' attacks
-page faults 'Parameters of faults' faults
+{
+	printf '# Commands\n\nOn the command line, `synod help COMMAND` describes the options of a command, with an example.\n\n'
+	"$synod" --help | sed -n 's/^  \([a-z]*\)  *\(.*\)/- `synod \1`: \2/p'
+} >"$new/commands.md"
+printf -- '- [Commands](commands.md)\n' >>"$new/README.md"
+page keys 'Keys of a scenario' 'These are the settings of a scenario, with their default values.' keys precisions
+page protocols 'Parameters of protocols' 'This page lists all built-in consensus protocols.' protocols
+page network 'Parameters of networks' 'This page lists all models of delays, links and machines.' \
+	latencies delays topologies gossip distributions machines transports placements mempools
+page workloads 'Parameters of applications' 'This page lists all workloads, and the ways in which their requests arrive.' \
+	workloads arrivals parcels 'billed quantities' rewards models datasets
+page predictions 'Parameters of predictors, scorers and aggregators' \
+	'This page lists all models that predict, and all rules that filter or combine predictions.' \
+	predictors members shardings drifts spreads scorers aggregators monitors
+page attacks 'Parameters of attacks' 'This page lists all attacks: the ways in which a validator can lie or misbehave.' attacks
+page faults 'Parameters of faults' 'This page lists all failures of nodes, disks and links.' faults
 combinations >"$new/combinations.md"
 printf -- '- [Which parts work with which application](combinations.md)\n' >>"$new/README.md"
-page kpis 'KPIs' kpis
-page tables 'Tables of a result file' tables
+page kpis 'KPIs' 'KPIs are the metrics that synod measures in each run. This page explains these columns of the output.' kpis
+page tables 'Tables of a result file' 'This page explains the columns of each table in the output file.' tables
 sh ../tools/gallery.sh "$synod" >"$new/gallery.md"
 printf -- '- [Gallery of figures](gallery.md)\n' >>"$new/README.md"
 
