@@ -11,7 +11,9 @@ const EXCERPT_LENGTH = 300;
 const IN_TITLE = 6;
 const IN_HEADING = 4;
 const IN_FIRST_PARAGRAPH = 1.5; // on top of its count in the page's body
+const WHOLE_TITLE = 0.5; // the gain of a page if the question has every word of its title
 const SYNONYM = 0.7; // a synonym counts less than the question's own word
+const FILLER = 0.15; // the weight of a word that says little about the subject
 const PAIR = 0.4; // the weight of two words that are neighbours in the question and in the text
 
 /* The guide ranks first. Lists of keys, and pages for developers and referees, answer fewer questions. */
@@ -22,13 +24,20 @@ const PAGE_WEIGHTS = [
 	[/^(docs\/(reference|extending)\/|CONTRIBUTING)/, 0.85],
 ];
 
-/* These words make a question, but say nothing about its subject. */
-const FILLERS = new Set(`anything come doesn don go goes good happen happens help here instead just know look lot
-	make many mean much need one please possible put really s see something support supported synod t tell thing things tool try
-	use used using want way without`.split(/\s+/));
+/* These words make a question, but say little about its subject. They still count in pairs, such as "many runs". */
+const FILLERS = new Set(`anything available come create different doesn don exist explain generate give go goes good happen
+	happens help here include included includes instead just kind kinds know look lot make many mean meaning means much need not
+	offer one please possible provide put really s see something support supported synod t tell thing things tool try type types
+	understand use used using want way without`.split(/\s+/));
 
-/* These words are their own stems, since the stemmer would confuse them with `window` and `mac`. */
-const stems = new Map(["windows", "macs"].map((word) => [word, word]));
+/* The words of each group share a stem that no other word has. The stemmer misses irregular forms, and would confuse
+ * validators with validation, or Windows with a window. */
+const FORMS = `lie lies lied lying liar liars, lose loses losing lost loss losses, send sends sending sent,
+	write writes writing wrote written, build builds building built, choose chooses choosing chose chosen choice,
+	break breaks breaking broke broken, slow slower slowest slowly, fast faster fastest, large larger largest big bigger,
+	compare compares compared comparing comparison comparisons, fail fails failed failing failure failures,
+	add adds added adding, safe safety, validator validators, setting settings, windows, macs`;
+const stems = new Map(FORMS.split(",").map(wordsOf).flatMap((group) => group.map((word) => [word, `${group[0]}*`])));
 
 /* British and American spellings have the same stem. */
 function stemOf(word) {
@@ -45,7 +54,7 @@ function wordsOf(text) {
 
 /* Without words such as "how", "do" and "I". */
 function stemsOf(words) {
-	return words.filter((word) => lunr.stopWordFilter(word) || word === "own").map(stemOf);
+	return words.filter((word) => lunr.stopWordFilter(word) || word === "own" || word === "not").map(stemOf);
 }
 
 /* Adds the stems of a text, and the pairs of neighbours among them, to `counts`. Returns the number of stems. */
@@ -71,6 +80,7 @@ function makeIndex() {
 		if (!pages.has(name)) {
 			const found = PAGE_WEIGHTS.find(([pattern]) => pattern.test(name));
 			const page = { ...makeText(), weight: found === undefined ? 1 : found[1], sections: [] };
+			page.title = stemsOf(wordsOf(section.page));
 			count(page.headings, section.page, IN_TITLE);
 			count(page.headings, section.passages[0] || "", IN_FIRST_PARAGRAPH);
 			pages.set(name, page);
@@ -98,8 +108,8 @@ const index = makeIndex();
  * synonyms of one word. Rare subjects weigh more. */
 function subjectsOf(question) {
 	const words = wordsOf(question);
-	const plain = stemsOf(words.filter((word) => !FILLERS.has(word)));
-	const own = plain.length > 0 ? plain : stemsOf(words);
+	const own = stemsOf(words);
+	const fillers = stemsOf(words.filter((word) => FILLERS.has(word)));
 	const subjects = new Map(own.map((stem) => [stem, new Map([[stem, 1]])]));
 	const whole = ` ${words.map(stemOf).join(" ")} `;
 	for (const [asked, written] of synonyms) {
@@ -109,7 +119,8 @@ function subjectsOf(question) {
 			subjects.set(phrase, new Map([...terms, ...(subjects.get(phrase) || [])]));
 		}
 	}
-	const singles = [...subjects.values()].map((terms) => ({ terms, weight: rarity(terms) }));
+	const weightOf = (stem) => (fillers.includes(stem) ? FILLER : 1);
+	const singles = [...subjects].map(([stem, terms]) => ({ terms, weight: weightOf(stem) * rarity(terms) }));
 	const pairs = own.slice(1).map((stem, i) => new Map([[`${own[i]} ${stem}`, 1]]));
 	return [...singles, ...pairs.map((terms) => ({ terms, weight: PAIR * rarity(terms) }))];
 }
@@ -133,6 +144,11 @@ function score(text, subjects, usualLength, half) {
 	}, 0);
 }
 
+/* A broad question names little more than the title of its overview, as "which protocols are there" does. */
+function shareAsked(title, subjects) {
+	return title.filter((stem) => subjects.some(({ terms }) => terms.has(stem))).length / Math.max(title.length, 1);
+}
+
 function bestOf(texts, scoreOf) {
 	return texts.map((text) => ({ text, score: scoreOf(text) })).reduce((a, b) => (b.score > a.score ? b : a), { score: 0 });
 }
@@ -146,7 +162,8 @@ function search(question) {
 		const best = bestOf(page.sections, (text) => score(text, subjects, 120, 2) + bestPassage(text).score / 2);
 		if (best.score > 0) {
 			const { passage } = bestPassage(best.text).text || best.text.passages[0] || { passage: "" };
-			const total = page.weight * (best.score + 1.5 * score(page, subjects, 600, 4));
+			const weight = page.weight * (1 + WHOLE_TITLE * shareAsked(page.title, subjects) ** 2);
+			const total = weight * (best.score + 1.5 * score(page, subjects, 600, 4));
 			hits.push({ ...best.text.section, text: passage, total });
 		}
 	}
