@@ -191,10 +191,13 @@ static bool is_full(const struct csv_row *row, uint32_t width)
 	return !row->comment && csv_width(row) >= width && count_filled(row) + (*csv_cell(row, 0) == '\0') >= width;
 }
 
+/* A number before several words that are no known unit is a name, such as `12 Main Street`. */
 static bool is_quantity(const char *cell)
 {
 	struct written_number number;
-	return csv_is_nearly_value(cell) || (number_split(cell, NULL, &number) && !number.attached);
+	return csv_is_nearly_value(cell) ||
+		(number_split(cell, NULL, &number) && !number.attached &&
+			(strchr(number.unit, ' ') == NULL || unit_spelled(number.unit) != NULL));
 }
 
 /* Are most cells with a value in the column below the row numbers or times? */

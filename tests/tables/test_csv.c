@@ -384,6 +384,28 @@ TEST(test_forms)
 	arena_finish(&arena);
 }
 
+/* A row of names above numbers belongs to the header, but one above names that begin with a number does not. */
+TEST(test_names_that_begin_with_a_number)
+{
+	static const struct {
+		const char *cell;
+		size_t n_rows;
+	} cases[] = {{"12 Main Street", 4}, {"3/4 inch pipe", 4}, {"\"5\"\" nail\"", 4}, {"12 kg", 3}, {"12 NTU", 3}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct arena arena = {0};
+		struct csv_notes notes;
+		char text[200];
+		const char *cell = cases[i].cell;
+		snprintf(text, sizeof(text), "north,south\nhome,shop\n%s,a\n%s,b\n%s,a\n", cell, cell, cell);
+		const char *path = write_file("a.csv", text);
+		const struct csv_table *table = csv_read(
+			&arena, path, &(struct csv_request){CSV_TABLE, "*", .missing = true}, &notes);
+		assert_int_equal(table->n_rows, cases[i].n_rows);
+		unlink(path);
+		arena_finish(&arena);
+	}
+}
+
 /* A file that ends anywhere gives a table or the reason why not. */
 TEST(test_cut_off)
 {
