@@ -40,6 +40,7 @@ WITH_LIMITS = ["sh", "-c", 'ulimit -c 0; ulimit -v 8000000; exec "$@"', "sh"]
 class Mutant:
     path: Path
     offset: int
+    line: int
     old: str
 
     def source(self) -> str:
@@ -47,19 +48,18 @@ class Mutant:
         return text[:self.offset] + CHANGES[self.old] + text[self.offset + len(self.old):]
 
     def __str__(self) -> str:
-        before = self.path.read_text()[:self.offset]
-        line, column = before.count("\n") + 1, len(before) - before.rfind("\n")
-        return f"{self.path}:{line}:{column}: `{self.old.strip()}` became `{CHANGES[self.old].strip()}`"
+        column = self.offset - self.path.read_text().rfind("\n", 0, self.offset)
+        return f"{self.path}:{self.line}:{column}: `{self.old.strip()}` became `{CHANGES[self.old].strip()}`"
 
 
 def mutants_of(path: Path) -> list[Mutant]:
     """All mutants of the code of functions, apart from assertions."""
     code = TEXTS_AND_COMMENTS.sub(lambda match: re.sub(r"[^\n]", "_", match.group()), path.read_text())
-    code = re.sub(r"\bassert\(.*?\);", lambda match: "_" * len(match.group()), code, flags=re.S)
+    code = re.sub(r"\bassert\(.*?\);", lambda match: re.sub(r"[^\n]", "_", match.group()), code, flags=re.S)
     pattern = re.compile("|".join(rf"\b{old}\b" if old.isalpha() else re.escape(old) for old in CHANGES))
     bodies = re.finditer(r"^\{$.*?^\}$", code, re.S | re.M)
     places = [place for body in bodies for place in pattern.finditer(code, *body.span())]
-    return [Mutant(path, place.start(), place.group()) for place in places]
+    return [Mutant(path, place.start(), code.count("\n", 0, place.start()) + 1, place.group()) for place in places]
 
 
 @dataclass
@@ -79,6 +79,7 @@ class Build:
                                    for group in target["target_sources"] for path in group.get("sources", []))
             if own and test["name"].split("/")[0] not in OTHER_SUITES:
                 self.tests.append(test)
+        subprocess.check_output(["ninja", *{name for test in self.tests for name in test["programs"]}], cwd=self.folder)
         commands = json.loads((self.folder / "compile_commands.json").read_text())
         self.compilers = {(self.folder / entry["file"]).resolve(): entry for entry in reversed(commands)}
 
@@ -141,7 +142,6 @@ class Build:
 
     def usual_time(self, test: dict[str, Any]) -> Optional[float]:
         if test["name"] not in self.usual_seconds:
-            subprocess.check_output(["ninja"] + test["programs"], cwd=self.folder)
             start = time.monotonic()
             is_good = self.passes(test, {}, test["timeout"])
             self.usual_seconds[test["name"]] = time.monotonic() - start if is_good else None
@@ -150,29 +150,50 @@ class Build:
         return self.usual_seconds[test["name"]]
 
     def catcher(self, mutant: Mutant, seconds: float) -> Optional[str]:
-        """The first test that fails with the mutant. One that takes far longer than usual counts as failed."""
+        """The first test that fails with the mutant. One that takes far longer than usual counts as failed.
+
+        A test runs without a mutant only if it fails before it has ever passed."""
         for test in self.tests_for(mutant.path):
-            if seconds <= 0:
-                break
-            usual = self.usual_time(test)
-            if usual is None or usual > seconds:
+            usual = self.usual_seconds.get(test["name"], 0.0)
+            if usual is None or usual >= seconds:
                 continue
             start = time.monotonic()
             linked = {str(self.folder / program): self.link(program, mutant) for program in test["programs"]}
             copies = {program: str(copy) for program, copy in linked.items() if copy is not None}
-            if copies and not self.passes(test, copies, 5 * usual + 10):
-                return str(test["name"])
-            seconds -= time.monotonic() - start
+            limit = 5 * usual + 10 if usual > 0 else seconds
+            is_good = not copies or self.passes(test, copies, limit)
+            took = time.monotonic() - start
+            if is_good and copies:
+                self.usual_seconds.setdefault(test["name"], took)
+            elif not is_good:
+                usual = self.usual_time(test)
+                if usual is not None and (took < limit or took >= 5 * usual + 10):
+                    return str(test["name"])
+            seconds -= took
         return None
+
+
+def lines_since(commit: str) -> dict[Path, set[int]]:
+    """The lines of the program's C files that are new since the commit, also where a file has moved."""
+    changes = subprocess.check_output(["git", "diff", "-U0", "-M", "-l0", commit, "--", "*.c", ":!tests", ":!examples"],
+                                      text=True)
+    lines: dict[Path, set[int]] = {}
+    for name, first, count in re.findall(r"^\+\+\+ b/(.*)|^@@ \S+ \+(\d+),?(\d*)", changes, re.M):
+        if name:
+            own = lines.setdefault(Path(name), set())
+        else:
+            own.update(range(int(first), int(first) + int(count or 1)))
+    return lines
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="./dev mutants", description=__doc__)
     parser.add_argument("paths", nargs="*", default=USUAL_PATHS, metavar="PATH", help="C files, or folders with them")
+    parser.add_argument("--since", metavar="COMMIT", help="adds all lines that are new since this commit to the paths")
     parser.add_argument("-n", type=int, default=100, help="the number of mutants (100)")
     parser.add_argument("--seed", type=int, default=1, help="selects the mutants (1)")
     parser.add_argument("--seconds", type=float, default=120, help="the time for the tests of one mutant (120)")
-    parser.add_argument("--at", action="append", metavar="FILE:LINE", help="tries only the mutants of this line")
+    parser.add_argument("--at", action="append", metavar="FILE:LINE[:COLUMN]", help="tries only the mutants there")
     parser.add_argument("--build", type=Path, default=Path("build"), help="the build folder (build)")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -182,6 +203,9 @@ def main() -> int:
         given = [Path(os.path.relpath(path.split(":")[0])) for path in arguments.at or arguments.paths]
         files = sorted({file for path in given for file in (path.rglob("*.c") if path.is_dir() else [path])})
         mutants = [mutant for file in files if file.resolve() in build.compilers for mutant in mutants_of(file)]
+        for file, lines in (lines_since(arguments.since) if arguments.since else {}).items():
+            if file not in files and file.resolve() in build.compilers:
+                mutants += [mutant for mutant in mutants_of(file) if mutant.line in lines]
         if arguments.at:
             mutants = [mutant for mutant in mutants if any(str(mutant).startswith(f"{at}:") for at in arguments.at)]
         if not mutants:
