@@ -1,4 +1,4 @@
-# Draws docs/figures/growth.svg from growth.dat, which `./dev growth` measures: a small figure for each thing that can be
+# Draws docs/figures/growth.svg from growth.dat, which `./dev performance` measures: a small figure for each thing that can be
 # more, time above and memory below, each with the exponent of a straight line through its last three points.
 if (!exists("format")) {
 	format = "svg"
