@@ -325,7 +325,7 @@ static void host_came_to(struct outside *outside, uint32_t validator, uint32_t i
 {
 	struct lab *lab = lab_in(outside);
 	struct lab_item *item = item_of(lab, index);
-	if (!is_correct(&lab->world.nodes[validator])) {
+	if (!has_honest_outputs(lab, validator)) {
 		return;
 	}
 	if (!item->closed_somewhere) {

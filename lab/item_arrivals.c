@@ -1,6 +1,7 @@
 /* Items: when each arrives, at which client, and when the client accepts it. */
 #include "item_arrivals.h"
 #include "lab.h"
+#include "measure/kpis.h"
 #include "measure/measure.h"
 #include "watch/members.h"
 #include "measure/outages.h"
@@ -45,12 +46,18 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 	return (uint32_t)(items->n - 1);
 }
 
+bool has_honest_outputs(const struct lab *lab, uint32_t validator)
+{
+	return is_correct(&lab->world.nodes[validator]) &&
+		(lab->environment->exchange == NULL || !is_attacker(lab, validator));
+}
+
 uint32_t items_gateway(const struct lab *lab, uint32_t from)
 {
 	uint32_t n = lab->world.n_validators;
 	for (uint32_t i = 0; i < n; i++) {
 		const struct node *node = &lab->world.nodes[(from + i) % n];
-		if (is_live_member(lab, node->id) && is_correct(node)) {
+		if (is_live_member(lab, node->id) && has_honest_outputs(lab, node->id)) {
 			return node->id;
 		}
 	}

@@ -559,3 +559,102 @@ TEST(a_rule_may_change_the_round_of_a_value)
 			RING "faults: [{kind: rule, message: value, from_nodes: [2], action: replace, with: [round = previous]}]"),
 		"completed", "rounds = 12, values_missed > 0");
 }
+
+/* --- The KPIs and the rule's inputs --- */
+
+/* A table of twelve items at uneven times, with five sources whose values are few, so that votes are tied. */
+static const char *random_table(uint64_t seed)
+{
+	char text[3000] = "item,time,source,value,age,sd,truth";
+	for (int i = 0; i < 60; i++) {
+		seed = seed * UINT64_C(6364136223846793005) + 1;
+		snprintf(text + strlen(text), 50, "\n%d,%d,s%d,%d,%d,0.5,21", i / 5, 100 + i / 5 * (i / 5 + 7), i % 5,
+			20 + (int)(seed >> 62), i % 5 < 2 ? (int)(seed >> 40 & 3) * 40 : 0);
+	}
+	return write_file(TABLE, text);
+}
+
+static void assert_same_but_for_costs(const struct outcome *plain, const struct outcome *exchanged, const char *rule)
+{
+	const char *costs = " bytes bytes_per_item events instances transactions_per_item ";
+	const char *lacking = " commit_mean_s commit_p50_s commit_p99_s proposer_commit_mean_s block_time_mean_s "
+						  "messages_per_instance bytes_per_instance false_reject_rate shift reports_left_out ";
+	const struct kpi_list *list = &plain->summary.schemas->kpis;
+	for (size_t i = 0; i < list->n; i++) {
+		char word[80];
+		snprintf(word, sizeof(word), " %s ", list->kpis[i]->name);
+		const double wanted = strstr(lacking, word) != NULL ? NAN : plain->summary.kpis[i];
+		const double got = kpi(exchanged, list->kpis[i]->name);
+		if (strstr(costs, word) == NULL && (isnan(got) != isnan(wanted) || fabs(got - wanted) > 1e-9)) {
+			fail_msg("%s:%sis %g, not %g", rule, word, got, wanted);
+		}
+	}
+	for (size_t i = 0; i < n_rows(plain, TABLE_DECISIONS); i++) {
+		assert_int_equal(
+			int_at(exchanged, TABLE_DECISIONS, i, "disputed"), int_at(plain, TABLE_DECISIONS, i, "disputed"));
+	}
+}
+
+TEST(one_round_among_all_has_the_kpis_of_no_protocol)
+{
+	char script[200];
+	snprintf(script, sizeof(script), "{kind: lua, file: %s}",
+		write_file(SCRIPT,
+			"function aggregate(p, f, s, context)\n"
+			"  local sum = context.time + context.item + context.age\n"
+			"  for i, r in ipairs(context.reports) do sum = sum + p[i] * (r.age + r.sd + r.sender) end\n"
+			"  sum = math.floor(sum * 1000 + 0.5) / 1000 -- the order of the terms must not count\n"
+			"  context.interval = {0, sum}\n"
+			"  return sum\n"
+			"end\n"));
+	const char *rules[] = {"median", "trimmed-mean", "{kind: majority, ties: random}", "pyth", "chainlink", script};
+	for (size_t i = 0; i < 3 * sizeof(rules) / sizeof(rules[0]); i++) {
+		struct outcome *runs[2];
+		for (int k = 0; k < 2; k++) {
+			runs[k] = run_text(
+				"protocol: %s\naggregator: %s\nrecord: [decisions]\nworkload: {kind: readings, data: %s, "
+				"item: item, time: time, source: source, value: value, age: age, sd: sd, speed: 8, "
+				"classes: off, quorum: n}\n",
+				k == 0 ? "none" : "exchange", rules[i / 3], random_table(i));
+		}
+		assert_same_but_for_costs(runs[0], runs[1], rules[i / 3]);
+		outcome_close(runs[0]);
+		outcome_close(runs[1]);
+	}
+}
+
+/* Without peers, each honest validator keeps its 7, and the liar its lie. */
+TEST(the_outputs_of_liars_are_no_decisions)
+{
+	struct outcome *outcome = run_on(
+		"7,7,7,7,7", 5, "{kind: exchange, wait: 0}", "attacks: [{kind: sign-flip, nodes: [3]}]");
+	assert_near(output_of(outcome, 3), 7, 0);
+	assert_run(outcome, "completed", "divergence = 0, outside_honest = 0");
+}
+
+/* The honest values are 1, 2 and 3. Their validators come to 1 - 9/4, 2 and 3 + 9/4, and the first is a client twice. */
+TEST(dissensus_makes_a_liar)
+{
+	assert_run(
+		run_on("1,2,3,90", 4, "exchange", "aggregator: mean\nattacks: [{kind: dissensus, nodes: [3], epsilon: 4}]"),
+		"completed", "outside_honest = 0.75, lies_from_s >= 0");
+}
+
+/* Validator 1 decides (2.25, -2.25), and the others (3.75, -3.75). Both have the mean 0. */
+TEST(vectors_with_equal_means_diverge)
+{
+	const char *protocols[] = {"none", "exchange"};
+	for (size_t i = 0; i < 2; i++) {
+		assert_run(run_text("protocol: %s\naggregator: mean\nattacks: [{kind: sign-flip, nodes: [0], heard_by: [1]}]\n"
+							"workload: {kind: readings, data: %s, vector: 2, quorum: n, classes: off}\n",
+					   protocols[i], write_file(TABLE, "a,b,c,d\n3,4,4,4\n-3,-4,-4,-4\n")),
+			"completed", "divergence = 1, disagreement = 1.5");
+	}
+}
+
+TEST(models_diverge_between_two_tests)
+{
+	assert_run(
+		train("none", ", quorum: n, evaluate_every: 100", "attacks: [{kind: sign-flip, nodes: [0], heard_by: [1]}]"),
+		"completed", "divergence = 1");
+}

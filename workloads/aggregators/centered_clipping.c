@@ -53,8 +53,8 @@ static const struct param clipping_params[] = {
 	{PARAM(INT, "iterations", struct clipping_settings, iterations), RANGE(1, 1000000), .fallback = "3",
 		.help = "number of iterations"},
 	{PARAM(CHOICE, "start", struct clipping_settings, start), .choices = "median|previous", .fallback = "median",
-		.help = "starting point. median: the median of each coordinate; previous: the previous round's result in "
-				"`fltrain`, 0 elsewhere"},
+		.help = "starting point. median: the median of each coordinate; previous: the validator's own value "
+				"under `exchange`, otherwise the previous round's result in `fltrain`, and 0 elsewhere"},
 	PARAM_END,
 };
 

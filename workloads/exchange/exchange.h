@@ -35,6 +35,9 @@ struct exchange_member {
 	enum { MEMBER_IDLE, MEMBER_COMPUTING, MEMBER_WAITING, MEMBER_DONE } stage;
 	uint32_t round;
 	sim_time begun_ns; /* when it sent its first value */
+	bool tied;         /* its rule has met a tie in some round */
+	bool has_interval; /* its rule has given one in the latest round */
+	double interval[2];
 };
 
 struct exchange_series {
@@ -57,7 +60,9 @@ struct exchange_user {
 	struct stakes stakes;
 	uint32_t dims, value_bytes;
 	sim_time step_ns; /* before each round */
-	bool has_claims;
+	bool has_claims, classes;
+	/* Tells a rule what is known of the subject in this round, such as its time. NULL: the time is the present. */
+	void (*describe)(void *context, uint32_t subject, uint32_t round, struct rule_context *out);
 	/* Writes the row that the validator sends in its present round. NULL: it sends its row of the series. */
 	void (*step)(void *context, const struct exchange_series *series, uint32_t node, double *out);
 	/* Prepares a speech for one attacker in this round, or for all (NODE_NONE), and returns the result of exchange_speak. */
@@ -101,6 +106,7 @@ struct exchange {
 	int64_t *trusted;               /* the rule's setting for a trusted validator; NULL: it has none */
 	struct script_memory *memories; /* of a rule in Lua, by validator */
 	bool *replaced;                 /* scratch: as in struct speech */
+	struct rule_context for_liars;  /* scratch: for the rule against which a speech tests its lies */
 	struct received *received;      /* scratch: room for all validators */
 };
 

@@ -52,21 +52,31 @@ static uint32_t faulty_among(const struct exchange *exchange, uint32_t n_rows, u
 	return n_faulty;
 }
 
-/* Applies a validator's rule to finite rows, for which the caller has set `context` with its item. False: there are too few, or
- * the rule declines. */
+static struct rule_context context_of(
+	const struct exchange *exchange, const struct exchange_series *series, uint32_t round)
+{
+	const struct exchange_user *user = &exchange->user;
+	struct rule_context context = {
+		.item = user->step != NULL ? round : series->subject, .time_s = sim_time_to_s(outside_now(exchange->outside))};
+	if (user->describe != NULL) {
+		user->describe(user->context, series->subject, round, &context);
+	}
+	return context;
+}
+
+/* Applies a validator's rule to finite rows, for which the caller has set `context` and `tied`. False: there are too few, or the
+ * rule declines. */
 static bool apply_rule(
 	const struct exchange *exchange, uint32_t node, uint32_t size, struct rows rows, double *out, struct arena *scratch)
 {
 	const uint32_t n_faulty = faulty_among(exchange, rows.n, size);
-	bool tied = false;
 	if (rows.n == 0 || rows.n < aggregator_n_min(&exchange->rule, n_faulty)) {
 		return false;
 	}
 	rows.dims = exchange->user.dims;
 	rows.seed = rows.context->seed = outside_seed(exchange->outside);
 	rows.stakes = rows.context->stakes = exchange->user.stakes;
-	rows.tied = &tied;
-	rows.context->time_s = sim_time_to_s(outside_now(exchange->outside));
+	rows.classes = exchange->user.classes;
 	rows.context->n_faulty = n_faulty;
 	rows.context->memory = rows.context->memory_after = exchange->memories[node];
 	note_faulty(exchange->outside, n_faulty);
@@ -85,10 +95,11 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 {
 	const struct exchange *exchange = context;
 	struct arena scratch = {0};
-	struct rule_context rule_context = {0};
+	struct rule_context rule_context = exchange->for_liars;
+	bool tied = false;
 	const double **starts = arena_array(&scratch, const double *, n);
 	uint32_t *senders = arena_array(&scratch, uint32_t, n);
-	struct rows rows = {.starts = starts, .senders = senders, .context = &rule_context};
+	struct rows rows = {.starts = starts, .senders = senders, .context = &rule_context, .tied = &tied};
 	for (uint32_t i = 0; i < n; i++) {
 		starts[rows.n] = values + (size_t)i * exchange->user.dims;
 		senders[rows.n] = speakers[i];
@@ -145,6 +156,7 @@ void mixing_choose_lies(struct exchange *exchange, struct exchange_series *serie
 		return;
 	}
 	assert(series->members[node].round == round);
+	exchange->for_liars = context_of(exchange, series, round);
 	for (uint32_t audience = 0; audience < exchange->n_audiences; audience++) {
 		double *lie = exchange_lies(exchange, series, round, node) + audience * dims;
 		const double *sent = user->speak(user->context, series, round, audience, node);
@@ -318,11 +330,13 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 		cancel_mixing(exchange, n, &scratch);
 	}
 	struct script_memory_room room = {.arena = &scratch};
-	struct rule_context context = {
-		.item = exchange->user.step != NULL ? series->members[node].round : series->subject, .room = &room};
+	struct exchange_member *member = &series->members[node];
+	struct rule_context context = context_of(exchange, series, member->round);
+	context.room = &room;
 	struct rows rows = rows_of(exchange, series, node, complete(exchange, n), &scratch);
 	double *row = series->rows + node * dims;
 	rows.context = &context;
+	rows.tied = &member->tied;
 	note_closing(exchange->outside, rows.senders, rows.n);
 	if (rows.n < n) {
 		note_other_use(exchange->outside);
@@ -330,10 +344,13 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 	const bool is_alone = exchange->settings->wait == 0;
 	if (is_alone || !apply_rule(exchange, node, exchange_n_peers(exchange, node) + 1, rows, row, &scratch)) {
 		memcpy(row, own, dims * sizeof(*row));
+		context.has_interval = false;
 		exchange->port->n_unmixed++;
 	} else if (!has_value_of_peer(&rows, node)) {
 		exchange->port->n_unmixed++;
 	}
+	member->has_interval = context.has_interval;
+	memcpy(member->interval, context.interval, sizeof(member->interval));
 	exchange->port->n_rounds++;
 	if (context.called) {
 		exchange->memories[node] = script_memory_copy(&context.memory_after, outside_arena(exchange->outside));

@@ -1,6 +1,8 @@
 /* See exchanged_items.h. This file also checks the two invariants of approximate agreement. */
 #include "exchanged_items.h"
 
+#include "rule_memory.h"
+
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -95,12 +97,27 @@ static void check_output(
 	}
 }
 
+/* Adds to a validator's closing what only its rounds tell. */
+static struct closing_view completed(const struct exchange_member *member, struct closing_view closing)
+{
+	closing.outcome.tied = member->tied;
+	closing.has_interval = member->has_interval && closing.outcome.decided;
+	memcpy(closing.interval, member->interval, sizeof(closing.interval));
+	return closing;
+}
+
 /* No log lies between a validator and its replica. */
-static void execute_at(struct outside *outside, uint32_t node, const struct command *command)
+static void execute_at(
+	struct outside *outside, const struct exchange_series *series, uint32_t node, const struct command *command)
 {
 	const struct app *app = outside_app(outside);
 	struct effect effect = {0};
 	app->execute((void *)(uintptr_t)outside_replica(outside, node), command, (struct log_place){0}, &effect, NULL);
+	struct closing_view closing;
+	if (effect.detail != NULL) {
+		closing = completed(&series->members[node], *(const struct closing_view *)effect.detail);
+		effect.detail = &closing;
+	}
 	app->executed(outside, outside->state, node, command, (struct log_place){0}, &effect);
 }
 
@@ -117,12 +134,12 @@ static void finished(void *context, struct exchange_series *series, uint32_t nod
 		for (uint32_t k = 0; k < dims && is_checked; k++) {
 			check_output(self, series, node, k);
 		}
-		execute_at(outside, node,
+		execute_at(outside, series, node,
 			&(struct command){COMMAND_BY(node, ITEMS_PROPOSAL, item, 0), .argument = {.real = {row[0], real_nan()}},
 				.body = row, .n_body = dims});
 	} else { /* enough requests close an item without a value */
 		for (uint32_t i = 0; i < application_close_votes(self->items->n_validators); i++) {
-			execute_at(outside, node, &(struct command){COMMAND_BY(i, ITEMS_CLOSE, item, 0)});
+			execute_at(outside, series, node, &(struct command){COMMAND_BY(i, ITEMS_CLOSE, item, 0)});
 		}
 	}
 	if (outside_is_settled(outside, item)) {
@@ -156,6 +173,16 @@ static const double *speak(
 		node);
 }
 
+/* After the first round, a value is no longer its sender's report, and so does not have that report's age. */
+static void describe(void *context, uint32_t item, uint32_t round, struct rule_context *out)
+{
+	const struct exchanged_items *self = context;
+	rules_describe(outside_shared(self->outside), item, out);
+	if (round > 0) {
+		out->earlier_s = NULL;
+	}
+}
+
 /* A validator begins when its processor has computed its prediction. */
 static void predicted(struct outside *outside, struct items_outside *items, uint32_t item, const struct command *said)
 {
@@ -177,6 +204,8 @@ void exchanged_items_start(struct outside *outside, struct items_outside *items)
 		.dims = items->dims,
 		.value_bytes = items->dims * VALUE_BYTES,
 		.has_claims = true,
+		.classes = application->settings.classes,
+		.describe = application->rules != NULL ? describe : NULL,
 		.speak = speak,
 		.finished = finished};
 	*self = (struct exchanged_items){outside, items, exchange_create(outside, &user),
@@ -234,6 +263,20 @@ static void adopt_first_lies(struct exchange *exchange, struct exchange_series *
 	}
 }
 
+void exchanged_item_mark_liars(
+	const struct outside *outside, const struct items_outside *items, struct details *details)
+{
+	const struct adversary *adversary = items->adversary;
+	for (uint32_t i = 0; i < items->n_validators && outside_attacked(outside); i++) {
+		const bool may_lie = outside->exchange->exchange->attacks[i] && outside_alive(outside, i);
+		for (uint32_t audience = 0; audience < items->n_audiences && may_lie; audience++) {
+			if (adversary->dissensus(adversary, i, audience, outside_now(outside)) >= 0) {
+				details->is_liar[i] = details->attacked[i] = true;
+			}
+		}
+	}
+}
+
 void exchanged_item_arrived(struct outside *outside, uint32_t item)
 {
 	struct exchange *exchange = outside->exchange->exchange;
@@ -250,11 +293,16 @@ void exchanged_item_arrived(struct outside *outside, uint32_t item)
 	}
 }
 
-uint32_t exchanged_item_n_inputs(const struct items_outside *items, const struct details *details)
+void exchanged_item_count(
+	const struct items_outside *items, const struct closing_view *closing, struct item_state *item)
 {
-	uint32_t n = 0;
+	const double *decision = items->dims == 1 ? &closing->outcome.value : closing->decision;
+	item->n_predictions = item->n_disputed = 0;
 	for (uint32_t i = 0; i < items->n_validators; i++) {
-		n += all_finite(details->sent + (size_t)i * items->dims, items->dims);
+		const double *row = item->details->sent + (size_t)i * items->dims;
+		if (all_finite(row, items->dims)) {
+			item->n_predictions++;
+			item->n_disputed += closing->outcome.decided && !items_is_within_tolerance(items, row, decision);
+		}
 	}
-	return n;
 }

@@ -7,9 +7,15 @@
 #include "exchange/exchange.h"
 
 void exchanged_items_start(struct outside *outside, struct items_outside *items);
+/* Counts those as liars whose attack makes its lies only when a peer mixes (`dissensus`). */
+void exchanged_item_mark_liars(
+	const struct outside *outside, const struct items_outside *items, struct details *details);
 /* The validators have just observed the item. */
 void exchanged_item_arrived(struct outside *outside, uint32_t item);
-/* The validators that have begun the item with a value. */
-uint32_t exchanged_item_n_inputs(const struct items_outside *items, const struct details *details);
+/* Counts the validators that have begun the item with a value, and those of the values that dispute the decision. */
+void exchanged_item_count(
+	const struct items_outside *items, const struct closing_view *closing, struct item_state *item);
+/* item_lifecycle.c: is the row within the tolerance of the row `own`? */
+bool items_is_within_tolerance(const struct items_outside *items, const double *value, const double *own);
 
 #endif

@@ -2,6 +2,7 @@
  * predictions, and request its closing at the deadline. It ends when its client's validator has closed it. */
 #include "agents.h"
 #include "exchanged_items.h"
+#include "item_digest.h"
 #include "kpi_value.h"
 #include "row_kernels.h"
 #include "rule_memory.h"
@@ -335,6 +336,9 @@ void items_show(struct outside *outside, void *state, uint32_t index)
 	outside_truth(outside, index, real.truth);
 	item->details = items->ahead != NULL ? items->ahead : items_look(outside, items, index, &real, false, 1);
 	items->ahead = NULL;
+	if (outside->exchange != NULL) {
+		exchanged_item_mark_liars(outside, items, item->details);
+	}
 	if (outside_records(outside, ITEMS_OBSERVATIONS)) {
 		items_record_observations(outside, items, index, &real);
 	}
@@ -404,7 +408,7 @@ static void accept_closing(
 	uint32_t index = (uint32_t)closing->item;
 	struct item_state *item = item_state(items, index);
 	const struct item_outcome outcome = closing->outcome;
-	if (item->details->versions != NULL) {
+	if (item->details->versions != NULL && outside->exchange == NULL) { /* an exchange closes with no report */
 		versions_adopt_counted(items, item->details, closing);
 	}
 	scores_closing(outside, items, closing);
@@ -414,10 +418,12 @@ static void accept_closing(
 	if (items->alarms != NULL) {
 		alarms_closing(outside, items, closing);
 	}
-	item->n_predictions = outside->exchange != NULL ? exchanged_item_n_inputs(items, item->details)
-													: outcome.n_predictions;
+	item->n_predictions = outcome.n_predictions;
 	item->n_rejected = outcome.n_rejected;
 	item->n_disputed = outcome.n_disputed;
+	if (outside->exchange != NULL) {
+		exchanged_item_count(items, closing, item);
+	}
 	item->decided = outcome.decided;
 	items->n_ties += outcome.tied;
 	if (items->adversary != NULL && outcome.decided) {
@@ -442,11 +448,24 @@ static void accept_closing(
 	item->details = NULL;
 }
 
+/* A number that differs if the decisions do. The value of a vector does not, since it is only a summary. */
+static double fingerprint(const struct items_outside *items, const struct closing_view *closing)
+{
+	if (!closing->outcome.decided || items->dims == 1) {
+		return closing->outcome.decided ? closing->outcome.value : real_nan();
+	}
+	uint64_t digest = 0;
+	for (uint32_t k = 0; k < items->dims; k++) {
+		digest = mix_real(digest, closing->decision[k] == 0 ? 0 : closing->decision[k]); /* -0 is 0 */
+	}
+	return (double)(digest >> 11);
+}
+
 static void handle_closing(struct outside *outside, struct items_outside *items, uint32_t node,
 	const struct closing_view *closing, struct log_place place)
 {
 	uint32_t index = (uint32_t)closing->item;
-	outside_came_to(outside, node, index, closing->outcome.decided ? closing->outcome.value : real_nan());
+	outside_came_to(outside, node, index, fingerprint(items, closing));
 	if (outside_is_settled(outside, index)) {
 		return;
 	}
@@ -539,9 +558,8 @@ void items_changed(struct outside *outside, void *state, uint32_t node)
 	move_waiting_items(outside, state);
 }
 
-static bool is_within_tolerance(const struct items_outside *items, const struct command *command, const double *own)
+bool items_is_within_tolerance(const struct items_outside *items, const double *value, const double *own)
 {
-	const double *value = items->dims == 1 ? command->argument.real : command->body;
 	double tolerance = items->common->tolerance, distance = 0, length = 0;
 	if (items->dims == 1) {
 		return fabs(value[0] - own[0]) <= fmax(tolerance * fabs(own[0]), items->common->absolute_row);
@@ -560,9 +578,10 @@ bool items_valid(struct outside *outside, void *state, uint32_t node, const stru
 	const struct items_outside *items = state;
 	const struct details *details = item_state(items, (uint32_t)command->subject)->details;
 	const size_t at = (size_t)node * items->dims;
-	bool valid = is_within_tolerance(items, command, details->sent + at);
+	const double *value = items->dims == 1 ? command->argument.real : command->body;
+	bool valid = items_is_within_tolerance(items, value, details->sent + at);
 	for (uint32_t k = 0; details->versions != NULL && k < items->n_audiences; k++) {
-		valid = valid || is_within_tolerance(items, command, details->versions[k].sent + at);
+		valid = valid || items_is_within_tolerance(items, value, details->versions[k].sent + at);
 	}
 	return valid;
 }

@@ -174,25 +174,30 @@ static double recall_digest(const struct recall *recall)
 
 /* --- Closings --- */
 
+void rules_describe(const struct application *application, uint64_t item, struct rule_context *context)
+{
+	const struct item_facts *facts = facts_of(application, item);
+	const sim_time arrived = or_now(application, facts->arrived);
+	context->time_s = isnan(facts->time_s) ? sim_time_to_s(arrived) : facts->time_s;
+	context->age_s = sim_time_to_s(or_now(application, facts->closed) - arrived);
+	context->earlier_s = facts->ages_s;
+	context->classes = application->settings.classes;
+	context->independent = application->rules->independent;
+}
+
 void rules_recall(const struct application *application, const struct recall *recall, uint64_t item)
 {
 	const struct application_settings *settings = &application->settings;
 	const struct aggregator_common *aggregation = settings->aggregator.settings;
-	const struct item_facts *facts = facts_of(application, item);
-	const sim_time arrived = or_now(application, facts->arrived);
 	for (size_t i = 0; i < RULES; i++) {
 		struct rule_context *context = &application->rules->contexts[i];
 		*context = (struct rule_context){.item = item,
 			.seed = settings->seed,
-			.time_s = isnan(facts->time_s) ? sim_time_to_s(arrived) : facts->time_s,
-			.age_s = sim_time_to_s(or_now(application, facts->closed) - arrived),
-			.earlier_s = facts->ages_s,
 			.stakes = settings->stakes,
-			.classes = settings->classes,
-			.independent = application->rules->independent,
 			.n_faulty = aggregator_uses_context(&settings->aggregator) ? (uint32_t)aggregation->n_faulty : 0,
 			.rejected = application->rules->rejected,
 			.truths = recall->truths == NULL ? NULL : &recall->truths->known};
+		rules_describe(application, item, context);
 		if (recall->remembered != NULL) {
 			context->n_told = recall->remembered->n_told[i];
 			context->memory = context->memory_after = recall->remembered->of[i];

@@ -14,6 +14,8 @@ struct rules *rules_create(struct application *application);
 
 /* --- Replicas --- */
 
+/* Writes what all validators know of the item into a context: its time, the ages of its reports, and the kind of its values. */
+void rules_describe(const struct application *application, uint64_t item, struct rule_context *context);
 /* Prepares the contexts for a decision that changes no memory. They are valid until the next call. */
 void rules_recall(const struct application *application, const struct recall *recall, uint64_t item);
 /* The same for new measurements of an item that has closed, which have no age. */

@@ -343,6 +343,12 @@ static double value_of(const struct version *version)
 	return version != NULL && version->stepped ? version->latest_loss : real_nan();
 }
 
+/* A number that differs if the models do. The loss does not, since it stays the same between two tests. */
+static double fingerprint(const struct version *version)
+{
+	return version != NULL && version->stepped ? (double)(version->weights_digest >> 11) : real_nan();
+}
+
 /* Settles the rounds that their clients' validators have closed. Rounds of failed or dishonest clients move to the
  * next live honest one. */
 static void settle(struct outside *outside, struct fl_nodes *training)
@@ -430,7 +436,7 @@ static void handle_progress(struct outside *outside, struct fl_nodes *training, 
 			cohort_closed(outside, training, version_of_round(outside, node, own->n_closed));
 			recycle_version(outside, training, version_of_round(outside, node, own->n_closed));
 		}
-		outside_came_to(outside, node, own->n_closed, value_of(version_of_round(outside, node, own->n_closed)));
+		outside_came_to(outside, node, own->n_closed, fingerprint(version_of_round(outside, node, own->n_closed)));
 	}
 	if (session->phase == PHASE_TRAINING) {
 		open_round(outside, training, number);

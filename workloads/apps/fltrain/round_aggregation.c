@@ -74,7 +74,8 @@ static void finish(struct fltrain_shared *shared, struct version *version)
 		version_evaluate(shared, version);
 		version->latest_loss = version->evaluation.loss;
 	}
-	version->digest = app_digest(version->number, XXH3_64bits(version->weights, n * sizeof(double)));
+	version->weights_digest = XXH3_64bits(version->weights, n * sizeof(double));
+	version->digest = app_digest(version->number, version->weights_digest);
 	version->digest += version->velocity == NULL ? 0 : XXH3_64bits(version->velocity, n * sizeof(double));
 	version->digest += version->square == NULL ? 0 : 3 * XXH3_64bits(version->square, n * sizeof(double));
 	version->digest += 5 * script_memory_digest(&version->memory) + 7 * version->scorer_digest;

@@ -115,6 +115,7 @@ struct version {
 	uint32_t n_rows, n_withheld; /* gradients aggregated, and left out as unavailable, in the round that made it */
 	bool stepped;                /* false: too few gradients, the weights are unchanged */
 	uint64_t digest;             /* of the weights and the optimiser's state */
+	uint64_t weights_digest;
 	const double *weights, *velocity, *square; /* velocity and square: the optimiser's state */
 	const double *aggregate;                   /* the aggregated gradient; NULL: none yet */
 	const struct gradient *const *rows;        /* by node: the aggregated gradients; NULL: none */

@@ -6,6 +6,7 @@
 #include "workloads/outside.h"
 
 #include <math.h>
+#include <string.h>
 
 enum { TABLE_READINGS = ITEMS_N_TABLES, TABLE_SOURCES, TABLE_REPORTS };
 
@@ -109,10 +110,12 @@ static void record_row(struct outside *outside, struct feed *feed, uint32_t item
 		if (is_gap(feed, feed->row, i, k)) {
 			continue;
 		}
-		if (details->attacked[i]) {
-			widen(&record->lie_low, &record->lie_high, details->sent[i * dims + k]);
-		} else {
-			widen(&record->honest_low, &record->honest_high, details->honest[i * dims + k]);
+		const double *sent = details->sent + i * dims, *honest = details->honest + i * dims;
+		if (!details->attacked[i]) {
+			widen(&record->honest_low, &record->honest_high, honest[k]);
+		} else if (outside->exchange == NULL || memcmp(sent, honest, dims * sizeof(*sent)) != 0 ||
+			(feed->items.models != NULL && feed->items.models->by_validator[i].poisoned)) { /* not `dissensus` */
+			widen(&record->lie_low, &record->lie_high, sent[k]);
 		}
 	}
 }
@@ -393,6 +396,13 @@ static double best_distance(const struct feed *feed)
 
 #define FEED ((const struct feed *)run->application)
 
+static double left_out(const struct measured *run)
+{
+	const bool is_counted = FEED->data->n_sources > 0 && FEED->items.common->validation == VALIDATION_OFF &&
+		FEED->items.range->outside->exchange == NULL;
+	return is_counted ? (double)FEED->n_left_out : real_nan();
+}
+
 KPI_VALUE(accuracy, if_classes(FEED, ratio((double)FEED->n_right, (double)FEED->n_judged)));
 KPI_VALUE(bias, if_numbers(FEED, ratio(FEED->errors, (double)FEED->n_judged)));
 KPI_VALUE(
@@ -402,9 +412,6 @@ KPI_VALUE(outside_share, range_outside_share(FEED->items.range));
 KPI_VALUE(live_error, ratio(FEED->live.distances, FEED->live.judged));
 KPI_VALUE(age_mean, ratio(FEED->live.ages, FEED->live.aged_s));
 KPI_VALUE(published, ratio(FEED->items.n_items, (double)FEED->n_arrived));
-KPI_VALUE(left_out,
-	FEED->data->n_sources > 0 && FEED->items.common->validation == VALIDATION_OFF ? (double)FEED->n_left_out
-																				  : real_nan());
 KPI_VALUE(best_mae, if_numbers(FEED, best_distance(FEED)));
 KPI_VALUE(best_accuracy, if_classes(FEED, 1 - best_distance(FEED)));
 
@@ -437,7 +444,8 @@ static const struct kpi own_kpis[] = {
 		.help =
 			"with `vector`: mean absolute error of the single rows; `mae` and `corruption_rate` then judge the mean of an item's rows"},
 	{KPI(VALUE, "reports_left_out", "reports left out", left_out), .since = 4,
-		.help = "with a table of sources: reports that were sent, but did not count because their item closed first"},
+		.help = "with a table of sources: reports that were sent, but did not count because their item closed first; "
+				"NaN if the protocol offers an exchange, which has `values_missed`"},
 	{0},
 };
 
