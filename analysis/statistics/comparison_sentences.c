@@ -123,7 +123,7 @@ static void print_repeated(
 	fputs(" (all replications are identical: n = 1, no test).\n", out);
 }
 
-/* n pairs have 2^n choices of signs: even if all agree, Holm's correction leaves a p above .05. */
+/* Even if all pairs agree, Holm's correction leaves a p above .05. */
 static void print_too_few(const struct comparisons *all, const struct comparison *comparison, const char *first,
 	const char *second, FILE *out)
 {
@@ -133,7 +133,8 @@ static void print_too_few(const struct comparisons *all, const struct comparison
 	if (all->n_tests > 1) {
 		fprintf(out, " among %zu comparisons", all->n_tests);
 	}
-	fprintf(out, " (%s ", all->data->binary ? "difference" : "median difference");
+	fprintf(out, ", which needs at least %zu (%s ", comparisons_pairs_needed(all),
+		all->data->binary ? "difference" : "median difference");
 	print_difference(out, by, &quantity);
 	fputs(").\n", out);
 }
@@ -182,7 +183,7 @@ static void print_pair(const struct comparisons *all, const struct comparison *c
 			n < 2 ? "too few pairs to compare" : "equal to the last digit in all replications");
 		return;
 	}
-	if (ldexp(2, -(int)n) * (double)all->n_tests > .05) {
+	if (n < comparisons_pairs_needed(all)) {
 		print_too_few(all, comparison, first, second, out);
 		return;
 	}

@@ -279,22 +279,17 @@ static bool any_tested(const struct comparisons *all)
 	return i < all->n;
 }
 
-/* n pairs have 2^n choices of signs: the smallest two-sided p is 2 / 2^n. */
 static void print_least_p(const struct comparisons *all, FILE *out)
 {
 	size_t most = 0;
 	for (size_t i = 0; i < all->n; i++) {
 		most = all->list[i].n > most && all->list[i].paired == 1 && !is_repeated(&all->list[i]) ? all->list[i].n : most;
 	}
-	double smallest = ldexp(2, -(int)(most < 1000 ? most : 1000)), wanted = .05 / (double)all->n_tests;
+	const size_t needed = comparisons_pairs_needed(all);
 	if (most == 1) {
 		fprintf(out, "Intervals and tests need more than one pair%s.\n",
 			all->data->request->sheet == NULL ? " (`replications: 10`)" : "");
-	} else if (most > 0 && all->n_tests > 0 && smallest > wanted) {
-		size_t needed = most;
-		while (ldexp(2, -(int)needed) > wanted) {
-			needed++;
-		}
+	} else if (most > 0 && all->n_tests > 0 && most < needed) {
 		const char *test = all->data->binary ? "McNemar's test" : "the rank test";
 		fprintf(out, "%zu pairs are too few for p < .05 in %s", most, test);
 		if (all->n_tests == 1) {

@@ -456,3 +456,13 @@ size_t comparisons_same_part(const struct comparisons *all, size_t part)
 	}
 	return same;
 }
+
+/* n pairs have 2^n choices of signs, so the smallest two-sided p is 2 / 2^n. */
+size_t comparisons_pairs_needed(const struct comparisons *all)
+{
+	int n = 1;
+	while (ldexp(2, -n) * (double)all->n_tests > .05) {
+		n++;
+	}
+	return (size_t)n;
+}

@@ -63,4 +63,7 @@ void comparisons_finish(struct comparisons *comparisons);
 /* An earlier part with identical groups, or SIZE_MAX. O(groups). */
 size_t comparisons_same_part(const struct comparisons *comparisons, size_t part);
 
+/* The fewest pairs with which a rank test can give p < .05 after Holm's correction. */
+size_t comparisons_pairs_needed(const struct comparisons *all);
+
 #endif
