@@ -285,7 +285,7 @@ static void fill_legend(struct view *view)
 static void describe(const struct view *view, const struct frame *all, char *out, size_t size)
 {
 	const struct panel_texts *where = &view->stated->where;
-	char names[FACTORS_MAX][LABEL_MAX];
+	const struct factor *named[FACTORS_MAX];
 	size_t n_named = 0;
 	for (size_t f = 0; f < view->frame.n_factors; f++) {
 		const struct factor *factor = &view->frame.factors[f];
@@ -294,13 +294,18 @@ static void describe(const struct view *view, const struct frame *all, char *out
 			const size_t length = strcspn(where->texts[i], "=");
 			is_named |= strlen(factor->key) == length && strncmp(factor->key, where->texts[i], length) == 0;
 		}
-		if (is_named && factor->n_levels == 1 && all->factors[f].n_levels > 1) {
-			factor_level_label(names[n_named++], factor, 0);
+		if (is_named && factor->n_levels < all->factors[f].n_levels) {
+			named[n_named++] = factor;
 		}
 	}
 	text_append(out, size, n_named > 0 ? " %s Only runs with " : "%.0s", view->letter);
 	for (size_t i = 0; i < n_named; i++) {
-		list_append(out, size, names[i], i, n_named);
+		list_append(out, size, "", i, n_named);
+		for (size_t level = 0; level < named[i]->n_levels; level++) {
+			char name[LABEL_MAX];
+			factor_level_label(name, named[i], level);
+			text_append(out, size, "%s%s", level > 0 ? " or " : "", name);
+		}
 	}
 	text_append(out, size, n_named > 0 ? "." : "");
 	char more[800] = "";

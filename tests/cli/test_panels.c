@@ -32,6 +32,13 @@ TEST(each_panel_shows_its_own_runs)
 	expect("grep -c 'Panel (a) is left out' f.gp", 0, "1");
 }
 
+TEST(the_caption_names_each_value_that_a_panel_keeps)
+{
+	expect_of("workload: dimweight\nstop: {items: 3}\nsweep: {protocol: [none, raft, pbft], validators: [4, 5]}\n"
+			  "panels: [{kpi: mae, x: validators, where: [protocol=raft, protocol=pbft]}]\n",
+		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && cat f.gp", 0, "Only runs with raft or pbft.");
+}
+
 TEST(a_panel_that_cannot_be_drawn_is_named)
 {
 	expect_of(
