@@ -8,6 +8,7 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -338,6 +339,22 @@ static size_t prefer_full_row(const struct csv_rows *rows, size_t at, size_t beg
 	return joined && is_data ? full : at;
 }
 
+/* Is the row that has all these numbers the header? It is if it has only values, or if some number is no column's position. */
+static bool is_header_of_numbers(const struct csv_rows *rows, size_t at, const struct name_list *numbers)
+{
+	const uint32_t width = usual_width(rows, 0);
+	size_t n_above = 0, n_positions = 0;
+	while (n_above < at && (rows->rows[n_above].comment || csv_width(&rows->rows[n_above]) == 1)) {
+		n_above++; /* a title */
+	}
+	for (size_t k = 0; k < numbers->n; k++) {
+		const double position = strtod(numbers->names[k], NULL);
+		n_positions += position >= 1 && position <= width;
+	}
+	return (at == 0 && csv_count_values(rows->rows, true) == rows->rows->n) ||
+		(n_above == at && width > 1 && n_positions < numbers->n);
+}
+
 /* The first row with the most columns that the scenario names. Without any, numbers name the columns of a table without a
  * header. SIZE_MAX: the names do not help. */
 static size_t find_named(const struct csv_rows *rows, const struct name_list *names)
@@ -359,7 +376,8 @@ static size_t find_named(const struct csv_rows *rows, const struct name_list *na
 		most = n > most ? n : most;
 	}
 	if (n_numbers > 0 && n_numbers == names->n) {
-		return best == 0 && most == names->n && csv_count_values(rows->rows, true) == rows->rows->n ? best : rows->n;
+		const bool has_all = most == names->n || most == SAMPLE_ROWS;
+		return has_all && is_header_of_numbers(rows, best, names) ? best : rows->n;
 	}
 	return best;
 }
