@@ -12,6 +12,7 @@
 #include "base/foreign.h"
 #include "base/sort_order.h"
 #include "base/text.h"
+#include "tables/row_labels.h"
 
 #include <math.h>
 #include <stdarg.h>
@@ -63,22 +64,15 @@ static void leave_out_unnamed(struct csv *csv, uint32_t cell)
 	}
 }
 
-/* pandas and R write the labels of the rows into a first column without a name. The hash is FNV-1a. */
+/* pandas and R write the labels of the rows into a first column without a name. */
 static void hash_row_labels(struct csv *csv)
 {
 	const struct csv_row *end = csv->rows.rows + csv->rows.n;
-	uint64_t hash = UINT64_C(0xcbf29ce484222325);
-	double first, number;
-	bool counts = csv_number(csv_cell(csv->first, 0), '.', &first) && (first == 0 || first == 1), is_empty = true;
+	struct row_labels labels = {0};
 	for (const struct csv_row *row = csv->first; row < end; row++) {
-		const char *at = csv_cell(row, 0);
-		is_empty = is_empty && *at == '\0';
-		counts = counts && csv_number(at, '.', &number) && number == first + (double)(row - csv->first);
-		do {
-			hash = (hash ^ (unsigned char)*at) * UINT64_C(0x100000001b3);
-		} while (*at++ != '\0');
+		row_labels_add(&labels, csv_cell(row, 0));
 	}
-	csv->types->row_labels = counts || is_empty ? 0 : hash;
+	csv->types->row_labels = row_labels_digest(&labels);
 }
 
 /* The name of a column; NULL: it has none. */

@@ -18,12 +18,14 @@ static struct number_marks marks_in(const char *numeral)
 	return (struct number_marks){'.', ","};
 }
 
-static bool is_quantity(const char *text)
+/* With `doubtful`, brackets and a decimal comma count too. Such texts may also be names, such as lists of labels. */
+static bool is_quantity(const char *text, bool doubtful)
 {
 	struct written_number number;
 	double value;
-	if (!number_split(text, NULL, &number) || number.bracketed ||
-		!number_value(&number, marks_in(number.numeral), &value)) {
+	if (!number_split(text, NULL, &number) || (number.bracketed && !doubtful) ||
+		!(number_value(&number, marks_in(number.numeral), &value) ||
+			(doubtful && number_value(&number, (struct number_marks){',', "."}, &value)))) {
 		return false;
 	}
 	const bool is_code = number.attached && strspn(text, "0123456789") + 1 == strlen(text);
@@ -41,7 +43,7 @@ const char *cell_meaning(const char *text)
 		return "name";
 	}
 	if (!csv_number(text, '.', &value)) {
-		return is_quantity(text) ? "quantity" : "name";
+		return is_quantity(text, false) ? "quantity" : is_quantity(text, true) ? "doubtful" : "name";
 	}
 	const bool is_usual = *digits != '.' && text[strlen(text) - 1] != '.' && *text != '+' && strchr(text, 'E') == NULL;
 	return is_usual ? "number" : "quantity";

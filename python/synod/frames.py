@@ -30,7 +30,7 @@ class Column(NamedTuple):
     values: Any  # a Series: a value for each text, and then one for a gap, if the column has gaps
     is_stated: bool = True  # False: it is read as in a file, since its numbers may be classes or dates, or have units
     role: str = "none"  # by its heading alone
-    has_numbers: bool = False  # all its texts are numbers
+    has_numbers: bool = False  # some of its texts are numbers
 
 
 class Use(NamedTuple):
@@ -237,7 +237,7 @@ def written(column: Column, codes: Any, known: Mapping[str, str], use: Use) -> t
     if type_ == "class" and column.is_index and name_of(label) not in use.named:
         type_ = "text"
     cells = numpy.array([*map(quoted, texts), ""], object)[codes].tolist()
-    has_numbers = bool(texts and meant) and all(one in NUMERIC for one in meant)
+    has_numbers = any(one in NUMERIC for one in meant)
     return column._replace(type=type_, texts=texts, is_stated=is_stated, has_numbers=has_numbers), cells
 
 
@@ -271,6 +271,13 @@ def with_units(columns: dict[str, Column], use: Use) -> dict[str, Column]:
             for name, one in columns.items()}
 
 
+def needs_numbers(columns: dict[str, Column], use: Use) -> bool:
+    """Are texts such as "1,5" or "(2)" numbers? They stay classes wherever classes can be used."""
+    return not use.takes_classes or use.has_sources and any(
+        one.type == "number" and not (identifies(one.role) or name in use.identifiers or name in use.times)
+        for name, one in columns.items())
+
+
 def table_of(frame: Any, use: Use = Use()) -> Table:
     if frame.shape[0] == 0 or frame.shape[1] == 0:
         raise Error(f"the DataFrame is empty, with the shape {frame.shape}: check the selection that made it")
@@ -283,7 +290,8 @@ def table_of(frame: Any, use: Use = Use()) -> Table:
             raise Error(f"the DataFrame has two columns called `{name}`: rename or drop one of them")
         columns[name], cells[name] = described(series, label, is_index, roles[name], use)
     texts = {text.strip() for column in columns.values() if may_be_numbers(column, use) for text in column.texts}
-    known = meanings("cells", texts)
+    doubtful = "quantity" if needs_numbers(columns, use) else "name"
+    known = {text: doubtful if one == "doubtful" else one for text, one in meanings("cells", texts).items()}
     for name, column in columns.items():
         columns[name], cells[name] = written(column, cells[name], known, use)
     lines = [",".join(map(quoted, columns)), *(",".join(row) or '""' for row in zip(*cells.values())), ""]
@@ -291,11 +299,12 @@ def table_of(frame: Any, use: Use = Use()) -> Table:
 
 
 def note_mixed_sources(table: Table, named: Container[str]) -> None:
-    """Sources are all numbers or all classes. Booleans and categories of numbers look as if they were both."""
+    """Sources are all numbers or all classes. Booleans, and classes with some numbers, look as if they were both."""
     free = {name: one for name, one in table.columns.items()
             if name not in named and one.role != "truth" and not one.is_index}
     numbers = [name for name, one in free.items() if one.type == "number"]
-    classes = [name for name, one in free.items() if one.type == "class" and one.has_numbers]
+    classes = [name for name, one in free.items() if one.type == "class" and one.has_numbers and
+               not identifies(one.role)]
     if numbers and classes:
         note(f"the column `{numbers[0]}` has numbers, and `{classes[0]}` has classes, so not both are sources: give "
              "them one type with .astype, or name the sources in `workload.sources`")

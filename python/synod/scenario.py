@@ -152,7 +152,7 @@ class Writer:
                   takes_classes="readings" in self.kinds, takes_all=not chooses_columns,
                   identifiers=sum(self.columns("item") + self.columns("source"), []),
                   targets=sum(self.columns("target"), []),
-                  shows_labels=has_file and self.has_sources and not self.has_item_keys)
+                  shows_labels=has_file and self.has_sources)
         self.tables = {id(frame): table_of(self.joined(frame), use) for frame in self.frames}
 
     def joined(self, frame: Any) -> Any:
@@ -185,8 +185,8 @@ class Writer:
 
     @property
     def has_item_keys(self) -> bool:
-        """Do keys say which rows make an item?"""
-        return any(f"workload.{key}" in self.given for key in ("item", "time", "source", "value", "vector"))
+        """Do keys say which rows make an item? `vector` does not, since it groups the items after all joins."""
+        return any(f"workload.{key}" in self.given for key in ("item", "time", "source", "value"))
 
     @property
     def has_frame(self) -> bool:

@@ -53,6 +53,8 @@ static const struct {
 	{"Report,,,\nitem,by,label,truth\nq1,ann,cat,cat\nq2,ann,dog,cat\n", ", source: by, value: label", "accuracy",
 		"0.5"},
 	{"ann,x,cat\nbo,y,dog\n", ", source: 1, item: 2, value: 3", "decided", "2", "there is no header"},
+	{"town,2019,2020\nUlm,1.5,2\nJena,4,5.5\n", ", sources: [2019], truth: 2020", "mae", "1"},
+	{"Rain\ntown,0,1\nUlm,1.5,2\nJena,4,5.5\n", ", sources: [0], truth: 1", "mae", "1"},
 	{"truth,a\nms,s\n1500,2\n", "", "mae", "500"},
 	{"truth,a,b\n1.5,2,3\n2.5,3\n", "", "mae", "0.75", "1 row has too few cells, first in line 3"},
 	{ABC "1,1,-1,-1\n0,0,-1,0\n1,1,-1,1\n", "", "decided", "3", "set `missing: -1`"},
@@ -227,7 +229,7 @@ TEST(the_account_says_how_tables_are_joined)
 	expect("$SYNOD check s.yaml --set workload.item=photo", 0, "joined with the data by their items");
 	write_file("t.csv", ",a,b\n4,1.5,2\n9,2.5,3\n");
 	write_file("u.csv", ",truth\n9,2.5\n4,1.5\n");
-	expect("$SYNOD check s.yaml", 0, "although the first columns of the two files differ");
+	expect("$SYNOD check s.yaml", 0, "although the labels of the two tables differ");
 	write_file("v.csv", "name,stake\nb,3\na,1\n");
 	expect(
 		"$SYNOD check s.yaml --set stakes=v.csv --set aggregator=weighted-median", 0, "by the names of their sources");

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Labels, masks, units and missing values survive the way from NumPy and pandas."""
 import datetime
+import itertools
 import warnings
 
 from common import Case, main, readings, synod
 
 import numpy
-from pandas import DataFrame, NaT, Series, to_timedelta
+from pandas import DataFrame, Index, NaT, Series, to_timedelta
 
 SOURCES = DataFrame({"x": [1.5, 2.5, 3.5], "y": [2.5, 3.5, 4.5], "z": [5.5, 6.5, 7.5]}, index=[30, 10, 20])
 
@@ -91,6 +92,34 @@ class Joins(Case):
         self.assertIn("by position", self.noted(synod.run, text, set={"workload.data": data})[1])
         errors, notes = self.noted(mae, SOURCES.sort_index(), truth_file="truths.csv")
         self.assertEqual((errors, "position" in notes), ([0], False))
+
+    def test_no_key_hides_labels(self):
+        """Whatever groups the rows, labels in another order give the right error or a note, and equal ones no note."""
+        def error_of_rows(data, keys):
+            runs = synod.run(readings(data, quorum="n", truth_file="truths.csv", **keys)).runs
+            return runs["row_mae" if "vector" in keys else "mae"].tolist()
+
+        for name, keys in itertools.product(("day", None), ({}, {"vector": "all"}, {"vector": 3}, {"time": "t"})):
+            data = SOURCES.rename_axis(name).assign(**{"t": [1, 2, 3]} if "time" in keys else {})
+            if name is not None and "time" in keys:
+                continue  # the file would need the column of times
+            for labels in [30, 10, 20], [2, 0, 1]:
+                data.index = Index(labels, name=name)
+                data.y.rename("truth").sort_index().to_csv("truths.csv")
+                errors, notes = self.noted(error_of_rows, data, keys)
+                self.assertEqual((errors == [0], "by position" in notes), (name is not None, name is None))
+            data.y.rename("truth").to_csv("truths.csv")
+            errors, notes = self.noted(error_of_rows, data, keys)
+            self.assertEqual((errors, "position" in notes), ([0], False))
+
+    def test_no_column_of_numbers_is_dropped_in_silence(self):
+        for cells, error in (["(12)", "(3)"], 2), (["4,5", "10,50"], 3):
+            data = DataFrame({"truth": [0., 0], "x": [1.5, 1.5], "y": [0., 0], "z": cells})
+            self.assertEqual(self.noted(mae, data, {"aggregator": "mean"})[0], [error])
+        self.assertEqual(self.noted(synod.aggregate, "mean", DataFrame({"b": ["0,25", "7,75"]}))[0].tolist(), [4])
+        lists = DataFrame({"truth": ["1,2", "2,3"], "x": ["1,2", "1,3"]})
+        self.assertEqual(synod.run(readings(lists)).runs["accuracy"].tolist(), [.5])
+        self.assertIn("`w` has classes", self.noted(mae, SOURCES.assign(truth=1.5, w=["4.5", "low", "off"]))[1])
 
     def test_column_of_units(self):
         rows = DataFrame({"value": [1500, 2.5], "unit": ["g", "kg"]})

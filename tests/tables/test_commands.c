@@ -130,8 +130,8 @@ TEST(a_name_may_begin_with_a_digit)
 TEST(single_texts_have_their_meaning_in_a_table)
 {
 	static const char *const cells[][2] = {{"-1.50", "number"}, {"20 ms", "quantity"}, {"+2", "quantity"},
-		{"1.250,5", "quantity"}, {"n/a", "missing"}, {"01", "name"}, {"5G", "name"}, {"1,2", "name"},
-		{"10 Downing Street", "name"}};
+		{"1.250,5", "quantity"}, {"n/a", "missing"}, {"01", "name"}, {"5G", "name"}, {"1,2", "doubtful"},
+		{"(75)", "doubtful"}, {"1,2,3", "name"}, {"10 Downing Street", "name"}};
 	for (size_t i = 0; i < sizeof(cells) / sizeof(cells[0]); i++) {
 		assert_string_equal(cell_meaning(cells[i][0]), cells[i][1]);
 	}

@@ -46,7 +46,7 @@ struct table_types {
 	size_t n_file_rows; /* a row with line breaks in a cell counts once */
 	size_t n_rows[ROW_FATES];
 	size_t n_unnamed; /* columns with values, which are left out since they have no name */
-	/* A hash of the first column, if that has no name and other cells than 0, 1, 2, ... or 1, 2, 3, ...; otherwise 0. */
+	/* The digest of the first column by row_labels.h, if that column has no name; otherwise 0. */
 	uint64_t row_labels;
 	const char *matched; /* as stated */
 	char separator;

@@ -5,7 +5,8 @@
 #include "sim/arena.h"
 
 /* Returns "number" for `1.50`, "quantity" for `20 ms`, `+2` or `1,250.5`, "missing", or "name". Codes such as `01` and `5G`
- * are names. */
+ * are names.
+ * A text such as `1,5` or `(2)` is "doubtful": it may be a number or a name. */
 const char *cell_meaning(const char *text);
 
 /* Returns the role that a column gets by its heading alone: "item", "source", "sender", "value", "truth", "unit" or "none". */

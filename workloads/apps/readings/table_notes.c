@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "tables/classes.h"
+#include "tables/row_labels.h"
 
 #include <math.h>
 #include <string.h>
@@ -62,6 +63,37 @@ static size_t first_other_label(
 	return i;
 }
 
+/* Do the labels that one table has in a first column without a name differ from all labels of the other table? */
+static bool unnamed_labels_differ(const struct table_reader *reader, size_t truth, const uint32_t *first_rows)
+{
+	const struct csv_table *table = reader->table, *file = reader->keys->truth_file;
+	const uint64_t of_data = table->types == NULL ? 0 : table->types->row_labels,
+				   of_file = file->types == NULL ? 0 : file->types->row_labels;
+	const uint64_t unnamed = of_file != 0 ? of_file : of_data;
+	if (unnamed == 0 || of_data == of_file) {
+		return false;
+	}
+	const struct csv_table *other = of_file != 0 ? table : file;
+	bool any = of_data != 0 && of_file != 0;
+	for (size_t i = 0; i < other->n_columns; i++) {
+		const char *role = other == table ? reader->use.columns[i].role : i == truth ? "truth" : NULL;
+		if ((role != NULL && strcmp(role, "item") != 0) || !has_labels(other, i, file->n_rows)) {
+			continue;
+		}
+		struct row_labels labels = {0};
+		char room[32];
+		for (size_t k = 0; k < file->n_rows; k++) {
+			row_labels_add(
+				&labels, cell_name(other, other == table && first_rows != NULL ? first_rows[k] : k, i, room));
+		}
+		if (row_labels_digest(&labels) == unnamed) {
+			return false;
+		}
+		any = true;
+	}
+	return any;
+}
+
 void reader_note_other_labels(struct table_reader *reader, size_t truth, const uint32_t *first_rows)
 {
 	const struct csv_table *table = reader->table, *file = reader->keys->truth_file;
@@ -83,16 +115,14 @@ void reader_note_other_labels(struct table_reader *reader, size_t truth, const u
 			}
 		}
 	}
-	const uint64_t labels = table->types == NULL ? 0 : table->types->row_labels;
 	if (of_data != NO_COLUMN) {
 		reader_note(reader,
 			"the rows of `truth_file` are joined by position, although its `%s` differs from `%s` in line %u: to join "
 			"them by these, give both columns one name, and set `item` to it",
 			excerpt(file->column_names[of_file]).text, excerpt(table->column_names[of_data]).text, file->lines[row]);
-	} else if (labels != 0 && file->types != NULL && file->types->row_labels != 0 &&
-		file->types->row_labels != labels) {
+	} else if (unnamed_labels_differ(reader, truth, first_rows)) {
 		reader_note(reader,
-			"the rows of `truth_file` are joined by position, although the first columns of the two files differ: to "
+			"the rows of `truth_file` are joined by position, although the labels of the two tables differ: to "
 			"join them by these, give both columns one name, and set `item` to it");
 	}
 }
