@@ -3,7 +3,9 @@
 
 A mutant is compiled from a copy of its file, and linked into copies of the test programs. Neither the working tree nor
 the build changes, so the command may be interrupted at any time. Each mutant gets the stored scenarios, the tests of
-its folder, and the other tests that name its functions or plugins, until one fails or its time is over.
+its folder, and the other tests that name its functions or plugins, until one fails or its time is over. If
+`./dev sanitize` has left its build, a survivor gets the second half of its time there: a wrong size or bound often
+shows only under the sanitizers.
 """
 import argparse
 import json
@@ -22,8 +24,8 @@ from typing import Any, Optional
 
 USUAL_PATHS = ["workloads", "tables", "lab/measure", "sim/network", "analysis/statistics"]
 STORED_SCENARIOS = "kept/numbers"
-# These suites test the documents and the layout of the sources, or take minutes.
-OTHER_SUITES = ("guides", "tree", "soak", "python")
+# These tests check the documents and the layout of the sources, or take minutes.
+OTHER_TESTS = ("guides/", "tree/", "soak/", "python/", "cli/bits", "cli/growth")
 # clang-format puts blanks around each binary operator, which tells it from a sign or a pointer.
 CHANGES = {
     " < ": " <= ", " <= ": " < ", " > ": " >= ", " >= ": " > ", " == ": " != ", " != ": " == ", " && ": " || ",
@@ -32,8 +34,9 @@ CHANGES = {
 }
 TEXTS_AND_COMMENTS = re.compile(r"/\*.*?\*/|\"(?:\\.|[^\"\\])*\"|'(?:\\.|[^'\\])*'|^#(?:\\\n|[^\n])*", re.S | re.M)
 FUNCTIONS_AND_NAMES = re.compile(r'^(?!static)\w[^(\n]*?(\w+)\(|(?:\.name = |KPI\(\w+, )"([\w-]+)"', re.M)
-# A mutant may crash, or never stop allocating.
-WITH_LIMITS = ["sh", "-c", 'ulimit -c 0; ulimit -v 8000000; exec "$@"', "sh"]
+# A mutant may crash, or never stop allocating. The sanitizers reserve terabytes of addresses, and have their own limit.
+PLAIN_LIMITS = "ulimit -v 8000000"
+SANITIZED_LIMITS = "export ASAN_OPTIONS=hard_rss_limit_mb=8000 UBSAN_OPTIONS=halt_on_error=1"
 
 
 @dataclass(frozen=True)
@@ -77,11 +80,12 @@ class Build:
             test["programs"] = [os.path.relpath(target["filename"][0], self.folder) for target in own]
             test["text"] = "".join(Path(path).read_text() for target in own if target["name"] != "synod"
                                    for group in target["target_sources"] for path in group.get("sources", []))
-            if own and test["name"].split("/")[0] not in OTHER_SUITES:
+            if own and not test["name"].startswith(OTHER_TESTS):
                 self.tests.append(test)
         subprocess.check_output(["ninja", *{name for test in self.tests for name in test["programs"]}], cwd=self.folder)
         commands = json.loads((self.folder / "compile_commands.json").read_text())
         self.compilers = {(self.folder / entry["file"]).resolve(): entry for entry in reversed(commands)}
+        self.limits = SANITIZED_LIMITS if "-fsanitize=address" in commands[0]["command"] else PLAIN_LIMITS
 
     def tests_for(self, path: Path) -> list[dict[str, Any]]:
         """The stored scenarios come first, and then the tests that name most of the file's functions and plugins."""
@@ -97,7 +101,9 @@ class Build:
         return stored + sorted((test for test in own if test not in stored), key=rank, reverse=True)
 
     def compile(self, mutant: Mutant) -> bool:
-        entry = self.compilers[mutant.path.resolve()]
+        entry = self.compilers.get(mutant.path.resolve())
+        if entry is None:
+            return False
         words = shlex.split(entry["command"])
         words = [word for word in words[:words.index("-MD")] if word not in ("ccache", "-Werror")]
         (self.scratch / "mutant.c").write_text(mutant.source())
@@ -127,7 +133,8 @@ class Build:
             (self.folder / f"{program}.{self.scratch.name}").unlink(missing_ok=True)
 
     def passes(self, test: dict[str, Any], copies: dict[str, str], seconds: float) -> bool:
-        command = WITH_LIMITS + [copies.get(word, word) for word in test["cmd"]]
+        command = ["sh", "-c", f'ulimit -c 0; {self.limits}; exec "$@"', "sh"]
+        command += [copies.get(word, word) for word in test["cmd"]]
         environment = os.environ | {name: copies.get(value, value) for name, value in test["env"].items()}
         environment["TMPDIR"] = str(self.scratch)
         with subprocess.Popen(command, cwd=test["workdir"] or self.folder, env=environment, stdin=subprocess.DEVNULL,
@@ -143,7 +150,7 @@ class Build:
     def usual_time(self, test: dict[str, Any]) -> Optional[float]:
         if test["name"] not in self.usual_seconds:
             start = time.monotonic()
-            is_good = self.passes(test, {}, test["timeout"])
+            is_good = self.passes(test, {}, 10 * test["timeout"])
             self.usual_seconds[test["name"]] = time.monotonic() - start if is_good else None
             if not is_good:
                 print(f"{test['name']} fails without a mutant, and is left out", file=sys.stderr)
@@ -168,7 +175,7 @@ class Build:
             elif not is_good:
                 usual = self.usual_time(test)
                 if usual is not None and (took < limit or took >= 5 * usual + 10):
-                    return str(test["name"])
+                    return f"{test['name']} in {self.folder.name}"
             seconds -= took
         return None
 
@@ -194,12 +201,14 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1, help="selects the mutants (1)")
     parser.add_argument("--seconds", type=float, default=120, help="the time for the tests of one mutant (120)")
     parser.add_argument("--at", action="append", metavar="FILE:LINE[:COLUMN]", help="tries only the mutants there")
-    parser.add_argument("--build", type=Path, default=Path("build"), help="the build folder (build)")
+    parser.add_argument("--build", type=Path, action="append", help="a build folder (build, and any build-san)")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     n_tried = n_caught = 0
     with tempfile.TemporaryDirectory(prefix="mutant-") as scratch:
-        build = Build(arguments.build.resolve(), Path(scratch))
+        folders = arguments.build or [Path("build"), *Path().glob("build-san")]
+        builds = [Build(folder.resolve(), Path(scratch)) for folder in folders]
+        build = builds[0]
         given = [Path(os.path.relpath(path.split(":")[0])) for path in arguments.at or arguments.paths]
         files = sorted({file for path in given for file in (path.rglob("*.c") if path.is_dir() else [path])})
         mutants = [mutant for file in files if file.resolve() in build.compilers for mutant in mutants_of(file)]
@@ -214,15 +223,19 @@ def main() -> int:
         try:
             for mutant in mutants:
                 if n_tried < arguments.n and build.compile(mutant):
-                    catcher = build.catcher(mutant, arguments.seconds)
-                    build.remove_copies()
+                    catcher = None
+                    for other in builds:
+                        if catcher is None and (other is build or other.compile(mutant)):
+                            catcher = other.catcher(mutant, arguments.seconds / len(builds))
+                            other.remove_copies()
                     n_tried += 1
                     n_caught += catcher is not None
                     print(f"{mutant}: " + ("SURVIVED" if catcher is None else f"caught by {catcher}"), flush=True)
         except KeyboardInterrupt:
             print("interrupted")
         finally:
-            build.remove_copies()
+            for other in builds:
+                other.remove_copies()
     print(f"The tests caught {n_caught} of {n_tried} mutants.")
     return 0 if n_caught == n_tried else 1
 
