@@ -342,6 +342,18 @@ static bool copy_values(struct table_input *input, const struct csv_table *table
 	return true;
 }
 
+/* The columns of a table without a header are called 1, 2 and so on. SIZE_MAX: there is no such column. */
+static size_t wanted_column(const struct csv_table *table, const char *name)
+{
+	for (size_t i = 0; i < table->n_columns && table->column_names == NULL; i++) {
+		char room[32];
+		if (strcmp(number_name((double)(i + 1), room), name) == 0) {
+			return i;
+		}
+	}
+	return column_called(table, name);
+}
+
 bool participants_read(
 	struct table_input *input, const struct participants_request *wanted, struct participants *out, struct arena *arena)
 {
@@ -358,9 +370,10 @@ bool participants_read(
 	size_t *taken = arena_array(arena, size_t, table->n_columns);
 	bool *chosen = arena_array(arena, bool, table->n_columns);
 	for (size_t i = 0; i < wanted->n_columns; i++) {
-		size_t column = column_called(table, wanted->columns[i]);
+		size_t column = wanted_column(table, wanted->columns[i]);
 		if (column == SIZE_MAX) {
-			return table_input_refuse(input, "there is no column `%s`", wanted->columns[i]);
+			return table_input_refuse(input, "there is no column `%s`%s", wanted->columns[i],
+				table->column_names == NULL ? ": without a header, the columns are called 1, 2 and so on" : "");
 		}
 		chosen[column] = true;
 	}

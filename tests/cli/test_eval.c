@@ -93,6 +93,7 @@ TEST(tells_headers_from_numbers)
 	prints("printf 'agent,prediction\\n100,10\\n200,10.1\\n300,9.9\\n400,50\\n500,10\\n' | $SYNOD eval krum - -f 1",
 		"10\n");
 	prints("printf 'id,x,y\\nv1,1,2\\n' | $SYNOD eval mean - --column Y", "2\n");
+	prints("printf '1,20,300\\n3,40,500\\n' | $SYNOD eval mean - --column 2", "30\n");
 }
 
 /* A file without an end comes to one. */
