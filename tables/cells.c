@@ -176,6 +176,7 @@ size_t column_n_different(const struct csv_table *table, size_t column, const st
 /* --- Profiles --- */
 
 #define SAMPLE 1000
+#define FEW_ROWS 10      /* fewer rows do not show the spread of a quantity */
 #define BIAS_MAX .1      /* between columns that are alike, as a share of their values */
 #define SPREAD_RATIO 5.0 /* between columns that are alike */
 
@@ -184,7 +185,9 @@ static int ascending(const void *a, const void *b)
 	return ORDER(*(const double *)a, *(const double *)b);
 }
 
-struct column_profile column_profile(const struct csv_table *table, size_t column, const struct name_list *spellings)
+/* The profile of the rows in which the column `beside` has a value too. */
+static struct column_profile profile_beside(
+	const struct csv_table *table, size_t column, size_t beside, const struct name_list *spellings)
 {
 	struct column_profile profile = {
 		.first_text = SIZE_MAX, .whole = true, .counts = table->n_rows > 4, .low = INFINITY, .high = -INFINITY};
@@ -195,6 +198,9 @@ struct column_profile column_profile(const struct csv_table *table, size_t colum
 		double number = cell_number(table, row, column);
 		profile.counts = profile.counts && number == cell_number(table, 0, column) + (double)row;
 		if ((isnan(number) || spellings->n > 0) && cell_is_missing(table, row, column, spellings, false)) {
+			continue;
+		}
+		if (beside != column && cell_is_missing(table, row, beside, spellings, false)) {
 			continue;
 		}
 		profile.n_values++;
@@ -221,6 +227,11 @@ struct column_profile column_profile(const struct csv_table *table, size_t colum
 		profile.spread = sample[n - 1 - n / 10] - sample[n / 10];
 	}
 	return profile;
+}
+
+struct column_profile column_profile(const struct csv_table *table, size_t column, const struct name_list *spellings)
+{
+	return profile_beside(table, column, column, spellings);
 }
 
 bool column_suggests(const struct csv_table *table, size_t column, const char *words)
@@ -265,6 +276,8 @@ bool column_is_label(const struct csv_table *table, size_t column, const struct 
 struct column_profile profile_converted(
 	struct column_profile profile, const struct heading_unit *from, const struct heading_unit *to)
 {
+	profile.from = from;
+	profile.to = to;
 	profile.low = unit_convert(profile.low, from, to);
 	profile.high = unit_convert(profile.high, from, to);
 	profile.centre = unit_convert(profile.centre, from, to);
@@ -312,12 +325,34 @@ void columns_share_names(const struct csv_table *table, const struct column_prof
 	arena_finish(&scratch);
 }
 
-bool profiles_alike(const struct column_profile *one, const struct column_profile *other)
+static bool profiles_alike(const struct column_profile *one, const struct column_profile *other)
 {
 	/* Sources of a constant quantity differ only by their noise and bias, which are small beside it. */
 	double near = .02 * fabs(other->centre), apart = fabs(one->centre - other->centre);
 	double wide = fmax(one->spread, other->spread), narrow = fmin(one->spread, other->spread);
 	return apart <= fmax(.75 * wide, BIAS_MAX * fabs(other->centre)) && wide <= SPREAD_RATIO * fmax(narrow, near);
+}
+
+bool columns_alike(const struct csv_table *table, const struct name_list *spellings,
+	const struct column_profile *profiles, size_t one, size_t other)
+{
+	if (profiles_alike(&profiles[one], &profiles[other])) {
+		return true;
+	}
+	const size_t pair[2] = {one, other};
+	const size_t fuller = profiles[one].n_values > profiles[other].n_values ? one : other;
+	struct column_profile shared[2];
+	for (int i = 0; i < 2; i++) {
+		const struct column_profile *whole = &profiles[pair[i]];
+		shared[i] = profile_beside(table, pair[i], pair[1 - i], spellings);
+		if (whole->to != NULL) {
+			shared[i] = profile_converted(shared[i], whole->from, whole->to);
+		}
+		if (shared[i].n_values < FEW_ROWS && 2 * shared[i].n_values <= profiles[fuller].n_values) {
+			shared[i].spread = fmax(shared[i].spread, profiles[fuller].spread);
+		}
+	}
+	return shared[0].low <= shared[0].high && shared[1].low <= shared[1].high && profiles_alike(&shared[0], &shared[1]);
 }
 
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n)

@@ -314,10 +314,10 @@ static bool choose_sources(struct study *study)
 		n_columns += !is_companion(study, column);
 	}
 	const size_t n_kept = keep_one_quantity(study, profiles, columns, n_columns);
-	const struct column_profile *typical = &profiles[n_kept > 0 ? profiles_middle(profiles, columns, n_kept) : 0];
+	const size_t typical = n_kept > 0 ? profiles_middle(profiles, columns, n_kept) : 0;
 	for (size_t i = 0; i < n_kept; i++) {
 		names[n] = study->table->column_names[columns[i]];
-		if (outline->n_classes > 0 || profiles_alike(&profiles[columns[i]], typical)) {
+		if (outline->n_classes > 0 || columns_alike(study->table, &study->missing, profiles, columns[i], typical)) {
 			n++;
 		}
 	}

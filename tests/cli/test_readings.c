@@ -318,4 +318,13 @@ TEST(columns_with_numbers_are_not_dropped_in_silence)
 	expect("$SYNOD check s.yaml", 0, "on another scale");
 }
 
+TEST(a_sparse_source_is_compared_on_the_rows_that_it_has)
+{
+	write_file("t.csv",
+		"a,b,c,early,far\n0.5,1.5,0.7,2.5,\n21,22,20,,\n43,41,42,,\n60,62,61,,\n85,83,84,,\n99,98,97,,900.5\n");
+	write_file("s.yaml", NONE TABLE "}");
+	expect("$SYNOD check s.yaml", 0, ": `far` is on another scale");
+	expect("$SYNOD new sparse --data t.csv >/dev/null && grep -h 'sources:' sparse.yaml", 0, "[a, b, c, early]");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -57,6 +57,7 @@ struct column_profile {
 	double low, high;
 	/* The median, and the distance between the deciles, of up to 1,000 evenly spaced numbers. */
 	double centre, spread;
+	const struct heading_unit *from, *to; /* of profile_converted; NULL: the numbers are those of the cells */
 };
 
 struct column_profile column_profile(const struct csv_table *table, size_t column, const struct name_list *spellings);
@@ -78,8 +79,10 @@ double column_sentinel(const struct csv_table *table, size_t column, const struc
 /* Sets shares[i] if most names in the first rows of column i also occur in another column of names. */
 void columns_share_names(const struct csv_table *table, const struct column_profile *profiles, bool *shares);
 
-/* Could both columns measure the same quantity? */
-bool profiles_alike(const struct column_profile *one, const struct column_profile *other);
+/* Could both columns measure the same quantity, judging by all their rows or by those that both have? `profiles` are by
+ * column. */
+bool columns_alike(const struct csv_table *table, const struct name_list *spellings,
+	const struct column_profile *profiles, size_t one, size_t other);
 
 /* The column among these that is like the most others. */
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n);

@@ -70,7 +70,7 @@ static void note_other_scales(struct source_reader *own)
 	const char **names = arena_array(&reader->scratch, const char *, own->n_columns);
 	for (size_t i = 0; i < own->n_columns; i++) {
 		names[n] = reader->table->column_names[own->reports[i]];
-		n += !profiles_alike(&profiles[own->reports[i]], &profiles[typical]);
+		n += !columns_alike(reader->table, &reader->keys->missing, profiles, own->reports[i], typical);
 	}
 	if (n > 0) {
 		reader_note(reader,
@@ -145,7 +145,7 @@ static void leave_out_other_quantities(struct source_reader *own)
 		const struct table_column column = table_column(reader->table, at);
 		const bool converts = column.unit != NULL && typical.unit != NULL && units_agree(column.unit, typical.unit);
 		if (is_decorated(&typical) || !is_decorated(&column) || converts ||
-			profiles_alike(&reader->profiles[at], &reader->profiles[middle])) {
+			columns_alike(reader->table, &reader->keys->missing, reader->profiles, at, middle)) {
 			own->reports[n++] = at;
 		} else {
 			reader->use.columns[at] = (struct column_use){.reason = "it has another form and scale than the sources"};

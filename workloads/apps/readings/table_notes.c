@@ -134,8 +134,8 @@ void reader_note_truth_scale(struct table_reader *reader, size_t truth, size_t r
 	const struct column_profile *one = &reader->profiles[truth], *other = &reader->profiles[report];
 	const bool truth_has_unit = of_truth.unit_origin > UNIT_FROM_WORD;
 	if (truth_has_unit != (of_report.unit_origin > UNIT_FROM_WORD) && reader->unit.odd == SIZE_MAX &&
-		one->n_values > 0 && other->n_values > 0 && !profiles_alike(one, other) &&
-		(one->high < other->low || other->high < one->low)) {
+		one->n_values > 0 && other->n_values > 0 && (one->high < other->low || other->high < one->low) &&
+		!columns_alike(reader->table, &reader->keys->missing, reader->profiles, truth, report)) {
 		const struct table_column *with = truth_has_unit ? &of_truth : &of_report;
 		const struct table_column *without = truth_has_unit ? &of_report : &of_truth;
 		reader_note(reader,
