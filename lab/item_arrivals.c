@@ -46,7 +46,8 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 	return (uint32_t)(items->n - 1);
 }
 
-bool has_honest_outputs(const struct lab *lab, uint32_t validator)
+/* Under a log, a validator that lies about its reports still decides like the others. In an exchange, it mixes its own lie. */
+static bool has_honest_outputs(const struct lab *lab, uint32_t validator)
 {
 	return is_correct(&lab->world.nodes[validator]) &&
 		(lab->environment->exchange == NULL || !is_attacker(lab, validator));

@@ -57,8 +57,6 @@ void items_add_one(struct lab *lab);
 void items_accepted(struct lab *lab, uint32_t item);
 /* The gateway of that validator, or of the next live honest member. */
 uint32_t items_gateway(const struct lab *lab, uint32_t from);
-/* Under a log, a validator that lies about its reports still decides like the others. In an exchange, it mixes its own lie. */
-bool has_honest_outputs(const struct lab *lab, uint32_t validator);
 
 /* The number of real requests for which so many items or transactions stand (`workload.bundle`). */
 static inline uint64_t real_count(const struct lab *lab, uint64_t n)

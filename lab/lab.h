@@ -124,10 +124,17 @@ static inline struct lab *lab_of(const struct node *node)
 	return node->world->host;
 }
 
-/* Correct validators neither crash nor attack the protocol. Only they count for commits, divergence and disputes. */
+/* Correct validators neither crash nor attack the protocol. Only they count for commits and disputes, and serve
+ * clients. A crash that is planned for a validator counts from the start, except in an exchange. */
 static inline bool is_correct(const struct node *node)
 {
 	return !node->byzantine && !node->crashes;
+}
+
+/* A validator counts for divergence until it crashes, so that no later crash hides what it has decided. */
+static inline bool is_correct_so_far(const struct node *node)
+{
+	return !node->byzantine && (!node->crashes || node->world->ports[node->id].n_downs == 0);
 }
 
 /* Sets the run's deadline. */

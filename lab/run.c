@@ -17,6 +17,7 @@
 #include "protocol_faults.h"
 #include "watch/assumptions.h"
 #include "watch/members.h"
+#include "base/facts.h"
 #include "watch/proposals.h"
 #include "watch/totality.h"
 #include "workloads/honest_range.h"
@@ -159,6 +160,11 @@ static void schedule_faults(struct lab *lab)
 		}
 	}
 	world_faults(&lab->world, &within);
+	/* Validators of an exchange end with different values, so avoiding one before its crash would change the results. */
+	const bool exchanges = all->n > 0 && plugin_declares(&lab->scenario->protocol, "offers an exchange");
+	for (uint32_t i = 0; exchanges && i < lab->world.n_validators; i++) {
+		lab->world.nodes[i].crashes = false;
+	}
 }
 
 static void build(struct lab *lab, const struct run_request *request)

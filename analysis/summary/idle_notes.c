@@ -308,19 +308,52 @@ static size_t n_runs_with(const struct summary *summary, const struct idle_note 
 	return n;
 }
 
+/* What a part changes although it never begins, as a further sentence. Empty: nothing. */
+static const char *effect_from_start(const struct summary *summary, size_t point, const struct scenario_part *part)
+{
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	const bool exchanges = plugin_declares(&scenario->protocol, "offers an exchange");
+	const void *settings = part->value.settings;
+	if (fault_of(part) == NULL) {
+		if (part->kind->registry != &attack_registry || ((const struct attack_common *)settings)->nodes.leader) {
+			return "";
+		}
+		const struct attack *attack = (const void *)part->value.plugin;
+		return exchanges || (attack_on_nodes(attack) && attack->pauses == NULL)
+			? ". But its attackers count as such from the start, so KPIs may differ, and invariants do not cover them"
+			: ". But its attackers count as such from the start, so KPIs may differ from those without it";
+	}
+	if (((const struct fault_common *)settings)->from_ns > scenario->stop.time_ns) {
+		return "";
+	}
+	const char *name = part->value.plugin->name;
+	const struct fault_crash *crash = settings;
+	const struct fault_step *step = settings;
+	if (strcmp(name, "rule") == 0 && ((const struct fault_rule *)settings)->action == RULE_REPLACE) {
+		return ". But its senders count as attackers from the start, so KPIs may differ, and invariants do not cover them";
+	}
+	const bool is_planned = (strcmp(name, "crash") == 0 && !crash->nodes.leader && crash->every_ns == SIM_NEVER) ||
+		(strcmp(name, "step") == 0 && step->action == STEP_RESTART && step->node.n == 1);
+	return is_planned && !exchanges
+		? ". But clients avoid its validators from the start, and some KPIs leave them out, so results may differ from "
+		  "those without it"
+		: "";
+}
+
 static void print_note(const struct summary *summary, const struct idle_note *note, FILE *out)
 {
 	const struct scenario_part *part = &note->part;
 	const struct part_key key = part_key(part);
 	summary_begin_note(summary, is_in_note, note, out);
 	if (note->cause == CAUSE_LATE) {
-		fprintf(out, "%s (from %g s) never took effect: all runs with the same settings had ended by %g s\n", key.text,
-			from_s(part), summary_longest_s(summary, note->point));
+		fprintf(out, "%s (from %g s) never took effect: all runs with the same settings had ended by %g s%s\n",
+			key.text, from_s(part), summary_longest_s(summary, note->point),
+			effect_from_start(summary, note->point, part));
 		return;
 	}
 	if (note->cause == CAUSE_LATE_ROUND) {
-		fprintf(out, "%s (%s) never took effect: `from_round` is after the end of the training\n", key.text,
-			part->value.plugin->name);
+		fprintf(out, "%s (%s) never took effect: `from_round` is after the end of the training%s\n", key.text,
+			part->value.plugin->name, effect_from_start(summary, note->point, part));
 		return;
 	}
 	fprintf(out, "%s (%s)", key.text, part->value.plugin->name);
@@ -363,6 +396,9 @@ static void add_to_note(struct idle_notes *notes, const struct summary *summary,
 	while (note < notes->all + notes->n &&
 		(note->part.kind != part->kind || note->part.index != part->index || note->cause != cause ||
 			idle_cause_shared(note->recorded, recorded).kind != recorded.kind || note->recorded.kind != recorded.kind ||
+			(cause == CAUSE_LATE &&
+				strcmp(effect_from_start(summary, note->point, &note->part), effect_from_start(summary, point, part)) !=
+					0) ||
 			(cause != CAUSE_LATE && strcmp(note->part.value.plugin->name, part->value.plugin->name) != 0))) {
 		note++;
 	}

@@ -379,6 +379,22 @@ TEST(the_invariants_break)
 		run_split("{kind: approximate, rounds: 1}", SEVEN "faulty: 1"), "unsafe: honest-range broken", "decided = 7");
 }
 
+/* Only validator 2 hears the lie of validator 1, and takes the mean of 1, 42, 3 and 6, which is 13. */
+TEST(a_later_crash_hides_nothing)
+{
+	const char *more = "aggregator: mean\nattacks: [{kind: targeted, nodes: [1], offset: 40, heard_by: [2]}]\n"
+					   "faults: [{kind: crash, nodes: [2], from: 500 s}]";
+	assert_run(run_on("1,2,3,6", 4, "{kind: exchange, distance: 1e300}", more), "unsafe: honest-range broken",
+		"divergence = 1");
+	struct outcome *outcome = run_on("1,2,3,6", 4, "exchange", more);
+	assert_true(output_of(outcome, 2) == 13);
+	assert_run(outcome, "completed", "disagreement = 10");
+	assert_run(
+		run_text("protocol: none\naggregator: mean\nworkload: {kind: readings, data: %s, classes: off, quorum: n}\n%s",
+			paths[TABLE], strchr(more, '\n') + 1),
+		"completed", "divergence = 1");
+}
+
 /* The liar is silent towards validator 1, which therefore sends its second value later than the others. */
 TEST(a_validator_that_has_waited_is_heard_by_those_that_have_not)
 {

@@ -88,6 +88,9 @@ static void check_output(
 			output, series->subject, inputs->low, inputs->high);
 		violate(self->outside, "honest-range", node, node, series->subject, what);
 	}
+	if (!outside_honest(self->outside, node)) {
+		return; /* it has crashed, and is one of the f faulty validators for closeness */
+	}
 	widen(&item->outputs[k], output, node);
 	if (!item->is_apart && settings->distance > 0 && outputs->high - outputs->low > settings->distance + slack) {
 		item->is_apart = true;
@@ -129,8 +132,7 @@ static void finished(void *context, struct exchange_series *series, uint32_t nod
 	const uint32_t dims = self->items->dims, item = series->subject;
 	const double *row = series->rows + (size_t)node * dims;
 	if (all_finite(row, dims)) {
-		const bool is_checked = (settings->is_dolev || settings->distance > 0) && outside_honest(outside, node) &&
-			!self->exchange->attacks[node];
+		const bool is_checked = (settings->is_dolev || settings->distance > 0) && !self->exchange->attacks[node];
 		for (uint32_t k = 0; k < dims && is_checked; k++) {
 			check_output(self, series, node, k);
 		}
