@@ -193,7 +193,7 @@ static bool order_rows(struct csv *csv, const struct csv_row *header, uint32_t n
 			text_add_note(csv->notes->note, "left out: the comment in line %u", (unsigned)csv->first[i].line);
 		} else if (!used[i]) {
 			return csv_fail(csv, &csv->first[i], "row `%s` has no column of its own",
-				excerpt(csv_cell(&csv->first[i], name_cell)).text);
+				excerpt(csv_cell(&csv->first[i], name_cell < csv->first[i].n ? name_cell : 0)).text);
 		}
 	}
 	memcpy(csv->first, ordered, n_columns * sizeof(*ordered));

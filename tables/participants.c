@@ -332,7 +332,8 @@ static bool copy_values(struct table_input *input, const struct csv_table *table
 			(unit->dimension == UNIT_TIME || unit->dimension >= UNIT_OTHER || unit->name[1] != '\0');
 		if (converts && unit->dimension != UNIT_TIME) {
 			return table_input_refuse(input, "column `%s` is in %s; a latency must be a time, such as latency_ms",
-				table->column_names[taken[i]], unit->name);
+				table->column_names != NULL ? table->column_names[taken[i]] : number_name((double)taken[i] + 1, word),
+				unit->name);
 		}
 		for (size_t row = 0; row < table->n_rows; row++) {
 			double cell = table->cells[row * table->n_columns + taken[i]];

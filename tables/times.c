@@ -369,7 +369,7 @@ bool times_read(
 	const bool in_column = request->format_key == NULL || (request->format == NULL && column.stated != NULL);
 	snprintf(cells.key, sizeof(cells.key), in_column ? "`columns.%s.format`" : "`%s`",
 		in_column ? excerpt(column.written).text : request->format_key);
-	*out = (struct column_times){.low_s = INFINITY, .high_s = -INFINITY};
+	*out = (struct column_times){0};
 	bool good;
 	if (request->format != NULL) {
 		good = read_stated(&cells, request->format, times_s);
@@ -382,6 +382,8 @@ bool times_read(
 	} else {
 		good = read_usual(&cells, times_s);
 	}
+	out->low_s = INFINITY;
+	out->high_s = -INFINITY;
 	for (size_t row = 0; row < table->n_rows && good; row++) {
 		out->low_s = times_s[row] < out->low_s ? times_s[row] : out->low_s;
 		out->high_s = times_s[row] > out->high_s ? times_s[row] : out->high_s;
