@@ -8,6 +8,7 @@ its folder, and the other tests that name its functions or plugins, until one fa
 shows only under the sanitizers.
 """
 import argparse
+import contextlib
 import json
 import os
 import random
@@ -63,6 +64,14 @@ def mutants_of(path: Path) -> list[Mutant]:
     bodies = re.finditer(r"^\{$.*?^\}$", code, re.S | re.M)
     places = [place for body in bodies for place in pattern.finditer(code, *body.span())]
     return [Mutant(path, place.start(), code.count("\n", 0, place.start()) + 1, place.group()) for place in places]
+
+
+def kill_session(leader: int) -> None:
+    """A test's programs may have left its process group, and a mutant may never end."""
+    for entry in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(ProcessLookupError):
+            if os.getsid(int(entry.name)) == leader:
+                os.kill(int(entry.name), signal.SIGKILL)
 
 
 @dataclass
@@ -144,8 +153,7 @@ class Build:
             except subprocess.TimeoutExpired:
                 return False
             finally:
-                if process.poll() is None:
-                    os.killpg(process.pid, signal.SIGKILL)
+                kill_session(process.pid)
 
     def usual_time(self, test: dict[str, Any]) -> Optional[float]:
         if test["name"] not in self.usual_seconds:
