@@ -325,7 +325,7 @@ static void host_came_to(struct outside *outside, uint32_t validator, uint32_t i
 {
 	struct lab *lab = lab_in(outside);
 	struct lab_item *item = item_of(lab, index);
-	if (!is_correct_so_far(&lab->world.nodes[validator]) ||
+	if (!is_correct(&lab->world.nodes[validator]) ||
 		(lab->environment->exchange != NULL && is_attacker(lab, validator))) {
 		return;
 	}

@@ -131,12 +131,6 @@ static inline bool is_correct(const struct node *node)
 	return !node->byzantine && !node->crashes;
 }
 
-/* A validator counts for divergence until it crashes, so that no later crash hides what it has decided. */
-static inline bool is_correct_so_far(const struct node *node)
-{
-	return !node->byzantine && (!node->crashes || node->world->ports[node->id].n_downs == 0);
-}
-
 /* Sets the run's deadline. */
 void verdict_start(struct lab *lab);
 /* The time of the last scheduled change: the latest end of a fault or attack, or its beginning where it never ends. */

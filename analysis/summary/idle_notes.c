@@ -337,7 +337,7 @@ static const char *effect_from_start(const struct summary *summary, size_t point
 	return is_planned && !exchanges
 		? ". But clients avoid its validators from the start, and some KPIs leave them out, so results may differ from "
 		  "those without it"
-		: "";
+		: ". But validators prepare for faults from the start, as by repeating messages, so results may differ without it";
 }
 
 static void print_note(const struct summary *summary, const struct idle_note *note, FILE *out)

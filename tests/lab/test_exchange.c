@@ -389,10 +389,6 @@ TEST(a_later_crash_hides_nothing)
 	struct outcome *outcome = run_on("1,2,3,6", 4, "exchange", more);
 	assert_true(output_of(outcome, 2) == 13);
 	assert_run(outcome, "completed", "disagreement = 10");
-	assert_run(
-		run_text("protocol: none\naggregator: mean\nworkload: {kind: readings, data: %s, classes: off, quorum: n}\n%s",
-			paths[TABLE], strchr(more, '\n') + 1),
-		"completed", "divergence = 1");
 }
 
 /* The liar is silent towards validator 1, which therefore sends its second value later than the others. */

@@ -179,16 +179,13 @@ static enum ruling no_attackers(struct attempt *attempt)
 	return is_excused ? LAW_IRRELEVANT : ruling;
 }
 
-/* A further fault changes no result if its `from` lies after `stop.time`, or if the run has completed its items before.
- * In the latter case, validators with a planned crash serve no client except in an exchange, and those whose messages a
- * rule replaces count as attackers. */
+/* A further fault whose `from` lies after `stop.time` changes no result. */
 static enum ruling late_faults(struct attempt *attempt)
 {
 	struct example *example = &attempt->example;
 	char path[DRAFT_PATH], key[DRAFT_PATH];
 	example_draw(example, &attempt->dice, FORM_ANY, WITH_ALL);
-	const bool ends_by_items = draft_find(&example->draft, "stop", "items") != NULL && dice_chance(&attempt->dice, 0.7);
-	draft_put(&example->draft, "stop.time", "%d s", ends_by_items ? 2000 : dice_chance(&attempt->dice, 0.5) ? 1 : 30);
+	draft_put(&example->draft, "stop.time", "%d s", dice_chance(&attempt->dice, 0.5) ? 1 : 30);
 	const struct part *fault = example_draw_part(&attempt->example, &attempt->dice, "faults", NULL);
 	const struct draft_entry *present = draft_find(&example->draft, "faults.0", "kind");
 	if ((present != NULL && strcmp(present->value, fault->plugin->name) == 0) || !checks_before(attempt)) {
@@ -199,13 +196,7 @@ static enum ruling late_faults(struct attempt *attempt)
 	draft_put(&example->draft, key, "1000 s");
 	path_join(key, path, "until");
 	draft_put(&example->draft, key, "1001 s");
-	const enum ruling ruling = all_is_same(attempt, true, EXACTLY);
-	if (ruling != LAW_BROKEN || !ends_by_items || attempt->after.file == NULL) {
-		return ruling;
-	}
-	const bool counts_from_start = strcmp(fault->plugin->name, "rule") == 0 ||
-		(outcome_declares(&attempt->after, "crashes validators") && !declares(attempt, "offers an exchange"));
-	return counts_from_start || attempt->before.summary.verdict != VERDICT_COMPLETED ? LAW_IRRELEVANT : ruling;
+	return all_is_same(attempt, true, EXACTLY);
 }
 
 /* The reports of one item that count. */
