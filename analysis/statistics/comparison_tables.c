@@ -149,14 +149,15 @@ static void print_overall_fully(const struct stats_table *table, size_t part)
 	if (!table->data->binary) {
 		normality_words(table, part, note, sizeof(note));
 		print_test(table->out, "Welch's ANOVA", &overall->welch_anova, overall->welch_anova.p, note);
-		text_append(note, sizeof(note), " and equal variances (Brown-Forsythe F = %.4g, %s%s)",
-			overall->brown_forsythe.statistic, p_words(overall->brown_forsythe.p, p),
-			overall->brown_forsythe.p < .05 ? ": not met" : "");
+		const struct test *spread = &overall->brown_forsythe;
+		text_append(note, sizeof(note),
+			isnan(spread->p) ? " and equal variances" : " and equal variances (Brown-Forsythe F = %.4g, %s%s)",
+			spread->statistic, p_words(spread->p, p), spread->p < .05 ? ": not met" : "");
 		print_test(table->out, "ANOVA", &overall->anova, overall->anova.p, note);
 	}
 	print_test(table->out, "Kruskal-Wallis", &overall->kruskal_wallis, overall->kruskal_wallis.p,
 		table->data->binary ? "assumes at least 5 runs with and 5 without the event" : ranks);
-	if (!table->data->binary && !isnan(overall->explained.eta_squared)) {
+	if (!table->data->binary && !isnan(overall->explained.omega_squared)) {
 		fprintf(table->out, "  %-23s  eta^2 = %.4f, omega^2 = %.4f\n", "explained", overall->explained.eta_squared,
 			overall->explained.omega_squared);
 	}

@@ -47,10 +47,13 @@ static void print_table(const struct kpi_data *data, const struct line *line, FI
 			data->grouping.key, line->n);
 		return;
 	}
-	fprintf(out, "  %s %.7g [%.7g, %.7g], %s %.7g, R^2 = %.6f, over %zu values of %s\n",
+	char explained[32];
+	snprintf(
+		explained, sizeof(explained), isnan(fit->r_squared) ? "all means are equal" : "R^2 = %.6f", fit->r_squared);
+	fprintf(out, "  %s %.7g [%.7g, %.7g], %s %.7g, %s, over %zu values of %s\n",
 		line->logarithmic ? "exponent" : "slope", fit->slope.mean, fit->slope.low, fit->slope.high,
 		line->logarithmic ? "factor" : "intercept", line->logarithmic ? exp(fit->intercept.mean) : fit->intercept.mean,
-		fit->r_squared, line->n, data->grouping.key);
+		explained, line->n, data->grouping.key);
 	print_doubt(out, fit);
 }
 
