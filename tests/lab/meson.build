@@ -43,6 +43,7 @@ foreach name : [
   'exchange',
   'faults',
   'finality',
+  'fit_predictions',
   'fltrain',
   'fltrain_defences',
   'fltrain_learns',
