@@ -17,6 +17,9 @@ static double normal_density(double z)
 /* Sums weight * f at POINTS places in each of PIECES pieces of [from, to]. */
 struct rule {
 	gsl_integration_glfixed_table *table;
+	struct normal_place {
+		double z, mass, below; /* `mass`: the weight times the density */
+	} normal[PIECES * POINTS];
 };
 
 static double place(const struct rule *rule, double from, double to, size_t i, double *weight)
@@ -31,10 +34,8 @@ static double place(const struct rule *rule, double from, double to, size_t i, d
 static double range_p(const struct rule *rule, double w, size_t k)
 {
 	double sum = 0;
-	for (size_t i = 0; i < (size_t)PIECES * POINTS; i++) {
-		double weight, z = place(rule, -NORMAL_END, NORMAL_END, i, &weight);
-		double between = gsl_cdf_ugaussian_P(z) - gsl_cdf_ugaussian_P(z - w);
-		sum += weight * normal_density(z) * pow(between, (double)(k - 1));
+	for (const struct normal_place *at = rule->normal; at < rule->normal + (size_t)PIECES * POINTS; at++) {
+		sum += at->mass * pow(at->below - gsl_cdf_ugaussian_P(at->z - w), (double)(k - 1));
 	}
 	return fmin(1, (double)k * sum);
 }
@@ -60,7 +61,11 @@ double studentized_range_q(double q, size_t k, double df)
 	if (q <= 0) {
 		return 1;
 	}
-	struct rule rule = {gsl_integration_glfixed_table_alloc(POINTS)};
+	struct rule rule = {.table = gsl_integration_glfixed_table_alloc(POINTS)};
+	for (size_t i = 0; i < (size_t)PIECES * POINTS; i++) {
+		double weight, z = place(&rule, -NORMAL_END, NORMAL_END, i, &weight);
+		rule.normal[i] = (struct normal_place){z, weight * normal_density(z), gsl_cdf_ugaussian_P(z)};
+	}
 	double beyond = 0;
 	if (df > 1e6) {
 		beyond = 1 - range_p(&rule, q, k);
