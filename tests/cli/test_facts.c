@@ -28,6 +28,18 @@ TEST(messages_name_the_parts_that_would_fit)
 		1, "`no-reveal` needs sealed reports");
 }
 
+/* These attacks declare no such need. scenarios/reader/implied_facts.c concludes it from their functions. */
+TEST(the_functions_of_an_attack_imply_its_needs)
+{
+#define IN_EXCHANGE(attack) "$SYNOD check s.yaml --set protocol=exchange --set 'attacks=[{kind: " attack ", count: 1}]'"
+	check("workload: vector", 0, NULL);
+	expect(IN_EXCHANGE("random"), 0, NULL);
+	expect(IN_EXCHANGE("crash-prone"), 0, NULL);
+	expect(IN_EXCHANGE("sybil"), 1, "`sybil` needs shared reports");
+	expect(IN_EXCHANGE("censor, item: 0"), 1, "`censor` needs shared reports");
+	expect(IN_EXCHANGE("pick-reports"), 1, "`pick-reports` needs shared reports");
+}
+
 TEST(what_earlier_versions_accepted_gets_a_note)
 {
 	check("workload: kv\nattacks: [{kind: hold-back, count: 1}]", 0, "note: attacks.0: `hold-back` needs gradients");

@@ -150,6 +150,19 @@ TEST(fields_are_read_checked_and_counted)
 	expect(HEADER_BYTES("noted.lua"), 0, "213\n");
 }
 
+/* The script's first kind of message follows the library's last one, which depends on `certified`. */
+TEST(traces_tell_the_fields_of_the_scripts_own_messages)
+{
+#define GREETS \
+	"function graph.added(block) if self == 0 then send(1, 'greet', {7}, true) end end\n" \
+	"function message.greet(from, list, flag) end\n"
+#define GREETING TRACE("greets.lua") "--set 'stop={time: 100 ms}' --kind greet"
+	write_file("greets.lua", GRAPH GREETS);
+	expect(GREETING, 0, "list {1: 7}, flag true");
+	write_file("greets.lua", GRAPH "graph.certified = true\n" GREETS);
+	expect(GREETING, 0, "list {1: 7}, flag true");
+}
+
 TEST(questions_see_the_graph)
 {
 	write_file("asks.lua",

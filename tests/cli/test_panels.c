@@ -39,6 +39,17 @@ TEST(the_caption_names_each_value_that_a_panel_keeps)
 		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && cat f.gp", 0, "Only runs with raft or pbft.");
 }
 
+/* The two long names fit side by side into the figure, but not into one of its two panels. */
+TEST(a_legend_stays_above_its_own_panel)
+{
+#define ROWS_OF(names) "grep -E \"^set label '(" names ")' at\" f.gp | sed 's/.*, //' | sort -u | wc -l"
+	expect_of("workload: dimweight\nstop: {items: 1}\nsweep: {protocol: [raft, pbft], validators: [4, 5]}\n"
+			  "zip: {case: [the first of two long names, the second of two long names], network.loss: [0, 0.01]}\n"
+			  "panels: [{kpi: mae, x: validators, by: case}, {kpi: mae, x: validators, by: protocol}]\n",
+		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " ROWS_OF("the .* long names"), 0, "2\n");
+	expect(ROWS_OF("raft|pbft"), 0, "1\n");
+}
+
 TEST(a_panel_that_cannot_be_drawn_is_named)
 {
 	expect_of(

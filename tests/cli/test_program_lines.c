@@ -205,7 +205,8 @@ TEST(verify_names_leftover_files)
 		0, "files that an earlier run has left");
 }
 
-/* Without reads in the transactions, only the last reads can show the loss. */
+/* The lines are those of workloads/apps/transactions/list_append_words.c. Without reads in the transactions, only the
+ * last reads can show the loss. */
 TEST(every_lost_append_shows)
 {
 	expect(LISTS("forgets") "--set workload.reads=0 --set faults='[" RESTART "]'", 0, "isolation broken");

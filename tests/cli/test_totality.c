@@ -57,6 +57,23 @@ TEST(traces_and_stories_show_the_continued_run)
 		"the run continues with further requests");
 }
 
+/* Only validator 1 lags. Validator 0 goes on, and validator 2 stops exactly at the instance that validator 1 lacks.
+ * analysis/traces/trace_story.c leaves out what both of them repeat. */
+TEST(a_story_tells_only_the_first_further_request_of_those_that_do_not_lag)
+{
+	write_file("stops.lua",
+		"tolerates, clients = 'n > 2f', 'first'\n"
+		"function request(transaction) if self == 0 then broadcast('entry', transaction + 1) end end\n"
+		"function message.entry(from, number)\n"
+		"  if self == 0 or (self == 2 and number == 1) then commit(number, number - 1) end\n"
+		"  if self == 2 then send(1, 'seen', number) end\n"
+		"end\n"
+		"function message.seen(from, number) end\n");
+	expect(EXPLORE "--set protocol=stops.lua --set stop.items=1 --strict --first -o told >/dev/null; "
+				   "echo told: $(sed -n 's/.* sent  *\\([a-z]*\\) .*: number/\\1/p' told/totality.yaml)",
+		0, "told: entry 1 seen 1 entry 2 seen 2\n");
+}
+
 TEST(catching_up_with_the_next_request_is_correct)
 {
 	expect(RUN "--strict --set protocol.resends=on --set protocol.promises=on", 0, "completed        5");

@@ -151,3 +151,24 @@ TEST(names_the_cause_of_congestion)
 		outcome_close(outcome);
 	}
 }
+
+TEST(the_busier_resource_is_named_from_its_threshold_on)
+{
+	static const struct {
+		struct resource_use use;
+		enum bottleneck wanted;
+	} uses[] = {
+		{{.processor_busy = 1, .card_busy = 1}, BOTTLENECK_PROCESSOR},
+		{{.processor_busy = .95, .card_busy = .96}, BOTTLENECK_CARD},
+		{{.processor_busy = .9, .closed = true}, BOTTLENECK_PROCESSOR},
+		{{.card_busy = .9, .full = true}, BOTTLENECK_CARD},
+		{{.processor_busy = .89, .card_busy = .89}, BOTTLENECK_NONE},
+		{{.processor_busy = .7, .waits = true, .has_window = true}, BOTTLENECK_PROCESSOR},
+		{{.processor_busy = .69, .waits = true, .has_window = true}, BOTTLENECK_WINDOW},
+		{{.waits = true, .full = true, .closed = true}, BOTTLENECK_DELAYS},
+		{{.full = true, .has_window = true, .closed = true}, BOTTLENECK_CLIENTS},
+	};
+	for (size_t i = 0; i < sizeof(uses) / sizeof(uses[0]); i++) {
+		assert_int_equal(bottleneck_of(&uses[i].use), uses[i].wanted);
+	}
+}

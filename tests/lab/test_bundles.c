@@ -2,6 +2,7 @@
 #include "study.h"
 
 #include "lab/bottleneck.h"
+#include "scenarios/bundles.h"
 
 #include <math.h>
 
@@ -107,5 +108,28 @@ TEST(batches_of_few_bundles_are_noticed)
 		assert_true(
 			run_has_coarse_bundles(scenario_point(outcome->study->file, 0), &outcome->summary) == (rate == 400));
 		outcome_close(outcome);
+	}
+}
+
+/* A request takes 1 us. Each of 100 validators adds 0.1 us if it answers, and otherwise 0.01 us. */
+TEST(the_estimate_of_processor_time_counts_requests_and_answers)
+{
+	static const struct {
+		const char *keys;
+		double wanted_s;
+	} cases[] = {
+		{"stop: {time: 100 s}", 100000 * 11e-6},
+		{"stop: {time: 100 s}\nreplications: 3", 300000 * 11e-6},
+		{"stop: {time: 100 s, arrivals: 20 s}", 20000 * 11e-6},
+		{"stop: {time: 100 s, items: 500}", 500 * 11e-6},
+		{"stop: {time: 100 s}\nreplies: proposer", 100000 * 2e-6},
+		{"stop: {time: 100 s}\nmempool: batches", 100000 * 2e-6},
+	};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct study *study = study_open("validators: 100\nprotocol: jolteon\n"
+										 "workload: {kind: requests, arrivals: {kind: regular, rate: 1000 /s}}\n%s\n",
+			cases[i].keys);
+		assert_near(requests_processor_s(scenario_point(study->file, 0)), cases[i].wanted_s, 1e-9);
+		study_close(study);
 	}
 }

@@ -1,6 +1,8 @@
 /* The KPIs of runs so small that they can be worked out by hand. */
 #include "study.h"
 
+#include "lab/kpi_list.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -518,4 +520,23 @@ TEST(headings_are_names)
 	assert_string_equal(kpi_called("throughput-per-s"), "throughput_per_s");
 	assert_string_equal(kpi_called("unsafe"), "unsafe");
 	assert_null(kpi_called(NULL));
+}
+
+TEST(a_kpi_names_the_parts_that_provide_it)
+{
+	static const char *const cases[][3] = {{"latency_mean_s"}, {"finality_mean_s", "gasper"},
+		{"growth_per_s", "nakamoto", "authority"}, {"jobs_paid", "jobs"}, {"rewards_unclaimed", "rewards"}};
+	struct kpi_list all;
+	kpi_list_init(&all, NULL);
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		const char *names[3], *const *wanted = cases[i] + 1;
+		const int at = kpi_find(&all, cases[i][0]);
+		assert_true(at >= 0);
+		const size_t n = kpi_bringers(&all, (size_t)at, names, 3);
+		assert_int_equal(n, (wanted[0] != NULL) + (wanted[1] != NULL));
+		for (size_t k = 0; k < n; k++) {
+			assert_string_equal(names[k], wanted[k]);
+		}
+		assert_int_equal(kpi_bringers(&all, (size_t)at, names, 1), n > 0);
+	}
 }

@@ -5,7 +5,10 @@
 #include "apps/fltrain/session_state.h"
 #include "apps/fltrain/local_training.h"
 
+#include "base/poison.h"
 #include "sim/real.h"
+#include "workloads/outside.h"
+#include "workloads/recycling.h"
 
 #define N_ROWS 12
 
@@ -361,4 +364,38 @@ TEST(eight_bits)
 		assert_near(steps, round(steps), 1e-4);
 		assert_near(out[k], plain[k], largest / 254 * 1.0001);
 	}
+}
+
+static transaction_id first_command, n_commands;
+
+static transaction_id tell_first_command(const struct outside *outside)
+{
+	return first_command;
+}
+
+static transaction_id tell_n_commands(const struct outside *outside)
+{
+	return n_commands;
+}
+
+/* A gradient is given back at an instant that ends with five commands. */
+TEST(recycling_waits_until_the_commands_of_that_instant_are_discarded)
+{
+	sim_time now = 1;
+	struct arena arena = {0};
+	const struct outside_ops ops = {.first_command = tell_first_command, .n_commands = tell_n_commands};
+	const struct outside outside = {.ops = &ops, .now = &now};
+	struct recycling *recycling = recycling_create(&arena, sizeof(int));
+	int *given = recycling_take(recycling);
+	*given = 7;
+	recycling_give(recycling, &outside, given);
+	for (n_commands = 5, first_command = 4; first_command <= 5; first_command++) {
+		int *other = recycling_take(recycling);
+		assert_true(other != given && *given == 7);
+		now++;
+		recycling_give(recycling, &outside, other);
+	}
+	const int *again = recycling_take(recycling);
+	assert_true((again == given) == !POISONED_FOR_GOOD && *again == 0);
+	arena_finish(&arena);
 }

@@ -149,6 +149,19 @@ static void enter(struct shop *shop)
 	STEPS(shop, {"", WORKER, JOBS_REGISTER, WORKER, 3}, {"", OPERATOR, JOBS_VERIFY, WORKER});
 }
 
+/* The table of docs/topics/workloads/formulas.md. */
+TEST(each_rating_changes_the_reputation_as_documented)
+{
+	static const struct {
+		int lowest, highest, change;
+	} bands[] = {{0, 39, -15}, {40, 59, 0}, {60, 74, 5}, {75, 89, 10}, {90, 100, 20}};
+	for (size_t i = 0; i < sizeof(bands) / sizeof(bands[0]); i++) {
+		for (int rating = bands[i].lowest; rating <= bands[i].highest; rating++) {
+			assert_int_equal(jobs_reputation_change(rating), bands[i].change);
+		}
+	}
+}
+
 /* Reputation after each step, and one failed job. */
 TEST(test_reputation)
 {

@@ -20,10 +20,11 @@ struct office {
 	struct treasury *treasury;
 };
 
-static void open_office(struct office *office)
+static void open_office_for(struct office *office, struct number_list trainings)
 {
 	*office = (struct office){
 		.settings = {.pool = MONEY_ETHER / 10,
+			.plan = {.trainings = trainings},
 			.funds = MONEY_ETHER,
 			.sessions = 2,
 			.epochs = 3,
@@ -45,6 +46,11 @@ static void open_office(struct office *office)
 		.arena = &office->arena};
 	app_treasury.start(&office->settings, office->shared, &start);
 	app_treasury.begin(office->shared, office->treasury, &office->arena);
+}
+
+static void open_office(struct office *office)
+{
+	open_office_for(office, (struct number_list){0});
 }
 
 static enum treasury_reject run(const struct office *office, const struct command *command)
@@ -392,4 +398,29 @@ TEST(test_taken_back)
 {
 	take_back(false);
 	take_back(true);
+}
+
+/* The median of the accepted norms is 2, so the norm 8 counts like 0.5. */
+TEST(contributions_are_counted_by_training_and_participant)
+{
+	static const double trainings[] = {1, 0};
+	static const struct app_contribution heard[] = {{0, true, 1, 30}, {0, true, 2, -1}, {1, true, 8, 50, .session = 1},
+		{2, false, 9, 70}, {2, false, .timing = CONTRIBUTION_STALE}, {2, .timing = CONTRIBUTION_LATE}};
+	static const money wanted[2][N][COUNTS] = {
+		[0][0] = {2, 0, 3000000, 5000000000000, 30, 1},
+		[0][2] = {[COUNT_REJECTED] = 2, [COUNT_LATE] = 1, [COUNT_STALE] = 1},
+		[1][1] = {1, 0, 500000, 250000000000, 50, 1},
+	};
+	SCOPED(office, office);
+	open_office_for(&office, (struct number_list){2, trainings});
+	app_treasury.hear(office.treasury, heard, sizeof(heard) / sizeof(heard[0]), NULL);
+	const money *cells = treasury_epoch(office.treasury, 0)->all;
+	for (uint32_t i = 0; i < 2 * N; i++) {
+		assert_memory_equal(
+			cells + treasury_counts_at(office.treasury, i / N, i % N), wanted[i / N][i % N], sizeof(wanted[0][0]));
+	}
+	const uint64_t digest = app_treasury.digest(office.treasury);
+	const struct app_contribution unpaid[] = {{N, true, 1}, {0, true, 1, .session = 2}};
+	app_treasury.hear(office.treasury, unpaid, 2, NULL);
+	assert_int_equal(app_treasury.digest(office.treasury), digest);
 }
