@@ -567,6 +567,9 @@ static bool check_payments(struct reader *reader, const struct tree *root, struc
 	struct submit_settings *submit = &scenario->submit;
 	uint32_t n = settings->population > 0 ? settings->population : scenario->shape.n_validators;
 	struct treasury_needs needs;
+	if (submit->batch < 1) {
+		return false; /* its value has been refused */
+	}
 	if (submit->gas_margin < 1) {
 		return refuse_at(reader, root, "submit.gas_margin",
 			"submit.gas_margin must be at least 1, got %.10g: otherwise, every transaction runs out of gas",
