@@ -356,7 +356,7 @@ void raft_on_request(struct node *node, const struct message *message)
 		return;
 	}
 	if (raft->requests.n == 0 && raft_settings_of(node)->batch_delay_ns > 0) {
-		node_timer_set(node, RAFT_TIMER_BATCH, node_now(node) + raft_settings_of(node)->batch_delay_ns);
+		node_timer_set(node, RAFT_TIMER_BATCH, sim_time_add(node_now(node), raft_settings_of(node)->batch_delay_ns));
 	}
 	if (raft->pace.on) {
 		pace_arrived(node, &raft->pace, raft->requests.n == 0);
