@@ -1,67 +1,99 @@
-/* Chooses the scenarios of scenarios.txt, and prints that file.
+/* Prints further scenarios for scenarios.txt.
  *
  *     choose CANDIDATES CHOSEN
  *
- * A candidate begins as an example of the laws or as a pair of plugins. It then gets further random plugins and keys, as
- * far as `check` accepts them. The choice is greedy: the next scenario is the one that reaches the most branches that no
- * chosen one reaches. Once all branches are reached, they count a second time. The counters of branches are clang's:
- * `./dev kept choose` builds everything with -fsanitize-coverage=inline-8bit-counters. */
-#include "extremes.h"
+ * A candidate is a line of starts.txt or an earlier candidate, with random changes. Its marks are the branches that it
+ * reaches, and the comparisons in which it has equal numbers, since only these tell `<` from `<=`. The choice is greedy:
+ * a mark is worth less with each stored or chosen scenario that has it, and quick runs are preferred. The marks come
+ * from clang's -fsanitize-coverage, with which `./dev kept choose` builds the sources in counted.txt. */
 #include "folder.h"
-#include "frames.h"
 #include "isolated.h"
+#include "variation.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <time.h>
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define BUILD_SECONDS 2
-#define RUN_SECONDS 0.05
-#define ADDITIONS 8
-#define BRANCH_WORDS 4096
+#define RUN_SECONDS 0.06
+#define CHANGES_OF_START 16
+#define COMPARISONS (1 << 16)
+#define MARKS_MAX (1 << 17)
+#define POOL_MAX 8000
+#define RARE 4 /* a candidate is kept if at most so many others have one of its marks */
 
 struct candidate {
-	bool has_run;
-	size_t gain; /* an upper bound on the number of new branches */
-	char text[DRAFT_TEXT];
-	uint64_t branches[BRANCH_WORDS];
+	bool is_refused, is_chosen;
+	double ms, worth; /* `worth` is an upper bound */
+	struct draft draft;
+	uint64_t marks[MARKS_MAX / 64];
 };
+
+/* The children that run the scenarios share this with their parent. */
+struct search {
+	size_t n_stored, n_pool;
+	char names[CASES_MAX][NAME_BYTES];
+	unsigned n_seen[MARKS_MAX], n_chosen[MARKS_MAX]; /* scenarios that have the mark */
+	struct candidate pool[POOL_MAX];
+};
+
+/* --- Marks --- */
 
 static char *counters;
 static size_t n_counters;
+static bool was_equal[COMPARISONS]; /* by a hash of the comparison's address */
 
-/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp,readability-identifier-naming): clang's name */
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp,readability-identifier-naming): clang's names */
 void __sanitizer_cov_8bit_counters_init(char *first, char *end);
 void __sanitizer_cov_8bit_counters_init(char *first, char *end)
 {
 	counters = first;
 	n_counters = (size_t)(end - first);
 }
+
+#define ON_COMPARISON(name, type) \
+	void name(type a, type b); \
+	void name(type a, type b) \
+	{ \
+		if (a == b) { \
+			was_equal[(uintptr_t)__builtin_return_address(0) * 0x9E3779B97F4A7C15 >> 32 & (COMPARISONS - 1)] = true; \
+		} \
+	}
+ON_COMPARISON(__sanitizer_cov_trace_cmp1, uint8_t)
+ON_COMPARISON(__sanitizer_cov_trace_cmp2, uint16_t)
+ON_COMPARISON(__sanitizer_cov_trace_cmp4, uint32_t)
+ON_COMPARISON(__sanitizer_cov_trace_cmp8, uint64_t)
+ON_COMPARISON(__sanitizer_cov_trace_const_cmp1, uint8_t)
+ON_COMPARISON(__sanitizer_cov_trace_const_cmp2, uint16_t)
+ON_COMPARISON(__sanitizer_cov_trace_const_cmp4, uint32_t)
+ON_COMPARISON(__sanitizer_cov_trace_const_cmp8, uint64_t)
+
+void __sanitizer_cov_trace_switch(uint64_t value, const uint64_t *cases);
+void __sanitizer_cov_trace_switch(uint64_t value, const uint64_t *cases)
+{
+}
 /* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp,readability-identifier-naming) */
+
+static bool has_mark(size_t k)
+{
+	return k < COMPARISONS ? was_equal[k] : counters[k - COMPARISONS] != 0;
+}
+
+/* Checks and runs the trial's text, and leaves its marks. False: it is accepted, but has no result. */
+static bool run_for_marks(struct trial *trial, bool *is_refused)
+{
+	memset(counters, 0, n_counters);
+	memset(was_equal, 0, sizeof(was_equal));
+	*is_refused = !trial_check(trial);
+	const bool has_result = *is_refused || outcome_run(&trial->outcome);
+	outcome_close(&trial->outcome);
+	return has_result;
+}
 
 /* --- Candidates --- */
 
-/* Settings that act only together, so that single random keys would seldom find them. */
-static const char *const groups[] = {
-	"network.transport.kind=tcp; network.loss=0.1",
-	"network.transport.kind=tcp; network.transport.window=4 kB; network.transport.nagle=on; network.loss=0.05",
-	"network.transport.kind=tcp; network.transport.slow_start=on; workload.size=40 kB",
-	"network.topology.kind=ring; network.gossip.kind=flood",
-	"network.latency.kind=lognormal; network.latency.median=5 ms; network.latency.sigma=0.5",
-	"node.sign=100 us; node.send=10 us; network.bandwidth=100 Mbit/s",
-	"node.like=server",
-	"stakes.kind=file; stakes.file=stakes.csv; aggregator.kind=weighted-median",
-	"workload.reports=sealed",
-	"workload.identities=open",
-	"rewards.kind=proportional; rewards.sessions=3; rewards.epochs=1; rewards.epoch=100 ms",
-	"monitor.kind=cusum; monitor.learn=3; audit.share=0.5; audit.delay=10 ms",
-	"mempool.kind=batches",
-	"faults.0.kind=crash; faults.0.nodes=[0]; faults.0.from=30 ms; faults.0.until=400 ms",
-	"costs.prediction=0.0001 ether; costs.cpu=0.001 ether",
-	"stop.items=24",
-};
+static char *last_text; /* shared with the parent, which prints it after a crash */
 
 static void remove_all(char *text, const char *piece)
 {
@@ -70,243 +102,175 @@ static void remove_all(char *text, const char *piece)
 	}
 }
 
-/* Checks the scenario with relative paths. Trees are left out, since their digits depend on XGBoost's version. */
-static bool check_example(const struct example *example, struct outcome *outcome)
+/* Writes relative paths. False: the draft has trees, whose digits depend on XGBoost's version. */
+static bool write_text(const struct draft *draft, char text[DRAFT_TEXT])
 {
-	char *text = outcome->side->text;
-	outcome_close(outcome);
-	example_write(example, outcome->side->table_path, text);
+	draft_text(draft, text);
 	remove_all(text, SOURCE_FOLDER "/tests/pairs/data/../../../scenarios/");
 	remove_all(text, SOURCE_FOLDER "/tests/pairs/data/");
-	if (strstr(text, "kind: trees") != NULL || strstr(text, "kind: forest") != NULL) {
+	memcpy(last_text, text, strlen(text) + 1);
+	return strstr(text, "kind: trees") == NULL && strstr(text, "kind: forest") == NULL;
+}
+
+/* Keeps the changes that `check` accepts. The last one is not checked, so that some candidates are refused. */
+static bool change(struct draft *draft, struct dice *dice, size_t n_changes)
+{
+	static struct trial trials[2];
+	static struct draft changed;
+	struct trial *now = &trials[0], *next = &trials[1];
+	if (!write_text(draft, now->side.text) || !trial_check(now)) {
 		return false;
 	}
-	return folder_check(outcome, NULL) && scenario_n_points(outcome->file) == 1 &&
-		scenario_command(outcome->scenario, 0) == NULL;
-}
-
-static const struct part *draw_part(struct dice *dice)
-{
-	size_t n = 0;
-	const struct part *parts = parts_all(&n);
-	return &parts[dice_below(dice, n)];
-}
-
-/* Gives one key of the table a usual value or one of its choices. */
-static void put_key(struct draft *draft, struct dice *dice, const char *path, const struct param *table)
-{
-	size_t n = 0;
-	while (table != NULL && table[n].name != NULL) {
-		n++;
-	}
-	if (n == 0) {
-		return;
-	}
-	const struct param *param = &table[dice_below(dice, n)];
-	const char *value = param_example("", param);
-	struct extremes extremes;
-	if (param->kind == PARAM_CHOICE || param->kind == PARAM_BOOL) {
-		extremes_of(param, &extremes);
-		value = extremes.values[dice_below(dice, extremes.n)].text;
-	}
-	char key[DRAFT_PATH];
-	path_join(key, path, param->name);
-	if (value != NULL && strncmp(key, "stop.", 5) != 0 && strncmp(key, "replications", 12) != 0) {
-		draft_put(draft, key, "%s", value);
-	}
-}
-
-/* Adds a group of settings, a plugin, or a key of the scenario or of one of its plugins. */
-static void add_something(struct draft *draft, struct dice *dice, const struct scenario *scenario)
-{
-	char path[DRAFT_PATH];
-	const struct part *part = draw_part(dice);
-	switch (dice_below(dice, 8)) {
-	case 0:
-	case 1:
-		draft_put_all(draft, "%s", groups[dice_below(dice, COUNT(groups))]);
-		break;
-	case 2:
-		put_key(draft, dice, "", scenario_params);
-		break;
-	case 3:
-		put_key(draft, dice, "protocol", scenario->protocol.plugin->params);
-		break;
-	case 4:
-		put_key(draft, dice, "workload", scenario->workload.plugin->params);
-		break;
-	default:
-		if (part_put(draft, part, dice_below(dice, part->n_slots), path)) {
-			put_key(draft, dice, path, part->plugin->params);
+	for (size_t i = 1; i <= n_changes && draft->n < DRAFT_ENTRIES - 16; i++) {
+		changed = *draft;
+		variation_change(&changed, dice, now->outcome.scenario);
+		if (!write_text(&changed, next->side.text)) {
+			continue;
+		}
+		if ((i == n_changes && dice_chance(dice, 0.3)) || trial_check(next)) {
+			struct trial *const last = now;
+			*draft = changed;
+			outcome_close(&last->outcome);
+			now = next;
+			next = last;
 		}
 	}
+	outcome_close(&now->outcome);
+	return true;
 }
 
-static void draw_pair(struct example *example, struct dice *dice)
+static bool draw(struct draft *draft, const struct search *search, struct dice *dice)
 {
-	static struct framed framed;
-	char text[DRAFT_TEXT];
-	const struct part *first = draw_part(dice), *second = draw_part(dice);
-	const struct subjects subjects = {{first, strcmp(first->kind, second->kind) != 0 ? second : NULL}, ANY_SLOT,
-		.variety = dice_below(dice, 1000000)};
-	frames_search(&subjects, &framed, text);
-	*example = (struct example){.form = FORM_BUILT_IN, .draft = framed.draft};
-	draft_remove(&example->draft, "stop.memory"); /* which would tie the results to the sizes of structs */
+	const struct candidate *parent = &search->pool[dice_below(dice, search->n_pool + 1)];
+	if (parent->ms > 0 && !parent->is_refused && search->n_pool > 500 && dice_chance(dice, 0.6)) {
+		*draft = parent->draft;
+		draft_remove(draft, "record"); /* which is slow to check */
+		return change(draft, dice, 2 + dice_below(dice, 5));
+	}
+	variation_start(draft, dice);
+	return change(draft, dice, 3 + dice_below(dice, CHANGES_OF_START));
 }
 
-/* Rewrites the table with short numbers. With units, the cells of the source `sb` are in grams. */
-static void shorten_table(const char *path, bool has_units)
+static void try_candidate(struct search *search, struct dice *dice)
 {
-	static char text[1 << 17];
-	FILE *file = fopen(path, "r");
-	if (file == NULL) {
-		return;
-	}
-	text[fread(text, 1, sizeof(text) - 1, file)] = '\0';
-	file = freopen(path, "w", file);
-	assert(file != NULL);
-	size_t column = 0, column_in_grams = SIZE_MAX;
-	for (char *cell = text, *end = NULL; *cell != '\0'; cell += strcspn(cell, ",\n") + 1) {
-		const int n_bytes = (int)strcspn(cell, ",\n");
-		const double value = strtod(cell, &end);
-		if (n_bytes == 0 || end != cell + n_bytes || column == 0) {
-			fprintf(file, "%.*s", n_bytes, cell);
-		} else {
-			fprintf(file, "%.5g", column == column_in_grams ? 1000 * value : value);
-		}
-		if (has_units && strncmp(cell, "sb,", 3) == 0 && memchr(text, '\n', (size_t)(cell - text)) == NULL) {
-			fputs(" (g)", file);
-			column_in_grams = column;
-		}
-		fputc(cell[n_bytes], file);
-		column = cell[n_bytes] == ',' ? column + 1 : 0;
-	}
-	fclose(file);
-}
-
-static bool draw_candidate(struct outcome *outcome, struct dice *dice)
-{
-	static struct example example, larger;
-	if (dice_chance(dice, 0.3)) {
-		example_draw(&example, dice, FORM_ANY, WITH_ALL);
-		example.is_long = (example.form & FORM_SOURCES) != 0 && dice_chance(dice, 0.2);
-	} else {
-		draw_pair(&example, dice);
-	}
-	if (!check_example(&example, outcome)) {
-		return false;
-	}
-	for (size_t i = 0; i < ADDITIONS && example.draft.n < DRAFT_ENTRIES - 20; i++) {
-		const struct scenario scenario = *outcome->scenario;
-		larger = example;
-		add_something(&larger.draft, dice, &scenario);
-		if (check_example(&larger, outcome)) {
-			example = larger;
-		} else {
-			check_example(&example, outcome);
-		}
-	}
-	if (dice_chance(dice, 0.7)) {
-		draft_record_all(&example.draft);
-	}
-	const bool is_accepted = check_example(&example, outcome);
-	shorten_table(
-		outcome->side->table_path, (example.form & (FORM_NUMBERS | FORM_VECTORS)) != 0 && dice_chance(dice, 0.4));
-	return is_accepted;
-}
-
-static void try_candidate(void *context, size_t i)
-{
-	static struct side side;
-	struct candidate *candidate = (struct candidate *)context + i;
-	struct outcome outcome = {.side = &side};
-	snprintf(side.table_path, sizeof(side.table_path), "%04zu.csv", i);
-	unlink(side.table_path);
+	static struct trial trial;
+	struct candidate *candidate = &search->pool[search->n_pool];
 	isolated_allow(BUILD_SECONDS);
-	const bool is_drawn = draw_candidate(&outcome, &(struct dice){.seed = i});
-	outcome_close(&outcome);
-	isolated_allow(RUN_SECONDS);
-	memset(counters, 0, n_counters);
-	if (is_drawn && folder_check(&outcome, NULL) && outcome_run(&outcome)) {
-		isolated_allow(BUILD_SECONDS);
-		for (size_t k = 0; k < n_counters; k++) {
-			candidate->branches[k / 64] |= (uint64_t)(counters[k] != 0) << k % 64;
-		}
-		memcpy(candidate->text, side.text, sizeof(candidate->text));
-		candidate->has_run = true;
+	if (search->n_pool == POOL_MAX - 1 || !draw(&candidate->draft, search, dice)) {
+		return;
 	}
-	outcome_close(&outcome);
+	if (dice_chance(dice, 0.85)) {
+		draft_record_all(&candidate->draft);
+	}
+	write_text(&candidate->draft, trial.side.text);
+	isolated_allow(RUN_SECONDS);
+	struct timespec begin, end;
+	clock_gettime(CLOCK_THREAD_CPUTIME_ID, &begin);
+	if (!run_for_marks(&trial, &candidate->is_refused)) {
+		return;
+	}
+	clock_gettime(CLOCK_THREAD_CPUTIME_ID, &end);
+	isolated_allow(BUILD_SECONDS);
+	bool is_rare = false;
+	memset(candidate->marks, 0, sizeof(candidate->marks));
+	for (size_t k = 0; k < COMPARISONS + n_counters; k++) {
+		if (has_mark(k)) {
+			candidate->marks[k / 64] |= 1ULL << k % 64;
+			is_rare |= search->n_seen[k]++ <= (candidate->is_refused ? 0 : RARE);
+		}
+	}
+	if (is_rare) {
+		candidate->ms = 1e3 * (double)(end.tv_sec - begin.tv_sec) + 1e-6 * (double)(end.tv_nsec - begin.tv_nsec);
+		candidate->worth = MARKS_MAX;
+		search->n_pool++;
+	}
+}
+
+/* A stored scenario counts at most twice, since others with the same marks have other numbers. */
+static void try_stored(struct search *search, size_t i)
+{
+	static struct trial trial;
+	bool is_refused = false;
+	trial_read(&trial, search->names[i]);
+	run_for_marks(&trial, &is_refused);
+	for (size_t k = 0; k < COMPARISONS + n_counters; k++) {
+		search->n_chosen[k] += has_mark(k) && search->n_chosen[k] < 2;
+		search->n_seen[k] = search->n_chosen[k];
+	}
+}
+
+static void try_case(void *context, size_t i)
+{
+	struct search *search = context;
+	if (i < search->n_stored) {
+		try_stored(search, i);
+	} else {
+		try_candidate(search, &(struct dice){.seed = search->n_stored << 32 | i});
+	}
 }
 
 static void died(void *context, size_t i, const char *how, bool at_limit)
 {
 	if (!at_limit) {
-		fprintf(stderr, "candidate %zu: %s\n", i, how);
+		fprintf(stderr, "candidate %zu: %s\n%s", i, how, last_text);
 	}
 }
 
 /* --- The choice --- */
 
-static size_t n_new_branches(const struct candidate *candidate, const uint64_t *reached)
+static double worth_of(const struct candidate *candidate, const unsigned *n_chosen)
 {
-	size_t n = 0;
-	for (size_t k = 0; k <= n_counters / 64; k++) {
-		n += (size_t)__builtin_popcountll(candidate->branches[k] & ~reached[k]);
+	static const double worths[] = {1, 0.4, 0.2, 0.1, 0.05, 0.025};
+	double sum = 0;
+	for (size_t word = 0; word < MARKS_MAX / 64; word++) {
+		for (uint64_t rest = candidate->marks[word]; rest != 0; rest &= rest - 1) {
+			const size_t k = 64 * word + (size_t)__builtin_ctzll(rest);
+			if (n_chosen[k] < (candidate->is_refused ? 1 : sizeof(worths) / sizeof(worths[0]))) {
+				sum += worths[n_chosen[k]] * (k < COMPARISONS ? 0.5 : 1);
+			}
+		}
 	}
-	return n;
+	return sum / (candidate->ms + 15);
 }
 
-/* Gains only fall, so a candidate is counted again only if its last gain exceeds the best one. NULL: none gains. */
-static struct candidate *best_candidate(struct candidate *all, size_t n, const uint64_t *reached)
+/* Worths only fall, so a candidate is counted again only if its last worth exceeds the best one. NULL: none is left. */
+static struct candidate *best_candidate(struct search *search)
 {
 	struct candidate *best = NULL;
-	size_t best_gain = 0;
-	for (struct candidate *candidate = all; candidate < all + n; candidate++) {
-		if (candidate->has_run && candidate->gain > best_gain) {
-			candidate->gain = n_new_branches(candidate, reached);
-			if (candidate->gain > best_gain) {
+	double best_worth = 0;
+	for (struct candidate *candidate = search->pool; candidate < search->pool + search->n_pool; candidate++) {
+		if (!candidate->is_chosen && candidate->worth > best_worth) {
+			candidate->worth = worth_of(candidate, search->n_chosen);
+			if (candidate->worth > best_worth) {
 				best = candidate;
-				best_gain = candidate->gain;
+				best_worth = candidate->worth;
 			}
 		}
 	}
 	return best;
 }
 
-static void print_candidate(const struct candidate *candidate, size_t i)
+static void choose(struct search *search, struct candidate *candidate, size_t number)
 {
-	char path[32];
-	snprintf(path, sizeof(path), "%04zu.csv", i);
-	printf("=== %04zu.yaml\n%s", i, candidate->text);
-	FILE *table = strstr(candidate->text, path) != NULL ? fopen(path, "r") : NULL;
-	if (table != NULL) {
-		printf("=== %s\n", path);
-		for (int c = fgetc(table); c != EOF; c = fgetc(table)) {
-			putchar(c);
-		}
-		fclose(table);
+	char text[DRAFT_TEXT];
+	if (draft_find(&candidate->draft, "", "record") != NULL) {
+		draft_put(&candidate->draft, "record", "all");
 	}
+	write_text(&candidate->draft, text);
+	printf("=== s%zu.yaml\n%s", number, text);
+	for (size_t k = 0; k < MARKS_MAX; k++) {
+		search->n_chosen[k] += candidate->marks[k / 64] >> k % 64 & 1;
+	}
+	candidate->is_chosen = true;
 }
 
-/* Chooses candidates until no other reaches a new branch, and returns their number. */
-static size_t choose_round(struct candidate *all, size_t n, size_t n_wanted)
+static size_t n_branches_reached(const struct search *search)
 {
-	uint64_t reached[BRANCH_WORDS] = {0};
-	size_t n_chosen = 0, n_reached = 0;
-	for (size_t i = 0; i < n; i++) {
-		all[i].gain = SIZE_MAX;
+	size_t n = 0;
+	for (size_t k = 0; k < n_counters; k++) {
+		n += search->n_chosen[COMPARISONS + k] > 0;
 	}
-	for (struct candidate *best = NULL; n_chosen < n_wanted && (best = best_candidate(all, n, reached)) != NULL;) {
-		print_candidate(best, (size_t)(best - all));
-		for (size_t k = 0; k < BRANCH_WORDS; k++) {
-			reached[k] |= best->branches[k];
-		}
-		best->has_run = false;
-		n_reached += best->gain;
-		n_chosen++;
-	}
-	fprintf(stderr, "%zu scenarios reach %zu of %zu branches\n", n_chosen, n_reached, n_counters);
-	return n_chosen;
+	return n;
 }
 
 int main(int argc, char **argv)
@@ -315,17 +279,21 @@ int main(int argc, char **argv)
 		fprintf(stderr, "this program needs counters of branches; run it with `./dev kept choose`\n");
 		return 2;
 	}
-	assert(n_counters / 64 < BRANCH_WORDS);
-	const size_t n = strtoul(argv[1], NULL, 10);
-	struct candidate *all = isolated_share(n * sizeof(*all));
-	size_t n_parts = 0, n_wanted = strtoul(argv[2], NULL, 10);
+	assert(COMPARISONS + n_counters <= MARKS_MAX);
+	struct search *search = isolated_share(sizeof(*search));
+	const size_t n_candidates = strtoul(argv[1], NULL, 10), n_wanted = strtoul(argv[2], NULL, 10);
+	size_t n_parts = 0;
 	parts_all(&n_parts); /* once for all children */
-	frames_init();
-	folder_enter(WORK_FOLDER);
-	isolated_run(&(struct isolated){n, try_candidate, died, all});
-	printf("Tiny scenarios and their tables, which choose.c has drawn. test_numbers.c compares their results.\n");
-	for (size_t n_chosen = 1; n_wanted > 0 && n_chosen > 0; n_wanted -= n_chosen) {
-		n_chosen = choose_round(all, n, n_wanted);
+	variation_init();
+	last_text = isolated_share(DRAFT_TEXT);
+	search->n_stored = folder_enter(WORK_FOLDER, search->names);
+	isolated_run(&(struct isolated){search->n_stored + n_candidates, try_case, died, search});
+	const size_t n_before = n_branches_reached(search);
+	struct candidate *best = NULL;
+	for (size_t i = 0; i < n_wanted && (best = best_candidate(search)) != NULL; i++) {
+		choose(search, best, search->n_stored + i);
 	}
+	fprintf(stderr, "Of %zu branches, the stored scenarios reach %zu, and with the new ones %zu.\n", n_counters,
+		n_before, n_branches_reached(search));
 	return 0;
 }

@@ -2,9 +2,13 @@
 
 #include <assert.h>
 #include <glob.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 static void link_to(const char *target, const char *name)
 {
@@ -13,32 +17,118 @@ static void link_to(const char *target, const char *name)
 	assert(status == 0);
 }
 
-void folder_enter(const char *path)
+static void write_line(const char *line, FILE *out)
 {
+	static struct draft draft;
+	if (strcmp(line, "record: all\n") == 0) {
+		draft_record_all(&draft);
+		fprintf(out, "record: %s\n", draft.entries[0].value);
+	} else {
+		fputs(line, out);
+	}
+}
+
+static size_t unpack(char names[CASES_MAX][NAME_BYTES])
+{
+	FILE *in = fopen(SOURCE_FOLDER "/tests/kept/scenarios.txt", "r"), *out = NULL;
+	assert(in != NULL);
+	char line[DRAFT_TEXT];
+	size_t n = 0;
+	while (fgets(line, sizeof(line), in) != NULL) {
+		if (strncmp(line, "=== ", 4) == 0) {
+			if (out != NULL) {
+				fclose(out);
+			}
+			assert(n < CASES_MAX);
+			snprintf(names[n], NAME_BYTES, "%.*s", (int)strcspn(line + 4, "\n"), line + 4);
+			out = fopen(names[n], "w");
+			assert(out != NULL);
+			n += strstr(names[n], ".yaml") != NULL;
+		} else if (out != NULL) {
+			write_line(line, out);
+		}
+	}
+	assert(out != NULL);
+	fclose(out);
+	fclose(in);
+	return n;
+}
+
+size_t folder_enter(const char *path, char names[CASES_MAX][NAME_BYTES])
+{
+#ifdef __linux__
+	prctl(PR_SET_THP_DISABLE, 1, 0, 0, 0); /* clearing huge pages would take much of the time of short runs */
+#endif
 	mkdir(path, 0777);
 	const int status = chdir(path);
 	assert(status == 0);
 	glob_t files;
 	glob(SOURCE_FOLDER "/tests/pairs/data/*", 0, NULL, &files);
+	glob(SOURCE_FOLDER "/tests/kept/data/*", GLOB_APPEND, NULL, &files);
 	for (size_t i = 0; i < files.gl_pathc; i++) {
 		link_to(files.gl_pathv[i], strrchr(files.gl_pathv[i], '/') + 1);
 	}
 	globfree(&files);
 	link_to(SOURCE_FOLDER "/scenarios/lua", "lua");
+	return unpack(names);
 }
 
-bool folder_check(struct outcome *outcome, FILE *errors)
+void trial_read(struct trial *trial, const char *name)
 {
+	FILE *in = fopen(name, "r");
+	assert(in != NULL);
+	trial->side.text[fread(trial->side.text, 1, sizeof(trial->side.text) - 1, in)] = '\0';
+	fclose(in);
+}
+
+/* The number of the line with the key `record`; 0: there is none. */
+static unsigned long line_of_record(const char *text)
+{
+	const char *key = strstr(text, "\nrecord:");
+	unsigned long line = key != NULL;
+	for (const char *at = text; key != NULL && at <= key; at++) {
+		line += *at == '\n';
+	}
+	return line;
+}
+
+/* Each message begins with `case:LINE:COLUMN:`, or with `case:` if it has no place. Notes on `record` are left out, since
+ * each new table would add one. */
+static void find_places(struct trial *trial)
+{
+	FILE *out = fmemopen(trial->places, sizeof(trial->places) - 1, "w");
+	assert(out != NULL);
+	fputs(trial->outcome.file != NULL ? "ok" : "refused", out);
+	for (const char *at = trial->said; *at != '\0'; at += *at == '\n') {
+		if (strncmp(at, "case:", 5) == 0) {
+			char *end = NULL;
+			const unsigned long line = strtoul(at + 5, &end, 10);
+			if (line == 0 || line != line_of_record(trial->side.text)) {
+				fprintf(out, " %lu:%lu", line, line > 0 ? strtoul(end + 1, NULL, 10) : 0);
+			}
+		}
+		at += strcspn(at, "\n");
+	}
+	fclose(out);
+}
+
+bool trial_check(struct trial *trial)
+{
+	struct outcome *outcome = &trial->outcome;
 	assert(outcome->file == NULL);
-	const char *text = outcome->side->text;
+	outcome->side = &trial->side;
 	struct diagnostics *diagnostics = diagnostics_create();
-	outcome->file = scenario_parse(text, strlen(text), "case", ".", NULL, 0, diagnostics);
+	outcome->file = scenario_parse(trial->side.text, strlen(trial->side.text), "case", ".", NULL, 0, diagnostics);
 	if (outcome->file != NULL) {
 		outcome->scenario = scenario_point(outcome->file, scenario_n_points(outcome->file) - 1);
 		run_schemas_init(&outcome->schemas, outcome->file);
-	} else if (errors != NULL) {
-		diagnostics_print(diagnostics, errors);
 	}
+	memset(trial->said, 0, sizeof(trial->said));
+	FILE *out = fmemopen(trial->said, sizeof(trial->said) - 1, "w");
+	assert(out != NULL);
+	diagnostics_print(diagnostics, out);
+	fclose(out);
 	diagnostics_destroy(diagnostics);
+	find_places(trial);
 	return outcome->file != NULL;
 }

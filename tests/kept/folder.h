@@ -1,15 +1,27 @@
-/* The folder in which stored scenarios run. It has links to the tables and scripts of tests/pairs/data/, and the link
- * `lua` to the shipped scripts, so that a stored scenario has only relative paths. */
+/* The folder in which the stored scenarios run. Their paths are relative, so that no result depends on the project's place.
+ *
+ * scenarios.txt is a series of small files, each below a line `=== NAME`. In them, `record: all` stands for all tables. */
 #ifndef TESTS_KEPT_FOLDER_H
 #define TESTS_KEPT_FOLDER_H
 
 #include "outcome.h"
 
-/* Makes the folder if necessary, and makes it the current one. */
-void folder_enter(const char *path);
+#define CASES_MAX 2000
+#define NAME_BYTES 64
 
-/* Checks the text of the outcome's side as a scenario of the current folder. False: it is refused, and the reason is in
- * `errors` unless that is NULL. */
-bool folder_check(struct outcome *outcome, FILE *errors);
+/* Makes the folder the current one, with the files of scenarios.txt, and links to data/, tests/pairs/data/ and
+ * scenarios/lua/. Writes the names of the scenarios, and returns their number. */
+size_t folder_enter(const char *path, char names[CASES_MAX][NAME_BYTES]);
+
+struct trial {
+	struct side side;
+	struct outcome outcome;
+	char said[1 << 15]; /* the notes and errors of `check` */
+	char places[200];   /* "ok" or "refused", and the line and column of each note and error */
+};
+
+void trial_read(struct trial *trial, const char *name);
+/* Checks the text of the trial's side, and opens its outcome. False: it is refused. */
+bool trial_check(struct trial *trial);
 
 #endif

@@ -1,4 +1,4 @@
-# Tiny scenarios with the results of a release. They run in build/tests/kept/scenarios/, where they stay for a closer look.
+# Tiny scenarios with their stored results. They run in build/tests/kept/scenarios/, where they stay for a closer look.
 kept_args = ['-DSOURCE_FOLDER="@0@"'.format(meson.project_source_root()),
   '-DWORK_FOLDER="@0@/scenarios"'.format(meson.current_build_dir()), '-DGSL_FUSES=@0@'.format(gsl_fuses ? 1 : 0)]
 kept_includes = [pairs_includes, include_directories('../laws')]
@@ -7,5 +7,5 @@ test('kept/numbers',
   executable('test_numbers', 'test_numbers.c', kept_shared, c_args: kept_args,
     include_directories: kept_includes, link_with: pairs_links, dependencies: soak_dependencies),
   suite: 'kept', timeout: 120, priority: 10)
-executable('choose', 'choose.c', kept_shared, '../pairs/extremes.c', '../pairs/frames.c', c_args: kept_args,
+executable('choose', 'choose.c', 'variation.c', kept_shared, '../pairs/extremes.c', c_args: kept_args,
   include_directories: kept_includes, link_with: pairs_links, dependencies: soak_dependencies, build_by_default: false)

@@ -1,13 +1,13 @@
-/* The stored scenarios give the results that a release gave.
+/* The stored scenarios keep their results.
  *
  *     test_numbers            compares the results, as a test
  *     test_numbers --accept   stores today's values in place of those that differ
- *     test_numbers --release  stores all of today's columns, including new ones
+ *     test_numbers --release  also stores new scenarios and new columns
  *
- * scenarios.txt is a series of small files, each below a line `=== NAME`. numbers.tsv has a row for each scenario, and a
- * column for each column of `runs` and for each other table, such as `/decisions`. A table's cell has its number of
- * columns, its number of rows and a digest. Only so many columns enter the digest later, since new columns come last. An
- * empty cell is not compared: the release had no such column for this scenario. */
+ * numbers.tsv has a row for each scenario, and a column for each column of `runs` and for each other table, such as
+ * `/decisions`. A table's cell has its number of columns, its number of rows and a digest. Only so many columns enter
+ * the digest later, since new columns come last. The columns `?check` and `?run` say which notes and errors appear,
+ * without their words. An empty cell is not compared: the scenario had no such column when it was stored. */
 #include "folder.h"
 #include "isolated.h"
 #include "test.h"
@@ -17,11 +17,8 @@
 #include <stdlib.h>
 #include <xxhash.h>
 
-#define SCENARIOS_PATH SOURCE_FOLDER "/tests/kept/scenarios.txt"
 #define NUMBERS_PATH SOURCE_FOLDER "/tests/kept/numbers.tsv"
-#define CASES_MAX 1000
 #define COLUMNS_MAX 1000
-#define NAME_BYTES 64
 #define CELL_BYTES 200
 
 enum mode { COMPARE, ACCEPT, RELEASE };
@@ -35,40 +32,13 @@ struct store {
 	char cells[CASES_MAX][COLUMNS_MAX][CELL_BYTES];
 };
 
-/* --- The two files --- */
+/* --- The file of numbers --- */
 
 static void copy_name(char name[NAME_BYTES], const char *text, size_t n_bytes)
 {
 	assert(n_bytes < NAME_BYTES);
 	memcpy(name, text, n_bytes);
 	name[n_bytes] = '\0';
-}
-
-/* Writes the small files into the current folder, and notes the names of the scenarios. */
-static void unpack_scenarios(struct store *store)
-{
-	FILE *in = fopen(SCENARIOS_PATH, "r"), *out = NULL;
-	assert(in != NULL);
-	char line[DRAFT_TEXT], name[NAME_BYTES];
-	while (fgets(line, sizeof(line), in) != NULL) {
-		if (strncmp(line, "=== ", 4) == 0) {
-			if (out != NULL) {
-				fclose(out);
-			}
-			copy_name(name, line + 4, strcspn(line + 4, "\n"));
-			out = fopen(name, "w");
-			assert(out != NULL);
-			if (strstr(name, ".yaml") != NULL) {
-				assert(store->n_cases < CASES_MAX);
-				copy_name(store->names[store->n_cases++], name, strlen(name));
-			}
-		} else if (out != NULL) {
-			fputs(line, out);
-		}
-	}
-	assert(out != NULL);
-	fclose(out);
-	fclose(in);
 }
 
 static void read_numbers(struct store *store)
@@ -93,7 +63,7 @@ static void read_numbers(struct store *store)
 			}
 		}
 	}
-	assert(n_lines == store->n_cases + 1);
+	assert(store->mode == RELEASE || n_lines == store->n_cases + 1);
 	free(line);
 	fclose(in);
 }
@@ -108,7 +78,11 @@ static void write_numbers(const struct store *store)
 	}
 	for (size_t i = 0; i < store->n_cases; i++) {
 		fprintf(out, "\n%s", store->names[i]);
-		for (size_t k = 0; k < store->n_columns; k++) {
+		size_t n_cells = store->n_columns;
+		while (n_cells > 0 && *store->cells[i][n_cells - 1] == '\0') {
+			n_cells--;
+		}
+		for (size_t k = 0; k < n_cells; k++) {
 			fprintf(out, "\t%s", store->cells[i][k]);
 		}
 	}
@@ -161,12 +135,26 @@ static void write_table(char text[CELL_BYTES], const struct outcome *outcome, en
 	snprintf(text, CELL_BYTES, "%zux%zu:%08" PRIx32, n_columns, block->n_rows, (uint32_t)digest);
 }
 
-/* Today's value of a stored column. */
-static void write_value(char text[CELL_BYTES], const struct outcome *outcome, const char *column, const char *kept)
+/* What the run adds to the notes: which remarks it has, how a guarantee failed, and why parts had no effect. */
+static void write_remarks(char text[CELL_BYTES], const struct run_summary *summary)
 {
+	snprintf(text, CELL_BYTES, "%d%d %" PRIx64 "%s%.150s", *summary->remarks[0] != '\0', *summary->remarks[1] != '\0',
+		summary->range_findings, *summary->idle_causes != '\0' ? " " : "", summary->idle_causes);
+}
+
+/* Today's value of a stored column. */
+static void write_value(char text[CELL_BYTES], const struct trial *trial, const char *column, const char *kept)
+{
+	const struct outcome *outcome = &trial->outcome;
 	const struct table_schema *runs = &outcome->schemas.tables[TABLE_RUNS];
 	snprintf(text, CELL_BYTES, "missing");
-	if (*column == '/') {
+	if (strcmp(column, "?check") == 0) {
+		snprintf(text, CELL_BYTES, "%s", trial->places);
+	} else if (outcome->file == NULL) {
+		snprintf(text, CELL_BYTES, "refused");
+	} else if (strcmp(column, "?run") == 0) {
+		write_remarks(text, &outcome->summary);
+	} else if (*column == '/') {
 		const enum table_id id = run_schemas_find(&outcome->schemas, column + 1);
 		if (id != TABLE_NONE) {
 			write_table(text, outcome, id, strtoul(kept, NULL, 10));
@@ -179,7 +167,7 @@ static void write_value(char text[CELL_BYTES], const struct outcome *outcome, co
 
 /* --- One scenario --- */
 
-static void store_value(struct store *store, size_t i, const struct outcome *outcome, const char *column)
+static void store_value(struct store *store, size_t i, const struct trial *trial, const char *column)
 {
 	size_t k = 0;
 	while (k < store->n_columns && strcmp(store->columns[k], column) != 0) {
@@ -189,27 +177,33 @@ static void store_value(struct store *store, size_t i, const struct outcome *out
 		assert(k < COLUMNS_MAX);
 		copy_name(store->columns[store->n_columns++], column, strlen(column));
 	}
-	write_value(store->cells[i][k], outcome, column, "");
+	write_value(store->cells[i][k], trial, column, "");
 }
 
-static void store_all(struct store *store, size_t i, const struct outcome *outcome)
+static void store_all(struct store *store, size_t i, const struct trial *trial)
 {
+	const struct outcome *outcome = &trial->outcome;
+	store_value(store, i, trial, "?check");
+	if (outcome->file == NULL) {
+		return;
+	}
+	store_value(store, i, trial, "?run");
 	const struct table_schema *runs = &outcome->schemas.tables[TABLE_RUNS];
 	for (size_t k = 0; k < runs->n_columns; k++) {
 		if (strcmp(runs->columns[k].name, "verdict_reason") != 0) { /* a sentence for people */
-			store_value(store, i, outcome, runs->columns[k].name);
+			store_value(store, i, trial, runs->columns[k].name);
 		}
 	}
 	for (enum table_id id = 0; id < TABLES_MAX; id++) {
 		if (id != TABLE_RUNS && outcome->schemas.tables[id].n_columns > 0) {
 			char column[NAME_BYTES];
 			snprintf(column, sizeof(column), "/%s", schema_name(&outcome->schemas.tables[id], id));
-			store_value(store, i, outcome, column);
+			store_value(store, i, trial, column);
 		}
 	}
 }
 
-static void compare(struct store *store, size_t i, const struct outcome *outcome)
+static void compare(struct store *store, size_t i, const struct trial *trial)
 {
 	bool has_changed = false;
 	for (size_t k = 0; k < store->n_columns; k++) {
@@ -217,10 +211,10 @@ static void compare(struct store *store, size_t i, const struct outcome *outcome
 		if (*kept == '\0') {
 			continue;
 		}
-		write_value(today, outcome, store->columns[k], kept);
+		write_value(today, trial, store->columns[k], kept);
 		if (strcmp(today, kept) != 0) {
 			if (!has_changed) {
-				printf("CHANGED: %s/%s\n%s", WORK_FOLDER, store->names[i], outcome->side->text);
+				printf("CHANGED: %s/%s\n%s%s", WORK_FOLDER, store->names[i], trial->side.text, trial->said);
 			}
 			printf("    %s is %s, but was %s\n", store->columns[k], today, kept);
 			memcpy(kept, today, CELL_BYTES);
@@ -240,43 +234,36 @@ static void failed(void *context, size_t i, const char *how, bool at_limit)
 /* A GSL that fuses multiplications, as Debian's does on ARM, gives linear models other last digits. */
 static bool has_other_digits(const struct outcome *outcome)
 {
-	const struct plugin *predictor = outcome->scenario->predictor.plugin;
-	return GSL_FUSES && predictor != NULL && strcmp(predictor->name, "linear") == 0;
+	const struct plugin *predictor = outcome->file != NULL ? outcome->scenario->predictor.plugin : NULL;
+	return GSL_FUSES && predictor != NULL &&
+		(strcmp(predictor->name, "linear") == 0 || strcmp(predictor->name, "ensemble") == 0);
 }
 
 static void run_case(void *context, size_t i)
 {
-	static struct side side;
+	static struct trial trial;
 	struct store *store = context;
-	FILE *in = fopen(store->names[i], "r");
-	assert(in != NULL);
-	side.text[fread(side.text, 1, sizeof(side.text) - 1, in)] = '\0';
-	fclose(in);
-	struct outcome outcome = {.side = &side};
-	if (!folder_check(&outcome, stdout)) {
-		failed(store, i, "the scenario is refused", false);
-		return;
+	trial_read(&trial, store->names[i]);
+	if (trial_check(&trial)) {
+		outcome_run(&trial.outcome); /* the verdict is compared like any other column */
 	}
-	outcome_run(&outcome); /* the verdict is compared like any other column */
-	if (outcome_n_rows(&outcome, "runs") != 1) {
+	if (trial.outcome.file != NULL && outcome_n_rows(&trial.outcome, "runs") != 1) {
 		failed(store, i, "the run has no result", false);
-	} else if (store->mode == RELEASE) {
-		store_all(store, i, &outcome);
-	} else if (!has_other_digits(&outcome)) {
-		compare(store, i, &outcome);
+	} else if (!has_other_digits(&trial.outcome)) {
+		compare(store, i, &trial);
+		if (store->mode == RELEASE) {
+			store_all(store, i, &trial);
+		}
 	}
-	outcome_close(&outcome);
+	outcome_close(&trial.outcome);
 }
 
 static const struct store *run_all(enum mode mode)
 {
 	struct store *store = isolated_share(sizeof(*store));
 	store->mode = mode;
-	folder_enter(WORK_FOLDER);
-	unpack_scenarios(store);
-	if (mode != RELEASE) {
-		read_numbers(store);
-	}
+	store->n_cases = folder_enter(WORK_FOLDER, store->names);
+	read_numbers(store);
 	isolated_run(&(struct isolated){store->n_cases, run_case, failed, store});
 	printf("Of %zu stored scenarios, %zu have changed and %zu have failed.\n", store->n_cases, store->n_changed,
 		store->n_failed);
