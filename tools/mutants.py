@@ -34,7 +34,7 @@ CHANGES = {
     " *= ": " /= ", " /= ": " *= ", "fmin(": "fmax(", "fmax(": "fmin(", "true": "false", "false": "true", "(!": "(",
 }
 TEXTS_AND_COMMENTS = re.compile(r"/\*.*?\*/|\"(?:\\.|[^\"\\])*\"|'(?:\\.|[^'\\])*'|^#(?:\\\n|[^\n])*", re.S | re.M)
-FUNCTIONS_AND_NAMES = re.compile(r'^(?!static)\w[^(\n]*?(\w+)\(|(?:\.name = |KPI\(\w+, )"([\w-]+)"', re.M)
+FUNCTIONS_AND_NAMES = re.compile(r'^(?!static)\w[^(\n]*?(\w+)\(|"([\w-]{4,})"', re.M)
 # A mutant may crash, or never stop allocating. The sanitizers reserve terabytes of addresses, and have their own limit.
 PLAIN_LIMITS = "ulimit -v 8000000"
 SANITIZED_LIMITS = "export ASAN_OPTIONS=hard_rss_limit_mb=8000 UBSAN_OPTIONS=halt_on_error=1"
@@ -97,17 +97,20 @@ class Build:
         self.limits = SANITIZED_LIMITS if "-fsanitize=address" in commands[0]["command"] else PLAIN_LIMITS
 
     def tests_for(self, path: Path) -> list[dict[str, Any]]:
-        """The stored scenarios come first, and then the tests that name most of the file's functions and plugins."""
+        """The stored scenarios come first, and then the tests that name most of the file's functions, plugins and keys.
+
+        A word counts less if many tests have it."""
         words = set(path.with_suffix("").parts[1:])
         words |= {function or name for function, name in FUNCTIONS_AND_NAMES.findall(path.read_text())}
-
-        def rank(test: dict[str, Any]) -> int:
-            is_named = any(word in test["name"] for word in words)
-            return 10 * is_named + sum(word in test["text"] for word in words if len(word) > 3)
-
-        own = [test for test in self.tests if rank(test) > 0 or test["name"].split("/")[0] == path.parts[0]]
+        ranks = {test["name"]: float(test["name"].split("/")[0] == path.parts[0]) for test in self.tests}
+        for word in words:
+            for place, weight in (("name", 10), ("text", len(word) > 3)):
+                having = [test["name"] for test in self.tests if word in test[place]]
+                for name in having:
+                    ranks[name] += weight / len(having)
+        own = sorted((test for test in self.tests if ranks[test["name"]] > 0), key=lambda test: -ranks[test["name"]])
         stored = [test for test in self.tests if test["name"] == STORED_SCENARIOS]
-        return stored + sorted((test for test in own if test not in stored), key=rank, reverse=True)
+        return stored + [test for test in own if test not in stored]
 
     def compile(self, mutant: Mutant) -> bool:
         entry = self.compilers.get(mutant.path.resolve())
