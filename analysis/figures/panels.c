@@ -281,6 +281,17 @@ static void fill_legend(struct view *view)
 	}
 }
 
+static bool shows_cases(const struct layout *layout)
+{
+	bool shows = false;
+	for (const struct axis *axis = layout->axes; axis < layout->axes + AXIS_N; axis++) {
+		for (size_t i = 0; i < axis->n_factors; i++) {
+			shows |= strcmp(layout->frame->factors[axis->factors[i]].key, "case") == 0;
+		}
+	}
+	return shows;
+}
+
 /* Says which runs the panel shows, and what became of the keys that are not in it. */
 static void describe(const struct view *view, const struct frame *all, char *out, size_t size)
 {
@@ -310,8 +321,8 @@ static void describe(const struct view *view, const struct frame *all, char *out
 	text_append(out, size, n_named > 0 ? "." : "");
 	char more[800] = "";
 	struct layout layout = view->layout;
-	if (layout_n_unassigned(&layout) == 0) {
-		layout.aliased[0] = '\0'; /* the scenario has chosen the keys that stand for the others */
+	if (layout_n_unassigned(&layout) == 0 && shows_cases(&layout)) {
+		layout.aliased[0] = '\0'; /* the names of the cases stand for the keys that are zipped with them */
 	}
 	layout_describe(&layout, NULL, more, sizeof(more));
 	layout_describe_runs(&layout, more, sizeof(more));

@@ -39,6 +39,17 @@ TEST(the_caption_names_each_value_that_a_panel_keeps)
 		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && cat f.gp", 0, "Only runs with raft or pbft.");
 }
 
+TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
+{
+#define ZIPPED(by) \
+	"protocol: pbft\nworkload: requests\nstop: {items: 2}\nsweep: {validators: [4, 5]}\n" \
+	"zip: {case: [near, far], workload.size: [10 B, 900 B], network.latency.value: [1 ms, 9 ms]}\n" \
+	"panels: [{kpi: latency_mean_s, x: validators, by: " by "}]\n"
+#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && grep -c 'Varied together: .*delay' f.gp"
+	expect_of(ZIPPED("workload.size"), SAYS, 0, NULL);
+	expect_of(ZIPPED("case"), SAYS, 1, "0");
+}
+
 /* The two long names fit side by side into the figure, but not into one of its two panels. */
 TEST(a_legend_stays_above_its_own_panel)
 {
