@@ -234,7 +234,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	FILE *out = data ? stdout : text_wrap_begin(&wrapping, stdout);
 	int status = compare_print(&request, out, &error);
 	if (status == 0 && !table && kpi != NULL && !data) {
-		comparison_notes_of_result(arguments[0], kpi, out);
+		comparison_notes_of_result(&request, out);
 	}
 	if (!data) {
 		text_wrap_end(&wrapping, 0);

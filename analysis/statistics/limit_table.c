@@ -182,8 +182,9 @@ static void print_notes(const struct limits *limits, FILE *out)
 	const double hidden = limits_hidden_overload(limits);
 	if (hidden > 0) {
 		fprintf(out,
-			"\nnote: runs this short can hide a growing queue: the load at a limit may be about %.0f %% too high, which the "
-			"interval does not cover. Let `stop.time` be over 50 times `latency_p99_s`, without `stop.items`\n",
+			"\nnote: runs this short can hide a growing queue: the load at a limit may be up to about %.0f %% too high, "
+			"which the interval does not cover. Let `stop.time` be over 50 times `latency_p99_s`, without "
+			"`stop.items`\n",
 			ceil(100 * hidden));
 	}
 }

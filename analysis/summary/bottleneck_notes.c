@@ -225,15 +225,21 @@ static bool has_limit(const struct summary *summary, size_t point, const struct 
 static void print_limit(const struct summary *summary, const struct run_limit *limit, FILE *out)
 {
 	struct run_limit most = *limit;
+	size_t busiest = SIZE_MAX;
 	const char *why = words[limit->bottleneck].why;
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
 		const struct run_values *run = &summary->runs[r];
 		if (run->present && has_limit(summary, r / summary->n_replications, run, limit) &&
-			run->limit.busy > most.busy) {
+			(busiest == SIZE_MAX || run->limit.busy > most.busy)) {
+			busiest = r;
 			most = run->limit;
 		}
 	}
 	size_t n = summary_begin_note(summary, has_limit, limit, out);
+	char in_run[32] = "";
+	if (n > 1) {
+		snprintf(in_run, sizeof(in_run), " in run %zu", busiest);
+	}
 	fprintf(out, "%s the throughput", words[limit->bottleneck].limit);
 	if (n < summary_present(summary)) {
 		fprintf(out, " of %zu of %zu runs", n, summary_present(summary));
@@ -241,7 +247,7 @@ static void print_limit(const struct summary *summary, const struct run_limit *l
 	if (why != NULL) {
 		fprintf(out, ": %s", why);
 	} else {
-		fprintf(out, ": that of validator %.0f is %.0f %% busy", most.validator, 100 * most.busy);
+		fprintf(out, ": that of validator %.0f is %.0f %% busy%s", most.validator, 100 * most.busy, in_run);
 	}
 	if (limit->bottleneck == BOTTLENECK_DELAYS) {
 		fprintf(out, " (`batch: %.0f`)", limit->batch);
@@ -249,7 +255,7 @@ static void print_limit(const struct summary *summary, const struct run_limit *l
 		fprintf(out, " (%s)", words[limit->bottleneck].keys);
 	}
 	if (why != NULL && most.busy >= BUSY_SHOWN) {
-		fprintf(out, ". The busiest validator (%.0f) is %.0f %% busy", most.validator, 100 * most.busy);
+		fprintf(out, ". The busiest validator (%.0f) is %.0f %% busy%s", most.validator, 100 * most.busy, in_run);
 	}
 	fputc('\n', out);
 }

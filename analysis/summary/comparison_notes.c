@@ -1,10 +1,14 @@
 #include "summary/comparison_notes.h"
 
+#include "summary_runs.h"
+
+#include "analysis/compare.h"
 #include "attacks/attack.h"
+#include "base/memory.h"
 #include "lab/trace.h"
 #include "scenarios/population.h"
 #include "protocols/questions.h"
-#include "results/results.h"
+#include "results/where.h"
 #include "scenarios/scenario.h"
 #include "base/param_kind.h"
 #include "base/text.h"
@@ -12,6 +16,7 @@
 #include "workloads/workload.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 static double batch_size(const struct scenario *scenario)
@@ -57,44 +62,71 @@ static bool affects(const struct common_setting *setting, const char *kpi)
 	return strstr(setting->kpis, beginning) != NULL;
 }
 
-struct found {
-	const char *protocol; /* its name, or that of its script */
-	double value;
+/* The points that the notes are about. */
+struct selection {
+	const struct scenario_file *file;
+	bool *has;        /* by point */
+	const char *path; /* of the result file, if it is one of several; otherwise NULL */
 };
 
-/* Finds the value of each protocol that has the setting, in ascending order. The first point of each protocol counts, since
- * a sweep gives the same other settings to these points. */
+static void begin_note(const struct selection *points, FILE *out)
+{
+	fputs("\nnote: ", out);
+	if (points->path != NULL) {
+		fprintf(out, "%s: ", points->path);
+	}
+}
+
+struct found {
+	const char *protocol; /* its name, or that of its script */
+	struct note_range range;
+};
+
+static bool is_above(struct note_range a, struct note_range b)
+{
+	return a.least > b.least || (a.least == b.least && a.most > b.most);
+}
+
+/* Finds the range of a value for each protocol that has it, in ascending order. */
 static size_t find_values(
-	const struct scenario_file *file, const struct common_setting *setting, struct found found[PLUGINS_MAX])
+	const struct selection *points, double (*value_of)(const struct scenario *), struct found found[PLUGINS_MAX])
 {
 	size_t n = 0;
-	for (size_t p = 0; p < scenario_n_points(file) && n < PLUGINS_MAX; p++) {
-		const struct scenario *scenario = scenario_point(file, p);
-		struct found new = {trace_protocol_name(scenario), setting->value(scenario)};
+	for (size_t p = 0; p < scenario_n_points(points->file); p++) {
+		const struct scenario *scenario = scenario_point(points->file, p);
+		const double value = points->has[p] ? value_of(scenario) : NAN;
 		size_t i = 0;
-		while (i < n && strcmp(found[i].protocol, new.protocol) != 0) {
+		while (i < n && strcmp(found[i].protocol, trace_protocol_name(scenario)) != 0) {
 			i++;
 		}
-		if (i < n || isnan(new.value)) {
+		if (isnan(value) || i == PLUGINS_MAX) {
 			continue;
 		}
-		for (n++; i > 0 && found[i - 1].value > new.value; i--) {
+		if (i == n) {
+			found[n++] = (struct found){trace_protocol_name(scenario), NOTE_RANGE_EMPTY};
+		}
+		note_range_add(&found[i].range, value);
+	}
+	for (size_t k = 1; k < n; k++) {
+		const struct found next = found[k];
+		size_t i = k;
+		for (; i > 0 && is_above(found[i - 1].range, next.range); i--) {
 			found[i] = found[i - 1];
 		}
-		found[i] = new;
+		found[i] = next;
 	}
 	return n;
 }
 
 static void print_values(const struct common_setting *setting, const struct found *found, size_t n, FILE *out)
 {
-	fprintf(out, "\nnote: %s ", setting->words);
+	fprintf(out, "%s ", setting->words);
 	for (size_t i = 0; i < n; i++) {
-		fprintf(out, "%s%.3g%s with %s",
-			i == 0          ? ""
-				: i + 1 < n ? ", "
-							: " and ",
-			found[i].value, setting->unit, excerpt(found[i].protocol).text);
+		if (i > 0) {
+			fputs(i + 1 < n ? ", " : " and ", out);
+		}
+		note_range_print(found[i].range, setting->unit, out);
+		fprintf(out, " with %s", excerpt(found[i].protocol).text);
 	}
 	fprintf(out, ", which affects %s\n", setting->affected);
 }
@@ -138,88 +170,148 @@ static void print_names(const struct found *found, size_t n, FILE *out)
 	}
 }
 
-static void note_waits(const struct scenario_file *file, FILE *out)
+/* A protocol whose points have both ways is on neither side. */
+static void note_waits(const struct selection *points, FILE *out)
 {
 	struct found found[PLUGINS_MAX];
-	size_t n = find_values(file, &(const struct common_setting){.value = waits_once}, found), n_always = 0;
-	while (n_always < n && found[n_always].value == 0) {
-		n_always++;
+	size_t n = find_values(points, waits_once, found), n_always = 0, n_once = 0;
+	for (size_t i = 0; i < n; i++) {
+		n_always += found[i].range.most == 0;
+		n_once += found[i].range.least == 1;
 	}
-	if (n_always > 0 && n_always < n) {
-		fputs("\nnote: validators wait for a silent leader only once with ", out);
-		print_names(found + n_always, n - n_always, out);
+	if (n_always > 0 && n_once > 0) {
+		begin_note(points, out);
+		fputs("validators wait for a silent leader only once with ", out);
+		print_names(found + n - n_once, n_once, out);
 		fputs(", but in each of its turns with ", out);
 		print_names(found, n_always, out);
 		fputs(", which affects latency and outages: `" PROTOCOL_KEY_LEADER_WAIT ": always` makes this equal\n", out);
 	}
 }
 
-/* Notes a comparison of liars that lead with others. The leader's own prediction reaches it without delay, and is never too
- * late. */
-static void note_lying_leader(const struct scenario_file *file, FILE *out)
+/* 1: validator 0 lies and leads; 0: only other validators lie; NaN: nobody lies, or leading is no advantage. */
+static double liar_leads(const struct scenario *scenario)
 {
-	const struct plugin *leads = NULL;
-	bool follows = false;
-	for (size_t p = 0; p < scenario_n_points(file); p++) {
-		const struct scenario *scenario = scenario_point(file, p);
-		const struct workload_common *workload = scenario->workload.settings;
-		const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-		if (!has_lasting_leader(protocol) || ((const struct app *)scenario->workload.plugin)->has_clients ||
-			workload->quorum >= scenario->n_validators || workload_population(&scenario->workload) > 0) {
-			continue;
-		}
-		for (size_t i = 0; i < scenario->attacks.n; i++) {
-			const struct node_list *nodes =
-				&((const struct attack_common *)scenario->attacks.values[i].settings)->nodes;
-			if (nodes->n > 0 && attack_on_predictions((const void *)scenario->attacks.values[i].plugin)) {
-				leads = nodes->nodes[0] == 0 ? &protocol->plugin : leads;
-				follows |= nodes->nodes[0] != 0;
-			}
+	const struct workload_common *workload = scenario->workload.settings;
+	if (!has_lasting_leader((const void *)scenario->protocol.plugin) ||
+		((const struct app *)scenario->workload.plugin)->has_clients || workload->quorum >= scenario->n_validators ||
+		workload_population(&scenario->workload) > 0) {
+		return NAN;
+	}
+	double leads = NAN;
+	for (size_t i = 0; i < scenario->attacks.n; i++) {
+		const struct node_list *nodes = &((const struct attack_common *)scenario->attacks.values[i].settings)->nodes;
+		if (nodes->n > 0 && attack_on_predictions((const void *)scenario->attacks.values[i].plugin)) {
+			leads = fmax(leads, nodes->nodes[0] == 0);
 		}
 	}
-	if (leads != NULL && follows) {
-		fprintf(out,
-			"\nnote: validator 0 leads with %s, and its own prediction is always in time. An attack at validator 0 therefore "
-			"has more effect than the same attack at another validator\n",
-			leads->name);
+	return leads;
+}
+
+/* Notes a comparison of liars that lead with others. The leader's own prediction reaches it without delay, and is never too
+ * late. */
+static void note_lying_leader(const struct selection *points, FILE *out)
+{
+	struct found found[PLUGINS_MAX];
+	size_t n = find_values(points, liar_leads, found), n_never = 0;
+	while (n_never < n && found[n_never].range.most == 0) {
+		n_never++;
+	}
+	if (n_never < n && found[0].range.least == 0) {
+		begin_note(points, out);
+		fputs("validator 0 leads with ", out);
+		print_names(found + n_never, n - n_never, out);
+		fputs(", and its own prediction is always in time. An attack at validator 0 therefore has more effect than the "
+			  "same attack at another validator\n",
+			out);
 	}
 }
 
-void comparison_notes(const struct scenario_file *file, const char *kpi, FILE *out)
+static void note_long_windows(const struct selection *points, FILE *out)
 {
-	const struct scenario *first = scenario_point(file, 0);
+	struct note_range windows_s = NOTE_RANGE_EMPTY, timeouts_s = NOTE_RANGE_EMPTY;
+	for (size_t p = 0; p < scenario_n_points(points->file); p++) {
+		const struct scenario *scenario = scenario_point(points->file, p);
+		if (points->has[p] && sim_time_to_s(scenario->window_ns) > timeout_s(scenario) / 4) {
+			note_range_add(&windows_s, sim_time_to_s(scenario->window_ns));
+			note_range_add(&timeouts_s, timeout_s(scenario));
+		}
+	}
+	if (isnan(windows_s.least)) {
+		return;
+	}
+	begin_note(points, out);
+	fputs("`availability` counts windows of ", out);
+	note_range_print(windows_s, " s", out);
+	fputs(" (`series.window`), which are too long to show that a leader is replaced after ", out);
+	note_range_print(timeouts_s, " s", out);
+	fprintf(
+		out, ": use windows below %.3g s, or compare `served_in_time`, which has no windows\n", timeouts_s.least / 4);
+}
+
+/* Prints the notes that concern a KPI. NULL: those that concern the table of `synod run`. */
+static void print_notes(const struct selection *points, const char *kpi, FILE *out)
+{
 	struct found found[PLUGINS_MAX];
 	bool troubled = false;
-	for (size_t p = 0; p < scenario_n_points(file) && !troubled; p++) {
-		troubled = has_trouble(scenario_point(file, p));
+	for (size_t p = 0; p < scenario_n_points(points->file) && !troubled; p++) {
+		troubled = points->has[p] && has_trouble(scenario_point(points->file, p));
 	}
 	for (size_t i = 0; i < sizeof(common_settings) / sizeof(common_settings[0]); i++) {
 		const struct common_setting *setting = &common_settings[i];
 		bool concerned = kpi == NULL ? troubled || !setting->after_faults : affects(setting, kpi);
-		size_t n = concerned ? find_values(file, setting, found) : 0;
-		if (n > 0 && found[0].value < found[n - 1].value) {
+		size_t n = concerned ? find_values(points, setting->value, found) : 0;
+		if (n > 0 && is_above(found[n - 1].range, found[0].range)) {
+			begin_note(points, out);
 			print_values(setting, found, n, out);
 		}
 	}
 	if (troubled && (kpi == NULL || affects(&(const struct common_setting){.kpis = OUTAGE_KPIS " latency"}, kpi))) {
-		note_waits(file, out);
+		note_waits(points, out);
 	}
 	if (kpi == NULL) {
-		note_lying_leader(file, out);
-	}
-	double window_s = sim_time_to_s(first->window_ns);
-	if (kpi != NULL && strcmp(kpi, "availability") == 0 && scenario_n_points(file) > 1 &&
-		find_values(file, &common_settings[1], found) > 0 && window_s > found[0].value / 4) {
-		fprintf(out,
-			"\nnote: `availability` counts windows of %.3g s (`series.window`), which are too long to show that a "
-			"leader is replaced after %.3g s: use windows below %.3g s, or compare "
-			"`served_in_time`, which has no windows\n",
-			window_s, found[0].value, found[0].value / 4);
+		note_lying_leader(points, out);
+	} else if (strcmp(kpi, "availability") == 0 && scenario_n_points(points->file) > 1) {
+		note_long_windows(points, out);
 	}
 }
 
-void comparison_notes_of_result(const char *path, const char *kpi, FILE *out)
+void comparison_notes(const struct summary *summary, FILE *out)
 {
+	const struct selection points = {summary->file, memory_zeroed(summary->n_points, sizeof(bool)), NULL};
+	for (size_t p = 0; p < summary->n_points; p++) {
+		points.has[p] = summary_first_run(summary, p) != NULL;
+	}
+	print_notes(&points, NULL, out);
+	free(points.has);
+}
+
+/* Marks the points of the runs that satisfy the request's conditions. */
+static void select_points(
+	struct results_file *results, const struct compare_request *request, const struct selection *points)
+{
+	struct results_error error = {0};
+	const struct table_schema *schema;
+	const struct block *runs = results_table(results, TABLE_RUNS, &schema, &error);
+	const int column = runs == NULL ? -1 : schema_find(schema, "run");
+	size_t *rows;
+	const int64_t n = column < 0 ? -1 : results_where(results, request->where, request->n_where, &rows, &error);
+	if (n < 0) {
+		return;
+	}
+	for (int64_t i = 0; i < n; i++) {
+		const int64_t run = block_get(runs, schema, rows[i], (size_t)column).integer;
+		const size_t point = (size_t)(run / scenario_point(points->file, 0)->replications);
+		if (point < scenario_n_points(points->file)) {
+			points->has[point] = true;
+		}
+	}
+	free(rows);
+}
+
+void comparison_notes_of_result(const struct compare_request *request, FILE *out)
+{
+	const char *path = request->paths[0];
 	struct results_error error = {0};
 	struct results_file *results = results_open(path, &error);
 	if (results == NULL) {
@@ -229,7 +321,11 @@ void comparison_notes_of_result(const char *path, const char *kpi, FILE *out)
 	struct diagnostics *diagnostics = diagnostics_create();
 	struct scenario_file *file = scenario_parse(text, strlen(text), path, ".", NULL, 0, diagnostics);
 	if (file != NULL) {
-		comparison_notes(file, kpi, out);
+		const struct selection points = {
+			file, memory_zeroed(scenario_n_points(file), sizeof(bool)), request->n_paths > 1 ? path : NULL};
+		select_points(results, request, &points);
+		print_notes(&points, request->kpi, out);
+		free(points.has);
 		scenario_close(file);
 	}
 	diagnostics_destroy(diagnostics);

@@ -76,12 +76,11 @@ enum cause { CAUSE_LATE, CAUSE_LATE_ROUND, CAUSE_NO_ITEMS, CAUSE_OWN };
 
 /* The note on one part, for all points at which the same plugin is idle for the same cause. */
 struct idle_note {
-	struct scenario_part part; /* at `point`: the first of them, or the one at which a late part begins earliest */
+	struct scenario_part part; /* at `point`: the first of them */
 	enum cause cause;
 	struct idle_cause recorded; /* explains CAUSE_OWN */
 	size_t point;
 	bool *points;
-	size_t n_idle;
 };
 
 static const struct fault *fault_of(const struct scenario_part *part)
@@ -340,15 +339,34 @@ static const char *effect_from_start(const struct summary *summary, size_t point
 		: ". But validators prepare for faults from the start, as by repeating messages, so results may differ without it";
 }
 
-static void print_note(const struct summary *summary, const struct idle_note *note, FILE *out)
+/* The note with the settings that its part has at one of its points. */
+static struct idle_note note_at(const struct summary *summary, const struct idle_note *note, size_t point)
 {
+	struct idle_note own = *note;
+	own.point = point;
+	own.part = (struct scenario_part){0};
+	while (part_next(scenario_point(summary->file, point), &own.part) &&
+		(own.part.kind != note->part.kind || own.part.index != note->part.index)) {
+	}
+	assert(own.part.kind == note->part.kind);
+	return own;
+}
+
+static void write_note(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
+{
+	const struct idle_note own = note_at(summary, context, point), *note = &own;
 	const struct scenario_part *part = &note->part;
 	const struct part_key key = part_key(part);
-	summary_begin_note(summary, is_in_note, note, out);
+	double longest_s = 0;
+	size_t n_idle = 0;
+	for (size_t i = 0; i < group->n_points; i++) {
+		longest_s = fmax(longest_s, summary_longest_s(summary, group->points[i]));
+		n_idle += tally_of(summary, group->points[i], key.text).n_idle;
+	}
 	if (note->cause == CAUSE_LATE) {
 		fprintf(out, "%s (from %g s) never took effect: all runs with the same settings had ended by %g s%s\n",
-			key.text, from_s(part), summary_longest_s(summary, note->point),
-			effect_from_start(summary, note->point, part));
+			key.text, from_s(part), longest_s, effect_from_start(summary, note->point, part));
 		return;
 	}
 	if (note->cause == CAUSE_LATE_ROUND) {
@@ -363,9 +381,9 @@ static void print_note(const struct summary *summary, const struct idle_note *no
 		return;
 	}
 	fputs(" had no effect", out);
-	size_t n = fault_of(part) != NULL && fault_of(part)->is_scripted ? n_runs_with(summary, note) : 0;
-	if (note->n_idle < n) {
-		fprintf(out, " in %zu of %zu runs", note->n_idle, n);
+	size_t n = n_idle > 0 && fault_of(part) != NULL && fault_of(part)->is_scripted ? n_runs_with(summary, note) : 0;
+	if (n_idle < n) {
+		fprintf(out, " in %zu of %zu runs", n_idle, n);
 	}
 	fputs(": ", out);
 	if (note->cause == CAUSE_NO_ITEMS) {
@@ -410,13 +428,8 @@ static void add_to_note(struct idle_notes *notes, const struct summary *summary,
 		notes->n++;
 		*note = (struct idle_note){*part, cause, recorded, point, memory_zeroed(summary->n_points, sizeof(bool))};
 	}
-	if (cause == CAUSE_LATE && from_s(part) < from_s(&note->part)) {
-		note->part = *part;
-		note->point = point;
-	}
 	note->points[point] = true;
 	note->recorded = idle_cause_shared(note->recorded, recorded);
-	note->n_idle += tally->n_idle;
 }
 
 static void add_point(struct idle_notes *notes, const struct summary *summary, size_t point)
@@ -450,7 +463,7 @@ void summary_idle_notes(const struct summary *summary, FILE *out)
 		}
 	}
 	for (size_t i = 0; i < notes.n; i++) {
-		print_note(summary, &notes.all[i], out);
+		summary_point_notes(summary, is_in_note, write_note, &notes.all[i], out);
 		free(notes.all[i].points);
 	}
 	if (notes.is_full) {

@@ -15,6 +15,7 @@
 #define PARTS_MAX 3  /* the points of further parts are only counted */
 #define VALUES_MAX 4 /* of one key; further ones are only counted */
 #define KEYS_MAX 64
+#define TEXTS_MAX 3 /* of one note */
 
 struct naming {
 	const struct summary *summary;
@@ -209,4 +210,92 @@ size_t summary_begin_note(const struct summary *summary, run_test *concerns, con
 	}
 	free(set);
 	return n;
+}
+
+/* The runs of a note at the points that have one of its texts. */
+struct variant {
+	run_test *concerns;
+	const void *context;
+	size_t *of_point, number; /* texts are numbered from 1 */
+};
+
+static bool has_variant(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+{
+	const struct variant *variant = context;
+	return variant->of_point[point] == variant->number && variant->concerns(summary, point, run, variant->context);
+}
+
+/* Numbers the first `max` texts. The points with further ones get max + 1. */
+static void find_variants(const struct summary *summary, note_writer *write, size_t max, struct variant *variant)
+{
+	char *texts[TEXTS_MAX + 1];
+	size_t n = 0, n_bytes;
+	assert(max <= TEXTS_MAX);
+	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+		const size_t point = r / summary->n_replications;
+		if (variant->of_point[point] > 0 || !summary->runs[r].present ||
+			!variant->concerns(summary, point, &summary->runs[r], variant->context)) {
+			continue;
+		}
+		FILE *text = must(open_memstream(&texts[n], &n_bytes));
+		write(summary, point, &(struct note_group){0}, variant->context, text);
+		fclose(text);
+		size_t i = 0;
+		while (i < n && strcmp(texts[i], texts[n]) != 0) {
+			i++;
+		}
+		variant->of_point[point] = i + 1;
+		if (i == n && n < max) {
+			n++;
+		} else {
+			free(texts[n]);
+		}
+	}
+	while (n > 0) {
+		free(texts[--n]);
+	}
+}
+
+void summary_point_notes(
+	const struct summary *summary, run_test *concerns, note_writer *write, const void *context, FILE *out)
+{
+	const bool is_sampled = scenario_is_sampled(summary->file);
+	const size_t max = summary->has_short_notes || is_sampled ? 1 : TEXTS_MAX;
+	size_t *points = memory_zeroed(2 * summary->n_points, sizeof(*points));
+	struct variant variant = {concerns, context, points + summary->n_points, 0};
+	find_variants(summary, write, max, &variant);
+	bool has_more = false;
+	for (variant.number = 1; variant.number <= max; variant.number++) {
+		struct note_group group = {points, 0, summary_begin_note(summary, has_variant, &variant, out)};
+		for (size_t p = 0; p < summary->n_points; p++) {
+			points[group.n_points] = p;
+			group.n_points += variant.of_point[p] == variant.number;
+			has_more |= variant.of_point[p] > max;
+		}
+		if (group.n_runs > 0) {
+			fputs(is_sampled && has_more ? "at some points, " : "", out); /* those of a sample have no names */
+			write(summary, points[0], &group, context, out);
+		}
+	}
+	if (has_more && !summary->has_short_notes) {
+		summary_begin_note(summary, has_variant, &variant, out);
+		fputs("the last note also applies to further points, with their own numbers and names\n", out);
+	}
+	free(points);
+}
+
+void note_range_add(struct note_range *range, double value)
+{
+	*range = (struct note_range){fmin(range->least, value), fmax(range->most, value)}; /* both ignore NaN */
+}
+
+void note_range_print(struct note_range range, const char *unit, FILE *out)
+{
+	char least[32], most[32];
+	snprintf(least, sizeof(least), range.least < 999.5 ? "%.3g" : "%.0f", range.least);
+	snprintf(most, sizeof(most), range.most < 999.5 ? "%.3g" : "%.0f", range.most);
+	if (strcmp(least, most) != 0) {
+		fprintf(out, "%s%s to ", least, strlen(unit) <= 2 ? unit : ""); /* a word stands only once */
+	}
+	fprintf(out, "%s%s", most, unit);
 }

@@ -50,32 +50,47 @@ static bool is_short(const struct summary *summary, size_t point, size_t i, stru
 		span->until_s - span->from_s <= .9 * end_s && attack_number(common, attack_n_candidates(scenario, i)) > 0;
 }
 
-static bool has_short_attack(const struct summary *summary, size_t point, const struct run_values *run, const void *i)
+/* The point's first such attack; SIZE_MAX: it has none. */
+static size_t first_short(const struct summary *summary, size_t point, struct span *span)
 {
-	struct span span;
-	return run == summary_first_run(summary, point) && is_short(summary, point, *(const size_t *)i, &span);
-}
-
-/* Notes the first such attack: the errors and the corruption in the table are smaller than those under attack. */
-static void print_short_attacks(const struct summary *summary, FILE *out)
-{
-	for (size_t p = 0; p < summary->n_points; p++) {
-		const struct scenario *scenario = scenario_point(summary->file, p);
-		for (size_t i = 0; i < scenario->attacks.n; i++) {
-			struct span span;
-			if (!is_short(summary, p, i, &span)) {
-				continue;
-			}
-			summary_begin_note(summary, has_short_attack, &i, out);
-			fprintf(out,
-				"attacks.%zu acted in %.0f %% of the run (from %.3g s to %.3g s of %.3g s), but the table's errors and "
-				"corruption are over all items. `synod plot FILE.h5 --kind series --kpi corruption_rate` shows the share "
-				"during the attack%s\n",
-				i, 100 * (span.until_s - span.from_s) / span.end_s, span.from_s, span.until_s, span.end_s,
-				scenario_records(scenario, &result_tables[TABLE_SERIES]) ? "" : " (needs `record: [series]`)");
-			return; /* one note is enough */
+	for (size_t i = 0; i < scenario_point(summary->file, point)->attacks.n; i++) {
+		if (is_short(summary, point, i, span)) {
+			return i;
 		}
 	}
+	return SIZE_MAX;
+}
+
+static bool has_short_attack(
+	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+{
+	struct span span;
+	return run == summary_first_run(summary, point) && first_short(summary, point, &span) != SIZE_MAX;
+}
+
+/* The errors and the corruption in the table are smaller than those under attack. */
+static void write_short_attack(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
+{
+	struct span span = {0}, other = {0};
+	struct note_range percent = NOTE_RANGE_EMPTY;
+	bool is_shared = group->n_points > 0;
+	fprintf(out, "attacks.%zu acted in ", first_short(summary, point, &span));
+	for (size_t i = 0; i < group->n_points; i++) {
+		first_short(summary, group->points[i], &other);
+		note_range_add(&percent, rint(100 * (other.until_s - other.from_s) / other.end_s));
+		is_shared &= other.from_s == span.from_s && other.until_s == span.until_s && other.end_s == span.end_s;
+	}
+	note_range_print(percent, " %", out);
+	fputs(" of the run", out);
+	if (is_shared) {
+		fprintf(out, " (from %.3g s to %.3g s of %.3g s)", span.from_s, span.until_s, span.end_s);
+	}
+	const bool has_series = scenario_records(scenario_point(summary->file, point), &result_tables[TABLE_SERIES]);
+	fprintf(out,
+		", but the table's errors and corruption are over all items. `synod plot FILE.h5 --kind series --kpi "
+		"corruption_rate` shows the share during the attack%s\n",
+		has_series ? "" : " (needs `record: [series]`)");
 }
 
 static bool is_at_reach(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
@@ -114,7 +129,7 @@ static bool is_unreached(const struct summary *summary, size_t point, const stru
 /* What the notes below compare their runs with. */
 struct counts {
 	size_t n, n_settling, n_rare; /* runs that did not fail; those with `warmup: auto`; estimates of a rare event */
-	double furthest, bound_s, at_reach;
+	double furthest, at_reach;
 };
 
 static struct counts count_runs(const struct summary *summary)
@@ -128,15 +143,27 @@ static struct counts count_runs(const struct summary *summary)
 			continue;
 		}
 		counts.n++;
-		if (has_no_decision(summary, point, run, NULL)) {
-			counts.bound_s = sim_time_to_s(scenario->liveness_bound_ns);
-		}
 		counts.n_settling += scenario->warmup_ns == PARAM_AUTO_VALUE;
 		counts.at_reach = fmax(counts.at_reach, run->at_reach); /* fmax ignores NaN */
 		counts.n_rare += !isnan(run->rare_reached);
 		counts.furthest = run->rare_reached < 1 ? fmax(counts.furthest, run->rare_reached) : counts.furthest;
 	}
 	return counts;
+}
+
+static void write_no_decision(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *counts, FILE *out)
+{
+	struct note_range bound_s = NOTE_RANGE_EMPTY;
+	for (size_t i = 0; i < group->n_points; i++) {
+		note_range_add(&bound_s, sim_time_to_s(scenario_point(summary->file, group->points[i])->liveness_bound_ns));
+	}
+	fprintf(out,
+		"in %zu of %zu runs, nothing was decided before `stop.time`. The verdict is not `stalled`, "
+		"because that needs `liveness_bound` (",
+		group->n_runs, ((const struct counts *)counts)->n);
+	note_range_print(bound_s, " s", out);
+	fputs(") without progress\n", out);
 }
 
 /* Notes KPIs that are undefined, or mean something else than they seem to. */
@@ -147,14 +174,8 @@ static void print_counts(const struct summary *summary, FILE *out)
 		fprintf(out, "for up to %.3g %% of a run's items, the lies of the attack `adaptive` are at its limit `reach`\n",
 			100 * counts.at_reach);
 	}
-	size_t n = summary_begin_note(summary, has_no_decision, NULL, out);
-	if (n > 0) {
-		fprintf(out,
-			"in %zu of %zu runs, nothing was decided before `stop.time`. The verdict is not `stalled`, "
-			"because that needs `liveness_bound` (%g s) without progress\n",
-			n, counts.n, counts.bound_s);
-	}
-	n = summary_begin_note(summary, is_unsettled, NULL, out);
+	summary_point_notes(summary, has_no_decision, write_no_decision, &counts, out);
+	size_t n = summary_begin_note(summary, is_unsettled, NULL, out);
 	if (n > 0) {
 		fprintf(out,
 			"%zu of %zu runs have no latencies: `warmup: auto` found no steady state. Either the load "
@@ -361,26 +382,22 @@ static bool has_too_many_attackers(
 		n_attackers(scenario) > n_tolerated(scenario);
 }
 
-/* Notes completed runs with more attackers than the protocol tolerates, with the numbers of the first. */
-static void print_attackers(const struct summary *summary, FILE *out)
+static void write_attackers(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
 {
-	if (summary_begin_note(summary, has_too_many_attackers, NULL, out) == 0) {
-		return;
-	}
-	size_t r = 0;
-	while (!summary->runs[r].present ||
-		!has_too_many_attackers(summary, r / summary->n_replications, &summary->runs[r], NULL)) {
-		r++;
-	}
-	const struct scenario *scenario = scenario_point(summary->file, r / summary->n_replications);
+	const struct scenario *scenario = scenario_point(summary->file, point);
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-	uint32_t n = n_attackers(scenario);
+	struct note_range n = NOTE_RANGE_EMPTY;
+	for (size_t i = 0; i < group->n_points; i++) {
+		note_range_add(&n, n_attackers(scenario_point(summary->file, group->points[i])));
+	}
 	char tolerated[20] = "crashes only";
 	if (protocol->byzantine) {
 		snprintf(tolerated, sizeof(tolerated), "%u", n_tolerated(scenario));
 	}
-	fprintf(out, "%u validator%s %s, which tolerates %s: `completed` only says that this attack found no violation\n",
-		n, n == 1 ? " attacks" : "s attack", excerpt(trace_protocol_name(scenario)).text, tolerated);
+	note_range_print(n, "", out);
+	fprintf(out, " validator%s %s, which tolerates %s: `completed` only says that this attack found no violation\n",
+		n.most == 1 ? " attacks" : "s attack", excerpt(trace_protocol_name(scenario)).text, tolerated);
 }
 
 static bool has_unlinked(const struct summary *summary, size_t point, const struct run_values *run, const void *kpi)
@@ -485,7 +502,7 @@ void summary_notes(const struct summary *summary, FILE *out)
 	print_remarks(summary, out);
 	print_range_findings(summary, out);
 	summary_idle_notes(summary, out);
-	print_short_attacks(summary, out);
+	summary_point_notes(summary, has_short_attack, write_short_attack, NULL, out);
 	print_undefined_kpis(summary, out);
 	print_counts(summary, out);
 	if (scenario_search(summary->file) == NULL) { /* a search overloads the system on purpose */
@@ -496,6 +513,6 @@ void summary_notes(const struct summary *summary, FILE *out)
 	print_unlinked(summary, out);
 	print_lost_payload(summary, out);
 	bottleneck_notes(summary, out);
-	print_attackers(summary, out);
-	comparison_notes(summary->file, NULL, out);
+	summary_point_notes(summary, has_too_many_attackers, write_attackers, NULL, out);
+	comparison_notes(summary, out);
 }

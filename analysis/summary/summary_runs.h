@@ -6,6 +6,7 @@
 #include "sim/arena.h"
 #include "summary/summary.h"
 
+#include <math.h>
 #include <xxhash.h>
 
 struct run_values {
@@ -71,6 +72,28 @@ typedef bool run_test(const struct summary *summary, size_t point, const struct 
 /* Returns the number of runs that a note is about. Unless it is 0, begins the note and names their points, if the sweep
  * has others. */
 size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out);
+
+/* The points that share a note, and the number of their runs that it is about. */
+struct note_group {
+	const size_t *points;
+	size_t n_points, n_runs;
+};
+/* Writes a note with the settings of one point. Its counts and ranges are over the group. */
+typedef void note_writer(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out);
+/* Prints a note whose words depend on the point. Points share it if their texts for an empty group are equal. Only the
+ * first few texts are printed, and the other points are named. */
+void summary_point_notes(
+	const struct summary *summary, run_test *concerns, note_writer *write, const void *context, FILE *out);
+
+struct note_range {
+	double least, most;
+};
+#define NOTE_RANGE_EMPTY ((struct note_range){NAN, NAN})
+void note_range_add(struct note_range *range, double value);
+/* Prints "2 s to 4 s", or "2 s" if both ends look alike. */
+void note_range_print(struct note_range range, const char *unit, FILE *out);
+
 /* Prints notes on ties, and on reports that a quorum leaves out. */
 void vote_notes(const struct summary *summary, FILE *out);
 /* The simulated time of a point's longest run; infinite if a run has failed. */

@@ -2,6 +2,8 @@
  * the real ones, so that this is where their `when` and `below` are put to the test. */
 #include "program.h"
 
+#include <ctype.h>
+
 #define HEAD "validators: 4\nstop: {items: 20}\n"
 #define REQUESTS HEAD "workload: requests\n"
 #define PARCELS HEAD "protocol: pbft\nworkload: dimweight\n"
@@ -396,11 +398,115 @@ TEST(tells_what_makes_protocols_incomparable)
 	/* Two attackers overlap: three in all, of which two are tolerated. */
 	expect(
 		"$SYNOD run unequal.yaml -q --set 'attacks=[{kind: double-vote, nodes: [1, 2]}, {kind: double-vote, nodes: [2, 3]}]'",
-		0, "note: 3 validators attack pbft, which tolerates 2: `completed` only says");
+		0, "note: pbft: 3 validators attack pbft, which tolerates 2: `completed` only says");
 	expect("$SYNOD run unequal.yaml -q --set 'attacks=[{kind: double-vote, nodes: [1, 2]}]' | grep -c tolerates", 1,
 		"0\n");
 	expect("$SYNOD run unequal.yaml -q --set protocol=raft --set 'attacks=[{kind: silent, nodes: [1]}]'", 0,
 		"note: 1 validator attacks raft, which tolerates crashes only: ");
+}
+
+/* Are both lines equal, except for ranges in the first ("2 s to 4 s") that contain the second's number? */
+static bool covers(const char *swept, const char *alone)
+{
+	while (*alone != '\n' && !isdigit((unsigned char)*alone) && *swept == *alone) {
+		swept++, alone++;
+	}
+	if (!isdigit((unsigned char)*swept) || !isdigit((unsigned char)*alone)) {
+		return *swept == '\n' && *alone == '\n';
+	}
+	char *rest, *rest_alone;
+	const double least = strtod(swept, &rest), number = strtod(alone, &rest_alone);
+	if (least == number && covers(rest, rest_alone)) {
+		return true;
+	}
+	const char *to = strstr(rest, " to ");
+	return to != NULL && to - rest <= 2 && least <= number && number <= strtod(to + 4, &rest) &&
+		covers(rest, rest_alone);
+}
+
+/* The notes with these words, without the counts of runs and the times that only a single point has. */
+static char *notes_with(const char *command, const char *words)
+{
+	char line[600];
+	snprintf(line, sizeof(line),
+		"$SYNOD %s | grep '%s' | sed -E 's/^note: //; s/in [0-9]+ of [0-9]+ runs, //; s/ .from [^)]* of [^)]*.//'",
+		command, words);
+	struct output output = finish(start(line));
+	free(output.err);
+	return output.out;
+}
+
+/* The line that is about a case: it names the case, or none. There must be exactly one. */
+static const char *note_of_case(const char *notes, char name)
+{
+	const char *found = NULL;
+	for (const char *line = notes; *line != '\0'; line = strchr(line, '\n') + 1) {
+		const char *text = strncmp(line, "case ", 5) == 0 ? strstr(line, ": ") + 2 : line;
+		if (text == line || memchr(line, name, (size_t)(text - line)) != NULL) {
+			assert_null(found);
+			found = text;
+		}
+	}
+	assert_non_null(found);
+	return found;
+}
+
+TEST(a_note_of_a_sweep_agrees_with_that_of_each_point_alone)
+{
+#define PBFT "validators: 7\nprotocol: pbft\nworkload: requests\n"
+#define LIAR "validators: 4\nprotocol: raft\nworkload: dimweight\nstop: {time: 2 s}\n"
+#define RIVALS \
+	"validators: 4\nworkload: requests\nstop: {items: 2}\nreplications: 2\nfaults: [{kind: crash, nodes: [3]}]\n" \
+	"sweep: {protocol: [tendermint, hotstuff]}\n"
+	static const struct {
+		const char *scenario, *key, *values[3], *words, *kpi;
+	} cases[] = {
+		{LIAR "attacks: [{kind: inflation, nodes: [1]}]\n", "attacks.0.until", {"1 s", "0.5 s", "1.5 s"}, "acted in"},
+		{LIAR "attacks: [{kind: inflation, nodes: [1]}]\n", "attacks.0.from", {"9 s", "5 s", "7 s"}, "never took"},
+		{PBFT "stop: {time: 1 s}\nattacks: [{kind: slow-primary, nodes: [1], delay: 5 ms}]\n", "attacks.0.from",
+			{"0.2 s", "0.4 s", "0.6 s"}, "had no effect"},
+		{PBFT "stop: {time: 1 ms}\n", "liveness_bound", {"20 s", "10 s", "30 s"}, "nothing was decided"},
+		{PBFT "stop: {items: 2}\nattacks: [{kind: double-vote, count: 4}]\n", "validators", {"7", "10", "8"},
+			"tolerates"},
+		{PBFT "stop: {items: 2}\nattacks: [{kind: double-vote}]\n", "attacks.0.count", {"4", "3", "5"}, "tolerates"},
+		{RIVALS, "network.latency.value", {"150 ms", "100 ms", "300 ms"}, "replaced after at least", "outage_max_s"},
+		{RIVALS, "series.window", {"2 s", "1 s", "3 s"}, "counts windows", "availability"},
+	};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		const char *const *values = cases[i].values, *words = cases[i].words;
+		char text[600], alone[100] = "run alone.yaml -q", selected[100];
+		snprintf(text, sizeof(text), "%szip: {case: [X, Y, Z], %s: [%s, %s, %s]}\n", cases[i].scenario, cases[i].key,
+			values[0], values[1], values[2]);
+		write_file("swept.yaml", text);
+		char *swept = notes_with("run swept.yaml -q --force -o swept.h5", words);
+		if (cases[i].kpi != NULL) {
+			free(swept);
+			snprintf(selected, sizeof(selected), "stats swept.h5 --kpi %s", cases[i].kpi);
+			swept = notes_with(selected, words);
+			snprintf(alone, sizeof(alone), "run alone.yaml -q --force -o a.h5 > a.txt; $SYNOD stats a.h5 --kpi %s",
+				cases[i].kpi);
+		}
+		for (int v = 0; v < 3; v++) {
+			snprintf(text, sizeof(text), "%szip: {%s: [%s]}\n", cases[i].scenario, cases[i].key, values[v]);
+			write_file("alone.yaml", text);
+			char *own = notes_with(alone, words);
+			if (own[0] == '\0' || !covers(note_of_case(swept, "XYZ"[v]), own)) {
+				fail_msg("%sThe sweep says:\n%sThe point alone says:\n%s", text, swept, own);
+			}
+			if (cases[i].kpi != NULL) {
+				snprintf(selected, sizeof(selected), "stats swept.h5 --kpi %s --where case=%c", cases[i].kpi, "XYZ"[v]);
+				char *kept = notes_with(selected, words);
+				assert_string_equal(kept, own);
+				free(kept);
+			}
+			free(own);
+		}
+		free(swept);
+	}
+	write_file("many.yaml",
+		LIAR "attacks: [{kind: inflation, nodes: [1]}]\nsweep: {attacks.0.from: [5 s, 6 s, 7 s, 8 s, 9 s]}\n");
+	expect("$SYNOD run many.yaml -q | grep -c 'never took'", 0, "3\n");
+	expect("$SYNOD run many.yaml -q", 0, "note: attacks.0.from 8 s and above: the last note also applies");
 }
 
 /* The second table has nothing to show of runs that failed. */

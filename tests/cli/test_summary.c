@@ -116,10 +116,9 @@ TEST(a_run_can_stop_its_arrivals_and_finish_the_rest)
 TEST(notes_name_points_that_are_no_product_of_values)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 4}\nfaults: [{kind: crash, nodes: [3], from: 0 s}]\n"
-		"sweep: {protocol: [raft, pbft], faults.0.from: [0.1 s, 0.23 s, 9 s]}\n");
-	expect_run(
-		"", "note: raft, faults.0.from 9 s; pbft, faults.0.from 0.23 s and above: faults.0 (from 0.23 s) never", NULL);
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 4}\nfaults: [{kind: crash, nodes: [3], from: 0.23 s}]\n"
+		"sweep: {protocol: [raft, pbft], stop.items: [1, 4, 20]}\n");
+	expect_run("", "note: raft, stop.items 1; pbft, stop.items 1 or 4: faults.0 (from 0.23 s) never", NULL);
 }
 
 TEST(gas_that_nothing_counts_is_undefined)

@@ -4,11 +4,13 @@
 
 #include <stdio.h>
 
-struct scenario_file;
+struct compare_request;
+struct summary;
 
-/* Prints the notes that concern a KPI. NULL: those that concern the table of `synod run`. */
-void comparison_notes(const struct scenario_file *file, const char *kpi, FILE *out);
-/* The same for the KPI of a result file. Prints nothing if the file's scenario cannot be read. */
-void comparison_notes_of_result(const char *path, const char *kpi, FILE *out);
+/* Prints the notes that concern the table of `synod run`. */
+void comparison_notes(const struct summary *summary, FILE *out);
+/* Prints those that concern the KPI in the selected runs of the request's first result file. Prints nothing if the file's
+ * scenario cannot be read. */
+void comparison_notes_of_result(const struct compare_request *request, FILE *out);
 
 #endif
