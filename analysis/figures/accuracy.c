@@ -1,6 +1,7 @@
 /* accuracy: bars of the share of corrupted decisions and of the mean absolute error, a panel for each protocol. Runs without
  * an attack are pale. */
 #include "bars.h"
+#include "point_estimate.h"
 
 #include "base/memory.h"
 
@@ -106,6 +107,7 @@ static void measure_squares(
 		bars_measure(&squares[i].bars);
 		n_shown += !bars_are_zero(&squares[i].bars);
 	}
+	bool lacks_interval = false;
 	for (size_t k = 0; k < accuracy->n; k++) {
 		bool any_in_row = false;
 		for (size_t i = k * panels->n; i < (k + 1) * panels->n; i++) {
@@ -122,8 +124,10 @@ static void measure_squares(
 				bars_describe_zero(&accuracy->quantities[k], any_in_row ? panels->names[i % panels->n] : "",
 					n_hidden++ == 0, caption, size);
 			}
+			lacks_interval |= squares[i].shown && squares[i].bars.lacks_interval;
 		}
 	}
+	text_append(caption, size, "%s", lacks_interval ? NO_INTERVAL : "");
 }
 
 /* Places the panels that are shown: a row for each quantity, or all below each other. */

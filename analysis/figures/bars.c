@@ -129,6 +129,7 @@ void bars_measure(struct bars *bars)
 	bars->largest = bars->least = 0;
 	bars->n_min = SIZE_MAX;
 	bars->n_max = bars->n_bars = bars->widest = 0;
+	bars->lacks_interval = false;
 	for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 		for (size_t colour = 0; colour < axes[AXIS_COLOUR].n; colour++) {
 			for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
@@ -137,6 +138,7 @@ void bars_measure(struct bars *bars)
 					continue;
 				}
 				bars->n_bars++;
+				bars->lacks_interval |= interval.n > 2 && isnan(interval.low);
 				size_t written = number_length(interval.mean);
 				bars->widest = written > bars->widest ? written : bars->widest;
 				bars->largest = fmax(bars->largest, fmax(interval.mean, interval.high));

@@ -14,7 +14,8 @@ struct bars {
 	double least;        /* the smallest value, at most 0 */
 	size_t n_min, n_max; /* replications of a bar */
 	size_t n_bars;
-	size_t widest; /* characters of the longest mean that is printed at a bar */
+	size_t widest;       /* characters of the longest mean that is printed at a bar */
+	bool lacks_interval; /* some bar does, as mean_at describes */
 };
 
 /* Measures the bars of one panel. */

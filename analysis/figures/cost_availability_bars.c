@@ -174,11 +174,13 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	struct layout *layout = &cost->layout;
 	const struct axis *x = &layout->axes[AXIS_X];
 	size_t n_min = SIZE_MAX, n_max = 0, n_bars = 0, n_shares = 0;
+	bool lacks_interval = false;
 	char zeros[300] = "";
 	measure(cost, zeros, sizeof(zeros));
 	for (size_t i = 0; i < cost->n; i++) {
 		struct cost_panel *panel = &cost->panels[i];
 		n_shares += panel->quantity.share;
+		lacks_interval |= panel->bars.lacks_interval;
 		n_min = panel->bars.n_min < n_min ? panel->bars.n_min : n_min;
 		n_max = panel->bars.n_max > n_max ? panel->bars.n_max : n_max;
 		n_bars = panel->bars.n_bars > n_bars ? panel->bars.n_bars : n_bars;
@@ -187,6 +189,7 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	const char *subject = is_availability(job) ? "availability and outages" : "costs";
 	layout_title(layout, cost->n == 1 ? cost->panels[0].quantity.name : subject, title, sizeof(title));
 	bars_caption(n_min, n_max, n_shares, cost->n, caption, sizeof(caption));
+	text_append(caption, sizeof(caption), "%s", lacks_interval ? NO_INTERVAL : "");
 	bool two = cost->accuracy.frame != NULL && cost->panels[cost->n - 1].accuracy;
 	layout_describe(layout, two && cost->n > 1 ? "Costs" : NULL, caption, sizeof(caption));
 	if (two) {

@@ -92,14 +92,15 @@ static void draw_gaps(const struct curve *curve, size_t style, struct plot *plot
 	}
 }
 
-/* `low` is gnuplot's expression for the lower end. */
+/* `low` is gnuplot's expression for the lower end. A band narrows to the curve at a point without an interval. */
 static void draw_interval(
 	enum spread spread, const struct curve *curve, size_t block, const char *low, size_t style, FILE *out)
 {
 	if (spread == SPREAD_BAND) {
 		fprintf(out,
-			"data index %zu using 1:%s:4 with filledcurves fc rgb colour(%zu) fs transparent solid %g noborder", block,
-			low, style, PLOT_BAND);
+			"data index %zu using 1:(valid(3) ? %s : $2):(valid(4) ? $4 : $2) with filledcurves fc rgb colour(%zu) "
+			"fs transparent solid %g noborder",
+			block, low, style, PLOT_BAND);
 		return;
 	}
 	size_t every = curve->every > 0 ? curve->every : 1;

@@ -560,7 +560,7 @@ static bool panel_constant(const struct curves *curves, size_t n_rows, size_t p,
 			const struct interval *y = &curve->points[k].y;
 			*value = isnan(*value) && y->n > 0 ? y->mean : *value;
 			if (!isnan(curve->points[k].expected) ||
-				(y->n > 0 && (y->mean != *value || (y->n > 1 && (y->low != *value || y->high != *value))))) {
+				(y->n > 0 && (y->mean != *value || (y->n > 1 && (y->low < *value || y->high > *value))))) {
 				return false;
 			}
 		}
@@ -611,12 +611,23 @@ static bool fit_x(struct curves *curves, size_t n_rows, size_t p, struct panel *
 		}
 	}
 	double room = (until - from) / 4;
-	if (!(until - from + 2 * room < (panel->x_max - panel->x_min) / 2)) {
+	if (from > until || !(until - from + 2 * room < (panel->x_max - panel->x_min) / 2)) {
 		return false;
 	}
 	panel->x_min = fmax(panel->x_min, from - room);
 	panel->x_max = fmin(panel->x_max, until + room);
 	return true;
+}
+
+static bool lacks_interval(const struct curves *curves, size_t n_rows)
+{
+	bool lacks = false;
+	for (const struct curve *curve = curves->all; curve < curves->all + n_rows * curves->n_curves; curve++) {
+		for (size_t i = 0; i < curve->n; i++) {
+			lacks |= curve->points[i].y.n > 1 && isnan(curve->points[i].y.low);
+		}
+	}
+	return lacks;
 }
 
 enum figure_outcome curves_draw(
@@ -632,6 +643,7 @@ enum figure_outcome curves_draw(
 	count_hiding(curves, drawing, grid ? 1 : drawing->n_rows);
 	layout_describe_runs(&curves->layout, curves->caption, sizeof(curves->caption));
 	size_t n_rows = grid ? 1 : drawing->n_rows;
+	curves_caption_add(curves, "%s", lacks_interval(curves, n_rows) ? NO_INTERVAL : "");
 	struct chosen chosen = choose_panels(curves, n_rows);
 	bool own_y = some_flat(curves, drawing, &chosen, n_rows), cut = false;
 	curves_caption_add(curves, "%s", own_y ? " Each panel has its own y axis." : "");

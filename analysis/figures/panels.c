@@ -207,14 +207,15 @@ static struct spot spot_at(const struct view *view, size_t colour, size_t mark, 
 /* What the caption must say about the points of all panels. */
 struct tallies {
 	size_t least, most; /* replications */
-	bool hides_zeros, hides_overloaded;
+	bool hides_zeros, hides_overloaded, lacks_interval;
 	char left_out[600]; /* sentences about the panels that cannot be drawn */
 };
 
 static void widen(struct figure_range *range, const struct interval *value, bool logarithmic)
 {
-	range->low = fmin(range->low, logarithmic && value->low < value->mean / 2 ? value->mean / 2 : value->low);
-	range->high = fmax(range->high, value->high);
+	const double low = fmin(value->low, value->mean); /* fmin and fmax ignore ends that are NaN */
+	range->low = fmin(range->low, logarithmic && low < value->mean / 2 ? value->mean / 2 : low);
+	range->high = fmax(range->high, fmax(value->high, value->mean));
 }
 
 static bool set_axes(struct view *view, struct tallies *tallies, struct results_error *error)
@@ -233,6 +234,7 @@ static bool set_axes(struct view *view, struct tallies *tallies, struct results_
 		} else if (spot.y.n > 0) {
 			widen(&x, &spot.x, log_x);
 			widen(&y, &spot.y, log_y);
+			tallies->lacks_interval |= isnan(spot.x.low) || isnan(spot.y.low);
 			whole = whole && floor(spot.x.mean) == spot.x.mean;
 			tallies->least = spot.y.n < tallies->least ? spot.y.n : tallies->least;
 			tallies->most = spot.y.n > tallies->most ? spot.y.n : tallies->most;
@@ -388,6 +390,7 @@ static enum figure_outcome draw_views(
 	replications_text(replications, sizeof(replications), tallies->least, tallies->most);
 	text_append(caption, sizeof(caption), tallies->most > 1 ? "Means over %s, with 95 %% intervals." : "From %s.",
 		replications);
+	text_append(caption, sizeof(caption), "%s", tallies->lacks_interval ? NO_INTERVAL : "");
 	text_append(caption, sizeof(caption), tallies->hides_zeros ? " A logarithmic axis does not show 0." : "");
 	text_append(caption, sizeof(caption),
 		tallies->hides_overloaded ? " Points with many unanswered items have no latency, and are left out." : "");

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "statistics/estimates.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,7 +39,7 @@ struct interval mean_at(
 		interval = stats_share_interval(sample, n, .95);
 		if (interval.mean <= 0 || interval.mean >= 1) {
 			/* All runs are equal. The bound for the number of runs with another share would fill the panel. */
-			interval.low = interval.high = interval.mean;
+			interval.low = interval.high = NAN;
 		}
 	} else if (n > 0) {
 		interval = stats_t_interval(sample, n);

@@ -6,9 +6,12 @@
 #include "statistics/estimates.h"
 
 /* The mean of layout_values at `place`, as shown, with its interval; n = 0: no values. Intervals of shares are on the logit
- * scale. Shares of runs have Wilson's, unless a key is averaged. O(rows log rows). */
+ * scale. Shares of runs have Wilson's, unless a key is averaged. Both ends are NaN for a share of items that is 0 in all
+ * runs, or 1 in all, and the caption then adds NO_INTERVAL. O(rows log rows). */
 struct interval mean_at(
 	const struct layout *layout, const double *values, const struct quantity *quantity, const size_t place[AXIS_N]);
+
+#define NO_INTERVAL " Shares of 0 % or 100 % in all runs are drawn without their interval."
 
 #define FEW_RUNS 4 /* so many replications can be drawn one by one */
 

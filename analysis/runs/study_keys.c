@@ -227,7 +227,7 @@ bool frame_samples_clients(const struct frame *frame, const bool *used)
 }
 
 struct rounded {
-	double share, n_attackers, n_candidates;
+	double share, n_attackers, n_candidates; /* n_candidates is 0 if a table sets their number */
 };
 
 /* The distinct shares that are rounded. */
@@ -242,22 +242,27 @@ static double rounding_error(const struct rounded *it)
 	return it->n_candidates > 0 ? fabs(it->n_attackers / it->n_candidates - it->share) : 0;
 }
 
-static void add_rounding(struct roundings *all, const char *fraction, double n_candidates, bool of_clients)
+/* `n_seen` is the number of attackers that the run records for this attack, or NaN. */
+static void add_rounding(
+	struct roundings *all, const char *fraction, double n_candidates, double n_seen, bool of_clients)
 {
-	struct rounded it = {strtod(fraction, NULL) / (strchr(fraction, '%') != NULL ? 100 : 1), 0, n_candidates};
-	it.n_attackers = floor(it.share * it.n_candidates + .5 + 1e-9); /* as in attack_count */
-	if (!(rounding_error(&it) > SHARE_EXACT)) {
+	struct rounded it = {strtod(fraction, NULL) / (strchr(fraction, '%') != NULL ? 100 : 1), n_seen, n_candidates};
+	if (n_candidates > 0) {
+		it.n_attackers = floor(it.share * it.n_candidates + .5 + 1e-9); /* as in attack_count */
+	}
+	if (n_candidates > 0 ? !(rounding_error(&it) > SHARE_EXACT) : !(it.share > 0 && it.share < 1)) {
 		return;
 	}
 	all->of_clients |= of_clients;
 	all->of_validators |= !of_clients;
 	all->furthest = rounding_error(&it) > rounding_error(&all->furthest) ? it : all->furthest;
 	for (size_t i = 0; i < all->n; i++) {
-		if (all->list[i].share == it.share && all->list[i].n_candidates == it.n_candidates) {
+		if (all->list[i].share == it.share && all->list[i].n_candidates == it.n_candidates &&
+			all->list[i].n_attackers == it.n_attackers) {
 			return;
 		}
 	}
-	if (all->n <= ROUNDED_LISTED_MAX) {
+	if (all->n <= ROUNDED_LISTED_MAX && it.n_attackers >= 0) {
 		all->list[all->n++] = it;
 	}
 }
@@ -265,23 +270,32 @@ static void add_rounding(struct roundings *all, const char *fraction, double n_c
 static void add_roundings_of_attack(struct roundings *all, const struct frame *frame, const bool *used, int attack,
 	const struct key_values *validators, const struct key_values *populations)
 {
-	struct key_values fractions, kinds;
+	struct key_values fractions, kinds, others, tables;
 	char path[40];
 	snprintf(path, sizeof(path), "attacks.%d.fraction", attack);
 	key_values_init(&fractions, frame, path);
 	snprintf(path, sizeof(path), "attacks.%d.kind", attack);
 	key_values_init(&kinds, frame, path);
+	key_values_init(&others, frame, "attacks.1.kind");
+	key_values_init(&tables, frame, "workload.data");
+	double *attackers = memory_zeroed(frame->n_rows, sizeof(*attackers));
+	frame_values(frame, "attackers", attackers);
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		enum attack_makers makers = MAKERS_VALIDATORS;
 		if (key_count(populations, row) > 0) {
 			makers = caveat_makers_of == NULL ? MAKERS_UNKNOWN : caveat_makers_of(key_value(&kinds, row));
 		}
 		const struct key_values *candidates = makers == MAKERS_CLIENTS ? populations : validators;
-		const bool swept = fractions.of_row != NULL || candidates->of_row != NULL;
+		const bool swept = fractions.of_row != NULL || candidates->of_row != NULL ||
+			(tables.of_row != NULL && key_count(candidates, row) == 0);
 		if (swept && makers != MAKERS_UNKNOWN && (used == NULL || used[row])) {
-			add_rounding(all, key_value(&fractions, row), key_count(candidates, row), makers == MAKERS_CLIENTS);
+			const double n_seen = key_value(&others, row)[0] == '\0' ? attackers[row] : NAN;
+			add_rounding(all, key_value(&fractions, row), key_count(candidates, row), n_seen, makers == MAKERS_CLIENTS);
 		}
 	}
+	free(attackers);
+	key_values_finish(&tables);
+	key_values_finish(&others);
 	key_values_finish(&kinds);
 	key_values_finish(&fractions);
 }
@@ -298,16 +312,22 @@ void frame_rounded_shares(const struct frame *frame, const bool *used, char *out
 	key_values_finish(&populations);
 	key_values_finish(&validators);
 	const bool many = all.n > ROUNDED_LISTED_MAX;
-	const size_t n = many ? 1 : all.n;
-	snprintf(out, size, "%s%s%s%s", n == 0 ? "" : "Shares of attackers are rounded to whole ",
+	const size_t n = many ? all.furthest.n_candidates > 0 : all.n;
+	const bool any = all.of_validators || all.of_clients;
+	snprintf(out, size, "%s%s%s%s", !any ? "" : "Shares of attackers are rounded to whole ",
 		all.of_validators ? "validators" : "", all.of_validators && all.of_clients ? " and " : "",
 		all.of_clients ? "clients" : "");
 	for (size_t i = 0; i < n; i++) {
 		const struct rounded *it = many ? &all.furthest : &all.list[i];
 		const char *first = many ? ". In the furthest case, " : ": ";
-		text_append(out, size, "%s%.4g %% is %.0f of %.0f%s", i == 0 ? first : ", ", 100 * it->share, it->n_attackers,
-			it->n_candidates, i + 1 == n ? "." : "");
+		text_append(out, size, "%s%.4g %% is %.0f", i == 0 ? first : ", ", 100 * it->share, it->n_attackers);
+		if (it->n_candidates > 0) {
+			text_append(out, size, " of %.0f", it->n_candidates);
+		} else {
+			text_append(out, size, " attacker%s", it->n_attackers == 1 ? "" : "s");
+		}
 	}
+	text_append(out, size, "%s", any ? "." : "");
 }
 
 uint32_t frame_zipped_keys(const struct frame *frame)

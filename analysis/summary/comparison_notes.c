@@ -15,6 +15,7 @@
 #include "workloads/app.h"
 #include "workloads/workload.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -208,10 +209,27 @@ static double liar_leads(const struct scenario *scenario)
 	return leads;
 }
 
-/* Notes a comparison of liars that lead with others. The leader's own prediction reaches it without delay, and is never too
- * late. */
-static void note_lying_leader(const struct selection *points, FILE *out)
+/* Did validator 0 lead from the start to the end of the run? */
+static bool keeps_first_leader(const struct summary *summary, const struct run_values *run)
 {
+	const int changes = kpi_find(&summary->schemas->kpis, "leader_changes");
+	const int elections = kpi_find(&summary->schemas->kpis, "elections");
+	assert(changes >= 0 && elections >= 0);
+	return run->decided > 0 && !(run->values[changes] > 0) && !(run->values[elections] > 0);
+}
+
+/* Notes a comparison of liars that lead with others. The leader's own prediction reaches it without delay, and is never too
+ * late. Points at which a run has another leader are removed from the selection. */
+static void note_lying_leader(const struct summary *summary, const struct selection *points, FILE *out)
+{
+	bool is_always = true;
+	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+		const size_t p = r / summary->n_replications;
+		if (summary->runs[r].present && !keeps_first_leader(summary, &summary->runs[r])) {
+			points->has[p] = false;
+			is_always &= isnan(liar_leads(scenario_point(points->file, p)));
+		}
+	}
 	struct found found[PLUGINS_MAX];
 	size_t n = find_values(points, liar_leads, found), n_never = 0;
 	while (n_never < n && found[n_never].range.most == 0) {
@@ -219,10 +237,11 @@ static void note_lying_leader(const struct selection *points, FILE *out)
 	}
 	if (n_never < n && found[0].range.least == 0) {
 		begin_note(points, out);
-		fputs("validator 0 leads with ", out);
+		fprintf(out, "%svalidator 0 leads with ", is_always ? "" : "in some of the runs, ");
 		print_names(found + n_never, n - n_never, out);
-		fputs(", and its own prediction is always in time. An attack at validator 0 therefore has more effect than the "
-			  "same attack at another validator\n",
+		fputs(
+			", and its own prediction is always in time. An attack at validator 0 can therefore have more effect than "
+			"the same attack at another validator\n",
 			out);
 	}
 }
@@ -269,9 +288,7 @@ static void print_notes(const struct selection *points, const char *kpi, FILE *o
 	if (troubled && (kpi == NULL || affects(&(const struct common_setting){.kpis = OUTAGE_KPIS " latency"}, kpi))) {
 		note_waits(points, out);
 	}
-	if (kpi == NULL) {
-		note_lying_leader(points, out);
-	} else if (strcmp(kpi, "availability") == 0 && scenario_n_points(points->file) > 1) {
+	if (kpi != NULL && strcmp(kpi, "availability") == 0 && scenario_n_points(points->file) > 1) {
 		note_long_windows(points, out);
 	}
 }
@@ -283,6 +300,7 @@ void comparison_notes(const struct summary *summary, FILE *out)
 		points.has[p] = summary_first_run(summary, p) != NULL;
 	}
 	print_notes(&points, NULL, out);
+	note_lying_leader(summary, &points, out);
 	free(points.has);
 }
 

@@ -19,7 +19,7 @@
 
 #define NOTES_MAX 12
 
-static bool lists(const char *idle_parts, const char *key)
+bool lists_part(const char *idle_parts, const char *key)
 {
 	size_t n = strlen(key);
 	for (const char *at = idle_parts; (at = strstr(at, key)) != NULL; at += n) {
@@ -45,7 +45,7 @@ static struct tally tally_of(const struct summary *summary, size_t point, const 
 			const struct idle_cause cause = idle_cause_read(run->idle_causes, key);
 			tally.cause = tally.n == 0 ? cause : idle_cause_shared(tally.cause, cause);
 			tally.n++;
-			tally.n_idle += lists(run->idle_parts, key);
+			tally.n_idle += lists_part(run->idle_parts, key);
 		}
 	}
 	return tally;
@@ -110,6 +110,20 @@ static int64_t from_round(const struct scenario_part *part)
 static bool has_gradients(const struct summary *summary, size_t point)
 {
 	return part_has(&workload_registry, &scenario_point(summary->file, point)->workload, "offers gradients");
+}
+
+/* The simulated time of a point's longest run; infinite if a run has failed. */
+static double summary_longest_s(const struct summary *summary, size_t point)
+{
+	double longest = 0;
+	for (size_t r = 0; r < summary->n_replications; r++) {
+		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
+		if (run->present && isnan(run->simulated_s)) {
+			return INFINITY;
+		}
+		longest = run->present && run->simulated_s > longest ? run->simulated_s : longest;
+	}
+	return longest;
 }
 
 static double most_items(const struct summary *summary, size_t point)

@@ -8,6 +8,7 @@
 #include "protocols/protocol.h"
 #include "base/param_kind.h"
 #include "base/text.h"
+#include "lab/run.h"
 #include "lab/trace.h"
 #include "scenarios/study.h"
 #include "workloads/honest_range.h"
@@ -17,45 +18,41 @@
 #include <stdlib.h>
 #include <string.h>
 
-double summary_longest_s(const struct summary *summary, size_t point)
-{
-	double longest = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		if (run->present && isnan(run->simulated_s)) {
-			return INFINITY;
-		}
-		longest = run->present && run->simulated_s > longest ? run->simulated_s : longest;
-	}
-	return longest;
-}
-
 /* The time in which an attack acted, and the end of the run. */
 struct span {
 	double from_s, until_s, end_s;
 };
 
-/* Is attack i one on predictions that acts in much less than the whole run? */
-static bool is_short(const struct summary *summary, size_t point, size_t i, struct span *span)
+static struct span span_of(const struct scenario *scenario, size_t attack, const struct run_values *run)
 {
-	const struct scenario *scenario = scenario_point(summary->file, point);
-	if (i >= scenario->attacks.n) {
-		return false;
-	}
-	const struct attack *attack = (const void *)scenario->attacks.values[i].plugin;
-	const struct attack_common *common = scenario->attacks.values[i].settings;
-	double end_s = summary_longest_s(summary, point);
-	*span = (struct span){sim_time_to_s(common->from_ns), fmin(sim_time_to_s(common->until_ns), end_s), end_s};
-	return isfinite(end_s) && attack_on_predictions(attack) && attack->poison == NULL && span->from_s < span->until_s &&
-		span->until_s - span->from_s <= .9 * end_s && attack_number(common, attack_n_candidates(scenario, i)) > 0;
+	const struct attack_common *common = scenario->attacks.values[attack].settings;
+	const double end_s = run->simulated_s;
+	return (struct span){
+		fmin(sim_time_to_s(common->from_ns), end_s), fmin(sim_time_to_s(common->until_ns), end_s), end_s};
 }
 
-/* The point's first such attack; SIZE_MAX: it has none. */
-static size_t first_short(const struct summary *summary, size_t point, struct span *span)
+/* Is attack i one on predictions that acts in much less than the whole run? */
+static bool is_short(const struct scenario *scenario, size_t i, const struct run_values *run)
 {
-	for (size_t i = 0; i < scenario_point(summary->file, point)->attacks.n; i++) {
-		if (is_short(summary, point, i, span)) {
-			return i;
+	const struct attack *attack = (const void *)scenario->attacks.values[i].plugin;
+	const struct span span = span_of(scenario, i, run);
+	char key[32];
+	snprintf(key, sizeof(key), "attacks.%zu", i);
+	return attack_on_predictions(attack) && attack->poison == NULL && span.from_s < span.until_s &&
+		span.until_s - span.from_s <= .9 * span.end_s && !lists_part(run->idle_parts, key) &&
+		attack_number(scenario->attacks.values[i].settings, attack_n_candidates(scenario, i)) > 0;
+}
+
+/* The first attack that is short in some run of the point; SIZE_MAX: there is none. */
+static size_t first_short(const struct summary *summary, size_t point)
+{
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	const struct run_values *runs = &summary->runs[point * summary->n_replications];
+	for (size_t i = 0; i < scenario->attacks.n; i++) {
+		for (size_t r = 0; r < summary->n_replications; r++) {
+			if (runs[r].present && is_short(scenario, i, &runs[r])) {
+				return i;
+			}
 		}
 	}
 	return SIZE_MAX;
@@ -64,22 +61,28 @@ static size_t first_short(const struct summary *summary, size_t point, struct sp
 static bool has_short_attack(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	struct span span;
-	return run == summary_first_run(summary, point) && first_short(summary, point, &span) != SIZE_MAX;
+	return run == summary_first_run(summary, point) && first_short(summary, point) != SIZE_MAX;
 }
 
 /* The errors and the corruption in the table are smaller than those under attack. */
 static void write_short_attack(
 	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
 {
-	struct span span = {0}, other = {0};
+	const size_t attack = first_short(summary, point);
+	struct span span = {0};
 	struct note_range percent = NOTE_RANGE_EMPTY;
 	bool is_shared = group->n_points > 0;
-	fprintf(out, "attacks.%zu acted in ", first_short(summary, point, &span));
-	for (size_t i = 0; i < group->n_points; i++) {
-		first_short(summary, group->points[i], &other);
-		note_range_add(&percent, rint(100 * (other.until_s - other.from_s) / other.end_s));
-		is_shared &= other.from_s == span.from_s && other.until_s == span.until_s && other.end_s == span.end_s;
+	fprintf(out, "attacks.%zu acted in ", attack);
+	for (size_t i = 0; i < group->n_points * summary->n_replications; i++) {
+		const size_t p = group->points[i / summary->n_replications];
+		const struct run_values *run = &summary->runs[p * summary->n_replications + i % summary->n_replications];
+		if (!run->present || !(run->simulated_s > 0)) {
+			continue;
+		}
+		const struct span own = span_of(scenario_point(summary->file, p), attack, run);
+		span = span.end_s > 0 ? span : own;
+		note_range_add(&percent, rint(100 * (own.until_s - own.from_s) / own.end_s));
+		is_shared &= own.from_s == span.from_s && own.until_s == span.until_s && own.end_s == span.end_s;
 	}
 	note_range_print(percent, " %", out);
 	fputs(" of the run", out);
@@ -348,14 +351,18 @@ static void print_undecided(const struct summary *summary, FILE *out)
 	}
 }
 
-/* The number of validators that attack the protocol itself, and not only lie about predictions. */
-static uint32_t n_attackers(const struct scenario *scenario)
+/* The number of validators that attack the protocol itself, and not only lie about predictions. Each run draws its own. */
+static uint32_t n_attackers(const struct summary *summary, size_t point, const struct run_values *run)
 {
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	const size_t replication = (size_t)(run - summary->runs) % summary->n_replications;
+	const uint64_t seed = run_seed(
+		&(struct run_request){.file = summary->file, .point = point, .replication = replication});
 	uint32_t n = 0, n_validators = (uint32_t)scenario->n_validators;
 	bool *attackers = memory_zeroed(2 * (size_t)n_validators, sizeof(*attackers)), *of_one = attackers + n_validators;
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		if (attack_on_nodes((const void *)scenario->attacks.values[i].plugin)) {
-			attack_nodes(scenario->attacks.values[i].settings, scenario->seed, n_validators, of_one);
+			attack_nodes(scenario->attacks.values[i].settings, seed, n_validators, of_one);
 			for (uint32_t k = 0; k < n_validators; k++) {
 				n += of_one[k] && !attackers[k];
 				attackers[k] |= of_one[k];
@@ -379,7 +386,7 @@ static bool has_too_many_attackers(
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
 	return run->verdict == VERDICT_COMPLETED && scenario->attacks.n > 0 &&
 		!protocol->solo && /* solo: f has no meaning */
-		n_attackers(scenario) > n_tolerated(scenario);
+		n_attackers(summary, point, run) > n_tolerated(scenario);
 }
 
 static void write_attackers(
@@ -388,8 +395,17 @@ static void write_attackers(
 	const struct scenario *scenario = scenario_point(summary->file, point);
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
 	struct note_range n = NOTE_RANGE_EMPTY;
-	for (size_t i = 0; i < group->n_points; i++) {
-		note_range_add(&n, n_attackers(scenario_point(summary->file, group->points[i])));
+	size_t n_present = 0;
+	for (size_t i = 0; i < group->n_points * summary->n_replications; i++) {
+		const size_t p = group->points[i / summary->n_replications];
+		const struct run_values *run = &summary->runs[p * summary->n_replications + i % summary->n_replications];
+		n_present += run->present;
+		if (run->present && has_too_many_attackers(summary, p, run, NULL)) {
+			note_range_add(&n, n_attackers(summary, p, run));
+		}
+	}
+	if (group->n_runs < n_present) {
+		fprintf(out, "in %zu of %zu runs, ", group->n_runs, n_present);
 	}
 	char tolerated[20] = "crashes only";
 	if (protocol->byzantine) {

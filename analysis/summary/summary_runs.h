@@ -96,8 +96,8 @@ void note_range_print(struct note_range range, const char *unit, FILE *out);
 
 /* Prints notes on ties, and on reports that a quorum leaves out. */
 void vote_notes(const struct summary *summary, FILE *out);
-/* The simulated time of a point's longest run; infinite if a run has failed. */
-double summary_longest_s(const struct summary *summary, size_t point);
+/* Is a key, such as "attacks.0", among a run's `idle_parts`? */
+bool lists_part(const char *idle_parts, const char *key);
 /* The first completed run that leaves a validator behind; NULL: there is none. */
 const struct run_values *summary_first_behind(const struct summary *summary);
 /* Prints all notes below the table. */

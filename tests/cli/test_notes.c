@@ -383,6 +383,10 @@ TEST(tells_what_makes_protocols_incomparable)
 		"validators: 4\nstop: {items: 20}\nworkload: dimweight\nprotocol: raft\n"
 		"attacks: [{kind: inflation, nodes: [0]}]\nsweep: {attacks.0.nodes: [[0], [2]]}\n");
 	expect("$SYNOD run liar.yaml -q", 0, "note: validator 0 leads with raft, and its own prediction is always in time");
+	expect("$SYNOD run liar.yaml -q --set 'faults=[{kind: crash, nodes: [0]}]' | grep -c 'always in time'", 1, "0\n");
+	expect("$SYNOD run liar.yaml -q --set protocol.initial_leader=none | grep -c 'always in time'", 1, "0\n");
+	expect("$SYNOD run liar.yaml -q --set 'sweep.faults=[[], [{kind: crash, nodes: [0]}]]'", 0,
+		"note: in some of the runs, validator 0 leads with raft");
 	expect("$SYNOD run liar.yaml -q --set protocol=tendermint | grep -c 'always in time'", 1, "0\n");
 	write_file("three.yaml",
 		"validators: 4\nstop: {items: 20}\nworkload: requests\n"
@@ -507,6 +511,43 @@ TEST(a_note_of_a_sweep_agrees_with_that_of_each_point_alone)
 		LIAR "attacks: [{kind: inflation, nodes: [1]}]\nsweep: {attacks.0.from: [5 s, 6 s, 7 s, 8 s, 9 s]}\n");
 	expect("$SYNOD run many.yaml -q | grep -c 'never took'", 0, "3\n");
 	expect("$SYNOD run many.yaml -q", 0, "note: attacks.0.from 8 s and above: the last note also applies");
+}
+
+/* A shard with a single run says what is true of this run. In each scenario, the runs differ in what the note is about. */
+TEST(a_note_agrees_with_that_of_each_replication_alone)
+{
+	static const char *const cases[][2] = {
+		{"validators: 4\nprotocol: raft\nworkload: {kind: vector, arrivals: {kind: poisson, rate: 2 /s}}\n"
+		 "stop: {items: 12}\nattacks: [{kind: sign-flip, nodes: [1], from: 2 s}]\n",
+			"acted in"},
+		{PBFT "stop: {items: 2}\nattacks: [{kind: double-vote, count: 2}, {kind: double-vote, nodes: [1, 2]}]\n",
+			"tolerates"},
+		{PBFT
+			"seed: 3\nstop: {items: 2}\nattacks: [{kind: double-vote, count: 1}, {kind: double-vote, nodes: [1, 2]}]\n",
+			"tolerates"},
+	};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char text[300];
+		snprintf(text, sizeof(text), "%sreplications: 6\n", cases[i][0]);
+		write_file("runs.yaml", text);
+		char *all = notes_with("run runs.yaml -q", cases[i][1]);
+		int n_noted = 0, n_equal = 0;
+		for (int r = 0; r < 6; r++) {
+			snprintf(text, sizeof(text), "run runs.yaml -q --shard %d/6 --force -o one.h5", r);
+			char *own = notes_with(text, cases[i][1]);
+			if (own[0] != '\0' && (all[0] == '\0' || !covers(all, own))) {
+				fail_msg("%sAll runs say:\n%sRun %d alone says:\n%s", cases[i][0], all, r, own);
+			}
+			n_noted += own[0] != '\0';
+			n_equal += strcmp(own, all) == 0;
+			free(own);
+		}
+		assert_true(n_noted > 0 && n_equal < 6);
+		free(all);
+	}
+	/* The engine's own count: four runs of the last scenario have three attackers, and two have two. */
+	expect("$SYNOD run runs.yaml -q --kpi attackers", 0, "2.6667");
+	expect("$SYNOD run runs.yaml -q", 0, "note: in 4 of 6 runs, 3 validators");
 }
 
 /* The second table has nothing to show of runs that failed. */

@@ -170,6 +170,26 @@ TEST(captions_state_bounds_and_rounding)
 		0, "rounded to whole validators: 20 % is 1 of 4, 20 % is 2 of 8.");
 }
 
+/* The table's five sources are the validators. Under the mean, every liar corrupts every item. */
+TEST(captions_of_a_table_with_constant_results)
+{
+	write_file("five.csv", "a,b,c,d,e,truth\n9,9,9,9,9,9\n8,8,8,8,8,8\n7,7,7,7,7,7\n");
+	write_file("five.yaml",
+		"workload: {kind: readings, data: five.csv, truth: truth, quorum: n}\nprotocol: pbft\naggregator: mean\n"
+		"replications: 5\nattacks: [{kind: targeted, fraction: 0.25, offset: 90}]\nrecord: [series]\n");
+	expect("$SYNOD run five.yaml -q -o five.h5 --set 'sweep={attacks.0.fraction: [0, 0.25, 0.55]}' && "
+		   "$SYNOD stats five.h5 --kpi mae --words",
+		0, "rounded to whole validators: 25 % is 1 attacker, 55 % is 3 attackers.");
+	expect("$SYNOD plot five.h5 --kind accuracy --note '' -o bars.svg", 0, "are drawn without their interval.");
+	expect("grep -c ' 100 nan nan 5' bars.dat", 0, "2\n");
+	expect("$SYNOD plot five.h5 --kind line --kpi corruption_rate --note '' -o line.svg", 0, "without their interval.");
+	expect("grep -c ' nan nan 5' line.dat", 0, "3\n");
+	expect("$SYNOD plot five.h5 --kind line --kpi mae --note '' -o mae.svg | grep -c 'their interval'", 1, "0\n");
+	expect("$SYNOD run five.yaml -q -o flat.h5 --set series.window=40ms && "
+		   "$SYNOD plot flat.h5 --kind series --kpi corruption_rate -o flat.svg && cat flat.gp",
+		0, "set xrange [0:");
+}
+
 /* Runs a scenario of Raft with these further keys, and looks for a text among the answers of its report. */
 static void expect_answer(const char *keys, const char *wanted)
 {
