@@ -10,9 +10,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A row with its setting of all factors except one. */
+#define UNSHARED_NAMED 4 /* settings in a caption */
+
+/* A row with its setting of some factors. */
 struct setting {
-	uint64_t others;
+	uint64_t code;
 	int64_t replication;
 	size_t row;
 };
@@ -20,7 +22,7 @@ struct setting {
 static int compare_settings(const void *a, const void *b)
 {
 	const struct setting *x = a, *y = b;
-	return x->others != y->others          ? ORDER(x->others, y->others)
+	return x->code != y->code              ? ORDER(x->code, y->code)
 		: x->replication != y->replication ? ORDER(x->replication, y->replication)
 										   : ORDER(x->row, y->row);
 }
@@ -30,38 +32,72 @@ static bool same(double a, double b)
 	return a == b || (isnan(a) && isnan(b));
 }
 
-/* Do runs exist that differ only in this factor, and are all their values equal? */
-static bool factor_inert(const struct layout *layout, size_t f, const double *const *sets, size_t n_sets)
+/* The used rows, sorted by their setting of the factors in the set of bits `keys`, and then by replication. The caller frees
+ * the result. */
+static struct setting *sort_settings(const struct layout *layout, uint32_t keys, size_t *n)
 {
 	const struct frame *frame = layout->frame;
 	struct setting *settings = memory_zeroed(frame->n_rows, sizeof(*settings));
-	size_t n = 0, n_pairs = 0;
+	*n = 0;
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		if (!layout->used[row]) {
 			continue;
 		}
-		uint64_t others = 0;
-		for (size_t i = 0; i < frame->n_factors; i++) {
-			if (i != f) {
-				others = others * frame->factors[i].n_levels + frame->factors[i].of_row[row];
+		uint64_t code = 0;
+		for (size_t f = 0; f < frame->n_factors; f++) {
+			if (keys >> f & 1) {
+				code = code * frame->factors[f].n_levels + frame->factors[f].of_row[row];
 			}
 		}
-		settings[n++] = (struct setting){others, frame->replication[row], row};
+		settings[(*n)++] = (struct setting){code, frame->replication[row], row};
 	}
-	sort_stable(settings, n, sizeof(*settings), compare_settings);
-	bool inert = true;
-	for (size_t i = 1; i < n && inert; i++) {
-		const struct setting *a = &settings[i - 1], *b = &settings[i];
-		if (a->others != b->others || a->replication != b->replication) {
+	sort_stable(settings, *n, sizeof(*settings), compare_settings);
+	return settings;
+}
+
+/* The level that stands for all levels that are linked with this one. A link is 1 + a level, or 0. */
+static size_t linked_level(const size_t *links, size_t level)
+{
+	while (links[level] != 0) {
+		level = links[level] - 1;
+	}
+	return level;
+}
+
+/* A factor is inert if runs with the same setting of `others` have equal values, and such runs link all of its levels. Each
+ * setting then keeps the first level that it has, which in an incomplete grid need not be the factor's first. */
+static bool drop_if_inert(struct layout *layout, size_t f, uint32_t others)
+{
+	const struct factor *factor = &layout->frame->factors[f];
+	size_t n, n_links = 0, *links = memory_zeroed(factor->n_levels, sizeof(*links));
+	struct setting *settings = sort_settings(layout, others, &n);
+	bool inert = true, *dropped = memory_zeroed(layout->frame->n_rows, sizeof(*dropped));
+	for (size_t i = 1, kept = settings[0].row; i < n && inert; i++) {
+		const size_t row = settings[i].row;
+		if (settings[i].code != settings[i - 1].code || settings[i].replication != settings[i - 1].replication) {
+			kept = row;
 			continue;
 		}
-		n_pairs++;
-		for (size_t s = 0; s < n_sets; s++) {
-			inert = inert && same(sets[s][a->row], sets[s][b->row]);
+		for (size_t s = 0; s < layout->n_sets; s++) {
+			inert = inert && same(layout->sets[s][kept], layout->sets[s][row]);
 		}
+		const size_t a = linked_level(links, factor->of_row[kept]), b = linked_level(links, factor->of_row[row]);
+		if (a != b) {
+			links[b] = a + 1;
+			n_links++;
+		}
+		const bool earlier = factor->of_row[row] < factor->of_row[kept];
+		dropped[earlier ? kept : row] = true;
+		kept = earlier ? row : kept;
 	}
+	inert = inert && n_links + 1 == factor->n_levels;
+	for (size_t row = 0; row < layout->frame->n_rows && inert; row++) {
+		layout->used[row] = layout->used[row] && !dropped[row];
+	}
+	free(dropped);
 	free(settings);
-	return inert && n_pairs > 0;
+	free(links);
+	return inert;
 }
 
 /* Does each level of a occur with only one level of b? */
@@ -119,15 +155,14 @@ void layout_init(
 		}
 	}
 	size_t inert[FACTORS_MAX], n_inert = 0;
+	uint32_t active = UINT32_MAX; /* the factors that are not known to be inert */
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if (frame->factors[f].n_levels < 2) {
 			continue;
 		}
-		if (!(keep >> f & 1) && factor_inert(layout, f, sets, n_sets)) {
+		if (!(keep >> f & 1) && drop_if_inert(layout, f, active & ~(1u << f))) {
 			inert[n_inert++] = f;
-			for (size_t row = 0; row < frame->n_rows; row++) {
-				layout->used[row] = layout->used[row] && frame->factors[f].of_row[row] == 0;
-			}
+			active &= ~(1u << f);
 		} else {
 			layout->unassigned[f] = true;
 		}
@@ -370,9 +405,81 @@ static void fix_numbers(struct layout *layout)
 	}
 }
 
+/* Counts the places of the figure at which each setting of the averaged keys has runs. `n_places` is indexed by the first
+ * row of the setting, which `first` receives for each used row. Returns the number of all places. */
+static size_t count_places(const struct layout *layout, uint32_t averaged, size_t *first, size_t *n_places)
+{
+	uint32_t placed = 0;
+	for (const struct axis *axis = layout->axes; axis < layout->axes + AXIS_N; axis++) {
+		for (size_t i = 0; i < axis->n_factors; i++) {
+			placed |= 1u << axis->factors[i];
+		}
+	}
+	size_t n, n_all = 0, *last_place = memory_zeroed(layout->frame->n_rows, sizeof(*last_place));
+	struct setting *settings = sort_settings(layout, averaged, &n);
+	for (size_t i = 0; i < n; i++) {
+		const bool begins = i == 0 || settings[i].code != settings[i - 1].code;
+		first[settings[i].row] = begins ? settings[i].row : first[settings[i - 1].row];
+	}
+	free(settings);
+	settings = sort_settings(layout, placed, &n);
+	for (size_t i = 0; i < n; i++) {
+		const size_t setting = first[settings[i].row];
+		n_all += i == 0 || settings[i].code != settings[i - 1].code;
+		n_places[setting] += last_place[setting] != n_all;
+		last_place[setting] = n_all;
+	}
+	free(settings);
+	free(last_place);
+	return n_all;
+}
+
+/* Means over different settings cannot be compared. Leaves out the settings of averaged keys that some place lacks, unless
+ * none would remain. */
+static void keep_shared_settings(struct layout *layout)
+{
+	const struct frame *frame = layout->frame;
+	uint32_t averaged = 0;
+	for (size_t f = 0; f < frame->n_factors; f++) {
+		averaged |= (uint32_t)layout->unassigned[f] << f;
+	}
+	if (averaged == 0) {
+		return;
+	}
+	size_t *first = memory_zeroed(2 * frame->n_rows, sizeof(*first)), *n_places = first + frame->n_rows;
+	size_t n_all = count_places(layout, averaged, first, n_places), n_unshared = 0;
+	layout->unlike = true;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		layout->unlike = layout->unlike && n_places[row] < n_all;
+	}
+	for (size_t row = 0; row < frame->n_rows && !layout->unlike; row++) {
+		if (!layout->used[row] || n_places[first[row]] == n_all) {
+			continue;
+		}
+		layout->used[row] = false;
+		if (first[row] != row || ++n_unshared > UNSHARED_NAMED) {
+			continue;
+		}
+		const char *before = n_unshared > 1 ? " or " : "";
+		for (size_t f = 0; f < frame->n_factors; f++) {
+			if (layout->unassigned[f]) {
+				char word[LABEL_MAX];
+				factor_level_label(word, &frame->factors[f], frame->factors[f].of_row[row]);
+				text_append(layout->unshared, sizeof(layout->unshared), "%s%s", before, word);
+				before = " and ";
+			}
+		}
+	}
+	if (n_unshared > UNSHARED_NAMED) {
+		text_append(layout->unshared, sizeof(layout->unshared), " or %zu more", n_unshared - UNSHARED_NAMED);
+	}
+	free(first);
+}
+
 void layout_finish(struct layout *layout)
 {
 	fix_numbers(layout);
+	keep_shared_settings(layout);
 	for (size_t a = 0; a < AXIS_N; a++) {
 		axis_number(&layout->axes[a], layout, a == AXIS_X && layout->axes[a].n_factors == 1);
 	}

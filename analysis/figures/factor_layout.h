@@ -1,9 +1,10 @@
 /* The place of each run in a figure: swept keys become the x axis, colours, tints or panels.
  *
  * Other keys are treated in one of four ways, which the caption states. A key is *inert* if changing it alone changes no
- * value in any replication; only its first level is used. A key that changes together with another one (`zip`) is its
- * *alias*, and left out. Of the remaining keys, numbers are *fixed* at the largest one for which the most runs have values,
- * since a mean over 4 and 64 validators describes no system. Other keys are *averaged* within each replication. */
+ * value in any replication; each setting of the other keys uses the first level that it has. A key that changes together
+ * with another one (`zip`) is its *alias*, and left out. Of the remaining keys, numbers are *fixed* at the largest one
+ * for which the most runs have values, since a mean over 4 and 64 validators describes no system. Other keys are
+ * *averaged* within each replication, over the settings that all places of the figure have. */
 #ifndef ANALYSIS_FACTOR_LAYOUT_H
 #define ANALYSIS_FACTOR_LAYOUT_H
 
@@ -41,6 +42,8 @@ struct layout {
 	char aliased[256];            /* "faults and validators" */
 	char fixed[256];              /* "64 validators and 5 attackers" */
 	char equal[256];              /* "mad = iqr": panels that layout_merge_panels left out */
+	char unshared[256];           /* "alie or fang": settings of averaged keys that are left out */
+	bool unlike;                  /* no setting of the averaged keys exists at all places */
 	bool without_unsafe;          /* unsafe runs have no value */
 	const double *sets[SETS_MAX]; /* of layout_init */
 	size_t n_sets;

@@ -64,6 +64,12 @@ void layout_describe(const struct layout *layout, const char *subject, char *out
 		}
 		describe(subject, "averaged over ", averaged, " within each replication", out, size);
 	}
+	if (layout->unshared[0] != '\0') {
+		describe(subject, "runs with ", layout->unshared, " are left out, since some points have none", out, size);
+	}
+	if (layout->unlike) {
+		describe(subject, "the points are means over different settings", "", ", and cannot be compared", out, size);
+	}
 	if (layout->fixed[0] != '\0') {
 		describe(subject, "only runs with ", layout->fixed, "", out, size);
 	}

@@ -294,8 +294,14 @@ static bool shows_cases(const struct layout *layout)
 	return shows;
 }
 
+static bool is_about(const char *condition, const struct factor *factor)
+{
+	const size_t length = strcspn(condition, "=");
+	return strlen(factor->key) == length && strncmp(factor->key, condition, length) == 0;
+}
+
 /* Says which runs the panel shows, and what became of the keys that are not in it. */
-static void describe(const struct view *view, const struct frame *all, char *out, size_t size)
+static void describe(const struct view *view, const struct figure_job *job, char *out, size_t size)
 {
 	const struct panel_texts *where = &view->stated->where;
 	const struct factor *named[FACTORS_MAX];
@@ -304,10 +310,12 @@ static void describe(const struct view *view, const struct frame *all, char *out
 		const struct factor *factor = &view->frame.factors[f];
 		bool is_named = false;
 		for (size_t i = 0; i < where->n; i++) {
-			const size_t length = strcspn(where->texts[i], "=");
-			is_named |= strlen(factor->key) == length && strncmp(factor->key, where->texts[i], length) == 0;
+			is_named |= is_about(where->texts[i], factor) && factor->n_levels < job->frame->factors[f].n_levels;
 		}
-		if (is_named && factor->n_levels < all->factors[f].n_levels) {
+		for (size_t i = 0; i < job->request->n_where; i++) {
+			is_named |= is_about(job->request->where[i], factor);
+		}
+		if (is_named) {
 			named[n_named++] = factor;
 		}
 	}
@@ -322,6 +330,15 @@ static void describe(const struct view *view, const struct frame *all, char *out
 	}
 	text_append(out, size, n_named > 0 ? "." : "");
 	char more[800] = "";
+	for (size_t i = 0; i < job->request->n_where; i++) {
+		bool is_swept = false;
+		for (size_t f = 0; f < view->frame.n_factors; f++) {
+			is_swept |= is_about(job->request->where[i], &view->frame.factors[f]);
+		}
+		if (!is_swept) {
+			text_append(more, sizeof(more), " Selected by %s.", job->request->where[i]);
+		}
+	}
 	struct layout layout = view->layout;
 	if (layout_n_unassigned(&layout) == 0 && shows_cases(&layout)) {
 		layout.aliased[0] = '\0'; /* the names of the cases stand for the keys that are zipped with them */
@@ -410,7 +427,7 @@ static enum figure_outcome draw_views(
 	for (size_t i = 0; i < n; i++) {
 		titles[i] = views[i].title;
 		page_fit_label(&page, views[i].y_label);
-		describe(&views[i], job->frame, caption, sizeof(caption));
+		describe(&views[i], job, caption, sizeof(caption));
 	}
 	struct plot plot;
 	plot_measure(&plot, job->request, &page);

@@ -68,6 +68,9 @@ static void find_points(struct report_rows *rows)
 static bool has_values(const struct frame *frame, const struct kpi *kpi, double *values)
 {
 	bool known = kpi != NULL && frame_values(frame, kpi->name, values), says = false;
+	if (known) {
+		frame_leave_out_unsafe(frame, kpi->name, values);
+	}
 	for (size_t row = 0; known && row < frame->n_rows; row++) {
 		says = says || (isfinite(values[row]) && (values[row] != 0 || !kpi->shown.not_zero));
 	}
@@ -325,6 +328,9 @@ void report_table(FILE *out, const struct frame *frame, const struct kpi *const 
 	print_tables(out, &rows);
 	fputs("<p class=\"note\">", out);
 	print_same(out, &rows);
+	if (count_endings(frame, VERDICT_UNSAFE, 0, frame->n_rows) > 0) {
+		fputs("Costs, latencies and outages exclude unsafe runs. ", out);
+	}
 	fputs("Means over replications; in small print: their 95 % interval, or its half-width (Student’s t, of shares on "
 		  "the logit).</p>\n",
 		out);

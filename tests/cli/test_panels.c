@@ -39,6 +39,14 @@ TEST(the_caption_names_each_value_that_a_panel_keeps)
 		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && cat f.gp", 0, "Only runs with raft or pbft.");
 }
 
+TEST(the_caption_names_the_selection_of_the_command)
+{
+	expect_of(STUDY "panels: [{kpi: mae, x: attacks.0.count}]\n",
+		RUN "$SYNOD plot r.h5 -o f.svg --where aggregator=median --where verdict=completed > /dev/null && "
+			"grep font_note f.gp | cut -d \"'\" -f 2 | paste -s -d ' '",
+		0, "Only runs with median. Selected by verdict=completed.");
+}
+
 TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
 {
 #define ZIPPED(by) \

@@ -331,4 +331,19 @@ TEST(names_of_files_are_quoted)
 	expect("script -qec \"$SYNOD show '$(printf 'a\\033[31m.h5')'\" /dev/null", 3, "a\\x1b[31m.h5");
 }
 
+/* Only the runs with liars are unsafe, so only their row lacks the traffic. */
+TEST(the_table_leaves_out_the_costs_of_unsafe_runs)
+{
+	write_file("mixed.yaml",
+		"validators: 4\nstop: {time: 2 s}\nprotocol: pbft\nworkload: requests\n"
+		"zip: {case: [honest, lying], attacks: [[], [{kind: equivocate, nodes: [0, 1]}]]}\n");
+	expect("$SYNOD run mixed.yaml -q -o mixed.h5; $SYNOD report mixed.h5 -o mixed.html && cat mixed.html", 0,
+		"exclude unsafe runs. Means over replications");
+	expect("python3 -c 'import re; page = open(\"mixed.html\").read(); "
+		   "rows = [re.findall(\"<t[dh][ >].*?</t[dh]>\", row) for row in re.findall(\"(?s)<tr.*?</tr>\", page)]; "
+		   "columns = [column for head, *rest in zip(rows, rows[1:], rows[2:]) for column in zip(head, *rest)]; "
+		   "print([[chr(0x2013) in cell for cell in c[1:]] for c in columns if \"traffic per item\" in c[0]][0])'",
+		0, "[False, True]");
+}
+
 ALL_TESTS_WITH(prepare, NULL);
