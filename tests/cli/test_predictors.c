@@ -166,4 +166,26 @@ TEST(impossible_settings)
 	}
 }
 
+/* The first batch has 256 items, so each of three validators asks once for 20 items. */
+TEST(a_program_with_batches_is_asked_once_and_predicts_the_same)
+{
+	write_file("model.py",
+		"import json, sys\n"
+		"for line in sys.stdin:\n"
+		"    question, answer = json.loads(line), {}\n"
+		"    if 'x' in question and 'y' not in question:\n"
+		"        x = question['x']\n"
+		"        firsts = [row[0] for row in x] if isinstance(x[0], list) else x[::4]\n"
+		"        answer = {'y': [3 + first for first in firsts]}\n"
+		"        with open(sys.argv[1], 'a') as log: print(len(firsts), question.get('ahead'), file=log)\n"
+		"    print(json.dumps(answer), flush=True)\n");
+	write_file("b.yaml", "validators: 3\nprotocol: none\nworkload: dimweight\nstop: {items: 20}\n");
+	expect("for batch in off on; do $SYNOD run b.yaml -q --allow-external --json --kpi mae --set "
+		   "\"predictor={kind: external, command: python3 model.py $PWD/$batch.log, batch: $batch}\" "
+		   "| grep -o '\"mae\": {[^}]*' >$batch.txt || exit 1; done; cmp off.txt on.txt",
+		0, NULL);
+	expect("sort on.log | uniq -c", 0, " 3 256 True\n");
+	expect("! grep -v '256 True' on.log", 0, NULL);
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);

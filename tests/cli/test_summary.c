@@ -43,6 +43,14 @@ TEST(the_table_shows_outages_and_tails_only_where_they_matter)
 	expect_run("--set 'workload.arrivals=50 /s'", "p99 ms", "steady/s");
 }
 
+/* The application's own list replaces the usual columns, but not those that need an occasion. */
+TEST(readings_show_their_own_columns_and_an_outage)
+{
+	write_file("s.yaml", "validators: 4\nprotocol: pbft\nworkload: readings\nstop: {items: 5}\n");
+	expect_run("", " corrupted latency ms msgs/item 0 ", NULL);
+	expect_run("--set 'faults=[{kind: crash, nodes: [0], from: 0 s}]'", "outage ms", NULL);
+}
+
 TEST(kpi_chooses_columns_and_json_has_all)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: pbft\nstop: {items: 5}\nsweep: {workload: [requests, broadcast]}\n");

@@ -203,6 +203,18 @@ TEST(test_the_window_falls_back_in_an_idle_time)
 	}
 }
 
+/* Each byte of a message that has waited widens the window (RFC 5681), also if its last part does not fill it. So 1.5
+ * first windows leave a window of 2.5. */
+TEST(test_the_rest_of_a_message_that_waited_widens_the_window)
+{
+	for (int n_bytes_over = 0; n_bytes_over <= 1; n_bytes_over++) {
+		struct host *host = starting_slowly(SLOW_START_ON, INT64_MAX);
+		host_send(host, 0, 1, KIND, 3 * FIRST / 2, 0);
+		host_send_at(host, 100 * MS, 0, 1, KIND, 5 * FIRST / 2 + n_bytes_over, 1);
+		EXPECT(host, 30 * MS, (110 + 20 * n_bytes_over) * MS);
+	}
+}
+
 /* They preserve a window that has grown, and do not make it grow. */
 TEST(test_small_messages_leave_the_window_as_it_is)
 {

@@ -86,6 +86,8 @@ static const struct {
 	{TIMES, NULL, "time_s,requests\n0,10\n1,20\n", NULL, "how often each time occurs"},
 	{DELAYS, NULL, "rtt_ms,one_way_ms\n50,26\n", "delay 26", NULL},
 	{DELAYS, NULL, "delay_east\n5\n", "delay 5", "the unit of `delay_east` is taken to be ms"},
+	{TIMES, NULL, "date\n13/01/2020\n14/01/2020\nsoon\n", NULL, "no time in a usual form"},
+	{TIMES, NULL, "date\n13/01/2020\n14/01/2020\n01/15/2020\n", NULL, "earlier rows have another form"},
 	{TIMES, NULL, "time_min\n5\n", NULL, "does `min` mean minutes or minimum?"},
 	/* The only column that can be meant, never an identifier, a counter, a weight or a total. */
 	{TIMES, NULL, "id,time_s\n1,0.5\n", "time 0.5", NULL},

@@ -75,6 +75,12 @@ TEST(na_is_a_name_among_names)
 	expect_groups("g,v\nSA,1\nN/A,2\n,3\n", "SA;", "left out: 2 rows without a group");
 }
 
+/* A subtotal stands below a row with its name, and the header is no such row. */
+TEST(a_first_row_is_no_subtotal)
+{
+	expect_groups("g,v\ng Total,1\nb,2\nb Total,2\nc,3\n", "g Total;b;c;", "1 row with totals");
+}
+
 TEST(short_names_keep_their_case)
 {
 	expect_groups("g,v\n10 Mb,1\n10 MB,2\nx,3\nX,4\n", "10 Mb;10 MB;x;X;", NULL);

@@ -81,6 +81,9 @@ TEST(known_loss)
 	assert_near(gradient[0], (-1 + 3) / 4., 1e-15);
 	assert_near(gradient[1], (1 - 3) / 4., 1e-15);
 	assert_near(gradient[2], 0, 1e-15);
+	for (size_t i = 0; i < MODEL_ROOM(&shape); i++) {
+		room[i] = 7; /* what earlier work has left there must not count */
+	}
 	model_evaluate(&shape, weights, &samples, &evaluation, room);
 	assert_near(evaluation.loss, real_log(2), 1e-15);
 	assert_true(evaluation.accuracy == .5 && evaluation.worst == 0); /* a tie is the first class */

@@ -58,9 +58,7 @@ static int ascending(const void *a, const void *b)
 
 static void score_sample_sort(struct score_sample *score_sample)
 {
-	if (score_sample->n > 0) {
-		sort_stable(score_sample->values, score_sample->n, sizeof(*score_sample->values), ascending);
-	}
+	sort_stable(score_sample->values, score_sample->n, sizeof(*score_sample->values), ascending);
 }
 
 struct scores *scores_create(struct arena *arena, uint32_t n_identities)
