@@ -112,6 +112,15 @@ class Build:
         stored = [test for test in self.tests if test["name"] == STORED_SCENARIOS]
         return stored + [test for test in own if test not in stored]
 
+    def builds(self, command: list[str], errors: Optional[int]) -> bool:
+        """Runs the compiler. An interrupt waits for it, since a killed linker leaves its file behind."""
+        with subprocess.Popen(command, cwd=self.folder, env=os.environ | {"TMPDIR": str(self.scratch)}, stderr=errors,
+                              start_new_session=True) as process:
+            try:
+                return process.wait() == 0
+            finally:
+                process.wait()
+
     def compile(self, mutant: Mutant) -> bool:
         entry = self.compilers.get(mutant.path.resolve())
         if entry is None:
@@ -120,8 +129,7 @@ class Build:
         words = [word for word in words[:words.index("-MD")] if word not in ("ccache", "-Werror")]
         (self.scratch / "mutant.c").write_text(mutant.source())
         words += ["-w", "-iquote", str(mutant.path.resolve().parent), "-c", str(self.scratch / "mutant.c")]
-        done = subprocess.run(words + ["-o", str(self.scratch / "mutant.o")], cwd=self.folder, capture_output=True)
-        return done.returncode == 0
+        return self.builds(words + ["-o", str(self.scratch / "mutant.o")], subprocess.DEVNULL)
 
     def link(self, program: str, mutant: Mutant) -> Optional[Path]:
         """A copy of the program with the mutant, or None if the program does not contain the file.
@@ -137,7 +145,8 @@ class Build:
         if not copy.exists():
             at = words.index("-o")
             words[at + 1:at + 2] = [str(copy), str(self.scratch / "mutant.o"), "-Wl,--allow-multiple-definition"]
-            subprocess.run([word for word in words if word != output], cwd=self.folder, check=True)
+            if not self.builds([word for word in words if word != output], None):
+                sys.exit(f"{program} cannot be linked with the mutant {mutant}")
         return copy
 
     def remove_copies(self) -> None:
@@ -216,6 +225,7 @@ def main() -> int:
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     n_tried = n_caught = 0
+    is_interrupted = False
     with tempfile.TemporaryDirectory(prefix="mutant-") as scratch:
         folders = arguments.build or [Path("build"), *Path().glob("build-san")]
         builds = [Build(folder.resolve(), Path(scratch)) for folder in folders]
@@ -243,12 +253,13 @@ def main() -> int:
                     n_caught += catcher is not None
                     print(f"{mutant}: " + ("SURVIVED" if catcher is None else f"caught by {catcher}"), flush=True)
         except KeyboardInterrupt:
+            is_interrupted = True
             print("interrupted")
         finally:
             for other in builds:
                 other.remove_copies()
     print(f"The tests caught {n_caught} of {n_tried} mutants.")
-    return 0 if n_caught == n_tried else 1
+    return 0 if n_caught == n_tried and not is_interrupted else 1
 
 
 if __name__ == "__main__":
