@@ -27,15 +27,26 @@ struct slope_test {
 	size_t n_tests;
 };
 
+/* The residuals of three means have a shape that follows from the spacing alone, so their tests say nothing. */
+static bool has_tested_residuals(const struct fit *fit)
+{
+	return fit->slope.n > 3 && !isnan(fit->normal_p);
+}
+
+static bool fits_badly(const struct fit *fit)
+{
+	return has_tested_residuals(fit) && (fit->normal_p < .05 || fit->runs_p < .05);
+}
+
 static void print_doubt(FILE *out, const struct fit *fit)
 {
-	if (isnan(fit->normal_p)) {
+	if (!has_tested_residuals(fit)) {
 		return;
 	}
 	char normal[24], runs[24];
 	fprintf(out, "    residuals: Shapiro-Wilk test %s, Wald-Wolfowitz test of their signs %s",
 		p_words(fit->normal_p, normal), p_words(fit->runs_p, runs));
-	fprintf(out, "%s\n", fit->normal_p < .05 || fit->runs_p < .05 ? ": a straight line does not fit well" : "");
+	fprintf(out, "%s\n", fits_badly(fit) ? ": a straight line does not fit well" : "");
 }
 
 static void print_table(const struct kpi_data *data, const struct line *line, FILE *out)
@@ -115,8 +126,7 @@ static void print_words(const struct kpi_data *data, const struct line *line, st
 	fprintf(out, " (95 %% CI %s to %s) %sof %s (least squares through %s%zu means%s%s).\n",
 		digits_words(fit->slope.low * scale, low), digits_words(fit->slope.high * scale, high),
 		line->logarithmic ? "" : per, data->grouping.key, line->logarithmic ? "the logarithms of " : "", line->n,
-		corrected,
-		fit->normal_p < .05 || fit->runs_p < .05 ? "; the residuals show that this line does not fit well" : "");
+		corrected, fits_badly(fit) ? "; the residuals show that this line does not fit well" : "");
 }
 
 static bool begins_with_number(const char *text)
