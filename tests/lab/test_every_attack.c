@@ -134,8 +134,11 @@ static void behaves_outside(const struct protocol *protocol, const struct attack
 	static const char *const latencies[] = {"constant, value: 10 ms", "uniform, min: 5 ms, max: 15 ms"};
 	bool predicts = attack_on_predictions(attack);
 	/* Sailfish commits a block while requests for it are under way. The graph answers these only if someone may withhold
-	 * the block, and the answers shift the random delays of later messages. */
-	size_t n_latencies = strcmp(protocol->plugin.name, "sailfish") == 0 ? 1 : 2;
+	 * the block, and the answers shift the random delays of later messages. In an exchange, no client asks an attacker,
+	 * so that other validators with other delays answer. */
+	const bool exchanges = protocol->plugin.facts != NULL &&
+		strstr(protocol->plugin.facts, "offers an exchange") != NULL;
+	size_t n_latencies = exchanges || strcmp(protocol->plugin.name, "sailfish") == 0 ? 1 : 2;
 	for (size_t i = 0; i < n_latencies; i++) {
 		char text[202], one[200];
 		snprintf(text, sizeof(text), "[%s]", entry(one, attack, "[0]", ", from: 1000 s"));
