@@ -82,6 +82,7 @@ const struct fact_trait fact_traits[] = {
 		"`weighted-mean` takes its place."},
 	{"has breakdown point 0", "A single liar can move the result arbitrarily far."},
 	{"has breakdown point 1/2", "Liars need half of the reports to move the result arbitrarily far."},
+	{"has breakdown point faulty", "The rule is made for as many liars as its parameter `faulty` says."},
 	{"takes milliseconds", "A scorer judges latencies, which `eval` converts to this unit."},
 	{"has plain requests", "Each item of a workload is one opaque request, as the theory of protocols assumes."},
 	{"skips the work", "The workers of an attack submit results that they have not computed."},

@@ -105,7 +105,10 @@ static const struct range_bound *tolerance_of(const struct plugin_value *aggrega
 	if (plugin_declares(aggregator, "has breakdown point 1/2")) {
 		return &bounds[HALF_OF_REPORTS];
 	}
-	return range_rule_reads_faulty(aggregator) ? &bounds[FAULTY] : NULL;
+	const bool is_script = aggregator->plugin->self != 0; /* which gets `faulty`, but may ignore it */
+	const bool is_made_for_faulty = plugin_declares(aggregator, "has breakdown point faulty") ||
+		(!is_script && range_rule_reads_faulty(aggregator));
+	return is_made_for_faulty ? &bounds[FAULTY] : NULL;
 }
 
 bool range_rule_reads_faulty(const struct plugin_value *aggregator)

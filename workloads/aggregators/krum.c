@@ -89,7 +89,7 @@ static const struct param krum_params[] = {
 const struct aggregator aggregator_krum = {
 	.plugin = {PLUGIN("krum", krum_params, struct aggregator_common),
 		.summary = "the prediction closest to its n - f - 2 nearest others (f: `faulty`; Blanchard and others 2017)",
-		.facts = "depends on the order of reports", .finish = aggregator_finish},
+		.facts = "has breakdown point faulty, depends on the order of reports", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = krum_n_min,
 	.aggregate_rows = krum_aggregate,
@@ -154,7 +154,8 @@ static const struct param multi_krum_params[] = {
 const struct aggregator aggregator_multi_krum = {
 	.plugin = {PLUGIN("multi-krum", multi_krum_params, struct multi_krum_settings),
 		.summary = "mean of the `m` predictions with the best Krum scores (Blanchard and others 2017)",
-		.facts = "depends on the order of reports, removes nothing if faulty = 0 and m = auto",
+		.facts =
+			"has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0 and m = auto",
 		.finish = multi_krum_finish},
 	.uses_faulty = true,
 	.n_min = multi_krum_n_min,
@@ -274,7 +275,8 @@ const struct aggregator aggregator_bulyan = {
 	.plugin = {PLUGIN("bulyan", bulyan_params, struct aggregator_common),
 		.summary = "Krum selects n - 2f predictions; the result is the mean of the n - 4f nearest to their median (f: "
 				   "`faulty`; El Mhamdi and others 2018)",
-		.facts = "depends on the order of reports, removes nothing if faulty = 0", .finish = aggregator_finish},
+		.facts = "has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = bulyan_n_min,
 	.aggregate_rows = bulyan_aggregate,

@@ -62,7 +62,8 @@ static const struct param params[] = {
 const struct aggregator aggregator_monna = {
 	.plugin = {PLUGIN("monna", params, struct monna_settings),
 		.summary = "mean of the n - f predictions nearest to a trusted one (Farhadkhani and others 2023)",
-		.facts = "depends on the order of reports, removes nothing if faulty = 0", .finish = aggregator_finish},
+		.facts = "has breakdown point faulty, depends on the order of reports, removes nothing if faulty = 0",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
 	.aggregate_rows = aggregate_rows,

@@ -249,7 +249,7 @@ const struct aggregator aggregator_dnc = {
 	.plugin = {PLUGIN("dnc", dnc_params, struct dnc_settings),
 		.summary = "mean without the outliers along the direction of largest variance (divide and conquer; Shejwalkar, "
 				   "Houmansadr 2021)",
-		.facts = "removes nothing if faulty = 0", .finish = aggregator_finish},
+		.facts = "has breakdown point faulty, removes nothing if faulty = 0", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
 	.aggregate_rows = dnc_aggregate,
@@ -263,7 +263,7 @@ static const struct param caf_params[] = {
 const struct aggregator aggregator_caf = {
 	.plugin = {PLUGIN("caf", caf_params, struct aggregator_common),
 		.summary = "mean in which outliers lose weight step by step (Allouah and others 2025)",
-		.facts = "removes nothing if faulty = 0", .finish = aggregator_finish},
+		.facts = "has breakdown point faulty, removes nothing if faulty = 0", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
 	.aggregate_rows = caf_aggregate,
