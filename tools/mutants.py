@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """Plants small random faults in C files, one at a time, and says which ones no test notices.
 
-A mutant is compiled from a copy of its file, and linked into copies of the test programs. Neither the working tree nor
-the build changes, so the command may be interrupted at any time. Each mutant gets the stored scenarios, the tests of
-its folder, and the other tests that name its functions or plugins, until one fails or its time is over. If
-`./dev sanitize` has left its build, a survivor gets the second half of its time there: a wrong size or bound often
-shows only under the sanitizers.
+The command first builds all tests. A mutant is compiled from a copy of its file, and linked into copies of the test
+programs, so the command may be interrupted at any time. Each mutant gets the stored scenarios, the tests of its folder,
+and the other tests that name its functions or plugins, until one fails or its time is over. A survivor may therefore
+have a test that did not come in time; the stored scenarios alone take about ten seconds. If `./dev sanitize` has left
+its build, a survivor gets the second half of its time there: a wrong size or bound often shows only under the
+sanitizers.
 """
 import argparse
 import contextlib
@@ -91,6 +92,7 @@ class Build:
                                    for group in target["target_sources"] for path in group.get("sources", []))
             if own and not test["name"].startswith(OTHER_TESTS):
                 self.tests.append(test)
+        print(f"building the tests in {self.folder.name}, which takes minutes the first time", file=sys.stderr)
         subprocess.check_output(["ninja", *{name for test in self.tests for name in test["programs"]}], cwd=self.folder)
         commands = json.loads((self.folder / "compile_commands.json").read_text())
         self.compilers = {(self.folder / entry["file"]).resolve(): entry for entry in reversed(commands)}
@@ -263,4 +265,7 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit("interrupted")
