@@ -25,7 +25,7 @@ set multiplot
 set label 1 "how a run's time and memory grow (PBFT, one core)" at screen 0.013, 0.95 left font font_title tc rgb grey_dark
 set label 2 "time (ms)" at screen 0.013, 0.72 center rotate by 90 font font_text tc rgb grey_dark
 set label 3 "peak memory (MB)" at screen 0.013, 0.365 center rotate by 90 font font_text tc rgb grey_dark
-set label 4 "Logarithmic axes. The number is the exponent over the last three points. Median of three runs; memory with the program's own 5 MB." at screen 0.013, 0.04 left font font_note tc rgb grey_note
+set label 4 "Logarithmic axes. The number is the exponent over the last three points. Median of three runs; memory with the program's own 6 MB." at screen 0.013, 0.04 left font font_note tc rgb grey_note
 set logscale xy
 unset key
 do for [column = 2:3] {
