@@ -101,6 +101,7 @@ sim_sources = files(
   'network/mesh_flood.c',
   'network/mesh_links.c',
   'network/regions_measured.c',
+  'network/round_graph.c',
   'network/routes.c',
   'network/slow_start.c',
   'network/topology.c',

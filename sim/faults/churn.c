@@ -87,6 +87,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	churn->acted = &world->faults_acted[index];
 	world_key(world, &churn->stream.key, RANDOM_FAULT, (uint64_t)1 << 62 | index);
 	if (world->links != NULL) {
+		world->links->may_change = true;
 		fault_window_schedule(world,
 			&(struct fault_window){
 				.common = settings, .begins = "churn begins", .ends = "churn ends", .change = change, .state = churn});

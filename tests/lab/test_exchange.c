@@ -148,6 +148,27 @@ TEST(the_mean_keeps_the_average_and_shrinks_distances)
 	assert_near(distance_left("0,1,2,3,4,5", 6, "aggregator: mean"), 0, 1e-12);
 }
 
+TEST(churn_keeps_the_average_and_mixes_faster)
+{
+	assert_true(distance_left("0,1,2,3,4,5,6,7,8,9", 10, RING "aggregator: mean") > .2);
+	struct outcome *outcome = run_text(
+		"protocol: {kind: exchange, rounds: 60}\n" RING "aggregator: mean\n"
+		"faults: [{kind: churn, every: 3 ms}]\nworkload: {kind: readings, data: %s, classes: off}\n",
+		write_file(TABLE, "truth,a,b,c,d,e,f,g,h,i,j\n4.5,0,1,2,3,4,5,6,7,8,9\n"));
+	assert_run(outcome, "completed", "mae = 0 +- 1e-7, values_missed = 0");
+}
+
+TEST(under_churn_no_value_of_an_isolated_validator_is_mixed)
+{
+	struct outcome *outcome = run_on("5,5,5,5,5,5,900", 7, "{kind: exchange, rounds: 20, deadline: 30 ms}",
+		"network: {topology: ring, latency: {kind: exponential, mean: 20 ms}}\naggregator: mean\n"
+		"faults: [{kind: isolate, nodes: [6]}, {kind: churn, every: 5 ms}]");
+	for (size_t i = 0; i < 6; i++) {
+		assert_near(output_of(outcome, i), 5, 1e-12);
+	}
+	outcome_close(outcome);
+}
+
 TEST(a_rule_in_lua_has_a_memory_at_each_validator)
 {
 	char text[200];

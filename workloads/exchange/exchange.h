@@ -24,11 +24,16 @@ struct sent_value {
 	uint32_t n_heard; /* the peers whose values it has received for this round */
 };
 
+/* A late value has come during its receiver's next round. */
+enum arrival { NOT_HEARD, HEARD_IN_TIME, HEARD_LATE };
+
 struct exchange_round {
 	struct exchange_round *next_free;
-	struct sent_value *values; /* by validator */
-	bool *heard;               /* by link */
-	bool *is_planned;          /* by validator and audience: `lies` has the row that the colluders have agreed on */
+	struct sent_value *values;       /* by validator */
+	const struct round_graph *graph; /* NULL: nobody has sent yet */
+	struct round_graph own_graph;    /* if the graph changes */
+	uint8_t *heard;                  /* by link: enum arrival */
+	bool *is_planned; /* by validator and audience: `lies` has the row that the colluders have agreed on */
 };
 
 struct exchange_member {
@@ -47,7 +52,6 @@ struct exchange_series {
 	double *claims;                  /* by audience and validator: the claimed standard deviation; NULL: none */
 	struct exchange_member *members; /* by validator */
 	uint32_t n_passed;               /* the validators below this number have finished, or were down */
-	uint32_t *late;                  /* by link: 1 + the round of a value that has come one round late; 0: none */
 	struct exchange_round **rounds;  /* by number; those below first_round are NULL */
 	size_t first_round, n_made, capacity;
 	void *own; /* the application's, which it may reuse with the series; NULL at first */
@@ -91,10 +95,11 @@ struct exchange {
 	const struct exchange_settings *settings;
 	struct exchange_user user;
 	uint32_t n_validators, n_audiences;
-	size_t *first_link; /* by validator, and the number of all links at the end; a link has one direction */
-	bool *attacks;      /* by validator */
-	bool *has_skipped;  /* by validator: it was down when a series was closed that it had not finished */
-	bool lacks_outputs; /* such a validator has restarted */
+	struct round_graph graph;        /* at the start */
+	uint32_t *receivers;             /* scratch: room for all validators */
+	bool *attacks;                   /* by validator */
+	bool *has_skipped;               /* by validator: it was down when a series was closed that it had not finished */
+	bool lacks_outputs;              /* such a validator has restarted */
 	struct exchange_series **series; /* by subject; NULL: closed */
 	size_t oldest, n_series, capacity;
 	/* Free lists. */
@@ -132,10 +137,5 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 /* Lets the adversary speak for one validator or for all (NODE_NONE), with the rule as its defence. The caller sets the speech's
  * item, audience and arrays. Returns `sent`, or NULL if the one validator colludes. */
 const double *exchange_speak(const struct exchange *exchange, struct speech *speech, uint32_t node);
-
-static inline uint32_t exchange_n_peers(const struct exchange *exchange, uint32_t node)
-{
-	return (uint32_t)(exchange->first_link[node + 1] - exchange->first_link[node]);
-}
 
 #endif

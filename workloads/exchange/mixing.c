@@ -229,11 +229,33 @@ static void cancel_mixing(const struct exchange *exchange, uint32_t n, struct ar
 
 /* --- A validator's values --- */
 
-/* The weights of Metropolis and Hastings [xiao2004] are symmetric, so that the mean of all values stays the same. */
-static double link_weight(const struct exchange *exchange, uint32_t one, uint32_t other)
+static bool weighs_equally(const struct exchange *exchange, const struct round_graph *graph)
 {
-	const uint32_t a = exchange_n_peers(exchange, one), b = exchange_n_peers(exchange, other);
-	return 1. / (1 + (exchange->settings->weights == LINKS_METROPOLIS && b > a ? b : a));
+	return graph->weights == NULL && (graph->is_directed || exchange->settings->weights == LINKS_EQUAL);
+}
+
+/* The weight of the node's i-th sender. Those of Metropolis and Hastings [xiao2004] are symmetric, so that the mean of all values
+ * stays the same. */
+static double link_weight(const struct exchange *exchange, const struct round_graph *graph, uint32_t node, uint32_t i)
+{
+	const struct neighbourhood *around = &graph->of[node];
+	if (graph->weights != NULL) {
+		return graph->weights[around->first_link + i];
+	}
+	const uint32_t own = around->n_senders, other = graph->of[around->senders[i]].n_senders;
+	return 1. / (1 + (other > own && !weighs_equally(exchange, graph) ? other : own));
+}
+
+/* Has the sender's value of the round before come during the receiver's present round? */
+static bool has_late_value(const struct exchange_series *series, uint32_t sender, uint32_t receiver)
+{
+	const uint32_t number = series->members[receiver].round;
+	if (number == 0) {
+		return false;
+	}
+	const struct exchange_round *before = series->rounds[number - 1];
+	const size_t link = round_graph_link(before->graph, sender, receiver);
+	return link != SIZE_MAX && before->heard[link] == HEARD_LATE;
 }
 
 /* Lists the own value, and then those of the peers. An attacker mixes its own lie, as it executes its own report under other
@@ -242,23 +264,20 @@ static uint32_t gather(struct exchange *exchange, struct exchange_series *series
 {
 	const uint32_t number = series->members[node].round;
 	const struct exchange_round *round = series->rounds[number];
-	uint32_t n_peers, n = 1;
-	const uint32_t *peers = node_peers(&exchange->port->nodes[node], &n_peers);
+	const struct neighbourhood *around = &round->graph->of[node];
+	const uint32_t n_peers = around->n_senders, *peers = around->senders;
+	uint32_t n = 1;
 	const double *own = row_for(exchange, series, number, node, node);
 	if (exchange->attacks[node] && !all_finite(own, exchange->user.dims)) {
 		own = round->values[node].row;
 	}
-	exchange->received[0] = (struct received){own, node, link_weight(exchange, node, node)};
+	exchange->received[0] = (struct received){own, node, 1. / (1 + n_peers)};
 	for (uint32_t i = 0; i < n_peers; i++) {
-		const size_t link = exchange->first_link[node] + i;
-		const bool takes_late = is_overdue && !exchange->settings->is_dolev && number > 0 &&
-			series->late[link] == number;
-		if (round->heard[link] || takes_late) {
-			const uint32_t sent_in = round->heard[link] ? number : number - 1;
-			exchange->received[n++] = (struct received){
-				row_for(exchange, series, sent_in, peers[i], node), peers[i], link_weight(exchange, node, peers[i])};
+		const bool is_in_time = round->heard[around->first_link + i] == HEARD_IN_TIME;
+		if (is_in_time || (is_overdue && !exchange->settings->is_dolev && has_late_value(series, peers[i], node))) {
+			const double *row = row_for(exchange, series, is_in_time ? number : number - 1, peers[i], node);
+			exchange->received[n++] = (struct received){row, peers[i], link_weight(exchange, round->graph, node, i)};
 		}
-		series->late[link] = 0;
 	}
 	exchange->port->n_values += n_peers;
 	exchange->port->n_missed += n_peers - round->values[node].n_heard;
@@ -266,7 +285,7 @@ static uint32_t gather(struct exchange *exchange, struct exchange_series *series
 }
 
 /* Removes the rows that are no values, and completes the others. Returns their number. */
-static uint32_t complete(const struct exchange *exchange, uint32_t n)
+static uint32_t complete(const struct exchange *exchange, const struct round_graph *graph, uint32_t n)
 {
 	struct received *received = exchange->received;
 	const struct received own = received[0];
@@ -279,8 +298,11 @@ static uint32_t complete(const struct exchange *exchange, uint32_t n)
 			received[n_kept++] = received[i];
 		}
 	}
-	if (has_own && exchange->settings->weights == LINKS_METROPOLIS) {
-		received[0].weight += spare + (exchange_n_peers(exchange, own.sender) + 1 - n_kept) * own.weight;
+	const struct neighbourhood *around = &graph->of[own.sender];
+	if (has_own && graph->weights != NULL && n_kept == around->n_senders + 1) {
+		received[0].weight = around->own_weight;
+	} else if (has_own && !weighs_equally(exchange, graph)) {
+		received[0].weight += spare + (around->n_senders + 1 - n_kept) * own.weight;
 	}
 	/* In [dolev1986], a default replaces each missing value. Here it is the own value. */
 	while (has_own && exchange->settings->is_dolev && n_kept <= exchange->settings->wait) {
@@ -324,6 +346,7 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 {
 	struct arena scratch = {0};
 	const size_t dims = exchange->user.dims;
+	const struct round_graph *graph = series->rounds[series->members[node].round]->graph;
 	const uint32_t n = gather(exchange, series, node, is_overdue);
 	const double *own = exchange->received[0].row;
 	if (outside_attacked(exchange->outside) && !exchange->attacks[node]) {
@@ -333,7 +356,7 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 	struct exchange_member *member = &series->members[node];
 	struct rule_context context = context_of(exchange, series, member->round);
 	context.room = &room;
-	struct rows rows = rows_of(exchange, series, node, complete(exchange, n), &scratch);
+	struct rows rows = rows_of(exchange, series, node, complete(exchange, graph, n), &scratch);
 	double *row = series->rows + node * dims;
 	rows.context = &context;
 	rows.tied = &member->tied;
@@ -342,7 +365,7 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 		note_other_use(exchange->outside);
 	}
 	const bool is_alone = exchange->settings->wait == 0;
-	if (is_alone || !apply_rule(exchange, node, exchange_n_peers(exchange, node) + 1, rows, row, &scratch)) {
+	if (is_alone || !apply_rule(exchange, node, graph->of[node].n_senders + 1, rows, row, &scratch)) {
 		memcpy(row, own, dims * sizeof(*row));
 		context.has_interval = false;
 		exchange->port->n_unmixed++;

@@ -25,11 +25,6 @@ static void give_numbers(double **list, double *given)
 	}
 }
 
-static size_t n_links(const struct exchange *exchange)
-{
-	return exchange->first_link[exchange->n_validators];
-}
-
 static size_t n_plans(const struct exchange *exchange)
 {
 	return (size_t)exchange->n_validators * exchange->n_audiences;
@@ -44,8 +39,9 @@ static void free_rounds_below(struct exchange *exchange, struct exchange_series 
 			give_numbers(&exchange->free_lies, round->values[i].lies);
 		}
 		memset(round->values, 0, exchange->n_validators * sizeof(*round->values));
-		memset(round->heard, 0, n_links(exchange) * sizeof(*round->heard));
+		memset(round->heard, 0, exchange->graph.n_links * sizeof(*round->heard));
 		memset(round->is_planned, 0, n_plans(exchange) * sizeof(*round->is_planned));
+		round->graph = NULL;
 		round->next_free = exchange->free_rounds;
 		exchange->free_rounds = round;
 		series->rounds[series->first_round] = NULL;
@@ -77,7 +73,7 @@ static struct exchange_round *round_at(struct exchange *exchange, struct exchang
 		} else {
 			round = arena_new(arena, struct exchange_round);
 			round->values = arena_array(arena, struct sent_value, exchange->n_validators);
-			round->heard = arena_array(arena, bool, n_links(exchange) + 1);
+			round->heard = arena_array(arena, uint8_t, exchange->graph.n_links + 1);
 			round->is_planned = arena_array(arena, bool, n_plans(exchange));
 		}
 		series->rounds = arena_grow(arena, series->rounds, sizeof(struct exchange_round *), series->n_made,
@@ -96,14 +92,12 @@ struct exchange_series *exchange_open(struct exchange *exchange, uint32_t subjec
 	if (series != NULL) {
 		exchange->free_series = series->next_free;
 		memset(series->members, 0, n * sizeof(*series->members));
-		memset(series->late, 0, n_links(exchange) * sizeof(*series->late));
 		series->first_round = series->n_made = series->n_passed = 0;
 	} else {
 		series = arena_new(arena, struct exchange_series);
 		series->rows = arena_array(arena, double, n * exchange->user.dims);
 		series->claims = exchange->user.has_claims ? arena_array(arena, double, n * exchange->n_audiences) : NULL;
 		series->members = arena_array(arena, struct exchange_member, n);
-		series->late = arena_array(arena, uint32_t, n_links(exchange) + 1);
 	}
 	series->subject = subject;
 	series->n_rounds = n_rounds;
@@ -192,9 +186,9 @@ void exchange_begin(struct exchange *exchange, struct exchange_series *series, u
 	}
 }
 
-static uint32_t n_awaited(const struct exchange *exchange, uint32_t node)
+static uint32_t n_awaited(const struct exchange *exchange, const struct round_graph *graph, uint32_t node)
 {
-	const uint32_t n_peers = exchange_n_peers(exchange, node);
+	const uint32_t n_peers = graph->of[node].n_senders;
 	return exchange->settings->wait < n_peers ? (uint32_t)exchange->settings->wait : n_peers;
 }
 
@@ -213,8 +207,8 @@ static void end_round(struct exchange *exchange, struct exchange_series *series,
 static void end_round_if_complete(struct exchange *exchange, struct exchange_series *series, struct node *node)
 {
 	const struct exchange_member *member = &series->members[node->id];
-	if (member->stage == MEMBER_WAITING &&
-		series->rounds[member->round]->values[node->id].n_heard == n_awaited(exchange, node->id)) {
+	const struct exchange_round *round = member->stage == MEMBER_WAITING ? series->rounds[member->round] : NULL;
+	if (round != NULL && round->values[node->id].n_heard == n_awaited(exchange, round->graph, node->id)) {
 		end_round(exchange, series, node, false);
 	}
 }
@@ -235,12 +229,37 @@ static sim_time time_to_deadline(const struct exchange *exchange, const struct e
 	return allowed_ns > passed_ns ? allowed_ns - passed_ns : 0;
 }
 
+/* A value is lost if a fault has removed its link since the round's first value was sent. */
+static void send_to_peers(
+	const struct exchange *exchange, const struct round_graph *graph, struct node *node, struct message *message)
+{
+	if (graph->senders == NULL) {
+		node_multicast(node, message);
+		return;
+	}
+	const struct neighbourhood *around = &graph->of[node->id];
+	uint32_t n = 0;
+	for (uint32_t i = 0; i < around->n_receivers; i++) {
+		if (node_reaches(node, around->receivers[i])) {
+			exchange->receivers[n++] = around->receivers[i];
+		}
+	}
+	node_send_many(node, exchange->receivers, n, message);
+}
+
 /* After a restart, a validator may send the same value again. */
 static void send_value(struct exchange *exchange, struct exchange_series *series, struct node *node)
 {
 	const struct exchange_user *user = &exchange->user;
 	struct exchange_member *member = &series->members[node->id];
-	struct sent_value *value = &round_at(exchange, series, member->round)->values[node->id];
+	struct exchange_round *round = round_at(exchange, series, member->round);
+	struct sent_value *value = &round->values[node->id];
+	if (!exchange->graph.changes) {
+		round->graph = &exchange->graph;
+	} else if (round->graph == NULL) {
+		round_graph_make(&round->own_graph, node, series->subject, member->round);
+		round->graph = &round->own_graph;
+	}
 	if (value->row == NULL) {
 		value->row = take_numbers(&exchange->free_rows, user->dims, outside_arena(exchange->outside));
 		if (user->step != NULL) {
@@ -253,55 +272,35 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 		member->begun_ns = outside_now(exchange->outside);
 	}
 	member->stage = MEMBER_WAITING;
-	if (n_awaited(exchange, node->id) > 0) {
+	if (exchange->settings->wait > 0 && round->graph->of[node->id].n_receivers > 0) {
 		node_log(node, "new round -> send the value to the peers");
-		node_multicast(node, message_about(node, EXCHANGE_VALUE, series, HEADER_BYTES + user->value_bytes));
+		send_to_peers(exchange, round->graph, node,
+			message_about(node, EXCHANGE_VALUE, series, HEADER_BYTES + user->value_bytes));
 	}
 	if (node_ahead_ns(node) > 0) { /* a long transfer is no stall */
 		outside_awaits(exchange->outside, sim_time_add(outside_now(exchange->outside), node_ahead_ns(node)));
 	}
 	const sim_time left_ns = time_to_deadline(exchange, member);
-	if (left_ns != SIM_NEVER && value->n_heard < n_awaited(exchange, node->id)) {
+	if (left_ns != SIM_NEVER && value->n_heard < n_awaited(exchange, round->graph, node->id)) {
 		node_later(node, left_ns, message_about(node, EXCHANGE_DEADLINE, series, 0));
 	}
 	end_round_if_complete(exchange, series, node);
-}
-
-/* The link from a peer to the node; SIZE_MAX: there is none. The peers of a full topology begin with the next validator, and
- * all others are in ascending order. */
-static size_t link_from(const struct exchange *exchange, const struct node *node, uint32_t peer)
-{
-	uint32_t n_peers, n = exchange->n_validators;
-	const uint32_t *peers = node_peers(node, &n_peers);
-	uint32_t low = (peer + n - node->id - 1) % n;
-	if (low >= n_peers || peers[low] != peer) {
-		low = 0;
-		for (uint32_t high = n_peers; low < high;) {
-			const uint32_t middle = low + (high - low) / 2;
-			if (peers[middle] < peer) {
-				low = middle + 1;
-			} else {
-				high = middle;
-			}
-		}
-	}
-	return low < n_peers && peers[low] == peer ? exchange->first_link[node->id] + low : SIZE_MAX;
 }
 
 static void receive_value(
 	struct exchange *exchange, struct exchange_series *series, struct node *node, const struct message *message)
 {
 	struct exchange_round *round = message->view < series->n_made ? series->rounds[message->view] : NULL;
-	const size_t link = link_from(exchange, node, message->from);
+	const bool was_sent = round != NULL && round->values[message->from].row != NULL;
+	const size_t link = was_sent ? round_graph_link(round->graph, message->from, node->id) : SIZE_MAX;
 	const bool is_old = message->view + 1 < series->members[node->id].round;
-	if (is_old || round == NULL || link == SIZE_MAX || round->values[message->from].row == NULL || round->heard[link]) {
+	if (is_old || link == SIZE_MAX || round->heard[link] != NOT_HEARD) {
 		node_log(node, "value is old or repeated -> ignore");
 	} else if (message->view < series->members[node->id].round) {
 		node_log(node, "value is late");
-		round->heard[link] = true;
-		series->late[link] = (uint32_t)message->view + 1;
-	} else if (round->values[node->id].n_heard < n_awaited(exchange, node->id)) {
-		round->heard[link] = true;
+		round->heard[link] = HEARD_LATE;
+	} else if (round->values[node->id].n_heard < n_awaited(exchange, round->graph, node->id)) {
+		round->heard[link] = HEARD_IN_TIME;
 		round->values[node->id].n_heard++;
 		end_round_if_complete(exchange, series, node);
 	}
@@ -392,12 +391,11 @@ struct exchange *exchange_create(struct outside *outside, const struct exchange_
 		.user = *user,
 		.n_validators = n,
 		.n_audiences = outside_adversary(outside)->n_audiences,
-		.first_link = arena_array(arena, size_t, (size_t)n + 1),
+		.receivers = arena_array(arena, uint32_t, n),
 		.attacks = arena_array(arena, bool, n),
 		.has_skipped = arena_array(arena, bool, n)};
-	for (uint32_t i = 0, n_peers; i < n; i++) {
-		node_peers(&port->nodes[i], &n_peers);
-		exchange->first_link[i + 1] = exchange->first_link[i] + n_peers;
+	round_graph_make(&exchange->graph, &port->nodes[0], 0, 0);
+	for (uint32_t i = 0; i < n; i++) {
 		exchange->attacks[i] = outside_attacks(outside, i);
 	}
 	port->exchange = exchange;
@@ -411,7 +409,7 @@ static bool lowers_wait(const struct exchange *exchange)
 {
 	bool lowers = false;
 	for (uint32_t i = 0; i < exchange->n_validators && exchange->settings->wait != INT64_MAX; i++) {
-		lowers = lowers || n_awaited(exchange, i) < exchange->settings->wait;
+		lowers = lowers || n_awaited(exchange, &exchange->graph, i) < exchange->settings->wait;
 	}
 	return lowers;
 }

@@ -31,6 +31,31 @@ static inline uint64_t dolev_n_min(const struct exchange_settings *settings, uin
 	return (settings->rule == DOLEV_SYNCHRONOUS ? 3 : 5) * n_faulty + 1;
 }
 
+/* The links of a validator in one round. A link has one direction. */
+struct neighbourhood {
+	const uint32_t *senders; /* ascending, or else all others from the next validator on */
+	const uint32_t *receivers;
+	uint32_t n_senders, n_receivers;
+	size_t first_link; /* the number of the link from its first sender */
+	double own_weight; /* if the graph has weights */
+};
+
+/* All validators use the same graph in a round. The number of links is the same in all rounds. */
+struct round_graph {
+	struct neighbourhood *of; /* by validator */
+	size_t n_links;
+	uint32_t *senders, *receivers; /* by link; NULL: the neighbourhoods point to the world's links */
+	double *weights;               /* by link; NULL: the protocol chooses them */
+	bool is_directed;
+	bool changes; /* other rounds may have other links */
+};
+
+/* Makes the graph of an item's round, from the present links of the node's world. `graph` is zeroed or that of another round.
+ * Its memory is the run's arena's. O(links). */
+void round_graph_make(struct round_graph *graph, const struct node *node, uint32_t item, uint32_t round);
+/* The number of the link; SIZE_MAX: there is none. O(log senders). */
+size_t round_graph_link(const struct round_graph *graph, uint32_t sender, uint32_t receiver);
+
 /* The nodes' common memory (node_common). The laboratory sets `nodes`, and the application all other members. */
 struct exchange_port {
 	struct node *nodes;

@@ -12,11 +12,26 @@ struct links {
 	uint32_t *peers;
 	struct link_delay *delays; /* links with a delay of their own, ordered by u, then v; n_delays 0: none */
 	size_t n_delays;
+	bool may_change; /* a fault replaces links during the run */
 };
 
 struct link_delay {
 	uint32_t u, v;        /* u < v */
 	sim_time ns, back_ns; /* one-way delays from u to v and from v to u */
+};
+
+/* A link of an exchange of values, in one direction. */
+struct arc {
+	uint32_t from, to;
+	double weight; /* which `to` applies to the value of `from` */
+};
+
+/* No arc occurs twice, or leads back to its own validator. */
+struct arcs {
+	struct arc *all; /* NULL: the exchange uses all links in both directions */
+	size_t n;
+	double *own_weights; /* by validator; NULL: there are no weights */
+	bool is_directed;    /* an arc may lack its reverse */
 };
 
 struct topology {
@@ -25,6 +40,10 @@ struct topology {
 	struct links *(*link)(const void *settings, struct arena *arena, uint64_t seed, uint32_t n_validators);
 	/* The longest delay that belongs to a link. NULL: the network's latency applies to all links. */
 	sim_time (*longest_ns)(const void *settings);
+	/* The arcs of a round of an exchange, in `arena`. They lie on the links. May be NULL. */
+	struct arcs (*arcs)(
+		const void *settings, struct arena *arena, uint64_t seed, uint64_t round, uint32_t n_validators);
+	bool varies; /* each round has other arcs */
 };
 
 /* The links that a thread has made last. All points of a replication have the same seed, and therefore the same links
