@@ -169,6 +169,20 @@ TEST(under_churn_no_value_of_an_isolated_validator_is_mixed)
 	outcome_close(outcome);
 }
 
+TEST(turning_a_ring_with_its_colluder_changes_nothing)
+{
+	static const char *const turned[] = {"7,1,30,12,90,4", "4,7,1,30,12,90", "90,4,7,1,30,12", "12,90,4,7,1,30"};
+	double first = 0;
+	for (int i = 0; i < 4; i++) {
+		char more[200];
+		snprintf(more, sizeof(more), RING "aggregator: mean\nattacks: [{kind: alie, z: 2, nodes: [%d]}]", i);
+		struct outcome *outcome = run_on(turned[i], 6, "{kind: exchange, rounds: 4}", more);
+		first = i == 0 ? kpi(outcome, "disagreement") : first;
+		assert_near(kpi(outcome, "disagreement"), first, 1e-9);
+		outcome_close(outcome);
+	}
+}
+
 TEST(a_rule_in_lua_has_a_memory_at_each_validator)
 {
 	char text[200];

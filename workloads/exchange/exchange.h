@@ -19,6 +19,7 @@
 /* What a validator sends in one round. */
 struct sent_value {
 	double *row;      /* NULL: it has not sent yet */
+	double *shown;    /* its row of the user's `shown` at that moment; NULL: there is none */
 	double *lies;     /* an attacker's rows by audience; NULL: none is planned or chosen yet */
 	bool is_chosen;   /* its lies are final */
 	uint32_t n_heard; /* the peers whose values it has received for this round */
@@ -69,9 +70,10 @@ struct exchange_user {
 	void (*describe)(void *context, uint32_t subject, uint32_t round, struct rule_context *out);
 	/* Writes the row that the validator sends in its present round. NULL: it sends its row of the series. */
 	void (*step)(void *context, const struct exchange_series *series, uint32_t node, double *out);
-	/* Prepares a speech for one attacker in this round, or for all (NODE_NONE), and returns the result of exchange_speak. */
-	const double *(*speak)(
+	/* The item and the arrays of a speech for one attacker in this round, or for all (NODE_NONE). */
+	struct speech (*prepare)(
 		void *context, const struct exchange_series *series, uint32_t round, uint32_t audience, uint32_t node);
+	const double *shown; /* by validator: the row that attacks see of its latest step; NULL: they see what it sends */
 	/* Turns an attacker's row of a speech into the row that it sends. NULL: they are the same. */
 	void (*convert_lie)(
 		void *context, const struct exchange_series *series, uint32_t node, uint32_t audience, double *row);
@@ -110,6 +112,7 @@ struct exchange {
 	struct plugin_value rule;
 	int64_t *trusted;               /* the rule's setting for a trusted validator; NULL: it has none */
 	struct script_memory *memories; /* of a rule in Lua, by validator */
+	double *known;                  /* scratch: a row for each validator, if some attack */
 	bool *replaced;                 /* scratch: as in struct speech */
 	struct rule_context for_liars;  /* scratch: for the rule against which a speech tests its lies */
 	struct received *received;      /* scratch: room for all validators */
@@ -134,8 +137,8 @@ void mixing_start(struct exchange *exchange);
 void mixing_choose_lies(struct exchange *exchange, struct exchange_series *series, uint32_t round, uint32_t node);
 /* Replaces the validator's row by the result of its round. `is_overdue`: the deadline has ended the round. */
 void mixing_apply(struct exchange *exchange, struct exchange_series *series, uint32_t node, bool is_overdue);
-/* Lets the adversary speak for one validator or for all (NODE_NONE), with the rule as its defence. The caller sets the speech's
- * item, audience and arrays. Returns `sent`, or NULL if the one validator colludes. */
-const double *exchange_speak(const struct exchange *exchange, struct speech *speech, uint32_t node);
+/* By validator: the row that attacks see in this round, or else its row of `latest`, if it has not finished the round. */
+const double *mixing_known_rows(
+	const struct exchange *exchange, const struct exchange_series *series, uint32_t round, const double *latest);
 
 #endif

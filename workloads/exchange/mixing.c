@@ -20,6 +20,9 @@ void mixing_start(struct exchange *exchange)
 	exchange->received = arena_array(arena, struct received, exchange->n_validators);
 	exchange->replaced = arena_array(arena, bool, exchange->n_validators);
 	exchange->memories = arena_array(arena, struct script_memory, exchange->n_validators);
+	if (outside_attacked(exchange->outside)) {
+		exchange->known = arena_array(arena, double, (size_t)exchange->n_validators * exchange->user.dims);
+	}
 	exchange->rule = *given;
 	if (exchange->settings->is_dolev) {
 		struct select_settings *select = arena_new(arena, struct select_settings);
@@ -111,19 +114,32 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 	return is_decided;
 }
 
-const double *exchange_speak(const struct exchange *exchange, struct speech *speech, uint32_t node)
+const double *mixing_known_rows(
+	const struct exchange *exchange, const struct exchange_series *series, uint32_t round, const double *latest)
 {
-	struct adversary *adversary = outside_adversary(exchange->outside);
-	speech->now = outside_now(exchange->outside);
-	speech->dims = exchange->user.dims;
-	speech->decide = decide;
-	speech->context = exchange;
-	speech->replaced = exchange->replaced;
-	if (node != NODE_NONE) {
-		return adversary->speak_alone(adversary, speech, node) ? speech->sent : NULL;
+	const size_t dims = exchange->user.dims;
+	for (uint32_t i = 0; i < exchange->n_validators; i++) {
+		const struct sent_value *value = &series->rounds[round]->values[i];
+		const double *row = latest + i * dims;
+		if (series->members[i].round > round && value->row != NULL) {
+			row = value->shown != NULL ? value->shown : value->row;
+		}
+		memcpy(exchange->known + i * dims, row, dims * sizeof(*row));
 	}
-	adversary->speak(adversary, speech);
-	return speech->sent;
+	return exchange->known;
+}
+
+static struct speech speech_of(const struct exchange *exchange, const struct exchange_series *series, uint32_t round,
+	uint32_t audience, uint32_t node)
+{
+	struct speech speech = exchange->user.prepare(exchange->user.context, series, round, audience, node);
+	speech.audience = audience;
+	speech.now = outside_now(exchange->outside);
+	speech.dims = exchange->user.dims;
+	speech.decide = decide;
+	speech.context = exchange;
+	speech.replaced = exchange->replaced;
+	return speech;
 }
 
 /* A fault that changes a validator's messages makes it an attacker, also in a scenario without attacks. */
@@ -137,7 +153,10 @@ static void plan_lies(struct exchange *exchange, struct exchange_series *series,
 {
 	const size_t dims = exchange->user.dims;
 	const struct exchange_round *round = series->rounds[number];
-	const double *sent = exchange->user.speak(exchange->user.context, series, number, audience, NODE_NONE);
+	struct adversary *adversary = outside_adversary(exchange->outside);
+	const struct speech speech = speech_of(exchange, series, number, audience, NODE_NONE);
+	const double *sent = speech.sent;
+	adversary->speak(adversary, &speech);
 	for (uint32_t i = 0; i < exchange->n_validators; i++) {
 		const struct sent_value *value = &round->values[i];
 		if (exchange->attacks[i] && !value->is_chosen && (value->row != NULL || exchange->replaced[i])) {
@@ -156,12 +175,13 @@ void mixing_choose_lies(struct exchange *exchange, struct exchange_series *serie
 		return;
 	}
 	assert(series->members[node].round == round);
+	struct adversary *adversary = outside_adversary(exchange->outside);
 	exchange->for_liars = context_of(exchange, series, round);
 	for (uint32_t audience = 0; audience < exchange->n_audiences; audience++) {
 		double *lie = exchange_lies(exchange, series, round, node) + audience * dims;
-		const double *sent = user->speak(user->context, series, round, audience, node);
-		if (sent != NULL) {
-			memcpy(lie, sent + node * dims, dims * sizeof(*lie));
+		const struct speech speech = speech_of(exchange, series, round, audience, node);
+		if (adversary->speak_alone(adversary, &speech, node)) {
+			memcpy(lie, speech.sent + node * dims, dims * sizeof(*lie));
 		} else if (!series->rounds[round]->is_planned[(size_t)node * exchange->n_audiences + audience]) {
 			plan_lies(exchange, series, round, audience);
 		}

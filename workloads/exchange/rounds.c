@@ -36,6 +36,7 @@ static void free_rounds_below(struct exchange *exchange, struct exchange_series 
 		struct exchange_round *round = series->rounds[series->first_round];
 		for (uint32_t i = 0; i < exchange->n_validators; i++) {
 			give_numbers(&exchange->free_rows, round->values[i].row);
+			give_numbers(&exchange->free_rows, round->values[i].shown);
 			give_numbers(&exchange->free_lies, round->values[i].lies);
 		}
 		memset(round->values, 0, exchange->n_validators * sizeof(*round->values));
@@ -266,6 +267,10 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 			user->step(user->context, series, node->id, value->row);
 		} else {
 			memcpy(value->row, series->rows + (size_t)node->id * user->dims, user->dims * sizeof(*value->row));
+		}
+		if (user->shown != NULL) {
+			value->shown = take_numbers(&exchange->free_rows, user->dims, outside_arena(exchange->outside));
+			memcpy(value->shown, user->shown + (size_t)node->id * user->dims, user->dims * sizeof(*value->shown));
 		}
 	}
 	if (member->round == 0) {

@@ -149,30 +149,29 @@ static void finished(void *context, struct exchange_series *series, uint32_t nod
 	}
 }
 
-/* After the first round, attacks change the validators' present values as if these were their predictions. */
-static const double *speak(
+/* After the first round, attacks change the validators' values of the round as if these were their predictions. */
+static struct speech prepare(
 	void *context, const struct exchange_series *series, uint32_t round, uint32_t audience, uint32_t node)
 {
 	const struct exchanged_items *self = context;
 	const struct items_outside *items = self->items;
 	const struct exchanged_item *item = series->own;
+	const double *rows = node == NODE_NONE ? mixing_known_rows(self->exchange, series, round, series->rows)
+										   : series->rows;
 	const uint32_t end = node == NODE_NONE ? items->n_validators : node + 1;
 	for (uint32_t i = node == NODE_NONE ? 0 : node; i < end; i++) {
-		items->alive[i] = all_finite(series->rows + (size_t)i * items->dims, items->dims);
+		items->alive[i] = all_finite(rows + (size_t)i * items->dims, items->dims);
 		self->said.confidence[i] = real_nan();
 	}
-	return exchange_speak(self->exchange,
-		&(struct speech){.item = series->subject + ((uint64_t)round << 21),
-			.alive = items->alive,
-			.models = items->models == NULL ? NULL : items->models->by_validator,
-			.seen = item->seen != NULL ? item->seen : items->seen,
-			.honest = series->rows,
-			.sent = self->said.sent,
-			.confidence = self->said.confidence,
-			.attacked = self->said.attacked,
-			.seen_stride = items->seen_stride,
-			.audience = audience},
-		node);
+	return (struct speech){.item = series->subject + ((uint64_t)round << 21),
+		.alive = items->alive,
+		.models = items->models == NULL ? NULL : items->models->by_validator,
+		.seen = item->seen != NULL ? item->seen : items->seen,
+		.honest = rows,
+		.sent = self->said.sent,
+		.confidence = self->said.confidence,
+		.attacked = self->said.attacked,
+		.seen_stride = items->seen_stride};
 }
 
 /* After the first round, a value is no longer its sender's report, and so does not have that report's age. */
@@ -208,7 +207,7 @@ void exchanged_items_start(struct outside *outside, struct items_outside *items)
 		.has_claims = true,
 		.classes = application->settings.classes,
 		.describe = application->rules != NULL ? describe : NULL,
-		.speak = speak,
+		.prepare = prepare,
 		.finished = finished};
 	*self = (struct exchanged_items){outside, items, exchange_create(outside, &user),
 		{arena_array(arena, double, n * items->dims), arena_array(arena, double, n), arena_array(arena, bool, n)}};

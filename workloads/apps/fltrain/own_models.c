@@ -88,8 +88,8 @@ static void step(void *context, const struct exchange_series *series, uint32_t n
 	}
 }
 
-/* Colluders see the latest step of each honest node that is up, also of distant ones. */
-static const double *speak(
+/* Colluders see the step of each honest node that is up, also of distant ones. */
+static struct speech prepare(
 	void *context, const struct exchange_series *series, uint32_t round, uint32_t audience, uint32_t node)
 {
 	const struct own_models *self = context;
@@ -103,16 +103,14 @@ static const double *speak(
 			show_direction(self, i, audience);
 		}
 	}
-	return exchange_speak(self->exchange,
-		&(struct speech){.item = round,
-			.alive = training->alive,
-			.seen = training->honest, /* never read, since there are no predictors */
-			.honest = training->honest,
-			.sent = training->sent,
-			.confidence = training->confidence,
-			.attacked = training->attacked,
-			.audience = audience},
-		node);
+	return (struct speech){.item = round,
+		.alive = training->alive,
+		.seen = training->honest, /* never read, since there are no predictors */
+		.honest = node == NODE_NONE ? mixing_known_rows(self->exchange, series, round, training->honest)
+									: training->honest,
+		.sent = training->sent,
+		.confidence = training->confidence,
+		.attacked = training->attacked};
 }
 
 /* A liar sends the model that a step in its false direction would give. */
@@ -208,7 +206,8 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 		.value_bytes = shared->n_numbers * WEIGHT_BYTES,
 		.step_ns = shared->settings->compute_ns,
 		.step = step,
-		.speak = speak,
+		.prepare = prepare,
+		.shown = training->honest,
 		.convert_lie = step_falsely,
 		.mixed = mixed,
 		.rejoins = true};
