@@ -30,7 +30,7 @@ class NeedsTrusted(BaseException):
 class Context:
     """What a rule knows beyond the reports. An aggregator may set `interval` and `weights`."""
 
-    def __init__(self, given: Message) -> None:
+    def __init__(self, given: Message, values: Any) -> None:
         self.item, self.time, self.classes = given["item"], given["time"], given["classes"]
         self.age, self.faulty, self._trusted = given["age"], given.get("faulty"), given.get("trusted")
         self.series = given.get("series")
@@ -39,6 +39,12 @@ class Context:
         self.reports = SimpleNamespace(**{
             name: numpy.array([report[name] for report in reports], {"sender": int, "accepted": bool}.get(name, float))
             for name in (reports[0] if reports else ("sender", "stake", "credit"))})
+        self.validator, self.round = given.get("validator"), given.get("round")
+        self.own: Any = None
+        if "own" in given:
+            self.own = numpy.array(given["own"], float)[()]
+        elif self.validator is not None and self.validator in self.reports.sender:
+            self.own = values[self.reports.sender == self.validator][0]
         decision = given.get("decision")
         self.decision = numpy.array(decision, float) if isinstance(decision, list) else decision
         self.audits = {audit["item"]: float(audit["truth"]) for audit in given["audits"]}
@@ -114,7 +120,7 @@ def checked(result: Any, question: Message, first: Any, name: str) -> Any:
 
 def answer_to(question: Message, numbers: bytes, function: Callable[..., Any], names: list[str]) -> bytes:
     first: Any = numpy.frombuffer(numbers).reshape(question["shape"]).copy()
-    context = Context(question["context"]) if "context" in question else None
+    context = Context(question["context"], first) if "context" in question else None
     given = first
     if question["type"] == "weights":
         given = numpy.rec.fromarrays(first.reshape(-1, 3).T, names="score,quality,reliability")

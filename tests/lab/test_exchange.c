@@ -183,6 +183,33 @@ TEST(turning_a_ring_with_its_colluder_changes_nothing)
 	}
 }
 
+static struct outcome *run_script(const char *body, const char *protocol)
+{
+	char script[400], rule[200], text[400];
+	snprintf(script, sizeof(script), "function aggregate(values, faulty, scores, context) %s end", body);
+	snprintf(rule, sizeof(rule), "aggregator: {kind: lua, file: %s}", write_file(SCRIPT, script));
+	return run_on(SIX, 6, protocol, on_graph(false, rule, text));
+}
+
+TEST(a_rule_in_lua_knows_its_validator_round_value_and_weights)
+{
+	static const double clipped[] = {8.5, 12.5, 24, 36, 51.5, 47.5};
+	struct outcome *clipping = run_script(
+		"local x = context.own for i, value in ipairs(values) do "
+		"x = x + context.reports[i].weight * math.max(-18, math.min(18, value - context.own)) end return x",
+		"exchange");
+	struct outcome *naming = run_script("return 10 * context.validator + context.round", "{kind: exchange, rounds: 3}");
+	for (size_t i = 0; i < 6; i++) {
+		assert_near(output_of(clipping, i), clipped[i], 1e-12);
+		assert_near(output_of(naming, i), 10. * (double)i + 2, 0);
+	}
+	outcome_close(clipping);
+	outcome_close(naming);
+	assert_run(run_script("return context.own + context.reports[1].weight * values[1]",
+				   "{kind: exchange, rounds: 2}\nattacks: [{kind: adaptive, nodes: [1], steps: 1}]"),
+		"completed", "decided = 6");
+}
+
 TEST(a_rule_in_lua_has_a_memory_at_each_validator)
 {
 	char text[200];

@@ -110,12 +110,15 @@ struct exchange {
 	double *free_rows, *free_lies;
 	/* mixing.c */
 	struct plugin_value rule;
-	int64_t *trusted;               /* the rule's setting for a trusted validator; NULL: it has none */
-	struct script_memory *memories; /* of a rule in Lua, by validator */
-	double *known;                  /* scratch: a row for each validator, if some attack */
-	bool *replaced;                 /* scratch: as in struct speech */
-	struct rule_context for_liars;  /* scratch: for the rule against which a speech tests its lies */
-	struct received *received;      /* scratch: room for all validators */
+	int64_t *trusted;                 /* the rule's setting for a trusted validator; NULL: it has none */
+	struct script_memory *memories;   /* of a rule with a context, by validator */
+	struct script_memory_room *rooms; /* by validator: the bytes of its memory */
+	double *shares;                   /* scratch, by sender: the weights of struct rule_mixer */
+	double *known;                    /* scratch: a row for each validator, if some attack */
+	bool *replaced;                   /* scratch: as in struct speech */
+	struct rule_context for_liars;    /* scratch: for the rule against which a speech tests its lies */
+	uint32_t round_of_liars;
+	struct received *received; /* scratch: room for all validators */
 };
 
 /* rounds.c */

@@ -20,6 +20,8 @@ void mixing_start(struct exchange *exchange)
 	exchange->received = arena_array(arena, struct received, exchange->n_validators);
 	exchange->replaced = arena_array(arena, bool, exchange->n_validators);
 	exchange->memories = arena_array(arena, struct script_memory, exchange->n_validators);
+	exchange->rooms = arena_array(arena, struct script_memory_room, exchange->n_validators);
+	exchange->shares = arena_array(arena, double, exchange->n_validators);
 	if (outside_attacked(exchange->outside)) {
 		exchange->known = arena_array(arena, double, (size_t)exchange->n_validators * exchange->user.dims);
 	}
@@ -67,6 +69,32 @@ static struct rule_context context_of(
 	return context;
 }
 
+/* The validator's own row, if it has one, is the first. */
+static struct rule_mixer mixer_of(
+	const struct exchange *exchange, const struct rows *rows, uint32_t node, uint32_t round)
+{
+	double total = 0;
+	for (uint32_t i = 0; i < rows->n; i++) {
+		total += rows->scores != NULL ? rows->scores[i] : 1;
+	}
+	for (uint32_t i = 0; i < rows->n; i++) {
+		exchange->shares[rows->senders[i]] = (rows->scores != NULL ? rows->scores[i] : 1) / total;
+	}
+	return (struct rule_mixer){
+		node, round, rows->n > 0 && rows->senders[0] == node ? rows->starts[0] : NULL, exchange->shares};
+}
+
+/* A memory may hold whole models, so each validator's bytes are reused. */
+static void keep_memory(struct exchange *exchange, uint32_t node, const struct script_memory *memory)
+{
+	struct script_memory_room *room = &exchange->rooms[node];
+	if (memory->n > 0 && memory->bytes != room->bytes) {
+		room->bytes = arena_grow(outside_arena(exchange->outside), room->bytes, 1, 0, memory->n, &room->capacity);
+		memcpy(room->bytes, memory->bytes, memory->n);
+	}
+	exchange->memories[node] = (struct script_memory){room->bytes, memory->n};
+}
+
 /* Applies a validator's rule to finite rows, for which the caller has set `context` and `tied`. False: there are too few, or the
  * rule declines. */
 static bool apply_rule(
@@ -109,6 +137,8 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 		accepted[i] = all_finite(starts[rows.n], exchange->user.dims);
 		rows.n += accepted[i];
 	}
+	const struct rule_mixer mixer = mixer_of(exchange, &rows, speakers[0], exchange->round_of_liars);
+	rule_context.mixer = &mixer;
 	const bool is_decided = apply_rule(exchange, speakers[0], n, rows, out, &scratch);
 	arena_finish(&scratch);
 	return is_decided;
@@ -177,6 +207,7 @@ void mixing_choose_lies(struct exchange *exchange, struct exchange_series *serie
 	assert(series->members[node].round == round);
 	struct adversary *adversary = outside_adversary(exchange->outside);
 	exchange->for_liars = context_of(exchange, series, round);
+	exchange->round_of_liars = round;
 	for (uint32_t audience = 0; audience < exchange->n_audiences; audience++) {
 		double *lie = exchange_lies(exchange, series, round, node) + audience * dims;
 		const struct speech speech = speech_of(exchange, series, round, audience, node);
@@ -378,6 +409,11 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 	context.room = &room;
 	struct rows rows = rows_of(exchange, series, node, complete(exchange, graph, n), &scratch);
 	double *row = series->rows + node * dims;
+	struct rule_mixer mixer;
+	if (aggregator_uses_context(&exchange->rule)) {
+		mixer = mixer_of(exchange, &rows, node, member->round);
+		context.mixer = &mixer;
+	}
 	rows.context = &context;
 	rows.tied = &member->tied;
 	note_closing(exchange->outside, rows.senders, rows.n);
@@ -396,7 +432,7 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 	memcpy(member->interval, context.interval, sizeof(member->interval));
 	exchange->port->n_rounds++;
 	if (context.called) {
-		exchange->memories[node] = script_memory_copy(&context.memory_after, outside_arena(exchange->outside));
+		keep_memory(exchange, node, &context.memory_after);
 	}
 	arena_finish(&scratch);
 }

@@ -66,6 +66,13 @@ static bool aggregate(const struct application *application, uint64_t item, cons
 		}
 	}
 	struct arena scratch = {0};
+	if (rows.context != NULL && settings->outside != NULL && settings->outside->exchange != NULL) {
+		/* An attack tries its first lie, as if the first sender mixed all values. */
+		struct rule_mixer *mixer = arena_new(&scratch, struct rule_mixer);
+		*mixer = (struct rule_mixer){.validator = rows.senders[0], .own = values};
+		rows.context = memcpy(arena_new(&scratch, struct rule_context), rows.context, sizeof(*rows.context));
+		rows.context->mixer = mixer;
+	}
 	if (!gaps_aggregate(application, &rows, n_faulty, room->decision, &scratch)) {
 		aggregator_apply_again(rule, &rows, n_faulty, room->order, room->decision, &scratch);
 	}

@@ -27,6 +27,15 @@ static void set_integer(lua_State *lua, const char *name, uint64_t integer)
 	lua_setfield(lua, -2, name);
 }
 
+/* Sets a number or a list, unless the row is NULL. */
+static void set_row(lua_State *lua, const char *name, const double *row, uint32_t dims)
+{
+	if (row != NULL) {
+		script_push_value(lua, &(struct script_value){.number = *row, .numbers = dims > 1 ? row : NULL, .n = dims});
+		lua_setfield(lua, -2, name);
+	}
+}
+
 struct rule_report rule_report_of(const struct rule_call *call, uint32_t i)
 {
 	const struct rule_context *context = call->context;
@@ -39,6 +48,9 @@ struct rule_report rule_report_of(const struct rule_call *call, uint32_t i)
 		.is_accepted = call->role != ROLE_CREDIT || context->accepted == NULL || context->accepted[i]};
 	if (context->earlier_s != NULL && sender < context->stakes.n_validators) {
 		report.age_s += context->earlier_s[sender];
+	}
+	if (context->mixer != NULL) {
+		report.weight = context->mixer->weights != NULL ? context->mixer->weights[sender] : 1. / call->reports->n;
 	}
 	return report;
 }
@@ -54,6 +66,9 @@ static void push_report(lua_State *lua, const struct rule_call *call, uint32_t i
 		return;
 	}
 	set_number(lua, "age", report.age_s);
+	if (call->context->mixer != NULL) {
+		set_number(lua, "weight", report.weight);
+	}
 	if (!isnan(report.sd)) {
 		set_number(lua, "sd", report.sd);
 	}
@@ -146,12 +161,11 @@ static void push_context(lua_State *lua, void *data)
 		set_integer(lua, "faulty", context->n_faulty);
 		set_rejected(lua, context);
 	}
-	if (context->decision != NULL) {
-		const uint32_t dims = call->reports->dims;
-		script_push_value(lua,
-			&(struct script_value){
-				.number = *context->decision, .numbers = dims > 1 ? context->decision : NULL, .n = dims});
-		lua_setfield(lua, -2, "decision");
+	set_row(lua, "decision", context->decision, call->reports->dims);
+	if (context->mixer != NULL) {
+		set_integer(lua, "validator", context->mixer->validator);
+		set_integer(lua, "round", context->mixer->round);
+		set_row(lua, "own", context->mixer->own, call->reports->dims);
 	}
 	script_push_memory(lua, &context->memory);
 	lua_setfield(lua, -2, "memory");

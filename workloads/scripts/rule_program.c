@@ -138,6 +138,9 @@ static void write_reports(struct json *question, const struct rule_call *call)
 		} else {
 			json_numbers(question, {"age", report.age_s}, {"sd", report.sd});
 		}
+		if (call->context->mixer != NULL) {
+			json_number(question, "weight", report.weight);
+		}
 		if (call->role == ROLE_CREDIT) {
 			json_formatted(question, "accepted", report.is_accepted ? "true" : "false");
 		}
@@ -164,6 +167,29 @@ static void write_audits(struct json *question, const struct rule_context *conte
 	free(audits);
 }
 
+/* Writes a number or a list, unless the row is NULL. */
+static void write_row(struct json *question, const char *name, const double *row, uint32_t dims)
+{
+	if (row != NULL && dims > 1) {
+		write_list(question, name, row, dims);
+	} else if (row != NULL) {
+		json_number(question, name, *row);
+	}
+}
+
+/* A model is long, so it is not repeated as text unless `before` has changed its report. */
+static bool is_own_among_reports(const struct rule_call *call)
+{
+	const struct rule_mixer *mixer = call->context->mixer;
+	const size_t dims = call->reports->dims;
+	for (uint32_t i = 0; i < call->reports->n && mixer->own != NULL; i++) {
+		if (rule_report_of(call, i).sender == mixer->validator) {
+			return memcmp(call->reports->values + i * dims, mixer->own, dims * sizeof(double)) == 0;
+		}
+	}
+	return false;
+}
+
 /* The memory of a program is a text, with its 0. */
 static void write_context(struct json *question, const struct rule_call *call, const double *trusted)
 {
@@ -185,10 +211,10 @@ static void write_context(struct json *question, const struct rule_call *call, c
 	if (trusted != NULL) {
 		write_list(question, "trusted", trusted, call->reports->dims);
 	}
-	if (context->decision != NULL && call->reports->dims > 1) {
-		write_list(question, "decision", context->decision, call->reports->dims);
-	} else if (context->decision != NULL) {
-		json_number(question, "decision", *context->decision);
+	write_row(question, "decision", context->decision, call->reports->dims);
+	if (context->mixer != NULL) {
+		json_numbers(question, {"validator", context->mixer->validator}, {"round", context->mixer->round});
+		write_row(question, "own", is_own_among_reports(call) ? NULL : context->mixer->own, call->reports->dims);
 	}
 	json_text(question, "memory", context->memory.n > 0 ? (const char *)context->memory.bytes : "");
 	json_end(question, '}');

@@ -45,7 +45,8 @@ struct rule_call {
 struct rule_report {
 	uint32_t sender;
 	double stake, age_s;
-	double sd; /* NaN: none is claimed */
+	double sd;     /* NaN: none is claimed */
+	double weight; /* in an exchange */
 	bool is_accepted;
 };
 struct rule_report rule_report_of(const struct rule_call *call, uint32_t i);

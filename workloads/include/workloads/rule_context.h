@@ -28,6 +28,13 @@ struct trusted_data {
 	const double *(*gradient)(struct trusted_data *data);
 };
 
+/* The validator that applies the rule in an exchange of values. */
+struct rule_mixer {
+	uint32_t validator, round;
+	const double *own;     /* NULL: it has no value */
+	const double *weights; /* by sender; those of the reports add up to 1. NULL: they are equal */
+};
+
 struct rule_context {
 	uint64_t item, seed;
 	double time_s; /* of the item */
@@ -54,6 +61,8 @@ struct rule_context {
 	bool has_interval, has_weights;
 	double interval[2];
 	double *weights; /* by sender; NULL: the caller does not want them */
+
+	const struct rule_mixer *mixer; /* NULL: the protocol is no exchange */
 };
 
 /* For script_complete: gives a script `builtin`, `sort` and the other functions of rules. */
