@@ -22,6 +22,11 @@
 			.help = \
 				"the largest distance of a false prediction from the attacker's honest one, in the workload's unit"}, \
 		ATTACK_HEARD_BY_PARAM(type), \
+		{PARAM(CHOICE, "about", type, common.about), .flags = PARAM_YIELDS, .choices = "step|model", \
+			.fallback = "step", .facts = "needs an exchange if about = model", \
+			.help = \
+				"step: the lie changes a gradient or prediction; model: in an exchange, it changes the model or value " \
+				"that each honest peer gets, and colluders use this peer's neighbourhood"}, \
 	{ \
 		PARAM(DURATION, "ramp", type, common.ramp_ns), RANGE(0, (double)SIM_NEVER), \
 			.fallback = "0 s", .unit = "s", \

@@ -75,6 +75,21 @@ static bool has_client(const struct adversary *adversary, uint32_t client)
 	return has;
 }
 
+static uint32_t n_in_speech(const struct predictions_adversary *self)
+{
+	return self->speech->among != NULL ? self->speech->n_among : self->settings.n_validators;
+}
+
+static uint32_t validator_at(const struct predictions_adversary *self, uint32_t place)
+{
+	return self->speech->among != NULL ? self->speech->among[place] : place;
+}
+
+static bool is_about_model(const struct predictions_adversary *self, size_t a)
+{
+	return self->roles[a].by_receiver != NULL;
+}
+
 /* Marks the live attackers of the current item. */
 static void mark_attacking(const struct predictions_adversary *self, size_t a)
 {
@@ -169,7 +184,8 @@ static void split_honest(struct predictions_adversary *self, size_t a, struct cr
 {
 	const struct speech *speech = self->speech;
 	size_t bytes = speech->dims * sizeof(double);
-	for (uint32_t i = 0; i < self->settings.n_validators; i++) {
+	for (uint32_t place = 0; place < n_in_speech(self); place++) {
+		const uint32_t i = validator_at(self, place);
 		const double *sent = speech->sent + (size_t)i * speech->dims;
 		const bool has_revealed = speech->withheld != NULL && self->revealed.rows != NULL && self->revealed.known[i];
 		bool honest = speech->alive[i] || has_revealed;
@@ -219,7 +235,8 @@ static bool apply_craft(struct predictions_adversary *self, size_t a)
 		.defence = &defence,
 		.at_reach = &at_reach,
 		.stream = &stream,
-		.memory = &self->memories[a * self->audiences.n + speech->audience],
+		.memory = is_about_model(self, a) ? &self->roles[a].by_receiver[speech->among[0]]
+										  : &self->memories[a * self->audiences.n + speech->audience],
 		.works = &works,
 	};
 	split_honest(self, a, &view);
@@ -337,18 +354,20 @@ static bool changes_report(const struct predictions_adversary *self, uint32_t no
 	return false;
 }
 
-/* Applies an attack to its attackers from `first` up to `end`, which is exclusive. Colluders need all validators. */
+/* Applies an attack to its attackers from the place `first` up to `end`, which is exclusive. Colluders need all validators. */
 static void apply_attack(struct predictions_adversary *self, size_t a, uint32_t first, uint32_t end)
 {
 	const struct attack *attack = attack_at(self, a);
 	const bool is_watched = !*self->roles[a].acted && attack_on_predictions(attack);
-	for (uint32_t i = first; i < end && is_watched; i++) {
+	for (uint32_t place = first; place < end && is_watched; place++) {
+		const uint32_t i = validator_at(self, place);
 		if (self->attacking[a][i]) {
 			remember_row(self, i);
 		}
 	}
 	const bool works = attack->craft != NULL && apply_craft(self, a);
-	for (uint32_t i = first; i < end; i++) {
+	for (uint32_t place = first; place < end; place++) {
+		const uint32_t i = validator_at(self, place);
 		if (!self->attacking[a][i]) {
 			continue;
 		}
@@ -387,7 +406,7 @@ static void attack_item(struct adversary *adversary, const struct speech *speech
 		}
 	}
 	for (size_t a = 0; a < self->settings.attacks->n; a++) {
-		if (!is_local(self, a)) {
+		if (!is_local(self, a) && !is_about_model(self, a)) {
 			apply_attack(self, a, 0, self->settings.n_validators);
 		}
 	}
@@ -414,8 +433,8 @@ static bool speak_alone(struct adversary *adversary, const struct speech *speech
 	self->speech = speech;
 	memcpy(speech->sent + node * dims, speech->honest + node * dims, dims * sizeof(*speech->sent));
 	for (size_t a = 0; a < self->attacks.n && speech->alive[node]; a++) {
-		if (!attack_on_predictions(attack_at(self, a)) || is_local(self, a) || !is_heard(self, a, speech->audience) ||
-			!attacks_at(self, a, node, speech->now)) {
+		if (!attack_on_predictions(attack_at(self, a)) || is_local(self, a) || is_about_model(self, a) ||
+			!is_heard(self, a, speech->audience) || !attacks_at(self, a, node, speech->now)) {
 			continue;
 		}
 		if (attack_at(self, a)->craft != NULL) {
@@ -425,6 +444,52 @@ static bool speak_alone(struct adversary *adversary, const struct speech *speech
 		apply_attack(self, a, node, node + 1);
 	}
 	return true;
+}
+
+static void speak_to(struct adversary *adversary, const struct speech *speech)
+{
+	struct predictions_adversary *self = (struct predictions_adversary *)adversary;
+	const size_t dims = speech->dims;
+	assert(speech->n_among > 0);
+	self->speech = speech;
+	for (uint32_t place = 0; place < speech->n_among; place++) {
+		const uint32_t i = speech->among[place];
+		memcpy(speech->sent + i * dims, speech->honest + i * dims, dims * sizeof(*speech->sent));
+		for (size_t a = 0; a < self->attacks.n; a++) {
+			self->attacking[a][i] = speech->alive[i] && attack_on_predictions(attack_at(self, a)) &&
+				is_heard(self, a, speech->audience) && attacks_at(self, a, i, speech->now);
+		}
+	}
+	for (size_t a = 0; a < self->attacks.n; a++) {
+		if (is_about_model(self, a)) {
+			apply_attack(self, a, 0, speech->n_among);
+		}
+	}
+}
+
+static bool lies_about_model(const struct adversary *adversary, uint32_t node, uint32_t audience, sim_time now)
+{
+	const struct predictions_adversary *self = self_of(adversary);
+	for (size_t a = 0; a < self->attacks.n; a++) {
+		if (is_about_model(self, a) && is_heard(self, a, audience) && attacks_at(self, a, node, now)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void start_lies_about_models(struct predictions_adversary *self)
+{
+	self->adversary.lies_about_model = lies_about_model;
+	for (size_t a = 0; a < self->attacks.n; a++) {
+		if (((const struct attack_common *)value_at(self, a)->settings)->about == LIE_ABOUT_MODEL) {
+			self->adversary.speak_to = speak_to;
+			self->roles[a].by_receiver = arena_array(self->arena, struct craft_memory, self->settings.n_validators);
+			for (uint32_t i = 0; i < self->settings.n_validators; i++) {
+				self->roles[a].by_receiver[i].arena = self->arena;
+			}
+		}
+	}
 }
 
 static void stamp(const struct adversary *adversary, sim_time now, uint64_t index, struct item *item)
@@ -587,6 +652,7 @@ struct adversary *predictions_adversary(const struct predictions_settings *setti
 	self->adversary.at_reach = at_reach;
 	self->adversary.result = result;
 	self->adversary.dissensus = dissensus;
+	start_lies_about_models(self);
 	training_adversary_start(self);
 	return &self->adversary;
 }

@@ -19,6 +19,7 @@ struct attack_role {
 	const double *dissensus;         /* its strength; NULL: it is another attack */
 	const uint32_t *ranks;           /* by validator, or by client of a population; NULL: no client makes the attack */
 	const uint32_t *places; /* for an attack on training: the attackers below each number, up to n_validators */
+	struct craft_memory *by_receiver; /* for a lie about the model; NULL: it is another attack */
 };
 
 struct predictions_adversary {

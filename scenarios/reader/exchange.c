@@ -3,6 +3,7 @@
 #include "cautions.h"
 #include "point.h"
 
+#include "attacks/attack.h"
 #include "base/facts.h"
 #include "sim/exchange.h"
 #include "workloads/workload.h"
@@ -42,6 +43,23 @@ static const char *unfit_key(const struct scenario *scenario)
 	return common->identities == IDENTITIES_OPEN ? "workload.identities" : NULL;
 }
 
+static bool check_lies_about_models(struct reader *reader, const struct tree *root, const struct plugin_list *attacks)
+{
+	bool good = true;
+	for (size_t i = 0; i < attacks->n; i++) {
+		const struct attack *attack = (const void *)attacks->values[i].plugin;
+		const struct attack_common *common = attacks->values[i].settings;
+		if (attack != NULL && common != NULL && common->about == LIE_ABOUT_MODEL &&
+			(attack->trains != NULL || (attack->rewrite == NULL && attack->craft == NULL))) {
+			refuse_entry(reader, root, "attacks", i, "about",
+				"`about: model` needs an attack that changes the numbers which a validator sends, such as `sign-flip` or `alie`, and `%s` is none: remove `about`",
+				attack->plugin.name);
+			good = false;
+		}
+	}
+	return good;
+}
+
 bool check_exchange(struct reader *reader, const struct tree *root, const struct scenario *scenario)
 {
 	if (scenario->workload.settings == NULL || exchange_of(scenario) == NULL) {
@@ -52,7 +70,7 @@ bool check_exchange(struct reader *reader, const struct tree *root, const struct
 		return refuse_at(reader, root, key,
 			"%s needs transactions, but under `%s` validators only exchange their values: remove it", key, name);
 	}
-	return true;
+	return check_lies_about_models(reader, root, &scenario->attacks);
 }
 
 void exchange_find_ignored(

@@ -115,6 +115,9 @@ struct exchange {
 	struct script_memory_room *rooms; /* by validator: the bytes of its memory */
 	double *shares;                   /* scratch, by sender: the weights of struct rule_mixer */
 	double *known;                    /* scratch: a row for each validator, if some attack */
+	bool *has_value;                  /* scratch, by validator */
+	double *victim_weights;           /* scratch, by sender: those of the receiver of lies about the model */
+	uint32_t victim;                  /* that receiver */
 	bool *replaced;                   /* scratch: as in struct speech */
 	struct rule_context for_liars;    /* scratch: for the rule against which a speech tests its lies */
 	uint32_t round_of_liars;

@@ -5,6 +5,7 @@
 #include "select.h"
 
 #include "base/facts.h"
+#include "sim/real.h"
 #include "workloads/rule_calls.h"
 #include "workloads/workload.h"
 
@@ -23,6 +24,9 @@ void mixing_start(struct exchange *exchange)
 	exchange->rooms = arena_array(arena, struct script_memory_room, exchange->n_validators);
 	exchange->shares = arena_array(arena, double, exchange->n_validators);
 	if (outside_attacked(exchange->outside)) {
+		exchange->has_value = arena_array(arena, bool, exchange->n_validators);
+		exchange->victim_weights = arena_array(arena, double, exchange->n_validators);
+		exchange->victim = NODE_NONE;
 		exchange->known = arena_array(arena, double, (size_t)exchange->n_validators * exchange->user.dims);
 	}
 	exchange->rule = *given;
@@ -120,7 +124,8 @@ static bool apply_rule(
 
 /* --- Lies --- */
 
-/* Attacks test their lies against the rule on all values, whatever the topology is. */
+/* Attacks test their lies against the rule on all values, whatever the topology is. Lies about the model are tested against
+ * their receiver's mixing. */
 static bool decide(const void *context, uint32_t by, const uint32_t *speakers, const double *confidence,
 	const double *values, uint32_t n, double *out, bool *accepted)
 {
@@ -130,12 +135,18 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 	bool tied = false;
 	const double **starts = arena_array(&scratch, const double *, n);
 	uint32_t *senders = arena_array(&scratch, uint32_t, n);
+	double *weights = arena_array(&scratch, double, n);
 	struct rows rows = {.starts = starts, .senders = senders, .context = &rule_context, .tied = &tied};
 	for (uint32_t i = 0; i < n; i++) {
 		starts[rows.n] = values + (size_t)i * exchange->user.dims;
 		senders[rows.n] = speakers[i];
+		weights[rows.n] = exchange->victim_weights[speakers[i]];
 		accepted[i] = all_finite(starts[rows.n], exchange->user.dims);
 		rows.n += accepted[i];
+	}
+	if (speakers[0] == exchange->victim) {
+		rows.scores = weights;
+		rows.previous = starts[0];
 	}
 	const struct rule_mixer mixer = mixer_of(exchange, &rows, speakers[0], exchange->round_of_liars);
 	rule_context.mixer = &mixer;
@@ -239,6 +250,50 @@ static const double *row_for(
 	}
 	mixing_choose_lies(exchange, series, round, sender);
 	return value->lies + (size_t)audience_of(exchange, receiver) * exchange->user.dims;
+}
+
+/* Replaces the received values of the attackers with `about: model`. The own value is the first of the n received ones. */
+static void lie_about_models(
+	struct exchange *exchange, const struct exchange_series *series, uint32_t n, struct arena *scratch)
+{
+	struct adversary *adversary = outside_adversary(exchange->outside);
+	struct received *received = exchange->received;
+	const size_t dims = exchange->user.dims;
+	const uint32_t node = received[0].sender, round = series->members[node].round;
+	struct speech speech = speech_of(exchange, series, round, audience_of(exchange, node), node);
+	uint32_t *among = arena_array(scratch, uint32_t, n);
+	double others_weight = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		const uint32_t sender = among[i] = received[i].sender;
+		memcpy(exchange->known + sender * dims, received[i].row, dims * sizeof(*exchange->known));
+		exchange->has_value[sender] = all_finite(received[i].row, exchange->user.dims);
+		exchange->victim_weights[sender] = received[i].weight;
+		others_weight += i > 0 ? received[i].weight : 0;
+		speech.confidence[sender] = real_nan();
+	}
+	speech.among = among;
+	speech.n_among = n;
+	speech.honest = exchange->known;
+	speech.alive = exchange->has_value;
+	exchange->for_liars = context_of(exchange, series, round);
+	exchange->round_of_liars = round;
+	exchange->victim_weights[node] = fmax(1 - others_weight, 0);
+	exchange->victim = node;
+	adversary->speak_to(adversary, &speech);
+	exchange->victim = NODE_NONE;
+	for (uint32_t i = 1; i < n; i++) {
+		received[i].row = speech.sent + among[i] * dims;
+	}
+}
+
+static bool hears_attacker(const struct exchange *exchange, uint32_t n)
+{
+	for (uint32_t i = 1; i < n; i++) {
+		if (exchange->attacks[exchange->received[i].sender]) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* The attack `dissensus` [he2022]. Let S be the weighted sum of the other peers' differences from the receiver's own value x,
@@ -400,7 +455,10 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 	const struct round_graph *graph = series->rounds[series->members[node].round]->graph;
 	const uint32_t n = gather(exchange, series, node, is_overdue);
 	const double *own = exchange->received[0].row;
-	if (outside_attacked(exchange->outside) && !exchange->attacks[node]) {
+	if (outside_attacked(exchange->outside) && !exchange->attacks[node] && hears_attacker(exchange, n)) {
+		if (outside_adversary(exchange->outside)->speak_to != NULL) {
+			lie_about_models(exchange, series, n, &scratch);
+		}
 		cancel_mixing(exchange, n, &scratch);
 	}
 	struct script_memory_room room = {.arena = &scratch};

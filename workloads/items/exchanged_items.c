@@ -271,7 +271,8 @@ void exchanged_item_mark_liars(
 	for (uint32_t i = 0; i < items->n_validators && outside_attacked(outside); i++) {
 		const bool may_lie = outside->exchange->exchange->attacks[i] && outside_alive(outside, i);
 		for (uint32_t audience = 0; audience < items->n_audiences && may_lie; audience++) {
-			if (adversary->dissensus(adversary, i, audience, outside_now(outside)) >= 0) {
+			if (adversary->dissensus(adversary, i, audience, outside_now(outside)) >= 0 ||
+				adversary->lies_about_model(adversary, i, audience, outside_now(outside))) {
 				details->is_liar[i] = details->attacked[i] = true;
 			}
 		}

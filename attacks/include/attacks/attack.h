@@ -69,7 +69,10 @@ struct attack_common {
 	double within;             /* the largest distance of a false prediction from the honest one; at most 0: none */
 	bool is_strategy;          /* an entry of another attack's list, which names the attackers and the window */
 	struct node_list heard_by; /* the validators that hear the lie; not given: all */
+	int about;                 /* enum lie_subject */
 };
+
+enum lie_subject { LIE_ABOUT_STEP, LIE_ABOUT_MODEL };
 
 /* Do only some validators hear the attack? */
 static inline bool attack_has_audience(const struct attack_common *common)

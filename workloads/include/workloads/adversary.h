@@ -27,6 +27,9 @@ struct speech {
 	bool *withheld;    /* output, by validator: it commits to its prediction, and does not reveal it. NULL: no seals */
 	uint32_t audience; /* the validators that hear what is sent; an item's speeches begin with 0 */
 	bool *replaced;    /* output, by validator: its lie does not depend on its own prediction. NULL: not wanted */
+	/* For `speak_to`: the receiver, and then its peers. Only their entries of the arrays are used. NULL: all validators. */
+	const uint32_t *among;
+	uint32_t n_among;
 };
 
 struct poisoning;    /* the poisoners of one training */
@@ -91,6 +94,10 @@ struct adversary {
 
 	/* As `speak`, but reads and writes only this validator's rows. False: it colludes, so that only `speak` finds its lie. */
 	bool (*speak_alone)(struct adversary *adversary, const struct speech *speech, uint32_t node);
+
+	/* Applies the attacks with `about: model`, which the other speeches leave out. NULL: there are none. */
+	void (*speak_to)(struct adversary *adversary, const struct speech *speech);
+	bool (*lies_about_model)(const struct adversary *adversary, uint32_t node, uint32_t audience, sim_time now);
 };
 
 #endif
