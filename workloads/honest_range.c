@@ -365,12 +365,12 @@ static bool is_tolerated(const struct range_watch *watch, struct tally tally)
 	return is_below_bound(watch->tolerance, &tally, watch->n_faulty);
 }
 
-void range_count_liars(struct range_watch *watch, uint32_t n)
+bool range_tolerates(const struct range_watch *watch, uint32_t n, enum range_part part)
 {
 	struct tally tally = {0};
 	for (const struct range_report *report = watch->reports; watch->tolerance != NULL && report < watch->reports + n;
 		 report++) {
-		if (report->ends_at > RANGE_QUORUM) {
+		if (report->ends_at > part) {
 			const double weight = watch->tolerance->by_stake ? stake_of(&watch->stakes, report->sender) : 1;
 			tally.n++;
 			tally.n_liars += report->lies;
@@ -378,7 +378,17 @@ void range_count_liars(struct range_watch *watch, uint32_t n)
 			tally.weight_of_liars += report->lies ? weight : 0;
 		}
 	}
-	watch->n_over_bound += tally.n_liars > 0 && !is_tolerated(watch, tally);
+	return tally.n_liars == 0 || is_tolerated(watch, tally);
+}
+
+bool range_has_found(const struct range_watch *watch, enum range_part cause)
+{
+	return watch->bound != NULL && (watch->findings >> ((watch->bound - bounds) * RANGE_PARTS + cause) & 1) != 0;
+}
+
+void range_count_liars(struct range_watch *watch, uint32_t n)
+{
+	watch->n_over_bound += !range_tolerates(watch, n, RANGE_QUORUM);
 }
 
 double range_n_over_bound(const struct range_watch *watch)

@@ -99,6 +99,7 @@ workloads_sources = files(
   'apps/uptime/websites_and_gateways.c',
   'apps/uptime/uptime.c',
   'apps/vector.c',
+  'exchange/guarantee.c',
   'exchange/mixing.c',
   'exchange/rounds.c',
   'items/drift_alarms.c',

@@ -6,6 +6,8 @@
 #include "attacks/attack.h"
 #include "base/facts.h"
 #include "sim/exchange.h"
+#include "workloads/app.h"
+#include "workloads/rule_context.h"
 #include "workloads/workload.h"
 
 #include <stdio.h>
@@ -15,6 +17,12 @@
 static const struct exchange_settings *exchange_of(const struct scenario *scenario)
 {
 	return plugin_declares(&scenario->protocol, "offers an exchange") ? scenario->protocol.settings : NULL;
+}
+
+bool mixes_models(const struct scenario *scenario)
+{
+	const struct app *app = (const void *)scenario->workload.plugin;
+	return app != NULL && app->numbers != NULL && exchange_of(scenario) != NULL;
 }
 
 bool faulty_follows_peers(const struct scenario *scenario)
@@ -113,6 +121,39 @@ static void warn_of_no_tolerance(
 	take(context, "protocol:", tree_get(root, "protocol")->place, predicate);
 }
 
+/* Names the facts for which a rule mixes otherwise than it aggregates at a server. */
+static void warn_of_rule(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	static const struct {
+		const char *fact, *predicate;
+		bool only_in_training;
+	} cases[] = {
+		{"depends on the origin",
+			"under `exchange`, the rule gets whole models, but it uses lengths or directions as if they were gradients. "
+			"`clipped-gossip` clips the differences between models instead",
+			true},
+		{"has a radius",
+			"under `exchange`, the rule's distances are those between whole models, and not between gradients as at a server",
+			true},
+		{"trusts a validator",
+			"under `exchange`, each validator trusts itself, so the results differ from those of a server", false},
+	};
+	const struct exchange_settings *settings = exchange_of(scenario);
+	const struct tree *rule = tree_get(root, "aggregator");
+	if (settings == NULL || settings->is_dolev || rule == NULL) {
+		return;
+	}
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		if ((!cases[i].only_in_training || mixes_models(scenario)) &&
+			plugin_declares(&scenario->aggregator, cases[i].fact)) {
+			char subject[80];
+			snprintf(subject, sizeof(subject), "aggregator `%.60s`:", scenario->aggregator.plugin->name);
+			take(context, subject, rule->place, cases[i].predicate);
+		}
+	}
+}
+
 void exchange_caution(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
 	const struct exchange_settings *settings = exchange_of(scenario);
@@ -126,6 +167,7 @@ void exchange_caution(const struct scenario *scenario, const struct tree *root, 
 		}
 	}
 	warn_of_no_tolerance(scenario, root, take, context);
+	warn_of_rule(scenario, root, take, context);
 	const uint64_t n_min = settings != NULL && settings->is_dolev ? dolev_n_min(settings, (uint64_t)scenario->n_faulty)
 																  : 0;
 	if ((uint64_t)scenario->n_validators < n_min) {

@@ -1,4 +1,5 @@
 #include "needs.h"
+#include "point.h"
 
 #include "engine/fault.h"
 #include "protocols/protocol.h"
@@ -50,8 +51,9 @@ static void add_names(struct text *advice, const char *intro, const char *const 
 }
 
 /* Names the plugins that could replace the part. */
-static void add_substitutes(struct text *advice, const struct scenario_part *part, thing_set offers)
+static void add_substitutes(struct text *advice, const struct scenario_part *part, const struct scenario *scenario)
 {
+	const thing_set offers = scenario_offers(scenario);
 	const struct registry *registry = part->kind->registry;
 	const char *names[PLUGINS_MAX];
 	size_t n = 0;
@@ -59,7 +61,8 @@ static void add_substitutes(struct text *advice, const struct scenario_part *par
 	for (const struct plugin *const *plugin = registry->plugins; *plugin != NULL; plugin++) {
 		const struct plugin_value usual = part_by_default(*plugin, &arena);
 		struct unmet_need unmet;
-		if (strcmp((*plugin)->name, part->value.plugin->name) != 0 && !part_lacks(registry, &usual, offers, &unmet)) {
+		if (strcmp((*plugin)->name, part->value.plugin->name) != 0 && !part_lacks(registry, &usual, offers, &unmet) &&
+			!(mixes_models(scenario) && plugin_declares(&usual, "depends on the origin"))) {
 			names[n++] = (*plugin)->name;
 		}
 	}
@@ -124,7 +127,7 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 	}
 	/* Another attack or protocol would answer another question. */
 	if (!part->kind->is_list && part->kind->registry != &protocol_registry) {
-		add_substitutes(&advice, part, scenario_offers(scenario));
+		add_substitutes(&advice, part, scenario);
 	}
 	if (holder.kind != NULL && (unmet->fact.thing->advice == NULL || !could_offer(&holder, part))) {
 		add_holders(&advice, part, &holder);

@@ -2,6 +2,7 @@
 #include "study.h"
 
 #include "studies/explore.h"
+#include "workloads/rules.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -326,6 +327,40 @@ TEST(notes_name_what_the_exchange_lacked)
 		"unsafe: more than f reports were missing", "safety_violations > 0");
 }
 
+#define LIARS(nodes) "\nattacks: [{kind: sign-flip, nodes: [" nodes "]}]"
+#define THIRD_DOWN "\nfaults: [{kind: crash, nodes: [3]}]"
+#define SOON "{kind: exchange, rounds: 9, deadline: 90 ms}"
+
+TEST(notes_name_what_a_neighbourhood_lacks)
+{
+	static const struct {
+		const char *values, *protocol, *more, *note; /* NULL: there is no note */
+	} rows[] = {
+		{SIX, "exchange", RING "aggregator: median" LIARS("1, 4"), NULL},
+		{SIX, "exchange", RING "aggregator: median" LIARS("1, 3"), "more lying peers"},
+		{SIX, "exchange", RING "aggregator: trimmed-mean" LIARS("1"), "`aggregator.faulty`"},
+		{SIX, "exchange", RING "aggregator: {kind: trimmed-mean, faulty: 1}" LIARS("1"), NULL},
+		{SIX, "{kind: approximate, rounds: 1}", LIARS("1"), NULL},
+		{SIX, "{kind: approximate, rounds: 1}", LIARS("1, 2"), "which is `faulty`"},
+		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", RING "aggregator: median" LIARS("1"), "Gaps let them in"},
+		{SIX, SOON, RING "aggregator: median" LIARS("1") THIRD_DOWN, "Crashes let them in"},
+		{SIX, "{kind: exchange, wait: 1}", RING "aggregator: median" LIARS("1"), "lost or late"},
+		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", "aggregator: mean", "does not keep the mean"},
+		{"1,2,3,4,5,6\n1,2,3,,5,6", "{kind: exchange, weights: equal}", "aggregator: mean", NULL},
+		{SIX, SOON, "network: {topology: ring, latency: {kind: exponential, mean: 1 ms}}" THIRD_DOWN,
+			"senders were behind"},
+		{SIX, SOON, RING THIRD_DOWN, NULL},
+	};
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+		struct outcome *outcome = run_on(rows[i].values, 6, rows[i].protocol, rows[i].more);
+		const char *notes = outcome->summary.remarks[0];
+		if (rows[i].note == NULL ? *notes != '\0' : strstr(notes, rows[i].note) == NULL) {
+			fail_msg("row %zu has the notes: %s", i, notes);
+		}
+		outcome_close(outcome);
+	}
+}
+
 TEST(an_exchange_has_no_honest_decision)
 {
 	static const char *const protocols[] = {"exchange", "{kind: approximate, rounds: 3}", "pbft"};
@@ -553,6 +588,33 @@ TEST(on_a_full_topology_the_mean_trains_as_a_server_does)
 		assert_run(server, "completed", "model_distance = 0");
 		assert_run(peers, "completed", "rounds = 12, model_distance = 0, divergence = 0");
 	}
+}
+
+TEST(every_rule_trains_as_at_a_server_or_declares_why_not)
+{
+	size_t n_compared = 0;
+	for (const struct plugin *const *rule = aggregator_registry.plugins; *rule != NULL; rule++) {
+		struct study *study = study_try(
+			"validators: 7\naggregator: %s\nsweep: {protocol: [central, exchange]}\n"
+			"workload: {kind: fltrain, data: synthetic, rows: 140, features: 3, classes: 3, rounds: 4, quorum: n, optimiser: sgd}\n",
+			(*rule)->name);
+		if (study == NULL) {
+			continue;
+		}
+		const struct plugin_value *value = &scenario_point(study->file, 0)->aggregator;
+		if (!plugin_declares(value, "depends on the origin") && !plugin_declares(value, "has a radius") &&
+			!plugin_declares(value, "trusts a validator")) {
+			struct outcome *server = study_run(study, 0, 0), *peers = study_run(study, 1, 0);
+			if (!(fabs(kpi(server, "loss") - kpi(peers, "loss")) < 1e-6)) {
+				fail_msg("%s: the losses are %g and %g", (*rule)->name, kpi(server, "loss"), kpi(peers, "loss"));
+			}
+			n_compared++;
+			outcome_destroy(server);
+			outcome_destroy(peers);
+		}
+		study_close(study);
+	}
+	assert_true(n_compared >= 12);
 }
 
 TEST(lies_for_half_of_the_nodes_divide_their_models)

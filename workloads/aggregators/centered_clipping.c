@@ -62,7 +62,7 @@ const struct aggregator aggregator_centered_clipping = {
 	.plugin = {PLUGIN("centered-clipping", clipping_params, struct clipping_settings),
 		.summary = "moves in steps from a starting point towards the predictions, which count as at most `tau` away "
 				   "(Karimireddy and others 2021)",
-		.facts = "remembers items if start = previous", .finish = aggregator_finish},
+		.facts = "remembers items if start = previous, has a radius", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = centered_clipping_aggregate,

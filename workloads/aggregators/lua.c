@@ -196,7 +196,7 @@ static const struct param yuma_params[] = {
 	PARAM_END,
 };
 SHIPPED(yuma,
-	"takes gaps in vectors, needs numbers, needs vectors, weighs by stake, waits for all reports, depends on units",
+	"takes gaps in vectors, needs numbers, needs vectors, weighs by stake, waits for all reports, depends on units, depends on the origin",
 	"Bittensor's Yuma consensus on vectors of weights: the servers' incentives, from weights that are clipped to what `kappa` of the stake supports");
 
 static const struct param allora_params[] = {
@@ -233,5 +233,5 @@ static const struct param foolsgold_params[] = {
 		.choices = "sum|mean"},
 	PARAM_END,
 };
-SHIPPED(foolsgold, "remembers items, needs vectors",
+SHIPPED(foolsgold, "remembers items, needs vectors, depends on the origin",
 	"FoolsGold: a weighted sum of updates, in which senders count less the more their sums of all updates resemble each other");

@@ -54,7 +54,7 @@ uint32_t n_min_majority(const void *settings, uint32_t n_faulty);
 		{PARAM(CHOICE, "before", struct aggregator_common, before), .flags = PARAM_CHAIN, .fallback = "none", \
 			.choices = "none|nnm|bucketing|clipping|arc", \
 			.facts = \
-				"needs numbers if before != none, depends on chance if before = bucketing, depends on the order of reports if before = nnm", \
+				"needs numbers if before != none, depends on chance if before = bucketing, depends on the order of reports if before = nnm, depends on the origin if before = clipping|arc", \
 			.help = \
 				"transformations of the predictions before aggregation, one or a list such as [clipping, nnm]: nnm " \
 				"(nearest-neighbour mixing): each prediction becomes the mean of its n - f nearest ones (f: " \

@@ -13,14 +13,16 @@
 
 #include "sim/exchange.h"
 #include "workloads/adversary.h"
+#include "workloads/honest_range.h"
 #include "workloads/outside.h"
 #include "workloads/rule_context.h"
 
 /* What a validator sends in one round. */
 struct sent_value {
-	double *row;      /* NULL: it has not sent yet */
-	double *shown;    /* its row of the user's `shown` at that moment; NULL: there is none */
-	double *lies;     /* an attacker's rows by audience; NULL: none is planned or chosen yet */
+	double *row;   /* NULL: it has not sent yet */
+	double *shown; /* its row of the user's `shown` at that moment; NULL: there is none */
+	double *lies;  /* an attacker's rows by audience; NULL: none is planned or chosen yet */
+	sim_time sent_ns;
 	bool is_chosen;   /* its lies are final */
 	uint32_t n_heard; /* the peers whose values it has received for this round */
 };
@@ -122,6 +124,14 @@ struct exchange {
 	struct rule_context for_liars;    /* scratch: for the rule against which a speech tests its lies */
 	uint32_t round_of_liars;
 	struct received *received; /* scratch: room for all validators */
+	bool averages;             /* the rule is a mean */
+	/* guarantee.c */
+	struct range_watch *range;       /* NULL: the rule promises nothing */
+	bool is_over_bound[RANGE_PARTS]; /* by cause: a validator has mixed more lies than its rule tolerates */
+	/* For notes. */
+	bool mixes_gaps;            /* a gap has changed the mean of all values */
+	bool lags;                  /* a value has missed a deadline mainly because it was sent late */
+	uint64_t n_without_senders; /* rounds of validators to which no link leads */
 };
 
 /* rounds.c */
@@ -139,6 +149,8 @@ void exchange_remark(const struct exchange *exchange);
 
 /* mixing.c */
 void mixing_start(struct exchange *exchange);
+/* The liars that the rule assumes among n_rows values from a neighbourhood of this size. */
+uint32_t mixing_faulty(const struct exchange *exchange, uint32_t n_rows, uint32_t size);
 /* Chooses the lies of a validator that has sent in this round and is still in it, unless it is honest or has chosen them. */
 void mixing_choose_lies(struct exchange *exchange, struct exchange_series *series, uint32_t round, uint32_t node);
 /* Replaces the validator's row by the result of its round. `is_overdue`: the deadline has ended the round. */
@@ -146,5 +158,11 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 /* By validator: the row that attacks see in this round, or else its row of `latest`, if it has not finished the round. */
 const double *mixing_known_rows(
 	const struct exchange *exchange, const struct exchange_series *series, uint32_t round, const double *latest);
+
+/* guarantee.c */
+void guarantee_start(struct exchange *exchange);
+/* Judges the row that an honest validator's rule has just made of the first n received values. */
+void guarantee_check(struct exchange *exchange, const struct exchange_series *series, uint32_t node, uint32_t n);
+void guarantee_remark(const struct exchange *exchange);
 
 #endif

@@ -30,6 +30,7 @@ void mixing_start(struct exchange *exchange)
 		exchange->known = arena_array(arena, double, (size_t)exchange->n_validators * exchange->user.dims);
 	}
 	exchange->rule = *given;
+	exchange->averages = !exchange->settings->is_dolev && plugin_declares(given, "is a mean");
 	if (exchange->settings->is_dolev) {
 		struct select_settings *select = arena_new(arena, struct select_settings);
 		select->common.n_faulty = exchange->port->nodes[0].n_faulty;
@@ -44,8 +45,7 @@ void mixing_start(struct exchange *exchange)
 	}
 }
 
-/* The liars that the rule assumes among n_rows values from a neighbourhood of this size. */
-static uint32_t faulty_among(const struct exchange *exchange, uint32_t n_rows, uint32_t size)
+uint32_t mixing_faulty(const struct exchange *exchange, uint32_t n_rows, uint32_t size)
 {
 	const struct workload_common *workload = outside_settings(exchange->outside);
 	if (!((const struct aggregator *)(const void *)exchange->rule.plugin)->uses_faulty) {
@@ -104,7 +104,7 @@ static void keep_memory(struct exchange *exchange, uint32_t node, const struct s
 static bool apply_rule(
 	const struct exchange *exchange, uint32_t node, uint32_t size, struct rows rows, double *out, struct arena *scratch)
 {
-	const uint32_t n_faulty = faulty_among(exchange, rows.n, size);
+	const uint32_t n_faulty = mixing_faulty(exchange, rows.n, size);
 	if (rows.n == 0 || rows.n < aggregator_n_min(&exchange->rule, n_faulty)) {
 		return false;
 	}
@@ -455,7 +455,9 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 	const struct round_graph *graph = series->rounds[series->members[node].round]->graph;
 	const uint32_t n = gather(exchange, series, node, is_overdue);
 	const double *own = exchange->received[0].row;
-	if (outside_attacked(exchange->outside) && !exchange->attacks[node] && hears_attacker(exchange, n)) {
+	const bool is_victim = outside_attacked(exchange->outside) && !exchange->attacks[node] &&
+		hears_attacker(exchange, n);
+	if (is_victim) {
 		if (outside_adversary(exchange->outside)->speak_to != NULL) {
 			lie_about_models(exchange, series, n, &scratch);
 		}
@@ -485,6 +487,14 @@ void mixing_apply(struct exchange *exchange, struct exchange_series *series, uin
 		exchange->port->n_unmixed++;
 	} else if (!has_value_of_peer(&rows, node)) {
 		exchange->port->n_unmixed++;
+	} else if (exchange->range != NULL &&
+		(is_victim || (exchange->rule.plugin->self != 0 && !exchange->attacks[node]))) {
+		guarantee_check(exchange, series, node, rows.n); /* a script may break its promise without any liar */
+	}
+	exchange->n_without_senders += graph->is_directed && graph->of[node].n_senders == 0;
+	if (exchange->averages && exchange->user.step == NULL && rows.n > 0 && rows.previous == NULL) {
+		const bool is_full = graph->n_links == (size_t)exchange->n_validators * (exchange->n_validators - 1);
+		exchange->mixes_gaps = !is_full || !weighs_equally(exchange, graph);
 	}
 	member->has_interval = context.has_interval;
 	memcpy(member->interval, context.interval, sizeof(member->interval));

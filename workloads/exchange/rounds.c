@@ -276,6 +276,7 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 	if (member->round == 0) {
 		member->begun_ns = outside_now(exchange->outside);
 	}
+	value->sent_ns = outside_now(exchange->outside);
 	member->stage = MEMBER_WAITING;
 	if (exchange->settings->wait > 0 && round->graph->of[node->id].n_receivers > 0) {
 		node_log(node, "new round -> send the value to the peers");
@@ -292,6 +293,17 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 	end_round_if_complete(exchange, series, node);
 }
 
+/* Has the value that arrives now missed its deadline, although its way took less than half of that time? */
+static bool has_lagged(
+	const struct exchange *exchange, const struct exchange_round *round, uint32_t sender, const struct node *node)
+{
+	const struct sent_value *own = &round->values[node->id];
+	const sim_time way_ns = outside_now(exchange->outside) - round->values[sender].sent_ns;
+	return !exchange->settings->is_dolev && own->row != NULL &&
+		own->n_heard < n_awaited(exchange, round->graph, node->id) && exchange->settings->deadline_ns != SIM_NEVER &&
+		way_ns < exchange->settings->deadline_ns / 2 && node_may_miss(node);
+}
+
 static void receive_value(
 	struct exchange *exchange, struct exchange_series *series, struct node *node, const struct message *message)
 {
@@ -304,6 +316,7 @@ static void receive_value(
 	} else if (message->view < series->members[node->id].round) {
 		node_log(node, "value is late");
 		round->heard[link] = HEARD_LATE;
+		exchange->lags |= message->view > 0 && has_lagged(exchange, round, message->from, node);
 	} else if (round->values[node->id].n_heard < n_awaited(exchange, round->graph, node->id)) {
 		round->heard[link] = HEARD_IN_TIME;
 		round->values[node->id].n_heard++;
@@ -407,6 +420,7 @@ struct exchange *exchange_create(struct outside *outside, const struct exchange_
 	port->receive = receive;
 	port->restart = restart;
 	mixing_start(exchange);
+	guarantee_start(exchange);
 	return exchange;
 }
 
@@ -437,7 +451,7 @@ void exchange_remark(const struct exchange *exchange)
 		outside_remark(exchange->outside,
 			"some validators restarted after all others had finished an item, and have no output for it, since no value "
 			"is sent twice");
-	} else if (!has_remark && port->n_unmixed > 0 && settings->wait > 0) {
+	} else if (!has_remark && port->n_unmixed > exchange->n_without_senders && settings->wait > 0) {
 		outside_remark(exchange->outside,
 			"in some rounds, validators kept their own value, since no peer's value came in time, or the rule had too few "
 			"values or declined: see the KPIs `rounds_unmixed` and `values_missed`");
@@ -445,4 +459,15 @@ void exchange_remark(const struct exchange *exchange)
 		outside_remark(exchange->outside,
 			"some validators have fewer peers than `protocol.wait`, and so waited for all of their peers");
 	}
+	if (exchange->lags) {
+		outside_remark(exchange->outside,
+			"some values missed the deadline because their senders were behind. A validator that waits for a crashed peer or a lost "
+			"value sends a whole deadline later, and so races its peers' deadlines, however long these are");
+	}
+	if (exchange->mixes_gaps) {
+		outside_remark(exchange->outside,
+			"with gaps, mixing does not keep the mean of the reports: a validator without a report takes the mean of its peers' "
+			"values, and its own weight goes to other values");
+	}
+	guarantee_remark(exchange);
 }

@@ -75,6 +75,11 @@ void range_expect_median(struct range_watch *watch);
 /* Judges a decision of `dims` numbers by the first n of the watch's reports. O(dims) if it lies well inside. */
 void range_judge(struct range_watch *watch, const double *decision, uint32_t dims, uint32_t n);
 
+/* Does the aggregator tolerate the lies among the first n reports, after this part has acted? True if its bound is unknown. */
+bool range_tolerates(const struct range_watch *watch, uint32_t n, enum range_part part);
+/* Has range_judge found this cause? */
+bool range_has_found(const struct range_watch *watch, enum range_part cause);
+
 /* Counts a decision for which more lies have arrived than the aggregator tolerates, by the first n of the watch's reports. */
 void range_count_liars(struct range_watch *watch, uint32_t n);
 /* The number of these decisions; NaN: the aggregator's tolerance is unknown. */

@@ -1,0 +1,107 @@
+/* Checks the guarantee of the rule in the neighbourhood of each honest validator. An attacker counts as a liar also where it
+ * tells the truth. See exchange.h. */
+#include "exchange.h"
+
+#include "base/facts.h"
+#include "items/held.h"
+
+#define TOO_FEW_HONEST "some honest validators mixed more lies than their rule tolerates among so few values. "
+
+void guarantee_start(struct exchange *exchange)
+{
+	const struct plugin_value *rule = &exchange->rule;
+	if (plugin_declares(rule, "has breakdown point 0")) {
+		return; /* it promises nothing */
+	}
+	struct range_watch *of_decisions = exchange->outside->range;
+	struct stakes stakes = exchange->user.stakes;
+	stakes.n_validators = exchange->n_validators;
+	exchange->range = range_watch_create(exchange->outside, rule, stakes, exchange->n_validators);
+	exchange->outside->range = of_decisions;
+}
+
+/* Lists the validator and all its senders. The n counted values are in the same order. */
+static uint32_t list_reports(
+	const struct exchange *exchange, const struct exchange_round *round, uint32_t node, uint32_t n)
+{
+	const struct neighbourhood *around = &round->graph->of[node];
+	const struct received *counted = exchange->received;
+	for (uint32_t i = 0; i <= around->n_senders; i++) {
+		const uint32_t sender = i == 0 ? node : around->senders[i - 1];
+		const double *row = round->values[sender].row;
+		struct range_report *report = &exchange->range->reports[i];
+		*report = (struct range_report){.sender = sender, .lies = exchange->attacks[sender], .ends_at = RANGE_QUORUM};
+		if (counted < exchange->received + n && counted->sender == sender) {
+			report->ends_at = RANGE_AGGREGATOR;
+			report->numbers = report->lies ? NULL : counted->row;
+			report->score = counted++->weight;
+		} else if (!exchange->port->nodes[sender].alive) {
+			report->ends_at = RANGE_CRASHES;
+		} else if (row != NULL && !all_finite(row, exchange->user.dims)) {
+			report->ends_at = RANGE_GAPS;
+		}
+	}
+	return around->n_senders + 1;
+}
+
+void guarantee_check(struct exchange *exchange, const struct exchange_series *series, uint32_t node, uint32_t n)
+{
+	struct range_watch *watch = exchange->range;
+	const uint32_t size = list_reports(exchange, series->rounds[series->members[node].round], node, n);
+	assert(!exchange->attacks[node]);
+	watch->n_faulty = mixing_faulty(exchange, n, size);
+	if (range_tolerates(watch, size, RANGE_QUORUM)) {
+		if (watch->bound != NULL && n > 2 * watch->n_faulty) {
+			range_judge(watch, series->rows + (size_t)node * exchange->user.dims, exchange->user.dims, size);
+		}
+		return;
+	}
+	enum range_part cause = RANGE_VALIDATORS;
+	for (; cause < RANGE_QUORUM; cause++) {
+		uint32_t n_left = 0;
+		for (uint32_t i = 0; i < size; i++) {
+			n_left += watch->reports[i].ends_at > cause;
+		}
+		watch->n_faulty = mixing_faulty(exchange, n_left, size);
+		if (!range_tolerates(watch, size, cause)) {
+			break;
+		}
+	}
+	/* Under Dolev's rules, the own value replaces the missing ones. */
+	exchange->is_over_bound[cause] = cause == RANGE_VALIDATORS || !exchange->settings->is_dolev;
+}
+
+static const char *too_many_liars(const struct exchange *exchange)
+{
+	if (exchange->settings->is_dolev) {
+		return "honest validators have more lying peers than their rule tolerates, which is `faulty`";
+	}
+	if (range_rule_reads_faulty(&exchange->rule)) {
+		return "some honest validators have more lying peers than their rule tolerates. Set `aggregator.faulty`, which by "
+			   "default is a third of a validator's peers, rounded down";
+	}
+	return "some honest validators have more lying peers than their rule tolerates";
+}
+
+void guarantee_remark(const struct exchange *exchange)
+{
+	if (exchange->range == NULL) {
+		return;
+	}
+	const char *const notes[RANGE_PARTS] = {
+		[RANGE_VALIDATORS] = too_many_liars(exchange),
+		[RANGE_GAPS] = TOO_FEW_HONEST "Gaps let them in",
+		[RANGE_CRASHES] = TOO_FEW_HONEST "Crashes let them in",
+		[RANGE_QUORUM] = TOO_FEW_HONEST "Honest values were lost or late: see `protocol.wait` and `protocol.deadline`",
+		[RANGE_SCORER] =
+			"some validators left the range of the honest values that they mixed. The weights of the links let the liars in",
+		[RANGE_AGGREGATOR] =
+			"some validators left the range of the honest values that they mixed, so the aggregator does not "
+			"keep its guarantee: check the rule, and the bound that it declares",
+	};
+	for (enum range_part part = RANGE_VALIDATORS; part < RANGE_PARTS; part++) {
+		if (notes[part] != NULL && (exchange->is_over_bound[part] || range_has_found(exchange->range, part))) {
+			outside_remark(exchange->outside, notes[part]);
+		}
+	}
+}
