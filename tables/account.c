@@ -239,6 +239,9 @@ const char *table_account(const struct csv_table *table, const struct table_use 
 	if (use->joined != NULL) {
 		fprintf(out, "  the rows are joined with %s\n", use->joined);
 	}
+	if (use->remark != NULL) {
+		fprintf(out, "  %s\n", use->remark);
+	}
 	fclose(out);
 	const char *account = arena_strdup(arena, text);
 	free(text);

@@ -46,6 +46,15 @@ bool taking_rows_of_sources(struct taking *taking, size_t **rows);
 /* The validators that n columns name, column by column. NULL: some cell names no source. */
 double *taking_numbers_of_sources(struct taking *taking, const size_t *columns, size_t n);
 
+/* link_tables.c. Are the first two wanted columns the ends of links? */
+bool taking_wants_links(const struct taking *taking);
+/* Refuses other forms of a graph, and names the key that reads them. */
+bool taking_is_link_list(struct taking *taking);
+/* The validators that two columns of numbers name, as taking_numbers_of_sources. NULL: the numbers are positions. */
+double *taking_numbered_ends(struct taking *taking, const size_t columns[2]);
+/* Turns a square matrix into a list of links. NULL: see `error`. */
+const struct csv_table *taking_link_matrix(struct taking *taking, struct arena *arena);
+
 /* Writes the error, and returns false. */
 bool taking_refuse(struct taking *taking, const char *format, ...) __attribute__((format(printf, 2, 3)));
 void taking_refuse_unit(const char *name, const char *stated, const char *unit, char error[256]);

@@ -15,6 +15,7 @@ tables_sources = files(
   'dates.c',
   'groups.c',
   'input.c',
+  'link_tables.c',
   'meanings.c',
   'network_tables.c',
   'notation.c',

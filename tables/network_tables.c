@@ -122,6 +122,16 @@ void region_refuse(const struct csv_table *matrix, const char *name, char error[
 	}
 }
 
+bool link_rows_have_weights(const struct csv_table *file)
+{
+	return file->n_columns > 2 && file->column_names != NULL && strcmp(file->column_names[2], "weight") == 0;
+}
+
+bool link_rows_have_delays(const struct csv_table *file)
+{
+	return file->n_columns > (link_rows_have_weights(file) ? 3 : 2);
+}
+
 bool link_rows_check(const struct csv_table *file, uint32_t n, char error[256])
 {
 	if (!names_fit(file, 0, n, "validators", error) || !names_fit(file, 1, n, "validators", error)) {
@@ -129,9 +139,13 @@ bool link_rows_check(const struct csv_table *file, uint32_t n, char error[256])
 	}
 	for (size_t i = 0; i < file->n_rows; i++) {
 		const double *row = &file->cells[i * file->n_columns];
-		double u = row[0], v = row[1];
-		if (file->n_columns == 3 && !(row[2] >= 0 && row[2] < 1e12)) {
-			snprintf(error, 256, "must hold delays of at least 0 ms, got %g in %s", row[2], row_place(file, i).text);
+		double u = row[0], v = row[1], delay_ms = row[file->n_columns - 1];
+		if (link_rows_have_weights(file) && !(row[2] >= 0 && row[2] <= 1)) {
+			snprintf(error, 256, "must hold weights from 0 to 1, got %g in %s", row[2], row_place(file, i).text);
+			return false;
+		}
+		if (link_rows_have_delays(file) && !(delay_ms >= 0 && delay_ms < 1e12)) {
+			snprintf(error, 256, "must hold delays of at least 0 ms, got %g in %s", delay_ms, row_place(file, i).text);
 			return false;
 		}
 		for (int k = 0; k < 2; k++) {
@@ -142,7 +156,7 @@ bool link_rows_check(const struct csv_table *file, uint32_t n, char error[256])
 				return false;
 			}
 		}
-		if (u == v) {
+		if (u == v && !link_rows_have_weights(file)) {
 			snprintf(error, 256, "links validator %g to itself in %s", u, row_place(file, i).text);
 			return false;
 		}
@@ -154,5 +168,5 @@ void link_row_refuse(const struct csv_table *file, size_t row_i, char error[256]
 {
 	const double *row = &file->cells[row_i * file->n_columns];
 	snprintf(error, 256, "has two delays for the link %g-%g: %g ms in %s, and another one in a later row", row[0],
-		row[1], row[2], row_place(file, row_i).text);
+		row[1], row[file->n_columns - 1], row_place(file, row_i).text);
 }

@@ -54,7 +54,12 @@ uint32_t source_names_find(const struct source_names *sources, const char *name)
 static uint32_t source_in(const struct taking *taking, size_t row, size_t column)
 {
 	char room[32];
-	return source_names_find(taking->request->sources, cell_name(taking->table, row, column, room));
+	const char *name = cell_name(taking->table, row, column, room);
+	const uint32_t source = source_names_find(taking->request->sources, name);
+	if (source == NO_NAME && strncmp(name, "source ", strlen("source ")) == 0) { /* as in a scenario */
+		return source_names_find(taking->request->sources, name + strlen("source "));
+	}
+	return source;
 }
 
 static size_t n_sources_in(const struct taking *taking, size_t column)

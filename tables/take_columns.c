@@ -6,6 +6,7 @@
 #include "spellings.h"
 #include "tables/account.h"
 #include "tables/csv.h"
+#include "tables/network_tables.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -157,6 +158,9 @@ static void read_names(struct taking *taking, struct taken *all, size_t n, const
 	}
 	double lowest = 0;
 	double *numbers = NULL;
+	if (numeric && n_same == 2 && taking->request->sources != NULL && taking_wants_links(taking)) {
+		numbers = taking_numbered_ends(taking, columns);
+	}
 	if (!numeric && taking->request->sources != NULL && strcmp(kind, "validator") == 0) {
 		numbers = taking_numbers_of_sources(taking, columns, n_same);
 	}
@@ -166,7 +170,7 @@ static void read_names(struct taking *taking, struct taken *all, size_t n, const
 	if (!numeric && (numbers == NULL || lowest != 0)) {
 		numbers = names_number(taking, columns, n_same);
 	}
-	for (size_t i = 0; i < n && !numeric; i++) {
+	for (size_t i = 0; i < n && numbers != NULL; i++) {
 		if (strcmp(all[i].want->kind, kind) == 0) {
 			all[i].numbers = numbers;
 			numbers += taking->table->n_rows;
@@ -630,7 +634,8 @@ static void tell(struct taking *taking, const struct csv_table *whole, const str
 	}
 	struct table_use use = {
 		.columns = all == NULL ? NULL : arena_array(&taking->scratch, struct column_use, whole->n_columns),
-		.joined = joined};
+		.joined = joined,
+		.remark = taking_wants_links(taking) ? "each link carries both directions, unless `directed` is on" : NULL};
 	table_use_leave_out(&use, whole->n_rows - taking->table->n_rows, "with a missing value");
 	for (const struct taken *taken = all; all != NULL && taken < all + n; taken++) {
 		const struct want *want = taken->want;
@@ -655,6 +660,13 @@ static const struct csv_table *take(struct taking *taking, struct arena *arena)
 	if (whole->row_names != NULL) {
 		tell(taking, whole, NULL, 0, NULL, arena);
 		return take_matrix(taking, arena);
+	}
+	if (strcmp(taking->request->columns, LINK_MATRIX_COLUMNS) == 0) {
+		tell(taking, whole, NULL, 0, NULL, arena);
+		return taking_link_matrix(taking, arena);
+	}
+	if (taking_wants_links(taking) && !taking_is_link_list(taking)) {
+		return NULL;
 	}
 	if (!taking_find(taking) || (taking->wants[0].rest && !leave_out_gaps(taking, arena))) {
 		return NULL;

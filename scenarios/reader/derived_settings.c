@@ -206,7 +206,8 @@ static bool finish_network(struct reader *reader, const struct tree *root, struc
 	const struct key_path to_topology = {&up, "topology", 0};
 	bool good = scenario->network.topology.plugin &&
 		finish_plugin(reader, &scenario->network.topology, tree_at(root, "network.topology"), whole_scenario(root),
-			&scenario->shape, &to_topology);
+			&scenario->shape, &to_topology) &&
+		check_exchange_graph(reader, root, scenario);
 	if (!latency->plugin || !finish_plugin(reader, latency, tree, whole_scenario(root), &scenario->shape, &path)) {
 		return false;
 	}

@@ -5,11 +5,13 @@
 
 #include "attacks/attack.h"
 #include "base/facts.h"
+#include "engine/topology.h"
+#include "protocols/protocol.h"
 #include "sim/exchange.h"
 #include "workloads/app.h"
-#include "workloads/rule_context.h"
 #include "workloads/workload.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -49,6 +51,68 @@ static const char *unfit_key(const struct scenario *scenario)
 		return "workload.reports";
 	}
 	return common->identities == IDENTITIES_OPEN ? "workload.identities" : NULL;
+}
+
+/* What the topology prescribes beyond links in both directions. */
+struct graph_traits {
+	bool has_weights, is_directed, changes_mean;
+};
+
+static struct graph_traits graph_traits_of(const struct scenario *scenario)
+{
+	const struct topology *topology = (const void *)scenario->network.topology.plugin;
+	const uint32_t n = (uint32_t)scenario->n_validators;
+	if (topology->arcs == NULL) {
+		return (struct graph_traits){0};
+	}
+	if (topology->varies) {
+		const bool is_directed = plugin_declares(&scenario->network.topology, "has one-way links");
+		return (struct graph_traits){.is_directed = is_directed, .changes_mean = is_directed};
+	}
+	struct arena scratch = {0};
+	const struct arcs arcs = topology->arcs(scenario->network.topology.settings, &scratch, 0, 0, n);
+	struct graph_traits traits = {arcs.own_weights != NULL, arcs.is_directed};
+	double *n_senders = arena_array(&scratch, double, n), *given = arena_array(&scratch, double, n);
+	for (size_t i = 0; i < arcs.n; i++) {
+		n_senders[arcs.all[i].to]++;
+	}
+	for (size_t i = 0; i < arcs.n; i++) {
+		given[arcs.all[i].from] += traits.has_weights ? arcs.all[i].weight : 1 / (1 + n_senders[arcs.all[i].to]);
+	}
+	for (uint32_t i = 0; i < n; i++) {
+		traits.changes_mean |=
+			fabs(given[i] + (traits.has_weights ? arcs.own_weights[i] : 1 / (1 + n_senders[i])) - 1) > 1e-6;
+	}
+	arena_finish(&scratch);
+	return traits;
+}
+
+bool check_exchange_graph(struct reader *reader, const struct tree *root, const struct scenario *scenario)
+{
+	const struct plugin_value *topology = &scenario->network.topology;
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	if (protocol == NULL || scenario->protocol.settings == NULL || !plugin_declares(topology, "needs an exchange")) {
+		return true;
+	}
+	if (exchange_of(scenario) == NULL || !protocol->relays) {
+		return refuse_at(reader, root, "network.topology",
+			"network.topology: only `protocol: exchange` uses a matrix, or links that are directed, weighted or new in each round, "
+			"but the protocol is `%s`",
+			protocol->plugin.name);
+	}
+	for (size_t i = 0; i < scenario->faults.n && !((const struct topology *)(const void *)topology->plugin)->varies;
+		 i++) {
+		const struct plugin_value *fault = &scenario->faults.values[i];
+		const struct graph_traits traits = plugin_declares(fault, "replaces links") ? graph_traits_of(scenario)
+																					: (struct graph_traits){0};
+		if (traits.has_weights || traits.is_directed) {
+			return refuse_at(reader, root, "network.topology",
+				"network.topology has no weights or directions for the new links of the fault `%s`: remove the fault, or use "
+				"the topology `time-varying`",
+				fault->plugin->name);
+		}
+	}
+	return true;
 }
 
 static bool check_lies_about_models(struct reader *reader, const struct tree *root, const struct plugin_list *attacks)
@@ -95,6 +159,15 @@ void exchange_find_ignored(
 			take(context, &(struct key_path){&workload, ignored[i], 0}, tree->place,
 				settings == NULL ? NULL : "validators wait for their peers as the protocol says, and order nothing");
 		}
+	}
+	const struct tree *weights = settings != NULL ? tree_at(root, "protocol.weights") : NULL;
+	if (weights != NULL) {
+		const struct graph_traits traits = graph_traits_of(scenario);
+		const char *why = traits.is_directed && settings->weights != LINKS_EQUAL
+			? "all values weigh the same on a directed graph"
+			: NULL;
+		take(context, &(struct key_path){&(struct key_path){NULL, "protocol", 0}, "weights", 0}, weights->place,
+			traits.has_weights ? "the topology has the weights" : why);
 	}
 	const struct tree *rule = tree_get(root, "aggregator");
 	if (rule != NULL) {
@@ -154,6 +227,21 @@ static void warn_of_rule(
 	}
 }
 
+static void warn_of_graph(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct graph_traits traits = graph_traits_of(scenario);
+	const struct plugin_value *rule = &scenario->aggregator;
+	if (traits.has_weights && !plugin_declares(rule, "is a mean") && !plugin_declares(rule, "reads scores") &&
+		!plugin_declares(rule, "needs an exchange") && param_find(rule->plugin->params, "file") == NULL) {
+		take(context, "network.topology:", tree_at(root, "network.topology")->place,
+			"the aggregator ignores the weights of the links; `mean` and `clipped-gossip` use them");
+	} else if (traits.changes_mean) {
+		take(context, "network.topology:", tree_at(root, "network.topology")->place,
+			"mixing does not keep the mean of all values, since the weights that a value gets from its receivers do not add up to 1");
+	}
+}
+
 void exchange_caution(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
 	const struct exchange_settings *settings = exchange_of(scenario);
@@ -168,6 +256,7 @@ void exchange_caution(const struct scenario *scenario, const struct tree *root, 
 	}
 	warn_of_no_tolerance(scenario, root, take, context);
 	warn_of_rule(scenario, root, take, context);
+	warn_of_graph(scenario, root, take, context);
 	const uint64_t n_min = settings != NULL && settings->is_dolev ? dolev_n_min(settings, (uint64_t)scenario->n_faulty)
 																  : 0;
 	if ((uint64_t)scenario->n_validators < n_min) {

@@ -69,6 +69,8 @@ bool check_population(struct reader *reader, const struct tree *root, struct sce
 /* heard_by.c: call it if the protocol, the workload and the attacks are valid. */
 bool check_heard_by(struct reader *reader, const struct tree *root, const struct scenario *scenario);
 /* exchange.c */
+/* Call it only if the topology has passed its own check. */
+bool check_exchange_graph(struct reader *reader, const struct tree *root, const struct scenario *scenario);
 /* Do validators train, and apply the aggregator to whole models? */
 bool mixes_models(const struct scenario *scenario);
 bool check_exchange(struct reader *reader, const struct tree *root, const struct scenario *scenario);

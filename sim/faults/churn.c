@@ -97,7 +97,7 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 const struct fault fault_churn = {
 	.plugin = {PLUGIN("churn", params, struct fault_churn),
 		.summary = "links between validators disappear and reappear", .finish = fault_finish_window,
-		.when = "network.topology != full", .facts = "loses messages, works with one replica"},
+		.when = "network.topology != full", .facts = "replaces links, loses messages, works with one replica"},
 	.schedule = schedule,
 	.idle_reason = "the topology allowed no exchange of links",
 };

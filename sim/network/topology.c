@@ -1,6 +1,6 @@
 #include "base/sort_order.h"
 #include "engine/builtin.h"
-#include "tables/network_tables.h"
+#include "topology_inner.h"
 #include "world_inner.h"
 
 #include <math.h>
@@ -8,13 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Makes links from a list of edges, with each validator's peers in ascending order. */
-
-struct edge {
-	uint32_t u, v;
-};
-
-static struct links *links_make(struct arena *arena, uint32_t n, const struct edge *edges, size_t n_edges)
+struct links *links_make(struct arena *arena, uint32_t n, const struct edge *edges, size_t n_edges)
 {
 	struct links *links = arena_new(arena, struct links);
 	links->first = arena_array(arena, uint32_t, (size_t)n + 1);
@@ -163,21 +157,34 @@ static const struct param random_regular_params[] = {
 	PARAM_END,
 };
 
-static bool random_regular_finish(void *settings, const struct shape *shape, const char **param, char error[256])
+bool degree_check(int64_t degree, uint32_t n, bool is_directed, char error[256])
 {
-	const struct random_regular *regular = settings;
-	uint32_t n = shape->n_validators;
-	*param = "degree";
-	if (regular->degree >= n) {
-		snprintf(error, 256, "must be below the number of validators, %u, got %lld", n, (long long)regular->degree);
+	if (degree >= n) {
+		snprintf(error, 256, "must be below the number of validators, %u, got %lld", n, (long long)degree);
 		return false;
 	}
-	if (regular->degree % 2 == 1 && n % 2 == 1) {
-		snprintf(error, 256, "must be even if the number of validators is odd (%u), got %lld", n,
-			(long long)regular->degree);
+	if (!is_directed && degree % 2 == 1 && n % 2 == 1) {
+		snprintf(error, 256, "must be even if the number of validators is odd (%u), got %lld", n, (long long)degree);
 		return false;
 	}
 	return true;
+}
+
+static bool random_regular_finish(void *settings, const struct shape *shape, const char **param, char error[256])
+{
+	*param = "degree";
+	return degree_check(((const struct random_regular *)settings)->degree, shape->n_validators, false, error);
+}
+
+struct edge *regular_edges(struct arena *arena, uint32_t n, uint32_t degree)
+{
+	struct edge *edges = arena_array(arena, struct edge, (size_t)n * (degree / 2 + 1) + 1);
+	size_t n_edges = ring_edges(n, degree / 2, edges);
+	for (uint32_t i = 0; degree % 2 == 1 && i < n / 2; i++) {
+		edges[n_edges++] = (struct edge){i, i + n / 2}; /* the opposite validator; n is even */
+	}
+	assert(n_edges == (size_t)n * degree / 2);
+	return edges;
 }
 
 /* Is v among the peers of u? Each validator has `degree` peers, in no particular order. O(degree). */
@@ -257,12 +264,8 @@ static struct links *random_regular_link(const void *settings, struct arena *are
 {
 	uint32_t degree = (uint32_t)((const struct random_regular *)settings)->degree;
 	struct random_stream stream = random_stream_make(seed, RANDOM_TOPOLOGY, 0);
-	struct edge *edges = arena_array(arena, struct edge, (size_t)n * (degree / 2 + 1) + 1);
-	size_t n_edges = ring_edges(n, degree / 2, edges);
-	for (uint32_t i = 0; degree % 2 == 1 && i < n / 2; i++) {
-		edges[n_edges++] = (struct edge){i, i + n / 2}; /* the opposite validator; n is even */
-	}
-	assert(n_edges == (size_t)n * degree / 2);
+	struct edge *edges = regular_edges(arena, n, degree);
+	const size_t n_edges = (size_t)n * degree / 2;
 	uint32_t *peers = arena_array(arena, uint32_t, (size_t)n * degree), *fill = arena_array(arena, uint32_t, n);
 	for (size_t e = 0; e < n_edges; e++) {
 		peers[(size_t)edges[e].u * degree + fill[edges[e].u]++] = edges[e].v;
@@ -410,129 +413,17 @@ static const struct topology topology_scale_free = {
 	.link = scale_free_link,
 };
 
-/* Links from a file. */
+const struct plugin *const builtin_topologies[] = {&topology_full.plugin, &topology_ring.plugin, &topology_star.plugin,
+	&topology_random_regular.plugin, &topology_small_world.plugin, &topology_scale_free.plugin, &topology_edges.plugin,
+	&topology_weighted_edges.plugin, &topology_matrix.plugin, &topology_time_varying.plugin, NULL};
 
-struct edge_list {
-	const struct csv_table *file;
-	const char *column;
-};
+/* The links of a world. */
 
-static const struct param edge_list_params[] = {
-	{PARAM(TABLE, "file", struct edge_list, file), .flags = PARAM_REQUIRED,
-		.columns = "source/from/any (validator)|target/to/any (validator)|[delay/any (ms, one way)]",
-		.help = "a CSV file with one link per row: two validators' numbers from 0 or names, and optionally "
-				"the one-way delay in ms, which replaces the network's latency"},
-	{PARAM(STRING, "column", struct edge_list, column), .flags = PARAM_NONE | PARAM_HEADING, .fallback = "none",
-		.help = "heading of the column with the delays; none: the column called delay or latency, if there is one"},
-	PARAM_END,
-};
-
-static int compare_delays(const void *left, const void *right)
+int link_delays_compare(const void *left, const void *right)
 {
 	const struct link_delay *a = left, *b = right;
 	return a->u != b->u ? ORDER(a->u, b->u) : ORDER(a->v, b->v);
 }
-
-#define NOT_GIVEN (-1)
-
-static sim_time row_delay_ns(const struct csv_table *file, size_t row)
-{
-	return file->n_columns < 3 ? 0 : (sim_time)(file->cells[row * file->n_columns + 2] * SIM_MS + .5);
-}
-
-static sim_time edge_list_longest_ns(const void *settings)
-{
-	const struct csv_table *file = ((const struct edge_list *)settings)->file;
-	sim_time longest = 0;
-	for (size_t i = 0; i < file->n_rows; i++) {
-		longest = row_delay_ns(file, i) > longest ? row_delay_ns(file, i) : longest;
-	}
-	return longest;
-}
-
-/* The file's edges. An edge that occurs in both directions has a delay for each. */
-static struct links *edge_list_link(const void *settings, struct arena *arena, uint64_t seed, uint32_t n)
-{
-	const struct csv_table *file = ((const struct edge_list *)settings)->file;
-	struct edge *edges = arena_array(arena, struct edge, file->n_rows + 1);
-	struct link_delay *delays = arena_array(arena, struct link_delay, file->n_rows + 1);
-	size_t n_edges = 0;
-	for (size_t i = 0; i < file->n_rows; i++) {
-		const double *row = &file->cells[i * file->n_columns];
-		uint32_t u = (uint32_t)row[0], v = (uint32_t)row[1];
-		sim_time ns = row_delay_ns(file, i);
-		delays[i] = u < v ? (struct link_delay){u, v, ns, NOT_GIVEN} : (struct link_delay){v, u, NOT_GIVEN, ns};
-	}
-	sort_stable(delays, file->n_rows, sizeof(*delays), compare_delays);
-	for (size_t i = 0; i < file->n_rows; i++) {
-		struct link_delay *last = n_edges == 0 ? NULL : &delays[n_edges - 1];
-		if (last == NULL || last->u != delays[i].u || last->v != delays[i].v) {
-			delays[n_edges] = delays[i];
-			edges[n_edges++] = (struct edge){delays[i].u, delays[i].v};
-		} else {
-			last->ns = delays[i].ns == NOT_GIVEN ? last->ns : delays[i].ns;
-			last->back_ns = delays[i].back_ns == NOT_GIVEN ? last->back_ns : delays[i].back_ns;
-		}
-	}
-	for (size_t i = 0; i < n_edges; i++) {
-		delays[i].ns = delays[i].ns == NOT_GIVEN ? delays[i].back_ns : delays[i].ns;
-		delays[i].back_ns = delays[i].back_ns == NOT_GIVEN ? delays[i].ns : delays[i].back_ns;
-	}
-	struct links *links = links_make(arena, n, edges, n_edges);
-	links->delays = delays;
-	links->n_delays = file->n_columns < 3 ? 0 : n_edges;
-	return links;
-}
-
-/* Finds a row with another delay than an earlier row for the same direction. Returns n_rows if there is none. */
-static size_t contradicting_row(const struct csv_table *file, const struct links *links)
-{
-	size_t i = 0;
-	for (; links->n_delays > 0 && i < file->n_rows; i++) {
-		const double *row = &file->cells[i * file->n_columns];
-		if (links_delay_ns(links, (uint32_t)row[0], (uint32_t)row[1], 0) != row_delay_ns(file, i)) {
-			return i;
-		}
-	}
-	return file->n_rows;
-}
-
-static bool edge_list_finish(void *settings, const struct shape *shape, const char **param, char error[256])
-{
-	const struct csv_table *file = ((const struct edge_list *)settings)->file;
-	uint32_t n = shape->n_validators;
-	*param = "file";
-	if (!link_rows_check(file, n, error)) {
-		return false;
-	}
-	struct arena scratch = {0};
-	const struct links *links = edge_list_link(settings, &scratch, 0, n);
-	size_t contradicts = contradicting_row(file, links);
-	uint32_t apart = links_first_apart(links, n);
-	arena_finish(&scratch);
-	if (contradicts < file->n_rows) {
-		link_row_refuse(file, contradicts, error);
-		return false;
-	}
-	if (apart < n) {
-		snprintf(error, 256, "is not connected: validator 0 cannot reach validator %u", apart);
-		return false;
-	}
-	return true;
-}
-
-static const struct topology topology_edges = {
-	.plugin = {PLUGIN("edges", edge_list_params, struct edge_list), .summary = "links from a file",
-		.finish = edge_list_finish},
-	.link = edge_list_link,
-	.longest_ns = edge_list_longest_ns,
-};
-
-const struct plugin *const builtin_topologies[] = {&topology_full.plugin, &topology_ring.plugin, &topology_star.plugin,
-	&topology_random_regular.plugin, &topology_small_world.plugin, &topology_scale_free.plugin, &topology_edges.plugin,
-	NULL};
-
-/* The links of a world. */
 
 /* NULL: the link has no delay of its own. */
 static struct link_delay *find_delay(const struct links *links, uint32_t a, uint32_t b)
@@ -566,7 +457,7 @@ void links_move_delay(const struct links *links, uint32_t a, uint32_t b, uint32_
 	if (delay != NULL) {
 		sim_time ns = a < b ? delay->ns : delay->back_ns, back_ns = a < b ? delay->back_ns : delay->ns;
 		*delay = x < y ? (struct link_delay){x, y, ns, back_ns} : (struct link_delay){y, x, back_ns, ns};
-		sort_stable(links->delays, links->n_delays, sizeof(*links->delays), compare_delays);
+		sort_stable(links->delays, links->n_delays, sizeof(*links->delays), link_delays_compare);
 	}
 }
 

@@ -24,6 +24,7 @@ struct table_use {
 	const struct column_profile *profiles; /* by column; NULL: they are computed */
 	struct name_list missing;              /* further spellings of an empty cell */
 	const char *joined; /* how its rows find those of another table, or the validators; NULL: they need not */
+	const char *remark; /* a last line; NULL: none */
 	struct {
 		size_t n;
 		const char *reason; /* "without a report" */

@@ -20,4 +20,11 @@ bool link_rows_check(const struct csv_table *file, uint32_t n, char error[256]);
 /* Says that a later row gives the link of this row another delay. */
 void link_row_refuse(const struct csv_table *file, size_t row_i, char error[256]);
 
+/* A list of links has a source and a target, then perhaps a weight, and last perhaps a delay. */
+bool link_rows_have_weights(const struct csv_table *file);
+bool link_rows_have_delays(const struct csv_table *file);
+
+/* As the `columns` of a parameter: the file is a square matrix, and the plugin gets it as a list of links. */
+#define LINK_MATRIX_COLUMNS "... (link)"
+
 #endif
