@@ -296,6 +296,17 @@ static const struct column alarms[] = {
 	{.name = NULL},
 };
 
+static const struct column outputs[] = {
+	{"run", COLUMN_INT, "", "number of the run"},
+	{"item", COLUMN_INT, "", "number of the item"},
+	{"node", COLUMN_INT, "", "the validator"},
+	{"attacker", COLUMN_INT, "", "1: the validator is in an attack"},
+	{"time_s", COLUMN_REAL, "s", "end of the validator's last round"},
+	{"place", COLUMN_INT, "", "index in the vector, from 0"},
+	{"value", COLUMN_REAL, "", "output at that index; NaN: the validator has none"},
+	{.name = NULL},
+};
+
 const struct table named_tables[] = {
 	{"leaders", "one row per leader of a view or term", leaders},
 	{"history",
@@ -308,6 +319,8 @@ const struct table named_tables[] = {
 	{"miners", "one row per validator with the number of its blocks (`nakamoto` and `authority`)", miners},
 	{"strategies", "one row per period and strategy of the attack `choose`", strategies},
 	{"alarms", "one row per alarm of the `monitor`", alarms},
+	{"outputs", "one row per validator and number of an item, under `exchange` and `approximate`", outputs,
+		.exchanges = true},
 	{.name = NULL},
 };
 

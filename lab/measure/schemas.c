@@ -2,6 +2,7 @@
 #include "lab/run.h"
 #include "source_column.h"
 
+#include "base/facts.h"
 #include "base/memory.h"
 #include "protocols/protocol.h"
 #include "workloads/items.h"
@@ -196,6 +197,15 @@ static bool any_point_asks(const struct scenario_file *file)
 	return false;
 }
 
+static bool any_point_exchanges(const struct scenario_file *file)
+{
+	bool any = false;
+	for (size_t i = 0; i < scenario_n_points(file) && !any; i++) {
+		any = plugin_declares(&scenario_point(file, i)->protocol, "offers an exchange");
+	}
+	return any;
+}
+
 /* Does an application of some point have this table? */
 static bool is_there(const struct scenario_file *file, const struct table *table)
 {
@@ -205,7 +215,7 @@ static bool is_there(const struct scenario_file *file, const struct table *table
 	for (size_t i = 0; i < n; i++) {
 		found = found || any_point_has(file, apps[i]);
 	}
-	return found;
+	return found && (!table->exchanges || any_point_exchanges(file));
 }
 
 void run_schemas_init(struct run_schemas *schemas, const struct scenario_file *file)

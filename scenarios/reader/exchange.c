@@ -245,13 +245,14 @@ static void warn_of_graph(
 void exchange_caution(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
 	const struct exchange_settings *settings = exchange_of(scenario);
-	for (size_t i = 0; i < scenario->record.n && settings != NULL; i++) {
+	for (size_t i = 0; i < scenario->record.n; i++) {
 		const char *table = scenario->record.names[i];
-		if (strcmp(table, "gradients") == 0 || strcmp(table, "reports") == 0) {
+		if (is_one_of(table, settings != NULL ? "gradients|reports" : "outputs|nodes")) {
 			char subject[60];
 			snprintf(subject, sizeof(subject), "record: the table `%s`", table);
 			take(context, subject, tree_get(root, "record")->place,
-				"stays empty, since validators only exchange their values");
+				settings != NULL ? "stays empty, since validators only exchange their values"
+								 : "has rows only under a protocol such as `exchange`");
 		}
 	}
 	warn_of_no_tolerance(scenario, root, take, context);

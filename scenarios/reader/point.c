@@ -60,6 +60,9 @@ static bool check_record(struct reader *reader, const struct tree *root, struct 
 /* Has the scenario's application or treasury this table, or does it belong to the laboratory? */
 static bool may_fill(const struct scenario *scenario, const struct table *table)
 {
+	if (table->exchanges && !plugin_declares(&scenario->protocol, "offers an exchange")) {
+		return false;
+	}
 	const struct reward_strategy *rewards = (const void *)scenario->rewards.plugin;
 	const struct plugin *apps[REGISTRIES_MAX];
 	const size_t n = scenario_table_bringers(table, apps, REGISTRIES_MAX);

@@ -3,6 +3,7 @@
 
 #include "rule_memory.h"
 
+#include <limits.h>
 #include <math.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,6 +16,7 @@ struct exchanged_items {
 	struct items_outside *items;
 	struct exchange *exchange;
 	struct said_to_audience said; /* scratch for a speech */
+	unsigned outputs;             /* the number of this table in the application; UINT_MAX: it is not recorded */
 };
 
 /* The smallest and the largest of some honest numbers, and their validators. */
@@ -131,6 +133,11 @@ static void finished(void *context, struct exchange_series *series, uint32_t nod
 	struct outside *outside = self->outside;
 	const uint32_t dims = self->items->dims, item = series->subject;
 	const double *row = series->rows + (size_t)node * dims;
+	for (uint32_t k = 0; k < dims && self->outputs != UINT_MAX; k++) {
+		outside_row(outside, self->outputs,
+			(union cell[]){{.integer = item}, {.integer = node}, {.integer = self->exchange->attacks[node]},
+				{.real = sim_time_to_s(outside_now(outside))}, {.integer = k}, {.real = row[k]}});
+	}
 	if (all_finite(row, dims)) {
 		const bool is_checked = (settings->is_dolev || settings->distance > 0) && !self->exchange->attacks[node];
 		for (uint32_t k = 0; k < dims && is_checked; k++) {
@@ -193,6 +200,17 @@ static void predicted(struct outside *outside, struct items_outside *items, uint
 	}
 }
 
+static unsigned find_outputs(const struct outside *outside)
+{
+	const struct table *tables = outside_app(outside)->tables;
+	for (unsigned i = 0; tables[i].name != NULL; i++) {
+		if (strcmp(tables[i].name, "outputs") == 0 && outside_records(outside, i)) {
+			return i;
+		}
+	}
+	return UINT_MAX;
+}
+
 void exchanged_items_start(struct outside *outside, struct items_outside *items)
 {
 	struct arena *arena = outside_arena(outside);
@@ -210,7 +228,8 @@ void exchanged_items_start(struct outside *outside, struct items_outside *items)
 		.prepare = prepare,
 		.finished = finished};
 	*self = (struct exchanged_items){outside, items, exchange_create(outside, &user),
-		{arena_array(arena, double, n * items->dims), arena_array(arena, double, n), arena_array(arena, bool, n)}};
+		{arena_array(arena, double, n * items->dims), arena_array(arena, double, n), arena_array(arena, bool, n)},
+		find_outputs(outside)};
 	items->submit = predicted;
 }
 

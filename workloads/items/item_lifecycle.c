@@ -102,6 +102,7 @@ static void request_missed_closings(struct outside *outside, const struct items_
 /* Their columns are in result_tables. */
 const struct table items_tables[] = {
 	ITEMS_TABLES,
+	{.name = "outputs"},
 	{.name = NULL},
 };
 

@@ -41,6 +41,7 @@ struct table {
 	bool features;                /* has additional columns for the features of the workload's items */
 	bool predicted;               /* empty in runs without predictions */
 	bool answers;                 /* only if some point asks an external program */
+	bool exchanges;               /* only if some point's validators exchange values */
 };
 
 extern const struct table result_tables[TABLE_N];

@@ -144,5 +144,6 @@ static const struct column dispute_columns[] = {
 const struct table parcel_tables[] = {
 	ITEMS_TABLES,
 	[PARCEL_DISPUTES] = {"disputes", "one row per dispute over a parcel of `dimweight`", dispute_columns},
+	{.name = "outputs"},
 	{.name = NULL},
 };

@@ -63,6 +63,26 @@ static const struct column round_columns[] = {
 		.help = "share of the triggered test rows to which the new model gives the target",
 		.label = "success of the backdoor",
 		.sort = SORT_SHARE},
+	{.name = "accuracy_worst_node",
+		.type = COLUMN_REAL,
+		.unit = "share",
+		.help = "under `exchange`: the lowest accuracy of an honest node; otherwise NaN",
+		.label = "accuracy of the worst node",
+		.sort = SORT_SHARE},
+	{.name = NULL},
+};
+
+static const struct column node_columns[] = {
+	COLUMN(INT, "run", "", "number of the run"),
+	COLUMN(INT, "round", "", "number of the round, from 0"),
+	COLUMN(INT, "node", "", "the validator"),
+	COLUMN(REAL, "time_s", "s", "time at which it has mixed"),
+	{.name = "accuracy",
+		.type = COLUMN_REAL,
+		.unit = "share",
+		.help = "share of the test rows that its model classifies correctly",
+		.sort = SORT_SHARE},
+	COLUMN(REAL, "loss", "", "loss of its model on the test rows"),
 	{.name = NULL},
 };
 
@@ -99,6 +119,8 @@ const struct table fltrain_tables[] = {
 	[TABLE_OF_ALARMS] = {.name = "alarms"},
 	[TABLE_OF_COHORTS] = {"cohorts", "one row per round and sampled client, if `fltrain` has a `population`",
 		cohort_columns},
+	[TABLE_OF_NODES] = {"nodes", "one row per honest node and tested round of training, under `exchange`", node_columns,
+		.exchanges = true},
 	{.name = NULL},
 };
 
@@ -148,7 +170,7 @@ static void rounds_table(struct outside *outside, const struct fl_nodes *trainin
 				{.integer = versions[i]->n_rows}, {.integer = versions[i]->n_withheld},
 				{.real = versions[i]->evaluation.accuracy}, {.real = versions[i]->evaluation.loss},
 				{.integer = training->shared->number}, {.integer = n_rejected},
-				{.real = versions[i]->evaluation.backdoor}});
+				{.real = versions[i]->evaluation.backdoor}, {.real = real_nan()}});
 	}
 	arena_finish(&scratch);
 }

@@ -96,7 +96,15 @@ void gradient_range_judge(const struct fl_nodes *training, const struct version 
 extern const struct kpi gradient_range_kpis[];
 
 /* fltrain_kpis.c */
-enum { TABLE_OF_ROUNDS, TABLE_OF_GRADIENTS, TABLE_OF_SCORES, TABLE_OF_ROC, TABLE_OF_ALARMS, TABLE_OF_COHORTS };
+enum {
+	TABLE_OF_ROUNDS,
+	TABLE_OF_GRADIENTS,
+	TABLE_OF_SCORES,
+	TABLE_OF_ROC,
+	TABLE_OF_ALARMS,
+	TABLE_OF_COHORTS,
+	TABLE_OF_NODES
+};
 /* Counts the verdicts of the round that made this version. */
 void fltrain_count_verdicts(struct outside *outside, const struct fl_nodes *training, const struct version *version);
 extern const struct kpi_table fltrain_kpis[];

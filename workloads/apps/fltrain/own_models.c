@@ -19,6 +19,7 @@
 struct own_round {
 	sim_time opened, closed; /* SIM_NEVER: not yet */
 	struct evaluation sum;   /* over the honest nodes that have finished it; NaN: it is not evaluated */
+	double worst_accuracy;   /* among them */
 	uint32_t n_honest;
 	bool is_finished; /* by some node */
 };
@@ -138,7 +139,8 @@ static void open_round(struct own_models *self)
 	}
 	self->rounds = arena_grow(
 		outside_arena(outside), self->rounds, sizeof(*self->rounds), number, number + 1, &self->capacity);
-	self->rounds[self->n_rounds++] = (struct own_round){.opened = outside_now(outside), .closed = SIM_NEVER};
+	self->rounds[self->n_rounds++] = (struct own_round){
+		.opened = outside_now(outside), .closed = SIM_NEVER, .worst_accuracy = real_nan()};
 	outside_item(outside, outside_gateway(outside, (uint32_t)number % outside_n_validators(outside)));
 }
 
@@ -184,7 +186,14 @@ static void mixed(void *context, struct exchange_series *series, uint32_t node)
 	if (!self->exchange->attacks[node]) {
 		const struct evaluation none = {real_nan(), real_nan(), real_nan(), real_nan()};
 		const bool is_tested = n_finished % shared->settings->evaluate_every == 0 || n_finished == series->n_rounds;
-		evaluation_add(&round->sum, is_tested ? evaluation_of(shared, model) : none);
+		const struct evaluation own = is_tested ? evaluation_of(shared, model) : none;
+		evaluation_add(&round->sum, own);
+		round->worst_accuracy = fmin(round->worst_accuracy, own.accuracy);
+		if (is_tested && outside_records(self->outside, TABLE_OF_NODES)) {
+			outside_row(self->outside, TABLE_OF_NODES,
+				(union cell[]){{.integer = n_finished - 1}, {.integer = node},
+					{.real = sim_time_to_s(outside_now(self->outside))}, {.real = own.accuracy}, {.real = own.loss}});
+		}
 		round->n_honest++;
 		const uint32_t digest = (uint32_t)node_digest(model, shared->n_numbers * sizeof(*model));
 		outside_came_to(self->outside, node, n_finished - 1, digest);
@@ -245,7 +254,8 @@ static void rounds_table(const struct own_models *self)
 		outside_row(self->outside, TABLE_OF_ROUNDS,
 			(union cell[]){{.integer = i}, {.real = sim_time_to_s(round->opened)}, {.real = real_nan()},
 				{.real = sim_time_to_s(round->closed)}, {.integer = round->n_honest}, {.integer = 0},
-				{.real = mean.accuracy}, {.real = mean.loss}, {.integer = 0}, {.integer = 0}, {.real = mean.backdoor}});
+				{.real = mean.accuracy}, {.real = mean.loss}, {.integer = 0}, {.integer = 0}, {.real = mean.backdoor},
+				{.real = round->worst_accuracy}});
 	}
 }
 

@@ -343,6 +343,7 @@ const struct table readings_tables[] = {
 		.with = "readings"},
 	[TABLE_REPORTS] = {"reports", "one row per report that an item closed with: how the rules judged it",
 		reports_columns},
+	{.name = "outputs"},
 	{.name = NULL},
 };
 
