@@ -12,6 +12,7 @@
 #include "base/foreign.h"
 #include "base/sort_order.h"
 #include "base/text.h"
+#include "tables/network_tables.h"
 #include "tables/row_labels.h"
 
 #include <math.h>
@@ -294,7 +295,8 @@ static bool count_columns(struct csv *csv, const struct csv_row *above)
 	if (!stated && above != NULL && above->n == csv->n_cells && above->n > 1) {
 		text_add_note(csv->notes->note,
 			"line %u is a comment, so the columns are numbered from 1: remove its # if it is the header", above->line);
-	} else if (csv->request->form == CSV_TABLE && !stated) {
+	} else if (csv->request->form == CSV_TABLE && !stated &&
+		(csv->request->columns == NULL || strcmp(csv->request->columns, LINK_MATRIX_COLUMNS) != 0)) {
 		text_add_note(csv->notes->note, "there is no header, so the columns are numbered from 1%s",
 			csv->any_columns ? "; `form: {header: 1}` takes the first row for names" : "");
 	}

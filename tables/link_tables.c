@@ -6,6 +6,7 @@
 #include "tables/source_names.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 bool taking_wants_links(const struct taking *taking)
@@ -105,12 +106,19 @@ static bool find_validators(struct taking *taking, const char *const *names, boo
 	return true;
 }
 
+/* Without a header, the columns are called 0, 1, 2 and so on, which may be the names of the sources too. */
 static const uint32_t *validators_of(struct taking *taking, const char *const *names)
 {
 	const bool is_named = has_header(taking->table);
 	uint32_t *validators = arena_array(&taking->scratch, uint32_t, taking->table->n_rows);
-	if (is_named &&
-		(find_validators(taking, names, true, validators) || find_validators(taking, names, false, validators))) {
+	const char **numbers = arena_array(&taking->scratch, const char *, taking->table->n_rows);
+	for (size_t i = 0; i < taking->table->n_rows; i++) {
+		char number[24];
+		snprintf(number, sizeof(number), "%zu", i);
+		numbers[i] = arena_strdup(&taking->scratch, number);
+	}
+	if (find_validators(taking, is_named ? names : numbers, true, validators) ||
+		(is_named && find_validators(taking, names, false, validators))) {
 		return validators;
 	}
 	if (taking->request->sources != NULL) {

@@ -41,6 +41,7 @@ foreach name : [
   'fault_errors',
   'fault_kinds',
   'exchange',
+  'exchange_graphs',
   'faults',
   'finality',
   'fit_predictions',

@@ -50,6 +50,12 @@ static const struct {
 
 static const char *listed_example(const char *kind, const struct param *param)
 {
+	if (strcmp(kind, "topologies") == 0 && param->columns != NULL && strstr(param->columns, "source") == NULL) {
+		return "matrix.csv";
+	}
+	if (strcmp(kind, "topologies") == 0 && param->columns != NULL && strstr(param->columns, "weight") != NULL) {
+		return "weights.csv";
+	}
 	for (size_t i = 0; i < sizeof(examples) / sizeof(examples[0]); i++) {
 		const bool is_of_kind = examples[i].kind == NULL || strcmp(examples[i].kind, kind) == 0;
 		const bool is_file = strstr(examples[i].value, ".csv") != NULL;

@@ -6,7 +6,7 @@ synod=$(realpath "$1") runs=${2:-10000}
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
-status=0
+status=0 nodes=10
 
 # The honest inputs are at most 64 apart, and both rules halve this range in each round.
 awk 'BEGIN {
@@ -41,7 +41,7 @@ done
 
 # train NAME SHARDS MEAN SD SCENARIO: the other program's mean and standard deviation are over 20 seeds as well.
 train() {
-	printf 'validators: 10\nreplications: 20\nworkload: {kind: fltrain, shards: %s, evaluate_every: 200}\n%b\n' "$2" "$5" >train.yaml
+	printf 'validators: %s\nreplications: 20\nworkload: {kind: fltrain, shards: %s, evaluate_every: 200}\n%b\n' "$nodes" "$2" "$5" >train.yaml
 	"$synod" run train.yaml -q -o train.h5 --force >/dev/null 2>&1
 	"$synod" show train.h5 --csv | awk -F, -v name="$1, $2" -v mean="$3" -v sd="$4" '
 		NR == 1 { for (i = 1; i <= NF; i++) if ($i == "accuracy_mean") column = i; next }
@@ -67,4 +67,12 @@ both 'no links' .909 .012 .166 .010 'protocol: {kind: exchange, wait: 0}'
 both 'attacked mean' .163 .031 .183 .027 "$attacked\naggregator: mean"
 both 'attacked clipped-gossip' .948 .012 .397 .032 "$attacked\naggregator: {kind: clipped-gossip, tau: 1}"
 both 'attacked trimmed-mean' .948 .012 .240 .029 "$attacked\naggregator: {kind: trimmed-mean, faulty: 1}"
+negated='protocol: exchange\nnetwork: {topology: {kind: ring, reach: 2}}\nattacks: [{kind: sign-flip, nodes: [0, 5], about: model}]'
+train 'negated mean' equal .460 .051 "$negated\naggregator: mean"
+train 'negated trimmed-mean' equal .948 .011 "$negated\naggregator: {kind: trimmed-mean, faulty: 1}"
+nodes=16
+mean='protocol: exchange\naggregator: mean'
+train 'ring of 16' sorted .494 .011 "$mean\nnetwork: {topology: ring}"
+train time-varying sorted .935 .012 "$mean\nnetwork: {topology: time-varying}"
+train 'directed time-varying' sorted .919 .023 "$mean\nnetwork: {topology: {kind: time-varying, directed: on}}"
 exit $status
