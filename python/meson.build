@@ -6,6 +6,7 @@ import('python').find_installation().install_sources(
   'synod/estimators.py',
   'synod/figure.py',
   'synod/frames.py',
+  'synod/graphs.py',
   'synod/joins.py',
   'synod/messages.py',
   'synod/models.py',

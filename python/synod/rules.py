@@ -100,6 +100,8 @@ def with_rules(value: Any, role: str = "", key: str = "") -> Any:
     """The value of a key, or a whole scenario, with its functions packed. `role` is the key that leads to it."""
     if isinstance(value, Mapping) and role and is_function(value.get("kind")):
         value = Rule(value["kind"], None, {key: entry for key, entry in value.items() if key != "kind"})
+    if str(key).endswith("topology"):  # the edges of a graph may be a Mapping
+        return value
     if isinstance(value, Mapping):
         roles = {name: role or str(name).split(".")[0] for name in value}
         return {name: with_rules(entry, roles[name] if roles[name] in OFFERED else "", name)

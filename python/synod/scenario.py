@@ -18,6 +18,7 @@ from typing import Any, Union
 from .estimators import Parameter, check, failure_on, nearest_parameter, parameters_of, rows_of
 from .frames import (Table, Use, as_frame, duration, is_default, is_frame, name_of, note_mixed_sources, roles_of,
                      settings_text, table_of)
+from .graphs import GraphFile, topology, topology_file
 from .joins import has_labels, is_series, is_shuffled, key_shared_with_file, may_number_rows, truths_in_order
 from .models import Model, pickled, predictor
 from .program import Error, note, scratch, scratch_name, start
@@ -51,6 +52,10 @@ def prepared(value: Any, key: str = "", is_swept: bool = False) -> Any:
     if is_swept and is_list(value) and not (last in DATA_KEYS and getattr(value, "ndim", 1) > 1):
         entries = value.tolist() if getattr(getattr(value, "dtype", None), "kind", "m") != "m" else value
         return [prepared(entry, key) for entry in entries]
+    if key == "network.topology":
+        return topology(value)
+    if key == "network.topology.file":
+        return topology_file(value)
     if key.startswith("predictor."):  # may be a parameter of an estimator, which takes any value
         return value
     if isinstance(value, Mapping):
@@ -316,6 +321,8 @@ class Writer:
             return {self.source(label): self.plain(entry) for label, entry in value.items()}
         if getattr(getattr(value, "dtype", None), "kind", "") == "m":  # `tolist` would give nanoseconds
             return [self.plain(entry) for entry in value] if value.ndim > 0 else duration(value[()])
+        if isinstance(value, GraphFile):
+            return self.file("graph", ".csv", value.text.encode())
         if isinstance(value, Model):
             return self.model(value)
         if id(value) in self.tables:

@@ -1,0 +1,87 @@
+#!/usr/bin/env python3
+"""Graphs and mixing rules in Python, and the example of docs/guide/training.md."""
+import importlib.util
+import os
+import re
+import sys
+import tempfile
+import unittest
+import warnings
+from pathlib import Path
+
+import synod
+
+if not all(map(importlib.util.find_spec, ["pandas", "cloudpickle"])):
+    print("NOT TRIED, for want of pandas or cloudpickle")
+    sys.exit(77)
+import numpy
+import pandas
+
+DOCS = Path(os.environ["SOURCE"], "docs")
+MATRIX = [[.5, .5, 0], [0, .5, .5], [.25, .25, .5]]
+
+
+class Graph:
+    """The methods of networkx that synod uses."""
+
+    def __init__(self, nodes, links, directed=False):
+        self.nodes, self.links, self.directed = nodes, links, directed
+
+    def edges(self, data):
+        return [(*link, None)[:3] for link in self.links]
+
+    def is_directed(self):
+        return self.directed
+
+
+def clipped(models, context):
+    differences = models - context.own
+    lengths = numpy.linalg.norm(differences, axis=1)
+    return context.own + context.reports.weight / numpy.maximum(lengths, 1) @ differences
+
+
+class Graphs(unittest.TestCase):
+    def setUp(self):
+        warnings.simplefilter("ignore")
+
+    def test_forms_of_a_graph(self):
+        path, mixed = [4, 16, 28], [6, 24, 21]
+        named = pandas.DataFrame(MATRIX, list("abc"), list("abc")).loc[list("cab"), list("cab")]
+        cases = [([(0, 1), (1, 2)], path), ({"kind": "edges", "file": [("c", "b"), ("a", "b")]}, path),
+                 (numpy.array([[0, 1, 0], [1, 0, 1], [0, 1, 0]], bool), path), (MATRIX, mixed), (named, mixed),
+                 (pandas.DataFrame(MATRIX).loc[[1, 2, 0], [1, 2, 0]], mixed),
+                 ([(0, 1, .25), (1, 2, .5), (2, 2, .5)], [3, 21, 24]),
+                 (Graph([(0, 0), (0, 1), (0, 2)], [((0, 2), (0, 1), 7), ((0, 0), (0, 1), 7)]), path),
+                 (Graph([2, 1, 0], [(0, 1), (1, 2)], True), [0, 6, 24]),
+                 ({"kind": "weighted-edges", "file": Graph("abc", [("a", "b", .25), ("b", "c", .5)])}, [3, 21, 24])]
+        data = pandas.DataFrame({"a": [0.], "b": [12.], "c": [36.]})
+        for graph, wanted in cases:
+            with self.subTest(graph=graph):
+                result = synod.run({"protocol": "exchange", "aggregator": "mean", "network": {"topology": graph},
+                                    "workload": {"kind": "readings", "data": data, "classes": False},
+                                    "record": ["outputs"]})
+                numpy.testing.assert_allclose(result.table("outputs").sort_values("node")["value"], wanted)
+
+    def test_own_rules_give_the_losses_of_clipped_gossip(self):
+        with tempfile.TemporaryDirectory() as folder:
+            script = Path(folder, "clipped.lua")
+            script.write_text(re.search(r"clipped.lua\n(.*?)```", (DOCS / "topics/exchange.md").read_text(), re.S)[1])
+            rules = ["clipped-gossip", clipped, {"kind": "lua", "file": script}, "mean"]
+            graphs = [[(0, 1), (1, 2), (1, 3), (3, 4)], {"kind": "time-varying", "directed": True}]
+            result = synod.run({"validators": 5, "protocol": "exchange", "workload": {"kind": "fltrain", "rounds": 8},
+                                "attacks": [{"kind": "sign-flip", "nodes": [3], "about": "model"}]},
+                               sweep={"network.topology": graphs, "aggregator": rules}, jobs=1)
+        for built_in, in_python, in_lua, mean in result.runs["loss"].to_numpy().reshape(2, 4):
+            numpy.testing.assert_allclose([in_python, in_lua], built_in, rtol=1e-9)
+            self.assertGreater(abs(mean - built_in), 1e-3)
+
+    def test_the_own_value_is_that_before_any_transformation(self):
+        data = pandas.DataFrame({"a": [5.], "b": [12.], "c": [.5]})
+        rule = synod.rule(lambda values, context: context.own + context.round, before="clipping", norm=1)
+        result = synod.run({"protocol": {"kind": "exchange", "rounds": 3}, "aggregator": rule, "record": ["outputs"],
+                            "workload": {"kind": "readings", "data": data}})
+        self.assertEqual(sorted(result.table("outputs")["value"]), [3.5, 8, 15])
+
+
+if __name__ == "__main__":
+    unittest.main()
