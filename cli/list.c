@@ -297,7 +297,12 @@ static bool print_named(const struct lists *lists, const char *name)
 	found = print_key_named(name) || found;
 	found = print_of_tables(name) || found;
 	found = list_scenario(name) || found;
-	return glossary_print_word(name) || found;
+	found = glossary_print_word(name) || found;
+	if (keys_of_method(name) != NULL) {
+		printf("%sIn synod, %s. See docs/guide/training.md.\n", found ? "\n" : "", keys_of_method(name));
+		return true;
+	}
+	return found;
 }
 
 static void refuse_name(const struct lists *lists, const char *name)

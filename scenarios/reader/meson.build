@@ -20,6 +20,7 @@ scenarios_sources = files(
   'machine_presets.c',
   'mempool.c',
   'mesh_conflicts.c',
+  'method_names.c',
   'named_validators.c',
   'nearest_name.c',
   'needs.c',

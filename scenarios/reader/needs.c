@@ -113,6 +113,12 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 	}
 	const struct scenario_part holder = holder_of(scenario, unmet->fact.thing);
 	struct text advice = {0};
+	if (mixes_models(scenario) && part->kind->registry == &protocol_registry &&
+		strstr(unmet->fact.condition, "rounds") != NULL) {
+		diagnostics_note(
+			reader->diagnostics, "training mixes once in each of its rounds: set `workload.rounds` instead");
+		return;
+	}
 	if (unmet->fact.condition[0] != '\0') {
 		char setting[80];
 		snprintf(

@@ -179,7 +179,7 @@ static size_t find_synonyms(const char *key, const char *const *known, size_t n_
 {
 	static const char *const synonyms[][2] = {{"start", "from"}, {"begin", "from"}, {"at", "from"}, {"time", "from"},
 		{"end", "until"}, {"to", "to_nodes"}, {"to", "until"}, {"delay", "latency"}, {"number", "count"},
-		{"share", "fraction"}, {"validators", "nodes"}};
+		{"share", "fraction"}, {"validators", "nodes"}, {"target", "label"}};
 	size_t n = 0;
 	for (size_t i = 0; i < sizeof(synonyms) / sizeof(synonyms[0]); i++) {
 		for (size_t k = 0; k < n_known && !strcmp(synonyms[i][0], key); k++) {

@@ -1,0 +1,34 @@
+/* The field's names for methods of training that are combinations of keys here. */
+#include "params.h"
+
+#include "scenarios/plugin_settings.h"
+
+#include <ctype.h>
+
+static const struct {
+	const char *names; /* only their letters, in lower case */
+	const char *keys;
+} methods[] = {
+	{"dsgd|dpsgd|dfl|gossip|gossiplearning|gossipsgd|decentralized|decentralised|decentralizedsgd|decentralizedlearning|decentralizedtraining",
+		"decentralized training (D-PSGD, gossip learning) is `protocol: exchange` with `workload: fltrain`, `aggregator: mean` and a `network.topology`"},
+	{"epidemic|epidemiclearning|eloracle|ellocal|dynamic",
+		"Epidemic Learning, with a new graph in each round, is `protocol: exchange` with `network: {topology: time-varying}`"},
+	{"fedavg|fedsgd|fl|federated|federatedaveraging|federatedlearning|localsgd",
+		"federated averaging (FedAvg) is `protocol: central` with `aggregator: mean` and `workload: {kind: fltrain, server: plain, quorum: n, weights: rows, optimiser: sgd, local_steps: 5}`"},
+};
+
+const char *keys_of_method(const char *name)
+{
+	char letters[40] = "";
+	for (size_t n = 0; *name != '\0' && n + 1 < sizeof(letters); name++) {
+		if (isalnum((unsigned char)*name)) {
+			letters[n++] = (char)tolower((unsigned char)*name);
+		}
+	}
+	for (size_t i = 0; i < sizeof(methods) / sizeof(methods[0]); i++) {
+		if (is_one_of(letters, methods[i].names)) {
+			return methods[i].keys;
+		}
+	}
+	return NULL;
+}
