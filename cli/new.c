@@ -269,6 +269,8 @@ const struct command command_new = {
 			   "      begin with a scenario of `synod list scenarios`\n"
 			   "  synod new study --data sensors.csv --truth reference\n"
 			   "      compare aggregators under attack on your own table\n"
+			   "  synod new training --data patients.csv --label diagnosis\n"
+			   "      compare mixing rules in decentralized training\n"
 			   "  synod new mine.lua --kind protocol\n"
 			   "      write a protocol in Lua\n",
 };

@@ -17,6 +17,7 @@
 		{"--truth-file", NULL, "FILE.csv", "a second table with the true values"}, \
 		{"--target", NULL, "COLUMN", "the column that validators learn to predict"}, \
 		{"--features", NULL, "COLUMNS", "the columns that they learn from"}, \
+		{"--label", NULL, "COLUMN", "write a scenario of decentralized training, whose nodes learn this column"}, \
 		{"--time", NULL, "COLUMNS", "the column with the times, or a date and a time of day"}, \
 		{"--time-format", NULL, "FORMAT", "the form of the times, as for strptime"}, \
 		{"--missing", NULL, "TEXT", "a spelling of an empty cell, such as -200 (repeatable)"}, \

@@ -48,6 +48,7 @@ studies_sources = files(
   'new_study/roles.c',
   'new_study/stated_types.c',
   'new_study/study.c',
+  'new_study/training.c',
   'sweep/bisection.c',
   'sweep/crash_handler.c',
   'sweep/dispatcher.c',

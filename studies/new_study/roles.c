@@ -21,6 +21,7 @@ const struct study_role study_roles[DATA_OPTIONS] = {
 	[DATA_TRUTH_FILE] = {"workload.truth_file", "errors are measured from it"},
 	[DATA_TARGET] = {"workload.target", "validators learn to predict it", WORDS_ROLE_TARGET},
 	[DATA_FEATURES] = {"workload.features", "they learn from these"},
+	[DATA_LABEL] = {"workload.label", "the nodes learn it from the other columns of numbers"},
 	[DATA_TIME] = {"workload.time", "items arrive at these times"},
 	[DATA_TIME_FORMAT] = {"workload.time_format"},
 	[DATA_MISSING] = {"workload.missing", "stands for an empty cell"},

@@ -122,7 +122,8 @@ static bool take_options(struct study *study, const struct data_values *values)
 {
 	struct scenario_draft *draft = &study->draft;
 	const char *file = from_scenario(study, study->data), *slash = strrchr(study->data, '/');
-	const char *title = draft_format(draft, "Aggregators under attack on %s", slash == NULL ? study->data : slash + 1);
+	const char *title = draft_format(draft, "%s under attack on %s", study->trains ? "Training" : "Aggregators",
+		slash == NULL ? study->data : slash + 1);
 	draft_propose(draft, "title", draft_name(draft, title), NULL);
 	draft_propose(draft, "validators", NULL, NULL);
 	study->shares_replica = !wants_messages(&values[DATA_SET]);
@@ -173,7 +174,7 @@ static char *draft_text(const struct study *study)
 bool study_accepted(struct study *study, enum telling telling)
 {
 	struct scenario_draft *draft = &study->draft;
-	static const char empty[] = "workload: {kind: readings}\n";
+	const char *empty = study->trains ? "workload: {kind: fltrain}\n" : "workload: {kind: readings}\n";
 	const char **sets = arena_array(&draft->arena, const char *, draft->n);
 	size_t n = 0;
 	for (const struct draft_setting *at = draft->settings; at < draft->settings + draft->n; at++) {
@@ -199,6 +200,8 @@ bool study_accepted(struct study *study, enum telling telling)
 	if (file != NULL) {
 		scenario_close(study->file);
 		study->file = file;
+	}
+	if (file != NULL && !study->trains) {
 		study->outline = readings_outline(scenario_point(file, 0)->workload.settings);
 	}
 	return file != NULL;
@@ -428,6 +431,9 @@ static void print_reading(struct study *study, FILE *out)
 {
 	const struct readings_outline *outline = &study->outline;
 	fputs(strchr(scenario_table_accounts(study->file), ' ') + 1, out); /* without the key */
+	if (study->trains) {
+		return;
+	}
 	if (outline->n_sources > 0) {
 		fprintf(out, "These are %zu items with %zu reports of %u sources.\n", outline->n_items, outline->n_reports,
 			outline->n_sources);
@@ -469,7 +475,9 @@ static char *scenario_with_question(struct study *study)
 	char *text;
 	size_t size;
 	FILE *out = must(open_memstream(&text, &size));
-	fputs("# Which aggregator stays accurate on these data when some validators lie?\n", out);
+	fputs(study->trains ? "# Which aggregator learns these data when a node lies?\n"
+						: "# Which aggregator stays accurate on these data when some validators lie?\n",
+		out);
 	fputs("#     synod plot it.h5 -o it-figures\n", out); /* `synod new` replaces "it" with the name */
 	draft_print(&study->draft, out);
 	if (study->outline.span_s > 0 && study->outline.n_classes == 0) {
@@ -480,7 +488,7 @@ static char *scenario_with_question(struct study *study)
 		print_with_name(study, " --kind readings -o ", "-figures", out);
 		fputs("\n", out);
 	}
-	fputs("\n# `synod list readings` describes the keys of the workload.\n", out);
+	fprintf(out, "\n# `synod list %s` describes the keys of the workload.\n", study->trains ? "fltrain" : "readings");
 	fclose(out);
 	return text;
 }
@@ -509,12 +517,15 @@ static bool read_table(struct study *study, const struct data_values values[DATA
 
 struct new_study new_study_design(const struct data_values values[DATA_OPTIONS], const char *path, FILE *messages)
 {
-	struct study study = {.path = path, .data = last_given(&values[DATA_FILE]), .messages = messages};
+	struct study study = {
+		.path = path, .data = last_given(&values[DATA_FILE]), .messages = messages, .trains = values[DATA_LABEL].n > 0};
 	char *choices;
 	size_t n_choices, n_account;
 	study.account = must(open_memstream(&choices, &n_choices));
-	bool good = read_table(&study, values) && take_options(&study, values) && study_choose_roles(&study) &&
-		propose_comparison(&study);
+	bool good = read_table(&study, values) && take_options(&study, values) &&
+		(study.trains
+				? study_propose_training(&study, from_scenario(&study, study.data), last_given(&values[DATA_LABEL]))
+				: study_choose_roles(&study) && propose_comparison(&study));
 	fclose(study.account);
 	struct new_study result = {.error = study.error};
 	if (good) {

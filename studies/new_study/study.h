@@ -9,6 +9,7 @@
 
 struct study {
 	bool shares_replica; /* the validators of the scenario do */
+	bool trains;         /* the workload is `fltrain`, and there is no outline */
 	struct scenario_draft draft;
 	const char *path, *data; /* of the scenario and of the table */
 	const struct csv_table *table;
@@ -39,5 +40,7 @@ bool study_accepted(struct study *study, enum telling telling);
 bool study_has(struct study *study, enum data_option role);
 void study_propose(struct study *study, enum data_option role, const char *value);
 bool study_choose_roles(struct study *study);
+/* training.c: proposes a comparison of mixing rules. `file` is the table's name in YAML. */
+bool study_propose_training(struct study *study, const char *file, const char *label);
 
 #endif

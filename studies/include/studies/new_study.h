@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdio.h>
 
-/* What the user may say. Those after DATA_SET are keys of `readings`. */
+/* What the user may say. Those after DATA_SET are keys of the workload. */
 enum data_option {
 	DATA_FILE,
 	DATA_SET,
@@ -17,6 +17,7 @@ enum data_option {
 	DATA_TRUTH_FILE,
 	DATA_TARGET,
 	DATA_FEATURES,
+	DATA_LABEL, /* asks for a training */
 	DATA_TIME,
 	DATA_TIME_FORMAT,
 	DATA_MISSING,
