@@ -194,7 +194,7 @@ static void warn_of_no_tolerance(
 	take(context, "protocol:", tree_get(root, "protocol")->place, predicate);
 }
 
-/* Names the facts for which a rule mixes otherwise than it aggregates at a server. */
+/* Names the first fact for which a rule mixes otherwise than it aggregates at a server. */
 static void warn_of_rule(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
@@ -211,6 +211,13 @@ static void warn_of_rule(
 			true},
 		{"trusts a validator",
 			"under `exchange`, each validator trusts itself, so the results differ from those of a server", false},
+		{"depends on the order of reports",
+			"under `exchange`, each validator's own value comes first, so ties may fall otherwise than at a server",
+			false},
+		{"depends on chance", "under `exchange`, the rule's random choices differ from those of a server", false},
+		{"remembers items",
+			"under `exchange`, each validator has its own memory, and its own value is the rule's previous result",
+			false},
 	};
 	const struct exchange_settings *settings = exchange_of(scenario);
 	const struct tree *rule = tree_get(root, "aggregator");
@@ -223,6 +230,7 @@ static void warn_of_rule(
 			char subject[80];
 			snprintf(subject, sizeof(subject), "aggregator `%.60s`:", scenario->aggregator.plugin->name);
 			take(context, subject, rule->place, cases[i].predicate);
+			return;
 		}
 	}
 }
