@@ -110,3 +110,38 @@ TEST(mistakes_leave_no_scenario)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(a_label_gives_a_training)
+{
+	table("houses.csv", "area,rooms,price", 120, "50 + i, i % 3, 3 * i + i % 3");
+	expect("$SYNOD new prices --data houses.csv --label price && cat prices.yaml", 0, "model: linear");
+	expect(
+		"$SYNOD new rooms --data houses.csv --label rooms --set protocol=central && ! grep linear rooms.yaml", 0, NULL);
+	expect("$SYNOD run rooms.yaml --set replications=1 --set workload.rounds=2", 0, "centered-clipping");
+	expect("$SYNOD new both --data houses.csv --label price --truth area", 2, "has no `workload.truth`");
+}
+
+TEST(the_words_of_the_field_lead_to_the_keys_of_training)
+{
+	expect("printf 'validators: 3\\nprotocol: exchange\\nworkload: {kind: fltrain}\\n' >mixing.yaml", 0, NULL);
+	expect("$SYNOD list 'Gossip Learning'", 0, "exchange");
+	expect("$SYNOD run mixing.yaml --set aggregator=FedAvg", 2, "`protocol: central`");
+	expect("$SYNOD run mixing.yaml --set protocol.rounds=7", 2, "`workload.rounds`");
+	expect("$SYNOD run mixing.yaml --set workload.target=y", 2, "`label`");
+	expect("$SYNOD check mixing.yaml --set aggregator.before=arc", 0, "whole models");
+	expect("$SYNOD check mixing.yaml --set aggregator=fltrust 2>&1 | grep -c foolsgold", 1, "0");
+}
+
+#define ON_GRAPH(text, kind) \
+	"printf '" text "' >graph.csv && echo '{validators: 3, protocol: exchange, workload: vector, aggregator: mean, " \
+	"network: {topology: {file: graph.csv, kind: " kind "}}}' | $SYNOD check -"
+
+TEST(files_of_graphs_are_explained)
+{
+	expect(ON_GRAPH("3\\n0 1\\n1 2\\n", "edges"), 1, "`form: {skip: 1}`");
+	expect(ON_GRAPH("3\\n0 1\\n1 2\\n", "edges, form: {skip: 1}"), 0, "both directions");
+	expect(ON_GRAPH(".5,.5,0\\n0,.5,.5\\n.5,0,.5\\n", "edges"), 1, "`kind: matrix`");
+	expect(ON_GRAPH(".5,.5,0\\n0,.5,.5\\n.5,0,.5\\n", "matrix") " 2>&1 | grep -c note:", 1, "0");
+	expect(ON_GRAPH(".5,.5,0\\n0,.5,.5\\n.2,0,.8\\n", "matrix"), 0, "does not keep the mean");
+	expect(ON_GRAPH(".5,.5,0\\n0,.5,.5\\n.2,0,.8\\n", "matrix") " --set aggregator=median", 0, "ignores the weights");
+}

@@ -3,6 +3,7 @@
 import importlib.util
 import os
 import re
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -81,6 +82,18 @@ class Graphs(unittest.TestCase):
         result = synod.run({"protocol": {"kind": "exchange", "rounds": 3}, "aggregator": rule, "record": ["outputs"],
                             "workload": {"kind": "readings", "data": data}})
         self.assertEqual(sorted(result.table("outputs")["value"]), [3.5, 8, 15])
+
+    def test_the_guide_leads_to_a_defence(self):
+        page = (DOCS / "guide/training.md").read_text()
+        commands = re.findall(r"^\$ (.*)", page, re.M)[:2]
+        names = {"print": lambda text: None}
+        with tempfile.TemporaryDirectory() as folder:
+            subprocess.run(" && ".join(commands).replace("synod", '"$SYNOD"'), shell=True, cwd=folder, check=True,
+                           capture_output=True)
+            code = re.search(r"```python\n(.*?)```", page, re.S)[1]
+            exec(code.replace('"training.yaml"', repr(f"{folder}/training.yaml")), names)
+        self.assertEqual(len(names["result"].runs), 9)
+        self.assertGreater(names["result"].runs["accuracy_mean"].min(), .9)
 
 
 if __name__ == "__main__":
