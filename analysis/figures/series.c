@@ -233,10 +233,27 @@ static void leave_out_untested(struct curves *curves)
 	curves->n = n;
 }
 
+/* Do nodes have their own models in some run? */
+static bool has_worst_node(const struct figure_job *job)
+{
+	const enum table_id table = results_find_table(job->frame->file, "rounds");
+	const struct table_schema *schema = NULL;
+	struct results_error ignored;
+	const struct block *rounds = table < TABLES_MAX ? results_table(job->frame->file, table, &schema, &ignored) : NULL;
+	const int column = rounds == NULL ? -1 : schema_find(schema, "accuracy_worst_node");
+	for (size_t row = 0; column >= 0 && row < rounds->n_rows; row++) {
+		if (!isnan(block_get(rounds, schema, row, (size_t)column).real)) {
+			return true;
+		}
+	}
+	return false;
+}
+
 static enum figure_outcome draw_rounds(struct figure_job *job, struct results_error *error)
 {
 	const char *kpi = job->request->kpi;
-	const char *const usual[] = {"round", "accuracy", "backdoor_success", "loss"};
+	const char *const usual[] = {
+		"round", "accuracy", "backdoor_success", has_worst_node(job) ? "accuracy_worst_node" : "loss"};
 	const char *const chosen[] = {"round", kpi, "", ""};
 	const char *const *columns = kpi != NULL ? chosen : usual;
 	const char *absent = kpi != NULL ? "the file has no table of rounds with a value of this KPI"
@@ -267,6 +284,6 @@ const struct figure_kind figure_rounds = {
 	.takes_kpi = true,
 	.draw = draw_rounds,
 	.summary =
-		"test accuracy, and the success of a backdoor or the loss, after each round of training, with 95 % bands",
+		"test accuracy, and the success of a backdoor, the worst node or the loss, after each round of training, with 95 % bands",
 	.needs = "the table of rounds",
 };

@@ -95,6 +95,12 @@ class Graphs(unittest.TestCase):
         self.assertEqual(len(names["result"].runs), 9)
         self.assertGreater(names["result"].runs["accuracy_mean"].min(), .9)
 
+    def test_the_figure_of_rounds_has_the_worst_node_of_an_exchange(self):
+        for protocol in "exchange", "central":
+            result = synod.run({"validators": 4, "protocol": protocol, "workload": {"kind": "fltrain", "rounds": 3},
+                                "record": ["rounds"]})
+            self.assertEqual("worst" in result.plot(kind="rounds")._repr_svg_(), protocol == "exchange")
+
 
 if __name__ == "__main__":
     unittest.main()
