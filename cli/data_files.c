@@ -11,6 +11,7 @@
 #include "protocols/protocol.h"
 #include "results/results.h"
 #include "scenarios/as_data.h"
+#include "scenarios/plugin_settings.h"
 #include "scenarios/scenario.h"
 #include "scenarios/study.h"
 #include "tables/headings.h"
@@ -209,18 +210,34 @@ static void keep_input(void)
 
 bool scenario_notes_hidden, scenario_has_plain_numbers;
 
+/* NULL: no KPI has a similar name. */
+static const char *kpi_meant(const struct kpi_list *kpis, const char *name)
+{
+	if (strcmp(name, "error") == 0) {
+		return kpi_find(kpis, "loss") >= 0 ? "loss" : "mae";
+	}
+	const char *names[KPIS_MAX];
+	for (size_t i = 0; i < kpis->n; i++) {
+		names[i] = kpis->kpis[i]->name;
+	}
+	return nearest_name(name, names, kpis->n);
+}
+
 /* The reader of scenarios knows no KPIs, and a sweep should not have to end before a slip in `panels` shows. */
 static void note_unknown_panel_kpis(const struct scenario_file *file, const char *given)
 {
 	struct kpi_list kpis;
 	const char *name;
-	for (size_t i = 0; (name = scenario_panel_kpi(file, i)) != NULL; i++) {
+	uint32_t line;
+	for (size_t i = 0; (name = scenario_panel_kpi(file, i, &line)) != NULL; i++) {
 		if (i == 0) {
 			kpi_list_init(&kpis, file);
 		}
 		if (kpi_find(&kpis, name) < 0 && !cell_is_one_of(name, "completed|stalled|unsafe")) {
-			fprintf(stderr, "%s: note: a panel cannot be drawn, since `%.100s` is no KPI and no swept key here\n",
-				given, name);
+			const char *meant = kpi_meant(&kpis, name);
+			fprintf(stderr, "%s:%u: note: a panel cannot be drawn, since `%.100s` is no KPI and no swept key here; ",
+				given, line, name);
+			fprintf(stderr, meant != NULL ? "did you mean `%s`?\n" : "`synod list kpis` describes all\n", meant);
 			return;
 		}
 	}

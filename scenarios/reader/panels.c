@@ -164,11 +164,12 @@ void panels_check(const struct scenario_file *file, bool is_as_written, struct d
 	}
 }
 
-const char *scenario_panel_kpi(const struct scenario_file *file, size_t index)
+const char *scenario_panel_kpi(const struct scenario_file *file, size_t index, uint32_t *line)
 {
 	const struct tree *panels = tree_get(file->root, "panels");
 	for (size_t i = 0; !section_is_empty(panels) && i < n_entries(panels); i++) {
 		const struct tree *kpis = tree_get(entry_at(panels, i), "kpi"), *x = tree_get(entry_at(panels, i), "x");
+		*line = (index < n_entries(kpis) ? kpis : x)->place.line + 1;
 		if (index < n_entries(kpis)) {
 			return entry_at(kpis, index)->text;
 		}

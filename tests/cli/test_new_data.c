@@ -130,6 +130,8 @@ TEST(the_words_of_the_field_lead_to_the_keys_of_training)
 	expect("$SYNOD run mixing.yaml --set workload.target=y", 2, "`label`");
 	expect("$SYNOD check mixing.yaml --set aggregator.before=arc", 0, "whole models");
 	expect("$SYNOD check mixing.yaml --set aggregator=fltrust 2>&1 | grep -c foolsgold", 1, "0");
+	expect("echo 'panels: [{kpi: acuracy, x: bytes}]' >>mixing.yaml && $SYNOD check mixing.yaml 2>&1 | grep yaml:4:", 0,
+		"did you mean `accuracy`?");
 }
 
 #define ON_GRAPH(text, kind) \

@@ -22,8 +22,8 @@ struct search_settings {
 /* NULL: the scenario has no search. */
 const struct search_settings *scenario_search(const struct scenario_file *file);
 
-/* The names that the scenario's `panels` use as KPIs, from 0 on; then NULL. */
-const char *scenario_panel_kpi(const struct scenario_file *file, size_t index);
+/* The names that the scenario's `panels` use as KPIs, from 0 on; then NULL. Writes the name's line, from 1. */
+const char *scenario_panel_kpi(const struct scenario_file *file, size_t index, uint32_t *line);
 
 /* Do so many keys vary from each point to the next that a table of the points shows nothing? */
 bool scenario_is_sampled(const struct scenario_file *file);
