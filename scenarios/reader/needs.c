@@ -1,6 +1,7 @@
 #include "needs.h"
 #include "point.h"
 
+#include "base/param_kind.h"
 #include "engine/fault.h"
 #include "protocols/protocol.h"
 #include "workloads/app.h"
@@ -113,10 +114,12 @@ static void refuse_need(struct reader *reader, const struct tree *root, const st
 	}
 	const struct scenario_part holder = holder_of(scenario, unmet->fact.thing);
 	struct text advice = {0};
-	if (mixes_models(scenario) && part->kind->registry == &protocol_registry &&
-		strstr(unmet->fact.condition, "rounds") != NULL) {
-		diagnostics_note(
-			reader->diagnostics, "training mixes once in each of its rounds: set `workload.rounds` instead");
+	char name[FACT_PHRASE_MAX];
+	snprintf(name, sizeof(name), "%.*s", (int)strcspn(unmet->fact.condition, " "), unmet->fact.condition);
+	if (part->kind->registry == &protocol_registry && holder.kind != NULL && holder.kind != part->kind &&
+		param_find(holder.value.plugin->params, name) != NULL) {
+		diagnostics_note(reader->diagnostics, "`%s` has its own `%s`: set `%s.%s` instead", holder.value.plugin->name,
+			name, holder.kind->key, name);
 		return;
 	}
 	if (unmet->fact.condition[0] != '\0') {
