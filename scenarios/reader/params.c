@@ -356,6 +356,18 @@ static bool refuse_none(
 	return false;
 }
 
+static bool refuse_kind(struct reader *reader, const struct tree *kind, const struct registry *registry,
+	struct name_list known, const struct key_path *path)
+{
+	if (keys_of_method(kind->text) != NULL && is_one_of(registry->sort, "protocol|workload|aggregator|topology")) {
+		diagnostics_error(reader->diagnostics, kind->place, "%s: there is no %s `%s`: %s", path_text(path).text,
+			registry->sort, excerpt(kind->text).text, keys_of_method(kind->text));
+		return false;
+	}
+	return refuse_word(reader, kind->place, kind->text, known.names, known.n, registry->plural,
+		"%s: there is no %s `%s`", path_text(path).text, registry->sort, excerpt(kind->text).text);
+}
+
 bool read_plugin(struct reader *reader, const struct tree *value, const struct param *param, struct plugin_value *out,
 	const struct key_path *path)
 {
@@ -435,13 +447,7 @@ bool read_plugin(struct reader *reader, const struct tree *value, const struct p
 	if (table && access(file_path(reader, value), F_OK) == 0) { /* a table with another ending */
 		return read_plugin(reader, table, param, out, path);
 	}
-	if (keys_of_method(kind->text) != NULL && is_one_of(registry->sort, "protocol|workload|aggregator|topology")) {
-		diagnostics_error(reader->diagnostics, kind->place, "%s: there is no %s `%s`: %s", path_text(path).text,
-			registry->sort, excerpt(kind->text).text, keys_of_method(kind->text));
-		return false;
-	}
-	return refuse_word(reader, kind->place, kind->text, names, n, registry->plural, "%s: there is no %s `%s`",
-		path_text(path).text, registry->sort, excerpt(kind->text).text);
+	return refuse_kind(reader, kind, registry, (struct name_list){n, names}, path);
 }
 
 bool read_plugins(struct reader *reader, const struct tree *value, const struct param *param, struct plugin_list *out,
