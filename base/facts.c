@@ -38,6 +38,7 @@ const struct fact_thing fact_things[] = {
 	{"values to exchange", "workload", "has none that validators could mix: it needs a log, or its vectors have gaps"},
 
 	{"a leader", "protocol", "has none"},
+	{"a single server", "protocol", "has none", "set `protocol: central`"},
 	{"proposals", "protocol", "has none"},
 	{"votes", "protocol", "has none"},
 	{"votes for batches", "protocol", "has none"},
@@ -91,6 +92,9 @@ const struct fact_trait fact_traits[] = {
 	{"has a quorum share", "A workload's parameter gives the quorum as a share of a session's members."},
 	{"has a population", "A workload's parameter is the number of clients that report instead of the validators."},
 	{"has a cohort", "A workload's parameter is the number of clients that are drawn for each round."},
+	{"names the owners of rows",
+		"A parameter is the heading of a column that gives the rows of the plugin's tables their names."},
+	{"standardises features", "A workload scales each feature of its tables to mean 0 and standard deviation 1."},
 	{"has regions", "A workload's parameter lists names of regions, which the network must have."},
 	{"places validators in regions", "A delay's parameter lists the names of the validators' regions."},
 	{"has one-way links", "A topology draws links that carry values in only one direction."},

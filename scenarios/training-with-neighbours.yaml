@@ -1,5 +1,6 @@
 # How much must nodes share? Ten nodes learn the digits. They stay alone, mix their models with two neighbours on a ring or
-# with four on a random graph, or send their gradients to a server or into PBFT's log.
+# with four on a random graph, or send their gradients to a server or into PBFT's log. Under "server", each node downloads
+# all gradients, as it does under PBFT. The plain server sends each node only the model.
 #
 # Without liars, the shards are sorted, so that each node sees only one or two digits. With liars, the shards are equal,
 # two nodes send ten times the opposite of their step, and the median takes the place of the mean.
@@ -15,14 +16,17 @@ sweep:
   workload.rounds: [5, 15, 50, 150]
 zip:
   case: [no links, ring, random graph, server, pbft,
-         attacked alone, attacked ring, attacked graph, attacked server, attacked pbft]
+         attacked alone, attacked ring, attacked graph, attacked server, attacked pbft,
+         plain server, attacked plain server]
   protocol: [{kind: exchange, wait: 0}, exchange, exchange, central, pbft,
-             {kind: exchange, wait: 0}, exchange, exchange, central, pbft]
+             {kind: exchange, wait: 0}, exchange, exchange, central, pbft, central, central]
   network.topology: [full, ring, {kind: random-regular, degree: 4}, full, full,
-                     full, ring, {kind: random-regular, degree: 4}, full, full]
-  workload.shards: [sorted, sorted, sorted, sorted, sorted, equal, equal, equal, equal, equal]
-  aggregator: [mean, mean, mean, mean, mean, median, median, median, median, median]
-  attacks.0.nodes: [[], [], [], [], [], [4, 9], [4, 9], [4, 9], [4, 9], [4, 9]]
+                     full, ring, {kind: random-regular, degree: 4}, full, full, full, full]
+  workload.shards: [sorted, sorted, sorted, sorted, sorted, equal, equal, equal, equal, equal, sorted, equal]
+  aggregator: [mean, mean, mean, mean, mean, median, median, median, median, median, mean, median]
+  attacks.0.nodes: [[], [], [], [], [], [4, 9], [4, 9], [4, 9], [4, 9], [4, 9], [], [4, 9]]
+  workload.server: [replicated, replicated, replicated, replicated, replicated,
+                    replicated, replicated, replicated, replicated, replicated, plain, plain]
 panels:
   - title: "Sorted shards: time"
     kpi: accuracy_mean

@@ -27,6 +27,7 @@ struct taking {
 	bool *used;
 	struct want wants[WANTS_MAX];
 	size_t n_wants, n_values; /* n_values: without the column that sorts the rows */
+	size_t owner;             /* the column of the request's `owner`; SIZE_MAX: none */
 	struct arena scratch;
 	char *note, *error;
 };

@@ -594,7 +594,14 @@ static const struct csv_table *build(struct taking *taking, struct arena *arena,
 			lines[i] = table->lines[row];
 		}
 	}
+	const char **owners = taking->owner == SIZE_MAX ? NULL : arena_array(arena, const char *, n_rows);
+	for (size_t i = 0; i < n_rows && owners != NULL; i++) {
+		char room[32];
+		const char *name = cell_name(table, rows == NULL ? i : rows[i].row, taking->owner, room);
+		owners[i] = arena_strdup(arena, spelling_composed(&taking->scratch, name));
+	}
 	*out = (struct csv_table){.n_rows = n_rows,
+		.row_names = owners,
 		.n_columns = n,
 		.column_names = names,
 		.cells = cells,
@@ -649,6 +656,9 @@ static void tell(struct taking *taking, const struct csv_table *whole, const str
 	const struct want *last = &taking->wants[taking->n_wants - 1];
 	if (all != NULL && last->sorts && last->column != SIZE_MAX) {
 		use.columns[last->column].role = last->name;
+	}
+	if (all != NULL && taking->owner != SIZE_MAX) {
+		use.columns[taking->owner] = (struct column_use){.role = "client", .as_names = true};
 	}
 	*taking->request->account = table_account(whole, &use, arena);
 }
@@ -712,6 +722,10 @@ const struct csv_table *columns_take(struct arena *arena, const struct csv_table
 {
 	struct taking taking = {.table = table, .request = request, .note = note, .error = error};
 	taking_begin(&taking);
+	taking.owner = request->owner == NULL ? SIZE_MAX : column_called(table, request->owner);
+	if (taking.owner != SIZE_MAX) {
+		taking.used[taking.owner] = true;
+	}
 	const struct csv_table *taken = take(&taking, arena);
 	arena_finish(&taking.scratch);
 	return taken;

@@ -50,6 +50,7 @@ workloads_sources = files(
   'apps/fltrain/fltrain_kpis.c',
   'apps/fltrain/model.c',
   'apps/fltrain/model_spread.c',
+  'apps/fltrain/named_shards.c',
   'apps/fltrain/nodes.c',
   'apps/fltrain/own_models.c',
   'apps/fltrain/round_aggregation.c',

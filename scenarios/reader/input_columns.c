@@ -1,15 +1,17 @@
 /* Takes the columns that a plugin wants out of the files in its settings. */
 #include "table_files.h"
 
+#include "base/facts.h"
 #include "tables/take_columns.h"
 
+#include <stdio.h>
 #include <string.h>
 
 /* Each choice is made once, so that equal settings have the same pointer. */
 struct taken_table {
 	struct taken_table *next;
 	const struct csv_table *from, *to; /* to: NULL: refused, see `error` */
-	const char *columns, *chosen;
+	const char *columns, *chosen, *owner;
 	const struct source_names *sources;
 	uint32_t n_validators;
 	const char *account;
@@ -21,8 +23,9 @@ static const struct taken_table *take_table(
 {
 	const char *columns = intern_text(&reader->interned, request->columns);
 	const char *chosen = request->chosen ? intern_text(&reader->interned, request->chosen) : NULL;
+	const char *owner = request->owner ? intern_text(&reader->interned, request->owner) : NULL;
 	for (struct taken_table *taken = reader->taken_tables; taken; taken = taken->next) {
-		if (taken->from == table && taken->columns == columns && taken->chosen == chosen &&
+		if (taken->from == table && taken->columns == columns && taken->chosen == chosen && taken->owner == owner &&
 			taken->sources == request->sources && taken->n_validators == request->n_validators) {
 			return taken;
 		}
@@ -31,6 +34,7 @@ static const struct taken_table *take_table(
 	taken->from = table;
 	taken->columns = columns;
 	taken->chosen = chosen;
+	taken->owner = owner;
 	taken->sources = request->sources;
 	taken->n_validators = request->n_validators;
 	struct columns_request telling = *request;
@@ -39,6 +43,20 @@ static const struct taken_table *take_table(
 	taken->next = reader->taken_tables;
 	reader->taken_tables = taken;
 	return taken;
+}
+
+/* Adds to the account of a file what the plugin does to its numbers. */
+static const char *with_scaling(struct reader *reader, const struct plugin_value *plugin, const char *account)
+{
+	static const char line[] =
+		"  Each feature is scaled to mean 0 and standard deviation 1 in `data`; `standardise: off` keeps the numbers.\n";
+	if (account == NULL || !plugin_declares(plugin, "standardises features")) {
+		return account;
+	}
+	const size_t size = strlen(account) + sizeof(line);
+	char *text = arena_alloc(reader->scratch, size);
+	snprintf(text, size, "%s%s", account, line);
+	return intern_text(&reader->interned, text);
 }
 
 bool read_columns(
@@ -53,7 +71,9 @@ bool read_columns(
 			continue;
 		}
 		bool selects = param[1].name && (param[1].flags & PARAM_HEADING);
+		const char *const *owner = plugin_setting(plugin, "names the owners of rows");
 		const struct columns_request request = {
+			.owner = owner ? *owner : NULL,
 			.columns = reader->columns ? reader->columns : param->columns,
 			.key = selects ? param[1].name : NULL,
 			.chosen = selects ? *(const char **)((char *)plugin->settings + param[1].offset) : NULL,
@@ -64,7 +84,7 @@ bool read_columns(
 		const struct key_path below = {path, param->name, 0};
 		*at = taken->to;
 		file = table_name(file);
-		keep_account(reader, file, &below, taken->account);
+		keep_account(reader, file, &below, with_scaling(reader, plugin, taken->account));
 		if (!taken->to) {
 			diagnostics_error(reader->diagnostics, file->place, "%s: `%s` %s", path_text(&below).text,
 				excerpt(file->text).text, taken->error);

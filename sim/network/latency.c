@@ -2,6 +2,7 @@
 #include "engine/builtin.h"
 
 #include "latency_vector.h"
+#include "sim/delay.h"
 #include "sim/real.h"
 
 #include <stdio.h>
@@ -268,5 +269,21 @@ extern const struct latency_model latency_model_pareto, latency_model_empirical,
 static const struct plugin *const extra_plugins[] = {&model_none.plugin, MODELS, NULL};
 
 const struct registry latency_extra_registry = {.sort = "delay", .plural = "delays", .plugins = extra_plugins};
+
+sim_time delay_draw(const struct plugin_value *delay, struct random_key key, uint64_t number)
+{
+	const struct latency_model *model = (const void *)delay->plugin;
+	sim_time delay_ns = 0;
+	if (model != NULL) {
+		model->draw(delay->settings, key, number, 0, NULL, 1, 1, &delay_ns);
+	}
+	return delay_ns;
+}
+
+sim_time delay_p999_ns(const struct plugin_value *delay)
+{
+	const struct latency_model *model = (const void *)delay->plugin;
+	return model == NULL ? 0 : model->p999_ns(delay->settings, 1);
+}
 
 const struct plugin *const builtin_latencies[] = {MODELS, &latency_model_regions.plugin, NULL};

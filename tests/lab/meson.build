@@ -50,6 +50,7 @@ foreach name : [
   'fltrain_learns',
   'fltrain_papers',
   'sampled_clients',
+  'failing_clients',
   'gasper',
   'hardware',
   'hear',

@@ -429,6 +429,10 @@ static bool draw_application(struct example *example, struct dice *dice)
 			draft_put_all(draft, "workload.data=features.csv; workload.label=label");
 			if (dice_chance(dice, 0.4)) {
 				draft_put_all(draft, "workload.population=20; workload.cohort=7");
+				if (dice_chance(dice, 0.5)) {
+					draft_put_all(draft,
+						"workload.answers.dropout=0.2; workload.answers.time.kind=exponential; workload.answers.time.mean=500 ms; workload.patience=2");
+				}
 			}
 		}
 		return !app->has_clients;

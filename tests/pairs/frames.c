@@ -27,6 +27,8 @@ static const char *const applications[] = {
 	 "predictor.kind=logistic; predictor.epochs=2"),
 	"workload.kind=fltrain; workload.data=features.csv; workload.label=label; workload.rounds=3",
 	"workload.kind=fltrain; workload.data=features.csv; workload.label=label; workload.rounds=3; workload.population=20",
+	("workload.kind=fltrain; workload.data=features.csv; workload.label=label; workload.rounds=3; workload.population=20; "
+	 "workload.answers.dropout=0.2; workload.answers.time=20 ms; workload.patience=2"),
 };
 
 static const char *const extras[] = {

@@ -32,6 +32,7 @@ struct columns_request {
 	const struct source_names *sources;
 	uint32_t n_validators;
 	const char **account; /* gets that of the file (tables/account.h), in the arena; NULL: none is wanted */
+	const char *owner;    /* the heading of a column that becomes the `row_names`, if the file has it; NULL: none */
 };
 
 /* Returns a table with the wanted columns alone, or `table` itself if it is one. An optional column that is missing is left

@@ -4,6 +4,8 @@
  * soon as one node has it, and an unavailable node receives its copy after its return. A store node transfers one blob
  * after another through its network card. It is unavailable in windows of 10 s, each with probability 1 - availability.
  *
+ * A plain server is a store of one node that is always available.
+ *
  * This code computes only times. The content of a blob is in its struct gradient. */
 #ifndef FLTRAIN_STORE_H
 #define FLTRAIN_STORE_H

@@ -1,6 +1,7 @@
 #include "base/sort_order.h"
 #include "data.h"
 #include "digits.h"
+#include "named_shards.h"
 
 #include "sim/real.h"
 #include "tables/take_columns.h"
@@ -213,6 +214,10 @@ static void copy_files(struct data *data, const struct data_settings *settings, 
 			double deviation = cell(table, i, k) - mean;
 			variance += deviation * deviation / n;
 		}
+		if (!settings->standardise) {
+			mean = 0;
+			variance = 1;
+		}
 		data->means[k] = mean;
 		data->sds[k] = sqrt(variance);
 		for (uint32_t i = 0; i < data->n; i++) {
@@ -417,7 +422,7 @@ void data_spread_among_honest(struct data *data, const bool *attacks, struct are
 }
 
 /* By default, a fifth of the rows, rounded up: 360 of the digits. */
-static uint32_t count_test_rows(const struct data_settings *settings, uint32_t n)
+uint32_t data_n_test_rows(const struct data_settings *settings, uint32_t n)
 {
 	if (settings->test_table != NULL) {
 		return (uint32_t)settings->test_table->n_rows;
@@ -427,7 +432,7 @@ static uint32_t count_test_rows(const struct data_settings *settings, uint32_t n
 
 static void split(struct data *data, const struct data_settings *settings, struct arena *arena)
 {
-	uint32_t n_test = count_test_rows(settings, data->n), n = data->n - n_test;
+	uint32_t n_test = data_n_test_rows(settings, data->n), n = data->n - n_test;
 	assert(n_test < data->n);
 	uint32_t *rows = arena_array(arena, uint32_t, data->n);
 	struct random_stream stream = random_stream_make(settings->seed, RANDOM_SHARDS, DRAW_TEST);
@@ -437,7 +442,11 @@ static void split(struct data *data, const struct data_settings *settings, struc
 	}
 	data->test = (struct samples){data->x, data->y, rows + n, n_test};
 	data->training = (struct samples){data->x, data->y, rows, n};
-	spread(data, settings, arena);
+	if (settings->shards_by != NULL) {
+		gather(data, rows, n, named_shards_owners(settings, rows, arena), settings->n_nodes, arena);
+	} else {
+		spread(data, settings, arena);
+	}
 }
 
 void data_make(struct data *data, const struct data_settings *settings, bool numbers, struct arena *arena)

@@ -38,6 +38,8 @@ struct data_settings {
 	uint32_t n_own_labels;
 	int64_t test_rows;                  /* not above 0: a fifth */
 	const struct csv_table *test_table; /* the test rows, with the columns of `table`; NULL: they are among its rows */
+	const char *shards_by;              /* named_shards.h; NULL: `shards` divides the rows */
+	bool standardise;
 };
 
 enum { LABELS_MAX = 1000, ROWS_MIN = 10 };
@@ -62,6 +64,8 @@ bool data_look(
 	const struct data_settings *settings, bool numbers, uint32_t *n_features, uint32_t *n_classes, char error[256]);
 /* Do the settings of the test rows fit the data? False, with a key and a sentence. */
 bool data_check_test(const struct data_settings *settings, bool numbers, const char **param, char error[256]);
+/* The number of test rows, if the data have n rows. */
+uint32_t data_n_test_rows(const struct data_settings *settings, uint32_t n);
 /* Creates the data. The result depends only on the settings and the seed. */
 void data_make(struct data *data, const struct data_settings *settings, bool numbers, struct arena *arena);
 /* Divides the training rows anew, among the nodes that do not attack. Each attacker gets a random sample of all training

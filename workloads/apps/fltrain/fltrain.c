@@ -1,6 +1,7 @@
 /* `fltrain`: federated training. Validators agree on the next version of a model. It is made from gradients that their
  * nodes compute on their own data. The replicated half is in session_state.h, the outside half in nodes.h. */
 #include "external_model.h"
+#include "named_shards.h"
 #include "parallel_sessions.h"
 #include "sampled_clients.h"
 
@@ -74,6 +75,10 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 			common->quorum);
 		return false;
 	}
+	if (fltrain->server == SERVER_PLAIN) {
+		fltrain->store.nodes = fltrain->store.copies = 1;
+		fltrain->store.availability = 1;
+	}
 	if (fltrain->store.copies > fltrain->store.nodes) {
 		*param = "store.copies";
 		snprintf(error, 256, "must be at most the number of store nodes, %" PRId64 ", got %" PRId64,
@@ -126,7 +131,8 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	}
 	fltrain->store.wait_ns = store_wait_ns(fltrain, shape->n_validators);
 	common->memory_bytes = memory_bytes(fltrain, shape->n_validators);
-	return data_check_test(&fltrain->data, fltrain_predicts_numbers(fltrain), param, error);
+	return data_check_test(&fltrain->data, fltrain_predicts_numbers(fltrain), param, error) &&
+		named_shards_check(fltrain, shape->n_validators, param, error);
 }
 
 static const struct command_kind commands[] = {[FL_REGISTER] = {"register", 0},
@@ -215,6 +221,10 @@ static const struct param params[] = {
 		.help =
 			"heading of the label's column in a file; none: the column called label, class, target or y, otherwise the "
 			"last"},
+	{PARAM(BOOL, "standardise", struct fltrain, data.standardise), .fallback = "on",
+		.facts = "standardises features if standardise = on",
+		.help =
+			"on: each feature of a file is scaled to mean 0 and standard deviation 1 over all rows of `data`; off: the model sees the file's numbers"},
 	INT("rows", data.rows, 10, 1e6, "2000", "`synthetic`: number of rows"),
 	INT("features", data.features, 1, 1e4, "20",
 		"`synthetic`: number of features, standard normal around the centre of their class"),
@@ -231,7 +241,11 @@ static const struct param params[] = {
 	INT("evaluate_every", evaluate_every, 1, 1e6, "1",
 		"number of rounds from one test of the model to the next; the last model is always tested"),
 	{PARAM(PLUGIN, "shards", struct fltrain, data.shards), .flags = PARAM_ESSENTIAL, .registry = &spread_registry,
-		.fallback = "equal", .help = "distribution of the other rows over the nodes"},
+		.fallback = "equal", .when = "shards_by = none", .help = "distribution of the other rows over the nodes"},
+	{PARAM(STRING, "shards_by", struct fltrain, data.shards_by), .flags = PARAM_NONE, .fallback = "none",
+		.facts = "names the owners of rows",
+		.help =
+			"heading of a column of `data` with the name of each row's client; the names are numbered in sorted order, and each gets a shard"},
 	{PARAM(INT, "population", struct fltrain, population), .flags = PARAM_NONE, RANGE(1, 1e6), .fallback = "none",
 		.facts = "has a population",
 		.help =
@@ -240,6 +254,21 @@ static const struct param params[] = {
 		.facts = "has a cohort",
 		.help =
 			"number of clients that are drawn for each round, uniformly and without replacement; a round waits for all, or for their `quorum_share`"},
+	{PARAM(REAL, "answers.dropout", struct fltrain, answers.dropout), .flags = PARAM_PERCENT, .max = 1, .fallback = "0",
+		.when = "population != none",
+		.help = "probability that a drawn client drops out of its round, and sends nothing"},
+	{PARAM(PLUGIN, "answers.time", struct fltrain, answers.time), .registry = &latency_extra_registry,
+		.fallback = "none", .when = "population != none",
+		.help =
+			"time that a drawn client takes besides `compute`, such as {kind: exponential, mean: 1 s}; the slow ones are the stragglers"},
+	{PARAM(CHOICE, "answers.slow", struct fltrain, answers.slow), .choices = "by-chance|always",
+		.fallback = "by-chance", .when = "answers.time != none",
+		.help =
+			"by-chance: a client's time is drawn for each round; always: it is drawn once, so that the same clients are slow in every round"},
+	{PARAM(CHOICE, "answers.liars", struct fltrain, answers.liars), .choices = "alike|in-time", .fallback = "alike",
+		.when = "answers.time != none or answers.dropout > 0",
+		.help =
+			"alike: attackers fail as other clients do; in-time: they never drop out, and take only the time `compute`"},
 	CHOICE("data_for", data_for, "all|honest", "all",
 		"nodes among which `shards` distributes the rows. honest: each attacker gets a random sample of all rows instead"),
 	{PARAM(CHOICE, "weights", struct fltrain, weights), .choices = "equal|rows", .fallback = "equal",
@@ -294,12 +323,20 @@ static const struct param params[] = {
 		.when = "compression = top-k", .help = "share of the values that is sent"},
 	{PARAM(DURATION, "compute", struct fltrain, compute_ns), .max = 1e18, .fallback = "0 s",
 		.below = "patience * epoch", .help = "time that a node needs for a gradient"},
-	INT("store.nodes", store.nodes, 1, 1000, "3",
-		"number of store nodes, which keep the gradients; the log contains only digests"),
-	INT("store.copies", store.copies, 1, 1000, "2", "number of copies of each gradient"),
+	{PARAM(CHOICE, "server", struct fltrain, server), .choices = "replicated|plain", .fallback = "replicated",
+		.facts = "needs a single server if server = plain",
+		.help =
+			"replicated: each validator downloads all gradients from the blob store; plain: as in FedAvg, each client gets the model from one server, and sends it one gradient"},
+	{PARAM(INT, "store.nodes", struct fltrain, store.nodes), RANGE(1, 1000), .fallback = "3",
+		.when = "server = replicated",
+		.help = "number of store nodes, which keep the gradients; the log contains only digests"},
+	{PARAM(INT, "store.copies", struct fltrain, store.copies), RANGE(1, 1000), .fallback = "2",
+		.when = "server = replicated", .help = "number of copies of each gradient"},
 	{PARAM(BANDWIDTH, "store.bandwidth", struct fltrain, store.bandwidth_bps), .flags = PARAM_EXCLUDE_MIN,
-		.no_limit = {"unlimited", 0}, .fallback = "unlimited", .unit = "bit/s", .help = "bandwidth of each store node"},
+		.no_limit = {"unlimited", 0}, .fallback = "unlimited", .unit = "bit/s",
+		.help = "bandwidth of each store node, or of a plain server"},
 	{PARAM(REAL, "store.availability", struct fltrain, store.availability), RANGE(1e-6, 1), .fallback = "0.99",
+		.when = "server = replicated",
 		.help = "share of the time that each store node is available, in periods of 10 s"},
 	INT("stake", stake, 1, 1e18, "100", "stake with which each node registers, in units"),
 	INT("stake_min", stake_min, 1, 1e18, "100", "minimum stake; nodes with less cannot join"),

@@ -320,6 +320,9 @@ static double training_bytes(const struct measured *run)
 {
 	const struct store *store = &((const struct fl_nodes *)run->application)->store;
 	double bytes = (double)(store->bytes_stored + store->bytes_fetched);
+	if (store->settings != NULL && store->settings->server == SERVER_PLAIN) {
+		return bytes;
+	}
 	for (uint32_t i = 0; i < run->n_validators; i++) {
 		bytes += (double)run->nodes[i].bytes_sent;
 	}
@@ -342,42 +345,49 @@ static double settling(const struct measured *run)
 }
 
 const struct kpi_table fltrain_kpis[] = {
-	{.kpis = (const struct
-		 kpi[]){{KPI(SHARE, "accuracy", "accuracy", accuracy), .more_is_better = true,
+	{.kpis =
+			(const struct kpi[]){
+				{KPI(SHARE, "accuracy", "accuracy", accuracy), .more_is_better = true,
 					.shown = {.heading = "accuracy", .decimals = 3},
 					.help =
 						"`fltrain`: final test accuracy, at the first live honest validator, or under `exchange` the mean of the honest nodes; NaN for numeric labels. "
 						"`readings`: share of the decisions that are the true class"},
-		 {KPI(SHARE, "accuracy_worst", "accuracy on the worst class", accuracy_worst), .more_is_better = true,
-			 .help = "`fltrain`: final test accuracy on the worst class, which shows whose data was ignored"},
-		 {KPI(VALUE, "loss", "test loss", loss), .shown = {.heading = "loss", .decimals = -4}, .shown_with = "rounds",
-			 .help = "`fltrain`: final mean test loss: cross-entropy in nats, or half the squared error"},
-		 {KPI(COUNT, "rounds", "rounds", n_rounds),
-			 .help = "`fltrain`: rounds completed by the first live honest validator"},
-		 {KPI(COUNT, "bytes_stored", "bytes stored", bytes_stored), .unit = "bytes",
-			 .help = "`fltrain`: bytes written to the blob store, including all copies"},
-		 {KPI(COUNT, "gradients_refused", "refused gradients", refused), .help = "`fltrain`: rejected submissions"},
-		 {KPI(COUNT, "gradients_stale", "stale gradients", stale),
-			 .help = "`fltrain`: submissions rejected because their model was too old"},
-		 {KPI(COUNT, "gradients_withheld", "withheld gradients", withheld),
-			 .help = "`fltrain`: gradients on the log that were left out because too few validators could fetch them"},
-		 {KPI(TIME, "settling_mean_s", "mean time to settle availability", settling),
-			 .help = "`fltrain`: mean time from when a round has a quorum of submissions until the validators have "
-					 "agreed which of its gradients can be downloaded"},
-		 {KPI(VALUE, "weights_apart", "distance of weights", weights_apart),
-			 .help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
-					 "another's, after the last round that all completed"},
-		 {KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .since = 4,
-			 .shown = {.heading = "backdoor", .decimals = 3}, .shown_with = "backdoor_success",
-			 .help = "`fltrain` with the attack `backdoor`: share of the test rows to which the final model gives the "
-					 "target if they have the whole trigger; rows whose label is the target are left out"},
-		 {KPI(VALUE, "training_bytes", "traffic of the training", training_bytes), .unit = "bytes", .since = 5,
-			 .help =
-				 "`fltrain`: all bytes that validators send, and that they upload to the blob store or download from it"},
-		 {0}}},
+				{KPI(SHARE, "accuracy_worst", "accuracy on the worst class", accuracy_worst), .more_is_better = true,
+					.help = "`fltrain`: final test accuracy on the worst class, which shows whose data was ignored"},
+				{KPI(VALUE, "loss", "test loss", loss), .shown = {.heading = "loss", .decimals = -4},
+					.shown_with = "rounds",
+					.help = "`fltrain`: final mean test loss: cross-entropy in nats, or half the squared error"},
+				{KPI(COUNT, "rounds", "rounds", n_rounds),
+					.help = "`fltrain`: rounds completed by the first live honest validator"},
+				{KPI(COUNT, "bytes_stored", "bytes stored", bytes_stored), .unit = "bytes",
+					.help = "`fltrain`: bytes written to the blob store, including all copies"},
+				{KPI(COUNT, "gradients_refused", "refused gradients", refused),
+					.help = "`fltrain`: rejected submissions"},
+				{KPI(COUNT, "gradients_stale", "stale gradients", stale),
+					.help = "`fltrain`: submissions rejected because their model was too old"},
+				{KPI(COUNT, "gradients_withheld", "withheld gradients", withheld),
+					.help =
+						"`fltrain`: gradients on the log that were left out because too few validators could fetch them"},
+				{KPI(TIME, "settling_mean_s", "mean time to settle availability", settling),
+					.help =
+						"`fltrain`: mean time from when a round has a quorum of submissions until the validators have "
+						"agreed which of its gradients can be downloaded"},
+				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart),
+					.help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
+							"another's, after the last round that all completed"},
+				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .since = 4,
+					.shown = {.heading = "backdoor", .decimals = 3}, .shown_with = "backdoor_success",
+					.help =
+						"`fltrain` with the attack `backdoor`: share of the test rows to which the final model gives the "
+						"target if they have the whole trigger; rows whose label is the target are left out"},
+				{KPI(VALUE, "training_bytes", "traffic of the training", training_bytes), .unit = "bytes", .since = 5,
+					.help =
+						"`fltrain`: all bytes that validators send, and that they upload to the blob store or download from it; with `server: plain`, the models and the gradients alone"},
+				{0}}},
 	{.kpis = model_spread_kpis},
 	DETECTION_KPIS,
 	{.kpis = gradient_range_kpis},
+	{.kpis = cohort_kpis},
 	{.kpis = gradient_alarm_kpis, .everywhere = true, .after = "identities_refused"},
 	{0},
 };

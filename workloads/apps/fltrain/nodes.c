@@ -121,10 +121,12 @@ static void begin_gradient(
 		.values = values,
 		.attacked = row != values && training->attacked[node],
 	};
-	if (gradient->attacked && training->scores != NULL) {
+	own->delay_ns = client_delay_ns(outside, training, version, node);
+	const bool sends_lie = gradient->attacked && own->delay_ns != SIM_NEVER;
+	if (sends_lie && training->scores != NULL) {
 		scores_lied(training->scores, trainer_at(version, node), outside_now(outside));
 	}
-	if (gradient->attacked && training->alarms != NULL) {
+	if (sends_lie && training->alarms != NULL) {
 		gradient_alarms_lied(training->alarms, trainer_at(version, node), outside_now(outside));
 	}
 	own->versions = NULL;
@@ -244,13 +246,6 @@ static void upload(struct outside *outside, struct fl_nodes *training, uint32_t 
 	}
 }
 
-/* Can this validator download the blob? An attacker's blob may be available to its next neighbours only. */
-static bool can_fetch(const struct fl_nodes *training, const struct gradient *gradient, uint32_t owner, uint32_t node)
-{
-	uint32_t n = training->shared->n_validators;
-	return (node + n - owner) % n < gradient->reach;
-}
-
 /* Downloads the round's blobs. An attestation of the available ones follows. */
 static void download(struct outside *outside, struct fl_nodes *training, uint32_t node)
 {
@@ -270,7 +265,7 @@ static void download(struct outside *outside, struct fl_nodes *training, uint32_
 		if (gradient == NULL) {
 			continue;
 		}
-		if (!can_fetch(training, gradient, i, node)) {
+		if (!can_fetch(training->shared, gradient, i, node)) {
 			own->n_lacking++;
 			continue;
 		}
@@ -285,6 +280,20 @@ static void download(struct outside *outside, struct fl_nodes *training, uint32_
 static uint32_t n_nodes(const struct fltrain_shared *shared)
 {
 	return shared->n_seats > shared->n_validators ? shared->n_seats : shared->n_validators;
+}
+
+/* The node gets the model, unless its validator has it, and uploads its gradient when it is ready. */
+static void await_gradient(struct outside *outside, struct fl_nodes *training, uint32_t node)
+{
+	const struct fltrain *settings = training->shared->settings;
+	sim_time begins = outside_now(outside);
+	if (settings->server == SERVER_PLAIN) {
+		begins = store_get(&training->store, begins, 0, (uint32_t)sizeof(float) * training->shared->n_numbers);
+	}
+	if (training->nodes[node].delay_ns != SIM_NEVER) {
+		begins = sim_time_add(begins, training->nodes[node].delay_ns);
+		upload(outside, training, node, sim_time_add(begins, settings->compute_ns), false);
+	}
 }
 
 static void transfer(struct outside *outside, struct fl_nodes *training)
@@ -302,8 +311,7 @@ static void transfer(struct outside *outside, struct fl_nodes *training)
 		}
 		if (training->nodes[node].uploads && training->nodes[node].gradient != NULL) {
 			training->nodes[node].uploads = false;
-			upload(outside, training, node, sim_time_add(outside_now(outside), training->shared->settings->compute_ns),
-				false);
+			await_gradient(outside, training, node);
 		}
 	}
 }
@@ -432,6 +440,9 @@ static void handle_progress(struct outside *outside, struct fl_nodes *training, 
 		if (round->closed == SIM_NEVER) {
 			round->closed = outside_now(outside);
 			round->place = place;
+			if (training->shared->settings->server == SERVER_PLAIN) {
+				round->gathered = round->closed;
+			}
 			gradient_range_judge(training, version_of_round(outside, node, own->n_closed));
 			cohort_closed(outside, training, version_of_round(outside, node, own->n_closed));
 			recycle_version(outside, training, version_of_round(outside, node, own->n_closed));
@@ -495,6 +506,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 		training->n_stale += effect->reject == FL_STALE;
 		if (effect->reject == FL_NOT_FINITE || effect->reject == FL_DIGEST_MISMATCH) {
 			note_other_use(outside);
+			cohort_refused(training, command);
 		}
 		if (effect->reject == FL_NOT_FINITE && training->scores != NULL &&
 			((const struct gradient *)command->body)->attacked) {

@@ -16,6 +16,8 @@ struct fl_node {
 	struct worker worker;
 	struct gradient *gradient;              /* being computed or uploaded; NULL: idle */
 	const struct command_version *versions; /* of that gradient, by audience; NULL: it is the only one */
+	sim_time delay_ns;                      /* of a sampled client, besides `compute`; SIM_NEVER: it drops out */
+	uint32_t refused_in;                    /* 1 + the latest round that has refused the numbers of this seat */
 	bool uploads, downloads;                /* which wait for the end of this instant */
 	uint32_t version;                       /* the version that it is computed on */
 	uint64_t *held_blobs;                   /* by node, a bit: the blobs being downloaded; NULL: none */

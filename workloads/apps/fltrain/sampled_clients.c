@@ -4,16 +4,21 @@
 #include "parallel_sessions.h"
 
 #include "base/sort_order.h"
+#include "sim/delay.h"
+#include "sim/real.h"
 #include "workloads/rule_calls.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
-#define COHORT_STREAM (UINT64_C(1) << 48) /* plus the round; data.c has the low numbers of RANDOM_SHARDS */
+#define COHORT_STREAM (UINT64_C(1) << 48)  /* plus the round; data.c has the low numbers of RANDOM_SHARDS */
+#define DROPOUT_STREAM (UINT64_C(2) << 48) /* plus the client */
+#define DELAY_STREAM (UINT64_C(3) << 48)   /* plus the client */
 
-bool sampling_finish(const struct fltrain *settings, const char **param, char error[256])
+bool sampling_finish(struct fltrain *settings, const char **param, char error[256])
 {
+	settings->answers.may_fail = settings->answers.dropout > 0 || delay_p999_ns(&settings->answers.time) > 0;
 	if (settings->cohort > settings->population) {
 		*param = "cohort";
 		snprintf(error, 256, "must be at most the `population` of %" PRId64 " clients, got %" PRId64,
@@ -137,6 +142,34 @@ void cohort_loses_relay(struct fl_nodes *training, uint32_t validator)
 	}
 }
 
+sim_time client_delay_ns(
+	const struct outside *outside, const struct fl_nodes *training, const struct version *version, uint32_t seat)
+{
+	const struct fltrain *settings = training->shared->settings;
+	const uint32_t client = trainer_at(version, seat);
+	if (!settings->answers.may_fail ||
+		(settings->answers.liars == LIARS_IN_TIME && trainer_attacks(outside, training, client))) {
+		return 0;
+	}
+	const struct random_key of_dropout = random_key_make(
+		training->shared->seed, RANDOM_SHARDS, DROPOUT_STREAM + client);
+	const struct random_key of_delay = random_key_make(training->shared->seed, RANDOM_SHARDS, DELAY_STREAM + client);
+	if (random_unit_at(of_dropout, version->number, 0) < settings->answers.dropout) {
+		return SIM_NEVER;
+	}
+	return delay_draw(&settings->answers.time, of_delay, settings->answers.slow == SLOW_ALWAYS ? 0 : version->number);
+}
+
+void cohort_refused(struct fl_nodes *training, const struct command *command)
+{
+	const struct sampled_clients *clients = training->clients;
+	for (uint32_t seat = 0; clients != NULL && seat < training->shared->n_seats; seat++) {
+		if (command->subject == clients->round && clients->cohort[seat] == trainer_of_command(command)) {
+			training->nodes[seat].refused_in = clients->round + 1;
+		}
+	}
+}
+
 const struct column cohort_columns[] = {
 	COLUMN(INT, "run", "", "number of the run"),
 	COLUMN(INT, "round", "", "number of the round, from 0"),
@@ -144,6 +177,8 @@ const struct column cohort_columns[] = {
 	COLUMN(INT, "attacker", "", "1: an attack has chosen the client"),
 	COLUMN(INT, "gathered", "", "1: its gradient arrived in time, and could be downloaded"),
 	COLUMN(REAL, "reputation", "", "its reputation after the round; NaN: none is kept"),
+	COLUMN(INT, "lost", "", "1: it dropped out"),
+	COLUMN(INT, "late", "", "1: it did not drop out, but the round ended before its gradient arrived"),
 	{.name = NULL},
 };
 
@@ -166,11 +201,33 @@ void cohort_closed(struct outside *outside, const struct fl_nodes *training, con
 	}
 	note_other_use(outside); /* the notes on idle attacks must not look for these gradients among the validators' */
 	recycle_standings(outside, shared, version);
-	for (uint32_t seat = 0; seat < shared->n_seats && outside_records(outside, TABLE_OF_COHORTS); seat++) {
+	for (uint32_t seat = 0; seat < shared->n_seats; seat++) {
 		const uint32_t client = trainer_at(version->before, seat);
-		outside_row(outside, TABLE_OF_COHORTS,
-			(union cell[]){{.integer = version->number - 1}, {.integer = client},
-				{.integer = trainer_attacks(outside, training, client)}, {.integer = version->rows[seat] != NULL},
-				{.real = reputation_at(shared, version, client)}});
+		const bool has_arrived = version->rows[seat] != NULL || version->withheld[seat] ||
+			training->nodes[seat].refused_in == version->number;
+		const bool is_lost = !has_arrived && client_delay_ns(outside, training, version->before, seat) == SIM_NEVER;
+		const bool is_late = !has_arrived && !is_lost;
+		training->clients->n_lost += is_lost;
+		training->clients->n_late += is_late;
+		if (outside_records(outside, TABLE_OF_COHORTS)) {
+			outside_row(outside, TABLE_OF_COHORTS,
+				(union cell[]){{.integer = version->number - 1}, {.integer = client},
+					{.integer = trainer_attacks(outside, training, client)}, {.integer = version->rows[seat] != NULL},
+					{.real = reputation_at(shared, version, client)}, {.integer = is_lost}, {.integer = is_late}});
+		}
 	}
 }
+
+#define CLIENTS (((const struct fl_nodes *)run->application)->clients)
+
+KPI_VALUE(clients_lost, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_lost);
+KPI_VALUE(clients_late, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_late);
+
+const struct kpi cohort_kpis[] = {
+	{KPI(VALUE, "clients_lost", "clients that dropped out", clients_lost), .since = 6,
+		.help = "`fltrain` with a `population`: drawn clients that dropped out, summed over the completed rounds"},
+	{KPI(VALUE, "clients_late", "late clients", clients_late), .since = 6,
+		.help =
+			"`fltrain` with a `population`: drawn clients that did not drop out, but whose round ended before their gradient arrived"},
+	{0},
+};

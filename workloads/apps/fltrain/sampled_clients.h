@@ -13,10 +13,11 @@ struct sampled_clients {
 	const uint32_t *cohort;  /* of the newest round that has had a relay; NULL: there is none */
 	uint32_t round, relay;   /* relay NODE_NONE: the round waits for another one */
 	struct worker **workers; /* by client, NULL until it is drawn. NULL: clients keep nothing between rounds */
+	int64_t n_lost, n_late;  /* seats of the closed rounds */
 };
 
-/* Checks the settings, which have a population. False, with a key and a sentence. */
-bool sampling_finish(const struct fltrain *settings, const char **param, char error[256]);
+/* Checks and completes the settings, which have a population. False, with a key and a sentence. */
+bool sampling_finish(struct fltrain *settings, const char **param, char error[256]);
 
 /* The replicated half. */
 
@@ -53,9 +54,16 @@ bool trainer_attacks(const struct outside *outside, const struct fl_nodes *train
 /* Makes this live validator the relay of its open round, unless there is one. Returns whether it has done so. */
 bool cohort_takes_relay(const struct outside *outside, struct fl_nodes *training, uint32_t validator);
 void cohort_loses_relay(struct fl_nodes *training, uint32_t validator);
+/* The time that the client in this seat takes besides `compute`, which depends only on the seed, the client and the round.
+ * SIM_NEVER: it drops out. */
+sim_time client_delay_ns(
+	const struct outside *outside, const struct fl_nodes *training, const struct version *version, uint32_t seat);
+/* The numbers of this FL_SUBMIT were refused, so its client is not late. */
+void cohort_refused(struct fl_nodes *training, const struct command *command);
 /* The first validator has closed the round that made this version. */
 void cohort_closed(struct outside *outside, const struct fl_nodes *training, const struct version *version);
 
 extern const struct column cohort_columns[];
+extern const struct kpi cohort_kpis[];
 
 #endif

@@ -8,7 +8,7 @@
 #include <math.h>
 #include <string.h>
 
-/* The session fails after this many consecutive rounds without a step. */
+/* The session fails after this many consecutive rounds without a step, unless its clients may fail. */
 #define FRUITLESS_MAX 3
 /* It also fails if nobody has started it after as many times `patience`, or after this many epochs if they are more. */
 #define START_EPOCHS_MIN 90
@@ -97,13 +97,22 @@ static void end_session(struct fltrain_shared *shared, struct session *next, enu
 	add_event(shared, next, EVENT_OVER);
 }
 
+/* A plain server is validator 0. */
+static bool is_available(const struct fltrain_shared *shared, const struct session *session, uint32_t seat)
+{
+	if (shared->settings->server == SERVER_PLAIN) {
+		return can_fetch(shared, session->rows[seat], seat, 0);
+	}
+	return session->holders[seat] > n_liars(shared);
+}
+
 /* Aggregates the available gradients and starts the next round. */
 static void close_round(struct fltrain_shared *shared, struct session *next, uint64_t epoch)
 {
 	struct arena scratch = {0};
 	bool *withheld = arena_array(&scratch, bool, shared->n_seats);
 	for (uint32_t i = 0; i < shared->n_seats; i++) {
-		withheld[i] = next->rows[i] != NULL && next->holders[i] <= n_liars(shared);
+		withheld[i] = next->rows[i] != NULL && !is_available(shared, next, i);
 	}
 	next->version = version_after(shared, next->version, next->rows, withheld);
 	arena_finish(&scratch);
@@ -112,7 +121,7 @@ static void close_round(struct fltrain_shared *shared, struct session *next, uin
 	add_event(shared, next, EVENT_CLOSED);
 	if (next->version->number == (uint64_t)shared->settings->rounds) {
 		end_session(shared, next, PHASE_COMPLETED);
-	} else if (next->n_fruitless == FRUITLESS_MAX) {
+	} else if (next->n_fruitless == FRUITLESS_MAX && !shared->settings->answers.may_fail) {
 		end_session(shared, next, PHASE_FAILED);
 	}
 }
@@ -122,6 +131,9 @@ static void settle(struct fltrain_shared *shared, struct session *next, uint64_t
 	next->settling = true;
 	next->since = epoch;
 	add_event(shared, next, EVENT_GATHERED);
+	if (shared->settings->server == SERVER_PLAIN) {
+		close_round(shared, next, epoch);
+	}
 }
 
 static enum fltrain_reject take_stake(

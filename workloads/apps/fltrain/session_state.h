@@ -10,7 +10,8 @@
  * A round: gradients are collected until `quorum` nodes have submitted one. Then each validator fetches the blobs
  * and attests which ones it holds. After n - floor((n-1)/3) attestations, blobs held by at least floor((n-1)/3) + 1
  * validators, one of them honest, count as available and are aggregated. The others are left out, and the
- * aggregator's f is lowered by their number, as it is by the number of gradients that the scorer rejects. */
+ * aggregator's f is lowered by their number, as it is by the number of gradients that the scorer rejects. A plain
+ * server needs no attestations, and aggregates at once. */
 #ifndef FLTRAIN_SESSION_STATE_H
 #define FLTRAIN_SESSION_STATE_H
 
@@ -30,6 +31,9 @@ enum schedule { SCHEDULE_CONSTANT, SCHEDULE_STEPS, SCHEDULE_COSINE, SCHEDULE_INV
 enum weighting { WEIGHTS_EQUAL, WEIGHTS_ROWS };
 enum data_for { DATA_FOR_ALL, DATA_FOR_HONEST };
 enum compression { COMPRESSION_NONE, COMPRESSION_TOP, COMPRESSION_EIGHT };
+enum server { SERVER_REPLICATED, SERVER_PLAIN };
+enum slowness { SLOW_BY_CHANCE, SLOW_ALWAYS };
+enum liars_answer { LIARS_ALIKE, LIARS_IN_TIME };
 
 struct fltrain {
 	struct workload_common common;
@@ -46,6 +50,13 @@ struct fltrain {
 	int64_t evaluate_every, trusted_rows;
 	bool reputation;            /* contributor_reputation.c */
 	int64_t population, cohort; /* sampled_clients.h; the population is not above 0 if the validators train */
+	struct {
+		double dropout;
+		struct plugin_value time; /* sim/delay.h */
+		int slow, liars;
+		bool may_fail; /* clients drop out or take time */
+	} answers;
+	int server;
 	int64_t sessions;
 	struct {
 		struct number_list begins; /* epochs */
@@ -240,6 +251,13 @@ static inline uint32_t trainer_at(const struct version *version, uint32_t seat)
 static inline bool fltrain_has(const struct fltrain_shared *shared, uint32_t node)
 {
 	return shared->is_member == NULL || shared->is_member[node];
+}
+
+/* Can this validator download the blob? An attacker's blob may be available to its next neighbours only. */
+static inline bool can_fetch(
+	const struct fltrain_shared *shared, const struct gradient *gradient, uint32_t owner, uint32_t node)
+{
+	return (node + shared->n_validators - owner) % shared->n_validators < gradient->reach;
 }
 
 struct fltrain_undo {
