@@ -1,45 +1,57 @@
-/* The kernels of base/kernels.h, in the vector types of gcc and clang. The build compiles this file once for each path.
- * Only the number of lanes and two instructions differ between the paths. */
+/* The kernels of base/kernels.h, in the vector types of gcc and clang. The build compiles this file once for each path and
+ * precision. Only the number of lanes and a few instructions differ between the paths. */
 #include "base/kernels.h"
+#include "base/precision.h"
 
 #include <assert.h>
-#include <stdint.h>
+#include <math.h>
 #include <string.h>
 
 #ifdef KERNELS_AVX2
 #include <immintrin.h>
-#define PATH kernels_avx2
+#define PATH PRECISE(kernels_avx2)
 #define PATH_NAME "avx2"
-#define LANES 4
+#define VECTOR_BYTES 32
 #else
-#define PATH kernels_portable
+#define PATH PRECISE(kernels_portable)
 #define PATH_NAME "portable"
-#define LANES 2
+#define VECTOR_BYTES 16
 #endif
 
-typedef double vector __attribute__((vector_size(8 * LANES)));
-typedef double unaligned __attribute__((vector_size(8 * LANES), aligned(8)));
-typedef float floats __attribute__((vector_size(4 * LANES), aligned(4)));
-typedef int64_t mask __attribute__((vector_size(8 * LANES)));
+#ifdef SINGLE_PRECISION
+#define WIDTH STRIP_WIDTH_SINGLE
+#define AVX(operation) _mm256_##operation##_ps
+typedef int32_t mask __attribute__((vector_size(VECTOR_BYTES)));
+#else
+#define WIDTH STRIP_WIDTH
+#define AVX(operation) _mm256_##operation##_pd
+typedef int64_t mask __attribute__((vector_size(VECTOR_BYTES)));
+#endif
+
+#define PRODUCT PRECISE(product)
+#define LANES (VECTOR_BYTES / sizeof(scalar))
+
+typedef scalar vector __attribute__((vector_size(VECTOR_BYTES)));
+typedef scalar unaligned __attribute__((vector_size(VECTOR_BYTES), aligned(sizeof(scalar))));
 
 /* Loops of a constant length must be unrolled, so that their arrays of vectors stay in registers. */
 #define UNROLLED _Pragma("GCC unroll 12")
 #define INLINED static inline __attribute__((always_inline))
 
-#define STRIP_VECTORS (STRIP_WIDTH / LANES)
+#define STRIP_VECTORS (WIDTH / LANES)
 /* A tile has enough independent sums to hide the latency of an addition. */
 #define TILE_ROWS 4
 /* The parts of large matrices that stay in the cache while all tiles use them. */
-#define PART_TERMS 16
+#define PART_TERMS 32
 #define PART_COLUMNS 384
 #define PART_DIMS 128
 
-INLINED vector load(const double *from)
+INLINED vector load(const scalar *from)
 {
 	return *(const unaligned *)from;
 }
 
-INLINED void store(double *to, vector x)
+INLINED void store(scalar *to, vector x)
 {
 	*(unaligned *)to = x;
 }
@@ -49,9 +61,31 @@ INLINED size_t least(size_t a, size_t b)
 	return a < b ? a : b;
 }
 
-INLINED vector choose(mask first, vector a, vector b)
+/* Subtracting 0 changes no number, not even -0. */
+INLINED vector spread(scalar x)
 {
-	return (vector)((first & (mask)a) | (~first & (mask)b));
+	return x - (vector){0};
+}
+
+INLINED scalar plus_product(scalar sum, scalar a, scalar b)
+{
+#ifdef SINGLE_PRECISION
+	return fmaf(a, b, sum);
+#else
+	return sum + a * b;
+#endif
+}
+
+INLINED vector plus_products(vector sum, vector a, vector b)
+{
+#ifndef SINGLE_PRECISION
+	return sum + a * b;
+#elif defined(KERNELS_AVX2)
+	return _mm256_fmadd_ps(a, b, sum);
+#else
+	return (vector){
+		fmaf(a[0], b[0], sum[0]), fmaf(a[1], b[1], sum[1]), fmaf(a[2], b[2], sum[2]), fmaf(a[3], b[3], sum[3])};
+#endif
 }
 
 /* Exchanges the lanes in which *high is less than *low. */
@@ -59,8 +93,8 @@ INLINED void order(vector *low, vector *high)
 {
 	vector a = *low, b = *high;
 #ifdef KERNELS_AVX2
-	*low = _mm256_min_pd(b, a);
-	*high = _mm256_max_pd(a, b);
+	*low = AVX(min)(b, a);
+	*high = AVX(max)(a, b);
 #else
 	mask exchanged = (mask)(b < a) & ((mask)a ^ (mask)b);
 	*low = (vector)((mask)a ^ exchanged);
@@ -70,10 +104,10 @@ INLINED void order(vector *low, vector *high)
 
 /* --- Strips --- */
 
-INLINED void order_rows(double *first, double *second)
+INLINED void order_rows(scalar *first, scalar *second)
 {
 	UNROLLED
-	for (size_t k = 0; k < STRIP_WIDTH; k += LANES) {
+	for (size_t k = 0; k < WIDTH; k += LANES) {
 		vector low = load(first + k), high = load(second + k);
 		order(&low, &high);
 		store(first + k, low);
@@ -82,7 +116,7 @@ INLINED void order_rows(double *first, double *second)
 }
 
 /* Batcher's merge exchange: a sorting network, whose comparisons do not depend on the numbers. */
-static void sort_strip(double *strip, size_t n)
+static void sort_strip(scalar *strip, size_t n)
 {
 	size_t top = 1;
 	while (2 * top < n) {
@@ -93,12 +127,341 @@ static void sort_strip(double *strip, size_t n)
 		for (size_t span = top; span >= bit; span /= 2) {
 			/* Each row i with (i & bit) == wanted meets row i + gap. */
 			for (size_t i = wanted; i + gap < n; i++, i += (i & bit) ^ wanted) {
-				order_rows(strip + i * STRIP_WIDTH, strip + (i + gap) * STRIP_WIDTH);
+				order_rows(strip + i * WIDTH, strip + (i + gap) * WIDTH);
 			}
 			gap = span - bit;
 			wanted = bit;
 		}
 	}
+}
+
+static void sum_strip(const scalar *strip, size_t n, scalar sums[WIDTH])
+{
+	vector sum[STRIP_VECTORS] = {{0}};
+	for (size_t i = 0; i < n; i++) {
+		UNROLLED
+		for (size_t v = 0; v < STRIP_VECTORS; v++) {
+			sum[v] += load(strip + i * WIDTH + v * LANES);
+		}
+	}
+	UNROLLED
+	for (size_t v = 0; v < STRIP_VECTORS; v++) {
+		store(sums + v * LANES, sum[v]);
+	}
+}
+
+/* --- Products of matrices --- */
+
+/* Some terms and columns of a product. */
+struct part {
+	const scalar *a, *b[PART_TERMS];
+	size_t n_terms, first_column, end_column;
+	bool replaces;
+	scalar divisor;
+};
+
+/* Adds to n_rows rows from row i, in the vectors that begin at the n_vectors `columns`. The last two may overlap: their
+ * common lanes get equal sums. */
+INLINED void add_tile(const struct PRODUCT *product, const struct part *part, size_t i, size_t n_rows,
+	const size_t *columns, size_t n_vectors)
+{
+	vector sums[TILE_ROWS][3];
+	const size_t row_step = product->a_row_step, term_step = product->a_term_step, n_columns = product->n_columns;
+	const scalar *a = part->a + i * row_step;
+	scalar *c = product->c + i * n_columns;
+	UNROLLED
+	for (size_t s = 0; s < n_rows * n_vectors; s++) {
+		sums[s / n_vectors][s % n_vectors] = (vector){0};
+	}
+	if (!part->replaces) {
+		UNROLLED
+		for (size_t s = 0; s < n_rows * n_vectors; s++) {
+			sums[s / n_vectors][s % n_vectors] = load(c + s / n_vectors * n_columns + columns[s % n_vectors]);
+		}
+	}
+	size_t k = 0;
+	do {
+		UNROLLED
+		for (size_t s = 0; s < n_rows * n_vectors; s++) {
+			size_t row = s / n_vectors, v = s % n_vectors;
+			sums[row][v] = plus_products(
+				sums[row][v], spread(a[row * row_step + k * term_step]), load(part->b[k] + columns[v]));
+		}
+	} while (++k < part->n_terms);
+	UNROLLED
+	for (size_t s = 0; s < n_rows * n_vectors; s++) {
+		store(c + s / n_vectors * n_columns + columns[s % n_vectors], sums[s / n_vectors][s % n_vectors]);
+	}
+}
+
+/* Tiles are two vectors wide, and the first one takes an odd vector. Fused operations leave registers for three in most tiles.
+ * The last vector ends at the last column. */
+INLINED void add_tiles(const struct PRODUCT *product, const struct part *part, size_t i, size_t n_rows)
+{
+	size_t j = part->first_column, end = part->end_column;
+	if (end - j == LANES) {
+		add_tile(product, part, i, n_rows, &j, 1);
+		return;
+	}
+	for (; IS_SINGLE && end - j > 4 * LANES; j += 3 * LANES) {
+		const size_t columns[3] = {j, j + LANES, j + 2 * LANES};
+		add_tile(product, part, i, n_rows, columns, 3);
+	}
+	if ((end - j + LANES - 1) / LANES % 2 == 1) {
+		const size_t columns[3] = {j, j + LANES, least(j + 2 * LANES, end - LANES)};
+		add_tile(product, part, i, n_rows, columns, 3);
+		j += 3 * LANES;
+	}
+	for (; j < end; j += 2 * LANES) {
+		const size_t columns[2] = {j, least(j + LANES, end - LANES)};
+		add_tile(product, part, i, n_rows, columns, 2);
+	}
+}
+
+static void divide(scalar *x, size_t n, scalar divisor);
+
+/* Divides rows while they are in the cache. */
+INLINED void finish_rows(const struct PRODUCT *product, const struct part *part, size_t first, size_t n_rows)
+{
+	for (size_t i = first; part->divisor != 0 && i < first + n_rows; i++) {
+		divide(product->c + i * product->n_columns + part->first_column, part->end_column - part->first_column,
+			part->divisor);
+	}
+}
+
+static __attribute__((noinline)) void add_part(const struct PRODUCT *product, const struct part *part)
+{
+	size_t i = 0;
+	assert(part->n_terms > 0);
+	assert(part->end_column - part->first_column >= LANES);
+	for (; i + TILE_ROWS <= product->n_rows; i += TILE_ROWS) {
+		add_tiles(product, part, i, TILE_ROWS);
+		finish_rows(product, part, i, TILE_ROWS);
+	}
+	for (; i < product->n_rows; i++) {
+		add_tiles(product, part, i, 1);
+		finish_rows(product, part, i, 1);
+	}
+}
+
+INLINED const scalar *row_of_b(const struct PRODUCT *product, size_t k)
+{
+	return product->b != NULL ? product->b + k * product->n_columns : product->b_rows[k];
+}
+
+/* For columns that fill no vector. Four rows have independent sums, and the last row stands in for missing ones. */
+static void add_narrow_product(const struct PRODUCT *product)
+{
+	for (size_t j = 0; j < product->n_columns; j++) {
+		for (size_t i = 0; i < product->n_rows; i += TILE_ROWS) {
+			scalar sums[TILE_ROWS];
+			size_t rows[TILE_ROWS];
+			UNROLLED
+			for (size_t r = 0; r < TILE_ROWS; r++) {
+				rows[r] = least(i + r, product->n_rows - 1);
+				sums[r] = product->replaces ? 0 : product->c[rows[r] * product->n_columns + j];
+			}
+			for (size_t k = 0; k < product->n_terms; k++) {
+				scalar b = row_of_b(product, k)[j];
+				UNROLLED
+				for (size_t r = 0; r < TILE_ROWS; r++) {
+					sums[r] = plus_product(
+						sums[r], product->a[rows[r] * product->a_row_step + k * product->a_term_step], b);
+				}
+			}
+			UNROLLED
+			for (size_t r = 0; r < TILE_ROWS; r++) {
+				product->c[rows[r] * product->n_columns + j] = sums[r];
+			}
+		}
+	}
+}
+
+static void add_product(const struct PRODUCT *product)
+{
+	struct part part;
+	assert(product->n_terms > 0 || (!product->replaces && product->divisor == 0));
+	if (product->n_columns < LANES) {
+		add_narrow_product(product);
+		if (product->divisor != 0) {
+			divide(product->c, product->n_rows * product->n_columns, product->divisor);
+		}
+		return;
+	}
+	for (part.first_column = 0; part.first_column < product->n_columns; part.first_column = part.end_column) {
+		part.end_column = part.first_column + PART_COLUMNS;
+		if (part.end_column + LANES > product->n_columns) {
+			part.end_column = product->n_columns;
+		}
+		for (size_t first = 0; first < product->n_terms; first += PART_TERMS) {
+			part.a = product->a + first * product->a_term_step;
+			part.n_terms = least(PART_TERMS, product->n_terms - first);
+			part.replaces = product->replaces && first == 0;
+			part.divisor = first + part.n_terms == product->n_terms ? product->divisor : 0;
+			for (size_t k = 0; k < part.n_terms; k++) {
+				part.b[k] = row_of_b(product, first + k);
+			}
+			add_part(product, &part);
+		}
+	}
+}
+
+/* --- Distances, with one pair of rows in each lane --- */
+
+/* Takes n_taken rows from row i on. The last of the n rows stands in for missing ones. */
+INLINED void take_rows(const scalar *const *rows, size_t n, size_t i, const scalar **taken, size_t n_taken)
+{
+	UNROLLED
+	for (size_t r = 0; r < n_taken; r++) {
+		taken[r] = rows[least(i + r, n - 1)];
+	}
+}
+
+INLINED vector column_of(const scalar *const rows[LANES], size_t k)
+{
+	vector column = {0};
+	UNROLLED
+	for (size_t lane = 0; lane < LANES; lane++) {
+		column[lane] = rows[lane][k];
+	}
+	return column;
+}
+
+/* Adds the squared differences between the lanes of `columns` and each of the rows, from their column `first` on. */
+INLINED void add_distance_tile(const vector *columns, size_t n_columns, const scalar *const rows[TILE_ROWS],
+	size_t first, scalar *out, size_t stride)
+{
+	vector sums[TILE_ROWS];
+	UNROLLED
+	for (size_t r = 0; r < TILE_ROWS; r++) {
+		sums[r] = IS_SINGLE ? (vector){0} : load(out + r * stride);
+	}
+	for (size_t k = 0; k < n_columns; k++) {
+		UNROLLED
+		for (size_t r = 0; r < TILE_ROWS; r++) {
+			vector difference = columns[k] - rows[r][first + k];
+			sums[r] = plus_products(sums[r], difference, difference);
+		}
+	}
+	UNROLLED
+	for (size_t r = 0; r < TILE_ROWS; r++) {
+		store(out + r * stride, IS_SINGLE ? load(out + r * stride) + sums[r] : sums[r]);
+	}
+}
+
+/* Computes the tiles on and below the diagonal, and mirrors them. */
+static void distances_between(const scalar *const *rows, size_t n, size_t dims, scalar *out, size_t stride)
+{
+	vector columns[PART_DIMS];
+	enum { SQUARE = LANES > TILE_ROWS ? LANES : TILE_ROWS };
+	const scalar *taken[SQUARE];
+	assert(stride >= n);
+	assert(stride % SQUARE == 0);
+	for (size_t first = 0; first < dims; first += PART_DIMS) {
+		size_t n_columns = least(PART_DIMS, dims - first);
+		for (size_t j = 0; j < n; j += LANES) {
+			take_rows(rows, n, j, taken, LANES);
+			for (size_t k = 0; k < n_columns; k++) {
+				columns[k] = column_of(taken, first + k);
+			}
+			for (size_t i = j - j % TILE_ROWS; i < n; i += TILE_ROWS) {
+				take_rows(rows, n, i, taken, TILE_ROWS);
+				add_distance_tile(columns, n_columns, taken, first, out + i * stride + j, stride);
+			}
+		}
+	}
+	for (size_t i = SQUARE; i < n; i += LANES) {
+		const scalar *mirrored[LANES];
+		UNROLLED
+		for (size_t lane = 0; lane < LANES; lane++) {
+			mirrored[lane] = out + (i + lane) * stride;
+		}
+		for (size_t j = 0; j < i - i % TILE_ROWS; j++) {
+			store(out + j * stride + i, column_of(mirrored, j));
+		}
+	}
+}
+
+/* --- Single rows --- */
+
+/* Minibatches often have a power of 2 of rows. Its inverse is exact, so the faster product has the same bits. */
+static void divide(scalar *x, size_t n, scalar divisor)
+{
+	size_t i = 0;
+	uint64_t bits;
+	memcpy(&bits, &(double){divisor}, sizeof(bits));
+	if (bits << 12 == 0 && divisor >= 1 && (double)divisor <= UINT32_MAX) {
+		for (const scalar inverse = 1 / divisor; i + LANES <= n; i += LANES) {
+			store(x + i, load(x + i) * inverse);
+		}
+	}
+	for (; i + LANES <= n; i += LANES) {
+		store(x + i, load(x + i) / divisor);
+	}
+	for (; i < n; i++) {
+		x[i] /= divisor;
+	}
+}
+
+INLINED bool is_empty(mask lanes)
+{
+	int64_t any = 0;
+	UNROLLED
+	for (size_t lane = 0; lane < LANES; lane++) {
+		any |= lanes[lane];
+	}
+	return any == 0;
+}
+
+/* Tests the exponent's bits, since products of the tiny numbers in gradients are slow. */
+static bool are_finite(const scalar *x, size_t n)
+{
+	const mask exponent = (mask)((vector){0} + (scalar)INFINITY);
+	mask others = {0};
+	bool finite = true;
+	size_t i = 0;
+	for (; i + LANES <= n; i += LANES) {
+		others |= (mask)(((mask)load(x + i) & exponent) == exponent);
+	}
+	for (; i < n; i++) {
+		finite &= x[i] * 0 == 0;
+	}
+	return finite && is_empty(others);
+}
+
+static void add_multiple(scalar *to, const scalar *a, scalar factor, const scalar *b, size_t n)
+{
+	size_t i = 0;
+	for (; i + LANES <= n; i += LANES) {
+		store(to + i, plus_products(load(a + i), spread(factor), load(b + i)));
+	}
+	for (; i < n; i++) {
+		to[i] = plus_product(a[i], factor, b[i]);
+	}
+}
+
+static void rectify(scalar *x, const scalar *gate, size_t n)
+{
+	size_t i = 0;
+	for (; i + LANES <= n; i += LANES) {
+		store(x + i, (vector)((mask)(load(gate + i) > (vector){0}) & (mask)load(x + i)));
+	}
+	for (; i < n; i++) {
+		x[i] = gate[i] > 0 ? x[i] : 0;
+	}
+}
+
+/* --- Kernels that only doubles have --- */
+
+#ifndef SINGLE_PRECISION
+#define XXH_INLINE_ALL /* the library's own code has no AVX2 */
+#include <xxhash.h>
+
+typedef float floats __attribute__((vector_size(4 * LANES), aligned(4)));
+
+INLINED vector choose(mask first, vector a, vector b)
+{
+	return (vector)((first & (mask)a) | (~first & (mask)b));
 }
 
 /* In a heap of rows 0 to `last`, row i > 0 has the children 2 i and 2 i + 1, and row 0 has only row 1. A number sinks from row
@@ -141,21 +504,6 @@ static void heap_sort_strip(double *strip, size_t n)
 	}
 }
 
-static void sum_strip(const double *strip, size_t n, double sums[STRIP_WIDTH])
-{
-	vector sum[STRIP_VECTORS] = {{0}};
-	for (size_t i = 0; i < n; i++) {
-		UNROLLED
-		for (size_t v = 0; v < STRIP_VECTORS; v++) {
-			sum[v] += load(strip + i * STRIP_WIDTH + v * LANES);
-		}
-	}
-	UNROLLED
-	for (size_t v = 0; v < STRIP_VECTORS; v++) {
-		store(sums + v * LANES, sum[v]);
-	}
-}
-
 static void remove_from_strip(double *strip, size_t n, const double numbers[STRIP_WIDTH])
 {
 	for (double *row = strip; n > 1; n--, row += STRIP_WIDTH) {
@@ -163,230 +511,6 @@ static void remove_from_strip(double *strip, size_t n, const double numbers[STRI
 		for (size_t k = 0; k < STRIP_WIDTH; k += LANES) {
 			vector own = load(row + k);
 			store(row + k, choose((mask)(own < load(numbers + k)), own, load(row + STRIP_WIDTH + k)));
-		}
-	}
-}
-
-/* --- Products of matrices --- */
-
-/* Some terms and columns of a product. */
-struct part {
-	const double *a, *b[PART_TERMS];
-	size_t n_terms, first_column, end_column;
-	bool replaces;
-	double divisor;
-};
-
-/* Adds to n_rows rows from row i, in the vectors that begin at the n_vectors `columns`. The last two may overlap: their
- * common lanes get equal sums. */
-INLINED void add_tile(const struct product *product, const struct part *part, size_t i, size_t n_rows,
-	const size_t *columns, size_t n_vectors)
-{
-	vector sums[TILE_ROWS][3];
-	const size_t row_step = product->a_row_step, term_step = product->a_term_step, n_columns = product->n_columns;
-	const double *a = part->a + i * row_step;
-	double *c = product->c + i * n_columns;
-	UNROLLED
-	for (size_t s = 0; s < n_rows * n_vectors; s++) {
-		sums[s / n_vectors][s % n_vectors] = (vector){0};
-	}
-	if (!part->replaces) {
-		UNROLLED
-		for (size_t s = 0; s < n_rows * n_vectors; s++) {
-			sums[s / n_vectors][s % n_vectors] = load(c + s / n_vectors * n_columns + columns[s % n_vectors]);
-		}
-	}
-	size_t k = 0;
-	do {
-		UNROLLED
-		for (size_t s = 0; s < n_rows * n_vectors; s++) {
-			size_t row = s / n_vectors, v = s % n_vectors;
-			sums[row][v] += a[row * row_step + k * term_step] * load(part->b[k] + columns[v]);
-		}
-	} while (++k < part->n_terms);
-	UNROLLED
-	for (size_t s = 0; s < n_rows * n_vectors; s++) {
-		store(c + s / n_vectors * n_columns + columns[s % n_vectors], sums[s / n_vectors][s % n_vectors]);
-	}
-}
-
-/* Tiles are two vectors wide, and the first one takes an odd vector. The last vector ends at the last column. */
-INLINED void add_tiles(const struct product *product, const struct part *part, size_t i, size_t n_rows)
-{
-	size_t j = part->first_column, end = part->end_column;
-	if (end - j == LANES) {
-		add_tile(product, part, i, n_rows, &j, 1);
-		return;
-	}
-	if ((end - j + LANES - 1) / LANES % 2 == 1) {
-		const size_t columns[3] = {j, j + LANES, least(j + 2 * LANES, end - LANES)};
-		add_tile(product, part, i, n_rows, columns, 3);
-		j += 3 * LANES;
-	}
-	for (; j < end; j += 2 * LANES) {
-		const size_t columns[2] = {j, least(j + LANES, end - LANES)};
-		add_tile(product, part, i, n_rows, columns, 2);
-	}
-}
-
-static void divide(double *x, size_t n, double divisor);
-
-/* Divides rows while they are in the cache. */
-INLINED void finish_rows(const struct product *product, const struct part *part, size_t first, size_t n_rows)
-{
-	for (size_t i = first; part->divisor != 0 && i < first + n_rows; i++) {
-		divide(product->c + i * product->n_columns + part->first_column, part->end_column - part->first_column,
-			part->divisor);
-	}
-}
-
-static __attribute__((noinline)) void add_part(const struct product *product, const struct part *part)
-{
-	size_t i = 0;
-	assert(part->n_terms > 0);
-	assert(part->end_column - part->first_column >= LANES);
-	for (; i + TILE_ROWS <= product->n_rows; i += TILE_ROWS) {
-		add_tiles(product, part, i, TILE_ROWS);
-		finish_rows(product, part, i, TILE_ROWS);
-	}
-	for (; i < product->n_rows; i++) {
-		add_tiles(product, part, i, 1);
-		finish_rows(product, part, i, 1);
-	}
-}
-
-INLINED const double *row_of_b(const struct product *product, size_t k)
-{
-	return product->b != NULL ? product->b + k * product->n_columns : product->b_rows[k];
-}
-
-/* For columns that fill no vector. Four rows have independent sums, and the last row stands in for missing ones. */
-static void add_narrow_product(const struct product *product)
-{
-	for (size_t j = 0; j < product->n_columns; j++) {
-		for (size_t i = 0; i < product->n_rows; i += TILE_ROWS) {
-			double sums[TILE_ROWS];
-			size_t rows[TILE_ROWS];
-			UNROLLED
-			for (size_t r = 0; r < TILE_ROWS; r++) {
-				rows[r] = least(i + r, product->n_rows - 1);
-				sums[r] = product->replaces ? 0 : product->c[rows[r] * product->n_columns + j];
-			}
-			for (size_t k = 0; k < product->n_terms; k++) {
-				double b = row_of_b(product, k)[j];
-				UNROLLED
-				for (size_t r = 0; r < TILE_ROWS; r++) {
-					sums[r] += product->a[rows[r] * product->a_row_step + k * product->a_term_step] * b;
-				}
-			}
-			UNROLLED
-			for (size_t r = 0; r < TILE_ROWS; r++) {
-				product->c[rows[r] * product->n_columns + j] = sums[r];
-			}
-		}
-	}
-}
-
-static void add_product(const struct product *product)
-{
-	struct part part;
-	assert(product->n_terms > 0 || (!product->replaces && product->divisor == 0));
-	if (product->n_columns < LANES) {
-		add_narrow_product(product);
-		if (product->divisor != 0) {
-			divide(product->c, product->n_rows * product->n_columns, product->divisor);
-		}
-		return;
-	}
-	for (part.first_column = 0; part.first_column < product->n_columns; part.first_column = part.end_column) {
-		part.end_column = part.first_column + PART_COLUMNS;
-		if (part.end_column + LANES > product->n_columns) {
-			part.end_column = product->n_columns;
-		}
-		for (size_t first = 0; first < product->n_terms; first += PART_TERMS) {
-			part.a = product->a + first * product->a_term_step;
-			part.n_terms = least(PART_TERMS, product->n_terms - first);
-			part.replaces = product->replaces && first == 0;
-			part.divisor = first + part.n_terms == product->n_terms ? product->divisor : 0;
-			for (size_t k = 0; k < part.n_terms; k++) {
-				part.b[k] = row_of_b(product, first + k);
-			}
-			add_part(product, &part);
-		}
-	}
-}
-
-/* --- Distances, with one pair of rows in each lane --- */
-
-/* Takes n_taken rows from row i on. The last of the n rows stands in for missing ones. */
-INLINED void take_rows(const double *const *rows, size_t n, size_t i, const double **taken, size_t n_taken)
-{
-	UNROLLED
-	for (size_t r = 0; r < n_taken; r++) {
-		taken[r] = rows[least(i + r, n - 1)];
-	}
-}
-
-INLINED vector column_of(const double *const rows[LANES], size_t k)
-{
-	vector column = {0};
-	UNROLLED
-	for (size_t lane = 0; lane < LANES; lane++) {
-		column[lane] = rows[lane][k];
-	}
-	return column;
-}
-
-/* Adds the squared differences between the lanes of `columns` and each of the rows, from their column `first` on. */
-INLINED void add_distance_tile(const vector *columns, size_t n_columns, const double *const rows[TILE_ROWS],
-	size_t first, double *out, size_t stride)
-{
-	vector sums[TILE_ROWS];
-	UNROLLED
-	for (size_t r = 0; r < TILE_ROWS; r++) {
-		sums[r] = load(out + r * stride);
-	}
-	for (size_t k = 0; k < n_columns; k++) {
-		UNROLLED
-		for (size_t r = 0; r < TILE_ROWS; r++) {
-			vector difference = columns[k] - rows[r][first + k];
-			sums[r] += difference * difference;
-		}
-	}
-	UNROLLED
-	for (size_t r = 0; r < TILE_ROWS; r++) {
-		store(out + r * stride, sums[r]);
-	}
-}
-
-/* Computes the tiles on and below the diagonal, and mirrors them. */
-static void distances_between(const double *const *rows, size_t n, size_t dims, double *out, size_t stride)
-{
-	vector columns[PART_DIMS];
-	const double *taken[TILE_ROWS];
-	assert(stride >= n);
-	assert(stride % TILE_ROWS == 0);
-	for (size_t first = 0; first < dims; first += PART_DIMS) {
-		size_t n_columns = least(PART_DIMS, dims - first);
-		for (size_t j = 0; j < n; j += LANES) {
-			take_rows(rows, n, j, taken, LANES);
-			for (size_t k = 0; k < n_columns; k++) {
-				columns[k] = column_of(taken, first + k);
-			}
-			for (size_t i = j - j % TILE_ROWS; i < n; i += TILE_ROWS) {
-				take_rows(rows, n, i, taken, TILE_ROWS);
-				add_distance_tile(columns, n_columns, taken, first, out + i * stride + j, stride);
-			}
-		}
-	}
-	for (size_t i = TILE_ROWS; i < n; i += LANES) {
-		const double *mirrored[LANES];
-		UNROLLED
-		for (size_t lane = 0; lane < LANES; lane++) {
-			mirrored[lane] = out + (i + lane) * stride;
-		}
-		for (size_t j = 0; j < i - i % TILE_ROWS; j++) {
-			store(out + j * stride + i, column_of(mirrored, j));
 		}
 	}
 }
@@ -408,8 +532,6 @@ static void distances_from(const double *point, const double *const *rows, size_
 		memcpy(out + i, all, least(2 * LANES, n - i) * sizeof(*out));
 	}
 }
-
-/* --- Single rows --- */
 
 #define DOT_SUMS 4
 
@@ -456,52 +578,6 @@ static double add_then_dot(double *to, double factor, const double *from, const 
 	return next == NULL ? 0 : finish_dot(sums, next, to, i, n);
 }
 
-/* Minibatches often have a power of 2 of rows. Its inverse is exact, so the faster product has the same bits. */
-static void divide(double *x, size_t n, double divisor)
-{
-	size_t i = 0;
-	uint64_t bits;
-	memcpy(&bits, &divisor, sizeof(bits));
-	if (bits << 12 == 0 && divisor >= 1 && divisor <= UINT32_MAX) {
-		for (const double inverse = 1 / divisor; i + LANES <= n; i += LANES) {
-			store(x + i, load(x + i) * inverse);
-		}
-	}
-	for (; i + LANES <= n; i += LANES) {
-		store(x + i, load(x + i) / divisor);
-	}
-	for (; i < n; i++) {
-		x[i] /= divisor;
-	}
-}
-
-INLINED bool is_empty(mask lanes)
-{
-	int64_t any = 0;
-	UNROLLED
-	for (size_t lane = 0; lane < LANES; lane++) {
-		any |= lanes[lane];
-	}
-	return any == 0;
-}
-
-/* Only a finite number times 0 is 0. */
-static bool are_finite(const double *x, size_t n)
-{
-	mask others = {0};
-	bool finite = true;
-	size_t i = 0;
-	for (; i + LANES <= n; i += LANES) {
-		others |= (mask)(load(x + i) * 0.0 != 0.0);
-	}
-	for (; i < n; i++) {
-		finite &= x[i] * 0.0 == 0.0;
-	}
-	return finite && is_empty(others);
-}
-
-/* --- Single precision --- */
-
 static void to_floats(float *to, const double *from, size_t n)
 {
 	size_t i = 0;
@@ -517,7 +593,11 @@ static void from_floats(double *to, const float *from, size_t n)
 {
 	size_t i = 0;
 	for (; i + LANES <= n; i += LANES) {
+#ifdef KERNELS_AVX2
+		store(to + i, _mm256_cvtps_pd(_mm_loadu_ps(from + i))); /* gcc would convert two halves */
+#else
 		store(to + i, __builtin_convertvector(*(const floats *)(from + i), vector));
+#endif
 	}
 	for (; i < n; i++) {
 		to[i] = from[i];
@@ -535,38 +615,44 @@ static void round_to_floats(float *to, const double *from, size_t n)
 	}
 }
 
-/* Tests the exponent's bits, since products of the tiny numbers in gradients are slow. */
-static bool are_finite_floats(const float *x, size_t n)
+static void add_squares(double *to, const double *a, const double *b, size_t n)
 {
-	typedef int32_t full __attribute__((vector_size(8 * LANES), aligned(4), may_alias));
-	const int32_t exponent = 0x7f800000;
-	mask others = {0};
-	bool finite = true;
 	size_t i = 0;
-	for (; i + 2 * LANES <= n; i += 2 * LANES) {
-		others |= (mask)((*(const full *)(x + i) & exponent) == exponent);
+	for (; i + LANES <= n; i += LANES) {
+		const vector difference = load(a + i) - load(b + i);
+		store(to + i, load(to + i) + difference * difference);
 	}
 	for (; i < n; i++) {
-		finite &= x[i] * 0.0F == 0.0F;
+		to[i] += (a[i] - b[i]) * (a[i] - b[i]);
 	}
-	return finite && is_empty(others);
 }
 
-const struct kernels PATH = {
+static uint64_t digest(const void *bytes, size_t n)
+{
+	return XXH3_64bits(bytes, n);
+}
+#endif
+
+const struct PRECISE(kernels) PATH = {
 	.name = PATH_NAME,
 	.sort_strip = sort_strip,
-	.heap_sort_strip = heap_sort_strip,
 	.sum_strip = sum_strip,
-	.remove_from_strip = remove_from_strip,
 	.add_product = add_product,
 	.distances_between = distances_between,
+	.divide = divide,
+	.are_finite = are_finite,
+	.add_multiple = add_multiple,
+	.rectify = rectify,
+#ifndef SINGLE_PRECISION
+	.heap_sort_strip = heap_sort_strip,
+	.remove_from_strip = remove_from_strip,
 	.distances_from = distances_from,
 	.dot = dot,
 	.add_then_dot = add_then_dot,
-	.divide = divide,
-	.are_finite = are_finite,
+	.add_squares = add_squares,
 	.to_floats = to_floats,
 	.from_floats = from_floats,
 	.round_to_floats = round_to_floats,
-	.are_finite_floats = are_finite_floats,
+	.digest = digest,
+#endif
 };

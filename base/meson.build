@@ -32,14 +32,19 @@ portable = get_option('portable') or host_machine.system() != 'linux'
 base_sources += files(portable ? 'system/portable.c' : 'system/linux.c')
 # Before glibc 2.34, timers have a library of their own.
 rt = cc.find_library('rt', required: false)
-# The kernels once more, for processors with AVX2. The program chooses a path when it runs (base/kernels.h).
-kernels_avx2 = []
+# The kernels again, for floats and for processors with AVX2. The program chooses a path when it runs (base/kernels.h).
+kernel_args = {'single': ['-DSINGLE_PRECISION']}
 if host_machine.cpu_family() == 'x86_64'
-  kernels_avx2 = static_library('kernels_avx2', 'kernels.c', c_args: ['-mavx2', '-DKERNELS_AVX2'],
-    include_directories: inc_base, implicit_include_directories: false)
+  kernel_args += {'avx2': ['-mavx2', '-DKERNELS_AVX2'],
+    'avx2_single': ['-mavx2', '-mfma', '-DKERNELS_AVX2', '-DSINGLE_PRECISION']}
 endif
+kernel_paths = []
+foreach name, args : kernel_args
+  kernel_paths += static_library('kernels_' + name, 'kernels.c', c_args: args,
+    include_directories: inc_base, implicit_include_directories: false, dependencies: xxhash)
+endforeach
 libbase = static_library('base', base_sources,
-  link_whole: kernels_avx2,
+  link_whole: kernel_paths,
   include_directories: inc_base,
   implicit_include_directories: false,
   dependencies: [threads, xxhash, libm, dl, rt])

@@ -7,6 +7,7 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
+#include <xxhash.h>
 
 #include "test.h"
 
@@ -18,6 +19,7 @@ struct trial {
 	size_t n_special; /* kinds of special numbers that occur */
 	void *arrays[200];
 	size_t n_arrays;
+	const struct kernels_single *single;
 };
 
 static size_t between(struct trial *trial, size_t least, size_t most)
@@ -61,6 +63,7 @@ static void for_all(void (*property)(struct trial *trial))
 	const struct kernels *const paths[] = {&kernels_portable, kernels()};
 	for (uint64_t i = 0; i < 2 * TRIALS; i++) {
 		struct trial trial = {paths[i % 2], random_stream_make(7, RANDOM_ITEM, i / 2), .n_special = i / 2 % 10};
+		trial.single = i % 2 == 0 ? &kernels_portable_single : kernels_single();
 		property(&trial);
 		while (trial.n_arrays > 0) {
 			free(trial.arrays[--trial.n_arrays]);
@@ -242,12 +245,100 @@ static void converts(struct trial *trial)
 		assert_same(rounded[i], (float)(given[i] + 0.));
 		finite = finite && isfinite(narrow[i]);
 	}
-	assert_int_equal(trial->path->are_finite_floats(narrow, n), finite);
+	assert_int_equal(trial->single->are_finite(narrow, n), finite);
 	narrow[between(trial, 0, n - 1)] = NAN;
-	assert_false(trial->path->are_finite_floats(narrow, n));
+	assert_false(trial->single->are_finite(narrow, n));
 }
 
 TEST(single_precision_is_rounded_as_by_a_cast)
 {
 	for_all(converts);
+}
+
+static float *singles(struct trial *trial, size_t n)
+{
+	const double *wide = numbers(trial, n);
+	float *x = trial->arrays[trial->n_arrays++] = malloc(n * sizeof(*x));
+	trial->path->to_floats(x, wide, n);
+	return x;
+}
+
+static void combines(struct trial *trial)
+{
+	const size_t n = length(trial, 200);
+	double *a = numbers(trial, n), *b = numbers(trial, n), *sum = numbers(trial, n), *gated = copy(trial, a, n),
+		   *squares = copy(trial, b, n);
+	float *x = singles(trial, n), *y = singles(trial, n), *z = singles(trial, n);
+	trial->path->add_multiple(sum, a, a[0], b, n);
+	trial->path->rectify(gated, b, n);
+	trial->path->add_squares(squares, a, b, n);
+	trial->single->add_multiple(z, x, x[0], y, n);
+	trial->single->rectify(z, y, n);
+	for (size_t i = 0; i < n; i++) {
+		assert_same(sum[i], a[i] + a[0] * b[i]);
+		assert_same(gated[i], b[i] > 0 ? a[i] : 0);
+		assert_same(squares[i], b[i] + (a[i] - b[i]) * (a[i] - b[i]));
+		assert_same(z[i], y[i] > 0 ? fmaf(x[0], y[i], x[i]) : 0);
+	}
+	assert_true(trial->path->digest(a, n * sizeof(*a)) == XXH3_64bits(a, n * sizeof(*a)));
+}
+
+TEST(rows_are_combined_number_by_number)
+{
+	for_all(combines);
+}
+
+static void fuses(struct trial *trial)
+{
+	const size_t m = between(trial, 1, 9), n_terms = length(trial, 32),
+				 n = length(trial, 384) + 8 * between(trial, 0, 5), stride = (n_terms + 7) / 8 * 8;
+	const float *a = singles(trial, m * n_terms), *b = singles(trial, n_terms * n), *rows[50];
+	float *c = singles(trial, m * n), *all = memset(singles(trial, stride * stride), 0, stride * stride * sizeof(*all));
+	const float divisor = (float)between(trial, 1, 4);
+	trial->single->add_product(&(struct product_single){m, n_terms, n, a, n_terms, 1, b, NULL, c, true, divisor});
+	for (size_t i = 0; i < m * n; i++) {
+		float sum = 0;
+		for (size_t k = 0; k < n_terms; k++) {
+			rows[k] = b + k * n;
+			sum = fmaf(a[i / n * n_terms + k], rows[k][i % n], sum);
+		}
+		assert_same(c[i], sum / divisor);
+	}
+	trial->single->distances_between(rows, n_terms, n, all, stride);
+	for (size_t i = 0; i < n_terms * n_terms; i++) {
+		float parts[4] = {0};
+		for (size_t k = 0; k < n; k++) {
+			const float difference = b[i / n_terms * n + k] - b[i % n_terms * n + k];
+			parts[k / 128] = fmaf(difference, difference, parts[k / 128]);
+		}
+		assert_same(all[i / n_terms * stride + i % n_terms], parts[0] + parts[1] + parts[2] + parts[3]);
+	}
+}
+
+TEST(products_and_distances_of_floats_are_fused)
+{
+	for_all(fuses);
+}
+
+static void sorts_singles(struct trial *trial)
+{
+	const size_t n = between(trial, 1, 30), bytes = n * STRIP_WIDTH_SINGLE * sizeof(float);
+	float *expected = singles(trial, n * STRIP_WIDTH_SINGLE), sums[STRIP_WIDTH_SINGLE];
+	float *strip = memcpy(singles(trial, n * STRIP_WIDTH_SINGLE), expected, bytes);
+	trial->single->sort_strip(strip, n);
+	trial->single->sum_strip(strip, n, sums);
+	for (size_t k = 0; k < STRIP_WIDTH_SINGLE; k++) {
+		float sum = 0;
+		gsl_sort_float(expected + k, STRIP_WIDTH_SINGLE, n);
+		for (size_t at = k; at < n * STRIP_WIDTH_SINGLE; at += STRIP_WIDTH_SINGLE) {
+			assert_true(strip[at] == expected[at]);
+			sum += expected[at];
+		}
+		assert_same(sums[k], sum);
+	}
+}
+
+TEST(strips_of_floats_are_sorted_and_added)
+{
+	for_all(sorts_singles);
 }

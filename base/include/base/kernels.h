@@ -2,15 +2,20 @@
  *
  * kernels.c is compiled once for any processor, and on x86-64 once more for AVX2. Both paths give the same bits as the
  * plain loops that the comments describe: a vector's lanes hold different sums, each sum keeps its order, and each product
- * is rounded before it is added. Kernels allocate nothing, and need no alignment. */
+ * is rounded before it is added. Kernels allocate nothing, and need no alignment.
+ *
+ * Each path is also compiled for floats (base/precision.h). There, a product and its sum are one fused multiply-add, which is
+ * rounded once, and equally on all processors. */
 #ifndef BASE_KERNELS_H
 #define BASE_KERNELS_H
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 /* A strip has any number of rows of this many numbers, one row after the other. */
 #define STRIP_WIDTH 16
+#define STRIP_WIDTH_SINGLE 32
 
 /* The sum c += a b of matrices with the sizes n_rows x n_terms (a), and n_terms x n_columns (b). */
 struct product {
@@ -49,14 +54,46 @@ struct kernels {
 	double (*add_then_dot)(double *to, double factor, const double *from, const double *next, size_t n);
 	void (*divide)(double *x, size_t n, double divisor);
 	bool (*are_finite)(const double *x, size_t n);
+	/* to = a + factor * b. `to` may be a or b. */
+	void (*add_multiple)(double *to, const double *a, double factor, const double *b, size_t n);
+	/* to += (a - b)^2 */
+	void (*add_squares)(double *to, const double *a, const double *b, size_t n);
+	/* Sets x to 0 wherever `gate` is not above 0. They may be the same. */
+	void (*rectify)(double *x, const double *gate, size_t n);
 	/* Gradients travel in single precision. */
 	void (*to_floats)(float *to, const double *from, size_t n);
 	void (*from_floats)(double *to, const float *from, size_t n);
 	void (*round_to_floats)(float *to, const double *from, size_t n); /* (float)(x + 0), so that -0 becomes 0 */
-	bool (*are_finite_floats)(const float *x, size_t n);
+	uint64_t (*digest)(const void *bytes, size_t n);                  /* XXH3 */
+};
+
+/* The members of both structs are as above. */
+struct product_single {
+	size_t n_rows, n_terms, n_columns;
+	const float *a;
+	size_t a_row_step, a_term_step;
+	const float *b;
+	const float *const *b_rows;
+	float *c;
+	bool replaces;
+	float divisor;
+};
+
+struct kernels_single {
+	const char *name;
+	void (*sort_strip)(float *strip, size_t n);
+	void (*sum_strip)(const float *strip, size_t n, float sums[STRIP_WIDTH_SINGLE]);
+	void (*add_product)(const struct product_single *product);
+	/* `stride` is a multiple of 8. Each 128 columns are added by themselves first, which keeps the error small. */
+	void (*distances_between)(const float *const *rows, size_t n, size_t dims, float *out, size_t stride);
+	void (*divide)(float *x, size_t n, float divisor);
+	bool (*are_finite)(const float *x, size_t n);
+	void (*add_multiple)(float *to, const float *a, float factor, const float *b, size_t n);
+	void (*rectify)(float *x, const float *gate, size_t n);
 };
 
 extern const struct kernels kernels_portable, kernels_avx2;
+extern const struct kernels_single kernels_portable_single, kernels_avx2_single;
 
 /* The fastest path of this processor. The compiler's library examines the processor when the program starts. */
 static inline const struct kernels *kernels(void)
@@ -67,6 +104,16 @@ static inline const struct kernels *kernels(void)
 	}
 #endif
 	return &kernels_portable;
+}
+
+static inline const struct kernels_single *kernels_single(void)
+{
+#ifdef __x86_64__
+	if (__builtin_cpu_supports("avx2") && __builtin_cpu_supports("fma")) {
+		return &kernels_avx2_single;
+	}
+#endif
+	return &kernels_portable_single;
 }
 
 #endif

@@ -6,6 +6,7 @@
 #include "parallel_sessions.h"
 #include "sampled_clients.h"
 
+#include "base/kernels.h"
 #include "sim/real.h"
 #include "workloads/economy.h"
 #include "workloads/rule_calls.h"
@@ -119,6 +120,7 @@ static void begin_gradient(
 		.reach = training->shared->n_validators,
 		.digest = gradient_digest(values, n),
 		.values = values,
+		.found_finite = kernels_single()->are_finite(values, n) ? values : NULL,
 		.attacked = row != values && training->attacked[node],
 	};
 	own->delay_ns = client_delay_ns(outside, training, version, node);

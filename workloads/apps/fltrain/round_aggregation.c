@@ -13,11 +13,10 @@
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <xxhash.h>
 
 uint64_t gradient_digest(const float *values, uint32_t n)
 {
-	return XXH3_64bits(values, n * sizeof(*values));
+	return kernels()->digest(values, n * sizeof(*values));
 }
 
 bool fltrain_predicts_numbers(const struct fltrain *settings)
@@ -74,10 +73,10 @@ static void finish(struct fltrain_shared *shared, struct version *version)
 		version_evaluate(shared, version);
 		version->latest_loss = version->evaluation.loss;
 	}
-	version->weights_digest = XXH3_64bits(version->weights, n * sizeof(double));
+	version->weights_digest = kernels()->digest(version->weights, n * sizeof(double));
 	version->digest = app_digest(version->number, version->weights_digest);
-	version->digest += version->velocity == NULL ? 0 : XXH3_64bits(version->velocity, n * sizeof(double));
-	version->digest += version->square == NULL ? 0 : 3 * XXH3_64bits(version->square, n * sizeof(double));
+	version->digest += version->velocity == NULL ? 0 : kernels()->digest(version->velocity, n * sizeof(double));
+	version->digest += version->square == NULL ? 0 : 3 * kernels()->digest(version->square, n * sizeof(double));
 	version->digest += 5 * script_memory_digest(&version->memory) + 7 * version->scorer_digest;
 }
 

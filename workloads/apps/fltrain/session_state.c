@@ -172,7 +172,9 @@ static enum fltrain_reject check_gradient(const struct fltrain_shared *shared, c
 		gradient->digest != (uint64_t)command->argument.integer[0]) {
 		return FL_DIGEST_MISMATCH;
 	}
-	return kernels()->are_finite_floats(gradient->values, gradient->n) ? FL_FINE : FL_NOT_FINITE;
+	const bool is_finite = gradient->values == gradient->found_finite ||
+		kernels_single()->are_finite(gradient->values, gradient->n);
+	return is_finite ? FL_FINE : FL_NOT_FINITE;
 }
 
 /* A gradient for an older version counts in the open round, unless it is too old. A node's newer gradient replaces
