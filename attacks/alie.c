@@ -68,7 +68,7 @@ static const struct param params[] = {
 const struct attack attack_alie = {
 	.plugin = {PLUGIN("alie", params, struct attack_alie),
 		.summary = "A Little Is Enough: all colluders send the honest mean plus or minus z standard deviations",
-		.facts = "treats each number alone, depends on the order of classes, replaces earlier lies",
+		.facts = "takes slices, treats each number alone, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
 	.knows = "n, f, and all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The "
 			 "attack replaces the results of attacks listed before it",

@@ -5,8 +5,21 @@
 #include <math.h>
 #include <string.h>
 
+#define KERNEL_DIMS_MIN 16 /* shorter rows are faster without kernels, whose sums are the same */
+
 void craft_mean(const struct craft_view *view, double *mean)
 {
+	if (view->dims >= KERNEL_DIMS_MIN) {
+		kernels()->add_product(&(struct product){.n_rows = 1,
+			.n_terms = view->n_honest,
+			.n_columns = view->dims,
+			.a = &(double){1},
+			.b = view->honest,
+			.c = mean,
+			.replaces = true,
+			.divisor = view->n_honest});
+		return;
+	}
 	for (uint32_t k = 0; k < view->dims; k++) {
 		double sum = 0;
 		for (uint32_t i = 0; i < view->n_honest; i++) {
@@ -18,6 +31,17 @@ void craft_mean(const struct craft_view *view, double *mean)
 
 void craft_sd(const struct craft_view *view, const double *mean, double *sd)
 {
+	if (view->dims >= KERNEL_DIMS_MIN && view->n_honest > 1 && sd != mean) {
+		memset(sd, 0, view->dims * sizeof(*sd));
+		for (uint32_t i = 0; i < view->n_honest; i++) {
+			kernels()->add_squares(sd, craft_row(view->honest, i, view->dims), mean, view->dims);
+		}
+		kernels()->divide(sd, view->dims, view->n_honest - 1);
+		for (uint32_t k = 0; k < view->dims; k++) {
+			sd[k] = sqrt(sd[k]);
+		}
+		return;
+	}
 	for (uint32_t k = 0; k < view->dims; k++) {
 		double sum = 0;
 		for (uint32_t i = 0; i < view->n_honest; i++) {

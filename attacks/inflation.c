@@ -24,7 +24,8 @@ static const struct param params[] = {
 const struct attack attack_inflation = {
 	.plugin = {PLUGIN("inflation", params, struct attack_inflation),
 		.summary = "adds to its prediction a share of that prediction and a constant",
-		.facts = "depends on the order of classes, lengthens gradients by default", .finish = attack_finish},
+		.facts = "takes slices, depends on the order of classes, lengthens gradients by default",
+		.finish = attack_finish},
 	.knows = "its own prediction; not those of others. The attack adds to the results of attacks listed before it",
 	.is_candidate = true,
 	.rewrite = inflation_rewrite,

@@ -32,7 +32,7 @@ static const struct param params[] = {
 const struct attack attack_inner_product = {
 	.plugin = {PLUGIN("inner-product", params, struct attack_inner_product),
 		.summary = "all colluders send -epsilon times the mean of the honest predictions",
-		.facts = "treats each number alone, depends on the order of classes, replaces earlier lies",
+		.facts = "takes slices, treats each number alone, depends on the order of classes, replaces earlier lies",
 		.finish = attack_finish},
 	.knows = "all honest predictions before the attackers send theirs (rushing). Colluders coordinate. The attack "
 			 "replaces the results of attacks listed before it",

@@ -145,6 +145,9 @@ static void limit_row(const struct predictions_adversary *self, size_t a, uint32
 {
 	const struct attack_common *common = value_at(self, a)->settings;
 	const struct speech *speech = self->speech;
+	if (!(common->within > 0) && (common->highest == 0 || (common->lowest < 0 && common->highest < 0))) {
+		return;
+	}
 	for (size_t j = (size_t)node * speech->dims; j < (size_t)(node + 1) * speech->dims; j++) {
 		speech->sent[j] = attack_limited(common, speech->honest[j], speech->sent[j]);
 	}

@@ -23,8 +23,8 @@ static const struct param params[] = {
 
 const struct attack attack_sign_flip = {
 	.plugin = {PLUGIN("sign-flip", params, struct attack_sign_flip),
-		.summary = "sends its prediction with the opposite sign", .facts = "depends on the order of classes",
-		.finish = attack_finish},
+		.summary = "sends its prediction with the opposite sign",
+		.facts = "takes slices, depends on the order of classes", .finish = attack_finish},
 	.knows = "its own prediction; not those of others. The attack inverts the results of attacks listed before it",
 	.is_candidate = true,
 	.rewrite = sign_flip_rewrite,

@@ -112,7 +112,8 @@ const struct attack attack_targeted = {
 	.plugin = {PLUGIN("targeted", params, struct attack_targeted),
 		.summary =
 			"multiplies its prediction or adds an offset if the honest prediction exceeds a threshold; sends another class or status, or in verified jobs a wrong result that all attackers share",
-		.facts = "depends on the order of classes, lengthens gradients by default", .finish = attack_finish},
+		.facts = "takes slices, depends on the order of classes, lengthens gradients by default",
+		.finish = attack_finish},
 	.knows = "its own honest prediction; not those of others. The attack changes the results of attacks listed "
 			 "before it",
 	.is_candidate = true,

@@ -2,6 +2,7 @@
  * node's question does not depend on the number of nodes. The memory is the caller's arena's, or the run's. */
 #include "prediction_adversary.h"
 
+#include "base/facts.h"
 #include "workloads/local_attack.h"
 #include "workloads/plugin_key.h"
 
@@ -137,8 +138,22 @@ static const uint32_t *find_places(const struct predictions_adversary *self, siz
 	return places;
 }
 
+static bool takes_slices(const struct predictions_adversary *self)
+{
+	for (size_t a = 0; a < self->attacks.n; a++) {
+		const bool changes_rows = !is_local(self, a) &&
+			(attack_at(self, a)->craft != NULL || attack_at(self, a)->rewrite != NULL);
+		if (self->roles[a].strategy != NO_STRATEGY ||
+			(changes_rows && !plugin_declares(value_at(self, a), "takes slices"))) {
+			return false;
+		}
+	}
+	return true;
+}
+
 void training_adversary_start(struct predictions_adversary *self)
 {
+	self->adversary.takes_slices = takes_slices(self);
 	for (size_t a = 0; a < self->attacks.n; a++) {
 		self->roles[a].places = is_local(self, a) ? find_places(self, a) : NULL;
 	}

@@ -75,6 +75,8 @@ const struct fact_trait fact_traits[] = {
 	{"waits for 2f + 1 reports", "An aggregator needs that many reports, also if some validators have none."},
 	{"takes classes", "An aggregator counts equal values, and does not compute with them."},
 	{"takes vectors", "A scorer judges vectors and gradients as well as single values."},
+	{"takes slices",
+		"An attack gives the same lies if it gets the columns of long vectors in several calls, which is faster."},
 	{"takes gaps in vectors", "An aggregator uses the numbers that a vector has, and gets NaN for the others."},
 	{"weighs by score", "A report counts in proportion to its score."},
 	{"weighs by confidence", "The weight of a report follows from the standard deviation that it claims."},

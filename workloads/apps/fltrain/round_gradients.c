@@ -11,6 +11,8 @@
 #include <math.h>
 #include <string.h>
 
+#define SLICE_COLUMNS 496 /* a power of 2 would put all rows into the same sets of the cache */
+
 /* The replicas' decision if these rows were all the gradients. Attacks use it to test their lies. */
 static bool decide(const void *context, uint32_t by, const uint32_t *speakers, const double *confidence,
 	const double *rows, uint32_t n, double *out, bool *accepted)
@@ -119,6 +121,26 @@ const float *nodes_train_alone(
 	return training->to_send + (size_t)node * training->shared->n_numbers;
 }
 
+/* Replaces some columns of the attackers' gradients by their lies. Attacks compute with doubles, in a slice that stays in the
+ * cache if they all allow it. */
+static void attack_columns(
+	const struct outside *outside, struct fl_nodes *training, const struct speech *speech, uint32_t first)
+{
+	const size_t dims = training->shared->n_numbers, width = speech->dims;
+	for (uint32_t i = 0; i < training->shared->n_seats; i++) {
+		kernels()->from_floats(training->honest + i * width, training->to_send + i * dims + first, width);
+	}
+	training->adversary->speak(training->adversary, speech);
+	for (uint32_t i = 0; i < training->shared->n_seats; i++) {
+		const double *sent = training->sent + i * width;
+		if (trainer_attacks(outside, training, trainer_at(training->version, i)) &&
+			memcmp(sent, training->honest + i * width, width * sizeof(*sent)) != 0) {
+			kernels()->to_floats(training->to_send + i * dims + first, sent, width);
+			training->attacked[i] = true;
+		}
+	}
+}
+
 void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training, const struct version *version)
 {
 	uint32_t n = training->shared->n_seats, dims = training->shared->n_numbers;
@@ -144,8 +166,6 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 	if (training->sent == NULL) {
 		return;
 	}
-	kernels()->from_floats(training->honest, training->to_send, (size_t)n * dims);
-	memcpy(training->sent, training->honest, (size_t)n * dims * sizeof(*training->sent));
 	struct speech speech = {
 		.item = version->number,
 		.now = outside_now(outside),
@@ -163,6 +183,7 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 		training->adversary->decided(training->adversary, version->aggregate, dims);
 	}
 	if (training->versions != NULL) {
+		kernels()->from_floats(training->honest, training->to_send, (size_t)n * dims);
 		for (; speech.audience < training->adversary->n_audiences; speech.audience++) {
 			if (speech.audience > 0) {
 				train_for(outside, training, speech.audience);
@@ -173,12 +194,10 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 		gradient_versions_adopt_lies(training);
 		return;
 	}
-	training->adversary->speak(training->adversary, &speech);
-	kernels()->to_floats(training->to_send, training->sent, (size_t)n * dims);
-	for (uint32_t i = 0; i < n; i++) {
-		size_t at = (size_t)i * dims;
-		training->attacked[i] = training->attacked[i] ||
-			memcmp(training->sent + at, training->honest + at, dims * sizeof(double)) != 0;
+	const uint32_t widest = training->adversary->takes_slices ? SLICE_COLUMNS : dims;
+	for (uint32_t first = 0; first < dims; first += widest) {
+		speech.dims = dims - first < widest ? dims - first : widest;
+		attack_columns(outside, training, &speech, first);
 	}
 }
 

@@ -98,6 +98,8 @@ struct adversary {
 	/* Applies the attacks with `about: model`, which the other speeches leave out. NULL: there are none. */
 	void (*speak_to)(struct adversary *adversary, const struct speech *speech);
 	bool (*lies_about_model)(const struct adversary *adversary, uint32_t node, uint32_t audience, sim_time now);
+	/* `speak` may get the columns of an item in several speeches, of which the first is the widest. */
+	bool takes_slices;
 };
 
 #endif
