@@ -43,7 +43,10 @@ typedef scalar unaligned __attribute__((vector_size(VECTOR_BYTES), aligned(sizeo
 #define TILE_ROWS 4
 /* The parts of large matrices that stay in the cache while all tiles use them. */
 #define PART_TERMS 32
-#define PART_COLUMNS 384
+#define PART_COLUMNS ((size_t)(IS_SINGLE ? 384 : 96))
+#define STREAMED_COLUMNS 1536 /* of a part that is used only once */
+#define PACKED_STEP (PART_COLUMNS + 2 * LANES)
+#define PACKED_COLUMNS_MIN 48 /* narrower rows are not worth a copy */
 #define PART_DIMS 128
 
 INLINED vector load(const scalar *from)
@@ -155,6 +158,8 @@ static void sum_strip(const scalar *strip, size_t n, scalar sums[WIDTH])
 /* Some terms and columns of a product. */
 struct part {
 	const scalar *a, *b[PART_TERMS];
+	const scalar *packed; /* for tiles of several rows: the same numbers of b, in rows that are `step` apart */
+	size_t step;
 	size_t n_terms, first_column, end_column;
 	bool replaces;
 	scalar divisor;
@@ -179,13 +184,22 @@ INLINED void add_tile(const struct PRODUCT *product, const struct part *part, si
 			sums[s / n_vectors][s % n_vectors] = load(c + s / n_vectors * n_columns + columns[s % n_vectors]);
 		}
 	}
+	if (IS_SINGLE && n_rows > 1 && n_vectors == 3 && i + 2 * n_rows <= product->n_rows) {
+		UNROLLED
+		for (size_t row = n_rows; row < 2 * n_rows; row++) { /* gradients are written to memory outside the cache */
+			__builtin_prefetch(c + row * n_columns + columns[0]);
+			__builtin_prefetch(c + row * n_columns + columns[2]);
+		}
+	}
 	size_t k = 0;
 	do {
+		const scalar *b = n_rows == 1 ? part->b[k] + columns[0]
+									  : part->packed + k * part->step + (columns[0] - part->first_column);
 		UNROLLED
 		for (size_t s = 0; s < n_rows * n_vectors; s++) {
 			size_t row = s / n_vectors, v = s % n_vectors;
 			sums[row][v] = plus_products(
-				sums[row][v], spread(a[row * row_step + k * term_step]), load(part->b[k] + columns[v]));
+				sums[row][v], spread(a[row * row_step + k * term_step]), load(b + (columns[v] - columns[0])));
 		}
 	} while (++k < part->n_terms);
 	UNROLLED
@@ -194,8 +208,7 @@ INLINED void add_tile(const struct PRODUCT *product, const struct part *part, si
 	}
 }
 
-/* Tiles are two vectors wide, and the first one takes an odd vector. Fused operations leave registers for three in most tiles.
- * The last vector ends at the last column. */
+/* Tiles are three vectors wide, and the last ones may have two. The last vector ends at the last column. */
 INLINED void add_tiles(const struct PRODUCT *product, const struct part *part, size_t i, size_t n_rows)
 {
 	size_t j = part->first_column, end = part->end_column;
@@ -203,7 +216,7 @@ INLINED void add_tiles(const struct PRODUCT *product, const struct part *part, s
 		add_tile(product, part, i, n_rows, &j, 1);
 		return;
 	}
-	for (; IS_SINGLE && end - j > 4 * LANES; j += 3 * LANES) {
+	for (; end - j > 4 * LANES; j += 3 * LANES) {
 		const size_t columns[3] = {j, j + LANES, j + 2 * LANES};
 		add_tile(product, part, i, n_rows, columns, 3);
 	}
@@ -277,9 +290,30 @@ static void add_narrow_product(const struct PRODUCT *product)
 	}
 }
 
+/* Copies the part's numbers of b to where no vector crosses a cache line. */
+INLINED void pack(const struct PRODUCT *product, struct part *part, scalar *room)
+{
+	if (product->b != NULL && product->n_columns < PACKED_COLUMNS_MIN) {
+		part->packed = part->b[0];
+		part->step = product->n_columns;
+		return;
+	}
+	assert(part->end_column - part->first_column <= PACKED_STEP);
+	part->packed = room;
+	part->step = PACKED_STEP;
+	for (size_t k = 0; k < part->n_terms; k++) {
+		for (size_t j = part->first_column; j < part->end_column; j += LANES) {
+			const size_t at = least(j, part->end_column - LANES);
+			store(room + k * PACKED_STEP + (at - part->first_column), load(part->b[k] + at));
+		}
+	}
+}
+
 static void add_product(const struct PRODUCT *product)
 {
 	struct part part;
+	_Alignas(VECTOR_BYTES) scalar room[PART_TERMS * PACKED_STEP];
+	const bool has_tiles = product->n_rows >= TILE_ROWS;
 	assert(product->n_terms > 0 || (!product->replaces && product->divisor == 0));
 	if (product->n_columns < LANES) {
 		add_narrow_product(product);
@@ -289,8 +323,8 @@ static void add_product(const struct PRODUCT *product)
 		return;
 	}
 	for (part.first_column = 0; part.first_column < product->n_columns; part.first_column = part.end_column) {
-		part.end_column = part.first_column + PART_COLUMNS;
-		if (part.end_column + LANES > product->n_columns) {
+		part.end_column = part.first_column + (has_tiles ? PART_COLUMNS : STREAMED_COLUMNS);
+		if (part.end_column + 2 * LANES > product->n_columns) {
 			part.end_column = product->n_columns;
 		}
 		for (size_t first = 0; first < product->n_terms; first += PART_TERMS) {
@@ -300,6 +334,9 @@ static void add_product(const struct PRODUCT *product)
 			part.divisor = first + part.n_terms == product->n_terms ? product->divisor : 0;
 			for (size_t k = 0; k < part.n_terms; k++) {
 				part.b[k] = row_of_b(product, first + k);
+			}
+			if (has_tiles) {
+				pack(product, &part, room);
 			}
 			add_part(product, &part);
 		}

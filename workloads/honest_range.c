@@ -9,7 +9,8 @@
 #include <stdio.h>
 
 #define ROUNDING 1e-12 /* relative: a mean of equal reports is not outside their range */
-#define MARGIN 1e-9    /* relative: liars this near to a share of the stake have reached it */
+#define SINGLE_ROUNDING 1e-5
+#define MARGIN 1e-9 /* relative: liars this near to a share of the stake have reached it */
 
 struct range_bound {
 	const char *fact;
@@ -272,7 +273,7 @@ enum place { PLACE_UNKNOWN, PLACE_INSIDE, PLACE_OUTSIDE };
 /* Do honest reports surround number k of the decision, or is one of them its class? */
 static enum place place_of(const struct range_watch *watch, uint32_t n, uint32_t k, double decision)
 {
-	const double slack = ROUNDING * fabs(decision);
+	const double slack = (watch->is_single ? SINGLE_ROUNDING : ROUNDING) * fabs(decision);
 	bool below = false, above = false, any = false;
 	for (const struct range_report *report = watch->reports; report < watch->reports + n; report++) {
 		const double honest = honest_number(report, k);

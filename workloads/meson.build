@@ -17,6 +17,7 @@ workloads_sources = files(
   'aggregators/row_order.c',
   'aggregators/rows.c',
   'aggregators/select.c',
+  'aggregators/single_rows.c',
   'aggregators/sorted_columns.c',
   'aggregators/spectral.c',
   'aggregators/weighted_median.c',
@@ -52,6 +53,7 @@ workloads_sources = files(
   'apps/fltrain/model_spread.c',
   'apps/fltrain/named_shards.c',
   'apps/fltrain/nodes.c',
+  'apps/fltrain/optimiser.c',
   'apps/fltrain/own_models.c',
   'apps/fltrain/round_aggregation.c',
   'apps/fltrain/sampled_clients.c',
@@ -166,8 +168,15 @@ workloads_sources = files(
 )
 digits_text = configure_file(input: 'apps/fltrain/digits_text.h.in', output: 'digits_text.h', configuration: {
   'LINES': '\t"' + '",\n\t"'.join(fs.read('apps/fltrain/digits.txt').strip().split('\n')) + '",'})
+workloads_includes = [inc_sim, inc_workloads, include_directories('.', 'aggregators', 'apps/common')]
+# These sources once more, for floats (base/precision.h).
+training_single = static_library('training_single',
+  'apps/fltrain/local_training.c', 'apps/fltrain/model.c', 'apps/fltrain/optimiser.c',
+  c_args: '-DSINGLE_PRECISION', include_directories: workloads_includes, implicit_include_directories: false,
+  dependencies: [gsl, jansson])
 libworkloads = static_library('workloads', workloads_sources, digits_text,
-  include_directories: [inc_sim, inc_workloads, include_directories('.', 'aggregators', 'apps/common')],
+  link_whole: training_single,
+  include_directories: workloads_includes,
   implicit_include_directories: false,
   c_args: xgboost_args,
   dependencies: [gsl, dl, jansson, threads, xxhash, lua.partial_dependency(compile_args: true, includes: true)])

@@ -51,6 +51,7 @@ foreach name : [
   'fltrain_papers',
   'sampled_clients',
   'failing_clients',
+  'precision',
   'gasper',
   'hardware',
   'hear',

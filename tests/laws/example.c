@@ -427,6 +427,9 @@ static bool draw_application(struct example *example, struct dice *dice)
 		}
 		if (draft_find(draft, path, "rounds") != NULL) { /* the default data of a training are large */
 			draft_put_all(draft, "workload.data=features.csv; workload.label=label");
+			if (dice_chance(dice, 0.3)) {
+				draft_put(draft, "workload.precision", "single");
+			}
 			if (dice_chance(dice, 0.4)) {
 				draft_put_all(draft, "workload.population=20; workload.cohort=7");
 				if (dice_chance(dice, 0.5)) {

@@ -2,6 +2,7 @@
 #include "settings.h"
 
 #include "apps/fltrain/digits.h"
+#include "workloads/models.h"
 #include "apps/fltrain/session_state.h"
 #include "apps/fltrain/local_training.h"
 
@@ -201,6 +202,7 @@ TEST(data_have_their_own_test_rows)
 	assert_string_equal(error, "must be below the 10 rows of the data, got 10");
 
 	settings = (struct data_settings){.table = &table, .test_table = &test, .n_nodes = 2, .shards = settings.shards};
+	settings.standardise = true;
 	assert_true(data_check_test(&settings, false, &param, error));
 	data_make(&data, &settings, false, &arena);
 	assert_true(data.test.n == 2 && data.training.n == 10);
@@ -400,5 +402,55 @@ TEST(recycling_waits_until_the_commands_of_that_instant_are_discarded)
 	}
 	const int *again = recycling_take(recycling);
 	assert_true((again == given) == !POISONED_FOR_GOOD && *again == 0);
+	arena_finish(&arena);
+}
+
+/* With one row and the label -1, the gradient is the row and a 1. Many numbers are equal, or differ only in late digits. */
+TEST(top_k_of_a_long_gradient_keeps_the_first_of_the_largest)
+{
+	enum { N = 1200 };
+	static double x[N], weights[N], out[N];
+	struct fixture f = {.settings = {.compression = COMPRESSION_TOP}};
+	fixture_make(&f, N - 1);
+	for (int k = 0; k < N; k++) {
+		x[k] = k == N - 1 ? 1 : (k % 2 == 0 ? 1 : -1) * (k % 3 + ldexp(k % 7, -5 * (k % 11)));
+	}
+	f.shard = (struct samples){x, (double[]){-1}, (uint32_t[]){0}, 1};
+	f.version.weights = weights;
+	say(&f, 0, out);
+	for (int k = 0; k < N; k++) {
+		int n_before = 0;
+		for (int i = 0; i < N; i++) {
+			n_before += fabs(x[i]) > fabs(x[k]) || (fabs(x[i]) == fabs(x[k]) && i < k);
+		}
+		assert_true(out[k] == (n_before < N / 4 ? (float)x[k] : 0));
+	}
+	arena_finish(&f.arena);
+}
+
+TEST(runs_share_the_features_of_equal_tables_that_they_use_alike)
+{
+	struct arena arena = {0};
+	double cells[2 * ROWS_MIN] = {10};
+	struct data_settings settings = {.table = &(struct csv_table){.n_rows = ROWS_MIN, .n_columns = 2, .cells = cells},
+		.shards = {spread_registry.plugins[0]},
+		.n_nodes = 2,
+		.standardise = true,
+		.cache = model_cache_create(1 << 20)};
+	struct data first, other;
+	data_make(&first, &settings, true, &arena);
+	settings.seed++;
+	data_make(&other, &settings, true, &arena);
+	assert_true(other.x == first.x && fabs(other.x[0] - 3) < 1e-12);
+	settings.standardise = false;
+	data_make(&other, &settings, true, &arena);
+	assert_true(other.x[0] == 10);
+	cells[0] = 7;
+	data_make(&other, &settings, true, &arena);
+	assert_true(other.x[0] == 7);
+	settings.is_single = true;
+	data_make(&other, &settings, true, &arena);
+	assert_true(other.singles[0] == 7);
+	model_cache_destroy(settings.cache);
 	arena_finish(&arena);
 }

@@ -16,11 +16,9 @@ static struct rows with_values(const struct rows *rows, const double *values, st
 	return rows_ordered(&changed, scratch);
 }
 
-/* A matrix with 1 at (i, k) if row k is among the n_taken nearest to row i, and 0 elsewhere. */
-static const double *nearest_rows(const struct rows *rows, uint32_t n_taken, struct arena *scratch)
+const double *nearest_rows(const struct rows *rows, struct distances distances, uint32_t n_taken, struct arena *scratch)
 {
 	uint32_t n = rows->n;
-	const struct distances distances = rows_distances(rows, scratch);
 	double *sorted = distances_sorted(&distances, n, scratch), *taken = arena_array(scratch, double, (size_t)n *n);
 	struct near_row *tied = arena_array(scratch, struct near_row, n);
 	for (uint32_t i = 0; i < n; i++) {
@@ -35,7 +33,7 @@ static const double *nearest_rows(const struct rows *rows, uint32_t n_taken, str
 		}
 		/* Of the rows at the border, those that came last are left out. */
 		for (uint32_t k = 0; n_within > n_taken && k < n; k++) {
-			tied[n_tied] = (struct near_row){0, rows->index[k], k};
+			tied[n_tied] = (struct near_row){0, rows->index != NULL ? rows->index[k] : k, k};
 			n_tied += own[k] == border;
 		}
 		near_rows_sort(tied, n_tied);
@@ -51,7 +49,7 @@ static struct rows nearest_mixed(const struct rows *rows, uint32_t n_faulty, str
 {
 	assert(n_faulty < rows->n);
 	uint32_t n = rows->n, dims = rows->dims;
-	const double *marks = nearest_rows(rows, n - n_faulty, scratch);
+	const double *marks = nearest_rows(rows, rows_distances(rows, scratch), n - n_faulty, scratch);
 	double *values = rows_room(rows, scratch);
 	bool *taken = arena_array(scratch, bool, n);
 	kernels()->add_product(&(struct product){.n_rows = n,
@@ -61,8 +59,9 @@ static struct rows nearest_mixed(const struct rows *rows, uint32_t n_faulty, str
 		.a_row_step = n,
 		.a_term_step = 1,
 		.b_rows = rows_starts(rows, scratch),
-		.c = values});
-	kernels()->divide(values, (size_t)n * dims, n - n_faulty);
+		.c = values,
+		.replaces = true,
+		.divisor = n - n_faulty});
 	bool finite = kernels()->are_finite(values, (size_t)n * dims);
 	for (uint32_t i = 0; i < n && !finite; i++) {
 		for (uint32_t k = 0; k < n; k++) {

@@ -27,6 +27,7 @@ bool aggregator_sorts(const struct plugin_value *aggregator);
 struct rows rows_packed(const struct rows *rows, struct arena *arena);
 /* Zeroed memory for as many numbers as the rows have, all of which the caller will write. */
 double *rows_room(const struct rows *rows, struct arena *arena);
+void *large_room(size_t bytes, struct arena *arena);
 /* The address of each row. */
 const double *const *rows_starts(const struct rows *rows, struct arena *arena);
 
@@ -39,6 +40,17 @@ struct distances rows_distances(const struct rows *rows, struct arena *scratch);
 /* For each row, its distances in ascending order, which begin with its own 0. Row i has column i % STRIP_WIDTH of strip
  * i / STRIP_WIDTH, and the strips of n rows follow each other. */
 double *distances_sorted(const struct distances *distances, uint32_t n, struct arena *scratch);
+
+/* A matrix with 1 at (i, k) if row k is among the n_taken nearest to row i, and 0 elsewhere. Reads no values of the rows. */
+const double *nearest_rows(
+	const struct rows *rows, struct distances distances, uint32_t n_taken, struct arena *scratch);
+
+/* single_rows.c. Does the rule compute with floats? Means, medians and trimmed means do, also after `nnm`. */
+bool aggregator_takes_singles(const struct plugin_value *aggregator);
+/* aggregator_apply for rows whose numbers are at `starts`. Sums of floats follow the given order of the rows. If they overflow,
+ * and for all other rules, the rows are converted to doubles. */
+void aggregator_apply_single(const struct plugin_value *aggregator, const struct rows *rows, const float *const *starts,
+	uint32_t n_faulty, float *out, struct arena *scratch);
 
 static inline double *strip_of(double *strips, uint32_t n, uint32_t column)
 {

@@ -188,9 +188,8 @@ const double *numbers_ordered_again(const double *numbers, uint32_t n, struct ke
 }
 
 /* A fault for each small page would take longer than the arithmetic. The system may refuse the advice. */
-double *rows_room(const struct rows *rows, struct arena *arena)
+void *large_room(size_t bytes, struct arena *arena)
 {
-	size_t bytes = (size_t)rows->n * rows->dims * sizeof(double);
 	char *room = arena_alloc(arena, bytes);
 	if (bytes >= 4 * HUGE_PAGE) {
 		size_t skipped = -(uintptr_t)room % HUGE_PAGE;
@@ -199,7 +198,12 @@ double *rows_room(const struct rows *rows, struct arena *arena)
 			room[at] = 0; /* reading first would map a shared page of zeros */
 		}
 	}
-	return (double *)(void *)room;
+	return room;
+}
+
+double *rows_room(const struct rows *rows, struct arena *arena)
+{
+	return large_room((size_t)rows->n * rows->dims * sizeof(double), arena);
 }
 
 struct rows rows_packed(const struct rows *rows, struct arena *arena)

@@ -8,6 +8,7 @@
 #include "workloads/external_predictor.h"
 #include "workloads/plugin_key.h"
 #include "workloads/items.h"
+#include "workloads/shared_block.h"
 #include "workloads/workload.h"
 
 #include <pthread.h>
@@ -22,6 +23,7 @@ struct cached_model {
 	bool ready, failed;
 	bool bare; /* struct training's */
 	struct prediction_model model;
+	const void *block; /* of shared_block_take, in the place of a model */
 	struct arena arena;
 	char error[256];
 };
@@ -87,6 +89,23 @@ static struct cached_model *add_entry(struct model_cache *cache, const uint64_t 
 	cache->buckets[key[0] % BUCKETS] = model;
 	cache->n++;
 	return model;
+}
+
+const void *shared_block_take(struct model_cache *cache, const uint64_t key[2],
+	const void *(*make)(const void *context, struct arena *arena), const void *context, struct arena *arena)
+{
+	if (cache == NULL) {
+		return make(context, arena);
+	}
+	pthread_mutex_lock(&cache->lock);
+	struct cached_model *entry = find(cache, key);
+	if (entry == NULL && cache->bytes < cache->bytes_max) {
+		entry = add_entry(cache, key);
+		entry->block = make(context, &entry->arena);
+		cache->bytes += sizeof(*entry) + entry->arena.bytes;
+	}
+	pthread_mutex_unlock(&cache->lock);
+	return entry != NULL ? entry->block : make(context, arena);
 }
 
 /* The settings are equal in everything that affects the model, but the pointers must be this run's. */

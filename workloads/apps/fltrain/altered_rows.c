@@ -75,7 +75,7 @@ bool trigger_make(struct trigger *trigger, const struct backdoor *backdoor, cons
 		return false;
 	}
 	uint32_t *rows = arena_array(arena, uint32_t, data->test.n);
-	trigger->test = (struct samples){data->x, data->y, rows, 0};
+	trigger->test = data_rows(data, rows, 0);
 	for (uint32_t i = 0; i < data->test.n; i++) {
 		if (data->y[data->test.rows[i]] != trigger->label) {
 			rows[trigger->test.n++] = data->test.rows[i];
@@ -112,8 +112,8 @@ static struct copies copy_rows(const struct samples *rows, uint32_t n_features, 
 	double *y = arena_array(arena, double, rows->n);
 	uint32_t *places = arena_array(arena, uint32_t, rows->n);
 	for (uint32_t i = 0; i < rows->n; i++) {
-		double *row = memcpy(
-			x + (size_t)i * n_features, rows->x + (size_t)rows->rows[i] * n_features, n_features * sizeof(*x));
+		double *row = x + (size_t)i * n_features;
+		samples_read(rows, i, n_features, row);
 		places[i] = i;
 		y[i] = rows->y[rows->rows[i]];
 		if (trigger == NULL || (marked != NULL && !marked[i])) {

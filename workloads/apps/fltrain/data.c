@@ -2,9 +2,12 @@
 #include "data.h"
 #include "digits.h"
 #include "named_shards.h"
+#include "row_kernels.h"
 
 #include "sim/real.h"
 #include "tables/take_columns.h"
+#include "workloads/plugin_key.h"
+#include "workloads/shared_block.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -176,6 +179,35 @@ bool data_check_test(const struct data_settings *settings, bool numbers, const c
 	return settings->test_table == NULL || check_test_file(settings, numbers, error);
 }
 
+static void make_room(struct data *data, struct arena *arena)
+{
+	const size_t n = (size_t)data->n * data->n_features;
+	if (data->settings.is_single) {
+		data->singles = large_room(n * sizeof(float), arena);
+	} else {
+		data->x = large_room(n * sizeof(double), arena);
+	}
+}
+
+static void set_feature(struct data *data, size_t row, size_t feature, double value)
+{
+	if (data->settings.is_single) {
+		data->singles[row * data->n_features + feature] = (float)value;
+	} else {
+		data->x[row * data->n_features + feature] = value;
+	}
+}
+
+static void read_digits(struct data *data, struct arena *arena)
+{
+	data->x = arena_array(arena, double, (size_t)DIGITS_ROWS *DIGITS_PIXELS);
+	digits_read(data->x, data->y);
+	if (data->settings.is_single) {
+		make_room(data, arena);
+		kernels()->to_floats(data->singles, data->x, (size_t)DIGITS_ROWS * DIGITS_PIXELS);
+	}
+}
+
 /* Draws synthetic rows. Each class is normally distributed around its own centre. Labels that are numbers are a linear
  * function of the features with noise of sd 0.1. */
 static void draw_rows(struct data *data, uint64_t seed, struct arena *arena)
@@ -190,41 +222,73 @@ static void draw_rows(struct data *data, uint64_t seed, struct arena *arena)
 		uint32_t class = (uint32_t)random_below(&stream, n_centres);
 		double sum = 0;
 		for (uint32_t k = 0; k < data->n_features; k++) {
-			double *x = &data->x[(size_t)i * data->n_features + k], centre = centres[class * data->n_features + k];
-			*x = random_normal(&stream) + (data->n_classes > 0 ? centre : 0);
-			sum += *x * centre;
+			const double centre = centres[class * data->n_features + k];
+			const double x = random_normal(&stream) + (data->n_classes > 0 ? centre : 0);
+			set_feature(data, i, k, x);
+			sum += x * centre;
 		}
 		data->y[i] = data->n_classes > 0 ? class : sum + random_normal(&stream) / 10;
 	}
 }
 
-/* Copies the rows of the file and then those of the test file, with columns scaled to mean 0 and sd 1 in the former. */
-static void copy_files(struct data *data, const struct data_settings *settings, struct arena *arena)
+/* Finds the mean and the standard deviation of each feature, reading the table row by row. */
+static void measure_features(struct data *data, const struct csv_table *table, struct arena *arena)
 {
-	const struct csv_table *table = settings->table;
-	uint32_t n = (uint32_t)table->n_rows;
+	const uint32_t n = (uint32_t)table->n_rows;
 	data->means = arena_array(arena, double, data->n_features);
 	data->sds = arena_array(arena, double, data->n_features);
-	for (uint32_t k = 0; k < data->n_features; k++) {
-		double mean = 0, variance = 0;
-		for (uint32_t i = 0; i < n; i++) {
-			mean += cell(table, i, k) / n;
-		}
-		for (uint32_t i = 0; i < n; i++) {
-			double deviation = cell(table, i, k) - mean;
-			variance += deviation * deviation / n;
-		}
-		if (!settings->standardise) {
-			mean = 0;
-			variance = 1;
-		}
-		data->means[k] = mean;
-		data->sds[k] = sqrt(variance);
-		for (uint32_t i = 0; i < data->n; i++) {
-			double x = i < n ? cell(table, i, k) : cell(settings->test_table, i - n, k);
-			data->x[(size_t)i * data->n_features + k] = variance > 0 ? (x - mean) / sqrt(variance) : 0;
+	for (uint32_t i = 0; i < n; i++) {
+		for (uint32_t k = 0; k < data->n_features; k++) {
+			data->means[k] += cell(table, i, k) / n;
 		}
 	}
+	for (uint32_t i = 0; i < n; i++) {
+		for (uint32_t k = 0; k < data->n_features; k++) {
+			const double deviation = cell(table, i, k) - data->means[k];
+			data->sds[k] += deviation * deviation / n;
+		}
+	}
+	for (uint32_t k = 0; k < data->n_features; k++) {
+		data->sds[k] = sqrt(data->sds[k]);
+	}
+}
+
+/* Returns a copy of the struct data with the features of the file, and then those of the test file. */
+static const void *prepare_features(const void *context, struct arena *arena)
+{
+	struct data *data = memcpy(arena_new(arena, struct data), context, sizeof(*data));
+	const struct csv_table *table = data->settings.table;
+	make_room(data, arena);
+	if (data->settings.standardise) {
+		measure_features(data, table, arena);
+	}
+	for (size_t i = 0; i < data->n; i++) {
+		for (uint32_t k = 0; k < data->n_features; k++) {
+			double x = i < table->n_rows ? cell(table, i, k) : cell(data->settings.test_table, i - table->n_rows, k);
+			if (data->settings.standardise) {
+				x = data->sds[k] > 0 ? (x - data->means[k]) / data->sds[k] : 0;
+			}
+			set_feature(data, i, k, x);
+		}
+	}
+	return data;
+}
+
+/* The key has the tables' numbers and not their addresses, since a cache may outlive a scenario. */
+static void take_files(struct data *data, const struct data_settings *settings, struct arena *arena)
+{
+	const struct csv_table *table = settings->table, *test = settings->test_table;
+	const size_t n = table->n_rows, row_bytes = table->n_columns * sizeof(double);
+	const uint64_t parts[] = {n, row_bytes, settings->standardise, settings->is_single,
+		kernels()->digest(table->cells, n * row_bytes),
+		test == NULL ? 0 : kernels()->digest(test->cells, test->n_rows * row_bytes)};
+	uint64_t key[2] = {0, 0};
+	key_add(key, parts, sizeof(parts));
+	const struct data *prepared = shared_block_take(settings->cache, key, prepare_features, data, arena);
+	data->x = prepared->x;
+	data->singles = prepared->singles;
+	data->means = prepared->means;
+	data->sds = prepared->sds;
 	for (uint32_t i = 0; i < n; i++) {
 		data->y[i] = cell(table, i, data->n_features);
 	}
@@ -345,7 +409,7 @@ static void gather(
 		shards[owners[rows[i]]].n++;
 	}
 	for (uint32_t node = 0, first = 0; node < n_nodes; first += shards[node++].n) {
-		shards[node] = (struct samples){data->x, data->y, grouped + first, shards[node].n};
+		shards[node] = data_rows(data, grouped + first, shards[node].n);
 		next[node] = first;
 	}
 	for (uint32_t i = 0; i < n; i++) {
@@ -354,7 +418,7 @@ static void gather(
 	give_to_empty(shards, n_nodes);
 	for (uint32_t node = 0; node < n_nodes; node++) {
 		if (shards[node].n == 0) {
-			shards[node] = (struct samples){data->x, data->y, rows + (uint64_t)node * n / n_nodes, 1};
+			shards[node] = data_rows(data, rows + (uint64_t)node * n / n_nodes, 1);
 		}
 	}
 }
@@ -413,7 +477,7 @@ void data_spread_among_honest(struct data *data, const bool *attacks, struct are
 	for (uint32_t i = 0; i < n_nodes; i++) {
 		if (attacks[i]) {
 			uint32_t part = (i - n_honest) % (n / size);
-			shards[i] = (struct samples){data->x, data->y, shuffled + (size_t)part * size, size};
+			shards[i] = data_rows(data, shuffled + (size_t)part * size, size);
 		} else {
 			shards[i] = data->shards[n_honest++];
 		}
@@ -440,8 +504,8 @@ static void split(struct data *data, const struct data_settings *settings, struc
 	for (uint32_t i = 0; i < data->n && (settings->test_last || settings->test_table != NULL); i++) {
 		rows[i] = i;
 	}
-	data->test = (struct samples){data->x, data->y, rows + n, n_test};
-	data->training = (struct samples){data->x, data->y, rows, n};
+	data->test = data_rows(data, rows + n, n_test);
+	data->training = data_rows(data, rows, n);
 	if (settings->shards_by != NULL) {
 		gather(data, rows, n, named_shards_owners(settings, rows, arena), settings->n_nodes, arena);
 	} else {
@@ -455,17 +519,19 @@ void data_make(struct data *data, const struct data_settings *settings, bool num
 	bool fine = data_look(settings, numbers, &data->n_features, &data->n_classes, error);
 	assert(fine); /* the scenario's check has made sure of this */
 	data->settings = *settings;
+	data->x = data->means = NULL;
+	data->singles = NULL;
 	data->n = count_rows(settings) + (settings->test_table == NULL ? 0 : (uint32_t)settings->test_table->n_rows);
-	data->x = arena_array(arena, double, (size_t)data->n * data->n_features);
 	data->y = arena_array(arena, double, data->n);
 	if (settings->table == &digits_table) {
-		digits_read(data->x, data->y);
+		read_digits(data, arena);
 	} else if (settings->table == &synthetic_table) {
+		make_room(data, arena);
 		draw_rows(data, settings->seed, arena);
 	} else if (data_is_own(settings)) {
 		memcpy(data->y, settings->own_labels, data->n * sizeof(*data->y));
 	} else {
-		copy_files(data, settings, arena);
+		take_files(data, settings, arena);
 	}
 	split(data, settings, arena);
 }
@@ -479,7 +545,7 @@ struct samples data_sample(const struct data *data, uint32_t n, struct arena *ar
 	for (uint32_t i = 0; i < n; i++) {
 		rows[i] = data->training.rows[rows[i]];
 	}
-	return (struct samples){data->x, data->y, rows, n};
+	return data_rows(data, rows, n);
 }
 
 /* The number that a text spells; NaN: none. */

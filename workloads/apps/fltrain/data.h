@@ -40,6 +40,8 @@ struct data_settings {
 	const struct csv_table *test_table; /* the test rows, with the columns of `table`; NULL: they are among its rows */
 	const char *shards_by;              /* named_shards.h; NULL: `shards` divides the rows */
 	bool standardise;
+	bool is_single;            /* the features are stored as floats */
+	struct model_cache *cache; /* shares the features of a file among runs; may be NULL */
 };
 
 enum { LABELS_MAX = 1000, ROWS_MIN = 10 };
@@ -48,11 +50,17 @@ struct data {
 	uint32_t n, n_features;
 	uint32_t n_classes; /* 0: labels are numbers */
 	double *x, *y;
+	float *singles; /* in the place of x, if the settings say so */
 	struct data_settings settings;
 	struct samples training, test;
 	struct samples *shards; /* by node; at least one row each */
 	double *means, *sds;    /* by feature of a file, before it was scaled; NULL: the data are not scaled */
 };
+
+static inline struct samples data_rows(const struct data *data, const uint32_t *rows, uint32_t n)
+{
+	return (struct samples){data->x, data->y, rows, n, data->singles};
+}
 
 /* The built-in data `digits`, `synthetic` and `program`; NULL: unknown name. */
 const struct csv_table *data_builtin(const char *name);

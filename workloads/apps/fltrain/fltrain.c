@@ -238,6 +238,8 @@ static const struct param params[] = {
 		.help = "a CSV file with the columns of `data`, whose rows test the model; all rows of `data` then train it"},
 	{PARAM(STRING, "test_label", struct fltrain, data.test_label), .flags = PARAM_NONE | PARAM_HEADING,
 		.fallback = "none", .help = "as `label`, for `test_data`"},
+	CHOICE("precision", precision, "double|single", "double",
+		"single: the model and the usual aggregators compute with floats of 32 bits, which is about twice as fast for a large model"),
 	INT("evaluate_every", evaluate_every, 1, 1e6, "1",
 		"number of rounds from one test of the model to the next; the last model is always tested"),
 	{PARAM(PLUGIN, "shards", struct fltrain, data.shards), .flags = PARAM_ESSENTIAL, .registry = &spread_registry,

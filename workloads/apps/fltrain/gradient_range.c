@@ -12,6 +12,7 @@ void gradient_range_start(struct outside *outside, struct fl_nodes *training, co
 {
 	training->range = range_watch_create(outside, &shared->aggregator, shared->stakes, shared->n_seats);
 	training->range->of_clients = fltrain_samples(shared);
+	training->range->is_single = shared->settings->precision == PRECISION_SINGLE;
 	if (shared->settings->reputation) {
 		training->range->other_cause = RANGE_REPUTATION;
 	}

@@ -1,37 +1,16 @@
+/* See local_training.h. This file is compiled for both precisions (base/precision.h). */
 #include "local_training.h"
 
 #include "base/kernels.h"
+#include "base/precision.h"
 
 #include <gsl/gsl_sort.h>
 #include <math.h>
 #include <string.h>
 
-void worker_begin(struct worker *worker, const struct fltrain_shared *shared, struct arena *arena)
-{
-	const struct fltrain *settings = shared->settings;
-	for (int i = 0; i < 2; i++) {
-		worker->momentum[i] = settings->worker_momentum > 0 ? arena_array(arena, double, shared->n_numbers) : NULL;
-		worker->left_out[i] = settings->compression == COMPRESSION_TOP ? arena_array(arena, double, shared->n_numbers)
-																	   : NULL;
-	}
-}
-
 static uint32_t n_top(const struct fltrain_shared *shared)
 {
 	return (uint32_t)ceil(shared->settings->top * shared->n_numbers);
-}
-
-uint32_t worker_bytes(const struct fltrain_shared *shared)
-{
-	switch ((enum compression)shared->settings->compression) {
-	case COMPRESSION_TOP:
-		return 8 * n_top(shared); /* index and value */
-	case COMPRESSION_EIGHT:
-		return shared->n_numbers + 4; /* and 4 bytes for the scale */
-	case COMPRESSION_NONE:
-		break;
-	}
-	return 4 * shared->n_numbers;
 }
 
 /* From what a node learns in a round. */
@@ -46,7 +25,7 @@ struct lesson {
 
 /* The gradient of a minibatch that an attacker alters. `entity` names the node, the round and the step. */
 static void attacked_gradient(const struct fltrain_shared *shared, const struct lesson *lesson, uint64_t entity,
-	const double *weights, const struct samples *batch, double *gradient)
+	const scalar *weights, const struct samples *batch, scalar *gradient)
 {
 	const struct local_attack *attack = lesson->attack;
 	struct arena scratch = {0};
@@ -64,21 +43,35 @@ static void attacked_gradient(const struct fltrain_shared *shared, const struct 
 		marked[i] = random_unit(&stream) < attack->share;
 	}
 	alteration.marked = marked;
+#ifdef SINGLE_PRECISION
+	const size_t n = shared->n_numbers;
+	double *wide = arena_array(&scratch, double, 2 * n);
+	kernels()->from_floats(wide, weights, n);
+	altered_gradient(&shared->shape, wide, batch, &alteration, wide + n);
+	kernels()->to_floats(gradient, wide + n, n);
+#else
 	altered_gradient(&shared->shape, weights, batch, &alteration, gradient);
+#endif
 	arena_finish(&scratch);
 }
 
 /* The sum of the gradients of `local_steps` local steps, each on `minibatch` rows drawn with replacement. */
 static void learn(const struct fltrain_shared *shared, const struct lesson *lesson, const struct version *version,
-	double *out, struct arena *scratch)
+	scalar *out, struct arena *scratch)
 {
 	const struct fltrain *settings = shared->settings;
 	const struct samples *shard = lesson->shard;
 	uint32_t n = shared->n_numbers;
 	uint32_t *drawn = arena_array(scratch, uint32_t, lesson->minibatch > 0 ? lesson->minibatch : 1);
-	double *room = arena_array(scratch, double, MODEL_ROOM(&shared->shape));
+	scalar *room = arena_array(
+		scratch, scalar, model_room(&shared->shape, lesson->minibatch > 0 ? (size_t)lesson->minibatch : shard->n));
+#ifdef SINGLE_PRECISION
+	const scalar *weights = version_singles(shared, version, scratch);
+#else
+	const scalar *weights = version->weights;
+#endif
 	double rate = fltrain_rate(settings, version->number);
-	double *own = NULL,
+	scalar *own = NULL,
 		   *gradient = out; /* the first step needs no weights of its own, and its gradient is the first sum */
 	for (int64_t step = 0; step < settings->local_steps; step++) {
 		struct samples batch = *shard;
@@ -91,81 +84,122 @@ static void learn(const struct fltrain_shared *shared, const struct lesson *less
 			batch.rows = drawn;
 			batch.n = (uint32_t)lesson->minibatch;
 		}
-		const double *weights = own == NULL ? version->weights : own;
 		if (lesson->attack != NULL) {
 			attacked_gradient(shared, lesson, entity, weights, &batch, gradient);
+#ifndef SINGLE_PRECISION
 		} else if (lesson->rounded != NULL) {
 			model_rounded_gradient(&shared->shape, weights, &batch, lesson->rounded, gradient, room);
+#endif
 		} else {
-			model_loss(&shared->shape, weights, &batch, gradient, room);
+			PRECISE(model_loss)(&shared->shape, weights, &batch, gradient, room);
 		}
-		if (own == NULL && settings->local_steps > 1) {
-			own = arena_array(scratch, double, n);
-			memcpy(own, version->weights, n * sizeof(*own));
+		if (step + 1 < settings->local_steps) {
+			own = own == NULL ? arena_array(scratch, scalar, n) : own;
+			PRECISE(kernels)()->add_multiple(own, weights, (scalar)-rate, gradient, n);
+			weights = own;
 		}
-		for (uint32_t k = 0; k < n && own != NULL; k++) {
-			own[k] -= rate * gradient[k];
+		if (gradient != out) {
+			PRECISE(kernels)()->add_multiple(out, out, 1, gradient, n);
 		}
-		for (uint32_t k = 0; k < n && gradient != out; k++) {
-			out[k] += gradient[k];
-		}
-		gradient = gradient == out && own != NULL ? arena_array(scratch, double, n) : gradient;
+		gradient = gradient == out && own != NULL ? arena_array(scratch, scalar, n) : gradient;
 	}
 }
 
-void update_on_all_rows(
-	const struct fltrain_shared *shared, const struct version *version, const struct samples *rows, double *out)
+#define DIGIT_BITS 11
+#define SORTED_MAX 32 /* fewer numbers are sorted faster than they are counted */
+
+/* The bits of an absolute value have the order of its size. */
+static uint32_t digit_of(double number, int shift)
 {
-	struct arena scratch = {0};
-	learn(shared, &(struct lesson){.shard = rows}, version, out, &scratch);
-	arena_finish(&scratch);
+	uint64_t bits;
+	memcpy(&bits, &number, sizeof(bits));
+	return (uint32_t)(bits >> shift) % (1 << DIGIT_BITS);
+}
+
+/* Returns the rank-th largest absolute value, and lowers the rank by the number of larger ones. Each pass keeps the numbers
+ * that have its next digit, beginning with the exponent. O(n). `sizes` is scratch memory for n numbers. */
+static scalar select_size(const scalar *numbers, uint32_t n, uint32_t *rank, scalar *sizes)
+{
+	const bool is_ordered = PRECISE(kernels)()->are_finite(numbers, n);
+	for (int shift = 63 - DIGIT_BITS; is_ordered && n > SORTED_MAX && shift >= 0; shift -= DIGIT_BITS) {
+		uint32_t counts[1 << DIGIT_BITS] = {0}, digit = (1 << DIGIT_BITS) - 1, n_left = 0;
+		for (uint32_t k = 0; k < n; k++) {
+			counts[digit_of(numbers[k], shift)]++;
+		}
+		for (; counts[digit] < *rank; digit--) {
+			*rank -= counts[digit];
+		}
+		for (uint32_t k = 0; k < n; k++) {
+			sizes[n_left] = numbers[k];
+			n_left += digit_of(numbers[k], shift) == digit;
+		}
+		numbers = sizes;
+		n = n_left;
+	}
+	bool differ = false;
+	for (uint32_t k = 0; k < n; k++) {
+		sizes[k] = (scalar)fabs((double)numbers[k]);
+		differ = differ || sizes[k] != sizes[0];
+	}
+	if (differ) {
+		_Generic(*sizes, float : gsl_sort_float, double : gsl_sort)(sizes, 1, n);
+	}
+	assert(*rank >= 1 && *rank <= n);
+	const uint32_t at = n - *rank;
+	*rank = 0;
+	while (at + *rank < n && sizes[at + *rank] == sizes[at]) {
+		++*rank;
+	}
+	return sizes[at];
 }
 
 /* Keeps the numbers with the largest absolute values. The others are stored and added in the next round: [stich2018],
  * Algorithm 1. Of equal numbers the first are kept. */
-static void keep_top(
-	const struct fltrain_shared *shared, double *row, const double *before, double *after, struct arena *scratch)
+static void keep_top(const struct fltrain_shared *shared, scalar *row, const scalar *before, scalar *after)
 {
-	uint32_t n = shared->n_numbers, n_kept = n_top(shared), n_equal = 0;
-	double *sizes = arena_array(scratch, double, n);
+	uint32_t n = shared->n_numbers, n_equal = n_top(shared);
+	PRECISE(kernels)()->add_multiple(row, row, 1, before, n);
+	const double least = select_size(row, n, &n_equal, after);
+	memset(after, 0, n * sizeof(*after));
+	scalar *const places[] = {after, row}; /* a branch would be mispredicted */
 	for (uint32_t k = 0; k < n; k++) {
-		row[k] += before[k];
-		sizes[k] = fabs(row[k]);
-	}
-	gsl_sort(sizes, 1, n);
-	double least = sizes[n - n_kept];
-	for (uint32_t k = n - n_kept; k < n && sizes[k] == least; k++) {
-		n_equal++;
-	}
-	for (uint32_t k = 0; k < n; k++) {
-		bool goes = fabs(row[k]) > least || (fabs(row[k]) == least && n_equal > 0);
-		n_equal -= goes && fabs(row[k]) == least;
-		after[k] = goes ? 0 : row[k];
-		row[k] = goes ? row[k] : 0;
+		const scalar value = row[k];
+		bool goes = fabs((double)value) > least;
+		if (fabs((double)value) == least && n_equal > 0) {
+			goes = true;
+			n_equal--;
+		}
+		row[k] = 0;
+		places[goes][k] = value;
 	}
 }
 
 /* Rounds each number to the nearest of 255 equidistant values between -m and m, where m is the largest absolute
  * value. */
-static void quantise(double *row, uint32_t n)
+static void quantise(scalar *row, uint32_t n)
 {
 	double largest = 0;
 	for (uint32_t k = 0; k < n; k++) {
-		largest = fabs(row[k]) > largest ? fabs(row[k]) : largest;
+		const double size = fabs((double)row[k]);
+		largest = size > largest ? size : largest;
 	}
 	for (uint32_t k = 0; k < n && largest > 0; k++) {
-		row[k] = floor(row[k] / largest * 127 + .5) * (largest / 127);
+		row[k] = (scalar)(floor(row[k] / largest * 127 + .5) * (largest / 127));
 	}
 }
 
-void worker_compute(struct worker *worker, const struct fltrain_shared *shared, uint32_t node, uint64_t seed,
-	const struct version *version, const struct samples *shard, const struct local_attack *attack, double *row,
+void PRECISE(worker_compute)(struct worker *worker, const struct fltrain_shared *shared, uint32_t node, uint64_t seed,
+	const struct version *version, const struct samples *shard, const struct local_attack *attack, scalar *row,
 	float *out)
 {
 	const struct fltrain *settings = shared->settings;
 	struct arena scratch = {0};
+	if (!IS_SINGLE && trains_singles(shared)) {
+		worker_compute_single(worker, shared, node, seed, version, shard, attack, out, out);
+		return;
+	}
 	if (worker->round != version->number + 1) { /* a new round begins where the last one ended */
-		double *momentum = worker->momentum[0], *left_out = worker->left_out[0];
+		scalar *momentum = worker->momentum[0], *left_out = worker->left_out[0];
 		worker->momentum[0] = worker->momentum[1];
 		worker->left_out[0] = worker->left_out[1];
 		worker->momentum[1] = momentum;
@@ -177,19 +211,55 @@ void worker_compute(struct worker *worker, const struct fltrain_shared *shared, 
 	learn(shared, &(struct lesson){shard, settings->minibatch, node, seed, attack, is_plain ? out : NULL}, version, row,
 		&scratch);
 	for (uint32_t k = 0; attack != NULL && k < shared->n_numbers; k++) {
-		row[k] *= attack->scale;
+		row[k] *= (scalar)attack->scale;
 	}
-	for (uint32_t k = 0; k < shared->n_numbers && worker->momentum[0] != NULL; k++) {
-		double share = settings->worker_momentum;
-		row[k] = worker->momentum[1][k] = share * worker->momentum[0][k] + (1 - share) * row[k];
+	const scalar share = (scalar)settings->worker_momentum, *before = worker->momentum[0];
+	scalar *after = worker->momentum[1];
+	for (uint32_t k = 0; k < shared->n_numbers && before != NULL; k++) {
+		row[k] = after[k] = share * before[k] + (1 - share) * row[k];
 	}
 	if (settings->compression == COMPRESSION_TOP) {
-		keep_top(shared, row, worker->left_out[0], worker->left_out[1], &scratch);
+		keep_top(shared, row, worker->left_out[0], worker->left_out[1]);
 	} else if (settings->compression == COMPRESSION_EIGHT) {
 		quantise(row, shared->n_numbers);
 	}
+#ifndef SINGLE_PRECISION
 	if (!is_plain) {
 		kernels()->round_to_floats(out, row, shared->n_numbers);
 	}
+#endif
 	arena_finish(&scratch);
 }
+
+#ifndef SINGLE_PRECISION
+void worker_begin(struct worker *worker, const struct fltrain_shared *shared, struct arena *arena)
+{
+	const struct fltrain *settings = shared->settings;
+	const size_t bytes = shared->n_numbers * (trains_singles(shared) ? sizeof(float) : sizeof(double));
+	for (int i = 0; i < 2; i++) {
+		worker->momentum[i] = settings->worker_momentum > 0 ? arena_alloc(arena, bytes) : NULL;
+		worker->left_out[i] = settings->compression == COMPRESSION_TOP ? arena_alloc(arena, bytes) : NULL;
+	}
+}
+
+uint32_t worker_bytes(const struct fltrain_shared *shared)
+{
+	switch ((enum compression)shared->settings->compression) {
+	case COMPRESSION_TOP:
+		return 8 * n_top(shared); /* index and value */
+	case COMPRESSION_EIGHT:
+		return shared->n_numbers + 4; /* and 4 bytes for the scale */
+	case COMPRESSION_NONE:
+		break;
+	}
+	return 4 * shared->n_numbers;
+}
+
+void update_on_all_rows(
+	const struct fltrain_shared *shared, const struct version *version, const struct samples *rows, double *out)
+{
+	struct arena scratch = {0};
+	learn(shared, &(struct lesson){.shard = rows}, version, out, &scratch);
+	arena_finish(&scratch);
+}
+#endif

@@ -7,8 +7,8 @@
 /* The state of a node between rounds. It is kept both as before and as after the current round, so that the gradient
  * can be computed again on another model. Without a total order, validators may have different models. */
 struct worker {
-	double *momentum[2], *left_out[2]; /* before and after the round; NULL: not used */
-	uint32_t round;                    /* the current round, plus 1 */
+	void *momentum[2], *left_out[2]; /* in the precision of the training, before and after the round; NULL: not used */
+	uint32_t round;                  /* the current round, plus 1 */
 };
 
 void worker_begin(struct worker *worker, const struct fltrain_shared *shared, struct arena *arena);
@@ -16,6 +16,10 @@ void worker_begin(struct worker *worker, const struct fltrain_shared *shared, st
  * honestly. `row` is scratch memory for as many numbers. */
 void worker_compute(struct worker *worker, const struct fltrain_shared *shared, uint32_t node, uint64_t seed,
 	const struct version *version, const struct samples *shard, const struct local_attack *attack, double *row,
+	float *out);
+/* worker_compute calls this for a training with floats. `row` is `out` then. */
+void worker_compute_single(struct worker *worker, const struct fltrain_shared *shared, uint32_t node, uint64_t seed,
+	const struct version *version, const struct samples *shard, const struct local_attack *attack, float *row,
 	float *out);
 /* The update of a node that takes all of these rows in each step, without momentum and compression. */
 void update_on_all_rows(

@@ -1,12 +1,346 @@
+/* See model.h. This file is compiled for both precisions (base/precision.h). */
 #include "external_model.h"
 
 #include "base/kernels.h"
+#include "base/precision.h"
 #include "sim/real.h"
 
 #include <math.h>
 #include <string.h>
 
-#define ROUNDED_AT_ONCE 4096 /* numbers of a gradient */
+#define ROUNDED_AT_ONCE 32768 /* numbers of a gradient */
+/* Smaller probabilities count as 0 among floats. Their products would be subnormal, which is slow on many processors. */
+#define PROBABILITY_MIN 1e-15
+
+#define PRODUCT PRECISE(product)
+#define KERNELS PRECISE(kernels)()
+
+/* Up to MODEL_BLOCK samples on their way through the layers. Each array has a row for each sample. */
+struct block {
+	uint32_t n;
+	bool is_first, is_last;
+	uint32_t n_all;      /* the samples of all blocks */
+	double *wide_scores; /* scratch, if the scores are floats */
+	scalar *turned;      /* scratch: the second layer's weights by output */
+	scalar *x, *hidden, *scores;
+	scalar *below; /* the gradient with respect to the hidden units' sums */
+	double labels[MODEL_BLOCK], losses[MODEL_BLOCK];
+	uint32_t predicted[MODEL_BLOCK];
+};
+
+/* Takes the samples from `first` on. */
+static void block_fill(struct block *block, const struct shape_of_model *shape, const struct samples *samples,
+	uint32_t first, scalar *room)
+{
+	size_t n_features = shape->n_features;
+	block->n = samples->n - first < MODEL_BLOCK ? samples->n - first : MODEL_BLOCK;
+	block->is_first = first == 0;
+	block->is_last = first + block->n == samples->n;
+	block->n_all = samples->n;
+	const size_t n = block->n;
+	block->wide_scores = (void *)room;
+	block->x = room + 2 * n * shape->n_outputs;
+	block->hidden = block->x + n * n_features;
+	block->below = block->hidden + n * shape->n_hidden;
+	block->scores = block->below + n * shape->n_hidden;
+	block->turned = block->scores + n * shape->n_outputs;
+	for (uint32_t s = 0; s < block->n; s++) {
+		uint32_t row = samples->rows[first + s];
+#ifdef SINGLE_PRECISION
+		memcpy(block->x + s * n_features, samples->singles + row * n_features, n_features * sizeof(*block->x));
+#else
+		samples_read(samples, first + s, n_features, block->x + s * n_features);
+#endif
+		block->labels[s] = samples->y[row];
+	}
+}
+
+/* An input of 0 adds nothing, even if a model has diverged and its weight is not finite. For finite numbers, the kernel
+ * gives the same sums. */
+static void add_product_without_zeros(const struct PRODUCT *product)
+{
+	size_t n_sums = product->n_rows * product->n_columns;
+	if (product->replaces) {
+		memset(product->c, 0, n_sums * sizeof(*product->c));
+	}
+	for (size_t i = 0; i < product->n_rows; i++) {
+		for (size_t k = 0; k < product->n_terms; k++) {
+			scalar x = product->a[i * product->a_row_step + k * product->a_term_step];
+			for (size_t j = 0; j < product->n_columns && x != 0; j++) {
+				product->c[i * product->n_columns + j] += x * product->b[k * product->n_columns + j];
+			}
+		}
+	}
+	if (product->divisor != 0) {
+		KERNELS->divide(product->c, n_sums, product->divisor);
+	}
+}
+
+static void copy_biases(const scalar *biases, uint32_t n, scalar *out, uint32_t n_out)
+{
+	for (size_t s = 0; s < n; s++) {
+		memcpy(out + s * n_out, biases, n_out * sizeof(*out));
+	}
+}
+
+/* Computes the outputs of a layer for n samples. */
+static void forward(const scalar *weights, uint32_t n, const scalar *in, uint32_t n_in, scalar *out, uint32_t n_out)
+{
+	const scalar *biases = weights + (size_t)n_in * n_out;
+	const struct PRODUCT product = {.n_rows = n,
+		.n_terms = n_in,
+		.n_columns = n_out,
+		.a = in,
+		.a_row_step = n_in,
+		.a_term_step = 1,
+		.b = weights,
+		.c = out};
+	copy_biases(biases, n, out, n_out);
+	KERNELS->add_product(&product);
+	if (!KERNELS->are_finite(out, (size_t)n * n_out)) {
+		copy_biases(biases, n, out, n_out);
+		add_product_without_zeros(&product);
+	}
+}
+
+static void round_part(float *rounded, size_t at, const scalar *part, size_t n)
+{
+#ifndef SINGLE_PRECISION
+	if (rounded != NULL) {
+		kernels()->round_to_floats(rounded + at, part, n);
+	}
+#endif
+}
+
+/* Adds a block to a layer's part of the gradient. `delta` is the gradient with respect to the layer's outputs. The first block
+ * begins the sums, and the last one turns them into means. Among floats, `judge` has divided already. With `rounded`, the only
+ * block of doubles writes its result there, in parts that stay in the cache. */
+static void backward(const struct block *block, const scalar *in, uint32_t n_in, const scalar *delta, uint32_t n_out,
+	scalar *gradient, float *rounded)
+{
+	static const scalar one = 1;
+	uint32_t n = block->n;
+	struct PRODUCT of_weights = {.n_rows = n_in,
+		.n_terms = n,
+		.n_columns = n_out,
+		.a = in,
+		.a_row_step = 1,
+		.a_term_step = n_in,
+		.b = delta,
+		.c = gradient,
+		.replaces = block->is_first,
+		.divisor = block->is_last && !IS_SINGLE ? (scalar)block->n_all : 0};
+	struct PRODUCT of_biases = of_weights;
+	of_biases.n_rows = 1;
+	of_biases.a = &one;
+	of_biases.a_term_step = 0;
+	of_biases.c = gradient + (size_t)n_in * n_out;
+	const bool is_finite = KERNELS->are_finite(delta, (size_t)n * n_out);
+	const size_t n_at_once = rounded == NULL ? n_in : 4 * (1 + ROUNDED_AT_ONCE / 4 / n_out);
+	for (size_t first = 0; first < n_in; first += n_at_once) {
+		of_weights.n_rows = n_in - first < n_at_once ? n_in - first : n_at_once;
+		of_weights.a = in + first;
+		(is_finite ? KERNELS->add_product : add_product_without_zeros)(&of_weights);
+		round_part(rounded, first * n_out, gradient, of_weights.n_rows * n_out);
+	}
+	KERNELS->add_product(&of_biases);
+	round_part(rounded, (size_t)n_in * n_out, of_biases.c, n_out);
+}
+
+static size_t second_layer(const struct shape_of_model *shape)
+{
+	return (size_t)(shape->n_features + 1) * shape->n_hidden;
+}
+
+/* Computes the hidden units and the scores: one for each class, of which the largest is the prediction, or a number. */
+static void output(const struct shape_of_model *shape, const scalar *weights, struct block *block)
+{
+	if (shape->kind != MODEL_MLP) {
+		forward(weights, block->n, block->x, shape->n_features, block->scores, shape->n_outputs);
+		return;
+	}
+	forward(weights, block->n, block->x, shape->n_features, block->hidden, shape->n_hidden);
+	KERNELS->rectify(block->hidden, block->hidden, (size_t)block->n * shape->n_hidden);
+	forward(weights + second_layer(shape), block->n, block->hidden, shape->n_hidden, block->scores, shape->n_outputs);
+}
+
+static uint32_t largest(const double *scores, uint32_t n)
+{
+	uint32_t best = 0;
+	double most = scores[0];
+	for (uint32_t k = 1; k < n; k++) {
+		best += (k - best) * (scores[k] > most); /* a branch would be mispredicted */
+		most = scores[k] > most ? scores[k] : most;
+	}
+	return best;
+}
+
+/* Computes each sample's loss and predicted class. Replaces the scores by the gradient with respect to them. */
+static void judge_scores(const struct shape_of_model *shape, struct block *block, double *all)
+{
+	uint32_t n = shape->n_outputs;
+	double sums[MODEL_BLOCK] = {0}, own[MODEL_BLOCK];
+	if (shape->kind == MODEL_LINEAR) {
+		for (uint32_t s = 0; s < block->n; s++) {
+			all[s] -= block->labels[s];
+			block->losses[s] = all[s] * all[s] / 2;
+			block->predicted[s] = 0;
+		}
+		return;
+	}
+	for (uint32_t s = 0; s < block->n; s++) {
+		double *scores = all + (size_t)s * n;
+		block->predicted[s] = largest(scores, n);
+		double most = scores[block->predicted[s]];
+		for (uint32_t k = 0; k < n; k++) {
+			scores[k] -= most;
+		}
+		own[s] = scores[(uint32_t)block->labels[s]];
+	}
+	real_exp_all(all, (size_t)block->n * n);
+	for (uint32_t s = 0; s < block->n; s++) {
+		double *scores = all + (size_t)s * n, sum = 0;
+		for (uint32_t k = 0; k < n; k++) {
+			sum += scores[k];
+		}
+		sums[s] = sum;
+		kernels()->divide(scores, n, sum);
+		scores[(uint32_t)block->labels[s]] -= 1;
+	}
+	real_log_all(sums, block->n);
+	for (uint32_t s = 0; s < block->n; s++) {
+		block->losses[s] = sums[s] - own[s];
+	}
+}
+
+static void judge(const struct shape_of_model *shape, struct block *block)
+{
+#ifdef SINGLE_PRECISION
+	const size_t n = (size_t)block->n * shape->n_outputs;
+	kernels()->from_floats(block->wide_scores, block->scores, n);
+	judge_scores(shape, block, block->wide_scores);
+	for (size_t i = 0; i < n; i++) {
+		const bool is_negligible = shape->kind != MODEL_LINEAR && fabs(block->wide_scores[i]) < PROBABILITY_MIN;
+		block->scores[i] = is_negligible ? 0 : (float)(block->wide_scores[i] / block->n_all);
+	}
+#else
+	judge_scores(shape, block, block->scores);
+#endif
+}
+
+static void find_below(const struct shape_of_model *shape, const scalar *weights, struct block *block)
+{
+	const size_t n_hidden = shape->n_hidden, n_outputs = shape->n_outputs;
+	const scalar *second = weights + second_layer(shape);
+	for (size_t k = 0; k < n_hidden; k++) {
+		for (size_t j = 0; j < n_outputs; j++) {
+			block->turned[j * n_hidden + k] = second[k * n_outputs + j];
+		}
+	}
+	KERNELS->add_product(&(struct PRODUCT){.n_rows = block->n,
+		.n_terms = n_outputs,
+		.n_columns = n_hidden,
+		.a = block->scores,
+		.a_row_step = n_outputs,
+		.a_term_step = 1,
+		.b = block->turned,
+		.c = block->below,
+		.replaces = true});
+	KERNELS->rectify(block->below, block->hidden, block->n * n_hidden);
+}
+
+static void add_gradient(
+	const struct shape_of_model *shape, const scalar *weights, struct block *block, scalar *gradient, float *rounded)
+{
+	if (shape->kind != MODEL_MLP) {
+		backward(block, block->x, shape->n_features, block->scores, shape->n_outputs, gradient, rounded);
+		return;
+	}
+	backward(block, block->hidden, shape->n_hidden, block->scores, shape->n_outputs, gradient + second_layer(shape),
+		rounded == NULL ? NULL : rounded + second_layer(shape));
+	find_below(shape, weights, block);
+	backward(block, block->x, shape->n_features, block->below, shape->n_hidden, gradient, rounded);
+}
+
+double PRECISE(model_loss)(const struct shape_of_model *shape, const scalar *weights, const struct samples *samples,
+	scalar *gradient, scalar *room)
+{
+	struct block block;
+	double loss = 0;
+	assert(samples->n > 0);
+#ifndef SINGLE_PRECISION
+	if (shape->kind == MODEL_EXTERNAL) {
+		external_gradient(shape->external, weights, samples, NULL, gradient);
+		return real_nan();
+	}
+#endif
+	for (uint32_t first = 0; first < samples->n; first += block.n) {
+		block_fill(&block, shape, samples, first, room);
+		output(shape, weights, &block);
+		judge(shape, &block);
+		for (uint32_t s = 0; s < block.n; s++) {
+			loss += block.losses[s];
+		}
+		if (gradient != NULL) {
+			add_gradient(shape, weights, &block, gradient, NULL);
+		}
+	}
+	return loss / samples->n;
+}
+
+void PRECISE(model_evaluate)(const struct shape_of_model *shape, const scalar *weights, const struct samples *samples,
+	struct evaluation *evaluation, scalar *room)
+{
+	uint32_t n = shape->n_outputs;
+	double *there = (void *)room, *right = there + n;
+	struct block block;
+#ifndef SINGLE_PRECISION
+	if (shape->kind == MODEL_EXTERNAL) {
+		external_evaluate(shape->external, weights, samples, evaluation);
+		return;
+	}
+#endif
+	*evaluation = (struct evaluation){.worst = 1};
+	memset(there, 0, 2 * n * sizeof(*there));
+	for (uint32_t first = 0; first < samples->n; first += block.n) {
+		block_fill(&block, shape, samples, first, (void *)(right + n));
+		output(shape, weights, &block);
+		judge(shape, &block);
+		for (uint32_t s = 0; s < block.n; s++) {
+			uint32_t class = shape->kind == MODEL_LINEAR ? 0 : (uint32_t)block.labels[s];
+			there[class]++;
+			right[class] += block.predicted[s] == class;
+			evaluation->loss += block.losses[s] / samples->n;
+		}
+	}
+	for (uint32_t k = 0; k < n; k++) {
+		evaluation->accuracy += right[k];
+		evaluation->worst = there[k] > 0 && right[k] / there[k] < evaluation->worst ? right[k] / there[k]
+																					: evaluation->worst;
+	}
+	evaluation->accuracy /= samples->n;
+	if (shape->kind == MODEL_LINEAR) {
+		evaluation->accuracy = evaluation->worst = real_nan();
+	}
+}
+
+#ifndef SINGLE_PRECISION
+void samples_read(const struct samples *samples, uint32_t i, size_t n_features, double *out)
+{
+	const size_t at = samples->rows[i] * n_features;
+	if (samples->singles != NULL) {
+		kernels()->from_floats(out, samples->singles + at, n_features);
+	} else {
+		memcpy(out, samples->x + at, n_features * sizeof(*out));
+	}
+}
+
+size_t model_room(const struct shape_of_model *shape, size_t n_samples)
+{
+	const size_t n = n_samples < MODEL_BLOCK ? n_samples : MODEL_BLOCK, n_hidden = shape->n_hidden,
+				 n_outputs = shape->n_outputs;
+	return n * (shape->n_features + 2 * n_hidden + 3 * n_outputs) + (n_hidden + 4) * n_outputs;
+}
 
 uint32_t model_size(const struct shape_of_model *shape)
 {
@@ -37,191 +371,6 @@ void model_begin(const struct shape_of_model *shape, struct random_stream *strea
 	}
 }
 
-/* Up to MODEL_BLOCK samples on their way through the layers. Each array has a row for each sample. */
-struct block {
-	uint32_t n;
-	bool is_first;
-	uint32_t n_all; /* in the last block, the number of all samples; otherwise 0 */
-	double *x, *hidden, *scores;
-	double *below; /* the gradient with respect to the hidden units' sums */
-	double labels[MODEL_BLOCK], losses[MODEL_BLOCK];
-	uint32_t predicted[MODEL_BLOCK];
-};
-
-/* Takes the samples from `first` on. */
-static void block_fill(struct block *block, const struct shape_of_model *shape, const struct samples *samples,
-	uint32_t first, double *room)
-{
-	size_t n_features = shape->n_features;
-	block->n = samples->n - first < MODEL_BLOCK ? samples->n - first : MODEL_BLOCK;
-	block->is_first = first == 0;
-	block->n_all = first + block->n == samples->n ? samples->n : 0;
-	block->x = room;
-	block->hidden = block->x + MODEL_BLOCK * n_features;
-	block->below = block->hidden + MODEL_BLOCK * (size_t)shape->n_hidden;
-	block->scores = block->below + MODEL_BLOCK * (size_t)shape->n_hidden;
-	for (uint32_t s = 0; s < block->n; s++) {
-		uint32_t row = samples->rows[first + s];
-		memcpy(block->x + s * n_features, samples->x + row * n_features, n_features * sizeof(*block->x));
-		block->labels[s] = samples->y[row];
-	}
-}
-
-/* An input of 0 adds nothing, even if a model has diverged and its weight is not finite. For finite numbers, the kernel
- * gives the same sums. */
-static void add_product_without_zeros(const struct product *product)
-{
-	size_t n_sums = product->n_rows * product->n_columns;
-	if (product->replaces) {
-		memset(product->c, 0, n_sums * sizeof(*product->c));
-	}
-	for (size_t i = 0; i < product->n_rows; i++) {
-		for (size_t k = 0; k < product->n_terms; k++) {
-			double x = product->a[i * product->a_row_step + k * product->a_term_step];
-			for (size_t j = 0; j < product->n_columns && x != 0; j++) {
-				product->c[i * product->n_columns + j] += x * product->b[k * product->n_columns + j];
-			}
-		}
-	}
-	if (product->divisor != 0) {
-		kernels()->divide(product->c, n_sums, product->divisor);
-	}
-}
-
-static void copy_biases(const double *biases, uint32_t n, double *out, uint32_t n_out)
-{
-	for (size_t s = 0; s < n; s++) {
-		memcpy(out + s * n_out, biases, n_out * sizeof(*out));
-	}
-}
-
-/* Computes the outputs of a layer for n samples. */
-static void forward(const double *weights, uint32_t n, const double *in, uint32_t n_in, double *out, uint32_t n_out)
-{
-	const double *biases = weights + (size_t)n_in * n_out;
-	const struct product product = {.n_rows = n,
-		.n_terms = n_in,
-		.n_columns = n_out,
-		.a = in,
-		.a_row_step = n_in,
-		.a_term_step = 1,
-		.b = weights,
-		.c = out};
-	copy_biases(biases, n, out, n_out);
-	kernels()->add_product(&product);
-	if (!kernels()->are_finite(out, (size_t)n * n_out)) {
-		copy_biases(biases, n, out, n_out);
-		add_product_without_zeros(&product);
-	}
-}
-
-/* Adds a block to a layer's part of the gradient. `delta` is the gradient with respect to the layer's outputs. The first block
- * begins the sums, and the last one turns them into means. With `rounded`, the only block writes its result there, in parts that
- * stay in the cache. */
-static void backward(const struct block *block, const double *in, uint32_t n_in, const double *delta, uint32_t n_out,
-	double *gradient, float *rounded)
-{
-	static const double one = 1;
-	uint32_t n = block->n;
-	struct product of_weights = {.n_rows = n_in,
-		.n_terms = n,
-		.n_columns = n_out,
-		.a = in,
-		.a_row_step = 1,
-		.a_term_step = n_in,
-		.b = delta,
-		.c = gradient,
-		.replaces = block->is_first,
-		.divisor = block->n_all};
-	struct product of_biases = of_weights;
-	of_biases.n_rows = 1;
-	of_biases.a = &one;
-	of_biases.a_term_step = 0;
-	of_biases.c = gradient + (size_t)n_in * n_out;
-	const bool is_finite = kernels()->are_finite(delta, (size_t)n * n_out);
-	const size_t n_at_once = rounded == NULL ? n_in : 4 * (1 + ROUNDED_AT_ONCE / 4 / n_out);
-	for (size_t first = 0; first < n_in; first += n_at_once) {
-		of_weights.n_rows = n_in - first < n_at_once ? n_in - first : n_at_once;
-		of_weights.a = in + first;
-		(is_finite ? kernels()->add_product : add_product_without_zeros)(&of_weights);
-		if (rounded != NULL) {
-			kernels()->round_to_floats(rounded + first * n_out, gradient, of_weights.n_rows * n_out);
-		}
-	}
-	kernels()->add_product(&of_biases);
-	if (rounded != NULL) {
-		kernels()->round_to_floats(rounded + (size_t)n_in * n_out, of_biases.c, n_out);
-	}
-}
-
-static size_t second_layer(const struct shape_of_model *shape)
-{
-	return (size_t)(shape->n_features + 1) * shape->n_hidden;
-}
-
-/* Computes the hidden units and the scores: one for each class, of which the largest is the prediction, or a number. */
-static void output(const struct shape_of_model *shape, const double *weights, struct block *block)
-{
-	if (shape->kind != MODEL_MLP) {
-		forward(weights, block->n, block->x, shape->n_features, block->scores, shape->n_outputs);
-		return;
-	}
-	forward(weights, block->n, block->x, shape->n_features, block->hidden, shape->n_hidden);
-	for (size_t k = 0; k < (size_t)block->n * shape->n_hidden; k++) {
-		block->hidden[k] = block->hidden[k] > 0 ? block->hidden[k] : 0;
-	}
-	forward(weights + second_layer(shape), block->n, block->hidden, shape->n_hidden, block->scores, shape->n_outputs);
-}
-
-static uint32_t largest(const double *scores, uint32_t n)
-{
-	uint32_t best = 0;
-	double most = scores[0];
-	for (uint32_t k = 1; k < n; k++) {
-		best += (k - best) * (scores[k] > most); /* a branch would be mispredicted */
-		most = scores[k] > most ? scores[k] : most;
-	}
-	return best;
-}
-
-/* Computes each sample's loss and predicted class. Replaces the scores by the gradient with respect to them. */
-static void judge(const struct shape_of_model *shape, struct block *block)
-{
-	uint32_t n = shape->n_outputs;
-	double sums[MODEL_BLOCK] = {0}, own[MODEL_BLOCK];
-	if (shape->kind == MODEL_LINEAR) {
-		for (uint32_t s = 0; s < block->n; s++) {
-			block->scores[s] -= block->labels[s];
-			block->losses[s] = block->scores[s] * block->scores[s] / 2;
-			block->predicted[s] = 0;
-		}
-		return;
-	}
-	for (uint32_t s = 0; s < block->n; s++) {
-		double *scores = block->scores + (size_t)s * n;
-		block->predicted[s] = largest(scores, n);
-		double most = scores[block->predicted[s]];
-		for (uint32_t k = 0; k < n; k++) {
-			scores[k] -= most;
-		}
-		own[s] = scores[(uint32_t)block->labels[s]];
-	}
-	real_exp_all(block->scores, (size_t)block->n * n);
-	for (uint32_t s = 0; s < block->n; s++) {
-		double *scores = block->scores + (size_t)s * n, sum = 0;
-		for (uint32_t k = 0; k < n; k++) {
-			sum += scores[k];
-		}
-		sums[s] = sum;
-		kernels()->divide(scores, n, sum);
-		scores[(uint32_t)block->labels[s]] -= 1;
-	}
-	real_log_all(sums, block->n);
-	for (uint32_t s = 0; s < block->n; s++) {
-		block->losses[s] = sums[s] - own[s];
-	}
-}
-
 /* Turns one sample's gradient with respect to the outputs of a layer into that with respect to its inputs. */
 static void pass_back(const double *weights, const double *delta, uint32_t n_out, double *in, uint32_t n_in)
 {
@@ -234,31 +383,6 @@ static void pass_back(const double *weights, const double *delta, uint32_t n_out
 		.a_term_step = 1,
 		.b = delta,
 		.c = in});
-}
-
-static void find_below(const struct shape_of_model *shape, const double *weights, struct block *block)
-{
-	uint32_t n_hidden = shape->n_hidden, n_outputs = shape->n_outputs;
-	for (size_t s = 0; s < block->n; s++) {
-		double *below = block->below + s * n_hidden;
-		pass_back(weights + second_layer(shape), block->scores + s * n_outputs, n_outputs, below, n_hidden);
-		for (uint32_t k = 0; k < n_hidden; k++) {
-			below[k] = block->hidden[s * n_hidden + k] > 0 ? below[k] : 0;
-		}
-	}
-}
-
-static void add_gradient(
-	const struct shape_of_model *shape, const double *weights, struct block *block, double *gradient, float *rounded)
-{
-	if (shape->kind != MODEL_MLP) {
-		backward(block, block->x, shape->n_features, block->scores, shape->n_outputs, gradient, rounded);
-		return;
-	}
-	backward(block, block->hidden, shape->n_hidden, block->scores, shape->n_outputs, gradient + second_layer(shape),
-		rounded == NULL ? NULL : rounded + second_layer(shape));
-	find_below(shape, weights, block);
-	backward(block, block->x, shape->n_features, block->below, shape->n_hidden, gradient, rounded);
 }
 
 void model_slopes(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
@@ -282,30 +406,6 @@ void model_slopes(const struct shape_of_model *shape, const double *weights, con
 	}
 }
 
-double model_loss(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
-	double *gradient, double *room)
-{
-	struct block block;
-	double loss = 0;
-	assert(samples->n > 0);
-	if (shape->kind == MODEL_EXTERNAL) {
-		external_gradient(shape->external, weights, samples, NULL, gradient);
-		return real_nan();
-	}
-	for (uint32_t first = 0; first < samples->n; first += block.n) {
-		block_fill(&block, shape, samples, first, room);
-		output(shape, weights, &block);
-		judge(shape, &block);
-		for (uint32_t s = 0; s < block.n; s++) {
-			loss += block.losses[s];
-		}
-		if (gradient != NULL) {
-			add_gradient(shape, weights, &block, gradient, NULL);
-		}
-	}
-	return loss / samples->n;
-}
-
 void model_rounded_gradient(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
 	float *rounded, double *scratch, double *room)
 {
@@ -321,37 +421,4 @@ void model_rounded_gradient(const struct shape_of_model *shape, const double *we
 	judge(shape, &block);
 	add_gradient(shape, weights, &block, scratch, rounded);
 }
-
-void model_evaluate(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
-	struct evaluation *evaluation, double *room)
-{
-	uint32_t n = shape->n_outputs;
-	double *there = room, *right = there + n;
-	struct block block;
-	if (shape->kind == MODEL_EXTERNAL) {
-		external_evaluate(shape->external, weights, samples, evaluation);
-		return;
-	}
-	*evaluation = (struct evaluation){.worst = 1};
-	memset(there, 0, 2 * n * sizeof(*there));
-	for (uint32_t first = 0; first < samples->n; first += block.n) {
-		block_fill(&block, shape, samples, first, right + n);
-		output(shape, weights, &block);
-		judge(shape, &block);
-		for (uint32_t s = 0; s < block.n; s++) {
-			uint32_t class = shape->kind == MODEL_LINEAR ? 0 : (uint32_t)block.labels[s];
-			there[class]++;
-			right[class] += block.predicted[s] == class;
-			evaluation->loss += block.losses[s] / samples->n;
-		}
-	}
-	for (uint32_t k = 0; k < n; k++) {
-		evaluation->accuracy += right[k];
-		evaluation->worst = there[k] > 0 && right[k] / there[k] < evaluation->worst ? right[k] / there[k]
-																					: evaluation->worst;
-	}
-	evaluation->accuracy /= samples->n;
-	if (shape->kind == MODEL_LINEAR) {
-		evaluation->accuracy = evaluation->worst = real_nan();
-	}
-}
+#endif

@@ -29,7 +29,11 @@ struct samples {
 	const double *x, *y;
 	const uint32_t *rows;
 	uint32_t n;
+	const float *singles; /* in the place of x, unless it is NULL */
 };
+
+/* Writes the features of the i-th sample. */
+void samples_read(const struct samples *samples, uint32_t i, size_t n_features, double *out);
 
 uint32_t model_size(const struct shape_of_model *shape);
 /* Initialises the weights: zeros, except for `mlp`, whose weights are normal with variance 2 / inputs (He, Zhang, Ren,
@@ -47,10 +51,10 @@ void model_rounded_gradient(const struct shape_of_model *shape, const double *we
 void model_slopes(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
 	double *slopes, double *room);
 /* Samples pass the layers in blocks, so that each weight is read once for a block. */
-#define MODEL_BLOCK 16
-#define MODEL_ROOM(shape) \
-	(MODEL_BLOCK * ((size_t)(shape)->n_features + 2 * (size_t)(shape)->n_hidden + (shape)->n_outputs) + \
-		2 * (size_t)(shape)->n_outputs)
+#define MODEL_BLOCK 32
+#define MODEL_ROOM(shape) model_room(shape, MODEL_BLOCK)
+/* The numbers of room that suffice for so many samples. */
+size_t model_room(const struct shape_of_model *shape, size_t n_samples);
 /* Evaluation on a test set. Accuracies are NaN for regression. */
 struct evaluation {
 	double loss;     /* mean, as above */
@@ -61,5 +65,12 @@ struct evaluation {
 
 void model_evaluate(const struct shape_of_model *shape, const double *weights, const struct samples *samples,
 	struct evaluation *evaluation, double *room);
+
+/* The same with floats, for samples that have `singles`. Only the loss and its gradient with respect to the outputs are computed
+ * with doubles. Not for `external`. */
+double model_loss_single(const struct shape_of_model *shape, const float *weights, const struct samples *samples,
+	float *gradient, float *room);
+void model_evaluate_single(const struct shape_of_model *shape, const float *weights, const struct samples *samples,
+	struct evaluation *evaluation, float *room);
 
 #endif

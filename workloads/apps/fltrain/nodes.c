@@ -98,13 +98,13 @@ static void transfer_soon(struct outside *outside, struct fl_nodes *training)
 	}
 }
 
-/* Starts computing the gradient of a seat. */
-static void begin_gradient(
-	struct outside *outside, struct fl_nodes *training, uint32_t node, const struct version *version)
+/* Starts computing the gradient of a seat, in a block of `gradients`. */
+static void begin_gradient(struct outside *outside, struct fl_nodes *training, uint32_t node,
+	const struct version *version, struct gradient *gradient)
 {
 	struct fl_node *own = &training->nodes[node];
 	uint32_t n = training->shared->n_numbers;
-	struct gradient *gradient = own->gradient = recycling_take(training->gradients);
+	own->gradient = gradient;
 	float *values = (float *)(gradient + 1);
 	const float *row = gradient_to_send(outside, training, node, version, values);
 	bool is_new = own->n_computed == 0 || own->version != version->number; /* otherwise it is sent again */
@@ -148,13 +148,19 @@ static void serve_cohort(struct outside *outside, struct fl_nodes *training, uin
 	if (!cohort_takes_relay(outside, training, node)) {
 		return;
 	}
+	/* A lone server is done with the gradients of a settled round. Its rounds may take no time, which recycling needs. */
+	const bool is_sole_reader = training->shared->n_validators == 1 && !outside_lies(outside, node) &&
+		!outside_may_revoke(outside) && training->n_settled == session->version->number;
 	for (uint32_t seat = 0; seat < training->shared->n_seats; seat++) {
 		struct fl_node *own = &training->nodes[seat];
-		if (training->recycles && own->version < session->version->number) {
+		const bool is_over = training->recycles && own->counted != NULL && own->version < session->version->number;
+		const bool is_free = is_over && is_sole_reader && session->rows[seat] == NULL;
+		if (is_over && !is_free) {
 			recycling_give(training->gradients, outside, own->counted);
 		}
 		if (session->rows[seat] == NULL) {
-			begin_gradient(outside, training, seat, session->version);
+			begin_gradient(outside, training, seat, session->version,
+				is_free ? (void *)(uintptr_t)own->counted : recycling_take(training->gradients));
 			own->counted = own->gradient;
 		} else if (own->version < session->version->number) {
 			own->counted = own->gradient = NULL;
@@ -174,7 +180,7 @@ static void compute(struct outside *outside, struct fl_nodes *training, uint32_t
 		serve_cohort(outside, training, node);
 	} else if (training->nodes[node].gradient == NULL && session->latest[node] <= version->number &&
 		fltrain_has(training->shared, node)) {
-		begin_gradient(outside, training, node, version);
+		begin_gradient(outside, training, node, version, recycling_take(training->gradients));
 	}
 }
 

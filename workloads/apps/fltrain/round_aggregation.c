@@ -2,6 +2,7 @@
 #include "external_model.h"
 #include "gradient_alarms.h"
 #include "gradient_scores.h"
+#include "optimiser.h"
 #include "row_kernels.h"
 #include "sampled_clients.h"
 
@@ -49,13 +50,28 @@ void version_try_triggers(const struct fltrain_shared *shared, const struct vers
 	own->evaluation.backdoor = shared->n_triggers > 0 ? sum / shared->n_triggers : real_nan();
 }
 
+const float *version_singles(const struct fltrain_shared *shared, const struct version *version, struct arena *scratch)
+{
+	if (version->singles != NULL) {
+		return version->singles;
+	}
+	float *singles = arena_array(scratch, float, shared->n_numbers);
+	kernels()->to_floats(singles, version->weights, shared->n_numbers);
+	return singles;
+}
+
 void version_evaluate(const struct fltrain_shared *shared, const struct version *version)
 {
 	struct version *own = (struct version *)(uintptr_t)version; /* the evaluation is no part of the replicated state */
 	if (!own->evaluated) {
 		struct arena scratch = {0};
-		double *room = arena_array(&scratch, double, MODEL_ROOM(&shared->shape));
-		model_evaluate(&shared->shape, own->weights, &shared->data.test, &own->evaluation, room);
+		void *room = arena_array(&scratch, double, MODEL_ROOM(&shared->shape));
+		if (trains_singles(shared)) {
+			model_evaluate_single(
+				&shared->shape, version_singles(shared, version, &scratch), &shared->data.test, &own->evaluation, room);
+		} else {
+			model_evaluate(&shared->shape, own->weights, &shared->data.test, &own->evaluation, room);
+		}
 		version_try_triggers(shared, version);
 		own->evaluated = true;
 		arena_finish(&scratch);
@@ -83,15 +99,15 @@ static void finish(struct fltrain_shared *shared, struct version *version)
 const struct version *version_first(struct fltrain_shared *shared, uint64_t seed)
 {
 	shared->seed = seed;
-	size_t n_arrays = shared->settings->optimiser == OPTIMISER_SGD ? 2
-		: shared->settings->optimiser == OPTIMISER_ADAM            ? 4
-																   : 3;
-	shared->steps = recycling_create(shared->arena, n_arrays * shared->n_numbers * sizeof(double));
+	const size_t for_singles = trains_singles(shared) ? sizeof(float) : 0;
+	shared->steps = recycling_create(
+		shared->arena, shared->n_numbers * ((2 + optimiser_n_arrays(shared->settings)) * sizeof(double) + for_singles));
 	struct version *version = arena_new(shared->arena, struct version);
 	double *weights = arena_array(shared->arena, double, shared->n_numbers);
 	struct random_stream stream = random_stream_make(seed, RANDOM_MODEL, UINT64_MAX);
 	model_begin(&shared->shape, &stream, weights);
 	version->weights = weights;
+	version->singles = trains_singles(shared) ? version_singles(shared, version, shared->arena) : NULL;
 	version->scorer_state = scoring_first_state(shared);
 	finish(shared, version);
 	return version;
@@ -116,42 +132,22 @@ double fltrain_rate(const struct fltrain *settings, uint32_t round)
 	return rate;
 }
 
-/* One optimiser step along the aggregated gradient. Constants are those of the papers: momentum .9; Adam (Kingma,
- * Ba, ICLR 2015, Algorithm 1) .9, .999 and 1e-8. The new version's arrays follow the gradient. */
 void version_descend(struct fltrain_shared *shared, struct version *version, double *gradient)
 {
-	const double first = .9, second = .999, tiny = 1e-8, weight_decay = shared->settings->weight_decay;
 	const struct version *before = version->before;
-	const double rate = fltrain_rate(shared->settings, before->number);
-	uint32_t n = shared->n_numbers;
-	double *weights = gradient + n, *velocity = NULL, *square = NULL;
-	const double *old_weights = before->weights;
-	if (shared->settings->optimiser != OPTIMISER_SGD) {
-		velocity = weights + n;
-	}
-	if (shared->settings->optimiser == OPTIMISER_ADAM) {
-		square = velocity + n;
-	}
-	double whole_first = 1 - real_pow(first, version->number), whole_second = 1 - real_pow(second, version->number);
-	for (uint32_t k = 0; k < n; k++) {
-		double old = before->velocity == NULL ? 0 : before->velocity[k], g = gradient[k];
-		if (weight_decay > 0) {
-			g += weight_decay * old_weights[k];
-		}
-		if (square != NULL) {
-			velocity[k] = first * old + (1 - first) * g;
-			square[k] = second * (before->square == NULL ? 0 : before->square[k]) + (1 - second) * g * g;
-			weights[k] = old_weights[k] - rate * (velocity[k] / whole_first) / (sqrt(square[k] / whole_second) + tiny);
-		} else if (velocity != NULL) {
-			velocity[k] = first * old + g;
-			weights[k] = old_weights[k] - rate * velocity[k];
-		} else {
-			weights[k] = old_weights[k] - rate * g;
-		}
-	}
-	version->weights = weights;
-	version->velocity = velocity;
-	version->square = square;
+	const size_t n = shared->n_numbers, n_arrays = optimiser_n_arrays(shared->settings);
+	descend(shared->settings,
+		&(struct descent){.n = shared->n_numbers,
+			.round = before->number,
+			.n_steps = version->number,
+			.gradient = gradient,
+			.old_weights = before->weights,
+			.old_state = before->velocity,
+			.weights = gradient + n,
+			.state = gradient + 2 * n});
+	version->weights = gradient + n;
+	version->velocity = n_arrays > 0 ? gradient + 2 * n : NULL;
+	version->square = n_arrays > 1 ? gradient + 3 * n : NULL;
 }
 
 /* The aggregator's f, after so many gradients were withheld or rejected. */
@@ -186,18 +182,24 @@ static bool weighs_rows(const struct fltrain_shared *shared)
 	return shared->settings->weights == WEIGHTS_ROWS && shared->is_mean;
 }
 
+static struct plugin_value rule_for(const struct fltrain_shared *shared, const struct rows *rows)
+{
+	struct plugin_value rule = shared->aggregator;
+	if (rows->scores != NULL && weighs_rows(shared) && !shared->weighs_by_score) {
+		rule.plugin = &aggregator_weighted_mean.plugin; /* it needs only the settings that all aggregators have */
+	}
+	return rule;
+}
+
 /* Aggregates rows by the scenario's rule. False: there are too few, or the rule declines. */
 static bool fltrain_aggregate(
 	const struct fltrain_shared *shared, const struct rows *rows, uint32_t n_left_out, double *out)
 {
-	struct plugin_value rule = shared->aggregator;
 	uint32_t n_faulty = n_faulty_among(shared, n_left_out);
-	if (rows->n == 0 || rows->n < aggregator_n_min(&rule, n_faulty)) {
+	if (rows->n == 0 || rows->n < aggregator_n_min(&shared->aggregator, n_faulty)) {
 		return false;
 	}
-	if (rows->scores != NULL && weighs_rows(shared) && !shared->weighs_by_score) {
-		rule.plugin = &aggregator_weighted_mean.plugin; /* it needs only the settings that all aggregators have */
-	}
+	const struct plugin_value rule = rule_for(shared, rows);
 	struct arena scratch = {0};
 	bool tied = false;
 	struct rows voted = *rows;
@@ -329,12 +331,23 @@ static const struct version *find_version(const struct version *before, uint64_t
 #define SLICE_COLUMNS 512
 #define CACHE_LINE_FLOATS 16
 
+/* Does only the aggregator need the gradients, and as they were sent? */
+static bool keeps_gradients(const struct fltrain_shared *shared)
+{
+	return !shared->rewarded && !shared->settings->reputation && !(shared->settings->clip > 0);
+}
+
 static bool takes_slices(const struct fltrain_shared *shared)
 {
 	const struct aggregator_common *common = shared->aggregator.settings;
 	return shared->n_numbers > SLICE_COLUMNS && aggregator_sorts(&shared->aggregator) && !weighs_rows(shared) &&
-		common->before == MIXING_NONE && !shared->rewarded && !shared->settings->reputation &&
-		!(shared->settings->clip > 0);
+		common->before == MIXING_NONE && keeps_gradients(shared);
+}
+
+static bool takes_singles(const struct fltrain_shared *shared)
+{
+	return shared->settings->precision == PRECISION_SINGLE && aggregator_takes_singles(&shared->aggregator) &&
+		keeps_gradients(shared);
 }
 
 struct placed_gradient {
@@ -394,6 +407,27 @@ static bool aggregate_slices(const struct fltrain_shared *shared, const struct v
 	return true;
 }
 
+/* As aggregate_slices, with floats. */
+static bool aggregate_singles(const struct fltrain_shared *shared, const struct version *before,
+	const struct rows *rows, const struct gradient *const *taken, uint32_t n_left_out, double *out)
+{
+	const struct plugin_value rule = rule_for(shared, rows);
+	const uint32_t n_faulty = n_faulty_among(shared, n_left_out);
+	if (rows->n == 0 || rows->n < aggregator_n_min(&rule, n_faulty)) {
+		return false;
+	}
+	struct arena scratch = {0};
+	const float **starts = arena_array(&scratch, const float *, rows->n);
+	float *result = arena_array(&scratch, float, rows->dims);
+	for (uint32_t i = 0; i < rows->n; i++) {
+		starts[i] = taken[seat_of(shared, before, rows->senders[i])]->values;
+	}
+	aggregator_apply_single(&rule, rows, starts, n_faulty, result, &scratch);
+	kernels()->from_floats(out, result, rows->dims);
+	arena_finish(&scratch);
+	return true;
+}
+
 /* Scores the gradients in `taken`, after clipping. Without a scorer or gradients, the screening has no rows. */
 static void screen_round(struct screening *screening, const struct fltrain_shared *shared, const struct version *before,
 	const struct gradient *const *taken, struct arena *scratch)
@@ -432,7 +466,7 @@ static struct rows gather_rows(struct fltrain_shared *shared, const struct versi
 	bool *present = arena_array(scratch, bool, n_nodes);
 	uint32_t *senders = arena_array(scratch, uint32_t, n_nodes);
 	double *scores = arena_array(scratch, double, n_nodes), *weights = arena_array(scratch, double, n_nodes);
-	bool has_values = !takes_slices(shared);
+	bool has_values = !takes_slices(shared) && !takes_singles(shared);
 	if (has_values && shared->row_values == NULL) {
 		shared->row_values = arena_array(shared->arena, double, (size_t)n_nodes *n);
 	}
@@ -530,8 +564,13 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	after->rows_digest = rows_digest;
 	after->next = NULL;
 	double *aggregate = recycling_take(shared->steps);
-	after->stepped = takes_slices(shared) ? aggregate_slices(shared, before, &rows, taken, n_left_out, aggregate)
-										  : fltrain_aggregate(shared, &rows, n_left_out, aggregate);
+	if (takes_singles(shared)) {
+		after->stepped = aggregate_singles(shared, before, &rows, taken, n_left_out, aggregate);
+	} else if (takes_slices(shared)) {
+		after->stepped = aggregate_slices(shared, before, &rows, taken, n_left_out, aggregate);
+	} else {
+		after->stepped = fltrain_aggregate(shared, &rows, n_left_out, aggregate);
+	}
 	after->memory = script_memory_copy(&context.memory_after, shared->arena);
 	after->made_ns = now_of(shared);
 	context.room = NULL; /* further calls only try other rows */
@@ -545,6 +584,11 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 		}
 		after->aggregate = aggregate;
 		version_descend(shared, after, aggregate);
+		if (trains_singles(shared)) {
+			float *singles = (void *)(aggregate + (2 + optimiser_n_arrays(shared->settings)) * shared->n_numbers);
+			kernels()->to_floats(singles, after->weights, shared->n_numbers);
+			after->singles = singles;
+		}
 	}
 	after->deviations = shared->monitored ? alarms_deviations(shared, after) : NULL;
 	after->verdicts = NULL;

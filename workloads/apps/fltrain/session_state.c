@@ -594,6 +594,8 @@ void fltrain_start(const void *settings, void *state, const struct app_start *st
 	data.seed = start->seed;
 	data.test_last = fltrain->test != 0;
 	bool own = data_is_own(&data), external = fltrain_model(fltrain) == MODEL_EXTERNAL;
+	data.is_single = fltrain->precision == PRECISION_SINGLE && !external;
+	data.cache = start->outside == NULL ? NULL : outside_models(start->outside);
 	struct external_model *model = own ? begin_model(fltrain, start, NULL, &data) : NULL;
 	data_make(&shared->data, &data, fltrain_predicts_numbers(fltrain), start->arena);
 	shared->shape = fltrain_shape(fltrain, shared->data.n_features, shared->data.n_classes);

@@ -31,6 +31,7 @@ enum schedule { SCHEDULE_CONSTANT, SCHEDULE_STEPS, SCHEDULE_COSINE, SCHEDULE_INV
 enum weighting { WEIGHTS_EQUAL, WEIGHTS_ROWS };
 enum data_for { DATA_FOR_ALL, DATA_FOR_HONEST };
 enum compression { COMPRESSION_NONE, COMPRESSION_TOP, COMPRESSION_EIGHT };
+enum number_precision { PRECISION_DOUBLE, PRECISION_SINGLE };
 enum server { SERVER_REPLICATED, SERVER_PLAIN };
 enum slowness { SLOW_BY_CHANCE, SLOW_ALWAYS };
 enum liars_answer { LIARS_ALIKE, LIARS_IN_TIME };
@@ -56,7 +57,7 @@ struct fltrain {
 		int slow, liars;
 		bool may_fail; /* clients drop out or take time */
 	} answers;
-	int server;
+	int server, precision;
 	int64_t sessions;
 	struct {
 		struct number_list begins; /* epochs */
@@ -128,6 +129,7 @@ struct version {
 	uint64_t digest;             /* of the weights and the optimiser's state */
 	uint64_t weights_digest;
 	const double *weights, *velocity, *square; /* velocity and square: the optimiser's state */
+	const float *singles;                      /* the weights as floats; NULL: they have not been rounded yet */
 	const double *aggregate;                   /* the aggregated gradient; NULL: none yet */
 	const struct gradient *const *rows;        /* by node: the aggregated gradients; NULL: none */
 	const double *norms;                       /* of each of them, if they are clipped or paid for */
@@ -223,7 +225,7 @@ struct fltrain_shared {
 	bool *is_member;
 	uint64_t begins;
 	struct fltrain_shared *others;
-	struct recycling *steps;  /* a version's aggregate, weights and state of the optimiser, in this order */
+	struct recycling *steps;  /* a version's aggregate, weights and state of the optimiser, and its `singles` */
 	struct recycling *states; /* all but the first */
 	struct recycling *reputations, *scorer_states; /* of versions */
 	const struct session *left; /* states that have got their first successor, until nodes.c gives them back */
@@ -239,6 +241,12 @@ struct fltrain_replica {
 static inline bool fltrain_samples(const struct fltrain_shared *shared)
 {
 	return shared->is_drawn != NULL;
+}
+
+/* Are gradients and tests computed with floats? A user's program has its own precision. */
+static inline bool trains_singles(const struct fltrain_shared *shared)
+{
+	return shared->data.settings.is_single;
 }
 
 /* The trainer in a seat of the round after this version. */
@@ -297,6 +305,8 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	const struct gradient *const *rows, const bool *withheld);
 /* The optimiser's step from `version->before`. The new weights and the optimiser's state follow the gradient in memory. */
 void version_descend(struct fltrain_shared *shared, struct version *version, double *gradient);
+/* The weights as floats, which are rounded into `scratch` if the version has none. */
+const float *version_singles(const struct fltrain_shared *shared, const struct version *version, struct arena *scratch);
 /* Evaluates a version that `evaluate_every` has skipped. */
 void version_evaluate(const struct fltrain_shared *shared, const struct version *version);
 /* Measures the success of the backdoors in an evaluated version. */

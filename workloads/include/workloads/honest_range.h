@@ -46,6 +46,7 @@ struct range_watch {
 	bool faulty_follows_gaps;    /* `faulty` is a third of the validators that report */
 	bool gaps_mislead;           /* a gap can do as much harm as a lie */
 	bool repeats_old_value;      /* the rule has too few reports for this decision, and so promises nothing */
+	bool is_single;              /* decisions have the rounding errors of floats */
 	bool of_clients;             /* the senders are no validators, and only `lies` makes a liar */
 	enum range_part other_cause; /* for a decision that is outside although the counted liars are below the bound */
 

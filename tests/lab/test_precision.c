@@ -1,0 +1,127 @@
+/* The law of precision: with every attack and rule, floats give the losses of doubles within rounding. */
+#include "study.h"
+
+#include "attacks/attack.h"
+#include "base/facts.h"
+#include "workloads/rules.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define SERVER "validators: 9\nprotocol: central\n"
+#define RING "validators: 9\nprotocol: exchange\nnetwork: {topology: {kind: ring, reach: 2}}\n"
+/* Its 575 weights fill more than one slice. */
+#define NETWORK "data: synthetic, rows: 120, features: 40, classes: 3, model: mlp, hidden: 13, rate: 0.05, quorum: n"
+
+/* False: the parts do not fit together. */
+static bool compare(const char *top, const char *keys, const char *parts, double tolerance)
+{
+	struct study *study = study_try(
+		"%sworkload: {kind: fltrain, %s}\n%s\nsweep: {workload.precision: [double, single]}\n", top, keys, parts);
+	if (study == NULL) {
+		return false;
+	}
+	struct outcome *wide = study_run(study, 0, 0), *narrow = study_run(study, 1, 0);
+	const double expected = kpi(wide, "loss"), loss = kpi(narrow, "loss");
+	if (!(fabs(loss - expected) <= tolerance * expected) || loss == expected) {
+		fail_msg("the loss is %.12g with floats, and %.12g with doubles:\n%s%s\n%s", loss, expected, top, keys, parts);
+	}
+	outcome_destroy(wide);
+	outcome_destroy(narrow);
+	study_close(study);
+	return true;
+}
+
+static unsigned compare_round(const char *parts)
+{
+	return (unsigned)compare(SERVER, NETWORK ", rounds: 1", parts, 1e-5) +
+		compare(RING, NETWORK ", rounds: 1", parts, 1e-5);
+}
+
+TEST(each_rule_gives_the_same_round)
+{
+	static const char *const befores[] = {"none", "nnm", "[arc, bucketing]"};
+	unsigned n_compared = 0;
+	char parts[200];
+	for (const struct plugin *const *rule = aggregator_registry.plugins; *rule != NULL; rule++) {
+		for (size_t i = 0; i < sizeof(befores) / sizeof(befores[0]); i++) {
+			snprintf(parts, sizeof(parts), "aggregator: {kind: %s, faulty: 1, before: %s}", (*rule)->name, befores[i]);
+			n_compared += compare_round(parts);
+		}
+	}
+	for (const struct plugin *const *scorer = scorer_registry.plugins; *scorer != NULL; scorer++) {
+		snprintf(parts, sizeof(parts), "scorer: %s\naggregator: weighted-mean", (*scorer)->name);
+		n_compared += compare_round(parts);
+	}
+	assert_in_range(n_compared, 100, 1000);
+}
+
+TEST(each_attack_gives_the_same_round)
+{
+	unsigned n_compared = compare_round("attacks: [{kind: backdoor, count: 2, features: [1], target: 0}]");
+	char parts[200];
+	for (const struct plugin *const *attack = attack_registry.plugins; *attack != NULL; attack++) {
+		snprintf(
+			parts, sizeof(parts), "attacks: [{kind: %s, nodes: [2, 7]}]\naggregator: trimmed-mean", (*attack)->name);
+		n_compared += compare_round(parts);
+	}
+	assert_in_range(n_compared, 40, 1000);
+}
+
+TEST(each_way_of_training_gives_the_same_rounds)
+{
+	static const char *const ways[] = {"optimiser: adam", "optimiser: sgd, weight_decay: 0.1", "local_steps: 3",
+		"worker_momentum: 0.7", "compression: top-k", "compression: 8-bit", "weights: rows, shards: dirichlet",
+		"clip: 1", "reputation: on", "sessions: 2"};
+	char keys[300];
+	for (size_t i = 0; i < sizeof(ways) / sizeof(ways[0]); i++) {
+		snprintf(keys, sizeof(keys), NETWORK ", rounds: 3, %s", ways[i]);
+		assert_true(compare(SERVER, keys, "aggregator: mean", 1e-4));
+		assert_true(compare(RING, keys, "aggregator: mean", 1e-4) || i > 3);
+	}
+	assert_true(compare(SERVER, "model: linear, rate: 0.01, minibatch: 0, rounds: 3, population: 20", "", 1e-5));
+}
+
+/* The sum of these lies, and their distances, exceed the largest float. */
+TEST(huge_lies_do_not_overflow)
+{
+	assert_true(compare(SERVER, NETWORK ", rounds: 1",
+		"aggregator: {kind: median, before: nnm}\nattacks: [{kind: targeted, count: 2, offset: 1e9}, "
+		"{kind: sign-flip, count: 2, factor: 1e9}, {kind: sign-flip, count: 2, factor: 1e9}]",
+		1e-5));
+}
+
+/* `random` takes no slices, even without attackers. */
+TEST(an_attack_in_slices_gives_the_same_bits)
+{
+	unsigned n_compared = 0;
+	for (const struct plugin *const *attack = attack_registry.plugins; *attack != NULL; attack++) {
+		if (!plugin_declares(&(struct plugin_value){*attack}, "takes slices")) {
+			continue;
+		}
+		double losses[2];
+		for (int i = 0; i < 2; i++) {
+			struct outcome *outcome = run_text(SERVER
+				"workload: {kind: fltrain, " NETWORK
+				", rounds: 3}\naggregator: mean\nattacks: [{kind: %s, count: 3}%s]\n",
+				(*attack)->name, i == 0 ? "" : ", {kind: random, count: 0}");
+			losses[i] = kpi(outcome, "loss");
+			outcome_close(outcome);
+		}
+		assert_true(losses[0] == losses[1]);
+		n_compared++;
+	}
+	assert_in_range(n_compared, 5, 100);
+}
+
+/* The number is the same with AVX2 and without it. */
+TEST(floats_give_the_same_bits_on_every_processor)
+{
+	struct outcome *outcome = run_text(SERVER
+		"workload: {kind: fltrain, precision: single, " NETWORK
+		", rounds: 9, local_steps: 2}\naggregator: {kind: trimmed-mean, before: nnm}\nattacks: [{kind: alie, count: 2}]\n");
+	char loss[40];
+	snprintf(loss, sizeof(loss), "%.17g", kpi(outcome, "loss"));
+	assert_string_equal(loss, "0.1057976243691206");
+	outcome_close(outcome);
+}
