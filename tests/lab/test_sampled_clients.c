@@ -208,3 +208,16 @@ TEST(parts_that_need_validators_as_senders_are_refused)
 		assert_true(study_try(BFT TINY ", population: 50%s\n", cases[c]) == NULL);
 	}
 }
+
+TEST(rewards_need_memory_only_for_the_drawn_clients)
+{
+	struct outcome *outcome = run_text(BFT TINY
+		", population: 200000, cohort: 3, rounds: 4}\nrewards: {kind: proportional, pool: 2 ether, funds: 90000 ether}\n"
+		"aggregator: mean\nstop: {memory: 80 MB}\nrecord: [rewards]\n");
+	const enum table_id table = table_called(outcome, "rewards");
+	assert_int_equal(n_rows(outcome, table), 12);
+	for (size_t i = 1; i < 12; i++) {
+		assert_true(int_at(outcome, table, i - 1, "node") < int_at(outcome, table, i, "node"));
+	}
+	assert_run(outcome, "completed", "rewards_paid = 2 +- 1e-9");
+}

@@ -118,7 +118,8 @@ static void contribution_rows(struct outside *outside, const struct treasury *tr
 {
 	uint64_t end = session_end(treasury->settings, session);
 	for (uint64_t e = session_begin(treasury->settings, session); e < end; e++) {
-		for (uint32_t i = 0; i < treasury->n && treasury->per_epoch[e].all != NULL; i++) {
+		for (uint32_t k = 0; k < treasury->roll->n_known && treasury->per_epoch[e].all != NULL; k++) {
+			const uint32_t i = treasury_known(treasury, k);
 			if (treasury_has_record(treasury, session, e, i)) {
 				contribution_row(outside, treasury, session, e, i);
 			}
@@ -158,7 +159,8 @@ static const struct treasury *final_state(struct outside *outside)
 
 static bool is_paid(const struct treasury *treasury, uint64_t session)
 {
-	for (uint32_t i = 0; i < treasury->n; i++) {
+	for (uint32_t k = 0; k < treasury->roll->n_known; k++) {
+		const uint32_t i = treasury_known(treasury, k);
 		const money *share = treasury_share(treasury, session, i);
 		if (share[SHARE_CLAIMED] != 0 && share[SHARE_AMOUNT] > 0) {
 			return true;
@@ -171,7 +173,8 @@ static bool is_paid(const struct treasury *treasury, uint64_t session)
 static bool is_unearned(const struct treasury *treasury, uint64_t session)
 {
 	bool unearned = treasury->sessions[session].all[SESSION_CALCULATED] != 0 && !is_paid(treasury, session);
-	for (uint32_t i = 0; i < treasury->n && unearned; i++) {
+	for (uint32_t k = 0; k < treasury->roll->n_known && unearned; k++) {
+		const uint32_t i = treasury_known(treasury, k);
 		unearned = treasury_share(treasury, session, i)[SHARE_AMOUNT] == 0;
 	}
 	return unearned;
@@ -183,7 +186,8 @@ static uint64_t n_without_contributions(const struct treasury *treasury)
 	uint64_t n = 0;
 	for (uint64_t s = 0; s < (uint64_t)treasury->settings->sessions; s++) {
 		bool none = treasury->sessions[s].all[SESSION_CALCULATED] != 0;
-		for (uint32_t i = 0; i < treasury->n && none; i++) {
+		for (uint32_t k = 0; k < treasury->roll->n_known && none; k++) {
+			const uint32_t i = treasury_known(treasury, k);
 			struct contribution contribution = treasury_contribution(treasury, s, i);
 			none = contribution.accepted + contribution.rejected == 0;
 		}
@@ -247,7 +251,8 @@ static void report_unpaid(
 static void enter_incomes(struct economy *economy, const struct treasury *treasury)
 {
 	const struct treasury_settings *settings = treasury->settings;
-	for (uint32_t i = 0; i < treasury->n; i++) {
+	for (uint32_t k = 0; k < treasury->roll->n_known; k++) {
+		const uint32_t i = treasury_known(treasury, k);
 		money owns = treasury_account(treasury, i)[ACCOUNT_BALANCE] + treasury_account(treasury, i)[ACCOUNT_STAKE];
 		for (uint64_t s = 0; s < (uint64_t)settings->sessions; s++) {
 			const money *share = treasury_share(treasury, s, i);
@@ -270,7 +275,8 @@ void rewards_report(struct outside *outside, void *state)
 		contribution_rows(outside, treasury, s);
 	}
 	for (uint64_t s = 0; s < n_sessions; s++) {
-		for (uint32_t i = 0; i < treasury->n && treasury->sessions[s].all[SESSION_CALCULATED] != 0; i++) {
+		for (uint32_t k = 0; k < treasury->roll->n_known && treasury->sessions[s].all[SESSION_CALCULATED] != 0; k++) {
+			const uint32_t i = treasury_known(treasury, k);
 			const money *share = treasury_share(treasury, s, i);
 			paid += share[SHARE_CLAIMED] != 0 ? share[SHARE_AMOUNT] : 0;
 			unclaimed += share[SHARE_CLAIMED] != 0 ? 0 : share[SHARE_AMOUNT];
@@ -290,6 +296,10 @@ void rewards_report(struct outside *outside, void *state)
 
 void rewards_standing(struct outside *outside, const void *state, uint32_t validator, struct app_standing *standing)
 {
+	if (!treasury_has_account(outside_replica(outside, 0), validator)) {
+		standing->reward = 0;
+		return;
+	}
 	const struct treasury *treasury = final_state(outside);
 	money earned = 0;
 	assert(validator < treasury->n);

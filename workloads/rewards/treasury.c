@@ -2,6 +2,7 @@
 #include "session_plan.h"
 #include "treasury_client.h"
 
+#include "base/sort_order.h"
 #include "sim/script.h"
 #include "workloads/fees.h"
 #include "workloads/rules.h"
@@ -14,6 +15,10 @@ struct treasury_shared {
 	struct app_start given;
 	struct changes changes;
 	struct app_event event;
+	struct treasury_roll roll;
+	struct treasury **replicas;
+	size_t n_replicas, capacity;
+	uint64_t conserved_digest; /* of the holdings that have last passed the check */
 };
 
 struct treasury_undo {
@@ -23,9 +28,63 @@ struct treasury_undo {
 	bool ticked;
 };
 
-static void start(const void *settings, void *shared, const struct app_start *start)
+/* Gives the replica the cells of all places. The first funds are equal at all replicas, and stay out of the digest. */
+static void open_accounts(struct treasury *treasury)
 {
-	*(struct treasury_shared *)shared = (struct treasury_shared){.given = *start, .changes = {.arena = start->arena}};
+	const size_t n_before = treasury->accounts.n / ACCOUNT_CELLS, n = treasury->roll->n_places;
+	holdings_reach(&treasury->holdings, &treasury->accounts, n * ACCOUNT_CELLS);
+	for (size_t place = n_before; place < n; place++) {
+		treasury->accounts.all[place * ACCOUNT_CELLS + ACCOUNT_BALANCE] = treasury->settings->funds;
+	}
+	for (int64_t i = 0; i < treasury->settings->sessions; i++) {
+		holdings_reach(&treasury->holdings, &treasury->sessions[i], SESSION_CELLS + n * SHARE_CELLS);
+	}
+}
+
+static void enrol(struct treasury_shared *shared, uint32_t client)
+{
+	struct treasury_roll *roll = &shared->roll;
+	assert(roll->places[client] == 0);
+	roll->places[client] = roll->n_places++;
+	roll->known[roll->n_known++] = client;
+	roll->is_sorted = false;
+	for (size_t i = 0; i < shared->n_replicas; i++) {
+		open_accounts(shared->replicas[i]);
+	}
+}
+
+static int ascending(const void *left, const void *right)
+{
+	return ORDER(*(const uint32_t *)left, *(const uint32_t *)right);
+}
+
+uint32_t treasury_known(const struct treasury *treasury, uint32_t k)
+{
+	struct treasury_roll *roll = treasury->roll;
+	assert(k < roll->n_known);
+	if (roll->places == NULL) {
+		return k;
+	}
+	if (!roll->is_sorted) {
+		sort_stable(roll->known, roll->n_known, sizeof(*roll->known), ascending);
+		roll->is_sorted = true;
+	}
+	return roll->known[k];
+}
+
+static void start(const void *settings, void *state, const struct app_start *start)
+{
+	struct treasury_shared *shared = state;
+	const struct treasury_settings *rewards = start->rewards->settings;
+	const uint32_t n = rewards->population > 0 ? rewards->population : start->n_validators;
+	*shared = (struct treasury_shared){
+		.given = *start, .changes = {.arena = start->arena}, .roll = {.n_places = n + 1, .n_known = n}};
+	if (rewards->population > 0 && rewards->stake == 0) { /* otherwise all clients deposit a stake at once */
+		shared->roll = (struct treasury_roll){.places = arena_array(start->arena, uint32_t, n + 1),
+			.known = arena_array(start->arena, uint32_t, n),
+			.n_places = 2};
+		shared->roll.places[n] = 1;
+	}
 }
 
 static void begin(void *shared, void *replica, struct arena *arena)
@@ -35,6 +94,7 @@ static void begin(void *shared, void *replica, struct arena *arena)
 	const struct treasury_settings *settings = given->rewards->settings;
 	*treasury = (struct treasury){
 		.shared = shared,
+		.roll = &((struct treasury_shared *)shared)->roll,
 		.holdings = {.changes = &((struct treasury_shared *)shared)->changes},
 		.n = settings->population > 0 ? settings->population : given->n_validators,
 		.settings = settings,
@@ -46,7 +106,7 @@ static void begin(void *shared, void *replica, struct arena *arena)
 	};
 	epochs_begin(&treasury->epochs, given->n_validators, arena);
 	treasury->totals = treasury_cells(treasury, BLOCK_TOTALS, 0, TOTAL_CELLS);
-	treasury->accounts = treasury_cells(treasury, BLOCK_ACCOUNTS, 0, (size_t)(treasury->n + 1) * ACCOUNT_CELLS);
+	treasury->accounts = treasury_cells(treasury, BLOCK_ACCOUNTS, 0, 0);
 	treasury->given = given;
 	treasury->credits = treasury_cells(treasury, BLOCK_CREDITS, 0, 0);
 	if (treasury->strategy->uses_context) {
@@ -56,12 +116,13 @@ static void begin(void *shared, void *replica, struct arena *arena)
 	treasury->per_epoch = arena_array(arena, struct cells, treasury->n_epochs);
 	treasury->sessions = arena_array(arena, struct cells, settings->sessions);
 	for (uint64_t i = 0; i < (uint64_t)settings->sessions; i++) {
-		treasury->sessions[i] = treasury_cells(
-			treasury, BLOCK_SESSION, i, SESSION_CELLS + (size_t)treasury->n * SHARE_CELLS);
+		treasury->sessions[i] = treasury_cells(treasury, BLOCK_SESSION, i, 0);
 	}
-	for (uint32_t i = 0; i <= treasury->n; i++) {
-		treasury_set(treasury, &treasury->accounts, (size_t)i * ACCOUNT_CELLS + ACCOUNT_BALANCE, settings->funds);
-	}
+	open_accounts(treasury);
+	struct treasury_shared *all = shared;
+	all->replicas = arena_grow(
+		given->arena, all->replicas, sizeof(struct treasury *), all->n_replicas, all->n_replicas + 1, &all->capacity);
+	all->replicas[all->n_replicas++] = treasury;
 	treasury_set(treasury, &treasury->totals, TOTAL_PAID_IN, settings->funds * (treasury->n + 1));
 	holdings_keep(&treasury->holdings, NULL);
 }
@@ -84,11 +145,11 @@ static bool record_presence(struct treasury *treasury, const struct command *tic
 static enum treasury_reject transact(struct treasury *treasury, const struct command *command)
 {
 	uint32_t who = command->identity;
-	size_t at = (size_t)who * ACCOUNT_CELLS;
 	money limit = command->argument.integer[0], offered;
-	if (who > treasury->n) {
+	if (!treasury_has_account(treasury, who)) {
 		return TREASURY_STRANGER;
 	}
+	const size_t at = treasury_place(treasury, who) * ACCOUNT_CELLS;
 	const money *account = treasury_account(treasury, who);
 	if (command->argument.integer[1] != account[ACCOUNT_NONCE]) {
 		return TREASURY_NONCE;
@@ -264,6 +325,11 @@ static void record_contributions(void *replica, const struct app_contribution *c
 		treasury->settings->population == 0) {
 		n = 0; /* only the test for outliers reads this count, and a client's presence */
 	}
+	for (uint32_t i = 0; i < n && treasury->roll->places != NULL && treasury->epochs.now < treasury->n_epochs; i++) {
+		if (contributions[i].who < treasury->n && !treasury_has_account(treasury, contributions[i].who)) {
+			enrol(treasury->shared, contributions[i].who);
+		}
+	}
 	const struct cells *cells = n == 0 ? NULL : treasury_epoch(treasury, treasury->epochs.now);
 	double median = cells == NULL ? 0 : median_norm(contributions, n);
 	for (uint32_t i = 0; i < n && cells != NULL; i++) {
@@ -314,18 +380,25 @@ static bool conserved(const void *settings, const void *replica, char what[160])
 {
 	const struct treasury *treasury = replica;
 	const money *totals = treasury->totals.all;
-	money held = 0;
-	for (uint32_t i = 0; i <= treasury->n; i++) {
-		held += treasury_account(treasury, i)[ACCOUNT_BALANCE] + treasury_account(treasury, i)[ACCOUNT_STAKE];
+	if (treasury->roll->places != NULL && treasury->holdings.digest == treasury->shared->conserved_digest) {
+		return true; /* most commands of a training change no cell */
+	}
+	const size_t n_places = treasury->roll->n_places;
+	money held = treasury->settings->funds *
+		((money)treasury->n + 1 - (money)n_places); /* of the clients without cells */
+	for (size_t i = 0; i < n_places; i++) {
+		const money *account = &treasury->accounts.all[i * ACCOUNT_CELLS];
+		held += account[ACCOUNT_BALANCE] + account[ACCOUNT_STAKE];
 	}
 	for (uint64_t s = 0; s < (uint64_t)treasury->settings->sessions; s++) {
 		held += treasury->sessions[s].all[SESSION_POOL];
-		for (uint32_t i = 0; i < treasury->n && treasury->sessions[s].all[SESSION_CREATED] != 0; i++) {
-			held += treasury_share(treasury, s, i)[SHARE_OWED];
+		for (size_t i = 0; i < n_places && treasury->sessions[s].all[SESSION_CREATED] != 0; i++) {
+			held += treasury->sessions[s].all[SESSION_CELLS + i * SHARE_CELLS + SHARE_OWED];
 		}
 	}
 	char in[MONEY_DIGITS], out[MONEY_DIGITS], left[MONEY_DIGITS];
 	if (held + totals[TOTAL_FEES] == totals[TOTAL_PAID_IN]) {
+		treasury->shared->conserved_digest = treasury->holdings.digest;
 		return true;
 	}
 	money_print(totals[TOTAL_PAID_IN], in);

@@ -148,6 +148,7 @@ static void enqueue(struct outside *outside, struct treasury_client *client, uin
 			.bytes = HEADER_BYTES + PART_BYTES * n_parts},
 	};
 	client->wallets[who].n_pending++;
+	client->n_pending++;
 	insert_by_number(&client->wallets[who].waiting, transaction);
 	send_ready(outside, client, who);
 }
@@ -157,10 +158,12 @@ static void enqueue_for_all(struct outside *outside, struct treasury_client *cli
 	uint64_t session, uint32_t epoch)
 {
 	struct arena scratch = {0};
-	struct treasury_part *parts = arena_array(&scratch, struct treasury_part, client->n);
+	const struct treasury *treasury = state_of(outside, client, client->n);
+	struct treasury_part *parts = arena_array(&scratch, struct treasury_part, treasury->roll->n_known);
 	uint32_t batch = (uint32_t)client->how->batch, n = 0;
-	for (uint32_t i = 0; i < client->n; i++) {
-		if (kind != TREASURY_RECORD || treasury_has_record(state_of(outside, client, client->n), session, epoch, i)) {
+	for (uint32_t k = 0; k < treasury->roll->n_known; k++) {
+		const uint32_t i = treasury_known(treasury, k);
+		if (kind != TREASURY_RECORD || treasury_has_record(treasury, session, epoch, i)) {
 			parts[n++] = (struct treasury_part){.who = i, .epoch = epoch};
 		}
 	}
@@ -190,9 +193,6 @@ bool treasury_client_open(struct outside *outside, void *state, char error[256])
 		.n = settings->population > 0 ? settings->population : outside_n_validators(outside),
 	};
 	client->wallets = arena_array(outside_arena(outside), struct wallet, client->n + 1);
-	for (uint32_t i = 0; i < client->n; i++) {
-		client->wallets[i].claims = arena_array(outside_arena(outside), struct treasury_part, settings->claims);
-	}
 	client->newest = arena_array(outside_arena(outside), transaction_id, outside_n_validators(outside));
 	client->failures = arena_array(outside_arena(outside), struct session_failure, settings->sessions);
 	outside_hold(outside);
@@ -262,7 +262,8 @@ static void handle_epoch(struct outside *outside, struct treasury_client *client
 	if (client->n_recorded > n_before && client->n_transactions == n_transactions) {
 		outside_awaits(outside, outside_now(outside)); /* an epoch without a session is no stall */
 	}
-	for (uint32_t i = 0; i < client->n; i++) {
+	for (uint32_t k = 0; k < treasury->roll->n_known; k++) {
+		const uint32_t i = treasury_known(treasury, k);
 		if (client->wallets[i].n_claims > 0 && treasury->epochs.now >= client->wallets[i].claim_at) {
 			claim_pending(outside, client, i);
 		}
@@ -280,9 +281,13 @@ static void handle_epoch(struct outside *outside, struct treasury_client *client
 static void claim_shares(struct outside *outside, struct treasury_client *client, uint64_t session)
 {
 	const struct treasury *treasury = state_of(outside, client, client->n);
-	for (uint32_t i = 0; i < client->n; i++) {
+	for (uint32_t k = 0; k < treasury->roll->n_known; k++) {
+		const uint32_t i = treasury_known(treasury, k);
 		struct wallet *wallet = &client->wallets[i];
 		if (treasury_share(treasury, session, i)[SHARE_OWED] > 0) {
+			if (wallet->claims == NULL) {
+				wallet->claims = arena_array(outside_arena(outside), struct treasury_part, client->settings->claims);
+			}
 			if (wallet->n_claims == 0) {
 				wallet->claim_at = treasury->epochs.now + (uint64_t)client->settings->claim_epochs / 2;
 			}
@@ -334,9 +339,11 @@ static bool is_temporary(enum treasury_reject reject)
 /* Does the operator or a validator that keeps the protocol wait for a transaction? Others may never send theirs. */
 static bool is_awaited(const struct outside *outside, const struct treasury_client *client)
 {
+	if (client->settings->population > 0) {
+		return client->n_pending > 0;
+	}
 	for (uint32_t i = 0; i <= client->n; i++) {
-		if (client->wallets[i].n_pending > 0 &&
-			(i == client->n || client->settings->population > 0 || !outside_lies(outside, i))) {
+		if (client->wallets[i].n_pending > 0 && (i == client->n || !outside_lies(outside, i))) {
 			return true;
 		}
 	}
@@ -350,9 +357,12 @@ static void finish(struct outside *outside, struct treasury_client *client, cons
 		claim_shares(outside, client, transaction->command.subject);
 	}
 	client->wallets[transaction->command.identity].n_pending--;
-	bool recorded = client->n_recorded == state_of(outside, client, client->n)->n_epochs;
+	client->n_pending--;
+	const struct treasury *treasury = state_of(outside, client, client->n);
+	bool recorded = client->n_recorded == treasury->n_epochs;
 	bool rest = recorded && !is_awaited(outside, client);
-	for (uint32_t i = 0; i < client->n && rest; i++) {
+	for (uint32_t k = 0; k < treasury->roll->n_known && rest; k++) {
+		const uint32_t i = treasury_known(treasury, k);
 		claim_pending(outside, client, i);
 	}
 	if (recorded && !client->over && !is_awaited(outside, client)) {
@@ -388,6 +398,15 @@ static void retry_or_give_up(struct outside *outside, struct treasury_client *cl
 	outside_at(outside, wallet->from, wake(WAKE_WALLET, who, 1));
 }
 
+static void send_all_ready(struct outside *outside, struct treasury_client *client)
+{
+	const struct treasury *treasury = state_of(outside, client, client->n);
+	for (uint32_t k = 0; k < treasury->roll->n_known; k++) {
+		send_ready(outside, client, treasury_known(treasury, k));
+	}
+	send_ready(outside, client, client->n);
+}
+
 void treasury_client_wake(struct outside *outside, void *state, uint64_t what)
 {
 	struct treasury_client *client = state;
@@ -399,8 +418,8 @@ void treasury_client_wake(struct outside *outside, void *state, uint64_t what)
 	switch (what >> 56) {
 	case WAKE_EPOCH:
 		epochs_happen(outside, &client->gateways);
-		for (uint32_t i = 0; i <= client->n && client->settings->pause_ns[0] != SIM_NEVER; i++) {
-			send_ready(outside, client, i); /* a pause may be over */
+		if (client->settings->pause_ns[0] != SIM_NEVER) {
+			send_all_ready(outside, client); /* a pause may be over */
 		}
 		break;
 	case WAKE_WALLET:

@@ -48,6 +48,7 @@ struct treasury_client {
 	struct epoch_gateways gateways;
 	struct wallet *wallets; /* by account */
 	uint32_t n, n_transactions;
+	uint32_t n_pending;               /* of all wallets */
 	uint64_t n_recorded, n_withdrawn; /* epochs, sessions */
 	struct session_failure *failures; /* by session */
 	transaction_id *newest;           /* by validator: the newest transaction that it has executed */

@@ -29,8 +29,9 @@ const struct cells *treasury_epoch(struct treasury *treasury, uint64_t epoch)
 	}
 	struct cells *cells = &treasury->per_epoch[epoch];
 	if (cells->all == NULL) {
-		*cells = treasury_cells(treasury, BLOCK_EPOCH, epoch, treasury_counts_at(treasury, treasury->n_trainings, 0));
+		*cells = treasury_cells(treasury, BLOCK_EPOCH, epoch, 0);
 	}
+	holdings_reach(&treasury->holdings, cells, (size_t)treasury->roll->n_places * treasury->n_trainings * EPOCH_CELLS);
 	return cells;
 }
 
@@ -55,14 +56,14 @@ static enum treasury_reject move(
 	return TREASURY_FINE;
 }
 
-static size_t account(uint32_t who, enum treasury_account cell)
+static size_t account(const struct treasury *treasury, uint32_t who, enum treasury_account cell)
 {
-	return (size_t)who * ACCOUNT_CELLS + cell;
+	return treasury_place(treasury, who) * ACCOUNT_CELLS + cell;
 }
 
-static size_t share(uint32_t who, unsigned cell)
+static size_t share(const struct treasury *treasury, uint32_t who, unsigned cell)
 {
-	return SESSION_CELLS + (size_t)who * SHARE_CELLS + cell;
+	return SESSION_CELLS + treasury_place(treasury, who) * SHARE_CELLS + cell;
 }
 
 static bool is_registered(const struct treasury *treasury, uint32_t who)
@@ -85,9 +86,10 @@ bool treasury_takes_part(const struct treasury *treasury, uint64_t session, uint
 
 bool treasury_has_record(const struct treasury *treasury, uint64_t session, uint64_t epoch, uint32_t who)
 {
-	const money *cells = treasury->per_epoch[epoch].all;
+	const struct cells *cells = &treasury->per_epoch[epoch];
 	if (treasury->settings->population > 0) {
-		return cells != NULL && cells[treasury_counts_at(treasury, 0, who) + COUNT_UP] > 0;
+		const size_t at = treasury_counts_at(treasury, 0, who) + COUNT_UP;
+		return at < cells->n && cell_of(cells, at) > 0;
 	}
 	return session_has(treasury->settings, session, who);
 }
@@ -124,13 +126,13 @@ static enum treasury_reject create(struct treasury *treasury, const struct cells
 
 static enum treasury_reject register_participant(struct treasury *treasury, uint32_t who)
 {
-	if (who >= treasury->n) {
+	if (who >= treasury->n || !treasury_has_account(treasury, who)) {
 		return TREASURY_STRANGER;
 	}
 	if (is_registered(treasury, who)) {
 		return TREASURY_TWICE;
 	}
-	treasury_set(treasury, &treasury->accounts, account(who, ACCOUNT_REGISTERED), 1);
+	treasury_set(treasury, &treasury->accounts, account(treasury, who, ACCOUNT_REGISTERED), 1);
 	treasury_set(treasury, &treasury->totals, TOTAL_REGISTERED, cell_of(&treasury->totals, TOTAL_REGISTERED) + 1);
 	return TREASURY_FINE;
 }
@@ -161,12 +163,12 @@ static enum treasury_reject record(
 	}
 	treasury_set(treasury, epoch, at + EPOCH_RECORDED, recorded | bit);
 	for (unsigned i = 0; i < COUNTS; i++) {
-		money sum = cell_of(session, share(part->who, i));
+		money sum = cell_of(session, share(treasury, part->who, i));
 		if (!money_add(&sum, cell_of(epoch, (i == COUNT_UP ? at : paid_at) + i))) {
 			return TREASURY_OVERFLOW;
 		}
-		if (sum != cell_of(session, share(part->who, i))) {
-			treasury_set(treasury, session, share(part->who, i), sum);
+		if (sum != cell_of(session, share(treasury, part->who, i))) {
+			treasury_set(treasury, session, share(treasury, part->who, i), sum);
 		}
 	}
 	return TREASURY_FINE;
@@ -212,11 +214,12 @@ static bool divide_in_context(
 static enum treasury_reject pay_out(
 	struct treasury *treasury, const struct cells *session, uint64_t number, struct arena *scratch)
 {
-	uint32_t n = 0, *who = arena_array(scratch, uint32_t, treasury->n);
-	struct merit *merits = arena_array(scratch, struct merit, treasury->n);
-	bool *flagged = arena_array(scratch, bool, treasury->n);
-	money *amounts = arena_array(scratch, money, treasury->n);
-	for (uint32_t i = 0; i < treasury->n; i++) {
+	uint32_t n = 0, *who = arena_array(scratch, uint32_t, treasury->roll->n_known);
+	struct merit *merits = arena_array(scratch, struct merit, treasury->roll->n_known);
+	bool *flagged = arena_array(scratch, bool, treasury->roll->n_known);
+	money *amounts = arena_array(scratch, money, treasury->roll->n_known);
+	for (uint32_t k = 0; k < treasury->roll->n_known; k++) {
+		const uint32_t i = treasury_known(treasury, k);
 		if (treasury_counts(treasury, i) && treasury_takes_part(treasury, number, i)) {
 			struct contribution contribution = treasury_contribution(treasury, number, i);
 			who[n] = i;
@@ -237,10 +240,10 @@ static enum treasury_reject pay_out(
 	}
 	enum treasury_reject reject = TREASURY_FINE;
 	for (uint32_t i = 0; i < n && reject == TREASURY_FINE; i++) {
-		treasury_set(treasury, session, share(who[i], SHARE_FLAGGED), flagged[i]);
-		treasury_set(treasury, session, share(who[i], SHARE_AMOUNT), amounts[i]);
+		treasury_set(treasury, session, share(treasury, who[i], SHARE_FLAGGED), flagged[i]);
+		treasury_set(treasury, session, share(treasury, who[i], SHARE_AMOUNT), amounts[i]);
 		/* If a strategy gives out more than the pool, this move is refused. */
-		reject = move(treasury, session, SESSION_POOL, session, share(who[i], SHARE_OWED), amounts[i]);
+		reject = move(treasury, session, SESSION_POOL, session, share(treasury, who[i], SHARE_OWED), amounts[i]);
 	}
 	return reject;
 }
@@ -266,12 +269,12 @@ static enum treasury_reject claim(struct treasury *treasury, uint32_t who, uint6
 	if (!is_registered(treasury, who)) {
 		return TREASURY_STRANGER;
 	}
-	if (cell_of(session, share(who, SHARE_CLAIMED)) != 0) {
+	if (cell_of(session, share(treasury, who, SHARE_CLAIMED)) != 0) {
 		return TREASURY_TWICE;
 	}
-	treasury_set(treasury, session, share(who, SHARE_CLAIMED), 1);
-	return move(treasury, session, share(who, SHARE_OWED), &treasury->accounts, account(who, ACCOUNT_BALANCE),
-		cell_of(session, share(who, SHARE_OWED)));
+	treasury_set(treasury, session, share(treasury, who, SHARE_CLAIMED), 1);
+	return move(treasury, session, share(treasury, who, SHARE_OWED), &treasury->accounts,
+		account(treasury, who, ACCOUNT_BALANCE), cell_of(session, share(treasury, who, SHARE_OWED)));
 }
 
 /* Moves a part of the stake of a participant flagged in this session to the operator, once. */
@@ -283,10 +286,10 @@ static enum treasury_reject slash(struct treasury *treasury, const struct cells 
 	if (!is_registered(treasury, who)) {
 		return TREASURY_STRANGER;
 	}
-	if (cell_of(session, share(who, SHARE_FLAGGED)) == 0) {
+	if (cell_of(session, share(treasury, who, SHARE_FLAGGED)) == 0) {
 		return TREASURY_INNOCENT;
 	}
-	if (cell_of(session, share(who, SHARE_SLASHED)) != 0) {
+	if (cell_of(session, share(treasury, who, SHARE_SLASHED)) != 0) {
 		return TREASURY_TWICE;
 	}
 	money part;
@@ -294,9 +297,9 @@ static enum treasury_reject slash(struct treasury *treasury, const struct cells 
 	if (!money_share(treasury_account(treasury, who)[ACCOUNT_STAKE], millionths, MILLION, &part)) {
 		return TREASURY_OVERFLOW;
 	}
-	treasury_set(treasury, session, share(who, SHARE_SLASHED), 1);
-	return move(treasury, &treasury->accounts, account(who, ACCOUNT_STAKE), &treasury->accounts,
-		account(treasury->n, ACCOUNT_BALANCE), part);
+	treasury_set(treasury, session, share(treasury, who, SHARE_SLASHED), 1);
+	return move(treasury, &treasury->accounts, account(treasury, who, ACCOUNT_STAKE), &treasury->accounts,
+		account(treasury, treasury->n, ACCOUNT_BALANCE), part);
 }
 
 /* Returns unclaimed shares and the remainder of the division to the operator; from a session without a calculation, the
@@ -311,11 +314,12 @@ static enum treasury_reject withdraw(struct treasury *treasury, const struct cel
 	if ((money)treasury->epochs.now < from + treasury->settings->claim_epochs) {
 		return TREASURY_TOO_EARLY;
 	}
-	size_t to = account(treasury->n, ACCOUNT_BALANCE);
+	size_t to = account(treasury, treasury->n, ACCOUNT_BALANCE);
 	enum treasury_reject reject = move(
 		treasury, session, SESSION_POOL, &treasury->accounts, to, cell_of(session, SESSION_POOL));
-	for (uint32_t i = 0; i < treasury->n && reject == TREASURY_FINE; i++) {
-		size_t owed = share(i, SHARE_OWED);
+	for (uint32_t k = 0; k < treasury->roll->n_known && reject == TREASURY_FINE; k++) {
+		const uint32_t i = treasury_known(treasury, k);
+		size_t owed = share(treasury, i, SHARE_OWED);
 		if (cell_of(session, owed) != 0) {
 			reject = move(treasury, session, owed, &treasury->accounts, to, cell_of(session, owed));
 		}
@@ -349,12 +353,12 @@ static enum treasury_reject apply_part(
 	case TREASURY_SLASH:
 		return slash(treasury, session, part->who);
 	case TREASURY_POOL:
-		return !is_open(session)
-			? TREASURY_NO_SESSION
-			: move(treasury, &treasury->accounts, account(who, ACCOUNT_BALANCE), session, SESSION_POOL, part->amount);
+		return !is_open(session) ? TREASURY_NO_SESSION
+								 : move(treasury, &treasury->accounts, account(treasury, who, ACCOUNT_BALANCE), session,
+									   SESSION_POOL, part->amount);
 	case TREASURY_STAKE:
-		return move(treasury, &treasury->accounts, account(who, ACCOUNT_BALANCE), &treasury->accounts,
-			account(who, ACCOUNT_STAKE), part->amount);
+		return move(treasury, &treasury->accounts, account(treasury, who, ACCOUNT_BALANCE), &treasury->accounts,
+			account(treasury, who, ACCOUNT_STAKE), part->amount);
 	default:
 		return TREASURY_REVERTED;
 	}

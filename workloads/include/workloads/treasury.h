@@ -14,6 +14,7 @@
  *
  * With a population, its clients have the accounts instead of the validators. A client is present in the epochs in which it
  * contributes. Only these are recorded, and the first record registers it, so that the transactions follow the cohorts.
+ * A client gets its cells with its first contribution, so that time and memory follow them too.
  *
  * All money is in cells that change only in treasury_set (workloads/holdings.h). */
 #ifndef WORKLOADS_TREASURY_H
@@ -104,8 +105,18 @@ struct treasury_waiting {
 	struct command command;
 };
 
+/* The participants that have cells, which all replicas of a run share. Unless clients take part without a stake, these are all, and each one's place
+ * is its number. Otherwise, place 0 stands for all clients without cells, and never changes. */
+struct treasury_roll {
+	uint32_t *places; /* by account; NULL: all have cells */
+	uint32_t *known;  /* without the operator */
+	uint32_t n_places, n_known;
+	bool is_sorted;
+};
+
 struct treasury {
 	struct treasury_shared *shared;
+	struct treasury_roll *roll;
 	struct epochs epochs;
 	struct holdings holdings;
 	struct cells totals, accounts;
@@ -129,20 +140,33 @@ struct treasury {
 #define CREDIT_UNITS 1e12
 enum treasury_recall { RECALL_DIVISIONS, RECALL_DIGEST, RECALL_CELLS };
 
+static inline size_t treasury_place(const struct treasury *treasury, uint32_t who)
+{
+	return treasury->roll->places == NULL ? who : treasury->roll->places[who];
+}
+
+static inline bool treasury_has_account(const struct treasury *treasury, uint32_t who)
+{
+	return who <= treasury->n && (treasury->roll->places == NULL || treasury->roll->places[who] != 0);
+}
+
+/* The k-th of the roll's n_known participants, in ascending order. */
+uint32_t treasury_known(const struct treasury *treasury, uint32_t k);
+
 static inline money *treasury_account(const struct treasury *treasury, uint32_t who)
 {
-	return &treasury->accounts.all[(size_t)who * ACCOUNT_CELLS];
+	return &treasury->accounts.all[treasury_place(treasury, who) * ACCOUNT_CELLS];
 }
 
 static inline money *treasury_share(const struct treasury *treasury, uint64_t session, uint32_t who)
 {
-	return &treasury->sessions[session].all[SESSION_CELLS + (size_t)who * SHARE_CELLS];
+	return &treasury->sessions[session].all[SESSION_CELLS + treasury_place(treasury, who) * SHARE_CELLS];
 }
 
 /* The first of a participant's cells in an epoch. */
 static inline size_t treasury_counts_at(const struct treasury *treasury, uint32_t training, uint32_t who)
 {
-	return ((size_t)training * treasury->n + who) * EPOCH_CELLS;
+	return (treasury_place(treasury, who) * treasury->n_trainings + training) * EPOCH_CELLS;
 }
 
 /* The gas that the command takes at this replica now. */
