@@ -23,6 +23,9 @@
  * use fewer. Cost: about 250 decisions with the default settings, 3 for each honest row, and 40 to 120 for
  * each cut and local maximum.
  *
+ * `search: quick` is for long vectors. It tries only s = 1/4, 1/2, ... and `reach` in both directions, and six golden sections
+ * around the best of these: 21 decisions with the default settings.
+ *
  * Sources: the principle of an adversary that optimises against a known rule: [fang2020], section 3; golden section:
  * Kiefer, Sequential Minimax Search for a Maximum, Proceedings of the AMS 4(3), 1953. */
 #include "base/sort_order.h"
@@ -37,15 +40,20 @@
 #define OCTAVE_MIN (-6)
 #define HALVINGS_MAX 50
 #define SECTIONS_MAX 50
+#define QUICK_OCTAVE_MIN (-2)
+#define QUICK_SECTIONS 6
 #define PEAK_SHARE 0.5             /* lower local maxima are not refined */
 #define SECTION 0.3819660112501051 /* (3 - sqrt 5) / 2 */
 #define SD_SHARE 1e-6
 #define AT_REACH 1e-9 /* relative tolerance for rounding, to recognise a result at `reach` */
 
+enum { SEARCH_THOROUGH, SEARCH_QUICK };
+
 struct attack_adaptive {
 	struct attack_common common;
 	double reach;
 	int64_t steps;
+	int search;
 };
 
 /* A shift that has been evaluated. */
@@ -200,9 +208,9 @@ static void bisect_regime(struct search *search, struct point from, struct point
 }
 
 /* Golden section around `best`, which is better than both neighbours. The function need not be smooth. */
-static void refine(struct search *search, struct point below, struct point best, struct point above)
+static void refine(struct search *search, struct point below, struct point best, struct point above, int n_sections)
 {
-	for (int i = 0; i < SECTIONS_MAX; i++) {
+	for (int i = 0; i < n_sections; i++) {
 		bool up = above.shift - best.shift > best.shift - below.shift;
 		double end = up ? above.shift : below.shift;
 		double shift = best.shift + SECTION * (end - best.shift);
@@ -234,7 +242,7 @@ static void refine_between(struct search *search)
 		struct point above = search->points[i + 1];
 		if (here.displacement > below.displacement && here.displacement > above.displacement &&
 			here.displacement > search->displacement * PEAK_SHARE) {
-			refine(search, below, here, above);
+			refine(search, below, here, above, SECTIONS_MAX);
 		}
 	}
 }
@@ -251,6 +259,21 @@ static void search_shifts(struct search *search, const struct attack_adaptive *a
 			attempt_both(search, attack->reach);
 		}
 		refine_between(search);
+	}
+}
+
+static void search_quickly(struct search *search, double reach)
+{
+	for (int octave = QUICK_OCTAVE_MIN; ldexp(1, octave) < reach; octave++) {
+		attempt_both(search, ldexp(1, octave));
+	}
+	attempt_both(search, reach);
+	sort_stable(search->points, search->n_points, sizeof(*search->points), by_shift);
+	for (size_t i = 1; i + 1 < search->n_points; i++) {
+		if (search->points[i].shift == search->shift) {
+			refine(search, search->points[i - 1], search->points[i], search->points[i + 1], QUICK_SECTIONS);
+			return;
+		}
 	}
 }
 
@@ -283,9 +306,13 @@ static void adaptive_craft(const void *settings, const struct craft_view *view, 
 	if (!decide(&search, search.baseline)) {
 		memcpy(search.baseline, search.mean, dims * sizeof(*search.baseline));
 	}
-	candidates_of_rows(view, faulty_rows(&search), attempt_rows, &search);
-	candidates_of_attacks(view, faulty_rows(&search), attempt_rows, &search);
-	search_shifts(&search, attack);
+	if (attack->search == SEARCH_QUICK) {
+		search_quickly(&search, attack->reach);
+	} else {
+		candidates_of_rows(view, faulty_rows(&search), attempt_rows, &search);
+		candidates_of_attacks(view, faulty_rows(&search), attempt_rows, &search);
+		search_shifts(&search, attack);
+	}
 	if (view->at_reach != NULL) {
 		*view->at_reach = fabs(search.shift) >= attack->reach * (1 - AT_REACH);
 	}
@@ -297,10 +324,14 @@ static const struct param params[] = {
 	{PARAM(REAL, "reach", struct attack_adaptive, reach), .flags = PARAM_EXCLUDE_MIN, .max = 1e9, .fallback = "10",
 		.help = "largest shift tried, in standard deviations of the honest predictions; the attack also tries the "
 				"values of other attacks, without this limit"},
-	{PARAM(INT, "steps", struct attack_adaptive, steps), RANGE(1, 10000), .fallback = "8",
+	{PARAM(INT, "steps", struct attack_adaptive, steps), RANGE(1, 10000), .fallback = "8", .when = "search = thorough",
 		.help =
 			"number of shifts tried for each doubling of the shift, from 1/64 standard deviation on; rounded down to a "
 			"power of 2"},
+	{PARAM(CHOICE, "search", struct attack_adaptive, search), .choices = "thorough|quick", .fallback = "thorough",
+		.facts = "tries hundreds of decisions if search = thorough, tries some decisions if search = quick",
+		.help =
+			"thorough: tries hundreds of shifts, and the values of other attacks; quick: tries about 20 shifts, which is weaker but suits large models"},
 	PARAM_END,
 };
 

@@ -189,10 +189,11 @@ def measure(synod: str, case: Case, precision: str, n_repeats: int, x: Array, y:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("synod", type=os.path.abspath)
+    parser.add_argument("synod")
     parser.add_argument("cases", nargs="*", help="mnist, clients or ring; by default all")
     parser.add_argument("--repeat", type=int, default=3)
     options = parser.parse_intermixed_args()
+    options.synod = os.path.abspath(options.synod)
     if int(np.__version__.split(".")[0]) < 2:
         parser.error("the comparison needs NumPy 2 with OpenBLAS: see --help")
     x, y = synthetic(ROWS, FEATURES)

@@ -235,6 +235,7 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 {
 	if (part_has(&workload_registry, &scenario->workload, "offers gradients")) {
 		warn_of_training(scenario, root, take, context);
+		slow_training_caution(scenario, root, take, context);
 	}
 	warn_of_no_faulty(scenario, root, take, context);
 	warn_of_small_sessions(scenario, root, take, context);

@@ -10,6 +10,10 @@ typedef void (*caution_taker)(const void *context, const char *subject, struct p
 /* Passes on the warnings about one valid point. */
 void cautions_find(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
 
+/* slow_training.c */
+void slow_training_caution(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context);
+
 /* exchange.c: passes on each of the scenario's keys that an exchange of values can ignore. `why` NULL: it has an effect here. */
 typedef void (*ignored_taker)(const void *context, const struct key_path *path, struct place place, const char *why);
 void exchange_find_ignored(

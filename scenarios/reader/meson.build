@@ -44,6 +44,7 @@ scenarios_sources = files(
   'sweep_design.c',
   'ranges.c',
   'search.c',
+  'slow_training.c',
   'input_columns.c',
   'table_files.c',
   'table_statement.c',

@@ -63,6 +63,18 @@ TEST(test_adaptive_stays_just_inside)
 	assert_false(at_reach);
 }
 
+TEST(the_quick_search_comes_near_the_bound)
+{
+	SCOPED(fixture, f) = {0};
+	static const double honest[] = {.9, 1, 1.1, 1}, bounds[] = {.22, .3, .45, .6};
+	for (size_t i = 0; i < sizeof(bounds) / sizeof(bounds[0]); i++) {
+		struct craft_view view = view_make(&f, honest, 4, 2, 1);
+		view.defence = &(struct craft_defence){bounded_mean, &bounds[i]};
+		const double lie = craft(&f, attack_make(&f, "adaptive search=quick"), view)[0];
+		assert_near(fabs(lie - 1), .95 * bounds[i], .05 * bounds[i]);
+	}
+}
+
 static bool middle(const void *context, const double *values, uint32_t n, uint32_t dims, double *out, bool *accepted)
 {
 	double copy[64];

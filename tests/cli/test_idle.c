@@ -205,6 +205,24 @@ TEST(parts_that_mislead_in_training)
 		"monitor: `page-hinkley` also accuses honest nodes in training");
 }
 
+TEST(parts_that_slow_a_training)
+{
+#define LARGE "validators: 16\nworkload: {kind: fltrain, model: mlp, hidden: 2000"
+	expect(
+		"printf '" LARGE
+		"}\nattacks: [{kind: adaptive, count: 2}]\naggregator: crh\nrewards: proportional\n' >s.yaml; $SYNOD check s.yaml -q 2>out && "
+		"grep 'adaptive. is slow.* 39 minutes.*search: quick' out && grep 'crh. is slow' out && grep 'proportional. is slow' out && ! grep evaluate_every out",
+		0, NULL);
+	expect("printf '" LARGE
+		   ", test_rows: 1500}\n' >s.yaml; $SYNOD check s.yaml -q 2>&1 | grep 'is slow.*evaluate_every'",
+		0, NULL);
+	expect("$SYNOD check s.yaml -q --set workload.evaluate_every=10 2>out && ! grep 'is slow' out", 0, NULL);
+	expect(
+		"printf 'validators: 5\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: adaptive, count: 1}]\n' >s.yaml; $SYNOD check s.yaml -q 2>out && ! grep 'is slow' out",
+		0, NULL);
+	expect("$SYNOD check s.yaml -q --set aggregator=geometric-median 2>&1 | grep 'is slow'", 0, NULL);
+}
+
 TEST(rules_that_assume_no_liar)
 {
 	only_first_is_noted("validators: 3\nfaulty: 1\nworkload: dimweight\naggregator: {kind: @}", "multi-krum", "median",

@@ -345,7 +345,8 @@ const struct aggregator aggregator_geometric_median = {
 		.summary =
 			"point with the smallest total distance to the predictions; for numbers, the median (Vardi, Zhang 2000)",
 		.finish = aggregator_finish,
-		.facts = "has breakdown point 1/2, is the median of single numbers if before = none and iterations = none"},
+		.facts =
+			"has breakdown point 1/2, converges slowly near a report if iterations = none, is the median of single numbers if before = none and iterations = none"},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = geometric_median_aggregate,

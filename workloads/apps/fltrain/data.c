@@ -96,7 +96,7 @@ bool data_look(
 	return look_at_file(settings->table, numbers, n_classes, error);
 }
 
-static uint32_t count_rows(const struct data_settings *settings)
+uint32_t data_n_rows(const struct data_settings *settings)
 {
 	if (settings->table == &synthetic_table) {
 		return (uint32_t)settings->rows;
@@ -165,7 +165,7 @@ static bool check_test_file(const struct data_settings *settings, bool numbers, 
 
 bool data_check_test(const struct data_settings *settings, bool numbers, const char **param, char error[256])
 {
-	uint32_t n = count_rows(settings); /* 0: the program has not told it yet */
+	uint32_t n = data_n_rows(settings); /* 0: the program has not told it yet */
 	*param = "test_rows";
 	if (settings->test_rows > 0 && settings->test_table != NULL) {
 		snprintf(error, 256, "cannot be used with `test_data`, whose rows all test the model");
@@ -521,7 +521,7 @@ void data_make(struct data *data, const struct data_settings *settings, bool num
 	data->settings = *settings;
 	data->x = data->means = NULL;
 	data->singles = NULL;
-	data->n = count_rows(settings) + (settings->test_table == NULL ? 0 : (uint32_t)settings->test_table->n_rows);
+	data->n = data_n_rows(settings) + (settings->test_table == NULL ? 0 : (uint32_t)settings->test_table->n_rows);
 	data->y = arena_array(arena, double, data->n);
 	if (settings->table == &digits_table) {
 		read_digits(data, arena);

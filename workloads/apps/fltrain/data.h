@@ -72,6 +72,8 @@ bool data_look(
 	const struct data_settings *settings, bool numbers, uint32_t *n_features, uint32_t *n_classes, char error[256]);
 /* Do the settings of the test rows fit the data? False, with a key and a sentence. */
 bool data_check_test(const struct data_settings *settings, bool numbers, const char **param, char error[256]);
+/* The rows of `data`; 0: the program has not told them yet. */
+uint32_t data_n_rows(const struct data_settings *settings);
 /* The number of test rows, if the data have n rows. */
 uint32_t data_n_test_rows(const struct data_settings *settings, uint32_t n);
 /* Creates the data. The result depends only on the settings and the seed. */

@@ -51,6 +51,19 @@ static double memory_bytes(const struct fltrain *fltrain, double n_validators)
 	return 16. * numbers(fltrain) * (n_kinds * n_validators + 8) * (double)fltrain->sessions;
 }
 
+static void estimate_work(struct fltrain *fltrain, double n_seats)
+{
+	struct training_work *work = &fltrain->work;
+	const uint32_t n_rows = data_n_rows(&fltrain->data);
+	const double in_shard = n_rows / (fltrain->population > 0 ? (double)fltrain->population : n_seats);
+	work->n_rounds = (double)(fltrain->rounds * fltrain->sessions);
+	work->n_trained_rows = n_seats * (double)fltrain->local_steps *
+		(work->minibatch > 0 ? fmin((double)work->minibatch, in_shard) : in_shard);
+	if (!fltrain->reputation) { /* which needs all tests */
+		work->n_tested_rows = data_n_test_rows(&fltrain->data, n_rows) / (double)fltrain->evaluate_every;
+	}
+}
+
 static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	struct fltrain *fltrain = settings;
@@ -130,6 +143,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		return false;
 	}
 	fltrain->store.wait_ns = store_wait_ns(fltrain, shape->n_validators);
+	estimate_work(fltrain, (double)n);
 	common->memory_bytes = memory_bytes(fltrain, shape->n_validators);
 	return data_check_test(&fltrain->data, fltrain_predicts_numbers(fltrain), param, error) &&
 		named_shards_check(fltrain, shape->n_validators, param, error);
@@ -317,7 +331,8 @@ static const struct param params[] = {
 		.help = "momentum: weight of the old value in the running mean of gradients that each node sends"},
 	INT("local_steps", local_steps, 1, 4096, "1",
 		"number of local steps per round; each node sends the sum of its steps"),
-	INT("minibatch", minibatch, 0, 1e6, "16", "rows drawn for each local step; 0: all rows of the node"),
+	{PARAM(INT, "minibatch", struct fltrain, work.minibatch), RANGE(0, 1e6), .fallback = "16",
+		.facts = "has the work of a training", .help = "rows drawn for each local step; 0: all rows of the node"},
 	CHOICE("compression", compression, "none|top-k|8-bit", "none",
 		"top-k: send only the largest values and add the rest to the next gradient; 8-bit: round each value to one of "
 		"255 levels"),

@@ -23,6 +23,7 @@
 #include "workloads/rules.h"
 #include "workloads/quorum_share.h"
 #include "workloads/quorums.h"
+#include "workloads/training_work.h"
 #include "workloads/workload.h"
 #include "workloads/rule_context.h"
 
@@ -41,7 +42,8 @@ struct fltrain {
 	struct data_settings data; /* its n_nodes and seed are the run's */
 	struct plugin_value model; /* a struct training_model */
 	int optimiser, compression, test;
-	int64_t hidden, rounds, local_steps, minibatch, patience, staleness;
+	int64_t hidden, rounds, local_steps, patience, staleness;
+	struct training_work work;
 	int64_t stake, stake_min;
 	double rate, clip, worker_momentum, top;
 	struct quorum_share share;

@@ -1,0 +1,92 @@
+/* Warns of parts that make a training slow. The times are rough: `./dev costs` and `./dev training` measure them. */
+#include "cautions.h"
+
+#include "attacks/attack.h"
+#include "base/facts.h"
+#include "scenarios/parts.h"
+#include "scenarios/population.h"
+#include "workloads/app.h"
+#include "workloads/rewards.h"
+#include "workloads/rules.h"
+#include "workloads/training_work.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define RULE_S 7e-9     /* of a robust rule, for each number of each gradient */
+#define TEST_S 8e-11    /* for each weight and row */
+#define SLOW_SEARCH_S 3 /* of a round in which an attack seeks the rows for which its rule converges slowly */
+#define NOTED_S 2.5     /* a part that takes less in a whole run gets no warning */
+
+struct cost {
+	double round_s;
+	const char *advice;
+};
+
+/* `rule_s` is the time of one aggregation. */
+static struct cost cost_of(const struct scenario *scenario, const struct scenario_part *part, double rule_s)
+{
+	const struct registry *registry = part->kind->registry;
+	if (registry == &attack_registry &&
+		attack_number(part->value.settings, attack_n_candidates(scenario, part->index)) == 0) {
+		return (struct cost){0};
+	}
+	if (plugin_declares(&part->value, "tries hundreds of decisions")) {
+		const bool stalls = plugin_declares(&scenario->aggregator, "converges slowly near a report");
+		return (struct cost){700 * rule_s + (stalls ? SLOW_SEARCH_S : 0),
+			"`search: quick` is about 30 times as fast, but moves the aggregate up to 30 % less far"};
+	}
+	if (plugin_declares(&part->value, "tries some decisions")) {
+		return (struct cost){20 * rule_s, "`alie` needs no search"};
+	}
+	if (registry == &reward_registry) {
+		return (struct cost){scenario_n_reporters(scenario) * rule_s,
+			"rewards repeat the aggregation for each gradient, so fewer nodes or a smaller `workload.cohort` help most"};
+	}
+	const bool sees_gradients = registry == &attack_registry || registry == &aggregator_registry ||
+		registry == &scorer_registry;
+	if (sees_gradients && part->value.plugin->self != 0) {
+		return (struct cost){
+			100 * rule_s, "a script reads the numbers one by one, so use a smaller `workload.model`, or a rule in C"};
+	}
+	return (struct cost){0};
+}
+
+static void describe(struct cost cost, double n_rounds, char *predicate, size_t size)
+{
+	const double run_s = cost.round_s * n_rounds;
+	const bool is_long = run_s > 120;
+	snprintf(predicate, size, "is slow in this training, and may add about %.0f %s to each run; %s",
+		is_long ? run_s / 60 : run_s, is_long ? "minutes" : "s", cost.advice);
+}
+
+void slow_training_caution(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
+	const struct app *app = (const void *)scenario->workload.plugin;
+	if (work == NULL || app->numbers == NULL) {
+		return;
+	}
+	const double n_weights = app->numbers(scenario->workload.settings), n_gradients = scenario_n_reporters(scenario);
+	const double n_rounds = scenario->stop.items > 0 ? fmin(work->n_rounds, (double)scenario->stop.items)
+													 : work->n_rounds;
+	char subject[120], predicate[240];
+	for (struct scenario_part part = {0}; part_next(scenario, &part);) {
+		const struct tree *tree = tree_get(root, part.kind->key);
+		const struct cost cost = cost_of(scenario, &part, RULE_S * n_gradients * n_weights);
+		if (tree != NULL && cost.round_s * n_rounds > NOTED_S) {
+			snprintf(subject, sizeof(subject), "%s: `%s`", part_key(&part).text, part.value.plugin->name);
+			describe(cost, n_rounds, predicate, sizeof(predicate));
+			take(context, subject, tree->place, predicate);
+		}
+	}
+	const double n_tested = work->n_tested_rows *
+		(plugin_declares(&scenario->protocol, "offers an exchange") ? n_gradients : 1);
+	const struct cost of_tests = {TEST_S * n_weights * n_tested,
+		"a larger `workload.evaluate_every` makes fewer tests, and trains the same model"};
+	if (n_tested > 4 * work->n_trained_rows && of_tests.round_s * n_rounds > NOTED_S) {
+		describe(of_tests, n_rounds, predicate, sizeof(predicate));
+		take(context, "workload: testing the model", tree_get(root, "workload")->place, predicate);
+	}
+}

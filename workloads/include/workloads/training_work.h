@@ -1,0 +1,14 @@
+/* The setting of a parameter that declares "has the work of a training". */
+#ifndef WORKLOADS_TRAINING_WORK_H
+#define WORKLOADS_TRAINING_WORK_H
+
+#include <stdint.h>
+
+struct training_work {
+	int64_t minibatch; /* the parameter itself */
+	/* The workload's `finish` sets the others. */
+	double n_rounds;
+	double n_trained_rows, n_tested_rows; /* in an average round: by all nodes, and for one model */
+};
+
+#endif
