@@ -66,6 +66,9 @@ struct exchange_user {
 	const struct plugin_value *aggregator;
 	struct stakes stakes;
 	uint32_t dims, value_bytes;
+	/* Above 0: each row holds so many floats, in the room of `dims` doubles. This needs a run without attacks, and a rule for which
+ * aggregator_takes_singles. */
+	uint32_t n_singles;
 	sim_time step_ns; /* before each round */
 	bool has_claims, classes;
 	/* Tells a rule what is known of the subject in this round, such as its time. NULL: the time is the present. */

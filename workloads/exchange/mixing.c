@@ -2,6 +2,7 @@
 #include "exchange.h"
 
 #include "items/held.h"
+#include "row_kernels.h"
 #include "select.h"
 
 #include "base/facts.h"
@@ -11,6 +12,14 @@
 
 #include <math.h>
 #include <string.h>
+
+static bool is_value(const struct exchange *exchange, const double *row)
+{
+	if (exchange->user.n_singles > 0) {
+		return kernels_single()->are_finite((const void *)row, exchange->user.n_singles);
+	}
+	return exchange->user.dims == 1 ? isfinite(*row) != 0 : kernels()->are_finite(row, exchange->user.dims);
+}
 
 /* --- The rule --- */
 
@@ -29,6 +38,7 @@ void mixing_start(struct exchange *exchange)
 		exchange->victim = NODE_NONE;
 		exchange->known = arena_array(arena, double, (size_t)exchange->n_validators * exchange->user.dims);
 	}
+	assert(exchange->user.n_singles == 0 || !outside_attacked(exchange->outside));
 	exchange->rule = *given;
 	exchange->averages = !exchange->settings->is_dolev && plugin_declares(given, "is a mean");
 	if (exchange->settings->is_dolev) {
@@ -118,6 +128,15 @@ static bool apply_rule(
 	if (exchange->trusted != NULL) {
 		*exchange->trusted = node;
 	}
+	if (exchange->user.n_singles > 0) {
+		const float **starts = arena_array(scratch, const float *, rows.n);
+		for (uint32_t i = 0; i < rows.n; i++) {
+			starts[i] = (const void *)rows.starts[i];
+		}
+		rows.dims = exchange->user.n_singles;
+		aggregator_apply_single(&exchange->rule, &rows, starts, n_faulty, (void *)out, scratch);
+		return true;
+	}
 	aggregator_apply(&exchange->rule, &rows, n_faulty, out, scratch);
 	return !isnan(*out);
 }
@@ -141,7 +160,7 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 		starts[rows.n] = values + (size_t)i * exchange->user.dims;
 		senders[rows.n] = speakers[i];
 		weights[rows.n] = exchange->victim_weights[speakers[i]];
-		accepted[i] = all_finite(starts[rows.n], exchange->user.dims);
+		accepted[i] = is_value(exchange, starts[rows.n]);
 		rows.n += accepted[i];
 	}
 	if (speakers[0] == exchange->victim) {
@@ -266,7 +285,7 @@ static void lie_about_models(
 	for (uint32_t i = 0; i < n; i++) {
 		const uint32_t sender = among[i] = received[i].sender;
 		memcpy(exchange->known + sender * dims, received[i].row, dims * sizeof(*exchange->known));
-		exchange->has_value[sender] = all_finite(received[i].row, exchange->user.dims);
+		exchange->has_value[sender] = is_value(exchange, received[i].row);
 		exchange->victim_weights[sender] = received[i].weight;
 		others_weight += i > 0 ? received[i].weight : 0;
 		speech.confidence[sender] = real_nan();
@@ -317,7 +336,7 @@ static void cancel_mixing(const struct exchange *exchange, uint32_t n, struct ar
 	const double *own = received[0].row;
 	double *pull = arena_array(scratch, double, dims);
 	for (uint32_t i = 1; i < n; i++) {
-		const bool pulls = epsilons[i] < 0 && all_finite(received[i].row, dims);
+		const bool pulls = epsilons[i] < 0 && is_value(exchange, received[i].row);
 		for (uint32_t k = 0; k < dims && pulls; k++) {
 			pull[k] += received[i].weight * (received[i].row[k] - own[k]);
 		}
@@ -374,7 +393,7 @@ static uint32_t gather(struct exchange *exchange, struct exchange_series *series
 	const uint32_t n_peers = around->n_senders, *peers = around->senders;
 	uint32_t n = 1;
 	const double *own = row_for(exchange, series, number, node, node);
-	if (exchange->attacks[node] && !all_finite(own, exchange->user.dims)) {
+	if (exchange->attacks[node] && !is_value(exchange, own)) {
 		own = round->values[node].row;
 	}
 	exchange->received[0] = (struct received){own, node, 1. / (1 + n_peers)};
@@ -395,11 +414,11 @@ static uint32_t complete(const struct exchange *exchange, const struct round_gra
 {
 	struct received *received = exchange->received;
 	const struct received own = received[0];
-	const bool has_own = all_finite(own.row, exchange->user.dims);
+	const bool has_own = is_value(exchange, own.row);
 	uint32_t n_kept = has_own;
 	double spare = 0; /* the own value's weight beyond an equal share; exactly 0 if all links weigh the same */
 	for (uint32_t i = 1; i < n; i++) {
-		if (all_finite(received[i].row, exchange->user.dims)) {
+		if (is_value(exchange, received[i].row)) {
 			spare += own.weight - received[i].weight;
 			received[n_kept++] = received[i];
 		}

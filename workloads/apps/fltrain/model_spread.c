@@ -5,14 +5,14 @@
 #include "nodes.h"
 #include "rows.h"
 
+#include "base/kernels.h"
 #include "sim/real.h"
 #include "workloads/outside.h"
 
 #include <math.h>
 
-struct evaluation evaluation_of(const struct fltrain_shared *shared, const double *weights)
+struct evaluation evaluation_of(const struct fltrain_shared *shared, struct version version)
 {
-	struct version version = {.weights = weights};
 	version_evaluate(shared, &version);
 	return version.evaluation;
 }
@@ -31,35 +31,51 @@ struct evaluation evaluation_divided(struct evaluation sum, double n)
 	return (struct evaluation){sum.loss / n, sum.accuracy / n, sum.worst / n, sum.backdoor / n};
 }
 
+/* The weights as doubles, which may need the room. */
+static const double *weights_of(const struct fltrain_shared *shared, const struct version *model, double *room)
+{
+	if (model->weights != NULL) {
+		return model->weights;
+	}
+	kernels()->from_floats(room, model->singles, shared->n_numbers);
+	return room;
+}
+
 /* Measures the distances of models that differ, and evaluates their mean. */
 static void compare_with_mean(
-	const struct fltrain_shared *shared, const double *const *models, uint32_t n, struct model_spread *spread)
+	const struct fltrain_shared *shared, const struct version *models, uint32_t n, struct model_spread *spread)
 {
 	struct arena scratch = {0};
 	const uint32_t dims = shared->n_numbers;
 	double *mean = arena_array(&scratch, double, dims), squares = 0;
-	rows_mean(&(struct rows){.n = n, .dims = dims, .starts = models}, NULL, mean);
+	double *room = arena_array(&scratch, double, dims);
 	for (uint32_t i = 0; i < n; i++) {
-		squares += row_distance2(models[i], mean, dims);
+		kernels()->add_multiple(mean, mean, 1, weights_of(shared, &models[i], room), dims);
+	}
+	kernels()->divide(mean, dims, n);
+	for (uint32_t i = 0; i < n; i++) {
+		squares += row_distance2(weights_of(shared, &models[i], room), mean, dims);
 	}
 	spread->distance = sqrt(squares / n);
-	spread->accuracy_of_mean = evaluation_of(shared, mean).accuracy;
+	spread->accuracy_of_mean = evaluation_of(shared, (struct version){.weights = mean}).accuracy;
 	arena_finish(&scratch);
 }
 
-struct model_spread model_spread_of(
-	const struct fltrain_shared *shared, const double *const *models, uint32_t n, const struct evaluation *first)
+struct model_spread model_spread_of(const struct fltrain_shared *shared, const struct version *models, uint32_t n)
 {
 	const double none = real_nan();
 	if (n == 0) {
 		return (struct model_spread){{none, none, none, none}, none, none, none, none};
 	}
-	struct evaluation own = first != NULL ? *first : evaluation_of(shared, models[0]), sum = {0};
+	struct evaluation own = evaluation_of(shared, models[0]), sum = {0};
 	struct model_spread spread = {.mean = own, .worst_accuracy = own.accuracy, .accuracy_of_mean = own.accuracy};
 	bool differ = false;
+	struct arena scratch = {0};
+	double *room = arena_array(&scratch, double, 2 * (size_t)shared->n_numbers);
+	const double *first = weights_of(shared, &models[0], room + shared->n_numbers);
 	for (uint32_t i = 0; i < n; i++) {
-		if (i > 0 && models[i] != models[i - 1]) {
-			const double distance = sqrt(row_distance2(models[i], models[0], shared->n_numbers));
+		if (i > 0 && (models[i].weights == NULL || models[i].weights != models[i - 1].weights)) {
+			const double distance = sqrt(row_distance2(weights_of(shared, &models[i], room), first, shared->n_numbers));
 			own = evaluation_of(shared, models[i]);
 			spread.farthest_from_first = fmax(spread.farthest_from_first, distance);
 			differ = differ || distance != 0;
@@ -67,6 +83,7 @@ struct model_spread model_spread_of(
 		evaluation_add(&sum, own);
 		spread.worst_accuracy = fmin(spread.worst_accuracy, own.accuracy);
 	}
+	arena_finish(&scratch);
 	if (differ) {
 		spread.mean = evaluation_divided(sum, n);
 		compare_with_mean(shared, models, n, &spread);
@@ -78,7 +95,7 @@ struct model_spread model_spread_of_replicas(const struct outside *outside, cons
 {
 	struct arena scratch = {0};
 	const struct version **versions = arena_array(&scratch, const struct version *, shared->n_validators);
-	const double **models = arena_array(&scratch, const double *, shared->n_validators);
+	struct version *models = arena_array(&scratch, struct version, shared->n_validators);
 	uint32_t n = 0, common = UINT32_MAX;
 	for (uint32_t i = 0; i < shared->n_validators && shared->settings->sessions == 1; i++) {
 		if (outside_honest(outside, i) && outside_alive(outside, i) && !outside_attacks(outside, i)) {
@@ -91,10 +108,9 @@ struct model_spread model_spread_of_replicas(const struct outside *outside, cons
 		while (versions[i]->number > common) {
 			versions[i] = versions[i]->before;
 		}
-		models[i] = versions[i]->weights;
+		models[i] = *versions[i];
 	}
-	const struct model_spread spread = model_spread_of(
-		shared, models, n, n > 0 && versions[0]->evaluated ? &versions[0]->evaluation : NULL);
+	const struct model_spread spread = model_spread_of(shared, models, n);
 	arena_finish(&scratch);
 	return spread;
 }

@@ -14,14 +14,12 @@ struct model_spread {
 	double farthest_from_first;
 };
 
-/* All numbers are NaN without models. `first`: the evaluation of the first model; NULL: it is not known. Each other model is
- * evaluated, unless it has the address of the one before it. */
-struct model_spread model_spread_of(
-	const struct fltrain_shared *shared, const double *const *models, uint32_t n, const struct evaluation *first);
+/* All numbers are NaN without models. Each model is evaluated, unless it has been, or has the weights of the one before it. */
+struct model_spread model_spread_of(const struct fltrain_shared *shared, const struct version *models, uint32_t n);
 /* The same for the validators' replicas, after the last round that all of them have closed. */
 struct model_spread model_spread_of_replicas(const struct outside *outside, const struct fltrain_shared *shared);
 
-struct evaluation evaluation_of(const struct fltrain_shared *shared, const double *weights);
+struct evaluation evaluation_of(const struct fltrain_shared *shared, struct version version);
 void evaluation_add(struct evaluation *sum, struct evaluation part);
 struct evaluation evaluation_divided(struct evaluation sum, double n);
 

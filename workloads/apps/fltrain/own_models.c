@@ -7,6 +7,8 @@
 
 #include "exchange/exchange.h"
 #include "gradient_versions.h"
+#include "optimiser.h"
+#include "row_kernels.h"
 
 #include "base/kernels.h"
 #include "sim/real.h"
@@ -29,11 +31,12 @@ struct own_models {
 	struct fl_nodes *training;
 	struct exchange *exchange;
 	struct exchange_series *series; /* NULL: the run has not begun */
-	/* By node, and by audience if it trains apart: a gradient, the weights after the step, and the optimiser's state. */
+	/* By node, and by audience if it trains apart: the optimiser's state, and for attacks the weights after the step. */
 	double **steps;
-	size_t step_size;
-	uint32_t *n_steps; /* by node */
-	double *rates;     /* by node: of its latest step */
+	size_t step_size, state_size, row_size; /* in doubles */
+	bool has_singles;                       /* models and states are floats, which take half the room */
+	uint32_t *n_steps;                      /* by node */
+	double *rates;                          /* by node: of its latest step */
 	struct own_round *rounds;
 	size_t n_rounds, capacity;
 	uint32_t n_settled;
@@ -51,7 +54,7 @@ static uint32_t n_faces(const struct own_models *self, uint32_t node)
 static const double *stepped_model(const struct own_models *self, uint32_t node, uint32_t audience)
 {
 	const size_t face = n_faces(self, node) > 1 ? audience : 0;
-	return self->steps[node] + face * self->step_size + self->training->shared->n_numbers;
+	return self->steps[node] + face * self->step_size + self->state_size;
 }
 
 /* Writes the direction of the node's step among the rows that attackers see. */
@@ -65,25 +68,42 @@ static void show_direction(const struct own_models *self, uint32_t node, uint32_
 	}
 }
 
+/* The node's model after its latest round. */
+static struct version model_of(const struct own_models *self, uint32_t node)
+{
+	const void *row = self->series->rows + node * self->row_size;
+	return (struct version){.number = self->series->members[node].round,
+		.weights = self->has_singles ? NULL : row,
+		.singles = self->has_singles ? row : NULL};
+}
+
 static void step(void *context, const struct exchange_series *series, uint32_t node, double *out)
 {
 	struct own_models *self = context;
 	struct fl_nodes *training = self->training;
 	const size_t dims = training->shared->n_numbers;
-	const enum optimiser optimiser = (enum optimiser)training->shared->settings->optimiser;
+	const struct version before = model_of(self, node);
 	self->n_steps[node]++;
 	for (uint32_t audience = 0; audience < n_faces(self, node); audience++) {
-		double *gradient = self->steps[node] + audience * self->step_size;
-		const struct version before = {.number = series->members[node].round,
-			.weights = series->rows + node * dims,
-			.velocity = optimiser != OPTIMISER_SGD ? gradient + 2 * dims : NULL,
-			.square = optimiser == OPTIMISER_ADAM ? gradient + 3 * dims : NULL};
-		struct version after = {.number = self->n_steps[node], .before = &before};
-		kernels()->from_floats(gradient, nodes_train_alone(self->outside, training, &before, node, audience), dims);
-		version_descend(training->shared, &after, gradient);
+		double *state = self->steps[node] + audience * self->step_size;
+		struct descent descent = {.n = training->shared->n_numbers,
+			.round = before.number,
+			.n_steps = self->n_steps[node],
+			.gradient = nodes_train_alone(self->outside, training, &before, node, audience),
+			.old_weights = series->rows + node * self->row_size,
+			.old_state = state,
+			.weights = training->honest == NULL ? out : state + self->state_size,
+			.state = state};
+		if (self->has_singles) {
+			descend_single(training->shared->settings, &descent);
+		} else {
+			kernels()->from_floats(training->row, descent.gradient, dims);
+			descent.gradient = training->row;
+			descend(training->shared->settings, &descent);
+		}
 	}
-	memcpy(out, stepped_model(self, node, 0), dims * sizeof(*out));
 	if (training->honest != NULL) {
+		memcpy(out, stepped_model(self, node, 0), dims * sizeof(*out));
 		self->rates[node] = fltrain_rate(training->shared->settings, series->members[node].round);
 		show_direction(self, node, 0);
 	}
@@ -176,7 +196,7 @@ static void mixed(void *context, struct exchange_series *series, uint32_t node)
 	struct own_models *self = context;
 	const struct fltrain_shared *shared = self->training->shared;
 	const uint32_t n_finished = series->members[node].round;
-	const double *model = series->rows + (size_t)node * shared->n_numbers;
+	const double *model = series->rows + node * self->row_size;
 	assert(n_finished <= self->n_rounds);
 	if (n_finished == self->n_rounds) {
 		open_round(self);
@@ -186,7 +206,7 @@ static void mixed(void *context, struct exchange_series *series, uint32_t node)
 	if (!self->exchange->attacks[node]) {
 		const struct evaluation none = {real_nan(), real_nan(), real_nan(), real_nan()};
 		const bool is_tested = n_finished % shared->settings->evaluate_every == 0 || n_finished == series->n_rounds;
-		const struct evaluation own = is_tested ? evaluation_of(shared, model) : none;
+		const struct evaluation own = is_tested ? evaluation_of(shared, model_of(self, node)) : none;
 		evaluation_add(&round->sum, own);
 		round->worst_accuracy = fmin(round->worst_accuracy, own.accuracy);
 		if (is_tested && outside_records(self->outside, TABLE_OF_NODES)) {
@@ -195,7 +215,8 @@ static void mixed(void *context, struct exchange_series *series, uint32_t node)
 					{.real = sim_time_to_s(outside_now(self->outside))}, {.real = own.accuracy}, {.real = own.loss}});
 		}
 		round->n_honest++;
-		const uint32_t digest = (uint32_t)node_digest(model, shared->n_numbers * sizeof(*model));
+		const uint32_t digest = (uint32_t)kernels()->digest(
+			model, shared->n_numbers * (self->has_singles ? sizeof(float) : sizeof(double)));
 		outside_came_to(self->outside, node, n_finished - 1, digest);
 	}
 	own_models_settle(self);
@@ -206,12 +227,17 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 	struct arena *arena = outside_arena(outside);
 	const struct fltrain_shared *shared = training->shared;
 	const uint32_t n = shared->n_validators;
-	const size_t n_arrays[] = {[OPTIMISER_SGD] = 2, [OPTIMISER_MOMENTUM] = 3, [OPTIMISER_ADAM] = 4};
+	const bool has_singles = trains_singles(shared) && !outside_attacked(outside) && shared->n_triggers == 0 &&
+		aggregator_takes_singles(&shared->aggregator) &&
+		!((const struct exchange_settings *)outside->exchange->nodes[0].settings)->is_dolev;
+	const uint32_t row_size = has_singles ? (shared->n_numbers + 1) / 2 : shared->n_numbers;
+	const size_t state_size = optimiser_n_arrays(shared->settings) * row_size;
 	struct own_models *self = training->own_models = arena_new(arena, struct own_models);
 	const struct exchange_user user = {.context = self,
 		.aggregator = &shared->aggregator,
 		.stakes = shared->stakes,
-		.dims = shared->n_numbers,
+		.dims = row_size,
+		.n_singles = has_singles ? shared->n_numbers : 0,
 		.value_bytes = shared->n_numbers * WEIGHT_BYTES,
 		.step_ns = shared->settings->compute_ns,
 		.step = step,
@@ -224,7 +250,10 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 		.training = training,
 		.exchange = exchange_create(outside, &user),
 		.steps = arena_array(arena, double *, n),
-		.step_size = n_arrays[shared->settings->optimiser] * shared->n_numbers,
+		.step_size = state_size + (training->honest != NULL ? row_size : 0),
+		.state_size = state_size,
+		.row_size = row_size,
+		.has_singles = has_singles,
 		.n_steps = arena_array(arena, uint32_t, n),
 		.rates = arena_array(arena, double, n),
 		.latest_loss = shared->first->version->latest_loss};
@@ -237,11 +266,16 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 void own_models_begin(struct own_models *self)
 {
 	const struct fltrain_shared *shared = self->training->shared;
-	const size_t dims = shared->n_numbers;
+	const struct version *first = shared->first->version;
 	self->series = exchange_open(self->exchange, 0, (uint32_t)shared->settings->rounds);
 	open_round(self);
 	for (uint32_t i = 0; i < shared->n_validators; i++) {
-		memcpy(self->series->rows + i * dims, shared->first->version->weights, dims * sizeof(double));
+		double *row = self->series->rows + i * self->row_size;
+		if (self->has_singles) {
+			memcpy(row, first->singles, shared->n_numbers * sizeof(float));
+		} else {
+			memcpy(row, first->weights, shared->n_numbers * sizeof(double));
+		}
 		exchange_begin(self->exchange, self->series, i);
 	}
 }
@@ -264,15 +298,14 @@ void own_models_report(struct own_models *self)
 	struct fl_nodes *training = self->training;
 	const struct fltrain_shared *shared = training->shared;
 	struct arena scratch = {0};
-	const double **models = arena_array(&scratch, const double *, shared->n_validators);
+	struct version *models = arena_array(&scratch, struct version, shared->n_validators);
 	uint32_t n = 0;
 	for (uint32_t i = 0; i < shared->n_validators; i++) {
 		if (!self->exchange->attacks[i] && outside_alive(self->outside, i)) {
-			models[n++] = self->series == NULL ? shared->first->version->weights
-											   : self->series->rows + (size_t)i * shared->n_numbers;
+			models[n++] = self->series == NULL ? *shared->first->version : model_of(self, i);
 		}
 	}
-	training->spread = model_spread_of(shared, models, n, NULL);
+	training->spread = model_spread_of(shared, models, n);
 	training->evaluation = training->spread.mean;
 	training->weights_distance = training->spread.farthest_from_first;
 	training->rounds_closed = self->n_settled;

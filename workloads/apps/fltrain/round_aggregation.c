@@ -132,7 +132,8 @@ double fltrain_rate(const struct fltrain *settings, uint32_t round)
 	return rate;
 }
 
-void version_descend(struct fltrain_shared *shared, struct version *version, double *gradient)
+/* The optimiser's step from `version->before`. The new weights and the optimiser's state follow the gradient in memory. */
+static void version_descend(struct fltrain_shared *shared, struct version *version, double *gradient)
 {
 	const struct version *before = version->before;
 	const size_t n = shared->n_numbers, n_arrays = optimiser_n_arrays(shared->settings);

@@ -73,6 +73,12 @@ static const struct poisoning *poisoning_now(
 	return training->adversary->training(training->adversary, outside_now(outside), 0, scratch);
 }
 
+/* Nodes with own models use their gradients at once, and so share one row. */
+static float *row_of(const struct fl_nodes *training, size_t node)
+{
+	return training->to_send + (training->own_models != NULL ? 0 : node) * training->shared->n_numbers;
+}
+
 /* Computes the row of a live node, with the attacks on its training. */
 static void train(struct outside *outside, struct fl_nodes *training, const struct poisoning *poisoning, uint32_t node,
 	struct worker *worker, struct arena *scratch)
@@ -83,8 +89,7 @@ static void train(struct outside *outside, struct fl_nodes *training, const stru
 		training->adversary->trains(
 			training->adversary, node, outside_now(outside), training->version->number, &attack);
 	worker_compute(worker, training->shared, trainer_at(training->version, node), outside_seed(outside),
-		training->version, &shard, alters ? &attack : NULL, training->row,
-		training->to_send + (size_t)node * training->shared->n_numbers);
+		training->version, &shard, alters ? &attack : NULL, training->row, row_of(training, node));
 	training->attacked[node] = alters || shard.y == training->labels;
 }
 
@@ -118,7 +123,7 @@ const float *nodes_train_alone(
 	training->adversary->trained_for = 0;
 	training->version = NULL;
 	arena_finish(&scratch);
-	return training->to_send + (size_t)node * training->shared->n_numbers;
+	return row_of(training, node);
 }
 
 /* Replaces some columns of the attackers' gradients by their lies. Attacks compute with doubles, in a slice that stays in the

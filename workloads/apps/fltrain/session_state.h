@@ -305,8 +305,6 @@ uint32_t fltrain_contributions(
 const struct version *version_first(struct fltrain_shared *shared, uint64_t seed);
 const struct version *version_after(struct fltrain_shared *shared, const struct version *before,
 	const struct gradient *const *rows, const bool *withheld);
-/* The optimiser's step from `version->before`. The new weights and the optimiser's state follow the gradient in memory. */
-void version_descend(struct fltrain_shared *shared, struct version *version, double *gradient);
 /* The weights as floats, which are rounded into `scratch` if the version has none. */
 const float *version_singles(const struct fltrain_shared *shared, const struct version *version, struct arena *scratch);
 /* Evaluates a version that `evaluate_every` has skipped. */
