@@ -160,6 +160,8 @@ struct part {
 	const scalar *a, *b[PART_TERMS];
 	const scalar *packed; /* for tiles of several rows: the same numbers of b, in rows that are `step` apart */
 	size_t step;
+	const scalar *ahead; /* n_ahead rows as long as those of c, whose columns are needed soon */
+	size_t n_ahead;
 	size_t n_terms, first_column, end_column;
 	bool replaces;
 	scalar divisor;
@@ -184,11 +186,11 @@ INLINED void add_tile(const struct PRODUCT *product, const struct part *part, si
 			sums[s / n_vectors][s % n_vectors] = load(c + s / n_vectors * n_columns + columns[s % n_vectors]);
 		}
 	}
-	if (IS_SINGLE && n_rows > 1 && n_vectors == 3 && i + 2 * n_rows <= product->n_rows) {
+	if (n_rows > 1 && i + n_rows <= part->n_ahead) {
 		UNROLLED
-		for (size_t row = n_rows; row < 2 * n_rows; row++) { /* gradients are written to memory outside the cache */
-			__builtin_prefetch(c + row * n_columns + columns[0]);
-			__builtin_prefetch(c + row * n_columns + columns[2]);
+		for (size_t row = i; row < i + n_rows; row++) {
+			__builtin_prefetch(part->ahead + row * n_columns + columns[0]);
+			__builtin_prefetch(part->ahead + row * n_columns + columns[n_vectors - 1]);
 		}
 	}
 	size_t k = 0;
@@ -309,6 +311,22 @@ INLINED void pack(const struct PRODUCT *product, struct part *part, scalar *room
 	}
 }
 
+/* A large model and its gradient lie outside the cache. Tiles therefore fetch the next terms of b, or else the next rows of c. */
+INLINED void look_ahead(const struct PRODUCT *product, struct part *part, size_t next_term)
+{
+	part->n_ahead = 0;
+	if (product->n_columns < PACKED_COLUMNS_MIN) {
+		return;
+	}
+	if (product->b != NULL && next_term < product->n_terms) {
+		part->ahead = row_of_b(product, next_term);
+		part->n_ahead = product->n_terms - next_term;
+	} else {
+		part->ahead = product->c + TILE_ROWS * product->n_columns;
+		part->n_ahead = product->n_rows - TILE_ROWS;
+	}
+}
+
 static void add_product(const struct PRODUCT *product)
 {
 	struct part part;
@@ -337,6 +355,7 @@ static void add_product(const struct PRODUCT *product)
 			}
 			if (has_tiles) {
 				pack(product, &part, room);
+				look_ahead(product, &part, first + part.n_terms);
 			}
 			add_part(product, &part);
 		}

@@ -15,21 +15,25 @@
 struct sum {
 	double *out;
 	uint32_t dims, n_terms;
+	bool is_empty; /* `out` has not been written */
 	const double *rows[TERMS_MAX];
 	double factors[TERMS_MAX];
 };
 
 static void sum_begin(struct sum *sum, double *out, uint32_t dims)
 {
-	sum->out = memset(out, 0, dims * sizeof(*out));
+	sum->out = out;
+	sum->is_empty = true;
 	sum->dims = dims;
 	sum->n_terms = 0;
 }
 
 static void sum_flush(struct sum *sum)
 {
-	if (sum->dims == 1) {
-		double total = sum->out[0];
+	if (sum->n_terms == 0) {
+		memset(sum->out, 0, sum->dims * sizeof(*sum->out));
+	} else if (sum->dims == 1) {
+		double total = sum->is_empty ? 0 : sum->out[0];
 		for (uint32_t i = 0; i < sum->n_terms; i++) {
 			total += sum->factors[i] * sum->rows[i][0];
 		}
@@ -41,8 +45,10 @@ static void sum_flush(struct sum *sum)
 			.a = sum->factors,
 			.a_term_step = 1,
 			.b_rows = sum->rows,
-			.c = sum->out});
+			.c = sum->out,
+			.replaces = sum->is_empty});
 	}
+	sum->is_empty = false;
 	sum->n_terms = 0;
 }
 
