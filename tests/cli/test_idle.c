@@ -207,7 +207,7 @@ TEST(parts_that_mislead_in_training)
 
 TEST(parts_that_slow_a_training)
 {
-#define LARGE "validators: 16\nworkload: {kind: fltrain, model: mlp, hidden: 2000"
+#define LARGE "validators: 16\nprotocol: raft\nworkload: {kind: fltrain, model: mlp, hidden: 2000"
 	expect(
 		"printf '" LARGE
 		"}\nattacks: [{kind: adaptive, count: 2}]\naggregator: crh\nrewards: proportional\n' >s.yaml; $SYNOD check s.yaml -q 2>out && "
@@ -218,7 +218,7 @@ TEST(parts_that_slow_a_training)
 		0, NULL);
 	expect("$SYNOD check s.yaml -q --set workload.evaluate_every=10 2>out && ! grep 'is slow' out", 0, NULL);
 	expect(
-		"printf 'validators: 5\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: adaptive, count: 1}]\n' >s.yaml; $SYNOD check s.yaml -q 2>out && ! grep 'is slow' out",
+		"printf 'validators: 5\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: adaptive, count: 1}]\n' >s.yaml; $SYNOD check s.yaml -q 2>out && ! grep 'is slow' out",
 		0, NULL);
 	expect("$SYNOD check s.yaml -q --set aggregator=geometric-median 2>&1 | grep 'is slow'", 0, NULL);
 }

@@ -3,6 +3,7 @@
 
 #include "attacks/attack.h"
 #include "base/facts.h"
+#include "base/kernels.h"
 #include "workloads/rules.h"
 
 #include <math.h>
@@ -114,8 +115,7 @@ TEST(an_attack_in_slices_gives_the_same_bits)
 	assert_in_range(n_compared, 5, 100);
 }
 
-/* The number is the same with AVX2 and without it. */
-TEST(floats_give_the_same_bits_on_every_processor)
+static void assert_stored_loss(void)
 {
 	struct outcome *outcome = run_text(SERVER
 		"workload: {kind: fltrain, precision: single, " NETWORK
@@ -124,4 +124,19 @@ TEST(floats_give_the_same_bits_on_every_processor)
 	snprintf(loss, sizeof(loss), "%.17g", kpi(outcome, "loss"));
 	assert_string_equal(loss, "0.1057976243691206");
 	outcome_close(outcome);
+}
+
+TEST(floats_give_the_same_bits_on_every_processor)
+{
+	assert_stored_loss();
+#if defined(__x86_64__) && defined(__linux__)
+	/* The compiler's library has the processor's features in the last of these words. */
+	extern volatile unsigned processor[4] __asm__("__cpu_model");
+	const struct kernels_single *(*volatile find_path)(void) = kernels_single;
+	const unsigned features = processor[3];
+	processor[3] = 0;
+	assert_string_equal(find_path()->name, "portable");
+	assert_stored_loss();
+	processor[3] = features;
+#endif
 }
