@@ -41,9 +41,16 @@ done
 
 # train NAME SHARDS MEAN SD SCENARIO: the other program's mean and standard deviation are over 20 seeds as well.
 train() {
-	printf 'validators: %s\nreplications: 20\nworkload: {kind: fltrain, shards: %s, evaluate_every: 200}\n%b\n' "$nodes" "$2" "$5" >train.yaml
+	for precision in double single; do
+		train_once "$@"
+	done
+}
+
+train_once() {
+	printf 'validators: %s\nreplications: 20\nworkload: {kind: fltrain, shards: %s, evaluate_every: 200, precision: %s}\n%b\n' \
+		"$nodes" "$2" "$precision" "$5" >train.yaml
 	"$synod" run train.yaml -q -o train.h5 --force >/dev/null 2>&1
-	"$synod" show train.h5 --csv | awk -F, -v name="$1, $2" -v mean="$3" -v sd="$4" '
+	"$synod" show train.h5 --csv | awk -F, -v name="$1, $2, $precision" -v mean="$3" -v sd="$4" '
 		NR == 1 { for (i = 1; i <= NF; i++) if ($i == "accuracy_mean") column = i; next }
 		{ n++; sum += $column; squares += $column ^ 2 }
 		END {
