@@ -92,6 +92,11 @@ TEST(huge_lies_do_not_overflow)
 		1e-5));
 }
 
+TEST(a_model_may_diverge_beyond_the_range_of_floats)
+{
+	assert_true(compare(SERVER, "rounds: 12, quorum: n, weight_decay: 1e6, test_rows: 20", "", 1e-5));
+}
+
 /* `random` takes no slices, even without attackers. */
 TEST(an_attack_in_slices_gives_the_same_bits)
 {

@@ -55,6 +55,16 @@ static void attacked_gradient(const struct fltrain_shared *shared, const struct 
 	arena_finish(&scratch);
 }
 
+/* Weights that are kept as doubles may have diverged beyond the range of floats. */
+static void repeat_with_doubles(const struct fltrain_shared *shared, const struct version *version,
+	const struct samples *batch, void *gradient, struct arena *scratch)
+{
+	if (IS_SINGLE && version->weights != NULL) {
+		double *wide = arena_array(scratch, double, shared->n_numbers + MODEL_ROOM(&shared->shape));
+		model_rounded_gradient(&shared->shape, version->weights, batch, gradient, wide, wide + shared->n_numbers);
+	}
+}
+
 /* The sum of the gradients of `local_steps` local steps, each on `minibatch` rows drawn with replacement. */
 static void learn(const struct fltrain_shared *shared, const struct lesson *lesson, const struct version *version,
 	scalar *out, struct arena *scratch)
@@ -90,8 +100,8 @@ static void learn(const struct fltrain_shared *shared, const struct lesson *less
 		} else if (lesson->rounded != NULL) {
 			model_rounded_gradient(&shared->shape, weights, &batch, lesson->rounded, gradient, room);
 #endif
-		} else {
-			PRECISE(model_loss)(&shared->shape, weights, &batch, gradient, room);
+		} else if (!isfinite(PRECISE(model_loss)(&shared->shape, weights, &batch, gradient, room)) && step == 0) {
+			repeat_with_doubles(shared, version, &batch, gradient, scratch);
 		}
 		if (step + 1 < settings->local_steps) {
 			own = own == NULL ? arena_array(scratch, scalar, n) : own;

@@ -69,7 +69,9 @@ void version_evaluate(const struct fltrain_shared *shared, const struct version 
 		if (trains_singles(shared)) {
 			model_evaluate_single(
 				&shared->shape, version_singles(shared, version, &scratch), &shared->data.test, &own->evaluation, room);
-		} else {
+		}
+		const bool exceeds_floats = !isfinite(own->evaluation.loss) && version->weights != NULL;
+		if (!trains_singles(shared) || exceeds_floats) {
 			model_evaluate(&shared->shape, own->weights, &shared->data.test, &own->evaluation, room);
 		}
 		version_try_triggers(shared, version);
