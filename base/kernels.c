@@ -44,7 +44,9 @@ typedef scalar unaligned __attribute__((vector_size(VECTOR_BYTES), aligned(sizeo
 /* The parts of large matrices that stay in the cache while all tiles use them. */
 #define PART_TERMS 32
 #define PART_COLUMNS ((size_t)(IS_SINGLE ? 384 : 96))
-#define STREAMED_COLUMNS 1536 /* of a part that is used only once */
+/* The parts of long rows that are read only once. The processor fetches only a few rows ahead by itself. */
+#define STREAMED_COLUMNS 8192
+#define STREAMED_TERMS 4
 #define PACKED_STEP (PART_COLUMNS + 2 * LANES)
 #define PACKED_COLUMNS_MIN 48 /* narrower rows are not worth a copy */
 #define PART_DIMS 128
@@ -345,9 +347,10 @@ static void add_product(const struct PRODUCT *product)
 		if (part.end_column + 2 * LANES > product->n_columns) {
 			part.end_column = product->n_columns;
 		}
-		for (size_t first = 0; first < product->n_terms; first += PART_TERMS) {
+		for (size_t first = 0; first < product->n_terms; first += part.n_terms) {
 			part.a = product->a + first * product->a_term_step;
-			part.n_terms = least(PART_TERMS, product->n_terms - first);
+			part.n_terms = least(has_tiles || product->n_columns < STREAMED_COLUMNS ? PART_TERMS : STREAMED_TERMS,
+				product->n_terms - first);
 			part.replaces = product->replaces && first == 0;
 			part.divisor = first + part.n_terms == product->n_terms ? product->divisor : 0;
 			for (size_t k = 0; k < part.n_terms; k++) {

@@ -288,10 +288,12 @@ static enum place place_of(const struct range_watch *watch, uint32_t n, uint32_t
 }
 
 #define BLOCK 256
+#define CACHE_LINE_FLOATS 16
 
 /* Do honest gradients surround all numbers of the block that begins at `first`? This reads each gradient in order, which is
  * much faster for long ones than place_of. False: place_of must decide. */
-static bool is_block_inside(const struct range_watch *watch, uint32_t n, uint32_t first, const double *decision)
+static bool is_block_inside(
+	const struct range_watch *watch, uint32_t n, uint32_t first, bool is_last, const double *decision)
 {
 	float lowest[BLOCK], highest[BLOCK];
 	for (uint32_t k = 0; k < BLOCK; k++) {
@@ -305,6 +307,9 @@ static bool is_block_inside(const struct range_watch *watch, uint32_t n, uint32_
 			continue;
 		}
 		const float *values = report->singles + first;
+		for (uint32_t k = BLOCK; k < 2 * BLOCK && !is_last; k += CACHE_LINE_FLOATS) {
+			__builtin_prefetch(values + k);
+		}
 		for (uint32_t k = 0; k < BLOCK; k++) {
 			lowest[k] = values[k] < lowest[k] ? values[k] : lowest[k];
 			highest[k] = values[k] > highest[k] ? values[k] : highest[k];
@@ -325,7 +330,7 @@ void range_judge(struct range_watch *watch, const double *decision, uint32_t dim
 	}
 	for (uint32_t k = 0; k < dims; k++) {
 		if (k % BLOCK == 0 && k + BLOCK <= dims && !has_gaps && !watch->classes &&
-			is_block_inside(watch, n, k, decision)) {
+			is_block_inside(watch, n, k, k + 2 * BLOCK > dims, decision)) {
 			watch->n_compared += BLOCK;
 			k += BLOCK - 1;
 			continue;

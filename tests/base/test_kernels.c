@@ -132,7 +132,7 @@ TEST(the_heap_sort_orders_zeros_like_that_of_gsl)
 static void multiplies(struct trial *trial)
 {
 	size_t m = between(trial, 1, 9), n_terms = length(trial, 32),
-		   n = length(trial, m < 4 ? 1536 : 384) + 4 * between(trial, 0, 9);
+		   n = length(trial, m == 1 ? 8192 : 384) + 4 * between(trial, 0, 9);
 	bool transposed = between(trial, 0, 1), by_addresses = between(trial, 0, 1);
 	const double *a = numbers(trial, m * n_terms), *b = numbers(trial, n_terms * n), *rows[50];
 	double *expected = numbers(trial, m * n), *c = copy(trial, expected, m * n);

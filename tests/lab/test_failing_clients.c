@@ -93,7 +93,8 @@ TEST(a_refused_gradient_is_not_late)
 TEST(the_same_clients_drop_out_under_crashes_and_losses)
 {
 	static const char *const troubles[] = {"", "faults: [{kind: crash, nodes: [0], from: 3 s}]",
-		"faults: [{kind: loss, probability: 0.05}]", "faults: [{kind: churn, every: 7 s}]"};
+		"faults: [{kind: loss, probability: 0.05}]",
+		"network: {topology: ring, gossip: flood}\nfaults: [{kind: churn, every: 7 s}]"};
 	double n_lost = 0, loss = 0;
 	for (size_t i = 0; i < sizeof(troubles) / sizeof(troubles[0]); i++) {
 		struct outcome *outcome = run_text("validators: 4\nprotocol: pbft\n" TINY
