@@ -64,6 +64,21 @@ static void estimate_work(struct fltrain *fltrain, double n_seats)
 	}
 }
 
+static bool finish_store(struct fltrain *fltrain, const char **param, char error[256])
+{
+	if (fltrain->server == SERVER_PLAIN) {
+		fltrain->store.nodes = fltrain->store.copies = 1;
+		fltrain->store.availability = 1;
+	}
+	if (fltrain->store.copies > fltrain->store.nodes) {
+		*param = "store.copies";
+		snprintf(error, 256, "must be at most the number of store nodes, %" PRId64 ", got %" PRId64,
+			fltrain->store.nodes, fltrain->store.copies);
+		return false;
+	}
+	return true;
+}
+
 static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	struct fltrain *fltrain = settings;
@@ -88,14 +103,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 			common->quorum);
 		return false;
 	}
-	if (fltrain->server == SERVER_PLAIN) {
-		fltrain->store.nodes = fltrain->store.copies = 1;
-		fltrain->store.availability = 1;
-	}
-	if (fltrain->store.copies > fltrain->store.nodes) {
-		*param = "store.copies";
-		snprintf(error, 256, "must be at most the number of store nodes, %" PRId64 ", got %" PRId64,
-			fltrain->store.nodes, fltrain->store.copies);
+	if (!finish_store(fltrain, param, error)) {
 		return false;
 	}
 	if (fltrain->stake < fltrain->stake_min) {

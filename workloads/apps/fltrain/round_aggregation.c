@@ -151,6 +151,11 @@ static void version_descend(struct fltrain_shared *shared, struct version *versi
 	version->weights = gradient + n;
 	version->velocity = n_arrays > 0 ? gradient + 2 * n : NULL;
 	version->square = n_arrays > 1 ? gradient + 3 * n : NULL;
+	if (trains_singles(shared)) {
+		float *singles = (void *)(gradient + (2 + n_arrays) * n);
+		kernels()->to_floats(singles, version->weights, n);
+		version->singles = singles;
+	}
 }
 
 /* The aggregator's f, after so many gradients were withheld or rejected. */
@@ -431,6 +436,16 @@ static bool aggregate_singles(const struct fltrain_shared *shared, const struct 
 	return true;
 }
 
+static bool aggregate_round(const struct fltrain_shared *shared, const struct version *before, const struct rows *rows,
+	const struct gradient *const *taken, uint32_t n_left_out, double *out)
+{
+	if (takes_singles(shared)) {
+		return aggregate_singles(shared, before, rows, taken, n_left_out, out);
+	}
+	return takes_slices(shared) ? aggregate_slices(shared, before, rows, taken, n_left_out, out)
+								: fltrain_aggregate(shared, rows, n_left_out, out);
+}
+
 /* Scores the gradients in `taken`, after clipping. Without a scorer or gradients, the screening has no rows. */
 static void screen_round(struct screening *screening, const struct fltrain_shared *shared, const struct version *before,
 	const struct gradient *const *taken, struct arena *scratch)
@@ -567,13 +582,7 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	after->rows_digest = rows_digest;
 	after->next = NULL;
 	double *aggregate = recycling_take(shared->steps);
-	if (takes_singles(shared)) {
-		after->stepped = aggregate_singles(shared, before, &rows, taken, n_left_out, aggregate);
-	} else if (takes_slices(shared)) {
-		after->stepped = aggregate_slices(shared, before, &rows, taken, n_left_out, aggregate);
-	} else {
-		after->stepped = fltrain_aggregate(shared, &rows, n_left_out, aggregate);
-	}
+	after->stepped = aggregate_round(shared, before, &rows, taken, n_left_out, aggregate);
 	after->memory = script_memory_copy(&context.memory_after, shared->arena);
 	after->made_ns = now_of(shared);
 	context.room = NULL; /* further calls only try other rows */
@@ -587,11 +596,6 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 		}
 		after->aggregate = aggregate;
 		version_descend(shared, after, aggregate);
-		if (trains_singles(shared)) {
-			float *singles = (void *)(aggregate + (2 + optimiser_n_arrays(shared->settings)) * shared->n_numbers);
-			kernels()->to_floats(singles, after->weights, shared->n_numbers);
-			after->singles = singles;
-		}
 	}
 	after->deviations = shared->monitored ? alarms_deviations(shared, after) : NULL;
 	after->verdicts = NULL;
