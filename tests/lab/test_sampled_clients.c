@@ -221,3 +221,12 @@ TEST(rewards_need_memory_only_for_the_drawn_clients)
 	}
 	assert_run(outcome, "completed", "rewards_paid = 2 +- 1e-9");
 }
+
+TEST(a_lone_server_reuses_its_memory_although_no_time_passes)
+{
+	assert_run(
+		run_text(SERVER
+			"workload: {kind: fltrain, model: mlp, hidden: 400, population: 9, cohort: 3, minibatch: 1, test_rows: 1, rounds: 150, server: plain}\n"
+			"aggregator: mean\nstop: {memory: 50 MB}\n"),
+		"completed", "rounds = 150, simulated_s = 0");
+}

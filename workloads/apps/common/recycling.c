@@ -52,3 +52,16 @@ void recycling_give(struct recycling *recycling, const struct outside *outside, 
 	recycling->recent = recycling->recent == NULL ? block : recycling->recent;
 	recycling->recent_at = outside_now(outside);
 }
+
+void recycling_give_at_once(struct recycling *recycling, const void *memory)
+{
+	struct recycled_block *block = memory == NULL ? NULL : (struct recycled_block *)(uintptr_t)memory - 1;
+	if (block == NULL || block->waits) {
+		return;
+	}
+	*block = (struct recycled_block){.next = recycling->oldest, .waits = true};
+	if (recycling->oldest == NULL) {
+		recycling->newest = block;
+	}
+	recycling->oldest = block;
+}

@@ -98,13 +98,13 @@ static void transfer_soon(struct outside *outside, struct fl_nodes *training)
 	}
 }
 
-/* Starts computing the gradient of a seat, in a block of `gradients`. */
-static void begin_gradient(struct outside *outside, struct fl_nodes *training, uint32_t node,
-	const struct version *version, struct gradient *gradient)
+/* Starts computing the gradient of a seat. */
+static void begin_gradient(
+	struct outside *outside, struct fl_nodes *training, uint32_t node, const struct version *version)
 {
 	struct fl_node *own = &training->nodes[node];
 	uint32_t n = training->shared->n_numbers;
-	own->gradient = gradient;
+	struct gradient *gradient = own->gradient = recycling_take(training->gradients);
 	float *values = (float *)(gradient + 1);
 	const float *row = gradient_to_send(outside, training, node, version, values);
 	bool is_new = own->n_computed == 0 || own->version != version->number; /* otherwise it is sent again */
@@ -141,6 +141,19 @@ static void begin_gradient(struct outside *outside, struct fl_nodes *training, u
 	transfer_soon(outside, training);
 }
 
+/* Recycling needs time to pass, but the rounds of a lone server may take none. If the run discards old commands, such a server
+ * never returns to a round that is over. */
+static void give_back(struct outside *outside, const struct fl_nodes *training, bool is_over,
+	struct recycling *recycling, const void *block)
+{
+	if (is_over && training->shared->n_validators == 1 && !outside_may_revoke(outside) &&
+		outside->ops->first_command(outside) > 0) {
+		recycling_give_at_once(recycling, block);
+	} else {
+		recycling_give(recycling, outside, block);
+	}
+}
+
 /* Lets the sampled clients compute that the validator's round still lacks, if they are to submit through this validator. */
 static void serve_cohort(struct outside *outside, struct fl_nodes *training, uint32_t node)
 {
@@ -148,19 +161,14 @@ static void serve_cohort(struct outside *outside, struct fl_nodes *training, uin
 	if (!cohort_takes_relay(outside, training, node)) {
 		return;
 	}
-	/* A lone server is done with the gradients of a settled round. Its rounds may take no time, which recycling needs. */
-	const bool is_sole_reader = training->shared->n_validators == 1 && !outside_lies(outside, node) &&
-		!outside_may_revoke(outside) && training->n_settled == session->version->number;
 	for (uint32_t seat = 0; seat < training->shared->n_seats; seat++) {
 		struct fl_node *own = &training->nodes[seat];
-		const bool is_over = training->recycles && own->counted != NULL && own->version < session->version->number;
-		const bool is_free = is_over && is_sole_reader && session->rows[seat] == NULL;
-		if (is_over && !is_free) {
-			recycling_give(training->gradients, outside, own->counted);
+		if (training->recycles && own->version < session->version->number) {
+			give_back(
+				outside, training, training->n_settled == session->version->number, training->gradients, own->counted);
 		}
 		if (session->rows[seat] == NULL) {
-			begin_gradient(outside, training, seat, session->version,
-				is_free ? (void *)(uintptr_t)own->counted : recycling_take(training->gradients));
+			begin_gradient(outside, training, seat, session->version);
 			own->counted = own->gradient;
 		} else if (own->version < session->version->number) {
 			own->counted = own->gradient = NULL;
@@ -180,7 +188,7 @@ static void compute(struct outside *outside, struct fl_nodes *training, uint32_t
 		serve_cohort(outside, training, node);
 	} else if (training->nodes[node].gradient == NULL && session->latest[node] <= version->number &&
 		fltrain_has(training->shared, node)) {
-		begin_gradient(outside, training, node, version, recycling_take(training->gradients));
+		begin_gradient(outside, training, node, version);
 	}
 }
 
@@ -399,7 +407,7 @@ static void settle(struct outside *outside, struct fl_nodes *training)
 static void recycle_version(struct outside *outside, struct fl_nodes *training, const struct version *version)
 {
 	if (training->recycles && version->stepped) {
-		recycling_give(training->shared->steps, outside, version->before->aggregate);
+		give_back(outside, training, true, training->shared->steps, version->before->aggregate);
 	}
 }
 

@@ -27,5 +27,7 @@ void *recycling_take(struct recycling *recycling);
 /* The block is not needed once all commands have been executed that are submitted until the end of this instant. Accepts
  * NULL, and a block that is waiting already. O(1), amortised. */
 void recycling_give(struct recycling *recycling, const struct outside *outside, const void *memory);
+/* The same for a block that nobody needs any more, and which the next recycling_take returns. */
+void recycling_give_at_once(struct recycling *recycling, const void *memory);
 
 #endif
