@@ -12,7 +12,7 @@
 /* The header of each block. Its usable memory begins at the next multiple of 64. */
 struct arena_block {
 	struct arena_block *next;
-	size_t size;
+	size_t size; /* as the arena counts it; ARENA_SPREAD times as much is mapped */
 	size_t used; /* bytes that may have been written; the rest is still zeroed */
 };
 
@@ -29,6 +29,11 @@ struct arena_block {
 #define ARENA_KEPT_BLOCK_MAX ((size_t)8 << 20)
 #define ARENA_KEPT_MAX ((size_t)32 << 20)
 
+/* Under the sanitizers, each piece lies twice as far from the start of its block as the arena counts. A poisoned gap of
+ * at least its own size then follows it, while `bytes` stays that of other builds. */
+#define ARENA_SPREAD ((size_t)(POISONED_FOR_GOOD ? 2 : 1))
+#define ARENA_GAP_MAX ((size_t)1 << 20) /* poisoned bytes after a piece whose block is too large to be kept */
+
 static_assert(sizeof(struct arena_block) <= ARENA_HEAD, "the head fits before the first piece");
 
 _Noreturn static void arena_out_of_memory(const struct arena *arena, size_t size)
@@ -37,6 +42,45 @@ _Noreturn static void arena_out_of_memory(const struct arena *arena, size_t size
 	snprintf(asked, sizeof(asked), "the system refused another %zu bytes to a run that already uses %zu bytes", size,
 		arena->bytes);
 	out_of_memory(asked);
+}
+
+static void set_poison(void *memory, size_t size, bool is_poisoned)
+{
+	if (is_poisoned) {
+		poison(memory, size);
+	} else {
+		unpoison(memory, size);
+	}
+}
+
+/* Poisons all of a block but its head, or takes that back. Poison costs memory, so a very large block gets it only on
+ * both sides of its one piece. */
+static void block_set_poison(struct arena_block *block, bool is_poisoned)
+{
+	char *start = (char *)block;
+	if (block->size <= ARENA_KEPT_BLOCK_MAX) {
+		set_poison(start + ARENA_HEAD, ARENA_SPREAD * block->size - ARENA_HEAD, is_poisoned);
+	} else {
+		set_poison(start + ARENA_HEAD, ARENA_HEAD, is_poisoned);
+		set_poison(start + ARENA_HEAD + block->used, ARENA_GAP_MAX - block->used % ARENA_PAGE, is_poisoned);
+	}
+}
+
+static void block_unmap(struct arena_block *block)
+{
+	block_set_poison(block, false);            /* the system may map other memory there */
+	unpoison(block, block->size + ARENA_HEAD); /* a piece may have been poisoned later */
+	munmap(block, ARENA_SPREAD * block->size);
+}
+
+/* Returns the memory of the piece that the arena counts at the address `counted`. */
+static void *block_piece(struct arena_block *block, char *counted, size_t size)
+{
+	char *piece = counted + (ARENA_SPREAD - 1) * (size_t)(counted - (char *)block);
+	if (POISONED_FOR_GOOD && block->size <= ARENA_KEPT_BLOCK_MAX) {
+		unpoison(piece, size);
+	}
+	return piece;
 }
 
 /* Blocks that this thread's arenas have returned, the latest first. They are cleared when they are reused,
@@ -57,8 +101,8 @@ static struct arena_block *kept_take(size_t size)
 		if (block->size == size) {
 			*at = block->next;
 			kept.bytes -= size;
-			unpoison((char *)block + ARENA_HEAD, size - ARENA_HEAD);
-			memset((char *)block + ARENA_HEAD, 0, block->used - ARENA_HEAD);
+			block_set_poison(block, false);
+			memset((char *)block + ARENA_HEAD, 0, ARENA_SPREAD * block->used - ARENA_HEAD);
 			return block;
 		}
 	}
@@ -79,8 +123,7 @@ static void kept_shrink(size_t bytes_max)
 	kept.bytes = bytes;
 	while (block != NULL) {
 		struct arena_block *next = block->next;
-		unpoison((char *)block + ARENA_HEAD, block->size - ARENA_HEAD); /* the system may map other memory there */
-		munmap(block, block->size);
+		block_unmap(block);
 		block = next;
 	}
 }
@@ -92,11 +135,11 @@ void arena_thread_finish(void)
 
 /* Maps pages directly, which the system zeroes at their first access. calloc could return memory of a
  * finished run and would clear all of it, used or not. */
-static struct arena_block *arena_block_add(struct arena *arena, size_t size)
+static struct arena_block *arena_block_add(struct arena *arena, size_t size, size_t used)
 {
 	struct arena_block *block = size <= ARENA_KEPT_BLOCK_MAX ? kept_take(size) : NULL;
 	if (block == NULL) {
-		block = system_map(size);
+		block = system_map(ARENA_SPREAD * size);
 		if (block == NULL) {
 			arena_out_of_memory(arena, size);
 		}
@@ -107,7 +150,9 @@ static struct arena_block *arena_block_add(struct arena *arena, size_t size)
 		}
 	}
 	block->next = arena->blocks;
-	block->size = block->used = size;
+	block->size = size;
+	block->used = used;
+	block_set_poison(block, true);
 	arena->blocks = block;
 	arena->bytes += size;
 	return block;
@@ -128,12 +173,12 @@ void arena_finish(struct arena *arena)
 	while (block) {
 		struct arena_block *next = block->next;
 		if (block->size <= ARENA_KEPT_BLOCK_MAX) {
-			poison((char *)block + ARENA_HEAD, block->size - ARENA_HEAD);
+			block_set_poison(block, true);
 			block->next = kept.first;
 			kept.first = block;
 			kept.bytes += block->size;
 		} else {
-			munmap(block, block->size);
+			block_unmap(block);
 		}
 		block = next;
 	}
@@ -162,14 +207,15 @@ static void *arena_alloc_block(struct arena *arena, size_t size)
 	}
 	if (size > block_size / 4) {
 		size_t own_size = (ARENA_HEAD + size + ARENA_PAGE - 1) & ~(size_t)(ARENA_PAGE - 1);
-		return (char *)arena_block_add(arena, own_size) + ARENA_HEAD;
+		struct arena_block *own = arena_block_add(arena, own_size, ARENA_HEAD + size);
+		return block_piece(own, (char *)own + ARENA_HEAD, size);
 	}
 	note_filled(arena);
-	arena->filling = arena_block_add(arena, block_size);
+	arena->filling = arena_block_add(arena, block_size, block_size);
 	char *start = (char *)arena->filling;
 	arena->next = start + ARENA_HEAD + size;
 	arena->end = start + block_size;
-	return start + ARENA_HEAD;
+	return block_piece(arena->filling, start + ARENA_HEAD, size);
 }
 
 void *arena_alloc(struct arena *arena, size_t size)
@@ -182,7 +228,7 @@ void *arena_alloc(struct arena *arena, size_t size)
 		char *piece = arena_align(arena->next, size >= 64 ? 64 : 16);
 		if (size <= (size_t)(arena->end - piece)) {
 			arena->next = piece + size;
-			return piece;
+			return block_piece(arena->filling, piece, size);
 		}
 	}
 	return arena_alloc_block(arena, size);
@@ -212,6 +258,9 @@ void *arena_grow(struct arena *arena, void *old, size_t element_size, size_t n_u
 	void *grown = arena_alloc(arena, size);
 	if (n_used > 0) {
 		memcpy(grown, old, n_used * element_size);
+	}
+	if (old != NULL) {
+		poison(old, *capacity * element_size);
 	}
 	*capacity = n;
 	return grown;

@@ -67,7 +67,7 @@ TEST(test_large_piece_wastes_nothing)
 	char *a = arena_alloc(&arena, 48);
 	char *large = arena_alloc(&arena, (size_t)20 << 20);
 	char *b = arena_alloc(&arena, 48);
-	assert_ptr_equal(b, a + 48);
+	assert_ptr_equal(b, a + (POISONED_FOR_GOOD ? 96 : 48));
 	large[((size_t)20 << 20) - 1] = 1;
 	assert_true(arena.bytes <= ((size_t)20 << 20) + (128 << 10));
 	arena_finish(&arena);
@@ -146,3 +146,39 @@ TEST(test_kept_blocks_are_clean)
 #endif
 	arena_thread_finish();
 }
+
+#ifdef SIM_POISONS
+/* Later rounds get the blocks of earlier ones. */
+TEST(test_the_sanitizer_sees_both_ends_of_each_piece)
+{
+	static const size_t sizes[] = {1, 8, 16, 63, 64, 64, 1000, 16384, 65472, 3000001, 9000001, (16 << 20) - 64};
+	enum { N = sizeof(sizes) / sizeof(*sizes) };
+	for (int round = 0; round < 12; round++) {
+		struct arena arena = {0};
+		char *pieces[N];
+		for (size_t i = 0; i < N; i++) {
+			pieces[i] = arena_alloc(&arena, sizes[i]);
+		}
+		for (size_t i = 0; i < N; i++) {
+			assert_null(__asan_region_is_poisoned(pieces[i], sizes[i]));
+			assert_true(__asan_address_is_poisoned(pieces[i] - 1));
+			assert_true(__asan_address_is_poisoned(pieces[i] + sizes[i]));
+			assert_true(__asan_address_is_poisoned(pieces[i] + sizes[i] + 15));
+		}
+		arena_finish(&arena);
+	}
+	arena_thread_finish();
+}
+
+TEST(test_the_sanitizer_sees_an_array_that_has_moved)
+{
+	struct arena arena = {0};
+	size_t capacity = 0;
+	int *old = arena_grow(&arena, NULL, sizeof(*old), 0, 8, &capacity);
+	int *grown = arena_grow(&arena, old, sizeof(*old), 8, 9, &capacity);
+	assert_true(__asan_address_is_poisoned(old));
+	assert_true(__asan_address_is_poisoned(old + 7));
+	assert_null(__asan_region_is_poisoned(grown, capacity * sizeof(*grown)));
+	arena_finish(&arena);
+}
+#endif
