@@ -1,5 +1,5 @@
 #!/bin/sh
-# Uses the packages of `./dev dist` as an ordinary user, in a minimal Debian 11 and 13. `./dev dist-test` calls it as root.
+# Uses the packages of `./dev dist` as an ordinary user, in a minimal Debian 12 and 13. `./dev dist-test` calls it as root.
 #
 # The four systems stay in the cache: of each release one without Python, and one with Python and pandas.
 # shellcheck disable=SC2016,SC2317 # the inner shells expand the commands, and `once` and `check` call the functions
@@ -58,7 +58,7 @@ result.plot(kind="box", kpi="mae").save("python.svg")
 END
 
 check "auditwheel confirms the tag" says "\"manylinux_2_28_$processor\"" "$tools/bin/auditwheel" show "$dist/$wheel"
-for release in bullseye trixie; do
+for release in bookworm trixie; do
 	bare=$cache/$processor/$release
 	once "$bare" make_system $release
 	once "$bare-python" add_python "$bare"

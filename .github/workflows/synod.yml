@@ -1,6 +1,10 @@
 # This workflow has been checked with actionlint, but has never run.
 name: synod
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
 permissions:
   contents: read
 
@@ -17,15 +21,30 @@ jobs:
           - {name: manual, command: ./dev docs, keep: build/site}
     steps:
       - run: apt-get update && apt-get install -y git ca-certificates
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with: {fetch-depth: 0}
       - run: git config --global --add safe.directory "$PWD"
       - run: ${{ matrix.command }}
       - if: matrix.keep
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.name }}
           path: ${{ matrix.keep }}
+
+  weekly:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    container: {image: "debian:12", options: --init}
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [sanitize, growth, soak]
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v6
+        with: {fetch-depth: 0}
+      - run: git config --global --add safe.directory "$PWD"
+      - run: ./dev ${{ matrix.command }}
 
   packages:
     if: github.ref_type == 'tag'
@@ -33,13 +52,13 @@ jobs:
     container: {image: "debian:12", options: --init --privileged} # the tests mount /proc in minimal systems
     steps:
       - run: apt-get update && apt-get install -y git ca-certificates bzip2
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with: {fetch-depth: 0}
       - run: git config --global --add safe.directory "$PWD"
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with: {init-shell: none, micromamba-binary-path: /usr/local/bin/micromamba}
       - run: ./dev release "$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with: {name: release, path: build/release, if-no-files-found: error}
 
   release:
@@ -51,24 +70,24 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v7
         with: {name: release}
       - run: sha256sum --check SHA256SUMS
-      # The release exists already if the tag was made on GitHub's page for releases.
+      # A published release may be immutable, so the files go into a draft. A second attempt finds that draft.
       - run: |
-          if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
-            gh release upload "$GITHUB_REF_NAME" ./*
-          else
-            gh release create "$GITHUB_REF_NAME" --verify-tag --title "synod ${GITHUB_REF_NAME#v}" \
-              --notes "The page docs/install.md says how to install these packages." ./*
+          if ! gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
+            gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "synod ${GITHUB_REF_NAME#v}" \
+              --notes "The page docs/install.md says how to install these packages."
           fi
+          gh release upload "$GITHUB_REF_NAME" --clobber ./*
+          gh release edit "$GITHUB_REF_NAME" --draft=false
 
   macos:
     runs-on: macos-15
     continue-on-error: true # synod has never been linked on macOS
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
+      - uses: actions/checkout@v6
         with: {repository: DEShawResearch/random123, ref: v1.14.0, path: build-random123}
       - run: brew install meson pkgconf llvm gsl hdf5 libaec libyaml sleef xxhash jansson lua@5.4 cmocka gnuplot
       - run: |

@@ -132,7 +132,7 @@ class Joins(Case):
     def test_truths(self):
         truths = SOURCES.y.rename("truth")
         for data in SOURCES, SOURCES.iloc[:2], SOURCES.rename(index=str):
-            labelled = truths.rename(index=str) if data.index.dtype == object else truths
+            labelled = truths.rename(index=str) if isinstance(data.index[0], str) else truths
             errors, notes = self.noted(mae, data, truth_file=labelled.sort_index())
             self.assertEqual((errors, "position" in notes), ([0], False))
         long = SOURCES.rename_axis("item").reset_index().melt("item", var_name="source")
