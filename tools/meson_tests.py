@@ -35,7 +35,8 @@ def total(pattern: str, output: str) -> int:
 def counts(build: Path) -> tuple[int, int, int]:
     intended = intended_skips(build)
     n_passed = n_failed = n_skipped = 0
-    for line in (build / "meson-logs" / "testlog.json").read_text().splitlines():
+    log = build / "meson-logs" / "testlog.json"
+    for line in log.read_text().splitlines() if log.exists() else []:
         run = json.loads(line)
         program = re.split("[ :]", run["name"])[-1]  # Meson puts the suites and the project in front
         output = run.get("stdout", "") + "\n" + run.get("stderr", "")

@@ -2,6 +2,7 @@
 """The gate counts the tests rightly, and a skip that is not listed fails it."""
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -40,4 +41,18 @@ CASES = [
 ]
 for *case, expected in CASES:
     assert counts(*case) == expected, case
-print("[  PASSED  ] 1 test(s).")
+
+
+def dev_passes(meson_status, counts_said):
+    """Calls the two functions of ./dev that judge the tests, with stand-ins for the programs that they start."""
+    functions = re.findall(r"^(?:run_tests|counts)\(\) \{.*?^\}", Path(sys.argv[1], "dev").read_text(), re.S | re.M)
+    script = ["n_passed=0 n_failed=0 n_skipped=0", "say() { :; }", "compile() { :; }", "rm() { :; }",
+              f"meson() {{ return {meson_status}; }}", f"python3() {{ echo {counts_said}; }}",
+              *functions, "run_tests build", "counts"]
+    return subprocess.run(["sh", "-euc", "\n".join(script)], capture_output=True).returncode == 0
+
+
+assert dev_passes(0, "3 0 1")
+for case in [(1, "3 0 0"), (1, ""), (0, ""), (0, "0 0 0"), (0, "0 0 2"), (0, "3 1 0")]:
+    assert not dev_passes(*case), case
+print("[  PASSED  ] 2 test(s).")
