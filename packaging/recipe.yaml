@@ -5,7 +5,7 @@ context:
 
 package:
   name: synod
-  version: 0.5.0
+  version: 0.6.0
 
 source:
   - path: ..
