@@ -70,7 +70,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 	modules_print_references();
 	if (header->modules != NULL && modules_text() == NULL) {
 		fprintf(stderr,
-			"synod: note: %s was made with modules; load them with " MODULE_OPTION " FILE.so for their references\n",
+			"synod: note: %s was made with modules; load them with " MODULE_OPTION
+			" FILE.so for their references. Without them, a module's plugin gets the references of a built-in one of the same name\n",
 			arguments[0]);
 	}
 	results_close(results);

@@ -104,6 +104,22 @@ void tell_of_modules(const char *path, const struct results_header *header)
 	}
 }
 
+/* The scenario is valid without a module if a built-in plugin or another module has the same name. */
+static void note_other_modules(const char *path, const struct results_header *header)
+{
+	const char *have = modules_text();
+	if (header->modules != NULL && have == NULL) {
+		fprintf(stderr,
+			"synod: note: %s was made with the modules %s; without " MODULE_OPTION
+			" FILE.so, built-in plugins of the same names run in their place\n",
+			path, header->modules);
+	} else if (header->modules != NULL && strcmp(have, header->modules) != 0) {
+		fprintf(stderr,
+			"synod: note: %s was made with the modules %s, and this command uses %s; a module's digest also changes when it is compiled again\n",
+			path, header->modules, have);
+	}
+}
+
 /* A result file has only the digests of its scripts and data files, so that its scenario reads the present ones. */
 static void note_changed_input(const char *path, const struct results_header *header, const struct scenario_file *file)
 {
@@ -135,6 +151,7 @@ struct scenario_file *scenario_of_result(
 	if (file == NULL) {
 		tell_of_modules(path, header);
 	} else {
+		note_other_modules(path, header);
 		note_changed_input(path, header, file);
 	}
 	results_close(results);

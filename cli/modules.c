@@ -109,21 +109,63 @@ static const struct plugin *with_own_names(const struct attack *attack)
 	return &copy->plugin;
 }
 
+/* The plugins that modules have added, each as its sort and its name: "aggregator midpoint". */
+static char added[MODULES_MAX * 4 * SYNOD_MODULE_MAX][2 * PLUGIN_NAME_MAX];
+static size_t n_added;
+
+bool modules_have(const char *what)
+{
+	for (size_t i = 0; i < n_added; i++) {
+		if (strcmp(added[i], what) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Removes the plugin of this name. False: there is none. */
+static bool remove_named(const struct registry *registry, const char *name)
+{
+	bool found = false;
+	for (const struct plugin **at = registry->open; *at != NULL; at++) {
+		found = found || strcmp((*at)->name, name) == 0;
+		if (found) {
+			at[0] = at[1];
+		}
+	}
+	return found;
+}
+
+/* A module may be older than a built-in plugin of the same name, so the module's plugin takes its place. */
+static bool add(const struct registry *registry, const struct plugin *plugin, const char *path, char why[MODULE_WHY])
+{
+	if (is_plugin_name(plugin->name)) {
+		assert(n_added < sizeof(added) / sizeof(*added));
+		snprintf(added[n_added], sizeof(*added), "%s %s", registry->sort, plugin->name);
+		if (!modules_have(added[n_added]) && remove_named(registry, plugin->name)) {
+			fprintf(stderr, "synod: note: the %s `%s` of %s takes the place of the built-in one\n", registry->sort,
+				plugin->name, path);
+		}
+		n_added++;
+	}
+	return registry_add(registry, plugin, path, why);
+}
+
 static bool add_all(const char *path, const struct synod_module *module, char why[MODULE_WHY])
 {
 	bool good = true;
 	size_t n = 0;
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->protocols[i] != NULL; i++, n++) {
-		good = registry_add(&protocol_registry, &module->protocols[i]->plugin, path, why);
+		good = add(&protocol_registry, &module->protocols[i]->plugin, path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->attacks[i] != NULL; i++, n++) {
-		good = registry_add(&attack_registry, with_own_names(module->attacks[i]), path, why);
+		good = add(&attack_registry, with_own_names(module->attacks[i]), path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->aggregators[i] != NULL; i++, n++) {
-		good = registry_add(&aggregator_registry, &module->aggregators[i]->plugin, path, why);
+		good = add(&aggregator_registry, &module->aggregators[i]->plugin, path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->workloads[i] != NULL; i++, n++) {
-		good = registry_add(&workload_registry, &module->workloads[i]->plugin, path, why);
+		good = add(&workload_registry, &module->workloads[i]->plugin, path, why);
 	}
 	if (good && n == 0) {
 		snprintf(why, MODULE_WHY, "%s adds nothing: its SYNOD_MODULE lists no protocol, attack, aggregator or workload",

@@ -1,5 +1,6 @@
 #include "references.h"
 
+#include "modules.h"
 #include "references_lines.h"
 
 #include <string.h>
@@ -41,7 +42,8 @@ bool reference_any(const char *const *entry, bool (*about)(const void *context, 
 	bool found = false;
 	field(entry, "synod", all, sizeof(all));
 	for (char *what = strtok_r(all, ",", &rest); what != NULL && !found; what = strtok_r(NULL, ",", &rest)) {
-		found = about(context, what + strspn(what, " "));
+		const char *plugin = what + strspn(what, " ");
+		found = !modules_have(plugin) && about(context, plugin);
 	}
 	return found;
 }

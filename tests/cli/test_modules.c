@@ -110,6 +110,27 @@ TEST(what_does_not_fit_is_refused)
 	expect("(cat small.yaml; echo 'module: all.so') >with.yaml; $INSTALLED run with.yaml", 2, "there is no protocol");
 }
 
+/* The module's rule always decides 7, and the truths are 2.5 and 3.5. */
+TEST(a_module_s_name_wins_over_a_built_in_one)
+{
+	write_file("seven.c",
+		"#include \"synod/module.h\"\n"
+		"static void seven(const void *s, const struct rows *rows, uint32_t f, double *out, struct arena *a) { *out = 7; }\n"
+		"static const struct aggregator rule = {.aggregate_rows = seven, .plugin = {.name = \"midpoint\",\n"
+		".summary = \"\", .settings_size = sizeof(struct aggregator_common)}};\n"
+		"SYNOD_MODULE(.name = \"seven\", .aggregators = {&rule});\n");
+	write_file("seven.csv", "truth,a,b,c,d\n2.5,1.5,2.5,3.5,4.5\n3.5,2.5,1.5,3.5,5.5\n");
+	write_file("seven.yaml", "protocol: pbft\nworkload: {kind: readings, data: seven.csv}\naggregator: midpoint\n");
+	expect(CC "seven.c -o seven.so && $INSTALLED run seven.yaml -q --module seven.so -o seven.h5", 0,
+		"the aggregator `midpoint` of seven.so takes the place of the built-in one");
+	expect("$INSTALLED show seven.h5 --csv | awk -F, 'NR == 1 {while ($++c != \"mae\");} END {exit $c != 4}'", 0, NULL);
+	expect("$INSTALLED run seven.h5 -q", 0, "built-in plugins of the same names run in their place");
+	expect("$INSTALLED run seven.h5 -q --module all.so", 0, "and this command uses example ");
+	expect("$INSTALLED verify seven.h5 --module seven.so", 0, "seven.h5: reproduced");
+	expect(
+		"$INSTALLED cite midpoint | grep Dolev && ! $INSTALLED cite seven.h5 --module seven.so | grep Dolev", 0, NULL);
+}
+
 #define WITH_FACTS(facts) CC "-DFACTS='\"" facts "\"' facts.c -o facts.so && $INSTALLED "
 
 TEST(a_module_declares_facts)
