@@ -43,7 +43,7 @@ cli_sources = files(
   'cite.c',
   'diff.c',
   'effect.c',
-  'eval.c',
+  'eval.c', 'file_versions.c',
   'explore.c',
   'explore_assumptions.c',
   'violation_files.c',

@@ -1,5 +1,6 @@
 #include "argument_errors.h"
 #include "command.h"
+#include "file_versions.h"
 
 #include "analysis/figures.h"
 #include "base/memory.h"
@@ -252,6 +253,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		complain("%s", error.text);
 	} else if ((status = figures_plot(with_output(&request, &path), &error)) != 0) {
 		explain_missing_kpi(request.kpi, &error);
+		explain_newer_kpi(request.kpi, arguments, 1, &error);
 		complain("%s", error.text);
 	}
 	theorist_close(&theorist);

@@ -1,5 +1,6 @@
 #include "argument_errors.h"
 #include "command.h"
+#include "file_versions.h"
 #include "csv_argument.h"
 #include "summary/comparison_notes.h"
 
@@ -241,7 +242,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 	}
 	if (status != 0) {
 		explain_missing_kpi(table ? NULL : kpi, &error);
+		explain_newer_kpi(table ? NULL : kpi, arguments, request.n_paths, &error);
 		complain("%s", error.text);
+	} else {
+		note_other_versions(arguments, request.n_paths);
 	}
 	theorist_close(&theorist);
 	arena_finish(&arena);

@@ -1,6 +1,7 @@
 /* synod verify: repeats the sweep of a result file and compares the numbers. */
 #include "archive_program.h"
 #include "command.h"
+#include "file_versions.h"
 #include "crash_restart.h"
 #include "invoke_run_command.h"
 
@@ -64,6 +65,10 @@ static void name_causes(const char *path, const struct results_header *header)
 	if (n != n_own || strncmp(header->source, SYNOD_SOURCE, n) != 0) {
 		printf("%s was written by synod %s (%s): verify it with that version.\n", path, header->synod_version,
 			header->source);
+	}
+	if (release_of(header->synod_version) < release_of(SYNOD_VERSION)) {
+		printf("A correction may explain the difference: docs/upgrading.md lists those since synod %s.\n",
+			header->synod_version);
 	}
 	if (file_fuses) {
 		printf("%s was written with a GSL that fuses multiplications, which changes last digits: verify it with the "

@@ -14,7 +14,9 @@ struct sides {
 	struct results_file *a, *b;
 	const char *path_a, *path_b;
 	FILE *out;
-	bool again;              /* B repeats A: only what A has is compared */
+	bool again; /* B repeats A: only what A has is compared */
+	bool versions_differ;
+	bool told_of_notes;
 	bool told;               /* a difference that is not one of numbers */
 	const char *reworded_in; /* the last table with another sentence */
 };
@@ -52,6 +54,7 @@ static void diff_scenario(struct sides *sides, const char *a, const char *b)
 static void diff_header(struct sides *sides)
 {
 	const struct results_header *a = results_header(sides->a), *b = results_header(sides->b);
+	sides->versions_differ = strcmp(a->synod_version, b->synod_version) != 0;
 	diff_text(sides, "synod_version", a->synod_version, b->synod_version);
 	diff_text(sides, "source", a->source, b->source);
 	diff_text(sides, "modules", a->modules, b->modules);
@@ -147,6 +150,12 @@ static bool has_sentences(const struct column *column)
 	return strcmp(column->name, "verdict_reason") == 0 || strcmp(column->name, "detail") == 0;
 }
 
+/* Whether a column only feeds notes, which another version may have corrected. */
+static bool feeds_notes(const struct column *column)
+{
+	return strcmp(column->name, "idle_parts") == 0 || strcmp(column->name, "idle_causes") == 0;
+}
+
 static void print_key(
 	FILE *out, const struct table_schema *schema, const struct block *block, size_t row, const char *name)
 {
@@ -179,6 +188,13 @@ static bool diff_blocks(struct sides *sides, const struct pair *pair, const int 
 			union cell in_a = block_get(a, pair->a, row, i), in_b = block_get(b, pair->b, row, (size_t)columns[i]);
 			bool reworded = has_sentences(of_a);
 			if (cells_equal(of_a, in_a, of_b, in_b) || (reworded && sides->reworded_in == pair->name)) {
+				continue;
+			}
+			if (sides->versions_differ && feeds_notes(of_a)) {
+				if (!sides->told_of_notes) {
+					fprintf(sides->out, "%s: the column %s differs, but it only feeds notes\n", pair->name, of_a->name);
+				}
+				sides->told_of_notes = true;
 				continue;
 			}
 			fprintf(sides->out, "%s", pair->name);

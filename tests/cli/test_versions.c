@@ -36,6 +36,17 @@ TEST(results_are_repeated_with_their_defaults)
 	expect("$SYNOD verify then.h5", 0, "then.h5: reproduced");
 }
 
+TEST(other_versions_are_named)
+{
+	expect("cp $SOURCE/tests/cli/earlier/format-2.h5 old.h5 && $SYNOD run old.h5 -q -o new.h5 && cp new.h5 copy.h5", 0,
+		NULL);
+	expect("$SYNOD stats old.h5 new.h5 --kpi messages", 0, "old.h5 was written by synod 0.1.0, and new.h5 by synod ");
+	expect("! $SYNOD stats copy.h5 new.h5 --kpi messages 2>&1 | grep 'written by'", 0, NULL);
+	expect(
+		"$SYNOD stats new.h5 old.h5 --kpi validators_behind", 2, "exists since synod 0.4, but old.h5 was written by");
+	expect("$SYNOD plot old.h5 --kind box --kpi validators_behind", 2, "exists since synod 0.4");
+}
+
 /* The merged file has the columns of its shards. */
 TEST(shards_are_merged)
 {

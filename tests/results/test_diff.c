@@ -285,3 +285,21 @@ TEST_WITH(what_cannot_be_read_is_an_error, folder_setup, folder_teardown)
 	assert_int_equal(results_diff(a, in_folder(state, "b.h5"), NULL, stdout, &error), -1);
 	assert_non_null(strstr(error.text, "b.h5: No such file"));
 }
+
+TEST_WITH(another_version_may_have_other_notes, folder_setup, folder_teardown)
+{
+	const char *a = in_folder(state, "a.h5"), *b = in_folder(state, "b.h5");
+	struct results_error error;
+	struct content content = original();
+	content.columns[3].name = "idle_causes";
+	write_content(a, &content);
+	content.rows[0][3].string = "other";
+	write_content(b, &content);
+	assert_int_equal(results_diff(a, b, "again", stdout, &error), 1);
+	content.header.synod_version = "7.0.0";
+	write_content(b, &content);
+	assert_int_equal(results_diff(a, b, "again", stdout, &error), 0);
+	content.rows[1][2].real = 2;
+	write_content(b, &content);
+	assert_int_equal(results_diff(a, b, "again", stdout, &error), 1);
+}

@@ -1,0 +1,17 @@
+/* What commands say about result files that other versions of synod have written. */
+#ifndef CLI_FILE_VERSIONS_H
+#define CLI_FILE_VERSIONS_H
+
+#include "results/results.h"
+
+/* The number of a version's release, as in `kpi.since`: 4 for "0.4.1". */
+long release_of(const char *version);
+
+/* Prints a note to standard error if the files were not all written by one version. */
+void note_other_versions(const char *const *paths, size_t n_paths);
+
+/* If `error` is about a KPI that one of the files is too old to have, replaces it by a sentence that says so. `kpi` may be
+ * NULL. */
+void explain_newer_kpi(const char *kpi, const char *const *paths, size_t n_paths, struct results_error *error);
+
+#endif
