@@ -115,6 +115,7 @@ sim_sources = files(
   'script/failure.c',
   'script/library.c',
   'script/library_work.c',
+  'script/lines.c',
   'script/memory.c',
   'script/parameters.c',
   'script/pattern_work.c',

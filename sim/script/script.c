@@ -11,12 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define FILE_BYTES_MAX 1000000
 #define CALL_WORK ((int64_t)SCRIPT_STEPS_MAX * STEP_WORK)
 
 /* What exact_lua.sh puts in place of functions that Lua calls. */
 int script_step(lua_State *lua, const uint32_t *instruction);
-int luaG_traceexec(lua_State *lua, const uint32_t *instruction);
 void script_throw(lua_State *lua, int status);
 void luaD_throw(lua_State *lua, int status);
 unsigned script_hash_seed(const char *text, size_t n, unsigned seed);
@@ -30,7 +28,10 @@ int script_step(lua_State *lua, const uint32_t *instruction)
 {
 	struct script *script = script_of(lua);
 	script->work_left -= STEP_WORK;
-	return script->work_left > 0 && !script->late ? 0 : luaG_traceexec(lua, instruction);
+	if (script->work_left <= 0 || script->late) {
+		return luaG_traceexec(lua, instruction);
+	}
+	return script->is_watched ? script_follow(lua, instruction) : 0;
 }
 
 /* Lua's error about memory has no line. The allocator cannot look for it, since Lua's stack may be in motion there. */
@@ -89,7 +90,9 @@ void script_stop(lua_State *lua)
 
 static void on_limit(lua_State *lua, lua_Debug *at)
 {
-	script_stop(lua);
+	if (!script_report_line(lua, at)) {
+		script_stop(lua);
+	}
 }
 
 void script_locate(struct script *script)
@@ -234,6 +237,7 @@ struct script *script_open(
 	script->host = host;
 	script->file = file;
 	script->settings = settings;
+	script->is_watched = script_is_watched(file);
 	if (host == NULL) {
 		return script;
 	}

@@ -8,6 +8,8 @@
 #include <lua.h>
 #include <signal.h>
 
+#define FILE_BYTES_MAX 1000000
+
 /* Work is counted in parts of a step. Copying or comparing a byte is one part. */
 #define STEP_WORK 256
 #define SCAN_WORK 16 /* of a character that is handled on its own */
@@ -49,6 +51,7 @@ struct script {
 	struct declared declared;
 	int64_t work_left;                     /* in this call */
 	volatile sig_atomic_t n_seconds, late; /* time_limit.c */
+	bool is_watched;                       /* lines.c */
 	size_t bytes;
 	struct small_blocks small;
 	struct image image;
@@ -88,6 +91,13 @@ void script_copy_prepared(struct script *script);
 void script_retire(struct script *script);
 /* Sets `where` to the line that the script has reached. */
 void script_locate(struct script *script);
+/* lines.c: the parts of script_open, of script_step and of Lua's hook for a script whose lines are watched. The last function
+ * returns false if the hook has another cause. */
+bool script_is_watched(const struct script_file *file);
+int script_follow(lua_State *lua, const uint32_t *instruction);
+bool script_report_line(lua_State *lua, lua_Debug *at);
+/* Lua's own function, which calls the hook. */
+int luaG_traceexec(lua_State *lua, const uint32_t *instruction);
 /* time_limit.c: counts this thread's seconds for a script; NULL: for none. Returns the former one. */
 struct script *script_time(struct script *script);
 /* library_work.c: replaces one of Lua's functions, on top of the stack, by one that charges its work. */
