@@ -13,7 +13,8 @@ extern const struct attack attack_random, attack_targeted, attack_gradient, atta
 	attack_selfish_mining, attack_double_spend;
 extern const struct attack attack_balancing, attack_ex_ante_reorg, attack_eclipse, attack_lua, attack_pick_reports,
 	attack_external;
-extern const struct attack attack_withhold_batches, attack_own_lie, attack_miscode;
+extern const struct attack attack_withhold_batches, attack_own_lie, attack_miscode, attack_false_field,
+	attack_early_block;
 extern const struct attack attack_no_reveal, attack_lazy, attack_skip_check, attack_honest, attack_choose;
 extern const struct attack attack_dissensus;
 
@@ -81,5 +82,7 @@ const struct plugin *const builtin_attacks[] = {
 	&attack_choose.plugin,
 	&attack_external.plugin,
 	&attack_dissensus.plugin,
+	&attack_false_field.plugin,
+	&attack_early_block.plugin,
 	NULL,
 };

@@ -28,6 +28,7 @@ attacks_sources = files(
   'omit.c',
   'miscode.c',
   'own_lie.c',
+  'false_field.c',
   'false_progress.c',
   'pgd.c',
   'pick_reports.c',

@@ -51,6 +51,8 @@ const struct fact_thing fact_things[] = {
 	{"reducible certificates", "protocol", "has no certificates from which a validator could leave out parts"},
 	{"campaigns", "protocol", "has no view changes that a single validator can request"},
 	{"a scripted lie", "protocol", "has no function that a script in Lua has declared with `lie`"},
+	{"a script's fields", "protocol", "is no script in Lua"},
+	{"a condition for blocks", "protocol", "is no script with the function `graph.may_advance`"},
 	{"fragments", "protocol", "is no script that calls `encode`"},
 	{"mining", "protocol", "has none"},
 	{"slots", "protocol", "has no slots with proposals and votes"},

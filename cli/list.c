@@ -12,6 +12,7 @@
 #include "shipped_scenarios.h"
 
 #include "lab/run.h"
+#include "protocols/graph_events.h"
 #include "scenarios/scenario.h"
 #include "sim/distribution.h"
 #include "base/system.h"
@@ -51,6 +52,9 @@ static void print_kpi(const struct kpi_list *kpis, size_t i, const char *value_u
 	size_t n = kpi_bringers(kpis, i, only, REGISTRIES_MAX);
 	for (size_t k = 0; k < n; k++) {
 		printf("%s `%s`", k == 0 ? "; only with" : ",", only[k]);
+	}
+	if (protocol_graphs_have_kpi(column.name)) {
+		printf(" and scripts on a graph");
 	}
 	if (heading != NULL) {
 		printf("; `%s` in the table of `synod run`", heading);

@@ -8,6 +8,7 @@
 #include "engine/workers.h"
 #include "mempool/mempool.h"
 #include "protocols/questions.h"
+#include "protocols/script_fields.h"
 #include "report_versions.h"
 #include "watch/watch.h"
 #include "workloads/adversary.h"
@@ -140,6 +141,11 @@ static bool hands_own_lie(struct attack_copy *copy)
 	return protocol_lie(copy->node, copy->to, copy->message, &(const struct protocol_courier){carry, copy});
 }
 
+static void hands_falsify(struct attack_copy *copy, const struct script_lie *lie)
+{
+	protocol_falsify(copy->node, copy->message, lie, copy->memory);
+}
+
 static void hands_vote_twice(struct attack_copy *copy)
 {
 	const struct attackers *attackers = copy->context;
@@ -220,6 +226,7 @@ static const struct attack_hands hands = {
 	.misinform = hands_misinform,
 	.send = hands_send,
 	.own_lie = hands_own_lie,
+	.falsify = hands_falsify,
 	.miscode = hands_miscode,
 };
 
@@ -606,6 +613,19 @@ static bool attacks_nodes(const struct lab *lab, size_t a)
 		(common->nodes.leader || memchr(lab->attacks.attackers[a], true, lab->world.n_validators) != NULL);
 }
 
+static void tell_block_lies(struct node *node, block_lie_teller tell, void *context)
+{
+	struct lab *lab = lab_of(node);
+	for (size_t a = 0; a < lab->scenario->attacks.n; a++) {
+		const struct node_attack *at = &lab->node_attacks->attacks[a];
+		bool may_lie = at->attack != NULL && at->attack->in_blocks != NULL && lab->attacks.attackers[a][node->id];
+		const struct script_lie *lie = may_lie ? at->attack->in_blocks(at->settings) : NULL;
+		if (lie != NULL && is_active(at->common, lab->world.now)) {
+			lab->attacks.acted[a] |= tell(node, lie, at->attackers[node->id].memory, context);
+		}
+	}
+}
+
 void attackers_start(struct lab *lab)
 {
 	const struct plugin_list *list = &lab->scenario->attacks;
@@ -655,6 +675,9 @@ void attackers_start(struct lab *lab)
 			if (lab->attacks.attackers[a][i]) {
 				add_attacker(lab, a, i);
 			}
+		}
+		if (attack->in_blocks != NULL && protocol_is_script(lab->protocol)) {
+			protocol_use_block_lies(&lab->world.nodes[0], tell_block_lies);
 		}
 		if (attack->mine != NULL || attack->plot != NULL) {
 			pools_start(lab, &list->values[a], lab->attacks.attackers[a]);

@@ -14,6 +14,7 @@ protocols_sources = files(
   'lua/calls.c',
   'lua/certificates.c',
   'lua/digest_names.c',
+  'lua/false_fields.c',
   'lua/fault_model.c',
   'lua/fragments.c',
   'lua/votes.c',

@@ -1,5 +1,6 @@
 /* A trace as Chrome's trace events: one JSON object with the events in their original order. */
 #include "lab/trace.h"
+#include "protocols/graph_events.h"
 #include "workloads/app.h"
 
 #include "base/memory.h"
@@ -255,6 +256,13 @@ static void print_instant(struct trace_chrome *chrome, const struct trace_event 
 		json_unsigned(json, "transaction", event->transaction);
 		if (event->item != OUTSIDE_NO_ITEM) {
 			json_unsigned(json, "item", event->item);
+		}
+		break;
+	case TRACE_SLOT:
+		json_text(json, "leader", event->graph->what == GRAPH_SKIPPED ? "skipped" : "committed");
+		if (event->graph->place.author != NODE_NONE) {
+			json_unsigned(json, view, event->graph->place.round);
+			json_unsigned(json, "author", event->graph->place.author);
 		}
 		break;
 	case TRACE_ACCEPTED:

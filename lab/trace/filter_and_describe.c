@@ -5,6 +5,7 @@
 #include "mempool/mempool.h"
 #include "transaction_store.h"
 
+#include "protocols/graph_events.h"
 #include "protocols/questions.h"
 
 #include <stdarg.h>
@@ -34,6 +35,7 @@ const char *const trace_words[TRACE_N] = {
 	[TRACE_ACCEPTED] = "accepted",
 	[TRACE_VIOLATED] = "violated",
 	[TRACE_VERDICT] = "verdict",
+	[TRACE_SLOT] = "slot",
 };
 
 static bool has(const struct trace_kinds *kinds, const struct protocol *protocol, const struct message *message)
@@ -299,6 +301,9 @@ static void describe_gossip(const struct trace_run *run, const struct message *m
 /* Prints the fields with their names in the protocol's paper, then the protocol's own description. */
 static void describe_fields(const struct protocol *protocol, const struct message *message, char *out, size_t size)
 {
+	if (protocol_tell_block(protocol, message, out, size)) {
+		return;
+	}
 	const struct protocol_words *words = protocol->words;
 	const struct message_format *format = message_format_for(protocol->messages, message);
 	char more[TRACE_NAMED_BYTES] = "";

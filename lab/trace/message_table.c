@@ -11,7 +11,7 @@ static void begin(void *context, const struct trace_run *run)
 	struct trace_csv *csv = context;
 	csv->run = *run;
 	csv->sent = memory_zeroed(run->n_validators + run->n_clients, sizeof(*csv->sent));
-	fputs("from,to,kind,message,size_bytes,sent_s,received_s,fields\n", csv->out);
+	fputs("from,to,kind,message,size_bytes,sent_s,received_s,fields,content\n", csv->out);
 }
 
 /* The message's number without the bit that marks the second twin. */
@@ -50,6 +50,20 @@ static void print_fields(const struct trace_csv *csv, const struct message *mess
 	}
 }
 
+/* Prints the message as the text of a trace does, but without commas, quotes and line breaks. */
+static void print_content(const struct trace_csv *csv, const struct message *message)
+{
+	char text[256];
+	trace_describe(&csv->run, message, text, sizeof(text));
+	for (const char *at = text; *at != '\0'; at++) {
+		if (at[0] == ',' && at[1] == ' ') {
+			putc(';', csv->out);
+		} else {
+			putc(*at == ',' || *at == '"' || (unsigned char)*at < ' ' ? ' ' : *at, csv->out);
+		}
+	}
+}
+
 static void on_event(void *context, const struct trace_event *event)
 {
 	struct trace_csv *csv = context;
@@ -78,6 +92,8 @@ static void on_event(void *context, const struct trace_event *event)
 	}
 	putc(',', csv->out);
 	print_fields(csv, event->message);
+	putc(',', csv->out);
+	print_content(csv, event->message);
 	putc('\n', csv->out);
 }
 

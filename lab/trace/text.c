@@ -1,5 +1,6 @@
 /* A trace as text, with a line for each event. */
 #include "lab/trace.h"
+#include "protocols/graph_events.h"
 #include "workloads/app.h"
 
 #include "base/text.h"
@@ -100,6 +101,22 @@ static void print_violation(const struct trace_text *text, const struct trace_ev
 	}
 }
 
+static void print_slot(const struct graph_event *slot, FILE *out)
+{
+	const struct graph_place *place = &slot->place;
+	if (place->round == 0) {
+		fputs("skips a leader; `graph.skip(round, leader)` would name it", out);
+		return;
+	}
+	fprintf(out, "%s the leader of round %" PRIu64, slot->what == GRAPH_SKIPPED ? "skips" : "commits", place->round);
+	if (place->author != NODE_NONE) {
+		fprintf(out, ", author %u", place->author);
+	}
+	if (slot->what == GRAPH_COMMITTED) {
+		fprintf(out, ", block %04x", (unsigned)(place->id >> 48));
+	}
+}
+
 void trace_print_details(const struct trace_text *text, const struct trace_event *event)
 {
 	const char *view = trace_view_word(text->run.protocol);
@@ -137,6 +154,9 @@ void trace_print_details(const struct trace_text *text, const struct trace_event
 	case TRACE_FOLLOWS:
 		fprintf(
 			text->out, "%s %" PRIu64 ", led by %s", view, event->view, event->peer == NODE_NONE ? "nobody yet" : peer);
+		break;
+	case TRACE_SLOT:
+		print_slot(event->graph, text->out);
 		break;
 	case TRACE_ACCEPTED:
 		fprintf(text->out, "item %u", event->item);

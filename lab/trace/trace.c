@@ -9,6 +9,7 @@
 #include "watch/totality.h"
 #include "watch/watch.h"
 
+#include "protocols/graph_events.h"
 #include "protocols/questions.h"
 
 #include <stdlib.h>
@@ -351,6 +352,14 @@ static void on_appended(struct node *node, uint64_t index, uint64_t term, uint64
 	check_violations(trace_of(node));
 }
 
+static void on_graph(const struct node *node, const struct graph_event *event)
+{
+	bool is_slot = event->what == GRAPH_COMMITTED || event->what == GRAPH_SKIPPED;
+	emit(trace_of(node),
+		EVENT(
+			is_slot ? TRACE_SLOT : TRACE_GRAPH, node->id, NODE_NONE, .at_ns = lab_of(node)->world.now, .graph = event));
+}
+
 void trace_submitted(struct lab *lab, transaction_id transaction)
 {
 	const struct transaction *it = transaction_of(lab, transaction);
@@ -403,6 +412,9 @@ void trace_start(struct lab *lab, const struct trace_sink *sink, struct paths *p
 	world_listen(&lab->world, &trace->tracer);
 	if (sink != NULL && protocol_is_script(lab->protocol)) {
 		protocol_keep_names(&lab->world.nodes[0]);
+	}
+	if (sink != NULL && protocol_has_graph(lab->protocol)) {
+		protocol_watch_graph(lab->protocol, &lab->world.nodes[0], on_graph);
 	}
 	if (sink != NULL) {
 		sink->begin(sink->context, &trace->run);

@@ -301,6 +301,9 @@ static void add(struct node *node, const struct graph_block *block)
 	if (graph->only_orphans) {
 		graph->only_orphans = !graph_leads_to_work(graph, block);
 	}
+	if (graph->common->watcher != NULL) {
+		graph_report_added(node, block);
+	}
 	graph->rules->add_block(node, block);
 }
 

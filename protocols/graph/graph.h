@@ -21,7 +21,7 @@
 #include "bits.h"
 #include "planted.h"
 #include "power.h"
-#include "protocols/protocol.h"
+#include "protocols/graph_events.h"
 #include "requests.h"
 #include "results/kpi.h"
 #include "shared_params.h"
@@ -52,12 +52,6 @@ enum { ANSWER_NEWS, ANSWER_MORE /* further blocks are available */, ANSWER_NAMED
 #define GRAPH_TURNS 16        /* the number of turns around the latest round whose leaders are kept */
 #define GRAPH_NEAR 8          /* a node that lacks more rounds of a validator's blocks asks for all news */
 
-/* The place and the id of a block. */
-struct graph_place {
-	uint64_t round, id;
-	uint32_t author;
-};
-
 /* What a protocol adds to a block. The graph signs it and counts its size, but does not read it. */
 struct graph_fields {
 	uint64_t digest;     /* 0: the block has no such fields */
@@ -65,6 +59,7 @@ struct graph_fields {
 	uint32_t n_signatures, n_aggregates;
 	char *content;
 	size_t capacity;
+	const char *lie; /* for traces: protocol_block_lie */
 };
 
 struct graph_block {
@@ -118,7 +113,8 @@ struct graph_common {
 	struct graph_round *rounds; /* first to last; see numbered_ring.h */
 	size_t capacity;
 	uint64_t first, last;
-	uint32_t n_nodes; /* twins count twice */
+	uint32_t n_nodes;      /* twins count twice */
+	graph_watcher watcher; /* NULL: the run is not traced */
 };
 
 struct graph_level {
@@ -404,6 +400,25 @@ static inline uint64_t graph_power_in(const struct graph *graph, uint32_t w, uin
 	}
 	return sum;
 }
+
+static inline struct graph_place graph_place_of(const struct graph_block *block)
+{
+	return (struct graph_place){block->round, block->id, block->author};
+}
+
+static inline void graph_tell(const struct node *node, struct graph_event event)
+{
+	if (graph_of(node)->common->watcher != NULL) {
+		graph_of(node)->common->watcher(node, &event);
+	}
+}
+
+/* events.c */
+void graph_report_added(const struct node *node, const struct graph_block *block);
+/* Counts and reports a skipped leader. */
+void graph_skip(const struct node *node, uint64_t round, uint32_t leader);
+/* NULL: the message, which may be of any protocol, is neither a block nor a header. */
+const struct graph_block *graph_block_in(const struct protocol *protocol, const struct message *message);
 
 /* quorums_and_leaders.c */
 void graph_start_power(struct node *node);

@@ -1,5 +1,6 @@
 protocols_sources += files(
   'bullshark.c',
+  'events.c',
   'fetch.c',
   'forge.c',
   'dag_store.c',

@@ -155,6 +155,11 @@ static void decide_by(struct node *node, const struct graph_block *anchor, uint6
 		for (const struct graph_second *second = level->seconds; second != NULL; second = second->next) {
 			certified |= second->marked && certifies(node, second->block, slot);
 		}
+		if (slot->block != NULL) {
+			graph_tell(node,
+				(struct graph_event){GRAPH_CERTIFIED, graph_place_of(slot->block),
+					.answer = {graph_place_of(anchor), .yes = certified}});
+		}
 		if (certified) {
 			node_log(node, "a later leader refers to a certificate -> commit the slot");
 			commit(node, place, slot->block);
@@ -213,8 +218,9 @@ static void process_slots(struct node *node)
 		}
 		if (slot->state == SLOT_COMMITTED) {
 			graph_order(node, slot->committed);
+		} else {
+			graph_skip(node, graph->next_round, graph->rules->leader(node, graph->next_round, mysticeti->next));
 		}
-		graph->n_skipped += slot->state == SLOT_SKIPPED;
 		if (++mysticeti->next == n_leaders(node)) {
 			mysticeti->next = 0;
 			graph->next_round++;

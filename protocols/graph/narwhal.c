@@ -38,11 +38,14 @@ static const struct graph_block *block_of(const struct graph *graph, uint64_t ro
 }
 
 /* Whether `block` is an ancestor of `later`. */
-static bool comes_after(struct graph *graph, const struct graph_block *later, const struct graph_block *block)
+static bool comes_after(const struct node *node, const struct graph_block *later, const struct graph_block *block)
 {
+	struct graph *graph = graph_of(node);
 	uint64_t lowest = graph_mark_ancestors(graph, later, block->round);
 	bool marked = bits_test(graph_level(graph, block->round)->marked, block->author);
 	graph_clear_marks(graph, lowest, later->round);
+	graph_tell(node,
+		(struct graph_event){GRAPH_PATH, graph_place_of(block), .answer = {graph_place_of(later), .yes = marked}});
 	return marked;
 }
 
@@ -59,11 +62,11 @@ void narwhal_commit(struct node *node, uint64_t last, uint32_t (*leader)(const s
 	for (size_t i = 1; i < n_most; i++) {
 		uint64_t round = last - 2 * i;
 		const struct graph_block *block = block_of(graph, round, leader(node, round));
-		if (block != NULL && comes_after(graph, narwhal->leaders[n - 1], block)) {
+		if (block != NULL && comes_after(node, narwhal->leaders[n - 1], block)) {
 			narwhal->leaders[n++] = block;
 		} else {
 			node_log(node, "a later leader does not refer to this one -> skip it");
-			graph->n_skipped++;
+			graph_skip(node, round, leader(node, round));
 		}
 	}
 	for (size_t i = 0; i < n; i++) {

@@ -209,6 +209,7 @@ void graph_order(struct node *node, const struct graph_block *leader)
 {
 	struct graph *graph = graph_of(node);
 	uint64_t last = leader->round;
+	graph_tell(node, (struct graph_event){GRAPH_COMMITTED, graph_place_of(leader)});
 	for (uint64_t round = graph_mark_ancestors(graph, leader, 0); round <= last; round++) {
 		struct graph_level *level = graph_level(graph, round);
 		if (level == NULL) {

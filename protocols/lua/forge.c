@@ -477,6 +477,13 @@ static const struct certificate *replacement(struct node *node, const struct cer
 	return signed_alone(node, honest, value == honest->id + 1 ? 1 : 2 * value);
 }
 
+const struct certificate *scripted_false_certificate(
+	struct node *node, const struct certificate *honest, enum script_change change)
+{
+	const struct certificate *seen = change == CHANGE_PREVIOUS ? another(node, honest) : NULL;
+	return seen != NULL ? seen : signed_alone(node, honest, change == CHANGE_NEXT);
+}
+
 /* Replaces each certificate in these bytes of the body, also within tables: by another one that the liar has seen, if
  * `which` is 0, or else by a statement that only the liar has signed, with this integer raised. */
 static void replace_all(struct node *node, struct message *copy, size_t begin, size_t end, uint64_t which)

@@ -168,6 +168,14 @@ static int encode(lua_State *lua)
 		.n_bytes = writer.n,
 		.wire_bytes = value_bytes(&writer)};
 	draft.root = root_of(&draft);
+	size_t *bytes = &((struct scripted_node *)node->state)->encoded_bytes;
+	if (code_find(node, draft.root) == NULL) {
+		*bytes += sizeof(draft) + draft.n_bytes + draft.n * (sizeof(struct certificate) + 2 * sizeof(void *));
+	}
+	if (*bytes > SCRIPT_BYTES_MAX) {
+		luaL_error(
+			lua, "the fragments of one step need more than %d MiB: encode fewer values", (int)(SCRIPT_BYTES_MAX >> 20));
+	}
 	const struct code *code = keep(node, draft);
 	bits_add(code->encoders, node->id);
 	node_code(node, code->wire_bytes);

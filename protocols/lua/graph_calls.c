@@ -301,6 +301,13 @@ static int count(lua_State *lua, struct node *node, lua_Integer distance, uint64
 		question.anchor = unordered_at(lua, node, 3);
 	}
 	struct graph_count counted = graph_count(node, &scripted_graph_of(node)->tallies, &question);
+	uint64_t unit = scripted_graph_of(node)->unit;
+	struct graph_answer answer = {.round = question.round, .yes = counted.yes * unit, .no = counted.no * unit};
+	if (question.anchor != NULL) {
+		answer.anchor = graph_place_of(question.anchor);
+	}
+	graph_tell(node,
+		(struct graph_event){threshold == 0 ? GRAPH_VOTES : GRAPH_CERTIFICATES, question.target, .answer = answer});
 	push_stake(lua, node, counted.yes);
 	push_stake(lua, node, counted.no);
 	return 2;
@@ -337,6 +344,8 @@ static int call_reaches(lua_State *lua)
 		is_marked |= second->marked && second->block == to;
 	}
 	graph_clear_marks(graph, lowest, from->round);
+	graph_tell(
+		node, (struct graph_event){GRAPH_PATH, graph_place_of(to), .answer = {graph_place_of(from), .yes = is_marked}});
 	lua_pushboolean(lua, is_marked);
 	return 1;
 }
@@ -394,9 +403,13 @@ static int call_commit(lua_State *lua)
 	return 0;
 }
 
+/* The round and the leader are optional, and serve only traces. */
 static int call_skip(lua_State *lua)
 {
-	graph_of(scripted_node_of(lua))->n_skipped++;
+	const struct node *node = scripted_node_of(lua);
+	uint64_t round = (uint64_t)lua_tointeger(lua, 1), leader = (uint64_t)lua_tointeger(lua, 2);
+	bool has_leader = lua_isinteger(lua, 2) && leader < node->n_validators;
+	graph_skip(node, round >> BLOCK_ROUND_BITS == 0 ? round : 0, has_leader ? (uint32_t)leader : NODE_NONE);
 	return 0;
 }
 

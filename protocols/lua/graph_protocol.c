@@ -5,7 +5,6 @@
 #include "graph_script.h"
 #include "message_values.h"
 
-#include "base/memory.h"
 #include "base/param_kind.h"
 
 #define GRAPH_TIMERS (GRAPH_TIMER_ASK + 1)
@@ -149,38 +148,16 @@ static bool bend_header(struct node *node, struct message *copy, enum certificat
 	return true;
 }
 
-/* --- Traces --- */
-
-static bool tell_block(const struct message *message, const struct message_format *formats, char *out, size_t size)
-{
-	const struct graph_fields *fields = ((const struct graph_block *)message->body)->fields;
-	if (fields == NULL || fields->digest == 0) {
-		return false;
-	}
-	char usual[200];
-	message_print(message, message_format_of(formats, message->kind), usual, sizeof(usual));
-	FILE *text = must(fmemopen(out, size, "w"));
-	fprintf(text, "%s, ", usual);
-	value_tell(fields->content, text);
-	fclose(text);
-	out[size - 1] = '\0';
-	return true;
-}
+/* --- Traces: protocol_tell_block describes the graph's blocks --- */
 
 static bool tell_uncertified(const struct message *message, char *out, size_t size)
 {
-	if (message->kind >= GRAPH_N) {
-		return scripted_tell(message, out, size);
-	}
-	return message->kind == GRAPH_BLOCK && tell_block(message, mysticeti_messages, out, size);
+	return message->kind >= GRAPH_N && scripted_tell(message, out, size);
 }
 
 static bool tell_certified(const struct message *message, char *out, size_t size)
 {
-	if (message->kind > NARWHAL_VOTE) {
-		return scripted_tell(message, out, size);
-	}
-	return message->kind == NARWHAL_HEADER && tell_block(message, narwhal_messages, out, size);
+	return message->kind > NARWHAL_VOTE && scripted_tell(message, out, size);
 }
 
 /* --- Settings --- */
@@ -423,6 +400,8 @@ void scripted_describe_graph(lua_State *lua, struct scripted_protocol *made)
 	lua_getfield(lua, LUA_REGISTRYINDEX, SCRIPTED_GRAPH);
 	int library = lua_gettop(lua);
 	made->is_certified = has_entry(lua, library, "certified");
+	made->has_block_fields = has_entry(lua, library, "fields");
+	made->holds_blocks_back = has_entry(lua, library, "may_advance");
 	check_script(lua, made, library);
 	add_messages(lua, made);
 	add_timers(made);

@@ -80,6 +80,24 @@ static bool is_field_name(lua_State *lua, int i)
 		strcmp(lua_tostring(lua, i), "author") != 0;
 }
 
+static struct graph_fields *fields_of(const struct node *node, struct graph_block *block)
+{
+	if (block->fields == NULL) {
+		block->fields = arena_new(node_arena(node), struct graph_fields);
+	}
+	return block->fields;
+}
+
+/* The function has returned, so the error names its first line. */
+static void refuse_fields(lua_State *lua, const struct node *node, const char *limit)
+{
+	lua_Debug function;
+	lua_rawgeti(lua, LUA_REGISTRYINDEX, scripted_graph_of(node)->hooks[HOOK_FIELDS]);
+	lua_getinfo(lua, ">S", &function);
+	luaL_error(lua, "%s:%d: the fields from `graph.fields` need more than %s: return smaller ones", function.short_src,
+		function.linedefined, limit);
+}
+
 static void take_fields(lua_State *lua, struct node *node, struct question *question)
 {
 	int table = lua_gettop(lua);
@@ -100,12 +118,13 @@ static void take_fields(lua_State *lua, struct node *node, struct question *ques
 	struct writer writer = writer_make(lua, node, "a block");
 	uint64_t digest = values_put_all(&writer, table) | 1, size_bytes = writer_wire_bytes(&writer) - n_unsent;
 	if (size_bytes > FIELDS_BYTES_MAX) {
-		luaL_error(lua, "the fields from `graph.fields` need more than 100 MB");
+		refuse_fields(lua, node, "100 MB");
 	}
-	if (question->block->fields == NULL) {
-		question->block->fields = arena_new(node_arena(node), struct graph_fields);
+	struct graph_fields *fields = fields_of(node, question->block);
+	scripted_run_of(node)->fields_bytes += writer.n > fields->capacity ? writer.n : 0;
+	if (scripted_run_of(node)->fields_bytes > SCRIPT_BYTES_MAX) {
+		refuse_fields(lua, node, "256 MiB in all blocks that are kept");
 	}
-	struct graph_fields *fields = question->block->fields;
 	bool are_listed = ((const struct scripted_settings *)node->settings)->signatures == SIGNATURES_LIST;
 	fields->digest = n_fields == 0 ? 0 : digest;
 	fields->size_bytes = (uint32_t)size_bytes;
@@ -143,10 +162,36 @@ static bool ready(const struct node *node, uint64_t round)
 	return ask(node, (struct question){HOOK_READY, (lua_Integer)round, .take = take_truth, .answer = true});
 }
 
+/* A block_lie_teller. */
+static bool advance_early(struct node *node, const struct script_lie *lie, void *memory, void *context)
+{
+	struct scripted_graph *scripted = scripted_graph_of(node);
+	sim_time at = sim_time_add(scripted->refused_at, lie->wait_ns);
+	if (lie->field != NULL) {
+		return false;
+	}
+	if (node_now(node) < at) {
+		node_timer_set(node, GRAPH_TIMER_BLOCK, at);
+		return false;
+	}
+	scripted->is_early = true;
+	return true;
+}
+
 static bool may_advance(struct node *node, uint64_t round)
 {
-	return round == 0 ||
-		ask(node, (struct question){HOOK_MAY_ADVANCE, (lua_Integer)round, .take = take_truth, .answer = true});
+	struct scripted_graph *scripted = scripted_graph_of(node);
+	scripted->is_early = false;
+	if (round == 0 ||
+		ask(node, (struct question){HOOK_MAY_ADVANCE, (lua_Integer)round, .take = take_truth, .answer = true})) {
+		return true;
+	}
+	if (node->byzantine && scripted_run_of(node)->block_lies != NULL) {
+		scripted->refused_at = scripted->refused_round == round ? scripted->refused_at : node_now(node);
+		scripted->refused_round = round;
+		scripted_run_of(node)->block_lies(node, advance_early, NULL);
+	}
+	return scripted->is_early;
 }
 
 static void fill(struct node *node, struct graph_block *block)
@@ -157,7 +202,15 @@ static void fill(struct node *node, struct graph_block *block)
 	if (block->fields != NULL) { /* the block's memory is reused */
 		*block->fields = (struct graph_fields){.content = block->fields->content, .capacity = block->fields->capacity};
 	}
+	if (scripted_graph_of(node)->is_early) {
+		node_log(node, "the attack `early-block` makes a block that `graph.may_advance` forbids");
+		fields_of(node, block)->lie = SCRIPT_LIE_EARLY;
+		((struct scripted_node *)node->state)->breaks_own_rules = true;
+	}
 	ask(node, (struct question){HOOK_FIELDS, (lua_Integer)block->round, .take = take_fields, .block = block});
+	if (node->byzantine && scripted_run_of(node)->block_lies != NULL) {
+		scripted_run_of(node)->block_lies(node, scripted_falsify_block, block);
+	}
 }
 
 static void make_current(struct node *node, const struct graph_block *block)
@@ -174,6 +227,24 @@ static bool is_valid(struct node *node, const struct graph_block *block)
 		(struct question){HOOK_VALID, scripted_graph_of(node)->current_number, .take = take_truth, .answer = true});
 	make_current(node, NULL);
 	return answer;
+}
+
+/* A block_lie_teller. */
+static bool ignore_leader(struct node *node, const struct script_lie *lie, void *memory, void *is_ignored)
+{
+	*(bool *)is_ignored |= lie->ignores_leader;
+	return lie->ignores_leader;
+}
+
+/* A liar fetches an ignored block later, as the parent of others. */
+static bool is_welcome(struct node *node, const struct graph_block *block)
+{
+	bool is_ignored = false;
+	if (node->byzantine && block->round >= graph_of(node)->round && leader(node, block->round, 0) == block->author &&
+		leader(node, block->round + 1, 0) == node->id) {
+		scripted_run_of(node)->block_lies(node, ignore_leader, &is_ignored);
+	}
+	return !is_ignored && (scripted_protocol_of(node)->is_certified || is_valid(node, block));
 }
 
 static void tell(struct node *node, enum graph_hook hook, const struct graph_block *block)
@@ -258,6 +329,9 @@ void scripted_graph_start(struct node *node)
 	bool is_certified = scripted_protocol_of(node)->is_certified;
 	if (scripted->hooks[HOOK_VALID] != LUA_REFNIL) {
 		*(is_certified ? &scripted->rules.is_valid_header : &scripted->rules.is_valid) = is_valid;
+	}
+	if (scripted_run_of(node)->block_lies != NULL) {
+		scripted->rules.is_valid = is_welcome;
 	}
 	scripted->rules.add_header = scripted->hooks[HOOK_HEADER] != LUA_REFNIL ? add_header : NULL;
 	scripted->rules.may_advance = scripted->hooks[HOOK_MAY_ADVANCE] != LUA_REFNIL ? may_advance : NULL;

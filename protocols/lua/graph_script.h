@@ -39,6 +39,10 @@ struct scripted_graph {
 	uint64_t led_rounds[GRAPH_TURNS];
 	uint32_t *leaders;
 	const struct graph_block *forged; /* a liar's latest header without a parent */
+	/* For early blocks: the latest round in which `may_advance` has refused, since when, and whether the liar overrides it. */
+	uint64_t refused_round;
+	sim_time refused_at;
+	bool is_early;
 };
 
 static inline struct scripted_graph *scripted_graph_of(const struct node *node)
@@ -50,6 +54,9 @@ static inline struct scripted_graph *scripted_graph_of(const struct node *node)
 lua_Integer scripted_block_number(struct node *node, const struct graph_block *block);
 /* Whether a name in the library's table is one of its calls. */
 bool scripted_is_graph_call(const char *name);
+
+/* false_fields.c: a block_lie_teller, whose context is the new block. */
+bool scripted_falsify_block(struct node *node, const struct script_lie *lie, void *memory, void *block);
 
 /* graph_rules.c: `start` of struct protocol. */
 void scripted_graph_start(struct node *node);

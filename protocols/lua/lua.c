@@ -17,6 +17,7 @@ static void fail(struct node *node, const char *why)
 {
 	char text[SCRIPT_WHY + 20];
 	struct scripted_node *state = node->state;
+	state->failed |= state->breaks_own_rules; /* a script may trust its own blocks, so such a liar only falls silent */
 	if (!state->failed) {
 		state->failed = true;
 		snprintf(text, sizeof(text), "%.*s (at validator %u)", SCRIPT_WHY - 10, why, node->id);

@@ -7,6 +7,7 @@
 #include "graph/narwhal.h"
 #include "power.h"
 #include "protocols/questions.h"
+#include "protocols/script_fields.h"
 #include "sim/script.h"
 
 #include <lauxlib.h>
@@ -78,7 +79,7 @@ struct scripted_protocol {
 	int summaries[SCRIPTED_KPIS]; /* own_checks.c */
 	unsigned n_kpis;
 	/* It requires the library `graph`, whose messages and timers then come before its own (graph_protocol.c). */
-	bool has_graph, is_certified;
+	bool has_graph, is_certified, has_block_fields, holds_blocks_back;
 	unsigned first_kind, first_timer;
 	const struct protocol_forgery *own_forgery; /* of the script's messages */
 };
@@ -119,6 +120,8 @@ struct scripted_run {
 	struct graph_common graph;       /* first, as the graph expects */
 	struct graph_version **versions; /* graph_calls.c: by round */
 	size_t versions_capacity;
+	block_lies block_lies;     /* NULL: no attack changes blocks */
+	size_t fields_bytes;       /* the memory of all blocks' further fields */
 	struct digest_name *names; /* digest_names.c; NULL: the run is not traced */
 	size_t n_names, names_capacity;
 	uint64_t n_advances, script_bytes, bytes_max; /* run_limits.c */
@@ -152,6 +155,8 @@ struct scripted_node {
 	int first;     /* the script's functions begin here on the stack */
 	bool handling; /* a function of the script is running, which may send and commit */
 	bool failed;
+	bool breaks_own_rules; /* an attack has made a block that the script itself would not make */
+	size_t encoded_bytes;  /* the memory of the codes that the running function has made */
 	uint64_t view;
 	uint32_t leader;
 	const struct batch **log; /* committed batches, from instance 1 on; NULL: not committed here */

@@ -72,6 +72,7 @@ bool scripted_count_call(struct node *node, char why[SCRIPT_WHY])
 	size_t bytes = script_bytes(state->script) + state->buffer_capacity + scripted_storage_bytes(state);
 	scripted_run_of(node)->script_bytes += bytes - state->counted_bytes;
 	state->counted_bytes = bytes;
+	state->encoded_bytes = 0;
 	if (scripted_run_of(node)->script_bytes > GARBAGE_MATTERS_BYTES) {
 		lua_gc(script_lua(state->script), LUA_GCSETPAUSE, USUAL_PAUSE);
 	}

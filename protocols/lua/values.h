@@ -112,5 +112,8 @@ const struct certificate *certificate_find(const struct node *node, uint64_t id)
 /* forge.c: a liar remembers the blocks that it has hashed, and the certificates that it has made or received. */
 void scripted_liar_hashed(struct node *node, uint64_t hash, const char *values, size_t n);
 void scripted_liar_saw(struct node *node, const struct certificate *certificate);
+/* What a liar puts in place of a certificate, for CHANGE_PREVIOUS, CHANGE_NEXT and CHANGE_ZERO. */
+const struct certificate *scripted_false_certificate(
+	struct node *node, const struct certificate *honest, enum script_change change);
 
 #endif

@@ -77,7 +77,8 @@ function graph.added(block)
     if decisions[slot] == nil then decisions[slot] = decide(slot) end
   end
   while decisions[next_slot] ~= nil do
-    if decisions[next_slot] then graph.commit(decisions[next_slot]) else graph.skip() end
+    local leader = decisions[next_slot]
+    if leader then graph.commit(leader) else graph.skip(round_of(next_slot), elected[next_slot]) end
     decisions[next_slot], elected[next_slot] = nil, nil
     next_slot = next_slot + 1
   end

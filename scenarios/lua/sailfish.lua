@@ -82,7 +82,8 @@ local function commit_leader(block, reason)
   local chain = {block}
   for round = block.round - 1, committed + 1, -1 do
     local earlier = leader_block(round)
-    if earlier and graph.reaches(chain[#chain], earlier) then chain[#chain + 1] = earlier else graph.skip() end
+    if earlier and graph.reaches(chain[#chain], earlier) then chain[#chain + 1] = earlier
+    else graph.skip(round, graph.leader(round)) end
   end
   for round = committed + 1, block.round do first_messages[round] = nil end
   committed = block.round

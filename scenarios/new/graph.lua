@@ -42,7 +42,8 @@ function graph.added(block)
   local chain = {leader}
   for round = last - 2, committed + 2, -2 do
     local earlier = leader_block(round)
-    if earlier and graph.reaches(chain[#chain], earlier) then chain[#chain + 1] = earlier else graph.skip() end
+    if earlier and graph.reaches(chain[#chain], earlier) then chain[#chain + 1] = earlier
+    else graph.skip(round, graph.leader(round)) end
   end
   committed = last
   for i = #chain, 1, -1 do graph.commit(chain[i]) end -- executes the block's ancestors, and then the block

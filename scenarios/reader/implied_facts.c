@@ -7,6 +7,7 @@
 #include "base/param_kind.h"
 #include "engine/fault.h"
 #include "protocols/questions.h"
+#include "protocols/script_fields.h"
 #include "scenarios/population.h"
 #include "workloads/items.h"
 #include "workloads/monitor.h"
@@ -56,6 +57,8 @@ static void of_protocol(const struct asking *asking)
 	imply(asking, forgery->campaign != NULL, "offers campaigns");
 	imply(asking, forgery->miscode != NULL, "offers fragments");
 	imply(asking, protocol_has_lie(protocol), "offers a scripted lie");
+	imply(asking, protocol_is_script(protocol), "offers a script's fields");
+	imply(asking, protocol_outline(protocol).holds_blocks_back, "offers a condition for blocks");
 	imply(asking, protocol->mining != NULL, "offers mining");
 	imply(asking, protocol->plots != NULL, "offers slots");
 	if (settings == NULL) {

@@ -78,7 +78,7 @@ TEST(sailfish_passes_a_crashed_leader_with_certificates)
 TEST(sailfish_refuses_a_block_that_leaves_out_the_leader)
 {
 #define OMITS \
-	"--set 'attacks=[{kind: bend-certificate, nodes: [3]}]' --kind certificate | grep -c 'v3 .*send.*round 2,.*parents 3'"
+	"--set 'attacks=[{kind: bend-certificate, nodes: [3]}]' --kind certificate | grep -c 'v3 .*send.*round 2,.*parents .,.,., '"
 	write_file("trusting.lua", "require 'sailfish'\nrequire('graph').valid = nil\n");
 	expect(TRACE("trusting.lua") OMITS, 0, "1\n");
 	expect(TRACE("sailfish") OMITS, 1, "0\n");

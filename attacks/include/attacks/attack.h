@@ -135,6 +135,7 @@ struct poison_view {
 #define VERSION_GIVEN UINT32_MAX
 
 struct attack_copy;
+struct script_lie;
 
 /* The false messages that the protocol lets an adversary send. Versions of a batch are numbered. Version 0 is
  * the true batch; version k is the same for all colluders and all receivers (attacks/equivocated_batches.c). */
@@ -166,6 +167,8 @@ struct attack_hands {
 	bool (*own_lie)(struct attack_copy *copy);
 	/* Makes the fragments of the node's own values inconsistent. */
 	void (*miscode)(struct attack_copy *copy);
+	/* Changes a value within a script's message. The attack's memory must be a struct script_lie_memory. */
+	void (*falsify)(struct attack_copy *copy, const struct script_lie *lie);
 };
 
 /* One copy of a message that a node under attack sends. */
@@ -320,6 +323,8 @@ struct attack {
 	uint32_t (*false_result)(const void *settings, struct random_stream *stream, uint32_t n_results);
 	/* As `suits`, for checks that need the settings of the workload. It may adapt its own defaults to the workload. */
 	bool (*fits)(void *settings, const struct attack_entry *entry, const char **param, char error[256]);
+	/* The lie that the attacker tells when it makes a block of a script's graph. The function or its result may be NULL. */
+	const struct script_lie *(*in_blocks)(const void *settings);
 };
 
 extern const struct registry attack_registry;

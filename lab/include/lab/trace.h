@@ -40,6 +40,8 @@ enum trace_what {
 	TRACE_STATE,    /* the view or leader of `node` has changed: node_view, peer */
 	TRACE_VERDICT,  /* the run's end; text: verdict and reason */
 	TRACE_SELF,     /* `node` sends a message to itself, which TRACE_RECEIVE reports later */
+	TRACE_SLOT,     /* `node` commits or skips a leader of its graph */
+	TRACE_GRAPH,    /* any other event of its graph */
 	TRACE_N
 };
 
@@ -47,6 +49,7 @@ enum trace_what {
 extern const char *const trace_words[TRACE_N];
 
 struct shaping;
+struct graph_event;
 
 struct trace_event {
 	sim_time at_ns;
@@ -65,10 +68,11 @@ struct trace_event {
 	const struct batch *batch;       /* of the reports: the batch; or NULL */
 	transaction_id transaction;
 	uint32_t item;
-	unsigned timer;         /* its number */
-	uint64_t node_view;     /* the view or term that the node is in; 0 at clients */
-	bool planned;           /* of leads: the first leader, or a planned rotation */
-	sim_time busy_until_ns; /* until then the node's processor sends what the handler gave it; may be past */
+	unsigned timer;                  /* its number */
+	uint64_t node_view;              /* the view or term that the node is in; 0 at clients */
+	bool planned;                    /* of leads: the first leader, or a planned rotation */
+	sim_time busy_until_ns;          /* until then the node's processor sends what the handler gave it; may be past */
+	const struct graph_event *graph; /* of slot and graph (protocols/graph_events.h) */
 };
 
 /* Identifies the run. */

@@ -1,0 +1,92 @@
+/* `false-field` and `early-block`: lies within the tables of a script's messages, and in the blocks of its graph. */
+#include "on_nodes.h"
+#include "sim/script_lie.h"
+
+#include <stdio.h>
+#include <string.h>
+
+struct attack_false_field {
+	struct attack_common common;
+	struct script_lie lie;
+	struct node_list to;
+};
+
+static const struct script_lie *in_blocks(const void *settings)
+{
+	const struct script_lie *lie = &((const struct attack_false_field *)settings)->lie;
+	return lie->field == NULL || strcmp(lie->message, SCRIPT_LIE_BLOCK) == 0 ? lie : NULL;
+}
+
+static void tamper(const void *settings, struct attack_copy *copy)
+{
+	const struct attack_false_field *attack = settings;
+	bool is_meant = !attack->to.given;
+	for (size_t i = 0; i < attack->to.n; i++) {
+		is_meant |= attack->to.nodes[i] == copy->to;
+	}
+	if (is_meant && attack->lie.field != NULL) {
+		copy->hands->falsify(copy, &attack->lie);
+	}
+}
+
+static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
+{
+	const struct attack_false_field *attack = settings;
+	bool is_known = in_blocks(settings) != NULL;
+	if (attack->to.leader || (attack->to.given && is_known)) {
+		*param = "to";
+		snprintf(error, 256, "takes validator numbers, and needs a `message`, since all validators get the same block");
+		return false;
+	}
+	for (const char *const *name = shape->message_names; name != NULL && *name != NULL; name++) {
+		is_known |= strcmp(*name, attack->lie.message) == 0;
+	}
+	if (!is_known) {
+		*param = "message";
+		snprintf(error, 256, "must be a message of the script, or " SCRIPT_LIE_BLOCK);
+		return false;
+	}
+	return attack_nodes_finish(settings, shape, param, error);
+}
+
+static const struct param false_field_params[] = {
+	ATTACK_WHO_PARAMS(struct attack_false_field),
+	{PARAM(STRING, "message", struct attack_false_field, lie.message), .fallback = SCRIPT_LIE_BLOCK,
+		.help = "the kind of message; " SCRIPT_LIE_BLOCK ": the further fields of the attacker's blocks"},
+	{PARAM(STRING, "field", struct attack_false_field, lie.field), .flags = PARAM_REQUIRED,
+		.help = "a table, or an entry such as block.parent; in a list of tables, this entry of each"},
+	{PARAM(CHOICE, "change", struct attack_false_field, lie.change), .choices = SCRIPT_LIE_CHANGES, .fallback = "none",
+		.help = "none: omit a certificate or a block's field, or empty a list; previous: subtract 1, take another "
+				"certificate, or shorten a list; next: add 1, negate a truth value, or sign the next statement alone; "
+				"earlier: repeat an earlier value; zero: send 0, or sign the statement alone"},
+	{PARAM(NODES, "to", struct attack_false_field, to), .help = "the validators that receive the lie; unset: all"},
+	PARAM_END,
+};
+
+const struct attack attack_false_field = {
+	.plugin = {PLUGIN("false-field", false_field_params, struct attack_false_field),
+		.summary = "changes or omits a value within the tables of a script's messages, or in its blocks",
+		.finish = finish, .facts = "needs a script's fields"},
+	.knows = "its own messages, and the certificates that it has seen. It can sign only in its own name",
+	.tamper = tamper,
+	.memory_size = sizeof(struct script_lie_memory),
+	.in_blocks = in_blocks,
+};
+
+static const struct param early_block_params[] = {
+	ATTACK_WHO_PARAMS(struct attack_false_field),
+	{PARAM(DURATION, "wait", struct attack_false_field, lie.wait_ns), .fallback = "0 s", .unit = "s",
+		.help = "time from the script's first refusal in a round until the block"},
+	{PARAM(BOOL, "ignores_leader", struct attack_false_field, lie.ignores_leader), .fallback = "off",
+		.help = "before a round that it leads, the attacker acts as if the previous leader's block had not arrived"},
+	PARAM_END,
+};
+
+const struct attack attack_early_block = {
+	.plugin = {PLUGIN("early-block", early_block_params, struct attack_false_field),
+		.summary = "makes its next block although the script's `graph.may_advance` forbids it",
+		.finish = attack_nodes_finish, .facts = "needs a condition for blocks"},
+	.knows = "its own state. The block has the fields that `graph.fields` returns at that time",
+	.tamper = tamper,
+	.in_blocks = in_blocks,
+};
