@@ -190,19 +190,21 @@ function draw_times({context, width, height, from, until, x, gap, line_y}) {
 		}
 	}
 	const is_shown = fault => fault.from < until && fault.until > from && (fault.node < 0 || line_y.has(fault.node));
+	/* Faults that overlap share one shade, and those that begin together share a label. */
+	const shade = new Path2D(),
+		labels = new Map();
 	for (const fault of faults.filter(fault => fault.text !== 'crash' && is_shown(fault))) {
-		const y = fault.node < 0 ? TOP / 2 : line_y.get(fault.node) - gap / 2;
-		context.fillStyle = colours.bad;
-		context.globalAlpha = 0.12;
-		context.fillRect(
-			clip(fault.from),
-			y,
-			clip(fault.until) - clip(fault.from),
-			fault.node < 0 ? height - BOTTOM - y : gap
-		);
-		context.globalAlpha = 1;
-		context.fillText(fault.text, clip(fault.from) + 4, y + 10);
+		const left = clip(fault.from),
+			y = fault.node < 0 ? TOP / 2 : line_y.get(fault.node) - gap / 2,
+			earlier = labels.get(`${left} ${y}`);
+		shade.rect(left, y, clip(fault.until) - left, fault.node < 0 ? height - BOTTOM - y : gap);
+		labels.set(`${left} ${y}`, [earlier ? `${earlier[0]}, ${fault.text}` : fault.text, left + 4, y + 10]);
 	}
+	context.fillStyle = colours.bad;
+	context.globalAlpha = 0.12;
+	context.fill(shade);
+	context.globalAlpha = 1;
+	labels.forEach(label => context.fillText(...label));
 	for (const [node, y] of line_y) {
 		context.strokeStyle = colours.pale;
 		context.lineWidth = 1;
