@@ -41,6 +41,7 @@ analysis_sources = files(
   'figures/search_limit.c',
   'figures/series.c',
   'figures/harm_by_attackers.c',
+  'figures/graph_figure.c',
   'figures/space_time.c',
   'figures/survival_curve.c',
   'figures/text_width.c',

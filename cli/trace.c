@@ -7,7 +7,10 @@
 #include "trace_figure.h"
 
 #include "studies/crash.h"
+#include "analysis/graph_figure.h"
+#include "lab/graph_record.h"
 #include "lab/run.h"
+#include "protocols/graph_events.h"
 #include "results/output.h"
 #include "scenarios/scenario.h"
 
@@ -29,6 +32,7 @@ static const struct option_spec options[] = {
 		"text, chrome, csv, html, svg, png or pdf (default: by the file's extension, or text)"},
 	{"--output", "-o", "FILE",
 		"the output file (.txt, .json, .csv, .html, .svg, .png, .pdf; default: standard output)"},
+	{"--graph", NULL, NULL, "draw the graphs of blocks of two validators: those that disagree, or those of --node"},
 	{"--narrow", NULL, NULL, "draw the figure 8.5 cm wide, for one column of a paper (default: 17.5 cm)"},
 	{"--title", NULL, "TEXT", "the figure's title; none: no title"},
 	FORCE_OPTION,
@@ -47,6 +51,7 @@ enum {
 	OPTION_WITHOUT,
 	OPTION_FORMAT,
 	OPTION_OUTPUT,
+	OPTION_GRAPH,
 	OPTION_NARROW,
 	OPTION_TITLE,
 	OPTION_FORCE,
@@ -443,6 +448,20 @@ static int write_lines(
 	return !output_close(&output, good, &error) ? output_failed(&error) : good ? EXIT_DONE : EXIT_ENVIRONMENT;
 }
 
+static int draw_graphs(struct graph_record *record, const struct figures_request *drawing, const char *name, bool wide,
+	struct results_error *error)
+{
+	const struct graph_picture *picture = graph_record_picture(record);
+	if (picture == NULL) {
+		snprintf(error->text, sizeof(error->text), "the selected time has no recorded block: change --from or --until");
+		return EXIT_USAGE;
+	}
+	if (graph_figure_draw(picture, drawing, name, wide, error)) {
+		return EXIT_DONE;
+	}
+	return error->other ? EXIT_USAGE : EXIT_ENVIRONMENT;
+}
+
 /* Draws DIR/NAME.svg, with its script and data beside it. */
 static int draw(struct run_request *request, const struct trace_filter *filter, const struct option_values *values)
 {
@@ -453,7 +472,9 @@ static int draw(struct run_request *request, const struct trace_filter *filter, 
 	}
 	int status = EXIT_ENVIRONMENT;
 	struct trace_figure *figure = trace_figure_create(filter);
-	struct trace_sink sink = trace_figure_sink(figure);
+	struct graph_record *graphs = graph_record_create(filter);
+	bool of_graphs = values[OPTION_GRAPH].n > 0, wide = values[OPTION_NARROW].n == 0;
+	struct trace_sink sink = of_graphs ? graph_record_sink(graphs) : trace_figure_sink(figure);
 	if (run_traced(request, filter, &sink)) {
 		struct figures_request drawing = {.gnuplot_data = gnuplot_data,
 			.force = values[OPTION_FORCE].n > 0,
@@ -462,11 +483,13 @@ static int draw(struct run_request *request, const struct trace_filter *filter, 
 		figure_output_parse(output_of(values), &path, &drawing);
 		drawing.inputs = scenario_paths(request->file, &drawing.n_inputs);
 		struct results_error error = {0};
-		status = trace_figure_draw(figure, &drawing, path.name, values[OPTION_NARROW].n == 0, &error);
+		status = of_graphs ? draw_graphs(graphs, &drawing, path.name, wide, &error)
+						   : trace_figure_draw(figure, &drawing, path.name, wide, &error);
 		if (status != EXIT_DONE) {
 			complain("%s", error.text);
 		}
 	}
+	graph_record_destroy(graphs);
 	trace_figure_destroy(figure);
 	free(gnuplot_data);
 	return status;
@@ -497,6 +520,13 @@ static int trace(const struct option_values *values, const struct scenario_file 
 	for (size_t i = 0; i < values[OPTION_WITHOUT].n && good; i++) {
 		good = each_word(values[OPTION_WITHOUT].values[i], take_kind, &without);
 	}
+	if (good && values[OPTION_GRAPH].n > 0 &&
+		(!protocol_has_graph(filter.protocol) || chosen.n_validators > GRAPH_AUTHORS_MAX || chosen.n > 2)) {
+		complain(
+			"--graph needs a protocol on a graph of blocks, such as mysticeti, at most %d validators, and at most two in --node",
+			GRAPH_AUTHORS_MAX);
+		good = false;
+	}
 	int status = EXIT_USAGE;
 	if (good) {
 		filter.nodes = chosen.nodes;
@@ -519,8 +549,9 @@ static int run(const struct option_values *values, const char *const *arguments,
 	if (!choose_format(option_last(&values[OPTION_FORMAT]), output_of(values), &format)) {
 		return EXIT_USAGE;
 	}
-	if (values[OPTION_TITLE].n > 0 && formats[format].figure == 0) {
-		complain("--title applies only to figures: add -o FILE.pdf, .svg or .png");
+	if (values[OPTION_TITLE].n + values[OPTION_GRAPH].n > 0 && formats[format].figure == 0) {
+		complain("%s applies only to figures: add -o FILE.pdf, .svg or .png",
+			values[OPTION_TITLE].n > 0 ? "--title" : "--graph");
 		return EXIT_USAGE;
 	}
 	stored = values[OPTION_SET].n == 0 ? arguments[0] : NULL;
@@ -535,7 +566,7 @@ const struct command command_trace = {
 	.summary = "print, draw or play the messages of one run: text, CSV, JSON for Perfetto, a web page, or a diagram",
 	.usage = "SCENARIO [--set KEY=VALUE]... [--run N | --point P --replication R] [--from TIME]\n"
 			 "           [--until TIME] [--node N,...] [--kind K,...] [--without K,...]\n"
-			 "           [--format FORMAT] [-o FILE] [--title TEXT] [--force]",
+			 "           [--format FORMAT] [-o FILE] [--graph] [--title TEXT] [--force]",
 	.example = "  synod trace trace-view-change.yaml\n"
 			   "      every event on a line, with the protocol's reasons\n"
 			   "  synod trace trace-view-change.yaml --kind view-change,new-view,timer,reason --node v1\n"

@@ -64,6 +64,8 @@ lab_sources = files(
   'trace/causes.c',
   'trace/chrome.c',
   'trace/critical_path.c',
+  'trace/graph_picture.c',
+  'trace/graph_record.c',
   'trace/latency_parts.c',
   'trace/message_table.c',
   'trace/page.c',

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "engine/fault.h"
 #include "engine/world.h"
+#include "protocols/graph_events.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -176,7 +177,8 @@ static uint32_t add_report(struct story_record *record, const struct trace_event
 		.word = trace_words[event->what],
 		.text = details,
 		.node = event->node,
-		.view = event->node_view,
+		.view = topic == TOPIC_SLOT ? event->graph->place.round : event->node_view,
+		.is_upkeep = topic == TOPIC_REASON && protocol_is_upkeep(record->run.protocol, NULL, details),
 		.instance = event->instance,
 		.digest = event->digest};
 	return add_act(record, event, &deed);
@@ -209,6 +211,7 @@ static uint32_t add_message(
 		.name = trace_name_of(record->run.protocol, message),
 		.node = event->node,
 		.view = event->node_view,
+		.is_upkeep = topic == TOPIC_MESSAGE && protocol_is_upkeep(record->run.protocol, message, NULL),
 		.instance = message->instance};
 	deed.kind = kind_named(record, deed.name);
 	if (message->kind >= MESSAGE_PROTOCOL) {
@@ -374,6 +377,9 @@ static void note_at_validator(struct story_record *record, const struct trace_ev
 	case TRACE_LEADS:
 		add_report(record, event, TOPIC_LEADER);
 		break;
+	case TRACE_SLOT:
+		add_report(record, event, TOPIC_SLOT);
+		break;
 	case TRACE_ROLLBACK:
 	case TRACE_REVOKED:
 		add_report(record, event, TOPIC_FAULT);
@@ -396,6 +402,7 @@ static void note_continuation(struct story_record *record, const struct trace_ev
 static void note(void *context, const struct trace_event *event)
 {
 	struct story_record *record = context;
+	record->graphs.event(record->graphs.context, event);
 	if (record->broken.is_set || (event->at_ns >= record->until_ns && event->what != TRACE_VIOLATED)) {
 		return;
 	}
@@ -449,6 +456,7 @@ static void begin(void *context, const struct trace_run *run)
 	struct story_record *record = context;
 	assert(record->validators == NULL);
 	record->run = *run;
+	record->graphs.begin(record->graphs.context, run);
 	record->validators = arena_array(&record->arena, struct last_state, run->n_validators);
 	for (uint32_t i = 0; i < run->n_validators; i++) {
 		record->validators[i] = (struct last_state){.reason = STORY_NONE, .lies = run->nodes[i].byzantine};
@@ -458,10 +466,12 @@ static void begin(void *context, const struct trace_run *run)
 void story_record_init(struct story_record *record, sim_time until_ns)
 {
 	*record = (struct story_record){.until_ns = until_ns};
+	record->graphs = graph_record_sink(graph_record_create(&(struct trace_filter){.until_ns = until_ns}));
 }
 
 void story_record_finish(struct story_record *record)
 {
+	graph_record_destroy(record->graphs.context);
 	free(record->deeds);
 	free(record->acts);
 	free(record->handlers);

@@ -6,7 +6,7 @@
 #ifndef ANALYSIS_STORY_RECORD_H
 #define ANALYSIS_STORY_RECORD_H
 
-#include "lab/trace.h"
+#include "lab/graph_record.h"
 
 #define STORY_NONE UINT32_MAX
 #define STORY_KINDS 256 /* of messages; further ones count as the last one */
@@ -38,6 +38,7 @@ enum topic {
 	TOPIC_COMMIT,
 	TOPIC_PROPOSAL,
 	TOPIC_LEADER,
+	TOPIC_SLOT, /* a graph's leader is committed or skipped; its round is the deed's view */
 	TOPICS
 };
 
@@ -60,6 +61,7 @@ struct deed {
 	uint64_t view, instance; /* of the message, if it has them; otherwise the node's view, and UINT64_MAX */
 	uint64_t digest;
 	struct copies copies;
+	bool is_upkeep; /* it only fetches, repeats or acknowledges blocks */
 };
 
 struct act {
@@ -83,6 +85,7 @@ struct last_state {
 struct story_record {
 	sim_time until_ns;
 	struct trace_run run;
+	struct trace_sink graphs; /* its context is their record */
 	struct deed *deeds;
 	struct act *acts;
 	struct handler *handlers;

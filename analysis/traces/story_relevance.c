@@ -137,6 +137,20 @@ static bool mark_conflict(struct judge *judge)
 	return false;
 }
 
+/* Marks the decisions about a graph's disputed leader, and less so the decisions and the messages of the next rounds. */
+static void mark_dispute(struct judge *judge, uint64_t round)
+{
+	const struct story_record *record = judge->record;
+	for (const struct deed *deed = record->deeds; deed < record->deeds + record->n_deeds; deed++) {
+		double relevance = deed->view < round ? 0 : 2 / (2 + (double)(deed->view - round));
+		if (deed->topic == TOPIC_SLOT && (deed->node == record->broken.node || deed->node == record->broken.peer)) {
+			mark(judge, deed->first_act, relevance);
+		} else if (deed->topic == TOPIC_MESSAGE) {
+			raise_to(&judge->acts[deed->first_act], relevance);
+		}
+	}
+}
+
 /* Marks the last handler, and what the violation names: a transaction, or the latest such act of the other validator. */
 static void mark_ending(struct judge *judge)
 {
@@ -264,6 +278,10 @@ struct relevance story_relevance(const struct story_record *record)
 		mark_repetitions(&judge);
 	} else if (!record->broken.is_set || record->broken.of_clients || !mark_conflict(&judge)) {
 		mark_ending(&judge);
+	}
+	uint64_t disputed = graph_record_disputed_round(record->graphs.context);
+	if (disputed > 0) {
+		mark_dispute(&judge, disputed);
 	}
 	for (uint32_t handler = record->n_handlers; handler-- > 0;) {
 		if (judge.handlers[handler] >= FAINTEST && record->handlers[handler].cause != STORY_NONE) {

@@ -30,6 +30,7 @@ static const struct weight {
 	[TOPIC_COMMIT] = {3, .2},
 	[TOPIC_PROPOSAL] = {2, 0},
 	[TOPIC_LEADER] = {1, .2},
+	[TOPIC_SLOT] = {3, 0},
 };
 #define SHOWN_RELEVANT .9
 #define SHOWN_RARE .6
@@ -63,6 +64,7 @@ struct trace_story {
 	uint32_t *told, n_told; /* for each deed that can be told, one of its acts; ascending */
 	struct line lines[EVENT_LINES];
 	uint32_t n_lines, most_lines;
+	bool has_dispute; /* about a graph's leader, so that it does not matter how blocks have arrived */
 };
 
 struct trace_story *trace_story_create(sim_time until_ns)
@@ -179,9 +181,10 @@ static bool only_repeats(const struct story_record *record, const struct deed *d
 }
 
 /* Messages that no node ever sends to another one are a protocol's own signals, such as the end of a write. */
-static bool can_be_told(const struct story_record *record, const struct deed *deed)
+static bool can_be_told(const struct trace_story *story, const struct deed *deed)
 {
-	if (only_repeats(record, deed)) {
+	const struct story_record *record = &story->record;
+	if (only_repeats(record, deed) || (deed->is_upkeep && story->has_dispute)) {
 		return false;
 	}
 	if (deed->name == NULL) {
@@ -224,7 +227,7 @@ static void find_steps(struct trace_story *story)
 	for (uint32_t act = 0; act < record->n_acts; act++) {
 		const struct deed *deed = story_deed_of(record, act);
 		struct group *step = &story->groups[deed->step];
-		if (act != best[record->acts[act].deed] || !can_be_told(record, deed)) {
+		if (act != best[record->acts[act].deed] || !can_be_told(story, deed)) {
 			continue;
 		}
 		story->told[story->n_told++] = act;
@@ -540,6 +543,8 @@ void trace_story_print(struct trace_story *story, const char *prefix, FILE *out)
 		return; /* the run has not begun */
 	}
 	story->most_lines = record->broken.is_set ? EVENT_LINES : EVENT_LINES - STATE_LINES;
+	story->has_dispute = graph_record_disputed_round(record->graphs.context) > 0;
+	story->most_lines -= story->has_dispute ? GRAPH_DISPUTE_LINES : 0;
 	choose_steps(story);
 	int width = 5;
 	for (const struct line *line = story->lines; line < story->lines + story->n_lines; line++) {
@@ -553,6 +558,7 @@ void trace_story_print(struct trace_story *story, const char *prefix, FILE *out)
 		fputs(prefix, out);
 		print_line(record, line, width, out);
 	}
+	graph_record_print_dispute(record->graphs.context, prefix, out);
 	if (record->stalled) {
 		print_states(record, prefix, out);
 	} else if (!record->broken.is_set && record->n_handlers > 0) {

@@ -20,6 +20,7 @@ struct trace_page *trace_page_create(const struct trace_filter *filter)
 {
 	struct trace_page *page = memory_zeroed(1, sizeof(*page));
 	page->filter = filter;
+	page->graphs = graph_record_sink(graph_record_create(filter));
 	page->bin_ns = 1000;
 	page->words = must(open_memstream(&page->text, &page->n_text));
 	return page;
@@ -37,6 +38,7 @@ void trace_page_destroy(struct trace_page *page)
 	for (size_t i = 0; i < page->n_items; i++) {
 		free(page->items[i].steps);
 	}
+	graph_record_destroy(page->graphs.context);
 	fclose(page->words);
 	free(page->text);
 	free(page->items);
@@ -50,6 +52,7 @@ static void begin(void *context, const struct trace_run *run)
 {
 	struct trace_page *page = context;
 	page->run = *run;
+	page->graphs.begin(page->graphs.context, run);
 	page->leaders = memory_zeroed(run->n_validators, sizeof(*page->leaders));
 	page->byzantine = memory_zeroed(run->n_validators, sizeof(*page->byzantine));
 	for (uint32_t i = 0; i < run->n_validators; i++) {
@@ -168,6 +171,7 @@ static void update_leader(struct trace_page *page, const struct trace_event *eve
 static void on_event(void *context, const struct trace_event *event)
 {
 	struct trace_page *page = context;
+	page->graphs.event(page->graphs.context, event);
 	if (event->node < page->run.n_validators && (event->what == TRACE_STATE || event->what == TRACE_FAULT)) {
 		update_leader(page, event);
 	}

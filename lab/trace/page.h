@@ -2,7 +2,7 @@
 #ifndef TRACE_PAGE_H
 #define TRACE_PAGE_H
 
-#include "lab/trace.h"
+#include "lab/graph_record.h"
 
 #define PAGE_BINS 256
 
@@ -51,11 +51,12 @@ struct trace_page {
 	struct page_leader {
 		uint64_t view;
 		bool leads, down;
-		size_t lead; /* the open one */
-	} * leaders;     /* by validator */
-	bool *byzantine; /* by validator */
-	sim_time end_ns; /* the last event in the window */
-	FILE *words;     /* writes into `text` */
+		size_t lead;          /* the open one */
+	} * leaders;              /* by validator */
+	bool *byzantine;          /* by validator */
+	sim_time end_ns;          /* the last event in the window */
+	struct trace_sink graphs; /* its context is their record */
+	FILE *words;              /* writes into `text` */
 	char *text;
 	size_t n_text;
 };

@@ -246,6 +246,11 @@ void trace_page_write(struct trace_page *page, FILE *out)
 	for (size_t i = 0; i < sizeof(page_lines) / sizeof(page_lines[0]); i++) {
 		if (strcmp(page_lines[i], "THE RUN") == 0) {
 			print_inside_script(json, out);
+		} else if (strcmp(page_lines[i], "THE GRAPHS") == 0) {
+			const struct graph_picture *picture = graph_record_picture(page->graphs.context);
+			if (picture != NULL) {
+				graph_picture_print_html(picture, out);
+			}
 		} else {
 			fputs(page_lines[i], out);
 		}

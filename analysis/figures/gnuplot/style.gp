@@ -114,3 +114,14 @@ set style line 48 lc rgb "#b00020" lw 1.6 dt 1 pt 2 ps 0.6
 set style line 49 lc rgb "#e00000" lw 1.6 dt 1
 set style line 50 lc rgb "#000000" lw 1.3 dt 1 pt 8 ps 0.75
 set style line 51 lc rgb "#e00000" lw 2 dt 1 pt 6 ps 1.7
+
+# Graphs of blocks, in the order of enum graph_shape.
+set style line 71 lc rgb "#b8b8b8" lw 0.7 dt 1
+set style line 72 lc rgb "#0072B2" lw 1.1 dt 1
+set style line 73 lc rgb "#b8b8b8" lw 1.5 dt 1 pt 6 ps 0.6
+set style line 74 lc rgb "#404040" lw 1.5 dt 1 pt 7 ps 0.6
+set style line 75 lc rgb "#CC79A7" lw 1.5 dt 1 pt 9 ps 1.1
+set style line 76 lc rgb "#005C43" lw 1.5 dt 1 pt 4 ps 1.4
+set style line 77 lc rgb "#D55E00" lw 1.5 dt 1 pt 2 ps 1.3
+set style line 78 lc rgb "#46237A" lw 1.5 dt 1 pt 12 ps 2.6
+set style line 79 lc rgb "#e00000" lw 1.5 dt 1 pt 6 ps 2.4
