@@ -5,6 +5,7 @@
 #include "modules.h"
 #include "mpi_sweep.h"
 #include "explore_assumptions.h"
+#include "explore_gaps.h"
 #include "explore_worst.h"
 #include "shared_search.h"
 #include "trace_story.h"
@@ -48,6 +49,7 @@ static const struct option_spec options[] = {
 	{"--set", NULL, "KEY=VALUE", "set a key, such as protocol=raft (repeatable)"},
 	FORCE_OPTION,
 	{"--quiet", "-q", NULL, "show no progress"},
+	{"--json", NULL, NULL, "print the findings, and all that never happened in the search, as JSON"},
 	{0},
 };
 
@@ -70,6 +72,7 @@ enum {
 	OPTION_SET,
 	OPTION_FORCE,
 	OPTION_QUIET,
+	OPTION_JSON,
 };
 
 static atomic_bool interrupted;
@@ -83,7 +86,7 @@ struct watcher {
 	const struct explore_request *request;
 	const char *folder; /* NULL: no files are written */
 	double shown_s;
-	bool quiet, is_terminal, force;
+	bool quiet, is_terminal, force, json;
 	int status; /* of the first file that could not be written */
 };
 
@@ -120,7 +123,7 @@ static void on_found(void *context, const struct explore_violation *violation)
 {
 	struct watcher *watcher = context;
 	clear_progress(watcher);
-	if (!violation->shrunk && !violation->is_note) {
+	if (!violation->shrunk && !violation->is_note && !watcher->json) {
 		printf("run %" PRIu64 " breaks %s: %s\n", violation->first_run, violation->invariant, violation->reason);
 	}
 	fflush(stdout);
@@ -175,6 +178,10 @@ static void print_tried(const struct explore_request *request, const struct expl
 		printf(" They include %" PRIu64 " of the %" PRIu64 " small cases, with one partition for each of %u view%s.",
 			result->n_cases_tried, result->n_cases, result->n_case_views, result->n_case_views == 1 ? "" : "s");
 	}
+	if (result->n_lies > 0) {
+		printf(" The search has tried %" PRIu64 " of the %" PRIu64 " simple lies about single fields.",
+			result->n_lies_tried, result->n_lies);
+	}
 	putchar('\n');
 	assumptions_print(&result->assumes);
 	if (!result->changes_fields && (request->beyond || result->n_faulty_max > 0)) {
@@ -215,6 +222,7 @@ static void print_summary(const struct explore_request *request, const struct ex
 		bool goes_on = result->heals && result->at_known_limit.n == 0;
 		printf("\nNothing was found: no invariant broke%s. Other schedules may still break the protocol.\n",
 			goes_on ? ", and every run went on once its faults had ended" : "");
+		gaps_print(result, scenario_n_points(request->file) > 1);
 	}
 	if ((request->for_s > 0 || atomic_load(&interrupted)) && result->n_runs > 0) {
 		printf("\nWith `--runs %" PRIu64 " --seed %" PRIu64 "`, the same search gives the same result.\n",
@@ -260,14 +268,20 @@ static int report(const struct watcher *watcher, const struct explore_result *re
 		fputs(result->shown, stdout);
 		return EXIT_DONE;
 	}
-	print_summary(request, result);
+	(watcher->json ? gaps_print_json : print_summary)(request, result);
 	for (size_t i = 0; i < result->n_violations && status == EXIT_DONE; i++) {
 		const struct explore_violation *violation = &result->violations[i];
+		if (watcher->json) {
+			bool has_files = watcher->folder != NULL && violation->difference[0] == '\0';
+			status = has_files ? violation_write(violation, request->file, watcher->folder, watcher->force, stderr)
+							   : status;
+			continue;
+		}
 		print_heading(violation);
 		if (violation->difference[0] != '\0') {
 			print_unrepeatable(violation, watcher->folder);
 		} else if (watcher->folder != NULL) {
-			status = violation_write(violation, request->file, watcher->folder, watcher->force);
+			status = violation_write(violation, request->file, watcher->folder, watcher->force, stdout);
 		} else {
 			violation_tell(violation, request->file, " ", stdout);
 			printf("\n%s", violation->scenario);
@@ -284,6 +298,11 @@ static bool read_request(const struct option_values *values, struct explore_requ
 	long long n_runs = 10000, n_threads = processors_allowed(), seed = 1;
 	const char *for_text = option_last(&values[OPTION_FOR]);
 	sim_time for_ns = 0;
+	if (values[OPTION_JSON].n > 0 &&
+		values[OPTION_WORST].n + values[OPTION_SHOW].n + values[OPTION_BREAK_ASSUMPTIONS].n > 0) {
+		complain("--json cannot be combined with --worst, --show or --break-assumptions");
+		return false;
+	}
 	if (for_text != NULL && values[OPTION_RUNS].n > 0) {
 		complain("--runs and --for exclude each other: use one of them");
 		return false;
@@ -368,6 +387,7 @@ static int search(const struct option_values *values, const char *scenario, stru
 		.folder = folder,
 		.quiet = values[OPTION_QUIET].n > 0,
 		.is_terminal = isatty(STDERR_FILENO) != 0,
+		.json = values[OPTION_JSON].n > 0,
 		.force = values[OPTION_FORCE].n > 0};
 	request->progress = show_progress;
 	request->found = request->shows ? NULL : on_found;
@@ -491,7 +511,7 @@ const struct command command_explore = {
 	.summary = "search for a schedule of faults and lies that breaks a protocol",
 	.usage =
 		"SCENARIO [--runs N | --for TIME] [-j N] [--seed S] [-o DIR] [--beyond] [--first] [--show RUN]\n"
-		"             [--strict] [--break-assumptions] [--set KEY=VALUE]... [--force] [--quiet]\n"
+		"             [--strict] [--break-assumptions] [--set KEY=VALUE]... [--force] [--quiet] [--json]\n"
 		"       synod explore SCENARIO --worst KPI [--liars F] [--lies LOW:HIGH] [--runs N] [-j N] [--seed S] [-o DIR]\n"
 		"             [--without ATTACK]... [--set KEY=VALUE]... [--quiet]",
 	.example = "  synod explore textbook-pbft.yaml --for 10min -o found\n"

@@ -119,7 +119,7 @@ static int write_finding(const struct broken_assumptions *broken, enum assumptio
 		complain("%s: %s", folder, strerror(errno));
 		return EXIT_ENVIRONMENT;
 	}
-	return violation_write(violation, file, folder, broken->force);
+	return violation_write(violation, file, folder, broken->force, stdout);
 }
 
 static int report(const struct broken_assumptions *broken, enum assumption which, const struct explore_result *result,

@@ -46,6 +46,7 @@ cli_sources = files(
   'eval.c', 'file_versions.c',
   'explore.c',
   'explore_assumptions.c',
+  'explore_gaps.c',
   'violation_files.c',
   'glossary.c',
   'list.c',

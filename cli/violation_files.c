@@ -8,8 +8,11 @@
 #include "trace_figure.h"
 #include "trace_story.h"
 
+#include "analysis/graph_figure.h"
+#include "lab/graph_record.h"
 #include "lab/run.h"
 #include "lab/trace.h"
+#include "protocols/graph_events.h"
 #include "results/output.h"
 
 #include <errno.h>
@@ -124,6 +127,16 @@ static void write_trace(const struct explore_violation *violation, const struct 
 	trace_run(shown, &sink);
 }
 
+static void write_page(const struct explore_violation *violation, const struct shown *shown, FILE *out)
+{
+	const struct trace_filter filter = until_broken(shown);
+	struct trace_page *page = trace_page_create(&filter);
+	const struct trace_sink sink = trace_page_sink(page);
+	trace_run(shown, &sink);
+	trace_page_write(page, out);
+	trace_page_destroy(page);
+}
+
 static struct trace_figure *collect_figure(const struct shown *shown, const struct trace_filter *filter, bool focuses)
 {
 	struct trace_figure *figure = trace_figure_create(filter);
@@ -157,25 +170,50 @@ static struct trace_figure *readable_figure(const struct shown *shown, struct tr
 	return figure;
 }
 
-static void draw(const struct shown *shown, const char *path, bool force)
+static bool draw_messages(
+	const struct shown *shown, const struct figures_request *drawing, const char *name, struct results_error *error)
+{
+	struct trace_filter filter = until_broken(shown);
+	struct trace_figure *figure = readable_figure(shown, &filter);
+	trace_figure_shorten_pauses(figure);
+	int status = trace_figure_draw(figure, drawing, name, true, error);
+	trace_figure_destroy(figure);
+	return status == EXIT_DONE;
+}
+
+static bool draw_graphs(
+	const struct shown *shown, const struct figures_request *drawing, const char *name, struct results_error *error)
+{
+	const struct trace_filter filter = until_broken(shown);
+	struct graph_record *record = graph_record_create(&filter);
+	const struct trace_sink sink = graph_record_sink(record);
+	trace_run(shown, &sink);
+	const struct graph_picture *picture = graph_record_picture(record);
+	if (picture == NULL) {
+		snprintf(
+			error->text, sizeof(error->text), "the run has no block, or more than %d validators", GRAPH_AUTHORS_MAX);
+	}
+	bool good = picture != NULL && graph_figure_draw(picture, drawing, name, true, error);
+	graph_record_destroy(record);
+	return good;
+}
+
+static void draw(const struct shown *shown, bool of_graphs, const char *path, bool force, FILE *listing)
 {
 	char *gnuplot_data = data_folder("gnuplot");
 	struct results_error error = {.text = "the gnuplot style is missing from the installation"};
-	int status = EXIT_USAGE;
+	bool good = false;
 	if (gnuplot_data != NULL) {
-		struct trace_filter filter = until_broken(shown);
-		struct trace_figure *figure = readable_figure(shown, &filter);
-		trace_figure_shorten_pauses(figure);
 		struct figures_request drawing = {.gnuplot_data = gnuplot_data, .force = force};
 		struct figure_output place;
 		figure_output_parse(path, &place, &drawing);
 		error = (struct results_error){0};
-		status = trace_figure_draw(figure, &drawing, place.name, true, &error);
-		trace_figure_destroy(figure);
+		good = (of_graphs ? draw_graphs : draw_messages)(shown, &drawing, place.name, &error);
 	}
 	free(gnuplot_data);
-	if (status == EXIT_DONE) {
-		printf("  %s: its messages as a space-time diagram\n", path);
+	if (good) {
+		fprintf(listing, "  %s: %s\n", path,
+			of_graphs ? "the validators' graphs of blocks" : "its messages as a space-time diagram");
 	} else {
 		fprintf(stderr, "synod: note: %s is not drawn: %s\n", path, error.text);
 	}
@@ -200,8 +238,8 @@ int violation_keep(
 	return output_close(&output, true, &error) ? EXIT_DONE : output_failed(&error);
 }
 
-int violation_write(
-	const struct explore_violation *violation, const struct scenario_file *file, const char *folder, bool force)
+int violation_write(const struct explore_violation *violation, const struct scenario_file *file, const char *folder,
+	bool force, FILE *listing)
 {
 	char again[96];
 	const char *allowance = protocols_programs_allowed() ? " --allow-external" : "";
@@ -216,11 +254,13 @@ int violation_write(
 	} files[] = {
 		{"yaml", "# Found by synod explore", again, write_story},
 		{"txt", "# ", "its trace", write_trace},
+		{"html", "<!DOCTYPE html><!-- synod trace -->", "a page that shows the graphs and plays the run", write_page},
 	};
 	struct shown shown = show_again(violation, file);
 	int status = copy_inputs(file, folder) ? EXIT_DONE : EXIT_ENVIRONMENT;
 	char path[4096];
-	for (size_t i = 0; i < 2 && status == EXIT_DONE; i++) {
+	bool has_graph = protocol_has_graph(until_broken(&shown).protocol);
+	for (size_t i = 0; i < (has_graph ? 3 : 2) && status == EXIT_DONE; i++) {
 		struct results_error error;
 		struct output output;
 		struct output_kind kind = {.endings = files[i].ending, .begins = files[i].begins, .force = force};
@@ -233,12 +273,16 @@ int violation_write(
 			status = output_failed(&error);
 		}
 		if (status == EXIT_DONE) {
-			printf("  %s: %s\n", path, files[i].what);
+			fprintf(listing, "  %s: %s\n", path, files[i].what);
 		}
 	}
 	if (status == EXIT_DONE) {
 		snprintf(path, sizeof(path), "%s/%s.svg", folder, violation->name);
-		draw(&shown, path, force);
+		draw(&shown, false, path, force, listing);
+	}
+	if (status == EXIT_DONE && has_graph) {
+		snprintf(path, sizeof(path), "%s/%s-graph.svg", folder, violation->name);
+		draw(&shown, true, path, force, listing);
 	}
 	forget(&shown);
 	return status;

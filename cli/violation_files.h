@@ -4,10 +4,10 @@
 
 #include "studies/explore.h"
 
-/* Writes FOLDER/agreement.yaml, .txt and .svg, and says so. `file` is the scenario that was searched. Returns the exit
- * status. */
-int violation_write(
-	const struct explore_violation *violation, const struct scenario_file *file, const char *folder, bool force);
+/* Writes FOLDER/agreement.yaml, .txt and .svg, for a graph also .html and -graph.svg, and names them in `listing`. `file` is the
+ * scenario that was searched. Returns the exit status. */
+int violation_write(const struct explore_violation *violation, const struct scenario_file *file, const char *folder,
+	bool force, FILE *listing);
 
 /* Writes only FOLDER/agreement.yaml, without its story, and says nothing. It runs nothing, and is therefore quick. */
 int violation_keep(

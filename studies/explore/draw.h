@@ -50,6 +50,8 @@ void draw_leaderless_scene(struct writer *writer);
 
 /* draw_graph.c: makes the schedule a scene for a graph of blocks. */
 void draw_graph_scene(struct writer *writer);
+/* Gives each validator a client, and about one request for each of its blocks in so many rounds. */
+void draw_full_blocks(struct writer *writer, uint32_t n_rounds);
 
 static inline bool is_graph_scene(const struct frame *frame, uint64_t run)
 {
@@ -67,6 +69,11 @@ bool draw_change_at(struct drawing *drawing, sim_time at_ns);
 /* draw_lies.c: adds one lie of the writer's liars, of any kind or of this one. */
 void draw_lie(struct writer *writer);
 void draw_attack(struct writer *writer, const struct plugin *kind);
+/* Can a liar change the field, and still sign the message itself? It can't speak for another validator, and a digest
+ * follows from the batch beside it. */
+bool liar_may_change(const struct message_format *format, const struct message_field *field);
+/* Does the field say what the message is about? Without it, there is no message. */
+bool field_is_subject(const struct message_field *field);
 /* The attack that runs a validator twice; NULL: it does not fit. */
 const struct plugin *twins_of(const struct frame *frame);
 /* Adds twins, of which the second one talks to the validators `second` in this view, and the first one to the others. */

@@ -12,7 +12,7 @@
 
 #include <assert.h>
 
-static void fill_blocks(struct writer *writer, uint32_t n_rounds)
+void draw_full_blocks(struct writer *writer, uint32_t n_rounds)
 {
 	struct drawing *drawing = &writer->drawing;
 	if (!draws_arrivals(writer->frame)) {
@@ -48,7 +48,7 @@ void draw_graph_scene(struct writer *writer)
 	const double round_ns = (double)drawing->round_ns;
 	const double longest_ns = FITTED_GRAPH_ROUNDS * round_ns + 2 * (double)drawing->timeout_ns;
 	drawing->span_ns = writer->schedule->span_ns = round_time(n_rounds * round_ns + 4 * longest_ns);
-	fill_blocks(writer, n_rounds);
+	draw_full_blocks(writer, n_rounds);
 	if (draw_coin(drawing)) {
 		hinder_catching_up(writer, 0);
 	}

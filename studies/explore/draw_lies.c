@@ -35,17 +35,14 @@ static bool has_batch(const struct message_format *format)
 	return field->name != NULL;
 }
 
-/* Can a liar change the field, and still sign the message itself? It can't speak for another validator, and a digest
- * follows from the batch beside it. */
-static bool may_change(const struct message_format *format, const struct message_field *field)
+bool liar_may_change(const struct message_format *format, const struct message_field *field)
 {
 	return !(field->type == FIELD_DIGEST && has_batch(format)) && field->type != FIELD_COUNT &&
 		field->type != FIELD_VALIDATOR && field->place != FIELD_BEHIND &&
 		(field->place == FIELD_IN_MESSAGE || format->body_bytes > 0);
 }
 
-/* Does the field say what the message is about? Without it, there is no message. */
-static bool is_subject(const struct message_field *field)
+bool field_is_subject(const struct message_field *field)
 {
 	return field->place == FIELD_IN_MESSAGE &&
 		(field->type == FIELD_VIEW || field->type == FIELD_INDEX || field->type == FIELD_ROUND);
@@ -65,7 +62,7 @@ static const char *draw_source(struct drawing *drawing, const struct message_fie
 		return DRAW_ONE_OF(drawing, const char *, "0", "1");
 	default:
 		return DRAW_ONE_OF(
-			drawing, const char *, "next", "previous", "earlier", is_subject(field) ? "0" : "none", "0", "1");
+			drawing, const char *, "next", "previous", "earlier", field_is_subject(field) ? "0" : "none", "0", "1");
 	}
 }
 
@@ -80,7 +77,7 @@ static bool put_ignorance(struct drawing *drawing, const struct message_field *c
 {
 	uint32_t n_put = 0;
 	for (uint32_t i = 0; i < n && n_put < 6; i++) {
-		if (!is_subject(fields[i]) && fields[i]->type != FIELD_BATCH) {
+		if (!field_is_subject(fields[i]) && fields[i]->type != FIELD_BATCH) {
 			put_change(drawing, fields[i], "none");
 			n_put++;
 		}
@@ -94,7 +91,7 @@ static bool put_move(struct drawing *drawing, const struct message_field *const 
 {
 	uint64_t subjects = 0, others = 0;
 	for (uint32_t i = 0; i < n; i++) {
-		subjects |= (uint64_t)is_subject(fields[i]) << i;
+		subjects |= (uint64_t)field_is_subject(fields[i]) << i;
 		others |= (uint64_t)(fields[i]->type == FIELD_NUMBER) << i;
 	}
 	if (subjects == 0 || others == 0) {
@@ -124,7 +121,7 @@ static bool draw_small_change(struct writer *writer)
 	const struct message_field *fields[64];
 	for (const struct message_field *field = format->fields; field->name != NULL && n < 64; field++) {
 		fields[n] = field;
-		n += may_change(format, field);
+		n += liar_may_change(format, field);
 	}
 	if (n == 0) {
 		return false;

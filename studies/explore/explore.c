@@ -1,12 +1,15 @@
 /* The search: batches of runs, shared by threads and ranks. A run is a function of its number and of the earlier batches, and
  * its outcome is plain data. Outcomes are merged in the order of the runs' numbers, whoever has executed them.
  *
+ * A batch belongs to one of two *strands*: drawn schedules, or simple lies (lie_cases.h). Each strand numbers its own runs and
+ * learns its own states, so that neither changes the schedules of the other.
+ *
  * The record of a batch (studies/shared_batches.h) is small, since a journal keeps all records. It has the notable runs, whose
  * schedules are drawn again from their numbers, and the words of the known states that have changed. */
 #include "studies/explore.h"
 
-#include "attempt.h"
-#include "draw.h"
+#include "coverage.h"
+#include "lie_cases.h"
 #include "repeat.h"
 #include "shrink.h"
 #include "small_cases.h"
@@ -28,6 +31,13 @@
 #define FAILURES_MAX 8 /* findings of `execution`; the last one stands for all further causes */
 #define CASE_EVERY 8   /* runs, as long as small cases are left */
 
+/* One of LIES_EVERY full batches is for simple lies, LIES_EARLY times, and then one of LIES_LATER_EVERY. */
+#define LIES_EVERY 4
+#define LIES_EARLY 10
+#define LIES_LATER_EVERY 16
+
+enum strand { DRAWN, LIES, STRANDS };
+
 #define KNOWN_PLAIN offsetof(struct known_states, schedules) /* bytes without pointers */
 
 /* What a run has done, and how it has changed its schedule. */
@@ -41,6 +51,7 @@ struct run_note {
 
 struct outcome {
 	struct run_note note;
+	struct hits hits;
 	struct reached reached; /* last, since only its beginning is used */
 };
 
@@ -48,6 +59,7 @@ struct outcome {
 struct record_head {
 	uint64_t n_runs, n_notes;
 	double elapsed_s;
+	struct hits hits; /* of the whole search */
 };
 
 struct changed_word {
@@ -59,7 +71,10 @@ struct search {
 	const struct explore_request *request;
 	struct explore_result *result;
 	struct frame *frames;
-	struct known_states known;
+	struct known_states known[STRANDS];
+	struct targets targets;
+	struct hits hits;
+	struct lie_cases lies;
 	double begun_s; /* earlier by the time of an interrupted search */
 };
 
@@ -69,6 +84,31 @@ struct run_batch {
 	struct outcome outcomes[EXPLORE_BATCH];
 	struct known_states after;
 };
+
+/* A run's strand, and its number there. */
+struct turn {
+	enum strand strand;
+	uint64_t number;
+};
+
+/* How many of the first `n` full batches are for lies. The first one of them is batch 1. */
+static uint64_t n_lie_batches(uint64_t n)
+{
+	const uint64_t n_early = (uint64_t)LIES_EARLY * LIES_EVERY;
+	return n <= n_early ? (n + LIES_EVERY - 2) / LIES_EVERY : LIES_EARLY + (n - n_early) / LIES_LATER_EVERY;
+}
+
+static struct turn turn_of(const struct search *search, uint64_t run)
+{
+	uint64_t batch = run / EXPLORE_BATCH, n_before = n_lie_batches(batch);
+	if (search->lies.n == 0) {
+		return (struct turn){DRAWN, run};
+	}
+	if (n_lie_batches(batch + 1) > n_before) {
+		return (struct turn){LIES, n_before * EXPLORE_BATCH + run % EXPLORE_BATCH};
+	}
+	return (struct turn){DRAWN, run - n_before * EXPLORE_BATCH};
+}
 
 /* The frame whose small case the run tries, and the number of this case. NULL: the run is no small case. */
 static const struct frame *small_case_of(const struct frame *frames, uint64_t run, uint64_t *number)
@@ -86,13 +126,17 @@ static const struct frame *small_case_of(const struct frame *frames, uint64_t ru
 
 static uint32_t schedule_of(const struct search *search, uint64_t run, struct schedule *schedule)
 {
-	uint64_t number;
-	const struct frame *frame = small_case_of(search->frames, run, &number);
+	const struct turn turn = turn_of(search, run);
+	uint64_t number, seed = search->request->seed;
+	if (turn.strand == LIES) {
+		return lie_case_schedule(search->frames, &search->lies, &search->known[LIES], seed, turn.number, schedule);
+	}
+	const struct frame *frame = small_case_of(search->frames, turn.number, &number);
 	if (frame != NULL) {
 		small_case_schedule(frame, number, schedule);
 		return STATES;
 	}
-	return vary_schedule(search->frames, &search->known, search->request->seed, run, schedule);
+	return vary_schedule(search->frames, &search->known[DRAWN], seed, turn.number, schedule);
 }
 
 static struct explore_violation *violation_of(const struct explore_result *result, const char *invariant)
@@ -139,9 +183,9 @@ static void outcome_of(const struct search *search, struct schedule *schedule, s
 	schedule->judges_totality = !frame->beyond && (demands_totality || wants_note);
 	outcome->reached.n = 0;
 	if (search->request->counts || search->request->learns) {
-		const struct trace_sink sink = novelty_sink(&outcome->reached, frame);
-		attempt_run(&outcome->note.attempt, frame, schedule, &sink);
-		free(sink.context);
+		const struct coverage_request watched = {
+			search->frames, &search->targets, &search->hits, turn_of(search, outcome->note.run).strand == LIES};
+		coverage_run(&watched, schedule, &outcome->note.attempt, &outcome->hits, &outcome->reached);
 	} else {
 		attempt_run(&outcome->note.attempt, frame, schedule, NULL);
 	}
@@ -157,8 +201,8 @@ static size_t execute(void *context, size_t i, bool *is_last)
 	struct outcome *outcome = &batch->outcomes[i];
 	struct schedule schedule;
 	outcome->reached.origin = schedule_of(batch->search, batch->first_run + i, &schedule);
-	outcome_of(batch->search, &schedule, outcome);
 	outcome->note.run = batch->first_run + i;
+	outcome_of(batch->search, &schedule, outcome);
 	outcome->note.n_events = schedule.n_events;
 	outcome->note.n_parts = schedule.parts.n;
 	outcome->note.waits_long = schedule.waits_long;
@@ -196,8 +240,9 @@ static void condense(void *context, size_t n, FILE *record)
 	const struct search *search = batch->search;
 	struct known_states *after = &batch->after;
 	static const struct schedule empty;
-	struct record_head head = {.elapsed_s = clock_s(CLOCK_MONOTONIC) - search->begun_s};
-	*after = search->known;
+	struct record_head head = {.elapsed_s = clock_s(CLOCK_MONOTONIC) - search->begun_s, .hits = search->hits};
+	const struct turn turn = turn_of(search, batch->first_run);
+	*after = search->known[turn.strand];
 	after->schedules = NULL;
 	after->capacity = 0;
 	for (bool ends = false; head.n_runs < n && !ends; head.n_runs++) {
@@ -205,18 +250,21 @@ static void condense(void *context, size_t n, FILE *record)
 		size_t n_before = after->n_schedules;
 		known_add(after, &outcome->reached, search->request->learns ? &empty : NULL);
 		outcome->note.kept = after->n_schedules > n_before;
+		for (size_t i = 0; i * 64 < search->targets.n; i++) {
+			head.hits.words[i] |= outcome->hits.words[i];
+		}
 		head.n_notes += is_notable(&outcome->note);
 		ends = search->request->first && attempt_violates(&outcome->note.attempt);
 	}
 	free(after->schedules);
-	known_age(after, batch->first_run + head.n_runs);
+	known_age(after, turn.number + head.n_runs);
 	fwrite(&head, sizeof(head), 1, record);
 	for (size_t i = 0; i < head.n_runs; i++) {
 		if (is_notable(&batch->outcomes[i].note)) {
 			fwrite(&batch->outcomes[i].note, sizeof(struct run_note), 1, record);
 		}
 	}
-	write_changes(&search->known, after, record);
+	write_changes(&search->known[turn.strand], after, record);
 }
 
 static void tell(const struct search *search, struct explore_violation *violation, const struct schedule *schedule,
@@ -277,7 +325,7 @@ static void merge(struct search *search, struct schedule *schedule, const struct
 {
 	const struct attempt *attempt = &note->attempt;
 	struct explore_result *result = search->result;
-	struct known_states *known = &search->known;
+	struct known_states *known = &search->known[turn_of(search, note->run).strand];
 	uint64_t run = note->run;
 	if (note->kept) {
 		known->schedules = memory_grow(
@@ -314,6 +362,8 @@ static void apply(struct search *search, uint64_t first_run, const void *record,
 	const struct record_head *head = record;
 	const struct run_note *notes = (const void *)(head + 1);
 	struct explore_result *result = search->result;
+	const struct turn turn = turn_of(search, first_run);
+	struct known_states *known = &search->known[turn.strand];
 	struct schedule *schedules = memory_zeroed(head->n_notes, sizeof(*schedules));
 	for (size_t i = 0; i < head->n_notes; i++) {
 		schedule_again(search, &notes[i], &schedules[i]);
@@ -321,20 +371,23 @@ static void apply(struct search *search, uint64_t first_run, const void *record,
 	const void *end = (const char *)record + n_bytes;
 	for (const struct changed_word *word = (const void *)(notes + head->n_notes); word != end; word++) {
 		assert(word->at < KNOWN_PLAIN);
-		memcpy((char *)&search->known + word->at, &word->value, sizeof(word->value));
+		memcpy((char *)known + word->at, &word->value, sizeof(word->value));
 	}
 	for (uint64_t i = 0, number; i < head->n_runs; i++) {
-		result->n_cases_tried += small_case_of(search->frames, first_run + i, &number) != NULL;
+		result->n_cases_tried += turn.strand == DRAWN &&
+			small_case_of(search->frames, turn.number + i, &number) != NULL;
+		result->n_lies_tried += turn.strand == LIES && turn.number + i < search->lies.n;
 	}
 	result->n_runs += head->n_runs;
-	result->n_states = search->known.n;
+	result->n_states = search->known[DRAWN].n;
+	search->hits = head->hits;
 	search->begun_s = fmin(search->begun_s, clock_s(CLOCK_MONOTONIC) - head->elapsed_s);
 	for (size_t i = 0; i < head->n_notes; i++) {
 		merge(search, &schedules[i], &notes[i]);
 		schedule_free(&schedules[i]);
 	}
 	free(schedules);
-	known_forget(&search->known);
+	known_forget(known);
 }
 
 /* The sizes of batches depend only on the numbers of their runs. */
@@ -462,6 +515,14 @@ bool explore(const struct explore_request *request, struct explore_result *resul
 	search->frames = frames;
 	search->begun_s = begun_s;
 	bool good = first_runs_repeat(search, error);
+	if (good && (request->learns || (request->counts && !request->shows))) {
+		search->targets = targets_find(frames, request->seed);
+	}
+	if (request->learns) {
+		assert(request->first_run == 0); /* no batch spans two strands */
+		search->lies = lie_cases_of(&search->targets);
+		result->n_lies = search->lies.n;
+	}
 	while (good && goes_on(request, result, search->begun_s) && !frame_is_interrupted(frames) &&
 		result->n_runs < request->n_runs) {
 		uint64_t left = request->n_runs - result->n_runs, n = batch_size(request->first_run + result->n_runs);
@@ -473,8 +534,14 @@ bool explore(const struct explore_request *request, struct explore_result *resul
 			break;
 		}
 	}
+	if (good) {
+		targets_report(&search->targets, &search->hits, frames, result);
+	}
 	free(batch);
-	known_free(&search->known);
+	known_free(&search->known[DRAWN]);
+	known_free(&search->known[LIES]);
+	free(search->lies.all);
+	free(search->targets.all);
 	free(search);
 	free(frames);
 	return good;
@@ -503,5 +570,6 @@ void explore_result_free(struct explore_result *result)
 		free(result->violations[i].scenario);
 	}
 	free(result->violations);
+	free(result->gaps.all);
 	free(result->shown);
 }

@@ -104,6 +104,10 @@ enum fitted_percent {
 	FITTED_BRANCH_ADDS_STEPS = 20, /* a few steps follow */
 	FITTED_BRANCH_ADDS_RACE = 8,   /* otherwise, many steps follow in quick succession */
 
+	/* Simple lies (lie_cases.c) */
+	FITTED_COMBINES_LIE = 75, /* after the first pass through all lies, a run combines a known one with other faults */
+	FITTED_CHOOSES_ACCEPTED = 50, /* its state is one of an accepted lie, and not just any state after a lie */
+
 	/* The choice of a state (known.c) */
 	FITTED_CHOOSES_DANGER = 75, /* the state is one of rival proposals (rivals.h) */
 };

@@ -258,6 +258,7 @@ static bool measure_pace(struct frame *frame, char error[256])
 	double pace_ns = attempt.simulated_s * 1e9 + 10 * (double)scenario->shape.delay_p999_ns +
 		(patience_ns == SIM_NEVER ? 0 : (double)patience_ns);
 	frame->usual_kinds = seen.kinds;
+	frame->first_sent_ns = seen.first_further_ns;
 	/* Many scripts have a fixed leader that they do not report. Only this leader sends to all. */
 	bool all_act = (uint32_t)__builtin_popcountll(seen.multicasters) == schedule.n_validators;
 	frame->drawing.is_leaderless = lacks_leaders(frame) && seen.kinds != 0 &&

@@ -121,15 +121,21 @@ static double commonness(const struct drawing *drawing, const struct known_state
 
 const struct known_state *known_rare_state(struct drawing *drawing, const struct known_states *known)
 {
-	const struct known_state *rarest = NULL;
 	const struct known_family *family = draw_fitted(drawing, FITTED_CHOOSES_DANGER) ? some_danger(drawing, known)
 																					: NULL;
 	while (family == NULL || family->n == 0) { /* states that span several views and values are nearest to violations */
 		family = &known->families[DRAW_ONE_OF(
 			drawing, int, OF_SPREAD, OF_MESSAGES, OF_REASONS, OF_VALUES, OF_VALUES, OF_VIEWS, OF_VIEWS, OF_VIEWS)];
 	}
-	for (int i = family < &known->families[OF_RIVALS] ? FITTED_COMPARED_STATES : 4 * FITTED_COMPARED_STATES; i > 0;
-		 i--) {
+	return known_rarest(drawing, known, family,
+		family < &known->families[OF_RIVALS] ? FITTED_COMPARED_STATES : 4 * FITTED_COMPARED_STATES);
+}
+
+const struct known_state *known_rarest(
+	struct drawing *drawing, const struct known_states *known, const struct known_family *family, int n_compared)
+{
+	const struct known_state *rarest = NULL;
+	for (int i = n_compared; i > 0; i--) {
 		uint32_t drawn = draw_below(drawing, family->n) % FAMILY_MAX;
 		const struct known_state *state = &known->by_state[family->states[drawn]];
 		rarest = rarest == NULL || commonness(drawing, state) < commonness(drawing, rarest) ? state : rarest;

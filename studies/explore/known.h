@@ -33,5 +33,8 @@ void known_free(struct known_states *known);
 
 /* Draws a state that is rare or dangerous. Some run must have been added since the latest beginning. */
 const struct known_state *known_rare_state(struct drawing *drawing, const struct known_states *known);
+/* The rarest of so many drawn states of a family, which must have one. */
+const struct known_state *known_rarest(
+	struct drawing *drawing, const struct known_states *known, const struct known_family *family, int n_compared);
 
 #endif

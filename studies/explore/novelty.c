@@ -79,7 +79,8 @@ static void reach_with(struct novelty *novelty, unsigned family, uint64_t hash, 
 {
 	uint32_t state = (uint32_t)(state_mix(hash, family) >> 40);
 	/* Each danger has its own room, so that the many harmless states leave some for the others. */
-	state = family < OF_RIVALS ? state % (STATES / 2) : STATES / 2 + (family - OF_RIVALS) * ROOM + state % ROOM;
+	bool is_harmless = family < OF_RIVALS || family >= OF_LIES;
+	state = is_harmless ? state % (STATES / 2) : STATES / 2 + (family - OF_RIVALS) * ROOM + state % ROOM;
 	struct reached *reached = novelty->reached;
 	if ((novelty->known[state / 64] >> state % 64 & 1) == 0 && reached->n < STATES_OF_RUN) {
 		novelty->known[state / 64] |= UINT64_C(1) << state % 64;
@@ -286,4 +287,21 @@ struct trace_sink novelty_sink(struct reached *reached, const struct frame *fram
 	novelty->rivals.usual_kinds = frame->usual_kinds;
 	reached->n = 0;
 	return (struct trace_sink){.context = novelty, .begin = begin, .event = note};
+}
+
+void novelty_begin_anew(const struct trace_sink *sink)
+{
+	struct novelty *novelty = sink->context;
+	memset(novelty->known, 0, sizeof(novelty->known));
+	novelty->reached->n = 0;
+}
+
+void novelty_reach_lie(const struct trace_sink *sink, enum state_family family, uint64_t hash, uint64_t view)
+{
+	struct novelty *novelty = sink->context;
+	uint32_t n = novelty->reached->n;
+	reach(novelty, family, hash);
+	if (novelty->reached->n > n && view < novelty->view) {
+		novelty->reached->all[n].view = as_byte(view);
+	}
 }

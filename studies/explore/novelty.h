@@ -28,7 +28,9 @@ enum state_family {
 	OF_VALUES,
 	OF_REASONS,
 	OF_RIVALS,
-	STATE_FAMILIES = OF_RIVALS + DANGERS
+	OF_LIES = OF_RIVALS + DANGERS, /* a lie is accepted (coverage.h) */
+	OF_OMISSIONS,                  /* an accepted false block leaves out a committed leader */
+	STATE_FAMILIES
 };
 
 /* Plain data. */
@@ -46,5 +48,8 @@ struct reached {
 
 /* Collects the states of one run in `reached`. The caller frees the sink's context after the run. */
 struct trace_sink novelty_sink(struct reached *reached, const struct frame *frame);
+/* During the run: forgets the states so far; adds the state of an accepted lie, in at most this view. */
+void novelty_begin_anew(const struct trace_sink *sink);
+void novelty_reach_lie(const struct trace_sink *sink, enum state_family family, uint64_t hash, uint64_t view);
 
 #endif

@@ -15,6 +15,8 @@ foreach name : [
   'facts',
   'fit',
   'flaws',
+  'simple_lies',
+  'trace_graph',
   'growth',
   'hints',
   'idle',

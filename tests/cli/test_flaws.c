@@ -8,7 +8,7 @@ TEST(schedules_show_the_flaws)
 		{"fast-hotstuff", "unsafe"}, {"kudzu-unchecked", "unsafe"}, {"kudzu-fast", "unsafe"},
 		{"kudzu-stubborn", "stalled"}, {"sailfish-few-votes", "unsafe"}, {"sailfish-pathless", "unsafe"},
 		{"sailfish-no-chain", "unsafe"}, {"mahi-mahi-early-skip", "unsafe"}, {"mahi-mahi-no-anchor", "unsafe"},
-		{"mahi-mahi-one-certificate", "unsafe"}};
+		{"mahi-mahi-one-certificate", "unsafe"}, {"numbered-parent", "unsafe"}};
 	for (size_t i = 0; i < sizeof(flaws) / sizeof(flaws[0]); i++) {
 		char command[400];
 		snprintf(command, sizeof(command),

@@ -6,7 +6,7 @@ set -eu
 synod=$1
 shift
 [ $# -gt 0 ] || set -- zyzzyva fab raft-members raft-old-term paxos-accept paxos-promise ibft fast-hotstuff \
-	kudzu-unchecked kudzu-fast kudzu-stubborn \
+	kudzu-unchecked kudzu-fast kudzu-stubborn numbered-parent \
 	sailfish-few-votes sailfish-pathless sailfish-no-chain mahi-mahi-early-skip mahi-mahi-no-anchor mahi-mahi-one-certificate
 found=$(mktemp -d)
 trap 'rm -rf "$found"' EXIT

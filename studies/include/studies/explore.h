@@ -40,6 +40,21 @@ struct explore_runs {
 	uint64_t n, first[EXPLORE_NAMED];
 };
 
+/* Something that happened in no run: a lie about a field, a kind of message, a timer, or a line of a script. */
+enum explore_gap_sort { GAP_FIELD, GAP_MESSAGE, GAP_TIMER, GAP_LINE, GAP_SORTS };
+struct explore_gap {
+	enum explore_gap_sort sort;
+	const char *protocol;
+	char name[160]; /* "proposal.parent"; of a line: its file */
+	uint32_t line;
+};
+
+struct explore_gaps {
+	struct explore_gap *all;
+	size_t n, n_targets[GAP_SORTS]; /* the second: with those that did happen */
+	bool are_partial;
+};
+
 struct explore_progress {
 	uint64_t n_runs; /* finished */
 	uint64_t n_states;
@@ -89,9 +104,11 @@ struct explore_result {
 	uint32_t n_staying_max;          /* validators that stay faulty for ever */
 	uint64_t n_cases, n_cases_tried; /* small cases, of up to `n_case_views` views */
 	uint32_t n_case_views;
-	bool heals;                 /* a run that stalled although all faults had ended counted as a violation */
-	struct assumptions assumes; /* of the first point that has any */
-	bool changes_fields;        /* liars changed single fields of messages, which the protocol describes */
+	bool heals;                    /* a run that stalled although all faults had ended counted as a violation */
+	struct assumptions assumes;    /* of the first point that has any */
+	bool changes_fields;           /* liars changed single fields of messages, which the protocol describes */
+	uint64_t n_lies, n_lies_tried; /* simple lies */
+	struct explore_gaps gaps;      /* what was not tried, if the search counts or learns */
 };
 
 /* The number of violations that are more than notes. */

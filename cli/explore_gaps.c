@@ -1,0 +1,119 @@
+#include "explore_gaps.h"
+
+#include "base/json.h"
+#include "base/text.h"
+
+#include <string.h>
+
+#define LINE_WIDTH 120 /* no further name begins after it */
+
+static const struct {
+	const char *key, *missing, *complete;
+} words[GAP_SORTS] = {
+	[GAP_FIELD] = {"fields", "Fields about which no lie arrived", "A lie arrived about every field"},
+	[GAP_MESSAGE] = {"messages", "Kinds of message that were never sent", "Every kind of message was sent"},
+	[GAP_TIMER] = {"timers", "Timers that never fired", "Every timer fired"},
+	[GAP_LINE] = {"lines", "Lines of the script that never ran", "Every line of the script ran"},
+};
+
+/* Returns the number of characters. */
+static int print_gap(const struct explore_gap *gap, const struct explore_gap *last, bool names_protocols)
+{
+	int n = printf("%s", last == NULL ? " " : ", ");
+	if (gap->sort == GAP_LINE && last != NULL && strcmp(last->name, gap->name) == 0) {
+		return n + printf("%u", gap->line);
+	}
+	n += printf("%s", excerpt(gap->name).text);
+	if (gap->sort == GAP_LINE) {
+		return n + printf(":%u", gap->line);
+	}
+	if (names_protocols) {
+		n += printf(" in %s", excerpt(gap->protocol).text);
+	}
+	return n;
+}
+
+static void print_sort(const struct explore_result *result, enum explore_gap_sort sort, bool names_protocols)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < result->gaps.n; i++) {
+		n += result->gaps.all[i].sort == sort;
+	}
+	if (n == 0) {
+		printf("  %s (%zu).\n", words[sort].complete, result->gaps.n_targets[sort]);
+		return;
+	}
+	int width = printf("  %s (%zu of %zu):", words[sort].missing, n, result->gaps.n_targets[sort]);
+	const struct explore_gap *last = NULL;
+	for (const struct explore_gap *gap = result->gaps.all; n > 0 && width < LINE_WIDTH; gap++) {
+		if (gap->sort == sort) {
+			width += print_gap(gap, last, names_protocols);
+			last = gap;
+			n--;
+		}
+	}
+	puts(n == 0 ? "." : ", ...; `--json` lists all.");
+}
+
+void gaps_print(const struct explore_result *result, bool names_protocols)
+{
+	for (enum explore_gap_sort sort = 0; sort < GAP_SORTS; sort++) {
+		if (result->gaps.n_targets[sort] > 0) {
+			print_sort(result, sort, names_protocols);
+		}
+	}
+	if (result->gaps.are_partial) {
+		puts(
+			"  The search cannot list all that never happened, since a protocol declares no messages or is too large.");
+	}
+}
+
+static void print_untried(const struct explore_result *result, struct json *json)
+{
+	json_begin(json, "untried", '{');
+	json_formatted(json, "complete", "%s", result->gaps.are_partial ? "false" : "true");
+	for (enum explore_gap_sort sort = 0; sort < GAP_SORTS; sort++) {
+		json_begin(json, words[sort].key, '[');
+		for (size_t i = 0; i < result->gaps.n; i++) {
+			const struct explore_gap *gap = &result->gaps.all[i];
+			if (gap->sort != sort) {
+				continue;
+			}
+			json_begin(json, NULL, '{');
+			json_text(json, "protocol", gap->protocol);
+			json_text(json, "name", gap->name);
+			if (sort == GAP_LINE) {
+				json_whole(json, "line", gap->line);
+			}
+			json_end(json, '}');
+		}
+		json_end(json, ']');
+	}
+	json_end(json, '}');
+}
+
+void gaps_print_json(const struct explore_request *request, const struct explore_result *result)
+{
+	struct json json = {.out = stdout};
+	json_begin(&json, NULL, '{');
+	json_whole(&json, "seed", (int64_t)request->seed);
+	json_whole(&json, "runs", (int64_t)result->n_runs);
+	json_whole(&json, "undecided", (int64_t)result->undecided.n);
+	json_whole(&json, "at_known_limit", (int64_t)result->at_known_limit.n);
+	json_begin(&json, "findings", '[');
+	for (size_t i = 0; i < result->n_violations; i++) {
+		const struct explore_violation *violation = &result->violations[i];
+		json_begin(&json, NULL, '{');
+		json_text(&json, "name", violation->name);
+		json_text(&json, "invariant", violation->invariant);
+		json_formatted(&json, "is_note", "%s", violation->is_note ? "true" : "false");
+		json_text(&json, "reason", violation->reason);
+		json_whole(&json, "first_run", (int64_t)violation->first_run);
+		json_text(&json, "scenario", violation->scenario);
+		json_end(&json, '}');
+	}
+	json_end(&json, ']');
+	print_untried(result, &json);
+	json_end(&json, '}');
+	putchar('\n');
+}

@@ -1,0 +1,132 @@
+/* Lies about single fields: what the attacks change, that the search tries each one, and what it says that it has not tried. */
+#include "program.h"
+
+/* Validator 2 tells the others each request. Line 11 is a place for checks. */
+static void write_script(const char *check)
+{
+	char text[2000];
+	snprintf(text, sizeof(text),
+		"tolerates = 'n > 3f'\n"
+		"function request(transaction)\n"
+		"  commit(transaction + 1, transaction)\n"
+		"  if self ~= 2 then return end\n"
+		"  local proof = signed(self, 'seen', 5)\n"
+		"  multicast('news', 7, {height = 40 + transaction, sure = true, proof = proof, rows = {{x = 3}, {x = 5}}}, 'hi')\n"
+		"end\n"
+		"function message.news(from, lock, about, word)\n"
+		"  local rows = about.rows\n"
+		"  if from == 2 then\n"
+		"    %s\n"
+		"  else\n"
+		"    send(from, 'complaint', 1)\n"
+		"    set_timer('later', 1)\n"
+		"  end\n"
+		"end\n"
+		"function message.complaint(from, code) end\n"
+		"function timer.later()\n"
+		"  log('later')\n"
+		"end\n",
+		check);
+	write_file("news.lua", text);
+	write_file("s.yaml",
+		"validators: 4\nprotocol: news.lua\npromises: {progress: off}\nnetwork: {latency: 10 ms}\n"
+		"workload: {kind: requests, clients: 1}\nstop: {items: 3}\n");
+}
+
+TEST(the_attack_changes_one_value_for_its_receivers)
+{
+	static const char *const cases[][3] = {{"about.height", "previous", "40 true true 2 5"},
+		{"about.height", "next", "42 true true 2 5"}, {"about.height", "zero", "0 true true 2 5"},
+		{"about.height", "earlier", "40 true true 2 5"}, {"about.sure", "next", "41 false true 2 5"},
+		{"about.proof", "none", "41 true false 2 5"}, {"about.proof", "next", "41 true false 2 5"},
+		{"about.rows", "previous", "41 true true 1 3"}, {"about.rows", "none", "41 true true 0 nil"},
+		{"about.rows.x", "next", "41 true true 2 6"}};
+	write_script(
+		"log(('%s %s %s %s %s %s'):format(word, about.height, about.sure, verify(about.proof, 1, 'seen', 5), #rows, "
+		"rows[1] and rows[#rows].x))");
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char command[400], wanted[100];
+		snprintf(command, sizeof(command),
+			"$SYNOD trace s.yaml --set 'attacks=[{kind: false-field, nodes: [2], to: [1], message: news, field: %s, change: %s}]' "
+			"--node v0,v1 --from 35ms --until 45ms --kind reason | grep -o 'hi .*'",
+			cases[i][0], cases[i][1]);
+		snprintf(wanted, sizeof(wanted), "hi 41 true true 2 5\nhi %s\n", cases[i][2]);
+		expect(command, 0, wanted);
+	}
+	expect("$SYNOD run s.yaml --set 'attacks=[{kind: false-field, nodes: [2], message: news, field: about.nothing}]'",
+		0, "had no effect");
+	expect("$SYNOD run s.yaml --set 'attacks=[{kind: false-field, nodes: [2], message: olds, field: x}]'", 2,
+		"must be a message of the script");
+}
+
+/* Only validator 2 has the role for these lies. The runs for lies begin at 256. */
+TEST(the_first_pass_tells_each_lie)
+{
+	static const char *const checks[] = {"assert(lock ~= 6)", "assert(about.height ~= 39)", "assert(#rows ~= 1)",
+		"assert(not rows[1] or rows[1].x ~= 4)"};
+	for (size_t i = 0; i < sizeof(checks) / sizeof(checks[0]); i++) {
+		write_script(checks[i]);
+		expect("$SYNOD explore s.yaml --runs 300 --first -j 1", 1, "news.lua:11: assertion failed");
+	}
+}
+
+TEST(the_search_lists_what_never_happened)
+{
+	write_script("log('news')");
+	expect("$SYNOD explore s.yaml --runs 320 -j 1", 0,
+		"break the protocol.\n"
+		"  Fields about which no lie arrived (2 of 9): complaint.code, news.word.\n"
+		"  Kinds of message that were never sent (1 of 2): complaint.\n"
+		"  Timers that never fired (1 of 1): later.\n"
+		"  Lines of the script that never ran (3 of 18): news.lua:13, 14, 19.\n");
+	expect(
+		"$SYNOD explore s.yaml --runs 320 -j 2 --json | python3 -c 'import json, sys; u = json.load(sys.stdin)[\"untried\"]; "
+		"print([x[\"line\"] for x in u[\"lines\"]], [x[\"name\"] for x in u[\"fields\"]])'",
+		0, "[13, 14, 19] ['complaint.code', 'news.word']");
+	write_script("assert(lock == 7)");
+	expect(
+		"$SYNOD explore s.yaml --first -j 1 --json -o found | python3 -m json.tool", 0, "\"invariant\": \"execution\"");
+}
+
+#define GRAPH "$SYNOD new base.lua --kind graph --force >/dev/null && cat base.lua more.lua >news.lua && "
+
+/* A block's stamp must be its round, and a validator waits for all blocks of round 1. */
+static void write_graph(const char *valid)
+{
+	char text[600];
+	snprintf(text, sizeof(text),
+		"function graph.may_advance(round) return round > 1 or graph.stake(1) == n end\n"
+		"function graph.fields(round) return {stamp = round, seen = round == 2 and graph.stake(1) or nil} end\n"
+		"function graph.valid(block) return %s end\n",
+		valid);
+	write_script("");
+	write_file("more.lua", text);
+}
+
+#define EARLY \
+	"--set 'faults=[{kind: rule, view: 1, from_nodes: [3], action: delay, delay: 100 ms}]' " \
+	"--set 'attacks=[{kind: early-block, nodes: [0], wait: 7 ms}]' "
+
+TEST(liars_change_blocks_and_make_them_early)
+{
+	write_graph("assert(block.stamp, 'omitted')");
+	expect(GRAPH "$SYNOD explore s.yaml --runs 300 --first -j 1", 1, "field: stamp");
+	write_graph("true");
+	expect(GRAPH "$SYNOD trace s.yaml " EARLY "| grep -m 1 'send .*header.*round 2,'", 0, " 57.000000  v0 ");
+	/* The script may rely on its own rules, so that an error at the liar is none of the protocol. */
+	expect("echo 'function graph.fields(round) assert(round ~= 2 or graph.stake(1) == n) end' >>news.lua && "
+		   "$SYNOD run s.yaml " EARLY,
+		0, "completed");
+}
+
+TEST(fragments_and_fields_have_limits_of_memory)
+{
+	write_script("for i = 1, 1e6 do encode({i}, 3, 60000) end");
+	expect("$SYNOD run s.yaml || true", 0, "news.lua:11: the fragments of one step need more than 256 MiB");
+	write_file("news.lua",
+		"local graph, long = require 'graph', ('x'):rep(1000):rep(20000)\n"
+		"function graph.added() end\nfunction graph.fields() return {text = long} end\n");
+	expect("$SYNOD run s.yaml || true", 0, "news.lua:3: the fields from `graph.fields` need more than 256 MiB");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
