@@ -140,20 +140,6 @@ static bool draw_figures(FILE *out, FILE *contents, const struct report_request 
 	return good;
 }
 
-/* The further kinds of figures that would repeat bars of this KPI. */
-static uint64_t kinds_with_bars_of(const char *kpi)
-{
-	static const struct {
-		const char *kpi, *kind;
-	} repeats[] = {{"corruption_rate", "accuracy"}, {"corruption_rate", "heat"}, {"latency_mean_s", "box"},
-		{"mae", "accuracy"}, {"outage_max_s", "availability"}};
-	uint64_t kinds = 0;
-	for (size_t i = 0; i < sizeof(repeats) / sizeof(repeats[0]); i++) {
-		kinds |= strcmp(kpi, repeats[i].kpi) == 0 ? kind_bit(repeats[i].kind) : 0;
-	}
-	return kinds;
-}
-
 /* Draws the scenario's own figure, if it has one. */
 static bool draw_panels(FILE *out, const struct report_request *request, size_t section, struct palette *palette,
 	struct results_error *error)
@@ -179,57 +165,6 @@ static bool draw_panels(FILE *out, const struct report_request *request, size_t 
 		good = html_svg(out, path, prefix, "panels", error);
 		fputs("</figure>\n</div>\n", out);
 	}
-	temporary_remove(folder);
-	return good;
-}
-
-/* Draws each finding of the answer: along a swept number, or else as bars. Adds the kinds that would repeat these figures to
- * `shown`. */
-static bool draw_findings(FILE *out, const struct report_request *request, size_t section, struct palette *palette,
-	const struct finding *findings, size_t n, uint64_t *shown, struct results_error *error)
-{
-	char folder[TEMPORARY_PATH], path[TEMPORARY_PATH + 32], prefix[64];
-	if (!temporary_create("report", folder)) {
-		snprintf(error->text, sizeof(error->text), "%.300s: the folder can't be made: %s", folder, strerror(errno));
-		return false;
-	}
-	bool good = true;
-	fprintf(out, "<div class=\"figures\">\n");
-	for (size_t i = 0; i < n && good; i++) {
-		struct figures_request figure = {.path = request->paths[section],
-			.directory = folder,
-			.kind = "line",
-			.kpi = findings[i].kpi,
-			.by = findings[i].along_x ? NULL : findings[i].by,
-			.x = findings[i].along_x ? findings[i].by : NULL,
-			.formats = FIGURE_SVG,
-			.width = FIGURE_COLUMN,
-			.name = "finding",
-			.force = true,
-			.names = request->names,
-			.gnuplot_data = request->gnuplot_data,
-			.palette = palette};
-		int status = figures_plot(&figure, error);
-		if (status == WRONG_REQUEST) {
-			figure.by = findings[i].by;
-			figure.x = NULL;
-			figure.kind = "cost";
-			status = figures_plot(&figure, error);
-		}
-		good = status != WRONG_ENVIRONMENT;
-		if (status == 0) {
-			*shown |= kind_bit(figure.kind);
-			if (strcmp(figure.kind, "cost") == 0) {
-				*shown |= kinds_with_bars_of(figure.kpi);
-			}
-			snprintf(path, sizeof(path), "%s/finding.svg", folder);
-			snprintf(prefix, sizeof(prefix), "a%zu-%zu-", section, i);
-			fprintf(out, "<figure>");
-			good = html_svg(out, path, prefix, "finding", error);
-			fprintf(out, "</figure>\n");
-		}
-	}
-	fprintf(out, "</div>\n");
 	temporary_remove(folder);
 	return good;
 }
@@ -317,12 +252,8 @@ static bool print_parts(FILE *out, FILE *contents, const struct report_request *
 	bool good = results_show_endings(frame->file, text, error) == 0;
 	fclose(text);
 	if (good) {
-		char all_completed[64]; /* as the answer has said */
-		snprintf(all_completed, sizeof(all_completed), "\nOf %zu runs: %zu completed.\n", frame->n_rows, frame->n_rows);
-		if (strcmp(endings, all_completed) != 0 || header->shard != NULL) {
-			begin_part(out, contents, section, "endings", "How the runs ended");
-			html_prose(out, endings, HTML_LINES);
-		}
+		begin_part(out, contents, section, "endings", "How the runs ended");
+		html_prose(out, endings, HTML_LINES);
 		if (header->shard != NULL) {
 			fprintf(
 				out, "<p>The file is part %s of its sweep: the other runs are in other files.</p>\n", header->shard);
@@ -377,13 +308,10 @@ static bool print_section(FILE *out, const struct report_request *request, size_
 	html_prose(out, question, HTML_FLOWING);
 	fprintf(out, "</div>\n");
 	html_prose(out, explanation, HTML_FLOWING);
-	struct finding findings[FINDINGS_MAX];
-	size_t n_findings = report_answer(out, &frame, findings);
 	FILE *body = must(open_memstream(&parts, &bytes)); /* follows the contents, which are written meanwhile */
 	bool good = draw_panels(out, request, section, palette, error);
 	fputs("<nav><h2>Contents</h2><ul>", out);
-	good = good && draw_findings(body, request, section, palette, findings, n_findings, &shown, error) &&
-		print_parts(body, out, request, section, &frame, setting, shown, error);
+	good = good && print_parts(body, out, request, section, &frame, setting, shown, error);
 	fclose(body);
 	print_links(out, request, section);
 	fprintf(out, "</ul></nav>\n%s</section>\n", parts);

@@ -25,18 +25,6 @@ void html_prose(FILE *out, const char *text, enum html_prose prose);
 /* Copies an SVG file of gnuplot into the page. Prefixes its names, so that they are unique. False: see `error`. */
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error);
 
-#define FINDINGS_MAX 3
-
-/* A KPI in the answer, with the key that was compared. */
-struct finding {
-	const char *kpi, *by;
-	bool along_x; /* the key is a number with enough values for a line */
-};
-
-/* Writes the summary: how many runs completed, which keys change the main KPIs, and which have no detectable effect.
- * Returns the number of findings. */
-size_t report_answer(FILE *out, const struct frame *frame, struct finding findings[FINDINGS_MAX]);
-
 /* The tables of a report, with a row for each point. */
 
 /* Writes the swept keys, the verdicts, and the KPIs that `synod run` shows with their 95 % intervals. O(kpis * rows). */

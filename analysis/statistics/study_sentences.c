@@ -118,29 +118,3 @@ const char *influence_default_kpi(const struct frame *frame)
 	free(values);
 	return low < high ? "corruption_rate" : "latency_mean_s";
 }
-
-bool study_sentences(const struct frame *frame, size_t max, FILE *out)
-{
-	struct results_error ignored;
-	struct limits limits;
-	if (limits_init(&limits, frame, frame_scenario(frame), NULL, 0, &ignored)) {
-		limit_sentences(&limits, max, out);
-		limits_finish(&limits);
-		return true;
-	}
-	if (!frame_is_scattered(frame)) {
-		return false;
-	}
-	const char *kpi = influence_default_kpi(frame);
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
-	struct influence influence;
-	frame_values(frame, kpi, values);
-	frame_leave_out_unsafe(frame, kpi, values);
-	bool ranked = influence_init(&influence, frame, values, &ignored);
-	if (ranked) {
-		influence_sentences(&influence, kpi, max, out);
-		influence_finish(&influence);
-	}
-	free(values);
-	return ranked;
-}

@@ -13,7 +13,4 @@ void influence_sentences(const struct influence *influence, const char *kpi, siz
 /* The share of corrupted decisions if it varies, otherwise the mean latency. */
 const char *influence_default_kpi(const struct frame *frame);
 
-/* The limits, or the influence on that KPI. False: the runs are neither a search nor a sample that can be ranked. */
-bool study_sentences(const struct frame *frame, size_t max, FILE *out);
-
 #endif

@@ -1,5 +1,5 @@
 foreach name : ['stats', 'reference', 'tests', 'compare', 'labels', 'figures', 'looks', 'growth', 'hostile', 'space_time',
-  'summary', 'layout']
+  'layout']
   exe = executable('test_analysis_' + name, 'test_' + name + '.c', 'sweep_file.c',
     include_directories: [inc_results, inc_analysis, include_directories('../../analysis')],
     implicit_include_directories: false,
@@ -17,6 +17,6 @@ worked = executable('test_analysis_worked', 'test_worked.c', 'sweep_file.c',
   c_args: ['-DSTYLE_FOLDER="' + meson.project_source_root() / 'analysis/figures/gnuplot' + '"',
     '-DWORKED_FOLDER="' + meson.current_source_dir() / 'worked' + '"'] +
     cc.get_supported_arguments('-Wno-gnu-zero-variadic-macro-arguments'))
-foreach name : ['statistics', 'report', 'figures']
+foreach name : ['statistics', 'figures']
   test('analysis/worked_' + name, worked, suite: 'analysis', env: {'WORKED': name + '.txt'})
 endforeach

@@ -12,14 +12,13 @@
  *     theory, error          for each point, the theoretical value and its standard error
  *     items                  the latencies of the next run's items, which arrive once a second
  *
- * A list that is too short is repeated. The requests are `stats KPI OPTION...`, `effect KPI KEY STEP`, `report` and
+ * A list that is too short is repeated. The requests are `stats KPI OPTION...` and
  * `plot KIND OPTION...`. The indented lines after a request are its answer. */
 #include "sweep_file.h"
 
 #include "analysis/caveats.h"
 #include "base/text.h"
-#include "report/main_effects.h"
-#include "report/report_parts.h"
+#include "runs/frame.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -309,48 +308,6 @@ static void answer_stats(const struct options *options, FILE *out)
 	}
 }
 
-static void answer_effect(const struct options *options, const struct frame *frame, FILE *out)
-{
-	double values[WORDS_MAX];
-	struct grouping grouping;
-	const struct responses responses = {values, number_of(options->words[2])};
-	assert_true(frame_values(frame, options->words[0], values));
-	grouping_init(&grouping, frame, (size_t)frame_factor(frame, options->words[1]), values, true);
-	const struct key_effect it = key_effect_test(&grouping, &responses);
-	const struct key_contrast pair = key_contrast_find(&grouping, &responses);
-	fprintf(out, "%d %d %d p %.9g share %.9g largest %.9g %.9g n %zu\npairs %zu", it.compared, it.varies, it.exact,
-		isnan(it.p) ? -1 : it.p, it.share, it.largest, it.uncertainty, it.n_replications, pair.n_pairs);
-	if (pair.a != NULL) {
-		fprintf(out, " %s %.9g %s %.9g difference %.9g %.9g same %zu opposite %zu all %zu",
-			grouping.names[pair.a->level], pair.mean_a, grouping.names[pair.b->level], pair.mean_b, pair.difference.low,
-			pair.difference.high, pair.n_same, pair.n_opposite, pair.n_parts);
-	}
-	grouping_finish(&grouping);
-}
-
-/* The summary of a report without its tags, and the figures that it chooses. */
-static void answer_report(const struct frame *frame, FILE *out)
-{
-	struct finding findings[FINDINGS_MAX];
-	char *html;
-	size_t size;
-	FILE *page = open_memstream(&html, &size);
-	const size_t n = report_answer(page, frame, findings);
-	fclose(page);
-	for (const char *c = html; *c != '\0'; c++) {
-		if (*c == '<') {
-			fputs(strncmp(c, "</li>", 5) == 0 || strncmp(c, "</p>", 4) == 0 ? "\n" : "", out);
-			c = strchr(c, '>');
-		} else {
-			fputc(*c, out);
-		}
-	}
-	for (size_t i = 0; i < n; i++) {
-		fprintf(out, "%s %s %d\n", findings[i].kpi, findings[i].by, findings[i].along_x);
-	}
-	free(html);
-}
-
 /* The texts, ranges, lines and data of a figure. gnuplot is out of reach, which saves its time. */
 static void answer_plot(const struct options *options, FILE *out)
 {
@@ -403,18 +360,8 @@ static char *answer_of(const char *command)
 	FILE *out = open_memstream(&text, &size);
 	if (strcmp(command, "stats") == 0) {
 		answer_stats(&options, out);
-	} else if (strcmp(command, "plot") == 0) {
-		answer_plot(&options, out);
 	} else {
-		struct frame frame;
-		struct results_error error = {0};
-		assert_true(frame_open(&frame, table_path(), NULL, 0, &error));
-		if (strcmp(command, "report") == 0) {
-			answer_report(&frame, out);
-		} else {
-			answer_effect(&options, &frame, out);
-		}
-		frame_close(&frame);
+		answer_plot(&options, out);
 	}
 	fclose(out);
 	return text;
@@ -495,7 +442,7 @@ static bool work_on(char *line, const char *wanted, FILE *found)
 	} else if (strcmp(command, "scenario") == 0) {
 		text_append(table.scenario, sizeof(table.scenario), "%s\n", strtok(NULL, ""));
 		table.is_written = false;
-	} else if (strstr("stats effect report plot", command) == NULL) {
+	} else if (strstr("stats plot", command) == NULL) {
 		add_list(command);
 		table.is_written = false;
 	} else {

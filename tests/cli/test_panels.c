@@ -87,17 +87,6 @@ TEST(an_overloaded_point_has_no_latency)
 	expect("grep -c 'Points with many' f.gp", 0, "1");
 }
 
-TEST(the_summary_names_cases_and_does_not_call_the_baseline_safe)
-{
-	expect_of("validators: 4\nworkload: dimweight\nstop: {items: 3}\nreplications: 4\n"
-			  "sweep: {protocol: [none, raft, pbft], kpi.within: [1 ms, 1 s]}\n"
-			  "zip: {case: [honest, lying], attacks: [[], [{kind: equivocate, nodes: [0]}]]}\n",
-		RUN "$SYNOD report r.h5 -o r.html > /dev/null && sed 's/<[^>]*>//g; s/&nbsp;/ /g' r.html > r.txt; cat r.txt", 0,
-		"With protocol raft, unsafe runs were 0 % with honest and 100 % with lying");
-	expect("cat r.txt", 0, "Only 32 of 48 runs count");
-	expect("cat r.txt", 0, "does not test its effect on other KPIs, such as within");
-}
-
 TEST(slips_in_a_panel_are_named_before_the_runs)
 {
 	expect_of(STUDY "panels: [{kpi: mae}]\n", "$SYNOD check s.yaml", 1, "a panel needs `kpi` and `x`");

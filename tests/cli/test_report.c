@@ -39,17 +39,13 @@ TEST(it_says_all)
 	expect("cat s.html", 0, "<title>Quotes &quot; &amp; &lt;tags&gt;</title>");
 	expect("cat s.html", 0, "</h1>\n<div class=\"question\"><p>Does it matter who &lt;decides&gt;?</p>\n</div>");
 	expect("cat s.html", 0, "</div>\n<pre>  PBFT   says `yes`</pre>");
-	expect("grep -c '18 completed' s.html", 1, "0"); /* the answer says so */
-	expect("cat s.html", 0, "All 18 runs completed.</p><ul><li>The key <code>protocol</code> explains ");
-	expect("cat s.html", 0, "With protocol pbft, messages per item were <strong>24</strong> with 4");
-	expect("grep -A1 'class=\"answer\"' s.html", 0, "<nav><h2>Contents");
+	expect("cat s.html", 0, "18 completed");
 	expect(
 		"for id in $(grep -o '<a href=\"#[^\"]*' s.html | cut -d '#' -f 2); do grep -q \"id=.$id\\\"\" s.html || exit 1; "
 		"echo $id; done",
 		0, "s0-figure-series\n");
-	expect("grep -A2 '</nav>' s.html | grep -c 'class=\"finding\"'", 0, "1");
 	expect("echo 'pbft = PBFT & co' >names.txt; $SYNOD report s.h5 --names names.txt -o n.html "
-		   "--link 'a <run>=javascript:my run.html'; grep answer n.html",
+		   "--link 'a <run>=javascript:my run.html'; cat n.html",
 		0, "PBFT &amp; co");
 	expect("cat n.html", 0, "<a href=\"javascript%3Amy%20run.html\">a &lt;run&gt;</a>");
 	expect("$SYNOD report s.h5 --link run.html", 2, "--link takes a text and a file");
@@ -58,17 +54,6 @@ TEST(it_says_all)
 	expect("grep -o 'In all runs: [^;.]*' s.html", 0, "In all runs: items decided 40");
 	expect("cat s.html", 0, "synod diff again.h5 s.h5");
 	expect("d=$(head -c 400 s.h5 | tr -d '\\0' | sed -n 's/^xxh3-128 //p'); grep -c \"$d\" s.html", 0, "1");
-}
-
-/* The profits are -0.98047, -0.98004 and -0.97968, so the interval is -0.98006 +- 4.303 * 0.000397 / sqrt(3). */
-TEST(the_interval_of_a_negative_mean_is_negative)
-{
-	write_file("loss.yaml",
-		"validators: 4\nprotocol: pbft\nreplications: 3\nstop: {items: 10}\nworkload: {kind: vector, dims: 2}\n"
-		"rewards: {kind: proportional, pool: 0.1 ether, epochs: 1}\ncosts: {prediction: 0.1 ether}\n"
-		"attacks: [{kind: targeted, count: 1, factor: 1.1}]\nscorer: mad\n");
-	expect("$SYNOD run loss.yaml -q -o loss.h5 && $SYNOD report loss.h5 -o loss.html && grep answer loss.html", 0,
-		"-0.98 ether</strong> (95&nbsp;% interval -0.981 to -0.979)");
 }
 
 TEST(what_broke_is_told)
@@ -81,69 +66,19 @@ TEST(what_broke_is_told)
 	expect("grep -c 'class=\"unsafe\">1 unsafe' u.html", 0, "1");
 }
 
-/* An outage counts as long as it is, wherever the windows of `availability` begin. Unsafe runs do not count. */
-TEST(outages_are_told)
-{
-	write_file("outage.yaml",
-		"validators: 4\nstop: {time: 9 s}\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
-		"workload: {kind: requests, clients: 5, arrivals: {kind: poisson, rate: 50 /s}}\nreplications: 5\n"
-		"sweep: {protocol: [pbft, hotstuff]}\nfaults: [{kind: crash, nodes: [0], from: 2.5 s, until: 6 s}]\n");
-	expect("$SYNOD run outage.yaml -q -o o.h5 && $SYNOD report o.h5 -o o.html; grep answer o.html", 0,
-		"All 10 runs completed.</p><ul><li>The key <code>protocol</code> explains 99&nbsp;% of the variance in longest outage");
-	expect("grep -c figure-box o.html", 1, "0"); /* the answer has bars of the latency */
-	expect("$SYNOD run outage.yaml -q -o p.h5 --set protocol=pbft && $SYNOD report p.h5 -o p.html && cat p.html", 0,
-		"href=\"#s0-figure-box");
-	expect("cat o.html s.html | grep -c 'question\"><p>'", 0, "1\n"); /* only the other scenario has a comment */
-	write_file("liar.yaml",
-		"validators: 4\nstop: {time: 8 s}\nworkload: requests\nreplications: 2\nsweep: {protocol: [raft, pbft]}\n"
-		"attacks: [{kind: equivocate, nodes: [0]}]\n");
-	expect("$SYNOD run liar.yaml -q -o l.h5; $SYNOD report l.h5 -o l.html; grep answer l.html", 0,
-		"outages exclude unsafe runs.");
-	expect("grep -c 'figure-box' l.html", 1, "0"); /* nothing is random, so that boxes would be lines */
-	expect("grep answer l.html | grep -ciE 'availability was|outage was'", 1, "0");
-}
-
-/* The protocol is swept first, but the liars decide the error. Their share is not a whole number of validators. */
-TEST(the_largest_effect_comes_first)
+/* The share of the liars is not a whole number of validators. */
+TEST(a_rounded_share_is_told)
 {
 	write_file("liars.yaml",
 		"validators: 6\nworkload: dimweight\naggregator: mean\nstop: {items: 10}\nreplications: 5\n"
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
 		"attacks: [{kind: targeted, offset: 50, fraction: 0}]\n"
 		"sweep: {protocol: [raft, pbft], attacks.0.fraction: [0, 0.4]}\n");
-	expect("$SYNOD run liars.yaml -q -o liars.h5 && $SYNOD report liars.h5 -o liars.html && cat liars.html", 0,
-		"<ul><li>The key <code>attacks.0.fraction</code> explains");
-	expect("cat liars.html", 0, "<code>protocol</code> had no detectable effect on ");
-	expect("cat liars.html", 0, "40&nbsp;% is 2 of 6.");
+	expect("$SYNOD run liars.yaml -q -o liars.h5", 0, NULL);
 	expect("$SYNOD stats liars.h5 --kpi mae --words", 0, "rounded to whole validators: 40 % is 2 of 6.");
 	expect("$SYNOD plot liars.h5 --kind cost --format svg -o f && cat f/cost.gp", 0, "messages per item");
 	expect("$SYNOD plot liars.h5 --kpi loss", 2, "these runs lack the KPI `loss`");
 	expect("$SYNOD stats liars.h5 --kpi accuracy", 2, "these runs lack the KPI `accuracy`");
-}
-
-/* PBFT decides nothing without three of seven validators. Its latency must not be compared with Raft's mean over all settings. */
-TEST(runs_that_decide_nothing_are_told)
-{
-	write_file("down.yaml",
-		"validators: 7\nworkload: requests\nstop: {items: 10, time: 5 s}\nreplications: 5\n"
-		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.05}}\nfaults: [{kind: crash, nodes: [6]}]\n"
-		"sweep: {protocol: [raft, pbft], faults.0.nodes: [[6], [5], [4, 5, 6]]}\n");
-	expect("$SYNOD run down.yaml -q -o down.h5 && $SYNOD report down.h5 -o down.html && "
-		   "grep 'class=.answer' down.html | sed 's/<[^>]*>//g; s/&nbsp;/ /g' | tee down.txt",
-		0, "With nodes 4–6, stalled runs were 0 % with raft and 100 % with pbft.");
-	expect("cat down.txt", 0, "Only 25 of 30 runs count for this KPI.");
-	expect("grep -c 'averaged over' down.txt", 1, "0");
-}
-
-TEST(keys_with_one_label_are_told_apart)
-{
-	write_file("two.yaml",
-		"validators: 7\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\naggregator: mean\nstop: {items: 5}\n"
-		"attacks: [{kind: targeted, offset: 50, count: 0}, {kind: gradient, count: 0}]\nreplications: 5\n"
-		"zip: {attacks.0.count: [0, 3], attacks.1.count: [0, 1]}\n");
-	expect("$SYNOD run two.yaml -q -o two.h5 && $SYNOD report two.h5 -o two.html && "
-		   "grep 'class=.answer' two.html | sed 's/<[^>]*>//g; s/&nbsp;/ /g'",
-		0, "with no attackers (attacks.0.count) and 100 % with 3 attackers (attacks.0.count).");
 }
 
 TEST(lists_of_nodes_are_not_read_as_numbers)
@@ -151,8 +86,7 @@ TEST(lists_of_nodes_are_not_read_as_numbers)
 	write_file("who.yaml",
 		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 10, time: 2 s}\nreplications: 5\n"
 		"attacks: [{kind: equivocate, nodes: [0]}]\nsweep: {attacks.0.nodes: [[3], [0]]}\n");
-	expect("$SYNOD run who.yaml -q -o who.h5 && $SYNOD report who.h5 -o who.html && cat who.html", 0,
-		"</strong> with attacker 3 and <strong>");
+	expect("$SYNOD run who.yaml -q -o who.h5", 0, NULL);
 	expect("$SYNOD stats who.h5 --kpi unsafe --words", 0, "with attacker 0 than with attacker 3");
 }
 
@@ -188,29 +122,6 @@ TEST(captions_of_a_table_with_constant_results)
 	expect("$SYNOD run five.yaml -q -o flat.h5 --set series.window=40ms && "
 		   "$SYNOD plot flat.h5 --kind series --kpi corruption_rate -o flat.svg && cat flat.gp",
 		0, "set xrange [0:");
-}
-
-/* Runs a scenario of Raft with these further keys, and looks for a text among the answers of its report. */
-static void expect_answer(const char *keys, const char *wanted)
-{
-	char text[400];
-	snprintf(text, sizeof(text), "validators: 3\nprotocol: {kind: raft, batch: 1, window: 1}\n%s", keys);
-	write_file("about.yaml", text);
-	expect(
-		"$SYNOD run about.yaml -q -o a.h5 --force >a.txt && $SYNOD report a.h5 -o a.html && grep 'class=.answer' a.html",
-		0, wanted);
-}
-
-TEST(answers_have_the_number_that_matters)
-{
-	expect_answer("workload: {kind: requests, arrivals: {kind: regular, rate: 10 /s}}\nstop: {time: 4 s}\n"
-				  "sweep: {workload.arrivals.rate: [10 /s, 200 /s]}\n",
-		"<p>Unanswered at the end: arrival rate 200/s 75");
-	expect_answer("workload: {kind: requests, arrivals: 30 /s}\nstop: {items: 12}\n"
-				  "faults: [{kind: crash, nodes: [0], from: 100 ms}]\n",
-		"Longest outage was");
-	expect_answer("workload: {kind: transactions, clients: 6, keys: 1, isolation: read-committed}\nstop: {items: 30}\n",
-		"Anomalies were");
 }
 
 /* A result file stands for its scenario, and is run again. */
