@@ -15,6 +15,7 @@ base_sources = files(
   'memory.c',
   'money_print.c',
   'mser.c',
+  'note_list.c',
   'notice.c',
   'param_kind.c',
   'process.c',

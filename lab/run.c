@@ -20,6 +20,7 @@
 #include "base/facts.h"
 #include "watch/proposals.h"
 #include "watch/totality.h"
+#include "scenarios/population.h"
 #include "workloads/honest_range.h"
 #include "measure/outages.h"
 #include "trace/continued_run.h"
@@ -232,38 +233,31 @@ static void add_caveat(struct lab *lab)
 	}
 }
 
-static void runs_row(
-	struct lab *lab, const struct run_request *request, struct run_blocks *blocks, struct run_summary *summary)
+static void measure_run(struct lab *lab, struct run_summary *summary)
 {
-	const struct kpi_list *list = &lab->measure->schemas->kpis;
 	measure_sort(lab);
-	kpis_measure(lab, list, summary->kpis);
+	kpis_measure(lab, &lab->measure->schemas->kpis, summary->kpis);
 	add_caveat(lab);
-	size_t n = lab->measure->schemas->tables[TABLE_RUNS].n_columns;
-	union cell *cells = memory_zeroed(n, sizeof(*cells));
 	digest_text(&lab->world.digest, summary->digest);
 	idle_parts_write(lab, summary->idle_parts, sizeof(summary->idle_parts));
 	idle_causes_write(lab, summary->idle_causes, sizeof(summary->idle_causes));
-	size_t at = run_row_begin(request, cells);
-	cells[at++].string = verdict_name(lab->ending.verdict);
-	cells[at++].string = lab->ending.verdict_reason;
-	for (size_t i = 0; i < list->n; i++) {
-		if (list->kpis[i]->sort == SORT_COUNT) {
-			cells[at++].integer = (int64_t)summary->kpis[i];
-		} else {
-			cells[at++].real = summary->kpis[i];
-		}
-		if (i + 1 == list->n_before_digest) {
-			cells[at++].string = summary->digest;
-		}
-		if (i + 1 == list->n_before_idle) {
-			cells[at++].string = summary->idle_parts;
-			cells[at++].string = summary->idle_causes;
+}
+
+static void collect_notes(const struct lab *lab, struct run_summary *summary)
+{
+	summary->range_findings = lab->environment->range == NULL ? 0 : lab->environment->range->findings;
+	note_list_add(summary->remarks[0], REMARK_BYTES, lab->environment->remark);
+	note_list_add(
+		summary->remarks[1], REMARK_BYTES, lab->treasury != NULL ? lab->treasury->remark : external_remark(lab));
+	note_list_add(summary->notes, NOTE_LIST_BYTES, summary->remarks[0]);
+	note_list_add(summary->notes, NOTE_LIST_BYTES, summary->remarks[1]);
+	for (unsigned bit = 0; bit < 64 && summary->range_findings >> bit != 0; bit++) {
+		if (summary->range_findings >> bit & 1) {
+			char text[RANGE_NOTE_BYTES];
+			range_note(bit, workload_population(&lab->scenario->workload) > 0, text);
+			note_list_add(summary->notes, NOTE_LIST_BYTES, text);
 		}
 	}
-	assert(at == n);
-	measure_row(lab, TABLE_RUNS, cells);
-	free(cells);
 }
 
 static void finish_node(void *node)
@@ -466,8 +460,7 @@ static void write_tables(struct lab *lab)
 	}
 }
 
-static void write_results(
-	struct lab *lab, const struct run_request *request, struct run_blocks *blocks, struct run_summary *summary)
+static void write_results(struct lab *lab, const struct run_request *request, struct run_summary *summary)
 {
 	*summary = (struct run_summary){
 		.schemas = request->schemas,
@@ -480,20 +473,18 @@ static void write_results(
 	};
 	environment_report(lab);
 	proposals_remark(lab);
-	runs_row(lab, request, blocks, summary);
+	measure_run(lab, summary);
 	write_tables(lab);
 	if (trace_paths(lab) != NULL) {
 		paths_table(trace_paths(lab));
 	}
 	summary->verdict = lab->ending.verdict;
 	snprintf(summary->verdict_reason, sizeof(summary->verdict_reason), "%s", lab->ending.verdict_reason);
-	summary->range_findings = lab->environment->range == NULL ? 0 : lab->environment->range->findings;
-	memcpy(summary->remarks[0], lab->environment->remark, sizeof(summary->remarks[0]));
-	if (lab->treasury != NULL) {
-		memcpy(summary->remarks[1], lab->treasury->remark, sizeof(summary->remarks[1]));
-	} else {
-		snprintf(summary->remarks[1], sizeof(summary->remarks[1]), "%s", external_remark(lab));
-	}
+	collect_notes(lab, summary);
+	union cell *cells = memory_zeroed(request->schemas->tables[TABLE_RUNS].n_columns, sizeof(*cells));
+	run_row(request, summary, cells);
+	measure_row(lab, TABLE_RUNS, cells);
+	free(cells);
 }
 
 static bool run_trajectory(const struct run_request *request, struct trajectory *trajectory, char error[256])
@@ -569,7 +560,7 @@ bool run_one(const struct run_request *request, struct run_blocks *blocks, struc
 	if (made) {
 		totality_judge(lab, request, &(const struct probe_ops){run_probe, show_probe, items_add_one});
 		check_whole_run(lab);
-		write_results(lab, request, blocks, summary);
+		write_results(lab, request, summary);
 	}
 	free_run(lab);
 	return made;

@@ -147,7 +147,8 @@ static bool cells_equal(const struct column *in_a, union cell a, const struct co
 /* Whether a column has sentences, which another version may word differently. */
 static bool has_sentences(const struct column *column)
 {
-	return strcmp(column->name, "verdict_reason") == 0 || strcmp(column->name, "detail") == 0;
+	return strcmp(column->name, "verdict_reason") == 0 || strcmp(column->name, "detail") == 0 ||
+		strcmp(column->name, "notes") == 0;
 }
 
 /* Whether a column only feeds notes, which another version may have corrected. */

@@ -101,5 +101,5 @@ struct arena *outside_arena(struct outside *outside)
 
 void outside_remark(struct outside *outside, const char *text)
 {
-	snprintf(outside->remark, sizeof(outside->remark), "%s", text);
+	note_list_add(outside->remark, sizeof(outside->remark), text);
 }

@@ -151,7 +151,7 @@ void frame_repetitions(const struct frame *frame, const bool *used, char *out, s
  * only a part of their sweep; "" if none applies. */
 void frame_verdicts(const struct frame *frame, const bool *used, char *out, size_t size);
 /* Writes a sentence with the share of unanswered items in each of n groups (`of_row`; SIZE_MAX: none). Groups whose
- * unanswered items were merely in progress at the end are left out (analysis/saturation.h). `out` is empty if no group is
+ * unanswered items were merely in progress at the end are left out (results/saturation.h). `out` is empty if no group is
  * left. `used` may be NULL: all rows. */
 void frame_unanswered(const struct frame *frame, const bool *used, const size_t *of_row, char *const *names, size_t n,
 	char *out, size_t size);

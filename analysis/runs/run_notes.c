@@ -2,7 +2,7 @@
 #include "frame.h"
 
 #include "analysis/caveats.h"
-#include "analysis/saturation.h"
+#include "results/saturation.h"
 #include "base/memory.h"
 #include "results/verdict.h"
 

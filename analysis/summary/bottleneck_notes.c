@@ -181,7 +181,11 @@ static bool has_congestion(
 static void print_congestions(const struct summary *summary, FILE *out)
 {
 	for (enum congestion cause = CONGESTION_NONE + 1; cause < CONGESTIONS; cause++) {
-		if (summary_begin_note(summary, has_congestion, &cause, out) > 0) {
+		const size_t n = summary_begin_note(summary, has_congestion, &cause, out);
+		if (n > 0 && n < summary_present(summary)) {
+			fprintf(out, "in %zu of %zu runs, ", n, summary_present(summary));
+		}
+		if (n > 0) {
 			fprintf(out, "less than half of the load is served, and the throughput may be far below the capacity. %s\n",
 				congestion_words[cause]);
 		}

@@ -1,7 +1,7 @@
 #include "summary_runs.h"
 
 #include "analysis/mean_share_interval.h"
-#include "analysis/saturation.h"
+#include "results/saturation.h"
 #include "base/memory.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
@@ -72,8 +72,7 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->verdict = run->verdict;
 	snprintf(values->reason, sizeof(values->reason), "%s", run->verdict_reason);
 	memcpy(values->digest, run->digest, sizeof(values->digest));
-	values->range_findings = run->range_findings;
-	memcpy(values->remarks, run->remarks, sizeof(values->remarks));
+	values->notes = run->notes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->notes);
 	values->kpis = hash_of(run->kpis, summary->schemas->kpis.n);
 	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
 	values->idle_causes = run->idle_causes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_causes);
@@ -128,6 +127,10 @@ void summary_read(struct summary *summary, const struct table_schema *schema, co
 		if (causes >= 0) {
 			snprintf(
 				run.idle_causes, sizeof(run.idle_causes), "%s", block_get(runs, schema, row, (size_t)causes).string);
+		}
+		int notes = schema_find(schema, "notes");
+		if (notes >= 0) {
+			snprintf(run.notes, sizeof(run.notes), "%s", block_get(runs, schema, row, (size_t)notes).string);
 		}
 		summary_add(summary, &run);
 	}

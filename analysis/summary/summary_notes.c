@@ -1,7 +1,7 @@
 #include "summary/comparison_notes.h"
 #include "summary_runs.h"
 
-#include "analysis/saturation.h"
+#include "results/saturation.h"
 #include "attacks/attack.h"
 #include "scenarios/population.h"
 #include "base/memory.h"
@@ -11,7 +11,6 @@
 #include "lab/run.h"
 #include "lab/trace.h"
 #include "scenarios/study.h"
-#include "workloads/honest_range.h"
 
 #include <assert.h>
 #include <math.h>
@@ -205,68 +204,33 @@ static void print_counts(const struct summary *summary, FILE *out)
 	}
 }
 
-static bool has_remark(const struct summary *summary, size_t point, const struct run_values *run, const void *remark)
+static bool has_note(const struct summary *summary, size_t point, const struct run_values *run, const void *note)
 {
-	return strcmp(run->remarks[0], remark) == 0 || strcmp(run->remarks[1], remark) == 0;
+	return note_list_has(run->notes, note);
 }
 
-struct range_finding {
-	unsigned bit;
-	bool of_clients;
-};
-
-static bool has_finding(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+/* Prints the notes that the runs have stored, equal ones once. */
+static void print_run_notes(const struct summary *summary, FILE *out)
 {
-	const struct range_finding *finding = context;
-	return (run->range_findings >> finding->bit & 1) != 0 &&
-		(workload_population(&scenario_point(summary->file, point)->workload) > 0) == finding->of_clients;
-}
-
-/* Prints a note for each way in which the aggregator's guarantee has failed. */
-static void print_range_findings(const struct summary *summary, FILE *out)
-{
-	uint64_t all = 0;
-	for (size_t i = 0; i < summary->n_points * summary->n_replications; i++) {
-		all |= summary->runs[i].present ? summary->runs[i].range_findings : 0;
-	}
-	for (unsigned i = 0; i < 2 * 64; i++) {
-		const struct range_finding finding = {i % 64, i >= 64};
-		const size_t n = (all >> finding.bit & 1) == 0 ? 0 : summary_begin_note(summary, has_finding, &finding, out);
-		if (n == 0) {
-			continue;
+	enum { TOLD_MAX = 12 };
+	char told[(TOLD_MAX + 1) * NOTE_BYTES] = "", note[NOTE_BYTES];
+	for (size_t r = 0, n_told = 0; r < summary->n_points * summary->n_replications; r++) {
+		for (const char *rest = summary->runs[r].notes; summary->runs[r].present && note_list_next(&rest, note);) {
+			if (note_list_has(told, note)) {
+				continue;
+			}
+			if (n_told++ == TOLD_MAX) {
+				fputs("\nnote: the column `notes` of the table `runs` has further notes\n", out);
+				return;
+			}
+			note_list_add(told, sizeof(told), note);
+			const size_t n = summary_begin_note(summary, has_note, note, out);
+			fputs(note, out);
+			if (summary_present(summary) > 1) {
+				fprintf(out, " (%zu of %zu runs)", n, summary_present(summary));
+			}
+			fputc('\n', out);
 		}
-		char text[RANGE_NOTE_BYTES];
-		range_note(finding.bit, finding.of_clients, text);
-		fputs(text, out);
-		if (summary_present(summary) > 1) {
-			fprintf(out, " (%zu of %zu runs)", n, summary_present(summary));
-		}
-		fputc('\n', out);
-	}
-}
-
-/* Prints the remarks of runs, equal ones once. */
-static void print_remarks(const struct summary *summary, FILE *out)
-{
-	enum { REMARKS_MAX = 5 };
-	const char *told[REMARKS_MAX];
-	size_t n_told = 0, n_runs = summary->n_points * summary->n_replications;
-	for (size_t i = 0; i < 2 * n_runs && n_told < REMARKS_MAX; i++) {
-		const char *remark = summary->runs[i / 2].remarks[i % 2];
-		size_t t = 0;
-		while (t < n_told && strcmp(told[t], remark) != 0) {
-			t++;
-		}
-		if (!summary->runs[i / 2].present || remark[0] == '\0' || t < n_told) {
-			continue;
-		}
-		told[n_told++] = remark;
-		size_t n = summary_begin_note(summary, has_remark, remark, out);
-		fputs(remark, out);
-		if (summary_present(summary) > 1) {
-			fprintf(out, " (%zu of %zu runs)", n, summary_present(summary));
-		}
-		fputc('\n', out);
 	}
 }
 
@@ -515,8 +479,7 @@ static void print_behind(const struct summary *summary, FILE *out)
 void summary_notes(const struct summary *summary, FILE *out)
 {
 	print_behind(summary, out);
-	print_remarks(summary, out);
-	print_range_findings(summary, out);
+	print_run_notes(summary, out);
 	summary_idle_notes(summary, out);
 	summary_point_notes(summary, has_short_attack, write_short_attack, NULL, out);
 	print_undefined_kpis(summary, out);

@@ -20,8 +20,7 @@ struct run_values {
 	struct run_limit limit;
 	char reason[256];
 	char digest[33];
-	char remarks[2][200];
-	uint64_t range_findings;
+	const char *notes;
 	XXH64_hash_t kpis; /* hash of all KPIs, to compare runs */
 };
 

@@ -34,6 +34,9 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 			cells[at++].string = run->idle_parts;
 			cells[at++].string = run->idle_causes;
 		}
+		if (i + 1 == kpis->n_before_notes) {
+			cells[at++].string = run->notes;
+		}
 	}
 	assert(at == summary->schemas->tables[TABLE_RUNS].n_columns);
 	block_append(rows, &summary->schemas->tables[TABLE_RUNS], cells);

@@ -227,6 +227,7 @@ void kpi_list_init(struct kpi_list *list, const struct scenario_file *file)
 		add_release(list, file, release);
 		add_reward_scripts(list, file, release, release);
 		list->n_before_idle = release == 4 ? list->n : list->n_before_idle;
+		list->n_before_notes = release == 6 ? list->n : list->n_before_notes;
 	}
 }
 

@@ -1,4 +1,4 @@
-/* The row of a run in /runs: its first cells, and the whole row of a failed run. */
+/* The row of a run in /runs. */
 #include "lab/run.h"
 
 #include "base/memory.h"
@@ -53,6 +53,32 @@ size_t run_row_begin(const struct run_request *request, union cell *cells)
 	return at;
 }
 
+void run_row(const struct run_request *request, const struct run_summary *summary, union cell *cells)
+{
+	const struct kpi_list *list = &request->schemas->kpis;
+	size_t at = run_row_begin(request, cells);
+	cells[at++].string = verdict_name(summary->verdict);
+	cells[at++].string = summary->verdict_reason;
+	for (size_t i = 0; i < list->n; i++) {
+		if (list->kpis[i]->sort == SORT_COUNT) {
+			cells[at++].integer = isnan(summary->kpis[i]) ? RUN_FAILED_COUNT : (int64_t)summary->kpis[i];
+		} else {
+			cells[at++].real = summary->kpis[i];
+		}
+		if (i + 1 == list->n_before_digest) {
+			cells[at++].string = summary->digest;
+		}
+		if (i + 1 == list->n_before_idle) {
+			cells[at++].string = summary->idle_parts;
+			cells[at++].string = summary->idle_causes;
+		}
+		if (i + 1 == list->n_before_notes) {
+			cells[at++].string = summary->notes;
+		}
+	}
+	assert(at == request->schemas->tables[TABLE_RUNS].n_columns);
+}
+
 void run_failed(
 	const struct run_request *request, const char *reason, struct run_blocks *blocks, struct run_summary *summary)
 {
@@ -67,25 +93,10 @@ void run_failed(
 		.verdict = VERDICT_FAILED,
 	};
 	snprintf(summary->verdict_reason, sizeof(summary->verdict_reason), "%s", reason);
-	size_t at = run_row_begin(request, cells);
-	cells[at++].string = verdict_name(summary->verdict);
-	cells[at++].string = summary->verdict_reason;
 	for (size_t i = 0; i < request->schemas->kpis.n; i++) {
 		summary->kpis[i] = NAN;
-		if (request->schemas->kpis.kpis[i]->sort == SORT_COUNT) {
-			cells[at++].integer = RUN_FAILED_COUNT;
-		} else {
-			cells[at++].real = NAN;
-		}
-		if (i + 1 == request->schemas->kpis.n_before_digest) {
-			cells[at++].string = ""; /* a failed run has no digest */
-		}
-		if (i + 1 == request->schemas->kpis.n_before_idle) {
-			cells[at++].string = ""; /* idle_parts */
-			cells[at++].string = ""; /* idle_causes */
-		}
 	}
-	assert(at == schema->n_columns);
+	run_row(request, summary, cells);
 	block_append(&blocks->tables[TABLE_RUNS], schema, cells);
 	free(cells);
 }

@@ -28,6 +28,9 @@ static const struct column runs_causes = {"idle_causes", COLUMN_STRING, "",
 	"`attacks.0:replaced-by=1`, `attacks.0:late`, `attacks.0:unheard`, `attacks.0:no-arrival`, "
 	"`scorer:reports=7` (too few to reject one), `aggregator:no-truth`, `aggregator:no-faulty`"};
 
+static const struct column runs_notes = {
+	"notes", COLUMN_STRING, "", "the warnings of the run in words, separated by a vertical bar between blanks"};
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* A growing list of columns. */
@@ -172,6 +175,9 @@ static void add_runs(
 		if (i + 1 == kpis->n_before_idle) {
 			add(columns, &runs_idle, "");
 			add(columns, &runs_causes, "");
+		}
+		if (i + 1 == kpis->n_before_notes) {
+			add(columns, &runs_notes, "");
 		}
 	}
 }

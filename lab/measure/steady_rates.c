@@ -2,6 +2,7 @@
  * growth of queues. */
 #include "item_arrivals.h"
 #include "kpis.h"
+#include "results/saturation.h"
 #include "measure.h"
 #include "outages.h"
 #include "transaction_store.h"
@@ -144,6 +145,23 @@ const struct kpi_table search_kpis = {
 			{0}},
 };
 
+static double service_kpi(const struct measured *run, const char *name)
+{
+	const struct kpi *kpi = service_kpis.kpis;
+	while (strcmp(kpi->name, name) != 0) {
+		kpi++;
+	}
+	return kpi->value(run);
+}
+
+static double overloaded(const struct measured *run)
+{
+	const double unanswered = service_kpi(run, "unanswered");
+	return unanswered > 0 && run->lab->ending.verdict != VERDICT_STALLED &&
+		run_is_overloaded(service_kpi(run, "items"), unanswered, overdue(run), service_kpi(run, "throughput_per_s"),
+			service_kpi(run, "latency_mean_s"));
+}
+
 const struct kpi_table steady_kpis = {
 	.kpis =
 		(const struct kpi[]){
@@ -164,5 +182,10 @@ const struct kpi_table steady_kpis = {
 				.help =
 					"submitted transactions / arrived items; a new attempt after an abort counts, a repetition after a "
 					"timeout does not"},
+			{KPI(COUNT, "overloaded", "overloaded runs", overloaded), .since = 6,
+				.help =
+					"1 if the run did not stall, but left many items unanswered, as under overload or in a late outage; "
+					"otherwise 0. Many means more than P + max(2 % of `items`, 2 sqrt(P)), where P is the larger of "
+					"`throughput_per_s` times `latency_mean_s`, and `unanswered` minus `overdue`"},
 			{0}},
 };

@@ -190,7 +190,8 @@ static void store_all(struct store *store, size_t i, const struct trial *trial)
 	store_value(store, i, trial, "?run");
 	const struct table_schema *runs = &outcome->schemas.tables[TABLE_RUNS];
 	for (size_t k = 0; k < runs->n_columns; k++) {
-		if (strcmp(runs->columns[k].name, "verdict_reason") != 0) { /* a sentence for people */
+		const char *name = runs->columns[k].name;
+		if (strcmp(name, "verdict_reason") != 0 && strcmp(name, "notes") != 0) { /* sentences for people */
 			store_value(store, i, trial, runs->columns[k].name);
 		}
 	}

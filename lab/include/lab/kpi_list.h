@@ -18,6 +18,7 @@ struct kpi_list {
 	bool ours[KPIS_MAX];    /* belongs to the laboratory */
 	size_t n_before_digest; /* /runs has the column `digest` after so many KPIs */
 	size_t n_before_idle;   /* the same for `idle_parts` */
+	size_t n_before_notes;  /* the same for `notes` */
 };
 
 /* `file`: NULL: all KPIs. */

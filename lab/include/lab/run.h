@@ -3,6 +3,7 @@
 #ifndef LAB_RUN_H
 #define LAB_RUN_H
 
+#include "base/note_list.h"
 #include "lab/kpi_list.h"
 #include "lab/memory_limit.h"
 #include "results/results.h"
@@ -37,10 +38,11 @@ struct run_summary {
 	char verdict_reason[256];
 	uint64_t range_findings; /* how the aggregator's guarantee failed: workloads/honest_range.h */
 	char digest[33];
-	char remarks[2][200];  /* of its application, and about its rewards or programs; "": none */
-	char idle_parts[256];  /* the keys of the parts that have changed nothing: "attacks.0 faults.2 scorer" */
-	char idle_causes[256]; /* lab/idle_causes.h: "attacks.0:late scorer:reports=7" */
-	double took_s;         /* seconds on this machine; set by run_all */
+	char remarks[2][REMARK_BYTES]; /* of its application, and about its rewards or programs; "": none */
+	char notes[NOTE_LIST_BYTES];   /* the column `notes`: the remarks, and the findings in words */
+	char idle_parts[256];          /* the keys of the parts that have changed nothing: "attacks.0 faults.2 scorer" */
+	char idle_causes[256];         /* lab/idle_causes.h: "attacks.0:late scorer:reports=7" */
+	double took_s;                 /* seconds on this machine; set by run_all */
 };
 
 /* The value of an existing KPI. */
@@ -86,6 +88,9 @@ uint64_t run_seed(const struct run_request *request);
 /* Fills the first cells of the run's row in /runs, up to the swept keys, and returns their number. Strings
  * belong to the file. */
 size_t run_row_begin(const struct run_request *request, union cell *cells);
+
+/* Fills the run's whole row in /runs. Strings belong to the file and to the summary. */
+void run_row(const struct run_request *request, const struct run_summary *summary, union cell *cells);
 
 /* The value of integer columns, which have no NaN, in the row of a failed run. */
 #define RUN_FAILED_COUNT -1

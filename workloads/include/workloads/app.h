@@ -380,7 +380,7 @@ void outside_let_go(struct outside *outside);
 bool outside_clients_move(const struct outside *outside);
 /* Does each client ask a single validator, which answers from its own state? Client i then asks validator i mod n. */
 bool outside_asks_one(const struct outside *outside);
-/* A sentence about the run for the user, printed as a note after all runs. The last one counts; it may be cut. */
+/* A sentence about the run for the user, which the result file stores as a note. Equal sentences count once. */
 void outside_remark(struct outside *outside, const char *text);
 bool outside_is_over(const struct outside *outside);
 /* Ends the run with the verdict `limit`: `why` in a few words, and a sentence for the user. */

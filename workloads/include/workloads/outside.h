@@ -5,6 +5,7 @@
 #ifndef WORKLOADS_OUTSIDE_H
 #define WORKLOADS_OUTSIDE_H
 
+#include "base/note_list.h"
 #include "workloads/app.h"
 
 struct outside_ops {
@@ -73,7 +74,7 @@ struct outside {
 	const struct submit_settings *submitting;
 	struct adversary *adversary; /* NULL: the application has no predictions */
 	struct model_cache *models;
-	char remark[200]; /* outside_remark */
+	char remark[REMARK_BYTES]; /* the notes of outside_remark */
 	struct program *program;
 	bool asks_one;
 	bool has_programs;         /* the validators are external programs */

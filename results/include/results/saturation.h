@@ -1,6 +1,6 @@
 /* Decides whether too many items are unanswered for a mean latency to describe the service. */
-#ifndef ANALYSIS_UNANSWERED_H
-#define ANALYSIS_UNANSWERED_H
+#ifndef RESULTS_SATURATION_H
+#define RESULTS_SATURATION_H
 
 #include <math.h>
 #include <stdbool.h>
@@ -17,6 +17,14 @@ static inline double items_in_progress(double throughput_per_s, double latency_m
 static inline bool leaves_unanswered(double n_unanswered, double n_items, double n_in_progress)
 {
 	return n_unanswered - n_in_progress > fmax(n_items / 50, 2 * sqrt(n_in_progress));
+}
+
+/* The KPI `overloaded` of a run that has not stalled, from its KPIs of these names. */
+static inline bool run_is_overloaded(
+	double items, double unanswered, double overdue, double throughput_per_s, double latency_mean_s)
+{
+	return leaves_unanswered(
+		unanswered, items, items_in_progress(throughput_per_s, latency_mean_s, unanswered - overdue));
 }
 
 #endif
