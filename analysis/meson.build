@@ -54,7 +54,6 @@ analysis_sources = files(
   'runs/grouping.c',
   'runs/labels.c',
   'runs/run_notes.c',
-  'runs/caveats.c',
   'runs/csv_and_joined_frames.c',
   'runs/theories.c',
   'runs/study_keys.c',
@@ -99,7 +98,7 @@ libanalysis = static_library('analysis', analysis_sources, report_css,
   include_directories: [inc_results, inc_tables, inc_analysis, include_directories('.')], # .: what the build makes
   implicit_include_directories: false,
   link_with: libuser_tables,
-  dependencies: [gsl, yaml])
+  dependencies: [gsl])
 subdir('summary')
 
 # These folders start runs or watch them, so they may also include lab/ and what is below it.

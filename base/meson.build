@@ -21,6 +21,7 @@ base_sources = files(
   'process.c',
   'quantity.c',
   'sort_stable.c',
+  'spelling.c',
   'system/assertions.c',
   'system/common.c',
   'system/control_groups.c',

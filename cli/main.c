@@ -9,7 +9,6 @@
 #include "mpi_sweep.h"
 #include "crash_restart.h"
 
-#include "analysis/caveats.h"
 #include "attacks/attack.h"
 #include "base/memory.h"
 #include "base/process.h"
@@ -181,29 +180,6 @@ static int find_option(const struct command *command, const char *text, const ch
 	return -1;
 }
 
-static enum attack_makers makers_of(const char *kind)
-{
-	for (const struct plugin *const *plugin = attack_registry.plugins; *plugin != NULL; plugin++) {
-		if (strcmp((*plugin)->name, kind) == 0) {
-			return attack_on_predictions((const void *)*plugin) ? MAKERS_CLIENTS : MAKERS_VALIDATORS;
-		}
-	}
-	return strchr(kind, '.') != NULL ? MAKERS_CLIENTS : MAKERS_UNKNOWN; /* a script attacks only predictions */
-}
-
-/* Tells the analysis the limits of the protocols and the makers of the attacks, including those of modules. */
-static void add_caveats(void)
-{
-	caveat_makers_of = makers_of;
-	for (const struct plugin *const *plugin = protocol_registry.plugins; *plugin != NULL; plugin++) {
-		const struct protocol *protocol = (const void *)*plugin; /* its first member */
-		const bool crashes_only = !protocol->byzantine && !protocol->solo && protocol->plugin.from_file == NULL;
-		if (protocol->caveat != NULL || crashes_only) {
-			caveat_add((struct caveat){protocol->plugin.name, protocol->caveat, crashes_only});
-		}
-	}
-}
-
 static bool take(const char *module)
 {
 	char why[MODULE_WHY];
@@ -332,7 +308,6 @@ static int run_command(const struct command *command, int argc, char **argv)
 		status = EXIT_USAGE;
 	}
 	if (status < 0) {
-		add_caveats();
 		status = command->run(options, arguments, n_arguments);
 	}
 	free(arguments);

@@ -7,7 +7,7 @@
 #include "results/output.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
-#include "summary/summary.h"
+#include "sweep_notes.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -132,6 +132,7 @@ static bool begin(struct merge *merge)
 		return false;
 	}
 	merge->header = *results_header(merge->first);
+	merge->header.notes = NULL; /* they are about one shard */
 	struct diagnostics *diagnostics = diagnostics_create();
 	const char *text = merge->header.scenario;
 	merge->file = scenario_parse(text, strlen(text), merge->paths[0], ".", NULL, 0, diagnostics);
@@ -216,20 +217,26 @@ static bool copy_all(const struct merge *merge, struct journal *journal, struct 
 	return true;
 }
 
-/* Only all shards together show whether a part is idle in every run of a point. */
-static void note_idle_parts(const struct merge *merge)
+static void read_run(void *summary, const struct table_schema *schema, const struct block *row)
 {
-	struct results_error error;
-	const struct table_schema *schema;
-	struct results_file *results = results_open(merge->output, &error);
-	const struct block *runs = results == NULL ? NULL : results_table(results, TABLE_RUNS, &schema, &error);
-	if (runs != NULL && schema_find(schema, "idle_parts") >= 0) {
-		struct summary *summary = summary_create(merge->file, &merge->schemas);
-		summary_read(summary, schema, runs);
-		summary_idle_notes(summary, stdout);
-		summary_destroy(summary);
+	summary_read(summary, schema, row);
+}
+
+/* Returns the notes on all shards together, which the caller frees, or NULL after an error. The result stores them, unless it
+ * is of a version without such notes. */
+static char *add_notes(const struct merge *merge, struct journal *journal, struct results_error *error)
+{
+	struct summary *summary = summary_create(merge->file, &merge->today);
+	char *notes = NULL;
+	if (journal_visit(journal, read_run, summary, error)) {
+		notes = sweep_notes(&(struct sweep_runs){merge->file, summary, merge->until}, &merge->header);
 	}
-	results_close(results);
+	summary_destroy(summary);
+	if (notes != NULL && merge->header.settings != NULL && !journal_add_notes(journal, notes, error)) {
+		free(notes);
+		return NULL;
+	}
+	return notes;
 }
 
 static int write_result(struct merge *merge, bool force, bool partial)
@@ -254,19 +261,22 @@ static int write_result(struct merge *merge, bool force, bool partial)
 		complain("%s", error.text);
 		return error.other ? EXIT_USAGE : EXIT_ENVIRONMENT;
 	}
-	if (!copy_all(merge, journal, &error)) {
+	char *notes = copy_all(merge, journal, &error) ? add_notes(merge, journal, &error) : NULL;
+	if (notes == NULL) {
 		journal_close(journal);
 		complain("%s", error.text);
 		return EXIT_ENVIRONMENT;
 	}
 	uint64_t n = journal_count(journal);
 	if (!journal_complete(journal, &error)) {
+		free(notes);
 		complain("%s", error.text);
 		return EXIT_ENVIRONMENT;
 	}
 	printf("results: %s, %llu of %llu runs\n", merge->output, (unsigned long long)n,
 		(unsigned long long)(merge->until == NULL ? merge->n_runs : stopping_rule_n_runs(merge->until)));
-	note_idle_parts(merge);
+	print_note_lines(notes, stdout);
+	free(notes);
 	return EXIT_DONE;
 }
 

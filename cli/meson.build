@@ -80,6 +80,7 @@ cli_sources = files(
   'csv_argument.c',
   'theory_values.c',
   'stored_run.c',
+  'sweep_notes.c',
   'trace.c',
   'verify.c',
   'why.c', 'why_unanswered.c',

@@ -6,8 +6,9 @@
 #include "progress.h"
 #include "mpi_sweep.h"
 #include "crash_restart.h"
-#include "summary/summary.h"
+#include "sweep_notes.h"
 
+#include "lab/point_settings.h"
 #include "studies/crash.h"
 #include "studies/extend.h"
 #include "studies/run_all.h"
@@ -168,8 +169,12 @@ static int tell_of_finished(const struct job *job, bool strict)
 	struct summary *summary = summary_create(job->file, job->schemas);
 	summary_choose(summary, &job->columns);
 	summary_read(summary, schema, runs);
+	if (job->until != NULL) {
+		stopping_rule_read(job->until, schema, runs);
+	}
 	results_close(results);
 	summary_print(summary, job->form, stdout);
+	print_unmet_note(&(struct sweep_runs){job->file, summary, job->until}, notes_of(job));
 	fprintf(notes_of(job), "%sresults: %s, already complete\n", job->form == SUMMARY_TABLE ? "\n" : "", output);
 	int status = conclude(summary, output, strict);
 	summary_destroy(summary);
@@ -306,21 +311,17 @@ static bool drop_surplus(
 	return journal_keep(journal, is_wanted, job->until, error);
 }
 
-static void tell_of_open(const struct stopping_rule *until, uint64_t most, FILE *out)
-{
-	uint64_t n = until == NULL ? 0 : stopping_rule_n_unmet(until);
-	if (n > 0) {
-		fprintf(out,
-			"\n"
-			"note: %llu point%s reached the maximum of %llu replications before `replications.until` was "
-			"satisfied\n",
-			(unsigned long long)n, n == 1 ? "" : "s", (unsigned long long)most);
-	}
-}
-
 /* Writes the result file or, with `runs_path`, perhaps only the table of runs. Takes ownership of the journal. */
-static bool complete(const struct job *job, struct journal *journal, const char *runs_path, struct results_error *error)
+static bool complete(const struct job *job, struct journal *journal, const struct summary *summary,
+	const char *runs_path, struct results_error *error)
 {
+	char *notes = sweep_notes(&(struct sweep_runs){job->file, summary, job->until}, job->header);
+	const bool noted = journal_add_notes(journal, notes, error);
+	free(notes);
+	if (!noted) {
+		journal_close(journal);
+		return false;
+	}
 	bool whole = job->shard.count == 0 && journal_count(journal) == job->n_runs;
 	FILE *out = runs_path != NULL && whole && job->n_runs <= POSTPONED_RUNS_MAX ? fopen(runs_path, "wbx") : NULL;
 	if (out == NULL) {
@@ -399,7 +400,7 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 		journal_close(journal);
 	}
 	if (outcome == RUN_ALL_FAILED ||
-		(output != NULL && !complete(job, journal, option_last(&values[OPTION_POSTPONE]), &error))) {
+		(output != NULL && !complete(job, journal, summary, option_last(&values[OPTION_POSTPONE]), &error))) {
 		complain("%s", outcome == RUN_ALL_FAILED ? why : error.text);
 		if (output != NULL) {
 			tell_of_kept(n_done, job->n_needed, output);
@@ -408,7 +409,7 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 	}
 	if (status == EXIT_DONE) {
 		summary_print(summary, job->form, stdout);
-		tell_of_open(job->until, (uint64_t)scenario_point(job->file, 0)->replications, notes_of(job));
+		print_unmet_note(&(struct sweep_runs){job->file, summary, job->until}, notes_of(job));
 		if (output != NULL) {
 			fprintf(notes_of(job), "%sresults: %s\n", job->form == SUMMARY_TABLE ? "\n" : "", output);
 		}
@@ -470,6 +471,15 @@ static bool read_columns(
 	return false;
 }
 
+/* The settings of all points as a result file stores them. The caller frees the text. */
+static char *settings_text(const struct scenario_file *file)
+{
+	struct point_settings *settings = settings_of_scenario(file, SETTINGS_FOR_FILE);
+	char *text = settings_write(settings);
+	settings_destroy(settings);
+	return text;
+}
+
 static int execute(const struct option_values *values, const struct scenario_file *file, const char *output,
 	struct shard shard, struct ranks *ranks, unsigned n_threads)
 {
@@ -520,11 +530,14 @@ static int execute(const struct option_values *values, const struct scenario_fil
 		fprintf(stderr, "synod: run %llu crashed: %s; the other runs continue\n", (unsigned long long)dead.run,
 			dead.reason);
 	}
+	char *settings = output == NULL ? NULL : settings_text(file);
+	header.settings = settings;
 	struct journal *journal = NULL;
 	int status = prepare(values, &job, restarted ? &restart : NULL, &journal);
 	if (status < 0) {
 		status = sweep(values, &job, journal, restarted ? &dead : NULL, n_threads);
 	}
+	free(settings);
 	stopping_rule_destroy(job.until);
 	run_schemas_finish(&schemas);
 	return status;

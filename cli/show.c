@@ -5,9 +5,10 @@
 #include "lab/kpi_list.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
-#include "summary/summary.h"
+#include "sweep_notes.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -27,6 +28,8 @@ static const struct option_spec options[] = {
 	{"--run", NULL, "R", "number of the run for --transaction and --history (default: 0)"},
 	{"--binary", NULL, NULL, "write a whole table in the binary form that the Python package reads"},
 	{"--summary", NULL, NULL, "print the summary of `synod run` again; this reads the files that the scenario names"},
+	{"--notes", NULL, NULL, "print the notes of `synod run`, each on one line"},
+	{"--settings", NULL, NULL, "print the resolved settings and the facts: key, value and points, separated by tabs"},
 	{0},
 };
 
@@ -42,6 +45,8 @@ enum {
 	OPTION_RUN,
 	OPTION_BINARY,
 	OPTION_SUMMARY,
+	OPTION_NOTES,
+	OPTION_SETTINGS,
 };
 
 /* Parses the last value of a numeric option, if there is one. */
@@ -84,20 +89,6 @@ static int show(struct results_file *file, const struct option_values *where, st
 	return status;
 }
 
-/* Is each row a run of the scenario? A table of points may have changed since the file was written. */
-static bool are_runs_of(const struct scenario_file *file, const struct table_schema *schema, const struct block *runs)
-{
-	int point = schema_find(schema, "point"), replication = schema_find(schema, "replication");
-	bool good = point >= 0 && replication >= 0 && schema_find(schema, "verdict") >= 0 &&
-		schema_find(schema, "verdict_reason") >= 0 && schema_find(schema, "digest") >= 0;
-	for (size_t row = 0; good && row < runs->n_rows; row++) {
-		good = (uint64_t)block_get(runs, schema, row, (size_t)point).integer < scenario_n_points(file) &&
-			(uint64_t)block_get(runs, schema, row, (size_t)replication).integer <
-				(uint64_t)scenario_point(file, 0)->replications;
-	}
-	return good;
-}
-
 static int show_summary(const char *path, struct results_file *results, struct results_error *error)
 {
 	const char *const no_sets[1] = {0};
@@ -108,29 +99,40 @@ static int show_summary(const char *path, struct results_file *results, struct r
 	}
 	diagnostics_destroy(diagnostics);
 	if (file == NULL) {
-		snprintf(error->text, sizeof(error->text), "--summary needs the scenario; leave it out to see the runs");
+		snprintf(error->text, sizeof(error->text),
+			"--summary needs the scenario; leave it out to see the runs, or use --notes");
 		return 1;
 	}
-	const struct table_schema *schema;
-	const struct block *runs = results_table(results, TABLE_RUNS, &schema, error);
-	int n_changed;
-	if (runs != NULL &&
-		(!are_runs_of(file, schema, runs) ||
-			inputs_changed(results_header(results)->inputs, scenario_inputs(file), &n_changed) != NULL)) {
-		snprintf(error->text, sizeof(error->text), "the runs no longer fit their scenario; leave out --summary");
-		runs = NULL;
-	}
-	if (runs != NULL) {
-		struct run_schemas schemas;
-		run_schemas_init(&schemas, file);
-		struct summary *summary = summary_create(file, &schemas);
-		summary_read(summary, schema, runs);
-		summary_print(summary, SUMMARY_TABLE, stdout);
-		summary_destroy(summary);
-		run_schemas_finish(&schemas);
-	}
+	const bool is_printed = print_summary_of_result(file, results, stdout);
 	scenario_close(file);
-	return runs == NULL ? -1 : 0;
+	if (!is_printed) {
+		snprintf(error->text, sizeof(error->text), "the runs no longer fit their scenario; leave out --summary");
+	}
+	return is_printed ? 0 : -1;
+}
+
+static int show_notes(const char *path, struct results_error *error)
+{
+	char *notes = notes_of_result(path);
+	if (notes == NULL) {
+		snprintf(error->text, sizeof(error->text),
+			"the file is older or unfinished, and stores no notes: repeat this command in the folder with its scenario's files");
+		return 1;
+	}
+	fputs(notes, stdout);
+	free(notes);
+	return 0;
+}
+
+static int show_settings(const struct results_header *header, struct results_error *error)
+{
+	if (header->settings == NULL) {
+		snprintf(
+			error->text, sizeof(error->text), "a file from before 0.6 stores no settings: use `synod check` on it");
+		return 1;
+	}
+	fputs(header->settings, stdout);
+	return 0;
 }
 
 /* A carriage return ends a line in YAML, but would be escaped like every control character. */
@@ -211,6 +213,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 				 "run of a transaction or history");
 		return EXIT_USAGE;
 	}
+	if (values[OPTION_WHERE].n > 0 && values[OPTION_NOTES].n + values[OPTION_SETTINGS].n > 0) {
+		complain("--notes and --settings describe the whole file: leave out --where");
+		return EXIT_USAGE;
+	}
 	struct results_error error = {0};
 	struct results_file *file = results_open(arguments[0], &error);
 	int status = -1;
@@ -220,6 +226,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 			status = 0;
 		} else if (values[OPTION_SUMMARY].n > 0) {
 			status = show_summary(arguments[0], file, &error);
+		} else if (values[OPTION_NOTES].n > 0) {
+			status = show_notes(arguments[0], &error);
+		} else if (values[OPTION_SETTINGS].n > 0) {
+			status = show_settings(results_header(file), &error);
 		} else if (values[OPTION_TRANSACTION].n > 0) {
 			status = results_show_transaction(file, run_number, transaction, &show_words, stdout, &error);
 		} else if (values[OPTION_HISTORY].n > 0) {
@@ -244,7 +254,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 const struct command command_show = {
 	COMMAND("show", 1, 1),
 	.summary = "print the contents of a result file: overview, violations, tables, or one transaction",
-	.usage = "FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]... [--scenario | --summary]\n"
+	.usage = "FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]...\n"
+			 "          [--scenario | --summary | --notes | --settings]\n"
 			 "          [--transaction N [--run R]] [--history edn|json|porcupine [--key K] [--run R]]",
 	.example = "  synod show results/demo.h5\n"
 			   "  synod show results/demo.h5 --csv --table decisions > decisions.csv\n"

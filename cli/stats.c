@@ -1,8 +1,8 @@
 #include "argument_errors.h"
 #include "command.h"
 #include "file_versions.h"
+#include "sweep_notes.h"
 #include "csv_argument.h"
-#include "summary/comparison_notes.h"
 
 #include "analysis/compare.h"
 #include "base/text_wrap.h"
@@ -235,7 +235,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	FILE *out = data ? stdout : text_wrap_begin(&wrapping, stdout);
 	int status = compare_print(&request, out, &error);
 	if (status == 0 && !table && kpi != NULL && !data) {
-		comparison_notes_of_result(&request, out);
+		print_comparison_notes(&request, out);
 	}
 	if (!data) {
 		text_wrap_end(&wrapping, 0);

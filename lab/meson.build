@@ -24,6 +24,7 @@ lab_sources = files(
   'measure/history_table.c',
   'measure/outages.c',
   'measure/packed_samples.c',
+  'measure/point_settings.c',
   'measure/profit.c',
   'measure/rare_event_kpis.c',
   'measure/run_row.c',

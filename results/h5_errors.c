@@ -26,9 +26,9 @@ const char *results_cause(int number)
 	}
 }
 
-const char *inputs_name(char name[INPUTS_NAME], unsigned i)
+const char *part_name(char name[PART_NAME], const char *attribute, unsigned i)
 {
-	snprintf(name, INPUTS_NAME, i == 0 ? "inputs" : "inputs.%u", i);
+	snprintf(name, PART_NAME, i == 0 ? "%s" : "%s.%u", attribute, i);
 	return name;
 }
 

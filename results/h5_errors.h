@@ -18,9 +18,9 @@ const char *results_cause(int number);
 /* The dataset with the scenario's text, in formats from 2 on. */
 #define SCENARIO_DATASET "scenario"
 
-/* The attribute with the i-th part of the digests of input files: `inputs`, `inputs.1`, ... */
-#define INPUTS_NAME 24
-const char *inputs_name(char name[INPUTS_NAME], unsigned i);
+/* The name of the attribute with part i of a long text: `inputs`, `inputs.1`, ... */
+#define PART_NAME 24
+const char *part_name(char name[PART_NAME], const char *attribute, unsigned i);
 
 /* Disables the output of HDF5. Every public function that uses HDF5 calls it first. */
 void h5_quiet(void);

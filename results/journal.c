@@ -1,5 +1,5 @@
 /* The journal of finished runs: a header, the list of input files, a description (journal_description.h), and one record for
- * each run (journal_record.h) in order of completion.
+ * each run (journal_record.h) in order of completion. The notes of a finished sweep follow.
  *
  * When a journal is resumed, all data after the last complete record is dropped, such as a truncated record
  * or zeros after a power failure. Memory holds one offset for each run and the information that the writer
@@ -40,7 +40,7 @@ struct journal_head {
 	uint64_t check; /* hash of the fields above */
 };
 
-/* Precedes the text of results_header.inputs, and the description. */
+/* Precedes the text of results_header.inputs, the description, and the notes. */
 struct part_head {
 	uint64_t bytes;
 	uint64_t check; /* hash of the text */
@@ -585,6 +585,16 @@ bool journal_keep(struct journal *journal, bool (*wanted)(const void *context, u
 	return read;
 }
 
+bool journal_add_notes(struct journal *journal, const char *notes, struct results_error *error)
+{
+	assert(journal->header.notes == NULL);
+	char *copy = memory_copy_text(notes);
+	journal->header.notes = copy;
+	struct part_head head = {strlen(copy), XXH3_64bits(copy, strlen(copy))};
+	struct iovec parts[] = {{&head, sizeof(head)}, {copy, head.bytes}};
+	return write_at(journal->fd, parts, 2, journal->end) || cannot_append(journal, error);
+}
+
 static bool write_runs(struct journal *journal, struct writer *writer, struct results_error *error)
 {
 	struct record_buffer buffer = {0};
@@ -690,6 +700,8 @@ struct journal *journal_read(const char *path, struct results_error *error)
 		journal_close(journal);
 		return NULL;
 	}
+	uint64_t end = journal->end;
+	journal->header.notes = read_part(fd, &end, (uint64_t)status.st_size);
 	return journal;
 }
 

@@ -46,9 +46,8 @@ char *description_write(
 			put_number(out, column->more_is_better);
 		}
 	}
-	if (header->tables != NULL) {
-		put_text(out, header->tables);
-	}
+	put_text(out, header->tables);
+	put_text(out, header->settings);
 	fclose(out);
 	return must(bytes);
 }
@@ -114,5 +113,6 @@ bool description_read(const char *bytes, size_t n_bytes, struct arena *arena, st
 		is_good = fields.is_good && (i < TABLE_N || schemas[i].n_columns == 0 || schemas[i].name != NULL);
 	}
 	header->tables = is_good && fields.at < fields.end ? take_text(&fields) : NULL;
+	header->settings = is_good && fields.at < fields.end ? take_text(&fields) : NULL;
 	return is_good;
 }

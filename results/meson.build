@@ -13,6 +13,8 @@ results_sources = files(
   'journal_record.c',
   'schema_copy.c',
   'seal.c',
+  'settings.c',
+  'older_settings.c',
   'show.c',
   'show_binary.c',
   'show_history.c',
@@ -32,4 +34,4 @@ libresults = static_library('results', results_sources,
   include_directories: [inc_results],
   implicit_include_directories: false,
   link_with: [libbase, libtables],
-  dependencies: [hdf5, xxhash])
+  dependencies: [hdf5, xxhash, yaml])

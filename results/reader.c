@@ -4,6 +4,7 @@
 #include "format_1.h"
 #include "h5_errors.h"
 #include "journal_origin.h"
+#include "results/settings.h"
 #include "schema_copy.h"
 #include "seal.h"
 
@@ -49,6 +50,7 @@ struct results_file {
 	hid_t file;
 	int version; /* of the format */
 	struct results_header header;
+	struct point_settings *settings; /* after their first use */
 	struct table_reader tables[TABLES_MAX];
 };
 
@@ -111,14 +113,15 @@ static char *read_text(hid_t object, const char *name)
 	return text;
 }
 
-/* Joins the digests of input files, which write_inputs has split. NULL: the file has none. */
-static char *read_inputs(hid_t file)
+/* Joins the parts that write_long_text has made. NULL: the file has none. */
+static char *read_long_text(hid_t file, const char *attribute)
 {
-	char *text = NULL, *part, name[INPUTS_NAME];
-	for (unsigned i = 0; (part = read_text(file, inputs_name(name, i))) != NULL; i++) {
-		size_t n = text ? strlen(text) : 0;
+	char *text = NULL, *part, name[PART_NAME];
+	size_t n = 0;
+	for (unsigned i = 0; (part = read_text(file, part_name(name, attribute, i))) != NULL; i++) {
 		text = memory_resize(text, n + strlen(part) + 1);
 		memcpy(text + n, part, strlen(part) + 1);
+		n += strlen(part);
 		free(part);
 	}
 	return text;
@@ -200,7 +203,9 @@ static bool read_header(struct results_file *file, struct results_error *error)
 		return lacks(file, "source", error);
 	}
 	header->modules = read_text(file->file, "modules");
-	header->inputs = read_inputs(file->file);
+	header->inputs = read_long_text(file->file, "inputs");
+	header->settings = read_long_text(file->file, "settings");
+	header->notes = read_long_text(file->file, "notes");
 	header->tables = read_text(file->file, "data_tables");
 	header->shard = read_text(file->file, "shard");
 	return read_integer(file->file, "seed", H5T_NATIVE_UINT64, &header->seed) || lacks(file, "seed", error);
@@ -489,6 +494,7 @@ void results_close(struct results_file *file)
 	if (file->file >= 0) {
 		H5Fclose(file->file);
 	}
+	settings_destroy(file->settings);
 	header_finish(&file->header);
 	free(file->path);
 	free(file);
@@ -497,6 +503,14 @@ void results_close(struct results_file *file)
 const struct results_header *results_header(const struct results_file *file)
 {
 	return &file->header;
+}
+
+const struct point_settings *results_settings(struct results_file *file)
+{
+	if (file->settings == NULL) {
+		file->settings = file->header.settings ? settings_read(file->header.settings) : settings_of_older_file(file);
+	}
+	return file->settings;
 }
 
 void reader_set_version(struct results_file *file, int version)

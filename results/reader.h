@@ -15,4 +15,7 @@ void reader_set_version(struct results_file *file, int version);
 /* The format version: 1 (without a digest) or 2. */
 int results_version(const struct results_file *file);
 const char *results_path(const struct results_file *file);
+/* older_settings.c. The caller destroys the result. */
+struct point_settings *settings_of_older_file(struct results_file *file);
+
 #endif

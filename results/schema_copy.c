@@ -58,6 +58,8 @@ struct results_header header_copy(const struct results_header *header)
 		.modules = header->modules ? memory_copy_text(header->modules) : NULL,
 		.inputs = header->inputs ? memory_copy_text(header->inputs) : NULL,
 		.tables = header->tables ? memory_copy_text(header->tables) : NULL,
+		.settings = header->settings ? memory_copy_text(header->settings) : NULL,
+		.notes = header->notes ? memory_copy_text(header->notes) : NULL,
 		.shard = header->shard ? memory_copy_text(header->shard) : NULL,
 	};
 }
@@ -71,5 +73,7 @@ void header_finish(struct results_header *header)
 	text_free(header->inputs);
 	text_free(header->shard);
 	text_free(header->tables);
+	text_free(header->settings);
+	text_free(header->notes);
 	*header = (struct results_header){0};
 }

@@ -7,6 +7,7 @@
 #include "base/text_table.h"
 #include "base/text_wrap.h"
 #include "results/verdict.h"
+#include "results/settings.h"
 #include "results/where.h"
 
 #include "cell_text.h"
@@ -22,47 +23,6 @@
 #define NAMES_ON_TERMINAL 30 /* of the columns of a table */
 
 /* --- The file's description --- */
-
-/* Copies the text between the quotes that `line` begins with. NULL: it goes on in the next line. */
-static char *unquoted(const char *line, size_t n)
-{
-	char *text = must(malloc(n)), *to = text;
-	for (size_t i = 1; i < n; i++) {
-		const bool is_escape = *line == '"' ? line[i] == '\\' && i + 1 < n && strchr("\"\\/", line[i + 1]) != NULL
-											: line[i] == '\'' && line[i + 1] == '\'';
-		if (!is_escape && line[i] == *line) {
-			*to = '\0';
-			return text;
-		}
-		i += is_escape;
-		*to++ = line[i];
-	}
-	free(text);
-	return NULL;
-}
-
-char *results_title(const char *scenario)
-{
-	static const char key[] = "title:";
-	const char *line = scenario;
-	while (line && strncmp(line, key, strlen(key)) != 0) {
-		line = strchr(line, '\n');
-		line = line ? line + 1 : NULL;
-	}
-	if (!line) {
-		return NULL;
-	}
-	line += strlen(key);
-	line += strspn(line, " \t");
-	size_t n = strcspn(line, "\r\n");
-	while (n > 0 && line[n - 1] == ' ') {
-		n--;
-	}
-	if (n > 0 && (*line == '"' || *line == '\'')) {
-		return n > 2 ? unquoted(line, n) : NULL;
-	}
-	return n > 0 && !strchr("|>&*!", *line) ? must(strndup(line, n)) : NULL;
-}
 
 static void print_columns(FILE *out, const struct table_schema *schema)
 {
@@ -80,11 +40,10 @@ static void print_columns(FILE *out, const struct table_schema *schema)
 static void print_header(struct results_file *file, FILE *out)
 {
 	const struct results_header *header = results_header(file);
-	char *title = results_title(header->scenario);
-	if (title) {
-		fprintf(out, "title    %s\n", title);
+	const char *title = settings_get(results_settings(file), 0, "title");
+	if (title[0] != '\0') {
+		fprintf(out, "title    %.*s\n", (int)strcspn(title, "\n"), title);
 	}
-	free(title);
 	fprintf(out, "format   %s %d%s\n", RESULTS_FORMAT, results_version(file),
 		results_version(file) == 1 ? " (the file has no digest, so that damaged numbers cannot be detected)" : "");
 	fprintf(out, "version  %s (source %s)\n", excerpt(header->synod_version).text, excerpt(header->source).text);

@@ -1,6 +1,7 @@
 #include "results/where.h"
 
 #include "base/memory.h"
+#include "base/spelling.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -41,6 +42,11 @@ static int column_of(const struct table_schema *schema, const char *condition, s
 	}
 	for (size_t i = 0; i < schema->n_columns; i++) {
 		if (strlen(schema->columns[i].name) == length && strncmp(schema->columns[i].name, condition, length) == 0) {
+			return (int)i;
+		}
+	}
+	for (size_t i = 0; i < schema->n_columns; i++) {
+		if (names_key(condition, length, schema->columns[i].name)) {
 			return (int)i;
 		}
 	}
@@ -218,17 +224,20 @@ static bool any_run_has(const struct block *runs, const struct table_schema *sch
 	return found;
 }
 
-/* A copy of the condition. `PBFT` and `trimmed_mean` get their usual spelling if only that occurs in the runs. */
+/* A copy of the condition, with its column's name. `PBFT` and `trimmed_mean` get their usual spelling if only that occurs in
+ * the runs. */
 static char *respell(const struct block *runs, const struct table_schema *schema, size_t column, const char *condition)
 {
-	char *copy = must(strdup(condition));
-	size_t at = strcspn(condition, "=") + 1;
+	const char *name = schema->columns[column].name, *value = strchr(condition, '=') + 1;
+	const size_t at = strlen(name) + 1, size = at + strlen(value) + 1;
+	char *copy = memory_resize(NULL, size);
+	snprintf(copy, size, "%s=%s", name, value);
 	for (char *letter = copy + at; *letter != '\0'; letter++) {
 		*letter = *letter == '_' ? '-' : (char)tolower((unsigned char)*letter);
 	}
-	if (schema->columns[column].type != COLUMN_STRING || any_run_has(runs, schema, column, condition + at) ||
+	if (schema->columns[column].type != COLUMN_STRING || any_run_has(runs, schema, column, value) ||
 		!any_run_has(runs, schema, column, copy + at)) {
-		memcpy(copy, condition, strlen(condition));
+		memcpy(copy + at, value, size - at);
 	}
 	return copy;
 }

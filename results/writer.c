@@ -80,14 +80,14 @@ static bool write_text(hid_t object, const char *name, const char *text)
 	return true;
 }
 
-/* Writes the digests of input files to the attributes `inputs`, `inputs.1`, ..., since one attribute has less than 64 KB. */
-static bool write_inputs(hid_t file, const char *text)
+/* Writes a text to the attributes NAME, NAME.1, ..., since one attribute has less than 64 KB. */
+static bool write_long_text(hid_t file, const char *attribute, const char *text)
 {
 	bool written = true;
-	for (unsigned i = 0; *text != '\0' && written; i++) {
-		char name[INPUTS_NAME], part[60000];
-		snprintf(part, sizeof(part), "%s", text);
-		written = write_text(file, inputs_name(name, i), part);
+	for (unsigned i = 0; (i == 0 || *text != '\0') && written; i++) {
+		char name[PART_NAME], part[60000];
+		snprintf(part, sizeof(part), "%.*s", (int)sizeof(part) - 1, text);
+		written = write_text(file, part_name(name, attribute, i), part);
 		text += strlen(part);
 	}
 	return written;
@@ -131,7 +131,9 @@ static bool write_header(struct writer *writer, const struct results_header *hea
 		write_text(writer->file, "source", header->source) &&
 		write_attribute(writer->file, "seed", H5T_STD_U64LE, &header->seed) &&
 		(!header->modules || write_text(writer->file, "modules", header->modules)) &&
-		(!header->inputs || write_inputs(writer->file, header->inputs)) &&
+		(!header->inputs || write_long_text(writer->file, "inputs", header->inputs)) &&
+		(!header->settings || write_long_text(writer->file, "settings", header->settings)) &&
+		(!header->notes || write_long_text(writer->file, "notes", header->notes)) &&
 		(!header->tables || write_tables(writer->file, header->tables)) &&
 		(!header->shard || write_text(writer->file, "shard", header->shard)) &&
 		write_scenario(writer->file, header->scenario);

@@ -1,6 +1,5 @@
 /* severity: corrupted decisions and unsafe runs against the number of attackers, with the f of each protocol. */
 #include "curves.h"
-#include "analysis/caveats.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "gnuplot_text.h"
@@ -29,8 +28,7 @@ struct severity {
 	struct quantity quantities[KPIS_MAX], attacker, tolerated;
 	double *values[KPIS_MAX], *attackers, *tolerates;
 	size_t n_kpis; /* a row of panels each */
-	struct key_values protocols;
-	bool merged; /* several attacks have the same number of attackers */
+	bool merged;   /* several attacks have the same number of attackers */
 	struct curves curves;
 };
 
@@ -72,16 +70,6 @@ static void points(void *of, size_t row, struct curve *curve)
 	}
 }
 
-static bool tolerates_only_crashes(const char *protocol)
-{
-	for (size_t i = 0; caveat_at(i) != NULL; i++) {
-		if (strcmp(caveat_at(i)->protocol, protocol) == 0) {
-			return caveat_at(i)->crashes_only;
-		}
-	}
-	return false;
-}
-
 /* The bound of each curve of a panel whose runs all have the same protocol and the same f; else f is NaN. */
 static void bounds_of_curves(const struct severity *severity, size_t panel, struct bound of_colour[LEGEND_MAX])
 {
@@ -93,9 +81,10 @@ static void bounds_of_curves(const struct severity *severity, size_t panel, stru
 			continue;
 		}
 		struct bound *bound = &of_colour[layout->axes[AXIS_COLOUR].of_row[row]];
-		const char *protocol = key_value(&severity->protocols, row);
+		const char *protocol = frame_setting(layout->frame, row, "traits.name");
 		if (bound->n_protocols == 0) {
-			*bound = (struct bound){f, tolerates_only_crashes(protocol), {protocol}, 1};
+			*bound = (struct bound){
+				f, frame_has_fact(layout->frame, row, "protocol", FACT_ONLY_CRASHES), {protocol}, 1};
 		} else if (bound->f != f || strcmp(bound->protocols[0], protocol) != 0) {
 			bound->f = NAN;
 		}
@@ -306,7 +295,7 @@ static bool read_kpis(struct severity *severity, const struct figure_job *job)
 			(any ? 2 * values[1][i] : 0); /* different for different pairs of shares */
 		if (severity->tolerates != NULL && isfinite(severity->tolerates[i])) { /* a key that changes f has an effect */
 			severity->curves.values[i] += 4 * severity->tolerates[i] +
-				2 * tolerates_only_crashes(key_value(&severity->protocols, i));
+				2 * frame_has_fact(job->frame, i, "protocol", FACT_ONLY_CRASHES);
 		}
 	}
 	return severity->n_kpis > 0;
@@ -317,7 +306,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	struct severity severity = {.attackers = NULL};
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	curves_init(&severity.curves, job);
-	key_values_init(&severity.protocols, job->frame, "protocol.kind");
 	error->text[0] = '\0';
 	if (!job_kpi(job, "attackers", &severity.attackers, &severity.attacker) || !read_kpis(&severity, job)) {
 		job_refuse(
@@ -331,7 +319,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	free(severity.values[1]);
 	free(severity.attackers);
 	free(severity.tolerates);
-	key_values_finish(&severity.protocols);
 	curves_finish(&severity.curves);
 	return outcome;
 }

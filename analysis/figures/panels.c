@@ -413,9 +413,7 @@ static enum figure_outcome draw_views(
 		tallies->hides_overloaded ? " Points with many unanswered items have no latency, and are left out." : "");
 	text_append(caption, sizeof(caption), "%s", tallies->left_out);
 	const struct axis panels = {.n = n, .names = titles};
-	char title[PANEL_TEXT];
-	scenario_title(frame_scenario(job->frame), title);
-	struct page page = {.title = title,
+	struct page page = {.title = study_setting(job->frame, "title"),
 		.caption = caption,
 		.wide = n > 1,
 		.columns = n > 1 ? 2 : 1,
@@ -456,7 +454,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		.n = 0}; /* gives a colour one meaning in all panels, unless the user has chosen the colours */
 	struct palette *palette = job->frame->palette != NULL || job->request->colours != NULL ? job->frame->palette : &own;
 	struct tallies tallies = {.least = SIZE_MAX};
-	const size_t n = scenario_panels(frame_scenario(job->frame), stated);
+	const size_t n = frame_panels(job->frame, stated);
 	size_t n_drawn = 0;
 	for (size_t i = 0; i < n; i++) {
 		struct view *view = &views[n_drawn];

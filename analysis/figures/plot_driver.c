@@ -240,9 +240,8 @@ static bool shows_sample(const struct figure_kind *kind)
 static bool suits_study(const struct figure_kind *kind, const struct frame *frame, const char *kpi)
 {
 	struct search_keys search;
-	if (scenario_searches(frame_scenario(frame), &search)) {
-		return kind == &figure_limit ||
-			(shows_sample(kind) && asks_for_limit(frame, kpi) && scenario_samples(frame_scenario(frame)));
+	if (frame_searches(frame, &search)) {
+		return kind == &figure_limit || (shows_sample(kind) && asks_for_limit(frame, kpi) && frame_samples(frame));
 	}
 	return kind != &figure_limit && frame_is_scattered(frame) == shows_sample(kind);
 }

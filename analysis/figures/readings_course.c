@@ -7,12 +7,12 @@
 #include "figure_job.h"
 #include "palette.h"
 #include "user_axes.h"
+#include "runs/study_keys.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <yaml.h>
 
 #define PANELS_MAX 12
 #define SHOWN_MAX 600 /* rows of a panel */
@@ -334,44 +334,6 @@ static void name_values(const struct course *course, char *out, size_t size)
 	snprintf(out, size, "%s%s", name, bare ? "" : bracket);
 }
 
-/* The value of a key in a map; NULL: none. */
-static const yaml_node_t *value_at(yaml_document_t *document, const yaml_node_t *map, const char *key)
-{
-	if (map == NULL || map->type != YAML_MAPPING_NODE) {
-		return NULL;
-	}
-	for (const yaml_node_pair_t *pair = map->data.mapping.pairs.start; pair < map->data.mapping.pairs.top; pair++) {
-		const yaml_node_t *name = yaml_document_get_node(document, pair->key);
-		if (name->type == YAML_SCALAR_NODE && strcmp((const char *)name->data.scalar.value, key) == 0) {
-			return yaml_document_get_node(document, pair->value);
-		}
-	}
-	return NULL;
-}
-
-/* `workload.speed` of a scenario's text; 1 if it has none. */
-static double speed_of(const char *scenario)
-{
-	yaml_parser_t parser;
-	yaml_document_t document;
-	double speed = 1;
-	if (!yaml_parser_initialize(&parser)) {
-		return speed;
-	}
-	yaml_parser_set_input_string(&parser, (const unsigned char *)scenario, strlen(scenario));
-	if (yaml_parser_load(&parser, &document)) {
-		const yaml_node_t *root = yaml_document_get_root_node(&document);
-		const yaml_node_t *value = value_at(&document, root, "workload.speed");
-		value = value != NULL ? value : value_at(&document, value_at(&document, root, "workload"), "speed");
-		if (value != NULL && value->type == YAML_SCALAR_NODE) {
-			speed = strtod((const char *)value->data.scalar.value, NULL);
-		}
-		yaml_document_delete(&document);
-	}
-	yaml_parser_delete(&parser);
-	return speed;
-}
-
 /* Appends a sentence if the simulated time is not that of the data. Returns the label of the axis. */
 static const char *describe_time(const struct course *course, char *out, size_t size)
 {
@@ -380,7 +342,7 @@ static const char *describe_time(const struct course *course, char *out, size_t 
 		double seconds;
 	} units[] = {{"years", 365.25 * 86400}, {"days", 86400}, {"hours", 3600}, {"minutes", 60}, {"seconds", 1}};
 	const struct frame *frame = course->job->frame;
-	const double speed = speed_of(results_header(frame->file)->scenario), span_s = speed * course->end_s;
+	const double speed = strtod(frame_setting(frame, 0, "workload.speed"), NULL), span_s = speed * course->end_s;
 	if (frame_factor(frame, "workload.speed") >= 0) {
 		text_append(out, size, " The time of the data is the simulated time multiplied by the speed.");
 	} else if (speed > 0 && speed != 1) {

@@ -365,7 +365,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 {
 	const struct figures_request *request = job->request;
 	struct limit_figure figure = {.x = NULL};
-	if (!limits_init(&figure.limits, job->frame, frame_scenario(job->frame), request->where, request->n_where, error)) {
+	if (!limits_init(&figure.limits, job->frame, request->where, request->n_where, error)) {
 		return FIGURE_NOTHING;
 	}
 	enum figure_outcome outcome = FIGURE_NOTHING;

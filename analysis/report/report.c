@@ -8,6 +8,7 @@
 #include "report_parts.h"
 #include "results/output.h"
 #include "results/show.h"
+#include "runs/study_keys.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -20,27 +21,10 @@
 #define WRONG_REQUEST 2
 #define WRONG_ENVIRONMENT 3
 
-/* Writes the comment at the top of a scenario without `#`. */
-static char *question_of(const char *scenario)
+static void print_title(FILE *out, struct results_file *file, const char *otherwise)
 {
-	char *question = memory_resize(NULL, strlen(scenario) + 1), *end = question;
-	while (*scenario == '#') {
-		scenario += scenario[1] == ' ' ? 2 : 1;
-		size_t n = strcspn(scenario, "\n");
-		memcpy(end, scenario, n);
-		end += n;
-		*end++ = '\n';
-		scenario += n + (scenario[n] == '\n');
-	}
-	*end = '\0';
-	return question;
-}
-
-static void print_title(FILE *out, const char *scenario, const char *otherwise)
-{
-	char *title = results_title(scenario);
-	html_string(out, title == NULL ? otherwise : title);
-	free(title);
+	const char *title = settings_get(results_settings(file), 0, "title");
+	html_string(out, title[0] == '\0' ? otherwise : title);
 }
 
 /* The kinds of figures that a section leaves out, as bits by their place in figure_kinds. */
@@ -218,7 +202,7 @@ static void print_links(FILE *out, const struct report_request *request, size_t 
 		struct results_file *file = i == 0 ? NULL : results_open(request->paths[i], &error);
 		if (file != NULL) { /* otherwise, its own section reports the error */
 			fprintf(out, "\n<li><a href=\"#s%zu\">Part %zu: ", i, i + 1);
-			print_title(out, results_header(file)->scenario, name_of(request->paths[i]));
+			print_title(out, file, name_of(request->paths[i]));
 			fputs("</a>", out);
 			results_close(file);
 		}
@@ -297,13 +281,12 @@ static bool print_section(FILE *out, const struct report_request *request, size_
 		size_t colours[PALETTE_MAX];
 		palette_levels(palette, &frame.factors[0], colours);
 	}
-	const struct results_header *header = results_header(frame.file);
-	char *question = question_of(header->scenario), *parts = NULL;
+	char *question = memory_copy_text(study_setting(&frame, "comment")), *parts = NULL;
 	char *explanation = cut_paragraph(question), *setting = cut_paragraph(explanation);
 	uint64_t shown = kind_bit("panels");
 	size_t bytes;
 	fprintf(out, "<section id=\"s%zu\">\n<h1>", section);
-	print_title(out, header->scenario, name_of(path));
+	print_title(out, frame.file, name_of(path));
 	fprintf(out, "</h1>\n<div class=\"question\">");
 	html_prose(out, question, HTML_FLOWING);
 	fprintf(out, "</div>\n");
@@ -334,7 +317,7 @@ static bool print_page(
 	if (request->title != NULL) {
 		html_string(out, request->title);
 	} else {
-		print_title(out, results_header(first)->scenario, name_of(request->paths[0]));
+		print_title(out, first, name_of(request->paths[0]));
 	}
 	results_close(first);
 	fprintf(out, "</title>\n<style>\n");

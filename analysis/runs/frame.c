@@ -4,6 +4,7 @@
 #include "base/sort_order.h"
 #include "results/verdict.h"
 #include "results/where.h"
+#include "study_keys.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -140,7 +141,7 @@ void factor_level(char *out, size_t size, const struct factor *factor, size_t le
 	} else if (factor->scale != 1) {
 		snprintf(out, size, "%.6g", strtod(factor->levels[level], NULL) * factor->scale);
 	} else {
-		level_short(out, size, factor->key, factor->levels, factor->n_levels, level, max_characters);
+		level_short(out, size, factor->key, factor->shown, factor->n_levels, level, max_characters);
 	}
 }
 
@@ -198,7 +199,7 @@ void factor_level_label(char out[LABEL_MAX], const struct factor *factor, size_t
 {
 	char words[4 * LABEL_MAX], written[LABEL_MAX];
 	double number;
-	level_short(words, sizeof(words), factor->key, factor->levels, factor->n_levels, level, LEVEL_NAMED);
+	level_short(words, sizeof(words), factor->key, factor->shown, factor->n_levels, level, LEVEL_NAMED);
 	if (factor->given != NULL && factor->given[level] != NULL) {
 		snprintf(out, LABEL_MAX, "%s", factor->given[level]);
 	} else if (factor->renamed && level_number(words, &number)) {
@@ -238,8 +239,8 @@ bool factor_reads(const struct factor *factor, size_t level, const char *text)
  * spelt like any other plugin, "alie, count 0". */
 static bool means_level(const char *what, const struct factor *factor, size_t level)
 {
-	size_t n = strlen(factor->key);
-	if (strncmp(what, factor->key, n) == 0 && what[n] == '=') {
+	size_t n = strcspn(what, "=");
+	if (what[n] == '=' && names_key(what, n, factor->key)) {
 		return factor_reads(factor, level, what + n + 1);
 	}
 	char shown[LABEL_MAX], plain[LABEL_MAX], spelt[4 * LABEL_MAX];
@@ -290,6 +291,7 @@ bool frame_rename(struct frame *frame, struct given_names *names, struct results
 		}
 		factor->given = given;
 		const char *name = given_name(names, factor->key);
+		name = name != NULL ? name : given_name(names, factor->name);
 		if (name != NULL) {
 			const char *bracket = strstr(factor->label, " ("); /* "(ms)", but not "(share)" */
 			bool unit = bracket != NULL && factor->unit != NULL && strcmp(factor->unit, "1") != 0 &&
@@ -329,7 +331,6 @@ static void factor_read(struct frame *frame, struct factor *factor, size_t colum
 	factor->key = frame->schema->columns[column].name;
 	factor->unit = frame->schema->columns[column].unit;
 	key_label(factor->label, factor->key, factor->unit);
-	factor->zipped = frame->file != NULL && scenario_zips(results_header(frame->file)->scenario, factor->key);
 	char **texts = memory_zeroed(frame->n_rows, sizeof(*texts));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		char text[CELL_TEXT_MAX];
@@ -342,6 +343,7 @@ static void factor_read(struct frame *frame, struct factor *factor, size_t colum
 	}
 	free(texts);
 	factor_scale(factor);
+	factor_read_settings(factor, frame);
 }
 
 /* Moves the levels that `first` names to the front of `places`, which has one for each level. Returns the number of places. */
@@ -377,7 +379,9 @@ static void factor_free(struct factor *factor)
 {
 	for (size_t level = 0; level < factor->n_levels; level++) {
 		free(factor->levels[level]);
+		free(factor->shown[level]);
 	}
+	free(factor->shown);
 	free(factor->levels);
 	free(factor->given);
 	free(factor->of_row);
@@ -530,6 +534,7 @@ bool frame_open(
 		return false;
 	}
 	frame->n_rows = (size_t)n_rows;
+	frame->settings = results_settings(frame->file);
 	frame_fill(frame);
 	return true;
 }
@@ -754,12 +759,14 @@ size_t frame_kpis(const struct frame *frame, const char **names, size_t max)
 
 int frame_factor(const struct frame *frame, const char *key)
 {
+	int found = -1;
 	for (size_t i = 0; i < frame->n_factors; i++) {
-		if (strcmp(frame->factors[i].key, key) == 0) {
-			return (int)i;
+		const char *own = frame->factors[i].key;
+		if (strcmp(own, key) == 0 || (found < 0 && names_key(key, strlen(key), own))) {
+			found = (int)i;
 		}
 	}
-	return -1;
+	return found;
 }
 
 size_t frame_row(const struct frame *frame, int64_t run)

@@ -16,6 +16,7 @@
 
 struct factor {
 	const char *key;
+	char name[LABEL_MAX]; /* the key for people: without `.kind` */
 	const char *unit;
 	char label[LABEL_MAX]; /* with the unit in which numbers are shown along an axis */
 	char bare[LABEL_MAX];  /* without it */
@@ -24,6 +25,7 @@ struct factor {
 	bool ascends;          /* all levels are numbers, in ascending order */
 	size_t n_levels;
 	char **levels;  /* as text */
+	char **shown;   /* the same for people: in one spelling, and with the caveat of a protocol */
 	char **given;   /* a paper's names of the levels, each or NULL; NULL: frame_rename was not called */
 	bool renamed;   /* and the key has another name */
 	size_t *of_row; /* the level of each row */
@@ -61,6 +63,7 @@ struct frame {
 	struct given_names *given; /* of frame_rename; NULL: none */
 	struct palette *palette;   /* of its figures (figures/palette.h); NULL: each key begins with the first colour */
 	struct run_table *table;   /* a table of runs that is not in a file; NULL: it is the file's */
+	const struct point_settings *settings; /* study_keys.h reads them; NULL: there are none */
 	const struct table_schema *schema;
 	const struct block *runs;
 	size_t n_rows;
@@ -155,8 +158,5 @@ void frame_verdicts(const struct frame *frame, const bool *used, char *out, size
  * left. `used` may be NULL: all rows. */
 void frame_unanswered(const struct frame *frame, const bool *used, const size_t *of_row, char *const *names, size_t n,
 	char *out, size_t size);
-
-/* Does the scenario's text zip or sample this swept key (a dotted path)? False if the text is invalid. O(length). */
-bool scenario_zips(const char *scenario, const char *key);
 
 #endif

@@ -427,6 +427,10 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 			level_label(out, factor->key, factor->unit, text);
 		}
 	} else if (!level_nodes_words(out, factor->key, text)) {
-		level_words(out, LEVEL_WORDS_MAX, factor->key, grouping->names, grouping->n_levels, level);
+		size_t own = 0;
+		while (own + 1 < factor->n_levels && strcmp(factor->levels[own], text) != 0) {
+			own++;
+		}
+		level_words(out, LEVEL_WORDS_MAX, factor->key, factor->shown, factor->n_levels, own);
 	}
 }

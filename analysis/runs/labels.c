@@ -1,6 +1,5 @@
 #include "labels.h"
 
-#include "analysis/caveats.h"
 #include "base/memory.h"
 #include "base/text.h"
 #include "results/names.h"
@@ -290,19 +289,6 @@ static bool has_part(const char *level, const char *part, size_t length)
 	return false;
 }
 
-/* Writes a kind, and the limit that every display must state if it is a protocol with one. */
-static void spell_kind(char *out, size_t size, const char *kind, size_t length)
-{
-	snprintf(out, size, "%.*s", (int)length, kind);
-	const struct caveat *caveat;
-	for (size_t i = 0; (caveat = caveat_at(i)) != NULL; i++) {
-		if (caveat->text != NULL && strlen(caveat->protocol) == length &&
-			strncmp(caveat->protocol, kind, length) == 0) {
-			text_append(out, size, " (%s)", caveat->text);
-		}
-	}
-}
-
 /* Writes the elements of a list without brackets: "0–3" for `[0, 1, 2, 3]`, "0, 7" for `[0, 7]`, "mad + iqr" for words.
  * Returns the number of bytes, at most three times those of the list. */
 static size_t list_words(char *out, const char *list)
@@ -408,14 +394,14 @@ static void spell_parts(
 	const char *kind = kind_of(levels[level], &n_kind);
 	if (kind == levels[level] || kind == NULL) {
 		const char *whole = strcmp(levels[level], "[]") == 0 ? "none" : levels[level];
-		spell_kind(out, size, whole, strlen(whole));
+		snprintf(out, size, "%s", whole);
 		return;
 	}
 	if (level == baseline) {
 		snprintf(out, size, "no attack");
 		return;
 	}
-	spell_kind(out, size, kind, n_kind);
+	snprintf(out, size, "%.*s", (int)n_kind, kind);
 	for (const char *part = kind + n_kind; (part = next_part(part, &n)) != NULL; part += n) {
 		bool common = true;
 		for (size_t i = 0; i < n_levels; i++) {

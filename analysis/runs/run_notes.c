@@ -1,10 +1,10 @@
 /* Sentences under tables and figures about the runs: their verdicts, equal replications and unanswered items. */
 #include "frame.h"
 
-#include "analysis/caveats.h"
 #include "results/saturation.h"
 #include "base/memory.h"
 #include "results/verdict.h"
+#include "study_keys.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -51,24 +51,21 @@ static void count_verdicts(const struct frame *frame, const bool *used, char *ou
 	text_append(out, size, ".");
 }
 
-/* Only if all runs use this protocol: its caveat begins their `verdict_reason`. In other files the protocol's label has the same words. */
-static void append_caveat(
-	const struct caveat *caveat, const struct frame *frame, const bool *used, char *out, size_t size)
+/* Only if all runs have this caveat. In other files the protocol's label has the same words. */
+static void append_caveat(const struct frame *frame, const bool *used, char *out, size_t size)
 {
-	int column = schema_find(frame->schema, "verdict_reason");
-	bool any = false;
-	for (size_t row = 0; caveat->text != NULL && column >= 0 && row < frame->n_rows; row++) {
-		if (used != NULL && !used[row]) {
-			continue;
+	size_t last = SIZE_MAX;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (used == NULL || used[row]) {
+			if (frame_setting(frame, row, "protocol.caveat")[0] == '\0') {
+				return;
+			}
+			last = row;
 		}
-		const char *reason = block_get(frame->runs, frame->schema, frame->row_at[row], (size_t)column).string;
-		if (reason == NULL || strncmp(reason, caveat->text, strlen(caveat->text)) != 0) {
-			return;
-		}
-		any = true;
 	}
-	if (any) {
-		text_append(out, size, "%sProtocol %s: %s.", out[0] != '\0' ? " " : "", caveat->protocol, caveat->text);
+	if (last != SIZE_MAX) {
+		text_append(out, size, "%sProtocol %s: %s.", out[0] != '\0' ? " " : "",
+			frame_setting(frame, last, "traits.name"), frame_setting(frame, last, "protocol.caveat"));
 	}
 }
 
@@ -107,9 +104,7 @@ void frame_repetitions(const struct frame *frame, const bool *used, char *out, s
 void frame_verdicts(const struct frame *frame, const bool *used, char *out, size_t size)
 {
 	count_verdicts(frame, used, out, size);
-	for (size_t i = 0; caveat_at(i) != NULL; i++) {
-		append_caveat(caveat_at(i), frame, used, out, size);
-	}
+	append_caveat(frame, used, out, size);
 	append_shard(frame, out, size);
 }
 

@@ -1,333 +1,207 @@
 #include "study_keys.h"
 
-#include "analysis/caveats.h"
 #include "base/memory.h"
 
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-#include <yaml.h>
 
 #define SCATTERED_LEVELS_MIN 12
 #define TOGETHER_CORRELATION .9
-#define ROUNDED_ATTACKS_MAX 8 /* later attacks of a scenario are not looked at */
 #define ROUNDED_LISTED_MAX 6
 #define SHARE_EXACT 5e-4 /* 0.333 stands for a third */
 
-/* A text that is no YAML gives a document without nodes. The caller deletes the document. */
-static void load(const char *scenario, yaml_document_t *document)
+/* In a table without points, each row is one. */
+static size_t point_number(const struct frame *frame, size_t row)
 {
-	yaml_parser_t parser;
-	memset(document, 0, sizeof(*document));
-	if (yaml_parser_initialize(&parser)) {
-		yaml_parser_set_input_string(&parser, (const unsigned char *)scenario, strlen(scenario));
-		yaml_parser_load(&parser, document);
-		yaml_parser_delete(&parser);
-	}
+	const int column = schema_find(frame->schema, "point");
+	const size_t at = frame->row_at[row];
+	return column < 0 ? at : (size_t)block_get(frame->runs, frame->schema, at, (size_t)column).integer;
 }
 
-/* "" unless the node is a scalar. */
-static const char *text_of(const yaml_node_t *node)
+const char *frame_setting(const struct frame *frame, size_t row, const char *key)
 {
-	return node != NULL && node->type == YAML_SCALAR_NODE ? (const char *)node->data.scalar.value : "";
+	return settings_get(frame->settings, point_number(frame, row), key);
 }
 
-static bool is_map(const yaml_node_t *node)
+const char *study_setting(const struct frame *frame, const char *key)
 {
-	return node != NULL && node->type == YAML_MAPPING_NODE;
+	return settings_get(frame->settings, 0, key);
 }
 
-static yaml_node_t *member(yaml_document_t *document, const yaml_node_t *map, const char *key)
+bool frame_has_fact(const struct frame *frame, size_t row, const char *part, const char *fact)
 {
-	if (!is_map(map)) {
-		return NULL;
-	}
-	for (const yaml_node_pair_t *pair = map->data.mapping.pairs.start; pair < map->data.mapping.pairs.top; pair++) {
-		if (strcmp(text_of(yaml_document_get_node(document, pair->key)), key) == 0) {
-			return yaml_document_get_node(document, pair->value);
-		}
-	}
-	return NULL;
+	return settings_have_fact(frame->settings, point_number(frame, row), part, fact);
 }
 
-static yaml_node_t *section(yaml_document_t *document, const char *name)
+bool frame_samples(const struct frame *frame)
 {
-	return member(document, yaml_document_get_root_node(document), name);
+	return study_setting(frame, "is_sampled")[0] != '\0';
 }
 
-static bool samples(yaml_document_t *document)
+bool frame_searches(const struct frame *frame, struct search_keys *out)
 {
-	const yaml_node_t *sample = section(document, "sample");
-	return member(document, sample, "points") != NULL || strpbrk(text_of(sample), "123456789") != NULL;
-}
-
-static const char *searched(yaml_document_t *document)
-{
-	const yaml_node_t *search = section(document, "search"), *largest = member(document, search, "largest");
-	return text_of(largest != NULL ? largest : member(document, search, "smallest"));
-}
-
-bool scenario_zips(const char *scenario, const char *key)
-{
-	yaml_document_t document;
-	load(scenario, &document);
-	const yaml_node_t *zip = section(&document, "zip"), *swept = member(&document, section(&document, "sweep"), key);
-	bool in_table = swept == NULL && strchr(text_of(zip), '.') != NULL;
-	bool sampled = samples(&document) && is_map(swept) && strcmp(key, searched(&document)) != 0;
-	bool zips = member(&document, zip, key) != NULL || in_table || sampled;
-	yaml_document_delete(&document);
-	return zips;
-}
-
-bool scenario_samples(const char *scenario)
-{
-	yaml_document_t document;
-	load(scenario, &document);
-	bool found = samples(&document);
-	yaml_document_delete(&document);
-	return found;
-}
-
-bool scenario_searches(const char *scenario, struct search_keys *out)
-{
-	yaml_document_t document;
-	load(scenario, &document);
-	const yaml_node_t *search = section(&document, "search"), *condition = member(&document, search, "while");
-	snprintf(out->key, sizeof(out->key), "%s", searched(&document));
-	snprintf(out->written, sizeof(out->written), "%s", condition == NULL ? "completed" : text_of(condition));
-	out->largest = member(&document, search, "largest") != NULL;
-	yaml_document_delete(&document);
+	const char *condition = study_setting(frame, "search.while");
+	out->largest = study_setting(frame, "search.largest")[0] != '\0';
+	snprintf(
+		out->key, sizeof(out->key), "%s", study_setting(frame, out->largest ? "search.largest" : "search.smallest"));
+	snprintf(out->written, sizeof(out->written), "%s", condition[0] == '\0' ? "completed" : condition);
 	return out->key[0] != '\0' && condition_parse(out->written, &out->condition);
 }
 
-/* The i-th entry of a list, or NULL. Anything else is a list with one entry. */
-static const yaml_node_t *entry_at(yaml_document_t *document, const yaml_node_t *list, size_t i)
+/* A level in one spelling. A protocol's caveat follows its name, since every output must state it. */
+static char *shown_level(const struct factor *factor, const struct frame *frame, size_t row)
 {
-	if (list == NULL || list->type != YAML_SEQUENCE_NODE) {
-		return i == 0 ? list : NULL;
+	const char *level = factor->levels[factor->of_row[row]], *caveat = frame_setting(frame, row, "protocol.caveat");
+	const struct spelled spelled = value_spelled(factor->key, level);
+	if (strcmp(factor->name, "protocol") != 0 || caveat[0] == '\0') {
+		return memory_copy_text(frame->settings == NULL ? level : spelled.text); /* a CSV file keeps its words */
 	}
-	const yaml_node_item_t *items = list->data.sequence.items.start;
-	return i < (size_t)(list->data.sequence.items.top - items) ? yaml_document_get_node(document, items[i]) : NULL;
+	char shown[CELL_TEXT_MAX] = "";
+	const size_t n = strcspn(spelled.text, ",}");
+	text_append(shown, sizeof(shown), "%.*s (%s)%s", (int)n, spelled.text, caveat, spelled.text + n);
+	return memory_copy_text(shown);
 }
 
-static void read_texts(yaml_document_t *document, const yaml_node_t *list, size_t most, struct panel_texts *out)
+void factor_read_settings(struct factor *factor, const struct frame *frame)
 {
-	for (out->n = 0; out->n < most && entry_at(document, list, out->n) != NULL; out->n++) {
-		snprintf(out->texts[out->n], PANEL_TEXT, "%s", text_of(entry_at(document, list, out->n)));
-	}
-}
-
-size_t scenario_panels(const char *scenario, struct study_panel out[STUDY_PANELS_MAX])
-{
-	yaml_document_t document;
-	load(scenario, &document);
-	size_t n = 0;
-	for (; n < STUDY_PANELS_MAX; n++) {
-		const yaml_node_t *map = entry_at(&document, section(&document, "panels"), n);
-		struct study_panel *panel = &out[n];
-		read_texts(&document, member(&document, map, "kpi"), 2, &panel->kpis);
-		if (panel->kpis.n == 0) {
-			break;
-		}
-		read_texts(&document, member(&document, map, "by"), PANEL_ENTRIES, &panel->by);
-		read_texts(&document, member(&document, map, "where"), PANEL_ENTRIES, &panel->where);
-		snprintf(panel->title, PANEL_TEXT, "%s", text_of(member(&document, map, "title")));
-		snprintf(panel->x, PANEL_TEXT, "%s", text_of(member(&document, map, "x")));
-		snprintf(panel->along, PANEL_TEXT, "%s", text_of(member(&document, map, "along")));
-		snprintf(panel->marks, PANEL_TEXT, "%s", panel->kpis.n > 1 ? "" : text_of(member(&document, map, "marks")));
-		snprintf(panel->log, PANEL_TEXT, "%s", text_of(member(&document, map, "log")));
-	}
-	yaml_document_delete(&document);
-	return n;
-}
-
-void scenario_title(const char *scenario, char out[PANEL_TEXT])
-{
-	yaml_document_t document;
-	load(scenario, &document);
-	snprintf(out, PANEL_TEXT, "%s", text_of(section(&document, "title")));
-	yaml_document_delete(&document);
-}
-
-const char *frame_scenario(const struct frame *frame)
-{
-	const char *scenario = frame->file == NULL ? NULL : results_header(frame->file)->scenario;
-	return scenario == NULL ? "" : scenario;
-}
-
-/* Copies the value at a dotted path of a YAML text. */
-static void read_path(const char *text, const char *path, char out[LABEL_MAX])
-{
-	yaml_document_t document;
-	load(text, &document);
-	const yaml_node_t *node = yaml_document_get_root_node(&document);
-	for (size_t n; node != NULL && *path != '\0'; path += n + (path[n] == '.')) {
-		char word[LABEL_MAX];
-		n = strcspn(path, ".");
-		snprintf(word, sizeof(word), "%.*s", (int)n, path);
-		if (node->type == YAML_SEQUENCE_NODE) {
-			const yaml_node_item_t *items = node->data.sequence.items.start;
-			size_t i = strtoul(word, NULL, 10), n_items = (size_t)(node->data.sequence.items.top - items);
-			node = i < n_items ? yaml_document_get_node(&document, items[i]) : NULL;
-		} else if (is_map(node) || strcmp(word, "kind") != 0) { /* a name alone is a kind */
-			node = member(&document, node, word);
+	char key[SETTING_KEY_BYTES];
+	snprintf(key, sizeof(key), "is_zipped.%s", factor->key);
+	factor->zipped = study_setting(frame, key)[0] != '\0';
+	snprintf(factor->name, sizeof(factor->name), "%.*s", LABEL_MAX - 1, key_spelled(factor->key).text);
+	factor->shown = memory_zeroed(factor->n_levels, sizeof(*factor->shown));
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (factor->shown[factor->of_row[row]] == NULL) {
+			factor->shown[factor->of_row[row]] = shown_level(factor, frame, row);
 		}
 	}
-	snprintf(out, LABEL_MAX, "%s", text_of(node));
-	yaml_document_delete(&document);
 }
 
-void key_values_init(struct key_values *values, const struct frame *frame, const char *path)
+/* Reads a list, or a single text as a list of one. */
+static void read_texts(const struct frame *frame, const char *panel, const char *name, struct panel_texts *out)
 {
-	const struct factor *swept = NULL; /* the longest swept key that contains the path */
-	size_t length = 0;
-	for (const struct factor *factor = frame->factors; factor < frame->factors + frame->n_factors; factor++) {
-		size_t n = strlen(factor->key);
-		if (n > length && strncmp(factor->key, path, n) == 0 && (path[n] == '\0' || path[n] == '.')) {
-			swept = factor;
-			length = n;
+	char key[SETTING_KEY_BYTES];
+	for (out->n = 0; out->n < PANEL_ENTRIES; out->n++) {
+		snprintf(key, sizeof(key), "%s.%s", panel, name);
+		if (out->n > 0 || study_setting(frame, key)[0] == '\0') {
+			text_append(key, sizeof(key), ".%zu", out->n);
+		}
+		if (snprintf(out->texts[out->n], PANEL_TEXT, "%s", study_setting(frame, key)) == 0) {
+			return;
 		}
 	}
-	*values = (struct key_values){
-		swept == NULL ? NULL : swept->of_row, memory_zeroed(swept == NULL ? 1 : swept->n_levels, LABEL_MAX)};
-	if (swept == NULL) {
-		read_path(frame_scenario(frame), path, values->texts[0]);
+}
+
+static void read_text(const struct frame *frame, const char *panel, const char *name, char out[PANEL_TEXT])
+{
+	struct panel_texts list;
+	read_texts(frame, panel, name, &list);
+	out[0] = '\0';
+	for (size_t i = 0; i < list.n; i++) {
+		text_append(out, PANEL_TEXT, "%s%s", i > 0 ? "," : "", list.texts[i]);
 	}
-	for (size_t level = 0; swept != NULL && level < swept->n_levels; level++) {
-		read_path(swept->levels[level], path + length + (path[length] == '.'), values->texts[level]);
+}
+
+static bool read_panel(const struct frame *frame, const char *key, struct study_panel *panel)
+{
+	read_texts(frame, key, "kpi", &panel->kpis);
+	read_texts(frame, key, "by", &panel->by);
+	read_texts(frame, key, "where", &panel->where);
+	read_text(frame, key, "title", panel->title);
+	read_text(frame, key, "x", panel->x);
+	read_text(frame, key, "along", panel->along);
+	read_text(frame, key, "marks", panel->marks);
+	read_text(frame, key, "log", panel->log);
+	read_text(frame, key, "bound", panel->bound);
+	return panel->kpis.n == 1 || (panel->kpis.n == 2 && panel->marks[0] == '\0');
+}
+
+size_t frame_panels(const struct frame *frame, struct study_panel out[STUDY_PANELS_MAX])
+{
+	if (read_panel(frame, "panels", &out[0])) { /* a single panel needs no list */
+		return 1;
 	}
-}
-
-void key_values_finish(struct key_values *values)
-{
-	free(values->texts);
-}
-
-const char *key_value(const struct key_values *values, size_t row)
-{
-	return values->texts[values->of_row == NULL ? 0 : values->of_row[row]];
-}
-
-/* 0: the value is no number, such as `none`. */
-static double key_count(const struct key_values *values, size_t row)
-{
-	return strtod(key_value(values, row), NULL);
+	for (size_t n = 0;; n++) {
+		char key[32];
+		snprintf(key, sizeof(key), "panels.%zu", n);
+		if (n == STUDY_PANELS_MAX || !read_panel(frame, key, &out[n])) {
+			return n;
+		}
+	}
 }
 
 bool frame_samples_clients(const struct frame *frame, const bool *used)
 {
-	struct key_values populations;
 	bool any = false;
-	key_values_init(&populations, frame, "workload.population");
 	for (size_t row = 0; row < frame->n_rows && !any; row++) {
-		any = (used == NULL || used[row]) && key_count(&populations, row) > 0;
+		any = (used == NULL || used[row]) && strtod(frame_setting(frame, row, "workload.population"), NULL) > 0;
 	}
-	key_values_finish(&populations);
 	return any;
 }
 
-struct rounded {
-	double share, n_attackers, n_candidates; /* n_candidates is 0 if a table sets their number */
-};
-
 /* The distinct shares that are rounded. */
 struct roundings {
-	struct rounded list[ROUNDED_LISTED_MAX + 1], furthest;
+	char list[ROUNDED_LISTED_MAX + 1][LABEL_MAX], furthest[LABEL_MAX]; /* "40 % is 2 of 6" */
 	size_t n;
+	double largest_error;
 	bool of_validators, of_clients;
 };
 
-static double rounding_error(const struct rounded *it)
+/* False: the row has no attack with this number. */
+static bool add_rounding(struct roundings *all, const struct frame *frame, size_t row, size_t attack)
 {
-	return it->n_candidates > 0 ? fabs(it->n_attackers / it->n_candidates - it->share) : 0;
-}
-
-/* `n_seen` is the number of attackers that the run records for this attack, or NaN. */
-static void add_rounding(
-	struct roundings *all, const char *fraction, double n_candidates, double n_seen, bool of_clients)
-{
-	struct rounded it = {strtod(fraction, NULL) / (strchr(fraction, '%') != NULL ? 100 : 1), n_seen, n_candidates};
-	if (n_candidates > 0) {
-		it.n_attackers = floor(it.share * it.n_candidates + .5 + 1e-9); /* as in attack_count */
-	}
-	if (n_candidates > 0 ? !(rounding_error(&it) > SHARE_EXACT) : !(it.share > 0 && it.share < 1)) {
-		return;
+	char part[32], kind[48], fraction[48], words[LABEL_MAX];
+	snprintf(part, sizeof(part), "attacks.%zu", attack);
+	snprintf(kind, sizeof(kind), "%s.kind", part);
+	snprintf(fraction, sizeof(fraction), "%s.fraction", part);
+	const bool of_clients = frame_has_fact(frame, row, part, FACT_BY_CLIENTS);
+	const char *candidates = of_clients ? "workload.population" : "validators",
+			   *text = frame_setting(frame, row, fraction);
+	const double share = strtod(text, NULL) / (strchr(text, '%') != NULL ? 100 : 1);
+	const double n = strtod(frame_setting(frame, row, candidates), NULL); /* 0 if an older file lacks it */
+	const double n_attackers = floor(share * n + .5 + 1e-9);              /* as in attack_count */
+	const double error = n > 0 ? fabs(n_attackers / n - share) : fmin(share, 1 - share);
+	if (error <= SHARE_EXACT ||
+		!(settings_vary(frame->settings, fraction) || settings_vary(frame->settings, candidates))) {
+		return frame_setting(frame, row, kind)[0] != '\0';
 	}
 	all->of_clients |= of_clients;
 	all->of_validators |= !of_clients;
-	all->furthest = rounding_error(&it) > rounding_error(&all->furthest) ? it : all->furthest;
-	for (size_t i = 0; i < all->n; i++) {
-		if (all->list[i].share == it.share && all->list[i].n_candidates == it.n_candidates &&
-			all->list[i].n_attackers == it.n_attackers) {
-			return;
-		}
+	snprintf(words, sizeof(words), "%.4g %% is %.7g of %.7g", 100 * share, n_attackers, n);
+	if (error > all->largest_error) {
+		all->largest_error = error;
+		memcpy(all->furthest, words, LABEL_MAX);
 	}
-	if (all->n <= ROUNDED_LISTED_MAX && it.n_attackers >= 0) {
-		all->list[all->n++] = it;
+	size_t i = 0;
+	while (i < all->n && strcmp(all->list[i], words) != 0) {
+		i++;
 	}
-}
-
-static void add_roundings_of_attack(struct roundings *all, const struct frame *frame, const bool *used, int attack,
-	const struct key_values *validators, const struct key_values *populations)
-{
-	struct key_values fractions, kinds, others, tables;
-	char path[40];
-	snprintf(path, sizeof(path), "attacks.%d.fraction", attack);
-	key_values_init(&fractions, frame, path);
-	snprintf(path, sizeof(path), "attacks.%d.kind", attack);
-	key_values_init(&kinds, frame, path);
-	key_values_init(&others, frame, "attacks.1.kind");
-	key_values_init(&tables, frame, "workload.data");
-	double *attackers = memory_zeroed(frame->n_rows, sizeof(*attackers));
-	frame_values(frame, "attackers", attackers);
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		enum attack_makers makers = MAKERS_VALIDATORS;
-		if (key_count(populations, row) > 0) {
-			makers = caveat_makers_of == NULL ? MAKERS_UNKNOWN : caveat_makers_of(key_value(&kinds, row));
-		}
-		const struct key_values *candidates = makers == MAKERS_CLIENTS ? populations : validators;
-		const bool swept = fractions.of_row != NULL || candidates->of_row != NULL ||
-			(tables.of_row != NULL && key_count(candidates, row) == 0);
-		if (swept && makers != MAKERS_UNKNOWN && (used == NULL || used[row])) {
-			const double n_seen = key_value(&others, row)[0] == '\0' ? attackers[row] : NAN;
-			add_rounding(all, key_value(&fractions, row), key_count(candidates, row), n_seen, makers == MAKERS_CLIENTS);
-		}
+	if (i == all->n && i <= ROUNDED_LISTED_MAX && n > 0) {
+		memcpy(all->list[all->n++], words, LABEL_MAX);
 	}
-	free(attackers);
-	key_values_finish(&tables);
-	key_values_finish(&others);
-	key_values_finish(&kinds);
-	key_values_finish(&fractions);
+	return true;
 }
 
 void frame_rounded_shares(const struct frame *frame, const bool *used, char *out, size_t size)
 {
 	struct roundings all = {.n = 0};
-	struct key_values validators, populations;
-	key_values_init(&validators, frame, "validators");
-	key_values_init(&populations, frame, "workload.population");
-	for (int i = 0; i < ROUNDED_ATTACKS_MAX && schema_find(frame->schema, "attackers") >= 0; i++) {
-		add_roundings_of_attack(&all, frame, used, i, &validators, &populations);
-	}
-	key_values_finish(&populations);
-	key_values_finish(&validators);
-	const bool many = all.n > ROUNDED_LISTED_MAX;
-	const size_t n = many ? all.furthest.n_candidates > 0 : all.n;
-	const bool any = all.of_validators || all.of_clients;
-	snprintf(out, size, "%s%s%s%s", !any ? "" : "Shares of attackers are rounded to whole ",
-		all.of_validators ? "validators" : "", all.of_validators && all.of_clients ? " and " : "",
-		all.of_clients ? "clients" : "");
-	for (size_t i = 0; i < n; i++) {
-		const struct rounded *it = many ? &all.furthest : &all.list[i];
-		const char *first = many ? ". In the furthest case, " : ": ";
-		text_append(out, size, "%s%.4g %% is %.0f", i == 0 ? first : ", ", 100 * it->share, it->n_attackers);
-		if (it->n_candidates > 0) {
-			text_append(out, size, " of %.0f", it->n_candidates);
-		} else {
-			text_append(out, size, " attacker%s", it->n_attackers == 1 ? "" : "s");
+	for (size_t row = 0, point = SIZE_MAX; row < frame->n_rows; row++) {
+		if ((used == NULL || used[row]) && point_number(frame, row) != point) {
+			point = point_number(frame, row);
+			for (size_t attack = 0; add_rounding(&all, frame, row, attack); attack++) {
+			}
 		}
 	}
-	text_append(out, size, "%s", any ? "." : "");
+	out[0] = '\0';
+	if (!all.of_validators && !all.of_clients) {
+		return;
+	}
+	text_append(out, size, "Shares of attackers are rounded to whole %s%s%s", all.of_validators ? "validators" : "",
+		all.of_validators && all.of_clients ? " and " : "", all.of_clients ? "clients" : "");
+	for (size_t i = 0; i < all.n && all.n <= ROUNDED_LISTED_MAX; i++) {
+		text_append(out, size, "%s%s", i == 0 ? ": " : ", ", all.list[i]);
+	}
+	text_append(out, size, all.n > ROUNDED_LISTED_MAX ? ". In the furthest case, %s." : ".", all.furthest);
 }
 
 uint32_t frame_zipped_keys(const struct frame *frame)
@@ -360,7 +234,7 @@ static bool has_many_numbers(const struct factor *factor)
 
 bool frame_is_scattered(const struct frame *frame)
 {
-	bool scattered = frame_zipped_keys(frame) != 0 && scenario_samples(frame_scenario(frame));
+	bool scattered = frame_zipped_keys(frame) != 0 && frame_samples(frame);
 	for (size_t a = 0; a < frame->n_factors; a++) {
 		for (size_t b = 0; b < a && !scattered; b++) {
 			scattered = has_many_numbers(&frame->factors[a]) && has_many_numbers(&frame->factors[b]) &&

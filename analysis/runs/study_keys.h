@@ -1,10 +1,12 @@
-/* What the scenario of a result says about its swept keys: which ones vary together, are sampled, or are searched. */
+/* What the stored settings of a result (results/settings.h) say about its points and its swept keys. */
 #ifndef ANALYSIS_STUDY_KEYS_H
 #define ANALYSIS_STUDY_KEYS_H
 
 #include "frame.h"
 
 #include "base/condition.h"
+#include "base/spelling.h"
+#include "results/settings.h"
 
 struct search_keys {
 	char key[256];
@@ -13,11 +15,19 @@ struct search_keys {
 	char written[160]; /* the condition */
 };
 
-/* The frame's scenario; "" if it is not from one result file. */
-const char *frame_scenario(const struct frame *frame);
+/* The resolved value of a dotted key in a row, such as "10 ms"; "": it has none. A plugin's name is under `kind`. */
+const char *frame_setting(const struct frame *frame, size_t row, const char *key);
+/* The value of a key that belongs to no point, such as `title` or `panels.0.x`; "": it has none. */
+const char *study_setting(const struct frame *frame, const char *key);
+/* Does a part, such as "protocol" or "attacks.0", have this fact in a row? */
+bool frame_has_fact(const struct frame *frame, size_t row, const char *part, const char *fact);
+
 /* False: the scenario has no search. */
-bool scenario_searches(const char *scenario, struct search_keys *out);
-bool scenario_samples(const char *scenario);
+bool frame_searches(const struct frame *frame, struct search_keys *out);
+bool frame_samples(const struct frame *frame);
+
+/* Sets `name`, `zipped` and `shown` of a factor with levels. */
+void factor_read_settings(struct factor *factor, const struct frame *frame);
 
 #define STUDY_PANELS_MAX 6
 #define PANEL_ENTRIES 16
@@ -28,27 +38,14 @@ struct panel_texts {
 	char texts[PANEL_ENTRIES][PANEL_TEXT];
 };
 
-/* An entry of `panels`; a text that is not given is "". */
+/* An entry of `panels`; a text that is not given is "". Commas separate the keys of `x`. */
 struct study_panel {
-	char title[PANEL_TEXT], x[PANEL_TEXT], along[PANEL_TEXT], marks[PANEL_TEXT], log[PANEL_TEXT];
+	char title[PANEL_TEXT], x[PANEL_TEXT], along[PANEL_TEXT], marks[PANEL_TEXT], log[PANEL_TEXT], bound[PANEL_TEXT];
 	struct panel_texts kpis, by, where; /* there are one or two KPIs */
 };
 
 /* Returns the number of panels. */
-size_t scenario_panels(const char *scenario, struct study_panel out[STUDY_PANELS_MAX]);
-void scenario_title(const char *scenario, char out[PANEL_TEXT]);
-
-/* The values of any key of the scenario in the runs of a frame, whether it is swept, part of a swept value, or fixed. */
-struct key_values {
-	const size_t *of_row; /* the index of each row's text; NULL: all have the first */
-	char (*texts)[LABEL_MAX];
-};
-
-/* `path` is dotted. The value of a plugin is its kind, and that of a key that is not given is "". O(length of the scenario
- * and of the swept values). */
-void key_values_init(struct key_values *values, const struct frame *frame, const char *path);
-void key_values_finish(struct key_values *values);
-const char *key_value(const struct key_values *values, size_t row);
+size_t frame_panels(const struct frame *frame, struct study_panel out[STUDY_PANELS_MAX]);
 
 /* Does one of these rows have a population of clients? `used` NULL: all rows. */
 bool frame_samples_clients(const struct frame *frame, const bool *used);

@@ -334,11 +334,11 @@ static bool ranks_keys(const struct compare_request *request, const struct frame
 	bool plain = request->instead == INSTEAD_NOTHING && request->n_by == 0 && request->worst_over == NULL &&
 		request->against == NULL && !request->full;
 	struct search_keys search;
-	if (!plain || scenario_searches(frame_scenario(frame), &search)) {
+	if (!plain || frame_searches(frame, &search)) {
 		return request->instead == INSTEAD_INFLUENCE;
 	}
 	/* Programs get the comparisons of a `zip`, whatever its points are. */
-	return (request->format == COMPARE_TABLES || scenario_samples(frame_scenario(frame))) && frame_is_scattered(frame);
+	return (request->format == COMPARE_TABLES || frame_samples(frame)) && frame_is_scattered(frame);
 }
 
 /* A `zip` whose keys cannot be ranked is compared instead, unless the request asks for the ranking. */
@@ -346,8 +346,7 @@ static int print_ranking(struct kpi_data *data, double *values, FILE *out, struc
 {
 	frame_leave_out_unsafe(&data->frame, data->kpi, values);
 	int status = influence_print(data, out, error);
-	if (status == DONE || data->request->instead == INSTEAD_INFLUENCE ||
-		scenario_samples(frame_scenario(&data->frame))) {
+	if (status == DONE || data->request->instead == INSTEAD_INFLUENCE || frame_samples(&data->frame)) {
 		return status;
 	}
 	frame_values(&data->frame, data->kpi, values);

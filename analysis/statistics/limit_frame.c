@@ -11,7 +11,7 @@
 bool asks_for_limit(const struct frame *runs, const char *kpi)
 {
 	struct search_keys search;
-	return (kpi == NULL || strcmp(kpi, LIMIT_KPI) == 0) && scenario_searches(frame_scenario(runs), &search);
+	return (kpi == NULL || strcmp(kpi, LIMIT_KPI) == 0) && frame_searches(runs, &search);
 }
 
 /* Copies the columns of the runs without the searched key and the KPIs, and writes their places to `copied`. The limit
@@ -19,8 +19,8 @@ bool asks_for_limit(const struct frame *runs, const char *kpi)
 static void add_columns(struct run_table *table, const struct limits *limits, size_t copied[RUN_COLUMNS_MAX])
 {
 	const struct frame *runs = limits->frame;
-	const char *names[RUN_COLUMNS_MAX] = {"run", "replication", "seed"};
-	size_t n = 3;
+	const char *names[RUN_COLUMNS_MAX] = {"run", "replication", "point", "seed"};
+	size_t n = 4;
 	for (size_t f = 0; f < runs->n_factors; f++) {
 		if (&runs->factors[f] != limits->factor) {
 			names[n++] = runs->factors[f].key;
@@ -65,7 +65,7 @@ bool limit_frame_open(struct frame *frame, const struct frame *runs, const char 
 {
 	struct limits limits;
 	*frame = (struct frame){0};
-	if (!limits_init(&limits, runs, frame_scenario(runs), where, n_where, error)) {
+	if (!limits_init(&limits, runs, where, n_where, error)) {
 		return false;
 	}
 	struct run_table *table = memory_zeroed(1, sizeof(*table));
@@ -76,6 +76,7 @@ bool limit_frame_open(struct frame *frame, const struct frame *runs, const char 
 	}
 	limits_finish(&limits);
 	*frame = (struct frame){.file = runs->file,
+		.settings = runs->settings,
 		.table = table,
 		.schema = &table->schema,
 		.runs = &table->block,

@@ -218,14 +218,14 @@ int limits_print(
 	const struct frame *frame, const struct compare_request *request, FILE *out, struct results_error *error)
 {
 	struct limits limits;
-	if (!scenario_searches(frame_scenario(frame), &limits.search)) {
+	if (!frame_searches(frame, &limits.search)) {
 		snprintf(error->text, sizeof(error->text), COMPARE_NEEDS_KPI);
 		return WRONG_REQUEST;
 	}
-	if (!limits_init(&limits, frame, frame_scenario(frame), request->where, request->n_where, error)) {
+	if (!limits_init(&limits, frame, request->where, request->n_where, error)) {
 		return WRONG_REQUEST;
 	}
-	const bool is_sampled = scenario_samples(frame_scenario(frame));
+	const bool is_sampled = frame_samples(frame);
 	struct results_error unranked = {0};
 	if (request->format == COMPARE_JSON) {
 		struct json json = {out, false};
@@ -257,10 +257,11 @@ int limits_print(
 	return 0;
 }
 
-void limit_table_print(
-	const char *scenario, const struct table_schema *schema, const struct block *runs, struct json *json, FILE *out)
+void limit_table_print(const struct point_settings *settings, const struct table_schema *schema,
+	const struct block *runs, struct json *json, FILE *out)
 {
-	struct frame frame = {.schema = schema,
+	struct frame frame = {.settings = settings,
+		.schema = schema,
 		.runs = runs,
 		.n_rows = runs->n_rows,
 		.row_at = memory_zeroed(runs->n_rows + 1, sizeof(size_t))};
@@ -268,12 +269,9 @@ void limit_table_print(
 		frame.row_at[row] = row;
 	}
 	frame_fill(&frame);
-	for (size_t f = 0; f < frame.n_factors; f++) {
-		frame.factors[f].zipped = scenario_zips(scenario, frame.factors[f].key);
-	}
 	struct limits limits;
 	struct results_error ignored; /* a shard may have no runs */
-	if (limits_init(&limits, &frame, scenario, NULL, 0, &ignored)) {
+	if (limits_init(&limits, &frame, NULL, 0, &ignored)) {
 		if (json != NULL) {
 			print_json(&limits, json);
 		} else {

@@ -123,11 +123,11 @@ static bool selects_whole_bisections(const struct limits *limits, const char *wh
 	return factor != limits->factor && !(factor->zipped && limits->factor->zipped);
 }
 
-bool limits_init(struct limits *limits, const struct frame *frame, const char *scenario, const char *const *where,
-	size_t n_where, struct results_error *error)
+bool limits_init(struct limits *limits, const struct frame *frame, const char *const *where, size_t n_where,
+	struct results_error *error)
 {
 	*limits = (struct limits){.frame = frame};
-	int key = scenario_searches(scenario, &limits->search) ? frame_factor(frame, limits->search.key) : -1;
+	int key = frame_searches(frame, &limits->search) ? frame_factor(frame, limits->search.key) : -1;
 	if (key < 0 || frame->n_rows == 0) {
 		snprintf(error->text, sizeof(error->text), "the file has no runs of a `search`");
 		return false;

@@ -36,8 +36,8 @@ struct limits {
 
 /* False, with `error`: the runs are not those of a search, or the n_where conditions `where` have removed some runs of a
  * bisection. O(rows log rows). */
-bool limits_init(struct limits *limits, const struct frame *frame, const char *scenario, const char *const *where,
-	size_t n_where, struct results_error *error);
+bool limits_init(struct limits *limits, const struct frame *frame, const char *const *where, size_t n_where,
+	struct results_error *error);
 void limits_finish(struct limits *limits);
 
 /* The largest `hidden_overload` of all settings. */

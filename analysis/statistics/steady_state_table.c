@@ -87,8 +87,6 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 	items.arrived = (size_t)schema_find(items.schema, "arrived_s");
 	items.decided = (size_t)schema_find(items.schema, "decided_s");
 	struct grid rows = {0};
-	struct key_values bundles;
-	key_values_init(&bundles, frame, "workload.bundle");
 	size_t n_rows = items.block->n_rows, n = 0;
 	double *values = memory_zeroed(2 * n_rows, sizeof(*values)), *arrived = values + n_rows;
 	for (size_t row = 0; row < n_rows; row++) {
@@ -101,12 +99,12 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 		bool last = row + 1 == n_rows || block_get(items.block, items.schema, row + 1, items.run).integer != run;
 		if (last && frame_row(frame, run) != SIZE_MAX) {
 			struct steady_run steady = run_of(run, values, arrived, n);
-			add_run(&steady, fmax(1, strtod(key_value(&bundles, frame_row(frame, run)), NULL)), &rows);
+			add_run(
+				&steady, fmax(1, strtod(frame_setting(frame, frame_row(frame, run), "workload.bundle"), NULL)), &rows);
 		}
 		n = last ? 0 : n;
 	}
 	free(values);
-	key_values_finish(&bundles);
 	if (json) {
 		struct json document = {out, false};
 		json_begin(&document, NULL, '{');

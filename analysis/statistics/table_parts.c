@@ -165,7 +165,7 @@ static void print_missing(const struct kpi_data *data, FILE *out)
 void print_run_notes(const struct kpi_data *data, FILE *out)
 {
 	struct search_keys search;
-	if (scenario_searches(frame_scenario(&data->frame), &search)) {
+	if (frame_searches(&data->frame, &search)) {
 		fputs(
 			"A search runs a value only in the replications that need it, so means near a limit can be biased. Without "
 			"--kpi, `synod stats` prints the limits.\n",

@@ -5,6 +5,7 @@
 #include "base/param_kind.h"
 #include "protocols/questions.h"
 #include "base/quantity.h"
+#include "scenarios/as_data.h"
 #include "workloads/workload.h"
 
 #include <math.h>
@@ -147,21 +148,12 @@ static void print_free_processors(const struct summary *summary, FILE *out)
 static bool has_waiting_clients(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run->limit.waits_for_clients;
-}
-
-/* The text ends with the defaults, where the key is `auto`. */
-static bool sets_client_timeout(const char *text)
-{
-	static const char key[] = "client_timeout: ";
-	const char *at = strstr(text, key);
-	return at != NULL && strncmp(at + strlen(key), "auto", 4) != 0;
+	return run->limit.waits_for_clients && scenario_leaves_auto(summary->file, point, "workload.client_timeout");
 }
 
 static void print_waiting_clients(const struct summary *summary, FILE *out)
 {
-	bool is_default = !sets_client_timeout(scenario_text(summary->file));
-	size_t n = is_default ? summary_begin_note(summary, has_waiting_clients, NULL, out) : 0;
+	const size_t n = summary_begin_note(summary, has_waiting_clients, NULL, out);
 	if (n == 0) {
 		return;
 	}

@@ -5,6 +5,7 @@
 #include "summary_runs.h"
 
 #include "base/memory.h"
+#include "base/spelling.h"
 #include "scenarios/study.h"
 
 #include <assert.h>
@@ -99,10 +100,11 @@ static size_t lower_end(const struct naming *naming, size_t key, const bool *use
 /* "raft or pbft", "validators 7 and above". Names of protocols need no key. */
 static void print_values(const struct naming *naming, size_t key, const bool *used)
 {
-	const char *name = scenario_swept_key(naming->summary->file, key);
+	const struct spelled spelled = key_spelled(scenario_swept_key(naming->summary->file, key));
+	const char *name = spelled.text;
 	size_t least = lower_end(naming, key, used), n = 0;
 	if (least != SIZE_MAX) {
-		fprintf(naming->out, "%s %s and above", name, value_of(naming, key, least).text);
+		fprintf(naming->out, "%s %s and above", name, value_spelled(name, value_of(naming, key, least).text).text);
 		return;
 	}
 	for (size_t p = 0; p < naming->n_points; p++) {
@@ -115,7 +117,7 @@ static void print_values(const struct naming *naming, size_t key, const bool *us
 		} else if (strcmp(name, "protocol") != 0 || strcmp(text, "none") == 0 || !isalpha((unsigned char)text[0])) {
 			fprintf(naming->out, "%s ", name);
 		}
-		fputs(text, naming->out);
+		fputs(value_spelled(name, text).text, naming->out);
 	}
 	if (n > VALUES_MAX) {
 		fprintf(naming->out, " or %zu more", n - VALUES_MAX);

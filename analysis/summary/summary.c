@@ -25,6 +25,7 @@ struct summary *summary_create(const struct scenario_file *file, const struct ru
 	struct summary *summary = memory_zeroed(1, sizeof(*summary));
 	summary->file = file;
 	summary->schemas = schemas;
+	summary->settings = settings_of_scenario(file, SETTINGS_FOR_SUMMARY);
 	summary->n_points = scenario_n_points(file);
 	summary->n_replications = (size_t)scenario_point(file, 0)->replications;
 	summary->runs = memory_zeroed(summary->n_points * summary->n_replications, sizeof(*summary->runs));
@@ -35,6 +36,7 @@ struct summary *summary_create(const struct scenario_file *file, const struct ru
 
 void summary_destroy(struct summary *summary)
 {
+	settings_destroy(summary->settings);
 	arena_finish(&summary->texts);
 	free(summary->values);
 	free(summary->runs);

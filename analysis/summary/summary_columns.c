@@ -3,6 +3,7 @@
 
 #include "attacks/choose.h"
 #include "base/facts.h"
+#include "base/spelling.h"
 #include "workloads/app.h"
 
 #include <assert.h>
@@ -174,7 +175,7 @@ void summary_note_unseen(const struct summary *summary, const struct summary_col
 			}
 			if (n == 0) {
 				fprintf(out, "\nnote: `%s` changes none of the table's KPIs, but others, which `--kpi` shows: ",
-					scenario_swept_key(summary->file, k));
+					key_spelled(scenario_swept_key(summary->file, k)).text);
 			}
 			fputs(n > 0 ? ", " : "", out);
 			fputs(n++ < NAMES_LISTED ? kpis->kpis[i]->name : "...", out);

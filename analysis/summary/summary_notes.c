@@ -495,3 +495,15 @@ void summary_notes(const struct summary *summary, FILE *out)
 	summary_point_notes(summary, has_too_many_attackers, write_attackers, NULL, out);
 	comparison_notes(summary, out);
 }
+
+void summary_usual_notes(const struct summary *summary, FILE *out)
+{
+	struct summary usual = *summary;
+	usual.chosen.n = 0;
+	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
+		struct summary_columns columns;
+		summary_find_columns(&usual, &columns);
+		summary_note_unseen(&usual, &columns, out);
+	}
+	summary_notes(&usual, out);
+}

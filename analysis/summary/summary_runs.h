@@ -3,6 +3,7 @@
 #define CLI_SUMMARY_RUNS_H
 
 #include "bottleneck_notes.h"
+#include "lab/point_settings.h"
 #include "sim/arena.h"
 #include "summary/summary.h"
 
@@ -27,6 +28,7 @@ struct run_values {
 struct summary {
 	const struct scenario_file *file;
 	const struct run_schemas *schemas;
+	struct point_settings *settings;
 	size_t n_points, n_replications;
 	struct run_values *runs;
 	double *values; /* by run and KPI */
@@ -95,6 +97,8 @@ void note_range_print(struct note_range range, const char *unit, FILE *out);
 
 /* Prints notes on ties, and on reports that a quorum leaves out. */
 void vote_notes(const struct summary *summary, FILE *out);
+/* Prints the notes on the parts of the scenario that have changed nothing. */
+void summary_idle_notes(const struct summary *summary, FILE *out);
 /* Is a key, such as "attacks.0", among a run's `idle_parts`? */
 bool lists_part(const char *idle_parts, const char *key);
 /* The first completed run that leaves a validator behind; NULL: there is none. */

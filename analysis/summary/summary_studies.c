@@ -52,7 +52,7 @@ void summary_print_limits(const struct summary *summary, struct json *json, FILE
 			append_run(summary, i, cells, &rows);
 		}
 	}
-	limit_table_print(scenario_text(summary->file), schema, &rows, json, out);
+	limit_table_print(summary->settings, schema, &rows, json, out);
 	block_finish(&rows);
 	free(cells);
 }

@@ -44,13 +44,13 @@ KPI_IS(rmse, sqrt(mean_of(run->lab, squared)))
 KPI_IS(corruption_rate, mean_of(run->lab, is_corrupted))
 
 const struct kpi_table accuracy_kpis = {
-	.kpis = (const struct kpi[]){{KPI(VALUE, "mae", "mean absolute error", mae), .unit = UNIT_OF_VALUES,
-									 .shown = {.heading = "mae", .decimals = 4},
+	.kpis = (const struct kpi[]){{KPI(VALUE, "mae", "mean absolute error", mae), .importance = KPI_OUTCOME,
+									 .unit = UNIT_OF_VALUES, .shown = {.heading = "mae", .decimals = 4},
 									 .help = "mean absolute error of the decided values"},
 		{KPI(VALUE, "rmse", "root mean square error", rmse), .unit = UNIT_OF_VALUES,
 			.help = "root mean squared error of the decided values"},
-		{KPI(SHARE, "corruption_rate", "corrupted decisions", corruption_rate), .share_of = "decided",
-			.shown = {.heading = "corrupted", .decimals = 4},
+		{KPI(SHARE, "corruption_rate", "corrupted decisions", corruption_rate), .importance = KPI_OUTCOME,
+			.share_of = "decided", .shown = {.heading = "corrupted", .decimals = 4},
 			.help =
 				"share of decisions with abs(value - truth) > tolerance * abs(truth); `vector`: the error must also "
 				"exceed three standard deviations of a validator's noise, and in `readings` `max_error`. A vector is judged by "

@@ -314,7 +314,7 @@ const struct kpi_table outage_kpis = {
 				.shown = {.heading = "outage ms", .scale = 1e3, .decimals = 1}, .shown_with = "outage_from_s",
 				.help =
 					"longest time in which items waited and none was accepted; a stall lasts as for `availability`"},
-			{KPI(TIME, "recovered_s", "time until service is back", recovered),
+			{KPI(TIME, "recovered_s", "time until service is back", recovered), .importance = KPI_SERVICE,
 				.help = "for each fault, the longest outage between its beginning and the time when each validator has "
 						"led three times; mean over the faults that caused an outage"},
 			{KPI(TIME, "recovery_s", "time to recover", recovery),

@@ -14,8 +14,8 @@ OF_RARITY(reached, real_nan())
 const struct kpi_table rarity_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(VALUE, "rare_probability", "probability of the rare event", probability), .unit = "probability",
-				.shown = {.heading = "rare", .decimals = -3},
+			{KPI(VALUE, "rare_probability", "probability of the rare event", probability), .importance = KPI_OUTCOME,
+				.unit = "probability", .shown = {.heading = "rare", .decimals = -3},
 				.help = "probability of `rare.event` in a run of the scenario, estimated without bias by multilevel "
 						"splitting; average it over replications"},
 			{KPI(COUNT, "rare_runs", "runs simulated for the rare event", runs),

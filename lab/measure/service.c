@@ -136,12 +136,12 @@ const struct kpi_table service_kpis = {
 		{KPI(COUNT, "unanswered", "unanswered", unanswered),
 			.shown = {.heading = "unanswered", .decimals = 1, .not_zero = true},
 			.help = "items that arrived but were not accepted by the end; they have no latency"},
-		{KPI(VALUE, "throughput_per_s", "throughput", throughput), .unit = "1/s", .more_is_better = true,
-			.shown = {.heading = "items/s", .decimals = 1},
+		{KPI(VALUE, "throughput_per_s", "throughput", throughput), .importance = KPI_COST, .unit = "1/s",
+			.more_is_better = true, .shown = {.heading = "items/s", .decimals = 1},
 			.help =
 				"accepted items / time from the first arrival to the last acceptance, or to the run's end if it ends "
 				"in an outage; a stall lasts as for `availability`"},
-		{KPI(TIME, "latency_mean_s", "mean latency", latency_mean),
+		{KPI(TIME, "latency_mean_s", "mean latency", latency_mean), .importance = KPI_SERVICE,
 			.shown = {.heading = "latency ms", .scale = 1e3, .decimals = 3},
 			.help = "mean time from an item's arrival at its client until the client accepts the answer"},
 		{KPI(TIME, "latency_sd_s", "latency, standard deviation", latency_sd),

@@ -37,7 +37,7 @@ const struct kpi_table traffic_kpis = {
 				.help = "messages of the protocol's normal case per instance, without messages to oneself"},
 			{KPI(VALUE, "bytes_per_instance", "traffic per instance", bytes_per_instance), .unit = "bytes",
 				.help = "bytes of the protocol's normal case per instance"},
-			{KPI(VALUE, "messages_per_item", "messages per item", messages_per_item),
+			{KPI(VALUE, "messages_per_item", "messages per item", messages_per_item), .importance = KPI_COST,
 				.shown = {.heading = "msgs/item", .decimals = 2},
 				.help = "messages between validators per decided item"},
 			{KPI(VALUE, "bytes_per_item", "traffic per item", bytes_per_item), .unit = "bytes",

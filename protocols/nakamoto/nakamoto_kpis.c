@@ -107,7 +107,7 @@ static double spread_90(const struct measured *run)
 const struct kpi_table nakamoto_kpis[] = {
 	{
 		.kpis = (const struct kpi[]){NAKAMOTO_KPI_STALE_RATE,
-			{KPI(SHARE, "revenue_share", "attackers' share of blocks", revenue_share),
+			{KPI(SHARE, "revenue_share", "attackers' share of blocks", revenue_share), .importance = KPI_OUTCOME,
 				.shown = {.heading = "revenue", .decimals = 4, .not_zero = true},
 				.help =
 					"attackers' share of the blocks in the final chain, including a withheld branch that is sure to "

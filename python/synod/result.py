@@ -216,6 +216,11 @@ class Result:
         """The scenario, with all defaults."""
         return start(["show", os.fspath(self), "--scenario"]).text
 
+    @property
+    def notes(self) -> list[str]:
+        """The notes of `synod.run`, which the file stores. The column `notes` of `runs` has those of single runs."""
+        return quietly(["show", os.fspath(self), "--notes", *self._common]).splitlines()
+
     def stats(self, kpi: str | None = None, *, by: str | Sequence[str] | None = None, against: Any = None,
               where: Mapping[str, Any] | None = None, worst_over: str | None = None, fit: str | None = None,
               unpaired: bool = False, survival: bool = False, steady: bool = False, theory: bool = False,
@@ -259,6 +264,8 @@ class Result:
             except Error:
                 text = quietly(words, marks=True)
                 self._summary = reworded(text.partition("\n\n")[2] or text)
+                with contextlib.suppress(Error):
+                    self._summary += reworded("".join(f"\nnote: {note}\n" for note in self.notes))
         return self._summary
 
     def _repr_html_(self) -> str:

@@ -274,6 +274,11 @@ void diagnostics_move(struct diagnostics *from, struct diagnostics *to, const ch
 	from->last = NULL;
 }
 
+const char *diagnostics_text(const struct diagnostics *diagnostics, size_t i)
+{
+	return i < diagnostics->n ? diagnostics->all[i].text : NULL;
+}
+
 void diagnostics_note(struct diagnostics *diagnostics, const char *format, ...)
 {
 	if (!diagnostics->last || diagnostics->last->note) {

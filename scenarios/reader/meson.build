@@ -40,6 +40,7 @@ scenarios_sources = files(
   'scenario.c',
   'yaml_syntax_errors.c',
   'normalise_spelling.c',
+  'study_settings.c',
   'sweep.c',
   'sweep_design.c',
   'ranges.c',

@@ -12,8 +12,11 @@
 
 #include <string.h>
 
+#define PATH_BYTES 256
+
 struct printer {
-	struct reader reader; /* for the trees of defaults */
+	const struct setting_visitor *visitor; /* gets the settings instead of `out`; NULL: none */
+	struct reader reader;                  /* for the trees of defaults */
 	struct text out;
 	const void *by_item[2]; /* settings whose `auto` follows each item's number of reports; NULL: none */
 	const void *by_rules;   /* the quorum, if its `auto` also waits for stake or for all reports; otherwise NULL */
@@ -91,6 +94,20 @@ static void add_plugins(
 	}
 }
 
+/* The tree of a plugin, which a scenario may write as the name of a file. */
+static const struct tree *plugin_tree(
+	struct printer *printer, const struct tree *tree, const struct param *param, const struct plugin_value *value)
+{
+	tree = expand_kind(&printer->reader, tree, param->registry);
+	const struct tree *table = as_table(&printer->reader, tree, param->registry);
+	const struct plugin *plugin = value->plugin;
+	if (!table && plugin && tree->kind == TREE_SCALAR && strcmp(tree->text, plugin->name) != 0 &&
+		stated_param(plugin->params)) {
+		table = as_any_table(&printer->reader, tree, param->registry);
+	}
+	return table ? table : tree;
+}
+
 static void add_param(
 	struct printer *printer, const struct tree *map, const struct param *param, const void *settings, unsigned depth)
 {
@@ -110,14 +127,7 @@ static void add_param(
 		indent(printer, depth);
 		add_key(printer, name, strlen(name));
 		if (param->kind == PARAM_PLUGIN) {
-			tree = expand_kind(&printer->reader, tree, param->registry);
-			const struct tree *table = as_table(&printer->reader, tree, param->registry);
-			const struct plugin *plugin = ((const struct plugin_value *)at)->plugin;
-			if (!table && plugin && tree->kind == TREE_SCALAR && strcmp(tree->text, plugin->name) != 0 &&
-				stated_param(plugin->params)) {
-				table = as_any_table(&printer->reader, tree, param->registry);
-			}
-			add_plugin(printer, table ? table : tree, at, depth, false);
+			add_plugin(printer, plugin_tree(printer, tree, param, at), at, depth, false);
 		} else {
 			add_plugins(printer, tree, at, depth);
 		}
@@ -197,6 +207,68 @@ static void add_params(
 	}
 }
 
+static void visit_params(struct printer *printer, const struct tree *map, const struct param *table,
+	const void *settings, const char *prefix);
+
+static void visit_plugin(
+	struct printer *printer, const struct tree *tree, const struct plugin_value *value, const char *path)
+{
+	char key[PATH_BYTES];
+	const size_t length = (size_t)snprintf(key, sizeof(key), "%.200s.kind", path);
+	printer->visitor->visit(printer->visitor->context, key, value->plugin ? value->plugin->name : "none");
+	key[length - strlen("kind")] = '\0';
+	if (value->plugin) {
+		visit_params(printer, tree, defaults_table(&printer->reader, value->plugin), value->settings, key);
+	}
+}
+
+/* Does the setting's `auto` stand for a value that changes within a run? */
+static bool stays_auto(const struct printer *printer, const struct tree *tree, const void *at)
+{
+	const bool varies = at == printer->by_peers || at == printer->by_rules || at == printer->by_members ||
+		at == printer->by_item[0] || at == printer->by_item[1];
+	return varies && tree && tree->kind == TREE_SCALAR && strcmp(tree->text, "auto") == 0;
+}
+
+static void visit_value(
+	struct printer *printer, const struct tree *tree, const struct param *param, const void *at, const char *path)
+{
+	struct text *value = &printer->out;
+	value->n = 0;
+	if (stays_auto(printer, tree, at)) {
+		text_add(value, "auto");
+	} else if (param->kind == PARAM_STRING && *(const char *const *)at) {
+		text_add(value, *(const char *const *)at); /* without quotes */
+	} else {
+		print_value(value, param, tree, at);
+	}
+	printer->visitor->visit(printer->visitor->context, path, value->n > 0 ? value->bytes : "");
+}
+
+static void visit_params(struct printer *printer, const struct tree *map, const struct param *table,
+	const void *settings, const char *prefix)
+{
+	for (const struct param *param = table; param && param->name; param++) {
+		const struct tree *tree = param_tree(map, param);
+		const void *at = (const char *)settings + param->offset;
+		char path[PATH_BYTES];
+		snprintf(path, sizeof(path), "%s%s", prefix, param->name);
+		tree = tree ? tree : default_tree(&printer->reader, param, (struct place){0});
+		if (param->kind == PARAM_PLUGIN) {
+			visit_plugin(printer, tree ? plugin_tree(printer, tree, param, at) : NULL, at, path);
+		} else if (param->kind == PARAM_PLUGINS) {
+			const struct plugin_list *list = at;
+			for (size_t i = 0; i < list->n; i++) {
+				snprintf(path, sizeof(path), "%s%s.%zu", prefix, param->name, i);
+				const bool is_written = tree && tree->kind == TREE_LIST && i < tree->n;
+				visit_plugin(printer, is_written ? tree->values[i] : NULL, &list->values[i], path);
+			}
+		} else if (tree || param->flags & PARAM_REQUIRED) {
+			visit_value(printer, tree, param, at, path);
+		}
+	}
+}
+
 static void add_comment(struct text *out, const struct scenario_file *file, size_t point)
 {
 	const struct sweep *sweep = &file->sweep;
@@ -217,12 +289,13 @@ static bool is_about_unused_gas(const struct scenario *scenario, const char *key
 	return !uses_gas && (strcmp(key, "costs.block_gas") == 0 || strcmp(key, "costs.gas_price") == 0);
 }
 
-static struct text printed(const struct scenario_file *file, size_t point, bool with_unused_gas)
+static struct text printed(
+	const struct scenario_file *file, size_t point, bool with_unused_gas, const struct setting_visitor *visitor)
 {
 	assert(point < file->n_points);
 	struct arena arena = {0};
 	struct diagnostics *diagnostics = diagnostics_create();
-	struct printer printer = {
+	struct printer printer = {.visitor = visitor,
 		.reader = {.diagnostics = diagnostics, .arena = &arena, .scratch = &arena, .interned = {.arena = &arena}}};
 	defaults_use(&printer.reader, file->defaults);
 	const struct tree *tree = sweep_point(&file->sweep, &arena, file->root, file->origins[point], diagnostics);
@@ -252,7 +325,6 @@ static struct text printed(const struct scenario_file *file, size_t point, bool 
 	if (faulty_follows_peers(scenario)) {
 		printer.by_peers = &((const struct aggregator_common *)scenario->aggregator.settings)->n_faulty;
 	}
-	add_comment(&printer.out, file, point);
 	/* Omits keys without effect: the keys for predictions if the workload has none, and the keys for
 	 * submissions of rewards and for monitors if these do not exist. */
 	static const char *const optional[] = {"predictor", "scorer", "aggregator"};
@@ -279,7 +351,12 @@ static struct text printed(const struct scenario_file *file, size_t point, bool 
 		}
 	}
 	table[n] = (struct param)PARAM_END;
-	add_params(&printer, tree, table, scenario, 0);
+	if (visitor) {
+		visit_params(&printer, tree, table, scenario, "");
+	} else {
+		add_comment(&printer.out, file, point);
+		add_params(&printer, tree, table, scenario, 0);
+	}
 	reader_finish(&printer.reader);
 	diagnostics_destroy(diagnostics);
 	arena_finish(&arena);
@@ -288,9 +365,15 @@ static struct text printed(const struct scenario_file *file, size_t point, bool 
 
 void scenario_print(const struct scenario_file *file, size_t point, FILE *out)
 {
-	struct text text = printed(file, point, false);
+	struct text text = printed(file, point, false, NULL);
 	fputs(text.bytes, out);
 	text_free(&text);
+}
+
+void scenario_visit_point(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor)
+{
+	struct text buffer = printed(file, point, true, visitor);
+	text_free(&buffer);
 }
 
 /* The text after one or more digits; NULL: it begins with none. */
@@ -345,7 +428,7 @@ static void write_sources(const struct scenario *scenario, struct json *json)
 
 void scenario_json(const struct scenario_file *file, size_t point, struct json *json)
 {
-	struct text text = printed(file, point, true);
+	struct text text = printed(file, point, true, NULL);
 	struct arena arena = {0};
 	struct diagnostics *diagnostics = diagnostics_create();
 	const struct source source = {.name = "settings", .text = text.bytes, .n_bytes = text.n};

@@ -1,5 +1,7 @@
 /* Reads a scenario file: text, tree, overrides, sweep, points. */
 #include "base/memory.h"
+#include "base/spelling.h"
+#include "scenarios/as_data.h"
 #include "tables/csv.h"
 #include "versioned_defaults.h"
 #include "duplicate_points.h"
@@ -142,7 +144,7 @@ static void report_skipped(const struct scenario_file *file, size_t origin, enum
 {
 	struct text reason = {0};
 	text_add(&reason, "skipped at ");
-	sweep_describe(&file->sweep, origin, NULL, " ", &reason);
+	sweep_name_point(&file->sweep, origin, &reason);
 	text_add(&reason, ": ");
 	diagnostics_move(skipped, diagnostics, state == POINT_UNFIT ? reason.bytes : NULL);
 	text_free(&reason);
@@ -188,7 +190,7 @@ static void name_point(void *context, size_t point, struct text *out)
 		char number[32];
 		snprintf(number, sizeof(number), " (point %zu, ", point);
 		text_add(out, number);
-		sweep_describe(&file->sweep, file->origins[point], NULL, " ", out);
+		sweep_name_point(&file->sweep, file->origins[point], out);
 		text_add(out, ")");
 	}
 }
@@ -292,6 +294,23 @@ static void read_points(struct scenario_file *file, struct diagnostics *diagnost
 	arena_finish(&scratch);
 }
 
+/* Keeps only the notes on the points. Earlier ones are about spelling and overrides, which a result does not depend on. */
+static void read_points_with_notes(struct scenario_file *file, struct diagnostics *diagnostics)
+{
+	size_t i = 0;
+	while (diagnostics_text(diagnostics, i) != NULL) {
+		i++;
+	}
+	read_points(file, diagnostics);
+	struct text lines = {0};
+	for (; diagnostics_text(diagnostics, i) != NULL; i++) {
+		text_add(&lines, diagnostics_text(diagnostics, i));
+		text_add(&lines, "\n");
+	}
+	file->notes = lines.n > 0 ? arena_strdup(&file->arena, lines.bytes) : "";
+	text_free(&lines);
+}
+
 /* Checks the rest of a scenario whose sweep has errors: one point, with the first value of each swept key. */
 static void check_without_sweep(struct scenario_file *file, struct diagnostics *diagnostics)
 {
@@ -335,7 +354,7 @@ struct scenario_file *scenario_parse(const char *text, size_t n_bytes, const cha
 		file->inputs = (struct inputs){.arena = &file->arena};
 		const struct tree *lists = sweep_design(file, diagnostics);
 		if (lists && sweep_read(&file->arena, lists, &file->sweep, diagnostics)) {
-			read_points(file, diagnostics);
+			read_points_with_notes(file, diagnostics);
 			if (diagnostics_count(diagnostics) == n_errors) {
 				refuse_duplicate_points(&file->sweep, file->origins, file->points, file->n_points, diagnostics);
 				search_read(file, diagnostics);
@@ -428,7 +447,7 @@ void scenario_warning(const struct scenario_file *file, size_t key, struct diagn
 {
 	assert(key < file->sweep.n_keys);
 	const struct sweep_key *swept = &file->sweep.keys[key];
-	diagnostics_warning(diagnostics, swept->place, "%s: %s", excerpt(swept->path).text, text);
+	diagnostics_warning(diagnostics, swept->place, "%s: %s", excerpt(key_spelled(swept->path).text).text, text);
 }
 
 size_t scenario_n_swept(const struct scenario_file *file)
@@ -514,6 +533,18 @@ char *scenario_attack_yaml(const struct scenario_file *file, size_t point, size_
 	diagnostics_destroy(diagnostics);
 	arena_finish(&arena);
 	return text.bytes;
+}
+
+bool scenario_leaves_auto(const struct scenario_file *file, size_t point, const char *path)
+{
+	struct arena arena = {0};
+	struct diagnostics *diagnostics = diagnostics_create();
+	const struct tree *value = tree_at(
+		sweep_point(&file->sweep, &arena, file->root, file->origins[point], diagnostics), path);
+	const bool is_auto = value == NULL || (value->kind == TREE_SCALAR && strcmp(value->text, "auto") == 0);
+	diagnostics_destroy(diagnostics);
+	arena_finish(&arena);
+	return is_auto;
 }
 
 /* The index among the kept points for a point of the product, or SIZE_MAX if it was skipped. */

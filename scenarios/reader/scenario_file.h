@@ -18,6 +18,7 @@ struct scenario_file {
 	size_t n_points; /* points of the sweep, without skipped ones */
 	size_t *origins; /* by point: its number in the sweep */
 	struct scenario *points;
+	const char *notes; /* a line for each note on the settings of the points; NULL in a variant */
 	struct inputs inputs;
 	struct made_plugin *made_plugins;     /* by files that the scenario names; also used by its variants */
 	const struct search_settings *search; /* NULL: none */

@@ -1,5 +1,7 @@
 #include "sweep.h"
 
+#include "base/spelling.h"
+
 #include "ranges.h"
 
 #include "tables/headings.h"
@@ -424,6 +426,17 @@ size_t sweep_index(const struct sweep *sweep, size_t point, size_t key)
 		point /= sweep->sizes[i];
 	}
 	return point % sweep->sizes[sweep->keys[key].dimension];
+}
+
+void sweep_name_point(const struct sweep *sweep, size_t point, struct text *out)
+{
+	for (size_t i = 0; i < sweep->n_keys; i++) {
+		const struct sweep_key *key = &sweep->keys[i];
+		text_add(out, i > 0 ? ", " : "");
+		text_add(out, excerpt(key_spelled(key->path).text).text);
+		text_add(out, " ");
+		text_add(out, excerpt(value_spelled(key->path, key->cells[sweep_index(sweep, point, i)].text).text).text);
+	}
 }
 
 void sweep_describe(const struct sweep *sweep, size_t point, const bool *which, const char *equals, struct text *out)

@@ -49,6 +49,9 @@ size_t sweep_index(const struct sweep *sweep, size_t point, size_t key);
  * of them. */
 void sweep_describe(const struct sweep *sweep, size_t point, const bool *which, const char *equals, struct text *out);
 
+/* The same for all keys, in the spelling of base/spelling.h. */
+void sweep_name_point(const struct sweep *sweep, size_t point, struct text *out);
+
 /* The scenario at a point, without the sections of the sweep and the search. A fault whose swept `nodes` are `[]` does not happen there. An invalid path is an error and changes nothing, so
  * that the remaining settings can be checked. */
 const struct tree *sweep_point(const struct sweep *sweep, struct arena *arena, const struct tree *root, size_t point,

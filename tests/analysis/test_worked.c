@@ -16,7 +16,6 @@
  * `plot KIND OPTION...`. The indented lines after a request are its answer. */
 #include "sweep_file.h"
 
-#include "analysis/caveats.h"
 #include "base/text.h"
 #include "runs/frame.h"
 
@@ -463,20 +462,12 @@ static bool work_on(char *line, const char *wanted, FILE *found)
 	return true;
 }
 
-static enum attack_makers makers_of(const char *kind)
-{
-	return strcmp(kind, "client") == 0 ? MAKERS_CLIENTS : MAKERS_VALIDATORS;
-}
-
 TEST_WITH(answers_are_those_in_the_file, folder_setup, folder_teardown)
 {
 	const char *name = getenv("WORKED");
 	char *text = file_text(WORKED_FOLDER, name), *present, before[4096], path[256];
 	assert_non_null(text);
 	assert_int_equal(setenv("COLUMNS", "999", 1), 0);
-	caveat_makers_of = makers_of;
-	caveat_add((struct caveat){.protocol = "raft", .crashes_only = true});
-	caveat_add((struct caveat){.protocol = "pbft"});
 	size_t size, n_wrong = 0;
 	FILE *found = open_memstream(&present, &size);
 	assert_true(getcwd(before, sizeof(before)) != NULL && chdir(*state) == 0 && setenv("PATH", *state, 1) == 0);

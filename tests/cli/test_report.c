@@ -113,7 +113,7 @@ TEST(captions_of_a_table_with_constant_results)
 		"replications: 5\nattacks: [{kind: targeted, fraction: 0.25, offset: 90}]\nrecord: [series]\n");
 	expect("$SYNOD run five.yaml -q -o five.h5 --set 'sweep={attacks.0.fraction: [0, 0.25, 0.55]}' && "
 		   "$SYNOD stats five.h5 --kpi mae --words",
-		0, "rounded to whole validators: 25 % is 1 attacker, 55 % is 3 attackers.");
+		0, "rounded to whole validators: 25 % is 1 of 5, 55 % is 3 of 5.");
 	expect("$SYNOD plot five.h5 --kind accuracy --note '' -o bars.svg", 0, "are drawn without their interval.");
 	expect("grep -c ' 100 nan nan 5' bars.dat", 0, "2\n");
 	expect("$SYNOD plot five.h5 --kind line --kpi corruption_rate --note '' -o line.svg", 0, "without their interval.");

@@ -224,7 +224,7 @@ KPI_VALUE(undelivered, (double)((const struct clients *)run->application)->n_mis
 static const struct kpi_table kpis[] = {
 	{.kpis =
 			(const struct kpi[]){
-				{KPI(COUNT, "undelivered", "missing numbers", undelivered),
+				{KPI(COUNT, "undelivered", "missing numbers", undelivered), .importance = KPI_OUTCOME,
 					.shown = {.heading = "undelivered", .not_zero = true},
 					.help = "`broadcast`: numbers that a client does not find when it reads at the end; summed over "
 							"these reads"},

@@ -35,8 +35,10 @@ struct results_header {
 	/* The data files and programs that the runs have read: a line "DIGEST  NAME" for each, as `xxh128sum` prints it;
 	 * "unknown" is the digest of a pipe. NULL: none, or the file is older than these digests. */
 	const char *inputs;
-	const char *shard;  /* "1/3": the file contains a part of the sweep's runs, numbered from 0/3; NULL: all runs */
-	const char *tables; /* lines for people about the rows and columns of the data files; NULL: none */
+	const char *shard;    /* "1/3": the file contains a part of the sweep's runs, numbered from 0/3; NULL: all runs */
+	const char *tables;   /* lines for people about the rows and columns of the data files; NULL: none */
+	const char *settings; /* the text of results/settings.h; NULL: the file is from before 0.6 */
+	const char *notes;    /* a line for each note on the runs together; NULL: they were not stored */
 };
 
 /* The first file in `old` that has another digest in `new`, which are `inputs` of two headers. Returns the length of its
@@ -103,6 +105,8 @@ bool journal_append_packed(
 /* Excludes unwanted runs from the result. */
 bool journal_keep(struct journal *journal, bool (*wanted)(const void *context, uint64_t run), const void *context,
 	struct results_error *error);
+/* Sets the header's notes after the last run. They also stay in the journal's file until the sweep is continued. */
+bool journal_add_notes(struct journal *journal, const char *notes, struct results_error *error);
 /* Closes the journal and keeps its file for --resume. */
 void journal_close(struct journal *journal);
 /* Writes the result file from the journal's runs, renames it to its final name and removes the journal. The

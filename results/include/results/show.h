@@ -15,10 +15,6 @@ int results_show(struct results_file *file, const char *const *where, size_t n_w
 /* Prints only the verdicts and violations. Returns 0, or -1 with `error` set. */
 int results_show_endings(struct results_file *file, FILE *out, struct results_error *error);
 
-/* The title in a scenario's text, which the caller frees, if it is on a line of its own, since this library does not read
- * YAML. NULL: none. */
-char *results_title(const char *scenario);
-
 /* Prints a table as CSV: a line of column names, then one line for each row. Numbers have 17 significant
  * digits, which preserve all bits, and undefined ones are NaN. Quoting follows RFC 4180, and lines end in a
  * line feed. With `as_json`, prints {"table": its name, "rows": [an object for each row]} instead, in which undefined

@@ -19,6 +19,14 @@ struct measured {
 	const void *application; /* the outside state of the application, for its own KPIs */
 };
 
+/* The default figure of a report shows the most important KPIs that have values. */
+enum kpi_importance {
+	KPI_DETAIL,  /* it is never shown there */
+	KPI_COST,    /* messages, throughput */
+	KPI_SERVICE, /* latency, recovery */
+	KPI_OUTCOME, /* what an application or an attack is about: errors, accuracy, anomalies */
+};
+
 struct kpi {
 	const char *name;      /* name of the column, with its SI unit as a suffix (`_s`, `_per_s`); the same name always
 							* has the same meaning */
@@ -43,6 +51,7 @@ struct kpi {
 	/* Tables show the KPI only if some run has a value of the KPI of this name, and one other than 0 if that KPI has
 	 * `not_zero`. NULL: there is no such condition. */
 	const char *shown_with;
+	enum kpi_importance importance;
 };
 
 /* The KPI of the list that `shown_with` names; NULL: there is none. */

@@ -347,15 +347,15 @@ static double settling(const struct measured *run)
 const struct kpi_table fltrain_kpis[] = {
 	{.kpis =
 			(const struct kpi[]){
-				{KPI(SHARE, "accuracy", "accuracy", accuracy), .more_is_better = true,
+				{KPI(SHARE, "accuracy", "accuracy", accuracy), .importance = KPI_OUTCOME, .more_is_better = true,
 					.shown = {.heading = "accuracy", .decimals = 3},
 					.help =
 						"`fltrain`: final test accuracy, at the first live honest validator, or under `exchange` the mean of the honest nodes; NaN for numeric labels. "
 						"`readings`: share of the decisions that are the true class"},
 				{KPI(SHARE, "accuracy_worst", "accuracy on the worst class", accuracy_worst), .more_is_better = true,
 					.help = "`fltrain`: final test accuracy on the worst class, which shows whose data was ignored"},
-				{KPI(VALUE, "loss", "test loss", loss), .shown = {.heading = "loss", .decimals = -4},
-					.shown_with = "rounds",
+				{KPI(VALUE, "loss", "test loss", loss), .importance = KPI_SERVICE,
+					.shown = {.heading = "loss", .decimals = -4}, .shown_with = "rounds",
 					.help = "`fltrain`: final mean test loss: cross-entropy in nats, or half the squared error"},
 				{KPI(COUNT, "rounds", "rounds", n_rounds),
 					.help = "`fltrain`: rounds completed by the first live honest validator"},
@@ -375,8 +375,8 @@ const struct kpi_table fltrain_kpis[] = {
 				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart),
 					.help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
 							"another's, after the last round that all completed"},
-				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .since = 4,
-					.shown = {.heading = "backdoor", .decimals = 3}, .shown_with = "backdoor_success",
+				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .importance = KPI_OUTCOME,
+					.since = 4, .shown = {.heading = "backdoor", .decimals = 3}, .shown_with = "backdoor_success",
 					.help =
 						"`fltrain` with the attack `backdoor`: share of the test rows to which the final model gives the "
 						"target if they have the whole trigger; rows whose label is the target are left out"},

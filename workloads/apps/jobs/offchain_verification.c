@@ -375,7 +375,7 @@ KPI_VALUE(verification_cost, quotient(market_in(run)->verification.cost, market_
 KPI_VALUE(verification_time, quotient(market_in(run)->verification.time_s, market_in(run)->verification.n_timed));
 
 const struct kpi verification_kpis[] = {
-	{KPI(SHARE, "wrong_accepted", "wrong results accepted", wrong_accepted),
+	{KPI(SHARE, "wrong_accepted", "wrong results accepted", wrong_accepted), .importance = KPI_OUTCOME,
 		.shown = {.heading = "wrong", .decimals = 4, .not_zero = true}, .shown_with = "wrong_accepted",
 		.help = "`jobs`: share of the accepted results that are wrong"},
 	{KPI(VALUE, "verification_cost", "cost of verification", verification_cost), .unit = "ether",

@@ -417,7 +417,7 @@ KPI_VALUE(best_mae, if_numbers(FEED, best_distance(FEED)));
 KPI_VALUE(best_accuracy, if_classes(FEED, 1 - best_distance(FEED)));
 
 static const struct kpi own_kpis[] = {
-	{KPI(SHARE, "accuracy", "accuracy", accuracy), .more_is_better = true,
+	{KPI(SHARE, "accuracy", "accuracy", accuracy), .importance = KPI_OUTCOME, .more_is_better = true,
 		.shown = {.heading = "accuracy", .decimals = 4},
 		.help = "`readings`: share of the decisions that are the true class"},
 	{KPI(VALUE, "shift", "shift from the honest decision", shift), .unit = UNIT_OF_VALUES, .since = 3,

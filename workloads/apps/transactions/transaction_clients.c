@@ -365,7 +365,8 @@ const struct kpi_table txn_kpis[] = {
 			 []){{KPI(COUNT, "transactions_aborted", "aborted transactions", aborted),
 					 .help = "`transactions`, isolation: snapshot: transactions that were reported as aborted to their "
 							 "clients"},
-		 {KPI(COUNT, "anomalies", "anomalies", anomalies), .shown = {.heading = "anomalies", .not_zero = true},
+		 {KPI(COUNT, "anomalies", "anomalies", anomalies), .importance = KPI_OUTCOME,
+			 .shown = {.heading = "anomalies", .not_zero = true},
 			 .help = "`transactions`: isolation anomalies in the clients' answers; a group of connected cycles counts "
 					 "once (record: [anomalies])"},
 		 {KPI(COUNT, "lost_updates", "lost updates", lost_updates),

@@ -18,8 +18,8 @@ bool summary_columns_add(
 	struct summary_columns *columns, const struct kpi_list *kpis, const char *names, char unknown[64]);
 /* Limits the table and the JSON to these KPIs, unless there are none. */
 void summary_choose(struct summary *summary, const struct summary_columns *columns);
-/* Prints the notes on the parts of the scenario that have changed nothing. summary_print includes them. */
-void summary_idle_notes(const struct summary *summary, FILE *out);
+/* Prints the notes that summary_print has if the user chooses no KPIs. */
+void summary_usual_notes(const struct summary *summary, FILE *out);
 /* Adds one finished run; runs may come in any order. */
 void summary_add(struct summary *summary, const struct run_summary *run);
 /* Adds rows of /runs from a journal or a result file. */

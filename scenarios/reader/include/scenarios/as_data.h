@@ -1,4 +1,4 @@
-/* What the reader has found, as JSON for programs: `synod check --json`. */
+/* What the reader has found, as data for `synod check --json` and for result files. */
 #ifndef SCENARIOS_AS_DATA_H
 #define SCENARIOS_AS_DATA_H
 
@@ -12,11 +12,27 @@ struct scenario_file;
 /* Adds an error about a whole scenario, which a command has found after reading it. `code` is a literal. */
 void diagnostics_add(struct diagnostics *diagnostics, const char *source, const char *code, const char *text);
 
+/* The text of the i-th error or note in the order in which they were added; NULL after the last. */
+const char *diagnostics_text(const struct diagnostics *diagnostics, size_t i);
+
 /* Writes the members `errors` and `notes` of an object. */
 void diagnostics_json(const struct diagnostics *diagnostics, struct json *json);
 
 /* Writes the members `settings` and `sources` of an object. The settings are what scenario_print prints, with the keys of gas
  * and without comments. */
 void scenario_json(const struct scenario_file *file, size_t point, struct json *json);
+
+/* Is the key at this dotted path `auto`, or not given? */
+bool scenario_leaves_auto(const struct scenario_file *file, size_t point, const char *path);
+
+struct setting_visitor {
+	void (*visit)(void *context, const char *key, const char *value); /* the texts last only for the call */
+	void *context;
+};
+
+/* Visits the settings that scenario_print prints, under dotted keys. The name of a plugin is always under `kind`. */
+void scenario_visit_point(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor);
+/* Visits the keys that belong to no point, such as `panels.0.kpi`, the design of the sweep, and the notes on its points. */
+void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor);
 
 #endif

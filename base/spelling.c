@@ -1,0 +1,73 @@
+#include "base/spelling.h"
+
+#include "base/quantity.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static size_t key_name_length(const char *key, size_t length)
+{
+	const size_t n = strlen(".kind");
+	return length > n && strncmp(key + length - n, ".kind", n) == 0 ? length - n : length;
+}
+
+bool names_key(const char *text, size_t length, const char *key)
+{
+	const size_t n = key_name_length(text, length);
+	return n == key_name_length(key, strlen(key)) && strncmp(text, key, n) == 0;
+}
+
+struct spelled key_spelled(const char *key)
+{
+	struct spelled name;
+	snprintf(name.text, sizeof(name.text), "%.*s", (int)key_name_length(key, strlen(key)), key);
+	return name;
+}
+
+#define QUANTITY_BYTES 64
+
+/* False: the word is no number with a unit. */
+static bool respell_quantity(char word[QUANTITY_BYTES])
+{
+	struct quantity quantity;
+	int64_t whole;
+	double real;
+	if (!quantity_split(word, &quantity) || quantity.unit[0] == '\0') {
+		return false;
+	}
+	if (quantity_duration(word, &whole) == QUANTITY_FINE) {
+		duration_print(whole, word, QUANTITY_BYTES);
+	} else if (quantity_bytes(word, &whole) == QUANTITY_FINE) {
+		bytes_print(whole, word, QUANTITY_BYTES);
+	} else if (quantity_bandwidth(word, &real) == QUANTITY_FINE) {
+		bandwidth_print(real, word, QUANTITY_BYTES);
+	} else if (quantity_rate(word, &real) == QUANTITY_FINE && real >= 1) { /* `1 /h` has no short form in seconds */
+		rate_print(real, word, QUANTITY_BYTES);
+	} else if (quantity_percent(word, &real) == QUANTITY_FINE) {
+		real_print(real, word, QUANTITY_BYTES);
+	} else {
+		return false;
+	}
+	return true;
+}
+
+struct spelled value_spelled(const char *key, const char *value)
+{
+	struct spelled spelled;
+	char *out = spelled.text;
+	const size_t size = sizeof(spelled.text);
+	const bool is_free_text = strcmp(key, "case") == 0;
+	out[0] = '\0';
+	for (size_t used = 0; *value != '\0' && used < size;) {
+		const size_t n_signs = strspn(value, "{}[]:, "), length = n_signs > 0 ? n_signs : strcspn(value, "{}[]:,");
+		char word[QUANTITY_BYTES];
+		snprintf(word, sizeof(word), "%.*s", (int)length, value);
+		if (!is_free_text && length < sizeof(word) && respell_quantity(word)) {
+			used += (size_t)snprintf(out + used, size - used, "%s", word);
+		} else {
+			used += (size_t)snprintf(out + used, size - used, "%.*s", (int)length, value);
+		}
+		value += length;
+	}
+	return spelled;
+}

@@ -1,0 +1,33 @@
+/* The notes on all runs of a sweep together. `run` and `merge` store them in the result file, as a line for each note. */
+#ifndef CLI_SWEEP_NOTES_H
+#define CLI_SWEEP_NOTES_H
+
+#include "studies/stopping_rule.h"
+#include "summary/summary.h"
+
+/* The runs of a sweep. `until` has read them too, or is NULL. */
+struct sweep_runs {
+	const struct scenario_file *file;
+	const struct summary *summary;
+	const struct stopping_rule *until;
+};
+
+/* All notes, beginning with those on the scenario in `header`. They depend on no option. The caller frees the text. */
+char *sweep_notes(const struct sweep_runs *runs, const struct results_header *header);
+/* Prints the note on points that have not satisfied their stopping rule. */
+void print_unmet_note(const struct sweep_runs *runs, FILE *out);
+/* Prints lines as notes for a terminal. */
+void print_note_lines(const char *lines, FILE *out);
+
+/* Prints the summary of `run` with all its notes. False: the runs no longer fit the scenario, or cannot be read. */
+bool print_summary_of_result(const struct scenario_file *file, struct results_file *results, FILE *out);
+
+/* The stored notes of a result, which the caller frees. An older or unfinished result has none, so they are derived from its
+ * scenario; NULL if this fails. */
+char *notes_of_result(const char *path);
+
+struct compare_request;
+/* Prints the notes on settings that decide a comparison in the request's first file. */
+void print_comparison_notes(const struct compare_request *request, FILE *out);
+
+#endif

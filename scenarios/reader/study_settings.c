@@ -1,0 +1,76 @@
+/* Lists the keys of a scenario that belong to no point, for its result file. */
+#include "scenario_file.h"
+
+#include "scenarios/as_data.h"
+
+#include <string.h>
+
+#define PATH_BYTES 256
+
+static void visit_tree(const struct tree *tree, const char *path, const struct setting_visitor *visitor)
+{
+	if (tree->kind == TREE_SCALAR) {
+		visitor->visit(visitor->context, path, tree->text);
+		return;
+	}
+	for (size_t i = 0; i < tree->n; i++) {
+		char inner[PATH_BYTES];
+		if (tree->kind == TREE_MAP) {
+			snprintf(inner, sizeof(inner), "%.150s.%.100s", path, tree->keys[i]->text);
+		} else {
+			snprintf(inner, sizeof(inner), "%.150s.%zu", path, i);
+		}
+		visit_tree(tree->values[i], inner, visitor);
+	}
+}
+
+/* Is this top-level key a setting of the points, or the list of their values? */
+static bool describes_points(const char *key)
+{
+	const size_t length = strcspn(key, ".");
+	for (const struct param *param = scenario_params; param->name != NULL; param++) {
+		if (strcspn(param->name, ".") == length && strncmp(param->name, key, length) == 0) {
+			return true;
+		}
+	}
+	return strcmp(key, "sweep") == 0 || strcmp(key, "zip") == 0;
+}
+
+static bool is_zipped(const struct scenario_file *file, const struct sweep_key *key)
+{
+	const struct tree *crossed = tree_get(file->root, "sweep");
+	return crossed == NULL || crossed->kind != TREE_MAP || tree_get(crossed, key->path) == NULL ||
+		(file->sweep.is_sampled && key->dimension + 1 == file->sweep.n_dimensions);
+}
+
+static void visit_skipped(const struct scenario_file *file, const struct setting_visitor *visitor)
+{
+	struct text lines = {0};
+	for (size_t origin = 0, point = 0; origin < file->sweep.n_points; origin++) {
+		if (point < file->n_points && file->origins[point] == origin) {
+			point++;
+		} else {
+			sweep_name_point(&file->sweep, origin, &lines);
+			text_add(&lines, "\n");
+		}
+	}
+	visitor->visit(visitor->context, "skipped_points", lines.n > 0 ? lines.bytes : "");
+	text_free(&lines);
+}
+
+void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor)
+{
+	for (size_t i = 0; i < file->root->n; i++) {
+		if (!describes_points(file->root->keys[i]->text)) {
+			visit_tree(file->root->values[i], file->root->keys[i]->text, visitor);
+		}
+	}
+	visitor->visit(visitor->context, "is_sampled", file->sweep.is_sampled ? "on" : "");
+	for (size_t i = 0; i < file->sweep.n_keys; i++) {
+		char path[PATH_BYTES];
+		snprintf(path, sizeof(path), "is_zipped.%s", file->sweep.keys[i].path);
+		visitor->visit(visitor->context, path, is_zipped(file, &file->sweep.keys[i]) ? "on" : "");
+	}
+	visit_skipped(file, visitor);
+	visitor->visit(visitor->context, "scenario_notes", file->notes == NULL ? "" : file->notes);
+}
