@@ -6,6 +6,8 @@
  *   clients.c                 submits transactions and waits for matching replies
  *   requests.c                outstanding requests of a client, and when it repeats them
  *   leader_discovery.c        how a client finds the leader
+ *   failover.c                where a client turns if its own validator does not answer
+ *   viewpoints.c              whose replica answers an item, or stands for all in KPIs
  *   reply_quorums.c           counts matching replies
  *   proposer_replies.c        only the proposer answers
  *   transaction_store.c       transactions by number
@@ -124,11 +126,17 @@ static inline struct lab *lab_of(const struct node *node)
 	return node->world->host;
 }
 
-/* Correct validators neither crash nor attack the protocol. Only they count for commits and disputes, and serve
- * clients. A crash that is planned for a validator counts from the start, except in an exchange. */
+/* Correct validators neither crash nor attack the protocol. Only they count for commits, and serve clients. A crash
+ * that is planned for a validator counts from the start, unless replicas may differ (viewpoints.h). */
 static inline bool is_correct(const struct node *node)
 {
 	return !node->byzantine && !node->crashes;
+}
+
+/* A validator's decisions count until it crashes, so that no later crash hides them. */
+static inline bool is_correct_so_far(const struct node *node)
+{
+	return !node->byzantine && (!node->crashes || node->world->ports[node->id].n_downs == 0);
 }
 
 /* Sets the run's deadline. */

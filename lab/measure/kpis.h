@@ -15,6 +15,9 @@ extern const struct kpi_table service_kpis, backlog_kpis, agreement_kpis, traffi
 /* Computes the KPIs of a finished run, in the order of the list. Call measure_sort before. */
 void kpis_measure(const struct lab *lab, const struct kpi_list *list, double *values);
 
+/* Does the laboratory or an application of this run provide the list's KPI with VIEW_REPLICA? */
+bool kpi_describes_replica(const struct lab *lab, const struct kpi_list *list, size_t i);
+
 /* Finds the entry with this name in a list of tables, and the table that contains it. */
 static inline const struct kpi *kpi_in_tables(
 	const struct kpi_table *tables, const char *name, const struct kpi_table **in)

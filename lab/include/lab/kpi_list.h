@@ -35,5 +35,7 @@ struct column kpi_column(const struct kpi *kpi, const char *value_unit);
 /* The plugins that provide the KPI, such as "pbft". Writes at most `max` names and returns their number. 0:
  * the KPI is in every file. */
 size_t kpi_bringers(const struct kpi_list *all, size_t i, const char **names, size_t max);
+/* Whose state the KPIs of this name describe: the bit 1 << view for each plugin's declaration. */
+unsigned kpi_views(const char *name);
 
 #endif

@@ -5,6 +5,8 @@
 
 #include "sim/param.h"
 
+struct node;
+
 /* Facts for automatic timeouts, for the notes below a sweep's table, and for the search for flaws. */
 struct protocol_traits {
 	int64_t batch; /* the largest number of transactions in an instance; 0: no limit */
@@ -41,6 +43,8 @@ struct protocol_traits {
 	bool takes_turns;
 	/* Validators forget the requests of abandoned blocks: the setting that keeps them, for messages to the user. */
 	const char *keeping_setting;
+	/* If all validators propose at once: have this one's blocks been full for most of the run? NULL: not known. */
+	bool (*has_full_blocks)(const struct node *node);
 };
 
 /* A flag of a request: another validator will propose it. The receiver takes its turns until the request is executed, but

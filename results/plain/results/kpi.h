@@ -11,6 +11,15 @@
 struct lab;
 struct node;
 
+/* Whose state a KPI describes. */
+enum kpi_view {
+	VIEW_UNSTATED, /* a KPI then has the view of its table */
+	VIEW_RUN,      /* no validator's: the KPI counts events of the whole run, such as messages */
+	VIEW_CLIENTS,  /* the answers that clients have accepted (outside_answerer) */
+	VIEW_HONEST,   /* the states of all honest validators */
+	VIEW_REPLICA,  /* one honest replica (outside_witness); a note names it if others differ */
+};
+
 /* The input for KPIs, at the end of a run. */
 struct measured {
 	const struct lab *lab;    /* the whole run, for the laboratory's own KPIs (lab/lab.h) */
@@ -52,6 +61,7 @@ struct kpi {
 	 * `not_zero`. NULL: there is no such condition. */
 	const char *shown_with;
 	enum kpi_importance importance;
+	enum kpi_view view;
 };
 
 /* The KPI of the list that `shown_with` names; NULL: there is none. */
@@ -76,6 +86,7 @@ struct kpi_table {
 	const struct kpi *kpis; /* ends with a NULL name */
 	bool everywhere;        /* in every file, whether the plugin is used or not */
 	const char *after;      /* the preceding column; NULL: after all others */
+	enum kpi_view view;     /* of the KPIs that state none */
 };
 
 #endif

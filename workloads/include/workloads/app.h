@@ -387,6 +387,10 @@ bool outside_is_over(const struct outside *outside);
 void outside_fail(struct outside *outside, const char *why, const char error[256]);
 /* The gateway of validator `from`, or else of the next honest member that is up. */
 uint32_t outside_gateway(const struct outside *outside, uint32_t from);
+/* The gateway that is the client of the item with this number. If replicas may differ, honest validators take equal turns. */
+uint32_t outside_answerer(const struct outside *outside, uint32_t item);
+/* The validator whose replica KPIs and tables read at the end of the run: the first honest member that is up. */
+uint32_t outside_witness(const struct outside *outside);
 /* The validator whose state this gateway can read: its own if it is a member, otherwise the latest leader. */
 uint32_t outside_informant(const struct outside *outside, uint32_t validator);
 

@@ -49,6 +49,8 @@ struct outside_ops {
 	void (*violated)(struct outside *outside, const struct app_violation *violation);
 	const char *(*region)(const struct outside *outside, uint32_t validator);
 	sim_time (*round_trip)(const struct outside *outside, uint32_t validator, const char *region, uint64_t number);
+	uint32_t (*answerer)(const struct outside *outside, uint32_t item);
+	uint32_t (*witness)(const struct outside *outside);
 };
 
 /* Is the validator under any attack, on the protocol or on predictions, at any time? /validators lists the same. */

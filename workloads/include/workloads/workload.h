@@ -39,7 +39,11 @@ struct workload_common {
 	int64_t n_endorsements;
 	int64_t bundle;      /* the real requests for which one simulated request stands; at least 1 */
 	double memory_bytes; /* a rough estimate of the application's memory, by its `finish`; 0: little */
+	int failover;        /* enum failover */
 };
+
+/* Where a client sends its requests if its own validator does not answer: to the next validator, or to all others in turn. */
+enum failover { FAILOVER_NEXT, FAILOVER_SPREAD };
 
 /* REPORTS_SEALED: validators commit to their predictions before they reveal them. */
 enum reports { REPORTS_OPEN, REPORTS_SEALED };
