@@ -113,6 +113,8 @@ const struct fact_trait fact_traits[] = {
 	{"works with one replica", "A fault needs neither messages between validators nor a disk for each."},
 	{"works in meshes", "A fault also acts on a protocol's own gossip, which has no single copies of messages."},
 	{"crashes validators", "A fault takes its validators down, so that they lose their volatile state."},
+	{"has a planned outage", "A fault stops the validators that it names, so clients avoid them from the start."},
+	{"makes senders attackers", "A fault changes messages, so their senders count as attackers from the start."},
 	{"disturbs whole views", "A fault draws events of its own for each view, which `explore` can unfold into rules."},
 	{"happens once", "A fault has a moment instead of a window, and may end a view early."},
 	{"outlasts its window", "The effect of a fault remains after its end."},

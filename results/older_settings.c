@@ -146,7 +146,8 @@ static void add_facts(struct point_settings *settings, size_t point)
 {
 	const char *protocol = settings_get(settings, point, "protocol.kind");
 	settings_put(settings, point, "traits.name", protocol);
-	settings_put(settings, point, "facts.protocol", strcmp(protocol, "raft") == 0 ? FACT_ONLY_CRASHES : "");
+	const bool only_crashes = strcmp(protocol, "raft") == 0 || strcmp(protocol, "sampled") == 0;
+	settings_put(settings, point, "facts.protocol", only_crashes ? FACT_ONLY_CRASHES : "");
 	settings_put(settings, point, "protocol.caveat", strcmp(protocol, "sampled") == 0 ? "not consensus" : "");
 	for (size_t i = 0; strtod(settings_get(settings, point, "workload.population"), NULL) > 0; i++) {
 		char key[SETTING_KEY_BYTES], word[SETTING_KEY_BYTES];

@@ -51,6 +51,12 @@ static struct tally tally_of(const struct summary *summary, size_t point, const 
 	return tally;
 }
 
+/* The value at which a parameter, such as ".probability", changes nothing. */
+static double neutral_value(const char *name)
+{
+	return strcmp(name, ".factor") == 0 ? 1 : 0;
+}
+
 /* Does the sweep set a strength of the part to nothing at this point, as `probability: 0` and `factor: 1` do? */
 static bool is_baseline(const struct summary *summary, size_t point, const char *key)
 {
@@ -63,7 +69,7 @@ static bool is_baseline(const struct summary *summary, size_t point, const char 
 		const struct swept_value value = scenario_swept_value(summary->file, point, k);
 		double number = value.is_int ? (double)value.integer : value.real;
 		bool is_place = strcmp(name, ".from") == 0 || strcmp(name, ".at") == 0;
-		if ((value.is_int || value.is_real) && !is_place && number == (strcmp(name, ".factor") == 0)) {
+		if ((value.is_int || value.is_real) && !is_place && number == neutral_value(name)) {
 			return true;
 		}
 	}
@@ -339,14 +345,11 @@ static const char *effect_from_start(const struct summary *summary, size_t point
 	if (((const struct fault_common *)settings)->from_ns > scenario->stop.time_ns) {
 		return "";
 	}
-	const char *name = part->value.plugin->name;
-	const struct fault_crash *crash = settings;
-	const struct fault_step *step = settings;
-	if (strcmp(name, "rule") == 0 && ((const struct fault_rule *)settings)->action == RULE_REPLACE) {
+	if (plugin_declares(&part->value, "makes senders attackers")) {
 		return ". But its senders count as attackers from the start, so KPIs may differ, and invariants do not cover them";
 	}
-	const bool is_planned = (strcmp(name, "crash") == 0 && !crash->nodes.leader && crash->every_ns == SIM_NEVER) ||
-		(strcmp(name, "step") == 0 && step->action == STEP_RESTART && step->node.n == 1);
+	const bool is_planned = plugin_declares(&part->value, "has a planned outage") &&
+		!part_has(&fault_registry, &part->value, "needs a leader");
 	return is_planned && !exchanges
 		? ". But clients avoid its validators from the start, and some KPIs leave them out, so results may differ from "
 		  "those without it"

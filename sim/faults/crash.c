@@ -332,7 +332,8 @@ static void draw(struct drawing *drawing)
 const struct fault fault_crash = {
 	.plugin = {PLUGIN("crash", params, struct fault_crash),
 		.summary = "validators stop, lose data that is not on stable storage, and restart at `until`", .finish = finish,
-		.facts = "crashes validators, loses messages if every != off, works with one replica, works in meshes"},
+		.facts = "crashes validators, loses messages if every != off, works with one replica, works in meshes, "
+				 "has a planned outage if every = off"},
 	.schedule = schedule,
 	.draw = draw,
 	.idle_reason = "there was no leader, or no crash was drawn",

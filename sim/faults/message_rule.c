@@ -641,7 +641,7 @@ const struct fault fault_rule = {
 		.summary = "individual messages are dropped, held, delayed, duplicated or replaced, or their senders crash",
 		.finish = finish,
 		.facts = "loses messages if action = drop, repeats messages if action = duplicate, "
-				 "delays messages if action = delay"},
+				 "delays messages if action = delay, makes senders attackers if action = replace"},
 	.schedule = schedule,
 	.draw = draw,
 	.explain_idle = explain_idle,

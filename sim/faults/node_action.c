@@ -180,7 +180,7 @@ static void explain_idle(const void *settings, char reason[256])
 const struct fault fault_step = {
 	.plugin = {PLUGIN("step", params, struct fault_step),
 		.summary = "a validator takes a step of the protocol at a given time", .finish = finish,
-		.facts = "happens once"},
+		.facts = "happens once, has a planned outage if action = restart"},
 	.schedule = schedule,
 	.draw = draw,
 	.explain_idle = explain_idle,

@@ -146,7 +146,7 @@ static bool is_comparison(const char *before)
 {
 	static const char *const calls[] = {"strcmp(", "strncmp(", "strstr(", "is_one_of(", "is_kind(", "_is("};
 	static const char *const names[] = {"plugin->name", "plugin.name", "kind->name", ")->name", "rule,", "aggregator",
-		"scorer", "predictor", "is_kind(", "_is("};
+		"scorer", "predictor", "is_kind(", "_is(", "frame_setting(", "settings_get("};
 	const char *call = NULL;
 	for (size_t i = 0; i < COUNT(calls); i++) {
 		for (const char *at = before; (at = strstr(at, calls[i])) != NULL; at++) {
@@ -219,6 +219,24 @@ static bool compares_address(const char *path, const char *code)
 	return false;
 }
 
+/* Does the statement compare a variable that its function has set to a plugin's name? */
+static bool compares_copied_name(const char *code, size_t statement, const char *before)
+{
+	const char *call = strrchr(before, '(');
+	if (call == NULL || call - before < 3 || !begins(call - 3, "cmp(")) {
+		return false;
+	}
+	char assignment[80];
+	snprintf(assignment, sizeof(assignment), "*%.*s = ", (int)name_length(call + 1), call + 1);
+	for (const char *at = code + statement; at > code && !begins(at, "\n{"); at--) {
+		if (begins(at, assignment)) {
+			const size_t length = strcspn(at, ";");
+			return memmem(at, length, "plugin->name", 12) != NULL || memmem(at, length, "plugin.name", 11) != NULL;
+		}
+	}
+	return false;
+}
+
 static bool is_allowed(const char *path, const char *text)
 {
 	for (size_t i = 0; i < COUNT(allowed); i++) {
@@ -254,7 +272,8 @@ static size_t n_offences(const struct source *source)
 			 *before = strndup(source->code + statement, at - statement);
 		for (const struct kind *kind = kinds; kind < kinds + COUNT(kinds); kind++) {
 			size_t *n_before = &n_in_a_row[kind - kinds];
-			const bool joins = compares_name(kind, text, before) || is_list_of_names(kind, text, *n_before);
+			const bool joins = compares_name(kind, text, before) || is_list_of_names(kind, text, *n_before) ||
+				(lists_name(kind, text) && compares_copied_name(source->code, statement, before));
 			*n_before = has(&kind->names, text, length) ? *n_before + 1 : 0;
 			if (!source_in(source->path, kind->folder) && joins && !is_allowed(source->path, text)) {
 				fprintf(stderr, "%s: \"%s\" compares the name of a plugin: ask for a fact (base/facts.h) instead\n",
@@ -306,7 +325,9 @@ TEST(the_rule_finds_lists_addresses_and_keys)
 {
 	static const char *const examples[] = {"const char *all[] = {\"crash\", \"cut\", \"loss\"};",
 		"is_one_of(fault->name, \"crash|pause\");", "return rule->plugin != &aggregator_mean.plugin;",
-		"workload_setting(scenario, \"plan.members\");", "is_kind(latency, \"regions\");"};
+		"workload_setting(scenario, \"plan.members\");", "is_kind(latency, \"regions\");",
+		"const char *name = part->value.plugin->name; return strcmp(name, \"partition\") == 0;",
+		"return strcmp(frame_setting(frame, row, key), \"crash\") == 0;"};
 	for (size_t i = 0; i < COUNT(examples); i++) {
 		char *text = strdup(examples[i]);
 		assert_int_equal(n_offences(&(struct source){(char[]){"lab/example.c"}, text, text}), 1);
