@@ -103,3 +103,7 @@ test('cli/modules',
   depends: [synod] + mpi_module,
   env: {'BUILD': meson.project_build_root(), 'SOURCE': meson.project_source_root()} + (
     mpi.found() ? {'MODULE': mpi_module[0].full_path()} : {}))
+test('cli/stored',
+  executable('test_cli_stored', 'test_stored.c', include_directories: inc_results, link_with: libresults,
+    dependencies: [testing, libm]),
+  suite: 'cli', depends: synod, env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root()})
