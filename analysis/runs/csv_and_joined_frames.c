@@ -69,6 +69,11 @@ void frame_of_sheet(struct frame *frame, const struct sheet *sheet, const struct
 	frame_fill(frame);
 }
 
+bool frame_is_sheet(const struct frame *frame)
+{
+	return frame->table != NULL && frame->file == NULL;
+}
+
 /* Lists the swept keys of all files, each once. */
 static size_t all_keys(const struct frame *frames, size_t n, const char **keys)
 {
@@ -156,7 +161,7 @@ static bool has_seeds(const struct frame *frames, int64_t *const *seeds, size_t 
 	return row == frames[i].n_rows;
 }
 
-/* Copies from the files which runs are equal replications, and pairs runs with equal seeds. */
+/* Copies from the files how the runs ended and which are equal replications, and pairs runs with equal seeds. */
 static void relate(struct frame *frame, const struct frame *frames, size_t n_paths)
 {
 	int64_t **seeds = memory_zeroed(n_paths, sizeof(*seeds));
@@ -178,6 +183,7 @@ static void relate(struct frame *frame, const struct frame *frames, size_t n_pat
 	for (size_t i = 0; i < n_paths; first += frames[i++].n_rows) {
 		for (size_t row = 0; row < frames[i].n_rows; row++) {
 			frame->repeated[first + row] = frames[i].repeated[row];
+			frame->outcomes[first + row] = frames[i].outcomes[row];
 			frame->point[first + row] = first + frames[i].point[row];
 			frame->replication[first + row] = seeded ? seeds[i][row] : frame->replication[first + row];
 		}

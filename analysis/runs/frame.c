@@ -556,6 +556,7 @@ void frame_fill(struct frame *frame)
 	}
 	index_runs(frame);
 	find_repeated(frame);
+	frame_read_outcomes(frame);
 }
 
 void frame_close(struct frame *frame)
@@ -567,6 +568,7 @@ void frame_close(struct frame *frame)
 	free(frame->replication);
 	free(frame->repeated);
 	free(frame->point);
+	free(frame->outcomes);
 	free(frame->by_run);
 	free(frame->row_at);
 	if (frame->file != NULL) {
@@ -580,181 +582,6 @@ void frame_close(struct frame *frame)
 		free(frame->table);
 	}
 	*frame = (struct frame){0};
-}
-
-/* The column of the first KPI, which follows the verdict and its reason. */
-static size_t first_kpi(const struct frame *frame)
-{
-	int reason = schema_find(frame->schema, "verdict_reason");
-	return (size_t)(reason >= 0 ? reason : schema_find(frame->schema, "verdict")) + 1;
-}
-
-static int find_kpi(const struct frame *frame, const char *kpi)
-{
-	int column = schema_find(frame->schema, kpi);
-	if (column < (int)first_kpi(frame) || frame->schema->columns[column].type == COLUMN_STRING) {
-		return -1;
-	}
-	return column;
-}
-
-double block_number(const struct block *block, const struct table_schema *schema, size_t row, size_t column)
-{
-	union cell cell = block_get(block, schema, row, column);
-	return schema->columns[column].type == COLUMN_INT ? (double)cell.integer : cell.real;
-}
-
-static double cell_number(const struct frame *frame, size_t row, size_t column)
-{
-	return block_number(frame->runs, frame->schema, frame->row_at[row], column);
-}
-
-/* A failed run has no values. Its columns of integers contain -1. */
-static bool is_failed(const struct frame *frame, size_t row, size_t verdict)
-{
-	return verdict_named(block_get(frame->runs, frame->schema, frame->row_at[row], verdict).string) == VERDICT_FAILED;
-}
-
-const struct column *frame_verdict(const char *kpi)
-{
-	static const struct column verdicts[VERDICT_FAILED] = {
-		{"completed", COLUMN_INT, "share", "", "completed runs", SORT_SHARE, SHARE_OF_RUNS, true},
-		{"stalled", COLUMN_INT, "share", "", "stalled runs", SORT_SHARE, SHARE_OF_RUNS, false},
-		{"unsafe", COLUMN_INT, "share", "", "unsafe runs", SORT_SHARE, SHARE_OF_RUNS, false},
-		{"limit", COLUMN_INT, "share", "", "runs that met a limit", SORT_SHARE, SHARE_OF_RUNS, false},
-	};
-	enum verdict verdict = verdict_named(kpi);
-	return verdict < VERDICT_FAILED ? &verdicts[verdict] : NULL;
-}
-
-bool frame_values(const struct frame *frame, const char *kpi, double *values)
-{
-	int column = find_kpi(frame, kpi);
-	size_t verdict = (size_t)schema_find(frame->schema, "verdict");
-	if (column < 0 && frame_verdict(kpi) != NULL) {
-		enum verdict wanted = verdict_named(kpi);
-		for (size_t row = 0; row < frame->n_rows; row++) {
-			enum verdict ended = verdict_of_row(frame->runs, frame->schema, frame->row_at[row]);
-			values[row] = ended == VERDICT_FAILED ? NAN : ended == wanted;
-		}
-		return true;
-	}
-	if (column >= 0) {
-		for (size_t row = 0; row < frame->n_rows; row++) {
-			values[row] = is_failed(frame, row, verdict) ? NAN : cell_number(frame, row, (size_t)column);
-		}
-		return true;
-	}
-	if (strcmp(kpi, "bytes_per_item") != 0) {
-		return false;
-	}
-	int bytes = find_kpi(frame, "bytes"), items = find_kpi(frame, "items");
-	if (bytes < 0 || items < 0) {
-		return false;
-	}
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		double n = is_failed(frame, row, verdict) ? 0 : cell_number(frame, row, (size_t)items);
-		values[row] = n > 0 ? cell_number(frame, row, (size_t)bytes) / n : NAN;
-	}
-	return true;
-}
-
-bool frame_watched(const struct frame *frame, const char *kpi, double *watched)
-{
-	static const char *const starts[][2] = {{"recovered_s", "outage_from_s"}, {"recovery_s", "fault_end_s"},
-		{"detection_s", "lies_from_s"}, {"alarm_delay_s", "change_from_s"}};
-	if (!frame_values(frame, "simulated_s", watched)) {
-		return false;
-	}
-	double *from = memory_zeroed(frame->n_rows, sizeof(*from));
-	for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
-		if (strcmp(starts[i][0], kpi) == 0 && frame_values(frame, starts[i][1], from)) {
-			for (size_t row = 0; row < frame->n_rows; row++) {
-				watched[row] = from[row] > watched[row] ? (double)NAN : watched[row] - from[row];
-			}
-		}
-	}
-	free(from);
-	return true;
-}
-
-/* Is the KPI a cost, a speed or the availability of consensus? An unsafe run did not reach consensus, and can be cheap or
- * always available for this reason. */
-static bool needs_consensus(const char *kpi)
-{
-	static const char *const prefixes[] = {
-		"latency_", "messages", "bytes", "throughput", "availability", "served_in_time", "outage_"};
-	size_t i = 0, n = sizeof(prefixes) / sizeof(prefixes[0]);
-	while (i < n && strncmp(kpi, prefixes[i], strlen(prefixes[i])) != 0) {
-		i++;
-	}
-	return i < n;
-}
-
-void frame_leave_out_unsafe(const struct frame *frame, const char *kpi, double *values)
-{
-	if (!needs_consensus(kpi)) {
-		return;
-	}
-	double *unsafe = memory_zeroed(frame->n_rows, sizeof(*unsafe));
-	frame_values(frame, "unsafe", unsafe);
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		values[row] = unsafe[row] == 1 ? NAN : values[row];
-	}
-	free(unsafe);
-}
-
-/* Where service stops for a while, the longest outage is a large part of the time without service. */
-bool frame_windows_too_short(const struct frame *frame)
-{
-	double *values = memory_zeroed(3 * frame->n_rows, sizeof(*values));
-	double *available = values, *longest = values + frame->n_rows, *simulated = longest + frame->n_rows;
-	bool short_ones = frame_values(frame, "availability", available) && frame_values(frame, "outage_max_s", longest) &&
-		frame_values(frame, "simulated_s", simulated);
-	for (size_t row = 0; row < frame->n_rows && short_ones; row++) {
-		short_ones = isnan(available[row]) ||
-			(available[row] < .5 && longest[row] < .2 * (1 - available[row]) * simulated[row]);
-	}
-	free(values);
-	return short_ones;
-}
-
-const struct column *frame_column(const struct frame *frame, const char *kpi)
-{
-	static const struct column bytes_per_item = {.name = "bytes_per_item",
-		.unit = "bytes",
-		.help = "bytes / items",
-		.label = "traffic per item",
-		.sort = SORT_VALUE};
-	int column = find_kpi(frame, kpi);
-	if (column >= 0) {
-		return &frame->schema->columns[column];
-	}
-	const struct column *verdict = frame_verdict(kpi);
-	return verdict != NULL ? verdict : &bytes_per_item;
-}
-
-struct quantity frame_quantity(const struct frame *frame, const struct column *column, double largest)
-{
-	struct column named = *column;
-	const char *name = given_name(frame->given, column->name);
-	named.label = name != NULL ? name : named.label;
-	return quantity_describe(&named, largest);
-}
-
-size_t frame_kpis(const struct frame *frame, const char **names, size_t max)
-{
-	size_t n = 0;
-	for (size_t column = first_kpi(frame); column < frame->schema->n_columns && n < max; column++) {
-		if (frame->schema->columns[column].type != COLUMN_STRING) {
-			names[n++] = frame->schema->columns[column].name;
-		}
-	}
-	if (n < max && find_kpi(frame, "bytes_per_item") < 0 && find_kpi(frame, "bytes") >= 0 &&
-		find_kpi(frame, "items") >= 0) {
-		names[n++] = "bytes_per_item";
-	}
-	return n;
 }
 
 int frame_factor(const struct frame *frame, const char *key)

@@ -8,7 +8,7 @@
 #include "analysis/compare.h"
 #include "user_labels.h"
 #include "labels.h"
-#include "results/results.h"
+#include "results/verdict.h"
 
 #define FACTORS_MAX 32
 #define CELL_TEXT_MAX 4096 /* bytes of a level, at most */
@@ -58,6 +58,13 @@ struct run_table {
 	struct block block;
 };
 
+/* How a run has ended. Its numbers of items are 0 if they are unknown (results/saturation.h). */
+struct run_outcome {
+	enum verdict verdict;
+	bool overloaded;
+	double items, unanswered, in_progress;
+};
+
 struct frame {
 	struct results_file *file; /* NULL: not from a result file */
 	struct given_names *given; /* of frame_rename; NULL: none */
@@ -77,6 +84,7 @@ struct frame {
 	bool *repeated;       /* all replications of the point are equal, by their digests, and this row is not the first */
 	size_t *row_at;       /* the table's row of each */
 	size_t *by_run;       /* rows in ascending order of run */
+	struct run_outcome *outcomes; /* of each row */
 	bool wrong_where;
 };
 
@@ -97,6 +105,11 @@ void frame_name_late_attacks(struct frame *frame);
 void frame_print_unnamed(const struct frame *frame, FILE *out);
 /* Numbers the levels and runs of a frame whose runs, schema, row_at and n_rows are set. */
 void frame_fill(struct frame *frame);
+/* Sets `outcomes`, for frame_fill. */
+void frame_read_outcomes(struct frame *frame);
+/* Numbers the settings of the factors in `bits` in the order of their first rows, and returns their number. `of_row` gets the
+ * setting of each row, or SIZE_MAX, and `first_row` the first row of each setting. `selected` NULL: all rows. */
+size_t frame_number(const struct frame *frame, const bool *selected, uint32_t bits, size_t *of_row, size_t *first_row);
 /* For each of n texts, the index of the first equal one. The caller frees the result. O(n log n). */
 size_t *first_rows(const char *const *texts, size_t n);
 
@@ -110,6 +123,8 @@ struct sheet_roles {
 
 /* Makes a frame of a sheet with at least one row. */
 void frame_of_sheet(struct frame *frame, const struct sheet *sheet, const struct sheet_roles *roles);
+/* Are its rows those of a user's table, and no runs? */
+bool frame_is_sheet(const struct frame *frame);
 
 /* The runs of several files as one frame, whose first factor is the file. It has the swept keys of all files ("-" for
  * a file without the key) and one KPI, which all files must have. Runs with equal seeds have

@@ -43,31 +43,28 @@ static int compare_sizes(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* Numbers the settings of the factors in `bits` in the order of their first rows, and returns their number. `of_row` gets
- * the setting of each row, `first_row` (of n_rows) the first row of each setting. */
-static size_t number_settings(const struct frame *frame, uint32_t bits, size_t *of_row, size_t *first_row)
+size_t frame_number(const struct frame *frame, const bool *selected, uint32_t bits, size_t *of_row, size_t *first_row)
 {
-	size_t n_rows = frame->n_rows, n = 0;
-	size_t *sorted = memory_zeroed(n_rows, sizeof(*sorted));
-	for (size_t row = 0; row < n_rows; row++) {
-		sorted[row] = row;
-	}
-	sort_stable_with(sorted, n_rows, sizeof(*sorted), compare_rows, &(struct order){frame, bits});
-	for (size_t i = 0; i < n_rows; i++) {
-		if (i == 0 || compare_factors(frame, bits, sorted[i - 1], sorted[i]) != 0) {
-			first_row[n++] = sorted[i];
+	size_t *sorted = memory_zeroed(frame->n_rows, sizeof(*sorted)), n_sorted = 0, n = 0;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		of_row[row] = SIZE_MAX;
+		if (selected == NULL || selected[row]) {
+			sorted[n_sorted++] = row;
 		}
-		of_row[sorted[i]] = first_row[n - 1];
 	}
-	sort_stable(first_row, n, sizeof(*first_row), compare_sizes);
-	size_t *number = memory_zeroed(n_rows, sizeof(*number));
-	for (size_t i = 0; i < n; i++) {
-		number[first_row[i]] = i;
+	sort_stable_with(sorted, n_sorted, sizeof(*sorted), compare_rows, &(struct order){frame, bits});
+	for (size_t i = 0; i < n_sorted; i++) { /* `of_row` first has the first row of each setting */
+		const bool begins = i == 0 || compare_factors(frame, bits, sorted[i - 1], sorted[i]) != 0;
+		of_row[sorted[i]] = begins ? sorted[i] : of_row[sorted[i - 1]];
 	}
-	for (size_t row = 0; row < n_rows; row++) {
-		of_row[row] = number[of_row[row]];
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (of_row[row] == row) {
+			first_row[n] = row;
+			of_row[row] = n++;
+		} else if (of_row[row] != SIZE_MAX) {
+			of_row[row] = of_row[of_row[row]];
+		}
 	}
-	free(number);
 	free(sorted);
 	return n;
 }
@@ -229,11 +226,11 @@ void grouping_init(
 			first_row[level[row]] = row;
 		}
 	} else {
-		grouping->n_levels = number_settings(frame, grouping->key_bits, level, first_row);
+		grouping->n_levels = frame_number(frame, NULL, grouping->key_bits, level, first_row);
 	}
 	name_levels(grouping, first_row);
 	grouping->part_row = first_row;
-	grouping->n_parts = number_settings(frame, ~grouping->key_bits, part, grouping->part_row);
+	grouping->n_parts = frame_number(frame, NULL, ~grouping->key_bits, part, grouping->part_row);
 	find_groups(grouping, part, level);
 	find_same(grouping, values);
 	free(part);

@@ -4,6 +4,7 @@
 #include "results/saturation.h"
 #include "base/memory.h"
 #include "results/verdict.h"
+#include "pivot/cell.h"
 #include "study_keys.h"
 
 #include <stdlib.h>
@@ -194,4 +195,17 @@ bool frame_leave_out_overloaded(const struct frame *frame, const char *kpi, doub
 	}
 	free(points);
 	return any;
+}
+
+void frame_leave_out_unsafe(const struct frame *frame, const char *kpi, double *values)
+{
+	if (!needs_consensus(kpi)) {
+		return;
+	}
+	double *unsafe = memory_zeroed(frame->n_rows, sizeof(*unsafe));
+	frame_values(frame, "unsafe", unsafe);
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		values[row] = unsafe[row] == 1 ? NAN : values[row];
+	}
+	free(unsafe);
 }

@@ -144,7 +144,7 @@ static void print_too_few(const struct comparisons *all, const struct comparison
 static bool print_never_reached(const struct kpi_data *data, const struct comparison *comparison, const double *ended,
 	const char *first, const char *second, FILE *out)
 {
-	const struct never_reached *never = never_reached(data);
+	const struct never_reached *never = kpi_never(data);
 	const struct group *const groups[] = {comparison->a, comparison->b};
 	size_t n = 0;
 	for (size_t g = 0; g < 2 && never != NULL; g++) {

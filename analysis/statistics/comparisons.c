@@ -362,7 +362,7 @@ static void drop_tests_of_survivors(struct comparisons *all)
 	double *ended = data->scratch[0]; /* NaN: the run failed */
 	bool *misses = memory_zeroed(grouping->n, sizeof(*misses));
 	frame_values(&data->frame, "completed", ended);
-	for (size_t g = 0; g < grouping->n && never_reached(data) != NULL; g++) {
+	for (size_t g = 0; g < grouping->n && kpi_never(data) != NULL; g++) {
 		const struct group *group = &grouping->groups[g];
 		for (size_t i = 0; i < group->n; i++) {
 			size_t row = grouping->rows[group->first + i];

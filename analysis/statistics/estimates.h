@@ -2,16 +2,12 @@
 #ifndef ANALYSIS_ESTIMATES_H
 #define ANALYSIS_ESTIMATES_H
 
+#include "analysis/pivot.h"
+
 #include <gsl/gsl_statistics_double.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
-
-struct interval {
-	size_t n;
-	double mean;
-	double low, high; /* NaN if n < 2 */
-};
 
 /* The mean of n >= 1 values with its 95 % interval by Student's t with n - 1 degrees of freedom. */
 struct interval stats_t_interval(const double *values, size_t n);
@@ -24,6 +20,10 @@ struct interval stats_t_interval_at(const double *values, size_t n, double level
  * length 1 - (1 - level)^(1/n), which is exact for the number of runs with another share (Clopper, Pearson, Biometrika 26,
  * 1934). The items of a run are not independent, and do not count as observations. */
 struct interval stats_share_interval(const double *values, size_t n, double level);
+
+/* The last two intervals around another estimate of the mean. */
+struct interval stats_t_around(double mean, const double *values, size_t n, double level);
+struct interval stats_share_around(double mean, const double *values, size_t n, double level);
 
 /* The p-quantile of n ascending values, p in (0, 1), with an interval between two of the values, for any distribution. An
  * end is NaN if there are too few values; the median needs 6. Source: Conover, Practical nonparametric statistics, 1999,

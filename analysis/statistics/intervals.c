@@ -17,16 +17,16 @@ static double half_width(const double *values, size_t n, double level)
 	return gsl_cdf_tdist_Pinv(0.5 + level / 2, (double)(n - 1)) * error;
 }
 
-struct interval stats_t_interval_at(const double *values, size_t n, double level)
+struct interval stats_t_around(double mean, const double *values, size_t n, double level)
 {
 	assert(n >= 1);
-	struct interval interval = {.n = n, .mean = gsl_stats_mean(values, 1, n), .low = NAN, .high = NAN};
-	if (n >= 2) {
-		double half = half_width(values, n, level);
-		interval.low = interval.mean - half;
-		interval.high = interval.mean + half;
-	}
-	return interval;
+	const double half = n >= 2 ? half_width(values, n, level) : (double)NAN;
+	return (struct interval){n, mean, mean - half, mean + half};
+}
+
+struct interval stats_t_interval_at(const double *values, size_t n, double level)
+{
+	return stats_t_around(gsl_stats_mean(values, 1, n), values, n, level);
 }
 
 struct interval stats_t_interval(const double *values, size_t n)
@@ -36,8 +36,12 @@ struct interval stats_t_interval(const double *values, size_t n)
 
 struct interval stats_share_interval(const double *values, size_t n, double level)
 {
-	struct interval interval = stats_t_interval_at(values, n, level);
-	double mean = interval.mean;
+	return stats_share_around(gsl_stats_mean(values, 1, n), values, n, level);
+}
+
+struct interval stats_share_around(double mean, const double *values, size_t n, double level)
+{
+	struct interval interval = {n, mean, NAN, NAN};
 	if (n < 2) {
 		return interval;
 	}

@@ -115,34 +115,15 @@ void print_incomplete(const struct kpi_data *data, FILE *out)
 	}
 }
 
-const struct never_reached *never_reached(const struct kpi_data *data)
+const struct never_reached *kpi_never(const struct kpi_data *data)
 {
-	static const char event[] = "the event never happened", survival[] = "--survival";
-	static const struct never_reached kpis[] = {
-		{"latency_p50_all_s", "half of the items or more had no answer", "--kpi within"},
-		{"latency_mean_s", "no item had an answer", "--kpi within"},
-		{"latency_p50_s", "no item had an answer", "--kpi within"},
-		{"latency_p95_s", "no item had an answer", "--kpi within"},
-		{"latency_p99_s", "no item had an answer", "--kpi within"},
-		{"latency_max_s", "no item had an answer", "--kpi within"},
-		{"detection_s", event, survival},
-		{"recovered_s", event, survival},
-		{"recovery_s", event, survival},
-		{"first_violation_s", event, survival},
-		{"alarm_delay_s", event, survival},
-	};
-	for (size_t i = 0; data->request->sheet == NULL && i < sizeof(kpis) / sizeof(kpis[0]); i++) {
-		if (strcmp(data->kpi, kpis[i].kpi) == 0) {
-			return &kpis[i];
-		}
-	}
-	return NULL;
+	return data->request->sheet == NULL ? never_reached(data->kpi) : NULL;
 }
 
 /* Notes rows without a value. */
 static void print_missing(const struct kpi_data *data, FILE *out)
 {
-	const struct never_reached *never = never_reached(data);
+	const struct never_reached *never = kpi_never(data);
 	double *ended = data->scratch[0]; /* NaN: the run failed, which print_incomplete notes */
 	size_t n_missing = 0;
 	frame_values(&data->frame, "completed", ended);

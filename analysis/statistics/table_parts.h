@@ -11,14 +11,8 @@ const char *p_words(double p, char out[24]);
 #define TEST_WORDS_MAX 120
 const char *test_words(const struct test *test, double p, int digits, char out[TEST_WORDS_MAX]);
 
-/* A time that some runs never reach: their value is undefined, but would be larger than all others. */
-struct never_reached {
-	const char *kpi;
-	const char *why;     /* "the event never happened" */
-	const char *instead; /* the option that uses all runs */
-};
 /* NULL: an undefined value of this KPI says nothing. */
-const struct never_reached *never_reached(const struct kpi_data *data);
+const struct never_reached *kpi_never(const struct kpi_data *data);
 
 /* Is the noun before the first preposition in the plural? "messages per instance were", "mean latency of items was". */
 bool is_plural(const char *label);

@@ -1,4 +1,4 @@
-foreach name : ['stats', 'reference', 'tests', 'compare', 'labels', 'figures', 'looks', 'growth', 'hostile', 'space_time',
+foreach name : ['pivot', 'stats', 'reference', 'tests', 'compare', 'labels', 'figures', 'looks', 'growth', 'hostile', 'space_time',
   'layout']
   exe = executable('test_analysis_' + name, 'test_' + name + '.c', 'sweep_file.c',
     include_directories: [inc_results, inc_analysis, include_directories('../../analysis')],

@@ -1,0 +1,158 @@
+/* A pivot is a selection of runs, grouped into cells. Each table, figure and sentence about several runs reads one, so that
+ * all follow the same rules. docs/topics/means.md states these rules for users.
+ *
+ * The runs of a cell share their values of some swept keys. The other keys divide a cell into settings. Settings have equal
+ * weights, and only those with a value in all compared cells count. The pivot owns its cells and their arrays. */
+#ifndef ANALYSIS_PIVOT_H
+#define ANALYSIS_PIVOT_H
+
+#include "results/verdict.h"
+
+#include <math.h>
+
+struct frame;
+
+struct interval {
+	size_t n;
+	double mean;
+	double low, high; /* NaN if n < 2 */
+};
+
+#define NO_ESTIMATE ((struct interval){0, NAN, NAN, NAN})
+#define ALL_KEYS UINT32_MAX
+
+/* All runs with a value count, unless a request has some of these bits. */
+enum pivot_option {
+	/* A point that leaves many items unanswered has no latency. */
+	PIVOT_HIDE_OVERLOADED = 1 << 0,
+	/* An unsafe run has no cost, latency or availability. The ranking of sampled keys has this rule. */
+	PIVOT_WITHOUT_UNSAFE = 1 << 1,
+	/* Identical runs count one by one, as in the comparison with theory. */
+	PIVOT_EACH_IDENTICAL = 1 << 2,
+	/* A mean is the sum divided by n, and not a running mean. This keeps the last digit of outputs for programs. */
+	PIVOT_PLAIN_SUM = 1 << 3,
+};
+
+/* Sets of keys have a bit for each factor of the frame. */
+struct pivot_request {
+	const struct frame *frame; /* must outlive the pivot */
+	const bool *selected;      /* by row; NULL: all rows */
+	uint32_t keys;             /* their values make the cells; ALL_KEYS: a cell for each point; 0: one cell */
+	uint32_t apart;            /* cells that differ in these of `keys` are not compared, and need no shared settings */
+	uint32_t inert;            /* these keys change no value and make no settings; their runs are still counted */
+	unsigned options;
+	const char *kpi; /* NULL: the cells only count their runs, until pivot_measure is called */
+};
+
+/* Why a run adds no value to its cell. */
+enum lack {
+	LACK_FAILED,
+	LACK_NEVER, /* the KPI is the time of an answer or an event that never came, and would be larger than all others */
+	LACK_UNDEFINED, /* the KPI does not apply */
+	LACK_HIDDEN,    /* by PIVOT_HIDE_OVERLOADED */
+	LACK_UNSAFE,    /* by PIVOT_WITHOUT_UNSAFE */
+	LACK_UNSHARED,  /* another cell has no value in the run's setting */
+	LACKS,
+};
+
+/* n_runs is n_valued plus all of n_lacking. */
+struct run_counts {
+	size_t n_runs, n_valued, n_lacking[LACKS];
+	size_t n_ended[VERDICTS + 1], n_overloaded; /* of all runs, with or without a value */
+};
+
+enum interval_kind { INTERVAL_T, INTERVAL_LOGIT, INTERVAL_WILSON };
+
+struct pivot_cell {
+	size_t row; /* its first row in the frame, which has its values of the keys */
+	struct run_counts counts;
+	double unanswered; /* the largest share of unanswered items among its points that leave many; otherwise 0 */
+
+	struct interval estimate; /* for programs, at 95 %; n counts the observations; the mean is NaN without a value */
+	struct interval shown;    /* for people: an interval of zero width has NaN at both ends */
+	enum interval_kind kind;
+	double *values;     /* estimate.n observations, in the order of their replications */
+	size_t n_settings;  /* that count */
+	bool identical;     /* nothing is random: the runs are one observation */
+	bool constant;      /* several replications have a value, and all have the same one */
+	bool skewed;        /* so clearly that Student's interval is too narrow */
+	bool uneven;        /* its settings have values in different replications, so the mean is not that of `values` */
+	bool unbounded;     /* the probability of an event that no run has seen, which has no upper bound */
+	bool answered_only; /* a latency of stalled or overloaded runs, which must not make a setting look better */
+
+	/* Its replications in ascending order, for pairs. The value is NaN unless each setting that counts has one. */
+	size_t n_replications;
+	struct replicate {
+		int64_t replication;
+		size_t row;
+		double value;
+	} * replications;
+};
+
+struct pivot {
+	struct pivot_request request;
+	const struct column *column; /* of the KPI; NULL: there is none */
+	size_t n;
+	struct pivot_cell *cells; /* in the order of their first rows */
+	size_t *of_row;           /* the index of each row's cell; SIZE_MAX: the row is not selected */
+	bool *counted;            /* by row: its value is part of a mean; without a KPI, its setting is shared */
+	struct run_counts counts; /* of all cells */
+	size_t n_duplicates;      /* runs that repeat a replication of their setting, which counts once */
+	uint32_t combined;        /* the keys that make the settings */
+	size_t n_omissions;
+	struct omission {
+		size_t row, setting; /* a row of the omitted setting, and its index */
+		size_t n_cells;      /* that lack it */
+	} * omissions;
+	struct pivot_runs *runs; /* private */
+};
+
+/* False: the frame has no such KPI, and the pivot has none. Close it in both cases. O(keys * rows log rows). */
+bool pivot_open(struct pivot *pivot, const struct pivot_request *request);
+/* Fills the cells with another KPI of the frame. False: there is no such KPI, and nothing changes. O(rows). */
+bool pivot_read(struct pivot *pivot, const char *kpi);
+/* The same for a quantity with one value in each row of the frame, or NaN. `column` must outlive its use. */
+void pivot_measure(struct pivot *pivot, const struct column *column, const double *values);
+/* Accepts a zeroed pivot. */
+void pivot_close(struct pivot *pivot);
+
+/* Are some of the cell's runs unsafe, stalled or overloaded? A figure marks such a point. */
+bool cell_is_troubled(const struct pivot_cell *cell);
+/* The cell's estimate at another level of confidence, in (0, 1). */
+struct interval cell_interval(const struct pivot_cell *cell, double level);
+/* Writes the values of the replications in which both cells have one, and returns their number. The cells may be of two
+ * pivots. `n_common`, unless it is NULL, gets the number of replications that both have run. */
+size_t cell_pairs(const struct pivot_cell *a, const struct pivot_cell *b, double *of_a, double *of_b, size_t *n_common);
+/* The mean of b - a over these pairs, with Student's interval as people see it. */
+struct interval cell_difference(const struct pivot_cell *a, const struct pivot_cell *b);
+/* A cell of n observations that are not runs, such as the limits of a search. It keeps `values`, which has no NaN.
+ * `column` NULL: plain numbers. */
+struct pivot_cell cell_of_values(const struct column *column, double *values, size_t n);
+/* "Student's t", "Student's t on the logit" or "Wilson". */
+const char *interval_words(enum interval_kind kind);
+
+/* A time that some runs never reach. */
+struct never_reached {
+	const char *kpi;
+	const char *why;       /* "the event never happened" */
+	const char *instead;   /* the option of `stats` that uses all runs */
+	const char *unstarted; /* why the time may never begin: "nobody lied"; NULL: it always begins */
+};
+/* NULL: an undefined value of this KPI says nothing. */
+const struct never_reached *never_reached(const char *kpi);
+
+enum caveat_part {
+	CAVEATS_OF_RUNS = 1 << 0,      /* verdicts, overload, identical runs, a shard: the same for each KPI */
+	CAVEATS_OF_VALUES = 1 << 1,    /* runs without a value, omitted settings, and latencies of the answered items */
+	CAVEATS_OF_INTERVALS = 1 << 2, /* constant, skewed and uneven cells */
+	CAVEATS_ALL = (1 << 3) - 1,
+	CAVEATS_BRIEF = 1 << 3, /* for a caption: lists name fewer cells */
+};
+#define CAVEATS_BYTES 4000
+
+/* Appends what a reader must know about the cells. A blank separates each sentence from the text before it. */
+void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t size);
+/* Appends the values of some keys in a row, "pbft, 2 attackers". Keys with only one value are left out. */
+void pivot_name(const struct pivot *pivot, uint32_t keys, size_t row, char *out, size_t size);
+
+#endif

@@ -1,0 +1,299 @@
+/* The sentences that a reader needs beside the cells of a pivot. All their numbers come from the cells. */
+#include "cell.h"
+
+#include "runs/study_keys.h"
+
+#define NAMED_MAX 8 /* cells in a list */
+#define NAMED_BRIEFLY 2
+#define LIST_BYTES 400 /* a longer list names fewer cells */
+#define OMISSIONS_MAX 24
+
+struct caveats {
+	const struct pivot *pivot;
+	bool brief;
+	char *out;
+	size_t size;
+};
+
+#define ADD(caveats, ...) text_append((caveats)->out, (caveats)->size, __VA_ARGS__)
+/* Begins a sentence. */
+#define SAY(caveats, ...) (ADD(caveats, "%s", (caveats)->out[0] != '\0' ? " " : ""), ADD(caveats, __VA_ARGS__))
+
+void pivot_name(const struct pivot *pivot, uint32_t keys, size_t row, char *out, size_t size)
+{
+	const struct frame *frame = pivot->request.frame;
+	const char *comma = "";
+	for (size_t f = 0; f < frame->n_factors; f++) {
+		if ((keys >> f & 1) != 0 && frame->factors[f].n_levels > 1) {
+			char label[LABEL_MAX];
+			factor_level_label(label, &frame->factors[f], frame->factors[f].of_row[row]);
+			text_append(out, size, "%s%s", comma, label);
+			comma = ", ";
+		}
+	}
+}
+
+static void add_name(const struct caveats *caveats, const struct pivot_cell *cell)
+{
+	pivot_name(caveats->pivot, caveats->pivot->request.keys, cell->row, caveats->out, caveats->size);
+}
+
+/* The number of a cell's runs that a sentence is about. `which` is a verdict, a lack or an omission. */
+typedef size_t cell_count(const struct pivot *pivot, size_t cell, size_t which);
+
+static size_t count_ended(const struct pivot *pivot, size_t cell, size_t verdict)
+{
+	const struct run_counts *counts = &pivot->cells[cell].counts;
+	return verdict == VERDICTS ? counts->n_overloaded : counts->n_ended[verdict];
+}
+
+static size_t count_lacking(const struct pivot *pivot, size_t cell, size_t lack)
+{
+	return pivot->cells[cell].counts.n_lacking[lack];
+}
+
+static size_t count_omitting(const struct pivot *pivot, size_t cell, size_t omission)
+{
+	return pivot_lacks(pivot, cell, &pivot->omissions[omission]);
+}
+
+static size_t count_skewed(const struct pivot *pivot, size_t cell, size_t unused)
+{
+	return pivot->cells[cell].skewed;
+}
+
+/* Adds "raft: 3 of 10; pbft: 1 of 10; and 2 more", with or without the numbers of runs. */
+static void list_cells(const struct caveats *caveats, cell_count *count, size_t which, bool with_runs)
+{
+	const struct pivot *pivot = caveats->pivot;
+	const size_t end = strlen(caveats->out) + LIST_BYTES, most = caveats->brief ? NAMED_BRIEFLY : NAMED_MAX;
+	size_t n_named = 0, n_more = 0;
+	for (size_t i = 0; i < pivot->n; i++) {
+		const size_t n = count(pivot, i, which);
+		if (n > 0 && (n_named == most || strlen(caveats->out) > end)) {
+			n_more++;
+		} else if (n > 0) {
+			ADD(caveats, "%s", n_named++ > 0 ? "; " : "");
+			add_name(caveats, &pivot->cells[i]);
+			if (with_runs) {
+				ADD(caveats, ": %zu of %zu", n, pivot->cells[i].counts.n_runs);
+			}
+		}
+	}
+	if (n_more > 0) {
+		ADD(caveats, "; and %zu more", n_more);
+	}
+}
+
+/* The same in brackets, if there are several cells and they have names. */
+static void add_places(const struct caveats *caveats, cell_count *count, size_t which, bool with_runs)
+{
+	if (caveats->pivot->n > 1 && !frame_samples(caveats->pivot->request.frame)) {
+		ADD(caveats, " (");
+		list_cells(caveats, count, which, with_runs);
+		ADD(caveats, ")");
+	}
+}
+
+/* Adds " at 2 of 6 points", unless all are meant. */
+static void add_share_of_points(const struct caveats *caveats, size_t n)
+{
+	if (n < caveats->pivot->n) {
+		ADD(caveats, " at %zu of %zu points", n, caveats->pivot->n);
+	}
+}
+
+static void say_verdicts(const struct caveats *caveats)
+{
+	static const char *const words[VERDICTS + 1][2] = {{""}, {"stalled", "stalled"}, {"was unsafe", "were unsafe"},
+		{"reached a limit", "reached a limit"}, {"failed (left out)", "failed (left out)"},
+		{"was overloaded", "were overloaded"}};
+	const struct run_counts *counts = &caveats->pivot->counts;
+	size_t n_said = 0;
+	for (size_t i = VERDICT_STALLED; i <= VERDICTS; i++) {
+		const size_t n = i == VERDICTS ? counts->n_overloaded : counts->n_ended[i];
+		if (n > 0 && counts->n_runs == 1) {
+			SAY(caveats, "%s %s", n_said == 0 ? "The run" : "and", words[i][0]);
+		} else if (n > 0 && n_said == 0) {
+			SAY(caveats, "Of %zu runs, %zu %s", counts->n_runs, n, words[i][n > 1]);
+		} else if (n > 0) {
+			ADD(caveats, ", %zu %s", n, words[i][n > 1]);
+		}
+		if (n > 0 && n < counts->n_runs && !caveats->brief) {
+			add_places(caveats, count_ended, i, true);
+		}
+		n_said += n;
+	}
+	ADD(caveats, "%s", n_said > 0 ? "." : "");
+	if (n_said > counts->n_ended[VERDICT_FAILED] && counts->n_runs > 1 && caveats->pivot->column != NULL &&
+		counts->n_lacking[LACK_UNSAFE] + counts->n_lacking[LACK_HIDDEN] == 0) {
+		SAY(caveats, "Such runs count if they have a value.");
+	}
+}
+
+static void say_unanswered(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	const struct pivot_cell *worst = pivot->cells;
+	size_t n = 0;
+	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+		n += cell->unanswered > 0;
+		worst = cell->unanswered > worst->unanswered ? cell : worst;
+	}
+	if (n == 0) {
+		return;
+	}
+	const bool is_largest = n > 1 || pivot->combined != 0;
+	SAY(caveats, "Unanswered at the end: %s%.3g %% of the items", is_largest ? "up to " : "", 100 * worst->unanswered);
+	if (pivot->n > 1) {
+		ADD(caveats, " (");
+		add_name(caveats, worst);
+		ADD(caveats, ")");
+	}
+	ADD(caveats, ".");
+}
+
+/* The caveat of a protocol is stated if all runs have it. Otherwise the protocol's label has the same words. */
+static void say_source(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	const struct frame *frame = pivot->request.frame;
+	const char *caveat = frame_setting(frame, pivot->cells[0].row, "protocol.caveat");
+	bool is_shared = caveat[0] != '\0';
+	for (size_t row = 0; row < frame->n_rows && is_shared; row++) {
+		is_shared = pivot->of_row[row] == SIZE_MAX || strcmp(frame_setting(frame, row, "protocol.caveat"), caveat) == 0;
+	}
+	if (is_shared) {
+		SAY(caveats, "Protocol %s: %s.", frame_setting(frame, pivot->cells[0].row, "traits.name"), caveat);
+	}
+	if (frame->file != NULL && results_header(frame->file)->shard != NULL) {
+		SAY(caveats, "The file contains only part %.40s of its sweep.", results_header(frame->file)->shard);
+	}
+}
+
+static void say_identical(const struct caveats *caveats)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < caveats->pivot->n; i++) {
+		n += caveats->pivot->cells[i].identical;
+	}
+	if (n == caveats->pivot->n) {
+		SAY(caveats, "All replications are identical and count as one (n = 1).");
+	} else if (n > 0) {
+		SAY(caveats, "At %zu of %zu points, all replications are identical and count as one (n = 1).", n,
+			caveats->pivot->n);
+	}
+}
+
+static void say_lacks(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	const struct never_reached *never = never_reached(pivot_kpi(pivot));
+	const char *const reasons[LACKS] = {[LACK_NEVER] = never != NULL ? never->why : NULL,
+		[LACK_UNDEFINED] = never != NULL && never->unstarted != NULL ? never->unstarted : "the value is undefined",
+		[LACK_HIDDEN] = "many items of the point had no answer",
+		[LACK_UNSAFE] = "an unsafe run has not reached consensus"};
+	for (size_t lack = 0; lack < LACKS; lack++) {
+		const size_t n = pivot->counts.n_lacking[lack];
+		if (n == 0 || reasons[lack] == NULL) {
+			continue;
+		}
+		SAY(caveats, "%zu of %zu %s %s left out, because %s", n, pivot->counts.n_runs,
+			frame_is_sheet(pivot->request.frame) ? "rows" : "runs", n == 1 ? "is" : "are", reasons[lack]);
+		if (n < pivot->counts.n_runs) {
+			add_places(caveats, count_lacking, lack, true);
+		}
+		ADD(caveats, ".");
+	}
+}
+
+static void say_omissions(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	if (pivot->n_omissions == 0) {
+		return;
+	}
+	if (pivot->counts.n_valued == 0) {
+		SAY(caveats, "No setting has values at all points, so there is no mean: select one with --where.");
+	}
+	SAY(caveats, "The means omit ");
+	size_t i = 0;
+	do {
+		ADD(caveats, "%s", i > 0 ? ", " : "");
+		pivot_name(pivot, pivot->combined | pivot->request.apart, pivot->omissions[i].row, caveats->out, caveats->size);
+		if (pivot->omissions[i].n_cells == pivot->n) {
+			ADD(caveats, " (no value at any point)");
+		} else {
+			ADD(caveats, " (no value for ");
+			list_cells(caveats, count_omitting, i, false);
+			ADD(caveats, ")");
+		}
+	} while (++i < pivot->n_omissions && i < OMISSIONS_MAX && strlen(caveats->out) + LIST_BYTES < caveats->size);
+	if (i < pivot->n_omissions) {
+		ADD(caveats, " and %zu more settings", pivot->n_omissions - i);
+	}
+	ADD(caveats, ".");
+}
+
+static void say_answered_only(const struct caveats *caveats)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < caveats->pivot->n; i++) {
+		n += caveats->pivot->cells[i].answered_only;
+	}
+	if (n > 0) {
+		SAY(caveats, "The latency describes only the answered items");
+		add_share_of_points(caveats, n);
+		ADD(caveats, "%s.", caveats->brief ? "" : "; the median `latency_p50_all_s` includes the others");
+	}
+}
+
+static void say_intervals(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	size_t n_constant = 0, n_skewed = 0, n_uneven = 0;
+	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+		n_constant += cell->constant && !cell->identical && isnan(cell->shown.low);
+		n_skewed += cell->skewed;
+		n_uneven += cell->uneven;
+	}
+	const bool is_sheet = frame_is_sheet(pivot->request.frame);
+	if (n_constant > 0) {
+		SAY(caveats, "All %s have the same value", is_sheet ? "rows" : "replications");
+		add_share_of_points(caveats, n_constant);
+		ADD(caveats, ", which is one observation without an interval.");
+	}
+	if (n_uneven > 0) {
+		SAY(caveats, "Intervals use only the replications that all averaged settings have.");
+	}
+	if (n_skewed > 0) {
+		SAY(caveats, "The values are skewed");
+		if (caveats->brief) {
+			add_share_of_points(caveats, n_skewed);
+		} else {
+			add_places(caveats, count_skewed, 0, false);
+		}
+		ADD(caveats, ", so intervals may be too narrow%s.", is_sheet ? "" : ": use longer runs");
+	}
+}
+
+void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t size)
+{
+	assert(strlen(out) < size);
+	struct caveats caveats = {pivot, (parts & CAVEATS_BRIEF) != 0, .size = size};
+	caveats.out = out;
+	if ((parts & CAVEATS_OF_RUNS) != 0 && pivot->n > 0) {
+		say_identical(&caveats);
+		say_verdicts(&caveats);
+		say_unanswered(&caveats);
+		say_source(&caveats);
+	}
+	if ((parts & CAVEATS_OF_VALUES) != 0) {
+		say_answered_only(&caveats);
+		say_lacks(&caveats);
+		say_omissions(&caveats);
+	}
+	if ((parts & CAVEATS_OF_INTERVALS) != 0) {
+		say_intervals(&caveats);
+	}
+}

@@ -1,0 +1,127 @@
+/* The rules of docs/topics/means.md, on tables that are small enough to work out by hand. */
+#include "sweep_file.h"
+
+#include "runs/frame.h"
+
+#include <stdlib.h>
+
+#define ROWS_MAX 40
+#define COLUMNS 11
+#define BY_PROTOCOL 1
+#define T_1 12.706204736174698 /* Student's 97.5 % quantile with one degree of freedom */
+
+struct made_run {
+	const char *protocol, *attack;
+	int replication;
+	double latency_s;
+	const char *verdict; /* NULL: completed */
+	int unanswered;      /* of 100 items */
+};
+
+static const char *write_runs(void **state, const struct made_run *runs, size_t n)
+{
+	static const struct column columns[COLUMNS] = {{"run", COLUMN_INT, "", ""}, {"replication", COLUMN_INT, "", ""},
+		{"seed", COLUMN_INT, "", ""}, {"protocol", COLUMN_STRING, "", ""}, {"attack", COLUMN_STRING, "", ""},
+		{"verdict", COLUMN_STRING, "", ""}, {"verdict_reason", COLUMN_STRING, "", ""},
+		{"latency_mean_s", COLUMN_REAL, "s", "", "mean latency", SORT_TIME}, {"items", COLUMN_INT, "", ""},
+		{"unanswered", COLUMN_INT, "", ""}, {"mae", COLUMN_REAL, "", "", "error", SORT_VALUE}};
+	union cell cells[ROWS_MAX * COLUMNS];
+	assert_true(n <= ROWS_MAX);
+	for (size_t i = 0; i < n; i++) {
+		const struct made_run *run = &runs[i];
+		const union cell row[COLUMNS] = {{.integer = (int64_t)i}, {.integer = run->replication},
+			{.integer = run->replication}, {.string = run->protocol}, {.string = run->attack},
+			{.string = run->verdict != NULL ? run->verdict : "completed"}, {.string = ""}, {.real = run->latency_s},
+			{.integer = 100}, {.integer = run->unanswered}, {.real = run->latency_s}};
+		memcpy(cells + i * COLUMNS, row, sizeof(row));
+	}
+	const char *path = in_folder(state, "made.h5");
+	write_table(path, "", columns, COLUMNS, cells, n);
+	return path;
+}
+
+#define WRITE(runs) write_runs(state, runs, sizeof(runs) / sizeof((runs)[0]))
+
+static struct frame frame;
+static struct pivot pivot;
+
+static const struct pivot_cell *open_cells(const char *path, uint32_t keys, unsigned options)
+{
+	struct results_error error;
+	pivot_close(&pivot);
+	frame_close(&frame);
+	assert_true(frame_open(&frame, path, NULL, 0, &error));
+	assert_true(
+		pivot_open(&pivot, &(struct pivot_request){&frame, .keys = keys, .options = options, .kpi = "latency_mean_s"}));
+	return pivot.cells;
+}
+
+static char *caveats(void)
+{
+	char text[CAVEATS_BYTES] = "";
+	pivot_caveats(&pivot, CAVEATS_ALL, text, sizeof(text));
+	return strdup(text);
+}
+
+TEST(all_runs_with_a_value_count)
+{
+	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"raft", "a", 1, 3, "unsafe"},
+		{"raft", "a", 2, NAN, "stalled", 1}, {"raft", "a", 3, 99, "failed"}, {"pbft", "a", 0, 5, NULL, 40}};
+	const char *path = WRITE(runs);
+	const struct pivot_cell *cells = open_cells(path, ALL_KEYS, 0);
+	assert_interval(1e-9, cells[0].shown, 2 - T_1, 2 + T_1);
+	assert_false(cells[0].answered_only);
+	assert_true(cells[1].answered_only && cell_is_troubled(&cells[1]) && cells[1].shown.mean == 5);
+	expect_text(caveats(), "Of 5 runs, 1 stalled (raft: 1 of 4), 1 was unsafe", "1 was overloaded (pbft: 1 of 1)",
+		"40 % of the items (pbft)", "1 of 5 runs is left out, because no measured item had an answer");
+	cells = open_cells(path, ALL_KEYS, PIVOT_HIDE_OVERLOADED | PIVOT_WITHOUT_UNSAFE);
+	assert_true(cells[0].shown.mean == 1 && isnan(cells[1].shown.mean));
+	const size_t lacking[LACKS] = {[LACK_FAILED] = 1, [LACK_NEVER] = 1, [LACK_HIDDEN] = 1, [LACK_UNSAFE] = 1};
+	assert_memory_equal(pivot.counts.n_lacking, lacking, sizeof(lacking));
+	assert_true(pivot_read(&pivot, "mae")); /* neither option concerns an error */
+	assert_true(cells[0].shown.mean == 2 && cells[1].shown.mean == 5 && !cells[1].answered_only);
+}
+
+TEST(shared_settings_have_equal_weights)
+{
+	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"raft", "a", 1, 3}, {"raft", "b", 0, 9},
+		{"raft", "b", 1, 11}, {"raft", "b", 2, 40}, {"raft", "c", 0, NAN}, {"raft", "d", 0, 500}, {"pbft", "a", 0, 4},
+		{"pbft", "b", 0, 6}, {"pbft", "c", 0, 700}, {"dead", "a", 0, NAN}};
+	const struct pivot_cell *cells = open_cells(WRITE(runs), BY_PROTOCOL, 0);
+	/* The means are 2 and 20, and the complete replications 5 and 7. */
+	assert_interval(1e-9, cells[0].shown, 11 - T_1, 11 + T_1);
+	assert_true(cells[0].uneven && !cells[1].uneven && cells[1].shown.mean == 5 && isnan(cells[2].shown.mean));
+	assert_int_equal(pivot.counts.n_lacking[LACK_UNSHARED], 2);
+	expect_text(caveats(), "The means omit c (no value for raft), d (no value for pbft).");
+}
+
+TEST(without_a_shared_setting_there_is_no_mean)
+{
+	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"pbft", "b", 0, 2}};
+	const struct pivot_cell *cells = open_cells(WRITE(runs), BY_PROTOCOL, 0);
+	assert_true(isnan(cells[0].estimate.mean) && isnan(cells[1].estimate.mean));
+	expect_text(caveats(), "so there is no mean");
+	pivot_close(&pivot);
+	pivot_open(&pivot, &(struct pivot_request){&frame, .keys = BY_PROTOCOL, .apart = BY_PROTOCOL, .kpi = "mae"});
+	assert_true(pivot.cells[1].estimate.mean == 2 && pivot.n_omissions == 0);
+}
+
+TEST(people_see_no_interval_of_zero_width)
+{
+	double sums[] = {.1 + .2, .3, .3}, ones[] = {1, 1};
+	const struct column share = {.sort = SORT_SHARE};
+	const struct pivot_cell cell = cell_of_values(NULL, sums, 3);
+	assert_true(cell.constant && isnan(cell.shown.low) && isnan(cell_of_values(&share, sums, 3).shown.low));
+	assert_interval(1e-12, cell.estimate, .3, .3);
+	assert_interval(1e-12, cell_of_values(&share, ones, 2).shown, sqrt(.05), 1);
+}
+
+/* One outlier among n equal values has the skewness sqrt(n). Two among ten have 1.78, below three errors of 0.687. */
+TEST(only_clear_skew_is_noted)
+{
+	double one[10] = {9}, two[10] = {9, 9};
+	assert_true(cell_of_values(NULL, one, 10).skewed);
+	assert_false(cell_of_values(NULL, one, 7).skewed || cell_of_values(NULL, two, 10).skewed);
+}
+
+ALL_TESTS_WITH(folder_setup, folder_teardown);
