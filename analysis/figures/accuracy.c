@@ -1,7 +1,6 @@
 /* accuracy: bars of the share of corrupted decisions and of the mean absolute error, a panel for each protocol. Runs without
  * an attack are pale. */
 #include "bars.h"
-#include "point_estimate.h"
 
 #include "base/memory.h"
 
@@ -14,8 +13,7 @@
 
 struct accuracy {
 	size_t n;
-	double *values[MAX_KPIS];
-	struct quantity quantities[MAX_KPIS];
+	struct shown_kpi *kpis[MAX_KPIS];
 	struct layout layout;
 };
 
@@ -70,19 +68,6 @@ static void assign_keys(struct layout *layout, const struct figure_job *job)
 	layout_merge_panels(layout);
 }
 
-static void describe(
-	const struct accuracy *accuracy, size_t n_min, size_t n_max, const char *zeros, char *caption, size_t size)
-{
-	size_t n_shares = 0;
-	for (size_t k = 0; k < accuracy->n; k++) {
-		n_shares += accuracy->quantities[k].share;
-	}
-	bars_caption(n_min, n_max, n_shares, accuracy->n, caption, size);
-	layout_describe(&accuracy->layout, NULL, caption, size);
-	text_append(caption, size, "%s", zeros);
-	layout_describe_runs(&accuracy->layout, caption, size);
-}
-
 /* One panel: the bars of a quantity at a level of the panels' key. */
 struct square {
 	struct bars bars;
@@ -100,14 +85,10 @@ static void measure_squares(
 	size_t n_shown = 0, n_hidden = 0;
 	for (size_t i = 0; i < n; i++) {
 		size_t k = i / panels->n;
-		squares[i].bars = (struct bars){.layout = &accuracy->layout,
-			.values = accuracy->values[k],
-			.quantity = &accuracy->quantities[k],
-			.panel = i % panels->n};
+		squares[i].bars = (struct bars){.layout = &accuracy->layout, .kpi = accuracy->kpis[k], .panel = i % panels->n};
 		bars_measure(&squares[i].bars);
 		n_shown += !bars_are_zero(&squares[i].bars);
 	}
-	bool lacks_interval = false;
 	for (size_t k = 0; k < accuracy->n; k++) {
 		bool any_in_row = false;
 		for (size_t i = k * panels->n; i < (k + 1) * panels->n; i++) {
@@ -121,13 +102,11 @@ static void measure_squares(
 			squares[i].shown = n_shown == 0 || !bars_are_zero(&squares[i].bars) ||
 				(grid && any_in_row && any_in_column);
 			if (!squares[i].shown && (any_in_row || i == k * panels->n)) {
-				bars_describe_zero(&accuracy->quantities[k], any_in_row ? panels->names[i % panels->n] : "",
+				bars_describe_zero(&accuracy->kpis[k]->quantity, any_in_row ? panels->names[i % panels->n] : "",
 					n_hidden++ == 0, caption, size);
 			}
-			lacks_interval |= squares[i].shown && squares[i].bars.lacks_interval;
 		}
 	}
-	text_append(caption, size, "%s", lacks_interval ? NO_INTERVAL : "");
 }
 
 /* Places the panels that are shown: a row for each quantity, or all below each other. */
@@ -158,21 +137,22 @@ static enum figure_outcome draw_squares(
 	const size_t n = accuracy->n * panels->n;
 	const bool grid = job->request->width != FIGURE_COLUMN || panels->n == 1;
 	double largest[MAX_KPIS] = {0}, least[MAX_KPIS] = {0};
-	size_t n_min = SIZE_MAX, n_max = 0, n_bars = 0, widest[MAX_KPIS] = {0};
-	char title[400], caption[1500], zeros[400] = "";
+	size_t n_bars = 0, widest[MAX_KPIS] = {0};
+	char title[400], caption[CAPTION_MAX], zeros[400] = "";
 	measure_squares(accuracy, squares, grid, zeros, sizeof(zeros));
 	for (size_t i = 0; i < n; i++) {
 		const struct bars *bars = &squares[i].bars;
 		largest[i / panels->n] = fmax(largest[i / panels->n], bars->largest);
 		least[i / panels->n] = fmin(least[i / panels->n], bars->least);
 		widest[i / panels->n] = bars->widest > widest[i / panels->n] ? bars->widest : widest[i / panels->n];
-		n_min = bars->n_min < n_min ? bars->n_min : n_min;
-		n_max = bars->n_max > n_max ? bars->n_max : n_max;
 		n_bars = bars->n_bars > n_bars ? bars->n_bars : n_bars;
 	}
-	layout_title(layout, job->request->kpi != NULL ? accuracy->quantities[0].name : "accuracy of decisions", title,
+	layout_title(layout, job->request->kpi != NULL ? accuracy->kpis[0]->quantity.name : "accuracy of decisions", title,
 		sizeof(title));
-	describe(accuracy, n_min, n_max, zeros, caption, sizeof(caption));
+	bars_caption(layout, caption, sizeof(caption));
+	layout_describe(layout, NULL, caption, sizeof(caption));
+	text_append(caption, sizeof(caption), "%s", zeros);
+	layout_describe_runs(layout, layout->replications.most > 2, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,
 		.wide = panels->n > 1 || n_bars > 12,
@@ -183,7 +163,7 @@ static enum figure_outcome draw_squares(
 	place_squares(squares, accuracy->n, panels->n, grid, &page);
 	page.panel_pt = grid ? 100 : fmin(100, COLUMN_PT / (double)page.rows); /* the figure has to fit into a column */
 	for (size_t k = 0; k < accuracy->n; k++) {
-		page_fit_label(&page, accuracy->quantities[k].axis);
+		page_fit_label(&page, accuracy->kpis[k]->quantity.axis);
 	}
 	bars_legend(&page, layout);
 	struct bars *shown = memory_zeroed(n, sizeof(*shown));
@@ -233,26 +213,31 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 {
 	static const char *const kpis[MAX_KPIS] = {"accuracy", "corruption_rate", "mae"};
 	struct accuracy accuracy = {0};
+	const double *sets[MAX_KPIS];
 	const char *chosen = job->request->kpi;
 	for (size_t k = 0; k < (chosen != NULL ? 1 : MAX_KPIS); k++) {
-		accuracy.n += job_kpi(
-			job, chosen != NULL ? chosen : kpis[k], &accuracy.values[accuracy.n], &accuracy.quantities[accuracy.n]);
+		struct shown_kpi *kpi = job_kpi(job, chosen != NULL ? chosen : kpis[k]);
+		if (kpi != NULL) {
+			sets[accuracy.n] = kpi->values;
+			accuracy.kpis[accuracy.n++] = kpi;
+		}
 	}
 	if (accuracy.n == 0) {
 		return job_refuse(error, "no run has a value of accuracy, corruption_rate or mae");
 	}
-	layout_init(&accuracy.layout, job->frame, (const double *const *)accuracy.values, accuracy.n, job_kept_keys(job));
+	layout_init(&accuracy.layout, job->frame, sets, accuracy.n, job_kept_keys(job));
 	enum figure_outcome outcome;
 	if (layout_n_unassigned(&accuracy.layout) == 0) {
 		outcome = job_refuse(error, "no swept key changes the accuracy");
 	} else {
 		assign_keys(&accuracy.layout, job);
+		for (size_t k = 0; k < accuracy.n; k++) {
+			layout_show(&accuracy.layout, accuracy.kpis[k]);
+		}
 		outcome = job_fits(&accuracy.layout, true, error) ? accuracy_draw(&accuracy, job, error) : FIGURE_NOTHING;
 	}
 	layout_free(&accuracy.layout);
-	for (size_t k = 0; k < accuracy.n; k++) {
-		free(accuracy.values[k]);
-	}
+
 	return outcome;
 }
 

@@ -1,6 +1,5 @@
 #include "bars.h"
 
-#include "point_estimate.h"
 #include "text_width.h"
 #include "user_axes.h"
 
@@ -13,16 +12,15 @@
 #define LYING_MIN_PT 70.0     /* the width of a panel with lying bars */
 #define NOTE_CHARACTER_PT 4.2 /* of a digit at 7 pt, the widest common sans font */
 
-static bool bar_interval(const struct bars *bars, size_t x, size_t colour, size_t tint, struct interval *interval)
+static struct estimate bar_at(const struct bars *bars, size_t x, size_t colour, size_t tint)
 {
-	size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_TINT] = tint, [AXIS_PANEL] = bars->panel};
-	*interval = mean_at(bars->layout, bars->values, bars->quantity, place);
-	double runs[FEW_RUNS];
-	if (interval->n == 2 && runs_at(bars->layout, bars->values, bars->quantity, place, runs) == 2) {
-		interval->low = fmin(runs[0], runs[1]); /* the interval of two values would fill the axis */
-		interval->high = fmax(runs[0], runs[1]);
+	const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_TINT] = tint, [AXIS_PANEL] = bars->panel};
+	struct estimate bar = estimate_at(bars->kpi, place);
+	if (bar.n_runs == 2) { /* the interval of two values would fill the axis */
+		bar.y.low = fmin(bar.runs[0], bar.runs[1]);
+		bar.y.high = fmax(bar.runs[0], bar.runs[1]);
 	}
-	return interval->n > 0;
+	return bar;
 }
 
 /* The length of a number in the format of `shown` in style.gp. */
@@ -127,25 +125,20 @@ void bars_measure(struct bars *bars)
 {
 	const struct axis *axes = bars->layout->axes;
 	bars->largest = bars->least = 0;
-	bars->n_min = SIZE_MAX;
-	bars->n_max = bars->n_bars = bars->widest = 0;
-	bars->lacks_interval = false;
+	bars->n_bars = bars->widest = 0;
 	for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 		for (size_t colour = 0; colour < axes[AXIS_COLOUR].n; colour++) {
 			for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
-				struct interval interval;
-				if (!bar_interval(bars, x, colour, tint, &interval)) {
+				const struct interval interval = bar_at(bars, x, colour, tint).y;
+				if (interval.n == 0) {
 					continue;
 				}
 				bars->n_bars++;
-				bars->lacks_interval |= interval.n > 2 && isnan(interval.low);
 				size_t written = number_length(interval.mean);
 				bars->widest = written > bars->widest ? written : bars->widest;
 				bars->largest = fmax(bars->largest, fmax(interval.mean, interval.high));
 				/* If no mean is below 0, intervals are cut at 0. */
 				bars->least = fmin(bars->least, interval.mean);
-				bars->n_min = interval.n < bars->n_min ? interval.n : bars->n_min;
-				bars->n_max = interval.n > bars->n_max ? interval.n : bars->n_max;
 			}
 		}
 	}
@@ -169,20 +162,16 @@ void bars_describe_zero(const struct quantity *quantity, const char *panel, bool
 static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size_t colour, size_t tint, size_t *n)
 {
 	const struct axis *axes = bars->layout->axes;
-	struct interval bar;
-	if (!bar_interval(bars, x, colour, tint, &bar)) {
+	const struct estimate bar = bar_at(bars, x, colour, tint);
+	if (bar.y.n == 0) {
 		return;
 	}
 	size_t n_within = axes[AXIS_COLOUR].n * axes[AXIS_TINT].n;
 	double width = GROUP_WIDTH / (double)n_within;
 	double middle = (double)x - GROUP_WIDTH / 2 + width * ((double)(colour * axes[AXIS_TINT].n + tint) + 0.5);
-	fprintf(plot->data, "%.10g %.10g ", middle, bar.mean);
-	if (bar.n > 1) {
-		fprintf(plot->data, "%.10g %.10g", bar.low, bar.high);
-	} else {
-		fprintf(plot->data, "NaN NaN");
-	}
-	fprintf(plot->data, " %zu\n", bar.n);
+	fprintf(plot->data, "%.10g", middle);
+	interval_write(&bar.y, plot->data);
+	troubles_write(&bar.troubles, plot->data);
 	(*n)++;
 }
 
@@ -216,10 +205,11 @@ static void draw_standing(struct plot *plot, const struct bars *bars, const stru
 			", \\\n\t'' index %zu using 1:($5 == 2 ? $%d : NaN) with points ls 21 pt 7 ps 0.25",
 			block, width / 6, bars->largest * .01, end, width / 3, block, end);
 	}
-	if (step_pt(bars, plot) >= NOTE_HEIGHT_PT && !own->empty) { /* gnuplot 5.4 crashes if no label has a place */
+	if (!own->empty) { /* gnuplot 5.4 crashes if no label has a place */
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using 1:(end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(shown($2)) with labels %s tc rgb grey_dark font font_note",
-			block, numbers_touch(bars, plot) ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
+			", \\\n\t'' index %zu using 1:(end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(%stroubled($6+$7+$8)) with labels %s tc rgb grey_dark font font_note",
+			block, step_pt(bars, plot) >= NOTE_HEIGHT_PT ? "shown($2)." : "",
+			numbers_touch(bars, plot) ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
 	}
 }
 
@@ -239,7 +229,7 @@ static void draw_lying(struct plot *plot, const struct bar_block *own)
 	}
 	if (!own->empty) {
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using (end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(row($1)):(shown($2)) "
+			", \\\n\t'' index %zu using (end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(row($1)):(shown($2).troubled($6+$7+$8)) "
 			"with labels left offset 0.5, 0 tc rgb grey_dark font font_note",
 			block);
 	}
@@ -250,11 +240,11 @@ static void begin_standing(struct plot *plot, const struct bars *bars, struct pa
 	const double above_pt = numbers_touch(bars, plot) ? number_pt(bars) : NOTE_HEIGHT_PT;
 	panel->y_above = step_pt(bars, plot) >= NOTE_HEIGHT_PT;
 	const double room = panel->y_above ? 1 / fmax(.5, 1 - (above_pt + 5) / plot->page.panel_pt) : 1.06;
-	panel->y_label = bars->quantity->axis;
+	panel->y_label = bars->kpi->quantity.axis;
 	panel->y_min = bars->least * 1.06;
 	const double top = bars->largest > 0 ? bars->largest * room : -panel->y_min * (room - 1);
 	panel->y_max = top > 0 ? top : 1;
-	panel->y_whole = bars->quantity->share;
+	panel->y_whole = bars->kpi->quantity.share;
 	plot_panel(plot, panel);
 }
 
@@ -263,13 +253,13 @@ static void begin_lying(struct plot *plot, const struct bars *bars, struct panel
 {
 	const size_t n_of_group = rows_of_group(bars), n_rows = bars->layout->axes[AXIS_X].n * n_of_group;
 	const double room = 1 / fmax(.5, 1 - (number_pt(bars) + 4) / plot->panel_width);
-	panel->x_label = bars->quantity->axis;
+	panel->x_label = bars->kpi->quantity.axis;
 	panel->x_min = bars->least * 1.06;
 	panel->x_max = bars->largest > panel->x_min ? panel->x_min + (bars->largest - panel->x_min) * room : 1;
 	panel->y_min = .4 - (double)n_rows;
 	panel->y_max = .6;
 	plot_panel(plot, panel);
-	if (bars->quantity->share && panel->x_max > 104 && panel->x_min == 0) {
+	if (bars->kpi->quantity.share && panel->x_max > 104 && panel->x_min == 0) {
 		fputs("set xtics 0, 50, 100\n", plot->script);
 	}
 	fprintf(plot->script,
@@ -298,15 +288,15 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 	for (size_t c = 0; c < n_colours; c++) {
 		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
 			char comment[512];
-			snprintf(comment, sizeof(comment), "%s: %s %s %s: x, mean, low, high, replications", bars->quantity->axis,
-				axes[AXIS_PANEL].names[bars->panel], by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c],
-				axes[AXIS_TINT].names[tint]);
+			snprintf(comment, sizeof(comment), "%s: %s %s %s: x, mean, low, high, replications, " TROUBLES_COLUMNS,
+				bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],
+				by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint]);
 			size_t block = plot_block(plot, comment), n = 0;
 			for (size_t x = by_x ? c : 0; x < (by_x ? c + 1 : axes[AXIS_X].n); x++) {
 				write_bar(plot, bars, x, by_x ? 0 : c, tint, &n);
 			}
 			if (n == 0) {
-				fprintf(plot->data, "0 NaN NaN NaN 0\n");
+				fprintf(plot->data, "0 NaN NaN NaN 0 0 0 0\n");
 			}
 			size_t shown = by_x ? layout_x_colour(bars->layout, c) : axes[AXIS_COLOUR].styles[c];
 			bool pale = axes[AXIS_TINT].n == 2 && tint == 0;
@@ -353,18 +343,15 @@ int bars_tint(const struct layout *layout)
 	return -1;
 }
 
-void bars_caption(size_t n_min, size_t n_max, size_t n_shares, size_t n, char *caption, size_t size)
+void bars_caption(const struct layout *layout, char *caption, size_t size)
 {
-	char count[64];
-	replications_text(count, sizeof(count), n_min, n_max);
-	if (n_max <= 2) {
-		snprintf(
-			caption, size, n_max == 2 ? "Mean over %s; dots: the single runs." : "From %s, without intervals.", count);
+	const struct replications n = layout->replications;
+	char count[64], kinds[64];
+	if (n.most <= 2) {
+		snprintf(caption, size, n.most == 2 ? "Mean over %s; dots: the single runs." : "From %s, without intervals.",
+			replications_text(n, count));
 		return;
 	}
-	snprintf(caption, size, "Mean over %s; error bars: 95 %% interval (Student's t", count);
-	if (n_shares > 0) {
-		text_append(caption, size, "%s on the logit", n_shares < n ? "; for shares," : "");
-	}
-	text_append(caption, size, ")%s.", n_min <= 2 ? "; dots: the runs, if there are two" : "");
+	snprintf(caption, size, "Mean over %s; error bars: 95 %% interval (%s)%s.", replications_text(n, count),
+		layout_interval_words(layout, kinds), n.least <= 2 ? "; dots: the runs, if there are two" : "");
 }

@@ -7,15 +7,12 @@
 
 struct bars {
 	const struct layout *layout;
-	const double *values;
-	const struct quantity *quantity;
+	const struct shown_kpi *kpi;
 	size_t panel;
-	double largest;      /* the largest value or interval end, as shown */
-	double least;        /* the smallest value, at most 0 */
-	size_t n_min, n_max; /* replications of a bar */
+	double largest; /* the largest value or interval end, as shown */
+	double least;   /* the smallest value, at most 0 */
 	size_t n_bars;
-	size_t widest;       /* characters of the longest mean that is printed at a bar */
-	bool lacks_interval; /* some bar does, as mean_at describes */
+	size_t widest; /* characters of the longest mean that is printed at a bar */
 };
 
 /* Measures the bars of one panel. */
@@ -34,8 +31,8 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel);
 /* Fills the legend with the colours and the two tints. */
 void bars_legend(struct page *page, const struct layout *layout);
 
-/* Begins a caption. n_shares of the n quantities are shares, and bars have n_min to n_max replications. */
-void bars_caption(size_t n_min, size_t n_max, size_t n_shares, size_t n, char *caption, size_t size);
+/* Begins a caption. */
+void bars_caption(const struct layout *layout, char *caption, size_t size);
 
 /* The first attack or fault with two levels and no axis, for the tint; -1: none. */
 int bars_tint(const struct layout *layout);

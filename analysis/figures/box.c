@@ -2,7 +2,6 @@
 #include "base/memory.h"
 #include "figure_job.h"
 #include "statistics/estimates.h"
-#include "runs/theories.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -19,12 +18,10 @@
 #define VIOLIN_LEAST 8 /* replications for a density */
 
 struct boxes {
-	double *values;
-	double *honest; /* the profit of honest validators, beside that of attackers; NULL: another KPI */
-	struct quantity quantity;
+	struct shown_kpi *kpi, *theory;
+	struct shown_kpi *honest; /* the profit of honest validators, beside that of attackers; NULL: another KPI */
 	struct layout layout;
 	double least, largest; /* as shown */
-	size_t n_min, n_max;
 	bool log_y;
 	bool violins;
 	struct theories theories;
@@ -33,8 +30,8 @@ struct boxes {
 /* The theoretical mean of a box, as shown; NaN: unknown. */
 static double box_theory(const struct boxes *boxes, size_t panel, size_t colour, size_t x)
 {
-	size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = panel};
-	return layout_theory(&boxes->layout, &boxes->theories, place) * boxes->quantity.scale;
+	size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_PANEL] = panel};
+	return estimate_at(boxes->theory, place).y.mean;
 }
 
 /* The middle of a box on the x axis. */
@@ -44,13 +41,19 @@ static double middle_of(const struct boxes *boxes, size_t colour, size_t x)
 	return (double)x - GROUP_WIDTH / 2 + width * ((double)colour + 0.5);
 }
 
-/* The sorted values of one box, as shown. */
-static size_t box_values(const struct boxes *boxes, size_t panel, size_t colour, size_t x, double *out)
+static const struct pivot_cell *box_cell(const struct shown_kpi *kpi, size_t panel, size_t colour, size_t x)
 {
-	size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = panel};
-	size_t n = layout_values(&boxes->layout, boxes->values, place, out);
+	return layout_cell(
+		kpi->layout, &kpi->pivot, (size_t[AXIS_N]){[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_PANEL] = panel});
+}
+
+/* The sorted values of one box, as shown. A cell with an infinite value has no box. */
+static size_t box_values(const struct shown_kpi *kpi, size_t panel, size_t colour, size_t x, double *out)
+{
+	const struct pivot_cell *cell = box_cell(kpi, panel, colour, x);
+	const size_t n = isfinite(cell->shown.mean) ? cell->shown.n : 0;
 	for (size_t i = 0; i < n; i++) {
-		out[i] *= boxes->quantity.scale;
+		out[i] = cell->values[i] * kpi->quantity.scale;
 	}
 	stats_sort(out, n);
 	return n;
@@ -59,10 +62,8 @@ static size_t box_values(const struct boxes *boxes, size_t panel, size_t colour,
 /* The median profit of honest validators in the runs of a box, as shown; NaN: none. */
 static double box_honest(const struct boxes *boxes, size_t panel, size_t colour, size_t x, double *scratch)
 {
-	size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = panel};
-	size_t n = boxes->honest == NULL ? 0 : layout_values(&boxes->layout, boxes->honest, place, scratch);
-	stats_sort(scratch, n);
-	return n == 0 ? (double)NAN : stats_box(scratch, n).median * boxes->quantity.scale;
+	size_t n = boxes->honest == NULL ? 0 : box_values(boxes->honest, panel, colour, x, scratch);
+	return n == 0 ? (double)NAN : stats_box(scratch, n).median;
 }
 
 static void find_range(struct boxes *boxes, unsigned logarithmic, double *scratch)
@@ -70,8 +71,6 @@ static void find_range(struct boxes *boxes, unsigned logarithmic, double *scratc
 	const struct axis *axes = boxes->layout.axes;
 	boxes->least = INFINITY;
 	boxes->largest = -INFINITY;
-	boxes->n_min = SIZE_MAX;
-	boxes->n_max = 0;
 	double *medians = memory_zeroed(axes[AXIS_PANEL].n * axes[AXIS_COLOUR].n * axes[AXIS_X].n, sizeof(*medians));
 	size_t n_boxes = 0;
 	for (size_t panel = 0; panel < axes[AXIS_PANEL].n; panel++) {
@@ -80,7 +79,7 @@ static void find_range(struct boxes *boxes, unsigned logarithmic, double *scratc
 				double honest = box_honest(boxes, panel, colour, x, scratch);
 				boxes->least = fmin(boxes->least, honest);
 				boxes->largest = fmax(boxes->largest, honest);
-				size_t n = box_values(boxes, panel, colour, x, scratch);
+				size_t n = box_values(boxes->kpi, panel, colour, x, scratch);
 				if (n > 0) {
 					medians[n_boxes++] = scratch[n / 2];
 					boxes->least = fmin(boxes->least, scratch[0]);
@@ -88,8 +87,6 @@ static void find_range(struct boxes *boxes, unsigned logarithmic, double *scratc
 					double expected = box_theory(boxes, panel, colour, x);
 					boxes->least = isnan(expected) ? boxes->least : fmin(boxes->least, expected);
 					boxes->largest = isnan(expected) ? boxes->largest : fmax(boxes->largest, expected);
-					boxes->n_min = n < boxes->n_min ? n : boxes->n_min;
-					boxes->n_max = n > boxes->n_max ? n : boxes->n_max;
 				}
 			}
 		}
@@ -109,13 +106,13 @@ static size_t write_boxes(
 	size_t first = 0, least = boxes->violins ? 1 : BOX_LEAST;
 	for (int outliers = 0; outliers < 2; outliers++) {
 		char comment[512];
-		snprintf(comment, sizeof(comment), "%s: %s %s: %s", boxes->quantity.axis, axes[AXIS_PANEL].names[panel],
+		snprintf(comment, sizeof(comment), "%s: %s %s: %s", boxes->kpi->quantity.axis, axes[AXIS_PANEL].names[panel],
 			only_x < SIZE_MAX ? axes[AXIS_X].names[only_x] : axes[AXIS_COLOUR].names[colour],
 			outliers ? "x, value" : "x, low, q1, median, q3, high, replications");
 		size_t block = plot_block(plot, comment), n_written = 0;
 		first = outliers ? first : block;
 		for (size_t x = 0; x < axes[AXIS_X].n; x++) {
-			size_t n = only_x == SIZE_MAX || only_x == x ? box_values(boxes, panel, colour, x, scratch) : 0;
+			size_t n = only_x == SIZE_MAX || only_x == x ? box_values(boxes->kpi, panel, colour, x, scratch) : 0;
 			if (n == 0) {
 				continue;
 			}
@@ -170,7 +167,7 @@ static bool find_tails(const struct boxes *boxes, const double *values, size_t n
 	}
 	double kernel = kernel_width(values, n);
 	*low = fmax(values[0] - kernel, boxes->least >= 0 ? 0 : -INFINITY);
-	*high = fmin(values[n - 1] + kernel, boxes->quantity.share ? 100 : INFINITY);
+	*high = fmin(values[n - 1] + kernel, boxes->kpi->quantity.share ? 100 : INFINITY);
 	return true;
 }
 
@@ -181,7 +178,7 @@ static void include_tails(struct boxes *boxes, double *scratch)
 	for (size_t i = 0; i < axes[AXIS_PANEL].n * axes[AXIS_COLOUR].n * axes[AXIS_X].n; i++) {
 		size_t group = i / axes[AXIS_X].n;
 		size_t n = box_values(
-			boxes, group / axes[AXIS_COLOUR].n, group % axes[AXIS_COLOUR].n, i % axes[AXIS_X].n, scratch);
+			boxes->kpi, group / axes[AXIS_COLOUR].n, group % axes[AXIS_COLOUR].n, i % axes[AXIS_X].n, scratch);
 		double low, high;
 		if (find_tails(boxes, scratch, n, &low, &high)) {
 			boxes->least = boxes->log_y ? boxes->least : fmin(boxes->least, low);
@@ -197,7 +194,7 @@ static size_t write_violins(struct plot *plot, const struct boxes *boxes, size_t
 	const struct axis *axes = boxes->layout.axes;
 	size_t block = plot_block(plot, "outlines: x, value"), n_written = 0;
 	for (size_t x = 0; x < axes[AXIS_X].n; x++) {
-		size_t n = only_x == SIZE_MAX || only_x == x ? box_values(boxes, panel, colour, x, scratch) : 0;
+		size_t n = only_x == SIZE_MAX || only_x == x ? box_values(boxes->kpi, panel, colour, x, scratch) : 0;
 		double low, high;
 		if (!find_tails(boxes, scratch, n, &low, &high)) {
 			continue;
@@ -301,7 +298,7 @@ static void draw_panel(struct plot *plot, const struct boxes *boxes, size_t pane
 			"colour(%zu), \\\n"
 			"\t'' index %zu using 1:2 with points ls %zu %s",
 			comma, block, width, style, style, block, width / 2, width, style, block + 1, style,
-			boxes->n_max < BOX_LEAST ? "ps 0.7" : "pt 7 ps 0.25 lc rgb grey_dark");
+			boxes->layout.replications.most < BOX_LEAST ? "ps 0.7" : "pt 7 ps 0.25 lc rgb grey_dark");
 		comma = ", \\\n\t";
 		if (hatched) {
 			fprintf(
@@ -321,12 +318,17 @@ static void fill_legend(const struct boxes *boxes, struct page *page, char *capt
 	legend_fill(page, &boxes->layout.axes[AXIS_COLOUR], LEGEND_BAR);
 	for (size_t i = 0; i < page->n_legend; i++) {
 		struct legend_item item = page->legend[i];
-		if (box_values(boxes, SIZE_MAX, i, SIZE_MAX, scratch) == 0) {
+		const struct axis *axes = boxes->layout.axes;
+		size_t n_values = 0;
+		for (size_t k = 0; k < axes[AXIS_PANEL].n * axes[AXIS_X].n; k++) {
+			n_values += box_values(boxes->kpi, k / axes[AXIS_X].n, i, k % axes[AXIS_X].n, scratch);
+		}
+		if (n_values == 0) {
 			const char *lead = boxes->honest != NULL ? " Only a line: " : " No value: ";
 			text_append(caption, size, "%s%s", n_empty++ == 0 ? lead : "; ", item.text);
 			continue;
 		}
-		if (boxes->n_max < BOX_LEAST) { /* the figure has no boxes */
+		if (boxes->layout.replications.most < BOX_LEAST) { /* the figure has no boxes */
 			item.kind = LEGEND_POINT;
 			item.style = plot_style(item.style);
 		}
@@ -364,29 +366,31 @@ static enum figure_outcome boxes_draw(
 	struct boxes *boxes, struct figure_job *job, double *scratch, struct results_error *error)
 {
 	const struct axis *axes = boxes->layout.axes, *x = &axes[AXIS_X], *panels = &axes[AXIS_PANEL];
+	if (boxes->least > boxes->largest) {
+		return job_refuse(error, "no replication has a value in all averaged settings: select one with --where");
+	}
 	if (boxes->log_y && boxes->least <= 0) {
 		return job_refuse(error, "a logarithmic axis cannot show values of 0 or less");
 	}
-	char title[400], caption[1500], count[64];
-	layout_title(&boxes->layout, boxes->quantity.name, title, sizeof(title));
-	replications_text(count, sizeof(count), boxes->n_min, boxes->n_max);
+	char title[400], caption[CAPTION_MAX], count[64];
+	layout_title(&boxes->layout, boxes->kpi->quantity.name, title, sizeof(title));
 	snprintf(caption, sizeof(caption),
-		boxes->violins          ? "Over %s: density, median and quartiles."
-			: boxes->n_max == 1 ? "From %s."
-			: boxes->n_max < BOX_LEAST
+		boxes->violins                             ? "Over %s: density, median and quartiles."
+			: boxes->layout.replications.most == 1 ? "From %s."
+			: boxes->layout.replications.most < BOX_LEAST
 			? "A point for each of %s."
 			: "Median and quartiles over %s; whiskers end at the last value within 1.5 box lengths.",
-		count);
-	if (boxes->n_max >= BOX_LEAST) {
+		replications_text(boxes->layout.replications, count));
+	if (boxes->layout.replications.most >= BOX_LEAST) {
 		text_append(caption, sizeof(caption),
-			boxes->n_max <= RUNS_MAX ? " Small dots: the single runs." : " Small dots: outliers.");
+			boxes->layout.replications.most <= RUNS_MAX ? " Small dots: the single runs." : " Small dots: outliers.");
 	}
 	if (boxes->honest != NULL) {
 		text_append(caption, sizeof(caption), " Black lines: an honest validator's median profit in the same runs.");
 	}
 	theories_describe(&boxes->theories, caption, sizeof(caption));
 	layout_describe(&boxes->layout, NULL, caption, sizeof(caption));
-	layout_describe_runs(&boxes->layout, caption, sizeof(caption));
+	layout_describe_runs(&boxes->layout, false, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,
 		.wide = panels->n > 1 || x->n * axes[AXIS_COLOUR].n > 10,
@@ -394,7 +398,7 @@ static enum figure_outcome boxes_draw(
 		.panel_pt = panels->n > 3 ? 100 : 130,
 		.panels = panels->n > 1 ? panels : NULL,
 		.x_label = layout_x_label(&boxes->layout),
-		.y_label = boxes->quantity.axis,
+		.y_label = boxes->kpi->quantity.axis,
 		.shared_y = true,
 		.x = x};
 	page.n_panels = panels->n;
@@ -415,13 +419,19 @@ static enum figure_outcome boxes_draw(
 			.row = p / page.columns,
 			.title = panels->names[p],
 			.x_label = layout_x_label(&boxes->layout),
-			.y_label = boxes->quantity.axis,
+			.y_label = boxes->kpi->quantity.axis,
 			.y_min = boxes->log_y ? boxes->least : bottom,
 			.y_max = boxes->log_y ? boxes->largest : boxes->largest + 0.06 * range,
 			.log_y = boxes->log_y,
-			.y_whole = boxes->quantity.share,
+			.y_whole = boxes->kpi->quantity.share,
 			.y_data = {boxes->least, boxes->largest}};
 		plot_panel(&plot, &panel);
+		for (size_t k = 0; k < axes[AXIS_COLOUR].n * x->n; k++) {
+			const size_t colour = k / x->n, n = box_values(boxes->kpi, p, colour, k % x->n, scratch);
+			const struct estimate box = estimate_of(box_cell(boxes->kpi, p, colour, k % x->n), 1);
+			troubles_mark(&box.troubles, middle_of(boxes, colour, k % x->n), n > 0 ? scratch[n - 1] : NAN, STYLE_BLACK,
+				&plot, &panel);
+		}
 		draw_panel(&plot, boxes, p, scratch);
 	}
 	theories_log(&boxes->theories, job->request->log);
@@ -433,10 +443,7 @@ static const char *default_kpi(const struct figure_job *job)
 {
 	static const char *const errors[] = {"accuracy", "mae", "shift"};
 	for (size_t i = 0; i < sizeof(errors) / sizeof(errors[0]) && job_is_costless(job); i++) {
-		struct quantity quantity;
-		double *values;
-		if (job_kpi(job, errors[i], &values, &quantity)) {
-			free(values);
+		if (job_kpi(job, errors[i]) != NULL) {
 			return errors[i];
 		}
 	}
@@ -450,31 +457,33 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (boxes.violins && job->request->kind == NULL) {
 		return job_refuse(error, "similar to `box`; --kind violin draws it");
 	}
-	if (!job_kpi(job, kpi, &boxes.values, &boxes.quantity)) {
+	boxes.kpi = job_kpi(job, kpi);
+	if (boxes.kpi == NULL) {
 		return job_refuse_kpi(kpi, error);
 	}
-	if (strcmp(kpi, "profit_of_attackers") == 0) {
-		struct quantity same;
-		job_kpi(job, "profit_of_honest", &boxes.honest, &same);
-	}
-	const double *sets[] = {boxes.values, boxes.honest};
+	boxes.honest = strcmp(kpi, "profit_of_attackers") == 0 ? job_kpi(job, "profit_of_honest") : NULL;
+	const double *sets[] = {boxes.kpi->values, boxes.honest != NULL ? boxes.honest->values : NULL};
 	layout_init(&boxes.layout, job->frame, sets, boxes.honest == NULL ? 1 : 2, job_kept_keys(job));
 	assign_keys(&boxes.layout, job);
 	double *scratch = memory_zeroed(job->frame->n_rows, sizeof(*scratch));
 	theories_init(&boxes.theories, job->frame, job->request->theory, kpi);
+	layout_show(&boxes.layout, boxes.kpi);
+	boxes.theory = job_theory(job, &boxes.theories, boxes.kpi);
+	if (boxes.honest != NULL) {
+		boxes.honest->quantity = boxes.kpi->quantity;
+		layout_measure(&boxes.layout, boxes.honest);
+	}
 	find_range(&boxes, job->request->logarithmic, scratch);
 	if (boxes.violins) {
 		include_tails(&boxes, scratch);
 	}
 	enum figure_outcome outcome = FIGURE_NOTHING;
-	if (boxes.violins && boxes.n_max < VIOLIN_LEAST) {
+	if (boxes.violins && boxes.layout.replications.most < VIOLIN_LEAST) {
 		job_refuse(error, "a density needs at least eight replications: use `box`");
 	} else if (job_fits(&boxes.layout, true, error)) {
 		outcome = boxes_draw(&boxes, job, scratch, error);
 	}
 	free(scratch);
-	free(boxes.values);
-	free(boxes.honest);
 	layout_free(&boxes.layout);
 	theories_finish(&boxes.theories);
 	return outcome;

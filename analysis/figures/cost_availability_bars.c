@@ -1,7 +1,6 @@
 /* cost: bars of messages, traffic, latency and the share of corrupted decisions for each group, a panel for each KPI.
  * availability: the same for availability and the longest outage. */
 #include "bars.h"
-#include "point_estimate.h"
 
 #include "base/memory.h"
 
@@ -12,11 +11,9 @@
 #define COLOURS_MAX 6
 
 struct cost_panel {
-	const char *kpi;
+	struct shown_kpi *kpi;
 	bool accuracy; /* it shows corrupted decisions, with its own layout */
-	double *values;
-	struct quantity quantity;
-	const struct layout *layout;
+	struct layout *layout;
 	struct bars bars;
 };
 
@@ -25,15 +22,6 @@ struct cost {
 	struct cost_panel panels[MAX_PANELS];
 	struct layout layout, accuracy; /* for costs, and for corrupted decisions */
 };
-
-static void cost_free(struct cost *cost)
-{
-	for (size_t i = 0; i < cost->n; i++) {
-		free(cost->panels[i].values);
-	}
-	layout_free(&cost->layout);
-	layout_free(&cost->accuracy);
-}
 
 static bool is_availability(const struct figure_job *job)
 {
@@ -53,9 +41,9 @@ static void cost_read(struct cost *cost, const struct figure_job *job)
 	size_t n = chosen ? 1 : is_availability(job) ? 2 : MAX_PANELS;
 	for (size_t i = 0; i < n; i++) {
 		struct cost_panel *panel = &cost->panels[cost->n];
-		panel->kpi = kpis[i];
+		panel->kpi = job_kpi(job, kpis[i]);
 		panel->accuracy = i + 1 == MAX_PANELS;
-		cost->n += job_kpi(job, panel->kpi, &panel->values, &panel->quantity);
+		cost->n += panel->kpi != NULL;
 	}
 }
 
@@ -66,7 +54,7 @@ static void assign_keys(struct cost *cost, const struct figure_job *job)
 	for (size_t i = 0; i < cost->n; i++) {
 		cost->panels[i].layout = &cost->layout;
 		if (!cost->panels[i].accuracy || cost->n == 1) {
-			sets[n_sets++] = cost->panels[i].values;
+			sets[n_sets++] = cost->panels[i].kpi->values;
 		}
 	}
 	struct layout *layout = &cost->layout;
@@ -91,10 +79,10 @@ static void assign_keys(struct cost *cost, const struct figure_job *job)
 	bool has_accuracy = cost->n > 0 && cost->panels[cost->n - 1].accuracy;
 	if (cost->n > 1 && has_accuracy && by < 0) {
 		/* The costs have one group. A mean over keys that change the accuracy would be meaningless. */
-		free(cost->panels[--cost->n].values);
+		cost->n--;
 	} else if (cost->n > 1 && has_accuracy) {
 		struct cost_panel *last = &cost->panels[cost->n - 1];
-		const double *values = last->values;
+		const double *values = last->kpi->values;
 		layout_init(&cost->accuracy, job->frame, &values, 1, keep);
 		for (size_t f = 0; f < job->frame->n_factors; f++) {
 			for (size_t a = 0; a < AXIS_N; a++) {
@@ -110,14 +98,16 @@ static void assign_keys(struct cost *cost, const struct figure_job *job)
 		}
 		if (layout_n_unassigned(&cost->accuracy) > 0) { /* so would a mean over further keys */
 			layout_free(&cost->accuracy);
-			cost->accuracy = (struct layout){0};
-			free(cost->panels[--cost->n].values);
+			cost->n--;
 		} else {
 			layout_finish(&cost->accuracy);
 			last->layout = &cost->accuracy;
 		}
 	}
 	layout_finish(layout);
+	for (size_t i = 0; i < cost->n; i++) {
+		layout_show(cost->panels[i].layout, cost->panels[i].kpi);
+	}
 }
 
 /* Does some group have both a higher availability than another one and a longer outage? */
@@ -129,12 +119,10 @@ static bool ranks_differ(const struct cost *cost)
 	double *means = memory_zeroed(2 * n, sizeof(*means));
 	bool differ = false;
 	for (size_t i = 0; i < n; i++) {
-		const size_t place[AXIS_N] = {[AXIS_X] = i / n_tints / n_colours,
-			[AXIS_COLOUR] = i / n_tints % n_colours,
-			[AXIS_TINT] = i % n_tints,
-			[AXIS_PANEL] = SIZE_MAX};
+		const size_t place[AXIS_N] = {
+			[AXIS_X] = i / n_tints / n_colours, [AXIS_COLOUR] = i / n_tints % n_colours, [AXIS_TINT] = i % n_tints};
 		for (size_t k = 0; k < 2; k++) {
-			means[2 * i + k] = mean_at(layout, cost->panels[k].values, &cost->panels[k].quantity, place).mean;
+			means[2 * i + k] = estimate_at(cost->panels[k].kpi, place).y.mean;
 		}
 		for (size_t other = 0; other < i; other++) {
 			const double *a = &means[2 * i], *b = &means[2 * other];
@@ -151,20 +139,17 @@ static void measure(struct cost *cost, char *caption, size_t size)
 	size_t n = 0, n_zero = 0;
 	for (size_t i = 0; i < cost->n; i++) {
 		struct cost_panel *panel = &cost->panels[i];
-		panel->bars = (struct bars){.layout = panel->layout, .values = panel->values, .quantity = &panel->quantity};
+		panel->bars = (struct bars){.layout = panel->layout, .kpi = panel->kpi};
 		bars_measure(&panel->bars);
 		n_zero += bars_are_zero(&panel->bars);
 	}
 	for (size_t i = 0, n_all = cost->n, n_removed = 0; i < n_all && n_zero < n_all; i++) {
 		struct cost_panel *panel = &cost->panels[i];
 		if (bars_are_zero(&panel->bars)) {
-			bars_describe_zero(&panel->quantity, "", n_removed++ == 0, caption, size);
-			free(panel->values);
+			bars_describe_zero(&panel->kpi->quantity, "", n_removed++ == 0, caption, size);
 			cost->n--;
 		} else {
-			cost->panels[n] = *panel;
-			cost->panels[n].bars.quantity = &cost->panels[n].quantity;
-			n++;
+			cost->panels[n++] = *panel;
 		}
 	}
 }
@@ -173,23 +158,23 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 {
 	struct layout *layout = &cost->layout;
 	const struct axis *x = &layout->axes[AXIS_X];
-	size_t n_min = SIZE_MAX, n_max = 0, n_bars = 0, n_shares = 0;
-	bool lacks_interval = false;
+	size_t n_bars = 0;
 	char zeros[300] = "";
 	measure(cost, zeros, sizeof(zeros));
 	for (size_t i = 0; i < cost->n; i++) {
 		struct cost_panel *panel = &cost->panels[i];
-		n_shares += panel->quantity.share;
-		lacks_interval |= panel->bars.lacks_interval;
-		n_min = panel->bars.n_min < n_min ? panel->bars.n_min : n_min;
-		n_max = panel->bars.n_max > n_max ? panel->bars.n_max : n_max;
 		n_bars = panel->bars.n_bars > n_bars ? panel->bars.n_bars : n_bars;
 	}
-	char title[400], caption[1500];
+	char title[400], caption[CAPTION_MAX];
 	const char *subject = is_availability(job) ? "availability and outages" : "costs";
-	layout_title(layout, cost->n == 1 ? cost->panels[0].quantity.name : subject, title, sizeof(title));
-	bars_caption(n_min, n_max, n_shares, cost->n, caption, sizeof(caption));
-	text_append(caption, sizeof(caption), "%s", lacks_interval ? NO_INTERVAL : "");
+	layout_title(layout, cost->n == 1 ? cost->panels[0].kpi->quantity.name : subject, title, sizeof(title));
+	struct layout both = *layout; /* for the words about the cells of all panels */
+	if (cost->accuracy.frame != NULL) {
+		both.shown[both.n_shown++] = cost->accuracy.shown[0];
+		replications_add(&both.replications, cost->accuracy.replications.least);
+		replications_add(&both.replications, cost->accuracy.replications.most);
+	}
+	bars_caption(&both, caption, sizeof(caption));
 	bool two = cost->accuracy.frame != NULL && cost->panels[cost->n - 1].accuracy;
 	layout_describe(layout, two && cost->n > 1 ? "Costs" : NULL, caption, sizeof(caption));
 	if (two) {
@@ -202,7 +187,7 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 			" Availability is the share of time windows (series.window) with service: it counts all outages, but only "
 			"whole windows, and can therefore rank groups differently than the longest outage.");
 	}
-	layout_describe_runs(layout, caption, sizeof(caption));
+	layout_describe_runs(&both, both.replications.most > 2, caption, sizeof(caption));
 	bool wide = cost->n > 2 || n_bars > 10;
 	/* Names need no label under each panel if the title has their key. */
 	bool named = cost->n > 1 && x->n_factors == 1 && strstr(title, layout_x_label(layout)) != NULL;
@@ -226,7 +211,7 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	struct bars bars[MAX_PANELS];
 	for (size_t i = 0; i < cost->n; i++) {
 		bars[i] = cost->panels[i].bars;
-		page_fit_label(&page, cost->panels[i].quantity.axis);
+		page_fit_label(&page, cost->panels[i].kpi->quantity.axis);
 	}
 	page.rows = (cost->n + page.columns - 1) / page.columns;
 	bars_legend(&page, two && cost->accuracy.axes[AXIS_TINT].n > 1 ? &cost->accuracy : layout);
@@ -251,25 +236,24 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	cost_read(&cost, job);
 	if (cost.n == 0) {
 		return job_refuse(error,
-			is_availability(job) ? "no safe run has a value of `availability`"
-								 : "no safe run has a value of messages, traffic or latency");
+			is_availability(job) ? "no run has a value of `availability`"
+								 : "no run has a value of messages, traffic or latency");
 	}
 	bool served = is_availability(job);
 	for (size_t i = 0; served && i < job->frame->n_rows; i++) {
-		served = !(cost.panels[0].values[i] < 1);
+		served = !(cost.panels[0].kpi->values[i] < 1);
 	}
 	if (served) {
-		cost_free(&cost);
 		return job_refuse(error, "no outage lasted for a whole time window (`series.window`)");
 	}
 	if (is_availability(job) && frame_windows_too_short(job->frame)) {
-		cost_free(&cost);
 		return job_refuse(error, "items are accepted less than once in a window: use a longer `series.window`");
 	}
 	assign_keys(&cost, job);
 	bool fits = job_fits(&cost.layout, true, error) && (!cost.accuracy.frame || job_fits(&cost.accuracy, true, error));
 	enum figure_outcome outcome = fits ? cost_draw(&cost, job, error) : FIGURE_NOTHING;
-	cost_free(&cost);
+	layout_free(&cost.layout);
+	layout_free(&cost.accuracy);
 	return outcome;
 }
 

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #define NOTE_ROW_PT 8.0
+#define COVERED .012 /* of an axis: half of a marker */
 
 /* Begins the command `plot`, or its next part. */
 static FILE *next_part(struct plot *plot, bool *begun)
@@ -16,26 +17,45 @@ static FILE *next_part(struct plot *plot, bool *begun)
 	return plot->script;
 }
 
-/* Writes a curve's block: x, y, low, high, replications. Is there a band? */
-static bool write_points(const struct curve *curve, FILE *out)
+/* The number of later curves of the panel whose markers lie on the i-th one of this curve. */
+static size_t count_above(const struct curves *curves, const struct curve *curve, size_t i, const struct panel *panel)
 {
-	bool known = false, band = false;
+	const struct point *own = &curve->points[i];
+	size_t n = 0;
+	for (size_t k = 1; curve->every == 0 && curve->colour + k < curves->layout.axes[AXIS_COLOUR].n; k++) {
+		const struct point *other = i < curve[k].n ? &curve[k].points[i] : NULL;
+		n += other != NULL && other->y.n > 0 &&
+			axis_distance(own->x, other->x, panel->x_min, panel->x_max, panel->log_x) < COVERED &&
+			axis_distance(own->y.mean, other->y.mean, panel->y_min, panel->y_max, panel->log_y) < COVERED;
+	}
+	return n;
+}
+
+/* Writes a curve's block, in which an empty row interrupts the line. Is there a band? */
+static bool write_points(const struct curves *curves, const struct curve *curve, const struct panel *panel, FILE *out)
+{
+	bool band = false;
 	for (size_t i = 0; i < curve->n; i++) {
-		const struct interval *y = &curve->points[i].y;
-		bool wide = y->n > 1;
-		if (y->n == 0) {
-			fprintf(out, "%.10g NaN NaN NaN 0\n", curve->points[i].x);
-			continue;
-		}
-		fprintf(out, "%.10g %.10g %.10g %.10g %zu\n", curve->points[i].x, y->mean, wide ? y->low : y->mean,
-			wide ? y->high : y->mean, y->n);
-		known = true;
-		band |= wide;
+		const struct point *point = &curve->points[i];
+		fprintf(out, "%s%.10g", curve_skips(curves, curve, i) ? "\n" : "", point->x);
+		interval_write(&point->y, out);
+		fprintf(out, " %g", PLOT_MARKER(count_above(curves, curve, i, panel)));
+		troubles_write(curve->every > 0 ? &curve->troubles : &point->troubles, out);
+		band |= point->y.n > 1;
 	}
-	if (!known) {
-		fprintf(out, "0 NaN NaN NaN 0\n");
-	}
+	fputs(curve->n == 0 ? "0 NaN NaN NaN 0 0 0 0 0\n" : "", out);
 	return band;
+}
+
+/* A dense curve has the mark at three of its points. */
+static void mark_points(const struct curve *curve, size_t style, struct plot *plot, const struct panel *panel)
+{
+	const size_t step = curve->every > 0 ? curve->n / 3 + 1 : 1;
+	for (size_t i = curve->first % step; i < curve->n; i += step) {
+		const struct point *point = &curve->points[i];
+		troubles_mark(curve->every > 0 ? &curve->troubles : &point->troubles, point->x,
+			point->y.n > 0 ? point->y.mean : NAN, style, plot, panel);
+	}
 }
 
 /* Draws the theoretical values behind a curve. */
@@ -162,6 +182,9 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 	if (axes[AXIS_PANEL].n > 1) {
 		write_notes(curves, all, plot);
 	}
+	for (size_t c = 0; c < colours->n; c++) {
+		mark_points(&all[c], plot_style(colours->styles[c]), plot, panel);
+	}
 	if (drawing->diagonal != NULL) {
 		size_t block = plot_block(plot, drawing->diagonal);
 		fprintf(plot->data, "0 0\n100 100\n");
@@ -173,10 +196,10 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 	size_t first = plot->n_blocks;
 	for (size_t c = 0; c < colours->n; c++) {
 		char comment[512];
-		snprintf(comment, sizeof(comment), "%s: %s %s: %s, %s, low, high, replications", panel->y_label,
-			axes[AXIS_PANEL].names[all->panel], colours->names[c], panel->x_label, panel->y_label);
+		snprintf(comment, sizeof(comment), "%s: %s %s: %s, %s, low, high, replications, size, " TROUBLES_COLUMNS,
+			panel->y_label, axes[AXIS_PANEL].names[all->panel], colours->names[c], panel->x_label, panel->y_label);
 		plot_block(plot, comment);
-		spread[c] = write_points(&all[c], plot->data);
+		spread[c] = write_points(curves, &all[c], panel, plot->data);
 	}
 	for (size_t c = 0; c < colours->n; c++) {
 		const size_t style = plot_style(colours->styles[c]);
@@ -195,11 +218,8 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 	}
 	for (size_t c = 0; c < colours->n; c++) {
 		if (all[c].every == 0 || all[c].n == 1) {
-			fprintf(next_part(plot, &begun), "data index %zu using 1:2 with points ls %zu dt 1", first + c,
-				plot_style(colours->styles[c]));
-			if (all[c].n_over > 0) {
-				fprintf(plot->script, " ps %g", PLOT_MARKER(all[c].n_over));
-			}
+			fprintf(next_part(plot, &begun), "data index %zu using 1:2:6 with points ls %zu dt 1 ps variable",
+				first + c, plot_style(colours->styles[c]));
 		}
 	}
 	fputc('\n', plot->script);

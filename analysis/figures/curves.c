@@ -17,7 +17,7 @@
 
 void curves_init(struct curves *curves, struct figure_job *job)
 {
-	*curves = (struct curves){.job = job, .n_min = SIZE_MAX, .x = -1, .max_panels = 6};
+	*curves = (struct curves){.job = job, .x = -1, .max_panels = 6};
 }
 
 void curves_finish(struct curves *curves)
@@ -27,7 +27,7 @@ void curves_finish(struct curves *curves)
 	}
 	free(curves->all);
 	free(curves->samples);
-	free(curves->values);
+	pivot_close(&curves->heights);
 	free(curves->left_out);
 	layout_free(&curves->layout);
 	theories_finish(&curves->theories);
@@ -93,49 +93,92 @@ static int compare(const void *x, const void *y)
 										   : ORDER(a->values[0], b->values[0]);
 }
 
-static int compare_by_x(const void *x, const void *y)
+static void assign_keys(struct curves *curves)
 {
-	const struct sample *a = x, *b = y;
-	return a->cell == b->cell && a->x != b->x ? (a->x > b->x ? 1 : -1) : compare(x, y);
-}
-
-/* Assigns the runs to curves, and sorts the samples of the used runs. */
-static void place(struct curves *curves)
-{
+	static const struct column column = {.name = "this figure", .unit = ""};
 	const struct figure_job *job = curves->job;
 	struct layout *layout = &curves->layout;
-	if (curves->values == NULL) {
-		curves->values = memory_zeroed(job->frame->n_rows, sizeof(*curves->values));
+	curves->looks = curves->looks != NULL ? curves->looks : curves->kpis[0];
+	if (curves->looks == NULL) {
+		curves->looks = job_quantity(job, &column);
 		for (size_t i = 0; i < curves->n; i++) {
-			curves->values[curves->samples[i].row] += digest(&curves->samples[i]);
+			double *sum = &curves->looks->values[curves->samples[i].row];
+			*sum = fmax(*sum, 0) + digest(&curves->samples[i]);
 		}
 	}
-	layout_init(layout, job->frame, (const double *const[]){curves->values}, 1,
-		job_kept_keys(job) | (curves->x >= 0 ? 1u << curves->x : 0));
+	const double *sets[] = {
+		curves->looks->values, curves->kpis[1] != NULL ? curves->kpis[1]->values : curves->looks->values};
+	layout_init(layout, job->frame, sets, 2, job_kept_keys(job) | (curves->x >= 0 ? 1u << curves->x : 0));
 	for (size_t row = 0; curves->left_out != NULL && row < job->frame->n_rows; row++) {
-		curves->n_left_out += layout->used[row] && curves->left_out[row];
-		layout->used[row] = layout->used[row] && !curves->left_out[row];
+		curves->n_left_out += curves->left_out[row];
+		layout->selected[row] &= !curves->left_out[row];
+		layout->used[row] &= layout->selected[row];
 	}
 	if (curves->x >= 0) {
 		layout_assign(layout, AXIS_X, (size_t)curves->x);
+		curves->counts_attackers |= factor_counts_nodes(&job->frame->factors[curves->x]);
 	}
 	layout_lines(layout, job->by, curves->max_panels);
 	if (job->request->theory == NULL) { /* which may differ between equal panels */
 		layout_merge_panels(layout);
 	}
+}
+
+/* Keeps the samples of the runs that count, and sorts them. Identical runs count once. */
+static void select_samples(struct curves *curves)
+{
+	const struct layout *layout = &curves->layout;
 	const struct axis *panels = &layout->axes[AXIS_PANEL], *colours = &layout->axes[AXIS_COLOUR];
+	struct pivot *pivot = &curves->heights;
+	struct pivot_request request = layout->request;
+	request.selected = layout->used;
+	pivot_open(pivot, &request);
+	pivot_measure(pivot, curves->looks->column, curves->looks->values);
 	size_t n = 0;
 	for (size_t i = 0; i < curves->n; i++) {
-		size_t row = curves->samples[i].row;
-		if (layout->used[row]) {
+		const size_t row = curves->samples[i].row;
+		const struct pivot_cell *cell = pivot->counted[row] ? &pivot->cells[pivot->of_row[row]] : NULL;
+		if (cell != NULL && (!cell->identical || layout->frame->point[row] == row)) {
 			curves->samples[n] = curves->samples[i];
 			curves->samples[n++].cell = panels->of_row[row] * colours->n + colours->of_row[row];
 		}
 	}
 	curves->n = n;
-	if (n > 0) { /* else `samples` may be NULL */
-		sort_stable(curves->samples, n, sizeof(*curves->samples), curves->by_x ? compare_by_x : compare);
+	sort_stable(curves->samples, n, sizeof(*curves->samples), compare);
+}
+
+enum figure_outcome curves_place(struct curves *curves, size_t n_rows, struct results_error *error)
+{
+	struct layout *layout = &curves->layout;
+	assign_keys(curves);
+	for (size_t k = 0; k < 2 && curves->kpis[k] != NULL; k++) {
+		layout_show(layout, curves->kpis[k]);
 	}
+	if (curves->samples != NULL) {
+		layout_show(layout, curves->looks);
+		select_samples(curves);
+	}
+	if (!job_fits(layout, false, error)) {
+		return FIGURE_NOTHING;
+	}
+	const size_t n_colours = layout->axes[AXIS_COLOUR].n;
+	curves->n_rows = n_rows;
+	curves->n_curves = layout->axes[AXIS_PANEL].n * n_colours;
+	curves->all = memory_zeroed(CURVES_ROWS * curves->n_curves, sizeof(*curves->all));
+	for (size_t cell = 0, end = 0; cell < curves->n_curves; cell++) {
+		struct curve curve = {.panel = cell / n_colours, .colour = cell % n_colours};
+		if (curves->samples != NULL) {
+			curve.samples = curves->samples + end;
+			curve.troubles = curve_estimate(&curve, curves->looks, 0).troubles;
+			for (; end < curves->n && curves->samples[end].cell == cell; end++) {
+				curve.n_samples++;
+			}
+		}
+		for (size_t row = 0; row < n_rows; row++) {
+			curves->all[row * curves->n_curves + cell] = curve;
+		}
+	}
+	return FIGURE_DRAWN;
 }
 
 void curve_add(struct curve *curve, double x, struct interval y)
@@ -144,74 +187,83 @@ void curve_add(struct curve *curve, double x, struct interval y)
 	curve->points[curve->n++] = (struct point){x, y, NAN};
 }
 
-void curve_keep_runs(struct curve *curve, const double *values, size_t n, double scale)
+static struct point *add_estimate(struct curve *curve, double x, struct estimate estimate)
 {
+	curve_add(curve, x, estimate.y);
 	struct point *point = &curve->points[curve->n - 1];
-	point->n_runs = n <= FEW_RUNS ? n : 0;
-	for (size_t i = 0; i < point->n_runs; i++) {
-		point->runs[i] = values[i] * scale;
-	}
+	memcpy(point->runs, estimate.runs, sizeof(point->runs));
+	point->n_runs = estimate.n_runs;
+	point->troubles = estimate.troubles;
+	point->answered_only = estimate.answered_only;
+	return point;
 }
 
-void curve_add_mean(struct curve *curve, double x, const struct layout *layout, const double *values,
-	const struct quantity *quantity, size_t place)
+void curves_fill(struct curves *curves, const struct shown_kpi *along)
 {
-	const size_t at[AXIS_N] = {
-		[AXIS_X] = place, [AXIS_COLOUR] = curve->colour, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = curve->panel};
-	curve_add(curve, x, mean_at(layout, values, quantity, at));
-	struct point *point = &curve->points[curve->n - 1];
-	point->n_runs = runs_at(layout, values, quantity, at, point->runs);
-}
-
-void curve_expect(struct curve *curve, double y)
-{
-	curve->points[curve->n - 1].expected = y;
-}
-
-size_t curve_means(const struct sample *samples, size_t n,
-	double (*value)(const struct sample *samples, size_t n, const void *of), const void *of, double *means)
-{
-	size_t n_means = 0;
-	for (size_t i = 0; i < n;) {
-		size_t first = i, n_runs = 0;
-		double sum = 0;
-		while (i < n && samples[i].replication == samples[first].replication) {
-			size_t run = i;
-			while (i < n && samples[i].row == samples[run].row) {
-				i++;
-			}
-			double own = value(&samples[run], i - run, of);
-			sum += isnan(own) ? 0 : own;
-			n_runs += !isnan(own);
-		}
-		if (n_runs > 0) {
-			means[n_means++] = sum / (double)n_runs;
+	curves->theory = job_theory(curves->job, &curves->theories, curves->kpis[0]);
+	for (size_t c = 0; c < curves->n_rows * curves->n_curves; c++) {
+		struct curve *curve = &curves->all[c];
+		for (size_t i = 0; i < curves->layout.axes[AXIS_X].n; i++) {
+			const double x = along != NULL ? curve_estimate(curve, along, i).y.mean
+										   : layout_x_number(&curves->layout, i);
+			struct point *point = add_estimate(curve, x, curve_estimate(curve, curves->kpis[c / curves->n_curves], i));
+			point->y.n = isnan(x) ? 0 : point->y.n;
+			point->expected = along == NULL ? curve_estimate(curve, curves->theory, i).y.mean : NAN;
 		}
 	}
-	return n_means;
 }
 
-void curve_average(struct curve *curve, size_t n_places, bool from_0,
-	double (*height)(const struct sample *samples, size_t n, const void *x),
-	struct interval (*average)(const double *heights, size_t n))
+/* The number of samples of the run that has the first of n. */
+static size_t count_of_run(const struct sample *samples, size_t n)
 {
-	double *heights = memory_zeroed(curve->n_samples, sizeof(*heights));
-	for (size_t k = 0; k < n_places; k++) {
-		double x = (double)k / (double)(n_places - 1);
-		size_t n = curve_means(curve->samples, curve->n_samples, height, &x, heights);
-		if (n == 0) {
-			break;
+	size_t low = 1;
+	while (low < n) {
+		const size_t middle = low + (n - low) / 2;
+		if (samples[middle].row == samples->row) {
+			low = middle + 1;
+		} else {
+			n = middle;
 		}
-		if (k == 0 && from_0) {
-			curve_add(curve, 0, (struct interval){n, 0, 0, 0});
-		}
-		struct interval y = average(heights, n);
-		curve_add(curve, 100 * x, (struct interval){n, 100 * y.mean, 100 * y.low, 100 * y.high});
-		curve_keep_runs(curve, heights, n, 100);
 	}
-	free(heights);
-	curve->every = n_places / 5;
-	curve->first = 1 + curve->every * (curve->colour % 6 + 1) / 7;
+	return low;
+}
+
+void curves_average(struct curves *curves, size_t row, double x, const struct height *height)
+{
+	static const struct column number = {.name = "height", .unit = ""},
+							   share = {.name = "height", .unit = "share", .sort = SORT_SHARE};
+	double *values = memory_zeroed(curves->layout.frame->n_rows, sizeof(*values));
+	for (size_t i = 0; i < curves->layout.frame->n_rows; i++) {
+		values[i] = NAN;
+	}
+	for (size_t i = 0, n; i < curves->n; i += n) {
+		n = count_of_run(&curves->samples[i], curves->n - i);
+		values[curves->samples[i].row] = height->at(&curves->samples[i], n, x, height->of);
+	}
+	pivot_measure(&curves->heights, height->is_share ? &share : &number, values);
+	curves->omits_settings |= curves->heights.n_omissions > curves->looks->pivot.n_omissions;
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		struct curve *curve = &curves->all[row * curves->n_curves + c];
+		const size_t place[AXIS_N] = {[AXIS_COLOUR] = curve->colour, [AXIS_PANEL] = curve->panel};
+		add_estimate(curve, x, estimate_of(layout_cell(&curves->layout, &curves->heights, place), height->scale));
+	}
+	free(values);
+}
+
+void curve_make_dense(struct curve *curve, size_t every, bool trim)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < curve->n; i++) {
+		struct interval *y = &curve->points[i].y;
+		y->low = isnan(y->low) ? y->mean : y->low; /* the band narrows to the curve */
+		y->high = isnan(y->high) ? y->mean : y->high;
+		if (y->n > 0 || !trim) {
+			curve->points[n++] = curve->points[i];
+		}
+	}
+	curve->n = n;
+	curve->every = every;
+	curve->first = 1 + every * (curve->colour % 6 + 1) / 7;
 }
 
 /* Extends the range of a row of panels, and that of the numbers of replications. */
@@ -235,8 +287,7 @@ static void find_range(struct curves *curves, struct reach *reach, const struct 
 		reach->low = fmin(reach->low, y->mean);
 		reach->high = fmax(reach->high, fmax(y->mean, y->high));
 		reach->end = fmax(reach->end, curve->points[i].x);
-		curves->n_min = y->n < curves->n_min ? y->n : curves->n_min;
-		curves->n_max = y->n > curves->n_max ? y->n : curves->n_max;
+		replications_add(&curves->replications, y->n);
 	}
 }
 
@@ -255,9 +306,9 @@ static bool intervals_say_nothing(const struct curves *curves, size_t n_rows)
 				widest = point->y.n > 1 && point->n_runs > 1 ? fmax(widest, point->y.high - point->y.low) : widest;
 			}
 		}
-		useless |= widest > (curves->n_max == 2 ? 0 : (high - low) / 2);
+		useless |= widest > (curves->replications.most == 2 ? 0 : (high - low) / 2);
 	}
-	return useless && curves->n_max <= FEW_RUNS;
+	return useless && curves->replications.most <= FEW_RUNS;
 }
 
 /* Replaces each interval by the range of its runs. */
@@ -278,37 +329,27 @@ static void span_runs(struct curves *curves, size_t row)
 	}
 }
 
-enum figure_outcome curves_make(struct curves *curves, size_t n_rows,
-	void (*points)(void *of, size_t row, struct curve *curve), void *of, struct results_error *error)
+bool curve_skips(const struct curves *curves, const struct curve *curve, size_t i)
 {
-	place(curves);
-	if (!job_fits(&curves->layout, false, error)) {
-		return FIGURE_NOTHING;
-	}
-	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n;
-	curves->n_curves = curves->layout.axes[AXIS_PANEL].n * n_colours;
-	curves->all = memory_zeroed(CURVES_ROWS * curves->n_curves, sizeof(*curves->all));
-	for (size_t row = 0; row < n_rows; row++) {
+	return curves->counts_attackers && i > 0 && skips_a_count(curve->points[i - 1].x, curve->points[i].x);
+}
+
+void curves_measure(struct curves *curves)
+{
+	curves->spread = curves->layout.axes[AXIS_COLOUR].n > BANDS_MAX ? SPREAD_BARS : SPREAD_BAND;
+	for (size_t row = 0; row < curves->n_rows; row++) {
 		curves->reach[row] = (struct reach){INFINITY, -INFINITY, INFINITY, -INFINITY};
-		for (size_t cell = 0, end, begin = 0; cell < curves->n_curves; cell++, begin = end) {
-			struct curve *curve = &curves->all[row * curves->n_curves + cell];
-			for (end = begin; end < curves->n && curves->samples[end].cell == cell;) {
-				end++;
+		for (size_t c = row * curves->n_curves; c < (row + 1) * curves->n_curves; c++) {
+			find_range(curves, &curves->reach[row], &curves->all[c]);
+			for (size_t i = 0; i < curves->all[c].n; i++) {
+				curves->spread = curve_skips(curves, &curves->all[c], i) ? SPREAD_BARS : curves->spread;
 			}
-			*curve = (struct curve){.panel = cell / n_colours,
-				.colour = cell % n_colours,
-				.samples = curves->n == 0 ? NULL : curves->samples + begin,
-				.n_samples = end - begin};
-			points(of, row, curve);
-			find_range(curves, &curves->reach[row], curve);
 		}
 	}
-	curves->spread = n_colours > BANDS_MAX ? SPREAD_BARS : SPREAD_BAND;
-	curves->spread = intervals_say_nothing(curves, n_rows) ? SPREAD_RUNS : curves->spread;
-	for (size_t row = 0; row < n_rows && curves->spread == SPREAD_RUNS; row++) {
+	curves->spread = intervals_say_nothing(curves, curves->n_rows) ? SPREAD_RUNS : curves->spread;
+	for (size_t row = 0; row < curves->n_rows && curves->spread == SPREAD_RUNS; row++) {
 		span_runs(curves, row);
 	}
-	return FIGURE_DRAWN;
 }
 
 void curves_caption_item(struct curves *curves, size_t i, bool first)
@@ -328,42 +369,13 @@ void curves_caption_item(struct curves *curves, size_t i, bool first)
 						  : " ");
 }
 
-/* " No value at 2 of 15 points (arrival rate 4000 and 16000)." */
-static void say_missing(struct curves *curves)
-{
-	const struct axis *x = &curves->layout.axes[AXIS_X];
-	size_t n_missing = 0, n_places = 0, listed = 0;
-	bool *missing = memory_zeroed(x->n, sizeof(*missing));
-	for (size_t c = 0; c < curves->n_curves; c++) {
-		const struct curve *curve = &curves->all[c];
-		for (size_t i = 0; i < x->n && curve->n == x->n; i++) {
-			n_missing += curve->points[i].y.n == 0;
-			n_places += curve->points[i].y.n == 0 && !missing[i];
-			missing[i] |= curve->points[i].y.n == 0;
-		}
-	}
-	char list[300] = "";
-	for (size_t i = 0; i < x->n; i++) {
-		if (missing[i]) {
-			list_append(list, sizeof(list), x->names[i], listed++, n_places);
-		}
-	}
-	if (n_missing > 0) {
-		curves_caption_add(curves, " No value at %zu of %zu points", n_missing, x->n * curves->n_curves);
-		if (n_places < x->n) { /* else the list names the whole axis */
-			curves_caption_add(curves, " (%s: %s)", curves->job->frame->factors[curves->x].bare, list);
-		}
-		curves_caption_add(curves, ".");
-	}
-	free(missing);
-}
-
 void curves_caption(
 	struct curves *curves, const char *many, const char *many_rest, const char *one, const char *one_rest)
 {
-	char count[64];
-	bool band = curves->n_max > 1;
-	replications_text(count, sizeof(count), curves->n_min, curves->n_max);
+	char buffer[64];
+	const char *count = replications_text(curves->replications, buffer);
+	bool band = curves->replications.most > 1;
+
 	const char *clause = strstr(many_rest, "; band:");
 	if (!band) {
 		curves_caption_add(curves, "%s%s, without a band.%s", one, count, one_rest);
@@ -376,11 +388,12 @@ void curves_caption(
 			curves, "%s%s%.*s; %s", many, count, (int)(clause - many_rest), many_rest, bars ? "error bars:" : runs);
 		curves_caption_add(curves, "%s", bars ? clause + strlen("; band:") : strchr(clause, '.'));
 	}
-	if (curves->x >= 0) {
-		say_missing(curves);
-	}
+
 	theories_describe(&curves->theories, curves->caption, sizeof(curves->caption));
 	layout_describe(&curves->layout, NULL, curves->caption, sizeof(curves->caption));
+	if (curves->omits_settings) {
+		curves_caption_add(curves, " Where a setting has no value in one curve, all curves omit it.");
+	}
 }
 
 void curves_along_y(const struct curves *curves, size_t row, const struct quantity *quantity, struct panel *panel)
@@ -447,8 +460,7 @@ static bool colours_hide(
 		near = p->n == q->n;
 		for (size_t k = 0; k < p->n && near; k++) {
 			const struct point *u = &p->points[k], *v = &q->points[k];
-			const double apart = panel->log_y ? log(u->y.mean / v->y.mean) / log(high / low)
-											  : (u->y.mean - v->y.mean) / (high - low);
+			const double apart = axis_distance(u->y.mean, v->y.mean, low, high, panel->log_y);
 			near = points_coincide(curves, u, v) ||
 				(fabs(u->x - v->x) <= curves->near_x && u->y.n > 0 && v->y.n > 0 && fabs(apart) <= HIDDEN);
 			seen |= u->y.n > 0;
@@ -483,22 +495,6 @@ static void say_coinciding(struct curves *curves, const struct curves_drawing *d
 	curves_caption_add(curves, "%s", some ? "." : "");
 }
 
-/* A curve that later ones hide gets larger markers. */
-static void count_hiding(struct curves *curves, const struct curves_drawing *drawing, size_t n_rows)
-{
-	const size_t n_colours = curves->layout.axes[AXIS_COLOUR].n;
-	for (size_t a = n_colours; a-- > 0;) {
-		for (size_t b = a + 1; b < n_colours; b++) {
-			if (curves->all[b].n_over >= curves->all[a].n_over && colours_hide(curves, drawing, n_rows, a, b)) {
-				curves->all[a].n_over = curves->all[b].n_over + 1;
-			}
-		}
-	}
-	for (size_t i = n_colours; i < n_rows * curves->n_curves; i++) {
-		curves->all[i].n_over = curves->all[i % n_colours].n_over;
-	}
-}
-
 /* The notes of a single panel follow the names, for which `texts` has room. */
 static void fill_legend(
 	const struct curves *curves, const struct curves_drawing *drawing, char texts[][3 * LABEL_MAX], struct page *page)
@@ -513,7 +509,7 @@ static void fill_legend(
 		}
 		bool both = note[0] != '\0' && colours->names[c][0] != '\0';
 		snprintf(texts[c], sizeof(texts[c]), "%.200s%s%s", colours->names[c], both ? ": " : "", note);
-		struct legend_item item = {LEGEND_LINE, colours->styles[c], texts[c], curve->n_over};
+		struct legend_item item = {LEGEND_LINE, colours->styles[c], texts[c]};
 		if (curve->every > 0) {
 			item = (struct legend_item){LEGEND_STROKE, plot_style(colours->styles[c]), texts[c]};
 		}
@@ -619,17 +615,6 @@ static bool fit_x(struct curves *curves, size_t n_rows, size_t p, struct panel *
 	return true;
 }
 
-static bool lacks_interval(const struct curves *curves, size_t n_rows)
-{
-	bool lacks = false;
-	for (const struct curve *curve = curves->all; curve < curves->all + n_rows * curves->n_curves; curve++) {
-		for (size_t i = 0; i < curve->n; i++) {
-			lacks |= curve->points[i].y.n > 1 && isnan(curve->points[i].y.low);
-		}
-	}
-	return lacks;
-}
-
 enum figure_outcome curves_draw(
 	struct curves *curves, const struct curves_drawing *drawing, const void *of, struct results_error *error)
 {
@@ -640,10 +625,9 @@ enum figure_outcome curves_draw(
 	named.axes[AXIS_X].n_factors = 0; /* the axis names its key */
 	layout_title(&named, drawing->title, title, sizeof(title));
 	say_coinciding(curves, drawing, grid ? 1 : drawing->n_rows);
-	count_hiding(curves, drawing, grid ? 1 : drawing->n_rows);
-	layout_describe_runs(&curves->layout, curves->caption, sizeof(curves->caption));
+	layout_describe_runs(&curves->layout, curves->samples == NULL && curves->spread != SPREAD_RUNS, curves->caption,
+		sizeof(curves->caption));
 	size_t n_rows = grid ? 1 : drawing->n_rows;
-	curves_caption_add(curves, "%s", lacks_interval(curves, n_rows) ? NO_INTERVAL : "");
 	struct chosen chosen = choose_panels(curves, n_rows);
 	bool own_y = some_flat(curves, drawing, &chosen, n_rows), cut = false;
 	curves_caption_add(curves, "%s", own_y ? " Each panel has its own y axis." : "");
@@ -676,7 +660,9 @@ enum figure_outcome curves_draw(
 	double tics[TICS_MAX];
 	fill_legend(curves, drawing, texts, &page);
 	page.x_tics = tics;
-	for (size_t i = 0; drawing->tics_at_points && curves->all[0].n <= TICS_MAX && i < curves->all[0].n; i++) {
+	for (size_t i = 0;
+		 drawing->tics_at_points && drawing->panels[0].log_x && curves->all[0].n <= TICS_MAX && i < curves->all[0].n;
+		 i++) {
 		tics[page.n_x_tics++] = curves->all[0].points[i].x;
 	}
 	struct plot plot;
@@ -706,13 +692,6 @@ enum figure_outcome curves_draw(
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }
 
-/* The number that a level is, or a list's length, as the axis shows it; NaN where it is neither. */
-static double number(const struct factor *factor, size_t level)
-{
-	double number;
-	return level_number(factor->levels[level], &number) ? number * factor->scale : NAN;
-}
-
 bool curves_choose_x(struct curves *curves, struct results_error *error)
 {
 	const struct figure_job *job = curves->job;
@@ -720,8 +699,8 @@ bool curves_choose_x(struct curves *curves, struct results_error *error)
 	size_t most = asked != NULL ? 1 : 2;
 	for (size_t f = 0; f < job->frame->n_factors; f++) {
 		const struct factor *factor = &job->frame->factors[f];
-		if ((asked == NULL || strcmp(asked, factor->key) == 0) && factor->n_levels > most && (int)f != job->by &&
-			factor_is_number(factor)) {
+		if ((asked == NULL || (int)f == frame_factor(job->frame, asked)) && factor->n_levels > most &&
+			(int)f != job->by && factor_is_number(factor)) {
 			curves->x = (int)f;
 			most = factor->n_levels;
 		}
@@ -739,43 +718,20 @@ bool curves_choose_x(struct curves *curves, struct results_error *error)
 	return curves->x >= 0;
 }
 
-double curves_x_number(const struct curves *curves, size_t x)
-{
-	const struct layout *layout = &curves->layout;
-	const struct factor *factor = &layout->frame->factors[curves->x];
-	size_t n;
-	const size_t *run = layout_rows(layout, x, &n);
-	while (!layout->used[*run]) {
-		run++;
-	}
-	return number(factor, factor->of_row[*run]);
-}
-
 bool curves_are_spaced(const struct curves *curves)
 {
 	const size_t n = curves->layout.axes[AXIS_X].n;
-	const double whole = log(curves_x_number(curves, n - 1) / curves_x_number(curves, 0));
+	const double whole = log(layout_x_number(&curves->layout, n - 1) / layout_x_number(&curves->layout, 0));
 	bool spaced = n <= TICS_MAX;
 	for (size_t i = 1; i < n && spaced; i++) {
 		char text[32];
-		double x = curves_x_number(curves, i), n_characters = snprintf(text, sizeof(text), "%g", x);
-		spaced = log(x / curves_x_number(curves, i - 1)) >= whole * .04 * (n_characters + .5);
+		double x = layout_x_number(&curves->layout, i), n_characters = snprintf(text, sizeof(text), "%g", x);
+		spaced = log(x / layout_x_number(&curves->layout, i - 1)) >= whole * .04 * (n_characters + .5);
 	}
 	return spaced;
 }
 
-struct interval curve_mean_at(const struct curve *curve, const struct layout *layout, const double *values,
-	const struct quantity *quantity, size_t x)
+struct estimate curve_estimate(const struct curve *curve, const struct shown_kpi *kpi, size_t x)
 {
-	size_t place[AXIS_N] = {
-		[AXIS_X] = x, [AXIS_COLOUR] = curve->colour, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = curve->panel};
-	return mean_at(layout, values, quantity, place);
-}
-
-double curve_theory_at(
-	const struct curves *curves, const struct curve *curve, const struct quantity *quantity, size_t x)
-{
-	size_t place[AXIS_N] = {
-		[AXIS_X] = x, [AXIS_COLOUR] = curve->colour, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = curve->panel};
-	return layout_theory(&curves->layout, &curves->theories, place) * quantity->scale;
+	return estimate_at(kpi, (size_t[AXIS_N]){[AXIS_X] = x, [AXIS_COLOUR] = curve->colour, [AXIS_PANEL] = curve->panel});
 }

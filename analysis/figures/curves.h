@@ -1,19 +1,16 @@
 /* Figures with curves (line, series, roc, lorenz, latency-cdf and others): panels with a legend, in which each group has a
  * curve with a band and markers. Each kind computes the points, and chooses the axes and the caption.
  *
- * Call in this order: curves_init, curves_read (or fill in `values`), curves_make, curves_caption, curves_draw,
+ * Call in this order: curves_init, curves_read (or set `kpis`), curves_place, curves_fill or curves_average, curves_measure, curves_caption,
+ * curves_draw,
  * curves_finish. */
 #ifndef ANALYSIS_CURVES_H
 #define ANALYSIS_CURVES_H
 
 #include "figure_job.h"
-#include "point_estimate.h"
-#include "statistics/estimates.h"
-#include "runs/theories.h"
 
 #define CURVES_VALUES 4
-#define STYLE_GUIDE 23 /* of style.gp: a dotted grey line */
-#define CURVES_ROWS 7  /* of panels */
+#define CURVES_ROWS 7 /* of panels */
 
 /* One row of a table, of one run. */
 struct sample {
@@ -33,11 +30,13 @@ struct curve {
 		double expected;       /* the theoretical value, as shown; NaN: unknown */
 		double runs[FEW_RUNS]; /* of the single replications, if they are few */
 		size_t n_runs;
+		struct troubles troubles;
+		bool answered_only;
 	} * points;
 	size_t capacity;
 	size_t every, first; /* a dense curve has no markers, and error bars at this distance; every = 0: it is not dense */
 	char note[32];       /* its result as a number, for the legend; "": none */
-	size_t n_over;       /* curves that hide it */
+	struct troubles troubles; /* of a dense curve, whose points all have the same runs */
 };
 
 /* How the variation between replications is shown. */
@@ -53,22 +52,29 @@ struct curves {
 	struct layout layout;
 	struct sample *samples; /* of a table; NULL if the figure only uses the table of runs */
 	size_t n;
-	bool by_x;         /* set it: a curve's samples are in order of x first */
-	int x;             /* set it: the factor along x; -1: none */
-	size_t max_panels; /* of a row */
-	double *values;    /* by row of the frame: equal for runs that look the same in this figure */
-	bool *left_out;    /* by row: runs without a place in the figure; NULL: none */
-	size_t n_left_out; /* of them, those that would have a place */
-	size_t n_curves;   /* of each row of panels */
+	int x;                     /* set it: the factor along x; -1: none */
+	size_t max_panels;         /* of a row */
+	struct shown_kpi *kpis[2]; /* set them: the KPIs whose means are the points, or none */
+	struct shown_kpi *theory;  /* of the first KPI */
+	/* Runs that look the same in this figure have equal values, and runs that it cannot show have none. If it is NULL, curves_place
+ * takes the first KPI, or makes it from the samples. */
+	struct shown_kpi *looks;
+	struct pivot heights;  /* of the used runs, at one x */
+	bool omits_settings;   /* at some x */
+	bool counts_attackers; /* along x */
+	size_t n_rows;         /* of panels */
+	bool *left_out;        /* by row: runs without a place in the figure; NULL: none */
+	size_t n_left_out;     /* of them, those that would have a place */
+	size_t n_curves;       /* of each row of panels */
 	struct curve *all;
-	size_t n_min, n_max;      /* replications behind a point */
+	struct replications replications;
 	double near_x, near_y;    /* set them: points that are this near hide each other; 0: only equal ones do */
 	struct theories theories; /* of the KPI; the kind may initialise them */
 	/* The range of each row of panels: smallest and largest y, smallest y above 0, largest x. */
 	struct reach {
 		double low, high, positive, end;
 	} reach[CURVES_ROWS];
-	char caption[1500];
+	char caption[CAPTION_MAX];
 };
 
 struct curves_drawing {
@@ -96,29 +102,28 @@ void curves_finish(struct curves *curves);
 enum figure_outcome curves_read(struct curves *curves, enum table_id id, const char *const *columns, size_t n_needed,
 	size_t n_columns, const char *absent, struct results_error *error);
 
-/* Assigns the runs to curves, and calls `points` for each curve of n_rows rows of panels. Fills `error` unless it returns
- * FIGURE_DRAWN. O(n log n). */
-enum figure_outcome curves_make(struct curves *curves, size_t n_rows,
-	void (*points)(void *of, size_t row, struct curve *curve), void *of, struct results_error *error);
-/* Adds a point. */
+/* Assigns the runs to the curves of n_rows rows of panels. Fills `error` unless it returns FIGURE_DRAWN. O(n log n). */
+enum figure_outcome curves_place(struct curves *curves, size_t n_rows, struct results_error *error);
 void curve_add(struct curve *curve, double x, struct interval y);
-/* Keeps the values of the last point's replications, times `scale`, if they are few. */
-void curve_keep_runs(struct curve *curve, const double *values, size_t n, double scale);
-/* Adds the mean of a KPI at the place-th place along x, with its replications. */
-void curve_add_mean(struct curve *curve, double x, const struct layout *layout, const double *values,
-	const struct quantity *quantity, size_t place);
-/* Sets the theoretical value of the last point. */
-void curve_expect(struct curve *curve, double y);
-/* Writes the mean of `value` over the runs of each replication, without NaN, and returns their number. `means` has space
- * for n. */
-size_t curve_means(const struct sample *samples, size_t n,
-	double (*value)(const struct sample *samples, size_t n, const void *of), const void *of, double *means);
-/* Averages the runs' curves, whose x and `height` are in [0, 1], over replications. The result has n_places points from 0
- * to 100 %, with the intervals that `average` computes. from_0: it begins at (0, 0). Source: Fawcett, An
- * introduction to ROC analysis, Pattern Recognition Letters 27, 2006, section 8.1 (vertical averaging). */
-void curve_average(struct curve *curve, size_t n_places, bool from_0,
-	double (*height)(const struct sample *samples, size_t n, const void *x),
-	struct interval (*average)(const double *heights, size_t n));
+/* Gives each curve the means of its row's KPI along the swept key. The x of a point is the mean of `along`, or without it the
+ * key's number. */
+void curves_fill(struct curves *curves, const struct shown_kpi *along);
+
+/* A function of the n samples of one run, at some x; NaN: it has no value there. */
+struct height {
+	double (*at)(const struct sample *samples, size_t n, double x, const void *of);
+	const void *of;
+	bool is_share; /* its interval is on the logit scale */
+	double scale;
+};
+
+/* Adds a point at x to each curve of a row of panels, with the mean height of its runs. Source: Fawcett, An introduction to ROC
+ * analysis, Pattern Recognition Letters 27, 2006, section 8.1 (vertical averaging). O(runs log samples), and the heights. */
+void curves_average(struct curves *curves, size_t row, double x, const struct height *height);
+/* Makes a curve dense, with error bars at this distance. With `trim`, it loses its points without a value. */
+void curve_make_dense(struct curve *curve, size_t every, bool trim);
+/* Finds the ranges and the spread, once all points are added. */
+void curves_measure(struct curves *curves);
 
 /* Begins the caption: "MANY 10 replications MANY_REST" or "ONE one replication, so without a band. ONE_REST", followed by
  * sentences about keys that are not on an axis. MANY_REST describes the band as "; band: ... .", which is reworded if the
@@ -149,16 +154,11 @@ enum figure_outcome curves_draw(
 
 /* Chooses the key along x: that of --x, or the numeric key with the most levels, at least three. False: see `error`. */
 bool curves_choose_x(struct curves *curves, struct results_error *error);
-/* The x-th number on the axis, as shown; NaN: not a number. */
-double curves_x_number(const struct curves *curves, size_t x);
 /* Are the numbers far enough apart on a logarithmic axis for a tic at each? */
 bool curves_are_spaced(const struct curves *curves);
-/* The mean of a curve there, by mean_at. */
-struct interval curve_mean_at(const struct curve *curve, const struct layout *layout, const double *values,
-	const struct quantity *quantity, size_t x);
-
-/* The theoretical value there, as shown; NaN: unknown. */
-double curve_theory_at(
-	const struct curves *curves, const struct curve *curve, const struct quantity *quantity, size_t x);
+/* A KPI at the x-th place of a curve. */
+struct estimate curve_estimate(const struct curve *curve, const struct shown_kpi *kpi, size_t x);
+/* Does a number of attackers that was not run lie before the i-th point? */
+bool curve_skips(const struct curves *curves, const struct curve *curve, size_t i);
 
 #endif

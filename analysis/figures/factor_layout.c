@@ -2,15 +2,12 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
-#include "palette.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define UNSHARED_NAMED 4 /* settings in a caption */
 
 /* A row with its setting of some factors. */
 struct setting {
@@ -123,36 +120,16 @@ static bool factor_aliased(const struct layout *layout, size_t a, size_t b, uint
 	return !(keep >> b & 1) && factor_says(layout, a, b) && (a < b || keep >> a & 1 || !factor_says(layout, b, a));
 }
 
-/* Are there unsafe runs, and have all of them no value? */
-static bool lacks_unsafe(const struct frame *frame, const double *const *sets, size_t n_sets)
-{
-	double *unsafe = memory_zeroed(frame->n_rows, sizeof(*unsafe));
-	bool some = false, lacking = frame_values(frame, "unsafe", unsafe);
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		for (size_t s = 0; unsafe[row] == 1 && s < n_sets; s++) {
-			some = true;
-			lacking = lacking && isnan(sets[s][row]);
-		}
-	}
-	free(unsafe);
-	return some && lacking;
-}
-
 void layout_init(
 	struct layout *layout, const struct frame *frame, const double *const *sets, size_t n_sets, uint32_t keep)
 {
-	*layout = (struct layout){.frame = frame, .without_unsafe = lacks_unsafe(frame, sets, n_sets), .n_sets = n_sets};
+	*layout = (struct layout){.frame = frame, .n_sets = n_sets};
 	assert(n_sets <= SETS_MAX);
 	memcpy(layout->sets, sets, n_sets * sizeof(*sets));
 	layout->used = memory_zeroed(frame->n_rows, sizeof(*layout->used));
-	layout->valued = memory_zeroed(frame->n_rows, sizeof(*layout->valued));
-	/* Equal replications count once. They all stay if other points vary, since a key may be averaged within replications. */
-	bool random = frame_is_random(frame);
+	layout->selected = memory_zeroed(frame->n_rows, sizeof(*layout->selected));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		layout->used[row] = random || !frame->repeated[row];
-		for (size_t s = 0; s < n_sets; s++) {
-			layout->valued[row] |= isfinite(sets[s][row]);
-		}
+		layout->selected[row] = layout->used[row] = true;
 	}
 	size_t inert[FACTORS_MAX], n_inert = 0;
 	uint32_t active = UINT32_MAX; /* the factors that are not known to be inert */
@@ -194,7 +171,7 @@ void layout_init(
 
 void layout_assign(struct layout *layout, enum axis_id axis, size_t factor)
 {
-	assert(layout->unassigned[factor]);
+	assert(layout->unassigned[factor] || layout->frame->factors[factor].n_levels == 1);
 	layout->unassigned[factor] = false;
 	struct axis *a = &layout->axes[axis];
 	a->factors[a->n_factors++] = factor;
@@ -262,26 +239,15 @@ static const struct factor *colouring_key(const struct axis *axis, const struct 
 static void axis_colour(struct axis *axis, const struct layout *layout)
 {
 	const struct factor *key = colouring_key(axis, layout->frame);
-	struct palette *palette = layout->frame->palette;
 	if (key == NULL) {
-		axis->styles[0] = palette != NULL ? PALETTE_GREY + 2 * PLOT_COLOURS : 0; /* with a solid line */
 		return;
 	}
-	/* Other axes show no colours, and take none from the palette. */
-	const bool coloured = axis == &layout->axes[AXIS_COLOUR] ||
-		(axis == &layout->axes[AXIS_X] && layout->axes[AXIS_COLOUR].n_factors == 0 && !key->ascends);
-	size_t *styles = memory_zeroed(key->n_levels, sizeof(*styles));
-	for (size_t level = 0; level < key->n_levels; level++) {
-		styles[level] = level_style(key, level);
-	}
-	palette_levels(coloured ? palette : NULL, key, styles);
 	size_t n_groups[PLOT_COLOURS] = {0}, most = 0;
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
 		if (layout->used[row]) {
-			axis->styles[axis->of_row[row]] = styles[key->of_row[row]];
+			axis->styles[axis->of_row[row]] = level_style(key, key->of_row[row]);
 		}
 	}
-	free(styles);
 	for (size_t i = 0; i < axis->n && axis->n_factors > 1; i++) {
 		size_t colour = axis->styles[i] % PLOT_COLOURS;
 		axis->styles[i] = colour + PLOT_COLOURS * (2 + n_groups[colour]++);
@@ -353,8 +319,12 @@ static void axis_number(struct axis *axis, const struct layout *layout, bool pla
 		}
 	}
 	axis->of_row = code;
+	axis->rows = memory_zeroed(axis->n, sizeof(*axis->rows));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		code[row] = index[code[row]] > 0 ? index[code[row]] - 1 : 0;
+		if (layout->used[row]) {
+			axis->rows[code[row]] = row;
+		}
 	}
 	axis_colour(axis, layout);
 	axis_set_heading(axis, frame);
@@ -367,7 +337,11 @@ static size_t level_to_fix(const struct layout *layout, const struct factor *fac
 {
 	size_t *n_valued = memory_zeroed(factor->n_levels, sizeof(*n_valued)), best = 0;
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
-		n_valued[factor->of_row[row]] += layout->used[row] && layout->valued[row];
+		bool valued = false;
+		for (size_t s = 0; s < layout->n_sets; s++) {
+			valued |= isfinite(layout->sets[s][row]);
+		}
+		n_valued[factor->of_row[row]] += layout->used[row] && valued;
 	}
 	double largest = -INFINITY, number;
 	for (size_t i = 0; i < factor->n_levels && best != SIZE_MAX; i++) {
@@ -382,119 +356,27 @@ static size_t level_to_fix(const struct layout *layout, const struct factor *fac
 	return best;
 }
 
+/* Fixes one key after the other, since a grid may lack some combinations. */
 static void fix_numbers(struct layout *layout)
 {
-	size_t levels[FACTORS_MAX], n = 0, i = 0;
 	const struct frame *frame = layout->frame;
-	for (size_t f = 0; f < frame->n_factors; f++) {
-		levels[f] = layout->unassigned[f] ? level_to_fix(layout, &frame->factors[f]) : SIZE_MAX;
-		n += levels[f] != SIZE_MAX;
-	}
+	char words[FACTORS_MAX][LABEL_MAX];
+	size_t n = 0;
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		const struct factor *factor = &frame->factors[f];
-		if (levels[f] == SIZE_MAX) {
+		const size_t level = layout->unassigned[f] ? level_to_fix(layout, factor) : SIZE_MAX;
+		if (level == SIZE_MAX) {
 			continue;
 		}
 		layout->unassigned[f] = false;
 		for (size_t row = 0; row < frame->n_rows; row++) {
-			layout->used[row] = layout->used[row] && factor->of_row[row] == levels[f];
+			layout->selected[row] &= factor->of_row[row] == level;
+			layout->used[row] &= layout->selected[row];
 		}
-		char word[LABEL_MAX];
-		factor_level_label(word, factor, levels[f]);
-		list_append(layout->fixed, sizeof(layout->fixed), word, i++, n);
+		factor_level_label(words[n++], factor, level);
 	}
-}
-
-/* Counts the places of the figure at which each setting of the averaged keys has runs. `n_places` is indexed by the first
- * row of the setting, which `first` receives for each used row. Returns the number of all places. */
-static size_t count_places(const struct layout *layout, uint32_t averaged, size_t *first, size_t *n_places)
-{
-	uint32_t placed = 0;
-	for (const struct axis *axis = layout->axes; axis < layout->axes + AXIS_N; axis++) {
-		for (size_t i = 0; i < axis->n_factors; i++) {
-			placed |= 1u << axis->factors[i];
-		}
-	}
-	size_t n, n_all = 0, *last_place = memory_zeroed(layout->frame->n_rows, sizeof(*last_place));
-	struct setting *settings = sort_settings(layout, averaged, &n);
 	for (size_t i = 0; i < n; i++) {
-		const bool begins = i == 0 || settings[i].code != settings[i - 1].code;
-		first[settings[i].row] = begins ? settings[i].row : first[settings[i - 1].row];
-	}
-	free(settings);
-	settings = sort_settings(layout, placed, &n);
-	for (size_t i = 0; i < n; i++) {
-		const size_t setting = first[settings[i].row];
-		n_all += i == 0 || settings[i].code != settings[i - 1].code;
-		n_places[setting] += last_place[setting] != n_all;
-		last_place[setting] = n_all;
-	}
-	free(settings);
-	free(last_place);
-	return n_all;
-}
-
-/* Means over different settings cannot be compared. Leaves out the settings of averaged keys that some place lacks, unless
- * none would remain. */
-static void keep_shared_settings(struct layout *layout)
-{
-	const struct frame *frame = layout->frame;
-	uint32_t averaged = 0;
-	for (size_t f = 0; f < frame->n_factors; f++) {
-		averaged |= (uint32_t)layout->unassigned[f] << f;
-	}
-	if (averaged == 0) {
-		return;
-	}
-	size_t *first = memory_zeroed(2 * frame->n_rows, sizeof(*first)), *n_places = first + frame->n_rows;
-	size_t n_all = count_places(layout, averaged, first, n_places), n_unshared = 0;
-	layout->unlike = true;
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		layout->unlike = layout->unlike && n_places[row] < n_all;
-	}
-	for (size_t row = 0; row < frame->n_rows && !layout->unlike; row++) {
-		if (!layout->used[row] || n_places[first[row]] == n_all) {
-			continue;
-		}
-		layout->used[row] = false;
-		if (first[row] != row || ++n_unshared > UNSHARED_NAMED) {
-			continue;
-		}
-		const char *before = n_unshared > 1 ? " or " : "";
-		for (size_t f = 0; f < frame->n_factors; f++) {
-			if (layout->unassigned[f]) {
-				char word[LABEL_MAX];
-				factor_level_label(word, &frame->factors[f], frame->factors[f].of_row[row]);
-				text_append(layout->unshared, sizeof(layout->unshared), "%s%s", before, word);
-				before = " and ";
-			}
-		}
-	}
-	if (n_unshared > UNSHARED_NAMED) {
-		text_append(layout->unshared, sizeof(layout->unshared), " or %zu more", n_unshared - UNSHARED_NAMED);
-	}
-	free(first);
-}
-
-void layout_finish(struct layout *layout)
-{
-	fix_numbers(layout);
-	keep_shared_settings(layout);
-	for (size_t a = 0; a < AXIS_N; a++) {
-		axis_number(&layout->axes[a], layout, a == AXIS_X && layout->axes[a].n_factors == 1);
-	}
-	const struct axis *x = &layout->axes[AXIS_X];
-	size_t n_rows = layout->frame->n_rows;
-	layout->rows = memory_zeroed(n_rows, sizeof(*layout->rows));
-	layout->first = memory_zeroed(x->n + 2, sizeof(*layout->first));
-	for (size_t row = 0; row < n_rows; row++) {
-		layout->first[x->of_row[row] + 2]++;
-	}
-	for (size_t i = 2; i < x->n + 2; i++) {
-		layout->first[i] += layout->first[i - 1];
-	}
-	for (size_t row = 0; row < n_rows; row++) {
-		layout->rows[layout->first[x->of_row[row] + 1]++] = row;
+		list_append(layout->fixed, sizeof(layout->fixed), words[i], i, n);
 	}
 }
 
@@ -514,6 +396,45 @@ static int compare_placed(const void *a, const void *b)
 										   : ORDER(x->row, y->row);
 }
 
+static struct placed placed_at(const struct axis *axes, const size_t place[AXIS_N])
+{
+	return (struct placed){place[AXIS_PANEL],
+		(place[AXIS_X] * axes[AXIS_COLOUR].n + place[AXIS_COLOUR]) * axes[AXIS_TINT].n + place[AXIS_TINT]};
+}
+
+static void place_rows(struct layout *layout)
+{
+	layout->n_placed = 0;
+	for (size_t row = 0; row < layout->frame->n_rows; row++) {
+		size_t place[AXIS_N];
+		for (size_t a = 0; a < AXIS_N; a++) {
+			place[a] = layout->axes[a].of_row[row];
+		}
+		const struct placed at = placed_at(layout->axes, place);
+		layout->placed[layout->n_placed] = (struct placed){at.panel, at.place, layout->frame->replication[row], row};
+		layout->n_placed += layout->used[row];
+	}
+	sort_stable(layout->placed, layout->n_placed, sizeof(*layout->placed), compare_placed);
+}
+
+void layout_finish(struct layout *layout)
+{
+	fix_numbers(layout);
+	struct pivot_request *request = &layout->request;
+	*request = (struct pivot_request){.frame = layout->frame, .selected = layout->selected};
+	for (size_t a = 0; a < AXIS_N; a++) {
+		axis_number(&layout->axes[a], layout, a == AXIS_X && layout->axes[a].n_factors == 1);
+		for (size_t i = 0; i < layout->axes[a].n_factors; i++) {
+			request->keys |= (uint32_t)1 << layout->axes[a].factors[i];
+		}
+	}
+	for (size_t f = 0; f < layout->frame->n_factors; f++) { /* fixed keys and aliases make no settings either */
+		request->inert |= (uint32_t)!layout->unassigned[f] << f & ~request->keys;
+	}
+	layout->placed = memory_zeroed(layout->frame->n_rows, sizeof(*layout->placed));
+	place_rows(layout);
+}
+
 static bool panels_equal(const struct layout *layout, const struct placed *a, const struct placed *b, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
@@ -531,19 +452,10 @@ static bool panels_equal(const struct layout *layout, const struct placed *a, co
 
 void layout_merge_panels(struct layout *layout)
 {
-	struct axis *axes = layout->axes, *panels = &axes[AXIS_PANEL];
-	size_t n = 0, n_rows = layout->frame->n_rows, n_kept = 0;
-	struct placed *placed = memory_zeroed(n_rows, sizeof(*placed));
+	struct axis *panels = &layout->axes[AXIS_PANEL];
+	const struct placed *placed = layout->placed;
+	size_t n = layout->n_placed, n_kept = 0;
 	size_t *first = memory_zeroed(panels->n + 1, sizeof(*first)), *kept = memory_zeroed(panels->n, sizeof(*kept));
-	for (size_t row = 0; row < n_rows; row++) {
-		if (layout->used[row]) {
-			size_t place = (axes[AXIS_X].of_row[row] * axes[AXIS_COLOUR].n + axes[AXIS_COLOUR].of_row[row]) *
-					axes[AXIS_TINT].n +
-				axes[AXIS_TINT].of_row[row];
-			placed[n++] = (struct placed){panels->of_row[row], place, layout->frame->replication[row], row};
-		}
-	}
-	sort_stable(placed, n, sizeof(*placed), compare_placed);
 	for (size_t p = 0, i = 0; p < panels->n; p++) {
 		for (first[p] = i; i < n && placed[i].panel == p;) {
 			i++;
@@ -573,13 +485,29 @@ void layout_merge_panels(struct layout *layout)
 	panels->n = n_kept;
 	free(kept);
 	free(first);
-	free(placed);
+	place_rows(layout);
 }
 
-const size_t *layout_rows(const struct layout *layout, size_t x, size_t *n)
+static int compare_places(const void *a, const void *b)
 {
-	*n = x == SIZE_MAX ? layout->frame->n_rows : layout->first[x + 1] - layout->first[x];
-	return x == SIZE_MAX ? layout->rows : layout->rows + layout->first[x];
+	const struct placed *x = a, *y = b;
+	return x->panel != y->panel ? ORDER(x->panel, y->panel) : ORDER(x->place, y->place);
+}
+
+size_t layout_row(const struct layout *layout, const size_t place[AXIS_N])
+{
+	const struct placed at = placed_at(layout->axes, place);
+	const struct placed *found = bsearch(&at, layout->placed, layout->n_placed, sizeof(at), compare_places);
+	return found != NULL ? found->row : SIZE_MAX;
+}
+
+double layout_x_number(const struct layout *layout, size_t x)
+{
+	const struct axis *axis = &layout->axes[AXIS_X];
+	const struct factor *factor = &layout->frame->factors[axis->factors[0]];
+	double number;
+	assert(axis->n_factors == 1);
+	return level_number(factor->levels[factor->of_row[axis->rows[x]]], &number) ? number * factor->scale : NAN;
 }
 
 void layout_free(struct layout *layout)
@@ -596,11 +524,11 @@ void layout_free(struct layout *layout)
 		free(axis->whole);
 		free(axis->styles);
 		free(axis->of_row);
+		free(axis->rows);
 	}
 	free(layout->used);
-	free(layout->valued);
-	free(layout->rows);
-	free(layout->first);
+	free(layout->selected);
+	free(layout->placed);
 	*layout = (struct layout){0};
 }
 
@@ -622,6 +550,18 @@ const char *layout_x_label(const struct layout *layout)
 	}
 	const struct factor *factor = &layout->frame->factors[x->factors[0]];
 	return x->n_factors == 1 ? factor_heading(factor) : factor->label;
+}
+
+bool factor_counts_nodes(const struct factor *factor)
+{
+	const char *last = strrchr(factor->key, '.');
+	return (strstr(factor->key, "attacks.") == factor->key || strstr(factor->key, "faults.") == factor->key) &&
+		(strcmp(last, ".nodes") == 0 || strcmp(last, ".count") == 0);
+}
+
+bool skips_a_count(double a, double b)
+{
+	return floor(fmin(a, b)) + 1 < fmax(a, b);
 }
 
 int layout_next(const struct layout *layout, size_t max_levels)
@@ -653,58 +593,6 @@ static size_t layout_n_groups(const struct layout *layout)
 	return product;
 }
 
-struct sample {
-	int64_t replication;
-	size_t row;
-	double value;
-};
-
-static int compare_samples(const void *a, const void *b)
-{
-	const struct sample *x = a, *y = b;
-	return x->replication != y->replication ? ORDER(x->replication, y->replication) : ORDER(x->row, y->row);
-}
-
-static bool is_at(const struct layout *layout, size_t row, const size_t place[AXIS_N])
-{
-	bool here = layout->used[row];
-	for (size_t a = 0; a < AXIS_N && here; a++) {
-		here = place[a] == SIZE_MAX || layout->axes[a].of_row[row] == place[a];
-	}
-	return here;
-}
-
-size_t layout_values(const struct layout *layout, const double *values, const size_t place[AXIS_N], double *out)
-{
-	const struct frame *frame = layout->frame;
-	size_t n_rows, n_samples = 0, n_first = 0, n_repeated = 0;
-	const size_t *rows = layout_rows(layout, place[AXIS_X], &n_rows);
-	struct sample *samples = memory_zeroed(n_rows, sizeof(*samples));
-	for (size_t i = 0; i < n_rows; i++) {
-		size_t row = rows[i];
-		if (isfinite(values[row]) && is_at(layout, row, place)) {
-			n_repeated += frame->repeated[row];
-			n_first += frame->point[row] == row;
-			samples[n_samples++] = (struct sample){frame->replication[row], row, values[row]};
-		}
-	}
-	sort_stable(samples, n_samples, sizeof(*samples), compare_samples);
-	size_t n = 0;
-	for (size_t i = 0; i < n_samples;) {
-		double sum = 0;
-		size_t first = i;
-		for (; i < n_samples && samples[i].replication == samples[first].replication; i++) {
-			sum += samples[i].value;
-		}
-		out[n++] = sum / (double)(i - first);
-	}
-	if (n_repeated > 0 && n_first + n_repeated == n_samples) {
-		n = 1; /* all replications are equal */
-	}
-	free(samples);
-	return n;
-}
-
 void layout_lines(struct layout *layout, int by, size_t max_panels)
 {
 	bool all = layout_n_groups(layout) <= 6;
@@ -720,18 +608,4 @@ void layout_lines(struct layout *layout, int by, size_t max_panels)
 		n_panels *= all ? 1 : layout->frame->factors[next].n_levels;
 	}
 	layout_finish(layout);
-}
-
-double layout_theory(const struct layout *layout, const struct theories *theories, const size_t place[AXIS_N])
-{
-	double sum = 0;
-	size_t n = 0, n_rows;
-	const size_t *rows = layout_rows(layout, place[AXIS_X], &n_rows);
-	for (size_t i = 0; theories->of_row != NULL && i < n_rows; i++) {
-		if (is_at(layout, rows[i], place)) {
-			sum += theories->of_row[rows[i]]->value;
-			n++;
-		}
-	}
-	return n > 0 ? sum / (double)n : NAN;
 }

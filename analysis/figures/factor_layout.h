@@ -4,12 +4,12 @@
  * value in any replication; each setting of the other keys uses the first level that it has. A key that changes together
  * with another one (`zip`) is its *alias*, and left out. Of the remaining keys, numbers are *fixed* at the largest one
  * for which the most runs have values, since a mean over 4 and 64 validators describes no system. Other keys are
- * *averaged* within each replication, over the settings that all places of the figure have. */
+ * *averaged*: each place is a cell of a pivot, which has the rules for this (point_estimate.h). */
 #ifndef ANALYSIS_FACTOR_LAYOUT_H
 #define ANALYSIS_FACTOR_LAYOUT_H
 
+#include "analysis/pivot.h"
 #include "runs/frame.h"
-#include "runs/theories.h"
 
 #define SETS_MAX 8
 #define PLOT_COLOURS 12 /* of style.gp */
@@ -24,28 +24,41 @@ struct axis {
 	char **whole;   /* the same in up to TIC_SHOWN characters; only if x has one key */
 	size_t *styles; /* of colours: a value has the same one in all figures of a file */
 	size_t *of_row;
+	size_t *rows; /* a used row of each */
 	/* The keys, "reports: ", if neither the names nor the title state one of them; otherwise "". */
 	char heading[LABEL_MAX];
 };
 
 enum axis_id { AXIS_X, AXIS_COLOUR, AXIS_TINT, AXIS_PANEL, AXIS_N };
 
+/* The fewest and the most replications behind a point; 0: there is no point. */
+struct replications {
+	size_t least, most;
+};
+
+/* Counts a point with n replications, unless n is 0. */
+void replications_add(struct replications *all, size_t n);
+/* "10 replications", "8 to 10 replications", "one replication". */
+const char *replications_text(struct replications all, char out[64]);
+
 struct layout {
 	const struct frame *frame;
-	bool *used;                   /* rows in the figure */
-	bool *valued;                 /* rows with a value */
+	bool *selected; /* the rows that the figure stands for */
+	bool *used;     /* those of them that do not repeat another one, by an inert key or in an equal panel */
 	bool unassigned[FACTORS_MAX]; /* factors with an effect that have no axis yet */
 	struct axis axes[AXIS_N];
-	size_t *rows;                 /* all rows, in the order of their place on the x axis */
-	size_t *first;                /* by place on the x axis: the index of its first one in `rows`; ends with n_rows */
-	char inert[256];              /* labels of inert keys, "a, b and c" */
-	char aliased[256];            /* "faults and validators" */
-	char fixed[256];              /* "64 validators and 5 attackers" */
-	char equal[256];              /* "mad = iqr": panels that layout_merge_panels left out */
-	char unshared[256];           /* "alie or fang": settings of averaged keys that are left out */
-	bool unlike;                  /* no setting of the averaged keys exists at all places */
-	bool without_unsafe;          /* unsafe runs have no value */
-	const double *sets[SETS_MAX]; /* of layout_init */
+	struct pivot_request request; /* a cell for each place; set its options before measuring */
+	struct placed *placed;        /* the used rows, in the order of their places */
+	size_t n_placed;
+	const struct shown_kpi *shown[SETS_MAX]; /* of layout_show */
+	size_t n_shown;
+	struct replications replications; /* of their cells */
+	bool pools;                       /* set it: the figure pools the items or runs of averaged keys */
+	char inert[256];                  /* labels of inert keys, "a, b and c" */
+	char aliased[256];                /* "faults and validators" */
+	char fixed[256];                  /* "64 validators and 5 attackers" */
+	char equal[256];                  /* "mad = iqr": panels that layout_merge_panels left out */
+	const double *sets[SETS_MAX];     /* of layout_init */
 	size_t n_sets;
 };
 
@@ -70,6 +83,11 @@ const char *layout_x_label(const struct layout *layout);
 /* The label of a key for a sentence, without the unit in brackets. */
 void key_prose(char out[LABEL_MAX], const struct factor *factor);
 
+/* Is the key the number or the list of the nodes of an attack or a fault? */
+bool factor_counts_nodes(const struct factor *factor);
+/* Does a whole number lie between two numbers of attackers? A line between them would suggest a value there. */
+bool skips_a_count(double a, double b);
+
 /* "16,000/s". */
 const char *rate_words(double per_s, char out[LABEL_MAX]);
 
@@ -77,23 +95,21 @@ const char *rate_words(double per_s, char out[LABEL_MAX]);
 int layout_next(const struct layout *layout, size_t max_levels);
 size_t layout_n_unassigned(const struct layout *layout);
 
-/* The rows at a place on the x axis, in ascending order, used or not; SIZE_MAX: all rows, in any order. */
-const size_t *layout_rows(const struct layout *layout, size_t x, size_t *n);
-
-/* Writes the values at one place of the figure, one for each replication, without NaN, and returns their number. Keys
- * without an axis are averaged. An index of SIZE_MAX means any. `out` has space for the layout_rows of the place, in
- * which the cost is O(n log n). */
-size_t layout_values(const struct layout *layout, const double *values, const size_t place[AXIS_N], double *out);
-
-/* The mean theoretical value of the runs at such a place, in the KPI's unit; NaN unless it is known for all. */
-double layout_theory(const struct layout *layout, const struct theories *theories, const size_t place[AXIS_N]);
+/* A used row at a place; SIZE_MAX: there is none. O(log rows). */
+size_t layout_row(const struct layout *layout, const size_t place[AXIS_N]);
+/* The number at the x-th place along x, as shown; NaN: it is no number. */
+double layout_x_number(const struct layout *layout, size_t x);
 
 /* Appends sentences about inert, aliased and averaged keys. `subject` names the quantity that they concern; NULL: the
  * whole figure. */
 void layout_describe(const struct layout *layout, const char *subject, char *out, size_t size);
 
-/* Appends sentences about rounded shares, verdicts, equal replications and unanswered items. */
-void layout_describe_runs(const struct layout *layout, char *out, size_t size);
+/* Appends the caveats of the KPIs that are shown, with those of their intervals if the figure draws any. */
+void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size);
+/* Appends what the marks of such points mean, and which intervals are not drawn, unless the text has these sentences. */
+void layout_describe_marks(const struct layout *layout, bool intervals, char *out, size_t size);
+/* The kinds of their intervals: "Student's t; Wilson". */
+const char *layout_interval_words(const struct layout *layout, char out[64]);
 
 /* Assigns keys for a figure with lines. Up to six groups differ by colour. With more groups, `by` (or the first key)
  * determines the colour, and other keys determine up to max_panels panels. */

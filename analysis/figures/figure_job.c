@@ -35,12 +35,17 @@ enum figure_outcome job_refuse_key(const struct frame *frame, const char *key, s
 enum figure_outcome job_refuse_kpi(const char *kpi, struct results_error *error)
 {
 	snprintf(error->text, sizeof(error->text), "no run has a value of `%.100s`%s", kpi,
-		strncmp(kpi, "latency", 7) == 0 ? ", which needs a safe run with an answered item after `warmup`" : "");
+		strncmp(kpi, "latency", 7) == 0 ? ", which needs an answered item after `warmup`" : "");
 	return FIGURE_NOTHING;
 }
 
 bool job_fits(const struct layout *layout, bool bars, struct results_error *error)
 {
+	if (layout->n_shown > 0 && layout->replications.most == 0) {
+		job_refuse(error, "no point has a mean; --where selects runs that can be compared.");
+		pivot_caveats(&layout->shown[0]->pivot, CAVEATS_OF_VALUES | CAVEATS_BRIEF, error->text, sizeof(error->text));
+		return false;
+	}
 	const struct axis *axes = layout->axes;
 	size_t n_colours = axes[AXIS_COLOUR].n, n = n_colours * (bars ? axes[AXIS_X].n * axes[AXIS_TINT].n : 1);
 	if (n_colours <= LEGEND_MAX && (!bars || n <= BARS_MAX)) {
@@ -53,59 +58,63 @@ bool job_fits(const struct layout *layout, bool bars, struct results_error *erro
 	return false;
 }
 
-void replications_text(char *out, size_t size, size_t least, size_t most)
+struct shown_kpi *job_quantity(const struct figure_job *job, const struct column *column)
 {
-	if (most <= 1) {
-		snprintf(out, size, "one replication");
-	} else if (least == most) {
-		snprintf(out, size, "%zu replications", most);
-	} else {
-		snprintf(out, size, "%zu to %zu replications", least, most);
+	struct shown_kpi *kpi = memory_zeroed(1, sizeof(*kpi));
+	*kpi = (struct shown_kpi){
+		column, {.scale = 1}, memory_zeroed(job->frame->n_rows, sizeof(double)), .next = *job->kpis};
+	*job->kpis = kpi;
+	for (size_t row = 0; row < job->frame->n_rows; row++) {
+		kpi->values[row] = NAN;
 	}
+	return kpi;
 }
 
-bool job_kpi(const struct figure_job *job, const char *kpi, double **values, struct quantity *quantity)
+struct shown_kpi *job_kpi(const struct figure_job *job, const char *name)
 {
-	*values = memory_zeroed(job->frame->n_rows, sizeof(**values));
-	double largest = 0;
-	bool some = false;
-	if (frame_values(job->frame, kpi, *values)) {
-		frame_leave_out_unsafe(job->frame, kpi, *values);
-		for (size_t row = 0; row < job->frame->n_rows; row++) {
-			if (isfinite((*values)[row])) {
-				largest = fmax(largest, fabs((*values)[row]));
-				some = true;
-			}
+	struct shown_kpi *kpi = job_quantity(job, frame_column(job->frame, name));
+	double largest = -1;
+	frame_values(job->frame, name, kpi->values);
+	for (size_t row = 0; row < job->frame->n_rows; row++) {
+		largest = isfinite(kpi->values[row]) ? fmax(largest, fabs(kpi->values[row])) : largest;
+	}
+	if (largest < 0) {
+		return NULL;
+	}
+	kpi->quantity = frame_quantity(job->frame, kpi->column, largest);
+	return kpi;
+}
+
+struct shown_kpi *job_theory(const struct figure_job *job, const struct theories *theories, const struct shown_kpi *kpi)
+{
+	static const struct column column = {.name = "theory", .unit = ""};
+	struct shown_kpi *theory = job_quantity(job, &column);
+	theory->quantity = kpi->quantity;
+	for (size_t row = 0; row < job->frame->n_rows && theories->of_row != NULL; row++) {
+		if (kpi->pivot.counted[row]) { /* an unknown value makes the mean infinite, which is not drawn */
+			theory->values[row] = isnan(theories->of_row[row]->value) ? INFINITY : theories->of_row[row]->value;
 		}
 	}
-	if (!some) {
-		free(*values);
-		*values = NULL;
-		return false;
-	}
-	*quantity = frame_quantity(job->frame, frame_column(job->frame, kpi), largest);
-	return true;
+	layout_measure(kpi->layout, theory);
+	return theory;
 }
 
-static bool is_always_zero(const struct figure_job *job, const char *kpi)
+void job_finish(const struct figure_job *job)
 {
-	struct quantity quantity;
-	double *values;
-	if (!job_kpi(job, kpi, &values, &quantity)) {
-		return false;
+	while (*job->kpis != NULL) {
+		struct shown_kpi *kpi = *job->kpis;
+		*job->kpis = kpi->next;
+		pivot_close(&kpi->pivot);
+		pivot_close(&kpi->narrowed);
+		free(kpi->values);
+		free(kpi);
 	}
-	bool is_zero = true;
-	for (size_t row = 0; row < job->frame->n_rows; row++) {
-		is_zero = is_zero && !(values[row] > 0);
-	}
-	free(values);
-	return is_zero;
 }
 
 bool job_is_costless(const struct figure_job *job)
 {
-	return job->request->kind == NULL && job->request->kpi == NULL && is_always_zero(job, "latency_mean_s") &&
-		is_always_zero(job, "messages_per_item");
+	return job->request->kind == NULL && job->request->kpi == NULL &&
+		frame_highest(job->frame, "latency_mean_s") <= 0 && frame_highest(job->frame, "messages_per_item") <= 0;
 }
 
 const char *job_sampled_kpi(const struct figure_job *job)
@@ -118,7 +127,7 @@ const char *job_key_label(const struct figure_job *job, size_t factor, bool with
 	const struct factor *factors = job->frame->factors, *own = &factors[factor];
 	for (size_t f = 0; f < job->frame->n_factors; f++) {
 		if (f != factor && strcmp(factors[f].bare, own->bare) == 0 && (!with_unit || own->scale == 1)) {
-			return own->key;
+			return own->name;
 		}
 	}
 	return with_unit ? own->label : own->bare;

@@ -4,9 +4,8 @@
 
 #include "analysis/figures.h"
 
-#include "runs/frame.h"
-#include "factor_layout.h"
-#include "gnuplot_script.h"
+#include "point_estimate.h"
+#include "runs/theories.h"
 
 /* The beginning of a kind's entry. Its file names the function `draw`. */
 #define FIGURE(kind, with_kpi) .name = (kind), .takes_kpi = (with_kpi), .draw = draw
@@ -15,8 +14,9 @@ struct figure_job {
 	const struct figures_request *request;
 	const struct frame *frame;
 	const struct figure_kind *kind;
-	char name[256]; /* of its files, without extension */
-	int by;         /* the factor of --by, or -1 */
+	char name[256];          /* of its files, without extension */
+	int by;                  /* the factor of --by, or -1 */
+	struct shown_kpi **kpis; /* the list of those that the job has made */
 };
 
 /* The bit of this factor, for layout_init. */
@@ -28,15 +28,18 @@ enum figure_outcome job_refuse(struct results_error *error, const char *why);
 enum figure_outcome job_refuse_key(const struct frame *frame, const char *key, struct results_error *error);
 enum figure_outcome job_refuse_kpi(const char *kpi, struct results_error *error);
 
-/* Do the groups fit into the legend, and with `bars` side by side? Otherwise fills `error`. */
+/* Has a KPI that is shown a mean? Do the groups fit into the legend, and with `bars` side by side?
+ * Otherwise fills `error`. */
 bool job_fits(const struct layout *layout, bool bars, struct results_error *error);
 
-/* "10 replications", "8 to 10 replications", "one replication". */
-void replications_text(char *out, size_t size, size_t least, size_t most);
-
-/* Reads a KPI's values, which the caller frees, and its name and scale. False: no run has a finite value. Unsafe
- * runs have no latency, throughput, messages or traffic. */
-bool job_kpi(const struct figure_job *job, const char *kpi, double **values, struct quantity *quantity);
+/* Reads a KPI, which lives until job_finish. NULL: no run has a finite value. */
+struct shown_kpi *job_kpi(const struct figure_job *job, const char *name);
+/* Makes a quantity of the figure's own, whose values are NaN and whose scale is 1. `column` must outlive it. */
+struct shown_kpi *job_quantity(const struct figure_job *job, const struct column *column);
+/* The theoretical values at the places of a measured KPI, over the same runs. A place has none unless all its runs have one. */
+struct shown_kpi *job_theory(
+	const struct figure_job *job, const struct theories *theories, const struct shown_kpi *kpi);
+void job_finish(const struct figure_job *job);
 
 /* Does the user ask for all figures, of runs in which nothing takes time or messages? */
 bool job_is_costless(const struct figure_job *job);

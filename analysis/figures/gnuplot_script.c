@@ -21,12 +21,12 @@
 #define TURNED_PT 14.0   /* distance between names that are rotated by 35 degrees */
 #define TITLE_PT 9.5
 #define LEADING_PT 9.0         /* between the lines of an axis's label */
-#define CAPTION_FULL 1495      /* bytes */
 #define CAPTION_COLUMN_MAX 320 /* characters: seven lines of one column */
 #define TIC_MIN_PT 6.5
 #define TIC_GAP_PT 4.0      /* between names along x */
 #define HEIGHT_MAX_PT 610.0 /* 21.5 cm: a page's text, without a caption of LaTeX */
 #define PANEL_MIN_PT 55.0
+#define PANEL_LOW_PT 72.0 /* the least height, unless the figure would exceed a page */
 
 size_t plot_style(size_t i)
 {
@@ -132,6 +132,31 @@ static const char *chosen(const char *asked, const char *own)
 	return asked == NULL ? own : strcmp(asked, "none") == 0 ? "" : asked;
 }
 
+double axis_distance(double a, double b, double min, double max, bool logarithmic)
+{
+	return logarithmic ? fabs(log(a / b)) / log(max / min) : fabs(a - b) / (max - min);
+}
+
+/* Names that do not fit side by side are broken into lines, made smaller, or else rotated. */
+size_t plot_name_x(struct plot *plot, const struct axis *x)
+{
+	plot->page.x = x;
+	size_t n_tics = x == NULL ? 0 : x->n;
+	double slot = n_tics > 0 ? plot->panel_width / (double)n_tics : 0;
+	plot->tic_pt = slot - TIC_GAP_PT;
+	size_t n_lines;
+	plot->tic_font_pt = TEXT_PT;
+	bool whole = n_tics > 0 && x->whole != NULL && tics_fit(plot, x->whole, slot, &n_lines);
+	plot->tics = n_tics == 0 ? NULL : whole ? x->whole : x->names;
+	plot->rotate = !tics_fit(plot, plot->tics, slot, &n_lines);
+	while (plot->rotate && plot->tic_font_pt > TIC_MIN_PT) {
+		plot->tic_font_pt -= .5;
+		plot->rotate = !tics_fit(plot, plot->tics, slot, &n_lines);
+	}
+	plot->tic_font_pt = plot->rotate ? TEXT_PT : plot->tic_font_pt;
+	return n_lines;
+}
+
 static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_lines, size_t n_caption_lines)
 {
 	const struct page *page = &plot->page;
@@ -147,20 +172,8 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	double free_pt = plot->width - first - right - others * (double)(page->columns - 1);
 	plot->panel_width = free_pt / (double)page->columns;
 	plot->step = plot->panel_width + others;
-	/* Names that do not fit side by side are broken into lines, made smaller, or else rotated. */
-	size_t n_tics = page->x == NULL ? 0 : page->x->n;
-	double slot = n_tics > 0 ? plot->panel_width / (double)n_tics : 0;
-	plot->tic_pt = slot - TIC_GAP_PT;
-	size_t n_lines;
-	plot->tic_font_pt = TEXT_PT;
-	bool whole = n_tics > 0 && page->x->whole != NULL && tics_fit(plot, page->x->whole, slot, &n_lines);
-	plot->tics = n_tics == 0 ? NULL : whole ? page->x->whole : page->x->names;
-	plot->rotate = !tics_fit(plot, plot->tics, slot, &n_lines);
-	while (plot->rotate && plot->tic_font_pt > TIC_MIN_PT) {
-		plot->tic_font_pt -= .5;
-		plot->rotate = !tics_fit(plot, plot->tics, slot, &n_lines);
-	}
-	plot->tic_font_pt = plot->rotate ? TEXT_PT : plot->tic_font_pt;
+	const size_t n_tics = page->x == NULL ? 0 : page->x->n, n_lines = plot_name_x(plot, page->x);
+	const double slot = n_tics > 0 ? plot->panel_width / (double)n_tics : 0;
 	bool named = n_tics != 1 || plot->tics[0][0] != '\0';
 	/* The label of the axis must not look like the second line of a name. In SVG lines are 12 pt apart. */
 	double room = n_tics > 0 && n_lines == 1 ? 32 : 26;
@@ -182,7 +195,7 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	plot->left += missing;
 	plot->panel_width -= missing / (double)page->columns;
 	plot->step -= missing / (double)page->columns;
-	plot->top = PAD_PT + 12 * (double)n_title_lines + 11 * (double)n_legend_rows + 6;
+	plot->top = PAD_PT + 12 * (double)n_title_lines + 11 * (double)n_legend_rows + page->legend_pt + 6;
 	plot->n_title_lines = 1;
 	for (size_t i = 0; page->panels != NULL && i < page->panels->n; i++) {
 		size_t n = wrap_title(plot, page->panels->names[i], own);
@@ -265,7 +278,7 @@ static const struct page *set_width(struct plot *plot, const struct page *page)
 		plot->page.columns = 1;
 	}
 	/* Panels below each other have the same names along x. */
-	plot->page.inner_x = page->inner_x && (plot->page.columns > 1 || page->x == NULL);
+	plot->page.inner_x = page->inner_x && (plot->page.columns > 1 || page->x == NULL || page->own_axes);
 	return &plot->page;
 }
 
@@ -370,7 +383,7 @@ bool plot_measure(struct plot *plot, const struct figures_request *request, cons
 static void end_with_sentence(char *caption)
 {
 	size_t n = strlen(caption);
-	if (n < CAPTION_FULL) {
+	if (n < CAPTION_MAX - 5) {
 		return;
 	}
 	while (n > 0 && strncmp(caption + n - 1, ". ", 2) != 0) {
@@ -387,9 +400,9 @@ bool plot_begin(struct plot *plot, const struct figures_request *request, const 
 	plot_measure(plot, request, page);
 	plot->name = name;
 	page = &plot->page;
-	char title[512], caption[2048];
+	char title[512], caption[CAPTION_MAX + 500];
 	text_clean(title, sizeof(title), chosen(request->title, page->title), 200);
-	text_clean(caption, sizeof(caption), chosen(request->note, page->caption), 1500);
+	text_clean(caption, sizeof(caption), chosen(request->note, page->caption), CAPTION_MAX);
 	if (request->note == NULL) {
 		end_with_sentence(caption);
 	}
@@ -405,9 +418,10 @@ bool plot_begin(struct plot *plot, const struct figures_request *request, const 
 	}
 	size_t n_legend = plot_legend(plot, 0, false);
 	set_sizes(plot, n_legend, n_title, n_caption);
-	if (plot->height > HEIGHT_MAX_PT && page->left_pt == 0) { /* names along y need their height */
-		double lower = page->panel_pt - ceil((plot->height - HEIGHT_MAX_PT) / (double)page->rows);
-		plot->page.panel_pt = fmax(lower, fmin(PANEL_MIN_PT, page->panel_pt));
+	const double highest = page->height_pt > 0 && !plot->stacked ? page->height_pt : HEIGHT_MAX_PT;
+	if (plot->height > highest && page->left_pt == 0) { /* names along y need their height */
+		double lower = page->panel_pt - ceil((plot->height - highest) / (double)page->rows);
+		plot->page.panel_pt = fmax(lower, fmin(highest < HEIGHT_MAX_PT ? PANEL_LOW_PT : PANEL_MIN_PT, page->panel_pt));
 		set_sizes(plot, n_legend, n_title, n_caption);
 	}
 	bool ready = figure_directory(request->directory, error) &&
@@ -426,7 +440,7 @@ bool plot_begin(struct plot *plot, const struct figures_request *request, const 
 	write_lines(plot, PAD_PT + 9 * (double)n_caption - 5, 9, caption, "left tc rgb grey_note font font_note");
 	plot_legend(plot, plot->height - PAD_PT - 12 * (double)n_title - 6, true);
 	if (n_caption == 0 && request->log != NULL && page->caption[0] != '\0') { /* for the paper's own caption */
-		text_clean(caption, sizeof(caption), page->caption, 1500);
+		text_clean(caption, sizeof(caption), page->caption, CAPTION_MAX);
 		end_with_sentence(caption);
 		fprintf(request->log, "The caption would be: %s\n", caption);
 	}
@@ -504,9 +518,9 @@ static double round_number(double value, bool up)
 
 /* A logarithmic axis has tics at powers of ten. If these are few, it also has tics at 2 and 5 times them, and if these are
  * fewer than three, at equal steps. */
-static void write_logarithmic(FILE *out, char axis, double low, double high)
+static void write_logarithmic(FILE *out, char axis, double low, double high, double length_pt)
 {
-	bool few = high / low <= 300;
+	bool few = high / low <= 300 && length_pt >= 36 * log10(high / low);
 	fprintf(out, "set logscale %c\nset %crange [%.10g:%.10g]\nset %ctics norotate (", axis, axis, low, high, axis);
 	const char *comma = "";
 	if (high / low < 5) {
@@ -535,11 +549,7 @@ static void write_x(struct plot *plot, const struct panel *panel, bool shown)
 	const struct page *page = &plot->page;
 	FILE *out = plot->script;
 	if (page->x == NULL && panel->log_x) {
-		write_logarithmic(out, 'x', panel->x_min, panel->x_max);
-		for (size_t i = 0; i < page->n_x_tics; i++) {
-			fprintf(
-				out, "%s%.10g%s", i == 0 ? "set xtics (" : ", ", page->x_tics[i], i + 1 == page->n_x_tics ? ")\n" : "");
-		}
+		write_logarithmic(out, 'x', panel->x_min, panel->x_max, INFINITY);
 	} else if (page->x == NULL) {
 		const double n_fitting = fmax(1.5, floor(plot->panel_width / TIC_NUMBER_PT));
 		double step = tic_step(panel->x_max - panel->x_min, plot->panel_width > 160 ? 6 : fmin(4, n_fitting));
@@ -558,6 +568,9 @@ static void write_x(struct plot *plot, const struct panel *panel, bool shown)
 			fprintf(out, " %zu", i);
 		}
 		fprintf(out, ")\n");
+	}
+	for (size_t i = 0; i < page->n_x_tics; i++) {
+		fprintf(out, "%s%.10g%s", i == 0 ? "set xtics (" : ", ", page->x_tics[i], i + 1 == page->n_x_tics ? ")\n" : "");
 	}
 	fprintf(out, shown ? "set format x '%%g'\n" : "set format x ''\n");
 }
@@ -617,12 +630,12 @@ void plot_panel(struct plot *plot, struct panel *panel)
 		double low = exact ? panel->y_min : round_number(panel->y_min, false);
 		double high = exact ? panel->y_max : round_number(panel->y_max, true);
 		bool none = high <= low; /* all values are one round number */
-		write_logarithmic(out, 'y', none ? low / 2 : low, none ? high * 2 : high);
+		write_logarithmic(out, 'y', none ? low / 2 : low, none ? high * 2 : high, page->panel_pt);
 	} else {
 		write_y(out, panel->y_min, y_max,
 			tic_step(panel->y_whole ? fmin(range, 104) : range, page->panel_pt >= 95 ? 5 : 4), has_y);
 	}
-	if (panel->y_whole && !panel->log_y && y_max > 104 && panel->y_min == 0) {
+	if (panel->y_whole && !panel->log_y && y_max > 104 && panel->y_min <= 0) {
 		fprintf(out, "set ytics 0, 25, 100\n");
 	}
 	fprintf(out, "set format y '%s'\n", has_y ? "%g" : "");
@@ -650,7 +663,8 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	}
 	if (has_x && x_label != NULL) {
 		text_clean(label, sizeof(label), x_label, LABEL_CHARACTERS);
-		double y = bottom - plot->tic_room + 5 + LEADING_PT * (double)(text_break(label, TEXT_PT, plot->label_pt) - 1);
+		double y = bottom - plot->tic_room + panel->spare_pt + 5 +
+			LEADING_PT * (double)(text_break(label, TEXT_PT, plot->label_pt) - 1);
 		for (char *line = strtok(label, "\n"); line != NULL; line = strtok(NULL, "\n")) {
 			plot_label(plot, left + plot->panel_width / 2, y, line, "center tc rgb grey_dark font font_text");
 			y -= LEADING_PT;

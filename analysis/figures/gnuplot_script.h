@@ -22,6 +22,9 @@
 #define LABEL_CHARACTERS 120
 #define LEGEND_MAX 24
 #define TINTS_MAX 6
+#define CAPTION_MAX 3000 /* bytes */
+#define STYLE_BLACK 7
+#define STYLE_GUIDE 23  /* of style.gp: a dotted grey line */
 #define PLOT_BOUND 26   /* the style of a dashed line across a panel */
 #define PLOT_SHADE 0.12 /* opacity of the grey of faults */
 
@@ -44,10 +47,9 @@ struct legend_item {
 	enum legend_kind kind;
 	size_t style; /* from 0 */
 	const char *text;
-	size_t n_over; /* of a line: see PLOT_MARKER */
 };
 
-/* The size of the markers of a curve that is hidden under n others. */
+/* The size of a marker that lies under n others. */
 #define PLOT_MARKER(n) (.5 + .32 * (double)((n) < 3 ? (n) : 3))
 
 struct page {
@@ -62,6 +64,7 @@ struct page {
 	double left_pt;             /* space for names along y; 0: for numbers */
 	const struct axis *panels;  /* their titles; NULL: none */
 	bool inner_x;               /* every row has tics and a label along x, not only the last one */
+	bool own_axes;              /* the panels have different keys along x */
 	bool shared_y;              /* only the first column has a label and numbers along y */
 	const struct axis *x;       /* names along x; NULL: numbers */
 	const char *legend_heading; /* NULL or "": none */
@@ -70,8 +73,10 @@ struct page {
 	size_t tints[TINTS_MAX], n_tints; /* the colours of bars that have two tints */
 	double right_pt;                  /* further space to the right of the panels */
 	double top_pt;                    /* and above each panel */
-	const double *x_tics;             /* on a logarithmic axis, instead of round numbers */
+	const double *x_tics;             /* instead of round numbers */
 	size_t n_x_tics;
+	double legend_pt; /* room for a legend that the caller draws */
+	double height_pt; /* panels become lower to keep this height; 0: that of a page */
 };
 
 struct panel {
@@ -83,6 +88,7 @@ struct panel {
 	bool y_whole;                      /* a share in per cent, at most 100 */
 	bool y_above;                      /* such an axis has room above 100, without tics */
 	struct figure_range y_data;        /* of the values, if the axis reaches further */
+	double spare_pt;                   /* room for names along x that only other panels need */
 };
 
 struct plot {
@@ -111,6 +117,11 @@ struct plot {
 	char mark[64];                      /* the value of the user's mark, for the legend */
 	bool marked;                        /* some panel has the user's mark */
 };
+
+/* The distance of two values on an axis, as a share of its length. */
+double axis_distance(double a, double b, double min, double max, bool logarithmic);
+/* Sets the names along x for the next panels; NULL: numbers. Returns the number of their lines. */
+size_t plot_name_x(struct plot *plot, const struct axis *x);
 
 /* Room to the right of the panels. */
 double plot_right_pt(const struct page *page);

@@ -1,7 +1,5 @@
 /* heat: one KPI over two swept keys, with a cell for each pair of values. Other keys have their worst value. */
-#include "base/memory.h"
 #include "figure_job.h"
-#include "point_estimate.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -10,30 +8,28 @@
 #define CELLS_MAX 1000
 
 struct heat {
-	double *values;
-	struct quantity quantity;
+	struct shown_kpi *kpi;
 	struct layout layout; /* AXIS_X along x, AXIS_COLOUR upwards, and the others' groups on AXIS_PANEL */
 	double low, high;     /* of the cells, as shown */
-	size_t n_min, n_max;  /* replications of a group */
 	bool low_is_worse;
 	double least; /* the smallest size of a cell that is not 0 */
 };
 
-/* The mean of the worst group, as shown; NaN: undefined. */
-static double worst_at(struct heat *heat, size_t x, size_t y)
+/* The mean of the worst group, as shown; NaN: undefined. It is `troubled` if any group is. */
+static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubled)
 {
-	double worst = NAN;
+	struct estimate worst = {.y = NO_ESTIMATE};
+	*troubled = false;
 	for (size_t group = 0; group < heat->layout.axes[AXIS_PANEL].n; group++) {
-		size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = group};
-		struct interval mean = mean_at(&heat->layout, heat->values, &heat->quantity, place);
-		if (mean.n == 0) {
-			continue;
+		const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_PANEL] = group};
+		const struct estimate own = estimate_at(heat->kpi, place);
+		const bool worse = (own.y.mean < worst.y.mean) == heat->low_is_worse;
+		if (own.y.n > 0 && (worst.y.n == 0 || worse)) {
+			worst = own;
 		}
-		heat->n_min = mean.n < heat->n_min ? mean.n : heat->n_min;
-		heat->n_max = mean.n > heat->n_max ? mean.n : heat->n_max;
-		worst = isnan(worst) ? mean.mean : heat->low_is_worse ? fmin(worst, mean.mean) : fmax(worst, mean.mean);
+		*troubled |= cell_is_troubled(layout_cell(&heat->layout, &heat->kpi->pivot, place));
 	}
-	return worst;
+	return worst.y.mean;
 }
 
 /* The requested key, or the one with the most values among those without an axis. */
@@ -42,7 +38,7 @@ static int choose(const struct heat *heat, const struct figure_job *job, const c
 	int most = -1;
 	for (size_t f = 0; f < job->frame->n_factors; f++) {
 		const struct factor *factor = &job->frame->factors[f];
-		if (asked != NULL && strcmp(asked, factor->key) == 0) {
+		if (asked != NULL && (int)f == frame_factor(job->frame, asked)) {
 			return (int)f;
 		}
 		if (asked == NULL && heat->layout.unassigned[f] && (int)f != taken && factor->n_levels > 1 &&
@@ -57,7 +53,7 @@ static bool assign_keys(struct heat *heat, const struct figure_job *job, struct 
 {
 	struct layout *layout = &heat->layout;
 	int asked = job->request->x == NULL ? -1 : frame_factor(job->frame, job->request->x);
-	const double *values = heat->values;
+	const double *values = heat->kpi->values;
 	if (job->request->x != NULL && asked < 0) {
 		snprintf(error->text, sizeof(error->text), "`%.100s` is not a swept key", job->request->x);
 		return false;
@@ -74,26 +70,12 @@ static bool assign_keys(struct heat *heat, const struct figure_job *job, struct 
 		layout_assign(layout, AXIS_PANEL, (size_t)next);
 	}
 	layout_finish(layout);
+	layout_show(layout, heat->kpi);
 	if (layout->axes[AXIS_X].n * layout->axes[AXIS_COLOUR].n > CELLS_MAX) {
 		job_refuse(error, "the figure would have more than 1000 cells: use fewer runs (--where KEY=VALUE)");
 		return false;
 	}
 	return true;
-}
-
-/* Writes a name on the y axis, which gnuplot treats as a number format. */
-static void write_name(FILE *out, const char *name)
-{
-	char format[2 * LABEL_MAX];
-	size_t n = 0;
-	for (; *name != '\0' && n + 3 < sizeof(format); name++) {
-		format[n++] = *name;
-		if (*name == '%') {
-			format[n++] = '%';
-		}
-	}
-	format[n] = '\0';
-	gnuplot_text(out, format, GNUPLOT_LABEL);
 }
 
 /* All cells have the same decimals: those for three digits of the largest, or up to two more to tell the smallest from 0. */
@@ -126,17 +108,19 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 {
 	const struct axis *x = &heat->layout.axes[AXIS_X], *y = &heat->layout.axes[AXIS_COLOUR];
 	char comment[200];
-	snprintf(comment, sizeof(comment), "%s: x, y, worst mean, colour of its number, the number", heat->quantity.axis);
+	snprintf(
+		comment, sizeof(comment), "%s: x, y, worst mean, colour of its number, the number", heat->kpi->quantity.axis);
 	size_t block = plot_block(plot, comment);
 	for (size_t j = 0; j < y->n; j++) {
 		for (size_t i = 0; i < x->n; i++) {
-			double value = worst_at(heat, i, j);
+			bool troubled;
+			double value = worst_at(heat, i, j, &troubled);
 			double part = heat->high > heat->low ? (value - heat->low) / (heat->high - heat->low) : 0;
 			bool dark = (heat->low_is_worse ? part : 1 - part) < .55;
 			if (!isnan(value)) {
 				fprintf(plot->data, "%zu %zu %.10g %d ", i, j, value, dark ? 0xffffff : 0x202020);
 				write_number(heat, value, plot->data);
-				fputc('\n', plot->data);
+				fputs(troubled ? TROUBLE_MARK "\n" : "\n", plot->data);
 			}
 		}
 	}
@@ -151,7 +135,7 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 	fprintf(plot->script, "set ytics scale 0 (");
 	for (size_t j = 0; j < y->n; j++) {
 		fprintf(plot->script, "%s", j > 0 ? ", " : "");
-		write_name(plot->script, y->names[j]);
+		gnuplot_text(plot->script, y->names[j], GNUPLOT_FORMAT);
 		fprintf(plot->script, " %zu", j);
 	}
 	fprintf(plot->script,
@@ -164,10 +148,10 @@ static void find_range(struct heat *heat)
 {
 	heat->low = heat->least = INFINITY;
 	heat->high = -INFINITY;
-	heat->n_min = SIZE_MAX;
 	for (size_t j = 0; j < heat->layout.axes[AXIS_COLOUR].n; j++) {
 		for (size_t i = 0; i < heat->layout.axes[AXIS_X].n; i++) {
-			double value = worst_at(heat, i, j);
+			bool troubled;
+			double value = worst_at(heat, i, j, &troubled);
 			heat->least = value != 0 ? fmin(heat->least, fabs(value)) : heat->least;
 			heat->low = fmin(heat->low, value);
 			heat->high = fmax(heat->high, value);
@@ -179,7 +163,7 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 {
 	const struct layout *layout = &heat->layout;
 	const struct axis *x = &layout->axes[AXIS_X], *y = &layout->axes[AXIS_COLOUR], *others = &layout->axes[AXIS_PANEL];
-	char title[400], caption[1500], count[64], of[300] = "";
+	char title[400], caption[CAPTION_MAX], count[64], of[300] = "";
 	size_t longest = 0;
 	find_range(heat);
 	for (size_t f = 0; f < others->n_factors; f++) {
@@ -190,12 +174,11 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 	for (size_t j = 0; j < y->n; j++) {
 		longest = text_length(y->names[j]) > longest ? text_length(y->names[j]) : longest;
 	}
-	replications_text(count, sizeof(count), heat->n_min, heat->n_max);
-	snprintf(title, sizeof(title), "%s%s", heat->quantity.axis, others->n > 1 ? ", worst case" : "");
-	snprintf(caption, sizeof(caption), "Mean over %s%s%s. Darker is worse.", count,
-		others->n > 1 ? "; worst case over " : "", of);
+	snprintf(title, sizeof(title), "%s%s", heat->kpi->quantity.axis, others->n > 1 ? ", worst case" : "");
+	snprintf(caption, sizeof(caption), "Mean over %s%s%s. Darker is worse.",
+		replications_text(layout->replications, count), others->n > 1 ? "; worst case over " : "", of);
 	layout_describe(layout, NULL, caption, sizeof(caption));
-	layout_describe_runs(layout, caption, sizeof(caption));
+	layout_describe_runs(layout, false, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,
 		.wide = x->n > 5 || longest > 20,
@@ -218,14 +201,13 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	const char *kpi = job->request->kpi != NULL ? job->request->kpi : "corruption_rate";
-	struct heat heat = {0};
-	if (!job_kpi(job, kpi, &heat.values, &heat.quantity)) {
+	struct heat heat = {.kpi = job_kpi(job, kpi)};
+	if (heat.kpi == NULL) {
 		return job_refuse(error, "no run has a value of corruption_rate; --kpi chooses another KPI");
 	}
 	heat.low_is_worse = frame_column(job->frame, kpi)->more_is_better;
 	enum figure_outcome outcome = assign_keys(&heat, job, error) ? draw_heat(&heat, job, error) : FIGURE_NOTHING;
 	layout_free(&heat.layout);
-	free(heat.values);
 	return outcome;
 }
 

@@ -90,7 +90,7 @@ static enum figure_outcome draw_bars(
 	const struct influence *influence = &bars->influence;
 	const struct axis *settings = &bars->layout.axes[AXIS_COLOUR];
 	size_t n_parts = influence->grouping.n_parts, columns = grid_columns(n_parts);
-	char title[200], caption[1500];
+	char title[200], caption[CAPTION_MAX];
 	double longest = 0;
 	for (size_t key = 0; key < influence->n_keys; key++) {
 		text_clean(bars->names[key], sizeof(bars->names[key]), job_key_label(job, influence->keys[key], false),
@@ -133,23 +133,21 @@ static enum figure_outcome draw_bars(
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	const char *kpi = job_sampled_kpi(job);
-	struct quantity quantity;
-	double *values;
-	if (!job_kpi(job, kpi, &values, &quantity)) {
+	const struct shown_kpi *shown = job_kpi(job, kpi);
+	if (shown == NULL) {
 		return job_refuse_kpi(kpi, error);
 	}
 	struct bars bars = {.largest = 0};
 	enum figure_outcome outcome = FIGURE_NOTHING;
-	if (influence_init(&bars.influence, job->frame, values, error)) {
+	if (influence_init(&bars.influence, job->frame, shown->values, error)) {
 		if (bars.influence.grouping.n_parts > PANELS_MAX) {
 			job_refuse(error, "the figure would have more than 12 panels: use fewer runs (--where KEY=VALUE)");
-		} else if (job_colour_parts(job, &bars.influence.grouping, values, &bars.layout, error)) {
-			outcome = draw_bars(&bars, &quantity, job, error);
+		} else if (job_colour_parts(job, &bars.influence.grouping, shown->values, &bars.layout, error)) {
+			outcome = draw_bars(&bars, &shown->quantity, job, error);
 		}
 		influence_finish(&bars.influence);
 	}
 	layout_free(&bars.layout);
-	free(values);
 	return outcome;
 }
 

@@ -1,8 +1,6 @@
 /* path: the composition of the mean latency, a stacked bar for each group. */
 #include "base/memory.h"
 #include "figure_job.h"
-#include "palette.h"
-#include "statistics/estimates.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -13,12 +11,15 @@
 #define WIDTH 0.62
 #define NUMBER_PT 9 /* the height of a part with room for its number */
 
+static const struct column latency_column = {
+	.name = "latency_mean_s", .unit = "s", .label = "mean latency", .sort = SORT_TIME};
+
 struct parts {
 	const char *names[PARTS_MAX];
-	double *values[PARTS_MAX]; /* by row of the frame, in seconds */
-	bool seen[PARTS_MAX];      /* parts have the same colours in all figures, whether others exist or not */
+	struct shown_kpi *values[PARTS_MAX]; /* in seconds */
+	bool seen[PARTS_MAX];                /* parts have the same colours in all figures, whether others exist or not */
 	size_t n;
-	double *latencies; /* their sum */
+	struct shown_kpi *latencies; /* their sum */
 	struct layout layout;
 	double largest;
 };
@@ -38,7 +39,7 @@ static const char *explained(const char *part)
 	return part;
 }
 
-static size_t part_of(struct parts *parts, const char *name, size_t n_rows)
+static size_t part_of(struct parts *parts, const char *name, const struct figure_job *job)
 {
 	size_t i = 0;
 	while (i < parts->n && strcmp(parts->names[i], name) != 0) {
@@ -46,14 +47,15 @@ static size_t part_of(struct parts *parts, const char *name, size_t n_rows)
 	}
 	if (i == parts->n && i < PARTS_MAX) {
 		parts->names[i] = name;
-		parts->values[i] = memory_zeroed(n_rows, sizeof(*parts->values[i]));
+		parts->values[i] = job_quantity(job, &latency_column);
 		parts->n++;
 	}
 	return i;
 }
 
-static bool read_parts(struct parts *parts, const struct frame *frame, struct results_error *error)
+static bool read_parts(struct parts *parts, const struct figure_job *job, struct results_error *error)
 {
+	const struct frame *frame = job->frame;
 	const struct table_schema *schema;
 	enum table_id table = results_find_table(frame->file, "path");
 	const struct block *block = table < TABLES_MAX ? results_table(frame->file, table, &schema, error) : NULL;
@@ -66,22 +68,23 @@ static bool read_parts(struct parts *parts, const struct frame *frame, struct re
 		size_t row = frame_row(frame, block_get(block, schema, i, run).integer);
 		double value = block_get(block, schema, i, mean).real;
 		const char *name = block_get(block, schema, i, part).string;
-		size_t at = row == SIZE_MAX ? PARTS_MAX : part_of(parts, name, frame->n_rows);
-		if (at < PARTS_MAX) {
-			parts->latencies[row] += value;
-			parts->values[at][row] += value;
+		size_t at = row == SIZE_MAX ? PARTS_MAX : part_of(parts, name, job);
+		if (at < PARTS_MAX && !isnan(value)) {
+			parts->latencies->values[row] = fmax(parts->latencies->values[row], 0) + value;
+			parts->values[at]->values[row] = value;
 			parts->seen[at] = parts->seen[at] || value > 0;
 		}
+	}
+	for (size_t i = 0; i < parts->n * frame->n_rows; i++) { /* a run with a latency has all parts */
+		double *value = &parts->values[i % parts->n]->values[i / parts->n];
+		*value = isnan(parts->latencies->values[i / parts->n]) ? NAN : fmax(*value, 0);
 	}
 	return parts->n > 0;
 }
 
-static double mean_of(const struct parts *parts, const double *values, size_t x, double *scratch)
+static double mean_of(const struct shown_kpi *part, size_t x)
 {
-	const size_t place[AXIS_N] = {
-		[AXIS_X] = x, [AXIS_COLOUR] = SIZE_MAX, [AXIS_TINT] = SIZE_MAX, [AXIS_PANEL] = SIZE_MAX};
-	size_t n = layout_values(&parts->layout, values, place, scratch);
-	return n == 0 ? 0 : gsl_stats_mean(scratch, 1, n);
+	return estimate_at(part, (size_t[AXIS_N]){[AXIS_X] = x}).y.mean;
 }
 
 /* Puts as many keys as fit on the x axis. */
@@ -97,22 +100,24 @@ static void assign_keys(struct parts *parts, const struct figure_job *job)
 		layout_assign(&parts->layout, AXIS_X, (size_t)next);
 	}
 	layout_finish(&parts->layout);
+	layout_show(&parts->layout, parts->latencies);
+	for (size_t p = 0; p < parts->n; p++) {
+		layout_measure(&parts->layout, parts->values[p]);
+	}
 }
 
 static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job, struct results_error *error)
 {
 	const struct axis *x = &parts->layout.axes[AXIS_X];
-	double *scratch = memory_zeroed(2 * job->frame->n_rows + x->n, sizeof(*scratch));
-	double *below = scratch + 2 * job->frame->n_rows;
+	double *below = memory_zeroed(x->n, sizeof(*below));
 	for (size_t i = 0; i < x->n; i++) {
-		parts->largest = fmax(parts->largest, mean_of(parts, parts->latencies, i, scratch));
+		parts->largest = fmax(parts->largest, mean_of(parts->latencies, i));
 	}
-	struct quantity latency = quantity_describe(
-		&(struct column){.name = "mean latency", .unit = "s", .sort = SORT_TIME}, parts->largest);
-	char title[400], caption[1500] = "Along the critical path of each item.";
+	struct quantity latency = quantity_describe(&latency_column, parts->largest);
+	char title[400], caption[CAPTION_MAX] = "Along the critical path of each item.";
 	layout_title(&parts->layout, "composition of the latency", title, sizeof(title));
 	layout_describe(&parts->layout, NULL, caption, sizeof(caption));
-	layout_describe_runs(&parts->layout, caption, sizeof(caption));
+	layout_describe_runs(&parts->layout, false, caption, sizeof(caption));
 	const char *x_label = x->n_factors > 1 ? NULL : layout_x_label(&parts->layout);
 	struct page page = {.title = title,
 		.caption = caption,
@@ -122,25 +127,22 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		.panel_pt = 150,
 		.x_label = x_label,
 		.x = x};
-	size_t colours[PARTS_MAX];
-	const char *shown[PARTS_MAX];
-	for (size_t p = 0; p < parts->n; p++) {
-		shown[p] = parts->seen[p] ? parts->names[p] : NULL;
-		colours[p] = p;
-	}
-	palette_colours(job->request->palette, "latency", shown, parts->n, colours);
 	for (size_t p = parts->n; p-- > 0;) { /* in the order of the stack, which also holds in a grey print */
 		if (parts->seen[p]) {
-			page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, colours[p], explained(parts->names[p])};
+			page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, p, explained(parts->names[p])};
 		}
 	}
 	struct plot plot;
 	if (!plot_begin(&plot, job->request, job->name, &page, error)) {
-		free(scratch);
+		free(below);
 		return FIGURE_FAILED;
 	}
-	plot_panel(&plot,
-		&(struct panel){.x_label = x_label, .y_label = latency.axis, .y_max = parts->largest * latency.scale * 1.1});
+	struct panel panel = {.x_label = x_label, .y_label = latency.axis, .y_max = parts->largest * latency.scale * 1.1};
+	plot_panel(&plot, &panel);
+	for (size_t i = 0; i < x->n; i++) {
+		const struct estimate bar = estimate_at(parts->latencies, (size_t[AXIS_N]){[AXIS_X] = i});
+		troubles_mark(&bar.troubles, (double)i + WIDTH / 2, bar.y.mean * latency.scale, STYLE_BLACK, &plot, &panel);
+	}
 	const char *comma = "plot ";
 	const bool numbers = plot.panel_width / (double)x->n * WIDTH >= 18;
 	size_t block = 0;
@@ -152,18 +154,18 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		snprintf(comment, sizeof(comment), "%s: x, from, to", parts->names[p]);
 		block = plot_block(&plot, comment);
 		for (size_t i = 0; i < x->n; i++) {
-			double mean = mean_of(parts, parts->values[p], i, scratch) * latency.scale;
+			double mean = mean_of(parts->values[p], i) * latency.scale;
 			fprintf(plot.data, "%zu %.10g %.10g\n", i, below[i], below[i] + mean);
 			below[i] += mean;
 		}
 		fprintf(plot.script,
 			"%sdata index %zu using 1:3:($1-%g):($1+%g):2:3 with boxxyerror fc rgb colour(%zu) lw 0.5 fs solid 1 border rgb '#ffffff'",
-			comma, block, WIDTH / 2, WIDTH / 2, plot_style(colours[p]));
+			comma, block, WIDTH / 2, WIDTH / 2, plot_style(p));
 		comma = ", \\\n\t";
 		if (numbers) {
 			fprintf(plot.script,
 				"%s'' index %zu using 1:(($2+$3)/2):($3-$2 > %.6g ? shown($3-$2) : '') with labels tc rgb ink(%zu) font font_note",
-				comma, block, parts->largest * latency.scale * NUMBER_PT / page.panel_pt, plot_style(colours[p]));
+				comma, block, parts->largest * latency.scale * NUMBER_PT / page.panel_pt, plot_style(p));
 		}
 	}
 	if (numbers && comma[0] == ',') { /* the last part ends at the sum */
@@ -172,30 +174,26 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 			block);
 	}
 	fprintf(plot.script, "\n");
-	free(scratch);
+	free(below);
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct parts parts = {.latencies = memory_zeroed(job->frame->n_rows, sizeof(double))};
+	struct parts parts = {.latencies = job_quantity(job, &latency_column)};
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	error->text[0] = '\0';
-	if (!read_parts(&parts, job->frame, error)) {
+	if (!read_parts(&parts, job, error)) {
 		outcome = error->text[0] != '\0'
 			? FIGURE_FAILED
 			: job_refuse(error, "the file has no table of paths (scenario: `record: [path]`)");
 	} else {
-		const double *set = parts.latencies;
+		const double *set = parts.latencies->values;
 		layout_init(&parts.layout, job->frame, &set, 1, job_kept_keys(job));
 		assign_keys(&parts, job);
-		outcome = draw_bars(&parts, job, error);
+		outcome = job_fits(&parts.layout, false, error) ? draw_bars(&parts, job, error) : FIGURE_NOTHING;
 	}
 	layout_free(&parts.layout);
-	for (size_t p = 0; p < parts.n; p++) {
-		free(parts.values[p]);
-	}
-	free(parts.latencies);
 	return outcome;
 }
 

@@ -3,6 +3,7 @@
  * for longer than all answers took; in a stalled run they wait for ever. */
 #include "base/memory.h"
 #include "curves.h"
+#include "statistics/estimates.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -73,10 +74,8 @@ static struct interval share_at(double x, const struct answers *pooled, const st
 }
 
 /* At most MAX_POINTS values, in seconds. */
-static void points(void *of, size_t row, struct curve *curve)
+static void make_points(struct cdf *cdf, struct curve *curve)
 {
-	(void)row;
-	struct cdf *cdf = of;
 	const struct sample *samples = curve->samples;
 	size_t n = curve->n_samples, n_own = 0, capacity = 0;
 	if (n == 0) {
@@ -133,13 +132,23 @@ static void finish_curve(struct curve *curve, const struct cdf *cdf, double righ
 	for (size_t i = 0; i < curve->n; i++) {
 		curve->points[i].x *= scale;
 	}
-	curve->every = curve->n / 5 + 1;
-	curve->first = curve->every * (curve->colour % 6 + 1) / 7;
+	curve_make_dense(curve, curve->n / 5 + 1, false);
 }
 
 static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct results_error *error)
 {
 	struct curves *curves = &cdf->curves;
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		make_points(cdf, &curves->all[c]);
+	}
+	for (size_t i = 0; i < curves->n; i++) {
+		cdf->n_censored += curves->samples[i].values[0] != 0 && isfinite(curves->samples[i].x);
+	}
+	if (cdf->least > cdf->slowest) {
+		return job_refuse(error, "no item of the compared runs was answered");
+	}
+	curves_measure(curves);
+	curves->layout.pools = true;
 	struct quantity quantity = frame_quantity(curves->job->frame, &latency_column, cdf->largest);
 	double range = cdf->largest - cdf->least;
 	range = range > PLOT_EPSILON * cdf->largest ? range : fmax(cdf->largest, 1e-6) * 0.5;
@@ -220,7 +229,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		/* Both are whole nanoseconds. This removes the rounding error of their difference. */
 		sample->x = nearbyint(1e9 * (until - sample->x)) / 1e9;
 		sample->values[0] = open;
-		cdf.n_censored += open && isfinite(until);
 		answered |= !open;
 	}
 	free(stalled);
@@ -229,7 +237,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		outcome = job_refuse(
 			error, cdf.warmed_up ? "no item that arrived after `warmup` was answered" : "no item was answered");
 	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_make(curves, 1, points, &cdf, error);
+		outcome = curves_place(curves, 1, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&cdf, (job->request->logarithmic & FIGURE_X) != 0, error) : outcome;
 	curves_finish(curves);

@@ -1,14 +1,12 @@
 /* The words of titles and captions about a layout (factor_layout.h). */
 #include "factor_layout.h"
 
-#include "base/memory.h"
+#include "point_estimate.h"
 #include "runs/study_keys.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define UNANSWERED_BYTES 140 /* of this sentence in a caption: three lines of a column */
 
 void key_prose(char out[LABEL_MAX], const struct factor *factor)
 {
@@ -22,7 +20,7 @@ void key_prose(char out[LABEL_MAX], const struct factor *factor)
 	}
 	if (strcmp(out, "attack from") == 0) {
 		strcpy(out, "start of the attack");
-	} else if (strchr(factor->key, '.') != NULL && (strcmp(out, "attacks") == 0 || strcmp(out, "faults") == 0)) {
+	} else if (strchr(factor->name, '.') != NULL && (strcmp(out, "attacks") == 0 || strcmp(out, "faults") == 0)) {
 		out[strlen(out) - 1] = '\0'; /* one element of the list */
 	}
 }
@@ -62,13 +60,8 @@ void layout_describe(const struct layout *layout, const char *subject, char *out
 				list_append(averaged, sizeof(averaged), word, i++, n);
 			}
 		}
-		describe(subject, "averaged over ", averaged, " within each replication", out, size);
-	}
-	if (layout->unshared[0] != '\0') {
-		describe(subject, "runs with ", layout->unshared, " are left out, since some points have none", out, size);
-	}
-	if (layout->unlike) {
-		describe(subject, "the points are means over different settings", "", ", and cannot be compared", out, size);
+		describe(subject, layout->pools ? "pooled over " : "averaged over ", averaged,
+			layout->pools ? "" : ", with equal weights", out, size);
 	}
 	if (layout->fixed[0] != '\0') {
 		describe(subject, "only runs with ", layout->fixed, "", out, size);
@@ -102,7 +95,7 @@ static bool values_omit_key(const struct factor *factor)
 /* Keys at the top of a scenario are nouns: `protocol`, `attacks.0.kind`. Others may be any word: `workload.verify`. */
 static bool is_noun(const struct factor *factor)
 {
-	const char *rest = factor->key + strcspn(factor->key, ".");
+	const char *rest = factor->name + strcspn(factor->name, ".");
 	rest += strspn(rest, ".0123456789");
 	return *rest == '\0' || strcmp(rest, "kind") == 0;
 }
@@ -142,84 +135,74 @@ void layout_title(const struct layout *layout, const char *subject, char *out, s
 	}
 }
 
-/* The sentence about unanswered items, for the place along x at which each colour has the largest share. A share of all
- * places together would be in no table. */
-static void describe_worst_places(const struct layout *layout, char out[UNANSWERED_BYTES])
+void replications_add(struct replications *all, size_t n)
 {
-	const struct frame *frame = layout->frame;
-	const struct axis *x = &layout->axes[AXIS_X], *colours = &layout->axes[AXIS_COLOUR];
-	const struct factor *factor = &frame->factors[x->factors[0]];
-	double *unanswered = memory_zeroed(2 * frame->n_rows, sizeof(*unanswered)), *items = unanswered + frame->n_rows;
-	struct cell {
-		double unanswered, items;
-		size_t level;
-	} *cells = memory_zeroed(colours->n * x->n, sizeof(*cells));
-	size_t *worst = memory_zeroed(colours->n, sizeof(*worst));
-	char **names = memory_zeroed(colours->n, sizeof(*names));
-	bool *used = memory_zeroed(frame->n_rows, sizeof(*used));
-	frame_values(frame, "unanswered", unanswered);
-	frame_values(frame, "items", items);
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		if (layout->used[row] && items[row] > 0) {
-			struct cell *cell = &cells[colours->of_row[row] * x->n + x->of_row[row]];
-			*cell = (struct cell){cell->unanswered + unanswered[row], cell->items + items[row], factor->of_row[row]};
-		}
+	if (n > 0) {
+		all->least = all->most == 0 || n < all->least ? n : all->least;
+		all->most = n > all->most ? n : all->most;
 	}
-	for (size_t c = 0; c < colours->n; c++) {
-		const struct cell *own = &cells[c * x->n];
-		double most = 0;
-		for (size_t i = 0; i < x->n; i++) {
-			if (own[i].items > 0 && own[i].unanswered / own[i].items >= most) {
-				most = own[i].unanswered / own[i].items;
-				worst[c] = i;
-			}
-		}
-		char place[LABEL_MAX], name[3 * LABEL_MAX];
-		factor_level_label(place, factor, own[worst[c]].level);
-		if (factor->ascends && factor->unit != NULL && strcmp(factor->unit, "1/s") == 0) {
-			rate_words(strtod(factor->levels[own[worst[c]].level], NULL), place);
-		}
-		snprintf(name, sizeof(name), colours->n > 1 ? "%.150s (%s)" : "%s(%s)", colours->names[c], place);
-		names[c] = memory_copy_text(name);
-	}
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		used[row] = layout->used[row] && x->of_row[row] == worst[colours->of_row[row]];
-	}
-	frame_unanswered(frame, used, colours->of_row, names, colours->n, out, UNANSWERED_BYTES);
-	if (colours->n == 1 && out[0] != '\0') { /* the sentence does not name a single group */
-		out[strlen(out) - 1] = ' ';
-		text_append(out, UNANSWERED_BYTES, "%s.", names[0]);
-	}
-	for (size_t c = 0; c < colours->n; c++) {
-		free(names[c]);
-	}
-	free(used);
-	free(names);
-	free(worst);
-	free(cells);
-	free(unanswered);
 }
 
-void layout_describe_runs(const struct layout *layout, char *out, size_t size)
+const char *replications_text(struct replications all, char out[64])
 {
-	const struct axis *groups = &layout->axes[AXIS_COLOUR];
-	if (groups->n < 2 && layout->axes[AXIS_X].n > 1) {
-		groups = &layout->axes[AXIS_X];
+	if (all.most <= 1) {
+		return "one replication";
 	}
-	char runs[400], repetitions[120], unanswered[UNANSWERED_BYTES];
-	frame_rounded_shares(layout->frame, layout->used, runs, sizeof(runs));
-	text_append(out, size, "%s%s", runs[0] != '\0' ? " " : "", runs);
-	frame_repetitions(layout->frame, layout->used, repetitions, sizeof(repetitions));
-	text_append(out, size, "%s%s", repetitions[0] != '\0' ? " " : "", repetitions);
-	frame_verdicts(layout->frame, layout->used, runs, sizeof(runs));
-	char *const *names = groups->whole != NULL ? groups->whole : groups->names;
-	const struct axis *x = &layout->axes[AXIS_X];
-	if (x->n > 1 && (layout->axes[AXIS_COLOUR].n > 1 || layout->frame->factors[x->factors[0]].ascends)) {
-		describe_worst_places(layout, unanswered);
-	} else {
-		frame_unanswered(layout->frame, layout->used, groups->of_row, names, groups->n, unanswered, sizeof(unanswered));
+	snprintf(out, 64, all.least == all.most ? "%zu replications" : "%zu to %zu replications", all.least, all.most);
+	return out;
+}
+
+static void append_once(const char *sentences, char *out, size_t size)
+{
+	if (strstr(out, sentences) == NULL) {
+		text_append(out, size, " %s", sentences);
 	}
-	text_append(out, size, "%s%s%s%s%s", runs[0] != '\0' ? " " : "", runs,
-		layout->without_unsafe ? " Costs, latencies and outages exclude unsafe runs." : "",
-		unanswered[0] != '\0' ? " " : "", unanswered);
+}
+
+void layout_describe_marks(const struct layout *layout, bool intervals, char *out, size_t size)
+{
+	bool troubled = false, omits = false;
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		const struct pivot *pivot = &layout->shown[k]->pivot;
+		for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+			troubled |= cell_is_troubled(cell) && estimate_of(cell, 1).y.n > 0;
+			omits |= intervals && cell_omits_interval(cell);
+		}
+	}
+	append_once(omits ? "A share of items that is always 0 % or 100 % is drawn without its interval." : "", out, size);
+	append_once(troubled ? TROUBLE_MARK ": includes unsafe, stalled or overloaded runs." : "", out, size);
+}
+
+void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)
+{
+	char sentences[CAVEATS_BYTES];
+	layout_describe_marks(layout, intervals, out, size);
+	frame_rounded_shares(layout->frame, layout->selected, sentences, sizeof(sentences));
+	append_once(sentences, out, size);
+	pivot_caveats(&layout->shown[0]->pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, out, size);
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		sentences[0] = '\0';
+		pivot_caveats(&layout->shown[k]->pivot,
+			CAVEATS_OF_VALUES | CAVEATS_BRIEF | (intervals ? CAVEATS_OF_INTERVALS : 0), sentences, sizeof(sentences));
+		if (sentences[0] != '\0') {
+			text_append(
+				out, size, layout->n_shown > 1 ? " For %s: %s" : " %.0s%s", layout->shown[k]->quantity.name, sentences);
+		}
+	}
+}
+
+const char *layout_interval_words(const struct layout *layout, char out[64])
+{
+	unsigned named = 0;
+	out[0] = '\0';
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		const struct pivot *pivot = &layout->shown[k]->pivot;
+		for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+			if (cell->shown.n > 1 && (named >> cell->kind & 1) == 0) {
+				text_append(out, 64, "%s%s", named != 0 ? "; " : "", interval_words(cell->kind));
+				named |= 1u << cell->kind;
+			}
+		}
+	}
+	return out;
 }

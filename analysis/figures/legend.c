@@ -87,12 +87,8 @@ static void draw_symbol(struct plot *plot, const struct legend_item *item, doubl
 		}
 	}
 	if (item->kind == LEGEND_LINE || item->kind == LEGEND_POINT) {
-		fprintf(plot->script, "set label '' at screen %.5f, %.5f point ls %zu", (x + width / 2) / plot->width, level,
+		fprintf(plot->script, "set label '' at screen %.5f, %.5f point ls %zu\n", (x + width / 2) / plot->width, level,
 			style);
-		if (item->n_over > 0) {
-			fprintf(plot->script, " ps %g", PLOT_MARKER(item->n_over));
-		}
-		fputc('\n', plot->script);
 	}
 	if (item->kind == LEGEND_BAR || item->kind == LEGEND_PALE_BAR || item->kind == LEGEND_AREA) {
 		draw_colour(plot, x, width, y, item->style, item->kind == LEGEND_PALE_BAR);

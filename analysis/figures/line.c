@@ -1,34 +1,16 @@
 /* line: one KPI against a swept key that is a number, a line for each group, the mean over replications and
  * its interval. */
-#include "base/memory.h"
 #include "curves.h"
-#include "point_estimate.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
 
 #define LINELESS_FROM 7 /* values along x */
 
-struct lines {
-	struct quantity quantity;
-	struct curves curves; /* without samples: points are of the runs, `values` are the KPI's values */
-};
-
-/* A point for each level of the key that occurs, in order. */
-static void points(void *of, size_t row, struct curve *curve)
+static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithmic, struct results_error *error)
 {
-	(void)row;
-	const struct lines *lines = of;
-	const struct layout *layout = &lines->curves.layout;
-	for (size_t x = 0; x < layout->axes[AXIS_X].n; x++) {
-		curve_add_mean(curve, curves_x_number(&lines->curves, x), layout, lines->curves.values, &lines->quantity, x);
-		curve_expect(curve, curve_theory_at(&lines->curves, curve, &lines->quantity, x));
-	}
-}
-
-static enum figure_outcome draw_curves(struct lines *lines, unsigned logarithmic, struct results_error *error)
-{
-	struct curves *curves = &lines->curves;
+	curves_fill(curves, NULL);
+	curves_measure(curves);
 	const struct reach *reach = curves->reach;
 	bool log_x = (logarithmic & FIGURE_X) != 0, log_y = (logarithmic & FIGURE_Y) != 0;
 	double low = INFINITY, high = -INFINITY;
@@ -45,13 +27,13 @@ static enum figure_outcome draw_curves(struct lines *lines, unsigned logarithmic
 	if (log_y && !isfinite(reach->positive)) {
 		return job_refuse(error, "a logarithmic axis needs a value above 0");
 	}
-	char many[200];
+	char many[200], kinds[64];
 	const char *none = log_y && reach->low <= 0 ? " Values of 0 are not shown." : "";
-	snprintf(many, sizeof(many), "; band: 95 %% interval (%s).%s", mean_words(&lines->quantity), none);
+	snprintf(many, sizeof(many), "; band: 95 %% interval (%s).%s", layout_interval_words(&curves->layout, kinds), none);
 	curves_caption(curves, "Mean over ", many, "From ", none);
 	double range = high - low, largest = fmax(fabs(low), fabs(high));
 	double room = (range > PLOT_EPSILON * largest ? range : largest) * .02;
-	struct curves_drawing drawing = {.title = lines->quantity.name,
+	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
 		.style = "lines",
 		.cut = true,
 		.tics_at_points = curves_are_spaced(curves),
@@ -61,7 +43,7 @@ static enum figure_outcome draw_curves(struct lines *lines, unsigned logarithmic
 			.x_whole = whole,
 			.log_x = log_x,
 			.log_y = log_y}}};
-	curves_along_y(curves, 0, &lines->quantity, &drawing.panels[0]);
+	curves_along_y(curves, 0, &curves->kpis[0]->quantity, &drawing.panels[0]);
 	return curves_draw(curves, &drawing, NULL, error);
 }
 
@@ -91,31 +73,31 @@ static enum figure_outcome draw_scatter(
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct lines lines;
+	struct curves curves;
 	const char *asked = job->request->kpi;
 	enum figure_outcome outcome = FIGURE_NOTHING;
-	curves_init(&lines.curves, job);
+	curves_init(&curves, job);
 	error->text[0] = '\0';
 	/* The default KPI is the share of corrupted decisions, or the latency if the file has no such share. */
 	const char *kpi = asked != NULL ? asked : "corruption_rate";
-	bool some = job_kpi(job, kpi, &lines.curves.values, &lines.quantity);
-	if (!some && asked == NULL) {
+	curves.kpis[0] = job_kpi(job, kpi);
+	if (curves.kpis[0] == NULL && asked == NULL) {
 		kpi = "latency_mean_s";
-		some = job_kpi(job, kpi, &lines.curves.values, &lines.quantity);
+		curves.kpis[0] = job_kpi(job, kpi);
 	}
-	if (!some) {
+	if (curves.kpis[0] == NULL) {
 		job_refuse_kpi(kpi, error);
-	} else if (curves_choose_x(&lines.curves, error)) {
-		if (has_no_lines(job->frame, (size_t)lines.curves.x)) {
-			size_t x = (size_t)lines.curves.x;
-			curves_finish(&lines.curves);
+	} else if (curves_choose_x(&curves, error)) {
+		if (has_no_lines(job->frame, (size_t)curves.x)) {
+			size_t x = (size_t)curves.x;
+			curves_finish(&curves);
 			return draw_scatter(job, x, kpi, error);
 		}
-		theories_init(&lines.curves.theories, job->frame, job->request->theory, kpi);
-		outcome = curves_make(&lines.curves, 1, points, &lines, error);
+		theories_init(&curves.theories, job->frame, job->request->theory, kpi);
+		outcome = curves_place(&curves, 1, error);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&lines, job->request->logarithmic, error) : outcome;
-	curves_finish(&lines.curves);
+	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, job->request->logarithmic, error) : outcome;
+	curves_finish(&curves);
 	return outcome;
 }
 

@@ -1,20 +1,19 @@
 /* lorenz: the cumulative share of all rewards, beginning with the validators that earn least. Each group has a curve, the
  * mean over replications, and a Gini coefficient. */
-#include "base/memory.h"
 #include "curves.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #define GRID 51 /* shares of validators at which the curves are averaged: 0, 2, ... 100 % */
 
 /* x of a sample is a validator's reward. The samples of a run are in ascending order. */
 
-/* The share of all rewards that the first x of n validators have, x in [0, 1], with linear interpolation. NaN: there are
+/* The share of all rewards that the first x % of n validators have, with linear interpolation. NaN: there are
  * no rewards. */
-static double share_of_first(const struct sample *validators, size_t n, const void *of)
+static double share_of_first(const struct sample *validators, size_t n, double x, const void *of)
 {
-	double sum = 0, below = 0, place = *(const double *)of * (double)n;
+	double sum = 0, below = 0, place = x / 100 * (double)n;
+	(void)of;
 	for (size_t i = 0; i < n; i++) {
 		double counted = place - (double)i;
 		sum += validators[i].x;
@@ -24,10 +23,10 @@ static double share_of_first(const struct sample *validators, size_t n, const vo
 }
 
 /* The mean difference of two validators' rewards, over twice the mean. */
-static double gini(const struct sample *validators, size_t n, const void *of)
+static double gini(const struct sample *validators, size_t n, double x, const void *of)
 {
 	double sum = 0, weighted = 0;
-	(void)of;
+	(void)x, (void)of;
 	for (size_t i = 0; i < n; i++) {
 		sum += validators[i].x;
 		weighted += (2. * (double)i + 1 - (double)n) * validators[i].x;
@@ -35,26 +34,30 @@ static double gini(const struct sample *validators, size_t n, const void *of)
 	return sum > 0 ? weighted / ((double)n * sum) : (double)NAN;
 }
 
-static void points(void *of, size_t row, struct curve *curve)
+static void make_points(struct curves *curves)
 {
-	(void)of, (void)row;
-	curve_average(curve, GRID, false, share_of_first, stats_t_interval);
-	for (size_t i = 0; i < curve->n; i++) {
-		/* The validators that earn least have at least nothing, and at most their share of all validators. */
-		struct interval *y = &curve->points[i].y;
-		y->low = fmax(y->low, 0);
-		y->high = fmin(y->high, curve->points[i].x);
+	for (size_t k = 0; k < GRID; k++) {
+		curves_average(curves, 0, 100. * (double)k / (GRID - 1), &(struct height){share_of_first, NULL, false, 100});
 	}
-	double *values = memory_zeroed(curve->n_samples, sizeof(*values));
-	size_t n = curve_means(curve->samples, curve->n_samples, gini, NULL, values);
-	if (n > 0) {
-		snprintf(curve->note, sizeof(curve->note), "Gini %.2f", stats_share_interval(values, n, .95).mean);
+	curves_average(curves, 0, 0, &(struct height){gini, NULL, true, 1}); /* this point becomes the note */
+	for (struct curve *curve = curves->all; curve < curves->all + curves->n_curves; curve++) {
+		if (curve->points[--curve->n].y.n > 0) {
+			snprintf(curve->note, sizeof(curve->note), "Gini %.2f", curve->points[curve->n].y.mean);
+		}
+		curve_make_dense(curve, GRID / 5, true);
+		for (size_t i = 0; i < curve->n; i++) {
+			/* The validators that earn least have at least nothing, and at most their share of all validators. */
+			struct interval *y = &curve->points[i].y;
+			y->low = fmax(y->low, 0);
+			y->high = fmin(y->high, curve->points[i].x);
+		}
 	}
-	free(values);
+	curves_measure(curves);
 }
 
 static enum figure_outcome draw_curves(struct curves *curves, struct results_error *error)
 {
+	make_points(curves);
 	curves_caption(curves, "Mean over ",
 		" at equal shares of validators; band: 95 % interval (Student's t), pointwise.", "From ", "");
 	const struct curves_drawing drawing = {.title = "distribution of rewards",
@@ -87,7 +90,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (outcome == FIGURE_DRAWN && n == 0) {
 		outcome = job_refuse(error, "no run has rewards");
 	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_make(&curves, 1, points, NULL, error);
+		outcome = curves_place(&curves, 1, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, error) : outcome;
 	curves_finish(&curves);

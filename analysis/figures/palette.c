@@ -1,44 +1,41 @@
 #include "palette.h"
 
-#include <stdio.h>
-#include <string.h>
+#include "base/memory.h"
 
-void palette_colours(struct palette *palette, const char *key, const char *const *values, size_t n, size_t *colours)
+#include <stdlib.h>
+
+int palette_key(const struct frame *frame, const struct study_panel *panel)
 {
-	if (palette == NULL || n > PALETTE_MAX) {
-		return;
+	int key = -1;
+	for (size_t i = 0; i < panel->by.n; i++) {
+		const int f = frame_factor(frame, panel->by.texts[i]);
+		if (f >= 0 && (key < 0 || (frame->factors[key].ascends && !frame->factors[f].ascends))) {
+			key = f;
+		}
 	}
-	struct palette grown = *palette;
-	size_t found[PALETTE_MAX];
-	for (size_t i = 0; i < n; i++) {
-		if (values[i] == NULL) {
-			found[i] = PALETTE_GREY;
-			continue;
-		}
-		char meaning[2 * LABEL_MAX];
-		snprintf(meaning, sizeof(meaning), "%.90s %.90s", key, values[i]);
-		size_t at = 0;
-		while (at < grown.n && strcmp(grown.meanings[at], meaning) != 0) {
-			at++;
-		}
-		if (at == PALETTE_MAX) {
-			return;
-		}
-		memcpy(grown.meanings[at], meaning, sizeof(meaning));
-		grown.n += at == grown.n;
-		found[i] = at + (at >= PALETTE_GREY);
-	}
-	memcpy(colours, found, n * sizeof(*colours));
-	*palette = grown;
+	return key;
 }
 
-void palette_levels(struct palette *palette, const struct factor *factor, size_t *colours)
+void palette_place(struct frame *frame, const char *first)
 {
-	char names[PALETTE_MAX][LABEL_MAX];
-	const char *values[PALETTE_MAX] = {NULL};
-	for (size_t level = 0; level < factor->n_levels && level < PALETTE_MAX; level++) {
-		factor_level_label(names[level], factor, level);
-		values[level] = names[level];
+	struct study_panel *panels = memory_zeroed(STUDY_PANELS_MAX, sizeof(*panels));
+	const size_t n = first == NULL ? frame_panels(frame, panels) : 0;
+	bool placed[FACTORS_MAX] = {false};
+	frame_place_levels(frame, first);
+	for (size_t i = 0, n_taken = 0; i < n; i++) {
+		const int f = palette_key(frame, &panels[i]);
+		if (f < 0 || placed[f]) {
+			continue;
+		}
+		struct factor *factor = &frame->factors[f];
+		for (size_t level = 0; level < factor->n_levels; level++) {
+			factor->places[level] += n_taken;
+			if (factor->places[level] >= PALETTE_GREY) {
+				factor->places[level]++;
+			}
+		}
+		n_taken += factor->n_places;
+		placed[f] = true;
 	}
-	palette_colours(palette, factor->bare, values, factor->n_levels, colours);
+	free(panels);
 }

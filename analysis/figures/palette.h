@@ -1,22 +1,16 @@
-/* The colours of figures that are seen together, as in a report. A meaning, such as "protocol raft", gets the next free colour
- * when a figure first shows it, and keeps it. Grey is reserved for figures of a single group. The caller owns the palette. */
+/* The colours of a file's swept values. They depend only on the file and on --colours, so that a value has the same colour
+ * in all figures and in the report. The values of a key have successive colours from the first one on. The keys that colour
+ * the scenario's panels follow each other instead, since they meet in one figure. */
 #ifndef ANALYSIS_PALETTE_H
 #define ANALYSIS_PALETTE_H
 
-#include "runs/frame.h"
+#include "runs/study_keys.h"
 
-#define PALETTE_MAX 11 /* the colours of style.gp without grey */
-#define PALETTE_GREY 9
+#define PALETTE_GREY 9 /* the colour of a panel without groups */
 
-struct palette {
-	char meanings[PALETTE_MAX][2 * LABEL_MAX];
-	size_t n;
-};
-
-/* Replaces a figure's own n colours by those of the n values of `key`. They stay if there is no palette, or if it has too few
- * free colours, since the groups of one figure must differ. A value that is NULL is not shown, and takes no colour. */
-void palette_colours(struct palette *palette, const char *key, const char *const *values, size_t n, size_t *colours);
-/* The same for the levels of a swept key. */
-void palette_levels(struct palette *palette, const struct factor *factor, size_t *colours);
+/* Sets the places of the frame's levels, which are their colours. `first` is the value of --colours, or NULL. */
+void palette_place(struct frame *frame, const char *first);
+/* The key that colours a panel: the first one of `by` with names, or else its first one. -1: there is none. */
+int palette_key(const struct frame *frame, const struct study_panel *panel);
 
 #endif

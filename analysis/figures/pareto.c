@@ -16,27 +16,23 @@
 #define NEAR .01 /* of an axis: nearer points hide each other */
 
 struct pareto {
-	struct quantity throughput, latency;
-	double *throughputs;
-	double *items, *means; /* number of items in a run, and their mean latency in seconds; NULL: unknown */
-	struct curves curves;  /* `values` are the latencies */
-	bool by_rate;          /* curves run along the rate of arrivals, and have knees */
-	size_t *knees;         /* the point of each curve; SIZE_MAX: none */
-	double *rates;         /* at the knees */
-	bool unsaturated;      /* some curve has no ring, since it serves the highest rate */
-	bool too_short;        /* some curve has no ring, since its runs end with many items in flight */
+	struct shown_kpi *items, *means; /* number of items in a run, and their mean latency; NULL: unknown */
+	struct curves curves;            /* its KPIs are the latency and the throughput */
+	bool by_rate;                    /* curves run along the rate of arrivals, and have knees */
+	size_t *knees;                   /* the point of each curve; SIZE_MAX: none */
+	bool unsaturated;                /* some curve has no ring, since it serves the highest rate */
+	bool too_short;                  /* some curve has no ring, since its runs end with many items in flight */
 };
 
 /* The throughput of the i-th point while items arrived. The time until the last answer would lower it in short runs. */
 static double served(const struct pareto *pareto, const struct curve *curve, size_t i)
 {
-	const struct quantity plain = {.scale = 1};
 	double x = curve->points[i].x;
 	if (pareto->items == NULL || pareto->means == NULL) {
 		return x;
 	}
-	double items = curve_mean_at(curve, &pareto->curves.layout, pareto->items, &plain, i).mean;
-	double latency = curve_mean_at(curve, &pareto->curves.layout, pareto->means, &plain, i).mean;
+	double items = curve_estimate(curve, pareto->items, i).y.mean / pareto->items->quantity.scale;
+	double latency = curve_estimate(curve, pareto->means, i).y.mean / pareto->means->quantity.scale;
 	double rest = 1 - x * latency / items;
 	return items > 0 && rest > 0 ? x / rest : x;
 }
@@ -52,7 +48,7 @@ static size_t knee(struct pareto *pareto, const struct curve *curve)
 	}
 	for (size_t i = curve->n; i-- > 0;) { /* rates ascend */
 		const struct point *point = &curve->points[i];
-		const double needed = SERVED * curves_x_number(&pareto->curves, i);
+		const double needed = SERVED * layout_x_number(&pareto->curves.layout, i);
 		const bool soon = point->y.n > 0 && point->y.mean <= 2 * least;
 		if (point->x >= needed && soon && i + 1 == curve->n) {
 			pareto->unsaturated = true;
@@ -69,25 +65,21 @@ static size_t knee(struct pareto *pareto, const struct curve *curve)
 	return SIZE_MAX;
 }
 
-static void points(void *of, size_t row, struct curve *curve)
+static void make_points(struct pareto *pareto)
 {
-	(void)row;
-	struct pareto *pareto = of;
-	const struct curves *curves = &pareto->curves;
-	for (size_t i = 0; i < curves->layout.axes[AXIS_X].n; i++) {
-		struct interval served = curve_mean_at(curve, &curves->layout, pareto->throughputs, &pareto->throughput, i);
-		curve_add_mean(curve, served.n > 0 ? served.mean : 0, &curves->layout, curves->values, &pareto->latency, i);
-		curve->points[i].y.n *= served.n > 0;
+	struct curves *curves = &pareto->curves;
+	if (pareto->items != NULL && pareto->means != NULL) {
+		layout_measure(&curves->layout, pareto->items);
+		layout_measure(&curves->layout, pareto->means);
 	}
-	if (pareto->knees == NULL) {
-		pareto->knees = memory_zeroed(curves->n_curves, sizeof(*pareto->knees));
-		pareto->rates = memory_zeroed(curves->n_curves, sizeof(*pareto->rates));
-	}
-	size_t number = (size_t)(curve - curves->all);
+	kpis_share_settings(curves->kpis[0], curves->kpis[1]);
+	curves->counts_attackers = false;
+	curves_fill(curves, curves->kpis[1]);
+	curves_measure(curves);
 	const bool rings = pareto->by_rate && (curves->job->request->without & FIGURE_RINGS) == 0;
-	pareto->knees[number] = rings ? knee(pareto, curve) : SIZE_MAX;
-	if (pareto->knees[number] != SIZE_MAX) {
-		pareto->rates[number] = curves_x_number(curves, pareto->knees[number]);
+	pareto->knees = memory_zeroed(curves->n_curves, sizeof(*pareto->knees));
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		pareto->knees[c] = rings ? knee(pareto, &curves->all[c]) : SIZE_MAX;
 	}
 }
 
@@ -97,14 +89,15 @@ static int compare_points(const void *a, const void *b)
 	return p->x != q->x ? (p->x > q->x) - (p->x < q->x) : (p->y.mean > q->y.mean) - (p->y.mean < q->y.mean);
 }
 
-/* The Pareto front of a panel: points with a lower latency than all points of higher throughput. */
+/* The Pareto front of a panel: points with a lower latency than all points of higher throughput. A latency of
+ * only the answered items is not compared. */
 static size_t front(const struct curves *curves, size_t p, struct point *out)
 {
 	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n, n = 0, n_front = 0;
 	for (size_t c = 0; c < n_colours; c++) {
 		const struct curve *curve = &curves->all[p * n_colours + c];
 		for (size_t i = 0; i < curve->n; i++) {
-			if (curve->points[i].y.n > 0) {
+			if (curve->points[i].y.n > 0 && !curve->points[i].answered_only) {
 				out[n++] = curve->points[i];
 			}
 		}
@@ -161,7 +154,7 @@ static bool describe_knees(struct pareto *pareto)
 			n == 1 ? " Rings: the highest rate that is served to 95 % within twice the lowest latency: " : "");
 		curves_caption_item(curves, i, n == 1);
 		char rate[LABEL_MAX];
-		curves_caption_add(curves, "%s", rate_words(pareto->rates[i], rate));
+		curves_caption_add(curves, "%s", rate_words(layout_x_number(&curves->layout, pareto->knees[i]), rate));
 	}
 	if (n > 0) {
 		curves_caption_add(curves, "%s", n > LISTED_MAX ? ". The other rings are not listed." : ".");
@@ -230,6 +223,7 @@ static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithm
 	struct curves *curves = &pareto->curves;
 	bool log_x = (logarithmic & FIGURE_X) != 0, log_y = (logarithmic & FIGURE_Y) != 0;
 	double low = INFINITY, high = 0;
+	make_points(pareto);
 	for (size_t i = 0; i < curves->n_curves; i++) {
 		for (size_t k = 0; k < curves->all[i].n; k++) {
 			const struct point *point = &curves->all[i].points[k];
@@ -252,14 +246,14 @@ static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithm
 		.style = "lines",
 		.cut = true,
 		.behind = draw_front,
-		.panels = {{.x_label = pareto->throughput.axis,
+		.panels = {{.x_label = curves->kpis[1]->quantity.axis,
 			.x_min = log_x ? low / 1.1 : 0,
 			.x_max = high * 1.05,
 			.log_x = log_x,
 			.log_y = log_y}}};
 	drawing.more[0] = (struct legend_item){LEGEND_POINT, STYLE_FRONT, has_front ? "Pareto front" : NULL};
 	drawing.more[1] = (struct legend_item){LEGEND_POINT, STYLE_RING, rings ? "knee" : NULL};
-	curves_along_y(curves, 0, &pareto->latency, &drawing.panels[0]);
+	curves_along_y(curves, 0, &curves->kpis[0]->quantity, &drawing.panels[0]);
 	return curves_draw(curves, &drawing, pareto, error);
 }
 
@@ -306,24 +300,18 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	curves_init(&pareto.curves, job);
 	error->text[0] = '\0';
 	const char *kpi = asked != NULL ? asked : "latency_p99_s", *throughput = throughput_kpi(job->frame);
-	if (!job_kpi(job, kpi, &pareto.curves.values, &pareto.latency)) {
-		job_refuse_kpi(kpi, error);
-	} else if (!job_kpi(job, throughput, &pareto.throughputs, &pareto.throughput)) {
-		job_refuse_kpi(throughput, error);
+	struct shown_kpi **kpis = pareto.curves.kpis;
+	kpis[0] = job_kpi(job, kpi);
+	kpis[1] = job_kpi(job, throughput);
+	if (kpis[0] == NULL || kpis[1] == NULL) {
+		job_refuse_kpi(kpis[0] == NULL ? kpi : throughput, error);
 	} else if (choose_rate(&pareto, error)) {
-		struct quantity ignored;
-		if (strcmp(throughput, "throughput_per_s") == 0) {
-			job_kpi(job, "items", &pareto.items, &ignored);
-		}
-		job_kpi(job, "latency_mean_s", &pareto.means, &ignored);
-		outcome = curves_make(&pareto.curves, 1, points, &pareto, error);
+		pareto.items = strcmp(throughput, "throughput_per_s") == 0 ? job_kpi(job, "items") : NULL;
+		pareto.means = job_kpi(job, "latency_mean_s");
+		outcome = curves_place(&pareto.curves, 1, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&pareto, job->request->logarithmic, error) : outcome;
-	free(pareto.throughputs);
-	free(pareto.items);
-	free(pareto.means);
 	free(pareto.knees);
-	free(pareto.rates);
 	curves_finish(&pareto.curves);
 	return outcome;
 }

@@ -1,6 +1,8 @@
 #include "analysis/figures.h"
 
+#include "base/memory.h"
 #include "figure_job.h"
+#include "palette.h"
 #include "results/where.h"
 #include "runs/study_keys.h"
 #include "statistics/limit_frame.h"
@@ -186,17 +188,13 @@ static void say_drawn(const struct figure_job *job)
 	}
 }
 
-static bool latency_varies(const struct figures_request *request, const struct frame *frame)
+static bool latency_varies(const struct frame *frame)
 {
-	const struct figure_job job = {.request = request, .frame = frame, .by = -1};
-	struct quantity quantity;
 	struct layout layout;
-	double *values;
-	if (!job_kpi(&job, "latency_mean_s", &values, &quantity)) {
-		return false;
-	}
+	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
+	frame_values(frame, "latency_mean_s", values);
 	layout_init(&layout, frame, (const double *const[]){values}, 1, 0);
-	bool varies = layout_n_unassigned(&layout) > 0;
+	const bool varies = layout_n_unassigned(&layout) > 0;
 	layout_free(&layout);
 	free(values);
 	return varies;
@@ -208,7 +206,7 @@ static void order_kinds(
 	const struct figures_request *request, const struct frame *frame, const struct figure_kind *kinds[KINDS_MAX])
 {
 	const bool single = request->name != NULL && request->kind == NULL;
-	const bool accuracy = single && request->kpi == NULL && !latency_varies(request, frame);
+	const bool accuracy = single && request->kpi == NULL && !latency_varies(frame);
 	size_t n = 0;
 	const bool own = single && request->by == NULL && request->x == NULL;
 	if (own) {
@@ -259,7 +257,6 @@ static enum figure_outcome draw_kind(struct figure_job *job, struct results_erro
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	if (limit_frame_open(&limits, runs, request->where, request->n_where, error) &&
 		(runs->given == NULL || frame_rename(&limits, runs->given, error))) {
-		limits.palette = runs->palette;
 		own.frame = &limits;
 		own.by = job->by < 0 ? -1 : frame_factor(&limits, runs->factors[job->by].key);
 		outcome = job->kind->draw(&own, error);
@@ -285,9 +282,11 @@ static int draw_kinds(const struct figures_request *request, const struct frame 
 		}
 		struct figures_request own = *request;
 		own.drawn_kind = kind->name;
-		struct figure_job job = {.request = &own, .frame = frame, .kind = kind, .by = by};
+		struct shown_kpi *kpis = NULL;
+		struct figure_job job = {.request = &own, .kpis = &kpis, .frame = frame, .kind = kind, .by = by};
 		name_files(&job);
 		enum figure_outcome outcome = draw_kind(&job, error);
+		job_finish(&job);
 		if (outcome == FIGURE_FAILED) {
 			return error->other ? WRONG_REQUEST : WRONG_ENVIRONMENT;
 		}
@@ -300,7 +299,7 @@ static int draw_kinds(const struct figures_request *request, const struct frame 
 	}
 	if (n_drawn == 0) {
 		struct results_error why = *error;
-		snprintf(error->text, sizeof(error->text), "%.200s: nothing to show%s%.200s", request->path,
+		snprintf(error->text, sizeof(error->text), "%.150s: nothing to show%s%.290s", request->path,
 			only != NULL ? ": " : "; --skipped gives the reason for each kind", only != NULL ? why.text : "");
 		return WRONG_REQUEST;
 	}
@@ -459,9 +458,8 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 	if (full.names != NULL && !frame_rename(&frame, &names, error)) {
 		status = WRONG_REQUEST;
 	}
-	frame_place_levels(&frame, full.colours);
+	palette_place(&frame, full.colours);
 	frame_name_late_attacks(&frame);
-	frame.palette = full.palette;
 	if (status == DONE && full.kpi != NULL) {
 		status = check_kpi(&frame, full.kpi, error);
 	}

@@ -1,72 +1,127 @@
 #include "point_estimate.h"
 
 #include "base/memory.h"
-#include "statistics/estimates.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
-static bool is_of_runs(const struct quantity *quantity)
+void layout_measure(const struct layout *layout, struct shown_kpi *kpi)
 {
-	return quantity->of != NULL && strcmp(quantity->of, SHARE_OF_RUNS) == 0;
+	assert(kpi->layout == NULL);
+	kpi->layout = layout;
+	pivot_open(&kpi->pivot, &layout->request);
+	pivot_measure(&kpi->pivot, kpi->column, kpi->values);
 }
 
-static bool all_yes_or_no(const double *values, size_t n)
+void layout_show(struct layout *layout, struct shown_kpi *kpi)
 {
-	size_t i = 0;
-	while (i < n && (values[i] == 0 || values[i] == 1)) {
-		i++;
+	assert(layout->n_shown < SETS_MAX);
+	layout_measure(layout, kpi);
+	layout->shown[layout->n_shown++] = kpi;
+	for (size_t i = 0; i < kpi->pivot.n; i++) {
+		replications_add(&layout->replications, estimate_of(&kpi->pivot.cells[i], 1).y.n);
 	}
-	return i == n;
 }
 
-struct interval mean_at(
-	const struct layout *layout, const double *values, const struct quantity *quantity, const size_t place[AXIS_N])
+static bool is_omitted(const struct pivot *pivot, size_t row)
 {
-	size_t n_rows;
-	layout_rows(layout, place[AXIS_X], &n_rows);
-	double *sample = memory_zeroed(n_rows, sizeof(*sample));
-	size_t n = layout_values(layout, values, place, sample);
-	struct interval interval = {0};
-	if (n > 0 && is_of_runs(quantity) && all_yes_or_no(sample, n)) {
-		struct tally tally = {0, n};
-		for (size_t i = 0; i < n; i++) {
-			tally.k += sample[i] == 1;
+	const struct frame *frame = pivot->request.frame;
+	bool omitted = false;
+	for (size_t i = 0; i < pivot->n_omissions && !omitted; i++) {
+		omitted = true;
+		for (size_t f = 0; f < frame->n_factors && omitted; f++) {
+			const size_t *levels = frame->factors[f].of_row;
+			omitted = (pivot->combined >> f & 1) == 0 || levels[row] == levels[pivot->omissions[i].row];
 		}
-		interval = share_wilson(tally, .95);
-	} else if (n > 0 && quantity->share) {
-		interval = stats_share_interval(sample, n, .95);
-		if (interval.mean <= 0 || interval.mean >= 1) {
-			/* All runs are equal. The bound for the number of runs with another share would fill the panel. */
-			interval.low = interval.high = NAN;
-		}
-	} else if (n > 0) {
-		interval = stats_t_interval(sample, n);
 	}
-	free(sample);
-	interval.mean *= quantity->scale;
-	interval.low *= quantity->scale;
-	interval.high *= quantity->scale;
-	return interval;
+	return omitted;
 }
 
-size_t runs_at(const struct layout *layout, const double *values, const struct quantity *quantity,
-	const size_t place[AXIS_N], double out[FEW_RUNS])
+static void narrow(struct shown_kpi *kpi, const struct pivot *other)
 {
-	size_t n_rows;
-	layout_rows(layout, place[AXIS_X], &n_rows);
-	double *sample = memory_zeroed(n_rows, sizeof(*sample));
-	size_t n = layout_values(layout, values, place, sample);
-	n = n <= FEW_RUNS ? n : 0;
-	for (size_t i = 0; i < n; i++) {
-		out[i] = sample[i] * quantity->scale;
+	const size_t n_rows = kpi->layout->frame->n_rows;
+	if (other->n_omissions == 0) {
+		return;
 	}
-	free(sample);
-	return n;
+	double *values = memory_zeroed(n_rows, sizeof(*values));
+	for (size_t row = 0; row < n_rows; row++) {
+		const bool omitted = is_omitted(other, row) || (kpi->narrowed.n > 0 && is_omitted(&kpi->narrowed, row));
+		values[row] = omitted ? NAN : kpi->values[row];
+	}
+	pivot_close(&kpi->narrowed);
+	pivot_open(&kpi->narrowed, &kpi->layout->request);
+	pivot_measure(&kpi->narrowed, kpi->column, values);
+	free(values);
 }
 
-const char *mean_words(const struct quantity *quantity)
+void kpis_share_settings(struct shown_kpi *a, struct shown_kpi *b)
 {
-	return is_of_runs(quantity) ? "Wilson" : quantity->share ? "Student's t on the logit" : "Student's t";
+	narrow(a, &b->pivot);
+	narrow(b, &a->pivot);
+}
+
+const struct pivot_cell *layout_cell(const struct layout *layout, const struct pivot *pivot, const size_t place[AXIS_N])
+{
+	static const struct pivot_cell empty = {.shown = {0, NAN, NAN, NAN}};
+	const size_t row = layout_row(layout, place);
+	return row == SIZE_MAX ? &empty : &pivot->cells[pivot->of_row[row]];
+}
+
+bool cell_omits_interval(const struct pivot_cell *cell)
+{
+	return cell->kind == INTERVAL_LOGIT && cell->shown.n > 1 && (cell->shown.mean <= 0 || cell->shown.mean >= 1);
+}
+
+struct estimate estimate_of(const struct pivot_cell *cell, double scale)
+{
+	const struct interval *y = &cell->shown;
+	const struct run_counts *counts = &cell->counts;
+	struct estimate estimate = {.y = NO_ESTIMATE,
+		.troubles = {counts->n_ended[VERDICT_UNSAFE], counts->n_ended[VERDICT_STALLED], counts->n_overloaded},
+		.answered_only = cell->answered_only};
+	if (!isfinite(y->mean)) {
+		return estimate;
+	}
+	estimate.y = (struct interval){y->n > 0 ? y->n : 1, y->mean * scale, y->low * scale, y->high * scale};
+	if (y->n < 2 || cell_omits_interval(cell)) {
+		estimate.y.low = estimate.y.high = NAN;
+	}
+	for (; y->n <= FEW_RUNS && estimate.n_runs < y->n; estimate.n_runs++) {
+		estimate.runs[estimate.n_runs] = cell->values[estimate.n_runs] * scale;
+	}
+	return estimate;
+}
+
+struct estimate estimate_at(const struct shown_kpi *kpi, const size_t place[AXIS_N])
+{
+	const struct pivot *pivot = kpi->narrowed.n > 0 ? &kpi->narrowed : &kpi->pivot;
+	return estimate_of(layout_cell(kpi->layout, pivot, place), kpi->quantity.scale);
+}
+
+void interval_write(const struct interval *y, FILE *out)
+{
+	const double numbers[] = {y->mean, y->low, y->high};
+	for (size_t i = 0; i < 3; i++) {
+		fprintf(out, y->n == 0 || isnan(numbers[i]) ? " NaN" : " %.10g", numbers[i]);
+	}
+	fprintf(out, " %zu", y->n);
+}
+
+void troubles_write(const struct troubles *troubles, FILE *out)
+{
+	fprintf(out, " %zu %zu %zu\n", troubles->n_unsafe, troubles->n_stalled, troubles->n_overloaded);
+}
+
+void troubles_mark(
+	const struct troubles *troubles, double x, double y, size_t style, struct plot *plot, const struct panel *panel)
+{
+	const bool inside = (plot->page.x != NULL || (x >= panel->x_min && x <= panel->x_max)) && y >= panel->y_min &&
+		y <= panel->y_max;
+	if (inside && troubles->n_unsafe + troubles->n_stalled + troubles->n_overloaded > 0) {
+		fprintf(plot->script,
+			"set label '" TROUBLE_MARK
+			"' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",
+			x, y, 3.5 / plot->width, 4 / plot->height, style);
+	}
 }

@@ -1,25 +1,59 @@
-/* The mean of a KPI at one place of a figure, with its interval, as it is shown there. */
+/* What a figure shows of a KPI at each of its places. All numbers and counts are those of a pivot (analysis/pivot.h). */
 #ifndef ANALYSIS_POINT_ESTIMATE_H
 #define ANALYSIS_POINT_ESTIMATE_H
 
 #include "factor_layout.h"
-#include "statistics/estimates.h"
-
-/* The mean of layout_values at `place`, as shown, with its interval; n = 0: no values. Intervals of shares are on the logit
- * scale. Shares of runs have Wilson's, unless a key is averaged. Both ends are NaN for a share of items that is 0 in all
- * runs, or 1 in all, and the caption then adds NO_INTERVAL. O(rows log rows). */
-struct interval mean_at(
-	const struct layout *layout, const double *values, const struct quantity *quantity, const size_t place[AXIS_N]);
-
-#define NO_INTERVAL " Shares of 0 % or 100 % in all runs are drawn without their interval."
+#include "gnuplot_script.h"
 
 #define FEW_RUNS 4 /* so many replications can be drawn one by one */
+#define TROUBLES_COLUMNS "unsafe runs, stalled runs, overloaded runs"
+#define TROUBLE_MARK "†"
 
-/* Writes the values behind such a mean, as shown, if there are at most FEW_RUNS. Returns their number, or else 0. */
-size_t runs_at(const struct layout *layout, const double *values, const struct quantity *quantity,
-	const size_t place[AXIS_N], double out[FEW_RUNS]);
+/* The job that made it owns it (figure_job.h). */
+struct shown_kpi {
+	const struct column *column;
+	struct quantity quantity;
+	double *values; /* by row of the frame */
+	const struct layout *layout;
+	struct pivot pivot;
+	struct pivot narrowed; /* see kpis_share_settings */
+	struct shown_kpi *next;
+};
 
-/* The kind of interval, for a caption: "Student's t", "Student's t on the logit", "Wilson". */
-const char *mean_words(const struct quantity *quantity);
+struct troubles {
+	size_t n_unsafe, n_stalled, n_overloaded;
+};
+
+/* A cell in the unit of its axis. */
+struct estimate {
+	struct interval y; /* n = 0: there is no value; the ends are NaN if no interval is drawn */
+	double runs[FEW_RUNS];
+	size_t n_runs; /* 0: the replications are too many to be drawn */
+	struct troubles troubles;
+	bool answered_only;
+};
+
+/* Computes the KPI's cells at the places of a finished layout. */
+void layout_measure(const struct layout *layout, struct shown_kpi *kpi);
+/* The same for a KPI that the caption describes. */
+void layout_show(struct layout *layout, struct shown_kpi *kpi);
+/* Both coordinates of a point must be means over the same settings: omits from each measured KPI what the other omits. */
+void kpis_share_settings(struct shown_kpi *a, struct shown_kpi *b);
+
+/* A place without runs has an empty cell. O(log cells). */
+const struct pivot_cell *layout_cell(
+	const struct layout *layout, const struct pivot *pivot, const size_t place[AXIS_N]);
+/* Is it a share of items that is 0 in all runs, or 1 in all? Its interval would fill the panel, and is not drawn. */
+bool cell_omits_interval(const struct pivot_cell *cell);
+struct estimate estimate_of(const struct pivot_cell *cell, double scale);
+struct estimate estimate_at(const struct shown_kpi *kpi, const size_t place[AXIS_N]);
+
+/* Continues a row of the data file with the mean, its interval and n. */
+void interval_write(const struct interval *y, FILE *out);
+/* Ends the row with TROUBLES_COLUMNS. */
+void troubles_write(const struct troubles *troubles, FILE *out);
+/* Marks a point of the panel if it has such runs, in the colour of a line style. Call it before the command `plot` begins. */
+void troubles_mark(
+	const struct troubles *troubles, double x, double y, size_t style, struct plot *plot, const struct panel *panel);
 
 #endif

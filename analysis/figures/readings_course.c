@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "fault_windows.h"
 #include "figure_job.h"
-#include "palette.h"
+#include "runs/study_keys.h"
 #include "user_axes.h"
 #include "runs/study_keys.h"
 
@@ -20,7 +20,7 @@
 #define STYLE_TRUTH 44
 #define STYLE_LIE 48
 
-enum { COLOUR_HONEST, COLOUR_ATTACK, N_COLOURS };
+enum { COLOUR_HONEST, COLOUR_ATTACK };
 
 enum { RUN, TIME, TRUTH, HONEST_LOW, HONEST_HIGH, DECISION, LIE_LOW, LIE_HIGH, ACCEPTED, ATTACKED, CLASS, N_COLUMNS };
 
@@ -44,7 +44,6 @@ struct course {
 	struct figure_range honest, all; /* of the shown values, without and with the lies */
 	double end_s;
 	double usual_s[PANELS_MAX]; /* by panel: the median time between rows */
-	size_t colours[N_COLOURS];
 	bool attacked, thinned, has_gaps;
 };
 
@@ -222,7 +221,7 @@ static void shade(const struct course *course, size_t row, struct plot *plot, co
 			fprintf(plot->script,
 				"set object rectangle from first %.10g, graph 0 to first %.10g, graph 1 back "
 				"fc rgb colour(%zu) fs transparent solid %g noborder\n",
-				from_s, until_s, plot_style(course->colours[COLOUR_ATTACK]), PLOT_BAND);
+				from_s, until_s, plot_style(COLOUR_ATTACK), PLOT_BAND);
 		}
 	}
 }
@@ -285,12 +284,6 @@ static bool has_value(const struct course *course, struct span span, size_t colu
 	return has;
 }
 
-/* A solid line in the colour of the honest reports. */
-static size_t decision_style(const struct course *course)
-{
-	return plot_style(course->colours[COLOUR_HONEST] + (size_t)2 * PLOT_COLOURS);
-}
-
 static void draw_panel(const struct course *course, size_t p, struct plot *plot, const struct panel *panel)
 {
 	const size_t row = course->shown[p];
@@ -302,13 +295,14 @@ static void draw_panel(const struct course *course, size_t p, struct plot *plot,
 	bool decided = write_decisions(course, span, plot);
 	fprintf(plot->script,
 		"plot data index %zu using 1:3:4 with filledcurves fc rgb colour(%zu) fs transparent solid %g noborder", rows,
-		plot_style(course->colours[COLOUR_HONEST]), PLOT_PALE);
+		plot_style(COLOUR_HONEST), PLOT_PALE);
 	for (int column = 5; column <= 6 && has_value(course, span, LIE_LOW); column++) {
 		fprintf(
 			plot->script, ", \\\n\tdata index %zu using 1:%d with points ls %d lw 0.8 ps 0.3", rows, column, STYLE_LIE);
 	}
 	if (decided) {
-		fprintf(plot->script, ", \\\n\tdata index %zu using 1:2 with steps ls %zu", decisions, decision_style(course));
+		fprintf(
+			plot->script, ", \\\n\tdata index %zu using 1:2 with steps ls %zu", decisions, plot_style(COLOUR_HONEST));
 	}
 	if (has_value(course, span, TRUTH)) {
 		fprintf(plot->script, ", \\\n\tdata index %zu using 1:2 with lines ls %d", rows, STYLE_TRUTH);
@@ -342,7 +336,8 @@ static const char *describe_time(const struct course *course, char *out, size_t 
 		double seconds;
 	} units[] = {{"years", 365.25 * 86400}, {"days", 86400}, {"hours", 3600}, {"minutes", 60}, {"seconds", 1}};
 	const struct frame *frame = course->job->frame;
-	const double speed = strtod(frame_setting(frame, 0, "workload.speed"), NULL), span_s = speed * course->end_s;
+	const double speed = strtod(frame_setting(frame, course->shown[0], "workload.speed"), NULL),
+				 span_s = speed * course->end_s;
 	if (frame_factor(frame, "workload.speed") >= 0) {
 		text_append(out, size, " The time of the data is the simulated time multiplied by the speed.");
 	} else if (speed > 0 && speed != 1) {
@@ -361,7 +356,7 @@ static const char *describe_time(const struct course *course, char *out, size_t 
 static enum figure_outcome draw_page(const struct course *course, struct results_error *error)
 {
 	const struct axis *panels = &course->layout.axes[AXIS_PANEL];
-	char caption[1500] = "One replication. A decision holds from its acceptance until that of a later item.";
+	char caption[CAPTION_MAX] = "One replication. A decision holds from its acceptance until that of a later item.";
 	char label[2 * LABEL_MAX], title[300];
 	/* Lies may at most triple the axis. */
 	double room = course->honest.high - course->honest.low;
@@ -392,11 +387,10 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		.inner_x = panels->n % columns != 0,
 		.shared_y = true,
 		.n_legend = course->attacked ? 4 : 3,
-		.legend = {{LEGEND_STROKE, STYLE_TRUTH, "truth"}, {LEGEND_STROKE, decision_style(course), "decision"},
-			{LEGEND_PALE_BAR, course->colours[COLOUR_HONEST], "honest reports"},
-			{LEGEND_POINT, STYLE_LIE, "lowest and highest lie"}}};
+		.legend = {{LEGEND_STROKE, STYLE_TRUTH, "truth"}, {LEGEND_STROKE, plot_style(COLOUR_HONEST), "decision"},
+			{LEGEND_PALE_BAR, COLOUR_HONEST, "honest reports"}, {LEGEND_POINT, STYLE_LIE, "lowest and highest lie"}}};
 	if (course->attacked) {
-		page.legend[page.n_legend++] = (struct legend_item){LEGEND_PALE_BAR, course->colours[COLOUR_ATTACK], "attack"};
+		page.legend[page.n_legend++] = (struct legend_item){LEGEND_PALE_BAR, COLOUR_ATTACK, "attack"};
 	}
 	if (course->faults.n > 0) {
 		page.legend[page.n_legend++] = (struct legend_item){LEGEND_SHADE, 0, "fault"};
@@ -422,7 +416,7 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct course course = {.job = job, .colours = {0, 1}};
+	struct course course = {.job = job};
 	enum figure_outcome outcome = find_table(&course, error);
 	if (outcome != FIGURE_DRAWN) {
 		return outcome;
@@ -433,8 +427,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	layout_init(&course.layout, job->frame, (const double *const[]){sums}, 1, job_kept_keys(job));
 	outcome = choose_runs(&course, error);
 	if (outcome == FIGURE_DRAWN) {
-		palette_colours(
-			job->request->palette, "readings", (const char *const[]){"honest", "attack"}, N_COLOURS, course.colours);
 		outcome = fault_windows_read(&course.faults, job->frame, error) ? draw_page(&course, error) : FIGURE_FAILED;
 	}
 	fault_windows_finish(&course.faults);

@@ -7,9 +7,10 @@
 #define GRID 101 /* false positives at which the curves are averaged: 0, 1, ... 100 % */
 
 /* The height of a run's curve of n points at x, linear between two points. Of several points at x, the highest. */
-static double height_at(const struct sample *points, size_t n, const void *of)
+static double height_at(const struct sample *points, size_t n, double percent, const void *of)
 {
-	double x = *(const double *)of, height = 0;
+	(void)of;
+	double x = percent / 100, height = 0;
 	for (size_t i = 0; i < n; i++) {
 		const struct sample *right = &points[i];
 		if (right->x <= x) {
@@ -23,21 +24,11 @@ static double height_at(const struct sample *points, size_t n, const void *of)
 	return height;
 }
 
-static struct interval on_logit(const double *heights, size_t n)
+/* The first point is a copy of the second, and becomes the origin. */
+static void finish_curve(struct curve *curve)
 {
-	return stats_share_interval(heights, n, .95);
-}
-
-static void points(void *of, size_t row, struct curve *curve)
-{
-	(void)of, (void)row;
-	curve_average(curve, GRID, true, height_at, on_logit);
-	for (size_t i = 0; i < curve->n; i++) {
-		struct interval *y = &curve->points[i].y;
-		if (y->mean <= 0 || y->mean >= 100) {
-			y->low = y->high = y->mean; /* the number of predictions is unknown */
-		}
-	}
+	curve->points[0] = (struct point){.y.n = curve->points[0].y.n, .expected = NAN};
+	curve_make_dense(curve, GRID / 5, true);
 	double area = 0;
 	for (size_t i = 1; i < curve->n; i++) {
 		const struct point *left = &curve->points[i - 1], *right = &curve->points[i];
@@ -50,6 +41,13 @@ static void points(void *of, size_t row, struct curve *curve)
 
 static enum figure_outcome draw_curves(struct curves *curves, struct results_error *error)
 {
+	for (int k = -1; k < GRID; k++) {
+		curves_average(curves, 0, fmax(k, 0), &(struct height){height_at, NULL, true, 100});
+	}
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		finish_curve(&curves->all[c]);
+	}
+	curves_measure(curves);
 	curves_caption(curves, "Mean over ",
 		" at equal false positives; band: 95 % interval (Student's t on the logit), pointwise.", "From ", "");
 	curves_caption_add(curves, " AUC: the area under the drawn curve.");
@@ -77,7 +75,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (outcome == FIGURE_DRAWN && curves.n == 0) {
 		outcome = job_refuse(error, "no run has scores of attacked and of honest predictions");
 	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_make(&curves, 1, points, NULL, error);
+		outcome = curves_place(&curves, 1, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, error) : outcome;
 	curves_finish(&curves);

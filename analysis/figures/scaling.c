@@ -3,36 +3,27 @@
 #include "curves.h"
 #include "base/memory.h"
 #include "statistics/estimates.h"
-#include "point_estimate.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 struct scaling {
-	struct quantity quantity;
-	struct curves curves; /* `values` are the KPI's values */
-	struct fit *fits;     /* of each curve; slope.n = 0: fewer than three points above 0 */
+	struct curves curves;
+	struct fit *fits; /* of each curve; slope.n = 0: fewer than three points above 0 */
 };
 
-static void points(void *of, size_t row, struct curve *curve)
+static void fit_curve(struct scaling *scaling, struct curve *curve)
 {
-	(void)row;
-	struct scaling *scaling = of;
 	const struct curves *curves = &scaling->curves;
 	size_t n_places = curves->layout.axes[AXIS_X].n, n = 0;
 	double *x = memory_zeroed(2 * n_places, sizeof(*x)), *y = x + n_places;
 	for (size_t i = 0; i < n_places; i++) {
-		double number = curves_x_number(curves, i);
-		curve_add_mean(curve, number, &curves->layout, curves->values, &scaling->quantity, i);
+		const double number = curve->points[i].x;
 		const struct interval mean = curve->points[i].y;
-		curve_expect(curve, curve_theory_at(curves, curve, &scaling->quantity, i));
 		if (mean.n > 0 && mean.mean > 0 && number > 0) {
 			x[n] = number;
 			y[n++] = mean.mean;
 		}
-	}
-	if (scaling->fits == NULL) {
-		scaling->fits = memory_zeroed(curves->n_curves, sizeof(*scaling->fits));
 	}
 	if (n > 2) {
 		struct fit *fit = &scaling->fits[curve - curves->all];
@@ -84,19 +75,25 @@ static void say_exponents(struct scaling *scaling)
 static enum figure_outcome draw_curves(struct scaling *scaling, struct results_error *error)
 {
 	struct curves *curves = &scaling->curves;
-	double low = curves_x_number(curves, 0), high = low;
+	curves_fill(curves, NULL);
+	curves_measure(curves);
+	scaling->fits = memory_zeroed(curves->n_curves, sizeof(*scaling->fits));
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		fit_curve(scaling, &curves->all[c]);
+	}
+	double low = layout_x_number(&curves->layout, 0), high = low;
 	for (size_t i = 0; i < curves->layout.axes[AXIS_X].n; i++) {
-		low = fmin(low, curves_x_number(curves, i));
-		high = fmax(high, curves_x_number(curves, i));
+		low = fmin(low, layout_x_number(&curves->layout, i));
+		high = fmax(high, layout_x_number(&curves->layout, i));
 	}
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
 		return job_refuse(error, "logarithmic axes cannot show values of 0 or less: exclude them (--where)");
 	}
-	char many[200];
-	snprintf(many, sizeof(many), "; band: 95 %% interval (%s).", mean_words(&scaling->quantity));
+	char many[200], kinds[64];
+	snprintf(many, sizeof(many), "; band: 95 %% interval (%s).", layout_interval_words(&curves->layout, kinds));
 	curves_caption(curves, "Mean over ", many, "From ", "");
 	say_exponents(scaling);
-	struct curves_drawing drawing = {.title = scaling->quantity.name,
+	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
 		.style = "points",
 		.cut = true,
 		.tics_at_points = curves_are_spaced(curves),
@@ -106,7 +103,7 @@ static enum figure_outcome draw_curves(struct scaling *scaling, struct results_e
 			.x_max = high * 1.1,
 			.log_x = true,
 			.log_y = true}}};
-	curves_along_y(curves, 0, &scaling->quantity, &drawing.panels[0]);
+	curves_along_y(curves, 0, &curves->kpis[0]->quantity, &drawing.panels[0]);
 	return curves_draw(curves, &drawing, scaling, error);
 }
 
@@ -118,11 +115,12 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	curves_init(&scaling.curves, job);
 	error->text[0] = '\0';
 	const char *kpi = asked != NULL ? asked : "messages_per_instance";
-	if (!job_kpi(job, kpi, &scaling.curves.values, &scaling.quantity)) {
+	scaling.curves.kpis[0] = job_kpi(job, kpi);
+	if (scaling.curves.kpis[0] == NULL) {
 		job_refuse_kpi(kpi, error);
 	} else if (curves_choose_x(&scaling.curves, error)) {
 		theories_init(&scaling.curves.theories, job->frame, job->request->theory, kpi);
-		outcome = curves_make(&scaling.curves, 1, points, &scaling, error);
+		outcome = curves_place(&scaling.curves, 1, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&scaling, error) : outcome;
 	free(scaling.fits);

@@ -181,9 +181,12 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (x != NULL && frame_factor(job->frame, x) < 0) {
 		return job_refuse_key(job->frame, x, error);
 	}
-	if (!job_kpi(job, kpi, &scatter.values, &scatter.quantity)) {
+	const struct shown_kpi *shown = job_kpi(job, kpi);
+	if (shown == NULL) {
 		return job_refuse_kpi(kpi, error);
 	}
+	scatter.values = shown->values;
+	scatter.quantity = shown->quantity;
 	choose_keys(&scatter, job);
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	if (scatter.n_keys == 0) {
@@ -196,7 +199,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		grouping_finish(&scatter.grouping);
 	}
 	layout_free(&scatter.layout);
-	free(scatter.values);
 	return outcome;
 }
 

@@ -226,19 +226,18 @@ static bool set_axes(struct limit_figure *figure, unsigned asked)
 static void write_caption(const struct limit_figure *figure, char *out, size_t size)
 {
 	const struct limits *limits = &figure->limits;
-	size_t least = SIZE_MAX, most = 0, n_hidden = 0;
+	struct replications n = {0, 0};
+	size_t n_hidden = 0;
 	for (size_t part = 0; part < limits->grouping.n_parts; part++) {
-		least = limits->of_part[part].n < least ? limits->of_part[part].n : least;
-		most = limits->of_part[part].n > most ? limits->of_part[part].n : most;
+		replications_add(&n, limits->of_part[part].n);
 	}
 	for (size_t row = 0; row < limits->frame->n_rows; row++) {
 		n_hidden += !is_drawn(figure, row);
 	}
 	char count[64];
-	replications_text(count, sizeof(count), least, most);
 	snprintf(out, size,
 		"Legend: the limit, %s %s%s. Triangles point to the runs at the limit. Each marker is a run; crosses miss the condition%s%s.",
-		most > 1 ? "as the mean over" : "from", count, most > 1 ? " (95 % interval)" : "",
+		n.most > 1 ? "as the mean over" : "from", replications_text(n, count), n.most > 1 ? " (95 % interval)" : "",
 		figure->has_bound ? " (dashed)" : "",
 		search_watches_queue(limits->search.key, &limits->search.condition) ? " or have a growing queue" : "");
 	if (n_hidden > 0) {
@@ -333,19 +332,21 @@ static bool read_runs(struct limit_figure *figure, const struct figure_job *job,
 		snprintf(error->text, sizeof(error->text), "--x must be the searched key, `%.100s`", limits->search.key);
 		return false;
 	}
-	if (!job_kpi(job, kpi, &figure->y, &figure->kpi)) {
+	const struct shown_kpi *y = job_kpi(job, kpi);
+	if (y == NULL) {
 		job_refuse_kpi(kpi, error);
 		return false;
 	}
 	figure->has_bound = condition->sign[0] != '\0' && strcmp(kpi, condition->name) == 0;
-	figure->by_throughput = is_load && job->request->x == NULL &&
-		job_kpi(job, "steady_throughput_per_s", &figure->x, &figure->throughput);
+	figure->y = y->values;
+	figure->kpi = y->quantity;
+	const struct shown_kpi *x = is_load && job->request->x == NULL ? job_kpi(job, "steady_throughput_per_s") : NULL;
+	figure->by_throughput = x != NULL;
 	if (figure->by_throughput) {
 		figure->throughput = frame_quantity(
-			job->frame, frame_column(job->frame, "throughput_per_s"), 1 / figure->throughput.scale);
-	} else {
-		figure->x = memory_zeroed(job->frame->n_rows, sizeof(*figure->x));
+			job->frame, frame_column(job->frame, "throughput_per_s"), 1 / x->quantity.scale);
 	}
+	figure->x = (x != NULL ? x : job_quantity(job, y->column))->values;
 	for (size_t row = 0; row < job->frame->n_rows; row++) {
 		figure->x[row] = figure->by_throughput ? figure->x[row] * figure->throughput.scale
 											   : limits->values[row] * limits->factor->scale;
@@ -375,8 +376,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	}
 	layout_free(&figure.layout);
 	limits_finish(&figure.limits);
-	free(figure.x);
-	free(figure.y);
 	return outcome;
 }
 

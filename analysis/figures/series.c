@@ -1,11 +1,13 @@
 /* series: windowed KPIs over time, a panel for each KPI, the mean over replications and its
  * interval. rounds: the same for the model after each round of training. */
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "fault_windows.h"
 #include "curves.h"
 
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define KPIS_MAX (CURVES_VALUES - 1)
 #define LENGTH KPIS_MAX /* the last value of a sample is its window's length in seconds */
@@ -61,34 +63,25 @@ static size_t choose(struct series *series, const char *const *columns)
 	return series->n_kpis;
 }
 
-static double value(const struct sample *samples, size_t n, const void *of)
+static int by_time(const void *a, const void *b)
 {
-	(void)n;
-	double value = samples->values[*(const size_t *)of];
+	return ORDER(((const struct sample *)a)->x, ((const struct sample *)b)->x);
+}
+
+static double value(const struct sample *samples, size_t n, double x, const void *of)
+{
+	const struct sample *sample = bsearch(&(struct sample){.x = x}, samples, n, sizeof(*samples), by_time);
+	const double value = sample != NULL ? sample->values[*(const size_t *)of] : NAN;
 	return isfinite(value) ? value : NAN;
 }
 
 /* Leaves out points with fewer than half of the replications, which are only the slowest runs. Points without a value are
  * gaps in the line. */
-static void points(void *of, size_t row, struct curve *curve)
+static void finish_curve(struct curve *curve)
 {
-	struct series *series = of;
-	double *means = memory_zeroed(curve->n_samples, sizeof(*means));
 	size_t most = 0, n = 0;
-	for (size_t i = 0, first = 0; i < curve->n_samples; first = i) {
-		while (i < curve->n_samples && curve->samples[i].x == curve->samples[first].x) {
-			double length_s = curve->samples[i++].values[LENGTH];
-			series->shortest_s = fmin(series->shortest_s, length_s);
-			series->longest_s = fmax(series->longest_s, length_s);
-		}
-		size_t n_means = curve_means(&curve->samples[first], i - first, value, &series->value[row], means);
-		for (size_t k = 0; k < n_means; k++) {
-			means[k] *= series->quantities[row].scale;
-		}
-		curve_add(
-			curve, curve->samples[first].x, n_means > 0 ? stats_t_interval(means, n_means) : (struct interval){0});
-		curve_keep_runs(curve, means, n_means, 1);
-		most = n_means > most ? n_means : most;
+	for (size_t i = 0; i < curve->n; i++) {
+		most = curve->points[i].y.n > most ? curve->points[i].y.n : most;
 	}
 	for (size_t i = 0; i < curve->n; i++) {
 		struct point point = curve->points[i];
@@ -97,10 +90,39 @@ static void points(void *of, size_t row, struct curve *curve)
 			curve->points[n++] = point;
 		}
 	}
-	free(means);
 	curve->n = n;
-	curve->every = 8;
-	curve->first = curve->colour % 8;
+	curve_make_dense(curve, 8, false);
+}
+
+/* A curve has a point at each x at which one of its runs has a sample. */
+static void make_points(struct series *series)
+{
+	struct curves *curves = &series->curves;
+	struct sample *sorted = memory_zeroed(curves->n, sizeof(*sorted));
+	size_t *seen_until = memory_zeroed(curves->n_curves, sizeof(*seen_until));
+	memcpy(sorted, curves->samples, curves->n * sizeof(*sorted));
+	sort_stable(sorted, curves->n, sizeof(*sorted), by_time);
+	for (size_t i = 0, first = 0; i < curves->n; first = i) {
+		for (; i < curves->n && sorted[i].x == sorted[first].x; i++) {
+			series->shortest_s = fmin(series->shortest_s, sorted[i].values[LENGTH]);
+			series->longest_s = fmax(series->longest_s, sorted[i].values[LENGTH]);
+			seen_until[sorted[i].cell] = i + 1;
+		}
+		for (size_t row = 0; row < series->n_kpis; row++) {
+			curves_average(curves, row, sorted[first].x,
+				&(struct height){value, &series->value[row], false, series->quantities[row].scale});
+			for (size_t c = 0; c < curves->n_curves; c++) {
+				curves->all[row * curves->n_curves + c].n -= seen_until[c] <= first;
+			}
+		}
+	}
+	for (size_t c = 0; c < series->n_kpis * curves->n_curves; c++) {
+		finish_curve(&curves->all[c]);
+	}
+	free(seen_until);
+	free(sorted);
+	curves_measure(curves);
+	curves->replications.least = curves->replications.most; /* for "up to" */
 }
 
 static void faults(const void *of, size_t p, struct plot *plot, const struct panel *panel)
@@ -129,13 +151,13 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 {
 	struct curves *curves = &series->curves;
 	double end_s = 0;
+	make_points(series);
 	for (size_t k = 0; k < series->n_kpis; k++) {
 		end_s = fmax(end_s, curves->reach[k].end);
 	}
 	if (end_s <= 0) {
 		return job_refuse(error, "no run is longer than one window; a shorter `series.window` gives more windows");
 	}
-	curves->n_min = curves->n_max; /* for "up to" */
 	curves_caption(curves, "Mean over up to ", "; band: 95 % interval (Student's t).", "From ", "");
 	fault_windows_caption(&series->windows, &curves->layout, curves->caption, sizeof(curves->caption));
 	if (series->longest_s > 0) {
@@ -178,7 +200,6 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	struct series series = {.table = TABLE_SERIES, .shortest_s = INFINITY};
 	struct curves *curves = &series.curves;
 	curves_init(curves, job);
-	curves->by_x = true;
 	curves->max_panels = 4;
 	enum figure_outcome outcome = curves_read(curves, TABLE_SERIES, columns, 1, 5, absent, error);
 	leave_out_incomplete(&series);
@@ -187,7 +208,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	} else if (outcome == FIGURE_DRAWN && !fault_windows_read(&series.windows, job->frame, error)) {
 		outcome = FIGURE_FAILED;
 	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_make(curves, series.n_kpis, points, &series, error);
+		outcome = curves_place(curves, series.n_kpis, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&series, error) : outcome;
 	curves_finish(curves);
@@ -204,7 +225,7 @@ const struct figure_kind figure_series = {
 static enum figure_outcome draw_training(struct series *series, struct results_error *error)
 {
 	struct curves *curves = &series->curves;
-	curves->n_min = curves->n_max; /* for "up to" */
+	make_points(series);
 	curves_caption(curves, "Mean over up to ", "; band: 95 % interval (Student's t).", "From ", "");
 	char title[LABEL_MAX + 20];
 	snprintf(
@@ -264,7 +285,6 @@ static enum figure_outcome draw_rounds(struct figure_job *job, struct results_er
 	}
 	struct curves *curves = &series.curves;
 	curves_init(curves, job);
-	curves->by_x = true;
 	curves->max_panels = 4;
 	enum figure_outcome outcome = curves_read(curves, series.table, columns, 1, 1 + KPIS_MAX, absent, error);
 	leave_out_untested(curves);
@@ -272,7 +292,7 @@ static enum figure_outcome draw_rounds(struct figure_job *job, struct results_er
 		outcome = job_refuse(error, absent);
 	} else if (outcome == FIGURE_DRAWN) {
 		series.n_kpis -= series.n_kpis == KPIS_MAX; /* with a backdoor, the loss adds nothing */
-		outcome = curves_make(curves, series.n_kpis, points, &series, error);
+		outcome = curves_place(curves, series.n_kpis, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_training(&series, error) : outcome;
 	curves_finish(curves);

@@ -3,7 +3,6 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "figure_job.h"
-#include "palette.h"
 #include "text_width.h"
 
 #include <math.h>
@@ -150,7 +149,7 @@ static void draw_bars(const struct sources *sources, struct plot *plot)
 		"noborder, \\\n"
 		"\t'' index %zu using 2:1:(sprintf($2 < 999.5 ? '%%.3g' : '%%.0f', $2)) with labels left offset 0.4, 0 tc rgb grey_dark font "
 		"font_note\n",
-		block, plot_style(plot->request->palette != NULL ? PALETTE_GREY : 0), block);
+		block, plot_style(0), block);
 }
 
 static enum figure_outcome draw_page(const struct sources *sources, struct figure_job *job, struct results_error *error)

@@ -1,5 +1,4 @@
 /* strategies: the share of each strategy of the attack `choose` over time, above the error of the decisions. */
-#include "base/memory.h"
 #include "curves.h"
 
 #include <math.h>
@@ -22,10 +21,10 @@ struct shares {
 	struct quantity error;
 };
 
-/* One row of panels, in one window. */
+/* The windows of one row of panels. */
 struct window {
 	const struct shares *shares;
-	size_t row, number;
+	size_t row;
 };
 
 static size_t window_of(const struct shares *shares, double time_s)
@@ -34,7 +33,7 @@ static size_t window_of(const struct shares *shares, double time_s)
 }
 
 /* The mean of a run's periods in the window. NaN: there is none. */
-static double window_mean(const struct sample *samples, size_t n, const void *of)
+static double window_mean(const struct sample *samples, size_t n, double time_s, const void *of)
 {
 	const struct window *window = of;
 	bool is_error = window->row == window->shares->n_strategies;
@@ -42,7 +41,7 @@ static double window_mean(const struct sample *samples, size_t n, const void *of
 	for (size_t i = 0; i < n; i++) {
 		double value = is_error ? samples[i].values[ERROR] * window->shares->error.scale
 								: samples[i].values[SHARE] * 100;
-		if (window_of(window->shares, samples[i].x) == window->number && isfinite(value) &&
+		if (window_of(window->shares, samples[i].x) == window_of(window->shares, time_s) && isfinite(value) &&
 			(is_error || samples[i].values[STRATEGY] == (double)window->row)) {
 			sum += value;
 			n_values++;
@@ -51,24 +50,22 @@ static double window_mean(const struct sample *samples, size_t n, const void *of
 	return n_values > 0 ? sum / n_values : (double)NAN;
 }
 
-static void points(void *of, size_t row, struct curve *curve)
+static void make_points(struct shares *shares, size_t row)
 {
-	const struct shares *shares = of;
-	double *means = memory_zeroed(curve->n_samples, sizeof(*means));
+	struct curves *curves = &shares->curves;
+	const struct height height = {window_mean, &(struct window){shares, row}, false, 1};
 	for (size_t i = 0; i < shares->n_windows; i++) {
-		const struct window window = {shares, row, i};
-		size_t n = curve_means(curve->samples, curve->n_samples, window_mean, &window, means);
-		if (n > 0) {
-			struct interval y = stats_t_interval(means, n);
-			y.low = fmax(y.low, 0);
-			y.high = row < shares->n_strategies ? fmin(y.high, 100) : y.high;
-			curve_add(curve, shares->end_s * ((double)i + .5) / (double)shares->n_windows, y);
-			curve_keep_runs(curve, means, n, 1);
+		curves_average(curves, row, shares->end_s * ((double)i + .5) / (double)shares->n_windows, &height);
+	}
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		struct curve *curve = &curves->all[row * curves->n_curves + c];
+		curve_make_dense(curve, shares->n_windows / 5, true);
+		for (size_t i = 0; i < curve->n; i++) {
+			struct interval *y = &curve->points[i].y;
+			y->low = fmax(y->low, 0);
+			y->high = row < shares->n_strategies ? fmin(y->high, 100) : y->high;
 		}
 	}
-	curve->every = shares->n_windows / 5;
-	curve->first = curve->colour % curve->every;
-	free(means);
 }
 
 /* The row of panels for a strategy; STRATEGIES_MAX: there is no room. */
@@ -121,21 +118,12 @@ static void hide_single_shares(struct shares *shares)
 	}
 }
 
-static bool has_kpi(const struct figure_job *job, const char *kpi)
-{
-	double *values;
-	struct quantity quantity;
-	bool found = job_kpi(job, kpi, &values, &quantity);
-	free(values);
-	return found;
-}
-
 static const char *error_sentence(const struct figure_job *job)
 {
-	if (has_kpi(job, "loss")) {
+	if (job_kpi(job, "loss") != NULL) {
 		return " The error is the loss of the training.";
 	}
-	if (has_kpi(job, "accuracy")) {
+	if (job_kpi(job, "accuracy") != NULL) {
 		return " The error is the share of wrong decisions.";
 	}
 	return " The error is the decisions' mean absolute error.";
@@ -144,6 +132,10 @@ static const char *error_sentence(const struct figure_job *job)
 static enum figure_outcome draw_curves(struct shares *shares, struct results_error *error)
 {
 	struct curves *curves = &shares->curves;
+	for (size_t row = 0; row < curves->n_rows; row++) {
+		make_points(shares, row);
+	}
+	curves_measure(curves);
 	const char *spread = "; band: 95 % interval (Student's t), pointwise.";
 	if (curves->spread == SPREAD_RUNS) {
 		hide_single_shares(shares);
@@ -188,7 +180,7 @@ static enum figure_outcome draw_samples(struct shares *shares, enum table_id tab
 	size_t n_periods = curves->n / shares->n_strategies / curves->job->frame->n_rows;
 	shares->n_windows = (size_t)fmin(fmax((double)(n_periods / PERIODS_PER_WINDOW), WINDOWS_MIN), WINDOWS_MAX);
 	shares->error = frame_quantity(curves->job->frame, &schema->columns[schema_find(schema, "error")], largest);
-	enum figure_outcome outcome = curves_make(curves, shares->n_strategies + 1, points, shares, error);
+	enum figure_outcome outcome = curves_place(curves, shares->n_strategies + 1, error);
 	return outcome == FIGURE_DRAWN ? draw_curves(shares, error) : outcome;
 }
 

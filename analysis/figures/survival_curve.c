@@ -12,11 +12,10 @@ static const char *const kpis[] = {"detection_s", "recovered_s", "first_violatio
 struct waiting {
 	const char *kpi;
 	struct quantity quantity;
-	double *ends; /* length of each run's observation */
 	double longest, last_event;
 	size_t n_never;
 	bool has_medians;
-	struct curves curves; /* `values` are the times; NaN: no event */
+	struct curves curves; /* a sample is a run: x is its time, and values[0] = 1 if it ended without the event */
 };
 
 static struct interval shown(double share, double low, double high, size_t n)
@@ -26,26 +25,17 @@ static struct interval shown(double share, double low, double high, size_t n)
 }
 
 /* A staircase: each step's foot and top. */
-static void points(void *of, size_t row, struct curve *curve)
+static void make_points(struct waiting *waiting, struct curve *curve)
 {
-	(void)row;
-	struct waiting *waiting = of;
-	const struct layout *layout = &waiting->curves.layout;
-	size_t n = 0, n_rows = layout->frame->n_rows;
-	struct lifetime *lifetimes = memory_zeroed(n_rows, sizeof(*lifetimes));
+	const size_t n = curve->n_samples;
+	struct lifetime *lifetimes = memory_zeroed(n, sizeof(*lifetimes));
 	double last = 0;
-	for (size_t i = 0; i < n_rows; i++) {
-		double time = waiting->curves.values[i], end = waiting->ends[i];
-		if (!layout->used[i] || layout->axes[AXIS_COLOUR].of_row[i] != curve->colour ||
-			layout->axes[AXIS_PANEL].of_row[i] != curve->panel) {
-			continue;
-		}
-		waiting->last_event = fmax(waiting->last_event, time); /* NaN: no event */
-		lifetimes[n++] = (struct lifetime){isnan(time) ? end : time, isnan(time)};
-		waiting->n_never += isnan(time);
-		last = fmax(last, lifetimes[n - 1].time);
+	for (size_t i = 0; i < n; i++) {
+		lifetimes[i] = (struct lifetime){curve->samples[i].x, curve->samples[i].values[0] != 0};
+		waiting->n_never += lifetimes[i].censored;
+		last = fmax(last, lifetimes[i].time);
 	}
-	struct survival_step *steps = memory_zeroed(n_rows, sizeof(*steps));
+	struct survival_step *steps = memory_zeroed(n, sizeof(*steps));
 	size_t n_steps = n > 0 ? survival_curve(lifetimes, n, steps) : 0;
 	struct interval now = {n, 100, 100, 100};
 	double scale = waiting->quantity.scale;
@@ -56,19 +46,20 @@ static void points(void *of, size_t row, struct curve *curve)
 		curve_add(curve, steps[i].time * scale, now);
 		now = shown(steps[i].share, steps[i].low, steps[i].high, n);
 		curve_add(curve, steps[i].time * scale, now);
-		if (steps[i].share <= .5 + PLOT_EPSILON && curve->note[0] == '\0') {
-			char digits[32];
-			snprintf(curve->note, sizeof(curve->note), "%.16s %.12s", digits_words(steps[i].time * scale, digits),
-				waiting->quantity.unit);
-			waiting->has_medians = true;
-		}
+		waiting->last_event = fmax(waiting->last_event, steps[i].time);
+	}
+	const double median = survival_time(steps, n_steps, .5);
+	if (!isnan(median)) {
+		char digits[32];
+		snprintf(curve->note, sizeof(curve->note), "%.16s %.12s", digits_words(median * scale, digits),
+			waiting->quantity.unit);
+		waiting->has_medians = true;
 	}
 	if (n > 0 && now.mean > 0) {
 		curve_add(curve, last * scale, now);
 	}
 	waiting->longest = fmax(waiting->longest, last);
-	curve->every = curve->n / 4 + 1;
-	curve->first = curve->every * (curve->colour % 6 + 1) / 7;
+	curve_make_dense(curve, curve->n / 4 + 1, false);
 	free(steps);
 	free(lifetimes);
 }
@@ -123,6 +114,11 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 {
 	struct curves *curves = &waiting->curves;
 	const struct time_words *words = words_of(waiting->kpi);
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		make_points(waiting, &curves->all[c]);
+	}
+	curves_measure(curves);
+	curves->layout.pools = true;
 	char y_label[64], absent[LABEL_MAX];
 	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->end);
 	curves_caption(curves, "Kaplan-Meier over ", "; band: 95 % interval (Greenwood, log-log).", "From ", "");
@@ -151,48 +147,49 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	return curves_draw(curves, &drawing, NULL, error);
 }
 
-/* The axis includes the ends of runs without the event. */
-static void scale_to_ends(struct waiting *waiting, const struct figure_job *job)
+/* Leaves out runs in which the time never began, such as runs without an outage. The axis includes the ends of runs without
+ * the event. */
+static void read_times(struct waiting *waiting, const struct shown_kpi *times, const double *ends)
 {
+	struct curves *curves = &waiting->curves;
+	const struct frame *frame = curves->job->frame;
 	double longest = 0;
-	for (size_t i = 0; i < job->frame->n_rows; i++) {
-		double time = isnan(waiting->curves.values[i]) ? waiting->ends[i] : waiting->curves.values[i];
-		longest = fmax(longest, time); /* NaN: neither */
+	curves->samples = memory_zeroed(frame->n_rows, sizeof(*curves->samples));
+	curves->left_out = memory_zeroed(frame->n_rows, sizeof(*curves->left_out));
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		const bool censored = isnan(times->values[row]);
+		const double time = censored ? ends[row] : times->values[row];
+		curves->left_out[row] = isnan(time);
+		curves->samples[curves->n] = (struct sample){.row = row, .x = time, .values = {censored}};
+		curves->n += !isnan(time);
+		longest = fmax(longest, time);
 	}
-	waiting->quantity = frame_quantity(job->frame, frame_column(job->frame, waiting->kpi), longest);
+	waiting->quantity = frame_quantity(frame, times->column, longest);
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct waiting waiting = {.ends = NULL};
-	struct quantity simulated;
+	struct waiting waiting = {.kpi = job->request->kpi};
 	const char *asked = job->request->kpi;
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	curves_init(&waiting.curves, job);
 	error->text[0] = '\0';
-	waiting.kpi = asked;
-	bool found = asked != NULL && job_kpi(job, asked, &waiting.curves.values, &waiting.quantity);
-	for (size_t i = 0; asked == NULL && i < sizeof(kpis) / sizeof(kpis[0]) && !found; i++) {
+	const struct shown_kpi *times = asked != NULL ? job_kpi(job, asked) : NULL, *ends = job_kpi(job, "simulated_s");
+	for (size_t i = 0; asked == NULL && i < sizeof(kpis) / sizeof(kpis[0]) && times == NULL; i++) {
 		waiting.kpi = kpis[i];
-		found = job_kpi(job, kpis[i], &waiting.curves.values, &waiting.quantity);
+		times = job_kpi(job, kpis[i]);
 	}
-	if (!found) {
+	if (times == NULL) {
 		job_refuse(
 			error, "no run has a value of detection_s, recovered_s or first_violation_s; --kpi chooses another time");
-	} else if (!job_kpi(job, "simulated_s", &waiting.ends, &simulated)) {
+	} else if (ends == NULL) {
 		job_refuse(error, "the file has no simulated times");
 	} else {
-		frame_watched(job->frame, waiting.kpi, waiting.ends);
-		scale_to_ends(&waiting, job);
-		/* Runs in which the time never began, such as runs without an outage. */
-		waiting.curves.left_out = memory_zeroed(job->frame->n_rows, sizeof(*waiting.curves.left_out));
-		for (size_t i = 0; i < job->frame->n_rows; i++) {
-			waiting.curves.left_out[i] = isnan(waiting.curves.values[i]) && isnan(waiting.ends[i]);
-		}
-		outcome = curves_make(&waiting.curves, 1, points, &waiting, error);
+		frame_watched(job->frame, waiting.kpi, ends->values);
+		read_times(&waiting, times, ends->values);
+		outcome = curves_place(&waiting.curves, 1, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&waiting, error) : outcome;
-	free(waiting.ends);
 	curves_finish(&waiting.curves);
 	return outcome;
 }

@@ -11,8 +11,9 @@
 enum { ACCOUNT, AFTER }; /* a sample's values; x is the time */
 
 /* The mean over all accounts with a reputation at this time. `changes` are those of a run in order of time. NaN: none. */
-static double mean_reputation(const struct sample *changes, size_t n, const void *time_s)
+static double mean_reputation(const struct sample *changes, size_t n, double time_s, const void *of)
 {
+	(void)of;
 	size_t n_accounts = 0, n_known = 0;
 	double sum = 0;
 	for (size_t i = 0; i < n; i++) {
@@ -20,7 +21,7 @@ static double mean_reputation(const struct sample *changes, size_t n, const void
 		n_accounts = account < n_accounts ? n_accounts : account + 1;
 	}
 	const struct sample **last = memory_zeroed(n_accounts, sizeof(struct sample *));
-	for (size_t i = 0; i < n && changes[i].x <= *(const double *)time_s; i++) {
+	for (size_t i = 0; i < n && changes[i].x <= time_s; i++) {
 		last[(size_t)changes[i].values[ACCOUNT]] = &changes[i];
 	}
 	for (size_t i = 0; i < n_accounts; i++) {
@@ -31,26 +32,15 @@ static double mean_reputation(const struct sample *changes, size_t n, const void
 	return n_known > 0 ? sum / (double)n_known : (double)NAN;
 }
 
-static void points(void *of, size_t row, struct curve *curve)
-{
-	const double *until_s = of;
-	double *means = memory_zeroed(curve->n_samples, sizeof(*means));
-	(void)row;
-	for (size_t i = 0; i < TIMES; i++) {
-		double time_s = *until_s * (double)i / (TIMES - 1);
-		size_t n = curve_means(curve->samples, curve->n_samples, mean_reputation, &time_s, means);
-		if (n > 0) {
-			curve_add(curve, time_s, stats_t_interval(means, n));
-			curve_keep_runs(curve, means, n, 1);
-		}
-	}
-	curve->every = TIMES / 5;
-	curve->first = 1 + curve->every * (curve->colour % 6 + 1) / 7;
-	free(means);
-}
-
 static enum figure_outcome draw_curves(struct curves *curves, double until_s, struct results_error *error)
 {
+	for (size_t i = 0; i < TIMES; i++) {
+		curves_average(curves, 0, until_s * (double)i / (TIMES - 1), &(struct height){mean_reputation, NULL, false, 1});
+	}
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		curve_make_dense(&curves->all[c], TIMES / 5, true);
+	}
+	curves_measure(curves);
 	curves_caption(curves, "Mean over ",
 		" of the workers' mean reputation; band: 95 % interval (Student's t), pointwise.", "From ", "");
 	const struct curves_drawing drawing = {.title = "reputation over time",
@@ -83,7 +73,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (outcome == FIGURE_DRAWN && curves.n == 0) {
 		outcome = job_refuse(error, "no run has changes of reputation");
 	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_make(&curves, 1, points, &until_s, error);
+		outcome = curves_place(&curves, 1, error);
 	}
 	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, until_s, error) : outcome;
 	curves_finish(&curves);

@@ -3,7 +3,6 @@
 #include "analysis/figures.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
-#include "figures/palette.h"
 #include "report_css.h"
 #include "report_parts.h"
 #include "results/output.h"
@@ -112,7 +111,6 @@ static bool draw_figures(FILE *out, FILE *contents, const struct report_request 
 			.width = n == 0 ? FIGURE_SCREEN : FIGURE_COLUMN,
 			.names = request->names,
 			.gnuplot_data = request->gnuplot_data,
-			.palette = frame->palette,
 			.left_out = shown | (has_flat_boxes(frame) ? kind_bit("box") : 0),
 		};
 		good = figures_plot(&figures, error) != WRONG_ENVIRONMENT; /* a file may have no suitable data for any figure */
@@ -125,8 +123,7 @@ static bool draw_figures(FILE *out, FILE *contents, const struct report_request 
 }
 
 /* Draws the scenario's own figure, if it has one. */
-static bool draw_panels(FILE *out, const struct report_request *request, size_t section, struct palette *palette,
-	struct results_error *error)
+static bool draw_panels(FILE *out, const struct report_request *request, size_t section, struct results_error *error)
 {
 	char folder[TEMPORARY_PATH], path[TEMPORARY_PATH + 32], prefix[64];
 	if (!temporary_create("report", folder)) {
@@ -138,8 +135,7 @@ static bool draw_panels(FILE *out, const struct report_request *request, size_t 
 		.kind = "panels",
 		.formats = FIGURE_SVG,
 		.names = request->names,
-		.gnuplot_data = request->gnuplot_data,
-		.palette = palette};
+		.gnuplot_data = request->gnuplot_data};
 	const int status = figures_plot(&figure, error);
 	bool good = status != WRONG_ENVIRONMENT;
 	if (status == 0) {
@@ -264,7 +260,7 @@ static char *cut_paragraph(char *comment)
 }
 
 static bool print_section(FILE *out, const struct report_request *request, size_t section, struct given_names *names,
-	struct palette *palette, struct results_error *error)
+	struct results_error *error)
 {
 	struct frame frame;
 	const char *path = request->paths[section];
@@ -274,12 +270,6 @@ static bool print_section(FILE *out, const struct report_request *request, size_
 	if (!frame_rename(&frame, names, error)) {
 		frame_close(&frame);
 		return false;
-	}
-	frame.palette = palette;
-	if (frame.n_factors > 0 &&
-		!frame.factors[0].ascends) { /* most figures compare the first key: it gets the clearest colours */
-		size_t colours[PALETTE_MAX];
-		palette_levels(palette, &frame.factors[0], colours);
 	}
 	char *question = memory_copy_text(study_setting(&frame, "comment")), *parts = NULL;
 	char *explanation = cut_paragraph(question), *setting = cut_paragraph(explanation);
@@ -292,7 +282,7 @@ static bool print_section(FILE *out, const struct report_request *request, size_
 	fprintf(out, "</div>\n");
 	html_prose(out, explanation, HTML_FLOWING);
 	FILE *body = must(open_memstream(&parts, &bytes)); /* follows the contents, which are written meanwhile */
-	bool good = draw_panels(out, request, section, palette, error);
+	bool good = draw_panels(out, request, section, error);
 	fputs("<nav><h2>Contents</h2><ul>", out);
 	good = good && print_parts(body, out, request, section, &frame, setting, shown, error);
 	fclose(body);
@@ -325,9 +315,8 @@ static bool print_page(
 		fprintf(out, "%s\n", report_css[i]);
 	}
 	fprintf(out, "</style>\n</head>\n<body>\n");
-	struct palette palette = {.n = 0};
 	for (size_t i = 0; i < request->n_paths; i++) {
-		if (!print_section(out, request, i, names, &palette, error)) {
+		if (!print_section(out, request, i, names, error)) {
 			return false;
 		}
 	}

@@ -66,10 +66,9 @@ struct run_outcome {
 };
 
 struct frame {
-	struct results_file *file; /* NULL: not from a result file */
-	struct given_names *given; /* of frame_rename; NULL: none */
-	struct palette *palette;   /* of its figures (figures/palette.h); NULL: each key begins with the first colour */
-	struct run_table *table;   /* a table of runs that is not in a file; NULL: it is the file's */
+	struct results_file *file;             /* NULL: not from a result file */
+	struct given_names *given;             /* of frame_rename; NULL: none */
+	struct run_table *table;               /* a table of runs that is not in a file; NULL: it is the file's */
 	const struct point_settings *settings; /* study_keys.h reads them; NULL: there are none */
 	const struct table_schema *schema;
 	const struct block *runs;

@@ -1,15 +1,17 @@
-/* Checks `panels` and `case`, which only say how results are shown. analysis/figures/panels.c draws the panels. */
+/* Checks `panels`, `caption` and `case`, which only say how results are shown. analysis/figures/panels.c draws the panels. */
 #include "scenario_file.h"
 
 #include "base/memory.h"
 #include "base/sort_order.h"
 
 #include <ctype.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define PANELS_MAX 6
 #define ENTRIES_MAX 16
+#define CAPTION_MAX 1500 /* bytes, which leaves room for the caveats */
 #define EXAMPLE "write panels: [{kpi: mae, x: attacks.0.count, by: [aggregator], where: [protocol=pbft]}]"
 
 /* A scalar is a list with one entry. */
@@ -34,9 +36,19 @@ static const struct sweep_key *swept_key(const struct sweep *sweep, const char *
 	return NULL;
 }
 
+static bool is_bound(const char *text)
+{
+	const char *sign = strchr(text, '=');
+	char *end = NULL;
+	if (sign == NULL) {
+		return strcmp(text, "f") == 0;
+	}
+	return sign > text && isfinite(strtod(sign + 1, &end)) && end > sign + 1;
+}
+
 static bool check_value(const char *name, const struct tree *value, struct diagnostics *diagnostics)
 {
-	const size_t most = is_one_of(name, "by|where") ? ENTRIES_MAX : strcmp(name, "kpi") == 0 ? 2 : 1;
+	const size_t most = is_one_of(name, "by|where|x") ? ENTRIES_MAX : strcmp(name, "kpi") == 0 ? 2 : 1;
 	bool good = n_entries(value) <= most && (most > 1 || value->kind == TREE_SCALAR);
 	for (size_t i = 0; good && i < n_entries(value); i++) {
 		good = entry_at(value, i)->kind == TREE_SCALAR;
@@ -47,6 +59,10 @@ static bool check_value(const char *name, const struct tree *value, struct diagn
 		diagnostics_error(diagnostics, value->place, "a panel's `%s` must be a list of at most %zu texts", name, most);
 	} else if (strcmp(name, "log") == 0 && !is_one_of(value->text, "x|y|xy")) {
 		diagnostics_error(diagnostics, value->place, "a panel's `log` must be x, y or xy");
+		good = false;
+	} else if (strcmp(name, "bound") == 0 && !is_bound(value->text)) {
+		diagnostics_error(diagnostics, value->place,
+			"a panel's `bound` must be `f`, or a name and a number, such as `f = 3` or `y = 500 ms`");
 		good = false;
 	}
 	for (size_t i = 0; good && strcmp(name, "where") == 0 && i < n_entries(value); i++) {
@@ -62,16 +78,17 @@ static bool check_form(const struct tree *panel, struct diagnostics *diagnostics
 {
 	for (size_t i = 0; panel->kind == TREE_MAP && i < panel->n; i++) {
 		const char *name = panel->keys[i]->text;
-		if (!is_one_of(name, "title|kpi|x|along|by|marks|where|log")) {
+		if (!is_one_of(name, "title|kpi|x|along|by|marks|where|log|bound")) {
 			diagnostics_error(diagnostics, panel->keys[i]->place,
-				"unknown key `%s`: a panel has title, kpi, x, along, by, marks, where and log", excerpt(name).text);
+				"unknown key `%s`: a panel has title, kpi, x, along, by, marks, where, log and bound",
+				excerpt(name).text);
 			return false;
 		}
 		if (!check_value(name, panel->values[i], diagnostics)) {
 			return false;
 		}
 	}
-	if (panel->kind != TREE_MAP || n_entries(tree_get(panel, "kpi")) == 0 || !tree_get(panel, "x")) {
+	if (panel->kind != TREE_MAP || n_entries(tree_get(panel, "kpi")) == 0 || n_entries(tree_get(panel, "x")) == 0) {
 		diagnostics_error(diagnostics, panel->place, "a panel needs `kpi` and `x`");
 		return false;
 	}
@@ -97,10 +114,11 @@ static bool is_unswept_name(const struct sweep_key *key, const char *value)
 
 static void note_unswept(const struct sweep *sweep, const struct tree *panel, struct diagnostics *diagnostics)
 {
-	static const char *const names[] = {"along", "by", "marks", "where"};
+	static const char *const names[] = {"along", "by", "marks", "where", "x"};
 	for (size_t k = 0; k < sizeof(names) / sizeof(names[0]); k++) {
 		const struct tree *value = tree_get(panel, names[k]);
-		for (size_t i = 0; i < n_entries(value); i++) {
+		const bool may_be_kpi = strcmp(names[k], "x") == 0 && n_entries(value) == 1;
+		for (size_t i = 0; i < n_entries(value) && !may_be_kpi; i++) {
 			const struct tree *entry = entry_at(value, i);
 			const size_t length = strcspn(entry->text, "=");
 			const struct sweep_key *key = swept_key(sweep, entry->text, length);
@@ -148,6 +166,11 @@ void panels_check(const struct scenario_file *file, bool is_as_written, struct d
 	if (cases != NULL) {
 		refuse_equal_cases(cases, diagnostics);
 	}
+	const struct tree *caption = tree_get(file->root, "caption");
+	if (caption != NULL && (caption->kind != TREE_SCALAR || strlen(caption->text) > CAPTION_MAX)) {
+		diagnostics_error(diagnostics, caption->place,
+			"`caption` must be one text of at most %d bytes; put it in quotes if it contains a colon", CAPTION_MAX);
+	}
 	if (section_is_empty(panels)) {
 		return;
 	}
@@ -174,8 +197,9 @@ const char *scenario_panel_kpi(const struct scenario_file *file, size_t index, u
 			return entry_at(kpis, index)->text;
 		}
 		index -= n_entries(kpis);
-		if (swept_key(&file->sweep, x->text, strlen(x->text)) == NULL && index-- == 0) {
-			return x->text;
+		const char *name = entry_at(x, 0)->text;
+		if (n_entries(x) == 1 && swept_key(&file->sweep, name, strlen(name)) == NULL && index-- == 0) {
+			return name;
 		}
 	}
 	return NULL;

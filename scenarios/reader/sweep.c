@@ -8,11 +8,12 @@
 
 #include <string.h>
 
-static const char *const sections[] = {"sweep", "zip", "sample", "search", "panels"}; /* the first three have keys */
+static const char *const sections[] = {
+	"sweep", "zip", "sample", "search", "panels", "caption"}; /* the first three have keys */
 
 /* Keys with the same value at all points. */
 static const char *const unswept[] = {"title", "seed", "replications", "record", "compress", "skip_unfit",
-	"plain_numbers", "defaults", "sweep", "zip", "sample", "search", "panels"};
+	"plain_numbers", "defaults", "sweep", "zip", "sample", "search", "panels", "caption"};
 
 static const char *unswept_above(const char *path)
 {

@@ -81,10 +81,10 @@ TEST_WITH(test_accuracy_numbers, folder_setup, folder_teardown)
 	char *data = drawn(state, "accuracy", "dat");
 	/* Along x the scorer, pale and full the attack. Panels of protocols would be equal. */
 	expect_row(data, "# corrupted decisions (%):  none 30 % attackers", 0, ANY, 81.5);
-	expect_row(data, "# corrupted decisions (%):  mad 30 % attackers", 0, ANY, 5, 5);
+	expect_row(data, "# corrupted decisions (%):  mad 30 % attackers", 0, ANY, 5);
 	expect_row(data, "# corrupted decisions (%):  mad no attackers", 0, ANY, 0, ANY, ANY, 4);
-	assert_non_null(strstr(data, " 0 nan nan 4\n")); /* a share of 0 in all runs is drawn without its interval */
-	assert_null(strstr(data, "error"));              /* mae is NaN everywhere: no panel */
+	assert_non_null(strstr(data, " 0 NaN NaN 4 0 0 0\n")); /* a share of 0 in all runs is drawn without its interval */
+	assert_null(strstr(data, "error"));                    /* mae is NaN everywhere: no panel */
 	free(data);
 	expect_text(caption_of(in_folder(state, "figures/deep"), "accuracy.gp"), "These values do not depend on protocol.");
 }
@@ -110,7 +110,8 @@ TEST_WITH(test_cdf_numbers, folder_setup, folder_teardown)
 	data_row(data, "# items answered (%):  none:", 20, row);
 	assert_true(row[0] > 334);
 	free(data);
-	expect_text(caption_of(in_folder(state, "figures/deep"), "latency-cdf.gp"), "Unanswered at the end: none 5 %");
+	expect_text(caption_of(in_folder(state, "figures/deep"), "latency-cdf.gp"),
+		"Unanswered at the end: 5 % of the items (none)");
 }
 
 TEST_WITH(test_box_numbers, folder_setup, folder_teardown)

@@ -1,7 +1,7 @@
 /* Which runs stand behind the points of a figure and the cells of a table, in random grids that lack some points. */
 #include "sweep_file.h"
 
-#include "figures/factor_layout.h"
+#include "figures/point_estimate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -63,7 +63,8 @@ static bool is_drawn(const struct layout *layout, unsigned keys, size_t a, unsig
 {
 	bool drawn = false;
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
-		drawn |= layout->used[row] && agree(layout->frame, keys, row, a) && agree(layout->frame, more, row, b);
+		drawn |= layout->shown[0]->pivot.counted[row] && agree(layout->frame, keys, row, a) &&
+			agree(layout->frame, more, row, b);
 	}
 	return drawn;
 }
@@ -90,10 +91,12 @@ TEST(each_run_is_represented_or_the_caption_names_it)
 			layout_assign(&layout, axis, (size_t)layout_next(&layout, 3));
 		}
 		layout_finish(&layout);
-		char caption[1000] = "";
-		layout_describe(&layout, NULL, caption, sizeof(caption));
+		char caption[CAPTION_MAX] = "";
+		struct shown_kpi kpi = {.column = &(struct column){.name = "value", .unit = ""}, .values = values};
+		layout_show(&layout, &kpi);
+		layout_describe_runs(&layout, false, caption, sizeof(caption));
 		const unsigned averaged = unassigned_keys(&layout);
-		const char *left_out = strstr(caption, "Runs with ");
+		const char *left_out = strstr(caption, "The means omit ");
 		bool comparable = true;
 		for (size_t a = 0; a < frame.n_rows; a++) {
 			if (!is_drawn(&layout, keys, a, 0, a)) {
@@ -101,13 +104,14 @@ TEST(each_run_is_represented_or_the_caption_names_it)
 				assert_non_null(strstr(left_out, frame.factors[2].levels[frame.factors[2].of_row[a]]));
 			}
 			for (size_t b = 0; b < frame.n_rows; b++) {
-				comparable &= !layout.used[b] || is_drawn(&layout, keys & ~averaged, a, averaged, b);
+				comparable &= !kpi.pivot.counted[b] || is_drawn(&layout, keys & ~averaged, a, averaged, b);
 			}
 		}
-		assert_true(comparable == (strstr(caption, "cannot be compared") == NULL));
+		assert_true(comparable);
 		n_inert += layout.inert[0] != '\0';
 		n_left_out += left_out != NULL;
-		n_unlike += !comparable;
+		n_unlike += strstr(caption, "there is no mean") != NULL;
+		pivot_close(&kpi.pivot);
 		layout_free(&layout);
 		frame_close(&frame);
 	}

@@ -1,8 +1,6 @@
 /* What a reader of a figure relies on: colours, units of axes, single runs, legends and fonts. */
 #include "sweep_file.h"
 
-#include "figures/palette.h"
-
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,22 +28,6 @@ TEST_WITH(test_colours_stay, folder_setup, folder_teardown)
 		SCRIPT(.kind = "cost", WHERE("protocol=pbft", "protocol=raft")), "colour(2)", "colour(3)", NOT "colour(1)");
 	expect_text(
 		SCRIPT(.kind = "box", .colours = "qbft, tusk,mad,pbft", WHERE("protocol=pbft")), "colour(4)", NOT "colour(3)");
-}
-
-TEST_WITH(test_a_shared_colour_has_one_meaning, folder_setup, folder_teardown)
-{
-	struct palette palette = {.n = 0};
-	sweep_write(in_folder(state, "r.h5"), &(struct sweep){0});
-	expect_text(SCRIPT(.kind = "accuracy", .palette = &palette), "colour(1)", "colour(2)", NOT "colour(3)");
-	expect_text(SCRIPT(.kind = "cost", .palette = &palette), "colour(3)", "colour(5)", NOT "colour(2)");
-	expect_text(SCRIPT(.kind = "latency-cdf", .palette = &palette), "steps ls 3", "steps ls 5", NOT "steps ls 2");
-	/* Six colours are left, and grey is none of them. Seven values keep their own. */
-	const char *const values[] = {"a", "b", "c", "d", "e", "f", "g"};
-	size_t colours[7] = {0};
-	palette_colours(&palette, "key", values, 7, colours);
-	assert_int_equal(colours[0], 0);
-	palette_colours(&palette, "key", values, 6, colours);
-	assert_memory_equal(colours, ((size_t[]){5, 6, 7, 8, 10, 11, 0}), sizeof(colours));
 }
 
 /* "mad scorer" and "30 % attackers" name their keys, and "raft" does not. */

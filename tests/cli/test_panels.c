@@ -11,6 +11,9 @@
 #define RUN "$SYNOD run s.yaml -q --force -o r.h5 > /dev/null && "
 #define POINTS "$SYNOD plot r.h5 -o f.svg $where > /dev/null && grep '^[0-9]' f.dat | cut -d ' ' -f 1,2 | paste -s -d ,"
 
+#define DRAW "$SYNOD plot r.h5 -o f.svg $where > /dev/null && "
+#define CAPTION "grep 'left tc rgb grey_note' f.gp | cut -d \"'\" -f 2 | paste -s -d ' '"
+
 static void expect_of(const char *scenario, const char *command, int status, const char *wanted)
 {
 	write_file("t.csv", "truth,a,b,c\n10,10,10,10\n");
@@ -25,26 +28,25 @@ TEST(each_panel_shows_its_own_runs)
 					"  - {kpi: mae, x: attacks.0.count, marks: case, where: [aggregator=mean]}\n"
 					"  - {kpi: mae, x: attackers, along: attacks.0.count, where: [aggregator=mean]}\n",
 		RUN POINTS, 0, "0 0,1 2,0 0,1 0,0 0,1 2,0 0,1 4,0 0,1 3\n");
-	expect("grep -c 'Averaged over case' f.gp", 0, "1");
-	expect("$SYNOD report r.h5 -o r.html > /dev/null && grep -c 'Averaged over case' r.html", 0, NULL);
+	expect(CAPTION, 0, "Averaged over case");
+	expect("$SYNOD report r.h5 -o r.html > /dev/null && grep -c 'Averaged' r.html", 0, NULL);
 	expect("where='--where attacks.0.count=1'; " POINTS, 0, "1 2,1 0,1 2,1 4,1 3\n");
 	expect("where='--where case=large'; " POINTS, 0, "0 0,1 4,0 0,1 4\n");
-	expect("grep -c 'Panel (a) is left out' f.gp", 0, "1");
+	expect(CAPTION, 0, "Panel (a) is left out");
 }
 
 TEST(the_caption_names_each_value_that_a_panel_keeps)
 {
 	expect_of("workload: dimweight\nstop: {items: 3}\nsweep: {protocol: [none, raft, pbft], validators: [4, 5]}\n"
 			  "panels: [{kpi: mae, x: validators, where: [protocol=raft, protocol=pbft]}]\n",
-		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && cat f.gp", 0, "Only runs with raft or pbft.");
+		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION, 0, "the protocol raft or pbft.");
 }
 
 TEST(the_caption_names_the_selection_of_the_command)
 {
 	expect_of(STUDY "panels: [{kpi: mae, x: attacks.0.count}]\n",
-		RUN "$SYNOD plot r.h5 -o f.svg --where aggregator=median --where verdict=completed > /dev/null && "
-			"grep font_note f.gp | cut -d \"'\" -f 2 | paste -s -d ' '",
-		0, "Only runs with median. Selected by verdict=completed.");
+		RUN "$SYNOD plot r.h5 -o f.svg --where aggregator=median --where verdict=completed > /dev/null && " CAPTION, 0,
+		"Only runs with verdict=completed count. The runs have the aggregator median.");
 }
 
 TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
@@ -53,26 +55,81 @@ TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
 	"protocol: pbft\nworkload: requests\nstop: {items: 2}\nsweep: {validators: [4, 5]}\n" \
 	"zip: {case: [near, far], workload.size: [10 B, 900 B], network.latency.value: [1 ms, 9 ms]}\n" \
 	"panels: [{kpi: latency_mean_s, x: validators, by: " by "}]\n"
-#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && grep -c 'Varied together: .*delay' f.gp"
+#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION " | grep -c 'Varied together: .*delay'"
 	expect_of(ZIPPED("workload.size"), SAYS, 0, NULL);
 	expect_of(ZIPPED("case"), SAYS, 1, "0");
 }
 
-/* The two long names fit side by side into the figure, but not into one of its two panels. */
-TEST(a_legend_stays_above_its_own_panel)
+TEST(a_colour_or_a_marker_has_one_meaning)
 {
-#define ROWS_OF(names) "grep -E \"^set label '(" names ")' at\" f.gp | sed 's/.*, //' | sort -u | wc -l"
-	expect_of("workload: dimweight\nstop: {items: 1}\nsweep: {protocol: [raft, pbft], validators: [4, 5]}\n"
-			  "zip: {case: [the first of two long names, the second of two long names], network.loss: [0, 0.01]}\n"
-			  "panels: [{kpi: mae, x: validators, by: case}, {kpi: mae, x: validators, by: protocol}]\n",
-		RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " ROWS_OF("the .* long names"), 0, "2\n");
-	expect(ROWS_OF("raft|pbft"), 0, "1\n");
+	expect_of(STUDY "panels: [{kpi: mae, x: attacks.0.count, by: aggregator, marks: case},\n"
+					"  {kpi: mae, x: attacks.0.count, by: case, where: case=large},\n"
+					"  {kpi: mae, x: attacks.0.count, by: aggregator}]\n",
+		RUN DRAW "sed -n 's/.*8:2:9.*marker(\\(.\\)).*colour(\\(.\\)).*/\\2\\1/p' f.gp | paste -s -d ,", 0,
+		"11,12,21,22,42,13,24\n");
+	expect("where='--kind cost --kpi mae --by case --where aggregator=mean'; " DRAW
+		   "grep -o 'colour(.)' f.gp | sort -u | paste -s -d ,",
+		0, "colour(3),colour(4)\n");
+}
+
+/* Without a liar, both rules have no error. */
+TEST(markers_do_not_hide_each_other)
+{
+	expect_of(STUDY "panels: [{kpi: mae, x: attacks.0.count, by: aggregator}]\n",
+		RUN DRAW "awk '/^[0-9]/ {print ($8 > $1) - ($8 < $1)}' f.dat | paste -s -d ,", 0, "-1,0,1,0\n");
+	expect("where='--kind line --kpi mae --x attacks.0.count --where case=small'; " DRAW
+		   "awk '/^[0-9]/ {print $6}' f.dat | paste -s -d ,",
+		0, "0.82,0.5,0.5,0.5\n");
+}
+
+TEST(names_can_be_along_x)
+{
+	expect_of(STUDY "panels: [{kpi: mae, x: case, where: [attacks.0.count=1, aggregator=mean]},\n"
+					"  {kpi: mae, x: [case, aggregator], where: attacks.0.count=1}]\n",
+		RUN POINTS, 0, "0 2,1 4,0 2,1 0,2 4,3 0\n");
+	expect("cat f.gp", 0, "('small' 0, 'large' 1)");
+}
+
+#define LIARS \
+	"validators: 7\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: targeted, count: 0}]\n" \
+	"sweep: {protocol: [raft, pbft], attacks.0.count: [0, 1, 3]}\n"
+
+TEST(no_line_crosses_a_number_of_attackers_that_was_not_run)
+{
+#define ROWS "sed -n 2,5p f.dat | cut -d ' ' -f 1 | paste -s -d ,"
+	expect_of(LIARS "panels: [{kpi: mae, x: attacks.0.count}]\n", RUN DRAW ROWS, 0, "0,1,,3\n");
+	expect("where='--kind line'; " DRAW ROWS, 0, "0,1,,3\n");
+	expect("where='--kind severity'; " DRAW ROWS, 0, "0,1,,3\n");
+}
+
+TEST(a_panel_marks_its_bound)
+{
+	expect_of(LIARS "panels: [{kpi: mae, x: attacks.0.count, by: protocol, bound: f},\n"
+					"  {kpi: mae, x: attacks.0.count, bound: half = 3.5},\n"
+					"  {kpi: latency_mean_s, x: protocol, bound: y = 0.5 s}, {kpi: mae, x: protocol, bound: f}]\n",
+		RUN DRAW "grep -A 1 'back ls 23' f.gp | grep -o \"first [0-9.]*\\|'.*'\" | uniq | paste -s -d ,", 0,
+		"first 2,'pbft: f = 2',first 3.5,'half = 3.5',first 500,'0.5 s',first 500\n");
+	expect(CAPTION, 0, "The bound `f` is not drawn");
+	expect("awk '/^height_pt/ {print $3 <= 350}' f.gp", 0, "1");
+	expect_of(LIARS "panels: [{kpi: mae, x: protocol, bound: many}]\n", "$SYNOD check s.yaml", 1, "`bound` must be");
+}
+
+TEST(the_caption_of_an_author_gets_only_the_caveats)
+{
+	expect_of(
+		"caption: 'Raft, {lying}: 100 % `false`.'\nvalidators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 3}\n"
+		"attacks: [{kind: equivocate, nodes: []}]\nsweep: {attacks.0.nodes: [[], [0]], kpi.within: [1 s, 2 s]}\n"
+		"panels: [{kpi: messages, x: attacks.0.nodes, where: kpi.within=1 s}]\n",
+		RUN DRAW "printf '<'; " CAPTION, 0,
+		"<Raft, {lying}: 100 % `false`. †: includes unsafe, stalled or overloaded runs. (a) Of 2 runs, 1 was unsafe.");
+	expect("grep -c \"^set label '†' at first 1,\" f.gp", 0, "1");
+	expect_of(STUDY "caption: [a, b]\n", "$SYNOD check s.yaml", 1, "`caption` must be one text");
 }
 
 TEST(a_panel_that_cannot_be_drawn_is_named)
 {
-	expect_of(
-		STUDY "panels: [{kpi: mae, x: aggregator}]\n", RUN "$SYNOD plot r.h5 -o f.svg", 0, "Panel (a) is left out");
+	expect_of(STUDY "panels: [{kpi: recovered_s, x: aggregator}]\n", RUN "$SYNOD plot r.h5 -o f.svg", 0,
+		"Panel (a) is left out");
 }
 
 /* One request in each round trip of 20 ms is enough for 10 a second, but not for 500. */
@@ -83,8 +140,8 @@ TEST(an_overloaded_point_has_no_latency)
 		"workload: {kind: requests, arrivals: {kind: poisson, rate: 10 /s}}\n"
 		"sweep: {workload.arrivals.rate: [10 /s, 500 /s]}\n"
 		"panels: [{kpi: latency_p99_s, x: workload.arrivals.rate}, {kpi: items, x: workload.arrivals.rate}]\n",
-		RUN POINTS " | sed 's/ [0-9.]*[0-9]/ y/g'", 0, "10 y,0 NaN,10 y,500 y\n");
-	expect("grep -c 'Points with many' f.gp", 0, "1");
+		RUN POINTS " | sed 's/ [0-9.]*[0-9]/ y/g'", 0, "10 y,500 NaN,10 y,500 y\n");
+	expect(CAPTION, 0, "1 of 2 runs is left out");
 }
 
 TEST(slips_in_a_panel_are_named_before_the_runs)

@@ -68,13 +68,13 @@ do for [c = 1:12] {
 	}
 }
 
-# Open markers, which can be told apart where they lie on each other.
-do for [m = 1:6] {
-	eval sprintf("set style line %d lc rgb grey_dark lw 0.9 pt %s ps 0.85", 60 + m, word("6 1 2 4 8 12", m))
-}
+# The markers of panels. None is a plus sign, which would merge with an error bar.
+marker(i) = int(word("7 4 9 12 11 6 5 8 13 10 2 15 14 3", (i - 1) % 14 + 1))
 
 # A number above a bar: three digits, with halves rounded up.
 shown(x) = sprintf(abs(x) >= 100 ? "%.0f" : "%.3g", x * (1 + 1e-9))
+# The mark of a bar with n unsafe, stalled or overloaded runs.
+troubled(n) = n > 0 ? "†" : ""
 
 # Error bars; the grid; lines for orientation; the rings of knees; the points of a Pareto front; bounds.
 set style line 21 lc rgb "#000000" lw 1 dt 1

@@ -89,8 +89,9 @@ struct figures_request {
 	const char *colours;                  /* values that get the first colours, separated by commas; NULL: none */
 	unsigned without;                     /* of enum figure_part */
 	bool say_skipped;                     /* `log` gets the reason for each kind that is not drawn */
-	struct palette *palette;              /* shared by the figures of a report (figures/palette.h); NULL: none */
 	uint64_t left_out;                    /* kinds that are not drawn, as bits by their place in figure_kinds */
+	const struct study_panel *panels;     /* n_panels, instead of those of the scenario */
+	size_t n_panels;
 };
 
 struct figure_job;

@@ -1,0 +1,133 @@
+/* The caption of `panels`: the author's text or sentences about the setting, and then the caveats of each panel (panels.h). */
+#include "panels.h"
+
+#include <string.h>
+
+/* The value of a setting if all runs have the same one, or else "". */
+static const char *common_setting(const struct frame *frame, const char *path)
+{
+	const char *first = frame_setting(frame, 0, path);
+	for (size_t row = 1; row < frame->n_rows; row++) {
+		if (strcmp(frame_setting(frame, row, path), first) != 0) {
+			return "";
+		}
+	}
+	return first;
+}
+
+/* "All runs have 10 validators and the workload dimweight. Points are means over 10 replications, with 95 % intervals." */
+static void describe_setting(const struct panels *panels, const struct frame *frame, char *out, size_t size)
+{
+	static const char *const parts[][3] = {{"validators", "", " validators"}, {"traits.name", "the protocol ", ""},
+		{"workload.kind", "the workload ", ""}};
+	char phrases[3][LABEL_MAX], count[64];
+	size_t n = 0;
+	for (size_t i = 0; i < 3; i++) {
+		const char *value = common_setting(frame, parts[i][0]);
+		snprintf(
+			phrases[n], LABEL_MAX, "%s%s%s", parts[i][1], value, strcmp(value, "1") == 0 ? " validator" : parts[i][2]);
+		n += value[0] != '\0';
+	}
+	text_append(out, size, "%s", n > 0 ? "All runs have " : "");
+	for (size_t i = 0; i < n; i++) {
+		list_append(out, size, phrases[i], i, n);
+	}
+	struct replications replications = {0, 0};
+	for (size_t i = 0; i < panels->n; i++) {
+		replications_add(&replications, panels->list[i].layout.replications.least);
+		replications_add(&replications, panels->list[i].layout.replications.most);
+	}
+	text_append(out, size,
+		replications.most > 1 ? "%sPoints are means over %s, with 95 %% intervals." : "%sEach point is from %s.",
+		n > 0 ? ". " : "", replications_text(replications, count));
+}
+
+/* "The runs have no scorer and the attack gradient." Keys on an axis or in the legend need no words. */
+static void describe_selection(
+	const struct own_panel *panel, const char *const *conditions, size_t n_conditions, char *out, size_t size)
+{
+	const struct factor *named[FACTORS_MAX];
+	uint32_t told = panel->layout.request.keys;
+	size_t n = 0;
+	for (size_t i = 0; i < n_conditions; i++) {
+		const int f = condition_factor(&panel->frame, conditions[i]);
+		if (f < 0) {
+			text_append(out, size, " Only runs with %s count.", conditions[i]);
+		} else if ((told >> f & 1) == 0 && panel->frame.factors[f].n_places > panel->frame.factors[f].n_levels) {
+			told |= (uint32_t)1 << f;
+			named[n++] = &panel->frame.factors[f];
+		}
+	}
+	for (size_t i = 0; i < n; i++) {
+		char words[4 * LABEL_MAX] = "", key[LABEL_MAX];
+		key_prose(key, named[i]);
+		for (size_t level = 0; level < named[i]->n_levels; level++) {
+			char name[LABEL_MAX];
+			double count;
+			factor_level_label(name, named[i], level);
+			if (factor_counts_nodes(named[i]) && level_number(named[i]->levels[level], &count) && count > 1 &&
+				strstr(name, key) == name) {
+				text_append(words, sizeof(words), "%sthe %g %s", level > 0 ? " or " : "", count, name);
+			} else if (level == 0 && !named[i]->ascends && strstr(name, key) == NULL &&
+				!factor_counts_nodes(named[i])) {
+				text_append(words, sizeof(words), "the %s %s", key, name);
+			} else {
+				text_append(words, sizeof(words), "%s%s", level > 0 ? " or " : "", name);
+			}
+		}
+		text_append(out, size, "%s", i == 0 ? " The runs have " : "");
+		list_append(out, size, words, i, n);
+	}
+	text_append(out, size, "%s", n > 0 ? "." : "");
+}
+
+static void describe_panel(
+	const struct own_panel *panel, const struct figures_request *request, bool only_caveats, char *out, size_t size)
+{
+	const char *conditions[PANEL_ENTRIES];
+	for (size_t i = 0; i < panel->stated->where.n; i++) {
+		conditions[i] = panel->stated->where.texts[i];
+	}
+	describe_selection(panel, conditions, only_caveats ? 0 : panel->stated->where.n, out, size);
+	describe_selection(panel, request->where, request->n_where, out, size);
+	struct layout layout = panel->layout;
+	const int cases = frame_factor(&panel->frame, "case");
+	if (only_caveats || (cases >= 0 && (layout.request.keys >> cases & 1) != 0 && layout_n_unassigned(&layout) == 0)) {
+		layout.aliased[0] = '\0'; /* the names of the cases stand for the keys that are zipped with them */
+	}
+	if (only_caveats) {
+		layout.inert[0] = '\0';
+	}
+	layout_describe(&layout, NULL, out, size);
+	layout_describe_runs(&layout, true, out, size);
+	text_append(out, size, "%s", panel->hides_zeros ? " A logarithmic axis does not show 0." : "");
+	if (panel->unbound != NULL) {
+		text_append(out, size, " The bound `%s` is not drawn, since %s.", panel->stated->bound, panel->unbound);
+	}
+}
+
+void panels_caption(const struct panels *panels, const struct figure_job *job, char *out, size_t size)
+{
+	const char *own = study_setting(job->frame, "caption");
+	text_append(out, size, "%s", own);
+	if (own[0] == '\0') {
+		describe_setting(panels, job->frame, out, size);
+	}
+	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
+		if (own[0] == '\0' && panel->bounds.n > 0 && strcmp(panel->stated->bound, "f") == 0 &&
+			strstr(out, BOUND_OF_F) == NULL) {
+			text_append(out, size, BOUND_OF_F);
+		}
+		layout_describe_marks(&panel->layout, true, out, size);
+	}
+	text_append(out, size, "%s", panels->left_out);
+	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
+		const size_t before = strlen(out);
+		text_append(out, size, " %s", panel->letter);
+		const size_t lettered = strlen(out);
+		describe_panel(panel, job->request, own[0] != '\0', out, size);
+		if (strlen(out) == lettered) {
+			out[before] = '\0';
+		}
+	}
+}

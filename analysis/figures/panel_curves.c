@@ -1,0 +1,293 @@
+/* The looks of the curves of `panels`, their legend, and their drawing (panels.h). */
+#include "panels.h"
+
+#include "palette.h"
+#include "text_width.h"
+
+#include <assert.h>
+#include <math.h>
+#include <string.h>
+
+#define LEGEND_ROW_PT 11.0
+#define SYMBOL_PT 16.0
+#define MARKER_PT 4.5 /* the room for a marker */
+#define NESTED_MAX 3  /* lines or markers that grow to show under others */
+
+/* The legend's entry for these values. A new entry comes after the others of its key. */
+static struct meaning *meaning_of(struct panels *panels, const char *key, const char *name)
+{
+	struct meaning wanted = {.style = 0}, *end = panels->meanings + panels->n_meanings, *place = end;
+	text_clean(wanted.key, sizeof(wanted.key), key, LEVEL_NAMED);
+	text_clean(wanted.name, sizeof(wanted.name), name, LABEL_MAX - 1);
+	for (struct meaning *known = panels->meanings; known < end; known++) {
+		if (strcmp(known->key, wanted.key) == 0 && strcmp(known->name, wanted.name) == 0) {
+			return known;
+		}
+		place = strcmp(known->key, wanted.key) == 0 ? known + 1 : place;
+	}
+	assert(panels->n_meanings < MEANINGS_MAX);
+	memmove(place + 1, place, (size_t)(end - place) * sizeof(*place));
+	panels->n_meanings++;
+	*place = wanted;
+	return place;
+}
+
+/* The entry for a curve's values of the keys on the axes from `first` to `last`. Its KPI takes the place of `marks`. */
+static struct meaning *meaning_on(struct panels *panels, const struct own_panel *panel, const struct panel_curve *curve,
+	enum axis_id first, enum axis_id last)
+{
+	char key[2 * LABEL_MAX] = "", name[4 * LABEL_MAX] = "";
+	if (first == AXIS_TINT && panel->stated->kpis.n > 1) {
+		text_append(key, sizeof(key), "quantity");
+		text_append(name, sizeof(name), "%s", panel->kpis[curve->kpi_i]->quantity.name);
+	}
+	for (enum axis_id a = first; a <= last; a++) {
+		const struct axis *axis = &panel->layout.axes[a];
+		for (size_t i = 0; i < axis->n_factors; i++) {
+			text_append(
+				key, sizeof(key), "%s%s", key[0] != '\0' ? ", " : "", panel->frame.factors[axis->factors[i]].bare);
+		}
+		if (axis->n_factors > 0) {
+			text_append(name, sizeof(name), "%s%s", name[0] != '\0' ? ", " : "", axis->names[curve->place[a]]);
+		}
+	}
+	return meaning_of(panels, key, name);
+}
+
+/* Does a line lead to the i-th point of a curve? */
+static bool is_joined(const struct own_panel *panel, const struct spot *spots, size_t i)
+{
+	if (i == 0 || i >= panel->layout.axes[AXIS_X].n || panel->x_is_named || spots[i].y.n == 0 ||
+		spots[i - 1].y.n == 0) {
+		return false;
+	}
+	return !(panel->x_counts_attackers && skips_a_count(spots[i - 1].x.mean, spots[i].x.mean));
+}
+
+/* Does some point have no line, and thus no dashes? */
+static bool has_lone_point(const struct own_panel *panel)
+{
+	for (const struct panel_curve *curve = panel->curves; curve < panel->curves + panel->n_curves; curve++) {
+		for (size_t i = 0; i < panel->layout.axes[AXIS_X].n; i++) {
+			if (curve->spots[i].y.n > 0 && !is_joined(panel, curve->spots, i) &&
+				!is_joined(panel, curve->spots, i + 1)) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
+/* Markers stand for `marks`, or else for the dashes, or else for the colours. A solid line has no meaning. */
+static void choose_looks(struct panels *panels, struct own_panel *panel)
+{
+	const struct axis *axes = panel->layout.axes;
+	const bool has_marks = axes[AXIS_TINT].n_factors > 0 || panel->stated->kpis.n > 1, lone = has_lone_point(panel);
+	for (struct panel_curve *curve = panel->curves; curve < panel->curves + panel->n_curves; curve++) {
+		struct meaning *meaning = meaning_on(panels, panel, curve, AXIS_COLOUR, AXIS_COLOUR);
+		meaning->style = plot_style(
+			axes[AXIS_COLOUR].n_factors == 0 ? PALETTE_GREY : axes[AXIS_COLOUR].styles[curve->place[AXIS_COLOUR]]);
+		curve->style = meaning->style;
+		if (axes[AXIS_PANEL].n_factors > 0 && axes[AXIS_X].n > 1 && !panel->x_is_named) {
+			meaning = meaning_on(panels, panel, curve, AXIS_PANEL, AXIS_PANEL);
+			meaning->dash = meaning->dash > 0 ? meaning->dash : ++panels->n_dashes;
+			curve->dash = meaning->dash;
+		}
+		if (has_marks || axes[AXIS_PANEL].n_factors > 0) {
+			meaning = meaning_on(panels, panel, curve, AXIS_TINT, has_marks && !lone ? AXIS_TINT : AXIS_PANEL);
+		}
+		meaning->marker = meaning->marker > 0 ? meaning->marker : ++panels->n_markers;
+		curve->marker = meaning->marker;
+	}
+}
+
+void panels_choose_looks(struct panels *panels)
+{
+	for (size_t i = 0; i < panels->n; i++) {
+		choose_looks(panels, &panels->list[i]);
+	}
+}
+
+static const char *dash_pattern(size_t dash)
+{
+	static const char *const patterns[] = {
+		"(12, 5)", "(3, 4)", "(16, 5, 3, 5)", "(26, 6)", "(7, 9)", "(14, 4, 3, 4, 3, 4)"};
+	return dash == 0 ? "1" : patterns[(dash - 1) % (sizeof(patterns) / sizeof(patterns[0]))];
+}
+
+static void draw_symbol(const struct meaning *meaning, struct plot *plot, double x, double y)
+{
+	char colour[32] = "grey_dark";
+	if (meaning->style > 0) {
+		snprintf(colour, sizeof(colour), "colour(%zu)", meaning->style);
+	}
+	if (meaning->style > 0 || meaning->dash > 0) {
+		fprintf(plot->script, "set arrow from screen %.5f, %.5f rto screen %.5f, 0 nohead lw 1.2 dt %s lc rgb %s\n",
+			x / plot->width, y / plot->height, SYMBOL_PT / plot->width, dash_pattern(meaning->dash), colour);
+	}
+	if (meaning->marker > 0) {
+		fprintf(plot->script, "set label '' at screen %.5f, %.5f point pt marker(%zu) ps %g lc rgb %s\n",
+			(x + SYMBOL_PT / 2) / plot->width, y / plot->height, meaning->marker, PLOT_MARKER(0) + .1, colour);
+	}
+}
+
+double panels_legend(const struct panels *panels, struct plot *plot, bool draw)
+{
+	double x = PAD_PT, height = 0;
+	for (const struct meaning *it = panels->meanings; it < panels->meanings + panels->n_meanings; it++) {
+		if (it->name[0] == '\0') {
+			continue;
+		}
+		char heading[sizeof(it->key) + 2] = "";
+		if (it->key[0] != '\0' && (it == panels->meanings || strcmp(it[-1].key, it->key) != 0)) {
+			text_append(heading, sizeof(heading), "%s: ", it->key);
+		}
+		const double before = text_pt(heading, TEXT_PT) + (heading[0] != '\0' ? 3 : 0),
+					 width = before + SYMBOL_PT + 3 + text_pt(it->name, TEXT_PT);
+		double needed = width; /* the values of a key stay in one row if they fit */
+		for (const struct meaning *next = it + 1;
+			 before > 0 && next < panels->meanings + panels->n_meanings && strcmp(next->key, it->key) == 0; next++) {
+			needed += SYMBOL_PT + 10 + text_pt(next->name, TEXT_PT);
+		}
+		x += before > 0 ? 6 : 0;
+		if (height == 0 || x + needed > plot->width - PAD_PT) {
+			x = PAD_PT;
+			height += LEGEND_ROW_PT;
+		}
+		const double y = plot->height - plot->top + plot->page.legend_pt - height + LEGEND_ROW_PT;
+		if (draw) {
+			plot_label(plot, x, y, heading, "left tc rgb '#000000' font font_text");
+			draw_symbol(it, plot, x + before, y);
+			plot_label(plot, x + before + SYMBOL_PT + 3, y, it->name, "left tc rgb grey_dark font font_text");
+		}
+		x += width + 7;
+	}
+	return height;
+}
+
+static bool are_near(
+	const struct panel *axes, const struct plot *plot, const struct spot *a, const struct spot *b, double pt)
+{
+	return a->y.n > 0 && b->y.n > 0 &&
+		axis_distance(a->x.mean, b->x.mean, axes->x_min, axes->x_max, axes->log_x) * plot->panel_width < pt &&
+		axis_distance(a->y.mean, b->y.mean, axes->y_min, axes->y_max, axes->log_y) * plot->page.panel_pt < pt;
+}
+
+/* The x at which a point is drawn. At a value of a swept key, markers that would touch stand side by side. */
+static double drawn_x(const struct own_panel *panel, const struct plot *plot, size_t curve_i, size_t i)
+{
+	const struct panel *axes = &panel->axes;
+	const struct spot *spots = panel->curves[curve_i].spots;
+	size_t touching[CURVES_MAX] = {curve_i}, n = 1, n_before = 0;
+	bool found[CURVES_MAX] = {false};
+	found[curve_i] = true;
+	for (size_t k = 0; k < n && !panel->x_is_kpi; k++) {
+		for (size_t c = 0; c < panel->n_curves; c++) {
+			if (!found[c] &&
+				(panel->x_is_named ||
+					are_near(
+						axes, plot, &panel->curves[touching[k]].spots[i], &panel->curves[c].spots[i], MARKER_PT))) {
+				found[c] = true;
+				touching[n++] = c;
+				n_before += c < curve_i;
+			}
+		}
+	}
+	const double x = spots[i].x.mean;
+	if (n == 1) {
+		return x;
+	}
+	double room = 2 *
+		fmin(axis_distance(x, axes->x_min, axes->x_min, axes->x_max, axes->log_x),
+			axis_distance(x, axes->x_max, axes->x_min, axes->x_max, axes->log_x));
+	for (size_t k = i > 0 ? i - 1 : 1; k <= i + 1 && k < panel->layout.axes[AXIS_X].n; k += 2) {
+		room = fmin(room, .7 * axis_distance(x, spots[k].x.mean, axes->x_min, axes->x_max, axes->log_x));
+	}
+	const double shift = ((double)n_before - (double)(n - 1) / 2) *
+		fmin(MARKER_PT / plot->panel_width, room / (double)n);
+	return axes->log_x ? x * pow(axes->x_max / axes->x_min, shift) : x + shift * (axes->x_max - axes->x_min);
+}
+
+/* The number of later curves that lie on the i-th point of a curve. With `line`, it is the number of other colours that lie
+ * on the line to this point. */
+static size_t count_above(const struct own_panel *panel, const struct plot *plot, size_t curve_i, size_t i, bool line)
+{
+	const struct panel_curve *own = &panel->curves[curve_i];
+	size_t n = 0, style = own->style;
+	for (const struct panel_curve *other = own + 1; other < panel->curves + panel->n_curves && n < NESTED_MAX;
+		 other++) {
+		if (are_near(&panel->axes, plot, &own->spots[i], &other->spots[i], line ? 1 : MARKER_PT / 2) &&
+			(!line ||
+				(other->style != style && are_near(&panel->axes, plot, &own->spots[i - 1], &other->spots[i - 1], 1)))) {
+			style = other->style;
+			n++;
+		}
+	}
+	return n;
+}
+
+/* An empty row interrupts the line. A line that lies under others is wider there. */
+static void write_curve(const struct own_panel *panel, size_t curve_i, struct plot *plot)
+{
+	const struct axis *axes = panel->layout.axes;
+	const struct panel_curve *curve = &panel->curves[curve_i];
+	const char *y_label = panel->kpis[curve->kpi_i]->quantity.axis,
+			   *dashes = axes[AXIS_PANEL].names[curve->place[AXIS_PANEL]];
+	char comment[700] = "";
+	double last_x = NAN;
+	text_append(comment, sizeof(comment),
+		"%s: %s %s%s%s %s: %s, %s, low, high, replications, low x, high x, drawn x, size, " TROUBLES_COLUMNS, y_label,
+		panel->letter, axes[AXIS_COLOUR].names[curve->place[AXIS_COLOUR]], dashes[0] != '\0' ? ", " : "", dashes,
+		axes[AXIS_TINT].names[curve->place[AXIS_TINT]], panel->x_label, y_label);
+	plot_block(plot, comment);
+	for (size_t i = 0; i < axes[AXIS_X].n; i++) {
+		const struct spot *spot = &curve->spots[i];
+		const double x = drawn_x(panel, plot, curve_i, i);
+		if (is_joined(panel, curve->spots, i)) {
+			const size_t n = count_above(panel, plot, curve_i, i, true);
+			if (n > 0) {
+				fprintf(plot->script,
+					"set arrow from %.10g, %.10g to %.10g, %.10g nohead back lw %g lc rgb colour(%zu)\n", last_x,
+					spot[-1].y.mean, x, spot->y.mean, 1.2 + 1.6 * (double)n, curve->style);
+			}
+		} else if (i > 0) {
+			fputc('\n', plot->data);
+		}
+		last_x = x;
+		const size_t n_markers = panel->x_is_kpi ? count_above(panel, plot, curve_i, i, false) : 0;
+		fprintf(plot->data, "%.10g", spot->x.mean);
+		interval_write(&spot->y, plot->data);
+		fprintf(plot->data, " %.10g %.10g %.10g %g", spot->x.low, spot->x.high, x, .6 + .7 * (double)n_markers);
+		troubles_write(&spot->troubles, plot->data);
+		troubles_mark(&spot->troubles, x, spot->y.n > 0 ? spot->y.mean : NAN, curve->style, plot, &panel->axes);
+	}
+}
+
+void panel_draw_curves(const struct own_panel *panel, struct plot *plot)
+{
+	const size_t first = plot->n_blocks;
+	for (size_t c = 0; c < panel->n_curves; c++) {
+		write_curve(panel, c, plot);
+	}
+	fprintf(plot->script, "above(v) = v < %.10g ? %.10g : v\nright(v) = v < %.10g ? %.10g : v\nplot ",
+		panel->axes.y_min, panel->axes.y_min, panel->axes.x_min, panel->axes.x_min);
+	for (size_t c = 0; c < panel->n_curves; c++) {
+		const size_t style = panel->curves[c].style, block = first + c;
+		fprintf(plot->script,
+			"%sdata index %zu using 8:(above($3)):(0):($4 - above($3)) with vectors nohead lw 0.8 lc rgb colour(%zu), \\\n"
+			"\tdata index %zu using (right($6)):2:($7 - right($6)):(0) with vectors nohead lw 0.8 lc rgb colour(%zu), \\\n"
+			"\tdata index %zu using 8:2 with lines lw 1.2 dt %s lc rgb colour(%zu)",
+			c > 0 ? ", \\\n\t" : "", block, style, block, style, block, dash_pattern(panel->curves[c].dash), style);
+	}
+	for (size_t c = 0; c < panel->n_curves; c++) {
+		if (panel->x_is_kpi) { /* a white rim separates a marker from a larger one under it */
+			fprintf(plot->script,
+				", \\\n\tdata index %zu using 8:2:($9 + 0.2) with points pt marker(%zu) ps variable lw 1.5 lc rgb '#ffffff'",
+				first + c, panel->curves[c].marker);
+		}
+		fprintf(plot->script,
+			", \\\n\tdata index %zu using 8:2:9 with points pt marker(%zu) ps variable lc rgb colour(%zu)", first + c,
+			panel->curves[c].marker, panel->curves[c].style);
+	}
+	fputc('\n', plot->script);
+}

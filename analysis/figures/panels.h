@@ -1,0 +1,69 @@
+/* The panels of a scenario's own figure. panels.c reads their runs and arranges the page, panel_caption.c writes the caption,
+ * and panel_curves.c draws the curves.
+ *
+ * All panels share one legend, so that a colour, a dash or a marker has one meaning in the figure. In the layout of a panel,
+ * AXIS_COLOUR has the first key of `by`, AXIS_PANEL its other keys, which set the dashes, and AXIS_TINT the key of `marks`. */
+#ifndef ANALYSIS_PANELS_H
+#define ANALYSIS_PANELS_H
+
+#include "fault_bounds.h"
+#include "runs/study_keys.h"
+
+#define MARKS_MAX 6
+#define CURVES_MAX ((size_t)LEGEND_MAX * MARKS_MAX) /* of a panel */
+#define MEANINGS_MAX (CURVES_MAX * STUDY_PANELS_MAX * 3)
+
+struct spot {
+	struct interval x, y; /* y.n = 0: there is none */
+	struct troubles troubles;
+};
+
+struct panel_curve {
+	size_t place[AXIS_N], kpi_i;
+	size_t style, dash, marker; /* a line style of gnuplot for the colour; numbers of style.gp, from 1 on */
+	struct spot *spots;         /* one for each place along x */
+};
+
+struct own_panel {
+	const struct study_panel *stated;
+	char letter[4], title[PANEL_TEXT + 8], x_label[2 * LABEL_MAX], y_label[3 * LABEL_MAX];
+	struct frame frame;
+	struct layout layout;
+	struct shown_kpi *kpis[3]; /* those along y, and then the one along x if there is one */
+	size_t n_kpis;
+	bool x_is_kpi, x_is_named, x_counts_attackers;
+	bool hides_zeros;
+	struct bounds bounds;
+	const char *unbound; /* why its bound is not drawn, or NULL */
+	struct panel_curve curves[CURVES_MAX];
+	size_t n_curves;
+	struct panel axes;
+	double tic_room;
+};
+
+/* One entry of the legend. A style, dash or marker of 0 means that the entry sets none. */
+struct meaning {
+	char key[2 * LABEL_MAX], name[4 * LABEL_MAX];
+	size_t style, dash, marker;
+};
+
+struct panels {
+	struct study_panel stated[STUDY_PANELS_MAX];
+	struct own_panel list[STUDY_PANELS_MAX]; /* those that can be drawn */
+	size_t n;
+	char left_out[900]; /* sentences about the others */
+	struct meaning meanings[MEANINGS_MAX];
+	size_t n_meanings, n_dashes, n_markers;
+};
+
+/* The swept key of a condition KEY=VALUE, or -1. */
+int condition_factor(const struct frame *frame, const char *condition);
+/* Chooses the colour, dash and marker of each curve. */
+void panels_choose_looks(struct panels *panels);
+/* Returns the height of the legend in points. With `draw`, it draws the legend above the first row of panels. */
+double panels_legend(const struct panels *panels, struct plot *plot, bool draw);
+/* Writes the data and the command `plot`, after plot_panel. */
+void panel_draw_curves(const struct own_panel *panel, struct plot *plot);
+void panels_caption(const struct panels *panels, const struct figure_job *job, char *out, size_t size);
+
+#endif
