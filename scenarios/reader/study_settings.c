@@ -24,16 +24,20 @@ static void visit_tree(const struct tree *tree, const char *path, const struct s
 	}
 }
 
-/* Is this top-level key a setting of the points, or the list of their values? */
-static bool describes_points(const char *key)
+/* Visits the top-level keys that a point lacks, except for the lists of swept values. */
+static void visit_sections(const struct scenario_file *file, const struct setting_visitor *visitor)
 {
-	const size_t length = strcspn(key, ".");
-	for (const struct param *param = scenario_params; param->name != NULL; param++) {
-		if (strcspn(param->name, ".") == length && strncmp(param->name, key, length) == 0) {
-			return true;
+	struct arena arena = {0};
+	struct diagnostics *diagnostics = diagnostics_create();
+	const struct tree *point = sweep_point(&file->sweep, &arena, file->root, file->origins[0], diagnostics);
+	for (size_t i = 0; i < file->root->n; i++) {
+		const char *key = file->root->keys[i]->text;
+		if (tree_get(point, key) == NULL && strcmp(key, "sweep") != 0 && strcmp(key, "zip") != 0) {
+			visit_tree(file->root->values[i], key, visitor);
 		}
 	}
-	return strcmp(key, "sweep") == 0 || strcmp(key, "zip") == 0;
+	diagnostics_destroy(diagnostics);
+	arena_finish(&arena);
 }
 
 static bool is_zipped(const struct scenario_file *file, const struct sweep_key *key)
@@ -60,11 +64,7 @@ static void visit_skipped(const struct scenario_file *file, const struct setting
 
 void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor)
 {
-	for (size_t i = 0; i < file->root->n; i++) {
-		if (!describes_points(file->root->keys[i]->text)) {
-			visit_tree(file->root->values[i], file->root->keys[i]->text, visitor);
-		}
-	}
+	visit_sections(file, visitor);
 	visitor->visit(visitor->context, "is_sampled", file->sweep.is_sampled ? "on" : "");
 	for (size_t i = 0; i < file->sweep.n_keys; i++) {
 		char path[PATH_BYTES];
