@@ -42,7 +42,7 @@ enum figure_outcome job_refuse_kpi(const char *kpi, struct results_error *error)
 bool job_fits(const struct layout *layout, bool bars, struct results_error *error)
 {
 	if (layout->n_shown > 0 && layout->replications.most == 0) {
-		job_refuse(error, "no point has a mean; --where selects runs that can be compared.");
+		job_refuse(error, "no point has a mean.");
 		pivot_caveats(&layout->shown[0]->pivot, CAVEATS_OF_VALUES | CAVEATS_BRIEF, error->text, sizeof(error->text));
 		return false;
 	}

@@ -44,15 +44,16 @@ static void describe_setting(const struct panels *panels, const struct frame *fr
 
 /* "The runs have no scorer and the attack gradient." Keys on an axis or in the legend need no words. */
 static void describe_selection(
-	const struct own_panel *panel, const char *const *conditions, size_t n_conditions, char *out, size_t size)
+	const struct own_panel *panel, size_t n_own, const struct figures_request *request, char *out, size_t size)
 {
 	const struct factor *named[FACTORS_MAX];
 	uint32_t told = panel->layout.request.keys;
 	size_t n = 0;
-	for (size_t i = 0; i < n_conditions; i++) {
-		const int f = condition_factor(&panel->frame, conditions[i]);
+	for (size_t i = 0; i < n_own + request->n_where; i++) {
+		const char *condition = i < n_own ? panel->stated->where.texts[i] : request->where[i - n_own];
+		const int f = condition_factor(&panel->frame, condition);
 		if (f < 0) {
-			text_append(out, size, " Only runs with %s count.", conditions[i]);
+			text_append(out, size, " Only runs with %s count.", condition);
 		} else if ((told >> f & 1) == 0 && panel->frame.factors[f].n_places > panel->frame.factors[f].n_levels) {
 			told |= (uint32_t)1 << f;
 			named[n++] = &panel->frame.factors[f];
@@ -84,12 +85,7 @@ static void describe_selection(
 static void describe_panel(
 	const struct own_panel *panel, const struct figures_request *request, bool only_caveats, char *out, size_t size)
 {
-	const char *conditions[PANEL_ENTRIES];
-	for (size_t i = 0; i < panel->stated->where.n; i++) {
-		conditions[i] = panel->stated->where.texts[i];
-	}
-	describe_selection(panel, conditions, only_caveats ? 0 : panel->stated->where.n, out, size);
-	describe_selection(panel, request->where, request->n_where, out, size);
+	describe_selection(panel, only_caveats ? 0 : panel->stated->where.n, request, out, size);
 	struct layout layout = panel->layout;
 	const int cases = frame_factor(&panel->frame, "case");
 	if (only_caveats || (cases >= 0 && (layout.request.keys >> cases & 1) != 0 && layout_n_unassigned(&layout) == 0)) {
@@ -103,6 +99,23 @@ static void describe_panel(
 	text_append(out, size, "%s", panel->hides_zeros ? " A logarithmic axis does not show 0." : "");
 	if (panel->unbound != NULL) {
 		text_append(out, size, " The bound `%s` is not drawn, since %s.", panel->stated->bound, panel->unbound);
+	}
+}
+
+/* Appends the sentences of `text` that `told` lacks, if all n `others` have them. Each sentence begins with a blank. */
+static void append_sentences(
+	const char *text, const char *told, char others[][CAPTION_MAX], size_t n, char *out, size_t size)
+{
+	for (size_t length; *text != '\0'; text += length) {
+		const char *end = strstr(text, ". ");
+		char sentence[CAPTION_MAX];
+		length = end != NULL && strstr(text, " For ") != text ? (size_t)(end - text) + 1 : strlen(text);
+		snprintf(sentence, sizeof(sentence), "%.*s", (int)length, text);
+		bool wanted = strstr(told, sentence) == NULL;
+		for (size_t i = 0; i < n; i++) {
+			wanted = wanted && strstr(others[i], sentence) != NULL;
+		}
+		text_append(out, size, "%s", wanted ? sentence : "");
 	}
 }
 
@@ -120,14 +133,18 @@ void panels_caption(const struct panels *panels, const struct figure_job *job, c
 		}
 		layout_describe_marks(&panel->layout, true, out, size);
 	}
-	text_append(out, size, "%s", panels->left_out);
-	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
-		const size_t before = strlen(out);
-		text_append(out, size, " %s", panel->letter);
-		const size_t lettered = strlen(out);
-		describe_panel(panel, job->request, own[0] != '\0', out, size);
-		if (strlen(out) == lettered) {
-			out[before] = '\0';
+	char texts[STUDY_PANELS_MAX][CAPTION_MAX] = {""}, common[CAPTION_MAX];
+	for (size_t i = 0; i < panels->n; i++) {
+		describe_panel(&panels->list[i], job->request, own[0] != '\0', texts[i], CAPTION_MAX);
+	}
+	append_sentences(texts[0], out, texts, panels->n, out, size);
+	snprintf(common, sizeof(common), "%s", out);
+	for (size_t i = 0; i < panels->n; i++) {
+		char rest[CAPTION_MAX] = "";
+		append_sentences(texts[i], common, NULL, 0, rest, sizeof(rest));
+		if (rest[0] != '\0') {
+			text_append(out, size, " %s%s", panels->list[i].letter, rest);
 		}
 	}
+	text_append(out, size, "%s", panels->left_out);
 }

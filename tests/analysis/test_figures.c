@@ -83,7 +83,7 @@ TEST_WITH(test_accuracy_numbers, folder_setup, folder_teardown)
 	expect_row(data, "# corrupted decisions (%):  none 30 % attackers", 0, ANY, 81.5);
 	expect_row(data, "# corrupted decisions (%):  mad 30 % attackers", 0, ANY, 5);
 	expect_row(data, "# corrupted decisions (%):  mad no attackers", 0, ANY, 0, ANY, ANY, 4);
-	assert_non_null(strstr(data, " 0 NaN NaN 4 0 0 0\n")); /* a share of 0 in all runs is drawn without its interval */
+	assert_non_null(strstr(data, " 0 NaN NaN 4 0 0 1\n")); /* a share of 0 in all runs is drawn without its interval */
 	assert_null(strstr(data, "error"));                    /* mae is NaN everywhere: no panel */
 	free(data);
 	expect_text(caption_of(in_folder(state, "figures/deep"), "accuracy.gp"), "These values do not depend on protocol.");
@@ -391,9 +391,10 @@ TEST_WITH(test_unsafe_costs, folder_setup, folder_teardown)
 		.where = ((const char *const[]){"scorer=none", "attacks.0.fraction=0"}), .n_where = 2);
 	expect_figures(&request, 0);
 	char *data = file_text(figures, "cost-by-protocol.dat");
-	expect_row(data, "# mean latency (ms):  none", 0, ANY, 120, ANY, ANY, 3);
+	expect_row(data, "# mean latency (ms):  none", 0, ANY, 115, ANY, ANY, 4, 1);
 	free(data);
-	expect_text(caption_of(figures, "cost-by-protocol.gp"), "exclude unsafe runs");
+	expect_text(caption_of(figures, "cost-by-protocol.gp"), "Of 12 runs, 1 was unsafe");
+	expect_text(file_text(figures, "cost-by-protocol.svg"), ">115†<", ">215<");
 }
 
 /* Two protocols, 4 or 64 validators, and batches of 1 or 8, which take 1 or 8 ms longer: a mean over batches is no bar. */
@@ -510,9 +511,9 @@ TEST_WITH(test_given_names, folder_setup, folder_teardown)
 	file = fopen(names, "w");
 	fprintf(file, "protocol = %s\n", key);
 	fclose(file);
-	expect_figures(FIGURES(path, figures, .kind = "box", .title = "t", .names = names), 0);
+	expect_figures(FIGURES(path, figures, .kind = "box", .title = "t", .note = "n", .names = names), 0);
 	char *named = file_text(figures, "box.gp");
-	expect_figures(FIGURES(path, figures, .kind = "box", .title = "t", .x_label = key), 0);
+	expect_figures(FIGURES(path, figures, .kind = "box", .title = "t", .note = "n", .x_label = key), 0);
 	char *labelled = file_text(figures, "box.gp");
 	assert_non_null(strstr(named, "'the protocol that orders"));
 	assert_null(strstr(named, key));
@@ -590,7 +591,7 @@ TEST_WITH(test_bar_labels, folder_setup, folder_teardown)
 	expect_figures(&request, 0);
 	expect_text(file_text(figures, "cost-messages_per_instance.gp"), "with labels");
 	/* Twelve bars lie in named rows, unless an option refers to their axes. In a grey print, tints could be taken for colours. */
-	expect_figures(FIGURES(path, figures, .kind = "accuracy", .by = "protocol"), 0);
+	expect_figures(FIGURES(path, figures, .kind = "accuracy", .by = "protocol", .width = FIGURE_COLUMN), 0);
 	expect_text(file_text(figures, "accuracy-by-protocol.gp"), "'protocol: raft'", "'mad scorer, no attackers'",
 		"row(x) = -5 * floor(x + 0.5) - (x - floor(x + 0.5)) * 5 - 2.5\n", NOT "rotate by 90");
 	expect_figures(FIGURES(path, figures, .kind = "accuracy", .by = "protocol", .y_range = {0, 90}), 0);

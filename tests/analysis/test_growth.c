@@ -110,7 +110,7 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double unknown[] = {100, 100, .010, 200, 199, .011, 400, 390, (double)NAN};
 	write_runs(in_folder(state, "unknown.h5"), "workload.arrivals.rate", kpis, 2, unknown, 3);
 	expect_figures(FIGURES(in_folder(state, "unknown.h5"), lines, .kind = "pareto"), 0);
-	expect_text(caption_of(lines, "pareto.gp"), "No value at 1 of 3 points (arrival rate: 400).", NOT "Rings");
+	expect_text(caption_of(lines, "pareto.gp"), "1 of 3 runs is left out", NOT "Rings");
 	/* Flat curves end before their knee. */
 	const double flat[] = {100, 100, .010, 200, 199, .011, 400, 399, .010};
 	write_runs(path, "workload.arrivals.rate", kpis, 2, flat, 3);
@@ -249,7 +249,7 @@ TEST_WITH(test_long_names, folder_setup, folder_teardown)
 			fail_msg("'%s' is not in: %s", shown[i], strstr(script, "set xtics"));
 		}
 		free(script);
-		expect_text(caption_of(request.directory, "box.gp"), "at the end: partition, groups 0–3: 5 %");
+		expect_text(caption_of(request.directory, "box.gp"), "at the end: 5 % of the items (partition, groups 0–3)");
 	}
 }
 
@@ -274,7 +274,7 @@ TEST_WITH(test_the_step, folder_setup, folder_teardown)
 	const double mixed[] = {0, 0, 3, .5, .1, 2, 3, .8, .2, 1, 3, .6};
 	write_runs(in_folder(state, "mixed.h5"), "attacks.0.fraction", kpis, 3, mixed, 3);
 	expect_figures(FIGURES(in_folder(state, "mixed.h5"), figures, .kind = "severity"), 0);
-	expect_text(file_text(figures, "severity.dat"), "0 50 50 50 1\n1 60 60 60 1\n2 80 80 80 1\n");
+	expect_text(file_text(figures, "severity.dat"), "0 50 NaN NaN 1 0.5 0 0 0\n1 60 NaN NaN 1 0.5 0 0 0\n2 80 ");
 }
 
 /* Ten replications, most of them in the middle: the outline is widest there, lies as far to the left as to the
@@ -319,13 +319,9 @@ TEST_WITH(test_what_stopped, folder_setup, folder_teardown)
 	unsafe_from = 2;
 	write_runs(
 		in_folder(state, "unsafe.h5"), "validators", kpis, 2, (const double[]){4, 1, .1, 7, 1, .2, 10, .5, 9}, 3);
-	unsafe_from = 1;
-	write_runs(in_folder(state, "some.h5"), "validators", kpis, 2, (const double[]){4, .5, 9, 7, 1, .2, 10, 1, .1}, 3);
 	unsafe_from = SIZE_MAX;
-	expect_figures(FIGURES(in_folder(state, "unsafe.h5"), figures, .kind = "availability"), 2,
-		"no outage lasted for a whole time window");
-	expect_figures(FIGURES(in_folder(state, "some.h5"), figures, .kind = "availability"), 0);
-	expect_text(caption_of(figures, "availability.gp"), "outages exclude unsafe runs");
+	expect_figures(FIGURES(in_folder(state, "unsafe.h5"), figures, .kind = "availability"), 0);
+	expect_text(file_text(figures, "availability.svg"), ">50†<");
 }
 
 /* Panels side by side stand below each other in one column: the page is half as wide. */

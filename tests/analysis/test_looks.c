@@ -69,7 +69,7 @@ TEST_WITH(test_two_runs_are_shown, folder_setup, folder_teardown)
 	expect_text(SCRIPT(.kind = "line", .x = "attacks.0.fraction"), "the single runs", NOT "filledcurves");
 	expect_text(file_text(figures, "f.dat"), "\n0.3 80\n", "\n0.3 81\n");
 	expect_text(SCRIPT(.kind = "accuracy"), "the single runs", "with labels");
-	expect_text(file_text(figures, "f.dat"), " 80.5 80 81 2\n");
+	expect_text(file_text(figures, "f.dat"), " 80.5 80 81 2 ");
 }
 
 TEST_WITH(test_fonts_and_heat, folder_setup, folder_teardown)
@@ -78,5 +78,5 @@ TEST_WITH(test_fonts_and_heat, folder_setup, folder_teardown)
 	sweep_write(in_folder(state, "r.h5"), &(struct sweep){0});
 	assert_false(figure_font_is_plain("a'b") || figure_font_is_plain("a,9") || figure_font_is_plain(""));
 	expect_text(SCRIPT(.kind = "heat", .font = "Some Serif"), "set colorbox", "set palette negative");
-	expect_text(file_text(figures, "f.svg"), "font-family=\"Some Serif,", ">81.5<", ">0.0<");
+	expect_text(file_text(figures, "f.svg"), "font-family=\"Some Serif,", ">81.5†<", ">0.0†<");
 }

@@ -335,7 +335,7 @@ static void answer_plot(const struct options *options, FILE *out)
 					fprintf(out, "%.*s\n", (int)strcspn(line, ","), line);
 				}
 			}
-			if (strstr(line, "using 1:2 with points") != NULL) {
+			if (strstr(line, " with points ls") != NULL) {
 				fprintf(out, "%s\n", line);
 			}
 		}
