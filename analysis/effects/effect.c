@@ -5,7 +5,7 @@
 #include "base/text_table.h"
 #include "base/text_wrap.h"
 
-#include "analysis/mean_share_interval.h"
+#include "analysis/pivot.h"
 #include "lab/run.h"
 #include "scenarios/bundles.h"
 #include "scenarios/scenario.h"
@@ -25,6 +25,7 @@ struct arm {
 	struct run_schemas schemas;
 	struct run_blocks blocks; /* of the current run */
 	struct run_summary summary;
+	struct block runs; /* the rows of all its runs */
 };
 
 struct changes {
@@ -39,8 +40,8 @@ struct effect {
 	const char *name;
 	struct arm arms[2]; /* with and without the attack or fault */
 	uint64_t point, n_pairs;
-	double *kpis[2]; /* pair * n_kpis + kpi */
-	FILE *items;     /* output for single items; NULL: not wanted */
+	struct pivot *pivots; /* of both arms, with one cell each */
+	FILE *items;          /* output for single items; NULL: not wanted */
 	struct changes changes;
 	FILE *out;
 	struct results_error *error;
@@ -145,7 +146,14 @@ static bool run_arm(struct arm *arm, uint64_t point, uint64_t replication, struc
 		.point = point,
 		.replication = replication,
 		.memory = {memory_of_machine(), 1}};
-	return run_one(&request, &arm->blocks, &arm->summary, error->text);
+	if (!run_one(&request, &arm->blocks, &arm->summary, error->text)) {
+		return false;
+	}
+	union cell *row = memory_zeroed(arm->schemas.tables[TABLE_RUNS].n_columns, sizeof(*row));
+	run_row(&request, &arm->summary, row);
+	block_append(&arm->runs, &arm->schemas.tables[TABLE_RUNS], row);
+	free(row);
+	return true;
 }
 
 static union cell decision(const struct arm *arm, size_t row, const char *column)
@@ -222,14 +230,12 @@ static void compare_items(struct effect *effect, uint64_t replication)
 
 static bool run_pairs(struct effect *effect)
 {
-	size_t n_kpis = effect->arms[0].schemas.kpis.n;
 	for (uint64_t r = 0; r < effect->n_pairs; r++) {
 		for (int i = 0; i < 2; i++) {
 			struct arm *arm = &effect->arms[i];
 			if (!run_arm(arm, effect->point, r, effect->error)) {
 				return false;
 			}
-			memcpy(effect->kpis[i] + r * n_kpis, arm->summary.kpis, n_kpis * sizeof(double));
 		}
 		compare_items(effect, r);
 		for (int i = 0; i < 2; i++) {
@@ -240,35 +246,31 @@ static bool run_pairs(struct effect *effect)
 	return true;
 }
 
-/* The mean difference of a KPI over the pairs in which both runs define it. */
-struct difference {
-	uint64_t n;
-	double with, without, mean, half; /* half-width of the 95 % t interval; NaN if n < 2 */
-	bool any;
-};
-
-static struct difference difference_of(const struct effect *effect, size_t kpi)
+/* Fills both pivots with a KPI. Does it differ in some pair? */
+static bool measure(const struct effect *effect, const struct kpi *kpi)
 {
-	size_t n_kpis = effect->arms[0].schemas.kpis.n;
-	struct difference it = {0};
-	double *differences = memory_zeroed(effect->n_pairs, sizeof(*differences));
+	bool differs = false;
+	if (!pivot_read(&effect->pivots[0], kpi->name) || !pivot_read(&effect->pivots[1], kpi->name)) {
+		return false;
+	}
 	for (uint64_t r = 0; r < effect->n_pairs; r++) {
-		double a = effect->kpis[0][r * n_kpis + kpi], b = effect->kpis[1][r * n_kpis + kpi];
-		it.any = it.any || (a != b && !(isnan(a) && isnan(b)));
-		if (!isnan(a) && !isnan(b)) {
-			it.with += a;
-			it.without += b;
-			differences[it.n++] = a - b;
+		const double a = effect->pivots[0].cells->replications[r].value,
+					 b = effect->pivots[1].cells->replications[r].value;
+		differs |= a != b && !(isnan(a) && isnan(b));
+	}
+	return differs;
+}
+
+/* Prints the caveats of both arms, after a subject such as a KPI. */
+static void print_caveats(const struct effect *effect, const char *subject, unsigned parts)
+{
+	for (int i = 0; i < 2; i++) {
+		char text[CAVEATS_BYTES] = "";
+		pivot_caveats(&effect->pivots[i], parts | CAVEATS_BRIEF, text, sizeof(text));
+		if (text[0] != '\0' && effect->pivots[i].counts.n_lacking[LACK_UNDEFINED] < effect->n_pairs) {
+			fprintf(effect->out, "%s %s %s: %s\n", subject, i == 0 ? "with" : "without", effect->name, text);
 		}
 	}
-	if (it.n > 0) {
-		it.with /= (double)it.n;
-		it.without /= (double)it.n;
-		it.mean = it.with - it.without;
-	}
-	it.half = mean_half_width(differences, it.n);
-	free(differences);
-	return it;
 }
 
 static void add_number(struct text_table *table, const char *format, double value)
@@ -288,8 +290,8 @@ static void print_names(const struct effect *effect, const char *before, bool sh
 	FILE *out = text_wrap_begin(&wrapping, effect->out);
 	size_t n = 0;
 	for (size_t i = 0; i < kpis->n; i++) {
-		struct difference it = difference_of(effect, i);
-		if ((kpis->kpis[i]->shown.heading != NULL) == shown && it.any == differ && (it.any || it.n > 0)) {
+		if ((kpis->kpis[i]->shown.heading != NULL) == shown && measure(effect, kpis->kpis[i]) == differ &&
+			(differ || effect->pivots[0].counts.n_valued > 0)) {
 			fprintf(out, "%s %s", n++ == 0 ? before : "", kpis->kpis[i]->name);
 		}
 	}
@@ -302,7 +304,7 @@ static void print_kpis(const struct effect *effect)
 	const struct kpi_list *kpis = &effect->arms[0].schemas.kpis;
 	size_t n_shown = 0, n_all = 0; /* that differ */
 	for (size_t i = 0; i < kpis->n; i++) {
-		bool differs = difference_of(effect, i).any;
+		bool differs = measure(effect, kpis->kpis[i]);
 		n_shown += differs && kpis->kpis[i]->shown.heading != NULL;
 		n_all += differs;
 	}
@@ -318,18 +320,23 @@ static void print_kpis(const struct effect *effect)
 	}
 	for (size_t i = 0; i < kpis->n; i++) {
 		const struct kpi *kpi = kpis->kpis[i];
-		struct difference it = difference_of(effect, i);
-		if (it.any && (kpi->shown.heading != NULL || n_shown == 0)) {
-			bool with = !isnan(effect->kpis[0][i]); /* where only one of them is defined */
+		if ((kpi->shown.heading != NULL || n_shown == 0) && measure(effect, kpi)) {
+			const struct pivot_cell *with = effect->pivots[0].cells, *without = effect->pivots[1].cells;
+			const struct interval difference = cell_difference(without, with);
 			text_table_cell(&table, kpi->name);
-			add_number(&table, "%.6g", it.n > 0 ? it.with : with ? effect->kpis[0][i] : NAN);
-			add_number(&table, "%.6g", it.n > 0 ? it.without : with ? NAN : effect->kpis[1][i]);
-			add_number(&table, "%+.6g", it.n > 0 ? it.mean : NAN);
-			add_number(&table, "%+.4g", it.mean - it.half);
-			add_number(&table, "%+.4g", it.mean + it.half);
+			add_number(&table, "%.6g", with->shown.mean);
+			add_number(&table, "%.6g", without->shown.mean);
+			add_number(&table, "%+.6g", difference.mean);
+			add_number(&table, "%+.4g", difference.low);
+			add_number(&table, "%+.4g", difference.high);
 		}
 	}
 	text_table_print(&table, text_screen_width(TEXT_WIDTH), effect->out);
+	for (size_t i = 0; i < kpis->n; i++) {
+		if ((kpis->kpis[i]->shown.heading != NULL || n_shown == 0) && measure(effect, kpis->kpis[i])) {
+			print_caveats(effect, kpis->kpis[i]->name, CAVEATS_OF_VALUES | CAVEATS_OF_SKEW);
+		}
+	}
 	print_names(effect, "identical in every pair:", true, false);
 	if (n_shown > 0) {
 		print_names(effect, "other KPIs that differ:", false, true);
@@ -353,7 +360,7 @@ static void print_items(const struct effect *effect)
 
 struct delayed {
 	uint32_t validator;
-	double mean, half; /* s; half: half-width of the 95 % t interval over pairs, NaN for a single pair */
+	double mean, low, high; /* s, over pairs */
 };
 
 static int compare_delayed(const void *a, const void *b)
@@ -366,19 +373,15 @@ static int compare_delayed(const void *a, const void *b)
 static struct delayed delayed_at(const struct effect *effect, uint32_t validator)
 {
 	const struct changes *changes = &effect->changes;
-	struct delayed it = {.validator = validator};
 	double *later = memory_zeroed(effect->n_pairs, sizeof(*later));
 	size_t n = 0;
 	for (uint64_t r = 0; r < effect->n_pairs; r++) {
 		later[n] = changes->later[r * changes->n_validators + validator];
-		if (!isnan(later[n])) {
-			it.mean += later[n++];
-		}
+		n += !isnan(later[n]);
 	}
-	it.mean = n == 0 ? 0 : it.mean / (double)n;
-	it.half = mean_half_width(later, n);
+	const struct interval shown = cell_of_values(NULL, later, n).shown;
 	free(later);
-	return it;
+	return (struct delayed){validator, n == 0 ? 0 : shown.mean, shown.low, shown.high};
 }
 
 /* Prints the validators whose items were delayed most. */
@@ -400,8 +403,8 @@ static void print_validators(const struct effect *effect)
 		snprintf(name, sizeof(name), "v%u", all[i].validator);
 		text_table_cell(&table, name);
 		add_number(&table, "%+.1f", 1e3 * all[i].mean);
-		add_number(&table, "%+.1f", 1e3 * (all[i].mean - all[i].half));
-		add_number(&table, "%+.1f", 1e3 * (all[i].mean + all[i].half));
+		add_number(&table, "%+.1f", 1e3 * all[i].low);
+		add_number(&table, "%+.1f", 1e3 * all[i].high);
 	}
 	if (table.n_cells > 0) {
 		fprintf(effect->out, "\nmean latency of the items submitted at each validator, in ms%s\n\n",
@@ -415,14 +418,16 @@ static bool answer(struct effect *effect, const char *scenario)
 {
 	const struct scenario_file *file = effect->arms[0].file;
 	const struct scenario *point = scenario_point(file, effect->point);
-	size_t n_kpis = effect->arms[0].schemas.kpis.n;
 	effect->n_pairs = (uint64_t)point->replications;
 	effect->changes = (struct changes){.n_validators = (uint32_t)point->n_validators,
 		.later = memory_zeroed(effect->n_pairs * (size_t)point->n_validators, sizeof(double))};
-	for (int i = 0; i < 2; i++) {
-		effect->kpis[i] = memory_zeroed(effect->n_pairs * n_kpis, sizeof(double));
-	}
 	bool good = run_pairs(effect);
+	struct frame *frames[2];
+	effect->pivots = memory_zeroed(2, sizeof(*effect->pivots));
+	for (int i = 0; i < 2; i++) {
+		frames[i] = frame_create(&effect->arms[i].schemas.tables[TABLE_RUNS], &effect->arms[i].runs, NULL);
+		pivot_open(&effect->pivots[i], &(struct pivot_request){frames[i]});
+	}
 	if (good) {
 		struct text_wrapping wrapping;
 		effect->out = text_wrap_begin(&wrapping, effect->out);
@@ -432,14 +437,18 @@ static bool answer(struct effect *effect, const char *scenario)
 			scenario, effect->point, effect->name,
 			entry(effect->arms[0].file, effect->point, effect->name)->plugin->name, effect->n_pairs,
 			effect->n_pairs == 1 ? "" : "s");
+		print_caveats(effect, "runs", CAVEATS_OF_RUNS);
 		print_kpis(effect);
 		print_items(effect);
 		print_validators(effect);
 		text_wrap_end(&wrapping, 0);
 	}
 	for (int i = 0; i < 2; i++) {
-		free(effect->kpis[i]);
+		pivot_close(&effect->pivots[i]);
+		frame_destroy(frames[i]);
+		block_finish(&effect->arms[i].runs);
 	}
+	free(effect->pivots);
 	free(effect->changes.later);
 	return good;
 }

@@ -139,7 +139,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	}
 	struct bars bars = {.largest = 0};
 	enum figure_outcome outcome = FIGURE_NOTHING;
-	if (influence_init(&bars.influence, job->frame, shown->values, error)) {
+	if (influence_init(&bars.influence, job->frame, job_sampled_kpi(job), error)) {
 		if (bars.influence.grouping.n_parts > PANELS_MAX) {
 			job_refuse(error, "the figure would have more than 12 panels: use fewer runs (--where KEY=VALUE)");
 		} else if (job_colour_parts(job, &bars.influence.grouping, shown->values, &bars.layout, error)) {

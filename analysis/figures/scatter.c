@@ -29,7 +29,7 @@ static void choose_keys(struct scatter *scatter, const struct figure_job *job)
 	const struct frame *frame = job->frame;
 	struct influence influence;
 	struct results_error ignored;
-	if (job->request->x == NULL && influence_init(&influence, frame, scatter->values, &ignored)) {
+	if (job->request->x == NULL && influence_init(&influence, frame, job_sampled_kpi(job), &ignored)) {
 		scatter->ranked = influence.grouping.n_parts == 1;
 		for (size_t i = 0; i < influence.n_keys && scatter->ranked; i++) {
 			scatter->keys[scatter->n_keys] = influence.keys[influence.of_part->order[i]];
@@ -65,7 +65,7 @@ static size_t set_y(const struct scatter *scatter, unsigned asked, struct panel 
 	double low = INFINITY, high = -INFINITY;
 	size_t n = 0;
 	for (size_t i = 0; i < scatter->grouping.n; i++) {
-		double y = influence_point_mean(&scatter->grouping, &scatter->grouping.groups[i], scatter->values);
+		double y = scatter->grouping.groups[i].cell->estimate.mean;
 		low = fmin(low, y * scatter->quantity.scale);
 		high = fmax(high, y * scatter->quantity.scale);
 		n += !isnan(y);
@@ -103,8 +103,8 @@ static void draw_points(const struct scatter *scatter, const struct factor *fact
 			comment, sizeof(comment), "%s, %s; %.90s", factor->label, scatter->quantity.name, colours->names[colour]);
 		size_t block = plot_block(plot, comment);
 		for (const struct group *point = grouping->groups + first; point < grouping->groups + first + n; point++) {
-			fprintf(plot->data, "%.10g %.10g\n", number_at(factor, factor->of_row[grouping->rows[point->first]]),
-				influence_point_mean(grouping, point, scatter->values) * scatter->quantity.scale);
+			fprintf(plot->data, "%.10g %.10g\n", number_at(factor, factor->of_row[point->cell->row]),
+				point->cell->estimate.mean * scatter->quantity.scale);
 		}
 		fprintf(plot->script, "%sdata index %zu using 1:2 with points ls %zu ps %g", first == 0 ? "plot " : ", \\\n\t",
 			block, plot_style(colours->styles[colour]), grouping->n > 100 ? .2 : .35);
@@ -119,7 +119,7 @@ static enum figure_outcome draw_panels(
 	size_t columns = n_panels > 6 && n_panels != 9 ? 4 : grid_columns(n_panels);
 	struct panel panel = {.y_label = scatter->quantity.axis};
 	size_t n_points = set_y(scatter, job->request->logarithmic, &panel);
-	char title[LABEL_MAX + 32], caption[800], verdicts[256];
+	char title[LABEL_MAX + 32], caption[800], verdicts[CAVEATS_BYTES] = "";
 	snprintf(title, sizeof(title), "%s at the sampled settings", scatter->quantity.name);
 	snprintf(caption, sizeof(caption), "Each marker is one of %zu points, with its mean over the replications.%s%s",
 		n_points, scatter->ranked ? " The keys are in the order of their estimated influence." : "",
@@ -130,7 +130,8 @@ static enum figure_outcome draw_panels(
 	}
 	frame_rounded_shares(job->frame, NULL, verdicts, sizeof(verdicts));
 	text_append(caption, sizeof(caption), "%s%s", verdicts[0] != '\0' ? " " : "", verdicts);
-	frame_verdicts(job->frame, NULL, verdicts, sizeof(verdicts));
+	pivot_caveats(
+		&scatter->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES | CAVEATS_BRIEF, verdicts, sizeof(verdicts));
 	text_append(caption, sizeof(caption), " %s", verdicts);
 	struct page page = {.title = title,
 		.caption = caption,
@@ -192,7 +193,9 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (scatter.n_keys == 0) {
 		job_refuse(error, "the key along x must be swept over at least two numbers");
 	} else {
-		grouping_init(&scatter.grouping, job->frame, scatter.keys[0], scatter.values, true);
+		grouping_init(&scatter.grouping,
+			&(struct pivot_request){job->frame, .options = INFLUENCE_OPTIONS, .kpi = job_sampled_kpi(job)},
+			scatter.keys[0], true);
 		if (job_colour_parts(job, &scatter.grouping, scatter.values, &scatter.layout, error)) {
 			outcome = draw_panels(&scatter, job, error);
 		}

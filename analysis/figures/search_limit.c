@@ -87,8 +87,8 @@ static void draw_setting(const struct limit_figure *figure, const struct group *
 	size_t block = plot_block(plot, comment);
 	fputs("NaN NaN NaN NaN\n", plot->data); /* gnuplot does not count empty blocks */
 	for (size_t i = 0; i < n; i++) {
-		for (size_t r = 0; r < groups[i].n; r++) {
-			size_t row = limits->grouping.rows[groups[i].first + r];
+		for (size_t r = 0; r < groups[i].cell->n_replications; r++) {
+			size_t row = groups[i].cell->replications[r].row;
 			if (!is_drawn(figure, row)) {
 				continue;
 			}
@@ -153,8 +153,8 @@ static void leave_out_collapses(struct limit_figure *figure)
 	for (size_t i = 0; i < grouping->n; i++) {
 		const struct group *group = &grouping->groups[i];
 		best = i > 0 && group[-1].part == group->part ? best : 0;
-		for (size_t r = 0; r < group->n; r++) {
-			size_t row = grouping->rows[group->first + r];
+		for (size_t r = 0; r < group->cell->n_replications; r++) {
+			size_t row = group->cell->replications[r].row;
 			if (limits->outcomes[row] == SEARCH_HOLDS) {
 				best = fmax(best, figure->x[row]);
 			} else if (figure->x[row] < COLLAPSED * best && is_drawn(figure, row)) {

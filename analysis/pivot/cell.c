@@ -2,6 +2,7 @@
 #include "cell.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "runs/labels.h"
 #include "statistics/estimates.h"
 
@@ -40,7 +41,7 @@ const struct never_reached *never_reached(const char *kpi)
 		{"detection_s", event, survival, "nobody lied"},
 		{"recovered_s", event, survival, "no fault stopped the service"},
 		{"recovery_s", event, survival, "no fault ended"},
-		{"first_violation_s", event, survival},
+		{"first_violation_s", event, survival, .is_harm = true},
 		{"alarm_delay_s", event, survival, "nothing changed"},
 	};
 	for (size_t i = 0; i < sizeof(kpis) / sizeof(kpis[0]); i++) {
@@ -142,6 +143,19 @@ bool cell_is_troubled(const struct pivot_cell *cell)
 {
 	const struct run_counts *counts = &cell->counts;
 	return counts->n_ended[VERDICT_UNSAFE] + counts->n_ended[VERDICT_STALLED] + counts->n_overloaded > 0;
+}
+
+int cell_order_cut_short(const struct pivot_cell *a, const struct pivot_cell *b)
+{
+	if (!a->cut_short || !b->cut_short) {
+		return a->cut_short - b->cut_short;
+	}
+	const struct run_counts *x = &a->counts, *y = &b->counts;
+	int order = ORDER(x->n_lacking[LACK_NEVER] * y->n_runs, y->n_lacking[LACK_NEVER] * x->n_runs);
+	if (order == 0) {
+		order = ORDER(x->n_ended[VERDICT_STALLED] * y->n_runs, y->n_ended[VERDICT_STALLED] * x->n_runs);
+	}
+	return order != 0 ? order : ORDER(a->unanswered, b->unanswered);
 }
 
 size_t cell_pairs(const struct pivot_cell *a, const struct pivot_cell *b, double *of_a, double *of_b, size_t *n_common)

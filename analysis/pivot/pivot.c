@@ -141,6 +141,21 @@ static void find_points(struct pivot *pivot)
 	}
 }
 
+static size_t number_cells(const struct pivot_request *request, size_t *of_row, size_t *first_row)
+{
+	const struct frame *frame = request->frame;
+	if ((request->options & PIVOT_EACH_POINT) == 0) {
+		return frame_number(frame, request->selected, request->keys, of_row, first_row);
+	}
+	assert(request->selected == NULL);
+	size_t n = 0;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		first_row[n] = row;
+		of_row[row] = frame->point[row] == row ? n++ : of_row[frame->point[row]];
+	}
+	return n;
+}
+
 bool pivot_open(struct pivot *pivot, const struct pivot_request *request)
 {
 	assert((request->apart & ~request->keys) == 0);
@@ -158,7 +173,7 @@ bool pivot_open(struct pivot *pivot, const struct pivot_request *request)
 		.counted = memory_zeroed(n_rows, sizeof(bool)),
 		.runs = runs};
 	size_t *first_row = memory_zeroed(n_rows, sizeof(*first_row));
-	pivot->n = frame_number(request->frame, request->selected, request->keys, pivot->of_row, first_row);
+	pivot->n = number_cells(request, pivot->of_row, first_row);
 	pivot->cells = memory_zeroed(pivot->n, sizeof(*pivot->cells));
 	for (size_t i = 0; i < pivot->n; i++) {
 		pivot->cells[i].row = first_row[i];
@@ -352,6 +367,8 @@ void pivot_measure(struct pivot *pivot, const struct column *column, const doubl
 			add_point(pivot, &runs->points[k], values, n_added);
 		}
 		cell->answered_only = cell->answered_only && is_of_answers(pivot_kpi(pivot));
+		cell->cut_short = cell->answered_only || cell->counts.n_lacking[LACK_HIDDEN] > 0 ||
+			(cell->counts.n_lacking[LACK_NEVER] > 0 && !never_reached(pivot_kpi(pivot))->is_harm);
 		combine(cell, n_added);
 		cell_estimate(cell, column);
 	}

@@ -3,7 +3,7 @@
 
 #include "runs/study_keys.h"
 
-#define NAMED_MAX 8 /* cells in a list */
+#define NAMED_MAX 12 /* cells in a list */
 #define NAMED_BRIEFLY 2
 #define LIST_BYTES 400 /* a longer list names fewer cells */
 #define OMISSIONS_MAX 24
@@ -19,17 +19,32 @@ struct caveats {
 /* Begins a sentence. */
 #define SAY(caveats, ...) (ADD(caveats, "%s", (caveats)->out[0] != '\0' ? " " : ""), ADD(caveats, __VA_ARGS__))
 
+/* Do all rows with this row's value of `a` have its value of `b`? */
+static bool implies(const struct frame *frame, const struct factor *a, const struct factor *b, size_t row)
+{
+	size_t i = 0;
+	while (i < frame->n_rows && (a->of_row[i] != a->of_row[row] || b->of_row[i] == b->of_row[row])) {
+		i++;
+	}
+	return i == frame->n_rows;
+}
+
 void pivot_name(const struct pivot *pivot, uint32_t keys, size_t row, char *out, size_t size)
 {
 	const struct frame *frame = pivot->request.frame;
+	const struct factor *first_zipped = NULL;
 	const char *comma = "";
 	for (size_t f = 0; f < frame->n_factors; f++) {
-		if ((keys >> f & 1) != 0 && frame->factors[f].n_levels > 1) {
-			char label[LABEL_MAX];
-			factor_level_label(label, &frame->factors[f], frame->factors[f].of_row[row]);
-			text_append(out, size, "%s%s", comma, label);
-			comma = ", ";
+		const struct factor *factor = &frame->factors[f];
+		if ((keys >> f & 1) == 0 || factor->n_levels < 2 ||
+			(factor->zipped && first_zipped != NULL && implies(frame, first_zipped, factor, row))) {
+			continue;
 		}
+		char label[LABEL_MAX];
+		factor_level_label(label, factor, factor->of_row[row]);
+		text_append(out, size, "%s%s", comma, label);
+		comma = ", ";
+		first_zipped = first_zipped == NULL && factor->zipped ? factor : first_zipped;
 	}
 }
 
@@ -125,8 +140,8 @@ static void say_verdicts(const struct caveats *caveats)
 		n_said += n;
 	}
 	ADD(caveats, "%s", n_said > 0 ? "." : "");
-	if (n_said > counts->n_ended[VERDICT_FAILED] && counts->n_runs > 1 && caveats->pivot->column != NULL &&
-		counts->n_lacking[LACK_UNSAFE] + counts->n_lacking[LACK_HIDDEN] == 0) {
+	if (n_said > counts->n_ended[VERDICT_FAILED] && counts->n_runs > 1 && !caveats->brief &&
+		caveats->pivot->column != NULL && counts->n_lacking[LACK_UNSAFE] + counts->n_lacking[LACK_HIDDEN] == 0) {
 		SAY(caveats, "Such runs count if they have a value.");
 	}
 }
@@ -145,7 +160,7 @@ static void say_unanswered(const struct caveats *caveats)
 	}
 	const bool is_largest = n > 1 || pivot->combined != 0;
 	SAY(caveats, "Unanswered at the end: %s%.3g %% of the items", is_largest ? "up to " : "", 100 * worst->unanswered);
-	if (pivot->n > 1) {
+	if (pivot->n > 1 && !frame_samples(pivot->request.frame)) {
 		ADD(caveats, " (");
 		add_name(caveats, worst);
 		ADD(caveats, ")");
@@ -248,33 +263,109 @@ static void say_answered_only(const struct caveats *caveats)
 	}
 }
 
-static void say_intervals(const struct caveats *caveats)
+static void say_spread(const struct caveats *caveats)
 {
 	const struct pivot *pivot = caveats->pivot;
-	size_t n_constant = 0, n_skewed = 0, n_uneven = 0;
+	size_t n_constant = 0, n_uneven = 0;
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
 		n_constant += cell->constant && !cell->identical && isnan(cell->shown.low);
-		n_skewed += cell->skewed;
 		n_uneven += cell->uneven;
 	}
 	const bool is_sheet = frame_is_sheet(pivot->request.frame);
 	if (n_constant > 0) {
-		SAY(caveats, "All %s have the same value", is_sheet ? "rows" : "replications");
+		SAY(caveats, "All %s are equal", is_sheet ? "rows" : "replications");
 		add_share_of_points(caveats, n_constant);
-		ADD(caveats, ", which is one observation without an interval.");
+		ADD(caveats, "%s.", caveats->brief ? "" : ", and are one observation without an interval");
 	}
 	if (n_uneven > 0) {
 		SAY(caveats, "Intervals use only the replications that all averaged settings have.");
 	}
-	if (n_skewed > 0) {
-		SAY(caveats, "The values are skewed");
-		if (caveats->brief) {
-			add_share_of_points(caveats, n_skewed);
-		} else {
+}
+
+static void say_skew(const struct caveats *caveats)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < caveats->pivot->n; i++) {
+		n += caveats->pivot->cells[i].skewed;
+	}
+	if (n > 0) {
+		SAY(caveats, "%s values are skewed", caveats->pivot->n > 1 ? "Some" : "The");
+		if (!caveats->brief) {
 			add_places(caveats, count_skewed, 0, false);
 		}
-		ADD(caveats, ", so intervals may be too narrow%s.", is_sheet ? "" : ": use longer runs");
+		ADD(caveats, ", so intervals may be too narrow%s.",
+			frame_is_sheet(caveats->pivot->request.frame) ? "" : ": use longer runs");
 	}
+}
+
+enum chance { CHANCE_TIMING, CHANCE_LIARS, CHANCE_ROWS, CHANCE_NOISE, CHANCES };
+
+static bool is_set(const char *setting)
+{
+	return setting[0] != '\0' && strcmp(setting, "none") != 0 && strcmp(setting, "0") != 0;
+}
+
+static bool has_attack_setting(const struct frame *frame, size_t row, size_t attack, const char *name)
+{
+	char key[SETTING_KEY_BYTES];
+	snprintf(key, sizeof(key), "attacks.%zu.%s", attack, name);
+	return is_set(frame_setting(frame, row, key));
+}
+
+/* Adds what the replications of a row's point draw anew, by its settings. Returns whether all read the same rows. */
+static bool find_chances(const struct frame *frame, size_t row, bool drawn[CHANCES])
+{
+	for (size_t i = 0; has_attack_setting(frame, row, i, "kind"); i++) {
+		drawn[CHANCE_LIARS] |= !has_attack_setting(frame, row, i, "nodes") &&
+			!has_attack_setting(frame, row, i, "nodes.0") &&
+			(has_attack_setting(frame, row, i, "count") || has_attack_setting(frame, row, i, "fraction"));
+	}
+	const bool has_table = !frame_has_fact(frame, row, "workload", "generates its data") &&
+		(is_set(frame_setting(frame, row, "workload.data")) || is_set(frame_setting(frame, row, "workload.data.kind")));
+	const bool draws_rows = frame_has_fact(frame, row, "workload", "draws rows") ||
+		frame_has_fact(frame, row, "workload", "offers gradients");
+	drawn[CHANCE_ROWS] |= has_table && draws_rows;
+	drawn[CHANCE_NOISE] |= frame_has_fact(frame, row, "workload", has_table ? "adds noise" : "offers predictions");
+	return has_table && !draws_rows;
+}
+
+/* Intervals and tests cover only what differs between replications. The latencies show whether the timing does. */
+static void say_chance(const struct caveats *caveats)
+{
+	static const char *const words[CHANCES] = {
+		"timing (delays or arrivals)", "choice of liars", "choice or order of rows", "noise"};
+	const struct frame *frame = caveats->pivot->request.frame;
+	if (frame->table != NULL || frame->file == NULL) {
+		return;
+	}
+	const bool has_settings = results_header(frame->file)->settings != NULL;
+	bool drawn[CHANCES] = {false}, is_random = false;
+	size_t n_same_rows = 0, n_drawn = 0;
+	struct pivot points;
+	pivot_open(
+		&points, &(struct pivot_request){frame, caveats->pivot->request.selected, ALL_KEYS, .kpi = "latency_mean_s"});
+	for (const struct pivot_cell *cell = points.cells; cell < points.cells + points.n; cell++) {
+		is_random |= cell->n_replications > 1 && !cell->identical;
+		drawn[CHANCE_TIMING] |= cell->estimate.n > 1 && !cell->constant;
+		n_same_rows += has_settings && find_chances(frame, cell->row, drawn);
+	}
+	for (size_t i = 0; i < CHANCES; i++) {
+		n_drawn += drawn[i];
+	}
+	if (is_random && n_drawn > 0) {
+		SAY(caveats, "The replications differ in their ");
+		for (size_t i = 0, n_said = 0; i < CHANCES; i++) {
+			if (drawn[i]) {
+				list_append(caveats->out, caveats->size, words[i], n_said++, n_drawn);
+			}
+		}
+		ADD(caveats, "%s.", has_settings ? "" : "; this older file does not say in what else");
+	}
+	if (n_same_rows > 0) {
+		SAY(caveats, "%s replications use the same rows of the table, so the result holds for these rows.",
+			n_same_rows < points.n ? "At some points, all" : "All");
+	}
+	pivot_close(&points);
 }
 
 void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t size)
@@ -293,7 +384,22 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 		say_lacks(&caveats);
 		say_omissions(&caveats);
 	}
-	if ((parts & CAVEATS_OF_INTERVALS) != 0) {
-		say_intervals(&caveats);
+	if ((parts & CAVEATS_OF_SKEW) != 0) {
+		say_skew(&caveats);
+	}
+	if ((parts & CAVEATS_OF_SPREAD) != 0) {
+		say_spread(&caveats);
+	}
+	if ((parts & CAVEATS_OF_CHANCE) != 0) {
+		say_chance(&caveats);
+	}
+}
+
+void pivot_print_caveats(const struct pivot *pivot, unsigned parts, FILE *out)
+{
+	char text[CAVEATS_BYTES] = "";
+	pivot_caveats(pivot, parts, text, sizeof(text));
+	if (text[0] != '\0') {
+		fprintf(out, "%s\n", text);
 	}
 }

@@ -6,7 +6,7 @@
 #include "base/text_wrap.h"
 
 #include "analysis/figures.h"
-#include "analysis/mean_share_interval.h"
+#include "analysis/pivot.h"
 #include "results/output.h"
 #include "scenarios/scenario.h"
 
@@ -28,6 +28,7 @@ struct worst {
 	size_t n_points, n_keys;
 	struct worst_case *cases;  /* by point and number of liars - 1 */
 	uint64_t n_before, n_runs; /* runs of finished searches, and of all */
+	char *caveats;             /* of the last lines that were run; CAVEATS_BYTES */
 	FILE *out;
 	struct results_error *error;
 };
@@ -37,9 +38,11 @@ struct line {
 	size_t point;
 	char *attacks;
 	struct {
-		double mean, half, harm, harm_half; /* harm: the difference from runs without lies, above 0 for worse */
-		unsigned n_incomplete;              /* runs with another verdict than `completed` */
-		bool is_unpaid; /* a profit that may never be paid, since more runs are incomplete than with honest work */
+		struct pivot_cell cell; /* without its arrays */
+		double harm,
+			least_harm; /* the difference from runs without lies, above 0 for worse; the lower end of its interval */
+		size_t n_incomplete; /* runs with another verdict than `completed` */
+		bool is_unpaid;      /* a profit that may never be paid, since more runs are incomplete than with honest work */
 	} found;
 };
 
@@ -188,37 +191,28 @@ static bool read_lines(const struct worst *worst, const char *path, struct line 
 		results_close(results);
 		return false;
 	}
-	size_t column = (size_t)schema_find(schema, worst->request->kpi->name);
-	double sign = worst->request->kpi->more_is_better ? -1 : 1;
-	size_t honest = 0;
-	for (size_t i = 0; i < n; i++) {
-		double values[REPLICATIONS], harms[REPLICATIONS], sum = 0, harm = 0;
-		size_t n_values = 0, n_harms = 0;
-		honest = i == 0 || lines[i].point != lines[honest].point ? i : honest;
-		for (size_t r = 0; r < REPLICATIONS; r++) {
-			union cell cells[2] = {block_get(runs, schema, i * REPLICATIONS + r, column),
-				block_get(runs, schema, honest * REPLICATIONS + r, column)};
-			lines[i].found.n_incomplete += verdict_of_row(runs, schema, i * REPLICATIONS + r) != VERDICT_COMPLETED;
-			bool whole = schema->columns[column].type == COLUMN_INT;
-			double here = whole ? (double)cells[0].integer : cells[0].real;
-			double there = whole ? (double)cells[1].integer : cells[1].real;
-			here = verdict_of_row(runs, schema, i * REPLICATIONS + r) == VERDICT_FAILED ? NAN : here;
-			if (!isnan(here)) {
-				sum += here;
-				values[n_values++] = here;
-			}
-			if (!isnan(here) && !isnan(there)) {
-				harm += sign * (here - there);
-				harms[n_harms++] = sign * (here - there);
-			}
-		}
-		lines[i].found.mean = n_values == 0 ? NAN : sum / (double)n_values;
-		lines[i].found.half = mean_half_width(values, n_values);
-		lines[i].found.harm = n_harms == 0 ? NAN : harm / (double)n_harms;
-		lines[i].found.harm_half = mean_half_width(harms, n_harms);
+	struct frame *frame = frame_create(schema, runs, NULL);
+	struct pivot pivot;
+	pivot_open(&pivot,
+		&(struct pivot_request){
+			frame, .keys = ALL_KEYS, .options = PIVOT_EACH_POINT, .kpi = worst->request->kpi->name});
+	assert(pivot.n == n);
+	for (size_t i = 0, honest = 0; i < n; i++) {
+		honest = lines[i].point != lines[honest].point ? i : honest;
+		const struct pivot_cell *cell = &pivot.cells[i], *without = &pivot.cells[honest];
+		const struct interval harm = worst->request->kpi->more_is_better ? cell_difference(cell, without)
+																		 : cell_difference(without, cell);
+		lines[i].found.cell = *cell;
+		lines[i].found.harm = harm.mean;
+		lines[i].found.least_harm = harm.n > 1 && isnan(harm.low) ? harm.mean : harm.low; /* equal in all pairs */
+		lines[i].found.n_incomplete = cell->counts.n_runs - cell->counts.n_ended[VERDICT_COMPLETED];
 		lines[i].found.is_unpaid = is_of_profit(worst) &&
 			lines[i].found.n_incomplete > lines[honest].found.n_incomplete;
 	}
+	worst->caveats[0] = '\0';
+	pivot_caveats(&pivot, CAVEATS_ALL | CAVEATS_BRIEF, worst->caveats, CAVEATS_BYTES);
+	pivot_close(&pivot);
+	frame_destroy(frame);
 	results_close(results);
 	return true;
 }
@@ -229,7 +223,8 @@ static int worst_first(const void *a, const void *b)
 	if (x->found.is_unpaid != y->found.is_unpaid) {
 		return x->found.is_unpaid ? 1 : -1;
 	}
-	return (x->found.harm < y->found.harm) - (x->found.harm > y->found.harm);
+	const int order = cell_order_cut_short(&y->found.cell, &x->found.cell);
+	return order != 0 ? order : ORDER(y->found.harm, x->found.harm);
 }
 
 /* Writes NAME.yaml with these attacks, runs it into NAME.h5, and reads its KPI. */
@@ -312,18 +307,16 @@ static void print_ranking(const struct worst *worst, const struct line *lines, s
 		} else {
 			add_attacks(&table, lines[i].attacks);
 		}
-		add_number(&table, lines[i].found.mean);
-		add_number(&table, lines[i].found.mean - lines[i].found.half);
-		add_number(&table, lines[i].found.mean + lines[i].found.half);
+		add_number(&table, lines[i].found.cell.shown.mean);
+		add_number(&table, lines[i].found.cell.shown.low);
+		add_number(&table, lines[i].found.cell.shown.high);
 		if (any_incomplete) {
-			add_number(&table, lines[i].found.n_incomplete);
+			add_number(&table, (double)lines[i].found.n_incomplete);
 		}
 	}
 	text_table_print(&table, text_screen_width(TEXT_WIDTH), worst->out);
-	if (any_incomplete) {
-		fprintf(worst->out,
-			"\n`not completed` counts runs that stalled, failed or were unsafe. There, `%s` may leave out the unanswered items.\n",
-			worst->request->kpi->name);
+	if (worst->caveats[0] != '\0') {
+		fprintf(worst->out, "\n%s\n", worst->caveats);
 	}
 }
 
@@ -344,12 +337,12 @@ static void print_endings(const struct worst *worst, const struct worst_case *fo
 static void print_deviation(const struct worst *worst, const struct line *honest, const struct line *end)
 {
 	const struct line *most = honest + 1;
-	if (!most->found.is_unpaid && most->found.harm - most->found.harm_half > 0) {
+	if (!most->found.is_unpaid && most->found.least_harm > 0) {
 		fprintf(worst->out, "the most profitable deviation found earns %.4g ether, and honest work %.4g: %s\n",
-			most->found.mean, honest->found.mean, most->attacks);
+			most->found.cell.shown.mean, honest->found.cell.shown.mean, most->attacks);
 	} else {
 		fprintf(worst->out, "no deviation was found that earns more than the %.4g ether of honest work.\n",
-			honest->found.mean);
+			honest->found.cell.shown.mean);
 	}
 	const struct line *unpaid = most;
 	while (unpaid < end && unpaid->point == honest->point && !unpaid->found.is_unpaid) {
@@ -376,12 +369,16 @@ static void print_answers(const struct worst *worst, const struct line *lines, s
 		}
 		if (is_of_profit(worst)) {
 			print_deviation(worst, honest, lines + n);
-		} else if (most->found.harm - most->found.harm_half > 0) {
+		} else if (cell_order_cut_short(&most->found.cell, &honest->found.cell) > 0) {
+			fprintf(worst->out,
+				"under the worst attack found, some answers or events never come, so `%s` understates the harm.\n",
+				worst->request->kpi->name);
+		} else if (most->found.least_harm > 0) {
 			fprintf(worst->out, "the worst attack found changes `%s` from %.4g to %.4g.\n", worst->request->kpi->name,
-				honest->found.mean, most->found.mean);
+				honest->found.cell.shown.mean, most->found.cell.shown.mean);
 		} else {
 			fprintf(worst->out, "no attack was found that makes `%s` worse than the %.4g of honest validators.\n",
-				worst->request->kpi->name, honest->found.mean);
+				worst->request->kpi->name, honest->found.cell.shown.mean);
 		}
 		print_endings(worst, case_of(worst, honest->point, worst->request->n_liars));
 	}
@@ -522,7 +519,8 @@ static bool draw_damage(const struct worst *worst)
 
 bool ranking_print(const struct ranking_request *request, FILE *out, struct results_error *error)
 {
-	struct worst worst = {.request = request, .out = out, .error = error};
+	char caveats[CAVEATS_BYTES];
+	struct worst worst = {.request = request, .caveats = caveats, .out = out, .error = error};
 	choose_points(&worst);
 	worst.cases = memory_zeroed(worst.n_points * request->n_liars, sizeof(*worst.cases));
 	bool found = search(&worst);

@@ -559,6 +559,25 @@ void frame_fill(struct frame *frame)
 	frame_read_outcomes(frame);
 }
 
+struct frame *frame_create(
+	const struct table_schema *schema, const struct block *runs, const struct point_settings *settings)
+{
+	struct frame *frame = memory_zeroed(1, sizeof(*frame));
+	*frame = (struct frame){.settings = settings, .schema = schema, .runs = runs, .n_rows = runs->n_rows};
+	frame->row_at = memory_zeroed(runs->n_rows, sizeof(*frame->row_at));
+	for (size_t row = 0; row < runs->n_rows; row++) {
+		frame->row_at[row] = row;
+	}
+	frame_fill(frame);
+	return frame;
+}
+
+void frame_destroy(struct frame *frame)
+{
+	frame_close(frame);
+	free(frame);
+}
+
 void frame_close(struct frame *frame)
 {
 	for (size_t i = 0; i < frame->n_factors; i++) {

@@ -6,6 +6,7 @@
 #define ANALYSIS_FRAME_H
 
 #include "analysis/compare.h"
+#include "analysis/pivot.h"
 #include "user_labels.h"
 #include "labels.h"
 #include "results/verdict.h"
@@ -135,6 +136,8 @@ bool frame_of_files(struct frame *frame, const char *const *paths, size_t n_path
 /* Writes a KPI's value in each row, or NaN. False: there is no such KPI. If the file has no `bytes_per_item`, this is
  * `bytes` / `items`. */
 bool frame_values(const struct frame *frame, const char *kpi, double *values);
+/* The highest value of a KPI; NaN if no run has one. */
+double frame_highest(const struct frame *frame, const char *kpi);
 /* How long each run was observed for the event at the end of a time (recovered_s, detection_s): from the start of that
  * time, such as a fault, until the run's end. NaN: it never started. False: the file has no simulated times. */
 bool frame_watched(const struct frame *frame, const char *kpi, double *watched);
@@ -147,8 +150,6 @@ bool frame_leave_out_overloaded(const struct frame *frame, const char *kpi, doub
 bool frame_windows_too_short(const struct frame *frame);
 /* The column of a verdict as a KPI, which is 1 for runs that ended so and 0 for others. NULL: not a verdict. */
 const struct column *frame_verdict(const char *kpi);
-/* The description of a KPI in the file. */
-const struct column *frame_column(const struct frame *frame, const char *kpi);
 /* Describes a column, by the name that the paper gives to the KPI. */
 struct quantity frame_quantity(const struct frame *frame, const struct column *column, double largest);
 /* Writes the names of at most `max` KPIs, and returns their number. */

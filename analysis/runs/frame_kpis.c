@@ -171,3 +171,14 @@ void frame_read_outcomes(struct frame *frame)
 		}
 	}
 }
+
+double frame_highest(const struct frame *frame, const char *kpi)
+{
+	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), highest = NAN;
+	bool known = frame_values(frame, kpi, values);
+	for (size_t row = 0; known && row < frame->n_rows; row++) {
+		highest = fmax(highest, values[row]);
+	}
+	free(values);
+	return highest;
+}

@@ -37,12 +37,6 @@ static int compare_rows(const void *a, const void *b, void *context)
 	return by_factors != 0 ? by_factors : (x > y) - (x < y);
 }
 
-static int compare_sizes(const void *a, const void *b)
-{
-	size_t x = *(const size_t *)a, y = *(const size_t *)b;
-	return (x > y) - (x < y);
-}
-
 size_t frame_number(const struct frame *frame, const bool *selected, uint32_t bits, size_t *of_row, size_t *first_row)
 {
 	size_t *sorted = memory_zeroed(frame->n_rows, sizeof(*sorted)), n_sorted = 0, n = 0;
@@ -103,111 +97,45 @@ static void name_levels(struct grouping *grouping, const size_t *first_row)
 	}
 }
 
-struct sorting {
-	const struct frame *frame;
-	const size_t *part, *level;
-};
-
-static int compare_cells(const void *a, const void *b, void *context)
+static int compare_places(const void *a, const void *b)
 {
-	const struct sorting *sorting = context;
-	size_t x = *(const size_t *)a, y = *(const size_t *)b;
-	if (sorting->part[x] != sorting->part[y]) {
-		return sorting->part[x] < sorting->part[y] ? -1 : 1;
-	}
-	if (sorting->level[x] != sorting->level[y]) {
-		return sorting->level[x] < sorting->level[y] ? -1 : 1;
-	}
-	int64_t i = sorting->frame->replication[x], k = sorting->frame->replication[y];
-	return i != k ? (i < k ? -1 : 1) : (x > y) - (x < y);
-}
-
-static void find_groups(struct grouping *grouping, const size_t *part, const size_t *level)
-{
-	const struct frame *frame = grouping->frame;
-	size_t *sorted = memory_zeroed(frame->n_rows, sizeof(*sorted)), n = 0;
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		sorted[row] = row;
-	}
-	struct sorting sorting = {frame, part, level};
-	sort_stable_with(sorted, frame->n_rows, sizeof(*sorted), compare_cells, &sorting);
-	grouping->groups = memory_zeroed(frame->n_rows, sizeof(*grouping->groups));
-	for (size_t i = 0; i < frame->n_rows; i++) {
-		size_t row = sorted[i];
-		struct group *last = grouping->n > 0 ? &grouping->groups[grouping->n - 1] : NULL;
-		if (last == NULL || last->part != part[row] || last->level != level[row]) {
-			last = &grouping->groups[grouping->n++];
-			*last = (struct group){.part = part[row], .level = level[row], .first = n};
-		} else if (frame->replication[row] == frame->replication[sorted[n - 1]]) {
-			grouping->n_duplicates++;
-			continue;
-		}
-		sorted[n++] = row;
-		last->n++;
-	}
-	grouping->rows = sorted;
-	for (size_t i = 0; i < grouping->n; i++) {
-		struct group *group = &grouping->groups[i];
-		size_t n_repeated = 0;
-		for (size_t r = 0; r < group->n; r++) {
-			n_repeated += frame->repeated[sorted[group->first + r]];
-		}
-		group->repeated = group->n > 1 && n_repeated + 1 >= group->n;
-	}
+	const struct group *x = a, *y = b;
+	return x->part != y->part ? ORDER(x->part, y->part) : ORDER(x->level, y->level);
 }
 
 /* Compares two groups by their values in each replication. */
-struct equality {
-	const struct grouping *grouping;
-	const double *values;
-};
-
-static int compare_groups(const void *a, const void *b, void *context)
+static int compare_values(const void *a, const void *b, void *context)
 {
-	const struct equality *equality = context;
-	const struct grouping *grouping = equality->grouping;
-	const struct group *x = &grouping->groups[*(const size_t *)a], *y = &grouping->groups[*(const size_t *)b];
-	if (x->n != y->n) {
-		return x->n < y->n ? -1 : 1;
+	const struct group *groups = context;
+	const struct pivot_cell *x = groups[*(const size_t *)a].cell, *y = groups[*(const size_t *)b].cell;
+	int order = ORDER(x->n_replications, y->n_replications);
+	for (size_t i = 0; order == 0 && i < x->n_replications; i++) {
+		const struct replicate *p = &x->replications[i], *q = &y->replications[i];
+		order = ORDER(p->replication, q->replication);
+		order = order != 0 ? order : memcmp(&p->value, &q->value, sizeof(double));
 	}
-	for (size_t i = 0; i < x->n; i++) {
-		size_t p = grouping->rows[x->first + i], q = grouping->rows[y->first + i];
-		int64_t s = grouping->frame->replication[p], t = grouping->frame->replication[q];
-		if (s != t) {
-			return s < t ? -1 : 1;
-		}
-		int digits = memcmp(&equality->values[p], &equality->values[q], sizeof(double));
-		if (digits != 0) {
-			return digits;
-		}
-	}
-	return 0;
+	return order;
 }
 
-static int compare_groups_in_order(const void *a, const void *b, void *context)
+void grouping_measure(struct grouping *grouping, const struct column *column, const double *values)
 {
-	int order = compare_groups(a, b, context);
-	return order != 0 ? order : compare_sizes(a, b);
-}
-
-static void find_same(struct grouping *grouping, const double *values)
-{
+	pivot_measure(&grouping->pivot, column, values);
 	size_t *sorted = memory_zeroed(grouping->n, sizeof(*sorted));
 	for (size_t i = 0; i < grouping->n; i++) {
 		sorted[i] = i;
 	}
-	struct equality equality = {grouping, values};
-	sort_stable_with(sorted, grouping->n, sizeof(*sorted), compare_groups_in_order, &equality);
+	sort_stable_with(sorted, grouping->n, sizeof(*sorted), compare_values, grouping->groups);
 	for (size_t i = 0, first = 0; i < grouping->n; i++) {
-		first = i > 0 && compare_groups(&sorted[i - 1], &sorted[i], &equality) == 0 ? first : sorted[i];
+		first = i > 0 && compare_values(&sorted[i - 1], &sorted[i], grouping->groups) == 0 ? first : sorted[i];
 		grouping->groups[sorted[i]].same = first;
 	}
 	free(sorted);
 }
 
-void grouping_init(
-	struct grouping *grouping, const struct frame *frame, size_t by, const double *values, bool with_units)
+void grouping_init(struct grouping *grouping, const struct pivot_request *request, size_t by, bool with_units)
 {
+	assert(request->selected == NULL);
+	const struct frame *frame = request->frame;
 	*grouping = (struct grouping){.frame = frame, .key_bits = UINT32_C(1) << by, .with_units = with_units};
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if (frame->factors[by].zipped && frame->factors[f].zipped) {
@@ -217,7 +145,7 @@ void grouping_init(
 	size_t *part = memory_zeroed(frame->n_rows, sizeof(*part));
 	size_t *level = memory_zeroed(frame->n_rows, sizeof(*level));
 	size_t *first_row = memory_zeroed(frame->n_rows, sizeof(*first_row));
-	if ((grouping->key_bits & (grouping->key_bits - 1)) == 0) {
+	if (frame->n_factors > 0 && (grouping->key_bits & (grouping->key_bits - 1)) == 0) {
 		/* One key: its levels, in their order. */
 		const struct factor *factor = &frame->factors[by];
 		grouping->n_levels = factor->n_levels;
@@ -231,8 +159,16 @@ void grouping_init(
 	name_levels(grouping, first_row);
 	grouping->part_row = first_row;
 	grouping->n_parts = frame_number(frame, NULL, ~grouping->key_bits, part, grouping->part_row);
-	find_groups(grouping, part, level);
-	find_same(grouping, values);
+	struct pivot_request of_points = *request;
+	of_points.keys = ALL_KEYS;
+	pivot_open(&grouping->pivot, &of_points);
+	grouping->n = grouping->pivot.n;
+	grouping->groups = memory_zeroed(grouping->n, sizeof(*grouping->groups));
+	for (size_t i = 0; i < grouping->n; i++) {
+		const struct pivot_cell *cell = &grouping->pivot.cells[i];
+		grouping->groups[i] = (struct group){part[cell->row], level[cell->row], cell};
+	}
+	sort_stable(grouping->groups, grouping->n, sizeof(*grouping->groups), compare_places);
 	free(part);
 	free(level);
 }
@@ -242,7 +178,7 @@ void grouping_name_after(struct grouping *grouping, size_t f)
 	const struct factor *factor = &grouping->frame->factors[f];
 	snprintf(grouping->key, sizeof(grouping->key), "%s", factor->key);
 	for (size_t i = 0; i < grouping->n; i++) {
-		size_t level = grouping->groups[i].level, own = factor->of_row[grouping->rows[grouping->groups[i].first]];
+		size_t level = grouping->groups[i].level, own = factor->of_row[grouping->groups[i].cell->row];
 		char buffer[LABEL_MAX];
 		free(grouping->levels[level]);
 		free(grouping->names[level]);
@@ -261,61 +197,8 @@ void grouping_finish(struct grouping *grouping)
 	free(grouping->names);
 	free(grouping->part_row);
 	free(grouping->groups);
-	free(grouping->rows);
+	pivot_close(&grouping->pivot);
 	*grouping = (struct grouping){0};
-}
-
-static int compare_replicated(const void *a, const void *b, void *context)
-{
-	const struct order *order = context;
-	size_t x = *(const size_t *)a, y = *(const size_t *)b;
-	int by_factors = compare_factors(order->frame, order->bits, x, y);
-	return by_factors != 0 ? by_factors : ORDER(order->frame->replication[x], order->frame->replication[y]);
-}
-
-void frame_average(const struct frame *frame, uint32_t bits, const double *values, double *means)
-{
-	struct order order = {frame, bits};
-	size_t *rows = memory_zeroed(frame->n_rows, sizeof(*rows));
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		rows[row] = row;
-	}
-	sort_stable_with(rows, frame->n_rows, sizeof(*rows), compare_replicated, &order);
-	for (size_t first = 0, end; first < frame->n_rows; first = end) {
-		double mean = 0, n = 0;
-		for (end = first; end < frame->n_rows && compare_replicated(&rows[first], &rows[end], &order) == 0; end++) {
-			if (!isnan(values[rows[end]])) {
-				mean += (values[rows[end]] - mean) / ++n;
-			}
-		}
-		for (size_t i = first; i < end; i++) {
-			means[rows[i]] = n > 0 ? mean : (double)NAN;
-		}
-	}
-	free(rows);
-}
-
-double frame_highest(const struct frame *frame, const char *kpi)
-{
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), highest = NAN;
-	bool known = frame_values(frame, kpi, values);
-	for (size_t row = 0; known && row < frame->n_rows; row++) {
-		highest = fmax(highest, values[row]);
-	}
-	free(values);
-	return highest;
-}
-
-size_t group_values(const struct grouping *grouping, const struct group *group, const double *values, double *out)
-{
-	size_t n = 0;
-	for (size_t i = 0; i < (group->repeated ? 1 : group->n); i++) {
-		double value = values[grouping->rows[group->first + i]];
-		if (!isnan(value)) {
-			out[n++] = value;
-		}
-	}
-	return n;
 }
 
 size_t grouping_part_size(const struct grouping *grouping, size_t first)
@@ -329,18 +212,7 @@ size_t grouping_part_size(const struct grouping *grouping, size_t first)
 
 const struct group *grouping_find(const struct grouping *grouping, size_t part, size_t level)
 {
-	size_t low = 0, high = grouping->n;
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-		const struct group *group = &grouping->groups[middle];
-		if (group->part < part || (group->part == part && group->level < level)) {
-			low = middle + 1;
-		} else {
-			high = middle;
-		}
-	}
-	bool found = low < grouping->n && grouping->groups[low].part == part && grouping->groups[low].level == level;
-	return found ? &grouping->groups[low] : NULL;
+	return bsearch(&(struct group){part, level}, grouping->groups, grouping->n, sizeof(struct group), compare_places);
 }
 
 const char *grouping_part_value(const struct grouping *grouping, size_t part, size_t f, char buffer[LABEL_MAX])
@@ -371,7 +243,7 @@ static bool has_value(const struct grouping *grouping, size_t level, const char 
 		if (grouping->groups[i].level != level) {
 			continue;
 		}
-		size_t row = grouping->rows[grouping->groups[i].first];
+		size_t row = grouping->groups[i].cell->row;
 		for (size_t f = 0; f < grouping->frame->n_factors; f++) {
 			const struct factor *factor = &grouping->frame->factors[f];
 			if ((grouping->key_bits >> f & 1) != 0 && factor_reads(factor, factor->of_row[row], name)) {

@@ -1,18 +1,17 @@
-/* The runs of a frame, grouped by the values of one swept key.
+/* The points of a sweep, arranged for comparisons along one swept key.
  *
- * Runs that are equal in all other keys form a part; within a part, the runs with the same value of the key form a
- * group. Keys that a scenario sweeps side by side (`zip`) count as one key. A group holds each replication once, even
- * if two spellings of one setting repeat it. */
+ * Each point is a group, and has its runs in a cell of a pivot. Groups that are equal in all other keys form a part. Keys
+ * that a scenario sweeps side by side (`zip`) count as one key. */
 #ifndef ANALYSIS_GROUPING_H
 #define ANALYSIS_GROUPING_H
 
+#include "analysis/pivot.h"
 #include "frame.h"
 
 struct group {
 	size_t part, level; /* level: of the key */
-	size_t first, n;    /* in grouping.rows: in ascending order of replication */
-	size_t same;        /* the first group with equal values, digit by digit, in all replications */
-	bool repeated;      /* all replications are equal, and count as one observation */
+	const struct pivot_cell *cell;
+	size_t same; /* the first group with equal values, digit by digit, in all replications */
 };
 
 struct grouping {
@@ -27,27 +26,18 @@ struct grouping {
 	size_t *part_row; /* a row of each part */
 	size_t n;
 	struct group *groups; /* by part, then by level */
-	size_t *rows;
-	size_t n_duplicates; /* excluded rows, which repeat a replication of their group */
+	struct pivot pivot;
 };
 
-/* Groups by factor `by` of the frame. `values`, one a row, decide which groups are the same. The frame must outlive the
- * grouping. O(rows log rows * keys). */
-void grouping_init(
-	struct grouping *grouping, const struct frame *frame, size_t by, const double *values, bool with_units);
+/* Groups by factor `by` of the request's frame, which must outlive the grouping. The request's `keys` are ignored. A frame
+ * without factors has one group. O(rows log rows * keys). */
+void grouping_init(struct grouping *grouping, const struct pivot_request *request, size_t by, bool with_units);
+/* Fills the cells like pivot_measure, and finds the groups that are the same. */
+void grouping_measure(struct grouping *grouping, const struct column *column, const double *values);
 /* Names the key and its levels after one of the keys that vary together. Two levels may then have the same name. */
 void grouping_name_after(struct grouping *grouping, size_t factor);
 void grouping_finish(struct grouping *grouping);
 
-/* Writes for each row the mean of the defined values of all rows that have its replication and its levels of the factors in
- * `bits`. O(rows log rows * keys). */
-void frame_average(const struct frame *frame, uint32_t bits, const double *values, double *means);
-/* The highest value of a KPI; NaN if no run has one. */
-double frame_highest(const struct frame *frame, const char *kpi);
-
-/* Writes the defined values of a group, or one value if all replications are equal, and returns their number. `out` has
- * space for group->n. */
-size_t group_values(const struct grouping *grouping, const struct group *group, const double *values, double *out);
 /* The number of groups from `first` to the end of its part. */
 size_t grouping_part_size(const struct grouping *grouping, size_t first);
 /* The group of a level in a part, or NULL. O(log groups). */

@@ -158,68 +158,20 @@ static int open_frame(struct frame *frame, const struct compare_request *request
 }
 
 /* Is the KPI a verdict, or a table's column of 0 and 1? */
-static bool is_binary(const struct kpi_data *data)
+static bool is_binary(const struct kpi_data *data, const double *values)
 {
 	if (data->request->sheet == NULL) {
 		return frame_verdict(data->kpi) != NULL;
 	}
 	size_t n = 0;
 	for (size_t row = 0; row < data->frame.n_rows; row++) {
-		double value = data->values[row];
+		double value = values[row];
 		if (!isnan(value) && value != 0 && value != 1) {
 			return false;
 		}
 		n += !isnan(value);
 	}
 	return n > 0;
-}
-
-/* Nothing is swept: the mean of all runs. */
-static void print_all_runs(const struct kpi_data *data, FILE *out)
-{
-	const struct column *column = frame_column(&data->frame, data->kpi);
-	double *values = data->scratch[0];
-	size_t n = 0;
-	for (size_t row = 0; row < data->frame.n_rows; row++) {
-		if (!isnan(data->values[row]) && !data->frame.repeated[row]) {
-			values[n++] = data->values[row];
-		}
-	}
-	const char *unit = column->sort == SORT_SHARE ? "" : column->unit;
-	struct grid table = {0}; /* for LaTeX */
-	print_kpi(out, data->kpi, unit);
-	fprintf(out, " over %zu run%s", n, n == 1 ? "" : "s");
-	if (n > 0) {
-		struct interval mean = column->sort == SORT_SHARE ? stats_share_interval(values, n, .95)
-														  : stats_t_interval(values, n);
-		grid_row(&table);
-		grid_text(&table, CELL_NAME, NAMED("KPI"), data->kpi);
-		grid_number(&table, CELL_COUNT, NAMED("n"), (double)n);
-		grid_interval(&table, "mean", &mean);
-		fprintf(out, ": mean %.6g", mean.mean);
-		if (mean.mean == 0 && strcmp(unit, "probability") == 0) {
-			fputs(": the event never happened, so the probability has no upper bound", out);
-		} else if (n > 1) {
-			stats_sort(values, n);
-			fprintf(out, " [%.6g, %.6g] (95 %%), sd %.4g, median %.6g", mean.low, mean.high, gsl_stats_sd(values, 1, n),
-				gsl_stats_quantile_from_sorted_data(values, 1, n, .5));
-		}
-	}
-	size_t n_without = 0;
-	for (size_t row = 0; row < data->frame.n_rows; row++) {
-		n_without += isnan(data->values[row]) && !data->frame.repeated[row];
-	}
-	if (n_without > 0 && column->sort == SORT_TIME) {
-		fprintf(out, "; undefined in %zu more", n_without);
-	}
-	char repetitions[120];
-	frame_repetitions(&data->frame, NULL, repetitions, sizeof(repetitions));
-	fprintf(out, "\n%s%sNothing is swept, so that there is nothing to compare.\n", repetitions,
-		repetitions[0] != '\0' ? " " : "");
-	if (data->request->latex != NULL) {
-		grid_print(&table, NULL, data->request->latex, out);
-	}
-	grid_finish(&table);
 }
 
 /* Sorts rows by all keys but the compared one, which is the first, then by pair. Rows of one pair are equal. */
@@ -314,18 +266,21 @@ static int average_rows(struct kpi_data *data, double *values, struct results_er
 }
 
 /* Groups the runs by factor `by`. */
-static void group_runs(struct kpi_data *data, size_t by)
+static void group_runs(struct kpi_data *data, size_t by, const double *values)
 {
-	const struct column *column = frame_column(&data->frame, data->kpi);
-	enum compare_format format = data->request->format;
-	data->binary = is_binary(data);
-	data->share = data->share || column->sort == SORT_SHARE || data->binary;
-	grouping_init(&data->grouping, &data->frame, by, data->values, format == COMPARE_TABLES || format == COMPARE_WORDS);
-	if (data->request->instead == INSTEAD_LINE || data->request->instead == INSTEAD_POWER) {
+	const struct compare_request *request = data->request;
+	data->column = *frame_column(&data->frame, data->kpi);
+	data->binary = is_binary(data, values);
+	data->share = data->share || data->column.sort == SORT_SHARE || data->binary;
+	data->column.sort = data->share ? SORT_SHARE : data->column.sort;
+	data->column.share_of = data->binary ? SHARE_OF_RUNS : NULL;
+	const struct pivot_request runs = {
+		&data->frame, .options = request->instead == INSTEAD_THEORY ? PIVOT_EACH_IDENTICAL | PIVOT_EACH_POINT : 0};
+	grouping_init(&data->grouping, &runs, by, request->format == COMPARE_TABLES || request->format == COMPARE_WORDS);
+	grouping_measure(&data->grouping, &data->column, values);
+	if (request->instead == INSTEAD_LINE || request->instead == INSTEAD_POWER) {
 		grouping_name_after(&data->grouping, by);
 	}
-	char unanswered[600];
-	data->answered_only = unanswered_words(data, unanswered, sizeof(unanswered));
 }
 
 /* A sample is ranked unless the request asks for comparisons. */
@@ -342,18 +297,13 @@ static bool ranks_keys(const struct compare_request *request, const struct frame
 }
 
 /* A `zip` whose keys cannot be ranked is compared instead, unless the request asks for the ranking. */
-static int print_ranking(struct kpi_data *data, double *values, FILE *out, struct results_error *error)
+static int print_ranking(const struct kpi_data *data, FILE *out, struct results_error *error)
 {
-	frame_leave_out_unsafe(&data->frame, data->kpi, values);
 	int status = influence_print(data, out, error);
 	if (status == DONE || data->request->instead == INSTEAD_INFLUENCE || frame_samples(&data->frame)) {
 		return status;
 	}
-	frame_values(&data->frame, data->kpi, values);
-	group_runs(data, 0);
-	status = print_grouped(data, out, error);
-	grouping_finish(&data->grouping);
-	return status;
+	return print_grouped(data, out, error);
 }
 
 /* Has each swept key only one value, and does the request name no group? */
@@ -388,8 +338,9 @@ static int print_request(const struct compare_request *request, FILE *out, struc
 		return status;
 	}
 	data.seed = frame->file != NULL ? results_header(frame->file)->seed : 0;
-	double *values = memory_zeroed(3 * frame->n_rows, sizeof(*values));
-	data.values = values;
+	double *values = memory_zeroed(4 * frame->n_rows, sizeof(*values));
+	double *watched = values + 3 * frame->n_rows;
+	data.watched = frame_watched(frame, request->kpi, watched) ? watched : NULL;
 	data.scratch[0] = values + frame->n_rows;
 	data.scratch[1] = values + 2 * frame->n_rows;
 	size_t by = 0;
@@ -407,20 +358,22 @@ static int print_request(const struct compare_request *request, FILE *out, struc
 		status = unknown(error, "KPI", request->kpi, names, n);
 	}
 	if (status == DONE && request->sheet != NULL && request->pair != NULL) {
-		data.share = is_binary(&data); /* and means of 0 and 1 are shares */
+		data.share = is_binary(&data, values); /* and means of 0 and 1 are shares */
 		status = average_rows(&data, values, error);
 	}
-	if (status == DONE && ranks) {
-		status = print_ranking(&data, values, out, error);
-	} else if (status == DONE && theory) {
-		theory_print(&data, out);
-	} else if (status == DONE && unswept && survival) {
-		status = survival_print_all(&data, out, error);
-	} else if (status == DONE && unswept) {
-		print_all_runs(&data, out);
-	} else if (status == DONE) {
-		group_runs(&data, by);
-		status = print_grouped(&data, out, error);
+	if (status == DONE) {
+		group_runs(&data, by, values);
+		if (ranks) {
+			status = print_ranking(&data, out, error);
+		} else if (theory) {
+			theory_print(&data, out);
+		} else if (!unswept) {
+			status = print_grouped(&data, out, error);
+		} else if (survival) {
+			status = survival_print(&data, out, error);
+		} else {
+			single_point_print(&data, out);
+		}
 		grouping_finish(&data.grouping);
 	}
 	free(values);

@@ -1,13 +1,11 @@
 #include "comparison_rows.h"
 
-#include "estimates.h"
 #include "json_writer.h"
 #include "tables.h"
 
 #include <math.h>
 
 #define AT(member) offsetof(struct comparison, member)
-#define RESAMPLED_MAX 10000 /* the mean of more values is normal, and resampling takes seconds */
 
 /* The tables in which a column is shown. */
 enum {
@@ -146,17 +144,13 @@ static struct cell_names in_full(const struct kpi_data *data, const char *headin
 }
 
 /* Quartiles with their intervals by order statistics. */
-static void quartile_cells(struct grid *rows, const struct kpi_data *data, const double *ascending, size_t n)
+static void quartile_cells(struct grid *rows, const struct kpi_data *data, const struct interval *quartiles)
 {
 	static const char *const names[][3] = {{"quarter", "quarter_low", "quarter_high"},
 		{"median", "median_low", "median_high"}, {"three_quarters", "three_quarters_low", "three_quarters_high"}};
 	static const char *const headings[3][3] = {[1] = {"median", "95 % from", "to"}};
 	for (size_t i = 0; i < 3; i++) {
-		struct interval quartile = {0};
-		if (n > 0 && (data->request->format == COMPARE_JSON || (i == 1 && data->request->full))) {
-			quartile = stats_quantile_interval(ascending, n, .25 * (double)(i + 1), .95);
-		}
-		const double numbers[] = {quartile.mean, quartile.low, quartile.high};
+		const double numbers[] = {quartiles[i].mean, quartiles[i].low, quartiles[i].high};
 		for (size_t k = 0; k < 3; k++) {
 			grid_number(rows, CELL_NUMBER, in_full(data, headings[i][k], names[i][k]), numbers[k]);
 		}
@@ -165,32 +159,28 @@ static void quartile_cells(struct grid *rows, const struct kpi_data *data, const
 
 void group_cells(struct grid *rows, const struct kpi_data *data, const struct group *group)
 {
-	double *values = data->scratch[0];
-	struct interval mean = kpi_interval(data, group, .95, values);
+	const struct interval mean = kpi_interval(data, group, .95);
+	const struct spread spread = kpi_spread(data, group->cell);
 	size_t n = mean.n;
-	bool json = data->request->format == COMPARE_JSON; /* only JSON has the numbers that take long */
+	bool json = data->request->format == COMPARE_JSON;
 	grid_number(rows, CELL_COUNT, NAMED(data->request->full ? "runs" : "n", "n"), (double)n);
 	rows->blank = n == 0 && !json;
 	grid_interval(rows, data->binary ? "share" : "mean", &mean);
 	rows->blank = n == 0;
 	if (data->binary) {
-		struct tally tally = tally_of(values, n);
-		struct interval exact = n == 0 ? mean : share_clopper_pearson(tally, .95);
-		grid_number(rows, CELL_COUNT, in_full(data, "of them", "count"), (double)tally.k);
-		grid_number(rows, CELL_NUMBER, in_full(data, "exact from", "clopper_pearson_low"), exact.low);
-		grid_number(rows, CELL_NUMBER, in_full(data, "to", "clopper_pearson_high"), exact.high);
+		grid_number(rows, CELL_COUNT, in_full(data, "of them", "count"), (double)spread.n_ones);
+		grid_number(rows, CELL_NUMBER, in_full(data, "exact from", "clopper_pearson_low"), spread.exact.low);
+		grid_number(rows, CELL_NUMBER, in_full(data, "to", "clopper_pearson_high"), spread.exact.high);
 		return;
 	}
-	if (json && n > 0 && n <= RESAMPLED_MAX) {
-		struct bootstrap bca = stats_bca(values, n, .95, data->seed);
-		grid_number(rows, CELL_NUMBER, NAMED(.json = "bca_low"), bca.interval.low);
-		grid_number(rows, CELL_NUMBER, NAMED(.json = "bca_high"), bca.interval.high);
+	if (spread.bca.n > 0) {
+		grid_number(rows, CELL_NUMBER, NAMED(.json = "bca_low"), spread.bca.low);
+		grid_number(rows, CELL_NUMBER, NAMED(.json = "bca_high"), spread.bca.high);
 	}
-	grid_number(rows, CELL_NUMBER, in_full(data, "sd", "sd"), n < 2 ? NAN : gsl_stats_sd(values, 1, n));
-	quartile_cells(rows, data, values, n);
+	grid_number(rows, CELL_NUMBER, in_full(data, "sd", "sd"), spread.sd);
+	quartile_cells(rows, data, spread.quartiles);
 	if (json && n > 0) {
-		struct test normal = group_shapiro_wilk(&(struct observations){values, n});
-		grid_test(rows, "shapiro_wilk", &normal);
+		grid_test(rows, "shapiro_wilk", &spread.normal);
 	}
 }
 

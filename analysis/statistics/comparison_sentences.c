@@ -12,13 +12,14 @@ static void print_probability(FILE *out, double p)
 }
 
 /* "validators = 7: mean latency". */
-static struct quantity print_kpi_name(const struct kpi_data *data, size_t part, double largest, FILE *out)
+static struct quantity print_kpi_name(
+	const struct kpi_data *data, const struct comparison *comparison, double largest, FILE *out)
 {
 	char name[2048];
-	grouping_part_name(&data->grouping, part, name, sizeof(name));
+	grouping_part_name(&data->grouping, comparison->a->part, name, sizeof(name));
 	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), largest);
 	fprintf(out, "%s%s%s%s", name, name[0] == '\0' ? "" : ": ", quantity.name,
-		data->answered_only ? " of the answered items" : "");
+		comparison->a->cell->answered_only || comparison->b->cell->answered_only ? " of the answered items" : "");
 	return quantity;
 }
 
@@ -63,7 +64,7 @@ static void print_finding(const struct comparisons *all, const struct comparison
 	const struct finding *finding, const char *n, const char *first, const char *second, FILE *out)
 {
 	const struct interval *difference = finding->difference;
-	struct quantity quantity = print_kpi_name(all->data, comparison->a->part, fabs(difference->mean), out);
+	struct quantity quantity = print_kpi_name(all->data, comparison, fabs(difference->mean), out);
 	bool supported = finding->p < .05 && excludes_0(difference), lower = difference->mean < 0;
 	const char *what = finding->median ? "median difference" : supported ? "" : "difference";
 	fprintf(out, " %s %s", is_plural(quantity.name) ? "were" : "was", supported ? "" : "not significantly ");
@@ -108,11 +109,11 @@ static void print_finding(const struct comparisons *all, const struct comparison
 }
 
 /* Equal replications are one observation: a difference, and no test. */
-static void print_repeated(
+static void print_constant(
 	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
 {
 	double by = comparison->difference.mean;
-	struct quantity quantity = print_kpi_name(data, comparison->a->part, fabs(by), out);
+	struct quantity quantity = print_kpi_name(data, comparison, fabs(by), out);
 	fprintf(out, " %s ", is_plural(quantity.name) ? "were" : "was");
 	if (by == 0) {
 		fprintf(out, "equal with %s and %s", second, first);
@@ -120,7 +121,9 @@ static void print_repeated(
 		fprintf(out, "%s with %s than with %s, by ", by < 0 ? "lower" : "higher", second, first);
 		print_difference(out, fabs(by), &quantity);
 	}
-	fputs(" (all replications are identical: n = 1, no test).\n", out);
+	const bool identical = comparison->a->cell->identical && comparison->b->cell->identical;
+	fprintf(out, " (%s: n = 1, no test).\n",
+		identical ? "all replications are identical" : "each has the same value in all replications");
 }
 
 /* Even if all pairs agree, Holm's correction leaves a p above .05. */
@@ -128,7 +131,7 @@ static void print_too_few(const struct comparisons *all, const struct comparison
 	const char *second, FILE *out)
 {
 	double by = all->data->binary ? comparison->difference.mean : comparison->shift.mean;
-	struct quantity quantity = print_kpi_name(all->data, comparison->a->part, fabs(by), out);
+	struct quantity quantity = print_kpi_name(all->data, comparison, fabs(by), out);
 	fprintf(out, " with %s and %s: %zu pairs are too few for a test", first, second, comparison->n);
 	if (all->n_tests > 1) {
 		fprintf(out, " among %zu comparisons", all->n_tests);
@@ -139,28 +142,41 @@ static void print_too_few(const struct comparisons *all, const struct comparison
 	fputs(").\n", out);
 }
 
-/* The runs without a value would have the largest ones: without them, a comparison can have the wrong sign. `ended` is NaN
- * for runs that failed. */
-static bool print_never_reached(const struct kpi_data *data, const struct comparison *comparison, const double *ended,
-	const char *first, const char *second, FILE *out)
+/* The runs without a value would have the largest ones: without them, a comparison can have the wrong sign. */
+static void print_never_reached(
+	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
 {
-	const struct never_reached *never = kpi_never(data);
-	const struct group *const groups[] = {comparison->a, comparison->b};
-	size_t n = 0;
-	for (size_t g = 0; g < 2 && never != NULL; g++) {
-		for (size_t i = 0; i < groups[g]->n; i++) {
-			size_t row = data->grouping.rows[groups[g]->first + i];
-			n += isnan(data->values[row]) && !isnan(ended[row]);
-		}
+	const struct never_reached *never = never_reached(data->kpi);
+	const struct run_counts *a = &comparison->a->cell->counts, *b = &comparison->b->cell->counts;
+	const enum lack lack = a->n_lacking[LACK_NEVER] + b->n_lacking[LACK_NEVER] > 0 ? LACK_NEVER : LACK_UNDEFINED;
+	print_kpi_name(data, comparison, 0, out);
+	fprintf(out,
+		" with %s and %s: not compared, because in %zu of %zu runs %s. These runs have no value, and the others alone "
+		"could mislead. %s uses all runs.\n",
+		first, second, a->n_lacking[lack] + b->n_lacking[lack], a->n_runs + b->n_runs,
+		lack == LACK_UNDEFINED && never->unstarted != NULL ? never->unstarted : never->why, never->instead);
+}
+
+/* A latency of the answered items is too low. It can only show that its setting is slower than one that answers all. */
+static bool flatters(const struct comparison *comparison)
+{
+	const bool a = comparison->a->cell->answered_only, b = comparison->b->cell->answered_only;
+	if (a == b) {
+		return a;
 	}
-	if (n > 0) {
-		print_kpi_name(data, comparison->a->part, 0, out);
-		fprintf(out,
-			" with %s and %s: not compared, because in %zu of %zu runs %s. These runs have no value, and the others alone "
-			"could mislead. %s uses all runs.\n",
-			first, second, n, groups[0]->n + groups[1]->n, never->why, never->instead);
-	}
-	return n > 0;
+	const double sign = b ? 1 : -1;
+	const bool is_slower = sign * comparison->difference.mean > 0 && !(sign * comparison->shift.mean <= 0);
+	return !is_slower || !(comparison->constant || fmax(comparison->holm_p, comparison->rank_holm_p) < .05);
+}
+
+static void print_unanswered(
+	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
+{
+	const char *which = comparison->a->cell->answered_only ? first : second;
+	const bool both = comparison->a->cell->answered_only && comparison->b->cell->answered_only;
+	print_kpi_name(data, comparison, 0, out);
+	fprintf(out, " with %s and %s: not compared, because runs with %s stalled or left many items unanswered.\n", first,
+		second, both ? "both" : which);
 }
 
 /* " (3 more without a value)", or "". */
@@ -178,7 +194,7 @@ static void print_pair(const struct comparisons *all, const struct comparison *c
 {
 	size_t n = comparison->n;
 	if (n < 2 || comparison->a->same == comparison->b->same) {
-		print_kpi_name(all->data, comparison->a->part, 0, out);
+		print_kpi_name(all->data, comparison, 0, out);
 		fprintf(out, " with %s and %s: %s.\n", first, second,
 			n < 2 ? "too few pairs to compare" : "equal to the last digit in all replications");
 		return;
@@ -208,7 +224,7 @@ static void print_independent(const struct comparisons *all, const struct compar
 {
 	const struct group *groups = all->data->grouping.groups;
 	if (isnan(comparison->holm_p)) {
-		print_kpi_name(all->data, comparison->a->part, 0, out);
+		print_kpi_name(all->data, comparison, 0, out);
 		fprintf(out, " with %s and %s: too few values for a t-test, or all are equal.\n", first, second);
 		return;
 	}
@@ -234,18 +250,17 @@ void comparisons_print_sentences(const struct comparisons *all, FILE *out)
 	if (all->n == 0) {
 		fprintf(out, "Nothing to compare: no two groups differ only in `%s`.\n", all->data->grouping.key);
 	}
-	double *ended = all->data->scratch[0];
-	frame_values(&all->data->frame, "completed", ended);
 	for (size_t i = 0; i < all->n; i++) {
 		const struct comparison *comparison = &all->list[i];
 		char first[LEVEL_WORDS_MAX], second[LEVEL_WORDS_MAX];
 		grouping_level_words(&all->data->grouping, comparison->a->level, first);
 		grouping_level_words(&all->data->grouping, comparison->b->level, second);
-		if (print_never_reached(all->data, comparison, ended, first, second, out)) {
-			continue;
-		}
-		if (comparison->n == 1 && comparison->a->repeated && comparison->b->repeated) {
-			print_repeated(all->data, comparison, first, second, out);
+		if (group_has_survivors(all->data, comparison->a) || group_has_survivors(all->data, comparison->b)) {
+			print_never_reached(all->data, comparison, first, second, out);
+		} else if (flatters(comparison)) {
+			print_unanswered(all->data, comparison, first, second, out);
+		} else if (comparison->n > 0 && comparison->constant) {
+			print_constant(all->data, comparison, first, second, out);
 		} else {
 			(comparison->paired == 1 ? print_pair : print_independent)(all, comparison, first, second, out);
 		}
@@ -253,5 +268,5 @@ void comparisons_print_sentences(const struct comparisons *all, FILE *out)
 	char rounded[400];
 	frame_rounded_shares(&all->data->frame, NULL, rounded, sizeof(rounded));
 	fprintf(out, rounded[0] == '\0' ? "%s" : "%s\n", rounded);
-	print_incomplete(all->data, out);
+	print_run_notes(all->data, out);
 }

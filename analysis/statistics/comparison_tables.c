@@ -265,26 +265,11 @@ static void print_column_notes(const struct stats_table *table)
 	}
 }
 
-static bool is_repeated(const struct comparison *comparison)
-{
-	return comparison->a->repeated && comparison->b->repeated;
-}
-
-/* If nothing is random, there is no test. */
-static bool any_tested(const struct comparisons *all)
-{
-	size_t i = 0;
-	while (i < all->n && is_repeated(&all->list[i])) {
-		i++;
-	}
-	return i < all->n;
-}
-
 static void print_least_p(const struct comparisons *all, FILE *out)
 {
 	size_t most = 0;
 	for (size_t i = 0; i < all->n; i++) {
-		most = all->list[i].n > most && all->list[i].paired == 1 && !is_repeated(&all->list[i]) ? all->list[i].n : most;
+		most = all->list[i].n > most && all->list[i].paired == 1 && !all->list[i].constant ? all->list[i].n : most;
 	}
 	const size_t needed = comparisons_pairs_needed(all);
 	if (most == 1) {
@@ -376,8 +361,12 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 			"print all.\n",
 			grouping->n_levels, grouping->n_levels * (grouping->n_levels - 1) / 2);
 	}
-	listed = listed && (comparisons->n == 0 || any_tested(comparisons));
-	if (listed || comparisons->n == 0) {
+	bool has_interval = false;
+	for (size_t i = 0; i < grouping->n; i++) {
+		has_interval |= !isnan(grouping->groups[i].cell->shown.low);
+	}
+	listed = listed && (comparisons->n == 0 || comparisons->n_constant < comparisons->n);
+	if (has_interval) {
 		print_interval_note(data, comparisons->paired && comparisons->n > 0, out);
 	}
 	if (listed) {
@@ -386,5 +375,38 @@ void comparisons_print_tables(const struct comparisons *comparisons, bool listed
 	if (listed && comparisons->paired) {
 		print_test_notes(comparisons, out);
 	}
+	if (comparisons->n_constant > 0) {
+		fprintf(out, "%zu comparison%s no test, because each of the two groups has only one value.\n",
+			comparisons->n_constant, comparisons->n_constant == 1 ? " has" : "s have");
+	}
 	print_run_notes(data, out);
+}
+
+void single_point_print(const struct kpi_data *data, FILE *out)
+{
+	const struct group *group = data->grouping.groups;
+	const struct interval mean = data->grouping.n > 0 ? kpi_interval(data, group, .95) : NO_ESTIMATE;
+	print_kpi(out, data->kpi, data->share ? "" : data->column.unit);
+	fprintf(out, " over %zu run%s", mean.n, mean.n == 1 ? "" : "s");
+	if (mean.n > 0) {
+		const struct spread spread = kpi_spread(data, group->cell);
+		fprintf(out, ": mean %.6g", mean.mean);
+		if (group->cell->unbounded) {
+			fputs(": the event never happened, so the probability has no upper bound", out);
+		} else if (mean.n > 1 && !isnan(mean.low)) {
+			fprintf(out, " [%.6g, %.6g] (95 %%), sd %.4g, median %.6g", mean.low, mean.high, spread.sd,
+				spread.quartiles[1].mean);
+		}
+	}
+	fputc('\n', out);
+	pivot_print_caveats(&data->grouping.pivot, CAVEATS_ALL, out);
+	fputs("Nothing is swept, so that there is nothing to compare.\n", out);
+	if (data->request->latex != NULL && mean.n > 0) {
+		struct grid table = {0};
+		grid_row(&table);
+		grid_text(&table, CELL_NAME, NAMED("KPI"), data->kpi);
+		grid_number(&table, CELL_COUNT, NAMED("n"), (double)mean.n);
+		grid_interval(&table, "mean", &mean);
+		grid_print(&table, NULL, data->request->latex, out);
+	}
 }

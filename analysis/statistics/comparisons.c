@@ -3,7 +3,6 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "estimates.h"
-#include "table_parts.h"
 #include "tests.h"
 
 #include <math.h>
@@ -11,32 +10,23 @@
 #include <string.h>
 
 /* If all replications of both groups are equal, they are one pair: a difference without a test. */
-static void compare_repeated(struct comparison *comparison, const struct kpi_data *data)
+static void compare_identical(struct comparison *comparison)
 {
-	double a = data->values[data->grouping.rows[comparison->a->first]];
-	double b = data->values[data->grouping.rows[comparison->b->first]];
+	const double a = comparison->a->cell->estimate.mean, b = comparison->b->cell->estimate.mean;
 	comparison->n = !isnan(a) && !isnan(b);
 	comparison->n_undefined = 1 - comparison->n;
 	comparison->difference = (struct interval){comparison->n, b - a, NAN, NAN};
 }
 
-/* Writes the values of replications that both groups have to data->scratch, and returns their number. */
-static size_t read_pairs(const struct kpi_data *data, const struct group *a, const struct group *b, size_t *n_undefined)
+/* Copies of one number are one observation. Shares of runs are trials, unless nothing is random. */
+static bool is_constant(const struct kpi_data *data, const struct group *group)
 {
-	size_t n = 0, i = 0, k = 0;
-	while (i < a->n && k < b->n) {
-		size_t x = data->grouping.rows[a->first + i], y = data->grouping.rows[b->first + k];
-		int64_t s = data->frame.replication[x], t = data->frame.replication[y];
-		i += s <= t;
-		k += t <= s;
-		if (s == t && (isnan(data->values[x]) || isnan(data->values[y]))) {
-			++*n_undefined;
-		} else if (s == t) {
-			data->scratch[0][n] = data->values[x];
-			data->scratch[1][n++] = data->values[y];
-		}
-	}
-	return n;
+	return group->cell->identical || (group->cell->constant && !data->binary);
+}
+
+static size_t count_observed(const struct pivot_cell *cell)
+{
+	return cell->identical ? 1 : cell->n_replications;
 }
 
 static void compare_binary_pairs(struct comparison *comparison, const double *a, const double *b, size_t n)
@@ -75,7 +65,8 @@ static void compare_shares(struct interval *difference, const double *a, const d
 static void compare_pairs(struct comparison *comparison, const struct kpi_data *data)
 {
 	double *a = data->scratch[0], *b = data->scratch[1];
-	size_t n = comparison->n = read_pairs(data, comparison->a, comparison->b, &comparison->n_undefined);
+	size_t n = comparison->n = cell_pairs(comparison->a->cell, comparison->b->cell, a, b, &comparison->n_undefined);
+	comparison->n_undefined -= n;
 	if (n == 0) {
 		return;
 	}
@@ -107,8 +98,7 @@ static void compare_independent(struct comparison *comparison, const struct comp
 	const struct observations *a = &all->observations[comparison->a - groups];
 	const struct observations *b = &all->observations[comparison->b - groups];
 	comparison->n = a->n + b->n;
-	comparison->n_undefined = (comparison->a->repeated ? 1 : comparison->a->n) +
-		(comparison->b->repeated ? 1 : comparison->b->n) - comparison->n;
+	comparison->n_undefined = count_observed(comparison->a->cell) + count_observed(comparison->b->cell) - comparison->n;
 	if (all->data->binary) {
 		struct tally of_a = tally_of(a->values, a->n), of_b = tally_of(b->values, b->n);
 		comparison->difference = share_difference(of_a, of_b, .95);
@@ -132,15 +122,9 @@ static void compare_independent(struct comparison *comparison, const struct comp
 /* Do both groups have all replications of the smaller one? */
 static bool share_replications(const struct kpi_data *data, const struct group *a, const struct group *b)
 {
-	size_t n = 0, i = 0, k = 0;
-	while (i < a->n && k < b->n) {
-		int64_t s = data->frame.replication[data->grouping.rows[a->first + i]];
-		int64_t t = data->frame.replication[data->grouping.rows[b->first + k]];
-		i += s <= t;
-		k += t <= s;
-		n += s == t;
-	}
-	return n == (a->n < b->n ? a->n : b->n);
+	size_t n;
+	cell_pairs(a->cell, b->cell, data->scratch[0], data->scratch[1], &n);
+	return n == a->cell->n_replications || n == b->cell->n_replications;
 }
 
 static void compare(struct comparisons *all, const struct group *a, const struct group *b)
@@ -151,10 +135,10 @@ static void compare(struct comparisons *all, const struct group *a, const struct
 		return;
 	}
 	const struct interval none = {0, NAN, NAN, NAN};
-	struct comparison comparison = {
-		a, b, 0, 0, none, none, NO_TEST, NO_TEST, NAN, NAN, NAN, NAN, NAN, NAN, {none, NAN}, SIZE_MAX, paired};
-	if (a->repeated && b->repeated) {
-		compare_repeated(&comparison, all->data);
+	struct comparison comparison = {a, b, 0, 0, none, none, NO_TEST, NO_TEST, NAN, NAN, NAN, NAN, NAN, NAN, {none, NAN},
+		SIZE_MAX, paired, is_constant(all->data, a) && is_constant(all->data, b)};
+	if (a->cell->identical && b->cell->identical) {
+		compare_identical(&comparison);
 	} else if (paired) {
 		compare_pairs(&comparison, all->data);
 	} else {
@@ -191,7 +175,7 @@ static void find_repeated(struct comparisons *all)
 		struct comparison *comparison = &all->list[sorted[i].place];
 		if (comparison->n == 0) {
 			all->n_undefined++;
-		} else if (all->data->binary) {
+		} else if (all->data->binary || comparison->constant) {
 			continue;
 		} else if (sorted[i].low == sorted[i].high) {
 			comparison->same = sorted[i].place;
@@ -213,14 +197,15 @@ static void adjust(struct comparisons *all)
 		bool ranks = all->paired || all->data->binary;
 		of_ranks[i] = comparison->same != SIZE_MAX ? NAN : comparison->rank_test.p;
 		p[i] = comparison->same != SIZE_MAX || ranks ? of_ranks[i] : comparison->t_test.p;
-		all->n_tests += !all->paired || !isnan(p[i]);
+		all->n_tests += (!all->paired && !comparison->constant) || !isnan(p[i]);
+		all->n_constant += comparison->constant && comparison->n > 0;
 	}
 	holm_adjust(p, all->n);
 	holm_adjust(of_ranks, all->n);
 	for (size_t i = 0; i < all->n; i++) {
 		struct comparison *comparison = &all->list[i];
 		bool equal = comparison->a->same == comparison->b->same;
-		if (comparison->a->repeated && comparison->b->repeated) {
+		if (comparison->constant) {
 			continue; /* no test */
 		}
 		comparison->holm_p = comparison->same == SIZE_MAX ? p[i] : equal ? 1 : p[comparison->same];
@@ -236,31 +221,27 @@ static struct overall compare_all_pairs(const struct kpi_data *data, const struc
 	struct group *groups = memory_zeroed(n_of_part, sizeof(*groups));
 	size_t n = 0, n_repeated = 0;
 	for (size_t g = 0; g < n_of_part; g++) {
-		n_repeated += of_part[g].repeated;
+		n_repeated += of_part[g].cell->identical;
 	}
 	bool repeated = n_repeated == n_of_part;
 	for (size_t g = 0; g < n_of_part; g++) {
-		if (repeated || n_repeated < 2 || !of_part[g].repeated) {
+		if (repeated || n_repeated < 2 || !of_part[g].cell->identical) {
 			groups[n++] = of_part[g];
 		}
 	}
 	struct overall overall = {.n_groups = n, .n_identical = n_of_part - n};
-	double *values = memory_zeroed(groups[0].n * n, sizeof(*values));
+	double *values = memory_zeroed(groups[0].cell->n_replications * n, sizeof(*values));
 	size_t *next = memory_zeroed(n, sizeof(*next));
-	const int64_t *replication = data->frame.replication;
-	for (size_t i = 0; i < (repeated ? 1 : groups[0].n); i++) {
-		int64_t wanted = replication[data->grouping.rows[groups[0].first + i]];
+	for (size_t i = 0; i < (repeated ? 1 : groups[0].cell->n_replications); i++) {
+		const int64_t wanted = groups[0].cell->replications[i].replication;
 		bool complete = true;
 		for (size_t g = 0; g < n && complete; g++) {
-			const size_t *rows = &data->grouping.rows[groups[g].first];
-			while (next[g] < groups[g].n && replication[rows[next[g]]] < wanted) {
+			const struct replicate *own = groups[g].cell->replications;
+			while (next[g] + 1 < groups[g].cell->n_replications && own[next[g]].replication < wanted) {
 				next[g]++;
 			}
-			complete = next[g] < groups[g].n && replication[rows[next[g]]] == wanted &&
-				!isnan(data->values[rows[next[g]]]);
-			if (complete) {
-				values[overall.n * n + g] = data->values[rows[next[g]]];
-			}
+			complete = own[next[g]].replication == wanted && !isnan(own[next[g]].value);
+			values[overall.n * n + g] = own[next[g]].value;
 		}
 		overall.n += complete;
 	}
@@ -343,49 +324,77 @@ static void read_observations(struct comparisons *all)
 	const struct grouping *grouping = &all->data->grouping;
 	all->observations = memory_zeroed(grouping->n, sizeof(*all->observations));
 	all->normal_p = memory_zeroed(grouping->n, sizeof(*all->normal_p));
-	all->values = memory_zeroed(all->data->frame.n_rows, sizeof(*all->values));
-	double *next = all->values;
 	for (size_t i = 0; i < grouping->n; i++) {
-		size_t n = group_values(grouping, &grouping->groups[i], all->data->values, next);
-		all->observations[i] = (struct observations){next, n};
+		const struct pivot_cell *cell = grouping->groups[i].cell;
+		all->observations[i] = (struct observations){cell->values, cell->estimate.n};
 		all->normal_p[i] = all->data->binary ? NAN : group_shapiro_wilk(&all->observations[i]).p;
-		next += n;
 	}
 }
 
-/* A run that never reached the event would have the largest value. Tests of the other runs alone could mislead, so that
- * groups with such runs have none. */
-static void drop_tests_of_survivors(struct comparisons *all)
+bool group_has_survivors(const struct kpi_data *data, const struct group *group)
 {
-	const struct kpi_data *data = all->data;
-	const struct grouping *grouping = &data->grouping;
-	double *ended = data->scratch[0]; /* NaN: the run failed */
-	bool *misses = memory_zeroed(grouping->n, sizeof(*misses));
-	frame_values(&data->frame, "completed", ended);
-	for (size_t g = 0; g < grouping->n && kpi_never(data) != NULL; g++) {
-		const struct group *group = &grouping->groups[g];
-		for (size_t i = 0; i < group->n; i++) {
-			size_t row = grouping->rows[group->first + i];
-			misses[g] |= isnan(data->values[row]) && !isnan(ended[row]);
+	const size_t *n_lacking = group->cell->counts.n_lacking;
+	return data->request->sheet == NULL && never_reached(data->kpi) != NULL &&
+		n_lacking[LACK_NEVER] + n_lacking[LACK_UNDEFINED] > 0;
+}
+
+/* Empties a test. With `keeps_df`, JSON still has the members for its degrees of freedom. */
+static void drop_test(struct test *test, bool keeps_df)
+{
+	*test = keeps_df ? (struct test){NAN, test->df, test->df_error, NAN} : NO_TEST;
+}
+
+static void drop_comparison(const struct kpi_data *data, struct comparison *comparison)
+{
+	const bool has_survivors = group_has_survivors(data, comparison->a) || group_has_survivors(data, comparison->b);
+	if (!has_survivors && !comparison->constant) {
+		return;
+	}
+	drop_test(&comparison->t_test, !has_survivors);
+	drop_test(&comparison->rank_test, !has_survivors);
+	comparison->normal_p = comparison->effect = comparison->rank_effect = comparison->cohen_d = NAN;
+	comparison->tukey.p = comparison->tukey.difference.low = comparison->tukey.difference.high = NAN;
+	comparison->shift.low = comparison->shift.high = NAN;
+	/* The difference between shares of 0 or 1 keeps the interval that follows from theirs. */
+	if (has_survivors || isnan(comparison->a->cell->shown.high) || isnan(comparison->b->cell->shown.high) ||
+		comparison->difference.low == comparison->difference.high) {
+		comparison->difference.low = comparison->difference.high = NAN;
+	}
+}
+
+/* Groups with survivors have no tests, and neither have constant groups among themselves. */
+static void drop_tests(struct comparisons *all)
+{
+	const struct grouping *grouping = &all->data->grouping;
+	bool any_varies = false;
+	for (size_t first = 0, n; first < grouping->n; first += n) {
+		bool has_survivors = false, varies = false;
+		n = grouping_part_size(grouping, first);
+		for (const struct group *group = grouping->groups + first; group < grouping->groups + first + n; group++) {
+			has_survivors |= group_has_survivors(all->data, group);
+			varies |= group->cell->estimate.n > 0 && !is_constant(all->data, group);
 		}
-		if (misses[g]) {
-			struct overall *overall = &all->overall[group->part];
-			overall->paired = repeated_compare(NULL, 0, 0);
-			overall->anova = overall->welch_anova = overall->brown_forsythe = overall->kruskal_wallis = NO_TEST;
-			all->second_key = NULL;
+		struct overall *overall = &all->overall[grouping->groups[first].part];
+		struct repeated *pairs = &overall->paired;
+		struct test *const tests[] = {&pairs->anova, &pairs->friedman, &overall->anova, &overall->welch_anova,
+			&overall->brown_forsythe, &overall->kruskal_wallis};
+		if (has_survivors || !varies) {
+			pairs->epsilon = pairs->corrected_p = pairs->normal_p = pairs->partial_eta_squared = NAN;
+			for (size_t i = 0; i < sizeof(tests) / sizeof(tests[0]); i++) {
+				drop_test(tests[i], !has_survivors);
+			}
 		}
+		all->second_key = has_survivors ? NULL : all->second_key;
+		any_varies |= varies;
+	}
+	if (!any_varies) {
+		drop_test(&all->two_way.rows, true);
+		drop_test(&all->two_way.columns, true);
+		drop_test(&all->two_way.interaction, true);
 	}
 	for (size_t i = 0; i < all->n; i++) {
-		struct comparison *comparison = &all->list[i];
-		if (misses[comparison->a - grouping->groups] || misses[comparison->b - grouping->groups]) {
-			comparison->t_test = comparison->rank_test = NO_TEST;
-			comparison->normal_p = comparison->effect = comparison->rank_effect = comparison->cohen_d = NAN;
-			comparison->tukey.p = comparison->tukey.difference.low = comparison->tukey.difference.high = NAN;
-			comparison->difference.low = comparison->difference.high = NAN;
-			comparison->shift.low = comparison->shift.high = NAN;
-		}
+		drop_comparison(all->data, &all->list[i]);
 	}
-	free(misses);
 }
 
 void comparisons_init(struct comparisons *all, const struct kpi_data *data, size_t reference, bool listed)
@@ -425,7 +434,7 @@ void comparisons_init(struct comparisons *all, const struct kpi_data *data, size
 	} else {
 		find_repeated(all);
 	}
-	drop_tests_of_survivors(all);
+	drop_tests(all);
 	adjust(all);
 }
 
@@ -435,7 +444,6 @@ void comparisons_finish(struct comparisons *all)
 	free(all->overall);
 	free(all->observations);
 	free(all->normal_p);
-	free(all->values);
 	*all = (struct comparisons){0};
 }
 

@@ -25,6 +25,7 @@ struct comparison {
 	struct tukey_pair tukey;    /* of independent groups, adjusted for all pairs of the part */
 	size_t same;                /* an identical comparison; SIZE_MAX: none */
 	double paired;              /* 1; 0: the groups are independent */
+	bool constant;              /* each group has one value in all replications, so there is no test */
 };
 
 /* The tests whether any of a part's groups differ. */
@@ -44,12 +45,12 @@ struct comparisons {
 	size_t reference;        /* the level that others are compared with; SIZE_MAX: each with each other */
 	struct comparison *list; /* by part */
 	size_t n, capacity;
-	size_t n_tests;                          /* in Holm's correction */
-	size_t n_repeated, n_equal, n_undefined; /* comparisons that it leaves out */
-	struct overall *overall;                 /* of each part */
+	size_t n_tests;                                      /* in Holm's correction */
+	size_t n_repeated, n_equal, n_undefined, n_constant; /* comparisons that it leaves out */
+	struct overall *overall;                             /* of each part */
 	/* Of independent groups, by their place in data->grouping.groups: */
 	struct observations *observations;
-	double *values, *normal_p;
+	double *normal_p;
 	/* The ANOVA of two keys, if each pair of their values has runs. Its rows are the compared key. */
 	struct two_way two_way;
 	const char *second_key; /* NULL: no such ANOVA */
@@ -59,6 +60,9 @@ struct comparisons {
 /* `listed` false: there are too many groups for a list of their differences. */
 void comparisons_init(struct comparisons *comparisons, const struct kpi_data *data, size_t reference, bool listed);
 void comparisons_finish(struct comparisons *comparisons);
+
+/* Does the group lack values of a time that some runs never reach? Tests of the other runs alone could mislead. */
+bool group_has_survivors(const struct kpi_data *data, const struct group *group);
 
 /* An earlier part with identical groups, or SIZE_MAX. O(groups). */
 size_t comparisons_same_part(const struct comparisons *comparisons, size_t part);

@@ -17,6 +17,8 @@
 /* The means of a part by the key's numbers, and the line through at least three of them. */
 struct line {
 	size_t part, n;
+	size_t n_cut_short; /* values of the key at which answers or events never came */
+	double unanswered;  /* the largest share of items at one of them */
 	bool logarithmic;
 	struct fit fit;
 };
@@ -110,7 +112,15 @@ static void print_words(const struct kpi_data *data, const struct line *line, st
 	char written[VALUE_MAX], per[LABEL_MAX], by[32], low[32], high[32];
 	snprintf(per, sizeof(per), "per %s ", value_written(written, 1, factor->unit) ? factor->unit : "unit");
 	const char *verb = !line->logarithmic ? "changed by" : fit->slope.mean > 0 ? "grew as" : "fell as";
-	fputs(test.p < .05 ? verb : "did not change significantly: by", out);
+	if (isnan(fit->r_squared) && line->n_cut_short == 0) {
+		fprintf(out, "had the same mean at all %zu values of %s.\n", line->n, data->grouping.key);
+		return;
+	}
+	if (test.p < .05 && line->n_cut_short == 0) {
+		fputs(verb, out);
+	} else {
+		fprintf(out, "has an uncertain %s:", line->logarithmic ? "exponent" : "slope");
+	}
 	char corrected[100] = "", p[24];
 	if (test.n_tests > 1) {
 		snprintf(corrected, sizeof(corrected), "; %s after Holm's correction for %zu lines", p_words(test.p, p),
@@ -123,10 +133,18 @@ static void print_words(const struct kpi_data *data, const struct line *line, st
 		fputc(' ', out);
 		print_difference(out, fit->slope.mean, &quantity);
 	}
-	fprintf(out, " (95 %% CI %s to %s) %sof %s (least squares through %s%zu means%s%s).\n",
+	fprintf(out, " (95 %% CI %s to %s) %sof %s (least squares through %s%zu means%s%s).",
 		digits_words(fit->slope.low * scale, low), digits_words(fit->slope.high * scale, high),
 		line->logarithmic ? "" : per, data->grouping.key, line->logarithmic ? "the logarithms of " : "", line->n,
 		corrected, fits_badly(fit) ? "; the residuals show that this line does not fit well" : "");
+	if (line->n_cut_short > 0) {
+		fprintf(out, " At %zu of the values, the mean lacks answers or events that never came", line->n_cut_short);
+		if (line->unanswered > 0) {
+			fprintf(out, ": up to %.3g %% of the items were unanswered", 100 * line->unanswered);
+		}
+		fputc('.', out);
+	}
+	fputc('\n', out);
 }
 
 static bool begins_with_number(const char *text)
@@ -153,7 +171,7 @@ static bool read_numbers(const struct kpi_data *data, bool logarithmic, double *
 		return false;
 	}
 	for (size_t i = 0; i < grouping->n && logarithmic; i++) {
-		double mean = kpi_interval(data, &grouping->groups[i], .95, data->scratch[0]).mean;
+		double mean = grouping->groups[i].cell->estimate.mean;
 		if (mean <= 0) {
 			snprintf(error->text, sizeof(error->text),
 				"%.100s is %g at %.100s = %.100s, but a logarithm needs a value above 0", data->kpi, mean,
@@ -171,7 +189,9 @@ static struct line fit_part(const struct kpi_data *data, const double *numbers, 
 	struct line line = {.part = grouping->groups[*at].part, .logarithmic = logarithmic};
 	double *x = memory_zeroed(2 * grouping->n_levels, sizeof(*x)), *y = x + grouping->n_levels;
 	for (; *at < grouping->n && grouping->groups[*at].part == line.part; ++*at) {
-		struct interval mean = kpi_interval(data, &grouping->groups[*at], .95, data->scratch[0]);
+		struct interval mean = grouping->groups[*at].cell->estimate;
+		line.n_cut_short += grouping->groups[*at].cell->cut_short;
+		line.unanswered = fmax(line.unanswered, grouping->groups[*at].cell->unanswered);
 		if (mean.n > 0) {
 			x[line.n] = numbers[grouping->groups[*at].level];
 			y[line.n++] = mean.mean;
@@ -270,6 +290,7 @@ int fit_print(const struct kpi_data *data, bool logarithmic, FILE *out, struct r
 	}
 	if (format != COMPARE_JSON) {
 		print_partners(data, out);
+		print_run_notes(data, out);
 	}
 	free(numbers);
 	return 0;

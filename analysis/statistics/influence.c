@@ -1,26 +1,15 @@
 #include "influence.h"
 
 #include "base/memory.h"
+#include "limit_frame.h"
 #include "runs/study_keys.h"
+#include "study_sentences.h"
 
 #include <math.h>
 #include <stdlib.h>
 
 #define UNEXPLAINED_MAX .2
 #define CORRELATION_MAX .3
-
-double influence_point_mean(const struct grouping *grouping, const struct group *point, const double *values)
-{
-	double sum = 0, n = 0;
-	for (size_t i = 0; i < point->n; i++) {
-		double value = values[grouping->rows[point->first + i]];
-		if (isfinite(value)) {
-			sum += value;
-			n++;
-		}
-	}
-	return n > 0 ? sum / n : (double)NAN;
-}
 
 static void sort_keys(struct ranking *ranking, size_t n_keys)
 {
@@ -34,7 +23,7 @@ static void sort_keys(struct ranking *ranking, size_t n_keys)
 	}
 }
 
-static void rank_part(const struct influence *influence, const struct group *points, size_t n, const double *values)
+static void rank_part(const struct influence *influence, const struct group *points, size_t n)
 {
 	const struct grouping *grouping = &influence->grouping;
 	struct ranking *ranking = &influence->of_part[points->part];
@@ -42,8 +31,8 @@ static void rank_part(const struct influence *influence, const struct group *poi
 	size_t *rows = memory_zeroed((influence->n_keys + 1) * n, sizeof(*rows)), *levels = rows + n, kept = 0;
 	bool varies = false;
 	for (size_t i = 0; i < n; i++) {
-		means[kept] = influence_point_mean(grouping, &points[i], values);
-		rows[kept] = grouping->rows[points[i].first];
+		means[kept] = isfinite(points[i].cell->estimate.mean) ? points[i].cell->estimate.mean : (double)NAN;
+		rows[kept] = points[i].cell->row;
 		varies = varies || fabs(means[kept] - means[0]) > 1e-12 * fabs(means[0]);
 		kept += !isnan(means[kept]);
 	}
@@ -64,7 +53,7 @@ static void rank_part(const struct influence *influence, const struct group *poi
 }
 
 bool influence_init(
-	struct influence *influence, const struct frame *frame, const double *values, struct results_error *error)
+	struct influence *influence, const struct frame *frame, const char *kpi, struct results_error *error)
 {
 	*influence = (struct influence){.n_keys = 0};
 	uint32_t zipped = frame_zipped_keys(frame);
@@ -79,12 +68,13 @@ bool influence_init(
 		return false;
 	}
 	struct grouping *grouping = &influence->grouping;
-	grouping_init(grouping, frame, influence->keys[0], values, true);
+	grouping_init(
+		grouping, &(struct pivot_request){frame, .options = INFLUENCE_OPTIONS, .kpi = kpi}, influence->keys[0], true);
 	influence->of_part = memory_zeroed(grouping->n_parts, sizeof(*influence->of_part));
 	bool any = false;
 	for (size_t i = 0, n; i < grouping->n; i += n) {
 		n = grouping_part_size(grouping, i);
-		rank_part(influence, &grouping->groups[i], n, values);
+		rank_part(influence, &grouping->groups[i], n);
 		any = any || influence->of_part[grouping->groups[i].part].refused == NULL;
 	}
 	if (!any) {
@@ -145,4 +135,19 @@ void influence_doubts(const struct influence *influence, char *out, size_t size)
 			100 * unexplained);
 	}
 	add_correlation(influence, out, size);
+}
+
+const char *influence_default_kpi(const struct frame *frame)
+{
+	if (schema_find(frame->schema, LIMIT_KPI) >= 0) {
+		return LIMIT_KPI;
+	}
+	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), low = INFINITY, high = -INFINITY;
+	frame_values(frame, "corruption_rate", values);
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		low = fmin(low, values[row]);
+		high = fmax(high, values[row]);
+	}
+	free(values);
+	return low < high ? "corruption_rate" : "latency_mean_s";
 }

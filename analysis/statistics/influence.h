@@ -19,13 +19,14 @@ struct influence {
 	struct ranking *of_part;
 };
 
-/* `values`: by row. False, with `error`: no part has a ranking. */
+/* The rule of a ranking, and of the figures of its points. */
+#define INFLUENCE_OPTIONS (PIVOT_WITHOUT_UNSAFE | PIVOT_PLAIN_SUM)
+
+/* False, with `error`: no part has a ranking. */
 bool influence_init(
-	struct influence *influence, const struct frame *frame, const double *values, struct results_error *error);
+	struct influence *influence, const struct frame *frame, const char *kpi, struct results_error *error);
 void influence_finish(struct influence *influence);
 
-/* The mean of a point's finite values; NaN: it has none. */
-double influence_point_mean(const struct grouping *grouping, const struct group *point, const double *values);
 /* Appends sentences about what makes the rankings less reliable, each after a blank. */
 void influence_doubts(const struct influence *influence, char *out, size_t size);
 

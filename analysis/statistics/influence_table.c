@@ -1,7 +1,6 @@
 /* The table that ranks sampled keys by their influence on a KPI. */
 #include "tables.h"
 
-#include "base/memory.h"
 #include "influence.h"
 #include "json_writer.h"
 #include "limit_frame.h"
@@ -63,12 +62,7 @@ static void print_for_people(const struct kpi_data *data, const struct influence
 		"\nSobol indices of a fitted polynomial, for the sampled ranges. total: alone and together with another key. "
 		"trend: of the KPI as the key grows. Intervals: bootstrap, plus the unexplained share at the upper end.%s\n",
 		doubts);
-	frame_verdicts(&data->frame, NULL, doubts, sizeof(doubts));
-	fprintf(out, doubts[0] == '\0' ? "%s" : "%s\n", doubts);
-	size_t *one_group = memory_zeroed(data->frame.n_rows, sizeof(*one_group));
-	frame_unanswered(&data->frame, NULL, one_group, (char *const[]){name}, 1, doubts, sizeof(doubts));
-	fprintf(out, doubts[0] == '\0' ? "%s" : "%s Latencies exclude them.\n", doubts);
-	free(one_group);
+	pivot_print_caveats(&influence->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, out);
 }
 
 static void add_all_keys(const struct influence *influence, struct grid *rows)
@@ -84,7 +78,7 @@ static void add_all_keys(const struct influence *influence, struct grid *rows)
 static int print_ranking(const struct kpi_data *data, struct json *within, FILE *out, struct results_error *error)
 {
 	struct influence influence;
-	if (!influence_init(&influence, &data->frame, data->values, error)) {
+	if (!influence_init(&influence, &data->frame, data->kpi, error)) {
 		return WRONG_REQUEST;
 	}
 	enum compare_format format = data->request->format;
@@ -123,11 +117,7 @@ int limit_influence_print(const struct frame *runs, const struct compare_request
 	if (!limit_frame_open(&data.frame, runs, request->where, request->n_where, error)) {
 		return WRONG_REQUEST;
 	}
-	double *values = memory_zeroed(data.frame.n_rows, sizeof(*values));
-	frame_values(&data.frame, LIMIT_KPI, values);
-	data.values = values;
 	int status = print_ranking(&data, within, out, error);
-	free(values);
 	limit_frame_close(&data.frame);
 	return status;
 }

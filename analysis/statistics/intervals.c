@@ -1,6 +1,5 @@
 #include "estimates.h"
 
-#include "analysis/mean_share_interval.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 
@@ -56,18 +55,6 @@ struct interval stats_share_around(double mean, const double *values, size_t n, 
 		interval.high = 1 / (1 + exp(-half - logit));
 	}
 	return interval;
-}
-
-double mean_half_width(const double *values, size_t n)
-{
-	return n < 2 ? (double)NAN : half_width(values, n, .95);
-}
-
-void share_interval(const double *shares, size_t n, double ends[2])
-{
-	struct interval interval = stats_share_interval(shares, n, .95);
-	ends[0] = interval.low;
-	ends[1] = interval.high;
 }
 
 /* The least k with P(Binomial(n, p) <= k) >= share. */

@@ -1,33 +1,46 @@
 #include "kpi_interval.h"
 
-#include "estimates.h"
+#define RESAMPLED_MAX 10000 /* the mean of more values is normal, and resampling takes seconds */
 
-#include <math.h>
-#include <string.h>
-
-struct interval kpi_interval(const struct kpi_data *data, const struct group *group, double level, double *values)
+static const double *ascending(const struct kpi_data *data, const struct pivot_cell *cell)
 {
-	size_t n = group_values(&data->grouping, group, data->values, values);
-	if (n == 0) {
-		return (struct interval){0, NAN, NAN, NAN};
+	memcpy(data->scratch[0], cell->values, cell->estimate.n * sizeof(double));
+	stats_sort(data->scratch[0], cell->estimate.n);
+	return data->scratch[0];
+}
+
+struct interval kpi_interval(const struct kpi_data *data, const struct group *group, double level)
+{
+	const struct pivot_cell *cell = group->cell;
+	if (data->request->format != COMPARE_JSON && isnan(cell->shown.low)) {
+		return cell->shown;
 	}
-	struct interval interval = data->binary ? share_wilson(tally_of(values, n), level)
-		: data->share                       ? stats_share_interval(values, n, level)
-											: stats_t_interval_at(values, n, level);
-	stats_sort(values, n);
-	if (group->repeated) {
-		return (struct interval){n, interval.mean, NAN, NAN};
-	}
-	if (data->binary) {
-		return interval;
-	}
-	if (values[n - 1] == 0 && strcmp(frame_column(&data->frame, data->kpi)->unit, "probability") == 0) {
-		return (struct interval){n, 0, 0, NAN}; /* an event that no run has seen has no upper bound */
-	}
-	if (data->request->bootstrap) {
-		struct interval bca = stats_bca(values, n, level, data->seed).interval;
+	struct interval interval = cell_interval(cell, level);
+	if (data->request->bootstrap && !data->binary && !isnan(interval.high)) {
+		const struct interval bca = stats_bca(ascending(data, cell), interval.n, level, data->seed).interval;
 		interval.low = bca.low;
 		interval.high = bca.high;
 	}
 	return interval;
+}
+
+struct spread kpi_spread(const struct kpi_data *data, const struct pivot_cell *cell)
+{
+	const bool json = data->request->format == COMPARE_JSON;
+	const size_t n = cell->estimate.n;
+	const double *values = ascending(data, cell);
+	struct spread spread = {.sd = n < 2 ? (double)NAN : gsl_stats_sd(values, 1, n), .n_ones = tally_of(values, n).k};
+	for (size_t i = 0; i < 3 && n > 0; i++) {
+		spread.quartiles[i] = stats_quantile_interval(values, n, .25 * (double)(i + 1), .95);
+		if (cell->constant && !json) {
+			spread.quartiles[i].low = spread.quartiles[i].high = NAN;
+		}
+	}
+	if (n > 0 && data->binary) {
+		spread.exact = share_clopper_pearson(tally_of(values, n), .95);
+	} else if (n > 0 && json) {
+		spread.bca = n <= RESAMPLED_MAX ? stats_bca(values, n, .95, data->seed).interval : NO_ESTIMATE;
+		spread.normal = group_shapiro_wilk(&(struct observations){values, n});
+	}
+	return spread;
 }

@@ -1,7 +1,6 @@
 /* The table of the limits of a search, and notes on those that a reader must not take at face value. */
 #include "analysis/limit_table.h"
 
-#include "base/memory.h"
 #include "base/text_wrap.h"
 #include "json_writer.h"
 #include "results/where.h"
@@ -87,8 +86,9 @@ static void add_limits(struct grid *rows, const struct limits *limits, bool for_
 		grid_number(rows, CELL_COUNT, NAMED("n", "n", "n"), (double)limit->n);
 		bool outside = isinf(limit->lowest) && limit->lowest == limit->highest;
 		add_value(rows, limits, NAMED("limit", "limit", "limit"), outside ? limit->lowest : limit->value.mean);
-		add_value(rows, limits, NAMED("95 % from", "low", "low"), limit->value.low);
-		add_value(rows, limits, NAMED("to", "high", "high"), limit->value.high);
+		const struct interval ends = for_people && limit->lowest == limit->highest ? NO_ESTIMATE : limit->value;
+		add_value(rows, limits, NAMED("95 % from", "low", "low"), ends.low);
+		add_value(rows, limits, NAMED("to", "high", "high"), ends.high);
 		add_value(rows, limits, NAMED("lowest", "lowest", "lowest"), outside ? (double)NAN : limit->lowest);
 		add_value(rows, limits, NAMED("highest", "highest", "highest"), outside ? (double)NAN : limit->highest);
 		add_value(rows, limits, NAMED("fails at", "fails_at", "fails_at"), limit->fails_at);
@@ -242,9 +242,9 @@ int limits_print(
 	} else if (request->format == COMPARE_WORDS) {
 		limit_sentences(&limits, SIZE_MAX, out);
 	} else {
-		char verdicts[256];
+		char verdicts[CAVEATS_BYTES] = "";
 		print_for_people(&limits, request->latex, out);
-		frame_verdicts(frame, NULL, verdicts, sizeof(verdicts));
+		pivot_caveats(&limits.grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, verdicts, sizeof(verdicts));
 		fprintf(out, verdicts[0] == '\0' ? "%s" : "\n%s\n", verdicts);
 		if (is_sampled && request->latex == NULL) {
 			fputc('\n', out);
@@ -257,21 +257,11 @@ int limits_print(
 	return 0;
 }
 
-void limit_table_print(const struct point_settings *settings, const struct table_schema *schema,
-	const struct block *runs, struct json *json, FILE *out)
+void limit_table_print(const struct frame *frame, struct json *json, FILE *out)
 {
-	struct frame frame = {.settings = settings,
-		.schema = schema,
-		.runs = runs,
-		.n_rows = runs->n_rows,
-		.row_at = memory_zeroed(runs->n_rows + 1, sizeof(size_t))};
-	for (size_t row = 0; row < frame.n_rows; row++) {
-		frame.row_at[row] = row;
-	}
-	frame_fill(&frame);
 	struct limits limits;
 	struct results_error ignored; /* a shard may have no runs */
-	if (limits_init(&limits, &frame, NULL, 0, &ignored)) {
+	if (limits_init(&limits, frame, NULL, 0, &ignored)) {
 		if (json != NULL) {
 			print_json(&limits, json);
 		} else {
@@ -281,5 +271,4 @@ void limit_table_print(const struct point_settings *settings, const struct table
 		}
 		limits_finish(&limits);
 	}
-	frame_close(&frame);
 }

@@ -52,15 +52,24 @@ static void add_replication(
 	limit->of_replications[limit->n++] = value;
 }
 
-static struct limit limit_of(const struct limits *limits, const double *hidden, const size_t *part_rows, size_t n)
+static struct limit limit_of(
+	const struct limits *limits, const double *hidden, const struct group *groups, size_t n_groups)
 {
+	size_t n = 0;
+	for (size_t i = 0; i < n_groups; i++) {
+		n += groups[i].cell->n_replications;
+	}
 	struct limit limit = {.value = {0, NAN, NAN, NAN},
 		.lowest = INFINITY,
 		.highest = -INFINITY,
 		.of_replications = memory_zeroed(n, sizeof(double)),
 		.rows = memory_zeroed(n, sizeof(size_t))};
 	size_t *rows = memory_zeroed(n, sizeof(*rows));
-	memcpy(rows, part_rows, n * sizeof(*rows));
+	for (size_t i = 0, at = 0; i < n_groups; i++) {
+		for (size_t r = 0; r < groups[i].cell->n_replications; r++) {
+			rows[at++] = groups[i].cell->replications[r].row;
+		}
+	}
 	sort_stable_with(rows, n, sizeof(*rows), compare_rows, (void *)(uintptr_t)limits);
 	const int64_t *replication = limits->frame->replication;
 	for (size_t first = 0, end = 0; first < n; first = end) {
@@ -74,7 +83,7 @@ static struct limit limit_of(const struct limits *limits, const double *hidden, 
 		limit.fails_at = NAN;
 		return limit;
 	}
-	limit.value = stats_t_interval(limit.of_replications, limit.n);
+	limit.value = cell_of_values(NULL, limit.of_replications, limit.n).estimate;
 	if (limit.value.low < 0 && limits->least >= 0) {
 		limit.value.low = 0;
 	}
@@ -100,8 +109,8 @@ static double *judge_runs(struct limits *limits)
 		limits->values[row] = strtod(limits->factor->levels[limits->factor->of_row[row]], NULL);
 		limits->least = fmin(limits->least, limits->values[row]);
 		limits->most = fmax(limits->most, limits->values[row]);
-		limits->outcomes[row] = search_outcome_of(search->key, &search->condition,
-			verdict_of_row(frame->runs, frame->schema, frame->row_at[row]), limits->kpis[row], growth[row]);
+		limits->outcomes[row] = search_outcome_of(
+			search->key, &search->condition, frame->outcomes[row].verdict, limits->kpis[row], growth[row]);
 		if (search_watches_queue(search->key, &search->condition) && !isnan(growth[row]) &&
 			latency[row] > OVERLOAD_NEGLIGIBLE * length[row]) {
 			hidden[row] = latency[row] / length[row];
@@ -150,13 +159,11 @@ bool limits_init(struct limits *limits, const struct frame *frame, const char *c
 	limits->outcomes = memory_zeroed(frame->n_rows, sizeof(*limits->outcomes));
 	double *hidden = judge_runs(limits);
 	struct grouping *grouping = &limits->grouping;
-	grouping_init(grouping, frame, (size_t)key, limits->kpis, true);
+	grouping_init(grouping, &(struct pivot_request){frame, .options = PIVOT_EACH_IDENTICAL}, (size_t)key, true);
 	limits->of_part = memory_zeroed(grouping->n_parts, sizeof(*limits->of_part));
 	for (size_t i = 0, n; i < grouping->n; i += n) {
 		n = grouping_part_size(grouping, i);
-		const struct group *first = &grouping->groups[i], *last = first + n - 1;
-		limits->of_part[first->part] = limit_of(
-			limits, hidden, grouping->rows + first->first, last->first + last->n - first->first);
+		limits->of_part[grouping->groups[i].part] = limit_of(limits, hidden, &grouping->groups[i], n);
 	}
 	free(hidden);
 	return true;

@@ -1,8 +1,6 @@
 /* The result of a search or a sample in sentences, for a paper or a report. */
 #include "study_sentences.h"
 
-#include "base/memory.h"
-#include "limit_frame.h"
 #include "influence.h"
 #include "search_limits.h"
 
@@ -26,34 +24,54 @@ static const char *value_words(const struct limits *limits, double value, char o
 	return out;
 }
 
+/* Ends the line with the reasons why the next value failed. */
+static void print_causes(const struct limit *limit, FILE *out)
+{
+	static const char *const causes[SEARCH_OUTCOMES] = {
+		"", "the condition failed", "the queue grew", "the run did not complete"};
+	size_t n_said = 0;
+	for (size_t i = SEARCH_MISSES; i < SEARCH_OUTCOMES && limit->n_contradicting == 0; i++) {
+		if (limit->ended_by[i] > 0) {
+			fprintf(out, "%s %s", n_said++ == 0 ? " The search ended because" : ", and because", causes[i]);
+		}
+		if (limit->ended_by[i] > 0 && limit->ended_by[i] < limit->n) {
+			fprintf(out, " in %zu of %zu replications", limit->ended_by[i], limit->n);
+		}
+	}
+	fputs(n_said > 0 ? ".\n" : "\n", out);
+}
+
 void limit_sentences(const struct limits *limits, size_t max, FILE *out)
 {
 	for (size_t part = 0; part < limits->grouping.n_parts && part < max; part++) {
 		const struct limit *limit = &limits->of_part[part];
 		char mean[LABEL_MAX], low[LABEL_MAX], high[LABEL_MAX];
 		begin_part(&limits->grouping, part, out);
-		fprintf(out, "%s limit of `%s` for `%s` ", limits->search.largest ? "upper" : "lower", limits->search.key,
-			limits->search.written);
+		fprintf(out, "%s limit of `%s` for `%s`%s ", limits->search.largest ? "upper" : "lower", limits->search.key,
+			limits->search.written,
+			search_watches_queue(limits->search.key, &limits->search.condition) ? " and a stable queue" : "");
 		if (limit->n_contradicting > 0) {
-			fputs("is unclear, since the runs contradict each other.\n", out);
+			fputs("is unclear, since the runs contradict each other.", out);
 		} else if (limit->value.n == 0) {
-			fprintf(out, "was outside the range from %s to %s in %zu of %zu replications.\n",
+			fprintf(out, "was outside the range from %s to %s in %zu of %zu replications.",
 				value_words(limits, limits->least, low), value_words(limits, limits->most, high),
 				limit->n_never + limit->n_always, limit->n);
 		} else if (limit->lowest == limit->highest) {
-			fprintf(out, "was %s in %zu replication%s.\n", value_words(limits, limit->value.mean, mean), limit->n,
+			fprintf(out, "was %s in %zu replication%s.", value_words(limits, limit->value.mean, mean), limit->n,
 				limit->n == 1 ? "" : "s");
 		} else {
-			fprintf(out, "was %s (mean of %zu replications, 95 %% CI %s to %s).\n",
+			fprintf(out, "was %s (mean of %zu replications, 95 %% CI %s to %s).",
 				value_words(limits, limit->value.mean, mean), limit->n, value_words(limits, limit->value.low, low),
 				value_words(limits, limit->value.high, high));
 		}
+		print_causes(limit, out);
 	}
 	const double hidden = limits_hidden_overload(limits);
 	if (hidden > 0) {
 		fprintf(
 			out, "The runs were short, so the load at a limit may be about %.0f %% too high.\n", ceil(100 * hidden));
 	}
+	pivot_print_caveats(&limits->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF | CAVEATS_OF_CHANCE, out);
 }
 
 /* Names the keys whose share survives the correction for all keys and parts, and then the others. */
@@ -102,19 +120,5 @@ void influence_sentences(const struct influence *influence, const char *kpi, siz
 	if (doubts[0] != '\0') {
 		fprintf(out, "%s\n", doubts + 1);
 	}
-}
-
-const char *influence_default_kpi(const struct frame *frame)
-{
-	if (schema_find(frame->schema, LIMIT_KPI) >= 0) {
-		return LIMIT_KPI;
-	}
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), low = INFINITY, high = -INFINITY;
-	frame_values(frame, "corruption_rate", values);
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		low = fmin(low, values[row]);
-		high = fmax(high, values[row]);
-	}
-	free(values);
-	return low < high ? "corruption_rate" : "latency_mean_s";
+	pivot_print_caveats(&influence->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES | CAVEATS_OF_CHANCE, out);
 }

@@ -11,21 +11,17 @@
 
 #define WRONG_REQUEST 2
 
-/* A run without the event is censored at the end of its observation. */
-static void add_lifetime(double value, double end, struct lifetimes *to)
+/* A run without the event is censored at the end of its observation. The caller frees the lifetimes. */
+static struct lifetimes read_lifetimes(const struct kpi_data *data, const struct pivot_cell *cell)
 {
-	if (!isnan(value) || !isnan(end)) { /* else the run failed, or the event was impossible */
-		to->lifetimes[to->n++] = (struct lifetime){isnan(value) ? end : value, isnan(value)};
+	struct lifetimes read = {memory_zeroed(cell->n_replications, sizeof(struct lifetime)), 0};
+	for (size_t i = 0; i < (cell->identical ? 1 : cell->n_replications); i++) {
+		const double value = cell->replications[i].value, end = data->watched[cell->replications[i].row];
+		if (!isnan(value) || !isnan(end)) { /* else the run failed, or the event was impossible */
+			read.lifetimes[read.n++] = (struct lifetime){isnan(value) ? end : value, isnan(value)};
+		}
 	}
-}
-
-static void read_lifetimes(
-	const struct kpi_data *data, const struct group *group, const double *ends, struct lifetimes *to)
-{
-	for (size_t i = 0; i < (group->repeated ? 1 : group->n); i++) {
-		size_t row = data->grouping.rows[group->first + i];
-		add_lifetime(data->values[row], ends[row], to);
-	}
+	return read;
 }
 
 /* Kaplan and Meier's curve of a group. */
@@ -97,26 +93,24 @@ static void add_curve(const char *key, const struct curve *curve, struct grid *r
 	}
 }
 
-static void print_curves(
-	const char *key, const struct curve *curves, size_t n, const char *title, FILE *latex, FILE *out)
-{
-	struct grid rows = {0};
-	for (size_t i = 0; i < n; i++) {
-		add_curve(key, &curves[i], &rows);
-	}
-	fputc('\n', out);
-	grid_print(&rows, title, latex, out);
-}
-
 static void print_table(const struct kpi_data *data, size_t part, const struct curves *all, FILE *out)
 {
 	char words[TEST_WORDS_MAX];
 	print_part_name(data, part, out);
 	char title[2048];
 	grouping_part_name(&data->grouping, part, title, sizeof(title));
-	print_curves(data->grouping.key, all->curves, all->n, title, data->request->latex, out);
+	struct grid rows = {0};
+	for (size_t i = 0; i < all->n; i++) {
+		add_curve(data->grouping.key, &all->curves[i], &rows);
+	}
+	fputc('\n', out);
+	grid_print(&rows, title, data->request->latex, out);
+	if (all->n == 1) {
+		return;
+	}
 	fprintf(out, "\nlog-rank test%s%s\n", isnan(all->log_rank.p) ? ": " : "  ",
-		isnan(all->log_rank.p) ? "nothing to compare" : test_words(&all->log_rank, all->log_rank.p, 5, words));
+		isnan(all->log_rank.p) ? "too few different times to compare"
+							   : test_words(&all->log_rank, all->log_rank.p, 5, words));
 }
 
 /* The log-rank tests of all parts, after Holm's correction. */
@@ -145,7 +139,7 @@ static void print_words(
 	}
 	fprintf(out, "; Kaplan-Meier, log-rank test: ");
 	if (isnan(test->p)) {
-		fputs("nothing to compare.\n", out);
+		fputs("too few different times to compare.\n", out);
 	} else {
 		fprintf(out, "chi^2(%g) = %.2f, %s", test->df, test->statistic, p_words(corrected->p[part], p));
 		if (corrected->n_tests > 1) {
@@ -165,18 +159,22 @@ static void add_part(const struct kpi_data *data, size_t part, const struct curv
 	grid_test(parts, "log_rank", &all->log_rank);
 }
 
-/* Tests the n groups from `first` on. Of one run each there is nothing to test. */
-static struct test test_part(const struct kpi_data *data, const double *ends, size_t first, size_t n)
+/* Tests the n groups from `first` on. Of one run or one value each there is nothing to test. */
+static struct test test_part(const struct kpi_data *data, size_t first, size_t n)
 {
 	struct lifetimes *groups = memory_zeroed(n, sizeof(*groups));
 	size_t most = 0;
+	bool varies = false;
 	for (size_t i = 0; i < n; i++) {
 		const struct group *group = &data->grouping.groups[first + i];
-		groups[i].lifetimes = memory_zeroed(group->n, sizeof(*groups[i].lifetimes));
-		read_lifetimes(data, group, ends, &groups[i]);
+		groups[i] = read_lifetimes(data, group->cell);
 		most = groups[i].n > most ? groups[i].n : most;
+		varies |= groups[i].n > 0 && (!group->cell->constant || groups[i].n > group->cell->estimate.n);
 	}
-	const struct test test = most > 1 ? survival_log_rank(groups, n) : NO_TEST;
+	struct test test = most > 1 ? survival_log_rank(groups, n) : NO_TEST;
+	if (!varies) {
+		test.statistic = test.p = NAN;
+	}
 	for (size_t i = 0; i < n; i++) {
 		free(groups[i].lifetimes);
 	}
@@ -185,13 +183,13 @@ static struct test test_part(const struct kpi_data *data, const double *ends, si
 }
 
 /* The caller frees `p`. */
-static struct corrected correct_parts(const struct kpi_data *data, const double *ends)
+static struct corrected correct_parts(const struct kpi_data *data)
 {
 	const struct grouping *grouping = &data->grouping;
 	struct corrected corrected = {memory_zeroed(grouping->n_parts, sizeof(double)), 0};
 	for (size_t i = 0, n; i < grouping->n; i += n) {
 		n = grouping_part_size(grouping, i);
-		corrected.p[grouping->groups[i].part] = test_part(data, ends, i, n).p;
+		corrected.p[grouping->groups[i].part] = test_part(data, i, n).p;
 		corrected.n_tests += !isnan(corrected.p[grouping->groups[i].part]);
 	}
 	holm_adjust(corrected.p, grouping->n_parts);
@@ -199,8 +197,8 @@ static struct corrected correct_parts(const struct kpi_data *data, const double 
 }
 
 /* The part whose groups are the n from `first` on. For JSON, it is added to `parts`. */
-static void print_part(const struct kpi_data *data, const double *ends, size_t first, size_t n,
-	const struct corrected *corrected, struct grid *parts, FILE *out)
+static void print_part(const struct kpi_data *data, size_t first, size_t n, const struct corrected *corrected,
+	struct grid *parts, FILE *out)
 {
 	const struct grouping *grouping = &data->grouping;
 	struct lifetimes *groups = memory_zeroed(n, sizeof(*groups));
@@ -209,12 +207,14 @@ static void print_part(const struct kpi_data *data, const double *ends, size_t f
 	bool words = data->request->format == COMPARE_WORDS;
 	for (size_t i = 0; i < n; i++) {
 		const struct group *group = &grouping->groups[first + i];
-		groups[i].lifetimes = memory_zeroed(group->n, sizeof(*groups[i].lifetimes));
-		read_lifetimes(data, group, ends, &groups[i]);
-		grouping_level_words(&data->grouping, group->level, said[i]);
-		all.curves[i] = curve_of(words ? said[i] : grouping->names[group->level], &groups[i]);
+		groups[i] = read_lifetimes(data, group->cell);
+		const char *name = data->frame.n_factors > 0 ? grouping->names[group->level] : "all";
+		if (words) {
+			grouping_level_words(grouping, group->level, said[i]);
+		}
+		all.curves[i] = curve_of(words ? said[i] : name, &groups[i]);
 	}
-	all.log_rank = test_part(data, ends, first, n);
+	all.log_rank = test_part(data, first, n);
 	size_t part = grouping->groups[first].part;
 	if (data->request->format == COMPARE_JSON) {
 		add_part(data, part, &all, parts);
@@ -232,69 +232,14 @@ static void print_part(const struct kpi_data *data, const double *ends, size_t f
 	free(groups);
 }
 
-/* The length of each run's observation, which the caller frees. NULL: the KPI is not the time of an event. */
-static double *read_ends(const struct kpi_data *data, struct results_error *error)
+int survival_print(const struct kpi_data *data, FILE *out, struct results_error *error)
 {
-	const struct column *column = frame_column(&data->frame, data->kpi);
-	double *ends = memory_zeroed(data->frame.n_rows, sizeof(*ends));
-	if (column->sort != SORT_TIME || !frame_watched(&data->frame, data->kpi, ends)) {
+	const struct grouping *grouping = &data->grouping;
+	if (data->column.sort != SORT_TIME || data->watched == NULL) {
 		snprintf(error->text, sizeof(error->text),
 			"--survival needs the time of an event that some runs never reach, such as recovery_s, detection_s or "
 			"first_violation_s; %.100s is not such a time",
 			data->kpi);
-		free(ends);
-		return NULL;
-	}
-	return ends;
-}
-
-/* Notes runs in which nothing starts the time. No curve contains them. */
-static void print_not_at_risk(const struct kpi_data *data, const double *ends, FILE *out)
-{
-	static const char *const reasons[][2] = {{"recovered_s", "no fault stopped the service"},
-		{"recovery_s", "no fault ended"}, {"detection_s", "nobody lied"}, {"alarm_delay_s", "nothing changed"}};
-	const char *reason = "the KPI is undefined";
-	size_t n = 0;
-	for (size_t row = 0; row < data->frame.n_rows; row++) {
-		n += isnan(data->values[row]) && isnan(ends[row]);
-	}
-	for (size_t i = 0; i < sizeof(reasons) / sizeof(reasons[0]); i++) {
-		reason = strcmp(data->kpi, reasons[i][0]) == 0 ? reasons[i][1] : reason;
-	}
-	if (n > 0) {
-		fprintf(out, "\nLeft out: %zu run%s in which %s.\n", n, n == 1 ? "" : "s", reason);
-	}
-}
-
-int survival_print_all(const struct kpi_data *data, FILE *out, struct results_error *error)
-{
-	size_t n = data->frame.n_rows;
-	double *ends = read_ends(data, error);
-	if (ends == NULL) {
-		return WRONG_REQUEST;
-	}
-	struct lifetimes all = {memory_zeroed(n, sizeof(*all.lifetimes)), 0};
-	for (size_t row = 0; row < n; row++) {
-		if (!data->frame.repeated[row]) {
-			add_lifetime(data->values[row], ends[row], &all);
-		}
-	}
-	struct curve curve = curve_of("all", &all);
-	fprintf(out, "%s (s); runs without the event are censored at their end (Kaplan-Meier)\n", data->kpi);
-	print_curves("", &curve, 1, NULL, data->request->latex, out);
-	print_not_at_risk(data, ends, out);
-	fputs("\nNothing is swept, so that there is nothing to compare.\n", out);
-	free(curve.steps);
-	free(all.lifetimes);
-	free(ends);
-	return 0;
-}
-
-int survival_print(const struct kpi_data *data, FILE *out, struct results_error *error)
-{
-	const struct grouping *grouping = &data->grouping;
-	double *ends = read_ends(data, error);
-	if (ends == NULL) {
 		return WRONG_REQUEST;
 	}
 	struct grid parts = {0};
@@ -302,25 +247,31 @@ int survival_print(const struct kpi_data *data, FILE *out, struct results_error 
 	if (format == COMPARE_TABLES) {
 		print_title(data, "runs without the event are censored at their end", out);
 	}
-	const struct corrected corrected = format == COMPARE_WORDS ? correct_parts(data, ends) : (struct corrected){0};
+	const struct corrected corrected = format == COMPARE_WORDS ? correct_parts(data) : (struct corrected){0};
 	for (size_t i = 0, n; i < grouping->n; i += n) {
 		n = grouping_part_size(grouping, i);
-		print_part(data, ends, i, n, &corrected, &parts, out);
+		print_part(data, i, n, &corrected, &parts, out);
 	}
 	free(corrected.p);
 	if (format == COMPARE_JSON) {
 		json_print_parts(data, &parts, out);
-	}
-	if (format != COMPARE_TABLES) {
-		free(ends);
 		return 0;
 	}
-	print_not_at_risk(data, ends, out);
-	fputs("\nKaplan-Meier: time after which the event had happened in a quarter, half and three quarters of the runs. "
-		  "The log-rank test assumes independent runs. Runs with the same replication number share random numbers, "
-		  "so the test may miss differences.\n",
-		out);
-	free(ends);
+	const struct never_reached *never = never_reached(data->kpi);
+	const size_t n = grouping->pivot.counts.n_lacking[LACK_UNDEFINED];
+	if (n > 0 && never != NULL && never->unstarted != NULL) {
+		fprintf(out, "\nLeft out: %zu run%s in which %s.\n", n, n == 1 ? "" : "s", never->unstarted);
+	}
+	if (format == COMPARE_TABLES) {
+		fputs(
+			"\nKaplan-Meier: time after which the event had happened in a quarter, half and three quarters of the runs.",
+			out);
+		fputs(grouping->n_levels < 2
+				? "\n"
+				: " The log-rank test assumes independent runs. Runs with the same replication number share random numbers, "
+				  "so the test may miss differences.\n",
+			out);
+	}
 	print_run_notes(data, out);
 	return 0;
 }

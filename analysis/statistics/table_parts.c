@@ -1,6 +1,5 @@
 #include "table_parts.h"
 
-#include "base/memory.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
@@ -52,7 +51,7 @@ void print_title(const struct kpi_data *data, const char *what, FILE *out)
 		data->binary      ? (data->request->sheet != NULL ? "share of rows" : "share of runs")
 			: data->share ? ""
 						  : frame_column(&data->frame, data->kpi)->unit);
-	fprintf(out, " by %s; %s\n", data->grouping.key, what);
+	fprintf(out, "%s%s; %s\n", data->frame.n_factors > 0 ? " by " : "", data->grouping.key, what);
 }
 
 void print_part_name(const struct kpi_data *data, size_t part, FILE *out)
@@ -83,66 +82,6 @@ void print_interval_note(const struct kpi_data *data, bool compared, FILE *out)
 	}
 }
 
-bool unanswered_words(const struct kpi_data *data, char *out, size_t size)
-{
-	const struct grouping *grouping = &data->grouping;
-	size_t *level = memory_zeroed(grouping->frame->n_rows, sizeof(*level));
-	for (size_t row = 0; row < grouping->frame->n_rows; row++) {
-		level[row] = SIZE_MAX;
-	}
-	for (size_t i = 0; i < grouping->n; i++) {
-		for (size_t r = 0; r < grouping->groups[i].n; r++) {
-			level[grouping->rows[grouping->groups[i].first + r]] = grouping->groups[i].level;
-		}
-	}
-	frame_unanswered(grouping->frame, NULL, level, grouping->names, grouping->n_levels, out, size);
-	free(level);
-	return out[0] != '\0' && strncmp(data->kpi, "latency_", 8) == 0 && strcmp(data->kpi, "latency_p50_all_s") != 0;
-}
-
-void print_incomplete(const struct kpi_data *data, FILE *out)
-{
-	char verdicts[256];
-	frame_verdicts(&data->frame, NULL, verdicts, sizeof(verdicts));
-	if (verdicts[0] != '\0') {
-		fprintf(out, "%s\n", verdicts);
-	}
-	char unanswered[600];
-	bool left_out = unanswered_words(data, unanswered, sizeof(unanswered));
-	if (unanswered[0] != '\0') {
-		fprintf(out, "%s%s\n", unanswered,
-			left_out ? " Latencies exclude them; `--kpi latency_p50_all_s` includes them." : "");
-	}
-}
-
-const struct never_reached *kpi_never(const struct kpi_data *data)
-{
-	return data->request->sheet == NULL ? never_reached(data->kpi) : NULL;
-}
-
-/* Notes rows without a value. */
-static void print_missing(const struct kpi_data *data, FILE *out)
-{
-	const struct never_reached *never = kpi_never(data);
-	double *ended = data->scratch[0]; /* NaN: the run failed, which print_incomplete notes */
-	size_t n_missing = 0;
-	frame_values(&data->frame, "completed", ended);
-	for (size_t i = 0; i < data->frame.n_rows; i++) {
-		n_missing += isnan(data->values[i]) && (never == NULL || !isnan(ended[i]));
-	}
-	if (n_missing == 0 || data->request->instead != INSTEAD_NOTHING) {
-		return;
-	}
-	if (data->request->sheet != NULL) {
-		fprintf(out, "%zu of %zu rows have no %s and are left out.\n", n_missing, data->frame.n_rows, data->kpi);
-	} else if (never != NULL) {
-		fprintf(out,
-			"In %zu of %zu runs %s. The means leave these runs out, and groups with such runs are not tested. %s uses all "
-			"runs.\n",
-			n_missing, data->frame.n_rows, never->why, never->instead);
-	}
-}
-
 void print_run_notes(const struct kpi_data *data, FILE *out)
 {
 	struct search_keys search;
@@ -152,8 +91,7 @@ void print_run_notes(const struct kpi_data *data, FILE *out)
 			"--kpi, `synod stats` prints the limits.\n",
 			out);
 	}
-	print_missing(data, out);
-	size_t n_duplicates = data->grouping.n_duplicates;
+	size_t n_duplicates = data->grouping.pivot.n_duplicates;
 	if (n_duplicates > 0 && data->request->pair != NULL) {
 		const char *over = data->averaged_over;
 		fprintf(out, "Rows with the same %s and %s are averaged%s%s.\n", data->request->pair, data->grouping.key,
@@ -162,10 +100,17 @@ void print_run_notes(const struct kpi_data *data, FILE *out)
 		fprintf(out, "%zu row%s left out, because another row has the same settings and replication.\n", n_duplicates,
 			n_duplicates == 1 ? " is" : "s are");
 	}
-	char repetitions[120];
-	frame_repetitions(&data->frame, NULL, repetitions, sizeof(repetitions));
-	if (repetitions[0] != '\0') {
-		fprintf(out, "%s\n", repetitions);
+	const struct pivot *pivot = &data->grouping.pivot;
+	const enum compare_instead instead = data->request->instead;
+	unsigned parts = CAVEATS_OF_RUNS | (data->request->format == COMPARE_WORDS ? CAVEATS_OF_CHANCE : 0);
+	if (instead == INSTEAD_NOTHING) {
+		parts |= CAVEATS_ALL;
+	} else if (instead != INSTEAD_SURVIVAL) {
+		parts |= CAVEATS_OF_VALUES;
 	}
-	print_incomplete(data, out);
+	pivot_print_caveats(pivot, parts, out);
+	if (instead == INSTEAD_NOTHING && data->request->format == COMPARE_TABLES &&
+		pivot->counts.n_lacking[LACK_NEVER] > 0) {
+		fprintf(out, "Groups that lack values are not tested. %s uses all runs.\n", never_reached(data->kpi)->instead);
+	}
 }

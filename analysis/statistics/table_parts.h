@@ -11,9 +11,6 @@ const char *p_words(double p, char out[24]);
 #define TEST_WORDS_MAX 120
 const char *test_words(const struct test *test, double p, int digits, char out[TEST_WORDS_MAX]);
 
-/* NULL: an undefined value of this KPI says nothing. */
-const struct never_reached *kpi_never(const struct kpi_data *data);
-
 /* Is the noun before the first preposition in the plural? "messages per instance were", "mean latency of items was". */
 bool is_plural(const char *label);
 /* A difference between values of a quantity: "10 ms", "-5.6/s", "3 percentage points". */
@@ -26,11 +23,7 @@ void print_title(const struct kpi_data *data, const char *what, FILE *out);
 void print_part_name(const struct kpi_data *data, size_t part, FILE *out);
 /* A note about the kinds of intervals. */
 void print_interval_note(const struct kpi_data *data, bool compared, FILE *out);
-/* Writes a sentence with the share of unanswered items in each group; "" if there are few. True: the KPI leaves them out. */
-bool unanswered_words(const struct kpi_data *data, char *out, size_t size);
-/* How many runs did not complete, and the share of unanswered items in each group if there are many. */
-void print_incomplete(const struct kpi_data *data, FILE *out);
-/* Notes on the runs: missing values, excluded rows, verdicts, unanswered items. */
+/* The caveats of the cells, and notes on the way in which the request has read the runs. */
 void print_run_notes(const struct kpi_data *data, FILE *out);
 
 #endif

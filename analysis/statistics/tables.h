@@ -16,13 +16,14 @@ void comparisons_print_csv(const struct comparisons *comparisons, FILE *out);
 /* All numbers, with 17 significant digits; null: undefined. */
 void comparisons_print_json(const struct comparisons *comparisons, FILE *out);
 
+/* The mean of the only group, if nothing is swept. */
+void single_point_print(const struct kpi_data *data, FILE *out);
+
 /* The growth of the KPI with a numeric key: a line through all means, or through their logarithms. */
 int fit_print(const struct kpi_data *data, bool logarithmic, FILE *out, struct results_error *error);
 
 /* The survival curve of each group, and the test whether they differ. */
 int survival_print(const struct kpi_data *data, FILE *out, struct results_error *error);
-/* The curve of all runs together, if nothing is swept. */
-int survival_print_all(const struct kpi_data *data, FILE *out, struct results_error *error);
 
 /* The mean at each point, its theoretical value (request->theory), and their difference in standard errors. */
 void theory_print(const struct kpi_data *data, FILE *out);

@@ -1,7 +1,6 @@
 /* synod stats --theory: the mean at each point, beside its theoretical value. */
 #include "tables.h"
 
-#include "base/memory.h"
 #include "json_writer.h"
 #include "table_parts.h"
 #include "runs/theories.h"
@@ -28,13 +27,14 @@ struct off {
 	double mean, difference, errors;
 };
 
-static struct off off_by(const double *values, size_t n, const struct expected *expected)
+static struct off off_by(const struct pivot_cell *cell, const struct expected *expected)
 {
+	const size_t n = cell->estimate.n;
 	if (n == 0) {
 		return (struct off){0, NAN, NAN, NAN};
 	}
-	struct off off = {.n = n, .mean = gsl_stats_mean(values, 1, n)};
-	double sd = n > 1 ? gsl_stats_sd(values, 1, n) : 0, least = 1e-12 * fabs(off.mean);
+	struct off off = {.n = n, .mean = cell->estimate.mean};
+	double sd = n > 1 ? gsl_stats_sd(cell->values, 1, n) : 0, least = 1e-12 * fabs(off.mean);
 	double error = hypot(sd > least ? sd / sqrt((double)n) : 0, expected->error);
 	off.difference = off.mean - expected->value;
 	off.errors = fabs(off.difference) <= least ? 0 : n == 1 && error <= 0 ? NAN : off.difference / error;
@@ -92,7 +92,8 @@ static void print_end(const struct beside *beside, FILE *out)
 			out, "%s%s%s", i == 0 ? "\nTheory: " : "; ", beside->sources[i], i + 1 == beside->n_sources ? ".\n" : "");
 	}
 	if (beside->n_known > 0) {
-		fprintf(out, "errors: the difference from theory in standard errors; it is above %d at %zu of %zu points.\n",
+		fprintf(out,
+			"n counts identical runs too. errors: the difference from theory in standard errors; it is above %d at %zu of %zu points.\n",
 			FAR, beside->n_far, beside->n_known);
 	}
 }
@@ -104,24 +105,12 @@ void theory_print(const struct kpi_data *data, FILE *out)
 	struct theories theories;
 	theories_init(&theories, frame, request->theory, request->kpi);
 	struct beside beside = {.frame = frame, .theories = &theories};
-	double *own = memory_zeroed(frame->n_rows, sizeof(*own));
-	for (int64_t point = 0; point < theories.n_points; point++) {
-		const struct expected *expected = &theories.of_point[point];
-		size_t n = 0, first = SIZE_MAX;
-		for (size_t row = 0; row < frame->n_rows; row++) {
-			if (theories.of_row[row] == expected) {
-				first = first == SIZE_MAX ? row : first;
-				own[n] = data->values[row];
-				n += !isnan(data->values[row]);
-			}
-		}
-		if (first == SIZE_MAX) {
-			continue;
-		}
-		struct off off = off_by(own, n, expected);
-		add_row(&beside, first, &off, expected);
+	const struct pivot *pivot = &data->grouping.pivot;
+	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n && theories.of_row != NULL;
+		 cell++) {
+		const struct off off = off_by(cell, theories.of_row[cell->row]);
+		add_row(&beside, cell->row, &off, theories.of_row[cell->row]);
 	}
-	free(own);
 	if (request->format == COMPARE_JSON) {
 		struct json json = {out, false};
 		json_begin(&json, NULL, '{');
@@ -134,6 +123,7 @@ void theory_print(const struct kpi_data *data, FILE *out)
 		fputs(" compared with theory\n\n", out);
 		grid_print(&beside.rows, NULL, request->latex, out);
 		print_end(&beside, out);
+		pivot_print_caveats(pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, out);
 	}
 	theories_finish(&theories);
 }

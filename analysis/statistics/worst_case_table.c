@@ -1,7 +1,7 @@
 /* The worst mean over a key, for an adversary that chooses its value. */
 #include "tables.h"
 
-#include "base/memory.h"
+#include "base/sort_order.h"
 #include "json_writer.h"
 #include "table_parts.h"
 
@@ -9,13 +9,6 @@
 #include <stdlib.h>
 
 #define ANY "(any)" /* all values have the same mean */
-
-/* The mean over a group's runs of a column; NaN if the file has none, or no run has a value. */
-static double mean_of(const struct kpi_data *data, const struct group *group, const double *column)
-{
-	size_t n = column == NULL ? 0 : group_values(&data->grouping, group, column, data->scratch[0]);
-	return n == 0 ? NAN : gsl_stats_mean(data->scratch[0], 1, n);
-}
 
 /* The worst group of a part. Its interval is widened for the choice among all groups. */
 struct worst {
@@ -27,27 +20,39 @@ struct worst {
 	double attackers; /* their number; NaN: unknown */
 };
 
-static struct worst find_worst(
-	const struct kpi_data *data, size_t first, size_t n, bool low_is_worse, const double *attackers)
+/* Above 0 if `a` is worse than `b`. */
+static int compare_harm(const struct kpi_data *data, const struct pivot_cell *a, const struct pivot_cell *b)
+{
+	if (cell_order_cut_short(a, b) != 0) {
+		return cell_order_cut_short(a, b);
+	}
+	const int order = ORDER(a->estimate.mean, b->estimate.mean);
+	return data->column.more_is_better ? -order : order;
+}
+
+/* `attackers` has the same cells, with the number of attackers. */
+static struct worst find_worst(const struct kpi_data *data, size_t first, size_t n, const struct pivot *attackers)
 {
 	struct worst worst = {.part = data->grouping.groups[first].part, .attackers = NAN};
-	double worst_mean = NAN;
-	size_t n_alike = 0;
-	for (size_t i = first; i < first + n; i++) {
-		const struct group *group = &data->grouping.groups[i];
-		double mean = mean_of(data, group, data->values);
-		worst.n_defined += !isnan(mean);
-		if (!isnan(mean) && (worst.group == NULL || (low_is_worse ? mean < worst_mean : mean > worst_mean))) {
+	size_t n_alike = 0, n_ranked = 0;
+	for (const struct group *group = data->grouping.groups + first; group < data->grouping.groups + first + n;
+		 group++) {
+		worst.n_defined += group->cell->estimate.n > 0;
+		if (group->cell->estimate.n == 0 && !group->cell->cut_short) {
+			continue;
+		}
+		const int order = n_ranked++ == 0 ? 1 : compare_harm(data, group->cell, worst.group->cell);
+		if (order > 0) {
 			worst.group = group;
-			worst_mean = mean;
 			n_alike = 0;
 		}
-		n_alike += mean == worst_mean;
+		n_alike += order >= 0;
 	}
+	worst.group = worst.n_defined > 0 ? worst.group : NULL;
 	if (worst.group != NULL) {
-		worst.interval = kpi_interval(data, worst.group, 1 - .05 / (double)worst.n_defined, data->scratch[0]);
-		worst.any = n_alike == worst.n_defined && worst.n_defined > 1;
-		worst.attackers = worst.any ? NAN : mean_of(data, worst.group, attackers);
+		worst.interval = kpi_interval(data, worst.group, 1 - .05 / (double)worst.n_defined);
+		worst.any = n_alike == n_ranked && n_ranked > 1;
+		worst.attackers = worst.any ? NAN : attackers->cells[attackers->of_row[worst.group->cell->row]].estimate.mean;
 	}
 	return worst;
 }
@@ -95,16 +100,19 @@ void worst_case_print(const struct kpi_data *data, FILE *out)
 	const struct grouping *grouping = &data->grouping;
 	bool low_is_worse = frame_column(&data->frame, data->kpi)->more_is_better;
 	bool any = false;
-	double *attackers = memory_zeroed(data->frame.n_rows, sizeof(*attackers));
-	bool has_attackers = frame_values(&data->frame, "attackers", attackers);
+	bool is_cut_short = false;
+	struct pivot attackers;
+	const bool has_attackers = pivot_open(
+		&attackers, &(struct pivot_request){&data->frame, .keys = ALL_KEYS, .kpi = "attackers"});
 	struct grid rows = {0};
 	for (size_t i = 0, n; i < grouping->n; i += n) {
 		n = grouping_part_size(grouping, i);
-		struct worst worst = find_worst(data, i, n, low_is_worse, has_attackers ? attackers : NULL);
+		struct worst worst = find_worst(data, i, n, &attackers);
+		is_cut_short |= worst.group != NULL && worst.group->cell->cut_short;
 		any = any || worst.any;
 		add_worst(data, &worst, has_attackers, &rows);
 	}
-	free(attackers);
+	pivot_close(&attackers);
 	if (data->request->format == COMPARE_JSON) {
 		json_print_parts(data, &rows, out);
 		return;
@@ -114,4 +122,7 @@ void worst_case_print(const struct kpi_data *data, FILE *out)
 		out, ": the worst (%s) mean among the values of %s\n\n", low_is_worse ? "lowest" : "highest", grouping->key);
 	grid_print(&rows, NULL, data->request->latex, out);
 	print_notes(data, any, has_attackers, out);
+	if (is_cut_short) {
+		fputs("A value at which answers or events never came is worse than the others, whatever its mean is.\n", out);
+	}
 }

@@ -5,6 +5,7 @@ summary_sources = files(
   'idle_notes.c',
   'point_names.c',
   'summary.c',
+  'summary_cells.c',
   'summary_columns.c',
   'summary_json.c',
   'summary_notes.c',

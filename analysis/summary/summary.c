@@ -1,7 +1,6 @@
 #include "summary_runs.h"
 
-#include "analysis/mean_share_interval.h"
-#include "results/saturation.h"
+#include "analysis/limit_table.h"
 #include "base/memory.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
@@ -87,8 +86,6 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->rare_reached = value_of(summary, run, "rare_reached");
 	values->items = value_of(summary, run, "items");
 	values->unanswered = value_of(summary, run, "unanswered");
-	values->in_progress = items_in_progress(value_of(summary, run, "throughput_per_s"),
-		value_of(summary, run, "latency_mean_s"), values->unanswered - value_of(summary, run, "overdue"));
 	values->limit = run_limit(scenario, run);
 	values->values = summary->values + index * kpis->n;
 	for (size_t i = 0; i < kpis->n; i++) { /* a column of counts has 0 for undefined */
@@ -151,31 +148,9 @@ static bool same_run(const struct run_values *a, const struct run_values *b)
 		a->verdict == b->verdict && a->kpis == b->kpis;
 }
 
-/* Are all replications of the point equal, since nothing in it is random? They are then one observation. */
-static bool is_repeated(const struct summary *summary, size_t point)
-{
-	const struct run_values *runs = &summary->runs[point * summary->n_replications], *first = NULL;
-	size_t n = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		if (runs[r].present) {
-			first = first == NULL ? &runs[r] : first;
-			n++;
-			if (!same_run(first, &runs[r])) {
-				return false;
-			}
-		}
-	}
-	return n > 1;
-}
-
 static const struct kpi *shown_kpi(const struct summary *summary, size_t at)
 {
 	return summary->schemas->kpis.kpis[at];
-}
-
-static bool is_hidden(const struct summary *summary, size_t point, size_t at)
-{
-	return strncmp(shown_kpi(summary, at)->name, "latency_", 8) == 0 && summary_hides_latency(summary, point);
 }
 
 /* Prints "10 replications" or "10 to 46 replications". */
@@ -183,11 +158,8 @@ static void print_replications(const struct summary *summary, bool any_share, FI
 {
 	size_t least = SIZE_MAX, most = 0, n_repeated = 0;
 	for (size_t p = 0; p < summary->n_points; p++) {
-		size_t n = 0;
-		n_repeated += is_repeated(summary, p);
-		for (size_t r = 0; r < summary->n_replications; r++) {
-			n += summary->runs[p * summary->n_replications + r].present;
-		}
+		const size_t n = summary_cell(summary, p)->counts.n_runs;
+		n_repeated += summary_cell(summary, p)->identical;
 		least = n < least && n > 0 ? n : least;
 		most = n > most ? n : most;
 	}
@@ -200,7 +172,7 @@ static void print_replications(const struct summary *summary, bool any_share, FI
 		return;
 	}
 	fprintf(out, "\nmeans over ");
-	if (least < most && (scenario_point(summary->file, 0)->until.n > 0 || scenario_search(summary->file) != NULL)) {
+	if (least < most) {
 		fprintf(out, "%zu to ", least);
 	}
 	fprintf(out, "%zu replications; \u00b1: half-width of the 95 %% t interval%s\n", most,
@@ -231,7 +203,7 @@ static const char *users_unit(const struct summary *summary, const struct kpi *k
 	return named ? unit : "";
 }
 
-/* Long times are in seconds or hours, and low rates per hour. */
+/* Long times are in seconds or hours, and low rates per hour. The cells must have this KPI. */
 static struct display display_of(const struct summary *summary, size_t at)
 {
 	static const struct {
@@ -256,11 +228,9 @@ static struct display display_of(const struct summary *summary, size_t at)
 	}
 	double largest = 0;
 	for (size_t p = 0; p < summary->n_points; p++) {
-		const struct run_values *runs = &summary->runs[p * summary->n_replications];
-		size_t n = is_hidden(summary, p, at) ? 0 : summary->n_replications;
-		for (size_t r = 0; r < n; r++) {
-			double value = runs[r].present ? fabs(runs[r].values[at]) * display.scale : 0;
-			largest = value > largest ? value : largest;
+		const struct pivot_cell *cell = summary_cell(summary, p);
+		for (size_t i = 0; i < cell->estimate.n; i++) {
+			largest = fmax(largest, fabs(cell->values[i]) * display.scale);
 		}
 	}
 	for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++) {
@@ -274,38 +244,6 @@ static struct display display_of(const struct summary *summary, size_t at)
 		}
 	}
 	return display;
-}
-
-struct estimate summary_estimate(const struct summary *summary, size_t point, size_t at)
-{
-	double *values = memory_zeroed(summary->n_replications, sizeof(*values)), sum = 0, ends[2];
-	struct estimate estimate = {0, NAN, NAN, NAN, false};
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		if (run->present && !isnan(run->values[at])) {
-			values[estimate.n++] = run->values[at];
-			sum += run->values[at];
-		}
-	}
-	if (estimate.n > 0) {
-		estimate.mean = sum / (double)estimate.n;
-	}
-	if (is_repeated(summary, point) && estimate.n > 0) {
-		estimate.n = 1;
-	}
-	if (estimate.n > 1) {
-		double half = mean_half_width(values, estimate.n);
-		ends[0] = estimate.mean - half;
-		ends[1] = estimate.mean + half;
-		estimate.equal = half <= 0;
-		if (shown_kpi(summary, at)->sort == SORT_SHARE) {
-			share_interval(values, estimate.n, ends);
-		}
-		estimate.low = ends[0];
-		estimate.high = ends[1];
-	}
-	free(values);
-	return estimate;
 }
 
 /* The decimals of a value, as in `struct display`: those of its column, or more if rounding would leave less than two
@@ -322,13 +260,12 @@ static int decimals_of(double value, int decimals)
 
 /* "1.234 ±0.012": the mean over replications and the half-width of its 95 % t interval. For shares: "0.80
  * [0.31, 0.97]". */
-static void format_cell(
-	const struct summary *summary, size_t point, size_t at, const struct display *display, char text[64])
+static void format_cell(const struct pivot_cell *cell, const struct display *display, char text[64])
 {
-	struct estimate estimate = summary_estimate(summary, point, at);
+	const struct interval estimate = cell->shown;
 	double scale = display->scale, mean = estimate.mean * scale;
 	double low = estimate.low * scale, high = estimate.high * scale, half = (high - low) / 2;
-	bool exact = estimate.n < 2 || estimate.equal;
+	bool exact = estimate.n < 2 || cell->constant;
 	bool whole = fabs(mean - round(mean)) <= 1e-12 * fabs(mean); /* except for the rounding errors of sums */
 	int decimals = exact && whole ? 0 : decimals_of(mean, display->decimals);
 	if (!exact && decimals > 0 &&
@@ -340,17 +277,20 @@ static void format_cell(
 		decimals = -4;
 	}
 	const int digits = abs(decimals);
-	if (estimate.n == 0 || is_hidden(summary, point, at)) {
+	if (estimate.n == 0) {
 		snprintf(text, 64, "-");
 	} else if (exact) {
 		snprintf(text, 64, decimals < 0 ? "%.*g" : "%.*f", digits, mean);
-	} else if (shown_kpi(summary, at)->sort == SORT_SHARE) {
+	} else if (cell->kind != INTERVAL_T) {
 		snprintf(text, 64, decimals < 0 ? "%.*g [%.*g, %.*g]" : "%.*f [%.*f, %.*f]", digits, mean, digits, low, digits,
 			high);
 	} else if (decimals < 0) {
 		snprintf(text, 64, "%.*g \u00b1%.2g", digits, mean, half);
 	} else {
 		snprintf(text, 64, "%.*f \u00b1%.*f", digits, mean, digits, half);
+	}
+	if (estimate.n > 0 && cell->counts.n_valued < cell->counts.n_runs) {
+		snprintf(text + strlen(text), 64 - strlen(text), " (n=%zu)", estimate.n);
 	}
 }
 
@@ -373,31 +313,27 @@ const struct run_values *summary_first_run(const struct summary *summary, size_t
 	return NULL;
 }
 
-size_t summary_count(const struct summary *summary, size_t point, enum verdict verdict)
-{
-	size_t n = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		n += run->present && run->verdict == verdict;
-	}
-	return n;
-}
-
 /* "completed", "8 completed, 2 stalled", with the remarks on the point. The caller frees the text. */
 static char *verdict_text(const struct summary *summary, size_t point)
 {
 	const struct protocol *protocol = (const void *)scenario_point(summary->file, point)->protocol.plugin;
+	const struct run_counts *counts = &summary_cell(summary, point)->counts;
 	size_t n_bytes, n = 0;
 	char *text;
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	for (enum verdict i = 0; i < VERDICTS; i++) {
-		size_t count = summary_count(summary, point, i);
+		size_t count = counts->n_ended[i];
 		if (count == summary->n_replications) {
 			fprintf(out, "%s%s%s", verdict_name(i), protocol->caveat == NULL ? "" : ", ",
 				protocol->caveat == NULL ? "" : protocol->caveat);
 		} else if (count > 0) {
 			fprintf(out, "%s%zu %s", n++ == 0 ? "" : ", ", count, verdict_name(i));
 		}
+	}
+	if (counts->n_overloaded > 0 && counts->n_overloaded == counts->n_runs) {
+		fputs(", overloaded", out);
+	} else if (counts->n_overloaded > 0) {
+		fprintf(out, ", %zu overloaded", counts->n_overloaded);
 	}
 	summary_point_remarks(summary, point, out);
 	fclose(out);
@@ -501,7 +437,12 @@ static bool print_points(
 	bool any_share = false;
 	struct text_table table = {.plain = n_short > 0 || count_listed(summary) > ROWS_MAX, .brief = n_short > 0};
 	const size_t n_rows_max = n_short > 0 ? n_short : ROWS_MAX;
-	struct display displays[KPIS_MAX];
+	size_t points[ROWS_MAX], n_rows = 0;
+	for (size_t p = 0; p < summary->n_points && n_rows < n_rows_max; p++) {
+		points[n_rows] = p;
+		n_rows += is_listed(summary, p);
+	}
+	char(*texts)[64] = memory_zeroed(n_rows * columns->n, sizeof(*texts));
 	for (size_t k = 0; k < n_swept; k++) {
 		if (has_column(summary, k, n_short)) {
 			text_table_column(&table, TEXT_SETTING, scenario_swept_key(summary->file, k));
@@ -509,15 +450,16 @@ static bool print_points(
 	}
 	text_table_column(&table, TEXT_WORDS, "verdict");
 	for (size_t i = 0; i < columns->n; i++) {
-		displays[i] = display_of(summary, columns->kpis[i]);
-		text_table_column(&table, TEXT_NUMBER, displays[i].heading);
-	}
-	for (size_t p = 0, n_rows = 0; p < summary->n_points && n_rows < n_rows_max; p++) {
-		if (!is_listed(summary, p)) {
-			continue;
+		summary_measure(summary, columns->kpis[i]);
+		const struct display display = display_of(summary, columns->kpis[i]);
+		text_table_column(&table, TEXT_NUMBER, display.heading);
+		for (size_t row = 0; row < n_rows; row++) {
+			format_cell(summary_cell(summary, points[row]), &display, texts[row * columns->n + i]);
 		}
-		n_rows++;
-		char text[64], *verdict = verdict_text(summary, p);
+	}
+	for (size_t row = 0; row < n_rows; row++) {
+		const size_t p = points[row];
+		char *verdict = verdict_text(summary, p);
 		for (size_t k = 0; k < n_swept; k++) { /* as in the scenario, since rounded numbers might look equal */
 			if (has_column(summary, k, n_short)) {
 				text_table_cell(&table, scenario_swept_value(summary->file, p, k).text);
@@ -526,12 +468,13 @@ static bool print_points(
 		text_table_cell(&table, verdict);
 		free(verdict);
 		for (size_t i = 0; i < columns->n; i++) {
-			format_cell(summary, p, columns->kpis[i], &displays[i], text);
+			const char *text = texts[row * columns->n + i];
 			any_share |= strchr(text, '[') != NULL;
 			text_table_cell(&table, text);
 		}
 	}
 	text_table_print(&table, text_screen_width(TEXT_WIDTH), out);
+	free(texts);
 	return any_share;
 }
 
@@ -549,6 +492,7 @@ static void print_table(const struct summary *summary, FILE *out)
 	}
 	if (summary->n_replications > 1) {
 		print_replications(summary, any_share, out);
+		summary_print_caveats(summary, &columns, out);
 	}
 	if (summary->chosen.n == 0) {
 		summary_note_unseen(summary, &columns, out);
@@ -611,11 +555,12 @@ static void find_short_columns(const struct summary *summary, struct summary_col
 }
 
 /* Prints the first line of each note, so that the reader learns of each warning. */
-static void print_short_notes(const struct summary *summary, FILE *out)
+static void print_short_notes(const struct summary *summary, const struct summary_columns *columns, FILE *out)
 {
 	char *text, *rest;
 	size_t n_bytes;
 	FILE *notes = must(open_memstream(&text, &n_bytes));
+	summary_print_caveats(summary, columns, notes);
 	print_reasons(summary, notes);
 	struct summary shortened = *summary;
 	shortened.has_short_notes = true;
@@ -652,7 +597,7 @@ static void print_short(const struct summary *summary, FILE *out)
 		print_replications(summary, any_share, words);
 	}
 	text_wrap_end(&wrapping, 0);
-	print_short_notes(summary, out);
+	print_short_notes(summary, &columns, out);
 	fputs(
 		"\nThis summary is shortened. Add `| less` or `> FILE` to the command for the other rows and columns and the whole notes. "
 		"After a run with `-o FILE.h5`, `synod show FILE.h5 --summary | less` prints them without running again.\n",
@@ -660,7 +605,7 @@ static void print_short(const struct summary *summary, FILE *out)
 	text_wrap_end(&wrapping, 0);
 }
 
-void summary_print(const struct summary *summary, enum summary_form form, FILE *out)
+static void print_form(const struct summary *summary, enum summary_form form, FILE *out)
 {
 	struct text_wrapping wrapping;
 	if (form == SUMMARY_TABLE && is_too_long(summary, out)) {
@@ -672,7 +617,7 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 			print_table(summary, out);
 			fputc('\n', out);
 		}
-		summary_print_limits(summary, NULL, out);
+		limit_table_print(summary->cells->frame, NULL, out);
 	} else if (form == SUMMARY_TABLE && scenario_is_sampled(summary->file)) {
 		summary_print_spread(summary, out);
 	} else if (form == SUMMARY_TABLE) {
@@ -684,6 +629,14 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 	print_reasons(summary, out);
 	summary_notes(summary, out);
 	text_wrap_end(&wrapping, 0);
+}
+
+void summary_print(const struct summary *summary, enum summary_form form, FILE *out)
+{
+	const bool hides = form == SUMMARY_TABLE && summary_hides_latencies(summary);
+	const struct summary printed = summary_with_cells(summary, hides ? PIVOT_HIDE_OVERLOADED : 0);
+	print_form(&printed, form, out);
+	summary_close_cells(&printed);
 }
 
 /* Do all values of the key give the same runs? */

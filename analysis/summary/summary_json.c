@@ -1,9 +1,10 @@
 #include "summary_runs.h"
 
-#include "base/json.h"
+#include "analysis/limit_table.h"
+#include "base/memory.h"
 #include "scenarios/study.h"
 
-#include <math.h>
+#include <stdlib.h>
 
 static void print_swept(const struct summary *summary, size_t point, struct json *json)
 {
@@ -37,6 +38,13 @@ void summary_print_json(const struct summary *summary, FILE *out)
 	struct json json = {out, false};
 	struct summary_columns members;
 	find_members(summary, &members);
+	struct interval *estimates = memory_zeroed(summary->n_points * members.n, sizeof(*estimates));
+	for (size_t i = 0; i < members.n; i++) {
+		summary_measure(summary, members.kpis[i]);
+		for (size_t p = 0; p < summary->n_points; p++) {
+			estimates[p * members.n + i] = summary_cell(summary, p)->estimate;
+		}
+	}
 	json_begin(&json, NULL, '{');
 	json_text(&json, "table", "points");
 	json_begin(&json, "rows", '[');
@@ -51,14 +59,14 @@ void summary_print_json(const struct summary *summary, FILE *out)
 		print_swept(summary, p, &json);
 		json_begin(&json, "verdicts", '{');
 		for (enum verdict verdict = 0; verdict < VERDICTS; verdict++) {
-			size_t n = summary_count(summary, p, verdict);
+			size_t n = summary_cell(summary, p)->counts.n_ended[verdict];
 			if (n > 0) {
 				json_number(&json, verdict_name(verdict), (double)n);
 			}
 		}
 		json_end(&json, '}');
 		for (size_t i = 0; i < members.n; i++) {
-			struct estimate estimate = summary_estimate(summary, p, members.kpis[i]);
+			const struct interval estimate = estimates[p * members.n + i];
 			json_begin(&json, summary->schemas->kpis.kpis[members.kpis[i]]->name, '{');
 			json_numbers(&json, {"n", (double)estimate.n}, {"mean", estimate.mean}, {"low", estimate.low},
 				{"high", estimate.high});
@@ -68,8 +76,9 @@ void summary_print_json(const struct summary *summary, FILE *out)
 	}
 	fputc('\n', out);
 	json_end(&json, ']');
+	free(estimates);
 	if (is_search) {
-		summary_print_limits(summary, &json, out);
+		limit_table_print(summary->cells->frame, &json, out);
 	}
 	json_end(&json, '}');
 	fputc('\n', out);

@@ -1,7 +1,6 @@
 #include "summary/comparison_notes.h"
 #include "summary_runs.h"
 
-#include "results/saturation.h"
 #include "attacks/attack.h"
 #include "scenarios/population.h"
 #include "base/memory.h"
@@ -234,25 +233,9 @@ static void print_run_notes(const struct summary *summary, FILE *out)
 	}
 }
 
-/* The share of the point's items without an answer, if it is so large that its mean latency should not stand beside
- * others; otherwise 0. */
-static double unanswered_share(const struct summary *summary, size_t point)
+bool summary_hides_latencies(const struct summary *summary)
 {
-	double items = 0, unanswered = 0, in_progress = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		if (run->present && !isnan(run->items)) {
-			items += run->items;
-			unanswered += run->unanswered;
-			in_progress += run->in_progress;
-		}
-	}
-	return leaves_unanswered(unanswered, items, in_progress) ? unanswered / items : 0;
-}
-
-bool summary_hides_latency(const struct summary *summary, size_t point)
-{
-	return summary->n_points > 1 && summary->chosen.n == 0 && unanswered_share(summary, point) > 0;
+	return summary->n_points > 1 && summary->chosen.n == 0 && !scenario_is_sampled(summary->file);
 }
 
 /* The share of the point's items that were closed without a value, if it is at least 1 %; otherwise 0. */
@@ -271,7 +254,7 @@ static double undecided_share(const struct summary *summary, size_t point)
 
 void summary_point_remarks(const struct summary *summary, size_t point, FILE *out)
 {
-	double unanswered = unanswered_share(summary, point), undecided = undecided_share(summary, point);
+	double unanswered = summary_cell(summary, point)->unanswered, undecided = undecided_share(summary, point);
 	if (undecided > 0) {
 		fprintf(out, ", %.0f %% closed without a value", 100 * undecided);
 	}
@@ -283,7 +266,7 @@ void summary_point_remarks(const struct summary *summary, size_t point, FILE *ou
 static bool has_unanswered(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run == summary_first_run(summary, point) && unanswered_share(summary, point) > 0;
+	return run == summary_first_run(summary, point) && summary_cell(summary, point)->unanswered > 0;
 }
 
 /* Notes mean latencies that leave out many items. */
@@ -292,9 +275,7 @@ static void print_unanswered(const struct summary *summary, FILE *out)
 	if (summary_begin_note(summary, has_unanswered, NULL, out) > 0) {
 		fprintf(out,
 			"mean latencies exclude unanswered items%s. The KPI `latency_p50_all_s` is a median that includes them\n",
-			summary->n_points > 1 && summary->chosen.n == 0 && !scenario_is_sampled(summary->file)
-				? ", so the table shows none where many are unanswered"
-				: "");
+			summary_hides_latencies(summary) ? ", so the table shows none where many are unanswered" : "");
 	}
 }
 
@@ -498,7 +479,7 @@ void summary_notes(const struct summary *summary, FILE *out)
 
 void summary_usual_notes(const struct summary *summary, FILE *out)
 {
-	struct summary usual = *summary;
+	struct summary usual = summary_with_cells(summary, 0);
 	usual.chosen.n = 0;
 	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
 		struct summary_columns columns;
@@ -506,4 +487,5 @@ void summary_usual_notes(const struct summary *summary, FILE *out)
 		summary_note_unseen(&usual, &columns, out);
 	}
 	summary_notes(&usual, out);
+	summary_close_cells(&usual);
 }

@@ -2,6 +2,7 @@
 #ifndef CLI_SUMMARY_RUNS_H
 #define CLI_SUMMARY_RUNS_H
 
+#include "analysis/pivot.h"
 #include "bottleneck_notes.h"
 #include "lab/point_settings.h"
 #include "sim/arena.h"
@@ -15,7 +16,7 @@ struct run_values {
 	enum verdict verdict;
 	double *values; /* of all KPIs */
 	double simulated_s, at_reach, warmup_s, rare_reached;
-	double decided, undecided, items, unanswered, in_progress;
+	double decided, undecided, items, unanswered;
 	bool left_out;                        /* clients got answers, but only for items of the warm-up */
 	const char *idle_parts, *idle_causes; /* as in struct run_summary */
 	struct run_limit limit;
@@ -25,7 +26,15 @@ struct run_values {
 	XXH64_hash_t kpis; /* hash of all KPIs, to compare runs */
 };
 
+struct summary_cells {
+	struct block rows;
+	struct frame *frame;
+	struct pivot pivot;
+	size_t *row_end; /* by point: 1 + its last row; 0: it has no runs */
+};
+
 struct summary {
+	struct summary_cells *cells; /* NULL, except in the result of summary_with_cells */
 	const struct scenario_file *file;
 	const struct run_schemas *schemas;
 	struct point_settings *settings;
@@ -41,20 +50,20 @@ struct summary {
 size_t summary_present(const struct summary *summary);
 /* The point's first run that took place; NULL: there is none. */
 const struct run_values *summary_first_run(const struct summary *summary, size_t point);
-/* The number of the point's runs with a verdict. */
-size_t summary_count(const struct summary *summary, size_t point, enum verdict verdict);
 
-/* The mean of a KPI over the point's replications, and its 95 % interval. Undefined numbers are NaN. Equal
- * replications, in which nothing is random, count as one. */
-struct estimate {
-	size_t n;
-	double mean, low, high;
-	bool equal; /* all values */
-};
-struct estimate summary_estimate(const struct summary *summary, size_t point, size_t at);
+/* A copy of the summary for printing, which has a cell for each point. `options` are those of a pivot. */
+struct summary summary_with_cells(const struct summary *summary, unsigned options);
+void summary_close_cells(const struct summary *summary);
+/* Fills the cells with the KPI of this index. */
+void summary_measure(const struct summary *summary, size_t kpi);
+/* The cell of a point, which is empty if the point has no runs. */
+const struct pivot_cell *summary_cell(const struct summary *summary, size_t point);
+/* Prints a line for the columns whose means lack runs or are skewed. */
+void summary_print_caveats(const struct summary *summary, const struct summary_columns *columns, FILE *out);
+void summary_print_json(const struct summary *summary, FILE *out);
 
-/* Whether the table leaves out the point's mean latency: it would stand beside others, but excludes many items. */
-bool summary_hides_latency(const struct summary *summary, size_t point);
+/* Does the table hide the latency of a point that leaves many items unanswered? It would stand beside others. */
+bool summary_hides_latencies(const struct summary *summary);
 /* Prints what a reader has to know about the point beside its verdict: ", 34 % unanswered". */
 void summary_point_remarks(const struct summary *summary, size_t point, FILE *out);
 /* The KPIs of the table. */
@@ -62,9 +71,6 @@ void summary_find_columns(const struct summary *summary, struct summary_columns 
 /* Notes swept keys that change only KPIs beside these. */
 void summary_note_unseen(const struct summary *summary, const struct summary_columns *columns, FILE *out);
 
-struct json;
-/* Prints the limits of a search, or adds them to `json` unless this is NULL. */
-void summary_print_limits(const struct summary *summary, struct json *json, FILE *out);
 /* Prints the range of each KPI over the points of a sample. */
 void summary_print_spread(const struct summary *summary, FILE *out);
 

@@ -224,11 +224,11 @@ TEST_WITH(test_watched_since_the_fault, folder_setup, folder_teardown)
 	/* The other three pairs alone are equal. Another KPI says how many pairs it leaves out. */
 	expect(path, 0, BY("recovery_s", "a", .format = COMPARE_WORDS),
 		"with x and y: not compared, because in 3 of 12 runs the event never happened.", NOT "equal");
-	expect(path, 0, BY("recovery_s", "a"), "groups with such runs are not tested", NOT "0.25");
+	expect(path, 0, BY("recovery_s", "a"), "Groups that lack values are not tested", NOT "0.25");
 	const double later[2][6] = {{1, 2, 3, 4, 5, NAN}, {2, 4, 6, 8, 10, 12}};
 	write_digests(path, (const char *const[]){"abcdef", "ghijkl"}, later);
 	expect(path, 0, BY("mae", "a"), "0.0625"); /* the ranks' p of 5 pairs */
-	expect(path, 0, BY("recovery_s", "a"), "In 1 of 12 runs the event never happened.", NOT "0.0625");
+	expect(path, 0, BY("recovery_s", "a"), "1 of 12 runs is left out, because the event never happened", NOT "0.0625");
 	expect(path, 0, BY("recovery_s", "a", .unpaired = true), "y - x", NOT "0.1");
 	const double most[2][6] = {{1, 2, 3, 4, 5, NAN}, {2, 4, 6, 8, 10, 12}};
 	write_digests(path, (const char *const[]){"abcdef", "ghijkl"}, most);
@@ -294,7 +294,7 @@ TEST_WITH(test_equal_replications, folder_setup, folder_teardown)
 	expect(path, 0, BY("mae", "a", .format = COMPARE_WORDS),
 		"mean absolute error was higher with y than with x, by 2 kg (all replications are identical: n = 1, no test).");
 	expect(path, 0, BY("recovery_s", "a", .instead = INSTEAD_SURVIVAL), "  x            1       0 ",
-		"log-rank test: nothing to compare");
+		"log-rank test: too few different times");
 	expect(path, 0, BY("mae", "a", .unpaired = true),
 		"y - x     1           2           -           -         -          -         -         -       -\n");
 	expect(
@@ -316,7 +316,7 @@ TEST_WITH(test_equal_replications, folder_setup, folder_teardown)
 		"At 1 of 2 points, all replications are identical and count as one (n = 1).");
 	assert_int_equal(remove(path), 0);
 	write_digests(path, (const char *const[]){"kkkkkl", "abcdef"}, values);
-	expect(path, 0, BY("mae", "a"), "  x         6           3           3           3\n",
+	expect(path, 0, BY("mae", "a"), "  x         6           3           -           -\n",
 		NOT "replications are identical");
 }
 
@@ -572,7 +572,7 @@ TEST_WITH(test_yes_no, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "r.h5");
 	sweep_write(path, &(struct sweep){.verdict = "stalled"});
 	expect(path, 0, BY("stalled", "protocol"), "stalled (share of runs) by protocol", "Wilson");
-	expect(path, 0, BY("latency_mean_s", "protocol", .format = COMPARE_WORDS), " stalled.\n");
+	expect(path, 0, BY("latency_mean_s", "protocol", .format = COMPARE_WORDS), " stalled (none");
 	expect(path, 0, BY("unsafe", "protocol", .format = COMPARE_JSON), "\"count\": 0, \"clopper_pearson_low\": 0,");
 	/* A table's column of 0 and 1: of a 3 in 4, of b none. */
 	static const char *const columns[] = {"system", "lost"};
@@ -605,7 +605,7 @@ TEST(test_other_forms)
 	const struct sheet of_level = {5, 2, columns, level};
 	request.sheet = &of_level;
 	request.instead = INSTEAD_LINE;
-	expect(NULL, 0, request, "x did not change significantly: by 0.1 (95 % CI -");
+	expect(NULL, 0, request, "x has an uncertain slope: 0.1 (95 % CI -");
 }
 
 /* Times 1 2 2 3 4 5 6 8, of which the third, the fifth and the last never came: .875 .75 .6 .4 .2 (Kaplan, Meier). */
@@ -649,8 +649,7 @@ TEST_WITH(test_words_are_corrected_for_all_parts, folder_setup, folder_teardown)
 		.sheet = &table, .kpi = "x", .by = {"g", "h"}, .n_by = 2, .instead = INSTEAD_LINE, .format = COMPARE_WORDS};
 	expect(NULL, 0, request, "x changed by 1.2 ", NOT "Holm"); /* t(3) = 3.93, p = 0.0294 */
 	table.n_rows = 10;
-	expect(
-		NULL, 0, request, "x did not change significantly: by 1.2 ", "p = 0.0587 after Holm's correction for 2 lines");
+	expect(NULL, 0, request, "x has an uncertain slope: 1.2 ", "p = 0.0587 after Holm's correction for 2 lines");
 	const char *path = in_folder(state, "s.h5");
 	struct row rows[12];
 	for (int i = 0; i < 12; i++) { /* with b = 1, x is always first: p = 0.0246 */

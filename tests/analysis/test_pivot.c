@@ -124,4 +124,47 @@ TEST(only_clear_skew_is_noted)
 	assert_false(cell_of_values(NULL, one, 7).skewed || cell_of_values(NULL, two, 10).skewed);
 }
 
+TEST(unanswered_requests_never_look_fast)
+{
+	struct made_run runs[32];
+	for (int r = 0; r < 8; r++) {
+		runs[r] = (struct made_run){"sound", "a", r, 5 + .1 * r};
+		runs[8 + r] = (struct made_run){"quick", "a", r, 1 + .2 * r, "stalled", 1};
+		runs[16 + r] = (struct made_run){"slow", "a", r, 9 + .3 * r, NULL, 30};
+		runs[24 + r] = (struct made_run){r < 4 ? "sound" : "slow", "b", r, r < 4 ? 7 : NAN};
+	}
+	const char *path = WRITE(runs);
+	struct compare_request request = {.kpi = "latency_mean_s", .format = COMPARE_WORDS};
+	expect_text(compared(path, request, 0), "with sound and quick: not compared, because runs with quick stalled",
+		"of the answered items was higher with slow than with sound", "quick and slow: not compared", NOT "lower");
+	request = (struct compare_request){.kpi = "latency_mean_s", .worst_over = "protocol"};
+	expect_text(compared(path, request, 0), "\na       quick", "\nb       slow");
+	request.kpi = "mae";
+	expect_text(compared(path, request, 0), "\na       slow", "\nb       sound");
+}
+
+TEST(constant_cells_have_no_test)
+{
+	struct made_run runs[24];
+	for (int r = 0; r < 8; r++) {
+		runs[r] = (struct made_run){"one", "a", r, 1};
+		runs[8 + r] = (struct made_run){"three", "a", r, 3, "unsafe"};
+		runs[16 + r] = (struct made_run){"many", "a", r, 4 + r};
+	}
+	const char *path = WRITE(runs);
+	/* Eight equal signs give 2 / 2^8, and Holm's correction is for two tests. */
+	expect_text(compared(path, (struct compare_request){.kpi = "mae", .format = COMPARE_CSV}, 0),
+		",8,2,NaN,NaN,NaN,NaN,NaN,NaN,NaN,2,NaN,NaN\n", ",0.0078125,0.015625,");
+	expect_text(compared(path, (struct compare_request){.kpi = "unsafe", .format = COMPARE_WORDS}, 0), "McNemar");
+}
+
+TEST(joined_files_keep_their_verdicts)
+{
+	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"raft", "a", 1, 3, "unsafe"}};
+	const char *first = in_folder(state, "first.h5");
+	assert_int_equal(rename(WRITE(runs), first), 0);
+	const char *const paths[] = {first, WRITE(runs)};
+	expect_text(compared(NULL, (struct compare_request){paths, 2, .kpi = "mae"}, 0), "Of 4 runs, 2 were unsafe");
+}
+
 ALL_TESTS_WITH(folder_setup, folder_teardown);

@@ -29,6 +29,7 @@ foreach name : [
   'lua_proposals',
   'lua_theory',
   'lua_votes',
+  'means',
   'new_data',
   'notes',
   'oracle_rules',

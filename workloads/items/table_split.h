@@ -12,7 +12,7 @@
 	}
 #define SHUFFLE_PARAM(type, member, when_) \
 	{ \
-		PARAM(BOOL, "shuffle", type, member), .fallback = "off", .when = when_, \
+		PARAM(BOOL, "shuffle", type, member), .fallback = "off", .when = when_, .facts = "draws rows if shuffle = on", \
 											  .help = "on: each replication first puts the rows into a random order" \
 	}
 

@@ -9,8 +9,17 @@
 #include "results/verdict.h"
 
 #include <math.h>
+#include <stdio.h>
 
 struct frame;
+struct point_settings;
+
+/* A frame of all rows of a table of runs. The arguments must outlive it; `settings` may be NULL. */
+struct frame *frame_create(
+	const struct table_schema *schema, const struct block *runs, const struct point_settings *settings);
+void frame_destroy(struct frame *frame);
+/* The description of a KPI in the file. */
+const struct column *frame_column(const struct frame *frame, const char *kpi);
 
 struct interval {
 	size_t n;
@@ -31,6 +40,8 @@ enum pivot_option {
 	PIVOT_EACH_IDENTICAL = 1 << 2,
 	/* A mean is the sum divided by n, and not a running mean. This keeps the last digit of outputs for programs. */
 	PIVOT_PLAIN_SUM = 1 << 3,
+	/* Each point of the sweep is a cell, even if a sample has drawn the same values twice. All rows must be selected. */
+	PIVOT_EACH_POINT = 1 << 4,
 };
 
 /* Sets of keys have a bit for each factor of the frame. */
@@ -79,6 +90,7 @@ struct pivot_cell {
 	bool uneven;        /* its settings have values in different replications, so the mean is not that of `values` */
 	bool unbounded;     /* the probability of an event that no run has seen, which has no upper bound */
 	bool answered_only; /* a latency of stalled or overloaded runs, which must not make a setting look better */
+	bool cut_short;     /* the same, or some runs wait in vain for an answer or a wanted event */
 
 	/* Its replications in ascending order, for pairs. The value is NaN unless each setting that counts has one. */
 	size_t n_replications;
@@ -118,6 +130,8 @@ void pivot_close(struct pivot *pivot);
 
 /* Are some of the cell's runs unsafe, stalled or overloaded? A figure marks such a point. */
 bool cell_is_troubled(const struct pivot_cell *cell);
+/* Above 0 if `a` leaves out more answers or events than `b`, below 0 if fewer. A ranking asks this before it compares means. */
+int cell_order_cut_short(const struct pivot_cell *a, const struct pivot_cell *b);
 /* The cell's estimate at another level of confidence, in (0, 1). */
 struct interval cell_interval(const struct pivot_cell *cell, double level);
 /* Writes the values of the replications in which both cells have one, and returns their number. The cells may be of two
@@ -137,22 +151,29 @@ struct never_reached {
 	const char *why;       /* "the event never happened" */
 	const char *instead;   /* the option of `stats` that uses all runs */
 	const char *unstarted; /* why the time may never begin: "nobody lied"; NULL: it always begins */
+	bool is_harm;          /* a run without the event is a good one */
 };
 /* NULL: an undefined value of this KPI says nothing. */
 const struct never_reached *never_reached(const char *kpi);
 
 enum caveat_part {
-	CAVEATS_OF_RUNS = 1 << 0,      /* verdicts, overload, identical runs, a shard: the same for each KPI */
-	CAVEATS_OF_VALUES = 1 << 1,    /* runs without a value, omitted settings, and latencies of the answered items */
-	CAVEATS_OF_INTERVALS = 1 << 2, /* constant, skewed and uneven cells */
-	CAVEATS_ALL = (1 << 3) - 1,
-	CAVEATS_BRIEF = 1 << 3, /* for a caption: lists name fewer cells */
+	CAVEATS_OF_RUNS = 1 << 0,   /* verdicts, overload, identical runs, a shard: the same for each KPI */
+	CAVEATS_OF_VALUES = 1 << 1, /* runs without a value, omitted settings, and latencies of the answered items */
+	CAVEATS_OF_SKEW = 1 << 2,
+	CAVEATS_OF_SPREAD = 1 << 3, /* constant and uneven cells */
+	CAVEATS_OF_INTERVALS = CAVEATS_OF_SKEW | CAVEATS_OF_SPREAD,
+	CAVEATS_ALL = CAVEATS_OF_RUNS | CAVEATS_OF_VALUES | CAVEATS_OF_INTERVALS,
+	CAVEATS_BRIEF = 1 << 4,     /* for a caption: lists name fewer cells */
+	CAVEATS_OF_CHANCE = 1 << 5, /* for the sentences of a paper: what differs between the replications */
 };
 #define CAVEATS_BYTES 4000
 
 /* Appends what a reader must know about the cells. A blank separates each sentence from the text before it. */
 void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t size);
-/* Appends the values of some keys in a row, "pbft, 2 attackers". Keys with only one value are left out. */
+/* Prints the same as a line, unless it is empty. */
+void pivot_print_caveats(const struct pivot *pivot, unsigned parts, FILE *out);
+/* Appends the values of some keys in a row, "pbft, 2 attackers". Leaves out keys with only one value, and those that
+ * the first key of a `zip` implies. O(rows). */
 void pivot_name(const struct pivot *pivot, uint32_t keys, size_t row, char *out, size_t size);
 
 #endif

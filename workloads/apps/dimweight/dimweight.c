@@ -37,10 +37,11 @@ static bool dimweight_finish(void *settings, const struct shape *shape, const ch
 
 static const struct param params[] = {
 	ITEM_PARAMS("arrival process of parcels"),
-	{PARAM(REAL, "sensor_sd", struct dimweight, sensor_sd), .max = 2, .fallback = "0.01",
+	{PARAM(REAL, "sensor_sd", struct dimweight, sensor_sd), .facts = "adds noise if sensor_sd > 0", .max = 2,
+		.fallback = "0.01",
 		.help = "noise of the observed length, width and height: a factor exp(sd * N(0, 1)) on each"},
-	{PARAM(REAL, "density_sd", struct dimweight, density_sd), .max = 2, .fallback = "0.05",
-		.help = "noise of the observed density factor: a factor exp(sd * N(0, 1))"},
+	{PARAM(REAL, "density_sd", struct dimweight, density_sd), .facts = "adds noise if density_sd > 0", .max = 2,
+		.fallback = "0.05", .help = "noise of the observed density factor: a factor exp(sd * N(0, 1))"},
 	{PARAM(PLUGIN, "parcels", struct dimweight, parcels), .flags = PARAM_ESSENTIAL, .registry = &parcel_registry,
 		.fallback = "model", .when = "data = none", .help = "distribution of the parcels if `data` is not set"},
 	{PARAM(TABLE, "data", struct dimweight, data),

@@ -158,7 +158,7 @@ static const struct param params[] = {
 			"heading such as class or label"},
 	COLUMNS_KEY(missing, "further spellings of an empty cell, such as -200"),
 	COLUMN_KEY(unit, "the unit of the values, for tables and figures; none: that in brackets after their heading"),
-	{PARAM(REAL, "noise", struct readings, noise), .max = 1e300, .fallback = "0",
+	{PARAM(REAL, "noise", struct readings, noise), .facts = "adds noise if noise > 0", .max = 1e300, .fallback = "0",
 		.help =
 			"standard deviation of each validator's own error: added to each feature, in standard deviations of this "
 			"feature, or to each report of a source, in its unit"},

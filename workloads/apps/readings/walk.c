@@ -89,5 +89,6 @@ static const struct param params[] = {
 const struct plugin data_walk = {
 	PLUGIN("walk", params, struct walk),
 	.summary = "a random walk with drift and jumps, which each validator reads with errors",
+	.facts = "generates its data",
 	.finish = finish,
 };

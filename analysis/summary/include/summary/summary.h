@@ -32,7 +32,6 @@ enum summary_form {
 	SUMMARY_JSON,     /* notes are on standard error */
 };
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out);
-void summary_print_json(const struct summary *summary, FILE *out);
 /* Adds a remark for each swept key whose values have not affected any run. */
 void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics);
 enum summary_alarm {

@@ -1,0 +1,74 @@
+/* Real runs of which some stall, never recover or repeat one value: each output says so (docs/topics/means.md). */
+#include "program.h"
+
+static int prepare(void **state)
+{
+	int status = make_folder(state);
+	write_file("late.yaml",
+		"validators: 4\n"
+		"protocol: pbft\n"
+		"replications: 8\n"
+		"stop: {time: 4 s}\n"
+		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.5}}\n"
+		"workload: {kind: requests, arrivals: {kind: poisson, rate: 10 /s}}\n"
+		"faults: [{kind: crash, nodes: [0], from: 1 s}]\n");
+	write_file("rows.csv", "truth,a,b,c,d\n5,5.5,4,5.25,7\n6,6.5,6,4,6.25\n8,8,9,8.5,7\n");
+	write_file("rows.yaml",
+		"protocol: raft\n"
+		"replications: 7\n"
+		"network: {latency: {kind: lognormal, median: 5 ms, sigma: 0.5}}\n"
+		"workload: {kind: readings, data: rows.csv, truth: truth, quorum: n}\n"
+		"sweep: {aggregator: [mean, median]}\n");
+	write_file("load.yaml",
+		"validators: 4\n"
+		"protocol: raft\n"
+		"replications: 2\n"
+		"stop: {time: 4 s}\n"
+		"network: {latency: 5 ms, bandwidth: 200 kbit/s}\n"
+		"workload: {kind: requests, size: 256 B, client_timeout: off, arrivals: poisson}\n"
+		"sweep: {workload.arrivals.rate: [4 /s, 8 /s, 80 /s]}\n");
+	return status;
+}
+
+TEST(a_mean_counts_the_runs_that_it_lacks)
+{
+	expect(
+		"$SYNOD run late.yaml -q --kpi recovered_s -o late.h5 >table && $SYNOD stats late.h5 --kpi recovered_s >stats &&"
+		"n=$($SYNOD show late.h5 --json | grep -c 'recovered_s.: *[0-9]') && grep -q \"(n=$n)\" table &&"
+		"cat table stats | grep -c \"$((8 - n)) of 8 runs .* left out, because the event never happened\"",
+		0, "2");
+}
+
+TEST(an_effect_names_the_stalled_runs)
+{
+	expect("$SYNOD effect late.yaml --without faults.0 --set 'faults.0.nodes=[0, 1]' --set liveness_bound=2s >effect &&"
+		   "grep -q 'latency_mean_s with faults.0: .* only the answered' effect && cat effect",
+		0, "runs with faults.0: Of 8 runs, 8 stalled.");
+}
+
+#define WORDS(sets) \
+	"rm -f rows.h5; $SYNOD run rows.yaml -q -o rows.h5 " sets " >table && $SYNOD stats rows.h5 --kpi mae --words"
+
+TEST(sentences_say_what_varied)
+{
+	expect(WORDS("") " | grep -A1 'no test'", 0, "(delays or arrivals). All replications use the same rows");
+	expect(WORDS("--set workload.noise=1 --set 'attacks=[{kind: sign-flip, count: 1}]'"), 0,
+		"choice of liars and noise. All");
+	expect(WORDS("--set workload.shuffle=on --set 'attacks=[{kind: sign-flip, nodes: [0]}]'"), 0,
+		"arrivals) and choice or order of rows.\n");
+	expect(WORDS("--set 'workload={kind: readings, data: walk}' --set stop.items=3 --set validators=3"), 0,
+		"arrivals) and noise.\n");
+}
+
+TEST(sentences_name_the_overload)
+{
+	expect("$SYNOD run load.yaml -q -o load.h5", 0, "completed, overloaded");
+	expect("$SYNOD stats load.h5 --kpi latency_mean_s --fit line --words | grep 'uncertain slope'", 0,
+		"% of the items were unanswered");
+	expect(
+		"$SYNOD run load.yaml -q --set 'search={largest: workload.arrivals.rate, while: latency_p99_s < 9 s}' -o limit.h5 &&"
+		"$SYNOD stats limit.h5 --words",
+		0, "The search ended because the queue grew");
+}
+
+ALL_TESTS_WITH(prepare, remove_folder);
