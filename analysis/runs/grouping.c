@@ -66,7 +66,13 @@ size_t frame_number(const struct frame *frame, const bool *selected, uint32_t bi
 static const char *shown(
 	const struct grouping *grouping, const struct factor *factor, size_t level, char buffer[LABEL_MAX])
 {
-	return grouping->with_units ? factor_written(factor, level, buffer) : factor->levels[level];
+	const char *text = grouping->with_units ? factor_written(factor, level, buffer) : factor->levels[level];
+	return text == buffer || grouping->as_written ? text : factor->shown[level];
+}
+
+static const char *key_of(const struct grouping *grouping, size_t f)
+{
+	return grouping->as_written ? grouping->frame->factors[f].key : grouping->frame->factors[f].name;
 }
 
 /* Names the key and its levels. Zipped keys are joined by commas: "protocol, aggregator" and "pbft, mean". */
@@ -78,7 +84,7 @@ static void name_levels(struct grouping *grouping, const size_t *first_row)
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if ((grouping->key_bits >> f & 1) != 0) {
 			text_append(grouping->key, sizeof(grouping->key), "%s%s", grouping->key[0] != '\0' ? ", " : "",
-				frame->factors[f].key);
+				key_of(grouping, f));
 		}
 	}
 	for (size_t level = 0; level < grouping->n_levels; level++) {
@@ -136,7 +142,10 @@ void grouping_init(struct grouping *grouping, const struct pivot_request *reques
 {
 	assert(request->selected == NULL);
 	const struct frame *frame = request->frame;
-	*grouping = (struct grouping){.frame = frame, .key_bits = UINT32_C(1) << by, .with_units = with_units};
+	*grouping = (struct grouping){.frame = frame,
+		.key_bits = UINT32_C(1) << by,
+		.with_units = with_units,
+		.as_written = !with_units || frame_is_sheet(frame)};
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if (frame->factors[by].zipped && frame->factors[f].zipped) {
 			grouping->key_bits |= UINT32_C(1) << f;
@@ -176,7 +185,7 @@ void grouping_init(struct grouping *grouping, const struct pivot_request *reques
 void grouping_name_after(struct grouping *grouping, size_t f)
 {
 	const struct factor *factor = &grouping->frame->factors[f];
-	snprintf(grouping->key, sizeof(grouping->key), "%s", factor->key);
+	snprintf(grouping->key, sizeof(grouping->key), "%s", key_of(grouping, f));
 	for (size_t i = 0; i < grouping->n; i++) {
 		size_t level = grouping->groups[i].level, own = factor->of_row[grouping->groups[i].cell->row];
 		char buffer[LABEL_MAX];
@@ -230,7 +239,7 @@ void grouping_part_name(const struct grouping *grouping, size_t part, char *out,
 		char setting[CELL_TEXT_MAX], buffer[LABEL_MAX];
 		const char *value = grouping_part_value(grouping, part, f, buffer);
 		if (value != NULL) {
-			snprintf(setting, sizeof(setting), "%s = %s", grouping->frame->factors[f].key, value);
+			snprintf(setting, sizeof(setting), "%s = %s", key_of(grouping, f), value);
 			text_append(out, size, "%s%s", out[0] != '\0' ? ", " : "", setting);
 		}
 	}

@@ -22,6 +22,7 @@ struct grouping {
 	char **levels;   /* as in the table of runs */
 	char **names;    /* as shown */
 	bool with_units; /* names are as in a scenario, "20 ms" for 0.02 s; else as in the table */
+	bool as_written; /* keys and other values have the spelling of the scenario, which programs expect */
 	size_t n_parts;
 	size_t *part_row; /* a row of each part */
 	size_t n;

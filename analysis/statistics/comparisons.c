@@ -313,7 +313,8 @@ static void compare_two_way(struct comparisons *all)
 		all->cell_missing = all->cell_missing || all->observations[i].n == 0;
 	}
 	if (!all->cell_missing) {
-		all->second_key = frame->factors[strcmp(frame->factors[0].key, grouping->key) == 0].key;
+		const struct factor *second = &frame->factors[grouping->key_bits & 1];
+		all->second_key = grouping->as_written ? second->key : second->name;
 		all->two_way = groups_two_way(cells, n_rows, n_columns);
 	}
 	free(cells);

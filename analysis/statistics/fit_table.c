@@ -243,8 +243,8 @@ static void print_partners(const struct kpi_data *data, FILE *out)
 	for (size_t f = 0; f < data->frame.n_factors; f++) {
 		const struct factor *factor = &data->frame.factors[f];
 		if ((data->grouping.key_bits >> f & 1) != 0 && factor->n_levels > 1 &&
-			strcmp(factor->key, data->grouping.key) != 0) {
-			partners[n++] = factor->key;
+			strcmp(factor->name, data->grouping.key) != 0) {
+			partners[n++] = factor->name;
 		}
 	}
 	char list[1000] = "";

@@ -106,8 +106,8 @@ static void add_correlation(const struct influence *influence, char *out, size_t
 			double correlation = fabs(frame_correlation(frame, influence->keys[a], influence->keys[b]));
 			if (correlation > fmin(most, .9)) {
 				most = correlation;
-				first = frame->factors[influence->keys[b]].key;
-				second = frame->factors[influence->keys[a]].key;
+				first = frame->factors[influence->keys[b]].name;
+				second = frame->factors[influence->keys[a]].name;
 			}
 		}
 	}

@@ -27,7 +27,7 @@ static void add_keys(const struct influence *influence, size_t part, const char 
 		const struct factor *factor = &influence->grouping.frame->factors[influence->keys[ranking->order[i]]];
 		grid_row(rows);
 		grid_text(rows, CELL_WORDS, NAMED(NULL, "part", "part"), name);
-		grid_text(rows, CELL_NAME, NAMED("key", "key", "key"), factor->key);
+		cell_show(grid_text(rows, CELL_NAME, NAMED("key", "key", "key"), factor->key), factor->name);
 		add_share(rows, NAMED("total", "total", "total"), index->total.mean);
 		add_share(rows, NAMED("95 % from", "low", "low"), index->total.low);
 		add_share(rows, NAMED("to", "high", "high"), index->total.high);
@@ -82,6 +82,7 @@ static int print_ranking(const struct kpi_data *data, struct json *within, FILE 
 		return WRONG_REQUEST;
 	}
 	enum compare_format format = data->request->format;
+	influence.grouping.as_written = format == COMPARE_JSON || format == COMPARE_CSV;
 	struct grid rows = {0};
 	if (within != NULL) {
 		add_all_keys(&influence, &rows);

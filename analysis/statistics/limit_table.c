@@ -65,7 +65,7 @@ static void add_settings(struct grid *rows, const struct limits *limits, size_t 
 		const char *level = factor->levels[factor->of_row[limits->grouping.part_row[part]]];
 		char buffer[LABEL_MAX];
 		const char *shown = grouping_part_value(&limits->grouping, part, f, buffer);
-		struct cell_names names = {shown == NULL ? NULL : factor->key, factor->key, factor->key};
+		struct cell_names names = {shown == NULL ? NULL : factor->name, factor->key, factor->key};
 		if ((limits->grouping.key_bits >> f & 1) != 0) {
 			continue;
 		}

@@ -87,7 +87,7 @@ static void ranking_sentences(
 	for (size_t i = 0, found_i = 0; i < influence->n_keys; i++) {
 		const struct sobol_index *index = &ranking->indices.of_input[ranking->order[i]];
 		snprintf(
-			key, sizeof(key), "`%.200s`", influence->grouping.frame->factors[influence->keys[ranking->order[i]]].key);
+			key, sizeof(key), "`%.200s`", influence->grouping.frame->factors[influence->keys[ranking->order[i]]].name);
 		if (index->p < alpha) {
 			text_append(key, sizeof(key), " (%.1f %%, 95 %% CI %.1f to %.1f)", 100 * index->total.mean,
 				100 * index->total.low, 100 * index->total.high);

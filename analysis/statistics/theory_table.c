@@ -61,8 +61,9 @@ static void add_row(struct beside *beside, size_t row, const struct off *off, co
 	grid_row(rows);
 	for (size_t f = 0; f < beside->frame->n_factors; f++) {
 		const struct factor *factor = &beside->frame->factors[f];
-		cell_show(grid_text(rows, CELL_SETTING, NAMED(factor->key, factor->key), factor->levels[factor->of_row[row]]),
-			factor_written(factor, factor->of_row[row], buffer));
+		cell_show(grid_text(rows, CELL_SETTING, NAMED(factor->name, factor->key), factor->levels[factor->of_row[row]]),
+			factor_written(factor, factor->of_row[row], buffer) == buffer ? buffer
+																		  : factor->shown[factor->of_row[row]]);
 	}
 	grid_number(rows, CELL_COUNT, NAMED("n", "n"), (double)off->n);
 	grid_number(rows, CELL_NUMBER, NAMED("mean", "mean"), off->mean);

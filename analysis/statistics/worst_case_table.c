@@ -64,7 +64,7 @@ static void add_worst(const struct kpi_data *data, const struct worst *worst, bo
 	for (size_t f = 0; f < data->frame.n_factors; f++) {
 		const char *value = grouping_part_value(&data->grouping, worst->part, f, buffer);
 		if (value != NULL) {
-			grid_text(rows, CELL_SETTING, NAMED(data->frame.factors[f].key), value);
+			grid_text(rows, CELL_SETTING, NAMED(data->frame.factors[f].name), value);
 		}
 	}
 	if (worst->group == NULL) {

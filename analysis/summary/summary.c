@@ -2,6 +2,7 @@
 
 #include "analysis/limit_table.h"
 #include "base/memory.h"
+#include "base/spelling.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
 #include "protocols/protocol.h"
@@ -422,6 +423,11 @@ static size_t count_first_alike(const struct summary *summary, size_t key)
 	return n;
 }
 
+static struct spelled swept_words(const struct summary *summary, size_t point, size_t key)
+{
+	return value_spelled(scenario_swept_key(summary->file, key), scenario_swept_value(summary->file, point, key).text);
+}
+
 /* Does a table have a column for the swept key? A short table leaves out the keys that all its rows share. */
 static bool has_column(const struct summary *summary, size_t key, size_t n_short)
 {
@@ -445,7 +451,7 @@ static bool print_points(
 	char(*texts)[64] = memory_zeroed(n_rows * columns->n, sizeof(*texts));
 	for (size_t k = 0; k < n_swept; k++) {
 		if (has_column(summary, k, n_short)) {
-			text_table_column(&table, TEXT_SETTING, scenario_swept_key(summary->file, k));
+			text_table_column(&table, TEXT_SETTING, key_spelled(scenario_swept_key(summary->file, k)).text);
 		}
 	}
 	text_table_column(&table, TEXT_WORDS, "verdict");
@@ -460,9 +466,9 @@ static bool print_points(
 	for (size_t row = 0; row < n_rows; row++) {
 		const size_t p = points[row];
 		char *verdict = verdict_text(summary, p);
-		for (size_t k = 0; k < n_swept; k++) { /* as in the scenario, since rounded numbers might look equal */
+		for (size_t k = 0; k < n_swept; k++) {
 			if (has_column(summary, k, n_short)) {
-				text_table_cell(&table, scenario_swept_value(summary->file, p, k).text);
+				text_table_cell(&table, swept_words(summary, p, k).text);
 			}
 		}
 		text_table_cell(&table, verdict);
@@ -585,8 +591,8 @@ static void print_short(const struct summary *summary, FILE *out)
 	fprintf(words, "%s%zu of %zu points", n_short < summary->n_points ? "the first " : "", n_short, summary->n_points);
 	for (size_t k = 0, n_said = 0; k < scenario_n_swept(summary->file); k++) {
 		if (!has_column(summary, k, n_short)) {
-			fprintf(words, "%s %s = %s", n_said++ == 0 ? ", with" : ",", scenario_swept_key(summary->file, k),
-				scenario_swept_value(summary->file, 0, k).text);
+			fprintf(words, "%s %s = %s", n_said++ == 0 ? ", with" : ",",
+				key_spelled(scenario_swept_key(summary->file, k)).text, swept_words(summary, 0, k).text);
 		}
 	}
 	fputs(":\n", words);
