@@ -150,7 +150,7 @@ static enum figure_outcome draw_squares(
 	layout_title(layout, job->request->kpi != NULL ? accuracy->kpis[0]->quantity.name : "accuracy of decisions", title,
 		sizeof(title));
 	bars_caption(layout, caption, sizeof(caption));
-	layout_describe(layout, NULL, caption, sizeof(caption));
+	layout_describe(layout, caption, sizeof(caption));
 	text_append(caption, sizeof(caption), "%s", zeros);
 	layout_describe_runs(layout, layout->replications.most > 2, caption, sizeof(caption));
 	struct page page = {.title = title,

@@ -15,12 +15,15 @@
 static struct estimate bar_at(const struct bars *bars, size_t x, size_t colour, size_t tint)
 {
 	const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = colour, [AXIS_TINT] = tint, [AXIS_PANEL] = bars->panel};
-	struct estimate bar = estimate_at(bars->kpi, place);
-	if (bar.n_runs == 2) { /* the interval of two values would fill the axis */
-		bar.y.low = fmin(bar.runs[0], bar.runs[1]);
-		bar.y.high = fmax(bar.runs[0], bar.runs[1]);
-	}
-	return bar;
+	return estimate_at(bars->kpi, place);
+}
+
+/* The interval of two values would fill the axis, so that a bar shows these values instead. */
+static struct interval drawn_ends(struct estimate bar)
+{
+	return bar.n_runs != 2
+		? bar.y
+		: (struct interval){2, bar.y.mean, fmin(bar.runs[0], bar.runs[1]), fmax(bar.runs[0], bar.runs[1])};
 }
 
 /* The length of a number in the format of `shown` in style.gp. */
@@ -101,7 +104,6 @@ void bars_choose_form(struct page *page, const struct figures_request *request, 
 	for (const struct bars *bars = all; bars < all + n; bars++) {
 		const size_t n_rows = bars->layout->axes[AXIS_X].n * rows_of_group(bars);
 		touch |= numbers_touch(bars, &plot);
-		lying.shared_y &= bars->layout == all->layout;
 		lying.panel_pt = fmax(lying.panel_pt, ROW_PT * (double)n_rows + 2);
 		for (size_t row = 0; row < n_rows; row++) {
 			char name[512];
@@ -129,7 +131,7 @@ void bars_measure(struct bars *bars)
 	for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 		for (size_t colour = 0; colour < axes[AXIS_COLOUR].n; colour++) {
 			for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
-				const struct interval interval = bar_at(bars, x, colour, tint).y;
+				const struct interval interval = drawn_ends(bar_at(bars, x, colour, tint));
 				if (interval.n == 0) {
 					continue;
 				}
@@ -171,6 +173,7 @@ static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size
 	double middle = (double)x - GROUP_WIDTH / 2 + width * ((double)(colour * axes[AXIS_TINT].n + tint) + 0.5);
 	fprintf(plot->data, "%.10g", middle);
 	interval_write(&bar.y, plot->data);
+	fprintf(plot->data, " %.10g %.10g", drawn_ends(bar).low, drawn_ends(bar).high);
 	troubles_write(&bar.troubles, plot->data);
 	(*n)++;
 }
@@ -199,7 +202,7 @@ static void draw_standing(struct plot *plot, const struct bars *bars, const stru
 		"\t'' index %zu using ($1-%.4g):2:(%.4g):(0) with vectors nohead lw 1.6 lc rgb colour(%zu), \\\n"
 		"\t'' index %zu using 1:3:(0):($5 > 2 ? $4-$3 : NaN) with vectors nohead ls 21",
 		block, width / 2, width, own->style, block);
-	for (int end = 3; end <= 4; end++) { /* the ends of an error bar, or two runs */
+	for (int end = 6; end <= 7; end++) { /* the ends of an error bar, or two runs */
 		fprintf(plot->script,
 			", \\\n\t'' index %zu using ($1-%.4g):($5 > 2 && $4-$3 > %.4g ? $%d : NaN):(%.4g):(0) with vectors nohead ls 21"
 			", \\\n\t'' index %zu using 1:($5 == 2 ? $%d : NaN) with points ls 21 pt 7 ps 0.25",
@@ -207,7 +210,7 @@ static void draw_standing(struct plot *plot, const struct bars *bars, const stru
 	}
 	if (!own->empty) { /* gnuplot 5.4 crashes if no label has a place */
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using 1:(end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(%stroubled($6+$7+$8)) with labels %s tc rgb grey_dark font font_note",
+			", \\\n\t'' index %zu using 1:(end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(%stroubled($8+$9+$10)) with labels %s tc rgb grey_dark font font_note",
 			block, step_pt(bars, plot) >= NOTE_HEIGHT_PT ? "shown($2)." : "",
 			numbers_touch(bars, plot) ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
 	}
@@ -223,13 +226,13 @@ static void draw_lying(struct plot *plot, const struct bar_block *own)
 		"\t'' index %zu using 2:(row($1)-0.38):(0):(0.76) with vectors nohead lw 1.6 lc rgb colour(%zu), \\\n"
 		"\t'' index %zu using 3:(row($1)):($5 > 2 ? $4-$3 : NaN):(0) with vectors nohead ls 21",
 		block, own->style, own->opacity, block, own->style, block);
-	for (int end = 3; end <= 4; end++) {
+	for (int end = 6; end <= 7; end++) {
 		fprintf(plot->script,
 			", \\\n\t'' index %zu using ($5 == 2 ? $%d : NaN):(row($1)) with points ls 21 pt 7 ps 0.25", block, end);
 	}
 	if (!own->empty) {
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using (end = valid(4) ? $4 : $2, end < 0 ? 0 : end):(row($1)):(shown($2).troubled($6+$7+$8)) "
+			", \\\n\t'' index %zu using (end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(row($1)):(shown($2).troubled($8+$9+$10)) "
 			"with labels left offset 0.5, 0 tc rgb grey_dark font font_note",
 			block);
 	}
@@ -288,7 +291,8 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 	for (size_t c = 0; c < n_colours; c++) {
 		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
 			char comment[512];
-			snprintf(comment, sizeof(comment), "%s: %s %s %s: x, mean, low, high, replications, " TROUBLES_COLUMNS,
+			snprintf(comment, sizeof(comment),
+				"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS,
 				bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],
 				by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint]);
 			size_t block = plot_block(plot, comment), n = 0;
@@ -296,7 +300,7 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 				write_bar(plot, bars, x, by_x ? 0 : c, tint, &n);
 			}
 			if (n == 0) {
-				fprintf(plot->data, "0 NaN NaN NaN 0 0 0 0\n");
+				fprintf(plot->data, "0 NaN NaN NaN 0 NaN NaN 0 0 0\n");
 			}
 			size_t shown = by_x ? layout_x_colour(bars->layout, c) : axes[AXIS_COLOUR].styles[c];
 			bool pale = axes[AXIS_TINT].n == 2 && tint == 0;

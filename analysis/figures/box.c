@@ -389,7 +389,7 @@ static enum figure_outcome boxes_draw(
 		text_append(caption, sizeof(caption), " Black lines: an honest validator's median profit in the same runs.");
 	}
 	theories_describe(&boxes->theories, caption, sizeof(caption));
-	layout_describe(&boxes->layout, NULL, caption, sizeof(caption));
+	layout_describe(&boxes->layout, caption, sizeof(caption));
 	layout_describe_runs(&boxes->layout, false, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,

@@ -38,7 +38,7 @@ static bool write_points(const struct curves *curves, const struct curve *curve,
 	for (size_t i = 0; i < curve->n; i++) {
 		const struct point *point = &curve->points[i];
 		fprintf(out, "%s%.10g", curve_skips(curves, curve, i) ? "\n" : "", point->x);
-		interval_write(&point->y, out);
+		interval_write(curves->spread == SPREAD_RUNS ? &point->undrawn : &point->y, out);
 		fprintf(out, " %g", PLOT_MARKER(count_above(curves, curve, i, panel)));
 		troubles_write(curve->every > 0 ? &curve->troubles : &point->troubles, out);
 		band |= point->y.n > 1;

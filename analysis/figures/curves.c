@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BLUR .005   /* relative: smaller differences are invisible on every axis */
 #define HIDDEN .01  /* of the height of a panel: the width of a line */
 #define BANDS_MAX 4 /* in a panel */
 #define TICS_MAX 8
@@ -200,6 +199,7 @@ static struct point *add_estimate(struct curve *curve, double x, struct estimate
 
 void curves_fill(struct curves *curves, const struct shown_kpi *along)
 {
+	curves->replications.uneven = curves->layout.replications.uneven;
 	curves->theory = job_theory(curves->job, &curves->theories, curves->kpis[0]);
 	for (size_t c = 0; c < curves->n_rows * curves->n_curves; c++) {
 		struct curve *curve = &curves->all[c];
@@ -319,6 +319,7 @@ static void span_runs(struct curves *curves, size_t row)
 		struct curve *curve = &curves->all[row * curves->n_curves + c];
 		for (size_t i = 0; i < curve->n; i++) {
 			struct point *point = &curve->points[i];
+			point->undrawn = point->y;
 			point->y.low = point->y.high = point->y.mean;
 			for (size_t r = 0; r < point->n_runs; r++) {
 				point->y.low = fmin(point->y.low, point->runs[r]);
@@ -369,28 +370,21 @@ void curves_caption_item(struct curves *curves, size_t i, bool first)
 						  : " ");
 }
 
-void curves_caption(
-	struct curves *curves, const char *many, const char *many_rest, const char *one, const char *one_rest)
+void curves_caption(struct curves *curves, const char *start, const char *interval)
 {
-	char buffer[64];
-	const char *count = replications_text(curves->replications, buffer);
-	bool band = curves->replications.most > 1;
-
-	const char *clause = strstr(many_rest, "; band:");
-	if (!band) {
-		curves_caption_add(curves, "%s%s, without a band.%s", one, count, one_rest);
-	} else if (clause == NULL || curves->spread == SPREAD_BAND) {
-		curves_caption_add(curves, "%s%s%s", many, count, many_rest);
+	char count[64], kinds[64], own[100];
+	snprintf(own, sizeof(own), "95 %% interval (%s)", layout_interval_words(&curves->layout, kinds));
+	if (curves->replications.most <= 1) {
+		curves_caption_add(curves, "From one replication, without a band.");
+	} else if (curves->spread == SPREAD_RUNS) {
+		curves_caption_add(curves, "%s %s; %s: the single runs.", start, replications_text(curves->replications, count),
+			curves->all[0].every > 0 ? "thin lines" : "small dots");
 	} else {
-		const char *runs = curves->all[0].every > 0 ? "thin lines: the single runs" : "small dots: the single runs";
-		bool bars = curves->spread == SPREAD_BARS;
-		curves_caption_add(
-			curves, "%s%s%.*s; %s", many, count, (int)(clause - many_rest), many_rest, bars ? "error bars:" : runs);
-		curves_caption_add(curves, "%s", bars ? clause + strlen("; band:") : strchr(clause, '.'));
+		curves_caption_add(curves, "%s %s; %s: %s.", start, replications_text(curves->replications, count),
+			curves->spread == SPREAD_BARS ? "error bars" : "band", interval != NULL ? interval : own);
 	}
-
 	theories_describe(&curves->theories, curves->caption, sizeof(curves->caption));
-	layout_describe(&curves->layout, NULL, curves->caption, sizeof(curves->caption));
+	layout_describe(&curves->layout, curves->caption, sizeof(curves->caption));
 	if (curves->omits_settings) {
 		curves_caption_add(curves, " Where a setting has no value in one curve, all curves omit it.");
 	}
@@ -404,29 +398,6 @@ void curves_along_y(const struct curves *curves, size_t row, const struct quanti
 	panel->y_max = reach->high > 0 ? reach->high * 1.06 : 1;
 	panel->y_whole = quantity->share;
 	panel->y_data = (struct figure_range){reach->low, reach->high};
-}
-
-/* Do two points hide each other? */
-static bool points_coincide(const struct curves *curves, const struct point *a, const struct point *b)
-{
-	double y = fmax(fabs(a->y.mean), fabs(b->y.mean));
-	return fabs(a->x - b->x) <= curves->near_x && (a->y.n > 0) == (b->y.n > 0) &&
-		(a->y.n == 0 || fabs(a->y.mean - b->y.mean) <= fmax(BLUR * y, curves->near_y));
-}
-
-bool colours_meet(const struct curves *curves, size_t n_rows, size_t a, size_t b, size_t at)
-{
-	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n, n = n_rows * curves->n_curves;
-	bool seen = false, same = true;
-	for (size_t i = 0; i < n && same; i += n_colours) {
-		const struct curve *p = &curves->all[i + a], *q = &curves->all[i + b];
-		same = p->n == q->n;
-		for (size_t k = at == SIZE_MAX ? 0 : at; k < p->n && same && (at == SIZE_MAX || k == at); k++) {
-			same = points_coincide(curves, &p->points[k], &q->points[k]);
-			seen |= p->points[k].y.n > 0;
-		}
-	}
-	return same && seen;
 }
 
 /* The upper end of a panel's curves and bands. */
@@ -461,35 +432,31 @@ static bool colours_hide(
 		for (size_t k = 0; k < p->n && near; k++) {
 			const struct point *u = &p->points[k], *v = &q->points[k];
 			const double apart = axis_distance(u->y.mean, v->y.mean, low, high, panel->log_y);
-			near = points_coincide(curves, u, v) ||
-				(fabs(u->x - v->x) <= curves->near_x && u->y.n > 0 && v->y.n > 0 && fabs(apart) <= HIDDEN);
+			near = (u->y.n > 0) == (v->y.n > 0) &&
+				(u->y.n == 0 ||
+					(axis_distance(u->x, v->x, panel->x_min, panel->x_max, panel->log_x) <= HIDDEN &&
+						(u->y.mean == v->y.mean || apart <= HIDDEN)));
 			seen |= u->y.n > 0;
 		}
 	}
 	return near && seen;
 }
 
-/* " Curves that coincide: tendermint = qbft ≈ pbft; raft = jolteon." */
+/* " Curves that coincide: tendermint ≈ qbft ≈ pbft; raft ≈ jolteon." */
 static void say_coinciding(struct curves *curves, const struct curves_drawing *drawing, size_t n_rows)
 {
 	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
 	bool told[LEGEND_MAX] = {false}, some = false;
 	for (size_t a = 0; a < colours->n; a++) {
-		size_t last = a;
-		for (size_t n = 0; n < 2 * colours->n && !told[a]; n++) { /* equal curves come first */
-			const size_t b = n % colours->n;
-			if (b <= a || told[b] ||
-				!(n < colours->n ? colours_meet(curves, n_rows, a, b, SIZE_MAX)
-								 : colours_hide(curves, drawing, n_rows, a, b))) {
+		for (size_t b = a + 1, n = 0; b < colours->n && !told[a]; b++) {
+			if (told[b] || !colours_hide(curves, drawing, n_rows, a, b)) {
 				continue;
 			}
-			if (last == a) {
+			if (n++ == 0) {
 				curves_caption_add(curves, "%s%s", some ? "; " : " Curves that coincide: ", colours->names[a]);
 			}
-			curves_caption_add(
-				curves, " %s %s", colours_meet(curves, n_rows, last, b, SIZE_MAX) ? "=" : "≈", colours->names[b]);
+			curves_caption_add(curves, " ≈ %s", colours->names[b]);
 			told[b] = some = true;
-			last = b;
 		}
 	}
 	curves_caption_add(curves, "%s", some ? "." : "");

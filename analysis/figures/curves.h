@@ -26,9 +26,10 @@ struct curve {
 	const struct sample *samples; /* of its runs, in order of replication, run, x */
 	struct point {
 		double x;
-		struct interval y;     /* over replications; n = 0: unknown, a gap in the line */
-		double expected;       /* the theoretical value, as shown; NaN: unknown */
-		double runs[FEW_RUNS]; /* of the single replications, if they are few */
+		struct interval y;       /* over replications; n = 0: unknown, a gap in the line */
+		double expected;         /* the theoretical value, as shown; NaN: unknown */
+		struct interval undrawn; /* for the data file, if `y` has the range of the single runs instead */
+		double runs[FEW_RUNS];   /* of the single replications, if they are few */
 		size_t n_runs;
 		struct troubles troubles;
 		bool answered_only;
@@ -68,7 +69,6 @@ struct curves {
 	size_t n_curves;       /* of each row of panels */
 	struct curve *all;
 	struct replications replications;
-	double near_x, near_y;    /* set them: points that are this near hide each other; 0: only equal ones do */
 	struct theories theories; /* of the KPI; the kind may initialise them */
 	/* The range of each row of panels: smallest and largest y, smallest y above 0, largest x. */
 	struct reach {
@@ -125,20 +125,15 @@ void curve_make_dense(struct curve *curve, size_t every, bool trim);
 /* Finds the ranges and the spread, once all points are added. */
 void curves_measure(struct curves *curves);
 
-/* Begins the caption: "MANY 10 replications MANY_REST" or "ONE one replication, so without a band. ONE_REST", followed by
- * sentences about keys that are not on an axis. MANY_REST describes the band as "; band: ... .", which is reworded if the
- * figure has another spread. */
-void curves_caption(
-	struct curves *curves, const char *many, const char *many_rest, const char *one, const char *one_rest);
+/* Begins the caption: "START 10 replications; band: INTERVAL.", as far as the figure has a band, and sentences about keys that
+ * are not on an axis. `interval` NULL: those of the KPIs. */
+void curves_caption(struct curves *curves, const char *start, const char *interval);
 /* Appends to it, like printf. */
 #define curves_caption_add(curves, ...) text_append((curves)->caption, sizeof((curves)->caption), __VA_ARGS__)
 /* Appends the name of the i-th curve to a list in the caption, if there are several curves. */
 void curves_caption_item(struct curves *curves, size_t i, bool first);
 /* Sets the y axis to a quantity, from at most 0 to slightly above the largest value. */
 void curves_along_y(const struct curves *curves, size_t row, const struct quantity *quantity, struct panel *panel);
-
-/* Do two colours hide each other in all panels, at the point `at` or, if it is SIZE_MAX, everywhere? */
-bool colours_meet(const struct curves *curves, size_t n_rows, size_t a, size_t b, size_t at);
 
 /* Draws the curves `all` of one panel; after plot_panel. */
 void curves_draw_panel(const struct curves *curves, const struct curves_drawing *drawing, const struct curve *all,

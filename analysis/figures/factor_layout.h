@@ -34,6 +34,7 @@ enum axis_id { AXIS_X, AXIS_COLOUR, AXIS_TINT, AXIS_PANEL, AXIS_N };
 /* The fewest and the most replications behind a point; 0: there is no point. */
 struct replications {
 	size_t least, most;
+	bool uneven; /* some averaged settings have more */
 };
 
 /* Counts a point with n replications, unless n is 0. */
@@ -100,9 +101,8 @@ size_t layout_row(const struct layout *layout, const size_t place[AXIS_N]);
 /* The number at the x-th place along x, as shown; NaN: it is no number. */
 double layout_x_number(const struct layout *layout, size_t x);
 
-/* Appends sentences about inert, aliased and averaged keys. `subject` names the quantity that they concern; NULL: the
- * whole figure. */
-void layout_describe(const struct layout *layout, const char *subject, char *out, size_t size);
+/* Appends sentences about inert, aliased and averaged keys. */
+void layout_describe(const struct layout *layout, char *out, size_t size);
 
 /* Appends the caveats of the KPIs that are shown, with those of their intervals if the figure draws any. */
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size);

@@ -112,7 +112,6 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 	if (severity->merged && !has_course && curves->job->request->kind == NULL) {
 		return job_refuse(error, "the swept attacks have fewer than three numbers of attackers");
 	}
-	char many[400], kinds[64];
 	size_t n_label_rows = 0;
 	bool crashes = false;
 	for (size_t p = 0; p < curves->layout.axes[AXIS_PANEL].n; p++) {
@@ -121,9 +120,8 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 		crashes |= bounds.counts_crashes;
 		n_label_rows = bounds.n > n_label_rows ? bounds.n : n_label_rows;
 	}
-	snprintf(many, sizeof(many), "; band: 95 %% interval (%s).%s%s", layout_interval_words(&curves->layout, kinds),
-		n_label_rows > 0 ? BOUND_OF_F : "", crashes ? BOUND_OF_CRASHES : "");
-	curves_caption(curves, "Mean over ", many, "From ", strchr(many, '.') + 1);
+	curves_caption(curves, "Mean over", NULL);
+	curves_caption_add(curves, "%s%s", n_label_rows > 0 ? BOUND_OF_F : "", crashes ? BOUND_OF_CRASHES : "");
 	if (severity->merged) {
 		curves_caption_add(
 			curves, " Of several attacks with the same number of attackers, the highest value is shown.");

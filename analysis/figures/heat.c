@@ -177,7 +177,7 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 	snprintf(title, sizeof(title), "%s%s", heat->kpi->quantity.axis, others->n > 1 ? ", worst case" : "");
 	snprintf(caption, sizeof(caption), "Mean over %s%s%s. Darker is worse.",
 		replications_text(layout->replications, count), others->n > 1 ? "; worst case over " : "", of);
-	layout_describe(layout, NULL, caption, sizeof(caption));
+	layout_describe(layout, caption, sizeof(caption));
 	layout_describe_runs(layout, false, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,

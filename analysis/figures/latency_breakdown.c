@@ -116,7 +116,7 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 	struct quantity latency = quantity_describe(&latency_column, parts->largest);
 	char title[400], caption[CAPTION_MAX] = "Along the critical path of each item.";
 	layout_title(&parts->layout, "composition of the latency", title, sizeof(title));
-	layout_describe(&parts->layout, NULL, caption, sizeof(caption));
+	layout_describe(&parts->layout, caption, sizeof(caption));
 	layout_describe_runs(&parts->layout, false, caption, sizeof(caption));
 	const char *x_label = x->n_factors > 1 ? NULL : layout_x_label(&parts->layout);
 	struct page page = {.title = title,

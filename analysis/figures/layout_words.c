@@ -38,42 +38,22 @@ const char *rate_words(double per_s, char out[LABEL_MAX])
 	return out;
 }
 
-static void describe(const char *subject, const char *start, const char *rest, const char *end, char *out, size_t size)
+void layout_describe(const struct layout *layout, char *out, size_t size)
 {
-	char sentence[600];
-	snprintf(sentence, sizeof(sentence), " %s%s%s%s%s.", subject == NULL ? "" : subject, subject == NULL ? "" : ": ",
-		start, rest, end);
-	if (subject == NULL && sentence[1] >= 'a' && sentence[1] <= 'z') {
-		sentence[1] = (char)(sentence[1] - 'a' + 'A');
-	}
-	text_append(out, size, "%s", sentence);
-}
-
-void layout_describe(const struct layout *layout, const char *subject, char *out, size_t size)
-{
-	size_t n = layout_n_unassigned(layout), i = 0;
-	if (n > 0) {
-		char averaged[256] = "", word[LABEL_MAX];
-		for (size_t f = 0; f < layout->frame->n_factors; f++) {
-			if (layout->unassigned[f]) {
-				key_prose(word, &layout->frame->factors[f]);
-				list_append(averaged, sizeof(averaged), word, i++, n);
-			}
+	char averaged[256] = "", word[LABEL_MAX];
+	for (size_t f = 0, i = 0; f < layout->frame->n_factors; f++) {
+		if (layout->unassigned[f]) {
+			key_prose(word, &layout->frame->factors[f]);
+			list_append(averaged, sizeof(averaged), word, i++, layout_n_unassigned(layout));
 		}
-		describe(subject, layout->pools ? "pooled over " : "averaged over ", averaged,
-			layout->pools ? "" : ", with equal weights", out, size);
 	}
-	if (layout->fixed[0] != '\0') {
-		describe(subject, "only runs with ", layout->fixed, "", out, size);
-	}
-	if (layout->inert[0] != '\0') {
-		describe(subject, "these values do not depend on ", layout->inert, "", out, size);
-	}
-	if (layout->aliased[0] != '\0') {
-		describe(NULL, "varied together: ", layout->aliased, "", out, size);
-	}
-	if (layout->equal[0] != '\0') {
-		describe(NULL, "equal panels are drawn once: ", layout->equal, "", out, size);
+	const char *const sentences[][2] = {{layout->pools ? "Pooled over" : "Averaged over", averaged},
+		{"Only runs with", layout->fixed}, {"These values do not depend on", layout->inert},
+		{"Varied together:", layout->aliased}, {"Equal panels are drawn once:", layout->equal}};
+	for (size_t i = 0; i < sizeof(sentences) / sizeof(sentences[0]); i++) {
+		if (sentences[i][1][0] != '\0') {
+			text_append(out, size, " %s %s.", sentences[i][0], sentences[i][1]);
+		}
 	}
 }
 
@@ -145,6 +125,10 @@ void replications_add(struct replications *all, size_t n)
 
 const char *replications_text(struct replications all, char out[64])
 {
+	if (all.uneven) {
+		snprintf(out, 64, "%zu or more replications", all.least);
+		return out;
+	}
 	if (all.most <= 1) {
 		return "one replication";
 	}
@@ -170,7 +154,7 @@ void layout_describe_marks(const struct layout *layout, bool intervals, char *ou
 		}
 	}
 	append_once(omits ? "A share of items that is always 0 % or 100 % is drawn without its interval." : "", out, size);
-	append_once(troubled ? TROUBLE_MARK ": includes unsafe, stalled or overloaded runs." : "", out, size);
+	append_once(troubled ? "A " TROUBLE_MARK " marks unsafe, stalled or overloaded runs." : "", out, size);
 }
 
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)

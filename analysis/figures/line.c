@@ -27,10 +27,8 @@ static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithm
 	if (log_y && !isfinite(reach->positive)) {
 		return job_refuse(error, "a logarithmic axis needs a value above 0");
 	}
-	char many[200], kinds[64];
-	const char *none = log_y && reach->low <= 0 ? " Values of 0 are not shown." : "";
-	snprintf(many, sizeof(many), "; band: 95 %% interval (%s).%s", layout_interval_words(&curves->layout, kinds), none);
-	curves_caption(curves, "Mean over ", many, "From ", none);
+	curves_caption(curves, "Mean over", NULL);
+	curves_caption_add(curves, "%s", log_y && reach->low <= 0 ? " Values of 0 are not shown." : "");
 	double range = high - low, largest = fmax(fabs(low), fabs(high));
 	double room = (range > PLOT_EPSILON * largest ? range : largest) * .02;
 	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,

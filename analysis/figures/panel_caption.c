@@ -36,6 +36,7 @@ static void describe_setting(const struct panels *panels, const struct frame *fr
 	for (size_t i = 0; i < panels->n; i++) {
 		replications_add(&replications, panels->list[i].layout.replications.least);
 		replications_add(&replications, panels->list[i].layout.replications.most);
+		replications.uneven |= panels->list[i].layout.replications.uneven;
 	}
 	text_append(out, size,
 		replications.most > 1 ? "%sPoints are means over %s, with 95 %% intervals." : "%sEach point is from %s.",
@@ -94,7 +95,7 @@ static void describe_panel(
 	if (only_caveats) {
 		layout.inert[0] = '\0';
 	}
-	layout_describe(&layout, NULL, out, size);
+	layout_describe(&layout, out, size);
 	layout_describe_runs(&layout, true, out, size);
 	text_append(out, size, "%s", panel->hides_zeros ? " A logarithmic axis does not show 0." : "");
 	if (panel->unbound != NULL) {

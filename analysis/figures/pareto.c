@@ -2,18 +2,15 @@
  * knee of each curve. */
 #include "curves.h"
 #include "base/memory.h"
-#include "base/sort_order.h"
 
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define LISTED_MAX 8
-#define LEVELS_MAX 64 /* more points cannot be told apart anyway */
-#define SERVED .95    /* of the rate, at a ring */
+#define SERVED .95 /* of the rate, at a ring */
 #define STYLE_RING 24
 #define STYLE_FRONT 25
-#define NEAR .01 /* of an axis: nearer points hide each other */
 
 struct pareto {
 	struct shown_kpi *items, *means; /* number of items in a run, and their mean latency; NULL: unknown */
@@ -44,7 +41,8 @@ static size_t knee(struct pareto *pareto, const struct curve *curve)
 {
 	double least = INFINITY;
 	for (size_t i = 0; i < curve->n; i++) {
-		least = curve->points[i].y.n > 0 ? fmin(least, curve->points[i].y.mean) : least;
+		least = curve->points[i].y.n > 0 && !curve->points[i].answered_only ? fmin(least, curve->points[i].y.mean)
+																			: least;
 	}
 	for (size_t i = curve->n; i-- > 0;) { /* rates ascend */
 		const struct point *point = &curve->points[i];
@@ -83,35 +81,18 @@ static void make_points(struct pareto *pareto)
 	}
 }
 
-static int compare_points(const void *a, const void *b)
+/* Is a point on the Pareto front of a panel's n curves? A latency of only the answered items is not compared. */
+static bool is_on_front(const struct point *point, const struct curve *curves, size_t n)
 {
-	const struct point *p = a, *q = b;
-	return p->x != q->x ? (p->x > q->x) - (p->x < q->x) : (p->y.mean > q->y.mean) - (p->y.mean < q->y.mean);
-}
-
-/* The Pareto front of a panel: points with a lower latency than all points of higher throughput. A latency of
- * only the answered items is not compared. */
-static size_t front(const struct curves *curves, size_t p, struct point *out)
-{
-	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n, n = 0, n_front = 0;
-	for (size_t c = 0; c < n_colours; c++) {
-		const struct curve *curve = &curves->all[p * n_colours + c];
-		for (size_t i = 0; i < curve->n; i++) {
-			if (curve->points[i].y.n > 0 && !curve->points[i].answered_only) {
-				out[n++] = curve->points[i];
-			}
+	bool is = point->y.n > 0 && !point->answered_only;
+	for (const struct curve *curve = curves; curve < curves + n && is; curve++) {
+		for (const struct point *other = curve->points; other < curve->points + curve->n && is; other++) {
+			const bool as_good = other->y.n > 0 && !other->answered_only && other->x >= point->x &&
+				other->y.mean <= point->y.mean;
+			is = !as_good || (other->x == point->x && other->y.mean == point->y.mean);
 		}
 	}
-	sort_stable(out, n, sizeof(*out), compare_points);
-	double least = INFINITY;
-	for (size_t i = n; i-- > 0;) {
-		if (out[i].y.mean < least) {
-			least = out[i].y.mean;
-			out[n - ++n_front] = out[i];
-		}
-	}
-	memmove(out, out + n - n_front, n_front * sizeof(*out));
-	return n_front;
+	return is;
 }
 
 static void mark_point(const struct point *point, int style, const struct panel *panel, struct plot *plot)
@@ -127,18 +108,17 @@ static void draw_front(const void *of, size_t p, struct plot *plot, const struct
 	const struct pareto *pareto = of;
 	const struct curves *curves = &pareto->curves;
 	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n;
-	struct point *best = memory_zeroed(n_colours * curves->layout.axes[AXIS_X].n, sizeof(*best));
-	size_t n = (curves->job->request->without & FIGURE_FRONT) == 0 ? front(curves, p, best) : 0;
-	for (size_t i = 0; i < n; i++) {
-		mark_point(&best[i], STYLE_FRONT, panel, plot);
-	}
+	const struct curve *all = &curves->all[p * n_colours];
 	for (size_t c = 0; c < n_colours; c++) {
-		size_t at = pareto->knees[p * n_colours + c];
-		if (at != SIZE_MAX) {
-			mark_point(&curves->all[p * n_colours + c].points[at], STYLE_RING, panel, plot);
+		for (size_t i = 0; i < all[c].n; i++) {
+			if ((curves->job->request->without & FIGURE_FRONT) == 0 && is_on_front(&all[c].points[i], all, n_colours)) {
+				mark_point(&all[c].points[i], STYLE_FRONT, panel, plot);
+			}
+			if (i == pareto->knees[p * n_colours + c]) {
+				mark_point(&all[c].points[i], STYLE_RING, panel, plot);
+			}
 		}
 	}
-	free(best);
 }
 
 /* Is there a ring? */
@@ -169,55 +149,6 @@ static bool describe_knees(struct pareto *pareto)
 	return n > 0;
 }
 
-/* The colours that lie on this one at a point, as bits. None if another colour before it does. */
-static uint32_t meeting(const struct curves *curves, size_t colour, size_t at)
-{
-	uint32_t group = (uint32_t)1 << colour;
-	for (size_t c = 0; c < curves->layout.axes[AXIS_COLOUR].n; c++) {
-		bool meet = c != colour && colours_meet(curves, 1, colour, c, at);
-		if (meet && c < colour) {
-			return 0;
-		}
-		group |= meet && !colours_meet(curves, 1, colour, c, SIZE_MAX) ? (uint32_t)1 << c : 0;
-	}
-	return (group & (group - 1)) == 0 ? 0 : group;
-}
-
-/* Names curves that meet at some points: " pbft = raft at 250 and 1000." Curves that coincide everywhere are named elsewhere. */
-static void describe_meetings(struct curves *curves)
-{
-	const struct axis *x = &curves->layout.axes[AXIS_X], *colours = &curves->layout.axes[AXIS_COLOUR];
-	size_t n_groups = 0;
-	for (size_t c = 0; c < colours->n && x->n <= LEVELS_MAX; c++) {
-		uint32_t groups[LEVELS_MAX];
-		for (size_t i = 0; i < x->n; i++) {
-			groups[i] = meeting(curves, c, i);
-		}
-		for (size_t i = 0; i < x->n; i++) {
-			const uint32_t group = groups[i];
-			const char *before = n_groups == 0 ? " Points that coincide: " : "; ";
-			char levels[200] = "";
-			if (group == 0 || ++n_groups > LISTED_MAX) {
-				continue;
-			}
-			for (size_t k = 0; k < colours->n; k++) {
-				if ((group >> k & 1) != 0) {
-					curves_caption_add(curves, "%s%s", before, colours->names[k]);
-					before = " = ";
-				}
-			}
-			for (size_t k = i; k < x->n; k++) {
-				if (groups[k] == group) {
-					text_append(levels, sizeof(levels), "%s%s", levels[0] == '\0' ? "" : ", ", x->names[k]);
-					groups[k] = 0;
-				}
-			}
-			curves_caption_add(curves, " (%s)", levels);
-		}
-	}
-	curves_caption_add(curves, "%s", n_groups > LISTED_MAX ? ". More points coincide." : n_groups > 0 ? "." : "");
-}
-
 static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithmic, struct results_error *error)
 {
 	struct curves *curves = &pareto->curves;
@@ -234,14 +165,9 @@ static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithm
 	if ((log_x && !(low > 0)) || (log_y && !isfinite(curves->reach[0].positive))) {
 		return job_refuse(error, "a logarithmic axis cannot show values of 0 or less");
 	}
-	char along[LABEL_MAX + 100];
-	snprintf(along, sizeof(along), "; band: 95 %% interval of the latency. Along each curve: %s.",
-		curves->job->frame->factors[curves->x].bare);
-	curves_caption(curves, "Means over ", along, "From ", along + strlen("; band: 95 % interval of the latency."));
+	curves_caption(curves, "Means over", "95 % interval of the latency");
+	curves_caption_add(curves, " Along each curve: %s.", curves->job->frame->factors[curves->x].bare);
 	const bool rings = describe_knees(pareto), has_front = (curves->job->request->without & FIGURE_FRONT) == 0;
-	curves->near_x = NEAR * (log_x ? low : high);
-	curves->near_y = log_y ? 0 : NEAR * curves->reach[0].high;
-	describe_meetings(curves);
 	struct curves_drawing drawing = {.title = "latency against throughput",
 		.style = "lines",
 		.cut = true,

@@ -21,6 +21,7 @@ void layout_show(struct layout *layout, struct shown_kpi *kpi)
 	layout->shown[layout->n_shown++] = kpi;
 	for (size_t i = 0; i < kpi->pivot.n; i++) {
 		replications_add(&layout->replications, estimate_of(&kpi->pivot.cells[i], 1).y.n);
+		layout->replications.uneven |= kpi->pivot.cells[i].uneven;
 	}
 }
 

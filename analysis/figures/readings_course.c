@@ -353,6 +353,20 @@ static const char *describe_time(const struct course *course, char *out, size_t 
 	return "simulated time (s)";
 }
 
+/* Appends the caveats of the runs that are shown. */
+static void describe_runs(const struct course *course, char *out, size_t size)
+{
+	struct pivot pivot;
+	bool *shown = memory_zeroed(course->job->frame->n_rows, sizeof(*shown));
+	for (size_t p = 0; p < course->layout.axes[AXIS_PANEL].n; p++) {
+		shown[course->shown[p]] = true;
+	}
+	pivot_open(&pivot, &(struct pivot_request){course->job->frame, shown, course->layout.request.keys});
+	pivot_caveats(&pivot, CAVEATS_OF_RUNS, out, size);
+	pivot_close(&pivot);
+	free(shown);
+}
+
 static enum figure_outcome draw_page(const struct course *course, struct results_error *error)
 {
 	const struct axis *panels = &course->layout.axes[AXIS_PANEL];
@@ -370,7 +384,8 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		caption, sizeof(caption), "%s", course->has_gaps ? " In gaps of the data only the decision is drawn." : "");
 	const char *x_label = describe_time(course, caption, sizeof(caption));
 	fault_windows_caption(&course->faults, &course->layout, caption, sizeof(caption));
-	layout_describe(&course->layout, NULL, caption, sizeof(caption));
+	layout_describe(&course->layout, caption, sizeof(caption));
+	describe_runs(course, caption, sizeof(caption));
 	name_values(course, label, sizeof(label));
 	layout_title(&course->layout, "truth, reports and decisions", title, sizeof(title));
 	const size_t columns = panels->n > 3 ? 2 : 1;

@@ -48,8 +48,7 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 		finish_curve(&curves->all[c]);
 	}
 	curves_measure(curves);
-	curves_caption(curves, "Mean over ",
-		" at equal false positives; band: 95 % interval (Student's t on the logit), pointwise.", "From ", "");
+	curves_caption(curves, "Mean at equal false positives over", "95 % interval (Student's t on the logit), pointwise");
 	curves_caption_add(curves, " AUC: the area under the drawn curve.");
 	const struct curves_drawing drawing = {.title = "detection of attacked predictions",
 		.style = "lines",

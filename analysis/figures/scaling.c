@@ -89,9 +89,7 @@ static enum figure_outcome draw_curves(struct scaling *scaling, struct results_e
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
 		return job_refuse(error, "logarithmic axes cannot show values of 0 or less: exclude them (--where)");
 	}
-	char many[200], kinds[64];
-	snprintf(many, sizeof(many), "; band: 95 %% interval (%s).", layout_interval_words(&curves->layout, kinds));
-	curves_caption(curves, "Mean over ", many, "From ", "");
+	curves_caption(curves, "Mean over", NULL);
 	say_exponents(scaling);
 	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
 		.style = "points",

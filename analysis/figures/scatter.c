@@ -10,7 +10,6 @@
 #define LOGARITHMIC_FROM 30 /* the ratio of the largest and the smallest KPI */
 
 struct scatter {
-	double *values;
 	struct quantity quantity;
 	size_t n_keys, keys[FACTORS_MAX]; /* the factor of each panel */
 	bool ranked;                      /* by their influence */
@@ -119,7 +118,7 @@ static enum figure_outcome draw_panels(
 	size_t columns = n_panels > 6 && n_panels != 9 ? 4 : grid_columns(n_panels);
 	struct panel panel = {.y_label = scatter->quantity.axis};
 	size_t n_points = set_y(scatter, job->request->logarithmic, &panel);
-	char title[LABEL_MAX + 32], caption[800], verdicts[CAVEATS_BYTES] = "";
+	char title[LABEL_MAX + 32], caption[CAPTION_MAX];
 	snprintf(title, sizeof(title), "%s at the sampled settings", scatter->quantity.name);
 	snprintf(caption, sizeof(caption), "Each marker is one of %zu points, with its mean over the replications.%s%s",
 		n_points, scatter->ranked ? " The keys are in the order of their estimated influence." : "",
@@ -128,11 +127,7 @@ static enum figure_outcome draw_panels(
 	if (n_panels < scatter->n_keys) {
 		text_append(caption, sizeof(caption), " %zu more keys are not shown.", scatter->n_keys - n_panels);
 	}
-	frame_rounded_shares(job->frame, NULL, verdicts, sizeof(verdicts));
-	text_append(caption, sizeof(caption), "%s%s", verdicts[0] != '\0' ? " " : "", verdicts);
-	pivot_caveats(
-		&scatter->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES | CAVEATS_BRIEF, verdicts, sizeof(verdicts));
-	text_append(caption, sizeof(caption), " %s", verdicts);
+	layout_describe_runs(&scatter->layout, false, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,
 		.wide = n_panels > 1,
@@ -170,6 +165,12 @@ static enum figure_outcome draw_panels(
 		if (own.log_x && own.x_max >= 10 * own.x_min && columns > 2) {
 			thin_tics(&own, plot.script);
 		}
+		for (size_t k = 0; k < scatter->grouping.n; k++) {
+			const struct pivot_cell *cell = scatter->grouping.groups[k].cell;
+			const struct estimate point = estimate_of(cell, scatter->quantity.scale);
+			troubles_mark(&point.troubles, number_at(factor, factor->of_row[cell->row]), point.y.mean,
+				plot_style(colours->styles[colours->of_row[cell->row]]), &plot, &own);
+		}
 		draw_points(scatter, factor, &plot);
 	}
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
@@ -182,21 +183,21 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (x != NULL && frame_factor(job->frame, x) < 0) {
 		return job_refuse_key(job->frame, x, error);
 	}
-	const struct shown_kpi *shown = job_kpi(job, kpi);
+	struct shown_kpi *shown = job_kpi(job, kpi);
 	if (shown == NULL) {
 		return job_refuse_kpi(kpi, error);
 	}
-	scatter.values = shown->values;
 	scatter.quantity = shown->quantity;
 	choose_keys(&scatter, job);
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	if (scatter.n_keys == 0) {
 		job_refuse(error, "the key along x must be swept over at least two numbers");
 	} else {
-		grouping_init(&scatter.grouping,
-			&(struct pivot_request){job->frame, .options = INFLUENCE_OPTIONS, .kpi = job_sampled_kpi(job)},
-			scatter.keys[0], true);
-		if (job_colour_parts(job, &scatter.grouping, scatter.values, &scatter.layout, error)) {
+		grouping_init(
+			&scatter.grouping, &(struct pivot_request){job->frame, .kpi = job_sampled_kpi(job)}, scatter.keys[0], true);
+		if (job_colour_parts(job, &scatter.grouping, shown->values, &scatter.layout, error)) {
+			scatter.layout.request = scatter.grouping.pivot.request; /* a cell for each point */
+			layout_show(&scatter.layout, shown);
 			outcome = draw_panels(&scatter, job, error);
 		}
 		grouping_finish(&scatter.grouping);

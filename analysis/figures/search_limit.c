@@ -32,30 +32,31 @@ static bool is_drawn(const struct limit_figure *figure, size_t row)
 		(!figure->panel.log_y || figure->y[row] > 0);
 }
 
-/* The mean of some runs. */
 struct centre {
-	double x, y, n;
+	double x, y; /* NaN: there is none */
 };
 
-static void centre_add(struct centre *centre, const struct limit_figure *figure, size_t row)
+/* The centre of the markers of n runs. A row may be SIZE_MAX. */
+static struct centre centre_of(const struct limit_figure *figure, const size_t *rows, size_t n)
 {
-	centre->n++;
-	centre->x += (figure->x[row] - centre->x) / centre->n;
-	centre->y += (figure->y[row] - centre->y) / centre->n;
+	double *x = memory_zeroed(2 * n, sizeof(*x)), *y = x + n;
+	size_t n_drawn = 0;
+	for (size_t i = 0; i < n; i++) {
+		if (rows[i] != SIZE_MAX && is_drawn(figure, rows[i])) {
+			x[n_drawn] = figure->x[rows[i]];
+			y[n_drawn++] = figure->y[rows[i]];
+		}
+	}
+	const struct centre centre = {
+		cell_of_values(NULL, x, n_drawn).estimate.mean, cell_of_values(NULL, y, n_drawn).estimate.mean};
+	free(x);
+	return centre;
 }
 
-/* The mean of the runs at a setting's limit; x is NaN if the setting has no limit. */
 static struct centre centre_at_limit(const struct limit_figure *figure, size_t part)
 {
 	const struct limit *limit = &figure->limits.of_part[part];
-	struct centre centre = {0};
-	for (size_t i = 0; i < limit->n; i++) {
-		if (limit->rows[i] != SIZE_MAX && is_drawn(figure, limit->rows[i])) {
-			centre_add(&centre, figure, limit->rows[i]);
-		}
-	}
-	centre.x = limit->value.n > 0 && centre.n > 0 ? centre.x : (double)NAN;
-	return centre;
+	return centre_of(figure, limit->rows, limit->value.n > 0 ? limit->n : 0);
 }
 
 /* Limits of one bound lie at one height, among the runs that found them. Each therefore has a triangle in its own row above
@@ -87,22 +88,24 @@ static void draw_setting(const struct limit_figure *figure, const struct group *
 	size_t block = plot_block(plot, comment);
 	fputs("NaN NaN NaN NaN\n", plot->data); /* gnuplot does not count empty blocks */
 	for (size_t i = 0; i < n; i++) {
+		size_t *rows = memory_zeroed(groups[i].cell->n_replications, sizeof(*rows));
 		for (size_t r = 0; r < groups[i].cell->n_replications; r++) {
-			size_t row = groups[i].cell->replications[r].row;
+			const size_t row = rows[r] = groups[i].cell->replications[r].row;
 			if (!is_drawn(figure, row)) {
 				continue;
 			}
 			fprintf(plot->data, "%.10g %.10g %d %.10g\n", figure->x[row], figure->y[row],
 				limits->outcomes[row] == SEARCH_HOLDS, limits->values[row]);
-			centre_add(&means[i], figure, row);
 		}
+		means[i] = centre_of(figure, rows, groups[i].cell->n_replications);
+		free(rows);
 	}
 	plot_block(plot, "the means at each searched value: x, y");
 	fputs("NaN NaN\n", plot->data);
 	double reached = -INFINITY;
 	for (size_t i = 0; i < n; i++) {
 		/* Beyond the capacity, the throughput may fall again. The line leaves out these runs, and does not turn back. */
-		if (means[i].n > 0 && !(figure->by_throughput && limits->search.largest && means[i].x < reached)) {
+		if (!isnan(means[i].x) && !(figure->by_throughput && limits->search.largest && means[i].x < reached)) {
 			reached = means[i].x;
 			fprintf(plot->data, "%.10g %.10g\n", means[i].x, means[i].y);
 		}
@@ -244,6 +247,7 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 		text_append(out, size, " Not shown: %zu run%s %swithout a value.", n_hidden, n_hidden == 1 ? "" : "s",
 			figure->n_collapsed > 0 ? "with collapsed throughput or " : "");
 	}
+	pivot_caveats(&limits->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, out, size);
 	const double hidden = limits_hidden_overload(limits);
 	if (hidden > 0) {
 		text_append(out, size, " Short runs: the load at a limit may be about %.0f %% too high.", ceil(100 * hidden));
@@ -280,7 +284,7 @@ static enum figure_outcome draw_figure(struct limit_figure *figure, struct figur
 {
 	const struct limits *limits = &figure->limits;
 	const struct grouping *grouping = &limits->grouping;
-	char title[400], caption[600], names[LEGEND_MAX][2 * LABEL_MAX];
+	char title[400], caption[CAPTION_MAX], names[LEGEND_MAX][2 * LABEL_MAX];
 	const struct condition *condition = &limits->search.condition;
 	write_title(limits, title, sizeof(title));
 	write_caption(figure, caption, sizeof(caption));

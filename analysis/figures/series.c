@@ -158,7 +158,7 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 	if (end_s <= 0) {
 		return job_refuse(error, "no run is longer than one window; a shorter `series.window` gives more windows");
 	}
-	curves_caption(curves, "Mean over up to ", "; band: 95 % interval (Student's t).", "From ", "");
+	curves_caption(curves, "Mean over up to", NULL);
 	fault_windows_caption(&series->windows, &curves->layout, curves->caption, sizeof(curves->caption));
 	if (series->longest_s > 0) {
 		struct quantity length = quantity_describe(&(struct column){.name = "length", .unit = "s"}, series->longest_s);
@@ -226,7 +226,7 @@ static enum figure_outcome draw_training(struct series *series, struct results_e
 {
 	struct curves *curves = &series->curves;
 	make_points(series);
-	curves_caption(curves, "Mean over up to ", "; band: 95 % interval (Student's t).", "From ", "");
+	curves_caption(curves, "Mean over up to", NULL);
 	char title[LABEL_MAX + 20];
 	snprintf(
 		title, sizeof(title), "%s from round to round", series->n_kpis == 1 ? series->quantities[0].name : "training");

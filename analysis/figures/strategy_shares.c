@@ -136,12 +136,10 @@ static enum figure_outcome draw_curves(struct shares *shares, struct results_err
 		make_points(shares, row);
 	}
 	curves_measure(curves);
-	const char *spread = "; band: 95 % interval (Student's t), pointwise.";
 	if (curves->spread == SPREAD_RUNS) {
 		hide_single_shares(shares);
-		spread = "; thin lines: the errors of single runs.";
 	}
-	curves_caption(curves, "Mean over ", spread, "From ", "");
+	curves_caption(curves, "Mean over", NULL);
 	curves_caption_add(curves, " Shares are of the choosers' reports or jobs.%s", error_sentence(curves->job));
 	struct curves_drawing drawing = {.title = "choice of strategies over time",
 		.style = "lines",

@@ -121,7 +121,7 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	curves->layout.pools = true;
 	char y_label[64], absent[LABEL_MAX];
 	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->end);
-	curves_caption(curves, "Kaplan-Meier over ", "; band: 95 % interval (Greenwood, log-log).", "From ", "");
+	curves_caption(curves, "Kaplan-Meier over", "95 % interval (Greenwood, log-log)");
 	curves_caption_add(curves, "%s", waiting->has_medians ? " Numbers: the medians." : "");
 	if (waiting->n_never > 0) {
 		curves_caption_add(curves, " %zu run%s without %s %s censored at %s end.", waiting->n_never,

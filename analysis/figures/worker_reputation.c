@@ -41,8 +41,7 @@ static enum figure_outcome draw_curves(struct curves *curves, double until_s, st
 		curve_make_dense(&curves->all[c], TIMES / 5, true);
 	}
 	curves_measure(curves);
-	curves_caption(curves, "Mean over ",
-		" of the workers' mean reputation; band: 95 % interval (Student's t), pointwise.", "From ", "");
+	curves_caption(curves, "Mean of all workers over", NULL);
 	const struct curves_drawing drawing = {.title = "reputation over time",
 		.style = "lines",
 		.panel_pt = curves->layout.axes[AXIS_PANEL].n > 1 ? 130 : 170,

@@ -83,8 +83,8 @@ TEST_WITH(test_accuracy_numbers, folder_setup, folder_teardown)
 	expect_row(data, "# corrupted decisions (%):  none 30 % attackers", 0, ANY, 81.5);
 	expect_row(data, "# corrupted decisions (%):  mad 30 % attackers", 0, ANY, 5);
 	expect_row(data, "# corrupted decisions (%):  mad no attackers", 0, ANY, 0, ANY, ANY, 4);
-	assert_non_null(strstr(data, " 0 NaN NaN 4 0 0 1\n")); /* a share of 0 in all runs is drawn without its interval */
-	assert_null(strstr(data, "error"));                    /* mae is NaN everywhere: no panel */
+	assert_non_null(strstr(data, " 0 NaN NaN 4 ")); /* a share of 0 in all runs is drawn without its interval */
+	assert_null(strstr(data, "error"));             /* mae is NaN everywhere: no panel */
 	free(data);
 	expect_text(caption_of(in_folder(state, "figures/deep"), "accuracy.gp"), "These values do not depend on protocol.");
 }
@@ -391,7 +391,7 @@ TEST_WITH(test_unsafe_costs, folder_setup, folder_teardown)
 		.where = ((const char *const[]){"scorer=none", "attacks.0.fraction=0"}), .n_where = 2);
 	expect_figures(&request, 0);
 	char *data = file_text(figures, "cost-by-protocol.dat");
-	expect_row(data, "# mean latency (ms):  none", 0, ANY, 115, ANY, ANY, 4, 1);
+	expect_row(data, "# mean latency (ms):  none", 0, ANY, 115, ANY, ANY, 4);
 	free(data);
 	expect_text(caption_of(figures, "cost-by-protocol.gp"), "Of 12 runs, 1 was unsafe");
 	expect_text(file_text(figures, "cost-by-protocol.svg"), ">115†<", ">215<");
@@ -428,7 +428,7 @@ TEST_WITH(test_fixed_numbers, folder_setup, folder_teardown)
 	for (size_t i = 0; i < 2; i++) {
 		expect_figures(FIGURES(path, figures, .kind = "line", .by = "protocol", .x = "validators", .kpi = kpis[i]), 0);
 	}
-	expect_text(caption_of(figures, "line-messages-by-protocol.gp"), "Curves that coincide: raft = pbft.");
+	expect_text(caption_of(figures, "line-messages-by-protocol.gp"), "Curves that coincide: raft ≈ pbft.");
 	expect_text(caption_of(figures, "line-latency_mean_s-by-protocol.gp"), NOT "coincide");
 	/* Long numbers would cover the label of the axis. */
 	expect_figures(FIGURES(path, figures, .kind = "cost", .kpi = "messages"), 0);
@@ -483,6 +483,25 @@ TEST_WITH(test_panels_that_say_something, folder_setup, folder_teardown)
 		"Equal panels are drawn once: full = star.");
 	/* Protocols keep the colours that they have beside `none`. */
 	expect_text(file_text(figures, "survival.gp"), "ls 2 nohead", "ls 3 nohead", NOT "ls 1 nohead");
+}
+
+/* Exactly half of the runs remain from 2 s to 6 s. */
+TEST_WITH(test_survival_median, folder_setup, folder_teardown)
+{
+	const struct column columns[] = {{"run", COLUMN_INT, "", ""}, {"point", COLUMN_INT, "", ""},
+		{"replication", COLUMN_INT, "", ""}, {"seed", COLUMN_INT, "", ""}, {"verdict", COLUMN_STRING, "", ""},
+		{"detection_s", COLUMN_REAL, "s", "", "detection", SORT_TIME}, {"simulated_s", COLUMN_REAL, "s", ""}};
+	const double times_s[] = {1, 2, 6, NAN};
+	union cell cells[4][7];
+	for (int64_t i = 0; i < 4; i++) {
+		const union cell row[] = {{.integer = i}, {.integer = 0}, {.integer = i}, {.integer = i},
+			{.string = "completed"}, {.real = times_s[i]}, {.real = 10}};
+		memcpy(cells[i], row, sizeof(row));
+	}
+	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
+	write_table(path, "title: made up\n", columns, 7, cells[0], 4);
+	expect_figures(FIGURES(path, figures, .kind = "survival"), 0);
+	expect_text(file_text(figures, "survival.gp"), "set label '4");
 }
 
 /* Names are text, whatever they mean to gnuplot and LaTeX. */

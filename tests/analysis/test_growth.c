@@ -105,7 +105,7 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double windows[] = {4, .9, 1.2, 10, 7, .95, 1.9, 10};
 	write_runs(in_folder(state, "windows.h5"), "validators", service, 3, windows, 2);
 	expect_figures(FIGURES(in_folder(state, "windows.h5"), lines, .kind = "availability"), 0);
-	expect_text(caption_of(lines, "availability.gp"), "rank groups differently than the longest outage.");
+	expect_text(caption_of(lines, "availability.gp"), "only whole time windows");
 	/* A higher rate without a value could be the highest. */
 	const double unknown[] = {100, 100, .010, 200, 199, .011, 400, 390, (double)NAN};
 	write_runs(in_folder(state, "unknown.h5"), "workload.arrivals.rate", kpis, 2, unknown, 3);
@@ -154,8 +154,9 @@ TEST_WITH(test_meeting_curves, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
 	write_table(path, "", columns, 9, &cells[0][0], 9);
 	expect_figures(FIGURES(path, figures, .kind = "pareto"), 0);
-	expect_text(caption_of(figures, "pareto.gp"), "Points that coincide: pbft = raft (100, 200).",
-		"Curves that coincide: pbft = qbft.");
+	expect_text(caption_of(figures, "pareto.gp"), "Curves that coincide: pbft ≈ qbft.");
+	/* The markers of pbft grow under two others, and at the last rate under one. */
+	expect_text(file_text(figures, "pareto.dat"), " 1 1.14 0 0 0\n400 ");
 }
 
 /* Without attackers, no decision is corrupted: in one column, this panel is left out. */

@@ -69,7 +69,7 @@ TEST_WITH(test_two_runs_are_shown, folder_setup, folder_teardown)
 	expect_text(SCRIPT(.kind = "line", .x = "attacks.0.fraction"), "the single runs", NOT "filledcurves");
 	expect_text(file_text(figures, "f.dat"), "\n0.3 80\n", "\n0.3 81\n");
 	expect_text(SCRIPT(.kind = "accuracy"), "the single runs", "with labels");
-	expect_text(file_text(figures, "f.dat"), " 80.5 80 81 2 ");
+	expect_text(file_text(figures, "f.dat"), " 80.5 73.", " 2 80 81 ");
 }
 
 TEST_WITH(test_fonts_and_heat, folder_setup, folder_teardown)
