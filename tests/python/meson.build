@@ -12,3 +12,6 @@ foreach name : ['calibration', 'estimators', 'frames', 'graphs', 'joins', 'noteb
   test('python/' + name, find_program('test_' + name + '.py'), suite: 'python', timeout: 120, env: python_environment,
     depends: synod)
 endforeach
+# `./dev outputs` tries 2,000 sweeps.
+test('python/outputs', find_program('../laws/test_outputs.py'), args: '16', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)

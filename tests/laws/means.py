@@ -1,0 +1,88 @@
+"""The means, intervals and counts of docs/topics/means.md, computed from `synod show --csv` as that page says."""
+from dataclasses import dataclass
+
+import numpy as np
+import pandas as pd
+from scipy.special import expit, logit, ndtri, stdtrit
+
+VERDICTS = ("completed", "stalled", "unsafe", "limit")
+NO_INTERVAL = (np.nan, np.nan)
+
+
+@dataclass
+class Cell:
+    counts: dict[str, int]
+    mean: float = np.nan
+    observations: tuple[float, ...] = ()
+    interval: tuple[float, float] = NO_INTERVAL
+    wilson: bool = False
+    n_settings: int = 0
+
+    @property
+    def shown(self) -> tuple[float, float]:
+        """People see no interval of zero width."""
+        return NO_INTERVAL if is_constant(np.array(self.interval), 1e-10) else self.interval
+
+
+def is_constant(values: np.ndarray, share: float = 1e-12) -> bool:
+    return bool(np.ptp(values) <= share * np.abs(values).max())
+
+
+def leaves_many(sums: pd.DataFrame) -> pd.Series:
+    return sums["unanswered"] - sums["p"] > np.maximum(sums["items"] / 50, 2 * np.sqrt(sums["p"]))
+
+
+def with_values(runs: pd.DataFrame, kpi: str) -> pd.DataFrame:
+    """Adds the columns `value`, `overloaded`, and `hidden` for the latencies that a panel hides."""
+    p = np.fmax(np.fmax(runs.throughput_per_s * runs.latency_mean_s, runs.unanswered - runs.overdue), 0)
+    ran = runs.verdict != "failed"
+    items = runs[["unanswered", "items"]].assign(p=p).where(ran & (runs["items"] > 0), 0)
+    of_answers = kpi.startswith("latency_") and kpi != "latency_p50_all_s"
+    return runs.assign(
+        value=(runs.verdict == kpi if kpi in VERDICTS else runs[kpi]).astype(float).where(ran),
+        overloaded=leaves_many(items) & (runs.verdict != "stalled"),
+        hidden=leaves_many(items.groupby(runs.point).transform("sum")) & of_answers)
+
+
+def interval(m: float, values: np.ndarray, share: bool, wilson: bool) -> tuple[float, float]:
+    n, z = len(values), ndtri(.975)
+    if wilson:
+        middle, half = m + z * z / (2 * n), z * np.sqrt(m * (1 - m) / n + z * z / (4 * n * n))
+        return (middle - half) / (1 + z * z / n), (middle + half) / (1 + z * z / n)
+    if n < 2:
+        return NO_INTERVAL
+    h = stdtrit(n - 1, .975) * values.std(ddof=1) / np.sqrt(n)
+    if not share:
+        return m - h, m + h
+    if m in (0, 1):
+        return (0, 1 - .05 ** (1 / n)) if m == 0 else (.05 ** (1 / n), 1)
+    return expit(logit(m) - h / (m * (1 - m))), expit(logit(m) + h / (m * (1 - m)))
+
+
+def count(runs: np.recarray) -> dict[str, int]:
+    counts = {verdict: int((runs.verdict == verdict).sum()) for verdict in VERDICTS}
+    return counts | {"runs": len(runs), "overloaded": int(runs.overloaded.sum())}
+
+
+def combine(runs: np.recarray, shared: set, kpi: str, share: bool) -> Cell:
+    valued = runs[~np.isnan(runs.value)]
+    if len(valued) == 0 or not shared:
+        return Cell(count(runs))
+    points = [valued[valued.setting == setting] for setting in shared]
+    m = float(np.mean([point.value.mean() for point in points]))
+    if all(len(point) > 1 and len(set(point.digest)) == 1 and is_constant(point.value) for point in points):
+        return Cell(count(runs), m, (m,), n_settings=len(points))
+    common = list(set.intersection(*(set(point.replication) for point in points)))
+    values = np.mean([point.value[np.isin(point.replication, common)] for point in points], axis=0)
+    wilson = kpi in VERDICTS and all(len(point) == len(values) for point in points) and set(values) <= {0, 1}
+    return Cell(count(runs), m, tuple(values), interval(m, values, share, wilson), wilson, len(points))
+
+
+def cells(runs: pd.DataFrame, keys: list[str], averaged: str | None, kpi: str, share: bool) -> dict[tuple, Cell]:
+    """A cell for each combination of the keys' values. The values of `averaged` are its settings."""
+    table = runs[["value", "verdict", "overloaded", "digest", "replication"]]
+    rows = table.assign(setting=runs[averaged] if averaged else 0).to_records()
+    groups = {key if len(keys) > 1 else (key,): rows[at] for key, at in runs.groupby(keys).indices.items()}
+    valued = [set(group.setting[~np.isnan(group.value)]) for group in groups.values()]
+    shared = set(rows.setting).intersection(*filter(None, valued))
+    return {key: combine(group, shared, kpi, share) for key, group in groups.items()}

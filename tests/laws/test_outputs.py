@@ -1,0 +1,291 @@
+#!/usr/bin/env python3
+"""Two laws of the outputs about many runs: test_outputs.py [N [means|spelling [FIRST]]] tries N random sweeps of each.
+
+means: each output has the means, intervals and counts that means.py computes from the single runs.
+spelling: scenarios that differ only in spelling or in written defaults have the same tables, figures and report.
+
+The variable SYNOD names the program. gnuplot draws the figures of every 50th sweep."""
+import difflib
+import html
+import io
+import json
+import random
+import re
+import sys
+import tempfile
+from collections import Counter
+from dataclasses import replace
+from pathlib import Path
+from typing import Iterator
+
+try:
+    import numpy as np
+    import pandas as pd
+
+    import means
+    from means import Cell
+except ModuleNotFoundError:
+    print("NOT TRIED, for want of pandas or SciPy")
+    sys.exit(77)
+from sweeps import COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
+
+TROUBLES = ("unsafe", "stalled", "overloaded")
+NUMBER = r"-?\d+\.?\d*(?:e[-+]?\d+)?"
+HEADINGS = {"latency_mean_s": "mean latency", "messages_per_item": "messages per item"}
+seen: Counter = Counter()
+
+
+def agree(output: str, found: list, wanted: list) -> None:
+    seen[output] += 1
+    assert len(found) == len(wanted), f"{output}: {found}, but pandas has {wanted}"
+    assert np.allclose(np.array(found, float), wanted, 1e-6, 1e-8, True), f"{output}: {found}, but pandas has {wanted}"
+
+
+def agree_rounded(output: str, texts: list[str], wanted: list[float]) -> None:
+    """Each number must be right to its last digit."""
+    def is_rounded(text: str, value: float) -> bool:
+        digits, _, exponent = text.partition("e")
+        return abs(float(text) - value) <= .5001 * 10 ** (int(exponent or 0) - len(digits.partition(".")[2]))
+    seen[output] += 1
+    wanted = [value for value in wanted if not np.isnan(value)]
+    right = len(texts) == len(wanted) and all(map(is_rounded, texts, wanted))
+    assert right, f"{output}: {texts}, but pandas has {wanted}"
+
+
+def agree_in_words(output: str, text: str, cell: Cell, scale: float) -> None:
+    """A mean with its half-width, or with both ends."""
+    low, high = cell.shown
+    wanted = [cell.mean, (high - low) / 2] if "±" in text else [cell.mean, low, high]
+    agree_rounded(output, re.findall(NUMBER, re.sub(r"\(?n ?= ?\d+\)?", "", text)), [scale * it for it in wanted])
+
+
+def agree_in_counts(output: str, text: str, counts: dict[str, int]) -> None:
+    """A verdict without a number holds for all runs."""
+    found = [re.search(rf"(?:(\d+) )?(?:was |were )?{word}", text) for word in TROUBLES]
+    agree(f"counts in {output}", [int(it[1] or counts["runs"]) if it else 0 for it in found],
+          [counts[it] for it in TROUBLES])
+
+
+def scale_of(label: str) -> float:
+    return next((scale for unit, scale in (("(ms)", 1e3), ("(%)", 100), ("(µs)", 1e6)) if unit in label), 1)
+
+
+class Outputs:
+    """Compares each output of one sweep with pandas."""
+
+    def __init__(self, sweep: Sweep, synod: Program, rng: random.Random):
+        self.sweep, self.synod, self.rng, self.kpi = sweep, synod, rng, sweep.kpi
+        options = ["--kpi", "items" if self.kpi in means.VERDICTS else self.kpi]
+        self.summary = synod.run(sweep.scenario, sweep.shards, *options, *["--json"] * (rng.random() < .4))
+        self.runs = means.with_values(pd.read_csv(io.StringIO(synod("show", "r.h5", "--csv"))), self.kpi)
+        self.keys = ["protocol", COUNT, sweep.other]
+        self.points = self.cells(self.runs, self.keys)
+        total = means.count(self.runs)
+        features = {word + " runs": total[word] for word in TROUBLES} | {
+            "missing values": self.runs.value.isna().any(), "a partial merge": sweep.shards,
+            "unequal replications": len({cell.counts["runs"] for cell in self.points.values()}) > 1,
+            **{key: key in sweep.scenario for key in ("zip", "skip_unfit", "sample")}}
+        seen.update(f"sweeps with {feature}" for feature, has in features.items() if has)
+
+    def cells(self, runs: pd.DataFrame, keys: list[str], averaged: str | None = None) -> dict[tuple, Cell]:
+        return means.cells(runs, keys, averaged, self.kpi, self.kpi in SHARES)
+
+    def point(self, protocol: str, count: str, other: str) -> Cell:
+        if self.sweep.other == DELAY:
+            seconds = float(str(other).split()[0]) / (1000 if "ms" in str(other) else 1)
+            other = min((key[2] for key in self.points), key=lambda it: abs(it - seconds))
+        return self.points[protocol, int(count), other]
+
+    def terminal(self) -> None:
+        has_kpi = self.kpi not in means.VERDICTS and not self.sweep.shards
+        if self.summary.startswith("{"):
+            for row in json.loads(self.summary)["rows"]:
+                cell, found = self.point(*(row[key] for key in self.keys)), row.get(self.kpi) or {"n": 0}
+                assert row["verdicts"] == {it: cell.counts[it] for it in means.VERDICTS if cell.counts[it]}, row
+                if has_kpi:
+                    self.estimate("run --json", found, cell)
+        elif self.sweep.other != DELAY:
+            for key, cell in self.points.items():
+                rows = list(self.rows_of(key))
+                assert rows, f"run: no row for {key}"
+                for text in [row.split("  ")[-1] for table, row in rows if has_kpi and f"{self.kpi}\n" in table]:
+                    bare = self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
+                    agree_in_words("run", text, replace(cell, interval=means.NO_INTERVAL) if bare else cell, 1)
+                agree_in_counts("run", " ".join(row for _, row in rows), cell.counts)
+
+    def rows_of(self, point: tuple) -> Iterator[tuple[str, str]]:
+        """The tables of the terminal with their row for a point. A row may stand for several points."""
+        for table in re.split(r"\n\n(?:note: |run \d)", self.summary)[0].split("\n\n"):
+            same = re.split(r",\s", "".join(re.findall(r"same for all values of ([^:]*):", table)).replace(".kind", ""))
+            values = [str(value) for key, value in zip(self.keys, point) if key.removesuffix(".kind") not in same]
+            for row in table.splitlines()[0 if values else -1:]:
+                fields = re.split("  +", row)
+                if len(fields) > len(values) and all(value in it.split(", ") for value, it in zip(values, fields)):
+                    yield table, row
+
+    def estimate(self, output: str, found: dict, cell: Cell) -> None:
+        agree(output, [found.get(it) for it in ("n", "mean", "low", "high")],
+              [len(cell.observations), cell.mean, *cell.interval])
+
+    def stats(self) -> None:
+        as_json = self.rng.random() < .6
+        text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--by", "protocol", *["--json"] * as_json,
+                          may_refuse=self.runs.value.isna().all())
+        place = rf"{COUNT} = (\d), \S+ = ([^,\n]+)"
+        for part in json.loads(text)["parts"] if as_json and text else []:
+            for group in part["groups"]:
+                self.estimate("stats --json", group, self.point(group["value"], *re.findall(place, part["part"])[0]))
+        for count, other, table in re.findall(rf"^{place}(.*?)(?=^{COUNT}|\Z)", text, re.M | re.S):
+            for protocol in self.sweep.scenario["sweep"]["protocol"]:
+                if rows := re.findall(rf"^{protocol}  +(.*)", table, re.M):
+                    cell = self.point(protocol, count, other)
+                    numbers = re.findall(NUMBER, re.sub(r"\d+ [a-z].*", "", rows[0]))
+                    agree_rounded("stats", numbers, [len(cell.observations), cell.mean, *cell.shown])
+                    agree_in_counts("stats", " ".join(rows), cell.counts)
+
+    def report(self) -> None:
+        if self.kpi not in HEADINGS or self.sweep.other == DELAY:
+            return
+        self.synod("report", "r.h5", "-o", "r.html")
+        for table in re.findall("<table.*?</table>", self.synod.read("r.html"), re.S):
+            head, *rows = [[html.unescape(re.sub("<.*?>", "", it))
+                            for it in re.findall(r"<t[dh]\b.*?</t[dh]>", row, re.S)]
+                           for row in re.findall("<tr.*?</tr>", table, re.S)]
+            for i, heading in enumerate(head):
+                for row in rows if heading.startswith(HEADINGS[self.kpi]) or heading == "runs" else []:
+                    if heading == "runs":
+                        agree_in_counts("report", row[i], self.point(*row[:3]).counts)
+                    else:
+                        agree_in_words("report", row[i], self.point(*row[:3]), scale_of(heading))
+
+    def figure(self, kind: str, *options: str) -> tuple[str, list[tuple[str, list[list[float]]]]]:
+        """The caption, and the heading and rows of each block of data. Both are empty if the figure is refused."""
+        if not self.synod("plot", "r.h5", "--kind", kind, "-o", f"{kind}.svg", *options, may_refuse=True):
+            return "", []
+        lines = re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", self.synod.read(f"{kind}.gp"), re.M)
+        blocks = [block.split("\n") for block in self.synod.read(f"{kind}.dat").split("# ")[1:]]
+        return " ".join(lines), [(head, [[float(it) for it in row.split()] for row in rows if row])
+                                 for head, *rows in blocks]
+
+    def drawn(self, kind: str, row: list[float], cell: Cell, scale: float) -> None:
+        """A row of data, by the rules of docs/topics/figures.md."""
+        n, ends = len(cell.observations), cell.shown
+        if n < 2 or (self.kpi in SHARES and not cell.wilson and cell.mean in (0, 1)):
+            ends = means.NO_INTERVAL
+        agree(kind, row[1:5], [scale * it for it in (cell.mean, *ends)] + [max(n, cell.n_settings > 0)])
+        agree("counts in data files", row[-3:], [cell.counts[it] for it in TROUBLES])
+
+    def caption(self, kind: str, caption: str, runs: pd.DataFrame) -> None:
+        counts, sentence = means.count(runs), re.search(r"(?:Of (\d+) runs|The run )[^.]*", caption)
+        agree_in_counts("captions", sentence[0] if sentence else "", counts)
+        assert not sentence or int(sentence[1] or 1) == counts["runs"], f"{kind}: {sentence[0]}, not {len(runs)}"
+
+    def panels(self) -> None:
+        """The panel averages over the third key, or fixes it if it is a number."""
+        caption, blocks = self.figure("panels")
+        runs, other = self.runs, self.sweep.other
+        values = runs.groupby(["protocol", COUNT, "replication"]).value
+        inert = "do not depend on" in caption
+        if inert:
+            assert values.nunique(dropna=False).max() == 1, "panels: a key with an effect is dropped"
+        elif other == DELAY:
+            runs = runs[runs[other] == runs.groupby(other).value.count()[::-1].idxmax()]
+        shown = runs.assign(value=runs.value.mask(runs.hidden))
+        cells = self.cells(shown, self.keys[:2], other)
+        if inert:
+            once = shown.drop_duplicates(["protocol", COUNT, "replication"]).sort_values("replication")
+            cells = {key: replace(it, counts=cells[key].counts) for key, it in self.cells(once, self.keys[:2]).items()}
+        valued = {key: cell for key, cell in cells.items() if cell.n_settings > 0}
+        rows = {(re.findall(r"\(a\) (\w+)", head)[0], row[0]): (row, scale_of(head))
+                for head, rows in blocks for row in rows if row[4] > 0}
+        assert rows.keys() == valued.keys(), f"panels: the points {list(rows)}, but pandas has {list(valued)}"
+        for key, (row, scale) in rows.items():
+            self.drawn("panels", row, valued[key], scale)
+        if valued:
+            self.caption("panels", caption, runs)
+            n_omitted = 0 if inert else runs[other].nunique() - max(it.n_settings for it in valued.values())
+            agree("omitted settings", [caption.count("(no value ")], [n_omitted])
+            seen["sweeps with omitted settings"] += n_omitted > 0
+            n_troubled = sum(any(cell.counts[it] for it in TROUBLES) for cell in valued.values())
+            agree("daggers", [self.synod.read("panels.gp").count("set label '†' at first")], [n_troubled])
+
+    def plot(self) -> None:
+        """One more kind of figure, for one value of the third key."""
+        if self.sweep.other == DELAY:
+            _, blocks = self.figure("scatter", "--kpi", self.kpi, "--x", DELAY)
+            scale = scale_of("".join(re.findall(".* rotate by 90", self.synod.read("scatter.gp")))) if blocks else 1
+            agree("scatter", sorted(row[1] for _, rows in blocks for row in rows if not np.isnan(row[1])),
+                  sorted(scale * cell.mean for cell in self.points.values() if cell.n_settings > 0))
+            return
+        _, count, other = self.rng.choice(list(self.points))
+        kind = "latency-cdf" if "record" in self.sweep.scenario else self.rng.choice(["line", "cost", "box"])
+        runs = self.runs[(self.runs[self.sweep.other] == other) & ((self.runs[COUNT] == count) | (kind == "line"))]
+        if runs.protocol.nunique() < 2 or (kind == "line" and runs[COUNT].nunique() < 2):
+            return
+        options = ["--x", COUNT] if kind == "line" else ["-w", f"{COUNT}={count}"]
+        options += ["--kpi", self.kpi] if kind != "latency-cdf" else []
+        caption, blocks = self.figure(kind, "--by", "protocol", "-w", f"{self.sweep.other}={other}", *options)
+        assert blocks or runs["latency_mean_s" if kind == "latency-cdf" else "value"].isna().all(), f"{kind} is refused"
+        for head, rows in blocks:
+            for protocol in set(runs.protocol) & set(re.findall(r"\w+", head)):
+                if kind == "box" and head.endswith("x, value"):
+                    agree(kind, [row[1] / scale_of(head) for row in rows if not np.isnan(row[1])],
+                          sorted(self.points[protocol, count, other].observations))
+                for row in rows if kind in ("line", "cost") else []:
+                    cell = self.points.get((protocol, row[0] if kind == "line" else count, other))
+                    if row[4] > 0 or (cell and cell.n_settings > 0):
+                        self.drawn(kind, row, cell, scale_of(head))
+        if blocks:
+            self.caption(kind, caption, runs)
+
+
+def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, draws: bool) -> list[str]:
+    outputs, failures = Outputs(sweep, Program(folder / "a", draws), rng), []
+    for check in (outputs.terminal, outputs.stats, outputs.panels, outputs.plot, outputs.report):
+        try:
+            check()
+        except (AssertionError, LookupError, ValueError) as failure:
+            failures.append(f"{check.__name__}: {failure!r}")
+    return failures
+
+
+def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, draws: bool) -> list[str]:
+    """The report contains all kinds of figures. It also quotes the scenario, which is not compared."""
+    if rng.random() < .5:
+        del sweep.scenario["panels"]
+    form, texts = rng.choice([[], ["--words"], ["--latex"], ["--worst-over", COUNT]]), []
+    for name, scenario in (("a", sweep.scenario), ("b", respell(sweep.scenario, rng))):
+        synod = Program(folder / name, draws)
+        summary = synod.run(scenario, sweep.shards)
+        synod("report", "r.h5", "-o", "r.html")
+        texts.append({"run": summary, "stats": synod("stats", "r.h5", "--kpi", sweep.kpi, *form, may_refuse=True),
+                      "report": re.sub("<pre.*?</pre>|[0-9a-f]{32}", "", synod.read("r.html"), flags=re.S)})
+    seen.update(texts[0].keys())
+    return [f"{output}: " + "\n".join(line[:300] for line in list(difflib.unified_diff(
+        texts[0][output].splitlines(), texts[1][output].splitlines(), n=0))[3:9])
+        for output in texts[0] if texts[0][output] != texts[1][output]]
+
+
+def try_law(name: str, first: int, n: int) -> bool:
+    n_failed = 0
+    seen.clear()
+    for case in range(first, first + n):
+        rng = random.Random(case)
+        with tempfile.TemporaryDirectory() as folder:
+            failures = LAWS[name](draw_sweep(rng), rng, Path(folder), case % 50 == 0)
+            n_failed += len(failures) > 0
+            for failure in failures:
+                print(f"{name}, sweep {case}: {failure}", flush=True)
+            for path in sorted(Path(folder).glob("*/s.yaml")) if failures and n == 1 else []:
+                print(path.read_text())
+    print(f"{name}: {n_failed} of {n} sweeps fail. Compared:", ", ".join(f"{seen[it]} {it}" for it in sorted(seen)))
+    if n_failed > 0 and n > 1:
+        print(f"`./dev outputs 1 {name} NUMBER` prints the scenario of a sweep.")
+    return n_failed == 0
+
+
+LAWS = {"means": law_of_means, "spelling": law_of_spelling}
+
+if __name__ == "__main__":
+    size, start = int((sys.argv[1:] or ["2000"])[0]), int((sys.argv[3:] or ["0"])[0])
+    sys.exit(not all([try_law(law, start, size) for law in sys.argv[2:3] or LAWS]))
