@@ -31,6 +31,31 @@ static bool set_axis(struct figure_range range, double scale, double *min, doubl
 	return logarithmic;
 }
 
+static bool is_line(const struct measured_curves *figure, size_t curve)
+{
+	size_t n_points = 0;
+	for (size_t i = 0; i < figure->n_points; i++) {
+		n_points += figure->points[i].curve == curve;
+	}
+	return figure->x_key != NULL && n_points > 1;
+}
+
+/* Names only the marks that are drawn. */
+static void describe_marks(const struct measured_curves *figure, size_t n_curves, char *out, size_t size)
+{
+	bool lines = false, crosses = false, open_circles = false;
+	for (const struct curve_point *point = figure->points; point < figure->points + figure->n_points; point++) {
+		if (point->curve < n_curves) {
+			lines |= is_line(figure, point->curve);
+			crosses |= point->is_predicted || !is_line(figure, point->curve);
+			open_circles |= !point->is_predicted && !point->is_fitted;
+		}
+	}
+	text_append(out, size, "%s%s: synod. Circles: measured%s.", lines ? "Lines" : "Crosses",
+		lines && crosses ? " and crosses" : "",
+		figure->has_fit && open_circles ? "; filled ones are fitted, and open ones left out" : "");
+}
+
 static void draw_curve(struct plot *plot, const struct measured_curves *figure, size_t curve, size_t kpi,
 	const struct quantity *y, double x_scale)
 {
@@ -44,12 +69,8 @@ static void draw_curve(struct plot *plot, const struct measured_curves *figure, 
 				fabs(point->measured[kpi] * y->scale), point->is_fitted, point->is_predicted);
 		}
 	}
-	size_t n_points = 0;
-	for (size_t i = 0; i < figure->n_points; i++) {
-		n_points += figure->points[i].curve == curve;
-	}
 	fputs(curve == 0 ? "plot " : ", \\\n\t", plot->script);
-	if (figure->x_key != NULL && n_points > 1) {
+	if (is_line(figure, curve)) {
 		fprintf(plot->script, "data index %zu using 1:2 with lines ls %zu", block, style);
 		fprintf(plot->script,
 			", \\\n\t'' index %zu using 1:($5 == 1 ? $2 : NaN) with points pt 2 ps 0.6 lw 1.2 lc rgb colour(%zu)",
@@ -104,9 +125,8 @@ bool measured_curves_draw(
 {
 	sort_stable(figure->points, figure->n_points, sizeof(*figure->points), compare_points);
 	const size_t n_curves = figure->n_curves < CURVES_MAX ? figure->n_curves : CURVES_MAX;
-	char caption[300] = "Lines and crosses: synod. Circles: measured";
-	text_append(
-		caption, sizeof(caption), "%s.", figure->has_fit ? "; filled ones are fitted, and open ones left out" : "");
+	char caption[300] = "";
+	describe_marks(figure, n_curves, caption, sizeof(caption));
 	if (n_curves < figure->n_curves) {
 		text_append(
 			caption, sizeof(caption), " Only the first %zu of %zu curves are shown.", n_curves, figure->n_curves);

@@ -103,6 +103,9 @@ struct prediction_range {
 const struct fit_outcome *row_left_out(const struct fit_row *row);
 /* The number of different settings among these rows, as far as they have measured the KPI. */
 size_t n_rows_left_out(const struct fit *fit, size_t kpi);
+/* Do the measured values outnumber the keys? Otherwise a fit without one row is undetermined, and its error measures nothing.
+ * Repetitions of a measurement count once. */
+bool has_spare_values(const struct fit *fit);
 /* The values that a measurement of the row should give. They include the doubt about the fitted keys. O(rows). */
 struct prediction_range prediction_range(const struct fit *fit, const struct fit_row *row, size_t kpi);
 /* Is the row's setting below or above those of all other measured rows, or a text that none of them has? */

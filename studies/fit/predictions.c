@@ -84,6 +84,21 @@ size_t n_rows_left_out(const struct fit *fit, size_t kpi)
 	return errors_left_out(fit, kpi, false, NULL).n_settings;
 }
 
+bool has_spare_values(const struct fit *fit)
+{
+	size_t n_values = 0;
+	for (size_t kpi = 0; kpi < fit->n_kpis; kpi++) {
+		bool is_counted[FIT_ROWS_MAX] = {false};
+		for (const struct fit_row *row = fit->rows; row < fit->rows + fit->n_table_rows; row++) {
+			if (!isnan(row->measured[kpi]) && !is_counted[row->first_alike]) {
+				is_counted[row->first_alike] = true;
+				n_values++;
+			}
+		}
+	}
+	return n_values > fit->n_keys;
+}
+
 struct prediction_range prediction_range(const struct fit *fit, const struct fit_row *row, size_t kpi)
 {
 	const double value = row->after->kpis[kpi], offset = fit->kpis[kpi].offset;
@@ -91,7 +106,7 @@ struct prediction_range prediction_range(const struct fit *fit, const struct fit
 	if (sample.n_settings < LEFT_OUT_LEAST) {
 		sample = errors_left_out(fit, kpi, false, row);
 	}
-	if (row->is_measured || sample.n_settings < LEFT_OUT_LEAST || isnan(value) || value < 0) {
+	if (row->is_measured || sample.n_settings < LEFT_OUT_LEAST || !has_spare_values(fit) || isnan(value) || value < 0) {
 		return (struct prediction_range){NAN, NAN};
 	}
 	const double typical = fmax(sqrt(fmax(sample.squares, 0) / (double)sample.n_values), LEAST_ERROR);

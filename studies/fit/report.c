@@ -84,6 +84,22 @@ static void add_percent(struct text_table *table, double error, bool has_sign)
 	text_table_cell(table, text);
 }
 
+/* Rounds an end of a range outwards, so that the range still holds its prediction. */
+static double two_digits(double value, double (*outwards)(double))
+{
+	if (!(value > 0) || isinf(value)) {
+		return value;
+	}
+	double step = 1;
+	while (value / step >= 100) {
+		step *= 10;
+	}
+	while (value / step < 10) {
+		step /= 10;
+	}
+	return step * outwards(value / step);
+}
+
 struct fit_text fit_number_text(double value)
 {
 	struct fit_text text = {"-"};
@@ -177,8 +193,9 @@ static void add_row(const struct fit *fit, size_t row_i, size_t kpi, bool has_ra
 	}
 	if (has_ranges) {
 		const struct prediction_range range = prediction_range(fit, row, kpi);
-		snprintf(text, sizeof(text), "%s to %s%s", fit_number_text(range.low * scale).text,
-			fit_number_text(range.high * scale).text, is_extrapolated(fit, row) ? " (extrapolated)" : "");
+		snprintf(text, sizeof(text), "%s to %s%s", fit_number_text(two_digits(range.low * scale, floor)).text,
+			fit_number_text(two_digits(range.high * scale, ceil)).text,
+			is_extrapolated(fit, row) ? " (extrapolated)" : "");
 		text_table_cell(table, isnan(range.low) ? "" : text);
 	}
 }
@@ -305,7 +322,12 @@ static void print_prediction_remarks(const struct fit *fit, FILE *out)
 				fit->request.rows != NULL ? ", or remove --rows, so that each row is left out once" : "");
 		}
 	}
-	if (has_ranges) {
+	if (has_ranges && !has_spare_values(fit)) {
+		fputs(
+			"\nThe predictions have no range, since that needs more measured values than fitted keys. Measure more rows, or "
+			"fit fewer keys.\n",
+			out);
+	} else if (has_ranges) {
 		fputs("\nA likely range holds nine of ten measurements if the errors are like those of the rows that were left "
 			  "out.\n",
 			out);

@@ -266,8 +266,8 @@ TEST(a_range_has_the_errors_of_the_rows_that_were_left_out)
 	struct output output = finish(start(FIT "rows.csv --json"));
 	assert_float_equal(number_of(output.out, "\"row\": 5", "\"likely_low\""), .08 / pow(1.2, 2.132), 1e-4);
 	assert_float_equal(number_of(output.out, "\"row\": 5", "\"likely_high\""), .08 * pow(1.2, 2.132), 1e-4);
-	assert_non_null(strstr(output.out, "54.24 to 118"));
-	assert_non_null(strstr(output.out, "135.6 to 295 (extrapolated)"));
+	assert_non_null(strstr(output.out, "54 to 120"));
+	assert_non_null(strstr(output.out, "130 to 300 (extrapolated)"));
 	assert_non_null(strstr(output.out, "In row 6, `network.latency` lies outside"));
 	output_free(&output);
 }
@@ -294,6 +294,24 @@ TEST(too_few_rows_give_no_range)
 	assert_null(strstr(output.out, "likely range"));
 	assert_true(number_of(output.out, "\"predicted\"", "\"low\"") > 0);
 	output_free(&output);
+}
+
+TEST(as_many_keys_as_values_give_no_range)
+{
+	write_file("mine.yaml", PLAIN_PBFT);
+	write_file("rows.csv", "validators,latency (ms)\n4,60\n4,61\n7,66\n10,70\n5,\n");
+	expect(
+		FIT "rows.csv --fit network.latency,node.receive,node.send >said.txt; cat said.txt", 0, "have no range, since");
+	expect("grep -c 'likely range' said.txt", 1, "0");
+}
+
+TEST(the_caption_names_only_drawn_marks)
+{
+	write_file("mine.yaml", PLAIN_PBFT);
+	write_file("rows.csv", "validators,latency (ms)\n4,60\n7,66\n");
+	expect("$SYNOD calibrate mine.yaml --to rows.csv --figure marks.svg && cat marks.gp", 0, "Lines: synod.");
+	expect("echo 5, >>rows.csv; $SYNOD calibrate mine.yaml --to rows.csv --figure marks.svg && cat marks.gp", 0,
+		"Lines and crosses: synod.");
 }
 
 TEST(advice_raises_a_size_and_names_all_keys_that_differ)
