@@ -62,7 +62,7 @@ TEST(the_runs_of_a_journal_are_saved_and_completed)
 	write_file("j.yaml", BASE "replications: 3\nrecord: [transactions]\nsweep: {network.latency: [j.csv, 2 ms]}\n");
 	write_file("j.csv", "delay_ms\n5\n6\n");
 	expect("$SYNOD run j.yaml -q -o whole.h5 && mkdir j.h5.partial && $SYNOD run j.yaml -q -j 1 -o j.h5", 3, NULL);
-	expect("truncate -s -9 j.h5.journal && cp j.h5.journal before && $SYNOD merge --partial j.h5.journal -o saved.h5",
+	expect("truncate -s -500 j.h5.journal && cp j.h5.journal before && $SYNOD merge --partial j.h5.journal -o saved.h5",
 		0, "5 runs of the unfinished sweep");
 	expect("$SYNOD verify saved.h5", 2, "lacks some runs");
 	expect("$SYNOD merge --partial j.h5.journal -o j.h5", 2, "name another file");
