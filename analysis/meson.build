@@ -52,6 +52,7 @@ analysis_sources = files(
   'pivot/cell.c',
   'pivot/pivot.c',
   'pivot/pivot_caveats.c',
+  'report/default_panels.c',
   'report/report.c',
   'report/html.c',
   'report/report_table.c',

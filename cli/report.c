@@ -1,6 +1,8 @@
 #include "command.h"
+#include "sweep_notes.h"
 
 #include "analysis/report.h"
+#include "base/memory.h"
 #include "lab/kpi_list.h"
 
 #include <stdlib.h>
@@ -11,7 +13,7 @@ static const struct option_spec options[] = {
 	{"--title", NULL, "TEXT", "the page's title (default: that of the first scenario)"},
 	{"--names", NULL, "FILE", "names for arms, swept keys and KPIs, as for `synod plot`"},
 	{"--link", NULL, "TEXT=FILE",
-		"add a link to the contents, such as a page of `synod trace`; FILE is relative to the report (repeatable)"},
+		"add a link to the page, such as one to a page of `synod trace`; FILE is relative to the report (repeatable)"},
 	FORCE_OPTION,
 	{0},
 };
@@ -35,7 +37,12 @@ static int run(const struct option_values *values, const char *const *arguments,
 	struct kpi_list kpis;
 	kpi_list_init(&kpis, NULL);
 	const char *output = option_last(&values[OPTION_OUTPUT]);
+	char **notes = memory_zeroed((size_t)n_arguments, sizeof(*notes));
+	for (int i = 0; i < n_arguments; i++) {
+		notes[i] = notes_of_result(arguments[i]);
+	}
 	struct report_request request = {
+		.notes = notes,
 		.paths = arguments,
 		.n_paths = (size_t)n_arguments,
 		.output = output == NULL ? "report.html" : output,
@@ -55,13 +62,17 @@ static int run(const struct option_values *values, const char *const *arguments,
 	} else {
 		printf("%s\n", request.output);
 	}
+	for (int i = 0; i < n_arguments; i++) {
+		free(notes[i]);
+	}
+	free(notes);
 	free(gnuplot_data);
 	return status;
 }
 
 const struct command command_report = {
 	COMMAND("report", 1, 64),
-	.summary = "write an HTML report of result files: question, answers, verdicts, KPIs, figures, steps to reproduce",
+	.summary = "write an HTML report of result files: figures, verdicts, notes, KPIs, steps to reproduce",
 	.usage = "FILE.h5... [-o FILE.html] [--title TEXT] [--names FILE] [--link TEXT=FILE]... [--force]",
 	.example = "  synod report results/demo.h5 -o demo.html\n",
 };

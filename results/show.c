@@ -329,7 +329,17 @@ int results_show_endings(struct results_file *file, FILE *out, struct results_er
 	if (!runs.block) {
 		return error->text[0] ? -1 : 0;
 	}
-	print_verdicts(&runs, out);
+	bool is_told[VERDICTS + 1] = {[VERDICT_COMPLETED] = true, [VERDICTS] = true};
+	const int run = schema_find(runs.schema, "run"), reason = find_string_column(runs.schema, "verdict_reason");
+	for (size_t row = 0; row < runs.block->n_rows && run >= 0 && reason >= 0; row++) {
+		const enum verdict verdict = verdict_of_row(runs.block, runs.schema, row);
+		if (!is_told[verdict]) {
+			fprintf(out, "The first run with the verdict `%s` is run %" PRId64 ": %s.\n", verdict_name(verdict),
+				block_get(runs.block, runs.schema, row, (size_t)run).integer,
+				block_get(runs.block, runs.schema, row, (size_t)reason).string);
+		}
+		is_told[verdict] = true;
+	}
 	return show_violations(file, out, error);
 }
 

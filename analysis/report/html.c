@@ -2,7 +2,6 @@
 
 #include "base/memory.h"
 #include "base/text.h"
-#include "statistics/grid.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -35,7 +34,15 @@ void html_string(FILE *out, const char *text)
 	html_text(out, text, strlen(text));
 }
 
-void html_words(FILE *out, const char *text, size_t n)
+void html_element(FILE *out, const char *tag, const char *text)
+{
+	fprintf(out, "<%s>", tag);
+	html_string(out, text);
+	fprintf(out, "</%.*s>", (int)strcspn(tag, " "), tag);
+}
+
+/* Like html_text, but no line breaks before a percent sign. */
+static void html_words(FILE *out, const char *text, size_t n)
 {
 	for (size_t i = 0; i < n; i++) {
 		if (text[i] == ' ' && i + 1 < n && text[i + 1] == '%') {
@@ -100,52 +107,6 @@ void html_prose(FILE *out, const char *text, enum html_prose prose)
 	if (open != NULL) {
 		fprintf(out, "</%s>\n", open);
 	}
-}
-
-static const char *class_of(const struct grid_cell *cell)
-{
-	if (cell->kind == CELL_WORDS) {
-		return "runs";
-	}
-	return cell->kind < CELL_WORDS ? "key" : "number";
-}
-
-/* On narrow screens, each cell has its own label. */
-static void print_cell(const struct grid_cell *cell, FILE *out)
-{
-	char buffer[32];
-	fprintf(out, "<td class=\"%s\" data-of=\"", class_of(cell));
-	html_string(out, cell->names.heading);
-	fputs("\">", out);
-	if (cell->is_markup) {
-		fputs(cell->shown, out);
-	} else {
-		html_string(out, cell_words(cell, buffer));
-	}
-	fputs("</td>", out);
-}
-
-void grid_print_html(struct grid *grid, FILE *out)
-{
-	fputs("<div class=\"table\"><table>\n<thead><tr>", out);
-	for (size_t i = 0, end = grid_row_end(grid, 0); i < end; i++) {
-		if (grid->cells[i].names.heading != NULL) {
-			fprintf(out, "<th class=\"%s\">", class_of(&grid->cells[i]));
-			html_string(out, grid->cells[i].names.heading);
-			fputs("</th>", out);
-		}
-	}
-	fputs("</tr></thead>\n<tbody>\n", out);
-	for (size_t i = grid_body(grid); i < grid->n_cells; fputs("</tr>\n", out)) {
-		fputs("<tr>", out);
-		for (size_t end = grid_row_end(grid, i); i < end; i++) {
-			if (grid->cells[i].names.heading != NULL) {
-				print_cell(&grid->cells[i], out);
-			}
-		}
-	}
-	fputs("</tbody>\n</table></div>\n", out);
-	grid_finish(grid);
 }
 
 /* The content of a file, which the caller frees, or NULL. */

@@ -7,152 +7,225 @@
 #include "report_parts.h"
 #include "results/output.h"
 #include "results/show.h"
-#include "runs/study_keys.h"
 
 #include <assert.h>
 #include <ctype.h>
 #include <errno.h>
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #define WRONG_REQUEST 2
 #define WRONG_ENVIRONMENT 3
+#define SKIPPED_NAMED 4 /* beside the endings; the notes name all */
 
-static void print_title(FILE *out, struct results_file *file, const char *otherwise)
-{
-	const char *title = settings_get(results_settings(file), 0, "title");
-	html_string(out, title[0] == '\0' ? otherwise : title);
-}
-
-/* The kinds of figures that a section leaves out, as bits by their place in figure_kinds. */
-static uint64_t kind_bit(const char *name)
-{
-	size_t i = 0;
-	while (strcmp(figure_kinds[i]->name, name) != 0) {
-		i++;
-	}
-	assert(i < 64);
-	return UINT64_C(1) << i;
-}
-
-/* Begins a part of a section, and enters it in the contents. The entry stays open for links to its figures. */
-static void begin_part(FILE *out, FILE *contents, size_t section, const char *id, const char *heading)
-{
-	fprintf(out, "<h2 id=\"s%zu-%s\">%s</h2>\n", section, id, heading);
-	fprintf(contents, "\n<li><a href=\"#s%zu-%s\">%s</a>", section, id, heading);
-}
-
-/* Adds the figures to the page in two versions: for wide screens and paper, and for narrow screens. */
-static bool put_figures(
-	FILE *out, FILE *contents, size_t section, const char *wide, const char *narrow, struct results_error *error)
-{
-	bool good = true, begun = false;
-	for (size_t i = 0; figure_kinds[i] != NULL && good; i++) {
-		char path[2][4200], prefix[64];
-		snprintf(path[0], sizeof(path[0]), "%s/%s.svg", wide, figure_kinds[i]->name);
-		snprintf(path[1], sizeof(path[1]), "%s/%s.svg", narrow, figure_kinds[i]->name);
-		if (access(path[0], R_OK) != 0) {
-			continue; /* a figure is not drawn if the file has no data for it */
-		}
-		if (!begun) {
-			begin_part(out, contents, section, "figures", "Further figures");
-			fputs("<div class=\"figures\">\n", out);
-			fputs(":", contents);
-			begun = true;
-		}
-		const char *name = figure_kinds[i]->name;
-		fprintf(contents, " <a href=\"#s%zu-figure-%s\">%s</a>", section, name, name);
-		fprintf(out, "<figure id=\"s%zu-figure-%s\">", section, name);
-		for (size_t k = 0; k < 2 && good; k++) {
-			snprintf(prefix, sizeof(prefix), "f%zu-%zu-%zu-", section, i, k);
-			good = html_svg(out, path[k], prefix, k == 0 ? "wide" : "narrow", error);
-		}
-		fprintf(out, "</figure>\n");
-	}
-	fputs(begun ? "</div>\n" : "", out);
-	return good;
-}
-
-#define FLAT_SHARE .02 /* of the axis: a lower box is a line */
-
-/* Do the runs of each point differ so little, compared with the points, that a box plot of latencies has only lines? */
-static bool has_flat_boxes(const struct frame *frame)
-{
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), low = INFINITY, high = -INFINITY, within = 0;
-	bool known = frame_values(frame, "latency_mean_s", values);
-	for (size_t row = 0; known && row < frame->n_rows; row++) {
-		low = fmin(low, values[row]);
-		high = fmax(high, values[row]);
-		within = fmax(within, fabs(values[row] - values[frame->point[row]]));
-	}
-	free(values);
-	return within < FLAT_SHARE * (high - low);
-}
-
-static bool draw_figures(FILE *out, FILE *contents, const struct report_request *request, size_t section,
-	const struct frame *frame, uint64_t shown, struct results_error *error)
-{
-	char folders[2][TEMPORARY_PATH];
-	size_t n = 0;
-	bool good = true;
-	for (; n < 2 && good; n++) {
-		if (!temporary_create("report", folders[n])) {
-			snprintf(
-				error->text, sizeof(error->text), "%.300s: the folder can't be made: %s", folders[n], strerror(errno));
-			good = false;
-			break;
-		}
-		struct figures_request figures = {
-			.path = request->paths[section],
-			.directory = folders[n],
-			.formats = FIGURE_SVG,
-			.width = n == 0 ? FIGURE_SCREEN : FIGURE_COLUMN,
-			.names = request->names,
-			.gnuplot_data = request->gnuplot_data,
-			.left_out = shown | (has_flat_boxes(frame) ? kind_bit("box") : 0),
-		};
-		good = figures_plot(&figures, error) != WRONG_ENVIRONMENT; /* a file may have no suitable data for any figure */
-	}
-	good = good && put_figures(out, contents, section, folders[0], folders[1], error);
-	while (n > 0) {
-		temporary_remove(folders[--n]);
-	}
-	return good;
-}
-
-/* Draws the scenario's own figure, if it has one. */
-static bool draw_panels(FILE *out, const struct report_request *request, size_t section, struct results_error *error)
-{
-	char folder[TEMPORARY_PATH], path[TEMPORARY_PATH + 32], prefix[64];
-	if (!temporary_create("report", folder)) {
-		snprintf(error->text, sizeof(error->text), "%.300s: the folder can't be made: %s", folder, strerror(errno));
-		return false;
-	}
-	const struct figures_request figure = {.path = request->paths[section],
-		.directory = folder,
-		.kind = "panels",
-		.formats = FIGURE_SVG,
-		.names = request->names,
-		.gnuplot_data = request->gnuplot_data};
-	const int status = figures_plot(&figure, error);
-	bool good = status != WRONG_ENVIRONMENT;
-	if (status == 0) {
-		snprintf(path, sizeof(path), "%s/panels.svg", folder);
-		snprintf(prefix, sizeof(prefix), "p%zu-", section);
-		fputs("<div class=\"figures\">\n<figure>", out);
-		good = html_svg(out, path, prefix, "panels", error);
-		fputs("</figure>\n</div>\n", out);
-	}
-	temporary_remove(folder);
-	return good;
-}
+/* The part of the page about one result file. */
+struct section {
+	const struct report_request *request;
+	size_t index;
+	FILE *out;
+	struct frame frame;
+	struct pivot points;
+	uint64_t drawn; /* the kinds of figures, as bits by their place in figure_kinds */
+	struct results_error *error;
+};
 
 static const char *name_of(const char *path)
 {
 	const char *slash = strrchr(path, '/');
 	return slash == NULL ? path : slash + 1;
+}
+
+static const char *title_of(struct results_file *file, const char *path)
+{
+	const char *title = settings_get(results_settings(file), 0, "title");
+	return title[0] == '\0' ? name_of(path) : title;
+}
+
+static size_t n_lines(const char *text)
+{
+	size_t n = 0;
+	for (; *text != '\0'; text++) {
+		n += *text == '\n';
+	}
+	return n;
+}
+
+/* --- Figures --- */
+
+/* Adds the figures of two folders to the page: for wide screens and paper, and for narrow screens if that version exists. */
+static bool put_figures(struct section *section, char folders[2][TEMPORARY_PATH])
+{
+	bool good = true;
+	for (size_t i = 0; figure_kinds[i] != NULL && good; i++) {
+		char path[2][TEMPORARY_PATH + 64] = {"", ""}, prefix[80];
+		text_append(path[0], sizeof(path[0]), "%s/%s.svg", folders[0], figure_kinds[i]->name);
+		text_append(path[1], sizeof(path[1]), "%s/%s.svg", folders[1], figure_kinds[i]->name);
+		if (access(path[0], R_OK) != 0) {
+			continue; /* a figure is not drawn if the file has no data for it */
+		}
+		assert(i < 64);
+		section->drawn |= UINT64_C(1) << i;
+		fprintf(section->out, "<figure id=\"s%zu-figure-%s\">", section->index, figure_kinds[i]->name);
+		static const char *const classes[] = {"wide", "narrow"};
+		const size_t n_versions = access(path[1], R_OK) == 0 ? 2 : 1;
+		for (size_t k = 0; k < n_versions && good; k++) {
+			snprintf(prefix, sizeof(prefix), "f%zu-%zu-%zu-", section->index, i, k);
+			good = html_svg(section->out, path[k], prefix, n_versions == 1 ? "any" : classes[k], section->error);
+		}
+		fputs("</figure>\n", section->out);
+	}
+	return good;
+}
+
+/* Draws the request's kind in two widths, or else all that the section lacks in one. Returns the status of figures_plot. */
+static int draw(struct section *section, struct figures_request figures)
+{
+	char folders[2][TEMPORARY_PATH];
+	int status = 0;
+	size_t n = 0;
+	figures.path = section->request->paths[section->index];
+	figures.names = section->request->names;
+	figures.gnuplot_data = section->request->gnuplot_data;
+	figures.formats = FIGURE_SVG;
+	figures.left_out = section->drawn;
+	for (; n < 2 && status == 0; n++) {
+		if (!temporary_create("report", folders[n])) {
+			snprintf(section->error->text, sizeof(section->error->text), "%.300s: the folder can't be made: %s",
+				folders[n], strerror(errno));
+			status = WRONG_ENVIRONMENT;
+			break;
+		}
+		figures.directory = folders[n];
+		figures.width = n == 0 ? FIGURE_SCREEN : FIGURE_COLUMN;
+		status = n == 0 || figures.kind != NULL ? figures_plot(&figures, section->error) : 0;
+	}
+	if (n == 2 && status != WRONG_ENVIRONMENT) { /* the wide figure stands in for one that a column cannot hold */
+		status = put_figures(section, folders) ? 0 : WRONG_ENVIRONMENT;
+	}
+	while (n > 0) {
+		temporary_remove(folders[--n]);
+	}
+	return status;
+}
+
+/* Means over the points of a search or a sample would mislead, so these get their own kinds instead of default panels. */
+static bool draw_first_figure(struct section *section)
+{
+	struct study_panel *panels = memory_zeroed(STUDY_PANELS_MAX, sizeof(*panels));
+	struct figures_request figure = {.kind = "panels", .title = "none"};
+	struct search_keys search;
+	const bool has_own = frame_panels(&section->frame, panels) > 0;
+	if (!has_own && frame_is_scattered(&section->frame)) {
+		figure = (struct figures_request){.kind = "scatter"};
+	} else if (!has_own && frame_searches(&section->frame, &search)) {
+		figure = (struct figures_request){.kind = "limit"};
+	} else if (!has_own) {
+		figure.n_panels = default_panels(&section->points, section->request, panels);
+		figure.panels = panels;
+	}
+	const int status = draw(section, figure);
+	if (status == WRONG_REQUEST) {
+		html_prose(section->out, section->error->text, HTML_LINES);
+	}
+	free(panels);
+	return status != WRONG_ENVIRONMENT;
+}
+
+/* --- Text --- */
+
+/* The paragraph of a scenario without a comment. */
+static void print_design(const struct section *section)
+{
+	const struct frame *frame = &section->frame;
+	char keys[FACTORS_MAX * (LABEL_MAX + 8)] = "The scenario varies ";
+	for (size_t f = 0; f < frame->n_factors; f++) {
+		list_append(keys, sizeof(keys), "", f, frame->n_factors);
+		text_append(keys, sizeof(keys), "`%s`", frame->factors[f].name);
+	}
+	text_append(keys, sizeof(keys), frame->n_factors == 0 ? "no key." : ".");
+	html_prose(section->out, keys, HTML_FLOWING);
+}
+
+static void print_endings(const struct section *section)
+{
+	static const char *const verbs[VERDICTS][2] = {{"completed", "completed"}, {"stalled", "stalled"},
+		{"was unsafe", "were unsafe"}, {"reached a limit", "reached a limit"}, {"failed", "failed"}};
+	const struct run_counts *counts = &section->points.counts;
+	const char *shard = results_header(section->frame.file)->shard,
+			   *skipped = study_setting(&section->frame, "skipped_points");
+	char text[CAVEATS_BYTES] = "";
+	text_append(text, sizeof(text), "Of %zu run%s", counts->n_runs, counts->n_runs == 1 ? "" : "s");
+	text_append(text, sizeof(text), shard == NULL ? "" : " (only part %s of the sweep)", shard);
+	for (enum verdict i = 0; i < VERDICTS; i++) {
+		const size_t n = counts->n_ended[i];
+		text_append(text, sizeof(text), n > 0 || i == VERDICT_COMPLETED ? ", %zu %s" : "", n, verbs[i][n > 1]);
+	}
+	text_append(text, sizeof(text), counts->n_overloaded > 0 ? "; %zu %s also overloaded." : ".", counts->n_overloaded,
+		counts->n_overloaded == 1 ? "was" : "were");
+	const size_t n_skipped = n_lines(skipped);
+	for (size_t i = 0; i < n_skipped && i < SKIPPED_NAMED; i++) {
+		text_append(text, sizeof(text), "%s%.*s",
+			i == 0 ? " Points whose settings do not fit together were skipped: " : "; ", (int)strcspn(skipped, "\n"),
+			skipped);
+		skipped += strcspn(skipped, "\n") + 1;
+	}
+	text_append(text, sizeof(text), n_skipped > SKIPPED_NAMED ? "; and %zu more" : "", n_skipped - SKIPPED_NAMED);
+	text_append(text, sizeof(text), n_skipped > 0 ? "." : "");
+	html_element(section->out, "p class=\"endings\"", text);
+}
+
+/* Prints nothing for an empty text. */
+static void print_folded(FILE *out, const char *heading, const char *text, enum html_prose prose)
+{
+	if (text[strspn(text, " \n")] != '\0') {
+		fprintf(out, "<details><summary>%s</summary>\n", heading);
+		html_prose(out, text, prose);
+		fputs("</details>\n", out);
+	}
+}
+
+static void print_notes(const struct section *section)
+{
+	const char *notes = section->request->notes[section->index],
+			   *skipped = study_setting(&section->frame, "skipped_points");
+	char heading[64] = "Notes";
+	if (notes == NULL) {
+		notes = "The file stores no notes, since it is older or unfinished. Write the report in the folder with the "
+				"scenario's files to get them.";
+	} else {
+		text_append(heading, sizeof(heading), " and warnings (%zu)", n_lines(notes));
+	}
+	print_folded(section->out, heading, notes, HTML_LINES);
+	print_folded(section->out, "Skipped points", n_lines(skipped) > SKIPPED_NAMED ? skipped : "", HTML_LINES);
+}
+
+static int write_limits(const struct section *section, FILE *out)
+{
+	struct search_keys search;
+	const struct compare_request limits = {.paths = &section->request->paths[section->index],
+		.n_paths = 1,
+		.format = COMPARE_WORDS,
+		.instead = INSTEAD_LIMITS};
+	return frame_searches(&section->frame, &search) ? compare_print(&limits, out, section->error) : 0;
+}
+
+static int write_troubles(const struct section *section, FILE *out)
+{
+	return results_show_endings(section->frame.file, out, section->error);
+}
+
+/* Folds the text of another command, or its error. */
+static void print_output(
+	const struct section *section, const char *heading, int (*write)(const struct section *, FILE *))
+{
+	char *text = NULL;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&text, &n_bytes));
+	const int status = write(section, out);
+	fclose(out);
+	print_folded(section->out, heading, status == 0 ? text : section->error->text, HTML_LINES);
+	free(text);
 }
 
 static void print_again(FILE *out, const char *path, const struct results_header *header)
@@ -185,143 +258,107 @@ static void print_again(FILE *out, const char *path, const struct results_header
 		html_string(out, header->tables);
 		fprintf(out, "</pre>\n");
 	}
-	fprintf(out, "<details><summary>The text of the scenario</summary><pre>");
-	html_string(out, header->scenario);
-	fprintf(out, "</pre></details>\n");
+	html_element(out, "pre", header->scenario);
 }
 
-/* Enters the page's other result files and the user's links in the contents. */
-static void print_links(FILE *out, const struct report_request *request, size_t section)
+static void print_links(FILE *out, const struct report_request *request)
 {
-	for (size_t i = 0; i < request->n_paths && section == 0; i++) {
-		struct results_error error;
-		struct results_file *file = i == 0 ? NULL : results_open(request->paths[i], &error);
-		if (file != NULL) { /* otherwise, its own section reports the error */
-			fprintf(out, "\n<li><a href=\"#s%zu\">Part %zu: ", i, i + 1);
-			print_title(out, file, name_of(request->paths[i]));
-			fputs("</a>", out);
-			results_close(file);
-		}
-	}
 	for (size_t i = 0; i < request->n_links; i++) {
 		const char *link = request->links[i], *path = strrchr(link, '=');
 		assert(path != NULL);
-		fputs("\n<li><a href=\"", out);
+		fputs("<p><a href=\"", out);
 		for (const char *at = path + 1; *at != '\0'; at++) { /* encoded, so that it can only name a file */
 			bool is_plain = isalnum((unsigned char)*at) || strchr("._-", *at) != NULL || (*at == '/' && at[1] != '/');
 			fprintf(out, is_plain ? "%c" : "%%%02X", (unsigned char)*at);
 		}
 		fputs("\">", out);
 		html_text(out, link, (size_t)(path - link));
-		fputs("</a>", out);
+		fputs("</a></p>\n", out);
 	}
 }
 
-/* Writes the parts that follow the contents. `setting` is the scenario's comment after its first two paragraphs. */
-static bool print_parts(FILE *out, FILE *contents, const struct report_request *request, size_t section,
-	const struct frame *frame, const char *setting, uint64_t shown, struct results_error *error)
+/* --- The page --- */
+
+/* `about` is the scenario's comment after its first paragraph. */
+static bool print_folds(struct section *section, const char *about)
 {
-	const struct results_header *header = results_header(frame->file);
-	char *endings = NULL;
-	size_t bytes;
-	if (setting[strspn(setting, " \n")] != '\0') {
-		begin_part(out, contents, section, "scenario", "More about the scenario");
-		html_prose(out, setting, HTML_FLOWING);
-	}
-	FILE *text = must(open_memstream(&endings, &bytes));
-	bool good = results_show_endings(frame->file, text, error) == 0;
-	fclose(text);
-	if (good) {
-		begin_part(out, contents, section, "endings", "How the runs ended");
-		html_prose(out, endings, HTML_LINES);
-		if (header->shard != NULL) {
-			fprintf(
-				out, "<p>The file is part %s of its sweep: the other runs are in other files.</p>\n", header->shard);
-		}
-		begin_part(out, contents, section, "numbers", "Numbers");
-		report_table(out, frame, request->kpis, request->n_kpis);
-		good = draw_figures(out, contents, request, section, frame, shown, error);
-		begin_part(out, contents, section, "again", "Reproduce these results");
-		print_again(out, request->paths[section], header);
-	}
-	free(endings);
-	return good;
+	FILE *out = section->out;
+	print_notes(section);
+	print_folded(out, "More about the scenario", about, HTML_FLOWING);
+	print_output(section, "Limits of the search", write_limits);
+	print_output(section, "Why runs did not complete", write_troubles);
+	fputs("<details><summary>Numbers</summary>\n", out);
+	report_table(out, &section->points, section->request);
+	fputs("</details>\n<details><summary>Further figures</summary><div class=\"figures\">\n", out);
+	const int status = draw(section, (struct figures_request){0});
+	fputs(status == WRONG_REQUEST ? "<p>The file has no data for further figures.</p>" : "", out);
+	fputs("</div></details>\n<details><summary>Reproduce these results</summary>\n", out);
+	print_again(out, section->request->paths[section->index], results_header(section->frame.file));
+	fputs("</details>\n", out);
+	return status != WRONG_ENVIRONMENT;
 }
 
-/* Ends the comment after its first paragraph, and returns the rest. */
-static char *cut_paragraph(char *comment)
+static bool print_section(struct section *section)
 {
-	char *end = strstr(comment, "\n\n");
-	if (end == NULL) {
-		return comment + strlen(comment);
+	FILE *out = section->out;
+	const char *title = title_of(section->frame.file, section->request->paths[section->index]);
+	const char *comment = study_setting(&section->frame, "comment");
+	if (strncmp(comment, title, strlen(title)) == 0 &&
+		title[strlen(title) - 1] == '?') { /* it asks the same question */
+		comment += strlen(title) + strspn(comment + strlen(title), " \n");
 	}
-	*end = '\0';
-	return end + 2;
-}
-
-static bool print_section(FILE *out, const struct report_request *request, size_t section, struct given_names *names,
-	struct results_error *error)
-{
-	struct frame frame;
-	const char *path = request->paths[section];
-	if (!frame_open(&frame, path, NULL, 0, error)) {
-		return false;
-	}
-	if (!frame_rename(&frame, names, error)) {
-		frame_close(&frame);
-		return false;
-	}
-	char *question = memory_copy_text(study_setting(&frame, "comment")), *parts = NULL;
-	char *explanation = cut_paragraph(question), *setting = cut_paragraph(explanation);
-	uint64_t shown = kind_bit("panels");
-	size_t bytes;
-	fprintf(out, "<section id=\"s%zu\">\n<h1>", section);
-	print_title(out, frame.file, name_of(path));
-	fprintf(out, "</h1>\n<div class=\"question\">");
+	const char *end = strstr(comment, "\n\n");
+	const char *about = end != NULL ? end : comment + strlen(comment);
+	char *question = must(strndup(comment, (size_t)(about - comment)));
+	fprintf(out, "<section id=\"s%zu\">\n", section->index);
+	html_element(out, "h1", title);
 	html_prose(out, question, HTML_FLOWING);
-	fprintf(out, "</div>\n");
-	html_prose(out, explanation, HTML_FLOWING);
-	FILE *body = must(open_memstream(&parts, &bytes)); /* follows the contents, which are written meanwhile */
-	bool good = draw_panels(out, request, section, error);
-	fputs("<nav><h2>Contents</h2><ul>", out);
-	good = good && print_parts(body, out, request, section, &frame, setting, shown, error);
-	fclose(body);
-	print_links(out, request, section);
-	fprintf(out, "</ul></nav>\n%s</section>\n", parts);
-	free(parts);
+	if (question[0] == '\0') {
+		print_design(section);
+	}
 	free(question);
-	frame_close(&frame);
+	if (!draw_first_figure(section)) {
+		return false;
+	}
+	print_endings(section);
+	const bool good = print_folds(section, about);
+	fputs("</section>\n", out);
 	return good;
+}
+
+static void print_head(FILE *out, const char *title)
+{
+	fputs("<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+		  "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n",
+		out);
+	html_element(out, "title", title);
+	fputs("\n<style>\n", out);
+	for (size_t i = 0; report_css[i] != NULL; i++) {
+		fprintf(out, "%s\n", report_css[i]);
+	}
+	fputs("</style>\n</head>\n<body>\n", out);
 }
 
 static bool print_page(
 	FILE *out, const struct report_request *request, struct given_names *names, struct results_error *error)
 {
-	fprintf(out,
-		"<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-		"<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>");
-	struct results_file *first = results_open(request->paths[0], error);
-	if (first == NULL) {
-		return false;
-	}
-	if (request->title != NULL) {
-		html_string(out, request->title);
-	} else {
-		print_title(out, first, name_of(request->paths[0]));
-	}
-	results_close(first);
-	fprintf(out, "</title>\n<style>\n");
-	for (size_t i = 0; report_css[i] != NULL; i++) {
-		fprintf(out, "%s\n", report_css[i]);
-	}
-	fprintf(out, "</style>\n</head>\n<body>\n");
-	for (size_t i = 0; i < request->n_paths; i++) {
-		if (!print_section(out, request, i, names, error)) {
+	bool good = true;
+	for (size_t i = 0; i < request->n_paths && good; i++) {
+		struct section section = {.request = request, .index = i, .out = out, .error = error};
+		if (!frame_open(&section.frame, request->paths[i], NULL, 0, error)) {
 			return false;
 		}
+		if (i == 0) {
+			print_head(out, request->title != NULL ? request->title : title_of(section.frame.file, request->paths[0]));
+		}
+		pivot_open(&section.points, &(struct pivot_request){.frame = &section.frame, .keys = ALL_KEYS});
+		good = frame_rename(&section.frame, names, error) && print_section(&section);
+		pivot_close(&section.points);
+		frame_close(&section.frame);
 	}
-	fprintf(out, "</body>\n</html>\n");
-	return true;
+	print_links(out, request);
+	fputs("</body>\n</html>\n", out);
+	return good;
 }
 
 int report_write(const struct report_request *request, struct results_error *error)

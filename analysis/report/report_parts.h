@@ -1,17 +1,18 @@
-/* The parts of a report: its page and its tables. */
+/* The parts of a report: its page, its default panels and its table. */
 #ifndef ANALYSIS_REPORT_PARTS_H
 #define ANALYSIS_REPORT_PARTS_H
 
+#include "analysis/pivot.h"
 #include "analysis/report.h"
-#include "runs/frame.h"
+#include "runs/study_keys.h"
 
 /* Text, prose and figures as HTML. */
 
 /* Writes n bytes of text without markup. Characters that HTML does not allow become question marks. */
 void html_text(FILE *out, const char *text, size_t n);
 void html_string(FILE *out, const char *text);
-/* Like html_text, but no line breaks before a percent sign. */
-void html_words(FILE *out, const char *text, size_t n);
+/* Writes the text as an element. `tag` may have attributes. */
+void html_element(FILE *out, const char *tag, const char *text);
 /* Prints a word of a shell command. */
 void html_shell(FILE *out, const char *word);
 
@@ -25,9 +26,14 @@ void html_prose(FILE *out, const char *text, enum html_prose prose);
 /* Copies an SVG file of gnuplot into the page. Prefixes its names, so that they are unique. False: see `error`. */
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error);
 
-/* The tables of a report, with a row for each point. */
+/* `points` has a cell for each point. These functions fill it with one KPI after another. O(KPIs * rows). */
 
-/* Writes the swept keys, the verdicts, and the KPIs that `synod run` shows with their 95 % intervals. O(kpis * rows). */
-void report_table(FILE *out, const struct frame *frame, const struct kpi *const *kpis, size_t n_kpis);
+/* Does some point have a mean of the KPI, and with `not_zero` one other than 0? */
+bool points_have_values(struct pivot *points, const char *kpi, bool not_zero);
+/* Returns the number of panels. */
+size_t default_panels(
+	struct pivot *points, const struct report_request *request, struct study_panel out[STUDY_PANELS_MAX]);
+/* Writes the swept keys, the verdicts, and the KPIs of `synod run` and of default panels, with their caveats. */
+void report_table(FILE *out, struct pivot *points, const struct report_request *request);
 
 #endif

@@ -1,4 +1,4 @@
-/* One model for the tables of `synod stats` and of reports, and a printer for each format.
+/* One model for the tables of `synod stats`, and a printer for each format.
  *
  * A grid is a list of rows, and a row a list of cells. Each cell carries its own name in each format, and a format leaves
  * out the cells that have no name in it. The first row gives the headings. A later row may end early. The grid owns its
@@ -31,13 +31,12 @@ struct cell_names {
 struct grid_cell {
 	enum cell_kind kind;
 	struct cell_names names;
-	bool first;     /* of its row */
-	bool blank;     /* empty for people, and absent from JSON */
-	bool doubtful;  /* people see an asterisk */
-	char *text;     /* of the first three kinds */
-	char *shown;    /* people see this instead of the value; NULL: the value */
-	bool is_markup; /* `shown` is HTML */
-	double number;  /* NaN: undefined */
+	bool first;    /* of its row */
+	bool blank;    /* empty for people, and absent from JSON */
+	bool doubtful; /* people see an asterisk */
+	char *text;    /* of the first three kinds */
+	char *shown;   /* people see this instead of the value; NULL: the value */
+	double number; /* NaN: undefined */
 	struct test test;
 	struct grid *inner;
 };
@@ -76,7 +75,6 @@ FILE *latex_comments_open(FILE *latex);
 void grid_print_csv(struct grid *grid, FILE *out);
 /* A list with an object for each row. */
 void grid_print_json(struct grid *grid, struct json *json, const char *name);
-void grid_print_html(struct grid *grid, FILE *out);
 
 /* For the printers. */
 

@@ -125,7 +125,7 @@ KPI_IS(disagreement, mean_spread(run->lab, false))
 KPI_IS(disagreement_rate, mean_spread(run->lab, true))
 
 static const struct kpi kpis[] = {
-	{KPI(VALUE, "disagreement", "disagreement", disagreement), .importance = KPI_SERVICE, .unit = UNIT_OF_VALUES,
+	{KPI(VALUE, "disagreement", "disagreement", disagreement), .importance = KPI_OUTCOME, .unit = UNIT_OF_VALUES,
 		.since = 5, .shown = {.heading = "disagreement", .decimals = 4, .with_audiences = true},
 		.help = "mean over items of the largest distance between two honest validators' decisions, for vectors in any "
 				"coordinate; covers the items that at least two honest validators decided, also if these crash later; "

@@ -1,4 +1,4 @@
-/* `synod report`: one page that says it all, needs nothing else and fits any window. */
+/* `synod report`: one page that begins with a figure, needs nothing else and fits any window. */
 #include "program.h"
 
 #define CHROMIUM \
@@ -34,26 +34,99 @@ static int prepare(void **state)
 	return status;
 }
 
-TEST(it_says_all)
+/* The words outside the folds, without the figure for narrow screens. */
+#define VISIBLE(page) \
+	"python3 -c 'import re, sys; print(*re.sub(\"(?s)<head>.*?</head>|</summary>.*?</details>|" \
+	"<svg[^>]*narrow.*?</svg>|<title>.*?</title>|<[^>]*>\", \" \", sys.stdin.read()).split())' <" page
+/* The rows of the table, with a bar after each cell. */
+#define ROWS(page) "grep '<tr>' " page " | sed 's,</t[dh]>,|,g; s/<[^>]*>//g'"
+
+static void write_report(const char *text)
+{
+	write_file("x.yaml", text);
+	expect("$SYNOD run x.yaml -q --force -o x.h5 && $SYNOD report x.h5 -o x.html", 0, NULL);
+}
+
+TEST(the_figure_comes_first_and_the_rest_is_folded)
 {
 	expect("cat s.html", 0, "<title>Quotes &quot; &amp; &lt;tags&gt;</title>");
-	expect("cat s.html", 0, "</h1>\n<div class=\"question\"><p>Does it matter who &lt;decides&gt;?</p>\n</div>");
-	expect("cat s.html", 0, "</div>\n<pre>  PBFT   says `yes`</pre>");
-	expect("cat s.html", 0, "18 completed");
-	expect(
-		"for id in $(grep -o '<a href=\"#[^\"]*' s.html | cut -d '#' -f 2); do grep -q \"id=.$id\\\"\" s.html || exit 1; "
-		"echo $id; done",
-		0, "s0-figure-series\n");
+	expect("cat s.html", 0, "</h1><p>Does it matter who &lt;decides&gt;?</p>\n<figure id=\"s0-figure-panels\">");
+	expect("cat s.html", 0, "</figure>\n<p class=\"endings\">Of 18 runs, 18 completed.</p><details>");
+	expect("cat s.html", 0, "scenario</summary>\n<pre>  PBFT   says `yes`</pre>");
+	expect("test $(" VISIBLE("s.html") " | wc -w) -lt 200", 0, NULL);
+	expect("grep -c 's0-figure-series' s.html", 0, "1");
 	expect("echo 'pbft = PBFT & co' >names.txt; $SYNOD report s.h5 --names names.txt -o n.html "
 		   "--link 'a <run>=javascript:my run.html'; cat n.html",
-		0, "PBFT &amp; co");
+		0, "<td>PBFT &amp; co</td>");
 	expect("cat n.html", 0, "<a href=\"javascript%3Amy%20run.html\">a &lt;run&gt;</a>");
 	expect("$SYNOD report s.h5 --link run.html", 2, "--link takes a text and a file");
-	expect("grep '<h2' s.html | tail -n 1", 0, "Reproduce these results");
-	expect("grep -c '<tr><td' s.html", 0, "6");
-	expect("grep -o 'In all runs: [^;.]*' s.html", 0, "In all runs: items decided 40");
 	expect("cat s.html", 0, "synod diff again.h5 s.h5");
 	expect("d=$(head -c 400 s.h5 | tr -d '\\0' | sed -n 's/^xxh3-128 //p'); grep -c \"$d\" s.html", 0, "1");
+}
+
+TEST(default_panels_equal_those_that_a_scenario_could_state)
+{
+	expect(
+		"$SYNOD run s.yaml -q -o own.h5 --set record=[] --set 'panels=[{kpi: latency_mean_s, x: validators, by: protocol}, "
+		"{kpi: throughput_per_s, x: validators, by: protocol}, {kpi: messages_per_item, x: validators, by: protocol}]' && "
+		"$SYNOD report own.h5 -o own.html",
+		0, NULL);
+	expect("for page in s own; do sed '/<.figure>/q' $page.html >$page.top; done; cmp s.top own.top", 0, NULL);
+}
+
+/* PBFT needs five delays and 24 messages for a request. With two of four validators down, it answers none. */
+TEST(the_table_has_the_latency_of_each_point_or_says_why_not)
+{
+	write_report("validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 3}\nfaults: [{kind: crash}]\n"
+				 "zip: {network.latency: [10 ms, 30 ms, 20 ms], faults.0.nodes: [[], [], [1, 2]]}\n");
+	expect(
+		ROWS(
+			"x.html") " | awk -F '|' 'NR == 1 { while (++k < NF && $k != \"mean latency (ms)\"); next } { print $1, $3, $k }'",
+		0, "10 1 completed 50\n30 1 completed 150\n20 1 stalled –\n");
+	expect("grep 'Column “mean latency”' x.html", 0, "1 of 3 runs is left out");
+	expect(VISIBLE("x.html"), 0, "Of 3 runs, 2 completed, 1 stalled.");
+	expect(VISIBLE("x.html"), 0, "stalled runs (%)");
+}
+
+TEST(skipped_points_and_notes_are_named)
+{
+	write_report(
+		"protocol: pbft\nworkload: {kind: vector, dims: 2}\naggregator: krum\nstop: {items: 2}\nskip_unfit: on\n"
+		"faults: [{kind: crash, nodes: [0], from: 1 h}]\nsweep: {validators: [4, 5, 6]}\n");
+	expect(VISIBLE("x.html"), 0, "were skipped: validators 4; validators 5.");
+	expect(VISIBLE("x.html"), 0, "mean absolute error");
+	expect("sed -n '/<summary>Notes/,/<.details>/p' x.html", 0, "faults.0 (from 3600 s) never took effect");
+}
+
+/* Five delays stay below 22 ms up to a delay of 4 ms. */
+TEST(a_search_has_all_its_limits)
+{
+	write_report(
+		"protocol: pbft\nworkload: requests\nstop: {items: 1}\n"
+		"sweep: {validators: {from: 4, to: 13, step: 1}, network.latency: {from: 1 ms, to: 8 ms, step: 1 ms}}\n"
+		"search: {largest: network.latency, while: latency_mean_s < 22 ms}\n");
+	expect("grep -c 'upper limit of .* was 4 ms' x.html", 0, "10\n");
+	expect("grep -m 1 -o '<figure id=[^>]*' x.html", 0, "figure-limit");
+}
+
+#define SPELLED "validators: 4\nstop: {items: 3}\nattacks: [{kind: equivocate, nodes: [0]}]\n"
+#define WITHOUT_SOURCE "sed '/<summary>Reproduce/,$d' x.html"
+
+TEST(equal_runs_give_equal_reports)
+{
+	write_report(SPELLED "workload: requests\nsweep: {protocol: [raft, pbft], network.latency: "
+						 "[{kind: exponential, mean: 5 ms}, {kind: exponential, mean: 20 ms}]}\n");
+	expect(WITHOUT_SOURCE " >first.html", 0, NULL);
+	write_report(
+		SPELLED "workload: {kind: requests, clients: 1}\nsweep: {protocol.kind: [raft, pbft], network.latency: "
+				"[{kind: exponential, mean: 5000us}, {kind: exponential, mean: 0.02 s}]}\n");
+	expect(WITHOUT_SOURCE " | diff first.html -", 0, NULL);
+}
+
+TEST(older_files_have_reports)
+{
+	expect("$SYNOD report $SOURCE/tests/cli/earlier/format-[12].h5 -o old.html && grep -c 'figure-panels' old.html", 0,
+		"2\n");
 }
 
 TEST(what_broke_is_told)
@@ -62,7 +135,7 @@ TEST(what_broke_is_told)
 		"$SYNOD run unsafe.yaml -q -o u.h5; $SYNOD show u.h5 | grep 'is broken at' | head -1 >first.txt; test -s first.txt",
 		0, NULL);
 	expect("$SYNOD report u.h5 -o u.html && grep -cF \"$(cat first.txt)\" u.html", 0, "1");
-	expect("cat u.html", 0, "Of 1 run: 1 unsafe.");
+	expect("cat u.html", 0, "Of 1 run, 0 completed, 1 was unsafe.");
 	expect("grep -c 'class=\"unsafe\">1 unsafe' u.html", 0, "1");
 }
 
@@ -163,25 +236,22 @@ TEST(it_fits_the_window)
 	}
 	write_file("measure.js",
 		"<script>const w = document.documentElement.clientWidth, all = [...document.body.querySelectorAll('*')]"
-		".filter(e => !e.closest('svg') || e.tagName === 'svg').map(e => [e, e.getBoundingClientRect()])"
+		".filter(e => !e.closest('svg, table') || e.tagName === 'svg').map(e => [e, e.getBoundingClientRect()])"
 		".filter(([e, b]) => b.width > 0);"
 		"const figures = all.filter(([e, b]) => e.tagName === 'svg' && b.height > 50).length;"
 		"const wider = all.filter(([e, b]) => b.right > w + 1).map(([e]) => e.tagName + e.className);"
 		"document.title = 'figures ' + figures + ', wider: ' + wider.slice(0, 3) + '.'</script>");
-	expect("cat s.html measure.js >m.html; n=$(grep -c '<figure' s.html); for width in 360 1200; do " CHROMIUM
-		   "--virtual-time-budget=2000 --enable-logging=stderr "
-		   "--user-data-dir=$PWD/profile --window-size=$width,800 --dump-dom file://$PWD/m.html 2>log.txt >dom.html; "
-		   "grep -q \"<title>figures $n, wider: .</title>\" dom.html || { grep '<title>' dom.html; exit 1; }; "
-		   "grep CONSOLE log.txt && exit 1; done; echo fits",
+	expect(
+		"sed 's/<details/& open/' s.html measure.js >m.html; n=$(grep -c '<figure' s.html); for width in 360 1200; do " CHROMIUM
+		"--virtual-time-budget=2000 --enable-logging=stderr "
+		"--user-data-dir=$PWD/profile --window-size=$width,800 --dump-dom file://$PWD/m.html 2>log.txt >dom.html; "
+		"grep -q \"<title>figures $n, wider: .</title>\" dom.html || { grep '<title>' dom.html; exit 1; }; "
+		"grep CONSOLE log.txt && exit 1; done; echo fits",
 		0, "fits");
 }
 
-/* Messages do not depend on the delay: six rows for them, and 18 for latencies. In a dark window, figures are dark. */
-TEST(it_repeats_nothing)
+TEST(figures_are_dark_in_a_dark_window)
 {
-	expect("$SYNOD run s.yaml -q -o r.h5 --set sweep.network.latency.mean='[10 ms, 20 ms, 30 ms]' && "
-		   "$SYNOD report r.h5 -o r.html && grep -c '<tr><td' r.html",
-		0, "24");
 	if (system("command -v chromium >/dev/null") == 0) {
 		expect(
 			"cat s.html >m.html; echo '<script>document.title = \"svg \" + "
@@ -202,7 +272,7 @@ TEST(paper_has_all_columns)
 		   "--set sweep.network.loss=[0.2,0.3] && $SYNOD report w.h5 -o w.html",
 		0, "w.html");
 	expect(
-		"sed 's/@media print/@media all/' w.html >m.html; cat >>m.html <<END\n"
+		"sed 's/@media print/@media all/; s/<details/& open/' w.html >m.html; cat >>m.html <<END\n"
 		"<script>const sheet = document.documentElement.clientWidth, tables = [...document.querySelectorAll('table')];"
 		"document.title = tables[0].rows[0].cells.length + ' columns, '"
 		"+ (tables.every(t => t.getBoundingClientRect().right <= sheet) ? 'whole' : 'cut')</script>\nEND\n" CHROMIUM
@@ -240,21 +310,6 @@ TEST(names_of_files_are_quoted)
 		   "$SYNOD trace long.yaml -o long.txt && $SYNOD trace long.yaml | cmp - long.txt",
 		0, NULL);
 	expect("script -qec \"$SYNOD show '$(printf 'a\\033[31m.h5')'\" /dev/null", 3, "a\\x1b[31m.h5");
-}
-
-/* Only the runs with liars are unsafe, so only their row lacks the traffic. */
-TEST(the_table_leaves_out_the_costs_of_unsafe_runs)
-{
-	write_file("mixed.yaml",
-		"validators: 4\nstop: {time: 2 s}\nprotocol: pbft\nworkload: requests\n"
-		"zip: {case: [honest, lying], attacks: [[], [{kind: equivocate, nodes: [0, 1]}]]}\n");
-	expect("$SYNOD run mixed.yaml -q -o mixed.h5; $SYNOD report mixed.h5 -o mixed.html && cat mixed.html", 0,
-		"exclude unsafe runs. Means over replications");
-	expect("python3 -c 'import re; page = open(\"mixed.html\").read(); "
-		   "rows = [re.findall(\"<t[dh][ >].*?</t[dh]>\", row) for row in re.findall(\"(?s)<tr.*?</tr>\", page)]; "
-		   "columns = [column for head, *rest in zip(rows, rows[1:], rows[2:]) for column in zip(head, *rest)]; "
-		   "print([[chr(0x2013) in cell for cell in c[1:]] for c in columns if \"traffic per item\" in c[0]][0])'",
-		0, "[False, True]");
 }
 
 ALL_TESTS_WITH(prepare, NULL);

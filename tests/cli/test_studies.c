@@ -38,7 +38,7 @@ TEST(finds_the_capacity_of_a_processor)
 	double limit = number("$SYNOD stats capacity.h5 --csv | tail -n 1 | cut -d , -f 2");
 	assert_true(fabs(limit * 13 * .002 - 1) < .05);
 	assert_true(number("$SYNOD show capacity.h5 --csv | wc -l") <= 1 + 12);
-	expect("$SYNOD report capacity.h5 -o r.html && cat r.html", 0, "figure-limit");
+	expect("$SYNOD report capacity.h5 -o r.html && cat r.html", 0, "The upper limit of <code>workload.arrivals.rate");
 	expect("$SYNOD plot capacity.h5 -o limit.svg && cat limit.svg", 0, "throughput (1/s)");
 	expect("cat limit.gp", 0, "'highest arrival rate with latency (99th");
 }

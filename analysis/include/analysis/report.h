@@ -1,8 +1,7 @@
 /* `synod report`: one HTML page about result files, without scripts or external files.
  *
- * For each result file it has the question (the first paragraph of the scenario's comment), the answers (the largest
- * differences between groups) and the contents. A figure for each answer follows, the rest of the comment, the verdicts with the first violation of each kind, the KPIs of `synod run`
- * with 95 % intervals, all figures for which the file has data, and the command that reproduces the file. The same files give the same page, byte for byte. */
+ * For each result file it shows the title, one paragraph, one figure and how the runs ended. All else is folded. A report makes
+ * no tests, and draws no conclusions. The same files give the same page, byte for byte. */
 #ifndef ANALYSIS_REPORT_H
 #define ANALYSIS_REPORT_H
 
@@ -14,6 +13,7 @@
 struct report_request {
 	const char *const *paths; /* result files, each with its own section */
 	size_t n_paths;
+	char *const *notes;            /* for each file, a line for each note; NULL: they are unknown */
 	const char *output;            /* the page, which replaces an existing one when it is complete */
 	const char *title;             /* of the page; NULL: that of the first file's scenario */
 	const struct kpi *const *kpis; /* the table has those that `synod run` shows */
@@ -21,12 +21,12 @@ struct report_request {
 	const char *names;        /* a file with the names of arms, keys and KPIs (runs/user_labels.h); NULL: none */
 	const char *gnuplot_data; /* the folder that holds style.gp */
 	bool force;               /* replace an existing file of another kind */
-	const char *const *links; /* further entries of the contents, TEXT=FILE */
+	const char *const *links; /* links at the end of the page, TEXT=FILE */
 	size_t n_links;
 };
 
 /* Writes the page. Returns the program's exit status and fills `error` unless it is 0. 2: the page needs
- * another name. 3: a file cannot be read or written, or gnuplot is missing. Reads each file twice, and starts gnuplot twice for each figure. */
+ * another name. 3: a file cannot be read or written, or gnuplot is missing. Starts gnuplot for each figure. */
 int report_write(const struct report_request *request, struct results_error *error);
 
 #endif

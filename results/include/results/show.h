@@ -12,7 +12,7 @@
 int results_show(struct results_file *file, const char *const *where, size_t n_where, const struct kpi *const *kpis,
 	size_t n_kpis, FILE *out, struct results_error *error);
 
-/* Prints only the verdicts and violations. Returns 0, or -1 with `error` set. */
+/* Prints the first run of each verdict but `completed`, and the violations. Returns 0, or -1 with `error` set. */
 int results_show_endings(struct results_file *file, FILE *out, struct results_error *error);
 
 /* Prints a table as CSV: a line of column names, then one line for each row. Numbers have 17 significant

@@ -1,0 +1,105 @@
+/* The panels of a scenario that states none: its most important KPIs against its swept keys. */
+#include "report_parts.h"
+
+#include <string.h>
+
+#define PANELS 4
+#define OUTCOMES_MAX 2 /* leaves room for the latency and a cost */
+#define GROUPS_MAX 12  /* further keys are averaged, as the caption then says */
+
+static size_t n_combinations(const struct frame *frame, uint32_t keys)
+{
+	struct pivot pivot;
+	pivot_open(&pivot, &(struct pivot_request){.frame = frame, .keys = keys});
+	const size_t n = pivot.n;
+	pivot_close(&pivot);
+	return n;
+}
+
+/* A number suits the x axis better than names, and many values better than few. `case` stands for the keys of its zip. */
+static size_t fitness_for_x(const struct frame *frame, const struct factor *factor)
+{
+	const int cases = frame_factor(frame, "case");
+	if (factor->n_levels < 2 || (cases >= 0 && factor->zipped && factor != &frame->factors[cases])) {
+		return 0;
+	}
+	return factor_is_number(factor) ? frame->n_rows + factor->n_levels : factor->n_levels;
+}
+
+static void place_keys(const struct frame *frame, struct study_panel *panel)
+{
+	uint32_t x = 0, by = 0;
+	for (size_t f = 0, best = 1; f < frame->n_factors; f++) {
+		if (fitness_for_x(frame, &frame->factors[f]) >= best) {
+			best = fitness_for_x(frame, &frame->factors[f]);
+			x = UINT32_C(1) << f;
+			snprintf(panel->x, PANEL_TEXT, "%s", frame->factors[f].key);
+		}
+	}
+	for (size_t f = 0; f < frame->n_factors && panel->by.n < PANEL_ENTRIES; f++) {
+		const uint32_t more = by | UINT32_C(1) << f;
+		if (fitness_for_x(frame, &frame->factors[f]) > 0 && n_combinations(frame, more) <= GROUPS_MAX &&
+			n_combinations(frame, x | more) > n_combinations(frame, x | by)) {
+			by = more;
+			snprintf(panel->by.texts[panel->by.n++], PANEL_TEXT, "%s", frame->factors[f].key);
+		}
+	}
+}
+
+bool points_have_values(struct pivot *points, const char *kpi, bool not_zero)
+{
+	const size_t n = pivot_read(points, kpi) ? points->n : 0;
+	for (size_t i = 0; i < n; i++) {
+		if (points->cells[i].estimate.n > 0 && (points->cells[i].estimate.mean != 0 || !not_zero)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static bool means_differ(const struct pivot *points)
+{
+	size_t i = 1;
+	while (i < points->n && points->cells[i].estimate.mean == points->cells[0].estimate.mean) {
+		i++;
+	}
+	return i < points->n;
+}
+
+/* Adds the KPIs whose means differ between the points, or else the others. Returns the new number of names. */
+static size_t add_kpis(
+	struct pivot *points, const struct report_request *request, bool differing, const char **names, size_t n)
+{
+	for (enum kpi_importance importance = KPI_OUTCOME; importance > KPI_DETAIL; importance--) {
+		const size_t end = importance == KPI_OUTCOME ? n + OUTCOMES_MAX : PANELS;
+		for (size_t i = 0; i < request->n_kpis && n < end && n < PANELS; i++) {
+			const struct kpi *kpi = request->kpis[i];
+			if (kpi->importance == importance && points_have_values(points, kpi->name, true) &&
+				means_differ(points) == differing) {
+				names[n++] = kpi->name;
+			}
+		}
+	}
+	return n;
+}
+
+size_t default_panels(
+	struct pivot *points, const struct report_request *request, struct study_panel out[STUDY_PANELS_MAX])
+{
+	const char *names[PANELS];
+	size_t n = 0;
+	for (enum verdict verdict = VERDICT_UNSAFE; verdict >= VERDICT_STALLED; verdict--) {
+		if (points->counts.n_ended[verdict] > 0) {
+			names[n++] = verdict_name(verdict);
+		}
+	}
+	n = add_kpis(points, request, true, names, n);
+	n = add_kpis(points, request, false, names, n);
+	out[0] = (struct study_panel){.kpis.n = 1};
+	place_keys(points->request.frame, &out[0]);
+	for (size_t i = 0; i < n; i++) {
+		out[i] = out[0];
+		snprintf(out[i].kpis.texts[0], PANEL_TEXT, "%s", names[i]);
+	}
+	return n;
+}
