@@ -1,8 +1,11 @@
 #include "base/spelling.h"
 
+#include "base/memory.h"
 #include "base/quantity.h"
+#include "base/sort_order.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static size_t key_name_length(const char *key, size_t length)
@@ -51,12 +54,64 @@ static bool respell_quantity(char word[QUANTITY_BYTES])
 	return true;
 }
 
+#define ENTRIES_MAX 64
+
+/* An entry of a map, such as "batch: 8". */
+struct entry {
+	const char *text;
+	size_t length;
+};
+
+/* The entry ends at a comma or a closing bracket of its own map. */
+static struct entry entry_at(const char *text)
+{
+	size_t n = 0;
+	for (int depth = 0; text[n] != '\0' && (depth > 0 || strchr(",}]", text[n]) == NULL); n++) {
+		if (strchr("{[", text[n]) != NULL) {
+			depth++;
+		} else if (strchr("}]", text[n]) != NULL) {
+			depth--;
+		}
+	}
+	return (struct entry){text, n};
+}
+
+static int compare_entries(const void *a, const void *b)
+{
+	const char *x = ((const struct entry *)a)->text, *y = ((const struct entry *)b)->text;
+	const int by_kind = ORDER(strncmp(x, "kind:", 5) != 0, strncmp(y, "kind:", 5) != 0);
+	return by_kind != 0 ? by_kind : strcmp(x, y);
+}
+
+/* Orders the entries after a map's brace by their keys, with `kind` first. The text keeps its length. */
+static void sort_entries(char *inside)
+{
+	char *copy = memory_copy_text(inside);
+	struct entry entries[ENTRIES_MAX] = {entry_at(copy)};
+	const char *end = copy + entries[0].length;
+	size_t n = 1;
+	for (; n < ENTRIES_MAX && strncmp(end, ", ", 2) == 0; n++) {
+		entries[n] = entry_at(end + 2);
+		end += 2 + entries[n].length;
+	}
+	sort_stable(entries, n, sizeof(*entries), compare_entries);
+	for (size_t i = 0; i < n; i++) {
+		if (i > 0) {
+			*inside++ = ',';
+			*inside++ = ' ';
+		}
+		memcpy(inside, entries[i].text, entries[i].length);
+		inside += entries[i].length;
+	}
+	free(copy);
+}
+
 struct spelled value_spelled(const char *key, const char *value)
 {
 	struct spelled spelled;
 	char *out = spelled.text;
 	const size_t size = sizeof(spelled.text);
-	const bool is_free_text = strcmp(key, "case") == 0;
+	const bool is_free_text = strcmp(key, "case") == 0 || strpbrk(value, "\"'") != NULL;
 	out[0] = '\0';
 	for (size_t used = 0; *value != '\0' && used < size;) {
 		const size_t n_signs = strspn(value, "{}[]:, "), length = n_signs > 0 ? n_signs : strcspn(value, "{}[]:,");
@@ -68,6 +123,9 @@ struct spelled value_spelled(const char *key, const char *value)
 			used += (size_t)snprintf(out + used, size - used, "%.*s", (int)length, value);
 		}
 		value += length;
+	}
+	for (char *brace = strchr(out, '{'); brace != NULL && !is_free_text; brace = strchr(brace + 1, '{')) {
+		sort_entries(brace + 1);
 	}
 	return spelled;
 }

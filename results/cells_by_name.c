@@ -1,5 +1,6 @@
 #include "show_row.h"
 
+#include "base/spelling.h"
 #include "cell_text.h"
 
 #include <inttypes.h>
@@ -64,8 +65,14 @@ void show_run(struct results_file *file, int64_t run, FILE *out)
 	int verdict = schema_find(row.schema, "verdict");
 	for (int i = schema_find(row.schema, "seed") + 1; i > 0 && i < verdict; i++) {
 		const struct column *column = &row.schema->columns[i];
-		fprintf(out, "%s ", column->name);
-		cell_print(out, column, block_get(row.block, row.schema, row.row, (size_t)i), 6);
+		union cell cell = block_get(row.block, row.schema, row.row, (size_t)i);
+		struct spelled value;
+		if (column->type == COLUMN_STRING) {
+			value = value_spelled(column->name, cell.string);
+			cell.string = value.text;
+		}
+		fprintf(out, "%s ", key_spelled(column->name).text);
+		cell_print(out, column, cell, 6);
 		fprintf(out, ", ");
 	}
 	fprintf(out, "seed %" PRId64 ")", row_int(&row, "seed"));

@@ -2,6 +2,7 @@
 #include "program.h"
 
 #include "base/note_list.h"
+#include "base/spelling.h"
 #include "results/settings.h"
 
 #define FEW_ROWS "fewer training rows than there are shards"
@@ -107,6 +108,16 @@ TEST(long_and_awkward_texts_return_unchanged)
 	settings_destroy(read);
 	settings_destroy(written);
 	free(text);
+}
+
+TEST(a_swept_value_has_one_spelling)
+{
+	assert_string_equal(
+		value_spelled("faults", "[{until: 0.2 s, nodes: [2, 1], kind: a, b: {z: 5 %, y: 1024B}}, {}]").text,
+		"[{kind: a, b: {y: 1 KiB, z: 0.05}, nodes: [2, 1], until: 200 ms}, {}]");
+	assert_string_equal(value_spelled("case", "0.2 s").text, "0.2 s");
+	assert_string_equal(
+		value_spelled("protocol", "{kind: external, command: 'b, a'}").text, "{kind: external, command: 'b, a'}");
 }
 
 TEST(a_full_list_of_notes_says_so)
