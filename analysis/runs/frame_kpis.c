@@ -166,7 +166,7 @@ void frame_read_outcomes(struct frame *frame)
 			run->unanswered = number_or_nan(frame, row, unanswered);
 			run->in_progress = items_in_progress(number_or_nan(frame, row, throughput),
 				number_or_nan(frame, row, latency), run->unanswered - number_or_nan(frame, row, overdue));
-			run->overloaded = run->verdict != VERDICT_STALLED &&
+			run->overloaded = run->verdict != VERDICT_STALLED && run->verdict != VERDICT_UNSAFE &&
 				leaves_unanswered(run->unanswered, run->items, run->in_progress);
 		}
 	}

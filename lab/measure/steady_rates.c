@@ -157,9 +157,13 @@ static double service_kpi(const struct measured *run, const char *name)
 static double overloaded(const struct measured *run)
 {
 	const double unanswered = service_kpi(run, "unanswered");
-	return unanswered > 0 && run->lab->ending.verdict != VERDICT_STALLED &&
-		run_is_overloaded(service_kpi(run, "items"), unanswered, overdue(run), service_kpi(run, "throughput_per_s"),
-			service_kpi(run, "latency_mean_s"));
+	const enum verdict verdict = run->lab->ending.verdict;
+	if (unanswered == 0 || verdict == VERDICT_STALLED || verdict == VERDICT_UNSAFE) {
+		return 0;
+	}
+	const double in_progress = items_in_progress(
+		service_kpi(run, "throughput_per_s"), service_kpi(run, "latency_mean_s"), unanswered - overdue(run));
+	return leaves_unanswered(unanswered, service_kpi(run, "items"), in_progress);
 }
 
 const struct kpi_table steady_kpis = {
@@ -184,7 +188,8 @@ const struct kpi_table steady_kpis = {
 					"timeout does not"},
 			{KPI(COUNT, "overloaded", "overloaded runs", overloaded), .since = 6,
 				.help =
-					"1 if the run did not stall, but left many items unanswered, as under overload or in a late outage; "
+					"1 if the run is neither stalled nor unsafe, but left many items unanswered, "
+					"as under overload or in a late outage; "
 					"otherwise 0. Many means more than P + max(2 % of `items`, 2 sqrt(P)), where P is the larger of "
 					"`throughput_per_s` times `latency_mean_s`, and `unanswered` minus `overdue`"},
 			{0}},

@@ -40,7 +40,7 @@ def with_values(runs: pd.DataFrame, kpi: str) -> pd.DataFrame:
     of_answers = kpi.startswith("latency_") and kpi != "latency_p50_all_s"
     return runs.assign(
         value=(runs.verdict == kpi if kpi in VERDICTS else runs[kpi]).astype(float).where(ran),
-        overloaded=leaves_many(items) & (runs.verdict != "stalled"),
+        overloaded=leaves_many(items) & ~runs.verdict.isin(["stalled", "unsafe"]),
         hidden=leaves_many(items.groupby(runs.point).transform("sum")) & of_answers)
 
 

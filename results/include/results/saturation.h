@@ -19,12 +19,4 @@ static inline bool leaves_unanswered(double n_unanswered, double n_items, double
 	return n_unanswered - n_in_progress > fmax(n_items / 50, 2 * sqrt(n_in_progress));
 }
 
-/* The KPI `overloaded` of a run that has not stalled, from its KPIs of these names. */
-static inline bool run_is_overloaded(
-	double items, double unanswered, double overdue, double throughput_per_s, double latency_mean_s)
-{
-	return leaves_unanswered(
-		unanswered, items, items_in_progress(throughput_per_s, latency_mean_s, unanswered - overdue));
-}
-
 #endif
