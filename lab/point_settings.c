@@ -126,6 +126,9 @@ static void put_facts(struct target *target, const struct scenario *scenario, co
 	if (registry == &protocol_registry && !protocol->byzantine && !protocol->solo) {
 		add_phrase(facts, FACT_ONLY_CRASHES);
 	}
+	if (registry == &protocol_registry && !protocol->ordered && !protocol->external) {
+		add_phrase(facts, FACT_NO_AGREEMENT);
+	}
 	if (registry == &attack_registry && attack_is_by_clients(scenario, part->index)) {
 		add_phrase(facts, FACT_BY_CLIENTS);
 	}

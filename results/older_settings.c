@@ -12,6 +12,10 @@
 
 #define DEPTH_MAX 16
 
+static const char *const protocol_facts[][2] = {{"raft", FACT_ONLY_CRASHES}, {"none", FACT_NO_AGREEMENT},
+	{"exchange", FACT_NO_AGREEMENT}, {"approximate", FACT_NO_AGREEMENT},
+	{"sampled", FACT_ONLY_CRASHES ", " FACT_NO_AGREEMENT}};
+
 static const char attacks_on_nodes[] =
 	" hold-back silent crash-prone slow-primary equivocate lying-leader collude double-vote withhold forge-certificate"
 	" bend-certificate campaign false-ack inflate-term false-reply censor selective bad-macs replay twins selfish-mining"
@@ -146,8 +150,10 @@ static void add_facts(struct point_settings *settings, size_t point)
 {
 	const char *protocol = settings_get(settings, point, "protocol.kind");
 	settings_put(settings, point, "traits.name", protocol);
-	const bool only_crashes = strcmp(protocol, "raft") == 0 || strcmp(protocol, "sampled") == 0;
-	settings_put(settings, point, "facts.protocol", only_crashes ? FACT_ONLY_CRASHES : "");
+	for (size_t i = 0; i < sizeof(protocol_facts) / sizeof(*protocol_facts); i++) {
+		settings_put(
+			settings, point, "facts.protocol", strcmp(protocol, protocol_facts[i][0]) == 0 ? protocol_facts[i][1] : "");
+	}
 	settings_put(settings, point, "protocol.caveat", strcmp(protocol, "sampled") == 0 ? "not consensus" : "");
 	for (size_t i = 0; strtod(settings_get(settings, point, "workload.population"), NULL) > 0; i++) {
 		char key[SETTING_KEY_BYTES], word[SETTING_KEY_BYTES];

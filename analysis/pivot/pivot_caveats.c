@@ -250,6 +250,20 @@ static void say_omissions(const struct caveats *caveats)
 	ADD(caveats, ".");
 }
 
+/* Such a protocol would look like the safest one. */
+static void say_no_agreement(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	const struct frame *frame = pivot->request.frame;
+	for (size_t row = 0; row < frame->n_rows && verdict_named(pivot_kpi(pivot)) == VERDICT_UNSAFE; row++) {
+		if (pivot->counted[row] && frame_has_fact(frame, row, "protocol", FACT_NO_AGREEMENT)) {
+			SAY(caveats, "Protocol %s promises no agreement, so validators that differ do not make its runs unsafe.",
+				frame_setting(frame, row, "traits.name"));
+			return;
+		}
+	}
+}
+
 static void say_answered_only(const struct caveats *caveats)
 {
 	size_t n = 0;
@@ -381,6 +395,7 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 	}
 	if ((parts & CAVEATS_OF_VALUES) != 0) {
 		say_answered_only(&caveats);
+		say_no_agreement(&caveats);
 		say_lacks(&caveats);
 		say_omissions(&caveats);
 	}

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "results/verdict.h"
+#include "study_keys.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,6 +45,7 @@ void frame_of_sheet(struct frame *frame, const struct sheet *sheet, const struct
 	add_columns(table, sheet, roles);
 	frame->schema = &table->schema;
 	frame->runs = &table->block;
+	frame->settings = table->settings = roles->settings;
 	frame->row_at = memory_zeroed(sheet->n_rows, sizeof(*frame->row_at));
 	const char **pairs = memory_zeroed(sheet->n_rows, sizeof(*pairs));
 	for (size_t row = 0; row < sheet->n_rows && roles->pair != SIZE_MAX; row++) {
@@ -82,7 +84,7 @@ static size_t all_keys(const struct frame *frames, size_t n, const char **keys)
 		for (size_t f = 0; f < frames[i].n_factors && n_keys + 1 < FACTORS_MAX; f++) {
 			bool known = false;
 			for (size_t k = 0; k < n_keys; k++) {
-				known = known || strcmp(keys[k], frames[i].factors[f].key) == 0;
+				known = known || frame_factor(&frames[i], keys[k]) == (int)f;
 			}
 			if (!known) {
 				keys[n_keys++] = frames[i].factors[f].key;
@@ -111,6 +113,21 @@ static void fill(struct sheet *sheet, const char **cells, double *values, const 
 	}
 }
 
+/* The settings that caveats need, by row of the joined frame. */
+static struct point_settings *join_settings(const struct frame *frames, size_t n_paths)
+{
+	static const char *const keys[] = {"traits.name", "protocol.caveat", "facts.protocol"};
+	struct point_settings *joined = settings_create();
+	for (size_t i = 0, first = 0; i < n_paths; first += frames[i++].n_rows) {
+		for (size_t row = 0; row < frames[i].n_rows; row++) {
+			for (size_t k = 0; k < sizeof(keys) / sizeof(*keys); k++) {
+				settings_put(joined, first + row, keys[k], frame_setting(&frames[i], row, keys[k]));
+			}
+		}
+	}
+	return joined;
+}
+
 static void assemble(
 	struct frame *frame, struct frame *frames, const char *const *paths, size_t n_paths, const char *kpi)
 {
@@ -130,6 +147,7 @@ static void assemble(
 	for (size_t i = 0; i <= n_keys; i++) {
 		roles.factors[i] = i;
 	}
+	roles.settings = join_settings(frames, n_paths);
 	frame_of_sheet(frame, &sheet, &roles);
 	free(values);
 	free(cells);

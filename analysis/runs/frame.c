@@ -594,6 +594,7 @@ void frame_close(struct frame *frame)
 		results_close(frame->file);
 	}
 	if (frame->table != NULL) {
+		settings_destroy(frame->table->settings);
 		block_finish(&frame->table->block);
 		for (size_t i = 0; i < frame->table->schema.n_columns; i++) {
 			free(frame->table->names[i]);

@@ -57,6 +57,7 @@ struct run_table {
 	struct column columns[RUN_COLUMNS_MAX];
 	struct table_schema schema;
 	struct block block;
+	struct point_settings *settings;
 };
 
 /* How a run has ended. Its numbers of items are 0 if they are unknown (results/saturation.h). */
@@ -117,8 +118,9 @@ size_t *first_rows(const char *const *texts, size_t n);
 struct sheet_roles {
 	size_t kpi;
 	size_t factors[FACTORS_MAX], n_factors;
-	size_t pair;               /* rows with equal texts are one replication; SIZE_MAX: each row is another */
-	const struct column *like; /* the KPI's unit, label and sort; lives as long as the frame. NULL: a number */
+	size_t pair;                     /* rows with equal texts are one replication; SIZE_MAX: each row is another */
+	const struct column *like;       /* the KPI's unit, label and sort; lives as long as the frame. NULL: a number */
+	struct point_settings *settings; /* by row, or NULL; the frame takes them over */
 };
 
 /* Makes a frame of a sheet with at least one row. */

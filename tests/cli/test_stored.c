@@ -74,6 +74,17 @@ TEST(spelling_changes_neither_settings_nor_notes)
 	expect("$SYNOD stats a.h5 --kpi messages --by protocol.kind", 0, "pbft");
 }
 
+TEST(the_limits_of_a_protocol_reach_statistics_of_one_file_and_of_two)
+{
+	write_file("p.yaml", "validators: 4\nworkload: dimweight\nstop: {items: 2}\n");
+	expect("$SYNOD run p.yaml -q -o p.h5 --set 'sweep={protocol: [sampled, pbft]}' && "
+		   "$SYNOD run p.yaml -q -o q.h5 --set 'sweep={protocol.kind: [sampled, pbft]}'",
+		0, NULL);
+	expect("$SYNOD stats q.h5 --kpi unsafe", 0, "promises no agreement");
+	expect("$SYNOD stats q.h5 --kpi unsafe --where protocol=pbft | grep -c promises", 1, "0");
+	expect("$SYNOD stats p.h5 q.h5 --kpi mae --by protocol", 0, "sampled (not consensus)");
+}
+
 /* The leader commits one request in each round trip of 20 ms, which is 50 a second. Two crashes stall Raft. */
 TEST(overloaded_runs_can_be_selected)
 {

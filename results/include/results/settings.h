@@ -14,6 +14,7 @@
 
 /* Facts that follow from a part and its scenario, beside those of base/facts.h. */
 #define FACT_ONLY_CRASHES "tolerates only crashes"
+#define FACT_NO_AGREEMENT "promises no agreement"
 #define FACT_BY_CLIENTS "is made by clients"
 
 struct point_settings;
