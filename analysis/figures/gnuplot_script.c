@@ -26,7 +26,6 @@
 #define TIC_GAP_PT 4.0      /* between names along x */
 #define HEIGHT_MAX_PT 610.0 /* 21.5 cm: a page's text, without a caption of LaTeX */
 #define PANEL_MIN_PT 55.0
-#define PANEL_LOW_PT 72.0 /* the least height, unless the figure would exceed a page */
 
 size_t plot_style(size_t i)
 {

@@ -69,7 +69,8 @@ static void describe_selection(
 			factor_level_label(name, named[i], level);
 			if (factor_counts_nodes(named[i]) && level_number(named[i]->levels[level], &count) && count > 1 &&
 				strstr(name, key) == name) {
-				text_append(words, sizeof(words), "%sthe %g %s", level > 0 ? " or " : "", count, name);
+				text_append(words, sizeof(words), "%s%g %s (validators%s)", level > 0 ? " or " : "", count, key,
+					name + strlen(key));
 			} else if (level == 0 && !named[i]->ascends && strstr(name, key) == NULL &&
 				!factor_counts_nodes(named[i])) {
 				text_append(words, sizeof(words), "the %s %s", key, name);

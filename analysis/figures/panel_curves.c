@@ -122,8 +122,10 @@ static void draw_symbol(const struct meaning *meaning, struct plot *plot, double
 		snprintf(colour, sizeof(colour), "colour(%zu)", meaning->style);
 	}
 	if (meaning->style > 0 || meaning->dash > 0) {
-		fprintf(plot->script, "set arrow from screen %.5f, %.5f rto screen %.5f, 0 nohead lw 1.2 dt %s lc rgb %s\n",
-			x / plot->width, y / plot->height, SYMBOL_PT / plot->width, dash_pattern(meaning->dash), colour);
+		/* In SVG, gnuplot changes the dashes of arrows only together with their colour or width. */
+		fprintf(plot->script, "set arrow from screen %.5f, %.5f rto screen %.5f, 0 nohead lw %g dt %s lc rgb %s\n",
+			x / plot->width, y / plot->height, SYMBOL_PT / plot->width, 1.2 + .01 * (double)meaning->dash,
+			dash_pattern(meaning->dash), colour);
 	}
 	if (meaning->marker > 0) {
 		fprintf(plot->script, "set label '' at screen %.5f, %.5f point pt marker(%zu) ps %g lc rgb %s\n",

@@ -323,11 +323,13 @@ static void fit_page(struct panels *panels, const struct figures_request *reques
 		struct page own = *page;
 		own.x = names_along_x(panel);
 		own.x_label = panel->x_label;
+		own.panel_pt = PANEL_LOW_PT; /* labels along y then take the most room */
 		plot_measure(&plot, request, &own);
 		panel->tic_room = plot.tic_room;
 		if (plot.tic_room > most_pt) {
 			most_pt = plot.tic_room;
-			*page = own;
+			page->x = own.x;
+			page->x_label = own.x_label;
 		}
 	}
 	page->legend_pt = panels_legend(panels, &plot, false);
@@ -375,9 +377,9 @@ static enum figure_outcome draw_page(struct panels *panels, const struct figure_
 		struct own_panel *panel = &panels->list[i];
 		panel->axes.column = i % columns;
 		panel->axes.row = i / columns;
-		panel->axes.spare_pt = fmax(0, plot.tic_room - panel->tic_room);
 		make_room_for_labels(panel, plot.page.panel_pt);
 		plot_name_x(&plot, names_along_x(panel));
+		panel->axes.spare_pt = plot.rotate ? 0 : fmax(0, plot.tic_room - panel->tic_room);
 		plot_panel(&plot, &panel->axes);
 		bounds_draw(&panel->bounds, &plot, &panel->axes);
 		panel_draw_curves(panel, &plot);

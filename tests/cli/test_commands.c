@@ -562,7 +562,7 @@ TEST(draws_latencies_up_to_the_end)
 		"workload: {kind: requests, clients: 4, client_timeout: off, arrivals: {kind: regular, rate: 100 /s}}\n");
 	expect("$SYNOD run open.yaml -q --set protocol=raft -o open.h5", 0, NULL);
 	expect("$SYNOD plot open.h5 -o open --format svg --kind latency-cdf && cat open/latency-cdf.dat", 0, "\n80 100 ");
-	expect("cat open/latency-cdf.gp", 0, " 8 unanswered");
+	expect("grep font_note open/latency-cdf.gp | cut -d \"'\" -f 2 | paste -s -d ' '", 0, " 8 unanswered");
 	expect("$SYNOD run open.yaml -q --set protocol=none --set 'faults=[{kind: crash, nodes: [3]}]' -o quarter.h5", 0,
 		NULL);
 	expect("$SYNOD plot quarter.h5 -o open --force --format svg --kind latency-cdf && cat open/latency-cdf.dat", 0,
