@@ -61,7 +61,8 @@ def interval(m: float, values: np.ndarray, share: bool, wilson: bool) -> tuple[f
 
 def count(runs: np.recarray) -> dict[str, int]:
     counts = {verdict: int((runs.verdict == verdict).sum()) for verdict in VERDICTS}
-    return counts | {"runs": len(runs), "overloaded": int(runs.overloaded.sum())}
+    return counts | {"runs": len(runs), "values": int((~np.isnan(runs.value)).sum()),
+                     "overloaded": int(runs.overloaded.sum())}
 
 
 def combine(runs: np.recarray, shared: set, kpi: str, share: bool) -> Cell:

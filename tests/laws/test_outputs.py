@@ -31,6 +31,7 @@ from sweeps import COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
 
 TROUBLES = ("unsafe", "stalled", "overloaded")
 NUMBER = r"-?\d+\.?\d*(?:e[-+]?\d+)?"
+PLACE = rf"{COUNT} = (\d), \S+ = ([^,\n]+)"
 HEADINGS = {"latency_mean_s": "mean latency", "messages_per_item": "messages per item"}
 seen: Counter = Counter()
 
@@ -53,10 +54,13 @@ def agree_rounded(output: str, texts: list[str], wanted: list[float]) -> None:
 
 
 def agree_in_words(output: str, text: str, cell: Cell, scale: float) -> None:
-    """A mean with its half-width, or with both ends."""
+    """A mean with its half-width, or with both ends, and the number of its runs if some have no value."""
     low, high = cell.shown
     wanted = [cell.mean, (high - low) / 2] if "±" in text else [cell.mean, low, high]
-    agree_rounded(output, re.findall(NUMBER, re.sub(r"\(?n ?= ?\d+\)?", "", text)), [scale * it for it in wanted])
+    some = r"n=(\d+)|(\d+)\sof\s\d+"
+    agree_rounded(output, re.findall(NUMBER, re.sub(some, "", text)), [scale * it for it in wanted])
+    if 0 < cell.counts["values"] < cell.counts["runs"]:
+        agree(f"counts in {output}", ["".join(it) for it in re.findall(some, text)], [cell.counts["values"]])
 
 
 def agree_in_counts(output: str, text: str, counts: dict[str, int]) -> None:
@@ -131,17 +135,27 @@ class Outputs:
         as_json = self.rng.random() < .6
         text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--by", "protocol", *["--json"] * as_json,
                           may_refuse=self.runs.value.isna().all())
-        place = rf"{COUNT} = (\d), \S+ = ([^,\n]+)"
         for part in json.loads(text)["parts"] if as_json and text else []:
             for group in part["groups"]:
-                self.estimate("stats --json", group, self.point(group["value"], *re.findall(place, part["part"])[0]))
-        for count, other, table in re.findall(rf"^{place}(.*?)(?=^{COUNT}|\Z)", text, re.M | re.S):
+                self.estimate("stats --json", group, self.point(group["value"], *re.findall(PLACE, part["part"])[0]))
+        for count, other, table in re.findall(rf"^{PLACE}(.*?)(?=^{COUNT}|\Z)", text, re.M | re.S):
             for protocol in self.sweep.scenario["sweep"]["protocol"]:
                 if rows := re.findall(rf"^{protocol}  +(.*)", table, re.M):
                     cell = self.point(protocol, count, other)
                     numbers = re.findall(NUMBER, re.sub(r"\d+ [a-z].*", "", rows[0]))
                     agree_rounded("stats", numbers, [len(cell.observations), cell.mean, *cell.shown])
-                    agree_in_counts("stats", " ".join(rows), cell.counts)
+        if text and not as_json:
+            self.caption("stats", re.sub(r"\([^()]*\)", "", text), self.runs)
+
+    def worst_case(self) -> None:
+        """The interval is widened for the choice, and is not compared."""
+        if self.sweep.other == DELAY or self.runs.value.isna().all() or self.rng.random() < .7:
+            return
+        text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--worst-over", "protocol", "--json")
+        for part in json.loads(text)["parts"]:
+            if part["worst"] in self.sweep.scenario["sweep"]["protocol"]:
+                cell = self.point(part["worst"], *re.findall(PLACE, part["part"])[0])
+                agree("stats --worst-over", [part["n"], part["mean"]], [len(cell.observations), cell.mean])
 
     def report(self) -> None:
         if self.kpi not in HEADINGS or self.sweep.other == DELAY:
@@ -177,7 +191,7 @@ class Outputs:
 
     def caption(self, kind: str, caption: str, runs: pd.DataFrame) -> None:
         counts, sentence = means.count(runs), re.search(r"(?:Of (\d+) runs|The run )[^.]*", caption)
-        agree_in_counts("captions", sentence[0] if sentence else "", counts)
+        agree_in_counts("sentences", sentence[0] if sentence else "", counts)
         assert not sentence or int(sentence[1] or 1) == counts["runs"], f"{kind}: {sentence[0]}, not {len(runs)}"
 
     def panels(self) -> None:
@@ -241,7 +255,7 @@ class Outputs:
 
 def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, draws: bool) -> list[str]:
     outputs, failures = Outputs(sweep, Program(folder / "a", draws), rng), []
-    for check in (outputs.terminal, outputs.stats, outputs.panels, outputs.plot, outputs.report):
+    for check in (outputs.terminal, outputs.stats, outputs.worst_case, outputs.panels, outputs.plot, outputs.report):
         try:
             check()
         except (AssertionError, LookupError, ValueError) as failure:
