@@ -18,7 +18,7 @@ static const struct {
 
 #define N_ROWS (sizeof(rows) / sizeof(rows[0]))
 
-static struct outcome *run_row(size_t row, const char *stop, const char *until)
+static struct outcome *play_row(size_t row, const char *stop, const char *until)
 {
 	char minority[40] = "";
 	for (unsigned i = 0; i < rows[row].n_minority; i++) {
@@ -48,8 +48,8 @@ TEST(minority)
 {
 	for (size_t r = 0; r < N_ROWS; r++) {
 		/* The same run, ended when the last messages from before the partition have arrived, and 6 s later. */
-		struct outcome *before = run_row(r, "time: 2015 ms", "off");
-		struct outcome *within = run_row(r, "time: 8 s", "off");
+		struct outcome *before = play_row(r, "time: 2015 ms", "off");
+		struct outcome *within = play_row(r, "time: 8 s", "off");
 		assert_true(kpi(within, "simulated_s") >= 7.9);
 		int64_t most = committed_most(before, 0, rows[r].n);
 		assert_true(most > 20);
@@ -65,7 +65,7 @@ TEST(healing)
 {
 	for (size_t r = 0; r < N_ROWS; r++) {
 		/* Work goes on long enough after it for whoever was away to be told of it. */
-		struct outcome *outcome = run_row(r, "items: 600", "6 s");
+		struct outcome *outcome = play_row(r, "items: 600", "6 s");
 		assert_verdict(outcome, "completed");
 		assert_kpis(outcome,
 			"decided = 600, " /* no answer was taken back */
