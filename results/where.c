@@ -118,7 +118,7 @@ double unit_ratio(const char *from, const char *to)
 	return strcmp(measures[0], measures[1]) == 0 ? sizes[0] / sizes[1] : (double)NAN;
 }
 
-bool text_reads(const char *text, const char *value)
+static bool equal_without_blanks(const char *text, const char *value)
 {
 	text = strcmp(text, "[]") == 0 ? "none" : text;
 	value = strcmp(value, "[]") == 0 ? "none" : value;
@@ -129,6 +129,13 @@ bool text_reads(const char *text, const char *value)
 			return *text == *value;
 		}
 	}
+}
+
+bool text_reads(const char *text, const char *value)
+{
+	const bool has_spellings = isdigit((unsigned char)text[0]) || strchr(text, '{') != NULL;
+	return equal_without_blanks(text, value) ||
+		(has_spellings && equal_without_blanks(value_spelled("", text).text, value_spelled("", value).text));
 }
 
 bool value_written(char out[VALUE_MAX], double number, const char *unit)

@@ -126,7 +126,8 @@ static bool draw_first_figure(struct section *section)
 	}
 	const int status = draw(section, figure);
 	if (status == WRONG_REQUEST) {
-		html_prose(section->out, section->error->text, HTML_LINES);
+		const bool has_no_kpi = figure.panels != NULL && figure.n_panels == 0;
+		html_prose(section->out, has_no_kpi ? "No run has values for a figure." : section->error->text, HTML_LINES);
 	}
 	free(panels);
 	return status != WRONG_ENVIRONMENT;

@@ -121,6 +121,7 @@ TEST(equal_runs_give_equal_reports)
 		SPELLED "workload: {kind: requests, clients: 1}\nsweep: {protocol.kind: [raft, pbft], network.latency: "
 				"[{kind: exponential, mean: 5000us}, {kind: exponential, mean: 0.02 s}]}\n");
 	expect(WITHOUT_SOURCE " | diff first.html -", 0, NULL);
+	expect("$SYNOD show x.h5 --csv --where 'network.latency={mean: 5 ms, kind: exponential}' | wc -l", 0, "3\n");
 }
 
 TEST(older_files_have_reports)

@@ -82,7 +82,7 @@ TEST(the_limits_of_a_protocol_reach_statistics_of_one_file_and_of_two)
 		0, NULL);
 	expect("$SYNOD stats q.h5 --kpi unsafe", 0, "promises no agreement");
 	expect("$SYNOD stats q.h5 --kpi unsafe --where protocol=pbft | grep -c promises", 1, "0");
-	expect("$SYNOD stats p.h5 q.h5 --kpi mae --by protocol", 0, "sampled (not consensus)");
+	expect("$SYNOD stats p.h5 q.h5 --kpi mae --where protocol=sampled", 0, "not consensus");
 }
 
 /* The leader commits one request in each round trip of 20 ms, which is 50 a second. Two crashes stall Raft. */

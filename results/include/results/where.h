@@ -9,7 +9,7 @@
 /* Does the text denote this number, either as a plain number or with a unit as in scenarios? "20 ms" denotes
  * 0.02 if `unit` is "s". */
 bool value_reads(const char *text, const char *unit, double number);
-/* Are both texts equal except for blanks? "5ms" equals "5 ms". The empty list `[]` is also `none`. */
+/* Are both texts equal except for blanks and spelling? "5ms" equals "0.005 s". The empty list `[]` is also `none`. */
 bool text_reads(const char *text, const char *value);
 /* Writes a number with a unit: "20 ms", "64 KiB", "50 /s". False if `unit` is none of these (NULL, "nodes"). */
 bool value_written(char out[VALUE_MAX], double number, const char *unit);
