@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "base/spelling.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -29,7 +30,7 @@ static const struct tree *entry_at(const struct tree *value, size_t i)
 static const struct sweep_key *swept_key(const struct sweep *sweep, const char *key, size_t length)
 {
 	for (size_t i = 0; i < sweep->n_keys; i++) {
-		if (strlen(sweep->keys[i].path) == length && strncmp(sweep->keys[i].path, key, length) == 0) {
+		if (names_key(key, length, sweep->keys[i].path)) {
 			return &sweep->keys[i];
 		}
 	}

@@ -71,6 +71,9 @@ TEST(spelling_changes_neither_settings_nor_notes)
 	expect("cat b.txt", 0, "\nfaults.0.from\t20 s\t1,3\n");
 	expect("grep '^facts.protocol.*" FACT_ONLY_CRASHES "' b.txt | cut -f 3", 0, "0-1\n");
 	expect("$SYNOD show b.h5 --csv --where protocol=raft | wc -l", 0, "3\n");
+	expect(
+		"echo 'panels: {kpi: items, x: faults.0.from, by: protocol}' >>b.yaml; $SYNOD check b.yaml 2>&1 | grep -c note:",
+		1, "0");
 	expect("$SYNOD stats a.h5 --kpi messages --by protocol.kind", 0, "pbft");
 }
 

@@ -96,6 +96,17 @@ class Package(Case):
                                      float_precision="round_trip")
             pandas.testing.assert_frame_equal(table.astype(types), wanted, check_exact=True)
 
+    def test_a_result_keeps_its_notes_without_its_data(self):
+        Path("gone.csv").write_text("a,b,c,d\n1,2,3,4\n2,3,4,5\n")
+        Path("gone.yaml").write_text("protocol: pbft\nworkload: {kind: readings, data: gone.csv, quorum: n}\n"
+                                     "faults: [{kind: crash, nodes: [3], from: 1 h}]\n")
+        with self.assertWarnsRegex(synod.Note, "never took effect"):
+            temporary = synod.run("gone.yaml")
+        Path("gone.csv").unlink()
+        opened = synod.open(temporary.path)
+        self.assertTrue(opened.notes[-1].startswith("faults.0 (from 3600 s) never took effect"))
+        self.assertIn("never took effect", repr(opened))
+
     def test_errors_and_notes(self):
         with self.assertRaisesRegex(synod.Error, "^unknown key `protocol.bach` for pbft: did you mean `batch`.$"):
             synod.run({**SMALL, "protocol": {"kind": "pbft", "bach": 1}})
