@@ -236,7 +236,7 @@ TEST(rounds_no_value_to_zero)
 {
 	static const char *const cases[][2] = {
 		{"network.latency: [200 us, 30 s]", "200 us 1000 0.0010 0.00060 1\n30 s 0.0067 150 90 0.0067\n"},
-		{"network.latency: [1 ms, 1 h]", "1 ms 200 1.39e-06 8.33e-07 1\n1 h 0.000056 5 3 0.000056\n"},
+		{"network.latency: [1 ms, 1 h]", "1 ms 200 1.39e-06 8.33e-07 1\n3600 s 0.000056 5 3 0.000056\n"},
 		{"network.latency: [10 ms, 30 ms]", "10 ms 20 50 30\n30 ms 6.7 150 90\n"}, /* alike */
 	};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
@@ -601,7 +601,7 @@ TEST(marks_latencies_without_the_unanswered)
 		char command[300];
 		snprintf(command, sizeof(command),
 			"$SYNOD run open.yaml -q --force -o open.h5 --set '%s' > open.txt; "
-			"grep '^[a-z]*, [1-9][0-9]* %% unanswered ' open.txt && grep 'note: mean latencies exclude' open.txt",
+			"grep '^[a-z, ]*, [1-9][0-9]* %% unanswered ' open.txt && grep 'note: mean latencies exclude' open.txt",
 			cases[i].set);
 		expect(command, cases[i].status, NULL);
 		expect("$SYNOD stats open.h5 --kpi latency_mean_s | grep 'Unanswered at the end'", cases[i].status, NULL);
@@ -649,7 +649,7 @@ TEST(tells_of_what_is_missing)
 		"predictor: oracle\nscorer: mad\nattacks: [{kind: targeted, count: 1, threshold: 0}]\n"
 		"sweep: {scorer: [mad, z-score]}\nreplications: 2\n");
 	expect("$SYNOD run never.yaml -q -o never.h5 && $SYNOD stats never.h5 --kpi detection_s", 0,
-		"In 2 of 4 runs the event never happened. The means leave these runs out, and groups with such runs are not tested.");
+		"2 of 4 runs are left out, because the event never happened (z-score: 2 of 2).");
 	/* Copies of the two deterministic points would turn one difference into six. */
 	write_file("copies.yaml",
 		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 9}\nreplications: 6\n"
@@ -661,7 +661,7 @@ TEST(tells_of_what_is_missing)
 		0, "\nall     2      2     beyond  beyond      beyond  all\n");
 	expect("$SYNOD stats alone.h5 --kpi mae --survival", 2, "--survival needs the time of an event");
 	expect("$SYNOD stats never.h5 --kpi detection_s --survival --where scorer=z-score", 0,
-		"      beyond  all\n\nlog-rank test: nothing to compare");
+		"      beyond  all\n\nKaplan-Meier");
 }
 
 /* `run` names what limits the throughput, and says when it would be less on real processors. */
