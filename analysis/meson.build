@@ -61,7 +61,6 @@ analysis_sources = files(
   'runs/user_labels.c',
   'runs/grouping.c',
   'runs/labels.c',
-  'runs/run_notes.c',
   'runs/csv_and_joined_frames.c',
   'runs/theories.c',
   'runs/study_keys.c',

@@ -143,11 +143,6 @@ double frame_highest(const struct frame *frame, const char *kpi);
 /* How long each run was observed for the event at the end of a time (recovered_s, detection_s): from the start of that
  * time, such as a fault, until the run's end. NaN: it never started. False: the file has no simulated times. */
 bool frame_watched(const struct frame *frame, const char *kpi, double *watched);
-/* Removes the values of unsafe runs if the KPI is a cost, a speed or the availability of consensus: an unsafe run did not
- * reach consensus, and can be cheap or always available for this reason. */
-void frame_leave_out_unsafe(const struct frame *frame, const char *kpi, double *values);
-/* Removes the latencies of points that leave many items unanswered, as the table of `run` does. False: there are none. */
-bool frame_leave_out_overloaded(const struct frame *frame, const char *kpi, double *values);
 /* Is the time between two accepted items of all runs usually longer than the windows of `availability`? */
 bool frame_windows_too_short(const struct frame *frame);
 /* The column of a verdict as a KPI, which is 1 for runs that ended so and 0 for others. NULL: not a verdict. */
@@ -162,18 +157,5 @@ int frame_factor(const struct frame *frame, const char *key);
 double block_number(const struct block *block, const struct table_schema *schema, size_t row, size_t column);
 /* The row of a run, or SIZE_MAX. O(log n). */
 size_t frame_row(const struct frame *frame, int64_t run);
-/* Does some point have different replications, or only one? */
-bool frame_is_random(const struct frame *frame);
-/* Writes a sentence with the number of points at which all replications are equal, and thus one observation; "" if there
- * is none. `used` NULL: all rows. */
-void frame_repetitions(const struct frame *frame, const bool *used, char *out, size_t size);
-/* Writes sentences about runs that did not complete, the protocol `sampled`, which is not consensus, and files that are
- * only a part of their sweep; "" if none applies. */
-void frame_verdicts(const struct frame *frame, const bool *used, char *out, size_t size);
-/* Writes a sentence with the share of unanswered items in each of n groups (`of_row`; SIZE_MAX: none). Groups whose
- * unanswered items were merely in progress at the end are left out (results/saturation.h). `out` is empty if no group is
- * left. `used` may be NULL: all rows. */
-void frame_unanswered(const struct frame *frame, const bool *used, const size_t *of_row, char *const *names, size_t n,
-	char *out, size_t size);
 
 #endif

@@ -46,6 +46,13 @@ TEST(an_effect_names_the_stalled_runs)
 		0, "runs with faults.0: Of 8 runs, 8 stalled.");
 }
 
+TEST(the_worst_attack_stops_the_answers)
+{
+	expect(
+		"$SYNOD explore late.yaml --set 'faults=[]' --set stop.time=1s --worst latency_mean_s --liars 2 --runs 40 -q | tr '\\n' ' '",
+		0, "so `latency_mean_s` understates the harm");
+}
+
 #define WORDS(sets) \
 	"rm -f rows.h5; $SYNOD run rows.yaml -q -o rows.h5 " sets " >table && $SYNOD stats rows.h5 --kpi mae --words"
 

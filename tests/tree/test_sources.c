@@ -71,6 +71,13 @@ static struct {
 	{"layer", "workloads/include/synod/aggregator.h", "includes synod/module.h only in a module"},
 	{"layer", "attacks/include/synod/attack.h", "includes synod/module.h only in a module"},
 	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
+	{"raw runs", "analysis/summary/summary.c", "collects the runs for its pivot"},
+	{"raw runs", "analysis/figures/figure_job.c", "reads the values for the pivots of a figure"},
+	{"raw runs", "analysis/figures/fault_bounds.c", "reads the bound f, which is no result"},
+	{"raw runs", "analysis/figures/latency_cdf.c", "draws single items between the warm-up and the end of their run"},
+	{"raw runs", "analysis/figures/survival_curve.c", "censors each run at its own end"},
+	{"raw runs", "analysis/figures/pareto.c", "chooses a KPI by the warm-ups"},
+	{"raw runs", "analysis/figures/plot_driver.c", "chooses a kind of figure by the latencies"},
 	{.rule = NULL},
 };
 
@@ -336,6 +343,43 @@ TEST(the_engine_does_not_print)
 		for (size_t k = 0; k < COUNT(forbidden); k++) {
 			if (source_in(tree.all[i].path, "sim") && strstr(tree.all[i].code, forbidden[k]) != NULL) {
 				complain("print", tree.all[i].path, forbidden[k]);
+			}
+		}
+	}
+	expect_none();
+}
+
+/* Tables, figures and sentences take their runs, means and intervals from a pivot (analysis/pivot.h). */
+static const struct {
+	const char *rule, *names[12];
+	const char *owners; /* the folders and files of analysis/ that may use the names */
+} guarded[] = {
+	{"raw runs",
+		{"frame_values(", "frame_watched(", "frame->runs", "frame.runs", "frame->outcomes", "frame.outcomes",
+			"repeated[", "row_at[", "verdict_of_row("},
+		"runs pivot compare.c influence.c limit_frame.c search_limits.c"},
+	{"intervals",
+		{"stats_t_", "stats_share_", "stats_bca(", "stats_quantile_interval(", "share_wilson(",
+			"share_clopper_pearson(", "gsl_stats_mean(", "gsl_cdf_tdist_Pinv("},
+		"pivot calibrate bootstrap.c comparisons.c estimates.h independent.c intervals.c kpi_interval.c line_fit.c paired.c "
+		"repeated_measures.c shares.c tukey.c"},
+};
+
+TEST(printers_read_only_cells)
+{
+	for (size_t i = 0; i < tree.n; i++) {
+		const struct source *source = &tree.all[i];
+		char folder[100];
+		if (sscanf(source->path, "analysis/%99[^/]", folder) != 1) {
+			continue;
+		}
+		for (size_t k = 0; k < COUNT(guarded); k++) {
+			const bool owns = has_word(guarded[k].owners, folder) ||
+				has_word(guarded[k].owners, strrchr(source->path, '/') + 1);
+			for (const char *const *name = guarded[k].names; *name != NULL && !owns; name++) {
+				if (strstr(source->code, *name) != NULL) {
+					complain(guarded[k].rule, source->path, *name);
+				}
 			}
 		}
 	}
