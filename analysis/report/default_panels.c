@@ -30,8 +30,10 @@ static void place_keys(const struct frame *frame, struct study_panel *panel)
 {
 	uint32_t x = 0, by = 0;
 	for (size_t f = 0, best = 1; f < frame->n_factors; f++) {
-		if (fitness_for_x(frame, &frame->factors[f]) >= best) {
-			best = fitness_for_x(frame, &frame->factors[f]);
+		const size_t fitness = fitness_for_x(frame, &frame->factors[f]);
+		if (fitness > best ||
+			(fitness == best && !frame->factors[f].zipped)) { /* the first key of a zip stands for it */
+			best = fitness;
 			x = UINT32_C(1) << f;
 			snprintf(panel->x, PANEL_TEXT, "%s", frame->factors[f].key);
 		}
@@ -94,7 +96,9 @@ size_t default_panels(
 		}
 	}
 	n = add_kpis(points, request, true, names, n);
-	n = add_kpis(points, request, false, names, n);
+	if (n < 2) {
+		n = add_kpis(points, request, false, names, n);
+	}
 	out[0] = (struct study_panel){.kpis.n = 1};
 	place_keys(points->request.frame, &out[0]);
 	for (size_t i = 0; i < n; i++) {

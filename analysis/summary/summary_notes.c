@@ -275,7 +275,7 @@ static void print_unanswered(const struct summary *summary, FILE *out)
 	if (summary_begin_note(summary, has_unanswered, NULL, out) > 0) {
 		fprintf(out,
 			"mean latencies exclude unanswered items%s. The KPI `latency_p50_all_s` is a median that includes them\n",
-			summary_hides_latencies(summary) ? ", so the table shows none where many are unanswered" : "");
+			summary_hides_latencies(summary) ? ", so the summary shows none where many are unanswered" : "");
 	}
 }
 

@@ -578,7 +578,7 @@ TEST(no_mean_latency_of_a_stalled_point)
 		"sweep: {protocol: [chained-hotstuff, jolteon]}\n");
 	expect("$SYNOD run stalls.yaml -q > stalls.txt; grep -c '^chained-hotstuff .* - ' stalls.txt", 0, "1\n");
 	expect("grep -c '^jolteon .* - ' stalls.txt", 1, "0\n");
-	expect("cat stalls.txt", 0, "so the table shows none");
+	expect("cat stalls.txt", 0, "so the summary shows none");
 }
 
 /* A service that stops or cannot keep up has a good latency for the requests that it has answered. Requests that are
