@@ -157,10 +157,14 @@ static void print_endings(const struct section *section)
 			   *skipped = study_setting(&section->frame, "skipped_points");
 	char text[CAVEATS_BYTES] = "";
 	text_append(text, sizeof(text), "Of %zu run%s", counts->n_runs, counts->n_runs == 1 ? "" : "s");
-	text_append(text, sizeof(text), shard == NULL ? "" : " (only part %s of the sweep)", shard);
+	if (shard != NULL) {
+		text_append(text, sizeof(text), " (only part %s of the sweep)", shard);
+	}
 	for (enum verdict i = 0; i < VERDICTS; i++) {
 		const size_t n = counts->n_ended[i];
-		text_append(text, sizeof(text), n > 0 || i == VERDICT_COMPLETED ? ", %zu %s" : "", n, verbs[i][n > 1]);
+		if (n > 0 || i == VERDICT_COMPLETED) {
+			text_append(text, sizeof(text), ", %zu %s", n, verbs[i][n > 1]);
+		}
 	}
 	text_append(text, sizeof(text), counts->n_overloaded > 0 ? "; %zu %s also overloaded." : ".", counts->n_overloaded,
 		counts->n_overloaded == 1 ? "was" : "were");
@@ -171,8 +175,12 @@ static void print_endings(const struct section *section)
 			skipped);
 		skipped += strcspn(skipped, "\n") + 1;
 	}
-	text_append(text, sizeof(text), n_skipped > SKIPPED_NAMED ? "; and %zu more" : "", n_skipped - SKIPPED_NAMED);
-	text_append(text, sizeof(text), n_skipped > 0 ? "." : "");
+	if (n_skipped > SKIPPED_NAMED) {
+		text_append(text, sizeof(text), "; and %zu more", n_skipped - SKIPPED_NAMED);
+	}
+	if (n_skipped > 0) {
+		text_append(text, sizeof(text), ".");
+	}
 	html_element(section->out, "p class=\"endings\"", text);
 }
 
