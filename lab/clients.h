@@ -160,7 +160,26 @@ static inline void outstanding_pop(struct outstanding_ring *waiting)
 	waiting->n--;
 }
 
+/* failover.c */
+
+void failover_start(struct lab *lab);
+/* The validator has not answered or confirmed a request in time. False: the client has left it already. */
+bool failover_leave(struct lab *lab, uint32_t id, uint32_t validator);
+/* For a client with `silent`: the receiver of its next request, and the news that a validator has served one. */
+uint32_t failover_choose(struct lab *lab, uint32_t id);
+void failover_served(struct lab *lab, uint32_t id, uint32_t validator);
+/* Adds the notes about validators with much more load than the others. */
+void failover_remark(const struct lab *lab);
+
 /* leader_discovery.c */
+
+/* The view that a validator's reply states beside the leader that it names. A new leader also answers entries of earlier
+ * views, and a client would ignore its name beside such a view. The validator's gateway knows the present one. */
+static inline uint64_t client_view_of_leader(const struct lab *lab, uint32_t validator, uint32_t leader, uint64_t view)
+{
+	const struct client *gateway = &lab->clients->list[validator];
+	return gateway->believed_leader == leader && gateway->view > view ? gateway->view : view;
+}
 
 /* The client learns the leader of a view. `has_forgotten`: the leader is new and does not know of earlier requests. */
 void client_learn_leader(struct lab *lab, uint32_t id, uint64_t view, uint32_t leader, bool has_forgotten);

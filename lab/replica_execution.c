@@ -260,6 +260,9 @@ void replica_send_reply(
 	message->digest = result;
 	message->view = view;
 	message->extra = lab->protocol->leader(node);
+	if (lab->clients->policy == CLIENT_HINTED) {
+		message->view = client_view_of_leader(lab, node->id, (uint32_t)message->extra, view);
+	}
 	message->flags = (uint16_t)(flags | (lab->macs ? MESSAGE_MACS : 0));
 	lab->replicas->send_reply(node, command->sender, message);
 }
