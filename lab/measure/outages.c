@@ -37,6 +37,7 @@ struct outages {
 	size_t n, next, capacity;        /* `next`: the first fault whose gap may still grow */
 	struct samples ends, recoveries; /* times; since the last acceptance: from end_next on */
 	size_t end_next;
+	sim_time newest_served;           /* the latest arrival of an accepted item */
 	sim_time longest, longest_before; /* longest_before: before the first fault */
 };
 
@@ -150,6 +151,7 @@ void outages_accepted(struct lab *lab, const struct lab_item *item)
 	sim_time now = lab->world.now;
 	sim_time wait = now - lab->items->waiting_since;
 	outages->longest = wait > outages->longest ? wait : outages->longest;
+	outages->newest_served = item->arrived > outages->newest_served ? item->arrived : outages->newest_served;
 	for (; outages->end_next < outages->ends.n; outages->end_next++) {
 		bool stopped = outages->n == 0 || is_outage(&outages->faults[outages->n - 1], wait, 0);
 		sim_time since = waiting_after(lab, outages->ends.values[outages->end_next]);
@@ -248,13 +250,26 @@ static double served_in_time(const struct measured *run)
 	return ratio(whole - (double)(late.n + stalled), whole);
 }
 
+/* Answers to old requests are no recovery if no newer request gets one, and the run ends in an outage. */
+static bool has_recovered(const struct lab *lab, const struct fault_gap *gap, sim_time last)
+{
+	const struct items *items = lab->items;
+	const sim_time wait = outage_end(lab) - items->waiting_since;
+	if (leaders_rotate(lab) && wait / 2 <= gap->longest) {
+		return true; /* the outage recurs in each turn of a crashed leader, and the run may end in one */
+	}
+	return lab->outages->newest_served >= gap->since + gap->longest || items->n_accepted == items->n ||
+		!is_outage(gap, wait, last);
+}
+
 static double recovered(const struct measured *run)
 {
 	const struct outages *outages = run->lab->outages;
 	struct samples recovered = {0};
 	sim_time last = usual_latency(&run->lab->measure->latencies);
 	for (size_t i = 0; i < outages->n; i++) {
-		if (is_outage(&outages->faults[i], outages->faults[i].longest, last)) {
+		if (is_outage(&outages->faults[i], outages->faults[i].longest, last) &&
+			has_recovered(run->lab, &outages->faults[i], last)) {
 			samples_add(&recovered, outages->faults[i].longest);
 		}
 	}
@@ -315,8 +330,10 @@ const struct kpi_table outage_kpis = {
 				.help =
 					"longest time in which items waited and none was accepted; a stall lasts as for `availability`"},
 			{KPI(TIME, "recovered_s", "time until service is back", recovered), .importance = KPI_SERVICE,
-				.help = "for each fault, the longest outage between its beginning and the time when each validator has "
-						"led three times; mean over the faults that caused an outage"},
+				.help =
+					"for each fault, the longest outage between its beginning and the time when each validator has "
+					"led three times; mean over the faults that caused an outage, without those after which only older "
+					"requests got answers before the run ended in an outage"},
 			{KPI(TIME, "recovery_s", "time to recover", recovery),
 				.help = "mean time from a fault's end until the next acceptance, excluding time in which no item "
 						"waited; 0 if the service was working when the fault ended"},
