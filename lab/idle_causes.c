@@ -206,8 +206,7 @@ static struct idle_cause if_late(const struct lab *lab, size_t a)
 {
 	const struct rule_calls *calls = lab->environment->calls;
 	assert(calls->counted != NULL);
-	const bool adds_transactions = attack_tells_apart(&lab->scenario->attacks.values[a]);
-	if (calls->n_most == 0 || lab->common->validation != VALIDATION_OFF || adds_transactions) {
+	if (calls->n_most == 0 || lab->common->validation != VALIDATION_OFF) {
 		return unknown;
 	}
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
