@@ -60,6 +60,7 @@ void clients_start(struct lab *lab)
 	lab->clients->count_free = NODE_NONE;
 	lab->clients->set_free = NODE_NONE;
 	find_reply_kinds(lab);
+	failover_start(lab);
 	/* The longest timeout is a quarter of the liveness bound: otherwise clients that back off would look like a
 	 * stall. */
 	sim_time bound = lab->scenario->liveness_bound_ns;
@@ -157,17 +158,14 @@ static void ask_endorsers_again(struct lab *lab, uint32_t id, transaction_id tra
 	client_ask_all(lab, id, transaction);
 }
 
-/* The client's later requests go to the next validator, unless another request has made it turn to that one since this
- * one was sent. A gateway stays with its own validator. */
+/* The client's later requests avoid the validator that has not answered this one. A gateway stays with its own validator. */
 static void turn_to_next(struct lab *lab, uint32_t id, transaction_id transaction)
 {
 	struct client *client = &lab->clients->list[id];
-	if (id >= lab->world.n_validators && transaction_of(lab, transaction)->sent_to == client->believed_leader) {
-		client->believed_leader = (client->believed_leader + 1) % lab->world.n_validators;
-		if (lab->clients->notes_turns) {
-			client->turned_at = lab->world.now;
-			client->turned_latency_ns = client->latency_ns;
-		}
+	if (id >= lab->world.n_validators && failover_leave(lab, id, transaction_of(lab, transaction)->sent_to) &&
+		lab->clients->notes_turns) {
+		client->turned_at = lab->world.now;
+		client->turned_latency_ns = client->latency_ns;
 	}
 }
 
@@ -279,6 +277,9 @@ static __attribute__((noinline)) void accept_answer(
 {
 	struct transaction *transaction = transaction_of(lab, id);
 	transaction->answered = true;
+	if (lab->clients->list[node->id].silent != NULL) {
+		failover_served(lab, node->id, transaction->sent_to);
+	}
 	transaction->sent_to = message->from; /* the client believes this validator */
 	if (message->extra != NODE_NONE) {
 		client_learn_leader(lab, node->id, message->view, (uint32_t)message->extra, false);

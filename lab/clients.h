@@ -53,18 +53,19 @@ struct outstanding_ring {
 #define CLIENT_RINGS (CLIENT_BACKOFFS + 1)
 
 struct client {
-	uint32_t believed_leader;                      /* the validator that it takes for the leader */
-	uint64_t view;                                 /* the view in which that validator leads */
-	uint32_t last_tried;                           /* the last server tried in the search for a leader */
-	sim_time answered_at;                          /* the latest answer; 0: none */
-	sim_time latency_ns;                           /* a moving average */
-	sim_time turned_at;                            /* when it last left a validator, if `notes_turns`; 0: never */
-	sim_time turned_latency_ns;                    /* the average at that time */
-	sim_time search_pause_ns;                      /* between two attempts to reach a server; 0: no search */
-	sim_time search_at;                            /* the next attempt */
-	transaction_id confirm;                        /* the latest request that a validator should confirm */
-	sim_time confirm_at;                           /* until then; 0: no confirmation is due */
-	uint32_t n_unconfirmed;                        /* validators in a row that have confirmed nothing */
+	uint32_t believed_leader;   /* the validator that it takes for the leader */
+	uint64_t view;              /* the view in which that validator leads */
+	uint32_t last_tried;        /* the last server tried in the search for a leader */
+	sim_time answered_at;       /* the latest answer; 0: none */
+	sim_time latency_ns;        /* a moving average */
+	sim_time turned_at;         /* when it last left a validator, if `notes_turns`; 0: never */
+	sim_time turned_latency_ns; /* the average at that time */
+	sim_time search_pause_ns;   /* between two attempts to reach a server; 0: no search */
+	sim_time search_at;         /* the next attempt */
+	transaction_id confirm;     /* the latest request that a validator should confirm */
+	sim_time confirm_at;        /* until then; 0: no confirmation is due */
+	uint32_t n_unconfirmed;     /* validators in a row that have confirmed nothing */
+	uint64_t *silent;           /* failover.c: bits by validator; NULL: it has never spread its requests */
 	struct outstanding_ring waiting[CLIENT_RINGS]; /* by the number of retries, and CLIENT_HELD */
 };
 
@@ -82,7 +83,9 @@ struct clients {
 	struct reply_set *sets; /* where there are such replies */
 	uint32_t n_sets, sets_capacity, set_free;
 	void (*receive_own)(struct node *node, const struct message *message); /* the function behind own_requests.c */
-	struct endorsers *endorsers;                                           /* NULL: the protocol answers reads */
+	uint64_t *n_received;        /* failover.c: requests by validator; NULL: not counted */
+	bool any_turned;             /* some client has left a validator that was down */
+	struct endorsers *endorsers; /* NULL: the protocol answers reads */
 };
 
 /* clients.c */

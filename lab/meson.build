@@ -5,6 +5,7 @@ lab_sources = files(
   'endorsers.c',
   'environment.c',
   'external_node_requests.c',
+  'failover.c',
   'protocol_faults.c',
   'selfish_validators.c',
   'idle_causes.c',

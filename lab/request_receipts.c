@@ -37,7 +37,7 @@ void client_receive_receipt(struct lab *lab, uint32_t id, const struct message *
 	struct client *client = &lab->clients->list[id];
 	transaction_id transaction = (transaction_id)receipt->instance;
 	transaction_of(lab, transaction)->confirmed = true;
-	if (receipt->from != client->believed_leader) {
+	if (receipt->from != client->believed_leader && client->silent == NULL) {
 		return;
 	}
 	bool found = client->n_unconfirmed > 0;
@@ -64,7 +64,7 @@ void client_check_receipt(struct lab *lab, uint32_t id)
 	client->confirm_at = 0;
 	if (!transaction_is_answered(lab, client->confirm) && !transaction_of(lab, client->confirm)->confirmed) {
 		client->n_unconfirmed++;
-		client->believed_leader = (client->believed_leader + 1) % lab->world.n_validators;
+		failover_leave(lab, id, client->believed_leader);
 		client_ask_leader(lab, id, client->confirm);
 	}
 }

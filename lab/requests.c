@@ -147,6 +147,9 @@ void client_ask(struct lab *lab, uint32_t id, transaction_id transaction, uint32
 	if (world_defer(&lab->world, id, ask_deferred, lab, transaction)) {
 		return; /* a gateway is suspended together with its validator */
 	}
+	if (lab->clients->n_received != NULL && id >= lab->world.n_validators) {
+		lab->clients->n_received[to]++;
+	}
 	if (lab->mempool != NULL && !transaction_of(lab, transaction)->unordered) {
 		mempool_submit(lab, node, to, transaction);
 		return;
@@ -163,6 +166,8 @@ void client_ask_leader(struct lab *lab, uint32_t id, transaction_id transaction)
 	uint32_t to = lab->clients->list[id].believed_leader;
 	if ((asked->flags & COMMAND_ADDRESSED) != 0) {
 		to = (uint32_t)asked->command.argument.integer[0];
+	} else if (lab->clients->list[id].silent != NULL) {
+		to = failover_choose(lab, id);
 	}
 	client_ask(lab, id, transaction, to);
 }

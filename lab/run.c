@@ -237,6 +237,7 @@ static void measure_run(struct lab *lab, struct run_summary *summary)
 {
 	measure_sort(lab);
 	kpis_measure(lab, &lab->measure->schemas->kpis, summary->kpis);
+	failover_remark(lab);
 	add_caveat(lab);
 	digest_text(&lab->world.digest, summary->digest);
 	idle_parts_write(lab, summary->idle_parts, sizeof(summary->idle_parts));

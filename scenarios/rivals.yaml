@@ -19,6 +19,7 @@ workload:
   clients: 10
   size: 512 B
   client_timeout: 3 s
+  failover: spread                  # all other validators share the load of a crashed one
   arrivals: {kind: poisson, rate: 100 /s}
 stop: {time: 20 s}
 warmup: 8 s

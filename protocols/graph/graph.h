@@ -329,9 +329,10 @@ struct graph {
 	uint64_t *answered;               /* by validator: the time of the request that it answered last */
 	const struct graph_block **shown; /* scratch: the blocks of an answer */
 	size_t shown_capacity;
-	uint32_t turn;       /* the next peer to report to */
-	uint32_t n_forged;   /* the number of additional blocks of a lying node */
-	uint64_t n_timeouts; /* for KPIs: timeouts of leaders */
+	uint32_t turn;                 /* the next peer to report to */
+	uint32_t n_forged;             /* the number of additional blocks of a lying node */
+	uint64_t n_timeouts;           /* for KPIs: timeouts of leaders */
+	uint64_t n_own_blocks, n_full; /* for a note: its own blocks, and those without room for a waiting request */
 	uint64_t n_skipped;
 	uint64_t view;    /* the same as `round`, but it stays when the node abandons its latest block */
 	bool has_further; /* a block with `is_further` has entered the DAG */
@@ -588,6 +589,7 @@ struct protocol_patience graph_patience(const void *settings);
 uint64_t graph_view(const struct node *node);
 uint32_t graph_leader(const struct node *node);
 uint64_t graph_settled(const struct node *node);
+bool graph_has_full_blocks(const struct node *node);
 extern const struct kpi_table graph_kpis[];
 /* Members of struct graph_rules for blocks without certificates. */
 void graph_broadcast(struct node *node, struct graph_block *block);

@@ -344,7 +344,8 @@ static void start(struct node *node)
 static struct protocol_traits traits(const void *settings)
 {
 	const struct graph_settings *graph = settings;
-	return (struct protocol_traits){.batch = graph->batch, .needs_detour = true, .power = &graph->power};
+	return (struct protocol_traits){
+		.batch = graph->batch, .needs_detour = true, .power = &graph->power, .has_full_blocks = graph_has_full_blocks};
 }
 
 /* A block is also a vote and a certificate in slots of the two previous rounds. */

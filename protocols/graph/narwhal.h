@@ -75,7 +75,8 @@ static inline struct protocol_traits narwhal_traits(const void *settings)
 	return (struct protocol_traits){.batch = narwhal->graph.batch,
 		.aggregates = narwhal->signatures == SIGNATURES_AGGREGATE,
 		.needs_detour = true,
-		.power = &narwhal->graph.power};
+		.power = &narwhal->graph.power,
+		.has_full_blocks = graph_has_full_blocks};
 }
 
 #define NARWHAL_PROTOCOL \

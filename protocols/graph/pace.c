@@ -233,6 +233,13 @@ static __attribute__((noinline)) const struct batch *take_batch(struct node *nod
 	return n == 0 ? graph->nothing : node_batch(node, transactions, n);
 }
 
+bool graph_has_full_blocks(const struct node *node)
+{
+	const struct graph *graph = graph_of(node);
+	const uint64_t n_least = 10; /* fewer may come from a single burst */
+	return graph->n_full >= n_least && 3 * graph->n_full > 2 * graph->n_own_blocks;
+}
+
 static void make_block(struct node *node)
 {
 	struct graph *graph = graph_of(node);
@@ -240,6 +247,8 @@ static void make_block(struct node *node)
 	block->round = graph->quorum_round + 1;
 	block->author = node->id;
 	block->batch = graph->waiting.n == 0 ? graph->nothing : take_batch(node);
+	graph->n_own_blocks++;
+	graph->n_full += graph->waiting.n > 0;
 	block->made_at = node_now(node);
 	choose_parents(node, block);
 	if (graph->rules->fill != NULL) {

@@ -182,6 +182,7 @@ static struct protocol_traits traits(const void *settings)
 	struct protocol_traits stated = scripted_traits(settings);
 	stated.batch = ((const struct graph_settings *)settings)->batch;
 	stated.needs_detour = true;
+	stated.has_full_blocks = graph_has_full_blocks;
 	return stated;
 }
 

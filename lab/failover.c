@@ -1,0 +1,158 @@
+/* Where a client turns if its own validator does not answer (`workload.failover`), and the notes about uneven load.
+ *
+ * With `next`, all clients of a crashed validator move to its neighbour. With `spread`, a client keeps a set of silent
+ * validators in the run's arena. While its own validator is in this set, it asks all others in turn. */
+#include "clients.h"
+#include "environment.h"
+#include "watch/reachable_quorum.h"
+
+#include "protocols/questions.h"
+
+#include <string.h>
+
+#define UNEVEN 1.5 /* times an equal share of the requests */
+#define NAMED_MAX 8
+
+void failover_start(struct lab *lab)
+{
+	const enum client_policy policy = lab->clients->policy;
+	const bool may_crash = lab->scenario->faults.n > 0 || lab->scenario->attacks.n > 0;
+	if (may_crash && lab->app->has_clients && (policy == CLIENT_OWN_FIRST || policy == CLIENT_OWN_THEN_NEXT)) {
+		lab->clients->n_received = arena_array(&lab->world.arena, uint64_t, lab->world.n_validators);
+	}
+}
+
+static bool is_silent(const struct client *client, uint32_t validator)
+{
+	return (client->silent[validator / 64] >> validator % 64 & 1) != 0;
+}
+
+bool failover_leave(struct lab *lab, uint32_t id, uint32_t validator)
+{
+	struct client *client = &lab->clients->list[id];
+	const uint32_t n = lab->world.n_validators;
+	assert(id >= n);
+	if (validator >= n) {
+		return false; /* the request went to all */
+	}
+	lab->clients->any_turned |= lab->world.ports[validator].n_downs > 0;
+	if (lab->common->failover == FAILOVER_NEXT) {
+		if (validator != client->believed_leader) {
+			return false;
+		}
+		client->believed_leader = (validator + 1) % n;
+		return true;
+	}
+	if (client->silent == NULL) {
+		client->silent = arena_array(&lab->world.arena, uint64_t, set_words(lab));
+		client->believed_leader = (validator + (id - n) / n) % n; /* a validator's clients begin at different ones */
+	}
+	const bool is_news = !is_silent(client, validator);
+	client->silent[validator / 64] |= UINT64_C(1) << validator % 64;
+	return is_news;
+}
+
+void failover_served(struct lab *lab, uint32_t id, uint32_t validator)
+{
+	if (validator < lab->world.n_validators) {
+		lab->clients->list[id].silent[validator / 64] &= ~(UINT64_C(1) << validator % 64);
+	}
+}
+
+uint32_t failover_choose(struct lab *lab, uint32_t id)
+{
+	struct client *client = &lab->clients->list[id];
+	const uint32_t n = lab->world.n_validators, own = world_own_validator(&lab->world, id);
+	assert(client->silent != NULL);
+	if (!is_silent(client, own)) {
+		return client->believed_leader = own;
+	}
+	for (uint32_t step = 1; step <= n; step++) {
+		if (!is_silent(client, (client->believed_leader + step) % n)) {
+			return client->believed_leader = (client->believed_leader + step) % n;
+		}
+	}
+	/* All were silent, as in an outage, so the client begins anew. */
+	memset(client->silent, 0, set_words(lab) * sizeof(*client->silent));
+	return client->believed_leader = own;
+}
+
+/* The numbers of some validators, for a sentence. */
+struct named {
+	uint32_t n;
+	char text[NAMED_MAX * 12 + 16];
+};
+
+static void name(struct named *named, uint32_t validator)
+{
+	const size_t at = strlen(named->text);
+	if (named->n < NAMED_MAX) {
+		snprintf(named->text + at, sizeof(named->text) - at, "%s%u", at > 0 ? ", " : "", validator);
+	} else if (named->n == NAMED_MAX) {
+		snprintf(named->text + at, sizeof(named->text) - at, " and others");
+	}
+	named->n++;
+}
+
+static const char *advice(const struct lab *lab)
+{
+	if (lab->common->failover == FAILOVER_NEXT) {
+		return "`workload.failover: spread` divides a crashed validator's requests among all others";
+	}
+	return "Give each validator equally many `workload.clients`, and a `workload.client_timeout` above their latency";
+}
+
+static void remark_on_shares(const struct lab *lab)
+{
+	const uint64_t *n_received = lab->clients->n_received;
+	double n_requests = 0, n_up = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		if (lab->world.nodes[i].alive) {
+			n_requests += (double)n_received[i];
+			n_up++;
+		}
+	}
+	struct named busy = {0};
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		if (lab->world.nodes[i].alive && (double)n_received[i] * n_up > UNEVEN * n_requests) {
+			name(&busy, i);
+		}
+	}
+	if (busy.n > 0) {
+		char text[400];
+		snprintf(text, sizeof(text),
+			"clients left a crashed validator, and validator%s %s got more than %g times an equal share of the requests. %s",
+			busy.n > 1 ? "s" : "", busy.text, UNEVEN, advice(lab));
+		outside_remark(lab->environment, text);
+	}
+}
+
+/* If most proposers have full blocks, the whole system is overloaded, which other notes say. */
+static void remark_on_blocks(const struct lab *lab)
+{
+	const struct protocol_traits traits = protocol_traits_of(&lab->scenario->protocol);
+	struct named full = {0};
+	for (uint32_t i = 0; traits.has_full_blocks != NULL && i < lab->world.n_validators; i++) {
+		if (!lab->world.nodes[i].byzantine && traits.has_full_blocks(&lab->world.nodes[i])) {
+			name(&full, i);
+		}
+	}
+	if (full.n > 0 && 3 * full.n <= lab->world.n_validators) {
+		char text[400];
+		snprintf(text, sizeof(text),
+			"only validator%s %s had full blocks for most of the run, so the latency includes the queue there. Raise "
+			"`protocol.batch`, or spread the load",
+			full.n > 1 ? "s" : "", full.text);
+		outside_remark(lab->environment, text);
+	}
+}
+
+void failover_remark(const struct lab *lab)
+{
+	if (lab->clients->n_received != NULL && lab->clients->any_turned) {
+		remark_on_shares(lab);
+	}
+	if (lab->app->has_clients && lab->clients->policy == CLIENT_OWN_FIRST) {
+		remark_on_blocks(lab);
+	}
+}
