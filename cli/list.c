@@ -44,10 +44,26 @@ static void print_column(const struct column *column)
 		unit ? column->unit : "", unit ? ")" : "");
 }
 
+static void print_views(const char *kpi)
+{
+	static const char *const words[] = {[VIEW_RUN] = "the whole run",
+		[VIEW_CLIENTS] = "the clients",
+		[VIEW_HONEST] = "all honest validators",
+		[VIEW_REPLICA] = "one replica"};
+	const unsigned views = kpi_views(kpi);
+	unsigned n = 0;
+	for (unsigned view = VIEW_RUN; view <= VIEW_REPLICA; view++) {
+		if ((views >> view & 1) != 0) {
+			printf("%s %s", n++ == 0 ? "; describes" : " or, in another application,", words[view]);
+		}
+	}
+}
+
 static void print_kpi(const struct kpi_list *kpis, size_t i, const char *value_unit)
 {
 	const struct column column = kpi_column(kpis->kpis[i], value_unit);
 	print_column(&column);
+	print_views(column.name);
 	const char *only[REGISTRIES_MAX], *heading = kpis->kpis[i]->shown.heading;
 	size_t n = kpi_bringers(kpis, i, only, REGISTRIES_MAX);
 	for (size_t k = 0; k < n; k++) {

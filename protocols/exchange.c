@@ -221,7 +221,7 @@ static const struct kpi own_kpis[] = {
 	{0},
 };
 
-static const struct kpi_table kpis[] = {{.kpis = own_kpis}, {0}};
+static const struct kpi_table kpis[] = {{.kpis = own_kpis, .view = VIEW_RUN}, {0}};
 
 #define EXCHANGE_FACTS "offers an exchange, needs values to exchange, needs numbers, needs direct messages"
 #define EXCHANGE_MEMBERS \

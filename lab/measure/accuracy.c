@@ -56,4 +56,5 @@ const struct kpi_table accuracy_kpis = {
 				"exceed three standard deviations of a validator's noise, and in `readings` `max_error`. A vector is judged by "
 				"the mean of its numbers, in which their errors can cancel"},
 		{0}},
+	.view = VIEW_CLIENTS,
 };

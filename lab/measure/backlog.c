@@ -180,4 +180,5 @@ const struct kpi_table backlog_kpis = {
 				.help = "mean number of requests waiting to be proposed, over the run's time; undefined if "
 						"`workload.queue` is unlimited"},
 			{0}},
+	.view = VIEW_RUN,
 };

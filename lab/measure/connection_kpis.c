@@ -10,4 +10,5 @@ const struct kpi_table connection_kpis = {
 			{KPI(SHARE, "connection_busy", "use of a connection's window", connection_busy), .since = 3,
 				.help = "mean share of `network.transport.window` that was under way on the busiest connection"},
 			{0}},
+	.view = VIEW_RUN,
 };

@@ -35,6 +35,7 @@ const struct kpi_table agreement_kpis = {
 				.help = "mean time between the proposals of consecutive committed instances, over the whole run; it "
 						"includes failed views and the time in which leaders wait for requests"},
 			{0}},
+	.view = VIEW_HONEST,
 };
 
 /* Leaders. */
@@ -56,6 +57,7 @@ const struct kpi_table leader_kpis = {
 				"mean time from a leader's failure (or time 0 without an initial leader) until another one replaces "
 				"it; planned rotation does not count"},
 		{0}},
+	.view = VIEW_RUN,
 };
 
 /* Reverted instances. Only files of protocols with probabilistic finality have these KPIs. */
@@ -77,6 +79,7 @@ const struct kpi_table finality_kpis = {
 				.help = "transactions that the client's validator reverted after the client or gateway had accepted "
 						"the answer; most are executed again in another instance"},
 			{0}},
+	.view = VIEW_HONEST,
 };
 
 /* Violations, and differences between replicas. */
@@ -133,6 +136,7 @@ const struct kpi_table divergence_kpis = {
 						"differently; a "
 						"replica that lags behind does not count"},
 			{0}},
+	.view = VIEW_HONEST,
 };
 
 const struct kpi_table safety_kpis = {
@@ -144,4 +148,5 @@ const struct kpi_table safety_kpis = {
 				"honest validators that are up and connected, but do not execute what others have executed, not even "
 				"after 21 further requests; no value if the run has not completed, or if `totality` cannot be judged"},
 		{0}},
+	.view = VIEW_HONEST,
 };

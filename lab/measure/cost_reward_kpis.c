@@ -225,16 +225,18 @@ const struct kpi_table cost_kpis = {
 					"busy time of all validators' processors / accepted items; 0 without processing costs (`node`)"},
 			{KPI(VALUE, "cost_per_item", "cost per item", cost_per_item), .unit = "ether",
 				.help = "(gas x price + busy seconds x `costs.cpu` + bytes x `costs.traffic`) / accepted items"},
-			{KPI(VALUE, "reward_gini", "Gini coefficient of rewards", reward_gini), .importance = KPI_SERVICE,
+			{KPI(VALUE, "reward_gini", "Gini coefficient of rewards", reward_gini), .view = VIEW_REPLICA,
+				.importance = KPI_SERVICE,
 				.help = "Gini coefficient of the rewards of validators, or of all clients of a `population`: 0 if all "
 						"earn the same, (n - 1) / n if one earns everything"},
-			{KPI(SHARE, "reward_of_attackers", "rewards of attackers", reward_of_attackers),
+			{KPI(SHARE, "reward_of_attackers", "rewards of attackers", reward_of_attackers), .view = VIEW_REPLICA,
 				.shown = {"liars' pay", 1, 4, true}, .help = "share of all rewards that attackers earned"},
 			{KPI(VALUE, "reputation_of_attackers", "reputation of attackers", reputation_of_attackers),
+				.view = VIEW_REPLICA,
 				.help =
 					"mean final reputation of attackers: 0 to 1 with the scorer `reputation`, 0 to 1000 for workers in "
 					"`jobs`"},
-			{KPI(VALUE, "trust_entropy", "entropy of trust", trust_entropy),
+			{KPI(VALUE, "trust_entropy", "entropy of trust", trust_entropy), .view = VIEW_REPLICA,
 				.help = "normalised entropy of the reputations, taken as shares of their sum: 1 if all are equal"},
 			{KPI(COUNT, "busiest_validator", "busiest validator", busiest_validator),
 				.help = "number of the validator whose processor or network card was busiest; 0 without costs"},
@@ -244,4 +246,5 @@ const struct kpi_table cost_kpis = {
 				.help = "share of the run for which the network card of `busiest_validator` was busy, in the busier "
 						"direction"},
 			{0}},
+	.view = VIEW_RUN,
 };

@@ -11,7 +11,7 @@
 struct honest_replicas {
 	const struct application_replica **list;
 	uint32_t n;
-	bool some_crash;   /* an item's flag `diverged` ignores such validators, even before their crash */
+	bool some_crash;   /* an item's flag `diverged` ignores such validators after their crash */
 	bool is_tentative; /* a replica may hold decisions that are not final */
 };
 
@@ -136,4 +136,4 @@ static const struct kpi kpis[] = {
 	{0},
 };
 
-const struct kpi_table disagreement_kpis = {.kpis = kpis};
+const struct kpi_table disagreement_kpis = {.kpis = kpis, .view = VIEW_HONEST};

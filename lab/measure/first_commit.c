@@ -144,4 +144,5 @@ const struct kpi_table first_commit_kpis = {
 				.help = "requests that some honest validator has committed / time (see `first_commit_latency_s`), in "
 						"the same time as `steady_throughput_per_s`"},
 			{0}},
+	.view = VIEW_HONEST,
 };

@@ -286,6 +286,48 @@ bool kpi_applies(const struct kpi_list *list, size_t i, const struct scenario *s
 	return applies;
 }
 
+/* The bit of the view that the table declares for the KPI; 0: the table lacks this KPI. */
+static unsigned view_bit(const struct kpi_table *table, const char *name)
+{
+	for (const struct kpi *kpi = table->kpis; kpi->name != NULL; kpi++) {
+		if (strcmp(kpi->name, name) == 0) {
+			return 1U << (kpi->view != VIEW_UNSTATED ? kpi->view : table->view);
+		}
+	}
+	return 0;
+}
+
+static unsigned own_view_bit(const char *name)
+{
+	unsigned bit = view_bit(&search_kpis, name);
+	for (size_t t = 0; bit == 0 && laboratory[t] != NULL; t++) {
+		bit = view_bit(laboratory[t], name);
+	}
+	return bit;
+}
+
+unsigned kpi_views(const char *name)
+{
+	const struct kpi_table *tables[KPI_TABLES_MAX];
+	unsigned views = own_view_bit(name);
+	for (size_t t = 0, n = gather(NULL, tables); t < n; t++) {
+		views |= view_bit(tables[t], name);
+	}
+	return views;
+}
+
+bool kpi_describes_replica(const struct lab *lab, const struct kpi_list *list, size_t i)
+{
+	const char *name = list->kpis[i]->name;
+	const struct kpi_table *in = NULL;
+	if (list->ours[i]) {
+		return own_view_bit(name) == 1U << VIEW_REPLICA;
+	}
+	const bool is_provided = kpi_in_tables(lab->app->kpis, name, &in) != NULL ||
+		(lab->treasury != NULL && kpi_in_tables(lab->treasury->app->kpis, name, &in) != NULL);
+	return is_provided && view_bit(in, name) == 1U << VIEW_REPLICA;
+}
+
 void kpis_measure(const struct lab *lab, const struct kpi_list *list, double *values)
 {
 	const struct measured run = {

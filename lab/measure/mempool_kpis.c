@@ -48,4 +48,5 @@ const struct kpi_table mempool_kpis = {
 			.help = "largest share of the run for which the network card of a mempool's worker was busy, in the "
 					"busier direction"},
 		{0}},
+	.view = VIEW_RUN,
 };

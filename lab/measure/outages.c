@@ -340,5 +340,8 @@ const struct kpi_table outage_kpis = {
 			{KPI(TIME, "outage_from_s", "beginning of the first outage", outage_from),
 				.help =
 					"beginning of the first outage that a fault caused, even if the outage lasts until the run's end"},
-			{KPI(TIME, "fault_end_s", "end of the first fault", fault_end), .help = "when the first fault ended"}, {0}},
+			{KPI(TIME, "fault_end_s", "end of the first fault", fault_end), .view = VIEW_RUN,
+				.help = "when the first fault ended"},
+			{0}},
+	.view = VIEW_CLIENTS,
 };

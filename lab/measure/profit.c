@@ -249,7 +249,7 @@ static double honest_share(const struct measured *run)
 const struct kpi_table profit_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(VALUE, "effort", "effort of a validator", effort), .unit = "ether", .since = 3,
+			{KPI(VALUE, "effort", "effort of a validator", effort), .view = VIEW_RUN, .unit = "ether", .since = 3,
 				.shown = {"effort", 1, -3, true},
 				.help = "mean cost of the work that a validator has done: `costs.prediction`, `costs.gradient`, "
 						"`costs.check`, and `costs.job` for its workers"},
@@ -269,4 +269,5 @@ const struct kpi_table profit_kpis = {
 				.help = "attack `choose`: share of its reports or jobs with the strategy `honest`, in the second half "
 						"of the items"},
 			{0}},
+	.view = VIEW_REPLICA,
 };

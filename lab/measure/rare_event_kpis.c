@@ -24,4 +24,5 @@ const struct kpi_table rarity_kpis = {
 				.help = "least progress towards `rare.event` among the runs of the estimate's last step, from 0 to 1; "
 						"below 1, the event never happened: raise `rare.runs` or choose a more likely event"},
 			{0}},
+	.view = VIEW_RUN,
 };

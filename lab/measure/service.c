@@ -169,4 +169,5 @@ const struct kpi_table service_kpis = {
 		{KPI(SHARE, "unanswered_rate", "unanswered items", unanswered_rate), .share_of = "items", .since = 5,
 			.help = "`unanswered` / `items`"},
 		{0}},
+	.view = VIEW_CLIENTS,
 };

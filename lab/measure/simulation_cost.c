@@ -18,4 +18,5 @@ const struct kpi_table work_kpis = {
 			.help = "with `validation`: share of proposed values that found no quorum, because too many validators "
 					"refused them"},
 		{0}},
+	.view = VIEW_RUN,
 };

@@ -143,6 +143,7 @@ const struct kpi_table search_kpis = {
 					"latency during the run, or by the share of overdue items; undefined without "
 					"`workload.arrivals`"},
 			{0}},
+	.view = VIEW_CLIENTS,
 };
 
 static double service_kpi(const struct measured *run, const char *name)
@@ -182,7 +183,8 @@ const struct kpi_table steady_kpis = {
 				.help =
 					"unanswered items that were not merely under way at the end: they had waited for more than 1.5 times "
 					"the 90 % quantile of the latency of the first fifth of the answers, or the run stalled"},
-			{KPI(VALUE, "transactions_per_item", "transactions per item", transactions_per_item), .since = 3,
+			{KPI(VALUE, "transactions_per_item", "transactions per item", transactions_per_item), .view = VIEW_RUN,
+				.since = 3,
 				.help =
 					"submitted transactions / arrived items; a new attempt after an abort counts, a repetition after a "
 					"timeout does not"},
@@ -193,4 +195,5 @@ const struct kpi_table steady_kpis = {
 					"otherwise 0. Many means more than P + max(2 % of `items`, 2 sqrt(P)), where P is the larger of "
 					"`throughput_per_s` times `latency_mean_s`, and `unanswered` minus `overdue`"},
 			{0}},
+	.view = VIEW_CLIENTS,
 };

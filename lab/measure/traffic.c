@@ -50,6 +50,7 @@ const struct kpi_table traffic_kpis = {
 			{KPI(COUNT, "client_messages", "messages with clients", client_messages),
 				.help = "messages between validators and clients or gateways, including forwarded ones"},
 			{0}},
+	.view = VIEW_RUN,
 };
 
 const struct kpi_table loss_kpis = {
@@ -66,4 +67,5 @@ const struct kpi_table loss_kpis = {
 		{KPI(COUNT, "messages_unlinked", "messages without a link", unlinked), .since = 3,
 			.help = "copies that went directly between two validators that `network.topology` does not link"},
 		{0}},
+	.view = VIEW_RUN,
 };

@@ -99,6 +99,7 @@ const struct kpi_table step_kpis = {
 			{KPI(COUNT, "steps_refused", "steps refused", steps_refused),
 				.help = "steps of the scenario (fault `step`) that a validator could not take at the step's time"},
 			{0}},
+	.view = VIEW_RUN,
 };
 
 const struct kpi_table attacker_kpis = {
@@ -112,4 +113,5 @@ const struct kpi_table attacker_kpis = {
 			{KPI(COUNT, "tolerated", "faulty validators tolerated", tolerated),
 				.help = "f, the number of faulty validators that the protocol is set to tolerate (`faulty`)"},
 			{0}},
+	.view = VIEW_RUN,
 };

@@ -70,4 +70,4 @@ const struct kpi chained_kpis[] = {
 		.help = "number of views that every validator of some quorum has given up after a timeout"},
 	{0}};
 
-const struct kpi_table chained_kpi_tables[] = {{.kpis = chained_kpis}, {0}};
+const struct kpi_table chained_kpi_tables[] = {{.kpis = chained_kpis, .view = VIEW_RUN}, {0}};

@@ -482,7 +482,7 @@ static double speculative_mean(const struct measured *run)
 	return n > 0 ? sum_ns / (double)n / SIM_SECOND : (double)NAN;
 }
 
-static const struct kpi_table kpis[] = {{.kpis = chained_kpis},
+static const struct kpi_table kpis[] = {{.kpis = chained_kpis, .view = VIEW_RUN},
 	{
 		.kpis =
 			(const struct kpi[]){
@@ -492,6 +492,7 @@ static const struct kpi_table kpis[] = {{.kpis = chained_kpis},
 				{KPI(COUNT, "speculations_undone", "speculative executions undone", speculations_undone),
 					.help = "instances that honest validators executed speculatively and then reverted"},
 				{0}},
+		.view = VIEW_HONEST,
 	},
 	{0}};
 

@@ -140,7 +140,7 @@ const struct kpi_table gasper_kpis[] = {
 				.help = "number of different chain heads among honest validators at the end of the run"},
 			{KPI(COUNT, "head_changes", "changes of branch", head_changes),
 				.help = "number of times that honest validators switched to another branch"},
-			{KPI(SHARE, "vote_participation", "participation", participation), .more_is_better = true,
+			{KPI(SHARE, "vote_participation", "participation", participation), .view = VIEW_RUN, .more_is_better = true,
 				.shown = {.heading = "votes", .decimals = 4, .not_zero = true},
 				.help =
 					"with `keys`: share of the votes due before the last block that the longest chain counts for its checkpoints"},
@@ -176,5 +176,6 @@ const struct kpi_table gasper_kpis[] = {
 				.help =
 					"with `keys`: mean share of the other nodes that an aggregate has reached at the end of the run"},
 			{0}},
+		.view = VIEW_HONEST,
 	},
 	{0}};

@@ -139,5 +139,6 @@ const struct kpi_table graph_kpis[] = {
 						"number of times that a validator waited for a round's leader until the timeout; the maximum "
 						"over validators"},
 				{0}},
+		.view = VIEW_RUN,
 	},
 	{0}};

@@ -335,6 +335,7 @@ static void add_kpi(lua_State *lua, struct scripted_protocol *made, const char *
 	if (made->n_kpis == 0) {
 		struct kpi_table *tables = arena_array(arena, struct kpi_table, 2);
 		tables->kpis = made->kpis = arena_array(arena, struct kpi, SCRIPTED_KPIS + 1);
+		tables->view = VIEW_HONEST;
 		made->protocol.kpis = tables;
 	}
 	const char *name = arena_strdup(arena, lua_tostring(lua, 1));

@@ -128,5 +128,6 @@ const struct kpi_table nakamoto_kpis[] = {
 					"mean time from the broadcast of a block until 90 % of the validators have it; undefined if all "
 					"validators are linked to each other"},
 			{0}},
+		.view = VIEW_HONEST,
 	},
 	{0}};

@@ -25,6 +25,7 @@ const struct kpi_table pbft_kpis[] = {
 				{KPI(VALUE, "fast_commits", "instances committed fast", fast_commits), .more_is_better = true,
 					.help = "number of instances committed by the fast path, averaged over honest live validators"},
 				{0}},
+		.view = VIEW_HONEST,
 		.everywhere = true,
 		.after = "proposals_refused",
 	},

@@ -18,6 +18,7 @@ const struct kpi_table raft_kpis[] = {
 			(const struct kpi[]){{KPI(COUNT, "membership_given_up", "membership changes given up", membership_given_up),
 									 .help = "membership changes that a leader began but did not complete"},
 				{0}},
+		.view = VIEW_RUN,
 		.everywhere = true,
 		.after = "steps_refused",
 	},

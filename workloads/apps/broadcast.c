@@ -228,7 +228,8 @@ static const struct kpi_table kpis[] = {
 					.shown = {.heading = "undelivered", .not_zero = true},
 					.help = "`broadcast`: numbers that a client does not find when it reads at the end; summed over "
 							"these reads"},
-				{0}}},
+				{0}},
+		.view = VIEW_CLIENTS},
 	{0},
 };
 

@@ -202,7 +202,8 @@ static const struct kpi_table kpis[] = {
 									 .help = "`ledger`: share of the answered transfers that failed for lack of funds"},
 				{KPI(VALUE, "paid_in", "money paid in", paid_in),
 					.help = "`ledger`: total of the answered deposits, in units"},
-				{0}}},
+				{0}},
+		.view = VIEW_CLIENTS},
 	{0},
 };
 

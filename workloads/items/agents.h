@@ -243,9 +243,10 @@ void items_begin(void *shared, void *replica, struct arena *arena);
 /* detection_statistics.c */
 extern const struct kpi items_alarm_kpis[], items_interval_kpis[], items_range_kpis[];
 #define ITEMS_KPIS \
-	DETECTION_KPIS, {.kpis = items_interval_kpis}, {.kpis = items_range_kpis}, \
+	DETECTION_KPIS, {.kpis = items_interval_kpis, .view = VIEW_CLIENTS}, \
+		{.kpis = items_range_kpis, .view = VIEW_CLIENTS}, \
 	{ \
-		.kpis = items_alarm_kpis, .everywhere = true, .after = "identities_refused" \
+		.kpis = items_alarm_kpis, .view = VIEW_CLIENTS, .everywhere = true, .after = "identities_refused" \
 	}
 extern const struct kpi_table items_kpis[]; /* the same, terminated */
 void items_counts(struct outside *outside, const void *state, uint32_t item, struct app_counts *counts);

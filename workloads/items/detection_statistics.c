@@ -430,7 +430,8 @@ const struct kpi items_detection_kpis[] = {
 		.help = "share of honest scored predictions that were rejected"},
 	{KPI(TIME, "detection_s", "time to detection", detection_s),
 		.help = "mean time from an attacker's first false prediction to its first rejected one"},
-	{KPI(TIME, "lies_from_s", "first bad prediction", lies_from), .help = "time of the first false prediction"},
+	{KPI(TIME, "lies_from_s", "first bad prediction", lies_from), .view = VIEW_RUN,
+		.help = "time of the first false prediction"},
 	{0},
 };
 
@@ -441,7 +442,7 @@ const struct kpi items_scoring_kpis[] = {
 	{KPI(VALUE, "detection_items", "lies until the first rejection", detection_items),
 		.help = "mean number of an attacker's false predictions up to and including the first rejected one; "
 				"excludes attackers that are never rejected"},
-	{KPI(COUNT, "identities_refused", "predictions of unknown senders refused", identities_refused),
+	{KPI(COUNT, "identities_refused", "predictions of unknown senders refused", identities_refused), .view = VIEW_RUN,
 		.help = "predictions refused because their sender is not a participant"},
 	{KPI(COUNT, "ties", "tied votes", ties), .since = 4,
 		.help =

@@ -31,9 +31,9 @@ void scores_conclude(struct outside *outside, struct scores *scores, unsigned ro
 
 extern const struct kpi items_detection_kpis[], items_scoring_kpis[];
 #define DETECTION_KPIS \
-	{.kpis = items_detection_kpis, .everywhere = true, .after = "corruption_rate"}, \
+	{.kpis = items_detection_kpis, .view = VIEW_CLIENTS, .everywhere = true, .after = "corruption_rate"}, \
 	{ \
-		.kpis = items_scoring_kpis, .everywhere = true, .after = "simulated_s" \
+		.kpis = items_scoring_kpis, .view = VIEW_CLIENTS, .everywhere = true, .after = "simulated_s" \
 	}
 
 #pragma GCC visibility pop

@@ -110,9 +110,9 @@ static const struct kpi own_kpis[] = {
 	{KPI(VALUE, "mae_optimal", "best possible error", mae_optimal), .unit = "kg",
 		.help = "`dimweight`: mean absolute error of the decided parcels under an ideal rule: the "
 				"inverse-variance weighted mean of honest observations, with known sensor quality"},
-	{KPI(VALUE, "charged", "billed for parcels", charged), .unit = "ether",
+	{KPI(VALUE, "charged", "billed for parcels", charged), .view = VIEW_REPLICA, .unit = "ether",
 		.help = "`dimweight`: total bill of the decided parcels, after disputes"},
-	{KPI(VALUE, "overcharged", "billed too much", overcharged),
+	{KPI(VALUE, "overcharged", "billed too much", overcharged), .view = VIEW_REPLICA,
 		.help = "`dimweight`: `charged` minus the total bill for the true weights and volumes; negative: billed too "
 				"little"},
 	{KPI(COUNT, "disputes_opened", "disputes opened", disputes_opened),
@@ -125,7 +125,7 @@ static const struct kpi own_kpis[] = {
 	{0},
 };
 
-const struct kpi_table parcel_kpis[] = {ITEMS_KPIS, {.kpis = own_kpis}, {.kpis = NULL}};
+const struct kpi_table parcel_kpis[] = {ITEMS_KPIS, {.kpis = own_kpis, .view = VIEW_CLIENTS}, {.kpis = NULL}};
 
 static const struct column dispute_columns[] = {
 	COLUMN(INT, "run", "", "number of the run"),

@@ -359,20 +359,20 @@ const struct kpi_table fltrain_kpis[] = {
 					.help = "`fltrain`: final mean test loss: cross-entropy in nats, or half the squared error"},
 				{KPI(COUNT, "rounds", "rounds", n_rounds),
 					.help = "`fltrain`: rounds completed by the first live honest validator"},
-				{KPI(COUNT, "bytes_stored", "bytes stored", bytes_stored), .unit = "bytes",
+				{KPI(COUNT, "bytes_stored", "bytes stored", bytes_stored), .view = VIEW_RUN, .unit = "bytes",
 					.help = "`fltrain`: bytes written to the blob store, including all copies"},
-				{KPI(COUNT, "gradients_refused", "refused gradients", refused),
+				{KPI(COUNT, "gradients_refused", "refused gradients", refused), .view = VIEW_RUN,
 					.help = "`fltrain`: rejected submissions"},
-				{KPI(COUNT, "gradients_stale", "stale gradients", stale),
+				{KPI(COUNT, "gradients_stale", "stale gradients", stale), .view = VIEW_RUN,
 					.help = "`fltrain`: submissions rejected because their model was too old"},
-				{KPI(COUNT, "gradients_withheld", "withheld gradients", withheld),
+				{KPI(COUNT, "gradients_withheld", "withheld gradients", withheld), .view = VIEW_CLIENTS,
 					.help =
 						"`fltrain`: gradients on the log that were left out because too few validators could fetch them"},
-				{KPI(TIME, "settling_mean_s", "mean time to settle availability", settling),
+				{KPI(TIME, "settling_mean_s", "mean time to settle availability", settling), .view = VIEW_RUN,
 					.help =
 						"`fltrain`: mean time from when a round has a quorum of submissions until the validators have "
 						"agreed which of its gradients can be downloaded"},
-				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart),
+				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart), .view = VIEW_HONEST,
 					.help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
 							"another's, after the last round that all completed"},
 				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .importance = KPI_OUTCOME,
@@ -380,14 +380,16 @@ const struct kpi_table fltrain_kpis[] = {
 					.help =
 						"`fltrain` with the attack `backdoor`: share of the test rows to which the final model gives the "
 						"target if they have the whole trigger; rows whose label is the target are left out"},
-				{KPI(VALUE, "training_bytes", "traffic of the training", training_bytes), .unit = "bytes", .since = 5,
+				{KPI(VALUE, "training_bytes", "traffic of the training", training_bytes), .view = VIEW_RUN,
+					.unit = "bytes", .since = 5,
 					.help =
 						"`fltrain`: all bytes that validators send, and that they upload to the blob store or download from it; with `server: plain`, the models and the gradients alone"},
-				{0}}},
-	{.kpis = model_spread_kpis},
+				{0}},
+		.view = VIEW_REPLICA},
+	{.kpis = model_spread_kpis, .view = VIEW_HONEST},
 	DETECTION_KPIS,
-	{.kpis = gradient_range_kpis},
-	{.kpis = cohort_kpis},
-	{.kpis = gradient_alarm_kpis, .everywhere = true, .after = "identities_refused"},
+	{.kpis = gradient_range_kpis, .view = VIEW_CLIENTS},
+	{.kpis = cohort_kpis, .view = VIEW_RUN},
+	{.kpis = gradient_alarm_kpis, .view = VIEW_CLIENTS, .everywhere = true, .after = "identities_refused"},
 	{0},
 };

@@ -174,20 +174,20 @@ static const struct kpi own_kpis[] = {
 	{KPI(VALUE, "spoils", "spoils", spoils), .unit = "ether", .shown = {"spoils", 1, 4, true},
 		.help = "`jobs`: money that dishonest workers received for worthless, late or missing results or under new "
 				"names, minus their fees"},
-	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .unit = "s",
+	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .view = VIEW_CLIENTS, .unit = "s",
 		.help = "`jobs`: mean time from an event at a validator until an observer has it"},
-	COUNT("observer_backlog_max", "largest backlog of an observer", observer_backlog,
-		"`jobs`: largest number of events that an observer still had to fetch at one of its queries"),
-	{KPI(TIME, "observer_catchup_s", "catching up of observers", observer_catchup), .unit = "s",
+	{KPI(COUNT, "observer_backlog_max", "largest backlog of an observer", observer_backlog), .view = VIEW_CLIENTS,
+		.help = "`jobs`: largest number of events that an observer still had to fetch at one of its queries"},
+	{KPI(TIME, "observer_catchup_s", "catching up of observers", observer_catchup), .view = VIEW_CLIENTS, .unit = "s",
 		.help = "`jobs`: longest time from the end of `outage` until an observer has all events"},
 	{0},
 };
 
 static const struct kpi_table kpis[] = {
 	ITEMS_KPIS,
-	{.kpis = own_kpis},
-	{.kpis = verification_kpis},
-	{.kpis = worker_profit_kpis},
+	{.kpis = own_kpis, .view = VIEW_REPLICA},
+	{.kpis = verification_kpis, .view = VIEW_REPLICA},
+	{.kpis = worker_profit_kpis, .view = VIEW_REPLICA},
 	{.kpis = NULL},
 };
 

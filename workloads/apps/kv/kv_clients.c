@@ -313,5 +313,6 @@ const struct kpi_table kv_kpis[] = {
 				{KPI(COUNT, "retries", "retries", retries),
 					.help = "kv, optimistic: aborted transactions that clients submitted again"},
 				{0}},
+		.view = VIEW_CLIENTS,
 	},
 	{0}};

@@ -452,6 +452,6 @@ static const struct kpi own_kpis[] = {
 
 const struct kpi_table readings_kpis[] = {
 	ITEMS_KPIS,
-	{.kpis = own_kpis},
+	{.kpis = own_kpis, .view = VIEW_CLIENTS},
 	{.kpis = NULL},
 };

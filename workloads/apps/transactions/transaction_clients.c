@@ -374,6 +374,7 @@ const struct kpi_table txn_kpis[] = {
 		 {KPI(COUNT, "write_skews", "write skews", write_skews),
 			 .help = "`transactions`: anomalies in which neither of two transactions saw the other's append to another "
 					 "list"},
-		 {0}}},
+		 {0}},
+		.view = VIEW_CLIENTS},
 	{0},
 };

@@ -115,12 +115,12 @@ static const struct kpi own_kpis[] = {
 		.help = "`uptime`: ticks rejected when their check closed"},
 	{KPI(SHARE, "wrong_status_rate", "checks decided wrongly", wrong_status_rate),
 		.help = "`uptime`: share of the decided checks with a wrong status"},
-	{KPI(VALUE, "paid", "paid to validators", paid), .unit = "ether", .more_is_better = true,
+	{KPI(VALUE, "paid", "paid to validators", paid), .view = VIEW_REPLICA, .unit = "ether", .more_is_better = true,
 		.help = "`uptime`: rewards that validators have claimed"},
 	{0},
 };
 
-static const struct kpi_table kpis[] = {ITEMS_KPIS, {.kpis = own_kpis}, {.kpis = NULL}};
+static const struct kpi_table kpis[] = {ITEMS_KPIS, {.kpis = own_kpis, .view = VIEW_CLIENTS}, {.kpis = NULL}};
 
 static const struct column site_columns[] = {
 	COLUMN(INT, "run", "", "number of the run"),
