@@ -8,6 +8,7 @@
 #include "replicas.h"
 #include "report_versions.h"
 #include "selfish_validators.h"
+#include "viewpoints.h"
 #include "watch/watch.h"
 
 #include "attacks/on_predictions.h"
@@ -112,7 +113,7 @@ static bool host_serves(const struct outside *outside, uint32_t validator)
 
 static bool host_honest(const struct outside *outside, uint32_t validator)
 {
-	return is_correct(&lab_in(outside)->world.nodes[validator]);
+	return is_correct_so_far(&lab_in(outside)->world.nodes[validator]);
 }
 
 static bool host_lies(const struct outside *outside, uint32_t validator)
@@ -144,6 +145,16 @@ static void host_fail(struct outside *outside, const char *why, const char error
 static uint32_t host_gateway(const struct outside *outside, uint32_t from)
 {
 	return items_gateway(lab_in(outside), from);
+}
+
+static uint32_t host_answerer(const struct outside *outside, uint32_t item)
+{
+	return viewpoint_answerer(lab_in(outside), item);
+}
+
+static uint32_t host_witness(const struct outside *outside)
+{
+	return viewpoint_witness(lab_in(outside));
 }
 
 static uint32_t host_informant(const struct outside *outside, uint32_t validator)
@@ -325,8 +336,7 @@ static void host_came_to(struct outside *outside, uint32_t validator, uint32_t i
 {
 	struct lab *lab = lab_in(outside);
 	struct lab_item *item = item_of(lab, index);
-	if (!is_correct(&lab->world.nodes[validator]) ||
-		(lab->environment->exchange != NULL && is_attacker(lab, validator))) {
+	if (!decides_honestly(lab, validator)) {
 		return;
 	}
 	if (!item->closed_somewhere) {
@@ -514,6 +524,8 @@ static const struct outside_ops ops = {
 	.is_over = host_is_over,
 	.fail = host_fail,
 	.gateway = host_gateway,
+	.answerer = host_answerer,
+	.witness = host_witness,
 	.informant = host_informant,
 	.at = host_at,
 	.work = host_work,

@@ -7,6 +7,7 @@
 #include "measure/outages.h"
 #include "engine/ring.h"
 #include "environment.h"
+#include "viewpoints.h"
 
 #include <string.h>
 
@@ -46,19 +47,12 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 	return (uint32_t)(items->n - 1);
 }
 
-/* Under a log, a validator that lies about its reports still decides like the others. In an exchange, it mixes its own lie. */
-static bool has_honest_outputs(const struct lab *lab, uint32_t validator)
-{
-	return is_correct(&lab->world.nodes[validator]) &&
-		(lab->environment->exchange == NULL || !is_attacker(lab, validator));
-}
-
 uint32_t items_gateway(const struct lab *lab, uint32_t from)
 {
 	uint32_t n = lab->world.n_validators;
 	for (uint32_t i = 0; i < n; i++) {
 		const struct node *node = &lab->world.nodes[(from + i) % n];
-		if (is_live_member(lab, node->id) && has_honest_outputs(lab, node->id)) {
+		if (is_live_member(lab, node->id) && is_correct(node)) {
 			return node->id;
 		}
 	}
@@ -140,7 +134,7 @@ static void on_arrival(struct world *world, void *context, uint64_t argument)
 	}
 	uint32_t index = (uint32_t)lab->items->n;
 	digest_add(&world->digest, (uint64_t)world->now, UINT64_C(0xaa) << 56 | index);
-	item_arrives(lab, lab->app->has_clients ? nth_client(lab, index) : items_gateway(lab, index % world->n_validators));
+	item_arrives(lab, lab->app->has_clients ? nth_client(lab, index) : viewpoint_answerer(lab, index));
 	if (lab->items->n >= lab->items->max) {
 		lab->items->arrivals_over = true;
 	} else {

@@ -78,6 +78,7 @@ lab_sources = files(
   'transaction_store.c',
   'twins.c',
   'undo_log.c',
+  'viewpoints.c',
   'watch/assumptions.c',
   'watch/client_promises.c',
   'watch/totality.c',

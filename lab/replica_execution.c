@@ -201,7 +201,7 @@ static void record_divergence(struct lab *lab, struct instance_record *record, c
 static __attribute__((noinline)) void check_batch(
 	struct lab *lab, const struct node *node, struct instance_record *record, const struct batch *batch)
 {
-	if (!is_correct(node) || record == &lab->watch->discarded) {
+	if (!is_correct_so_far(node) || record == &lab->watch->discarded) {
 		return;
 	}
 	if (record->executed == NULL) {
@@ -227,7 +227,7 @@ static inline void check_position(
 {
 	struct positions *positions = &lab->watch->positions;
 	uint64_t position = replica->n_positions++;
-	if (!is_correct(node)) {
+	if (!is_correct_so_far(node)) {
 		return;
 	}
 	if (position == positions->n) {

@@ -29,6 +29,7 @@
 #include "report_versions.h"
 #include "scenarios/bundles.h"
 #include "retention.h"
+#include "viewpoints.h"
 #include "external_node_requests.h"
 #include "watch/replica_states.h"
 #include "watch/client_promises.h"
@@ -161,9 +162,8 @@ static void schedule_faults(struct lab *lab)
 		}
 	}
 	world_faults(&lab->world, &within);
-	/* Validators of an exchange end with different values, so avoiding one before its crash would change the results. */
-	const bool exchanges = all->n > 0 && plugin_declares(&lab->scenario->protocol, "offers an exchange");
-	for (uint32_t i = 0; exchanges && i < lab->world.n_validators; i++) {
+	/* If replicas differ, avoiding one before its crash would change the results. */
+	for (uint32_t i = 0; all->n > 0 && replicas_may_differ(lab) && i < lab->world.n_validators; i++) {
 		lab->world.nodes[i].crashes = false;
 	}
 }
@@ -237,6 +237,7 @@ static void measure_run(struct lab *lab, struct run_summary *summary)
 {
 	measure_sort(lab);
 	kpis_measure(lab, &lab->measure->schemas->kpis, summary->kpis);
+	viewpoint_remark(lab, &lab->measure->schemas->kpis, summary->kpis);
 	failover_remark(lab);
 	add_caveat(lab);
 	digest_text(&lab->world.digest, summary->digest);

@@ -7,6 +7,7 @@
 #include "base/memory.h"
 #include "engine/fault.h"
 #include "lab/idle_causes.h"
+#include "protocols/protocol.h"
 #include "scenarios/parts.h"
 #include "workloads/local_attack.h"
 #include "workloads/monitor.h"
@@ -350,7 +351,7 @@ static const char *effect_from_start(const struct summary *summary, size_t point
 	}
 	const bool is_planned = plugin_declares(&part->value, "has a planned outage") &&
 		!part_has(&fault_registry, &part->value, "needs a leader");
-	return is_planned && !exchanges
+	return is_planned && ((const struct protocol *)(const void *)scenario->protocol.plugin)->ordered
 		? ". But clients avoid its validators from the start, and some KPIs leave them out, so results may differ from "
 		  "those without it"
 		: ". But validators prepare for faults from the start, as by repeating messages, so results may differ without it";

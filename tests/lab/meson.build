@@ -113,7 +113,7 @@ foreach name : [
   'two_faces',
   'uptime',
   'validation',
-  'verdict',
+  'verdict', 'viewpoints',
   'warmup',
   'weights',
   'worst_case',

@@ -128,7 +128,7 @@ TEST(a_liar_is_not_honest_where_its_true_version_counts)
 	/* The mean is 18 or more, and the only honest validators have 10 and 11. Nobody else hears a lie. */
 	assert_run(ten("none", "mean",
 				   "{kind: inflation, nodes: [0, 1, 2, 5, 6, 7, 8, 9], share: 0, offset: 1, heard_by: [3]}", ""),
-		"completed", "outside_honest = 1, shift = 7.6 +- 1e-12");
+		"completed", "outside_honest = 1, shift = 7.9 +- 1e-12");
 	/* Seven true gradients count. Their mean often lies outside the range of the two honest ones. */
 	assert_run(seven("none", "{kind: fltrain, rounds: 1, quorum: n}",
 				   "{kind: sign-flip, nodes: [0, 1, 2, 3, 4], heard_by: [6]}", "aggregator: mean\nscorer: none\n"),
@@ -228,7 +228,7 @@ TEST(other_ways_of_reports_carry_versions)
 	} cases[] = {
 		{"{kind: vector, quorum: n, reports: sealed}", FACES("count: 2", 7, -7), "", "disagreement = 4 +- 1e-12"},
 		{"{kind: vector, quorum: n, reports: sealed}",
-			ADDS(70, "all") ", {kind: no-reveal, nodes: [0], heard_by: half}", "", "disagreement = 10 +- .3"},
+			ADDS(70, "all") ", {kind: no-reveal, nodes: [0], heard_by: [4, 5, 6]}", "", "disagreement = 10 +- .3"},
 		{"{kind: vector, quorum: n, identities: open}", ADDS(70, "all") ", {kind: sybil, nodes: [0], heard_by: half}",
 			"", "disagreement > 10"},
 		{"{kind: dimweight, quorum: n}", FACES("count: 2", 7, 14),

@@ -223,7 +223,7 @@ static const struct table tables[] = {
 static void report(struct outside *outside, void *state)
 {
 	const struct ledger *ledger = outside_settings(outside);
-	const struct books *books = outside_replica(outside, outside_gateway(outside, 0));
+	const struct books *books = outside_replica(outside, outside_witness(outside));
 	for (int64_t i = 0; outside_records(outside, 0) && i < ledger->accounts; i++) {
 		outside_row(outside, 0, (union cell[]){{.integer = i}, {.integer = books->balances[i]}});
 	}

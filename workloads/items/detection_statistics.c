@@ -248,13 +248,8 @@ void scores_standing(const struct scores *scores, uint32_t identity, struct app_
 void items_standing(struct outside *outside, const void *state, uint32_t node, struct app_standing *standing)
 {
 	const struct items_outside *items = state;
-	/* All logs are equal: read the first live honest validator's state, or else the first one's. */
-	uint32_t at = 0;
-	while (at < items->n_validators && !(outside_serves(outside, at) && outside_honest(outside, at))) {
-		at++;
-	}
 	scores_standing(items->scores, node, standing);
-	standing->reputation = application_reputation(outside_replica(outside, at < items->n_validators ? at : 0), node);
+	standing->reputation = application_reputation(outside_replica(outside, outside_witness(outside)), node);
 }
 
 void items_counts(struct outside *outside, const void *state, uint32_t item, struct app_counts *identity_counts)

@@ -519,7 +519,7 @@ void items_executed(struct outside *outside, void *state, uint32_t node, const s
 	}
 }
 
-/* Open items of gateways that are down or dishonest move to the next live honest gateway. */
+/* Open items of gateways that are down or dishonest move to a live honest gateway. */
 static void move_waiting_items(struct outside *outside, struct items_outside *items)
 {
 	for (uint32_t index = 0; items->n_settled < items->n_items && index < items->n_items && !outside_is_over(outside);
@@ -530,7 +530,7 @@ static void move_waiting_items(struct outside *outside, struct items_outside *it
 		/* A gateway whose validator turns out to be a liar is no honest client. */
 		uint32_t client = outside_client(outside, index);
 		if (!outside_serves(outside, client) || outside_lies(outside, client)) {
-			client = outside_gateway(outside, client);
+			client = outside_answerer(outside, client);
 			outside_move(outside, index, client);
 		}
 		const struct kept_closing *kept = item_state(items, index)->kept;

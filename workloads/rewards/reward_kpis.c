@@ -155,7 +155,7 @@ static void reward_row(struct outside *outside, const struct treasury *treasury,
 /* The state of the first live honest validator. */
 static const struct treasury *final_state(struct outside *outside)
 {
-	return outside_replica(outside, outside_gateway(outside, 0));
+	return outside_replica(outside, outside_witness(outside));
 }
 
 static bool is_paid(const struct treasury *treasury, uint64_t session)

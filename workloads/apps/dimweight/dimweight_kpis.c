@@ -31,7 +31,7 @@ void parcel_report(struct outside *outside, void *state)
 {
 	struct parcel_outside *own = state;
 	const struct parcel_shared *shared = outside_shared(outside);
-	const struct parcel_replica *replica = outside_replica(outside, outside_gateway(outside, 0));
+	const struct parcel_replica *replica = outside_replica(outside, outside_witness(outside));
 	items_report(outside, state);
 	if (!shared->bills) {
 		return;

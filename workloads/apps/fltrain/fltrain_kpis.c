@@ -1,4 +1,5 @@
 #include "nodes.h"
+#include "workloads/outside.h"
 #include "gradient_alarms.h"
 #include "kpi_value.h"
 #include "own_models.h"
@@ -19,7 +20,7 @@ static double weights_distance(
 	double most = 0;
 	for (uint32_t i = 0; i < n; i++) {
 		uint32_t number = session_of(outside, i)->version->number;
-		bool counts = outside_honest(outside, i) && outside_alive(outside, i);
+		bool counts = outside_honest(outside, i) && outside_alive(outside, i) && !outside_attacks(outside, i);
 		common = counts && number < common ? number : common;
 	}
 	while (first->number > common) {
@@ -35,7 +36,7 @@ static double weights_distance(
 			double difference = other->weights[k] - first->weights[k];
 			sum += difference * difference;
 		}
-		bool counts = outside_honest(outside, i) && outside_alive(outside, i);
+		bool counts = outside_honest(outside, i) && outside_alive(outside, i) && !outside_attacks(outside, i);
 		most = counts && sqrt(sum) > most ? sqrt(sum) : most;
 	}
 	return most;
@@ -241,7 +242,7 @@ void fltrain_report(struct outside *outside, void *state)
 		own_models_report(training->own_models);
 		return;
 	}
-	const struct version *last = session_of(outside, outside_gateway(outside, 0))->version;
+	const struct version *last = session_of(outside, outside_witness(outside))->version;
 	training->spread = model_spread_of_replicas(outside, training->shared);
 	training->evaluation = last->evaluation;
 	training->rounds_closed = last->number;
@@ -294,7 +295,7 @@ uint32_t fltrain_series_cells(struct outside *outside, const void *state, sim_ti
 	if (training->own_models != NULL) {
 		return own_models_series_cells(training->own_models, until, cells);
 	}
-	const struct version *version = session_of(outside, outside_gateway(outside, 0))->version;
+	const struct version *version = session_of(outside, outside_witness(outside))->version;
 	while (version->number > 0 &&
 		(version->number > training->n_rounds || training->rounds[version->number - 1].closed >= until)) {
 		version = version->before;

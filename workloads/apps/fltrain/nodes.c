@@ -63,8 +63,7 @@ static void open_round(struct outside *outside, struct fl_nodes *training, uint3
 		training->rounds[training->n_rounds++] = (struct fl_round){
 			.opened = outside_now(outside), .gathered = SIM_NEVER, .closed = SIM_NEVER};
 		training->n_requests = 0;
-		outside_item(
-			outside, outside_gateway(outside, (uint32_t)(training->n_rounds - 1) % training->shared->n_validators));
+		outside_item(outside, outside_answerer(outside, (uint32_t)(training->n_rounds - 1)));
 	}
 }
 
@@ -380,7 +379,7 @@ static void settle(struct outside *outside, struct fl_nodes *training)
 	while (training->n_settled < training->n_rounds && !outside_is_over(outside)) {
 		uint32_t round = training->n_settled, client = outside_client(outside, round);
 		if (!outside_serves(outside, client) || outside_lies(outside, client)) {
-			client = outside_gateway(outside, client);
+			client = outside_answerer(outside, client);
 			outside_move(outside, round, client);
 		}
 		const struct version *version = version_of_round(outside, client, round);

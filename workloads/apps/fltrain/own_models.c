@@ -161,7 +161,7 @@ static void open_round(struct own_models *self)
 		outside_arena(outside), self->rounds, sizeof(*self->rounds), number, number + 1, &self->capacity);
 	self->rounds[self->n_rounds++] = (struct own_round){
 		.opened = outside_now(outside), .closed = SIM_NEVER, .worst_accuracy = real_nan()};
-	outside_item(outside, outside_gateway(outside, (uint32_t)number % outside_n_validators(outside)));
+	outside_item(outside, outside_answerer(outside, (uint32_t)number));
 }
 
 static struct evaluation mean_evaluation(const struct own_round *round)

@@ -308,7 +308,7 @@ void sessions_changed(struct outside *outside, void *state, uint32_t node)
 void sessions_report(struct outside *outside, void *state)
 {
 	struct fl_nodes *first = state;
-	const struct fltrain_replica *replica = outside_replica(outside, outside_gateway(outside, 0));
+	const struct fltrain_replica *replica = outside_replica(outside, outside_witness(outside));
 	for (uint32_t i = 0; i < n_sessions(first->shared); i++) {
 		const struct fltrain_replica *own = i == 0 ? replica : &replica->others[i - 1];
 		version_evaluate(own->shared, own->at->version);
@@ -391,7 +391,7 @@ double reputation_at(const struct fltrain_shared *shared, const struct version *
 void sessions_standing(struct outside *outside, const void *state, uint32_t node, struct app_standing *standing)
 {
 	const struct fltrain_shared *shared = outside_shared(outside);
-	const struct fltrain_replica *replica = outside_replica(outside, outside_gateway(outside, 0));
+	const struct fltrain_replica *replica = outside_replica(outside, outside_witness(outside));
 	double sum = 0, n = 0;
 	if (fltrain_samples(shared)) { /* the node is a client */
 		standing->reputation = reputation_at(shared, replica->at->version, node);

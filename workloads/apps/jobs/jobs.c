@@ -53,7 +53,7 @@ struct sums {
 
 static struct sums workers_of(const struct outside *outside, const struct market *market, uint32_t validator)
 {
-	const struct jobs_replica *replica = outside_replica(outside, outside_gateway(outside, 0));
+	const struct jobs_replica *replica = outside_replica(outside, outside_witness(outside));
 	uint32_t n_workers = (uint32_t)market->settings->workers, first = jobs_operator(market->settings) + 1;
 	struct sums sums = {0};
 	for (uint32_t i = 0; i < n_workers; i++) {
@@ -107,7 +107,7 @@ static void worker_row(struct outside *outside, const struct jobs_replica *repli
 static void report(struct outside *outside, void *state)
 {
 	struct market *market = state;
-	const struct jobs_replica *replica = outside_replica(outside, outside_gateway(outside, 0));
+	const struct jobs_replica *replica = outside_replica(outside, outside_witness(outside));
 	uint32_t n_workers = (uint32_t)market->settings->workers, n = jobs_operator(market->settings) + 1;
 	items_report(outside, state);
 	for (uint32_t i = 0; i < market->items.n_items * jobs_copies(market->settings); i++) {

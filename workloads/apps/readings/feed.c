@@ -141,7 +141,7 @@ double feed_say(
 /* The scorer's input for the first n packed reports. */
 static struct scoring packed_scoring(struct outside *outside, const struct feed *feed, uint32_t item, uint32_t n)
 {
-	struct scoring given = application_scoring(known_state(outside, outside_gateway(outside, 0)), item);
+	struct scoring given = application_scoring(known_state(outside, outside_answerer(outside, 0)), item);
 	given.n = n;
 	given.predictions = feed->packed;
 	given.confidence = feed->packed_claims;
@@ -276,7 +276,7 @@ static void row_arrives(struct outside *outside, struct feed *feed)
 	feed->live.n_samples = 0;
 	feed->live.truth = isnan(feed->truth) ? feed->live.truth : feed->truth;
 	if (feed->n_reports > 0 && publishes(outside, feed)) {
-		uint32_t client = outside_gateway(outside, feed->items.n_items % feed->items.n_validators);
+		uint32_t client = outside_answerer(outside, feed->items.n_items);
 		show_row(outside, feed, outside_item(outside, client));
 	} else {
 		tally_arrived(outside, feed, OUTSIDE_NO_ITEM);

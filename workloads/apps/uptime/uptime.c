@@ -43,7 +43,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 static void standing(struct outside *outside, const void *state, uint32_t node, struct app_standing *standing)
 {
 	items_standing(outside, state, node, standing);
-	standing->reward = ether(uptime_earned(outside_replica(outside, outside_gateway(outside, 0)), node));
+	standing->reward = ether(uptime_earned(outside_replica(outside, outside_witness(outside)), node));
 }
 
 static void record_node(void *outside, const struct tree_row *row)
@@ -58,7 +58,7 @@ static void report(struct outside *outside, void *state)
 {
 	struct uptime_outside *own = state;
 	const struct uptime *settings = own->settings;
-	const struct uptime_replica *replica = outside_replica(outside, outside_gateway(outside, 0));
+	const struct uptime_replica *replica = outside_replica(outside, outside_witness(outside));
 	uint32_t n = outside_n_validators(outside);
 	items_report(outside, state);
 	own->paid = ether(uptime_claimed(replica));

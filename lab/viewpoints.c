@@ -1,0 +1,101 @@
+#include "viewpoints.h"
+
+#include "environment.h"
+#include "item_arrivals.h"
+#include "watch/members.h"
+#include "watch/replica_states.h"
+#include "watch/watch.h"
+
+#define NAMED_KPIS_MAX 3
+
+/* How well a validator stands for the honest ones, from the worst to the best. */
+enum standing { UNFIT, RESTARTED, CORRECT };
+
+static enum standing standing_of(const struct lab *lab, uint32_t validator)
+{
+	const struct node *node = &lab->world.nodes[validator];
+	if (!is_live_member(lab, validator) || node->byzantine || is_attacker(lab, validator)) {
+		return UNFIT;
+	}
+	return is_correct(node) ? CORRECT : RESTARTED;
+}
+
+/* The validators with the best standing take turns. If no honest one is up, any gateway does. */
+static uint32_t honest_in_turn(const struct lab *lab, uint32_t turn)
+{
+	const uint32_t n = lab->world.n_validators;
+	uint32_t counts[CORRECT + 1] = {0};
+	for (uint32_t i = 0; i < n; i++) {
+		counts[standing_of(lab, i)]++;
+	}
+	const enum standing best = counts[CORRECT] > 0 ? CORRECT : RESTARTED;
+	if (counts[best] == 0) {
+		return items_gateway(lab, turn % n);
+	}
+	uint32_t n_before = turn % counts[best];
+	for (uint32_t i = 0;; i++) {
+		assert(i < n);
+		if (standing_of(lab, i) == best && n_before-- == 0) {
+			return i;
+		}
+	}
+}
+
+uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item)
+{
+	return replicas_may_differ(lab) ? honest_in_turn(lab, item) : items_gateway(lab, item % lab->world.n_validators);
+}
+
+uint32_t viewpoint_witness(const struct lab *lab)
+{
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) { /* callers ask for each account, so this ends early */
+		if (standing_of(lab, i) == CORRECT) {
+			return i;
+		}
+	}
+	return honest_in_turn(lab, 0);
+}
+
+/* A replica that is only behind the witness in a common log does not differ from it. */
+static bool others_differ(const struct lab *lab, uint32_t witness)
+{
+	if (lab->app->digest == NULL && lab->watch->positions.n_diverged > 0) {
+		return true;
+	}
+	const struct replica *own = replica_of(lab, witness);
+	const uint64_t digest = replica_digest(lab, own);
+	for (uint32_t i = 0; i < lab->replicas->n; i++) {
+		const struct replica *other = replica_of(lab, i);
+		const bool is_behind = lab->protocol->ordered && other->applied < own->applied;
+		if (standing_of(lab, i) != UNFIT && !is_behind && replica_digest(lab, other) != digest) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const double *values)
+{
+	const uint32_t witness = viewpoint_witness(lab);
+	const bool is_honest = standing_of(lab, witness) != UNFIT;
+	if (is_honest ? !others_differ(lab, witness) : !replicas_may_differ(lab)) {
+		return;
+	}
+	/* A KPI of a feature that is off is 0, but so are all KPIs of a replica that has been cut off from the log. */
+	const bool is_cut_off = lab->protocol->ordered && replica_of(lab, witness)->n_applied == 0;
+	char names[NAMED_KPIS_MAX * 48] = "";
+	size_t n = 0;
+	for (size_t i = 0; i < list->n && n < NAMED_KPIS_MAX; i++) {
+		if (!isnan(values[i]) && (values[i] != 0 || is_cut_off) && kpi_describes_replica(lab, list, i)) {
+			const size_t at = strlen(names);
+			snprintf(names + at, sizeof(names) - at, "%s`%.40s`", n++ > 0 ? ", " : "", list->kpis[i]->name);
+		}
+	}
+	if (n > 0) {
+		char text[320];
+		snprintf(text, sizeof(text), "%s, and the KPIs of one replica describe only validator %u (%s%s)",
+			is_honest ? "honest replicas differ at the end" : "no honest validator is up at the end", witness,
+			n == NAMED_KPIS_MAX ? "such as " : "", names);
+		outside_remark(lab->environment, text);
+	}
+}

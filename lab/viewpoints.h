@@ -1,0 +1,29 @@
+/* Whose replica a result describes. Without a common log, honest replicas may differ, and a liar's replica hears other
+ * reports than theirs. No result may then depend on the validators' numbers in silence. */
+#ifndef LAB_VIEWPOINTS_H
+#define LAB_VIEWPOINTS_H
+
+#include "measure/kpis.h"
+#include "replicas.h"
+
+static inline bool replicas_may_differ(const struct lab *lab)
+{
+	return !lab->protocol->ordered && lab->replicas->n > 1;
+}
+
+/* Do the validator's decisions count as honest ones? Under a log, a validator that lies only in its reports still decides
+ * like the others. */
+static inline bool decides_honestly(const struct lab *lab, uint32_t validator)
+{
+	return is_correct_so_far(&lab->world.nodes[validator]) &&
+		!(replicas_may_differ(lab) && is_attacker(lab, validator));
+}
+
+/* These implement outside_answerer and outside_witness (workloads/app.h). O(validators). */
+uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item);
+uint32_t viewpoint_witness(const struct lab *lab);
+
+/* Adds a note that names the witness, if some KPIs describe its replica and another honest one differs. */
+void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const double *values);
+
+#endif

@@ -1,0 +1,117 @@
+/* No number depends in silence on the validator that was asked. tests/laws/ tries the same on random scenarios. */
+#include "study.h"
+
+#include <string.h>
+
+#define WALK "workload: {kind: readings, data: {kind: walk, noise: 0.001}, quorum: n, max_error: 1}\naggregator: mean\n"
+
+/* Returns the outcome, for assert_run. `text` NULL: the run has no note. */
+static struct outcome *noting(const char *text, struct outcome *outcome)
+{
+	const char *notes = outcome->summary.remarks[0];
+	if (text == NULL ? notes[0] != '\0' : strstr(notes, text) == NULL) {
+		fail_msg("the notes are \"%s\"", notes);
+	}
+	return outcome;
+}
+
+TEST(each_kpi_declares_whose_state_it_describes)
+{
+	struct kpi_list list;
+	kpi_list_init(&list, NULL);
+	for (size_t i = 0; i < list.n; i++) {
+		const unsigned views = kpi_views(list.kpis[i]->name);
+		if (views == 0 || (views & 1U << VIEW_UNSTATED) != 0) {
+			fail_msg("`%s` or its table needs a `.view`", list.kpis[i]->name);
+		}
+	}
+	assert_int_equal(kpi_views("accuracy"), 1U << VIEW_CLIENTS | 1U << VIEW_REPLICA);
+}
+
+/* One of three honest validators hears two lies of 30 among five reports, and is wrong by 12. */
+TEST(honest_validators_answer_equal_shares)
+{
+	static const char text[] = "validators: 5\nprotocol: %s\nstop: {items: 30}\n" WALK
+							   "attacks: [{kind: targeted, nodes: [0, 1], offset: 30, heard_by: [%s]}]\n";
+	for (int i = 0; i < 4; i++) {
+		assert_run(run_text(text, i < 2 ? "none" : "exchange", i % 2 == 0 ? "2" : "4"), "completed",
+			"mae = 4 +- .01, corruption_rate = .3333 +- .001");
+	}
+}
+
+TEST(a_liar_that_hears_the_truth_does_not_diverge)
+{
+	assert_run(run_text("validators: 5\nprotocol: none\nstop: {items: 9}\naggregator: median\n"
+						"workload: {kind: readings, data: walk, quorum: n}\n"
+						"attacks: [{kind: targeted, nodes: [0, 1], offset: 30, heard_by: [2, 3, 4]}]\n"),
+		"completed", "divergence = 0");
+}
+
+TEST(a_note_names_the_honest_replica_of_a_trained_model)
+{
+	static const char text[] =
+		"validators: 4\nprotocol: %s\naggregator: mean\n"
+		"workload: {kind: fltrain, data: synthetic, rows: 200, features: 3, classes: 2, rounds: 10, quorum: n}\n"
+		"attacks: [{kind: sign-flip, nodes: [0], factor: 10, heard_by: [%s]}]\n";
+	assert_run(
+		noting("only validator 1 (such as `accuracy`", run_text(text, "none", "1")), "completed", "accuracy < .5");
+	assert_run(noting("only validator 1 ", run_text(text, "none", "2")), "completed", "accuracy > .5");
+	assert_run(noting(NULL, run_text(text, "pbft", "2")), "completed", "weights_apart = 0");
+	assert_run(noting(NULL, run_text(text, "exchange", "2")), "completed", "");
+}
+
+TEST(a_note_names_a_replica_that_is_cut_off_from_the_log)
+{
+	static const char text[] = "validators: 4\nprotocol: pbft\nworkload: {kind: vector, dims: 1}\nscorer: reputation\n"
+							   "stop: {items: 8, time: 5 s}\nfaults: [{kind: isolate, nodes: [%d]}]\n";
+	outcome_close(noting("only validator 0 (`trust_entropy`", run_text(text, 0)));
+	outcome_close(noting(NULL, run_text(text, 3)));
+}
+
+TEST(a_crash_that_never_happens_hides_nothing)
+{
+	static const char text[] =
+		"validators: 4\nprotocol: %s\nworkload: {kind: dimweight, tolerance: 0.02}\n"
+		"network: {latency: {kind: uniform, min: 1 ms, max: 9 ms}}\nstop: {items: 20}\nfaults: [{kind: %s, from: 2 h}]\n";
+	static const char *const names[] = {"dispute_rate", "mae", "divergence"};
+	for (int i = 0; i < 2; i++) {
+		struct outcome *plain = run_text(text, i == 0 ? "none" : "central", "crash, nodes: [1], every: 1 h");
+		struct outcome *planned = run_text(text, i == 0 ? "none" : "central", "crash, nodes: [1, 2, 3]");
+		for (int k = 0; k < 3 - i; k++) {
+			assert_true(kpi(plain, names[k]) > 0);
+			assert_near(kpi(planned, names[k]), kpi(plain, names[k]), 0);
+		}
+		outcome_close(plain);
+		outcome_close(planned);
+	}
+}
+
+TEST(two_faced_liars_can_come_too_late)
+{
+	struct outcome *outcome = run_text("validators: 4\nprotocol: central\nworkload: vector\nstop: {items: 5}\n"
+									   "attacks: [{kind: targeted, nodes: [3], offset: 9, heard_by: half}]\n"
+									   "faults: [{kind: slow-link, from_nodes: [3], delay: 50 ms}]\n");
+	assert_string_equal(outcome->summary.idle_causes, "attacks.0:late");
+	outcome_close(outcome);
+}
+
+/* The server wakes for a moment, in which it answers the request that has waited. */
+TEST(answers_to_old_requests_are_no_recovery)
+{
+	static const char text[] = "validators: 3\nprotocol: central\nworkload: requests\nstop: {time: 4 s}\n"
+							   "faults: [{kind: pause, nodes: [0], from: 1 s, until: 2 s}%s]\n";
+	assert_run(run_text(text, ""), "", "recovered_s = 1 +- .03");
+	assert_run(run_text(text, ", {kind: crash, nodes: [0], from: 2015 ms}"), "", "recovered_s = nan");
+}
+
+/* A validator can propose 200 requests a second, and gets 100 from each client. */
+TEST(the_neighbour_of_a_crashed_validator_is_overloaded_unless_clients_spread)
+{
+	static const char text[] =
+		"validators: 7\nprotocol: {kind: mysticeti, batch: 2}\nstop: {time: 3 s}\nwarmup: 2 s\n"
+		"workload: {kind: requests, clients: 7, client_timeout: 500 ms, arrivals: {kind: regular, rate: 700 /s}, failover: %s}\n"
+		"faults: [{kind: crash, nodes: [6]}]\n";
+	struct outcome *next = noting("and validator 0 got more", run_text(text, "next"));
+	assert_run(noting("only validator 0 had full blocks", next), "", "latency_max_s > .1");
+	assert_run(noting(NULL, run_text(text, "spread")), "", "latency_max_s < .1");
+}
