@@ -3,6 +3,7 @@
 #include "isolated.h"
 
 #include "base/param_kind.h"
+#include "lab/run.h"
 #include "protocols/protocol.h"
 #include "workloads/workload.h"
 
@@ -46,6 +47,8 @@ static const char *const extras[] = {
 	"attacks.0.kind=censor; attacks.0.of=[1]; attacks.0.count=2",
 	"workload.per_kg=0.001 ether",
 	"faulty=1",
+	"network.topology.kind=ring",
+	"protocol.write_delay=1 ms",
 };
 
 struct frame {
@@ -148,6 +151,20 @@ static bool is_nested(const struct part *part)
 	return part->slots->owner != NULL;
 }
 
+/* Adds the settings without which a part has nothing to act on. */
+static void put_companions(struct draft *draft, const struct part *part)
+{
+	static const char *const companions[][2] = {
+		{"attack collude", "attacks.9.kind=equivocate; attacks.9.nodes=[0]"},
+		{"attack skip-check", "workload.verify=challenge; workload.lazy=0.5"},
+	};
+	for (size_t i = 0; part != NULL && i < COUNT(companions); i++) {
+		if (strcmp(part->name, companions[i][0]) == 0) {
+			draft_put_all(draft, "%s", companions[i][1]);
+		}
+	}
+}
+
 static bool put_subjects(struct framed *framed, const struct subjects *subjects)
 {
 	const struct part *first = subjects->parts[0], *second = subjects->parts[1];
@@ -163,6 +180,8 @@ static bool put_subjects(struct framed *framed, const struct subjects *subjects)
 		fits = part_put(&framed->draft, first, subjects->variety, path);
 	}
 	fits = fits && (second == NULL || part_put(&framed->draft, second, subjects->variety, path));
+	put_companions(&framed->draft, first);
+	put_companions(&framed->draft, second);
 	if (fits && subjects->param != NULL) {
 		put_condition(&framed->draft, subjects, path);
 		remove_rival(&framed->draft, subjects->param, path);
@@ -172,18 +191,67 @@ static bool put_subjects(struct framed *framed, const struct subjects *subjects)
 	return fits;
 }
 
-static bool has_idle_subject(const struct draft *draft, const char *said)
+/* Does the text name a subject's key, between a space and `ending`? Then `why` gets the key and the reason. */
+static bool names_subject(struct framed *framed, const char *text, const char *ending, const char *reason)
 {
-	for (size_t i = 0; i < draft->n; i++) {
-		const char *path = draft->entries[i].path, *kind = strstr(path, ".kind");
-		char note[DRAFT_PATH + 40];
-		snprintf(note, sizeof(note), " %.*s has no effect", (int)(kind != NULL ? (size_t)(kind - path) : strlen(path)),
-			path);
-		if (draft->entries[i].is_subject && strstr(said, note) != NULL) {
+	for (size_t i = 0; i < framed->draft.n; i++) {
+		const char *path = framed->draft.entries[i].path, *kind = strstr(path, ".kind");
+		const int n = (int)(kind != NULL ? (size_t)(kind - path) : strlen(path));
+		char phrase[DRAFT_PATH + 40];
+		snprintf(phrase, sizeof(phrase), " %.*s%s", n, path, ending);
+		if (framed->draft.entries[i].is_subject && strstr(text, phrase) != NULL) {
+			snprintf(framed->why, sizeof(framed->why), "%.*s %s", n, path, reason);
 			return true;
 		}
 	}
 	return false;
+}
+
+/* Runs an accepted scenario, and corrects its fit. An extreme value of a key may rightly keep its part from acting. */
+static void run_framed(struct framed *framed, const struct scenario_file *file, bool must_act)
+{
+	FILE *nowhere = fopen("/dev/null", "w");
+	assert(nowhere != NULL);
+	scenario_print(file, 0, nowhere);
+	fclose(nowhere);
+	struct run_schemas schemas;
+	run_schemas_init(&schemas, file);
+	struct run_blocks blocks = {0};
+	struct run_summary summary = {0};
+	char error[256] = "", idle[sizeof(summary.idle_parts) + 16];
+	const bool is_made = run_one(&(struct run_request){.file = file, .schemas = &schemas}, &blocks, &summary, error);
+	if (!is_made || summary.verdict == VERDICT_FAILED) {
+		memcpy(framed->why, is_made ? summary.verdict_reason : error, sizeof(framed->why));
+		framed->fit = FIT_FAILS;
+	} else if (must_act && framed->fit == FIT_ACTS) {
+		snprintf(
+			idle, sizeof(idle), " %s %s", summary.idle_parts, kpi_of(&summary, "decided") > 0 ? "" : "aggregator ");
+		framed->fit = names_subject(framed, idle, " ", "never took effect") ? FIT_DORMANT : FIT_ACTS;
+	}
+	run_blocks_finish(&blocks);
+	run_schemas_finish(&schemas);
+}
+
+/* Checks the scenario of a frame, and runs it if it may be better than the best one. */
+static void judge_frame(struct search *search, struct framed *framed)
+{
+	char *said = NULL;
+	struct scenario_file *file = check_text(search->text, &said);
+	framed->fit = FIT_REFUSED;
+	framed->was_run = false;
+	if (file != NULL && scenario_n_points(file) != 1) {
+		framed->fit = FIT_FAILS;
+		snprintf(framed->why, sizeof(framed->why), "the point is lost");
+	} else if (file != NULL) {
+		framed->fit = names_subject(framed, said, " has no effect", "cannot act, says `check`") ? FIT_IDLE : FIT_ACTS;
+		framed->was_run = framed->fit > search->best->fit && scenario_command(scenario_point(file, 0), 0) == NULL;
+	}
+	if (framed->was_run) {
+		isolated_allow(search->subjects->seconds > 0 ? search->subjects->seconds : ISOLATED_SECONDS);
+		run_framed(framed, file, search->subjects->param == NULL);
+	}
+	scenario_close(file);
+	free(said);
 }
 
 static bool is_new(struct search *search, const char *text)
@@ -202,7 +270,7 @@ static bool is_new(struct search *search, const char *text)
 static void try_frame(struct search *search, struct frame frame)
 {
 	static struct framed framed;
-	if (search->best->fit == FIT_ACTS) {
+	if (search->best->fit >= FIT_ACTS) {
 		return;
 	}
 	if (search->subjects->application > 0) {
@@ -218,22 +286,18 @@ static void try_frame(struct search *search, struct frame frame)
 	if (!put_subjects(&framed, search->subjects)) {
 		return;
 	}
+	if ((search->subjects->variety >> 16 & 1) != 0 && draft_find(&framed.draft, "", "record") == NULL) {
+		draft_record_all(&framed.draft); /* in every other case */
+	}
 	draft_text(&framed.draft, search->text);
 	if (!is_new(search, search->text)) {
 		return;
 	}
-	char *said = NULL;
-	struct scenario_file *file = check_text(search->text, &said);
-	framed.fit = FIT_REFUSED;
-	if (file != NULL) {
-		framed.fit = has_idle_subject(&framed.draft, said) ? FIT_IDLE : FIT_ACTS;
-	}
+	judge_frame(search, &framed);
 	if (framed.fit > search->best->fit) {
 		*search->best = framed;
 		search->frame = frame;
 	}
-	scenario_close(file);
-	free(said);
 }
 
 size_t frames_n_applications(void)
@@ -287,7 +351,7 @@ static struct frame home_of(const struct part *part, char text[DRAFT_TEXT])
 		try_frame(&search, (struct frame){0});
 		try_extras(&search, (struct frame){0});
 		vary(&search, (struct frame){0});
-		for (unsigned i = 0; i < COUNT(extras) && best.fit == FIT_REFUSED; i++) {
+		for (unsigned i = 0; i < COUNT(extras) && (best.fit == FIT_REFUSED || best.fit == FIT_DORMANT); i++) {
 			vary(&search, (struct frame){.extras = 1U << i});
 		}
 		homes[part_i].is_known = true;
@@ -309,6 +373,12 @@ void frames_search(const struct subjects *subjects, struct framed *best, char te
 		return; /* which most keys refuse in any frame */
 	}
 	try_frame(&search, (struct frame){b.application, b.protocol, both.extras});
+	if (best->fit == FIT_DORMANT) {
+		try_extras(&search, search.frame);
+	}
 	vary(&search, both);
-	try_extras(&search, best->fit == FIT_IDLE ? search.frame : both);
+	try_extras(&search, best->fit >= FIT_IDLE ? search.frame : both);
+	if (both.extras != 0) { /* one part may refuse the extra that the other prefers, as an exchange refuses gossip */
+		try_extras(&search, (struct frame){both.application, both.protocol});
+	}
 }

@@ -48,6 +48,17 @@ static const struct {
 	{"datasets", "file", "sources.csv"},
 };
 
+/* The same for single parts, whose parameters mean something else in other parts of their kind. */
+static const struct {
+	const char *part, *param, *value;
+} own_examples[] = {
+	{"fault against-coin", "nodes", "[1, 2]"},
+	{"fault disk", "stall", "on"},
+	{"fault slow-disk", "delay", "20 ms"},
+	{"fault churn", "every", "3 ms"},
+	{"protocol exchange", "deadline", "200 ms"},
+};
+
 static const char *listed_example(const char *kind, const struct param *param)
 {
 	if (strcmp(kind, "topologies") == 0 && param->columns != NULL && strstr(param->columns, "source") == NULL) {
@@ -234,6 +245,11 @@ static void put_examples(struct draft *draft, const struct part *part, const cha
 			value = part->script;
 		} else if ((param->flags & PARAM_REQUIRED) != 0) {
 			value = param_example(part->kind, param);
+		}
+		for (size_t i = 0; i < sizeof(own_examples) / sizeof(own_examples[0]); i++) {
+			if (strcmp(own_examples[i].part, part->name) == 0 && strcmp(own_examples[i].param, param->name) == 0) {
+				value = own_examples[i].value;
+			}
 		}
 		if (value != NULL && draft_find(draft, path, param->name) == NULL) {
 			char key[DRAFT_PATH];

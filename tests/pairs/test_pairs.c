@@ -1,6 +1,7 @@
 /* Tries each plugin in each slot, each key with its extreme values, and each pair of plugins of different kinds.
  *
- * A case must either be refused with a sentence, or run without a signal, a hang or a lost point.
+ * A case must either be refused with a sentence, or run without a signal, a hang or a lost point. A pair has
+ * acted only if both parts took effect in one run. The other accepted pairs are listed.
  *
  *     test_pairs                  a sample, as a test
  *     test_pairs SEED [TEXT...]   all cases, or those whose names contain a text; the seed chooses among frames */
@@ -8,8 +9,6 @@
 #include "frames.h"
 #include "isolated.h"
 #include "test.h"
-
-#include "lab/run.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -23,7 +22,8 @@ enum group { SLOTS, KEYS, PAIRS, GROUPS };
 
 enum result {
 	ACTED,
-	IDLE,
+	DORMANT, /* in all runs, a subject took no effect */
+	IDLE,    /* `check` says that a subject cannot act */
 	REFUSED,
 	APART,
 	CHECKED, /* but not run, since it needs a user's program */
@@ -81,6 +81,7 @@ static void add(struct trials *trials, struct trial trial, const char *name)
 	}
 	trial.name = arena_strdup(&trials->arena, name);
 	trial.subjects.variety = hash >> 32;
+	trial.subjects.seconds = trial.is_large_count ? LARGE_COUNT_SECONDS : 0;
 	if (trial.subjects.value != NULL) {
 		trial.subjects.value = arena_strdup(&trials->arena, trial.subjects.value);
 	}
@@ -184,31 +185,10 @@ static bool keeps_points(const struct trial *trial, const struct framed *framed,
 	return keeps;
 }
 
-/* Returns false with a sentence if the point has no result. */
-static bool run_point(const struct scenario_file *file, char error[256])
-{
-	FILE *nowhere = fopen("/dev/null", "w");
-	assert(nowhere != NULL);
-	scenario_print(file, 0, nowhere);
-	fclose(nowhere);
-	struct run_schemas schemas;
-	run_schemas_init(&schemas, file);
-	struct run_blocks blocks = {0};
-	struct run_summary summary = {0};
-	bool has_result = run_one(&(struct run_request){.file = file, .schemas = &schemas}, &blocks, &summary, error);
-	if (has_result && summary.verdict == VERDICT_FAILED) {
-		memcpy(error, summary.verdict_reason, sizeof(summary.verdict_reason));
-		has_result = false;
-	}
-	run_blocks_finish(&blocks);
-	run_schemas_finish(&schemas);
-	return has_result;
-}
-
 static enum result judge(const struct trials *trials, const struct trial *trial)
 {
 	static struct framed framed;
-	char *text = trials->progress->text, *said = NULL, error[256] = "";
+	char *text = trials->progress->text, *said = NULL;
 	frames_search(&trial->subjects, &framed, text);
 	if (framed.fit == FIT_APART) {
 		return APART;
@@ -216,25 +196,26 @@ static enum result judge(const struct trials *trials, const struct trial *trial)
 	if (!keeps_points(trial, &framed, text)) {
 		return report(trials, trial, "a sweep loses a point", "");
 	}
-	if (framed.fit != FIT_REFUSED && (trial->subjects.variety >> 16 & 1) != 0 &&
-		draft_find(&framed.draft, "", "record") == NULL) {
-		draft_record_all(&framed.draft); /* in every other case */
-	}
 	draft_text(&framed.draft, text);
-	struct scenario_file *file = check_text(text, &said);
-	enum result result = framed.fit == FIT_ACTS ? ACTED : IDLE;
-	if (file == NULL) {
-		result = judge_refusal(trials, trial, said);
-	} else if (scenario_n_points(file) != 1) {
-		result = report(trials, trial, "the point is lost", "");
-	} else if (scenario_command(scenario_point(file, 0), 0) != NULL) {
-		result = CHECKED;
-	} else if (!run_point(file, error)) {
-		result = report(trials, trial, "accepted, but the run has no result: ", error);
+	if (framed.fit == FIT_REFUSED) {
+		scenario_close(check_text(text, &said));
+		const enum result result = judge_refusal(trials, trial, said);
+		free(said);
+		return result;
 	}
-	scenario_close(file);
-	free(said);
-	return result;
+	if (framed.fit == FIT_FAILS) {
+		return report(trials, trial, "accepted, but the run has no result: ", framed.why);
+	}
+	if (!framed.was_run) {
+		return CHECKED;
+	}
+	if (framed.fit == FIT_DORMANT && trial->group == SLOTS && trial->subjects.slot_i == 0) {
+		return report(trials, trial, "in all frames, ", framed.why); /* and so in all its pairs */
+	}
+	if (framed.fit != FIT_ACTS && trial->group == PAIRS) {
+		printf("never acted together: %s: %s\n", trial->name, framed.why);
+	}
+	return framed.fit == FIT_ACTS ? ACTED : framed.fit == FIT_IDLE ? IDLE : DORMANT;
 }
 
 static void run_trial(void *context, size_t i)
@@ -268,7 +249,7 @@ static void try_all(const struct choice *choice, size_t totals[RESULTS])
 {
 	static const char *const groups[] = {"slots", "keys", "pairs"};
 	static const char *const results[] = {
-		"ran", "ran idle", "refused", "never meet", "only checked", "stopped", "faults"};
+		"acted", "never acted", "cannot act", "refused", "never meet", "only checked", "stopped", "faults"};
 	static struct trials trials;
 	trials = (struct trials){*choice, .progress = isolated_share(sizeof(struct progress))};
 	add_all(&trials);
@@ -295,7 +276,8 @@ TEST(a_sample_of_cases_is_refused_or_runs)
 	size_t totals[RESULTS] = {0};
 	try_all(&(struct choice){1, SAMPLE_ONE_IN}, totals);
 	assert_int_equal(totals[FAULTY], 0);
-	assert_true(totals[ACTED] > 2 * (totals[REFUSED] + totals[IDLE])); /* the frames let most parts act */
+	assert_true(
+		totals[ACTED] > 2 * (totals[REFUSED] + totals[IDLE] + totals[DORMANT])); /* the frames let most parts act */
 }
 
 TEST(cases_that_once_failed_run_or_are_refused)
@@ -308,6 +290,15 @@ TEST(cases_that_once_failed_run_or_are_refused)
 	try_all(&(struct choice){1, 1, found, sizeof(found) / sizeof(found[0])}, totals);
 	assert_int_equal(totals[FAULTY], 0);
 	assert_int_equal(totals[ACTED] + totals[IDLE] + totals[REFUSED], sizeof(found) / sizeof(found[0]));
+}
+
+/* Churn needs a sparse graph and enough changes, and a crashed validator's peers need a deadline. */
+TEST(parts_get_what_they_need_to_act)
+{
+	static const char *const pairs[] = {"protocol exchange and fault churn", "protocol exchange and fault crash"};
+	size_t totals[RESULTS] = {0};
+	try_all(&(struct choice){1, 1, pairs, 2}, totals);
+	assert_int_equal(totals[ACTED], 2);
 }
 
 int main(int argc, char **argv)
