@@ -48,6 +48,17 @@ TEST(a_full_queue_holds_batches_back)
 		"decided = 3");
 }
 
+TEST(an_exchange_has_no_log_for_batches)
+{
+	static const char text[] = "validators: 4\nprotocol: {kind: %s, rounds: 2}\nworkload: vector\n%s";
+	for (const struct plugin *const *p = protocol_registry.plugins; *p != NULL; p++) {
+		if (exchanges_values(*p)) {
+			study_close(study_open(text, (*p)->name, ""));
+			assert_null(study_try(text, (*p)->name, "mempool: batches\n"));
+		}
+	}
+}
+
 /* Slow protocols would make the tests slow. */
 static bool is_tested(const struct protocol *protocol)
 {

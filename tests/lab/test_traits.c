@@ -35,8 +35,10 @@ TEST(each_protocol_states_the_traits_of_its_parameters)
 {
 	for (const struct plugin *const *plugin = protocol_registry.plugins; *plugin != NULL; plugin++) {
 		const struct protocol *protocol = (const void *)*plugin;
-		if (!protocol->external && !is_shipped_script(*plugin) && !exchanges_values(*plugin)) {
-			struct study *study = open_with((*plugin)->name);
+		if (!protocol->external && !is_shipped_script(*plugin)) {
+			struct study *study = exchanges_values(*plugin)
+				? study_open("validators: 4\nworkload: vector\nprotocol: {kind: %s, rounds: 2}\n", (*plugin)->name)
+				: open_with((*plugin)->name);
 			assert_true(protocol->traits != NULL || traits_of(study).batch == 0);
 			assert_names_tell_the_same(study);
 			study_close(study);

@@ -35,10 +35,12 @@ static const struct plugin *protocols[PROTOCOLS_MAX + 1];
 /* Default settings of some protocols make runs of hours. */
 static const char *settings_of(const char *protocol)
 {
-	return strcmp(protocol, "gasper") == 0   ? ", interval: 1 s, slots: 4"
-		: strcmp(protocol, "nakamoto") == 0  ? ", interval: 1 s"
-		: strcmp(protocol, "authority") == 0 ? ", interval: 200 ms"
-											 : "";
+	return strcmp(protocol, "gasper") == 0     ? ", interval: 1 s, slots: 4"
+		: strcmp(protocol, "nakamoto") == 0    ? ", interval: 1 s"
+		: strcmp(protocol, "authority") == 0   ? ", interval: 200 ms"
+		: strcmp(protocol, "exchange") == 0    ? ", rounds: 2, deadline: 100 ms"
+		: strcmp(protocol, "approximate") == 0 ? ", rounds: 2"
+											   : "";
 }
 
 static struct study *open_frame(const char *protocol, const char *workload)
@@ -50,15 +52,29 @@ static struct study *open_frame(const char *protocol, const char *workload)
 
 static uint64_t runs_of(const struct plugin *protocol, uint64_t n_runs)
 {
-	return is_shipped_script(protocol) ? (n_runs + 59) / 60 : n_runs;
+	return is_shipped_script(protocol) ? (n_runs + 59) / 60 : exchanges_values(protocol) ? n_runs / 4 : n_runs;
 }
 
-#define CLIENTS "{kind: kv, clients: 4, conflict: 1}"
+static const char *usual_workload(const struct plugin *protocol)
+{
+	return exchanges_values(protocol) ? "{kind: vector, dims: 2}" : "{kind: kv, clients: 4, conflict: 1}";
+}
+
+/* An exchange keeps no log, and so has applications of its own. */
+static const char *exchanged_workload(size_t number)
+{
+	static const char *const workloads[] = {
+		"dimweight\npredictor: {kind: linear, train: 100}",
+		"{kind: readings, data: walk}",
+		"{kind: vector, dims: 3}",
+	};
+	return workloads[number % 3];
+}
 
 TEST(schedules)
 {
 	for (const struct plugin *const *plugin = protocols; *plugin != NULL; plugin++) {
-		struct study *study = open_frame((*plugin)->name, CLIENTS);
+		struct study *study = open_frame((*plugin)->name, usual_workload(*plugin));
 		const struct explore_request request = {
 			.file = study->file, .seed = SEED, .n_runs = runs_of(*plugin, RUNS), .n_threads = 1};
 		struct explore_result result;
@@ -101,11 +117,12 @@ TEST(workloads)
 	for (const struct plugin *const *plugin = protocols; *plugin != NULL; plugin++) {
 		size_t first = (size_t)(plugin - protocols) % WORKLOADS_STEP;
 		for (size_t w = first; w < sizeof(workloads) / sizeof(workloads[0]); w += WORKLOADS_STEP) {
-			struct study *study = open_frame((*plugin)->name, workloads[w]);
+			const char *workload = exchanges_values(*plugin) ? exchanged_workload(w) : workloads[w];
+			struct study *study = open_frame((*plugin)->name, workload);
 			const struct explore_request request = {.file = study->file, .seed = SEED, .n_runs = RUNS / 100};
 			char error[256], what[160], *texts[RUNS / 100];
 			if (!explore_scenarios(&request, texts, error)) {
-				fail_msg("%s, %s: %s", (*plugin)->name, workloads[w], error);
+				fail_msg("%s, %s: %s", (*plugin)->name, workload, error);
 			}
 			for (uint64_t run = 0; run < (is_shipped_script(*plugin) ? w == first : RUNS / 100); run++) {
 				char *text = texts[run];
@@ -133,7 +150,7 @@ TEST(too_many_liars_break_protocols)
 	for (const struct plugin *const *plugin = protocols; *plugin != NULL; plugin++) {
 		const struct protocol *protocol = (const void *)*plugin;
 		bool breaks = protocol->ordered && protocol->forgery != NULL;
-		struct study *study = open_frame((*plugin)->name, CLIENTS);
+		struct study *study = open_frame((*plugin)->name, usual_workload(*plugin));
 		const struct explore_request request = {.file = study->file,
 			.seed = SEED,
 			.n_runs = breaks ? LIES_MAX : runs_of(*plugin, RUNS / 4),
@@ -157,7 +174,7 @@ int main(int argc, char **argv)
 	size_t part = argc > 2 ? strtoul(argv[1], NULL, 10) : 0, n_parts = argc > 2 ? strtoul(argv[2], NULL, 10) : 1, n = 0;
 	for (size_t i = 0; protocol_registry.plugins[i] != NULL && n < PROTOCOLS_MAX; i++) {
 		const struct protocol *protocol = (const void *)protocol_registry.plugins[i];
-		if (i % n_parts == part && !protocol->external && !exchanges_values(&protocol->plugin)) {
+		if (i % n_parts == part && !protocol->external) {
 			protocols[n++] = protocol_registry.plugins[i];
 		}
 	}
