@@ -213,7 +213,8 @@ const struct attack attack_free_rider = {
 	.plugin = {PLUGIN("free-rider", free_rider_params, struct attack_free_rider),
 		.summary = "copies another participant's prediction or the latest decision",
 		.facts =
-			"depends on the order of reports if copies = participant, replaces earlier lies if copies = participant",
+			"depends on the order of reports if copies = participant, replaces earlier lies if copies = participant, "
+			"remembers items if copies = decision",
 		.finish = attack_finish},
 	.knows = "the prediction of one honest participant before the attacker sends its own (rushing), or the latest "
 			 "decision. The attacker needs no predictor. The attack replaces the results of attacks listed before it",

@@ -5,6 +5,7 @@
 #include "attacks/attack.h"
 #include "base/facts.h"
 #include "scenarios/population.h"
+#include "sim/exchange.h"
 #include "workloads/rules.h"
 
 #include <math.h>
@@ -244,10 +245,26 @@ static struct tally tally_item(const struct attempt *attempt, double item)
 	return tally;
 }
 
+/* Approximate agreement has a rule of its own instead of the aggregator. */
+static bool is_approximate(const struct attempt *attempt)
+{
+	const struct exchange_settings *settings = attempt->before.scenario->protocol.settings;
+	return declares(attempt, "offers an exchange") && settings->is_dolev;
+}
+
+/* The table `predictions` shows only the reports that an item's client has counted. In an exchange, all get the same. */
+static bool has_several_logs(const struct attempt *attempt)
+{
+	return kpi(&attempt->before, "divergence") > 0 && !declares(attempt, "offers an exchange");
+}
+
 static bool is_below_bound(const struct attempt *attempt, const struct tally *tally, double n_rejected)
 {
 	const struct plugin_value *rule = &attempt->before.scenario->aggregator;
 	const int64_t n_cut = ((const struct aggregator_common *)rule->settings)->n_faulty - (int64_t)n_rejected;
+	if (is_approximate(attempt)) {
+		return (int64_t)tally->n_liars <= attempt->before.scenario->n_faulty;
+	}
 	if (plugin_declares(rule, "weighs by stake")) {
 		return tally->weight_of_liars < 0.499999 * tally->weight;
 	}
@@ -262,9 +279,7 @@ static enum ruling stays_in_range(struct attempt *attempt, bool only_below_bound
 {
 	const struct outcome *run = &attempt->before;
 	enum ruling ruling = LAW_IRRELEVANT;
-	if (declares(attempt, "runs with too few validators")) {
-		return ruling; /* approximate agreement does not apply the aggregator, and checks its own invariant */
-	}
+	only_below_bound |= is_approximate(attempt); /* it knows no stakes */
 	for (size_t row = 0; row < outcome_n_rows(run, "decisions"); row++) {
 		const double value = outcome_cell(run, "decisions", row, "value");
 		const struct tally tally = tally_item(attempt, outcome_cell(run, "decisions", row, "item"));
@@ -283,18 +298,22 @@ static enum ruling stays_in_range(struct attempt *attempt, bool only_below_bound
 }
 
 /* A rule that declares it stays within the range of the honest reports that count. The liars among these reports must be
- * below its bound: half of the weight, half of the reports, or `faulty` less the reports that a scorer rejects. The protocol has no faults, and one log. */
+ * below its bound: half of the weight, half of the reports, or `faulty` less the reports that a scorer rejects. The
+ * protocol has no faults, and one log or an exchange. The bound of approximate agreement is its f. */
 static enum ruling honest_range(struct attempt *attempt)
 {
 	static const char fact[] = "stays within the honest range";
 	struct example *example = &attempt->example;
 	example_draw(example, &attempt->dice, FORM_NUMBERS | FORM_LEARNED_NUMBERS, WITH_GAPS | WITH_NETWORKS | WITH_AUDITS);
+	if (dice_chance(&attempt->dice, 0.25)) {
+		put_exchange(attempt);
+	}
 	put_aggregator(attempt, fact);
 	draft_put(
 		&example->draft, "aggregator.faulty", "%zu", 1 + dice_below(&attempt->dice, (example->n_sources - 1) / 2));
 	put_attack_on_reports(attempt);
 	if (!checks_before(attempt) || !declares(attempt, fact) || !outcome_run(&attempt->before) ||
-		kpi(&attempt->before, "divergence") > 0) {
+		has_several_logs(attempt)) {
 		return LAW_IRRELEVANT;
 	}
 	return stays_in_range(attempt, true);
@@ -307,6 +326,9 @@ static enum ruling third_of_stake(struct attempt *attempt)
 	static const char fact[] = "weighs by stake";
 	struct example *example = &attempt->example;
 	example_draw(example, &attempt->dice, FORM_NUMBERS, WITH_NETWORKS);
+	if (dice_chance(&attempt->dice, 0.25)) {
+		put_exchange(attempt);
+	}
 	put_aggregator(attempt, fact);
 	example_remove(example, "scorer");
 	draft_put_all(&example->draft, "workload.quorum=auto; workload.deadline=off; workload.reports=open");
@@ -321,7 +343,7 @@ static enum ruling third_of_stake(struct attempt *attempt)
 	}
 	example->has_stakes = true;
 	if (honest == 0 || !checks_before(attempt) || !declares(attempt, "stays within the honest range") ||
-		!outcome_run(&attempt->before) || kpi(&attempt->before, "divergence") > 0) {
+		!outcome_run(&attempt->before) || has_several_logs(attempt)) {
 		return LAW_IRRELEVANT;
 	}
 	return stays_in_range(attempt, false);
@@ -445,5 +467,10 @@ const struct law laws[] = {
 	{"money", law_of_money},
 	{"no-false-note", law_of_no_false_note},
 	{"causes", law_of_causes},
+	{"numbers", law_of_numbers},
+	{"servers", law_of_servers},
+	{"isolation", law_of_isolation},
+	{"successors", law_of_successors},
+	{"shares", law_of_shares},
 	{NULL, NULL},
 };

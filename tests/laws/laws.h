@@ -10,6 +10,7 @@ struct attempt {
 	struct example example;
 	struct outcome before, after;
 	char why[DIFFERENCE_BYTES];
+	const char *discarded; /* a string literal: why the law is irrelevant for the example */
 };
 
 enum ruling {
@@ -33,5 +34,14 @@ enum ruling law_of_item_order(struct attempt *attempt);
 enum ruling law_of_money(struct attempt *attempt);
 enum ruling law_of_no_false_note(struct attempt *attempt);
 enum ruling law_of_causes(struct attempt *attempt);
+
+/* viewpoint_laws.c */
+enum ruling law_of_numbers(struct attempt *attempt);
+enum ruling law_of_servers(struct attempt *attempt);
+enum ruling law_of_isolation(struct attempt *attempt);
+
+/* client_laws.c */
+enum ruling law_of_successors(struct attempt *attempt);
+enum ruling law_of_shares(struct attempt *attempt);
 
 #endif

@@ -27,8 +27,11 @@ bool outcome_check(struct outcome *outcome, const struct example *example)
 bool outcome_run(struct outcome *outcome)
 {
 	char error[256];
-	const struct run_request request = {
-		.file = outcome->file, .schemas = &outcome->schemas, .point = scenario_n_points(outcome->file) - 1};
+	const struct run_request request = {.file = outcome->file,
+		.schemas = &outcome->schemas,
+		.point = scenario_n_points(outcome->file) - 1,
+		.trace = outcome->trace,
+		.skips_totality = outcome->trace != NULL};
 	return run_one(&request, &outcome->blocks, &outcome->summary, error) && outcome->summary.verdict != VERDICT_LIMIT &&
 		outcome->summary.verdict != VERDICT_FAILED;
 }

@@ -10,7 +10,7 @@
 
 /* The files of one side of a law. They are shared with the parent process, which prints them if the run crashes. */
 struct side {
-	char table_path[200], script_path[200];
+	char table_path[200], script_path[200], links_path[200];
 	char text[4 * DRAFT_TEXT];
 };
 
@@ -21,6 +21,7 @@ struct outcome {
 	struct run_schemas schemas;
 	struct run_blocks blocks;
 	struct run_summary summary;
+	const struct trace_sink *trace; /* gets the events of the run; NULL: none */
 };
 
 /* Checks the text of the outcome's side. False: it is refused. */

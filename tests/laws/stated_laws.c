@@ -4,6 +4,7 @@
 #include "attacks/attack.h"
 #include "base/facts.h"
 #include "base/param_kind.h"
+#include "protocols/protocol.h"
 #include "scenarios/population.h"
 #include "workloads/honest_range.h"
 #include "workloads/rule_context.h"
@@ -75,6 +76,30 @@ static size_t put_defaults(struct attempt *attempt, const char *path, const stru
 	return n;
 }
 
+/* Excuses a refusal if each of its errors says that a default contradicts another key. */
+static enum ruling unless_contradictory(struct attempt *attempt, enum ruling ruling)
+{
+	static const char *const named[] = {"use only one of", "plan.members: cannot be used with `population`"};
+	if (attempt->after.file != NULL) {
+		return ruling;
+	}
+	char *said = NULL, *rest = NULL;
+	scenario_close(check_text(attempt->after.side->text, &said));
+	ruling = discard(attempt, "a default contradicts another key");
+	for (const char *line = strtok_r(said, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+		bool is_named = strstr(line, "error: ") == NULL;
+		for (size_t i = 0; i < sizeof(named) / sizeof(named[0]); i++) {
+			is_named |= strstr(line, named[i]) != NULL;
+		}
+		if (!is_named) {
+			snprintf(attempt->why, DIFFERENCE_BYTES, "%.250s", line);
+			ruling = LAW_BROKEN;
+		}
+	}
+	free(said);
+	return ruling;
+}
+
 /* No result changes if defaults are written out. The default of a session's members is written as the list of all.
  * `check` may refuse a default that contradicts another key, such as `lasts` beside `until`. */
 enum ruling law_of_defaults(struct attempt *attempt)
@@ -100,7 +125,7 @@ enum ruling law_of_defaults(struct attempt *attempt)
 			n += put_defaults(attempt, path, &list->values[0]);
 		}
 	}
-	return n == 0 ? LAW_IRRELEVANT : all_is_same(attempt, true, EXACTLY);
+	return n == 0 ? LAW_IRRELEVANT : unless_contradictory(attempt, all_is_same(attempt, false, EXACTLY));
 }
 
 /* Compares the decision of each row of the table with that of row `order[row]` in the first run. */
@@ -251,20 +276,21 @@ enum ruling law_of_scripts(struct attempt *attempt)
 	}
 	const struct plugin_value *rule = &attempt->before.scenario->aggregator;
 	const bool needs_several = aggregator_n_min(rule, 1) > 1;
-	put_calling_script(attempt);
-	const enum ruling ruling = all_is_same(attempt, false, (struct likeness){.rounding = 1e-6});
-	if (ruling == LAW_BROKEN && outcome_n_rows(&attempt->before, "runs") > 0 &&
-		(kpi(&attempt->before, "ties") > 0 || (needs_several && may_lack_reports(&attempt->before)))) {
+	if (!runs_before(attempt)) {
 		return LAW_IRRELEVANT;
 	}
-	return ruling;
+	if (kpi(&attempt->before, "ties") > 0 || (needs_several && may_lack_reports(&attempt->before))) {
+		return discard(attempt, "the built-in rule meets a tie, or may lack reports");
+	}
+	put_calling_script(attempt);
+	return all_is_same(attempt, false, (struct likeness){.rounding = 1e-6});
 }
 
 static bool remembers(const struct attempt *attempt)
 {
 	const struct scenario *scenario = attempt->before.scenario;
 	const struct attack *attack = scenario->attacks.n > 0 ? (const void *)scenario->attacks.values[0].plugin : NULL;
-	return declares(attempt, "remembers items") || scorer_state_size(&scenario->scorer, SOURCES_MAX) > 0 ||
+	return declares(attempt, "remembers items") || scorer_remembers(attempt) ||
 		(attack != NULL && attack_needs_more(scenario));
 }
 
@@ -298,8 +324,29 @@ static bool is_sum(struct attempt *attempt, const char *what, double value, doub
 	return fabs(value - earned) <= 1e-9 + 1e-6 * fabs(earned);
 }
 
-/* Adds up each validator's money from the records of single payments. False: the run has none. */
-static bool add_payments(struct attempt *attempt, double earned[SOURCES_MAX])
+#define HOLDERS_MAX 20
+
+/* The clients of a population are paid instead of the validators. */
+static size_t n_clients_of(const struct attempt *attempt)
+{
+	const size_t n = workload_population(&attempt->before.scenario->workload);
+	assert(n <= HOLDERS_MAX);
+	return n;
+}
+
+/* A client that was never drawn has no row, and earns nothing. */
+static double client_attacks(const struct outcome *run, size_t client)
+{
+	for (size_t row = 0; row < outcome_n_rows(run, "cohorts"); row++) {
+		if (outcome_cell(run, "cohorts", row, "client") == (double)client) {
+			return outcome_cell(run, "cohorts", row, "attacker");
+		}
+	}
+	return 0;
+}
+
+/* Adds up each holder's money from the records of single payments. False: the run has none. */
+static bool add_payments(struct attempt *attempt, double earned[HOLDERS_MAX])
 {
 	const struct outcome *run = &attempt->before;
 	const bool has_treasury = run->scenario->rewards.plugin != NULL;
@@ -318,7 +365,7 @@ static bool add_payments(struct attempt *attempt, double earned[SOURCES_MAX])
 				1e9;
 		}
 	}
-	for (size_t i = 0; i < attempt->example.n_sources; i++) {
+	for (size_t i = 0; i < HOLDERS_MAX; i++) {
 		earned[i] = fmax(earned[i], 0);
 		sum += earned[i];
 	}
@@ -343,18 +390,21 @@ static bool has_unclaimed_money(const struct outcome *run)
 	return has;
 }
 
-static bool shares_agree(struct attempt *attempt, const double earned[SOURCES_MAX])
+static bool shares_agree(struct attempt *attempt, const double earned[HOLDERS_MAX])
 {
 	const struct outcome *run = &attempt->before;
-	const size_t n = attempt->example.n_sources;
+	const bool pays_clients = n_clients_of(attempt) > 0;
+	const size_t n = pays_clients ? n_clients_of(attempt) : attempt->example.n_sources;
 	double sum = 0, of_attackers = 0, n_attackers = 0, differences = 0;
 	for (size_t i = 0; i < n; i++) {
-		if (!is_sum(attempt, "a validator's `reward`", outcome_cell(run, "validators", i, "reward"), earned[i])) {
+		if (!pays_clients &&
+			!is_sum(attempt, "a validator's `reward`", outcome_cell(run, "validators", i, "reward"), earned[i])) {
 			return false;
 		}
 		sum += earned[i];
-		n_attackers += outcome_cell(run, "validators", i, "byzantine");
-		of_attackers += outcome_cell(run, "validators", i, "byzantine") * earned[i];
+		const double attacks = pays_clients ? client_attacks(run, i) : outcome_cell(run, "validators", i, "byzantine");
+		n_attackers += attacks;
+		of_attackers += attacks * earned[i];
 		for (size_t j = 0; j < n; j++) {
 			differences += fabs(earned[i] - earned[j]);
 		}
@@ -369,20 +419,25 @@ static bool shares_agree(struct attempt *attempt, const double earned[SOURCES_MA
 
 /* In each application that pays, the validators' rewards, their sum, their Gini coefficient and the attackers' share agree
  * with the recorded payments. The protocol keeps one log, and validators that claim their rewards do so after the last payment.
- * There is no population, whose clients would be paid instead of the validators. */
+ * The same holds for the clients of a population. */
 enum ruling law_of_money(struct attempt *attempt)
 {
 	struct example *example = &attempt->example;
-	const bool has_treasury = dice_chance(&attempt->dice, 0.15);
+	bool has_treasury = dice_chance(&attempt->dice, 0.15);
 	char path[DRAFT_PATH];
 	example_draw(
 		example, &attempt->dice, has_treasury ? FORM_ANY : FORM_BUILT_IN, WITH_GAPS | WITH_ATTACKS | WITH_AUDITS);
-	draft_put(&example->draft, "record", "[validators, events, rewards, workers]");
+	draft_put(&example->draft, "record", "[validators, events, rewards, workers, cohorts]");
 	draft_put(&example->draft, "protocol.kind", dice_chance(&attempt->dice, 0.5) ? "central" : "pbft");
+	if (dice_chance(&attempt->dice, 0.4)) {
+		example_put(example, &attempt->dice, example_draw_part(example, &attempt->dice, "protocols", NULL), path);
+	}
+	has_treasury |= draft_find(&example->draft, "workload", "population") != NULL;
 	if (has_treasury) {
 		example_put(example, &attempt->dice, example_draw_part(example, &attempt->dice, "rewards", NULL), path);
 	}
-	if (!checks_before(attempt) || workload_population(&attempt->before.scenario->workload) > 0) {
+	if (!checks_before(attempt) ||
+		!((const struct protocol *)(const void *)attempt->before.scenario->protocol.plugin)->ordered) {
 		return LAW_IRRELEVANT;
 	}
 	const bool claims = !has_treasury && param_find(attempt->before.scenario->workload.plugin->params, "claim") != NULL;
@@ -391,7 +446,7 @@ enum ruling law_of_money(struct attempt *attempt)
 		draft_put_all(&example->draft, "workload.claim=100 ms; stop.time=2 s");
 		example_remove(example, "stop.items");
 	}
-	double earned[SOURCES_MAX] = {0};
+	double earned[HOLDERS_MAX] = {0};
 	if ((claims && !checks_before(attempt)) || !outcome_run(&attempt->before) || !add_payments(attempt, earned) ||
 		kpi(&attempt->before, "divergence") > 0 || attempt->before.summary.verdict == VERDICT_UNSAFE ||
 		(claims && has_unclaimed_money(&attempt->before))) {
@@ -441,6 +496,9 @@ enum ruling law_of_no_false_note(struct attempt *attempt)
 {
 	draw_guarded(attempt, FORM_NUMBERS | FORM_VECTORS | FORM_LEARNED_NUMBERS | FORM_BUILT_IN,
 		WITH_NETWORKS | WITH_REWARDS | WITH_AUDITS);
+	if (dice_chance(&attempt->dice, 0.25)) {
+		put_exchange(attempt);
+	}
 	put_attack_on_reports(attempt);
 	maybe_put_two_faces(attempt);
 	if (!checks_before(attempt) || !outcome_run(&attempt->before) || isnan(kpi(&attempt->before, "outside_honest"))) {
@@ -509,6 +567,9 @@ enum ruling law_of_causes(struct attempt *attempt)
 	struct example *example = &attempt->example;
 	draw_guarded(attempt, FORM_NUMBERS | FORM_VECTORS | (cause == RANGE_GAPS ? 0 : FORM_BUILT_IN),
 		cause == RANGE_GAPS ? WITH_GAPS : 0);
+	if (cause == RANGE_GAPS && dice_chance(&attempt->dice, 0.3) && !put_exchange(attempt)) {
+		return discard(attempt, "approximate agreement has another bound than the aggregator");
+	}
 	if (!checks_before(attempt)) {
 		return LAW_IRRELEVANT;
 	}

@@ -1,6 +1,7 @@
 #include "steps.h"
 
 #include "attacks/attack.h"
+#include "workloads/rule_context.h"
 
 #include <math.h>
 
@@ -9,9 +10,28 @@ enum ruling holds_if(bool holds)
 	return holds ? LAW_HOLDS : LAW_BROKEN;
 }
 
+enum ruling discard(struct attempt *attempt, const char *reason)
+{
+	attempt->discarded = reason;
+	return LAW_IRRELEVANT;
+}
+
 bool checks_before(struct attempt *attempt)
 {
-	return outcome_check(&attempt->before, &attempt->example);
+	if (!outcome_check(&attempt->before, &attempt->example)) {
+		discard(attempt, "`check` refuses the example");
+		return false;
+	}
+	return true;
+}
+
+bool runs_before(struct attempt *attempt)
+{
+	if (outcome_n_rows(&attempt->before, "runs") == 0 && !outcome_run(&attempt->before)) {
+		discard(attempt, "the run reaches a limit, or has no result");
+		return false;
+	}
+	return true;
 }
 
 bool declares(const struct attempt *attempt, const char *phrase)
@@ -23,9 +43,9 @@ enum ruling run_both(struct attempt *attempt, bool adds_part)
 {
 	if (!outcome_check(&attempt->after, &attempt->example)) {
 		snprintf(attempt->why, DIFFERENCE_BYTES, "`check` refuses only the second scenario");
-		return adds_part ? LAW_IRRELEVANT : LAW_BROKEN;
+		return adds_part ? discard(attempt, "`check` refuses the changed example") : LAW_BROKEN;
 	}
-	if (!outcome_run(&attempt->before)) {
+	if (!runs_before(attempt)) {
 		return LAW_IRRELEVANT;
 	}
 	if (!outcome_run(&attempt->after)) {
@@ -55,7 +75,7 @@ enum ruling unless_by_rounding(struct attempt *attempt, enum ruling ruling)
 		attempt->example.unit = unit * (1 + i * 1e-14);
 		if (outcome_check(&nudged, &attempt->example) && outcome_run(&nudged) &&
 			!same_decisions(&attempt->after, &nudged, (struct likeness){.rounding = 1e-6 * fmin(unit, 1)}, why)) {
-			ruling = LAW_IRRELEVANT;
+			ruling = discard(attempt, "the last digits of the table change a decision");
 		}
 		outcome_close(&nudged);
 	}
@@ -66,6 +86,11 @@ bool depends_on_order(const struct attempt *attempt)
 {
 	return declares(attempt, "depends on the order of reports") ||
 		(example_has_classes(&attempt->example) && declares(attempt, "breaks ties by sender"));
+}
+
+bool scorer_remembers(const struct attempt *attempt)
+{
+	return scorer_state_size(&attempt->before.scenario->scorer, SOURCES_MAX) > 0;
 }
 
 double kpi(const struct outcome *outcome, const char *name)
@@ -112,4 +137,18 @@ void put_aggregator(struct attempt *attempt, const char *fact)
 	char path[DRAFT_PATH];
 	example_put(&attempt->example, &attempt->dice,
 		example_draw_part(&attempt->example, &attempt->dice, "aggregators", fact), path);
+}
+
+bool put_exchange(struct attempt *attempt)
+{
+	static const char *const removed[] = {
+		"protocol", "scorer", "monitor", "rewards", "audit", "workload.reports", "workload.publish"};
+	struct example *example = &attempt->example;
+	for (size_t i = 0; i < sizeof(removed) / sizeof(removed[0]); i++) {
+		example_remove(example, removed[i]);
+	}
+	const bool mixes = dice_chance(&attempt->dice, 0.7);
+	draft_put_all(&example->draft, "protocol.kind=%s; protocol.rounds=%zu; protocol.deadline=200 ms",
+		mixes ? "exchange" : "approximate", 1 + dice_below(&attempt->dice, 3));
+	return mixes;
 }

@@ -7,7 +7,11 @@
 #define EXACTLY ((struct likeness){0})
 
 enum ruling holds_if(bool holds);
+/* Returns LAW_IRRELEVANT, and keeps the reason, which must be a string literal. The next two functions keep theirs too. */
+enum ruling discard(struct attempt *attempt, const char *reason);
 bool checks_before(struct attempt *attempt);
+/* Runs the checked scenario, unless it has run already. */
+bool runs_before(struct attempt *attempt);
 bool declares(const struct attempt *attempt, const char *phrase);
 /* Runs the checked scenario and the changed example. Returns LAW_HOLDS if both have results. A change that `check` refuses
  * breaks the law, unless it adds a part. */
@@ -17,6 +21,7 @@ enum ruling all_is_same(struct attempt *attempt, bool adds_part, struct likeness
  * if the second one also changes when its numbers change in their last digits. */
 enum ruling unless_by_rounding(struct attempt *attempt, enum ruling ruling);
 bool depends_on_order(const struct attempt *attempt);
+bool scorer_remembers(const struct attempt *attempt);
 double kpi(const struct outcome *outcome, const char *name);
 bool has_ties(const struct attempt *attempt);
 /* Did each item close with all its reports, and in an instance after that of the item before it? */
@@ -27,5 +32,7 @@ void wait_for_all(struct example *example);
 void put_attack_on_reports(struct attempt *attempt);
 /* Replaces the aggregator by one that declares the fact with some of its settings. */
 void put_aggregator(struct attempt *attempt, const char *fact);
+/* Replaces the protocol by an exchange, and removes the parts that need a log. False: it is approximate agreement. */
+bool put_exchange(struct attempt *attempt);
 
 #endif

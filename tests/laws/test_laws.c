@@ -11,6 +11,7 @@
 #include <xxhash.h>
 
 #define SAMPLE_CASES 8
+#define REASONS_MAX 16
 #define ATTEMPTS_MAX 1000
 #define CASE_SECONDS 120 /* an adaptive attack on a rule in Lua can take many seconds */
 
@@ -18,6 +19,10 @@
 struct progress {
 	struct side sides[2];
 	size_t n_broken, n_attempts;
+	struct discards {
+		const char *reason; /* a literal has the same address in both processes */
+		size_t n;
+	} discards[REASONS_MAX];
 };
 
 struct series {
@@ -42,6 +47,7 @@ static void print_side(const struct side *side)
 	printf("%s", side->text);
 	print_if_used(side, side->table_path);
 	print_if_used(side, side->script_path);
+	print_if_used(side, side->links_path);
 	printf("\n");
 }
 
@@ -51,6 +57,24 @@ static void report(const struct series *series, size_t i, const char *why)
 	printf("BROKEN: %s, case %zu: %s\n", series->law->name, series->first + i, why);
 	print_side(&series->progress->sides[0]);
 	print_side(&series->progress->sides[1]);
+}
+
+static void count_discard(struct progress *progress, const char *reason)
+{
+	struct discards *entry = progress->discards;
+	while (entry->n > 0 && strcmp(entry->reason, reason) != 0) {
+		entry++;
+		assert(entry < progress->discards + REASONS_MAX);
+	}
+	*entry = (struct discards){reason, entry->n + 1};
+}
+
+static void print_discards(const struct progress *progress)
+{
+	for (size_t i = 0; i < REASONS_MAX && progress->discards[i].n > 0; i++) {
+		printf("%20.1f %% were discarded: %s\n", 100 * (double)progress->discards[i].n / (double)progress->n_attempts,
+			progress->discards[i].reason);
+	}
 }
 
 static void run_case(void *context, size_t i)
@@ -67,7 +91,11 @@ static void run_case(void *context, size_t i)
 	for (size_t k = 0; k < ATTEMPTS_MAX && ruling == LAW_IRRELEVANT; k++) {
 		progress->n_attempts++;
 		progress->sides[1].text[0] = '\0';
+		attempt.discarded = "another condition of the law is not met";
 		ruling = series->law->try(&attempt);
+		if (ruling == LAW_IRRELEVANT) {
+			count_discard(progress, attempt.discarded);
+		}
 		outcome_close(&attempt.before);
 		outcome_close(&attempt.after);
 	}
@@ -93,15 +121,19 @@ static size_t try_laws(const char *name, size_t first, size_t n_cases)
 	for (size_t i = 0; i < 2; i++) {
 		snprintf(progress->sides[i].table_path, sizeof(progress->sides[i].table_path), "%s/%zu.csv", folder, i + 1);
 		snprintf(progress->sides[i].script_path, sizeof(progress->sides[i].script_path), "%s/%zu.lua", folder, i + 1);
+		snprintf(
+			progress->sides[i].links_path, sizeof(progress->sides[i].links_path), "%s/links%zu.csv", folder, i + 1);
 	}
 	size_t n_parts = 0, n_tried = 0, n_broken = 0;
 	parts_all(&n_parts); /* once for all children */
 	for (const struct law *law = laws; law->name != NULL; law++) {
 		if (name == NULL || strcmp(name, law->name) == 0) {
 			progress->n_broken = progress->n_attempts = 0;
+			memset(progress->discards, 0, sizeof(progress->discards));
 			isolated_run(&(struct isolated){n_cases, run_case, died, &(struct series){law, first, progress}});
 			printf("%-15s is broken in %zu of %zu cases, for which %zu examples were drawn\n", law->name,
 				progress->n_broken, n_cases, progress->n_attempts);
+			print_discards(progress);
 			n_broken += progress->n_broken != 0;
 			n_tried++;
 		}
@@ -109,6 +141,8 @@ static size_t try_laws(const char *name, size_t first, size_t n_cases)
 	unlink(progress->sides[0].table_path);
 	unlink(progress->sides[1].table_path);
 	unlink(progress->sides[1].script_path);
+	unlink(progress->sides[0].links_path);
+	unlink(progress->sides[1].links_path);
 	rmdir(folder);
 	if (n_tried == 0) {
 		fprintf(stderr, "there is no law `%s`: tests/laws/laws.c lists them\n", name);

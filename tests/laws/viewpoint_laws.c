@@ -1,0 +1,322 @@
+/* Laws which say that no result depends on the validator that is asked. The comment above each law states it, as in laws.c. */
+#include "steps.h"
+
+#include "attacks/attack.h"
+#include "base/facts.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+/* --- Other numbers for the validators --- */
+
+static size_t count_honest(const struct example *example)
+{
+	size_t n = 0;
+	for (size_t i = 0; i < example->n_sources; i++) {
+		n += !example->sources[i].lies;
+	}
+	return n;
+}
+
+/* Keeps two items, and repeats each once for every validator that answers items. */
+static void repeat_items(struct example *example, size_t n_turns)
+{
+	const size_t width = example->form == FORM_VECTORS ? 2 : 1;
+	example->n_rows = 2 * n_turns * width;
+	assert(example->n_rows <= ROWS_MAX);
+	for (size_t row = example->n_rows; row-- > 0;) {
+		const size_t from = row / (n_turns * width) * width + row % width;
+		example->truths[row] = example->truths[from];
+		for (size_t i = 0; i < example->n_sources; i++) {
+			example->sources[i].reports[row] = example->sources[i].reports[from];
+		}
+	}
+}
+
+/* What is stated by the validators' numbers, apart from their sources. */
+struct layout {
+	bool has_links, has_audience;
+	bool is_linked[SOURCES_MAX][SOURCES_MAX], hears[SOURCES_MAX];
+};
+
+/* The links are a random tree and some more. */
+static void draw_layout(struct layout *layout, struct dice *dice, size_t n)
+{
+	for (size_t i = 1; i < n; i++) {
+		layout->is_linked[i][dice_below(dice, i)] = true;
+		layout->is_linked[i][dice_below(dice, i)] = true;
+		layout->hears[i] = dice_chance(dice, 0.4);
+	}
+	layout->hears[dice_below(dice, n)] = true;
+}
+
+/* Validator i gets the number `numbers[i]`. */
+static void put_layout(struct example *example, const struct layout *layout, const size_t *numbers, const char *path)
+{
+	char audience[DRAFT_VALUE] = "";
+	FILE *links = fopen(path, "w");
+	assert(links != NULL);
+	fputs("from,to\n", links);
+	for (size_t i = 0; i < example->n_sources; i++) {
+		for (size_t k = 0; k < i; k++) {
+			if (layout->is_linked[i][k]) {
+				fprintf(links, "%zu,%zu\n", numbers[i], numbers[k]);
+			}
+		}
+		if (layout->hears[i]) {
+			snprintf(audience + strlen(audience), sizeof(audience) - strlen(audience), ", %zu", numbers[i]);
+		}
+	}
+	fclose(links);
+	if (layout->has_links) {
+		draft_put_all(&example->draft, "network.topology.kind=edges; network.topology.file=%s", path);
+	}
+	if (layout->has_audience) {
+		draft_put(&example->draft, "attacks.0.heard_by", "[%s]", audience + strlen(", "));
+	}
+}
+
+static bool names_replica(const struct outcome *run)
+{
+	return strstr(run->summary.remarks[0], "describe only validator") != NULL;
+}
+
+/* These KPIs depend on the order of events, such as on the validator whose turn is the first or the last. */
+static bool follows_the_course(const char *name)
+{
+	static const char *const names[] = {"detection_s", "detection_items", "block_time_mean_s"};
+	bool follows = false;
+	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+		follows |= strcmp(name, names[i]) == 0;
+	}
+	return follows;
+}
+
+static enum ruling kpis_agree(struct attempt *attempt)
+{
+	const struct kpi_list *list = &attempt->before.schemas.kpis;
+	const bool has_notes = names_replica(&attempt->before) && names_replica(&attempt->after);
+	for (size_t i = 0; i < list->n; i++) {
+		const char *name = list->kpis[i]->name;
+		const double first = attempt->before.summary.kpis[i], second = attempt->after.summary.kpis[i];
+		if (first == second || (isnan(first) && isnan(second)) || fabs(first - second) <= 1e-6 * fmax(1, fabs(first))) {
+			continue;
+		}
+		/* These two compare the last bits of sums, whose order differs. */
+		const bool is_rounding = (strcmp(name, "divergence") == 0 || strcmp(name, "auc") == 0) &&
+			!example_has_classes(&attempt->example);
+		if (!is_rounding && !follows_the_course(name) && !(has_notes && kpi_views(name) == 1U << VIEW_REPLICA)) {
+			snprintf(attempt->why, DIFFERENCE_BYTES, "`%s` is %.12g, then %.12g", name, first, second);
+			return LAW_BROKEN;
+		}
+	}
+	return LAW_HOLDS;
+}
+
+/* Draws a part that the law may cover, since checking a hopeless example takes as long as running one. */
+static const struct part *draw_steady_part(struct attempt *attempt, const char *kind, const char *wanted)
+{
+	static const char unsteady[] =
+		"depends on chance, depends on the order of reports, remembers items, needs sealed reports";
+	for (;;) {
+		const struct part *part = example_draw_part(&attempt->example, &attempt->dice, kind, wanted);
+		const struct attack *attack = strcmp(kind, "attacks") == 0 ? (const void *)part->plugin : NULL;
+		bool is_steady = attack == NULL ||
+			(attack_on_predictions(attack) && !attack_on_nodes(attack) && !attack->chooses);
+		struct fact fact;
+		for (const char *text = part->plugin->facts; fact_next(&text, NULL, &fact);) {
+			is_steady &= *fact.condition != '\0' || strstr(unsteady, fact.phrase) == NULL;
+		}
+		if (is_steady) {
+			return part;
+		}
+	}
+}
+
+/* Returns whether the protocol has a leader. */
+static bool draw_numbered(struct attempt *attempt, struct layout *layout)
+{
+	static const char *const protocols[] = {"none", "none", "none", "none", "central", "pbft"};
+	struct example *example = &attempt->example;
+	struct dice *dice = &attempt->dice;
+	example_draw(example, dice, dice_chance(dice, 0.7) ? FORM_NUMBERS | FORM_VECTORS : FORM_SOURCES, WITH_REWARDS);
+	wait_for_all(example);
+	char path[DRAFT_PATH];
+	example_put(example, dice,
+		draw_steady_part(attempt, "aggregators", example_has_classes(example) ? "takes classes" : NULL), path);
+	if (example_has_classes(example) || dice_chance(dice, 0.7)) {
+		example_remove(example, "aggregator.before");
+	}
+	example_remove(example, "monitor"); /* it remembers items */
+	const char *protocol = protocols[dice_below(dice, 6)];
+	draft_put_all(&example->draft, "protocol.kind=%s; workload.reports=open; record=[decisions]", protocol);
+	bool has_leader = strcmp(protocol, "none") != 0;
+	if (!example_has_classes(example) && dice_chance(dice, 0.4)) {
+		layout->has_links = put_exchange(attempt) && dice_chance(dice, 0.7);
+		has_leader = false;
+	}
+	example_put_attack(example, dice, draw_steady_part(attempt, "attacks", NULL));
+	layout->has_audience = !has_leader && dice_chance(dice, 0.8); /* in a log, chance decides which lie comes first */
+	draw_layout(layout, dice, example->n_sources);
+	repeat_items(example, has_leader || count_honest(example) == 0 ? example->n_sources : count_honest(example));
+	return has_leader;
+}
+
+/* The KPIs stay the same if validators get other numbers, together with their data, stakes, links, audiences and lies. A
+ * leader keeps its number. All reports count, and each honest validator gets every item once. No part draws, remembers items
+ * or meets a tie. A note that names a replica excuses only the KPIs that declare to describe one. */
+enum ruling law_of_numbers(struct attempt *attempt)
+{
+	struct example *example = &attempt->example;
+	struct layout layout = {0};
+	const bool has_leader = draw_numbered(attempt, &layout);
+	size_t numbers[SOURCES_MAX] = {0, 1, 2, 3, 4, 5, 6, 7, 8};
+	put_layout(example, &layout, numbers, attempt->before.side->links_path);
+	if (count_honest(example) == 0) {
+		return discard(attempt, "all validators lie");
+	}
+	if (!checks_before(attempt)) {
+		return LAW_IRRELEVANT;
+	}
+	if (declares(attempt, "depends on chance") || depends_on_order(attempt)) {
+		return discard(attempt, "a part depends on chance, or breaks ties by the order of reports");
+	}
+	if (declares(attempt, "remembers items") || scorer_remembers(attempt)) {
+		return discard(attempt, "a part remembers items, so that repeated items differ");
+	}
+	struct source old[SOURCES_MAX];
+	memcpy(old, example->sources, sizeof(old));
+	do {
+		dice_shuffle(&attempt->dice, numbers, example->n_sources);
+	} while (has_leader && numbers[0] != 0);
+	for (size_t i = 0; i < example->n_sources; i++) {
+		example->sources[numbers[i]] = old[i];
+	}
+	put_layout(example, &layout, numbers, attempt->after.side->links_path);
+	const enum ruling ran = run_both(attempt, false);
+	if (ran != LAW_HOLDS) {
+		return ran;
+	}
+	if (has_ties(attempt)) {
+		return discard(attempt, "a vote ends in a tie");
+	}
+	/* Items that wait for their deadline overlap, so that times and messages depend on the order of the turns. */
+	if (kpi(&attempt->before, "unanswered") > 0 || kpi(&attempt->before, "latency_max_s") > 0.25) {
+		return holds_if(
+			same_errors(&attempt->before, &attempt->after, (struct likeness){.rounding = 1e-6}, attempt->why));
+	}
+	return kpis_agree(attempt);
+}
+
+/* --- An exchange against a server --- */
+
+static bool warns_of_rule(const struct outcome *outcome)
+{
+	char *said = NULL;
+	scenario_close(check_text(outcome->side->text, &said));
+	const bool warns = strstr(said, "`: under `exchange`") != NULL;
+	free(said);
+	return warns;
+}
+
+/* Without liars, faults and gaps, `exchange` on the full graph makes the decisions of a server that waits for all, and with
+ * plain gradient descent reaches its loss. Otherwise `check` has a note about the rule, which follows from its facts. */
+enum ruling law_of_servers(struct attempt *attempt)
+{
+	struct example *example = &attempt->example;
+	struct draft *draft = &example->draft;
+	const bool trains = dice_chance(&attempt->dice, 0.4);
+	example_draw(example, &attempt->dice, trains ? FORM_VECTORS : FORM_NUMBERS | FORM_VECTORS, 0);
+	wait_for_all(example);
+	put_exchange(attempt);
+	if (trains) {
+		example->form = FORM_BUILT_IN;
+		example_remove(example, "workload");
+		draft_put_all(draft,
+			"workload.kind=fltrain; workload.data=features.csv; workload.label=label; workload.rounds=3; "
+			"workload.optimiser=sgd; workload.quorum=n");
+	}
+	draft_put(draft, "protocol", "exchange");
+	if (!checks_before(attempt)) {
+		return LAW_IRRELEVANT;
+	}
+	if (warns_of_rule(&attempt->before)) {
+		return discard(attempt, "`check` says that the rule differs under `exchange`");
+	}
+	draft_put(draft, "protocol", "central");
+	const enum ruling ran = run_both(attempt, true);
+	if (ran != LAW_HOLDS) {
+		return ran;
+	}
+	if (kpi(&attempt->before, "rounds_unmixed") > 0 && kpi(&attempt->after, "undecided") > 0) {
+		return discard(attempt, "the rule declines to decide under both");
+	}
+	if (!trains) {
+		return holds_if(
+			same_decisions(&attempt->before, &attempt->after, (struct likeness){.rounding = 1e-6}, attempt->why));
+	}
+	const double mixed = kpi(&attempt->before, "loss"), served = kpi(&attempt->after, "loss");
+	snprintf(attempt->why, DIFFERENCE_BYTES, "`loss` is %.12g, then %.12g", mixed, served);
+	return holds_if(fabs(mixed - served) <= 1e-5 * served); /* a server gets gradients in single precision */
+}
+
+/* --- A validator that is cut off --- */
+
+static enum ruling others_agree(struct attempt *attempt, size_t cut_off)
+{
+	const struct outcome *before = &attempt->before, *after = &attempt->after;
+	const size_t n = outcome_n_rows(before, "decisions");
+	size_t n_decided = 0;
+	if (outcome_n_rows(after, "decisions") != n) {
+		snprintf(attempt->why, DIFFERENCE_BYTES, "the number of items differs");
+		return LAW_BROKEN;
+	}
+	for (size_t row = 0; row < n; row++) {
+		const double first = outcome_cell(before, "decisions", row, "value");
+		const double second = outcome_cell(after, "decisions", row, "value");
+		if (outcome_cell(before, "decisions", row, "client") == (double)cut_off || (isnan(first) && isnan(second))) {
+			continue;
+		}
+		if (first != second) {
+			snprintf(attempt->why, DIFFERENCE_BYTES, "decision %zu is %.12g, then %.12g", row, first, second);
+			return LAW_BROKEN;
+		}
+		n_decided++;
+	}
+	return n_decided > 0 ? LAW_HOLDS : discard(attempt, "no other validator decides an item");
+}
+
+/* Without liars, the values of a validator that is cut off for the whole run change no decision of another one, under any
+ * protocol and with any further fault. `max_error` is set, since its default is derived from the whole table. Vectors
+ * have no gaps, since the table's reader fills these from all other sources. */
+enum ruling law_of_isolation(struct attempt *attempt)
+{
+	struct example *example = &attempt->example;
+	struct dice *dice = &attempt->dice;
+	struct draft *draft = &example->draft;
+	char path[DRAFT_PATH];
+	const bool has_vectors = dice_chance(dice, 0.25);
+	example_draw(
+		example, dice, has_vectors ? FORM_VECTORS : FORM_NUMBERS, WITH_NETWORKS | (has_vectors ? 0 : WITH_GAPS));
+	example->has_times = false;
+	draft_remove(draft, "workload.publish");
+	draft_remove(draft, "workload.quorum");
+	if (dice_chance(dice, 0.4) && put_exchange(attempt)) {
+		draft_put_all(draft, "network.topology.kind=ring; network.topology.reach=%d", example->n_sources > 5 ? 2 : 1);
+	}
+	const size_t cut_off = dice_below(dice, example->n_sources);
+	const bool has_fault = dice_chance(dice, 0.8);
+	if (has_fault) {
+		example_put(example, dice, example_draw_part(example, dice, "faults", NULL), path);
+	}
+	draft_put(draft, has_fault ? "faults.1" : "faults.0", "{kind: isolate, nodes: [%zu]}", cut_off);
+	draft_put_all(draft, "workload.max_error=0.5; stop.time=3 s; record=[decisions]");
+	if (!checks_before(attempt)) {
+		return LAW_IRRELEVANT;
+	}
+	for (size_t row = 0; row < example->n_rows; row++) {
+		example->sources[cut_off].reports[row] += dice_between(dice, -5, 50);
+	}
+	const enum ruling ran = run_both(attempt, false);
+	return ran != LAW_HOLDS ? ran : others_agree(attempt, cut_off);
+}
