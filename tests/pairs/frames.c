@@ -49,6 +49,11 @@ static const char *const extras[] = {
 	"faulty=1",
 	"network.topology.kind=ring",
 	"protocol.write_delay=1 ms",
+	"stop.items=40; stop.events=100000",
+	"workload.rounds=8",
+	"rewards.kind=lua; rewards.file=own.lua; rewards.epochs=1; rewards.epoch=100 ms",
+	"predictor.kind=gp; predictor.train=40",
+	"workload.quorum=4",
 };
 
 struct frame {
@@ -267,6 +272,16 @@ static bool is_new(struct search *search, const char *text)
 	return true;
 }
 
+/* A subject that replaces the frame's application or protocol removes their keys, which it may need too. */
+static void restore_extras(struct draft *draft, struct frame frame, const struct subjects *subjects)
+{
+	for (size_t i = 0; i < COUNT(extras) && subjects->param == NULL; i++) {
+		if ((frame.extras >> i & 1) != 0 && strstr(extras[i], ".kind=") == NULL) {
+			draft_put_all(draft, "%s", extras[i]);
+		}
+	}
+}
+
 static void try_frame(struct search *search, struct frame frame)
 {
 	static struct framed framed;
@@ -286,6 +301,7 @@ static void try_frame(struct search *search, struct frame frame)
 	if (!put_subjects(&framed, search->subjects)) {
 		return;
 	}
+	restore_extras(&framed.draft, frame, search->subjects);
 	if ((search->subjects->variety >> 16 & 1) != 0 && draft_find(&framed.draft, "", "record") == NULL) {
 		draft_record_all(&framed.draft); /* in every other case */
 	}

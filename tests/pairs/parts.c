@@ -52,6 +52,10 @@ static const struct {
 static const struct {
 	const char *part, *param, *value;
 } own_examples[] = {
+	{"attack pick-reports", "count", "6"},
+	{"attack self-rate", "count", "6"},
+	{"attack skip-check", "count", "6"},
+	{"kind of data walk", "noise", "0.1"},
 	{"fault against-coin", "nodes", "[1, 2]"},
 	{"fault disk", "stall", "on"},
 	{"fault slow-disk", "delay", "20 ms"},
