@@ -265,16 +265,18 @@ enum ruling law_of_servers(struct attempt *attempt)
 static enum ruling others_agree(struct attempt *attempt, size_t cut_off)
 {
 	const struct outcome *before = &attempt->before, *after = &attempt->after;
-	const size_t n = outcome_n_rows(before, "decisions");
+	const bool has_all = outcome_n_rows(before, "outputs") > 0;
+	const char *table = has_all ? "outputs" : "decisions", *decider = has_all ? "node" : "client";
+	const size_t n = outcome_n_rows(before, table);
 	size_t n_decided = 0;
-	if (outcome_n_rows(after, "decisions") != n) {
+	if (outcome_n_rows(after, table) != n) {
 		snprintf(attempt->why, DIFFERENCE_BYTES, "the number of items differs");
 		return LAW_BROKEN;
 	}
 	for (size_t row = 0; row < n; row++) {
-		const double first = outcome_cell(before, "decisions", row, "value");
-		const double second = outcome_cell(after, "decisions", row, "value");
-		if (outcome_cell(before, "decisions", row, "client") == (double)cut_off || (isnan(first) && isnan(second))) {
+		const double first = outcome_cell(before, table, row, "value");
+		const double second = outcome_cell(after, table, row, "value");
+		if (outcome_cell(before, table, row, decider) == (double)cut_off || (isnan(first) && isnan(second))) {
 			continue;
 		}
 		if (first != second) {
@@ -310,7 +312,7 @@ enum ruling law_of_isolation(struct attempt *attempt)
 		example_put(example, dice, example_draw_part(example, dice, "faults", NULL), path);
 	}
 	draft_put(draft, has_fault ? "faults.1" : "faults.0", "{kind: isolate, nodes: [%zu]}", cut_off);
-	draft_put_all(draft, "workload.max_error=0.5; stop.time=3 s; record=[decisions]");
+	draft_put_all(draft, "workload.max_error=0.5; stop.time=3 s; record=[decisions, outputs]");
 	if (!checks_before(attempt)) {
 		return LAW_IRRELEVANT;
 	}
