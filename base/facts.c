@@ -166,6 +166,7 @@ const struct fact_trait fact_traits[] = {
 	{"depends on the order of classes", "The result changes if classes get other names, and so another order."},
 	{"depends on the order of reports", "The result changes if the same reports arrive in another order."},
 	{"breaks ties by sender", "In a tie between classes, the number of the sender decides."},
+	{"breaks ties by value", "In a tie between groups of numbers, the order of their values decides."},
 	{"knows the truth", "The result uses true values that no audit has revealed."},
 	{"depends on chance", "The result depends on random numbers."},
 	{"replaces earlier lies", "An attack ignores what the attacks before it in the list have made of a report."},

@@ -314,7 +314,7 @@ const struct aggregator aggregator_majority = {
 	.plugin = {PLUGIN("majority", majority_params, struct majority_settings),
 		.summary = "mean of the bin with the most predictions",
 		.facts =
-			"has breakdown point 1/2, takes classes, needs numbers if bin > 1, depends on the order of reports if ties = first, depends on chance if ties = random, depends on the order of classes if ties = random",
+			"has breakdown point 1/2, takes classes, breaks ties by value, needs numbers if bin > 1, depends on the order of reports if ties = first, depends on chance if ties = random, depends on the order of classes if ties = random",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,

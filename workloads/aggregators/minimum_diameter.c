@@ -142,7 +142,8 @@ static const struct param params[] = {
 const struct aggregator aggregator_mda = {
 	.plugin = {PLUGIN("mda", params, struct aggregator_common),
 		.summary = "mean of the n - f predictions that lie closest together (El Mhamdi and others 2020)",
-		.facts = "has breakdown point faulty, removes nothing if faulty = 0", .finish = aggregator_finish},
+		.facts = "has breakdown point faulty, removes nothing if faulty = 0, breaks ties by value",
+		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
 	.aggregate_rows = aggregate_rows,
