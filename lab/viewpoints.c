@@ -6,6 +6,9 @@
 #include "watch/replica_states.h"
 #include "watch/watch.h"
 
+#include "workloads/application.h"
+#include "workloads/items.h"
+
 #define NAMED_KPIS_MAX 3
 
 /* How well a validator stands for the honest ones, from the worst to the best. */
@@ -74,8 +77,33 @@ static bool others_differ(const struct lab *lab, uint32_t witness)
 	return false;
 }
 
+/* A run ends when all clients have their answers. Does another honest validator still wait for an item's deadline? */
+static bool ends_before_closings(const struct lab *lab)
+{
+	if (!replicas_may_differ(lab) || lab->environment->exchange != NULL || items_of(lab->app) == NULL ||
+		lab->ending.phase != PHASE_DRAINING) {
+		return false;
+	}
+	for (uint64_t item = lab->items->n; item-- > lab->items->first;) {
+		for (uint32_t i = 0; i < lab->replicas->n; i++) {
+			if (!application_outcome(replica_of(lab, i)->state, item).closed && standing_of(lab, i) == CORRECT) {
+				return item_of(lab, item)->closed_somewhere;
+			}
+		}
+		if (sim_time_add(item_of(lab, item)->arrived, lab->common->deadline_ns) < lab->world.now) {
+			break;
+		}
+	}
+	return false;
+}
+
 void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const double *values)
 {
+	if (ends_before_closings(lab)) {
+		outside_remark(lab->environment,
+			"the run ended while some honest validators still waited for reports of its last items, "
+			"so `disagreement` and `divergence` lack their decisions of these items. More items make this effect smaller");
+	}
 	const uint32_t witness = viewpoint_witness(lab);
 	const bool is_honest = standing_of(lab, witness) != UNFIT;
 	if (is_honest ? !others_differ(lab, witness) : !replicas_may_differ(lab)) {

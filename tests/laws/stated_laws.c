@@ -590,5 +590,8 @@ enum ruling law_of_causes(struct attempt *attempt)
 			1 << RANGE_STORE; /* without a common log, validators attest only the gradients of their own quorum */
 	}
 	snprintf(attempt->why, DIFFERENCE_BYTES, "decisions left the honest range without a note");
+	if (declares(attempt, "offers an exchange")) {
+		return holds_if(strstr(attempt->before.summary.remarks[0], "Gaps let them in") != NULL);
+	}
 	return attempt->before.summary.range_findings == 0 ? LAW_BROKEN : has_only_causes(attempt, allowed);
 }

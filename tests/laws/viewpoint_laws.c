@@ -92,6 +92,21 @@ static bool follows_the_course(const char *name)
 	return follows;
 }
 
+/* Items that wait for their deadline overlap, so that times and messages depend on the order of the turns. Then only the
+ * errors are compared, and the disagreement unless a note says that it lacks decisions. */
+static bool is_excused_by_deadlines(const struct attempt *attempt, const struct kpi *declared)
+{
+	if (kpi(&attempt->before, "unanswered") == 0 && kpi(&attempt->before, "latency_max_s") <= 0.25) {
+		return false;
+	}
+	if (strcmp(declared->name, "disagreement") == 0) {
+		return strstr(attempt->before.summary.remarks[0], "still waited") != NULL ||
+			strstr(attempt->after.summary.remarks[0], "still waited") != NULL;
+	}
+	const bool has_unit = declared->unit != NULL && strcmp(declared->unit, UNIT_OF_VALUES) == 0;
+	return !has_unit && strcmp(declared->name, "accuracy") != 0 && strcmp(declared->name, "corruption_rate") != 0;
+}
+
 static enum ruling kpis_agree(struct attempt *attempt)
 {
 	const struct kpi_list *list = &attempt->before.schemas.kpis;
@@ -105,7 +120,8 @@ static enum ruling kpis_agree(struct attempt *attempt)
 		/* These two compare the last bits of sums, whose order differs. */
 		const bool is_rounding = (strcmp(name, "divergence") == 0 || strcmp(name, "auc") == 0) &&
 			!example_has_classes(&attempt->example);
-		if (!is_rounding && !follows_the_course(name) && !(has_notes && kpi_views(name) == 1U << VIEW_REPLICA)) {
+		if (!is_rounding && !follows_the_course(name) && !is_excused_by_deadlines(attempt, list->kpis[i]) &&
+			!(has_notes && kpi_views(name) == 1U << VIEW_REPLICA)) {
 			snprintf(attempt->why, DIFFERENCE_BYTES, "`%s` is %.12g, then %.12g", name, first, second);
 			return LAW_BROKEN;
 		}
@@ -199,11 +215,6 @@ enum ruling law_of_numbers(struct attempt *attempt)
 	}
 	if (has_ties(attempt)) {
 		return discard(attempt, "a vote ends in a tie");
-	}
-	/* Items that wait for their deadline overlap, so that times and messages depend on the order of the turns. */
-	if (kpi(&attempt->before, "unanswered") > 0 || kpi(&attempt->before, "latency_max_s") > 0.25) {
-		return holds_if(
-			same_errors(&attempt->before, &attempt->after, (struct likeness){.rounding = 1e-6}, attempt->why));
 	}
 	return kpis_agree(attempt);
 }
