@@ -49,7 +49,7 @@ struct meaning {
 
 struct panels {
 	struct study_panel stated[STUDY_PANELS_MAX];
-	struct own_panel list[STUDY_PANELS_MAX]; /* those that can be drawn */
+	struct own_panel list[STUDY_PANELS_MAX]; /* the panels that can be drawn */
 	size_t n;
 	char left_out[900]; /* sentences about the others */
 	struct meaning meanings[MEANINGS_MAX];

@@ -71,7 +71,8 @@ def combine(runs: np.recarray, shared: set, kpi: str, share: bool) -> Cell:
         return Cell(count(runs))
     points = [valued[valued.setting == setting] for setting in shared]
     m = float(np.mean([point.value.mean() for point in points]))
-    if all(len(point) > 1 and len(set(point.digest)) == 1 and is_constant(point.value) for point in points):
+    whole = [runs[runs.setting == setting] for setting in shared]
+    if all(len(point) > 1 and len(set(point.digest)) == 1 and is_constant(point.value) for point in whole):
         return Cell(count(runs), m, (m,), n_settings=len(points))
     common = list(set.intersection(*(set(point.replication) for point in points)))
     values = np.mean([point.value[np.isin(point.replication, common)] for point in points], axis=0)

@@ -4,11 +4,14 @@
 means: each output has the means, intervals and counts that means.py computes from the single runs.
 spelling: scenarios that differ only in spelling or in written defaults have the same tables, figures and report.
 
-The variable SYNOD names the program. gnuplot draws the figures of every 50th sweep."""
+The variable SYNOD names the program, and JOBS limits the processes. gnuplot draws every 50th sweep."""
 import difflib
+import functools
 import html
 import io
 import json
+import multiprocessing
+import os
 import random
 import re
 import sys
@@ -84,6 +87,7 @@ class Outputs:
         self.runs = means.with_values(pd.read_csv(io.StringIO(synod("show", "r.h5", "--csv"))), self.kpi)
         self.keys = ["protocol", COUNT, sweep.other]
         self.points = self.cells(self.runs, self.keys)
+        self.compares_nothing = self.runs.value.isna().all() or self.runs.protocol.nunique() < 2
         total = means.count(self.runs)
         features = {word + " runs": total[word] for word in TROUBLES} | {
             "missing values": self.runs.value.isna().any(), "a partial merge": sweep.shards,
@@ -134,7 +138,7 @@ class Outputs:
     def stats(self) -> None:
         as_json = self.rng.random() < .6
         text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--by", "protocol", *["--json"] * as_json,
-                          may_refuse=self.runs.value.isna().all())
+                          may_refuse=self.compares_nothing)
         for part in json.loads(text)["parts"] if as_json and text else []:
             for group in part["groups"]:
                 self.estimate("stats --json", group, self.point(group["value"], *re.findall(PLACE, part["part"])[0]))
@@ -149,11 +153,11 @@ class Outputs:
 
     def worst_case(self) -> None:
         """The interval is widened for the choice, and is not compared."""
-        if self.sweep.other == DELAY or self.runs.value.isna().all() or self.rng.random() < .7:
+        if self.sweep.other == DELAY or self.compares_nothing or self.rng.random() < .7:
             return
         text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--worst-over", "protocol", "--json")
         for part in json.loads(text)["parts"]:
-            if part["worst"] in self.sweep.scenario["sweep"]["protocol"]:
+            if part.get("worst") in self.sweep.scenario["sweep"]["protocol"]:
                 cell = self.point(part["worst"], *re.findall(PLACE, part["part"])[0])
                 agree("stats --worst-over", [part["n"], part["mean"]], [len(cell.observations), cell.mean])
 
@@ -280,19 +284,27 @@ def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, draws: bool)
         for output in texts[0] if texts[0][output] != texts[1][output]]
 
 
-def try_law(name: str, first: int, n: int) -> bool:
-    n_failed = 0
+def try_sweep(name: str, verbose: bool, number: int) -> tuple[list[str], Counter]:
+    rng = random.Random(number)
     seen.clear()
-    for case in range(first, first + n):
-        rng = random.Random(case)
-        with tempfile.TemporaryDirectory() as folder:
-            failures = LAWS[name](draw_sweep(rng), rng, Path(folder), case % 50 == 0)
-            n_failed += len(failures) > 0
-            for failure in failures:
-                print(f"{name}, sweep {case}: {failure}", flush=True)
-            for path in sorted(Path(folder).glob("*/s.yaml")) if failures and n == 1 else []:
-                print(path.read_text())
-    print(f"{name}: {n_failed} of {n} sweeps fail. Compared:", ", ".join(f"{seen[it]} {it}" for it in sorted(seen)))
+    with tempfile.TemporaryDirectory() as folder:
+        try:
+            failures = LAWS[name](draw_sweep(rng), rng, Path(folder), number % 50 == 0)
+        except AssertionError as failure:
+            failures = [str(failure)]
+        scenarios = [path.read_text() for path in sorted(Path(folder).glob("*/s.yaml")) if failures and verbose]
+    return [f"{name}, sweep {number}: {failure}" for failure in failures] + scenarios, seen
+
+
+def try_law(name: str, first: int, n: int) -> bool:
+    n_failed, total = 0, Counter()
+    with multiprocessing.Pool(int(os.environ.get("JOBS", 0)) or None) as pool:
+        for failures, compared in pool.imap(functools.partial(try_sweep, name, n == 1), range(first, first + n)):
+            total += compared
+            if failures:
+                n_failed += 1
+                print("\n".join(failures), flush=True)
+    print(f"{name}: {n_failed} of {n} sweeps fail. Compared:", ", ".join(f"{total[it]} {it}" for it in sorted(total)))
     if n_failed > 0 and n > 1:
         print(f"`./dev outputs 1 {name} NUMBER` prints the scenario of a sweep.")
     return n_failed == 0
