@@ -553,6 +553,9 @@ static void write_x(struct plot *plot, const struct panel *panel, bool shown)
 		const double n_fitting = fmax(1.5, floor(plot->panel_width / TIC_NUMBER_PT));
 		double step = tic_step(panel->x_max - panel->x_min, plot->panel_width > 160 ? 6 : fmin(4, n_fitting));
 		step = panel->x_whole ? ceil(step == 2.5 ? 5 : step) : step;
+		if (panel->x_whole && panel->x_min > -1 && panel->x_max < 7) { /* single digits need little room */
+			step = 1;
+		}
 		fprintf(out, "set xrange [%.10g:%.10g]\nset xtics autofreq %.10g norotate\n", panel->x_min, panel->x_max, step);
 	} else {
 		/* If too many rotated names would overlap, only every n-th is written. */

@@ -104,20 +104,37 @@ static void describe_panel(
 	}
 }
 
-/* Appends the sentences of `text` that `told` lacks, if all n `others` have them. Each sentence begins with a blank. */
-static void append_sentences(
-	const char *text, const char *told, char others[][CAPTION_MAX], size_t n, char *out, size_t size)
+/* Copies the first sentence of a text, with the blank before it. The sentences for one of several KPIs stay together. */
+static size_t first_sentence(const char *text, char out[CAPTION_MAX])
 {
-	for (size_t length; *text != '\0'; text += length) {
-		const char *end = strstr(text, ". ");
-		char sentence[CAPTION_MAX];
-		length = end != NULL && strstr(text, " For ") != text ? (size_t)(end - text) + 1 : strlen(text);
-		snprintf(sentence, sizeof(sentence), "%.*s", (int)length, text);
-		bool wanted = strstr(told, sentence) == NULL;
-		for (size_t i = 0; i < n; i++) {
-			wanted = wanted && strstr(others[i], sentence) != NULL;
+	const char *end = strstr(text, strstr(text, " For ") == text ? ". For " : ". ");
+	const size_t length = end != NULL ? (size_t)(end - text) + 1 : strlen(text);
+	snprintf(out, CAPTION_MAX, "%.*s", (int)length, text);
+	return length;
+}
+
+/* Appends each sentence of the panels' texts once: those that are `common` to all, or else the others after their letters. */
+static void append_sentences(
+	const struct panels *panels, char texts[][CAPTION_MAX], bool common, char *out, size_t size)
+{
+	char sentence[CAPTION_MAX], head[CAPTION_MAX], last[32] = "";
+	snprintf(head, sizeof(head), "%s", out);
+	for (size_t i = 0; i < panels->n; i++) {
+		for (const char *text = texts[i]; *text != '\0';) {
+			char letters[sizeof(last)] = "";
+			size_t n = 0;
+			text += first_sentence(text, sentence);
+			for (size_t k = 0; k < panels->n; k++) {
+				if (strstr(texts[k], sentence) != NULL) {
+					text_append(letters, sizeof(letters), "%s%c", n++ > 0 ? ", " : "", panels->list[k].letter[1]);
+				}
+			}
+			if ((n == panels->n) == common && letters[0] == panels->list[i].letter[1] &&
+				strstr(head, sentence) == NULL) {
+				text_append(out, size, common || strcmp(letters, last) == 0 ? "%.0s%s" : " (%s)%s", letters, sentence);
+				memcpy(last, letters, sizeof(last));
+			}
 		}
-		text_append(out, size, "%s", wanted ? sentence : "");
 	}
 }
 
@@ -135,18 +152,11 @@ void panels_caption(const struct panels *panels, const struct figure_job *job, c
 		}
 		layout_describe_marks(&panel->layout, true, out, size);
 	}
-	char texts[STUDY_PANELS_MAX][CAPTION_MAX] = {""}, common[CAPTION_MAX];
+	char texts[STUDY_PANELS_MAX][CAPTION_MAX] = {""};
 	for (size_t i = 0; i < panels->n; i++) {
 		describe_panel(&panels->list[i], job->request, own[0] != '\0', texts[i], CAPTION_MAX);
 	}
-	append_sentences(texts[0], out, texts, panels->n, out, size);
-	snprintf(common, sizeof(common), "%s", out);
-	for (size_t i = 0; i < panels->n; i++) {
-		char rest[CAPTION_MAX] = "";
-		append_sentences(texts[i], common, NULL, 0, rest, sizeof(rest));
-		if (rest[0] != '\0') {
-			text_append(out, size, " %s%s", panels->list[i].letter, rest);
-		}
-	}
+	append_sentences(panels, texts, true, out, size);
+	append_sentences(panels, texts, false, out, size);
 	text_append(out, size, "%s", panels->left_out);
 }

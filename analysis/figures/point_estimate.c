@@ -19,6 +19,9 @@ void layout_show(struct layout *layout, struct shown_kpi *kpi)
 	assert(layout->n_shown < SETS_MAX);
 	layout_measure(layout, kpi);
 	layout->shown[layout->n_shown++] = kpi;
+	for (size_t f = 0; f < layout->frame->n_factors; f++) { /* a key with one value in each cell is not averaged */
+		layout->unassigned[f] &= (kpi->pivot.combined >> f & 1) != 0;
+	}
 	for (size_t i = 0; i < kpi->pivot.n; i++) {
 		replications_add(&layout->replications, estimate_of(&kpi->pivot.cells[i], 1).y.n);
 		layout->replications.uneven |= kpi->pivot.cells[i].uneven;

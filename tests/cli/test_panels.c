@@ -82,6 +82,15 @@ TEST(markers_do_not_hide_each_other)
 		0, "0.82,0.5,0.5,0.5\n");
 }
 
+TEST(a_sentence_of_several_panels_stands_once)
+{
+	expect_of("protocol: pbft\nworkload: dimweight\nvalidators: 4\nstop: {items: 2}\n"
+			  "zip: {case: [p, q, r], aggregator: [mean, mean, median], network.latency: [1 ms, 2 ms, 2 ms]}\n"
+			  "panels: [{kpi: mae, x: aggregator, where: case=p}, {kpi: mae, x: aggregator, by: network.latency},\n"
+			  "  {kpi: items, x: aggregator, where: case=p}]\n",
+		RUN DRAW CAPTION, 0, "(a, c) The runs have the case p.\n");
+}
+
 TEST(names_can_be_along_x)
 {
 	expect_of(STUDY "panels: [{kpi: mae, x: case, where: [attacks.0.count=1, aggregator=mean]},\n"
