@@ -7,6 +7,7 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
 #define ROUNDING 1e-12 /* relative: a mean of equal reports is not outside their range */
 #define SINGLE_ROUNDING 1e-5
@@ -130,6 +131,7 @@ struct range_watch *range_watch_create(
 	struct range_watch *watch = arena_new(outside->arena, struct range_watch);
 	*watch = (struct range_watch){.other_cause = RANGE_AGGREGATOR,
 		.reports = arena_array(outside->arena, struct range_report, n_reports),
+		.order = arena_array(outside->arena, uint32_t, n_reports),
 		.bound = common->before == MIXING_NONE ? declared_bound(aggregator) : NULL,
 		.common = common,
 		.tolerance = tolerance_of(aggregator),
@@ -291,7 +293,8 @@ static enum place place_of(const struct range_watch *watch, uint32_t n, uint32_t
 #define CACHE_LINE_FLOATS 16
 
 /* Do honest gradients surround all numbers of the block that begins at `first`? This reads each gradient in order, which is
- * much faster for long ones than place_of. False: place_of must decide. */
+ * much faster for long ones than place_of. False: place_of must decide. A few large gradients bound most numbers, so the
+ * one that completes a block is read first for the next. */
 static bool is_block_inside(
 	const struct range_watch *watch, uint32_t n, uint32_t first, bool is_last, const double *decision)
 {
@@ -301,8 +304,8 @@ static bool is_block_inside(
 		highest[k] = -INFINITY;
 	}
 	uint32_t n_inside = 0;
-	for (const struct range_report *report = watch->reports; report < watch->reports + n && n_inside < BLOCK;
-		 report++) {
+	for (uint32_t i = 0; i < n; i++) {
+		const struct range_report *report = &watch->reports[watch->order[i]];
 		if (report->singles == NULL || report->scale != 1) {
 			continue;
 		}
@@ -318,8 +321,13 @@ static bool is_block_inside(
 			highest[n_inside] >= decision[first + n_inside] && isfinite(decision[first + n_inside])) {
 			n_inside++;
 		}
+		if (n_inside == BLOCK) {
+			memmove(watch->order + 1, watch->order, i * sizeof(*watch->order));
+			watch->order[0] = (uint32_t)(report - watch->reports);
+			return true;
+		}
 	}
-	return n_inside == BLOCK;
+	return false;
 }
 
 void range_judge(struct range_watch *watch, const double *decision, uint32_t dims, uint32_t n)
@@ -327,6 +335,7 @@ void range_judge(struct range_watch *watch, const double *decision, uint32_t dim
 	bool has_gaps = false, is_explained = false;
 	for (uint32_t i = 0; i < n; i++) {
 		has_gaps = has_gaps || watch->reports[i].gaps != NULL;
+		watch->order[i] = i;
 	}
 	for (uint32_t k = 0; k < dims; k++) {
 		if (k % BLOCK == 0 && k + BLOCK <= dims && !has_gaps && !watch->classes &&

@@ -51,6 +51,7 @@ struct range_watch {
 	enum range_part other_cause; /* for a decision that is outside although the counted liars are below the bound */
 
 	struct range_report *reports;        /* room for all participants */
+	uint32_t *order;                     /* scratch: of the reports */
 	const struct range_bound *bound;     /* NULL: the aggregator declares none, or `before` changes its reports */
 	const struct range_bound *tolerance; /* of the rule after `before`, also by other facts; NULL: it is unknown */
 	const struct aggregator_common *common;
