@@ -44,7 +44,7 @@ static uint32_t gateway_of(const struct outside *outside, const struct treasury_
 	if (who < client->n && client->settings->population > 0) {
 		return outside_gateway(outside, who % outside_n_validators(outside));
 	}
-	return who < client->n ? who : outside_gateway(outside, 0);
+	return who < client->n ? who : outside_answerer(outside, 0);
 }
 
 /* The validator whose state the account's client reads: another one if its own has left the group. */
