@@ -60,7 +60,7 @@ TEST(a_scenario_on_standard_input_is_read_again)
 TEST(they_are_left_out)
 {
 	expect("PLANT=2=assert $PLANTED run small.yaml -q -o s.h5", 1, "1 of 12 runs failed");
-	expect("$SYNOD stats s.h5 --kpi messages --by protocol", 0, "Of 12 runs, 1 failed (left out).");
+	expect("$SYNOD stats s.h5 --kpi messages --by protocol", 0, "Of 12 runs, 1 failed (left out)");
 	expect("$SYNOD stats s.h5 --kpi messages --by protocol --csv | grep -c -- '-1,'", 1, "0");
 	expect("$SYNOD plot s.h5 --kind box --kpi decided -o f && cut -s -d \\' -f 2 f/box-decided.gp | tr '\\n' ' '", 0,
 		"1 failed (left out)");
