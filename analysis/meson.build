@@ -6,6 +6,8 @@ analysis_sources = files(
   'calibrate/queued_delay_fit.c',
   'calibrate/read_log.c',
   'calibrate/transits.c',
+  'claims/claim_test.c',
+  'claims/claims.c',
   'figures/accuracy.c',
   'figures/bars.c',
   'figures/box.c',

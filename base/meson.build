@@ -4,6 +4,7 @@ base_sources = files(
   'arena.c',
   'child.c',
   'cleanup.c',
+  'claim_form.c',
   'condition.c',
   'facts.c',
   'file_digest.c',

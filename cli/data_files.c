@@ -260,6 +260,22 @@ static void note_unknown_panel_kpis(const struct scenario_file *file, const char
 	}
 }
 
+static void note_unknown_claim_kpis(const struct scenario_file *file, const char *given)
+{
+	struct kpi_list kpis;
+	char name[64];
+	for (size_t i = 0; scenario_claim_kpi(file, i, name); i++) {
+		if (i == 0) {
+			kpi_list_init(&kpis, file);
+		}
+		if (kpi_find(&kpis, name) < 0 && !cell_is_one_of(name, "completed|stalled|unsafe|limit")) {
+			const char *meant = kpi_meant(&kpis, name);
+			fprintf(stderr, "%s: note: claims.%zu cannot be tested, since `%s` is no KPI here; ", given, i, name);
+			fprintf(stderr, meant != NULL ? "did you mean `%s`?\n" : "`synod list kpis` describes all\n", meant);
+		}
+	}
+}
+
 struct scenario_file *scenario_given_with(
 	const char *name, const struct option_values *sets, bool skip_unfit, struct diagnostics *diagnostics)
 {
@@ -288,6 +304,7 @@ struct scenario_file *scenario_given_with(
 	}
 	if (file != NULL && !scenario_notes_hidden && sets->n == 0) {
 		note_unknown_panel_kpis(file, name);
+		note_unknown_claim_kpis(file, name);
 	}
 	if (file == NULL && diagnostics_count(diagnostics) == 0) {
 		diagnostics_add(diagnostics, name, "unreadable", "the result file cannot be read");

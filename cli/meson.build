@@ -81,6 +81,7 @@ cli_sources = files(
   'theory_values.c',
   'stored_run.c',
   'sweep_notes.c',
+  'claims_of_result.c',
   'trace.c',
   'verify.c',
   'why.c', 'why_unanswered.c',

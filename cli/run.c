@@ -1,6 +1,7 @@
 #include "base/cleanup.h"
 #include "base/memory.h"
 #include "base/text.h"
+#include "claims_of_result.h"
 #include "command.h"
 #include "modules.h"
 #include "progress.h"
@@ -35,6 +36,7 @@ static const struct option_spec options[] = {
 	{"--force", NULL, NULL, "replace an existing result, finished or not, even of another scenario"},
 	{"--strict", NULL, NULL,
 		"exit with status 1 if any run is unsafe or stalled, or leaves a validator behind (default: only if a run failed)"},
+	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
 	{"--quiet", "-q", NULL, "show no progress"},
 	{"--no-table", NULL, NULL, "print no table, only notes"},
 	{"--json", NULL, NULL, "print all KPIs as JSON, with 17 significant digits, and notes to standard error"},
@@ -56,6 +58,7 @@ enum {
 	OPTION_RESUME,
 	OPTION_FORCE,
 	OPTION_STRICT,
+	OPTION_REQUIRE_CLAIMS,
 	OPTION_QUIET,
 	OPTION_NO_TABLE,
 	OPTION_JSON,
@@ -134,7 +137,7 @@ static void read_back(void *context, const struct table_schema *schema, const st
 }
 
 /* Prints important notes to stderr, after the table. Returns the exit status. */
-static int conclude(const struct summary *summary, const char *output, bool strict)
+static int conclude(const struct summary *summary, const char *output, const struct option_values *values)
 {
 	struct diagnostics *diagnostics = diagnostics_create();
 	summary_remarks(summary, diagnostics);
@@ -150,11 +153,14 @@ static int conclude(const struct summary *summary, const char *output, bool stri
 		text_print_shell(stderr, output);
 		fputs("` describes each run and how to reproduce it\n", stderr);
 	}
-	return alarm == SUMMARY_FAILED || (alarm == SUMMARY_BAD && strict) ? EXIT_NO : EXIT_DONE;
+	if (alarm == SUMMARY_FAILED || (alarm == SUMMARY_BAD && values[OPTION_STRICT].n > 0)) {
+		return EXIT_NO;
+	}
+	return values[OPTION_REQUIRE_CLAIMS].n > 0 ? status_of_claims(summary_claims_hold(summary)) : EXIT_DONE;
 }
 
 /* Reports a finished result file without running anything. Returns the exit status. */
-static int tell_of_finished(const struct job *job, bool strict)
+static int tell_of_finished(const struct job *job, const struct option_values *values)
 {
 	const char *output = job->output;
 	struct results_error error = {0};
@@ -176,7 +182,7 @@ static int tell_of_finished(const struct job *job, bool strict)
 	summary_print(summary, job->form, stdout);
 	print_unmet_note(&(struct sweep_runs){job->file, summary, job->until}, notes_of(job));
 	fprintf(notes_of(job), "%sresults: %s, already complete\n", job->form == SUMMARY_TABLE ? "\n" : "", output);
-	int status = conclude(summary, output, strict);
+	int status = conclude(summary, output, values);
 	summary_destroy(summary);
 	return status;
 }
@@ -223,7 +229,7 @@ static int open_journal(const struct option_values *values, const struct job *jo
 	bool begun = results_begun(output);
 	enum results_found found = results_find(output, job->header, force, &error);
 	if (found == FOUND_FINISHED && !begun) {
-		return tell_of_finished(job, values[OPTION_STRICT].n > 0);
+		return tell_of_finished(job, values);
 	}
 	/* A shard only contains runs of this sweep. */
 	struct extension *extension = found == FOUND_PART || (found == FOUND_OTHER_SCENARIO && job->shard.count == 0)
@@ -413,7 +419,7 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 		if (output != NULL) {
 			fprintf(notes_of(job), "%sresults: %s\n", job->form == SUMMARY_TABLE ? "\n" : "", output);
 		}
-		status = conclude(summary, output, values[OPTION_STRICT].n > 0);
+		status = conclude(summary, output, values);
 	}
 	summary_destroy(summary);
 	return status;
@@ -633,7 +639,8 @@ const struct command command_run = {
 	COMMAND("run", 1, 1),
 	.summary = "run all points and replications of a scenario",
 	.usage = "SCENARIO [--set KEY=VALUE]... [-j N] [-o FILE.h5 [--shard I/N]] [--resume | --force]\n"
-			 "          [--skip-unfit] [--strict] [--quiet] [--no-table | --json] [--kpi KPI,...] [--verbose]",
+			 "          [--skip-unfit] [--strict] [--quiet] [--no-table | --json] [--kpi KPI,...] [--verbose]\n"
+			 "          [--require-claims]",
 	.example = "  synod run textbook-pbft.yaml\n"
 			   "      run the shipped scenario of that name and print a summary\n"
 			   "  synod run compare-protocols.yaml -o demo.h5 --set replications=5\n"

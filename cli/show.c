@@ -1,3 +1,4 @@
+#include "claims_of_result.h"
 #include "command.h"
 #include "show_plugin_terms.h"
 
@@ -28,6 +29,9 @@ static const struct option_spec options[] = {
 	{"--run", NULL, "R", "number of the run for --transaction and --history (default: 0)"},
 	{"--binary", NULL, NULL, "write a whole table in the binary form that the Python package reads"},
 	{"--summary", NULL, NULL, "print the summary of `synod run` again; this reads the files that the scenario names"},
+	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
+	{"--claims-from", NULL, "FILE.yaml", "test the `claims` of this file instead, and mark them as stated afterwards"},
+	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
 	{"--notes", NULL, NULL, "print the notes of `synod run`, each on one line"},
 	{"--settings", NULL, NULL, "print the resolved settings and the facts: key, value and points, separated by tabs"},
 	{0},
@@ -45,6 +49,9 @@ enum {
 	OPTION_RUN,
 	OPTION_BINARY,
 	OPTION_SUMMARY,
+	OPTION_CLAIMS,
+	OPTION_CLAIMS_FROM,
+	OPTION_REQUIRE_CLAIMS,
 	OPTION_NOTES,
 	OPTION_SETTINGS,
 };
@@ -86,6 +93,9 @@ static int show(struct results_file *file, const struct option_values *where, st
 	FILE *out = text_wrap_begin(&wrapping, stdout);
 	int status = results_show(file, where->values, where->n, kpis.kpis, kpis.n, out, error);
 	text_wrap_end(&wrapping, 0);
+	if (status == 0 && where->n == 0) {
+		print_claims_of_result(file, &(struct claims_request){0});
+	}
 	return status;
 }
 
@@ -185,8 +195,35 @@ static bool read_history(const struct option_values *values, enum show_history *
 	return last_number("--key", &values[OPTION_KEY], key);
 }
 
+static int show_claims(const struct option_values *values, const char *path)
+{
+	for (size_t i = 0; options[i].name != NULL; i++) {
+		if (values[i].n > 0 && i != OPTION_JSON && strstr(options[i].name, "claims") == NULL) {
+			complain("claims are tested against the whole file, and printed as text or --json: leave out %s",
+				options[i].name);
+			return EXIT_USAGE;
+		}
+	}
+	struct results_error error = {0};
+	struct results_file *file = results_open(path, &error);
+	if (file == NULL) {
+		complain("%s", error.text);
+		return EXIT_ENVIRONMENT;
+	}
+	const int status = print_claims_of_result(file,
+		&(struct claims_request){.other_path = option_last(&values[OPTION_CLAIMS_FROM]),
+			.json = values[OPTION_JSON].n > 0,
+			.is_asked = true,
+			.required = values[OPTION_REQUIRE_CLAIMS].n > 0});
+	results_close(file);
+	return status;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
+	if (values[OPTION_CLAIMS].n + values[OPTION_CLAIMS_FROM].n + values[OPTION_REQUIRE_CLAIMS].n > 0) {
+		return show_claims(values, arguments[0]);
+	}
 	const char *table = last_text(&values[OPTION_TABLE], "runs");
 	if (!is_table(table)) {
 		return EXIT_USAGE;
@@ -256,6 +293,7 @@ const struct command command_show = {
 	.summary = "print the contents of a result file: overview, violations, tables, or one transaction",
 	.usage = "FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]...\n"
 			 "          [--scenario | --summary | --notes | --settings]\n"
+			 "          [--claims | --claims-from FILE.yaml] [--require-claims]\n"
 			 "          [--transaction N [--run R]] [--history edn|json|porcupine [--key K] [--run R]]",
 	.example = "  synod show results/demo.h5\n"
 			   "  synod show results/demo.h5 --csv --table decisions > decisions.csv\n"

@@ -1,5 +1,6 @@
 /* synod verify: repeats the sweep of a result file and compares the numbers. */
 #include "archive_program.h"
+#include "claims_of_result.h"
 #include "command.h"
 #include "file_versions.h"
 #include "crash_restart.h"
@@ -149,6 +150,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		/* Failed and unsafe runs are also part of the result. */
 		status = access(output, R_OK) == 0 ? compare(arguments[0], output, results) : status;
 		temporary_remove(folder);
+		status = status == EXIT_DONE ? print_claims_of_result(results, &(struct claims_request){0}) : status;
 	}
 	results_close(results);
 	return status;

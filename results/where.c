@@ -291,9 +291,12 @@ int64_t results_where(
 	error->text[0] = '\0';
 	*rows = NULL;
 	const struct block *runs = results_table(file, TABLE_RUNS, &schema, error);
-	if (runs == NULL) {
-		return -1;
-	}
+	return runs == NULL ? -1 : runs_where(runs, schema, where, n_where, rows, error);
+}
+
+int64_t runs_where(const struct block *runs, const struct table_schema *schema, const char *const *where,
+	size_t n_where, size_t **rows, struct results_error *error)
+{
 	for (size_t k = 0; k < n_where; k++) {
 		if (column_of(schema, where[k], error) < 0) {
 			return -1;

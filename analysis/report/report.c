@@ -1,5 +1,6 @@
 #include "analysis/report.h"
 
+#include "analysis/claims.h"
 #include "analysis/figures.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
@@ -307,6 +308,23 @@ static bool print_folds(struct section *section, const char *about)
 	return status != WRONG_ENVIRONMENT;
 }
 
+/* The numbers of a supported claim are folded, so that the figure begins on the first screen. */
+static void print_claims(const struct frame *frame, FILE *out)
+{
+	struct claims claims;
+	claims_check(&claims, frame, frame->settings);
+	for (const struct claim *claim = claims.list; claim < claims.list + claims.n; claim++) {
+		const char *result = claim_result_name(claim->result);
+		fprintf(out, "<details class=\"claim\"%s><summary><b class=\"%s\">%s</b> ",
+			claim->result == CLAIM_SUPPORTED ? "" : " open", result, result);
+		html_string(out, claim->says);
+		fputs("</summary>\n", out);
+		html_prose(out, claim->numbers, HTML_LINES);
+		fputs("</details>\n", out);
+	}
+	claims_finish(&claims);
+}
+
 static bool print_section(struct section *section)
 {
 	FILE *out = section->out;
@@ -326,6 +344,7 @@ static bool print_section(struct section *section)
 		print_design(section);
 	}
 	free(question);
+	print_claims(&section->frame, out);
 	if (!draw_first_figure(section)) {
 		return false;
 	}

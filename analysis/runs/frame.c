@@ -502,6 +502,29 @@ static void find_repeated(struct frame *frame)
 	free(sorted);
 }
 
+bool frame_fits(const struct table_schema *schema)
+{
+	const int seed = schema_find(schema, "seed");
+	return schema_find(schema, "run") >= 0 && schema_find(schema, "replication") >= 0 && seed >= 0 &&
+		schema_find(schema, "verdict") > seed;
+}
+
+bool frame_select(
+	const struct frame *frame, const char *const *where, size_t n_where, bool *selected, struct results_error *error)
+{
+	size_t *rows = NULL;
+	const int64_t n = runs_where(frame->runs, frame->schema, where, n_where, &rows, error);
+	int64_t at = 0;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		while (at < n && rows[at] < frame->row_at[row]) {
+			at++;
+		}
+		selected[row] = at < n && rows[at] == frame->row_at[row];
+	}
+	free(rows);
+	return n >= 0;
+}
+
 bool frame_open(
 	struct frame *frame, const char *path, const char *const *where, size_t n_where, struct results_error *error)
 {
@@ -512,14 +535,7 @@ bool frame_open(
 		return false;
 	}
 	frame->runs = results_table(frame->file, TABLE_RUNS, &frame->schema, error);
-	int run = -1, replication = -1, seed = -1, verdict = -1;
-	if (frame->runs != NULL) {
-		run = schema_find(frame->schema, "run");
-		replication = schema_find(frame->schema, "replication");
-		seed = schema_find(frame->schema, "seed");
-		verdict = schema_find(frame->schema, "verdict");
-	}
-	if (run < 0 || replication < 0 || seed < 0 || verdict <= seed) {
+	if (frame->runs == NULL || !frame_fits(frame->schema)) {
 		if (error->text[0] == '\0') {
 			snprintf(
 				error->text, sizeof(error->text), "%.400s: the table of runs is missing or has other columns", path);

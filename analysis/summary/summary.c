@@ -642,6 +642,11 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 	const bool hides = form == SUMMARY_TABLE && summary_hides_latencies(summary);
 	const struct summary printed = summary_with_cells(summary, hides ? PIVOT_HIDE_OVERLOADED : 0);
 	print_form(&printed, form, out);
+	if (form != SUMMARY_JSON) {
+		struct claims claims = summary_claims(&printed);
+		claims_print(&claims, out);
+		claims_finish(&claims);
+	}
 	summary_close_cells(&printed);
 }
 

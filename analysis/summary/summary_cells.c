@@ -2,6 +2,7 @@
 #include "summary_runs.h"
 
 #include "base/memory.h"
+#include "scenarios/study.h"
 
 #include <stdlib.h>
 
@@ -124,4 +125,27 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 		fprintf(out, ": %s\n", texts[i]);
 	}
 	free(texts);
+}
+
+struct claims summary_claims(const struct summary *summary)
+{
+	struct claims claims;
+	claims_check(&claims, summary->cells->frame, summary->settings);
+	const bool stops_early = scenario_point(summary->file, 0)->until.n > 0;
+	const bool is_whole = stops_early ? summary->cells->pivot.n == summary->n_points
+									  : summary_present(summary) == summary->n_points * summary->n_replications;
+	if (!is_whole && scenario_search(summary->file) == NULL) {
+		claims_withhold(&claims);
+	}
+	return claims;
+}
+
+bool summary_claims_hold(const struct summary *summary)
+{
+	const struct summary measured = summary_with_cells(summary, 0);
+	struct claims claims = summary_claims(&measured);
+	const bool hold = claims_hold(&claims);
+	claims_finish(&claims);
+	summary_close_cells(&measured);
+	return hold;
 }

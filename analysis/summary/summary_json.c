@@ -80,6 +80,11 @@ void summary_print_json(const struct summary *summary, FILE *out)
 	if (is_search) {
 		limit_table_print(summary->cells->frame, &json, out);
 	}
+	struct claims claims = summary_claims(summary);
+	if (claims.n > 0) {
+		claims_json(&claims, &json);
+	}
+	claims_finish(&claims);
 	json_end(&json, '}');
 	fputc('\n', out);
 }

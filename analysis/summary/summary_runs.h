@@ -2,7 +2,7 @@
 #ifndef CLI_SUMMARY_RUNS_H
 #define CLI_SUMMARY_RUNS_H
 
-#include "analysis/pivot.h"
+#include "analysis/claims.h"
 #include "bottleneck_notes.h"
 #include "lab/point_settings.h"
 #include "sim/arena.h"
@@ -60,6 +60,8 @@ void summary_measure(const struct summary *summary, size_t kpi);
 const struct pivot_cell *summary_cell(const struct summary *summary, size_t point);
 /* Prints a line for the columns whose means lack runs or are skewed. */
 void summary_print_caveats(const struct summary *summary, const struct summary_columns *columns, FILE *out);
+/* Tests the scenario's claims. The caller finishes them. */
+struct claims summary_claims(const struct summary *summary);
 void summary_print_json(const struct summary *summary, FILE *out);
 
 /* Does the table hide the latency of a point that leaves many items unanswered? It would stand beside others. */

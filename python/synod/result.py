@@ -221,6 +221,25 @@ class Result:
         """The notes of `synod.run`, which the file stores. The column `notes` of `runs` has those of single runs."""
         return quietly(["show", os.fspath(self), "--notes", *self._common]).splitlines()
 
+    def _claims(self, option: str) -> pandas.DataFrame:
+        import pandas
+        found = json.loads(quietly(["show", os.fspath(self), option, "--json", *self._common]))["claims"]
+        return pandas.DataFrame(found, columns=None if found else ["says", "result"])
+
+    @property
+    def claims(self) -> pandas.DataFrame:
+        """A row for each of the scenario's `claims`, with its `result` and the numbers of its worst setting."""
+        return self._claims("--claims")
+
+    def check_claims(self, claims: Sequence[Mapping[str, Any]]) -> pandas.DataFrame:
+        """The same for claims that are stated afterwards, such as `[{"says": "It is exact.", "that": "mae < 0.1"}]`."""
+        path = Path(scratch_name(".yaml"))
+        path.write_text(json.dumps({"claims": claims}, ensure_ascii=False, default=str), encoding="utf-8")
+        try:
+            return self._claims(f"--claims-from={path}")
+        finally:
+            path.unlink()
+
     def stats(self, kpi: str | None = None, *, by: str | Sequence[str] | None = None, against: Any = None,
               where: Mapping[str, Any] | None = None, worst_over: str | None = None, fit: str | None = None,
               unpaired: bool = False, survival: bool = False, steady: bool = False, theory: bool = False,

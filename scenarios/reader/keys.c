@@ -248,6 +248,11 @@ const struct param scenario_params[] = {
 	{.name = "caption",
 		.kind = PARAM_NAMES,
 		.help = "the caption of the scenario's own figure, to which synod adds only the caveats"},
+	{.name = "claims",
+		.kind = PARAM_NAMES,
+		.help =
+			"sentences that synod tests against the runs: a list such as {says: Raft is faster., that: latency_mean_s "
+			"lower, where: [protocol=raft], than: [protocol=pbft]}"},
 	{KEY(BOOL, "plain_numbers", plain_numbers), .fallback = "off",
 		.help = "read numbers without a unit in the units of result files: s, 1/s, bytes, bit/s and ether"},
 	{KEY(BOOL, "skip_unfit", skip_unfit), .fallback = "off",

@@ -29,6 +29,7 @@ scenarios_sources = files(
   'one_replica.c',
   'packed_name.c',
   'panels.c',
+  'claims.c',
   'params.c',
   'parts.c',
   'plugin_file.c',

@@ -359,6 +359,7 @@ struct scenario_file *scenario_parse(const char *text, size_t n_bytes, const cha
 				refuse_duplicate_points(&file->sweep, file->origins, file->points, file->n_points, diagnostics);
 				search_read(file, diagnostics);
 				panels_check(file, n_sets == 0, diagnostics);
+				claims_check_form(tree_get(file->root, "claims"), diagnostics);
 			}
 		} else if (lists) {
 			check_without_sweep(file, diagnostics);

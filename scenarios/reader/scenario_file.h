@@ -34,6 +34,9 @@ const struct tree *searched_key(const struct tree *root);
 /* Sets file->search, after the points have been read. */
 void search_read(struct scenario_file *file, struct diagnostics *diagnostics);
 
+/* claims.c: `claims` may be NULL. */
+void claims_check_form(const struct tree *claims, struct diagnostics *diagnostics);
+
 /* panels.c: call it after the sweep has been read. Keys that are not swept get a note only if the file is as it was written,
  * since `--set` takes a key out of the sweep. */
 void panels_check(const struct scenario_file *file, bool is_as_written, struct diagnostics *diagnostics);

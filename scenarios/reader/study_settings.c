@@ -1,8 +1,10 @@
 /* Lists the keys of a scenario that belong to no point, for its result file. */
 #include "scenario_file.h"
 
+#include "base/text_file.h"
 #include "scenarios/as_data.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define PATH_BYTES 256
@@ -73,4 +75,29 @@ void scenario_visit_study(const struct scenario_file *file, const struct setting
 	}
 	visit_skipped(file, visitor);
 	visitor->visit(visitor->context, "scenario_notes", file->notes == NULL ? "" : file->notes);
+}
+
+bool scenario_visit_claims(const char *path, const struct setting_visitor *visitor, struct diagnostics *diagnostics)
+{
+	char error[256];
+	char *text = text_read(path, SCENARIO_BYTES_MAX, error);
+	if (text == NULL) {
+		diagnostics_add(diagnostics, path, "unreadable", error);
+		return false;
+	}
+	struct arena arena = {0};
+	const struct source source = {.name = path, .text = text, .n_bytes = strlen(text), .has_lines = true};
+	const struct tree *root = tree_parse(&arena, &source, diagnostics);
+	const struct tree *claims = root != NULL && root->kind == TREE_MAP ? tree_get(root, "claims") : NULL;
+	if (section_is_empty(claims)) {
+		diagnostics_add(diagnostics, path, "unreadable", "the file has no list under the key `claims`");
+	}
+	claims_check_form(claims, diagnostics);
+	const bool good = claims != NULL && diagnostics_count(diagnostics) == 0;
+	if (good) {
+		visit_tree(claims, "claims", visitor);
+	}
+	arena_finish(&arena);
+	free(text);
+	return good;
 }

@@ -9,11 +9,11 @@
 #include <string.h>
 
 static const char *const sections[] = {
-	"sweep", "zip", "sample", "search", "panels", "caption"}; /* the first three have keys */
+	"sweep", "zip", "sample", "search", "panels", "caption", "claims"}; /* the first three have keys */
 
 /* Keys with the same value at all points. */
 static const char *const unswept[] = {"title", "seed", "replications", "record", "compress", "skip_unfit",
-	"plain_numbers", "defaults", "sweep", "zip", "sample", "search", "panels", "caption"};
+	"plain_numbers", "defaults", "sweep", "zip", "sample", "search", "panels", "caption", "claims"};
 
 static const char *unswept_above(const char *path)
 {

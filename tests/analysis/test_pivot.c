@@ -1,6 +1,8 @@
 /* The rules of docs/topics/means.md, on tables that are small enough to work out by hand. */
 #include "sweep_file.h"
 
+#include "analysis/claims.h"
+#include "results/settings.h"
 #include "runs/frame.h"
 
 #include <stdlib.h>
@@ -165,6 +167,73 @@ TEST(joined_files_keep_their_verdicts)
 	assert_int_equal(rename(WRITE(runs), first), 0);
 	const char *const paths[] = {first, WRITE(runs)};
 	expect_text(compared(NULL, (struct compare_request){paths, 2, .kpi = "mae"}, 0), "Of 4 runs, 2 were unsafe");
+}
+
+static enum claim_result result_of(const char *const texts[5], int n_claims)
+{
+	static const char *const names[] = {"that", "where", "than", "margin", "in"};
+	struct point_settings *settings = settings_create();
+	for (int i = 0; i < 5 * n_claims; i++) {
+		char key[40];
+		snprintf(key, sizeof(key), "claims.%d.%s", i / 5, names[i % 5]);
+		settings_put(settings, ALL_POINTS, key, texts[i % 5] == NULL ? "" : texts[i % 5]);
+	}
+	struct claims claims;
+	claims_check(&claims, &frame, settings);
+	const enum claim_result result = claims.list[0].result;
+	assert_true(claims.list[0].n_settings > 0);
+	claims_finish(&claims);
+	settings_destroy(settings);
+	return result;
+}
+
+/* Protocol p has the mean 10 with the standard error 1. Student's quantile is 2.262 for one claim, 2.685 for two, and
+ * 2.933 for three. Against the assumed tail, the first grows by 2 (2 * 2.262^2 + 1) / (6 sqrt(10)) to 3.446. */
+TEST(claims_follow_their_rules)
+{
+	static const struct {
+		enum claim_result result;
+		const char *texts[5];
+	} cases[] = {
+		{CLAIM_SUPPORTED, {"mae > 7.7", "protocol=p"}},
+		{CLAIM_UNDECIDED, {"mae > 7.8", "protocol=p"}},
+		{CLAIM_SUPPORTED, {"mae < 13.5", "protocol=p"}},
+		{CLAIM_UNDECIDED, {"mae < 13.4", "protocol=p"}},
+		{CLAIM_CONTRADICTED, {"mae < 7.7", "protocol=p"}},
+		{CLAIM_UNDECIDED, {"mae < 7.1", "attack=a"}},
+		{CLAIM_CONTRADICTED, {"mae < 7", "attack=a"}},
+		{CLAIM_SUPPORTED, {"mae <= 13", "protocol=p", [4] = "every run"}},
+		{CLAIM_CONTRADICTED, {"mae < 13", "protocol=p", [4] = "every run"}},
+		{CLAIM_UNDECIDED, {"mae < 13", "protocol=gap", [4] = "every run"}},
+		{CLAIM_SUPPORTED, {"mae < 2.001", "protocol=two"}},
+		{CLAIM_SUPPORTED, {"mae higher", "protocol=p", "protocol=two", "5.7"}},
+		{CLAIM_UNDECIDED, {"mae higher", "protocol=p", "protocol=two", "290 %"}},
+		{CLAIM_SUPPORTED, {"mae equal", "protocol=two", "protocol=p", "11.5"}},
+		{CLAIM_CONTRADICTED, {"mae equal", "protocol=two", "protocol=p", "5"}},
+		{CLAIM_SUPPORTED, {"mae lower", "protocol=stuck", "protocol=p"}},
+		{CLAIM_UNDECIDED, {"latency_mean_s lower", "protocol=stuck", "protocol=p"}},
+		{CLAIM_UNDECIDED, {"latency_mean_s lower", "protocol=p", "protocol=stuck"}},
+		{CLAIM_SUPPORTED, {"latency_mean_s > 500 ms", "protocol=stuck"}},
+		{CLAIM_UNDECIDED, {"mae lower", "protocol=gap", "protocol=p"}},
+		{CLAIM_SUPPORTED, {"stalled < 31 %", "protocol=p"}}, /* 1 - 0.025^0.1 is 30.85 % */
+		{CLAIM_UNDECIDED, {"stalled < 30 %", "protocol=p"}},
+		{CLAIM_SUPPORTED, {"stalled higher", "protocol=stuck", "protocol=p"}},
+		{CLAIM_CONTRADICTED, {"completed"}},
+	};
+	struct made_run runs[40];
+	for (int r = 0; r < 10; r++) {
+		runs[r] = (struct made_run){"p", "a", r, r < 5 ? 7 : 13};
+		runs[10 + r] = (struct made_run){"two", "a", r, 2};
+		runs[20 + r] = (struct made_run){"stuck", "a", r, 1, "stalled"};
+		runs[30 + r] = (struct made_run){"gap", "b", r, r == 0 ? NAN : 1};
+	}
+	open_cells(WRITE(runs), ALL_KEYS, 0);
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		if (result_of(cases[i].texts, 1) != cases[i].result) {
+			fail_msg("case %zu is not %s", i, claim_result_name(cases[i].result));
+		}
+	}
+	assert_int_equal(result_of(cases[0].texts, 2), CLAIM_UNDECIDED);
 }
 
 ALL_TESTS_WITH(folder_setup, folder_teardown);

@@ -5,6 +5,7 @@ foreach name : [
   'bits',
   'calibrate',
   'cite',
+  'claims',
   'commands',
   'effect',
   'eval',

@@ -361,7 +361,7 @@ static const struct {
 	{"intervals",
 		{"stats_t_", "stats_share_", "stats_bca(", "stats_quantile_interval(", "share_wilson(",
 			"share_clopper_pearson(", "gsl_stats_mean(", "gsl_cdf_tdist_Pinv("},
-		"pivot calibrate bootstrap.c comparisons.c estimates.h independent.c intervals.c kpi_interval.c line_fit.c paired.c "
+		"pivot calibrate bootstrap.c claim_test.c comparisons.c estimates.h independent.c intervals.c kpi_interval.c line_fit.c paired.c "
 		"repeated_measures.c shares.c tukey.c"},
 };
 

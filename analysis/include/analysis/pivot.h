@@ -14,6 +14,8 @@
 struct frame;
 struct point_settings;
 
+/* Has a table the columns that a frame needs? */
+bool frame_fits(const struct table_schema *schema);
 /* A frame of all rows of a table of runs. The arguments must outlive it; `settings` may be NULL. */
 struct frame *frame_create(
 	const struct table_schema *schema, const struct block *runs, const struct point_settings *settings);

@@ -26,5 +26,8 @@ double unit_ratio(const char *from, const char *to);
  * table cannot be read. */
 int64_t results_where(
 	struct results_file *file, const char *const *where, size_t n_where, size_t **rows, struct results_error *error);
+/* The same for a table of runs that need not be in a file. */
+int64_t runs_where(const struct block *runs, const struct table_schema *schema, const char *const *where,
+	size_t n_where, size_t **rows, struct results_error *error);
 
 #endif

@@ -34,6 +34,8 @@ enum summary_form {
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out);
 /* Adds a remark for each swept key whose values have not affected any run. */
 void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics);
+/* Has the scenario claims, and are all supported? */
+bool summary_claims_hold(const struct summary *summary);
 enum summary_alarm {
 	SUMMARY_FINE,
 	SUMMARY_BAD,    /* some runs are unsafe or stalled */

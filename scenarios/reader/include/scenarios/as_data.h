@@ -34,5 +34,9 @@ struct setting_visitor {
 void scenario_visit_point(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor);
 /* Visits the keys that belong to no point, such as `panels.0.kpi`, the design of the sweep, and the notes on its points. */
 void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor);
+/* Visits the key `claims` of a YAML file, and ignores its other keys. False: see `diagnostics`. */
+bool scenario_visit_claims(const char *path, const struct setting_visitor *visitor, struct diagnostics *diagnostics);
+/* Writes the name of the KPI in a claim, from 0 on. False: there are no more. */
+bool scenario_claim_kpi(const struct scenario_file *file, size_t index, char name[64]);
 
 #endif

@@ -1,0 +1,26 @@
+/* The test of a claim in one setting. */
+#ifndef ANALYSIS_CLAIM_TEST_H
+#define ANALYSIS_CLAIM_TEST_H
+
+#include "analysis/claims.h"
+#include "base/claim_form.h"
+
+struct claim_test {
+	const struct claim_form *form;
+	const struct column *column;
+	const struct pivot_cell *cell, *other; /* `other` NULL: the claim has a bound */
+	double alpha_for, alpha_against;       /* one-sided levels for support and contradiction */
+};
+
+struct claim_finding {
+	enum claim_result result;
+	double strength;      /* orders the settings with one result: the lowest is the worst */
+	size_t n, n_breaking; /* runs or pairs, and those of them in which the comparison is false */
+	bool is_direct;       /* the replications are equal, and needed no test */
+	const char *doubt;    /* a sentence on why it is undecided */
+};
+
+struct claim_finding claim_test(const struct claim_test *test);
+bool finding_is_worse(const struct claim_finding *a, const struct claim_finding *b);
+
+#endif

@@ -1,0 +1,379 @@
+/* Selects the cells of each claim, finds the setting in which it does worst, and puts its numbers into words. */
+#include "claim_test.h"
+
+#include "base/memory.h"
+#include "base/text_wrap.h"
+#include "results/where.h"
+#include "runs/study_keys.h"
+
+#include <stdlib.h>
+
+#define ALPHA .025 /* for all claims together: one side of a 95 % interval */
+#define SAY(claim, ...) text_append((claim)->numbers, sizeof((claim)->numbers), __VA_ARGS__)
+
+struct conditions {
+	size_t n;
+	const char *list[2 * CLAIM_CONDITIONS_MAX];
+};
+
+/* One claim while it is tested. */
+struct trial {
+	const struct frame *frame;
+	struct claim *claim;
+	struct claim_form form;
+	struct conditions where, than;
+	uint32_t compared;       /* the keys in which the two selections differ */
+	bool *selected;          /* by row: the first selection, then the second, then both together */
+	struct pivot own, other; /* `other` has no cells without `than` */
+	struct claim_finding worst;
+	size_t n_runs, n_breaking, n_fewest; /* runs or pairs: of all settings, and of the random setting with the fewest */
+	size_t n_direct;                     /* settings that needed no test */
+};
+
+static const char *text_of(const struct point_settings *settings, size_t claim, const char *name)
+{
+	char key[SETTING_KEY_BYTES];
+	snprintf(key, sizeof(key), "claims.%zu.%s", claim, name);
+	return settings_get(settings, 0, key);
+}
+
+static struct conditions conditions_of(const struct point_settings *settings, size_t claim, const char *name)
+{
+	struct conditions read = {1, {text_of(settings, claim, name)}};
+	if (read.list[0][0] != '\0') {
+		return read;
+	}
+	for (read.n = 0; read.n < CLAIM_CONDITIONS_MAX; read.n++) {
+		char entry[40];
+		snprintf(entry, sizeof(entry), "%s.%zu", name, read.n);
+		read.list[read.n] = text_of(settings, claim, entry);
+		if (read.list[read.n][0] == '\0') {
+			break;
+		}
+	}
+	return read;
+}
+
+static int factor_of(const struct frame *frame, const char *condition)
+{
+	char key[SETTING_KEY_BYTES];
+	snprintf(key, sizeof(key), "%.*s", (int)strcspn(condition, "="), condition);
+	return frame_factor(frame, key);
+}
+
+/* Adds the conditions of `where` to `than`, except for the keys that `than` names. */
+static bool complete_than(struct trial *trial, struct results_error *error)
+{
+	for (size_t i = 0; i < trial->than.n; i++) {
+		const int f = factor_of(trial->frame, trial->than.list[i]);
+		if (f < 0) {
+			snprintf(error->text, sizeof(error->text), "`%.200s` in `than` names no swept key", trial->than.list[i]);
+			return false;
+		}
+		trial->compared |= UINT32_C(1) << f;
+	}
+	for (size_t i = 0; i < trial->where.n; i++) {
+		const int f = factor_of(trial->frame, trial->where.list[i]);
+		if (f < 0 || (trial->compared >> f & 1) == 0) {
+			trial->than.list[trial->than.n++] = trial->where.list[i];
+		}
+	}
+	if ((trial->compared & frame_zipped_keys(trial->frame)) != 0) {
+		trial->compared |= frame_zipped_keys(trial->frame);
+	}
+	return true;
+}
+
+/* Each condition is also tried alone, since a misspelt alternative would leave a setting untested. */
+static bool open_cells(const struct trial *trial, const struct conditions *conditions, bool *selected,
+	struct pivot *pivot, struct results_error *error)
+{
+	for (size_t i = 0; i < conditions->n; i++) {
+		if (!frame_select(trial->frame, &conditions->list[i], 1, selected, error)) {
+			return false;
+		}
+	}
+	if (!frame_select(trial->frame, conditions->list, conditions->n, selected, error)) {
+		return false;
+	}
+	if (!pivot_open(pivot, &(struct pivot_request){trial->frame, selected, ALL_KEYS, .kpi = trial->form.that.name})) {
+		snprintf(error->text, sizeof(error->text), "the runs have no KPI `%s`", trial->form.that.name);
+		return false;
+	}
+	const char *unit = pivot->column->sort == SORT_SHARE ? "share" : pivot->column->unit;
+	const char *bound = trial->form.that.unit, *margin = trial->form.margin.unit;
+	snprintf(error->text, sizeof(error->text), "a number has another unit than `%s`", trial->form.that.name);
+	return (bound[0] == '\0' || strcmp(bound, unit) == 0) &&
+		(margin[0] == '\0' || strcmp(margin, "share") == 0 || strcmp(margin, unit) == 0);
+}
+
+/* The keys whose values differ between two cells. */
+static uint32_t differing_keys(const struct frame *frame, const struct pivot_cell *a, const struct pivot_cell *b)
+{
+	uint32_t keys = 0;
+	for (size_t f = 0; f < frame->n_factors; f++) {
+		keys |= (uint32_t)(frame->factors[f].of_row[a->row] != frame->factors[f].of_row[b->row]) << f;
+	}
+	return keys;
+}
+
+static uint32_t varying_keys(const struct pivot *pivot)
+{
+	uint32_t keys = 0;
+	for (size_t i = 1; i < pivot->n; i++) {
+		keys |= differing_keys(pivot->request.frame, pivot->cells, &pivot->cells[i]);
+	}
+	return keys;
+}
+
+/* Lists the comparisons. A point without a counterpart gets an empty one. The caller frees the list. */
+static struct claim_test *list_tests(const struct trial *trial, size_t *n)
+{
+	static const struct pivot_cell absent = {.row = SIZE_MAX, .shown = {0, NAN, NAN, NAN}};
+	struct claim_test *tests = NULL;
+	size_t capacity = 0;
+	for (const struct pivot_cell *cell = trial->own.cells; cell < trial->own.cells + trial->own.n; cell++) {
+		tests = memory_grow(tests, sizeof(*tests), *n + trial->other.n + 1, &capacity);
+		bool is_matched = false;
+		for (size_t i = 0; i < trial->other.n; i++) {
+			const uint32_t keys = differing_keys(trial->frame, cell, &trial->other.cells[i]);
+			is_matched |= (keys & ~trial->compared) == 0;
+			if (keys != 0 && (keys & ~trial->compared) == 0) {
+				tests[(*n)++] = (struct claim_test){&trial->form, trial->own.column, cell, &trial->other.cells[i]};
+			}
+		}
+		if (!is_matched) {
+			tests[(*n)++] = (struct claim_test){
+				&trial->form, trial->own.column, cell, trial->than.n > 0 ? &absent : NULL};
+		}
+	}
+	return tests;
+}
+
+static void keep_numbers(const struct trial *trial, const struct claim_test *test)
+{
+	struct claim *claim = trial->claim;
+	claim->result = trial->worst.result;
+	claim->mean = test->cell->shown;
+	pivot_name(&trial->own, varying_keys(&trial->own), test->cell->row, claim->setting, sizeof(claim->setting));
+	if (test->other == NULL || test->other->row == SIZE_MAX) {
+		return;
+	}
+	claim->other = test->other->shown;
+	claim->difference = cell_difference(test->other, test->cell);
+	if (test->cell->kind != INTERVAL_T && !isnan(claim->difference.low)) {
+		claim->difference.low = fmax(claim->difference.low, -1);
+		claim->difference.high = fmin(claim->difference.high, 1);
+	}
+	const uint32_t keys = varying_keys(&trial->other) & trial->compared;
+	if (keys != 0) {
+		text_append(claim->setting, sizeof(claim->setting), "%sagainst ", claim->setting[0] != '\0' ? ", " : "");
+		pivot_name(&trial->other, keys, test->other->row, claim->setting, sizeof(claim->setting));
+	}
+}
+
+/* Support needs each setting, so only a contradiction is corrected for their number. */
+static void test_settings(struct trial *trial, size_t n_claims)
+{
+	size_t n = 0, worst = 0;
+	struct claim_test *tests = list_tests(trial, &n);
+	trial->n_fewest = SIZE_MAX;
+	for (size_t i = 0; i < n; i++) {
+		tests[i].alpha_for = ALPHA / (double)n_claims;
+		tests[i].alpha_against = tests[i].alpha_for / (double)n;
+		const struct claim_finding finding = claim_test(&tests[i]);
+		trial->n_runs += finding.n;
+		trial->n_breaking += finding.n_breaking;
+		trial->n_direct += finding.is_direct;
+		trial->n_fewest = !finding.is_direct && finding.n < trial->n_fewest ? finding.n : trial->n_fewest;
+		if (i == 0 || finding_is_worse(&finding, &trial->worst)) {
+			trial->worst = finding;
+			worst = i;
+		}
+	}
+	trial->claim->n_settings = n;
+	if (n > 0) {
+		keep_numbers(trial, &tests[worst]);
+	}
+	free(tests);
+}
+
+static void say_means(const struct trial *trial, const char *counted)
+{
+	struct claim *claim = trial->claim;
+	const struct quantity quantity = quantity_describe(
+		trial->own.column, fmax(fabs(claim->mean.mean), fabs(claim->other.mean)));
+	const struct interval *interval = trial->than.n > 0 ? &claim->difference : &claim->mean;
+	char a[32], b[32];
+	SAY(claim, "%s %s", quantity.name, digits_words(claim->mean.mean * quantity.scale, a));
+	if (trial->than.n > 0) {
+		SAY(claim, " against %s", digits_words(claim->other.mean * quantity.scale, a));
+	}
+	SAY(claim, "%s%s (", quantity.unit[0] != '\0' ? " " : "", quantity.unit);
+	if (!isnan(interval->high)) {
+		SAY(claim, "95 %% CI%s %s to %s; ", trial->than.n > 0 ? " of the difference" : "",
+			digits_words(interval->low * quantity.scale, a), digits_words(interval->high * quantity.scale, b));
+	}
+	SAY(claim, "%zu %s%s)", trial->worst.n, counted, trial->worst.n == 1 ? "" : "s");
+}
+
+static void say_numbers(const struct trial *trial)
+{
+	struct claim *claim = trial->claim;
+	const char *counted = trial->than.n > 0 ? "pair" : "run";
+	const bool always = trial->form.in_every_run && claim->result == CLAIM_SUPPORTED;
+	if (trial->form.in_every_run) {
+		SAY(claim, "`%s` in %zu of %zu %ss", claim->that, trial->n_runs - trial->n_breaking, trial->n_runs, counted);
+	} else if (trial->worst.n > 0) {
+		say_means(trial, counted);
+	} else {
+		SAY(claim, "no %s has a value of `%s`", counted, trial->form.that.name);
+	}
+	if (always && trial->n_direct < claim->n_settings) {
+		SAY(claim, ", which rules out exceptions in over %.3g %% of %s %ss",
+			100 * (1 - pow(.05, 1 / (double)trial->n_fewest)), claim->n_settings > 1 ? "a setting's" : "such", counted);
+	} else if (!always && claim->n_settings > 1) {
+		SAY(claim, "; the worst of %zu settings: %s", claim->n_settings, claim->setting);
+	}
+	SAY(claim, ".");
+	if (claim->result == CLAIM_UNDECIDED) {
+		SAY(claim, " %s", trial->worst.doubt);
+	} else if (claim->result == CLAIM_SUPPORTED ? trial->n_direct > 0 : trial->worst.is_direct) {
+		SAY(claim, " The replications agree exactly%s, so this result holds for these inputs.",
+			trial->n_direct < claim->n_settings ? " in some settings" : "");
+	}
+}
+
+/* The caveats are those of both selections together. A claim about a verdict has already counted it. */
+static void say_caveats(const struct trial *trial)
+{
+	const size_t n = trial->frame->n_rows;
+	bool *both = trial->selected + 2 * n;
+	for (size_t row = 0; row < n; row++) {
+		both[row] = trial->selected[row] || trial->selected[n + row];
+	}
+	struct pivot pivot;
+	pivot_open(&pivot, &(struct pivot_request){trial->frame, both, ALL_KEYS, .kpi = trial->form.that.name});
+	const bool is_told = frame_verdict(trial->form.that.name) != NULL &&
+		pivot.counts.n_ended[VERDICT_STALLED] + pivot.counts.n_ended[VERDICT_FAILED] == 0;
+	pivot_caveats(&pivot, CAVEATS_BRIEF | CAVEATS_OF_VALUES | (is_told ? 0 : CAVEATS_OF_RUNS), trial->claim->numbers,
+		sizeof(trial->claim->numbers));
+	pivot_close(&pivot);
+	if (study_setting(trial->frame, "skipped_points")[0] != '\0' && trial->claim->result == CLAIM_SUPPORTED) {
+		SAY(trial->claim, " Skipped points were not tested.");
+	}
+}
+
+static void check_claim(
+	struct claims *claims, size_t i, const struct frame *frame, const struct point_settings *settings)
+{
+	struct claim *claim = &claims->list[i];
+	*claim = (struct claim){text_of(settings, i, "says"), text_of(settings, i, "that"), CLAIM_UNDECIDED};
+	claim->mean = claim->other = claim->difference = NO_ESTIMATE;
+	struct trial trial = {frame, claim, .where = conditions_of(settings, i, "where"),
+		.than = conditions_of(settings, i, "than"), .selected = memory_zeroed(3 * frame->n_rows, sizeof(bool))};
+	struct results_error error = {0};
+	const char *mistake = claim_form_read(
+		&trial.form, claim->that, text_of(settings, i, "margin"), text_of(settings, i, "in"), trial.than.n > 0);
+	if (mistake == NULL && open_cells(&trial, &trial.where, trial.selected, &trial.own, &error) &&
+		(trial.than.n == 0 ||
+			(complete_than(&trial, &error) &&
+				open_cells(&trial, &trial.than, trial.selected + frame->n_rows, &trial.other, &error)))) {
+		test_settings(&trial, claims->n);
+		mistake = "it selects no runs, or compares them with themselves";
+	}
+	if (claim->n_settings > 0) {
+		say_numbers(&trial);
+		say_caveats(&trial);
+	} else {
+		SAY(claim, "The claim does not fit these runs: %s.", mistake != NULL ? mistake : error.text);
+	}
+	pivot_close(&trial.own);
+	pivot_close(&trial.other);
+	free(trial.selected);
+}
+
+void claims_check(struct claims *claims, const struct frame *frame, const struct point_settings *settings)
+{
+	*claims = (struct claims){.afterwards = settings != frame->settings};
+	while (claims->n < CLAIMS_MAX && text_of(settings, claims->n, "that")[0] != '\0') {
+		claims->n++;
+	}
+	claims->list = memory_zeroed(claims->n, sizeof(*claims->list));
+	for (size_t i = 0; i < claims->n; i++) {
+		check_claim(claims, i, frame, settings);
+	}
+	if (frame->file != NULL && results_header(frame->file)->shard != NULL) {
+		claims_withhold(claims);
+	}
+}
+
+void claims_withhold(struct claims *claims)
+{
+	for (struct claim *claim = claims->list; claim < claims->list + claims->n; claim++) {
+		if (claim->result == CLAIM_SUPPORTED) {
+			claim->result = CLAIM_UNDECIDED;
+			SAY(claim, " The remaining runs of the sweep can decide it.");
+		}
+	}
+}
+
+void claims_finish(struct claims *claims)
+{
+	free(claims->list);
+	*claims = (struct claims){0};
+}
+
+const char *claim_result_name(enum claim_result result)
+{
+	static const char *const names[] = {"supported", "undecided", "contradicted"};
+	return names[result];
+}
+
+bool claims_hold(const struct claims *claims)
+{
+	bool hold = claims->n > 0;
+	for (size_t i = 0; i < claims->n; i++) {
+		hold &= claims->list[i].result == CLAIM_SUPPORTED;
+	}
+	return hold;
+}
+
+void claims_print(const struct claims *claims, FILE *out)
+{
+	struct text_wrapping wrapping;
+	out = text_wrap_begin(&wrapping, out);
+	if (claims->n > 0) {
+		fputs(claims->afterwards ? "\nclaims, stated after the runs:\n" : "\nclaims:\n", out);
+	}
+	for (const struct claim *claim = claims->list; claim < claims->list + claims->n; claim++) {
+		char says[CAVEATS_BYTES];
+		size_t n = (size_t)snprintf(says, sizeof(says), "%.2000s", claim->says);
+		while (n-- > 0) { /* a second line could pass for another claim's result */
+			says[n] = says[n] == '\n' ? ' ' : says[n];
+		}
+		fprintf(out, "%s: %s\n    %s\n", claim_result_name(claim->result), says, claim->numbers);
+	}
+	text_wrap_end(&wrapping, 0);
+}
+
+void claims_json(const struct claims *claims, struct json *json)
+{
+	json_begin(json, "claims", '[');
+	for (const struct claim *claim = claims->list; claim < claims->list + claims->n; claim++) {
+		json_begin(json, NULL, '{');
+		json_text(json, "says", claim->says);
+		json_text(json, "result", claim_result_name(claim->result));
+		json_text(json, "that", claim->that);
+		json_text(json, "stated", claims->afterwards ? "afterwards" : "in the scenario");
+		json_text(json, "setting", claim->setting);
+		json_numbers(json, {"settings", (double)claim->n_settings}, {"n", (double)claim->mean.n},
+			{"mean", claim->mean.mean}, {"low", claim->mean.low}, {"high", claim->mean.high},
+			{"other_mean", claim->other.mean}, {"pairs", (double)claim->difference.n},
+			{"difference", claim->difference.mean}, {"difference_low", claim->difference.low},
+			{"difference_high", claim->difference.high});
+		json_text(json, "text", claim->numbers);
+		json_end(json, '}');
+	}
+	json_end(json, ']');
+}

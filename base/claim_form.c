@@ -1,0 +1,65 @@
+#include "base/claim_form.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+static bool read_parts(const char *name, size_t length, const char *sign, const char *bound, struct condition *out)
+{
+	char text[200];
+	return length + strlen(bound) < 190 &&
+		snprintf(text, sizeof(text), "%.*s%s%s", (int)length, name, sign, bound) > 0 && condition_parse(text, out) &&
+		isfinite(out->bound);
+}
+
+static bool read_comparison(struct claim_form *form, const char *that, bool has_than)
+{
+	static const char *const words[] = {"lower", "equal", "higher"};
+	static const char *const verdicts[] = {"completed", "stalled", "unsafe", "limit", "overloaded"};
+	const size_t length = strcspn(that, " <>=");
+	const char *rest = that + length + strspn(that + length, " ");
+	for (int i = 0; i < 3 && has_than; i++) {
+		if (strcmp(rest, words[i]) == 0) {
+			form->direction = i - 1;
+			return read_parts(that, length, "", "", &form->that);
+		}
+	}
+	if (has_than) {
+		return false;
+	}
+	for (size_t i = 0; i < sizeof(verdicts) / sizeof(verdicts[0]); i++) {
+		rest = strcmp(that, verdicts[i]) == 0 ? "=1" : rest;
+	}
+	if (rest[0] == '=') {
+		return read_parts(that, length, "<=", rest + 1, &form->that);
+	}
+	form->direction = rest[0] == '<' ? -1 : 1;
+	return (rest[0] == '<' || rest[0] == '>') && read_parts(that, length, "", rest, &form->that);
+}
+
+const char *claim_form_read(
+	struct claim_form *form, const char *that, const char *margin, const char *in, bool has_than)
+{
+	const bool has_margin = margin[0] != '\0';
+	*form = (struct claim_form){.margin.unit = "", .in_every_run = in[0] != '\0'};
+	if (!read_comparison(form, that, has_than)) {
+		return has_than
+			? "with `than`, a claim's `that` is a KPI and `lower`, `higher` or `equal`, such as `mae lower`"
+			: "without `than`, a claim's `that` is a verdict or a KPI with a bound, such as `latency_p99_s < 500 ms`";
+	}
+	if (form->in_every_run && strcmp(in, "every run") != 0) {
+		return "a claim's `in` can only be `every run`; leave it out for a claim about means";
+	}
+	if (has_margin && !(read_parts("m", 1, "<", margin, &form->margin) && form->margin.bound > 0)) {
+		return "a claim's `margin` must be above 0, such as 0.01, 5 ms or 10 %";
+	}
+	if (has_margin && !has_than && form->direction != 0) {
+		return "a claim with < or > has no `margin`: change its bound instead";
+	}
+	if (form->direction == 0 && !has_margin && has_than && !form->in_every_run) {
+		return "no test can show that two means are equal: add a `margin` such as 5 %, or `in: every run`";
+	}
+	form->in_every_run |= form->direction == 0 && !has_margin;
+	form->allows_equal = form->direction == 0 || form->that.sign[1] == '=';
+	return NULL;
+}

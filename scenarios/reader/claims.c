@@ -1,0 +1,90 @@
+/* Checks the form of `claims`, which change nothing in a run. analysis/claims/ tests them against the results. */
+#include "scenario_file.h"
+
+#include "base/claim_form.h"
+#include "scenarios/as_data.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define SENTENCE_MAX 500 /* bytes */
+#define EXAMPLE \
+	"write claims: [{says: Raft is faster., that: latency_mean_s lower, where: [protocol=raft], than: [protocol=pbft]}]"
+
+static const char *text_of(const struct tree *claim, const char *key)
+{
+	const struct tree *value = tree_get(claim, key);
+	return value == NULL ? "" : value->text;
+}
+
+static bool is_condition(const struct tree *value)
+{
+	return value->kind == TREE_SCALAR && value->text[0] != '=' && strchr(value->text, '=') != NULL;
+}
+
+/* Returns NULL, or the end of a sentence about the key. */
+static const char *mistake_of(const char *key, const struct tree *value)
+{
+	if (is_one_of(key, "says|that|margin|in")) {
+		const bool good = value->kind == TREE_SCALAR && value->text[0] != '\0' && strlen(value->text) <= SENTENCE_MAX;
+		return good ? NULL : "must be one text of at most 500 bytes";
+	}
+	if (!is_one_of(key, "where|than")) {
+		return "is unknown: a claim has says, that, where, than, margin and in. Put a sentence with a comma in quotes";
+	}
+	bool good = value->kind == TREE_LIST && value->n > 0 && value->n <= CLAIM_CONDITIONS_MAX;
+	for (size_t i = 0; good && i < value->n; i++) {
+		good = is_condition(value->values[i]);
+	}
+	return good || is_condition(value) ? NULL : "must be a list of 1 to 16 conditions KEY=VALUE";
+}
+
+static bool check_claim(const struct tree *claim, struct diagnostics *diagnostics)
+{
+	for (size_t i = 0; claim->kind == TREE_MAP && i < claim->n; i++) {
+		const char *key = claim->keys[i]->text, *mistake = mistake_of(key, claim->values[i]);
+		if (mistake != NULL) {
+			diagnostics_error(diagnostics, claim->keys[i]->place, "a claim's `%s` %s", excerpt(key).text, mistake);
+			return false;
+		}
+	}
+	struct claim_form form;
+	const char *mistake = "a claim needs a sentence under `says`, and a comparison under `that`";
+	if (claim->kind == TREE_MAP && tree_get(claim, "says") != NULL && tree_get(claim, "that") != NULL) {
+		mistake = claim_form_read(&form, text_of(claim, "that"), text_of(claim, "margin"), text_of(claim, "in"),
+			tree_get(claim, "than") != NULL);
+	}
+	if (mistake != NULL) {
+		diagnostics_error(diagnostics, claim->place, "%s", mistake);
+	}
+	return mistake == NULL;
+}
+
+void claims_check_form(const struct tree *claims, struct diagnostics *diagnostics)
+{
+	if (section_is_empty(claims)) {
+		return;
+	}
+	bool good = claims->kind == TREE_LIST && claims->n <= CLAIMS_MAX;
+	const size_t n = good ? claims->n : 0;
+	if (!good) {
+		diagnostics_error(diagnostics, claims->place, "`claims` must be a list of at most %d claims", CLAIMS_MAX);
+	}
+	for (size_t i = 0; i < n; i++) {
+		good &= check_claim(claims->values[i], diagnostics);
+	}
+	if (!good) {
+		diagnostics_note(diagnostics, EXAMPLE);
+	}
+}
+
+bool scenario_claim_kpi(const struct scenario_file *file, size_t index, char name[64])
+{
+	const struct tree *claims = tree_get(file->root, "claims");
+	if (section_is_empty(claims) || index >= claims->n) {
+		return false;
+	}
+	const char *that = text_of(claims->values[index], "that");
+	snprintf(name, 64, "%.*s", (int)strcspn(that, " <>="), that);
+	return true;
+}

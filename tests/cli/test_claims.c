@@ -1,0 +1,68 @@
+/* Claims in `run`, `show` and `verify`. tests/analysis/test_pivot.c has their rules. */
+#include "program.h"
+
+static int prepare(void **state)
+{
+	int status = make_folder(state);
+	write_file("s.yaml",
+		"validators: 4\n"
+		"replications: 6\n"
+		"stop: {items: 20}\n"
+		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.1}}\n"
+		"workload: requests\n"
+		"sweep: {zip: {case: [small, large], protocol: [raft, pbft]}, workload.clients: [1, 2]}\n"
+		"claims:\n"
+		"  - {says: 'Raft, \"of course\"', that: latency_mean_s lower, where: case=small, than: [case=large]}\n"
+		"  - {says: All end well., that: completed}\n");
+	write_file("other.yaml", "claims: [{says: Quick., that: latency_mean_s < 90 ms}]\n");
+	return status;
+}
+
+TEST(all_commands_agree)
+{
+	expect("$SYNOD run s.yaml -q -o s.h5 --require-claims >out && grep -A4 '^claims' out >told && cat told", 0,
+		"claims:\nsupported: Raft, \"of course\"\n");
+	expect(
+		"for c in show 'show --claims' 'show --summary' 'verify -q'; do $SYNOD $c s.h5 | grep -A4 '^claims' | cmp - told || exit 1; done",
+		0, NULL);
+	expect("$SYNOD report s.h5 -o s.html && grep supported s.html", 0, ">supported</b> Raft, &quot;of course&quot;");
+	expect("$SYNOD run s.yaml -q --json | tail -1", 0, "\"result\": \"supported\"");
+	expect("$SYNOD show s.h5 --claims-from other.yaml --require-claims", 1,
+		"stated after the runs:\ncontradicted: Quick.");
+	expect("$SYNOD show s.h5 --claims-from other.yaml --json", 0, "\"stated\": \"afterwards\", \"setting\": \"");
+	expect("$SYNOD show s.h5 --claims-from missing.yaml", 2, "missing.yaml");
+}
+
+TEST(a_shard_supports_nothing)
+{
+	expect("$SYNOD run s.yaml -q --shard 0/2 -o half.h5 --require-claims", 1, "undecided: All end well.");
+	expect("$SYNOD show half.h5 --claims", 0, "undecided: All end well.");
+}
+
+TEST(mistakes_get_a_sentence)
+{
+	static const struct {
+		const char *claim, *words;
+		int status;
+	} cases[] = {
+		{"that: mae lower", "without `than`", 2},
+		{"that: mae < 1, than: case=small", "with `than`", 2},
+		{"that: mae equal, than: case=small", "add a `margin`", 2},
+		{"that: mae = 1, margin: -1", "above 0", 2},
+		{"that: completed, in: most runs", "`every run`", 2},
+		{"that: completed, where: {case: small}", "KEY=VALUE", 2},
+		{"that: speed < 1", "no KPI `speed`", 1},
+		{"that: messages < 1 ms", "another unit", 1},
+		{"that: completed, where: [case=small, case=huge]", "no run has case=huge", 1},
+		{"that: messages lower, than: seed=1", "names no swept key", 1},
+		{"that: messages lower, where: case=small, than: case=small", "with themselves", 1},
+	};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char command[300];
+		snprintf(command, sizeof(command), "$SYNOD run s.yaml -q --require-claims --set 'claims=[{says: x, %s}]'",
+			cases[i].claim);
+		expect(command, cases[i].status, cases[i].words);
+	}
+}
+
+ALL_TESTS_WITH(prepare, remove_folder);
