@@ -151,7 +151,8 @@ const struct graph_picture *graph_record_picture(struct graph_record *record)
 	}
 	snprintf(picture->caption, sizeof(picture->caption),
 		"Rounds %" PRIu64 " to %" PRIu64 " of %" PRIu64
-		" recorded ones. Lines lead from each block to its parents on the left.%s",
+		" recorded ones. Lines lead from each block to its parents on the left, and bent ones "
+		"to parents in older rounds.%s",
 		picture->first_round, picture->last_round, record->latest->highest,
 		record->disputed == NULL ? "" : " Each graph is shown at the first commit in which the two validators differ.");
 	return picture->n_marks == 0 ? NULL : picture;

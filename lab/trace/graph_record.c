@@ -220,7 +220,8 @@ static void print_when(const struct graph_step *step, FILE *out)
 static void print_answer(const struct graph_step *step, const char *prefix, FILE *out)
 {
 	const struct graph_answer *answer = &step->event.answer;
-	fprintf(out, "%s     Its rule last learned", prefix);
+	const char *counted = step->event.what == GRAPH_VOTES ? "count of votes" : "count of certificates";
+	fprintf(out, "%s     Its last %s was", prefix, answer->anchor.round > 0 ? "question about an anchor" : counted);
 	print_when(step, out);
 	if (step->event.what == GRAPH_PATH) {
 		fprintf(out, ": the block is %samong", answer->yes != 0 ? "" : "not ");
@@ -258,6 +259,12 @@ static void print_side(const struct graph_record *record, unsigned side, const c
 		print_block(&commit->event.place, out);
 	}
 	print_when(commit, out);
+	const char *words = ", and at once the leaders of these rounds: ";
+	for (const struct graph_step *next = commit_from(commit->next); next != NULL && next->at_ns == commit->at_ns;
+		 next = commit_from(next->next)) {
+		fprintf(out, "%s%" PRIu64, words, next->event.place.round);
+		words = ", ";
+	}
 	fputs(".\n", out);
 	for (int sort = 0; at->asked != NULL && sort < ASKED_SORTS; sort++) {
 		if (at->asked[sort].order != 0) {

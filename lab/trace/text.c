@@ -52,8 +52,10 @@ static void print_instance(const struct trace_text *text, const struct trace_eve
 {
 	/* A script does not report the view of a committed block, but only the view that its validator is in. */
 	bool of_validator = text->run.protocol->plugin.from_file != NULL && event->what != TRACE_PROPOSED;
+	const char *whose = of_validator ? "while in " : "";
 	fprintf(text->out, "%s %" PRIu64 ", %s%s %" PRIu64, instance_word(&text->run), event->instance,
-		of_validator ? "while in " : "", trace_view_word(text->run.protocol), event->view);
+		protocol_has_graph(text->run.protocol) ? "a block of " : whose, trace_view_word(text->run.protocol),
+		event->view);
 	if (text->run.protocol->external) { /* a program reports a value, which synod only compares */
 		fprintf(text->out, ": digest %04x", (unsigned)(event->digest >> 48));
 	} else if (event->n_transactions == 0) {
