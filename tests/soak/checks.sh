@@ -29,6 +29,7 @@ grep -v '^#' "$here/checks.txt" | grep -E "${2:-.}" | while IFS='|' read -r scri
 	printf '%s, %s: ' "$script" "$name"
 	"$synod" explore "$folder/lax.yaml" --runs "${RUNS:-10000}" --seed "${SEED:-1}" --first 2>&1 | awk '
 		/ broke in .* first in run / { sub(/:.*/, ""); found = $NF + 1 " (" $1 ")" }
+		/cannot be searched/ { found = "it fails without any fault" }
 		/^Nothing was found/ { found = "nothing" }
 		END { print found == "" ? "undecided" : found }'
 done
