@@ -22,7 +22,7 @@ uint64_t draw_liars(struct writer *writer)
 		return 0;
 	}
 	/* A lying leader does most, and most protocols rotate their leaders. */
-	uint32_t next = draw_fitted(drawing, FITTED_FIRST_LEADER_LIES) ? frame->first_view % n : draw_bit(drawing, left);
+	uint32_t next = draw_fitted(drawing, FITTED_FIRST_LEADER_LIES) ? frame->first.view % n : draw_bit(drawing, left);
 	for (uint32_t wanted = 1 + draw_below(drawing, most); wanted > 0; next = draw_bit(drawing, left)) {
 		left &= ~(UINT64_C(1) << next);
 		if (frame_tolerates(frame, writer->schedule, liars | UINT64_C(1) << next, 0)) {

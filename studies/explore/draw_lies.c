@@ -133,7 +133,7 @@ static bool draw_small_change(struct writer *writer)
 		put_nodes(drawing, "to_nodes", draw_some_nodes(drawing));
 	}
 	if (writer->frame->has_views && draw_fitted(drawing, FITTED_CHANGE_IN_ONE_VIEW)) {
-		put_whole(drawing, "view", writer->frame->first_view + draw_below(drawing, 4));
+		put_whole(drawing, "view", writer->frame->first.view + draw_below(drawing, 4));
 	}
 	put_word(drawing, "action", "replace");
 	uint32_t n_changes = draw_fitted(drawing, FITTED_TWO_CHANGES) ? 2 : 1;
@@ -278,7 +278,7 @@ void draw_lie(struct writer *writer)
 		if (draw_fitted(drawing, FITTED_TWINS_SPLIT)) {
 			draw_early_split(writer);
 		} else {
-			draw_twins(writer, some_liars(drawing, writer->liars), frame->first_view);
+			draw_twins(writer, some_liars(drawing, writer->liars), frame->first.view);
 		}
 	} else if (writer->liars != 0 && frame->small_changes && draw_fitted(drawing, FITTED_SMALL_CHANGE) &&
 		draw_small_change(writer)) {

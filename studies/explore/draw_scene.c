@@ -261,7 +261,7 @@ void draw_scene(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
 	struct scene *scene = &writer->schedule->scene;
-	scene->first_view = draw_fitted(drawing, FITTED_FROM_FIRST_VIEW) ? writer->frame->first_view
+	scene->first_view = draw_fitted(drawing, FITTED_FROM_FIRST_VIEW) ? writer->frame->first.view
 																	 : draw_below(drawing, 6);
 	scene->n_views = 1 + draw_below(drawing, 2U << draw_below(drawing, 3));
 	set_scene(writer, 4 * (2 + scene->n_views * (1 + draw_below(drawing, 3))));
@@ -319,7 +319,7 @@ void draw_chaos(struct writer *writer, sim_time from_ns)
 void draw_chaos_scene(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
-	writer->schedule->scene = (struct scene){.first_view = writer->frame->first_view, .n_views = 4};
+	writer->schedule->scene = (struct scene){.first_view = writer->frame->first.view, .n_views = 4};
 	set_scene(writer, DRAW_ONE_OF(drawing, double, 4, 8, 16, 16, 32, 80));
 	if (draw_fitted(drawing, FITTED_CHAOS_WITH_RACE)) {
 		draw_race(writer, some_moment_ns(drawing));

@@ -258,7 +258,7 @@ static bool measure_pace(struct frame *frame, char error[256])
 	double pace_ns = attempt.simulated_s * 1e9 + 10 * (double)scenario->shape.delay_p999_ns +
 		(patience_ns == SIM_NEVER ? 0 : (double)patience_ns);
 	frame->usual_kinds = seen.kinds;
-	frame->first_sent_ns = seen.first_further_ns;
+	frame->first.sent_ns = seen.first_further_ns;
 	/* Many scripts have a fixed leader that they do not report. Only this leader sends to all. */
 	bool all_act = (uint32_t)__builtin_popcountll(seen.multicasters) == schedule.n_validators;
 	frame->drawing.is_leaderless = lacks_leaders(frame) && seen.kinds != 0 &&
@@ -266,7 +266,7 @@ static bool measure_pace(struct frame *frame, char error[256])
 	for (unsigned kind = 0; kind < 64; kind++) {
 		frame->announcing_kinds |= (uint64_t)(seen.first_sent_ns[kind] >= seen.first_commit_ns) << kind & seen.kinds;
 	}
-	frame->first_view = seen.first_view > 0 && seen.first_view != UINT64_MAX;
+	frame->first.view = seen.first_view > 0 && seen.first_view != UINT64_MAX;
 	/* In a graph, each validator proposes the requests of its own clients. */
 	if (frame->protocol->client == CLIENT_OWN_FIRST && seen.last_view > 0) {
 		frame->drawing.round_ns = round_time(fmin(attempt.simulated_s * 1e9 / (double)seen.last_view, LONGEST_NS));

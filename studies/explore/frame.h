@@ -33,9 +33,11 @@ struct frame {
 	 * which validator 0 is down. */
 	uint64_t usual_kinds, recovery_kinds;
 	uint64_t announcing_kinds; /* usual kinds that the first commit does not need, such as the news of it */
-	sim_time first_sent_ns;    /* the protocol's first message in a run without faults */
 	bool has_views;            /* some message of the second run has a view above 0 */
-	uint32_t first_view;       /* 1 if the first messages of a run have a view above 0, otherwise 0 */
+	struct first_message {
+		uint32_t view; /* 1 if it has a view above 0, otherwise 0 */
+		sim_time sent_ns;
+	} first; /* of the protocol, in a run without faults */
 	struct kinds {
 		const struct plugin *all[PLUGINS_MAX];
 		bool is_grave[PLUGINS_MAX]; /* the attack tells receivers different things, or falsifies proofs */

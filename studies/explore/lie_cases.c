@@ -96,7 +96,7 @@ void backdrop_schedule(const struct frame *frame, uint64_t seed, uint32_t number
 	}
 	sim_time from_ns = draw_coin(drawing) ? 0 : draw_time(drawing, 10 * (double)drawing->delay_ns + 1);
 	/* A mempool or a block period may keep the protocol idle for several timeouts. */
-	from_ns += frame->first_sent_ns / drawing->timeout_ns * drawing->timeout_ns;
+	from_ns += frame->first.sent_ns / drawing->timeout_ns * drawing->timeout_ns;
 	switch (number % 4) {
 	case 0:
 		return;

@@ -420,7 +420,7 @@ static bool drop_views(struct shrinker *shrinker)
 		n *= 2;
 	}
 	for (; n > 0; n = n > n_validators ? n / 2 : n - 1) {
-		for (uint32_t first = shrinker->frame->first_view; first + n < timeline.n_views && goes_on(shrinker);) {
+		for (uint32_t first = shrinker->frame->first.view; first + n < timeline.n_views && goes_on(shrinker);) {
 			if (!drop_these_views(shrinker, &timeline, first, n, n_seeds)) {
 				first += n > n_validators ? n / 2 : 1;
 			}

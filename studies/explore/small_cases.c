@@ -88,7 +88,7 @@ void small_case_schedule(const struct frame *frame, uint64_t number, struct sche
 		.n_events = frame->n_events,
 		.span_ns = frame->drawing.timeout_ns * (2 << n_views)};
 	struct writer writer = writer_make(frame, schedule, (struct random_stream){0});
-	for (uint32_t view = frame->first_view; view < frame->first_view + n_views; view++, number /= choices) {
+	for (uint32_t view = frame->first.view; view < frame->first.view + n_views; view++, number /= choices) {
 		uint64_t choice = number % choices, second = (choice & below) | (choice & ~below) << 1;
 		uint64_t first = draw_everyone(&writer.drawing) & ~second;
 		if (choice == choices - 1) {
