@@ -5,6 +5,9 @@
 #include "scenarios/scenario.h"
 #include "scenarios/study.h"
 #include "scenarios/table_statement.h"
+#include "tables/cells.h"
+#include "tables/column_types.h"
+#include "tables/csv.h"
 #include "tables/meanings.h"
 
 #include <stdlib.h>
@@ -16,11 +19,27 @@ static const struct option_spec options[] = {
 	{"--quiet", "-q", NULL, "print only errors and notes"},
 	{"--json", NULL, NULL, "print the settings, errors and notes of each scenario as one line of JSON"},
 	{"--texts", NULL, "SORT",
-		"for programs: read `cells` or `headings` that end with a zero byte from -, and print the meaning of each"},
+		"for programs: read `cells` or `headings` that end with a zero byte from -, and print the meaning of each; `files`: print the headings of each table in JSON"},
 	{0},
 };
 
 enum { OPTION_SET, OPTION_SKIP_UNFIT, OPTION_QUIET, OPTION_JSON, OPTION_TEXTS };
+
+/* A table that cannot be read has no headings. */
+static void print_headings(const char *path)
+{
+	struct arena arena = {0};
+	struct csv_notes notes;
+	const struct csv_table *table = csv_read(
+		&arena, path, &(struct csv_request){CSV_TABLE, "*", .missing = true}, &notes);
+	putchar('[');
+	for (size_t i = 0; table != NULL && i < table->n_columns; i++) {
+		fputs(i > 0 ? ", " : "", stdout);
+		text_print_json(stdout, table_column(table, i).name);
+	}
+	puts("]");
+	arena_finish(&arena);
+}
 
 /* Checks the condition of a search against the KPIs, and writes the largest number of its runs. */
 static bool check_search(
@@ -110,15 +129,19 @@ static bool check(const struct option_values *values, const char *given)
 /* The Python package asks this about a DataFrame, so that it needs no parser and no list of headings. */
 static int print_meanings(const char *sort, const char *given)
 {
-	const bool are_cells = strcmp(sort, "cells") == 0;
-	if ((!are_cells && strcmp(sort, "headings") != 0) || strcmp(given, "-") != 0) {
+	const bool are_cells = strcmp(sort, "cells") == 0, are_files = strcmp(sort, "files") == 0;
+	if ((!are_cells && !are_files && strcmp(sort, "headings") != 0) || strcmp(given, "-") != 0) {
 		complain("--texts reads standard input: write `--texts cells -` or `--texts headings -`");
 		return EXIT_USAGE;
 	}
 	char *text = NULL;
 	size_t capacity = 0;
 	while (getdelim(&text, &capacity, '\0', stdin) > 0) {
-		puts(are_cells ? cell_meaning(text) : heading_meaning(text));
+		if (are_files) {
+			print_headings(text);
+		} else {
+			puts(are_cells ? cell_meaning(text) : heading_meaning(text));
+		}
 	}
 	free(text);
 	return EXIT_DONE;

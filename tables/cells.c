@@ -48,8 +48,8 @@ bool column_blurs_names(const struct csv_table *table, size_t column, char sente
 		if (fabs(cell_number(table, row, column)) >= WHOLE_EXACT_MAX) {
 			const struct excerpt name = excerpt(table->column_names[column]);
 			snprintf(sentence, 256,
-				"%s, column `%.60s`: the number has too many digits to tell it from others: set `columns: {%.60s: text}`",
-				row_place(table, row).text, name.text, name.text);
+				"%s, column `%.60s`: the number has too many digits to tell it from others: set `columns: {%.70s: text}`",
+				row_place(table, row).text, name.text, cell_as_yaml(name.text).text);
 			return true;
 		}
 	}
@@ -368,4 +368,24 @@ size_t profiles_middle(const struct column_profile *profiles, const size_t *colu
 		most = n_alike > most ? n_alike : most;
 	}
 	return columns[best];
+}
+
+struct excerpt cell_as_yaml(const char *text)
+{
+	const struct excerpt plain = excerpt(text);
+	const bool begins_plainly = strchr("?&*!|>%@`~ ", *text) == NULL &&
+		!(text[0] == '-' && strchr(" ", text[1]) != NULL);
+	if (begins_plainly && strpbrk(text, "#:,[]{}'\"?") == NULL && !cell_is_one_of(text, "null|none|auto")) {
+		return plain;
+	}
+	struct excerpt quoted = {"\""};
+	size_t n = 1;
+	for (const char *at = plain.text; *at != '\0' && n + 4 < sizeof(quoted.text); at++) {
+		if (*at == '"' || *at == '\\') {
+			quoted.text[n++] = '\\';
+		}
+		quoted.text[n++] = *at;
+	}
+	quoted.text[n] = '"';
+	return quoted;
 }

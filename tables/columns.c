@@ -2,6 +2,7 @@
 
 #include "column_search.h"
 #include "notation.h"
+#include "tables/cells.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -517,7 +518,7 @@ static bool refuse_frequencies(struct taking *taking)
 			return taking_refuse(taking,
 				"has a column `%s`, which may say how often each %s occurs: repeat the rows as often, or, if it does not, write `%s: %s`",
 				excerpt(table->column_names[i]).text, want->name, taking->request->key,
-				excerpt(table->column_names[want->column]).text);
+				cell_as_yaml(table->column_names[want->column]).text);
 		}
 	}
 	return true;

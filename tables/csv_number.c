@@ -150,8 +150,7 @@ bool csv_is_nearly_value(const char *text)
 		(rest > number && (*rest == '\0' || heading_unit_spelled(rest) != NULL)) || date_is_usual(text, false);
 }
 
-/* Is it one of the hyphens and dashes U+2010 to U+2014, the minus sign U+2212, or the small or wide hyphen? */
-static bool is_minus(const char *at)
+bool csv_is_minus(const char *at)
 {
 	return (strncmp(at, "\xe2\x80", 2) == 0 && (unsigned char)at[2] >= 0x90 && (unsigned char)at[2] <= 0x94) ||
 		strncmp(at, "\xe2\x88\x92", 3) == 0 || strncmp(at, "\xef\xb9\xa3", 3) == 0 ||
@@ -164,7 +163,7 @@ bool csv_minus_replace(char *text)
 	const char *at = text;
 	size_t n = 0;
 	for (; *at != '\0' && n < sizeof(copy) - 1; n++) {
-		const bool minus = is_minus(at);
+		const bool minus = csv_is_minus(at);
 		copy[n] = minus ? '-' : *at;
 		at += minus ? 3 : 1;
 	}

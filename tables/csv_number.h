@@ -29,4 +29,7 @@ bool csv_is_nearly_value(const char *text);
 /* Replaces typographic minus signs and dashes by `-`, if the text becomes a number by this. Returns whether it did. */
 bool csv_minus_replace(char *text);
 
+/* Is it one of the hyphens and dashes U+2010 to U+2014, the minus sign U+2212, or the small or wide hyphen? */
+bool csv_is_minus(const char *at);
+
 #endif

@@ -60,7 +60,7 @@ static size_t currency_at(const char *text)
 
 static const char *read_sign(const char *text, struct written_number *out)
 {
-	const size_t n_minus = begins_with(text, "-") + begins_with(text, "\xe2\x88\x92");
+	const size_t n_minus = csv_is_minus(text) ? strlen("\xe2\x88\x92") : begins_with(text, "-");
 	out->negative |= n_minus > 0;
 	return text + n_minus + (*text == '+');
 }

@@ -259,7 +259,9 @@ static void note_unused_roles(const struct table_input *input, const struct csv_
 		if (chosen[i] || (has_role(roles, i) && i != roles[ROLE_TIME]) || table_column(table, i).gives_units) {
 			continue;
 		}
-		const bool suggests_items = column_is_time(table, i) ||
+		const bool has_groups = has_no_values(table, i) && csv_text(table, 0, i) != NULL &&
+			!column_suggests(table, i, WORDS_SENDER "|" WORDS_ROLE_SOURCE "|" WORDS_EXPORT_SOURCE);
+		const bool suggests_items = has_groups || column_is_time(table, i) ||
 			(column_suggests(table, i, WORDS_ROLE_ITEM "|" WORDS_EXPORT_ITEM) && !has_counts(table, i));
 		if (lacks_item && suggests_items && has_series(table, i) &&
 			column_n_different(table, i, &(struct name_list){0}, 1) > 1) {

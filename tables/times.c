@@ -252,11 +252,11 @@ static bool read_numbers(struct time_cells *cells, double *times_s)
 	if (format != NULL) {
 		doubt(cells,
 			"the numbers under `%s` are taken for seconds: if they are dates, set `columns: {%s: {type: time, format: \"%s\"}}`",
-			excerpt(cells->name).text, excerpt(cells->name).text, format);
+			excerpt(cells->name).text, cell_as_yaml(cells->name).text, format);
 	} else if (like_days || like_years) {
 		doubt(cells,
 			"the numbers under `%s` are taken for seconds: if they are %s, set `columns: {%s: {type: time, %s}}`",
-			excerpt(cells->name).text, like_days ? "a spreadsheet's dates" : "years", excerpt(cells->name).text,
+			excerpt(cells->name).text, like_days ? "a spreadsheet's dates" : "years", cell_as_yaml(cells->name).text,
 			like_days ? "unit: days" : "format: \"%Y\"");
 	}
 	return true;

@@ -7,6 +7,9 @@
 
 #include <assert.h>
 #include <math.h>
+#include <stdio.h>
+
+#define UNITS_COMPARED 16
 
 /* The unit that column k gives to the number in column i; NULL: there is no number, or it needs no such unit. */
 static const char *unit_beside(struct csv *csv, size_t row, size_t i, size_t k)
@@ -151,6 +154,62 @@ static void convert_other_numbers(struct csv *csv, size_t i, size_t k)
 	}
 }
 
+/* The unit of a cell such as `ms` or `ms/op`; NULL: it is none. */
+static const struct heading_unit *leading_unit(const char *text)
+{
+	char first[32];
+	snprintf(first, sizeof(first), "%.*s", (int)strcspn(text, "/"), text);
+	return unit_spelled(text) != NULL ? unit_spelled(text) : unit_spelled(first);
+}
+
+/* Are all cells of column k units, of which two differ for one quantity? Writes these two. */
+static bool has_different_units(const struct csv *csv, size_t k, const char *two[2])
+{
+	struct arena scratch = {0};
+	struct name_index texts = {0};
+	bool are_units = true;
+	two[0] = two[1] = NULL;
+	for (size_t row = 0; row < csv->table->n_rows && are_units && texts.n < UNITS_COMPARED; row++) {
+		const char *text = csv->texts[k][row];
+		if (*text == '\0' || name_index_find(&texts, text) != NO_NAME) {
+			continue;
+		}
+		const struct heading_unit *unit = leading_unit(text);
+		are_units = unit != NULL;
+		for (size_t before = 0; before < row && are_units && two[0] == NULL; before++) {
+			const struct heading_unit *other = leading_unit(csv->texts[k][before]);
+			if (other != NULL && other != unit && units_agree(unit, other)) {
+				two[0] = csv->texts[k][before];
+				two[1] = text;
+			}
+		}
+		name_index_add(&texts, text, &scratch);
+	}
+	arena_finish(&scratch);
+	return are_units && two[0] != NULL;
+}
+
+/* Units that have converted nothing may be meant for any column of plain numbers, whatever their heading is. */
+static void doubt_unused_units(struct csv *csv, size_t k)
+{
+	const char *two[2];
+	if (csv->names == NULL || csv->texts[k] == NULL || csv->typed[k].gives_units || csv->typed[k].stated != NULL ||
+		!has_different_units(csv, k, two)) {
+		return;
+	}
+	for (size_t i = 0; i < csv->table->n_columns; i++) {
+		struct table_column *typed = &csv->typed[i];
+		const struct heading heading = heading_read(csv->names[i]);
+		if (typed->type == TYPE_NUMBER && typed->unit == NULL && typed->doubt == NULL &&
+			!heading_identifies(&heading) && !column_is_stated(csv->table, i, TYPE_NUMBER)) {
+			typed->doubt = csv_sentence(csv,
+				"the numbers of `%s` are compared as they are, although `%s` has the units `%s` and `%s`: convert them, or state their `type` in `columns` if they need no unit",
+				excerpt(typed->written).text, excerpt(csv->typed[k].written).text, excerpt(two[0]).text,
+				excerpt(two[1]).text);
+		}
+	}
+}
+
 void csv_use_unit_columns(struct csv *csv)
 {
 	const size_t n = csv->table->n_columns;
@@ -169,5 +228,8 @@ void csv_use_unit_columns(struct csv *csv)
 		if (csv->typed[i].row_units == ROW_UNITS_CONVERTED) {
 			convert_other_numbers(csv, i, k);
 		}
+	}
+	for (size_t k = 0; k < n; k++) {
+		doubt_unused_units(csv, k);
 	}
 }

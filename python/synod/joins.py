@@ -1,15 +1,14 @@
 """Joins inputs that have labels by these labels. Where the position must count instead, a note says so."""
 from __future__ import annotations
 
-import contextlib
-import csv
+import json
 import os
 import sys
 from collections.abc import Collection
 from typing import Any
 
 from .frames import identifies, is_default, is_frame, name_of, roles_of
-from .program import note
+from .program import note, start
 
 
 def is_series(value: Any) -> bool:
@@ -41,14 +40,11 @@ def shared_key(truths: Any, tables: list[Any]) -> Any:
 
 
 def headings_of(table: Any) -> list[str]:
-    """The names of the index and the columns of a DataFrame, or the first line of a file. Empty: they are not known."""
-    import pandas
-
+    """The names of the index and the columns of a DataFrame, or the headings of a file. Empty: they are not known."""
     if is_frame(table):
         return [name_of(label) for label in (*table.index.names, *table.columns) if label is not None]
-    with contextlib.suppress(OSError, ValueError, TypeError, csv.Error):
-        if os.path.isfile(table):
-            return list(pandas.read_csv(table, sep=None, engine="python", nrows=0, encoding="utf-8-sig").columns)
+    if isinstance(table, (str, os.PathLike)) and os.path.isfile(table):
+        return list(json.loads(start(["check", "--texts", "files", "-"], f"{os.fspath(table)}\0").data))
     return []
 
 

@@ -133,6 +133,16 @@ static bool read_key(struct reader *reader, const struct tree *key, uint32_t *ou
 	return true;
 }
 
+/* Further names are then no slips, as in a file of stakes. */
+static bool names_all_validators(const struct reader *reader, const struct tree *map)
+{
+	uint32_t n = 0;
+	for (size_t i = 0; i < map->n; i++) {
+		n += find(reader, map->keys[i]->text) < reader->n_validators;
+	}
+	return n >= reader->n_validators;
+}
+
 static const struct tree *as_list(struct reader *reader, const struct tree *map, const struct key_path *path)
 {
 	const struct source_names *sources = reader->sources;
@@ -141,10 +151,15 @@ static const struct tree *as_list(struct reader *reader, const struct tree *map,
 		.n = reader->n_validators,
 		.values = arena_array(reader->scratch, struct tree *, sources->n),
 		.place = map->place};
+	const bool is_complete = names_all_validators(reader, map);
 	for (size_t i = 0; i < map->n; i++) {
 		uint32_t validator;
 		if (is_others(reader, map->keys[i])) {
 			others = map->values[i];
+		} else if (is_complete && find(reader, map->keys[i]->text) == NO_NAME &&
+			names_source(reader, map->keys[i], path)) {
+			diagnostics_warning(reader->diagnostics, map->keys[i]->place, "%s: left out: `%s`, which is no source",
+				path_text(path).text, excerpt(map->keys[i]->text).text);
 		} else if (!read_key(reader, map->keys[i], &validator, path)) {
 			return NULL;
 		} else if (list->values[validator] == NULL) {

@@ -272,3 +272,36 @@ TEST(a_title_loses_its_quotes)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(different_units_get_a_note_under_any_heading)
+{
+	expect(
+		"printf 'lib,size,spread,per\\na,900,5,kB/op\\na,950,5,kB/op\\nb,2.1,1,MB/op\\nb,2.3,1,MB/op\\n' >per.csv && "
+		"$SYNOD stats per.csv --kpi size --by lib",
+		0, "`MB/op`");
+}
+
+#define RUN_ON(file, keys) \
+	"echo \"{protocol: none, aggregator: mean, workload: {kind: readings, data: " file keys \
+	"}}\" | $SYNOD run - --kpi mae"
+
+TEST(a_dash_before_a_currency_is_a_minus)
+{
+	expect("printf 'truth,a,b\\n—$1.5,—$2.5,—$5\\n$1.5,$2.5,$5\\n' >dash.csv && " RUN_ON("dash.csv", ""), 0, "2.25");
+}
+
+TEST(a_suggested_setting_can_be_copied)
+{
+	expect(
+		"for cell in '#REF!' '[err]' '*' 'x: y'; do printf 'truth,a,b\\n1.5,2.5,2.5\\n2.5,3.5,%s\\n3.5,4.5,4.5\\n' \"$cell\" >ref.csv; "
+		"advice=$(" RUN_ON("ref.csv", "") " 2>&1 | grep -o 'missing: [^`]*') && " RUN_ON(
+			"ref.csv", ", $advice") " || exit 1; done",
+		0, "completed");
+}
+
+TEST(eval_says_which_groups_it_pools)
+{
+	expect(
+		"printf 'room,sensor,celsius\\nhall,x,10\\nhall,y,12\\nlab,x,20\\nlab,y,22\\n' >rooms.csv && $SYNOD eval mean rooms.csv",
+		0, "differ in `room` are taken together");
+}

@@ -2,6 +2,7 @@
 """Labels, masks, units and missing values survive the way from NumPy and pandas."""
 import datetime
 import itertools
+import tempfile
 import warnings
 
 from common import Case, main, readings, synod
@@ -68,6 +69,22 @@ class Joins(Case):
         self.assertEqual(mae(long, {**rule, "stakes": Series([8, 1, 1]).rename_axis("sensor")}), [0])
         for labels, error in ("zyw", "there is no source `w`"), ("zyz", "the label 'z' twice"):
             self.assertRaisesRegex(synod.Error, error, mae, data, {**rule, "stakes": stakes.set_axis(list(labels))})
+
+    def test_a_stake_of_no_source_is_left_out(self):
+        keys = {"aggregator": "weighted-median", "stakes": Series({"w": 99, "z": 8, "y": 2, "x": 1})}
+        with self.assertWarnsRegex(synod.Note, "left out: `w`"):
+            runs = synod.run({"protocol": "none", **keys,
+                              "workload": {"kind": "readings", "data": SOURCES.assign(truth=SOURCES.z)}}).runs
+        self.assertEqual(list(runs["mae"]), [0])
+
+    def test_the_program_reads_the_headings_of_a_file(self):
+        data = DataFrame({"x": [1.5, 2.5]}, index=["b", "a"]).rename_axis("Gefäß")
+        for encoding in "utf-8", "latin-1", "utf-16":
+            with tempfile.NamedTemporaryFile("w", encoding=encoding, suffix=".csv") as file, warnings.catch_warnings():
+                warnings.simplefilter("ignore")
+                print("# from the laboratory\nGefäß,truth\na,2.5\nb,1.5", file=file, flush=True)
+                workload = {"kind": "readings", "data": data, "truth_file": file.name}
+                self.assertEqual(list(synod.run({"protocol": "none", "workload": workload}).runs["mae"]), [0])
 
     def test_truths_by_a_shared_name(self):
         data = SOURCES.rename_axis("id")

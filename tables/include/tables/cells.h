@@ -2,6 +2,7 @@
 #ifndef TABLES_CELLS_H
 #define TABLES_CELLS_H
 
+#include "base/text.h"
 #include "sim/arena.h"
 #include "sim/param.h"
 #include "tables/headings.h"
@@ -89,5 +90,8 @@ size_t profiles_middle(const struct column_profile *profiles, const size_t *colu
 
 /* The number of different values in a column; at most `most` + 1. */
 size_t column_n_different(const struct csv_table *table, size_t column, const struct name_list *spellings, size_t most);
+
+/* An excerpt of a cell or heading for a setting that a message suggests. It has quotes if YAML needs them. */
+struct excerpt cell_as_yaml(const char *text);
 
 #endif

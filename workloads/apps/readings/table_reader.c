@@ -69,7 +69,7 @@ bool reader_find(
 		return true;
 	}
 	if (strcmp(key, "truth") == 0 && strstr(name, ".csv") != NULL) {
-		return reader_refuse(reader, key, "names a column: write `truth_file: %s` for a file", excerpt(name).text);
+		return reader_refuse(reader, key, "names a column: write `truth_file: %s` for a file", cell_as_yaml(name).text);
 	}
 	return reader_refuse(reader, key, "the %s has no column `%s`; it has %s",
 		table == reader->table ? "table" : "`truth_file`", excerpt(name).text,
@@ -184,7 +184,7 @@ static bool refuse_text(struct table_reader *reader, const struct csv_table *tab
 	return reader_refuse(reader, key,
 		"%s, column `%s`: `%s` is not a number. Correct it, set `missing: %s` if it stands for no value, or `classes: on` "
 		"if the values are classes",
-		row_place(table, row).text, excerpt(table->column_names[column]).text, text.text, text.text);
+		row_place(table, row).text, excerpt(table->column_names[column]).text, text.text, cell_as_yaml(text.text).text);
 }
 
 bool reader_value(
@@ -282,7 +282,7 @@ bool reader_finish_classes(struct table_reader *reader, size_t n_values)
 	if (no_gap != NULL && name_index_find(&reader->classes.names, no_gap) != NO_NAME) {
 		reader_note(reader,
 			"`%s` counts as a class: if it stands for no value, set `missing: %s`, and otherwise `form: {missing: []}`",
-			no_gap, no_gap);
+			no_gap, cell_as_yaml(no_gap).text);
 	}
 	if (n < 2) {
 		return reader_refuse(reader, "data", "has fewer than two classes: name other columns, or set `classes: off`");
