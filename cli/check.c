@@ -165,4 +165,5 @@ const struct command command_check = {
 	.usage = "SCENARIO... [--set KEY=VALUE]... [--skip-unfit] [--quiet] [--json]",
 	.example = "  synod check compare-protocols.yaml\n"
 			   "      print the scenario with every key and the value that each `auto` resolves to\n",
+	.rare = "--skip-unfit|--texts",
 };

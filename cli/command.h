@@ -43,6 +43,7 @@ struct command {
 	const struct option_spec *options; /* ends with a NULL name; "--help" exists for every command */
 	int arguments_min, arguments_max;  /* -1: any number */
 	int (*run)(const struct option_values *options, const char *const *arguments, int n_arguments);
+	const char *rare; /* the options at the end of its help: "--shard|--resume"; NULL: none */
 };
 
 /* The beginning of a command's entry. Its file names the function `run` and the table `options`. */

@@ -516,4 +516,5 @@ const struct command command_explore = {
 		"             [--without ATTACK]... [--set KEY=VALUE]... [--quiet]",
 	.example = "  synod explore textbook-pbft.yaml --for 10min -o found\n"
 			   "      search for ten minutes, and write a scenario for each violation to found/\n",
+	.rare = "--beyond|--strict|--break-assumptions|--no-learning|--without",
 };

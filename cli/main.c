@@ -18,6 +18,7 @@
 #include "protocols/protocol.h"
 #include "results/results.h"
 #include "scenarios/scenario.h"
+#include "tables/headings.h"
 #include "version.h"
 
 #include <gsl/gsl_errno.h>
@@ -28,10 +29,16 @@
 #include <string.h>
 #include <unistd.h>
 
-static const struct command *const commands[] = {&command_run, &command_new, &command_check, &command_list,
-	&command_show, &command_stats, &command_diff, &command_verify, &command_pack, &command_cite, &command_merge,
-	&command_plot, &command_report, &command_trace, &command_why, &command_explore, &command_effect, &command_calibrate,
-	&command_eval, &command_bench, NULL};
+static const struct command *const commands[] = {&command_new, &command_run, &command_plot, &command_stats,
+	&command_report, &command_list, &command_check, &command_show, &command_trace, &command_why, &command_effect,
+	&command_explore, &command_calibrate, &command_eval, &command_bench, &command_pack, &command_verify, &command_diff,
+	&command_merge, &command_cite, NULL};
+
+static const struct {
+	const struct command *first;
+	const char *heading;
+} groups[] = {{&command_new, "The usual commands"}, {&command_check, "Look into a scenario or a run"},
+	{&command_explore, "Search, fit and measure"}, {&command_pack, "Share and repeat results"}, {NULL}};
 
 void complain(const char *format, ...)
 {
@@ -69,8 +76,11 @@ static void print_usage(void)
 	struct text_wrapping wrapping;
 	system_set_stdout(text_wrap_begin(&wrapping, stdout));
 	printf("synod " SYNOD_VERSION
-		   ": a simulator of consensus protocols\n\nusage: synod COMMAND [OPTION...] [ARGUMENT...]\n\n");
-	for (size_t i = 0; commands[i] != NULL; i++) {
+		   ": a simulator of consensus protocols\n\nusage: synod COMMAND [OPTION...] [ARGUMENT...]\n");
+	for (size_t i = 0, group = 0; commands[i] != NULL; i++) {
+		if (commands[i] == groups[group].first) {
+			printf("\n%s:\n", groups[group++].heading);
+		}
 		printf("  %-9s %s\n", commands[i]->name, commands[i]->summary);
 	}
 	printf(
@@ -109,20 +119,30 @@ static bool takes_scenario(const struct command *command)
 	return command == &command_why || strncmp(command->usage, "SCENARIO", 8) == 0;
 }
 
-static void print_help(const struct command *command)
+static void print_options(const struct command *command, bool rare)
 {
-	struct text_wrapping wrapping;
-	system_set_stdout(text_wrap_begin(&wrapping, stdout));
-	printf("synod %s: %s\n\n", command->name, command->summary);
-	usage_print(stdout, command);
-	printf("\noptions:\n");
 	for (const struct option_spec *option = command->options; option->name != NULL; option++) {
+		if ((command->rare != NULL && cell_is_one_of(option->name, command->rare)) != rare) {
+			continue;
+		}
 		char left[64];
 		snprintf(left, sizeof(left), "%s%s%s%s%s", option->alias == NULL ? "" : option->alias,
 			option->alias == NULL ? "" : ", ", option->name, option->value == NULL ? "" : " ",
 			option->value == NULL ? "" : option->value);
 		printf("  %-26s %s\n", left, option->help);
 	}
+}
+
+static void print_help(const struct command *command)
+{
+	struct text_wrapping wrapping;
+	system_set_stdout(text_wrap_begin(&wrapping, stdout));
+	printf("synod %s: %s\n\n", command->name, command->summary);
+	usage_print(stdout, command);
+	fputs(command->options->name != NULL ? "\noptions:\n" : "", stdout);
+	print_options(command, false);
+	printf("\nexample:\n%s\nfurther options:\n", command->example);
+	print_options(command, true);
 	printf("  %-26s %s\n", MODULE_OPTION " FILE.so",
 		"load your own protocols, attacks, aggregators or workloads (repeatable)");
 	printf("  %-26s %s\n", ALLOW_OPTION, "allow a scenario to start external programs (protocol external)");
@@ -132,7 +152,6 @@ static void print_help(const struct command *command)
 			"  %-26s %s\n", PLAIN_OPTION, "read a scenario's numbers without a unit in s, 1/s, bytes, bit/s and ether");
 	}
 	printf("  %-26s %s\n", "-h, --help", "print this text");
-	printf("\nexample:\n%s", command->example);
 	system_set_stdout(text_wrap_end(&wrapping, 0));
 }
 

@@ -52,9 +52,9 @@ commands() {
 			usage { sub(/^ +/, "") }
 			/^options:/ || /^$/ && !example { next }
 			/^example:/ { print "Example:\n```"; example = 1; next }
+			/^further options:/ { print "```\nFurther options:"; example = 0; next }
 			/^  -/ { at = match(substr($0, 3), /   *[^ ]/); print "- `" substr($0, 3, at - 1) "`: " substr($0, at + 1 + RLENGTH); next }
-			{ print }
-			END { print "```" }'
+			{ print }'
 	done
 }
 

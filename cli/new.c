@@ -273,4 +273,5 @@ const struct command command_new = {
 			   "      compare mixing rules in decentralized training\n"
 			   "  synod new mine.lua --kind protocol\n"
 			   "      write a protocol in Lua\n",
+	.rare = "--truth-file|--time-format|--missing|--unit|--columns|--form",
 };

@@ -270,4 +270,5 @@ const struct command command_plot = {
 	.example = "  synod plot results/demo.h5 -o figures\n"
 			   "  synod plot results/demo.h5 --kind box --kpi latency_p99_s --by protocol --format pdf\n"
 			   "  synod plot results/overhead.h5 --kind scaling --theory\n",
+	.rare = "--theory|--xrange|--yrange|--mark|--note|--xlabel|--ylabel|--names|--colours|--font|--without|--skipped",
 };

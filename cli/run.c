@@ -647,4 +647,5 @@ const struct command command_run = {
 			   "      write a result file as well\n"
 			   "  synod run - <mine.yaml\n"
 			   "      read the scenario from standard input\n",
+	.rare = "--shard|--skip-unfit|--resume|--strict|--no-table|--verbose|--postpone",
 };

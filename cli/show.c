@@ -298,4 +298,5 @@ const struct command command_show = {
 	.example = "  synod show results/demo.h5\n"
 			   "  synod show results/demo.h5 --csv --table decisions > decisions.csv\n"
 			   "  synod show results/demo.h5 --transaction 12 --run 3\n",
+	.rare = "--transaction|--history|--key|--binary",
 };

@@ -266,4 +266,6 @@ const struct command command_stats = {
 		"  synod stats results/overhead.h5 --kpi messages_per_instance --theory\n"
 		"  synod stats measured.csv --kpi seconds --by system --words\n"
 		"  synod stats search.h5 --latex\n",
+	.rare =
+		"--pair|--unpaired|--worst-over|--fit|--survival|--steady|--theory|--bootstrap|--influence|--columns|--form",
 };

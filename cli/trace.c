@@ -577,4 +577,5 @@ const struct command command_trace = {
 			   "      a page that plays the run in a browser\n"
 			   "  synod trace crash.yaml --run 10 --from '4.9 s' --until '5.5 s' -o crash.json\n"
 			   "      a file for ui.perfetto.dev\n",
+	.rare = "--point|--replication|--without|--narrow|--title",
 };

@@ -12,6 +12,8 @@ static const char small[] = "validators: 4\n"
 TEST(helps_with_an_example)
 {
 	expect("$SYNOD --help", 0, "usage: synod COMMAND");
+	expect("$SYNOD --help | awk '/^  [a-z]/ { print $1 }' | xargs", 0, "new run plot stats report list check");
+	expect("$SYNOD run --help | grep -oE '^(example|  --shard|  --kpi)' | xargs", 0, "--kpi example --shard");
 	expect("n=0; for c in $($SYNOD --help | sed -n 's/^  \\([a-z]*\\)  *[a-z].*/\\1/p'); do "
 		   "$SYNOD $c --help | grep -A 1 '^examples*:$' | grep -q \"^  synod $c \" || { echo $c has none; exit 1; }; "
 		   "n=$((n + 1)); done; test $n -ge 10",
