@@ -225,8 +225,8 @@ const struct kpi_table cost_kpis = {
 					"busy time of all validators' processors / accepted items; 0 without processing costs (`node`)"},
 			{KPI(VALUE, "cost_per_item", "cost per item", cost_per_item), .unit = "ether",
 				.help = "(gas x price + busy seconds x `costs.cpu` + bytes x `costs.traffic`) / accepted items"},
-			{KPI(VALUE, "reward_gini", "Gini coefficient of rewards", reward_gini), .view = VIEW_REPLICA,
-				.importance = KPI_SERVICE,
+			{KPI(VALUE, "reward_gini", "Gini coefficient of rewards", reward_gini), .shown = {"reward Gini", 1, 3},
+				.shown_with = "paid", .view = VIEW_REPLICA, .importance = KPI_SERVICE,
 				.help = "Gini coefficient of the rewards of validators, or of all clients of a `population`: 0 if all "
 						"earn the same, (n - 1) / n if one earns everything"},
 			{KPI(SHARE, "reward_of_attackers", "rewards of attackers", reward_of_attackers), .view = VIEW_REPLICA,

@@ -174,7 +174,8 @@ static const struct kpi own_kpis[] = {
 	{KPI(VALUE, "spoils", "spoils", spoils), .unit = "ether", .shown = {"spoils", 1, 4, true},
 		.help = "`jobs`: money that dishonest workers received for worthless, late or missing results or under new "
 				"names, minus their fees"},
-	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .view = VIEW_CLIENTS, .unit = "s",
+	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .unit = "s", .shown = {"observer lag s", 1, 2},
+		.shown_with = "observer_lag_mean_s", .view = VIEW_CLIENTS,
 		.help = "`jobs`: mean time from an event at a validator until an observer has it"},
 	{KPI(COUNT, "observer_backlog_max", "largest backlog of an observer", observer_backlog), .view = VIEW_CLIENTS,
 		.help = "`jobs`: largest number of events that an observer still had to fetch at one of its queries"},

@@ -187,7 +187,8 @@ static const struct param params[] = {
 	DURATION("down", down_ns, NULL, "60 s", "data = none", "mean time that a website is down; exponential"),
 	{PARAM(NAMES, "profiles", struct uptime, profiles), .words = profile_word, .fallback = "[good, ok, noisy]",
 		.when = "data = none",
-		.help = "latency classes of the validators, in turn: good N(220, 60), ok N(600, 150), noisy N(2500, 700) ms"},
+		.help = "latency classes of the validators, in turn: good N(220, 60), ok N(600, 150), noisy N(2500, 700) ms, "
+				"as in DecenTrack's experiment_pow_vs_ml.py"},
 	{PARAM(NAMES, "regions", struct uptime, regions), .flags = PARAM_NONE, .fallback = "none", .when = "data = none",
 		.facts = "has regions",
 		.help = "regions of the websites, in turn, out of network.latency.place; a validator then measures the round "
