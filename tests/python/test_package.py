@@ -209,6 +209,7 @@ class Package(Case):
             self.assertTrue(Path(figure).read_bytes().startswith(b"%PDF"))
         best, latency = names["best"], names["worst_latency"]
         self.assertLess(latency(best), min(latency(0.01), latency(1)))
+        self.assertEqual([round(20 * mae) for mae in names["own"].runs["mae"]], [20, 1])
         mean, median = names["rents"].runs["mae"]
         self.assertLess(median, 0.8 * mean)
         self.assertGreater(names["flowers"].runs["accuracy"][1], 0.9)
