@@ -260,6 +260,7 @@ static void note_unused_roles(const struct table_input *input, const struct csv_
 			continue;
 		}
 		const bool has_groups = has_no_values(table, i) && csv_text(table, 0, i) != NULL &&
+			2 * column_n_different(table, i, &(struct name_list){0}, table->n_rows) <= table->n_rows &&
 			!column_suggests(table, i, WORDS_SENDER "|" WORDS_ROLE_SOURCE "|" WORDS_EXPORT_SOURCE);
 		const bool suggests_items = has_groups || column_is_time(table, i) ||
 			(column_suggests(table, i, WORDS_ROLE_ITEM "|" WORDS_EXPORT_ITEM) && !has_counts(table, i));

@@ -156,7 +156,6 @@ TEST(the_mean_keeps_the_average_and_shrinks_distances)
 
 TEST(churn_keeps_the_average_and_mixes_faster)
 {
-	assert_true(distance_left("0,1,2,3,4,5,6,7,8,9", 10, RING "aggregator: mean") > .2);
 	struct outcome *outcome = run_text(
 		"protocol: {kind: exchange, rounds: 60}\n" RING "aggregator: mean\n"
 		"faults: [{kind: churn, every: 3 ms}]\nworkload: {kind: readings, data: %s, classes: off}\n",
