@@ -1,11 +1,32 @@
 #include "base/library.h"
 
+#include "base/system.h"
+
 #include <dlfcn.h>
 #include <string.h>
 
+static FILE *lasting_stdout; /* NULL: it is never replaced */
+
+void library_keep_stdout(void)
+{
+	lasting_stdout = stdout;
+}
+
+static void *open_library(const char *name, int flags)
+{
+	FILE *present = stdout;
+	if (lasting_stdout == NULL || lasting_stdout == present) {
+		return dlopen(name, flags);
+	}
+	system_set_stdout(lasting_stdout);
+	void *library = dlopen(name, flags);
+	system_set_stdout(present);
+	return library;
+}
+
 enum library_outcome library_load(const char *name, bool global, const struct library_symbol *wanted, const char **why)
 {
-	void *library = dlopen(name, RTLD_NOW | RTLD_NODELETE | (global ? RTLD_GLOBAL : RTLD_LOCAL));
+	void *library = open_library(name, RTLD_NOW | RTLD_NODELETE | (global ? RTLD_GLOBAL : RTLD_LOCAL));
 	if (library == NULL) {
 		*why = dlerror();
 		return LIBRARY_ABSENT;

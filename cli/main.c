@@ -11,6 +11,7 @@
 
 #include "attacks/attack.h"
 #include "base/memory.h"
+#include "base/library.h"
 #include "base/process.h"
 #include "base/system.h"
 #include "base/text.h"
@@ -380,6 +381,7 @@ static int help(int n_names, char **names)
 int main(int argc, char **argv)
 {
 	text_guard_output();
+	library_keep_stdout();
 	restart_keep(argv);
 	system_begin(argv[0]);
 	builtin_add();

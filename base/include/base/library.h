@@ -19,4 +19,8 @@ enum library_outcome {
  * libraries that are loaded later can use its symbols. */
 enum library_outcome library_load(const char *name, bool global, const struct library_symbol *wanted, const char **why);
 
+/* A library in C++ keeps the stream that is `stdout` while it is loaded, and flushes it at exit. After this call, libraries get
+ * the present stream, also if a temporary one has taken its place. Call it before any thread starts. */
+void library_keep_stdout(void);
+
 #endif
