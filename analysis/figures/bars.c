@@ -352,10 +352,10 @@ void bars_caption(const struct layout *layout, char *caption, size_t size)
 	const struct replications n = layout->replications;
 	char count[64], kinds[64];
 	if (n.most <= 2) {
-		snprintf(caption, size, n.most == 2 ? "Mean over %s; dots: the single runs." : "From %s, without intervals.",
+		snprintf(caption, size, n.most == 2 ? "Mean over %s; dots: the replications." : "From %s, without intervals.",
 			replications_text(n, count));
 		return;
 	}
 	snprintf(caption, size, "Mean over %s; error bars: 95 %% interval (%s)%s.", replications_text(n, count),
-		layout_interval_words(layout, kinds), n.least <= 2 ? "; dots: the runs, if there are two" : "");
+		layout_interval_words(layout, kinds), n.least <= 2 ? "; dots: the replications, if there are two" : "");
 }

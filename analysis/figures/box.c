@@ -383,7 +383,7 @@ static enum figure_outcome boxes_draw(
 		replications_text(boxes->layout.replications, count));
 	if (boxes->layout.replications.most >= BOX_LEAST) {
 		text_append(caption, sizeof(caption),
-			boxes->layout.replications.most <= RUNS_MAX ? " Small dots: the single runs." : " Small dots: outliers.");
+			boxes->layout.replications.most <= RUNS_MAX ? " Small dots: the replications." : " Small dots: outliers.");
 	}
 	if (boxes->honest != NULL) {
 		text_append(caption, sizeof(caption), " Black lines: an honest validator's median profit in the same runs.");

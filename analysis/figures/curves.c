@@ -377,8 +377,8 @@ void curves_caption(struct curves *curves, const char *start, const char *interv
 	if (curves->replications.most <= 1) {
 		curves_caption_add(curves, "From one replication, without a band.");
 	} else if (curves->spread == SPREAD_RUNS) {
-		curves_caption_add(curves, "%s %s; %s: the single runs.", start, replications_text(curves->replications, count),
-			curves->all[0].every > 0 ? "thin lines" : "small dots");
+		curves_caption_add(curves, "%s %s; %s: the replications.", start,
+			replications_text(curves->replications, count), curves->all[0].every > 0 ? "thin lines" : "small dots");
 	} else {
 		curves_caption_add(curves, "%s %s; %s: %s.", start, replications_text(curves->replications, count),
 			curves->spread == SPREAD_BARS ? "error bars" : "band", interval != NULL ? interval : own);

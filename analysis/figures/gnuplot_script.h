@@ -13,7 +13,7 @@
 
 #define PLOT_COLUMN_PT 241.0 /* 8.5 cm */
 #define PLOT_PAGE_PT 496.0   /* 17.5 cm */
-#define PANEL_LOW_PT 72.0    /* the least height of a panel, unless the figure would exceed a page */
+#define PANEL_LOW_PT 68.0    /* the least height of a panel, unless the figure would exceed a page */
 #define PLOT_PALE 0.35       /* opacity of bars without an attack */
 #define PLOT_BAND 0.18       /* opacity of bands */
 #define PLOT_EPSILON 1e-9    /* relative: numbers that differ by less are printed alike, and are no range for an axis */

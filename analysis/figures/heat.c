@@ -15,7 +15,8 @@ struct heat {
 	double least; /* the smallest size of a cell that is not 0 */
 };
 
-/* The mean of the worst group, as shown; NaN: undefined. It is `troubled` if any group is. */
+/* The mean of the worst group, as shown; NaN: undefined. It is `troubled` if any group is. As in
+ * `stats --worst-over`, a latency of only the answered items is worse than any other. */
 static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubled)
 {
 	struct estimate worst = {.y = NO_ESTIMATE};
@@ -23,7 +24,8 @@ static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubl
 	for (size_t group = 0; group < heat->layout.axes[AXIS_PANEL].n; group++) {
 		const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_PANEL] = group};
 		const struct estimate own = estimate_at(heat->kpi, place);
-		const bool worse = (own.y.mean < worst.y.mean) == heat->low_is_worse;
+		const bool worse = own.answered_only != worst.answered_only ? own.answered_only
+																	: (own.y.mean < worst.y.mean) == heat->low_is_worse;
 		if (own.y.n > 0 && (worst.y.n == 0 || worse)) {
 			worst = own;
 		}
@@ -177,6 +179,17 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 	snprintf(title, sizeof(title), "%s%s", heat->kpi->quantity.axis, others->n > 1 ? ", worst case" : "");
 	snprintf(caption, sizeof(caption), "Mean over %s%s%s. Darker is worse.",
 		replications_text(layout->replications, count), others->n > 1 ? "; worst case over " : "", of);
+	bool answered_only = false;
+	for (size_t i = 0; i < heat->kpi->pivot.n; i++) {
+		answered_only |= heat->kpi->pivot.cells[i].answered_only;
+	}
+	if (answered_only) {
+		text_append(caption, sizeof(caption),
+			" A setting that leaves items unanswered counts as worse, whatever its number and colour are.");
+	}
+	if (others->n > 1 && heat->kpi->pivot.n < x->n * y->n * others->n) {
+		text_append(caption, sizeof(caption), " Some cells lack settings, which were not run.");
+	}
 	layout_describe(layout, caption, sizeof(caption));
 	layout_describe_runs(layout, false, caption, sizeof(caption));
 	struct page page = {.title = title,

@@ -218,9 +218,13 @@ static size_t count_above(const struct own_panel *panel, const struct plot *plot
 	size_t n = 0, style = own->style;
 	for (const struct panel_curve *other = own + 1; other < panel->curves + panel->n_curves && n < NESTED_MAX;
 		 other++) {
-		if (are_near(&panel->axes, plot, &own->spots[i], &other->spots[i], line ? 1 : MARKER_PT / 2) &&
-			(!line ||
-				(other->style != style && are_near(&panel->axes, plot, &own->spots[i - 1], &other->spots[i - 1], 1)))) {
+		bool covers = line && other->style != style &&
+			are_near(&panel->axes, plot, &own->spots[i], &other->spots[i], 1) &&
+			are_near(&panel->axes, plot, &own->spots[i - 1], &other->spots[i - 1], 1);
+		for (size_t k = 0; !line && !covers && k < panel->layout.axes[AXIS_X].n; k++) {
+			covers = are_near(&panel->axes, plot, &own->spots[i], &other->spots[k], MARKER_PT / 2);
+		}
+		if (covers) {
 			style = other->style;
 			n++;
 		}

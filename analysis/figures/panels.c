@@ -167,6 +167,9 @@ static void describe_x(struct own_panel *panel)
 	}
 	panel->x_is_named = x->n_factors != 1 || !factor_is_number(first);
 	panel->x_counts_attackers = !panel->x_is_named && factor_counts_nodes(first);
+	if (panel->x_counts_attackers && strcmp(first->label, "nodes") == 0) {
+		text_append(panel->x_label, sizeof(panel->x_label), "number of affected ");
+	}
 	for (size_t i = 0; i < x->n_factors; i++) {
 		list_append(panel->x_label, sizeof(panel->x_label),
 			x->n_factors == 1 ? first->label : panel->frame.factors[x->factors[i]].bare, i, x->n_factors);

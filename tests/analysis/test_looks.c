@@ -66,9 +66,9 @@ TEST_WITH(test_two_runs_are_shown, folder_setup, folder_teardown)
 {
 	const char *figures = in_folder(state, "figures");
 	sweep_write(in_folder(state, "r.h5"), &(struct sweep){.n_replications = 2});
-	expect_text(SCRIPT(.kind = "line", .x = "attacks.0.fraction"), "the single runs", NOT "filledcurves");
+	expect_text(SCRIPT(.kind = "line", .x = "attacks.0.fraction"), "the replications", NOT "filledcurves");
 	expect_text(file_text(figures, "f.dat"), "\n0.3 80\n", "\n0.3 81\n");
-	expect_text(SCRIPT(.kind = "accuracy"), "the single runs", "with labels");
+	expect_text(SCRIPT(.kind = "accuracy"), "the replications", "with labels");
 	expect_text(file_text(figures, "f.dat"), " 80.5 73.", " 2 80 81 ");
 }
 
