@@ -25,6 +25,9 @@ zip:
     - {kind: approximate, rounds: 10}
     - raft
     - pbft
+caption: >-
+  Ten sources read one quantity with errors of standard deviation 1. Attackers add 10 for one half of the validators, and
+  subtract 10 for the other half. The rounds are those of approximate agreement. Points are means with 95 % intervals.
 panels:
   - title: Do honest validators agree?
     kpi: disagreement
@@ -34,12 +37,12 @@ panels:
     kpi: mae
     x: attacks.0.nodes
     by: [case]
-  - title: "Three liars: the price in time"
+  - title: "Three attackers: the price in time"
     kpi: disagreement
     x: latency_mean_s
     by: [case]
     where: ["attacks.0.nodes=[7, 8, 9]"]
-  - title: "Three liars: the price in bytes"
+  - title: "Three attackers: the price in bytes"
     kpi: disagreement
     x: bytes_per_item
     by: [case]

@@ -4,7 +4,8 @@
 # The liars tell everyone one lie, or each half of the honest validators another lie. In the third case they also abuse
 # the protocol: as leaders they send each half another proposal, and they vote for both. Validator 0 is the first leader.
 #
-# Each decision waits for all ten predictions (`quorum: n`), so that all validators hear the same honest ones.
+# Each decision waits for all ten predictions (`quorum: n`), so that all validators hear the same honest ones. The lies
+# are large, and the scorer is trained on such lies. `consensus-demo` has adaptive liars, the default quorum, and claims.
 title: What does consensus buy?
 seed: 1
 replications: 10
@@ -27,26 +28,34 @@ zip:
     - - {heard_by: half}
       - {kind: targeted, factor: 0.5, threshold: 0, nodes: same, heard_by: other-half}
       - {kind: equivocate, nodes: same}
+caption: >-
+  Ten validators predict the weights of parcels, and each decision waits for all predictions. Points are means with 95 %
+  intervals. (a) shows Raft. In (b), each half of the validators hears another lie. In (c) and (d), an attacker also leads.
+  (b) to (d) use the attack gradient, and the mean without a scorer.
 panels:
-  - title: "One lie: how wrong is the decision?"
+  - title: One large lie
     kpi: mae
     x: attacks.0.nodes
     by: [aggregator, scorer]
-    marks: protocol
-    where: [case=one lie]
+    where: [case=one lie, protocol=raft]
     log: y
-  - title: "Two lies: do honest validators agree?"
+  - title: Two lies
     kpi: disagreement
     x: attacks.0.nodes
     by: [protocol]
-    marks: aggregator
-    where: [case=two lies, scorer=none, attacks.0.kind=gradient]
-  - title: "Lying leader: does the protocol hold?"
-    kpi: [unsafe, unanswered_rate]
+    where: [case=two lies, aggregator=mean, scorer=none, attacks.0.kind=gradient]
+  - title: "A lying leader: safety"
+    kpi: unsafe
     x: attacks.0.nodes
     by: [protocol]
-    where: [case=lying leader, protocol=raft, protocol=pbft, aggregator=median, scorer=classifier, attacks.0.kind=gradient]
-  - title: "No liars: what does agreement cost?"
+    bound: f
+    where: [case=lying leader, protocol=raft, protocol=pbft, aggregator=mean, scorer=none, attacks.0.kind=gradient]
+  - title: "A lying leader: service"
+    kpi: undecided
+    x: attacks.0.nodes
+    by: [protocol]
+    where: [case=lying leader, protocol=raft, protocol=pbft, aggregator=mean, scorer=none, attacks.0.kind=gradient]
+  - title: Cost without attackers
     kpi: latency_mean_s
     x: messages_per_item
     by: [protocol]

@@ -27,32 +27,40 @@ zip:
   attacks.0.nodes: [[], [], [], [], [], [4, 9], [4, 9], [4, 9], [4, 9], [4, 9], [], [4, 9]]
   workload.server: [replicated, replicated, replicated, replicated, replicated,
                     replicated, replicated, replicated, replicated, replicated, plain, plain]
+caption: >-
+  Ten nodes learn the digits for 5, 15, 50 and 150 rounds. With wait 0, they learn alone. In (a) and (b), each node sees only
+  one or two digits. In (c) and (d), all see all digits, two send false updates, and the median is used. Except for the plain server, the bytes of central
+  and pbft include a store from which each node downloads every gradient. Points are means with 95 % intervals.
 panels:
   - title: "Sorted shards: time"
     kpi: accuracy_mean
     x: simulated_s
     along: workload.rounds
-    by: [case]
+    by: [protocol, network.topology]
+    marks: workload.server
     where: [workload.shards=sorted]
     log: x
   - title: "Sorted shards: bytes"
     kpi: accuracy_mean
     x: training_bytes
     along: workload.rounds
-    by: [case]
+    by: [protocol, network.topology]
+    marks: workload.server
     where: [workload.shards=sorted]
     log: x
   - title: "Two liars: time"
     kpi: accuracy_mean
     x: simulated_s
     along: workload.rounds
-    by: [case]
+    by: [protocol, network.topology]
+    marks: workload.server
     where: [workload.shards=equal]
     log: x
   - title: "Two liars: bytes"
     kpi: accuracy_mean
     x: training_bytes
     along: workload.rounds
-    by: [case]
+    by: [protocol, network.topology]
+    marks: workload.server
     where: [workload.shards=equal]
     log: x

@@ -45,7 +45,7 @@ draw() {
 }
 
 printf '# Gallery\n\nOne example of each kind of [figure](../topics/figures.md). `./dev figures` draws them again. The scenarios with `.yaml` are in [the page on the highest load](../topics/studies.md) and in [`readings`](../guide/readings.md).\n'
-draw panels consensus consensus
+draw panels consensus-demo consensus
 draw line byzantine-limit byzantine-limit --by attacks.0 --x attacks.0.fraction
 draw scaling scale-protocols gallery/scaling --kpi messages_per_instance --x validators
 draw heat robust-training robust-training --kpi accuracy --x workload.shards --by attacks.0.count

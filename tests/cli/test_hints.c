@@ -60,21 +60,4 @@ TEST(an_outage_by_the_default_client_timeout_is_noted)
 	expect(CRASH "--set protocol=raft --set workload.client_timeout='500 ms' 2>&1 | grep -c client_timeout", 1, "0");
 }
 
-#define DEMO_RUNS \
-	"protocol,aggregator,scorer,attacks,case,verdict,attackers,mae,disagreement,unanswered_rate,latency_mean_s," \
-	"messages_per_item,attacks.0.kind\n" \
-	"none,mean,none,\"a, b\",two lies,completed,3,1,0.5,0,1,1,gradient\nnone,mean,none,a,two lies,completed,3,1,1.5,0,1,1,gradient\n" \
-	"raft,mean,none,a,two lies,completed,3,1,0,0,1,1,gradient\nraft,mean,none,a,lying leader,unsafe,3,1,1,0,1,1,gradient\n" \
-	"pbft,mean,none,a,lying leader,unsafe,4,1,1,0.2,1,1,gradient\n"
-
-TEST(the_demo_computes_its_sentences)
-{
-	const char *demo = "awk -f $SOURCE/tools/demo.awk runs.csv";
-	write_file("runs.csv", DEMO_RUNS "pbft,mean,none,a,lying leader,completed,3,1,0,0,1,1,gradient\n");
-	expect(demo, 0, "the mean leaves them 1 kg apart");
-	expect(demo, 0, "PBFT is needed");
-	write_file("runs.csv", DEMO_RUNS "pbft,mean,none,a,lying leader,unsafe,3,1,0,0,1,1,gradient\n");
-	expect("awk -f $SOURCE/tools/demo.awk runs.csv | grep -c 'PBFT is needed'", 1, "0");
-}
-
 ALL_TESTS_WITH(prepare, NULL);

@@ -91,6 +91,18 @@ TEST(a_sentence_of_several_panels_stands_once)
 		RUN DRAW CAPTION, 0, "(a, c) The runs have the case p.\n");
 }
 
+/* The few requests that are answered before two validators crash are quick. */
+TEST(a_heat_map_takes_a_stall_for_the_worst_case)
+{
+	expect_of(
+		"validators: 4\nstop: {items: 10, time: 100 s}\nworkload: {kind: requests, arrivals: {kind: regular, rate: 10 /s}}\n"
+		"faults: [{kind: crash, nodes: [], from: 0.5 s}]\n"
+		"sweep: {protocol: [raft, pbft], network.latency.value: [1 ms, 2 ms], faults.0.nodes: [[0], [1, 2]]}\n",
+		"where='--kind heat --kpi latency_mean_s --x protocol --by network.latency.value'; " RUN DRAW
+		"grep '^[0-9]' f.dat | cut -d ' ' -f 3 | tr -d 0. | paste -s -d ,",
+		0, "4,5,8,1\n");
+}
+
 TEST(names_can_be_along_x)
 {
 	expect_of(STUDY "panels: [{kpi: mae, x: case, where: [attacks.0.count=1, aggregator=mean]},\n"
@@ -151,6 +163,13 @@ TEST(an_overloaded_point_has_no_latency)
 		"panels: [{kpi: latency_p99_s, x: workload.arrivals.rate}, {kpi: items, x: workload.arrivals.rate}]\n",
 		RUN POINTS " | sed 's/ [0-9.]*[0-9]/ y/g'", 0, "10 y,500 NaN,10 y,500 y\n");
 	expect(CAPTION, 0, "1 of 2 runs is left out");
+}
+
+TEST(the_demo_has_one_liar_and_all_its_panels)
+{
+	expect("$SYNOD run consensus-demo -q --force --no-table --set replications=1 --set stop.items=2 -o r.h5", 0,
+		"supported: One liar breaks Raft");
+	expect(DRAW "grep -c \"^set label '([a-f]) .* center\" f.gp", 0, "6");
 }
 
 TEST(slips_in_a_panel_are_named_before_the_runs)
