@@ -9,6 +9,7 @@
 #include "protocols/protocol.h"
 #include "sim/exchange.h"
 #include "workloads/app.h"
+#include "workloads/rules.h"
 #include "workloads/workload.h"
 
 #include <math.h>
@@ -231,7 +232,10 @@ static void warn_of_rule(
 		if ((!cases[i].only_in_training || mixes_models(scenario)) &&
 			plugin_declares(&scenario->aggregator, cases[i].fact)) {
 			char subject[80];
-			snprintf(subject, sizeof(subject), "aggregator `%.60s`:", scenario->aggregator.plugin->name);
+			const bool has_before = ((const struct aggregator_common *)scenario->aggregator.settings)->before !=
+				MIXING_NONE;
+			snprintf(subject, sizeof(subject), "aggregator `%.40s`%s:", scenario->aggregator.plugin->name,
+				has_before ? " with its `before`" : "");
 			take(context, subject, rule->place, cases[i].predicate);
 			return;
 		}

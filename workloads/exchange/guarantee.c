@@ -5,6 +5,9 @@
 #include "base/facts.h"
 #include "items/held.h"
 
+#include <stdio.h>
+
+#define SENTENCE_BYTES 120
 #define TOO_FEW_HONEST "some honest validators mixed more lies than their rule tolerates among so few values. "
 
 void guarantee_start(struct exchange *exchange)
@@ -71,10 +74,13 @@ void guarantee_check(struct exchange *exchange, const struct exchange_series *se
 	exchange->is_over_bound[cause] = cause == RANGE_VALIDATORS || !exchange->settings->is_dolev;
 }
 
-static const char *too_many_liars(const struct exchange *exchange)
+static const char *too_many_liars(const struct exchange *exchange, char room[SENTENCE_BYTES])
 {
 	if (exchange->settings->is_dolev) {
-		return "honest validators have more lying peers than their rule tolerates, which is `faulty`";
+		snprintf(room, SENTENCE_BYTES,
+			"honest validators have more lying peers than their rule tolerates, which is `faulty` = %u",
+			exchange->port->nodes[0].n_faulty);
+		return room;
 	}
 	if (range_rule_reads_faulty(&exchange->rule)) {
 		return "some honest validators have more lying peers than their rule tolerates. Set `aggregator.faulty`, which by "
@@ -88,8 +94,9 @@ void guarantee_remark(const struct exchange *exchange)
 	if (exchange->range == NULL) {
 		return;
 	}
+	char room[SENTENCE_BYTES];
 	const char *const notes[RANGE_PARTS] = {
-		[RANGE_VALIDATORS] = too_many_liars(exchange),
+		[RANGE_VALIDATORS] = too_many_liars(exchange, room),
 		[RANGE_GAPS] = TOO_FEW_HONEST "Gaps let them in",
 		[RANGE_CRASHES] = TOO_FEW_HONEST "Crashes let them in",
 		[RANGE_QUORUM] = TOO_FEW_HONEST "Honest values were lost or late: see `protocol.wait` and `protocol.deadline`",
