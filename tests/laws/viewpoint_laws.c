@@ -54,6 +54,7 @@ static void draw_layout(struct layout *layout, struct dice *dice, size_t n)
 static void put_layout(struct example *example, const struct layout *layout, const size_t *numbers, const char *path)
 {
 	char audience[DRAFT_VALUE] = "";
+	const bool is_directed = example->n_sources % 2 == 1 && draft_find(&example->draft, "attacks.0", "kind") != NULL;
 	FILE *links = fopen(path, "w");
 	assert(links != NULL);
 	fputs("from,to\n", links);
@@ -63,6 +64,9 @@ static void put_layout(struct example *example, const struct layout *layout, con
 				fprintf(links, "%zu,%zu\n", numbers[i], numbers[k]);
 			}
 		}
+		if (is_directed && i > 0) { /* without a sender, a validator would answer its items sooner than the others */
+			fprintf(links, "%zu,%zu\n", numbers[i - 1], numbers[i]);
+		}
 		if (layout->hears[i]) {
 			snprintf(audience + strlen(audience), sizeof(audience) - strlen(audience), ", %zu", numbers[i]);
 		}
@@ -70,6 +74,9 @@ static void put_layout(struct example *example, const struct layout *layout, con
 	fclose(links);
 	if (layout->has_links) {
 		draft_put_all(&example->draft, "network.topology.kind=edges; network.topology.file=%s", path);
+		if (is_directed) {
+			draft_put_all(&example->draft, "network.topology.directed=on; attacks.0.about=model");
+		}
 	}
 	if (layout->has_audience) {
 		draft_put(&example->draft, "attacks.0.heard_by", "[%s]", audience + strlen(", "));
@@ -315,7 +322,13 @@ enum ruling law_of_isolation(struct attempt *attempt)
 	draft_remove(draft, "workload.publish");
 	draft_remove(draft, "workload.quorum");
 	if (dice_chance(dice, 0.4) && put_exchange(attempt)) {
-		draft_put_all(draft, "network.topology.kind=ring; network.topology.reach=%d", example->n_sources > 5 ? 2 : 1);
+		if (dice_chance(dice, 0.3)) {
+			draft_put_all(draft, "network.topology.kind=time-varying; network.topology.directed=%s",
+				dice_chance(dice, 0.5) ? "on" : "off");
+		} else {
+			draft_put_all(
+				draft, "network.topology.kind=ring; network.topology.reach=%d", example->n_sources > 5 ? 2 : 1);
+		}
 	}
 	const size_t cut_off = dice_below(dice, example->n_sources);
 	const bool has_fault = dice_chance(dice, 0.8);
