@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Measures how often claims that lie just on their bounds are supported or contradicted: ./dev claims [SCENARIOS [THREADS]]
+"""Counts the claims on their bounds that are supported or contradicted: ./dev claims [SCENARIOS [THREADS]]
 
-The bounds are the means of ten runs for each scenario, with another seed. Each scenario has ten replications, and is tested
-with five claims in each direction. The check fails if more than 7.5 % of the scenarios get a result in one direction."""
+The bounds are means over as many runs as all scenarios have together, with another seed. Each scenario has ten
+replications, and is tested with five claims in each direction. The check fails if one direction gives one of these
+results in more than 7.5 % of the scenarios."""
 import collections
 import json
 import os

@@ -107,6 +107,12 @@ class Package(Case):
         self.assertTrue(opened.notes[-1].startswith("faults.0 (from 3600 s) never took effect"))
         self.assertIn("never took effect", repr(opened))
 
+    def test_claims(self):
+        result = synod.run({**SMALL, "claims": [{"says": "All is well, too.", "that": "completed"}]})
+        self.assertEqual(list(result.claims.result), ["supported"])
+        later = result.check_claims([{"says": "Nothing arrives.", "that": "items = 0"}])
+        self.assertEqual((later.result[0], later.stated[0]), ("contradicted", "afterwards"))
+
     def test_errors_and_notes(self):
         with self.assertRaisesRegex(synod.Error, "^unknown key `protocol.bach` for pbft: did you mean `batch`.$"):
             synod.run({**SMALL, "protocol": {"kind": "pbft", "bach": 1}})
