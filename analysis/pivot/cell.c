@@ -32,7 +32,7 @@ const struct never_reached *never_reached(const char *kpi)
 	static const char event[] = "the event never happened", survival[] = "--survival";
 	static const char answer[] = "no measured item had an answer", within[] = "--kpi within";
 	static const struct never_reached kpis[] = {
-		{"latency_p50_all_s", "half of the items or more had no answer", within},
+		{"latency_p50_all_s", "the service stalled, or half of the items had no answer", within},
 		{"latency_mean_s", answer, within},
 		{"latency_p50_s", answer, within},
 		{"latency_p95_s", answer, within},

@@ -13,8 +13,8 @@
 /* The runs of one cell in one setting. */
 struct point {
 	size_t cell, setting;
-	size_t first, end; /* in the sorted runs */
-	double unanswered; /* the share of its items, if they are many; otherwise 0 */
+	size_t first, end;            /* in the sorted runs */
+	double unanswered, undecided; /* shares of its items, if they are many; otherwise 0 */
 	bool identical;
 	bool valued; /* for the present KPI */
 };
@@ -108,11 +108,15 @@ static struct point point_from(struct pivot *pivot, size_t first)
 		n_repeated += frame->repeated[run->row];
 		sum.items += frame->outcomes[run->row].items;
 		sum.unanswered += frame->outcomes[run->row].unanswered;
+		sum.undecided += frame->outcomes[run->row].undecided;
 		sum.in_progress += frame->outcomes[run->row].in_progress;
 	}
 	point.identical = n > 1 && n_repeated + 1 >= n && (pivot->request.options & PIVOT_EACH_IDENTICAL) == 0;
 	if (leaves_unanswered(sum.unanswered, sum.items, sum.in_progress)) {
 		point.unanswered = sum.unanswered / sum.items;
+	}
+	if (sum.undecided > 0 && sum.undecided >= sum.items / 100) {
+		point.undecided = sum.undecided / sum.items;
 	}
 	return point;
 }
@@ -297,6 +301,17 @@ static void count_run(struct run_counts *counts, const struct run_outcome *outco
 	}
 }
 
+/* Is the KPI a time that leaves out what this run never finished? After a stall, even the median of all items lacks those
+ * that were never sent. */
+static bool omits_waiting(const char *kpi, const struct point *point, const struct run_outcome *outcome)
+{
+	if (outcome->verdict == VERDICT_STALLED && strcmp(kpi, "latency_p50_all_s") == 0) {
+		return true;
+	}
+	const bool waits = point->unanswered > 0 || outcome->overloaded || outcome->verdict == VERDICT_STALLED;
+	return waits && (is_of_answers(kpi) || strstr(kpi, "commit_") == kpi || strcmp(kpi, "proposer_commit_mean_s") == 0);
+}
+
 /* Adds a point to its cell, whose mean and replications are sums until `combine` divides them. `n_added` counts the values
  * of each replication. */
 static void add_point(struct pivot *pivot, const struct point *point, const double *values, size_t *n_added)
@@ -312,9 +327,10 @@ static void add_point(struct pivot *pivot, const struct point *point, const doub
 			double *sum = &cell->replications[run->place].value;
 			*sum = n_added[run->place]++ == 0 ? values[run->row] : *sum + values[run->row];
 			cell->values[n++] = values[run->row];
-			cell->answered_only |= point->unanswered > 0 || outcome->overloaded || outcome->verdict == VERDICT_STALLED;
+			cell->answered_only |= omits_waiting(pivot_kpi(pivot), point, outcome);
 		}
 	}
+	cell->undecided = fmax(cell->undecided, point->undecided);
 	cell->unanswered = fmax(cell->unanswered, point->unanswered);
 	if (n > 0) {
 		const bool is_first = cell->n_settings++ == 0, constant = are_constant(cell->values, n);
@@ -366,7 +382,6 @@ void pivot_measure(struct pivot *pivot, const struct column *column, const doubl
 		for (size_t k = runs->first_point[i]; k < runs->first_point[i + 1]; k++) {
 			add_point(pivot, &runs->points[k], values, n_added);
 		}
-		cell->answered_only = cell->answered_only && is_of_answers(pivot_kpi(pivot));
 		cell->cut_short = cell->answered_only || cell->counts.n_lacking[LACK_HIDDEN] > 0 ||
 			(cell->counts.n_lacking[LACK_NEVER] > 0 && !never_reached(pivot_kpi(pivot))->is_harm);
 		combine(cell, n_added);

@@ -146,20 +146,26 @@ static void say_verdicts(const struct caveats *caveats)
 	}
 }
 
-static void say_unanswered(const struct caveats *caveats)
+static double share_of(const struct pivot_cell *cell, bool undecided)
+{
+	return undecided ? cell->undecided : cell->unanswered;
+}
+
+static void say_items(const struct caveats *caveats, bool undecided)
 {
 	const struct pivot *pivot = caveats->pivot;
 	const struct pivot_cell *worst = pivot->cells;
 	size_t n = 0;
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
-		n += cell->unanswered > 0;
-		worst = cell->unanswered > worst->unanswered ? cell : worst;
+		n += share_of(cell, undecided) > 0;
+		worst = share_of(cell, undecided) > share_of(worst, undecided) ? cell : worst;
 	}
 	if (n == 0) {
 		return;
 	}
 	const bool is_largest = n > 1 || pivot->combined != 0;
-	SAY(caveats, "Unanswered at the end: %s%.3g %% of the items", is_largest ? "up to " : "", 100 * worst->unanswered);
+	SAY(caveats, "%s: %s%.3g %% of the items", undecided ? "Closed without a value" : "Unanswered at the end",
+		is_largest ? "up to " : "", 100 * share_of(worst, undecided));
 	if (pivot->n > 1 && !frame_samples(pivot->request.frame)) {
 		ADD(caveats, " (");
 		add_name(caveats, worst);
@@ -180,6 +186,10 @@ static void say_source(const struct caveats *caveats)
 	}
 	if (is_shared) {
 		SAY(caveats, "Protocol %s: %s.", frame_setting(frame, pivot->cells[0].row, "traits.name"), caveat);
+	}
+	if (frame->by_results[0] != '\0') {
+		SAY(caveats, "Runs were selected by their results (%s): %zu of the file's %zu.", frame->by_results,
+			frame->n_rows, frame->runs->n_rows);
 	}
 	if (frame->file != NULL && results_header(frame->file)->shard != NULL) {
 		SAY(caveats, "The file contains only part %.40s of its sweep.", results_header(frame->file)->shard);
@@ -271,9 +281,12 @@ static void say_answered_only(const struct caveats *caveats)
 		n += caveats->pivot->cells[i].answered_only;
 	}
 	if (n > 0) {
-		SAY(caveats, "The latency describes only the answered items");
+		SAY(caveats, "The %s describes only the answered items",
+			is_of_answers(pivot_kpi(caveats->pivot)) ? "latency" : "time");
 		add_share_of_points(caveats, n);
-		ADD(caveats, "%s.", caveats->brief ? "" : "; the median `latency_p50_all_s` includes the others");
+		const bool has_median = caveats->pivot->counts.n_ended[VERDICT_STALLED] == 0;
+		ADD(caveats, "%s.",
+			caveats->brief || !has_median ? "" : "; the median `latency_p50_all_s` includes the others");
 	}
 }
 
@@ -287,9 +300,9 @@ static void say_spread(const struct caveats *caveats)
 	}
 	const bool is_sheet = frame_is_sheet(pivot->request.frame);
 	if (n_constant > 0) {
-		SAY(caveats, "All %s are equal", is_sheet ? "rows" : "replications");
+		SAY(caveats, "The value is equal in all %s", is_sheet ? "rows" : "replications");
 		add_share_of_points(caveats, n_constant);
-		ADD(caveats, "%s.", caveats->brief ? "" : ", and are one observation without an interval");
+		ADD(caveats, "%s.", caveats->brief ? "" : ", and is one observation without an interval");
 	}
 	if (n_uneven > 0) {
 		SAY(caveats, "Intervals use only the replications that all averaged settings have.");
@@ -312,7 +325,7 @@ static void say_skew(const struct caveats *caveats)
 	}
 }
 
-enum chance { CHANCE_TIMING, CHANCE_LIARS, CHANCE_ROWS, CHANCE_NOISE, CHANCES };
+enum chance { CHANCE_TIMING, CHANCE_LIARS, CHANCE_LIES, CHANCE_ROWS, CHANCE_NOISE, CHANCES };
 
 static bool is_set(const char *setting)
 {
@@ -330,6 +343,9 @@ static bool has_attack_setting(const struct frame *frame, size_t row, size_t att
 static bool find_chances(const struct frame *frame, size_t row, bool drawn[CHANCES])
 {
 	for (size_t i = 0; has_attack_setting(frame, row, i, "kind"); i++) {
+		char part[32];
+		snprintf(part, sizeof(part), "attacks.%zu", i);
+		drawn[CHANCE_LIES] |= frame_has_fact(frame, row, part, "depends on chance");
 		drawn[CHANCE_LIARS] |= !has_attack_setting(frame, row, i, "nodes") &&
 			!has_attack_setting(frame, row, i, "nodes.0") &&
 			(has_attack_setting(frame, row, i, "count") || has_attack_setting(frame, row, i, "fraction"));
@@ -347,7 +363,7 @@ static bool find_chances(const struct frame *frame, size_t row, bool drawn[CHANC
 static void say_chance(const struct caveats *caveats)
 {
 	static const char *const words[CHANCES] = {
-		"timing (delays or arrivals)", "choice of liars", "choice or order of rows", "noise"};
+		"timing (delays or arrivals)", "choice of liars", "lies", "choice or order of rows", "noise"};
 	const struct frame *frame = caveats->pivot->request.frame;
 	if (frame->table != NULL || frame->file == NULL) {
 		return;
@@ -378,6 +394,8 @@ static void say_chance(const struct caveats *caveats)
 	if (n_same_rows > 0) {
 		SAY(caveats, "%s replications use the same rows of the table, so the result holds for these rows.",
 			n_same_rows < points.n ? "At some points, all" : "All");
+	} else if (drawn[CHANCE_ROWS]) {
+		SAY(caveats, "All rows come from one table, so the result holds for its rows.");
 	}
 	pivot_close(&points);
 }
@@ -390,7 +408,8 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 	if ((parts & CAVEATS_OF_RUNS) != 0 && pivot->n > 0) {
 		say_identical(&caveats);
 		say_verdicts(&caveats);
-		say_unanswered(&caveats);
+		say_items(&caveats, false);
+		say_items(&caveats, true);
 		say_source(&caveats);
 	}
 	if ((parts & CAVEATS_OF_VALUES) != 0) {

@@ -550,6 +550,14 @@ bool frame_open(
 		return false;
 	}
 	frame->n_rows = (size_t)n_rows;
+	for (size_t i = 0; i < n_where; i++) {
+		char key[SETTING_KEY_BYTES];
+		snprintf(key, sizeof(key), "%.*s", (int)strcspn(where[i], "="), where[i]);
+		if (schema_find(frame->schema, key) >= schema_find(frame->schema, "verdict")) {
+			text_append(frame->by_results, sizeof(frame->by_results), "%s%s", frame->by_results[0] != '\0' ? ", " : "",
+				where[i]);
+		}
+	}
 	frame->settings = results_settings(frame->file);
 	frame_fill(frame);
 	return true;

@@ -64,7 +64,7 @@ struct run_table {
 struct run_outcome {
 	enum verdict verdict;
 	bool overloaded;
-	double items, unanswered, in_progress;
+	double items, unanswered, in_progress, undecided;
 };
 
 struct frame {
@@ -86,6 +86,7 @@ struct frame {
 	size_t *row_at;       /* the table's row of each */
 	size_t *by_run;       /* rows in ascending order of run */
 	struct run_outcome *outcomes; /* of each row */
+	char by_results[200];         /* the conditions that select runs by their verdicts or KPIs */
 	bool wrong_where;
 };
 

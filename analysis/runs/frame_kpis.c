@@ -155,7 +155,7 @@ void frame_read_outcomes(struct frame *frame)
 {
 	const int items = find_kpi(frame, "items"), unanswered = find_kpi(frame, "unanswered");
 	const int throughput = find_kpi(frame, "throughput_per_s"), latency = find_kpi(frame, "latency_mean_s");
-	const int overdue = find_kpi(frame, "overdue");
+	const int overdue = find_kpi(frame, "overdue"), undecided = find_kpi(frame, "undecided");
 	frame->outcomes = memory_zeroed(frame->n_rows, sizeof(*frame->outcomes));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		struct run_outcome *run = &frame->outcomes[row];
@@ -164,6 +164,7 @@ void frame_read_outcomes(struct frame *frame)
 			number_or_nan(frame, row, unanswered) >= 0) {
 			run->items = number_or_nan(frame, row, items);
 			run->unanswered = number_or_nan(frame, row, unanswered);
+			run->undecided = fmax(number_or_nan(frame, row, undecided), 0);
 			run->in_progress = items_in_progress(number_or_nan(frame, row, throughput),
 				number_or_nan(frame, row, latency), run->unanswered - number_or_nan(frame, row, overdue));
 			run->overloaded = run->verdict != VERDICT_STALLED && run->verdict != VERDICT_UNSAFE &&

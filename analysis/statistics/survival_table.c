@@ -83,7 +83,9 @@ static void add_curve(const char *key, const struct curve *curve, struct grid *r
 	const struct survival_step *last = curve->n_steps == 0 ? NULL : &curve->steps[curve->n_steps - 1];
 	char left[100];
 	snprintf(left, sizeof(left), "%s", curve->n == 0 ? "-" : last != NULL ? "none" : "all");
-	if (last != NULL && last->share > 0) {
+	if (last != NULL && last->share == 0 && curve->n_never > 0) {
+		snprintf(left, sizeof(left), "none still observed");
+	} else if (last != NULL && last->share > 0) {
 		snprintf(left, sizeof(left), "%.3g [%.3g, %.3g] after %.5g s", last->share, last->low, last->high, last->time);
 	}
 	grid_text(rows, CELL_WORDS, NAMED("left at the end"), left);

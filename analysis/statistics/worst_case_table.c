@@ -34,24 +34,25 @@ static int compare_harm(const struct kpi_data *data, const struct pivot_cell *a,
 static struct worst find_worst(const struct kpi_data *data, size_t first, size_t n, const struct pivot *attackers)
 {
 	struct worst worst = {.part = data->grouping.groups[first].part, .attackers = NAN};
-	size_t n_alike = 0, n_ranked = 0;
+	size_t n_alike = 0;
+	bool has_mean = false;
 	for (const struct group *group = data->grouping.groups + first; group < data->grouping.groups + first + n;
 		 group++) {
-		worst.n_defined += group->cell->estimate.n > 0;
+		has_mean |= group->cell->estimate.n > 0;
 		if (group->cell->estimate.n == 0 && !group->cell->cut_short) {
 			continue;
 		}
-		const int order = n_ranked++ == 0 ? 1 : compare_harm(data, group->cell, worst.group->cell);
+		const int order = worst.n_defined++ == 0 ? 1 : compare_harm(data, group->cell, worst.group->cell);
 		if (order > 0) {
 			worst.group = group;
 			n_alike = 0;
 		}
 		n_alike += order >= 0;
 	}
-	worst.group = worst.n_defined > 0 ? worst.group : NULL;
+	worst.group = has_mean ? worst.group : NULL;
 	if (worst.group != NULL) {
 		worst.interval = kpi_interval(data, worst.group, 1 - .05 / (double)worst.n_defined);
-		worst.any = n_alike == n_ranked && n_ranked > 1;
+		worst.any = n_alike == worst.n_defined && worst.n_defined > 1;
 		worst.attackers = worst.any ? NAN : attackers->cells[attackers->of_row[worst.group->cell->row]].estimate.mean;
 	}
 	return worst;

@@ -238,23 +238,9 @@ bool summary_hides_latencies(const struct summary *summary)
 	return summary->n_points > 1 && summary->chosen.n == 0 && !scenario_is_sampled(summary->file);
 }
 
-/* The share of the point's items that were closed without a value, if it is at least 1 %; otherwise 0. */
-static double undecided_share(const struct summary *summary, size_t point)
-{
-	double items = 0, undecided = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		if (run->present && !isnan(run->items)) {
-			items += run->items;
-			undecided += run->undecided;
-		}
-	}
-	return undecided > 0 && undecided >= items / 100 ? undecided / items : 0;
-}
-
 void summary_point_remarks(const struct summary *summary, size_t point, FILE *out)
 {
-	double unanswered = summary_cell(summary, point)->unanswered, undecided = undecided_share(summary, point);
+	double unanswered = summary_cell(summary, point)->unanswered, undecided = summary_cell(summary, point)->undecided;
 	if (undecided > 0) {
 		fprintf(out, ", %.0f %% closed without a value", 100 * undecided);
 	}
@@ -282,7 +268,7 @@ static void print_unanswered(const struct summary *summary, FILE *out)
 static bool has_undecided(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run == summary_first_run(summary, point) && undecided_share(summary, point) > 0;
+	return run == summary_first_run(summary, point) && summary_cell(summary, point)->undecided > 0;
 }
 
 /* Notes rates and latencies that include items without a value. */

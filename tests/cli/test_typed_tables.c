@@ -173,7 +173,7 @@ TEST(all_commands_read_marks_and_units)
 	write_file("m.yaml", "validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 2}\n");
 	expect("$SYNOD check m.yaml --set 'network.latency={kind: regions, matrix: m.csv}'", 0, NULL);
 	write_file("m.csv", "validators;network.latency (us)\n4;2,5\n7;3.000,5\n");
-	expect("$SYNOD run m.yaml --set zip=m.csv", 0, "3000.5");
+	expect("$SYNOD run m.yaml --set zip=m.csv", 0, "3.0005 ms");
 }
 
 TEST(stats_converts_by_a_column_of_units)

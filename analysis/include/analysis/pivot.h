@@ -80,6 +80,7 @@ struct pivot_cell {
 	size_t row; /* its first row in the frame, which has its values of the keys */
 	struct run_counts counts;
 	double unanswered; /* the largest share of unanswered items among its points that leave many; otherwise 0 */
+	double undecided;  /* the same for items that were closed without a value, from 1 % on */
 
 	struct interval estimate; /* for programs, at 95 %; n counts the observations; the mean is NaN without a value */
 	struct interval shown;    /* for people: an interval of zero width has NaN at both ends */
