@@ -231,11 +231,46 @@ static void warn_of_few_clients(
 	}
 }
 
+/* Does a file of the plugin call the validators by words? */
+static bool has_names(const struct plugin_value *value)
+{
+	for (const struct param *param = value->plugin->params; param != NULL && param->name != NULL; param++) {
+		if (param->kind != PARAM_TABLE && param->kind != PARAM_MATRIX) {
+			continue;
+		}
+		const struct csv_table *table = *(const struct csv_table **)(void *)((char *)value->settings + param->offset);
+		if (table != NULL &&
+			((table->texts != NULL && table->texts[0] != NULL) ||
+				(table->row_names != NULL && strcmp(table->row_names[0], "0") != 0))) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Keys of the network that a user may wrongly take to describe the clients of a training. */
+static void warn_of_network(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct tree *latency = tree_at(root, "network.latency"), *topology = tree_at(root, "network.topology");
+	const char *const *owner = plugin_setting(&scenario->workload, "names the owners of rows");
+	const bool has_clients = workload_population(&scenario->workload) > 0;
+	if (latency != NULL && has_clients && plugin_declares(&scenario->workload, "needs a single server")) {
+		take(context, "network.latency", latency->place,
+			"does not delay sampled clients, which are no nodes of the network: put their round trip into `workload.answers.time`");
+	}
+	if (topology != NULL && !has_clients && owner != NULL && *owner != NULL && has_names(&scenario->network.topology)) {
+		take(context, "network.topology", topology->place,
+			"has names that are not matched with those of `workload.shards_by`, so nodes may get each other's rows: write the nodes as 0, 1, ... in the sorted order of their names");
+	}
+}
+
 void cautions_find(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
 	if (part_has(&workload_registry, &scenario->workload, "offers gradients")) {
 		warn_of_training(scenario, root, take, context);
 		slow_training_caution(scenario, root, take, context);
+		warn_of_network(scenario, root, take, context);
 	}
 	warn_of_no_faulty(scenario, root, take, context);
 	warn_of_small_sessions(scenario, root, take, context);

@@ -3,6 +3,7 @@
 
 #include "attacks/attack.h"
 #include "base/facts.h"
+#include "engine/topology.h"
 #include "scenarios/parts.h"
 #include "scenarios/population.h"
 #include "workloads/app.h"
@@ -30,6 +31,11 @@ static struct cost cost_of(const struct scenario *scenario, const struct scenari
 	if (registry == &attack_registry &&
 		attack_number(part->value.settings, attack_n_candidates(scenario, part->index)) == 0) {
 		return (struct cost){0};
+	}
+	if (registry == &attack_registry && plugin_declares(&part->value, "needs an exchange") &&
+		scenario->network.topology.plugin == topology_registry.plugins[0]) {
+		/* On the full topology, each honest node gets its own lie about the model, which is made from all models. */
+		rule_s *= scenario_n_reporters(scenario) - attack_number(part->value.settings, scenario_n_reporters(scenario));
 	}
 	if (plugin_declares(&part->value, "tries hundreds of decisions")) {
 		const bool stalls = plugin_declares(&scenario->aggregator, "converges slowly near a report");

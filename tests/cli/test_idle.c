@@ -223,6 +223,33 @@ TEST(parts_that_slow_a_training)
 	expect("$SYNOD check s.yaml -q --set aggregator=geometric-median 2>&1 | grep 'is slow'", 0, NULL);
 }
 
+static void only_first_says(const char *command, const char *other_setting, const char *words)
+{
+	char line[400];
+	snprintf(line, sizeof(line),
+		"$SYNOD %s s.yaml -q 2>&1 | grep '%s' && $SYNOD %s s.yaml -q --set '%s' >out 2>&1 && ! grep '%s' out", command,
+		words, command, other_setting, words);
+	expect(line, 0, NULL);
+}
+
+TEST(deadlines_and_networks_that_mislead_in_training)
+{
+	write_file("s.yaml",
+		"validators: 1\nprotocol: central\nnetwork: {latency: 30 ms}\nworkload: {kind: fltrain, server: plain, population: 20, rounds: 3, patience: 2, answers: {dropout: 0.3, time: 3 s}}\n");
+	only_first_says("run", "workload.patience=40", "deadline comes up to");
+	only_first_says("run", "workload.quorum_share=0.8", "a client drops out");
+	only_first_says("check", "workload.population=none", "does not delay");
+	write_file("rows.csv", "site,x,y\nb,1,0\na,2,1\nc,3,0\nb,4,1\na,5,0\nc,6,1\nb,7,0\na,8,1\nc,9,0\nb,0,1\n");
+	write_file("words.csv", "source,target\nb,a\na,c\n");
+	write_file("numbers.csv", "source,target\n1,0\n0,2\n");
+	write_file("s.yaml",
+		"validators: 3\nprotocol: exchange\nnetwork: {topology: {kind: edges, file: words.csv}}\nworkload: {kind: fltrain, data: rows.csv, shards_by: site}\n");
+	only_first_says("check", "network.topology.file=numbers.csv", "are not matched");
+	write_file("s.yaml",
+		"validators: 9\nprotocol: exchange\nworkload: {kind: fltrain, rounds: 30}\nattacks: [{kind: adaptive, count: 1, about: model}]\n");
+	only_first_says("check", "attacks.0.about=step", "is slow");
+}
+
 TEST(rules_that_assume_no_liar)
 {
 	only_first_is_noted("validators: 3\nfaulty: 1\nworkload: dimweight\naggregator: {kind: @}", "multi-krum", "median",

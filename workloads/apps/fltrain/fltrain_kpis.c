@@ -257,6 +257,7 @@ void fltrain_report(struct outside *outside, void *state)
 			"the data have fewer training rows than there are shards, so each shard has one row, which other shards may have too");
 	}
 	remark(outside, training->shared, last);
+	cohort_remark(outside, training);
 	if (outside_records(outside, TABLE_OF_ROUNDS)) {
 		rounds_table(outside, training, last);
 	}
