@@ -161,6 +161,8 @@ static void put_companions(struct draft *draft, const struct part *part)
 {
 	static const char *const companions[][2] = {
 		{"attack collude", "attacks.9.kind=equivocate; attacks.9.nodes=[0]"},
+		{"attack early-block", "faults.9.kind=crash; faults.9.nodes=[1]"},
+		{"attack false-field", "faults.9.kind=crash; faults.9.nodes=[1]"},
 		{"attack skip-check", "workload.verify=challenge; workload.lazy=0.5"},
 	};
 	for (size_t i = 0; part != NULL && i < COUNT(companions); i++) {

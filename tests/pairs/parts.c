@@ -52,6 +52,8 @@ static const struct {
 static const struct {
 	const char *part, *param, *value;
 } own_examples[] = {
+	{"attack early-block", "count", "5"},
+	{"attack false-field", "field", "timeouts"},
 	{"attack pick-reports", "count", "6"},
 	{"attack self-rate", "count", "6"},
 	{"attack skip-check", "count", "6"},
