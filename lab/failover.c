@@ -35,7 +35,8 @@ bool failover_leave(struct lab *lab, uint32_t id, uint32_t validator)
 	if (validator >= n) {
 		return false; /* the request went to all */
 	}
-	lab->clients->any_turned |= lab->world.ports[validator].n_downs > 0;
+	lab->clients->any_turned |= lab->world.ports[validator].n_downs > 0 &&
+		validator == world_own_validator(&lab->world, id);
 	if (lab->common->failover == FAILOVER_NEXT) {
 		if (validator != client->believed_leader) {
 			return false;
