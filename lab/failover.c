@@ -150,6 +150,11 @@ static void remark_on_blocks(const struct lab *lab)
 
 void failover_remark(const struct lab *lab)
 {
+	if (lab->app->has_clients && lab->common->failover == FAILOVER_SPREAD &&
+		lab->clients->policy == CLIENT_OWN_VALIDATOR) {
+		outside_remark(lab->environment,
+			"`workload.failover` has no effect: under this protocol, a client stays with its validator even after a crash");
+	}
 	if (lab->clients->n_received != NULL && lab->clients->any_turned) {
 		remark_on_shares(lab);
 	}

@@ -6,6 +6,7 @@
 #include "watch/replica_states.h"
 #include "watch/watch.h"
 
+#include "workloads/adversary.h"
 #include "workloads/application.h"
 #include "workloads/items.h"
 
@@ -44,9 +45,25 @@ static uint32_t honest_in_turn(const struct lab *lab, uint32_t turn)
 	}
 }
 
+static bool has_audiences(const struct lab *lab)
+{
+	return lab->environment->adversary != NULL && lab->environment->adversary->n_audiences > 1;
+}
+
+/* More liars than the protocol tolerates can give each audience a log of its own. */
+static bool log_may_split(const struct lab *lab)
+{
+	int64_t n_byzantine = 0;
+	for (uint32_t i = 0; has_audiences(lab) && i < lab->world.n_validators; i++) {
+		n_byzantine += lab->world.nodes[i].byzantine;
+	}
+	return n_byzantine > (lab->protocol->byzantine ? lab->scenario->n_faulty : 0);
+}
+
 uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item)
 {
-	return replicas_may_differ(lab) ? honest_in_turn(lab, item) : items_gateway(lab, item % lab->world.n_validators);
+	return replicas_may_differ(lab) || log_may_split(lab) ? honest_in_turn(lab, item)
+														  : items_gateway(lab, item % lab->world.n_validators);
 }
 
 uint32_t viewpoint_witness(const struct lab *lab)
@@ -97,8 +114,34 @@ static bool ends_before_closings(const struct lab *lab)
 	return false;
 }
 
+/* Have the audiences decided differently, and has an honest validator answered a fifth more items than another one? */
+static bool has_unequal_turns(const struct lab *lab)
+{
+	if (items_of(lab->app) == NULL || !has_audiences(lab) || lab->watch->positions.n_diverged == 0) {
+		return false;
+	}
+	struct arena scratch = {0};
+	uint64_t *n_turns = arena_array(&scratch, uint64_t, lab->world.n_nodes), fewest = UINT64_MAX, most = 0;
+	for (uint64_t item = lab->items->first; item < lab->items->n; item++) {
+		n_turns[item_of(lab, item)->client]++;
+	}
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		if (standing_of(lab, i) != UNFIT) {
+			fewest = n_turns[i] < fewest ? n_turns[i] : fewest;
+			most = n_turns[i] > most ? n_turns[i] : most;
+		}
+	}
+	arena_finish(&scratch);
+	return most > fewest && 5 * most > 6 * fewest;
+}
+
 void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const double *values)
 {
+	if (has_unequal_turns(lab)) {
+		outside_remark(lab->environment,
+			"honest validators decided differently and answered unequal numbers of items, so the errors "
+			"depend on which of them hear a lie. Use more items, or a multiple of the honest validators. A validator that has crashed answers none");
+	}
 	if (ends_before_closings(lab)) {
 		outside_remark(lab->environment,
 			"the run ended while some honest validators still waited for reports of its last items, "

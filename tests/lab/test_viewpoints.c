@@ -39,6 +39,17 @@ TEST(honest_validators_answer_equal_shares)
 	}
 }
 
+/* One of four honest validators is wrong by 6. */
+TEST(the_turns_are_equal_if_a_leader_can_split_the_log_and_a_note_says_if_not)
+{
+	static const char text[] =
+		"validators: 5\nprotocol: raft\nstop: {items: %d}\n" WALK
+		"attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [%d]}, {kind: equivocate, nodes: [0]}]\n";
+	assert_run(noting(NULL, run_text(text, 20, 1)), "unsafe", "mae = 1.5 +- .01");
+	assert_run(noting(NULL, run_text(text, 20, 4)), "unsafe", "mae = 1.5 +- .01");
+	assert_run(noting("unequal numbers of items", run_text(text, 5, 1)), "unsafe", "mae = 2.4 +- .01");
+}
+
 TEST(a_liar_that_hears_the_truth_does_not_diverge)
 {
 	assert_run(run_text("validators: 5\nprotocol: none\nstop: {items: 9}\naggregator: median\n"

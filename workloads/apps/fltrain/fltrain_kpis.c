@@ -358,7 +358,8 @@ const struct kpi_table fltrain_kpis[] = {
 					.help = "`fltrain`: final test accuracy on the worst class, which shows whose data was ignored"},
 				{KPI(VALUE, "loss", "test loss", loss), .importance = KPI_SERVICE,
 					.shown = {.heading = "loss", .decimals = -4}, .shown_with = "rounds",
-					.help = "`fltrain`: final mean test loss: cross-entropy in nats, or half the squared error"},
+					.help =
+						"`fltrain`: final mean test loss: cross-entropy in nats, or half the squared error; under `exchange` the mean of the honest nodes"},
 				{KPI(COUNT, "rounds", "rounds", n_rounds),
 					.help = "`fltrain`: rounds completed by the first live honest validator"},
 				{KPI(COUNT, "bytes_stored", "bytes stored", bytes_stored), .view = VIEW_RUN, .unit = "bytes",
