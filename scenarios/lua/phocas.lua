@@ -1,6 +1,7 @@
 -- Phocas: the mean of the n - f predictions nearest to the trimmed mean. Vectors are aggregated number by number.
 -- Xie, Koyejo, Gupta: Phocas: dimensional Byzantine-resilient stochastic gradient descent, arXiv:1805.09682, 2018.
 
+declare("breaks ties by value")
 local fast = parameter("fast", false, "aggregate all numbers of vectors at once; this may break ties otherwise")
 
 local function phocas(values, f)

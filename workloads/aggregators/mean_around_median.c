@@ -45,7 +45,8 @@ static const struct param params[] = {
 const struct aggregator aggregator_mean_around_median = {
 	.plugin = {PLUGIN("mean-around-median", params, struct aggregator_common),
 		.summary = "mean of the n - f predictions nearest to the median (Xie and others 2018)",
-		.facts = "has breakdown point faulty, treats each number alone if before = none, removes nothing if faulty = 0",
+		.facts =
+			"has breakdown point faulty, treats each number alone if before = none, removes nothing if faulty = 0, breaks ties by value",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min,
