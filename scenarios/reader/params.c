@@ -266,6 +266,10 @@ const struct tree *as_any_table(struct reader *reader, const struct tree *value,
 {
 	const char *kind = NULL, *name = NULL;
 	for (size_t i = 0; registry->plugins[i]; i++) {
+		const struct plugin always = {.facts = registry->plugins[i]->facts};
+		if (plugin_declares(&(struct plugin_value){&always, NULL}, "needs an exchange")) {
+			continue; /* a bare file is of the kind that serves all protocols */
+		}
 		for (const struct param *param = registry->plugins[i]->params; param && param->name; param++) {
 			if (param->kind == PARAM_TABLE && (param->flags & PARAM_REQUIRED)) {
 				if (kind) {
@@ -359,7 +363,7 @@ static bool refuse_none(
 static bool refuse_kind(struct reader *reader, const struct tree *kind, const struct registry *registry,
 	struct name_list known, const struct key_path *path)
 {
-	if (keys_of_method(kind->text) != NULL && is_one_of(registry->sort, "protocol|workload|aggregator|topology")) {
+	if (keys_of_method(kind->text) != NULL && is_one_of(registry->sort, "protocol|workload|topology")) {
 		diagnostics_error(reader->diagnostics, kind->place, "%s: there is no %s `%s`: %s", path_text(path).text,
 			registry->sort, excerpt(kind->text).text, keys_of_method(kind->text));
 		return false;

@@ -125,7 +125,7 @@ TEST(the_words_of_the_field_lead_to_the_keys_of_training)
 {
 	expect("printf 'validators: 3\\nprotocol: exchange\\nworkload: {kind: fltrain}\\n' >mixing.yaml", 0, NULL);
 	expect("$SYNOD list 'Gossip Learning'", 0, "exchange");
-	expect("$SYNOD run mixing.yaml --set aggregator=FedAvg", 2, "`protocol: central`");
+	expect("$SYNOD run mixing.yaml --set protocol=FedAvg", 2, "`protocol: central`");
 	expect("$SYNOD run mixing.yaml --set protocol.rounds=7", 2, "`workload.rounds`");
 	expect("$SYNOD run mixing.yaml --set workload.target=y", 2, "`label`");
 	expect("$SYNOD check mixing.yaml --set aggregator.before=arc", 0, "whole models");
