@@ -75,7 +75,7 @@ static bool has_header(const struct csv_table *table)
 	return table->types != NULL && table->types->header_line > 0;
 }
 
-/* Rows may have no names, or only count themselves. */
+/* Rows may have no names, or only count themselves if the columns have no numbers as names. */
 static bool rows_follow_columns(const struct csv_table *table, const char *const *names)
 {
 	struct row_labels rows = {0}, columns = {0};
@@ -85,7 +85,8 @@ static bool rows_follow_columns(const struct csv_table *table, const char *const
 		row_labels_add(&columns, names[i]);
 	}
 	const uint64_t digest = table->n_columns > table->n_rows ? row_labels_digest(&rows) : table->types->row_labels;
-	return digest <= 1 || digest == row_labels_digest(&columns);
+	const bool only_count = digest == 1 && names[0][strspn(names[0], "0123456789")] != '\0';
+	return digest == 0 || only_count || digest == row_labels_digest(&columns);
 }
 
 /* Finds a different validator for each heading, as the name of its source or as its number. */
@@ -181,6 +182,10 @@ const struct csv_table *taking_link_matrix(struct taking *taking, struct arena *
 			memcpy(cells + links->n_rows * links->n_columns, link, links->n_columns * sizeof(*link));
 			lines[links->n_rows++] = table->lines[i / n];
 		}
+	}
+	if (links->n_rows == 0 && n > 1) {
+		taking_refuse(taking, "has no links: with `protocol: {kind: exchange, wait: 0}`, validators stay alone");
+		return NULL;
 	}
 	assert(links->n_rows <= n_most);
 	return links;

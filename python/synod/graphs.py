@@ -83,7 +83,9 @@ def topology(value: Any) -> Any:
     graph = keys.get("file")
     file = graph_file(graph, keys.get("kind"))
     if not isinstance(file, GraphFile):
-        return {"kind": "edges", **keys} if is_frame(file) else value
+        if is_frame(file) and not has_keys:
+            return {"kind": "weighted-edges" if "weight" in file.columns else "edges", **keys}
+        return value
     if graph is not None and is_networkx(graph) and graph.is_directed():
         keys.setdefault("directed", True)
     return {"kind": file.kind, **keys, "file": file}

@@ -53,6 +53,7 @@ class Graphs(unittest.TestCase):
                  (pandas.DataFrame(MATRIX).loc[[1, 2, 0], [1, 2, 0]], mixed),
                  ([(0, 1, .25), (1, 2, .5), (2, 2, .5)], [3, 21, 24]),
                  (Graph([(0, 0), (0, 1), (0, 2)], [((0, 2), (0, 1), 7), ((0, 0), (0, 1), 7)]), path),
+                 (pandas.DataFrame({"source": [0, 1], "target": [1, 2], "weight": [.25, .5]}), [3, 21, 24]),
                  (Graph([2, 1, 0], [(0, 1), (1, 2)], True), [0, 6, 24]),
                  ({"kind": "weighted-edges", "file": Graph("abc", [("a", "b", .25), ("b", "c", .5)])}, [3, 21, 24])]
         data = pandas.DataFrame({"a": [0.], "b": [12.], "c": [36.]})
