@@ -104,9 +104,17 @@ static void print_caveats(FILE *out, const struct pivot *points, const struct kp
 	html_prose(out, caveats, HTML_LINES);
 	html_prose(out, rounded, HTML_LINES);
 	for (size_t i = 0; i < n; i++) {
-		if (columns[i].caveats[0] != '\0') {
+		size_t n_alike = 0, n_before = 0;
+		char names[CAVEATS_BYTES] = "";
+		for (size_t k = 0; k < n; k++) {
+			if (strcmp(columns[k].caveats, columns[i].caveats) == 0) {
+				text_append(names, sizeof(names), "%s“%s”", n_alike++ > 0 ? ", " : "", columns[k].quantity.name);
+				n_before += k < i;
+			}
+		}
+		if (columns[i].caveats[0] != '\0' && n_before == 0) {
 			caveats[0] = '\0';
-			text_append(caveats, sizeof(caveats), "Column “%s”: %s", columns[i].quantity.name, columns[i].caveats);
+			text_append(caveats, sizeof(caveats), "Column%s %s: %s", n_alike > 1 ? "s" : "", names, columns[i].caveats);
 			html_prose(out, caveats, HTML_LINES);
 		}
 	}

@@ -159,10 +159,6 @@ static bool is_coarse(const struct limits *limits, const struct limit *limit)
 static void print_notes(const struct limits *limits, FILE *out)
 {
 	size_t n_doubtful = 0, n_coarse = 0;
-	fputs(
-		"\nlimit: mean over n replications, with Student's t interval. fails at: the next value that was run. cause: why "
-		"it failed most often.\n",
-		out);
 	for (size_t part = 0; part < limits->grouping.n_parts; part++) {
 		n_coarse += is_coarse(limits, &limits->of_part[part]);
 		if (strcmp(status_of(&limits->of_part[part]), "found") != 0 && n_doubtful++ < NOTES_MAX) {
@@ -199,6 +195,10 @@ static void print_for_people(const struct limits *limits, FILE *latex, FILE *out
 	fprintf(out, " while %s%s%s\n\n", search->condition.sign[0] == '\0' ? "the run's verdict is " : "", search->written,
 		search_watches_queue(search->key, &search->condition) ? " and the queue does not grow" : "");
 	grid_print(&rows, NULL, latex, out);
+	fputs(
+		"\nlimit: mean over n replications, with Student's t interval. fails at: the next value that was run. cause: why "
+		"it failed most often.\n",
+		out);
 	print_notes(limits, out);
 }
 
@@ -269,6 +269,16 @@ void limit_table_print(const struct frame *frame, struct json *json, FILE *out)
 			print_for_people(&limits, NULL, text_wrap_begin(&wrapping, out));
 			text_wrap_end(&wrapping, 0);
 		}
+		limits_finish(&limits);
+	}
+}
+
+void limit_notes_print(const struct frame *frame, FILE *out)
+{
+	struct limits limits;
+	struct results_error ignored;
+	if (limits_init(&limits, frame, NULL, 0, &ignored)) {
+		print_notes(&limits, out);
 		limits_finish(&limits);
 	}
 }

@@ -132,8 +132,8 @@ static void print_free_processors(const struct summary *summary, FILE *out)
 	if (most >= MUCH) {
 		summary_begin_note(summary, has_free_processors, NULL, out);
 		fputs("messages take no processor time", out);
-		if (n < summary_present(summary)) {
-			fprintf(out, " in %zu of %zu runs", n, summary_present(summary));
+		if (n < summary->cells->n_named) {
+			fprintf(out, " in %zu of %zu runs", n, summary->cells->n_named);
 		}
 		fputs(". On servers, they would ", out);
 		if (most < 1) {
@@ -158,8 +158,8 @@ static void print_waiting_clients(const struct summary *summary, FILE *out)
 		return;
 	}
 	fputs("the default `workload.client_timeout` causes most of the outage", out);
-	if (n < summary_present(summary)) {
-		fprintf(out, " in %zu of %zu runs", n, summary_present(summary));
+	if (n < summary->cells->n_named) {
+		fprintf(out, " in %zu of %zu runs", n, summary->cells->n_named);
 	}
 	fputs(": clients wait this long before they ask another validator, and twice as long each further time\n", out);
 }
@@ -174,8 +174,8 @@ static void print_congestions(const struct summary *summary, FILE *out)
 {
 	for (enum congestion cause = CONGESTION_NONE + 1; cause < CONGESTIONS; cause++) {
 		const size_t n = summary_begin_note(summary, has_congestion, &cause, out);
-		if (n > 0 && n < summary_present(summary)) {
-			fprintf(out, "in %zu of %zu runs, ", n, summary_present(summary));
+		if (n > 0 && n < summary->cells->n_named) {
+			fprintf(out, "in %zu of %zu runs, ", n, summary->cells->n_named);
 		}
 		if (n > 0) {
 			fprintf(out, "less than half of the load is served, and the throughput may be far below the capacity. %s\n",
@@ -202,8 +202,8 @@ static void print_backlog(const struct summary *summary, FILE *out)
 		return;
 	}
 	fputs("the steady throughput exceeds the offered load", out);
-	if (n < summary_present(summary)) {
-		fprintf(out, " in %zu of %zu runs", n, summary_present(summary));
+	if (n < summary->cells->n_named) {
+		fprintf(out, " in %zu of %zu runs", n, summary->cells->n_named);
 	}
 	fputs(", since it counts requests that were still waiting at the end of the warm-up. The run is too short for a "
 		  "steady state: lengthen `warmup` and the run\n",
@@ -237,8 +237,8 @@ static void print_limit(const struct summary *summary, const struct run_limit *l
 		snprintf(in_run, sizeof(in_run), " in run %zu", busiest);
 	}
 	fprintf(out, "%s the throughput", words[limit->bottleneck].limit);
-	if (n < summary_present(summary)) {
-		fprintf(out, " of %zu of %zu runs", n, summary_present(summary));
+	if (n < summary->cells->n_named) {
+		fprintf(out, " of %zu of %zu runs", n, summary->cells->n_named);
 	}
 	if (why != NULL) {
 		fprintf(out, ": %s", why);

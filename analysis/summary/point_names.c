@@ -197,6 +197,7 @@ size_t summary_begin_note(const struct summary *summary, run_test *concerns, con
 		set[point] |= concerned;
 		n += concerned;
 	}
+	summary->cells->n_named = summary->cells->pivot.counts.n_runs;
 	if (n > 0) {
 		fputs("\nnote: ", out);
 	}
@@ -204,6 +205,9 @@ size_t summary_begin_note(const struct summary *summary, run_test *concerns, con
 		memcmp(set, present, n_points * sizeof(*set)) != 0) {
 		struct naming naming = {
 			.summary = summary, .n_points = n_points, .n_keys = n_keys, .present = present, .out = out};
+		for (size_t point = 0; point < n_points; point++) {
+			summary->cells->n_named -= set[point] ? 0 : summary_cell(summary, point)->counts.n_runs;
+		}
 		if (summary->has_short_notes) {
 			fputs("at some points, ", out);
 		} else {

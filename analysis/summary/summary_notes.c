@@ -1,6 +1,7 @@
 #include "summary/comparison_notes.h"
 #include "summary_runs.h"
 
+#include "analysis/limit_table.h"
 #include "attacks/attack.h"
 #include "scenarios/population.h"
 #include "base/memory.h"
@@ -226,7 +227,7 @@ static void print_run_notes(const struct summary *summary, FILE *out)
 			const size_t n = summary_begin_note(summary, has_note, note, out);
 			fputs(note, out);
 			if (summary_present(summary) > 1) {
-				fprintf(out, " (%zu of %zu runs)", n, summary_present(summary));
+				fprintf(out, " (%zu of %zu runs)", n, summary->cells->n_named);
 			}
 			fputc('\n', out);
 		}
@@ -336,7 +337,7 @@ static void write_attackers(
 		}
 	}
 	if (group->n_runs < n_present) {
-		fprintf(out, "in %zu of %zu runs, ", group->n_runs, n_present);
+		fprintf(out, "in %zu completed run%s, ", group->n_runs, group->n_runs == 1 ? "" : "s");
 	}
 	char tolerated[20] = "crashes only";
 	if (protocol->byzantine) {
@@ -436,7 +437,7 @@ static void print_behind(const struct summary *summary, FILE *out)
 	size_t n = summary_begin_note(summary, leaves_behind, &kpi, out);
 	const char *what = strstr(first->reason, "validator ");
 	if (summary_present(summary) > 1) {
-		fprintf(out, "%zu of %zu runs leave%s validators behind. In run %zu, ", n, summary_present(summary),
+		fprintf(out, "%zu of %zu runs leave%s validators behind. In run %zu, ", n, summary->cells->n_named,
 			n == 1 ? "s" : "", (size_t)(first - summary->runs));
 	}
 	fprintf(out, "%s. Further requests do not help, although it is honest and connected (KPI `validators_behind`)\n",
@@ -472,6 +473,7 @@ void summary_usual_notes(const struct summary *summary, FILE *out)
 		summary_find_columns(&usual, &columns);
 		summary_note_unseen(&usual, &columns, out);
 	}
+	limit_notes_print(usual.cells->frame, out);
 	summary_notes(&usual, out);
 	summary_close_cells(&usual);
 }

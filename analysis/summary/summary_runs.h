@@ -30,6 +30,7 @@ struct summary_cells {
 	struct block rows;
 	struct frame *frame;
 	struct pivot pivot;
+	size_t n_named;  /* runs of the points that the present note names; all runs if it names none */
 	size_t *row_end; /* by point: 1 + its last row; 0: it has no runs */
 };
 

@@ -433,7 +433,7 @@ static char *notes_with(const char *command, const char *words)
 {
 	char line[600];
 	snprintf(line, sizeof(line),
-		"$SYNOD %s | grep '%s' | sed -E 's/^note: //; s/in [0-9]+ of [0-9]+ runs, //; s/ .from [^)]* of [^)]*.//'",
+		"$SYNOD %s | grep '%s' | sed -E 's/^note: //; s/in [0-9]+ (of [0-9]+|completed) runs?, //; s/ .from [^)]* of [^)]*.//'",
 		command, words);
 	struct output output = finish(start(line));
 	free(output.err);
@@ -547,7 +547,7 @@ TEST(a_note_agrees_with_that_of_each_replication_alone)
 	}
 	/* The engine's own count: four runs of the last scenario have three attackers, and two have two. */
 	expect("$SYNOD run runs.yaml -q --kpi attackers", 0, "2.6667");
-	expect("$SYNOD run runs.yaml -q", 0, "note: in 4 of 6 runs, 3 validators");
+	expect("$SYNOD run runs.yaml -q", 0, "note: in 4 completed runs, 3 validators");
 }
 
 /* The second table has nothing to show of runs that failed. */
@@ -678,7 +678,7 @@ TEST(tells_what_limits_the_throughput)
 			"note: the processors limit the throughput: that of validator 0 is 9"},
 		{"protocol: raft\nworkload: {kind: requests, clients: 2000}\nnode: {receive: 200 us}\n"
 		 "sweep: {workload.clients: [1, 2000]}\n",
-			"note: workload.clients 2000: the processors limit the throughput of 1 of 2 runs: that of validator 0 is 9"},
+			"note: workload.clients 2000: the processors limit the throughput: that of validator 0 is 9"},
 		{"protocol: {kind: hotstuff, batch: 2}\nworkload: {kind: requests, clients: 20}\nnode: {send: 500 us}\n",
 			"earlier ones (`batch: 2`). The busiest validator ("},
 		{"protocol: raft\nworkload: {kind: requests, clients: 400}\n",

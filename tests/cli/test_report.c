@@ -83,7 +83,7 @@ TEST(the_table_has_the_latency_of_each_point_or_says_why_not)
 		ROWS(
 			"x.html") " | awk -F '|' 'NR == 1 { while (++k < NF && $k != \"mean latency (ms)\"); next } { print $1, $3, $k }'",
 		0, "10 1 completed 50\n30 1 completed 150\n20 1 stalled –\n");
-	expect("grep 'Column “mean latency”' x.html", 0, "1 of 3 runs is left out");
+	expect("grep 'Column.*“mean latency”' x.html", 0, "1 of 3 runs is left out");
 	expect(VISIBLE("x.html"), 0, "Of 3 runs, 2 completed, 1 stalled.");
 	expect(VISIBLE("x.html"), 0, "stalled runs (%)");
 }

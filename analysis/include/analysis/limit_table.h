@@ -8,5 +8,7 @@ struct frame;
 
 /* Prints the table of `synod stats` to `out` or, unless `json` is NULL, adds the member "limits" there. */
 void limit_table_print(const struct frame *frame, struct json *json, FILE *out);
+/* Prints only the notes below this table, and nothing without a search. */
+void limit_notes_print(const struct frame *frame, FILE *out);
 
 #endif
