@@ -201,8 +201,9 @@ enum ruling law_of_numbers(struct attempt *attempt)
 	if (!checks_before(attempt)) {
 		return LAW_IRRELEVANT;
 	}
-	if (declares(attempt, "depends on chance") || depends_on_order(attempt)) {
-		return discard(attempt, "a part depends on chance, or breaks ties by the order of reports");
+	if (declares(attempt, "depends on chance") || depends_on_order(attempt) ||
+		(!example_has_classes(example) && declares(attempt, "breaks ties by value"))) {
+		return discard(attempt, "a part depends on chance, or may meet ties");
 	}
 	if (declares(attempt, "remembers items") || scorer_remembers(attempt)) {
 		return discard(attempt, "a part remembers items, so that repeated items differ");
