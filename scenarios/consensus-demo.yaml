@@ -35,7 +35,7 @@ zip:
       - {kind: targeted, factor: 0.5, threshold: 0, nodes: same, heard_by: other-half}
       - {kind: equivocate, nodes: same}
 caption: >-
-  Ten validators predict the weights of parcels, with delays of about 20 ms. Points are means of 10 runs with 95 % intervals. (a) and (b) use
+  Ten validators predict the weights of parcels. Points are means of 10 runs with 95 % intervals. (a) and (b) use
   Raft. The scorer is trained on large lies; in (b) the attackers know it, and it does harm in paired runs. (c) to (f) use the
   median, (d) and (e) with the scorer. In (c), each half of the validators hears another lie. In (d), honest logs differ. In (e),
   the first 7 or all 10 predictions count, and an error above 10 % is corrupt.
