@@ -87,8 +87,10 @@ static void draw_runs(const struct curve *curve, size_t style, struct plot *plot
 		}
 		fputs("0 NaN\n", plot->data);
 	}
-	fprintf(next_part(plot, begun), "data index %zu using 1:2 with %s lc rgb colour(%zu)", block,
-		curve->every > 0 ? "lines lw 0.4 dt 1" : "points pt 7 ps 0.22", style);
+	fprintf(next_part(plot, begun),
+		curve->every > 0 ? "data index %zu using 1:2 with lines ls %zu lw 0.4"
+						 : "data index %zu using 1:2 with points pt 7 ps 0.22 lc rgb colour(%zu)",
+		block, style);
 }
 
 /* Joins the ends of the gaps in a dense curve, and marks points between two gaps, which no line shows. */
