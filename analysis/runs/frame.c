@@ -553,7 +553,8 @@ bool frame_open(
 	for (size_t i = 0; i < n_where; i++) {
 		char key[SETTING_KEY_BYTES];
 		snprintf(key, sizeof(key), "%.*s", (int)strcspn(where[i], "="), where[i]);
-		if (schema_find(frame->schema, key) >= schema_find(frame->schema, "verdict")) {
+		if (schema_find(frame->schema, key) >= schema_find(frame->schema, "verdict") ||
+			strcmp(key, "overloaded") == 0) {
 			text_append(frame->by_results, sizeof(frame->by_results), "%s%s", frame->by_results[0] != '\0' ? ", " : "",
 				where[i]);
 		}

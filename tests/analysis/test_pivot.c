@@ -97,6 +97,19 @@ TEST(shared_settings_have_equal_weights)
 	expect_text(caveats(), "The means omit c (no value for raft), d (no value for pbft).");
 }
 
+TEST(overload_selects_runs_of_a_file_without_its_column)
+{
+	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"raft", "a", 1, 2, NULL, 40},
+		{"raft", "a", 2, 3, "stalled", 40}, {"raft", "a", 3, 4, "failed"}, {"pbft", "a", 0, 5}};
+	const char *const where[] = {"protocol=raft", "overloaded=0"};
+	struct frame selected;
+	struct results_error error;
+	assert_true(frame_open(&selected, WRITE(runs), where, 2, &error));
+	assert_true(selected.n_rows == 2 && selected.row_at[0] == 0 && selected.row_at[1] == 2);
+	assert_string_equal(selected.by_results, "overloaded=0");
+	frame_close(&selected);
+}
+
 TEST(without_a_shared_setting_there_is_no_mean)
 {
 	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"pbft", "b", 0, 2}};
