@@ -237,6 +237,27 @@ struct chosen_nodes {
 	uint32_t n_validators, n_clients;
 };
 
+/* Prints the reason if not. */
+static bool can_draw_graph(const struct protocol *protocol, const struct chosen_nodes *chosen)
+{
+	bool are_validators = true;
+	for (size_t i = 0; i < chosen->n; i++) {
+		are_validators &= chosen->nodes[i] < chosen->n_validators;
+	}
+	if (!protocol_has_graph(protocol)) {
+		complain("--graph needs a protocol on a graph of blocks, such as mysticeti");
+	} else if (chosen->n_validators > GRAPH_AUTHORS_MAX) {
+		complain("--graph draws at most %d validators, but the run has %u", GRAPH_AUTHORS_MAX, chosen->n_validators);
+	} else if (!are_validators) {
+		complain("--graph needs validators in --node, since clients have no graph");
+	} else if (chosen->n > 2) {
+		complain("--graph draws the graphs of at most two validators, but --node names %zu", chosen->n);
+	} else {
+		return true;
+	}
+	return false;
+}
+
 static bool take_node(void *context, const char *word)
 {
 	struct chosen_nodes *chosen = context;
@@ -520,13 +541,7 @@ static int trace(const struct option_values *values, const struct scenario_file 
 	for (size_t i = 0; i < values[OPTION_WITHOUT].n && good; i++) {
 		good = each_word(values[OPTION_WITHOUT].values[i], take_kind, &without);
 	}
-	if (good && values[OPTION_GRAPH].n > 0 &&
-		(!protocol_has_graph(filter.protocol) || chosen.n_validators > GRAPH_AUTHORS_MAX || chosen.n > 2)) {
-		complain(
-			"--graph needs a protocol on a graph of blocks, such as mysticeti, at most %d validators, and at most two in --node",
-			GRAPH_AUTHORS_MAX);
-		good = false;
-	}
+	good = good && (values[OPTION_GRAPH].n == 0 || can_draw_graph(filter.protocol, &chosen));
 	int status = EXIT_USAGE;
 	if (good) {
 		filter.nodes = chosen.nodes;

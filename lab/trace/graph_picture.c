@@ -4,6 +4,7 @@
 #include "base/memory.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define ROUNDS_MAX 14
 #define VERSION_GAP .3 /* between the blocks of one author and round, in rows */
@@ -137,6 +138,15 @@ static void find_paths(struct graph_record *record)
 	}
 }
 
+static bool sends_headers(const struct protocol *protocol)
+{
+	bool sends = false;
+	for (const char *const *name = protocol->message_names; name != NULL && *name != NULL; name++) {
+		sends |= strcmp(*name, "header") == 0;
+	}
+	return sends;
+}
+
 const struct graph_picture *graph_record_picture(struct graph_record *record)
 {
 	struct graph_picture *picture = &record->picture;
@@ -152,9 +162,12 @@ const struct graph_picture *graph_record_picture(struct graph_record *record)
 	snprintf(picture->caption, sizeof(picture->caption),
 		"Rounds %" PRIu64 " to %" PRIu64 " of %" PRIu64
 		" recorded ones. Lines lead from each block to its parents on the left, and bent ones "
-		"to parents in older rounds.%s",
+		"to parents in older rounds.%s%s",
 		picture->first_round, picture->last_round, record->latest->highest,
-		record->disputed == NULL ? "" : " Each graph is shown at the first commit in which the two validators differ.");
+		record->disputed == NULL ? "" : " Each graph is shown at the first commit in which the two validators differ.",
+		sends_headers(record->run.protocol)
+			? " Headers without a certificate are not drawn, but a commit rule may count them."
+			: "");
 	return picture->n_marks == 0 ? NULL : picture;
 }
 
