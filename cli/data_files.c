@@ -1,4 +1,5 @@
 /* Finds the program's data files, starting from the location of the program. */
+#include "argument_errors.h"
 #include "command.h"
 #include "modules.h"
 #include "shipped_scenarios.h"
@@ -299,7 +300,11 @@ struct scenario_file *scenario_given_with(
 		clearerr(stdin);
 		lseek(STDIN_FILENO, 0, SEEK_SET); /* for the next reader of the copy */
 	}
-	if (file == NULL || !scenario_notes_hidden) {
+	if (file == NULL && has_ending(path, ".lua") && access(path, F_OK) == 0) {
+		complain(
+			"%s is a script, not a scenario. Name it in a scenario, such as with `protocol: %s`, and give that file instead",
+			name, name);
+	} else if (file == NULL || !scenario_notes_hidden) {
 		diagnostics_print(diagnostics, stderr);
 	}
 	if (file != NULL && !scenario_notes_hidden && sets->n == 0) {

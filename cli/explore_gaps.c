@@ -13,7 +13,7 @@ static const struct {
 	[GAP_FIELD] = {"fields", "Fields about which no lie arrived", "A lie arrived about every field"},
 	[GAP_MESSAGE] = {"messages", "Kinds of message that were never sent", "Every kind of message was sent"},
 	[GAP_TIMER] = {"timers", "Timers that never fired", "Every timer fired"},
-	[GAP_LINE] = {"lines", "Lines of the script that never ran", "Every line of the script ran"},
+	[GAP_LINE] = {"lines", "Lines of the script that never ran", "Every line of the script was reached"},
 };
 
 /* Returns the number of characters. */
@@ -61,6 +61,9 @@ void gaps_print(const struct explore_result *result, bool names_protocols)
 		if (result->gaps.n_targets[sort] > 0) {
 			print_sort(result, sort, names_protocols);
 		}
+	}
+	if (result->gaps.n_targets[GAP_LINE] > 0) {
+		puts("  An `if` on one line counts as soon as its condition is tested, even if its body never ran.");
 	}
 	if (result->gaps.are_partial) {
 		puts(

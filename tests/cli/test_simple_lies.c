@@ -70,6 +70,13 @@ TEST(the_first_pass_tells_each_lie)
 	}
 }
 
+TEST(a_script_is_not_taken_for_a_scenario)
+{
+	write_script("log('news')");
+	expect("$SYNOD explore news.lua", 2, "`protocol: news.lua`");
+	expect("$SYNOD run news.lua", 2, "is a script, not a scenario");
+}
+
 TEST(the_search_lists_what_never_happened)
 {
 	write_script("log('news')");
@@ -78,7 +85,8 @@ TEST(the_search_lists_what_never_happened)
 		"  Fields about which no lie arrived (2 of 9): complaint.code, news.word.\n"
 		"  Kinds of message that were never sent (1 of 2): complaint.\n"
 		"  Timers that never fired (1 of 1): later.\n"
-		"  Lines of the script that never ran (3 of 18): news.lua:13, 14, 19.\n");
+		"  Lines of the script that never ran (3 of 18): news.lua:13, 14, 19.\n"
+		"  An `if` on one line counts as soon as its condition is tested");
 	expect(
 		"$SYNOD explore s.yaml --runs 320 -j 2 --json | python3 -c 'import json, sys; u = json.load(sys.stdin)[\"untried\"]; "
 		"print([x[\"line\"] for x in u[\"lines\"]], [x[\"name\"] for x in u[\"fields\"]])'",
