@@ -159,11 +159,13 @@ void layout_describe_marks(const struct layout *layout, bool intervals, char *ou
 
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)
 {
-	char sentences[CAVEATS_BYTES];
+	char sentences[CAVEATS_BYTES], of_runs[CAVEATS_BYTES] = "";
 	layout_describe_marks(layout, intervals, out, size);
 	frame_rounded_shares(layout->frame, layout->selected, sentences, sizeof(sentences));
 	append_once(sentences, out, size);
-	pivot_caveats(&layout->shown[0]->pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, out, size);
+	pivot_caveats(&layout->shown[0]->pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, of_runs, sizeof(of_runs));
+	text_append(
+		out, size, "%s%s", of_runs[0] != '\0' ? " " : "", of_runs); /* panels compare sentences with their blanks */
 	for (size_t k = 0; k < layout->n_shown; k++) {
 		sentences[0] = '\0';
 		pivot_caveats(&layout->shown[k]->pivot,

@@ -232,6 +232,31 @@ static void say_lacks(const struct caveats *caveats)
 	}
 }
 
+/* Adds "raft" if exactly the cells with this value of one key lack the setting. Otherwise lists the cells. */
+static void name_omitting(const struct caveats *caveats, size_t omission)
+{
+	const struct pivot *pivot = caveats->pivot;
+	const struct frame *frame = pivot->request.frame;
+	size_t first = 0;
+	while (first < pivot->n && count_omitting(pivot, first, omission) == 0) {
+		first++;
+	}
+	for (size_t f = 0; f < frame->n_factors && first < pivot->n && pivot->omissions[omission].n_cells > 1; f++) {
+		const struct factor *factor = &frame->factors[f];
+		const size_t row = pivot->cells[first].row;
+		bool fits = (pivot->request.keys >> f & 1) != 0;
+		for (size_t i = 0; i < pivot->n && fits; i++) {
+			fits = (factor->of_row[pivot->cells[i].row] == factor->of_row[row]) ==
+				(count_omitting(pivot, i, omission) > 0);
+		}
+		if (fits) {
+			pivot_name(pivot, (uint32_t)1 << f, row, caveats->out, caveats->size);
+			return;
+		}
+	}
+	list_cells(caveats, count_omitting, omission, false);
+}
+
 static void say_omissions(const struct caveats *caveats)
 {
 	const struct pivot *pivot = caveats->pivot;
@@ -250,7 +275,7 @@ static void say_omissions(const struct caveats *caveats)
 			ADD(caveats, " (no value at any point)");
 		} else {
 			ADD(caveats, " (no value for ");
-			list_cells(caveats, count_omitting, i, false);
+			name_omitting(caveats, i);
 			ADD(caveats, ")");
 		}
 	} while (++i < pivot->n_omissions && i < OMISSIONS_MAX && strlen(caveats->out) + LIST_BYTES < caveats->size);
@@ -288,6 +313,46 @@ static void say_answered_only(const struct caveats *caveats)
 		ADD(caveats, "%s.",
 			caveats->brief || !has_median ? "" : "; the median `latency_p50_all_s` includes the others");
 	}
+}
+
+/* Counts the runs with a value that stalled, or that had an outage and no recovery. O(rows). */
+static size_t count_unrecovered(const struct pivot *pivot, size_t cell, size_t unused)
+{
+	const struct frame *frame = pivot->request.frame;
+	const int began = schema_find(frame->schema, "outage_from_s"), ended = schema_find(frame->schema, "recovered_s");
+	size_t n = 0;
+	for (size_t row = pivot->cells[cell].row; row < frame->n_rows; row++) {
+		if (pivot->of_row[row] == cell && pivot->counted[row]) {
+			n += frame->outcomes[row].verdict == VERDICT_STALLED ||
+				(began >= 0 && ended >= 0 &&
+					!isnan(block_number(frame->runs, frame->schema, frame->row_at[row], (size_t)began)) &&
+					isnan(block_number(frame->runs, frame->schema, frame->row_at[row], (size_t)ended)));
+		}
+	}
+	return n;
+}
+
+static void say_unfinished_outages(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	size_t n = 0;
+	for (size_t i = 0; i < pivot->n && strcmp(pivot_kpi(pivot), "outage_max_s") == 0; i++) {
+		n += count_unrecovered(pivot, i, 0);
+	}
+	if (n == 0) {
+		return;
+	}
+	SAY(caveats, "The longest outage is only a lower bound, because ");
+	if (pivot->counts.n_runs == 1) {
+		ADD(caveats, "the run");
+	} else {
+		ADD(caveats, "%zu of %zu runs", n, pivot->counts.n_runs);
+	}
+	ADD(caveats, " ended in an outage");
+	if (n < pivot->counts.n_runs) {
+		add_places(caveats, count_unrecovered, 0, true);
+	}
+	ADD(caveats, ".");
 }
 
 static void say_spread(const struct caveats *caveats)
@@ -414,6 +479,7 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 	}
 	if ((parts & CAVEATS_OF_VALUES) != 0) {
 		say_answered_only(&caveats);
+		say_unfinished_outages(&caveats);
 		say_no_agreement(&caveats);
 		say_lacks(&caveats);
 		say_omissions(&caveats);

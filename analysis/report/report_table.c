@@ -96,7 +96,8 @@ static void print_caveats(FILE *out, const struct pivot *points, const struct kp
 {
 	char caveats[CAVEATS_BYTES] =
 		"The numbers are means over replications. The small print is their 95 % interval or its "
-		"half-width (Student’s t, for shares on the logit).";
+		"half-width (Student’s t, for shares on the logit). A share that is 0 % or 100 % in all runs has an interval here, "
+		"since further runs could differ.";
 	char rounded[400];
 	pivot_caveats(points, CAVEATS_OF_RUNS | CAVEATS_BRIEF, caveats, sizeof(caveats));
 	frame_rounded_shares(points->request.frame, NULL, rounded, sizeof(rounded));

@@ -178,7 +178,8 @@ static void print_congestions(const struct summary *summary, FILE *out)
 			fprintf(out, "in %zu of %zu runs, ", n, summary->cells->n_named);
 		}
 		if (n > 0) {
-			fprintf(out, "less than half of the load is served, and the throughput may be far below the capacity. %s\n",
+			fprintf(out,
+				"congestion holds the throughput below half of the load, and perhaps far below the capacity. %s\n",
 				congestion_words[cause]);
 		}
 	}

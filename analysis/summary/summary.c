@@ -498,8 +498,8 @@ static void print_table(const struct summary *summary, FILE *out)
 	}
 	if (summary->n_replications > 1) {
 		print_replications(summary, any_share, out);
-		summary_print_caveats(summary, &columns, out);
 	}
+	summary_print_caveats(summary, &columns, out);
 	if (summary->chosen.n == 0) {
 		summary_note_unseen(summary, &columns, out);
 	}

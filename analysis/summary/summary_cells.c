@@ -91,10 +91,10 @@ const struct pivot_cell *summary_cell(const struct summary *summary, size_t poin
 	return cells->row_end[point] == 0 ? &empty : &cells->pivot.cells[cells->pivot.of_row[cells->row_end[point] - 1]];
 }
 
-/* A point without any value shows `-`, which needs no sentence. */
-static bool has_partial_mean(const struct pivot *pivot)
+/* A point without any value shows `-`, which needs no sentence. No cell shows that an outage is unfinished. */
+static bool has_doubtful_mean(const struct pivot *pivot)
 {
-	bool has = false;
+	bool has = strcmp(pivot->column->name, "outage_max_s") == 0 && pivot->counts.n_valued > 0;
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
 		has |= cell->counts.n_valued > 0 &&
 			cell->counts.n_lacking[LACK_NEVER] + cell->counts.n_lacking[LACK_UNDEFINED] > 0;
@@ -108,7 +108,7 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 	char(*texts)[CAVEATS_BYTES] = memory_zeroed(columns->n, sizeof(*texts));
 	for (size_t i = 0; i < columns->n; i++) {
 		summary_measure(summary, columns->kpis[i]);
-		pivot_caveats(pivot, CAVEATS_BRIEF | CAVEATS_OF_SKEW | (has_partial_mean(pivot) ? CAVEATS_OF_VALUES : 0),
+		pivot_caveats(pivot, CAVEATS_BRIEF | CAVEATS_OF_SKEW | (has_doubtful_mean(pivot) ? CAVEATS_OF_VALUES : 0),
 			texts[i], CAVEATS_BYTES);
 	}
 	for (size_t i = 0; i < columns->n; i++) {

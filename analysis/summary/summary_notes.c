@@ -128,33 +128,26 @@ static bool is_unreached(const struct summary *summary, size_t point, const stru
 	return run->rare_reached < 1;
 }
 
-/* What the notes below compare their runs with. */
-struct counts {
-	size_t n, n_settling, n_rare; /* runs that did not fail; those with `warmup: auto`; estimates of a rare event */
+/* The largest `at_reach` of a run, and the largest `rare_reached` below 1. */
+struct extremes {
 	double furthest, at_reach;
 };
 
-static struct counts count_runs(const struct summary *summary)
+static struct extremes find_extremes(const struct summary *summary)
 {
-	struct counts counts = {0};
+	struct extremes most = {0};
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
 		const struct run_values *run = &summary->runs[r];
-		size_t point = r / summary->n_replications;
-		const struct scenario *scenario = scenario_point(summary->file, point);
-		if (!run->present || isnan(run->simulated_s)) {
-			continue;
+		if (run->present && !isnan(run->simulated_s)) {
+			most.at_reach = fmax(most.at_reach, run->at_reach); /* fmax ignores NaN */
+			most.furthest = run->rare_reached < 1 ? fmax(most.furthest, run->rare_reached) : most.furthest;
 		}
-		counts.n++;
-		counts.n_settling += scenario->warmup_ns == PARAM_AUTO_VALUE;
-		counts.at_reach = fmax(counts.at_reach, run->at_reach); /* fmax ignores NaN */
-		counts.n_rare += !isnan(run->rare_reached);
-		counts.furthest = run->rare_reached < 1 ? fmax(counts.furthest, run->rare_reached) : counts.furthest;
 	}
-	return counts;
+	return most;
 }
 
 static void write_no_decision(
-	const struct summary *summary, size_t point, const struct note_group *group, const void *counts, FILE *out)
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
 {
 	struct note_range bound_s = NOTE_RANGE_EMPTY;
 	for (size_t i = 0; i < group->n_points; i++) {
@@ -163,7 +156,7 @@ static void write_no_decision(
 	fprintf(out,
 		"in %zu of %zu runs, nothing was decided before `stop.time`. The verdict is not `stalled`, "
 		"because that needs `liveness_bound` (",
-		group->n_runs, ((const struct counts *)counts)->n);
+		group->n_runs, summary->cells->n_named);
 	note_range_print(bound_s, " s", out);
 	fputs(") without progress\n", out);
 }
@@ -171,18 +164,18 @@ static void write_no_decision(
 /* Notes KPIs that are undefined, or mean something else than they seem to. */
 static void print_counts(const struct summary *summary, FILE *out)
 {
-	const struct counts counts = count_runs(summary);
+	const struct extremes most = find_extremes(summary);
 	if (summary_begin_note(summary, is_at_reach, NULL, out) > 0) {
 		fprintf(out, "for up to %.3g %% of a run's items, the lies of the attack `adaptive` are at its limit `reach`\n",
-			100 * counts.at_reach);
+			100 * most.at_reach);
 	}
-	summary_point_notes(summary, has_no_decision, write_no_decision, &counts, out);
+	summary_point_notes(summary, has_no_decision, write_no_decision, NULL, out);
 	size_t n = summary_begin_note(summary, is_unsettled, NULL, out);
 	if (n > 0) {
 		fprintf(out,
 			"%zu of %zu runs have no latencies: `warmup: auto` found no steady state. Either the load "
 			"exceeds the capacity, or the runs are too short\n",
-			n, counts.n_settling);
+			n, summary->cells->n_named);
 	}
 	n = summary_begin_note(summary, is_left_out, NULL, out);
 	if (n > 0) {
@@ -200,7 +193,7 @@ static void print_counts(const struct summary *summary, FILE *out)
 			"in %zu of %zu replications, no run reached `rare.event` (the closest run came %.3g %% of the "
 			"way). These replications count as probability 0. If they are many, the mean is unreliable: raise "
 			"`rare.runs`\n",
-			n, counts.n_rare, 100 * counts.furthest);
+			n, summary->cells->n_named, 100 * most.furthest);
 	}
 }
 

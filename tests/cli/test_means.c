@@ -94,4 +94,44 @@ TEST(sentences_name_the_overload)
 	expect("$SYNOD show load.h5 --notes", 0, "limit the throughput: ");
 }
 
+TEST(an_unfinished_outage_is_a_lower_bound)
+{
+	expect("$SYNOD run late.yaml -q -o cut.h5 --set 'sweep={stop.time: [1.9 s, 9 s]}' --kpi outage_max_s", 0,
+		"lower bound, because 8 of 16 runs ended in an outage");
+	expect("$SYNOD stats cut.h5 --kpi outage_max_s --words", 0, "only a lower bound");
+	expect("$SYNOD stats cut.h5 --kpi outage_max_s --json | grep -c 'lower bound'", 1, "0");
+	expect("$SYNOD run late.yaml -q --set replications=1 --set 'faults.0.nodes=[0, 1]' --set liveness_bound=2s", 0,
+		"because the run ended in an outage");
+}
+
+TEST(a_report_names_the_overload_once_for_all_panels)
+{
+	expect("$SYNOD run load.yaml -q -o once.h5 --set 'panels=[{kpi: messages, x: workload.arrivals.rate}, "
+		   "{kpi: latency_mean_s, x: workload.arrivals.rate}]'",
+		0, "80 /s: congestion holds the throughput below half");
+	expect(
+		"$SYNOD plot once.h5 -o once.svg >said && sed 's/<[^>]*>//g' once.svg | tr -s '\\n\\t' ' ' | grep -o '..Of 6 runs' | tr '\\n' '|' | sed 's/.*/<&>/'",
+		0, "<. Of 6 runs|>");
+	expect("$SYNOD report once.h5 -o once.html && grep -c 'since further runs could differ' once.html", 0, NULL);
+}
+
+TEST(notes_count_only_the_runs_of_the_points_that_they_name)
+{
+	expect("$SYNOD run late.yaml -q --set 'sweep={stop.time: [10 ms, 20 ms, 1 s]}'", 0,
+		"in 16 of 16 runs, nothing was decided");
+	expect("$SYNOD run load.yaml -q --set warmup=auto --set stop.time=40s", 0, "80 /s: 2 of 2 runs have no latencies");
+}
+
+TEST(one_value_names_all_cells_that_lack_a_setting)
+{
+	expect(
+		"$SYNOD run late.yaml -q -o lack.h5 --set 'faults=[]' --set replications=1 --set skip_unfit=on "
+		"--set 'attacks=[{kind: silent, nodes: [3]}]' "
+		"--set 'sweep={protocol: [raft, pbft], validators: [4, 5], "
+		"attacks.0.kind: [silent, withhold, replay, slow-primary, false-reply, double-vote, forge-certificate]}' >table && "
+		"$SYNOD plot lack.h5 -k line --kpi messages --x validators --by protocol -o lack.svg && "
+		"sed 's/<[^>]*>//g' lack.svg | tr -s '\\n\\t' ' '",
+		0, "(no value for raft)");
+}
+
 ALL_TESTS_WITH(prepare, remove_folder);
