@@ -322,7 +322,7 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 
 void bars_legend(struct page *page, const struct layout *layout)
 {
-	legend_fill(page, &layout->axes[AXIS_COLOUR], LEGEND_BAR);
+	legend_fill(page, &layout->axes[AXIS_COLOUR]);
 	const struct axis *tint = &layout->axes[AXIS_TINT];
 	for (size_t i = 0; tint->n == 2 && i < 2 && page->n_legend < LEGEND_MAX; i++) {
 		page->legend[page->n_legend++] = (struct legend_item){

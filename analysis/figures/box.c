@@ -315,7 +315,7 @@ static void draw_panel(struct plot *plot, const struct boxes *boxes, size_t pane
 static void fill_legend(const struct boxes *boxes, struct page *page, char *caption, size_t size, double *scratch)
 {
 	size_t n_kept = 0, n_empty = 0;
-	legend_fill(page, &boxes->layout.axes[AXIS_COLOUR], LEGEND_BAR);
+	legend_fill(page, &boxes->layout.axes[AXIS_COLOUR]);
 	for (size_t i = 0; i < page->n_legend; i++) {
 		struct legend_item item = page->legend[i];
 		const struct axis *axes = boxes->layout.axes;

@@ -9,17 +9,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A row with its setting of some factors. */
-struct setting {
-	uint64_t code;
+/* A run at its place within a panel. */
+struct placed {
+	size_t panel, place;
 	int64_t replication;
 	size_t row;
 };
 
-static int compare_settings(const void *a, const void *b)
+static int compare_placed(const void *a, const void *b)
 {
-	const struct setting *x = a, *y = b;
-	return x->code != y->code              ? ORDER(x->code, y->code)
+	const struct placed *x = a, *y = b;
+	return x->panel != y->panel            ? ORDER(x->panel, y->panel)
+		: x->place != y->place             ? ORDER(x->place, y->place)
 		: x->replication != y->replication ? ORDER(x->replication, y->replication)
 										   : ORDER(x->row, y->row);
 }
@@ -29,26 +30,26 @@ static bool same(double a, double b)
 	return a == b || (isnan(a) && isnan(b));
 }
 
-/* The used rows, sorted by their setting of the factors in the set of bits `keys`, and then by replication. The caller frees
- * the result. */
-static struct setting *sort_settings(const struct layout *layout, uint32_t keys, size_t *n)
+/* The used rows, sorted by their setting of the factors in the set of bits `keys`, and then by replication. Each setting is a
+ * place. The caller frees the result. */
+static struct placed *sort_settings(const struct layout *layout, uint32_t keys, size_t *n)
 {
 	const struct frame *frame = layout->frame;
-	struct setting *settings = memory_zeroed(frame->n_rows, sizeof(*settings));
+	struct placed *settings = memory_zeroed(frame->n_rows, sizeof(*settings));
 	*n = 0;
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		if (!layout->used[row]) {
 			continue;
 		}
-		uint64_t code = 0;
+		size_t code = 0;
 		for (size_t f = 0; f < frame->n_factors; f++) {
 			if (keys >> f & 1) {
 				code = code * frame->factors[f].n_levels + frame->factors[f].of_row[row];
 			}
 		}
-		settings[(*n)++] = (struct setting){code, frame->replication[row], row};
+		settings[(*n)++] = (struct placed){0, code, frame->replication[row], row};
 	}
-	sort_stable(settings, *n, sizeof(*settings), compare_settings);
+	sort_stable(settings, *n, sizeof(*settings), compare_placed);
 	return settings;
 }
 
@@ -67,11 +68,11 @@ static bool drop_if_inert(struct layout *layout, size_t f, uint32_t others)
 {
 	const struct factor *factor = &layout->frame->factors[f];
 	size_t n, n_links = 0, *links = memory_zeroed(factor->n_levels, sizeof(*links));
-	struct setting *settings = sort_settings(layout, others, &n);
+	struct placed *settings = sort_settings(layout, others, &n);
 	bool inert = true, *dropped = memory_zeroed(layout->frame->n_rows, sizeof(*dropped));
 	for (size_t i = 1, kept = settings[0].row; i < n && inert; i++) {
 		const size_t row = settings[i].row;
-		if (settings[i].code != settings[i - 1].code || settings[i].replication != settings[i - 1].replication) {
+		if (settings[i].place != settings[i - 1].place || settings[i].replication != settings[i - 1].replication) {
 			kept = row;
 			continue;
 		}
@@ -378,22 +379,6 @@ static void fix_numbers(struct layout *layout)
 	for (size_t i = 0; i < n; i++) {
 		list_append(layout->fixed, sizeof(layout->fixed), words[i], i, n);
 	}
-}
-
-/* A run at its place within a panel. */
-struct placed {
-	size_t panel, place;
-	int64_t replication;
-	size_t row;
-};
-
-static int compare_placed(const void *a, const void *b)
-{
-	const struct placed *x = a, *y = b;
-	return x->panel != y->panel            ? ORDER(x->panel, y->panel)
-		: x->place != y->place             ? ORDER(x->place, y->place)
-		: x->replication != y->replication ? ORDER(x->replication, y->replication)
-										   : ORDER(x->row, y->row);
 }
 
 static struct placed placed_at(const struct axis *axes, const size_t place[AXIS_N])

@@ -36,7 +36,7 @@ static void read_curves(const struct layout *layout, size_t panel, struct curve_
 	const struct axis *axes = layout->axes;
 	double *f = memory_zeroed(frame->n_rows, sizeof(*f));
 	const bool known = frame_values(frame, "tolerated", f) &&
-		!frame_samples_clients(frame, NULL); /* f does not bound clients */
+		!frame_samples_clients(frame); /* f does not bound clients */
 	for (size_t row = 0; row < frame->n_rows && known; row++) {
 		const size_t own_panel = axes[AXIS_PANEL].of_row[row];
 		if (!layout->used[row] || (panel != SIZE_MAX && own_panel != panel) || isnan(f[row])) {

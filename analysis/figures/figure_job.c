@@ -162,11 +162,11 @@ void page_fit_label(struct page *page, const char *y_label)
 	}
 }
 
-void legend_fill(struct page *page, const struct axis *axis, enum legend_kind kind)
+void legend_fill(struct page *page, const struct axis *axis)
 {
 	page->legend_heading = axis->heading;
 	for (size_t i = 0; axis->n > 1 && i < axis->n && page->n_legend < LEGEND_MAX; i++) {
-		page->legend[page->n_legend++] = (struct legend_item){kind, axis->styles[i], axis->names[i]};
+		page->legend[page->n_legend++] = (struct legend_item){LEGEND_BAR, axis->styles[i], axis->names[i]};
 	}
 }
 

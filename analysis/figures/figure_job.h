@@ -57,8 +57,8 @@ bool job_colour_parts(const struct figure_job *job, const struct grouping *group
 /* Makes room for a label along y, which may be longer than the other ones of the page. */
 void page_fit_label(struct page *page, const char *y_label);
 
-/* Adds the names of an axis with several groups to the legend. */
-void legend_fill(struct page *page, const struct axis *axis, enum legend_kind kind);
+/* Adds the names of an axis with several groups to the legend, as bars. */
+void legend_fill(struct page *page, const struct axis *axis);
 
 /* The number of panels side by side, at most three. */
 size_t grid_columns(size_t n_panels);

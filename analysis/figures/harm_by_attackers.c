@@ -174,7 +174,7 @@ static bool read_kpis(struct severity *severity, const struct figure_job *job)
 	curves->kpis[1] = asked == NULL && frame_highest(job->frame, "unsafe") > 0 ? job_kpi(job, "unsafe") : NULL;
 	severity->n_kpis = curves->kpis[1] != NULL ? 2 : 1;
 	curves->looks = job_quantity(job, curves->kpis[0]->column); /* a key that changes f has an effect */
-	const struct shown_kpi *f = frame_samples_clients(job->frame, NULL) ? NULL : job_kpi(job, "tolerated");
+	const struct shown_kpi *f = frame_samples_clients(job->frame) ? NULL : job_kpi(job, "tolerated");
 	for (size_t row = 0; row < job->frame->n_rows; row++) {
 		const double bound = f != NULL && isfinite(f->values[row])
 			? 4 * f->values[row] + 2 * f_counts_crashes(job->frame, row)

@@ -13,9 +13,14 @@
 
 #define UNNAMED_SHOWN 24 /* names in a note */
 
+static union cell cell_at(const struct frame *frame, size_t row, size_t column)
+{
+	return block_get(frame->runs, frame->schema, frame->row_at[row], column);
+}
+
 static void cell_text(char *out, size_t size, const struct frame *frame, size_t row, size_t column)
 {
-	union cell cell = block_get(frame->runs, frame->schema, frame->row_at[row], column);
+	union cell cell = cell_at(frame, row, column);
 	switch (frame->schema->columns[column].type) {
 	case COLUMN_REAL:
 		/* Different values must have different texts. */
@@ -432,41 +437,24 @@ void frame_name_late_attacks(struct frame *frame)
 	free(ends_s);
 }
 
-struct run_at {
-	int64_t run;
-	size_t row;
-};
-
-static int compare_runs(const void *a, const void *b)
+static int compare_rows(const void *a, const void *b, void *context)
 {
-	const struct run_at *x = a, *y = b;
-	return ORDER(x->run, y->run);
+	const int64_t *numbers = context;
+	return ORDER(numbers[*(const size_t *)a], numbers[*(const size_t *)b]);
 }
 
-static void index_runs(struct frame *frame)
+/* The rows in ascending order of a column of integers. The caller frees the result. */
+static size_t *sort_rows(const struct frame *frame, size_t column)
 {
-	struct run_at *order = memory_zeroed(frame->n_rows, sizeof(*order));
+	size_t *rows = memory_zeroed(frame->n_rows, sizeof(*rows));
+	int64_t *numbers = memory_zeroed(frame->n_rows, sizeof(*numbers));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		order[row] = (struct run_at){frame->run[row], row};
+		rows[row] = row;
+		numbers[row] = cell_at(frame, row, column).integer;
 	}
-	sort_stable(order, frame->n_rows, sizeof(*order), compare_runs);
-	frame->by_run = memory_zeroed(frame->n_rows, sizeof(*frame->by_run));
-	for (size_t i = 0; i < frame->n_rows; i++) {
-		frame->by_run[i] = order[i].row;
-	}
-	free(order);
-}
-
-struct digest_at {
-	int64_t point;
-	const char *digest;
-	size_t row;
-};
-
-static int compare_digests(const void *a, const void *b)
-{
-	const struct digest_at *x = a, *y = b;
-	return x->point != y->point ? ORDER(x->point, y->point) : ORDER(x->row, y->row);
+	sort_stable_with(rows, frame->n_rows, sizeof(*rows), compare_rows, numbers);
+	free(numbers);
+	return rows;
 }
 
 /* Finds points whose replications all have the same digest, because nothing is random. */
@@ -481,22 +469,19 @@ static void find_repeated(struct frame *frame)
 	if (point < 0 || digest < 0) {
 		return;
 	}
-	struct digest_at *sorted = memory_zeroed(frame->n_rows, sizeof(*sorted));
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		size_t at = frame->row_at[row];
-		sorted[row] = (struct digest_at){block_get(frame->runs, frame->schema, at, (size_t)point).integer,
-			block_get(frame->runs, frame->schema, at, (size_t)digest).string, row};
-	}
-	sort_stable(sorted, frame->n_rows, sizeof(*sorted), compare_digests);
+	size_t *sorted = sort_rows(frame, (size_t)point);
 	for (size_t first = 0, last; first < frame->n_rows; first = last) {
-		const char *text = sorted[first].digest;
+		const int64_t number = cell_at(frame, sorted[first], (size_t)point).integer;
+		const char *text = cell_at(frame, sorted[first], (size_t)digest).string;
 		bool equal = text != NULL && text[0] != '\0';
-		for (last = first; last < frame->n_rows && sorted[last].point == sorted[first].point; last++) {
-			equal = equal && sorted[last].digest != NULL && strcmp(sorted[last].digest, text) == 0;
+		for (last = first; last < frame->n_rows && cell_at(frame, sorted[last], (size_t)point).integer == number;
+			 last++) {
+			const char *own = cell_at(frame, sorted[last], (size_t)digest).string;
+			equal = equal && own != NULL && strcmp(own, text) == 0;
 		}
 		for (size_t i = first + 1; i < last; i++) {
-			frame->point[sorted[i].row] = sorted[first].row;
-			frame->repeated[sorted[i].row] = equal;
+			frame->point[sorted[i]] = sorted[first];
+			frame->repeated[sorted[i]] = equal;
 		}
 	}
 	free(sorted);
@@ -572,14 +557,13 @@ void frame_fill(struct frame *frame)
 	frame->run = memory_zeroed(frame->n_rows, sizeof(*frame->run));
 	frame->replication = memory_zeroed(frame->n_rows, sizeof(*frame->replication));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		size_t at = frame->row_at[row];
-		frame->run[row] = block_get(frame->runs, frame->schema, at, run).integer;
-		frame->replication[row] = block_get(frame->runs, frame->schema, at, replication).integer;
+		frame->run[row] = cell_at(frame, row, run).integer;
+		frame->replication[row] = cell_at(frame, row, replication).integer;
 	}
 	for (size_t column = seed + 1; column < verdict && frame->n_factors < FACTORS_MAX; column++) {
 		factor_read(frame, &frame->factors[frame->n_factors++], column);
 	}
-	index_runs(frame);
+	frame->by_run = sort_rows(frame, run);
 	find_repeated(frame);
 	frame_read_outcomes(frame);
 }

@@ -11,8 +11,7 @@
 #define ROUNDED_LISTED_MAX 6
 #define SHARE_EXACT 5e-4 /* 0.333 stands for a third */
 
-/* In a table without points, each row is one. */
-static size_t point_number(const struct frame *frame, size_t row)
+size_t frame_point_number(const struct frame *frame, size_t row)
 {
 	const int column = schema_find(frame->schema, "point");
 	const size_t at = frame->row_at[row];
@@ -21,7 +20,7 @@ static size_t point_number(const struct frame *frame, size_t row)
 
 const char *frame_setting(const struct frame *frame, size_t row, const char *key)
 {
-	return settings_get(frame->settings, point_number(frame, row), key);
+	return settings_get(frame->settings, frame_point_number(frame, row), key);
 }
 
 const char *study_setting(const struct frame *frame, const char *key)
@@ -31,7 +30,7 @@ const char *study_setting(const struct frame *frame, const char *key)
 
 bool frame_has_fact(const struct frame *frame, size_t row, const char *part, const char *fact)
 {
-	return settings_have_fact(frame->settings, point_number(frame, row), part, fact);
+	return settings_have_fact(frame->settings, frame_point_number(frame, row), part, fact);
 }
 
 bool frame_samples(const struct frame *frame)
@@ -130,11 +129,11 @@ size_t frame_panels(const struct frame *frame, struct study_panel out[STUDY_PANE
 	}
 }
 
-bool frame_samples_clients(const struct frame *frame, const bool *used)
+bool frame_samples_clients(const struct frame *frame)
 {
 	bool any = false;
 	for (size_t row = 0; row < frame->n_rows && !any; row++) {
-		any = (used == NULL || used[row]) && strtod(frame_setting(frame, row, "workload.population"), NULL) > 0;
+		any = strtod(frame_setting(frame, row, "workload.population"), NULL) > 0;
 	}
 	return any;
 }
@@ -186,8 +185,8 @@ void frame_rounded_shares(const struct frame *frame, const bool *used, char *out
 {
 	struct roundings all = {.n = 0};
 	for (size_t row = 0, point = SIZE_MAX; row < frame->n_rows; row++) {
-		if ((used == NULL || used[row]) && point_number(frame, row) != point) {
-			point = point_number(frame, row);
+		if ((used == NULL || used[row]) && frame_point_number(frame, row) != point) {
+			point = frame_point_number(frame, row);
 			for (size_t attack = 0; add_rounding(&all, frame, row, attack); attack++) {
 			}
 		}

@@ -15,6 +15,8 @@ struct search_keys {
 	char written[160]; /* the condition */
 };
 
+/* The number of a row's point in the file. In a table without points, each row is one. */
+size_t frame_point_number(const struct frame *frame, size_t row);
 /* The resolved value of a dotted key in a row, such as "10 ms"; "": it has none. A plugin's name is under `kind`. */
 const char *frame_setting(const struct frame *frame, size_t row, const char *key);
 /* The value of a key that belongs to no point, such as `title` or `panels.0.x`; "": it has none. */
@@ -47,8 +49,8 @@ struct study_panel {
 /* Returns the number of panels. */
 size_t frame_panels(const struct frame *frame, struct study_panel out[STUDY_PANELS_MAX]);
 
-/* Does one of these rows have a population of clients? `used` NULL: all rows. */
-bool frame_samples_clients(const struct frame *frame, const bool *used);
+/* Does some row have a population of clients? */
+bool frame_samples_clients(const struct frame *frame);
 
 /* Writes a sentence with the numbers of attackers that stand for their shares, if a share or the number of validators or clients
  * is swept and a share is rounded; else "". `used` NULL: all rows. */

@@ -1,15 +1,11 @@
 #include "theories.h"
 
 #include "base/memory.h"
+#include "study_keys.h"
 
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-
-static int64_t point_of(const struct frame *frame, size_t column, size_t row)
-{
-	return block_get(frame->runs, frame->schema, frame->row_at[row], column).integer;
-}
 
 void theories_init(
 	struct theories *theories, const struct frame *frame, const struct expecting *expecting, const char *kpi)
@@ -18,15 +14,14 @@ void theories_init(
 	if (expecting == NULL) {
 		return;
 	}
-	size_t column = (size_t)schema_find(frame->schema, "point");
 	theories->of_row = memory_zeroed(frame->n_rows, sizeof(*theories->of_row));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		int64_t point = point_of(frame, column, row);
+		int64_t point = (int64_t)frame_point_number(frame, row);
 		theories->n_points = point >= theories->n_points ? point + 1 : theories->n_points;
 	}
 	theories->of_point = memory_zeroed((size_t)theories->n_points, sizeof(*theories->of_point));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		int64_t point = point_of(frame, column, row);
+		int64_t point = (int64_t)frame_point_number(frame, row);
 		struct expected *expected = &theories->of_point[point];
 		theories->of_row[row] = expected;
 		if (expected->words != NULL) {
@@ -34,8 +29,7 @@ void theories_init(
 		}
 		*expected = expecting->of(expecting->context, point, kpi);
 		bool known = !isnan(expected->value);
-		const char **words = known ? &theories->source : &theories->why;
-		*words = *words == NULL ? expected->words : *words;
+		theories->why = !known && theories->why == NULL ? expected->words : theories->why;
 		theories->n_known += known;
 		theories->n_unknown += !known;
 	}

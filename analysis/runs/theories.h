@@ -13,7 +13,7 @@ struct theories {
 	struct expected *of_point;      /* by number of the point in the file */
 	int64_t n_points;               /* all numbers are below it */
 	size_t n_known, n_unknown;      /* points of the frame */
-	const char *source, *why; /* the source of the first known value; the reason why the first unknown one is unknown */
+	const char *why;                /* the reason why the first unknown value is unknown */
 };
 
 /* Computes the value at each point with runs in the frame. `expecting` NULL: none. */

@@ -23,7 +23,8 @@ static struct quantity print_kpi_name(
 	return quantity;
 }
 
-bool is_plural(const char *label)
+/* Is the noun before the first preposition in the plural? "messages per instance were", "mean latency of items was". */
+static bool is_plural(const char *label)
 {
 	static const char *const small[] = {
 		"of", "in", "on", "to", "per", "at", "with", "for", "until", "under", "without", "that"};

@@ -216,7 +216,7 @@ static void adjust(struct comparisons *all)
 
 /* Tests the groups of a part, over the replications in which all have a value. The difference between two groups whose
  * replications are identical is a single observation. At most one such group is therefore compared with the others. */
-static struct overall compare_all_pairs(const struct kpi_data *data, const struct group *of_part, size_t n_of_part)
+static struct overall compare_all_pairs(const struct group *of_part, size_t n_of_part)
 {
 	struct group *groups = memory_zeroed(n_of_part, sizeof(*groups));
 	size_t n = 0, n_repeated = 0;
@@ -427,7 +427,7 @@ void comparisons_init(struct comparisons *all, const struct kpi_data *data, size
 		if (independent) {
 			all->overall[groups->part] = compare_all_independent(all, first, n, from);
 		} else if (request->format == COMPARE_TABLES || request->format == COMPARE_JSON) {
-			all->overall[groups->part] = compare_all_pairs(data, groups, n);
+			all->overall[groups->part] = compare_all_pairs(groups, n);
 		}
 	}
 	if (independent) {

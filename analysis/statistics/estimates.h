@@ -12,9 +12,6 @@
 /* The mean of n >= 1 values with its 95 % interval by Student's t with n - 1 degrees of freedom. */
 struct interval stats_t_interval(const double *values, size_t n);
 
-/* The same at another level, in (0, 1). */
-struct interval stats_t_interval_at(const double *values, size_t n, double level);
-
 /* The mean of n >= 1 shares in [0, 1], one for each run, with an interval in [0, 1]: Student's t over runs on the logit
  * scale (Korn, Graubard, Survey Methodology 24, 1998). If all shares are 0 (or all 1), the interval is one-sided with the
  * length 1 - (1 - level)^(1/n), which is exact for the number of runs with another share (Clopper, Pearson, Biometrika 26,

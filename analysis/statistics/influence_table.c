@@ -98,7 +98,7 @@ static int print_ranking(const struct kpi_data *data, struct json *within, FILE 
 		add_all_keys(&influence, &rows);
 		grid_print_csv(&rows, out);
 	} else if (format == COMPARE_WORDS) {
-		influence_sentences(&influence, data->kpi, SIZE_MAX, out);
+		influence_sentences(&influence, data->kpi, out);
 	} else {
 		print_for_people(data, &influence, out);
 	}

@@ -23,14 +23,9 @@ struct interval stats_t_around(double mean, const double *values, size_t n, doub
 	return (struct interval){n, mean, mean - half, mean + half};
 }
 
-struct interval stats_t_interval_at(const double *values, size_t n, double level)
-{
-	return stats_t_around(gsl_stats_mean(values, 1, n), values, n, level);
-}
-
 struct interval stats_t_interval(const double *values, size_t n)
 {
-	return stats_t_interval_at(values, n, 0.95);
+	return stats_t_around(gsl_stats_mean(values, 1, n), values, n, 0.95);
 }
 
 struct interval stats_share_interval(const double *values, size_t n, double level)

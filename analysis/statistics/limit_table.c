@@ -240,7 +240,7 @@ int limits_print(
 		add_limits(&rows, &limits, false);
 		grid_print_csv(&rows, out);
 	} else if (request->format == COMPARE_WORDS) {
-		limit_sentences(&limits, SIZE_MAX, out);
+		limit_sentences(&limits, out);
 	} else {
 		char verdicts[CAVEATS_BYTES] = "";
 		print_for_people(&limits, request->latex, out);

@@ -41,9 +41,9 @@ static void print_causes(const struct limit *limit, FILE *out)
 	fputs(n_said > 0 ? ".\n" : "\n", out);
 }
 
-void limit_sentences(const struct limits *limits, size_t max, FILE *out)
+void limit_sentences(const struct limits *limits, FILE *out)
 {
-	for (size_t part = 0; part < limits->grouping.n_parts && part < max; part++) {
+	for (size_t part = 0; part < limits->grouping.n_parts; part++) {
 		const struct limit *limit = &limits->of_part[part];
 		char mean[LABEL_MAX], low[LABEL_MAX], high[LABEL_MAX];
 		begin_part(&limits->grouping, part, out);
@@ -104,9 +104,9 @@ static void ranking_sentences(
 	fputc('\n', out);
 }
 
-void influence_sentences(const struct influence *influence, const char *kpi, size_t max, FILE *out)
+void influence_sentences(const struct influence *influence, const char *kpi, FILE *out)
 {
-	for (size_t part = 0; part < influence->grouping.n_parts && part < max; part++) {
+	for (size_t part = 0; part < influence->grouping.n_parts; part++) {
 		const struct ranking *ranking = &influence->of_part[part];
 		begin_part(&influence->grouping, part, out);
 		if (ranking->refused != NULL) {

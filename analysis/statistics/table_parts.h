@@ -11,8 +11,6 @@ const char *p_words(double p, char out[24]);
 #define TEST_WORDS_MAX 120
 const char *test_words(const struct test *test, double p, int digits, char out[TEST_WORDS_MAX]);
 
-/* Is the noun before the first preposition in the plural? "messages per instance were", "mean latency of items was". */
-bool is_plural(const char *label);
 /* A difference between values of a quantity: "10 ms", "-5.6/s", "3 percentage points". */
 void print_difference(FILE *out, double size, const struct quantity *quantity);
 /* "latency_mean_s (s)". */

@@ -14,7 +14,6 @@
 
 struct beside {
 	const struct frame *frame;
-	const struct theories *theories;
 	struct grid rows;
 	const char *sources[SOURCES_MAX]; /* of the theoretical values */
 	size_t n_sources, n_far, n_known;
@@ -105,7 +104,7 @@ void theory_print(const struct kpi_data *data, FILE *out)
 	const struct frame *frame = &data->frame;
 	struct theories theories;
 	theories_init(&theories, frame, request->theory, request->kpi);
-	struct beside beside = {.frame = frame, .theories = &theories};
+	struct beside beside = {.frame = frame};
 	const struct pivot *pivot = &data->grouping.pivot;
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n && theories.of_row != NULL;
 		 cell++) {

@@ -43,7 +43,7 @@ struct lifeline {
 	bool lies;
 	uint64_t view;
 	uint32_t leader;
-	bool told, down;
+	bool told;
 	sim_time leads_ns, down_ns; /* start times; SIM_NEVER: it does not lead, or is not down */
 	size_t line;                /* in the figure; SIZE_MAX: none */
 	sim_time expired_ns;        /* the last expiry of its client's timer */
