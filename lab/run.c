@@ -161,11 +161,18 @@ static void schedule_faults(struct lab *lab)
 			within.values[i] = all->values[i];
 		}
 	}
-	world_faults(&lab->world, &within);
-	/* If replicas differ, avoiding one before its crash would change the results. */
-	for (uint32_t i = 0; all->n > 0 && replicas_may_differ(lab) && i < lab->world.n_validators; i++) {
-		lab->world.nodes[i].crashes = false;
+	/* If replicas differ, avoiding one before a fault crashes it would change the results. Attackers that crash stay
+	 * faulty from the start. */
+	const uint32_t n_kept = all->n > 0 && replicas_may_differ(lab) ? lab->world.n_validators : 0;
+	bool *crashes = memory_zeroed(n_kept, sizeof(*crashes));
+	for (uint32_t i = 0; i < n_kept; i++) {
+		crashes[i] = lab->world.nodes[i].crashes;
 	}
+	world_faults(&lab->world, &within);
+	for (uint32_t i = 0; i < n_kept; i++) {
+		lab->world.nodes[i].crashes = crashes[i];
+	}
+	free(crashes);
 }
 
 static void build(struct lab *lab, const struct run_request *request)

@@ -146,7 +146,10 @@ static void behaves_outside(const struct protocol *protocol, const struct attack
 		if (outcome == NULL) {
 			return;
 		}
-		struct outcome *none = attacked(protocol, "[]", latencies[i], predicts, "");
+		/* No client asks a liar if replicas may differ, so the other run needs an idle liar too. */
+		const bool is_avoided = predicts && !protocol->ordered && !exchanges;
+		const char *idle = is_avoided ? "[{kind: inflation, nodes: [0], from: 1000 s}]" : "[]";
+		struct outcome *none = attacked(protocol, idle, latencies[i], predicts, "");
 		n_looked_at++;
 		/* The end does not wait until the attacker, too, has heard of all; and where somebody may be lied to,
 		 * servers may repeat themselves when they are idle. */
