@@ -26,6 +26,7 @@ struct site {
 	sim_time until; /* time of its next change */
 	uint32_t owner; /* the gateway that pays for it */
 	bool up;
+	bool created_early; /* its new owner's replica had not executed the deletion yet */
 };
 
 /* An item's `more` where observations are replayed, or latencies follow from the network. */
@@ -54,6 +55,7 @@ static void create(struct outside *outside, struct uptime_outside *own, uint32_t
 	uint32_t owner = outside_gateway(outside, website % outside_n_validators(outside));
 	if (outside_alive(outside, owner)) {
 		own->sites[website].owner = owner;
+		own->sites[website].created_early = false;
 		submit_order(outside, owner, UPTIME_CREATE, website, settings->fund);
 	}
 	if (settings->lifetime_ns != SIM_NEVER) {
@@ -395,6 +397,24 @@ static __attribute__((noinline)) void handle_batch(struct outside *outside, stru
 	}
 }
 
+/* A deleted website is created again. Without a log, a new owner can execute its own creation before it hears of the
+ * deletion, and then repeats it. */
+static void handle_renewal(struct outside *outside, struct uptime_outside *own, uint32_t node,
+	const struct command *command, const struct effect *effect)
+{
+	const uint32_t website = (uint32_t)command->subject;
+	assert(website < own->settings->websites);
+	struct site *site = &own->sites[website];
+	if (command->kind == UPTIME_CREATE) {
+		site->created_early |= node == command->sender && effect->reject == UPTIME_EXISTS;
+	} else if (node == command->sender) {
+		create(outside, own, website);
+	} else if (node == site->owner && site->created_early) {
+		site->created_early = false;
+		submit_order(outside, node, UPTIME_CREATE, website, own->settings->fund);
+	}
+}
+
 void uptime_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect)
 {
@@ -404,8 +424,8 @@ void uptime_executed(struct outside *outside, void *state, uint32_t node, const 
 		handle_tick(outside, state, node, command, place, effect);
 	} else if (command->kind == UPTIME_TICKS) {
 		handle_batch(outside, state, node, command, place, effect->detail);
-	} else if (command->kind == UPTIME_DELETE && node == command->sender) {
-		create(outside, state, (uint32_t)command->subject);
+	} else if (command->kind == UPTIME_DELETE || command->kind == UPTIME_CREATE) {
+		handle_renewal(outside, state, node, command, effect);
 	}
 }
 
