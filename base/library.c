@@ -5,20 +5,20 @@
 #include <dlfcn.h>
 #include <string.h>
 
-static FILE *lasting_stdout; /* NULL: it is never replaced */
+static FILE *lasting_stream; /* NULL: it is never replaced */
 
 void library_keep_stdout(void)
 {
-	lasting_stdout = stdout;
+	lasting_stream = stdout;
 }
 
 static void *open_library(const char *name, int flags)
 {
 	FILE *present = stdout;
-	if (lasting_stdout == NULL || lasting_stdout == present) {
+	if (lasting_stream == NULL || lasting_stream == present) {
 		return dlopen(name, flags);
 	}
-	system_set_stdout(lasting_stdout);
+	system_set_stdout(lasting_stream);
 	void *library = dlopen(name, flags);
 	system_set_stdout(present);
 	return library;
