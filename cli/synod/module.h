@@ -24,7 +24,7 @@
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
-#define SYNOD_ABI 36 /* headers d19455f86f6549ac */
+#define SYNOD_ABI 37 /* headers 428bb8da508211e3 */
 
 /* The aggregators of `synod eval` had a registry of their own up to version 0.3. */
 #define eval_aggregator_registry aggregator_registry
