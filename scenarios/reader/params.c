@@ -372,6 +372,18 @@ static bool refuse_kind(struct reader *reader, const struct tree *kind, const st
 		"%s: there is no %s `%s`", path_text(path).text, registry->sort, excerpt(kind->text).text);
 }
 
+/* Has the kind an earlier error, or is it a whole plugin with settings? */
+static bool kind_is_refused(struct reader *reader, const struct tree *kind, const struct key_path *path)
+{
+	if (kind->kind == TREE_MAP && tree_get(kind, "kind")) {
+		diagnostics_error(reader->diagnostics, kind->place,
+			"%s.kind takes only a name: to give settings too, set or sweep `%s` itself", path_text(path).text,
+			path_text(path).text);
+		return true;
+	}
+	return kind->kind == TREE_BAD;
+}
+
 bool read_plugin(struct reader *reader, const struct tree *value, const struct param *param, struct plugin_value *out,
 	const struct key_path *path)
 {
@@ -407,7 +419,7 @@ bool read_plugin(struct reader *reader, const struct tree *value, const struct p
 		value = with_fallback(reader, value, param);
 	}
 	const struct tree *kind = value->kind == TREE_MAP ? tree_get(value, "kind") : value;
-	if (kind && kind->kind == TREE_BAD) {
+	if (kind && kind_is_refused(reader, kind, path)) {
 		return false;
 	}
 	if (!kind || kind->kind != TREE_SCALAR || tree_is_null(kind) || looks_like_list(value)) {
