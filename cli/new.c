@@ -61,7 +61,7 @@ static void print_command(const struct draft *draft, const char *indent, const c
 	fprintf(draft->out, "#     %s", indent);
 	char *text = must(strndup(line, n)), *rest = text;
 	for (char *word; (word = text_split(&rest, " ")) != NULL;) {
-		if (has_ending(word, ".yaml") || has_ending(word, ".h5")) {
+		if (has_ending(word, ".yaml") || has_ending(word, ".h5") || strcmp(word, "it.png") == 0) {
 			print_name(draft, strrchr(word, '.'));
 		} else if (strcmp(word, "it-figures") == 0) {
 			print_name(draft, "-figures");
@@ -176,8 +176,14 @@ static void print_scenario(const struct draft *draft, const char *text)
 
 static bool options_fit(const struct option_values *values)
 {
-	if (values[OPTION_DATA].n > 0 && values[OPTION_LIKE].n + values[OPTION_KIND].n > 0) {
-		complain("--data writes a scenario of its own: leave out --like and --kind");
+	const char *like = option_last(&values[OPTION_LIKE]);
+	const bool like_other = like != NULL && strcmp(like, "consensus") != 0 && strcmp(like, "consensus-demo") != 0;
+	if (values[OPTION_DATA].n > 0 && (like_other || values[OPTION_KIND].n > 0)) {
+		complain("--data writes a scenario of its own: leave out --like and --kind, or write --like consensus");
+		return false;
+	}
+	if (like != NULL && values[OPTION_DATA + DATA_LABEL].n > 0) {
+		complain("--label writes a training: leave out --like, or name the column to predict with --target");
 		return false;
 	}
 	for (int i = OPTION_DATA; i < OPTION_DATA + DATA_OPTIONS; i++) {
@@ -221,7 +227,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	char *account = NULL;
 	if (values[OPTION_DATA].n > 0) {
 		free(text);
-		text = new_data_scenario(values + OPTION_DATA, path, &account);
+		text = new_data_scenario(values + OPTION_DATA, like != NULL, path, &account);
 		if (text == NULL) {
 			free(path);
 			return EXIT_USAGE;
@@ -233,7 +239,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 	struct results_error error;
 	int status = EXIT_DONE;
 	if (output_open(&output, path, &kind, &error)) {
-		struct draft draft = {output.file, path, like, like == NULL || own != NULL ? 0 : shipped_seconds(like)};
+		const bool is_shipped = like != NULL && own == NULL && values[OPTION_DATA].n == 0;
+		struct draft draft = {output.file, path, like, is_shipped ? shipped_seconds(like) : 0};
 		const bool is_file = output.partial != NULL;
 		print_scenario(&draft, text);
 		fputs(is_file && strstr(text, SCHEMA_COMMENT) == NULL ? SCHEMA_COMMENT : "", output.file);
@@ -262,13 +269,15 @@ static int run(const struct option_values *values, const char *const *arguments,
 const struct command command_new = {
 	COMMAND("new", 0, 1),
 	.summary = "write a scenario with comments, for you to change",
-	.usage = "[NAME] [--like SCENARIO | --kind KIND | --data FILE.csv [OPTION]...] [--force]",
+	.usage = "[NAME] [--like SCENARIO | --kind KIND] [--data FILE.csv [OPTION]...] [--force]",
 	.example = "  synod new study\n"
 			   "      write study.yaml, which compares three protocols\n"
 			   "  synod new liars --like questions/04-liars\n"
 			   "      begin with a scenario of `synod list scenarios`\n"
 			   "  synod new study --data sensors.csv --truth reference\n"
 			   "      compare aggregators under attack on your own table\n"
+			   "  synod new mine --like consensus --data sensors.csv --truth reference\n"
+			   "      ask what consensus buys on this table, with a figure and claims\n"
 			   "  synod new training --data patients.csv --label diagnosis\n"
 			   "      compare mixing rules in decentralized training\n"
 			   "  synod new mine.lua --kind protocol\n"

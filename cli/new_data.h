@@ -25,6 +25,7 @@
 
 /* The text of a scenario for the table, which will be saved at `path`. *account says how the table is read. The caller
  * frees both. Returns NULL after an error message. */
-char *new_data_scenario(const struct option_values values[DATA_OPTIONS], const char *path, char **account);
+char *new_data_scenario(
+	const struct option_values values[DATA_OPTIONS], bool like_consensus, const char *path, char **account);
 
 #endif

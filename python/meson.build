@@ -18,4 +18,5 @@ import('python').find_installation().install_sources(
   'synod/serve.py',
   'synod/serve_estimator.py',
   'synod/serve_rule.py',
+  'synod/studies.py',
   subdir: 'synod')

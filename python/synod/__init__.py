@@ -16,6 +16,7 @@ It has these functions. `help(synod.run)` shows all keywords of one::
     Result.stats(kpi, by=...)     compares a KPI, with intervals and tests
     Result.plot(kind, kpi=...)    draws a figure
     Result.table(name)            returns a recorded table as a DataFrame
+    study(data)                   asks what consensus buys on your table
     explore(scenario, worst=...)  searches for flaws, or the worst attack
     trace(scenario)               shows the messages of one run
     calibrate(scenario, to, fit)  fits a scenario to your measurements
@@ -36,10 +37,11 @@ from .models import predictor, torch_model
 from .program import Error, Note
 from .result import Result, Statistics
 from .rules import rule
+from .studies import Study, study
 
 __all__ = [
-    "Calibration", "Error", "Figure", "Note", "Result", "Search", "Statistics", "Trace",
-    "aggregate", "calibrate", "call", "explore", "open", "predictor", "rule", "run", "torch_model", "trace",
+    "Calibration", "Error", "Figure", "Note", "Result", "Search", "Statistics", "Study", "Trace",
+    "aggregate", "calibrate", "call", "explore", "open", "predictor", "rule", "run", "study", "torch_model", "trace",
 ]
 
 

@@ -32,6 +32,15 @@ void draft_propose(struct scenario_draft *draft, const char *key, const char *va
 	}
 }
 
+bool draft_is_set(const struct scenario_draft *draft, const char *key)
+{
+	bool found = false;
+	for (const struct draft_setting *at = draft->settings; at < draft->settings + draft->n; at++) {
+		found = found || (at->by_user && strncmp(at->key, key, strlen(key)) == 0);
+	}
+	return found;
+}
+
 const char *draft_format(struct scenario_draft *draft, const char *format, ...)
 {
 	va_list arguments;

@@ -25,6 +25,8 @@ struct scenario_draft {
 struct draft_setting *draft_setting(struct scenario_draft *draft, const char *key);
 /* Sets the value and the comment, unless the user has set the key. */
 void draft_propose(struct scenario_draft *draft, const char *key, const char *value, const char *comment);
+/* Has the user set a key that begins so? */
+bool draft_is_set(const struct scenario_draft *draft, const char *key);
 
 const char *draft_format(struct scenario_draft *draft, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* A name, and a list of names, as YAML. */

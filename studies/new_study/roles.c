@@ -253,7 +253,13 @@ static void choose_companions(struct study *study, const struct companion *compa
 	if (complete) {
 		draft_propose(&study->draft, companion->key, draft_names(&study->draft, names, reports.n), companion->comment);
 	}
-	mark_key(study, companion->key);
+}
+
+void study_choose_companions(struct study *study)
+{
+	for (size_t i = 0; i < N_COMPANIONS; i++) {
+		choose_companions(study, &companions[i]);
+	}
 }
 
 /* The unit of the truth, or else the commonest one among the first columns; NULL: there is none. Unknown words in brackets may
@@ -387,8 +393,6 @@ bool study_choose_roles(struct study *study)
 	}
 	mark_key(study, study_roles[DATA_SOURCES].key);
 	mark_key(study, study_roles[DATA_FEATURES].key);
-	for (size_t i = 0; i < N_COMPANIONS; i++) {
-		choose_companions(study, &companions[i]);
-	}
+	study_choose_companions(study);
 	return study_accepted(study, TELL_ERRORS);
 }

@@ -122,8 +122,10 @@ static bool take_options(struct study *study, const struct data_values *values)
 {
 	struct scenario_draft *draft = &study->draft;
 	const char *file = from_scenario(study, study->data), *slash = strrchr(study->data, '/');
-	const char *title = draft_format(draft, "%s under attack on %s", study->trains ? "Training" : "Aggregators",
-		slash == NULL ? study->data : slash + 1);
+	const char *name = slash == NULL ? study->data : slash + 1;
+	const char *title = study->like_consensus
+		? draft_format(draft, "What does consensus buy on %s?", name)
+		: draft_format(draft, "%s under attack on %s", study->trains ? "Training" : "Aggregators", name);
 	draft_propose(draft, "title", draft_name(draft, title), NULL);
 	draft_propose(draft, "validators", NULL, NULL);
 	study->shares_replica = !wants_messages(&values[DATA_SET]);
@@ -210,7 +212,7 @@ bool study_accepted(struct study *study, enum telling telling)
 /* --- The comparison --- */
 
 /* Leaves a second or more between items, so that the heartbeats of a protocol do not have to fill years. */
-static void propose_speed(struct study *study)
+void study_propose_speed(struct study *study)
 {
 	double speed = 1;
 	while (10 * speed * (double)study->outline.n_items <= study->outline.span_s && speed < 1e15) {
@@ -227,6 +229,11 @@ static void propose_unit(struct study *study)
 	}
 }
 
+bool study_has_rows_for(const struct study *study, uint32_t n_models)
+{
+	return study->outline.n_training >= (size_t)n_models * ROWS_PER_WEIGHT * (study->outline.n_features + 1);
+}
+
 static uint32_t propose_validators(struct study *study)
 {
 	struct scenario_draft *draft = &study->draft;
@@ -237,7 +244,7 @@ static uint32_t propose_validators(struct study *study)
 	}
 	const char *comment = "one for each source";
 	if (outline->n_sources == 0) {
-		n = outline->n_training >= (size_t)MODELS * ROWS_PER_WEIGHT * (outline->n_features + 1) ? MODELS : n;
+		n = study_has_rows_for(study, MODELS) ? MODELS : n;
 		comment = "each trains a model on its share of the training rows";
 	} else if (n > VALIDATORS_MAX && !study->shares_replica) {
 		n = VALIDATORS_MAX;
@@ -248,14 +255,19 @@ static uint32_t propose_validators(struct study *study)
 	return n;
 }
 
-static void propose_training(struct study *study)
+void study_propose_training_share(struct study *study)
 {
 	const struct readings_outline *outline = &study->outline;
 	const double n_rows = (double)(outline->n_training + outline->n_items);
 	const double n_most = fmax(TRAINING_CELLS_MAX / outline->n_features, 20.0 * outline->n_features);
 	const char *share = draft_format(&study->draft, "%.2g %%", fmin(50, 100 * n_most / n_rows));
 	draft_propose(&study->draft, "workload.training", share, "the first rows; the others are the items");
-	if (outline->span_s == 0 && !study_has(study, DATA_TIME)) {
+}
+
+static void propose_training(struct study *study)
+{
+	study_propose_training_share(study);
+	if (study->outline.span_s == 0 && !study_has(study, DATA_TIME)) {
 		draft_propose(
 			&study->draft, "workload.shuffle", "off", "on: each run draws the training rows, as a sorted table needs");
 	}
@@ -406,12 +418,15 @@ static bool propose_types(struct study *study)
 
 static bool propose_comparison(struct study *study)
 {
+	if (study->like_consensus) {
+		return study_propose_consensus(study);
+	}
 	if (study->outline.n_sources == 1) {
 		study_refuse(study, "%s has one source, and aggregators need several: name them with --sources or --source",
 			study->data);
 		return false;
 	}
-	propose_speed(study);
+	study_propose_speed(study);
 	propose_unit(study);
 	const uint32_t n_validators = propose_validators(study);
 	if (study->outline.n_sources == 0) {
@@ -475,6 +490,15 @@ static char *scenario_with_question(struct study *study)
 	char *text;
 	size_t size;
 	FILE *out = must(open_memstream(&text, &size));
+	if (study->like_consensus) {
+		fputs(
+			"# Some validators lie about these data. The validators decide alone (`none`), or first agree by Raft or PBFT.\n"
+			"#     synod plot it.h5 -o it.png\n",
+			out);
+		draft_print(&study->draft, out);
+		fclose(out);
+		return text;
+	}
 	fputs(study->trains ? "# Which aggregator learns these data when a node lies?\n"
 						: "# Which aggregator stays accurate on these data when some validators lie?\n",
 		out);
@@ -515,10 +539,14 @@ static bool read_table(struct study *study, const struct data_values values[DATA
 	return true;
 }
 
-struct new_study new_study_design(const struct data_values values[DATA_OPTIONS], const char *path, FILE *messages)
+struct new_study new_study_design(
+	const struct data_values values[DATA_OPTIONS], bool like_consensus, const char *path, FILE *messages)
 {
-	struct study study = {
-		.path = path, .data = last_given(&values[DATA_FILE]), .messages = messages, .trains = values[DATA_LABEL].n > 0};
+	struct study study = {.like_consensus = like_consensus,
+		.path = path,
+		.data = last_given(&values[DATA_FILE]),
+		.messages = messages,
+		.trains = values[DATA_LABEL].n > 0};
 	char *choices;
 	size_t n_choices, n_account;
 	study.account = must(open_memstream(&choices, &n_choices));

@@ -1,4 +1,4 @@
-/* The state of `synod new --data`, which roles.c and study.c share. */
+/* The state of `synod new --data`, which the files of this folder share. */
 #ifndef LAB_NEW_STUDY_STUDY_H
 #define LAB_NEW_STUDY_STUDY_H
 
@@ -10,6 +10,7 @@
 struct study {
 	bool shares_replica; /* the validators of the scenario do */
 	bool trains;         /* the workload is `fltrain`, and there is no outline */
+	bool like_consensus;
 	struct scenario_draft draft;
 	const char *path, *data; /* of the scenario and of the table */
 	const struct csv_table *table;
@@ -40,6 +41,13 @@ bool study_accepted(struct study *study, enum telling telling);
 bool study_has(struct study *study, enum data_option role);
 void study_propose(struct study *study, enum data_option role, const char *value);
 bool study_choose_roles(struct study *study);
+/* Names the columns with the standard deviations and ages of the proposed sources. */
+void study_choose_companions(struct study *study);
+void study_propose_speed(struct study *study);
+void study_propose_training_share(struct study *study);
+bool study_has_rows_for(const struct study *study, uint32_t n_models);
+/* consensus.c: proposes the study of what consensus buys, after the roles are chosen. */
+bool study_propose_consensus(struct study *study);
 /* training.c: proposes a comparison of mixing rules. `file` is the table's name in YAML. */
 bool study_propose_training(struct study *study, const char *file, const char *label);
 

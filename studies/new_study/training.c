@@ -14,16 +14,6 @@
 #define CLASSES_FEW 20
 #define ROWS_PER_CLASS 10
 
-/* Has the user set a key that begins so? */
-static bool is_set(const struct scenario_draft *draft, const char *key)
-{
-	bool found = false;
-	for (const struct draft_setting *at = draft->settings; at < draft->settings + draft->n; at++) {
-		found = found || (at->by_user && strncmp(at->key, key, strlen(key)) == 0);
-	}
-	return found;
-}
-
 /* Whole numbers such as prices would pass for classes, each with only a few rows. */
 static bool has_many_labels(struct study *study, const char *label)
 {
@@ -69,9 +59,9 @@ bool study_propose_training(struct study *study, const char *file, const char *l
 		}
 	}
 	draft_propose(draft, "validators", draft_format(draft, "%d", NODES), "each node has a shard of the rows");
-	draft_propose(draft, "protocol", is_set(draft, "protocol.") ? NULL : "exchange",
+	draft_propose(draft, "protocol", draft_is_set(draft, "protocol.") ? NULL : "exchange",
 		"each node mixes its model with those of its peers");
-	draft_propose(draft, "protocol.kind", is_set(draft, "protocol.") ? "exchange" : NULL, NULL);
+	draft_propose(draft, "protocol.kind", draft_is_set(draft, "protocol.") ? "exchange" : NULL, NULL);
 	draft_propose(draft, "workload.kind", "fltrain", NULL);
 	draft_propose(draft, "workload.data", file, NULL);
 	draft_propose(draft, "workload.rounds", "50", NULL);
@@ -81,7 +71,7 @@ bool study_propose_training(struct study *study, const char *file, const char *l
 	}
 	const struct scenario *scenario = scenario_point(study->file, 0);
 	const bool exchanges = plugin_declares(&scenario->protocol, "offers an exchange");
-	if (exchanges && scenario->n_validators > DEGREE + 1 && !is_set(draft, "network.topology")) {
+	if (exchanges && scenario->n_validators > DEGREE + 1 && !draft_is_set(draft, "network.topology")) {
 		draft_propose(draft, "network.topology", draft_format(draft, "{kind: time-varying, degree: %d}", DEGREE),
 			"a new graph in each round");
 	}

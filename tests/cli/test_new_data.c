@@ -96,6 +96,48 @@ TEST(claims_and_ages_follow_their_sources)
 	expect("$SYNOD new other --data other.csv --set 'workload.sd=[u, v]'", 0, "  v  sd  ");
 }
 
+/* Each claim and each panel of the study must have numbers. */
+static void expect_study(const char *options, const char *changes, const char *claim)
+{
+	char command[400];
+	snprintf(command, sizeof(command),
+		"$SYNOD new own --force --like consensus %s && "
+		"$SYNOD run own.yaml --set replications=2 --set stop.items=6 %s --no-table --force -o own.h5",
+		options, changes);
+	expect(command, 0, claim);
+	expect("$SYNOD show own.h5 --claims >said && ! grep -E 'no (run|value)' said && cat said", 0,
+		"supported: A lying leader breaks Raft.");
+	expect("$SYNOD plot own.h5 -o own.svg && ! grep 'left out' own.svg && grep -c 'Cost without' own.svg", 0, NULL);
+}
+
+TEST(the_study_of_consensus_fits_each_kind_of_table)
+{
+	table("level.csv", "date,a,b,c,d,real", 9, "\"2020-01-0\" i + 1, i + .5, i + .5, i + .5, i + .5, i + .25");
+	expect_study("--data level.csv --truth real", "--set attacks.0.offset=8", "error 0.25 against 2.25");
+	expect("cat own.yaml", 0, "shuffle: on");
+	expect("cat own.yaml", 0, "offset: 5.5}");
+	expect("$SYNOD check own.yaml --set 'sweep.attacks.0.kind=[{kind: random}]'", 1, "sweep `attacks.0` itself");
+	expect_study("--data level.csv --sources a,b,c --time date", "", "their times fix the order");
+	table("mill.csv", "heat,load,power", 60, "i % 7 + .5, i % 11 + .5, 2 * (i % 7) + i % 11 + i % 3 / 4");
+	expect_study("--data mill.csv --target power", "--set 'sweep.attacks.0=[gradient]'", "mean absolute error");
+	table("pets.csv", "a,b,c,d,truth", 9, "(i % 2 ? \"cat,cat,dog,cat,cat\" : \"dog,cat,dog,dog,dog\")");
+	expect_study("--data pets.csv", "", "`divergence = 0` in 6 of 6 runs");
+	expect("$SYNOD new no --like consensus --data level.csv --sources a,b", 2, "two honest validators");
+	expect("$SYNOD new no --like consensus --data level.csv --set protocol=raft", 2, "compares protocols");
+	expect("$SYNOD new no --like consensus --data mill.csv --label power", 2, "--target");
+	expect("$SYNOD new no --like questions/04-liars --data level.csv", 2, "--like consensus");
+}
+
+TEST(the_study_takes_the_sources_that_share_most_items)
+{
+	/* The source `lone` has the most items, but shares none. Only s0 lacks the first shared item. */
+	table("crowd.csv", "item,source,value", 55, "(i < 12 ? 100 + i \",lone\" : int(i / 11) \",s\" i % 11), i + .5");
+	expect("$SYNOD new crowd --like consensus --data crowd.csv", 0, ": [s1, s2, s3, s4, s5, s6, s7, s8, s9, s10].");
+	table("sure.csv", "a,b,c,d,a_sd,b_sd,c_sd,d_sd", 6, "(i ? i + .5 : \"\"), i + .5, i + .25, i + .75, 1, 2, 3, 4");
+	expect("$SYNOD new sure --like consensus --data sure.csv --set validators=3 && cat sure.yaml", 0,
+		"sd: [b_sd, c_sd, d_sd]");
+}
+
 TEST(mistakes_leave_no_scenario)
 {
 	table("few.csv", "time,a,b", 6, "9 - i, i + .5, i + .25");

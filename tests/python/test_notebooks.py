@@ -143,6 +143,18 @@ class Notebooks(Case):
             named = {name.rstrip("_") for name in inspect.signature(function).parameters} - {"self", "more"}
             self.assertEqual(named - others, {option.replace("-", "_") for option in options} - elsewhere - others)
 
+    def test_a_study_of_a_frame_shows_its_figure_and_claims(self):
+        level = pandas.Series([1.5, 2.5, 4.5])
+        frame = pandas.DataFrame({0: level, "b, <c>": level, "d": level, "e": level, "real one": level + .25})
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore", synod.Note)
+            study = synod.study(frame, {"replications": 2}, truth="real one")
+            page = study._repr_html_()
+        self.assertEqual(set(study.result.runs.query("case == 'median' and attackers < 2").mae), {.25})
+        self.assertEqual(study.claims.result[1], "supported")
+        for part in "<svg", "A split lie", "supported: A lying leader breaks Raft.", "b, &lt;c&gt;":
+            self.assertIn(part, page)
+
     def test_help_begins_with_all_functions(self):
         screen = "\n".join(pydoc.plain(pydoc.render_doc(synod)).splitlines()[:32])
         shown = dict(re.findall(r"^ +([\w.]+)\((.*?)\)  ", screen.partition("functions")[2], re.MULTILINE))

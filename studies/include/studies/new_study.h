@@ -2,6 +2,7 @@
 #ifndef LAB_NEW_STUDY_H
 #define LAB_NEW_STUDY_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
@@ -40,7 +41,9 @@ struct new_study {
 	char *error;    /* why there is no scenario; NULL: the scenario reader has said it, or there is one */
 };
 
-/* The scenario will be saved at `path`. DATA_FILE must have a value. The scenario reader prints to `messages`. */
-struct new_study new_study_design(const struct data_values values[DATA_OPTIONS], const char *path, FILE *messages);
+/* The scenario will be saved at `path`. DATA_FILE must have a value. The scenario reader prints to `messages`.
+ * `like_consensus` asks for the study of what consensus buys, and excludes DATA_LABEL. */
+struct new_study new_study_design(
+	const struct data_values values[DATA_OPTIONS], bool like_consensus, const char *path, FILE *messages);
 
 #endif

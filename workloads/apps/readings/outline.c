@@ -34,3 +34,14 @@ struct readings_outline readings_outline(const void *settings)
 	}
 	return outline;
 }
+
+void readings_count_shared(const void *settings, size_t *n_shared)
+{
+	const struct readings_data *data = data_of(settings);
+	assert(data->n_sources > 0);
+	for (const struct reading_row *row = data->rows; row < data->rows + data->n_rows; row++) {
+		for (uint32_t i = 0; i < row->n_reports && row->n_reports > 1; i++) {
+			n_shared[data->senders[row->first + i]]++;
+		}
+	}
+}

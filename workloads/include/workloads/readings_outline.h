@@ -29,5 +29,7 @@ struct readings_outline {
 
 /* `settings` are the checked ones of `readings` with a table. */
 struct readings_outline readings_outline(const void *settings);
+/* Adds to n_shared, by source, the number of its items that another source reports too. The table must have sources. */
+void readings_count_shared(const void *settings, size_t *n_shared);
 
 #endif

@@ -1,0 +1,280 @@
+/* `synod new --like consensus --data`: proposes the study of what consensus buys, with its figure and its claims.
+ *
+ * The claims are written before any run, so a table may contradict them. */
+#include "study.h"
+
+#include "scenarios/scenario.h"
+
+#include <assert.h>
+#include <string.h>
+
+#define VALIDATORS 10
+#define VALIDATORS_MIN 3 /* a liar, and two honest validators that can differ */
+#define ITEMS 40
+#define LIE_IN_MAX_ERRORS 5
+
+/* These texts differ between numbers and classes. The robust rule is compared with the plain one. */
+struct rules {
+	const char *plain, *robust; /* as cases */
+	const char *cases, *aggregators, *scorers, *heard_by, *equivocators;
+	const char *one_lie; /* the conditions for the cases in which all validators hear the lie */
+	const char *split_rule, *disagreement;
+};
+
+static const struct rules for_numbers = {
+	.plain = "mean",
+	.robust = "median",
+	.cases = "[mean, median, scored median, split lie, lying leader]",
+	.aggregators = "[mean, median, median, median, median]",
+	.scorers = "[none, none, classifier, none, none]",
+	.heard_by = "[all, all, all, half, all]",
+	.equivocators = "[[], [], [], [], [0]]",
+	.one_lie = "case=mean, case=median, case=scored median",
+	.split_rule = "median",
+	.disagreement = "disagreement",
+};
+
+static const struct rules for_classes = {
+	.plain = "majority",
+	.robust = "weighted majority",
+	.cases = "[majority, weighted majority, split lie, lying leader]",
+	.aggregators = "[majority, weighted-majority, majority, majority]"
+				   "\n  aggregator.ties: [random, random, random, random]  # whatever the order of arrival",
+	.scorers = "[none, {kind: reputation, evidence: decision, threshold: 0}, none, none]",
+	.heard_by = "[all, all, half, all]",
+	.equivocators = "[[], [], [], [0]]",
+	.one_lie = "case=majority, case=weighted majority",
+	.split_rule = "majority",
+	.disagreement = "divergence",
+};
+
+static bool by_user(struct study *study, const char *key)
+{
+	return draft_setting(&study->draft, key)->by_user;
+}
+
+/* Rows with times cannot be shuffled. The times stay if the user has named them, or if the items depend on them. */
+static void drop_guessed_times(struct study *study)
+{
+	const bool form_items = study_has(study, DATA_SOURCE) && !study_has(study, DATA_ITEM);
+	if (!study_has(study, DATA_TIME) || by_user(study, "workload.time") || form_items ||
+		study_has(study, DATA_TRUTH_FILE)) {
+		return;
+	}
+	const struct draft_setting time = *draft_setting(&study->draft, "workload.time"),
+							   speed = *draft_setting(&study->draft, "workload.speed");
+	draft_propose(&study->draft, time.key, NULL, NULL);
+	draft_propose(&study->draft, speed.key, NULL, NULL);
+	if (study_accepted(study, TELL_NOTHING)) {
+		fprintf(study->account,
+			"The times in %s are not used, so that rows can be drawn at random: --time keeps them.\n", time.value);
+		return;
+	}
+	*draft_setting(&study->draft, time.key) = time;
+	*draft_setting(&study->draft, speed.key) = speed;
+}
+
+/* Keeps the n sources that share the most items with others. Of equal ones, it keeps the first. */
+static void keep_sources(struct study *study, uint32_t n)
+{
+	const struct readings_outline *outline = &study->outline;
+	assert(n < outline->n_sources);
+	struct arena *arena = &study->draft.arena;
+	size_t *n_shared = arena_array(arena, size_t, outline->n_sources);
+	bool *kept = arena_array(arena, bool, outline->n_sources);
+	const char **names = arena_array(arena, const char *, n);
+	readings_count_shared(scenario_point(study->file, 0)->workload.settings, n_shared);
+	for (uint32_t k = 0; k < n; k++) {
+		uint32_t best = 0;
+		for (uint32_t i = 1; i < outline->n_sources; i++) {
+			if (kept[best] || (!kept[i] && n_shared[i] > n_shared[best])) {
+				best = i;
+			}
+		}
+		assert(!kept[best]);
+		kept[best] = true;
+		names[k] = outline->sources[best];
+	}
+	const char *list = draft_names(&study->draft, names, n);
+	study_propose(study, DATA_SOURCES, list);
+	study_choose_companions(study);
+	fprintf(study->account,
+		"Of %u sources, the study takes the %u that share the most items with others (--sources): %s.\n",
+		outline->n_sources, n, list);
+}
+
+static bool propose_validators(struct study *study)
+{
+	const uint32_t n_sources = study->outline.n_sources;
+	uint32_t n = (uint32_t)scenario_point(study->file, 0)->n_validators;
+	if (!by_user(study, "validators") && !by_user(study, "workload.sources") &&
+		(n_sources > VALIDATORS || (n_sources == 0 && study_has_rows_for(study, VALIDATORS)))) {
+		n = VALIDATORS;
+	}
+	if (n < VALIDATORS_MIN) {
+		study_refuse(study,
+			"this study needs a liar and two honest validators, but has only %u in all: "
+			"name more sources of %s with --sources, or leave out --like",
+			n, study->data);
+		return false;
+	}
+	if (n < n_sources && !by_user(study, "workload.sources")) {
+		keep_sources(study, n);
+	}
+	draft_propose(&study->draft, "validators", draft_format(&study->draft, "%u", n), NULL);
+	return true;
+}
+
+static void propose_rows(struct study *study)
+{
+	struct scenario_draft *draft = &study->draft;
+	const struct readings_outline *outline = &study->outline;
+	const bool timed = study_has(study, DATA_TIME);
+	if (!timed) {
+		draft_propose(draft, "workload.shuffle", "on", "each replication draws its rows");
+	}
+	draft_propose(draft, "workload.quorum", "n", "a decision waits for all reports");
+	if (outline->n_items > ITEMS && !draft_is_set(draft, "stop")) {
+		draft_propose(draft, "stop", draft_format(draft, "{items: %d}", ITEMS), NULL);
+		fprintf(study->account, "A run has %d items (`stop`).\n", ITEMS);
+	}
+	if (timed || (outline->n_sources > 0 && outline->n_items <= ITEMS)) {
+		fprintf(study->account, "All replications have the same rows, since %s. Intervals hold only for these rows.\n",
+			timed ? "their times fix the order" : "the table is short");
+	}
+	if (outline->n_fewest_reports < outline->n_sources) {
+		fputs("Sources have gaps, so the liars' share of the reports differs between items.\n", study->account);
+	}
+}
+
+/* The cases set the lie's audience and the equivocator. With classes, `targeted` sends the next class. */
+static void propose_attacks(struct study *study)
+{
+	struct scenario_draft *draft = &study->draft;
+	const struct readings_outline *outline = &study->outline;
+	const char *lie = "{kind: targeted}";
+	if (outline->n_classes == 0) {
+		const double spread = outline->max_error > 0 ? LIE_IN_MAX_ERRORS * outline->max_error
+													 : outline->high - outline->low;
+		const double offset = spread > 0 ? spread : 1;
+		lie = draft_format(draft, "{kind: targeted, offset: %g}", offset);
+		fprintf(study->account, "A liar adds %g to its value (`offset`).\n", offset);
+	}
+	draft_propose(draft, "attacks", draft_format(draft, "[%s, {kind: equivocate}]", lie), NULL);
+}
+
+/* At most five numbers of liars, up to one more than PBFT tolerates. */
+static void propose_cases(struct study *study, const struct rules *rules, uint32_t f)
+{
+	struct scenario_draft *draft = &study->draft;
+	const char *counts = "0";
+	for (uint32_t n = 1; n <= f + 1; n++) {
+		if (n == 1 || n == (f + 1) / 2 || n >= f) {
+			counts = draft_format(draft, "%s, %u", counts, n);
+		}
+	}
+	draft_propose(draft, "sweep", draft_format(draft, "{protocol: [none, raft, pbft], attacks.0.count: [%s]}", counts),
+		"each replication draws its liars");
+	draft_propose(draft, "zip",
+		draft_format(draft,
+			"\n  case: %s\n  aggregator: %s\n  scorer: %s\n  attacks.0.heard_by: %s\n  attacks.1.nodes: %s",
+			rules->cases, rules->aggregators, rules->scorers, rules->heard_by, rules->equivocators),
+		NULL);
+}
+
+static const char *quality_kpi(const struct readings_outline *outline)
+{
+	if (!outline->has_truth) {
+		return "shift";
+	}
+	return outline->n_classes > 0 ? "accuracy" : "mae";
+}
+
+static void propose_figure(struct study *study, const struct rules *rules)
+{
+	struct scenario_draft *draft = &study->draft;
+	draft_propose(draft, "caption",
+		draft_format(draft,
+			"Attackers are drawn at random from %u validators, and report false values. Points are means with 95 %% intervals.\n"
+			"  (a) uses Raft, and (b) to (d) use the %s. In (b), only half of the honest validators hear the lie.\n"
+			"  In (c), the first leader is the only attacker, and sends each half another proposal.",
+			(uint32_t)scenario_point(study->file, 0)->n_validators, rules->split_rule),
+		NULL);
+	draft_propose(draft, "panels",
+		draft_format(draft,
+			"\n  - {title: One lie, kpi: %s, x: attacks.0.count, by: case, where: [protocol=raft, %s]}"
+			"\n  - {title: A split lie, kpi: %s, x: attacks.0.count, by: protocol, where: case=split lie}"
+			"\n  - {title: A lying leader, kpi: unsafe, x: protocol, "
+			"where: [case=lying leader, protocol=raft, protocol=pbft, attacks.0.count=0]}"
+			"\n  - {title: Cost without attackers, kpi: latency_mean_s, x: messages_per_item, by: protocol, "
+			"where: [case=%s, attacks.0.count=0]}",
+			quality_kpi(&study->outline), rules->one_lie, rules->disagreement, rules->split_rule),
+		NULL);
+}
+
+static void propose_claims(struct study *study, const struct rules *rules, uint32_t f)
+{
+	struct scenario_draft *draft = &study->draft;
+	const char *kpi = quality_kpi(&study->outline);
+	const char *liars = f > 1 ? draft_format(draft, "%u liars", f) : "one liar";
+	const char *count = draft_format(draft, "attacks.0.count=%u", f > 1 ? f : 1);
+	const char *const claims[] = {
+		draft_format(draft,
+			"No protocol corrects a lie., that: %s equal, margin: 1 %%, "
+			"where: [case=%s, protocol=raft, protocol=pbft, %s], than: [protocol=none]",
+			kpi, rules->plain, count),
+		draft_format(draft,
+			"The %s withstands %s better than the %s., that: %s %s, where: [case=%s, protocol=raft, %s], than: [case=%s]",
+			rules->robust, liars, rules->plain, kpi, strcmp(kpi, "accuracy") == 0 ? "higher" : "lower", rules->robust,
+			count, rules->plain),
+		draft_format(draft,
+			"A split lie divides validators without a protocol., that: %s > 0, where: [case=split lie, protocol=none, %s]",
+			rules->disagreement, count),
+		draft_format(draft, "Raft makes them decide alike., that: %s = 0, where: [case=split lie, protocol=raft]",
+			rules->disagreement),
+		"A lying leader breaks Raft., that: unsafe = 1, where: [case=lying leader, protocol=raft, attacks.0.count=0]",
+		"PBFT withstands this leader., that: unsafe = 0, where: [case=lying leader, protocol=pbft, attacks.0.count=0]",
+		draft_format(draft,
+			"Agreement slows a decision down., that: latency_mean_s higher, "
+			"where: [case=%s, protocol=raft, protocol=pbft, attacks.0.count=0], than: [protocol=none]",
+			rules->split_rule),
+	};
+	const char *list = "";
+	for (size_t i = 0; i < sizeof(claims) / sizeof(claims[0]); i++) {
+		list = draft_format(draft, "%s\n  - {says: %s}", list, claims[i]);
+	}
+	draft_propose(draft, "claims", list, NULL);
+}
+
+bool study_propose_consensus(struct study *study)
+{
+	struct scenario_draft *draft = &study->draft;
+	if (draft_is_set(draft, "protocol") || draft_is_set(draft, "scorer")) {
+		study_refuse(study, "--set: this study compares protocols and scorers; change them in the scenario afterwards");
+		return false;
+	}
+	drop_guessed_times(study);
+	if (!propose_validators(study)) {
+		return false;
+	}
+	if (study->outline.n_sources == 0) {
+		study_propose_training_share(study);
+	}
+	if (!study_accepted(study, TELL_ERRORS)) {
+		return false;
+	}
+	study_propose_speed(study);
+	propose_rows(study);
+	draft_propose(draft, "protocol", NULL, NULL);
+	draft_propose(draft, "replications", "10", NULL);
+	if (!draft_is_set(draft, "network")) {
+		draft_propose(draft, "network", "{latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}", NULL);
+	}
+	const struct rules *rules = study->outline.n_classes > 0 ? &for_classes : &for_numbers;
+	const uint32_t f = ((uint32_t)scenario_point(study->file, 0)->n_validators - 1) / 3;
+	propose_attacks(study);
+	propose_cases(study, rules, f);
+	propose_figure(study, rules);
+	propose_claims(study, rules, f);
+	return study_accepted(study, TELL_ALL);
+}
