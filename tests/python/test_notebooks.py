@@ -138,7 +138,7 @@ class Notebooks(Case):
         for command, function, others in [("plot", synod.Result.plot, {"output", "format", "list", "skipped"}),
                                           ("stats", synod.Result.stats,
                                            {"csv", "json", "latex", "pair", "columns", "form"}),
-                                          ("explore", synod.explore, {"quiet", "scenario", "progress"})]:
+                                          ("explore", synod.explore, {"quiet", "scenario", "progress", "json"})]:
             options = re.findall(r"^  (?:-\w, )?--([a-z-]+)", synod.call("help", command), re.MULTILINE)
             named = {name.rstrip("_") for name in inspect.signature(function).parameters} - {"self", "more"}
             self.assertEqual(named - others, {option.replace("-", "_") for option in options} - elsewhere - others)
