@@ -2,6 +2,7 @@
 #include "study.h"
 
 #include "apps/fltrain/sampled_clients.h"
+#include "base/poison.h"
 
 #include <math.h>
 
@@ -227,6 +228,7 @@ TEST(a_lone_server_reuses_its_memory_although_no_time_passes)
 	assert_run(
 		run_text(SERVER
 			"workload: {kind: fltrain, model: mlp, hidden: 400, population: 9, cohort: 3, minibatch: 1, test_rows: 1, rounds: 150, server: plain}\n"
-			"aggregator: mean\nstop: {memory: 50 MB}\n"),
+			"aggregator: mean\nstop: {memory: %d MB}\n",
+			POISONED_FOR_GOOD ? 2000 : 50),
 		"completed", "rounds = 150, simulated_s = 0");
 }

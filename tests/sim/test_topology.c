@@ -121,11 +121,11 @@ TEST(test_errors)
 	for (size_t i = 0; i < sizeof(files) / sizeof(files[0]); i++) {
 		struct csv_table table = {
 			.n_rows = files[i].n, .n_columns = 2, .column_names = columns, .cells = files[i].cells};
-		const struct csv_table *file = &table;
-		refused("edges", &file, 4, files[i].words);
+		const struct csv_table *file[3] = {&table}; /* no column, and not directed */
+		refused("edges", file, 4, files[i].words);
 		if (files[i].words == NULL) {
 			struct arena arena = {0};
-			const struct links *links = find("edges")->link(&file, &arena, 1, 4);
+			const struct links *links = find("edges")->link(file, &arena, 1, 4);
 			assert_good(links, 4, 0);
 			assert_int_equal(links->first[4], 6); /* 0-1 is there twice */
 			arena_finish(&arena);
@@ -139,7 +139,7 @@ TEST(test_delays)
 	static const char *const columns[] = {"from", "to", "delay_ms"};
 	static const double cells[] = {0, 1, 5, 2, 1, .5, 3, 2, 7, 1, 0, 9};
 	struct csv_table table = {.n_rows = 4, .n_columns = 3, .column_names = columns, .cells = cells};
-	const struct csv_table *file[2] = {&table}; /* and no column */
+	const struct csv_table *file[3] = {&table}; /* no column, and not directed */
 	refused("edges", file, 4, NULL);
 	struct world_settings settings = host_settings(4, HOST_CONSTANT(10));
 	settings.topology = find("edges");
