@@ -7,7 +7,6 @@
 #include "figure_job.h"
 #include "runs/study_keys.h"
 #include "user_axes.h"
-#include "runs/study_keys.h"
 
 #include <assert.h>
 #include <math.h>
