@@ -35,7 +35,7 @@ char *arena_strdup(struct arena *arena, const char *text);
 #define arena_array(arena, type, n) ((type *)arena_alloc((arena), sizeof(type) * (size_t)(n)))
 
 /* Returns memory for at least n_wanted elements, beginning with the n_used old ones, and updates *capacity.
- * It grows by doubling. The old memory stays in the arena. */
+ * It grows by doubling. The old memory stays in the arena, but a build with sanitizers poisons it. */
 void *arena_grow(struct arena *arena, void *old, size_t element_size, size_t n_used, size_t n_wanted, size_t *capacity);
 
 #pragma GCC visibility pop
