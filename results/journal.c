@@ -718,6 +718,7 @@ bool journal_complete_later(struct journal *journal, const char *path, struct re
 		journal_close(journal);
 		return false;
 	}
+	free((void *)(uintptr_t)journal->header.shard);
 	journal->header.shard = NULL;
 	journal->path = memory_copy_text(path);
 	journal->path_partial = place_beside(path, ".partial");
