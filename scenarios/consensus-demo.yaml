@@ -1,5 +1,5 @@
-# Ten validators predict the weight of each parcel, and up to four of them lie. They decide alone (`none`), or first agree
-# on the predictions by Raft or PBFT.
+# What does consensus buy, in brief? Ten validators predict the weight of each parcel, and up to four of them lie. They
+# decide alone (`none`), or first agree on the predictions by Raft or PBFT.
 #
 # The fixed lie, `gradient`, is about 19 standard deviations of the honest predictions large, and the scorer is trained on
 # such lies. The adaptive liars know the scorer and the median. With two lies, each half of the honest validators hears
