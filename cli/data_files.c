@@ -300,9 +300,10 @@ struct scenario_file *scenario_given_with(
 		clearerr(stdin);
 		lseek(STDIN_FILENO, 0, SEEK_SET); /* for the next reader of the copy */
 	}
-	if (file == NULL && has_ending(path, ".lua") && access(path, F_OK) == 0) {
-		complain(
-			"%s is a script, not a scenario. Name it in a scenario, such as with `protocol: %s`, and give that file instead",
+	bool is_script = has_ending(path, ".lua");
+	if (file == NULL && is_script) {
+		complain("%s is a script, not a scenario. For a protocol, give `textbook-pbft --set protocol=%s` instead, "
+				 "or name the script in a scenario of your own",
 			name, name);
 	} else if (file == NULL || !scenario_notes_hidden) {
 		diagnostics_print(diagnostics, stderr);
@@ -314,7 +315,7 @@ struct scenario_file *scenario_given_with(
 	if (file == NULL && diagnostics_count(diagnostics) == 0) {
 		diagnostics_add(diagnostics, name, "unreadable", "the result file cannot be read");
 	}
-	if (file == NULL && access(path, F_OK) != 0 && !is_result(path) && !is_input) {
+	if (file == NULL && access(path, F_OK) != 0 && !is_result(path) && !is_input && !is_script) {
 		suggest_scenario(name, true);
 	}
 	free(path);

@@ -73,7 +73,9 @@ TEST(the_first_pass_tells_each_lie)
 TEST(a_script_is_not_taken_for_a_scenario)
 {
 	write_script("log('news')");
-	expect("$SYNOD explore news.lua", 2, "`protocol: news.lua`");
+	expect("$SYNOD explore news.lua", 2, "`textbook-pbft --set protocol=news.lua`");
+	expect("$SYNOD explore simplex.lua", 2, "`textbook-pbft --set protocol=simplex.lua`");
+	expect("$SYNOD explore textbook-pbft --set protocol=simplex.lua --runs 2", 0, "Nothing was found");
 	expect("$SYNOD run news.lua", 2, "is a script, not a scenario");
 }
 
