@@ -48,6 +48,11 @@ char *pack_readme(const struct packed *packed)
 	fputs("The same by hand, in the folder of this file:\n\n", out);
 	snprintf(file, sizeof(file), "%s.h5", packed->name);
 	print_commands(out, packed, file);
+	if (!has_code) {
+		fputs("\nWith another seed, this shows whether the results and claims depend on chance:\n\n"
+			  "    synod run scenario.yaml --set seed=SEED\n",
+			out);
+	}
 	fputs("\nFIGURES\n\n", out);
 	if (packed->figures[0] == '\0') {
 		fputs("    synod plot ", out);

@@ -169,6 +169,7 @@ TEST(figures_are_drawn_again)
 	expect(REVIEW "speed.zip", 0, "speed.h5: reproduced\nfigure latency 7: reproduced\nfigure named: reproduced\n");
 	expect("cd reviewer && python3 -m zipfile -e speed.zip . && cat speed/README.txt && ls speed/figures | wc -l", 0,
 		"synod plot speed.h5 --kind=box --where=validators=7 --title='its title' -o 'drawn/latency 7.svg'\n");
+	expect("cd reviewer/speed && $SYNOD $(sed -n 's/^ *synod \\(run .*\\)SEED$/\\12/p' README.txt)", 0, "latency");
 	expect("cd reviewer && sed -i '1i # a remark' speed/figures/*.dat && python3 -m zipfile -c remarks.zip speed", 0,
 		NULL);
 	expect(REVIEW "remarks.zip", 0, "figure latency 7: reproduced");
