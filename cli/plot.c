@@ -212,8 +212,12 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return EXIT_USAGE;
 	}
 	char *text = options_text(values);
+	struct kpi_list kpis;
+	kpi_list_init(&kpis, NULL);
 	struct figures_request request = {
 		.path = arguments[0],
+		.kpis = kpis.kpis,
+		.n_kpis = kpis.n,
 		.options = text,
 		.kind = option_last(&values[OPTION_KIND]),
 		.directory = option_last(&values[OPTION_OUTPUT]),

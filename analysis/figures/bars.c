@@ -146,21 +146,6 @@ void bars_measure(struct bars *bars)
 	}
 }
 
-bool bars_are_zero(const struct bars *bars)
-{
-	return bars->largest <= 0 && bars->least >= 0;
-}
-
-void bars_describe_zero(const struct quantity *quantity, const char *panel, bool first, char *caption, size_t size)
-{
-	size_t n = strlen(caption);
-	if (!first && n > 0) {
-		caption[n - 1] = '\0'; /* continues the list */
-	}
-	text_append(caption, size, "%s%s%s%s%s.", first ? " Not shown, since all values are 0: " : ", ", quantity->name,
-		*panel != '\0' ? " (" : "", panel, *panel != '\0' ? ")" : "");
-}
-
 static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size_t colour, size_t tint, size_t *n)
 {
 	const struct axis *axes = bars->layout->axes;

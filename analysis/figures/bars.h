@@ -17,11 +17,6 @@ struct bars {
 
 /* Measures the bars of one panel. */
 void bars_measure(struct bars *bars);
-/* Are all bars 0? Call bars_measure before. */
-bool bars_are_zero(const struct bars *bars);
-/* Adds the name of a quantity that is not shown, since it is always 0, to the caption. `panel`: only in this one; "": in all.
- * `first`: nothing was added before. */
-void bars_describe_zero(const struct quantity *quantity, const char *panel, bool first, char *caption, size_t size);
 /* Adapts a finished page to lying bars if they suit its n measured panels. The page may get other columns and rows if it has
  * `n_panels`. The user's options for x and y keep bars standing. */
 void bars_choose_form(struct page *page, const struct figures_request *request, const struct bars *all, size_t n);

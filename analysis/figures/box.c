@@ -357,9 +357,6 @@ static void assign_keys(struct layout *layout, const struct figure_job *job)
 		layout_assign(layout, AXIS_PANEL, (size_t)next);
 	}
 	layout_finish(layout);
-	if (job->request->theory == NULL) { /* which may differ between equal panels */
-		layout_merge_panels(layout);
-	}
 }
 
 static enum figure_outcome boxes_draw(

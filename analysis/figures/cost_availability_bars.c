@@ -46,12 +46,12 @@ static void find_keys(struct cost *cost, const struct figure_job *job)
 	layout_init(&cost->layout, job->frame, sets, cost->n, job_kept_keys(job));
 }
 
-/* Adds the corrupted decisions to the usual costs, if they depend on no further key. */
+/* Adds the corrupted decisions to the usual costs, if there are any and they depend on no further key. */
 static void add_accuracy(struct cost *cost, const struct figure_job *job)
 {
 	const size_t n_keys = layout_n_unassigned(&cost->layout);
 	cost->kpis[cost->n] = job->request->kpi == NULL && !is_availability(job) ? job_kpi(job, "corruption_rate") : NULL;
-	if (cost->kpis[cost->n] == NULL) {
+	if (cost->kpis[cost->n] == NULL || frame_highest(job->frame, "corruption_rate") == 0) {
 		return;
 	}
 	cost->n++;
@@ -88,33 +88,14 @@ static void assign_keys(struct cost *cost, const struct figure_job *job)
 	}
 }
 
-/* Measures the bars, and removes panels without any bar above 0 unless there is no other one. */
-static void measure(struct cost *cost, char *caption, size_t size)
-{
-	size_t n = 0, n_zero = 0;
-	for (size_t i = 0; i < cost->n; i++) {
-		cost->bars[i] = (struct bars){.layout = &cost->layout, .kpi = cost->kpis[i]};
-		bars_measure(&cost->bars[i]);
-		n_zero += bars_are_zero(&cost->bars[i]);
-	}
-	for (size_t i = 0; i < cost->n; i++) {
-		if (n_zero < cost->n && bars_are_zero(&cost->bars[i])) {
-			bars_describe_zero(&cost->kpis[i]->quantity, "", n == i, caption, size);
-		} else {
-			cost->bars[n++] = cost->bars[i];
-		}
-	}
-	cost->n = n;
-}
-
 static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, struct results_error *error)
 {
 	struct layout *layout = &cost->layout;
 	const struct axis *x = &layout->axes[AXIS_X];
 	size_t n_bars = 0;
-	char zeros[300] = "";
-	measure(cost, zeros, sizeof(zeros));
 	for (size_t i = 0; i < cost->n; i++) {
+		cost->bars[i] = (struct bars){.layout = layout, .kpi = cost->kpis[i]};
+		bars_measure(&cost->bars[i]);
 		n_bars = cost->bars[i].n_bars > n_bars ? cost->bars[i].n_bars : n_bars;
 	}
 	char title[400], caption[CAPTION_MAX];
@@ -122,7 +103,6 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	layout_title(layout, cost->n == 1 ? cost->bars[0].kpi->quantity.name : subject, title, sizeof(title));
 	bars_caption(layout, caption, sizeof(caption));
 	layout_describe(layout, caption, sizeof(caption));
-	text_append(caption, sizeof(caption), "%s", zeros);
 	if (is_availability(job)) {
 		text_append(
 			caption, sizeof(caption), " Availability counts all outages, but only whole time windows (series.window).");
@@ -177,11 +157,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 			is_availability(job) ? "no run has a value of `availability`"
 								 : "no run has a value of messages, traffic or latency");
 	}
-	bool served = is_availability(job);
-	for (size_t i = 0; served && i < job->frame->n_rows; i++) {
-		served = !(cost.kpis[0]->values[i] < 1);
-	}
-	if (served) {
+	if (is_availability(job) && !(frame_lowest(job->frame, "availability") < 1)) {
 		return job_refuse(error, "no outage lasted for a whole time window (`series.window`)");
 	}
 	if (is_availability(job) && frame_windows_too_short(job->frame)) {

@@ -111,16 +111,23 @@ static void assign_keys(struct curves *curves)
 	for (size_t row = 0; curves->left_out != NULL && row < job->frame->n_rows; row++) {
 		curves->n_left_out += curves->left_out[row];
 		layout->selected[row] &= !curves->left_out[row];
-		layout->used[row] &= layout->selected[row];
 	}
+	layout->pools = curves->pools;
 	if (curves->x >= 0) {
 		layout_assign(layout, AXIS_X, (size_t)curves->x);
 		curves->counts_attackers |= factor_counts_nodes(&job->frame->factors[curves->x]);
 	}
 	layout_lines(layout, job->by, curves->max_panels);
-	if (job->request->theory == NULL) { /* which may differ between equal panels */
-		layout_merge_panels(layout);
+}
+
+/* Does the run repeat the one at the first level of an inert key? */
+static bool is_copy(const struct layout *layout, size_t row)
+{
+	bool is = false;
+	for (size_t f = 0; f < layout->frame->n_factors; f++) {
+		is |= (layout->inert_keys >> f & 1) != 0 && layout->frame->factors[f].of_row[row] > 0;
 	}
+	return is;
 }
 
 /* Keeps the samples of the runs that count, and sorts them. Identical runs count once. */
@@ -129,15 +136,14 @@ static void select_samples(struct curves *curves)
 	const struct layout *layout = &curves->layout;
 	const struct axis *panels = &layout->axes[AXIS_PANEL], *colours = &layout->axes[AXIS_COLOUR];
 	struct pivot *pivot = &curves->heights;
-	struct pivot_request request = layout->request;
-	request.selected = layout->used;
-	pivot_open(pivot, &request);
+	pivot_open(pivot, &layout->request);
 	pivot_measure(pivot, curves->looks->column, curves->looks->values);
 	size_t n = 0;
 	for (size_t i = 0; i < curves->n; i++) {
 		const size_t row = curves->samples[i].row;
 		const struct pivot_cell *cell = pivot->counted[row] ? &pivot->cells[pivot->of_row[row]] : NULL;
-		if (cell != NULL && (!cell->identical || layout->frame->point[row] == row)) {
+		if (cell != NULL && !(curves->pools && is_copy(layout, row)) &&
+			(!cell->identical || layout->frame->point[row] == row)) {
 			curves->samples[n] = curves->samples[i];
 			curves->samples[n++].cell = panels->of_row[row] * colours->n + colours->of_row[row];
 		}
@@ -491,69 +497,19 @@ static void fill_legend(
 	}
 }
 
-/* The panels that a figure shows: `at` has their numbers among all panels. */
-struct chosen {
-	size_t *at, n;
-};
-
 /* Would the curves of some panel lie flat on a shared y axis? */
-static bool some_flat(
-	const struct curves *curves, const struct curves_drawing *drawing, const struct chosen *chosen, size_t n_rows)
+static bool some_flat(const struct curves *curves, const struct curves_drawing *drawing, size_t n_rows)
 {
 	for (size_t row = 0; row < n_rows; row++) {
 		const struct panel *panel = &drawing->panels[row];
-		for (size_t i = 0; i < chosen->n && !panel->log_y && panel->y_min == 0; i++) {
-			double end = panel_end(curves, row, chosen->at[i]);
+		for (size_t i = 0; i < curves->layout.axes[AXIS_PANEL].n && !panel->log_y && panel->y_min == 0; i++) {
+			double end = panel_end(curves, row, i);
 			if (end > 0 && end < FLAT * panel->y_max) {
 				return true;
 			}
 		}
 	}
 	return false;
-}
-
-/* Do all curves of a panel have one value, without any spread? `value` is NaN if they have none. */
-static bool panel_constant(const struct curves *curves, size_t n_rows, size_t p, double *value)
-{
-	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n;
-	*value = NAN;
-	for (size_t i = 0; i < n_rows * n_colours; i++) {
-		const struct curve *curve = &curves->all[i / n_colours * curves->n_curves + p * n_colours + i % n_colours];
-		for (size_t k = 0; k < curve->n; k++) {
-			const struct interval *y = &curve->points[k].y;
-			*value = isnan(*value) && y->n > 0 ? y->mean : *value;
-			if (!isnan(curve->points[k].expected) ||
-				(y->n > 0 && (y->mean != *value || (y->n > 1 && (y->low < *value || y->high > *value))))) {
-				return false;
-			}
-		}
-	}
-	return true;
-}
-
-/* Chooses the panels that show something, and names the others in the caption. */
-static struct chosen choose_panels(struct curves *curves, size_t n_rows)
-{
-	const struct axis *panels = &curves->layout.axes[AXIS_PANEL];
-	struct chosen chosen = {.at = memory_zeroed(panels->n, sizeof(*chosen.at))};
-	char constant[400] = "";
-	double value;
-	for (size_t p = 0; p < panels->n; p++) {
-		if (panel_constant(curves, n_rows, p, &value)) {
-			text_append(constant, sizeof(constant), "%s%s", constant[0] != '\0' ? "; " : "", panels->names[p]);
-			text_append(constant, sizeof(constant), isnan(value) ? " (no value)" : " (always %.3g)", value);
-			continue;
-		}
-		chosen.at[chosen.n++] = p;
-	}
-	if (chosen.n == 0) { /* every panel is constant, which is the result */
-		for (; chosen.n < panels->n; chosen.n++) {
-			chosen.at[chosen.n] = chosen.n;
-		}
-		return chosen;
-	}
-	curves_caption_add(curves, constant[0] != '\0' ? " Not drawn because nothing changes: %s." : "%s", constant);
-	return chosen;
 }
 
 /* Limits the x axis of a panel to the part in which some curve changes, if this is less than half. */
@@ -595,30 +551,29 @@ enum figure_outcome curves_draw(
 	layout_describe_runs(&curves->layout, curves->samples == NULL && curves->spread != SPREAD_RUNS, curves->caption,
 		sizeof(curves->caption));
 	size_t n_rows = grid ? 1 : drawing->n_rows;
-	struct chosen chosen = choose_panels(curves, n_rows);
-	bool own_y = some_flat(curves, drawing, &chosen, n_rows), cut = false;
+	bool own_y = some_flat(curves, drawing, n_rows), cut = false;
 	curves_caption_add(curves, "%s", own_y ? " Each panel has its own y axis." : "");
-	struct panel *own = memory_zeroed(chosen.n, sizeof(*own)); /* of each column: its part of the x axis */
-	for (size_t i = 0; i < chosen.n; i++) {
+	struct panel *own = memory_zeroed(panels->n, sizeof(*own)); /* of each column: its part of the x axis */
+	for (size_t i = 0; i < panels->n; i++) {
 		own[i] = drawing->panels[0];
 		cut |= drawing->over_time && !range_is_given(&curves->job->request->x_range) &&
-			fit_x(curves, n_rows, chosen.at[i], &own[i]);
+			fit_x(curves, n_rows, i, &own[i]);
 	}
 	curves_caption_add(curves, "%s", cut ? " Time axes are cut where nothing changes." : "");
-	size_t columns = grid ? grid_columns(chosen.n) : chosen.n;
+	size_t columns = grid ? grid_columns(panels->n) : panels->n;
 	struct page page = {.title = title,
 		.caption = curves->caption,
-		.wide = chosen.n > 1,
+		.wide = panels->n > 1,
 		.columns = columns,
-		.n_panels = grid ? chosen.n : 0,
-		.rows = grid ? (chosen.n + columns - 1) / columns : drawing->n_rows,
+		.n_panels = grid ? panels->n : 0,
+		.rows = grid ? (panels->n + columns - 1) / columns : drawing->n_rows,
 		.panel_pt = drawing->panel_pt > 0 ? drawing->panel_pt
-			: chosen.n > columns          ? 100
+			: panels->n > columns         ? 100
 										  : 130,
 		.panels = panels->n > 1 ? panels : NULL,
 		.x_label = drawing->panels[0].x_label,
 		.top_pt = drawing->top_pt,
-		.inner_x = chosen.n % columns != 0,
+		.inner_x = panels->n % columns != 0,
 		.shared_y = !own_y};
 	for (size_t row = 0; row < n_rows; row++) {
 		page_fit_label(&page, drawing->panels[row].y_label);
@@ -637,24 +592,23 @@ enum figure_outcome curves_draw(
 	page.top_pt += curves_notes_pt(curves, &plot);
 	if (!plot_begin(&plot, curves->job->request, curves->job->name, &page, error)) {
 		free(own);
-		free(chosen.at);
 		return FIGURE_FAILED;
 	}
-	for (size_t i = 0; i < n_rows * chosen.n; i++) {
-		size_t row = i / chosen.n, column = i % chosen.n, p = chosen.at[column];
+	for (size_t i = 0; i < n_rows * panels->n; i++) {
+		size_t row = i / panels->n, column = i % panels->n;
 		struct panel panel = drawing->panels[row];
 		panel.column = column % columns;
 		panel.row = grid ? column / columns : row;
-		panel.title = row == 0 ? panels->names[p] : NULL;
+		panel.title = row == 0 ? panels->names[column] : NULL;
 		panel.x_min = own[column].x_min;
 		panel.x_max = own[column].x_max;
-		double end = own_y && !panel.log_y && panel.y_min == 0 ? panel_end(curves, row, p) : 0;
+		double end = own_y && !panel.log_y && panel.y_min == 0 ? panel_end(curves, row, column) : 0;
 		panel.y_max = end > 0 ? end * 1.06 : panel.y_max;
 		plot_panel(&plot, &panel);
-		curves_draw_panel(curves, drawing, &curves->all[row * curves->n_curves + p * colours->n], &panel, &plot, of);
+		curves_draw_panel(
+			curves, drawing, &curves->all[row * curves->n_curves + column * colours->n], &panel, &plot, of);
 	}
 	free(own);
-	free(chosen.at);
 	theories_log(&curves->theories, curves->job->request->log);
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }

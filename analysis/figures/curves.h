@@ -60,7 +60,8 @@ struct curves {
 	/* Runs that look the same in this figure have equal values, and runs that it cannot show have none. If it is NULL, curves_place
  * takes the first KPI, or makes it from the samples. */
 	struct shown_kpi *looks;
-	struct pivot heights;  /* of the used runs, at one x */
+	bool pools;            /* set it: a curve pools the samples of its runs */
+	struct pivot heights;  /* at one x */
 	bool omits_settings;   /* at some x */
 	bool counts_attackers; /* along x */
 	size_t n_rows;         /* of panels */

@@ -9,20 +9,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A run at its place within a panel. */
+/* A run at its place in the figure, or in a setting. */
 struct placed {
-	size_t panel, place;
-	int64_t replication;
+	size_t place;
+	int64_t order;
 	size_t row;
 };
 
 static int compare_placed(const void *a, const void *b)
 {
 	const struct placed *x = a, *y = b;
-	return x->panel != y->panel            ? ORDER(x->panel, y->panel)
-		: x->place != y->place             ? ORDER(x->place, y->place)
-		: x->replication != y->replication ? ORDER(x->replication, y->replication)
-										   : ORDER(x->row, y->row);
+	return x->place != y->place ? ORDER(x->place, y->place) : ORDER(x->order, y->order);
 }
 
 static bool same(double a, double b)
@@ -30,71 +27,28 @@ static bool same(double a, double b)
 	return a == b || (isnan(a) && isnan(b));
 }
 
-/* The used rows, sorted by their setting of the factors in the set of bits `keys`, and then by replication. Each setting is a
- * place. The caller frees the result. */
-static struct placed *sort_settings(const struct layout *layout, uint32_t keys, size_t *n)
+/* Has each run a partner with equal values at each other level of the factor? */
+static bool is_inert(const struct layout *layout, size_t f)
 {
 	const struct frame *frame = layout->frame;
-	struct placed *settings = memory_zeroed(frame->n_rows, sizeof(*settings));
-	*n = 0;
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		if (!layout->used[row]) {
-			continue;
-		}
-		size_t code = 0;
-		for (size_t f = 0; f < frame->n_factors; f++) {
-			if (keys >> f & 1) {
-				code = code * frame->factors[f].n_levels + frame->factors[f].of_row[row];
-			}
-		}
-		settings[(*n)++] = (struct placed){0, code, frame->replication[row], row};
+	const size_t n = frame->n_rows, n_levels = frame->factors[f].n_levels, *level = frame->factors[f].of_row;
+	size_t *setting = memory_zeroed(2 * n, sizeof(*setting));
+	struct placed *runs = memory_zeroed(n, sizeof(*runs));
+	frame_number(frame, NULL, ~(UINT32_C(1) << f), setting, setting + n);
+	for (size_t row = 0; row < n; row++) {
+		runs[row] = (struct placed){setting[row], frame->replication[row], row};
 	}
-	sort_stable(settings, *n, sizeof(*settings), compare_placed);
-	return settings;
-}
-
-/* The level that stands for all levels that are linked with this one. A link is 1 + a level, or 0. */
-static size_t linked_level(const size_t *links, size_t level)
-{
-	while (links[level] != 0) {
-		level = links[level] - 1;
-	}
-	return level;
-}
-
-/* A factor is inert if runs with the same setting of `others` have equal values, and such runs link all of its levels. Each
- * setting then keeps the first level that it has, which in an incomplete grid need not be the factor's first. */
-static bool drop_if_inert(struct layout *layout, size_t f, uint32_t others)
-{
-	const struct factor *factor = &layout->frame->factors[f];
-	size_t n, n_links = 0, *links = memory_zeroed(factor->n_levels, sizeof(*links));
-	struct placed *settings = sort_settings(layout, others, &n);
-	bool inert = true, *dropped = memory_zeroed(layout->frame->n_rows, sizeof(*dropped));
-	for (size_t i = 1, kept = settings[0].row; i < n && inert; i++) {
-		const size_t row = settings[i].row;
-		if (settings[i].place != settings[i - 1].place || settings[i].replication != settings[i - 1].replication) {
-			kept = row;
-			continue;
-		}
+	sort_stable(runs, n, sizeof(*runs), compare_placed);
+	bool inert = n % n_levels == 0;
+	for (size_t i = 0; i < n && inert; i++) {
+		const struct placed *first = &runs[i - i % n_levels];
+		inert = compare_placed(first, &runs[i]) == 0 && level[runs[i].row] == level[runs[i % n_levels].row];
 		for (size_t s = 0; s < layout->n_sets; s++) {
-			inert = inert && same(layout->sets[s][kept], layout->sets[s][row]);
+			inert &= same(layout->sets[s][first->row], layout->sets[s][runs[i].row]);
 		}
-		const size_t a = linked_level(links, factor->of_row[kept]), b = linked_level(links, factor->of_row[row]);
-		if (a != b) {
-			links[b] = a + 1;
-			n_links++;
-		}
-		const bool earlier = factor->of_row[row] < factor->of_row[kept];
-		dropped[earlier ? kept : row] = true;
-		kept = earlier ? row : kept;
 	}
-	inert = inert && n_links + 1 == factor->n_levels;
-	for (size_t row = 0; row < layout->frame->n_rows && inert; row++) {
-		layout->used[row] = layout->used[row] && !dropped[row];
-	}
-	free(dropped);
-	free(settings);
-	free(links);
+	free(runs);
+	free(setting);
 	return inert;
 }
 
@@ -106,10 +60,8 @@ static bool factor_says(const struct layout *layout, size_t a, size_t b)
 	bool says = true;
 	for (size_t row = 0; row < layout->frame->n_rows && says; row++) {
 		size_t i = x->of_row[row], j = y->of_row[row];
-		if (layout->used[row]) {
-			says = partner[i] == 0 || partner[i] == j + 1;
-			partner[i] = j + 1;
-		}
+		says = partner[i] == 0 || partner[i] == j + 1;
+		partner[i] = j + 1;
 	}
 	free(partner);
 	return says;
@@ -127,20 +79,18 @@ void layout_init(
 	*layout = (struct layout){.frame = frame, .n_sets = n_sets};
 	assert(n_sets <= SETS_MAX);
 	memcpy(layout->sets, sets, n_sets * sizeof(*sets));
-	layout->used = memory_zeroed(frame->n_rows, sizeof(*layout->used));
 	layout->selected = memory_zeroed(frame->n_rows, sizeof(*layout->selected));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		layout->selected[row] = layout->used[row] = true;
+		layout->selected[row] = true;
 	}
 	size_t inert[FACTORS_MAX], n_inert = 0;
-	uint32_t active = UINT32_MAX; /* the factors that are not known to be inert */
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		if (frame->factors[f].n_levels < 2) {
 			continue;
 		}
-		if (!(keep >> f & 1) && drop_if_inert(layout, f, active & ~(1u << f))) {
+		if (!(keep >> f & 1) && is_inert(layout, f)) {
 			inert[n_inert++] = f;
-			active &= ~(1u << f);
+			layout->inert_keys |= UINT32_C(1) << f;
 		} else {
 			layout->unassigned[f] = true;
 		}
@@ -157,6 +107,7 @@ void layout_init(
 				continue;
 			}
 			layout->unassigned[b] = false;
+			layout->request.implied |= UINT32_C(1) << b;
 			if (strcmp(frame->factors[a].label, frame->factors[b].label) != 0) { /* as those of two attacks are */
 				together[n++] = b;
 			}
@@ -245,7 +196,7 @@ static void axis_colour(struct axis *axis, const struct layout *layout)
 	}
 	size_t n_groups[PLOT_COLOURS] = {0}, most = 0;
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
-		if (layout->used[row]) {
+		if (layout->selected[row]) {
 			axis->styles[axis->of_row[row]] = level_style(key, key->of_row[row]);
 		}
 	}
@@ -284,7 +235,7 @@ static void axis_number(struct axis *axis, const struct layout *layout, bool pla
 	}
 	struct numbered_level *ranked = plain ? rank_levels(&frame->factors[axis->factors[0]], code, frame->n_rows) : NULL;
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		if (layout->used[row]) {
+		if (layout->selected[row]) {
 			index[code[row]] = 1;
 		}
 	}
@@ -323,7 +274,7 @@ static void axis_number(struct axis *axis, const struct layout *layout, bool pla
 	axis->rows = memory_zeroed(axis->n, sizeof(*axis->rows));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		code[row] = index[code[row]] > 0 ? index[code[row]] - 1 : 0;
-		if (layout->used[row]) {
+		if (layout->selected[row]) {
 			axis->rows[code[row]] = row;
 		}
 	}
@@ -342,7 +293,7 @@ static size_t level_to_fix(const struct layout *layout, const struct factor *fac
 		for (size_t s = 0; s < layout->n_sets; s++) {
 			valued |= isfinite(layout->sets[s][row]);
 		}
-		n_valued[factor->of_row[row]] += layout->used[row] && valued;
+		n_valued[factor->of_row[row]] += layout->selected[row] && valued;
 	}
 	double largest = -INFINITY, number;
 	for (size_t i = 0; i < factor->n_levels && best != SIZE_MAX; i++) {
@@ -372,7 +323,6 @@ static void fix_numbers(struct layout *layout)
 		layout->unassigned[f] = false;
 		for (size_t row = 0; row < frame->n_rows; row++) {
 			layout->selected[row] &= factor->of_row[row] == level;
-			layout->used[row] &= layout->selected[row];
 		}
 		factor_level_label(words[n++], factor, level);
 	}
@@ -383,21 +333,21 @@ static void fix_numbers(struct layout *layout)
 
 static struct placed placed_at(const struct axis *axes, const size_t place[AXIS_N])
 {
-	return (struct placed){place[AXIS_PANEL],
-		(place[AXIS_X] * axes[AXIS_COLOUR].n + place[AXIS_COLOUR]) * axes[AXIS_TINT].n + place[AXIS_TINT]};
+	return (struct placed){
+		(place[AXIS_X] * axes[AXIS_COLOUR].n + place[AXIS_COLOUR]) * axes[AXIS_TINT].n + place[AXIS_TINT],
+		(int64_t)place[AXIS_PANEL]};
 }
 
 static void place_rows(struct layout *layout)
 {
-	layout->n_placed = 0;
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
 		size_t place[AXIS_N];
 		for (size_t a = 0; a < AXIS_N; a++) {
 			place[a] = layout->axes[a].of_row[row];
 		}
 		const struct placed at = placed_at(layout->axes, place);
-		layout->placed[layout->n_placed] = (struct placed){at.panel, at.place, layout->frame->replication[row], row};
-		layout->n_placed += layout->used[row];
+		layout->placed[layout->n_placed] = (struct placed){at.place, at.order, row};
+		layout->n_placed += layout->selected[row];
 	}
 	sort_stable(layout->placed, layout->n_placed, sizeof(*layout->placed), compare_placed);
 }
@@ -406,83 +356,22 @@ void layout_finish(struct layout *layout)
 {
 	fix_numbers(layout);
 	struct pivot_request *request = &layout->request;
-	*request = (struct pivot_request){.frame = layout->frame, .selected = layout->selected};
+	*request = (struct pivot_request){
+		.frame = layout->frame, .selected = layout->selected, .implied = request->implied};
 	for (size_t a = 0; a < AXIS_N; a++) {
 		axis_number(&layout->axes[a], layout, a == AXIS_X && layout->axes[a].n_factors == 1);
 		for (size_t i = 0; i < layout->axes[a].n_factors; i++) {
 			request->keys |= (uint32_t)1 << layout->axes[a].factors[i];
 		}
 	}
-	for (size_t f = 0; f < layout->frame->n_factors; f++) { /* fixed keys and aliases make no settings either */
-		request->inert |= (uint32_t)!layout->unassigned[f] << f & ~request->keys;
-	}
 	layout->placed = memory_zeroed(layout->frame->n_rows, sizeof(*layout->placed));
 	place_rows(layout);
-}
-
-static bool panels_equal(const struct layout *layout, const struct placed *a, const struct placed *b, size_t n)
-{
-	for (size_t i = 0; i < n; i++) {
-		if (a[i].place != b[i].place || a[i].replication != b[i].replication) {
-			return false;
-		}
-		for (size_t s = 0; s < layout->n_sets; s++) {
-			if (!same(layout->sets[s][a[i].row], layout->sets[s][b[i].row])) {
-				return false;
-			}
-		}
-	}
-	return true;
-}
-
-void layout_merge_panels(struct layout *layout)
-{
-	struct axis *panels = &layout->axes[AXIS_PANEL];
-	const struct placed *placed = layout->placed;
-	size_t n = layout->n_placed, n_kept = 0;
-	size_t *first = memory_zeroed(panels->n + 1, sizeof(*first)), *kept = memory_zeroed(panels->n, sizeof(*kept));
-	for (size_t p = 0, i = 0; p < panels->n; p++) {
-		for (first[p] = i; i < n && placed[i].panel == p;) {
-			i++;
-		}
-		first[p + 1] = i;
-	}
-	for (size_t p = 0; p < panels->n; p++) {
-		size_t k = 0, n_runs = first[p + 1] - first[p];
-		while (k < n_kept &&
-			(first[kept[k] + 1] - first[kept[k]] != n_runs ||
-				!panels_equal(layout, &placed[first[kept[k]]], &placed[first[p]], n_runs))) {
-			k++;
-		}
-		for (size_t i = first[p]; i < first[p + 1]; i++) {
-			layout->used[placed[i].row] = k == n_kept;
-			panels->of_row[placed[i].row] = k;
-		}
-		if (k == n_kept) {
-			panels->names[n_kept] = panels->names[p];
-			kept[n_kept++] = p;
-		} else {
-			text_append(layout->equal, sizeof(layout->equal), "%s%s = %s", layout->equal[0] != '\0' ? "; " : "",
-				panels->names[k], panels->names[p]);
-			free(panels->names[p]);
-		}
-	}
-	panels->n = n_kept;
-	free(kept);
-	free(first);
-	place_rows(layout);
-}
-
-static int compare_places(const void *a, const void *b)
-{
-	const struct placed *x = a, *y = b;
-	return x->panel != y->panel ? ORDER(x->panel, y->panel) : ORDER(x->place, y->place);
 }
 
 size_t layout_row(const struct layout *layout, const size_t place[AXIS_N])
 {
 	const struct placed at = placed_at(layout->axes, place);
-	const struct placed *found = bsearch(&at, layout->placed, layout->n_placed, sizeof(at), compare_places);
+	const struct placed *found = bsearch(&at, layout->placed, layout->n_placed, sizeof(at), compare_placed);
 	return found != NULL ? found->row : SIZE_MAX;
 }
 
@@ -511,7 +400,6 @@ void layout_free(struct layout *layout)
 		free(axis->of_row);
 		free(axis->rows);
 	}
-	free(layout->used);
 	free(layout->selected);
 	free(layout->placed);
 	*layout = (struct layout){0};

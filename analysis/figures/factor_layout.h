@@ -1,10 +1,9 @@
 /* The place of each run in a figure: swept keys become the x axis, colours, tints or panels.
  *
- * Other keys are treated in one of four ways, which the caption states. A key is *inert* if changing it alone changes no
- * value in any replication; each setting of the other keys uses the first level that it has. A key that changes together
- * with another one (`zip`) is its *alias*, and left out. Of the remaining keys, numbers are *fixed* at the largest one
- * for which the most runs have values, since a mean over 4 and 64 validators describes no system. Other keys are
- * *averaged*: each place is a cell of a pivot, which has the rules for this (point_estimate.h). */
+ * A key gets no axis if it is *inert*, which means that it changes no value, or if it is the *alias* of a key that determines
+ * it. Other numbers without an axis are *fixed* at the largest one for which the most runs have values, since a mean over 4
+ * and 64 validators describes no system. The remaining keys, also inert ones, are *averaged*: each place is a cell of a
+ * pivot, which has the rules for this (point_estimate.h). The caption names the keys of each kind. */
 #ifndef ANALYSIS_FACTOR_LAYOUT_H
 #define ANALYSIS_FACTOR_LAYOUT_H
 
@@ -24,7 +23,7 @@ struct axis {
 	char **whole;   /* the same in up to TIC_SHOWN characters; only if x has one key */
 	size_t *styles; /* of colours: a value has the same one in all figures of a file */
 	size_t *of_row;
-	size_t *rows; /* a used row of each */
+	size_t *rows; /* a selected row of each */
 	/* The keys, "reports: ", if neither the names nor the title state one of them; otherwise "". */
 	char heading[LABEL_MAX];
 };
@@ -45,11 +44,11 @@ const char *replications_text(struct replications all, char out[64]);
 struct layout {
 	const struct frame *frame;
 	bool *selected; /* the rows that the figure stands for */
-	bool *used;     /* those of them that do not repeat another one, by an inert key or in an equal panel */
+	uint32_t inert_keys;
 	bool unassigned[FACTORS_MAX]; /* factors with an effect that have no axis yet */
 	struct axis axes[AXIS_N];
 	struct pivot_request request; /* a cell for each place; set its options before measuring */
-	struct placed *placed;        /* the used rows, in the order of their places */
+	struct placed *placed;        /* the selected rows, in the order of their places */
 	size_t n_placed;
 	const struct shown_kpi *shown[SETS_MAX]; /* of layout_show */
 	size_t n_shown;
@@ -58,7 +57,6 @@ struct layout {
 	char inert[256];                  /* labels of inert keys, "a, b and c" */
 	char aliased[256];                /* "faults and validators" */
 	char fixed[256];                  /* "64 validators and 5 attackers" */
-	char equal[256];                  /* "mad = iqr": panels that layout_merge_panels left out */
 	const double *sets[SETS_MAX];     /* of layout_init */
 	size_t n_sets;
 };
@@ -69,9 +67,6 @@ void layout_init(
 	struct layout *layout, const struct frame *frame, const double *const *sets, size_t n_sets, uint32_t keep);
 void layout_assign(struct layout *layout, enum axis_id axis, size_t factor);
 void layout_finish(struct layout *layout);
-/* Leaves out panels whose runs have the same values as those of an earlier panel. Call it after layout_finish.
- * O(rows log rows * panels). */
-void layout_merge_panels(struct layout *layout);
 /* Accepts a zeroed layout. */
 void layout_free(struct layout *layout);
 
@@ -96,7 +91,7 @@ const char *rate_words(double per_s, char out[LABEL_MAX]);
 int layout_next(const struct layout *layout, size_t max_levels);
 size_t layout_n_unassigned(const struct layout *layout);
 
-/* A used row at a place; SIZE_MAX: there is none. O(log rows). */
+/* A selected row at a place; SIZE_MAX: there is none. O(log rows). */
 size_t layout_row(const struct layout *layout, const size_t place[AXIS_N]);
 /* The number at the x-th place along x, as shown; NaN: it is no number. */
 double layout_x_number(const struct layout *layout, size_t x);

@@ -34,23 +34,25 @@ static void read_curves(const struct layout *layout, size_t panel, struct curve_
 {
 	const struct frame *frame = layout->frame;
 	const struct axis *axes = layout->axes;
-	double *f = memory_zeroed(frame->n_rows, sizeof(*f));
-	const bool known = frame_values(frame, "tolerated", f) &&
-		!frame_samples_clients(frame); /* f does not bound clients */
-	for (size_t row = 0; row < frame->n_rows && known; row++) {
+	struct pivot points;
+	pivot_open(&points, &(struct pivot_request){frame, layout->selected, ALL_KEYS, .kpi = "tolerated"});
+	const size_t n = frame_samples_clients(frame) ? 0 : points.n; /* f does not bound clients */
+	for (size_t i = 0; i < n; i++) {
+		const size_t row = points.cells[i].row;
+		const double f = points.cells[i].estimate.mean;
 		const size_t own_panel = axes[AXIS_PANEL].of_row[row];
-		if (!layout->used[row] || (panel != SIZE_MAX && own_panel != panel) || isnan(f[row])) {
+		if ((panel != SIZE_MAX && own_panel != panel) || isnan(f)) {
 			continue;
 		}
 		const size_t group = own_panel * axes[AXIS_COLOUR].n + axes[AXIS_COLOUR].of_row[row];
 		struct curve_f *curve = &curves[group * axes[AXIS_TINT].n + axes[AXIS_TINT].of_row[row]];
 		if (curve->protocol == NULL) {
-			*curve = (struct curve_f){f[row], protocol_name(frame, row), f_counts_crashes(frame, row)};
-		} else if (curve->f != f[row] || strcmp(curve->protocol, protocol_name(frame, row)) != 0) {
+			*curve = (struct curve_f){f, protocol_name(frame, row), f_counts_crashes(frame, row)};
+		} else if (curve->f != f || strcmp(curve->protocol, protocol_name(frame, row)) != 0) {
 			curve->f = NAN;
 		}
 	}
-	free(f);
+	pivot_close(&points);
 }
 
 /* Makes the bound "raft: f = 4 crashes" of the first of n curves, and takes it from all curves that share it. */

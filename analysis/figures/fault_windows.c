@@ -156,12 +156,12 @@ struct fault_windows fault_windows_common(
 	const size_t *panels = layout->axes[AXIS_PANEL].of_row;
 	size_t n_runs = 0, n = 0;
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
-		n_runs += layout->used[row] && panels[row] == panel;
+		n_runs += layout->selected[row] && panels[row] == panel;
 	}
 	struct fault_windows shared = {.windows = memory_zeroed(windows->n, sizeof(*shared.windows))};
 	for (size_t i = 0; i < windows->n; i++) {
 		size_t row = windows->windows[i].row;
-		if (layout->used[row] && panels[row] == panel) {
+		if (layout->selected[row] && panels[row] == panel) {
 			shared.windows[n++] = windows->windows[i];
 		}
 	}

@@ -148,7 +148,6 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 		return job_refuse(error, "no item of the compared runs was answered");
 	}
 	curves_measure(curves);
-	curves->layout.pools = true;
 	struct quantity quantity = frame_quantity(curves->job->frame, &latency_column, cdf->largest);
 	double range = cdf->largest - cdf->least;
 	range = range > PLOT_EPSILON * cdf->largest ? range : fmax(cdf->largest, 1e-6) * 0.5;
@@ -211,6 +210,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	struct cdf cdf = {.least = INFINITY};
 	struct curves *curves = &cdf.curves;
 	curves_init(curves, job);
+	curves->pools = true;
 	enum figure_outcome outcome = curves_read(
 		curves, TABLE_DECISIONS, columns, 1, 2, "the file has no decisions (scenario: `record: [decisions]`)", error);
 	bool answered = false;

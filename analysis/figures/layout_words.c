@@ -49,7 +49,7 @@ void layout_describe(const struct layout *layout, char *out, size_t size)
 	}
 	const char *const sentences[][2] = {{layout->pools ? "Pooled over" : "Averaged over", averaged},
 		{"Only runs with", layout->fixed}, {"These values do not depend on", layout->inert},
-		{"Varied together:", layout->aliased}, {"Equal panels are drawn once:", layout->equal}};
+		{"Varied together:", layout->aliased}};
 	for (size_t i = 0; i < sizeof(sentences) / sizeof(sentences[0]); i++) {
 		if (sentences[i][1][0] != '\0') {
 			text_append(out, size, " %s %s.", sentences[i][0], sentences[i][1]);

@@ -395,8 +395,14 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 {
 	const struct figures_request *request = job->request;
 	struct panels *panels = memory_zeroed(1, sizeof(*panels));
-	const size_t n = request->n_panels > 0 ? request->n_panels : frame_panels(job->frame, panels->stated);
-	const struct study_panel *stated = request->n_panels > 0 ? request->panels : panels->stated;
+	const struct study_panel *stated = panels->stated;
+	size_t n = frame_panels(job->frame, panels->stated);
+	const char *none = "the scenario has no `panels`";
+	struct search_keys search;
+	if (n == 0 && request->kind != NULL && !frame_is_scattered(job->frame) && !frame_searches(job->frame, &search)) {
+		n = default_panels(job->frame, request, panels->stated);
+		none = "no run has values for a figure";
+	}
 	for (size_t i = 0; i < n; i++) {
 		struct own_panel *panel = &panels->list[panels->n];
 		*panel = (struct own_panel){.stated = &stated[i]};
@@ -411,9 +417,8 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 			panel_finish(panel);
 		}
 	}
-	const enum figure_outcome outcome = panels->n > 0
-		? draw_page(panels, job, error)
-		: job_refuse(error, n > 0 ? panels->left_out + 1 : "the scenario has no `panels`");
+	const enum figure_outcome outcome = panels->n > 0 ? draw_page(panels, job, error)
+													  : job_refuse(error, n > 0 ? panels->left_out + 1 : none);
 	if (panels->left_out[0] != '\0' && request->log != NULL && (panels->n > 0 || request->kind == NULL)) {
 		fprintf(request->log, "%s\n", panels->left_out + 1);
 	}
@@ -427,5 +432,5 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 const struct figure_kind figure_panels = {
 	FIGURE("panels", false),
 	.summary = "the scenario's own figure: several panels, each with its own runs and KPIs",
-	.needs = "the key `panels` in the scenario",
+	.needs = "the key `panels` in the scenario, or --kind panels for default ones",
 };

@@ -56,6 +56,9 @@ struct panels {
 	size_t n_meanings, n_dashes, n_markers;
 };
 
+/* Chooses the panels of a scenario that states none, and returns their number. O(KPIs * rows). */
+size_t default_panels(
+	const struct frame *frame, const struct figures_request *request, struct study_panel out[STUDY_PANELS_MAX]);
 /* The swept key of a condition KEY=VALUE, or -1. */
 int condition_factor(const struct frame *frame, const char *condition);
 /* Chooses the colour, dash and marker of each curve. */

@@ -209,12 +209,7 @@ static bool choose_rate(struct pareto *pareto, struct results_error *error)
 /* After a warm-up, the items in flight at its end make up for those at the end of the run. */
 static const char *throughput_kpi(const struct frame *frame)
 {
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
-	bool steady = frame_values(frame, "steady_throughput_per_s", values) && frame_values(frame, "warmup_s", values);
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		steady = steady && values[row] != 0;
-	}
-	free(values);
+	const bool steady = frame_highest(frame, "steady_throughput_per_s") >= 0 && frame_lowest(frame, "warmup_s") > 0;
 	return steady ? "steady_throughput_per_s" : "throughput_per_s";
 }
 

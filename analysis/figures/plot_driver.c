@@ -1,6 +1,5 @@
 #include "analysis/figures.h"
 
-#include "base/memory.h"
 #include "figure_job.h"
 #include "palette.h"
 #include "results/where.h"
@@ -190,13 +189,10 @@ static void say_drawn(const struct figure_job *job)
 
 static bool latency_varies(const struct frame *frame)
 {
-	struct layout layout;
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values));
-	frame_values(frame, "latency_mean_s", values);
-	layout_init(&layout, frame, (const double *const[]){values}, 1, 0);
-	const bool varies = layout_n_unassigned(&layout) > 0;
-	layout_free(&layout);
-	free(values);
+	struct pivot points;
+	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS, .kpi = "latency_mean_s"});
+	const bool varies = pivot_means_differ(&points);
+	pivot_close(&points);
 	return varies;
 }
 

@@ -173,8 +173,8 @@ static enum figure_outcome choose_runs(struct course *course, struct results_err
 	static const char nothing[] = "no run has readings that are numbers; classes cannot be drawn";
 	bool any = false;
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		layout->used[row] = layout->used[row] && course->spans[row].n > 0;
-		any = any || layout->used[row];
+		layout->selected[row] = layout->selected[row] && course->spans[row].n > 0;
+		any = any || layout->selected[row];
 	}
 	if (!any) {
 		return job_refuse(error, nothing);
@@ -190,7 +190,7 @@ static enum figure_outcome choose_runs(struct course *course, struct results_err
 	course->honest = course->all = (struct figure_range){INFINITY, -INFINITY};
 	for (size_t p = 0; p < panels->n; p++) {
 		size_t row = 0;
-		while (row < frame->n_rows && !(layout->used[row] && panels->of_row[row] == p)) {
+		while (row < frame->n_rows && !(layout->selected[row] && panels->of_row[row] == p)) {
 			row++;
 		}
 		assert(row < frame->n_rows);

@@ -118,7 +118,6 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 		make_points(waiting, &curves->all[c]);
 	}
 	curves_measure(curves);
-	curves->layout.pools = true;
 	char y_label[64], absent[LABEL_MAX];
 	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->end);
 	curves_caption(curves, "Kaplan-Meier over", "95 % interval (Greenwood, log-log)");
@@ -173,6 +172,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	const char *asked = job->request->kpi;
 	enum figure_outcome outcome = FIGURE_NOTHING;
 	curves_init(&waiting.curves, job);
+	waiting.curves.pools = true;
 	error->text[0] = '\0';
 	const struct shown_kpi *times = asked != NULL ? job_kpi(job, asked) : NULL, *ends = job_kpi(job, "simulated_s");
 	for (size_t i = 0; asked == NULL && i < sizeof(kpis) / sizeof(kpis[0]) && times == NULL; i++) {

@@ -57,7 +57,7 @@ static uint32_t combined_keys(const struct pivot *pivot)
 			}
 		}
 	}
-	return combined & ~(request->keys | request->inert);
+	return combined & ~(request->keys | request->implied);
 }
 
 static int by_replication(const void *a, const void *b)
@@ -400,6 +400,26 @@ bool pivot_read(struct pivot *pivot, const char *kpi)
 	}
 	free(values);
 	return known;
+}
+
+bool pivot_has_values(struct pivot *pivot, const char *kpi, bool not_zero)
+{
+	const size_t n = pivot_read(pivot, kpi) ? pivot->n : 0;
+	for (size_t i = 0; i < n; i++) {
+		if (pivot->cells[i].estimate.n > 0 && (pivot->cells[i].estimate.mean != 0 || !not_zero)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+bool pivot_means_differ(const struct pivot *pivot)
+{
+	size_t i = 1;
+	while (i < pivot->n && pivot->cells[i].estimate.mean == pivot->cells[0].estimate.mean) {
+		i++;
+	}
+	return i < pivot->n && pivot->counts.n_valued > 0;
 }
 
 const char *pivot_kpi(const struct pivot *pivot)

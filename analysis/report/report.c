@@ -114,21 +114,18 @@ static int draw(struct section *section, struct figures_request figures)
 static bool draw_first_figure(struct section *section)
 {
 	struct study_panel *panels = memory_zeroed(STUDY_PANELS_MAX, sizeof(*panels));
-	struct figures_request figure = {.kind = "panels", .title = "none"};
+	struct figures_request figure = {
+		.kind = "panels", .title = "none", .kpis = section->request->kpis, .n_kpis = section->request->n_kpis};
 	struct search_keys search;
 	const bool has_own = frame_panels(&section->frame, panels) > 0;
 	if (!has_own && frame_is_scattered(&section->frame)) {
 		figure = (struct figures_request){.kind = "scatter"};
 	} else if (!has_own && frame_searches(&section->frame, &search)) {
 		figure = (struct figures_request){.kind = "limit"};
-	} else if (!has_own) {
-		figure.n_panels = default_panels(&section->points, section->request, panels);
-		figure.panels = panels;
 	}
 	const int status = draw(section, figure);
 	if (status == WRONG_REQUEST) {
-		const bool has_no_kpi = figure.panels != NULL && figure.n_panels == 0;
-		html_prose(section->out, has_no_kpi ? "No run has values for a figure." : section->error->text, HTML_LINES);
+		html_prose(section->out, section->error->text, HTML_LINES);
 	}
 	free(panels);
 	return status != WRONG_ENVIRONMENT;

@@ -1,4 +1,4 @@
-/* The parts of a report: its page, its default panels and its table. */
+/* The parts of a report: its page and its table. */
 #ifndef ANALYSIS_REPORT_PARTS_H
 #define ANALYSIS_REPORT_PARTS_H
 
@@ -26,13 +26,8 @@ void html_prose(FILE *out, const char *text, enum html_prose prose);
 /* Copies an SVG file of gnuplot into the page. Prefixes its names, so that they are unique. False: see `error`. */
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error);
 
-/* `points` has a cell for each point. These functions fill it with one KPI after another. O(KPIs * rows). */
+/* `points` has a cell for each point. The table fills it with one KPI after another. O(KPIs * rows). */
 
-/* Does some point have a mean of the KPI, and with `not_zero` one other than 0? */
-bool points_have_values(struct pivot *points, const char *kpi, bool not_zero);
-/* Returns the number of panels. */
-size_t default_panels(
-	struct pivot *points, const struct report_request *request, struct study_panel out[STUDY_PANELS_MAX]);
 /* Writes the swept keys, the verdicts, and the KPIs of `synod run` and of default panels, with their caveats. */
 void report_table(FILE *out, struct pivot *points, const struct report_request *request);
 

@@ -21,8 +21,8 @@ static bool read_column(
 {
 	const struct kpi *occasion = kpi_shown_with(kpi, request->kpis, request->n_kpis);
 	if ((kpi->shown.heading == NULL && kpi->importance == KPI_DETAIL) ||
-		(occasion != NULL && !points_have_values(points, occasion->name, occasion->shown.not_zero)) ||
-		!points_have_values(points, kpi->name, kpi->shown.not_zero || kpi->shown.heading == NULL)) {
+		(occasion != NULL && !pivot_has_values(points, occasion->name, occasion->shown.not_zero)) ||
+		!pivot_has_values(points, kpi->name, kpi->shown.not_zero || kpi->shown.heading == NULL)) {
 		return false;
 	}
 	double largest = 0;

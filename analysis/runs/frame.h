@@ -142,7 +142,8 @@ bool frame_of_files(struct frame *frame, const char *const *paths, size_t n_path
 /* Writes a KPI's value in each row, or NaN. False: there is no such KPI. If the file has no `bytes_per_item`, this is
  * `bytes` / `items`. */
 bool frame_values(const struct frame *frame, const char *kpi, double *values);
-/* The highest value of a KPI; NaN if no run has one. */
+/* The highest and the lowest value of a KPI; NaN if no run has one. */
+double frame_lowest(const struct frame *frame, const char *kpi);
 double frame_highest(const struct frame *frame, const char *kpi);
 /* How long each run was observed for the event at the end of a time (recovered_s, detection_s): from the start of that
  * time, such as a fault, until the run's end. NaN: it never started. False: the file has no simulated times. */

@@ -173,13 +173,23 @@ void frame_read_outcomes(struct frame *frame)
 	}
 }
 
-double frame_highest(const struct frame *frame, const char *kpi)
+static double extreme(const struct frame *frame, const char *kpi, double (*choose)(double, double))
 {
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), highest = NAN;
+	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), found = NAN;
 	bool known = frame_values(frame, kpi, values);
 	for (size_t row = 0; known && row < frame->n_rows; row++) {
-		highest = fmax(highest, values[row]);
+		found = choose(found, values[row]);
 	}
 	free(values);
-	return highest;
+	return found;
+}
+
+double frame_highest(const struct frame *frame, const char *kpi)
+{
+	return extreme(frame, kpi, fmax);
+}
+
+double frame_lowest(const struct frame *frame, const char *kpi)
+{
+	return extreme(frame, kpi, fmin);
 }

@@ -479,8 +479,7 @@ TEST_WITH(test_panels_that_say_something, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
 	write_table(path, "title: made up\n", columns, 10, cells[0], 9);
 	expect_figures(FIGURES(path, figures, .kind = "survival"), 0);
-	expect_text(caption_of(figures, "survival.gp"), "Not drawn because nothing changes: ring (always 100).",
-		"Equal panels are drawn once: full = star.");
+	expect_text(file_text(figures, "survival.dat"), "ring raft", "full pbft", "star pbft");
 	/* Protocols keep the colours that they have beside `none`. */
 	expect_text(file_text(figures, "survival.gp"), "ls 2 nohead", "ls 3 nohead", NOT "ls 1 nohead");
 }

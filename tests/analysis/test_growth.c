@@ -92,12 +92,12 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	free(caption_of(lines, "line.gp"));
 	assert_null(file_text(lines, "pareto.gp"));
 	expect_figures(FIGURES(delays, lines, .kind = "pareto"), 0);
-	/* A quantity that is always 0 has no panel. */
+	/* The costs include corrupted decisions only if there are any. */
 	const struct column zero[] = {kpis[0], served[1], {"corruption_rate", COLUMN_REAL, "1", "", "errors", SORT_SHARE}};
 	const double right[] = {1, 5, .1, 0, 2, 7, .2, 0};
 	write_runs(in_folder(state, "zero.h5"), "validators", zero, 3, right, 2);
 	expect_figures(FIGURES(in_folder(state, "zero.h5"), lines, .kind = "cost"), 0);
-	expect_text(caption_of(lines, "cost.gp"), "Not shown, since all values are 0: errors.", NOT "errors (%)");
+	expect_text(caption_of(lines, "cost.gp"), NOT "errors (%)");
 	/* An outage of 1.9 s may cover fewer whole windows than one of 1.2 s. */
 	const struct column service[] = {{"availability", COLUMN_REAL, "1", "", "availability", SORT_SHARE},
 		{"outage_max_s", COLUMN_REAL, "s", "", "longest outage", SORT_TIME},
@@ -182,7 +182,7 @@ TEST_WITH(test_panels_of_zeros, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
 	write_table(path, "", columns, 10, &cells[0][0], 27);
 	expect_figures(FIGURES(path, figures, .kind = "accuracy", .width = FIGURE_COLUMN), 0);
-	expect_text(caption_of(figures, "accuracy.gp"), "since all values are 0: corrupted decisions (no attackers).");
+	expect_text(caption_of(figures, "accuracy.gp"), "no attackers");
 	char *script = file_text(figures, "accuracy.gp");
 	double height = strtod(strstr(script, "height_pt = ") + strlen("height_pt = "), NULL);
 	free(script);

@@ -203,16 +203,12 @@ class Outputs:
         caption, blocks = self.figure("panels")
         runs, other = self.runs, self.sweep.other
         values = runs.groupby(["protocol", COUNT, "replication"]).value
-        inert = "do not depend on" in caption
-        if inert:
-            assert values.nunique(dropna=False).max() == 1, "panels: a key with an effect is dropped"
-        elif other == DELAY:
+        inert = values.nunique(dropna=False).max() == 1 and values.size().min() == runs[other].nunique() > 1
+        assert not blocks or inert == ("do not depend on" in caption), f"panels: {caption}"
+        if other == DELAY and not inert:
             runs = runs[runs[other] == runs.groupby(other).value.count()[::-1].idxmax()]
         shown = runs.assign(value=runs.value.mask(runs.hidden))
         cells = self.cells(shown, self.keys[:2], other)
-        if inert:
-            once = shown.drop_duplicates(["protocol", COUNT, "replication"]).sort_values("replication")
-            cells = {key: replace(it, counts=cells[key].counts) for key, it in self.cells(once, self.keys[:2]).items()}
         valued = {key: cell for key, cell in cells.items() if cell.n_settings > 0}
         rows = {(re.findall(r"\(a\) (\w+)", head)[0], row[0]): (row, scale_of(head))
                 for head, rows in blocks for row in rows if row[4] > 0}
@@ -221,7 +217,7 @@ class Outputs:
             self.drawn("panels", row, valued[key], scale)
         if valued:
             self.caption("panels", caption, runs)
-            n_omitted = 0 if inert else runs[other].nunique() - max(it.n_settings for it in valued.values())
+            n_omitted = runs[other].nunique() - max(it.n_settings for it in valued.values())
             agree("omitted settings", [caption.count("(no value ")], [n_omitted])
             seen["sweeps with omitted settings"] += n_omitted > 0
             n_troubled = sum(any(cell.counts[it] for it in TROUBLES) for cell in valued.values())

@@ -73,11 +73,8 @@ static struct {
 	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
 	{"raw runs", "analysis/summary/summary.c", "collects the runs for its pivot"},
 	{"raw runs", "analysis/figures/figure_job.c", "reads the values for the pivots of a figure"},
-	{"raw runs", "analysis/figures/fault_bounds.c", "reads the bound f, which is no result"},
 	{"raw runs", "analysis/figures/latency_cdf.c", "draws single items between the warm-up and the end of their run"},
 	{"raw runs", "analysis/figures/survival_curve.c", "censors each run at its own end"},
-	{"raw runs", "analysis/figures/pareto.c", "chooses a KPI by the warm-ups"},
-	{"raw runs", "analysis/figures/plot_driver.c", "chooses a kind of figure by the latencies"},
 	{.rule = NULL},
 };
 

@@ -4,13 +4,14 @@
  * figure NAME.svg lie NAME.gp, NAME.dat and style.gp, so that `gnuplot NAME.gp` draws it again. The same result file
  * gives the same SVG, byte for byte.
  *
- * Each kind of figure assigns the swept keys to its axes, colours and panels. A key without any effect on the values is
- * left out, because its levels would count equal runs twice. Keys that do not fit are averaged within each replication.
+ * Each kind of figure assigns the swept keys to its axes, colours and panels. A key without any effect on the values gets
+ * no axis. Keys that do not fit are averaged within each replication.
  * The caption states both. */
 #ifndef ANALYSIS_FIGURES_H
 #define ANALYSIS_FIGURES_H
 
 #include "analysis/expected.h"
+#include "results/kpi.h"
 #include "results/results.h"
 
 #include <stdbool.h>
@@ -90,8 +91,8 @@ struct figures_request {
 	unsigned without;                     /* of enum figure_part */
 	bool say_skipped;                     /* `log` gets the reason for each kind that is not drawn */
 	uint64_t left_out;                    /* kinds that are not drawn, as bits by their place in figure_kinds */
-	const struct study_panel *panels;     /* n_panels, instead of those of the scenario */
-	size_t n_panels;
+	const struct kpi *const *kpis;        /* default panels choose among these */
+	size_t n_kpis;
 };
 
 struct figure_job;

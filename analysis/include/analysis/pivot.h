@@ -52,7 +52,7 @@ struct pivot_request {
 	const bool *selected;      /* by row; NULL: all rows */
 	uint32_t keys;             /* their values make the cells; ALL_KEYS: a cell for each point; 0: one cell */
 	uint32_t apart;            /* cells that differ in these of `keys` are not compared, and need no shared settings */
-	uint32_t inert;            /* these keys change no value and make no settings; their runs are still counted */
+	uint32_t implied;          /* the values of these keys follow from those of others, and make no settings */
 	unsigned options;
 	const char *kpi; /* NULL: the cells only count their runs, until pivot_measure is called */
 };
@@ -128,6 +128,9 @@ bool pivot_open(struct pivot *pivot, const struct pivot_request *request);
 bool pivot_read(struct pivot *pivot, const char *kpi);
 /* The same for a quantity with one value in each row of the frame, or NaN. `column` must outlive its use. */
 void pivot_measure(struct pivot *pivot, const struct column *column, const double *values);
+/* Reads a KPI. Has some cell a mean of it, and with `not_zero` one other than 0? */
+bool pivot_has_values(struct pivot *pivot, const char *kpi, bool not_zero);
+bool pivot_means_differ(const struct pivot *pivot);
 /* Accepts a zeroed pivot. */
 void pivot_close(struct pivot *pivot);
 

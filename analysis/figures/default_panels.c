@@ -1,5 +1,5 @@
 /* The panels of a scenario that states none: its most important KPIs against its swept keys. */
-#include "report_parts.h"
+#include "panels.h"
 
 #include <string.h>
 
@@ -48,36 +48,16 @@ static void place_keys(const struct frame *frame, struct study_panel *panel)
 	}
 }
 
-bool points_have_values(struct pivot *points, const char *kpi, bool not_zero)
-{
-	const size_t n = pivot_read(points, kpi) ? points->n : 0;
-	for (size_t i = 0; i < n; i++) {
-		if (points->cells[i].estimate.n > 0 && (points->cells[i].estimate.mean != 0 || !not_zero)) {
-			return true;
-		}
-	}
-	return false;
-}
-
-static bool means_differ(const struct pivot *points)
-{
-	size_t i = 1;
-	while (i < points->n && points->cells[i].estimate.mean == points->cells[0].estimate.mean) {
-		i++;
-	}
-	return i < points->n;
-}
-
 /* Adds the KPIs whose means differ between the points, or else the others. Returns the new number of names. */
 static size_t add_kpis(
-	struct pivot *points, const struct report_request *request, bool differing, const char **names, size_t n)
+	struct pivot *points, const struct figures_request *request, bool differing, const char **names, size_t n)
 {
 	for (enum kpi_importance importance = KPI_OUTCOME; importance > KPI_DETAIL; importance--) {
 		const size_t end = importance == KPI_OUTCOME ? n + OUTCOMES_MAX : PANELS;
 		for (size_t i = 0; i < request->n_kpis && n < end && n < PANELS; i++) {
 			const struct kpi *kpi = request->kpis[i];
-			if (kpi->importance == importance && points_have_values(points, kpi->name, true) &&
-				means_differ(points) == differing) {
+			if (kpi->importance == importance && pivot_has_values(points, kpi->name, true) &&
+				pivot_means_differ(points) == differing) {
 				names[n++] = kpi->name;
 			}
 		}
@@ -86,24 +66,27 @@ static size_t add_kpis(
 }
 
 size_t default_panels(
-	struct pivot *points, const struct report_request *request, struct study_panel out[STUDY_PANELS_MAX])
+	const struct frame *frame, const struct figures_request *request, struct study_panel out[STUDY_PANELS_MAX])
 {
+	struct pivot points;
+	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS});
 	const char *names[PANELS];
 	size_t n = 0;
 	for (enum verdict verdict = VERDICT_UNSAFE; verdict >= VERDICT_STALLED; verdict--) {
-		if (points->counts.n_ended[verdict] > 0) {
+		if (points.counts.n_ended[verdict] > 0) {
 			names[n++] = verdict_name(verdict);
 		}
 	}
-	n = add_kpis(points, request, true, names, n);
+	n = add_kpis(&points, request, true, names, n);
 	if (n < 2) {
-		n = add_kpis(points, request, false, names, n);
+		n = add_kpis(&points, request, false, names, n);
 	}
 	out[0] = (struct study_panel){.kpis.n = 1};
-	place_keys(points->request.frame, &out[0]);
+	place_keys(frame, &out[0]);
 	for (size_t i = 0; i < n; i++) {
 		out[i] = out[0];
 		snprintf(out[i].kpis.texts[0], PANEL_TEXT, "%s", names[i]);
 	}
+	pivot_close(&points);
 	return n;
 }
