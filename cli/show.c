@@ -101,6 +101,9 @@ static int show(struct results_file *file, const struct option_values *where, st
 
 static int show_summary(const char *path, struct results_file *results, struct results_error *error)
 {
+	if (summary_print_stored(results, stdout)) {
+		return 0;
+	}
 	const char *const no_sets[1] = {0};
 	struct diagnostics *diagnostics = diagnostics_create();
 	struct scenario_file *file = scenario_of_result(path, no_sets, 0, diagnostics);
@@ -110,7 +113,7 @@ static int show_summary(const char *path, struct results_file *results, struct r
 	diagnostics_destroy(diagnostics);
 	if (file == NULL) {
 		snprintf(error->text, sizeof(error->text),
-			"--summary needs the scenario; leave it out to see the runs, or use --notes");
+			"--summary of an older or unfinished file needs its scenario; leave it out to see the runs, or use --notes");
 		return 1;
 	}
 	const bool is_printed = print_summary_of_result(file, results, stdout);

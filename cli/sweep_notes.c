@@ -26,12 +26,7 @@ void print_unmet_note(const struct sweep_runs *runs, FILE *out)
 void print_note_lines(const char *lines, FILE *out)
 {
 	struct text_wrapping wrapping;
-	out = text_wrap_begin(&wrapping, out);
-	for (; *lines != '\0'; lines += strspn(lines, "\n")) {
-		const size_t length = strcspn(lines, "\n");
-		fprintf(out, "\n" NOTE "%.*s\n", (int)length, lines);
-		lines += length;
-	}
+	summary_print_note_lines(lines, text_wrap_begin(&wrapping, out));
 	text_wrap_end(&wrapping, 0);
 }
 

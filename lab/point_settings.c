@@ -1,6 +1,8 @@
 #include "lab/point_settings.h"
 
 #include "attacks/attack.h"
+#include "attacks/choose.h"
+#include "lab/run.h"
 #include "lab/trace.h"
 #include "protocols/questions.h"
 #include "scenarios/as_data.h"
@@ -9,6 +11,7 @@
 #include "workloads/app.h"
 #include "workloads/workload.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define FACTS_BYTES 8192 /* more than all known phrases have */
@@ -139,15 +142,71 @@ static void put_facts(struct target *target, const struct scenario *scenario, co
 	}
 }
 
+/* What decides the columns of the summary at a point. */
+static void put_summary(struct target *target, const struct scenario *scenario, const struct kpi_list *kpis)
+{
+	const struct app *app = (const void *)scenario->workload.plugin;
+	char undefined[KPIS_MAX * 64] = "";
+	for (size_t i = 0, n = 0; i < kpis->n; i++) {
+		if (kpis->kpis[i]->sort == SORT_COUNT && !kpi_applies(kpis, i, scenario)) {
+			n += (size_t)snprintf(undefined + n, sizeof(undefined) - n, "`%.60s`", kpis->kpis[i]->name);
+		}
+	}
+	put(target, "summary.undefined", undefined);
+	put(target, "summary.kpis", app->shown_kpis == NULL ? "" : app->shown_kpis);
+	put(target, "summary.unit", app->unit == NULL ? "" : scenario_value_unit(scenario));
+	put(target, "summary.exchange", plugin_declares(&scenario->protocol, "offers an exchange") ? "on" : "");
+	bool has_audiences = false;
+	for (size_t i = 0; i < scenario->attacks.n; i++) {
+		has_audiences |= attack_tells_apart(&scenario->attacks.values[i]);
+	}
+	put(target, "summary.audiences", has_audiences ? "on" : "off");
+}
+
+static void put_looks(struct target *target, const struct kpi *kpi)
+{
+	const bool has_unit = kpi->unit != NULL && strcmp(kpi->unit, UNIT_OF_VALUES) == 0;
+	char key[SETTING_KEY_BYTES], looks[256];
+	snprintf(key, sizeof(key), "summary.looks.%s", kpi->name);
+	snprintf(looks, sizeof(looks), "%.17g %d %d %d %d %s", kpi->shown.scale, kpi->shown.decimals, kpi->shown.not_zero,
+		kpi->shown.with_audiences, has_unit, kpi->shown.heading == NULL ? "" : kpi->shown.heading);
+	put(target, key, kpi->shown.heading != NULL || kpi->shown.not_zero || has_unit ? looks : "");
+	snprintf(key, sizeof(key), "summary.with.%s", kpi->name);
+	put(target, key, kpi->shown_with == NULL ? "" : kpi->shown_with);
+}
+
+struct kpi kpi_of_settings(const struct point_settings *settings, const struct column *column)
+{
+	const char *with = settings_below(settings, 0, "summary.with", column->name);
+	struct kpi kpi = {.name = column->name, .sort = column->sort, .shown_with = with[0] != '\0' ? with : NULL};
+	char *rest;
+	kpi.shown.scale = strtod(settings_below(settings, 0, "summary.looks", column->name), &rest);
+	kpi.shown.decimals = (int)(strtol(rest, &rest, 10) % 100);
+	kpi.shown.not_zero = strtol(rest, &rest, 10) != 0;
+	kpi.shown.with_audiences = strtol(rest, &rest, 10) != 0;
+	kpi.unit = strtol(rest, &rest, 10) != 0 ? UNIT_OF_VALUES : NULL;
+	kpi.shown.heading = strlen(rest) > 1 ? rest + 1 : NULL;
+	return kpi;
+}
+
 struct point_settings *settings_of_scenario(const struct scenario_file *file, enum settings_extent extent)
 {
 	struct target target = {settings_create(), ALL_POINTS};
 	const struct setting_visitor visitor = {put, &target};
 	scenario_visit_study(file, &visitor);
 	settings_put_comment(target.settings, scenario_text(file));
+	struct kpi_list kpis;
+	kpi_list_init(&kpis, file);
+	for (size_t i = 0; i < kpis.n; i++) {
+		put_looks(&target, kpis.kpis[i]);
+	}
+	put_number(&target, "summary.points", (double)scenario_n_points(file));
+	put_number(&target, "summary.replications", (double)scenario_point(file, 0)->replications);
 	for (target.point = 0; target.point < scenario_n_points(file); target.point++) {
 		const struct scenario *scenario = scenario_point(file, target.point);
 		put_traits(&target, scenario);
+		put_summary(&target, scenario, &kpis);
+		scenario_visit_labels(file, target.point, &visitor);
 		if (extent == SETTINGS_FOR_FILE) {
 			scenario_visit_point(file, target.point, &visitor);
 			for (struct scenario_part part = {0}; part_next(scenario, &part);) {

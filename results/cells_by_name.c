@@ -1,6 +1,7 @@
 #include "show_row.h"
 
 #include "base/spelling.h"
+#include "results/settings.h"
 #include "cell_text.h"
 
 #include <inttypes.h>
@@ -68,7 +69,9 @@ void show_run(struct results_file *file, int64_t run, FILE *out)
 		union cell cell = block_get(row.block, row.schema, row.row, (size_t)i);
 		struct spelled value;
 		if (column->type == COLUMN_STRING) {
-			value = value_spelled(column->name, cell.string);
+			const char *label = settings_below(
+				results_settings(file), (size_t)row_int(&row, "point"), "label", column->name);
+			value = value_spelled(column->name, label[0] != '\0' ? label : cell.string);
 			cell.string = value.text;
 		}
 		fprintf(out, "%s ", key_spelled(column->name).text);

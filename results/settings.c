@@ -143,6 +143,13 @@ const char *settings_get(const struct point_settings *settings, size_t point, co
 	return range == NULL ? "" : range->value;
 }
 
+const char *settings_below(const struct point_settings *settings, size_t point, const char *group, const char *name)
+{
+	char key[SETTING_KEY_BYTES];
+	snprintf(key, sizeof(key), "%s.%s", group, name);
+	return settings_get(settings, point, key);
+}
+
 bool settings_vary(const struct point_settings *settings, const char *key)
 {
 	const struct setting *setting = find(settings, key);

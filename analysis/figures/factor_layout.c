@@ -288,13 +288,17 @@ static void axis_number(struct axis *axis, const struct layout *layout, bool pla
 static size_t level_to_fix(const struct layout *layout, const struct factor *factor)
 {
 	size_t *n_valued = memory_zeroed(factor->n_levels, sizeof(*n_valued)), best = 0;
+	struct pivot points;
+	pivot_open(&points, &(struct pivot_request){layout->frame, .keys = ALL_KEYS});
 	for (size_t row = 0; row < layout->frame->n_rows; row++) {
 		bool valued = false;
 		for (size_t s = 0; s < layout->n_sets; s++) {
 			valued |= isfinite(layout->sets[s][row]);
 		}
-		n_valued[factor->of_row[row]] += layout->selected[row] && valued;
+		const bool hidden = layout->hides && points.cells[points.of_row[row]].unanswered > 0;
+		n_valued[factor->of_row[row]] += layout->selected[row] && valued && !hidden;
 	}
+	pivot_close(&points);
 	double largest = -INFINITY, number;
 	for (size_t i = 0; i < factor->n_levels && best != SIZE_MAX; i++) {
 		if (!level_number(factor->levels[i], &number)) {

@@ -53,6 +53,7 @@ struct layout {
 	const struct shown_kpi *shown[SETS_MAX]; /* of layout_show */
 	size_t n_shown;
 	struct replications replications; /* of their cells */
+	bool hides;                       /* set it: points with many unanswered items have no value */
 	bool pools;                       /* set it: the figure pools the items or runs of averaged keys */
 	char inert[256];                  /* labels of inert keys, "a, b and c" */
 	char aliased[256];                /* "faults and validators" */

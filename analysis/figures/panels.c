@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "palette.h"
+#include "pivot/cell.h"
 #include "user_axes.h"
 
 #include <math.h>
@@ -144,6 +145,9 @@ static bool assign_keys(struct own_panel *panel, struct results_error *error)
 	layout_init(layout, frame, sets, panel->n_kpis, keys.bits);
 	for (size_t i = 0; i < keys.n; i++) {
 		layout_assign(layout, keys.axes[i], keys.factors[i]);
+	}
+	for (size_t k = 0; k < panel->n_kpis; k++) {
+		layout->hides |= is_of_answers(panel->kpis[k]->column->name);
 	}
 	layout_finish(layout);
 	layout->request.options = PIVOT_HIDE_OVERLOADED;

@@ -21,4 +21,7 @@ double mean_of(const double *values, size_t n, bool plain_sum);
 /* Adds the intervals to a cell that has its mean and its observations. */
 void cell_estimate(struct pivot_cell *cell, const struct column *column);
 
+/* Does a note of a run name the KPI, or only some of the KPIs that it is about? */
+bool note_concerns(const char *note, const char *kpi);
+
 #endif

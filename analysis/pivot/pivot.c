@@ -6,7 +6,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "results/saturation.h"
-#include "runs/frame.h"
+#include "runs/study_keys.h"
 
 #include <stdlib.h>
 
@@ -206,6 +206,20 @@ void pivot_close(struct pivot *pivot)
 	*pivot = (struct pivot){0};
 }
 
+static bool names_kpi(const char *text, const char *kpi)
+{
+	const char *at = strchr(text, '`');
+	while (at != NULL && (strncmp(at + 1, kpi, strlen(kpi)) != 0 || at[1 + strlen(kpi)] != '`')) {
+		at = strchr(at + 1, '`');
+	}
+	return at != NULL;
+}
+
+bool note_concerns(const char *note, const char *kpi)
+{
+	return names_kpi(note, kpi) || strstr(note, "(such as `") != NULL;
+}
+
 /* Decides which runs have a value. */
 static void find_lacks(struct pivot *pivot, const double *values)
 {
@@ -213,19 +227,23 @@ static void find_lacks(struct pivot *pivot, const double *values)
 	const char *kpi = pivot_kpi(pivot);
 	const bool hides = (pivot->request.options & PIVOT_HIDE_OVERLOADED) != 0 && is_of_answers(kpi);
 	const bool only_safe = (pivot->request.options & PIVOT_WITHOUT_UNSAFE) != 0 && needs_consensus(kpi);
+	const bool may_not_apply = (pivot->request.options & PIVOT_UNDEFINED_COUNTS) != 0 && values != NULL &&
+		pivot->column->sort == SORT_COUNT;
 	double *watched = NULL;
 	if (never_reached(kpi) != NULL) {
 		watched = memory_zeroed(frame->n_rows, sizeof(*watched));
 		frame_watched(frame, kpi, watched);
 	}
 	for (struct point *point = pivot->runs->points; point < pivot->runs->points + pivot->runs->n_points; point++) {
+		const bool undefined = may_not_apply &&
+			names_kpi(frame_setting(frame, pivot->runs->sorted[point->first].row, "summary.undefined"), kpi);
 		point->valued = false;
 		for (size_t i = point->first; i < point->end; i++) {
 			struct sorted_run *run = &pivot->runs->sorted[i];
 			const enum verdict verdict = frame->outcomes[run->row].verdict;
 			if (verdict == VERDICT_FAILED) {
 				run->lack = LACK_FAILED;
-			} else if (values != NULL && isnan(values[run->row])) {
+			} else if (undefined || (values != NULL && isnan(values[run->row]))) {
 				run->lack = watched != NULL && !isnan(watched[run->row]) ? LACK_NEVER : LACK_UNDEFINED;
 			} else if (hides && point->unanswered > 0) {
 				run->lack = LACK_HIDDEN;
@@ -289,13 +307,15 @@ static void omit_unshared(struct pivot *pivot)
 	free(n_compared);
 }
 
-static void count_run(struct run_counts *counts, const struct run_outcome *outcome, enum lack lack)
+static void count_run(struct run_counts *counts, const struct run_outcome *outcome, enum lack lack, const char *kpi)
 {
 	counts->n_runs++;
 	counts->n_ended[outcome->verdict]++;
 	counts->n_overloaded += outcome->overloaded;
 	if (lack == LACKS) {
 		counts->n_valued++;
+		counts->n_unrecovered += outcome->unrecovered;
+		counts->n_noted += outcome->notes != NULL && note_concerns(outcome->notes, kpi);
 	} else {
 		counts->n_lacking[lack]++;
 	}
@@ -321,8 +341,8 @@ static void add_point(struct pivot *pivot, const struct point *point, const doub
 	for (size_t i = point->first; i < point->end; i++) {
 		const struct sorted_run *run = &pivot->runs->sorted[i];
 		const struct run_outcome *outcome = &pivot->request.frame->outcomes[run->row];
-		count_run(&cell->counts, outcome, run->lack);
-		count_run(&pivot->counts, outcome, run->lack);
+		count_run(&cell->counts, outcome, run->lack, pivot_kpi(pivot));
+		count_run(&pivot->counts, outcome, run->lack, pivot_kpi(pivot));
 		if (values != NULL && pivot->counted[run->row]) {
 			double *sum = &cell->replications[run->place].value;
 			*sum = n_added[run->place]++ == 0 ? values[run->row] : *sum + values[run->row];

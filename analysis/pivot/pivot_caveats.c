@@ -1,6 +1,7 @@
 /* The sentences that a reader needs beside the cells of a pivot. All their numbers come from the cells. */
 #include "cell.h"
 
+#include "base/note_list.h"
 #include "runs/study_keys.h"
 
 #define NAMED_MAX 12 /* cells in a list */
@@ -315,31 +316,34 @@ static void say_answered_only(const struct caveats *caveats)
 	}
 }
 
-/* Counts the runs with a value that stalled, or that had an outage and no recovery. O(rows). */
-static size_t count_unrecovered(const struct pivot *pivot, size_t cell, size_t unused)
+/* Quotes the first note on the KPI. */
+static void say_notes(const struct caveats *caveats)
 {
+	const struct pivot *pivot = caveats->pivot;
 	const struct frame *frame = pivot->request.frame;
-	const int began = schema_find(frame->schema, "outage_from_s"), ended = schema_find(frame->schema, "recovered_s");
-	size_t n = 0;
-	for (size_t row = pivot->cells[cell].row; row < frame->n_rows; row++) {
-		if (pivot->of_row[row] == cell && pivot->counted[row]) {
-			n += frame->outcomes[row].verdict == VERDICT_STALLED ||
-				(began >= 0 && ended >= 0 &&
-					!isnan(block_number(frame->runs, frame->schema, frame->row_at[row], (size_t)began)) &&
-					isnan(block_number(frame->runs, frame->schema, frame->row_at[row], (size_t)ended)));
+	char note[NOTE_BYTES];
+	for (size_t row = 0; row < frame->n_rows && !caveats->brief; row++) {
+		for (const char *rest = frame->outcomes[row].notes;
+			 rest != NULL && pivot->counted[row] && note_list_next(&rest, note);) {
+			if (note_concerns(note, pivot_kpi(pivot))) {
+				SAY(caveats, "%zu of %zu runs %s a note like this: %s.", pivot->counts.n_noted, pivot->counts.n_runs,
+					pivot->counts.n_noted == 1 ? "has" : "have", note);
+				return;
+			}
 		}
 	}
-	return n;
+}
+
+static size_t count_unrecovered(const struct pivot *pivot, size_t cell, size_t unused)
+{
+	return pivot->cells[cell].counts.n_unrecovered;
 }
 
 static void say_unfinished_outages(const struct caveats *caveats)
 {
 	const struct pivot *pivot = caveats->pivot;
-	size_t n = 0;
-	for (size_t i = 0; i < pivot->n && strcmp(pivot_kpi(pivot), "outage_max_s") == 0; i++) {
-		n += count_unrecovered(pivot, i, 0);
-	}
-	if (n == 0) {
+	const size_t n = pivot->counts.n_unrecovered;
+	if (n == 0 || strcmp(pivot_kpi(pivot), "outage_max_s") != 0) {
 		return;
 	}
 	SAY(caveats, "The longest outage is only a lower bound, because ");
@@ -483,6 +487,7 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 		say_no_agreement(&caveats);
 		say_lacks(&caveats);
 		say_omissions(&caveats);
+		say_notes(&caveats);
 	}
 	if ((parts & CAVEATS_OF_SKEW) != 0) {
 		say_skew(&caveats);

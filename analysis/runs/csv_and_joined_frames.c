@@ -202,6 +202,7 @@ static void relate(struct frame *frame, const struct frame *frames, size_t n_pat
 		for (size_t row = 0; row < frames[i].n_rows; row++) {
 			frame->repeated[first + row] = frames[i].repeated[row];
 			frame->outcomes[first + row] = frames[i].outcomes[row];
+			frames[i].outcomes[row].notes = NULL;
 			frame->point[first + row] = first + frames[i].point[row];
 			frame->replication[first + row] = seeded ? seeds[i][row] : frame->replication[first + row];
 		}

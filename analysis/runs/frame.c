@@ -596,6 +596,9 @@ void frame_close(struct frame *frame)
 	free(frame->replication);
 	free(frame->repeated);
 	free(frame->point);
+	for (size_t row = 0; frame->outcomes != NULL && row < frame->n_rows; row++) {
+		free(frame->outcomes[row].notes);
+	}
 	free(frame->outcomes);
 	free(frame->by_run);
 	free(frame->row_at);

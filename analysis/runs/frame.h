@@ -64,6 +64,8 @@ struct run_table {
 struct run_outcome {
 	enum verdict verdict;
 	bool overloaded;
+	bool unrecovered; /* it stalled, or had an outage and no recovery */
+	char *notes;      /* a copy, since a frame of several files closes them; NULL: there are none */
 	double items, unanswered, in_progress, undecided;
 };
 
@@ -142,9 +144,6 @@ bool frame_of_files(struct frame *frame, const char *const *paths, size_t n_path
 /* Writes a KPI's value in each row, or NaN. False: there is no such KPI. If the file has no `bytes_per_item`, this is
  * `bytes` / `items`. */
 bool frame_values(const struct frame *frame, const char *kpi, double *values);
-/* The highest and the lowest value of a KPI; NaN if no run has one. */
-double frame_lowest(const struct frame *frame, const char *kpi);
-double frame_highest(const struct frame *frame, const char *kpi);
 /* How long each run was observed for the event at the end of a time (recovered_s, detection_s): from the start of that
  * time, such as a fault, until the run's end. NaN: it never started. False: the file has no simulated times. */
 bool frame_watched(const struct frame *frame, const char *kpi, double *watched);

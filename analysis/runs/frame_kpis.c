@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "results/saturation.h"
+#include "study_keys.h"
 
 #include <stdlib.h>
 
@@ -151,15 +152,33 @@ static double number_or_nan(const struct frame *frame, size_t row, int column)
 	return column < 0 ? (double)NAN : cell_number(frame, row, (size_t)column);
 }
 
+static const char *text_or_empty(const struct frame *frame, size_t row, int column)
+{
+	const bool is_text = column >= (int)first_kpi(frame) - 1 && frame->schema->columns[column].type == COLUMN_STRING;
+	return is_text ? block_get(frame->runs, frame->schema, frame->row_at[row], (size_t)column).string : "";
+}
+
+struct run_ending frame_ending(const struct frame *frame, size_t row)
+{
+	return (struct run_ending){(size_t)frame->run[row], frame_point_number(frame, row), frame->outcomes[row].verdict,
+		text_or_empty(frame, row, schema_find(frame->schema, "verdict_reason"))};
+}
+
 void frame_read_outcomes(struct frame *frame)
 {
 	const int items = find_kpi(frame, "items"), unanswered = find_kpi(frame, "unanswered");
 	const int throughput = find_kpi(frame, "throughput_per_s"), latency = find_kpi(frame, "latency_mean_s");
 	const int overdue = find_kpi(frame, "overdue"), undecided = find_kpi(frame, "undecided");
+	const int began = find_kpi(frame, "outage_from_s"), ended = find_kpi(frame, "recovered_s");
+	const int notes = schema_find(frame->schema, "notes");
 	frame->outcomes = memory_zeroed(frame->n_rows, sizeof(*frame->outcomes));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		struct run_outcome *run = &frame->outcomes[row];
 		run->verdict = verdict_of_row(frame->runs, frame->schema, frame->row_at[row]);
+		const char *text = text_or_empty(frame, row, notes);
+		run->notes = text[0] == '\0' ? NULL : memory_copy_text(text);
+		run->unrecovered = run->verdict == VERDICT_STALLED ||
+			(ended >= 0 && !isnan(number_or_nan(frame, row, began)) && isnan(number_or_nan(frame, row, ended)));
 		if (run->verdict != VERDICT_FAILED && number_or_nan(frame, row, items) > 0 &&
 			number_or_nan(frame, row, unanswered) >= 0) {
 			run->items = number_or_nan(frame, row, items);

@@ -52,7 +52,9 @@ bool frame_searches(const struct frame *frame, struct search_keys *out)
 static char *shown_level(const struct factor *factor, const struct frame *frame, size_t row)
 {
 	const char *level = factor->levels[factor->of_row[row]], *caveat = frame_setting(frame, row, "protocol.caveat");
-	const struct spelled spelled = value_spelled(factor->key, level);
+	const char *label = settings_below(frame->settings, frame_point_number(frame, row), "label", factor->key);
+	const struct spelled spelled = value_spelled(
+		factor->key, strchr(level, '{') != NULL && label[0] != '\0' ? label : level);
 	if (strcmp(factor->name, "protocol") != 0 || caveat[0] == '\0') {
 		return memory_copy_text(frame->settings == NULL ? level : spelled.text); /* a CSV file keeps its words */
 	}
@@ -64,9 +66,7 @@ static char *shown_level(const struct factor *factor, const struct frame *frame,
 
 void factor_read_settings(struct factor *factor, const struct frame *frame)
 {
-	char key[SETTING_KEY_BYTES];
-	snprintf(key, sizeof(key), "is_zipped.%s", factor->key);
-	factor->zipped = study_setting(frame, key)[0] != '\0';
+	factor->zipped = settings_below(frame->settings, 0, "is_zipped", factor->key)[0] != '\0';
 	snprintf(factor->name, sizeof(factor->name), "%.*s", LABEL_MAX - 1, key_spelled(factor->key).text);
 	factor->shown = memory_zeroed(factor->n_levels, sizeof(*factor->shown));
 	for (size_t row = 0; row < frame->n_rows; row++) {

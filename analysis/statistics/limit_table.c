@@ -199,7 +199,6 @@ static void print_for_people(const struct limits *limits, FILE *latex, FILE *out
 		"\nlimit: mean over n replications, with Student's t interval. fails at: the next value that was run. cause: why "
 		"it failed most often.\n",
 		out);
-	print_notes(limits, out);
 }
 
 static void print_json(const struct limits *limits, struct json *json)
@@ -244,6 +243,7 @@ int limits_print(
 	} else {
 		char verdicts[CAVEATS_BYTES] = "";
 		print_for_people(&limits, request->latex, out);
+		print_notes(&limits, out);
 		pivot_caveats(&limits.grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, verdicts, sizeof(verdicts));
 		fprintf(out, verdicts[0] == '\0' ? "%s" : "\n%s\n", verdicts);
 		if (is_sampled && request->latex == NULL) {

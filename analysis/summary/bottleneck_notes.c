@@ -123,18 +123,13 @@ static bool has_free_processors(
 static void print_free_processors(const struct summary *summary, FILE *out)
 {
 	double most = 0;
-	size_t n = 0, n_runs = summary->n_points * summary->n_replications;
-	for (size_t r = 0; r < n_runs; r++) {
-		double busy = summary->runs[r].present ? summary->runs[r].limit.busy_on_server : 0;
-		most = fmax(most, busy);
-		n += busy > 0;
+	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+		most = fmax(most, summary->runs[r].present ? summary->runs[r].limit.busy_on_server : 0);
 	}
 	if (most >= MUCH) {
 		summary_begin_note(summary, has_free_processors, NULL, out);
 		fputs("messages take no processor time", out);
-		if (n < summary->cells->n_named) {
-			fprintf(out, " in %zu of %zu runs", n, summary->cells->n_named);
-		}
+		summary_note_share(summary, " in ", "", out);
 		fputs(". On servers, they would ", out);
 		if (most < 1) {
 			fprintf(out, "keep the validators' processors up to %.0f %% busy on average", 100 * most);
@@ -153,15 +148,11 @@ static bool has_waiting_clients(
 
 static void print_waiting_clients(const struct summary *summary, FILE *out)
 {
-	const size_t n = summary_begin_note(summary, has_waiting_clients, NULL, out);
-	if (n == 0) {
-		return;
+	if (summary_begin_note(summary, has_waiting_clients, NULL, out) > 0) {
+		fputs("the default `workload.client_timeout` causes most of the outage", out);
+		summary_note_share(summary, " in ", "", out);
+		fputs(": clients wait this long before they ask another validator, and twice as long each further time\n", out);
 	}
-	fputs("the default `workload.client_timeout` causes most of the outage", out);
-	if (n < summary->cells->n_named) {
-		fprintf(out, " in %zu of %zu runs", n, summary->cells->n_named);
-	}
-	fputs(": clients wait this long before they ask another validator, and twice as long each further time\n", out);
 }
 
 static bool has_congestion(
@@ -173,11 +164,8 @@ static bool has_congestion(
 static void print_congestions(const struct summary *summary, FILE *out)
 {
 	for (enum congestion cause = CONGESTION_NONE + 1; cause < CONGESTIONS; cause++) {
-		const size_t n = summary_begin_note(summary, has_congestion, &cause, out);
-		if (n > 0 && n < summary->cells->n_named) {
-			fprintf(out, "in %zu of %zu runs, ", n, summary->cells->n_named);
-		}
-		if (n > 0) {
+		if (summary_begin_note(summary, has_congestion, &cause, out) > 0) {
+			summary_note_share(summary, "in ", ", ", out);
 			fprintf(out,
 				"congestion holds the throughput below half of the load, and perhaps far below the capacity. %s\n",
 				congestion_words[cause]);
@@ -198,17 +186,14 @@ static bool has_backlog(const struct summary *summary, size_t point, const struc
 
 static void print_backlog(const struct summary *summary, FILE *out)
 {
-	const size_t n = summary_begin_note(summary, has_backlog, NULL, out);
-	if (n == 0) {
-		return;
+	if (summary_begin_note(summary, has_backlog, NULL, out) > 0) {
+		fputs("the steady throughput exceeds the offered load", out);
+		summary_note_share(summary, " in ", "", out);
+		fputs(
+			", since it counts requests that were still waiting at the end of the warm-up. The run is too short for a "
+			"steady state: lengthen `warmup` and the run\n",
+			out);
 	}
-	fputs("the steady throughput exceeds the offered load", out);
-	if (n < summary->cells->n_named) {
-		fprintf(out, " in %zu of %zu runs", n, summary->cells->n_named);
-	}
-	fputs(", since it counts requests that were still waiting at the end of the warm-up. The run is too short for a "
-		  "steady state: lengthen `warmup` and the run\n",
-		out);
 }
 
 /* Runs with full blocks have one note for each size of blocks. */
@@ -221,26 +206,19 @@ static bool has_limit(const struct summary *summary, size_t point, const struct 
 
 static void print_limit(const struct summary *summary, const struct run_limit *limit, FILE *out)
 {
-	struct run_limit most = *limit;
-	size_t busiest = SIZE_MAX;
 	const char *why = words[limit->bottleneck].why;
-	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[r];
-		if (run->present && has_limit(summary, r / summary->n_replications, run, limit) &&
-			(busiest == SIZE_MAX || run->limit.busy > most.busy)) {
-			busiest = r;
-			most = run->limit;
-		}
+	const size_t n = summary_begin_note(summary, has_limit, limit, out), *noted = summary->cells->noted;
+	size_t busiest = noted[0];
+	for (size_t i = 1; i < n; i++) {
+		busiest = summary->runs[noted[i]].limit.busy > summary->runs[busiest].limit.busy ? noted[i] : busiest;
 	}
-	size_t n = summary_begin_note(summary, has_limit, limit, out);
+	const struct run_limit most = summary->runs[busiest].limit;
 	char in_run[32] = "";
 	if (n > 1) {
 		snprintf(in_run, sizeof(in_run), " in run %zu", busiest);
 	}
 	fprintf(out, "%s the throughput", words[limit->bottleneck].limit);
-	if (n < summary->cells->n_named) {
-		fprintf(out, " of %zu of %zu runs", n, summary->cells->n_named);
-	}
+	summary_note_share(summary, " of ", "", out);
 	if (why != NULL) {
 		fprintf(out, ": %s", why);
 	} else {

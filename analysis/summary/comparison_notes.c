@@ -145,8 +145,8 @@ static void note_waits(const struct selection *points, FILE *out)
 /* Did validator 0 lead from the start to the end of the run? */
 static bool keeps_first_leader(const struct summary *summary, const struct run_values *run)
 {
-	const int changes = kpi_find(&summary->schemas->kpis, "leader_changes");
-	const int elections = kpi_find(&summary->schemas->kpis, "elections");
+	const int changes = kpi_find(summary->kpis, "leader_changes");
+	const int elections = kpi_find(summary->kpis, "elections");
 	assert(changes >= 0 && elections >= 0);
 	return run->decided > 0 && !(run->values[changes] > 0) && !(run->values[elections] > 0);
 }
@@ -232,7 +232,7 @@ void comparison_notes(const struct summary *summary, FILE *out)
 	const struct selection points = {
 		summary->settings, summary->n_points, memory_zeroed(summary->n_points, sizeof(bool)), NULL};
 	for (size_t p = 0; p < summary->n_points; p++) {
-		points.has[p] = summary_first_run(summary, p) != NULL;
+		points.has[p] = summary_cell(summary, p)->counts.n_runs > 0;
 	}
 	print_notes(&points, NULL, out);
 	note_lying_leader(summary, &points, out);

@@ -34,18 +34,22 @@ bool lists_part(const char *idle_parts, const char *key)
 /* The runs of a point that have not failed. */
 struct tally {
 	size_t n, n_idle;
-	struct idle_cause cause; /* the one that all of them record */
+	double longest_s, most_items, n_closed; /* the time is infinite if a run has failed */
+	struct idle_cause cause;                /* the one that all of them record */
 };
 
 static struct tally tally_of(const struct summary *summary, size_t point, const char *key)
 {
-	struct tally tally = {0};
+	struct tally tally = {.longest_s = summary_cell(summary, point)->counts.n_ended[VERDICT_FAILED] > 0 ? INFINITY : 0};
 	for (size_t r = 0; r < summary->n_replications; r++) {
 		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
 		if (run->present && run->verdict != VERDICT_FAILED) {
 			const struct idle_cause cause = idle_cause_read(run->idle_causes, key);
 			tally.cause = tally.n == 0 ? cause : idle_cause_shared(tally.cause, cause);
 			tally.n++;
+			tally.longest_s = fmax(tally.longest_s, run->simulated_s);
+			tally.most_items = fmax(tally.most_items, run->items);
+			tally.n_closed += run->decided + run->undecided;
 			tally.n_idle += lists_part(run->idle_parts, key);
 		}
 	}
@@ -62,8 +66,8 @@ static double neutral_value(const char *name)
 static bool is_baseline(const struct summary *summary, size_t point, const char *key)
 {
 	size_t n = strlen(key);
-	for (size_t k = 0; k < scenario_n_swept(summary->file); k++) {
-		const char *swept = scenario_swept_key(summary->file, k), *name = strrchr(swept, '.');
+	for (size_t k = 0; k < summary->n_keys; k++) {
+		const char *swept = summary->keys[k].name, *name = strrchr(swept, '.');
 		if (strncmp(swept, key, n) != 0 || swept[n] != '.') {
 			continue;
 		}
@@ -119,45 +123,16 @@ static bool has_gradients(const struct summary *summary, size_t point)
 	return part_has(&workload_registry, &scenario_point(summary->file, point)->workload, "offers gradients");
 }
 
-/* The simulated time of a point's longest run; infinite if a run has failed. */
-static double summary_longest_s(const struct summary *summary, size_t point)
+static enum cause cause_of(
+	const struct summary *summary, size_t point, const struct scenario_part *part, const struct tally *tally)
 {
-	double longest = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		if (run->present && isnan(run->simulated_s)) {
-			return INFINITY;
-		}
-		longest = run->present && run->simulated_s > longest ? run->simulated_s : longest;
-	}
-	return longest;
-}
-
-static double most_items(const struct summary *summary, size_t point)
-{
-	double most = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		most = run->present ? fmax(most, run->items) : most; /* fmax ignores the NaN of a failed run */
-	}
-	return most;
-}
-
-static enum cause cause_of(const struct summary *summary, size_t point, const struct scenario_part *part)
-{
-	if (from_s(part) > 0 && from_s(part) >= summary_longest_s(summary, point)) {
+	if (from_s(part) > 0 && from_s(part) >= tally->longest_s) {
 		return CAUSE_LATE;
 	}
-	if (from_round(part) > 0 && has_gradients(summary, point) &&
-		(double)from_round(part) >= most_items(summary, point)) {
+	if (from_round(part) > 0 && has_gradients(summary, point) && (double)from_round(part) >= tally->most_items) {
 		return CAUSE_LATE_ROUND;
 	}
-	double n_closed = 0;
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications + r];
-		n_closed += run->present && run->verdict != VERDICT_FAILED ? run->decided + run->undecided : 0;
-	}
-	return n_closed == 0 && !part->kind->is_list ? CAUSE_NO_ITEMS : CAUSE_OWN;
+	return tally->n_closed == 0 && !part->kind->is_list ? CAUSE_NO_ITEMS : CAUSE_OWN;
 }
 
 static const char *why_attack(const struct attack *attack)
@@ -322,7 +297,8 @@ static size_t n_runs_with(const struct summary *summary, const struct idle_note 
 	for (size_t p = 0; p < summary->n_points; p++) {
 		const struct plugin_list *faults = &scenario_point(summary->file, p)->faults;
 		if (note->part.index < faults->n && faults->values[note->part.index].plugin == note->part.value.plugin) {
-			n += tally_of(summary, p, "faults").n;
+			const struct run_counts *counts = &summary_cell(summary, p)->counts;
+			n += counts->n_runs - counts->n_ended[VERDICT_FAILED];
 		}
 	}
 	return n;
@@ -379,7 +355,7 @@ static void write_note(
 	double longest_s = 0;
 	size_t n_idle = 0;
 	for (size_t i = 0; i < group->n_points; i++) {
-		longest_s = fmax(longest_s, summary_longest_s(summary, group->points[i]));
+		longest_s = fmax(longest_s, tally_of(summary, group->points[i], key.text).longest_s);
 		n_idle += tally_of(summary, group->points[i], key.text).n_idle;
 	}
 	if (note->cause == CAUSE_LATE) {
@@ -426,7 +402,7 @@ struct idle_notes {
 static void add_to_note(struct idle_notes *notes, const struct summary *summary, size_t point,
 	const struct scenario_part *part, const struct tally *tally)
 {
-	const enum cause cause = tally->n_idle > 0 ? cause_of(summary, point, part) : CAUSE_OWN;
+	const enum cause cause = tally->n_idle > 0 ? cause_of(summary, point, part, tally) : CAUSE_OWN;
 	const struct idle_cause recorded = cause == CAUSE_OWN ? tally->cause : (struct idle_cause){IDLE_UNKNOWN, 0};
 	struct idle_note *note = notes->all;
 	while (note < notes->all + notes->n &&

@@ -104,11 +104,11 @@ static void print_values(const struct naming *naming, size_t key, const bool *us
 	const char *name = spelled.text;
 	size_t least = lower_end(naming, key, used), n = 0;
 	if (least != SIZE_MAX) {
-		fprintf(naming->out, "%s %s and above", name, value_spelled(name, value_of(naming, key, least).text).text);
+		fprintf(naming->out, "%s %s and above", name, summary_label(naming->summary, least, key));
 		return;
 	}
 	for (size_t p = 0; p < naming->n_points; p++) {
-		const char *text = value_of(naming, key, p).text;
+		const char *text = summary_label(naming->summary, p, key);
 		if (!used[p] || n++ >= VALUES_MAX) {
 			continue;
 		}
@@ -117,7 +117,7 @@ static void print_values(const struct naming *naming, size_t key, const bool *us
 		} else if (strcmp(name, "protocol") != 0 || strcmp(text, "none") == 0 || !isalpha((unsigned char)text[0])) {
 			fprintf(naming->out, "%s ", name);
 		}
-		fputs(value_spelled(name, text).text, naming->out);
+		fputs(text, naming->out);
 	}
 	if (n > VALUES_MAX) {
 		fprintf(naming->out, " or %zu more", n - VALUES_MAX);
@@ -188,21 +188,23 @@ static void name_points(struct naming *naming, const bool *set)
 
 size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out)
 {
-	size_t n_points = summary->n_points, n_keys = scenario_n_swept(summary->file), n = 0;
+	size_t n_points = summary->n_points, n_keys = summary->n_keys, n = 0;
 	bool *set = memory_zeroed(2 * n_points, sizeof(*set)), *present = set + n_points;
 	for (size_t r = 0; r < n_points * summary->n_replications; r++) {
 		size_t point = r / summary->n_replications;
 		bool concerned = summary->runs[r].present && concerns(summary, point, &summary->runs[r], context);
 		present[point] |= summary->runs[r].present;
-		set[point] |= concerned;
-		n += concerned;
+		if (concerned) {
+			set[point] = true;
+			summary->cells->noted[n++] = r;
+		}
 	}
+	summary->cells->n_noted = n;
 	summary->cells->n_named = summary->cells->pivot.counts.n_runs;
 	if (n > 0) {
 		fputs("\nnote: ", out);
 	}
-	if (n > 0 && n_keys <= KEYS_MAX && !scenario_is_sampled(summary->file) &&
-		memcmp(set, present, n_points * sizeof(*set)) != 0) {
+	if (n > 0 && n_keys <= KEYS_MAX && !summary->is_sampled && memcmp(set, present, n_points * sizeof(*set)) != 0) {
 		struct naming naming = {
 			.summary = summary, .n_points = n_points, .n_keys = n_keys, .present = present, .out = out};
 		for (size_t point = 0; point < n_points; point++) {
@@ -216,6 +218,23 @@ size_t summary_begin_note(const struct summary *summary, run_test *concerns, con
 	}
 	free(set);
 	return n;
+}
+
+void summary_note_share(const struct summary *summary, const char *before, const char *after, FILE *out)
+{
+	if (summary->cells->n_noted < summary->cells->n_named) {
+		fprintf(out, "%s%zu of %zu runs%s", before, summary->cells->n_noted, summary->cells->n_named, after);
+	}
+}
+
+double summary_note_highest(const struct summary *summary, const char *kpi)
+{
+	const int at = kpi_find(summary->kpis, kpi);
+	double highest = NAN;
+	for (size_t i = 0; i < summary->cells->n_noted; i++) {
+		highest = fmax(highest, summary->runs[summary->cells->noted[i]].values[at]);
+	}
+	return highest;
 }
 
 /* The runs of a note at the points that have one of its texts. */
@@ -265,7 +284,7 @@ static void find_variants(const struct summary *summary, note_writer *write, siz
 void summary_point_notes(
 	const struct summary *summary, run_test *concerns, note_writer *write, const void *context, FILE *out)
 {
-	const bool is_sampled = scenario_is_sampled(summary->file);
+	const bool is_sampled = summary->is_sampled;
 	const size_t max = summary->has_short_notes || is_sampled ? 1 : TEXTS_MAX;
 	size_t *points = memory_zeroed(2 * summary->n_points, sizeof(*points));
 	struct variant variant = {concerns, context, points + summary->n_points, 0};

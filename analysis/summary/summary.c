@@ -1,3 +1,4 @@
+/* Prints the table of `run`, from the cells and the settings. */
 #include "summary_runs.h"
 
 #include "analysis/limit_table.h"
@@ -5,9 +6,6 @@
 #include "base/spelling.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
-#include "protocols/protocol.h"
-#include "scenarios/study.h"
-#include "workloads/app.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -20,138 +18,9 @@
 #define SHORT_ROWS_MIN 6
 #define SHORT_ROWS_MAX 18
 
-struct summary *summary_create(const struct scenario_file *file, const struct run_schemas *schemas)
-{
-	struct summary *summary = memory_zeroed(1, sizeof(*summary));
-	summary->file = file;
-	summary->schemas = schemas;
-	summary->settings = settings_of_scenario(file, SETTINGS_FOR_SUMMARY);
-	summary->n_points = scenario_n_points(file);
-	summary->n_replications = (size_t)scenario_point(file, 0)->replications;
-	summary->runs = memory_zeroed(summary->n_points * summary->n_replications, sizeof(*summary->runs));
-	summary->values = memory_zeroed(
-		summary->n_points * summary->n_replications * schemas->kpis.n, sizeof(*summary->values));
-	return summary;
-}
-
-void summary_destroy(struct summary *summary)
-{
-	settings_destroy(summary->settings);
-	arena_finish(&summary->texts);
-	free(summary->values);
-	free(summary->runs);
-	free(summary);
-}
-
-void summary_choose(struct summary *summary, const struct summary_columns *columns)
-{
-	summary->chosen = *columns;
-}
-
-static XXH64_hash_t hash_of(const double *kpis, size_t n)
-{
-	double values[KPIS_MAX];
-	for (size_t i = 0; i < n; i++) {
-		values[i] = isnan(kpis[i]) ? (double)NAN : kpis[i];
-	}
-	return XXH3_64bits(values, n * sizeof(values[0]));
-}
-
-/* A KPI that the summary itself uses, independently of its column. */
-static double value_of(const struct summary *summary, const struct run_summary *run, const char *name)
-{
-	int at = kpi_find(&summary->schemas->kpis, name);
-	return at < 0 ? (double)NAN : run->kpis[at];
-}
-
-void summary_add(struct summary *summary, const struct run_summary *run)
-{
-	const struct scenario *scenario = scenario_point(summary->file, run->point);
-	const struct kpi_list *kpis = &summary->schemas->kpis;
-	size_t index = run->point * summary->n_replications + run->replication;
-	struct run_values *values = &summary->runs[index];
-	values->present = true;
-	values->verdict = run->verdict;
-	snprintf(values->reason, sizeof(values->reason), "%s", run->verdict_reason);
-	memcpy(values->digest, run->digest, sizeof(values->digest));
-	values->notes = run->notes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->notes);
-	values->kpis = hash_of(run->kpis, summary->schemas->kpis.n);
-	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
-	values->idle_causes = run->idle_causes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_causes);
-	values->simulated_s = value_of(summary, run, "simulated_s");
-	values->at_reach = value_of(summary, run, "at_reach");
-	values->warmup_s = value_of(summary, run, "warmup_s");
-	values->decided = value_of(summary, run, "decided");
-	values->undecided = value_of(summary, run, "undecided");
-	values->left_out = values->warmup_s > 0 && values->decided > 0 && isnan(value_of(summary, run, "latency_mean_s"));
-	values->rare_reached = value_of(summary, run, "rare_reached");
-	values->items = value_of(summary, run, "items");
-	values->unanswered = value_of(summary, run, "unanswered");
-	values->limit = run_limit(scenario, run);
-	values->values = summary->values + index * kpis->n;
-	for (size_t i = 0; i < kpis->n; i++) { /* a column of counts has 0 for undefined */
-		bool defined = kpis->kpis[i]->sort != SORT_COUNT || kpi_applies(kpis, i, scenario);
-		values->values[i] = defined ? run->kpis[i] : (double)NAN;
-	}
-}
-
-void summary_read(struct summary *summary, const struct table_schema *schema, const struct block *runs)
-{
-	for (size_t row = 0; row < runs->n_rows; row++) {
-		struct run_summary run = {
-			.schemas = summary->schemas,
-			.point = (uint64_t)block_get(runs, schema, row, (size_t)schema_find(schema, "point")).integer,
-			.replication = (uint64_t)block_get(runs, schema, row, (size_t)schema_find(schema, "replication")).integer,
-		};
-		run.verdict = verdict_of_row(runs, schema, row);
-		snprintf(run.verdict_reason, sizeof(run.verdict_reason), "%s",
-			block_get(runs, schema, row, (size_t)schema_find(schema, "verdict_reason")).string);
-		bool failed = run.verdict == VERDICT_FAILED;
-		for (size_t i = 0; i < summary->schemas->kpis.n; i++) {
-			const struct kpi *kpi = summary->schemas->kpis.kpis[i];
-			int column = schema_find(schema, kpi->name);
-			if (column < 0) { /* in a file of an earlier version */
-				run.kpis[i] = (double)NAN;
-				continue;
-			}
-			union cell cell = block_get(runs, schema, row, (size_t)column);
-			run.kpis[i] = kpi->sort != SORT_COUNT ? cell.real : failed ? (double)NAN : (double)cell.integer;
-		}
-		snprintf(run.digest, sizeof(run.digest), "%s",
-			block_get(runs, schema, row, (size_t)schema_find(schema, "digest")).string);
-		int idle = schema_find(schema, "idle_parts");
-		if (idle >= 0) {
-			snprintf(run.idle_parts, sizeof(run.idle_parts), "%s", block_get(runs, schema, row, (size_t)idle).string);
-		}
-		int causes = schema_find(schema, "idle_causes");
-		if (causes >= 0) {
-			snprintf(
-				run.idle_causes, sizeof(run.idle_causes), "%s", block_get(runs, schema, row, (size_t)causes).string);
-		}
-		int notes = schema_find(schema, "notes");
-		if (notes >= 0) {
-			snprintf(run.notes, sizeof(run.notes), "%s", block_get(runs, schema, row, (size_t)notes).string);
-		}
-		summary_add(summary, &run);
-	}
-}
-
-void summary_drop(struct summary *summary, uint64_t run)
-{
-	summary->runs[run].present = false;
-}
-
-/* Are both runs equal in their events, decisions and KPIs? The digest alone does not suffice, since `tolerance`
- * changes only KPIs. */
-static bool same_run(const struct run_values *a, const struct run_values *b)
-{
-	return a->present && b->present && a->digest[0] != '\0' && strcmp(a->digest, b->digest) == 0 &&
-		a->verdict == b->verdict && a->kpis == b->kpis;
-}
-
 static const struct kpi *shown_kpi(const struct summary *summary, size_t at)
 {
-	return summary->schemas->kpis.kpis[at];
+	return summary->kpis->kpis[at];
 }
 
 /* Prints "10 replications" or "10 to 46 replications". */
@@ -191,19 +60,6 @@ struct display {
 	int decimals; /* negative: significant digits */
 };
 
-/* The unit of the KPI if the scenario names it, the same at all points; otherwise "". */
-static const char *users_unit(const struct summary *summary, const struct kpi *kpi)
-{
-	const struct scenario *first = scenario_point(summary->file, 0);
-	const char *unit = scenario_value_unit(first);
-	bool named = ((const struct app *)first->workload.plugin)->unit != NULL && kpi->unit != NULL &&
-		strcmp(kpi->unit, UNIT_OF_VALUES) == 0;
-	for (size_t p = 1; p < summary->n_points && named; p++) {
-		named = strcmp(scenario_value_unit(scenario_point(summary->file, p)), unit) == 0;
-	}
-	return named ? unit : "";
-}
-
 /* Long times are in seconds or hours, and low rates per hour. The cells must have this KPI. */
 static struct display display_of(const struct summary *summary, size_t at)
 {
@@ -221,7 +77,9 @@ static struct display display_of(const struct summary *summary, size_t at)
 	if (named) { /* with the name and the unit that it has in result files */
 		display = (struct display){.scale = 1, .decimals = -5};
 	}
-	const char *unit_of_values = users_unit(summary, kpi);
+	const char *unit_of_values = kpi->unit != NULL && strcmp(kpi->unit, UNIT_OF_VALUES) == 0
+		? summary_common(summary, "summary.unit")
+		: "";
 	snprintf(display.heading, sizeof(display.heading), "%s%s%s", named ? kpi->name : kpi->shown.heading,
 		unit_of_values[0] == '\0' ? "" : " ", unit_of_values);
 	if (named || unit_of_values[0] != '\0') {
@@ -295,38 +153,19 @@ static void format_cell(const struct pivot_cell *cell, const struct display *dis
 	}
 }
 
-size_t summary_present(const struct summary *summary)
-{
-	size_t n = 0;
-	for (size_t i = 0; i < summary->n_points * summary->n_replications; i++) {
-		n += summary->runs[i].present;
-	}
-	return n;
-}
-
-const struct run_values *summary_first_run(const struct summary *summary, size_t point)
-{
-	for (size_t r = 0; r < summary->n_replications; r++) {
-		if (summary->runs[point * summary->n_replications + r].present) {
-			return &summary->runs[point * summary->n_replications + r];
-		}
-	}
-	return NULL;
-}
-
 /* "completed", "8 completed, 2 stalled", with the remarks on the point. The caller frees the text. */
 static char *verdict_text(const struct summary *summary, size_t point)
 {
-	const struct protocol *protocol = (const void *)scenario_point(summary->file, point)->protocol.plugin;
-	const struct run_counts *counts = &summary_cell(summary, point)->counts;
+	const char *caveat = settings_get(summary->settings, point, "protocol.caveat");
+	const struct pivot_cell *cell = summary_cell(summary, point);
+	const struct run_counts *counts = &cell->counts;
 	size_t n_bytes, n = 0;
 	char *text;
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	for (enum verdict i = 0; i < VERDICTS; i++) {
 		size_t count = counts->n_ended[i];
 		if (count == summary->n_replications) {
-			fprintf(out, "%s%s%s", verdict_name(i), protocol->caveat == NULL ? "" : ", ",
-				protocol->caveat == NULL ? "" : protocol->caveat);
+			fprintf(out, "%s%s%s", verdict_name(i), caveat[0] == '\0' ? "" : ", ", caveat);
 		} else if (count > 0) {
 			fprintf(out, "%s%zu %s", n++ == 0 ? "" : ", ", count, verdict_name(i));
 		}
@@ -336,7 +175,12 @@ static char *verdict_text(const struct summary *summary, size_t point)
 	} else if (counts->n_overloaded > 0) {
 		fprintf(out, ", %zu overloaded", counts->n_overloaded);
 	}
-	summary_point_remarks(summary, point, out);
+	if (cell->undecided > 0) {
+		fprintf(out, ", %.0f %% closed without a value", 100 * cell->undecided);
+	}
+	if (cell->unanswered > 0) {
+		fprintf(out, ", %.0f %% unanswered", 100 * cell->unanswered);
+	}
 	fclose(out);
 	return text;
 }
@@ -344,12 +188,11 @@ static char *verdict_text(const struct summary *summary, size_t point)
 static void print_reasons(const struct summary *summary, FILE *out)
 {
 	size_t n = 0;
-	for (size_t i = 0; i < summary->n_points * summary->n_replications && n < 5; i++) {
-		const struct run_values *run = &summary->runs[i];
-		if (run->present && run->verdict != VERDICT_COMPLETED) {
-			bool failed = run->verdict == VERDICT_FAILED;
-			fprintf(out, "%srun %zu %s%s: %s\n", n == 0 ? "\n" : "", i, failed ? "" : "is ", verdict_name(run->verdict),
-				run->reason);
+	for (size_t row = 0; row < summary->cells->pivot.counts.n_runs && n < 5; row++) {
+		const struct run_ending run = frame_ending(summary->cells->frame, row);
+		if (run.verdict != VERDICT_COMPLETED) {
+			fprintf(out, "%srun %zu %s%s: %s\n", n == 0 ? "\n" : "", run.run,
+				run.verdict == VERDICT_FAILED ? "" : "is ", verdict_name(run.verdict), run.reason);
 			n++;
 		}
 	}
@@ -370,21 +213,18 @@ enum summary_alarm summary_alarm(const struct summary *summary, FILE *out)
 		{VERDICT_UNSAFE, "is unsafe", "are unsafe", SUMMARY_BAD},
 		{VERDICT_STALLED, "is stalled", "are stalled", SUMMARY_BAD},
 	};
-	size_t n_runs = summary->n_points * summary->n_replications, n_present = summary_present(summary);
+	const struct run_counts *counts = summary_open_cells(summary, 0);
 	enum summary_alarm alarm = SUMMARY_FINE;
 	for (size_t k = 0; k < sizeof(alarming) / sizeof(alarming[0]); k++) {
-		size_t n = 0;
-		size_t first = 0;
-		for (size_t i = 0; i < n_runs; i++) {
-			const struct run_values *run = &summary->runs[i];
-			if (run->present && run->verdict == alarming[k].verdict) {
-				first = n++ == 0 ? i : first;
-			}
+		const size_t n = counts->n_ended[alarming[k].verdict];
+		struct run_ending first = {.verdict = VERDICT_COMPLETED};
+		for (size_t row = 0; n > 0 && first.verdict != alarming[k].verdict; row++) {
+			first = frame_ending(summary->cells->frame, row);
 		}
 		if (n > 0) {
-			fprintf(out, "synod: %zu of %zu run%s %s; the first is run %zu: %s\n", n, n_present,
-				n_present == 1 ? "" : "s", n == 1 ? alarming[k].one : alarming[k].several, first,
-				summary->runs[first].reason);
+			fprintf(out, "synod: %zu of %zu run%s %s; the first is run %zu: %s\n", n, counts->n_runs,
+				counts->n_runs == 1 ? "" : "s", n == 1 ? alarming[k].one : alarming[k].several, first.run,
+				first.reason);
 			alarm = alarm == SUMMARY_FINE ? alarming[k].alarm : alarm;
 		}
 	}
@@ -400,7 +240,7 @@ enum summary_alarm summary_alarm(const struct summary *summary, FILE *out)
 /* A search runs only some of its points. */
 static bool is_listed(const struct summary *summary, size_t point)
 {
-	return scenario_search(summary->file) == NULL || summary_first_run(summary, point) != NULL;
+	return !summary->is_search || summary_cell(summary, point)->counts.n_runs > 0;
 }
 
 static size_t count_listed(const struct summary *summary)
@@ -415,17 +255,12 @@ static size_t count_listed(const struct summary *summary)
 /* The number of points at the beginning of the sweep that have the same value of a swept key. */
 static size_t count_first_alike(const struct summary *summary, size_t key)
 {
-	const char *first = scenario_swept_value(summary->file, 0, key).text;
+	const char *first = summary_label(summary, 0, key);
 	size_t n = 1;
-	while (n < summary->n_points && strcmp(scenario_swept_value(summary->file, n, key).text, first) == 0) {
+	while (n < summary->n_points && strcmp(summary_label(summary, n, key), first) == 0) {
 		n++;
 	}
 	return n;
-}
-
-static struct spelled swept_words(const struct summary *summary, size_t point, size_t key)
-{
-	return value_spelled(scenario_swept_key(summary->file, key), scenario_swept_value(summary->file, point, key).text);
 }
 
 /* Does a table have a column for the swept key? A short table leaves out the keys that all its rows share. */
@@ -439,7 +274,7 @@ static bool has_column(const struct summary *summary, size_t key, size_t n_short
 static bool print_points(
 	const struct summary *summary, const struct summary_columns *columns, size_t n_short, FILE *out)
 {
-	size_t n_swept = scenario_n_swept(summary->file);
+	size_t n_swept = summary->n_keys;
 	bool any_share = false;
 	struct text_table table = {.plain = n_short > 0 || count_listed(summary) > ROWS_MAX, .brief = n_short > 0};
 	const size_t n_rows_max = n_short > 0 ? n_short : ROWS_MAX;
@@ -451,7 +286,7 @@ static bool print_points(
 	char(*texts)[64] = memory_zeroed(n_rows * columns->n, sizeof(*texts));
 	for (size_t k = 0; k < n_swept; k++) {
 		if (has_column(summary, k, n_short)) {
-			text_table_column(&table, TEXT_SETTING, key_spelled(scenario_swept_key(summary->file, k)).text);
+			text_table_column(&table, TEXT_SETTING, key_spelled(summary->keys[k].name).text);
 		}
 	}
 	text_table_column(&table, TEXT_WORDS, "verdict");
@@ -468,7 +303,7 @@ static bool print_points(
 		char *verdict = verdict_text(summary, p);
 		for (size_t k = 0; k < n_swept; k++) {
 			if (has_column(summary, k, n_short)) {
-				text_table_cell(&table, swept_words(summary, p, k).text);
+				text_table_cell(&table, summary_label(summary, p, k));
 			}
 		}
 		text_table_cell(&table, verdict);
@@ -496,11 +331,9 @@ static void print_table(const struct summary *summary, FILE *out)
 			"... and %zu more points: `synod show FILE.h5` prints all of them if the run was written with -o\n",
 			count_listed(summary) - ROWS_MAX);
 	}
-	if (summary->n_replications > 1) {
-		print_replications(summary, any_share, out);
-	}
+	print_replications(summary, any_share, out);
 	summary_print_caveats(summary, &columns, out);
-	if (summary->chosen.n == 0) {
+	if (summary->chosen.n == 0 && summary->stored_notes == NULL) {
 		summary_note_unseen(summary, &columns, out);
 	}
 	text_wrap_end(&wrapping, 0);
@@ -509,8 +342,7 @@ static void print_table(const struct summary *summary, FILE *out)
 /* Is the output a terminal on which the table would fill several screens? */
 static bool is_too_long(const struct summary *summary, FILE *out)
 {
-	if (out != stdout || !isatty(STDOUT_FILENO) || scenario_search(summary->file) != NULL ||
-		scenario_is_sampled(summary->file)) {
+	if (out != stdout || !isatty(STDOUT_FILENO) || summary->is_search || summary->is_sampled) {
 		return false;
 	}
 	char *text;
@@ -531,7 +363,7 @@ static size_t count_short_rows(const struct summary *summary)
 	if (summary->n_points <= SHORT_ROWS_MAX) {
 		return summary->n_points;
 	}
-	for (size_t k = 0; k < scenario_n_swept(summary->file); k++) {
+	for (size_t k = 0; k < summary->n_keys; k++) {
 		const size_t n = count_first_alike(summary, k);
 		if (n >= SHORT_ROWS_MIN && n <= SHORT_ROWS_MAX) {
 			return n;
@@ -544,9 +376,8 @@ static size_t count_short_rows(const struct summary *summary)
 static void find_short_columns(const struct summary *summary, struct summary_columns *columns)
 {
 	static const char *const first[] = {"mae", "latency_mean_s", "throughput_per_s", "messages_per_item"};
-	const struct app *app = (const void *)scenario_point(summary->file, 0)->workload.plugin;
 	summary_find_columns(summary, columns);
-	if (summary->chosen.n > 0 || app->shown_kpis != NULL) {
+	if (summary->chosen.n > 0 || summary_common(summary, "summary.kpis")[0] != '\0') {
 		return;
 	}
 	for (size_t f = 0, n_moved = 0; f < sizeof(first) / sizeof(first[0]); f++) {
@@ -589,19 +420,17 @@ static void print_short(const struct summary *summary, FILE *out)
 	struct text_wrapping wrapping;
 	FILE *words = text_wrap_begin(&wrapping, out);
 	fprintf(words, "%s%zu of %zu points", n_short < summary->n_points ? "the first " : "", n_short, summary->n_points);
-	for (size_t k = 0, n_said = 0; k < scenario_n_swept(summary->file); k++) {
+	for (size_t k = 0, n_said = 0; k < summary->n_keys; k++) {
 		if (!has_column(summary, k, n_short)) {
-			fprintf(words, "%s %s = %s", n_said++ == 0 ? ", with" : ",",
-				key_spelled(scenario_swept_key(summary->file, k)).text, swept_words(summary, 0, k).text);
+			fprintf(words, "%s %s = %s", n_said++ == 0 ? ", with" : ",", key_spelled(summary->keys[k].name).text,
+				summary_label(summary, 0, k));
 		}
 	}
 	fputs(":\n", words);
 	text_wrap_end(&wrapping, 0);
 	const bool any_share = print_points(summary, &columns, n_short, out);
 	words = text_wrap_begin(&wrapping, out);
-	if (summary->n_replications > 1) {
-		print_replications(summary, any_share, words);
-	}
+	print_replications(summary, any_share, words);
 	text_wrap_end(&wrapping, 0);
 	print_short_notes(summary, &columns, out);
 	fputs(
@@ -618,13 +447,13 @@ static void print_form(const struct summary *summary, enum summary_form form, FI
 		print_short(summary, out);
 		return;
 	}
-	if (form == SUMMARY_TABLE && scenario_search(summary->file) != NULL) {
+	if (form == SUMMARY_TABLE && summary->is_search) {
 		if (summary->chosen.n > 0) {
 			print_table(summary, out);
 			fputc('\n', out);
 		}
 		limit_table_print(summary->cells->frame, NULL, out);
-	} else if (form == SUMMARY_TABLE && scenario_is_sampled(summary->file)) {
+	} else if (form == SUMMARY_TABLE && summary->is_sampled) {
 		summary_print_spread(summary, out);
 	} else if (form == SUMMARY_TABLE) {
 		print_table(summary, out);
@@ -632,6 +461,9 @@ static void print_form(const struct summary *summary, enum summary_form form, FI
 		summary_print_json(summary, out);
 	}
 	out = text_wrap_begin(&wrapping, form == SUMMARY_JSON ? stderr : out);
+	if (form == SUMMARY_TABLE && summary->stored_notes == NULL) {
+		limit_notes_print(summary->cells->frame, out);
+	}
 	print_reasons(summary, out);
 	summary_notes(summary, out);
 	text_wrap_end(&wrapping, 0);
@@ -640,46 +472,11 @@ static void print_form(const struct summary *summary, enum summary_form form, FI
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out)
 {
 	const bool hides = form == SUMMARY_TABLE && summary_hides_latencies(summary);
-	const struct summary printed = summary_with_cells(summary, hides ? PIVOT_HIDE_OVERLOADED : 0);
-	print_form(&printed, form, out);
+	summary_open_cells(summary, hides ? PIVOT_HIDE_OVERLOADED : 0);
+	print_form(summary, form, out);
 	if (form != SUMMARY_JSON) {
-		struct claims claims = summary_claims(&printed);
+		struct claims claims = summary_claims(summary);
 		claims_print(&claims, out);
 		claims_finish(&claims);
-	}
-	summary_close_cells(&printed);
-}
-
-/* Do all values of the key give the same runs? */
-static bool is_idle(const struct summary *summary, size_t key)
-{
-	bool compared = false;
-	for (size_t p = 0; p < summary->n_points; p++) {
-		size_t other = scenario_first_like(summary->file, p, key);
-		for (size_t r = 0; other != p && r < summary->n_replications; r++) {
-			const struct run_values *a = &summary->runs[p * summary->n_replications + r];
-			const struct run_values *b = &summary->runs[other * summary->n_replications + r];
-			if (!same_run(a, b)) {
-				return false;
-			}
-			compared = true;
-		}
-	}
-	return compared;
-}
-
-void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics)
-{
-	for (size_t k = 0; k < scenario_n_swept(summary->file); k++) {
-		if (!is_idle(summary, k)) {
-			continue;
-		}
-		if (scenario_point(summary->file, 0)->record.n > 0) {
-			scenario_warning(summary->file, k, diagnostics,
-				"all values of the key gave the same runs and KPIs; the tables of `record` were not compared");
-		} else {
-			scenario_warning(summary->file, k, diagnostics,
-				"the key has no effect here: all its values gave the same runs and KPIs");
-		}
 	}
 }

@@ -1,15 +1,147 @@
-/* Gives the runs of a summary to a pivot, from which the table and the JSON take their means, counts and caveats. */
+/* Collects the runs of a summary for a pivot, from which the table and the JSON take their means, counts and caveats. */
 #include "summary_runs.h"
 
 #include "base/memory.h"
 #include "scenarios/study.h"
 
 #include <stdlib.h>
+#include <string.h>
+
+#define STORED_POINTS_MAX 1000000 /* no sweep has more */
+
+static struct summary *summary_of(
+	const struct point_settings *settings, const struct table_schema *schema, const struct kpi_list *kpis)
+{
+	struct summary *summary = memory_zeroed(1, sizeof(*summary));
+	const int first_key = schema_find(schema, "seed") + 1;
+	*summary = (struct summary){.cells = memory_zeroed(1, sizeof(*summary->cells)),
+		.settings = settings,
+		.kpis = kpis,
+		.keys = schema->columns + first_key,
+		.n_keys = (size_t)(schema_find(schema, "verdict") - first_key),
+		.is_search = *settings_get(settings, 0, "search.largest") != '\0' ||
+			*settings_get(settings, 0, "search.smallest") != '\0',
+		.is_sampled = *settings_get(settings, 0, "is_sampled") != '\0',
+		.n_points = strtoul(settings_get(settings, 0, "summary.points"), NULL, 10),
+		.n_replications = strtoul(settings_get(settings, 0, "summary.replications"), NULL, 10)};
+	return summary;
+}
+
+struct summary *summary_create(const struct scenario_file *file, const struct run_schemas *schemas)
+{
+	struct point_settings *settings = settings_of_scenario(file, SETTINGS_FOR_SUMMARY);
+	struct summary *summary = summary_of(settings, &schemas->tables[TABLE_RUNS], &schemas->kpis);
+	summary->own_settings = settings;
+	summary->file = file;
+	summary->schemas = schemas;
+	summary->runs = memory_zeroed(summary->n_points * summary->n_replications, sizeof(*summary->runs));
+	summary->values = memory_zeroed(
+		summary->n_points * summary->n_replications * schemas->kpis.n, sizeof(*summary->values));
+	return summary;
+}
+
+void summary_destroy(struct summary *summary)
+{
+	pivot_close(&summary->cells->pivot);
+	if (summary->cells->frame != NULL) {
+		frame_destroy(summary->cells->frame);
+	}
+	block_finish(&summary->cells->rows);
+	free(summary->cells->row_end);
+	free(summary->cells->noted);
+	free(summary->cells);
+	settings_destroy(summary->own_settings);
+	arena_finish(&summary->texts);
+	free(summary->values);
+	free(summary->runs);
+	free(summary);
+}
+
+void summary_choose(struct summary *summary, const struct summary_columns *columns)
+{
+	summary->chosen = *columns;
+}
+
+/* A KPI that the summary itself uses, independently of its column. */
+static double value_of(const struct summary *summary, const struct run_summary *run, const char *name)
+{
+	int at = kpi_find(summary->kpis, name);
+	return at < 0 ? (double)NAN : run->kpis[at];
+}
+
+void summary_add(struct summary *summary, const struct run_summary *run)
+{
+	const struct scenario *scenario = scenario_point(summary->file, run->point);
+	const struct kpi_list *kpis = summary->kpis;
+	size_t index = run->point * summary->n_replications + run->replication;
+	struct run_values *values = &summary->runs[index];
+	assert(summary->cells->frame == NULL);
+	values->present = true;
+	values->verdict = run->verdict;
+	snprintf(values->reason, sizeof(values->reason), "%s", run->verdict_reason);
+	memcpy(values->digest, run->digest, sizeof(values->digest));
+	values->notes = run->notes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->notes);
+	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
+	values->idle_causes = run->idle_causes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_causes);
+	values->simulated_s = value_of(summary, run, "simulated_s");
+	values->at_reach = value_of(summary, run, "at_reach");
+	values->warmup_s = value_of(summary, run, "warmup_s");
+	values->decided = value_of(summary, run, "decided");
+	values->undecided = value_of(summary, run, "undecided");
+	values->left_out = values->warmup_s > 0 && values->decided > 0 && isnan(value_of(summary, run, "latency_mean_s"));
+	values->rare_reached = value_of(summary, run, "rare_reached");
+	values->items = value_of(summary, run, "items");
+	values->unanswered = value_of(summary, run, "unanswered");
+	values->limit = run_limit(scenario, run);
+	values->values = summary->values + index * kpis->n;
+	memcpy(values->values, run->kpis, kpis->n * sizeof(double));
+}
+
+/* "" if the file is of an earlier version. */
+static const char *text_at(const struct table_schema *schema, const struct block *runs, size_t row, const char *name)
+{
+	const int column = schema_find(schema, name);
+	return column < 0 ? "" : block_get(runs, schema, row, (size_t)column).string;
+}
+
+void summary_read(struct summary *summary, const struct table_schema *schema, const struct block *runs)
+{
+	for (size_t row = 0; row < runs->n_rows; row++) {
+		struct run_summary run = {
+			.schemas = summary->schemas,
+			.point = (uint64_t)block_get(runs, schema, row, (size_t)schema_find(schema, "point")).integer,
+			.replication = (uint64_t)block_get(runs, schema, row, (size_t)schema_find(schema, "replication")).integer,
+		};
+		run.verdict = verdict_of_row(runs, schema, row);
+		bool failed = run.verdict == VERDICT_FAILED;
+		for (size_t i = 0; i < summary->kpis->n; i++) {
+			const struct kpi *kpi = summary->kpis->kpis[i];
+			int column = schema_find(schema, kpi->name);
+			if (column < 0) { /* in a file of an earlier version */
+				run.kpis[i] = (double)NAN;
+				continue;
+			}
+			union cell cell = block_get(runs, schema, row, (size_t)column);
+			run.kpis[i] = kpi->sort != SORT_COUNT ? cell.real : failed ? (double)NAN : (double)cell.integer;
+		}
+		snprintf(run.verdict_reason, sizeof(run.verdict_reason), "%s", text_at(schema, runs, row, "verdict_reason"));
+		snprintf(run.digest, sizeof(run.digest), "%s", text_at(schema, runs, row, "digest"));
+		snprintf(run.idle_parts, sizeof(run.idle_parts), "%s", text_at(schema, runs, row, "idle_parts"));
+		snprintf(run.idle_causes, sizeof(run.idle_causes), "%s", text_at(schema, runs, row, "idle_causes"));
+		snprintf(run.notes, sizeof(run.notes), "%s", text_at(schema, runs, row, "notes"));
+		summary_add(summary, &run);
+	}
+}
+
+void summary_drop(struct summary *summary, uint64_t run)
+{
+	summary->runs[run].present = false;
+}
 
 static void append_run(const struct summary *summary, size_t index, union cell *cells, struct block *rows)
 {
 	const struct run_values *run = &summary->runs[index];
-	const struct kpi_list *kpis = &summary->schemas->kpis;
+	const struct kpi_list *kpis = summary->kpis;
 	const struct run_request request = {.file = summary->file,
 		.schemas = summary->schemas,
 		.point = index / summary->n_replications,
@@ -38,49 +170,86 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 	block_append(rows, &summary->schemas->tables[TABLE_RUNS], cells);
 }
 
-struct summary summary_with_cells(const struct summary *summary, unsigned options)
+/* False: a row is of no point of the summary. */
+static bool make_cells(const struct summary *summary, const struct table_schema *schema, const struct block *rows)
 {
-	const struct table_schema *schema = &summary->schemas->tables[TABLE_RUNS];
-	struct summary_cells *cells = memory_zeroed(1, sizeof(*cells));
-	union cell *row = memory_zeroed(schema->n_columns, sizeof(*row));
+	struct summary_cells *cells = summary->cells;
+	cells->frame = frame_create(schema, rows, summary->settings);
 	cells->row_end = memory_zeroed(summary->n_points, sizeof(*cells->row_end));
-	for (size_t i = 0; i < summary->n_points * summary->n_replications; i++) {
-		if (summary->runs[i].present) {
-			append_run(summary, i, row, &cells->rows);
-			cells->row_end[i / summary->n_replications] = cells->rows.n_rows;
+	cells->noted = memory_zeroed(rows->n_rows, sizeof(*cells->noted));
+	pivot_open(&cells->pivot, &(struct pivot_request){cells->frame, .keys = ALL_KEYS, .options = PIVOT_EACH_POINT});
+	for (size_t row = 0; row < rows->n_rows; row++) {
+		const size_t point = frame_ending(cells->frame, row).point;
+		if (point >= summary->n_points) {
+			return false;
 		}
+		cells->row_end[point] = row + 1;
 	}
-	free(row);
-	cells->frame = frame_create(schema, &cells->rows, summary->settings);
-	pivot_open(&cells->pivot,
-		&(struct pivot_request){
-			cells->frame, .keys = ALL_KEYS, .options = options | PIVOT_EACH_POINT | PIVOT_PLAIN_SUM});
-	struct summary copy = *summary;
-	copy.cells = cells;
-	return copy;
+	return true;
 }
 
-void summary_close_cells(const struct summary *summary)
+const struct run_counts *summary_open_cells(const struct summary *summary, unsigned options)
 {
-	pivot_close(&summary->cells->pivot);
-	frame_destroy(summary->cells->frame);
-	block_finish(&summary->cells->rows);
-	free(summary->cells->row_end);
-	free(summary->cells);
+	struct summary_cells *cells = summary->cells;
+	if (cells->frame == NULL) {
+		const struct table_schema *schema = &summary->schemas->tables[TABLE_RUNS];
+		union cell *row = memory_zeroed(schema->n_columns, sizeof(*row));
+		for (size_t i = 0; i < summary->n_points * summary->n_replications; i++) {
+			if (summary->runs[i].present) {
+				append_run(summary, i, row, &cells->rows);
+			}
+		}
+		free(row);
+		make_cells(summary, schema, &cells->rows);
+	}
+	cells->pivot.request.options = options | PIVOT_EACH_POINT | PIVOT_PLAIN_SUM | PIVOT_UNDEFINED_COUNTS;
+	return &cells->pivot.counts;
 }
 
-/* The values come from the summary, since a count that does not apply is 0 in the table of runs. */
+bool summary_print_stored(struct results_file *results, FILE *out)
+{
+	struct results_error ignored;
+	const struct table_schema *schema;
+	const struct block *rows = results_table(results, TABLE_RUNS, &schema, &ignored);
+	if (rows == NULL || !frame_fits(schema) || results_header(results)->notes == NULL) {
+		return false;
+	}
+	struct kpi_list list = {0};
+	struct kpi kpis[KPIS_MAX];
+	struct summary *summary = summary_of(results_settings(results), schema, &list);
+	summary->stored_notes = results_header(results)->notes;
+	summary->is_shard = results_header(results)->shard != NULL;
+	for (size_t i = (size_t)schema_find(schema, "verdict"); i < schema->n_columns && list.n < KPIS_MAX; i++) {
+		kpis[list.n] = kpi_of_settings(summary->settings, &schema->columns[i]);
+		list.kpis[list.n] = &kpis[list.n];
+		list.n += schema->columns[i].type != COLUMN_STRING;
+	}
+	const bool fits = summary->n_points > 0 && summary->n_points <= STORED_POINTS_MAX &&
+		make_cells(summary, schema, rows);
+	if (fits) {
+		summary_print(summary, SUMMARY_TABLE, out);
+	}
+	summary_destroy(summary);
+	return fits;
+}
+
+const char *summary_label(const struct summary *summary, size_t point, size_t key)
+{
+	return settings_below(summary->settings, point, "label", summary->keys[key].name);
+}
+
+const char *summary_common(const struct summary *summary, const char *key)
+{
+	const char *value = settings_get(summary->settings, 0, key);
+	for (size_t p = 1; p < summary->n_points && value[0] != '\0'; p++) {
+		value = strcmp(settings_get(summary->settings, p, key), value) == 0 ? value : "";
+	}
+	return value;
+}
+
 void summary_measure(const struct summary *summary, size_t kpi)
 {
-	double *values = memory_zeroed(summary->cells->rows.n_rows, sizeof(*values));
-	for (size_t i = 0, row = 0; i < summary->n_points * summary->n_replications; i++) {
-		if (summary->runs[i].present) {
-			values[row++] = summary->runs[i].values[kpi];
-		}
-	}
-	pivot_measure(
-		&summary->cells->pivot, frame_column(summary->cells->frame, summary->schemas->kpis.kpis[kpi]->name), values);
-	free(values);
+	pivot_read(&summary->cells->pivot, summary->kpis->kpis[kpi]->name);
 }
 
 const struct pivot_cell *summary_cell(const struct summary *summary, size_t point)
@@ -115,10 +284,10 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 		if (texts[i][0] == '\0') {
 			continue;
 		}
-		fputs(summary->schemas->kpis.kpis[columns->kpis[i]]->name, out);
+		fputs(summary->kpis->kpis[columns->kpis[i]]->name, out);
 		for (size_t k = i + 1; k < columns->n; k++) {
 			if (strcmp(texts[k], texts[i]) == 0) {
-				fprintf(out, ", %s", summary->schemas->kpis.kpis[columns->kpis[k]]->name);
+				fprintf(out, ", %s", summary->kpis->kpis[columns->kpis[k]]->name);
 				texts[k][0] = '\0';
 			}
 		}
@@ -131,10 +300,11 @@ struct claims summary_claims(const struct summary *summary)
 {
 	struct claims claims;
 	claims_check(&claims, summary->cells->frame, summary->settings);
-	const bool stops_early = scenario_point(summary->file, 0)->until.n > 0;
-	const bool is_whole = stops_early ? summary->cells->pivot.n == summary->n_points
-									  : summary_present(summary) == summary->n_points * summary->n_replications;
-	if (!is_whole && scenario_search(summary->file) == NULL) {
+	const bool stops_early = summary->file == NULL || scenario_point(summary->file, 0)->until.n > 0;
+	const bool is_whole = stops_early
+		? summary->cells->pivot.n == summary->n_points
+		: summary->cells->pivot.counts.n_runs == summary->n_points * summary->n_replications;
+	if (summary->is_shard || (!is_whole && !summary->is_search)) {
 		claims_withhold(&claims);
 	}
 	return claims;
@@ -142,10 +312,9 @@ struct claims summary_claims(const struct summary *summary)
 
 bool summary_claims_hold(const struct summary *summary)
 {
-	const struct summary measured = summary_with_cells(summary, 0);
-	struct claims claims = summary_claims(&measured);
+	summary_open_cells(summary, 0);
+	struct claims claims = summary_claims(summary);
 	const bool hold = claims_hold(&claims);
 	claims_finish(&claims);
-	summary_close_cells(&measured);
 	return hold;
 }

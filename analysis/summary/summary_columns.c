@@ -1,10 +1,7 @@
-/* Chooses the KPIs that the table shows. */
+/* Chooses the KPIs that the table shows, and notes swept keys that change none of them. */
 #include "summary_runs.h"
 
-#include "attacks/choose.h"
-#include "base/facts.h"
 #include "base/spelling.h"
-#include "workloads/app.h"
 
 #include <assert.h>
 #include <math.h>
@@ -15,13 +12,12 @@
 /* Has any run a value of this KPI, or with `not_zero` a value other than 0? */
 static bool has_values(const struct summary *summary, int kpi, bool not_zero)
 {
-	for (size_t i = 0; i < summary->n_points * summary->n_replications; i++) {
-		const struct run_values *run = &summary->runs[i];
-		if (run->present && !isnan(run->values[kpi]) && (run->values[kpi] != 0 || !not_zero)) {
-			return true;
-		}
+	const char *name = summary->kpis->kpis[kpi]->name;
+	const double highest = frame_highest(summary->cells->frame, name);
+	if (highest == 0 && not_zero) {
+		return frame_lowest(summary->cells->frame, name) < 0;
 	}
-	return false;
+	return highest == 0 ? pivot_has_values(&summary->cells->pivot, name, false) : !isnan(highest);
 }
 
 static void add(struct summary_columns *columns, size_t kpi)
@@ -56,18 +52,6 @@ bool summary_columns_add(
 	return true;
 }
 
-/* The list of the application, if all points have the same one; otherwise NULL. */
-static const char *application_list(const struct summary *summary)
-{
-	const struct plugin *workload = scenario_point(summary->file, 0)->workload.plugin;
-	for (size_t p = 1; p < summary->n_points; p++) {
-		if (strcmp(scenario_point(summary->file, p)->workload.plugin->name, workload->name) != 0) {
-			return NULL;
-		}
-	}
-	return ((const struct app *)workload)->shown_kpis;
-}
-
 /* Does the KPI compare protocols? Such KPIs are the last columns. */
 static bool is_comparative(const struct kpi *kpi)
 {
@@ -75,38 +59,16 @@ static bool is_comparative(const struct kpi *kpi)
 		strcmp(kpi->name, "served_in_time") == 0;
 }
 
-static bool has_audiences(const struct summary *summary)
-{
-	bool has = false;
-	for (size_t p = 0; p < summary->n_points && !has; p++) {
-		const struct plugin_list *attacks = &scenario_point(summary->file, p)->attacks;
-		for (size_t a = 0; a < attacks->n; a++) {
-			has = has || attack_tells_apart(&attacks->values[a]);
-		}
-	}
-	return has;
-}
-
-/* Do the validators of all points only exchange values? Their results then differ even in a healthy run. */
-static bool only_exchanges(const struct summary *summary)
-{
-	for (size_t p = 0; p < summary->n_points; p++) {
-		if (!plugin_declares(&scenario_point(summary->file, p)->protocol, "offers an exchange")) {
-			return false;
-		}
-	}
-	return true;
-}
-
 static bool has_occasion(const struct summary *summary, const struct kpi *kpi)
 {
-	const struct kpi_list *kpis = &summary->schemas->kpis;
+	const struct kpi_list *kpis = summary->kpis;
 	if (strcmp(kpi->name, "divergence") == 0) {
-		return !only_exchanges(summary);
+		return *summary_common(summary, "summary.exchange") == '\0'; /* there, even healthy validators differ */
 	}
 	if (kpi->shown.with_audiences) {
 		const int exchanged = kpi_find(kpis, "rounds_unmixed");
-		return has_audiences(summary) || (exchanged >= 0 && has_values(summary, exchanged, false));
+		return strcmp(summary_common(summary, "summary.audiences"), "off") != 0 ||
+			(exchanged >= 0 && has_values(summary, exchanged, false));
 	}
 	if (kpi->shown_with == NULL) {
 		return true;
@@ -117,22 +79,19 @@ static bool has_occasion(const struct summary *summary, const struct kpi *kpi)
 
 void summary_find_columns(const struct summary *summary, struct summary_columns *columns)
 {
-	const struct kpi_list *kpis = &summary->schemas->kpis;
-	const char *list = application_list(summary);
+	const struct kpi_list *kpis = summary->kpis;
+	const char *list = summary_common(summary, "summary.kpis");
 	struct summary_columns wanted = {0};
 	char unknown[64];
 	*columns = summary->chosen;
 	if (columns->n > 0) {
 		return;
 	}
-	if (list != NULL) {
-		bool known = summary_columns_add(&wanted, kpis, list, unknown);
-		assert(known);
-	}
+	summary_columns_add(&wanted, kpis, list, unknown);
 	for (size_t i = 0; i < 2 * kpis->n; i++) {
 		const struct kpi *kpi = kpis->kpis[i % kpis->n];
 		bool usual = kpi->shown_with == NULL && !kpi->shown.not_zero && !kpi->shown.with_audiences;
-		if (kpi->shown.heading != NULL && is_comparative(kpi) == (i >= kpis->n) && (list == NULL || !usual) &&
+		if (kpi->shown.heading != NULL && is_comparative(kpi) == (i >= kpis->n) && (list[0] == '\0' || !usual) &&
 			has_occasion(summary, kpi)) {
 			add(&wanted, i % kpis->n);
 		}
@@ -163,8 +122,8 @@ static bool depends_on(const struct summary *summary, size_t kpi, size_t key)
 
 void summary_note_unseen(const struct summary *summary, const struct summary_columns *columns, FILE *out)
 {
-	const struct kpi_list *kpis = &summary->schemas->kpis;
-	for (size_t k = 0; k < scenario_n_swept(summary->file); k++) {
+	const struct kpi_list *kpis = summary->kpis;
+	for (size_t k = 0; k < summary->n_keys; k++) {
 		size_t n_same = 0, n = 0;
 		while (n_same < columns->n && !depends_on(summary, columns->kpis[n_same], k)) {
 			n_same++;
@@ -175,11 +134,48 @@ void summary_note_unseen(const struct summary *summary, const struct summary_col
 			}
 			if (n == 0) {
 				fprintf(out, "\nnote: `%s` changes none of the table's KPIs, but others, which `--kpi` shows: ",
-					key_spelled(scenario_swept_key(summary->file, k)).text);
+					key_spelled(summary->keys[k].name).text);
 			}
 			fputs(n > 0 ? ", " : "", out);
 			fputs(n++ < NAMES_LISTED ? kpis->kpis[i]->name : "...", out);
 		}
 		fputs(n > 0 ? "\n" : "", out);
+	}
+}
+
+/* Do all values of the key give the same runs? The digest alone does not show this, since `tolerance` changes only KPIs. */
+static bool is_idle(const struct summary *summary, size_t key)
+{
+	bool is = false;
+	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+		const size_t other = scenario_first_like(summary->file, r / summary->n_replications, key);
+		const struct run_values *a = &summary->runs[r],
+								*b = &summary->runs[other * summary->n_replications + r % summary->n_replications];
+		if (a != b &&
+			!(a->present && b->present && a->digest[0] != '\0' && strcmp(a->digest, b->digest) == 0 &&
+				a->verdict == b->verdict)) {
+			return false;
+		}
+		is |= a != b;
+	}
+	for (size_t i = 0; i < summary->kpis->n && is; i++) {
+		is = !depends_on(summary, i, key);
+	}
+	return is;
+}
+
+void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics)
+{
+	for (size_t k = 0; k < summary->n_keys; k++) {
+		if (!is_idle(summary, k)) {
+			continue;
+		}
+		if (scenario_point(summary->file, 0)->record.n > 0) {
+			scenario_warning(summary->file, k, diagnostics,
+				"all values of the key gave the same runs and KPIs; the tables of `record` were not compared");
+		} else {
+			scenario_warning(summary->file, k, diagnostics,
+				"the key has no effect here: all its values gave the same runs and KPIs");
+		}
 	}
 }

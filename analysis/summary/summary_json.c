@@ -8,9 +8,9 @@
 
 static void print_swept(const struct summary *summary, size_t point, struct json *json)
 {
-	for (size_t k = 0; k < scenario_n_swept(summary->file); k++) {
+	for (size_t k = 0; k < summary->n_keys; k++) {
 		struct swept_value value = scenario_swept_value(summary->file, point, k);
-		const char *key = scenario_swept_key(summary->file, k);
+		const char *key = summary->keys[k].name;
 		if (value.is_int || value.is_real) {
 			json_number(json, key, value.is_int ? (double)value.integer : value.real);
 		} else {
@@ -22,7 +22,7 @@ static void print_swept(const struct summary *summary, size_t point, struct json
 /* The user's KPIs, or all. Those that every table may show come first, as in earlier releases. */
 static void find_members(const struct summary *summary, struct summary_columns *members)
 {
-	const struct kpi_list *kpis = &summary->schemas->kpis;
+	const struct kpi_list *kpis = summary->kpis;
 	*members = summary->chosen;
 	for (size_t i = 0; i < 2 * kpis->n && summary->chosen.n == 0; i++) {
 		const struct kpi *kpi = kpis->kpis[i % kpis->n];
@@ -48,9 +48,9 @@ void summary_print_json(const struct summary *summary, FILE *out)
 	json_begin(&json, NULL, '{');
 	json_text(&json, "table", "points");
 	json_begin(&json, "rows", '[');
-	bool is_search = scenario_search(summary->file) != NULL;
+	bool is_search = summary->is_search;
 	for (size_t p = 0, n_rows = 0; p < summary->n_points; p++) {
-		if (is_search && summary_first_run(summary, p) == NULL) {
+		if (is_search && summary_cell(summary, p)->counts.n_runs == 0) {
 			continue;
 		}
 		fputs(n_rows++ == 0 ? "\n" : ",\n", out);
@@ -67,7 +67,7 @@ void summary_print_json(const struct summary *summary, FILE *out)
 		json_end(&json, '}');
 		for (size_t i = 0; i < members.n; i++) {
 			const struct interval estimate = estimates[p * members.n + i];
-			json_begin(&json, summary->schemas->kpis.kpis[members.kpis[i]]->name, '{');
+			json_begin(&json, summary->kpis->kpis[members.kpis[i]]->name, '{');
 			json_numbers(&json, {"n", (double)estimate.n}, {"mean", estimate.mean}, {"low", estimate.low},
 				{"high", estimate.high});
 			json_end(&json, '}');

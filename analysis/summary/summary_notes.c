@@ -60,25 +60,22 @@ static size_t first_short(const struct summary *summary, size_t point)
 static bool has_short_attack(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run == summary_first_run(summary, point) && first_short(summary, point) != SIZE_MAX;
+	return run->simulated_s > 0 && ((const size_t *)context)[point] != SIZE_MAX;
 }
 
 /* The errors and the corruption in the table are smaller than those under attack. */
 static void write_short_attack(
 	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
 {
-	const size_t attack = first_short(summary, point);
+	const size_t attack = ((const size_t *)context)[point];
 	struct span span = {0};
 	struct note_range percent = NOTE_RANGE_EMPTY;
 	bool is_shared = group->n_points > 0;
 	fprintf(out, "attacks.%zu acted in ", attack);
-	for (size_t i = 0; i < group->n_points * summary->n_replications; i++) {
-		const size_t p = group->points[i / summary->n_replications];
-		const struct run_values *run = &summary->runs[p * summary->n_replications + i % summary->n_replications];
-		if (!run->present || !(run->simulated_s > 0)) {
-			continue;
-		}
-		const struct span own = span_of(scenario_point(summary->file, p), attack, run);
+	for (size_t i = 0; i < group->n_runs; i++) {
+		const size_t r = summary->cells->noted[i];
+		const struct span own = span_of(
+			scenario_point(summary->file, r / summary->n_replications), attack, &summary->runs[r]);
 		span = span.end_s > 0 ? span : own;
 		note_range_add(&percent, rint(100 * (own.until_s - own.from_s) / own.end_s));
 		is_shared &= own.from_s == span.from_s && own.until_s == span.until_s && own.end_s == span.end_s;
@@ -128,24 +125,6 @@ static bool is_unreached(const struct summary *summary, size_t point, const stru
 	return run->rare_reached < 1;
 }
 
-/* The largest `at_reach` of a run, and the largest `rare_reached` below 1. */
-struct extremes {
-	double furthest, at_reach;
-};
-
-static struct extremes find_extremes(const struct summary *summary)
-{
-	struct extremes most = {0};
-	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[r];
-		if (run->present && !isnan(run->simulated_s)) {
-			most.at_reach = fmax(most.at_reach, run->at_reach); /* fmax ignores NaN */
-			most.furthest = run->rare_reached < 1 ? fmax(most.furthest, run->rare_reached) : most.furthest;
-		}
-	}
-	return most;
-}
-
 static void write_no_decision(
 	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
 {
@@ -164,10 +143,9 @@ static void write_no_decision(
 /* Notes KPIs that are undefined, or mean something else than they seem to. */
 static void print_counts(const struct summary *summary, FILE *out)
 {
-	const struct extremes most = find_extremes(summary);
 	if (summary_begin_note(summary, is_at_reach, NULL, out) > 0) {
 		fprintf(out, "for up to %.3g %% of a run's items, the lies of the attack `adaptive` are at its limit `reach`\n",
-			100 * most.at_reach);
+			100 * summary_note_highest(summary, "at_reach"));
 	}
 	summary_point_notes(summary, has_no_decision, write_no_decision, NULL, out);
 	size_t n = summary_begin_note(summary, is_unsettled, NULL, out);
@@ -193,7 +171,7 @@ static void print_counts(const struct summary *summary, FILE *out)
 			"in %zu of %zu replications, no run reached `rare.event` (the closest run came %.3g %% of the "
 			"way). These replications count as probability 0. If they are many, the mean is unreliable: raise "
 			"`rare.runs`\n",
-			n, summary->cells->n_named, 100 * most.furthest);
+			n, summary->cells->n_named, 100 * summary_note_highest(summary, "rare_reached"));
 	}
 }
 
@@ -219,7 +197,7 @@ static void print_run_notes(const struct summary *summary, FILE *out)
 			note_list_add(told, sizeof(told), note);
 			const size_t n = summary_begin_note(summary, has_note, note, out);
 			fputs(note, out);
-			if (summary_present(summary) > 1) {
+			if (summary->cells->pivot.counts.n_runs > 1) {
 				fprintf(out, " (%zu of %zu runs)", n, summary->cells->n_named);
 			}
 			fputc('\n', out);
@@ -229,24 +207,13 @@ static void print_run_notes(const struct summary *summary, FILE *out)
 
 bool summary_hides_latencies(const struct summary *summary)
 {
-	return summary->n_points > 1 && summary->chosen.n == 0 && !scenario_is_sampled(summary->file);
-}
-
-void summary_point_remarks(const struct summary *summary, size_t point, FILE *out)
-{
-	double unanswered = summary_cell(summary, point)->unanswered, undecided = summary_cell(summary, point)->undecided;
-	if (undecided > 0) {
-		fprintf(out, ", %.0f %% closed without a value", 100 * undecided);
-	}
-	if (unanswered > 0) {
-		fprintf(out, ", %.0f %% unanswered", 100 * unanswered);
-	}
+	return summary->n_points > 1 && summary->chosen.n == 0 && !summary->is_sampled;
 }
 
 static bool has_unanswered(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run == summary_first_run(summary, point) && summary_cell(summary, point)->unanswered > 0;
+	return summary_cell(summary, point)->unanswered > 0;
 }
 
 /* Notes mean latencies that leave out many items. */
@@ -262,7 +229,7 @@ static void print_unanswered(const struct summary *summary, FILE *out)
 static bool has_undecided(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run == summary_first_run(summary, point) && summary_cell(summary, point)->undecided > 0;
+	return summary_cell(summary, point)->undecided > 0;
 }
 
 /* Notes rates and latencies that include items without a value. */
@@ -320,16 +287,11 @@ static void write_attackers(
 	const struct scenario *scenario = scenario_point(summary->file, point);
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
 	struct note_range n = NOTE_RANGE_EMPTY;
-	size_t n_present = 0;
-	for (size_t i = 0; i < group->n_points * summary->n_replications; i++) {
-		const size_t p = group->points[i / summary->n_replications];
-		const struct run_values *run = &summary->runs[p * summary->n_replications + i % summary->n_replications];
-		n_present += run->present;
-		if (run->present && has_too_many_attackers(summary, p, run, NULL)) {
-			note_range_add(&n, n_attackers(summary, p, run));
-		}
+	for (size_t i = 0; i < group->n_runs; i++) {
+		const size_t r = summary->cells->noted[i];
+		note_range_add(&n, n_attackers(summary, r / summary->n_replications, &summary->runs[r]));
 	}
-	if (group->n_runs < n_present) {
+	if (group->n_runs > 0 && group->n_runs < summary->cells->n_named) {
 		fprintf(out, "in %zu completed run%s, ", group->n_runs, group->n_runs == 1 ? "" : "s");
 	}
 	char tolerated[20] = "crashes only";
@@ -349,7 +311,7 @@ static bool has_unlinked(const struct summary *summary, size_t point, const stru
 /* Notes runs in which the topology did not apply to all messages. */
 static void print_unlinked(const struct summary *summary, FILE *out)
 {
-	int kpi = kpi_find(&summary->schemas->kpis, "messages_unlinked");
+	int kpi = kpi_find(summary->kpis, "messages_unlinked");
 	assert(kpi >= 0);
 	if (summary_begin_note(summary, has_unlinked, &kpi, out) > 0) {
 		fputs("messages for a single validator went directly to it, although `network.topology` has no such link. "
@@ -374,7 +336,7 @@ static bool lacks_payload(const struct summary *summary, size_t point, const str
 /* Notes scripts whose validators exchange fewer bytes for an item than its request has. */
 static void print_lost_payload(const struct summary *summary, FILE *out)
 {
-	int kpi = kpi_find(&summary->schemas->kpis, "bytes_per_item");
+	int kpi = kpi_find(summary->kpis, "bytes_per_item");
 	assert(kpi >= 0);
 	if (summary_begin_note(summary, lacks_payload, &kpi, out) > 0) {
 		fputs("no message carries the payload of `workload.size`: call the script's field `transaction` or "
@@ -387,16 +349,10 @@ static void print_lost_payload(const struct summary *summary, FILE *out)
 static void print_undefined_kpis(const struct summary *summary, FILE *out)
 {
 	for (size_t i = 0; i < summary->chosen.n; i++) {
-		size_t at = summary->chosen.kpis[i], n_runs = 0, n_defined = 0;
-		for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
-			const struct run_values *run = &summary->runs[r];
-			if (run->present && run->verdict != VERDICT_FAILED) {
-				n_runs++;
-				n_defined += !isnan(run->values[at]);
-			}
-		}
-		const struct kpi *kpi = summary->schemas->kpis.kpis[at];
-		if (n_runs > 0 && n_defined == 0) {
+		const struct kpi *kpi = summary->kpis->kpis[summary->chosen.kpis[i]];
+		struct pivot *pivot = &summary->cells->pivot;
+		if (!pivot_has_values(pivot, kpi->name, false) &&
+			pivot->counts.n_runs > pivot->counts.n_ended[VERDICT_FAILED]) {
 			fprintf(out, "\nnote: no run has a value of `%s`, which means: %s\n", kpi->name, kpi->help);
 		}
 	}
@@ -409,7 +365,7 @@ static bool leaves_behind(const struct summary *summary, size_t point, const str
 
 const struct run_values *summary_first_behind(const struct summary *summary)
 {
-	int kpi = kpi_find(&summary->schemas->kpis, "validators_behind");
+	int kpi = kpi_find(summary->kpis, "validators_behind");
 	assert(kpi >= 0);
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
 		if (summary->runs[r].present && leaves_behind(summary, r / summary->n_replications, &summary->runs[r], &kpi)) {
@@ -426,10 +382,10 @@ static void print_behind(const struct summary *summary, FILE *out)
 	if (first == NULL) {
 		return;
 	}
-	int kpi = kpi_find(&summary->schemas->kpis, "validators_behind");
+	int kpi = kpi_find(summary->kpis, "validators_behind");
 	size_t n = summary_begin_note(summary, leaves_behind, &kpi, out);
 	const char *what = strstr(first->reason, "validator ");
-	if (summary_present(summary) > 1) {
+	if (summary->cells->pivot.counts.n_runs > 1) {
 		fprintf(out, "%zu of %zu runs leave%s validators behind. In run %zu, ", n, summary->cells->n_named,
 			n == 1 ? "s" : "", (size_t)(first - summary->runs));
 	}
@@ -437,15 +393,33 @@ static void print_behind(const struct summary *summary, FILE *out)
 		what != NULL ? what : first->reason);
 }
 
+void summary_print_note_lines(const char *lines, FILE *out)
+{
+	for (; *lines != '\0'; lines += strspn(lines, "\n")) {
+		const size_t length = strcspn(lines, "\n");
+		fprintf(out, "\nnote: %.*s\n", (int)length, lines);
+		lines += length;
+	}
+}
+
 void summary_notes(const struct summary *summary, FILE *out)
 {
+	if (summary->stored_notes != NULL) {
+		summary_print_note_lines(summary->stored_notes, out);
+		return;
+	}
 	print_behind(summary, out);
 	print_run_notes(summary, out);
 	summary_idle_notes(summary, out);
-	summary_point_notes(summary, has_short_attack, write_short_attack, NULL, out);
+	size_t *attacks = memory_zeroed(summary->n_points, sizeof(*attacks));
+	for (size_t p = 0; p < summary->n_points; p++) {
+		attacks[p] = first_short(summary, p);
+	}
+	summary_point_notes(summary, has_short_attack, write_short_attack, attacks, out);
+	free(attacks);
 	print_undefined_kpis(summary, out);
 	print_counts(summary, out);
-	if (scenario_search(summary->file) == NULL) { /* a search overloads the system on purpose */
+	if (!summary->is_search) { /* a search overloads the system on purpose */
 		print_unanswered(summary, out);
 		print_undecided(summary, out);
 	}
@@ -459,7 +433,8 @@ void summary_notes(const struct summary *summary, FILE *out)
 
 void summary_usual_notes(const struct summary *summary, FILE *out)
 {
-	struct summary usual = summary_with_cells(summary, 0);
+	summary_open_cells(summary, 0);
+	struct summary usual = *summary;
 	usual.chosen.n = 0;
 	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
 		struct summary_columns columns;
@@ -468,5 +443,4 @@ void summary_usual_notes(const struct summary *summary, FILE *out)
 	}
 	limit_notes_print(usual.cells->frame, out);
 	summary_notes(&usual, out);
-	summary_close_cells(&usual);
 }

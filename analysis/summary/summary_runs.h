@@ -1,4 +1,4 @@
-/* Data shared by summary.c, which collects it, and the other files of this folder. */
+/* Data shared by summary_cells.c, which collects it, and the other files of this folder. */
 #ifndef CLI_SUMMARY_RUNS_H
 #define CLI_SUMMARY_RUNS_H
 
@@ -9,7 +9,6 @@
 #include "summary/summary.h"
 
 #include <math.h>
-#include <xxhash.h>
 
 struct run_values {
 	bool present;
@@ -23,22 +22,28 @@ struct run_values {
 	char reason[256];
 	char digest[33];
 	const char *notes;
-	XXH64_hash_t kpis; /* hash of all KPIs, to compare runs */
 };
 
 struct summary_cells {
 	struct block rows;
 	struct frame *frame;
 	struct pivot pivot;
-	size_t n_named;  /* runs of the points that the present note names; all runs if it names none */
-	size_t *row_end; /* by point: 1 + its last row; 0: it has no runs */
+	size_t n_named;         /* runs of the points that the present note names; all runs if it names none */
+	size_t *noted, n_noted; /* the runs that the present note is about */
+	size_t *row_end;        /* by point: 1 + its last row; 0: it has no runs */
 };
 
 struct summary {
-	struct summary_cells *cells; /* NULL, except in the result of summary_with_cells */
+	struct summary_cells *cells;
+	const struct point_settings *settings;
+	const struct kpi_list *kpis;
+	const struct column *keys; /* the swept ones */
+	size_t n_keys;
+	bool is_search, is_sampled, is_shard;
+	const char *stored_notes; /* of a result file, whose summary has no scenario, schemas and runs; otherwise NULL */
 	const struct scenario_file *file;
 	const struct run_schemas *schemas;
-	struct point_settings *settings;
+	struct point_settings *own_settings;
 	size_t n_points, n_replications;
 	struct run_values *runs;
 	double *values; /* by run and KPI */
@@ -47,14 +52,12 @@ struct summary {
 	bool has_short_notes;          /* a note only says that it is about some points, and does not name them */
 };
 
-/* The number of runs that took place: fewer than the sweep has with `replications.until` or in a shard. */
-size_t summary_present(const struct summary *summary);
-/* The point's first run that took place; NULL: there is none. */
-const struct run_values *summary_first_run(const struct summary *summary, size_t point);
-
-/* A copy of the summary for printing, which has a cell for each point. `options` are those of a pivot. */
-struct summary summary_with_cells(const struct summary *summary, unsigned options);
-void summary_close_cells(const struct summary *summary);
+/* Makes a cell for each point, after which no run may be added. `options` are those of a pivot. Returns the counts of all. */
+const struct run_counts *summary_open_cells(const struct summary *summary, unsigned options);
+/* A swept value for people. */
+const char *summary_label(const struct summary *summary, size_t point, size_t key);
+/* The value of a setting if all points have the same one; otherwise "". */
+const char *summary_common(const struct summary *summary, const char *key);
 /* Fills the cells with the KPI of this index. */
 void summary_measure(const struct summary *summary, size_t kpi);
 /* The cell of a point, which is empty if the point has no runs. */
@@ -67,8 +70,6 @@ void summary_print_json(const struct summary *summary, FILE *out);
 
 /* Does the table hide the latency of a point that leaves many items unanswered? It would stand beside others. */
 bool summary_hides_latencies(const struct summary *summary);
-/* Prints what a reader has to know about the point beside its verdict: ", 34 % unanswered". */
-void summary_point_remarks(const struct summary *summary, size_t point, FILE *out);
 /* The KPIs of the table. */
 void summary_find_columns(const struct summary *summary, struct summary_columns *columns);
 /* Notes swept keys that change only KPIs beside these. */
@@ -83,10 +84,15 @@ typedef bool run_test(const struct summary *summary, size_t point, const struct 
  * has others. */
 size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out);
 
+/* Prints "3 of 10 runs" between two texts, unless the present note is about all runs of its points. */
+void summary_note_share(const struct summary *summary, const char *before, const char *after, FILE *out);
+/* The highest value of a KPI in the runs of the present note. */
+double summary_note_highest(const struct summary *summary, const char *kpi);
+
 /* The points that share a note, and the number of their runs that it is about. */
 struct note_group {
 	const size_t *points;
-	size_t n_points, n_runs;
+	size_t n_points, n_runs; /* these runs are `noted` */
 };
 /* Writes a note with the settings of one point. Its counts and ranges are over the group. */
 typedef void note_writer(

@@ -33,7 +33,7 @@ void summary_print_spread(const struct summary *summary, FILE *out)
 			n += !isnan(means[n]);
 		}
 		sort_stable(means, n, sizeof(*means), compare_numbers);
-		text_table_cell(&table, summary->schemas->kpis.kpis[columns.kpis[i]]->name);
+		text_table_cell(&table, summary->kpis->kpis[columns.kpis[i]]->name);
 		text_table_number(&table, (double)n);
 		if (n > 0) {
 			text_table_number(&table, means[0]);
@@ -48,7 +48,7 @@ void summary_print_spread(const struct summary *summary, FILE *out)
 	fprintf(text_wrap_begin(&wrapping, out),
 		"\nover %zu points of %zu keys; with a result file (-o), `synod stats FILE.h5 --kpi KPI` ranks the keys by their "
 		"influence, and `synod show FILE.h5 --csv` lists the runs\n",
-		summary->n_points, scenario_n_swept(summary->file));
+		summary->n_points, summary->n_keys);
 	pivot_print_caveats(&summary->cells->pivot, CAVEATS_OF_RUNS, wrapping.inner);
 	text_wrap_end(&wrapping, 0);
 }

@@ -21,15 +21,8 @@ static bool begin_count(const struct summary *summary, const struct counted *cou
 	if (counted->kpi < 0 || summary_begin_note(summary, has_count, counted, out) == 0) {
 		return false;
 	}
-	double most = 0;
-	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[r];
-		if (run->present && has_count(summary, r / summary->n_replications, run, counted) &&
-			run->values[counted->kpi] > most) {
-			most = run->values[counted->kpi];
-		}
-	}
-	const bool several = summary_present(summary) > 1;
+	const double most = summary_note_highest(summary, summary->kpis->kpis[counted->kpi]->name);
+	const bool several = summary->cells->pivot.counts.n_runs > 1;
 	fputs(several ? "in a run, up to " : "", out);
 	fprintf(out, "%.0f %s%s", most, noun, most == 1 ? "" : "s");
 	return true;
@@ -44,8 +37,8 @@ static bool has_partial_quorum(const struct scenario *scenario)
 
 void vote_notes(const struct summary *summary, FILE *out)
 {
-	const struct counted ties = {kpi_find(&summary->schemas->kpis, "ties"), NULL};
-	const struct counted left_out = {kpi_find(&summary->schemas->kpis, "reports_left_out"), has_partial_quorum};
+	const struct counted ties = {kpi_find(summary->kpis, "ties"), NULL};
+	const struct counted left_out = {kpi_find(summary->kpis, "reports_left_out"), has_partial_quorum};
 	if (begin_count(summary, &ties, "item", out)) {
 		fputs(" had a tie between values (KPI `ties`). `aggregator.ties` chooses the winner: with `random` or "
 			  "`undecided`, the order of the reports has no effect\n",

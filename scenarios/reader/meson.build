@@ -43,6 +43,7 @@ scenarios_sources = files(
   'normalise_spelling.c',
   'study_settings.c',
   'sweep.c',
+  'swept_labels.c',
   'sweep_design.c',
   'ranges.c',
   'search.c',

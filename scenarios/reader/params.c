@@ -201,6 +201,11 @@ bool read_params(struct reader *reader, const struct tree *map, const struct par
 			good = false;
 			continue;
 		}
+		for (size_t i = 0; value && param->fallback && i < reader->n_swept; i++) {
+			if (reader->swept[i]->plain) {
+				swept_cell_omit(reader->arena, reader->swept[i], value, default_tree(reader, param, map->place));
+			}
+		}
 		if (!value) {
 			value = default_tree(reader, param, map->place);
 		}

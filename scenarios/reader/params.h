@@ -6,6 +6,7 @@
 #ifndef PARAMS_H
 #define PARAMS_H
 
+#include "base/spelling.h"
 #include "diagnostics.h"
 #include "intern.h"
 #include "tree.h"
@@ -16,14 +17,20 @@
 /* One value of a swept key. */
 struct swept_cell {
 	const struct tree *tree;
-	const char *key;  /* its dotted path */
-	const char *text; /* its label */
-	bool typed;       /* the following members are set, since the value has been matched with its parameter */
+	const char *key;          /* its dotted path */
+	const char *text;         /* in its column */
+	const struct tree *plain; /* without written defaults; NULL if `text` has no map */
+	bool typed;               /* the following members are set, since the value has been matched with its parameter */
 	bool is_int, is_real;
 	int64_t integer;
 	double real;
 	const char *unit;
 };
+
+/* Removes a value from `plain` if the cell contains it, and if it only spells its default. */
+void swept_cell_omit(struct arena *arena, struct swept_cell *cell, const struct tree *value, const struct tree *usual);
+/* The value for people, which is the same for each spelling. */
+struct spelled swept_cell_label(const struct swept_cell *cell);
 
 struct csv_file;
 struct found_file;

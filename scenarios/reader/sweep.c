@@ -231,6 +231,7 @@ static void label_cells(struct arena *arena, struct sweep_key *key)
 		const struct tree *tree = key->cells[i].tree;
 		if (!apart || !key->cells[i].text) {
 			key->cells[i].text = tree->kind == TREE_SCALAR ? tree->text : flow_text(arena, tree);
+			key->cells[i].plain = tree->kind != TREE_SCALAR && strchr(key->cells[i].text, '{') ? tree : NULL;
 		}
 	}
 }
@@ -436,7 +437,7 @@ void sweep_name_point(const struct sweep *sweep, size_t point, struct text *out)
 		text_add(out, i > 0 ? ", " : "");
 		text_add(out, excerpt(key_spelled(key->path).text).text);
 		text_add(out, " ");
-		text_add(out, excerpt(value_spelled(key->path, key->cells[sweep_index(sweep, point, i)].text).text).text);
+		text_add(out, excerpt(swept_cell_label(&key->cells[sweep_index(sweep, point, i)]).text).text);
 	}
 }
 

@@ -38,7 +38,7 @@ TEST(each_reader_repeats_the_notes)
 {
 	expect_all_notes("cat run.txt");
 	expect_all_notes("$SYNOD run t.yaml -q -o t.h5");
-	expect_all_notes("$SYNOD show t.h5 --summary");
+	expect_all_notes("mkdir -p away && cd away && $SYNOD show ../t.h5 --summary");
 	expect_all_notes("mkdir -p away && cd away && $SYNOD show ../t.h5 --notes");
 	expect("$SYNOD show t.h5 --csv | grep -c '" FEW_ROWS ".* | " NO_WAIT "'", 0, "4\n");
 }
@@ -122,6 +122,32 @@ TEST(long_and_awkward_texts_return_unchanged)
 	settings_destroy(read);
 	settings_destroy(written);
 	free(text);
+}
+
+TEST(the_summary_needs_only_the_result)
+{
+	write_file("gone.csv", "truth,a,b,c,d\n1,1.5,0.5,1,1.4\n2,2.5,1.5,2,2\n");
+	write_file("gone.yaml",
+		"workload: {kind: readings, data: gone.csv, truth: truth, quorum: n}\nreplications: 2\n"
+		"sweep: {protocol: [none, {kind: pbft, batch: 400}, {kind: pbft, batch: 1}]}\n");
+	expect(
+		"$SYNOD run gone.yaml -q -o gone.h5 | sed '/^note:\\|^results:/,$d' | grep . >table && rm gone.csv gone.yaml && "
+		"$SYNOD show gone.h5 --summary | sed '/^note:/,$d' | grep . | diff - table",
+		0, NULL);
+	/* Only programs see a written default. */
+	expect("$SYNOD stats gone.h5 --kpi mae >>table && ! grep 'batch: 400' table && cat table", 0,
+		"{kind: pbft, batch: 1}");
+	expect("$SYNOD stats gone.h5 --kpi mae --json", 0, "{kind: pbft, batch: 400}");
+	expect("$SYNOD plot gone.h5 -k panels -o gone.svg && cat gone.dat", 0, "mean latency");
+}
+
+TEST(stats_quotes_the_note_on_one_replica)
+{
+	write_file("one.yaml",
+		"validators: 4\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\nscorer: mad\nstop: {items: 6}\n"
+		"replications: 2\nattacks: [{kind: targeted, nodes: [0], heard_by: half}]\n");
+	expect("$SYNOD run one.yaml -q -o one.h5 && cp one.h5 two.h5", 0, NULL);
+	expect("$SYNOD stats one.h5 two.h5 --kpi auc", 0, "4 of 4 runs have a note like this: honest replicas differ");
 }
 
 TEST(a_swept_value_has_one_spelling)

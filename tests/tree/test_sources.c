@@ -71,7 +71,7 @@ static struct {
 	{"layer", "workloads/include/synod/aggregator.h", "includes synod/module.h only in a module"},
 	{"layer", "attacks/include/synod/attack.h", "includes synod/module.h only in a module"},
 	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
-	{"raw runs", "analysis/summary/summary.c", "collects the runs for its pivot"},
+	{"raw runs", "analysis/summary/summary_cells.c", "collects the runs for its pivot"},
 	{"raw runs", "analysis/figures/figure_job.c", "reads the values for the pivots of a figure"},
 	{"raw runs", "analysis/figures/latency_cdf.c", "draws single items between the warm-up and the end of their run"},
 	{"raw runs", "analysis/figures/survival_curve.c", "censors each run at its own end"},

@@ -23,6 +23,18 @@ void frame_destroy(struct frame *frame);
 /* The description of a KPI in the file. */
 const struct column *frame_column(const struct frame *frame, const char *kpi);
 
+/* The highest and the lowest value of a KPI; NaN if no run has one. */
+double frame_highest(const struct frame *frame, const char *kpi);
+double frame_lowest(const struct frame *frame, const char *kpi);
+
+struct run_ending {
+	size_t run, point;
+	enum verdict verdict;
+	const char *reason;
+};
+/* Identifies a row, for a sentence that gives an example. */
+struct run_ending frame_ending(const struct frame *frame, size_t row);
+
 struct interval {
 	size_t n;
 	double mean;
@@ -44,6 +56,8 @@ enum pivot_option {
 	PIVOT_PLAIN_SUM = 1 << 3,
 	/* Each point of the sweep is a cell, even if a sample has drawn the same values twice. All rows must be selected. */
 	PIVOT_EACH_POINT = 1 << 4,
+	/* A count that does not apply to a point has no value, although its column has 0. The summary has this rule. */
+	PIVOT_UNDEFINED_COUNTS = 1 << 5,
 };
 
 /* Sets of keys have a bit for each factor of the frame. */
@@ -72,6 +86,7 @@ enum lack {
 struct run_counts {
 	size_t n_runs, n_valued, n_lacking[LACKS];
 	size_t n_ended[VERDICTS + 1], n_overloaded; /* of all runs, with or without a value */
+	size_t n_unrecovered, n_noted; /* runs with a value that ended in an outage, or have a note on the KPI */
 };
 
 enum interval_kind { INTERVAL_T, INTERVAL_LOGIT, INTERVAL_WILSON };

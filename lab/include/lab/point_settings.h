@@ -2,6 +2,7 @@
 #ifndef LAB_POINT_SETTINGS_H
 #define LAB_POINT_SETTINGS_H
 
+#include "results/kpi.h"
 #include "results/settings.h"
 
 struct scenario_file;
@@ -13,5 +14,8 @@ enum settings_extent {
 
 /* The caller destroys the result. O(points). */
 struct point_settings *settings_of_scenario(const struct scenario_file *file, enum settings_extent extent);
+
+/* How the summary shows a column of the table of runs. The texts belong to the arguments. */
+struct kpi kpi_of_settings(const struct point_settings *settings, const struct column *column);
 
 #endif

@@ -29,6 +29,8 @@ void settings_put(struct point_settings *settings, size_t point, const char *key
 void settings_put_comment(struct point_settings *settings, const char *scenario);
 /* Returns "" if the point lacks the key, or if `settings` is NULL. O(log keys + log points). */
 const char *settings_get(const struct point_settings *settings, size_t point, const char *key);
+/* The same for the key GROUP.NAME. */
+const char *settings_below(const struct point_settings *settings, size_t point, const char *group, const char *name);
 /* Does the key have several values? */
 bool settings_vary(const struct point_settings *settings, const char *key);
 /* Does a part, such as "protocol" or "attacks.0", have this fact at the point? */

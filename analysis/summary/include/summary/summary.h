@@ -32,6 +32,10 @@ enum summary_form {
 	SUMMARY_JSON,     /* notes are on standard error */
 };
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out);
+/* Prints the table and the notes from a result file alone. False: the file is older, unfinished or damaged. */
+bool summary_print_stored(struct results_file *results, FILE *out);
+/* Prints each line as a note. */
+void summary_print_note_lines(const char *lines, FILE *out);
 /* Adds a remark for each swept key whose values have not affected any run. */
 void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics);
 /* Has the scenario claims, and are all supported? */

@@ -32,6 +32,8 @@ struct setting_visitor {
 
 /* Visits the settings that scenario_print prints, under dotted keys. The name of a plugin is always under `kind`. */
 void scenario_visit_point(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor);
+/* Visits `label.KEY`, the swept values for people. A sample that no table lists has these only for maps. */
+void scenario_visit_labels(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor);
 /* Visits the keys that belong to no point, such as `panels.0.kpi`, the design of the sweep, and the notes on its points. */
 void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor);
 /* Visits the key `claims` of a YAML file, and ignores its other keys. False: see `diagnostics`. */

@@ -1,0 +1,64 @@
+/* The names of swept values for people, which omit the defaults that a map writes out. Trees are in the scenario's arena. */
+#include "scenario_file.h"
+
+#include "scenarios/as_data.h"
+#include "scenarios/study.h"
+
+#include <string.h>
+
+/* Returns the tree itself if nothing changes. Beside a preset, a written default has an effect. */
+static const struct tree *without(struct arena *arena, const struct tree *tree, const struct tree *value)
+{
+	const bool is_map = tree->kind == TREE_MAP;
+	for (size_t i = 0; i < tree->n && !(is_map && tree_get(tree, "like") != NULL); i++) {
+		if (is_map && tree->values[i] == value) {
+			return tree_map_remove(arena, tree, tree->keys[i]->text);
+		}
+		const struct tree *inner = without(arena, tree->values[i], value);
+		if (inner != tree->values[i]) {
+			struct tree *copies = arena_array(arena, struct tree, 2);
+			copies[0] = *tree;
+			copies[1] = *inner;
+			copies->values = arena_array(arena, struct tree *, tree->n);
+			memcpy(copies->values, tree->values, tree->n * sizeof(struct tree *));
+			copies->values[i] = &copies[1];
+			return copies;
+		}
+	}
+	return tree;
+}
+
+static struct spelled tree_spelled(const struct tree *tree)
+{
+	struct text text = {0};
+	const struct tree *kind = tree->kind == TREE_MAP && tree->n == 1 ? tree_get(tree, "kind") : NULL;
+	tree_emit_flow(kind != NULL ? kind : tree, &text);
+	const struct spelled spelled = value_spelled("", text.bytes);
+	text_free(&text);
+	return spelled;
+}
+
+void swept_cell_omit(struct arena *arena, struct swept_cell *cell, const struct tree *value, const struct tree *usual)
+{
+	if (usual != NULL && strcmp(tree_spelled(value).text, tree_spelled(usual).text) == 0) {
+		cell->plain = without(arena, cell->plain, value);
+	}
+}
+
+struct spelled swept_cell_label(const struct swept_cell *cell)
+{
+	return cell->plain != NULL ? tree_spelled(cell->plain) : value_spelled(cell->key, cell->text);
+}
+
+void scenario_visit_labels(const struct scenario_file *file, size_t point, const struct setting_visitor *visitor)
+{
+	const bool lists_points = !file->sweep.is_sampled || scenario_search(file) != NULL;
+	for (size_t i = 0; i < file->sweep.n_keys; i++) {
+		const struct swept_cell *cell = &file->sweep.keys[i].cells[sweep_index(&file->sweep, file->origins[point], i)];
+		char path[256];
+		snprintf(path, sizeof(path), "label.%s", file->sweep.keys[i].path);
+		if (lists_points || cell->plain != NULL) {
+			visitor->visit(visitor->context, path, swept_cell_label(cell).text);
+		}
+	}
+}
