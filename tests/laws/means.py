@@ -88,3 +88,14 @@ def cells(runs: pd.DataFrame, keys: list[str], averaged: str | None, kpi: str, s
     valued = [set(group.setting[~np.isnan(group.value)]) for group in groups.values()]
     shared = set(rows.setting).intersection(*filter(None, valued))
     return {key: combine(group, shared, kpi, share) for key, group in groups.items()}
+
+
+def plain(values: pd.Series) -> Cell:
+    """Observations that are no runs, such as differences and limits."""
+    known = values.dropna()
+    return Cell({}, known.mean(), tuple(known), interval(known.mean(), known.to_numpy(), False, False))
+
+
+def omits_answers(runs: pd.DataFrame) -> bool:
+    """Does the latency of a point describe only the answered requests?"""
+    return bool((runs.value.notna() & (runs.hidden | runs.overloaded | (runs.verdict == "stalled"))).any())

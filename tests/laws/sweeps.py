@@ -82,10 +82,12 @@ def respell(scenario: dict[str, Any], rng: random.Random) -> dict[str, Any]:
         new["replications"] = {"max": new["replications"]}
     if rng.random() < .5:
         new["workload"] = dict(reversed(new["workload"].items()))
-    form = rng.choice(["name", "kind", "map", "default"])
+    has_maps = any(isinstance(it, dict) for it in new["sweep"]["protocol"])
+    form = rng.choice(["map", "default"] + ["name", "kind"] * (not has_maps))
     if form in ("map", "default"):
         more = {"batch": 400} if form == "default" else {}
-        new["sweep"]["protocol"] = [{"kind": name} | more for name in new["sweep"]["protocol"]]
+        new["sweep"]["protocol"] = [({"kind": it} | more) if isinstance(it, str) else it
+                                    for it in new["sweep"]["protocol"]]
     text = json.dumps(dict(rng.sample(list(new.items()), len(new))))
     words = [('"20 ms"', '"0.02 s"'), ('"2 s"', '"2000 ms"'), ('"4 KiB"', '"4096 B"'), ('"1 Gbit/s"', '"1000 Mbit/s"'),
              ('"200 ms"', '"0.2 s"'), ('"on"', "true"), ('"pbft"', '"PBFT"'), ('["protocol"]', '"protocol"'),
@@ -113,9 +115,12 @@ class Program:
         assert done.returncode == 0 or (may_refuse and done.returncode == 2), f"{' '.join(arguments)}: {done.stderr}"
         return done.stdout if done.returncode == 0 else ""
 
+    def write(self, scenario: dict[str, Any]) -> None:
+        (self.folder / "s.yaml").write_text("".join(f"{key}: {json.dumps(it)}\n" for key, it in scenario.items()))
+
     def run(self, scenario: dict[str, Any], shards: list[str], *options: str) -> str:
         """Writes r.h5, and returns the summary."""
-        (self.folder / "s.yaml").write_text("".join(f"{key}: {json.dumps(it)}\n" for key, it in scenario.items()))
+        self.write(scenario)
         if not shards:
             return self("run", "s.yaml", "-q", "-j", "1", "-o", "r.h5", *options)
         for shard in shards:

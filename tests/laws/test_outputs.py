@@ -5,6 +5,7 @@ means: each output has the means, intervals and counts that means.py computes fr
 spelling: scenarios that differ only in spelling or in written defaults have the same tables, figures and report.
 
 The variable SYNOD names the program, and JOBS limits the processes. gnuplot draws every 50th sweep."""
+import copy
 import difflib
 import functools
 import html
@@ -30,12 +31,13 @@ try:
 except ModuleNotFoundError:
     print("NOT TRIED, for want of pandas or SciPy")
     sys.exit(77)
-from sweeps import COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
+from sweeps import CASES, COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
 
 TROUBLES = ("unsafe", "stalled", "overloaded")
 NUMBER = r"-?\d+\.?\d*(?:e[-+]?\d+)?"
 PLACE = rf"{COUNT} = (\d), \S+ = ([^,\n]+)"
 HEADINGS = {"latency_mean_s": "mean latency", "messages_per_item": "messages per item"}
+SCALES = {"ms": 1e3, "µs": 1e6, "percentage": 100}
 seen: Counter = Counter()
 
 
@@ -73,6 +75,10 @@ def agree_in_counts(output: str, text: str, counts: dict[str, int]) -> None:
           [counts[it] for it in TROUBLES])
 
 
+def read_runs(synod: Program, path: str) -> pd.DataFrame:
+    return pd.read_csv(io.StringIO(synod("show", path, "--csv")))
+
+
 def scale_of(label: str) -> float:
     return next((scale for unit, scale in (("(ms)", 1e3), ("(%)", 100), ("(µs)", 1e6)) if unit in label), 1)
 
@@ -84,7 +90,7 @@ class Outputs:
         self.sweep, self.synod, self.rng, self.kpi = sweep, synod, rng, sweep.kpi
         options = ["--kpi", "items" if self.kpi in means.VERDICTS else self.kpi]
         self.summary = synod.run(sweep.scenario, sweep.shards, *options, *["--json"] * (rng.random() < .4))
-        self.runs = means.with_values(pd.read_csv(io.StringIO(synod("show", "r.h5", "--csv"))), self.kpi)
+        self.runs = means.with_values(read_runs(synod, "r.h5"), self.kpi)
         self.keys = ["protocol", COUNT, sweep.other]
         self.points = self.cells(self.runs, self.keys)
         self.compares_nothing = self.runs.value.isna().all() or self.runs.protocol.nunique() < 2
@@ -161,6 +167,106 @@ class Outputs:
                 cell = self.point(part["worst"], *re.findall(PLACE, part["part"])[0])
                 agree("stats --worst-over", [part["n"], part["mean"]], [len(cell.observations), cell.mean])
 
+    def words(self) -> None:
+        """A sentence has the pairs and the difference of two points, and no incomplete latency is the lower one."""
+        if self.compares_nothing:
+            return
+        _, count, other = self.rng.choice(list(self.points))
+        runs = self.runs[(self.runs[COUNT] == count) & (self.runs[self.sweep.other] == other)]
+        if runs.protocol.nunique() < 2:
+            return
+        where = [word for point in set(runs.point) for word in ("-w", f"point={point}")]
+        text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--by", "protocol", "--words", *where)
+        sentence, _, caveats = text.partition("\n")
+        self.caption("--words", re.sub(r"\([^()]*\)", "", caveats), runs)
+        pairs = runs.pivot(index="replication", columns="protocol", values="value")[runs.protocol.unique()].dropna()
+        if found := re.search(r"(\d+) pairs", sentence):
+            agree("pairs in --words", [found[1]], [len(pairs)])
+        if found := re.search(r"in (\d+) of (\d+) runs (no fault)?", sentence):
+            lacking = runs[runs.value.isna()]
+            began = lacking.outage_from_s.notna() | (self.kpi != "recovered_s")
+            agree("counts in --words", [found[1], found[2]], [(~began if found[3] else began).sum(), len(runs)])
+        if found := re.search(rf"(?:, by|difference) ({NUMBER}) ?(ms|µs|percentage)?", sentence):
+            by = np.diff(pairs)[:, 0] if len(pairs) else np.diff(runs.groupby("protocol", sort=False).value.mean())
+            middle = np.median(np.add.outer(by, by)[np.triu_indices(len(by))]) / 2
+            size = (middle if "median difference" in sentence else by.mean()) * SCALES.get(found[2], 1)
+            sign = -1 if re.search("lower with .*, by", sentence) else 1
+            agree_rounded("--words", [found[1]], [sign * size])
+        if (found := re.search(r"(lower|higher) with (\w+) than with (\w+)", sentence)) and "latency" in self.kpi:
+            assert not means.omits_answers(runs[runs.protocol == found[2 if found[1] == "lower" else 3]]), sentence
+
+    def variant(self, name: str) -> tuple[Program, dict]:
+        """A folder, and a scenario with one point of the sweep."""
+        protocol, count, other = self.rng.choice(list(self.points))
+        scenario = copy.deepcopy(self.sweep.scenario) | {"protocol": protocol, "replications": self.rng.randint(1, 6)}
+        for key in ("sweep", "zip", "sample", "panels", "record"):
+            scenario.pop(key, None)
+        scenario["attacks"][0]["count"] = int(count)
+        if self.sweep.other == "case":
+            scenario["network"]["bandwidth"], scenario["faults"], scenario["stop"]["time"] = CASES[other]
+        return Program(self.synod.folder / name, False), scenario
+
+    def effect(self) -> None:
+        """Both arms are also the points of a sweep, in which the attack begins at once or never."""
+        synod, scenario = self.variant("effect")
+        scenario["attacks"][0]["count"] = max(1, scenario["attacks"][0]["count"])
+        synod.run(scenario | {"sweep": {"attacks.0.from": ["0 s", "1000000000 s"]}}, [])
+        table = read_runs(synod, "r.h5")
+        synod.write(scenario)
+        text = synod("effect", "s.yaml", "--without", "attacks.0")
+        for point, arm in enumerate(("with", "without")):
+            line = "".join(re.findall(f"^runs {arm} attacks.0: (.*)", text, re.M))
+            self.caption("effect", line, means.with_values(table[table.point == point], "items"))
+        for kpi, numbers in re.findall(r"^(\w+)  +([-\d].*)", text.partition("\n\nOf ")[0], re.M):
+            arms = table.pivot(index="replication", columns="point", values=kpi)
+            difference = means.plain(arms[0] - arms[1])
+            agree_rounded("effect", re.findall(NUMBER, numbers), [*arms.mean(), difference.mean, *difference.shown])
+
+    def search(self) -> None:
+        """The limit of a replication is the largest delay at which its run meets the condition."""
+        synod, scenario = self.variant("search")
+        scenario["network"]["latency"] = {"kind": "lognormal", "median": "20 ms", "sigma": .6}
+        bound = self.rng.choice([.3, .6])
+        scenario["sweep"] = {DELAY: {"from": "5 ms", "to": "305 ms", "step": "20 ms"}}
+        scenario["search"] = {"largest": DELAY, "while": f"latency_mean_s < {bound} s"}
+        of_run = json.loads(synod.run(scenario, [], "--json"))["limits"]
+        runs = means.with_values(read_runs(synod, "r.h5"), "latency_mean_s")
+        holds = (runs.verdict == "completed") & (runs.value < bound) & ~(runs.queue_growth > .01)
+        limits = runs[DELAY].where(holds).groupby(runs.replication).max()
+        cell = means.plain(limits if (limits < runs.groupby("replication")[DELAY].max()).all() else limits[:0])
+        assert of_run == json.loads(synod("stats", "r.h5", "--json"))["limits"], "run and stats have other limits"
+        agree("limits", [of_run[0][it] for it in ("n", "limit", "low", "high")],
+              [len(limits), cell.mean, *np.maximum(cell.interval, 0)])
+        text = synod("stats", "r.h5", "--words")
+        self.caption("limits", text, runs)
+        if of_run[0]["status"] == "found":
+            found = re.findall(rf"({NUMBER}) (ms|µs|s)\b", text.splitlines()[0].partition(" was ")[2])
+            agree_rounded("limits in --words", [f"{it}e-{np.log10(SCALES.get(unit, 1)):.0f}" for it, unit in found],
+                          [cell.mean, *np.maximum(cell.shown, 0)])
+
+    def ranking(self) -> None:
+        """Each row is a point of ranking.h5. Incomplete latencies come first, and the others in descending order."""
+        synod, scenario = self.variant("ranking")
+        synod.write(scenario | {"attacks": [], "stop": scenario["stop"] | {"items": 6}})
+        text = synod("explore", "s.yaml", "--worst", "latency_mean_s", "--liars", "1", "--runs", "8", "-j", "1",
+                     "-o", "w", may_refuse=bool(scenario.get("faults")))
+        if not text:
+            return
+        runs = means.with_values(read_runs(synod, "w/ranking.h5"), "latency_mean_s")
+        cells = means.cells(runs, ["attacks"], None, "latency_mean_s", False)
+        long_names, order = dict(re.findall(r"^(\(\d+\))  (\[.*)", text, re.M)), []
+        written = re.findall(r"^      - (.*)", synod.read("w/ranking.yaml").replace("kind: ", ""), re.M)
+        for name, *numbers in [re.split("  +", row) for row in text.split("\n\n")[1].splitlines()[1:]]:
+            own = runs[runs.point == (0 if name == "none" else written.index(long_names.get(name, name)))]
+            cell = cells[own.attacks.iloc[0], ]
+            agree_rounded("rankings", [it for it in numbers[:3] if it != "-"], [cell.mean, *cell.shown])
+            agree("counts in rankings", numbers[3:] or [0], [(own.verdict != "completed").sum()])
+            harm = np.inf if means.omits_answers(own) or own.value.isna().any() else round(cell.mean, 9)
+            order.append(harm)
+        assert len(order) == len(cells), text
+        assert order[0] == np.inf or order[1:] == sorted(order[1:], reverse=True), text
+        self.caption("rankings", text, runs)
+
     def report(self) -> None:
         if self.kpi not in HEADINGS or self.sweep.other == DELAY:
             return
@@ -206,7 +312,7 @@ class Outputs:
         inert = values.nunique(dropna=False).max() == 1 and values.size().min() == runs[other].nunique() > 1
         assert not blocks or inert == ("do not depend on" in caption), f"panels: {caption}"
         if other == DELAY and not inert:
-            runs = runs[runs[other] == runs.groupby(other).value.count()[::-1].idxmax()]
+            runs = runs[runs[other] == runs.value.mask(runs.hidden).groupby(runs[other]).count()[::-1].idxmax()]
         shown = runs.assign(value=runs.value.mask(runs.hidden))
         cells = self.cells(shown, self.keys[:2], other)
         valued = {key: cell for key, cell in cells.items() if cell.n_settings > 0}
@@ -253,9 +359,11 @@ class Outputs:
             self.caption(kind, caption, runs)
 
 
-def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, draws: bool) -> list[str]:
-    outputs, failures = Outputs(sweep, Program(folder / "a", draws), rng), []
-    for check in (outputs.terminal, outputs.stats, outputs.worst_case, outputs.panels, outputs.plot, outputs.report):
+def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
+    outputs, failures = Outputs(sweep, Program(folder / "a", number % 50 == 0), rng), []
+    checks = [outputs.terminal, outputs.stats, outputs.worst_case, outputs.panels, outputs.plot, outputs.report]
+    rarer = {outputs.words: 2, outputs.effect: 7, outputs.search: 7, outputs.ranking: 25}  # in one of so many sweeps
+    for check in checks + [check for check, every in rarer.items() if number % every == 0]:
         try:
             check()
         except (AssertionError, LookupError, ValueError) as failure:
@@ -263,13 +371,15 @@ def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, draws: bool) ->
     return failures
 
 
-def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, draws: bool) -> list[str]:
+def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
     """The report contains all kinds of figures. It also quotes the scenario, which is not compared."""
     if rng.random() < .5:
         del sweep.scenario["panels"]
+    if rng.random() < .3:  # the kinds do not tell the values apart
+        sweep.scenario["sweep"]["protocol"].append({"kind": sweep.scenario["sweep"]["protocol"][0], "batch": 1})
     form, texts = rng.choice([[], ["--words"], ["--latex"], ["--worst-over", COUNT]]), []
     for name, scenario in (("a", sweep.scenario), ("b", respell(sweep.scenario, rng))):
-        synod = Program(folder / name, draws)
+        synod = Program(folder / name, number % 50 == 0)
         summary = synod.run(scenario, sweep.shards)
         synod("report", "r.h5", "-o", "r.html")
         texts.append({"run": summary, "stats": synod("stats", "r.h5", "--kpi", sweep.kpi, *form, may_refuse=True),
@@ -285,7 +395,7 @@ def try_sweep(name: str, verbose: bool, number: int) -> tuple[list[str], Counter
     seen.clear()
     with tempfile.TemporaryDirectory() as folder:
         try:
-            failures = LAWS[name](draw_sweep(rng), rng, Path(folder), number % 50 == 0)
+            failures = LAWS[name](draw_sweep(rng), rng, Path(folder), number)
         except AssertionError as failure:
             failures = [str(failure)]
         scenarios = [path.read_text() for path in sorted(Path(folder).glob("*/s.yaml")) if failures and verbose]
