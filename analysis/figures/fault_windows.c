@@ -11,36 +11,16 @@
 #define NAME_CHARACTERS 30
 #define SHOWN_MAX 6 /* windows in a caption */
 
-/* The name of a window, and whether the event begins or ends it. Most events say "begins" or "ends". */
-static bool opens(const char *event, char what[40])
+/* Is the event "WHAT begins" or "WHAT ends", by `ending`? The events of crashes and pauses have words of their own. */
+static bool is_event(const char *event, const char *ending, const char *of_crash, const char *of_pause, char what[40])
 {
-	static const char *const pairs[] = {"crash", "pause"};
-	for (size_t i = 0; i < sizeof(pairs) / sizeof(pairs[0]); i++) {
-		if (strcmp(event, pairs[i]) == 0) {
-			snprintf(what, 40, "%s", event);
-			return true;
-		}
-	}
-	const char *begins = strstr(event, " begins");
-	if (begins != NULL && begins[strlen(" begins")] == '\0') {
-		snprintf(what, 40, "%.*s", (int)(begins - event), event);
+	if (strcmp(event, of_crash) == 0 || strcmp(event, of_pause) == 0) {
+		snprintf(what, 40, "%s", strcmp(event, of_crash) == 0 ? "crash" : "pause");
 		return true;
 	}
-	return false;
-}
-
-static bool closes(const char *event, char what[40])
-{
-	if (strcmp(event, "restart") == 0 || strcmp(event, "resume") == 0) {
-		snprintf(what, 40, "%s", strcmp(event, "restart") == 0 ? "crash" : "pause");
-		return true;
-	}
-	const char *ends = strstr(event, " ends");
-	if (ends != NULL && ends[strlen(" ends")] == '\0') {
-		snprintf(what, 40, "%.*s", (int)(ends - event), event);
-		return true;
-	}
-	return false;
+	const char *found = strstr(event, ending);
+	snprintf(what, 40, "%.*s", found == NULL ? 0 : (int)(found - event), event);
+	return found != NULL && strcmp(found, ending) == 0;
 }
 
 void fault_windows_add(
@@ -48,12 +28,12 @@ void fault_windows_add(
 {
 	char what[40];
 	bool step = strncmp(event, "step: ", 6) == 0;
-	if (step || opens(event, what)) {
+	if (step || is_event(event, " begins", "crash", "pause", what)) {
 		struct fault_window *window = &windows->windows[windows->n];
 		*window = (struct fault_window){.row = row, .from_s = time_s, .until_s = step ? time_s : INFINITY};
 		snprintf(window->what, sizeof(window->what), "%s", step ? event + 6 : what);
 		nodes[windows->n++] = node;
-	} else if (closes(event, what)) {
+	} else if (is_event(event, " ends", "restart", "resume", what)) {
 		for (size_t i = windows->n; i-- > 0 && windows->windows[i].row == row;) {
 			struct fault_window *window = &windows->windows[i];
 			if (isinf(window->until_s) && nodes[i] == node && strcmp(window->what, what) == 0) {

@@ -19,19 +19,17 @@ struct heat {
  * `stats --worst-over`, a latency of only the answered items is worse than any other. */
 static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubled)
 {
-	struct estimate worst = {.y = NO_ESTIMATE};
+	const struct pivot_cell *worst = NULL;
 	*troubled = false;
 	for (size_t group = 0; group < heat->layout.axes[AXIS_PANEL].n; group++) {
 		const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_PANEL] = group};
-		const struct estimate own = estimate_at(heat->kpi, place);
-		const bool worse = own.answered_only != worst.answered_only ? own.answered_only
-																	: (own.y.mean < worst.y.mean) == heat->low_is_worse;
-		if (own.y.n > 0 && (worst.y.n == 0 || worse)) {
+		const struct pivot_cell *own = layout_cell(&heat->layout, &heat->kpi->pivot, place);
+		if (isfinite(own->shown.mean) && (worst == NULL || cell_order_harm(heat->kpi->column, own, worst) > 0)) {
 			worst = own;
 		}
-		*troubled |= cell_is_troubled(layout_cell(&heat->layout, &heat->kpi->pivot, place));
+		*troubled |= cell_is_troubled(own);
 	}
-	return worst.y.mean;
+	return worst == NULL ? NAN : worst->shown.mean * heat->kpi->quantity.scale;
 }
 
 /* The requested key, or the one with the most values among those without an axis. */
@@ -179,13 +177,13 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 	snprintf(title, sizeof(title), "%s%s", heat->kpi->quantity.axis, others->n > 1 ? ", worst case" : "");
 	snprintf(caption, sizeof(caption), "Mean over %s%s%s. Darker is worse.",
 		replications_text(layout->replications, count), others->n > 1 ? "; worst case over " : "", of);
-	bool answered_only = false;
+	bool cut_short = false;
 	for (size_t i = 0; i < heat->kpi->pivot.n; i++) {
-		answered_only |= heat->kpi->pivot.cells[i].answered_only;
+		cut_short |= heat->kpi->pivot.cells[i].cut_short;
 	}
-	if (answered_only) {
+	if (cut_short) {
 		text_append(caption, sizeof(caption),
-			" A setting that leaves items unanswered counts as worse, whatever its number and colour are.");
+			" A setting at which answers or events never came counts as worse, whatever its number and colour are.");
 	}
 	if (others->n > 1 && heat->kpi->pivot.n < x->n * y->n * others->n) {
 		text_append(caption, sizeof(caption), " Some cells lack settings, which were not run.");

@@ -5,16 +5,13 @@
 #include "results/where.h"
 #include "runs/study_keys.h"
 #include "statistics/limit_frame.h"
+#include "user_axes.h"
 
 #include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
-
-#define DONE 0
-#define WRONG_REQUEST 2
-#define WRONG_ENVIRONMENT 3
 
 const struct figure_kind *const figure_kinds[] = {
 	&figure_latency_cdf,
@@ -393,11 +390,6 @@ bool figure_font_is_plain(const char *name)
 	return name[n] == '\0' && n > 0 && n <= 60;
 }
 
-static bool is_given(struct figure_range range)
-{
-	return range.low < range.high;
-}
-
 int figures_plot(const struct figures_request *request, struct results_error *error)
 {
 	struct figures_request full = *request;
@@ -435,7 +427,7 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 			"--xlabel and --ylabel need --kind: each kind of figure has its own axes");
 		return WRONG_REQUEST;
 	}
-	if (only == NULL && (is_given(full.x_range) || is_given(full.y_range) || full.mark.axis != '\0')) {
+	if (only == NULL && (range_is_given(&full.x_range) || range_is_given(&full.y_range) || full.mark.axis != '\0')) {
 		snprintf(error->text, sizeof(error->text),
 			"--xrange, --yrange and --mark need --kind: each kind of figure has its own axes");
 		return WRONG_REQUEST;

@@ -81,11 +81,7 @@ static enum figure_outcome draw_curves(struct scaling *scaling, struct results_e
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		fit_curve(scaling, &curves->all[c]);
 	}
-	double low = layout_x_number(&curves->layout, 0), high = low;
-	for (size_t i = 0; i < curves->layout.axes[AXIS_X].n; i++) {
-		low = fmin(low, layout_x_number(&curves->layout, i));
-		high = fmax(high, layout_x_number(&curves->layout, i));
-	}
+	const double low = curves->all->points[0].x, high = curves->all->points[curves->all->n - 1].x;
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
 		return job_refuse(error, "logarithmic axes cannot show values of 0 or less: exclude them (--where)");
 	}

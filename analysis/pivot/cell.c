@@ -158,6 +158,15 @@ int cell_order_cut_short(const struct pivot_cell *a, const struct pivot_cell *b)
 	return order != 0 ? order : ORDER(a->unanswered, b->unanswered);
 }
 
+int cell_order_harm(const struct column *column, const struct pivot_cell *a, const struct pivot_cell *b)
+{
+	if (cell_order_cut_short(a, b) != 0) {
+		return cell_order_cut_short(a, b);
+	}
+	const int order = ORDER(a->estimate.mean, b->estimate.mean);
+	return column->more_is_better ? -order : order;
+}
+
 size_t cell_pairs(const struct pivot_cell *a, const struct pivot_cell *b, double *of_a, double *of_b, size_t *n_common)
 {
 	size_t n = 0, n_both = 0;

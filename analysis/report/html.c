@@ -2,8 +2,8 @@
 
 #include "base/memory.h"
 #include "base/text.h"
+#include "base/text_file.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -109,30 +109,6 @@ void html_prose(FILE *out, const char *text, enum html_prose prose)
 	}
 }
 
-/* The content of a file, which the caller frees, or NULL. */
-static char *read_all(const char *path, struct results_error *error)
-{
-	FILE *in = fopen(path, "r");
-	char *text = NULL;
-	size_t n = 0, capacity = 0, got = 1;
-	while (in != NULL && got > 0) {
-		text = memory_grow(text, 1, n + 65536, &capacity);
-		got = fread(text + n, 1, capacity - n - 1, in);
-		n += got;
-	}
-	if (in == NULL || ferror(in)) {
-		snprintf(error->text, sizeof(error->text), "%.300s: can't be read: %s", path, strerror(errno));
-		free(text);
-		text = NULL;
-	} else {
-		text[n] = '\0';
-	}
-	if (in != NULL) {
-		fclose(in);
-	}
-	return text;
-}
-
 /* The number of bytes before a name that must become unique; 0: there is none here. */
 static size_t before_name(const char *at)
 {
@@ -147,8 +123,10 @@ static size_t before_name(const char *at)
 
 bool html_svg(FILE *out, const char *path, const char *prefix, const char *class, struct results_error *error)
 {
-	char *text = read_all(path, error);
+	size_t n_bytes;
+	char why[256], *text = text_file_bytes(path, INT32_MAX, &n_bytes, why);
 	if (text == NULL) {
+		snprintf(error->text, sizeof(error->text), "%.200s %s", path, why);
 		return false;
 	}
 	/* Leaves out gnuplot's own title and description, which do not describe the figure. */

@@ -16,8 +16,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define WRONG_REQUEST 2
-#define WRONG_ENVIRONMENT 3
 #define SKIPPED_NAMED 4 /* beside the endings; the notes name all */
 
 /* The part of the page about one result file. */

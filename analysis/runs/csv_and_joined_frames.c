@@ -46,7 +46,6 @@ void frame_of_sheet(struct frame *frame, const struct sheet *sheet, const struct
 	frame->schema = &table->schema;
 	frame->runs = &table->block;
 	frame->settings = table->settings = roles->settings;
-	frame->row_at = memory_zeroed(sheet->n_rows, sizeof(*frame->row_at));
 	const char **pairs = memory_zeroed(sheet->n_rows, sizeof(*pairs));
 	for (size_t row = 0; row < sheet->n_rows && roles->pair != SIZE_MAX; row++) {
 		pairs[row] = sheet->cells[row * sheet->n_columns + roles->pair];
@@ -64,7 +63,6 @@ void frame_of_sheet(struct frame *frame, const struct sheet *sheet, const struct
 		cells[n++].string = "";
 		cells[n].real = sheet->values[row];
 		block_append(&table->block, &table->schema, cells);
-		frame->row_at[row] = row;
 	}
 	free(replication);
 	free(pairs);
@@ -229,11 +227,8 @@ bool frame_of_files(struct frame *frame, const char *const *paths, size_t n_path
 			}
 		}
 	}
-	struct results_file *const described = good ? frames[0].file : NULL; /* `assemble` gives it to the new frame */
 	if (good) {
 		assemble(frame, frames, paths, n_paths, kpi);
-	}
-	if (good && described != NULL) {
 		relate(frame, frames, n_paths);
 	}
 	for (size_t i = 0; i < n_paths; i++) {

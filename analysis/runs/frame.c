@@ -4,6 +4,7 @@
 #include "base/sort_order.h"
 #include "results/verdict.h"
 #include "results/where.h"
+#include "statistics/estimates.h"
 #include "study_keys.h"
 
 #include <math.h>
@@ -12,6 +13,15 @@
 #include <string.h>
 
 #define UNNAMED_SHOWN 24 /* names in a note */
+
+static size_t *all_rows(size_t n)
+{
+	size_t *rows = memory_zeroed(n, sizeof(*rows));
+	for (size_t row = 0; row < n; row++) {
+		rows[row] = row;
+	}
+	return rows;
+}
 
 static union cell cell_at(const struct frame *frame, size_t row, size_t column)
 {
@@ -150,11 +160,6 @@ void factor_level(char *out, size_t size, const struct factor *factor, size_t le
 	}
 }
 
-static int compare_numbers(const void *a, const void *b)
-{
-	return ORDER(*(const double *)a, *(const double *)b);
-}
-
 bool factor_is_number(const struct factor *factor)
 {
 	double *numbers = memory_zeroed(factor->n_levels, sizeof(*numbers));
@@ -163,7 +168,7 @@ bool factor_is_number(const struct factor *factor)
 		n++;
 	}
 	bool distinct = n == factor->n_levels;
-	sort_stable(numbers, n, sizeof(*numbers), compare_numbers);
+	stats_sort(numbers, n);
 	for (size_t i = 1; i < n; i++) {
 		distinct &= numbers[i] != numbers[i - 1];
 	}
@@ -396,10 +401,7 @@ static void factor_free(struct factor *factor)
 void frame_place_levels(struct frame *frame, const char *first)
 {
 	struct frame whole = {.schema = frame->schema, .runs = frame->runs, .n_rows = frame->runs->n_rows};
-	whole.row_at = memory_zeroed(whole.n_rows, sizeof(*whole.row_at));
-	for (size_t row = 0; row < whole.n_rows; row++) {
-		whole.row_at[row] = row;
-	}
+	whole.row_at = all_rows(whole.n_rows);
 	for (size_t f = 0; f < frame->n_factors; f++) {
 		struct factor *factor = &frame->factors[f], all = {0};
 		factor_read(&whole, &all, (size_t)schema_find(frame->schema, factor->key));
@@ -461,10 +463,7 @@ static size_t *sort_rows(const struct frame *frame, size_t column)
 static void find_repeated(struct frame *frame)
 {
 	frame->repeated = memory_zeroed(frame->n_rows, sizeof(*frame->repeated));
-	frame->point = memory_zeroed(frame->n_rows, sizeof(*frame->point));
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		frame->point[row] = row;
-	}
+	frame->point = all_rows(frame->n_rows);
 	int point = schema_find(frame->schema, "point"), digest = schema_find(frame->schema, "digest");
 	if (point < 0 || digest < 0) {
 		return;
@@ -554,6 +553,7 @@ void frame_fill(struct frame *frame)
 	size_t run = (size_t)schema_find(frame->schema, "run"), seed = (size_t)schema_find(frame->schema, "seed");
 	size_t replication = (size_t)schema_find(frame->schema, "replication");
 	size_t verdict = (size_t)schema_find(frame->schema, "verdict");
+	frame->row_at = frame->row_at != NULL ? frame->row_at : all_rows(frame->n_rows);
 	frame->run = memory_zeroed(frame->n_rows, sizeof(*frame->run));
 	frame->replication = memory_zeroed(frame->n_rows, sizeof(*frame->replication));
 	for (size_t row = 0; row < frame->n_rows; row++) {
@@ -573,10 +573,6 @@ struct frame *frame_create(
 {
 	struct frame *frame = memory_zeroed(1, sizeof(*frame));
 	*frame = (struct frame){.settings = settings, .schema = schema, .runs = runs, .n_rows = runs->n_rows};
-	frame->row_at = memory_zeroed(runs->n_rows, sizeof(*frame->row_at));
-	for (size_t row = 0; row < runs->n_rows; row++) {
-		frame->row_at[row] = row;
-	}
 	frame_fill(frame);
 	return frame;
 }

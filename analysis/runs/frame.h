@@ -15,6 +15,9 @@
 #define CELL_TEXT_MAX 4096 /* bytes of a level, at most */
 #define RUN_COLUMNS_MAX (FACTORS_MAX + 6)
 
+/* The program's exit statuses. */
+enum { DONE = 0, WRONG_REQUEST = 2, WRONG_ENVIRONMENT = 3 };
+
 struct factor {
 	const char *key;
 	char name[LABEL_MAX]; /* the key for people: without `.kind` */
@@ -107,7 +110,7 @@ void frame_place_levels(struct frame *frame, const char *first);
 void frame_name_late_attacks(struct frame *frame);
 /* Prints the keys and levels that frame_rename has left as they are. */
 void frame_print_unnamed(const struct frame *frame, FILE *out);
-/* Numbers the levels and runs of a frame whose runs, schema, row_at and n_rows are set. */
+/* Numbers the levels and runs of a frame whose runs, schema and n_rows are set. Without row_at, it has all rows. */
 void frame_fill(struct frame *frame);
 /* Marks the rows that satisfy the conditions (results/where.h). False: see `error`. */
 bool frame_select(

@@ -11,10 +11,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define DONE 0
-#define WRONG_REQUEST 2
-#define WRONG_ENVIRONMENT 3
-
 /* At most so many values are compared with each other. With more, the request names one value to compare with. */
 #define LEVELS_MAX 100
 /* A brief table of more values leaves out their differences, 78 or more. */

@@ -12,8 +12,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WRONG_REQUEST 2
-
 /* The means of a part by the key's numbers, and the line through at least three of them. */
 struct line {
 	size_t part, n;

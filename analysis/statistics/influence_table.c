@@ -9,8 +9,6 @@
 
 #include <stdlib.h>
 
-#define WRONG_REQUEST 2
-
 static void add_share(struct grid *rows, struct cell_names names, double share)
 {
 	char text[32];

@@ -80,11 +80,7 @@ bool limit_frame_open(struct frame *frame, const struct frame *runs, const char 
 		.table = table,
 		.schema = &table->schema,
 		.runs = &table->block,
-		.n_rows = table->block.n_rows,
-		.row_at = memory_zeroed(table->block.n_rows, sizeof(size_t))};
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		frame->row_at[row] = row;
-	}
+		.n_rows = table->block.n_rows};
 	frame_fill(frame);
 	return true;
 }

@@ -12,7 +12,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define WRONG_REQUEST 2
 #define NOTES_MAX 8
 
 static const char *status_of(const struct limit *limit)

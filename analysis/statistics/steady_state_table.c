@@ -10,8 +10,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define WRONG_REQUEST 2
-#define WRONG_ENVIRONMENT 3
 #define BATCHES 20
 #define ITEMS_MIN (5 * BATCHES)
 

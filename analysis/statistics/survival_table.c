@@ -9,8 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WRONG_REQUEST 2
-
 /* A run without the event is censored at the end of its observation. The caller frees the lifetimes. */
 static struct lifetimes read_lifetimes(const struct kpi_data *data, const struct pivot_cell *cell)
 {

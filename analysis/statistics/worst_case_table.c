@@ -1,7 +1,6 @@
 /* The worst mean over a key, for an adversary that chooses its value. */
 #include "tables.h"
 
-#include "base/sort_order.h"
 #include "json_writer.h"
 #include "table_parts.h"
 
@@ -20,16 +19,6 @@ struct worst {
 	double attackers; /* their number; NaN: unknown */
 };
 
-/* Above 0 if `a` is worse than `b`. */
-static int compare_harm(const struct kpi_data *data, const struct pivot_cell *a, const struct pivot_cell *b)
-{
-	if (cell_order_cut_short(a, b) != 0) {
-		return cell_order_cut_short(a, b);
-	}
-	const int order = ORDER(a->estimate.mean, b->estimate.mean);
-	return data->column.more_is_better ? -order : order;
-}
-
 /* `attackers` has the same cells, with the number of attackers. */
 static struct worst find_worst(const struct kpi_data *data, size_t first, size_t n, const struct pivot *attackers)
 {
@@ -42,7 +31,7 @@ static struct worst find_worst(const struct kpi_data *data, size_t first, size_t
 		if (group->cell->estimate.n == 0 && !group->cell->cut_short) {
 			continue;
 		}
-		const int order = worst.n_defined++ == 0 ? 1 : compare_harm(data, group->cell, worst.group->cell);
+		const int order = worst.n_defined++ == 0 ? 1 : cell_order_harm(&data->column, group->cell, worst.group->cell);
 		if (order > 0) {
 			worst.group = group;
 			n_alike = 0;

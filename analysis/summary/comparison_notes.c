@@ -4,6 +4,7 @@
 
 #include "analysis/compare.h"
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "protocols/questions.h"
 #include "results/where.h"
 #include "base/text.h"
@@ -65,9 +66,10 @@ struct found {
 	struct note_range range;
 };
 
-static bool is_above(struct note_range a, struct note_range b)
+static int by_range(const void *one, const void *other)
 {
-	return a.least > b.least || (a.least == b.least && a.most > b.most);
+	const struct note_range a = ((const struct found *)one)->range, b = ((const struct found *)other)->range;
+	return a.least != b.least ? ORDER(a.least, b.least) : ORDER(a.most, b.most);
 }
 
 /* Finds the range of a value for each protocol that has it, in ascending order. */
@@ -89,14 +91,7 @@ static size_t find_values(const struct selection *points, const char *key, struc
 		}
 		note_range_add(&found[i].range, value);
 	}
-	for (size_t k = 1; k < n; k++) {
-		const struct found next = found[k];
-		size_t i = k;
-		for (; i > 0 && is_above(found[i - 1].range, next.range); i--) {
-			found[i] = found[i - 1];
-		}
-		found[i] = next;
-	}
+	sort_stable(found, n, sizeof(*found), by_range);
 	return n;
 }
 
@@ -214,7 +209,7 @@ static void print_notes(const struct selection *points, const char *kpi, FILE *o
 		const struct common_setting *setting = &common_settings[i];
 		bool concerned = kpi == NULL ? troubled || !setting->after_faults : affects(setting, kpi);
 		size_t n = concerned ? find_values(points, setting->key, found) : 0;
-		if (n > 0 && is_above(found[n - 1].range, found[0].range)) {
+		if (n > 0 && by_range(&found[n - 1], found) > 0) {
 			begin_note(points, out);
 			print_values(setting, found, n, out);
 		}

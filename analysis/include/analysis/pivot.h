@@ -153,6 +153,8 @@ void pivot_close(struct pivot *pivot);
 bool cell_is_troubled(const struct pivot_cell *cell);
 /* Above 0 if `a` leaves out more answers or events than `b`, below 0 if fewer. A ranking asks this before it compares means. */
 int cell_order_cut_short(const struct pivot_cell *a, const struct pivot_cell *b);
+/* Above 0 if `a` is worse than `b`, by this order and then by their means. */
+int cell_order_harm(const struct column *column, const struct pivot_cell *a, const struct pivot_cell *b);
 /* The cell's estimate at another level of confidence, in (0, 1). */
 struct interval cell_interval(const struct pivot_cell *cell, double level);
 /* Writes the values of the replications in which both cells have one, and returns their number. The cells may be of two
