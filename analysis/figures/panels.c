@@ -403,7 +403,8 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	size_t n = frame_panels(job->frame, panels->stated);
 	const char *none = "the scenario has no `panels`";
 	struct search_keys search;
-	if (n == 0 && request->kind != NULL && !frame_is_scattered(job->frame) && !frame_searches(job->frame, &search)) {
+	if (n == 0 && request->n_kpis > 0 && request->kind != NULL && !frame_is_scattered(job->frame) &&
+		!frame_searches(job->frame, &search)) {
 		n = default_panels(job->frame, request, panels->stated);
 		none = "no run has values for a figure";
 	}

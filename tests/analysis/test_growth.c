@@ -250,7 +250,8 @@ TEST_WITH(test_long_names, folder_setup, folder_teardown)
 			fail_msg("'%s' is not in: %s", shown[i], strstr(script, "set xtics"));
 		}
 		free(script);
-		expect_text(caption_of(request.directory, "box.gp"), "at the end: 5 % of the items (partition, groups 0–3)");
+		expect_text(
+			caption_of(request.directory, "box.gp"), "at the end: up to 5 % of the items (partition, groups 0–3)");
 	}
 }
 

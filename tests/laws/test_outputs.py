@@ -310,6 +310,7 @@ class Outputs:
         runs, other = self.runs, self.sweep.other
         values = runs.groupby(["protocol", COUNT, "replication"]).value
         inert = values.nunique(dropna=False).max() == 1 and values.size().min() == runs[other].nunique() > 1
+        inert &= other != "case"  # its runs also differ in the keys of the zip
         assert not blocks or inert == ("do not depend on" in caption), f"panels: {caption}"
         if other == DELAY and not inert:
             runs = runs[runs[other] == runs.value.mask(runs.hidden).groupby(runs[other]).count()[::-1].idxmax()]
