@@ -145,11 +145,10 @@ TEST(the_summary_needs_only_the_result)
 TEST(stats_quotes_the_note_on_one_replica)
 {
 	write_file("one.yaml",
-		"validators: 4\nprotocol: none\nworkload: {kind: dimweight, quorum: n}\nscorer: mad\nstop: {items: 6}\n"
-		"replications: 2\nattacks: [{kind: targeted, nodes: [0], heard_by: half}]\n");
+		"validators: 4\nprotocol: none\nworkload: {kind: fltrain, quorum: n}\nstop: {items: 2}\n"
+		"replications: 2\nattacks: [{kind: sign-flip, nodes: [0], heard_by: half}]\n");
 	expect("$SYNOD run one.yaml -q -o one.h5 && cp one.h5 two.h5", 0, NULL);
-	expect("$SYNOD stats one.h5 two.h5 --kpi trust_entropy", 0,
-		"4 of 4 runs have a note like this: honest replicas differ");
+	expect("$SYNOD stats one.h5 two.h5 --kpi accuracy", 0, "4 of 4 runs have a note like this: honest replicas differ");
 }
 
 TEST(a_key_without_an_effect_adds_no_runs_to_a_pooled_curve)
