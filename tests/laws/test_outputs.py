@@ -217,7 +217,7 @@ class Outputs:
         for point, arm in enumerate(("with", "without")):
             line = "".join(re.findall(f"^runs {arm} attacks.0: (.*)", text, re.M))
             self.caption("effect", line, means.with_values(table[table.point == point], "items"))
-        rows = re.findall(r"^(\w+)  +([-+\d].*)", text.partition("\n\nOf ")[0], re.M)
+        rows = re.findall(r"^([a-z]\w*)  +([-+\d].*)", text.partition("\n\nOf ")[0], re.M)
         for kpi in dict(rows):
             numbers = " ".join(part for name, part in rows if name == kpi)  # a wide table has two parts
             arms = table.pivot(index="replication", columns="point", values=kpi)
