@@ -503,6 +503,7 @@ static void add_attacker(struct lab *lab, size_t a, uint32_t i)
 	attacker->a = a;
 	attacker->node = i;
 	lab->attacks.attackers[a][i] = true;
+	lab->items->turns.is_current = false;
 	if (attack->pauses != NULL) {
 		node->crashes = true; /* it crashes, but follows the protocol */
 		lab->items->clients_move = true;

@@ -9,6 +9,7 @@
 #include "report_versions.h"
 #include "selfish_validators.h"
 #include "viewpoints.h"
+#include "workloads/application.h"
 #include "watch/watch.h"
 
 #include "attacks/on_predictions.h"
@@ -281,7 +282,7 @@ static bool host_more(const struct outside *outside)
 static uint32_t host_item(struct outside *outside, uint32_t client)
 {
 	struct items *items = lab_in(outside)->items;
-	uint32_t item = item_new(lab_in(outside), client);
+	uint32_t item = item_new(lab_in(outside), client == NODE_NONE ? viewpoint_next_client(lab_in(outside)) : client);
 	items->arrivals_over |= items->n >= items->max;
 	return item;
 }
@@ -355,6 +356,7 @@ static transaction_id submit(struct outside *outside, uint32_t item, const struc
 	if (!lab->world.nodes[command->sender].alive || (recurs && lab->ending.phase == PHASE_DRAINING)) {
 		return TRANSACTION_NONE; /* validators that lag behind would otherwise never execute the last transaction */
 	}
+	lab->items->has_contract |= command->kind > ITEMS_PROPOSAL && outside == lab->environment;
 	if (command->n_versions > 0) {
 		report_versions_submit(lab, item, command);
 		return TRANSACTION_NONE;

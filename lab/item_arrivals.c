@@ -14,6 +14,8 @@
 void items_create(struct lab *lab)
 {
 	lab->items = arena_new(&lab->world.arena, struct items);
+	lab->items->turns.honest = arena_array(&lab->world.arena, uint32_t, lab->world.n_validators);
+	lab->items->turns.correct = arena_array(&lab->world.arena, uint32_t, lab->world.n_validators);
 }
 
 void items_destroy(struct lab *lab)
@@ -134,7 +136,7 @@ static void on_arrival(struct world *world, void *context, uint64_t argument)
 	}
 	uint32_t index = (uint32_t)lab->items->n;
 	digest_add(&world->digest, (uint64_t)world->now, UINT64_C(0xaa) << 56 | index);
-	item_arrives(lab, lab->app->has_clients ? nth_client(lab, index) : viewpoint_answerer(lab, index));
+	item_arrives(lab, lab->app->has_clients ? nth_client(lab, index) : viewpoint_next_client(lab));
 	if (lab->items->n >= lab->items->max) {
 		lab->items->arrivals_over = true;
 	} else {

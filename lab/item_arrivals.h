@@ -18,6 +18,15 @@ struct lab_item {
 	bool has_versions; /* a liar has submitted a command for it in several versions */
 };
 
+/* The validators that answer items if replicas may differ (viewpoints.h). */
+struct turns {
+	uint32_t *honest, *correct; /* the honest ones that are up, and those of them without a crash */
+	uint32_t n_honest, n_correct;
+	double first; /* the place of the first turn in a list, as a share of its length */
+	bool has_attackers, is_beyond_bound;
+	bool is_current; /* no validator has changed since they were listed */
+};
+
 struct items {
 	struct lab_item *all; /* by number; a ring (ring.h) */
 	size_t n, capacity;
@@ -26,6 +35,7 @@ struct items {
 	uint64_t n_accepted, n_decided;
 	uint64_t max;
 	bool arrivals_over;
+	bool has_contract;      /* an application with predictions has submitted a command of its own, such as a payment */
 	bool clients_move;      /* validators crash or leave, and with them gateways */
 	sim_time waiting_since; /* the last acceptance, or the first arrival after none was outstanding */
 	sim_time first_arrival, last_arrival, last_acceptance;
@@ -33,6 +43,7 @@ struct items {
 	struct random_stream arrivals;
 	uint64_t n_redrawn; /* how often the next arrival has been redrawn */
 	struct arrivals_so_far so_far;
+	struct turns turns;
 };
 
 static inline struct lab_item *item_of(const struct lab *lab, uint64_t item)

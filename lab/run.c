@@ -42,6 +42,7 @@
 static void node_changed(struct world *world, struct node *node)
 {
 	struct lab *lab = world->host;
+	lab->items->turns.is_current = false;
 	if (node->alive) {
 		clients_restart(lab, node);
 		watch_restarted(lab, node);
@@ -226,6 +227,7 @@ static void build(struct lab *lab, const struct run_request *request)
 	verdict_start(lab);
 	attackers_start(lab); /* before the faults, which do not apply to messages that an attacker withholds */
 	schedule_faults(lab);
+	assert(!lab->items->turns.is_current); /* faults may have marked validators */
 	assumptions_start(lab);
 }
 

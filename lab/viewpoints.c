@@ -11,6 +11,10 @@
 #include "workloads/items.h"
 
 #define NAMED_KPIS_MAX 3
+#define UNEQUAL_TURNS \
+	"honest validators decided differently and answered unequal numbers of items, so the errors depend on which of " \
+	"them were asked. Use more items, or a multiple of the honest validators"
+#define FIRST_TURN_ENTITY 2 /* of RANDOM_ARRIVALS */
 
 /* How well a validator stands for the honest ones, from the worst to the best. */
 enum standing { UNFIT, RESTARTED, CORRECT };
@@ -24,46 +28,74 @@ static enum standing standing_of(const struct lab *lab, uint32_t validator)
 	return is_correct(node) ? CORRECT : RESTARTED;
 }
 
-/* The validators with the best standing take turns. If no honest one is up, any gateway does. */
-static uint32_t honest_in_turn(const struct lab *lab, uint32_t turn)
-{
-	const uint32_t n = lab->world.n_validators;
-	uint32_t counts[CORRECT + 1] = {0};
-	for (uint32_t i = 0; i < n; i++) {
-		counts[standing_of(lab, i)]++;
-	}
-	const enum standing best = counts[CORRECT] > 0 ? CORRECT : RESTARTED;
-	if (counts[best] == 0) {
-		return items_gateway(lab, turn % n);
-	}
-	uint32_t n_before = turn % counts[best];
-	for (uint32_t i = 0;; i++) {
-		assert(i < n);
-		if (standing_of(lab, i) == best && n_before-- == 0) {
-			return i;
-		}
-	}
-}
-
 static bool has_audiences(const struct lab *lab)
 {
 	return lab->environment->adversary != NULL && lab->environment->adversary->n_audiences > 1;
 }
 
-/* More liars than the protocol tolerates can give each audience a log of its own. */
-static bool log_may_split(const struct lab *lab)
+/* Lists the validators anew if one has changed. Members of a changing cluster are listed at each call. */
+static const struct turns *turns_of(const struct lab *lab)
 {
-	int64_t n_byzantine = 0;
-	for (uint32_t i = 0; has_audiences(lab) && i < lab->world.n_validators; i++) {
-		n_byzantine += lab->world.nodes[i].byzantine;
+	struct turns *turns = &lab->items->turns;
+	if (turns->is_current) {
+		return turns;
 	}
-	return n_byzantine > (lab->protocol->byzantine ? lab->scenario->n_faulty : 0);
+	*turns = (struct turns){.honest = turns->honest, .correct = turns->correct, .is_current = !lab->members};
+	int64_t n_byzantine = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		const enum standing standing = standing_of(lab, i);
+		if (standing != UNFIT) {
+			turns->honest[turns->n_honest++] = i;
+		}
+		if (standing == CORRECT) {
+			turns->correct[turns->n_correct++] = i;
+		}
+		n_byzantine += lab->world.nodes[i].byzantine;
+		turns->has_attackers |= is_attacker(lab, i);
+	}
+	turns->is_beyond_bound = n_byzantine > (lab->protocol->byzantine ? lab->scenario->n_faulty : 0);
+	if (turns->has_attackers) {
+		const struct random_key key = random_key_make(lab->seed, RANDOM_ARRIVALS, FIRST_TURN_ENTITY);
+		turns->first = random_unit_at(key, 0, 0);
+	}
+	return turns;
+}
+
+/* More liars than the protocol tolerates can give each audience a log of its own. */
+static bool honest_take_turns(const struct lab *lab)
+{
+	return replicas_may_differ(lab) || (has_audiences(lab) && turns_of(lab)->is_beyond_bound);
+}
+
+/* The validators with the best standing take turns. If no honest one is up, any gateway does. */
+static uint32_t best_in_turn(const struct lab *lab, uint32_t turn)
+{
+	const struct turns *turns = turns_of(lab);
+	if (turns->n_correct > 0) {
+		return turns->correct[turn % turns->n_correct];
+	}
+	return turns->n_honest > 0 ? turns->honest[turn % turns->n_honest]
+							   : items_gateway(lab, turn % lab->world.n_validators);
 }
 
 uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item)
 {
-	return replicas_may_differ(lab) || log_may_split(lab) ? honest_in_turn(lab, item)
-														  : items_gateway(lab, item % lab->world.n_validators);
+	return honest_take_turns(lab) ? best_in_turn(lab, item) : items_gateway(lab, item % lab->world.n_validators);
+}
+
+uint32_t viewpoint_next_client(const struct lab *lab)
+{
+	const size_t item = lab->items->n;
+	if (!honest_take_turns(lab) || turns_of(lab)->n_honest == 0) {
+		return viewpoint_answerer(lab, (uint32_t)item);
+	}
+	const struct turns *turns = turns_of(lab);
+	const bool avoids_restarted = (items_of(lab->app) == NULL || lab->items->has_contract) && turns->n_correct > 0;
+	const uint32_t *takers = avoids_restarted ? turns->correct : turns->honest;
+	const uint32_t n = avoids_restarted ? turns->n_correct : turns->n_honest;
+	const uint32_t client = takers[((size_t)(turns->first * n) + item) % n];
+	assert(standing_of(lab, client) != UNFIT);
+	return client;
 }
 
 uint32_t viewpoint_witness(const struct lab *lab)
@@ -73,7 +105,7 @@ uint32_t viewpoint_witness(const struct lab *lab)
 			return i;
 		}
 	}
-	return honest_in_turn(lab, 0);
+	return best_in_turn(lab, 0);
 }
 
 /* A replica that is only behind the witness in a common log does not differ from it. */
@@ -114,11 +146,26 @@ static bool ends_before_closings(const struct lab *lab)
 	return false;
 }
 
-/* Have the audiences decided differently, and has an honest validator answered a fifth more items than another one? */
+/* Can lies, faults or links give some validators other reports than the rest, in all items? */
+static bool has_lasting_differences(const struct lab *lab)
+{
+	bool has = has_audiences(lab) || (replicas_may_differ(lab) && lab->world.links != NULL);
+	for (size_t i = 0; replicas_may_differ(lab) && i < lab->scenario->faults.n; i++) {
+		has |= lab->world.faults_acted[i];
+	}
+	return has;
+}
+
+/* Have honest validators decided differently for such a reason, and has one answered a fifth more items than another one? */
 static bool has_unequal_turns(const struct lab *lab)
 {
-	if (items_of(lab->app) == NULL || !has_audiences(lab) || lab->watch->positions.n_diverged == 0) {
+	if (items_of(lab->app) == NULL || lab->watch->positions.n_diverged == 0 || !has_lasting_differences(lab)) {
 		return false;
+	}
+	const struct turns *turns = turns_of(lab);
+	const bool omits_restarted = lab->items->has_contract && turns->n_correct < turns->n_honest;
+	if (honest_take_turns(lab) && turns->has_attackers && !omits_restarted && lab->scenario->replications > 1) {
+		return false; /* the first turn is drawn, so the interval over the replications includes its effect */
 	}
 	struct arena scratch = {0};
 	uint64_t *n_turns = arena_array(&scratch, uint64_t, lab->world.n_nodes), fewest = UINT64_MAX, most = 0;
@@ -126,7 +173,7 @@ static bool has_unequal_turns(const struct lab *lab)
 		n_turns[item_of(lab, item)->client]++;
 	}
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		if (standing_of(lab, i) != UNFIT) {
+		if (standing_of(lab, i) >= (omits_restarted ? RESTARTED : CORRECT)) {
 			fewest = n_turns[i] < fewest ? n_turns[i] : fewest;
 			most = n_turns[i] > most ? n_turns[i] : most;
 		}
@@ -139,8 +186,7 @@ void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const 
 {
 	if (has_unequal_turns(lab)) {
 		outside_remark(lab->environment,
-			"honest validators decided differently and answered unequal numbers of items, so the errors "
-			"depend on which of them hear a lie. Use more items, or a multiple of the honest validators. A validator that has crashed answers none");
+			lab->items->has_contract ? UNEQUAL_TURNS ". A validator that has crashed answers none" : UNEQUAL_TURNS);
 	}
 	if (ends_before_closings(lab)) {
 		outside_remark(lab->environment,

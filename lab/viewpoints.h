@@ -19,7 +19,11 @@ static inline bool decides_honestly(const struct lab *lab, uint32_t validator)
 		!(replicas_may_differ(lab) && is_attacker(lab, validator));
 }
 
-/* These implement outside_answerer and outside_witness (workloads/app.h). O(validators). */
+/* The client of the next item. If replicas may differ, the honest validators that are up take turns. With attackers, the first
+ * turn is drawn, so that no number is favoured. A validator that has restarted is left out if it may lack a contract's state. */
+uint32_t viewpoint_next_client(const struct lab *lab);
+
+/* These implement outside_answerer and outside_witness (workloads/app.h). They avoid validators that have restarted. */
 uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item);
 uint32_t viewpoint_witness(const struct lab *lab);
 

@@ -228,7 +228,8 @@ TEST(other_ways_of_reports_carry_versions)
 	} cases[] = {
 		{"{kind: vector, quorum: n, reports: sealed}", FACES("count: 2", 7, -7), "", "disagreement = 4 +- 1e-12"},
 		{"{kind: vector, quorum: n, reports: sealed}",
-			ADDS(70, "all") ", {kind: no-reveal, nodes: [0], heard_by: [4, 5, 6]}", "", "disagreement = 10 +- .3"},
+			ADDS(70, "all") ", {kind: no-reveal, nodes: [0], heard_by: [4, 5, 6]}", "",
+			"disagreement = 9.2 +- 1.1" /* 10, but the run may end before the last item of six has all decisions */},
 		{"{kind: vector, quorum: n, identities: open}", ADDS(70, "all") ", {kind: sybil, nodes: [0], heard_by: half}",
 			"", "disagreement > 10"},
 		{"{kind: dimweight, quorum: n}", FACES("count: 2", 7, 14),

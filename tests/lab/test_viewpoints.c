@@ -47,7 +47,50 @@ TEST(the_turns_are_equal_if_a_leader_can_split_the_log_and_a_note_says_if_not)
 		"attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [%d]}, {kind: equivocate, nodes: [0]}]\n";
 	assert_run(noting(NULL, run_text(text, 20, 1)), "unsafe", "mae = 1.5 +- .01");
 	assert_run(noting(NULL, run_text(text, 20, 4)), "unsafe", "mae = 1.5 +- .01");
-	assert_run(noting("unequal numbers of items", run_text(text, 5, 1)), "unsafe", "mae = 2.4 +- .01");
+	assert_run(noting("unequal numbers of items", run_text(text, 5, 1)), "unsafe", "mae = 1.8 +- .61");
+}
+
+/* The only item is wrong by 12 if the one validator of three that hears the lies answers it. */
+TEST(no_validator_is_favoured_for_the_first_turn)
+{
+	static const char text[] = "validators: 5\nseed: %d\nprotocol: none\nstop: {items: 1}\n" WALK
+							   "attacks: [{kind: targeted, nodes: [0, 1], offset: 30, heard_by: [%d]}]\n";
+	enum { SEEDS = 100 };
+	for (int hearer = 2; hearer < 5; hearer++) {
+		double sum = 0;
+		for (int seed = 0; seed < SEEDS; seed++) {
+			struct outcome *outcome = run_text(text, seed, hearer);
+			sum += kpi(outcome, "mae");
+			outcome_close(outcome);
+		}
+		assert_near(sum / SEEDS, 4, 1.7); /* three standard errors */
+	}
+}
+
+TEST(a_validator_takes_its_turns_again_after_a_crash)
+{
+	static const char text[] = "validators: 5\nprotocol: %s\nstop: {items: 30}\n" WALK
+							   "attacks: [{kind: targeted, nodes: [0, 1], offset: 30, heard_by: [%d]}]\n"
+							   "faults: [{kind: crash, nodes: [3], from: 500 ms, until: 501 ms}]\n";
+	for (int i = 0; i < 4; i++) {
+		assert_run(run_text(text, i < 2 ? "none" : "exchange", 2 + i % 2), "completed", "mae = 4 +- .01");
+	}
+}
+
+TEST(a_validator_that_has_missed_a_contract_gets_no_items)
+{
+	assert_run(
+		run_text(
+			"validators: 4\nprotocol: none\nworkload: {kind: uptime, interval: 1 s}\nstop: {items: 12, time: 60 s}\n"
+			"faults: [{kind: crash, nodes: [2], until: 300 ms}]\n"),
+		"completed", "unanswered = 0");
+}
+
+TEST(a_note_says_if_links_make_unequal_turns_matter)
+{
+	static const char text[] = "validators: 5\nprotocol: exchange\nnetwork: {topology: ring}\nstop: {items: %d}\n" WALK;
+	outcome_close(noting("unequal numbers of items", run_text(text, 7)));
+	outcome_close(noting(NULL, run_text(text, 10)));
 }
 
 TEST(a_liar_that_hears_the_truth_does_not_diverge)

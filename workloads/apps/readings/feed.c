@@ -276,8 +276,7 @@ static void row_arrives(struct outside *outside, struct feed *feed)
 	feed->live.n_samples = 0;
 	feed->live.truth = isnan(feed->truth) ? feed->live.truth : feed->truth;
 	if (feed->n_reports > 0 && publishes(outside, feed)) {
-		uint32_t client = outside_answerer(outside, feed->items.n_items);
-		show_row(outside, feed, outside_item(outside, client));
+		show_row(outside, feed, outside_item(outside, NODE_NONE));
 	} else {
 		tally_arrived(outside, feed, OUTSIDE_NO_ITEM);
 	}

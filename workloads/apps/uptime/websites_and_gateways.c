@@ -283,7 +283,7 @@ static void check_websites(struct outside *outside, struct uptime_outside *own)
 		}
 	}
 	for (uint32_t i = 0; i < n_checks && outside_more(outside); i++) {
-		uint32_t item = outside_item(outside, outside_answerer(outside, first + i));
+		uint32_t item = outside_item(outside, NODE_NONE);
 		items_arrives(outside, own, item);
 		if (outside_records(outside, UPTIME_SENT)) {
 			record_ticks(outside, own, item);

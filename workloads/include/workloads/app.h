@@ -387,7 +387,7 @@ bool outside_is_over(const struct outside *outside);
 void outside_fail(struct outside *outside, const char *why, const char error[256]);
 /* The gateway of validator `from`, or else of the next honest member that is up. */
 uint32_t outside_gateway(const struct outside *outside, uint32_t from);
-/* The gateway that is the client of the item with this number. If replicas may differ, honest validators take equal turns. */
+/* A gateway for an item that needs earlier state. If replicas may differ, honest validators without a crash take turns. */
 uint32_t outside_answerer(const struct outside *outside, uint32_t item);
 /* The validator whose replica KPIs and tables read at the end of the run: the first honest member that is up. */
 uint32_t outside_witness(const struct outside *outside);
@@ -404,7 +404,7 @@ void outside_work(struct outside *outside, uint32_t validator, sim_time cost_ns,
  * themselves. */
 bool outside_more(const struct outside *outside);
 /* Creates an item at this client, in addition to those of `arrivals`, and returns its number. Its latency counts from
- * now. */
+ * now. NODE_NONE stands for the honest validator whose turn it is. */
 uint32_t outside_item(struct outside *outside, uint32_t client);
 /* Does the scenario ask for more items than exist? An application that creates all items itself must check this. */
 bool outside_wants_items(const struct outside *outside);
