@@ -27,6 +27,16 @@ static bool is_silent(const struct client *client, uint32_t validator)
 	return (client->silent[validator / 64] >> validator % 64 & 1) != 0;
 }
 
+/* Is the validator down, suspended, or cut off from most others? O(validators) during a cut. */
+static bool is_out(const struct world *world, uint32_t validator)
+{
+	uint32_t n_lost = 0;
+	for (uint32_t i = 0; world->n_cuts > 0 && i < world->n_validators; i++) {
+		n_lost += !world_reaches(world, validator, i) || !world_reaches(world, i, validator);
+	}
+	return !world->nodes[validator].alive || world_paused(world, validator) || 2 * n_lost > world->n_validators;
+}
+
 bool failover_leave(struct lab *lab, uint32_t id, uint32_t validator)
 {
 	struct client *client = &lab->clients->list[id];
@@ -35,8 +45,9 @@ bool failover_leave(struct lab *lab, uint32_t id, uint32_t validator)
 	if (validator >= n) {
 		return false; /* the request went to all */
 	}
-	lab->clients->any_turned |= lab->world.ports[validator].n_downs > 0 &&
-		validator == world_own_validator(&lab->world, id);
+	if (!lab->clients->any_turned && validator == world_own_validator(&lab->world, id)) {
+		lab->clients->any_turned = lab->world.ports[validator].n_downs > 0 || is_out(&lab->world, validator);
+	}
 	if (lab->common->failover == FAILOVER_NEXT) {
 		if (validator != client->believed_leader) {
 			return false;
@@ -98,7 +109,7 @@ static void name(struct named *named, uint32_t validator)
 static const char *advice(const struct lab *lab)
 {
 	if (lab->common->failover == FAILOVER_NEXT) {
-		return "`workload.failover: spread` divides a crashed validator's requests among all others";
+		return "`workload.failover: spread` divides a failed validator's requests among all others";
 	}
 	return "Give each validator equally many `workload.clients`, and a `workload.client_timeout` above their latency";
 }
@@ -108,21 +119,21 @@ static void remark_on_shares(const struct lab *lab)
 	const uint64_t *n_received = lab->clients->n_received;
 	double n_requests = 0, n_up = 0;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		if (lab->world.nodes[i].alive) {
+		if (!is_out(&lab->world, i)) {
 			n_requests += (double)n_received[i];
 			n_up++;
 		}
 	}
 	struct named busy = {0};
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		if (lab->world.nodes[i].alive && (double)n_received[i] * n_up > UNEVEN * n_requests) {
+		if ((double)n_received[i] * n_up > UNEVEN * n_requests && !is_out(&lab->world, i)) {
 			name(&busy, i);
 		}
 	}
 	if (busy.n > 0) {
 		char text[400];
 		snprintf(text, sizeof(text),
-			"clients left a crashed validator, and validator%s %s got more than %g times an equal share of the requests. %s",
+			"clients left a failed validator, and validator%s %s got more than %g times an equal share of the requests. %s",
 			busy.n > 1 ? "s" : "", busy.text, UNEVEN, advice(lab));
 		outside_remark(lab->environment, text);
 	}

@@ -164,8 +164,10 @@ TEST(the_neighbour_of_a_crashed_validator_is_overloaded_unless_clients_spread)
 	static const char text[] =
 		"validators: 7\nprotocol: {kind: mysticeti, batch: 2}\nstop: {time: 3 s}\nwarmup: 2 s\n"
 		"workload: {kind: requests, clients: 7, client_timeout: 500 ms, arrivals: {kind: regular, rate: 700 /s}, failover: %s}\n"
-		"faults: [{kind: crash, nodes: [6]}]\n";
-	struct outcome *next = noting("and validator 0 got more", run_text(text, "next"));
+		"faults: [{kind: %s, nodes: [6]}]\n";
+	struct outcome *next = noting("and validator 0 got more", run_text(text, "next", "crash"));
 	assert_run(noting("only validator 0 had full blocks", next), "", "latency_max_s > .1");
-	assert_run(noting(NULL, run_text(text, "spread")), "", "latency_max_s < .1");
+	assert_run(noting(NULL, run_text(text, "spread", "crash")), "", "latency_max_s < .1");
+	outcome_close(noting("and validator 0 got more", run_text(text, "next", "isolate")));
+	outcome_close(noting("and validator 0 got more", run_text(text, "next", "pause, until: 9 s")));
 }

@@ -126,12 +126,12 @@ static void count_load(void *context, const struct trace_event *event)
 
 static bool names_validator_and_key(const char *notes, size_t validator, const char *key)
 {
-	const char *list = strstr(notes, "crashed validator, and validator");
+	const char *list = strstr(notes, "failed validator, and validator");
 	const char *digit = list == NULL ? NULL : strchr(list, (int)('0' + validator));
 	return digit != NULL && digit < strstr(list, " got more") && strstr(list, key) != NULL;
 }
 
-/* If a validator crashes and its clients turn to others, no remaining validator gets more than 1.5 times its share of the
+/* If a validator crashes or is cut off, and its clients turn to others, no remaining validator gets more than 1.5 times its share of the
  * requests, or a note names it and the key that spreads them. No note excuses `failover: spread` if all validators have
  * equally many clients, and the other clients stay with theirs. */
 enum ruling law_of_shares(struct attempt *attempt)
@@ -142,12 +142,13 @@ enum ruling law_of_shares(struct attempt *attempt)
 	draw_service(
 		attempt, has_mempool ? ~(1U << CLIENT_OWN_VALIDATOR) : 1U << CLIENT_OWN_FIRST | 1U << CLIENT_OWN_THEN_NEXT);
 	const size_t n = attempt->example.n_sources, n_clients = dice_chance(dice, 0.6) ? n : 1 + dice_below(dice, 2 * n);
+	const char *fault = dice_chance(dice, 0.7) ? "crash" : "isolate";
 	struct load load = {.crashed = (uint32_t)dice_below(dice, n_clients < n ? n_clients : n)};
 	draft_put_all(draft,
 		"network.latency=30 ms; stop.time=2 s; workload.client_timeout=800 ms; workload.clients=%zu; "
 		"workload.arrivals={kind: regular, rate: 30 /s}; workload.failover=%s",
 		n_clients, spreads ? "spread" : "next");
-	draft_put(draft, "faults", "[{kind: crash, nodes: [%u], from: %zu ms}]", load.crashed, dice_below(dice, 300));
+	draft_put(draft, "faults", "[{kind: %s, nodes: [%u], from: %zu ms}]", fault, load.crashed, dice_below(dice, 300));
 	if (has_mempool) {
 		draft_put(draft, "mempool", "batches");
 	}
@@ -156,7 +157,7 @@ enum ruling law_of_shares(struct attempt *attempt)
 		return LAW_IRRELEVANT;
 	}
 	if (load.n_moved == 0) {
-		return discard(attempt, "no client leaves the crashed validator");
+		return discard(attempt, "no client leaves the failed validator");
 	}
 	const bool must_be_even = spreads && n_clients % n == 0 && load.n_others_moved == 0;
 	const char *notes = attempt->before.summary.remarks[0], *key = spreads ? "workload.clients" : "workload.failover";
