@@ -341,12 +341,14 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 		const char *values, *protocol, *more, *note; /* NULL: there is no note */
 	} rows[] = {
 		{SIX, "exchange", RING "aggregator: median" LIARS("1, 4"), NULL},
-		{SIX, "exchange", RING "aggregator: median" LIARS("1, 3"), "more lying peers"},
+		{SIX, "exchange", RING "aggregator: median" LIARS("1, 3"),
+			"tolerates. For example, validator 2 had 2 of 2 peers lying"},
 		{SIX, "exchange", RING "aggregator: trimmed-mean" LIARS("1"), "`aggregator.faulty`"},
 		{SIX, "exchange", RING "aggregator: {kind: trimmed-mean, faulty: 1}" LIARS("1"), NULL},
 		{SIX, "{kind: approximate, rounds: 1}", LIARS("1"), NULL},
 		{SIX, "{kind: approximate, rounds: 1}", LIARS("1, 2"), "which is `faulty`"},
-		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", RING "aggregator: median" LIARS("1"), "Gaps let them in"},
+		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", RING "aggregator: median" LIARS("1"),
+			"Gaps let them in. For example, validator 2 had 1 of 2"},
 		{SIX, SOON, RING "aggregator: median" LIARS("1") THIRD_DOWN, "Crashes let them in"},
 		{SIX, "{kind: exchange, wait: 1}", RING "aggregator: median" LIARS("1"), "lost or late"},
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", "aggregator: mean", "does not keep the mean"},

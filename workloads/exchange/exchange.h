@@ -129,8 +129,11 @@ struct exchange {
 	struct received *received; /* scratch: room for all validators */
 	bool averages;             /* the rule is a mean */
 	/* guarantee.c */
-	struct range_watch *range;       /* NULL: the rule promises nothing */
-	bool is_over_bound[RANGE_PARTS]; /* by cause: a validator has mixed more lies than its rule tolerates */
+	struct range_watch *range; /* NULL: the rule promises nothing */
+	/* By cause: the first validator whose guarantee has failed, and its neighbourhood. */
+	struct failed_guarantee {
+		uint32_t node, n_liars, n_peers; /* n_peers 0: there is none */
+	} failed[RANGE_PARTS];
 	/* For notes. */
 	bool mixes_gaps;            /* a gap has changed the mean of all values */
 	bool lags;                  /* a value has missed a deadline mainly because it was sent late */

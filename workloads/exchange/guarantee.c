@@ -47,6 +47,18 @@ static uint32_t list_reports(
 	return around->n_senders + 1;
 }
 
+/* Keeps the neighbourhood that list_reports has just listed, if it is the first with this cause. */
+static void keep_failure(struct exchange *exchange, enum range_part cause, uint32_t size)
+{
+	struct failed_guarantee *failed = &exchange->failed[cause];
+	if (failed->n_peers == 0) {
+		*failed = (struct failed_guarantee){.node = exchange->range->reports[0].sender, .n_peers = size - 1};
+		for (uint32_t i = 1; i < size; i++) {
+			failed->n_liars += exchange->range->reports[i].lies;
+		}
+	}
+}
+
 void guarantee_check(struct exchange *exchange, const struct exchange_series *series, uint32_t node, uint32_t n)
 {
 	struct range_watch *watch = exchange->range;
@@ -56,6 +68,11 @@ void guarantee_check(struct exchange *exchange, const struct exchange_series *se
 	if (range_tolerates(watch, size, RANGE_QUORUM)) {
 		if (watch->bound != NULL && n > 2 * watch->n_faulty) {
 			range_judge(watch, series->rows + (size_t)node * exchange->user.dims, exchange->user.dims, size);
+		}
+		for (enum range_part part = RANGE_VALIDATORS; watch->findings != 0 && part < RANGE_PARTS; part++) {
+			if (range_has_found(watch, part)) {
+				keep_failure(exchange, part, size);
+			}
 		}
 		return;
 	}
@@ -71,7 +88,9 @@ void guarantee_check(struct exchange *exchange, const struct exchange_series *se
 		}
 	}
 	/* Under Dolev's rules, the own value replaces the missing ones. */
-	exchange->is_over_bound[cause] = cause == RANGE_VALIDATORS || !exchange->settings->is_dolev;
+	if (cause == RANGE_VALIDATORS || !exchange->settings->is_dolev) {
+		keep_failure(exchange, cause, size);
+	}
 }
 
 static const char *too_many_liars(const struct exchange *exchange, char room[SENTENCE_BYTES])
@@ -107,8 +126,12 @@ void guarantee_remark(const struct exchange *exchange)
 			"keep its guarantee: check the rule, and the bound that it declares",
 	};
 	for (enum range_part part = RANGE_VALIDATORS; part < RANGE_PARTS; part++) {
-		if (notes[part] != NULL && (exchange->is_over_bound[part] || range_has_found(exchange->range, part))) {
-			outside_remark(exchange->outside, notes[part]);
+		const struct failed_guarantee *failed = &exchange->failed[part];
+		if (notes[part] != NULL && failed->n_peers > 0) {
+			char text[NOTE_BYTES];
+			snprintf(text, sizeof(text), "%s. For example, validator %u had %u of %u peers lying", notes[part],
+				failed->node, failed->n_liars, failed->n_peers);
+			outside_remark(exchange->outside, text);
 		}
 	}
 }
