@@ -192,8 +192,7 @@ static sim_time pause_ns(struct lab *lab, uint32_t item)
 	if (!lab->protocol->slotted) {
 		return 0;
 	}
-	struct random_key key;
-	world_key(&lab->world, &key, RANDOM_ARRIVALS, 1);
+	const struct random_key key = random_key_make(lab->world.seed, RANDOM_ARRIVALS, 1);
 	return (sim_time)(random_unit_at(key, item, 0) *
 		(double)lab->protocol->planned_wait_ns(lab->scenario->protocol.settings));
 }
