@@ -240,7 +240,10 @@ bool scripted_finish(void *settings, const struct shape *shape, const char **par
 	own->stakes = scripted_stakes(own, own->n_validators, own->n_faulty);
 	struct answers answers = {.context = {.n_validators = own->n_validators, .n_faulty = own->n_faulty}};
 	char why[SCRIPT_WHY];
-	ask(own, "traits", &answers, why);
+	if (!ask(own, "traits", &answers, why) && param_find(own->self->protocol.plugin.params, "file") == NULL) {
+		snprintf(error, 256, "%.255s", why); /* a shipped script fails only if it refuses its settings */
+		return false;
+	}
 	own->quorum = answers.quorum > 0 ? (int64_t)ceil(answers.quorum) : own->stakes.n - own->stakes.f - own->stakes.c;
 	own->patience_ns = answers.patience_s < 9e9 ? llrint(answers.patience_s * 1e9) : SIM_NEVER;
 	own->doubles = answers.doubles;

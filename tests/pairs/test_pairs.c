@@ -286,7 +286,7 @@ TEST(cases_that_once_failed_run_or_are_refused)
 	static const char *const found[] = {"scenario with node.execute: 9", "scenario with network.bandwidth: 2",
 		"machine server with send: 9", "protocol streamlet with delta: 11", "protocol sampled with throughput: 2",
 		"protocol votor with leader_slots: 1000", "protocol quorum.lua with timeout: 9", "workload jobs with epoch: 4",
-		"drift jump with feature: \"", "attack censor with count: 0"};
+		"drift jump with feature: \"", "attack censor with count: 0", "protocol kudzu with p: 1000"};
 	size_t totals[RESULTS] = {0};
 	try_all(&(struct choice){1, 1, found, sizeof(found) / sizeof(found[0])}, totals);
 	assert_int_equal(totals[FAULTY], 0);
