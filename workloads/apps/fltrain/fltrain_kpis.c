@@ -375,7 +375,7 @@ const struct kpi_table fltrain_kpis[] = {
 					.help =
 						"`fltrain`: mean time from when a round has a quorum of submissions until the validators have "
 						"agreed which of its gradients can be downloaded"},
-				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart), .view = VIEW_HONEST,
+				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart), .view = VIEW_REPLICA,
 					.help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
 							"another's, after the last round that all completed"},
 				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .importance = KPI_OUTCOME,

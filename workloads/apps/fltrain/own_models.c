@@ -14,6 +14,7 @@
 #include "sim/real.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 
 #define WEIGHT_BYTES 4
@@ -293,15 +294,18 @@ static void rounds_table(const struct own_models *self)
 	}
 }
 
+#define ROUNDING 1e-6 /* of the distance between equal models */
+
 void own_models_report(struct own_models *self)
 {
 	struct fl_nodes *training = self->training;
 	const struct fltrain_shared *shared = training->shared;
 	struct arena scratch = {0};
 	struct version *models = arena_array(&scratch, struct version, shared->n_validators);
-	uint32_t n = 0;
+	uint32_t n = 0, first = 0;
 	for (uint32_t i = 0; i < shared->n_validators; i++) {
 		if (!self->exchange->attacks[i] && outside_alive(self->outside, i)) {
+			first = n == 0 ? i : first;
 			models[n++] = self->series == NULL ? *shared->first->version : model_of(self, i);
 		}
 	}
@@ -314,6 +318,12 @@ void own_models_report(struct own_models *self)
 		outside_remark(self->outside, TRAINING_DIVERGED);
 	}
 	exchange_remark(self->exchange);
+	if (n > 2 && training->weights_distance > ROUNDING) {
+		char text[NOTE_BYTES];
+		snprintf(text, sizeof(text),
+			"`weights_apart` measures from the model of validator %u, while `model_distance` treats all alike", first);
+		outside_remark(self->outside, text);
+	}
 	if (outside_records(self->outside, TABLE_OF_ROUNDS)) {
 		rounds_table(self);
 	}
