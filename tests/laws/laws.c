@@ -299,14 +299,17 @@ static enum ruling stays_in_range(struct attempt *attempt, bool only_below_bound
 
 /* A rule that declares it stays within the range of the honest reports that count. The liars among these reports must be
  * below its bound: half of the weight, half of the reports, or `faulty` less the reports that a scorer rejects. The
- * protocol has no faults, and one log or an exchange. The bound of approximate agreement is its f. */
+ * protocol has no faults, and one log or an exchange. The bound of approximate agreement is its f. On a sparse graph,
+ * the same holds unless a note names a neighbourhood beyond the bound. */
 static enum ruling honest_range(struct attempt *attempt)
 {
 	static const char fact[] = "stays within the honest range";
 	struct example *example = &attempt->example;
 	example_draw(example, &attempt->dice, FORM_NUMBERS | FORM_LEARNED_NUMBERS, WITH_GAPS | WITH_NETWORKS | WITH_AUDITS);
-	if (dice_chance(&attempt->dice, 0.25)) {
-		put_exchange(attempt);
+	const bool has_graph = dice_chance(&attempt->dice, 0.4) && put_exchange(attempt) &&
+		dice_chance(&attempt->dice, 0.6);
+	if (has_graph) {
+		put_graph(attempt);
 	}
 	put_aggregator(attempt, fact);
 	draft_put(
@@ -315,6 +318,9 @@ static enum ruling honest_range(struct attempt *attempt)
 	if (!checks_before(attempt) || !declares(attempt, fact) || !outcome_run(&attempt->before) ||
 		has_several_logs(attempt)) {
 		return LAW_IRRELEVANT;
+	}
+	if (graph_lets_liars_in(attempt) || (has_graph && notes_say(&attempt->before, "mixed more lies"))) {
+		return discard(attempt, "a note names a neighbourhood beyond the bound");
 	}
 	return stays_in_range(attempt, true);
 }

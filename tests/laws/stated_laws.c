@@ -559,7 +559,8 @@ static bool has_abstentions(const struct attempt *attempt)
 	return n_reports > 0 && n_reports < kpi(run, "decided") * n_validators;
 }
 
-/* If liars below the bound move a decision out of the honest range, a note names the one cause that the scenario has. */
+/* If liars below the bound move a decision out of the honest range, a note names the one cause that the scenario has.
+ * A sparse graph is a second cause. */
 enum ruling law_of_causes(struct attempt *attempt)
 {
 	static const enum range_part causes[] = {RANGE_GAPS, RANGE_IDENTITIES, RANGE_QUORUM, RANGE_SCORER};
@@ -569,6 +570,9 @@ enum ruling law_of_causes(struct attempt *attempt)
 		cause == RANGE_GAPS ? WITH_GAPS : 0);
 	if (cause == RANGE_GAPS && dice_chance(&attempt->dice, 0.3) && !put_exchange(attempt)) {
 		return discard(attempt, "approximate agreement has another bound than the aggregator");
+	}
+	if (draft_find(&example->draft, "protocol", "rounds") != NULL && dice_chance(&attempt->dice, 0.5)) {
+		put_graph(attempt);
 	}
 	if (!checks_before(attempt)) {
 		return LAW_IRRELEVANT;
@@ -591,7 +595,7 @@ enum ruling law_of_causes(struct attempt *attempt)
 	}
 	snprintf(attempt->why, DIFFERENCE_BYTES, "decisions left the honest range without a note");
 	if (declares(attempt, "offers an exchange")) {
-		return holds_if(strstr(attempt->before.summary.remarks[0], "Gaps let them in") != NULL);
+		return holds_if(notes_say(&attempt->before, "Gaps let them in") || graph_lets_liars_in(attempt));
 	}
 	return attempt->before.summary.range_findings == 0 ? LAW_BROKEN : has_only_causes(attempt, allowed);
 }

@@ -152,3 +152,48 @@ bool put_exchange(struct attempt *attempt)
 		mixes ? "exchange" : "approximate", 1 + dice_below(&attempt->dice, 3));
 	return mixes;
 }
+
+/* Each validator hears the next one and some others. Its weights add up to 1. */
+static void write_matrix(struct dice *dice, size_t n, const char *path)
+{
+	FILE *out = fopen(path, "w");
+	assert(out != NULL);
+	for (size_t i = 0; i < n; i++) {
+		double weights[SOURCES_MAX], sum = 0;
+		for (size_t k = 0; k < n; k++) {
+			const bool hears = k == i || k == (i + 1) % n || dice_chance(dice, 0.6);
+			weights[k] = hears ? dice_between(dice, 1, 3) : 0;
+			sum += weights[k];
+		}
+		for (size_t k = 0; k < n; k++) {
+			fprintf(out, "%.17g%c", weights[k] / sum, k + 1 < n ? ',' : '\n');
+		}
+	}
+	fclose(out);
+}
+
+void put_graph(struct attempt *attempt)
+{
+	struct draft *draft = &attempt->example.draft;
+	const size_t n = attempt->example.n_sources, reach = n > 5 ? 2 : 1, lot = dice_below(&attempt->dice, 5);
+	if (lot < 2) {
+		draft_put(draft, "network.topology", "{kind: ring, reach: %zu}", reach);
+	} else if (lot < 4) {
+		draft_put(draft, "network.topology", "{kind: time-varying, degree: %zu, directed: %s}", 2 * reach,
+			lot == 2 ? "on" : "off");
+	} else {
+		write_matrix(&attempt->dice, n, attempt->before.side->links_path);
+		draft_put(draft, "network.topology", "{kind: matrix, file: %s}", attempt->before.side->links_path);
+	}
+}
+
+bool notes_say(const struct outcome *outcome, const char *text)
+{
+	return strstr(outcome->summary.remarks[0], text) != NULL;
+}
+
+bool graph_lets_liars_in(struct attempt *attempt)
+{
+	return draft_find(&attempt->example.draft, "network", "topology") != NULL &&
+		(notes_say(&attempt->before, "more lying peers") || notes_say(&attempt->before, "The weights of the links"));
+}

@@ -34,5 +34,11 @@ void put_attack_on_reports(struct attempt *attempt);
 void put_aggregator(struct attempt *attempt, const char *fact);
 /* Replaces the protocol by an exchange, and removes the parts that need a log. False: it is approximate agreement. */
 bool put_exchange(struct attempt *attempt);
+/* Gives `exchange` a ring, a changing graph, or a directed one with weights. */
+void put_graph(struct attempt *attempt);
+
+bool notes_say(const struct outcome *outcome, const char *text);
+/* Does a note say that such a graph gives liars too much of a neighbourhood? */
+bool graph_lets_liars_in(struct attempt *attempt);
 
 #endif

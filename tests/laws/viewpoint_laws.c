@@ -50,9 +50,31 @@ static void draw_layout(struct layout *layout, struct dice *dice, size_t n)
 	layout->hears[dice_below(dice, n)] = true;
 }
 
-/* Validator i gets the number `numbers[i]`. */
-static void put_layout(struct example *example, const struct layout *layout, const size_t *numbers, const char *path)
+/* In a training, each source owns a row for each of its reports, from which a model learns the truth. */
+static void put_shards(struct example *example, const char *path)
 {
+	FILE *out = fopen(path, "w");
+	assert(out != NULL);
+	fputs("site,u,v,y\n", out);
+	for (size_t i = 0; i < example->n_sources; i++) {
+		for (size_t row = 0; row < example->n_rows; row++) {
+			fprintf(out, "s%zu,%.6f,%.6f,%.6f\n", i, example->sources[i].reports[row],
+				example->features[row][1] * example->sources[i].sd,
+				example->sources[i].reports[row] - example->truths[0]);
+		}
+	}
+	fclose(out);
+	draft_put_all(&example->draft, "workload.data=%s; workload.test_data=%s", path, path);
+}
+
+/* Validator i gets the number `numbers[i]`. */
+static void put_layout(
+	struct example *example, const struct layout *layout, const size_t *numbers, const struct side *side)
+{
+	if (example->form == FORM_BUILT_IN) {
+		put_shards(example, side->table_path);
+	}
+	const char *path = side->links_path;
 	char audience[DRAFT_VALUE] = "";
 	const bool is_directed = example->n_sources % 2 == 1 && draft_find(&example->draft, "attacks.0", "kind") != NULL;
 	FILE *links = fopen(path, "w");
@@ -83,9 +105,14 @@ static void put_layout(struct example *example, const struct layout *layout, con
 	}
 }
 
-static bool names_replica(const struct outcome *run)
+static bool names_replica(const struct attempt *attempt, const struct outcome *run, const char *name)
 {
-	return strstr(run->summary.remarks[0], "describe only validator") != NULL;
+	if (strcmp(name, "weights_apart") == 0 && notes_say(run, "from the model of validator")) {
+		return true;
+	}
+	const unsigned views = kpi_views(name), one = 1U << VIEW_REPLICA;
+	const bool trains = attempt->example.form == FORM_BUILT_IN;
+	return notes_say(run, "describe only validator") && (trains ? (views & one) != 0 : views == one);
 }
 
 /* These KPIs depend on the order of events, such as on the validator whose turn is the first or the last. */
@@ -117,7 +144,6 @@ static bool is_excused_by_deadlines(const struct attempt *attempt, const struct 
 static enum ruling kpis_agree(struct attempt *attempt)
 {
 	const struct kpi_list *list = &attempt->before.schemas.kpis;
-	const bool has_notes = names_replica(&attempt->before) && names_replica(&attempt->after);
 	for (size_t i = 0; i < list->n; i++) {
 		const char *name = list->kpis[i]->name;
 		const double first = attempt->before.summary.kpis[i], second = attempt->after.summary.kpis[i];
@@ -127,8 +153,11 @@ static enum ruling kpis_agree(struct attempt *attempt)
 		/* These two compare the last bits of sums, whose order differs. */
 		const bool is_rounding = (strcmp(name, "divergence") == 0 || strcmp(name, "auc") == 0) &&
 			!example_has_classes(&attempt->example);
-		if (!is_rounding && !follows_the_course(name) && !is_excused_by_deadlines(attempt, list->kpis[i]) &&
-			!(has_notes && kpi_views(name) == 1U << VIEW_REPLICA)) {
+		/* Validator 0 opens a training, and without a log begins one delay before the others. */
+		const bool is_start = strcmp(name, "lies_from_s") == 0 && attempt->example.form == FORM_BUILT_IN;
+		if (!is_rounding && !is_start && !follows_the_course(name) &&
+			!is_excused_by_deadlines(attempt, list->kpis[i]) &&
+			!(names_replica(attempt, &attempt->before, name) && names_replica(attempt, &attempt->after, name))) {
 			snprintf(attempt->why, DIFFERENCE_BYTES, "`%s` is %.12g, then %.12g", name, first, second);
 			return LAW_BROKEN;
 		}
@@ -162,7 +191,9 @@ static bool draw_numbered(struct attempt *attempt, struct layout *layout)
 	static const char *const protocols[] = {"none", "none", "none", "none", "central", "pbft"};
 	struct example *example = &attempt->example;
 	struct dice *dice = &attempt->dice;
-	example_draw(example, dice, dice_chance(dice, 0.7) ? FORM_NUMBERS | FORM_VECTORS : FORM_SOURCES, WITH_REWARDS);
+	const bool trains = dice_chance(dice, 0.25);
+	const unsigned forms = dice_chance(dice, 0.7) ? FORM_NUMBERS | FORM_VECTORS : FORM_SOURCES;
+	example_draw(example, dice, trains ? FORM_VECTORS : forms, WITH_REWARDS);
 	wait_for_all(example);
 	char path[DRAFT_PATH];
 	example_put(example, dice,
@@ -181,12 +212,24 @@ static bool draw_numbered(struct attempt *attempt, struct layout *layout)
 	example_put_attack(example, dice, draw_steady_part(attempt, "attacks", NULL));
 	layout->has_audience = !has_leader && dice_chance(dice, 0.8); /* in a log, chance decides which lie comes first */
 	draw_layout(layout, dice, example->n_sources);
-	repeat_items(example, has_leader || count_honest(example) == 0 ? example->n_sources : count_honest(example));
+	const size_t n_turns = has_leader || count_honest(example) == 0 ? example->n_sources : count_honest(example);
+	if (trains) { /* once models differ under `none`, chance decides which of them the liars use */
+		example->form = FORM_BUILT_IN;
+		example_remove(example, "workload");
+		example_remove(example, "protocol.rounds");
+		draft_put_all(&example->draft,
+			"workload.kind=fltrain; workload.model=linear; workload.label=y; workload.shards_by=site; workload.minibatch=0; "
+			"workload.optimiser=sgd; workload.quorum=n; workload.rounds=%zu",
+			layout->has_audience && draft_find(&example->draft, "protocol", "deadline") == NULL ? 1 : n_turns);
+	} else {
+		repeat_items(example, n_turns);
+	}
 	return has_leader;
 }
 
 /* The KPIs stay the same if validators get other numbers, together with their data, stakes, links, audiences and lies. A
- * leader keeps its number. All reports count, and each honest validator gets every item once. No part draws, remembers items
+ * leader keeps its number. All reports count, and each honest validator gets every item once, or trains on all its rows.
+ * No part draws, remembers items
  * or meets a tie. A note that names a replica excuses only the KPIs that declare to describe one. */
 enum ruling law_of_numbers(struct attempt *attempt)
 {
@@ -194,7 +237,7 @@ enum ruling law_of_numbers(struct attempt *attempt)
 	struct layout layout = {0};
 	const bool has_leader = draw_numbered(attempt, &layout);
 	size_t numbers[SOURCES_MAX] = {0, 1, 2, 3, 4, 5, 6, 7, 8};
-	put_layout(example, &layout, numbers, attempt->before.side->links_path);
+	put_layout(example, &layout, numbers, attempt->before.side);
 	if (count_honest(example) == 0) {
 		return discard(attempt, "all validators lie");
 	}
@@ -216,7 +259,7 @@ enum ruling law_of_numbers(struct attempt *attempt)
 	for (size_t i = 0; i < example->n_sources; i++) {
 		example->sources[numbers[i]] = old[i];
 	}
-	put_layout(example, &layout, numbers, attempt->after.side->links_path);
+	put_layout(example, &layout, numbers, attempt->after.side);
 	const enum ruling ran = run_both(attempt, false);
 	if (ran != LAW_HOLDS) {
 		return ran;
@@ -323,13 +366,7 @@ enum ruling law_of_isolation(struct attempt *attempt)
 	draft_remove(draft, "workload.publish");
 	draft_remove(draft, "workload.quorum");
 	if (dice_chance(dice, 0.4) && put_exchange(attempt)) {
-		if (dice_chance(dice, 0.3)) {
-			draft_put_all(draft, "network.topology.kind=time-varying; network.topology.directed=%s",
-				dice_chance(dice, 0.5) ? "on" : "off");
-		} else {
-			draft_put_all(
-				draft, "network.topology.kind=ring; network.topology.reach=%d", example->n_sources > 5 ? 2 : 1);
-		}
+		put_graph(attempt);
 	}
 	const size_t cut_off = dice_below(dice, example->n_sources);
 	const bool has_fault = dice_chance(dice, 0.8);
