@@ -56,9 +56,38 @@ static const char *const extras[] = {
 	"workload.quorum=4",
 };
 
+#define LONGER "stop.items=40; stop.events=100000; "
+#define LEADER_FAILS \
+	"faults.8.kind=crash; faults.8.nodes=[0]; faults.8.from=150 ms; faults.8.until=6 s; workload.arrivals=2 /s; "
+#define LIES_ABOUT(message, field) \
+	LONGER LEADER_FAILS "attacks.0.nodes=[1, 2]; attacks.0.message=" message "; attacks.0.field=" field
+
+/* Settings that are tried last, if a part has stayed dormant whose name begins with the text. They replace all others. */
+static const struct {
+	const char *part, *settings;
+} occasions[] = {
+	{"fault", LONGER "faults.0.until=200 s"},
+	{"fault", LONGER "faults.0.until=200 s; faults.0.from_nodes=[1, 2, 3]; faults.0.to_nodes=[0, 4, 5]"},
+	{"fault chaos",
+		"faults.0.until=20 s; faults.0.steps=0.9; faults.0.cuts=0.9; faults.0.requests=0.3; faults.0.per=message"},
+	{"fault asynchrony", LONGER "faults.0.until=20 s; faults.0.schedule=random; faults.0.delay=50 ms"},
+	{"fault against-coin", "faults.0.nodes=[1, 2, 3, 4, 5, 6]; network.gossip=none"},
+	{"fault step", "faults.0.node=[3]"},
+	{"attack", LONGER "attacks.0.nodes=[0, 1]"},
+	{"attack", LONGER "attacks.0.count=6"},
+	{"attack", LONGER LEADER_FAILS "attacks.0.nodes=[1, 2]"},
+	{"attack", LONGER "attacks.0.nodes=[1, 2]; network.loss=0.2; network.latency={kind: exponential, mean: 50 ms}"},
+	{"attack collude", LONGER "attacks.0.nodes=[3, 4]; attacks.9.nodes=[0, 1, 2]; workload.arrivals=500 /s"},
+	{"attack censor", LONGER "attacks.0.nodes=[0, 1]; attacks.0.of=[0, 1, 2]"},
+	{"attack false-field", LIES_ABOUT("proposal", "tip")},
+	{"attack false-field", LIES_ABOUT("proposal", "transactions")},
+	{"attack false-field", LIES_ABOUT("promise", "proposals")},
+};
+
 struct frame {
 	size_t application, protocol; /* 0 is the usual one of each */
 	unsigned extras;              /* a bit for each */
+	const char *occasion;         /* its settings; NULL: none */
 };
 
 #define TRIED_MAX 2048
@@ -304,8 +333,11 @@ static void try_frame(struct search *search, struct frame frame)
 		return;
 	}
 	restore_extras(&framed.draft, frame, search->subjects);
-	if ((search->subjects->variety >> 16 & 1) != 0 && draft_find(&framed.draft, "", "record") == NULL) {
-		draft_record_all(&framed.draft); /* in every other case */
+	if (frame.occasion != NULL) {
+		draft_put_all(&framed.draft, "%s", frame.occasion);
+		if (draft_find(&framed.draft, "attacks.0", "nodes") != NULL) {
+			draft_remove(&framed.draft, "attacks.0.count");
+		}
 	}
 	draft_text(&framed.draft, search->text);
 	if (!is_new(search, search->text)) {
@@ -338,6 +370,32 @@ static void try_extras(struct search *search, struct frame frame)
 {
 	for (size_t i = 0; i < COUNT(extras); i++) {
 		try_frame(search, (struct frame){frame.application, frame.protocol, frame.extras | 1U << i});
+	}
+}
+
+static void try_occasions(struct search *search, struct frame frame)
+{
+	for (size_t i = 0; i < 2 * COUNT(occasions); i++) {
+		const struct part *part = search->subjects->parts[i % 2];
+		if (part != NULL && strstr(part->name, occasions[i / 2].part) == part->name) {
+			frame.occasion = occasions[i / 2].settings;
+			try_frame(search, frame);
+		}
+	}
+}
+
+/* Runs the best frame again with all tables, whose long list would slow down the search. */
+static void try_all_tables(struct search *search)
+{
+	static struct framed framed, nothing;
+	struct framed *best = search->best;
+	framed = *best;
+	draft_record_all(&framed.draft);
+	draft_text(&framed.draft, search->text);
+	search->best = &nothing;
+	judge_frame(search, &framed);
+	if (framed.fit == FIT_FAILS) {
+		*best = framed;
 	}
 }
 
@@ -384,6 +442,7 @@ void frames_search(const struct subjects *subjects, struct framed *best, char te
 	const struct frame both = {a.application != 0 ? a.application : b.application,
 		a.protocol + (a.protocol == 0) * b.protocol, a.extras | b.extras};
 	best->fit = FIT_APART;
+	best->was_run = false;
 	struct search search = {subjects, best, .text = text};
 	try_frame(&search, (struct frame){subjects->variety % frames_n_applications(), both.protocol, both.extras});
 	try_frame(&search, both);
@@ -392,11 +451,19 @@ void frames_search(const struct subjects *subjects, struct framed *best, char te
 	}
 	try_frame(&search, (struct frame){b.application, b.protocol, both.extras});
 	if (best->fit == FIT_DORMANT) {
+		try_occasions(&search, both);
+		try_occasions(&search, search.frame);
 		try_extras(&search, search.frame);
 	}
 	vary(&search, both);
 	try_extras(&search, best->fit >= FIT_IDLE ? search.frame : both);
 	if (both.extras != 0) { /* one part may refuse the extra that the other prefers, as an exchange refuses gossip */
 		try_extras(&search, (struct frame){both.application, both.protocol});
+	}
+	if (best->fit == FIT_DORMANT) {
+		try_occasions(&search, search.frame);
+	}
+	if (best->was_run && (subjects->variety >> 16 & 1) != 0 && draft_find(&best->draft, "", "record") == NULL) {
+		try_all_tables(&search); /* in every other case */
 	}
 }
