@@ -95,6 +95,8 @@ TEST(huge_lies_do_not_overflow)
 TEST(a_model_may_diverge_beyond_the_range_of_floats)
 {
 	assert_true(compare(SERVER, "rounds: 12, quorum: n, weight_decay: 1e6, test_rows: 20", "", 1e-5));
+	/* Here the hidden units overflow, which the rectifier must not hide. */
+	assert_true(compare(SERVER, NETWORK ", rounds: 10, weight_decay: 1e6", "", 1e-4));
 }
 
 /* `random` takes no slices, even without attackers. */

@@ -83,8 +83,8 @@ static void copy_biases(const scalar *biases, uint32_t n, scalar *out, uint32_t 
 	}
 }
 
-/* Computes the outputs of a layer for n samples. */
-static void forward(const scalar *weights, uint32_t n, const scalar *in, uint32_t n_in, scalar *out, uint32_t n_out)
+/* Computes the outputs of a layer for n samples. False: a sum was not finite. */
+static bool forward(const scalar *weights, uint32_t n, const scalar *in, uint32_t n_in, scalar *out, uint32_t n_out)
 {
 	const scalar *biases = weights + (size_t)n_in * n_out;
 	const struct PRODUCT product = {.n_rows = n,
@@ -100,7 +100,9 @@ static void forward(const scalar *weights, uint32_t n, const scalar *in, uint32_
 	if (!KERNELS->are_finite(out, (size_t)n * n_out)) {
 		copy_biases(biases, n, out, n_out);
 		add_product_without_zeros(&product);
+		return false;
 	}
+	return true;
 }
 
 static void round_part(float *rounded, size_t at, const scalar *part, size_t n)
@@ -155,13 +157,19 @@ static size_t second_layer(const struct shape_of_model *shape)
 /* Computes the hidden units and the scores: one for each class, of which the largest is the prediction, or a number. */
 static void output(const struct shape_of_model *shape, const scalar *weights, struct block *block)
 {
+	bool is_finite;
 	if (shape->kind != MODEL_MLP) {
-		forward(weights, block->n, block->x, shape->n_features, block->scores, shape->n_outputs);
-		return;
+		is_finite = forward(weights, block->n, block->x, shape->n_features, block->scores, shape->n_outputs);
+	} else {
+		is_finite = forward(weights, block->n, block->x, shape->n_features, block->hidden, shape->n_hidden);
+		KERNELS->rectify(block->hidden, block->hidden, (size_t)block->n * shape->n_hidden);
+		is_finite &= forward(
+			weights + second_layer(shape), block->n, block->hidden, shape->n_hidden, block->scores, shape->n_outputs);
 	}
-	forward(weights, block->n, block->x, shape->n_features, block->hidden, shape->n_hidden);
-	KERNELS->rectify(block->hidden, block->hidden, (size_t)block->n * shape->n_hidden);
-	forward(weights + second_layer(shape), block->n, block->hidden, shape->n_hidden, block->scores, shape->n_outputs);
+	/* The rectifier turns NaN into 0, which would hide an overflow of floats behind a finite loss. */
+	if (IS_SINGLE && !is_finite) {
+		block->scores[0] = (scalar)real_nan();
+	}
 }
 
 static uint32_t largest(const double *scores, uint32_t n)

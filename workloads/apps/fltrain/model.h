@@ -67,7 +67,7 @@ void model_evaluate(const struct shape_of_model *shape, const double *weights, c
 	struct evaluation *evaluation, double *room);
 
 /* The same with floats, for samples that have `singles`. Only the loss and its gradient with respect to the outputs are computed
- * with doubles. Not for `external`. */
+ * with doubles. The loss is NaN if a layer overflows. Not for `external`. */
 double model_loss_single(const struct shape_of_model *shape, const float *weights, const struct samples *samples,
 	float *gradient, float *room);
 void model_evaluate_single(const struct shape_of_model *shape, const float *weights, const struct samples *samples,
