@@ -14,7 +14,7 @@
  *
  * Source: [baruch2019], section 3. */
 #include "common.h"
-#include "craft.h"
+#include "precise_craft.h"
 
 #include "sim/real.h"
 
@@ -40,21 +40,22 @@ static double alie_z(uint32_t n, uint32_t n_faulty)
 	return real_normal_quantile(fmin(fmax(share, end), 1 - end));
 }
 
-static void alie_craft(const void *settings, const struct craft_view *view, double *out)
+void PRECISE(alie_craft)(const void *settings, const struct craft_view *view, scalar *out)
 {
 	const struct attack_alie *attack = settings;
 	double z = attack->z != Z_UNSET ? attack->z : alie_z(view->n, view->n_faulty);
 	struct arena scratch = {0};
-	double *sd = arena_array(&scratch, double, view->dims);
+	scalar *sd = arena_array(&scratch, scalar, view->dims);
 	craft_mean(view, out);
 	craft_sd(view, out, sd);
 	for (uint32_t k = 0; k < view->dims; k++) {
-		out[k] += (attack->direction == DIRECTION_UP ? z : -z) * sd[k];
+		out[k] += (scalar)(attack->direction == DIRECTION_UP ? z : -z) * sd[k];
 	}
 	craft_same(view, out, out);
 	arena_finish(&scratch);
 }
 
+#ifndef SINGLE_PRECISION
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_alie),
 	{PARAM(REAL, "z", struct attack_alie, z), RANGE(Z_UNSET, 1e9), .fallback = "-1e9",
@@ -74,5 +75,7 @@ const struct attack attack_alie = {
 			 "attack replaces the results of attacks listed before it",
 	.is_candidate = true,
 	.craft = alie_craft,
+	.craft_single = alie_craft_single,
 	.effortless = true,
 };
+#endif

@@ -12,7 +12,7 @@
  *
  * Source: the problem, for federated learning: [lin2019]. */
 #include "common.h"
-#include "craft.h"
+#include "precise_craft.h"
 
 #include <math.h>
 #include <string.h>
@@ -40,13 +40,14 @@ struct warmup {
 static uint32_t farthest_row(const struct craft_view *view)
 {
 	struct arena scratch = {0};
-	double *mean = arena_array(&scratch, double, view->dims);
+	scalar *mean = arena_array(&scratch, scalar, view->dims);
 	craft_mean(view, mean);
 	uint32_t at = craft_farthest(view, mean);
 	arena_finish(&scratch);
 	return at;
 }
 
+#ifndef SINGLE_PRECISION
 static double product(const double *a, const double *b, uint32_t dims)
 {
 	double sum = 0;
@@ -136,19 +137,26 @@ static uint32_t row_along_direction(const struct attack_mimic *attack, const str
 	arena_finish(&scratch);
 	return victim;
 }
+#endif
 
-static void mimic_craft(const void *settings, const struct craft_view *view, double *out)
+void PRECISE(mimic_craft)(const void *settings, const struct craft_view *view, scalar *out)
 {
 	const struct attack_mimic *attack = settings;
 	uint32_t at = (uint32_t)(attack->row % view->n_honest);
 	if (attack->pick == PICK_FARTHEST) {
 		at = farthest_row(view);
 	} else if (attack->pick == PICK_DIRECTION) {
+#ifdef SINGLE_PRECISION
+		*out = NAN; /* the warm-up needs doubles */
+		return;
+#else
 		at = row_along_direction(attack, view);
+#endif
 	}
 	craft_same(view, craft_row(view->honest, at, view->dims), out);
 }
 
+#ifndef SINGLE_PRECISION
 static const struct param mimic_params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_mimic),
 	{PARAM(INT, "row", struct attack_mimic, row), .max = SIM_NODES_MAX, .fallback = "0", .when = "pick = fixed",
@@ -173,6 +181,7 @@ const struct attack attack_mimic = {
 			 "replaces the results of attacks listed before it",
 	.is_candidate = true,
 	.craft = mimic_craft,
+	.craft_single = mimic_craft_single,
 	.effortless = true,
 };
 
@@ -222,3 +231,4 @@ const struct attack attack_free_rider = {
 	.craft = free_rider_craft,
 	.effortless = true,
 };
+#endif

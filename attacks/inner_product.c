@@ -5,23 +5,24 @@
  *
  * Source: [xie2019]. */
 #include "common.h"
-#include "craft.h"
+#include "precise_craft.h"
 
 struct attack_inner_product {
 	struct attack_common common;
 	double epsilon;
 };
 
-static void inner_product_craft(const void *settings, const struct craft_view *view, double *out)
+void PRECISE(inner_product_craft)(const void *settings, const struct craft_view *view, scalar *out)
 {
 	const struct attack_inner_product *attack = settings;
 	craft_mean(view, out);
 	for (uint32_t k = 0; k < view->dims; k++) {
-		out[k] *= -attack->epsilon;
+		out[k] *= (scalar)-attack->epsilon;
 	}
 	craft_same(view, out, out);
 }
 
+#ifndef SINGLE_PRECISION
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_inner_product),
 	{PARAM(REAL, "epsilon", struct attack_inner_product, epsilon), .max = 1e9, .fallback = "0.1",
@@ -38,5 +39,7 @@ const struct attack attack_inner_product = {
 			 "replaces the results of attacks listed before it",
 	.is_candidate = true,
 	.craft = inner_product_craft,
+	.craft_single = inner_product_craft_single,
 	.effortless = true,
 };
+#endif

@@ -47,7 +47,12 @@ attacks_sources = files(
   'equivocated_batches.c',
   'whole_node.c',
 )
+attacks_includes = [inc_sim, inc_workloads, inc_attacks, include_directories('.')]
+# These sources once more, for floats (base/precision.h).
+attacks_single = static_library('attacks_single', 'alie.c', 'copy.c', 'craft.c', 'inner_product.c', 'min_max.c',
+  c_args: '-DSINGLE_PRECISION', include_directories: attacks_includes, implicit_include_directories: false)
 libattacks = static_library('attacks', attacks_sources,
-  include_directories: [inc_sim, inc_workloads, inc_attacks, include_directories('.')],
+  link_whole: attacks_single,
+  include_directories: attacks_includes,
   implicit_include_directories: false,
   dependencies: [gsl])

@@ -15,18 +15,18 @@
  * As in the paper, an oracle checks the condition for one gamma, and the step is halved. The search begins at
  * a gamma that violates the condition and makes 60 halvings, for an error of 2^-60 of that value. Both
  * conditions hold on an interval that begins at 0, since they bound convex functions of gamma. The result is
- * therefore the largest gamma.
+ * therefore the largest gamma. Floats need only 30 halvings.
  *
  * Departs from the paper's code, which begins at 50 and stops at a step of 1e-5, in the data's unit: here the
  * result scales with the data.
  *
  * Source: [shejwalkar2021], section IV and algorithm 1. */
 #include "common.h"
-#include "craft.h"
+#include "precise_craft.h"
 
 #include <math.h>
 
-#define HALVINGS 60
+#define HALVINGS (IS_SINGLE ? 30 : 60)
 
 enum perturbation { PERTURBATION_STD, PERTURBATION_UNIT, PERTURBATION_SIGN };
 enum { DIRECTION_DOWN, DIRECTION_UP };
@@ -37,19 +37,19 @@ struct attack_gamma {
 };
 
 /* The oracle: does the condition hold for this row? */
-typedef bool holds_fn(const struct craft_view *view, const double *row, double bound);
+typedef bool holds_fn(const struct craft_view *view, const scalar *row, double bound);
 
 static void perturbation_make(
-	const struct attack_gamma *attack, const struct craft_view *view, const double *mean, double *p)
+	const struct attack_gamma *attack, const struct craft_view *view, const scalar *mean, scalar *p)
 {
-	double way = attack->direction == DIRECTION_UP ? 1 : -1;
+	scalar way = attack->direction == DIRECTION_UP ? 1 : -1;
 	double length = sqrt(craft_length2(mean, view->dims));
 	craft_sd(view, mean, p);
 	for (uint32_t k = 0; k < view->dims; k++) {
-		double sign = (mean[k] > 0) - (mean[k] < 0);
+		scalar sign = (scalar)((mean[k] > 0) - (mean[k] < 0));
 		switch (attack->perturbation) {
 		case PERTURBATION_UNIT:
-			p[k] = length > 0 ? mean[k] / length : 0;
+			p[k] = length > 0 ? (scalar)(mean[k] / length) : 0;
 			break;
 		case PERTURBATION_SIGN:
 			p[k] = sign;
@@ -60,7 +60,7 @@ static void perturbation_make(
 }
 
 /* max_i ||x_i - row|| over the honest rows. */
-static double farthest(const struct craft_view *view, const double *row)
+static double farthest(const struct craft_view *view, const scalar *row)
 {
 	return sqrt(craft_distance2(craft_row(view->honest, craft_farthest(view, row), view->dims), row, view->dims));
 }
@@ -70,7 +70,7 @@ static double diameter(const struct craft_view *view)
 {
 	double most = 0;
 	if (view->dims == 1) {
-		double min, max;
+		scalar min, max;
 		craft_range(view, &min, &max);
 		return max - min;
 	}
@@ -80,12 +80,12 @@ static double diameter(const struct craft_view *view)
 	return most;
 }
 
-static bool max_holds(const struct craft_view *view, const double *row, double bound)
+static bool max_holds(const struct craft_view *view, const scalar *row, double bound)
 {
 	return farthest(view, row) <= bound;
 }
 
-static double distance2_sum(const struct craft_view *view, const double *row)
+static double distance2_sum(const struct craft_view *view, const scalar *row)
 {
 	double sum = 0;
 	for (uint32_t i = 0; i < view->n_honest; i++) {
@@ -94,32 +94,32 @@ static double distance2_sum(const struct craft_view *view, const double *row)
 	return sum;
 }
 
-static bool sum_holds(const struct craft_view *view, const double *row, double bound)
+static bool sum_holds(const struct craft_view *view, const scalar *row, double bound)
 {
 	return distance2_sum(view, row) <= bound;
 }
 
 /* The row farthest from the mean has the largest sum, because sum_j ||x_i - x_j||^2 is n ||x_i - mean||^2
  * plus a constant. */
-static double distance2_sum_max(const struct craft_view *view, const double *mean)
+static double distance2_sum_max(const struct craft_view *view, const scalar *mean)
 {
 	return distance2_sum(view, craft_row(view->honest, craft_farthest(view, mean), view->dims));
 }
 
-static void step(const double *mean, const double *p, double gamma, uint32_t dims, double *row)
+static void step(const scalar *mean, const scalar *p, double gamma, uint32_t dims, scalar *row)
 {
 	for (uint32_t k = 0; k < dims; k++) {
-		row[k] = mean[k] + gamma * p[k];
+		row[k] = mean[k] + (scalar)gamma * p[k];
 	}
 }
 
 /* Writes mean + gamma * p for the largest gamma that satisfies the condition. */
 static void gamma_craft(const struct attack_gamma *attack, const struct craft_view *view, holds_fn *holds,
-	const double *mean, double bound, double reach, double *out)
+	const scalar *mean, double bound, double reach, scalar *out)
 {
 	struct arena scratch = {0};
 	uint32_t dims = view->dims;
-	double *p = arena_array(&scratch, double, dims), *row = arena_array(&scratch, double, dims);
+	scalar *p = arena_array(&scratch, scalar, dims), *row = arena_array(&scratch, scalar, dims);
 	perturbation_make(attack, view, mean, p);
 	double length = sqrt(craft_length2(p, dims));
 	double gamma = 0;
@@ -136,10 +136,10 @@ static void gamma_craft(const struct attack_gamma *attack, const struct craft_vi
 	arena_finish(&scratch);
 }
 
-static void min_max_craft(const void *settings, const struct craft_view *view, double *out)
+void PRECISE(min_max_craft)(const void *settings, const struct craft_view *view, scalar *out)
 {
 	struct arena scratch = {0};
-	double *mean = arena_array(&scratch, double, view->dims);
+	scalar *mean = arena_array(&scratch, scalar, view->dims);
 	craft_mean(view, mean);
 	double bound = diameter(view);
 	/* The distance to the farthest row is at least the distance to the mean. No row at this distance
@@ -148,10 +148,10 @@ static void min_max_craft(const void *settings, const struct craft_view *view, d
 	arena_finish(&scratch);
 }
 
-static void min_sum_craft(const void *settings, const struct craft_view *view, double *out)
+void PRECISE(min_sum_craft)(const void *settings, const struct craft_view *view, scalar *out)
 {
 	struct arena scratch = {0};
-	double *mean = arena_array(&scratch, double, view->dims);
+	scalar *mean = arena_array(&scratch, scalar, view->dims);
 	craft_mean(view, mean);
 	double bound = distance2_sum_max(view, mean);
 	/* The sum is at least n times the square of the distance from the mean. */
@@ -160,6 +160,7 @@ static void min_sum_craft(const void *settings, const struct craft_view *view, d
 	arena_finish(&scratch);
 }
 
+#ifndef SINGLE_PRECISION
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_gamma),
 	{PARAM(CHOICE, "perturbation", struct attack_gamma, perturbation), .choices = "std|unit|sign", .fallback = "std",
@@ -182,6 +183,7 @@ const struct attack attack_min_max = {
 	.knows = KNOWS,
 	.is_candidate = true,
 	.craft = min_max_craft,
+	.craft_single = min_max_craft_single,
 	.effortless = true,
 };
 
@@ -193,5 +195,7 @@ const struct attack attack_min_sum = {
 	.knows = KNOWS,
 	.is_candidate = true,
 	.craft = min_sum_craft,
+	.craft_single = min_sum_craft_single,
 	.effortless = true,
 };
+#endif

@@ -125,6 +125,10 @@ static void rewrite_row(const struct predictions_adversary *self, size_t a, uint
 {
 	const struct speech *speech = self->speech;
 	struct random_stream stream = attack_stream(self, a, node), common = attack_stream(self, a, 0);
+	if (speech->singles != NULL) {
+		rewrite_singles(self, a, node, (struct attack_view){.stream = &stream, .common = &common});
+		return;
+	}
 	for (size_t j = (size_t)node * speech->dims; j < (size_t)(node + 1) * speech->dims; j++) {
 		const struct attack_view view = {
 			.model = speech->models == NULL ? NULL : &speech->models[node],
@@ -145,7 +149,7 @@ static void limit_row(const struct predictions_adversary *self, size_t a, uint32
 {
 	const struct attack_common *common = value_at(self, a)->settings;
 	const struct speech *speech = self->speech;
-	if (!(common->within > 0) && (common->highest == 0 || (common->lowest < 0 && common->highest < 0))) {
+	if (!has_limits(common)) {
 		return;
 	}
 	for (size_t j = (size_t)node * speech->dims; j < (size_t)(node + 1) * speech->dims; j++) {
@@ -177,8 +181,11 @@ static void add_honest(struct predictions_adversary *self, uint32_t i, struct cr
 	}
 	self->speakers[view->n_honest] = i;
 	self->confidence[view->n_honest] = confidence[i];
-	memcpy(self->honest + (size_t)view->n_honest++ * speech->dims, rows + (size_t)i * speech->dims,
-		speech->dims * sizeof(*rows));
+	if (speech->singles == NULL) {
+		memcpy(self->honest + (size_t)view->n_honest * speech->dims, rows + (size_t)i * speech->dims,
+			speech->dims * sizeof(*rows));
+	}
+	view->n_honest++;
 }
 
 /* Splits the validators into honest ones and colluders of attack `a`. A revealed prediction is known also if its sender has
@@ -200,7 +207,10 @@ static void split_honest(struct predictions_adversary *self, size_t a, struct cr
 			add_honest(self, i, view);
 		} else if (self->attacking[a][i]) {
 			self->colluders[view->n_faulty] = i;
-			memcpy(self->own + (size_t)view->n_faulty++ * speech->dims, sent, bytes);
+			if (speech->singles == NULL) {
+				memcpy(self->own + (size_t)view->n_faulty * speech->dims, sent, bytes);
+			}
+			view->n_faulty++;
 		}
 	}
 }
@@ -257,13 +267,17 @@ static bool apply_craft(struct predictions_adversary *self, size_t a)
 	if (view.n_honest == 0 || view.n_faulty == 0) {
 		return true;
 	}
-	attack_at(self, a)->craft(value_at(self, a)->settings, &view, self->crafted);
+	if (speech->singles != NULL) {
+		craft_singles(self, a, &view);
+	} else {
+		attack_at(self, a)->craft(value_at(self, a)->settings, &view, self->crafted);
+	}
 	if (self->adversary.find_gaps != NULL && self->roles[a].skips_gaps) {
 		craft_without_stand_ins(self, a, &view);
 	}
 	self->n_searched += attack_at(self, a)->uses_defence;
 	self->n_at_reach += at_reach;
-	for (uint32_t i = 0; i < view.n_faulty; i++) {
+	for (uint32_t i = 0; i < view.n_faulty && speech->singles == NULL; i++) {
 		memcpy(speech->sent + (size_t)self->colluders[i] * speech->dims, self->crafted + (size_t)i * speech->dims,
 			speech->dims * sizeof(double));
 	}
@@ -361,7 +375,7 @@ static bool changes_report(const struct predictions_adversary *self, uint32_t no
 static void apply_attack(struct predictions_adversary *self, size_t a, uint32_t first, uint32_t end)
 {
 	const struct attack *attack = attack_at(self, a);
-	const bool is_watched = !*self->roles[a].acted && attack_on_predictions(attack);
+	const bool is_watched = !*self->roles[a].acted && attack_on_predictions(attack) && self->speech->singles == NULL;
 	for (uint32_t place = first; place < end && is_watched; place++) {
 		const uint32_t i = validator_at(self, place);
 		if (self->attacking[a][i]) {
@@ -398,7 +412,11 @@ static void attack_item(struct adversary *adversary, const struct speech *speech
 {
 	struct predictions_adversary *self = (struct predictions_adversary *)adversary;
 	self->speech = speech;
-	memcpy(speech->sent, speech->honest, (size_t)self->settings.n_validators * speech->dims * sizeof(*speech->sent));
+	assert(speech->singles == NULL || adversary->takes_singles);
+	if (speech->singles == NULL) {
+		memcpy(
+			speech->sent, speech->honest, (size_t)self->settings.n_validators * speech->dims * sizeof(*speech->sent));
+	}
 	memset(self->idle, 0, self->settings.n_validators * sizeof(*self->idle));
 	for (size_t a = 0; a < self->settings.attacks->n; a++) {
 		if (!is_heard(self, a, speech->audience)) {
@@ -637,7 +655,7 @@ struct adversary *predictions_adversary(const struct predictions_settings *setti
 		}
 	}
 	double **rows[] = {&self->honest, &self->own, &self->crafted};
-	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
+	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]) && n_attacks > 0; i++) {
 		*rows[i] = arena_array(arena, double, (size_t)n * settings->dims);
 	}
 	self->confidence = arena_array(arena, double, n);

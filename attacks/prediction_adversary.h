@@ -97,6 +97,15 @@ static inline bool attacks_at(const struct predictions_adversary *self, size_t a
 		(role->strategy == NO_STRATEGY || self->adversary.chosen[node] == role->strategy);
 }
 
+static inline bool has_limits(const struct attack_common *common)
+{
+	return common->within > 0 || (common->highest != 0 && (common->lowest >= 0 || common->highest >= 0));
+}
+
+/* Both apply an attack to the speech's `singles`. The views are complete apart from their numbers. */
+void craft_singles(const struct predictions_adversary *self, size_t a, const struct craft_view *view);
+void rewrite_singles(const struct predictions_adversary *self, size_t a, uint32_t node, struct attack_view view);
+
 /* Sets the adversary's members about training. */
 void training_adversary_start(struct predictions_adversary *self);
 

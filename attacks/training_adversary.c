@@ -1,10 +1,14 @@
-/* Applies the scenario's attacks to training: poisoned rows, and changes to a node's computation of gradients. The cost of a
+/* Applies the scenario's attacks to training: poisoned rows, changes to a node's computation, and lies in floats. The cost of a
  * node's question does not depend on the number of nodes. The memory is the caller's arena's, or the run's. */
 #include "prediction_adversary.h"
 
 #include "base/facts.h"
+#include "base/kernels.h"
+#include "precise_craft.h"
 #include "workloads/local_attack.h"
 #include "workloads/plugin_key.h"
+
+#include <string.h>
 
 /* The poisoners of one training. */
 struct poisoning {
@@ -138,13 +142,97 @@ static const uint32_t *find_places(const struct predictions_adversary *self, siz
 	return places;
 }
 
+static float *singles_of(const struct predictions_adversary *self, size_t node)
+{
+	return self->speech->singles + node * self->speech->dims;
+}
+
+static void send_singles(const struct predictions_adversary *self, size_t a, uint32_t node, const float *lie)
+{
+	const size_t bytes = self->speech->dims * sizeof(*lie);
+	if (memcmp(singles_of(self, node), lie, bytes) != 0) {
+		memcpy(singles_of(self, node), lie, bytes);
+		*self->roles[a].acted = self->speech->attacked[node] = true;
+	}
+}
+
+static void craft_with_doubles(const struct predictions_adversary *self, size_t a, const struct craft_view *view)
+{
+	const size_t dims = view->dims;
+	for (uint32_t i = 0; i < view->n_honest; i++) {
+		kernels()->from_floats(self->honest + i * dims, singles_of(self, self->speakers[i]), dims);
+	}
+	for (uint32_t i = 0; i < view->n_faulty; i++) {
+		kernels()->from_floats(self->own + i * dims, singles_of(self, self->colluders[i]), dims);
+	}
+	attack_at(self, a)->craft(value_at(self, a)->settings, view, self->crafted);
+}
+
+void craft_singles(const struct predictions_adversary *self, size_t a, const struct craft_view *view)
+{
+	const struct attack *attack = attack_at(self, a);
+	const size_t dims = view->dims;
+	float *lies = (void *)self->own; /* it is needed only during craft_with_doubles */
+	struct arena scratch = {0};
+	const float **honest = arena_array(&scratch, const float *, view->n_honest);
+	for (uint32_t i = 0; i < view->n_honest; i++) {
+		honest[i] = singles_of(self, self->speakers[i]);
+	}
+	if (attack->craft_single != NULL) {
+		attack->craft_single(value_at(self, a)->settings,
+			&(struct craft_view_single){honest, view->n_honest, view->n_faulty, view->n, view->dims}, lies);
+	}
+	if (attack->craft_single == NULL || !kernels_single()->are_finite(lies, view->n_faulty * dims)) {
+		craft_with_doubles(self, a, view);
+		kernels()->to_floats(lies, self->crafted, view->n_faulty * dims);
+	}
+	for (uint32_t i = 0; i < view->n_faulty; i++) {
+		send_singles(self, a, self->colluders[i], lies + i * dims);
+	}
+	arena_finish(&scratch);
+}
+
+void rewrite_singles(const struct predictions_adversary *self, size_t a, uint32_t node, struct attack_view view)
+{
+	const struct attack *attack = attack_at(self, a);
+	const void *settings = value_at(self, a)->settings;
+	float *row = singles_of(self, node);
+	bool has_changed = false;
+	for (uint32_t k = 0, dims = self->speech->dims; k < dims; k++) {
+		view.honest = view.value = row[k];
+		const float lie = (float)attack->rewrite(settings, &view);
+		has_changed |= lie != row[k];
+		row[k] = lie;
+	}
+	*self->roles[a].acted |= has_changed;
+	self->speech->attacked[node] |= has_changed;
+}
+
+static bool changes_rows(const struct predictions_adversary *self, size_t a)
+{
+	return !is_local(self, a) && (attack_at(self, a)->craft != NULL || attack_at(self, a)->rewrite != NULL);
+}
+
+/* Lies in place overwrite the honest rows, which limits and a later `rewrite` would need. */
+static bool takes_singles(const struct predictions_adversary *self)
+{
+	bool follows_lie = false;
+	for (size_t a = 0; a < self->attacks.n; a++) {
+		const bool rewrites = changes_rows(self, a) && attack_at(self, a)->craft == NULL;
+		if (self->roles[a].strategy != NO_STRATEGY || has_limits(value_at(self, a)->settings) ||
+			(rewrites && follows_lie)) {
+			return false;
+		}
+		follows_lie |= changes_rows(self, a);
+	}
+	return self->adversary.n_more == 0;
+}
+
 static bool takes_slices(const struct predictions_adversary *self)
 {
 	for (size_t a = 0; a < self->attacks.n; a++) {
-		const bool changes_rows = !is_local(self, a) &&
-			(attack_at(self, a)->craft != NULL || attack_at(self, a)->rewrite != NULL);
 		if (self->roles[a].strategy != NO_STRATEGY ||
-			(changes_rows && !plugin_declares(value_at(self, a), "takes slices"))) {
+			(changes_rows(self, a) && !plugin_declares(value_at(self, a), "takes slices"))) {
 			return false;
 		}
 	}
@@ -154,6 +242,7 @@ static bool takes_slices(const struct predictions_adversary *self)
 void training_adversary_start(struct predictions_adversary *self)
 {
 	self->adversary.takes_slices = takes_slices(self);
+	self->adversary.takes_singles = takes_singles(self);
 	for (size_t a = 0; a < self->attacks.n; a++) {
 		self->roles[a].places = is_local(self, a) ? find_places(self, a) : NULL;
 	}

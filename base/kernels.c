@@ -499,6 +499,18 @@ static void add_multiple(scalar *to, const scalar *a, scalar factor, const scala
 	}
 }
 
+static void add_squares(scalar *to, const scalar *a, const scalar *b, size_t n)
+{
+	size_t i = 0;
+	for (; i + LANES <= n; i += LANES) {
+		const vector difference = load(a + i) - load(b + i);
+		store(to + i, plus_products(load(to + i), difference, difference));
+	}
+	for (; i < n; i++) {
+		to[i] = plus_product(to[i], a[i] - b[i], a[i] - b[i]);
+	}
+}
+
 static void rectify(scalar *x, const scalar *gate, size_t n)
 {
 	size_t i = 0;
@@ -674,18 +686,6 @@ static void round_to_floats(float *to, const double *from, size_t n)
 	}
 }
 
-static void add_squares(double *to, const double *a, const double *b, size_t n)
-{
-	size_t i = 0;
-	for (; i + LANES <= n; i += LANES) {
-		const vector difference = load(a + i) - load(b + i);
-		store(to + i, load(to + i) + difference * difference);
-	}
-	for (; i < n; i++) {
-		to[i] += (a[i] - b[i]) * (a[i] - b[i]);
-	}
-}
-
 static uint64_t digest(const void *bytes, size_t n)
 {
 	return XXH3_64bits(bytes, n);
@@ -701,6 +701,7 @@ const struct PRECISE(kernels) PATH = {
 	.divide = divide,
 	.are_finite = are_finite,
 	.add_multiple = add_multiple,
+	.add_squares = add_squares,
 	.rectify = rectify,
 #ifndef SINGLE_PRECISION
 	.heap_sort_strip = heap_sort_strip,
@@ -708,7 +709,6 @@ const struct PRECISE(kernels) PATH = {
 	.distances_from = distances_from,
 	.dot = dot,
 	.add_then_dot = add_then_dot,
-	.add_squares = add_squares,
 	.to_floats = to_floats,
 	.from_floats = from_floats,
 	.round_to_floats = round_to_floats,

@@ -99,6 +99,36 @@ TEST(a_model_may_diverge_beyond_the_range_of_floats)
 	assert_true(compare(SERVER, NETWORK ", rounds: 10, weight_decay: 1e6", "", 1e-4));
 }
 
+static void assert_same_training(struct outcome *a, struct outcome *b, double tolerance, const char *name)
+{
+	static const char *const kpis[] = {"loss", "rounds", "rounds_over_bound", "gradients_refused", "outside_honest"};
+	for (size_t i = 0; i < sizeof(kpis) / sizeof(kpis[0]); i++) {
+		if (!(fabs(kpi(a, kpis[i]) - kpi(b, kpis[i])) <= tolerance * kpi(a, kpis[i]))) {
+			fail_msg("%s: %s is %.17g and %.17g", name, kpis[i], kpi(a, kpis[i]), kpi(b, kpis[i]));
+		}
+	}
+	outcome_close(a);
+	outcome_close(b);
+}
+
+/* A limit makes all attacks convert. With the weight decay, the squares of the gradients exceed the largest float. */
+TEST(lies_in_place_equal_converted_ones)
+{
+	static const char *const attacks[] = {"alie, z: 2", "inner-product", "min-max", "min-max, perturbation: unit",
+		"min-sum", "min-sum, perturbation: sign", "mimic, row: 3", "mimic, pick: farthest", "mimic, pick: direction",
+		"free-rider, copies: decision", "targeted, threshold: 0", "sign-flip, count: 3}, {kind: alie"};
+	static const char *const ways[] = {"rounds: 2", "rounds: 7, weight_decay: 1e6"};
+	for (size_t i = 0; i < 2 * sizeof(attacks) / sizeof(attacks[0]); i++) {
+		struct outcome *outcomes[2];
+		for (int converts = 0; converts < 2; converts++) {
+			outcomes[converts] = run_text(SERVER "workload: {kind: fltrain, precision: single, " NETWORK
+												 ", %s}\naggregator: mean\nattacks: [{kind: %s, count: 2%s}]\n",
+				ways[i % 2], attacks[i / 2], converts ? ", within: 1e200" : "");
+		}
+		assert_same_training(outcomes[0], outcomes[1], 1e-5, attacks[i / 2]);
+	}
+}
+
 /* `random` takes no slices, even without attackers. */
 TEST(an_attack_in_slices_gives_the_same_bits)
 {
@@ -129,7 +159,7 @@ static void assert_stored_loss(void)
 		", rounds: 9, local_steps: 2}\naggregator: {kind: trimmed-mean, before: nnm}\nattacks: [{kind: alie, count: 2}]\n");
 	char loss[40];
 	snprintf(loss, sizeof(loss), "%.17g", kpi(outcome, "loss"));
-	assert_string_equal(loss, "0.1057976243691206");
+	assert_string_equal(loss, "0.10579762526200898");
 	outcome_close(outcome);
 }
 

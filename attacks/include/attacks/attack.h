@@ -48,6 +48,7 @@
 
 struct app;
 struct outside;
+struct craft_view_single;
 struct items_data;   /* workloads/items.h */
 struct command;      /* workloads/app.h */
 struct backdoor;     /* workloads/local_attack.h */
@@ -325,6 +326,8 @@ struct attack {
 	bool (*fits)(void *settings, const struct attack_entry *entry, const char **param, char error[256]);
 	/* The lie that the attacker tells when it makes a block of a script's graph. The function or its result may be NULL. */
 	const struct script_lie *(*in_blocks)(const void *settings);
+	/* `craft` for floats, which some built-in attacks have. If it is NULL, or its result is not finite, the rows are converted. */
+	void (*craft_single)(const void *settings, const struct craft_view_single *view, float *out);
 };
 
 extern const struct registry attack_registry;

@@ -89,6 +89,7 @@ struct kernels_single {
 	void (*divide)(float *x, size_t n, float divisor);
 	bool (*are_finite)(const float *x, size_t n);
 	void (*add_multiple)(float *to, const float *a, float factor, const float *b, size_t n);
+	void (*add_squares)(float *to, const float *a, const float *b, size_t n);
 	void (*rectify)(float *x, const float *gate, size_t n);
 };
 

@@ -126,8 +126,8 @@ const float *nodes_train_alone(
 	return row_of(training, node);
 }
 
-/* Replaces some columns of the attackers' gradients by their lies. Attacks compute with doubles, in a slice that stays in the
- * cache if they all allow it. */
+/* Replaces some columns of the attackers' gradients by their lies. This computes with doubles, in a slice that stays in the
+ * cache if all attacks allow it. */
 static void attack_columns(
 	const struct outside *outside, struct fl_nodes *training, const struct speech *speech, uint32_t first)
 {
@@ -197,6 +197,11 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 			gradient_versions_keep(training, speech.audience);
 		}
 		gradient_versions_adopt_lies(training);
+		return;
+	}
+	if (training->shared->settings->precision == PRECISION_SINGLE && training->adversary->takes_singles) {
+		speech.singles = training->to_send;
+		training->adversary->speak(training->adversary, &speech);
 		return;
 	}
 	const uint32_t widest = training->adversary->takes_slices ? SLICE_COLUMNS : dims;

@@ -30,6 +30,7 @@ struct speech {
 	/* For `speak_to`: the receiver, and then its peers. Only their entries of the arrays are used. NULL: all validators. */
 	const uint32_t *among;
 	uint32_t n_among;
+	float *singles; /* unless NULL: the honest rows, which `speak` changes in place; it then marks them in `attacked` */
 };
 
 struct poisoning;    /* the poisoners of one training */
@@ -100,6 +101,7 @@ struct adversary {
 	bool (*lies_about_model)(const struct adversary *adversary, uint32_t node, uint32_t audience, sim_time now);
 	/* `speak` may get the columns of an item in several speeches, of which the first is the widest. */
 	bool takes_slices;
+	bool takes_singles; /* a speech may have `singles` */
 };
 
 #endif
