@@ -70,6 +70,21 @@ done
 small="crash --set replications=1 --set stop.items=30 --set faults=[] --set predictor.train=200"
 check "all predictors" same_file predictors $small --set 'sweep={predictor.kind: [linear, ridge, trees, forest, mlp, gp]}'
 check "a protocol in Lua, compressed" same_file lua textbook-pbft --set protocol=simplex --set compress=on
+
+# Floats use fused multiply-add. The sizes fill no whole vectors.
+cat >single.yaml <<'END'
+protocol: central
+validators: 9
+workload: {kind: fltrain, precision: single, model: mlp, hidden: 53, data: synthetic, features: 37, rows: 500, rounds: 6, rate: 0.05}
+sweep: {aggregator: [mean, median, {kind: trimmed-mean, before: nnm, faulty: 1}]}
+END
+for attack in alie min-max sign-flip; do
+	check "floats on a server, with $attack" same_file $attack ../single.yaml --set "attacks=[{kind: $attack, count: 2}]"
+done
+check "floats of sampled clients" same_file cohort ../single.yaml --set workload.population=30 --set workload.cohort=7
+check "floats in an exchange" same_file ring ../single.yaml --set protocol=exchange --set network.topology=ring \
+	--set workload.optimiser=adam
+
 cat >limit.yaml <<'END'
 protocol: pbft
 validators: 4
