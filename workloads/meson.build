@@ -60,6 +60,7 @@ workloads_sources = files(
   'apps/fltrain/session_state.c',
   'apps/fltrain/parallel_sessions.c',
   'apps/fltrain/round_gradients.c',
+  'apps/fltrain/running_mean.c',
   'apps/fltrain/blob_store.c',
   'apps/fltrain/local_training.c',
   'apps/jobs/contract_rules.c',

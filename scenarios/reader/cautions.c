@@ -10,6 +10,7 @@
 #include "workloads/app.h"
 #include "workloads/quorums.h"
 #include "workloads/rules.h"
+#include "workloads/training_work.h"
 #include "workloads/workload.h"
 
 #include <math.h>
@@ -191,6 +192,12 @@ static double estimate_memory(const struct scenario *scenario)
 	const struct app *app = (const void *)scenario->workload.plugin;
 	if (common->memory_bytes == 0 || app->numbers == NULL) {
 		return common->memory_bytes;
+	}
+	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
+	const struct scorer *scorer = (const void *)scenario->scorer.plugin;
+	if (work != NULL && work->saved_bytes > 0 && scenario->attacks.n == 0 && scorer->accepts_all &&
+		scenario->rewards.plugin == NULL && plugin_declares(&scenario->aggregator, "is a mean")) {
+		return common->memory_bytes - work->saved_bytes;
 	}
 	const double for_attacks = scenario->attacks.n > 0 ? 20 : 0;
 	const double for_exchange = plugin_declares(&scenario->protocol, "offers an exchange") ? 40 : 0;

@@ -129,6 +129,36 @@ TEST(lies_in_place_equal_converted_ones)
 	}
 }
 
+/* The table of gradients needs their numbers. Lost messages, a crash and overflows make clients compute again. */
+TEST(a_running_mean_has_the_bits_of_kept_gradients)
+{
+	static const char *const cases[] = {"local_steps: 2}\nprotocol: central",
+		"weights: rows, shards: dirichlet}\nprotocol: pbft",
+		"weights: rows, shards: dirichlet, patience: 2}\nprotocol: central\nnetwork: {loss: 0.3}",
+		"compute: 1 s}\nprotocol: raft\nfaults: [{kind: crash, nodes: leader, from: 2.5 s}]",
+		"rate: 1e6, minibatch: 1}\nprotocol: central"};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct outcome *outcomes[2];
+		for (int keeps = 0; keeps < 2; keeps++) {
+			outcomes[keeps] = run_text(
+				"validators: 4\naggregator: mean\nworkload: {kind: fltrain, precision: single, model: mlp, data: synthetic, rows: 200, features: 9, hidden: 9, "
+				"rounds: 12, population: 20, cohort: 7, %s\n%s",
+				cases[i], keeps ? "record: [gradients]" : "");
+		}
+		assert_same_training(outcomes[0], outcomes[1], 0, cases[i]);
+	}
+}
+
+/* The gradients of one round would take 60 MB. */
+TEST(a_running_mean_keeps_no_gradients)
+{
+	struct outcome *outcome = run_text(
+		"validators: 1\nprotocol: central\naggregator: mean\nstop: {memory: 30 MB}\n"
+		"workload: {kind: fltrain, precision: single, model: mlp, hidden: 1000, minibatch: 1, test_rows: 10, rounds: 2, population: 200, cohort: 200}\n");
+	assert_true(kpi(outcome, "rounds") == 2);
+	outcome_close(outcome);
+}
+
 /* `random` takes no slices, even without attackers. */
 TEST(an_attack_in_slices_gives_the_same_bits)
 {

@@ -59,6 +59,15 @@ static void estimate_work(struct fltrain *fltrain, double n_seats)
 	work->n_rounds = (double)(fltrain->rounds * fltrain->sessions);
 	work->n_trained_rows = n_seats * (double)fltrain->local_steps *
 		(work->minibatch > 0 ? fmin((double)work->minibatch, in_shard) : in_shard);
+	/* See running_mean.h. */
+	const bool awaits_all = fltrain->population > 0 && !fltrain->answers.may_fail &&
+		!(fltrain->share.stated > 0 && fltrain->share.stated < 1);
+	const bool can_repeat = fltrain_model(fltrain) != MODEL_EXTERNAL && fltrain->worker_momentum == 0 &&
+		fltrain->compression != COMPRESSION_TOP;
+	if (fltrain->precision == PRECISION_SINGLE && awaits_all && can_repeat && !fltrain->reputation &&
+		!(fltrain->clip > 0)) {
+		work->saved_bytes = 16. * numbers(fltrain) * (double)fltrain->cohort;
+	}
 	if (!fltrain->reputation) { /* which needs all tests */
 		work->n_tested_rows = data_n_test_rows(&fltrain->data, n_rows) / (double)fltrain->evaluate_every;
 	}

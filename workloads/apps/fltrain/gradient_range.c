@@ -87,7 +87,9 @@ void gradient_range_judge(const struct fl_nodes *training, const struct version 
 		}
 	}
 	range_count_liars(training->range, n);
-	if (version->stepped) {
+	if (version->stepped && shared->running_mean != NULL) {
+		training->range->n_compared += shared->n_numbers; /* a mean of honest gradients lies within their range */
+	} else if (version->stepped) {
 		exclude_true_versions(training, version);
 		range_judge(training->range, version->aggregate, shared->n_numbers, n);
 	}

@@ -4,6 +4,7 @@
 #include "kpi_value.h"
 #include "own_models.h"
 #include "parallel_sessions.h"
+#include "running_mean.h"
 #include "sampled_clients.h"
 
 #include "base/kernels.h"
@@ -97,31 +98,39 @@ static void transfer_soon(struct outside *outside, struct fl_nodes *training)
 	}
 }
 
+static struct gradient *make_gradient(
+	struct outside *outside, struct fl_nodes *training, uint32_t node, const struct version *version)
+{
+	const struct fltrain_shared *shared = training->shared;
+	const uint32_t n = shared->n_numbers;
+	struct gradient *gradient = recycling_take(training->gradients);
+	*gradient = (struct gradient){.n = n, .bytes = worker_bytes(shared), .reach = shared->n_validators};
+	if (shared->running_mean != NULL) {
+		running_mean_add(shared, version, node, (struct summed_gradient *)gradient);
+		return gradient;
+	}
+	float *values = (float *)(gradient + 1);
+	const float *row = gradient_to_send(outside, training, node, version, values);
+	if (row != values) {
+		memcpy(values, row, n * sizeof(*row));
+		gradient->attacked = training->attacked[node];
+	}
+	gradient->digest = gradient_digest(values, n);
+	gradient->values = values;
+	gradient->found_finite = kernels_single()->are_finite(values, n) ? values : NULL;
+	return gradient;
+}
+
 /* Starts computing the gradient of a seat. */
 static void begin_gradient(
 	struct outside *outside, struct fl_nodes *training, uint32_t node, const struct version *version)
 {
 	struct fl_node *own = &training->nodes[node];
-	uint32_t n = training->shared->n_numbers;
-	struct gradient *gradient = own->gradient = recycling_take(training->gradients);
-	float *values = (float *)(gradient + 1);
-	const float *row = gradient_to_send(outside, training, node, version, values);
+	struct gradient *gradient = own->gradient = make_gradient(outside, training, node, version);
 	bool is_new = own->n_computed == 0 || own->version != version->number; /* otherwise it is sent again */
 	if (outside->economy != NULL && is_new && version->cohort == NULL) {
 		economy_reported(outside, node, version->number, ether(outside->economy->costs->gradient));
 	}
-	if (row != values) {
-		memcpy(values, row, n * sizeof(*row));
-	}
-	*gradient = (struct gradient){
-		.n = n,
-		.bytes = worker_bytes(training->shared),
-		.reach = training->shared->n_validators,
-		.digest = gradient_digest(values, n),
-		.values = values,
-		.found_finite = kernels_single()->are_finite(values, n) ? values : NULL,
-		.attacked = row != values && training->attacked[node],
-	};
 	own->delay_ns = client_delay_ns(outside, training, version, node);
 	const bool sends_lie = gradient->attacked && own->delay_ns != SIM_NEVER;
 	if (sends_lie && training->scores != NULL) {
@@ -714,7 +723,11 @@ bool nodes_open(struct outside *outside, void *state, char error[256])
 	}
 	training->nodes = arena_array(arena, struct fl_node, n_nodes(training->shared));
 	training->clients = sampled_clients_create(training->shared);
-	training->to_send = arena_array(arena, float, n_numbers);
+	if (!outside_attacked(outside) && !outside_records(outside, TABLE_OF_GRADIENTS)) {
+		training->shared->running_mean = running_mean_create(training->shared);
+	}
+	const bool keeps_numbers = training->shared->running_mean == NULL;
+	training->to_send = arena_array(arena, float, keeps_numbers ? n_numbers : 1);
 	training->row = arena_array(arena, double, training->shared->n_numbers);
 	if (training->adversary != NULL && outside_attacked(outside)) {
 		training->honest = arena_array(arena, double, n_numbers);
@@ -729,8 +742,9 @@ bool nodes_open(struct outside *outside, void *state, char error[256])
 	for (uint32_t i = 0; i < n && training->clients == NULL; i++) {
 		worker_begin(&training->nodes[i].worker, training->shared, arena);
 	}
-	training->gradients = recycling_create(
-		arena, sizeof(struct gradient) + training->shared->n_numbers * sizeof(float));
+	training->gradients = recycling_create(arena,
+		keeps_numbers ? sizeof(struct gradient) + training->shared->n_numbers * sizeof(float)
+					  : sizeof(struct summed_gradient));
 	training->gradients->is_overwritten = true;
 	training->versions = gradient_versions_create(outside, training);
 	if (outside->exchange != NULL) {

@@ -4,6 +4,7 @@
 #include "gradient_scores.h"
 #include "optimiser.h"
 #include "row_kernels.h"
+#include "running_mean.h"
 #include "sampled_clients.h"
 
 #include "base/kernels.h"
@@ -352,7 +353,7 @@ static bool takes_slices(const struct fltrain_shared *shared)
 		common->before == MIXING_NONE && keeps_gradients(shared);
 }
 
-static bool takes_singles(const struct fltrain_shared *shared)
+bool round_takes_singles(const struct fltrain_shared *shared)
 {
 	return shared->settings->precision == PRECISION_SINGLE && aggregator_takes_singles(&shared->aggregator) &&
 		keeps_gradients(shared);
@@ -424,6 +425,10 @@ static bool aggregate_singles(const struct fltrain_shared *shared, const struct 
 	if (rows->n == 0 || rows->n < aggregator_n_min(&rule, n_faulty)) {
 		return false;
 	}
+	if (shared->running_mean != NULL) {
+		kernels()->from_floats(out, running_mean_of(shared, before, taken), rows->dims);
+		return true;
+	}
 	struct arena scratch = {0};
 	const float **starts = arena_array(&scratch, const float *, rows->n);
 	float *result = arena_array(&scratch, float, rows->dims);
@@ -439,7 +444,7 @@ static bool aggregate_singles(const struct fltrain_shared *shared, const struct 
 static bool aggregate_round(const struct fltrain_shared *shared, const struct version *before, const struct rows *rows,
 	const struct gradient *const *taken, uint32_t n_left_out, double *out)
 {
-	if (takes_singles(shared)) {
+	if (round_takes_singles(shared)) {
 		return aggregate_singles(shared, before, rows, taken, n_left_out, out);
 	}
 	return takes_slices(shared) ? aggregate_slices(shared, before, rows, taken, n_left_out, out)
@@ -484,7 +489,7 @@ static struct rows gather_rows(struct fltrain_shared *shared, const struct versi
 	bool *present = arena_array(scratch, bool, n_nodes);
 	uint32_t *senders = arena_array(scratch, uint32_t, n_nodes);
 	double *scores = arena_array(scratch, double, n_nodes), *weights = arena_array(scratch, double, n_nodes);
-	bool has_values = !takes_slices(shared) && !takes_singles(shared);
+	bool has_values = !takes_slices(shared) && !round_takes_singles(shared);
 	if (has_values && shared->row_values == NULL) {
 		shared->row_values = arena_array(shared->arena, double, (size_t)n_nodes *n);
 	}

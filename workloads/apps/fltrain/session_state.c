@@ -1,5 +1,6 @@
 #include "external_model.h"
 #include "gradient_scores.h"
+#include "running_mean.h"
 #include "sampled_clients.h"
 
 #include "base/facts.h"
@@ -171,6 +172,9 @@ static enum fltrain_reject check_gradient(const struct fltrain_shared *shared, c
 	if (gradient == NULL || gradient->n != shared->n_numbers ||
 		gradient->digest != (uint64_t)command->argument.integer[0]) {
 		return FL_DIGEST_MISMATCH;
+	}
+	if (shared->running_mean != NULL) {
+		return ((const struct summed_gradient *)gradient)->is_finite ? FL_FINE : FL_NOT_FINITE;
 	}
 	const bool is_finite = gradient->values == gradient->found_finite ||
 		kernels_single()->are_finite(gradient->values, gradient->n);

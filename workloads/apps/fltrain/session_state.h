@@ -222,6 +222,8 @@ struct fltrain_shared {
 	bool monitored;
 	bool rewarded;      /* contributions are paid for */
 	double *row_values; /* room for the gradients of a round */
+						/* running_mean.h; NULL: gradients keep their numbers. */
+	struct running_mean *running_mean;
 	/* Of several sessions, this one's number, members (NULL: all validators) and first epoch. Session 0 has the others. */
 	uint32_t number, n_members;
 	bool *is_member;
@@ -311,6 +313,8 @@ const float *version_singles(const struct fltrain_shared *shared, const struct v
 void version_evaluate(const struct fltrain_shared *shared, const struct version *version);
 /* Measures the success of the backdoors in an evaluated version. */
 void version_try_triggers(const struct fltrain_shared *shared, const struct version *version);
+/* Does the aggregator take the floats as they were sent? */
+bool round_takes_singles(const struct fltrain_shared *shared);
 /* The learning rate in a round, from 0. */
 double fltrain_rate(const struct fltrain *settings, uint32_t round);
 /* Scores and aggregates rows as the round after this version would, without a trace. False: it would make no step. */

@@ -9,6 +9,7 @@ struct training_work {
 	/* The workload's `finish` sets the others. */
 	double n_rounds;
 	double n_trained_rows, n_tested_rows; /* in an average round: by all nodes, and for one model */
+	double saved_bytes; /* of `memory_bytes`, if the gradients go only into a mean; 0: they are always kept */
 };
 
 #endif
