@@ -175,9 +175,19 @@ static void print_counts(const struct summary *summary, FILE *out)
 	}
 }
 
+/* Notes count as equal if only their examples differ, as when attackers are drawn. */
+static bool has_alike(const char *list, const char *note)
+{
+	const char *example = strstr(note, ". For example");
+	if (example == NULL) {
+		return note_list_has(list, note);
+	}
+	return list != NULL && memmem(list, strlen(list), note, (size_t)(example - note) + strlen(". For")) != NULL;
+}
+
 static bool has_note(const struct summary *summary, size_t point, const struct run_values *run, const void *note)
 {
-	return note_list_has(run->notes, note);
+	return has_alike(run->notes, note);
 }
 
 /* Prints the notes that the runs have stored, equal ones once. */
@@ -187,7 +197,7 @@ static void print_run_notes(const struct summary *summary, FILE *out)
 	char told[(TOLD_MAX + 1) * NOTE_BYTES] = "", note[NOTE_BYTES];
 	for (size_t r = 0, n_told = 0; r < summary->n_points * summary->n_replications; r++) {
 		for (const char *rest = summary->runs[r].notes; summary->runs[r].present && note_list_next(&rest, note);) {
-			if (note_list_has(told, note)) {
+			if (has_alike(told, note)) {
 				continue;
 			}
 			if (n_told++ == TOLD_MAX) {

@@ -170,3 +170,11 @@ TEST(colluders_see_no_stand_ins_and_remember_revealed_reports)
 	prints(
 		RUN("a,b,c,d,e\\n1.5,1.5,9,4,1\\n2,,2,6,1\\n", "reports: sealed", COPIES, "readings", LIES) " | tail -1", "4");
 }
+
+TEST(notes_that_name_different_validators_are_printed_once)
+{
+	write_file("drawn.yaml",
+		"validators: 9\nreplications: 6\nprotocol: exchange\nnetwork: {topology: ring}\nworkload: vector\n"
+		"aggregator: median\nstop: {items: 1}\nattacks: [{kind: targeted, count: 5}]\n");
+	expect("$SYNOD run drawn.yaml -q | grep -c 'For example, validator'", 0, "1\n");
+}
