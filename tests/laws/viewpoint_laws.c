@@ -141,6 +141,14 @@ static bool is_excused_by_deadlines(const struct attempt *attempt, const struct 
 	return !has_unit && strcmp(declared->name, "accuracy") != 0 && strcmp(declared->name, "corruption_rate") != 0;
 }
 
+/* Validator 0 opens a training, and without a log begins one delay before the others. A single round has only one client. */
+static bool is_excused_in_training(const struct attempt *attempt, const char *name)
+{
+	return attempt->example.form == FORM_BUILT_IN &&
+		(strcmp(name, "lies_from_s") == 0 ||
+			(kpi(&attempt->before, "items") == 1 && kpi_views(name) == 1U << VIEW_CLIENTS));
+}
+
 static enum ruling kpis_agree(struct attempt *attempt)
 {
 	const struct kpi_list *list = &attempt->before.schemas.kpis;
@@ -153,9 +161,7 @@ static enum ruling kpis_agree(struct attempt *attempt)
 		/* These two compare the last bits of sums, whose order differs. */
 		const bool is_rounding = (strcmp(name, "divergence") == 0 || strcmp(name, "auc") == 0) &&
 			!example_has_classes(&attempt->example);
-		/* Validator 0 opens a training, and without a log begins one delay before the others. */
-		const bool is_start = strcmp(name, "lies_from_s") == 0 && attempt->example.form == FORM_BUILT_IN;
-		if (!is_rounding && !is_start && !follows_the_course(name) &&
+		if (!is_rounding && !is_excused_in_training(attempt, name) && !follows_the_course(name) &&
 			!is_excused_by_deadlines(attempt, list->kpis[i]) &&
 			!(names_replica(attempt, &attempt->before, name) && names_replica(attempt, &attempt->after, name))) {
 			snprintf(attempt->why, DIFFERENCE_BYTES, "`%s` is %.12g, then %.12g", name, first, second);
