@@ -59,6 +59,7 @@ static const char *const extras[] = {
 #define LONGER "stop.items=40; stop.events=100000; "
 #define LEADER_FAILS \
 	"faults.8.kind=crash; faults.8.nodes=[0]; faults.8.from=150 ms; faults.8.until=6 s; workload.arrivals=2 /s; "
+#define CAMPAIGN(node) "{kind: step, node: [" #node "], at: 20 ms, action: campaign, force: on}"
 #define LIES_ABOUT(message, field) \
 	LONGER LEADER_FAILS "attacks.0.nodes=[1, 2]; attacks.0.message=" message "; attacks.0.field=" field
 
@@ -70,17 +71,23 @@ static const struct {
 	{"fault", LONGER "faults.0.until=200 s; faults.0.from_nodes=[1, 2, 3]; faults.0.to_nodes=[0, 4, 5]"},
 	{"fault chaos",
 		"faults.0.until=20 s; faults.0.steps=0.9; faults.0.cuts=0.9; faults.0.requests=0.3; faults.0.per=message"},
-	{"fault asynchrony", LONGER "faults.0.until=20 s; faults.0.schedule=random; faults.0.delay=50 ms"},
-	{"fault against-coin", "faults.0.nodes=[1, 2, 3, 4, 5, 6]; network.gossip=none"},
+	{"fault asynchrony", LONGER "faults.0.until=20 s; faults.0.schedule=at-random; faults.0.delay=50 ms"},
+	{"delay", "faults.0.from_nodes=[1, 2, 3]; faults.0.to_nodes=[0, 4, 5]"},
 	{"fault step", "faults.0.node=[3]"},
 	{"attack", LONGER "attacks.0.nodes=[0, 1]"},
 	{"attack", LONGER "attacks.0.count=6"},
 	{"attack", LONGER LEADER_FAILS "attacks.0.nodes=[1, 2]"},
 	{"attack", LONGER "attacks.0.nodes=[1, 2]; network.loss=0.2; network.latency={kind: exponential, mean: 50 ms}"},
 	{"attack collude", LONGER "attacks.0.nodes=[3, 4]; attacks.9.nodes=[0, 1, 2]; workload.arrivals=500 /s"},
+	{"attack collude", LONGER "attacks.0.nodes=[3, 4]; attacks.0.groups=[[5, 6], [0, 1, 2]]; workload.arrivals=500 /s"},
+	{"attack double-vote", "attacks.0.nodes=[5, 6]; faults.7=" CAMPAIGN(1) "; faults.8=" CAMPAIGN(2)},
+	{"attack inflation", "attacks.0.offset=-1"},
+	{"attack pick-reports", "attacks.0.nodes=[0]; attacks.9={kind: sign-flip, nodes: [0]}; workload.quorum=4"},
+	{"aggregator", "workload.quorum=n; aggregator.faulty=0"},
 	{"attack censor", LONGER "attacks.0.nodes=[0, 1]; attacks.0.of=[0, 1, 2]"},
-	{"attack false-field", LIES_ABOUT("proposal", "tip")},
-	{"attack false-field", LIES_ABOUT("proposal", "transactions")},
+	{"attack false-field", LIES_ABOUT("proposal", "tip") "; attacks.0.change=previous"},
+	{"attack false-field", LIES_ABOUT("proposal", "skips")},
+	{"attack false-field", LIES_ABOUT("proposal", "proof")},
 	{"attack false-field", LIES_ABOUT("promise", "proposals")},
 };
 
