@@ -146,7 +146,8 @@ static void put_facts(struct target *target, const struct scenario *scenario, co
 static void put_summary(struct target *target, const struct scenario *scenario, const struct kpi_list *kpis)
 {
 	const struct app *app = (const void *)scenario->workload.plugin;
-	char undefined[KPIS_MAX * 64] = "";
+	char undefined[KPIS_MAX * 64];
+	undefined[0] = '\0';
 	for (size_t i = 0, n = 0; i < kpis->n; i++) {
 		if (kpis->kpis[i]->sort == SORT_COUNT && !kpi_applies(kpis, i, scenario)) {
 			n += (size_t)snprintf(undefined + n, sizeof(undefined) - n, "`%.60s`", kpis->kpis[i]->name);

@@ -94,7 +94,9 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->unanswered = value_of(summary, run, "unanswered");
 	values->limit = run_limit(scenario, run);
 	values->values = summary->values + index * kpis->n;
-	memcpy(values->values, run->kpis, kpis->n * sizeof(double));
+	for (size_t i = 0; i < kpis->n; i++) { /* equal runs get equal bits */
+		values->values[i] = isnan(run->kpis[i]) ? (double)NAN : run->kpis[i];
+	}
 }
 
 /* "" if the file is of an earlier version. */

@@ -153,13 +153,11 @@ static bool is_idle(const struct summary *summary, size_t key)
 								*b = &summary->runs[other * summary->n_replications + r % summary->n_replications];
 		if (a != b &&
 			!(a->present && b->present && a->digest[0] != '\0' && strcmp(a->digest, b->digest) == 0 &&
-				a->verdict == b->verdict)) {
+				a->verdict == b->verdict &&
+				memcmp((const void *)a->values, (const void *)b->values, summary->kpis->n * sizeof(double)) == 0)) {
 			return false;
 		}
 		is |= a != b;
-	}
-	for (size_t i = 0; i < summary->kpis->n && is; i++) {
-		is = !depends_on(summary, i, key);
 	}
 	return is;
 }

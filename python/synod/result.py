@@ -275,7 +275,7 @@ class Result:
         return Figure([*words, *options({**given, "kind": kind or USUAL_KINDS[-1]})], "", self)
 
     def _shown(self) -> str:
-        """The summary of the call, or that of the file. If its scenario's files are gone, it is the table of runs."""
+        """The summary of the call, or that of the file. An older file without its data shows the table of runs."""
         if self._summary is None:
             words = ["show", os.fspath(self), *self._common]
             try:
