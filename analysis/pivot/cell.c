@@ -194,6 +194,9 @@ struct interval cell_difference(const struct pivot_cell *a, const struct pivot_c
 		of_b[i] -= of_a[i];
 	}
 	struct interval difference = cell_of_values(NULL, of_b, n).shown;
+	if (n > 0 && fabs(difference.mean) < ROUNDING * gsl_stats_max(of_b, 1, n)) { /* the differences cancel */
+		difference.mean = 0;
+	}
 	if (a->constant && b->constant) {
 		difference.low = difference.high = NAN;
 	}

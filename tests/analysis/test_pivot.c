@@ -65,6 +65,14 @@ static char *caveats(void)
 	return strdup(text);
 }
 
+TEST(differences_that_cancel_are_exactly_0)
+{
+	static const struct made_run runs[] = {{"raft", "a", 0, .1}, {"raft", "a", 1, .2}, {"raft", "a", 2, .7},
+		{"pbft", "a", 0, .2}, {"pbft", "a", 1, .7}, {"pbft", "a", 2, .1}};
+	const struct pivot_cell *cells = open_cells(WRITE(runs), BY_PROTOCOL, 0);
+	assert_true(cell_difference(&cells[0], &cells[1]).mean == 0);
+}
+
 TEST(all_runs_with_a_value_count)
 {
 	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"raft", "a", 1, 3, "unsafe"},
