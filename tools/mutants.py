@@ -2,11 +2,12 @@
 """Plants small random faults in C files, one at a time, and says which ones no test notices.
 
 The command first builds all tests. A mutant is compiled from a copy of its file, and linked into copies of the test
-programs, so the command may be interrupted at any time. Each mutant gets the stored scenarios, the tests of its folder,
-and the other tests that name its functions or plugins, until one fails or its time is over. A survivor may therefore
-have a test that did not come in time; the stored scenarios alone take about ten seconds. If `./dev sanitize` has left
-its build, a survivor gets the second half of its time there: a wrong size or bound often shows only under the
-sanitizers.
+programs, so the command may be interrupted at any time. Each mutant gets the tests of its folder, and the other tests
+that name its functions or plugins, until one fails or its time is over. A survivor may therefore have a test that did
+not come in time. If `./dev sanitize` has left its build, a survivor gets the second half of its time there: a wrong
+size or bound often shows only under the sanitizers. Tests that compare with synod's own stored results come last, and
+have their own time. They notice a change but prove no value, so the mutants that only they catch are counted
+separately.
 """
 import argparse
 import contextlib
@@ -25,7 +26,7 @@ from pathlib import Path
 from typing import Any, Optional
 
 USUAL_PATHS = ["workloads", "tables", "lab/measure", "sim/network", "analysis/statistics"]
-STORED_SCENARIOS = "kept/numbers"
+STORED_RESULTS = ("kept/numbers", "tables/stored_readings", "analysis/worked_")
 # These tests check the documents and the layout of the sources, or take minutes.
 OTHER_TESTS = ("guides/", "tree/", "soak/", "python/", "cli/bits", "cli/growth")
 # clang-format puts blanks around each binary operator, which tells it from a sign or a pointer.
@@ -98,8 +99,8 @@ class Build:
         self.compilers = {(self.folder / entry["file"]).resolve(): entry for entry in reversed(commands)}
         self.limits = SANITIZED_LIMITS if "-fsanitize=address" in commands[0]["command"] else PLAIN_LIMITS
 
-    def tests_for(self, path: Path) -> list[dict[str, Any]]:
-        """The stored scenarios come first, and then the tests that name most of the file's functions, plugins and keys.
+    def tests_for(self, path: Path, stored: bool) -> list[dict[str, Any]]:
+        """The tests with stored results, or the others. The first names most of the file's functions, plugins and keys.
 
         A word counts less if many tests have it."""
         words = set(path.with_suffix("").parts[1:])
@@ -110,9 +111,8 @@ class Build:
                 having = [test["name"] for test in self.tests if word in test[place]]
                 for name in having:
                     ranks[name] += weight / len(having)
-        own = sorted((test for test in self.tests if ranks[test["name"]] > 0), key=lambda test: -ranks[test["name"]])
-        stored = [test for test in self.tests if test["name"] == STORED_SCENARIOS]
-        return stored + [test for test in own if test not in stored]
+        tests = [test for test in self.tests if test["name"].startswith(STORED_RESULTS) == stored]
+        return sorted((test for test in tests if stored or ranks[test["name"]]), key=lambda test: -ranks[test["name"]])
 
     def builds(self, command: list[str], errors: Optional[int]) -> bool:
         """Runs the compiler. An interrupt waits for it, since a killed linker leaves its file behind."""
@@ -178,11 +178,11 @@ class Build:
                 print(f"{test['name']} fails without a mutant, and is left out", file=sys.stderr)
         return self.usual_seconds[test["name"]]
 
-    def catcher(self, mutant: Mutant, seconds: float) -> Optional[str]:
+    def catcher(self, mutant: Mutant, seconds: float, stored: bool) -> Optional[str]:
         """The first test that fails with the mutant. One that takes far longer than usual counts as failed.
 
         A test runs without a mutant only if it fails before it has ever passed."""
-        for test in self.tests_for(mutant.path):
+        for test in self.tests_for(mutant.path, stored):
             usual = self.usual_seconds.get(test["name"], 0.0)
             if usual is None or usual >= seconds:
                 continue
@@ -200,6 +200,15 @@ class Build:
                     return f"{test['name']} in {self.folder.name}"
             seconds -= took
         return None
+
+
+def first_catcher(builds: list[Build], mutant: Mutant, seconds: float, stored: bool) -> Optional[str]:
+    for build in builds:
+        catcher = build.catcher(mutant, seconds / len(builds), stored) if build.compile(mutant) else None
+        build.remove_copies()
+        if catcher is not None:
+            return catcher
+    return None
 
 
 def lines_since(commit: str) -> dict[Path, set[int]]:
@@ -226,7 +235,7 @@ def main() -> int:
     parser.add_argument("--build", type=Path, action="append", help="a build folder (build, and any build-san)")
     arguments = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    n_tried = n_caught = 0
+    n_tried = n_caught = n_stored = 0
     is_interrupted = False
     with tempfile.TemporaryDirectory(prefix="mutant-") as scratch:
         folders = arguments.build or [Path("build"), *Path().glob("build-san")]
@@ -246,22 +255,25 @@ def main() -> int:
         try:
             for mutant in mutants:
                 if n_tried < arguments.n and build.compile(mutant):
-                    catcher = None
-                    for other in builds:
-                        if catcher is None and (other is build or other.compile(mutant)):
-                            catcher = other.catcher(mutant, arguments.seconds / len(builds))
-                            other.remove_copies()
+                    catcher = first_catcher(builds, mutant, arguments.seconds, stored=False)
+                    if catcher is not None:
+                        outcome = f"caught by {catcher}"
+                        n_caught += 1
+                    elif (catcher := first_catcher(builds, mutant, arguments.seconds, stored=True)) is not None:
+                        outcome = f"caught ONLY by the stored results of {catcher}"
+                        n_stored += 1
+                    else:
+                        outcome = "SURVIVED"
                     n_tried += 1
-                    n_caught += catcher is not None
-                    print(f"{mutant}: " + ("SURVIVED" if catcher is None else f"caught by {catcher}"), flush=True)
+                    print(f"{mutant}: {outcome}", flush=True)
         except KeyboardInterrupt:
             is_interrupted = True
             print("interrupted")
         finally:
             for other in builds:
                 other.remove_copies()
-    print(f"The tests caught {n_caught} of {n_tried} mutants.")
-    return 0 if n_caught == n_tried and not is_interrupted else 1
+    print(f"The tests caught {n_caught + n_stored} of {n_tried} mutants, {n_stored} of them only by stored results.")
+    return 0 if n_caught + n_stored == n_tried and not is_interrupted else 1
 
 
 if __name__ == "__main__":
