@@ -7,6 +7,7 @@
 #include "results/show.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "base/system.h"
 #include "h5_errors.h"
 #include "atomic_file.h"
@@ -53,6 +54,9 @@ struct journal {
 	uint64_t end;
 	uint64_t n_runs, n_held;
 	uint64_t *offsets; /* by run; 0: not in the journal */
+	/* journal_read renumbers the runs that it finds, so that its memory depends only on the file's size. */
+	uint64_t *numbers;  /* in the sweep, ascending; NULL: the runs have their own numbers */
+	uint64_t n_planned; /* runs of the sweep */
 	struct results_header header;
 	struct table_schema schemas[TABLES_MAX];
 	struct table_extent extents[TABLES_MAX];
@@ -199,7 +203,17 @@ static bool cannot(const struct journal *journal, const char *action, struct res
 static enum read_result read_record(
 	const struct journal *journal, uint64_t offset, uint64_t file_bytes, struct record_buffer *buffer)
 {
-	return record_read(journal->fd, journal->schemas, journal->n_runs, offset, file_bytes, buffer);
+	enum read_result result = record_read(
+		journal->fd, journal->schemas, journal->n_planned, offset, file_bytes, buffer);
+	if (result != READ_WHOLE || journal->numbers == NULL) {
+		return result;
+	}
+	const uint64_t *number = bsearch(&buffer->run, journal->numbers, journal->n_runs, sizeof(*number), order_integers);
+	if (number == NULL) { /* another process has just written the record */
+		return READ_SHORT;
+	}
+	buffer->run = (uint64_t)(number - journal->numbers);
+	return READ_WHOLE;
 }
 
 /* Finds all runs in the journal, up to the last complete record. */
@@ -392,7 +406,7 @@ static struct journal *create(const struct results_header *header, const struct 
 	error->other = false;
 	struct journal *journal = memory_zeroed(1, sizeof(*journal));
 	journal->fd = -1;
-	journal->n_runs = n_runs;
+	journal->n_runs = journal->n_planned = n_runs;
 	journal->offsets = memory_zeroed(n_runs, sizeof(*journal->offsets));
 	journal->header = header_copy(header);
 	for (int i = 0; i < TABLES_MAX; i++) {
@@ -451,6 +465,7 @@ void journal_close(struct journal *journal)
 	}
 	header_finish(&journal->header);
 	free(journal->offsets);
+	free(journal->numbers);
 	free(journal->path_journal);
 	free(journal->path_partial);
 	free(journal->path);
@@ -670,7 +685,8 @@ static struct journal *create_described(int fd, uint64_t file_bytes, struct resu
 		description_read(bytes, end - start - sizeof(struct part_head), &arena, &header, schemas)) {
 		header.shard = "(unfinished)";
 		header.inputs = head.version == JOURNAL_WITH_INPUTS ? inputs : NULL;
-		journal = create(&header, schemas, head.n_runs, error);
+		journal = create(&header, schemas, 0, error);
+		journal->n_planned = head.n_runs;
 		journal->end = end;
 	} else {
 		results_fail(error, "its header is damaged");
@@ -679,6 +695,23 @@ static struct journal *create_described(int fd, uint64_t file_bytes, struct resu
 	free(bytes);
 	free(inputs);
 	return journal;
+}
+
+static void renumber(struct journal *journal, uint64_t file_bytes)
+{
+	struct record_buffer buffer = {0};
+	size_t n = 0, capacity = 0;
+	uint64_t *numbers = memory_grow(NULL, sizeof(*numbers), 1, &capacity), at = journal->end;
+	for (; at < file_bytes && read_record(journal, at, file_bytes, &buffer) == READ_WHOLE; at += buffer.layout.bytes) {
+		numbers = memory_grow(numbers, sizeof(*numbers), n + 1, &capacity);
+		numbers[n++] = buffer.run;
+	}
+	free(buffer.bytes);
+	sort_stable(numbers, n, sizeof(*numbers), order_integers);
+	journal->numbers = numbers;
+	journal->n_runs = n;
+	free(journal->offsets);
+	journal->offsets = memory_zeroed(n, sizeof(*journal->offsets));
 }
 
 struct journal *journal_read(const char *path, struct results_error *error)
@@ -696,6 +729,7 @@ struct journal *journal_read(const char *path, struct results_error *error)
 	}
 	journal->fd = fd;
 	journal->path_journal = memory_copy_text(path);
+	renumber(journal, (uint64_t)status.st_size);
 	if (!scan(journal, (uint64_t)status.st_size, error)) {
 		journal_close(journal);
 		return NULL;
@@ -713,7 +747,7 @@ const struct results_header *journal_header(const struct journal *journal)
 bool journal_complete_later(struct journal *journal, const char *path, struct results_error *error)
 {
 	assert(journal->path == NULL);
-	if (journal->n_held < journal->n_runs) {
+	if (journal->n_held < journal->n_planned) {
 		results_fail(error, "%s lacks runs: continue it with `synod run`", journal->path_journal);
 		journal_close(journal);
 		return false;

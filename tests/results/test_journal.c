@@ -10,6 +10,7 @@
 #include <sys/uio.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <xxhash.h>
 
 /* The linker puts these before the system's: a disk that is full, a file system without locks. */
 static bool disk_is_full;
@@ -545,4 +546,30 @@ TEST_WITH(a_disk_that_fills_up_loses_no_finished_run, folder_setup, folder_teard
 	assert_true(journal_count(journal) > 0);
 	journal_close(journal);
 	finish_and_compare(path, expected);
+}
+
+TEST_WITH(saving_needs_no_memory_for_runs_that_are_only_planned, folder_setup, folder_teardown)
+{
+	const char *path = in_folder(state, "x.h5.journal"),
+			   *saved[] = {in_folder(state, "a.h5"), in_folder(state, "b.h5")};
+	const uint64_t runs[][3] = {{2, 7, 11}, {11, 2, 7}}, n_planned[] = {FIXTURE_RUNS, UINT64_C(1) << 50};
+	for (size_t i = 0; i < 2; i++) {
+		struct journal *journal = must_open(in_folder(state, "x.h5"), false);
+		for (size_t k = 0; k < 3; k++) {
+			must_append(journal, runs[i][k]);
+		}
+		journal_close(journal);
+		size_t n_bytes;
+		uint64_t *head = (void *)read_bytes(path, &n_bytes);
+		head[2] = n_planned[i];
+		head[6] = XXH3_64bits(head, 6 * sizeof(*head));
+		write_bytes(path, head, n_bytes);
+		free(head);
+		struct results_error error;
+		journal = journal_read(path, &error);
+		assert_int_equal(journal_count(journal), 3);
+		assert_true(journal_save(journal, saved[i], &error));
+		journal_close(journal);
+	}
+	assert_same_bytes(saved[0], saved[1]);
 }
