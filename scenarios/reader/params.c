@@ -209,7 +209,15 @@ bool read_params(struct reader *reader, const struct tree *map, const struct par
 		if (!value) {
 			value = default_tree(reader, param, map->place);
 		}
-		good &= read_with_statement(reader, map, table, param, value, (char *)settings + param->offset, &at);
+		void *setting = (char *)settings + param->offset;
+		if (read_with_statement(reader, map, table, param, value, setting, &at)) {
+			continue;
+		}
+		good = false;
+		/* The checks of a point go on after an error. They skip invalid plugins, but rely on all other settings. */
+		if (!path && param->fallback && param->kind != PARAM_PLUGIN && param->kind != PARAM_PLUGINS) {
+			read_value(reader, default_tree(reader, param, map->place), param, setting, &at);
+		}
 	}
 	return good;
 }

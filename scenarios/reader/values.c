@@ -212,12 +212,13 @@ static bool read_choice(
 	struct reader *reader, const struct tree *value, const struct param *param, int *at, const struct key_path *path)
 {
 	int off = index_of("off", param->choices), on = index_of("on", param->choices);
-	*at = index_of(value->text, param->choices);
+	int choice = index_of(value->text, param->choices);
 	/* `yes` means `on` in choices that include on and off. */
-	if (*at < 0 && off >= 0 && on >= 0 && bool_of(value->text) >= 0) {
-		*at = bool_of(value->text) ? on : off;
+	if (choice < 0 && off >= 0 && on >= 0 && bool_of(value->text) >= 0) {
+		choice = bool_of(value->text) ? on : off;
 	}
-	if (*at >= 0) {
+	if (choice >= 0) {
+		*at = choice;
 		return true;
 	}
 	const char *names[CHOICES_MAX], *word = param->choices;

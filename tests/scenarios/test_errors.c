@@ -374,3 +374,16 @@ TEST(test_mistakes)
 {
 	expect_mistakes(mistakes, sizeof(mistakes) / sizeof(mistakes[0]));
 }
+
+/* The checks go on after an error, so the sanitizers show if a refused value has stayed in the settings. */
+TEST(later_checks_do_not_use_a_refused_value)
+{
+	static const char text[] = "validators: 4\nprotocol: pbft\nworkload: requests\n";
+	for (const struct param *param = scenario_params; param->name != NULL; param++) {
+		char set[100];
+		snprintf(set, sizeof(set), "%s=%s", param->name, param->kind == PARAM_CHOICE ? "rsa" : "[[{x: -1}]]");
+		char *said = read_wrong_n(text, strlen(text), (const char *[]){set}, 1);
+		assert_non_null(strstr(said, param->name));
+		free(said);
+	}
+}
