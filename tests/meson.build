@@ -4,7 +4,7 @@ subdir('testing')
 # the PATH has them all.
 has_packages = run_command('python3', '-c', 'import importlib.util, sys; sys.exit(None in map(importlib.util.find_spec, sys.argv[1:]))',
   'pandas', 'cloudpickle', 'sklearn', 'matplotlib', 'jsonschema', 'yaml', check: false).returncode() == 0
-foreach folder : ['base', 'sim', 'protocols', 'workloads', 'attacks', 'scenarios', 'results', 'lab', 'analysis', 'cli', 'soak', 'pairs', 'laws', 'tables', 'kept', 'guides', 'python', 'tree']
+foreach folder : ['base', 'sim', 'protocols', 'workloads', 'attacks', 'scenarios', 'results', 'lab', 'analysis', 'cli', 'soak', 'pairs', 'laws', 'tables', 'kept', 'fuzz', 'guides', 'python', 'tree']
   if fs.exists(folder / 'meson.build')
     subdir(folder)
   endif

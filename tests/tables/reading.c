@@ -418,6 +418,26 @@ static bool as_cell(struct reader *reader, const char *text)
 
 /* --- The whole --- */
 
+const char *sample_read_request(char *line, struct sample *sample)
+{
+	char *table = strstr(line, " | ");
+	assert(table != NULL);
+	*table = '\0';
+	sample->form = sample->columns = "";
+	char *form = strstr(line, " --form "), *columns = strstr(line, " --columns ");
+	if (form != NULL) {
+		*form = '\0';
+		sample->form = form + strlen(" --form ");
+	}
+	if (columns != NULL) {
+		*columns = '\0';
+		sample->columns = columns + strlen(" --columns ");
+	}
+	sample->way = strsep(&line, " ");
+	sample->arguments = line == NULL ? "" : line;
+	return table + strlen(" | ");
+}
+
 static void write_file(const char *path, const char *text, size_t n_bytes)
 {
 	const int file = open(path, O_WRONLY | O_CREAT, 0600); /* emptying the file first is much slower */
@@ -446,7 +466,9 @@ static bool read_sample(struct reader *reader)
 	if (strcmp(way, "table") == 0) {
 		return as_table(reader);
 	}
-	assert(strcmp(way, "eval") == 0 || strcmp(way, "stats") == 0);
+	if (strcmp(way, "eval") != 0 && strcmp(way, "stats") != 0) {
+		return refuse(reader, "this way of reading is unknown");
+	}
 	return *way == 'e' ? as_participants(reader) : as_groups(reader);
 }
 
@@ -463,10 +485,10 @@ void reading_init(struct reading *reading, const struct sample *sample)
 		parts[PART_MESSAGES], {"data.csv", open_memstream(&notes, &n_bytes)}};
 	if (*sample->columns != '\0' || *sample->form != '\0') {
 		reader.input.statement = table_statement_parse(*sample->columns == '\0' ? NULL : sample->columns,
-			*sample->form == '\0' ? NULL : sample->form, &reader.arena, stderr);
-		assert(reader.input.statement != NULL);
+			*sample->form == '\0' ? NULL : sample->form, &reader.arena, reader.messages);
+		reading->is_refused = reader.input.statement == NULL;
 	}
-	reading->is_refused = !read_sample(&reader);
+	reading->is_refused = reading->is_refused || !read_sample(&reader);
 	fclose(reader.input.notes);
 	for (const char *at = notes; (at = strchr(at, '\n')) != NULL; at++) {
 		reading->n_notes++;

@@ -13,6 +13,9 @@ struct sample {
 	char text[TABLE_BYTES];                       /* a form feed begins the file of truths */
 };
 
+/* Cuts a line of stored_tables.txt into its fields, and returns the table. */
+const char *sample_read_request(char *line, struct sample *sample);
+
 /* The last part has the messages. Only the lines and counts in them enter the one before it. */
 enum reading_part { PART_COLUMNS, PART_CELLS, PART_COUNTS, PART_MESSAGES, READING_PARTS };
 

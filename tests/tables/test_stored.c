@@ -64,33 +64,12 @@ static char *expand(char *to, const char *at, const char *end, unsigned long num
 	return to;
 }
 
-/* Cuts the line into its fields, and returns the table. */
-static const char *read_request(char *line, struct sample *sample)
-{
-	char *table = strstr(line, " | ");
-	assert(table != NULL);
-	*table = '\0';
-	sample->form = sample->columns = "";
-	char *form = strstr(line, " --form "), *columns = strstr(line, " --columns ");
-	if (form != NULL) {
-		*form = '\0';
-		sample->form = form + strlen(" --form ");
-	}
-	if (columns != NULL) {
-		*columns = '\0';
-		sample->columns = columns + strlen(" --columns ");
-	}
-	sample->way = strsep(&line, " ");
-	sample->arguments = line == NULL ? "" : line;
-	return table + strlen(" | ");
-}
-
 static void read_variation(const char *line, unsigned long variation, struct sample *sample, struct reading *reading)
 {
 	static char fields[4096];
 	assert(strlen(line) < sizeof(fields));
 	stpcpy(fields, line);
-	const char *table = read_request(fields, sample);
+	const char *table = sample_read_request(fields, sample);
 	expand(sample->text, table, table + strlen(table), 0);
 	sample_vary(sample, variation);
 	reading_init(reading, sample);
