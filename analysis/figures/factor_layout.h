@@ -55,6 +55,7 @@ struct layout {
 	struct replications replications; /* of their cells */
 	bool hides;                       /* set it: points with many unanswered items have no value */
 	bool pools;                       /* set it: the figure pools the items or runs of averaged keys */
+	bool has_own_caption;             /* set it: the caveats follow an author's text, and are for a paper's readers */
 	char inert[256];                  /* labels of inert keys, "a, b and c" */
 	char aliased[256];                /* "faults and validators" */
 	char fixed[256];                  /* "64 validators and 5 attackers" */
@@ -102,6 +103,8 @@ void layout_describe(const struct layout *layout, char *out, size_t size);
 
 /* Appends the caveats of the KPIs that are shown, with those of their intervals if the figure draws any. */
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size);
+/* Does the KPI itself show all troubled runs, so that a paper's figure needs no marks for them? */
+bool layout_shows_troubles(const struct layout *layout);
 /* Appends what the marks of such points mean, and which intervals are not drawn, unless the text has these sentences. */
 void layout_describe_marks(const struct layout *layout, bool intervals, char *out, size_t size);
 /* The kinds of their intervals: "Student's t; Wilson". */

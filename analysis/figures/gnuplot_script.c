@@ -25,6 +25,7 @@
 #define TIC_MIN_PT 6.5
 #define TIC_GAP_PT 4.0      /* between names along x */
 #define HEIGHT_MAX_PT 610.0 /* 21.5 cm: a page's text, without a caption of LaTeX */
+#define GUTTER_PT 3.0       /* keeps a label along y away from the panel to its left */
 #define PANEL_MIN_PT 55.0
 
 size_t plot_style(size_t i)
@@ -82,7 +83,20 @@ static double head_pt(const struct plot *plot)
 	const struct page *page = &plot->page;
 	double lines = LEADING_PT * (double)(plot->n_title_lines - 1);
 	double title = lines + (page->inner_x && page->rows > 1 ? 19 : 13);
+	if (page->own_axes) { /* the title is not below the label along x */
+		title = lines + 17;
+	}
 	return page->top_pt + (page->panels == NULL ? 4 : title);
+}
+
+/* The height of the panels' own legends in the first n rows. */
+static double legends_pt(const struct page *page, size_t n)
+{
+	double sum = 0;
+	for (size_t row = 0; row < n && row < OWN_ROWS_MAX; row++) {
+		sum += page->row_legend_pt[row];
+	}
+	return sum;
 }
 
 /* Breaks a panel's title into lines of its width. */
@@ -91,7 +105,7 @@ static size_t wrap_title(const struct plot *plot, const char *title, char out[51
 	char whole[512] = "";
 	text_append(whole, sizeof(whole), "%s%s", plot->page.panels->heading, title);
 	text_clean(out, 512, whole, LABEL_CHARACTERS);
-	return text_break(out, TEXT_PT, plot->panel_width + 4);
+	return text_break(out, TEXT_PT, plot->panel_width + (plot->page.own_axes ? OUTDENT_PT : 4));
 }
 
 /* Half of the last number on the x axis extends beyond the panel. */
@@ -163,7 +177,7 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	const char *y_label = plot->request->y_label != NULL ? plot->request->y_label : page->y_label;
 	double numbers = 47 + LEADING_PT * (double)(wrap_y(page, y_label == NULL ? "" : y_label, own) - 1);
 	double first = page->left_pt > 0 ? page->left_pt : numbers,
-		   others = !page->shared_y                                    ? first
+		   others = !page->shared_y                                    ? first + GUTTER_PT
 		: page->left_pt > 0 || range_is_given(&plot->request->x_range) ? 18
 																	   : 8;
 	double right = plot_right_pt(page);
@@ -176,6 +190,7 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	bool named = n_tics != 1 || plot->tics[0][0] != '\0';
 	/* The label of the axis must not look like the second line of a name. In SVG lines are 12 pt apart. */
 	double room = n_tics > 0 && n_lines == 1 ? 32 : 26;
+	room = page->own_axes ? 22 : room; /* the tics are nearer to the axis */
 	plot->tic_room = (named ? room : 8) + 12 * (double)(plot->rotate ? 0 : n_lines - 1);
 	plot->tic_room -= named && n_tics > 0 && page->x_label == NULL && plot->request->x_label == NULL ? room - 18 : 0;
 	plot->label_pt = plot->panel_width + 2 * fmin(others, right);
@@ -194,13 +209,14 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	plot->left += missing;
 	plot->panel_width -= missing / (double)page->columns;
 	plot->step -= missing / (double)page->columns;
-	plot->top = PAD_PT + 12 * (double)n_title_lines + 11 * (double)n_legend_rows + page->legend_pt + 6;
+	plot->top = PAD_PT + 12 * (double)n_title_lines + 11 * (double)n_legend_rows + page->legend_pt +
+		(page->own_axes ? 0 : 6);
 	plot->n_title_lines = 1;
 	for (size_t i = 0; page->panels != NULL && i < page->panels->n; i++) {
 		size_t n = wrap_title(plot, page->panels->names[i], own);
 		plot->n_title_lines = n > plot->n_title_lines ? n : plot->n_title_lines;
 	}
-	double panels = 0;
+	double panels = legends_pt(page, page->rows);
 	for (size_t row = 0; row < page->rows; row++) {
 		bool has_x = page->inner_x || row + 1 == page->rows;
 		panels += page->panel_pt + head_pt(plot) + (has_x ? plot->tic_room : 8);
@@ -516,10 +532,10 @@ static double round_number(double value, bool up)
 }
 
 /* A logarithmic axis has tics at powers of ten. If these are few, it also has tics at 2 and 5 times them, and if these are
- * fewer than three, at equal steps. */
+ * fewer than three, at equal steps. A short axis has minor tics instead. */
 static void write_logarithmic(FILE *out, char axis, double low, double high, double length_pt)
 {
-	bool few = high / low <= 300 && length_pt >= 36 * log10(high / low);
+	bool few = high / low <= 300 && length_pt >= 30 * log10(high / low);
 	fprintf(out, "set logscale %c\nset %crange [%.10g:%.10g]\nset %ctics norotate (", axis, axis, low, high, axis);
 	const char *comma = "";
 	if (high / low < 5) {
@@ -532,10 +548,11 @@ static void write_logarithmic(FILE *out, char axis, double low, double high, dou
 		return;
 	}
 	for (double power = pow(10, floor(log10(low))); power <= high; power *= 10) {
-		for (int digit = 1; digit <= 5; digit = digit == 1 ? 2 : digit == 2 ? 5 : 6) {
-			double tic = digit * power;
-			if (tic >= low * (1 - 1e-9) && tic <= high * (1 + 1e-9) && (digit == 1 || few)) {
-				fprintf(out, "%s%.10g", comma, tic);
+		for (int digit = 1; digit <= 9; digit++) {
+			const double tic = digit * power;
+			const bool has_number = digit == 1 || (few && (digit == 2 || digit == 5));
+			if (tic >= low * (1 - 1e-9) && tic <= high * (1 + 1e-9) && (has_number || (!few && high / low <= 300))) {
+				fprintf(out, has_number ? "%s%.10g" : "%s'' %.10g 1", comma, tic);
 				comma = ", ";
 			}
 		}
@@ -548,7 +565,7 @@ static void write_x(struct plot *plot, const struct panel *panel, bool shown)
 	const struct page *page = &plot->page;
 	FILE *out = plot->script;
 	if (page->x == NULL && panel->log_x) {
-		write_logarithmic(out, 'x', panel->x_min, panel->x_max, INFINITY);
+		write_logarithmic(out, 'x', panel->x_min, panel->x_max, page->own_axes ? plot->panel_width / 2.3 : INFINITY);
 	} else if (page->x == NULL) {
 		const double n_fitting = fmax(1.5, floor(plot->panel_width / TIC_NUMBER_PT));
 		double step = tic_step(panel->x_max - panel->x_min, plot->panel_width > 160 ? 6 : fmin(4, n_fitting));
@@ -600,6 +617,19 @@ static void write_y(FILE *out, double low, double high, double step, bool shown)
 	fprintf(out, ")\n");
 }
 
+/* The distance of the label along y from an axis with these numbers. Beside another panel, the label stands close to its own
+ * numbers. Otherwise the labels of all rows are aligned. */
+static double y_label_pt(const struct page *page, double low, double step, double high)
+{
+	const double least_pt = 31, most_pt = 39;
+	char numbers[100];
+	snprintf(numbers, sizeof(numbers), "%g\n%g\n%g\n%g", low, low + step, high - step, high);
+	if (page->columns == 1 || page->shared_y) {
+		return most_pt;
+	}
+	return fmin(most_pt, fmax(least_pt, 15 + text_pt(numbers, TEXT_PT)));
+}
+
 void plot_panel(struct plot *plot, struct panel *panel)
 {
 	const struct figures_request *request = plot->request;
@@ -610,7 +640,7 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	double left = plot->left + plot->step * (double)column;
 	double head = head_pt(plot);
 	double row = page->panel_pt + head + (page->inner_x ? plot->tic_room : 8);
-	double top = plot->height - plot->top - row * (double)row_at - head;
+	double top = plot->height - plot->top - row * (double)row_at - head - legends_pt(page, row_at + 1);
 	double bottom = top - page->panel_pt;
 	plot->panel_left = left;
 	plot->panel_top = top;
@@ -627,15 +657,20 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	write_x(plot, panel, has_x);
 	double range = panel->y_max - panel->y_min;
 	double y_max = panel->y_whole && !panel->y_above ? fmin(panel->y_max, 104) : panel->y_max;
+	double label_pt;
 	if (panel->log_y) {
 		bool exact = range_is_given(&request->y_range);
 		double low = exact ? panel->y_min : round_number(panel->y_min, false);
 		double high = exact ? panel->y_max : round_number(panel->y_max, true);
 		bool none = high <= low; /* all values are one round number */
 		write_logarithmic(out, 'y', none ? low / 2 : low, none ? high * 2 : high, page->panel_pt);
+		panel->y_min = none ? low / 2 : low; /* error bars reach down to it */
+		label_pt = y_label_pt(page, low, high / low < 5 ? tic_step(high - low, 4) : 0, high);
 	} else {
-		write_y(out, panel->y_min, y_max,
-			tic_step(panel->y_whole ? fmin(range, 104) : range, page->panel_pt >= 95 ? 5 : 4), has_y);
+		const double step = tic_step(
+			panel->y_whole ? fmin(range, 104) : range, page->panel_pt >= 95 || page->own_axes ? 5 : 4);
+		write_y(out, panel->y_min, y_max, step, has_y);
+		label_pt = y_label_pt(page, step * ceil(panel->y_min / step), step, step * floor(y_max / step));
 	}
 	if (panel->y_whole && !panel->log_y && y_max > 104 && panel->y_min <= 0) {
 		fprintf(out, "set ytics 0, 25, 100\n");
@@ -650,14 +685,19 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	char label[512];
 	if (panel->title != NULL && page->panels != NULL) {
 		double y = top + page->top_pt + 7 + LEADING_PT * (double)(wrap_title(plot, panel->title, label) - 1);
+		y += row_at < OWN_ROWS_MAX ? page->row_legend_pt[row_at] : 0;
 		for (char *line = strtok(label, "\n"); line != NULL; line = strtok(NULL, "\n")) {
-			plot_label(plot, left + plot->panel_width / 2, y, line, "center tc rgb grey_dark font font_text");
+			if (page->own_axes) {
+				plot_label(plot, left - OUTDENT_PT, y + 2, line, "left tc rgb '#000000' font font_text");
+			} else {
+				plot_label(plot, left + plot->panel_width / 2, y, line, "center tc rgb grey_dark font font_text");
+			}
 			y -= LEADING_PT;
 		}
 	}
 	if (has_y && y_label != NULL) {
 		size_t n = wrap_y(page, y_label, label);
-		double x = left - 39 - LEADING_PT * (double)(n - 1);
+		double x = left - label_pt - LEADING_PT * (double)(n - 1);
 		for (char *line = strtok(label, "\n"); line != NULL; line = strtok(NULL, "\n")) {
 			plot_label(plot, x, (top + bottom) / 2, line, "center rotate by 90 tc rgb grey_dark font font_text");
 			x += LEADING_PT;

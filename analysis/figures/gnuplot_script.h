@@ -23,6 +23,7 @@
 #define LABEL_CHARACTERS 120
 #define LEGEND_MAX 24
 #define TINTS_MAX 6
+#define OWN_ROWS_MAX 6   /* of panels with legends of their own */
 #define CAPTION_MAX 3000 /* bytes */
 #define STYLE_BLACK 7
 #define STYLE_GUIDE 23  /* of style.gp: a dotted grey line */
@@ -76,8 +77,9 @@ struct page {
 	double top_pt;                    /* and above each panel */
 	const double *x_tics;             /* instead of round numbers */
 	size_t n_x_tics;
-	double legend_pt; /* room for a legend that the caller draws */
-	double height_pt; /* panels become lower to keep this height; 0: that of a page */
+	double legend_pt;                   /* room for a legend that the caller draws */
+	double row_legend_pt[OWN_ROWS_MAX]; /* the same between the titles and the panels of each row */
+	double height_pt;                   /* panels become lower to keep this height; 0: that of a page */
 };
 
 struct panel {
@@ -123,6 +125,9 @@ struct plot {
 double axis_distance(double a, double b, double min, double max, bool logarithmic);
 /* Sets the names along x for the next panels; NULL: numbers. Returns the number of their lines. */
 size_t plot_name_x(struct plot *plot, const struct axis *x);
+
+/* With `own_axes`, a panel's title and legend begin so far to its left, above its numbers. */
+#define OUTDENT_PT 34.0
 
 /* Room to the right of the panels. */
 double plot_right_pt(const struct page *page);

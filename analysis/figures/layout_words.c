@@ -143,6 +143,11 @@ static void append_once(const char *sentences, char *out, size_t size)
 	}
 }
 
+bool layout_shows_troubles(const struct layout *layout)
+{
+	return layout->has_own_caption && layout->n_shown == 1 && pivot_shows_troubles(&layout->shown[0]->pivot);
+}
+
 void layout_describe_marks(const struct layout *layout, bool intervals, char *out, size_t size)
 {
 	bool troubled = false, omits = false;
@@ -154,7 +159,10 @@ void layout_describe_marks(const struct layout *layout, bool intervals, char *ou
 		}
 	}
 	append_once(omits ? "A share of items that is always 0 % or 100 % is drawn without its interval." : "", out, size);
-	append_once(troubled ? "A " TROUBLE_MARK " marks unsafe, stalled or overloaded runs." : "", out, size);
+	append_once(troubled && !layout_shows_troubles(layout) ? "A " TROUBLE_MARK
+															 " marks unsafe, stalled or overloaded runs."
+														   : "",
+		out, size);
 }
 
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)
@@ -163,13 +171,17 @@ void layout_describe_runs(const struct layout *layout, bool intervals, char *out
 	layout_describe_marks(layout, intervals, out, size);
 	frame_rounded_shares(layout->frame, layout->selected, sentences, sizeof(sentences));
 	append_once(sentences, out, size);
-	pivot_caveats(&layout->shown[0]->pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, of_runs, sizeof(of_runs));
+	pivot_caveats(&layout->shown[0]->pivot,
+		CAVEATS_OF_RUNS | CAVEATS_BRIEF | (layout_shows_troubles(layout) ? CAVEATS_IN_PRINT : 0), of_runs,
+		sizeof(of_runs));
 	text_append(
 		out, size, "%s%s", of_runs[0] != '\0' ? " " : "", of_runs); /* panels compare sentences with their blanks */
 	for (size_t k = 0; k < layout->n_shown; k++) {
 		sentences[0] = '\0';
 		pivot_caveats(&layout->shown[k]->pivot,
-			CAVEATS_OF_VALUES | CAVEATS_BRIEF | (intervals ? CAVEATS_OF_INTERVALS : 0), sentences, sizeof(sentences));
+			CAVEATS_OF_VALUES | CAVEATS_BRIEF | (layout->has_own_caption ? CAVEATS_IN_PRINT : 0) |
+				(intervals ? CAVEATS_OF_INTERVALS : 0),
+			sentences, sizeof(sentences));
 		if (sentences[0] != '\0') {
 			text_append(
 				out, size, layout->n_shown > 1 ? " For %s: %s" : " %.0s%s", layout->shown[k]->quantity.name, sentences);

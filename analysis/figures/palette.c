@@ -22,10 +22,16 @@ void palette_place(struct frame *frame, const char *first)
 	const size_t n = first == NULL ? frame_panels(frame, panels) : 0;
 	bool placed[FACTORS_MAX] = {false};
 	frame_place_levels(frame, first);
-	for (size_t i = 0, n_taken = 0; i < n; i++) {
-		const int f = palette_key(frame, &panels[i]);
-		if (f < 0 || placed[f]) {
-			continue;
+	for (size_t n_taken = 0;;) {
+		int f = -1; /* short lists get the first colours, which differ most */
+		for (size_t i = 0; i < n; i++) {
+			const int key = palette_key(frame, &panels[i]);
+			if (key >= 0 && !placed[key] && (f < 0 || frame->factors[key].n_places < frame->factors[f].n_places)) {
+				f = key;
+			}
+		}
+		if (f < 0) {
+			break;
 		}
 		struct factor *factor = &frame->factors[f];
 		for (size_t level = 0; level < factor->n_levels; level++) {

@@ -84,6 +84,15 @@ static void describe_selection(
 	text_append(out, size, "%s", n > 0 ? "." : "");
 }
 
+static bool has_constant_point(const struct pivot *pivot)
+{
+	bool has = false;
+	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+		has |= cell->constant && !cell->identical && isnan(cell->shown.low);
+	}
+	return has;
+}
+
 static void describe_panel(
 	const struct own_panel *panel, const struct figures_request *request, bool only_caveats, char *out, size_t size)
 {
@@ -96,7 +105,15 @@ static void describe_panel(
 	if (only_caveats) {
 		layout.inert[0] = '\0';
 	}
+	if (!only_caveats && panel->baseline != SIZE_MAX) {
+		char *const *names = layout.axes[AXIS_TINT].names;
+		text_append(
+			out, size, " Δ is the paired difference, %s minus %s.", names[1 - panel->baseline], names[panel->baseline]);
+	}
 	layout_describe(&layout, out, size);
+	if (only_caveats && has_constant_point(&panel->kpis[0]->pivot)) {
+		text_append(out, size, " Constant values have no interval.");
+	}
 	layout_describe_runs(&layout, true, out, size);
 	text_append(out, size, "%s", panel->hides_zeros ? " A logarithmic axis does not show 0." : "");
 	if (panel->unbound != NULL) {
@@ -138,12 +155,32 @@ static void append_sentences(
 	}
 }
 
+/* Replaces each {KEY} by its value, if all runs have the same one. */
+static void fill_in(const char *text, const struct frame *frame, char *out, size_t size)
+{
+	while (*text != '\0') {
+		char key[SETTING_KEY_BYTES];
+		const int n = (int)strcspn(text + 1, "{}");
+		snprintf(key, sizeof(key), "%.*s", n, text + 1);
+		const char *value = text[0] == '{' && text[n + 1] == '}' ? common_setting(frame, key) : "";
+		if (value[0] != '\0') {
+			text_append(out, size, "%s", value);
+			text += n + 2;
+		} else {
+			text_append(out, size, "%.*s", n + 1, text);
+			text += n + 1;
+		}
+	}
+}
+
 void panels_caption(const struct panels *panels, const struct figure_job *job, char *out, size_t size)
 {
 	const char *own = study_setting(job->frame, "caption");
-	text_append(out, size, "%s", own);
+	fill_in(own, job->frame, out, size);
 	if (own[0] == '\0') {
 		describe_setting(panels, job->frame, out, size);
+	} else if (study_setting(job->frame, "changes")[0] != '\0') {
+		text_append(out, size, " %s", study_setting(job->frame, "changes"));
 	}
 	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
 		if (own[0] == '\0' && panel->bounds.n > 0 && strcmp(panel->stated->bound, "f") == 0 &&

@@ -5,11 +5,13 @@
 #include "text_width.h"
 
 #include <assert.h>
+#include <limits.h>
 #include <math.h>
 #include <string.h>
 
-#define LEGEND_ROW_PT 11.0
-#define SYMBOL_PT 16.0
+#define LEGEND_ROW_PT 9.0
+#define OWN_LEGEND_ROWS_MAX 2
+#define SYMBOL_PT 14.0
 #define MARKER_PT 4.5 /* the room for a marker */
 #define NESTED_MAX 3  /* lines or markers that grow to show under others */
 
@@ -51,7 +53,10 @@ static struct meaning *meaning_on(struct panels *panels, const struct own_panel 
 			text_append(name, sizeof(name), "%s%s", name[0] != '\0' ? ", " : "", axis->names[curve->place[a]]);
 		}
 	}
-	return meaning_of(panels, key, name);
+	struct meaning *meaning = meaning_of(panels, key, name);
+	meaning->users |= 1u << (panel - panels->list);
+	meaning->has_line |= !panel->x_is_named && panel->layout.axes[AXIS_X].n > 1;
+	return meaning;
 }
 
 /* Does a line lead to the i-th point of a curve? */
@@ -82,7 +87,8 @@ static bool has_lone_point(const struct own_panel *panel)
 static void choose_looks(struct panels *panels, struct own_panel *panel)
 {
 	const struct axis *axes = panel->layout.axes;
-	const bool has_marks = axes[AXIS_TINT].n_factors > 0 || panel->stated->kpis.n > 1, lone = has_lone_point(panel);
+	const bool has_marks = (axes[AXIS_TINT].n_factors > 0 && panel->baseline == SIZE_MAX) || panel->stated->kpis.n > 1,
+			   lone = has_lone_point(panel);
 	for (struct panel_curve *curve = panel->curves; curve < panel->curves + panel->n_curves; curve++) {
 		struct meaning *meaning = meaning_on(panels, panel, curve, AXIS_COLOUR, AXIS_COLOUR);
 		meaning->style = plot_style(
@@ -94,7 +100,8 @@ static void choose_looks(struct panels *panels, struct own_panel *panel)
 			curve->dash = meaning->dash;
 		}
 		if (has_marks || axes[AXIS_PANEL].n_factors > 0) {
-			meaning = meaning_on(panels, panel, curve, AXIS_TINT, has_marks && !lone ? AXIS_TINT : AXIS_PANEL);
+			meaning = meaning_on(
+				panels, panel, curve, has_marks ? AXIS_TINT : AXIS_PANEL, has_marks && !lone ? AXIS_TINT : AXIS_PANEL);
 		}
 		meaning->marker = meaning->marker > 0 ? meaning->marker : ++panels->n_markers;
 		curve->marker = meaning->marker;
@@ -121,7 +128,7 @@ static void draw_symbol(const struct meaning *meaning, struct plot *plot, double
 	if (meaning->style > 0) {
 		snprintf(colour, sizeof(colour), "colour(%zu)", meaning->style);
 	}
-	if (meaning->style > 0 || meaning->dash > 0) {
+	if (meaning->dash > 0 || (meaning->style > 0 && (meaning->has_line || meaning->marker == 0))) {
 		/* In SVG, gnuplot changes the dashes of arrows only together with their colour or width. */
 		fprintf(plot->script, "set arrow from screen %.5f, %.5f rto screen %.5f, 0 nohead lw %g dt %s lc rgb %s\n",
 			x / plot->width, y / plot->height, SYMBOL_PT / plot->width, 1.2 + .01 * (double)meaning->dash,
@@ -133,38 +140,97 @@ static void draw_symbol(const struct meaning *meaning, struct plot *plot, double
 	}
 }
 
-double panels_legend(const struct panels *panels, struct plot *plot, bool draw)
+/* The legend of some panels. Its upper left corner is in points of the page. */
+struct legend_box {
+	unsigned users;
+	double width, left, top;
+	bool draws;
+};
+
+static double entry_pt(const struct meaning *meaning, const struct legend_box *box)
 {
-	double x = PAD_PT, height = 0;
-	for (const struct meaning *it = panels->meanings; it < panels->meanings + panels->n_meanings; it++) {
-		if (it->name[0] == '\0') {
+	const bool is_shown = meaning->name[0] != '\0' && (meaning->users & box->users) != 0;
+	return is_shown ? SYMBOL_PT + 2 + text_pt(meaning->name, NOTE_PT) + 5 : 0;
+}
+
+/* Returns the height of a legend. The values of a key stay in one row if they fit. */
+static double lay_out_legend(const struct panels *panels, const struct legend_box *box, struct plot *plot)
+{
+	const struct meaning *const end = panels->meanings + panels->n_meanings, *next_key = panels->meanings;
+	double x = INFINITY, height = 0;
+	for (const struct meaning *it = panels->meanings; it < end; it++) {
+		if (entry_pt(it, box) == 0) {
 			continue;
 		}
 		char heading[sizeof(it->key) + 2] = "";
-		if (it->key[0] != '\0' && (it == panels->meanings || strcmp(it[-1].key, it->key) != 0)) {
-			text_append(heading, sizeof(heading), "%s: ", it->key);
+		double of_key = 0;
+		if (it >= next_key) {
+			for (next_key = it; next_key < end && strcmp(next_key->key, it->key) == 0; next_key++) {
+				of_key += entry_pt(next_key, box);
+				if (heading[0] == '\0' && strstr(next_key->name, it->key) == NULL) {
+					text_append(heading, sizeof(heading), "%s:", it->key);
+				}
+			}
+			x += 8;
 		}
-		const double before = text_pt(heading, TEXT_PT) + (heading[0] != '\0' ? 3 : 0),
-					 width = before + SYMBOL_PT + 3 + text_pt(it->name, TEXT_PT);
-		double needed = width; /* the values of a key stay in one row if they fit */
-		for (const struct meaning *next = it + 1;
-			 before > 0 && next < panels->meanings + panels->n_meanings && strcmp(next->key, it->key) == 0; next++) {
-			needed += SYMBOL_PT + 10 + text_pt(next->name, TEXT_PT);
-		}
-		x += before > 0 ? 6 : 0;
-		if (height == 0 || x + needed > plot->width - PAD_PT) {
-			x = PAD_PT;
+		const double before = heading[0] != '\0' ? text_pt(heading, NOTE_PT) + 3 : 0;
+		if (x + before + fmax(of_key, entry_pt(it, box)) > box->width) {
+			x = 0;
 			height += LEGEND_ROW_PT;
 		}
-		const double y = plot->height - plot->top + plot->page.legend_pt - height + LEGEND_ROW_PT;
-		if (draw) {
-			plot_label(plot, x, y, heading, "left tc rgb '#000000' font font_text");
-			draw_symbol(it, plot, x + before, y);
-			plot_label(plot, x + before + SYMBOL_PT + 3, y, it->name, "left tc rgb grey_dark font font_text");
+		if (box->draws) {
+			const double left = box->left + x, y = box->top - height + LEGEND_ROW_PT / 2;
+			plot_label(plot, left, y, heading, "left tc rgb grey_dark font font_note");
+			draw_symbol(it, plot, left + before, y);
+			plot_label(plot, left + before + SYMBOL_PT + 2, y, it->name, "left tc rgb grey_dark font font_note");
 		}
-		x += width + 7;
+		x += before + entry_pt(it, box);
+		if (x > box->width && box->users != UINT_MAX) { /* it would reach into the next panel */
+			return INFINITY;
+		}
 	}
 	return height;
+}
+
+static struct legend_box own_box(const struct plot *plot, size_t i, bool draws)
+{
+	return (struct legend_box){1u << i, OUTDENT_PT + plot->panel_width + 10, plot->panel_left - OUTDENT_PT,
+		plot->panel_top + plot->page.row_legend_pt[i / plot->page.columns] + 4, draws};
+}
+
+static struct legend_box shared_box(const struct plot *plot, bool draws)
+{
+	return (struct legend_box){
+		UINT_MAX, plot->width - PAD_PT, PAD_PT, plot->height - plot->top + plot->page.legend_pt - 2, draws};
+}
+
+void panels_fit_legends(const struct panels *panels, struct plot *measured, struct page *page)
+{
+	static_assert(STUDY_PANELS_MAX <= OWN_ROWS_MAX, "in one column, each panel is a row");
+	bool differ = false, fit = !measured->stacked;
+	for (size_t i = 0; i < panels->n_meanings; i++) {
+		differ |= panels->meanings[i].users != panels->meanings[0].users;
+	}
+	for (size_t i = 0; i < panels->n; i++) {
+		const struct legend_box box = own_box(measured, i, false);
+		double *row_pt = &page->row_legend_pt[i / measured->page.columns];
+		*row_pt = fmax(*row_pt, lay_out_legend(panels, &box, measured));
+		fit &= *row_pt <= OWN_LEGEND_ROWS_MAX * LEGEND_ROW_PT;
+	}
+	if (!differ || !fit) {
+		const struct legend_box box = shared_box(measured, false);
+		memset(page->row_legend_pt, 0, sizeof(page->row_legend_pt));
+		page->legend_pt = lay_out_legend(panels, &box, measured) + 4;
+	}
+}
+
+void panel_draw_legend(const struct panels *panels, size_t i, struct plot *plot)
+{
+	const bool is_shared = plot->page.legend_pt > 0;
+	const struct legend_box box = is_shared ? shared_box(plot, true) : own_box(plot, i, true);
+	if (!is_shared || i == 0) {
+		lay_out_legend(panels, &box, plot);
+	}
 }
 
 static bool are_near(
@@ -175,7 +241,8 @@ static bool are_near(
 		axis_distance(a->y.mean, b->y.mean, axes->y_min, axes->y_max, axes->log_y) * plot->page.panel_pt < pt;
 }
 
-/* The x at which a point is drawn. At a value of a swept key, markers that would touch stand side by side. */
+/* The x at which a point is drawn. At a value of a swept key, markers that would touch stand side by side. Along
+ * names or attackers all do, so that their intervals are apart too, unless this could move them across a bound. */
 static double drawn_x(const struct own_panel *panel, const struct plot *plot, size_t curve_i, size_t i)
 {
 	const struct panel *axes = &panel->axes;
@@ -186,7 +253,7 @@ static double drawn_x(const struct own_panel *panel, const struct plot *plot, si
 	for (size_t k = 0; k < n && !panel->x_is_kpi; k++) {
 		for (size_t c = 0; c < panel->n_curves; c++) {
 			if (!found[c] &&
-				(panel->x_is_named ||
+				(panel->x_is_named || (panel->x_counts_attackers && panel->bounds.n == 0) ||
 					are_near(
 						axes, plot, &panel->curves[touching[k]].spots[i], &panel->curves[c].spots[i], MARKER_PT))) {
 				found[c] = true;
@@ -203,14 +270,14 @@ static double drawn_x(const struct own_panel *panel, const struct plot *plot, si
 		fmin(axis_distance(x, axes->x_min, axes->x_min, axes->x_max, axes->log_x),
 			axis_distance(x, axes->x_max, axes->x_min, axes->x_max, axes->log_x));
 	for (size_t k = i > 0 ? i - 1 : 1; k <= i + 1 && k < panel->layout.axes[AXIS_X].n; k += 2) {
-		room = fmin(room, .7 * axis_distance(x, spots[k].x.mean, axes->x_min, axes->x_max, axes->log_x));
+		room = fmin(room, .55 * axis_distance(x, spots[k].x.mean, axes->x_min, axes->x_max, axes->log_x));
 	}
 	const double shift = ((double)n_before - (double)(n - 1) / 2) *
 		fmin(MARKER_PT / plot->panel_width, room / (double)n);
 	return axes->log_x ? x * pow(axes->x_max / axes->x_min, shift) : x + shift * (axes->x_max - axes->x_min);
 }
 
-/* The number of later curves that lie on the i-th point of a curve. With `line`, it is the number of other colours that lie
+/* The number of later curves that lie on the i-th point of a curve. With `line`, it is the number of solid lines of other colours that lie
  * on the line to this point. */
 static size_t count_above(const struct own_panel *panel, const struct plot *plot, size_t curve_i, size_t i, bool line)
 {
@@ -218,7 +285,7 @@ static size_t count_above(const struct own_panel *panel, const struct plot *plot
 	size_t n = 0, style = own->style;
 	for (const struct panel_curve *other = own + 1; other < panel->curves + panel->n_curves && n < NESTED_MAX;
 		 other++) {
-		bool covers = line && other->style != style &&
+		bool covers = line && other->style != style && other->dash == 0 &&
 			are_near(&panel->axes, plot, &own->spots[i], &other->spots[i], 1) &&
 			are_near(&panel->axes, plot, &own->spots[i - 1], &other->spots[i - 1], 1);
 		for (size_t k = 0; !line && !covers && k < panel->layout.axes[AXIS_X].n; k++) {
@@ -237,7 +304,7 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 {
 	const struct axis *axes = panel->layout.axes;
 	const struct panel_curve *curve = &panel->curves[curve_i];
-	const char *y_label = panel->kpis[curve->kpi_i]->quantity.axis,
+	const char *y_label = panel->baseline != SIZE_MAX ? panel->y_label : panel->kpis[curve->kpi_i]->quantity.axis,
 			   *dashes = axes[AXIS_PANEL].names[curve->place[AXIS_PANEL]];
 	char comment[700] = "";
 	double last_x = NAN;
@@ -265,7 +332,9 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 		interval_write(&spot->y, plot->data);
 		fprintf(plot->data, " %.10g %.10g %.10g %g", spot->x.low, spot->x.high, x, .6 + .7 * (double)n_markers);
 		troubles_write(&spot->troubles, plot->data);
-		troubles_mark(&spot->troubles, x, spot->y.n > 0 ? spot->y.mean : NAN, curve->style, plot, &panel->axes);
+		if (spot->y.n > 0 && !layout_shows_troubles(&panel->layout)) {
+			troubles_mark(&spot->troubles, x, spot->y.mean, curve->style, plot, &panel->axes);
+		}
 	}
 }
 
@@ -274,6 +343,10 @@ void panel_draw_curves(const struct own_panel *panel, struct plot *plot)
 	const size_t first = plot->n_blocks;
 	for (size_t c = 0; c < panel->n_curves; c++) {
 		write_curve(panel, c, plot);
+	}
+	if (panel->baseline != SIZE_MAX && panel->axes.y_min < 0 && panel->axes.y_max > 0) {
+		fputs(
+			"set arrow from graph 0, first 0 to graph 1, first 0 nohead back lw 0.8 lc rgb grey_dark\n", plot->script);
 	}
 	fprintf(plot->script, "above(v) = v < %.10g ? %.10g : v\nright(v) = v < %.10g ? %.10g : v\nplot ",
 		panel->axes.y_min, panel->axes.y_min, panel->axes.x_min, panel->axes.x_min);

@@ -99,6 +99,9 @@ static bool read_kpis(struct own_panel *panel, const struct figure_job *job, str
 		return false;
 	}
 	snprintf(panel->y_label, sizeof(panel->y_label), first == last ? "%.0s%s" : "%s or %s", first->name, last->axis);
+	if (stated->than[0] != '\0') {
+		snprintf(panel->y_label, sizeof(panel->y_label), "Δ %s", first->axis);
+	}
 	return true;
 }
 
@@ -134,6 +137,7 @@ static bool assign_keys(struct own_panel *panel, struct results_error *error)
 		name_key(&keys, AXIS_X, frame_factor(frame, key));
 	}
 	name_key(&keys, AXIS_TINT, frame_factor(frame, stated->marks));
+	name_key(&keys, AXIS_TINT, condition_factor(frame, stated->than));
 	name_key(&keys, AXIS_COLOUR, palette_key(frame, stated));
 	for (size_t i = 0; i < stated->by.n; i++) {
 		name_key(&keys, AXIS_PANEL, frame_factor(frame, stated->by.texts[i]));
@@ -150,6 +154,7 @@ static bool assign_keys(struct own_panel *panel, struct results_error *error)
 		layout->hides |= is_of_answers(panel->kpis[k]->column->name);
 	}
 	layout_finish(layout);
+	layout->has_own_caption = study_setting(frame, "caption")[0] != '\0';
 	layout->request.options = PIVOT_HIDE_OVERLOADED;
 	for (size_t k = 0; k < panel->n_kpis; k++) {
 		layout_show(layout, panel->kpis[k]);
@@ -180,6 +185,42 @@ static void describe_x(struct own_panel *panel)
 	}
 }
 
+static bool find_baseline(struct own_panel *panel, struct results_error *error)
+{
+	const char *than = panel->stated->than;
+	const struct axis *axis = &panel->layout.axes[AXIS_TINT];
+	panel->baseline = SIZE_MAX;
+	if (than[0] == '\0') {
+		return true;
+	}
+	for (size_t i = 0; i < axis->n && axis->n == 2; i++) {
+		const struct factor *factor = &panel->frame.factors[axis->factors[0]];
+		if (factor_reads(factor, factor->of_row[axis->rows[i]], strchr(than, '=') + 1)) {
+			panel->baseline = i;
+			return true;
+		}
+	}
+	snprintf(error->text, sizeof(error->text),
+		"`than` needs runs with %s and with exactly one other value of this key, which must not be along x", than);
+	return false;
+}
+
+/* The paired difference between a place and its baseline, with the troubles of both. */
+static struct estimate difference_at(const struct own_panel *panel, const size_t place[AXIS_N])
+{
+	const struct shown_kpi *kpi = panel->kpis[0];
+	const struct pivot *pivot = kpi->narrowed.n > 0 ? &kpi->narrowed : &kpi->pivot;
+	size_t base[AXIS_N];
+	memcpy(base, place, sizeof(base));
+	base[AXIS_TINT] = panel->baseline;
+	const struct interval y = cell_difference(
+		layout_cell(&panel->layout, pivot, base), layout_cell(&panel->layout, pivot, place));
+	const struct troubles a = estimate_at(kpi, base).troubles, b = estimate_at(kpi, place).troubles;
+	const double scale = kpi->quantity.scale;
+	return (struct estimate){{y.n, y.mean * scale, y.low * scale, y.high * scale},
+		.troubles = {a.n_unsafe + b.n_unsafe, a.n_stalled + b.n_stalled, a.n_overloaded + b.n_overloaded}};
+}
+
 /* Reads the points of a curve. False: the sweep has no runs for it. */
 static bool read_curve(struct own_panel *panel, struct panel_curve *curve)
 {
@@ -188,7 +229,8 @@ static bool read_curve(struct own_panel *panel, struct panel_curve *curve)
 	for (size_t i = 0; i < panel->layout.axes[AXIS_X].n; i++) {
 		curve->place[AXIS_X] = i;
 		has_runs |= layout_row(&panel->layout, curve->place) != SIZE_MAX;
-		const struct estimate y = estimate_at(panel->kpis[curve->kpi_i], curve->place);
+		const struct estimate y = panel->baseline != SIZE_MAX ? difference_at(panel, curve->place)
+															  : estimate_at(panel->kpis[curve->kpi_i], curve->place);
 		struct spot spot = {{1, (double)i, NAN, NAN}, y.y, y.troubles};
 		if (panel->x_is_kpi) {
 			spot.x = estimate_at(panel->kpis[panel->n_kpis - 1], curve->place).y;
@@ -216,7 +258,7 @@ static bool read_curves(struct own_panel *panel, struct results_error *error)
 										[AXIS_TINT] = k % n_marks / n_kpis},
 			.kpi_i = k % n_kpis,
 			.spots = memory_zeroed(axes[AXIS_X].n, sizeof(struct spot))};
-		if (!read_curve(panel, &curve)) {
+		if (curve.place[AXIS_TINT] == panel->baseline || !read_curve(panel, &curve)) {
 			free(curve.spots);
 		} else if (n_marks <= MARKS_MAX && panel->n_curves < LEGEND_MAX * n_marks) {
 			panel->curves[panel->n_curves++] = curve;
@@ -294,7 +336,9 @@ static bool set_axes(struct own_panel *panel, struct results_error *error)
 	panel->unbound = panel->stated->bound[0] != '\0' ? read_bound(panel, &x, &y) : NULL;
 	x.low = panel->x_is_kpi && !log_x ? fmin(0, x.low) : x.low;
 	const double room = .07 * (x.high > x.low ? x.high - x.low : fmax(1, fabs(x.high)));
-	y.high = y.high > 0 ? y.high : 1;
+	if (y.high <= 0) {
+		y.high = y.low < 0 ? -.06 * y.low : 1;
+	}
 	panel->axes = (struct panel){.title = panel->title,
 		.x_label = panel->x_label,
 		.y_label = panel->y_label,
@@ -339,7 +383,10 @@ static void fit_page(struct panels *panels, const struct figures_request *reques
 			page->x_label = own.x_label;
 		}
 	}
-	page->legend_pt = panels_legend(panels, &plot, false);
+	struct page narrowest = *page;
+	narrowest.panel_pt = PANEL_LOW_PT;
+	plot_measure(&plot, request, &narrowest);
+	panels_fit_legends(panels, &plot, page);
 }
 
 /* The labels of bounds along x stand above the curves. */
@@ -350,7 +397,7 @@ static void make_room_for_labels(struct own_panel *panel, double height_pt)
 		const double longer = height_pt / (height_pt - BOUND_ROW_PT * ((double)panel->bounds.n + .5));
 		axes->y_max = axes->log_y ? axes->y_min * pow(axes->y_max / axes->y_min, longer)
 								  : axes->y_min + (axes->y_max - axes->y_min) * longer;
-		axes->y_whole = axes->y_above = panel->kpis[0]->quantity.share;
+		axes->y_whole = axes->y_above = panel->kpis[0]->quantity.share && panel->baseline == SIZE_MAX;
 	}
 }
 
@@ -379,7 +426,6 @@ static enum figure_outcome draw_page(struct panels *panels, const struct figure_
 	if (!plot_begin(&plot, job->request, job->name, &page, error)) {
 		return FIGURE_FAILED;
 	}
-	panels_legend(panels, &plot, true);
 	for (size_t i = 0; i < n; i++) {
 		struct own_panel *panel = &panels->list[i];
 		panel->axes.column = i % columns;
@@ -387,10 +433,11 @@ static enum figure_outcome draw_page(struct panels *panels, const struct figure_
 		make_room_for_labels(panel, plot.page.panel_pt);
 		plot_name_x(&plot, names_along_x(panel));
 		panel->axes.spare_pt = plot.rotate ? 0 : fmax(0, plot.tic_room - panel->tic_room);
+		fputs("unset logscale\nset xtics center offset 0, tic_raise + 0.35 font font_text\n", plot.script);
 		plot_panel(&plot, &panel->axes);
+		panel_draw_legend(panels, i, &plot);
 		bounds_draw(&panel->bounds, &plot, &panel->axes);
 		panel_draw_curves(panel, &plot);
-		fputs("unset logscale\nset xtics center offset 0, tic_raise font font_text\n", plot.script);
 	}
 	return plot_end(&plot, error) ? FIGURE_DRAWN : FIGURE_FAILED;
 }
@@ -414,7 +461,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		snprintf(panel->letter, sizeof(panel->letter), "(%c)", (char)('a' + i));
 		text_append(panel->title, sizeof(panel->title), "(%c) %s", (char)('a' + i), stated[i].title);
 		if (open_runs(panel, job, error) && read_kpis(panel, job, error) && assign_keys(panel, error) &&
-			read_curves(panel, error) && set_axes(panel, error)) {
+			find_baseline(panel, error) && read_curves(panel, error) && set_axes(panel, error)) {
 			panels->n++;
 		} else {
 			text_append(panels->left_out, sizeof(panels->left_out), " Panel %s is left out: %s%s", panel->letter,

@@ -1,8 +1,9 @@
 /* The panels of a scenario's own figure. panels.c reads their runs and arranges the page, panel_caption.c writes the caption,
  * and panel_curves.c draws the curves.
  *
- * All panels share one legend, so that a colour, a dash or a marker has one meaning in the figure. In the layout of a panel,
- * AXIS_COLOUR has the first key of `by`, AXIS_PANEL its other keys, which set the dashes, and AXIS_TINT the key of `marks`. */
+ * A colour, a dash or a marker has one meaning in the figure. In the layout of a panel,
+ * AXIS_COLOUR has the first key of `by`, AXIS_PANEL its other keys, which set the dashes, and AXIS_TINT the key of `marks`
+ * or of `than`. */
 #ifndef ANALYSIS_PANELS_H
 #define ANALYSIS_PANELS_H
 
@@ -32,6 +33,7 @@ struct own_panel {
 	struct shown_kpi *kpis[3]; /* those along y, and then the one along x if there is one */
 	size_t n_kpis;
 	bool x_is_kpi, x_is_named, x_counts_attackers;
+	size_t baseline; /* the place of `than` on AXIS_TINT; SIZE_MAX: the panel shows no differences */
 	bool hides_zeros;
 	struct bounds bounds;
 	const char *unbound; /* why its bound is not drawn, or NULL */
@@ -45,6 +47,8 @@ struct own_panel {
 struct meaning {
 	char key[2 * LABEL_MAX], name[4 * LABEL_MAX];
 	size_t style, dash, marker;
+	unsigned users; /* a bit for each panel that has it */
+	bool has_line;
 };
 
 struct panels {
@@ -63,8 +67,10 @@ size_t default_panels(
 int condition_factor(const struct frame *frame, const char *condition);
 /* Chooses the colour, dash and marker of each curve. */
 void panels_choose_looks(struct panels *panels);
-/* Returns the height of the legend in points. With `draw`, it draws the legend above the first row of panels. */
-double panels_legend(const struct panels *panels, struct plot *plot, bool draw);
+/* Makes room for a legend above each panel. If these would be long, or all the same, the panels share one. */
+void panels_fit_legends(const struct panels *panels, struct plot *measured, struct page *page);
+/* Draws the legend of the i-th panel, after plot_panel. The first panel draws a shared one. */
+void panel_draw_legend(const struct panels *panels, size_t i, struct plot *plot);
 /* Writes the data and the command `plot`, after plot_panel. */
 void panel_draw_curves(const struct own_panel *panel, struct plot *plot);
 void panels_caption(const struct panels *panels, const struct figure_job *job, char *out, size_t size);

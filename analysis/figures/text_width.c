@@ -57,6 +57,12 @@ static bool is_bound(const char *space)
 	return space[-1] == 's' && n == 1 && space[1] == 't';
 }
 
+/* The letter of a panel, as in `. (b) `, belongs to the sentence that it begins. */
+static bool follows_letter(const char *text, const char *space)
+{
+	return space - text >= 5 && space[-5] == '.' && space[-3] == '(' && space[-1] == ')';
+}
+
 size_t text_break(char *text, double size_pt, double room_pt)
 {
 	size_t n_lines = 1;
@@ -64,7 +70,7 @@ size_t text_break(char *text, double size_pt, double room_pt)
 	char *space = NULL;
 	for (char *c = text; *c != '\0'; c++) {
 		line_pt += byte_ems(*c) * size_pt;
-		if (*c == ' ' && c > text && c[1] != '\0' && !is_bound(c)) {
+		if (*c == ' ' && c > text && c[1] != '\0' && !is_bound(c) && !follows_letter(text, c)) {
 			space = c;
 		}
 		if (line_pt > room_pt && space != NULL) {

@@ -11,7 +11,7 @@
 
 struct caveats {
 	const struct pivot *pivot;
-	bool brief;
+	bool brief, in_print;
 	char *out;
 	size_t size;
 };
@@ -43,7 +43,7 @@ void pivot_name(const struct pivot *pivot, uint32_t keys, size_t row, char *out,
 		}
 		char label[LABEL_MAX];
 		factor_level_label(label, factor, factor->of_row[row]);
-		text_append(out, size, "%s%s", comma, label);
+		text_append(out, size, strcmp(label, "none") == 0 ? "%s%s %s" : "%s%.0s%s", comma, factor->bare, label);
 		comma = ", ";
 		first_zipped = first_zipped == NULL && factor->zipped ? factor : first_zipped;
 	}
@@ -368,7 +368,7 @@ static void say_spread(const struct caveats *caveats)
 		n_uneven += cell->uneven;
 	}
 	const bool is_sheet = frame_is_sheet(pivot->request.frame);
-	if (n_constant > 0) {
+	if (n_constant > 0 && !caveats->in_print) {
 		SAY(caveats, "The value is equal in all %s", is_sheet ? "rows" : "replications");
 		add_share_of_points(caveats, n_constant);
 		ADD(caveats, "%s.", caveats->brief ? "" : ", and is one observation without an interval");
@@ -390,7 +390,7 @@ static void say_skew(const struct caveats *caveats)
 			add_places(caveats, count_skewed, 0, false);
 		}
 		ADD(caveats, ", so intervals may be too narrow%s.",
-			frame_is_sheet(caveats->pivot->request.frame) ? "" : ": use longer runs");
+			caveats->in_print || frame_is_sheet(caveats->pivot->request.frame) ? "" : ": use longer runs");
 	}
 }
 
@@ -469,16 +469,25 @@ static void say_chance(const struct caveats *caveats)
 	pivot_close(&points);
 }
 
+bool pivot_shows_troubles(const struct pivot *pivot)
+{
+	const struct run_counts *counts = &pivot->counts;
+	return verdict_named(pivot_kpi(pivot)) == VERDICT_UNSAFE && counts->n_overloaded == 0 &&
+		counts->n_ended[VERDICT_COMPLETED] + counts->n_ended[VERDICT_UNSAFE] == counts->n_runs;
+}
+
 void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t size)
 {
 	assert(strlen(out) < size);
-	struct caveats caveats = {pivot, (parts & CAVEATS_BRIEF) != 0, .size = size};
+	struct caveats caveats = {pivot, (parts & CAVEATS_BRIEF) != 0, (parts & CAVEATS_IN_PRINT) != 0, .size = size};
 	caveats.out = out;
 	if ((parts & CAVEATS_OF_RUNS) != 0 && pivot->n > 0) {
 		say_identical(&caveats);
-		say_verdicts(&caveats);
-		say_items(&caveats, false);
-		say_items(&caveats, true);
+		if (!caveats.in_print || !pivot_shows_troubles(pivot)) {
+			say_verdicts(&caveats);
+			say_items(&caveats, false);
+			say_items(&caveats, true);
+		}
 		say_source(&caveats);
 	}
 	if ((parts & CAVEATS_OF_VALUES) != 0) {

@@ -1,5 +1,6 @@
 #include "study_keys.h"
 
+#include "results/where.h"
 #include "base/memory.h"
 
 #include <math.h>
@@ -26,6 +27,20 @@ const char *frame_setting(const struct frame *frame, size_t row, const char *key
 const char *study_setting(const struct frame *frame, const char *key)
 {
 	return settings_get(frame->settings, 0, key);
+}
+
+bool frame_is_fixed_at(const struct frame *frame, const char *condition)
+{
+	char key[SETTING_KEY_BYTES], kind[SETTING_KEY_BYTES];
+	const int n = (int)strcspn(condition, "=");
+	snprintf(key, sizeof(key), "%.*s", n, condition);
+	snprintf(kind, sizeof(kind), "%.*s.kind", n, condition);
+	bool is = condition[n] == '=' && condition[n + 1] != '\0';
+	for (size_t row = 0; row < frame->n_rows && is; row++) {
+		is = text_reads(condition + n + 1, frame_setting(frame, row, key)) ||
+			text_reads(condition + n + 1, frame_setting(frame, row, kind));
+	}
+	return is;
 }
 
 bool frame_has_fact(const struct frame *frame, size_t row, const char *part, const char *fact)
@@ -112,7 +127,8 @@ static bool read_panel(const struct frame *frame, const char *key, struct study_
 	read_text(frame, key, "marks", panel->marks);
 	read_text(frame, key, "log", panel->log);
 	read_text(frame, key, "bound", panel->bound);
-	return panel->kpis.n == 1 || (panel->kpis.n == 2 && panel->marks[0] == '\0');
+	read_text(frame, key, "than", panel->than);
+	return panel->kpis.n > 0 && panel->kpis.n + (panel->marks[0] != '\0') + (panel->than[0] != '\0') <= 2;
 }
 
 size_t frame_panels(const struct frame *frame, struct study_panel out[STUDY_PANELS_MAX])

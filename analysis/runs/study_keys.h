@@ -21,6 +21,8 @@ size_t frame_point_number(const struct frame *frame, size_t row);
 const char *frame_setting(const struct frame *frame, size_t row, const char *key);
 /* The value of a key that belongs to no point, such as `title` or `panels.0.x`; "": it has none. */
 const char *study_setting(const struct frame *frame, const char *key);
+/* Do all rows have the setting KEY=VALUE? */
+bool frame_is_fixed_at(const struct frame *frame, const char *condition);
 /* Does a part, such as "protocol" or "attacks.0", have this fact in a row? */
 bool frame_has_fact(const struct frame *frame, size_t row, const char *part, const char *fact);
 
@@ -43,6 +45,7 @@ struct panel_texts {
 /* An entry of `panels`; a text that is not given is "". Commas separate the keys of `x`. */
 struct study_panel {
 	char title[PANEL_TEXT], x[PANEL_TEXT], along[PANEL_TEXT], marks[PANEL_TEXT], log[PANEL_TEXT], bound[PANEL_TEXT];
+	char than[PANEL_TEXT];
 	struct panel_texts kpis, by, where; /* there are one or two KPIs */
 };
 

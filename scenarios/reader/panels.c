@@ -50,7 +50,7 @@ static bool is_bound(const char *text)
 static bool check_value(const char *name, const struct tree *value, struct diagnostics *diagnostics)
 {
 	const size_t most = is_one_of(name, "by|where|x") ? ENTRIES_MAX : strcmp(name, "kpi") == 0 ? 2 : 1;
-	bool good = n_entries(value) <= most && (most > 1 || value->kind == TREE_SCALAR);
+	bool good = n_entries(value) <= most && (most > 1 || strcmp(name, "than") == 0 || value->kind == TREE_SCALAR);
 	for (size_t i = 0; good && i < n_entries(value); i++) {
 		good = entry_at(value, i)->kind == TREE_SCALAR;
 	}
@@ -66,7 +66,7 @@ static bool check_value(const char *name, const struct tree *value, struct diagn
 			"a panel's `bound` must be `f`, or a name and a number, such as `f = 3` or `y = 500 ms`");
 		good = false;
 	}
-	for (size_t i = 0; good && strcmp(name, "where") == 0 && i < n_entries(value); i++) {
+	for (size_t i = 0; good && is_one_of(name, "where|than") && i < n_entries(value); i++) {
 		good = strchr(entry_at(value, i)->text, '=') != NULL;
 		if (!good) {
 			diagnostics_error(diagnostics, entry_at(value, i)->place, "a panel's condition must be KEY=VALUE");
@@ -79,9 +79,9 @@ static bool check_form(const struct tree *panel, struct diagnostics *diagnostics
 {
 	for (size_t i = 0; panel->kind == TREE_MAP && i < panel->n; i++) {
 		const char *name = panel->keys[i]->text;
-		if (!is_one_of(name, "title|kpi|x|along|by|marks|where|log|bound")) {
+		if (!is_one_of(name, "title|kpi|x|along|by|marks|where|than|log|bound")) {
 			diagnostics_error(diagnostics, panel->keys[i]->place,
-				"unknown key `%s`: a panel has title, kpi, x, along, by, marks, where, log and bound",
+				"unknown key `%s`: a panel has title, kpi, x, along, by, marks, where, than, log and bound",
 				excerpt(name).text);
 			return false;
 		}
@@ -95,6 +95,10 @@ static bool check_form(const struct tree *panel, struct diagnostics *diagnostics
 	}
 	if (n_entries(tree_get(panel, "kpi")) > 1 && tree_get(panel, "marks")) {
 		diagnostics_error(diagnostics, panel->place, "markers tell the two KPIs of this panel apart: remove `marks`");
+		return false;
+	}
+	if (tree_get(panel, "than") && (n_entries(tree_get(panel, "kpi")) > 1 || tree_get(panel, "marks"))) {
+		diagnostics_error(diagnostics, panel->place, "a panel with `than` has one KPI and no `marks`");
 		return false;
 	}
 	return true;
@@ -113,9 +117,11 @@ static bool is_unswept_name(const struct sweep_key *key, const char *value)
 	return is;
 }
 
-static void note_unswept(const struct sweep *sweep, const struct tree *panel, struct diagnostics *diagnostics)
+/* Also for the selections of a claim. */
+static void note_unswept(const struct sweep *sweep, const struct tree *panel, const char *noun, bool is_as_written,
+	struct diagnostics *diagnostics)
 {
-	static const char *const names[] = {"along", "by", "marks", "where", "x"};
+	static const char *const names[] = {"along", "by", "marks", "where", "than", "x"};
 	for (size_t k = 0; k < sizeof(names) / sizeof(names[0]); k++) {
 		const struct tree *value = tree_get(panel, names[k]);
 		const bool may_be_kpi = strcmp(names[k], "x") == 0 && n_entries(value) == 1;
@@ -123,12 +129,12 @@ static void note_unswept(const struct sweep *sweep, const struct tree *panel, st
 			const struct tree *entry = entry_at(value, i);
 			const size_t length = strcspn(entry->text, "=");
 			const struct sweep_key *key = swept_key(sweep, entry->text, length);
-			if (key == NULL) {
-				diagnostics_warning(
-					diagnostics, entry->place, "this panel names `%.*s`, which is not swept", (int)length, entry->text);
-			} else if (entry->text[length] == '=' && is_unswept_name(key, entry->text + length + 1)) {
+			if (key == NULL && is_as_written) {
+				diagnostics_warning(diagnostics, entry->place, "this %s names `%.*s`, which is not swept", noun,
+					(int)length, entry->text);
+			} else if (key != NULL && entry->text[length] == '=' && is_unswept_name(key, entry->text + length + 1)) {
 				diagnostics_warning(diagnostics, entry->place,
-					"this panel selects no run, since `%s` is no swept value of `%s`",
+					"this %s selects no run, since `%s` is no swept value of `%s`", noun,
 					excerpt(entry->text + length + 1).text, key->path);
 			}
 		}
@@ -172,6 +178,10 @@ void panels_check(const struct scenario_file *file, bool is_as_written, struct d
 		diagnostics_error(diagnostics, caption->place,
 			"`caption` must be one text of at most %d bytes; put it in quotes if it contains a colon", CAPTION_MAX);
 	}
+	const struct tree *claims = tree_get(file->root, "claims");
+	for (size_t i = 0; !section_is_empty(claims) && i < claims->n && diagnostics_count(diagnostics) == 0; i++) {
+		note_unswept(&file->sweep, claims->values[i], "claim", is_as_written, diagnostics);
+	}
 	if (section_is_empty(panels)) {
 		return;
 	}
@@ -183,7 +193,7 @@ void panels_check(const struct scenario_file *file, bool is_as_written, struct d
 		if (!check_form(entry_at(panels, i), diagnostics)) {
 			diagnostics_note(diagnostics, EXAMPLE);
 		} else if (is_as_written) {
-			note_unswept(&file->sweep, entry_at(panels, i), diagnostics);
+			note_unswept(&file->sweep, entry_at(panels, i), "panel", true, diagnostics);
 		}
 	}
 }

@@ -111,7 +111,7 @@ TEST_WITH(test_cdf_numbers, folder_setup, folder_teardown)
 	assert_true(row[0] > 334);
 	free(data);
 	expect_text(caption_of(in_folder(state, "figures/deep"), "latency-cdf.gp"),
-		"Unanswered at the end: up to 5 % of the items (none)");
+		"Unanswered at the end: up to 5 % of the items (protocol none)");
 }
 
 TEST_WITH(test_box_numbers, folder_setup, folder_teardown)

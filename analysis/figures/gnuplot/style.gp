@@ -69,7 +69,7 @@ do for [c = 1:12] {
 }
 
 # The markers of panels. None is a plus sign, which would merge with an error bar.
-marker(i) = int(word("7 5 9 13 11 6 4 8 12 10 2 15 14 3", (i - 1) % 14 + 1))
+marker(i) = int(word("7 4 9 6 11 13 5 8 12 10 2 15 14 3", (i - 1) % 14 + 1))
 
 # A number above a bar: three digits, with halves rounded up.
 shown(x) = sprintf(abs(x) >= 100 ? "%.0f" : "%.3g", x * (1 + 1e-9))

@@ -188,9 +188,13 @@ enum caveat_part {
 	CAVEATS_ALL = CAVEATS_OF_RUNS | CAVEATS_OF_VALUES | CAVEATS_OF_INTERVALS,
 	CAVEATS_BRIEF = 1 << 4,     /* for a caption: lists name fewer cells */
 	CAVEATS_OF_CHANCE = 1 << 5, /* for the sentences of a paper: what differs between the replications */
+	CAVEATS_IN_PRINT =
+		1 << 6, /* after an author's words: no advice, no count of constant cells, and no troubles that the KPI shows */
 };
 #define CAVEATS_BYTES 4000
 
+/* Is the KPI the share of unsafe runs, while all other runs completed without overload? */
+bool pivot_shows_troubles(const struct pivot *pivot);
 /* Appends what a reader must know about the cells. A blank separates each sentence from the text before it. */
 void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t size);
 /* Prints the same as a line, unless it is empty. */
