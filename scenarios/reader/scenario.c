@@ -1,5 +1,6 @@
 /* Reads a scenario file: text, tree, overrides, sweep, points. */
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "base/spelling.h"
 #include "scenarios/as_data.h"
 #include "tables/csv.h"
@@ -22,6 +23,7 @@
 
 /* Scratch memory is released after this many points. */
 #define SCRATCH_POINTS 64
+#define CHANGE_SHOWN 20 /* bytes of a value */
 /* A `zip` with at least so many keys and points counts as a sample. */
 #define SAMPLED_KEYS_MIN 4
 #define SAMPLED_POINTS_MIN 25
@@ -95,10 +97,42 @@ static const char *end_of_keys(const struct scenario_file *file, const struct tr
 	return end;
 }
 
+static int compare_sets(const void *a, const void *b)
+{
+	return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* A caption or a claim may state what `--set` changes. The stored text names these changes, in one order for all shards. */
+static void write_changes(const struct tree *root, const char *const *sets, size_t n_sets, struct text *text)
+{
+	if (section_is_empty(tree_get(root, "caption")) && section_is_empty(tree_get(root, "claims"))) {
+		return;
+	}
+	const char **changes = memory_zeroed(n_sets, sizeof(*changes));
+	size_t n = 0;
+	for (size_t i = 0; i < n_sets; i++) {
+		char top[32];
+		snprintf(top, sizeof(top), "%.*s", (int)strcspn(sets[i], "=.:"), sets[i]);
+		changes[n] = sets[i];
+		n += !is_one_of(top, "title|caption|claims|panels|record|seed|skip_unfit|plain_numbers");
+	}
+	sort_stable(changes, n, sizeof(*changes), compare_sets);
+	for (size_t i = 0; i < n; i++) {
+		const size_t n_plain = strspn(
+			changes[i], "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-.=%/ ");
+		const size_t n_key = strcspn(changes[i], "=");
+		const bool is_short = changes[i][n_plain] == '\0' && n_plain <= n_key + CHANGE_SHOWN;
+		text_add(text, i == 0 ? "# " CHANGES_BEGIN : ", ");
+		text_add_n(text, changes[i], is_short || n_plain < n_key ? n_plain : n_key);
+		text_add(text, i + 1 == n ? ".\n" : "");
+	}
+	free(changes);
+}
+
 /* Writes the text that reproduces the scenario: that of the file or, where it differs, the tree `root`; then the
  * defaults. */
-static void write_text(
-	struct scenario_file *file, const struct tree *root, size_t n_sets, const struct speller *speller)
+static void write_text(struct scenario_file *file, const struct tree *root, const char *const *sets, size_t n_sets,
+	const struct speller *speller)
 {
 	struct reader reader = {.diagnostics = speller->diagnostics, .arena = &file->arena};
 	defaults_use(&reader, file->defaults);
@@ -121,6 +155,7 @@ static void write_text(
 		text_add(&text, "\n");
 	}
 	if (!same) {
+		write_changes(root, sets, n_sets, &text);
 		tree_emit(file->root, 0, &text);
 	}
 	defaults_emit(&reader, file->points, file->n_points, &text);
@@ -358,8 +393,8 @@ struct scenario_file *scenario_parse(const char *text, size_t n_bytes, const cha
 			if (diagnostics_count(diagnostics) == n_errors) {
 				refuse_duplicate_points(&file->sweep, file->origins, file->points, file->n_points, diagnostics);
 				search_read(file, diagnostics);
-				panels_check(file, n_sets == 0, diagnostics);
 				claims_check_form(tree_get(file->root, "claims"), diagnostics);
+				panels_check(file, n_sets == 0, diagnostics);
 			}
 		} else if (lists) {
 			check_without_sweep(file, diagnostics);
@@ -370,7 +405,7 @@ struct scenario_file *scenario_parse(const char *text, size_t n_bytes, const cha
 		scenario_close(file);
 		return NULL;
 	}
-	write_text(file, root, n_sets, &speller);
+	write_text(file, root, sets, n_sets, &speller);
 	return file;
 }
 

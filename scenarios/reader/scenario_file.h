@@ -34,6 +34,9 @@ const struct tree *searched_key(const struct tree *root);
 /* Sets file->search, after the points have been read. */
 void search_read(struct scenario_file *file, struct diagnostics *diagnostics);
 
+/* Begins a line of the comment at the top of a stored scenario. */
+#define CHANGES_BEGIN "Changed with --set: "
+
 /* claims.c: `claims` may be NULL. */
 void claims_check_form(const struct tree *claims, struct diagnostics *diagnostics);
 

@@ -64,6 +64,20 @@ static void visit_skipped(const struct scenario_file *file, const struct setting
 	text_free(&lines);
 }
 
+static void visit_changes(const struct scenario_file *file, const struct setting_visitor *visitor)
+{
+	struct text changes = {0};
+	for (const char *line = file->text; *line == '#' && strchr(line, '\n') != NULL; line = strchr(line, '\n') + 1) {
+		if (strncmp(line, "# " CHANGES_BEGIN, strlen("# " CHANGES_BEGIN)) == 0) {
+			text_add_n(&changes, line + 1, strcspn(line + 1, "\r\n"));
+		}
+	}
+	if (changes.n > 0) {
+		visitor->visit(visitor->context, "changes", changes.bytes + 1);
+	}
+	text_free(&changes);
+}
+
 void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor)
 {
 	visit_sections(file, visitor);
@@ -74,6 +88,7 @@ void scenario_visit_study(const struct scenario_file *file, const struct setting
 		visitor->visit(visitor->context, path, is_zipped(file, &file->sweep.keys[i]) ? "on" : "");
 	}
 	visit_skipped(file, visitor);
+	visit_changes(file, visitor);
 	visitor->visit(visitor->context, "scenario_notes", file->notes == NULL ? "" : file->notes);
 }
 
