@@ -2,14 +2,25 @@
 
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+/* An unknown unit after a blank may be that of the workload's values. `unit` then points into `bound`. */
 static bool read_parts(const char *name, size_t length, const char *sign, const char *bound, struct condition *out)
 {
-	char text[200];
-	return length + strlen(bound) < 190 &&
-		snprintf(text, sizeof(text), "%.*s%s%s", (int)length, name, sign, bound) > 0 && condition_parse(text, out) &&
-		isfinite(out->bound);
+	char text[200], *end;
+	if (length + strlen(bound) >= 190) {
+		return false;
+	}
+	snprintf(text, sizeof(text), "%.*s%s%s", (int)length, name, sign, bound);
+	if (condition_parse(text, out)) {
+		return isfinite(out->bound);
+	}
+	const double number = strtod(bound + strspn(bound, "<>= "), &end);
+	text[strlen(text) - strlen(end)] = '\0';
+	const bool good = *end == ' ' && isfinite(number) && condition_parse(text, out);
+	out->unit = end + strspn(end, " ");
+	return good;
 }
 
 static bool read_comparison(struct claim_form *form, const char *that, bool has_than)

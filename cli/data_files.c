@@ -308,8 +308,11 @@ struct scenario_file *scenario_given_with(
 	} else if (file == NULL || !scenario_notes_hidden) {
 		diagnostics_print(diagnostics, stderr);
 	}
-	if (file != NULL && !scenario_notes_hidden && sets->n == 0) {
-		note_unknown_panel_kpis(file, name);
+	if (file != NULL && !scenario_notes_hidden) {
+		if (sets->n == 0 ||
+			strncmp(option_last(sets), "panels", strlen("panels")) == 0) { /* --set may take `x` out of the sweep */
+			note_unknown_panel_kpis(file, name);
+		}
 		note_unknown_claim_kpis(file, name);
 	}
 	if (file == NULL && diagnostics_count(diagnostics) == 0) {

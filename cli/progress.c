@@ -1,6 +1,7 @@
 #include "progress.h"
 
 #include "base/memory.h"
+#include "scenarios/as_data.h"
 #include "studies/time_left.h"
 
 #include <math.h>
@@ -23,6 +24,7 @@ struct progress *progress_create(const struct scenario_file *file, bool quiet)
 {
 	struct progress *progress = memory_zeroed(1, sizeof(*progress));
 	progress->quiet = quiet;
+	progress->told_violation = scenario_expects_unsafe(file);
 	progress->is_terminal = isatty(STDERR_FILENO) != 0;
 	progress->left = quiet ? NULL : time_left_create(file);
 	return progress;

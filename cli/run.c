@@ -15,6 +15,7 @@
 #include "studies/run_all.h"
 #include "results/output.h"
 #include "results/show.h"
+#include "scenarios/as_data.h"
 #include "scenarios/table_statement.h"
 #include "scenarios/scenario.h"
 #include "version.h"
@@ -248,6 +249,10 @@ static int open_journal(const struct option_values *values, const struct job *jo
 			output);
 	}
 	bool good = *journal != NULL && take_over(*journal, extension, output, job->n_needed, &error);
+	char kpi[64];
+	if (good && extension != NULL && scenario_claim_kpi(job->file, 0, kpi)) {
+		fputs("synod: if you chose a claim after seeing these runs, test it with another seed\n", stderr);
+	}
 	extension_close(extension);
 	if (good && journal_count(*journal) > 0 && starts_programs(job->file)) {
 		fputs("synod: note: files that a program reads were not checked for changes, unless its `command` names them\n",

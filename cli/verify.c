@@ -24,10 +24,11 @@ static const struct option_spec options[] = {
 	{"--jobs", "-j", "N", "number of threads (default: one per available core)"},
 	{"--quiet", "-q", NULL, "show no progress"},
 	{"--for", NULL, "TIME", "give up an archive after this time, such as 10min (default: 1h if it has Lua scripts)"},
+	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
 	{0},
 };
 
-enum { OPTION_JOBS, OPTION_QUIET, OPTION_FOR };
+enum { OPTION_JOBS, OPTION_QUIET, OPTION_FOR, OPTION_REQUIRE_CLAIMS };
 
 static size_t count_failed(struct results_file *results)
 {
@@ -110,6 +111,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	char folder[TEMPORARY_PATH], output[TEMPORARY_PATH + 16];
 	struct results_error error = {0};
 	const char *for_text = option_last(&values[OPTION_FOR]);
+	const struct claims_request claims = {.required = values[OPTION_REQUIRE_CLAIMS].n > 0};
 	int64_t for_ns = 0;
 	if (for_text != NULL && (quantity_duration(for_text, &for_ns) != QUANTITY_FINE || for_ns <= 0)) {
 		complain("--for takes a time, such as 10min, got '%s'", for_text);
@@ -121,6 +123,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 			&(struct verify_request){.path = arguments[0],
 				.n_threads = option_last(&values[OPTION_JOBS]),
 				.quiet = values[OPTION_QUIET].n > 0,
+				.requires_claims = claims.required,
 				.may_run_code = protocols_programs_allowed(),
 				.limit_s = sim_time_to_s(for_ns)});
 	}
@@ -150,7 +153,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		/* Failed and unsafe runs are also part of the result. */
 		status = access(output, R_OK) == 0 ? compare(arguments[0], output, results) : status;
 		temporary_remove(folder);
-		status = status == EXIT_DONE ? print_claims_of_result(results, &(struct claims_request){0}) : status;
+		status = status == EXIT_DONE ? print_claims_of_result(results, &claims) : status;
 	}
 	results_close(results);
 	return status;
@@ -159,7 +162,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 const struct command command_verify = {
 	COMMAND("verify", 1, 1),
 	.summary = "repeat the runs of a result file, or of an archive, and check that the numbers are equal",
-	.usage = "FILE.h5 | ARCHIVE.zip [-j N] [--for TIME] [--quiet]",
+	.usage = "FILE.h5 | ARCHIVE.zip [-j N] [--for TIME] [--quiet] [--require-claims]",
 	.example = "  synod verify results/demo.h5\n"
 			   "  synod verify demo.zip\n"
 			   "      an archive of `synod pack`\n",

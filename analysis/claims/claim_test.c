@@ -11,6 +11,7 @@
 #define ROUNDING 1e-12
 /* That of an exponential distribution. Ten runs often miss a KPI's long tail, so their own skewness cannot replace it. */
 #define ASSUMED_SKEWNESS 2
+#define TIED_RUNS_MIN 5 /* fewer counts or shares are often equal by chance */
 
 struct side {
 	const struct claim_test *test;
@@ -44,7 +45,7 @@ static bool are_trials(const struct side *side)
 	return are;
 }
 
-static bool trials_show(const struct side *side, double direction, double alpha)
+static struct interval trials_interval(const struct side *side, double level)
 {
 	struct yes_pairs pairs = {.n = side->n};
 	for (size_t i = 0; i < side->n; i++) {
@@ -52,11 +53,8 @@ static bool trials_show(const struct side *side, double direction, double alpha)
 		pairs.a_alone += side->other[i] > side->own[i];
 		pairs.b_alone += side->own[i] > side->other[i];
 	}
-	const bool is_paired = side->test->other != NULL;
-	const struct interval ends = is_paired ? share_paired_difference(pairs, 1 - 2 * alpha)
-										   : share_clopper_pearson(tally_of(side->own, side->n), 1 - 2 * alpha);
-	const double end = direction * side->sign > 0 ? ends.low : ends.high;
-	return direction * slack_of(side, end, is_paired ? 0 : side->other[0]) > 0;
+	return side->test->other != NULL ? share_paired_difference(pairs, level)
+									 : share_clopper_pearson(tally_of(side->own, side->n), level);
 }
 
 /* 1: rare runs have much larger values, as of errors and times; -1: much smaller ones. */
@@ -81,31 +79,48 @@ static double adverse_skewness(const struct side *side, double direction)
 	return fmax(ASSUMED_SKEWNESS * adverse / (own + other), -direction * gsl_stats_skew(side->slack, 1, side->n));
 }
 
-static double t_of(const struct side *side)
-{
-	return gsl_stats_mean(side->slack, 1, side->n) / gsl_stats_sd(side->slack, 1, side->n) * sqrt((double)side->n);
-}
-
-/* Has the mean slack surely the sign of `direction`? Student's quantile grows by the first term of its Cornish-Fisher
- * expansion for skewed values. */
-static bool shows(const struct side *side, double direction, double alpha)
+/* The lower confidence bound of the mean slack times `direction`. Student's quantile grows by the first term of its
+ * Cornish-Fisher expansion for skewed values. */
+static double sure_slack(const struct side *side, double direction, double alpha)
 {
 	if (are_trials(side)) {
-		return trials_show(side, direction, alpha);
+		const struct interval ends = trials_interval(side, 1 - 2 * alpha);
+		const double end = direction * side->sign > 0 ? ends.low : ends.high;
+		return direction * slack_of(side, end, side->test->other != NULL ? 0 : side->other[0]);
 	}
 	if (side->n < 2) {
-		return false;
+		return 0;
 	}
 	const double n = (double)side->n, t = gsl_cdf_tdist_Qinv(alpha, n - 1);
-	return direction * t_of(side) > t + adverse_skewness(side, direction) * (2 * t * t + 1) / (6 * sqrt(n));
+	const double quantile = t + adverse_skewness(side, direction) * (2 * t * t + 1) / (6 * sqrt(n));
+	return direction * gsl_stats_mean(side->slack, 1, side->n) -
+		quantile * gsl_stats_sd(side->slack, 1, side->n) / sqrt(n);
 }
 
-/* A time without the answers that never came is too low, and cannot show that its setting is the faster one. */
-static bool flatters(const struct side *side, enum claim_result result)
+/* Do all replications have the same difference, apart from the rounding of their values? */
+static bool differ_alike(const struct side *side)
+{
+	const struct claim_test *test = side->test;
+	bool alike = side->n > 1;
+	for (size_t i = 1; i < side->n; i++) {
+		const double change = (side->own[i] - side->other[i]) - (side->own[0] - side->other[0]);
+		alike &= fabs(change) <= ROUNDING * (fabs(side->own[i]) + fabs(side->own[0]));
+	}
+	return alike || (test->cell->constant && (test->other == NULL || test->other->constant));
+}
+
+/* A time without the answers that never came is too low, and cannot show that its setting is the faster one. Returns a sentence
+ * about such a result, or NULL. */
+static const char *why_too_low(const struct side *side, enum claim_result result)
 {
 	const bool own_is_lower = (side->sign < 0) == (result != CLAIM_CONTRADICTED);
 	const struct pivot_cell *lower = own_is_lower ? side->test->cell : side->test->other;
-	return lower != NULL && lower->cut_short;
+	if (lower == NULL || !lower->cut_short) {
+		return NULL;
+	}
+	return lower->counts.n_ended[VERDICT_STALLED] > 0
+		? "The lower time omits answers or events that never came, so more runs cannot help."
+		: "The lower time omits answers or events that had not come by the end. More runs cannot help, but longer ones may.";
 }
 
 static struct claim_finding test_side(const struct side *side)
@@ -117,24 +132,37 @@ static struct claim_finding test_side(const struct side *side)
 		finding.n_breaking += side->slack[i] < 0 || (side->slack[i] == 0 && !test->form->allows_equal);
 	}
 	const struct pivot_cell slack = cell_of_values(NULL, side->slack, side->n);
-	const bool is_constant = slack.constant || (test->cell->constant && (test->other == NULL || test->other->constant));
+	const bool is_unanimous = finding.n_breaking == 0 || finding.n_breaking == side->n;
+	const bool is_constant = (slack.constant || (differ_alike(side) && is_unanimous)) && !are_trials(side);
+	const bool is_discrete = test->column->sort == SORT_SHARE || test->column->sort == SORT_COUNT;
+	const bool may_be_tie = is_constant && is_discrete && side->n < TIED_RUNS_MIN && !are_identical(test);
 	finding.strength = slack.estimate.mean;
-	finding.is_direct = test->form->in_every_run ? are_identical(test) : is_constant && !are_trials(side);
+	finding.is_direct = test->form->in_every_run ? are_identical(test) : is_constant && !may_be_tie;
+	if (are_trials(side) && test->other != NULL) {
+		finding.trials = trials_interval(side, .95);
+	}
 	if (test->form->in_every_run || finding.is_direct) {
 		finding.result = finding.n_breaking > 0 ? CLAIM_CONTRADICTED : CLAIM_SUPPORTED;
-	} else if (shows(side, 1, test->alpha_for)) {
+	} else if (may_be_tie) {
+		finding.doubt = "So few runs can agree by chance. More runs could decide it.";
+	} else if (sure_slack(side, 1, test->alpha_for) > 0) {
 		finding.result = CLAIM_SUPPORTED;
-	} else if (shows(side, -1, test->form->direction == 0 ? test->alpha_against / 2 : test->alpha_against)) {
+	} else if (sure_slack(side, -1, test->form->direction == 0 ? test->alpha_against / 2 : test->alpha_against) > 0) {
 		finding.result = CLAIM_CONTRADICTED;
-	} else if (!(slack.estimate.mean > 0)) {
-		finding.doubt = "The mean does not meet the claim, so more runs are unlikely to support it.";
-	} else {
+	} else if (slack.estimate.mean > 0 || side->n < 2) {
+		finding.shortfall = slack.estimate.mean > 0 ? -sure_slack(side, 1, test->alpha_for) : 0;
 		finding.doubt = are_trials(side) || side->n < 2 ? "More runs could decide it."
 														: "More or longer runs could decide it.";
+	} else if (finding.n_breaking == 0) {
+		finding.doubt = "All runs lie on the bound, so more runs cannot help: add `in: every run`.";
+	} else {
+		finding.doubt = "On average the runs do not meet the claim, so more runs are unlikely to support it.";
 	}
-	if (flatters(side, finding.result)) {
+	const char *doubt = why_too_low(side, finding.result);
+	if (doubt != NULL) {
 		finding.result = CLAIM_UNDECIDED;
-		finding.doubt = "The lower time omits answers or events that never came, so more runs cannot help.";
+		finding.doubt = doubt;
+		finding.shortfall = 0;
 	}
 	return finding;
 }

@@ -14,10 +14,12 @@ struct claim_test {
 
 struct claim_finding {
 	enum claim_result result;
-	double strength;      /* orders the settings with one result: the lowest is the worst */
-	size_t n, n_breaking; /* runs or pairs, and those of them in which the comparison is false */
-	bool is_direct;       /* the replications are equal, and needed no test */
-	const char *doubt;    /* a sentence on why it is undecided */
+	double strength;        /* orders the settings with one result: the lowest is the worst */
+	size_t n, n_breaking;   /* runs or pairs, and those of them in which the comparison is false */
+	bool is_direct;         /* the replications are equal, and needed no test */
+	const char *doubt;      /* a sentence on why it is undecided */
+	double shortfall;       /* of the test's bound, if the mean itself meets an undecided claim; otherwise 0 */
+	struct interval trials; /* the difference of paired shares of runs at 95 %; n = 0: there is none */
 };
 
 struct claim_finding claim_test(const struct claim_test *test);

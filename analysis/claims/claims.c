@@ -22,6 +22,8 @@ struct trial {
 	struct claim *claim;
 	struct claim_form form;
 	struct conditions where, than;
+	uint32_t named;          /* the keys of `than` */
+	uint32_t unnamed;        /* further keys in which the worst setting's points differ */
 	uint32_t compared;       /* the keys in which the two selections differ */
 	bool *selected;          /* by row: the first selection, then the second, then both together */
 	struct pivot own, other; /* `other` has no cells without `than` */
@@ -61,7 +63,27 @@ static int factor_of(const struct frame *frame, const char *condition)
 	return frame_factor(frame, key);
 }
 
-/* Adds the conditions of `where` to `than`, except for the keys that `than` names. */
+/* Removes the conditions on keys that are not swept, which all runs must meet. A condition on a result is refused, since it could
+ * remove the runs that contradict the claim. */
+static bool keep_swept(struct trial *trial, struct results_error *error)
+{
+	const struct frame *frame = trial->frame;
+	size_t n = 0;
+	for (size_t i = 0; i < trial->where.n; i++) {
+		const char *condition = trial->where.list[i];
+		if (factor_of(frame, condition) >= 0) {
+			trial->where.list[n++] = condition;
+		} else if (!frame_is_fixed_at(frame, condition)) {
+			snprintf(error->text, sizeof(error->text), "`%.200s` names no swept key, and is no setting of all runs",
+				condition);
+			return false;
+		}
+	}
+	trial->where.n = n;
+	return true;
+}
+
+/* Adds the conditions of `where` to `than`, except for the keys that may differ. */
 static bool complete_than(struct trial *trial, struct results_error *error)
 {
 	for (size_t i = 0; i < trial->than.n; i++) {
@@ -70,16 +92,16 @@ static bool complete_than(struct trial *trial, struct results_error *error)
 			snprintf(error->text, sizeof(error->text), "`%.200s` in `than` names no swept key", trial->than.list[i]);
 			return false;
 		}
-		trial->compared |= UINT32_C(1) << f;
+		trial->named |= UINT32_C(1) << f;
 	}
+	const uint32_t zipped = frame_zipped_keys(trial->frame);
+	trial->compared = (trial->named & zipped) != 0 ? trial->named | zipped : trial->named;
 	for (size_t i = 0; i < trial->where.n; i++) {
 		const int f = factor_of(trial->frame, trial->where.list[i]);
-		if (f < 0 || (trial->compared >> f & 1) == 0) {
+		assert(f >= 0);
+		if ((trial->compared >> f & 1) == 0) {
 			trial->than.list[trial->than.n++] = trial->where.list[i];
 		}
-	}
-	if ((trial->compared & frame_zipped_keys(trial->frame)) != 0) {
-		trial->compared |= frame_zipped_keys(trial->frame);
 	}
 	return true;
 }
@@ -102,7 +124,12 @@ static bool open_cells(const struct trial *trial, const struct conditions *condi
 	}
 	const char *unit = pivot->column->sort == SORT_SHARE ? "share" : pivot->column->unit;
 	const char *bound = trial->form.that.unit, *margin = trial->form.margin.unit;
-	snprintf(error->text, sizeof(error->text), "a number has another unit than `%s`", trial->form.that.name);
+	if (pivot->column->sort == SORT_SHARE && fmax(fabs(trial->form.that.bound), trial->form.margin.bound) > 1) {
+		snprintf(error->text, sizeof(error->text), "a share is at most 1: write 0.05 or 5 %%");
+		return false;
+	}
+	snprintf(error->text, sizeof(error->text), "a number has another unit than `%s` (%.40s)", trial->form.that.name,
+		unit[0] != '\0' ? unit : "no unit");
 	return (bound[0] == '\0' || strcmp(bound, unit) == 0) &&
 		(margin[0] == '\0' || strcmp(margin, "share") == 0 || strcmp(margin, unit) == 0);
 }
@@ -126,6 +153,19 @@ static uint32_t varying_keys(const struct pivot *pivot)
 	return keys;
 }
 
+/* Does another point with the same values of `than` differ from the cell in only some of this point's keys? */
+static bool has_nearer(const struct trial *trial, const struct pivot_cell *cell, const struct pivot_cell *point)
+{
+	const uint32_t keys = differing_keys(trial->frame, cell, point);
+	for (const struct pivot_cell *other = trial->other.cells; other < trial->other.cells + trial->other.n; other++) {
+		const uint32_t fewer = differing_keys(trial->frame, cell, other);
+		if (fewer != keys && (fewer & ~keys) == 0 && (differing_keys(trial->frame, point, other) & trial->named) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Lists the comparisons. A point without a counterpart gets an empty one. The caller frees the list. */
 static struct claim_test *list_tests(const struct trial *trial, size_t *n)
 {
@@ -138,7 +178,7 @@ static struct claim_test *list_tests(const struct trial *trial, size_t *n)
 		for (size_t i = 0; i < trial->other.n; i++) {
 			const uint32_t keys = differing_keys(trial->frame, cell, &trial->other.cells[i]);
 			is_matched |= (keys & ~trial->compared) == 0;
-			if (keys != 0 && (keys & ~trial->compared) == 0) {
+			if (keys != 0 && (keys & ~trial->compared) == 0 && !has_nearer(trial, cell, &trial->other.cells[i])) {
 				tests[(*n)++] = (struct claim_test){&trial->form, trial->own.column, cell, &trial->other.cells[i]};
 			}
 		}
@@ -150,7 +190,7 @@ static struct claim_test *list_tests(const struct trial *trial, size_t *n)
 	return tests;
 }
 
-static void keep_numbers(const struct trial *trial, const struct claim_test *test)
+static void keep_numbers(struct trial *trial, const struct claim_test *test)
 {
 	struct claim *claim = trial->claim;
 	claim->result = trial->worst.result;
@@ -161,9 +201,19 @@ static void keep_numbers(const struct trial *trial, const struct claim_test *tes
 	}
 	claim->other = test->other->shown;
 	claim->difference = cell_difference(test->other, test->cell);
-	if (test->cell->kind != INTERVAL_T && !isnan(claim->difference.low)) {
+	if (trial->worst.trials.n > 0) {
+		claim->difference.low = trial->worst.trials.low;
+		claim->difference.high = trial->worst.trials.high;
+	} else if (trial->worst.is_direct) {
+		claim->difference.low = claim->difference.high = NAN;
+	} else if (test->cell->kind != INTERVAL_T && !isnan(claim->difference.low)) {
 		claim->difference.low = fmax(claim->difference.low, -1);
 		claim->difference.high = fmin(claim->difference.high, 1);
+	}
+	const int cases = frame_factor(trial->frame, "case");
+	const uint32_t of_cases = cases < 0 ? 0 : UINT32_C(1) << cases;
+	if ((trial->named & of_cases) == 0) {
+		trial->unnamed = differing_keys(trial->frame, test->cell, test->other) & ~trial->named & ~of_cases;
 	}
 	const uint32_t keys = varying_keys(&trial->other) & trial->compared;
 	if (keys != 0) {
@@ -214,7 +264,12 @@ static void say_means(const struct trial *trial, const char *counted)
 		SAY(claim, "95 %% CI%s %s to %s; ", trial->than.n > 0 ? " of the difference" : "",
 			digits_words(interval->low * quantity.scale, a), digits_words(interval->high * quantity.scale, b));
 	}
-	SAY(claim, "%zu %s%s)", trial->worst.n, counted, trial->worst.n == 1 ? "" : "s");
+	SAY(claim, "%zu %s%s", trial->worst.n, counted, trial->worst.n == 1 ? "" : "s");
+	if (trial->worst.shortfall > 0) {
+		SAY(claim, "; the test's more cautious bound misses by %s",
+			digits_words(trial->worst.shortfall * quantity.scale, a));
+	}
+	SAY(claim, ")");
 }
 
 static void say_numbers(const struct trial *trial)
@@ -230,21 +285,26 @@ static void say_numbers(const struct trial *trial)
 		SAY(claim, "no %s has a value of `%s`", counted, trial->form.that.name);
 	}
 	if (always && trial->n_direct < claim->n_settings) {
-		SAY(claim, ", which rules out exceptions in over %.3g %% of %s %ss",
-			100 * (1 - pow(.05, 1 / (double)trial->n_fewest)), claim->n_settings > 1 ? "a setting's" : "such", counted);
+		SAY(claim, ", so exceptions are rarer than %.3g %%%s (95 %% confidence)",
+			100 * (1 - pow(.05, 1 / (double)trial->n_fewest)), claim->n_settings > 1 ? " in each setting" : "");
 	} else if (!always && claim->n_settings > 1) {
 		SAY(claim, "; the worst of %zu settings: %s", claim->n_settings, claim->setting);
 	}
 	SAY(claim, ".");
+	for (size_t f = 0; f < trial->frame->n_factors; f++) {
+		if ((trial->unnamed >> f & 1) != 0) {
+			SAY(claim, " The two sides also differ in `%s`.", trial->frame->factors[f].name);
+		}
+	}
 	if (claim->result == CLAIM_UNDECIDED) {
 		SAY(claim, " %s", trial->worst.doubt);
 	} else if (claim->result == CLAIM_SUPPORTED ? trial->n_direct > 0 : trial->worst.is_direct) {
-		SAY(claim, " The replications agree exactly%s, so this result holds for these inputs.",
-			trial->n_direct < claim->n_settings ? " in some settings" : "");
+		SAY(claim, " The %s is constant%s, so this result holds for these inputs.",
+			trial->than.n > 0 ? "difference" : "value", trial->n_direct < claim->n_settings ? " in some settings" : "");
 	}
 }
 
-/* The caveats are those of both selections together. A claim about a verdict has already counted it. */
+/* The caveats are those of both selections together. */
 static void say_caveats(const struct trial *trial)
 {
 	const size_t n = trial->frame->n_rows;
@@ -254,13 +314,39 @@ static void say_caveats(const struct trial *trial)
 	}
 	struct pivot pivot;
 	pivot_open(&pivot, &(struct pivot_request){trial->frame, both, ALL_KEYS, .kpi = trial->form.that.name});
-	const bool is_told = frame_verdict(trial->form.that.name) != NULL &&
-		pivot.counts.n_ended[VERDICT_STALLED] + pivot.counts.n_ended[VERDICT_FAILED] == 0;
-	pivot_caveats(&pivot, CAVEATS_BRIEF | CAVEATS_OF_VALUES | (is_told ? 0 : CAVEATS_OF_RUNS), trial->claim->numbers,
+	pivot_caveats(&pivot, CAVEATS_BRIEF | CAVEATS_OF_VALUES | CAVEATS_OF_RUNS | CAVEATS_IN_PRINT, trial->claim->numbers,
 		sizeof(trial->claim->numbers));
 	pivot_close(&pivot);
 	if (study_setting(trial->frame, "skipped_points")[0] != '\0' && trial->claim->result == CLAIM_SUPPORTED) {
 		SAY(trial->claim, " Skipped points were not tested.");
+	}
+}
+
+/* A number without a unit gets the one in which it is read. */
+static void describe_test(const struct trial *trial, const struct point_settings *settings, size_t i)
+{
+	const struct claim_form *form = &trial->form;
+	const struct column *column = trial->own.column;
+	const char *margin = text_of(settings, i, "margin");
+	const bool has_unit = column != NULL && column->sort != SORT_SHARE && column->unit[0] != '\0';
+	char *out = trial->claim->tested;
+	text_append(out, CAVEATS_BYTES, "%s", trial->claim->that);
+	if (has_unit && form->that.bound != 0 && form->that.unit[0] == '\0') {
+		text_append(out, CAVEATS_BYTES, " %s", column->unit);
+	}
+	if (margin[0] != '\0') {
+		text_append(out, CAVEATS_BYTES, form->direction == 0 ? " within %s" : " by more than %s", margin);
+	}
+	if (margin[0] != '\0' && has_unit && form->margin.unit[0] == '\0') {
+		text_append(out, CAVEATS_BYTES, " %s", column->unit);
+	}
+	text_append(out, CAVEATS_BYTES, "%s", form->in_every_run ? " in every run" : " on average");
+	static const char *const lists[][2] = {{"where", ", where "}, {"than", ", against "}};
+	for (size_t k = 0; k < 2; k++) {
+		const struct conditions conditions = conditions_of(settings, i, lists[k][0]);
+		for (size_t c = 0; c < conditions.n; c++) {
+			text_append(out, CAVEATS_BYTES, "%s%s", c == 0 ? lists[k][1] : ", ", conditions.list[c]);
+		}
 	}
 }
 
@@ -275,7 +361,8 @@ static void check_claim(
 	struct results_error error = {0};
 	const char *mistake = claim_form_read(
 		&trial.form, claim->that, text_of(settings, i, "margin"), text_of(settings, i, "in"), trial.than.n > 0);
-	if (mistake == NULL && open_cells(&trial, &trial.where, trial.selected, &trial.own, &error) &&
+	if (mistake == NULL && keep_swept(&trial, &error) &&
+		open_cells(&trial, &trial.where, trial.selected, &trial.own, &error) &&
 		(trial.than.n == 0 ||
 			(complete_than(&trial, &error) &&
 				open_cells(&trial, &trial.than, trial.selected + frame->n_rows, &trial.other, &error)))) {
@@ -288,6 +375,7 @@ static void check_claim(
 	} else {
 		SAY(claim, "The claim does not fit these runs: %s.", mistake != NULL ? mistake : error.text);
 	}
+	describe_test(&trial, settings, i);
 	pivot_close(&trial.own);
 	pivot_close(&trial.other);
 	free(trial.selected);
@@ -295,7 +383,8 @@ static void check_claim(
 
 void claims_check(struct claims *claims, const struct frame *frame, const struct point_settings *settings)
 {
-	*claims = (struct claims){.afterwards = settings != frame->settings};
+	*claims = (struct claims){
+		.changes = settings_get(settings, 0, "changes"), .afterwards = settings != frame->settings};
 	while (claims->n < CLAIMS_MAX && text_of(settings, claims->n, "that")[0] != '\0') {
 		claims->n++;
 	}
@@ -339,6 +428,16 @@ bool claims_hold(const struct claims *claims)
 	return hold;
 }
 
+/* A second line could pass for another claim's result. */
+static void print_line(const char *before, const char *text, FILE *out)
+{
+	fputs(before, out);
+	for (; *text != '\0'; text++) {
+		fputc(*text == '\n' ? ' ' : *text, out);
+	}
+	fputc('\n', out);
+}
+
 void claims_print(const struct claims *claims, FILE *out)
 {
 	struct text_wrapping wrapping;
@@ -347,12 +446,13 @@ void claims_print(const struct claims *claims, FILE *out)
 		fputs(claims->afterwards ? "\nclaims, stated after the runs:\n" : "\nclaims:\n", out);
 	}
 	for (const struct claim *claim = claims->list; claim < claims->list + claims->n; claim++) {
-		char says[CAVEATS_BYTES];
-		size_t n = (size_t)snprintf(says, sizeof(says), "%.2000s", claim->says);
-		while (n-- > 0) { /* a second line could pass for another claim's result */
-			says[n] = says[n] == '\n' ? ' ' : says[n];
-		}
-		fprintf(out, "%s: %s\n    %s\n", claim_result_name(claim->result), says, claim->numbers);
+		fputs(claim_result_name(claim->result), out);
+		print_line(": ", claim->says, out);
+		print_line("    ", claim->numbers, out);
+		print_line("    tested: ", claim->tested, out);
+	}
+	if (claims->n > 0 && claims->changes[0] != '\0') {
+		print_line("", claims->changes, out);
 	}
 	text_wrap_end(&wrapping, 0);
 }
@@ -373,6 +473,7 @@ void claims_json(const struct claims *claims, struct json *json)
 			{"difference", claim->difference.mean}, {"difference_low", claim->difference.low},
 			{"difference_high", claim->difference.high});
 		json_text(json, "text", claim->numbers);
+		json_text(json, "tested", claim->tested);
 		json_end(json, '}');
 	}
 	json_end(json, ']');

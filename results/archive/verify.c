@@ -129,10 +129,13 @@ static int run_there(const struct unpacked *archive, const char *command, const 
 /* Repeats the runs. Returns the exit status. */
 static int verify_runs(const struct unpacked *archive)
 {
-	const char *more[3], *n_threads = archive->request->n_threads;
+	const char *more[4], *n_threads = archive->request->n_threads;
 	size_t n = 0;
 	if (archive->request->quiet) {
 		more[n++] = "--quiet";
+	}
+	if (archive->request->requires_claims) {
+		more[n++] = "--require-claims";
 	}
 	if (n_threads != NULL) {
 		more[n++] = "--jobs";

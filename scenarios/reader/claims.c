@@ -78,6 +78,18 @@ void claims_check_form(const struct tree *claims, struct diagnostics *diagnostic
 	}
 }
 
+bool scenario_expects_unsafe(const struct scenario_file *file)
+{
+	const struct tree *claims = tree_get(file->root, "claims");
+	bool expects = false;
+	for (size_t i = 0; !section_is_empty(claims) && i < claims->n; i++) {
+		struct claim_form form;
+		expects |= claim_form_read(&form, text_of(claims->values[i], "that"), "", "", false) == NULL &&
+			strcmp(form.that.name, "unsafe") == 0 && form.direction >= 0 && form.that.bound > 0;
+	}
+	return expects;
+}
+
 bool scenario_claim_kpi(const struct scenario_file *file, size_t index, char name[64])
 {
 	const struct tree *claims = tree_get(file->root, "claims");

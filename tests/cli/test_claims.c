@@ -23,7 +23,7 @@ TEST(all_commands_agree)
 	expect("$SYNOD run s.yaml -q -o s.h5 --require-claims >out && grep -A4 '^claims' out >told && cat told", 0,
 		"claims:\nsupported: Raft, \"of course\"\n");
 	expect(
-		"for c in show 'show --claims' 'show --summary' 'verify -q'; do $SYNOD $c s.h5 | grep -A4 '^claims' | cmp - told || exit 1; done",
+		"for c in show 'show --claims' 'show --summary' 'verify -q --require-claims'; do $SYNOD $c s.h5 | grep -A4 '^claims' | cmp - told || exit 1; done",
 		0, NULL);
 	expect("$SYNOD report s.h5 -o s.html && grep supported s.html", 0, ">supported</b> Raft, &quot;of course&quot;");
 	expect("$SYNOD run s.yaml -q --json | tail -1", 0, "\"result\": \"supported\"");
@@ -31,6 +31,26 @@ TEST(all_commands_agree)
 		"stated after the runs:\ncontradicted: Quick.");
 	expect("$SYNOD show s.h5 --claims-from other.yaml --json", 0, "\"stated\": \"afterwards\", \"setting\": \"");
 	expect("$SYNOD show s.h5 --claims-from missing.yaml", 2, "missing.yaml");
+}
+
+#define LATER(claim) "echo 'claims: [{says: x, " claim "}]' >c.yaml && $SYNOD show z.h5 --claims-from c.yaml"
+
+TEST(a_claim_says_what_it_compares)
+{
+	write_file("z.yaml",
+		"validators: 4\nprotocol: raft\nreplications: 3\nstop: {items: 4}\nworkload: dimweight\n"
+		"zip: {case: [p, q, r, s], aggregator: [mean, median, median, midpoint], scorer: [none, none, mad, iqr]}\n");
+	expect("$SYNOD run z.yaml -q -o z.h5 && " LATER("that: mae < 90 kg, where: protocol=raft"), 0, "supported: x");
+	expect(
+		LATER("that: latency_max_s < 7, where: case=p"), 0, "tested: latency_max_s < 7 s on average, where case=p\n");
+	expect(LATER("that: mae lower, where: case=r, than: scorer=none") " --json", 0, "\"settings\": 1,");
+	expect(LATER("that: mae lower, where: case=s, than: scorer=mad"), 0, "also differ in `aggregator`");
+	expect(LATER("that: items > 3"), 0, "agree by chance");
+	expect(LATER("that: completed >= 100 %"), 0, "add `in: every run`");
+	expect(LATER("that: completed > 20 %, where: case=p"), 0, "supported: x");
+	expect(LATER("that: completed > 40 %, where: case=p"), 0, "misses by 10.8"); /* 0.025^(1/3) is 29.2 % */
+	expect("$SYNOD verify z.h5 -q --require-claims", 1, "reproduced");
+	expect("$SYNOD pack z.h5 -o z.zip && $SYNOD verify z.zip -q --require-claims", 1, "--require-claims: a claim");
 }
 
 TEST(a_shard_supports_nothing)
@@ -51,6 +71,10 @@ TEST(mistakes_get_a_sentence)
 		{"that: mae = 1, margin: -1", "above 0", 2},
 		{"that: completed, in: most runs", "`every run`", 2},
 		{"that: completed, where: {case: small}", "KEY=VALUE", 2},
+		{"that: stalled < 5", "at most 1", 1},
+		{"that: completed, where: leader_changes=0", "no setting of all runs", 1},
+		{"that: completed, where: validators=5", "no setting of all runs", 1},
+		{"that: completed, where: case=tiny", "this claim selects no run", 1},
 		{"that: speed < 1", "no KPI `speed`", 1},
 		{"that: messages < 1 ms", "another unit", 1},
 		{"that: completed, where: [case=small, case=huge]", "no run has case=huge", 1},

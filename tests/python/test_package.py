@@ -110,7 +110,8 @@ class Package(Case):
     def test_claims(self):
         result = synod.run({**SMALL, "claims": [{"says": "All is well, too.", "that": "completed"}]})
         self.assertEqual(list(result.claims.result), ["supported"])
-        later = result.check_claims([{"says": "Nothing arrives.", "that": "items = 0"}])
+        later = result.check_claims([{"says": "Nothing arrives.", "that": "items = 0",
+                                      "where": {"validators": SMALL["validators"]}}])
         self.assertEqual((later.result[0], later.stated[0]), ("contradicted", "afterwards"))
 
     def test_errors_and_notes(self):

@@ -13,6 +13,7 @@ struct claim {
 	enum claim_result result;
 	size_t n_settings;
 	char setting[400];
+	char tested[CAVEATS_BYTES];              /* the comparison with its margin and selections */
 	struct interval mean, other, difference; /* the last two need `than` */
 	char numbers[CAVEATS_BYTES];             /* sentences with the numbers, the caveats, and why it is undecided */
 };
@@ -20,7 +21,8 @@ struct claim {
 struct claims {
 	size_t n;
 	struct claim *list;
-	bool afterwards; /* they are not those of the runs' scenario */
+	const char *changes; /* a sentence on the keys that --set has changed under the claims, or "" */
+	bool afterwards;     /* they are not those of the runs' scenario */
 };
 
 /* Tests the claims in `settings`, which are the frame's own or were stated afterwards, and must outlive the result. A claim

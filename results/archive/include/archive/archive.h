@@ -36,7 +36,7 @@ bool is_archive(const char *path);
 struct verify_request {
 	const char *path;
 	const char *n_threads; /* the value of -j, or NULL */
-	bool quiet;
+	bool quiet, requires_claims;
 	bool may_run_code; /* modules and external programs */
 	double limit_s;    /* of real time, for all runs and figures together; 0: the default */
 };

@@ -38,6 +38,8 @@ void scenario_visit_labels(const struct scenario_file *file, size_t point, const
 void scenario_visit_study(const struct scenario_file *file, const struct setting_visitor *visitor);
 /* Visits the key `claims` of a YAML file, and ignores its other keys. False: see `diagnostics`. */
 bool scenario_visit_claims(const char *path, const struct setting_visitor *visitor, struct diagnostics *diagnostics);
+/* Does a claim say that runs are unsafe? The violations are then no news. */
+bool scenario_expects_unsafe(const struct scenario_file *file);
 /* Writes the name of the KPI in a claim, from 0 on. False: there are no more. */
 bool scenario_claim_kpi(const struct scenario_file *file, size_t index, char name[64]);
 
