@@ -18,6 +18,8 @@ from .scenario import Writer, prepared, settings
 if TYPE_CHECKING:
     import pandas
 
+TOP_KEYS = ("title", "caption", "seed", "replications", "validators", "network", "stop")
+
 
 @dataclass(repr=False)
 class Study:
@@ -69,12 +71,13 @@ def study(data: Any, set: Mapping[str, Any] | None = None, *, output: str | os.P
     """Runs the study of `synod new --like consensus --data` on a DataFrame or a CSV file.
 
     Other keywords are keys of the workload `readings`: `truth="reference"`, `target="power"`, `sources=["a", "b"]`.
-    `set` has keys of the scenario, such as `replications`. `output`, `jobs` and `progress` are those of `synod.run`.
+    `caption`, `replications` and other usual keys of the scenario work too, and `set` takes any.
+    Print the study to see how the table was read. `output`, `jobs` and `progress` are those of `synod.run`.
     """
     folder = None if output is None else os.path.abspath(os.path.splitext(output)[0] + "-inputs")
-    keys = {f"workload.{key}": value for key, value in {"data": data, **workload}.items()}
+    keys = {key if key in TOP_KEYS else f"workload.{key}": value for key, value in {"data": data, **workload}.items()}
     if not isinstance(data, (str, os.PathLike)):
-        keys["title"] = "What does consensus buy?"
+        keys.setdefault("title", "What does consensus buy?")
     path = scratch_name(".yaml")
     said = quietly(["new", path, "--like=consensus", *table_options({**keys, **(set or {})}, folder)])
     scenario = Text(Path(path).read_text(encoding="utf-8"))

@@ -16,7 +16,7 @@
 /* These texts differ between numbers and classes. The robust rule is compared with the plain one. */
 struct rules {
 	const char *plain, *robust; /* as cases */
-	const char *cases, *aggregators, *scorers, *heard_by, *equivocators;
+	const char *cases, *aggregators, *scorers, *heard_by, *equivocators, *quorums;
 	const char *one_lie; /* the conditions for the cases in which all validators hear the lie */
 	const char *split_rule, *disagreement;
 };
@@ -29,6 +29,7 @@ static const struct rules for_numbers = {
 	.scorers = "[none, none, classifier, none, none]",
 	.heard_by = "[all, all, all, half, all]",
 	.equivocators = "[[], [], [], [], [0]]",
+	.quorums = "\n  workload.quorum: [n, n, n, n, auto]",
 	.one_lie = "case=mean, case=median, case=scored median",
 	.split_rule = "median",
 	.disagreement = "disagreement",
@@ -38,11 +39,12 @@ static const struct rules for_classes = {
 	.plain = "majority",
 	.robust = "weighted majority",
 	.cases = "[majority, weighted majority, split lie, lying leader]",
-	.aggregators = "[majority, weighted-majority, majority, majority]"
-				   "\n  aggregator.ties: [random, random, random, random]  # whatever the order of arrival",
+	.aggregators =
+		"[majority, weighted-majority, majority, majority]\n  aggregator.ties: [random, random, random, random]",
 	.scorers = "[none, {kind: reputation, evidence: decision, threshold: 0}, none, none]",
 	.heard_by = "[all, all, half, all]",
 	.equivocators = "[[], [], [], [0]]",
+	.quorums = "\n  workload.quorum: [n, n, n, auto]",
 	.one_lie = "case=majority, case=weighted majority",
 	.split_rule = "majority",
 	.disagreement = "divergence",
@@ -99,7 +101,7 @@ static void keep_sources(struct study *study, uint32_t n)
 	study_propose(study, DATA_SOURCES, list);
 	study_choose_companions(study);
 	fprintf(study->account,
-		"Of %u sources, the study takes the %u that share the most items with others (--sources): %s.\n",
+		"Of %u sources, the study takes the %u that share the most items with others, and the first of equal ones (--sources): %s.\n",
 		outline->n_sources, n, list);
 }
 
@@ -131,9 +133,9 @@ static void propose_rows(struct study *study)
 	const struct readings_outline *outline = &study->outline;
 	const bool timed = study_has(study, DATA_TIME);
 	if (!timed) {
-		draft_propose(draft, "workload.shuffle", "on", "each replication draws its rows");
+		draft_propose(draft, "workload.shuffle", "on", NULL);
 	}
-	draft_propose(draft, "workload.quorum", "n", "a decision waits for all reports");
+	draft_propose(draft, "workload.quorum", "n", NULL);
 	if (outline->n_items > ITEMS && !draft_is_set(draft, "stop")) {
 		draft_propose(draft, "stop", draft_format(draft, "{items: %d}", ITEMS), NULL);
 		fprintf(study->account, "A run has %d items (`stop`).\n", ITEMS);
@@ -142,25 +144,50 @@ static void propose_rows(struct study *study)
 		fprintf(study->account, "All replications have the same rows, since %s. Intervals hold only for these rows.\n",
 			timed ? "their times fix the order" : "the table is short");
 	}
-	if (outline->n_fewest_reports < outline->n_sources) {
-		fputs("Sources have gaps, so the liars' share of the reports differs between items.\n", study->account);
-	}
 }
 
-/* The cases set the lie's audience and the equivocator. With classes, `targeted` sends the next class. */
-static void propose_attacks(struct study *study)
+/* Sentences for the account and the caption, each after a blank. */
+static const char *describe_gaps(struct study *study)
+{
+	const struct readings_outline *outline = &study->outline;
+	const char *text = "";
+	if (outline->n_fewest_reports < outline->n_sources) {
+		text = draft_format(&study->draft,
+			" Sources have gaps, so the attackers' share differs between items, which have %.3g reports on average.",
+			(double)outline->n_reports / (double)outline->n_items);
+	}
+	if (outline->has_truth && outline->n_truths < outline->n_items) {
+		text = draft_format(&study->draft,
+			"%s Only %zu of the table's %zu items have a truth, and count for the error.", text, outline->n_truths,
+			outline->n_items);
+	}
+	return text;
+}
+
+/* Returns the lie in words. Models with a gradient are attacked through their features. The cases set the lie's audience and
+ * the equivocator. */
+static const char *propose_attacks(struct study *study)
 {
 	struct scenario_draft *draft = &study->draft;
 	const struct readings_outline *outline = &study->outline;
-	const char *lie = "{kind: targeted}";
-	if (outline->n_classes == 0) {
-		const double spread = outline->max_error > 0 ? LIE_IN_MAX_ERRORS * outline->max_error
-													 : outline->high - outline->low;
-		const double offset = spread > 0 ? spread : 1;
-		lie = draft_format(draft, "{kind: targeted, offset: %g}", offset);
-		fprintf(study->account, "A liar adds %g to its value (`offset`).\n", offset);
+	if (outline->n_classes > 0) {
+		draft_propose(draft, "attacks", "[targeted, equivocate]", NULL);
+		return "report the next class";
 	}
-	draft_propose(draft, "attacks", draft_format(draft, "[%s, {kind: equivocate}]", lie), NULL);
+	if (outline->n_sources == 0) {
+		draft_propose(draft, "attacks", "[{kind: gradient, epsilon: 2}, equivocate]", NULL);
+		if (study_accepted(study, TELL_NOTHING)) {
+			fputs("An attacker shifts each feature by 2 standard deviations, to raise its prediction (`epsilon`).\n",
+				study->account);
+			return "shift each feature by {attacks.0.epsilon} standard deviations";
+		}
+	}
+	const double spread = outline->max_error > 0 ? LIE_IN_MAX_ERRORS * outline->max_error
+												 : outline->high - outline->low;
+	const double offset = spread > 0 ? spread : 1;
+	draft_propose(draft, "attacks", draft_format(draft, "[{kind: targeted, offset: %g}, equivocate]", offset), NULL);
+	fprintf(study->account, "An attacker adds %g to its value (`offset`).\n", offset);
+	return "add {attacks.0.offset} to their values";
 }
 
 /* At most five numbers of liars, up to one more than PBFT tolerates. */
@@ -174,11 +201,17 @@ static void propose_cases(struct study *study, const struct rules *rules, uint32
 		}
 	}
 	draft_propose(draft, "sweep", draft_format(draft, "{protocol: [none, raft, pbft], attacks.0.count: [%s]}", counts),
-		"each replication draws its liars");
+		"each replication draws its attackers");
+	/* Without a protocol, the equivocator withholds its reports from one of four validators, which would wait forever. */
+	const bool would_stall = scenario_point(study->file, 0)->n_validators == 4 && !by_user(study, "workload.quorum");
+	if (would_stall) {
+		draft_propose(draft, "workload.quorum", NULL, NULL);
+	}
 	draft_propose(draft, "zip",
 		draft_format(draft,
-			"\n  case: %s\n  aggregator: %s\n  scorer: %s\n  attacks.0.heard_by: %s\n  attacks.1.nodes: %s",
-			rules->cases, rules->aggregators, rules->scorers, rules->heard_by, rules->equivocators),
+			"\n  case: %s\n  aggregator: %s\n  scorer: %s\n  attacks.0.heard_by: %s\n  attacks.1.nodes: %s%s",
+			rules->cases, rules->aggregators, rules->scorers, rules->heard_by, rules->equivocators,
+			would_stall ? rules->quorums : ""),
 		NULL);
 }
 
@@ -190,21 +223,24 @@ static const char *quality_kpi(const struct readings_outline *outline)
 	return outline->n_classes > 0 ? "accuracy" : "mae";
 }
 
-static void propose_figure(struct study *study, const struct rules *rules)
+static void propose_figure(struct study *study, const struct rules *rules, const char *lie)
 {
 	struct scenario_draft *draft = &study->draft;
+	const char *gaps = describe_gaps(study);
+	if (gaps[0] != '\0') {
+		fprintf(study->account, "%s\n", gaps + 1);
+	}
 	draft_propose(draft, "caption",
 		draft_format(draft,
-			"Attackers are drawn at random from %u validators, and report false values. Points are means with 95 %% intervals.\n"
-			"  (a) uses Raft, and (b) to (d) use the %s. In (b), only half of the honest validators hear the lie.\n"
-			"  In (c), the first leader is the only attacker, and sends each half another proposal.",
-			(uint32_t)scenario_point(study->file, 0)->n_validators, rules->split_rule),
+			"Attackers among {validators} validators %s. Points are means of {replications} runs with 95 %% intervals.\n"
+			"  (b) to (d) use the %s. In (b), half of the validators hear the lie. In (c), only the leader attacks, with two proposals.%s%s",
+			lie, rules->split_rule, gaps[0] != '\0' ? "\n " : "", gaps),
 		NULL);
 	draft_propose(draft, "panels",
 		draft_format(draft,
-			"\n  - {title: One lie, kpi: %s, x: attacks.0.count, by: case, where: [protocol=raft, %s]}"
+			"\n  - {title: One lie under Raft, kpi: %s, x: attacks.0.count, by: case, where: [protocol=raft, %s]}"
 			"\n  - {title: A split lie, kpi: %s, x: attacks.0.count, by: protocol, where: case=split lie}"
-			"\n  - {title: A lying leader, kpi: unsafe, x: protocol, "
+			"\n  - {title: A lying leader, kpi: unsafe, x: case, by: protocol, "
 			"where: [case=lying leader, protocol=raft, protocol=pbft, attacks.0.count=0]}"
 			"\n  - {title: Cost without attackers, kpi: latency_mean_s, x: messages_per_item, by: protocol, "
 			"where: [case=%s, attacks.0.count=0]}",
@@ -216,7 +252,7 @@ static void propose_claims(struct study *study, const struct rules *rules, uint3
 {
 	struct scenario_draft *draft = &study->draft;
 	const char *kpi = quality_kpi(&study->outline);
-	const char *liars = f > 1 ? draft_format(draft, "%u liars", f) : "one liar";
+	const char *liars = f > 1 ? draft_format(draft, "%u attackers", f) : "one attacker";
 	const char *count = draft_format(draft, "attacks.0.count=%u", f > 1 ? f : 1);
 	const char *const claims[] = {
 		draft_format(draft,
@@ -234,10 +270,6 @@ static void propose_claims(struct study *study, const struct rules *rules, uint3
 			rules->disagreement),
 		"A lying leader breaks Raft., that: unsafe = 1, where: [case=lying leader, protocol=raft, attacks.0.count=0]",
 		"PBFT withstands this leader., that: unsafe = 0, where: [case=lying leader, protocol=pbft, attacks.0.count=0]",
-		draft_format(draft,
-			"Agreement slows a decision down., that: latency_mean_s higher, "
-			"where: [case=%s, protocol=raft, protocol=pbft, attacks.0.count=0], than: [protocol=none]",
-			rules->split_rule),
 	};
 	const char *list = "";
 	for (size_t i = 0; i < sizeof(claims) / sizeof(claims[0]); i++) {
@@ -272,9 +304,10 @@ bool study_propose_consensus(struct study *study)
 	}
 	const struct rules *rules = study->outline.n_classes > 0 ? &for_classes : &for_numbers;
 	const uint32_t f = ((uint32_t)scenario_point(study->file, 0)->n_validators - 1) / 3;
-	propose_attacks(study);
+	draft_propose(draft, "attacks", NULL, NULL); /* they stand above the sweep */
 	propose_cases(study, rules, f);
-	propose_figure(study, rules);
+	propose_figure(study, rules, propose_attacks(study));
 	propose_claims(study, rules, f);
+	draft->is_brief = true;
 	return study_accepted(study, TELL_ALL);
 }

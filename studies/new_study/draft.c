@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define COMMENT_COLUMN 30
+#define LINE_WIDTH 120
 
 struct draft_setting *draft_setting(struct scenario_draft *draft, const char *key)
 {
@@ -84,6 +85,33 @@ const char *draft_names(struct scenario_draft *draft, const char *const *names, 
 	return list;
 }
 
+/* Prints a section as a map in braces, unless a value may need a line of its own. */
+static bool print_in_braces(
+	const struct scenario_draft *draft, const struct draft_setting *first, size_t n, int width, FILE *out)
+{
+	const struct draft_setting *const end = draft->settings + draft->n;
+	for (const struct draft_setting *at = first; at < end; at++) {
+		if (at->value != NULL && strncmp(at->key, first->key, n) == 0 &&
+			(strchr(at->key + n, '.') != NULL ||
+				strpbrk(at->value, strspn(at->value, "[{\"") > 0 ? "#\n" : "#\n,:?[]{}") != NULL)) {
+			return false;
+		}
+	}
+	for (const struct draft_setting *at = first; at < end; at++) {
+		if (at->value == NULL || strncmp(at->key, first->key, n) != 0) {
+			continue;
+		}
+		if (at != first && (size_t)width + strlen(at->key + n) + strlen(at->value) + 5 > LINE_WIDTH) {
+			width = fprintf(out, ",\n  ") - 2;
+		} else {
+			width += fprintf(out, at == first ? " {" : ", ");
+		}
+		width += fprintf(out, "%s: %s", at->key + n, at->value);
+	}
+	fputs("}\n", out);
+	return true;
+}
+
 /* Prints the settings whose keys begin with the first n bytes of `section`. A section stands at its first key. */
 static void print_section(const struct scenario_draft *draft, const char *section, size_t n, int indent, FILE *out)
 {
@@ -100,6 +128,9 @@ static void print_section(const struct scenario_draft *draft, const char *sectio
 			continue;
 		}
 		int width = fprintf(out, "%*s%.*s:", indent, "", (int)(end - n), at->key + n);
+		if (at->key[end] == '.' && n == 0 && draft->is_brief && print_in_braces(draft, at, end + 1, width, out)) {
+			continue;
+		}
 		if (at->key[end] == '.') {
 			fputc('\n', out);
 			print_section(draft, at->key, end + 1, indent + 2, out);

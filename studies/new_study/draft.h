@@ -16,6 +16,7 @@ struct draft_setting {
 
 /* Zeroed, it is empty. All its texts are in the arena, or outlive it. */
 struct scenario_draft {
+	bool is_brief; /* sections are maps in braces, without comments */
 	struct arena arena;
 	struct draft_setting *settings;
 	size_t n, capacity;

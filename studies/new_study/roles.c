@@ -309,8 +309,8 @@ static bool choose_sources(struct study *study)
 	const struct readings_outline *outline = &study->outline;
 	struct arena *arena = &study->draft.arena;
 	struct column_profile *profiles = arena_array(arena, struct column_profile, study->table->n_columns);
-	size_t *columns = arena_array(arena, size_t, outline->n_sources), n_columns = 0, n = 0;
-	const char **names = arena_array(arena, const char *, outline->n_sources);
+	size_t *columns = arena_array(arena, size_t, study->table->n_columns), n_columns = 0, n = 0;
+	const char **names = arena_array(arena, const char *, study->table->n_columns);
 	for (uint32_t i = 0; i < outline->n_sources; i++) {
 		const size_t column = column_called(study->table, outline->sources[i]);
 		if (column == NO_COLUMN) { /* the application has found rows of `source` and `value` */
@@ -319,6 +319,16 @@ static bool choose_sources(struct study *study)
 		profiles[column] = profile_of(study, column);
 		columns[n_columns] = column;
 		n_columns += !is_companion(study, column);
+	}
+	for (size_t i = 0; i < study->table->n_columns; i++) { /* with decimals, `NO` numbers no rows */
+		const struct heading heading = table_heading(study->table, i);
+		if (!study->used[i] && profiles[i].n_values == 0 && heading_identifies(&heading) &&
+			!column_is_time(study->table, i)) {
+			profiles[i] = profile_of(study, i);
+			if (profiles[i].content == CONTENT_NUMBERS && !profiles[i].whole && outline->n_classes == 0) {
+				columns[n_columns++] = i;
+			}
+		}
 	}
 	const size_t n_kept = keep_one_quantity(study, profiles, columns, n_columns);
 	const size_t typical = n_kept > 0 ? profiles_middle(profiles, columns, n_kept) : 0;

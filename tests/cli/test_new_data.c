@@ -107,6 +107,7 @@ static void expect_study(const char *options, const char *changes, const char *c
 	expect(command, 0, claim);
 	expect("$SYNOD show own.h5 --claims >said && ! grep -E 'no (run|value)' said && cat said", 0,
 		"supported: A lying leader breaks Raft.");
+	expect("$SYNOD show own.h5 --csv | grep -c ,stalled,", 1, "0");
 	expect("$SYNOD plot own.h5 -o own.svg && ! grep 'left out' own.svg && grep -c 'Cost without' own.svg", 0, NULL);
 }
 
@@ -119,7 +120,10 @@ TEST(the_study_of_consensus_fits_each_kind_of_table)
 	expect("$SYNOD check own.yaml --set 'sweep.attacks.0.kind=[{kind: random}]'", 1, "sweep `attacks.0` itself");
 	expect_study("--data level.csv --sources a,b,c --time date", "", "their times fix the order");
 	table("mill.csv", "heat,load,power", 60, "i % 7 + .5, i % 11 + .5, 2 * (i % 7) + i % 11 + i % 3 / 4");
-	expect_study("--data mill.csv --target power", "--set 'sweep.attacks.0=[gradient]'", "mean absolute error");
+	expect_study("--data mill.csv --target power", "", "shifts each feature");
+	table("gas.csv", "id,CO,NO,O3,truth", 8, "i, i + .5, i + .25, i + .75, (i % 4 ? \"\" : i + .5)");
+	expect("$SYNOD new gas --like consensus --data gas.csv && cat gas.yaml", 0, "sources: [CO, O3, NO]");
+	expect("cat gas.yaml", 0, "Only 2 of the table's 8 items have a truth");
 	table("pets.csv", "a,b,c,d,truth", 9, "(i % 2 ? \"cat,cat,dog,cat,cat\" : \"dog,cat,dog,dog,dog\")");
 	expect_study("--data pets.csv", "", "`divergence = 0` in 6 of 6 runs");
 	expect("$SYNOD new no --like consensus --data level.csv --sources a,b", 2, "two honest validators");

@@ -148,7 +148,7 @@ class Notebooks(Case):
         frame = pandas.DataFrame({0: level, "b, <c>": level, "d": level, "e": level, "real one": level + .25})
         with warnings.catch_warnings():
             warnings.simplefilter("ignore", synod.Note)
-            study = synod.study(frame, {"replications": 2}, truth="real one")
+            study = synod.study(frame, {"seed": 2}, replications=2, truth="real one")
             page = study._repr_html_()
         self.assertEqual(set(study.result.runs.query("case == 'median' and attackers < 2").mae), {.25})
         self.assertEqual(study.claims.result[1], "supported")

@@ -30,8 +30,9 @@ struct readings_outline readings_outline(const void *settings)
 		if (data->rows[i].n_reports > 0 && data->rows[i].n_reports < outline.n_fewest_reports) {
 			outline.n_fewest_reports = data->rows[i].n_reports;
 		}
-		outline.has_truth = outline.has_truth || !isnan(data->rows[i].truth);
+		outline.n_truths += !isnan(data->rows[i].truth);
 	}
+	outline.has_truth = outline.n_truths > 0;
 	return outline;
 }
 

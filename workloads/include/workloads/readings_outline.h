@@ -17,6 +17,7 @@ struct readings_outline {
 	const char *const *classes; /* their names */
 	double low, high;           /* of the values */
 	size_t n_training, n_items, n_reports;
+	size_t n_truths;         /* items that have one */
 	size_t n_fewest_reports; /* of an item that has any */
 	const char *unit;        /* of the values; "": none */
 	bool has_truth;          /* for any item */
