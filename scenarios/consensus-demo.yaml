@@ -2,13 +2,13 @@
 # decide alone (`none`), or first agree on the predictions by Raft or PBFT.
 #
 # The fixed lie, `gradient`, is about 19 standard deviations of the honest predictions large, and the scorer is trained on
-# such lies. The adaptive liars know the scorer and the median. With two lies, each half of the honest validators hears
-# another one. A lying leader also sends each half another proposal, and the other liars vote for both.
+# such lies. The adaptive attackers know the scorer and the median. With two lies, each half of the honest validators hears
+# another one. A lying leader also sends each half another proposal, and the other attackers vote for both.
 #
-# The scenario `consensus` has two more fixed lies, five liars, and all rules in each case.
+# The scenario `consensus` has two more fixed lies, five attackers, and all rules in each case.
 title: What does consensus buy?
 seed: 1
-replications: 10
+replications: 25
 stop: {items: 40}
 validators: 10
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
@@ -17,42 +17,46 @@ sweep:
   protocol: [none, raft, pbft]
   attacks.0.nodes: [[], [0], [0, 1], [0, 1, 2], [0, 1, 2, 3]]   # validator 0 is the first leader
 zip:
-  case:            [mean, scored mean, median, scored median, first seven, adaptive, scored adaptive, two lies, lying leader]
+  case:            [mean, scored mean, median, scored median, auto quorum, adaptive, scored adaptive, two lies, lying leader]
   aggregator:      [mean, mean,        median, median,        median,      median,   median,          median,   median]
   scorer:          [none, classifier,  none,   classifier,    classifier,  none,     classifier,      none,     classifier]
-  workload.quorum: [10,   10,          10,     10,            7,           10,       10,              10,       10]
+  workload.quorum: [n,    n,           n,      n,             auto,        n,        n,               n,        n]
   attacks:
     - [gradient]
     - [gradient]
     - [gradient]
     - [gradient]
     - [gradient]
-    - [{kind: adaptive, steps: 1}]
-    - [{kind: adaptive, steps: 1}]
+    - [{kind: adaptive, search: quick}]
+    - [{kind: adaptive, search: quick}]
     - - {kind: gradient, heard_by: half}
       - {kind: targeted, factor: 0.5, threshold: 0, nodes: same, heard_by: other-half}
     - - {kind: gradient, heard_by: half}
       - {kind: targeted, factor: 0.5, threshold: 0, nodes: same, heard_by: other-half}
       - {kind: equivocate, nodes: same}
 caption: >-
-  Ten validators predict the weights of parcels. Points are means of 10 runs with 95 % intervals. (a) and (b) use
-  Raft. The scorer is trained on large lies; in (b) the attackers know it, and it does harm in paired runs. (c) to (f) use the
-  median, (d) and (e) with the scorer. In (c), each half of the validators hears another lie. In (d), honest logs differ. In (e),
-  the first 7 or all 10 predictions count, and an error above 10 % is corrupt.
+  Agreement, but not accuracy. n = {validators} simulated validators predict the weights of {stop.items} parcels (items), with
+  {network.latency.median} of median delay, and decide alone (none) or by a protocol. Unless stated, they take the median of
+  all predictions. Attackers add about 35 % (“gradient”); one of them leads, but obeys the protocol except in (d). A scorer,
+  trained on large lies, filters predictions in (a, b, d, e). (b) Paired error with minus without it; adaptive attackers
+  search for the worst lie. (c) Range of honest decisions if half hear a halved weight instead. (d) Conflicting proposals
+  make honest logs differ; PBFT tolerates f attackers. (e) Errors over 10 % with 4 attackers, using all n or the first
+  n − f predictions (auto); the leader's own comes first. Points are means of {replications} runs, shifted apart, with 95 %
+  confidence intervals (Student; Wilson in d).
 panels:
-  - {title: One large lie, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer], log: y,
+  - {title: Raft corrects no lie, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer], log: y,
      where: [protocol=raft, case=mean, case=scored mean, case=median, case=scored median]}
-  - {title: An adaptive lie, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer],
-     where: [protocol=raft, case=adaptive, case=scored adaptive]}
-  - {title: Two lies, kpi: disagreement, x: attacks.0.nodes, by: protocol, where: case=two lies}
-  - {title: A lying leader, kpi: unsafe, x: attacks.0.nodes, by: protocol, bound: f,
+  - {title: The scorer helps or harms, kpi: mae, than: scorer=none, x: attacks.0.nodes, by: [aggregator, attacks],
+     where: [protocol=raft, case=median, case=scored median, case=adaptive, case=scored adaptive]}
+  - {title: Two lies need a protocol, kpi: disagreement, x: attacks.0.nodes, by: protocol, where: case=two lies}
+  - {title: A lying leader breaks Raft, kpi: unsafe, x: attacks.0.nodes, by: protocol, bound: f,
      where: [case=lying leader, protocol=raft, protocol=pbft]}
-  - {title: "One lie, 4 attackers", kpi: corruption_rate, x: protocol, by: workload.quorum,
-     where: [case=first seven, case=scored median, "attacks.0.nodes=[0, 1, 2, 3]"]}
-  - {title: Cost without attackers, kpi: latency_mean_s, x: messages_per_item, by: protocol,
+  - {title: Not waiting lets lies in, kpi: corruption_rate, x: workload.quorum, by: protocol,
+     where: [case=auto quorum, case=scored median, "attacks.0.nodes=[0, 1, 2, 3]"]}
+  - {title: Cost without attackers, kpi: latency_mean_s, x: messages_per_item, by: protocol, log: x,
      where: [case=median, "attacks.0.nodes=[]"]}
 claims:
-  - says: "No protocol corrects a lie: the mean's error is the same as without one."
+  - says: "No protocol corrects a lie: if all predictions count, the mean errs as much as without a protocol."
     that: mae equal
     margin: 1 %
     where: [case=mean, protocol=raft, protocol=pbft, "attacks.0.nodes=[0, 1, 2, 3]"]
@@ -61,28 +65,32 @@ claims:
     that: corruption_rate lower
     where: [case=scored median, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [case=mean]
-  - says: Against four liars who know the scorer, the scorer makes the median worse.
+  - says: Against four attackers who know the scorer, the scorer makes the median worse.
     that: mae higher
     where: [case=scored adaptive, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [case=adaptive]
-  - says: Against four liars, the first seven predictions are worse than all ten.
+  - says: Against four attackers, the default quorum is worse than waiting for all.
     that: corruption_rate higher
-    where: [case=first seven, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
+    where: [case=auto quorum, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [case=scored median]
-  - says: Without a protocol, one liar with two lies makes honest validators differ.
+  - says: "With this quorum the protocol matters too: under Raft with an attacker as leader, more decisions are wrong."
+    that: corruption_rate higher
+    where: [case=auto quorum, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
+    than: [protocol=none]
+  - says: Without a protocol, one attacker with two lies makes honest validators differ.
     that: disagreement > 0
     in: every run
     where: [case=two lies, protocol=none, "attacks.0.nodes=[0]"]
-  - says: "Raft suffices while liars only falsify predictions: all decide alike."
+  - says: "Raft suffices while attackers only falsify predictions: all decide alike."
     that: disagreement = 0
     where: [case=two lies, protocol=raft]
-  - says: One liar breaks Raft if it is the leader.
+  - says: One attacker breaks Raft if it leads and sends conflicting proposals.
     that: unsafe = 1
     where: [case=lying leader, protocol=raft, "attacks.0.nodes=[0]"]
-  - says: PBFT withstands up to three such liars of ten.
+  - says: PBFT withstands up to three such attackers.
     that: unsafe = 0
     where: [case=lying leader, protocol=pbft, "attacks.0.nodes=[0]", "attacks.0.nodes=[0, 1]", "attacks.0.nodes=[0, 1, 2]"]
-  - says: Four liars who collude are beyond its bound, and break it too.
+  - says: Four attackers who collude are beyond its bound, and break it too.
     that: unsafe = 1
     where: [case=lying leader, protocol=pbft, "attacks.0.nodes=[0, 1, 2, 3]"]
   - says: On this network, agreement makes a decision more than three times as slow.

@@ -5,7 +5,7 @@
 # the protocol: as leaders they send each half another proposal, and they vote for both. Validator 0 is the first leader.
 #
 # Each decision waits for all ten predictions (`quorum: n`), so that all validators hear the same honest ones. The lies
-# are large, and the scorer is trained on such lies. `consensus-demo` has adaptive liars, the default quorum, and claims.
+# are large, and the scorer is trained on such lies. `consensus-demo` has adaptive liars and the default quorum.
 title: What does consensus buy?
 seed: 1
 replications: 10
@@ -29,7 +29,7 @@ zip:
       - {kind: targeted, factor: 0.5, threshold: 0, nodes: same, heard_by: other-half}
       - {kind: equivocate, nodes: same}
 caption: >-
-  Ten validators predict the weights of parcels, and each decision waits for all predictions. Points are means with 95 %
+  {validators} validators predict the weights of parcels, and each decision waits for all predictions. Points are means of {replications} runs with 95 %
   intervals. (a) shows Raft. In (b), each half of the validators hears another lie. In (c) and (d), an attacker also leads.
   (b) to (d) use the attack gradient, and the mean without a scorer.
 panels:
@@ -60,3 +60,26 @@ panels:
     x: messages_per_item
     by: [protocol]
     where: [case=one lie, "attacks.0.nodes=[]"]
+claims:
+  - says: "No protocol corrects a lie: the mean errs as much as without a protocol."
+    that: mae equal
+    margin: 1 %
+    where: [case=one lie, aggregator=mean, scorer=none, protocol=raft, protocol=pbft]
+    than: [protocol=none]
+  - says: The median withstands three attackers better than the mean, for each of the three lies.
+    that: corruption_rate lower
+    where: [case=one lie, aggregator=median, scorer=none, protocol=raft, "attacks.0.nodes=[0, 1, 2]"]
+    than: [aggregator=mean]
+  - says: Without a protocol, one attacker with two lies makes honest validators differ.
+    that: disagreement > 0
+    in: every run
+    where: [case=two lies, protocol=none, scorer=none, "attacks.0.nodes=[0]"]
+  - says: "Raft suffices while attackers only falsify predictions: all decide alike."
+    that: disagreement = 0
+    where: [case=two lies, protocol=raft]
+  - says: One attacker breaks Raft if it leads and sends conflicting proposals.
+    that: unsafe = 1
+    where: [case=lying leader, protocol=raft, "attacks.0.nodes=[0]"]
+  - says: PBFT withstands up to three such attackers.
+    that: unsafe = 0
+    where: [case=lying leader, protocol=pbft, "attacks.0.nodes=[0]", "attacks.0.nodes=[0, 1]", "attacks.0.nodes=[0, 1, 2]"]

@@ -16,7 +16,8 @@ fi
 "$synod" plot "$folder/consensus.h5" -o "$folder/consensus.png" >/dev/null
 "$synod" show "$folder/consensus.h5" --csv >"$folder/consensus.csv"
 echo "Ten validators decide the weights of parcels in kg, alone (none) or after Raft or PBFT."
-"$synod" show "$folder/consensus.h5" --claims
+echo "Attackers lie about their predictions, and a learned scorer may reject those that look false."
+"$synod" show "$folder/consensus.h5" --claims | grep -v '^    tested: ' # the report has these lines
 "$synod" trace "$source/scenarios/trace-view-change.yaml" -o "$folder/run.html" >/dev/null
 "$synod" report "$folder/consensus.h5" -o "$folder/report.html" \
 	--link 'Play a run: four validators of PBFT replace their leader=run.html' >/dev/null

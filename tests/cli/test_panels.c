@@ -76,7 +76,7 @@ TEST(a_colour_or_a_marker_has_one_meaning)
 TEST(markers_do_not_hide_each_other)
 {
 	expect_of(STUDY "panels: [{kpi: mae, x: attacks.0.count, by: aggregator}]\n",
-		RUN DRAW "awk '/^[0-9]/ {print ($8 > $1) - ($8 < $1)}' f.dat | paste -s -d ,", 0, "-1,0,1,0\n");
+		RUN DRAW "awk '/^[0-9]/ {print ($8 > $1) - ($8 < $1)}' f.dat | paste -s -d ,", 0, "-1,-1,1,1\n");
 	expect("where='--kind line --kpi mae --x attacks.0.count --where case=small'; " DRAW
 		   "awk '/^[0-9]/ {print $6}' f.dat | paste -s -d ,",
 		0, "0.82,0.5,0.5,0.5\n");
@@ -101,6 +101,42 @@ TEST(a_heat_map_takes_a_stall_for_the_worst_case)
 		"where='--kind heat --kpi latency_mean_s --x protocol --by network.latency.value'; " RUN DRAW
 		"grep '^[0-9]' f.dat | cut -d ' ' -f 3 | tr -d 0. | paste -s -d ,",
 		0, "4,5,8,1\n");
+}
+
+/* The noise is far larger than the lies, and cancels only in pairs. */
+TEST(a_panel_shows_paired_differences)
+{
+	expect_of(STUDY
+		"replications: 3\npanels: [{kpi: bias, than: case=large, x: attacks.0.count, where: aggregator=mean},\n"
+		"  {kpi: mae, than: case=large, x: case}]\n",
+		"$SYNOD run s.yaml -q --force -o r.h5 --set workload.noise=50 >/dev/null && " DRAW
+		"awk '/^1 / {printf \"%.3f %d\", $2, $5; print $3 == \"NaN\" || $4 - $3 < 1e-6 ? \" narrow\" : \" wide\"}' f.dat",
+		0, "-2.000 3 narrow");
+	expect(CAPTION, 0, "small minus large");
+	expect(CAPTION, 0, "Panel (b) is left out: `than` needs");
+}
+
+TEST(panels_with_other_keys_have_their_own_legends)
+{
+#define TWO_BY(key) \
+	STUDY "panels: [{kpi: mae, x: attacks.0.count, by: aggregator}, {kpi: mae, x: attacks.0.count, by: " key "}]\n"
+#define HEADINGS RUN DRAW "grep -o \"^plot\\|'[a-z]*:'\" f.gp | paste -s -d ,"
+	expect_of(TWO_BY("case"), HEADINGS, 0, "'aggregator:',plot,'case:',plot\n");
+	expect_of(TWO_BY("aggregator"), HEADINGS, 0, "'aggregator:',plot,plot\n");
+}
+
+TEST(error_bars_reach_the_end_of_a_logarithmic_axis)
+{
+	expect_of(STUDY "panels: [{kpi: mae, x: attacks.0.count, log: y, where: aggregator=mean}]\n", RUN DRAW "cat f.gp",
+		0, "above(v) = v < 2 ?");
+}
+
+TEST(a_caption_follows_the_settings)
+{
+	expect_of(STUDY "caption: 'By {protocol.kind}, {replications} times.'\npanels: [{kpi: mae, x: case}]\n",
+		"$SYNOD run s.yaml -q --force -o q.h5 --set replications=2 --set seed=3 --set protocol=raft >/dev/null && "
+		"$SYNOD run q.h5 -q --force -o r.h5 >/dev/null && cmp q.h5 r.h5 && " DRAW CAPTION,
+		0, "By raft, 2 times. Changed with --set: protocol=raft, replications=2.");
 }
 
 TEST(names_can_be_along_x)
@@ -144,6 +180,7 @@ TEST(the_caption_of_an_author_gets_only_the_caveats)
 		RUN DRAW "printf '<'; " CAPTION, 0,
 		"<Raft, {lying}: 100 % `false`. A † marks unsafe, stalled or overloaded runs. Of 2 runs, 1 was unsafe.");
 	expect("grep -c \"^set label '†' at first 1,\" f.gp", 0, "1");
+	expect("sed -i 's/kpi: messages/kpi: unsafe/' s.yaml && " RUN DRAW "grep -c '†\\|was unsafe' f.gp", 1, "0");
 	expect_of(STUDY "caption: [a, b]\n", "$SYNOD check s.yaml", 1, "`caption` must be one text");
 }
 
@@ -168,8 +205,9 @@ TEST(an_overloaded_point_has_no_latency)
 TEST(the_demo_has_one_liar_and_all_its_panels)
 {
 	expect("$SYNOD run consensus-demo -q --force --no-table --set replications=1 --set stop.items=2 -o r.h5", 0,
-		"supported: One liar breaks Raft");
-	expect(DRAW "grep -c \"^set label '([a-f]) .* center\" f.gp", 0, "6");
+		"supported: One attacker breaks Raft");
+	expect(DRAW "grep -c \"^set label '([a-f]) .*#000000\" f.gp", 0, "6");
+	expect("$SYNOD check consensus-demo --set validators=7 >/dev/null", 0, NULL);
 }
 
 TEST(slips_in_a_panel_are_named_before_the_runs)
