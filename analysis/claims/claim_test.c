@@ -7,6 +7,7 @@
 
 #include <gsl/gsl_cdf.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define ROUNDING 1e-12
 /* That of an exponential distribution. Ten runs often miss a KPI's long tail, so their own skewness cannot replace it. */
@@ -115,7 +116,8 @@ static const char *why_too_low(const struct side *side, enum claim_result result
 {
 	const bool own_is_lower = (side->sign < 0) == (result != CLAIM_CONTRADICTED);
 	const struct pivot_cell *lower = own_is_lower ? side->test->cell : side->test->other;
-	if (lower == NULL || !lower->cut_short) {
+	const bool is_outage = strcmp(side->test->column->name, "outage_max_s") == 0;
+	if (lower == NULL || !(lower->cut_short || (is_outage && lower->counts.n_unrecovered > 0))) {
 		return NULL;
 	}
 	return lower->counts.n_ended[VERDICT_STALLED] > 0

@@ -315,7 +315,13 @@ static void print_claims(const struct frame *frame, FILE *out)
 		html_string(out, claim->says);
 		fputs("</summary>\n", out);
 		html_prose(out, claim->numbers, HTML_LINES);
+		fputs("<p>Tested: <code>", out);
+		html_string(out, claim->tested);
+		fputs("</code></p>\n", out);
 		fputs("</details>\n", out);
+	}
+	if (claims.n > 0 && claims.changes[0] != '\0') {
+		html_element(out, "p", claims.changes);
 	}
 	claims_finish(&claims);
 }

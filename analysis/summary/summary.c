@@ -6,6 +6,7 @@
 #include "base/spelling.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
+#include "scenarios/as_data.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -187,10 +188,11 @@ static char *verdict_text(const struct summary *summary, size_t point)
 
 static void print_reasons(const struct summary *summary, FILE *out)
 {
+	const bool expects_unsafe = summary->file != NULL && scenario_expects_unsafe(summary->file);
 	size_t n = 0;
 	for (size_t row = 0; row < summary->cells->pivot.counts.n_runs && n < 5; row++) {
 		const struct run_ending run = frame_ending(summary->cells->frame, row);
-		if (run.verdict != VERDICT_COMPLETED) {
+		if (run.verdict != VERDICT_COMPLETED && !(expects_unsafe && run.verdict == VERDICT_UNSAFE)) {
 			fprintf(out, "%srun %zu %s%s: %s\n", n == 0 ? "\n" : "", run.run,
 				run.verdict == VERDICT_FAILED ? "" : "is ", verdict_name(run.verdict), run.reason);
 			n++;

@@ -53,6 +53,13 @@ TEST(a_claim_says_what_it_compares)
 	expect("$SYNOD pack z.h5 -o z.zip && $SYNOD verify z.zip -q --require-claims", 1, "--require-claims: a claim");
 }
 
+TEST(an_outage_without_an_end_is_not_short)
+{
+	expect("$SYNOD run s.yaml -q --set 'faults=[{kind: crash, nodes: [0, 1], from: 0.3 s}]' --set stop.time=3s "
+		   "--set 'claims=[{says: Short., that: outage_max_s < 1 h}]'",
+		0, "undecided: Short.");
+}
+
 TEST(a_shard_supports_nothing)
 {
 	expect("$SYNOD run s.yaml -q --shard 0/2 -o half.h5 --require-claims", 1, "undecided: All end well.");
