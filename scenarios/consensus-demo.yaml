@@ -35,16 +35,16 @@ zip:
       - {kind: targeted, factor: 0.5, threshold: 0, nodes: same, heard_by: other-half}
       - {kind: equivocate, nodes: same}
 caption: >-
-  Agreement, but not accuracy. n = {validators} simulated validators predict the weights of {stop.items} parcels (items), with
-  {network.latency.median} of median delay, and decide alone (none) or by a protocol. Unless stated, they take the median of
-  all predictions. Attackers add about 35 % (“gradient”); one of them leads, but obeys the protocol except in (d). A scorer,
-  trained on large lies, filters predictions in (a, b, d, e). (b) Paired error with minus without it; adaptive attackers
-  search for the worst lie. (c) Range of honest decisions if half hear a halved weight instead. (d) Conflicting proposals
-  make honest logs differ; PBFT tolerates f attackers. (e) Errors over 10 % with 4 attackers, using all n or the first
-  n − f predictions (auto); the leader's own comes first. Points are means of {replications} runs, shifted apart, with 95 %
-  confidence intervals (Student; Wilson in d).
+  Consensus buys agreement, not accuracy. n = {validators} simulated validators predict the weights of {stop.items} parcels
+  (items), with a median delay of {network.latency.median}, and decide alone (none) or by a protocol (Raft in a, b). Unless
+  stated, they take the median of all predictions. Attackers add about 35 % (“gradient”); one of them leads, but obeys the
+  protocol except in (d). A scorer, trained on large lies, filters predictions in (a, b, d, e). (b) Paired change of the
+  error by the scorer; adaptive attackers know it. (c) Range of honest decisions if half of the validators hear a halved
+  weight instead. (d) The leader sends conflicting proposals; unsafe: honest logs differ; f: tolerated attackers. (e) Errors
+  over 10 % with 4 attackers, using all n or the first n − f predictions (auto); the leader's own comes first. Points are
+  means of {replications} runs, shifted apart, with 95 % confidence intervals (Student; Wilson in d).
 panels:
-  - {title: Raft corrects no lie, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer], log: y,
+  - {title: The rule sets the error, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer], log: y,
      where: [protocol=raft, case=mean, case=scored mean, case=median, case=scored median]}
   - {title: The scorer helps or harms, kpi: mae, than: scorer=none, x: attacks.0.nodes, by: [aggregator, attacks],
      where: [protocol=raft, case=median, case=scored median, case=adaptive, case=scored adaptive]}

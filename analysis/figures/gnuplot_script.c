@@ -667,8 +667,8 @@ void plot_panel(struct plot *plot, struct panel *panel)
 		panel->y_min = none ? low / 2 : low; /* error bars reach down to it */
 		label_pt = y_label_pt(page, low, high / low < 5 ? tic_step(high - low, 4) : 0, high);
 	} else {
-		const double step = tic_step(
-			panel->y_whole ? fmin(range, 104) : range, page->panel_pt >= 95 || page->own_axes ? 5 : 4);
+		const double n_usual = page->panel_pt >= 95 ? 5 : 4;
+		const double step = tic_step(panel->y_whole ? fmin(range, 104) : range, page->own_axes ? 6 : n_usual);
 		write_y(out, panel->y_min, y_max, step, has_y);
 		label_pt = y_label_pt(page, step * ceil(panel->y_min / step), step, step * floor(y_max / step));
 	}
