@@ -73,7 +73,7 @@ claims:
     that: corruption_rate higher
     where: [case=auto quorum, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [case=scored median]
-  - says: "With this quorum the protocol matters too: under Raft with an attacker as leader, more decisions are wrong."
+  - says: "With this quorum the protocol matters too: Raft lets more lies in if an attacker leads."
     that: corruption_rate higher
     where: [case=auto quorum, protocol=raft, "attacks.0.nodes=[0, 1, 2, 3]"]
     than: [protocol=none]

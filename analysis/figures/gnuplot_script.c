@@ -627,7 +627,7 @@ static double y_label_pt(const struct page *page, double low, double step, doubl
 	if (page->columns == 1 || page->shared_y) {
 		return most_pt;
 	}
-	return fmin(most_pt, fmax(least_pt, 15 + text_pt(numbers, TEXT_PT)));
+	return fmin(most_pt, fmax(least_pt, 17 + text_pt(numbers, TEXT_PT)));
 }
 
 void plot_panel(struct plot *plot, struct panel *panel)

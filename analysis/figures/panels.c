@@ -433,7 +433,7 @@ static enum figure_outcome draw_page(struct panels *panels, const struct figure_
 		make_room_for_labels(panel, plot.page.panel_pt);
 		plot_name_x(&plot, names_along_x(panel));
 		panel->axes.spare_pt = plot.rotate ? 0 : fmax(0, plot.tic_room - panel->tic_room);
-		fputs("unset logscale\nset xtics center offset 0, tic_raise + 0.35 font font_text\n", plot.script);
+		fputs("unset logscale\nset xtics center offset 0, 0.35 + tic_raise / 2 font font_text\n", plot.script);
 		plot_panel(&plot, &panel->axes);
 		panel_draw_legend(panels, i, &plot);
 		bounds_draw(&panel->bounds, &plot, &panel->axes);
