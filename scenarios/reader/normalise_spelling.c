@@ -62,7 +62,7 @@ static void try_name(struct search *search, const char *name, size_t n, const st
 	bool again = search->found && n == search->n_found && !memcmp(search->found, name, n);
 	search->done = n == search->n && !memcmp(search->text, name, n);
 	if (search->found && !again && !search->done) {
-		*search = (struct search){.done = true};
+		*search = (struct search){search->text, search->n, .done = true};
 	} else if (!again) {
 		search->found = name;
 		search->n_found = n;

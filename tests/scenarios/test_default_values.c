@@ -169,3 +169,17 @@ TEST(base_timeouts_are_comparable)
 	assert_true(delays == base->auto_delays[0]);
 	assert_int_equal(least_ns, base->auto_min_ns[0]);
 }
+
+/* A key may be spelled in any case, and in the singular. A spelling that fits two keys is unknown. */
+TEST(a_spelling_of_two_keys_is_refused)
+{
+	static const char text[] = "validators: 4\nprotocol: pbft\nworkload: dimweight\nrewards: proportional\n";
+	static const char *const sets[] = {"rewards.EPOCHS=2", "rewards.EPOCH=2", "sweep={rewards.e_poch: [2, 3]}"};
+	for (size_t i = 0; i < sizeof(sets) / sizeof(*sets); i++) {
+		struct diagnostics *diagnostics = diagnostics_create();
+		struct scenario_file *file = scenario_parse(text, strlen(text), "t.yaml", NULL, &sets[i], 1, diagnostics);
+		assert_int_equal(file != NULL, i == 0);
+		scenario_close(file);
+		diagnostics_destroy(diagnostics);
+	}
+}
