@@ -81,12 +81,16 @@ static const struct {
 	{"attack collude", LONGER "attacks.0.nodes=[3, 4]; attacks.9.nodes=[0, 1, 2]; workload.arrivals=500 /s"},
 	{"attack collude", LONGER "attacks.0.nodes=[3, 4]; attacks.0.groups=[[5, 6], [0, 1, 2]]; workload.arrivals=500 /s"},
 	{"attack double-vote", "attacks.0.nodes=[5, 6]; faults.7=" CAMPAIGN(1) "; faults.8=" CAMPAIGN(2)},
+	{"attack withhold-batches", "attacks.0.reach=1"},
 	{"attack inflation", "attacks.0.offset=-1"},
 	{"attack pick-reports", "attacks.0.nodes=[0]; attacks.9={kind: sign-flip, nodes: [0]}; workload.quorum=4"},
-	{"aggregator", "workload.quorum=n; aggregator.faulty=0"},
+	{"aggregator", LONGER "validators=11; workload.quorum=8"},
+	{"aggregator", LONGER "validators=8; workload.quorum=7; stop.items=150; stop.events=400000"},
+	{"fault asynchrony", LONGER "faults.0.until=200 s; faults.0.schedule=at-random; faults.0.delay=2 s"},
 	{"attack censor", LONGER "attacks.0.nodes=[0, 1]; attacks.0.of=[0, 1, 2]"},
 	{"attack false-field", LIES_ABOUT("proposal", "tip") "; attacks.0.change=previous"},
 	{"attack false-field", LIES_ABOUT("proposal", "skips")},
+	{"attack false-field", LIES_ABOUT("proposal", "nulls")},
 	{"attack false-field", LIES_ABOUT("proposal", "proof")},
 	{"attack false-field", LIES_ABOUT("promise", "proposals")},
 };
@@ -469,6 +473,11 @@ void frames_search(const struct subjects *subjects, struct framed *best, char te
 	}
 	if (best->fit == FIT_DORMANT) {
 		try_occasions(&search, search.frame);
+		struct subjects in_next_slot = *subjects;
+		in_next_slot.variety++;
+		search.subjects = &in_next_slot;
+		try_frame(&search, (struct frame){0, both.protocol, both.extras});
+		search.subjects = subjects;
 	}
 	if (best->was_run && (subjects->variety >> 16 & 1) != 0 && draft_find(&best->draft, "", "record") == NULL) {
 		try_all_tables(&search); /* in every other case */
