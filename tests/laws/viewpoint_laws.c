@@ -223,6 +223,9 @@ static bool draw_numbered(struct attempt *attempt, struct layout *layout)
 		example->form = FORM_BUILT_IN;
 		example_remove(example, "workload");
 		example_remove(example, "protocol.rounds");
+		if (layout->has_audience) {
+			example_remove(example, "rewards"); /* those of one replica decide how many claims are sent */
+		}
 		draft_put_all(&example->draft,
 			"workload.kind=fltrain; workload.model=linear; workload.label=y; workload.shards_by=site; workload.minibatch=0; "
 			"workload.optimiser=sgd; workload.quorum=n; workload.rounds=%zu",
