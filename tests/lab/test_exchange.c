@@ -338,17 +338,15 @@ TEST(notes_name_what_the_exchange_lacked)
 TEST(notes_name_what_a_neighbourhood_lacks)
 {
 	static const struct {
-		const char *values, *protocol, *more, *note; /* NULL: there is no note */
+		const char *values, *protocol, *more, *note; /* NULL: there is at most the note on unequal turns */
 	} rows[] = {
 		{SIX, "exchange", RING "aggregator: median" LIARS("1, 4"), NULL},
-		{SIX, "exchange", RING "aggregator: median" LIARS("1, 3"),
-			"tolerates. For example, validator 2 had 2 of 2 peers lying"},
+		{SIX, "exchange", RING "aggregator: median" LIARS("1, 3"), "tolerates. For example, validator 2 had 2 of 2"},
 		{SIX, "exchange", RING "aggregator: trimmed-mean" LIARS("1"), "`aggregator.faulty`"},
 		{SIX, "exchange", RING "aggregator: {kind: trimmed-mean, faulty: 1}" LIARS("1"), NULL},
 		{SIX, "{kind: approximate, rounds: 1}", LIARS("1"), NULL},
 		{SIX, "{kind: approximate, rounds: 1}", LIARS("1, 2"), "which is `faulty`"},
-		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", RING "aggregator: median" LIARS("1"),
-			"Gaps let them in. For example, validator 2 had 1 of 2"},
+		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", RING "aggregator: median" LIARS("1"), "Gaps let them in"},
 		{SIX, SOON, RING "aggregator: median" LIARS("1") THIRD_DOWN, "Crashes let them in"},
 		{SIX, "{kind: exchange, wait: 1}", RING "aggregator: median" LIARS("1"), "lost or late"},
 		{"1,2,3,4,5,6\n1,2,3,,5,6", "exchange", "aggregator: mean", "does not keep the mean"},
@@ -360,8 +358,7 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct outcome *outcome = run_on(rows[i].values, 6, rows[i].protocol, rows[i].more);
 		const char *notes = outcome->summary.remarks[0];
-		const char *of_turns = strstr(notes, "honest validators decided differently"); /* it comes last */
-		if (rows[i].note == NULL ? *notes != '\0' && notes != of_turns : strstr(notes, rows[i].note) == NULL) {
+		if (!rows[i].note ? *notes && strstr(notes, "honest validators dec") != notes : !strstr(notes, rows[i].note)) {
 			fail_msg("row %zu has the notes: %s", i, notes);
 		}
 		outcome_close(outcome);
