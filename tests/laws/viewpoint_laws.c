@@ -144,9 +144,9 @@ static bool is_excused_by_deadlines(const struct attempt *attempt, const struct 
 /* Validator 0 opens a training, and without a log begins one delay before the others. A single round has only one client. */
 static bool is_excused_in_training(const struct attempt *attempt, const char *name)
 {
+	const bool reads_answers = kpi_views(name) == 1U << VIEW_CLIENTS || strcmp(name, "honest_punished") == 0;
 	return attempt->example.form == FORM_BUILT_IN &&
-		(strcmp(name, "lies_from_s") == 0 ||
-			(kpi(&attempt->before, "items") == 1 && kpi_views(name) == 1U << VIEW_CLIENTS));
+		(strcmp(name, "lies_from_s") == 0 || (kpi(&attempt->before, "items") == 1 && reads_answers));
 }
 
 static enum ruling kpis_agree(struct attempt *attempt)
