@@ -630,9 +630,37 @@ static double y_label_pt(const struct page *page, double low, double step, doubl
 	return fmin(most_pt, fmax(least_pt, 17 + text_pt(numbers, TEXT_PT)));
 }
 
+/* Returns the distance of its label. */
+static double write_y_axis(struct plot *plot, struct panel *panel, bool has_y)
+{
+	const struct page *page = &plot->page;
+	FILE *out = plot->script;
+	double range = panel->y_max - panel->y_min;
+	double y_max = panel->y_whole && !panel->y_above ? fmin(panel->y_max, 104) : panel->y_max;
+	double label_pt;
+	if (panel->log_y) {
+		bool exact = range_is_given(&plot->request->y_range);
+		double low = exact ? panel->y_min : round_number(panel->y_min, false);
+		double high = exact ? panel->y_max : round_number(panel->y_max, true);
+		bool none = high <= low; /* all values are one round number */
+		write_logarithmic(out, 'y', none ? low / 2 : low, none ? high * 2 : high, page->panel_pt);
+		panel->y_min = none ? low / 2 : low; /* error bars reach down to it */
+		label_pt = y_label_pt(page, low, high / low < 5 ? tic_step(high - low, 4) : 0, high);
+	} else {
+		const double n_usual = page->panel_pt >= 95 ? 5 : 4;
+		const double step = tic_step(panel->y_whole ? fmin(range, 104) : range, page->own_axes ? 6 : n_usual);
+		write_y(out, panel->y_min, y_max, step, has_y);
+		label_pt = y_label_pt(page, step * ceil(panel->y_min / step), step, step * floor(y_max / step));
+	}
+	if (panel->y_whole && !panel->log_y && y_max > 104 && panel->y_min <= 0) {
+		fprintf(out, "set ytics 0, 25, 100\n");
+	}
+	fprintf(out, "set format y '%s'\n", has_y ? "%g" : "");
+	return label_pt;
+}
+
 void plot_panel(struct plot *plot, struct panel *panel)
 {
-	const struct figures_request *request = plot->request;
 	user_axes_set_ranges(plot, panel);
 	const struct page *page = &plot->page;
 	size_t column, row_at;
@@ -655,27 +683,7 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	fprintf(
 		out, "set bmargin at screen %.5f\nset tmargin at screen %.5f\n", y_screen(plot, bottom), y_screen(plot, top));
 	write_x(plot, panel, has_x);
-	double range = panel->y_max - panel->y_min;
-	double y_max = panel->y_whole && !panel->y_above ? fmin(panel->y_max, 104) : panel->y_max;
-	double label_pt;
-	if (panel->log_y) {
-		bool exact = range_is_given(&request->y_range);
-		double low = exact ? panel->y_min : round_number(panel->y_min, false);
-		double high = exact ? panel->y_max : round_number(panel->y_max, true);
-		bool none = high <= low; /* all values are one round number */
-		write_logarithmic(out, 'y', none ? low / 2 : low, none ? high * 2 : high, page->panel_pt);
-		panel->y_min = none ? low / 2 : low; /* error bars reach down to it */
-		label_pt = y_label_pt(page, low, high / low < 5 ? tic_step(high - low, 4) : 0, high);
-	} else {
-		const double n_usual = page->panel_pt >= 95 ? 5 : 4;
-		const double step = tic_step(panel->y_whole ? fmin(range, 104) : range, page->own_axes ? 6 : n_usual);
-		write_y(out, panel->y_min, y_max, step, has_y);
-		label_pt = y_label_pt(page, step * ceil(panel->y_min / step), step, step * floor(y_max / step));
-	}
-	if (panel->y_whole && !panel->log_y && y_max > 104 && panel->y_min <= 0) {
-		fprintf(out, "set ytics 0, 25, 100\n");
-	}
-	fprintf(out, "set format y '%s'\n", has_y ? "%g" : "");
+	const double label_pt = write_y_axis(plot, panel, has_y);
 	user_axes_mark(plot, panel);
 	const char *x_label = panel->x_label == NULL ? NULL : chosen(plot->request->x_label, panel->x_label);
 	const char *y_label = panel->y_label == NULL ? NULL : chosen(plot->request->y_label, panel->y_label);
