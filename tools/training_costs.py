@@ -2,8 +2,8 @@
 
 Each part replaces its like in a plain round: 25 nodes, five of them with `alie`, against `nnm` and the trimmed mean.
 A part's cost is the instructions of one round, less those of a run without rounds. The script names the parts that
-cost more than five plain rounds, and fails unless `check` warns of each. It takes about a quarter of an hour with
-valgrind.
+cost more than five plain rounds, and fails unless `check` warns of each. A part with a warning would need minutes
+under valgrind, so its cost is a rough ratio of processor times. The whole takes about three minutes.
 """
 import argparse
 import json
@@ -54,13 +54,13 @@ def call(command: list[str], keys: dict[str, Any]) -> subprocess.CompletedProces
     return subprocess.run([*command, "part.yaml", "-q"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
 
-def cost(options: argparse.Namespace, keys: dict[str, Any]) -> float:
-    counter = [] if options.seconds else ["valgrind", "--tool=cachegrind", "--cache-sim=no"]
+def cost(synod: str, is_timed: bool, keys: dict[str, Any]) -> float:
+    counter = [] if is_timed else ["valgrind", "--tool=cachegrind", "--cache-sim=no"]
     before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-    done = call([*counter, options.synod, "run", "-j1"], {"stop": {"items": 1}, **keys})
+    done = call([*counter, synod, "run", "-j1"], {"stop": {"items": 1}, **keys})
     if done.returncode < 0:
         sys.exit(done.stdout)
-    if options.seconds:
+    if is_timed:
         return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
     return sum(float(count.replace(",", "")) for count in re.findall(r"I +refs: +([\d,]+)", done.stdout))
 
@@ -75,8 +75,8 @@ def main() -> None:
     refused, silent = [], []
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)
-        start = cost(options, {"stop": {"time": "1 ms"}})
-        plain = cost(options, {}) - start
+        start = {timed: cost(options.synod, timed, {"stop": {"time": "1 ms"}}) for timed in {True, options.seconds}}
+        plain = {timed: cost(options.synod, timed, {}) - start[timed] for timed in start}
         for name, keys in parts(options.synod):
             if not re.search(options.pattern, name):
                 continue
@@ -85,8 +85,10 @@ def main() -> None:
             if checked.returncode != 0:
                 refused.append(name)
                 continue
-            ratio, is_declared = (cost(options, keys) - start) / plain, "is slow" in checked.stdout
-            print(f"{name:36}{ratio:7.1f}{'  `check` warns' if is_declared else ''}", flush=True)
+            is_declared = "is slow" in checked.stdout
+            timed = is_declared or options.seconds
+            ratio = (cost(options.synod, timed, keys) - start[timed]) / plain[timed]
+            print(f"{name:36}{ratio:7.1f}{'  by time; `check` warns' if is_declared else ''}", flush=True)
             if ratio > LIMIT and not is_declared:
                 silent.append(name)
     print("These parts do not fit the scenario:", ", ".join(refused) or "none")
