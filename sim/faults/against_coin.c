@@ -3,6 +3,7 @@
  * with another value than those that follow the coin. No message is lost. All memory comes from the world's arena. */
 #include "fault_common.h"
 
+#include "engine/gossip.h"
 #include "sim/message_format.h"
 
 #define KINDS 256
@@ -55,6 +56,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 struct held_vote {
 	uint32_t to, packet;
 	sim_time at_ns, way_ns;
+	uint64_t value;
 };
 
 struct scheduler {
@@ -80,8 +82,7 @@ static void release(struct scheduler *state, uint64_t first)
 	sim_time from_ns = world->now, last_ns = world->now;
 	for (int turn = 0; turn < 2; turn++, from_ns = last_ns) {
 		for (const struct held_vote *vote = state->held; vote < state->held + state->n_held; vote++) {
-			const struct message *message = &packet_at(world, vote->packet)->message;
-			if ((message_get(message, state->fields[message->kind]) == first) == (turn == 0)) {
+			if ((vote->value == first) == (turn == 0)) {
 				sim_time at_ns = later_of(sim_time_add(from_ns, vote->way_ns), vote->at_ns);
 				send_copy(world, vote->to, vote->packet, at_ns);
 				last_ns = later_of(last_ns, at_ns);
@@ -119,13 +120,17 @@ static void hold(struct holder *holder, uint32_t to, uint32_t packet, sim_time a
 	}
 	state->held = arena_grow(
 		&world->arena, state->held, sizeof(*state->held), state->n_held, state->n_held + 1, &state->capacity);
-	state->held[state->n_held++] = (struct held_vote){to, packet, at_ns, way_ns};
+	const struct message *said = gossip_said(&packet_at(world, packet)->message);
+	assert(state->fields[said->kind] != NULL);
+	state->held[state->n_held++] = (struct held_vote){
+		to, packet, at_ns, way_ns, message_get(said, state->fields[said->kind])};
 }
 
 static void shape(void *context, struct node *from, uint32_t to, struct message *copy, struct shaping *shaping)
 {
 	struct scheduler *state = context;
-	if (state->open && from->id < from->n_validators && state->marks[to] != 0 && state->fields[copy->kind] != NULL) {
+	if (state->open && from->id < from->n_validators && state->marks[to] != 0 &&
+		state->fields[gossip_said(copy)->kind] != NULL) {
 		shaping->holder = &state->holder;
 	}
 }

@@ -164,7 +164,7 @@ TEST(adversaries_learn_the_coin_when_it_is_drawn)
 		"tolerates = 'n > 3f'\nlocal first\n"
 		"local differs = parameter('differs', true, 'the first vote must differ from the coin')\n"
 		"function start()\n"
-		"  if self < 2 then send(2, 'vote', self) end\n"
+		"  if self < 2 then multicast('vote', self) end\n"
 		"  set_timer('draw', self == 0 and 0.1 or 0.05)\n"
 		"  set_timer('check', 0.2)\n"
 		"end\n"
@@ -179,6 +179,8 @@ TEST(adversaries_learn_the_coin_when_it_is_drawn)
 #define COIN RUN "--set protocol=coin.lua --set validators=4 --set replications=8 "
 	expect(COIN FAULTS("{kind: against-coin, nodes: [2]}"), 0, "completed");
 	expect(COIN "--set protocol.differs=off " FAULTS("{kind: against-coin, nodes: [2], first: with}"), 0, "completed");
+	expect(COIN "--set network.topology=ring --set network.gossip=flood " FAULTS("{kind: against-coin, nodes: [2]}"), 0,
+		"completed");
 	expect(COIN FAULTS("{kind: against-coin, nodes: [1]}"), 1, "wrong order");
 	expect(COIN FAULTS("{kind: against-coin, nodes: [2], field: bit}"), 2, "which no message of the protocol has");
 	expect(RUN FAULTS("{kind: against-coin, nodes: [2]}"), 2, "needs a common coin");
