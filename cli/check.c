@@ -1,3 +1,4 @@
+#include "claims_of_result.h"
 #include "command.h"
 
 #include "studies/stopping_rule.h"
@@ -84,7 +85,7 @@ static void print_text(const struct scenario_file *file, const char *given, uint
 	print_as_comment(scenario_table_accounts(file));
 }
 
-/* `file` is NULL if the scenario has errors. */
+/* `file` is NULL if the scenario cannot run. */
 static void print_json(const struct scenario_file *file, const char *given, const struct diagnostics *diagnostics)
 {
 	struct json json = {.out = stdout};
@@ -115,12 +116,12 @@ static bool check(const struct option_values *values, const char *given)
 		scenario_close(file);
 		file = NULL;
 	}
+	const bool is_good = file != NULL && diagnostics_count(diagnostics) == 0;
 	if (values[OPTION_JSON].n > 0) {
 		print_json(file, given, diagnostics);
-	} else if (file != NULL && values[OPTION_QUIET].n == 0) {
+	} else if (is_good && values[OPTION_QUIET].n == 0) {
 		print_text(file, given, n_searched);
 	}
-	bool is_good = file != NULL;
 	scenario_close(file);
 	diagnostics_destroy(diagnostics);
 	return is_good;
@@ -152,6 +153,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	if (values[OPTION_TEXTS].n > 0) {
 		return print_meanings(option_last(&values[OPTION_TEXTS]), arguments[0]);
 	}
+	claims_must_fit = true;
 	bool all_good = true;
 	for (int i = 0; i < n_arguments; i++) {
 		all_good = check(values, arguments[i]) && all_good;

@@ -6,6 +6,9 @@
 
 #define REQUIRE_CLAIMS_HELP "exit with status 1 unless there are `claims`, and all are supported"
 
+/* `check` sets it: scenario_given_with then adds an error for a claim that cannot be tested, but still returns the scenario. */
+extern bool claims_must_fit;
+
 struct claims_request {
 	const char *other_path; /* a file with other claims; NULL: those of the result's scenario */
 	bool json;

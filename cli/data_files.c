@@ -1,5 +1,6 @@
 /* Finds the program's data files, starting from the location of the program. */
 #include "argument_errors.h"
+#include "claims_of_result.h"
 #include "command.h"
 #include "modules.h"
 #include "shipped_scenarios.h"
@@ -15,6 +16,7 @@
 #include "scenarios/plugin_settings.h"
 #include "scenarios/scenario.h"
 #include "scenarios/study.h"
+#include "summary/summary.h"
 #include "tables/headings.h"
 #include "base/param_kind.h"
 #include "base/system.h"
@@ -226,7 +228,7 @@ static void keep_input(void)
 	}
 }
 
-bool scenario_notes_hidden, scenario_has_plain_numbers;
+bool scenario_notes_hidden, scenario_has_plain_numbers, claims_must_fit;
 
 /* NULL: no KPI has a similar name. */
 static const char *kpi_meant(const struct kpi_list *kpis, const char *name)
@@ -261,20 +263,38 @@ static void note_unknown_panel_kpis(const struct scenario_file *file, const char
 	}
 }
 
-static void note_unknown_claim_kpis(const struct scenario_file *file, const char *given)
+struct misfits {
+	const struct scenario_file *file;
+	struct run_schemas schemas;
+	struct diagnostics *diagnostics;
+	size_t n;
+};
+
+static void tell_misfit(void *context, size_t claim, const char *that, const char *misfit)
 {
-	struct kpi_list kpis;
-	char name[64];
-	for (size_t i = 0; scenario_claim_kpi(file, i, name); i++) {
-		if (i == 0) {
-			kpi_list_init(&kpis, file);
-		}
-		if (kpi_find(&kpis, name) < 0 && !cell_is_one_of(name, "completed|stalled|unsafe|limit")) {
-			const char *meant = kpi_meant(&kpis, name);
-			fprintf(stderr, "%s: note: claims.%zu cannot be tested, since `%s` is no KPI here; ", given, i, name);
-			fprintf(stderr, meant != NULL ? "did you mean `%s`?\n" : "`synod list kpis` describes all\n", meant);
-		}
+	struct misfits *misfits = context;
+	if (misfits->n++ > 0 && !claims_must_fit) { /* the results list the others */
+		return;
 	}
+	char name[64], why[800];
+	snprintf(name, sizeof(name), "%.*s", (int)strcspn(that, " <>="), that);
+	snprintf(why, sizeof(why), "%s", misfit);
+	if (kpi_find(&misfits->schemas.kpis, name) < 0 && !cell_is_one_of(name, "completed|stalled|unsafe|limit")) {
+		const char *meant = kpi_meant(&misfits->schemas.kpis, name);
+		snprintf(why, sizeof(why),
+			meant != NULL ? "`%s` is no KPI here; did you mean `%s`?"
+						  : "`%s` is no KPI here; `synod list kpis` describes all",
+			name, meant);
+	}
+	scenario_tell_misfit(misfits->file, claim, why, claims_must_fit, misfits->diagnostics);
+}
+
+static void try_claims(const struct scenario_file *file, struct diagnostics *diagnostics)
+{
+	struct misfits misfits = {file, .diagnostics = diagnostics};
+	run_schemas_init(&misfits.schemas, file);
+	summary_try_claims(file, &misfits.schemas, tell_misfit, &misfits);
+	run_schemas_finish(&misfits.schemas);
 }
 
 struct scenario_file *scenario_given_with(
@@ -300,6 +320,9 @@ struct scenario_file *scenario_given_with(
 		clearerr(stdin);
 		lseek(STDIN_FILENO, 0, SEEK_SET); /* for the next reader of the copy */
 	}
+	if (file != NULL && !scenario_notes_hidden && scenario_has_claims(file)) {
+		try_claims(file, diagnostics);
+	}
 	bool is_script = has_ending(path, ".lua");
 	if (file == NULL && is_script) {
 		complain("%s is a script, not a scenario. For a protocol, give `textbook-pbft --set protocol=%s` instead, "
@@ -313,7 +336,6 @@ struct scenario_file *scenario_given_with(
 			strncmp(option_last(sets), "panels", strlen("panels")) == 0) { /* --set may take `x` out of the sweep */
 			note_unknown_panel_kpis(file, name);
 		}
-		note_unknown_claim_kpis(file, name);
 	}
 	if (file == NULL && diagnostics_count(diagnostics) == 0) {
 		diagnostics_add(diagnostics, name, "unreadable", "the result file cannot be read");

@@ -249,8 +249,7 @@ static int open_journal(const struct option_values *values, const struct job *jo
 			output);
 	}
 	bool good = *journal != NULL && take_over(*journal, extension, output, job->n_needed, &error);
-	char kpi[64];
-	if (good && extension != NULL && scenario_claim_kpi(job->file, 0, kpi)) {
+	if (good && extension != NULL && scenario_has_claims(job->file)) {
 		fputs("synod: if you chose a claim after seeing these runs, test it with another seed\n", stderr);
 	}
 	extension_close(extension);

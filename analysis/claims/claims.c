@@ -182,6 +182,10 @@ static struct claim_test *list_tests(const struct trial *trial, size_t *n)
 				tests[(*n)++] = (struct claim_test){&trial->form, trial->own.column, cell, &trial->other.cells[i]};
 			}
 		}
+		if (!is_matched && trial->than.n > 0) {
+			snprintf(
+				trial->claim->misfit, sizeof(trial->claim->misfit), "a selected point has no counterpart in `than`");
+		}
 		if (!is_matched) {
 			tests[(*n)++] = (struct claim_test){
 				&trial->form, trial->own.column, cell, trial->than.n > 0 ? &absent : NULL};
@@ -373,7 +377,8 @@ static void check_claim(
 		say_numbers(&trial);
 		say_caveats(&trial);
 	} else {
-		SAY(claim, "The claim does not fit these runs: %s.", mistake != NULL ? mistake : error.text);
+		text_append(claim->misfit, sizeof(claim->misfit), "%s", mistake != NULL ? mistake : error.text);
+		SAY(claim, "The claim does not fit these runs: %s.", claim->misfit);
 	}
 	describe_test(&trial, settings, i);
 	pivot_close(&trial.own);

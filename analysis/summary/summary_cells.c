@@ -2,6 +2,7 @@
 #include "summary_runs.h"
 
 #include "base/memory.h"
+#include "scenarios/as_data.h"
 #include "scenarios/study.h"
 
 #include <stdlib.h>
@@ -27,13 +28,21 @@ static struct summary *summary_of(
 	return summary;
 }
 
-struct summary *summary_create(const struct scenario_file *file, const struct run_schemas *schemas)
+static struct summary *summary_without_runs(const struct scenario_file *file, const struct run_schemas *schemas)
 {
-	struct point_settings *settings = settings_of_scenario(file, SETTINGS_FOR_SUMMARY);
+	/* A claim's condition may name any setting. */
+	struct point_settings *settings = settings_of_scenario(
+		file, scenario_has_claims(file) ? SETTINGS_FOR_FILE : SETTINGS_FOR_SUMMARY);
 	struct summary *summary = summary_of(settings, &schemas->tables[TABLE_RUNS], &schemas->kpis);
 	summary->own_settings = settings;
 	summary->file = file;
 	summary->schemas = schemas;
+	return summary;
+}
+
+struct summary *summary_create(const struct scenario_file *file, const struct run_schemas *schemas)
+{
+	struct summary *summary = summary_without_runs(file, schemas);
 	summary->runs = memory_zeroed(summary->n_points * summary->n_replications, sizeof(*summary->runs));
 	summary->values = memory_zeroed(
 		summary->n_points * summary->n_replications * schemas->kpis.n, sizeof(*summary->values));
@@ -310,6 +319,27 @@ struct claims summary_claims(const struct summary *summary)
 		claims_withhold(&claims);
 	}
 	return claims;
+}
+
+void summary_try_claims(const struct scenario_file *file, const struct run_schemas *schemas,
+	void (*tell)(void *context, size_t claim, const char *that, const char *misfit), void *context)
+{
+	struct summary *summary = summary_without_runs(file, schemas);
+	summary->n_replications = 1;
+	summary->runs = memory_zeroed(summary->n_points, sizeof(*summary->runs));
+	summary->values = memory_zeroed(summary->n_points * schemas->kpis.n, sizeof(*summary->values));
+	for (size_t point = 0; point < summary->n_points; point++) {
+		summary_add(summary, &(struct run_summary){schemas, .point = point, .verdict = VERDICT_COMPLETED});
+	}
+	summary_open_cells(summary, 0);
+	struct claims claims = summary_claims(summary);
+	for (size_t i = 0; i < claims.n; i++) {
+		if (claims.list[i].misfit[0] != '\0') {
+			tell(context, i, claims.list[i].that, claims.list[i].misfit);
+		}
+	}
+	claims_finish(&claims);
+	summary_destroy(summary);
 }
 
 bool summary_claims_hold(const struct summary *summary)

@@ -4,7 +4,7 @@
 #include "base/claim_form.h"
 #include "scenarios/as_data.h"
 
-#include <stdio.h>
+#include <assert.h>
 #include <string.h>
 
 #define SENTENCE_MAX 500 /* bytes */
@@ -90,13 +90,19 @@ bool scenario_expects_unsafe(const struct scenario_file *file)
 	return expects;
 }
 
-bool scenario_claim_kpi(const struct scenario_file *file, size_t index, char name[64])
+bool scenario_has_claims(const struct scenario_file *file)
+{
+	return !section_is_empty(tree_get(file->root, "claims"));
+}
+
+void scenario_tell_misfit(
+	const struct scenario_file *file, size_t claim, const char *why, bool is_strict, struct diagnostics *diagnostics)
 {
 	const struct tree *claims = tree_get(file->root, "claims");
-	if (section_is_empty(claims) || index >= claims->n) {
-		return false;
+	assert(claim < claims->n);
+	if (is_strict && strstr(file->text, "# " CHANGES_BEGIN) == NULL) {
+		diagnostics_error(diagnostics, claims->values[claim]->place, "this claim cannot be tested: %s", why);
+	} else {
+		diagnostics_warning(diagnostics, claims->values[claim]->place, "this claim cannot be tested: %s", why);
 	}
-	const char *that = text_of(claims->values[index], "that");
-	snprintf(name, 64, "%.*s", (int)strcspn(that, " <>="), that);
-	return true;
 }

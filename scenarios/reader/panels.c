@@ -117,9 +117,7 @@ static bool is_unswept_name(const struct sweep_key *key, const char *value)
 	return is;
 }
 
-/* Also for the selections of a claim. */
-static void note_unswept(const struct sweep *sweep, const struct tree *panel, const char *noun, bool is_as_written,
-	struct diagnostics *diagnostics)
+static void note_unswept(const struct sweep *sweep, const struct tree *panel, struct diagnostics *diagnostics)
 {
 	static const char *const names[] = {"along", "by", "marks", "where", "than", "x"};
 	for (size_t k = 0; k < sizeof(names) / sizeof(names[0]); k++) {
@@ -129,12 +127,12 @@ static void note_unswept(const struct sweep *sweep, const struct tree *panel, co
 			const struct tree *entry = entry_at(value, i);
 			const size_t length = strcspn(entry->text, "=");
 			const struct sweep_key *key = swept_key(sweep, entry->text, length);
-			if (key == NULL && is_as_written) {
-				diagnostics_warning(diagnostics, entry->place, "this %s names `%.*s`, which is not swept", noun,
-					(int)length, entry->text);
-			} else if (key != NULL && entry->text[length] == '=' && is_unswept_name(key, entry->text + length + 1)) {
+			if (key == NULL) {
+				diagnostics_warning(
+					diagnostics, entry->place, "this panel names `%.*s`, which is not swept", (int)length, entry->text);
+			} else if (entry->text[length] == '=' && is_unswept_name(key, entry->text + length + 1)) {
 				diagnostics_warning(diagnostics, entry->place,
-					"this %s selects no run, since `%s` is no swept value of `%s`", noun,
+					"this panel selects no run, since `%s` is no swept value of `%s`",
 					excerpt(entry->text + length + 1).text, key->path);
 			}
 		}
@@ -178,10 +176,6 @@ void panels_check(const struct scenario_file *file, bool is_as_written, struct d
 		diagnostics_error(diagnostics, caption->place,
 			"`caption` must be one text of at most %d bytes; put it in quotes if it contains a colon", CAPTION_MAX);
 	}
-	const struct tree *claims = tree_get(file->root, "claims");
-	for (size_t i = 0; !section_is_empty(claims) && i < claims->n && diagnostics_count(diagnostics) == 0; i++) {
-		note_unswept(&file->sweep, claims->values[i], "claim", is_as_written, diagnostics);
-	}
 	if (section_is_empty(panels)) {
 		return;
 	}
@@ -193,7 +187,7 @@ void panels_check(const struct scenario_file *file, bool is_as_written, struct d
 		if (!check_form(entry_at(panels, i), diagnostics)) {
 			diagnostics_note(diagnostics, EXAMPLE);
 		} else if (is_as_written) {
-			note_unswept(&file->sweep, entry_at(panels, i), "panel", true, diagnostics);
+			note_unswept(&file->sweep, entry_at(panels, i), diagnostics);
 		}
 	}
 }

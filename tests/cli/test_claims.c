@@ -60,6 +60,12 @@ TEST(an_outage_without_an_end_is_not_short)
 		0, "undecided: Short.");
 }
 
+TEST(run_knows_the_settings_that_are_not_swept)
+{
+	expect("$SYNOD run s.yaml -q --require-claims --set 'claims=[{says: x, that: completed, where: validators=4}]'", 0,
+		"supported: x");
+}
+
 TEST(a_shard_supports_nothing)
 {
 	expect("$SYNOD run s.yaml -q --shard 0/2 -o half.h5 --require-claims", 1, "undecided: All end well.");
@@ -81,8 +87,10 @@ TEST(mistakes_get_a_sentence)
 		{"that: stalled < 5", "at most 1", 1},
 		{"that: completed, where: leader_changes=0", "no setting of all runs", 1},
 		{"that: completed, where: validators=5", "no setting of all runs", 1},
-		{"that: completed, where: case=tiny", "this claim selects no run", 1},
-		{"that: speed < 1", "no KPI `speed`", 1},
+		{"that: completed, where: case=tiny", "no run has case=tiny", 1},
+		{"that: mesages < 1", "did you mean `messages`?", 1},
+		{"that: completed, where: workload.clients=3", "no run has workload.clients=3", 1},
+		{"that: completed, where: [case=small, protocol=pbft]", "no run has", 1},
 		{"that: messages < 1 ms", "another unit", 1},
 		{"that: completed, where: [case=small, case=huge]", "no run has case=huge", 1},
 		{"that: messages lower, than: seed=1", "names no swept key", 1},
@@ -93,7 +101,21 @@ TEST(mistakes_get_a_sentence)
 		snprintf(command, sizeof(command), "$SYNOD run s.yaml -q --require-claims --set 'claims=[{says: x, %s}]'",
 			cases[i].claim);
 		expect(command, cases[i].status, cases[i].words);
+		snprintf(command, sizeof(command), "$SYNOD check s.yaml --set 'claims=[{says: x, %s}]'", cases[i].claim);
+		expect(command, 1, cases[i].words);
 	}
+}
+
+TEST(check_refuses_a_claim_only_if_the_runs_are_as_written)
+{
+	expect("$SYNOD check -q s.yaml 2>&1 | wc -c | grep -x 0", 0, NULL);
+	expect("sed 's/that: completed/that: latency_max_s < 5 kB/' s.yaml >u.yaml && $SYNOD check u.yaml", 1, "u.yaml:9:");
+	expect("$SYNOD check u.yaml -q --set validators=7", 0, "note: this claim cannot be tested");
+	write_file("gap.yaml",
+		"validators: 4\nworkload: dimweight\nprotocol: none\nskip_unfit: on\nstop: {items: 1}\n"
+		"sweep: {validators: [4, 7], workload.quorum: [3, 6]}\n"
+		"claims: [{says: x, that: mae lower, where: validators=7, than: validators=4}]\n");
+	expect("$SYNOD check gap.yaml", 1, "no counterpart");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);

@@ -12,6 +12,7 @@ struct claim {
 	const char *says, *that; /* belong to the settings */
 	enum claim_result result;
 	size_t n_settings;
+	char misfit[600]; /* why no results of these points could support it; "": they could */
 	char setting[400];
 	char tested[CAVEATS_BYTES];              /* the comparison with its margin and selections */
 	struct interval mean, other, difference; /* the last two need `than` */

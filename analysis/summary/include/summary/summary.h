@@ -38,6 +38,9 @@ bool summary_print_stored(struct results_file *results, FILE *out);
 void summary_print_note_lines(const char *lines, FILE *out);
 /* Adds a remark for each swept key whose values have not affected any run. */
 void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics);
+/* Tests the claims against one blank run of each point, and tells of those that no results could support. */
+void summary_try_claims(const struct scenario_file *file, const struct run_schemas *schemas,
+	void (*tell)(void *context, size_t claim, const char *that, const char *misfit), void *context);
 /* Has the scenario claims, and are all supported? */
 bool summary_claims_hold(const struct summary *summary);
 enum summary_alarm {

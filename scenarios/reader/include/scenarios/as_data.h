@@ -40,7 +40,9 @@ void scenario_visit_study(const struct scenario_file *file, const struct setting
 bool scenario_visit_claims(const char *path, const struct setting_visitor *visitor, struct diagnostics *diagnostics);
 /* Does a claim say that runs are unsafe? The violations are then no news. */
 bool scenario_expects_unsafe(const struct scenario_file *file);
-/* Writes the name of the KPI in a claim, from 0 on. False: there are no more. */
-bool scenario_claim_kpi(const struct scenario_file *file, size_t index, char name[64]);
+bool scenario_has_claims(const struct scenario_file *file);
+/* Says at a claim's line why it cannot be tested. This is a note, unless `is_strict` and --set has left the runs as written. */
+void scenario_tell_misfit(
+	const struct scenario_file *file, size_t claim, const char *why, bool is_strict, struct diagnostics *diagnostics);
 
 #endif
