@@ -54,8 +54,8 @@ static void tell_violation(struct progress *progress, const struct run_all_progr
 	if (now->violation != NULL && !progress->told_violation && !progress->quiet &&
 		now->elapsed_s >= VIOLATION_AFTER_S && now->n_done < now->n_runs) {
 		progress->told_violation = true;
-		fprintf(
-			stderr, "%ssynod: %s; the simulation goes on\n", progress->is_terminal ? "\r\033[K" : "", now->violation);
+		fprintf(stderr, "%ssynod: %s; the simulation goes on%s\n", progress->is_terminal ? "\r\033[K" : "",
+			now->violation, now->n_runs > 1 ? ", and runs do not end in the order of their numbers" : "");
 	}
 }
 

@@ -265,7 +265,9 @@ static void collect_notes(const struct lab *lab, struct run_summary *summary)
 	for (unsigned bit = 0; bit < 64 && summary->range_findings >> bit != 0; bit++) {
 		if (summary->range_findings >> bit & 1) {
 			char text[RANGE_NOTE_BYTES];
-			range_note(bit, workload_population(&lab->scenario->workload) > 0, text);
+			const struct workload_common *workload = lab->scenario->workload.settings;
+			range_note(bit, workload_population(&lab->scenario->workload) > 0,
+				workload->quorum >= lab->scenario->n_validators, text);
 			note_list_add(summary->notes, NOTE_LIST_BYTES, text);
 		}
 	}

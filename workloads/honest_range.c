@@ -55,7 +55,10 @@ static const char quorum_of_clients[] =
 	"The quorum let them in: these decisions did not wait for enough honest reports. "
 	"Raise `workload.quorum_share`, unless these reports were lost or missed a deadline";
 
-void range_note(unsigned bit, bool of_clients, char text[RANGE_NOTE_BYTES])
+static const char full_quorum[] =
+	"Missing reports let them in: the quorum is all validators, but honest reports were lost or missed a deadline";
+
+void range_note(unsigned bit, bool of_clients, bool waits_for_all, char text[RANGE_NOTE_BYTES])
 {
 	assert(bit / RANGE_PARTS < BOUNDS);
 	assert(causes[bit % RANGE_PARTS] != NULL);
@@ -64,11 +67,14 @@ void range_note(unsigned bit, bool of_clients, char text[RANGE_NOTE_BYTES])
 		: "decisions left the range of the honest reports (KPI `outside_honest`)";
 	const struct range_bound *bound = &bounds[bit / RANGE_PARTS];
 	const char *senders = of_clients ? " of the round's clients" : " of the validators";
+	const char *cause = causes[bit % RANGE_PARTS];
+	if (bit % RANGE_PARTS == RANGE_QUORUM && (of_clients || waits_for_all)) {
+		cause = of_clients ? quorum_of_clients : full_quorum;
+	}
 	snprintf(text, RANGE_NOTE_BYTES,
 		"%s. Overall, the liars %s%s, but the aggregator's guarantee depends on the reports that count for each "
 		"decision. %s",
-		finding, bound->words, bound->share > 0 && !bound->by_stake ? senders : "",
-		of_clients && bit % RANGE_PARTS == RANGE_QUORUM ? quorum_of_clients : causes[bit % RANGE_PARTS]);
+		finding, bound->words, bound->share > 0 && !bound->by_stake ? senders : "", cause);
 }
 
 static const struct range_bound *declared_bound(const struct plugin_value *aggregator)

@@ -482,7 +482,7 @@ static enum ruling has_only_causes(struct attempt *attempt, uint64_t allowed)
 		if ((attempt->before.summary.range_findings >> bit & 1) != 0 && (allowed >> bit % RANGE_PARTS & 1) == 0) {
 			static const char cue[] = "each decision. ";
 			char note[RANGE_NOTE_BYTES];
-			range_note(bit, false, note);
+			range_note(bit, false, false, note);
 			snprintf(attempt->why, DIFFERENCE_BYTES, "a note says \"%.200s\"", strstr(note, cue) + strlen(cue));
 			return LAW_BROKEN;
 		}

@@ -99,8 +99,9 @@ double range_outside_share(const struct range_watch *watch);
 	}
 
 #define RANGE_NOTE_BYTES 500
-/* Writes the note for one bit of `findings`. `of_clients`: the reports come from sampled clients. */
-void range_note(unsigned bit, bool of_clients, char text[RANGE_NOTE_BYTES]);
+/* Writes the note for one bit of `findings`. `of_clients`: the reports come from sampled clients. `waits_for_all`: the quorum
+ * of validators cannot be raised. */
+void range_note(unsigned bit, bool of_clients, bool waits_for_all, char text[RANGE_NOTE_BYTES]);
 
 struct closing_view;
 struct items_outside;
