@@ -123,7 +123,8 @@ static void read_name(struct csv *csv, size_t i)
 			inside[open[-1] == ' ' ? -2 : -1] = '\0';
 			typed->stem = stem;
 		}
-		if (typed->stem == stem && typed->unit == NULL) {
+		const bool is_number = inside[strspn(inside, "0123456789")] == '\0'; /* `probe [2]` is the second probe */
+		if (typed->stem == stem && typed->unit == NULL && !is_number) {
 			csv_set_unit(csv, typed, strcmp(inside, "in") == 0 ? "inch" : inside, UNIT_FROM_BRACKETS);
 		}
 	}
