@@ -277,14 +277,15 @@ static void write_head(struct plot *plot)
 	fputs("set multiplot\n\n", plot->script);
 }
 
-/* Adapts the page to the requested width. In one column, panels are below each other. */
+/* Adapts the page to the requested width. In one column, panels are below each other, or in pairs. */
 static const struct page *set_width(struct plot *plot, const struct page *page)
 {
 	plot->page = *page;
 	plot->n_side_by_side = page->columns;
 	plot->n_below = page->rows;
 	const enum figure_width width = plot->request->width;
-	plot->stacked = width == FIGURE_COLUMN && page->columns > 1;
+	const bool pairs = page->own_axes && plot_has_pairs(plot->request, page->n_panels);
+	plot->stacked = width == FIGURE_COLUMN && page->columns > 1 && !pairs;
 	bool long_caption = text_length(chosen(plot->request->note, page->caption)) > CAPTION_COLUMN_MAX;
 	plot->page.wide = width == FIGURE_PAGE || (width != FIGURE_COLUMN && page->wide) ||
 		(width == FIGURE_FITTING && long_caption);

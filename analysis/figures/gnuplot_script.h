@@ -132,6 +132,12 @@ size_t plot_name_x(struct plot *plot, const struct axis *x);
 /* Room to the right of the panels. */
 double plot_right_pt(const struct page *page);
 
+/* In one column, more than three panels with their own axes stand in pairs, unless the column is unusually narrow. */
+static inline bool plot_has_pairs(const struct figures_request *request, size_t n_panels)
+{
+	return request->width == FIGURE_COLUMN && n_panels > 3 && (request->width_pt == 0 || request->width_pt >= 225);
+}
+
 /* Sets the widths of a plot, and writes nothing. Does its height fit on a page, with a title of two lines and a long caption? */
 bool plot_measure(struct plot *plot, const struct figures_request *request, const struct page *page);
 /* Opens the files and writes everything up to the first panel. */

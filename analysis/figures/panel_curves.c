@@ -207,7 +207,7 @@ static struct legend_box shared_box(const struct plot *plot, bool draws)
 void panels_fit_legends(const struct panels *panels, struct plot *measured, struct page *page)
 {
 	static_assert(STUDY_PANELS_MAX <= OWN_ROWS_MAX, "in one column, each panel is a row");
-	bool differ = false, fit = !measured->stacked;
+	bool differ = false, fit = !measured->stacked && (measured->page.wide || page->columns == 1);
 	for (size_t i = 0; i < panels->n_meanings; i++) {
 		differ |= panels->meanings[i].users != panels->meanings[0].users;
 	}

@@ -403,7 +403,8 @@ static void make_room_for_labels(struct own_panel *panel, double height_pt)
 
 static enum figure_outcome draw_page(struct panels *panels, const struct figure_job *job, struct results_error *error)
 {
-	const size_t n = panels->n, columns = grid_columns(n);
+	const size_t n = panels->n;
+	const size_t columns = plot_has_pairs(job->request, n) ? 2 : grid_columns(n);
 	char caption[CAPTION_MAX] = "", *titles[STUDY_PANELS_MAX];
 	for (size_t i = 0; i < n; i++) {
 		titles[i] = panels->list[i].title;
