@@ -76,6 +76,17 @@ static void drop_guessed_times(struct study *study)
 	*draft_setting(&study->draft, speed.key) = speed;
 }
 
+/* If most items have no truth, a run of a few items would measure hardly any error. */
+static void drop_items_without_truth(struct study *study)
+{
+	if (study->outline.has_truth && 2 * study->outline.n_truths < study->outline.n_items) {
+		draft_propose(&study->draft, "workload.needs_truth", "on", NULL);
+		if (!study_accepted(study, TELL_NOTHING)) {
+			draft_propose(&study->draft, "workload.needs_truth", NULL, NULL);
+		}
+	}
+}
+
 /* Keeps the n sources that share the most items with others. Of equal ones, it keeps the first. */
 static void keep_sources(struct study *study, uint32_t n)
 {
@@ -286,6 +297,7 @@ bool study_propose_consensus(struct study *study)
 		return false;
 	}
 	drop_guessed_times(study);
+	drop_items_without_truth(study);
 	if (!propose_validators(study)) {
 		return false;
 	}

@@ -303,6 +303,26 @@ static size_t keep_one_quantity(struct study *study, struct column_profile *prof
 	return n_kept;
 }
 
+/* `names` are the chosen ones of the candidates, in the same order. */
+static void tell_other_scales(
+	struct study *study, const char **candidates, size_t n_columns, const char **names, size_t n)
+{
+	const char **others = arena_array(&study->draft.arena, const char *, n_columns);
+	size_t n_others = 0;
+	for (size_t i = 0, k = 0; i < n_columns; i++) {
+		if (k < n && names[k] == candidates[i]) {
+			k++;
+		} else {
+			others[n_others++] = candidates[i];
+		}
+	}
+	if (n_others > 0) {
+		fprintf(study->account,
+			"Columns on another scale or in another unit are no sources, unless --sources names them: %s.\n",
+			draft_names(&study->draft, others, n_others));
+	}
+}
+
 /* Names the sources that measure the same quantity. */
 static bool choose_sources(struct study *study)
 {
@@ -330,6 +350,10 @@ static bool choose_sources(struct study *study)
 			}
 		}
 	}
+	const char **candidates = arena_array(arena, const char *, n_columns);
+	for (size_t i = 0; i < n_columns; i++) {
+		candidates[i] = study->table->column_names[columns[i]];
+	}
 	const size_t n_kept = keep_one_quantity(study, profiles, columns, n_columns);
 	const size_t typical = n_kept > 0 ? profiles_middle(profiles, columns, n_kept) : 0;
 	for (size_t i = 0; i < n_kept; i++) {
@@ -346,10 +370,7 @@ static bool choose_sources(struct study *study)
 			study->data, draft_names(&study->draft, outline->sources, outline->n_sources));
 		return false;
 	}
-	if (n < n_columns) {
-		fputs("Columns on another scale or in another unit are no sources, unless --sources names them.\n",
-			study->account);
-	}
+	tell_other_scales(study, candidates, n_columns, names, n);
 	study_propose(study, DATA_SOURCES, draft_names(&study->draft, names, n));
 	return true;
 }

@@ -16,7 +16,8 @@ TEST(columns_of_one_scale_are_sources)
 		"1700 + 29 * i \"-01-01\", i + 1.5, i + 1.5, i + 1.5, i + 1.5, 900.5 + i % 2, i + .25");
 	expect("mkdir sub && $SYNOD new sub/wide --data wide.csv", 0, "  b: #2      source    number from 1.5 to 12.5\n");
 	expect("cat sub/wide.yaml", 0, "    date: {type: time, format: \"%Y-%m-%d\"}\n    a: {type: number}\n");
-	expect("$SYNOD check sub/wide.yaml", 0, "#   height     not used  number: `sources` does not name it\n");
+	expect("$SYNOD check sub/wide.yaml", 0, "#   height     not used  number: it is not among the chosen sources\n");
+	expect("$SYNOD new why --data wide.csv", 0, "unless --sources names them: [height].");
 	/* One of four adds 5 * 5.6, which moves the mean by 7 and the median not at all. */
 	expect("$SYNOD run sub/wide.yaml --set replications=1 >said && grep -E '^mean +targeted' said", 0, " 8.25");
 	expect("grep -E '^median.*targeted' said", 0, " 1.25");
@@ -112,11 +113,23 @@ static void expect_study(const char *options, const char *changes, const char *c
 	expect("$SYNOD plot own.h5 -o own.svg && ! grep 'left out' own.svg && grep -c 'Cost without' own.svg", 0, NULL);
 }
 
+TEST(a_full_quorum_cannot_be_raised)
+{
+	write_file("lost.yaml",
+		"validators: 5\nprotocol: none\nstop: {items: 40}\naggregator: median\n"
+		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 1}}\n"
+		"workload: {kind: readings, quorum: n, deadline: 10 ms}\nattacks: [{kind: targeted, offset: 99, count: 2}]\n");
+	expect("$SYNOD run lost.yaml", 0, "the quorum is all validators");
+	expect("$SYNOD run lost.yaml --set workload.quorum=4", 0, "Raise `workload.quorum`");
+}
+
 TEST(the_study_of_consensus_fits_each_kind_of_table)
 {
 	table("level.csv", "date,a,b,c,d,real", 9, "\"2020-01-0\" i + 1, i + .5, i + .5, i + .5, i + .5, i + .25");
 	expect_study("--data level.csv --truth real", "--set attacks.0.offset=8", "error 0.25 against 2.25");
 	expect("cat own.yaml", 0, "shuffle: on");
+	expect(
+		"$SYNOD plot own.h5 --width column -o own.svg && grep lmargin own.gp | sort -u | wc -l | grep -x 2", 0, NULL);
 	expect("cat own.yaml", 0, "offset: 5.5}");
 	expect("$SYNOD check own.yaml --set 'sweep.attacks.0.kind=[{kind: random}]'", 1, "sweep `attacks.0` itself");
 	expect_study("--data level.csv --sources a,b,c --time date", "", "their times fix the order");
@@ -124,7 +137,10 @@ TEST(the_study_of_consensus_fits_each_kind_of_table)
 	expect_study("--data mill.csv --target power", "", "shifts each feature");
 	table("gas.csv", "id,CO,NO,O3,truth", 8, "i, i + .5, i + .25, i + .75, (i % 4 ? \"\" : i + .5)");
 	expect("$SYNOD new gas --like consensus --data gas.csv && cat gas.yaml", 0, "sources: [CO, O3, NO]");
-	expect("cat gas.yaml", 0, "Only 2 of the table's 8 items have a truth");
+	expect("$SYNOD new gas2 --like consensus --data gas.csv --set workload.needs_truth=off", 0,
+		"Only 2 of the table's 8 items have a truth");
+	table("rare.csv", "a,b [2],c,d,truth", 200, "i + .5, i + .5, i + .5, i + .5, (i % 50 == 7 ? i + .25 : \"\")");
+	expect_study("--data rare.csv", "--set attacks.0.offset=8 --set stop.items=2", "error 0.25 against 2.25 (2 pairs");
 	table("pets.csv", "a,b,c,d,truth", 9, "(i % 2 ? \"cat,cat,dog,cat,cat\" : \"dog,cat,dog,dog,dog\")");
 	expect_study("--data pets.csv", "", "`divergence = 0` in 6 of 6 runs");
 	expect("$SYNOD new no --like consensus --data level.csv --sources a,b", 2, "two honest validators");

@@ -146,6 +146,8 @@ static const struct param params[] = {
 		.help = "the column with the true values; auto: that called truth, if there is one"},
 	{PARAM(TABLE, "truth_file", struct readings, keys.truth_file), .flags = PARAM_NONE, .columns = "*",
 		.help = "a CSV file with the truth, and with the column `item` or `time`, or with as many rows as the data"},
+	{PARAM(BOOL, "needs_truth", struct readings, keys.needs_truth), .fallback = "off",
+		.help = "on: a table of sources has only those items that have a truth"},
 	COLUMN_KEY(target, "the column that validators learn to predict from the features"),
 	COLUMNS_KEY(features, "the columns that models learn from; []: all without another role, except identifiers"),
 	{PARAM(BOOL, "raw", struct readings, keys.raw), .fallback = "off",

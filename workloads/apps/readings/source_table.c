@@ -233,7 +233,7 @@ static bool take_reports(struct source_reader *own)
 	}
 	for (size_t i = 0; i < table->n_columns && own->n_columns > 0; i++) {
 		const bool has_times = table_column(table, i).type == TYPE_TIME;
-		reader->use.columns[i].reason = has_times ? "`time` does not name it" : "`sources` does not name it";
+		reader->use.columns[i].reason = has_times ? "`time` does not name it" : "it is not among the chosen sources";
 	}
 	return own->n_columns > 0 || take_default_sources(own);
 }

@@ -402,6 +402,32 @@ static void find_counted_classes(struct table_reader *reader)
 	}
 }
 
+static bool keep_items_with_truth(struct table_reader *reader)
+{
+	struct readings_data *data = reader->data;
+	if (data->parts != NULL) {
+		return reader_refuse(reader, "needs_truth", "must be off with `vector`");
+	}
+	size_t n = 0;
+	for (size_t i = 0; i < data->n_rows; i++) {
+		if (!isnan(data->rows[i].truth)) {
+			data->rows[n++] = data->rows[i];
+		}
+	}
+	if (n == 0) {
+		return reader_refuse(reader, "needs_truth", "leaves no item: name the true values with `truth`");
+	}
+	if (n < data->n_rows) {
+		reader_note(
+			reader, "left out: %zu of %zu items, which have no truth (`needs_truth`)", data->n_rows - n, data->n_rows);
+	}
+	for (size_t i = n; data->timed && i > 0; i--) { /* times count from the first item */
+		data->rows[i - 1].time_s -= data->rows[0].time_s;
+	}
+	data->n_rows = n;
+	return true;
+}
+
 static bool read_table(struct table_reader *reader)
 {
 	const struct csv_table *table = reader->table;
@@ -417,7 +443,7 @@ static bool read_table(struct table_reader *reader)
 	}
 	find_counted_classes(reader);
 	if (!read_times(reader) || !(reader->keys->target != NULL ? features_read(reader) : sources_read(reader)) ||
-		!vectors_join(reader)) {
+		!vectors_join(reader) || (reader->keys->needs_truth && data->n_sources > 0 && !keep_items_with_truth(reader))) {
 		return false;
 	}
 	data->facts.n_items = (int64_t)(data->n_rows - data->n_training);
