@@ -48,7 +48,7 @@ panels:
      where: [protocol=raft, case=mean, case=scored mean, case=median, case=scored median]}
   - {title: The scorer helps or harms, kpi: mae, than: scorer=none, x: attacks.0.nodes, by: [aggregator, attacks],
      where: [protocol=raft, case=median, case=scored median, case=adaptive, case=scored adaptive]}
-  - {title: Two lies need a protocol, kpi: disagreement, x: attacks.0.nodes, by: protocol, where: case=two lies}
+  - {title: Protocols give agreement, kpi: disagreement, x: attacks.0.nodes, by: protocol, where: case=two lies}
   - {title: A lying leader breaks Raft, kpi: unsafe, x: attacks.0.nodes, by: protocol, bound: f,
      where: [case=lying leader, protocol=raft, protocol=pbft]}
   - {title: Not waiting lets lies in, kpi: corruption_rate, x: workload.quorum, by: protocol,

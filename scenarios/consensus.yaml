@@ -6,6 +6,9 @@
 #
 # Each decision waits for all ten predictions (`quorum: n`), so that all validators hear the same honest ones. The lies
 # are large, and the scorer is trained on such lies. `consensus-demo` has adaptive liars and the default quorum.
+#
+# Only `targeted` has an offset: --set attacks.0.kind=targeted --set attacks.0.offset=5. For a simpler scenario to start from,
+# use `synod new mine --like consensus --data TABLE.csv`.
 title: What does consensus buy?
 seed: 1
 replications: 10
@@ -39,7 +42,7 @@ panels:
     by: [aggregator, scorer]
     where: [case=one lie, protocol=raft]
     log: y
-  - title: Two lies
+  - title: A split lie
     kpi: disagreement
     x: attacks.0.nodes
     by: [protocol]
