@@ -7,7 +7,7 @@
 
 #include <stdlib.h>
 
-#define ROWS_MAX 40
+#define ROWS_MAX 50
 #define COLUMNS 11
 #define BY_PROTOCOL 1
 #define T_1 12.706204736174698 /* Student's 97.5 % quantile with one degree of freedom */
@@ -240,13 +240,17 @@ TEST(claims_follow_their_rules)
 		{CLAIM_UNDECIDED, {"stalled < 30 %", "protocol=p"}},
 		{CLAIM_SUPPORTED, {"stalled higher", "protocol=stuck", "protocol=p"}},
 		{CLAIM_CONTRADICTED, {"completed"}},
+		{CLAIM_CONTRADICTED, {"unsafe = 0", "protocol=once"}},
+		{CLAIM_UNDECIDED, {"mae = 7", "protocol=p", [3] = "0.4"}}, /* each side has half of the level */
+		{CLAIM_CONTRADICTED, {"mae = 7", "protocol=p", [3] = "0.3"}},
 	};
-	struct made_run runs[40];
+	struct made_run runs[50];
 	for (int r = 0; r < 10; r++) {
 		runs[r] = (struct made_run){"p", "a", r, r < 5 ? 7 : 13};
 		runs[10 + r] = (struct made_run){"two", "a", r, 2};
 		runs[20 + r] = (struct made_run){"stuck", "a", r, 1, "stalled"};
 		runs[30 + r] = (struct made_run){"gap", "b", r, r == 0 ? NAN : 1};
+		runs[40 + r] = (struct made_run){"once", "b", r, 1, r == 4 ? "unsafe" : NULL};
 	}
 	open_cells(WRITE(runs), ALL_KEYS, 0);
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
