@@ -14,11 +14,6 @@
 #define TICS_MAX 8
 #define FLAT .2 /* of the height of a panel */
 
-void curves_init(struct curves *curves, struct figure_job *job)
-{
-	*curves = (struct curves){.job = job, .x = -1, .max_panels = 6};
-}
-
 void curves_finish(struct curves *curves)
 {
 	for (size_t i = 0; i < CURVES_ROWS * curves->n_curves; i++) {
@@ -32,12 +27,11 @@ void curves_finish(struct curves *curves)
 	theories_finish(&curves->theories);
 }
 
-enum figure_outcome curves_read(struct curves *curves, enum table_id id, const char *const *columns, size_t n_needed,
-	size_t n_columns, const char *absent, struct results_error *error)
+bool curves_read(struct curves *curves, const char *table, const char *const *columns, size_t n_needed,
+	size_t n_columns, struct results_error *error)
 {
-	const struct table_schema *schema;
-	error->text[0] = '\0';
-	const struct block *block = results_table(curves->job->frame->file, id, &schema, error);
+	const struct block *block = job_table(curves->job, table, &curves->schema, error);
+	const struct table_schema *schema = curves->schema;
 	int run = block != NULL ? schema_find(schema, "run") : -1, at[1 + CURVES_VALUES];
 	bool known = run >= 0;
 	for (size_t c = 0; known && c < n_columns; c++) {
@@ -45,7 +39,7 @@ enum figure_outcome curves_read(struct curves *curves, enum table_id id, const c
 		known = at[c] >= 0 || c >= n_needed;
 	}
 	if (!known) {
-		return error->text[0] != '\0' ? FIGURE_FAILED : job_refuse(error, absent);
+		return false;
 	}
 	curves->samples = memory_zeroed(block->n_rows, sizeof(*curves->samples));
 	for (size_t i = 0; i < block->n_rows; i++) {
@@ -63,7 +57,7 @@ enum figure_outcome curves_read(struct curves *curves, enum table_id id, const c
 		}
 		curves->n += whole;
 	}
-	return FIGURE_DRAWN;
+	return true;
 }
 
 /* A digest of a sample's numbers. */
@@ -152,7 +146,7 @@ static void select_samples(struct curves *curves)
 	sort_stable(curves->samples, n, sizeof(*curves->samples), compare);
 }
 
-enum figure_outcome curves_place(struct curves *curves, size_t n_rows, struct results_error *error)
+bool curves_place(struct curves *curves, size_t n_rows, struct results_error *error)
 {
 	struct layout *layout = &curves->layout;
 	assign_keys(curves);
@@ -164,7 +158,7 @@ enum figure_outcome curves_place(struct curves *curves, size_t n_rows, struct re
 		select_samples(curves);
 	}
 	if (!job_fits(layout, false, error)) {
-		return FIGURE_NOTHING;
+		return false;
 	}
 	const size_t n_colours = layout->axes[AXIS_COLOUR].n;
 	curves->n_rows = n_rows;
@@ -183,7 +177,7 @@ enum figure_outcome curves_place(struct curves *curves, size_t n_rows, struct re
 			curves->all[row * curves->n_curves + cell] = curve;
 		}
 	}
-	return FIGURE_DRAWN;
+	return true;
 }
 
 void curve_add(struct curve *curve, double x, struct interval y)

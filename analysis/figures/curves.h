@@ -1,13 +1,13 @@
 /* Figures with curves (line, series, roc, lorenz, latency-cdf and others): panels with a legend, in which each group has a
  * curve with a band and markers. Each kind computes the points, and chooses the axes and the caption.
  *
- * Call in this order: curves_init, curves_read (or set `kpis`), curves_place, curves_fill or curves_average, curves_measure, curves_caption,
- * curves_draw,
- * curves_finish. */
+ * Call in this order: curves_read (or set `kpis`), curves_place, curves_fill or curves_average, curves_measure, curves_caption,
+ * curves_draw. */
 #ifndef ANALYSIS_CURVES_H
 #define ANALYSIS_CURVES_H
 
 #include "figure_job.h"
+#include "statistics/estimates.h"
 
 #define CURVES_VALUES 4
 #define CURVES_ROWS 7 /* of panels */
@@ -38,6 +38,8 @@ struct curve {
 	size_t every, first; /* a dense curve has no markers, and error bars at this distance; every = 0: it is not dense */
 	char note[32];       /* its result as a number, for the legend; "": none */
 	struct troubles troubles; /* of a dense curve, whose points all have the same runs */
+	size_t ring;              /* in `pareto`: the point at its knee; SIZE_MAX: none */
+	struct fit fit;           /* in `scaling`; slope.n = 0: fewer than three points above 0 */
 };
 
 /* How the variation between replications is shown. */
@@ -51,7 +53,8 @@ struct curves {
 	enum spread spread;
 	struct figure_job *job;
 	struct layout layout;
-	struct sample *samples; /* of a table; NULL if the figure only uses the table of runs */
+	const struct table_schema *schema; /* of curves_read */
+	struct sample *samples;            /* of a table; NULL if the figure only uses the table of runs */
 	size_t n;
 	int x;                     /* set it: the factor along x; -1: none */
 	size_t max_panels;         /* of a row */
@@ -94,17 +97,16 @@ struct curves_drawing {
 	void (*behind)(const void *of, size_t p, struct plot *plot, const struct panel *panel);
 };
 
-void curves_init(struct curves *curves, struct figure_job *job);
 void curves_finish(struct curves *curves);
 
 /* Reads samples from columns of a table. The first column is x, and at most CURVES_VALUES others are values, NaN if a
- * column is missing. The first n_needed columns must exist, and rows in which one is undefined are left out. Fills `error`
- * unless it returns FIGURE_DRAWN, with `absent` if the table or a column is missing. */
-enum figure_outcome curves_read(struct curves *curves, enum table_id id, const char *const *columns, size_t n_needed,
-	size_t n_columns, const char *absent, struct results_error *error);
+ * column is missing. The first n_needed columns must exist, and rows in which one is undefined are left out. False: the
+ * table or a column is missing, and `error` is as after job_table. */
+bool curves_read(struct curves *curves, const char *table, const char *const *columns, size_t n_needed,
+	size_t n_columns, struct results_error *error);
 
-/* Assigns the runs to the curves of n_rows rows of panels. Fills `error` unless it returns FIGURE_DRAWN. O(n log n). */
-enum figure_outcome curves_place(struct curves *curves, size_t n_rows, struct results_error *error);
+/* Assigns the runs to the curves of n_rows rows of panels. False: see `error`. O(n log n). */
+bool curves_place(struct curves *curves, size_t n_rows, struct results_error *error);
 void curve_add(struct curve *curve, double x, struct interval y);
 /* Gives each curve the means of its row's KPI along the swept key. The x of a point is the mean of `along`, or without it the
  * key's number. */

@@ -39,6 +39,19 @@ enum figure_outcome job_refuse_kpi(const char *kpi, struct results_error *error)
 	return FIGURE_NOTHING;
 }
 
+const struct block *job_table(
+	const struct figure_job *job, const char *name, const struct table_schema **schema, struct results_error *error)
+{
+	const enum table_id table = results_find_table(job->frame->file, name);
+	error->text[0] = '\0';
+	return table < TABLES_MAX ? results_table(job->frame->file, table, schema, error) : NULL;
+}
+
+enum figure_outcome job_refuse_table(struct results_error *error, const char *why)
+{
+	return error->text[0] != '\0' ? FIGURE_FAILED : job_refuse(error, why);
+}
+
 bool job_fits(const struct layout *layout, bool bars, struct results_error *error)
 {
 	if (layout->n_shown > 0 && layout->replications.most == 0) {

@@ -17,6 +17,7 @@ struct figure_job {
 	char name[256];          /* of its files, without extension */
 	int by;                  /* the factor of --by, or -1 */
 	struct shown_kpi **kpis; /* the list of those that the job has made */
+	struct curves *curves;   /* empty ones for the kind to fill (curves.h); the job owns them */
 };
 
 /* The bit of this factor, for layout_init. */
@@ -28,6 +29,11 @@ enum figure_outcome job_refuse(struct results_error *error, const char *why);
 enum figure_outcome job_refuse_key(const struct frame *frame, const char *key, struct results_error *error);
 enum figure_outcome job_refuse_kpi(const char *kpi, struct results_error *error);
 
+/* A table of the file. NULL: it cannot be read, as `error` says, or the file lacks it and `error` is empty. */
+const struct block *job_table(
+	const struct figure_job *job, const char *name, const struct table_schema **schema, struct results_error *error);
+/* After job_table: a failure if the table cannot be read, and otherwise a refusal. */
+enum figure_outcome job_refuse_table(struct results_error *error, const char *why);
 /* Has a KPI that is shown a mean? Do the groups fit into the legend, and with `bars` side by side?
  * Otherwise fills `error`. */
 bool job_fits(const struct layout *layout, bool bars, struct results_error *error);

@@ -13,7 +13,7 @@ struct severity {
 	struct shown_kpi *attackers;
 	size_t n_kpis; /* a row of panels each */
 	bool merged;   /* several attacks have the same number of attackers */
-	struct curves curves;
+	struct curves *curves;
 };
 
 static int by_attackers(const void *left, const void *right)
@@ -38,7 +38,7 @@ static void keep_highest(struct severity *severity, struct curve *curve)
 
 static void make_points(struct severity *severity)
 {
-	struct curves *curves = &severity->curves;
+	struct curves *curves = severity->curves;
 	layout_measure(&curves->layout, severity->attackers);
 	curves_fill(curves, severity->attackers);
 	curves->theory->quantity.scale = 1; /* a number of liars */
@@ -60,10 +60,10 @@ static void make_points(struct severity *severity)
 /* The number of liars that the aggregator tolerates if it is the same for all runs of a curve; else NaN. */
 static double borne(const struct severity *severity, const struct curve *curve)
 {
-	const struct layout *layout = &severity->curves.layout;
+	const struct layout *layout = &severity->curves->layout;
 	double most = NAN;
 	for (size_t i = 0; i < layout->axes[AXIS_X].n; i++) {
-		const double here = curve_estimate(curve, severity->curves.theory, i).y.mean;
+		const double here = curve_estimate(curve, severity->curves->theory, i).y.mean;
 		if (isnan(here) || (i > 0 && here != most)) {
 			return NAN;
 		}
@@ -76,15 +76,15 @@ static double borne(const struct severity *severity, const struct curve *curve)
 static void draw_f(const void *of, size_t p, struct plot *plot, const struct panel *panel)
 {
 	const struct severity *severity = of;
-	const struct quantity *first = &severity->curves.kpis[0]->quantity;
+	const struct quantity *first = &severity->curves->kpis[0]->quantity;
 	bool decisions = panel->y_label == first->axis && (first->of == NULL || strcmp(first->of, SHARE_OF_RUNS) != 0);
-	const struct axis *colours = &severity->curves.layout.axes[AXIS_COLOUR];
+	const struct axis *colours = &severity->curves->layout.axes[AXIS_COLOUR];
 	size_t n_colours = colours->n;
 	struct bounds bounds;
-	bounds_of_f(&bounds, &severity->curves.layout, p, panel->x_max, true);
+	bounds_of_f(&bounds, &severity->curves->layout, p, panel->x_max, true);
 	bounds_draw(&bounds, plot, panel);
 	for (size_t c = 0; c < n_colours; c++) {
-		double most = borne(severity, &severity->curves.all[p * n_colours + c]);
+		double most = borne(severity, &severity->curves->all[p * n_colours + c]);
 		if (decisions && !isnan(most)) {
 			fprintf(plot->script,
 				"set arrow from first %.10g, graph 0 to first %.10g, graph 1 nohead back lw %d lc rgb " THEORY_COLOUR
@@ -96,7 +96,7 @@ static void draw_f(const void *of, size_t p, struct plot *plot, const struct pan
 
 static enum figure_outcome draw_curves(struct severity *severity, struct results_error *error)
 {
-	struct curves *curves = &severity->curves;
+	struct curves *curves = severity->curves;
 	double most = 0;
 	bool has_course = false;
 	make_points(severity);
@@ -127,7 +127,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 			curves, " Of several attacks with the same number of attackers, the highest value is shown.");
 	}
 	struct curves_drawing drawing = {
-		.title = severity->n_kpis > 1 ? "effect of attackers" : severity->curves.kpis[0]->quantity.name,
+		.title = severity->n_kpis > 1 ? "effect of attackers" : severity->curves->kpis[0]->quantity.name,
 		.style = "lines",
 		.n_rows = severity->n_kpis > 1 ? severity->n_kpis : 0,
 		.cut = true,
@@ -136,7 +136,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 	for (size_t row = 0; row < severity->n_kpis; row++) {
 		drawing.panels[row] = (struct panel){
 			.x_label = "attackers", .x_min = -.02 * most, .x_max = most * 1.02, .x_whole = true};
-		curves_along_y(curves, row, &severity->curves.kpis[row]->quantity, &drawing.panels[row]);
+		curves_along_y(curves, row, &severity->curves->kpis[row]->quantity, &drawing.panels[row]);
 	}
 	return curves_draw(curves, &drawing, severity, error);
 }
@@ -166,7 +166,7 @@ static bool choose_attack(struct curves *curves, struct results_error *error)
 static bool read_kpis(struct severity *severity, const struct figure_job *job)
 {
 	const char *asked = job->request->kpi;
-	struct curves *curves = &severity->curves;
+	struct curves *curves = severity->curves;
 	curves->kpis[0] = job_kpi(job, asked != NULL ? asked : "corruption_rate");
 	if (curves->kpis[0] == NULL) {
 		return false;
@@ -186,21 +186,17 @@ static bool read_kpis(struct severity *severity, const struct figure_job *job)
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct severity severity = {.attackers = job_kpi(job, "attackers")};
-	enum figure_outcome outcome = FIGURE_NOTHING;
-	curves_init(&severity.curves, job);
-	severity.curves.counts_attackers = true;
-	error->text[0] = '\0';
+	struct severity severity = {.attackers = job_kpi(job, "attackers"), .curves = job->curves};
+	severity.curves->counts_attackers = true;
 	if (severity.attackers == NULL || !read_kpis(&severity, job)) {
-		job_refuse(
+		return job_refuse(
 			error, "the file has no number of attackers, or no value of corruption_rate (--kpi chooses another KPI)");
-	} else if (choose_attack(&severity.curves, error)) {
-		theories_init(&severity.curves.theories, job->frame, job->request->theory, "breakdown");
-		outcome = curves_place(&severity.curves, severity.n_kpis, error);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&severity, error) : outcome;
-	curves_finish(&severity.curves);
-	return outcome;
+	if (!choose_attack(job->curves, error)) {
+		return FIGURE_NOTHING;
+	}
+	theories_init(&job->curves->theories, job->frame, job->request->theory, "breakdown");
+	return curves_place(job->curves, severity.n_kpis, error) ? draw_curves(&severity, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_severity = {

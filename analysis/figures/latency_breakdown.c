@@ -57,8 +57,7 @@ static bool read_parts(struct parts *parts, const struct figure_job *job, struct
 {
 	const struct frame *frame = job->frame;
 	const struct table_schema *schema;
-	enum table_id table = results_find_table(frame->file, "path");
-	const struct block *block = table < TABLES_MAX ? results_table(frame->file, table, &schema, error) : NULL;
+	const struct block *block = job_table(job, "path", &schema, error);
 	if (block == NULL || block->n_rows == 0) {
 		return false;
 	}
@@ -181,18 +180,14 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	struct parts parts = {.latencies = job_quantity(job, &latency_column)};
-	enum figure_outcome outcome = FIGURE_NOTHING;
-	error->text[0] = '\0';
 	if (!read_parts(&parts, job, error)) {
-		outcome = error->text[0] != '\0'
-			? FIGURE_FAILED
-			: job_refuse(error, "the file has no table of paths (scenario: `record: [path]`)");
-	} else {
-		const double *set = parts.latencies->values;
-		layout_init(&parts.layout, job->frame, &set, 1, job_kept_keys(job));
-		assign_keys(&parts, job);
-		outcome = job_fits(&parts.layout, false, error) ? draw_bars(&parts, job, error) : FIGURE_NOTHING;
+		return job_refuse_table(error, "the file has no table of paths (scenario: `record: [path]`)");
 	}
+	const double *set = parts.latencies->values;
+	layout_init(&parts.layout, job->frame, &set, 1, job_kept_keys(job));
+	assign_keys(&parts, job);
+	const enum figure_outcome outcome = job_fits(&parts.layout, false, error) ? draw_bars(&parts, job, error)
+																			  : FIGURE_NOTHING;
 	layout_free(&parts.layout);
 	return outcome;
 }

@@ -13,7 +13,8 @@
 static const struct column latency_column = {.name = "latency", .unit = "s", .sort = SORT_TIME};
 
 struct cdf {
-	struct curves curves; /* x of a sample is an item's latency in seconds; values[0] = 1: unanswered after that time */
+	struct curves
+		*curves; /* x of a sample is an item's latency in seconds; values[0] = 1: unanswered after that time */
 	double least, largest; /* of the axis: the smallest latency, and the largest 99 % quantile of a group */
 	double slowest;        /* of all items */
 	bool warmed_up;        /* items of the warm-up were left out */
@@ -137,7 +138,7 @@ static void finish_curve(struct curve *curve, const struct cdf *cdf, double righ
 
 static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct results_error *error)
 {
-	struct curves *curves = &cdf->curves;
+	struct curves *curves = cdf->curves;
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		make_points(cdf, &curves->all[c]);
 	}
@@ -189,7 +190,7 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 /* Leaves out items that the KPIs of latency leave out: those of the warm-up, and of runs without a steady state. */
 static void leave_out_warmup(struct cdf *cdf, const struct frame *frame)
 {
-	struct curves *curves = &cdf->curves;
+	struct curves *curves = cdf->curves;
 	double *until = memory_zeroed(frame->n_rows, sizeof(*until));
 	if (frame_values(frame, "warmup_s", until)) {
 		size_t n = 0;
@@ -207,16 +208,14 @@ static void leave_out_warmup(struct cdf *cdf, const struct frame *frame)
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	static const char *const columns[] = {"arrived_s", "decided_s"};
-	struct cdf cdf = {.least = INFINITY};
-	struct curves *curves = &cdf.curves;
-	curves_init(curves, job);
+	struct cdf cdf = {.curves = job->curves, .least = INFINITY};
+	struct curves *curves = cdf.curves;
 	curves->pools = true;
-	enum figure_outcome outcome = curves_read(
-		curves, TABLE_DECISIONS, columns, 1, 2, "the file has no decisions (scenario: `record: [decisions]`)", error);
-	bool answered = false;
-	if (outcome == FIGURE_DRAWN) {
-		leave_out_warmup(&cdf, job->frame);
+	if (!curves_read(curves, "decisions", columns, 1, 2, error)) {
+		return job_refuse_table(error, "the file has no decisions (scenario: `record: [decisions]`)");
 	}
+	leave_out_warmup(&cdf, job->frame);
+	bool answered = false;
 	double *ends = memory_zeroed(job->frame->n_rows, sizeof(*ends));
 	bool timed = frame_values(job->frame, "simulated_s", ends);
 	double *stalled = memory_zeroed(job->frame->n_rows, sizeof(*stalled));
@@ -232,15 +231,12 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	}
 	free(stalled);
 	free(ends);
-	if (outcome == FIGURE_DRAWN && !answered) {
-		outcome = job_refuse(
+	if (!answered) {
+		return job_refuse(
 			error, cdf.warmed_up ? "no item that arrived after `warmup` was answered" : "no item was answered");
-	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_place(curves, 1, error);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&cdf, (job->request->logarithmic & FIGURE_X) != 0, error) : outcome;
-	curves_finish(curves);
-	return outcome;
+	return curves_place(curves, 1, error) ? draw_curves(&cdf, (job->request->logarithmic & FIGURE_X) != 0, error)
+										  : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_latency_cdf = {

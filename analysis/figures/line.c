@@ -71,32 +71,26 @@ static enum figure_outcome draw_scatter(
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct curves curves;
+	struct curves *curves = job->curves;
 	const char *asked = job->request->kpi;
-	enum figure_outcome outcome = FIGURE_NOTHING;
-	curves_init(&curves, job);
-	error->text[0] = '\0';
 	/* The default KPI is the share of corrupted decisions, or the latency if the file has no such share. */
 	const char *kpi = asked != NULL ? asked : "corruption_rate";
-	curves.kpis[0] = job_kpi(job, kpi);
-	if (curves.kpis[0] == NULL && asked == NULL) {
+	curves->kpis[0] = job_kpi(job, kpi);
+	if (curves->kpis[0] == NULL && asked == NULL) {
 		kpi = "latency_mean_s";
-		curves.kpis[0] = job_kpi(job, kpi);
+		curves->kpis[0] = job_kpi(job, kpi);
 	}
-	if (curves.kpis[0] == NULL) {
-		job_refuse_kpi(kpi, error);
-	} else if (curves_choose_x(&curves, error)) {
-		if (has_no_lines(job->frame, (size_t)curves.x)) {
-			size_t x = (size_t)curves.x;
-			curves_finish(&curves);
-			return draw_scatter(job, x, kpi, error);
-		}
-		theories_init(&curves.theories, job->frame, job->request->theory, kpi);
-		outcome = curves_place(&curves, 1, error);
+	if (curves->kpis[0] == NULL) {
+		return job_refuse_kpi(kpi, error);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, job->request->logarithmic, error) : outcome;
-	curves_finish(&curves);
-	return outcome;
+	if (!curves_choose_x(curves, error)) {
+		return FIGURE_NOTHING;
+	}
+	if (has_no_lines(job->frame, (size_t)curves->x)) {
+		return draw_scatter(job, (size_t)curves->x, kpi, error);
+	}
+	theories_init(&curves->theories, job->frame, job->request->theory, kpi);
+	return curves_place(curves, 1, error) ? draw_curves(curves, job->request->logarithmic, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_line = {

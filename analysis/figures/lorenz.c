@@ -75,25 +75,21 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	static const char *const columns[] = {"reward"};
-	struct curves curves;
-	curves_init(&curves, job);
-	enum figure_outcome outcome = curves_read(&curves, TABLE_VALIDATORS, columns, 1, 1,
-		"the file has no table of validators (scenario: `record: [validators]`)", error);
+	struct curves *curves = job->curves;
+	if (!curves_read(curves, "validators", columns, 1, 1, error)) {
+		return job_refuse_table(error, "the file has no table of validators (scenario: `record: [validators]`)");
+	}
 	size_t n = 0;
-	for (size_t i = 0; i < curves.n; i++) {
-		if (isfinite(curves.samples[i].x) && curves.samples[i].x >= 0) {
-			curves.samples[n++] = curves.samples[i];
+	for (size_t i = 0; i < curves->n; i++) {
+		if (isfinite(curves->samples[i].x) && curves->samples[i].x >= 0) {
+			curves->samples[n++] = curves->samples[i];
 		}
 	}
-	curves.n = n;
-	if (outcome == FIGURE_DRAWN && n == 0) {
-		outcome = job_refuse(error, "no run has rewards");
-	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_place(&curves, 1, error);
+	curves->n = n;
+	if (n == 0) {
+		return job_refuse(error, "no run has rewards");
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, error) : outcome;
-	curves_finish(&curves);
-	return outcome;
+	return curves_place(curves, 1, error) ? draw_curves(curves, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_lorenz = {

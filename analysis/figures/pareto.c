@@ -14,9 +14,8 @@
 
 struct pareto {
 	struct shown_kpi *items, *means; /* number of items in a run, and their mean latency; NULL: unknown */
-	struct curves curves;            /* its KPIs are the latency and the throughput */
+	struct curves *curves;           /* its KPIs are the latency and the throughput */
 	bool by_rate;                    /* curves run along the rate of arrivals, and have knees */
-	size_t *knees;                   /* the point of each curve; SIZE_MAX: none */
 	bool unsaturated;                /* some curve has no ring, since it serves the highest rate */
 	bool too_short;                  /* some curve has no ring, since its runs end with many items in flight */
 };
@@ -39,6 +38,9 @@ static double served(const struct pareto *pareto, const struct curve *curve, siz
  * end. */
 static size_t knee(struct pareto *pareto, const struct curve *curve)
 {
+	if (!pareto->by_rate || (pareto->curves->job->request->without & FIGURE_RINGS) != 0) {
+		return SIZE_MAX;
+	}
 	double least = INFINITY;
 	for (size_t i = 0; i < curve->n; i++) {
 		least = curve->points[i].y.n > 0 && !curve->points[i].answered_only ? fmin(least, curve->points[i].y.mean)
@@ -46,7 +48,7 @@ static size_t knee(struct pareto *pareto, const struct curve *curve)
 	}
 	for (size_t i = curve->n; i-- > 0;) { /* rates ascend */
 		const struct point *point = &curve->points[i];
-		const double needed = SERVED * layout_x_number(&pareto->curves.layout, i);
+		const double needed = SERVED * layout_x_number(&pareto->curves->layout, i);
 		const bool soon = point->y.n > 0 && point->y.mean <= 2 * least;
 		if (point->x >= needed && soon && i + 1 == curve->n) {
 			pareto->unsaturated = true;
@@ -65,7 +67,7 @@ static size_t knee(struct pareto *pareto, const struct curve *curve)
 
 static void make_points(struct pareto *pareto)
 {
-	struct curves *curves = &pareto->curves;
+	struct curves *curves = pareto->curves;
 	if (pareto->items != NULL && pareto->means != NULL) {
 		layout_measure(&curves->layout, pareto->items);
 		layout_measure(&curves->layout, pareto->means);
@@ -74,11 +76,6 @@ static void make_points(struct pareto *pareto)
 	curves->counts_attackers = false;
 	curves_fill(curves, curves->kpis[1]);
 	curves_measure(curves);
-	const bool rings = pareto->by_rate && (curves->job->request->without & FIGURE_RINGS) == 0;
-	pareto->knees = memory_zeroed(curves->n_curves, sizeof(*pareto->knees));
-	for (size_t c = 0; c < curves->n_curves; c++) {
-		pareto->knees[c] = rings ? knee(pareto, &curves->all[c]) : SIZE_MAX;
-	}
 }
 
 /* Is a point on the Pareto front of a panel's n curves? A latency of only the answered items is not compared. */
@@ -105,8 +102,7 @@ static void mark_point(const struct point *point, int style, const struct panel 
 
 static void draw_front(const void *of, size_t p, struct plot *plot, const struct panel *panel)
 {
-	const struct pareto *pareto = of;
-	const struct curves *curves = &pareto->curves;
+	const struct curves *curves = of;
 	size_t n_colours = curves->layout.axes[AXIS_COLOUR].n;
 	const struct curve *all = &curves->all[p * n_colours];
 	for (size_t c = 0; c < n_colours; c++) {
@@ -114,27 +110,28 @@ static void draw_front(const void *of, size_t p, struct plot *plot, const struct
 			if ((curves->job->request->without & FIGURE_FRONT) == 0 && is_on_front(&all[c].points[i], all, n_colours)) {
 				mark_point(&all[c].points[i], STYLE_FRONT, panel, plot);
 			}
-			if (i == pareto->knees[p * n_colours + c]) {
+			if (i == all[c].ring) {
 				mark_point(&all[c].points[i], STYLE_RING, panel, plot);
 			}
 		}
 	}
 }
 
-/* Is there a ring? */
+/* Finds the knees, and lists them in the caption. Is there a ring? */
 static bool describe_knees(struct pareto *pareto)
 {
-	struct curves *curves = &pareto->curves;
+	struct curves *curves = pareto->curves;
 	size_t n = 0;
 	for (size_t i = 0; i < curves->n_curves; i++) {
-		if (pareto->knees[i] == SIZE_MAX || n++ >= LISTED_MAX) {
+		curves->all[i].ring = knee(pareto, &curves->all[i]);
+		if (curves->all[i].ring == SIZE_MAX || n++ >= LISTED_MAX) {
 			continue;
 		}
 		curves_caption_add(curves, "%s",
 			n == 1 ? " Rings: the highest rate that is served to 95 % within twice the lowest latency: " : "");
 		curves_caption_item(curves, i, n == 1);
 		char rate[LABEL_MAX];
-		curves_caption_add(curves, "%s", rate_words(layout_x_number(&curves->layout, pareto->knees[i]), rate));
+		curves_caption_add(curves, "%s", rate_words(layout_x_number(&curves->layout, curves->all[i].ring), rate));
 	}
 	if (n > 0) {
 		curves_caption_add(curves, "%s", n > LISTED_MAX ? ". The other rings are not listed." : ".");
@@ -151,7 +148,7 @@ static bool describe_knees(struct pareto *pareto)
 
 static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithmic, struct results_error *error)
 {
-	struct curves *curves = &pareto->curves;
+	struct curves *curves = pareto->curves;
 	bool log_x = (logarithmic & FIGURE_X) != 0, log_y = (logarithmic & FIGURE_Y) != 0;
 	double low = INFINITY, high = 0;
 	make_points(pareto);
@@ -180,13 +177,13 @@ static enum figure_outcome draw_curves(struct pareto *pareto, unsigned logarithm
 	drawing.more[0] = (struct legend_item){LEGEND_POINT, STYLE_FRONT, has_front ? "Pareto front" : NULL};
 	drawing.more[1] = (struct legend_item){LEGEND_POINT, STYLE_RING, rings ? "knee" : NULL};
 	curves_along_y(curves, 0, &curves->kpis[0]->quantity, &drawing.panels[0]);
-	return curves_draw(curves, &drawing, pareto, error);
+	return curves_draw(curves, &drawing, curves, error);
 }
 
 /* Chooses the swept rate of arrivals unless --x names another key. */
 static bool choose_rate(struct pareto *pareto, struct results_error *error)
 {
-	struct curves *curves = &pareto->curves;
+	struct curves *curves = pareto->curves;
 	const struct figure_job *job = curves->job;
 	for (size_t f = 0; f < job->frame->n_factors && job->request->x == NULL; f++) {
 		if (strcmp(job->frame->factors[f].key, "workload.arrivals.rate") == 0 && (int)f != job->by) {
@@ -215,26 +212,22 @@ static const char *throughput_kpi(const struct frame *frame)
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct pareto pareto = {.knees = NULL};
+	struct pareto pareto = {.curves = job->curves};
 	const char *asked = job->request->kpi;
-	enum figure_outcome outcome = FIGURE_NOTHING;
-	curves_init(&pareto.curves, job);
-	error->text[0] = '\0';
 	const char *kpi = asked != NULL ? asked : "latency_p99_s", *throughput = throughput_kpi(job->frame);
-	struct shown_kpi **kpis = pareto.curves.kpis;
+	struct shown_kpi **kpis = pareto.curves->kpis;
 	kpis[0] = job_kpi(job, kpi);
 	kpis[1] = job_kpi(job, throughput);
 	if (kpis[0] == NULL || kpis[1] == NULL) {
-		job_refuse_kpi(kpis[0] == NULL ? kpi : throughput, error);
-	} else if (choose_rate(&pareto, error)) {
-		pareto.items = strcmp(throughput, "throughput_per_s") == 0 ? job_kpi(job, "items") : NULL;
-		pareto.means = job_kpi(job, "latency_mean_s");
-		outcome = curves_place(&pareto.curves, 1, error);
+		return job_refuse_kpi(kpis[0] == NULL ? kpi : throughput, error);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&pareto, job->request->logarithmic, error) : outcome;
-	free(pareto.knees);
-	curves_finish(&pareto.curves);
-	return outcome;
+	if (!choose_rate(&pareto, error)) {
+		return FIGURE_NOTHING;
+	}
+	pareto.items = strcmp(throughput, "throughput_per_s") == 0 ? job_kpi(job, "items") : NULL;
+	pareto.means = job_kpi(job, "latency_mean_s");
+	return curves_place(job->curves, 1, error) ? draw_curves(&pareto, job->request->logarithmic, error)
+											   : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_pareto = {

@@ -6,6 +6,7 @@
 #include "runs/study_keys.h"
 #include "statistics/limit_frame.h"
 #include "user_axes.h"
+#include "curves.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -277,8 +278,10 @@ static int draw_kinds(const struct figures_request *request, const struct frame 
 		own.drawn_kind = kind->name;
 		struct shown_kpi *kpis = NULL;
 		struct figure_job job = {.request = &own, .kpis = &kpis, .frame = frame, .kind = kind, .by = by};
+		job.curves = &(struct curves){.job = &job, .x = -1, .max_panels = 6};
 		name_files(&job);
 		enum figure_outcome outcome = draw_kind(&job, error);
+		curves_finish(job.curves);
 		job_finish(&job);
 		if (outcome == FIGURE_FAILED) {
 			return error->other ? WRONG_REQUEST : WRONG_ENVIRONMENT;

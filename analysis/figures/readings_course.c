@@ -51,23 +51,16 @@ static double cell(const struct course *course, size_t row, size_t column)
 	return block_number(course->block, course->schema, row, course->at[column]);
 }
 
-static enum figure_outcome find_table(struct course *course, struct results_error *error)
+static bool find_table(struct course *course, struct results_error *error)
 {
-	struct results_file *file = course->job->frame->file;
-	enum table_id table = results_find_table(file, "readings");
-	error->text[0] = '\0';
-	course->block = table < TABLES_MAX ? results_table(file, table, &course->schema, error) : NULL;
+	course->block = job_table(course->job, "readings", &course->schema, error);
 	bool known = course->block != NULL && course->block->n_rows > 0;
 	for (size_t c = 0; known && c < N_COLUMNS; c++) {
 		int at = schema_find(course->schema, column_names[c]);
 		course->at[c] = (size_t)at;
 		known = at >= 0;
 	}
-	if (error->text[0] != '\0') {
-		return FIGURE_FAILED;
-	}
-	return known ? FIGURE_DRAWN
-				 : job_refuse(error, "the file has no table of readings (scenario: `record: [readings]`)");
+	return known;
 }
 
 /* Finds the rows of each run, and a sum of its values by which runs that look the same are known. Runs with classes keep
@@ -75,9 +68,6 @@ static enum figure_outcome find_table(struct course *course, struct results_erro
 static void find_runs(struct course *course, double *sums)
 {
 	const struct frame *frame = course->job->frame;
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		sums[row] = NAN;
-	}
 	for (size_t i = 0, first = 0; i < course->block->n_rows; first = i) {
 		double run = cell(course, first, RUN), sum = 0;
 		bool classes = false;
@@ -312,11 +302,9 @@ static void draw_panel(const struct course *course, size_t p, struct plot *plot,
 /* The heading of the user's column, with the unit. */
 static void name_values(const struct course *course, char *out, size_t size)
 {
-	struct results_file *file = course->job->frame->file;
 	const struct table_schema *schema = NULL;
 	struct results_error ignored;
-	enum table_id table = results_find_table(file, "sources");
-	const struct block *sources = table < TABLES_MAX ? results_table(file, table, &schema, &ignored) : NULL;
+	const struct block *sources = job_table(course->job, "sources", &schema, &ignored);
 	int at = sources != NULL && sources->n_rows > 0 ? schema_find(schema, "quantity") : -1;
 	const char *name = at >= 0 ? block_get(sources, schema, 0, (size_t)at).string : "value";
 	const char *unit = course->schema->columns[course->at[TRUTH]].unit;
@@ -431,22 +419,20 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	struct course course = {.job = job};
-	enum figure_outcome outcome = find_table(&course, error);
-	if (outcome != FIGURE_DRAWN) {
-		return outcome;
+	if (!find_table(&course, error)) {
+		return job_refuse_table(error, "the file has no table of readings (scenario: `record: [readings]`)");
 	}
-	double *sums = memory_zeroed(job->frame->n_rows, sizeof(*sums));
+	double *sums = job_quantity(job, NULL)->values;
 	course.spans = memory_zeroed(job->frame->n_rows, sizeof(*course.spans));
 	find_runs(&course, sums);
 	layout_init(&course.layout, job->frame, (const double *const[]){sums}, 1, job_kept_keys(job));
-	outcome = choose_runs(&course, error);
+	enum figure_outcome outcome = choose_runs(&course, error);
 	if (outcome == FIGURE_DRAWN) {
 		outcome = fault_windows_read(&course.faults, job->frame, error) ? draw_page(&course, error) : FIGURE_FAILED;
 	}
 	fault_windows_finish(&course.faults);
 	layout_free(&course.layout);
 	free(course.spans);
-	free(sums);
 	return outcome;
 }
 

@@ -67,18 +67,14 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
 	static const char *const columns[] = {"false_positive", "true_positive"};
-	struct curves curves;
-	curves_init(&curves, job);
-	enum figure_outcome outcome = curves_read(
-		&curves, TABLE_ROC, columns, 2, 2, "the file has no table of curves (scenario: `record: [roc]`)", error);
-	if (outcome == FIGURE_DRAWN && curves.n == 0) {
-		outcome = job_refuse(error, "no run has scores of attacked and of honest predictions");
-	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_place(&curves, 1, error);
+	struct curves *curves = job->curves;
+	if (!curves_read(curves, "roc", columns, 2, 2, error)) {
+		return job_refuse_table(error, "the file has no table of curves (scenario: `record: [roc]`)");
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, error) : outcome;
-	curves_finish(&curves);
-	return outcome;
+	if (curves->n == 0) {
+		return job_refuse(error, "no run has scores of attacked and of honest predictions");
+	}
+	return curves_place(curves, 1, error) ? draw_curves(curves, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_roc = {

@@ -7,14 +7,8 @@
 #include <math.h>
 #include <stdlib.h>
 
-struct scaling {
-	struct curves curves;
-	struct fit *fits; /* of each curve; slope.n = 0: fewer than three points above 0 */
-};
-
-static void fit_curve(struct scaling *scaling, struct curve *curve)
+static void fit_curve(struct curves *curves, struct curve *curve)
 {
-	const struct curves *curves = &scaling->curves;
 	size_t n_places = curves->layout.axes[AXIS_X].n, n = 0;
 	double *x = memory_zeroed(2 * n_places, sizeof(*x)), *y = x + n_places;
 	for (size_t i = 0; i < n_places; i++) {
@@ -26,10 +20,8 @@ static void fit_curve(struct scaling *scaling, struct curve *curve)
 		}
 	}
 	if (n > 2) {
-		struct fit *fit = &scaling->fits[curve - curves->all];
-		*fit = stats_fit(x, y, n, true);
-		fit->slope.n = n;
-		snprintf(curve->note, sizeof(curve->note), "%.2f", fit->slope.mean);
+		curve->fit = stats_fit(x, y, n, true);
+		snprintf(curve->note, sizeof(curve->note), "%.2f", curve->fit.slope.mean);
 	}
 	free(x);
 }
@@ -37,11 +29,11 @@ static void fit_curve(struct scaling *scaling, struct curve *curve)
 /* The fitted lines of a panel, behind its curves. */
 static void fitted(const void *of, size_t p, struct plot *plot, const struct panel *panel)
 {
-	const struct scaling *scaling = of;
-	const struct axis *colours = &scaling->curves.layout.axes[AXIS_COLOUR];
+	const struct curves *curves = of;
+	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
 	size_t n_colours = colours->n;
 	for (size_t c = 0; c < n_colours; c++) {
-		const struct fit *fit = &scaling->fits[p * n_colours + c];
+		const struct fit *fit = &curves->all[p * n_colours + c].fit;
 		double factor = exp(fit->intercept.mean);
 		if (fit->slope.n > 0) {
 			fprintf(plot->script, "set arrow from %.10g, %.10g to %.10g, %.10g nohead back ls %zu\n", panel->x_min,
@@ -54,12 +46,11 @@ static void fitted(const void *of, size_t p, struct plot *plot, const struct pan
 #define INTERVALS_MAX 3 /* more of them would fill ten lines */
 
 /* " Lines and numbers: fitted power laws and their exponents; with 95 % intervals: pbft 2.093 [2.021, 2.166]." */
-static void say_exponents(struct scaling *scaling)
+static void say_exponents(struct curves *curves)
 {
-	struct curves *curves = &scaling->curves;
 	size_t n = 0;
 	for (size_t i = 0; i < curves->n_curves; i++) {
-		const struct interval *slope = &scaling->fits[i].slope;
+		const struct interval *slope = &curves->all[i].fit.slope;
 		if (slope->n > 0 && n++ == 0) {
 			curves_caption_add(curves, " Lines and numbers: fitted power laws and their exponents");
 		}
@@ -72,21 +63,19 @@ static void say_exponents(struct scaling *scaling)
 	curves_caption_add(curves, "%s", n > 0 ? "." : "");
 }
 
-static enum figure_outcome draw_curves(struct scaling *scaling, struct results_error *error)
+static enum figure_outcome draw_curves(struct curves *curves, struct results_error *error)
 {
-	struct curves *curves = &scaling->curves;
 	curves_fill(curves, NULL);
 	curves_measure(curves);
-	scaling->fits = memory_zeroed(curves->n_curves, sizeof(*scaling->fits));
 	for (size_t c = 0; c < curves->n_curves; c++) {
-		fit_curve(scaling, &curves->all[c]);
+		fit_curve(curves, &curves->all[c]);
 	}
 	const double low = curves->all->points[0].x, high = curves->all->points[curves->all->n - 1].x;
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
 		return job_refuse(error, "logarithmic axes cannot show values of 0 or less: exclude them (--where)");
 	}
 	curves_caption(curves, "Mean over", NULL);
-	say_exponents(scaling);
+	say_exponents(curves);
 	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
 		.style = "points",
 		.cut = true,
@@ -98,28 +87,23 @@ static enum figure_outcome draw_curves(struct scaling *scaling, struct results_e
 			.log_x = true,
 			.log_y = true}}};
 	curves_along_y(curves, 0, &curves->kpis[0]->quantity, &drawing.panels[0]);
-	return curves_draw(curves, &drawing, scaling, error);
+	return curves_draw(curves, &drawing, curves, error);
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct scaling scaling = {.fits = NULL};
+	struct curves *curves = job->curves;
 	const char *asked = job->request->kpi;
-	enum figure_outcome outcome = FIGURE_NOTHING;
-	curves_init(&scaling.curves, job);
-	error->text[0] = '\0';
 	const char *kpi = asked != NULL ? asked : "messages_per_instance";
-	scaling.curves.kpis[0] = job_kpi(job, kpi);
-	if (scaling.curves.kpis[0] == NULL) {
-		job_refuse_kpi(kpi, error);
-	} else if (curves_choose_x(&scaling.curves, error)) {
-		theories_init(&scaling.curves.theories, job->frame, job->request->theory, kpi);
-		outcome = curves_place(&scaling.curves, 1, error);
+	curves->kpis[0] = job_kpi(job, kpi);
+	if (curves->kpis[0] == NULL) {
+		return job_refuse_kpi(kpi, error);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&scaling, error) : outcome;
-	free(scaling.fits);
-	curves_finish(&scaling.curves);
-	return outcome;
+	if (!curves_choose_x(curves, error)) {
+		return FIGURE_NOTHING;
+	}
+	theories_init(&curves->theories, job->frame, job->request->theory, kpi);
+	return curves_place(curves, 1, error) ? draw_curves(curves, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_scaling = {

@@ -13,8 +13,7 @@
 #define LENGTH KPIS_MAX /* the last value of a sample is its window's length in seconds */
 
 struct series {
-	enum table_id table;
-	struct curves curves;           /* of a sample x is the time in seconds, the values are those of the KPIs */
+	struct curves *curves;          /* of a sample x is the time in seconds, the values are those of the KPIs */
 	size_t n_kpis, value[KPIS_MAX]; /* by row of panels: which of a sample's values it shows */
 	struct quantity quantities[KPIS_MAX];
 	double shortest_s, longest_s; /* of the runs' windows */
@@ -25,7 +24,7 @@ struct series {
  * that the rate in such a window is not that of the load. */
 static void leave_out_incomplete(struct series *series)
 {
-	struct curves *curves = &series->curves;
+	struct curves *curves = series->curves;
 	double *longest_s = memory_zeroed(curves->job->frame->n_rows, sizeof(*longest_s));
 	for (size_t i = 0; i < curves->n; i++) {
 		double *longest = &longest_s[curves->samples[i].row];
@@ -44,10 +43,8 @@ static void leave_out_incomplete(struct series *series)
 /* Chooses the KPIs that have a value, and returns their number. */
 static size_t choose(struct series *series, const char *const *columns)
 {
-	const struct curves *curves = &series->curves;
-	const struct table_schema *schema;
-	struct results_error ignored;
-	results_table(curves->job->frame->file, series->table, &schema, &ignored);
+	const struct curves *curves = series->curves;
+	const struct table_schema *schema = curves->schema;
 	for (size_t k = 0; k < KPIS_MAX; k++) {
 		double largest = -1;
 		for (size_t i = 0; i < curves->n; i++) {
@@ -97,7 +94,7 @@ static void finish_curve(struct curve *curve)
 /* A curve has a point at each x at which one of its runs has a sample. */
 static void make_points(struct series *series)
 {
-	struct curves *curves = &series->curves;
+	struct curves *curves = series->curves;
 	struct sample *sorted = memory_zeroed(curves->n, sizeof(*sorted));
 	size_t *seen_until = memory_zeroed(curves->n_curves, sizeof(*seen_until));
 	memcpy(sorted, curves->samples, curves->n * sizeof(*sorted));
@@ -128,7 +125,7 @@ static void make_points(struct series *series)
 static void faults(const void *of, size_t p, struct plot *plot, const struct panel *panel)
 {
 	const struct series *series = of;
-	struct fault_windows shared = fault_windows_common(&series->windows, &series->curves.layout, p);
+	struct fault_windows shared = fault_windows_common(&series->windows, &series->curves->layout, p);
 	fault_windows_draw(&shared, plot->script, panel->x_min, panel->x_max);
 	fault_windows_finish(&shared);
 }
@@ -136,8 +133,8 @@ static void faults(const void *of, size_t p, struct plot *plot, const struct pan
 /* Does some curve continue after a window without a value? */
 static bool has_gaps(const struct series *series)
 {
-	for (size_t c = 0; c < series->n_kpis * series->curves.n_curves; c++) {
-		const struct curve *curve = &series->curves.all[c];
+	for (size_t c = 0; c < series->n_kpis * series->curves->n_curves; c++) {
+		const struct curve *curve = &series->curves->all[c];
 		for (size_t i = 1; i < curve->n; i++) {
 			if (curve->points[i - 1].y.n == 0 && curve->points[i].y.n > 0) {
 				return true;
@@ -149,7 +146,7 @@ static bool has_gaps(const struct series *series)
 
 static enum figure_outcome draw_curves(struct series *series, struct results_error *error)
 {
-	struct curves *curves = &series->curves;
+	struct curves *curves = series->curves;
 	double end_s = 0;
 	make_points(series);
 	for (size_t k = 0; k < series->n_kpis; k++) {
@@ -197,21 +194,16 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 		kpi != NULL ? "" : "outstanding", "length_s"};
 	const char *absent = kpi != NULL ? "the file has no series with a value of this KPI"
 									 : "the file has no series (scenario: `record: [series]`)";
-	struct series series = {.table = TABLE_SERIES, .shortest_s = INFINITY};
-	struct curves *curves = &series.curves;
-	curves_init(curves, job);
+	struct series series = {.curves = job->curves, .shortest_s = INFINITY};
+	struct curves *curves = series.curves;
 	curves->max_panels = 4;
-	enum figure_outcome outcome = curves_read(curves, TABLE_SERIES, columns, 1, 5, absent, error);
+	const bool found = curves_read(curves, "series", columns, 1, 5, error);
 	leave_out_incomplete(&series);
-	if (outcome == FIGURE_DRAWN && choose(&series, columns) == 0) {
-		outcome = job_refuse(error, absent);
-	} else if (outcome == FIGURE_DRAWN && !fault_windows_read(&series.windows, job->frame, error)) {
-		outcome = FIGURE_FAILED;
-	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_place(curves, series.n_kpis, error);
+	if (!found || choose(&series, columns) == 0 || !fault_windows_read(&series.windows, job->frame, error)) {
+		return job_refuse_table(error, absent);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&series, error) : outcome;
-	curves_finish(curves);
+	const enum figure_outcome outcome = curves_place(curves, series.n_kpis, error) ? draw_curves(&series, error)
+																				   : FIGURE_NOTHING;
 	fault_windows_finish(&series.windows);
 	return outcome;
 }
@@ -224,7 +216,7 @@ const struct figure_kind figure_series = {
 
 static enum figure_outcome draw_training(struct series *series, struct results_error *error)
 {
-	struct curves *curves = &series->curves;
+	struct curves *curves = series->curves;
 	make_points(series);
 	curves_caption(curves, "Mean over up to", NULL);
 	char title[LABEL_MAX + 20];
@@ -257,10 +249,9 @@ static void leave_out_untested(struct curves *curves)
 /* Do nodes have their own models in some run? */
 static bool has_worst_node(const struct figure_job *job)
 {
-	const enum table_id table = results_find_table(job->frame->file, "rounds");
 	const struct table_schema *schema = NULL;
 	struct results_error ignored;
-	const struct block *rounds = table < TABLES_MAX ? results_table(job->frame->file, table, &schema, &ignored) : NULL;
+	const struct block *rounds = job_table(job, "rounds", &schema, &ignored);
 	const int column = rounds == NULL ? -1 : schema_find(schema, "accuracy_worst_node");
 	for (size_t row = 0; column >= 0 && row < rounds->n_rows; row++) {
 		if (!isnan(block_get(rounds, schema, row, (size_t)column).real)) {
@@ -279,24 +270,16 @@ static enum figure_outcome draw_rounds(struct figure_job *job, struct results_er
 	const char *const *columns = kpi != NULL ? chosen : usual;
 	const char *absent = kpi != NULL ? "the file has no table of rounds with a value of this KPI"
 									 : "the file has no table of rounds (scenario: `record: [rounds]`, in `fltrain`)";
-	struct series series = {.table = results_find_table(job->frame->file, "rounds")};
-	if (series.table >= TABLES_MAX) {
-		return job_refuse(error, absent);
-	}
-	struct curves *curves = &series.curves;
-	curves_init(curves, job);
+	struct series series = {.curves = job->curves};
+	struct curves *curves = series.curves;
 	curves->max_panels = 4;
-	enum figure_outcome outcome = curves_read(curves, series.table, columns, 1, 1 + KPIS_MAX, absent, error);
+	const bool found = curves_read(curves, "rounds", columns, 1, 1 + KPIS_MAX, error);
 	leave_out_untested(curves);
-	if (outcome == FIGURE_DRAWN && choose(&series, columns) == 0) {
-		outcome = job_refuse(error, absent);
-	} else if (outcome == FIGURE_DRAWN) {
-		series.n_kpis -= series.n_kpis == KPIS_MAX; /* with a backdoor, the loss adds nothing */
-		outcome = curves_place(curves, series.n_kpis, error);
+	if (!found || choose(&series, columns) == 0) {
+		return job_refuse_table(error, absent);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_training(&series, error) : outcome;
-	curves_finish(curves);
-	return outcome;
+	series.n_kpis -= series.n_kpis == KPIS_MAX; /* with a backdoor, the loss adds nothing */
+	return curves_place(curves, series.n_kpis, error) ? draw_training(&series, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_rounds = {

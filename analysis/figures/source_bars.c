@@ -191,16 +191,10 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 {
 	static const char nothing[] =
 		"the file has no named sources (scenario: a table of sources, and `record: [readings]`)";
-	struct results_file *file = job->frame->file;
 	struct sources sources = {0};
-	const enum table_id table = results_find_table(file, "sources");
-	error->text[0] = '\0';
-	sources.block = table < TABLES_MAX ? results_table(file, table, &sources.schema, error) : NULL;
-	if (error->text[0] != '\0') {
-		return FIGURE_FAILED;
-	}
+	sources.block = job_table(job, "sources", &sources.schema, error);
 	if (sources.block == NULL || !find_run(&sources, job->frame)) {
-		return job_refuse(error, nothing);
+		return job_refuse_table(error, nothing);
 	}
 	sources.bars = memory_zeroed(sources.n, sizeof(*sources.bars));
 	make_bars(&sources);

@@ -14,7 +14,7 @@
 enum { STRATEGY, SHARE, ERROR }; /* a sample's values; x is the time */
 
 struct shares {
-	struct curves curves;
+	struct curves *curves;
 	char names[STRATEGIES_MAX][48]; /* by row of panels */
 	size_t n_strategies, n_windows;
 	double end_s;
@@ -52,7 +52,7 @@ static double window_mean(const struct sample *samples, size_t n, double time_s,
 
 static void make_points(struct shares *shares, size_t row)
 {
-	struct curves *curves = &shares->curves;
+	struct curves *curves = shares->curves;
 	const struct height height = {window_mean, &(struct window){shares, row}, false, 1};
 	for (size_t i = 0; i < shares->n_windows; i++) {
 		curves_average(curves, row, shares->end_s * ((double)i + .5) / (double)shares->n_windows, &height);
@@ -86,11 +86,11 @@ static size_t row_named(struct shares *shares, const char *name)
 static bool name_strategies(struct shares *shares, const struct block *block, const struct table_schema *schema)
 {
 	size_t run = (size_t)schema_find(schema, "run"), kind = (size_t)schema_find(schema, "strategy"), n = 0;
-	for (size_t i = 0; i < block->n_rows && n < shares->curves.n; i++) {
-		if (frame_row(shares->curves.job->frame, block_get(block, schema, i, run).integer) == SIZE_MAX) {
+	for (size_t i = 0; i < block->n_rows && n < shares->curves->n; i++) {
+		if (frame_row(shares->curves->job->frame, block_get(block, schema, i, run).integer) == SIZE_MAX) {
 			continue;
 		}
-		struct sample *sample = &shares->curves.samples[n++];
+		struct sample *sample = &shares->curves->samples[n++];
 		const char *own = block_get(block, schema, i, kind).string;
 		char name[sizeof(shares->names[0])];
 		unsigned n_same = 1;
@@ -110,8 +110,8 @@ static bool name_strategies(struct shares *shares, const struct block *block, co
 /* The shares of single runs jump between 0 and 100 %, and their lines would hide the means. */
 static void hide_single_shares(struct shares *shares)
 {
-	for (size_t c = 0; c < shares->n_strategies * shares->curves.n_curves; c++) {
-		struct curve *curve = &shares->curves.all[c];
+	for (size_t c = 0; c < shares->n_strategies * shares->curves->n_curves; c++) {
+		struct curve *curve = &shares->curves->all[c];
 		for (size_t i = 0; i < curve->n; i++) {
 			curve->points[i].y.n = curve->points[i].y.n > 0;
 		}
@@ -131,7 +131,7 @@ static const char *error_sentence(const struct figure_job *job)
 
 static enum figure_outcome draw_curves(struct shares *shares, struct results_error *error)
 {
-	struct curves *curves = &shares->curves;
+	struct curves *curves = shares->curves;
 	for (size_t row = 0; row < curves->n_rows; row++) {
 		make_points(shares, row);
 	}
@@ -159,11 +159,11 @@ static enum figure_outcome draw_curves(struct shares *shares, struct results_err
 	return curves_draw(curves, &drawing, shares, error);
 }
 
-static enum figure_outcome draw_samples(struct shares *shares, enum table_id table, struct results_error *error)
+static enum figure_outcome draw_samples(struct shares *shares, struct results_error *error)
 {
-	struct curves *curves = &shares->curves;
+	struct curves *curves = shares->curves;
 	const struct table_schema *schema;
-	const struct block *block = results_table(curves->job->frame->file, table, &schema, error);
+	const struct block *block = job_table(curves->job, "strategies", &schema, error);
 	double largest = 0;
 	for (size_t i = 0; i < curves->n; i++) {
 		shares->end_s = fmax(shares->end_s, curves->samples[i].x);
@@ -178,8 +178,7 @@ static enum figure_outcome draw_samples(struct shares *shares, enum table_id tab
 	size_t n_periods = curves->n / shares->n_strategies / curves->job->frame->n_rows;
 	shares->n_windows = (size_t)fmin(fmax((double)(n_periods / PERIODS_PER_WINDOW), WINDOWS_MIN), WINDOWS_MAX);
 	shares->error = frame_quantity(curves->job->frame, &schema->columns[schema_find(schema, "error")], largest);
-	enum figure_outcome outcome = curves_place(curves, shares->n_strategies + 1, error);
-	return outcome == FIGURE_DRAWN ? draw_curves(shares, error) : outcome;
+	return curves_place(curves, shares->n_strategies + 1, error) ? draw_curves(shares, error) : FIGURE_NOTHING;
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
@@ -187,17 +186,11 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	static const char *const columns[] = {"time_s", "number", "share", "error"};
 	static const char absent[] =
 		"the file has no table of strategies (scenario: `record: [strategies]`, with `choose`)";
-	enum table_id table = results_find_table(job->frame->file, "strategies");
-	if (table >= TABLES_MAX) {
-		return job_refuse(error, absent);
+	job->curves->max_panels = 4;
+	if (!curves_read(job->curves, "strategies", columns, 2, 4, error)) {
+		return job_refuse_table(error, absent);
 	}
-	struct shares shares = {.n_strategies = 0};
-	curves_init(&shares.curves, job);
-	shares.curves.max_panels = 4;
-	enum figure_outcome outcome = curves_read(&shares.curves, table, columns, 2, 4, absent, error);
-	outcome = outcome == FIGURE_DRAWN ? draw_samples(&shares, table, error) : outcome;
-	curves_finish(&shares.curves);
-	return outcome;
+	return draw_samples(&(struct shares){.curves = job->curves}, error);
 }
 
 const struct figure_kind figure_strategies = {

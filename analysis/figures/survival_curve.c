@@ -15,7 +15,7 @@ struct waiting {
 	double longest, last_event;
 	size_t n_never;
 	bool has_medians;
-	struct curves curves; /* a sample is a run: x is its time, and values[0] = 1 if it ended without the event */
+	struct curves *curves; /* a sample is a run: x is its time, and values[0] = 1 if it ended without the event */
 };
 
 static struct interval shown(double share, double low, double high, size_t n)
@@ -112,7 +112,7 @@ static const char *name_absent(const struct curves *curves, const struct time_wo
 
 static enum figure_outcome draw_curves(struct waiting *waiting, struct results_error *error)
 {
-	struct curves *curves = &waiting->curves;
+	struct curves *curves = waiting->curves;
 	const struct time_words *words = words_of(waiting->kpi);
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		make_points(waiting, &curves->all[c]);
@@ -150,7 +150,7 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
  * the event. */
 static void read_times(struct waiting *waiting, const struct shown_kpi *times, const double *ends)
 {
-	struct curves *curves = &waiting->curves;
+	struct curves *curves = waiting->curves;
 	const struct frame *frame = curves->job->frame;
 	double longest = 0;
 	curves->samples = memory_zeroed(frame->n_rows, sizeof(*curves->samples));
@@ -168,30 +168,24 @@ static void read_times(struct waiting *waiting, const struct shown_kpi *times, c
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
 {
-	struct waiting waiting = {.kpi = job->request->kpi};
+	struct waiting waiting = {.kpi = job->request->kpi, .curves = job->curves};
 	const char *asked = job->request->kpi;
-	enum figure_outcome outcome = FIGURE_NOTHING;
-	curves_init(&waiting.curves, job);
-	waiting.curves.pools = true;
-	error->text[0] = '\0';
+	waiting.curves->pools = true;
 	const struct shown_kpi *times = asked != NULL ? job_kpi(job, asked) : NULL, *ends = job_kpi(job, "simulated_s");
 	for (size_t i = 0; asked == NULL && i < sizeof(kpis) / sizeof(kpis[0]) && times == NULL; i++) {
 		waiting.kpi = kpis[i];
 		times = job_kpi(job, kpis[i]);
 	}
 	if (times == NULL) {
-		job_refuse(
+		return job_refuse(
 			error, "no run has a value of detection_s, recovered_s or first_violation_s; --kpi chooses another time");
-	} else if (ends == NULL) {
-		job_refuse(error, "the file has no simulated times");
-	} else {
-		frame_watched(job->frame, waiting.kpi, ends->values);
-		read_times(&waiting, times, ends->values);
-		outcome = curves_place(&waiting.curves, 1, error);
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&waiting, error) : outcome;
-	curves_finish(&waiting.curves);
-	return outcome;
+	if (ends == NULL) {
+		return job_refuse(error, "the file has no simulated times");
+	}
+	frame_watched(job->frame, waiting.kpi, ends->values);
+	read_times(&waiting, times, ends->values);
+	return curves_place(job->curves, 1, error) ? draw_curves(&waiting, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_survival = {

@@ -5,7 +5,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define MAX_PANELS 6
 #define TIMES 61 /* at which the curves are averaged */
 
 enum { ACCOUNT, AFTER }; /* a sample's values; x is the time */
@@ -57,26 +56,18 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 {
 	static const char *const columns[] = {"time_s", "account", "after"};
 	static const char absent[] = "the file has no table of reputations (scenario: `record: [reputation]`, in `jobs`)";
-	enum table_id table = results_find_table(job->frame->file, "reputation");
-	if (table >= TABLES_MAX) {
-		return job_refuse(error, absent);
+	struct curves *curves = job->curves;
+	if (!curves_read(curves, "reputation", columns, 3, 3, error)) {
+		return job_refuse_table(error, absent);
 	}
-	struct curves curves;
-	curves_init(&curves, job);
-	curves.max_panels = MAX_PANELS;
-	enum figure_outcome outcome = curves_read(&curves, table, columns, 3, 3, absent, error);
 	double until_s = 0;
-	for (size_t i = 0; i < curves.n; i++) {
-		until_s = fmax(until_s, curves.samples[i].x);
+	for (size_t i = 0; i < curves->n; i++) {
+		until_s = fmax(until_s, curves->samples[i].x);
 	}
-	if (outcome == FIGURE_DRAWN && curves.n == 0) {
-		outcome = job_refuse(error, "no run has changes of reputation");
-	} else if (outcome == FIGURE_DRAWN) {
-		outcome = curves_place(&curves, 1, error);
+	if (curves->n == 0) {
+		return job_refuse(error, "no run has changes of reputation");
 	}
-	outcome = outcome == FIGURE_DRAWN ? draw_curves(&curves, until_s, error) : outcome;
-	curves_finish(&curves);
-	return outcome;
+	return curves_place(curves, 1, error) ? draw_curves(curves, until_s, error) : FIGURE_NOTHING;
 }
 
 const struct figure_kind figure_reputation = {
