@@ -31,39 +31,26 @@ static int starting(const struct layout *layout, const char *start, size_t max_l
 	return -1;
 }
 
-static void give(struct layout *layout, enum axis_id axis, int factor)
-{
-	if (factor >= 0) {
-		layout_assign(layout, axis, (size_t)factor);
-	}
-}
-
 /* An attack with two levels is the tint, otherwise it is on the x axis. Then x is the key of --by, an aggregator, or the
  * first key. Protocols are panels, and further keys colours and panels. */
 static void assign_keys(struct layout *layout, const struct figure_job *job)
 {
-	if (job->by >= 0) {
-		give(layout, AXIS_X, job->by);
-	}
+	layout_offer(layout, AXIS_X, job->by);
 	if (layout_n_unassigned(layout) > 0 && (job->by >= 0 || layout_n_unassigned(layout) > 1)) {
-		give(layout, AXIS_TINT, bars_tint(layout));
+		layout_offer(layout, AXIS_TINT, bars_tint(layout));
 	}
 	int panel = starting(layout, "protocol", MAX_PANELS);
 	if (panel >= 0 && (job->by >= 0 || layout_n_unassigned(layout) > 1)) {
-		give(layout, AXIS_PANEL, panel);
+		layout_offer(layout, AXIS_PANEL, panel);
 	}
 	struct axis *x = &layout->axes[AXIS_X];
 	static const char *const along[] = {"attacks.", "faults.", "aggregator", ""};
 	for (size_t i = 0; i < 4 && x->n_factors == 0; i++) {
-		give(layout, AXIS_X, starting(layout, along[i], SIZE_MAX));
+		layout_offer(layout, AXIS_X, starting(layout, along[i], SIZE_MAX));
 	}
-	size_t n = 1;
-	for (int next; (next = layout_next(layout, 4 / n)) >= 0;) {
-		n *= job->frame->factors[next].n_levels;
-		give(layout, AXIS_COLOUR, next);
-	}
+	layout_fill(layout, AXIS_COLOUR, 4);
 	if (layout->axes[AXIS_PANEL].n_factors == 0) {
-		give(layout, AXIS_PANEL, layout_next(layout, MAX_PANELS));
+		layout_offer(layout, AXIS_PANEL, layout_next(layout, MAX_PANELS));
 	}
 	layout_finish(layout);
 }

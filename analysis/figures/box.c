@@ -343,19 +343,9 @@ static void fill_legend(const struct boxes *boxes, struct page *page, char *capt
 
 static void assign_keys(struct layout *layout, const struct figure_job *job)
 {
-	int x = job->by >= 0 ? job->by : layout_next(layout, SIZE_MAX);
-	if (x >= 0) {
-		layout_assign(layout, AXIS_X, (size_t)x);
-	}
-	int colour = layout_next(layout, 6);
-	if (colour >= 0) {
-		layout_assign(layout, AXIS_COLOUR, (size_t)colour);
-	}
-	size_t n_panels = 1;
-	for (int next; (next = layout_next(layout, MAX_PANELS / n_panels)) >= 0;) {
-		n_panels *= job->frame->factors[next].n_levels;
-		layout_assign(layout, AXIS_PANEL, (size_t)next);
-	}
+	layout_offer(layout, AXIS_X, job->by >= 0 ? job->by : layout_next(layout, SIZE_MAX));
+	layout_offer(layout, AXIS_COLOUR, layout_next(layout, 6));
+	layout_fill(layout, AXIS_PANEL, MAX_PANELS);
 	layout_finish(layout);
 }
 

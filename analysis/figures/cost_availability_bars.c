@@ -69,18 +69,14 @@ static void assign_keys(struct cost *cost, const struct figure_job *job)
 	add_accuracy(cost, job);
 	int tint = bars_tint(layout);
 	tint = tint == job->by || layout_n_unassigned(layout) == 1 ? -1 : tint;
-	if (tint >= 0) {
-		layout_assign(layout, AXIS_TINT, (size_t)tint);
-	}
+	layout_offer(layout, AXIS_TINT, tint);
 	int by = job->by >= 0 ? job->by : layout_next(layout, SIZE_MAX);
 	if (by >= 0) {
 		/* Of two keys, one with few levels determines the colour. */
 		bool colour = layout_n_unassigned(layout) > 1 && job->frame->factors[by].n_levels <= COLOURS_MAX;
 		layout_assign(layout, colour ? AXIS_COLOUR : AXIS_X, (size_t)by);
 		int other = layout_next(layout, colour ? SIZE_MAX : COLOURS_MAX);
-		if (other >= 0) {
-			layout_assign(layout, colour ? AXIS_X : AXIS_COLOUR, (size_t)other);
-		}
+		layout_offer(layout, colour ? AXIS_X : AXIS_COLOUR, other);
 	}
 	layout_finish(layout);
 	for (size_t i = 0; i < cost->n; i++) {

@@ -129,6 +129,21 @@ void layout_assign(struct layout *layout, enum axis_id axis, size_t factor)
 	a->factors[a->n_factors++] = factor;
 }
 
+void layout_offer(struct layout *layout, enum axis_id axis, int factor)
+{
+	if (factor >= 0) {
+		layout_assign(layout, axis, (size_t)factor);
+	}
+}
+
+void layout_fill(struct layout *layout, enum axis_id axis, size_t max)
+{
+	for (int next; (next = layout_next(layout, max)) >= 0;) {
+		layout_assign(layout, axis, (size_t)next);
+		max = max == SIZE_MAX ? max : max / layout->frame->factors[next].n_levels;
+	}
+}
+
 struct numbered_level {
 	double number;
 	size_t level;
@@ -474,15 +489,7 @@ void layout_lines(struct layout *layout, int by, size_t max_panels)
 {
 	bool all = layout_n_groups(layout) <= 6;
 	int first = by >= 0 && layout->unassigned[by] ? by : layout_next(layout, SIZE_MAX);
-	if (first < 0) {
-		layout_finish(layout);
-		return;
-	}
-	layout_assign(layout, AXIS_COLOUR, (size_t)first);
-	size_t n_panels = 1;
-	for (int next; (next = layout_next(layout, all ? SIZE_MAX : max_panels / n_panels)) >= 0;) {
-		layout_assign(layout, all ? AXIS_COLOUR : AXIS_PANEL, (size_t)next);
-		n_panels *= all ? 1 : layout->frame->factors[next].n_levels;
-	}
+	layout_offer(layout, AXIS_COLOUR, first);
+	layout_fill(layout, all ? AXIS_COLOUR : AXIS_PANEL, all ? SIZE_MAX : max_panels);
 	layout_finish(layout);
 }

@@ -68,6 +68,10 @@ struct layout {
 void layout_init(
 	struct layout *layout, const struct frame *frame, const double *const *sets, size_t n_sets, uint32_t keep);
 void layout_assign(struct layout *layout, enum axis_id axis, size_t factor);
+/* The same, unless the factor is -1. */
+void layout_offer(struct layout *layout, enum axis_id axis, int factor);
+/* Assigns further factors to an axis while they have at most `max` combinations; SIZE_MAX: all factors. */
+void layout_fill(struct layout *layout, enum axis_id axis, size_t max);
 void layout_finish(struct layout *layout);
 /* Accepts a zeroed layout. */
 void layout_free(struct layout *layout);

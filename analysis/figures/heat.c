@@ -32,16 +32,13 @@ static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubl
 	return worst == NULL ? NAN : worst->shown.mean * heat->kpi->quantity.scale;
 }
 
-/* The requested key, or the one with the most values among those without an axis. */
-static int choose(const struct heat *heat, const struct figure_job *job, const char *asked, int taken)
+/* The key with the most values among those without an axis. */
+static int choose(const struct heat *heat, const struct figure_job *job, int taken)
 {
 	int most = -1;
 	for (size_t f = 0; f < job->frame->n_factors; f++) {
 		const struct factor *factor = &job->frame->factors[f];
-		if (asked != NULL && (int)f == frame_factor(job->frame, asked)) {
-			return (int)f;
-		}
-		if (asked == NULL && heat->layout.unassigned[f] && (int)f != taken && factor->n_levels > 1 &&
+		if (heat->layout.unassigned[f] && (int)f != taken && factor->n_levels > 1 &&
 			(most < 0 || factor->n_levels > job->frame->factors[most].n_levels)) {
 			most = (int)f;
 		}
@@ -59,16 +56,14 @@ static bool assign_keys(struct heat *heat, const struct figure_job *job, struct 
 		return false;
 	}
 	layout_init(layout, job->frame, &values, 1, job_kept_keys(job) | (asked < 0 ? 0 : (uint32_t)1 << asked));
-	int x = choose(heat, job, job->request->x, job->by), y = job->by >= 0 ? job->by : choose(heat, job, NULL, x);
+	int x = asked >= 0 ? asked : choose(heat, job, job->by), y = job->by >= 0 ? job->by : choose(heat, job, x);
 	if (x < 0 || y < 0 || x == y) {
 		job_refuse(error, "fewer than two swept keys have an effect");
 		return false;
 	}
 	layout_assign(layout, AXIS_X, (size_t)x);
 	layout_assign(layout, AXIS_COLOUR, (size_t)y);
-	for (int next; (next = layout_next(layout, SIZE_MAX)) >= 0;) {
-		layout_assign(layout, AXIS_PANEL, (size_t)next);
-	}
+	layout_fill(layout, AXIS_PANEL, SIZE_MAX);
 	layout_finish(layout);
 	layout_show(layout, heat->kpi);
 	if (layout->axes[AXIS_X].n * layout->axes[AXIS_COLOUR].n > CELLS_MAX) {

@@ -89,15 +89,8 @@ static double mean_of(const struct shown_kpi *part, size_t x)
 /* Puts as many keys as fit on the x axis. */
 static void assign_keys(struct parts *parts, const struct figure_job *job)
 {
-	size_t n = 1;
-	if (job->by >= 0) {
-		layout_assign(&parts->layout, AXIS_X, (size_t)job->by);
-		n = job->frame->factors[job->by].n_levels;
-	}
-	for (int next; (next = layout_next(&parts->layout, BARS_MAX / n)) >= 0;) {
-		n *= job->frame->factors[next].n_levels;
-		layout_assign(&parts->layout, AXIS_X, (size_t)next);
-	}
+	layout_offer(&parts->layout, AXIS_X, job->by);
+	layout_fill(&parts->layout, AXIS_X, job->by < 0 ? BARS_MAX : BARS_MAX / job->frame->factors[job->by].n_levels);
 	layout_finish(&parts->layout);
 	layout_show(&parts->layout, parts->latencies);
 	for (size_t p = 0; p < parts->n; p++) {

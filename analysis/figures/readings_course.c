@@ -169,9 +169,7 @@ static enum figure_outcome choose_runs(struct course *course, struct results_err
 	if (!any) {
 		return job_refuse(error, nothing);
 	}
-	for (int factor; (factor = layout_next(layout, SIZE_MAX)) >= 0;) {
-		layout_assign(layout, AXIS_PANEL, (size_t)factor);
-	}
+	layout_fill(layout, AXIS_PANEL, SIZE_MAX);
 	layout_finish(layout);
 	const struct axis *panels = &layout->axes[AXIS_PANEL];
 	if (panels->n > PANELS_MAX) {
