@@ -389,7 +389,6 @@ static enum figure_outcome boxes_draw(
 		.shared_y = true,
 		.x = x};
 	page.n_panels = panels->n;
-	page.rows = (panels->n + page.columns - 1) / page.columns;
 	page.inner_x = panels->n % page.columns != 0;
 	fill_legend(boxes, &page, caption, sizeof(caption), scratch);
 	struct plot plot;

@@ -127,7 +127,6 @@ static enum figure_outcome cost_draw(struct cost *cost, struct figure_job *job, 
 	for (size_t i = 0; i < cost->n; i++) {
 		page_fit_label(&page, cost->bars[i].kpi->quantity.axis);
 	}
-	page.rows = (cost->n + page.columns - 1) / page.columns;
 	bars_legend(&page, layout);
 	bars_choose_form(&page, job->request, cost->bars, cost->n);
 	struct plot plot;

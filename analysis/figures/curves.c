@@ -560,7 +560,7 @@ enum figure_outcome curves_draw(
 		.wide = panels->n > 1,
 		.columns = columns,
 		.n_panels = grid ? panels->n : 0,
-		.rows = grid ? (panels->n + columns - 1) / columns : drawing->n_rows,
+		.rows = drawing->n_rows,
 		.panel_pt = drawing->panel_pt > 0 ? drawing->panel_pt
 			: panels->n > columns         ? 100
 										  : 130,

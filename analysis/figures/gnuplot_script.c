@@ -51,28 +51,17 @@ static size_t wrap_tic(const struct plot *plot, const char *name, char out[400])
 	return text_break_name(out, 400, clean, plot->tic_font_pt, plot->tic_pt);
 }
 
-static double x_screen(const struct plot *plot, double pt)
-{
-	return pt / plot->width;
-}
-
-static double y_screen(const struct plot *plot, double pt)
-{
-	return pt / plot->height;
-}
-
 void plot_label(struct plot *plot, double x, double y, const char *text, const char *how)
 {
 	fprintf(plot->script, "set label ");
 	gnuplot_text(plot->script, text, GNUPLOT_LABEL);
-	fprintf(plot->script, " at screen %.5f, %.5f %s\n", x_screen(plot, x), y_screen(plot, y), how);
+	fprintf(plot->script, " at screen %.5f, %.5f %s\n", x / plot->width, y / plot->height, how);
 }
 
-/* Writes the lines of `text` downwards from y. */
-static void write_lines(struct plot *plot, double y, double leading, char *text, const char *how)
+void plot_lines(struct plot *plot, double x, double y, double leading, char *text, const char *how)
 {
 	for (char *line = strtok(text, "\n"); line != NULL; line = strtok(NULL, "\n")) {
-		plot_label(plot, PAD_PT, y, line, how);
+		plot_label(plot, x, y, line, how);
 		y -= leading;
 	}
 }
@@ -281,8 +270,9 @@ static void write_head(struct plot *plot)
 static const struct page *set_width(struct plot *plot, const struct page *page)
 {
 	plot->page = *page;
-	plot->n_side_by_side = page->columns;
-	plot->n_below = page->rows;
+	plot->page.columns = plot->n_side_by_side = page->columns > 0 ? page->columns : 1;
+	const size_t n_needed = page->n_panels > 0 ? (page->n_panels - 1) / plot->page.columns + 1 : 1;
+	plot->page.rows = plot->n_below = page->rows > 0 ? page->rows : n_needed;
 	const enum figure_width width = plot->request->width;
 	const bool pairs = page->own_axes && plot_has_pairs(plot->request, page->n_panels);
 	plot->stacked = width == FIGURE_COLUMN && page->columns > 1 && !pairs;
@@ -452,8 +442,8 @@ bool plot_begin(struct plot *plot, const struct figures_request *request, const 
 	plot->script = plot->script_file.file;
 	plot->data = plot->data_file.file;
 	write_head(plot);
-	write_lines(plot, plot->height - PAD_PT - 5, 12, title, "left tc rgb grey_dark font font_title");
-	write_lines(plot, PAD_PT + 9 * (double)n_caption - 5, 9, caption, "left tc rgb grey_note font font_note");
+	plot_lines(plot, PAD_PT, plot->height - PAD_PT - 5, 12, title, "left tc rgb grey_dark font font_title");
+	plot_lines(plot, PAD_PT, PAD_PT + 9 * (double)n_caption - 5, 9, caption, "left tc rgb grey_note font font_note");
 	plot_legend(plot, plot->height - PAD_PT - 12 * (double)n_title - 6, true);
 	if (n_caption == 0 && request->log != NULL && page->caption[0] != '\0') { /* for the paper's own caption */
 		text_clean(caption, sizeof(caption), page->caption, CAPTION_MAX);
@@ -679,10 +669,9 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	if (plot->n_panels++ > 0) { /* title, legend and labels are drawn once, with the first panel */
 		fprintf(out, "\nunset label\nunset arrow\nunset object\n");
 	}
-	fprintf(out, "\nset lmargin at screen %.5f\nset rmargin at screen %.5f\n", x_screen(plot, left),
-		x_screen(plot, left + plot->panel_width));
-	fprintf(
-		out, "set bmargin at screen %.5f\nset tmargin at screen %.5f\n", y_screen(plot, bottom), y_screen(plot, top));
+	fprintf(out, "\nset lmargin at screen %.5f\nset rmargin at screen %.5f\n", left / plot->width,
+		(left + plot->panel_width) / plot->width);
+	fprintf(out, "set bmargin at screen %.5f\nset tmargin at screen %.5f\n", bottom / plot->height, top / plot->height);
 	write_x(plot, panel, has_x);
 	const double label_pt = write_y_axis(plot, panel, has_y);
 	user_axes_mark(plot, panel);
@@ -695,13 +684,11 @@ void plot_panel(struct plot *plot, struct panel *panel)
 	if (panel->title != NULL && page->panels != NULL) {
 		double y = top + page->top_pt + 7 + LEADING_PT * (double)(wrap_title(plot, panel->title, label) - 1);
 		y += row_at < OWN_ROWS_MAX ? page->row_legend_pt[row_at] : 0;
-		for (char *line = strtok(label, "\n"); line != NULL; line = strtok(NULL, "\n")) {
-			if (page->own_axes) {
-				plot_label(plot, left - OUTDENT_PT, y + 2, line, "left tc rgb '#000000' font font_text");
-			} else {
-				plot_label(plot, left + plot->panel_width / 2, y, line, "center tc rgb grey_dark font font_text");
-			}
-			y -= LEADING_PT;
+		if (page->own_axes) {
+			plot_lines(plot, left - OUTDENT_PT, y + 2, LEADING_PT, label, "left tc rgb '#000000' font font_text");
+		} else {
+			plot_lines(
+				plot, left + plot->panel_width / 2, y, LEADING_PT, label, "center tc rgb grey_dark font font_text");
 		}
 	}
 	if (has_y && y_label != NULL) {
@@ -716,10 +703,7 @@ void plot_panel(struct plot *plot, struct panel *panel)
 		text_clean(label, sizeof(label), x_label, LABEL_CHARACTERS);
 		double y = bottom - plot->tic_room + panel->spare_pt + 5 +
 			LEADING_PT * (double)(text_break(label, TEXT_PT, plot->label_pt) - 1);
-		for (char *line = strtok(label, "\n"); line != NULL; line = strtok(NULL, "\n")) {
-			plot_label(plot, left + plot->panel_width / 2, y, line, "center tc rgb grey_dark font font_text");
-			y -= LEADING_PT;
-		}
+		plot_lines(plot, left + plot->panel_width / 2, y, LEADING_PT, label, "center tc rgb grey_dark font font_text");
 	}
 }
 

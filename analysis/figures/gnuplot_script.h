@@ -58,7 +58,7 @@ struct page {
 	const char *title;
 	const char *caption;
 	bool wide;                  /* 17.5 cm, else 8.5 */
-	size_t columns, rows;       /* of panels */
+	size_t columns, rows;       /* of panels; 0: one column, and the rows that n_panels need */
 	size_t n_panels;            /* in a grid that is filled row by row; 0: rows and columns have meanings */
 	double panel_pt;            /* height of a panel */
 	const char *x_label;        /* the longest label along x; NULL: none, or a short one */
@@ -152,6 +152,8 @@ bool plot_end(struct plot *plot, struct results_error *error);
 
 /* Writes a label at a point of the page, with gnuplot's options `how`. */
 void plot_label(struct plot *plot, double x, double y, const char *text, const char *how);
+/* The same for each line of `text`, from y downwards. Overwrites the line breaks. */
+void plot_lines(struct plot *plot, double x, double y, double leading, char *text, const char *how);
 /* Returns the number of rows of the legend, and with `draw` draws it from y downwards. */
 size_t plot_legend(struct plot *plot, double y, bool draw);
 

@@ -104,7 +104,6 @@ static enum figure_outcome draw_bars(
 		.caption = caption,
 		.wide = n_parts > 1,
 		.columns = columns,
-		.rows = (n_parts + columns - 1) / columns,
 		.n_panels = n_parts,
 		.panel_pt = 14 * (double)influence->n_keys + 4,
 		.left_pt = 16 + longest,

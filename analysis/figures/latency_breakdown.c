@@ -111,14 +111,8 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 	layout_describe(&parts->layout, caption, sizeof(caption));
 	layout_describe_runs(&parts->layout, false, caption, sizeof(caption));
 	const char *x_label = x->n_factors > 1 ? NULL : layout_x_label(&parts->layout);
-	struct page page = {.title = title,
-		.caption = caption,
-		.wide = x->n > 6,
-		.columns = 1,
-		.rows = 1,
-		.panel_pt = 150,
-		.x_label = x_label,
-		.x = x};
+	struct page page = {
+		.title = title, .caption = caption, .wide = x->n > 6, .panel_pt = 150, .x_label = x_label, .x = x};
 	for (size_t p = parts->n; p-- > 0;) { /* in the order of the stack, which also holds in a grey print */
 		if (parts->seen[p]) {
 			page.legend[page.n_legend++] = (struct legend_item){LEGEND_AREA, p, explained(parts->names[p])};

@@ -129,10 +129,7 @@ size_t plot_legend(struct plot *plot, double y, bool draw)
 		double line_y = y - ROW_PT * (double)n_rows;
 		if (draw) {
 			draw_symbol(plot, &page->legend[i], x, line_y);
-		}
-		for (char *line = strtok(text, "\n"); draw && line != NULL; line = strtok(NULL, "\n")) {
-			plot_label(plot, text_x, line_y, line, "left tc rgb grey_dark font font_text");
-			line_y -= ROW_PT;
+			plot_lines(plot, text_x, line_y, ROW_PT, text, "left tc rgb grey_dark font font_text");
 		}
 		n_rows += (i + 1) % n_columns == 0 || i + 1 == n ? n_lines : 0;
 	}

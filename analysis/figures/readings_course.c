@@ -378,7 +378,6 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 		.caption = caption,
 		.wide = true,
 		.columns = columns,
-		.rows = (panels->n + columns - 1) / columns,
 		.n_panels = panels->n,
 		.panel_pt = panels->n > 1 ? 100 : 150,
 		.panels = panels->n > 1 ? panels : NULL,

@@ -132,7 +132,6 @@ static enum figure_outcome draw_panels(
 		.caption = caption,
 		.wide = n_panels > 1,
 		.columns = columns,
-		.rows = (n_panels + columns - 1) / columns,
 		.n_panels = n_panels,
 		.panel_pt = n_panels > 2 ? 90 : 130,
 		.x_label = "",

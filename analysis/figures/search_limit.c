@@ -290,8 +290,6 @@ static enum figure_outcome draw_figure(struct limit_figure *figure, struct figur
 	write_caption(figure, caption, sizeof(caption));
 	struct page page = {.title = title,
 		.caption = caption,
-		.columns = 1,
-		.rows = 1,
 		.panel_pt = 140,
 		.top_pt = POINTER_PT * (double)grouping->n_parts,
 		.y_label = figure->kpi.axis,

@@ -169,8 +169,6 @@ static enum figure_outcome draw_page(const struct sources *sources, struct figur
 	snprintf(title, sizeof(title), "%s of each source", sources->measure->label);
 	const struct page page = {.title = title,
 		.caption = caption,
-		.columns = 1,
-		.rows = 1,
 		.panel_pt = 12 * (double)sources->n_bars + 4,
 		.left_pt = 16 + longest,
 		.x_label = label};

@@ -587,8 +587,6 @@ bool space_time_draw(const struct figures_request *request, const char *name, co
 		.title = figure->title,
 		.caption = figure->caption,
 		.wide = figure->wide,
-		.columns = 1,
-		.rows = 1,
 		.panel_pt = LINE_PT * ((double)figure->n_lines - 1 + 2 * EDGE),
 		.left_pt = 14 + EM * 8 * (double)longest,
 	};
