@@ -23,20 +23,19 @@ static bool is_event(const char *event, const char *ending, const char *of_crash
 	return found != NULL && strcmp(found, ending) == 0;
 }
 
-void fault_windows_add(
-	struct fault_windows *windows, int64_t *nodes, size_t row, double time_s, int64_t node, const char *event)
+void fault_windows_add(struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *event)
 {
 	char what[40];
 	bool step = strncmp(event, "step: ", 6) == 0;
 	if (step || is_event(event, " begins", "crash", "pause", what)) {
-		struct fault_window *window = &windows->windows[windows->n];
-		*window = (struct fault_window){.row = row, .from_s = time_s, .until_s = step ? time_s : INFINITY};
+		struct fault_window *window = &windows->windows[windows->n++];
+		*window = (struct fault_window){
+			.row = row, .node = node, .from_s = time_s, .until_s = step ? time_s : INFINITY};
 		snprintf(window->what, sizeof(window->what), "%s", step ? event + 6 : what);
-		nodes[windows->n++] = node;
 	} else if (is_event(event, " ends", "restart", "resume", what)) {
 		for (size_t i = windows->n; i-- > 0 && windows->windows[i].row == row;) {
 			struct fault_window *window = &windows->windows[i];
-			if (isinf(window->until_s) && nodes[i] == node && strcmp(window->what, what) == 0) {
+			if (isinf(window->until_s) && window->node == node && strcmp(window->what, what) == 0) {
 				window->until_s = time_s;
 				break;
 			}
@@ -48,7 +47,6 @@ bool fault_windows_read(struct fault_windows *windows, const struct frame *frame
 {
 	*windows = (struct fault_windows){0};
 	const struct table_schema *schema;
-	error->text[0] = '\0';
 	const struct block *block = results_table(frame->file, TABLE_FAULTS, &schema, error);
 	if (block == NULL) {
 		return error->text[0] == '\0';
@@ -60,13 +58,12 @@ bool fault_windows_read(struct fault_windows *windows, const struct frame *frame
 		return true;
 	}
 	windows->windows = memory_zeroed(block->n_rows, sizeof(*windows->windows));
-	int64_t *nodes = memory_zeroed(block->n_rows, sizeof(*nodes));
 	for (size_t i = 0; i < block->n_rows; i++) {
 		size_t row = frame_row(frame, block_get(block, schema, i, (size_t)run).integer);
 		const char *text = block_get(block, schema, i, (size_t)event).string;
 		const size_t n_before = windows->n;
 		if (row != SIZE_MAX && text != NULL) {
-			fault_windows_add(windows, nodes, row, block_get(block, schema, i, (size_t)time).real,
+			fault_windows_add(windows, row, block_get(block, schema, i, (size_t)time).real,
 				block_get(block, schema, i, (size_t)node).integer, text);
 		}
 		if (source >= 0 && windows->n > n_before) {
@@ -75,7 +72,6 @@ bool fault_windows_read(struct fault_windows *windows, const struct frame *frame
 				window->who, sizeof(window->who), block_get(block, schema, i, (size_t)source).string, NAME_CHARACTERS);
 		}
 	}
-	free(nodes);
 	return true;
 }
 

@@ -10,6 +10,7 @@ struct fault_window {
 	double from_s, until_s; /* until_s: INFINITY: it never ended; equal times: a single moment (a step) */
 	char who[128];          /* the names of the sources that it hits; "": unknown, or not the same in all runs */
 	size_t row;             /* of the frame */
+	int64_t node;
 };
 
 struct fault_windows {
@@ -17,10 +18,9 @@ struct fault_windows {
 	size_t n;
 };
 
-/* Takes one event of row `row`: a window begins, or the latest of its kind and node ends. `nodes` has room for
- * as many as `windows` and keeps their nodes; node -1: no single one. */
-void fault_windows_add(
-	struct fault_windows *windows, int64_t *nodes, size_t row, double time_s, int64_t node, const char *event);
+/* Takes one event of row `row`: a window begins, or the latest of its kind and node ends. `windows` must have
+ * room for another one. Node -1: no single one. */
+void fault_windows_add(struct fault_windows *windows, size_t row, double time_s, int64_t node, const char *event);
 
 /* Reads the table; nothing where the file has none. False: error says why. O(rows of the table). */
 bool fault_windows_read(struct fault_windows *windows, const struct frame *frame, struct results_error *error);

@@ -48,8 +48,7 @@ struct drawing {
 	struct placed *places; /* of words */
 	size_t n_places;
 	struct fault_windows windows; /* windows of faults, and the lifeline of each; -1: all */
-	int64_t *nodes;
-	struct pause *pauses; /* in order of time */
+	struct pause *pauses;         /* in order of time */
 	size_t n_pauses;
 	double pause_s; /* the length of each on the axis */
 };
@@ -491,13 +490,13 @@ static void shade(struct drawing *drawing)
 		const struct fault_window *window = &drawing->windows.windows[i];
 		double from = fmax(window->from_s, edges[0]), until = fmin(window->until_s, edges[1]);
 		for (size_t k = 0; k < i; k++) {
-			if (drawing->nodes[k] == drawing->nodes[i]) {
+			if (drawing->windows.windows[k].node == window->node) {
 				from = fmax(from, drawing->windows.windows[k].until_s);
 			}
 		}
-		double middle = drawing->nodes[i] < 0 ? 0 : height(drawing, (double)drawing->nodes[i]);
-		double low = drawing->nodes[i] < 0 ? -EDGE : middle - 0.3;
-		double high = drawing->nodes[i] < 0 ? (double)figure->n_lines - 1 + EDGE : middle + 0.3;
+		double middle = window->node < 0 ? 0 : height(drawing, (double)window->node);
+		double low = window->node < 0 ? -EDGE : middle - 0.3;
+		double high = window->node < 0 ? (double)figure->n_lines - 1 + EDGE : middle + 0.3;
 		if (until > from) {
 			fprintf(drawing->plot.script,
 				"set object rectangle from first %.10g, first %.10g to first %.10g, first %.10g back "
@@ -512,17 +511,15 @@ static void read_faults(struct drawing *drawing)
 {
 	const struct space_time *figure = drawing->figure;
 	drawing->windows.windows = memory_zeroed(figure->n_faults, sizeof(*drawing->windows.windows));
-	drawing->nodes = memory_zeroed(figure->n_faults, sizeof(*drawing->nodes));
 	for (size_t i = 0; i < figure->n_faults; i++) {
 		const struct space_time_fault *fault = &figure->faults[i];
-		fault_windows_add(&drawing->windows, drawing->nodes, 0, fault->at_s,
-			fault->line == SIZE_MAX ? -1 : (int64_t)fault->line, fault->text);
+		fault_windows_add(
+			&drawing->windows, 0, fault->at_s, fault->line == SIZE_MAX ? -1 : (int64_t)fault->line, fault->text);
 	}
 	size_t n = 0;
 	for (size_t i = 0; i < drawing->windows.n; i++) {
 		struct fault_window window = drawing->windows.windows[i];
 		if (window.from_s < figure->until_s && window.until_s > figure->from_s) {
-			drawing->nodes[n] = drawing->nodes[i];
 			drawing->windows.windows[n++] = window;
 		}
 	}
@@ -564,7 +561,6 @@ static void finish(struct drawing *drawing)
 {
 	free(drawing->places);
 	free(drawing->pauses);
-	free(drawing->nodes);
 	fault_windows_finish(&drawing->windows);
 }
 
