@@ -275,17 +275,12 @@ static void find_range(struct curves *curves, struct reach *reach, const struct 
 			continue;
 		}
 		double expected = curve->points[i].expected;
-		if (!isnan(expected)) {
-			reach->low = fmin(reach->low, expected);
-			reach->high = fmax(reach->high, expected);
-			reach->positive = expected > 0 ? fmin(reach->positive, expected) : reach->positive;
-		}
-		double ends[] = {y->mean, y->low};
-		for (int e = 0; e < 2; e++) {
+		double ends[] = {y->mean, y->low, expected};
+		for (int e = 0; e < 3; e++) {
 			reach->positive = ends[e] > 0 ? fmin(reach->positive, ends[e]) : reach->positive;
 		}
-		reach->low = fmin(reach->low, y->mean);
-		reach->high = fmax(reach->high, fmax(y->mean, y->high));
+		reach->low = fmin(reach->low, fmin(y->mean, expected));
+		reach->high = fmax(fmax(reach->high, expected), fmax(y->mean, y->high));
 		reach->end = fmax(reach->end, curve->points[i].x);
 		replications_add(&curves->replications, y->n);
 	}

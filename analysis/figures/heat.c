@@ -167,7 +167,7 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 		list_append(of, sizeof(of), word, f, others->n_factors);
 	}
 	for (size_t j = 0; j < y->n; j++) {
-		longest = text_length(y->names[j]) > longest ? text_length(y->names[j]) : longest;
+		longest = text_n_characters(y->names[j]) > longest ? text_n_characters(y->names[j]) : longest;
 	}
 	snprintf(title, sizeof(title), "%s%s", heat->kpi->quantity.axis, others->n > 1 ? ", worst case" : "");
 	snprintf(caption, sizeof(caption), "Mean over %s%s%s. Darker is worse.",

@@ -7,6 +7,7 @@
 #include "figure_job.h"
 #include "runs/study_keys.h"
 #include "user_axes.h"
+#include "statistics/estimates.h"
 
 #include <assert.h>
 #include <math.h>
@@ -105,11 +106,6 @@ static void widen(struct figure_range *range, double value)
 	}
 }
 
-static int by_size(const void *left, const void *right)
-{
-	return ORDER(*(const double *)left, *(const double *)right);
-}
-
 /* The median of the times between rows that are above 0; infinite if there is none. */
 static double usual_distance(const struct course *course, struct span span)
 {
@@ -119,7 +115,7 @@ static double usual_distance(const struct course *course, struct span span)
 		distances[n] = cell(course, i, TIME) - cell(course, i - 1, TIME);
 		n += distances[n] > 0;
 	}
-	sort_stable(distances, n, sizeof(*distances), by_size);
+	stats_sort(distances, n);
 	const double usual_s = n > 0 ? distances[(n - 1) / 2] : INFINITY;
 	free(distances);
 	return usual_s;

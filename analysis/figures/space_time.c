@@ -6,6 +6,7 @@
 #include "figure_job.h"
 
 #include <assert.h>
+#include <gsl/gsl_sort.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -95,12 +96,6 @@ static double length_on_axis(const struct drawing *drawing, double from_s, doubl
 	return on_axis(drawing, until_s) - on_axis(drawing, from_s);
 }
 
-static int by_value(const void *a, const void *b)
-{
-	double x = *(const double *)a, y = *(const double *)b;
-	return (x > y) - (x < y);
-}
-
 /* The median time of the messages that travel; 0: there are none. `room` has a place for each arrow. */
 static double typical_arrow_s(const struct space_time *figure, double *room)
 {
@@ -109,7 +104,7 @@ static double typical_arrow_s(const struct space_time *figure, double *room)
 		room[n] = figure->arrows[i].until_s - figure->arrows[i].from_s;
 		n += room[n] > 0;
 	}
-	sort_stable(room, n, sizeof(*room), by_value);
+	gsl_sort(room, 1, n);
 	return n == 0 ? 0 : room[n / 2];
 }
 
@@ -130,7 +125,7 @@ static void find_pauses(struct drawing *drawing)
 	for (size_t i = 0; i < figure->n_marks; i++) {
 		times[n++] = figure->marks[i].at_s;
 	}
-	sort_stable(times, n, sizeof(*times), by_value);
+	gsl_sort(times, 1, n);
 	for (size_t i = 1; i < n && drawing->pause_s > 0; i++) {
 		if (times[i] - times[i - 1] > PAUSE * drawing->pause_s) {
 			drawing->pauses[drawing->n_pauses++] = (struct pause){times[i - 1], times[i]};
@@ -383,7 +378,7 @@ static bool touches(const struct box *a, const struct box *b)
 static bool place_word(
 	const struct drawing *drawing, const struct space_time_word *word, double begins, struct box *place)
 {
-	double wide = (double)text_length(word->text) * EM * WORD_PT;
+	double wide = (double)text_n_characters(word->text) * EM * WORD_PT;
 	double x = time_pt(drawing, word->at_s);
 	double y = height_pt(drawing, word->line);
 	/* The cost of each place in covered arrows. Places right after the time are best. Labels further away would seem to
@@ -576,7 +571,7 @@ bool space_time_draw(const struct figures_request *request, const char *name, co
 	survey(&drawing);
 	size_t longest = 0;
 	for (size_t i = 0; i < figure->n_lines; i++) {
-		size_t length = text_length(figure->lines[i]);
+		size_t length = text_n_characters(figure->lines[i]);
 		longest = length > longest ? length : longest;
 	}
 	struct page page = {

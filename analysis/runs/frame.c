@@ -57,14 +57,13 @@ struct text_at {
 static int compare_texts(const void *a, const void *b)
 {
 	const struct text_at *x = a, *y = b;
-	int order = strcmp(x->text, y->text);
-	return order != 0 ? order : ORDER(x->row, y->row);
+	return strcmp(x->text, y->text);
 }
 
 static int compare_first(const void *a, const void *b)
 {
 	const struct text_at *x = a, *y = b;
-	return x->number != y->number ? ORDER(x->number, y->number) : ORDER(x->row, y->row);
+	return ORDER(x->number, y->number);
 }
 
 size_t *first_rows(const char *const *texts, size_t n_rows)
@@ -121,9 +120,7 @@ static void factor_scale(struct factor *factor)
 	double largest = 0, number = 0;
 	bool numeric = true, binary = true;
 	for (size_t i = 0; i < factor->n_levels && numeric; i++) {
-		char *end = NULL;
-		number = strtod(factor->levels[i], &end);
-		numeric = factor->levels[i][0] != '\0' && *end == '\0' && isfinite(number);
+		numeric = factor->ascends && level_number(factor->levels[i], &number);
 		binary = binary && fmod(number, 1024) == 0;
 		largest = fmax(largest, fabs(number));
 	}
@@ -448,10 +445,9 @@ static int compare_rows(const void *a, const void *b, void *context)
 /* The rows in ascending order of a column of integers. The caller frees the result. */
 static size_t *sort_rows(const struct frame *frame, size_t column)
 {
-	size_t *rows = memory_zeroed(frame->n_rows, sizeof(*rows));
+	size_t *rows = all_rows(frame->n_rows);
 	int64_t *numbers = memory_zeroed(frame->n_rows, sizeof(*numbers));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		rows[row] = row;
 		numbers[row] = cell_at(frame, row, column).integer;
 	}
 	sort_stable_with(rows, frame->n_rows, sizeof(*rows), compare_rows, numbers);
@@ -598,9 +594,7 @@ void frame_close(struct frame *frame)
 	free(frame->outcomes);
 	free(frame->by_run);
 	free(frame->row_at);
-	if (frame->file != NULL) {
-		results_close(frame->file);
-	}
+	results_close(frame->file);
 	if (frame->table != NULL) {
 		settings_destroy(frame->table->settings);
 		block_finish(&frame->table->block);

@@ -32,9 +32,7 @@ struct order {
 static int compare_rows(const void *a, const void *b, void *context)
 {
 	const struct order *order = context;
-	size_t x = *(const size_t *)a, y = *(const size_t *)b;
-	int by_factors = compare_factors(order->frame, order->bits, x, y);
-	return by_factors != 0 ? by_factors : (x > y) - (x < y);
+	return compare_factors(order->frame, order->bits, *(const size_t *)a, *(const size_t *)b);
 }
 
 size_t frame_number(const struct frame *frame, const bool *selected, uint32_t bits, size_t *of_row, size_t *first_row)
@@ -236,11 +234,10 @@ void grouping_part_name(const struct grouping *grouping, size_t part, char *out,
 {
 	out[0] = '\0';
 	for (size_t f = 0; f < grouping->frame->n_factors; f++) {
-		char setting[CELL_TEXT_MAX], buffer[LABEL_MAX];
+		char buffer[LABEL_MAX];
 		const char *value = grouping_part_value(grouping, part, f, buffer);
 		if (value != NULL) {
-			snprintf(setting, sizeof(setting), "%s = %s", key_of(grouping, f), value);
-			text_append(out, size, "%s%s", out[0] != '\0' ? ", " : "", setting);
+			text_append(out, size, "%s%s = %s", out[0] != '\0' ? ", " : "", key_of(grouping, f), value);
 		}
 	}
 }

@@ -113,9 +113,7 @@ struct quantity quantity_describe(const struct column *column, double largest)
 		strcpy(shown, hours ? "h" : scale.unit);
 	}
 	/* The name of a count contains its unit: not "messages (messages)". */
-	if (shown[0] != '\0' && strstr(quantity.name, shown) == NULL) {
-		snprintf(quantity.axis, sizeof(quantity.axis), "%s (%s)", quantity.name, shown);
-	} else if (shown[0] != '\0' && strlen(shown) <= 2) {
+	if (shown[0] != '\0' && (strstr(quantity.name, shown) == NULL || strlen(shown) <= 2)) {
 		snprintf(quantity.axis, sizeof(quantity.axis), "%s (%s)", quantity.name, shown);
 	} else {
 		snprintf(quantity.axis, sizeof(quantity.axis), "%s", quantity.name);
@@ -144,6 +142,13 @@ static void key_words_only(char *out, size_t size, const char *key)
 		out[length++] = *c;
 	}
 	out[length] = '\0';
+}
+
+static bool is_key(const char *key, const char *without_numbers)
+{
+	char words[LABEL_MAX];
+	key_words_only(words, sizeof(words), key);
+	return strcmp(words, without_numbers) == 0;
 }
 
 /* Does the last word of a key say too little alone? */
@@ -373,10 +378,9 @@ static bool put_before(char *out, size_t size, const char *part, size_t n)
 static size_t baseline_of(const char *key, char *const *levels, size_t n_levels)
 {
 	static const char count[] = "count: 0", fraction[] = "fraction: 0";
-	char words[LABEL_MAX];
-	key_words_only(words, sizeof(words), key);
+	const bool is_attack = is_key(key, "attacks");
 	size_t baseline = SIZE_MAX, n = 0;
-	for (size_t i = 0; i < n_levels && strcmp(words, "attacks") == 0; i++) {
+	for (size_t i = 0; i < n_levels && is_attack; i++) {
 		if (has_part(levels[i], count, strlen(count)) || has_part(levels[i], fraction, strlen(fraction)) ||
 			strcmp(levels[i], "[]") == 0) {
 			baseline = i;
@@ -443,13 +447,6 @@ static bool all_differ(char *const *words, size_t n)
 		}
 	}
 	return true;
-}
-
-static bool is_key(const char *key, const char *without_numbers)
-{
-	char words[LABEL_MAX];
-	key_words_only(words, sizeof(words), key);
-	return strcmp(words, without_numbers) == 0;
 }
 
 /* Names a value of `heard_by`: "validator 2", "validators 2–4", "half". False: the level is the value of a parameter of
@@ -526,18 +523,18 @@ void level_short(
 		return;
 	}
 	char audience[LABEL_MAX];
-	if (audience_words(audience, key, levels[level]) && text_length(audience) <= max_characters) {
+	if (audience_words(audience, key, levels[level]) && text_n_characters(audience) <= max_characters) {
 		snprintf(out, size, "%s", audience);
 		return;
 	}
 	const size_t baseline = baseline_of(key, levels, n_levels);
 	spell(out, size, baseline, levels, n_levels, level, true);
-	if (n_levels > ALIKE_MAX && text_length(out) <= max_characters) {
+	if (n_levels > ALIKE_MAX && text_n_characters(out) <= max_characters) {
 		return;
 	}
 	size_t longest = 0;
 	for (size_t i = 0; i < n_levels; i++) {
-		size_t length = text_length(levels[i]);
+		size_t length = text_n_characters(levels[i]);
 		longest = length > longest ? length : longest;
 	}
 	if (longest <= max_characters) {
@@ -548,7 +545,7 @@ void level_short(
 	for (size_t i = 0; i < n_levels; i++) {
 		words[i] = memory_zeroed(size, 1);
 		spell(words[i], size, baseline, levels, n_levels, i, true);
-		fit = fit && text_length(words[i]) <= max_characters;
+		fit = fit && text_n_characters(words[i]) <= max_characters;
 	}
 	for (int keys = 0; !fit && keys < 2 && (keys == 0 || !all_differ(words, n_levels)); keys++) {
 		for (size_t i = 0; i < n_levels; i++) {
@@ -596,7 +593,7 @@ bool level_number(const char *level, double *number)
 void text_clean(char *out, size_t size, const char *text, size_t max_characters)
 {
 	const unsigned char *in = (const unsigned char *)text;
-	size_t length = 0, n_characters = 0, total = text_length(text);
+	size_t length = 0, n_characters = 0, total = text_n_characters(text);
 	while (*in != '\0' && length + 8 < size) {
 		if (total > max_characters && n_characters + 1 >= max_characters) {
 			break;
@@ -618,15 +615,6 @@ void text_clean(char *out, size_t size, const char *text, size_t max_characters)
 		length += 3;
 	}
 	out[length] = '\0';
-}
-
-size_t text_length(const char *text)
-{
-	size_t n = 0;
-	for (; *text != '\0'; text++) {
-		n += ((unsigned char)*text & 0xC0) != 0x80;
-	}
-	return n;
 }
 
 static size_t edit_distance(const char *a, const char *b)

@@ -3,6 +3,7 @@
 #define ANALYSIS_LABELS_H
 
 #include "results/column.h"
+#include "base/text_wrap.h"
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -86,8 +87,5 @@ void text_append(char *out, size_t size, const char *format, ...) __attribute__(
 
 /* "unknown WHAT `NAME`; did you mean `NEAREST`?", or a list of the known names. */
 void name_unknown(char *out, size_t size, const char *what, const char *name, const char *const *known, size_t n);
-
-/* Characters of a UTF-8 text. */
-size_t text_length(const char *text);
 
 #endif

@@ -134,9 +134,8 @@ static void compare(struct comparisons *all, const struct group *a, const struct
 	if (!paired && (all->observations[a - groups].n == 0 || all->observations[b - groups].n == 0)) {
 		return;
 	}
-	const struct interval none = {0, NAN, NAN, NAN};
-	struct comparison comparison = {a, b, 0, 0, none, none, NO_TEST, NO_TEST, NAN, NAN, NAN, NAN, NAN, NAN, {none, NAN},
-		SIZE_MAX, paired, is_constant(all->data, a) && is_constant(all->data, b)};
+	struct comparison comparison = {a, b, 0, 0, NO_ESTIMATE, NO_ESTIMATE, NO_TEST, NO_TEST, NAN, NAN, NAN, NAN, NAN,
+		NAN, {NO_ESTIMATE, NAN}, SIZE_MAX, paired, is_constant(all->data, a) && is_constant(all->data, b)};
 	if (a->cell->identical && b->cell->identical) {
 		compare_identical(&comparison);
 	} else if (paired) {
@@ -156,9 +155,7 @@ struct compared {
 static int compare_compared(const void *a, const void *b)
 {
 	const struct compared *x = a, *y = b;
-	return x->low != y->low  ? ORDER(x->low, y->low)
-		: x->high != y->high ? ORDER(x->high, y->high)
-							 : ORDER(x->place, y->place);
+	return x->low != y->low ? ORDER(x->low, y->low) : ORDER(x->high, y->high);
 }
 
 /* A key without any effect repeats every comparison at each of its values. These identical comparisons count once, and

@@ -9,6 +9,7 @@
 #include <gsl/gsl_multifit.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define EXACT_MAX 50       /* values in a group, for the exact distribution of U */
 #define SHIFT_EXACT_MAX 20 /* the same for the interval of the median difference */
@@ -177,9 +178,7 @@ struct test groups_brown_forsythe(const struct observations *groups, size_t n)
 	struct observations *distances = memory_zeroed(n, sizeof(*distances));
 	double *values = memory_zeroed(count(groups, n), sizeof(*values)), *next = values;
 	for (size_t i = 0; i < n; i++) {
-		for (size_t k = 0; k < groups[i].n; k++) {
-			next[k] = groups[i].values[k];
-		}
+		memcpy(next, groups[i].values, groups[i].n * sizeof(*next));
 		stats_sort(next, groups[i].n);
 		double median = gsl_stats_quantile_from_sorted_data(next, 1, groups[i].n, .5);
 		for (size_t k = 0; k < groups[i].n; k++) {

@@ -142,12 +142,6 @@ const char *influence_default_kpi(const struct frame *frame)
 	if (schema_find(frame->schema, LIMIT_KPI) >= 0) {
 		return LIMIT_KPI;
 	}
-	double *values = memory_zeroed(frame->n_rows, sizeof(*values)), low = INFINITY, high = -INFINITY;
-	frame_values(frame, "corruption_rate", values);
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		low = fmin(low, values[row]);
-		high = fmax(high, values[row]);
-	}
-	free(values);
-	return low < high ? "corruption_rate" : "latency_mean_s";
+	const bool varies = frame_lowest(frame, "corruption_rate") < frame_highest(frame, "corruption_rate");
+	return varies ? "corruption_rate" : "latency_mean_s";
 }

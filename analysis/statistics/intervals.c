@@ -120,9 +120,7 @@ static int compare_reals(const void *a, const void *b)
 
 void stats_sort(double *values, size_t n)
 {
-	if (n > 1) {
-		sort_stable(values, n, sizeof(*values), compare_reals);
-	}
+	sort_stable(values, n, sizeof(*values), compare_reals);
 }
 
 struct batch_means steady_mean(const double *values, size_t n, size_t n_batches)

@@ -15,16 +15,9 @@ static int compare_lifetimes(const void *a, const void *b)
 	return x->time != y->time ? ORDER(x->time, y->time) : x->censored - y->censored;
 }
 
-static void sort_lifetimes(struct lifetime *lifetimes, size_t n)
-{
-	if (n > 1) {
-		sort_stable(lifetimes, n, sizeof(*lifetimes), compare_lifetimes);
-	}
-}
-
 size_t survival_curve(struct lifetime *lifetimes, size_t n, struct survival_step *steps)
 {
-	sort_lifetimes(lifetimes, n);
+	sort_stable(lifetimes, n, sizeof(struct lifetime), compare_lifetimes);
 	size_t n_steps = 0;
 	double share = 1, variance = 0, reach = gsl_cdf_ugaussian_Pinv(.975);
 	for (size_t first = 0, last; first < n; first = last) {
@@ -136,7 +129,7 @@ struct test survival_log_rank(const struct lifetimes *groups, size_t k)
 	size_t *next = memory_zeroed(k, sizeof(*next));
 	double *at_risk = memory_zeroed(2 * k, sizeof(*at_risk)), *events = at_risk + k;
 	for (size_t i = 0; i < k; i++) {
-		sort_lifetimes(groups[i].lifetimes, groups[i].n);
+		sort_stable(groups[i].lifetimes, groups[i].n, sizeof(struct lifetime), compare_lifetimes);
 	}
 	gsl_vector *excess = gsl_vector_calloc(k);
 	gsl_matrix *covariance = gsl_matrix_calloc(k, k);

@@ -95,24 +95,16 @@ static size_t find_values(const struct selection *points, const char *key, struc
 	return n;
 }
 
-static void print_values(const struct common_setting *setting, const struct found *found, size_t n, FILE *out)
+/* With a unit, each name follows its range. */
+static void print_names(const struct found *found, size_t n, const char *unit, FILE *out)
 {
-	fprintf(out, "%s ", setting->words);
 	for (size_t i = 0; i < n; i++) {
 		if (i > 0) {
 			fputs(i + 1 < n ? ", " : " and ", out);
 		}
-		note_range_print(found[i].range, setting->unit, out);
-		fprintf(out, " with %s", excerpt(found[i].protocol).text);
-	}
-	fprintf(out, ", which affects %s\n", setting->affected);
-}
-
-static void print_names(const struct found *found, size_t n, FILE *out)
-{
-	for (size_t i = 0; i < n; i++) {
-		if (i > 0) {
-			fputs(i + 1 < n ? ", " : " and ", out);
+		if (unit != NULL) {
+			note_range_print(found[i].range, unit, out);
+			fputs(" with ", out);
 		}
 		fputs(excerpt(found[i].protocol).text, out);
 	}
@@ -130,9 +122,9 @@ static void note_waits(const struct selection *points, FILE *out)
 	if (n_always > 0 && n_once > 0) {
 		begin_note(points, out);
 		fputs("validators wait for a silent leader only once with ", out);
-		print_names(found + n - n_once, n_once, out);
+		print_names(found + n - n_once, n_once, NULL, out);
 		fputs(", but in each of its turns with ", out);
-		print_names(found, n_always, out);
+		print_names(found, n_always, NULL, out);
 		fputs(", which affects latency and outages: `" PROTOCOL_KEY_LEADER_WAIT ": always` makes this equal\n", out);
 	}
 }
@@ -166,7 +158,7 @@ static void note_lying_leader(const struct summary *summary, const struct select
 	if (n_never < n && found[0].range.least == 0) {
 		begin_note(points, out);
 		fprintf(out, "%svalidator 0 leads with ", is_always ? "" : "in some of the runs, ");
-		print_names(found + n_never, n - n_never, out);
+		print_names(found + n_never, n - n_never, NULL, out);
 		fputs(
 			", and its own prediction is always in time. An attack at validator 0 can therefore have more effect than "
 			"the same attack at another validator\n",
@@ -211,7 +203,9 @@ static void print_notes(const struct selection *points, const char *kpi, FILE *o
 		size_t n = concerned ? find_values(points, setting->key, found) : 0;
 		if (n > 0 && by_range(&found[n - 1], found) > 0) {
 			begin_note(points, out);
-			print_values(setting, found, n, out);
+			fprintf(out, "%s ", setting->words);
+			print_names(found, n, setting->unit, out);
+			fprintf(out, ", which affects %s\n", setting->affected);
 		}
 	}
 	if (troubled && (kpi == NULL || affects(&(const struct common_setting){.kpis = OUTAGE_KPIS " latency"}, kpi))) {

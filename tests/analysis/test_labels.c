@@ -174,7 +174,7 @@ TEST(test_levels_that_begin_alike)
 	char shown[5][200];
 	for (size_t i = 0; i < 5; i++) {
 		level_short(shown[i], sizeof(shown[i]), "", levels, 5, i, 24);
-		assert_true(text_length(shown[i]) <= 24);
+		assert_true(text_n_characters(shown[i]) <= 24);
 		for (size_t k = 0; k < i; k++) {
 			assert_string_not_equal(shown[i], shown[k]);
 		}
