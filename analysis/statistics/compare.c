@@ -295,7 +295,7 @@ static bool ranks_keys(const struct compare_request *request, const struct frame
 /* A `zip` whose keys cannot be ranked is compared instead, unless the request asks for the ranking. */
 static int print_ranking(const struct kpi_data *data, FILE *out, struct results_error *error)
 {
-	int status = influence_print(data, out, error);
+	int status = influence_print(data, NULL, out, error);
 	if (status == DONE || data->request->instead == INSTEAD_INFLUENCE || frame_samples(&data->frame)) {
 		return status;
 	}

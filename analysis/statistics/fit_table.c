@@ -215,7 +215,8 @@ static double slope_p(const struct line *line)
 	return 2 * gsl_cdf_tdist_Q(fabs(slope->mean) / error, df);
 }
 
-static void print_all_words(const struct kpi_data *data, const double *numbers, bool logarithmic, FILE *out)
+static void print_lines(
+	const struct kpi_data *data, const double *numbers, bool logarithmic, struct grid *parts, FILE *out)
 {
 	struct line *lines = memory_zeroed(data->grouping.n_parts, sizeof(*lines));
 	double *p = memory_zeroed(data->grouping.n_parts, sizeof(*p));
@@ -227,7 +228,13 @@ static void print_all_words(const struct kpi_data *data, const double *numbers, 
 	}
 	holm_adjust(p, n);
 	for (size_t i = 0; i < n; i++) {
-		print_words(data, &lines[i], (struct slope_test){p[i], n_tests}, out);
+		if (data->request->format == COMPARE_WORDS) {
+			print_words(data, &lines[i], (struct slope_test){p[i], n_tests}, out);
+		} else if (data->request->format == COMPARE_JSON || data->request->latex != NULL) {
+			add_line(data, &lines[i], parts);
+		} else {
+			print_table(data, &lines[i], out);
+		}
 	}
 	free(p);
 	free(lines);
@@ -267,17 +274,7 @@ int fit_print(const struct kpi_data *data, bool logarithmic, FILE *out, struct r
 	if (format == COMPARE_TABLES) {
 		print_title(data, logarithmic ? "mean = factor * value^exponent" : "mean = intercept + slope * value", out);
 	}
-	if (format == COMPARE_WORDS) {
-		print_all_words(data, numbers, logarithmic, out);
-	}
-	for (size_t i = 0; format != COMPARE_WORDS && i < data->grouping.n;) {
-		struct line line = fit_part(data, numbers, logarithmic, &i);
-		if (format == COMPARE_JSON || data->request->latex != NULL) {
-			add_line(data, &line, &parts);
-		} else {
-			print_table(data, &line, out);
-		}
-	}
+	print_lines(data, numbers, logarithmic, &parts, out);
 	if (format == COMPARE_JSON) {
 		json_print_parts(data, &parts, out);
 	} else if (format == COMPARE_TABLES) {

@@ -63,17 +63,8 @@ static void print_for_people(const struct kpi_data *data, const struct influence
 	pivot_print_caveats(&influence->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, out);
 }
 
-static void add_all_keys(const struct influence *influence, struct grid *rows)
-{
-	for (size_t part = 0; part < influence->grouping.n_parts; part++) {
-		char name[2048];
-		grouping_part_name(&influence->grouping, part, name, sizeof(name));
-		add_keys(influence, part, name, rows);
-	}
-}
-
 /* `within`: an open object that takes the ranking; NULL: the ranking is the whole output. */
-static int print_ranking(const struct kpi_data *data, struct json *within, FILE *out, struct results_error *error)
+int influence_print(const struct kpi_data *data, struct json *within, FILE *out, struct results_error *error)
 {
 	struct influence influence;
 	if (!influence_init(&influence, &data->frame, data->kpi, error)) {
@@ -82,18 +73,20 @@ static int print_ranking(const struct kpi_data *data, struct json *within, FILE 
 	enum compare_format format = data->request->format;
 	influence.grouping.as_written = format == COMPARE_JSON || format == COMPARE_CSV;
 	struct grid rows = {0};
+	for (size_t part = 0; part < influence.grouping.n_parts && influence.grouping.as_written; part++) {
+		char name[2048];
+		grouping_part_name(&influence.grouping, part, name, sizeof(name));
+		add_keys(&influence, part, name, &rows);
+	}
 	if (within != NULL) {
-		add_all_keys(&influence, &rows);
 		grid_print_json(&rows, within, "influence");
 	} else if (format == COMPARE_JSON) {
 		struct json json = {out, false};
 		json_begin(&json, NULL, '{');
 		json_text(&json, "kpi", data->kpi);
-		add_all_keys(&influence, &rows);
 		grid_print_json(&rows, &json, "influence");
 		json_output_end(&json);
 	} else if (format == COMPARE_CSV) {
-		add_all_keys(&influence, &rows);
 		grid_print_csv(&rows, out);
 	} else if (format == COMPARE_WORDS) {
 		influence_sentences(&influence, data->kpi, out);
@@ -104,11 +97,6 @@ static int print_ranking(const struct kpi_data *data, struct json *within, FILE 
 	return 0;
 }
 
-int influence_print(const struct kpi_data *data, FILE *out, struct results_error *error)
-{
-	return print_ranking(data, NULL, out, error);
-}
-
 int limit_influence_print(const struct frame *runs, const struct compare_request *request, struct json *within,
 	FILE *out, struct results_error *error)
 {
@@ -116,7 +104,7 @@ int limit_influence_print(const struct frame *runs, const struct compare_request
 	if (!limit_frame_open(&data.frame, runs, request->where, request->n_where, error)) {
 		return WRONG_REQUEST;
 	}
-	int status = print_ranking(&data, within, out, error);
+	int status = influence_print(&data, within, out, error);
 	limit_frame_close(&data.frame);
 	return status;
 }

@@ -5,6 +5,7 @@
 #include "table_parts.h"
 #include "survival.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -24,7 +25,7 @@ static struct lifetimes read_lifetimes(const struct kpi_data *data, const struct
 
 /* Kaplan and Meier's curve of a group. */
 struct curve {
-	const char *name;
+	char name[LEVEL_WORDS_MAX];
 	size_t n, n_never, n_steps;
 	struct survival_step *steps;
 };
@@ -36,10 +37,10 @@ struct curves {
 	struct test log_rank;
 };
 
-static struct curve curve_of(const char *name, struct lifetimes *group)
+static struct curve curve_of(struct lifetimes *group)
 {
 	struct curve curve = {
-		.name = name, .n = group->n, .n_never = group->n, .steps = memory_zeroed(group->n + 1, sizeof(*curve.steps))};
+		.n = group->n, .n_never = group->n, .steps = memory_zeroed(group->n + 1, sizeof(*curve.steps))};
 	curve.n_steps = survival_curve(group->lifetimes, group->n, curve.steps);
 	for (size_t i = 0; i < curve.n_steps; i++) {
 		curve.n_never -= curve.steps[i].n_events;
@@ -159,77 +160,65 @@ static void add_part(const struct kpi_data *data, size_t part, const struct curv
 	grid_test(parts, "log_rank", &all->log_rank);
 }
 
-/* Tests the n groups from `first` on. Of one run or one value each there is nothing to test. */
-static struct test test_part(const struct kpi_data *data, size_t first, size_t n)
+/* Reads and tests the n groups from `first` on. Of one run or one value each there is nothing to test. */
+static struct curves read_part(const struct kpi_data *data, size_t first, size_t n)
 {
+	struct curves all = {.curves = memory_zeroed(n, sizeof(*all.curves)), .n = n};
 	struct lifetimes *groups = memory_zeroed(n, sizeof(*groups));
 	size_t most = 0;
 	bool varies = false;
 	for (size_t i = 0; i < n; i++) {
 		const struct group *group = &data->grouping.groups[first + i];
 		groups[i] = read_lifetimes(data, group->cell);
+		all.curves[i] = curve_of(&groups[i]);
+		if (data->request->format == COMPARE_WORDS) {
+			grouping_level_words(&data->grouping, group->level, all.curves[i].name);
+		} else {
+			snprintf(all.curves[i].name, LEVEL_WORDS_MAX, "%s",
+				data->frame.n_factors > 0 ? data->grouping.names[group->level] : "all");
+		}
 		most = groups[i].n > most ? groups[i].n : most;
 		varies |= groups[i].n > 0 && (!group->cell->constant || groups[i].n > group->cell->estimate.n);
 	}
-	struct test test = most > 1 ? survival_log_rank(groups, n) : NO_TEST;
+	all.log_rank = most > 1 ? survival_log_rank(groups, n) : NO_TEST;
 	if (!varies) {
-		test.statistic = test.p = NAN;
+		all.log_rank.statistic = all.log_rank.p = NAN;
 	}
 	for (size_t i = 0; i < n; i++) {
 		free(groups[i].lifetimes);
 	}
 	free(groups);
-	return test;
+	return all;
 }
 
-/* The caller frees `p`. */
-static struct corrected correct_parts(const struct kpi_data *data)
+/* For JSON, the parts are added to `parts`. */
+static void print_parts(const struct kpi_data *data, struct grid *parts, FILE *out)
 {
 	const struct grouping *grouping = &data->grouping;
+	struct curves *all = memory_zeroed(grouping->n_parts, sizeof(*all));
 	struct corrected corrected = {memory_zeroed(grouping->n_parts, sizeof(double)), 0};
-	for (size_t i = 0, n; i < grouping->n; i += n) {
-		n = grouping_part_size(grouping, i);
-		corrected.p[grouping->groups[i].part] = test_part(data, i, n).p;
-		corrected.n_tests += !isnan(corrected.p[grouping->groups[i].part]);
+	for (size_t part = 0, first = 0; part < grouping->n_parts; first += all[part++].n) {
+		assert(grouping->groups[first].part == part);
+		all[part] = read_part(data, first, grouping_part_size(grouping, first));
+		corrected.p[part] = all[part].log_rank.p;
+		corrected.n_tests += !isnan(corrected.p[part]);
 	}
 	holm_adjust(corrected.p, grouping->n_parts);
-	return corrected;
-}
-
-/* The part whose groups are the n from `first` on. For JSON, it is added to `parts`. */
-static void print_part(const struct kpi_data *data, size_t first, size_t n, const struct corrected *corrected,
-	struct grid *parts, FILE *out)
-{
-	const struct grouping *grouping = &data->grouping;
-	struct lifetimes *groups = memory_zeroed(n, sizeof(*groups));
-	struct curves all = {.curves = memory_zeroed(n, sizeof(*all.curves)), .n = n};
-	char(*said)[LEVEL_WORDS_MAX] = memory_zeroed(n, sizeof(*said));
-	bool words = data->request->format == COMPARE_WORDS;
-	for (size_t i = 0; i < n; i++) {
-		const struct group *group = &grouping->groups[first + i];
-		groups[i] = read_lifetimes(data, group->cell);
-		const char *name = data->frame.n_factors > 0 ? grouping->names[group->level] : "all";
-		if (words) {
-			grouping_level_words(grouping, group->level, said[i]);
+	for (size_t part = 0; part < grouping->n_parts; part++) {
+		if (data->request->format == COMPARE_JSON) {
+			add_part(data, part, &all[part], parts);
+		} else if (data->request->format == COMPARE_WORDS) {
+			print_words(data, part, &all[part], &corrected, out);
+		} else {
+			print_table(data, part, &all[part], out);
 		}
-		all.curves[i] = curve_of(words ? said[i] : name, &groups[i]);
+		for (size_t i = 0; i < all[part].n; i++) {
+			free(all[part].curves[i].steps);
+		}
+		free(all[part].curves);
 	}
-	all.log_rank = test_part(data, first, n);
-	size_t part = grouping->groups[first].part;
-	if (data->request->format == COMPARE_JSON) {
-		add_part(data, part, &all, parts);
-	} else if (words) {
-		print_words(data, part, &all, corrected, out);
-	} else {
-		print_table(data, part, &all, out);
-	}
-	for (size_t i = 0; i < n; i++) {
-		free(groups[i].lifetimes);
-		free(all.curves[i].steps);
-	}
-	free(said);
-	free(all.curves);
-	free(groups);
+	free(corrected.p);
+	free(all);
 }
 
 int survival_print(const struct kpi_data *data, FILE *out, struct results_error *error)
@@ -247,12 +236,7 @@ int survival_print(const struct kpi_data *data, FILE *out, struct results_error 
 	if (format == COMPARE_TABLES) {
 		print_title(data, "runs without the event are censored at their end", out);
 	}
-	const struct corrected corrected = format == COMPARE_WORDS ? correct_parts(data) : (struct corrected){0};
-	for (size_t i = 0, n; i < grouping->n; i += n) {
-		n = grouping_part_size(grouping, i);
-		print_part(data, i, n, &corrected, &parts, out);
-	}
-	free(corrected.p);
+	print_parts(data, &parts, out);
 	if (format == COMPARE_JSON) {
 		json_print_parts(data, &parts, out);
 		return 0;

@@ -39,7 +39,7 @@ int limits_print(
 	const struct frame *frame, const struct compare_request *request, FILE *out, struct results_error *error);
 
 /* The sampled keys in the order of their influence on the KPI. */
-int influence_print(const struct kpi_data *data, FILE *out, struct results_error *error);
+int influence_print(const struct kpi_data *data, struct json *within, FILE *out, struct results_error *error);
 /* The same for the limit of a search. `within`: an open object that takes the ranking; NULL: it is the whole output. */
 int limit_influence_print(const struct frame *runs, const struct compare_request *request, struct json *within,
 	FILE *out, struct results_error *error);
