@@ -230,16 +230,18 @@ const char *grouping_part_value(const struct grouping *grouping, size_t part, si
 		: shown(grouping, factor, factor->of_row[grouping->part_row[part]], buffer);
 }
 
-void grouping_part_name(const struct grouping *grouping, size_t part, char *out, size_t size)
+struct part_name grouping_part_name(const struct grouping *grouping, size_t part)
 {
-	out[0] = '\0';
+	struct part_name name = {""};
 	for (size_t f = 0; f < grouping->frame->n_factors; f++) {
 		char buffer[LABEL_MAX];
 		const char *value = grouping_part_value(grouping, part, f, buffer);
 		if (value != NULL) {
-			text_append(out, size, "%s%s = %s", out[0] != '\0' ? ", " : "", key_of(grouping, f), value);
+			text_append(name.text, sizeof(name.text), "%s%s = %s", name.text[0] != '\0' ? ", " : "",
+				key_of(grouping, f), value);
 		}
 	}
+	return name;
 }
 
 /* Is `name` the value of one of the key's factors at this level? */

@@ -46,7 +46,10 @@ const struct group *grouping_find(const struct grouping *grouping, size_t part, 
 /* The value of a factor that all runs of a part share; NULL: the factor belongs to the key, or has one value. */
 const char *grouping_part_value(const struct grouping *grouping, size_t part, size_t factor, char buffer[LABEL_MAX]);
 /* "validators = 4, scorer = mad": the settings that all runs of a part share; "" if there is one part. */
-void grouping_part_name(const struct grouping *grouping, size_t part, char *out, size_t size);
+struct part_name {
+	char text[2048];
+};
+struct part_name grouping_part_name(const struct grouping *grouping, size_t part);
 /* The level of that name, with or without a unit, or the only level of a zip that contains the value. SIZE_MAX if there
  * is none, or more than one. */
 size_t grouping_level(const struct grouping *grouping, const char *name);

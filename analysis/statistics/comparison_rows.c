@@ -188,9 +188,7 @@ void group_cells(struct grid *rows, const struct kpi_data *data, const struct gr
 static void add_comparison(struct grid *rows, const struct comparisons *all, const struct comparison *comparison)
 {
 	const struct grouping *grouping = &all->data->grouping;
-	char part[2048];
-	grouping_part_name(grouping, comparison->a->part, part, sizeof(part));
-	grid_text(rows, CELL_WORDS, NAMED(.csv = "part"), part);
+	grid_text(rows, CELL_WORDS, NAMED(.csv = "part"), grouping_part_name(grouping, comparison->a->part).text);
 	grid_text(rows, CELL_WORDS, NAMED(NULL, "first", "first"), grouping->names[comparison->a->level]);
 	grid_text(rows, CELL_WORDS, NAMED(NULL, "second", "second"), grouping->names[comparison->b->level]);
 	rows->blank = comparison->n == 0;
@@ -243,11 +241,9 @@ void comparisons_print_json(const struct comparisons *comparisons, FILE *out)
 	for (size_t first = 0, n; first < grouping->n; first += n) {
 		size_t part = grouping->groups[first].part;
 		struct grid rows = {0};
-		char name[2048];
 		n = grouping_part_size(grouping, first);
-		grouping_part_name(grouping, part, name, sizeof(name));
 		json_begin(&json, NULL, '{');
-		json_text(&json, "part", name);
+		json_text(&json, "part", grouping_part_name(grouping, part).text);
 		for (const struct group *group = &grouping->groups[first]; group < &grouping->groups[first + n]; group++) {
 			grid_row(&rows);
 			grid_text(&rows, CELL_NAME, NAMED(.json = "value"), grouping->names[group->level]);

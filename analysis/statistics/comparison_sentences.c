@@ -15,10 +15,9 @@ static void print_probability(FILE *out, double p)
 static struct quantity print_kpi_name(
 	const struct kpi_data *data, const struct comparison *comparison, double largest, FILE *out)
 {
-	char name[2048];
-	grouping_part_name(&data->grouping, comparison->a->part, name, sizeof(name));
+	const struct part_name name = grouping_part_name(&data->grouping, comparison->a->part);
 	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), largest);
-	fprintf(out, "%s%s%s%s", name, name[0] == '\0' ? "" : ": ", quantity.name,
+	fprintf(out, "%s%s%s%s", name.text, name.text[0] == '\0' ? "" : ": ", quantity.name,
 		comparison->a->cell->answered_only || comparison->b->cell->answered_only ? " of the answered items" : "");
 	return quantity;
 }

@@ -165,11 +165,9 @@ static void print_overall_fully(const struct stats_table *table, size_t part)
 
 static void print_same(struct stats_table *table, size_t part, size_t same)
 {
-	char name[2048], earlier[2048];
 	if (table->n_same++ < SAME_NAMED_MAX || table->full) {
-		grouping_part_name(&table->data->grouping, part, name, sizeof(name));
-		grouping_part_name(&table->data->grouping, same, earlier, sizeof(earlier));
-		fprintf(table->out, "\n%s: identical to %s\n", name, earlier);
+		fprintf(table->out, "\n%s: identical to %s\n", grouping_part_name(&table->data->grouping, part).text,
+			grouping_part_name(&table->data->grouping, same).text);
 	}
 }
 
@@ -186,8 +184,7 @@ static void print_part(struct stats_table *table, size_t first, size_t n)
 		print_same(table, part, same);
 		return;
 	}
-	char name[2048];
-	grouping_part_name(grouping, part, name, sizeof(name));
+	const struct part_name name = grouping_part_name(grouping, part);
 	print_part_name(table->data, part, table->out);
 	if (table->full) {
 		fputc('\n', table->out);
@@ -196,7 +193,7 @@ static void print_part(struct stats_table *table, size_t first, size_t n)
 		add_group(table, &grouping->groups[i]);
 	}
 	if (table->full) {
-		grid_print(&table->rows, name, table->data->request->latex, table->out);
+		grid_print(&table->rows, name.text, table->data->request->latex, table->out);
 		print_overall_fully(table, part);
 		if (from < table->next) {
 			fputc('\n', table->out);
@@ -205,7 +202,7 @@ static void print_part(struct stats_table *table, size_t first, size_t n)
 	for (size_t i = from; i < table->next; i++) {
 		add_comparison(table, &all->list[i]);
 	}
-	grid_print(&table->rows, name, table->data->request->latex, table->out);
+	grid_print(&table->rows, name.text, table->data->request->latex, table->out);
 	if (!table->full) {
 		print_overall_briefly(table, &all->overall[part]);
 	}

@@ -94,10 +94,9 @@ static void add_line(const struct kpi_data *data, const struct line *line, struc
 static void print_words(const struct kpi_data *data, const struct line *line, struct slope_test test, FILE *out)
 {
 	const struct fit *fit = &line->fit;
-	char name[2048];
-	grouping_part_name(&data->grouping, line->part, name, sizeof(name));
+	const struct part_name name = grouping_part_name(&data->grouping, line->part);
 	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), 1);
-	fprintf(out, "%s%s%s ", name, name[0] == '\0' ? "" : ": ", quantity.name);
+	fprintf(out, "%s%s%s ", name.text, name.text[0] == '\0' ? "" : ": ", quantity.name);
 	if (line->n < 3) {
 		fprintf(out,
 			"has a mean at only %zu of the values of %s, which is too few for a "

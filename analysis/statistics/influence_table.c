@@ -40,19 +40,19 @@ static void add_keys(const struct influence *influence, size_t part, const char 
 
 static void print_for_people(const struct kpi_data *data, const struct influence *influence, FILE *out)
 {
-	char name[2048], doubts[1000] = "";
+	char doubts[1000] = "";
 	fprintf(out, "influence on %s: the share of its variance that each key causes\n", data->kpi);
 	for (size_t part = 0; part < influence->grouping.n_parts; part++) {
 		const struct ranking *ranking = &influence->of_part[part];
 		struct grid rows = {0};
-		grouping_part_name(&influence->grouping, part, name, sizeof(name));
-		fprintf(out, "\n%s%s", name, name[0] == '\0' ? "" : "\n");
+		const struct part_name name = grouping_part_name(&influence->grouping, part);
+		fprintf(out, "\n%s%s", name.text, name.text[0] == '\0' ? "" : "\n");
 		if (ranking->refused != NULL) {
 			fprintf(out, "no ranking: %s\n", ranking->refused);
 			continue;
 		}
-		add_keys(influence, part, name, &rows);
-		grid_print(&rows, name, data->request->latex, out);
+		add_keys(influence, part, name.text, &rows);
+		grid_print(&rows, name.text, data->request->latex, out);
 		fprintf(out, "%zu points; unexplained: %.1f %%\n", ranking->n_points, 100 * ranking->indices.unexplained);
 	}
 	influence_doubts(influence, doubts, sizeof(doubts));
@@ -74,9 +74,7 @@ int influence_print(const struct kpi_data *data, struct json *within, FILE *out,
 	influence.grouping.as_written = format == COMPARE_JSON || format == COMPARE_CSV;
 	struct grid rows = {0};
 	for (size_t part = 0; part < influence.grouping.n_parts && influence.grouping.as_written; part++) {
-		char name[2048];
-		grouping_part_name(&influence.grouping, part, name, sizeof(name));
-		add_keys(&influence, part, name, &rows);
+		add_keys(&influence, part, grouping_part_name(&influence.grouping, part).text, &rows);
 	}
 	if (within != NULL) {
 		grid_print_json(&rows, within, "influence");

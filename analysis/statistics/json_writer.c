@@ -40,8 +40,6 @@ void json_print_parts(const struct kpi_data *data, struct grid *parts, FILE *out
 
 void grid_part_row(struct grid *parts, const struct kpi_data *data, size_t part)
 {
-	char name[2048];
-	grouping_part_name(&data->grouping, part, name, sizeof(name));
 	grid_row(parts);
-	grid_text(parts, CELL_WORDS, NAMED(.json = "part"), name);
+	grid_text(parts, CELL_WORDS, NAMED(.json = "part"), grouping_part_name(&data->grouping, part).text);
 }

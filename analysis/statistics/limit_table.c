@@ -111,9 +111,8 @@ static const char *written(const struct limits *limits, double value, char out[V
 
 static void begin_note(const struct limits *limits, size_t part, size_t n, FILE *out)
 {
-	char name[2048];
-	grouping_part_name(&limits->grouping, part, name, sizeof(name));
-	fprintf(out, "\nnote: %s%s", name, name[0] == '\0' ? "" : ": ");
+	const struct part_name name = grouping_part_name(&limits->grouping, part);
+	fprintf(out, "\nnote: %s%s", name.text, name.text[0] == '\0' ? "" : ": ");
 	if (n < limits->of_part[part].n) {
 		fprintf(out, "in %zu of %zu replications, ", n, limits->of_part[part].n);
 	}

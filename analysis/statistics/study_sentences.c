@@ -11,9 +11,8 @@
 
 static void begin_part(const struct grouping *grouping, size_t part, FILE *out)
 {
-	char name[2048];
-	grouping_part_name(grouping, part, name, sizeof(name));
-	fprintf(out, name[0] == '\0' ? "%sThe " : "With %s, the ", name);
+	const struct part_name name = grouping_part_name(grouping, part);
+	fprintf(out, name.text[0] == '\0' ? "%sThe " : "With %s, the ", name.text);
 }
 
 static const char *value_words(const struct limits *limits, double value, char out[LABEL_MAX])

@@ -98,14 +98,12 @@ static void print_table(const struct kpi_data *data, size_t part, const struct c
 {
 	char words[TEST_WORDS_MAX];
 	print_part_name(data, part, out);
-	char title[2048];
-	grouping_part_name(&data->grouping, part, title, sizeof(title));
 	struct grid rows = {0};
 	for (size_t i = 0; i < all->n; i++) {
 		add_curve(data->grouping.key, &all->curves[i], &rows);
 	}
 	fputc('\n', out);
-	grid_print(&rows, title, data->request->latex, out);
+	grid_print(&rows, grouping_part_name(&data->grouping, part).text, data->request->latex, out);
 	if (all->n == 1) {
 		return;
 	}
@@ -124,10 +122,10 @@ static void print_words(
 	const struct kpi_data *data, size_t part, const struct curves *all, const struct corrected *corrected, FILE *out)
 {
 	const struct test *test = &all->log_rank;
-	char name[2048], p[24], median[32];
-	grouping_part_name(&data->grouping, part, name, sizeof(name));
+	char p[24], median[32];
+	const struct part_name name = grouping_part_name(&data->grouping, part);
 	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), 1);
-	fprintf(out, "%s%s%s: ", name, name[0] == '\0' ? "" : ": ", quantity.name);
+	fprintf(out, "%s%s%s: ", name.text, name.text[0] == '\0' ? "" : ": ", quantity.name);
 	for (size_t i = 0; i < all->n; i++) {
 		const struct curve *curve = &all->curves[i];
 		double half = time_at(curve, .5);

@@ -56,10 +56,9 @@ void print_title(const struct kpi_data *data, const char *what, FILE *out)
 
 void print_part_name(const struct kpi_data *data, size_t part, FILE *out)
 {
-	char name[2048];
-	grouping_part_name(&data->grouping, part, name, sizeof(name));
-	if (name[0] != '\0') {
-		fprintf(out, "\n%s\n", name);
+	const struct part_name name = grouping_part_name(&data->grouping, part);
+	if (name.text[0] != '\0') {
+		fprintf(out, "\n%s\n", name.text);
 	}
 }
 
