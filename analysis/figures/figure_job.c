@@ -24,11 +24,7 @@ enum figure_outcome job_refuse(struct results_error *error, const char *why)
 
 enum figure_outcome job_refuse_key(const struct frame *frame, const char *key, struct results_error *error)
 {
-	const char *names[FACTORS_MAX];
-	for (size_t i = 0; i < frame->n_factors; i++) {
-		names[i] = frame->factors[i].key;
-	}
-	name_unknown(error->text, sizeof(error->text), "swept key", key, names, frame->n_factors);
+	refuse_swept_key(frame, key, error);
 	return FIGURE_NOTHING;
 }
 
@@ -64,11 +60,10 @@ bool job_fits(const struct layout *layout, bool bars, struct results_error *erro
 	if (n_colours <= LEGEND_MAX && (!bars || n <= BARS_MAX)) {
 		return true;
 	}
-	snprintf(error->text, sizeof(error->text),
+	return FAILURE(error,
 		"the figure would have %zu groups, but %d is the maximum: use only some runs (--where KEY=VALUE), or another "
 		"key (--by)",
 		n, n_colours > LEGEND_MAX ? LEGEND_MAX : BARS_MAX);
-	return false;
 }
 
 struct shown_kpi *job_quantity(const struct figure_job *job, const struct column *column)
@@ -150,10 +145,9 @@ bool job_colour_parts(const struct figure_job *job, const struct grouping *group
 	struct layout *layout, struct results_error *error)
 {
 	if (grouping->n_parts > LEGEND_MAX) {
-		snprintf(error->text, sizeof(error->text),
+		return FAILURE(error,
 			"the figure would have %zu groups, but %d is the maximum: use only some runs (--where KEY=VALUE)",
 			grouping->n_parts, LEGEND_MAX);
-		return false;
 	}
 	layout_init(layout, job->frame, &values, 1, UINT32_MAX);
 	for (size_t f = 0, n_combinations = 1; f < job->frame->n_factors; f++) {

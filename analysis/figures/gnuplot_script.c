@@ -358,9 +358,8 @@ static bool check_names(const struct plot *plot, struct results_error *error)
 	struct figure_names names;
 	if (strcmp(plot->name, "style") == 0) {
 		error->other = true;
-		snprintf(error->text, sizeof(error->text),
+		return FAILURE(error,
 			"a figure cannot be named `style`, because style.gp holds the style of all figures; choose another name");
-		return false;
 	}
 	for (unsigned i = 0; next_format(plot, &i, &names);) {
 		const struct output_kind kind = figure_kind_of(plot->request, names.suffix);
@@ -762,8 +761,7 @@ bool plot_end(struct plot *plot, struct results_error *error)
 		output_close(&plot->data_file, false, error);
 		output_close(&plot->script_file, false, error);
 		error->other = true;
-		snprintf(error->text, sizeof(error->text), "%s", why);
-		return false;
+		return FAILURE(error, "%s", why);
 	}
 	user_axes_note(plot);
 	fprintf(plot->script, "\nunset multiplot\nunset output\nreset\n");

@@ -155,9 +155,8 @@ static bool choose_attack(struct curves *curves, struct results_error *error)
 		}
 	}
 	if (curves->x < 0 && job->request->x == NULL) {
-		job_refuse(
+		return FAILURE(
 			error, "no attack has a swept number of attackers (nodes, count or fraction) with at least three values");
-		return false;
 	}
 	return curves->x >= 0 || curves_choose_x(curves, error);
 }

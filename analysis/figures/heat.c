@@ -52,14 +52,12 @@ static bool assign_keys(struct heat *heat, const struct figure_job *job, struct 
 	int asked = job->request->x == NULL ? -1 : frame_factor(job->frame, job->request->x);
 	const double *values = heat->kpi->values;
 	if (job->request->x != NULL && asked < 0) {
-		snprintf(error->text, sizeof(error->text), "`%.100s` is not a swept key", job->request->x);
-		return false;
+		return FAILURE(error, "`%.100s` is not a swept key", job->request->x);
 	}
 	layout_init(layout, job->frame, &values, 1, job_kept_keys(job) | (asked < 0 ? 0 : (uint32_t)1 << asked));
 	int x = asked >= 0 ? asked : choose(heat, job, job->by), y = job->by >= 0 ? job->by : choose(heat, job, x);
 	if (x < 0 || y < 0 || x == y) {
-		job_refuse(error, "fewer than two swept keys have an effect");
-		return false;
+		return FAILURE(error, "fewer than two swept keys have an effect");
 	}
 	layout_assign(layout, AXIS_X, (size_t)x);
 	layout_assign(layout, AXIS_COLOUR, (size_t)y);
@@ -67,8 +65,7 @@ static bool assign_keys(struct heat *heat, const struct figure_job *job, struct 
 	layout_finish(layout);
 	layout_show(layout, heat->kpi);
 	if (layout->axes[AXIS_X].n * layout->axes[AXIS_COLOUR].n > CELLS_MAX) {
-		job_refuse(error, "the figure would have more than 1000 cells: use fewer runs (--where KEY=VALUE)");
-		return false;
+		return FAILURE(error, "the figure would have more than 1000 cells: use fewer runs (--where KEY=VALUE)");
 	}
 	return true;
 }

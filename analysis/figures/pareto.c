@@ -194,10 +194,9 @@ static bool choose_rate(struct pareto *pareto, struct results_error *error)
 	/* Delays and faults are no trade-off, since both KPIs get worse. */
 	const char *key = found ? job->frame->factors[curves->x].key : "";
 	if (found && job->request->kind == NULL && strncmp(key, "workload.", 9) != 0 && strncmp(key, "protocol.", 9) != 0) {
-		job_refuse(error,
+		return FAILURE(error,
 			"neither the load nor a setting of the protocol is swept; --kind pareto draws the figure along other swept "
 			"numbers");
-		return false;
 	}
 	pareto->by_rate = found && strcmp(job->frame->factors[curves->x].key, "workload.arrivals.rate") == 0;
 	return found;

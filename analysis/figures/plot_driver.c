@@ -86,12 +86,6 @@ bool figure_output_parse(const char *path, struct figure_output *parts, struct f
 	return false;
 }
 
-static int unknown(struct results_error *error, const char *what, const char *name, const char *const *known, size_t n)
-{
-	name_unknown(error->text, sizeof(error->text), what, name, known, n);
-	return WRONG_REQUEST;
-}
-
 static int find_kind(const char *name, const struct figure_kind **kind, struct results_error *error)
 {
 	const char *names[32];
@@ -108,7 +102,7 @@ static int find_kind(const char *name, const struct figure_kind **kind, struct r
 			"the kinds with bars are `cost` (any KPI, with --kpi), `accuracy`, `availability`, `path` and `influence`");
 		return WRONG_REQUEST;
 	}
-	return unknown(error, "kind of figure", name, names, n);
+	return refuse_name(error, "kind of figure", name, names, n);
 }
 
 /* A KPI is in the table of runs or in the series. */
@@ -131,19 +125,17 @@ static int check_kpi(struct frame *frame, const char *kpi, struct results_error 
 			return DONE;
 		}
 	}
-	return unknown(error, "KPI", kpi, names, n);
+	return refuse_name(error, "KPI", kpi, names, n);
 }
 
 static int check_key(const struct frame *frame, const char *key, int *by, struct results_error *error)
 {
 	*by = frame_factor(frame, key);
 	if (*by < 0) {
-		job_refuse_key(frame, key, error);
-		return WRONG_REQUEST;
+		return refuse_swept_key(frame, key, error);
 	}
 	if (frame->factors[*by].n_levels < 2) {
-		snprintf(error->text, sizeof(error->text), "`%.100s` has only one value in this file: nothing to compare", key);
-		return WRONG_REQUEST;
+		return REFUSAL(error, "`%.100s` has only one value in this file: nothing to compare", key);
 	}
 	return DONE;
 }
@@ -295,9 +287,8 @@ static int draw_kinds(const struct figures_request *request, const struct frame 
 	}
 	if (n_drawn == 0) {
 		struct results_error why = *error;
-		snprintf(error->text, sizeof(error->text), "%.150s: nothing to show%s%.290s", request->path,
+		return REFUSAL(error, "%.150s: nothing to show%s%.290s", request->path,
 			only != NULL ? ": " : "; --skipped gives the reason for each kind", only != NULL ? why.text : "");
-		return WRONG_REQUEST;
 	}
 	error->text[0] = '\0';
 	return DONE;
@@ -404,36 +395,26 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 		return WRONG_REQUEST;
 	}
 	if (only != NULL && full.kpi != NULL && !only->takes_kpi) {
-		snprintf(
-			error->text, sizeof(error->text), "figures of kind `%s` always show the same KPIs: omit --kpi", only->name);
-		return WRONG_REQUEST;
+		return REFUSAL(error, "figures of kind `%s` always show the same KPIs: omit --kpi", only->name);
 	}
 	if (only != NULL && full.theory != NULL && !only->theory) {
-		snprintf(error->text, sizeof(error->text),
-			"figures of kind `%s` cannot show theory: use box, violin, line, scaling or severity", only->name);
-		return WRONG_REQUEST;
+		return REFUSAL(
+			error, "figures of kind `%s` cannot show theory: use box, violin, line, scaling or severity", only->name);
 	}
 	for (unsigned axis = FIGURE_X; axis <= FIGURE_Y; axis <<= 1) {
 		if ((full.logarithmic & axis) != 0 && (only == NULL || (only->logarithms & axis) == 0)) {
 			if (only == NULL) {
-				snprintf(
-					error->text, sizeof(error->text), "--log needs --kind: only some figures have logarithmic axes");
-			} else {
-				snprintf(error->text, sizeof(error->text), "figures of kind `%s` cannot have a logarithmic %c axis",
-					only->name, axis == FIGURE_X ? 'x' : 'y');
+				return REFUSAL(error, "--log needs --kind: only some figures have logarithmic axes");
 			}
-			return WRONG_REQUEST;
+			return REFUSAL(error, "figures of kind `%s` cannot have a logarithmic %c axis", only->name,
+				axis == FIGURE_X ? 'x' : 'y');
 		}
 	}
 	if (only == NULL && (full.x_label != NULL || full.y_label != NULL)) {
-		snprintf(error->text, sizeof(error->text),
-			"--xlabel and --ylabel need --kind: each kind of figure has its own axes");
-		return WRONG_REQUEST;
+		return REFUSAL(error, "--xlabel and --ylabel need --kind: each kind of figure has its own axes");
 	}
 	if (only == NULL && (range_is_given(&full.x_range) || range_is_given(&full.y_range) || full.mark.axis != '\0')) {
-		snprintf(error->text, sizeof(error->text),
-			"--xrange, --yrange and --mark need --kind: each kind of figure has its own axes");
-		return WRONG_REQUEST;
+		return REFUSAL(error, "--xrange, --yrange and --mark need --kind: each kind of figure has its own axes");
 	}
 	struct given_names names = {0};
 	if (full.names != NULL && !given_names_read(&names, full.names, error)) {

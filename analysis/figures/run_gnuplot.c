@@ -4,6 +4,7 @@
 #include "base/cleanup.h"
 #include "base/clock.h"
 #include "base/system.h"
+#include "runs/frame.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -88,8 +89,7 @@ bool run_gnuplot(const char *directory, const char *script, unsigned seconds_max
 {
 	int ends[2];
 	if (!system_pipe(ends)) {
-		snprintf(error->text, sizeof(error->text), "gnuplot can't be started: %s", strerror(errno));
-		return false;
+		return FAILURE(error, "gnuplot can't be started: %s", strerror(errno));
 	}
 	/* With its folder, the name is no option and no command. */
 	char path[300];
@@ -116,21 +116,17 @@ bool run_gnuplot(const char *directory, const char *script, unsigned seconds_max
 	int status = cleanup_end_group(process);
 	close(ends[0]);
 	if (!ended) {
-		snprintf(error->text, sizeof(error->text), "gnuplot did not finish %.100s within %u s and was stopped%s%s",
-			script, seconds_max, said[0] ? "; it had said: " : "", said);
-		return false;
+		return FAILURE(error, "gnuplot did not finish %.100s within %u s and was stopped%s%s", script, seconds_max,
+			said[0] ? "; it had said: " : "", said);
 	}
 	if (WIFEXITED(status) && WEXITSTATUS(status) == 0) {
 		return true;
 	}
 	if (WIFEXITED(status) && WEXITSTATUS(status) == CHILD_NOT_FOUND) {
-		snprintf(error->text, sizeof(error->text),
-			"gnuplot is missing: figures need the program `gnuplot` (Debian: gnuplot-nox)");
-	} else {
-		snprintf(error->text, sizeof(error->text), "gnuplot failed on %.100s: %s", script,
-			WIFSIGNALED(status) ? strsignal(WTERMSIG(status)) : said);
+		return FAILURE(error, "gnuplot is missing: figures need the program `gnuplot` (Debian: gnuplot-nox)");
 	}
-	return false;
+	return FAILURE(
+		error, "gnuplot failed on %.100s: %s", script, WIFSIGNALED(status) ? strsignal(WTERMSIG(status)) : said);
 }
 
 struct output_kind figure_kind_of(const struct figures_request *request, const char *suffix)
@@ -170,8 +166,7 @@ bool figure_directory(const char *path, struct results_error *error)
 	char part[4096];
 	size_t length = strlen(path);
 	if (length == 0 || length >= sizeof(part)) {
-		snprintf(error->text, sizeof(error->text), "%.300s: this is not a valid name for a folder", path);
-		return false;
+		return FAILURE(error, "%.300s: this is not a valid name for a folder", path);
 	}
 	memcpy(part, path, length + 1);
 	for (size_t i = 1; i <= length; i++) {
@@ -182,8 +177,7 @@ bool figure_directory(const char *path, struct results_error *error)
 		part[i] = '\0';
 		struct stat status;
 		if (mkdir(part, 0777) != 0 && (errno != EEXIST || stat(part, &status) != 0 || !S_ISDIR(status.st_mode))) {
-			snprintf(error->text, sizeof(error->text), "%.300s: the folder can't be made: %s", part, strerror(errno));
-			return false;
+			return FAILURE(error, "%.300s: the folder can't be made: %s", part, strerror(errno));
 		}
 		part[i] = kept;
 	}
@@ -197,9 +191,7 @@ bool figure_style(const struct figures_request *request, const char *name, struc
 	snprintf(path, sizeof(path), "%s/style.gp", request->gnuplot_data == NULL ? "." : request->gnuplot_data);
 	FILE *from = fopen(path, "r");
 	if (from == NULL) {
-		snprintf(
-			error->text, sizeof(error->text), "%.300s: the style of the figures is missing: %s", path, strerror(errno));
-		return false;
+		return FAILURE(error, "%.300s: the style of the figures is missing: %s", path, strerror(errno));
 	}
 	struct output to;
 	snprintf(own_name, sizeof(own_name), "%.250s.style", name);

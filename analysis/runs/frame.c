@@ -271,10 +271,9 @@ static bool names_differ(const struct factor *factor, struct results_error *erro
 			}
 			factor_level_label(other, factor, k);
 			if (strcmp(factor->given[i], other) == 0) {
-				snprintf(error->text, sizeof(error->text),
+				return FAILURE(error,
 					"--names: two values of `%.100s` get the same name, `%.80s`; they are %.100s and %.100s: give each a different name",
 					factor->key, other, factor->levels[i], factor->levels[k]);
-				return false;
 			}
 		}
 	}
@@ -604,6 +603,21 @@ void frame_close(struct frame *frame)
 		free(frame->table);
 	}
 	*frame = (struct frame){0};
+}
+
+int refuse_name(struct results_error *error, const char *what, const char *name, const char *const *known, size_t n)
+{
+	name_unknown(error->text, sizeof(error->text), what, name, known, n);
+	return WRONG_REQUEST;
+}
+
+int refuse_swept_key(const struct frame *frame, const char *key, struct results_error *error)
+{
+	const char *names[FACTORS_MAX];
+	for (size_t i = 0; i < frame->n_factors; i++) {
+		names[i] = frame->factors[i].key;
+	}
+	return refuse_name(error, "swept key", key, names, frame->n_factors);
 }
 
 int frame_factor(const struct frame *frame, const char *key)

@@ -18,6 +18,10 @@
 /* The program's exit statuses. */
 enum { DONE = 0, WRONG_REQUEST = 2, WRONG_ENVIRONMENT = 3 };
 
+/* These write an error like printf. They are false and WRONG_REQUEST, for the caller to return. */
+#define FAILURE(error, ...) (snprintf((error)->text, sizeof((error)->text), __VA_ARGS__), false)
+#define REFUSAL(error, ...) (snprintf((error)->text, sizeof((error)->text), __VA_ARGS__), WRONG_REQUEST)
+
 struct factor {
 	const char *key;
 	char name[LABEL_MAX]; /* the key for people: without `.kind` */
@@ -158,6 +162,9 @@ const struct column *frame_verdict(const char *kpi);
 struct quantity frame_quantity(const struct frame *frame, const struct column *column, double largest);
 /* Writes the names of at most `max` KPIs, and returns their number. */
 size_t frame_kpis(const struct frame *frame, const char **names, size_t max);
+/* These say that a name or a swept key is unknown (name_unknown), and return WRONG_REQUEST. */
+int refuse_name(struct results_error *error, const char *what, const char *name, const char *const *known, size_t n);
+int refuse_swept_key(const struct frame *frame, const char *key, struct results_error *error);
 /* The factor of a swept key, or -1. */
 int frame_factor(const struct frame *frame, const char *key);
 /* A cell of a column of numbers, whole ones or not. */

@@ -16,22 +16,11 @@
 /* A brief table of more values leaves out their differences, 78 or more. */
 #define LEVELS_LISTED_MAX 12
 
-static int unknown(struct results_error *error, const char *what, const char *name, const char *const *known, size_t n)
-{
-	name_unknown(error->text, sizeof(error->text), what, name, known, n);
-	return WRONG_REQUEST;
-}
-
 static int choose_key(
 	const struct frame *frame, const struct compare_request *request, size_t *by, struct results_error *error)
 {
-	const char *keys[FACTORS_MAX];
-	for (size_t f = 0; f < frame->n_factors; f++) {
-		keys[f] = frame->factors[f].key;
-	}
 	if (frame->n_factors == 0) {
-		snprintf(error->text, sizeof(error->text), "the file has no swept key: nothing to compare");
-		return WRONG_REQUEST;
+		return REFUSAL(error, "the file has no swept key: nothing to compare");
 	}
 	const char *name = request->worst_over != NULL ? request->worst_over : request->n_by > 0 ? request->by[0] : NULL;
 	int factor = name == NULL ? 0 : frame_factor(frame, name);
@@ -44,7 +33,7 @@ static int choose_key(
 		factor++;
 	}
 	*by = (size_t)factor;
-	return factor >= 0 ? DONE : unknown(error, "swept key", name, keys, frame->n_factors);
+	return factor >= 0 ? DONE : refuse_swept_key(frame, name, error);
 }
 
 /* Finds the level to compare the others with; SIZE_MAX: each level with each other. */
@@ -54,26 +43,23 @@ static int choose_reference(const struct kpi_data *data, size_t *reference, stru
 	const struct compare_request *request = data->request;
 	*reference = SIZE_MAX;
 	if (grouping->n_levels < 2 && request->instead != INSTEAD_SURVIVAL) { /* a single survival curve is a result */
-		snprintf(error->text, sizeof(error->text), "`%.100s` has only one value in these runs: nothing to compare",
-			grouping->key);
-		return WRONG_REQUEST;
+		return REFUSAL(error, "`%.100s` has only one value in these runs: nothing to compare", grouping->key);
 	}
 	if (request->worst_over != NULL || request->instead == INSTEAD_LINE || request->instead == INSTEAD_POWER) {
 		return DONE;
 	}
 	if (request->against == NULL && grouping->n_levels > LEVELS_MAX) {
-		snprintf(error->text, sizeof(error->text),
+		return REFUSAL(error,
 			"`%.100s` has %zu values, but at most %d can be compared with each other: compare them with one value "
 			"(--against VALUE), or use fewer runs (--where KEY=VALUE)",
 			grouping->key, grouping->n_levels, LEVELS_MAX);
-		return WRONG_REQUEST;
 	}
 	if (request->against != NULL) {
 		*reference = grouping_level(grouping, request->against);
 	}
 	return request->against == NULL || *reference != SIZE_MAX
 		? DONE
-		: unknown(error, "value", request->against, (const char *const *)grouping->names, grouping->n_levels);
+		: refuse_name(error, "value", request->against, (const char *const *)grouping->names, grouping->n_levels);
 }
 
 static int print_grouped(const struct kpi_data *data, FILE *out, struct results_error *error)
@@ -123,7 +109,7 @@ static int sheet_column(const struct sheet *sheet, const char *name, size_t *col
 			return DONE;
 		}
 	}
-	return unknown(error, "column", name, sheet->names, sheet->n_columns);
+	return refuse_name(error, "column", name, sheet->names, sheet->n_columns);
 }
 
 static int open_sheet(struct frame *frame, const struct compare_request *request, struct results_error *error)
@@ -351,7 +337,7 @@ static int print_request(const struct compare_request *request, FILE *out, struc
 		size_t n = frame_kpis(frame, names, 252);
 		names[n++] = "unsafe";
 		names[n++] = "stalled";
-		status = unknown(error, "KPI", request->kpi, names, n);
+		status = refuse_name(error, "KPI", request->kpi, names, n);
 	}
 	if (status == DONE && request->sheet != NULL && request->pair != NULL) {
 		data.share = is_binary(&data, values); /* and means of 0 and 1 are shares */

@@ -163,17 +163,14 @@ static bool read_numbers(const struct kpi_data *data, bool logarithmic, double *
 		}
 	}
 	if (wrong != NULL) {
-		snprintf(error->text, sizeof(error->text), "%.100s = %.100s: a line can only be fitted to numbers%s",
-			grouping->key, wrong, logarithmic ? " above 0 for a power law" : "");
-		return false;
+		return FAILURE(error, "%.100s = %.100s: a line can only be fitted to numbers%s", grouping->key, wrong,
+			logarithmic ? " above 0 for a power law" : "");
 	}
 	for (size_t i = 0; i < grouping->n && logarithmic; i++) {
 		double mean = grouping->groups[i].cell->estimate.mean;
 		if (mean <= 0) {
-			snprintf(error->text, sizeof(error->text),
-				"%.100s is %g at %.100s = %.100s, but a logarithm needs a value above 0", data->kpi, mean,
-				grouping->key, grouping->names[grouping->groups[i].level]);
-			return false;
+			return FAILURE(error, "%.100s is %g at %.100s = %.100s, but a logarithm needs a value above 0", data->kpi,
+				mean, grouping->key, grouping->names[grouping->groups[i].level]);
 		}
 	}
 	return true;

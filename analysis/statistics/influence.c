@@ -63,9 +63,7 @@ bool influence_init(
 		}
 	}
 	if (influence->n_keys == 0) {
-		snprintf(
-			error->text, sizeof(error->text), "a ranking of keys needs sampled points (`sample`, or a table as `zip`)");
-		return false;
+		return FAILURE(error, "a ranking of keys needs sampled points (`sample`, or a table as `zip`)");
 	}
 	struct grouping *grouping = &influence->grouping;
 	grouping_init(

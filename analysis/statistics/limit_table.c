@@ -216,8 +216,7 @@ int limits_print(
 {
 	struct limits limits;
 	if (!frame_searches(frame, &limits.search)) {
-		snprintf(error->text, sizeof(error->text), COMPARE_NEEDS_KPI);
-		return WRONG_REQUEST;
+		return REFUSAL(error, COMPARE_NEEDS_KPI);
 	}
 	if (!limits_init(&limits, frame, request->where, request->n_where, error)) {
 		return WRONG_REQUEST;

@@ -138,15 +138,13 @@ bool limits_init(struct limits *limits, const struct frame *frame, const char *c
 	*limits = (struct limits){.frame = frame};
 	int key = frame_searches(frame, &limits->search) ? frame_factor(frame, limits->search.key) : -1;
 	if (key < 0 || frame->n_rows == 0) {
-		snprintf(error->text, sizeof(error->text), "the file has no runs of a `search`");
-		return false;
+		return FAILURE(error, "the file has no runs of a `search`");
 	}
 	limits->factor = &frame->factors[key];
 	for (size_t i = 0; i < n_where; i++) {
 		if (!selects_whole_bisections(limits, where[i])) {
-			snprintf(error->text, sizeof(error->text),
+			return FAILURE(error,
 				"--where %.100s removes runs that the limit depends on: select by the other swept keys", where[i]);
-			return false;
 		}
 	}
 	limits->values = memory_zeroed(2 * frame->n_rows, sizeof(*limits->values));

@@ -77,9 +77,7 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 		if (error->text[0] != '\0') {
 			return WRONG_ENVIRONMENT;
 		}
-		snprintf(error->text, sizeof(error->text),
-			"--steady reads the latency of each item: the scenario needs `record: [decisions]`");
-		return WRONG_REQUEST;
+		return REFUSAL(error, "--steady reads the latency of each item: the scenario needs `record: [decisions]`");
 	}
 	items.run = (size_t)schema_find(items.schema, "run");
 	items.arrived = (size_t)schema_find(items.schema, "arrived_s");

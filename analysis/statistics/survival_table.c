@@ -223,11 +223,10 @@ int survival_print(const struct kpi_data *data, FILE *out, struct results_error 
 {
 	const struct grouping *grouping = &data->grouping;
 	if (data->column.sort != SORT_TIME || data->watched == NULL) {
-		snprintf(error->text, sizeof(error->text),
+		return REFUSAL(error,
 			"--survival needs the time of an event that some runs never reach, such as recovery_s, detection_s or "
 			"first_violation_s; %.100s is not such a time",
 			data->kpi);
-		return WRONG_REQUEST;
 	}
 	struct grid parts = {0};
 	enum compare_format format = data->request->format;
