@@ -299,6 +299,7 @@ static void set_place(const struct plot *plot, const struct panel *panel, size_t
 
 /* The names of the figure in one of the requested formats. */
 struct figure_names {
+	unsigned format; /* its place in figure_suffixes */
 	const char *suffix;
 	char path[4200], partial[4220]; /* the complete figure, and gnuplot's output until then */
 };
@@ -306,14 +307,14 @@ struct figure_names {
 /* Iterates over the requested formats, from *i = 0 on. False: there is none left. */
 static bool next_format(const struct plot *plot, unsigned *i, struct figure_names *names)
 {
-	static const char *const suffixes[] = {".svg", ".png", ".pdf"};
 	while (*i < 3 && (plot->request->formats & 1u << *i) == 0) {
 		++*i;
 	}
 	if (*i == 3) {
 		return false;
 	}
-	names->suffix = suffixes[(*i)++];
+	names->format = *i;
+	names->suffix = figure_suffixes[(*i)++];
 	snprintf(names->path, sizeof(names->path), "%.3900s/%.250s%s", plot->request->directory, plot->name, names->suffix);
 	snprintf(names->partial, sizeof(names->partial), "%s" FIGURE_PARTIAL, names->path);
 	return true;
@@ -335,21 +336,17 @@ static bool has_at(const char *path, off_t offset, const char *text)
 static bool is_own_figure(const struct plot *plot, const struct figure_names *names)
 {
 	static const struct {
-		const char *suffix;
 		off_t offset;
 		const char *text;
 	} forms[] = {
-		{".svg", 20, "encoding=\"utf-8\"  standalone"},
-		{".png", 37, "bKGD"},
-		{".pdf", 9, "%\xb5\xed\xae\xfb\n"},
+		{20, "encoding=\"utf-8\"  standalone"},
+		{37, "bKGD"},
+		{9, "%\xb5\xed\xae\xfb\n"},
 	};
-	size_t i = 0;
-	while (strcmp(forms[i].suffix, names->suffix) != 0) {
-		i++;
-	}
 	char script[4200];
 	snprintf(script, sizeof(script), "%.3900s/%.250s.gp", plot->request->directory, plot->name);
-	return has_at(names->path, forms[i].offset, forms[i].text) && has_at(script, 0, script_begins);
+	return has_at(names->path, forms[names->format].offset, forms[names->format].text) &&
+		has_at(script, 0, script_begins);
 }
 
 /* Checks the names before any file is replaced, and removes what an interrupted gnuplot has left. */

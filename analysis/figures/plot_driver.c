@@ -7,6 +7,7 @@
 #include "statistics/limit_frame.h"
 #include "user_axes.h"
 #include "curves.h"
+#include "run_gnuplot.h"
 
 #include <ctype.h>
 #include <math.h>
@@ -45,15 +46,16 @@ const struct figure_kind *const figure_kinds[] = {
 
 #define KINDS_MAX (sizeof(figure_kinds) / sizeof(figure_kinds[0]))
 
+const char *const figure_suffixes[3] = {".svg", ".png", ".pdf"};
+
 unsigned figure_formats_parse(const char *text)
 {
-	static const char *const names[] = {"svg", "png", "pdf"};
 	unsigned formats = 0;
 	for (const char *word = text;; word++) {
 		size_t length = strcspn(word, ",");
 		unsigned format = 0;
 		for (unsigned i = 0; i < 3; i++) {
-			if (length == 3 && strncmp(word, names[i], 3) == 0) {
+			if (length == 3 && strncmp(word, figure_suffixes[i] + 1, 3) == 0) {
 				format = 1u << i;
 			}
 		}
@@ -70,10 +72,9 @@ unsigned figure_formats_parse(const char *text)
 
 bool figure_output_parse(const char *path, struct figure_output *parts, struct figures_request *request)
 {
-	static const char *const endings[] = {".svg", ".png", ".pdf"};
 	const char *slash = strrchr(path, '/'), *file = slash == NULL ? path : slash + 1, *dot = strrchr(file, '.');
 	for (unsigned i = 0; i < 3; i++) {
-		if (dot != NULL && strcasecmp(dot, endings[i]) == 0) {
+		if (dot != NULL && strcasecmp(dot, figure_suffixes[i]) == 0) {
 			int n_folder = slash == NULL || slash == path ? 1 : (int)(slash - path); /* the folder of "/x.svg" is "/" */
 			snprintf(parts->folder, sizeof(parts->folder), "%.*s", n_folder, slash == NULL ? "." : path);
 			snprintf(parts->name, sizeof(parts->name), "%.*s", (int)(dot - file), file);
@@ -160,7 +161,6 @@ static void name_files(struct figure_job *job)
 
 static void say_drawn(const struct figure_job *job)
 {
-	static const char *const suffixes[] = {"svg", "png", "pdf"};
 	const struct figures_request *request = job->request;
 	if (request->log == NULL) {
 		return;
@@ -168,8 +168,8 @@ static void say_drawn(const struct figure_job *job)
 	bool here = strcmp(request->directory, ".") == 0;
 	for (unsigned i = 0; i < 3; i++) {
 		if (request->formats & 1u << i) {
-			fprintf(
-				request->log, "%s%s%s.%s\n", here ? "" : request->directory, here ? "" : "/", job->name, suffixes[i]);
+			fprintf(request->log, "%s%s%s.%s\n", here ? "" : request->directory, here ? "" : "/", job->name,
+				figure_suffixes[i] + 1);
 		}
 	}
 	if (request->name != NULL && request->kind == NULL) {

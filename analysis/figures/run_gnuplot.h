@@ -7,6 +7,8 @@
 
 /* The files of a figure, and their folder. All functions return false or NULL on failure, and fill `error`. */
 
+/* ".svg", ".png" and ".pdf", in the order of the bits of enum figure_format. */
+extern const char *const figure_suffixes[3];
 /* The rules for a file of a figure with this extension. */
 struct output_kind figure_kind_of(const struct figures_request *request, const char *suffix);
 /* Opens DIRECTORY/NAME.SUFFIX for writing. */
