@@ -19,11 +19,6 @@
 #define SHORT_ROWS_MIN 6
 #define SHORT_ROWS_MAX 18
 
-static const struct kpi *shown_kpi(const struct summary *summary, size_t at)
-{
-	return summary->kpis->kpis[at];
-}
-
 /* Prints "10 replications" or "10 to 46 replications". */
 static void print_replications(const struct summary *summary, bool any_share, FILE *out)
 {
@@ -72,7 +67,7 @@ static struct display display_of(const struct summary *summary, size_t at)
 		{" s", " h", 1. / 3600, 3000, INFINITY},
 		{"/s", "/h", 3600, 0, .1},
 	};
-	const struct kpi *kpi = shown_kpi(summary, at);
+	const struct kpi *kpi = summary->kpis->kpis[at];
 	struct display display = {.scale = kpi->shown.scale == 0 ? 1 : kpi->shown.scale, .decimals = kpi->shown.decimals};
 	bool named = summary->chosen.n > 0 || kpi->shown.heading == NULL;
 	if (named) { /* with the name and the unit that it has in result files */
@@ -247,11 +242,7 @@ static bool is_listed(const struct summary *summary, size_t point)
 
 static size_t count_listed(const struct summary *summary)
 {
-	size_t n = 0;
-	for (size_t p = 0; p < summary->n_points; p++) {
-		n += is_listed(summary, p);
-	}
-	return n;
+	return summary->is_search ? summary->cells->pivot.n : summary->n_points;
 }
 
 /* The number of points at the beginning of the sweep that have the same value of a swept key. */
@@ -385,7 +376,7 @@ static void find_short_columns(const struct summary *summary, struct summary_col
 	for (size_t f = 0, n_moved = 0; f < sizeof(first) / sizeof(first[0]); f++) {
 		for (size_t i = n_moved; i < columns->n; i++) {
 			const size_t kpi = columns->kpis[i];
-			if (strcmp(shown_kpi(summary, kpi)->name, first[f]) == 0) {
+			if (strcmp(summary->kpis->kpis[kpi]->name, first[f]) == 0) {
 				memmove(&columns->kpis[n_moved + 1], &columns->kpis[n_moved], (i - n_moved) * sizeof(kpi));
 				columns->kpis[n_moved++] = kpi;
 			}

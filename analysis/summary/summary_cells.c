@@ -93,7 +93,6 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
 	values->idle_causes = run->idle_causes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_causes);
 	values->simulated_s = value_of(summary, run, "simulated_s");
-	values->at_reach = value_of(summary, run, "at_reach");
 	values->warmup_s = value_of(summary, run, "warmup_s");
 	values->decided = value_of(summary, run, "decided");
 	values->undecided = value_of(summary, run, "undecided");

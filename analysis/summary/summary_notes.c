@@ -92,9 +92,9 @@ static void write_short_attack(
 		has_series ? "" : " (needs `record: [series]`)");
 }
 
-static bool is_at_reach(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+static bool is_above_0(const struct summary *summary, size_t point, const struct run_values *run, const void *kpi)
 {
-	return run->at_reach > 0;
+	return run->values[*(const int *)kpi] > 0;
 }
 
 static bool has_no_decision(
@@ -143,7 +143,8 @@ static void write_no_decision(
 /* Notes KPIs that are undefined, or mean something else than they seem to. */
 static void print_counts(const struct summary *summary, FILE *out)
 {
-	if (summary_begin_note(summary, is_at_reach, NULL, out) > 0) {
+	const int at_reach = kpi_find(summary->kpis, "at_reach");
+	if (at_reach >= 0 && summary_begin_note(summary, is_above_0, &at_reach, out) > 0) {
 		fprintf(out, "for up to %.3g %% of a run's items, the lies of the attack `adaptive` are at its limit `reach`\n",
 			100 * summary_note_highest(summary, "at_reach"));
 	}
@@ -313,17 +314,12 @@ static void write_attackers(
 		n.most == 1 ? " attacks" : "s attack", excerpt(trace_protocol_name(scenario)).text, tolerated);
 }
 
-static bool has_unlinked(const struct summary *summary, size_t point, const struct run_values *run, const void *kpi)
-{
-	return run->values[*(const int *)kpi] > 0;
-}
-
 /* Notes runs in which the topology did not apply to all messages. */
 static void print_unlinked(const struct summary *summary, FILE *out)
 {
 	int kpi = kpi_find(summary->kpis, "messages_unlinked");
 	assert(kpi >= 0);
-	if (summary_begin_note(summary, has_unlinked, &kpi, out) > 0) {
+	if (summary_begin_note(summary, is_above_0, &kpi, out) > 0) {
 		fputs("messages for a single validator went directly to it, although `network.topology` has no such link. "
 			  "`network.unicast: routed` sends them along shortest paths\n",
 			out);

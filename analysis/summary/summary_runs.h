@@ -14,7 +14,7 @@ struct run_values {
 	bool present;
 	enum verdict verdict;
 	double *values; /* of all KPIs */
-	double simulated_s, at_reach, warmup_s, rare_reached;
+	double simulated_s, warmup_s, rare_reached;
 	double decided, undecided, items, unanswered;
 	bool left_out;                        /* clients got answers, but only for items of the warm-up */
 	const char *idle_parts, *idle_causes; /* as in struct run_summary */
