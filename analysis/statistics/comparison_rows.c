@@ -199,8 +199,8 @@ static void add_comparison(struct grid *rows, const struct comparisons *all, con
 void comparisons_print_csv(const struct comparisons *comparisons, FILE *out)
 {
 	const struct group *any = comparisons->data->grouping.groups;
-	struct grid rows = {0};
-	grid_headings(&rows);
+	struct grid rows = {.headings_only = true};
+	grid_row(&rows);
 	add_comparison(&rows, comparisons, &(struct comparison){.a = any, .b = any});
 	for (size_t i = 0; i < comparisons->n; i++) {
 		grid_row(&rows);

@@ -12,13 +12,6 @@ void grid_row(struct grid *grid)
 	grid->blank = false;
 }
 
-void grid_headings(struct grid *grid)
-{
-	assert(grid->n_cells == 0);
-	grid_row(grid);
-	grid->headings_only = true;
-}
-
 struct grid_cell *grid_number(struct grid *grid, enum cell_kind kind, struct cell_names names, double number)
 {
 	assert(grid->n_cells > 0 || grid->row_begins);
@@ -93,11 +86,6 @@ size_t grid_row_end(const struct grid *grid, size_t first)
 		end++;
 	}
 	return end;
-}
-
-size_t grid_body(const struct grid *grid)
-{
-	return grid->headings_only ? grid_row_end(grid, 0) : 0;
 }
 
 void grid_finish(struct grid *grid)

@@ -46,12 +46,10 @@ struct grid {
 	size_t n_cells, capacity;
 	bool row_begins;
 	bool blank;         /* the further cells of this row are blank */
-	bool headings_only; /* the first row has no values */
+	bool headings_only; /* for CSV: the first row has no values */
 };
 
 void grid_row(struct grid *grid);
-/* Begins a first row that gives only the headings. */
-void grid_headings(struct grid *grid);
 
 /* These add a cell to the last row. The result is valid until the next cell is added. */
 struct grid_cell *grid_text(struct grid *grid, enum cell_kind kind, struct cell_names names, const char *text);
@@ -82,8 +80,6 @@ void grid_print_json(struct grid *grid, struct json *json, const char *name);
 const char *cell_words(const struct grid_cell *cell, char buffer[32]);
 /* The index of the first cell after the row that begins at `first`. */
 size_t grid_row_end(const struct grid *grid, size_t first);
-/* The index of the first cell with a value. */
-size_t grid_body(const struct grid *grid);
 void grid_finish(struct grid *grid);
 
 #endif

@@ -87,7 +87,7 @@ static void print_latex(struct grid *grid, const char *title, FILE *out)
 	}
 	print_row(grid, 0, true, out);
 	fputs("\\midrule\n", out);
-	for (size_t i = grid_body(grid); i < grid->n_cells; i = grid_row_end(grid, i)) {
+	for (size_t i = 0; i < grid->n_cells; i = grid_row_end(grid, i)) {
 		print_row(grid, i, false, out);
 	}
 	fputs("\\bottomrule\n\\end{tabular}\n\n", out);

@@ -19,7 +19,7 @@ void grid_print_text(struct grid *grid, FILE *out)
 			text_table_column(&text, cell->kind <= CELL_WORDS ? kinds[cell->kind] : TEXT_NUMBER, cell->names.heading);
 		}
 	}
-	for (size_t i = grid_body(grid); i < grid->n_cells; text_table_end_row(&text)) {
+	for (size_t i = 0; i < grid->n_cells; text_table_end_row(&text)) {
 		for (size_t end = grid_row_end(grid, i); i < end; i++) {
 			if (grid->cells[i].names.heading != NULL) {
 				text_table_cell(&text, cell_words(&grid->cells[i], buffer));
@@ -54,7 +54,7 @@ static void print_csv_line(const struct grid *grid, size_t first, bool headings,
 void grid_print_csv(struct grid *grid, FILE *out)
 {
 	print_csv_line(grid, 0, true, out);
-	for (size_t i = grid_body(grid); i < grid->n_cells; i = grid_row_end(grid, i)) {
+	for (size_t i = grid->headings_only ? grid_row_end(grid, 0) : 0; i < grid->n_cells; i = grid_row_end(grid, i)) {
 		print_csv_line(grid, i, false, out);
 	}
 	grid_finish(grid);
@@ -76,7 +76,7 @@ static void print_member(const struct grid_cell *cell, struct json *json)
 void grid_print_json(struct grid *grid, struct json *json, const char *name)
 {
 	json_begin(json, name, '[');
-	for (size_t i = grid_body(grid); i < grid->n_cells; json_end(json, '}')) {
+	for (size_t i = 0; i < grid->n_cells; json_end(json, '}')) {
 		json_begin(json, NULL, '{');
 		for (size_t end = grid_row_end(grid, i); i < end; i++) {
 			if (grid->cells[i].names.json != NULL && !grid->cells[i].blank) {
