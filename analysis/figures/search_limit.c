@@ -248,7 +248,7 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 			figure->n_collapsed > 0 ? "with collapsed throughput or " : "");
 	}
 	pivot_caveats(&limits->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, out, size);
-	const double hidden = limits_hidden_overload(limits);
+	const double hidden = limits->hidden_overload;
 	if (hidden > 0) {
 		text_append(out, size, " Short runs: the load at a limit may be about %.0f %% too high.", ceil(100 * hidden));
 	}

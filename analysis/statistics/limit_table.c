@@ -173,7 +173,7 @@ static void print_notes(const struct limits *limits, FILE *out)
 			"`step` and `factor` has values that are 2 % apart\n",
 			out);
 	}
-	const double hidden = limits_hidden_overload(limits);
+	const double hidden = limits->hidden_overload;
 	if (hidden > 0) {
 		fprintf(out,
 			"\nnote: runs this short can hide a growing queue: the load at a limit may be up to about %.0f %% too high, "

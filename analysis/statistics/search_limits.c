@@ -22,7 +22,7 @@ static int compare_rows(const void *a, const void *b, void *context)
 
 /* Adds a replication, whose n rows go from the easiest value to the hardest. */
 static void add_replication(
-	const struct limits *limits, const double *hidden, const size_t *rows, size_t n, struct limit *limit)
+	struct limits *limits, const double *hidden, const size_t *rows, size_t n, struct limit *limit)
 {
 	size_t end = n, first_failed = 0; /* `end`: after the last run that held */
 	while (end > 0 && limits->outcomes[rows[end - 1]] != SEARCH_HOLDS) {
@@ -45,15 +45,14 @@ static void add_replication(
 	}
 	limit->n_never += end == 0;
 	limit->n_always += end == n;
-	limit->hidden_overload = fmax(limit->hidden_overload, end > 0 ? hidden[rows[end - 1]] : 0);
+	limits->hidden_overload = fmax(limits->hidden_overload, end > 0 ? hidden[rows[end - 1]] : 0);
 	limit->lowest = fmin(limit->lowest, value);
 	limit->highest = fmax(limit->highest, value);
 	limit->rows[limit->n] = end > 0 ? rows[end - 1] : SIZE_MAX;
 	limit->of_replications[limit->n++] = value;
 }
 
-static struct limit limit_of(
-	const struct limits *limits, const double *hidden, const struct group *groups, size_t n_groups)
+static struct limit limit_of(struct limits *limits, const double *hidden, const struct group *groups, size_t n_groups)
 {
 	size_t n = 0;
 	for (size_t i = 0; i < n_groups; i++) {
@@ -70,7 +69,7 @@ static struct limit limit_of(
 			rows[at++] = groups[i].cell->replications[r].row;
 		}
 	}
-	sort_stable_with(rows, n, sizeof(*rows), compare_rows, (void *)(uintptr_t)limits);
+	sort_stable_with(rows, n, sizeof(*rows), compare_rows, limits);
 	const int64_t *replication = limits->frame->replication;
 	for (size_t first = 0, end = 0; first < n; first = end) {
 		while (end < n && replication[rows[end]] == replication[rows[first]]) {
@@ -165,15 +164,6 @@ bool limits_init(struct limits *limits, const struct frame *frame, const char *c
 	}
 	free(hidden);
 	return true;
-}
-
-double limits_hidden_overload(const struct limits *limits)
-{
-	double largest = 0;
-	for (size_t part = 0; part < limits->grouping.n_parts; part++) {
-		largest = fmax(largest, limits->of_part[part].hidden_overload);
-	}
-	return largest;
 }
 
 void limits_finish(struct limits *limits)

@@ -14,7 +14,6 @@ struct limit {
 	size_t n_never, n_always;         /* of them, those in which no value held, and in which the hardest value held */
 	size_t n_contradicting;           /* those in which a value failed although a harder one held */
 	size_t failed_row, held_row;      /* an example of it */
-	double hidden_overload;           /* the share by which a run at the limit may exceed the capacity; 0: negligible */
 	struct interval value;            /* the mean limit; NaN if n_never or n_always is above 0 */
 	double lowest, highest;           /* of the replications' limits; infinite: outside the range */
 	double fails_at;                  /* the mean of the next harder values that were run; NaN like `value` */
@@ -31,6 +30,7 @@ struct limits {
 	double *values, *kpis;         /* by row: of the key, and of the condition's KPI or verdict */
 	enum search_outcome *outcomes; /* by row */
 	double least, most;            /* the range of the key */
+	double hidden_overload; /* the largest share by which a run at a limit may exceed the capacity; 0: negligible */
 	struct limit *of_part;
 };
 
@@ -39,8 +39,5 @@ struct limits {
 bool limits_init(struct limits *limits, const struct frame *frame, const char *const *where, size_t n_where,
 	struct results_error *error);
 void limits_finish(struct limits *limits);
-
-/* The largest `hidden_overload` of all settings. */
-double limits_hidden_overload(const struct limits *limits);
 
 #endif

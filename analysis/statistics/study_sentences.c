@@ -65,7 +65,7 @@ void limit_sentences(const struct limits *limits, FILE *out)
 		}
 		print_causes(limit, out);
 	}
-	const double hidden = limits_hidden_overload(limits);
+	const double hidden = limits->hidden_overload;
 	if (hidden > 0) {
 		fprintf(
 			out, "The runs were short, so the load at a limit may be about %.0f %% too high.\n", ceil(100 * hidden));
