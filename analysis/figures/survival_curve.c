@@ -18,12 +18,6 @@ struct waiting {
 	struct curves *curves; /* a sample is a run: x is its time, and values[0] = 1 if it ended without the event */
 };
 
-static struct interval shown(double share, double low, double high, size_t n)
-{
-	return (struct interval){
-		n, 100 * share, isnan(low) ? 100 * share : 100 * low, isnan(high) ? 100 * share : 100 * high};
-}
-
 /* A staircase: each step's foot and top. */
 static void make_points(struct waiting *waiting, struct curve *curve)
 {
@@ -44,7 +38,7 @@ static void make_points(struct waiting *waiting, struct curve *curve)
 	}
 	for (size_t i = 0; i < n_steps; i++) {
 		curve_add(curve, steps[i].time * scale, now);
-		now = shown(steps[i].share, steps[i].low, steps[i].high, n);
+		now = (struct interval){n, 100 * steps[i].share, 100 * steps[i].low, 100 * steps[i].high};
 		curve_add(curve, steps[i].time * scale, now);
 		waiting->last_event = fmax(waiting->last_event, steps[i].time);
 	}
