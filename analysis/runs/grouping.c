@@ -244,25 +244,6 @@ struct part_name grouping_part_name(const struct grouping *grouping, size_t part
 	return name;
 }
 
-/* Is `name` the value of one of the key's factors at this level? */
-static bool has_value(const struct grouping *grouping, size_t level, const char *name)
-{
-	for (size_t i = 0; i < grouping->n; i++) {
-		if (grouping->groups[i].level != level) {
-			continue;
-		}
-		size_t row = grouping->groups[i].cell->row;
-		for (size_t f = 0; f < grouping->frame->n_factors; f++) {
-			const struct factor *factor = &grouping->frame->factors[f];
-			if ((grouping->key_bits >> f & 1) != 0 && factor_reads(factor, factor->of_row[row], name)) {
-				return true;
-			}
-		}
-		return false;
-	}
-	return false;
-}
-
 size_t grouping_level(const struct grouping *grouping, const char *name)
 {
 	for (size_t level = 0; level < grouping->n_levels; level++) {
@@ -270,13 +251,17 @@ size_t grouping_level(const struct grouping *grouping, const char *name)
 			return level;
 		}
 	}
-	size_t found = SIZE_MAX;
-	for (size_t level = 0; level < grouping->n_levels; level++) {
-		if (has_value(grouping, level, name)) {
-			if (found != SIZE_MAX) {
+	size_t found = SIZE_MAX; /* the level at which one of the key's factors has this value */
+	for (const struct group *group = grouping->groups; group < grouping->groups + grouping->n; group++) {
+		for (size_t f = 0; f < grouping->frame->n_factors; f++) {
+			const struct factor *factor = &grouping->frame->factors[f];
+			if ((grouping->key_bits >> f & 1) == 0 || !factor_reads(factor, factor->of_row[group->cell->row], name)) {
+				continue;
+			}
+			if (found != SIZE_MAX && found != group->level) {
 				return SIZE_MAX;
 			}
-			found = level;
+			found = group->level;
 		}
 	}
 	return found;
