@@ -1,8 +1,6 @@
 /* The panels of a scenario that states none: its most important KPIs against its swept keys. */
 #include "panels.h"
 
-#include <string.h>
-
 #define PANELS 4
 #define OUTCOMES_MAX 2 /* leaves room for the latency and a cost */
 #define GROUPS_MAX 12  /* further keys are averaged, as the caption then says */

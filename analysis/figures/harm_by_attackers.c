@@ -2,11 +2,9 @@
 #include "curves.h"
 #include "base/sort_order.h"
 #include "fault_bounds.h"
-#include "runs/grouping.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 struct severity {

@@ -2,8 +2,6 @@
 #include "figure_job.h"
 
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define CELLS_MAX 1000
 

@@ -4,8 +4,6 @@
 #include "text_width.h"
 
 #include <math.h>
-#include <stdlib.h>
-#include <string.h>
 
 #define PANELS_MAX 12
 #define NAME_CHARACTERS 30

@@ -5,7 +5,6 @@
 #include "runs/study_keys.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 void key_prose(char out[LABEL_MAX], const struct factor *factor)

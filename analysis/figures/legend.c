@@ -4,7 +4,6 @@
 #include "text_width.h"
 
 #include <math.h>
-#include <string.h>
 
 #define ROW_PT 11.0
 #define GAP_PT 8.0 /* between columns */

@@ -1,10 +1,8 @@
 /* pareto: latency against throughput, a curve for each group along the offered rate, with the Pareto front and a ring at the
  * knee of each curve. */
 #include "curves.h"
-#include "base/memory.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define LISTED_MAX 8

@@ -1,8 +1,6 @@
 /* readings: the course of one run of `readings`, with the truth, the range of honest reports, the lies and the decisions.
  * Each group has a panel with its first run, since a mean over runs would hide what happened in each. */
 #include "base/memory.h"
-#include "base/sort_order.h"
-#include "base/text.h"
 #include "fault_windows.h"
 #include "figure_job.h"
 #include "runs/study_keys.h"

@@ -1,7 +1,6 @@
 #include "analysis/space_time.h"
 
 #include "base/memory.h"
-#include "base/sort_order.h"
 #include "fault_windows.h"
 #include "figure_job.h"
 
@@ -10,7 +9,6 @@
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #define LINE_PT 40.0 /* between lifelines */
 #define EDGE 0.55    /* margin above the first and below the last one, as a share of it */

@@ -7,7 +7,6 @@
 #include "study_keys.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 static struct column *add_column(struct run_table *table, const char *name, enum column_type type)
 {

@@ -3,7 +3,6 @@
 #include "base/memory.h"
 #include "base/text_file.h"
 #include "base/text_split.h"
-#include "labels.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,8 +3,6 @@
 #include "json_writer.h"
 #include "tables.h"
 
-#include <math.h>
-
 #define AT(member) offsetof(struct comparison, member)
 
 /* The tables in which a column is shown. */

@@ -7,7 +7,6 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 /* If all replications of both groups are equal, they are one pair: a difference without a test. */
 static void compare_identical(struct comparison *comparison)

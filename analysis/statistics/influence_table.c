@@ -5,9 +5,6 @@
 #include "json_writer.h"
 #include "limit_frame.h"
 #include "study_sentences.h"
-#include "table_parts.h"
-
-#include <stdlib.h>
 
 static void add_share(struct grid *rows, struct cell_names names, double share)
 {

@@ -4,7 +4,6 @@
 #include "base/mser.h"
 #include "json_writer.h"
 #include "runs/study_keys.h"
-#include "table_parts.h"
 #include "estimates.h"
 
 #include <math.h>

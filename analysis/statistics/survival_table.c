@@ -8,7 +8,6 @@
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 /* A run without the event is censored at the end of its observation. The caller frees the lifetimes. */
 static struct lifetimes read_lifetimes(const struct kpi_data *data, const struct pivot_cell *cell)

@@ -3,7 +3,6 @@
 #include "runs/study_keys.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 const char *p_words(double p, char out[24])

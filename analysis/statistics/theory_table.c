@@ -6,7 +6,6 @@
 #include "runs/theories.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define SOURCES_MAX 8

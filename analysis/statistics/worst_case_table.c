@@ -5,7 +5,6 @@
 #include "table_parts.h"
 
 #include <math.h>
-#include <stdlib.h>
 
 #define ANY "(any)" /* all values have the same mean */
 

@@ -9,7 +9,6 @@
 #include "workloads/workload.h"
 
 #include <math.h>
-#include <string.h>
 
 #define NOTES_MAX 8
 #define BUSY_SHOWN .005 /* less would be 0 % */
