@@ -572,7 +572,7 @@ TEST_WITH(test_yes_no, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "r.h5");
 	sweep_write(path, &(struct sweep){.verdict = "stalled"});
 	expect(path, 0, BY("stalled", "protocol"), "stalled (share of runs) by protocol", "Wilson");
-	expect(path, 0, BY("latency_mean_s", "protocol", .format = COMPARE_WORDS), " stalled (none");
+	expect(path, 0, BY("latency_mean_s", "protocol", .format = COMPARE_WORDS), " stalled (protocol none");
 	expect(path, 0, BY("unsafe", "protocol", .format = COMPARE_JSON), "\"count\": 0, \"clopper_pearson_low\": 0,");
 	/* A table's column of 0 and 1: of a 3 in 4, of b none. */
 	static const char *const columns[] = {"system", "lost"};
