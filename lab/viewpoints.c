@@ -67,20 +67,56 @@ static bool honest_take_turns(const struct lab *lab)
 	return replicas_may_differ(lab) || (has_audiences(lab) && turns_of(lab)->is_beyond_bound);
 }
 
-/* The validators with the best standing take turns. If no honest one is up, any gateway does. */
+/* In a common log, a validator that lies only in its reports still has the replica of the honest ones. */
+static bool may_mislead(const struct lab *lab, uint32_t validator)
+{
+	return lab->world.nodes[validator].byzantine || (honest_take_turns(lab) && is_attacker(lab, validator));
+}
+
+static bool is_honest_member(const struct lab *lab, uint32_t validator)
+{
+	return !may_mislead(lab, validator) && (!lab->members || is_member(lab, validator));
+}
+
+/* Each choice passes here: a liar is chosen only if all members lie. */
+static uint32_t checked(const struct lab *lab, uint32_t chosen)
+{
+	for (uint32_t i = 0; i < lab->world.n_validators && may_mislead(lab, chosen); i++) {
+		assert(!is_honest_member(lab, i));
+	}
+	return chosen;
+}
+
+/* An honest validator that is down comes before a liar that is up, so that the items wait. */
+static uint32_t honest_gateway(const struct lab *lab, uint32_t turn)
+{
+	const uint32_t n = lab->world.n_validators, first = items_gateway(lab, turn % n);
+	uint32_t down = first;
+	for (uint32_t i = 0; i < n; i++) {
+		const uint32_t next = (first + i) % n;
+		if (is_honest_member(lab, next) && lab->world.nodes[next].alive) {
+			return next;
+		}
+		if (is_honest_member(lab, next) && may_mislead(lab, down)) {
+			down = next;
+		}
+	}
+	return down;
+}
+
+/* The validators with the best standing take turns. */
 static uint32_t best_in_turn(const struct lab *lab, uint32_t turn)
 {
 	const struct turns *turns = turns_of(lab);
 	if (turns->n_correct > 0) {
 		return turns->correct[turn % turns->n_correct];
 	}
-	return turns->n_honest > 0 ? turns->honest[turn % turns->n_honest]
-							   : items_gateway(lab, turn % lab->world.n_validators);
+	return turns->n_honest > 0 ? turns->honest[turn % turns->n_honest] : honest_gateway(lab, turn);
 }
 
 uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item)
 {
-	return honest_take_turns(lab) ? best_in_turn(lab, item) : items_gateway(lab, item % lab->world.n_validators);
+	return checked(lab, honest_take_turns(lab) ? best_in_turn(lab, item) : honest_gateway(lab, item));
 }
 
 uint32_t viewpoint_next_client(const struct lab *lab)
@@ -93,19 +129,17 @@ uint32_t viewpoint_next_client(const struct lab *lab)
 	const bool avoids_restarted = (items_of(lab->app) == NULL || lab->items->has_contract) && turns->n_correct > 0;
 	const uint32_t *takers = avoids_restarted ? turns->correct : turns->honest;
 	const uint32_t n = avoids_restarted ? turns->n_correct : turns->n_honest;
-	const uint32_t client = takers[((size_t)(turns->first * n) + item) % n];
-	assert(standing_of(lab, client) != UNFIT);
-	return client;
+	return checked(lab, takers[((size_t)(turns->first * n) + item) % n]);
 }
 
 uint32_t viewpoint_witness(const struct lab *lab)
 {
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) { /* callers ask for each account, so this ends early */
 		if (standing_of(lab, i) == CORRECT) {
-			return i;
+			return checked(lab, i);
 		}
 	}
-	return best_in_turn(lab, 0);
+	return checked(lab, best_in_turn(lab, 0));
 }
 
 /* A replica that is only behind the witness in a common log does not differ from it. */
@@ -173,7 +207,7 @@ static bool has_unequal_turns(const struct lab *lab)
 		n_turns[item_of(lab, item)->client]++;
 	}
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		if (standing_of(lab, i) >= (omits_restarted ? RESTARTED : CORRECT)) {
+		if (standing_of(lab, i) != UNFIT || (n_turns[i] > 0 && !may_mislead(lab, i))) {
 			fewest = n_turns[i] < fewest ? n_turns[i] : fewest;
 			most = n_turns[i] > most ? n_turns[i] : most;
 		}
@@ -186,7 +220,9 @@ void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const 
 {
 	if (has_unequal_turns(lab)) {
 		outside_remark(lab->environment,
-			lab->items->has_contract ? UNEQUAL_TURNS ". A validator that has crashed answers none" : UNEQUAL_TURNS);
+			lab->items->has_contract   ? UNEQUAL_TURNS ". A validator that has crashed answers none"
+				: lab->world.may_crash ? UNEQUAL_TURNS ". A validator answers none while it is down"
+									   : UNEQUAL_TURNS);
 	}
 	if (ends_before_closings(lab)) {
 		outside_remark(lab->environment,

@@ -77,6 +77,24 @@ TEST(a_validator_takes_its_turns_again_after_a_crash)
 	}
 }
 
+/* Only the liar itself and the validators that are down could answer. Honest decisions are wrong by 30 / 5. */
+TEST(no_liar_answers_while_all_honest_validators_are_down)
+{
+	static const char text[] = "validators: 5\nprotocol: {kind: exchange, deadline: 50 ms}\nstop: {items: 30}\n" WALK
+							   "attacks: [{kind: targeted, nodes: [2], offset: 30}]\n"
+							   "faults: [{kind: crash, nodes: [0, 1, 3, 4], from: %s}]\n";
+	assert_run(run_text(text, "1590 ms"), "stalled", "mae = 6 +- .01");
+}
+
+TEST(a_note_says_if_a_crash_makes_the_turns_unequal)
+{
+	outcome_close(noting("while it is down",
+		run_text("validators: 3\nprotocol: none\nstop: {items: 30}\naggregator: mean\n"
+				 "workload: {kind: readings, data: walk, quorum: n, deadline: 50 ms}\n"
+				 "attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [2]}]\n"
+				 "faults: [{kind: crash, nodes: [2], from: 1590 ms}]\n")));
+}
+
 TEST(a_validator_that_has_missed_a_contract_gets_no_items)
 {
 	assert_run(
