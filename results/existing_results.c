@@ -113,8 +113,8 @@ static enum results_found compare(const char *path, const struct results_header 
 	}
 	if (what != FOUND_FINISHED && what != FOUND_PART) {
 		error->other = true;
-		results_fail(error,
-			"cannot write %s: it is the finished result of %s; name another file, or replace it with --force", path,
+		results_fail(error, "cannot write %s: it is %s result of %s; name another file, or replace it with --force",
+			path, found->shard ? "a partial" : "the finished",
 			what == FOUND_OTHER_VERSION ? "another version of synod or of its modules"
 				: same_text(found->scenario, header->scenario) && header->shard
 				? "another part of this sweep, or the whole sweep"
