@@ -48,13 +48,7 @@ static bool are_trials(const struct side *side)
 
 static struct interval trials_interval(const struct side *side, double level)
 {
-	struct yes_pairs pairs = {.n = side->n};
-	for (size_t i = 0; i < side->n; i++) {
-		pairs.both += side->own[i] == 1 && side->other[i] == 1;
-		pairs.a_alone += side->other[i] > side->own[i];
-		pairs.b_alone += side->own[i] > side->other[i];
-	}
-	return side->test->other != NULL ? share_paired_difference(pairs, level)
+	return side->test->other != NULL ? share_paired_difference(yes_pairs_of(side->other, side->own, side->n), level)
 									 : share_clopper_pearson(tally_of(side->own, side->n), level);
 }
 
@@ -116,8 +110,7 @@ static const char *why_too_low(const struct side *side, enum claim_result result
 {
 	const bool own_is_lower = (side->sign < 0) == (result != CLAIM_CONTRADICTED);
 	const struct pivot_cell *lower = own_is_lower ? side->test->cell : side->test->other;
-	const bool is_outage = strcmp(side->test->column->name, "outage_max_s") == 0;
-	if (lower == NULL || !(lower->cut_short || (is_outage && lower->counts.n_unrecovered > 0))) {
+	if (lower == NULL || !lower->cut_short) {
 		return NULL;
 	}
 	return lower->counts.n_ended[VERDICT_STALLED] > 0

@@ -210,9 +210,6 @@ static void keep_numbers(struct trial *trial, const struct claim_test *test)
 		claim->difference.high = trial->worst.trials.high;
 	} else if (trial->worst.is_direct) {
 		claim->difference.low = claim->difference.high = NAN;
-	} else if (test->cell->kind != INTERVAL_T && !isnan(claim->difference.low)) {
-		claim->difference.low = fmax(claim->difference.low, -1);
-		claim->difference.high = fmin(claim->difference.high, 1);
 	}
 	const int cases = frame_factor(trial->frame, "case");
 	const uint32_t of_cases = cases < 0 ? 0 : UINT32_C(1) << cases;

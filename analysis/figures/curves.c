@@ -193,7 +193,7 @@ static struct point *add_estimate(struct curve *curve, double x, struct estimate
 	memcpy(point->runs, estimate.runs, sizeof(point->runs));
 	point->n_runs = estimate.n_runs;
 	point->troubles = estimate.troubles;
-	point->answered_only = estimate.answered_only;
+	point->cut_short = estimate.cut_short;
 	return point;
 }
 

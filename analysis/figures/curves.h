@@ -32,7 +32,7 @@ struct curve {
 		double runs[FEW_RUNS];   /* of the single replications, if they are few */
 		size_t n_runs;
 		struct troubles troubles;
-		bool answered_only;
+		bool cut_short;
 	} * points;
 	size_t capacity;
 	size_t every, first; /* a dense curve has no markers, and error bars at this distance; every = 0: it is not dense */

@@ -55,6 +55,7 @@ struct layout {
 	struct replications replications; /* of their cells */
 	bool hides;                       /* set it: points with many unanswered items have no value */
 	bool pools;                       /* set it: the figure pools the items or runs of averaged keys */
+	bool subtracts;                   /* set it: the figure shows differences of cells */
 	bool has_own_caption;             /* set it: the caveats follow an author's text, and are for a paper's readers */
 	char inert[256];                  /* labels of inert keys, "a, b and c" */
 	char aliased[256];                /* "faults and validators" */

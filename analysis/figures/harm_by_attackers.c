@@ -165,10 +165,11 @@ static bool read_kpis(struct severity *severity, const struct figure_job *job)
 	const char *asked = job->request->kpi;
 	struct curves *curves = severity->curves;
 	curves->kpis[0] = job_kpi(job, asked != NULL ? asked : "corruption_rate");
+	struct shown_kpi *unsafe = asked == NULL && frame_highest(job->frame, "unsafe") > 0 ? job_kpi(job, "unsafe") : NULL;
+	curves->kpis[curves->kpis[0] == NULL ? 0 : 1] = unsafe;
 	if (curves->kpis[0] == NULL) {
 		return false;
 	}
-	curves->kpis[1] = asked == NULL && frame_highest(job->frame, "unsafe") > 0 ? job_kpi(job, "unsafe") : NULL;
 	severity->n_kpis = curves->kpis[1] != NULL ? 2 : 1;
 	curves->looks = job_quantity(job, curves->kpis[0]->column); /* a key that changes f has an effect */
 	const struct shown_kpi *f = frame_samples_clients(job->frame) ? NULL : job_kpi(job, "tolerated");

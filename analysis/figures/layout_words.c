@@ -144,7 +144,8 @@ static void append_once(const char *sentences, char *out, size_t size)
 
 bool layout_shows_troubles(const struct layout *layout)
 {
-	return layout->has_own_caption && layout->n_shown == 1 && pivot_shows_troubles(&layout->shown[0]->pivot);
+	return layout->has_own_caption && !layout->subtracts && layout->n_shown == 1 &&
+		pivot_shows_troubles(&layout->shown[0]->pivot);
 }
 
 void layout_describe_marks(const struct layout *layout, bool intervals, char *out, size_t size)
@@ -154,14 +155,12 @@ void layout_describe_marks(const struct layout *layout, bool intervals, char *ou
 		const struct pivot *pivot = &layout->shown[k]->pivot;
 		for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
 			troubled |= cell_is_troubled(cell) && estimate_of(cell, 1).y.n > 0;
-			omits |= intervals && cell_omits_interval(cell);
+			omits |= intervals && !layout->subtracts && cell_omits_interval(cell);
 		}
 	}
 	append_once(omits ? "A share of items that is always 0 % or 100 % is drawn without its interval." : "", out, size);
-	append_once(troubled && !layout_shows_troubles(layout) ? "A " TROUBLE_MARK
-															 " marks unsafe, stalled or overloaded runs."
-														   : "",
-		out, size);
+	troubled &= !layout_shows_troubles(layout);
+	append_once(troubled ? "A " TROUBLE_MARK " marks unsafe, stalled or overloaded runs." : "", out, size);
 }
 
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)

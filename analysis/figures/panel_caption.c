@@ -105,7 +105,7 @@ static void describe_panel(
 	if (only_caveats) {
 		layout.inert[0] = '\0';
 	}
-	if (!only_caveats && panel->baseline != SIZE_MAX) {
+	if (layout.subtracts) {
 		char *const *names = layout.axes[AXIS_TINT].names;
 		text_append(
 			out, size, " Δ is the paired difference, %s minus %s.", names[1 - panel->baseline], names[panel->baseline]);

@@ -33,13 +33,11 @@ int condition_factor(const struct frame *frame, const char *condition)
 
 static bool frame_satisfies(const struct frame *frame, const char *condition)
 {
-	const int f = condition_factor(frame, condition);
-	for (size_t level = 0; f >= 0 && level < frame->factors[f].n_levels; level++) {
-		if (factor_reads(&frame->factors[f], level, strchr(condition, '=') + 1)) {
-			return true;
-		}
-	}
-	return false;
+	bool *selected = memory_zeroed(frame->n_rows, sizeof(*selected));
+	struct results_error unused;
+	const bool does = frame_select(frame, &condition, 1, selected, &unused) && memchr(selected, true, frame->n_rows);
+	free(selected);
+	return does;
 }
 
 /* Opens the runs that satisfy both the panel's conditions and those of the command. Conditions on one key are
@@ -59,10 +57,12 @@ static bool open_runs(struct own_panel *panel, const struct figure_job *job, str
 		const char *condition = i < own->n ? own->texts[i] : request->where[i - own->n];
 		bool has_key = false;
 		for (size_t k = 0; k < n_own; k++) {
-			has_key = has_key || condition_factor(job->frame, where[k]) == condition_factor(job->frame, condition);
+			const int f = condition_factor(job->frame, condition);
+			has_key |= f >= 0 ? condition_factor(job->frame, where[k]) == f
+							  : strncmp(where[k], condition, strcspn(condition, "=") + 1) == 0;
 		}
 		if (!has_key && i < own->n) {
-			snprintf(error->text, sizeof(error->text), "no run has the swept value %s", condition);
+			snprintf(error->text, sizeof(error->text), "no run has %s", condition);
 			good = false;
 		} else if (!has_key) {
 			where[n++] = condition;
@@ -154,6 +154,7 @@ static bool assign_keys(struct own_panel *panel, struct results_error *error)
 		layout->hides |= is_of_answers(panel->kpis[k]->column->name);
 	}
 	layout_finish(layout);
+	layout->subtracts = stated->than[0] != '\0';
 	layout->has_own_caption = study_setting(frame, "caption")[0] != '\0';
 	layout->request.options = PIVOT_HIDE_OVERLOADED;
 	for (size_t k = 0; k < panel->n_kpis; k++) {

@@ -41,8 +41,7 @@ static size_t knee(struct pareto *pareto, const struct curve *curve)
 	}
 	double least = INFINITY;
 	for (size_t i = 0; i < curve->n; i++) {
-		least = curve->points[i].y.n > 0 && !curve->points[i].answered_only ? fmin(least, curve->points[i].y.mean)
-																			: least;
+		least = curve->points[i].y.n > 0 && !curve->points[i].cut_short ? fmin(least, curve->points[i].y.mean) : least;
 	}
 	for (size_t i = curve->n; i-- > 0;) { /* rates ascend */
 		const struct point *point = &curve->points[i];
@@ -79,10 +78,10 @@ static void make_points(struct pareto *pareto)
 /* Is a point on the Pareto front of a panel's n curves? A latency of only the answered items is not compared. */
 static bool is_on_front(const struct point *point, const struct curve *curves, size_t n)
 {
-	bool is = point->y.n > 0 && !point->answered_only;
+	bool is = point->y.n > 0 && !point->cut_short;
 	for (const struct curve *curve = curves; curve < curves + n && is; curve++) {
 		for (const struct point *other = curve->points; other < curve->points + curve->n && is; other++) {
-			const bool as_good = other->y.n > 0 && !other->answered_only && other->x >= point->x &&
+			const bool as_good = other->y.n > 0 && !other->cut_short && other->x >= point->x &&
 				other->y.mean <= point->y.mean;
 			is = !as_good || (other->x == point->x && other->y.mean == point->y.mean);
 		}

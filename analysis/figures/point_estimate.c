@@ -83,7 +83,7 @@ struct estimate estimate_of(const struct pivot_cell *cell, double scale)
 	const struct run_counts *counts = &cell->counts;
 	struct estimate estimate = {.y = NO_ESTIMATE,
 		.troubles = {counts->n_ended[VERDICT_UNSAFE], counts->n_ended[VERDICT_STALLED], counts->n_overloaded},
-		.answered_only = cell->answered_only};
+		.cut_short = cell->cut_short};
 	if (!isfinite(y->mean)) {
 		return estimate;
 	}

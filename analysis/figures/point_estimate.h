@@ -30,7 +30,7 @@ struct estimate {
 	double runs[FEW_RUNS];
 	size_t n_runs; /* 0: the replications are too many to be drawn */
 	struct troubles troubles;
-	bool answered_only;
+	bool cut_short;
 };
 
 /* Computes the KPI's cells at the places of a finished layout. */

@@ -5,6 +5,7 @@
 #include "base/sort_order.h"
 #include "runs/labels.h"
 #include "statistics/estimates.h"
+#include "statistics/tests.h"
 
 #include <stdlib.h>
 
@@ -190,14 +191,11 @@ struct interval cell_difference(const struct pivot_cell *a, const struct pivot_c
 {
 	double *of_a = memory_zeroed(2 * a->n_replications, sizeof(*of_a)), *of_b = of_a + a->n_replications;
 	const size_t n = cell_pairs(a, b, of_a, of_b, NULL);
-	for (size_t i = 0; i < n; i++) {
-		of_b[i] -= of_a[i];
-	}
-	struct interval difference = cell_of_values(NULL, of_b, n).shown;
-	if (n > 0 && fabs(difference.mean) < ROUNDING * gsl_stats_max(of_b, 1, n)) { /* the differences cancel */
-		difference.mean = 0;
-	}
-	if (a->constant && b->constant) {
+	const enum interval_kind kind = a->kind == b->kind ? a->kind : INTERVAL_LOGIT;
+	struct interval difference = n > 0 ? paired_difference(of_a, of_b, n, kind) : NO_ESTIMATE;
+	const bool has_no_spread = a->constant && b->constant && (isnan(a->shown.high) || isnan(b->shown.high));
+	if (has_no_spread || (a->identical && b->identical) ||
+		are_constant((double[]){difference.low, difference.high}, 2)) {
 		difference.low = difference.high = NAN;
 	}
 	free(of_a);

@@ -13,8 +13,8 @@
 /* The runs of one cell in one setting. */
 struct point {
 	size_t cell, setting;
-	size_t first, end;            /* in the sorted runs */
-	double unanswered, undecided; /* shares of its items, if they are many; otherwise 0 */
+	size_t first, end;                  /* in the sorted runs */
+	double unanswered, open, undecided; /* shares of its items, if they are many; otherwise 0 */
 	bool identical;
 	bool valued; /* for the present KPI */
 };
@@ -112,8 +112,9 @@ static struct point point_from(struct pivot *pivot, size_t first)
 		sum.in_progress += frame->outcomes[run->row].in_progress;
 	}
 	point.identical = n > 1 && n_repeated + 1 >= n && (pivot->request.options & PIVOT_EACH_IDENTICAL) == 0;
+	point.open = sum.items > 0 ? sum.unanswered / sum.items : 0;
 	if (leaves_unanswered(sum.unanswered, sum.items, sum.in_progress)) {
-		point.unanswered = sum.unanswered / sum.items;
+		point.unanswered = point.open;
 	}
 	if (sum.undecided > 0 && sum.undecided >= sum.items / 100) {
 		point.undecided = sum.undecided / sum.items;
@@ -314,7 +315,7 @@ static void count_run(struct run_counts *counts, const struct run_outcome *outco
 	counts->n_overloaded += outcome->overloaded;
 	if (lack == LACKS) {
 		counts->n_valued++;
-		counts->n_unrecovered += outcome->unrecovered;
+		counts->n_unrecovered += outcome->unrecovered && strcmp(kpi, "outage_max_s") == 0;
 		counts->n_noted += outcome->notes != NULL && note_concerns(outcome->notes, kpi);
 	} else {
 		counts->n_lacking[lack]++;
@@ -350,6 +351,7 @@ static void add_point(struct pivot *pivot, const struct point *point, const doub
 			cell->answered_only |= omits_waiting(pivot_kpi(pivot), point, outcome);
 		}
 	}
+	cell->open = fmax(cell->open, point->open);
 	cell->undecided = fmax(cell->undecided, point->undecided);
 	cell->unanswered = fmax(cell->unanswered, point->unanswered);
 	if (n > 0) {
@@ -402,7 +404,8 @@ void pivot_measure(struct pivot *pivot, const struct column *column, const doubl
 		for (size_t k = runs->first_point[i]; k < runs->first_point[i + 1]; k++) {
 			add_point(pivot, &runs->points[k], values, n_added);
 		}
-		cell->cut_short = cell->answered_only || cell->counts.n_lacking[LACK_HIDDEN] > 0 ||
+		cell->cut_short = cell->answered_only || cell->counts.n_unrecovered > 0 ||
+			cell->counts.n_lacking[LACK_HIDDEN] > 0 ||
 			(cell->counts.n_lacking[LACK_NEVER] > 0 && !never_reached(pivot_kpi(pivot))->is_harm);
 		combine(cell, n_added);
 		cell_estimate(cell, column);

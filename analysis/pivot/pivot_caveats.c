@@ -147,26 +147,21 @@ static void say_verdicts(const struct caveats *caveats)
 	}
 }
 
-static double share_of(const struct pivot_cell *cell, bool undecided)
-{
-	return undecided ? cell->undecided : cell->unanswered;
-}
-
 static void say_items(const struct caveats *caveats, bool undecided)
 {
 	const struct pivot *pivot = caveats->pivot;
 	const struct pivot_cell *worst = pivot->cells;
 	size_t n = 0;
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
-		n += share_of(cell, undecided) > 0;
-		worst = share_of(cell, undecided) > share_of(worst, undecided) ? cell : worst;
+		n += (undecided ? cell->undecided : cell->open) > 0;
+		worst = (undecided ? cell->undecided > worst->undecided : cell->open > worst->open) ? cell : worst;
 	}
-	if (n == 0) {
+	if (n == 0 || (caveats->brief && !undecided && worst->open <= .02)) {
 		return;
 	}
 	const bool is_largest = n > 1 || pivot->combined != 0;
 	SAY(caveats, "%s: %s%.3g %% of the items", undecided ? "Closed without a value" : "Unanswered at the end",
-		is_largest ? "up to " : "", 100 * share_of(worst, undecided));
+		is_largest ? "up to " : "", 100 * (undecided ? worst->undecided : worst->open));
 	if (pivot->n > 1 && !frame_samples(pivot->request.frame)) {
 		ADD(caveats, " (");
 		add_name(caveats, worst);
@@ -343,7 +338,7 @@ static void say_unfinished_outages(const struct caveats *caveats)
 {
 	const struct pivot *pivot = caveats->pivot;
 	const size_t n = pivot->counts.n_unrecovered;
-	if (n == 0 || strcmp(pivot_kpi(pivot), "outage_max_s") != 0) {
+	if (n == 0) {
 		return;
 	}
 	SAY(caveats, "The longest outage is only a lower bound, because ");

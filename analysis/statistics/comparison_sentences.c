@@ -157,10 +157,10 @@ static void print_never_reached(
 		lack == LACK_UNDEFINED && never->unstarted != NULL ? never->unstarted : never->why, never->instead);
 }
 
-/* A latency of the answered items is too low. It can only show that its setting is slower than one that answers all. */
+/* A lower bound can only show that its setting is slower than one with complete values. */
 static bool flatters(const struct comparison *comparison)
 {
-	const bool a = comparison->a->cell->answered_only, b = comparison->b->cell->answered_only;
+	const bool a = comparison->a->cell->cut_short, b = comparison->b->cell->cut_short;
 	if (a == b) {
 		return a;
 	}
@@ -169,14 +169,15 @@ static bool flatters(const struct comparison *comparison)
 	return !is_slower || !(comparison->constant || fmax(comparison->holm_p, comparison->rank_holm_p) < .05);
 }
 
-static void print_unanswered(
+static void print_cut_short(
 	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
 {
-	const char *which = comparison->a->cell->answered_only ? first : second;
-	const bool both = comparison->a->cell->answered_only && comparison->b->cell->answered_only;
+	const char *which = comparison->a->cell->cut_short ? first : second;
+	const bool both = comparison->a->cell->cut_short && comparison->b->cell->cut_short;
+	const bool is_outage = comparison->a->cell->counts.n_unrecovered + comparison->b->cell->counts.n_unrecovered > 0;
 	print_kpi_name(data, comparison, 0, out);
-	fprintf(out, " with %s and %s: not compared, because runs with %s stalled or left many items unanswered.\n", first,
-		second, both ? "both" : which);
+	fprintf(out, " with %s and %s: not compared, because runs with %s %s.\n", first, second, both ? "both" : which,
+		is_outage ? "ended in an outage" : "stalled or left many items unanswered");
 }
 
 /* " (3 more without a value)", or "". */
@@ -258,7 +259,7 @@ void comparisons_print_sentences(const struct comparisons *all, FILE *out)
 		if (group_has_survivors(all->data, comparison->a) || group_has_survivors(all->data, comparison->b)) {
 			print_never_reached(all->data, comparison, first, second, out);
 		} else if (flatters(comparison)) {
-			print_unanswered(all->data, comparison, first, second, out);
+			print_cut_short(all->data, comparison, first, second, out);
 		} else if (comparison->n > 0 && comparison->constant) {
 			print_constant(all->data, comparison, first, second, out);
 		} else {

@@ -28,39 +28,6 @@ static size_t count_observed(const struct pivot_cell *cell)
 	return cell->identical ? 1 : cell->n_replications;
 }
 
-static void compare_binary_pairs(struct comparison *comparison, const double *a, const double *b, size_t n)
-{
-	struct yes_pairs pairs = {.n = n};
-	for (size_t i = 0; i < n; i++) {
-		pairs.both += a[i] == 1 && b[i] == 1;
-		pairs.a_alone += a[i] > b[i];
-		pairs.b_alone += b[i] > a[i];
-	}
-	comparison->difference = share_paired_difference(pairs, .95);
-	comparison->shift = (struct interval){n, NAN, NAN, NAN};
-	comparison->rank_test.p = share_mcnemar_p(pairs.a_alone, pairs.b_alone);
-	comparison->t_test.p = comparison->normal_p = comparison->effect = NAN;
-}
-
-/* Differences between shares lie between -1 and 1. */
-static void limit_to_1(struct interval *difference)
-{
-	difference->low = difference->low < -1 ? -1 : difference->low; /* NaN stays */
-	difference->high = difference->high > 1 ? 1 : difference->high;
-}
-
-/* If all shares of both groups are 0 or 1, they have no spread, and the interval of the difference follows from those of the
- * groups (Newcombe). */
-static void compare_shares(struct interval *difference, const double *a, const double *b, size_t n)
-{
-	struct interval x = stats_share_interval(a, n, .95), y = stats_share_interval(b, n, .95);
-	if (n >= 2 && (x.mean == 0 || x.mean == 1) && (y.mean == 0 || y.mean == 1)) {
-		difference->low = difference->mean - hypot(y.mean - y.low, x.high - x.mean);
-		difference->high = difference->mean + hypot(y.high - y.mean, x.mean - x.low);
-	}
-	limit_to_1(difference);
-}
-
 static void compare_pairs(struct comparison *comparison, const struct kpi_data *data)
 {
 	double *a = data->scratch[0], *b = data->scratch[1];
@@ -70,7 +37,7 @@ static void compare_pairs(struct comparison *comparison, const struct kpi_data *
 		return;
 	}
 	struct paired paired = paired_compare(a, b, n);
-	comparison->difference = paired.difference;
+	comparison->difference = paired_difference(a, b, n, comparison->a->cell->kind);
 	comparison->shift = paired.shift;
 	comparison->t_test.p = paired.t_p;
 	comparison->rank_test.p = paired.signed_rank_p;
@@ -78,7 +45,10 @@ static void compare_pairs(struct comparison *comparison, const struct kpi_data *
 	comparison->effect = paired.dz;
 	comparison->rank_effect = paired.rank_biserial;
 	if (data->binary) {
-		compare_binary_pairs(comparison, a, b, n);
+		const struct yes_pairs pairs = yes_pairs_of(a, b, n);
+		comparison->shift = (struct interval){n, NAN, NAN, NAN};
+		comparison->rank_test.p = share_mcnemar_p(pairs.a_alone, pairs.b_alone);
+		comparison->t_test.p = comparison->normal_p = comparison->effect = NAN;
 	} else if (data->request->bootstrap) {
 		for (size_t i = 0; i < n; i++) {
 			a[i] = b[i] - a[i];
@@ -86,8 +56,6 @@ static void compare_pairs(struct comparison *comparison, const struct kpi_data *
 		struct interval bca = stats_bca(a, n, .95, data->seed).interval;
 		comparison->difference.low = bca.low;
 		comparison->difference.high = bca.high;
-	} else if (data->share) {
-		compare_shares(&comparison->difference, a, b, n);
 	}
 }
 
@@ -105,10 +73,7 @@ static void compare_independent(struct comparison *comparison, const struct comp
 		return;
 	}
 	struct two_groups two = groups_compare(a, b);
-	comparison->difference = two.difference;
-	if (all->data->share) {
-		limit_to_1(&comparison->difference);
-	}
+	comparison->difference = all->data->share ? difference_within_1(two.difference) : two.difference;
 	comparison->shift = two.shift;
 	comparison->t_test = two.welch;
 	comparison->rank_test = two.mann_whitney;

@@ -62,6 +62,7 @@ struct interval share_difference(struct tally a, struct tally b, double level);
 struct yes_pairs {
 	size_t n, both, a_alone, b_alone;
 };
+struct yes_pairs yes_pairs_of(const double *a, const double *b, size_t n);
 
 /* The same for pairs, narrower if a and b agree more often than by chance. Source: Newcombe, Improved
  * confidence intervals for the difference between binomial proportions based on paired data, 1998, method 8. */

@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "pivot/cell.h"
 
 #include <assert.h>
 #include <float.h>
@@ -107,7 +108,7 @@ static double differences_of(const double *a, const double *b, size_t n, double 
 	for (size_t i = 0; i < n; i++) {
 		largest = fmax(largest, fmax(fabs(a[i]), fabs(b[i])));
 	}
-	double dust = 8 * DBL_EPSILON * largest;
+	double dust = isinf(largest) ? 0 : 8 * DBL_EPSILON * largest;
 	for (size_t i = 0; i < n; i++) {
 		differences[i] = b[i] - a[i];
 		if (fabs(differences[i]) <= dust) {
@@ -117,17 +118,42 @@ static double differences_of(const double *a, const double *b, size_t n, double 
 	return dust;
 }
 
+struct interval difference_within_1(struct interval difference)
+{
+	difference.low = difference.low < -1 ? -1 : difference.low; /* NaN stays */
+	difference.high = difference.high > 1 ? 1 : difference.high;
+	return difference;
+}
+
+struct interval paired_difference(const double *a, const double *b, size_t n, enum interval_kind kind)
+{
+	if (kind == INTERVAL_WILSON) {
+		return share_paired_difference(yes_pairs_of(a, b, n), .95);
+	}
+	double *differences = memory_zeroed(n, sizeof(*differences));
+	const double dust = differences_of(a, b, n, differences);
+	struct interval difference = stats_t_around(mean_of(differences, n, false), differences, n, .95);
+	free(differences);
+	difference.mean = fabs(difference.mean) <= dust ? 0 : difference.mean;
+	if (kind == INTERVAL_T || n < 2) {
+		return difference;
+	}
+	const struct interval x = stats_share_interval(a, n, .95), y = stats_share_interval(b, n, .95);
+	if ((x.mean == 0 || x.mean == 1) && (y.mean == 0 || y.mean == 1)) { /* no spread: Newcombe's method */
+		difference.low = difference.mean - hypot(y.mean - y.low, x.high - x.mean);
+		difference.high = difference.mean + hypot(y.high - y.mean, x.mean - x.low);
+	}
+	return difference_within_1(difference);
+}
+
 struct paired paired_compare(const double *a, const double *b, size_t n)
 {
 	assert(n >= 1);
 	double *differences = memory_zeroed(n, sizeof(*differences));
 	double dust = differences_of(a, b, n, differences);
 	struct paired paired = {
-		.n = n, .difference = stats_t_interval(differences, n), .t_p = NAN, .normal_p = NAN, .dz = NAN};
+		.n = n, .difference = paired_difference(a, b, n, INTERVAL_T), .t_p = NAN, .normal_p = NAN, .dz = NAN};
 	double sd = n < 2 ? 0 : gsl_stats_sd(differences, 1, n);
-	if (fabs(paired.difference.mean) <= dust) {
-		paired.difference.mean = 0;
-	}
 	sd = sd <= dust ? 0 : sd;
 	if (n >= 2 && sd > 0 && isfinite(sd)) {
 		paired.normal_p = group_shapiro_wilk(&(struct observations){differences, n}).p;

@@ -64,6 +64,17 @@ static double correlation(struct yes_pairs pairs)
 	return product > 0 ? (both * neither - a * b) / sqrt(product) : 0;
 }
 
+struct yes_pairs yes_pairs_of(const double *a, const double *b, size_t n)
+{
+	struct yes_pairs pairs = {.n = n};
+	for (size_t i = 0; i < n; i++) {
+		pairs.both += a[i] == 1 && b[i] == 1;
+		pairs.a_alone += a[i] > b[i];
+		pairs.b_alone += b[i] > a[i];
+	}
+	return pairs;
+}
+
 struct interval share_paired_difference(struct yes_pairs pairs, double level)
 {
 	struct interval x = share_wilson((struct tally){pairs.both + pairs.a_alone, pairs.n}, level);

@@ -96,6 +96,10 @@ struct paired {
  * t_p is 0 if all differences are equal and not 0. Effect sizes: Cohen, Statistical power analysis, 1988, 2.3.5; Kerby,
  * Comprehensive Psychology 3, 2014. O(n^3) up to 200 pairs. */
 struct paired paired_compare(const double *a, const double *b, size_t n);
+/* The mean of b - a with its 95 % interval, for every output. `kind` is that of the intervals of a and b. */
+struct interval paired_difference(const double *a, const double *b, size_t n, enum interval_kind kind);
+/* Differences between shares lie between -1 and 1. */
+struct interval difference_within_1(struct interval difference);
 
 /* The shift between two groups that belongs to the rank tests, with its 95 % interval: the median of all means of two
  * differences, or of all differences b - a. Ends are NaN for too few values. `tail`: the number of smallest values of the

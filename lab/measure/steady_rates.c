@@ -168,32 +168,30 @@ static double overloaded(const struct measured *run)
 }
 
 const struct kpi_table steady_kpis = {
-	.kpis =
-		(const struct kpi[]){
-			{KPI(VALUE, "steady_throughput_per_s", "throughput after the warm-up", steady_throughput), .unit = "1/s",
-				.more_is_better = true, .since = 3, .shown = {.heading = "steady/s", .decimals = 1},
-				.shown_with = "warmup_s",
-				.help =
-					"accepted items / time, from the end of `warmup` until the run's end, or until the last arrival if "
-					"`stop.items` or `stop.arrivals` ends the arrivals; a stall lasts as for `availability`"},
-			{KPI(VALUE, "offered_per_s", "offered load", offered), .unit = "1/s", .since = 3,
-				.help = "requests that arrived at clients / time, after `warmup`; undefined without clients or without "
-						"`workload.arrivals`"},
-			{KPI(COUNT, "overdue", "overdue items", overdue), .since = 3,
-				.help =
-					"unanswered items that were not merely under way at the end: they had waited for more than 1.5 times "
-					"the 90 % quantile of the latency of the first fifth of the answers, or the run stalled"},
-			{KPI(VALUE, "transactions_per_item", "transactions per item", transactions_per_item), .view = VIEW_RUN,
-				.since = 3,
-				.help =
-					"submitted transactions / arrived items; a new attempt after an abort counts, a repetition after a "
+	.kpis = (const struct
+		kpi[]){{KPI(VALUE, "steady_throughput_per_s", "throughput after the warm-up", steady_throughput), .unit = "1/s",
+				   .more_is_better = true, .since = 3, .shown = {.heading = "steady/s", .decimals = 1},
+				   .shown_with = "warmup_s",
+				   .help =
+					   "accepted items / time, from the end of `warmup` until the run's end, or until the last arrival if "
+					   "`stop.items` or `stop.arrivals` ends the arrivals; a stall lasts as for `availability`"},
+		{KPI(VALUE, "offered_per_s", "offered load", offered), .unit = "1/s", .since = 3,
+			.help = "requests that arrived at clients / time, after `warmup`; undefined without clients or without "
+					"`workload.arrivals`"},
+		{KPI(COUNT, "overdue", "overdue items", overdue), .since = 3,
+			.help =
+				"unanswered items that were not merely under way at the end: they had waited for more than 1.5 times "
+				"the 90 % quantile of the latency of the first fifth of the answers, or the run stalled"},
+		{KPI(VALUE, "transactions_per_item", "transactions per item", transactions_per_item), .view = VIEW_RUN,
+			.since = 3,
+			.help = "submitted transactions / arrived items; a new attempt after an abort counts, a repetition after a "
 					"timeout does not"},
-			{KPI(COUNT, "overloaded", "overloaded runs", overloaded), .since = 6,
-				.help =
-					"1 if the run is neither stalled nor unsafe, but left many items unanswered, "
-					"as under overload or in a late outage; "
-					"otherwise 0. Many means more than P + max(2 % of `items`, 2 sqrt(P)), where P is the larger of "
-					"`throughput_per_s` times `latency_mean_s`, and `unanswered` minus `overdue`"},
-			{0}},
+		{KPI(COUNT, "overloaded", "overloaded runs", overloaded), .since = 6,
+			.help =
+				"1 if the run is neither stalled nor unsafe, but left many items unanswered, "
+				"as under overload or in a late outage; "
+				"otherwise 0. Many means more than P + max(2 % of `items`, 2 sqrt(P)), where P is the larger of "
+				"`throughput_per_s` times `latency_mean_s`, and `unanswered` minus `overdue`, but at most the answered items"},
+		{0}},
 	.view = VIEW_CLIENTS,
 };

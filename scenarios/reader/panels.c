@@ -127,6 +127,10 @@ static void note_unswept(const struct sweep *sweep, const struct tree *panel, st
 			const struct tree *entry = entry_at(value, i);
 			const size_t length = strcspn(entry->text, "=");
 			const struct sweep_key *key = swept_key(sweep, entry->text, length);
+			if (strcmp(names[k], "where") == 0 &&
+				(strstr(entry->text, "verdict=") == entry->text || strstr(entry->text, "overloaded=") == entry->text)) {
+				continue;
+			}
 			if (key == NULL) {
 				diagnostics_warning(
 					diagnostics, entry->place, "this panel names `%.*s`, which is not swept", (int)length, entry->text);

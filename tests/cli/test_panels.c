@@ -116,6 +116,21 @@ TEST(a_panel_shows_paired_differences)
 	expect(CAPTION, 0, "Panel (b) is left out: `than` needs");
 }
 
+/* Wilson's intervals of 0 and of 4 in 4 are 49 % wide, and Newcombe's method adds their squares. */
+TEST(a_difference_of_unsafe_runs_has_its_interval_its_meaning_and_its_marks)
+{
+	expect_of("caption: Mine.\nvalidators: 4\nreplications: 4\nworkload: requests\nstop: {items: 3}\n"
+			  "network: {latency: {kind: uniform, min: 1 ms, max: 2 ms}}\nattacks: [{kind: equivocate, nodes: []}]\n"
+			  "sweep: {protocol: [raft, pbft], attacks.0.nodes: [[], [0], [0, 1]]}\n"
+			  "panels: [{kpi: unsafe, x: attacks.0.nodes, than: protocol=pbft},\n"
+			  "  {kpi: items, x: protocol, where: verdict=completed}]\n",
+		RUN DRAW "awk '/^1 100 / {printf \"%.1f\", $3}' f.dat", 0, "30.7");
+	expect(CAPTION, 0, "raft minus pbft");
+	expect(CAPTION, 0, "were unsafe");
+	expect(CAPTION, 0, "selected by their results (verdict=completed)");
+	expect("where='--kind severity'; " DRAW "cat f.gp", 0, "unsafe runs");
+}
+
 TEST(panels_with_other_keys_have_their_own_legends)
 {
 #define TWO_BY(key) \

@@ -29,7 +29,8 @@ def is_constant(values: np.ndarray, share: float = 1e-12) -> bool:
 
 
 def leaves_many(sums: pd.DataFrame) -> pd.Series:
-    return sums["unanswered"] - sums["p"] > np.maximum(sums["items"] / 50, 2 * np.sqrt(sums["p"]))
+    p = np.minimum(sums["p"], sums["items"] - sums["unanswered"])
+    return sums["unanswered"] - p > np.maximum(sums["items"] / 50, 2 * np.sqrt(p))
 
 
 def with_values(runs: pd.DataFrame, kpi: str) -> pd.DataFrame:
@@ -94,6 +95,17 @@ def plain(values: pd.Series) -> Cell:
     """Observations that are no runs, such as differences and limits."""
     known = values.dropna()
     return Cell({}, known.mean(), tuple(known), interval(known.mean(), known.to_numpy(), False, False))
+
+
+def difference(pairs: pd.DataFrame, share: bool) -> Cell:
+    """The first column minus the second, for a KPI that is no share of runs."""
+    cell, (y, x) = plain(pairs[0] - pairs[1]), pairs.dropna().mean()
+    if share and len(cell.observations) > 1 and {x, y} <= {0, 1}:
+        width = 1 - .05 ** (1 / len(cell.observations))
+        cell.interval = (y - x - width * np.hypot(y, 1 - x), y - x + width * np.hypot(1 - y, x))
+    if share:
+        cell.interval = tuple(np.clip(cell.interval, -1, 1))
+    return cell
 
 
 def omits_answers(runs: pd.DataFrame) -> bool:

@@ -179,6 +179,7 @@ class Outputs:
         text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--by", "protocol", "--words", *where)
         sentence, _, caveats = text.partition("\n")
         self.caption("--words", re.sub(r"\([^()]*\)", "", caveats), runs)
+        assert ("Unanswered at the end" in caveats) == (runs.unanswered > 0).any(), text
         pairs = runs.pivot(index="replication", columns="protocol", values="value")[runs.protocol.unique()].dropna()
         if found := re.search(r"(\d+) pairs", sentence):
             agree("pairs in --words", [found[1]], [len(pairs)])
@@ -218,10 +219,11 @@ class Outputs:
             line = "".join(re.findall(f"^runs {arm} attacks.0: (.*)", text, re.M))
             self.caption("effect", line, means.with_values(table[table.point == point], "items"))
         rows = re.findall(r"^([a-z]\w*)  +([-+\d].*)", text.partition("\n\nOf ")[0], re.M)
+        units = {it["name"]: it["unit"] for it in json.loads(synod("list", "kpis", "--json"))["kpis"]}
         for kpi in dict(rows):
             numbers = " ".join(part for name, part in rows if name == kpi)  # a wide table has two parts
             arms = table.pivot(index="replication", columns="point", values=kpi)
-            difference = means.plain(arms[0] - arms[1])
+            difference = means.difference(arms, units[kpi] == "share")
             agree_rounded("effect", re.findall(NUMBER, numbers), [*arms.mean(), difference.mean, *difference.shown])
 
     def search(self) -> None:

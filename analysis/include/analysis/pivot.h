@@ -86,7 +86,7 @@ enum lack {
 struct run_counts {
 	size_t n_runs, n_valued, n_lacking[LACKS];
 	size_t n_ended[VERDICTS + 1], n_overloaded; /* of all runs, with or without a value */
-	size_t n_unrecovered, n_noted; /* runs with a value that ended in an outage, or have a note on the KPI */
+	size_t n_unrecovered, n_noted;              /* runs whose value is an unfinished outage, or has a note */
 };
 
 enum interval_kind { INTERVAL_T, INTERVAL_LOGIT, INTERVAL_WILSON };
@@ -94,8 +94,8 @@ enum interval_kind { INTERVAL_T, INTERVAL_LOGIT, INTERVAL_WILSON };
 struct pivot_cell {
 	size_t row; /* its first row in the frame, which has its values of the keys */
 	struct run_counts counts;
-	double unanswered; /* the largest share of unanswered items among its points that leave many; otherwise 0 */
-	double undecided;  /* the same for items that were closed without a value, from 1 % on */
+	double unanswered;      /* the largest share of unanswered items among its points that leave many; otherwise 0 */
+	double open, undecided; /* that among all points; that of items closed without a value, from 1 % on */
 
 	struct interval estimate; /* for programs, at 95 %; n counts the observations; the mean is NaN without a value */
 	struct interval shown;    /* for people: an interval of zero width has NaN at both ends */
@@ -107,8 +107,8 @@ struct pivot_cell {
 	bool skewed;        /* so clearly that Student's interval is too narrow */
 	bool uneven;        /* its settings have values in different replications, so the mean is not that of `values` */
 	bool unbounded;     /* the probability of an event that no run has seen, which has no upper bound */
-	bool answered_only; /* a latency of stalled or overloaded runs, which must not make a setting look better */
-	bool cut_short;     /* the same, or some runs wait in vain for an answer or a wanted event */
+	bool answered_only; /* a latency of stalled or overloaded runs; it only chooses words */
+	bool cut_short; /* the mean is only a lower bound: no claim, sentence or ranking may take it for the lower one */
 
 	/* Its replications in ascending order, for pairs. The value is NaN unless each setting that counts has one. */
 	size_t n_replications;
@@ -160,7 +160,7 @@ struct interval cell_interval(const struct pivot_cell *cell, double level);
 /* Writes the values of the replications in which both cells have one, and returns their number. The cells may be of two
  * pivots. `n_common`, unless it is NULL, gets the number of replications that both have run. */
 size_t cell_pairs(const struct pivot_cell *a, const struct pivot_cell *b, double *of_a, double *of_b, size_t *n_common);
-/* The mean of b - a over these pairs, with Student's interval as people see it. */
+/* The mean of b - a over these pairs, with the interval of `stats` as people see it. */
 struct interval cell_difference(const struct pivot_cell *a, const struct pivot_cell *b);
 /* A cell of n observations that are not runs, such as the limits of a search. It keeps `values`, which has no NaN.
  * `column` NULL: plain numbers. */

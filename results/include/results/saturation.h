@@ -13,9 +13,11 @@ static inline double items_in_progress(double throughput_per_s, double latency_m
 }
 
 /* Are more items unanswered than those in progress, by 2 % of all items and by two standard deviations of a Poisson
- * number? All three numbers may be sums over runs. */
+ * number? All three numbers may be sums over runs. Under a heavy overload even the first answers are slow, and all items seem
+ * to be in progress, so no more count as such than were answered. */
 static inline bool leaves_unanswered(double n_unanswered, double n_items, double n_in_progress)
 {
+	n_in_progress = fmin(n_in_progress, n_items - n_unanswered);
 	return n_unanswered - n_in_progress > fmax(n_items / 50, 2 * sqrt(n_in_progress));
 }
 
