@@ -604,7 +604,7 @@ TEST(marks_latencies_without_the_unanswered)
 			"grep '^[a-z, ]*, [1-9][0-9]* %% unanswered ' open.txt && grep 'note: mean latencies exclude' open.txt",
 			cases[i].set);
 		expect(command, cases[i].status, NULL);
-		expect("$SYNOD stats open.h5 --kpi latency_mean_s | grep 'Unanswered at the end'", cases[i].status, NULL);
+		expect("$SYNOD stats open.h5 --kpi latency_mean_s | grep 'Unanswered at the end'", 0, NULL);
 		expect("$SYNOD stats open.h5 --kpi latency_mean_s --words | grep 'latency of the answered items'",
 			cases[i].status, NULL);
 	}
