@@ -96,11 +96,12 @@ class Notebooks(Case):
         self.assertIn("full=True", repr(statistics))
         self.assertNotIn("<b>", synod.run(readings(SOURCES.assign(truth=1.25), unit="<b>"))._repr_html_())
 
-    def test_an_opened_result_without_its_data_shows_its_runs(self):
+    def test_an_opened_result_without_its_data_shows_its_summary(self):
         synod.run(readings(SOURCES.assign(truth=1.25)), output="r.h5")
-        self.assertNotIn("replication", repr(synod.open("r.h5")))
+        summary = repr(synod.open("r.h5"))
+        self.assertRegex(summary, "^verdict .* mae")
         next(Path("r-inputs").iterdir()).unlink()
-        self.assertRegex(repr(synod.open("r.h5")), "^run +replication .* mae")
+        self.assertEqual(repr(synod.open("r.h5")), summary)
 
     def test_advice_knows_the_objects_of_python(self):
         with self.assertRaisesRegex(TypeError, "`workload.target` takes names of columns"):
