@@ -196,11 +196,6 @@ static bool has_unequal_turns(const struct lab *lab)
 	if (items_of(lab->app) == NULL || lab->watch->positions.n_diverged == 0 || !has_lasting_differences(lab)) {
 		return false;
 	}
-	const struct turns *turns = turns_of(lab);
-	const bool omits_restarted = lab->items->has_contract && turns->n_correct < turns->n_honest;
-	if (honest_take_turns(lab) && turns->has_attackers && !omits_restarted && lab->scenario->replications > 1) {
-		return false; /* the first turn is drawn, so the interval over the replications includes its effect */
-	}
 	struct arena scratch = {0};
 	uint64_t *n_turns = arena_array(&scratch, uint64_t, lab->world.n_nodes), fewest = UINT64_MAX, most = 0;
 	for (uint64_t item = lab->items->first; item < lab->items->n; item++) {
