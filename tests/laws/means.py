@@ -3,7 +3,8 @@ from dataclasses import dataclass
 
 import numpy as np
 import pandas as pd
-from scipy.special import expit, logit, ndtri, stdtrit
+from scipy.special import expit, logit, ndtri, stdtr, stdtrit
+from scipy.stats import t as student_t
 
 VERDICTS = ("completed", "stalled", "unsafe", "limit")
 NO_INTERVAL = (np.nan, np.nan)
@@ -52,7 +53,9 @@ def interval(m: float, values: np.ndarray, share: bool, wilson: bool) -> tuple[f
         return (middle - half) / (1 + z * z / n), (middle + half) / (1 + z * z / n)
     if n < 2:
         return NO_INTERVAL
-    h = stdtrit(n - 1, .975) * values.std(ddof=1) / np.sqrt(n)
+    t = stdtrit(n - 1, .975)
+    t -= (stdtr(n - 1, t) - .975) / student_t.pdf(t, n - 1)  # SciPy's quantile alone has only nine correct digits
+    h = t * values.std(ddof=1) / np.sqrt(n)
     if not share:
         return m - h, m + h
     if m in (0, 1):
