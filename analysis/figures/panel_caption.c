@@ -130,7 +130,8 @@ static size_t first_sentence(const char *text, char out[CAPTION_MAX])
 	return length;
 }
 
-/* Appends each sentence of the panels' texts once: those that are `common` to all, or else the others after their letters. */
+/* With `common`, appends the sentences that all panels share. Otherwise it appends each other sentence once, after the
+ * letters of its panels. */
 static void append_sentences(
 	const struct panels *panels, char texts[][CAPTION_MAX], bool common, char *out, size_t size)
 {

@@ -67,7 +67,7 @@ size_t default_panels(
 int condition_factor(const struct frame *frame, const char *condition);
 /* Chooses the colour, dash and marker of each curve. */
 void panels_choose_looks(struct panels *panels);
-/* Makes room for a legend above each panel. If these would be long, or all the same, the panels share one. */
+/* Makes room for a legend above each panel. If the legends are long or equal, all panels share one legend. */
 void panels_fit_legends(const struct panels *panels, struct plot *measured, struct page *page);
 /* Draws the legend of the i-th panel, after plot_panel. The first panel draws a shared one. */
 void panel_draw_legend(const struct panels *panels, size_t i, struct plot *plot);
