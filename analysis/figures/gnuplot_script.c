@@ -645,9 +645,19 @@ static double write_y_axis(struct plot *plot, struct panel *panel, bool has_y)
 	return label_pt;
 }
 
+/* The loops over tics need an axis of finite length. */
+static void bound_axis(double *low, double *high)
+{
+	const double far = 1e300;
+	*low = *low < -far ? -far : *low >= far ? far / 10 : *low;
+	*high = *high > far ? far : *high <= -far ? -far / 10 : *high;
+}
+
 void plot_panel(struct plot *plot, struct panel *panel)
 {
 	user_axes_set_ranges(plot, panel);
+	bound_axis(&panel->x_min, &panel->x_max);
+	bound_axis(&panel->y_min, &panel->y_max);
 	const struct page *page = &plot->page;
 	size_t column, row_at;
 	set_place(plot, panel, &column, &row_at);

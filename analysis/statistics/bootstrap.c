@@ -66,7 +66,7 @@ static struct many_values divide(const double *values, size_t n, double mean)
 		many.far[i] = mean - sorted[low] > sorted[high - 1] - mean ? sorted[low++] : sorted[--high];
 	}
 	many.mean = gsl_stats_mean(sorted + low, 1, high - low);
-	many.sd = gsl_stats_sd(sorted + low, 1, high - low);
+	many.sd = stats_sd(sorted + low, high - low);
 	many.skewness = many.sd > 0 ? gsl_stats_skew(sorted + low, 1, high - low) : 0;
 	free(sorted);
 	return many;
@@ -86,9 +86,11 @@ static double resample_many(const struct many_values *many, gsl_rng *random)
 /* The skewness of the mean, by the jackknife. */
 static double acceleration_of(const double *values, size_t n, double mean)
 {
+	const int exponent = ilogb(stats_sd(values, n));
 	double cubes = 0, squares = 0;
 	for (size_t i = 0; i < n; i++) {
 		double influence = (values[i] - mean) / (double)(n - 1); /* mean of all such means - this one */
+		influence = ldexp(influence, -exponent);                 /* is exact, and keeps its cube finite */
 		squares += influence * influence;
 		cubes += influence * influence * influence;
 	}
@@ -100,13 +102,16 @@ static double end_at(const double *means, size_t n_means, const struct bootstrap
 	double z = bca->bias + gsl_cdf_ugaussian_Pinv(p);
 	double share = gsl_cdf_ugaussian_P(bca->bias + z / (1 - bca->acceleration * z));
 	double place = ceil(share * (double)n_means);
+	if (isnan(place)) {
+		return NAN;
+	}
 	return means[place < 1 ? 0 : place > (double)n_means ? n_means - 1 : (size_t)place - 1];
 }
 
 struct bootstrap stats_bca(const double *values, size_t n, double level, uint64_t seed)
 {
 	struct bootstrap bca = {{n, gsl_stats_mean(values, 1, n), NAN, NAN}, NAN, NAN, false};
-	if (n < 2 || !(gsl_stats_sd(values, 1, n) > 0)) {
+	if (n < 2 || !(stats_sd(values, n) > 0)) {
 		return bca;
 	}
 	size_t all = all_resamples(n), n_means = all > 0 ? all : RESAMPLES, n_below = 0;

@@ -115,8 +115,8 @@ static void print_constant(
 	double by = comparison->difference.mean;
 	struct quantity quantity = print_kpi_name(data, comparison, fabs(by), out);
 	fprintf(out, " %s ", is_plural(quantity.name) ? "were" : "was");
-	if (by == 0) {
-		fprintf(out, "equal with %s and %s", second, first);
+	if (by == 0 || isnan(by)) {
+		fprintf(out, "%s with %s and %s", by == 0 ? "equal" : "infinite", second, first);
 	} else {
 		fprintf(out, "%s with %s than with %s, by ", by < 0 ? "lower" : "higher", second, first);
 		print_difference(out, fabs(by), &quantity);

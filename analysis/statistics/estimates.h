@@ -9,6 +9,15 @@
 #include <stddef.h>
 #include <stdint.h>
 
+/* The standard deviation of n >= 2 values. It is NaN if the squares of their distances do not fit into doubles, and so is
+ * each result that needs these squares. */
+double stats_sd(const double *values, size_t n);
+
+/* The largest distance of two values that is a rounding error, as of k/items. No third value has a part in it, so that a
+ * diverged run hides no difference between the others. */
+double stats_rounding(double a, double b);
+bool stats_are_tied(double a, double b);
+
 /* The mean of n >= 1 values with its 95 % interval by Student's t with n - 1 degrees of freedom. */
 struct interval stats_t_interval(const double *values, size_t n);
 

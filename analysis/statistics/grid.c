@@ -64,7 +64,7 @@ const char *cell_words(const struct grid_cell *cell, char buffer[32])
 	if (cell->shown != NULL || cell->text != NULL) {
 		return cell->shown != NULL ? cell->shown : cell->text;
 	}
-	if (isnan(cell->number) || (cell->kind == CELL_NUMBER && isinf(cell->number))) {
+	if (isnan(cell->number)) {
 		return "-";
 	}
 	if (cell->kind == CELL_NUMBER) {

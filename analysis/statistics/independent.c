@@ -4,7 +4,6 @@
 #include "base/sort_order.h"
 
 #include <assert.h>
-#include <float.h>
 #include <gsl/gsl_cdf.h>
 #include <gsl/gsl_multifit.h>
 #include <math.h>
@@ -32,13 +31,20 @@ static double group_squares(const struct observations *group, double level, doub
 		double distance = group->values[i] - level - mean;
 		sum += distance * distance;
 	}
-	return sum;
+	return group->n > 1 && isnan(stats_sd(group->values, group->n)) ? (double)NAN : sum;
 }
 
-/* A value close to all others. */
+/* A value close to all others, or 0 if subtracting it would round off a group of much smaller values. */
 static double level_of(const struct observations *groups, size_t n)
 {
-	return n > 0 && groups[0].n > 0 ? gsl_stats_mean(groups[0].values, 1, groups[0].n) : 0;
+	const double level = n > 0 && groups[0].n > 0 ? gsl_stats_mean(groups[0].values, 1, groups[0].n) : 0;
+	for (size_t i = 1; i < n; i++) {
+		const double size = fabs(group_mean(&groups[i], 0));
+		if (size > 0 && size < 1e-6 * fabs(level)) {
+			return 0;
+		}
+	}
+	return level;
 }
 
 static size_t count(const struct observations *groups, size_t n)
@@ -95,7 +101,7 @@ struct test groups_welch_anova(const struct observations *groups, size_t n)
 {
 	double weights = 0, grand = 0, spread = 0, doubt = 0, level = level_of(groups, n);
 	for (size_t i = 0; i < n; i++) {
-		double sd = groups[i].n < 2 ? 0 : gsl_stats_sd(groups[i].values, 1, groups[i].n);
+		double sd = groups[i].n < 2 ? 0 : stats_sd(groups[i].values, groups[i].n);
 		if (!(sd > 0)) {
 			return NO_TEST;
 		}
@@ -105,7 +111,7 @@ struct test groups_welch_anova(const struct observations *groups, size_t n)
 	}
 	grand /= weights;
 	for (size_t i = 0; i < n; i++) {
-		double sd = gsl_stats_sd(groups[i].values, 1, groups[i].n), weight = (double)groups[i].n / (sd * sd);
+		double sd = stats_sd(groups[i].values, groups[i].n), weight = (double)groups[i].n / (sd * sd);
 		double distance = group_mean(&groups[i], level) - grand, rest = 1 - weight / weights;
 		spread += weight * distance * distance;
 		doubt += rest * rest / (double)(groups[i].n - 1);
@@ -139,9 +145,7 @@ static struct ranked *rank_all(const struct observations *groups, size_t n, doub
 	sort_stable(ranked, total, sizeof(*ranked), compare_ranked);
 	*ties = 0;
 	for (size_t first = 0, last; first < total; first = last) {
-		/* Values that only differ by rounding are ties, as for signed ranks. */
-		double limit = ranked[first].value + 8 * DBL_EPSILON * fabs(ranked[first].value);
-		for (last = first + 1; last < total && ranked[last].value <= limit; last++) {
+		for (last = first + 1; last < total && stats_are_tied(ranked[first].value, ranked[last].value); last++) {
 		}
 		double t = (double)(last - first);
 		*ties += t * t * t - t;
@@ -276,7 +280,9 @@ struct two_groups groups_compare(const struct observations *a, const struct obse
 	double within_a = gsl_stats_tss(a->values, 1, a->n), within_b = gsl_stats_tss(b->values, 1, b->n);
 	double pooled = sqrt((within_a + within_b) / (m + n - 2));
 	double of_a = within_a / (m - 1) / m, of_b = within_b / (n - 1) / n, error = sqrt(of_a + of_b);
-	if (pooled > 0 && isfinite(pooled)) {
+	if (stats_sd(a->values, a->n) + stats_sd(b->values, b->n) > 0) {
+		of_a = ldexp(of_a, -2 * ilogb(error)); /* is exact, and keeps the squares finite */
+		of_b = ldexp(of_b, -2 * ilogb(error));
 		double df = (of_a + of_b) * (of_a + of_b) / (of_a * of_a / (m - 1) + of_b * of_b / (n - 1));
 		double reach = gsl_cdf_tdist_Pinv(.975, df) * error, t = mean / error;
 		two.difference.low = mean - reach;

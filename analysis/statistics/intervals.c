@@ -4,14 +4,36 @@
 #include "base/sort_order.h"
 
 #include <assert.h>
+#include <float.h>
 #include <gsl/gsl_cdf.h>
 #include <math.h>
 #include <stdlib.h>
 
+#define RANGE_MAX 1e150 /* leaves room for the sum of 10^8 squares */
+
+double stats_sd(const double *values, size_t n)
+{
+	double least, most;
+	gsl_stats_minmax(&least, &most, values, 1, n);
+	const double range = most - least;
+	return range == 0 || (range > 1 / RANGE_MAX && range < RANGE_MAX) ? gsl_stats_sd(values, 1, n) : (double)NAN;
+}
+
+double stats_rounding(double a, double b)
+{
+	const double size = fmax(fabs(a), fabs(b));
+	return isinf(size) ? 0 : 8 * DBL_EPSILON * size;
+}
+
+bool stats_are_tied(double a, double b)
+{
+	return a == b || fabs(a - b) <= stats_rounding(a, b);
+}
+
 /* Student's quantile times the mean's standard error. */
 static double half_width(const double *values, size_t n, double level)
 {
-	double sd = gsl_stats_sd(values, 1, n);
+	double sd = stats_sd(values, n);
 	double error = sqrt(sd * sd / (double)n);
 	return gsl_cdf_tdist_Pinv(0.5 + level / 2, (double)(n - 1)) * error;
 }

@@ -29,7 +29,7 @@ struct spread kpi_spread(const struct kpi_data *data, const struct pivot_cell *c
 	const bool json = data->request->format == COMPARE_JSON;
 	const size_t n = cell->estimate.n;
 	const double *values = ascending(data, cell);
-	struct spread spread = {.sd = n < 2 ? (double)NAN : gsl_stats_sd(values, 1, n), .n_ones = tally_of(values, n).k};
+	struct spread spread = {.sd = n < 2 ? (double)NAN : stats_sd(values, n), .n_ones = tally_of(values, n).k};
 	for (size_t i = 0; i < 3 && n > 0; i++) {
 		spread.quartiles[i] = stats_quantile_interval(values, n, .25 * (double)(i + 1), .95);
 		if (cell->constant && !json) {

@@ -74,11 +74,12 @@ struct fit stats_fit(const double *x, const double *y, size_t n, bool logarithmi
 		points[i] = (struct point){u[i], residuals[i]};
 		total += (v[i] - mean) * (v[i] - mean);
 	}
-	double reach = n < 3 ? NAN : gsl_cdf_tdist_Pinv(.975, (double)n - 2);
+	const double sd = stats_sd(v, n);
+	double reach = n < 3 || isnan(sd) ? NAN : gsl_cdf_tdist_Pinv(.975, (double)n - 2);
 	double of_slope = reach * sqrt(cov[2]), of_intercept = reach * sqrt(cov[0]);
 	struct fit fit = {{n, slope, slope - of_slope, slope + of_slope},
-		{n, intercept, intercept - of_intercept, intercept + of_intercept}, total > 0 ? 1 - remaining / total : NAN,
-		NAN, NAN};
+		{n, intercept, intercept - of_intercept, intercept + of_intercept},
+		total > 0 && sd > 0 ? 1 - remaining / total : NAN, NAN, NAN};
 	if (n >= 3 && largest > 1e-12 * fmax(fabs(mean), 1)) {
 		fit.normal_p = group_shapiro_wilk(&(struct observations){residuals, n}).p;
 		fit.runs_p = runs_p(points, n);

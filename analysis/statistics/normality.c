@@ -73,9 +73,10 @@ struct test group_shapiro_wilk(const struct observations *group)
 	double *ascending = memory_zeroed(n + n / 2, sizeof(*ascending)), *weights = ascending + n;
 	memcpy(ascending, group->values, n * sizeof(*ascending));
 	stats_sort(ascending, n);
-	if (ascending[0] < ascending[n - 1]) {
+	const double sd = stats_sd(ascending, n);
+	if (ascending[0] < ascending[n - 1] && sd > 0) {
 		weigh(weights, n);
-		double slope = 0, sd = gsl_stats_sd(ascending, 1, n);
+		double slope = 0;
 		for (size_t i = 0; i < n / 2; i++) {
 			slope += weights[i] * (ascending[n - 1 - i] - ascending[i]);
 		}

@@ -5,7 +5,6 @@
 #include "pivot/cell.h"
 
 #include <assert.h>
-#include <float.h>
 #include <gsl/gsl_cdf.h>
 #include <math.h>
 #include <stdlib.h>
@@ -13,7 +12,7 @@
 #define EXACT_MAX 200
 
 struct signed_rank {
-	double size; /* |difference| */
+	double size, rounding; /* |difference|, and its possible error */
 	bool positive;
 	size_t twice_rank; /* a mid-rank times two is a whole number */
 };
@@ -63,13 +62,19 @@ static double normal_p(const struct signed_rank *ranks, size_t n, double sum)
 	return fmin(1, 2 * gsl_cdf_ugaussian_Q(distance / sqrt(variance)));
 }
 
-static void signed_ranks(struct paired *paired, const double *differences, size_t n, double dust)
+static bool share_rank(const struct signed_rank *smaller, const struct signed_rank *larger)
+{
+	return larger->size <= smaller->size + fmax(smaller->rounding, larger->rounding);
+}
+
+static void signed_ranks(struct paired *paired, const double *a, const double *b, size_t n)
 {
 	struct signed_rank *ranks = memory_zeroed(n, sizeof(*ranks));
 	size_t n_ranks = 0;
 	for (size_t i = 0; i < n; i++) {
-		if (differences[i] != 0) { /* rounding errors are 0: differences_of */
-			ranks[n_ranks++] = (struct signed_rank){.size = fabs(differences[i]), .positive = differences[i] > 0};
+		if (!stats_are_tied(a[i], b[i])) {
+			ranks[n_ranks++] = (struct signed_rank){
+				fabs(b[i] - a[i]), stats_rounding(a[i], b[i]), .positive = b[i] > a[i]};
 		}
 	}
 	if (n_ranks == 0) {
@@ -80,9 +85,7 @@ static void signed_ranks(struct paired *paired, const double *differences, size_
 	}
 	sort_stable(ranks, n_ranks, sizeof(*ranks), compare_sizes);
 	for (size_t first = 0, last; first < n_ranks; first = last) {
-		/* Sizes that only differ by rounding are ties. */
-		double limit = ranks[first].size + dust;
-		for (last = first; last < n_ranks && ranks[last].size <= limit; last++) {
+		for (last = first + 1; last < n_ranks && share_rank(&ranks[first], &ranks[last]); last++) {
 		}
 		for (size_t i = first; i < last; i++) {
 			ranks[i].twice_rank = first + 1 + last;
@@ -100,19 +103,16 @@ static void signed_ranks(struct paired *paired, const double *differences, size_
 	free(ranks);
 }
 
-/* Sets differences of a few units in the last place to 0, since they are rounding errors of values such as k/items. Returns
- * the largest size of such errors. */
+/* Finite ties have the difference 0, and infinite ones NaN. Returns the largest rounding error of the other differences. */
 static double differences_of(const double *a, const double *b, size_t n, double *differences)
 {
-	double largest = 0;
+	double dust = 0;
 	for (size_t i = 0; i < n; i++) {
-		largest = fmax(largest, fmax(fabs(a[i]), fabs(b[i])));
-	}
-	double dust = isinf(largest) ? 0 : 8 * DBL_EPSILON * largest;
-	for (size_t i = 0; i < n; i++) {
-		differences[i] = b[i] - a[i];
-		if (fabs(differences[i]) <= dust) {
+		if (stats_are_tied(a[i], b[i]) && isfinite(a[i])) {
 			differences[i] = 0;
+		} else {
+			differences[i] = b[i] - a[i];
+			dust = fmax(dust, stats_rounding(a[i], b[i]));
 		}
 	}
 	return dust;
@@ -153,9 +153,9 @@ struct paired paired_compare(const double *a, const double *b, size_t n)
 	double dust = differences_of(a, b, n, differences);
 	struct paired paired = {
 		.n = n, .difference = paired_difference(a, b, n, INTERVAL_T), .t_p = NAN, .normal_p = NAN, .dz = NAN};
-	double sd = n < 2 ? 0 : gsl_stats_sd(differences, 1, n);
+	double sd = n < 2 ? 0 : stats_sd(differences, n);
 	sd = sd <= dust ? 0 : sd;
-	if (n >= 2 && sd > 0 && isfinite(sd)) {
+	if (n >= 2 && sd > 0) {
 		paired.normal_p = group_shapiro_wilk(&(struct observations){differences, n}).p;
 		paired.dz = paired.difference.mean / sd;
 		double t = fabs(paired.dz) * sqrt((double)n);
@@ -163,7 +163,10 @@ struct paired paired_compare(const double *a, const double *b, size_t n)
 	} else if (n >= 2 && paired.difference.mean == 0) {
 		paired.t_p = 1;
 	} /* else all differences are equal, and nothing estimates their spread: no test, as in R */
-	signed_ranks(&paired, differences, n, dust);
+	signed_ranks(&paired, a, b, n);
+	for (size_t i = 0; i < n; i++) {
+		differences[i] = a[i] == b[i] ? 0 : differences[i]; /* infinite ties count as in the ranks */
+	}
 	paired.shift = shift_of_pairs(differences, n);
 	free(differences);
 	return paired;

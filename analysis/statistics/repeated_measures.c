@@ -2,14 +2,13 @@
 
 #include "base/memory.h"
 
-#include <float.h>
 #include <gsl/gsl_cdf.h>
 #include <math.h>
 #include <stdlib.h>
 
 /* Of the covariances s between treatments, centred in rows and columns: (sum of the diagonal)^2 over (k - 1) times the
  * sum of all squares. */
-static double epsilon_of(const double *residuals, size_t n, size_t k)
+static double epsilon_of(const double *residuals, size_t n, size_t k, double error)
 {
 	double trace = 0, squares = 0;
 	for (size_t a = 0; a < k; a++) {
@@ -18,6 +17,7 @@ static double epsilon_of(const double *residuals, size_t n, size_t k)
 			for (size_t i = 0; i < n; i++) {
 				s += residuals[i * k + a] * residuals[i * k + b];
 			}
+			s = ldexp(s, -ilogb(error)); /* is exact, and keeps its square finite */
 			trace += a == b ? s : 0;
 			squares += s * s;
 		}
@@ -30,15 +30,11 @@ static struct test friedman(const double *values, size_t n, size_t k)
 	double *sums = memory_zeroed(k, sizeof(*sums)), ties = 0, squares = 0;
 	for (size_t i = 0; i < n; i++) {
 		const double *row = &values[i * k];
-		double dust = 0; /* size of rounding errors, as for signed ranks */
-		for (size_t a = 0; a < k; a++) {
-			dust = fmax(dust, 8 * DBL_EPSILON * fabs(row[a]));
-		}
 		for (size_t a = 0; a < k; a++) {
 			double below = 0, equal = 0;
 			for (size_t b = 0; b < k; b++) {
-				equal += fabs(row[b] - row[a]) <= dust;
-				below += row[b] < row[a] - dust;
+				equal += stats_are_tied(row[a], row[b]);
+				below += row[b] < row[a] && !stats_are_tied(row[a], row[b]);
 			}
 			sums[a] += below + (equal + 1) / 2;
 			ties += equal * equal - 1; /* t^3 - t over a set of t equal ones */
@@ -79,10 +75,10 @@ struct repeated repeated_compare(const double *values, size_t n, size_t k)
 		explained += (treatment[i % k] - grand) * (treatment[i % k] - grand);
 	}
 	repeated.friedman = friedman(values, n, k);
-	if (error > 1e-28 * (explained + level * level * (double)(n * k))) {
+	if (stats_sd(values, n * k) > 0 && error > 1e-28 * (explained + level * level * (double)(n * k))) {
 		double df = (double)(k - 1), df_error = df * (double)(n - 1), f = explained / df / (error / df_error);
 		repeated.anova = (struct test){f, df, df_error, gsl_cdf_fdist_Q(f, df, df_error)};
-		repeated.epsilon = epsilon_of(residuals, n, k);
+		repeated.epsilon = epsilon_of(residuals, n, k, error);
 		repeated.corrected_p = gsl_cdf_fdist_Q(f, df * repeated.epsilon, df_error * repeated.epsilon);
 		repeated.normal_p = group_shapiro_wilk(&(struct observations){residuals, n * k}).p;
 		repeated.partial_eta_squared = explained / (explained + error);

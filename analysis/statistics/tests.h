@@ -13,7 +13,7 @@
  * Each test has a statistic, degrees of freedom (NaN: none) and a p-value (NaN: too few values, or no variance). */
 
 struct observations {
-	const double *values; /* finite */
+	const double *values; /* without NaN */
 	size_t n;
 };
 
@@ -89,7 +89,7 @@ struct paired {
 	double rank_biserial;       /* (R+ - R-) / (R+ + R-), in [-1, 1]; NaN if all are equal */
 };
 
-/* Compares n >= 1 pairs of finite values.
+/* Compares n >= 1 pairs of values without NaN.
  *
  * The signed-rank test omits differences of 0 (Wilcoxon, Biometrics Bulletin 1, 1945), and ties have mid-ranks. It is exact
  * for up to 200 pairs, and uses the normal approximation beyond. Differences of a few units in the last place count as 0.
@@ -122,7 +122,7 @@ struct repeated {
 	double partial_eta_squared; /* share of the variance within subjects that the treatments explain */
 };
 
-/* values[subject * n_treatments + treatment], finite. NaN for fewer than two of either, or no variance. */
+/* values[subject * n_treatments + treatment], without NaN. NaN for fewer than two of either, or no variance. */
 struct repeated repeated_compare(const double *values, size_t n_subjects, size_t n_treatments);
 
 #endif

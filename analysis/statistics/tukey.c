@@ -118,7 +118,7 @@ void groups_tukey(const struct observations *groups, size_t n, struct tukey_pair
 {
 	double within = 0, df = 0;
 	for (size_t i = 0; i < n; i++) {
-		double sd = groups[i].n < 2 ? 0 : gsl_stats_sd(groups[i].values, 1, groups[i].n);
+		double sd = groups[i].n < 2 ? 0 : stats_sd(groups[i].values, groups[i].n);
 		within += sd * sd * (double)(groups[i].n - (groups[i].n > 0));
 		df += (double)groups[i].n - 1;
 	}

@@ -1,5 +1,5 @@
 foreach name : ['pivot', 'stats', 'reference', 'tests', 'compare', 'labels', 'figures', 'looks', 'growth', 'hostile', 'space_time',
-  'layout']
+  'layout', 'magnitudes']
   exe = executable('test_analysis_' + name, 'test_' + name + '.c', 'sweep_file.c',
     include_directories: [inc_results, inc_analysis, include_directories('../../analysis')],
     implicit_include_directories: false,
