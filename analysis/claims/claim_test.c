@@ -23,6 +23,9 @@ struct side {
 
 static double slack_of(const struct side *side, double own, double other)
 {
+	if (isinf(own) || isinf(other)) { /* no margin matters, and equal values lie on the bound */
+		return own == other ? 0 : side->sign * (own - other);
+	}
 	const struct claim_form *form = side->test->form;
 	const bool is_relative = strcmp(form->margin.unit, "share") == 0 && side->test->column->sort != SORT_SHARE;
 	const double margin = is_relative ? form->margin.bound * fabs(other) : form->margin.bound;
@@ -88,8 +91,7 @@ static double sure_slack(const struct side *side, double direction, double alpha
 	}
 	const double n = (double)side->n, t = gsl_cdf_tdist_Qinv(alpha, n - 1);
 	const double quantile = t + adverse_skewness(side, direction) * (2 * t * t + 1) / (6 * sqrt(n));
-	return direction * gsl_stats_mean(side->slack, 1, side->n) -
-		quantile * gsl_stats_sd(side->slack, 1, side->n) / sqrt(n);
+	return direction * gsl_stats_mean(side->slack, 1, side->n) - quantile * stats_sd(side->slack, side->n) / sqrt(n);
 }
 
 /* Do all replications have the same difference, apart from the rounding of their values? */
@@ -162,6 +164,19 @@ static struct claim_finding test_side(const struct side *side)
 	return finding;
 }
 
+/* The parts of runs that were never simulated could break any claim, except one about how the runs ended. Returns a sentence
+ * about such runs, or NULL. */
+static const char *why_unfinished(const struct claim_test *test, const struct pivot_cell *cell)
+{
+	if (cell->counts.n_ended[VERDICT_FAILED] > 0) {
+		return "The failed runs could break it, so remove the cause of their failure.";
+	}
+	const bool is_about_end = strcmp(test->column->name, "limit") == 0 || strcmp(test->column->name, "completed") == 0;
+	return cell->counts.n_ended[VERDICT_LIMIT] > 0 && !is_about_end
+		? "A limit has ended runs early, and their rest could break it. Raise the limit, or stop only by time."
+		: NULL;
+}
+
 bool finding_is_worse(const struct claim_finding *a, const struct claim_finding *b)
 {
 	return a->result != b->result ? a->result > b->result : a->strength < b->strength;
@@ -191,9 +206,16 @@ struct claim_finding claim_test(const struct claim_test *test)
 		finding = finding_is_worse(&second, &finding) ? second : finding;
 		finding.n_breaking = n_breaking;
 	}
-	if (form->in_every_run && finding.result == CLAIM_SUPPORTED && side.n < n_common) {
+	const char *doubt = why_unfinished(test, test->cell);
+	if (doubt == NULL && test->other != NULL) {
+		doubt = why_unfinished(test, test->other);
+	}
+	if (doubt == NULL && form->in_every_run && side.n < n_common) {
+		doubt = "Some runs have no value, so more runs cannot help.";
+	}
+	if (doubt != NULL && finding.result == CLAIM_SUPPORTED) {
 		finding.result = CLAIM_UNDECIDED;
-		finding.doubt = "Some runs have no value, so more runs cannot help.";
+		finding.doubt = doubt;
 	}
 	free(values);
 	return finding;

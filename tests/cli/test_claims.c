@@ -66,6 +66,39 @@ TEST(run_knows_the_settings_that_are_not_swept)
 		"supported: x");
 }
 
+static void write_decisions(const char *body)
+{
+	char script[300];
+	snprintf(script, sizeof(script), "local x = parameter('x', 0, 'x')\nfunction aggregate(p, f, s, context) %s end\n",
+		body);
+	write_file("rule.lua", script);
+	write_file("z.yaml",
+		"validators: 4\nprotocol: raft\nreplications: 8\nstop: {items: 1}\nworkload: readings\n"
+		"aggregator: {kind: lua, file: rule.lua}\nsweep: {aggregator.x: [0, 1, 2]}\n");
+}
+
+TEST(unfinished_runs_support_nothing)
+{
+	write_decisions("assert(math.random() > x / 4) return p[1] + x");
+	expect("$SYNOD run z.yaml -q --force -o z.h5", 1, "failed");
+	expect(LATER("that: mae < 9, where: aggregator.x=0"), 0, "supported: x");
+	expect(LATER("that: mae < 9"), 0, "The failed runs could break it");
+	expect(LATER("that: mae lower, where: aggregator.x=0, than: aggregator.x=2"), 0, "undecided: x");
+	expect("$SYNOD run s.yaml -q --force -o z.h5 --set stop.events=150", 0, "contradicted: All end well.");
+	expect(LATER("that: unsafe = 0"), 0, "A limit has ended runs early");
+	expect(LATER("that: limit"), 0, "supported: x");
+}
+
+TEST(outputs_take_values_of_any_size)
+{
+	write_decisions("return ({1, 1e180, 1.7e308})[x + 1] * (1 + math.random() / 20)");
+	expect("$SYNOD run z.yaml -q --force -o z.h5", 0, NULL);
+	expect(LATER("that: rmse lower, in: every run, where: aggregator.x=2, than: aggregator.x=1"), 0, "contradicted: x");
+	expect("$SYNOD stats z.h5 --kpi rmse", 0, " inf ");
+	expect("$SYNOD stats z.h5 --kpi rmse --words", 0, "was infinite with x 2 and x 1");
+	expect("$SYNOD report z.h5 -o z.html && $SYNOD plot z.h5 --kind line --kpi mae --log y --format svg", 0, NULL);
+}
+
 TEST(a_shard_supports_nothing)
 {
 	expect("$SYNOD run s.yaml -q --shard 0/2 -o half.h5 --require-claims", 1, "undecided: All end well.");
