@@ -59,6 +59,9 @@ def read_table(data: bytearray) -> tuple[list[str], pandas.DataFrame]:
         column["name"]: categories(texts, cells) if column["type"] == "text" else
         cells.view("f8" if column["type"] == "real" else "i8")
         for column, cells in zip(columns, numpy.concatenate(parts).T.copy())}, copy=False)
+    if "verdict_reason" in frame and "failed" in frame["verdict"].cat.categories:  # a file's integers have -1 for NaN
+        for name in frame.iloc[:, frame.columns.get_loc("verdict_reason"):].select_dtypes("i8"):
+            frame[name] = frame[name].mask(frame["verdict"] == "failed")
     frame.attrs["units"] = {column["name"]: column["unit"] for column in columns}
     frame.attrs["meanings"] = {column["name"]: column["help"] for column in columns}
     return head["tables"], frame

@@ -79,6 +79,8 @@ class Notebooks(Case):
         self.assertEqual(str(caught.exception).count("boom"), 1)
         self.assertIn("boom", str(caught.exception).splitlines()[0])
         self.assertEqual(list(caught.exception.result.runs["verdict"]), ["failed"])
+        numbers = caught.exception.result.runs.select_dtypes("number").dropna(axis=1)
+        self.assertEqual(list(numbers), ["run", "point", "replication", "seed"])
 
     def test_results_and_statistics_are_tables(self):
         result = synod.run(NOISY, sweep={"protocol": ["pbft", "raft"]}, output="r.h5", force=numpy.False_)
