@@ -26,4 +26,4 @@ static bool is_harmless(const char *text)
 	return known;
 }
 
-const struct archive_program this_program = {complain, data_folder, shipped_script, is_harmless, SYNOD_VERSION};
+const struct archive_program this_program = {complain, data_folder, shipped_input, is_harmless, SYNOD_VERSION};

@@ -149,6 +149,7 @@ struct scenario_file *scenario_of_result(
 	bool old = strncmp(header->synod_version, "0.1.", 4) == 0; /* later files contain their defaults */
 	const char *all[OPTION_VALUES_MAX + 3] = {"defaults=0.1"};
 	memcpy(all + old, sets, n_sets * sizeof(*all));
+	scenario_find_scripts_with(shipped_input);
 	struct scenario_file *file = scenario_parse(
 		header->scenario, strlen(header->scenario), path, ".", all, old + n_sets, diagnostics);
 	if (file == NULL) {

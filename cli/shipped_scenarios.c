@@ -75,16 +75,27 @@ static char *read_text(const char *path)
 	return text;
 }
 
-char *shipped_script(const char *name)
+static char *script_in(const char *folder, const char *name)
 {
 	const char *ending = strrchr(name, '.');
 	char *found = NULL, *file;
 	if (ending != NULL && strcmp(ending, ".lua") == 0 && strchr(name, '/') == NULL &&
-		asprintf(&file, "lua/%s", name) >= 0) {
+		asprintf(&file, "%s/%s", folder, name) >= 0) {
 		found = shipped_path(file);
 		free(file);
 	}
 	return found;
+}
+
+char *shipped_script(const char *name)
+{
+	return script_in("lua", name);
+}
+
+char *shipped_input(const char *name)
+{
+	char *found = shipped_script(name);
+	return found != NULL ? found : script_in("lua/flaws", name);
 }
 
 char *shipped_text(const char *name)

@@ -18,6 +18,8 @@ char *shipped_path(const char *name);
 
 /* The path of a script in scenarios/lua/ with this name. Returns a buffer that the caller frees, or NULL. */
 char *shipped_script(const char *name);
+/* The same for a script that a result names. This may be a flawed one, since the result has its digest. */
+char *shipped_input(const char *name);
 
 /* The scenario's text, which the caller frees, or NULL. */
 char *shipped_text(const char *name);

@@ -36,6 +36,15 @@ static void nothing_is_left(void)
 	expect("ls -A tmp | wc -l", 0, "0\n");
 }
 
+TEST(shipped_scenarios_with_scripts_are_repeated_in_any_folder)
+{
+	need_archives();
+	expect("for s in $SOURCE/scenarios/lua/*/*.yaml; do $SYNOD run $s -q --set stop.events=50 --force -o f.h5 && "
+		   "$SYNOD verify f.h5 -q && $SYNOD pack f.h5 || exit 1; done >log 2>&1 && $SYNOD verify f.zip",
+		0, "f.h5: reproduced");
+	expect("$SYNOD run textbook-pbft --set protocol=fab.lua", 2, "fab.lua");
+}
+
 TEST(a_result_is_repeated_from_its_archive_alone)
 {
 	need_archives();
