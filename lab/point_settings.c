@@ -156,7 +156,7 @@ static void put_summary(struct target *target, const struct scenario *scenario, 
 	put(target, "summary.undefined", undefined);
 	put(target, "summary.kpis", app->shown_kpis == NULL ? "" : app->shown_kpis);
 	put(target, "summary.unit", app->unit == NULL ? "" : scenario_value_unit(scenario));
-	put(target, "summary.exchange", plugin_declares(&scenario->protocol, "offers an exchange") ? "on" : "");
+	put(target, "summary.exchange", plugin_declares(&scenario->protocol, "offers an exchange") ? "on" : "off");
 	bool has_audiences = false;
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		has_audiences |= attack_tells_apart(&scenario->attacks.values[i]);
@@ -169,8 +169,9 @@ static void put_looks(struct target *target, const struct kpi *kpi)
 	const bool has_unit = kpi->unit != NULL && strcmp(kpi->unit, UNIT_OF_VALUES) == 0;
 	char key[SETTING_KEY_BYTES], looks[256];
 	snprintf(key, sizeof(key), "summary.looks.%s", kpi->name);
-	snprintf(looks, sizeof(looks), "%.17g %d %d %d %d %s", kpi->shown.scale, kpi->shown.decimals, kpi->shown.not_zero,
-		kpi->shown.with_audiences, has_unit, kpi->shown.heading == NULL ? "" : kpi->shown.heading);
+	snprintf(looks, sizeof(looks), "%.17g %d %d %d %d %d %d %s", kpi->shown.scale, kpi->shown.decimals,
+		kpi->shown.not_zero, kpi->shown.with_audiences, has_unit, kpi->shown.not_exchanged, kpi->shown.is_last,
+		kpi->shown.heading == NULL ? "" : kpi->shown.heading);
 	put(target, key, kpi->shown.heading != NULL || kpi->shown.not_zero || has_unit ? looks : "");
 	snprintf(key, sizeof(key), "summary.with.%s", kpi->name);
 	put(target, key, kpi->shown_with == NULL ? "" : kpi->shown_with);
@@ -186,6 +187,8 @@ struct kpi kpi_of_settings(const struct point_settings *settings, const struct c
 	kpi.shown.not_zero = strtol(rest, &rest, 10) != 0;
 	kpi.shown.with_audiences = strtol(rest, &rest, 10) != 0;
 	kpi.unit = strtol(rest, &rest, 10) != 0 ? UNIT_OF_VALUES : NULL;
+	kpi.shown.not_exchanged = strtol(rest, &rest, 10) != 0;
+	kpi.shown.is_last = strtol(rest, &rest, 10) != 0;
 	kpi.shown.heading = strlen(rest) > 1 ? rest + 1 : NULL;
 	return kpi;
 }

@@ -52,23 +52,15 @@ bool summary_columns_add(
 	return true;
 }
 
-/* Does the KPI compare protocols? Such KPIs are the last columns. */
-static bool is_comparative(const struct kpi *kpi)
-{
-	return strcmp(kpi->name, "messages_per_item") == 0 || strcmp(kpi->name, "bytes_per_item") == 0 ||
-		strcmp(kpi->name, "served_in_time") == 0;
-}
-
 static bool has_occasion(const struct summary *summary, const struct kpi *kpi)
 {
 	const struct kpi_list *kpis = summary->kpis;
-	if (strcmp(kpi->name, "divergence") == 0) {
-		return *summary_common(summary, "summary.exchange") == '\0'; /* there, even healthy validators differ */
+	if (kpi->shown.not_exchanged && strcmp(summary_common(summary, "summary.exchange"), "on") == 0) {
+		return false;
 	}
 	if (kpi->shown.with_audiences) {
-		const int exchanged = kpi_find(kpis, "rounds_unmixed");
 		return strcmp(summary_common(summary, "summary.audiences"), "off") != 0 ||
-			(exchanged >= 0 && has_values(summary, exchanged, false));
+			strcmp(summary_common(summary, "summary.exchange"), "off") != 0;
 	}
 	if (kpi->shown_with == NULL) {
 		return true;
@@ -91,7 +83,7 @@ void summary_find_columns(const struct summary *summary, struct summary_columns 
 	for (size_t i = 0; i < 2 * kpis->n; i++) {
 		const struct kpi *kpi = kpis->kpis[i % kpis->n];
 		bool usual = kpi->shown_with == NULL && !kpi->shown.not_zero && !kpi->shown.with_audiences;
-		if (kpi->shown.heading != NULL && is_comparative(kpi) == (i >= kpis->n) && (list[0] == '\0' || !usual) &&
+		if (kpi->shown.heading != NULL && kpi->shown.is_last == (i >= kpis->n) && (list[0] == '\0' || !usual) &&
 			has_occasion(summary, kpi)) {
 			add(&wanted, i % kpis->n);
 		}

@@ -131,7 +131,7 @@ const struct kpi_table divergence_kpis = {
 	.kpis =
 		(const struct kpi[]){
 			{KPI(SHARE, "divergence", "diverging items", divergence), .share_of = "items",
-				.shown = {.heading = "diverged", .decimals = 4, .not_zero = true},
+				.shown = {.heading = "diverged", .decimals = 4, .not_zero = true, .not_exchanged = true},
 				.help = "share of items (with `requests`: of log positions) that two honest replicas decided "
 						"differently; a "
 						"replica that lags behind does not count"},

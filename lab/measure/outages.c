@@ -320,7 +320,7 @@ const struct kpi_table outage_kpis = {
 					"items do not count, nor does a last one that the run's end cuts short before an acceptance; a stall "
 					"lasts until `stop.time` or, without one, for `liveness_bound` (30 s if that is off)"},
 			{KPI(SHARE, "served_in_time", "time without overdue items", served_in_time), .more_is_better = true,
-				.shown = {.heading = "in time", .decimals = 4},
+				.shown = {.heading = "in time", .decimals = 4, .is_last = true},
 				.help =
 					"share of time in which no item has waited for longer than `kpi.within` (default 1 s); from the "
 					"first arrival to the last acceptance, or to the run's end if items are unanswered; the time after "

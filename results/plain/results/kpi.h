@@ -49,7 +49,9 @@ struct kpi {
 		double scale;        /* factor for display: 1e3 for ms; 0 means 1 */
 		int decimals;        /* decimal places; negative: significant digits */
 		bool not_zero;       /* shown only if some run has a value other than 0 */
-		bool with_audiences; /* shown only if some attack has `heard_by` */
+		bool with_audiences; /* shown only if some attack has `heard_by`, or in an exchange */
+		bool not_exchanged;  /* hidden if all runs are exchanges, in which even healthy validators differ */
+		bool is_last;        /* compares protocols, and follows the other columns */
 	} shown;
 	/* Returns NaN if the KPI is undefined. Counts are always defined. */
 	double (*value)(const struct measured *run);
