@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A run at its place in the figure, or in a setting. */
+/* A cell at its place in the figure. */
 struct placed {
 	size_t place;
 	int64_t order;
@@ -22,33 +22,15 @@ static int compare_placed(const void *a, const void *b)
 	return x->place != y->place ? ORDER(x->place, y->place) : ORDER(x->order, y->order);
 }
 
-static bool same(double a, double b)
-{
-	return a == b || (isnan(a) && isnan(b));
-}
-
-/* Has each run a partner with equal values at each other level of the factor? */
 static bool is_inert(const struct layout *layout, size_t f)
 {
-	const struct frame *frame = layout->frame;
-	const size_t n = frame->n_rows, n_levels = frame->factors[f].n_levels, *level = frame->factors[f].of_row;
-	size_t *setting = memory_zeroed(2 * n, sizeof(*setting));
-	struct placed *runs = memory_zeroed(n, sizeof(*runs));
-	frame_number(frame, NULL, ~(UINT32_C(1) << f), setting, setting + n);
-	for (size_t row = 0; row < n; row++) {
-		runs[row] = (struct placed){setting[row], frame->replication[row], row};
+	struct pivot others;
+	pivot_open(&others, &(struct pivot_request){layout->frame, .keys = ~(UINT32_C(1) << f)});
+	bool inert = true;
+	for (size_t s = 0; s < layout->n_sets; s++) {
+		inert &= pivot_settings_agree(&others, layout->sets[s]);
 	}
-	sort_stable(runs, n, sizeof(*runs), compare_placed);
-	bool inert = n % n_levels == 0;
-	for (size_t i = 0; i < n && inert; i++) {
-		const struct placed *first = &runs[i - i % n_levels];
-		inert = compare_placed(first, &runs[i]) == 0 && level[runs[i].row] == level[runs[i % n_levels].row];
-		for (size_t s = 0; s < layout->n_sets; s++) {
-			inert &= same(layout->sets[s][first->row], layout->sets[s][runs[i].row]);
-		}
-	}
-	free(runs);
-	free(setting);
+	pivot_close(&others);
 	return inert;
 }
 
@@ -80,6 +62,7 @@ void layout_init(
 	assert(n_sets <= SETS_MAX);
 	memcpy(layout->sets, sets, n_sets * sizeof(*sets));
 	layout->selected = memory_zeroed(frame->n_rows, sizeof(*layout->selected));
+	layout->request = (struct pivot_request){frame, layout->selected};
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		layout->selected[row] = true;
 	}
@@ -125,6 +108,7 @@ void layout_assign(struct layout *layout, enum axis_id axis, size_t factor)
 {
 	assert(layout->unassigned[factor] || layout->frame->factors[factor].n_levels == 1);
 	layout->unassigned[factor] = false;
+	layout->request.keys |= UINT32_C(1) << factor;
 	struct axis *a = &layout->axes[axis];
 	a->factors[a->n_factors++] = factor;
 }
@@ -144,38 +128,27 @@ void layout_fill(struct layout *layout, enum axis_id axis, size_t max)
 	}
 }
 
-struct numbered_level {
-	double number;
-	size_t level;
+struct axis_order {
+	const struct frame *frame;
+	const struct axis *axis;
+	bool by_number; /* lists are shown as their lengths, but their levels are in the order of the sweep */
 };
 
-static int by_number(const void *a, const void *b)
+static int along_axis(const void *a, const void *b, void *context)
 {
-	return ORDER(((const struct numbered_level *)a)->number, ((const struct numbered_level *)b)->number);
-}
-
-/* Lists are shown as their lengths, but their levels are in the order of the sweep. Replaces the level of each row in `code`
- * by its rank, and returns the level of each rank. NULL: the levels keep their order. The caller frees the result. */
-static struct numbered_level *rank_levels(const struct factor *factor, size_t *code, size_t n_rows)
-{
-	if (factor->ascends || !factor_is_number(factor)) {
-		return NULL;
+	const struct axis_order *order = context;
+	for (size_t i = 0; i < order->axis->n_factors; i++) {
+		const struct factor *factor = &order->frame->factors[order->axis->factors[i]];
+		const size_t x = factor->of_row[*(const size_t *)a], y = factor->of_row[*(const size_t *)b];
+		double of_x, of_y;
+		if (order->by_number && level_number(factor->levels[x], &of_x) && level_number(factor->levels[y], &of_y)) {
+			return ORDER(of_x, of_y);
+		}
+		if (x != y) {
+			return ORDER(x, y);
+		}
 	}
-	struct numbered_level *sorted = memory_zeroed(factor->n_levels, sizeof(*sorted));
-	size_t *rank = memory_zeroed(factor->n_levels, sizeof(*rank));
-	for (size_t i = 0; i < factor->n_levels; i++) {
-		sorted[i].level = i;
-		level_number(factor->levels[i], &sorted[i].number);
-	}
-	sort_stable(sorted, factor->n_levels, sizeof(*sorted), by_number);
-	for (size_t i = 0; i < factor->n_levels; i++) {
-		rank[sorted[i].level] = i;
-	}
-	for (size_t row = 0; row < n_rows; row++) {
-		code[row] = rank[code[row]];
-	}
-	free(rank);
-	return sorted;
+	return 0;
 }
 
 /* The style of a level in every figure of its file, if the styles suffice for this. */
@@ -203,17 +176,16 @@ static const struct factor *colouring_key(const struct axis *axis, const struct 
 }
 
 /* Groups with one value of the colouring key differ by their dashes. If these are too few, each group has its own colour. */
-static void axis_colour(struct axis *axis, const struct layout *layout)
+static void axis_colour(struct axis *axis, const struct frame *frame)
 {
-	const struct factor *key = colouring_key(axis, layout->frame);
+	const struct factor *key = colouring_key(axis, frame);
+	axis->styles = memory_zeroed(axis->n + 1, sizeof(*axis->styles));
 	if (key == NULL) {
 		return;
 	}
 	size_t n_groups[PLOT_COLOURS] = {0}, most = 0;
-	for (size_t row = 0; row < layout->frame->n_rows; row++) {
-		if (layout->selected[row]) {
-			axis->styles[axis->of_row[row]] = level_style(key, key->of_row[row]);
-		}
+	for (size_t i = 0; i < axis->n; i++) {
+		axis->styles[i] = level_style(key, key->of_row[axis->rows[i]]);
 	}
 	for (size_t i = 0; i < axis->n && axis->n_factors > 1; i++) {
 		size_t colour = axis->styles[i] % PLOT_COLOURS;
@@ -233,70 +205,54 @@ static void axis_colour(struct axis *axis, const struct layout *layout)
 }
 
 /* `plain`: names are only the levels, because the label of the axis names the key. */
-static void axis_number(struct axis *axis, const struct layout *layout, bool plain)
+static void axis_name(struct axis *axis, const struct frame *frame, bool plain)
 {
-	const struct frame *frame = layout->frame;
-	size_t product = 1;
-	for (size_t i = 0; i < axis->n_factors; i++) {
-		product *= frame->factors[axis->factors[i]].n_levels;
-	}
-	size_t *index = memory_zeroed(product, sizeof(*index)); /* 1 + the number among existing combinations */
-	size_t *code = memory_zeroed(frame->n_rows, sizeof(*code));
-	for (size_t row = 0; row < frame->n_rows; row++) {
+	axis->names = memory_zeroed(axis->n, sizeof(*axis->names));
+	axis->whole = plain ? memory_zeroed(axis->n, sizeof(*axis->whole)) : NULL;
+	for (size_t at = 0; at < axis->n; at++) {
+		char name[4 * LABEL_MAX] = "", whole[4 * LABEL_MAX], level[LABEL_MAX];
 		for (size_t i = 0; i < axis->n_factors; i++) {
 			const struct factor *factor = &frame->factors[axis->factors[i]];
-			code[row] = code[row] * factor->n_levels + factor->of_row[row];
-		}
-	}
-	struct numbered_level *ranked = plain ? rank_levels(&frame->factors[axis->factors[0]], code, frame->n_rows) : NULL;
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		if (layout->selected[row]) {
-			index[code[row]] = 1;
-		}
-	}
-	axis->n = 0;
-	axis->styles = memory_zeroed(product, sizeof(*axis->styles));
-	axis->names = memory_zeroed(product, sizeof(*axis->names));
-	axis->whole = plain ? memory_zeroed(product, sizeof(*axis->whole)) : NULL;
-	for (size_t c = 0; c < product; c++) {
-		if (index[c] == 0) {
-			continue;
-		}
-		index[c] = ++axis->n;
-		char name[4 * LABEL_MAX] = "";
-		size_t rest = ranked != NULL ? ranked[c].level : c, levels[FACTORS_MAX];
-		for (size_t i = axis->n_factors; i-- > 0;) {
-			levels[i] = rest % frame->factors[axis->factors[i]].n_levels;
-			rest /= frame->factors[axis->factors[i]].n_levels;
-		}
-		for (size_t i = 0; i < axis->n_factors; i++) {
-			const struct factor *factor = &frame->factors[axis->factors[i]];
-			char level[LABEL_MAX];
+			const size_t own = factor->of_row[axis->rows[at]];
 			if (plain) {
-				factor_level(level, sizeof(level), factor, levels[i], LEVEL_SHOWN);
+				factor_level(level, sizeof(level), factor, own, LEVEL_SHOWN);
+				factor_level(whole, sizeof(whole), factor, own, TIC_SHOWN);
+				axis->whole[at] = memory_copy_text(whole);
 			} else {
-				factor_level_label(level, factor, levels[i]);
+				factor_level_label(level, factor, own);
 			}
 			text_append(name, sizeof(name), "%s%s", i > 0 ? ", " : "", level);
 		}
-		axis->names[axis->n - 1] = memory_copy_text(name);
-		if (plain) {
-			factor_level(name, sizeof(name), &frame->factors[axis->factors[0]], levels[0], TIC_SHOWN);
-			axis->whole[axis->n - 1] = memory_copy_text(name);
-		}
+		axis->names[at] = memory_copy_text(name);
 	}
-	axis->of_row = code;
-	axis->rows = memory_zeroed(axis->n, sizeof(*axis->rows));
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		code[row] = index[code[row]] > 0 ? index[code[row]] - 1 : 0;
-		if (layout->selected[row]) {
-			axis->rows[code[row]] = row;
-		}
-	}
-	axis_colour(axis, layout);
 	axis_set_heading(axis, frame);
-	free(ranked);
-	free(index);
+}
+
+/* Orders the figure's cells along the axis. Cells with the same values of its keys get the same number. */
+static void axis_number(struct axis *axis, const struct pivot *places, bool plain)
+{
+	const struct frame *frame = places->request.frame;
+	const struct factor *key = &frame->factors[axis->factors[0]];
+	struct axis_order order = {frame, axis, plain && !key->ascends && factor_is_number(key)};
+	size_t *rows = axis->rows = memory_zeroed(places->n, sizeof(*rows));
+	axis->of_row = memory_zeroed(frame->n_rows, sizeof(*axis->of_row));
+	for (size_t i = 0; i < places->n; i++) {
+		rows[i] = places->cells[i].row;
+	}
+	sort_stable_with(rows, places->n, sizeof(*rows), along_axis, &order);
+	for (size_t i = 0; i < places->n; i++) {
+		if (i == 0 || along_axis(&rows[axis->n - 1], &rows[i], &order) != 0) {
+			rows[axis->n++] = rows[i];
+		}
+		axis->of_row[rows[i]] = axis->n - 1;
+	}
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (places->of_row[row] != SIZE_MAX) {
+			axis->of_row[row] = axis->of_row[places->cells[places->of_row[row]].row];
+		}
+	}
+	axis_name(axis, frame, plain);
+	axis_colour(axis, frame);
 }
 
 /* The largest number for which the most runs have values; SIZE_MAX: some level is not a number. */
@@ -357,34 +313,26 @@ static struct placed placed_at(const struct axis *axes, const size_t place[AXIS_
 		(int64_t)place[AXIS_PANEL]};
 }
 
-static void place_rows(struct layout *layout)
-{
-	for (size_t row = 0; row < layout->frame->n_rows; row++) {
-		size_t place[AXIS_N];
-		for (size_t a = 0; a < AXIS_N; a++) {
-			place[a] = layout->axes[a].of_row[row];
-		}
-		const struct placed at = placed_at(layout->axes, place);
-		layout->placed[layout->n_placed] = (struct placed){at.place, at.order, row};
-		layout->n_placed += layout->selected[row];
-	}
-	sort_stable(layout->placed, layout->n_placed, sizeof(*layout->placed), compare_placed);
-}
-
 void layout_finish(struct layout *layout)
 {
 	fix_numbers(layout);
-	struct pivot_request *request = &layout->request;
-	*request = (struct pivot_request){
-		.frame = layout->frame, .selected = layout->selected, .implied = request->implied};
+	struct pivot places;
+	pivot_open(&places, &layout->request);
 	for (size_t a = 0; a < AXIS_N; a++) {
-		axis_number(&layout->axes[a], layout, a == AXIS_X && layout->axes[a].n_factors == 1);
-		for (size_t i = 0; i < layout->axes[a].n_factors; i++) {
-			request->keys |= (uint32_t)1 << layout->axes[a].factors[i];
-		}
+		axis_number(&layout->axes[a], &places, a == AXIS_X && layout->axes[a].n_factors == 1);
 	}
-	layout->placed = memory_zeroed(layout->frame->n_rows, sizeof(*layout->placed));
-	place_rows(layout);
+	layout->n_placed = places.n;
+	layout->placed = memory_zeroed(places.n, sizeof(*layout->placed));
+	for (size_t i = 0; i < places.n; i++) {
+		size_t place[AXIS_N];
+		for (size_t a = 0; a < AXIS_N; a++) {
+			place[a] = layout->axes[a].of_row[places.cells[i].row];
+		}
+		layout->placed[i] = placed_at(layout->axes, place);
+		layout->placed[i].row = places.cells[i].row;
+	}
+	sort_stable(layout->placed, places.n, sizeof(*layout->placed), compare_placed);
+	pivot_close(&places);
 }
 
 size_t layout_row(const struct layout *layout, const size_t place[AXIS_N])

@@ -22,8 +22,8 @@ struct axis {
 	char **names;   /* short, for legends and tics */
 	char **whole;   /* the same in up to TIC_SHOWN characters; only if x has one key */
 	size_t *styles; /* of colours: a value has the same one in all figures of a file */
-	size_t *of_row;
-	size_t *rows; /* a selected row of each */
+	size_t *of_row; /* 0 for a row that is not selected */
+	size_t *rows;   /* a selected row of each */
 	/* The keys, "reports: ", if neither the names nor the title state one of them; otherwise "". */
 	char heading[LABEL_MAX];
 };
@@ -48,7 +48,7 @@ struct layout {
 	bool unassigned[FACTORS_MAX]; /* factors with an effect that have no axis yet */
 	struct axis axes[AXIS_N];
 	struct pivot_request request; /* a cell for each place; set its options before measuring */
-	struct placed *placed;        /* the selected rows, in the order of their places */
+	struct placed *placed;        /* the cells, in the order of their places */
 	size_t n_placed;
 	const struct shown_kpi *shown[SETS_MAX]; /* of layout_show */
 	size_t n_shown;

@@ -151,7 +151,7 @@ bool job_colour_parts(const struct figure_job *job, const struct grouping *group
 	}
 	layout_init(layout, job->frame, &values, 1, UINT32_MAX);
 	for (size_t f = 0, n_combinations = 1; f < job->frame->n_factors; f++) {
-		/* An axis has room for all combinations of its keys. A few of the sampled keys tell the parts apart. */
+		/* A few of the sampled keys tell the parts apart. */
 		if (layout->unassigned[f] && (grouping->key_bits >> f & 1) == 0 && n_combinations <= COMBINATIONS_MAX) {
 			n_combinations *= job->frame->factors[f].n_levels;
 			layout_assign(layout, AXIS_COLOUR, f);

@@ -445,6 +445,20 @@ bool pivot_means_differ(const struct pivot *pivot)
 	return i < pivot->n && pivot->counts.n_valued > 0;
 }
 
+bool pivot_settings_agree(const struct pivot *pivot, const double *values)
+{
+	const struct pivot_runs *runs = pivot->runs;
+	size_t n_replications = 0;
+	for (const struct sorted_run *run = runs->sorted; run < runs->sorted + runs->n; run++) {
+		const size_t first = pivot->cells[run->cell].replications[run->place].row;
+		if (values[run->row] != values[first] && !(isnan(values[run->row]) && isnan(values[first]))) {
+			return false;
+		}
+		n_replications += run->row == first;
+	}
+	return runs->n_settings > 1 && runs->n - pivot->n_duplicates == n_replications * runs->n_settings;
+}
+
 const char *pivot_kpi(const struct pivot *pivot)
 {
 	const bool named = pivot->column != NULL && pivot->column->name != NULL && !frame_is_sheet(pivot->request.frame);

@@ -73,6 +73,28 @@ TEST(differences_that_cancel_are_exactly_0)
 	assert_true(cell_difference(&cells[0], &cells[1]).mean == 0);
 }
 
+TEST(an_infinite_value_makes_the_difference_infinite)
+{
+	static const struct made_run runs[] = {
+		{"raft", "a", 0, 1}, {"raft", "a", 1, 2}, {"pbft", "a", 0, INFINITY}, {"pbft", "a", 1, 5}};
+	const struct pivot_cell *cells = open_cells(WRITE(runs), BY_PROTOCOL, 0);
+	const struct interval difference = cell_difference(&cells[0], &cells[1]);
+	assert_true(difference.n == 2 && difference.mean == INFINITY && isnan(difference.low));
+	assert_true(cell_difference(&cells[1], &cells[0]).mean == -INFINITY);
+	assert_true(isnan(cell_difference(&cells[1], &cells[1]).mean));
+}
+
+TEST(settings_agree_only_if_each_run_has_equal_partners)
+{
+	static const struct made_run runs[] = {{"raft", "a", 0}, {"raft", "a", 1}, {"raft", "b", 0}, {"raft", "b", 1}};
+	const double equal[] = {1, NAN, 1, NAN}, swapped[] = {1, 2, 2, 1};
+	open_cells(WRITE(runs), BY_PROTOCOL, 0);
+	assert_true(pivot_settings_agree(&pivot, equal));
+	assert_false(pivot_settings_agree(&pivot, swapped));
+	open_cells(write_runs(state, runs, 3), BY_PROTOCOL, 0);
+	assert_false(pivot_settings_agree(&pivot, equal));
+}
+
 TEST(all_runs_with_a_value_count)
 {
 	static const struct made_run runs[] = {{"raft", "a", 0, 1}, {"raft", "a", 1, 3, "unsafe"},

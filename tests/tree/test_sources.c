@@ -71,10 +71,11 @@ static struct {
 	{"layer", "workloads/include/synod/aggregator.h", "includes synod/module.h only in a module"},
 	{"layer", "attacks/include/synod/attack.h", "includes synod/module.h only in a module"},
 	{"layer", "studies/explore/attempt.c", "the search reads the inner state of a run"},
-	{"raw runs", "analysis/summary/summary_cells.c", "collects the runs for its pivot"},
-	{"raw runs", "analysis/figures/figure_job.c", "reads the values for the pivots of a figure"},
-	{"raw runs", "analysis/figures/latency_cdf.c", "draws single items between the warm-up and the end of their run"},
-	{"raw runs", "analysis/figures/survival_curve.c", "censors each run at its own end"},
+	{"raw runs", "analysis/summary/summary_cells.c", "reads the verdicts of stored runs, before its pivot exists"},
+	{"raw runs", "analysis/figures/figure_job.c", "reads the values that the pivots of a figure then measure"},
+	{"raw runs", "analysis/figures/latency_cdf.c",
+		"has no mean of runs, and cuts each item at its own run's warm-up and end"},
+	{"raw runs", "analysis/figures/survival_curve.c", "has no mean of runs, and censors each run at its own end"},
 	{.rule = NULL},
 };
 

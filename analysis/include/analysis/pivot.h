@@ -146,6 +146,8 @@ void pivot_measure(struct pivot *pivot, const struct column *column, const doubl
 /* Reads a KPI. Has some cell a mean of it, and with `not_zero` one other than 0? */
 bool pivot_has_values(struct pivot *pivot, const char *kpi, bool not_zero);
 bool pivot_means_differ(const struct pivot *pivot);
+/* Are there several settings, and has each run a partner with the same replication and value in all of them? */
+bool pivot_settings_agree(const struct pivot *pivot, const double *values);
 /* Accepts a zeroed pivot. */
 void pivot_close(struct pivot *pivot);
 
