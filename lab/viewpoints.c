@@ -11,9 +11,7 @@
 #include "workloads/items.h"
 
 #define NAMED_KPIS_MAX 3
-#define UNEQUAL_TURNS \
-	"honest validators decided differently and answered unequal numbers of items, so the errors depend on which of " \
-	"them were asked. Use more items, or a multiple of the honest validators"
+#define UNEQUAL_TURNS "honest validators decided differently and answered unequal numbers of items"
 #define FIRST_TURN_ENTITY 2 /* of RANDOM_ARRIVALS */
 
 /* How well a validator stands for the honest ones, from the worst to the best. */
@@ -190,35 +188,48 @@ static bool has_lasting_differences(const struct lab *lab)
 	return has;
 }
 
-/* Have honest validators decided differently for such a reason, and has one answered a fifth more items than another one? */
-static bool has_unequal_turns(const struct lab *lab)
+/* Notes that honest validators have decided differently for such a reason, if one has answered a fifth more items than
+ * another one. */
+static void remark_turns(const struct lab *lab)
 {
 	if (items_of(lab->app) == NULL || lab->watch->positions.n_diverged == 0 || !has_lasting_differences(lab)) {
-		return false;
+		return;
 	}
 	struct arena scratch = {0};
 	uint64_t *n_turns = arena_array(&scratch, uint64_t, lab->world.n_nodes), fewest = UINT64_MAX, most = 0;
 	for (uint64_t item = lab->items->first; item < lab->items->n; item++) {
 		n_turns[item_of(lab, item)->client]++;
 	}
+	bool some_were_down = false;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
 		if (standing_of(lab, i) != UNFIT || (n_turns[i] > 0 && !may_mislead(lab, i))) {
 			fewest = n_turns[i] < fewest ? n_turns[i] : fewest;
 			most = n_turns[i] > most ? n_turns[i] : most;
+			some_were_down |= lab->world.nodes[i].crashes;
 		}
 	}
 	arena_finish(&scratch);
-	return most > fewest && 5 * most > 6 * fewest;
+	if (most <= fewest || 5 * most <= 6 * fewest) {
+		return;
+	}
+	/* An unfinished round of turns leaves a difference of one item, which is mere chance if the first turn is drawn. */
+	const bool is_remainder = most == fewest + 1;
+	const bool is_drawn = is_remainder && honest_take_turns(lab) && turns_of(lab)->has_attackers;
+	if (some_were_down && !is_remainder) {
+		outside_remark(lab->environment,
+			UNEQUAL_TURNS
+			", since a crash costs a validator its turns. The errors describe the answers that clients got. "
+			"Crash another validator to see whether this matters");
+	} else if (!is_drawn || most >= 2 * fewest) {
+		outside_remark(lab->environment,
+			UNEQUAL_TURNS
+			", so the errors depend on which of them were asked. Use more items, or a multiple of the honest validators");
+	}
 }
 
 void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const double *values)
 {
-	if (has_unequal_turns(lab)) {
-		outside_remark(lab->environment,
-			lab->items->has_contract   ? UNEQUAL_TURNS ". A validator that has crashed answers none"
-				: lab->world.may_crash ? UNEQUAL_TURNS ". A validator answers none while it is down"
-									   : UNEQUAL_TURNS);
-	}
+	remark_turns(lab);
 	if (ends_before_closings(lab)) {
 		outside_remark(lab->environment,
 			"the run ended while some honest validators still waited for reports of its last items, "

@@ -47,7 +47,8 @@ TEST(the_turns_are_equal_if_a_leader_can_split_the_log_and_a_note_says_if_not)
 		"attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [%d]}, {kind: equivocate, nodes: [0]}]\n";
 	assert_run(noting(NULL, run_text(text, 20, 1)), "unsafe", "mae = 1.5 +- .01");
 	assert_run(noting(NULL, run_text(text, 20, 4)), "unsafe", "mae = 1.5 +- .01");
-	assert_run(noting("unequal numbers of items", run_text(text, 5, 1)), "unsafe", "mae = 1.8 +- .61");
+	assert_run(noting(NULL, run_text(text, 9, 1)), "unsafe", "mae = 1.67 +- .35"); /* two or three turns, by chance */
+	assert_run(noting("Use more items", run_text(text, 5, 1)), "unsafe", "mae = 1.8 +- .61");
 }
 
 /* The only item is wrong by 12 if the one validator of three that hears the lies answers it. */
@@ -88,7 +89,7 @@ TEST(no_liar_answers_while_all_honest_validators_are_down)
 
 TEST(a_note_says_if_a_crash_makes_the_turns_unequal)
 {
-	outcome_close(noting("while it is down",
+	outcome_close(noting("a crash costs a validator its turns",
 		run_text("validators: 3\nprotocol: none\nstop: {items: 30}\naggregator: mean\n"
 				 "workload: {kind: readings, data: walk, quorum: n, deadline: 50 ms}\n"
 				 "attacks: [{kind: targeted, nodes: [0], offset: 30, heard_by: [2]}]\n"
