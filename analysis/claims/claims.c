@@ -56,13 +56,6 @@ static struct conditions conditions_of(const struct point_settings *settings, si
 	return read;
 }
 
-static int factor_of(const struct frame *frame, const char *condition)
-{
-	char key[SETTING_KEY_BYTES];
-	snprintf(key, sizeof(key), "%.*s", (int)strcspn(condition, "="), condition);
-	return frame_factor(frame, key);
-}
-
 /* Removes the conditions on keys that are not swept, which all runs must meet. A condition on a result is refused, since it could
  * remove the runs that contradict the claim. */
 static bool keep_swept(struct trial *trial, struct results_error *error)
@@ -71,7 +64,7 @@ static bool keep_swept(struct trial *trial, struct results_error *error)
 	size_t n = 0;
 	for (size_t i = 0; i < trial->where.n; i++) {
 		const char *condition = trial->where.list[i];
-		if (factor_of(frame, condition) >= 0) {
+		if (condition_factor(frame, condition) >= 0) {
 			trial->where.list[n++] = condition;
 		} else if (!frame_is_fixed_at(frame, condition)) {
 			snprintf(error->text, sizeof(error->text), "`%.200s` names no swept key, and is no setting of all runs",
@@ -87,7 +80,7 @@ static bool keep_swept(struct trial *trial, struct results_error *error)
 static bool complete_than(struct trial *trial, struct results_error *error)
 {
 	for (size_t i = 0; i < trial->than.n; i++) {
-		const int f = factor_of(trial->frame, trial->than.list[i]);
+		const int f = condition_factor(trial->frame, trial->than.list[i]);
 		if (f < 0) {
 			snprintf(error->text, sizeof(error->text), "`%.200s` in `than` names no swept key", trial->than.list[i]);
 			return false;
@@ -97,7 +90,7 @@ static bool complete_than(struct trial *trial, struct results_error *error)
 	const uint32_t zipped = frame_zipped_keys(trial->frame);
 	trial->compared = (trial->named & zipped) != 0 ? trial->named | zipped : trial->named;
 	for (size_t i = 0; i < trial->where.n; i++) {
-		const int f = factor_of(trial->frame, trial->where.list[i]);
+		const int f = condition_factor(trial->frame, trial->where.list[i]);
 		assert(f >= 0);
 		if ((trial->compared >> f & 1) == 0) {
 			trial->than.list[trial->than.n++] = trial->where.list[i];

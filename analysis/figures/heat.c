@@ -68,7 +68,6 @@ static bool assign_keys(struct heat *heat, const struct figure_job *job, struct 
 	return true;
 }
 
-/* All cells have the same decimals: those for three digits of the largest, or up to two more to tell the smallest from 0. */
 /* A round distance that gives two to five ticks. */
 static double tick_step(double span)
 {
@@ -79,6 +78,7 @@ static double tick_step(double span)
 	return digit >= 2 ? 2 * power : power;
 }
 
+/* All cells have the same decimals: those for three digits of the largest, or up to two more to tell the smallest from 0. */
 static void write_number(const struct heat *heat, double value, FILE *out)
 {
 	double largest = fmax(fabs(heat->low), fabs(heat->high));

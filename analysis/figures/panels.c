@@ -23,14 +23,6 @@ static void panel_finish(struct own_panel *panel)
 	}
 }
 
-int condition_factor(const struct frame *frame, const char *condition)
-{
-	char key[PANEL_TEXT];
-	const size_t length = strcspn(condition, "=");
-	snprintf(key, sizeof(key), "%.*s", (int)length, condition);
-	return condition[length] == '=' ? frame_factor(frame, key) : -1;
-}
-
 static bool frame_satisfies(const struct frame *frame, const char *condition)
 {
 	bool *selected = memory_zeroed(frame->n_rows, sizeof(*selected));
@@ -47,11 +39,15 @@ static bool open_runs(struct own_panel *panel, const struct figure_job *job, str
 	const struct figures_request *request = job->request;
 	const struct panel_texts *own = &panel->stated->where;
 	const char **where = memory_zeroed(own->n + request->n_where + 1, sizeof(*where));
-	size_t n = 0;
+	size_t n = 0, n_fixed = 0; /* conditions on settings that are not swept come first, and select nothing */
 	bool good = true;
 	for (size_t i = 0; i < own->n; i++) {
-		where[n] = own->texts[i];
-		n += frame_satisfies(job->frame, own->texts[i]);
+		if (frame_satisfies(job->frame, own->texts[i])) {
+			where[n++] = own->texts[i];
+		} else if (frame_is_fixed_at(job->frame, own->texts[i])) {
+			where[n++] = where[n_fixed];
+			where[n_fixed++] = own->texts[i];
+		}
 	}
 	for (size_t i = 0, n_own = n; i < own->n + request->n_where && good; i++) {
 		const char *condition = i < own->n ? own->texts[i] : request->where[i - own->n];
@@ -68,7 +64,7 @@ static bool open_runs(struct own_panel *panel, const struct figure_job *job, str
 			where[n++] = condition;
 		}
 	}
-	good = good && frame_open(&panel->frame, request->path, where, n, error);
+	good = good && frame_open(&panel->frame, request->path, where + n_fixed, n - n_fixed, error);
 	free(where);
 	if (!good) {
 		panel->frame.file = NULL;

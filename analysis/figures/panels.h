@@ -63,8 +63,6 @@ struct panels {
 /* Chooses the panels of a scenario that states none, and returns their number. O(KPIs * rows). */
 size_t default_panels(
 	const struct frame *frame, const struct figures_request *request, struct study_panel out[STUDY_PANELS_MAX]);
-/* The swept key of a condition KEY=VALUE, or -1. */
-int condition_factor(const struct frame *frame, const char *condition);
 /* Chooses the colour, dash and marker of each curve. */
 void panels_choose_looks(struct panels *panels);
 /* Makes room for a legend above each panel. If the legends are long or equal, all panels share one legend. */

@@ -43,6 +43,13 @@ bool frame_is_fixed_at(const struct frame *frame, const char *condition)
 	return is;
 }
 
+int condition_factor(const struct frame *frame, const char *condition)
+{
+	char key[SETTING_KEY_BYTES];
+	snprintf(key, sizeof(key), "%.*s", (int)strcspn(condition, "="), condition);
+	return strchr(condition, '=') != NULL ? frame_factor(frame, key) : -1;
+}
+
 bool frame_has_fact(const struct frame *frame, size_t row, const char *part, const char *fact)
 {
 	return settings_have_fact(frame->settings, frame_point_number(frame, row), part, fact);

@@ -23,6 +23,8 @@ const char *frame_setting(const struct frame *frame, size_t row, const char *key
 const char *study_setting(const struct frame *frame, const char *key);
 /* Do all rows have the setting KEY=VALUE? */
 bool frame_is_fixed_at(const struct frame *frame, const char *condition);
+/* The swept key of a condition KEY=VALUE, or -1. */
+int condition_factor(const struct frame *frame, const char *condition);
 /* Does a part, such as "protocol" or "attacks.0", have this fact in a row? */
 bool frame_has_fact(const struct frame *frame, size_t row, const char *part, const char *fact);
 

@@ -91,6 +91,15 @@ TEST(a_sentence_of_several_panels_stands_once)
 		RUN DRAW CAPTION, 0, "(a, c) The runs have the case p.\n");
 }
 
+TEST(a_condition_may_name_a_setting_of_all_runs)
+{
+	expect_of(STUDY
+		"panels: [{kpi: mae, x: attacks.0.count, where: [case=large, protocol=raft, protocol=pbft, aggregator=mean]},\n"
+		"  {kpi: mae, x: attacks.0.count, where: protocol=raft}]\n",
+		RUN POINTS, 0, "0 0,1 4\n");
+	expect("$SYNOD plot r.h5 -o f.svg", 0, "Panel (b) is left out: no run has protocol=raft.");
+}
+
 /* The few requests that are answered before two validators crash are quick. */
 TEST(a_heat_map_takes_a_stall_for_the_worst_case)
 {
@@ -101,6 +110,17 @@ TEST(a_heat_map_takes_a_stall_for_the_worst_case)
 		"where='--kind heat --kpi latency_mean_s --x protocol --by network.latency.value'; " RUN DRAW
 		"grep '^[0-9]' f.dat | cut -d ' ' -f 3 | tr -d 0. | paste -s -d ,",
 		0, "4,5,8,1\n");
+}
+
+/* More decisions are better, and more messages are worse. PBFT needs 2 n (n - 1) of them for a request. */
+TEST(a_heat_map_knows_which_direction_is_worse)
+{
+	expect_of("protocol: pbft\nworkload: {kind: requests, arrivals: {kind: regular, rate: 1 /s}}\n"
+			  "sweep: {validators: [4, 7], network.latency.value: [1 ms, 2 ms], stop.items: [2, 3]}\n",
+		RUN
+		"for kpi in decided messages; do where=\"--kind heat --kpi $kpi --x validators --by network.latency.value\"; " DRAW
+		"grep '^[0-9]' f.dat | cut -d ' ' -f 3; done | paste -s -d ,",
+		0, "2,2,2,2,72,252,72,252\n");
 }
 
 /* The noise is far larger than the lies, and cancels only in pairs. */
