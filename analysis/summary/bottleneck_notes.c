@@ -122,8 +122,8 @@ static bool has_free_processors(
 static void print_free_processors(const struct summary *summary, FILE *out)
 {
 	double most = 0;
-	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
-		most = fmax(most, summary->runs[r].present ? summary->runs[r].limit.busy_on_server : 0);
+	for (size_t i = 0, n = summary_select(summary, has_free_processors, NULL); i < n; i++) {
+		most = fmax(most, summary->runs[summary->cells->noted[i]].limit.busy_on_server);
 	}
 	if (most >= MUCH) {
 		summary_begin_note(summary, has_free_processors, NULL, out);

@@ -186,20 +186,32 @@ static void name_points(struct naming *naming, const bool *set)
 	free(naming->level);
 }
 
-size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out)
+size_t summary_select(const struct summary *summary, run_test *concerns, const void *context)
 {
-	size_t n_points = summary->n_points, n_keys = summary->n_keys, n = 0;
-	bool *set = memory_zeroed(2 * n_points, sizeof(*set)), *present = set + n_points;
-	for (size_t r = 0; r < n_points * summary->n_replications; r++) {
-		size_t point = r / summary->n_replications;
-		bool concerned = summary->runs[r].present && concerns(summary, point, &summary->runs[r], context);
-		present[point] |= summary->runs[r].present;
-		if (concerned) {
-			set[point] = true;
-			summary->cells->noted[n++] = r;
+	struct summary_cells *cells = summary->cells;
+	cells->n_noted = 0;
+	for (size_t point = 0; point < summary->n_points; point++) {
+		const struct pivot_cell *cell = summary_cell(summary, point);
+		for (size_t i = 0; i < cell->n_replications; i++) {
+			const size_t run = point * summary->n_replications + (size_t)cell->replications[i].replication;
+			if (concerns(summary, point, &summary->runs[run], context)) {
+				cells->noted[cells->n_noted++] = run;
+			}
 		}
 	}
-	summary->cells->n_noted = n;
+	return cells->n_noted;
+}
+
+size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out)
+{
+	const size_t n_points = summary->n_points, n_keys = summary->n_keys, n = summary_select(summary, concerns, context);
+	bool *set = memory_zeroed(2 * n_points, sizeof(*set)), *present = set + n_points;
+	for (size_t point = 0; point < n_points; point++) {
+		present[point] = summary_cell(summary, point)->counts.n_runs > 0;
+	}
+	for (size_t i = 0; i < n; i++) {
+		set[summary->cells->noted[i] / summary->n_replications] = true;
+	}
 	summary->cells->n_named = summary->cells->pivot.counts.n_runs;
 	if (n > 0) {
 		fputs("\nnote: ", out);

@@ -8,6 +8,7 @@
 #include "protocols/protocol.h"
 #include "base/param_kind.h"
 #include "base/text.h"
+#include "base/facts.h"
 #include "lab/run.h"
 #include "lab/trace.h"
 #include "scenarios/study.h"
@@ -351,6 +352,30 @@ static void print_lost_payload(const struct summary *summary, FILE *out)
 	}
 }
 
+static bool scales_file(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+{
+	const struct plugin_value *workload = &scenario_point(summary->file, point)->workload;
+	for (const struct param *param = workload->plugin->params; param != NULL && param->name != NULL; param++) {
+		const char *at = (const char *)workload->settings + param->offset;
+		const struct csv_table *table = param->kind == PARAM_TABLE ? *(const struct csv_table *const *)(const void *)at
+																   : NULL;
+		if (table != NULL && table->cells != NULL) {
+			return plugin_declares(workload, "standardises features");
+		}
+	}
+	return false;
+}
+
+/* If the file of features has a note of its own, that note ends with these words. */
+static void print_scaling(const struct summary *summary, FILE *out)
+{
+	static const char words[] = "features are scaled to mean 0 and deviation 1, unless `standardise` is off";
+	if (strstr(settings_get(summary->settings, 0, "scenario_notes"), words) == NULL &&
+		summary_begin_note(summary, scales_file, NULL, out) > 0) {
+		fprintf(out, "the file's %s\n", words);
+	}
+}
+
 /* Explains the KPIs that the user has chosen, and that no run has a value of. Their help names what they need. */
 static void print_undefined_kpis(const struct summary *summary, FILE *out)
 {
@@ -373,12 +398,7 @@ const struct run_values *summary_first_behind(const struct summary *summary)
 {
 	int kpi = kpi_find(summary->kpis, "validators_behind");
 	assert(kpi >= 0);
-	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
-		if (summary->runs[r].present && leaves_behind(summary, r / summary->n_replications, &summary->runs[r], &kpi)) {
-			return &summary->runs[r];
-		}
-	}
-	return NULL;
+	return summary_select(summary, leaves_behind, &kpi) > 0 ? &summary->runs[summary->cells->noted[0]] : NULL;
 }
 
 /* Notes validators that stay behind where this is no violation. The verdict's reason ends with their description. */
@@ -432,6 +452,7 @@ void summary_notes(const struct summary *summary, FILE *out)
 	vote_notes(summary, out);
 	print_unlinked(summary, out);
 	print_lost_payload(summary, out);
+	print_scaling(summary, out);
 	bottleneck_notes(summary, out);
 	summary_point_notes(summary, has_too_many_attackers, write_attackers, NULL, out);
 	comparison_notes(summary, out);

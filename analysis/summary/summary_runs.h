@@ -80,8 +80,9 @@ void summary_print_spread(const struct summary *summary, FILE *out);
 
 /* Is a note about this run of this point? */
 typedef bool run_test(const struct summary *summary, size_t point, const struct run_values *run, const void *context);
-/* Returns the number of runs that a note is about. Unless it is 0, begins the note and names their points, if the sweep
- * has others. */
+/* Makes these runs of the cells the `noted` ones, and returns their number. */
+size_t summary_select(const struct summary *summary, run_test *concerns, const void *context);
+/* The same. Unless the number is 0, begins the note and names their points, if the sweep has others. */
 size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out);
 
 /* Prints "3 of 10 runs" between two texts, unless the present note is about all runs of its points. */
