@@ -1,5 +1,5 @@
-/* Results and scenarios of version 0.1. The files in earlier/ were written by that version's program, in format 1 (commit
- * a8e58d3) and 2 (52568a7). In their runs the default batch size decides the throughput. */
+/* Results and scenarios of version 0.1. Its program wrote earlier/format-1.h5 (commit a8e58d3) and format-2.h5 (52568a7).
+ * In their runs the default batch size decides the throughput. */
 #include "program.h"
 
 TEST(results_are_readable)

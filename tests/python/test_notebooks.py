@@ -105,6 +105,13 @@ class Notebooks(Case):
         next(Path("r-inputs").iterdir()).unlink()
         self.assertEqual(repr(synod.open("r.h5")), summary)
 
+    def test_an_older_result_without_its_data_shows_its_runs(self):
+        """Release 0.5 wrote the file from this table, and stored no notes or settings."""
+        Path("r.h5").write_bytes((Path(__file__).parent / "../cli/earlier/release-0.5.h5").read_bytes())
+        self.assertRegex(repr(synod.open("r.h5")), r"(?s)^run +replication .* mae.* 0\.25")
+        Path("t.csv").write_text("truth,a\n1.25,1.5\n")
+        self.assertRegex(repr(synod.open("r.h5")), r"(?s)^verdict .* mae.* 0\.25")
+
     def test_advice_knows_the_objects_of_python(self):
         with self.assertRaisesRegex(TypeError, "`workload.target` takes names of columns"):
             synod.run(readings(SOURCES, "linear", target=SOURCES["a"]))
