@@ -500,18 +500,23 @@ bool graph_report(struct node *node, uint32_t n_most, bool has_work)
 void graph_request_missing(struct node *node)
 {
 	struct graph *graph = graph_of(node);
-	sim_time least = graph_pace(graph);
+	sim_time least = graph_pace(graph), ask_at = graph->ask_at;
+	sim_time most = graph_settings_of(node)->base_ns / 2 > least ? graph_settings_of(node)->base_ns / 2 : least;
 	bool has_work = graph_has_work(node), has_news = graph->n_news != graph->n_news_before;
 	graph->n_news_before = graph->n_news;
 	/* Of f + 1 peers one is honest. While blocks arrive, a request is probably under way. */
 	bool waits = graph->advances || graph_report(node, 1 + (has_news ? 0 : node->n_faulty), has_work);
+	/* A resting node reports to those that lag, and expects no answer. This must not delay its requests: the reports of
+	 * nodes that are ahead have the same intervals, so each of them could arrive during that delay. */
+	if (!has_work && graph->pause_ns > most) {
+		graph->ask_at = ask_at;
+	}
 	if (!graph->advances && graph_latest(graph, node->id) < graph->round && graph->rules->rebroadcast != NULL) {
 		node_log(node, "too few votes for its block -> repeat the header");
 		graph->rules->rebroadcast(node);
 	}
 	graph->advances = false;
 	sim_time longer = sim_time_add(graph->pause_ns, graph->pause_ns);
-	sim_time most = graph_settings_of(node)->base_ns / 2 > least ? graph_settings_of(node)->base_ns / 2 : least;
 	graph->pause_ns = has_news ? least : has_work && longer > most ? most : longer;
 	if (waits || graph->n_waiting_blocks > 0) {
 		node_timer_set(node, GRAPH_TIMER_FETCH, sim_time_add(node_now(node), graph->pause_ns));

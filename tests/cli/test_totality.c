@@ -179,4 +179,26 @@ TEST(scripts_can_tell_invented_transactions)
 	expect(RUN "--strict --set protocol=own.lua", 0, "completed");
 }
 
+/* Validator 2 lacks a block, and reports to the crashed validator whenever the reports of the others arrive. */
+TEST(reports_to_a_crashed_validator_do_not_keep_a_graph_from_catching_up)
+{
+	write_file("resting.yaml",
+		"validators: 6\n"
+		"protocol: {kind: bullshark}\n"
+		"network: {latency: {kind: constant, value: 1 ms}}\n"
+		"workload: {kind: kv, clients: 4, conflict: 1}\n"
+		"stop: {items: 9}\n"
+		"seed: 1\n"
+		"faults:\n"
+		"  - {kind: rule, from_nodes: [3], to_nodes: [5], action: replace, until: 70 ms}\n"
+		"  - {kind: crash, nodes: [3], from: 80 ms}\n"
+		"  - {kind: rule, view: 3, from_nodes: [2], action: drop, until: 20 ms}\n"
+		"  - {kind: rule, message: request, instance: 5, action: drop, until: 200 ms}\n"
+		"  - {kind: rule, view: 6, action: drop, until: 50 ms}\n"
+		"  - {kind: rule, message: blocks, to_nodes: [2], action: drop, until: 200 ms}\n"
+		"  - {kind: rule, message: certificate, to_nodes: [4], action: drop, until: 200 ms}\n"
+		"  - {kind: rule, message: certificate, view: 10, from_nodes: [4], action: drop, until: 200 ms}\n");
+	expect("$SYNOD run resting.yaml --strict", 0, "completed");
+}
+
 ALL_TESTS_WITH(setup, remove_folder);
