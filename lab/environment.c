@@ -586,6 +586,7 @@ static struct outside *make(struct lab *lab, const struct app *app, const void *
 		.attacked = scenario->attacks.n > 0,
 		.verbose = lab->verbose,
 		.has_programs = lab->protocol->external,
+		.replicas_differ = !lab->protocol->ordered && lab->world.n_validators > 1,
 		.asks_one = lab->protocol->client == CLIENT_OWN_VALIDATOR,
 		.predictor = &scenario->predictor,
 		.monitoring = &scenario->monitoring,

@@ -190,3 +190,14 @@ TEST(the_neighbour_of_a_crashed_validator_is_overloaded_unless_clients_spread)
 	outcome_close(noting("and validator 0 got more", run_text(text, "next", "isolate")));
 	outcome_close(noting("and validator 0 got more", run_text(text, "next", "pause, until: 9 s")));
 }
+
+/* Each of three honest validators answers two rounds, and only one of them hears the lie. */
+TEST(the_range_of_a_training_is_that_of_each_rounds_client)
+{
+	static const char text[] = "validators: 4\nprotocol: none\naggregator: mean\n"
+							   "workload: {kind: fltrain, rounds: 6, quorum: n}\n"
+							   "attacks: [{kind: sign-flip, nodes: [0], heard_by: [%d]}]\n";
+	for (int hearer = 1; hearer <= 3; hearer++) {
+		assert_run(run_text(text, hearer), "", "rounds_over_bound = 2");
+	}
+}

@@ -35,7 +35,7 @@ static void repeat_items(struct example *example, size_t n_turns)
 
 /* What is stated by the validators' numbers, apart from their sources. */
 struct layout {
-	bool has_links, has_audience;
+	bool has_links, has_audience, has_one_round;
 	bool is_linked[SOURCES_MAX][SOURCES_MAX], hears[SOURCES_MAX];
 };
 
@@ -141,12 +141,10 @@ static bool is_excused_by_deadlines(const struct attempt *attempt, const struct 
 	return !has_unit && strcmp(declared->name, "accuracy") != 0 && strcmp(declared->name, "corruption_rate") != 0;
 }
 
-/* Validator 0 opens a training, and without a log begins one delay before the others. A single round has only one client. */
+/* Validator 0 opens a training, and without a log begins one delay before the others. */
 static bool is_excused_in_training(const struct attempt *attempt, const char *name)
 {
-	const bool reads_answers = kpi_views(name) == 1U << VIEW_CLIENTS || strcmp(name, "honest_punished") == 0;
-	return attempt->example.form == FORM_BUILT_IN &&
-		(strcmp(name, "lies_from_s") == 0 || (kpi(&attempt->before, "items") == 1 && reads_answers));
+	return attempt->example.form == FORM_BUILT_IN && strcmp(name, "lies_from_s") == 0;
 }
 
 static enum ruling kpis_agree(struct attempt *attempt)
@@ -226,20 +224,41 @@ static bool draw_numbered(struct attempt *attempt, struct layout *layout)
 		if (layout->has_audience) {
 			example_remove(example, "rewards"); /* those of one replica decide how many claims are sent */
 		}
+		layout->has_one_round = layout->has_audience && draft_find(&example->draft, "protocol", "deadline") == NULL;
 		draft_put_all(&example->draft,
 			"workload.kind=fltrain; workload.model=linear; workload.label=y; workload.shards_by=site; workload.minibatch=0; "
 			"workload.optimiser=sgd; workload.quorum=n; workload.rounds=%zu",
-			layout->has_audience && draft_find(&example->draft, "protocol", "deadline") == NULL ? 1 : n_turns);
+			layout->has_one_round ? 1 : n_turns);
 	} else {
 		repeat_items(example, n_turns);
 	}
 	return has_leader;
 }
 
+/* Does each turn of the honest validators go to the same audience under these numbers? */
+static bool keeps_turns(const struct example *example, const struct layout *layout, const size_t *numbers)
+{
+	size_t honest[SOURCES_MAX], n = 0;
+	for (size_t i = 0; i < example->n_sources; i++) {
+		if (!example->sources[i].lies) {
+			honest[n++] = i;
+		}
+	}
+	bool keeps = true;
+	for (size_t i = 0; i < n; i++) {
+		size_t turn = 0;
+		for (size_t k = 0; k < n; k++) {
+			turn += numbers[honest[k]] < numbers[honest[i]];
+		}
+		keeps &= layout->hears[honest[i]] == layout->hears[honest[turn]];
+	}
+	return keeps;
+}
+
 /* The KPIs stay the same if validators get other numbers, together with their data, stakes, links, audiences and lies. A
  * leader keeps its number. All reports count, and each honest validator gets every item once, or trains on all its rows.
- * No part draws, remembers items
- * or meets a tie. A note that names a replica excuses only the KPIs that declare to describe one. */
+ * A single round has only one client, which stays in its audience. No part draws, remembers items or meets a tie.
+ * A note that names a replica excuses only the KPIs that declare to describe one. */
 enum ruling law_of_numbers(struct attempt *attempt)
 {
 	struct example *example = &attempt->example;
@@ -264,7 +283,7 @@ enum ruling law_of_numbers(struct attempt *attempt)
 	memcpy(old, example->sources, sizeof(old));
 	do {
 		dice_shuffle(&attempt->dice, numbers, example->n_sources);
-	} while (has_leader && numbers[0] != 0);
+	} while ((has_leader && numbers[0] != 0) || (layout.has_one_round && !keeps_turns(example, &layout, numbers)));
 	for (size_t i = 0; i < example->n_sources; i++) {
 		example->sources[numbers[i]] = old[i];
 	}

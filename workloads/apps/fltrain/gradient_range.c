@@ -5,8 +5,11 @@
 
 #include "sim/real.h"
 #include "workloads/honest_range.h"
+#include "workloads/outside.h"
+#include "workloads/recycling.h"
 
 #include <math.h>
+#include <string.h>
 
 void gradient_range_start(struct outside *outside, struct fl_nodes *training, const struct fltrain_shared *shared)
 {
@@ -29,34 +32,40 @@ static double clipping_factor(const struct fltrain_shared *shared, const float *
 	return length2 > clip * clip ? clip / sqrt(length2) : 1;
 }
 
+/* The report of a seat if its gradient does not reach the round. */
+static struct range_report unheard_report(const struct fl_nodes *training, const struct version *version, uint32_t node)
+{
+	const struct range_report *kept = training->rounds[version->number - 1].unheard;
+	if (kept != NULL) {
+		return kept[node];
+	}
+	struct range_report report = {.score = 1, .ends_at = training->alive[node] ? RANGE_QUORUM : RANGE_CRASHES};
+	if (clients_compute_alone(training)) {
+		const struct fl_node *seat = &training->nodes[node];
+		report.singles = seat->counted != NULL && seat->version + 1 == version->number ? seat->counted->values : NULL;
+	} else if (training->version != NULL && training->version->number + 1 == version->number && training->alive[node]) {
+		report.lies = training->attacked[node];
+		report.singles = report.lies ? NULL : training->to_send + (size_t)node * training->shared->n_numbers;
+	}
+	return report;
+}
+
 static struct range_report report_of(const struct fl_nodes *training, const struct version *version, uint32_t node)
 {
 	const struct gradient *gradient = version->rows[node];
-	const bool was_computed = training->version != NULL && training->version->number + 1 == version->number &&
-		training->alive[node];
-	struct range_report report = {.sender = trainer_at(version->before, node),
-		.score = 1,
-		.ends_at = version->withheld[node] ? RANGE_STORE : RANGE_QUORUM};
-	const float *values = NULL;
+	struct range_report report = unheard_report(training, version, node);
+	report.sender = trainer_at(version->before, node);
 	if (gradient != NULL) {
 		const struct gradient_verdict *verdict = version->verdicts == NULL ? NULL : &version->verdicts[node];
 		report.ends_at = verdict != NULL && verdict->rejected ? RANGE_SCORER : RANGE_AGGREGATOR;
 		report.score = verdict != NULL ? verdict->score : 1;
 		report.lies = gradient->attacked;
-		values = gradient->values;
-	} else if (clients_compute_alone(training)) {
-		const struct fl_node *seat = &training->nodes[node];
-		values = seat->counted != NULL && seat->version + 1 == version->number ? seat->counted->values : NULL;
-	} else if (was_computed) {
-		report.lies = training->attacked[node];
-		values = training->to_send + (size_t)node * training->shared->n_numbers;
+		report.singles = report.lies ? NULL : gradient->values;
+	} else if (version->withheld[node]) {
+		report.ends_at = RANGE_STORE;
 	}
-	if (report.ends_at == RANGE_QUORUM && !training->alive[node]) {
-		report.ends_at = RANGE_CRASHES;
-	}
-	if (values != NULL && !report.lies) {
-		report.singles = values;
-		report.scale = clipping_factor(training->shared, values);
+	if (report.singles != NULL) {
+		report.scale = clipping_factor(training->shared, report.singles);
 	}
 	return report;
 }
@@ -64,12 +73,13 @@ static struct range_report report_of(const struct fl_nodes *training, const stru
 /* A liar with two faces is no part of the honest range, even if its true gradient has counted. */
 static void exclude_true_versions(const struct fl_nodes *training, const struct version *version)
 {
+	const struct range_report *kept = training->rounds[version->number - 1].unheard;
 	struct range_report *report = training->range->reports;
 	for (uint32_t node = 0; training->versions != NULL && node < training->shared->n_seats; node++) {
 		if (!fltrain_has(training->shared, node)) {
 			continue;
 		}
-		if (gradient_has_versions(training, node, version->rows[node])) {
+		if ((kept != NULL && kept[node].lies) || gradient_has_versions(training, node, version->rows[node])) {
 			report->lies = true;
 			report->singles = NULL;
 		}
@@ -77,7 +87,7 @@ static void exclude_true_versions(const struct fl_nodes *training, const struct 
 	}
 }
 
-void gradient_range_judge(const struct fl_nodes *training, const struct version *version)
+static void judge(const struct fl_nodes *training, const struct version *version)
 {
 	const struct fltrain_shared *shared = training->shared;
 	uint32_t n = 0;
@@ -92,6 +102,38 @@ void gradient_range_judge(const struct fl_nodes *training, const struct version 
 	} else if (version->stepped) {
 		exclude_true_versions(training, version);
 		range_judge(training->range, version->aggregate, shared->n_numbers, n);
+	}
+}
+
+void gradient_range_closed(struct outside *outside, struct fl_nodes *training, const struct version *version)
+{
+	const size_t n = training->shared->n_seats, dims = training->shared->n_numbers;
+	if (!outside->replicas_differ) {
+		judge(training, version);
+		return;
+	}
+	if (training->unheard == NULL) {
+		training->unheard = recycling_create(
+			outside_arena(outside), n * (sizeof(struct range_report) + dims * sizeof(float)));
+		training->unheard->is_overwritten = true;
+	}
+	struct range_report *kept = recycling_take(training->unheard);
+	for (uint32_t node = 0; node < n; node++) {
+		kept[node] = unheard_report(training, version, node);
+		if (kept[node].singles != NULL) {
+			kept[node].singles = memcpy((float *)(kept + n) + node * dims, kept[node].singles, dims * sizeof(float));
+		}
+	}
+	training->rounds[version->number - 1].unheard = kept;
+}
+
+void gradient_range_settled(struct fl_nodes *training, const struct version *version)
+{
+	struct fl_round *round = &training->rounds[version->number - 1];
+	if (round->unheard != NULL) {
+		judge(training, version);
+		recycling_give_at_once(training->unheard, round->unheard);
+		round->unheard = NULL;
 	}
 }
 

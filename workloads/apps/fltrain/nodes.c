@@ -400,7 +400,10 @@ static void settle(struct outside *outside, struct fl_nodes *training)
 			outside_no_more_items(outside);
 		}
 		training->n_settled++;
-		training->n_withheld += version == NULL ? 0 : version->n_withheld;
+		if (version != NULL) {
+			training->n_withheld += version->n_withheld;
+			gradient_range_settled(training, version);
+		}
 		if (version != NULL && version->verdicts != NULL) {
 			fltrain_count_verdicts(outside, training, version);
 		}
@@ -467,7 +470,7 @@ static void handle_progress(struct outside *outside, struct fl_nodes *training, 
 			if (training->shared->settings->server == SERVER_PLAIN) {
 				round->gathered = round->closed;
 			}
-			gradient_range_judge(training, version_of_round(outside, node, own->n_closed));
+			gradient_range_closed(outside, training, version_of_round(outside, node, own->n_closed));
 			cohort_closed(outside, training, version_of_round(outside, node, own->n_closed));
 			recycle_version(outside, training, version_of_round(outside, node, own->n_closed));
 		}

@@ -32,6 +32,7 @@ struct fl_node {
 struct fl_round {
 	struct log_place place;
 	sim_time opened, gathered, closed; /* at the first validator; SIM_NEVER: not yet */
+	struct range_report *unheard;      /* by seat, while the round awaits gradient_range_settled; otherwise NULL */
 };
 
 struct fl_nodes {
@@ -48,6 +49,7 @@ struct fl_nodes {
 	uint32_t n_settled; /* items below it are settled */
 	struct store store;
 	struct recycling *gradients; /* each a struct gradient and its values */
+	struct recycling *unheard;   /* of the rounds, each with its values */
 	bool recycles;               /* no table needs old gradients at the end */
 	sim_time last_request_at;    /* the owner's last request: time and kind */
 	uint16_t last_request_kind;
@@ -93,8 +95,10 @@ bool nodes_outranked(struct fl_nodes *training, const struct command *command, b
 
 /* gradient_range.c */
 void gradient_range_start(struct outside *outside, struct fl_nodes *training, const struct fltrain_shared *shared);
-/* Judges the round that made this version, before the gradients of the next round are computed. */
-void gradient_range_judge(const struct fl_nodes *training, const struct version *version);
+/* The first validator has made this version, and the gradients of the next round are not computed yet. If replicas may
+ * differ, the round is judged only in gradient_range_settled, by the version of its client. */
+void gradient_range_closed(struct outside *outside, struct fl_nodes *training, const struct version *version);
+void gradient_range_settled(struct fl_nodes *training, const struct version *version);
 extern const struct kpi gradient_range_kpis[];
 
 /* fltrain_kpis.c */

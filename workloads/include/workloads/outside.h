@@ -79,6 +79,7 @@ struct outside {
 	char remark[REMARK_BYTES]; /* the notes of outside_remark */
 	struct program *program;
 	bool asks_one;
+	bool replicas_differ;      /* no common log keeps them alike */
 	bool has_programs;         /* the validators are external programs */
 	struct economy *economy;   /* workloads/economy.h; NULL: nothing is earned or spent */
 	struct rule_calls *calls;  /* NULL: they are not recorded */
