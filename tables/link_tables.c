@@ -107,7 +107,8 @@ static bool find_validators(struct taking *taking, const char *const *names, boo
 	return true;
 }
 
-/* Without a header, the columns are called 0, 1, 2 and so on, which may be the names of the sources too. */
+/* Without a header, the columns are called 0, 1, 2 and so on, which may be the names of the sources too.
+ * NULL: the header is refused. */
 static const uint32_t *validators_of(struct taking *taking, const char *const *names)
 {
 	const bool is_named = has_header(taking->table);
@@ -121,6 +122,15 @@ static const uint32_t *validators_of(struct taking *taking, const char *const *n
 	if (find_validators(taking, is_named ? names : numbers, true, validators) ||
 		(is_named && find_validators(taking, names, false, validators))) {
 		return validators;
+	}
+	for (uint32_t i = 0; is_named && i < taking->table->n_rows; i++) {
+		const uint32_t validator = validator_called(taking, names[i]);
+		if (validator != NO_NAME && validator != i) {
+			taking_refuse(taking,
+				"has a column for the source `%s`, but not one for each source: check the names in its header",
+				excerpt(names[i]).text);
+			return NULL;
+		}
 	}
 	if (taking->request->sources != NULL) {
 		text_add_note(taking->note,
@@ -164,6 +174,9 @@ const struct csv_table *taking_link_matrix(struct taking *taking, struct arena *
 		return NULL;
 	}
 	const uint32_t *validators = validators_of(taking, table->column_names + table->n_columns - n);
+	if (validators == NULL) {
+		return NULL;
+	}
 	size_t n_most = n;
 	bool has_weights = false;
 	for (size_t i = 0; i < n * n; i++) {

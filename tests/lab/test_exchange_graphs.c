@@ -99,6 +99,7 @@ TEST(unfit_graphs_are_refused)
 		{FILE_OF("matrix"), "1.5,-0.5,0\n0,0.5,0.5\n0.25,0.25,0.5", ""},
 		{FILE_OF("matrix"), "0.5,0.5\n0.5,0.5", ""},
 		{FILE_OF("matrix"), ",a,b,c\nb,0,1,1\na,1,0,0\nc,1,0,0", ""},
+		{FILE_OF("matrix"), "c,a,bb\n0.5,0.25,0.25\n0,0.5,0.5\n0.5,0,0.5", ""},
 		{FILE_OF("matrix"), "node,1,2,0\n0,.5,0,.5\n1,.5,.5,0\n2,.25,.5,.25", ""},
 		{FILE_OF("matrix"), MATRIX, "faults: [churn]"},
 		{FILE_OF("weighted-edges"), "source,target,weight\n0,1,.5\n1,2,.5\n0,1,.25", ""},
