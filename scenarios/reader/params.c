@@ -525,6 +525,9 @@ void resolve_auto(const struct param *param, void *settings, const struct shape 
 		for (size_t k = 0; k <= i; k++) {
 			value = sim_time_add(value, shape->bulk_ns); /* keeps the width of the range */
 		}
+		if (param->max > param->min && (double)value > param->max) { /* the plugin relies on its range */
+			value = (sim_time)param->max;
+		}
 		at[i] = value > param->auto_min_ns[i] ? value : param->auto_min_ns[i];
 	}
 }

@@ -183,3 +183,22 @@ TEST(a_spelling_of_two_keys_is_refused)
 		diagnostics_destroy(diagnostics);
 	}
 }
+
+TEST(automatic_times_stay_within_their_ranges)
+{
+	const struct shape slowest = {.delay_p999_ns = SIM_NEVER - 1};
+	unsigned n_bounded = 0;
+	for (const struct plugin *const *plugin = protocol_registry.plugins; *plugin != NULL; plugin++) {
+		for (const struct param *own = (*plugin)->params; own != NULL && own->name != NULL; own++) {
+			if (own->auto_delays[0] > 0 && own->max > own->min) {
+				struct param param = *own;
+				sim_time times_ns[2] = {PARAM_AUTO_VALUE};
+				param.offset = 0;
+				resolve_auto(&param, times_ns, &slowest);
+				assert_true((double)times_ns[0] <= own->max && (double)times_ns[1] <= own->max);
+				n_bounded += own->max < 9e18;
+			}
+		}
+	}
+	assert_true(n_bounded > 0);
+}
