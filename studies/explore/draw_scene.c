@@ -257,6 +257,34 @@ static void set_scene(struct writer *writer, double n_timeouts)
 	}
 }
 
+static void put_outage(struct drawing *drawing, const char *fault, uint64_t nodes, sim_time from_ns, sim_time until_ns)
+{
+	draw_fault_named(drawing, fault);
+	put_nodes(drawing, "nodes", nodes);
+	put_moment(drawing, "from", from_ns);
+	put_moment(drawing, "until", until_ns);
+}
+
+/* All validators restart. One campaigns, and is cut off before it can lead. Another one has missed this election, and
+ * campaigns for the same view. Some voters restart in between. Each campaign follows a timeout without a leader, since voters
+ * may ignore candidates until then. */
+static void draw_contested_election(struct writer *writer)
+{
+	struct drawing *drawing = &writer->drawing;
+	const uint64_t all = draw_everyone(drawing), first = draw_nodes(drawing, 1);
+	const uint64_t second = UINT64_C(1) << draw_bit(drawing, all & ~first);
+	const sim_time down_ns = some_moment_ns(drawing), trip_ns = round_time(2.5 * (double)drawing->delay_ns);
+	const sim_time wait_ns = round_time((double)drawing->timeout_ns) + 2 * trip_ns;
+	const sim_time won_ns = down_ns + wait_ns + trip_ns;
+	put_outage(drawing, "crash", all, down_ns, down_ns + trip_ns);
+	put_outage(drawing, "isolate", second, down_ns, won_ns + wait_ns - trip_ns);
+	draw_campaign(drawing, down_ns + wait_ns, first);
+	put_outage(drawing, "isolate", first, won_ns, won_ns + 2 * wait_ns);
+	put_outage(drawing, "crash", some(writer), won_ns, won_ns + trip_ns);
+	draw_campaign(drawing, won_ns + wait_ns, second);
+	drawing->span_ns = writer->schedule->span_ns = won_ns + 2 * wait_ns;
+}
+
 void draw_scene(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
@@ -264,6 +292,12 @@ void draw_scene(struct writer *writer)
 	scene->first_view = draw_fitted(drawing, FITTED_FROM_FIRST_VIEW) ? writer->frame->first.view
 																	 : draw_below(drawing, 6);
 	scene->n_views = 1 + draw_below(drawing, 2U << draw_below(drawing, 3));
+	/* Where the lead can go to any validator, a view may have several candidates. */
+	const bool elects = may_campaign(drawing) && (drawing->shape->steps >> STEP_TRANSFER & 1) != 0;
+	if (elects && drawing->n_validators > 2 && draw_fitted(drawing, FITTED_CONTESTED_ELECTION)) {
+		draw_contested_election(writer);
+		return;
+	}
 	set_scene(writer, 4 * (2 + scene->n_views * (1 + draw_below(drawing, 3))));
 	for (uint32_t i = 1 + draw_below(drawing, 2 + 2 * scene->n_views); i > 0; i--) {
 		draw_scene_fault(writer);

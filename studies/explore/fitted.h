@@ -68,6 +68,7 @@ enum fitted_percent {
 	FITTED_SLOW_NETWORK = 60,         /* the network is slowed */
 	FITTED_DUPLICATES = 15,           /* all messages arrive twice */
 	FITTED_FROM_FIRST_VIEW = 60,      /* a scene begins in the first view */
+	FITTED_CONTESTED_ELECTION = 15,   /* a scene is only an election with two candidates */
 	FITTED_STEP_CHANGES_MEMBERS = 35, /* a step changes the members */
 	FITTED_STEP_TRANSFERS = 30,       /* another step transfers the lead, and begins no election */
 	FITTED_CHAOS_WITH_RACE = 25,      /* chaos comes with many steps in quick succession */

@@ -237,6 +237,14 @@ TEST(violations_are_made_minimal)
 	study_close(study);
 }
 
+TEST(the_search_contests_an_election)
+{
+	if (n_surveyed > 0) {
+		skip();
+	}
+	find_bugs(&(const struct bug){"vote-forgotten", "raft", "election-safety", .run = 221}, 1);
+}
+
 int main(int argc, char **argv)
 {
 	only_protocol = argc > 1 && strcmp(argv[1], "all") != 0 ? argv[1] : NULL;

@@ -142,7 +142,7 @@ TEST(raft)
 		{"old-term-counted", "raft", "leader-completeness", figure_8, .settings = ", batch: 1",
 			.workload = ", size: 64 kB"},
 		{"reply-cache-dropped", "raft", "exactly-once", .run = 2},
-		{"lock-dropped", "raft", "leader-completeness", .run = 9},
+		{"lock-dropped", "raft", "leader-completeness", .run = 24},
 		{"lease-skew", "raft", "linearizability", slow_leader, .settings = ", reads: lease"},
 		{"lease-receipt", "raft", "linearizability", slow_answers, .settings = ", reads: lease"},
 		{"old-answer-counted", "raft", "leader-completeness", late_answers},
