@@ -38,8 +38,8 @@ bool graph_finish(void *of, const struct shape *shape, const char **param, char 
 	settings->bulk_ns = shape->bulk_ns < SIM_NEVER / 512 ? shape->bulk_ns : SIM_NEVER / 512;
 	if (settings->ask_after_ns == PARAM_AUTO_VALUE) {
 		sim_time wait_ns = settings->delay_ns / 10 > shape->detour_ns ? settings->delay_ns / 10 : shape->detour_ns;
-		settings->ask_after_ns = wait_ns + settings->bulk_ns > SIM_TIMER_MIN ? wait_ns + settings->bulk_ns
-																			 : SIM_TIMER_MIN;
+		wait_ns = sim_time_add(wait_ns, settings->bulk_ns);
+		settings->ask_after_ns = wait_ns > SIM_TIMER_MIN ? wait_ns : SIM_TIMER_MIN;
 	}
 	settings->base_ns = backoff_base_ns(settings->leader_timeout_ns, shape);
 	if (!power_check(power, shape->n_validators, param, error)) {

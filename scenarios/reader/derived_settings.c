@@ -109,7 +109,7 @@ static void finish_costs(const struct reader *reader, struct scenario *scenario,
 	if (scenario->mempool.plugin) {
 		transaction = MEMPOOL_DIGEST_BYTES;
 	}
-	double check_ns = (double)(costs->verify_ns + mac_ns(scenario));
+	double check_ns = (double)sim_time_add(costs->verify_ns, mac_ns(scenario));
 	double n_cores = fmax((double)scenario->cores, 1); /* 0 after a wrong value */
 	double round_ns = (double)costs->sign_ns + others * ((double)costs->send_ns + (double)costs->receive_ns) +
 		fmax(fmin(others, 1), others / n_cores) * check_ns;

@@ -20,7 +20,7 @@ sim_time latency_detour_ns(const struct plugin_value *latency, uint32_t n_valida
 		sim_time first_ns[2], second_ns;
 		model->draw(latency->settings, key, 2 * i, from, to, 2, n_validators, first_ns);
 		model->draw(latency->settings, key, 2 * i + 1, to[0], &to[1], 1, n_validators, &second_ns);
-		sim_time late_ns = first_ns[1] - first_ns[0] - second_ns;
+		sim_time late_ns = first_ns[1] - sim_time_add(first_ns[0], second_ns);
 		for (int k = 0; k < RARE; k++) {
 			if (late_ns > most_ns[k]) {
 				sim_time less_ns = most_ns[k];

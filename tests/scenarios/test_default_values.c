@@ -202,3 +202,23 @@ TEST(automatic_times_stay_within_their_ranges)
 	}
 	assert_true(n_bounded > 0);
 }
+
+/* The sanitizers see an overflow in any of the times that are derived from these. */
+TEST(each_protocol_is_checked_with_the_longest_times)
+{
+	static const char text[] = "validators: 4\nworkload: requests\n"
+							   "network: {latency: {kind: normal, mean: 10 ms, sd: 9e9 s}, bandwidth: 1 Mbit/s}\n"
+							   "node: {send: 9e9 s, verify: 9e9 s}\n";
+	unsigned n_accepted = 0;
+	for (const struct plugin *const *plugin = protocol_registry.plugins; *plugin != NULL; plugin++) {
+		char set[80];
+		snprintf(set, sizeof(set), "protocol=%s", (*plugin)->name);
+		struct diagnostics *diagnostics = diagnostics_create();
+		struct scenario_file *file = scenario_parse(
+			text, strlen(text), "t.yaml", NULL, (const char *[]){set}, 1, diagnostics);
+		n_accepted += file != NULL;
+		scenario_close(file);
+		diagnostics_destroy(diagnostics);
+	}
+	assert_true(n_accepted >= 10);
+}
