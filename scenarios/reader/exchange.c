@@ -249,10 +249,10 @@ static void warn_of_graph(
 	const struct plugin_value *rule = &scenario->aggregator;
 	if (traits.has_weights && !plugin_declares(rule, "is a mean") && !plugin_declares(rule, "reads scores") &&
 		!plugin_declares(rule, "needs an exchange") && param_find(rule->plugin->params, "file") == NULL) {
-		take(context, "network.topology:", tree_at(root, "network.topology")->place,
+		take(context, "network.topology:", tree_place(root, "network.topology"),
 			"the aggregator ignores the weights of the links; `mean` and `clipped-gossip` use them");
 	} else if (traits.changes_mean) {
-		take(context, "network.topology:", tree_at(root, "network.topology")->place,
+		take(context, "network.topology:", tree_place(root, "network.topology"),
 			"mixing does not keep the mean of all values, since the weights that a value gets from its receivers do not add up to 1");
 	}
 }
@@ -265,7 +265,7 @@ void exchange_caution(const struct scenario *scenario, const struct tree *root, 
 		if (is_one_of(table, settings != NULL ? "gradients|reports" : "outputs|nodes")) {
 			char subject[60];
 			snprintf(subject, sizeof(subject), "record: the table `%s`", table);
-			take(context, subject, tree_get(root, "record")->place,
+			take(context, subject, tree_place(root, "record"),
 				settings != NULL ? "stays empty, since validators only exchange their values"
 								 : "has rows only under a protocol such as `exchange`");
 		}

@@ -726,7 +726,7 @@ static void lint_series(const struct lint_run *run, const struct tree *root)
 	if (items != NULL && plugin_declares(&scenario->aggregator, "carries values over") &&
 		!plugin_declares(&scenario->workload, "offers a series")) {
 		const char *name = scenario->aggregator.plugin->name;
-		note(run, "series", tree_get(root, "aggregator")->place,
+		note(run, "series", tree_place(root, "aggregator"),
 			"aggregator: `%s` is made for a series of one quantity, but these items are independent%s", name,
 			items->data == NULL ? "" : ": if the rows are a series, give each its own time in `workload.time`");
 	}

@@ -138,7 +138,9 @@ const struct tree *default_tree(struct reader *reader, const struct param *param
 		source->n_bytes = strlen(param->fallback);
 		struct diagnostics *own = diagnostics_create();
 		tree = tree_parse(reader->arena, source, own);
-		assert(tree && diagnostics_count(own) == 0); /* the defaults in tables are valid */
+		if (!tree || diagnostics_count(own) > 0) { /* a text from the scenario's `defaults` */
+			tree = tree_scalar(reader->arena, param->fallback, place);
+		}
 		diagnostics_destroy(own);
 		if (reader->n_defaults == reader->defaults_capacity) {
 			reader->defaults_capacity = reader->defaults_capacity * 2 + 16;
@@ -216,7 +218,9 @@ bool read_params(struct reader *reader, const struct tree *map, const struct par
 		good = false;
 		/* The checks of a point go on after an error. They skip invalid plugins, but rely on all other settings. */
 		if (!path && param->fallback && param->kind != PARAM_PLUGIN && param->kind != PARAM_PLUGINS) {
-			read_value(reader, default_tree(reader, param, map->place), param, setting, &at);
+			const struct param *built_in = param_find(scenario_params, param->name); /* `defaults` may be invalid too */
+			const struct param *valid = built_in && built_in->fallback ? built_in : param;
+			read_value(reader, default_tree(reader, valid, map->place), valid, setting, &at);
 		}
 	}
 	return good;
@@ -229,13 +233,10 @@ static const struct tree *with_fallback(struct reader *reader, const struct tree
 	struct arena *arena = reader->scratch;
 	const struct tree *fallback = default_tree(reader, param, map->place);
 	struct tree *kind = tree_scalar(arena, "kind", map->place);
-	struct tree *merged;
-	if (fallback->kind == TREE_MAP) {
-		struct tree *name = tree_scalar(arena, tree_get(fallback, "kind")->text, map->place);
-		merged = tree_map_put(arena, fallback, kind, name);
-	} else {
-		merged = tree_map_of(arena, kind, tree_scalar(arena, fallback->text, map->place));
-	}
+	const struct tree *stated = fallback->kind == TREE_MAP ? tree_get(fallback, "kind") : fallback;
+	struct tree *name = tree_scalar(arena, stated && stated->kind == TREE_SCALAR ? stated->text : "", map->place);
+	struct tree *merged = fallback->kind == TREE_MAP ? tree_map_put(arena, fallback, kind, name)
+													 : tree_map_of(arena, kind, name);
 	for (size_t i = 0; i < map->n; i++) {
 		/* Uses the scenario's own node for the key, to preserve its position. */
 		merged = tree_map_remove(arena, merged, map->keys[i]->text);
@@ -525,10 +526,11 @@ void resolve_auto(const struct param *param, void *settings, const struct shape 
 		for (size_t k = 0; k <= i; k++) {
 			value = sim_time_add(value, shape->bulk_ns); /* keeps the width of the range */
 		}
+		value = value > param->auto_min_ns[i] ? value : param->auto_min_ns[i];
 		if (param->max > param->min && (double)value > param->max) { /* the plugin relies on its range */
 			value = (sim_time)param->max;
 		}
-		at[i] = value > param->auto_min_ns[i] ? value : param->auto_min_ns[i];
+		at[i] = value;
 	}
 }
 

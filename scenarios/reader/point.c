@@ -48,8 +48,9 @@ static bool check_record(struct reader *reader, const struct tree *root, struct 
 			known |= strcmp(record->names[i], words[w]) == 0;
 		}
 		if (!known) {
-			refuse_word(reader, tree->kind == TREE_LIST ? tree->values[i]->place : tree->place, record->names[i], words,
-				n_words, "tables", "record: there is no table `%s`", excerpt(record->names[i]).text);
+			refuse_word(reader, tree && tree->kind == TREE_LIST ? tree->values[i]->place : tree_place(root, "record"),
+				record->names[i], words, n_words, "tables", "record: there is no table `%s`",
+				excerpt(record->names[i]).text);
 		}
 	}
 	bool good = n_known == record->n;

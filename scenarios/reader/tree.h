@@ -42,6 +42,8 @@ struct tree *tree_parse(struct arena *arena, const struct source *source, struct
 
 /* The value of a key of a map, or NULL. */
 struct tree *tree_get(const struct tree *map, const char *key);
+/* The place of the value at a dotted path, or of the root if a default stands for it. */
+struct place tree_place(const struct tree *root, const char *path);
 /* The node of a map's key, or NULL. */
 struct tree *tree_key(const struct tree *map, const char *key);
 

@@ -250,3 +250,9 @@ struct tree *tree_with(struct arena *arena, const struct tree *root, const char 
 	}
 	return with(&change, root, path);
 }
+
+struct place tree_place(const struct tree *root, const char *path)
+{
+	const struct tree *value = tree_at(root, path);
+	return (value ? value : root)->place;
+}

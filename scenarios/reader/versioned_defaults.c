@@ -1,5 +1,6 @@
 #include "versioned_defaults.h"
 
+#include <float.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -63,9 +64,40 @@ static const struct tree *get_joined(const struct tree *map, const char *first, 
 	return NULL;
 }
 
-/* Copies a table and replaces the defaults that the map names. */
-static const struct param *with_defaults(struct arena *arena, const struct param *table, const struct tree *map)
+/* Reads the pairs of a rule for `auto`. A rule of zeros would leave the time unresolved. */
+static bool read_rule(const struct tree *rule, struct param *param)
 {
+	for (size_t i = 0; i < rule->n && i < 4; i++) {
+		const char *text = rule->values[i]->kind == TREE_SCALAR ? rule->values[i]->text : "";
+		double n_delays;
+		sim_time least_ns;
+		if (i % 2 == 0 && quantity_real(text, &n_delays) == QUANTITY_FINE && n_delays >= 0 && n_delays <= DBL_MAX) {
+			param->auto_delays[i / 2] = n_delays;
+		} else if (i % 2 == 1 && quantity_duration(text, &least_ns) == QUANTITY_FINE && least_ns >= 0) {
+			param->auto_min_ns[i / 2] = least_ns;
+		} else {
+			return false;
+		}
+	}
+	return rule->n == 0 || param->auto_delays[0] > 0 || param->auto_min_ns[0] > 0;
+}
+
+/* A key without a default is 0 or NULL, which its plugin may not expect. Attacks and faults are checked by their entries in
+ * the scenario. */
+static bool may_be_default(const struct param *param, const struct tree *value)
+{
+	if (!tree_is_null(value)) {
+		return value->n == 0 || param->kind != PARAM_PLUGINS || !is_one_of(param->name, "attacks|faults");
+	}
+	const bool is_pointer = param->kind == PARAM_STRING || param->kind == PARAM_PATH || param->kind == PARAM_TABLE ||
+		param->kind == PARAM_MATRIX || param->kind == PARAM_PLUGIN;
+	return !param->fallback || !(is_pointer || param->min > 0 || (param->flags & PARAM_EXCLUDE_MIN));
+}
+
+/* Copies a table and replaces the defaults that the map names. */
+static const struct param *with_defaults(struct reader *reader, const struct param *table, const struct tree *map)
+{
+	struct arena *arena = reader->arena;
 	size_t n = 0;
 	while (table[n].name) {
 		n++;
@@ -74,7 +106,10 @@ static const struct param *with_defaults(struct arena *arena, const struct param
 	memcpy(copy, table, (n + 1) * sizeof(*copy));
 	for (struct param *param = copy; param->name; param++) {
 		const struct tree *value = tree_get(map, param->name);
-		if (value) {
+		if (value && !may_be_default(param, value)) {
+			diagnostics_error(reader->diagnostics, value->place,
+				"defaults: `%s` cannot have this default: remove it, and set the key itself", param->name);
+		} else if (value) {
 			struct text text = {0};
 			tree_emit_flow(value, &text);
 			const char *fallback = value->kind == TREE_SCALAR ? value->text : arena_strdup(arena, text.bytes);
@@ -82,12 +117,13 @@ static const struct param *with_defaults(struct arena *arena, const struct param
 			text_free(&text);
 		}
 		const struct tree *rule = get_joined(map, param->name, '.', "auto");
-		for (size_t i = 0; rule && i < rule->n && i < 4; i++) {
-			if (i % 2 == 0) {
-				param->auto_delays[i / 2] = strtod(rule->values[i]->text, NULL);
-			} else {
-				quantity_duration(rule->values[i]->text, &param->auto_min_ns[i / 2]);
-			}
+		struct param ruled = *param;
+		if (rule && read_rule(rule, &ruled)) {
+			*param = ruled;
+		} else if (rule) {
+			diagnostics_error(reader->diagnostics, rule->place,
+				"defaults: %s.auto must be a positive number of delays and a shortest time, such as [20, 1 s]",
+				param->name);
 		}
 	}
 	return copy;
@@ -99,8 +135,8 @@ static void add_table(struct reader *reader, const struct plugin *plugin, const 
 {
 	if (table && (all || own)) {
 		struct other_defaults *other = arena_new(reader->arena, struct other_defaults);
-		table = all ? with_defaults(reader->arena, table, all) : table;
-		table = own ? with_defaults(reader->arena, table, own) : table;
+		table = all ? with_defaults(reader, table, all) : table;
+		table = own ? with_defaults(reader, table, own) : table;
 		*other = (struct other_defaults){plugin, table, reader->other_defaults};
 		reader->other_defaults = other;
 	}
@@ -148,7 +184,7 @@ void defaults_use(struct reader *reader, const struct tree *value)
 			const struct tree *own = get_joined(map, sort, ' ', (*plugin)->name);
 			const struct tree *later = own ? get_joined(later_keys, sort, ' ', (*plugin)->name) : NULL;
 			const struct param *table = (*plugin)->params;
-			add_table(reader, *plugin, later ? with_defaults(reader->arena, table, later) : table, all, own);
+			add_table(reader, *plugin, later ? with_defaults(reader, table, later) : table, all, own);
 		}
 	}
 }

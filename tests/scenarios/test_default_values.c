@@ -222,3 +222,32 @@ TEST(each_protocol_is_checked_with_the_longest_times)
 	}
 	assert_true(n_accepted >= 10);
 }
+
+static bool is_accepted_with(const char *set)
+{
+	static const char text[] =
+		"validators: 4\nprotocol: pbft\nworkload: dimweight\nnetwork: {latency: {value: 1 ms}}\n";
+	struct diagnostics *diagnostics = diagnostics_create();
+	struct scenario_file *file = scenario_parse(text, strlen(text), "t.yaml", NULL, &set, 1, diagnostics);
+	const bool is_accepted = file != NULL;
+	assert_true(is_accepted || diagnostics_count(diagnostics) > 0);
+	scenario_close(file);
+	diagnostics_destroy(diagnostics);
+	return is_accepted;
+}
+
+TEST(any_stated_default_is_accepted_or_refused_with_a_sentence)
+{
+	static const char *const values[] = {"~", "x", "'['", "[[]]", "{a: 1}"};
+	for (const struct param *param = scenario_params; param->name != NULL; param++) {
+		for (size_t i = 0; i < sizeof(values) / sizeof(*values); i++) {
+			char set[120];
+			snprintf(set, sizeof(set), "defaults={scenario: {%s: %s}}", param->name, values[i]);
+			is_accepted_with(set);
+		}
+	}
+	assert_true(is_accepted_with("defaults={protocol: {view_timeout.auto: [0, 3 s]}, scenario: {record: [outputs]}}"));
+	assert_false(is_accepted_with("defaults={protocol: {view_timeout.auto: [[], 3 s]}}"));
+	assert_false(is_accepted_with("defaults={protocol: {view_timeout.auto: [0, 0 s]}}"));
+	assert_false(is_accepted_with("defaults={protocol: {batch: ~}}"));
+}
