@@ -251,3 +251,10 @@ TEST(any_stated_default_is_accepted_or_refused_with_a_sentence)
 	assert_false(is_accepted_with("defaults={protocol: {view_timeout.auto: [0, 0 s]}}"));
 	assert_false(is_accepted_with("defaults={protocol: {batch: ~}}"));
 }
+
+TEST(an_unknown_attack_is_refused_beside_an_audience)
+{
+	assert_true(is_accepted_with("attacks=[{kind: random, count: 1, heard_by: [0, 1]}]"));
+	assert_false(is_accepted_with("attacks=[{kind: random, count: 1, heard_by: [0, 1]}, {kind: unknown}]"));
+	assert_false(is_accepted_with("attacks=[{kind: random, count: 0, heard_by: [0, 1]}, {count: 1}]"));
+}
