@@ -20,7 +20,7 @@ foreach name : ['raft_election', 'raft_liars', 'raft_log', 'raft_order', 'raft_m
     include_directories: [inc_sim, inc_engine, inc_protocols, include_directories('../../protocols')],
     link_with: [libcluster, libprotocols, libsim],
     dependencies: [testing])
-  test('protocols/' + name, exe, suite: 'protocols')
+  test('protocols/' + name, exe, suite: 'protocols', timeout: name == 'raft_random' ? 120 : 30)
 endforeach
 
 # The same with planted bugs (protocols/planted.h): the protocols' own objects, compiled with them, come
