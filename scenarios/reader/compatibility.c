@@ -350,9 +350,23 @@ static bool check_regions(struct reader *reader, const struct tree *root, const 
 	return true;
 }
 
+/* Ends a list before its first refused entry, so that the checks between parts meet only known plugins. */
+static void end_before_refused(struct plugin_list *list)
+{
+	size_t n = 0;
+	while (n < list->n && list->values[n].plugin) {
+		n++;
+	}
+	list->n = n;
+}
+
 bool check_compatibility(
 	struct reader *reader, const struct tree *root, const struct scenario *scenario, bool protocol, bool attacks)
 {
+	struct scenario known = *scenario;
+	end_before_refused(&known.attacks);
+	end_before_refused(&known.faults);
+	scenario = &known;
 	bool good = check_needs(reader, root, scenario, protocol, attacks);
 	if (good) { /* these checks rely on the needs */
 		good = !attacks ||

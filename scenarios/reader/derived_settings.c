@@ -699,16 +699,6 @@ static void finish_receipts(struct scenario *scenario)
 	}
 }
 
-/* Ends a list before its first refused entry, so that the checks between parts meet only known plugins. */
-static void end_before_refused(struct plugin_list *list)
-{
-	size_t n = 0;
-	while (n < list->n && list->values[n].plugin) {
-		n++;
-	}
-	list->n = n;
-}
-
 bool finish_point(struct reader *reader, const struct tree *root, struct scenario *scenario)
 {
 	scenario->shape.n_validators = reader->n_validators;
@@ -755,8 +745,6 @@ bool finish_point(struct reader *reader, const struct tree *root, struct scenari
 	good &= population && finish_rewards(reader, root, scenario);
 	bool attacks = population && finish_attacks(reader, root, scenario);
 	good &= attacks;
-	end_before_refused(&scenario->attacks);
-	end_before_refused(&scenario->faults);
 	good &= check_compatibility(reader, root, scenario, protocol, attacks);
 	tell_faults_of_leaders(scenario);
 	good &= finish_list(reader, &scenario->faults, root, "faults", &scenario->shape);
