@@ -7,6 +7,7 @@ from scipy.special import expit, logit, ndtri, stdtr, stdtrit
 from scipy.stats import t as student_t
 
 VERDICTS = ("completed", "stalled", "unsafe", "limit")
+SHARES_OF_RUNS = (*VERDICTS, "overloaded")
 NO_INTERVAL = (np.nan, np.nan)
 
 
@@ -100,10 +101,22 @@ def plain(values: pd.Series) -> Cell:
     return Cell({}, known.mean(), tuple(known), interval(known.mean(), known.to_numpy(), False, False))
 
 
-def difference(pairs: pd.DataFrame, share: bool) -> Cell:
-    """The first column minus the second, for a KPI that is no share of runs."""
+def newcombe(first: np.ndarray, second: np.ndarray) -> tuple[float, float]:
+    """Newcombe's interval for the difference of paired yes-or-no values."""
+    y, x = first.mean(), second.mean()
+    excess, spread = (first * second).mean() - x * y, first.std() * second.std()
+    r = excess / spread if spread else 0
+    a, b = abs(interval(y, first, True, True) - y), abs(interval(x, second, True, True) - x)[::-1]
+    below, above = np.sqrt(a * a - 2 * r * a * b + b * b)
+    return y - x - below, y - x + above
+
+
+def difference(pairs: pd.DataFrame, kpi: str, share: bool) -> Cell:
+    """The first column minus the second."""
     cell, (y, x) = plain(pairs[0] - pairs[1]), pairs.dropna().mean()
-    if share and len(cell.observations) > 1 and {x, y} <= {0, 1}:
+    if kpi in SHARES_OF_RUNS and cell.observations:
+        cell.interval, cell.wilson = newcombe(*pairs.dropna().to_numpy().T), True
+    elif share and len(cell.observations) > 1 and {x, y} <= {0, 1}:
         width = 1 - .05 ** (1 / len(cell.observations))
         cell.interval = (y - x - width * np.hypot(y, 1 - x), y - x + width * np.hypot(1 - y, x))
     if share:

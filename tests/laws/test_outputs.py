@@ -223,7 +223,7 @@ class Outputs:
         for kpi in dict(rows):
             numbers = " ".join(part for name, part in rows if name == kpi)  # a wide table has two parts
             arms = table.pivot(index="replication", columns="point", values=kpi)
-            difference = means.difference(arms, units[kpi] == "share")
+            difference = means.difference(arms, kpi, units[kpi] == "share")
             agree_rounded("effect", re.findall(NUMBER, numbers), [*arms.mean(), difference.mean, *difference.shown])
 
     def search(self) -> None:
