@@ -314,7 +314,8 @@ static void observe(struct shrinker *shrinker, struct schedule *schedule, struct
 static bool end_all(struct shrinker *shrinker, sim_time at_ns)
 {
 	struct schedule candidate = schedule_copy(shrinker->schedule);
-	for (struct part *part = candidate.parts.all; part < candidate.parts.all + candidate.parts.n; part++) {
+	for (size_t nth = 0; nth < candidate.parts.n; nth++) {
+		struct part *part = &candidate.parts.all[nth];
 		struct setting *until = part_find(part, "until");
 		if (until != NULL && until->whole > at_ns) {
 			until->whole = at_ns;

@@ -34,7 +34,8 @@ static enum cause cause_of(struct part *part)
 unsigned stall_causes(const struct schedule *schedule)
 {
 	unsigned causes = 0;
-	for (struct part *part = schedule->parts.all; part < schedule->parts.all + schedule->parts.n; part++) {
+	for (size_t i = 0; i < schedule->parts.n; i++) {
+		struct part *part = &schedule->parts.all[i];
 		if (part->kind != NULL) {
 			causes |= 1U << cause_of(part);
 			causes |= part_find(part, "restarts") != NULL ? 1U << CAUSE_RESTART : 0;

@@ -35,7 +35,8 @@ struct trace_sink timeline_sink(
 sim_time schedule_last_moment_ns(const struct schedule *schedule)
 {
 	sim_time last_ns = 0;
-	for (const struct part *part = schedule->parts.all; part < schedule->parts.all + schedule->parts.n; part++) {
+	for (size_t nth = 0; nth < schedule->parts.n; nth++) {
+		const struct part *part = &schedule->parts.all[nth];
 		for (const struct setting *setting = part->settings; setting < part->settings + part->n; setting++) {
 			if (setting->type == SETTING_MOMENT && setting->whole > last_ns) {
 				last_ns = setting->whole;
@@ -97,7 +98,8 @@ void timeline_remove_views(
 void schedule_rotate(struct schedule *schedule, uint32_t n)
 {
 	uint32_t size = schedule->n_validators;
-	for (struct part *part = schedule->parts.all; part < schedule->parts.all + schedule->parts.n; part++) {
+	for (size_t nth = 0; nth < schedule->parts.n; nth++) {
+		struct part *part = &schedule->parts.all[nth];
 		for (struct setting *setting = part->settings; setting < part->settings + part->n; setting++) {
 			if (setting->type != SETTING_NODES && setting->type != SETTING_GROUP) {
 				continue;
