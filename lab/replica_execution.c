@@ -267,6 +267,13 @@ void replica_send_reply(
 	lab->replicas->send_reply(node, command->sender, message);
 }
 
+static inline void keep_reply(const struct lab *lab, struct replica *replica, transaction_id id, struct reply reply)
+{
+	replica->replies = ring_grow(replica->replies, sizeof(*replica->replies), lab->transactions->first,
+		(uint64_t)id + 1, &replica->replies_capacity);
+	*reply_at(replica, id) = reply;
+}
+
 static inline struct effect execute_command(
 	struct lab *lab, struct replica *replica, transaction_id id, struct log_place place, void *undo)
 {
@@ -277,9 +284,7 @@ static inline struct effect execute_command(
 	}
 	lab->app->execute(replica->state, &transaction_of(lab, id)->command, place, &effect, undo);
 	if (lab->replicas->keeps_replies) {
-		replica->replies = ring_grow(replica->replies, sizeof(*replica->replies), lab->transactions->first,
-			(uint64_t)id + 1, &replica->replies_capacity);
-		*reply_at(replica, id) = (struct reply){effect.result, place.instance};
+		keep_reply(lab, replica, id, (struct reply){effect.result, place.instance});
 	}
 	return effect;
 }
@@ -407,6 +412,15 @@ static inline void execute(
 	}
 }
 
+/* A liar that executes a request before all honest validators must be able to repeat its reply. */
+static __attribute__((noinline)) void keep_position(
+	const struct lab *lab, const struct node *liar, uint64_t instance, transaction_id id)
+{
+	if (lab->app->has_clients && !lab->replicas->keeps_replies) {
+		keep_reply(lab, replica_of(lab, liar->id), id, (struct reply){instance, instance});
+	}
+}
+
 static inline bool mark_executed(struct lab *lab, struct node *node, uint64_t instance, transaction_id id)
 {
 	if (!add_executed(replica_of(lab, node->id), id)) {
@@ -416,6 +430,8 @@ static inline bool mark_executed(struct lab *lab, struct node *node, uint64_t in
 	struct transaction *transaction = transaction_of(lab, id);
 	if (!transaction->answered && !node->byzantine) { /* a liar's position is no answer */
 		transaction->instance = instance;
+	} else if (!transaction->answered && transaction->instance == 0) {
+		keep_position(lab, node, instance, id);
 	}
 	return true;
 }
@@ -602,7 +618,7 @@ void replicas_compare_final(struct lab *lab)
 
 void replicas_discard_replies(struct lab *lab, uint64_t from, uint64_t to)
 {
-	for (uint32_t i = 0; i < lab->world.n_validators && lab->replicas->keeps_replies; i++) {
+	for (uint32_t i = 0; i < lab->replicas->n; i++) {
 		struct replica *replica = replica_of(lab, i);
 		ring_forget(replica->replies, sizeof(*replica->replies), from, to, replica->replies_capacity, false);
 	}
@@ -631,12 +647,9 @@ void replica_reply(struct node *node, transaction_id transaction, uint64_t view)
 	if (!lab->app->has_clients || transaction_is_answered(lab, transaction)) {
 		return; /* a gateway needs no reply */
 	}
-	const struct transaction *of = transaction_of(lab, transaction);
-	/* The reply cache: the instance that executed it, which is the same at all replicas. */
-	uint64_t result = lab->replicas->keeps_replies ? replica_reply_of(lab, node->id, transaction).result : of->instance;
-	if (of->instance == 0 && !lab->replicas->keeps_replies && protocol_traits_of(&lab->scenario->protocol).forwards) {
-		result = replica_of(lab, node->id)->applied; /* a liar has just executed it, before all others */
-	}
+	/* Where results are positions, the replicas share one reply cache as soon as an honest one has executed the request. */
+	const uint64_t shared = lab->replicas->keeps_replies ? 0 : transaction_of(lab, transaction)->instance;
+	const uint64_t result = shared != 0 ? shared : replica_reply_of(lab, node->id, transaction).result;
 	const struct tentative *tentative = undo_log_find_tentative(replica_of(lab, node->id), transaction);
 	replica_send_reply(lab, node, transaction, result, tentative != NULL ? tentative->reply_view : view,
 		tentative != NULL ? REPLY_TENTATIVE : 0);

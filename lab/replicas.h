@@ -42,7 +42,7 @@ struct replica {
 	void *treasury;         /* the state of the treasury; NULL: none */
 	uint64_t history;       /* digest of the executed batches and their instances, without empty ones */
 	uint32_t failed_checks; /* bits, by the application's checks */
-	struct reply *replies;  /* by transaction, a ring; only where results are more than a position in the log */
+	struct reply *replies;  /* by transaction, a ring; where results are positions in the log, only at liars */
 	size_t replies_capacity;
 	struct tentative_log *tentative; /* NULL: nothing yet */
 	struct tentative_log *final_log; /* committed batches, where finality is probabilistic; `first` is 0. NULL: none

@@ -1,4 +1,4 @@
-/* Laws about the validators that clients ask after a crash. They read the run's trace, and none of the clients' state. */
+/* Laws about the validators that clients ask, and their replies. They read the run's trace, and none of the clients' state. */
 #include "steps.h"
 
 #include "lab/trace.h"
@@ -171,4 +171,65 @@ enum ruling law_of_shares(struct attempt *attempt)
 		}
 	}
 	return LAW_HOLDS;
+}
+
+/* --- Liars that never lie --- */
+
+#define REQUESTS 12
+
+struct answers {
+	struct trace_run run; /* first, for keep_run */
+	bool has_result[REQUESTS];
+	uint64_t results[REQUESTS];
+	size_t n_different;
+};
+
+static void compare_replies(void *context, const struct trace_event *event)
+{
+	struct answers *seen = context;
+	if (event->what != TRACE_SEND || event->message->kind != MESSAGE_REPLY || event->message->instance >= REQUESTS ||
+		(event->message->flags & REPLY_TENTATIVE) != 0) {
+		return;
+	}
+	const uint64_t request = event->message->instance;
+	seen->n_different += seen->has_result[request] && seen->results[request] != event->message->digest;
+	seen->has_result[request] = true;
+	seen->results[request] = event->message->digest;
+}
+
+/* Attackers whose attack never begins give the same replies as honest validators, and no number of them makes a run unsafe.
+ * Long and unequal delays let them execute a request first, and let its client ask again. There is no mempool, which answers
+ * a repeated request with its new position, and needs an honest holder for each batch. */
+enum ruling law_of_idle_liars(struct attempt *attempt)
+{
+	struct dice *dice = &attempt->dice;
+	struct draft *draft = &attempt->example.draft;
+	draw_service(attempt, ~0U);
+	draft_put_all(
+		draft, "network.latency={kind: lognormal, median: 30 ms, sigma: 1.5}; stop.time=20 s; stop.items=%d", REQUESTS);
+	draft_put_all(draft,
+		"network.loss=0.%zu; workload.clients=2; workload.outstanding=2; workload.client_timeout=%zu ms",
+		dice_below(dice, 2), 20 + dice_below(dice, 200));
+	draft_put(draft, "attacks", "[{kind: silent, count: %zu, from: 1000 h}]",
+		1 + dice_below(dice, attempt->example.n_sources - 1));
+	if (dice_chance(dice, 0.2)) {
+		draft_put(draft, "replies", "proposer");
+	}
+	struct answers seen = {0};
+	attempt->before.trace = &(const struct trace_sink){&seen, keep_run, compare_replies};
+	if (!checks_before(attempt)) {
+		return LAW_IRRELEVANT;
+	}
+	const struct plugin_value *value = &attempt->before.scenario->protocol;
+	const struct protocol *protocol = (const void *)value->plugin;
+	if (!protocol->ordered || protocol_finality_of(protocol, value->settings) == FINALITY_PROBABLE) {
+		return discard(attempt, "the protocol promises no final order");
+	}
+	if (!runs_before(attempt)) {
+		return LAW_IRRELEVANT;
+	}
+	const double n_violations = kpi(&attempt->before, "safety_violations");
+	snprintf(attempt->why, DIFFERENCE_BYTES, "%zu replies differ from earlier ones, and safety is violated %g times",
+		seen.n_different, n_violations);
+	return holds_if(seen.n_different == 0 && n_violations == 0);
 }

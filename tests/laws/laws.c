@@ -477,6 +477,7 @@ const struct law laws[] = {
 	{"servers", law_of_servers},
 	{"isolation", law_of_isolation},
 	{"successors", law_of_successors},
+	{"idle-liars", law_of_idle_liars},
 	{"shares", law_of_shares},
 	{NULL, NULL},
 };

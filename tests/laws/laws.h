@@ -42,6 +42,7 @@ enum ruling law_of_isolation(struct attempt *attempt);
 
 /* client_laws.c */
 enum ruling law_of_successors(struct attempt *attempt);
+enum ruling law_of_idle_liars(struct attempt *attempt);
 enum ruling law_of_shares(struct attempt *attempt);
 
 #endif
