@@ -124,8 +124,11 @@ static const char *read_half_day(const char *at, struct fields *fields)
 static const char *read_offset(const char *at, struct fields *fields)
 {
 	const size_t n = strspn(at + 1, "0123456789");
+	if (n == 0 || n == 3 || n > 4) {
+		return NULL;
+	}
 	const char *end = at + 1 + n;
-	long hours = n <= 4 ? strtol(at + 1, NULL, 10) : 0, minutes = 0;
+	long hours = strtol(at + 1, NULL, 10), minutes = 0;
 	if (n == 4) {
 		minutes = hours % 100;
 		hours /= 100;
@@ -134,7 +137,7 @@ static const char *read_offset(const char *at, struct fields *fields)
 		end += 3;
 	}
 	fields->shift_s -= (*at == '-' ? -60 : 60) * (60 * hours + minutes);
-	return n == 0 || n == 3 || n > 4 || hours > 24 || minutes > 59 ? NULL : end;
+	return hours > 24 || minutes > 59 ? NULL : end;
 }
 
 /* A name, an offset, or both, as in GMT+2. A name after an offset only repeats it. */

@@ -238,6 +238,7 @@ static const struct {
 		"are counted"},
 	{TIMES, NULL, "time\n13/01/2026 10:00\n01/14/2026 10:00\n", NULL, "has `01/14/2026 10:00` under `time` in line 3"},
 	{TIMES, NULL, "time\n2026-12-24 13:00 PM\n", NULL, "has `2026-12-24 13:00 PM`"},
+	{TIMES, NULL, "time\n2026-12-24 13:00--9223372036854775808\n", NULL, "has `2026-12-24 13:00--9"},
 	{TIMES, NULL, "time\n24 Dec 2026 10:30:00\n24/Dec/2026:11:30:02 +0100\n\"Dec 24, 2026, 10:31 AM\"\n", "time 0 2 60",
 		"are counted"},
 	{TIMES, NULL, "day,time\n2026-12-24,9:00:00\n2026-12-25,9:01:00\n", NULL,
