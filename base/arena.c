@@ -221,7 +221,9 @@ static void *arena_alloc_block(struct arena *arena, size_t size)
 void *arena_alloc(struct arena *arena, size_t size)
 {
 	if (size == 0) {
-		size = 1; /* a distinct address for each allocation */
+		void *nothing = arena_alloc(arena, 1); /* a distinct address for each allocation */
+		poison(nothing, 1);
+		return nothing;
 	}
 	if (arena->next) {
 		/* Blocks begin and end at page boundaries, so alignment never leaves the block. */

@@ -2,6 +2,7 @@
 #ifndef SIM_WORLD_INNER_H
 #define SIM_WORLD_INNER_H
 
+#include "base/poison.h"
 #include "engine/client_places.h"
 #include "engine/transport.h"
 #include "engine/workers.h"
@@ -72,6 +73,7 @@ static inline struct packet *packet_take(struct world *world)
 	struct packet *packet;
 	if (index != FREE_NONE) {
 		packet = packet_at(world, index);
+		unpoison(&packet->message, sizeof(packet->message));
 		world->packet_free = packet->next_free;
 		if (world->n_packet_chunks > 1 && world->packet_free != FREE_NONE) { /* it has often left the cache */
 			__builtin_prefetch(packet_at(world, world->packet_free));
@@ -101,6 +103,7 @@ static inline void packet_release(struct world *world, uint32_t index, struct pa
 	if (--packet->remaining == 0) {
 		packet->next_free = world->packet_free;
 		world->packet_free = index;
+		poison(&packet->message, sizeof(packet->message));
 	}
 }
 

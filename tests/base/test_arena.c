@@ -151,7 +151,7 @@ TEST(test_kept_blocks_are_clean)
 /* Later rounds get the blocks of earlier ones. */
 TEST(test_the_sanitizer_sees_both_ends_of_each_piece)
 {
-	static const size_t sizes[] = {1, 8, 16, 63, 64, 64, 1000, 16384, 65472, 3000001, 9000001, (16 << 20) - 64};
+	static const size_t sizes[] = {0, 1, 8, 16, 63, 64, 64, 1000, 16384, 65472, 3000001, 9000001, (16 << 20) - 64};
 	enum { N = sizeof(sizes) / sizeof(*sizes) };
 	for (int round = 0; round < 12; round++) {
 		struct arena arena = {0};

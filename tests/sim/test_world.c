@@ -1,6 +1,8 @@
 /* Time, timers, calls, crashes, and how a world ends. */
 #include "host.h"
 
+#include "base/poison.h"
+
 #include <pthread.h>
 
 static void crash_call(struct world *world, void *context, uint64_t node)
@@ -51,6 +53,9 @@ TEST(test_a_crash_drops_messages_to_oneself)
 	world_run(&host->world);
 	assert_int_equal(host->n, 0);
 	assert_int_equal(host->world.n_packets_used, 1);
+#ifdef SIM_POISONS
+	assert_true(__asan_address_is_poisoned(&host->world.packet_chunks[0]->message));
+#endif
 	host_destroy(host);
 }
 
