@@ -4,6 +4,7 @@
  * returned. The script's functions therefore never run within each other. */
 #include "graph_script.h"
 
+#define KEPT_BYTES_MAX (UINT64_C(64) << 20) /* of the fields in all kept blocks, for each validator */
 #define FIELDS_BYTES_MAX 100000000
 #define USUAL_PAUSE 200 /* of Lua's collector of garbage */
 
@@ -122,8 +123,8 @@ static void take_fields(lua_State *lua, struct node *node, struct question *ques
 	}
 	struct graph_fields *fields = fields_of(node, question->block);
 	scripted_run_of(node)->fields_bytes += writer.n > fields->capacity ? writer.n : 0;
-	if (scripted_run_of(node)->fields_bytes > SCRIPT_BYTES_MAX) {
-		refuse_fields(lua, node, "256 MiB in all blocks that are kept");
+	if (scripted_run_of(node)->fields_bytes > KEPT_BYTES_MAX * node->n_validators) {
+		refuse_fields(lua, node, "64 MiB for each validator in the blocks that are kept");
 	}
 	bool are_listed = ((const struct scripted_settings *)node->settings)->signatures == SIGNATURES_LIST;
 	fields->digest = n_fields == 0 ? 0 : digest;

@@ -136,7 +136,7 @@ TEST(fragments_and_fields_have_limits_of_memory)
 	write_file("news.lua",
 		"local graph, long = require 'graph', ('x'):rep(1000):rep(20000)\n"
 		"function graph.added() end\nfunction graph.fields() return {text = long} end\n");
-	expect("$SYNOD run s.yaml || true", 0, "news.lua:3: the fields from `graph.fields` need more than 256 MiB");
+	expect("$SYNOD run s.yaml || true", 0, "news.lua:3: the fields from `graph.fields` need more than 64 MiB for each");
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
