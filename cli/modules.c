@@ -87,26 +87,29 @@ static bool is_named(const char *path, const struct synod_module *module, char w
 	return is_plugin_name(module->name);
 }
 
-/* The attack without a common parameter whose name its own table has too. A copy lives as long as the program. */
-static const struct plugin *with_own_names(const struct attack *attack)
+/* The plugin without the common parameters whose names its own table has too. It begins a struct of `size` bytes, and a copy
+ * lives as long as the program. */
+static const struct plugin *with_own_names(const struct plugin *plugin, size_t size)
 {
 	static struct arena arena;
-	const struct param *table = attack->plugin.params;
-	size_t n = 0, yielding = SIZE_MAX;
-	for (; table != NULL && table[n].name != NULL; n++) {
-		const bool is_taken = param_find(table, table[n].name) != &table[n] || param_find(&table[n + 1], table[n].name);
-		yielding = (table[n].flags & PARAM_YIELDS) != 0 && is_taken ? n : yielding;
+	const struct param *table = plugin->params;
+	size_t n = 0, n_own = 0;
+	while (table != NULL && table[n].name != NULL) {
+		n++;
 	}
-	if (yielding == SIZE_MAX) {
-		return &attack->plugin;
+	struct param *own = arena_array(&arena, struct param, n + 1);
+	for (size_t i = 0; i < n; i++) {
+		const bool is_taken = param_find(table, table[i].name) != &table[i] || param_find(&table[i + 1], table[i].name);
+		if ((table[i].flags & PARAM_YIELDS) == 0 || !is_taken) {
+			own[n_own++] = table[i];
+		}
 	}
-	struct param *own = arena_array(&arena, struct param, n);
-	memcpy(own, table, yielding * sizeof(*own));
-	memcpy(own + yielding, table + yielding + 1, (n - yielding) * sizeof(*own));
-	struct attack *copy = arena_new(&arena, struct attack);
-	*copy = *attack;
-	copy->plugin.params = own;
-	return &copy->plugin;
+	if (n_own == n) {
+		return plugin;
+	}
+	struct plugin *copy = memcpy(arena_alloc(&arena, size), plugin, size);
+	copy->params = own;
+	return copy;
 }
 
 /* The plugins that modules have added, each as its sort and its name: "aggregator midpoint". */
@@ -137,7 +140,8 @@ static bool remove_named(const struct registry *registry, const char *name)
 }
 
 /* A module may be older than a built-in plugin of the same name, so the module's plugin takes its place. */
-static bool add(const struct registry *registry, const struct plugin *plugin, const char *path, char why[MODULE_WHY])
+static bool add(
+	const struct registry *registry, const struct plugin *plugin, size_t size, const char *path, char why[MODULE_WHY])
 {
 	if (is_plugin_name(plugin->name)) {
 		assert(n_added < sizeof(added) / sizeof(*added));
@@ -148,7 +152,7 @@ static bool add(const struct registry *registry, const struct plugin *plugin, co
 		}
 		n_added++;
 	}
-	return registry_add(registry, plugin, path, why);
+	return registry_add(registry, with_own_names(plugin, size), path, why);
 }
 
 static bool add_all(const char *path, const struct synod_module *module, char why[MODULE_WHY])
@@ -156,16 +160,16 @@ static bool add_all(const char *path, const struct synod_module *module, char wh
 	bool good = true;
 	size_t n = 0;
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->protocols[i] != NULL; i++, n++) {
-		good = add(&protocol_registry, &module->protocols[i]->plugin, path, why);
+		good = add(&protocol_registry, &module->protocols[i]->plugin, sizeof(struct protocol), path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->attacks[i] != NULL; i++, n++) {
-		good = add(&attack_registry, with_own_names(module->attacks[i]), path, why);
+		good = add(&attack_registry, &module->attacks[i]->plugin, sizeof(struct attack), path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->aggregators[i] != NULL; i++, n++) {
-		good = add(&aggregator_registry, &module->aggregators[i]->plugin, path, why);
+		good = add(&aggregator_registry, &module->aggregators[i]->plugin, sizeof(struct aggregator), path, why);
 	}
 	for (size_t i = 0; i < SYNOD_MODULE_MAX && good && module->workloads[i] != NULL; i++, n++) {
-		good = add(&workload_registry, &module->workloads[i]->plugin, path, why);
+		good = add(&workload_registry, &module->workloads[i]->plugin, sizeof(struct app), path, why);
 	}
 	if (good && n == 0) {
 		snprintf(why, MODULE_WHY, "%s adds nothing: its SYNOD_MODULE lists no protocol, attack, aggregator or workload",

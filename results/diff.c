@@ -144,17 +144,21 @@ static bool cells_equal(const struct column *in_a, union cell a, const struct co
 	return in_a->type == COLUMN_STRING ? strcmp(a.string, b.string) == 0 : a.integer == b.integer;
 }
 
+static bool is_text(const struct column *column, const char *name)
+{
+	return column->type == COLUMN_STRING && schema_find_text(&(struct table_schema){1, column}, name) == 0;
+}
+
 /* Whether a column has sentences, which another version may word differently. */
 static bool has_sentences(const struct column *column)
 {
-	return strcmp(column->name, "verdict_reason") == 0 || strcmp(column->name, "detail") == 0 ||
-		strcmp(column->name, "notes") == 0;
+	return is_text(column, "verdict_reason") || is_text(column, "detail") || is_text(column, "notes");
 }
 
 /* Whether a column only feeds notes, which another version may have corrected. */
 static bool feeds_notes(const struct column *column)
 {
-	return strcmp(column->name, "idle_parts") == 0 || strcmp(column->name, "idle_causes") == 0;
+	return is_text(column, "idle_parts") || is_text(column, "idle_causes");
 }
 
 static void print_key(

@@ -230,16 +230,10 @@ static size_t gather_endings(
 	return n;
 }
 
-static int find_string_column(const struct table_schema *schema, const char *name)
-{
-	int column = schema_find(schema, name);
-	return column >= 0 && schema->columns[column].type == COLUMN_STRING ? column : -1;
-}
-
 static void print_verdicts(const struct runs *runs, FILE *out)
 {
-	int verdict = find_string_column(runs->schema, "verdict");
-	int reason = find_string_column(runs->schema, "verdict_reason");
+	int verdict = schema_find_text(runs->schema, "verdict");
+	int reason = schema_find_text(runs->schema, "verdict_reason");
 	if (verdict < 0 || runs->block->n_rows == 0) {
 		return;
 	}
@@ -330,7 +324,7 @@ int results_show_endings(struct results_file *file, FILE *out, struct results_er
 		return error->text[0] ? -1 : 0;
 	}
 	bool is_told[VERDICTS + 1] = {[VERDICT_COMPLETED] = true, [VERDICTS] = true};
-	const int run = schema_find(runs.schema, "run"), reason = find_string_column(runs.schema, "verdict_reason");
+	const int run = schema_find(runs.schema, "run"), reason = schema_find_text(runs.schema, "verdict_reason");
 	for (size_t row = 0; row < runs.block->n_rows && run >= 0 && reason >= 0; row++) {
 		const enum verdict verdict = verdict_of_row(runs.block, runs.schema, row);
 		if (!is_told[verdict]) {

@@ -100,6 +100,18 @@ union cell block_get(const struct block *block, const struct table_schema *schem
 	return cell;
 }
 
+int schema_find_text(const struct table_schema *schema, const char *name)
+{
+	for (size_t i = 0; i < schema->n_columns; i++) {
+		const char *own = schema->columns[i].name;
+		own += strncmp(own, YIELDED_PREFIX, strlen(YIELDED_PREFIX)) == 0 ? strlen(YIELDED_PREFIX) : 0;
+		if (schema->columns[i].type == COLUMN_STRING && strcmp(own, name) == 0) {
+			return (int)i;
+		}
+	}
+	return -1;
+}
+
 int schema_find(const struct table_schema *schema, const char *name)
 {
 	for (size_t i = 0; i < schema->n_columns; i++) {

@@ -170,7 +170,7 @@ void frame_read_outcomes(struct frame *frame)
 	const int throughput = find_kpi(frame, "throughput_per_s"), latency = find_kpi(frame, "latency_mean_s");
 	const int overdue = find_kpi(frame, "overdue"), undecided = find_kpi(frame, "undecided");
 	const int began = find_kpi(frame, "outage_from_s"), ended = find_kpi(frame, "recovered_s");
-	const int notes = schema_find(frame->schema, "notes");
+	const int notes = schema_find_text(frame->schema, "notes");
 	frame->outcomes = memory_zeroed(frame->n_rows, sizeof(*frame->outcomes));
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		struct run_outcome *run = &frame->outcomes[row];

@@ -110,7 +110,7 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 /* "" if the file is of an earlier version. */
 static const char *text_at(const struct table_schema *schema, const struct block *runs, size_t row, const char *name)
 {
-	const int column = schema_find(schema, name);
+	const int column = schema_find_text(schema, name);
 	return column < 0 ? "" : block_get(runs, schema, row, (size_t)column).string;
 }
 

@@ -20,16 +20,16 @@ static const struct column runs_verdict[] = {
 static const struct column runs_digest = {
 	"digest", COLUMN_STRING, "", "XXH3-128 digest over every executed event and every decision"};
 
-static const struct column runs_idle = {"idle_parts", COLUMN_STRING, "",
+static const struct column runs_idle = {YIELDED_PREFIX "idle_parts", COLUMN_STRING, "",
 	"the attacks and faults that changed nothing, and the rules that were never called, such as `attacks.0 scorer`"};
 
-static const struct column runs_causes = {"idle_causes", COLUMN_STRING, "",
+static const struct column runs_causes = {YIELDED_PREFIX "idle_causes", COLUMN_STRING, "",
 	"why parts had no effect, also parts that acted in vain: `attacks.0:down=90` (percent of the time), "
 	"`attacks.0:replaced-by=1`, `attacks.0:late`, `attacks.0:unheard`, `attacks.0:no-arrival`, "
 	"`scorer:reports=7` (too few to reject one), `aggregator:no-truth`, `aggregator:no-faulty`"};
 
-static const struct column runs_notes = {
-	"notes", COLUMN_STRING, "", "the warnings of the run in words, separated by a vertical bar between blanks"};
+static const struct column runs_notes = {YIELDED_PREFIX "notes", COLUMN_STRING, "",
+	"the warnings of the run in words, separated by a vertical bar between blanks"};
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -50,6 +50,14 @@ static void add(struct columns *columns, const struct column *column, const char
 	if (strcmp(own->unit, UNIT_OF_VALUES) == 0) {
 		own->unit = value_unit;
 	}
+}
+
+/* Adds a column that is younger than modules and scripts. Its name keeps its prefix only if one of their KPIs has the rest. */
+static void add_yielding(struct columns *columns, struct column column, const struct kpi_list *kpis)
+{
+	const char *plain = column.name + strlen(YIELDED_PREFIX);
+	column.name = kpi_find(kpis, plain) < 0 ? plain : column.name;
+	add(columns, &column, "");
 }
 
 static void add_all(struct columns *columns, const struct column *list, const char *value_unit)
@@ -173,11 +181,11 @@ static void add_runs(
 			add(columns, &runs_digest, "");
 		}
 		if (i + 1 == kpis->n_before_idle) {
-			add(columns, &runs_idle, "");
-			add(columns, &runs_causes, "");
+			add_yielding(columns, runs_idle, kpis);
+			add_yielding(columns, runs_causes, kpis);
 		}
 		if (i + 1 == kpis->n_before_notes) {
-			add(columns, &runs_notes, "");
+			add_yielding(columns, runs_notes, kpis);
 		}
 	}
 }

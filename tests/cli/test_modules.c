@@ -152,15 +152,16 @@ TEST(a_module_declares_facts)
 	expect(WITH_FACTS("needs luck") "list --module facts.so", 2, "`needs luck` is no known fact");
 }
 
-/* `heard_by` became a common key of attacks after modules could use that name. */
+/* `heard_by` and `about` became common keys of attacks after modules could use these names. */
 TEST(a_module_keeps_its_own_parameter)
 {
 	write_file("adds.c",
 		"#include \"synod/attack.h\"\n"
-		"struct adds { struct attack_common common; double by; };\n"
+		"struct adds { struct attack_common common; double by, about; };\n"
 		"static double lie(const void *s, const struct attack_view *view)\n"
 		"{ return view->value + ((const struct adds *)s)->by; }\n"
 		"static const struct param params[] = {ATTACK_COMMON_PARAMS(struct adds),\n"
+		"{PARAM(REAL, \"about\", struct adds, about), .max = 1, .fallback = \"1\", .help = \"idle\"},\n"
 		"{PARAM(REAL, \"heard_by\", struct adds, by), .max = 100, .fallback = \"1\", .help = \"size\"}, PARAM_END};\n"
 		"static const struct attack adds = {.rewrite = lie, .knows = \"nothing\",\n"
 		".plugin = {PLUGIN(\"adds\", params, struct adds), .summary = \"adds\", .finish = attack_finish}};\n"
@@ -169,6 +170,47 @@ TEST(a_module_keeps_its_own_parameter)
 		"validators: 4\nprotocol: none\nworkload: {kind: vector, dims: 1, noise: 0, quorum: n}\nstop: {items: 1}\n"
 		"scorer: none\naggregator: mean\nattacks: [{kind: adds, count: 1, heard_by: 50}]\n");
 	expect(CC "adds.c -o adds.so && $INSTALLED run adds.yaml --module adds.so --kpi mae", 0, " 12.5");
+}
+
+/* A key that is added to a public header needs PARAM_YIELDS, since a module may have its name. Never extend this list. */
+TEST(new_common_keys_yield)
+{
+	expect("find $PREFIX/include -name '*.h' | xargs cat | tr -d '\\n' | sed 's/PARAM([A-Z_]*, \"/\\n/g' | sed 1d | "
+		   "grep -v PARAM_YIELDS | cut -d '\"' -f 1 | LC_ALL=C sort -u | xargs echo keys:",
+		0,
+		"keys: arrivals batch before client_timeout clients confidence conflict count deadline epoch faulty fraction from "
+		"highest identities lasts lowest nodes norm outstanding planted queue quorum ramp reply_quorum reports s seal "
+		"signatures size tick tolerance until validation within write_delay\n");
+}
+
+/* Modules could use the name of each column that follows `digest`, and that of the key `failover`. */
+TEST(a_module_keeps_the_names_of_its_kpis)
+{
+	write_file("own.c",
+		"#include \"synod/workload.h\"\n"
+		"struct own { struct workload_common common; double failover; };\n"
+		"static const struct param params[] = {CLIENT_PARAMS(NULL, \"idle\"),\n"
+		"{PARAM(REAL, \"failover\", struct own, failover), .max = 9, .fallback = \"1\", .help = \"idle\"}, PARAM_END};\n"
+		"static double answer(const struct measured *run) { return 42; }\n"
+		"#define OWN(name) {KPI(VALUE, #name, \"own\", answer), .help = \"own\"},\n"
+		"static const struct kpi kpis[] = {\n#include \"names.h\"\n{0}};\n"
+		"static void arrives(struct outside *outside, void *state, uint32_t item)\n"
+		"{ outside_submit(outside, item, &(struct command){.sender = outside_client(outside, item)}); }\n"
+		"static const struct app own = {.plugin = {PLUGIN(\"own\", params, struct own), .summary = \"own\"},\n"
+		".commands = (const struct command_kind[]){{\"ask\"}, {0}}, .kpis = (const struct kpi_table[]){{.kpis = kpis}, {0}},\n"
+		".has_clients = true, .arrives = arrives};\n"
+		"SYNOD_MODULE(.name = \"own\", .workloads = {&own});\n");
+	write_file("own.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: own, failover: 2}\nstop: {items: 2}\n"
+		"faults: [{kind: rule, message: view-change, action: drop}]\n");
+	expect(
+		"$INSTALLED run own.yaml -q --set 'workload={kind: requests}' -o usual.h5 && $INSTALLED show usual.h5 --csv | "
+		"head -n 1 | tr , '\\n' | sed '1,/^digest$/d; s/.*/OWN(&)/' | tee names.h",
+		0, "OWN(notes)");
+	expect(CC "own.c -o own.so && $INSTALLED run own.yaml -q --module own.so -o own.h5", 0, "had no effect");
+	expect("$INSTALLED show own.h5 --summary", 0, "had no effect");
+	expect("$INSTALLED verify own.h5 --module own.so", 0, "own.h5: reproduced");
+	expect("test $($INSTALLED show own.h5 --csv | tr , '\\n' | grep -cx 42) = $(wc -l <names.h)", 0, NULL);
 }
 
 TEST(a_changed_module_is_another_build)

@@ -145,6 +145,10 @@ bool results_read(struct results_file *file, enum table_id table, uint64_t first
 	struct results_error *error);
 /* Index of a column by name, or -1. */
 int schema_find(const struct table_schema *schema, const char *name);
+/* A column of texts in /runs has this prefix if a KPI of a module or a script has its name. */
+#define YIELDED_PREFIX "synod_"
+/* The index of the column of texts with this name, with or without that prefix, or -1. */
+int schema_find_text(const struct table_schema *schema, const char *name);
 
 /* Compares the numbers and texts in the tables of two files. Returns 0 if those that both files have are equal, -1 on
  * error, and 1 if any differ, after printing the first difference (run, item, column, both values). Other differences

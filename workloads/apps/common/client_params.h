@@ -40,7 +40,8 @@
 		{PARAM(INT, "reply_quorum", struct workload_common, reply_quorum), .flags = PARAM_AUTO, RANGE(1, 1e6), \
 			.fallback = "auto", .unit = "validators", \
 			.help = "number of equal replies that a client needs to accept an answer; auto: set by the protocol"}, \
-		{PARAM(CHOICE, "failover", struct workload_common, failover), .choices = "next|spread", .fallback = "next", \
+		{PARAM(CHOICE, "failover", struct workload_common, failover), .flags = PARAM_YIELDS, .choices = "next|spread", \
+			.fallback = "next", \
 			.help = \
 				"where a client turns if it asks only its own validator, as in a graph or with a mempool, and gets no " \
 				"answer; next: to the next validator; spread: to all others in turn"}, \
