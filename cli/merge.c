@@ -16,7 +16,7 @@
 static const struct option_spec options[] = {
 	{"--output", "-o", "OUT.h5", "the merged result file"},
 	{"--partial", NULL, NULL,
-		"write a result even if runs are missing, also from one FILE.h5.journal; `synod run` with the same -o completes it"},
+		"write a result even if runs are missing, also from one FILE.h5.journal; `synod run` of the same version completes it, with the same -o"},
 	{"--force", NULL, NULL, "replace an existing result, even of another scenario"},
 	{"--postponed", NULL, NULL, "write the result that `synod run --postpone` has left in OUT.h5.journal"},
 	{0},
@@ -43,20 +43,15 @@ static bool same(const char *a, const char *b)
 	return strcmp(a, b) == 0;
 }
 
-static const char *modules(const struct results_header *header)
-{
-	return header->modules == NULL ? "" : header->modules;
-}
-
 /* Does the file belong to the same sweep and program version? */
 static bool fits(const struct merge *merge, const char *path, const struct results_header *header)
 {
 	const struct results_header *first = &merge->header;
-	const char *what = !same(header->synod_version, first->synod_version) || !same(header->source, first->source) ||
-			!same(modules(header), modules(first))
-		? "another version of synod or of its modules"
-		: !same(header->scenario, first->scenario) || header->seed != first->seed ? "another scenario or other settings"
-																				  : NULL;
+	char program[PROGRAM_WORDS_BYTES];
+	const char *what = results_other_program(header, first, program);
+	if (what == NULL && (!same(header->scenario, first->scenario) || header->seed != first->seed)) {
+		what = "another scenario or other settings";
+	}
 	int n;
 	const char *changed = inputs_changed(first->inputs, header->inputs, &n);
 	if (what != NULL) {

@@ -85,6 +85,22 @@ const char *inputs_changed(const char *old, const char *new, int *n)
 	return NULL;
 }
 
+const char *results_other_program(
+	const struct results_header *header, const struct results_header *own, char words[PROGRAM_WORDS_BYTES])
+{
+	if (!same_text(header->synod_version, own->synod_version) || !same_text(header->source, own->source)) {
+		snprintf(words, PROGRAM_WORDS_BYTES, "another version of synod (%.30s, %.60s)", header->synod_version,
+			header->source);
+		return words;
+	}
+	if (!same_text(header->modules, own->modules)) {
+		snprintf(words, PROGRAM_WORDS_BYTES, "a synod with other modules (%.120s)",
+			header->modules == NULL ? "none" : header->modules);
+		return words;
+	}
+	return NULL;
+}
+
 static enum results_found compare(const char *path, const struct results_header *header, struct results_error *error)
 {
 	struct results_file *file = results_open(path, error);
@@ -95,8 +111,8 @@ static enum results_found compare(const char *path, const struct results_header 
 	enum results_found what = FOUND_FINISHED;
 	int n_changed;
 	const char *changed = inputs_changed(found->inputs, header->inputs, &n_changed);
-	if (!same_text(found->synod_version, header->synod_version) || !same_text(found->source, header->source) ||
-		!same_text(found->modules, header->modules)) {
+	char program[PROGRAM_WORDS_BYTES];
+	if (results_other_program(found, header, program) != NULL) {
 		what = FOUND_OTHER_VERSION;
 	} else if (changed) {
 		error->other = true;
@@ -115,7 +131,7 @@ static enum results_found compare(const char *path, const struct results_header 
 		error->other = true;
 		results_fail(error, "cannot write %s: it is %s result of %s; name another file, or replace it with --force",
 			path, found->shard ? "a partial" : "the finished",
-			what == FOUND_OTHER_VERSION ? "another version of synod or of its modules"
+			what == FOUND_OTHER_VERSION ? program
 				: same_text(found->scenario, header->scenario) && header->shard
 				? "another part of this sweep, or the whole sweep"
 				: "another scenario or other settings");

@@ -222,11 +222,11 @@ TEST(a_changed_module_is_another_build)
 	expect("$INSTALLED verify c.h5 --module all2.so", 0, "modules: \"example ");
 	expect("$INSTALLED verify c.h5", 2, "c.h5 was written by synod with the modules example ");
 	expect("$INSTALLED run small.yaml -q --module all.so -o c.h5", 0, "already complete");
-	expect("$INSTALLED run small.yaml -q --module all2.so -o c.h5", 2, "another version of synod or of its modules");
+	expect("$INSTALLED run small.yaml -q --module all2.so -o c.h5", 2, "a synod with other modules (example ");
 	expect("$INSTALLED run small.yaml -q --module all.so --shard 0/2 -o 0.h5; "
 		   "$INSTALLED run small.yaml -q --module all2.so --shard 1/2 -o 1.h5; "
 		   "$INSTALLED merge --module all.so 0.h5 1.h5 -o m.h5",
-		2, "1.h5 is from another version of synod or of its modules");
+		2, "1.h5 is from a synod with other modules");
 	expect("$INSTALLED run small.yaml -q --module all.so --shard 1/2 -o 2.h5; "
 		   "$INSTALLED merge --module all.so 0.h5 2.h5 -o m.h5 && cmp m.h5 c.h5",
 		0, NULL);

@@ -45,6 +45,13 @@ struct results_header {
  * name in *n, or NULL if none has changed. Files that only one of them lists belong to different scenarios. */
 const char *inputs_changed(const char *old, const char *new, int *n);
 
+#define PROGRAM_WORDS_BYTES 160
+
+/* Says in `words` how the program that wrote `header` differs from that of `own`, as in "another version of synod (0.5.0,
+ * COMMIT)". Returns NULL if their versions, commits and modules are equal. */
+const char *results_other_program(
+	const struct results_header *header, const struct results_header *own, char words[PROGRAM_WORDS_BYTES]);
+
 /* The rows of one finished run. The sweep defines their schemas. */
 struct run_blocks {
 	struct block tables[TABLES_MAX];
