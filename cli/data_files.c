@@ -5,6 +5,7 @@
 #include "modules.h"
 #include "shipped_scenarios.h"
 #include "source_root.h"
+#include "needed_modules.h"
 
 #include "base/memory.h"
 #include "base/process.h"
@@ -229,6 +230,15 @@ static void keep_input(void)
 	}
 }
 
+/* Prepares that copy for its next reader, if the path names it. */
+static void rewind_input(const char *path)
+{
+	if (scenario_is_input(path)) {
+		clearerr(stdin);
+		lseek(STDIN_FILENO, 0, SEEK_SET);
+	}
+}
+
 bool scenario_notes_hidden, scenario_has_plain_numbers, claims_must_fit;
 
 /* NULL: no KPI has a similar name. */
@@ -315,12 +325,13 @@ struct scenario_file *scenario_given_with(
 	if (is_input) {
 		keep_input();
 	}
+	if (!is_result(path)) {
+		note_missing_module(path);
+		rewind_input(path);
+	}
 	struct scenario_file *file = is_result(path) ? scenario_of_result(path, all, n, diagnostics)
 												 : scenario_read(path, all, n, diagnostics);
-	if (is_input) {
-		clearerr(stdin);
-		lseek(STDIN_FILENO, 0, SEEK_SET); /* for the next reader of the copy */
-	}
+	rewind_input(path);
 	if (file != NULL && !scenario_notes_hidden && scenario_has_claims(file)) {
 		try_claims(file, diagnostics);
 	}

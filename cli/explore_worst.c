@@ -1,5 +1,6 @@
 /* synod explore --worst: checks the options, and has the attacks ranked. */
 #include "explore_worst.h"
+#include "needed_modules.h"
 
 #include "invoke_run_command.h"
 #include "progress.h"
@@ -185,6 +186,7 @@ int find_worst_cases(const struct worst_options *options)
 		.seed = options->seed,
 		.n_threads = options->n_threads,
 		.folder = worst.folder,
+		.print_comments = print_loaded_modules,
 		.keeps_files = options->directory != NULL,
 		.progress = show_progress,
 		.searched = end_progress,

@@ -1,4 +1,5 @@
 #include "file_versions.h"
+#include "needed_modules.h"
 
 #include "lab/kpi_list.h"
 
@@ -25,19 +26,41 @@ static bool read_version(const char *path, char version[VERSION_BYTES])
 	return true;
 }
 
-void note_other_versions(const char *const *paths, size_t n_paths)
+static void note_origins(const char *const paths[2], const struct results_header *const headers[2])
 {
-	char first[VERSION_BYTES], other[VERSION_BYTES];
-	if (n_paths < 2 || !read_version(paths[0], first)) {
-		return;
+	int n = 0;
+	if (strcmp(headers[0]->synod_version, headers[1]->synod_version) != 0) {
+		fprintf(stderr,
+			"synod: note: %s was written by synod %s, and %s by synod %s. A difference may come from a correction that docs/upgrading.md lists: run the older file again\n",
+			paths[0], headers[0]->synod_version, paths[1], headers[1]->synod_version);
 	}
-	for (size_t i = 1; i < n_paths; i++) {
-		if (read_version(paths[i], other) && strcmp(first, other) != 0) {
+	for (size_t i = 0; i < 2; i++) {
+		const char *module = module_missing(headers[i]->modules, headers[1 - i]->modules, &n);
+		if (module != NULL) {
 			fprintf(stderr,
-				"synod: note: %s was written by synod %s, and %s by synod %s. A difference may come from a correction that docs/upgrading.md lists: run the older file again\n",
-				paths[0], first, paths[i], other);
+				"synod: note: %s was made with the module %.*s, and %s without it, so plugins of the same name may differ\n",
+				paths[i], n, module, paths[1 - i]);
 		}
 	}
+	const char *changed = inputs_changed(headers[0]->inputs, headers[1]->inputs, &n);
+	if (changed != NULL) {
+		fprintf(stderr, "synod: note: %.*s changed between the runs of %s and %s\n", n, changed, paths[0], paths[1]);
+	}
+}
+
+void note_other_origins(const char *const *paths, size_t n_paths)
+{
+	struct results_error error = {0};
+	struct results_file *first = n_paths < 2 ? NULL : results_open(paths[0], &error);
+	for (size_t i = 1; i < n_paths && first != NULL; i++) {
+		struct results_file *other = results_open(paths[i], &error);
+		if (other != NULL) {
+			note_origins((const char *[]){paths[0], paths[i]},
+				(const struct results_header *[]){results_header(first), results_header(other)});
+		}
+		results_close(other);
+	}
+	results_close(first);
 }
 
 void explain_newer_kpi(const char *kpi, const char *const *paths, size_t n_paths, struct results_error *error)

@@ -7,8 +7,8 @@
 /* The number of a version's release, as in `kpi.since`: 4 for "0.4.1". */
 long release_of(const char *version);
 
-/* Prints a note to standard error if the files were not all written by one version. */
-void note_other_versions(const char *const *paths, size_t n_paths);
+/* Prints a note to standard error for each version, module or data file in which the files' runs differ. */
+void note_other_origins(const char *const *paths, size_t n_paths);
 
 /* If `error` is about a KPI that one of the files is too old to have, replaces it by a sentence that says so. `kpi` may be
  * NULL. */

@@ -62,6 +62,7 @@ cli_sources = files(
   'new_data.c',
   'new_script.c',
   'modules.c',
+  'needed_modules.c',
   'data_files.c',
   'pack.c',
   'plot.c',

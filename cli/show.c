@@ -1,6 +1,7 @@
 #include "claims_of_result.h"
 #include "command.h"
 #include "show_plugin_terms.h"
+#include "needed_modules.h"
 
 #include "base/text_wrap.h"
 #include "lab/kpi_list.h"
@@ -28,7 +29,8 @@ static const struct option_spec options[] = {
 		"first write returns -1"},
 	{"--run", NULL, "R", "number of the run for --transaction and --history (default: 0)"},
 	{"--binary", NULL, NULL, "write a whole table in the binary form that the Python package reads"},
-	{"--summary", NULL, NULL, "print the summary of `synod run` again; this reads the files that the scenario names"},
+	{"--summary", NULL, NULL,
+		"print the summary of `synod run` again; a result from before 0.6 needs the files that its scenario names"},
 	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
 	{"--claims-from", NULL, "FILE.yaml", "test the `claims` of this file instead, and mark them as stated afterwards"},
 	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
@@ -149,12 +151,15 @@ static int show_settings(const struct results_header *header, struct results_err
 }
 
 /* A carriage return ends a line in YAML, but would be escaped like every control character. */
-static void print_scenario(const char *text)
+static void print_scenario(const struct results_header *header)
 {
-	for (; *text != '\0'; text++) {
+	for (const char *text = header->scenario; *text != '\0'; text++) {
 		if (text[0] != '\r' || text[1] != '\n') {
 			putchar(*text == '\r' ? '\n' : *text);
 		}
+	}
+	if (header->modules != NULL && strstr(header->scenario, MODULES_COMMENT) == NULL) {
+		printf("\n" MODULES_COMMENT "%.*s\n", (int)strcspn(header->modules, "\r\n"), header->modules);
 	}
 }
 
@@ -262,7 +267,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 	int status = -1;
 	if (file != NULL) {
 		if (values[OPTION_SCENARIO].n > 0) {
-			print_scenario(results_header(file)->scenario);
+			print_scenario(results_header(file));
 			status = 0;
 		} else if (values[OPTION_SUMMARY].n > 0) {
 			status = show_summary(arguments[0], file, &error);

@@ -245,7 +245,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		explain_newer_kpi(table ? NULL : kpi, arguments, request.n_paths, &error);
 		complain("%s", error.text);
 	} else {
-		note_other_versions(arguments, request.n_paths);
+		note_other_origins(arguments, request.n_paths);
 	}
 	theorist_close(&theorist);
 	arena_finish(&arena);

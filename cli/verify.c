@@ -5,6 +5,7 @@
 #include "file_versions.h"
 #include "crash_restart.h"
 #include "invoke_run_command.h"
+#include "needed_modules.h"
 
 #include "base/cleanup.h"
 #include "base/quantity.h"
@@ -42,16 +43,6 @@ static size_t count_failed(struct results_file *results)
 	return n;
 }
 
-/* Did more runs fail in the repetition, for example because a program lacks a file? */
-static bool fails_more(struct results_file *results, const char *again)
-{
-	struct results_error error = {0};
-	struct results_file *repeated = results_open(again, &error);
-	bool more = count_failed(repeated) > count_failed(results);
-	results_close(repeated);
-	return more;
-}
-
 /* The length of the commit in a header's `source`. */
 static size_t commit_length(const char *source)
 {
@@ -69,7 +60,8 @@ static void name_causes(const char *path, const struct results_header *header)
 			header->source);
 	}
 	if (release_of(header->synod_version) < release_of(SYNOD_VERSION)) {
-		printf("A correction may explain the difference: docs/upgrading.md lists those since synod %s.\n",
+		printf(
+			"A correction may explain the difference: docs/upgrading.md lists those since synod %s, and shows how to measure their effect.\n",
 			header->synod_version);
 	}
 	if (file_fuses) {
@@ -83,27 +75,56 @@ static void name_causes(const char *path, const struct results_header *header)
 	}
 }
 
+/* Other modules or data explain a difference before any version does. False: the repetition had the same ones. */
+static bool name_other_inputs(const char *path, const struct results_header *header, const struct results_header *again)
+{
+	int n = 0;
+	const char *missing = module_missing(header->modules, again->modules, &n);
+	if (missing != NULL) {
+		printf("%s was made with the module %.*s: add " MODULE_OPTION " FILE.so to verify it.\n", path, n, missing);
+	}
+	const char *added = module_missing(again->modules, header->modules, &n);
+	if (added != NULL) {
+		printf("%s was made without the module %.*s: verify it without this module.\n", path, n, added);
+	}
+	const char *changed = inputs_changed(header->inputs, again->inputs, &n);
+	if (changed != NULL) {
+		printf("Restore %.*s, and verify %s again.\n", n, changed, path);
+	}
+	return missing != NULL || added != NULL || changed != NULL;
+}
+
+static void explain_difference(const char *path, struct results_file *results, struct results_file *repeated)
+{
+	if (count_failed(repeated) > count_failed(results)) { /* a program may lack a file */
+		printf("%s: not reproduced, since runs have failed that did not fail in the file\n", path);
+	} else {
+		printf("%s: not reproduced, since a number differs\n", path);
+		if (programs_causes_of_difference() != NULL) {
+			puts(programs_causes_of_difference());
+		}
+	}
+	if (repeated == NULL || !name_other_inputs(path, results_header(results), results_header(repeated))) {
+		name_causes(path, results_header(results));
+	}
+}
+
 static int compare(const char *path, const char *again, struct results_file *results)
 {
-	const struct results_header *header = results_header(results);
 	struct results_error error = {0};
 	int difference = results_diff(path, again, "the new run", stdout, &error);
 	if (difference < 0) {
 		complain("%s", error.text);
 		return EXIT_ENVIRONMENT;
 	}
-	if (difference != 0 && fails_more(results, again)) {
-		printf("%s: not reproduced, since runs have failed that did not fail in the file\n", path);
-		return EXIT_NO;
+	if (difference == 0) {
+		printf("%s: reproduced\n", path);
+		return EXIT_DONE;
 	}
-	printf("%s: %s\n", path, difference == 0 ? "reproduced" : "not reproduced, since a number differs");
-	if (difference != 0) {
-		name_causes(path, header);
-	}
-	if (difference != 0 && programs_causes_of_difference() != NULL) {
-		puts(programs_causes_of_difference());
-	}
-	return difference == 0 ? EXIT_DONE : EXIT_NO;
+	struct results_file *repeated = results_open(again, &error);
+	explain_difference(path, results, repeated);
+	results_close(repeated);
+	return EXIT_NO;
 }
 
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)

@@ -1,4 +1,5 @@
 #include "violation_files.h"
+#include "needed_modules.h"
 
 #include "base/file_digest.h"
 #include "base/memory.h"
@@ -114,6 +115,7 @@ static void write_story(const struct explore_violation *violation, const struct 
 	} else {
 		fputs("# The shrinking ended early, so some faults may be needless. Another --seed may find fewer.\n", out);
 	}
+	print_loaded_modules(out);
 	fputs("#\n", out);
 	tell(shown, "#", out);
 	fprintf(out, "\n%s", violation->scenario);
@@ -234,7 +236,9 @@ int violation_keep(
 	if (!output_open(&output, path, &kind, &error)) {
 		return output_failed(&error);
 	}
-	fprintf(output.file, "%s: %s.\n\n%s", kind.begins, violation->reason, violation->scenario);
+	fprintf(output.file, "%s: %s.\n", kind.begins, violation->reason);
+	print_loaded_modules(output.file);
+	fprintf(output.file, "\n%s", violation->scenario);
 	return output_close(&output, true, &error) ? EXIT_DONE : output_failed(&error);
 }
 

@@ -173,6 +173,7 @@ static bool open_file(const struct worst *worst, const char *name, struct output
 		return false;
 	}
 	fputs(MADE_BY, output->file);
+	worst->request->print_comments(output->file);
 	return true;
 }
 

@@ -24,9 +24,10 @@ struct ranking_request {
 	/* Runs a scenario file into a result file. It reports its own errors. */
 	bool (*run)(void *context, const char *scenario, const char *result);
 	void *context;
-	struct sharing *sharing;    /* ranks and a journal (studies/shared_batches.h); may be NULL */
-	bool only_searches;         /* another rank prints and writes */
-	const char *const *without; /* as in struct worst_case_request */
+	void (*print_comments)(FILE *out); /* at the top of each written scenario */
+	struct sharing *sharing;           /* ranks and a journal (studies/shared_batches.h); may be NULL */
+	bool only_searches;                /* another rank prints and writes */
+	const char *const *without;        /* as in struct worst_case_request */
 	size_t n_without;
 };
 

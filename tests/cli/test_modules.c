@@ -131,6 +131,28 @@ TEST(a_module_s_name_wins_over_a_built_in_one)
 		"$INSTALLED cite midpoint | grep Dolev && ! $INSTALLED cite seven.h5 --module seven.so | grep Dolev", 0, NULL);
 }
 
+/* The files are those of the test above. */
+TEST(a_missing_module_is_named_wherever_a_result_runs_again)
+{
+	static const char *const scenarios[] = {"shown.yaml", "shown.yaml --set seed=2", "- <shown.yaml", "w/worst.yaml",
+		"w/ranking.yaml", "found/*.yaml", "unpacked/seven/scenario.yaml"};
+	expect("$INSTALLED show seven.h5 --scenario >shown.yaml && "
+		   "$INSTALLED explore seven.yaml --module seven.so --worst mae --liars 1 --runs 8 -o w && "
+		   "$INSTALLED pack seven.h5 && python3 -m zipfile -e seven.zip unpacked",
+		0, NULL);
+	expect("$INSTALLED explore seven.yaml --module seven.so --beyond --first -o found", 1, NULL);
+	for (size_t i = 0; i < sizeof(scenarios) / sizeof(*scenarios); i++) {
+		setenv("SCENARIO", scenarios[i], 1);
+		expect("eval $INSTALLED check $SCENARIO", 0, "the scenario ran with the module ");
+		expect("! eval $INSTALLED check --module seven.so $SCENARIO 2>&1 | grep 'note: the scenario ran'", 0, NULL);
+	}
+	expect("$INSTALLED verify seven.h5", 1, "seven.h5 was made with the module seven: add --module");
+	expect("$INSTALLED run seven.yaml -q -o plain.h5 && $INSTALLED stats plain.h5 seven.h5 --kpi mae", 0,
+		"seven.h5 was made with the module seven, and plain.h5 without it");
+	expect("$INSTALLED verify plain.h5 --module seven.so", 1, "plain.h5 was made without the module seven");
+	expect("sed -i s/^2/1/ seven.csv && $INSTALLED verify plain.h5", 1, "Restore seven.csv");
+}
+
 #define WITH_FACTS(facts) CC "-DFACTS='\"" facts "\"' facts.c -o facts.so && $INSTALLED "
 
 TEST(a_module_declares_facts)
