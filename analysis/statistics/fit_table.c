@@ -33,6 +33,12 @@ static bool has_tested_residuals(const struct fit *fit)
 	return fit->slope.n > 3 && !isnan(fit->normal_p);
 }
 
+/* Diverged runs give means whose squares no double holds. */
+static bool is_beyond_doubles(const struct fit *fit)
+{
+	return !isfinite(fit->slope.low) || !isfinite(fit->slope.high);
+}
+
 static bool fits_badly(const struct fit *fit)
 {
 	return has_tested_residuals(fit) && (fit->normal_p < .05 || fit->runs_p < .05);
@@ -56,6 +62,10 @@ static void print_table(const struct kpi_data *data, const struct line *line, FI
 	if (line->n < 3) {
 		fprintf(out, "  a line needs means at three or more values of %s, but the KPI has only %zu\n",
 			data->grouping.key, line->n);
+		return;
+	}
+	if (is_beyond_doubles(fit)) {
+		fputs("  the means are too large or too small for a line\n", out);
 		return;
 	}
 	char explained[32];
@@ -102,6 +112,10 @@ static void print_words(const struct kpi_data *data, const struct line *line, st
 			"has a mean at only %zu of the values of %s, which is too few for a "
 			"line.\n",
 			line->n, data->grouping.key);
+		return;
+	}
+	if (is_beyond_doubles(fit)) {
+		fputs("has means that are too large or too small for a line.\n", out);
 		return;
 	}
 	double scale = line->logarithmic ? 1 : quantity.scale;
@@ -219,7 +233,7 @@ static void print_lines(
 	size_t n = 0, n_tests = 0;
 	for (size_t i = 0; i < data->grouping.n; n++) {
 		lines[n] = fit_part(data, numbers, logarithmic, &i);
-		p[n] = lines[n].n < 3 ? (double)NAN : slope_p(&lines[n]);
+		p[n] = lines[n].n < 3 || is_beyond_doubles(&lines[n].fit) ? (double)NAN : slope_p(&lines[n]);
 		n_tests += !isnan(p[n]);
 	}
 	holm_adjust(p, n);

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
-"""Two laws of the outputs about many runs: test_outputs.py [N [means|spelling [FIRST]]] tries N random sweeps of each.
+"""Three laws of the outputs about many runs: test_outputs.py [N [LAW [FIRST]]] tries N random sweeps of each.
 
 means: each output has the means, intervals and counts that means.py computes from the single runs.
 spelling: scenarios that differ only in spelling or in written defaults have the same tables, figures and report.
+diverged: `stats` has the same p-values in every unit, and prints no `nan` for extreme values.
 
 The variable SYNOD names the program, and JOBS limits the processes. gnuplot draws every 50th sweep."""
 import copy
@@ -31,6 +32,7 @@ try:
 except ModuleNotFoundError:
     print("NOT TRIED, for want of pandas or SciPy")
     sys.exit(77)
+from diverged import law_of_diverged
 from sweeps import CASES, COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
 
 TROUBLES = ("unsafe", "stalled", "overloaded")
@@ -286,12 +288,14 @@ class Outputs:
                     else:
                         agree_in_words("report", row[i], self.point(*row[:3]), scale_of(heading))
 
-    def figure(self, kind: str, *options: str) -> tuple[str, list[tuple[str, list[list[float]]]]]:
+    def figure(self, kind: str, *options: str,
+               synod: Program | None = None) -> tuple[str, list[tuple[str, list[list[float]]]]]:
         """The caption, and the heading and rows of each block of data. Both are empty if the figure is refused."""
-        if not self.synod("plot", "r.h5", "--kind", kind, "-o", f"{kind}.svg", *options, may_refuse=True):
+        synod = synod or self.synod
+        if not synod("plot", "r.h5", "--kind", kind, "-o", f"{kind}.svg", *options, may_refuse=True):
             return "", []
-        lines = re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", self.synod.read(f"{kind}.gp"), re.M)
-        blocks = [block.split("\n") for block in self.synod.read(f"{kind}.dat").split("# ")[1:]]
+        lines = re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", synod.read(f"{kind}.gp"), re.M)
+        blocks = [block.split("\n") for block in synod.read(f"{kind}.dat").split("# ")[1:]]
         return " ".join(lines), [(head, [[float(it) for it in row.split()] for row in rows if row])
                                  for head, *rows in blocks]
 
@@ -334,6 +338,19 @@ class Outputs:
             n_troubled = sum(any(cell.counts[it] for it in TROUBLES) for cell in valued.values())
             agree("daggers", [self.synod.read("panels.gp").count("set label '†' at first")], [n_troubled])
 
+    def own_caption(self) -> None:
+        """An author's caption above differences keeps the counts of troubled runs, and names both sides."""
+        synod, scenario = self.variant("caption")
+        protocols = self.sweep.scenario["sweep"]["protocol"]
+        panel = {"kpi": self.rng.choice([self.kpi, "unsafe"]), "x": COUNT, "than": f"protocol={protocols[0]}"}
+        synod.run(scenario | {"sweep": {"protocol": protocols, COUNT: [0, 2]}, "caption": "Mine.", "panels": [panel]},
+                  [])
+        caption, blocks = self.figure("panels", synod=synod)
+        if blocks:
+            seen["own captions"] += 1
+            assert re.search(f"Δ.*{protocols[1]}.*{protocols[0]}", caption), caption
+            self.caption("own caption", caption, means.with_values(read_runs(synod, "r.h5"), "items"))
+
     def plot(self) -> None:
         """One more kind of figure, for one value of the third key."""
         if self.sweep.other == DELAY:
@@ -367,7 +384,8 @@ class Outputs:
 def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
     outputs, failures = Outputs(sweep, Program(folder / "a", number % 50 == 0), rng), []
     checks = [outputs.terminal, outputs.stats, outputs.worst_case, outputs.panels, outputs.plot, outputs.report]
-    rarer = {outputs.words: 2, outputs.effect: 7, outputs.search: 7, outputs.ranking: 25}  # in one of so many sweeps
+    rarer = {outputs.words: 2, outputs.effect: 7, outputs.search: 7, outputs.ranking: 25,
+             outputs.own_caption: 3}  # in one of so many sweeps
     for check in checks + [check for check, every in rarer.items() if number % every == 0]:
         try:
             check()
@@ -393,6 +411,11 @@ def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, number: int)
     return [f"{output}: " + "\n".join(line[:300] for line in list(difflib.unified_diff(
         texts[0][output].splitlines(), texts[1][output].splitlines(), n=0))[3:9])
         for output in texts[0] if texts[0][output] != texts[1][output]]
+
+
+def law_of_extremes(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
+    failures, seen["p-values"] = law_of_diverged(rng, folder)
+    return failures
 
 
 def try_sweep(name: str, verbose: bool, number: int) -> tuple[list[str], Counter]:
@@ -421,7 +444,7 @@ def try_law(name: str, first: int, n: int) -> bool:
     return n_failed == 0
 
 
-LAWS = {"means": law_of_means, "spelling": law_of_spelling}
+LAWS = {"means": law_of_means, "spelling": law_of_spelling, "diverged": law_of_extremes}
 
 if __name__ == "__main__":
     size, start = int((sys.argv[1:] or ["2000"])[0]), int((sys.argv[3:] or ["0"])[0])
