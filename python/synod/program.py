@@ -95,7 +95,7 @@ def options(given: Mapping[str, Any]) -> list[str]:
         if value is True:
             words.append(option)
         elif isinstance(value, Mapping):
-            words += [f"{option}={key}={one}" for key, values in value.items() for one in several(values)]
+            words += [f"{option}={condition}" for condition in conditions(value)]
         elif len(several(value)) == 2 and (isinstance(value, tuple) or name.endswith("range")):
             words.append(f"{option}={value[0]}:{value[1]}")
         elif name in ("kpi", "kind") and value is not None:  # of repeated ones, the program takes the last
@@ -103,6 +103,11 @@ def options(given: Mapping[str, Any]) -> list[str]:
         elif value is not None and value is not False:
             words += [f"{option}={one}" for one in several(value)]
     return words
+
+
+def conditions(given: Mapping[str, Any]) -> list[str]:
+    """KEY=VALUE for each value of each key, as options and claims take them."""
+    return [f"{key}={one}" for key, values in given.items() for one in several(values)]
 
 
 def keywords(variables: Mapping[str, Any]) -> dict[str, Any]:

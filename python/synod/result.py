@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from .figure import Figure
 from .messages import MARK, as_html, reworded
-from .program import Error, Text, keywords, options, quietly, scratch_name, several, start
+from .program import Error, Text, conditions, keywords, options, quietly, scratch_name, start
 from .scenario import Writer
 
 if TYPE_CHECKING:
@@ -237,8 +237,8 @@ class Result:
     def check_claims(self, claims: Sequence[Mapping[str, Any]]) -> pandas.DataFrame:
         """The same for claims that are stated afterwards, such as `[{"says": "It is exact.", "that": "mae < 0.1"}]`."""
         path = Path(scratch_name(".yaml"))
-        claims = [{name: [f"{key}={one}" for key, values in value.items() for one in several(values)]
-                   if isinstance(value, Mapping) else value for name, value in claim.items()} for claim in claims]
+        claims = [{name: conditions(value) if isinstance(value, Mapping) else value for name, value in claim.items()}
+                  for claim in claims]
         path.write_text(json.dumps({"claims": claims}, ensure_ascii=False, default=str), encoding="utf-8")
         try:
             return self._claims(f"--claims-from={path}")
