@@ -58,7 +58,7 @@ foreach name : [
   'worst',
 ]
   test('cli/' + name,
-    executable('test_cli_' + name, 'test_' + name + '.c', dependencies: [testing, libm]),
+    executable('test_cli_' + name, 'test_' + name + '.c', include_directories: inc_tables, dependencies: [testing, libm]),
     suite: name == 'bits' ? ['cli', 'bits'] : 'cli', timeout: 600, priority: name == 'bits' ? 25 : 0,
     depends: synod,
     env: {'SYNOD': synod.full_path(), 'SOURCE': meson.project_source_root(),

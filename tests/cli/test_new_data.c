@@ -1,6 +1,8 @@
 /* `synod new --data` on small generated tables of each kind. */
 #include "program.h"
 
+#include "tables/known_words.h"
+
 /* Writes a table with this header and n rows, which awk prints from i = 0, 1, ... */
 static void table(const char *name, const char *header, int n, const char *row)
 {
@@ -22,6 +24,16 @@ TEST(columns_of_one_scale_are_sources)
 	expect("$SYNOD run sub/wide.yaml --set replications=1 >said && grep -E '^mean +targeted' said", 0, " 8.25");
 	expect("grep -E '^median.*targeted' said", 0, " 1.25");
 	expect("$SYNOD new untimed --data wide.csv --set workload.time=none", 0, "date       not used");
+}
+
+/* A heading alone does not remove a column whose values are like those of the other sources. */
+TEST(a_source_may_have_the_name_of_an_identifier)
+{
+	table("named.csv", "a,NAME,c,truth", 8, "i + .5, i + .25, i + .75, i + .5");
+	expect("for word in $(echo '" WORDS_IDENTIFIER "|" WORDS_SUM "' | tr '|' ' '); do "
+		   "sed s/NAME/$word/ named.csv >word.csv && $SYNOD new word --force --data word.csv 2>&1 | "
+		   "grep -qE \"^  $word +source \" || echo $word; done >lost; cat lost; test ! -s lost",
+		0, NULL);
 }
 
 TEST(rows_of_classes_have_a_truth_in_another_file)
