@@ -75,7 +75,10 @@ int LLVMFuzzerInitialize(int *argc, char ***argv)
 	for (size_t i = 0; i < sizeof(all) / sizeof(*all) && name != NULL; i++) {
 		target = strcmp(all[i].name, name) == 0 ? all[i].read : target;
 	}
-	assert(target != NULL);
+	if (target == NULL) {
+		fputs("FUZZ_TARGET names no target. Use ./dev fuzz TARGET, which also replays the findings.\n", stderr);
+		exit(2);
+	}
 	folder = must(getcwd(NULL, 0));
 	setenv("TMPDIR", folder, 1);
 	setenv("SYNOD_IN_ARCHIVE", "1", 1); /* scenarios read only files below the current folder */
