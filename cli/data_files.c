@@ -2,6 +2,7 @@
 #include "argument_errors.h"
 #include "claims_of_result.h"
 #include "command.h"
+#include "file_versions.h"
 #include "modules.h"
 #include "shipped_scenarios.h"
 #include "source_root.h"
@@ -155,6 +156,11 @@ struct scenario_file *scenario_of_result(
 		header->scenario, strlen(header->scenario), path, ".", all, old + n_sets, diagnostics);
 	if (file == NULL) {
 		tell_of_modules(path, header);
+		if (n_sets == 0 && release_of(header->synod_version) < release_of(SYNOD_VERSION)) {
+			fprintf(stderr,
+				"synod: note: %s was written by synod %s, and docs/upgrading.md lists the input that later versions refuse\n",
+				path, header->synod_version);
+		}
 	} else {
 		note_other_modules(path, header);
 		note_changed_input(path, header, file);

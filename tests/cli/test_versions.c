@@ -47,6 +47,13 @@ TEST(other_versions_are_named)
 	expect("$SYNOD plot old.h5 --kind box --kpi validators_behind", 2, "exists since synod 0.4");
 }
 
+TEST(a_refused_scenario_points_to_the_corrections)
+{
+	expect("LC_ALL=C sed 's/validators: 4/validators: 0/' $SOURCE/tests/cli/earlier/format-1.h5 >refused.h5 && "
+		   "$SYNOD verify refused.h5",
+		2, "docs/upgrading.md lists the input that later versions refuse");
+}
+
 /* The merged file has the columns of its shards. */
 TEST(shards_are_merged)
 {
