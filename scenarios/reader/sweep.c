@@ -141,7 +141,7 @@ struct tree *sweep_linear_range(struct arena *arena, const struct tree *map, str
 	}
 	int64_t step = range.step.mantissa, span;
 	if (__builtin_sub_overflow(range.to.mantissa, range.from.mantissa, &span) || span == INT64_MAX ||
-		span == INT64_MIN) {
+		span <= -INT64_MAX) {
 		diagnostics_error(diagnostics, map->place, "the range is too long");
 		return NULL;
 	}

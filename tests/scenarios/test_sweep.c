@@ -408,6 +408,7 @@ static const struct mistake mistakes[] = {
 	{HEAD "sweep: {seed: [1]}", "4:9", "`seed` can't be swept: it applies to the whole sweep"},
 	{HEAD "sweep: {network.loss: {from: 0, to: 9223372036854775807, step: 1}}", "4:23", "the range is too long"},
 	{HEAD "sweep: {network.loss: {from: 1, to: -9223372036854775807, step: -1}}", "4:23", "the range is too long"},
+	{HEAD "sweep: {network.loss: {from: 0, to: -9223372036854775807, step: -1}}", "4:23", "the range is too long"},
 	/* refused */
 	{HEAD "sweep: {network.los: [0, 1]}", "4:9", "unknown key `network.los`: did you mean `loss`?"},
 };
