@@ -89,6 +89,7 @@ void flatten_sweep(struct speller *speller, struct tree *map)
 			}
 		}
 	}
+	tree_check_keys(map, speller->diagnostics);
 }
 
 void join_maps(struct speller *speller, struct tree *value)

@@ -135,7 +135,7 @@ static int compare_keyed(const void *left, const void *right)
 	return order ? order : a->index < b->index ? -1 : a->index > b->index;
 }
 
-void tree_check_keys(const struct tree *map, struct diagnostics *diagnostics)
+void tree_check_keys(struct tree *map, struct diagnostics *diagnostics)
 {
 	/* Sorting keeps this fast for very large maps. */
 	struct keyed *sorted = must(malloc((map->n + 1) * sizeof(*sorted)));
@@ -149,9 +149,18 @@ void tree_check_keys(const struct tree *map, struct diagnostics *diagnostics)
 			diagnostics_error(diagnostics, map->keys[sorted[i].index]->place, "key `%s` is given twice",
 				excerpt(sorted[i].text).text);
 			diagnostics_note(diagnostics, "it is also in line %u", first->place.line + 1);
+			map->values[sorted[i].index] = NULL;
 		}
 	}
 	free(sorted);
+	size_t n = 0;
+	for (size_t i = 0; i < map->n; i++) {
+		if (map->values[i] != NULL) {
+			map->keys[n] = map->keys[i];
+			map->values[n++] = map->values[i];
+		}
+	}
+	map->n = n;
 }
 
 static struct tree *read_node(struct yaml_reader *reader, yaml_event_t *event, unsigned depth);

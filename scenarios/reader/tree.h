@@ -50,8 +50,8 @@ struct tree *tree_key(const struct tree *map, const char *key);
 /* The value at a dotted path such as attacks.0.fraction, or NULL. */
 const struct tree *tree_at(const struct tree *root, const char *path);
 
-/* Reports duplicate keys of a map. */
-void tree_check_keys(const struct tree *map, struct diagnostics *diagnostics);
+/* Reports the repeated keys of a map and removes them, so that its readers can rely on distinct keys even after an error. */
+void tree_check_keys(struct tree *map, struct diagnostics *diagnostics);
 
 /* Is the value empty, `~` or `null`? */
 bool tree_is_null(const struct tree *tree);

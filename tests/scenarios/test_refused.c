@@ -85,6 +85,28 @@ TEST(test_tags_documents_keys)
 		"note: it is also in line 1\n");
 }
 
+TEST(test_a_repeated_key_is_one_error_in_every_spelling)
+{
+	static const char *const sections[] = {
+		"sample: 9\nsweep: {network.loss: {from: 0, to: 0.1}, network.loss: {from: 0, to: 0.2}}",
+		"sample: 9\nsweep: {network.loss: {from: 0, to: 0.1}, Network.Loss: {from: 0, to: 0.2}}",
+		"sample: 9\nsweep: {network.loss: {from: 0, to: 0.1}, network: {loss: {from: 0, to: 0.2}}}",
+		"sample: 9\nsweep: [{network.loss: {from: 0, to: 0.1}}, {network.loss: {from: 0, to: 0.2}}]",
+		"sweep: {network.loss: [0], network.loss: [0.1]}",
+		"zip: {network: {loss: [0]}, network.loss: [0.1]}",
+	};
+	for (size_t i = 0; i < sizeof(sections) / sizeof(*sections); i++) {
+		char text[256];
+		snprintf(text, sizeof(text), REQUESTS "%s\n", sections[i]);
+		char *errors = read_wrong_n(text, strlen(text), NULL, 0);
+		const char *first = strstr(errors, "error: key `network.loss` is given twice");
+		if (first == NULL || first != strstr(errors, "error:") || strstr(first + 1, "error:") != NULL) {
+			fail_msg("%s gives:\n%s", sections[i], errors);
+		}
+		free(errors);
+	}
+}
+
 TEST(test_deep)
 {
 	size_t n = 10000;
