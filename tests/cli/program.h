@@ -4,6 +4,7 @@
 
 #include "test.h"
 
+#include <ctype.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdbool.h>
@@ -96,13 +97,41 @@ static inline void output_free(struct output *output)
 	free(output->err);
 }
 
+/* Does the text contain `wanted`? A number must be whole, so that "1" matches neither "11" nor "0.1". */
+static inline bool contains_whole(const char *text, const char *wanted)
+{
+	const size_t n = strlen(wanted);
+	const bool is_number = isdigit((unsigned char)wanted[0]) && strspn(wanted, "0123456789 \n") == n;
+	for (const char *at = text; (at = strstr(at, wanted)) != NULL; at++) {
+		const bool begins = at == text || strchr("0123456789.-", at[-1]) == NULL;
+		const bool ends = !is_number || !isdigit((unsigned char)wanted[n - 1]) ||
+			!isdigit((unsigned char)at[at[n] == '.' ? n + 1 : n]);
+		if (!is_number || (begins && ends)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* A pipe or a `!` hides the status of a program, but the shell or a sanitizer still reports its crash. */
+static inline bool hides_crash(const char *command, const struct output *output)
+{
+	static const char *const reports[] = {
+		"Segmentation fault", "Aborted", "Bus error", "Illegal instruction", "Floating point exception", "Sanitizer:"};
+	bool has_crashed = false;
+	for (size_t i = 0; i < sizeof(reports) / sizeof(reports[0]); i++) {
+		has_crashed |= strstr(output->err, reports[i]) != NULL;
+	}
+	return has_crashed && (strstr(command, " | ") != NULL || strstr(command, "! ") != NULL);
+}
+
 /* Runs it and wants this exit status, and `wanted` (unless NULL) in what it said on either stream. */
 static inline void expect(const char *command, int status, const char *wanted)
 {
 	struct output output = finish(start(command));
-	if (output.status != status ||
-		(wanted != NULL && strstr(output.out, wanted) == NULL && strstr(output.err, wanted) == NULL)) {
-		fail_msg("`%s` gave %d, not %d, or did not say '%s':\n%s\n%s", command, output.status, status,
+	if (output.status != status || hides_crash(command, &output) ||
+		(wanted != NULL && !contains_whole(output.out, wanted) && !contains_whole(output.err, wanted))) {
+		fail_msg("`%s` gave %d, not %d, crashed, or did not say '%s':\n%s\n%s", command, output.status, status,
 			wanted == NULL ? "" : wanted, output.out, output.err);
 	}
 	output_free(&output);
