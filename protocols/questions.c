@@ -165,9 +165,3 @@ bool protocol_waits_once(const struct plugin_value *protocol)
 	const int *wait = setting(protocol, "leader_wait", PARAM_CHOICE);
 	return wait != NULL && *wait == DEAD_LEADER_ONCE;
 }
-
-bool protocol_is_timeout(const struct param *param)
-{
-	return (param->kind == PARAM_DURATION || param->kind == PARAM_DURATION_RANGE) &&
-		strstr(param->name, "timeout") != NULL;
-}

@@ -38,11 +38,6 @@ void workers_start(struct world *world, uint32_t n_workers, void (*receive)(stru
 	world->detours = true;
 }
 
-sim_time worker_work(struct world *world, uint32_t validator, uint32_t worker, sim_time cost_ns)
-{
-	return thread_work(&worker_at(world, validator, worker)->receives, world->now, cost_ns);
-}
-
 sim_time worker_depart(struct node *node, const struct message *copy)
 {
 	struct world *world = node->world;

@@ -59,7 +59,5 @@ bool protocol_name_number(const struct node *node, int64_t number, char *out, si
 bool protocol_is_planted(const struct plugin_value *protocol);
 /* Whether validators stop waiting for a leader that has caused a timeout. */
 bool protocol_waits_once(const struct plugin_value *protocol);
-/* Whether the parameter is a duration, or a range of them, with `timeout` in its name. */
-bool protocol_is_timeout(const struct param *param);
 
 #endif

@@ -26,9 +26,6 @@ static inline uint32_t message_worker(const struct message *message)
 	return message->flags % WORKERS_MAX;
 }
 
-/* Adds work to the thread that receives. Returns the time of its end. */
-sim_time worker_work(struct world *world, uint32_t validator, uint32_t worker, sim_time cost_ns);
-
 /* The share of the time so far for which the busier thread was busy, and the card in its busier direction.
  * world_busy_share and world_card_busy_share include a validator's workers. */
 double worker_busy_share(const struct world *world, uint32_t validator, uint32_t worker);
