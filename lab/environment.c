@@ -436,6 +436,9 @@ static bool host_records(const struct outside *outside, unsigned table)
 static void host_row(struct outside *outside, unsigned table, const union cell *cells)
 {
 	const struct lab *lab = lab_in(outside);
+	if (!host_records(outside, table)) {
+		return;
+	}
 	union cell row[ROW_CELLS_MAX];
 	row[0].integer = (int64_t)lab->number.run;
 	const struct table_schema *schema = &lab->measure->schemas->tables[table_of(outside, table)];
@@ -599,7 +602,7 @@ static struct outside *make(struct lab *lab, const struct app *app, const void *
 	outside->calls->counted = outside->attacked ? arena_array(arena, bool, outside->n_validators) : NULL;
 	for (size_t i = 0; app->tables != NULL && app->tables[i].name != NULL; i++) {
 		assert(i < APP_TABLES_MAX);
-		environment->tables[i] = measure_table(lab, app->tables[i].name);
+		environment->tables[i] = measure_own_table(lab, app->tables[i].name, app->tables[i].columns);
 	}
 	if (plugin_declares(&scenario->protocol, "offers an exchange")) {
 		outside->exchange = exchange_port_of(&lab->world.nodes[0]);

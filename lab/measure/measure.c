@@ -91,10 +91,18 @@ enum table_id run_schemas_find(const struct run_schemas *schemas, const char *na
 	return table;
 }
 
-enum table_id measure_table(const struct lab *lab, const char *name)
+enum table_id measure_own_table(const struct lab *lab, const char *name, const struct column *columns)
 {
 	const struct run_schemas *schemas = lab->measure->schemas;
-	return schemas == NULL ? TABLE_NONE : run_schemas_find(schemas, name);
+	const enum table_id table = schemas == NULL ? TABLE_NONE : run_schemas_find(schemas, name);
+	const bool is_foreign = table != TABLE_NONE && schemas->own_columns[table] != NULL &&
+		schemas->own_columns[table] != columns;
+	return is_foreign ? TABLE_NONE : table;
+}
+
+enum table_id measure_table(const struct lab *lab, const char *name)
+{
+	return measure_own_table(lab, name, NULL);
 }
 
 /* Identities of Sybil attacks and clients have no source. */

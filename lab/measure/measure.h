@@ -56,6 +56,8 @@ void measure_all_items(struct lab *lab);
 uint64_t measure_bytes(const struct measure *measure);
 /* The number of the table with this name; TABLE_NONE: it is not recorded. */
 enum table_id measure_table(const struct lab *lab, const char *name);
+/* The same for a table that a workload defines with these columns. A table of another workload with this name gets no rows. */
+enum table_id measure_own_table(const struct lab *lab, const char *name, const struct column *columns);
 /* Is the table recorded? False for TABLE_NONE. */
 bool measure_records(const struct lab *lab, enum table_id table);
 /* Appends a row to a recorded table. */

@@ -232,6 +232,19 @@ static bool is_there(const struct scenario_file *file, const struct table *table
 	return found && (!table->exchanges || any_point_exchanges(file));
 }
 
+/* The first definition of the table by a workload of the file; NULL: there is none. */
+static const struct table *own_table(const struct scenario_file *file, const char *name)
+{
+	const struct table *own = NULL;
+	const struct plugin *last = NULL;
+	for (size_t i = 0; i < scenario_n_points(file) && own == NULL; i++) {
+		const struct scenario *point = scenario_point(file, i);
+		own = point->workload.plugin == last ? NULL : scenario_own_table(point, name);
+		last = point->workload.plugin;
+	}
+	return own;
+}
+
 void run_schemas_init(struct run_schemas *schemas, const struct scenario_file *file)
 {
 	const struct scenario *scenario = scenario_point(file, 0);
@@ -242,6 +255,8 @@ void run_schemas_init(struct run_schemas *schemas, const struct scenario_file *f
 	size_t n = scenario_tables(tables, SCENARIO_TABLES_MAX), next = TABLE_N;
 	for (size_t i = 0; i < n; i++) {
 		bool numbered = i < TABLE_N;
+		const struct table *own = numbered ? NULL : own_table(file, tables[i]->name);
+		tables[i] = own != NULL ? own : tables[i];
 		if (!scenario_records(scenario, tables[i]) || (tables[i]->faults && !any_point_has_faults(file)) ||
 			(tables[i]->answers && !any_point_asks(file)) || (!numbered && !is_there(file, tables[i]))) {
 			continue;
@@ -251,6 +266,7 @@ void run_schemas_init(struct run_schemas *schemas, const struct scenario_file *f
 			add_runs(&columns, file, &schemas->kpis, scenario_value_unit(scenario));
 		}
 		assert(numbered || next < TABLES_MAX);
+		schemas->own_columns[numbered ? i : next] = own == NULL ? NULL : own->columns;
 		schemas->tables[numbered ? i : next++] = (struct table_schema){
 			columns.n, columns.all, numbered ? NULL : tables[i]->name};
 	}

@@ -262,7 +262,9 @@ void exchange_caution(const struct scenario *scenario, const struct tree *root, 
 	const struct exchange_settings *settings = exchange_of(scenario);
 	for (size_t i = 0; i < scenario->record.n; i++) {
 		const char *table = scenario->record.names[i];
-		if (is_one_of(table, settings != NULL ? "gradients|reports" : "outputs|nodes")) {
+		const struct table *own = scenario_own_table(scenario, table);
+		const bool needs_exchange = is_one_of(table, "outputs|nodes") && (own == NULL || own->exchanges);
+		if (settings != NULL ? is_one_of(table, "gradients|reports") : needs_exchange) {
 			char subject[60];
 			snprintf(subject, sizeof(subject), "record: the table `%s`", table);
 			take(context, subject, tree_place(root, "record"),

@@ -633,11 +633,12 @@ static void lint_record(const struct lint_run *run, const struct tree *root)
 	for (size_t i = 0; i < n_tables; i++) {
 		bool asked = scenario_records(run->scenario, tables[i]);
 		of_predictions |= asked && tables[i]->predicted;
-		if (asked && strcmp(tables[i]->name, "miners") == 0) {
+		const bool is_built_in = asked && scenario_own_table(run->scenario, tables[i]->name) == NULL;
+		if (is_built_in && strcmp(tables[i]->name, "miners") == 0) {
 			const struct protocol *protocol = (const void *)run->scenario->protocol.plugin;
 			note_unused(run, &path, tree->place, NULL, tables[i]->name, protocol->count_blocks != NULL,
 				"miners stays empty, because `%s` has no miners", protocol->plugin.name);
-		} else if (asked && strcmp(tables[i]->name, "strategies") == 0) {
+		} else if (is_built_in && strcmp(tables[i]->name, "strategies") == 0) {
 			note_unused(run, &path, tree->place, NULL, tables[i]->name, any_chooses(&run->scenario->attacks),
 				"strategies stays empty without the attack `choose`");
 		} else if (asked && i >= TABLE_N) {

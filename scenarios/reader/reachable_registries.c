@@ -85,6 +85,17 @@ size_t scenario_tables(const struct table **out, size_t max)
 	return n;
 }
 
+const struct table *scenario_own_table(const struct scenario *scenario, const char *name)
+{
+	const struct app *app = (const void *)scenario->workload.plugin;
+	for (const struct table *table = app == NULL ? NULL : app->tables; table != NULL && table->name != NULL; table++) {
+		if (table->columns != NULL && strcmp(table->name, name) == 0) {
+			return table;
+		}
+	}
+	return NULL;
+}
+
 size_t scenario_table_bringers(const struct table *table, const struct plugin **out, size_t max)
 {
 	size_t n = 0;
@@ -101,6 +112,15 @@ size_t scenario_table_bringers(const struct table *table, const struct plugin **
 	return n;
 }
 
+static bool has_name(const struct name_list *names, const char *name)
+{
+	bool found = false;
+	for (size_t i = 0; i < names->n && name != NULL; i++) {
+		found |= strcmp(names->names[i], name) == 0;
+	}
+	return found;
+}
+
 size_t scenario_record_words(const char *out[SCENARIO_TABLES_MAX])
 {
 	const struct table *tables[SCENARIO_TABLES_MAX];
@@ -110,6 +130,17 @@ size_t scenario_record_words(const char *out[SCENARIO_TABLES_MAX])
 			out[n_words++] = tables[t]->name;
 		}
 	}
+	const struct app *app;
+	for (size_t i = 0; (app = app_number(i)) != NULL;
+		 i++) { /* a module's table may have the name of one without a word */
+		for (const struct table *own = app->tables; own != NULL && own->name != NULL; own++) {
+			const bool has_word = own->columns != NULL && !own->always && own->with == NULL;
+			if (has_word && n_words < SCENARIO_TABLES_MAX &&
+				!has_name(&(struct name_list){.n = n_words, .names = out}, own->name)) {
+				out[n_words++] = own->name;
+			}
+		}
+	}
 	return n_words;
 }
 
@@ -117,15 +148,6 @@ const char *scenario_record_word(size_t i)
 {
 	const char *words[SCENARIO_TABLES_MAX];
 	return i < scenario_record_words(words) ? words[i] : NULL;
-}
-
-static bool has_name(const struct name_list *names, const char *name)
-{
-	bool found = false;
-	for (size_t i = 0; i < names->n && name != NULL; i++) {
-		found |= strcmp(names->names[i], name) == 0;
-	}
-	return found;
 }
 
 bool scenario_records(const struct scenario *scenario, const struct table *table)

@@ -205,6 +205,32 @@ TEST(new_common_keys_yield)
 		"signatures size tick tolerance until validation within write_delay\n");
 }
 
+/* Any table after `events` may be younger than a module. */
+TEST(a_module_keeps_the_names_of_its_tables)
+{
+	write_file("rows.c",
+		"#include \"synod/workload.h\"\n#include <stdlib.h>\n"
+		"struct own { struct workload_common common; };\n"
+		"static const struct param params[] = {CLIENT_PARAMS(NULL, \"idle\"), PARAM_END};\n"
+		"static const struct column columns[] = {{\"run\", COLUMN_INT, \"\", \"run\"}, {\"sum\", COLUMN_INT, \"\", \"sum\"}, {0}};\n"
+		"static struct table tables[] = {{.help = \"own\", .columns = columns}, {0}};\n"
+		"__attribute__((constructor)) static void name(void) { tables[0].name = getenv(\"TABLE\"); }\n"
+		"static void arrives(struct outside *outside, void *state, uint32_t item)\n"
+		"{ outside_submit(outside, item, &(struct command){.sender = outside_client(outside, item)}); }\n"
+		"static void report(struct outside *outside, void *state) { outside_row(outside, 0, (union cell[]){{.integer = 42}}); }\n"
+		"static const struct app own = {.plugin = {PLUGIN(\"own\", params, struct own), .summary = \"own\"},\n"
+		".commands = (const struct command_kind[]){{\"ask\"}, {0}}, .tables = tables, .report = report,\n"
+		".has_clients = true, .arrives = arrives};\n"
+		"SYNOD_MODULE(.name = \"own\", .workloads = {&own});\n");
+	write_file("rows.yaml", "{validators: 4, protocol: pbft, workload: own, stop: {items: 2}}\n");
+	expect(CC "rows.c -o rows.so && TABLE=nodes $INSTALLED run rows.yaml -q --module rows.so", 0, "completed");
+	expect(
+		"for TABLE in $($INSTALLED list tables | sed -n 's/^  \\([a-z_]*\\): .*/\\1/p' | sed '1,/^events$/d'); do export TABLE; "
+		"$INSTALLED run rows.yaml -q --no-table --strict --module rows.so --set record=[$TABLE] -o $TABLE.h5 && "
+		"test \"$($INSTALLED show $TABLE.h5 --table $TABLE --csv | xargs)\" = 'run,sum 0,42' || exit 1; echo tried $TABLE; done",
+		0, "tried outputs");
+}
+
 /* Modules could use the name of each column that follows `digest`, and that of the key `failover`. */
 TEST(a_module_keeps_the_names_of_its_kpis)
 {

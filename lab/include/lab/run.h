@@ -13,6 +13,8 @@
 /* The columns of every table of a scenario's result file; runs' columns include the swept keys. */
 struct run_schemas {
 	struct table_schema tables[TABLES_MAX];
+	/* The columns with which a workload has defined each table; NULL: the table is the laboratory's or the treasury's. */
+	const struct column *own_columns[TABLES_MAX];
 	size_t n_swept;
 	struct kpi_list kpis; /* in the order of their columns in /runs */
 };

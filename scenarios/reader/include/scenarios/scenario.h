@@ -274,6 +274,9 @@ size_t scenario_tables(const struct table **out, size_t max);
 /* The applications that provide the table, at most `max`. Returns their number; 0: the table belongs to the
  * laboratory. */
 size_t scenario_table_bringers(const struct table *table, const struct plugin **out, size_t max);
+/* The table that the workload defines under this name, which a later release may have given to another table. NULL: the
+ * workload has no such table, or only adds rows to the built-in one. */
+const struct table *scenario_own_table(const struct scenario *scenario, const char *name);
 /* The words of `record`. Returns their number. */
 size_t scenario_record_words(const char *out[SCENARIO_TABLES_MAX]);
 /* The i-th word, or NULL after the last. Searches all tables. */
