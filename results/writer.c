@@ -86,7 +86,11 @@ static bool write_long_text(hid_t file, const char *attribute, const char *text)
 	bool written = true;
 	for (unsigned i = 0; (i == 0 || *text != '\0') && written; i++) {
 		char name[PART_NAME], part[60000];
-		snprintf(part, sizeof(part), "%.*s", (int)sizeof(part) - 1, text);
+		size_t n = strnlen(text, sizeof(part) - 1);
+		for (int k = 0; k < 3 && ((unsigned char)text[n] & 0xc0) == 0x80; k++) {
+			n--; /* each part must be valid UTF-8, so it ends before a character that does not fit */
+		}
+		snprintf(part, sizeof(part), "%.*s", (int)n, text);
 		written = write_text(file, part_name(name, attribute, i), part);
 		text += strlen(part);
 	}
