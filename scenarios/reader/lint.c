@@ -600,15 +600,11 @@ static size_t tables_of_predictions(const char *words[TABLE_N])
 static bool has_table(const struct app *app, const struct table *table)
 {
 	const struct plugin *one;
-	if (scenario_table_bringers(table, &one, 1) == 0) {
-		return true;
-	}
+	bool has = scenario_table_bringers(table, &one, 1) == 0;
 	for (const struct table *its = app->tables; its != NULL && its->name != NULL; its++) {
-		if (strcmp(its->name, table->name) == 0) {
-			return true;
-		}
+		has |= strcmp(its->name, table->name) == 0;
 	}
-	return false;
+	return has;
 }
 
 static bool any_chooses(const struct plugin_list *attacks)

@@ -225,7 +225,7 @@ TEST(a_module_keeps_the_names_of_its_tables)
 	write_file("rows.yaml", "{validators: 4, protocol: pbft, workload: own, stop: {items: 2}}\n");
 	expect(CC "rows.c -o rows.so && TABLE=nodes $INSTALLED run rows.yaml -q --module rows.so", 0, "completed");
 	expect(
-		"for TABLE in $($INSTALLED list tables | sed -n 's/^  \\([a-z_]*\\): .*/\\1/p' | sed '1,/^events$/d'); do export TABLE; "
+		"for TABLE in $($INSTALLED list tables | sed -n 's/^\\([a-z_]*\\): .*/\\1/p' | sed '1,/^events$/d'); do export TABLE; "
 		"$INSTALLED run rows.yaml -q --no-table --strict --module rows.so --set record=[$TABLE] -o $TABLE.h5 && "
 		"test \"$($INSTALLED show $TABLE.h5 --table $TABLE --csv | xargs)\" = 'run,sum 0,42' || exit 1; echo tried $TABLE; done",
 		0, "tried outputs");

@@ -83,6 +83,26 @@ TEST_WITH(what_was_written_comes_back, folder_setup, folder_teardown)
 	results_close(file);
 }
 
+TEST_WITH(a_long_text_is_split_between_characters, folder_setup, folder_teardown)
+{
+	const char *path = in_folder(state, "x.h5");
+	static char text[66001], part[60000];
+	for (size_t i = 0; i < 66000; i += 3) {
+		memcpy(text + i, "\u4e2d", 4);
+	}
+	struct results_header header = fixture_header;
+	header.settings = text;
+	struct results_error error;
+	must_complete(journal_open(path, &header, fixture_schemas, 0, false, &error));
+	const hid_t file = H5Fopen(path, H5F_ACC_RDONLY, H5P_DEFAULT), attribute = H5Aopen(file, "settings", H5P_DEFAULT);
+	const hid_t type = H5Aget_type(attribute);
+	assert_true(H5Aread(attribute, type, part) >= 0);
+	assert_int_equal(strlen(part), 59997);
+	H5Tclose(type);
+	H5Aclose(attribute);
+	H5Fclose(file);
+}
+
 TEST_WITH(a_long_scenario_and_no_rows_are_possible, folder_setup, folder_teardown)
 {
 	const char *path = in_folder(state, "x.h5");
