@@ -4,15 +4,16 @@
 
 #include "results/column.h"
 #include "base/text_wrap.h"
+#include "results/kpi.h"
 
 #include <stdbool.h>
 #include <stddef.h>
 
 #define LABEL_MAX 96
-#define SHARE_OF_RUNS "runs" /* `share_of` of KPIs that are 0 or 1 in each run */
-#define LEVEL_SHOWN 24       /* maximum characters of a level at a tick */
-#define LEVEL_NAMED 48       /* the same in a legend or a title, which can have several lines */
-#define TIC_SHOWN 40         /* the same at a tick with space for several lines */
+
+#define LEVEL_SHOWN 24 /* maximum characters of a level at a tick */
+#define LEVEL_NAMED 48 /* the same in a legend or a title, which can have several lines */
+#define TIC_SHOWN 40   /* the same at a tick with space for several lines */
 
 /* The name of a quantity, and its scale on an axis. */
 struct quantity {

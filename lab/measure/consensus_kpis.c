@@ -29,7 +29,7 @@ const struct kpi_table agreement_kpis = {
 				.help = "99 % quantile of the time to commit (see `commit_mean_s`) over all instances"},
 			{KPI(TIME, "proposer_commit_mean_s", "proposer's mean time to commit", proposer_commit_mean),
 				.help = "mean time from the sending of a proposal until the proposer itself has committed it"},
-			{KPI(COUNT, "instances", "instances", instances),
+			{KPI(COUNT, "instances", "instances", instances), .covers = COVERS_ALL, .neither_is_better = true,
 				.help = "instances that at least one validator has committed"},
 			{KPI(TIME, "block_time_mean_s", "mean time between blocks", block_time_mean), .since = 3,
 				.help = "mean time between the proposals of consecutive committed instances, over the whole run; it "
@@ -45,14 +45,24 @@ KPI_IS(elections, run->lab->watch->terms.n_elections)
 KPI_IS(split_votes, terms_split(&run->lab->watch->terms))
 KPI_IS(election_mean, total_mean_s(&run->lab->measure->elections))
 
+static double missing_elections(const struct measured *run)
+{
+	const sim_time failed_at = run->lab->watch->leader_failed_at;
+	return failed_at != SIM_NEVER &&
+		kpi_wait_is_overdue(sim_time_to_s(run->lab->world.now - failed_at), election_mean(run));
+}
+
 const struct kpi_table leader_kpis = {
-	.kpis = (const struct kpi[]){{KPI(COUNT, "leader_changes", "leader changes", leader_changes),
+	.kpis = (const struct kpi[]){{KPI(COUNT, "leader_changes", "leader changes", leader_changes), .covers = COVERS_ALL,
 									 .shown = {.heading = "leaders+", .decimals = 1, .not_zero = true},
 									 .help =
 										 "number of times that a leader was replaced; planned rotation does not count"},
-		{KPI(COUNT, "elections", "elections", elections), .help = "terms with at least one candidate"},
-		{KPI(COUNT, "split_votes", "split votes", split_votes), .help = "elections that ended without a leader"},
-		{KPI(TIME, "election_mean_s", "mean time to elect", election_mean),
+		{KPI(COUNT, "elections", "elections", elections), .covers = COVERS_ALL,
+			.help = "terms with at least one candidate"},
+		{KPI(COUNT, "split_votes", "split votes", split_votes), .covers = COVERS_ALL,
+			.help = "elections that ended without a leader"},
+		{KPI(TIME, "election_mean_s", "mean time to elect", election_mean), .covers = COVERS_EVENTS,
+			.event = &(const struct kpi_event){missing_elections, .name = "the end of an election"},
 			.help =
 				"mean time from a leader's failure (or time 0 without an initial leader) until another one replaces "
 				"it; planned rotation does not count"},
@@ -69,12 +79,13 @@ KPI_IS(reversed, real_count(run->lab, run->lab->watch->n_reversed))
 const struct kpi_table finality_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(COUNT, "reorganisations", "reorganisations", reorganisations),
+			{KPI(COUNT, "reorganisations", "reorganisations", reorganisations), .covers = COVERS_ALL,
 				.shown = {.heading = "reorg", .decimals = 1, .not_zero = true},
 				.help = "number of times that a validator reverted instances that it had treated as final"},
 			{KPI(COUNT, "reorganisation_depth_max", "deepest reorganisation", reorganisation_depth_max),
-				.unit = "instances", .help = "largest number of instances that a validator reverted at once"},
-			{KPI(COUNT, "reversed", "answers reversed", reversed),
+				.covers = COVERS_ALL, .unit = "instances",
+				.help = "largest number of instances that a validator reverted at once"},
+			{KPI(COUNT, "reversed", "answers reversed", reversed), .covers = COVERS_ALL,
 				.shown = {.heading = "reversed", .decimals = 1, .not_zero = true},
 				.help = "transactions that the client's validator reverted after the client or gateway had accepted "
 						"the answer; most are executed again in another instance"},
@@ -130,7 +141,7 @@ static double validators_behind(const struct measured *run)
 const struct kpi_table divergence_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(SHARE, "divergence", "diverging items", divergence), .share_of = "items",
+			{KPI(SHARE, "divergence", "diverging items", divergence), .traits = KPI_OF_SYSTEM, .share_of = "items",
 				.shown = {.heading = "diverged", .decimals = 4, .not_zero = true, .not_exchanged = true},
 				.help = "share of items (with `requests`: of log positions) that two honest replicas decided "
 						"differently; a "
@@ -139,11 +150,16 @@ const struct kpi_table divergence_kpis = {
 	.view = VIEW_HONEST,
 };
 
+static const struct kpi_event a_violation = {
+	.start_kpi = KPI_FROM_START, .name = "a violation", .start = "a beginning"};
+
 const struct kpi_table safety_kpis = {
 	.kpis = (const struct kpi[]){{KPI(COUNT, "safety_violations", "safety violations", safety_violations),
-									 .help = "violations of invariants"},
-		{KPI(TIME, "first_violation_s", "first violation", first_violation), .help = "time of the first violation"},
-		{KPI(VALUE, "validators_behind", "validators left behind", validators_behind), .since = 4, .unit = "nodes",
+									 .covers = COVERS_ALL, .help = "violations of invariants"},
+		{KPI(TIME, "first_violation_s", "first violation", first_violation), .covers = COVERS_ALL,
+			.traits = KPI_UNTIL_HARM, .event = &a_violation, .help = "time of the first violation"},
+		{KPI(VALUE, "validators_behind", "validators left behind", validators_behind), .traits = KPI_OF_SYSTEM,
+			.since = 4, .unit = "nodes",
 			.help =
 				"honest validators that are up and connected, but do not execute what others have executed, not even "
 				"after 21 further requests; no value if the run has not completed, or if `totality` cannot be judged"},

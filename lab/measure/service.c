@@ -125,49 +125,61 @@ void measure_all_items(struct lab *lab)
 KPI_IS(latency_p50_all, run->lab->measure->latency_p50_all_s)
 KPI_IS(within, run->lab->measure->within)
 
+#define LATENCY_TRAITS (KPI_OF_ANSWERS | KPI_OF_CONSENSUS | KPI_OF_SPEED)
+static const struct kpi_event an_answer = {.start_kpi = KPI_FROM_START, .never = "no measured item had an answer"};
+static const struct kpi_event median_answer = {
+	.start_kpi = KPI_FROM_START, .never = "the service stalled, or half of the items had no answer"};
+
 const struct kpi_table service_kpis = {
-	.kpis = (const struct kpi[]){{KPI(COUNT, "items", "items", items), .help = "items that arrived"},
-		{KPI(COUNT, "decided", "items decided", decided), .more_is_better = true,
+	.kpis = (const struct kpi[]){{KPI(COUNT, "items", "items", items), .covers = COVERS_ALL, .neither_is_better = true,
+									 .help = "items that arrived"},
+		{KPI(COUNT, "decided", "items decided", decided), .covers = COVERS_ALL, .more_is_better = true,
 			.shown = {.heading = "decided", .decimals = 1},
 			.help = "items with a value whose client has accepted the answer"},
-		{KPI(COUNT, "undecided", "items undecided", undecided),
+		{KPI(COUNT, "undecided", "items undecided", undecided), .covers = COVERS_ALL,
 			.help = "items that were closed without a decided "
 					"value"},
-		{KPI(COUNT, "unanswered", "unanswered", unanswered),
+		{KPI(COUNT, "unanswered", "unanswered", unanswered), .covers = COVERS_ALL, .traits = KPI_OF_ARRIVALS,
 			.shown = {.heading = "unanswered", .decimals = 1, .not_zero = true},
 			.help = "items that arrived but were not accepted by the end; they have no latency"},
-		{KPI(VALUE, "throughput_per_s", "throughput", throughput), .importance = KPI_COST, .unit = "1/s",
-			.more_is_better = true, .shown = {.heading = "items/s", .decimals = 1},
+		{KPI(VALUE, "throughput_per_s", "throughput", throughput), .covers = COVERS_ALL,
+			.traits = KPI_OF_CONSENSUS | KPI_OF_SPEED, .importance = KPI_COST, .unit = "1/s", .more_is_better = true,
+			.shown = {.heading = "items/s", .decimals = 1},
 			.help =
 				"accepted items / time from the first arrival to the last acceptance, or to the run's end if it ends "
 				"in an outage; a stall lasts as for `availability`"},
-		{KPI(TIME, "latency_mean_s", "mean latency", latency_mean), .importance = KPI_SERVICE,
-			.shown = {.heading = "latency ms", .scale = 1e3, .decimals = 3},
+		{KPI(TIME, "latency_mean_s", "mean latency", latency_mean), .traits = LATENCY_TRAITS, .event = &an_answer,
+			.importance = KPI_SERVICE, .shown = {.heading = "latency ms", .scale = 1e3, .decimals = 3},
 			.help = "mean time from an item's arrival at its client until the client accepts the answer"},
-		{KPI(TIME, "latency_sd_s", "latency, standard deviation", latency_sd),
+		{KPI(TIME, "latency_sd_s", "latency, standard deviation", latency_sd), .traits = LATENCY_TRAITS,
 			.help = "standard deviation of the latency over items (n - 1)"},
-		{KPI(TIME, "latency_p50_s", "median latency", latency_p50),
+		{KPI(TIME, "latency_p50_s", "median latency", latency_p50), .traits = LATENCY_TRAITS, .event = &an_answer,
 			.help = "median latency over items; quantiles interpolate linearly between order statistics"},
-		{KPI(TIME, "latency_p50_all_s", "median latency of all items", latency_p50_all),
+		{KPI(TIME, "latency_p50_all_s", "median latency of all items", latency_p50_all), .covers = COVERS_ALL,
+			.traits = KPI_OF_ARRIVALS | KPI_OF_CONSENSUS | KPI_OF_SPEED, .event = &median_answer,
 			.help =
 				"median latency over all items; an unanswered item counts as slower than the time that it has waited "
 				"(Kaplan-Meier estimate), and as infinite if the run stalled; undefined if fewer than half of the items "
 				"are answered"},
-		{KPI(TIME, "latency_p95_s", "latency, 95th percentile", latency_p95), .help = "95 % quantile of the latency"},
-		{KPI(TIME, "latency_p99_s", "latency, 99th percentile", latency_p99),
-			.shown = {.heading = "p99 ms", .scale = 1e3, .decimals = 3}, .shown_with = "offered_per_s",
-			.help = "99 % quantile of the latency"},
-		{KPI(TIME, "latency_max_s", "largest latency", latency_max), .help = "maximum latency"},
-		{KPI(SHARE, "within", "settled in time", within), .more_is_better = true,
+		{KPI(TIME, "latency_p95_s", "latency, 95th percentile", latency_p95), .traits = LATENCY_TRAITS,
+			.event = &an_answer, .help = "95 % quantile of the latency"},
+		{KPI(TIME, "latency_p99_s", "latency, 99th percentile", latency_p99), .traits = LATENCY_TRAITS,
+			.event = &an_answer, .shown = {.heading = "p99 ms", .scale = 1e3, .decimals = 3},
+			.shown_with = "offered_per_s", .help = "99 % quantile of the latency"},
+		{KPI(TIME, "latency_max_s", "largest latency", latency_max), .traits = LATENCY_TRAITS, .event = &an_answer,
+			.help = "maximum latency"},
+		{KPI(SHARE, "within", "settled in time", within), .covers = COVERS_ALL,
+			.traits = KPI_OF_REQUESTS | KPI_OF_SPEED, .more_is_better = true,
 			.help =
 				"share of items with a latency of at most `kpi.within` (default 1 s); excludes items of the warm-up; "
 				"items that had waited for less at the run's end do not count as late (Kaplan-Meier estimate), unless "
 				"the run stalled; all items that would arrive during the rest of a stall count as late"},
-		{KPI(TIME, "warmup_s", "warm-up", warmup), .shown = {.heading = "warm-up s", .decimals = 1, .not_zero = true},
+		{KPI(TIME, "warmup_s", "warm-up", warmup), .covers = COVERS_ALL, .neither_is_better = true,
+			.shown = {.heading = "warm-up s", .decimals = 1, .not_zero = true},
 			.help = "end of the warm-up (`warmup`); latencies exclude earlier items; undefined, like all latencies, "
 					"if `auto` finds no steady state"},
-		{KPI(SHARE, "unanswered_rate", "unanswered items", unanswered_rate), .share_of = "items", .since = 5,
-			.help = "`unanswered` / `items`"},
+		{KPI(SHARE, "unanswered_rate", "unanswered items", unanswered_rate), .covers = COVERS_ALL,
+			.traits = KPI_OF_ARRIVALS, .share_of = "items", .since = 5, .help = "`unanswered` / `items`"},
 		{0}},
 	.view = VIEW_CLIENTS,
 };

@@ -96,7 +96,7 @@ KPI_IS(tolerated, run->lab->scenario->n_faulty)
 const struct kpi_table step_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(COUNT, "steps_refused", "steps refused", steps_refused),
+			{KPI(COUNT, "steps_refused", "steps refused", steps_refused), .covers = COVERS_ALL,
 				.help = "steps of the scenario (fault `step`) that a validator could not take at the step's time"},
 			{0}},
 	.view = VIEW_RUN,
@@ -105,12 +105,14 @@ const struct kpi_table step_kpis = {
 const struct kpi_table attacker_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(SHARE, "at_reach", "share of lies at the limit `reach`", at_reach),
+			{KPI(SHARE, "at_reach", "share of lies at the limit `reach`", at_reach), .neither_is_better = true,
+				.traits = KPI_OF_SYSTEM,
 				.help = "share of false predictions that are as large as `reach` allows, in the attack `adaptive`"},
-			{KPI(COUNT, "attackers", "attackers", attackers),
+			{KPI(COUNT, "attackers", "attackers", attackers), .covers = COVERS_ALL, .neither_is_better = true,
 				.help = "number of validators and of clients of a `population` that attack; "
 						"if it grows during `ramp`, the final number"},
-			{KPI(COUNT, "tolerated", "faulty validators tolerated", tolerated),
+			{KPI(COUNT, "tolerated", "faulty validators tolerated", tolerated), .covers = COVERS_ALL,
+				.neither_is_better = true,
 				.help = "f, the number of faulty validators that the protocol is set to tolerate (`faulty`)"},
 			{0}},
 	.view = VIEW_RUN,

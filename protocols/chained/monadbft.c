@@ -490,6 +490,7 @@ static const struct kpi_table kpis[] = {{.kpis = chained_kpis, .view = VIEW_RUN}
 					.help = "mean time from a block's proposal, by its leader's clock, until a validator executes it "
 							"speculatively; excludes the next leader, which learns of the certificate first"},
 				{KPI(COUNT, "speculations_undone", "speculative executions undone", speculations_undone),
+					.covers = COVERS_ALL,
 					.help = "instances that honest validators executed speculatively and then reverted"},
 				{0}},
 		.view = VIEW_HONEST,

@@ -28,6 +28,36 @@ static double justification_mean(const struct measured *run)
 	return mean(run, false);
 }
 
+/* The overdue epochs at the honest validator that lacks most. A validator that is down waits for none. */
+static double missing_epochs(const struct measured *run, bool final)
+{
+	const struct gasper_settings *settings = gasper_settings_of(run->nodes);
+	const double epoch_s = sim_time_to_s(
+		gasper_begins(settings, (uint64_t)settings->slots) - gasper_begins(settings, 0));
+	const double usual_s = mean(run, final);
+	double most = 0;
+	for (uint32_t i = 0; i < run->n_validators; i++) {
+		const struct gasper *gasper = gasper_of(&run->nodes[i]);
+		const uint64_t next = 1 + (final ? gasper->finalized.epoch : gasper->justified.epoch);
+		const double waited_s = sim_time_to_s(
+			gasper_time(&run->nodes[i]) - gasper_begins(settings, next * (uint64_t)settings->slots));
+		if (!run->nodes[i].byzantine && run->nodes[i].alive && kpi_wait_is_overdue(waited_s, usual_s)) {
+			most = fmax(most, ceil(waited_s / epoch_s));
+		}
+	}
+	return most;
+}
+
+static double unfinalized(const struct measured *run)
+{
+	return missing_epochs(run, true);
+}
+
+static double unjustified(const struct measured *run)
+{
+	return missing_epochs(run, false);
+}
+
 static double finalized_epoch(const struct measured *run)
 {
 	uint64_t epoch = 0;
@@ -123,24 +153,28 @@ OF_KEYS(aggregate_reach, reach(&keys->aggregates))
 const struct kpi_table gasper_kpis[] = {
 	{
 		.kpis = (const struct kpi[]){NAKAMOTO_KPI_STALE_RATE,
-			{KPI(SHARE, "honest_stale_rate", "honest blocks left out", honest_stale_rate),
+			{KPI(SHARE, "honest_stale_rate", "honest blocks left out", honest_stale_rate), .traits = KPI_OF_SYSTEM,
 				.shown = {.heading = "left out", .decimals = 4, .not_zero = true},
 				.help = "share of honest validators' blocks that are not in the final chain"},
 			{KPI(TIME, "justification_mean_s", "mean time to justification", justification_mean),
+				.covers = COVERS_EVENTS,
+				.event = &(const struct kpi_event){unjustified, .name = "the justification of an overdue epoch"},
 				.help = "mean time from an epoch's beginning until an honest validator knows that its checkpoint or "
 						"a later one is justified"},
-			{KPI(TIME, "finality_mean_s", "mean time to finality", finality_mean),
+			{KPI(TIME, "finality_mean_s", "mean time to finality", finality_mean), .covers = COVERS_EVENTS,
+				.event = &(const struct kpi_event){unfinalized, .name = "the finality of an overdue epoch"},
 				.help =
 					"mean time from an epoch's beginning until an honest validator knows that its checkpoint is final; "
 					"epochs that are not final at the end of the run do not count"},
-			{KPI(COUNT, "finalized_epoch", "last final epoch", finalized_epoch), .more_is_better = true,
-				.shown = {.heading = "final", .decimals = 0},
+			{KPI(COUNT, "finalized_epoch", "last final epoch", finalized_epoch), .covers = COVERS_ALL,
+				.more_is_better = true, .shown = {.heading = "final", .decimals = 0},
 				.help = "latest epoch whose checkpoint an honest validator considers final"},
-			{KPI(COUNT, "heads", "heads", heads), .shown = {.heading = "heads", .decimals = 1},
+			{KPI(COUNT, "heads", "heads", heads), .covers = COVERS_ALL, .shown = {.heading = "heads", .decimals = 1},
 				.help = "number of different chain heads among honest validators at the end of the run"},
-			{KPI(COUNT, "head_changes", "changes of branch", head_changes),
+			{KPI(COUNT, "head_changes", "changes of branch", head_changes), .covers = COVERS_ALL,
 				.help = "number of times that honest validators switched to another branch"},
-			{KPI(SHARE, "vote_participation", "participation", participation), .view = VIEW_RUN, .more_is_better = true,
+			{KPI(SHARE, "vote_participation", "participation", participation), .traits = KPI_OF_SYSTEM,
+				.view = VIEW_RUN, .more_is_better = true,
 				.shown = {.heading = "votes", .decimals = 4, .not_zero = true},
 				.help =
 					"with `keys`: share of the votes due before the last block that the longest chain counts for its checkpoints"},
@@ -169,10 +203,12 @@ const struct kpi_table gasper_kpis[] = {
 				 aggregate_arrival_p95),
 				.help =
 					"with `keys`: 95th percentile of the time from the beginning of a slot until a node has an aggregate"},
-			{KPI(SHARE, "attestation_reach", "reach of attestations", attestation_reach), .more_is_better = true,
+			{KPI(SHARE, "attestation_reach", "reach of attestations", attestation_reach), .traits = KPI_OF_SYSTEM,
+				.more_is_better = true,
 				.help =
 					"with `keys`: mean share of a subnet's other nodes that a vote has reached at the end of the run"},
-			{KPI(SHARE, "aggregate_reach", "reach of aggregates", aggregate_reach), .more_is_better = true,
+			{KPI(SHARE, "aggregate_reach", "reach of aggregates", aggregate_reach), .traits = KPI_OF_SYSTEM,
+				.more_is_better = true,
 				.help =
 					"with `keys`: mean share of the other nodes that an aggregate has reached at the end of the run"},
 			{0}},

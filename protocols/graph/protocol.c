@@ -130,11 +130,11 @@ const struct kpi_table graph_kpis[] = {
 	{
 		.kpis =
 			(const struct kpi[]){
-				{KPI(COUNT, "leaders_skipped", "leaders skipped", skipped),
+				{KPI(COUNT, "leaders_skipped", "leaders skipped", skipped), .covers = COVERS_ALL,
 					.shown = {.heading = "skipped", .decimals = 1, .not_zero = true},
 					.help =
 						"number of leaders whose blocks were left out of the order, at the most advanced validator"},
-				{KPI(COUNT, "leader_timeouts", "leader timeouts", timeouts),
+				{KPI(COUNT, "leader_timeouts", "leader timeouts", timeouts), .covers = COVERS_ALL,
 					.help =
 						"number of times that a validator waited for a round's leader until the timeout; the maximum "
 						"over validators"},

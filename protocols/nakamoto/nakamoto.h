@@ -250,7 +250,7 @@ extern const struct protocol_words nakamoto_words;
 #define NAKAMOTO_KPI_STALE_RATE \
 	{ \
 		KPI(SHARE, "stale_rate", "stale blocks", nakamoto_stale_rate), \
-			.importance = KPI_SERVICE, .shown = {.heading = "stale", .decimals = 4}, \
+			.traits = KPI_OF_SYSTEM, .importance = KPI_SERVICE, .shown = {.heading = "stale", .decimals = 4}, \
 			.help = "share of all blocks that are not in the final chain" \
 	}
 

@@ -107,16 +107,16 @@ static double spread_90(const struct measured *run)
 const struct kpi_table nakamoto_kpis[] = {
 	{
 		.kpis = (const struct kpi[]){NAKAMOTO_KPI_STALE_RATE,
-			{KPI(SHARE, "revenue_share", "attackers' share of blocks", revenue_share), .importance = KPI_OUTCOME,
-				.shown = {.heading = "revenue", .decimals = 4, .not_zero = true},
+			{KPI(SHARE, "revenue_share", "attackers' share of blocks", revenue_share), .traits = KPI_OF_SYSTEM,
+				.importance = KPI_OUTCOME, .shown = {.heading = "revenue", .decimals = 4, .not_zero = true},
 				.help =
 					"attackers' share of the blocks in the final chain, including a withheld branch that is sure to "
 					"win; undefined without an attack on the protocol"},
-			{KPI(SHARE, "double_spent", "payments undone", double_spent),
+			{KPI(SHARE, "double_spent", "payments undone", double_spent), .traits = KPI_OF_SYSTEM,
 				.shown = {.heading = "double-spent", .decimals = 4, .not_zero = true},
 				.help = "share of confirmed payments that the attack `double-spend` reverted"},
-			{KPI(VALUE, "growth_per_s", "growth of the chain", nakamoto_growth), .unit = "blocks/s",
-				.more_is_better = true, .help = "growth rate of the final chain"},
+			{KPI(VALUE, "growth_per_s", "growth of the chain", nakamoto_growth), .traits = KPI_OF_SYSTEM,
+				.unit = "blocks/s", .more_is_better = true, .help = "growth rate of the final chain"},
 			{KPI(TIME, "spread_50_s", "time until half have a block", spread_half),
 				.shown = {.heading = "to 50 % s", .decimals = 3},
 				.help =

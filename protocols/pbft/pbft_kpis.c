@@ -22,7 +22,8 @@ const struct kpi_table pbft_kpis[] = {
 	{
 		.kpis =
 			(const struct kpi[]){
-				{KPI(VALUE, "fast_commits", "instances committed fast", fast_commits), .more_is_better = true,
+				{KPI(VALUE, "fast_commits", "instances committed fast", fast_commits), .covers = COVERS_ALL,
+					.more_is_better = true,
 					.help = "number of instances committed by the fast path, averaged over honest live validators"},
 				{0}},
 		.view = VIEW_HONEST,

@@ -15,8 +15,9 @@ static double membership_given_up(const struct measured *run)
 const struct kpi_table raft_kpis[] = {
 	{
 		.kpis =
-			(const struct kpi[]){{KPI(COUNT, "membership_given_up", "membership changes given up", membership_given_up),
-									 .help = "membership changes that a leader began but did not complete"},
+			(const struct kpi[]){
+				{KPI(COUNT, "membership_given_up", "membership changes given up", membership_given_up),
+					.covers = COVERS_ALL, .help = "membership changes that a leader began but did not complete"},
 				{0}},
 		.view = VIEW_RUN,
 		.everywhere = true,

@@ -200,7 +200,7 @@ static const struct kpi_table kpis[] = {
 	{.kpis =
 			(const struct kpi[]){{KPI(SHARE, "transfers_refused", "refused transfers", transfers_refused),
 									 .help = "`ledger`: share of the answered transfers that failed for lack of funds"},
-				{KPI(VALUE, "paid_in", "money paid in", paid_in),
+				{KPI(VALUE, "paid_in", "money paid in", paid_in), .covers = COVERS_ALL, .neither_is_better = true,
 					.help = "`ledger`: total of the answered deposits, in units"},
 				{0}},
 		.view = VIEW_CLIENTS},

@@ -333,6 +333,19 @@ static double detection_items(const struct measured *run)
 	return ratio((double)sum, (double)n);
 }
 
+static double undetected(const struct measured *run)
+{
+	const struct scores *scores = scores_of(run);
+	uint32_t n = 0;
+	for (uint32_t i = 0; i < scores->n_identities; i++) {
+		n += scores->by[i].first_attacked != SIM_NEVER && scores->by[i].first_rejected == SIM_NEVER;
+	}
+	return n;
+}
+
+static const struct kpi_event detection = {
+	undetected, "lies_from_s", "a detection", "an attack", .unstarted = "nobody lied"};
+
 KPI_VALUE(ties, scores_of(run)->items == NULL ? 0 : (double)scores_of(run)->items->n_ties);
 KPI_VALUE(identities_refused, (double)scores_of(run)->n_outsiders);
 
@@ -419,27 +432,29 @@ const struct kpi items_detection_kpis[] = {
 	{KPI(SHARE, "dispute_rate", "disputed items", dispute_rate), .share_of = "decided",
 		.help = "share of decided items that differ by more than the tolerance from an honest validator's own "
 				"estimate"},
-	{KPI(SHARE, "false_accept_rate", "bad predictions accepted", false_accept_rate),
+	{KPI(SHARE, "false_accept_rate", "bad predictions accepted", false_accept_rate), .traits = KPI_OF_SYSTEM,
 		.help = "share of attackers' scored predictions that were accepted"},
-	{KPI(SHARE, "false_reject_rate", "good predictions rejected", false_reject_rate),
+	{KPI(SHARE, "false_reject_rate", "good predictions rejected", false_reject_rate), .traits = KPI_OF_SYSTEM,
 		.help = "share of honest scored predictions that were rejected"},
-	{KPI(TIME, "detection_s", "time to detection", detection_s),
+	{KPI(TIME, "detection_s", "time to detection", detection_s), .covers = COVERS_EVENTS, .event = &detection,
 		.help = "mean time from an attacker's first false prediction to its first rejected one"},
-	{KPI(TIME, "lies_from_s", "first bad prediction", lies_from), .view = VIEW_RUN,
-		.help = "time of the first false prediction"},
+	{KPI(TIME, "lies_from_s", "first bad prediction", lies_from), .covers = COVERS_ALL, .neither_is_better = true,
+		.view = VIEW_RUN, .help = "time of the first false prediction"},
 	{0},
 };
 
 const struct kpi items_scoring_kpis[] = {
-	{KPI(VALUE, "auc", "area under the ROC curve", auc), .more_is_better = true,
+	{KPI(VALUE, "auc", "area under the ROC curve", auc), .traits = KPI_OF_SYSTEM, .more_is_better = true,
 		.help = "how well scores separate false predictions from honest ones: 1 is perfect, 0.5 is chance (area under "
 				"the ROC curve)"},
-	{KPI(VALUE, "detection_items", "lies until the first rejection", detection_items),
+	{KPI(VALUE, "detection_items", "lies until the first rejection", detection_items), .covers = COVERS_EVENTS,
+		.event = &detection,
 		.help = "mean number of an attacker's false predictions up to and including the first rejected one; "
 				"excludes attackers that are never rejected"},
-	{KPI(COUNT, "identities_refused", "predictions of unknown senders refused", identities_refused), .view = VIEW_RUN,
+	{KPI(COUNT, "identities_refused", "predictions of unknown senders refused", identities_refused),
+		.covers = COVERS_ALL, .view = VIEW_RUN,
 		.help = "predictions refused because their sender is not a participant"},
-	{KPI(COUNT, "ties", "tied votes", ties), .since = 4,
+	{KPI(COUNT, "ties", "tied votes", ties), .covers = COVERS_ALL, .since = 4,
 		.help =
 			"items in which several values had the most votes of `majority` or `weighted-majority`, so that `aggregator.ties` decided"},
 	{0},

@@ -181,4 +181,6 @@ static double false_alarms(const struct measured *run)
 		: 1000 * (double)items->alarms->counts.n_false / items->n_settled;
 }
 
+const struct kpi_event first_alarm = {NULL, "change_from_s", "an alarm", "a change", .unstarted = "nothing changed"};
+
 const struct kpi items_alarm_kpis[] = {ALARM_KPIS(alarm_delay, change_from, false_alarms), {0}};

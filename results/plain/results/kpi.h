@@ -26,6 +26,7 @@ struct measured {
 	const struct node *nodes; /* the validators 0 .. n_validators - 1, with their protocol's state */
 	uint32_t n_validators;
 	const void *application; /* the outside state of the application, for its own KPIs */
+	double end_s;            /* the simulated time */
 };
 
 /* The default figure of a report shows the most important KPIs that have values. */
@@ -35,6 +36,48 @@ enum kpi_importance {
 	KPI_SERVICE, /* latency, recovery */
 	KPI_OUTCOME, /* what an application or an attack is about: errors, accuracy, anomalies */
 };
+
+/* What a KPI says about the work that a run has left unfinished (docs/topics/unfinished.md). */
+enum kpi_covers {
+	COVERS_FINISHED, /* only finished work, as a latency or an error does */
+	COVERS_ALL,      /* it counts the unfinished work, as throughput does, or it is a plain total */
+	COVERS_EVENTS,   /* it waits for events of its own, which `event` describes */
+};
+
+enum kpi_trait {
+	KPI_OF_SYSTEM =
+		1 << 0, /* it is no error, so it lacks nothing if items close without a value; any time has this trait */
+	KPI_OF_MODEL = 1 << 1,     /* the quality of a trained model, which divergence ruins */
+	KPI_OVERFLOWS = 1 << 2,    /* NaN stands for infinity if the training has diverged */
+	KPI_OF_ANSWERS = 1 << 3,   /* a latency, which tables and panels hide if many items are unanswered */
+	KPI_OF_REQUESTS = 1 << 4,  /* it lacks the requests that a waiting client in a closed loop never sends */
+	KPI_OF_ARRIVALS = 1 << 5,  /* it also lacks the items that would have arrived after an early end */
+	KPI_OF_VERDICT = 1 << 6,   /* it overlooks a halt or starvation whose verdict is not `stalled` */
+	KPI_OF_CONSENSUS = 1 << 7, /* a cost or a service, which an unsafe run can have for free */
+	KPI_OF_SPEED = 1 << 8,     /* it depends on the size of batches */
+	KPI_OF_OUTAGES = 1 << 9,   /* it depends on timeouts */
+	KPI_UNTIL_HARM = 1 << 10,  /* its event is a harm, so a run without it is a good one */
+};
+
+#define SHARE_OF_RUNS "runs" /* `share_of` of KPIs that are 0 or 1 in each run */
+#define KPI_FROM_START "0"
+
+/* An event that may never come. All members may be NULL. */
+struct kpi_event {
+	/* The number of events that the run has awaited in vain. */
+	double (*missing)(const struct measured *run);
+	/* The KPI with the time at which the wait began, or KPI_FROM_START. A run with this time but no value lacks the event. */
+	const char *start_kpi;
+	const char *name, *start; /* "a detection", "an attack" */
+	const char *never;        /* why a run that waited has no value; NULL: "the event never happened" */
+	const char *unstarted;    /* why a run did not wait: "no fault ended" */
+};
+
+/* Is a wait at the run's end more than work in progress? `usual` is the mean of the finished waits; NaN: there is none. */
+static inline bool kpi_wait_is_overdue(double waited, double usual)
+{
+	return !(waited <= 2 * usual);
+}
 
 struct kpi {
 	const char *name;      /* name of the column, with its SI unit as a suffix (`_s`, `_per_s`); the same name always
@@ -64,6 +107,10 @@ struct kpi {
 	const char *shown_with;
 	enum kpi_importance importance;
 	enum kpi_view view;
+	bool neither_is_better; /* as for a bias, or for the time at which a fault began */
+	enum kpi_covers covers;
+	unsigned traits;               /* bits of enum kpi_trait */
+	const struct kpi_event *event; /* NULL: none */
 };
 
 /* The KPI of the list that `shown_with` names; NULL: there is none. */

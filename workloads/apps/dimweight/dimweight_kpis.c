@@ -106,21 +106,35 @@ static double dispute_resolution_mean_s(const struct measured *run)
 	return n == 0 ? real_nan() : sim_time_to_s(sum) / n;
 }
 
+static double unresolved(const struct measured *run)
+{
+	const struct parcel_outside *own = parcels_of_run(run);
+	const double usual_s = dispute_resolution_mean_s(run);
+	uint32_t n = 0;
+	for (uint32_t i = 0; i < own->n_dispute_records; i++) {
+		n += own->dispute_records[i].resolved == SIM_NEVER &&
+			kpi_wait_is_overdue(run->end_s - sim_time_to_s(own->dispute_records[i].opened), usual_s);
+	}
+	return n;
+}
+
 static const struct kpi own_kpis[] = {
 	{KPI(VALUE, "mae_optimal", "best possible error", mae_optimal), .unit = "kg",
 		.help = "`dimweight`: mean absolute error of the decided parcels under an ideal rule: the "
 				"inverse-variance weighted mean of honest observations, with known sensor quality"},
-	{KPI(VALUE, "charged", "billed for parcels", charged), .view = VIEW_REPLICA, .unit = "ether",
+	{KPI(VALUE, "charged", "billed for parcels", charged), .covers = COVERS_ALL, .neither_is_better = true,
+		.view = VIEW_REPLICA, .unit = "ether",
 		.help = "`dimweight`: total bill of the decided parcels, after disputes"},
-	{KPI(VALUE, "overcharged", "billed too much", overcharged), .view = VIEW_REPLICA,
+	{KPI(VALUE, "overcharged", "billed too much", overcharged), .neither_is_better = true, .view = VIEW_REPLICA,
 		.help = "`dimweight`: `charged` minus the total bill for the true weights and volumes; negative: billed too "
 				"little"},
-	{KPI(COUNT, "disputes_opened", "disputes opened", disputes_opened),
+	{KPI(COUNT, "disputes_opened", "disputes opened", disputes_opened), .covers = COVERS_ALL,
 		.shown = {.heading = "disputes", .decimals = 1, .not_zero = true}, .shown_with = "disputes_opened",
 		.help = "`dimweight`: disputes opened over measurements, tariffs or payments"},
-	{KPI(COUNT, "disputes_upheld", "disputes upheld", disputes_upheld),
+	{KPI(COUNT, "disputes_upheld", "disputes upheld", disputes_upheld), .covers = COVERS_ALL,
 		.help = "`dimweight`: disputes that changed the decision by more than the tolerance"},
 	{KPI(TIME, "dispute_resolution_mean_s", "time to resolve a dispute", dispute_resolution_mean_s),
+		.event = &(const struct kpi_event){unresolved},
 		.help = "`dimweight`: mean time from a dispute's opening until its opener learns the result"},
 	{0},
 };

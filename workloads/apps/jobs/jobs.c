@@ -160,9 +160,19 @@ static double observer_lag(const struct measured *run)
 KPI_VALUE(observer_backlog, (double)market_in(run)->observers.backlog_max);
 KPI_VALUE(observer_catchup, market_in(run)->observers.catchup_s);
 
+static double observers_behind(const struct measured *run)
+{
+	const struct market *market = market_in(run);
+	uint32_t n = 0;
+	for (int64_t i = 0; i < market->settings->observers; i++) {
+		n += market->observers.all[i].back_at != SIM_NEVER;
+	}
+	return n;
+}
+
 #define COUNT(name_, label_, value_, help_) \
 	{ \
-		KPI(COUNT, name_, label_, value_), .help = help_ \
+		KPI(COUNT, name_, label_, value_), .covers = COVERS_ALL, .help = help_ \
 	}
 
 static const struct kpi own_kpis[] = {
@@ -170,16 +180,19 @@ static const struct kpi own_kpis[] = {
 	COUNT("jobs_failed", "jobs failed", jobs_failed, "`jobs`: jobs with a rating below 40, or without a rating"),
 	COUNT("jobs_expired", "jobs expired", jobs_expired, "`jobs`: jobs without a result by their deadline"),
 	COUNT("jobs_cancelled", "jobs cancelled", jobs_cancelled, "`jobs`: jobs withdrawn because no worker took them"),
-	{KPI(VALUE, "jobs_paid", "paid to workers", jobs_paid), .unit = "ether", .help = "`jobs`: escrow paid to workers"},
-	{KPI(VALUE, "spoils", "spoils", spoils), .unit = "ether", .shown = {"spoils", 1, 4, true},
+	{KPI(VALUE, "jobs_paid", "paid to workers", jobs_paid), .covers = COVERS_ALL, .neither_is_better = true,
+		.unit = "ether", .help = "`jobs`: escrow paid to workers"},
+	{KPI(VALUE, "spoils", "spoils", spoils), .covers = COVERS_ALL, .unit = "ether", .shown = {"spoils", 1, 4, true},
 		.help = "`jobs`: money that dishonest workers received for worthless, late or missing results or under new "
 				"names, minus their fees"},
 	{KPI(TIME, "observer_lag_mean_s", "lag of observers", observer_lag), .unit = "s", .shown = {"observer lag s", 1, 2},
 		.shown_with = "observer_lag_mean_s", .view = VIEW_CLIENTS,
 		.help = "`jobs`: mean time from an event at a validator until an observer has it"},
-	{KPI(COUNT, "observer_backlog_max", "largest backlog of an observer", observer_backlog), .view = VIEW_CLIENTS,
+	{KPI(COUNT, "observer_backlog_max", "largest backlog of an observer", observer_backlog), .traits = KPI_OF_SYSTEM,
+		.view = VIEW_CLIENTS,
 		.help = "`jobs`: largest number of events that an observer still had to fetch at one of its queries"},
-	{KPI(TIME, "observer_catchup_s", "catching up of observers", observer_catchup), .view = VIEW_CLIENTS, .unit = "s",
+	{KPI(TIME, "observer_catchup_s", "catching up of observers", observer_catchup), .covers = COVERS_EVENTS,
+		.event = &(const struct kpi_event){observers_behind}, .view = VIEW_CLIENTS, .unit = "s",
 		.help = "`jobs`: longest time from the end of `outage` until an observer has all events"},
 	{0},
 };

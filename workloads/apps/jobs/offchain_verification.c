@@ -374,15 +374,38 @@ KPI_VALUE(
 KPI_VALUE(verification_cost, quotient(market_in(run)->verification.cost, market_in(run)->items.n_items));
 KPI_VALUE(verification_time, quotient(market_in(run)->verification.time_s, market_in(run)->verification.n_timed));
 
+/* The items with an overdue result, of which no copy was accepted or refused. */
+static double unverified(const struct measured *run)
+{
+	const struct market *market = market_in(run);
+	const uint32_t n_copies = jobs_copies(market->settings);
+	const double usual_s = verification_time(run);
+	uint32_t n = 0;
+	for (size_t item = 0; item < market->items.n_items; item++) {
+		bool is_overdue = false, is_decided = false;
+		for (const struct progress *copy = &market->jobs[item * n_copies]; copy < &market->jobs[(item + 1) * n_copies];
+			 copy++) {
+			is_decided |= copy->decided > 0;
+			is_overdue |= copy->submitted > 0 &&
+				kpi_wait_is_overdue(run->end_s - sim_time_to_s(copy->submitted), usual_s);
+		}
+		n += is_overdue && !is_decided;
+	}
+	return n;
+}
+
 const struct kpi verification_kpis[] = {
 	{KPI(SHARE, "wrong_accepted", "wrong results accepted", wrong_accepted), .importance = KPI_OUTCOME,
 		.shown = {.heading = "wrong", .decimals = 4, .not_zero = true}, .shown_with = "wrong_accepted",
 		.help = "`jobs`: share of the accepted results that are wrong"},
-	{KPI(VALUE, "verification_cost", "cost of verification", verification_cost), .unit = "ether",
+	{KPI(VALUE, "verification_cost", "cost of verification", verification_cost), .traits = KPI_OF_SYSTEM,
+		.unit = "ether",
 		.help = "`jobs`: mean price of further copies and of recomputations by validators (`check_price`) for a job"},
-	{KPI(TIME, "verification_s", "time of verification", verification_time), .unit = "s",
+	{KPI(TIME, "verification_s", "time of verification", verification_time),
+		.event = &(const struct kpi_event){unverified}, .unit = "s",
 		.help = "`jobs`: mean time from the submission of a result until it is accepted or refused"},
-	{KPI(VALUE, "right_result_cost", "cost of a right result", price_of_right_result), .unit = "ether",
+	{KPI(VALUE, "right_result_cost", "cost of a right result", price_of_right_result), .traits = KPI_OF_SYSTEM,
+		.unit = "ether",
 		.help = "`jobs`: all payments to workers and the price of all recomputations, divided by the number of right "
 				"results that were accepted"},
 	{0},

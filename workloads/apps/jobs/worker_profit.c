@@ -159,12 +159,13 @@ KPI_VALUE(job_profit_lazy, mean_profit(run, true));
 KPI_VALUE(workers_punished, ((const struct market *)run->application)->n_honest_punished);
 
 const struct kpi worker_profit_kpis[] = {
-	{KPI(VALUE, "job_profit_honest", "profit from a computed job", job_profit_honest), .unit = "ether", .since = 3,
-		.more_is_better = true,
+	{KPI(VALUE, "job_profit_honest", "profit from a computed job", job_profit_honest), .traits = KPI_OF_SYSTEM,
+		.unit = "ether", .since = 3, .more_is_better = true,
 		.help = "`jobs`: a worker's mean pay for a job that it computes, less `costs.job`, gas and lost stake"},
-	{KPI(VALUE, "job_profit_lazy", "profit from a job with cheating", job_profit_lazy), .unit = "ether", .since = 3,
+	{KPI(VALUE, "job_profit_lazy", "profit from a job with cheating", job_profit_lazy), .traits = KPI_OF_SYSTEM,
+		.unit = "ether", .since = 3,
 		.help = "`jobs`: the same for a job in which the worker is lazy, or cheats in another way"},
-	{KPI(COUNT, "workers_punished", "honest workers punished", workers_punished), .since = 3,
+	{KPI(COUNT, "workers_punished", "honest workers punished", workers_punished), .covers = COVERS_ALL, .since = 3,
 		.help = "`jobs`: workers that never cheated, but lost stake or can get no further job"},
 	{0},
 };

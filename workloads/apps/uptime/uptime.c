@@ -109,14 +109,14 @@ static double wrong_status_rate(const struct measured *run)
 KPI_VALUE(paid, uptime_in(run)->paid);
 
 static const struct kpi own_kpis[] = {
-	{KPI(COUNT, "ticks_accepted", "ticks accepted", ticks_accepted),
+	{KPI(COUNT, "ticks_accepted", "ticks accepted", ticks_accepted), .covers = COVERS_ALL, .neither_is_better = true,
 		.help = "`uptime`: ticks accepted when their check closed"},
-	{KPI(COUNT, "ticks_rejected", "ticks rejected", ticks_rejected),
+	{KPI(COUNT, "ticks_rejected", "ticks rejected", ticks_rejected), .covers = COVERS_ALL,
 		.help = "`uptime`: ticks rejected when their check closed"},
 	{KPI(SHARE, "wrong_status_rate", "checks decided wrongly", wrong_status_rate),
 		.help = "`uptime`: share of the decided checks with a wrong status"},
-	{KPI(VALUE, "paid", "paid to validators", paid), .view = VIEW_REPLICA, .unit = "ether", .more_is_better = true,
-		.help = "`uptime`: rewards that validators have claimed"},
+	{KPI(VALUE, "paid", "paid to validators", paid), .covers = COVERS_ALL, .view = VIEW_REPLICA, .unit = "ether",
+		.more_is_better = true, .help = "`uptime`: rewards that validators have claimed"},
 	{0},
 };
 
