@@ -135,7 +135,7 @@ static void remark_on_shares(const struct lab *lab)
 		snprintf(text, sizeof(text),
 			"clients left a failed validator, and validator%s %s got more than %g times an equal share of the requests. %s",
 			busy.n > 1 ? "s" : "", busy.text, UNEVEN, advice(lab));
-		outside_remark(lab->environment, text);
+		outside_note(lab->environment, "uneven-failover", text);
 	}
 }
 
@@ -155,7 +155,7 @@ static void remark_on_blocks(const struct lab *lab)
 			"only validator%s %s had full blocks for most of the run, so the latency includes the queue there. Raise "
 			"`protocol.batch`, or spread the load",
 			full.n > 1 ? "s" : "", full.text);
-		outside_remark(lab->environment, text);
+		outside_note(lab->environment, "full-blocks latency_mean_s", text);
 	}
 }
 
@@ -163,7 +163,7 @@ void failover_remark(const struct lab *lab)
 {
 	if (lab->app->has_clients && lab->common->failover == FAILOVER_SPREAD &&
 		lab->clients->policy == CLIENT_OWN_VALIDATOR) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "idle-failover",
 			"`workload.failover` has no effect: under this protocol, a client stays with its validator even after a crash");
 	}
 	if (lab->clients->n_received != NULL && lab->clients->any_turned) {

@@ -216,12 +216,12 @@ static void remark_turns(const struct lab *lab)
 	const bool is_remainder = most == fewest + 1;
 	const bool is_drawn = is_remainder && honest_take_turns(lab) && turns_of(lab)->has_attackers;
 	if (some_were_down && !is_remainder) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "turns-after-crash",
 			UNEQUAL_TURNS
 			", since a crash costs a validator its turns. The errors describe the answers that clients got. "
 			"Crash another validator to see whether this matters");
 	} else if (!is_drawn || most >= 2 * fewest) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "unequal-turns",
 			UNEQUAL_TURNS
 			", so the errors depend on which of them were asked. Use more items, or a multiple of the honest validators");
 	}
@@ -231,7 +231,7 @@ void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const 
 {
 	remark_turns(lab);
 	if (ends_before_closings(lab)) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "open-closings disagreement divergence",
 			"the run ended while some honest validators still waited for reports of its last items, "
 			"so `disagreement` and `divergence` lack their decisions of these items. More items make this effect smaller");
 	}
@@ -242,11 +242,15 @@ void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const 
 	}
 	/* A KPI of a feature that is off is 0, but so are all KPIs of a replica that has been cut off from the log. */
 	const bool is_cut_off = lab->protocol->ordered && replica_of(lab, witness)->n_applied == 0;
-	char names[NAMED_KPIS_MAX * 48] = "";
+	char names[NAMED_KPIS_MAX * 48] = "", record[2 * NOTE_BYTES] = "one-replica";
 	size_t n = 0;
-	for (size_t i = 0; i < list->n && n < NAMED_KPIS_MAX; i++) {
-		if (!isnan(values[i]) && (values[i] != 0 || is_cut_off) && kpi_describes_replica(lab, list, i)) {
-			const size_t at = strlen(names);
+	for (size_t i = 0; i < list->n; i++) {
+		if (isnan(values[i]) || (values[i] == 0 && !is_cut_off) || !kpi_describes_replica(lab, list, i)) {
+			continue;
+		}
+		const size_t at = strlen(names), end = strlen(record);
+		snprintf(record + end, sizeof(record) - end, " %s", list->kpis[i]->name);
+		if (n < NAMED_KPIS_MAX) {
 			snprintf(names + at, sizeof(names) - at, "%s`%.40s`", n++ > 0 ? ", " : "", list->kpis[i]->name);
 		}
 	}
@@ -255,6 +259,6 @@ void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const 
 		snprintf(text, sizeof(text), "%s, and the KPIs of one replica describe only validator %u (%s%s)",
 			is_honest ? "honest replicas differ at the end" : "no honest validator is up at the end", witness,
 			n == NAMED_KPIS_MAX ? "such as " : "", names);
-		outside_remark(lab->environment, text);
+		outside_note(lab->environment, record, text);
 	}
 }

@@ -2,6 +2,7 @@
 #include "workloads/outside.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define VALUE(type, name) \
 	type outside_##name(const struct outside *outside) \
@@ -104,4 +105,16 @@ struct arena *outside_arena(struct outside *outside)
 void outside_remark(struct outside *outside, const char *text)
 {
 	note_list_add(outside->remark, sizeof(outside->remark), text);
+}
+
+void outside_note(struct outside *outside, const char *record, const char *text)
+{
+	const size_t n_before = strlen(outside->remark);
+	outside_remark(outside, text);
+	if (outside->findings != NULL && outside->remark[n_before] != '\0') {
+		struct recorded_note *note = arena_new(outside->arena, struct recorded_note);
+		*note = (struct recorded_note){
+			arena_strdup(outside->arena, record), arena_strdup(outside->arena, text), outside->findings->notes};
+		outside->findings->notes = note;
+	}
 }

@@ -62,7 +62,7 @@ static void remark_gas(struct lab *lab, double gas_ether)
 	const struct treasury_settings *rewards = lab->scenario->rewards.settings;
 	const double pools_ether = (double)rewards->sessions * (double)rewards->pool / (double)MONEY_ETHER;
 	if (gas_ether > pools_ether && rewards->plan.pools.n == 0 && lab->environment->remark[0] == '\0') {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "gas-exceeds-pools profit_of_honest profit_of_attackers",
 			"the validators' gas cost more than all reward pools hold: lower costs.gas_price, or raise rewards.pool");
 	}
 }
@@ -77,7 +77,7 @@ static void remark_unpaid(struct lab *lab)
 	}
 	if (n > UNPAID_NOTED * (double)lab->items->n && rewards->plan.begins.n + rewards->plan.epochs.n == 0 &&
 		lab->environment->remark[0] == '\0') {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "unpaid-items profit_of_honest profit_of_attackers",
 			"many items came after the last reward session, so their effort earned nothing: raise rewards.sessions");
 	}
 }
@@ -116,11 +116,11 @@ static void remark_choices(struct lab *lab, const struct choices *choices)
 		return;
 	}
 	if (lab->environment->adversary->chosen != NULL && is_paid_late(lab)) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "late-rewards honest_share",
 			"decisions took longer than a reward session, so validators that choose could not tell which strategy "
 			"was paid: raise rewards.epoch");
 	} else if (is_still_trying(choices)) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "untried-strategies honest_share",
 			"after half of the items, those that choose had not yet learnt each strategy's profit, so honest_share "
 			"counts their trials: use more items");
 	}
@@ -249,23 +249,24 @@ static double honest_share(const struct measured *run)
 const struct kpi_table profit_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(VALUE, "effort", "effort of a validator", effort), .view = VIEW_RUN, .unit = "ether", .since = 3,
-				.shown = {"effort", 1, -3, true},
+			{KPI(VALUE, "effort", "effort of a validator", effort), .covers = COVERS_ALL, .view = VIEW_RUN,
+				.unit = "ether", .since = 3, .shown = {"effort", 1, -3, true},
 				.help = "mean cost of the work that a validator has done: `costs.prediction`, `costs.gradient`, "
 						"`costs.check`, and `costs.job` for its workers"},
-			{KPI(VALUE, "profit_of_honest", "profit of an honest validator", profit_of_honest), .unit = "ether",
-				.more_is_better = true, .since = 3, .shown = {"honest profit", 1, -3}, .shown_with = "effort",
+			{KPI(VALUE, "profit_of_honest", "profit of an honest validator", profit_of_honest), .covers = COVERS_ALL,
+				.unit = "ether", .more_is_better = true, .since = 3, .shown = {"honest profit", 1, -3},
+				.shown_with = "effort",
 				.help = "mean rewards of an honest validator and its workers in the run, less effort, fees, lost stake "
 						"and the gas of its transactions, except ticks of the clock"},
-			{KPI(VALUE, "profit_of_attackers", "profit of an attacker", profit_of_attackers), .importance = KPI_OUTCOME,
-				.unit = "ether", .since = 3, .shown = {"liars' profit", 1, -3}, .shown_with = "effort",
-				.help = "the same as `profit_of_honest` for an attacker"},
-			{KPI(VALUE, "honest_punished", "honest validators punished", honest_punished), .since = 3,
-				.shown = {"honest punished", 1, 1, true},
+			{KPI(VALUE, "profit_of_attackers", "profit of an attacker", profit_of_attackers), .covers = COVERS_ALL,
+				.importance = KPI_OUTCOME, .unit = "ether", .since = 3, .shown = {"liars' profit", 1, -3},
+				.shown_with = "effort", .help = "the same as `profit_of_honest` for an attacker"},
+			{KPI(VALUE, "honest_punished", "honest validators punished", honest_punished), .covers = COVERS_ALL,
+				.since = 3, .shown = {"honest punished", 1, 1, true},
 				.help = "honest validators that the reward rule excluded or slashed in some session, or most of whose "
 						"predictions the scorer rejected"},
-			{KPI(SHARE, "honest_share", "share of honest work", honest_share), .more_is_better = true, .since = 3,
-				.shown = {"honest work", 1, 2}, .shown_with = "honest_share",
+			{KPI(SHARE, "honest_share", "share of honest work", honest_share), .traits = KPI_OF_SYSTEM,
+				.more_is_better = true, .since = 3, .shown = {"honest work", 1, 2}, .shown_with = "honest_share",
 				.help = "attack `choose`: share of its reports or jobs with the strategy `honest`, in the second half "
 						"of the items"},
 			{0}},

@@ -139,7 +139,7 @@ static transaction_id find_lost(const struct lab *lab, const struct accepted_set
 static void remark_unchecked(struct lab *lab)
 {
 	if (lab->ending.phase == PHASE_DRAINING && lab->clients->tentative_quorum == 0) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "unchecked-durability",
 			"`durability` was not checked for some accepted answers, because only attackers have executed their requests");
 	}
 }

@@ -161,11 +161,11 @@ void proposals_remark(struct lab *lab)
 				"the protocol has not called `%s`, so all validators answer despite `replies: proposer`, and no commit "
 				"time is measured",
 				all != NULL ? "propose" : "node_proposed");
-			outside_remark(lab->environment, text);
+			outside_note(lab->environment, "no-proposals commit_mean_s", text);
 		}
 	} else if (all != NULL && all->n_misfits >= MISFITS_MIN &&
 		(double)all->n_misfits > MISFITS_SHARE * (double)all->n_filled) {
-		outside_remark(lab->environment,
+		outside_note(lab->environment, "wrong-proposals commit_mean_s commit_p50_s commit_p99_s",
 			"instances often commit other transactions than `propose` has named for them, so the commit time is wrong. If "
 			"the instance is unknown at first, call `propose(transactions)` with a list");
 	}

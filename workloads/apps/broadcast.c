@@ -208,7 +208,7 @@ static void judge(struct outside *outside, void *state)
 static void report(struct outside *outside, void *state)
 {
 	if (!((const struct clients *)state)->all_read) {
-		outside_remark(outside,
+		outside_note(outside, "unchecked-delivery undelivered",
 			"`delivery` was not checked, because the run ended before the final reads: they follow the last number "
 			"of `stop.items` or `stop.arrivals`");
 	}

@@ -6,6 +6,7 @@
 #include "items/held.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #define SENTENCE_BYTES 120
 #define TOO_FEW_HONEST "some honest validators mixed more lies than their rule tolerates among so few values. "
@@ -128,10 +129,11 @@ void guarantee_remark(const struct exchange *exchange)
 	for (enum range_part part = RANGE_VALIDATORS; part < RANGE_PARTS; part++) {
 		const struct failed_guarantee *failed = &exchange->failed[part];
 		if (notes[part] != NULL && failed->n_peers > 0) {
-			char text[NOTE_BYTES];
+			char text[NOTE_BYTES], record[64];
+			snprintf(record, sizeof(record), "mixed-outside-honest example=%zu", strlen(notes[part]));
 			snprintf(text, sizeof(text), "%s. For example, validator %u had %u of %u peers lying", notes[part],
 				failed->node, failed->n_liars, failed->n_peers);
-			outside_remark(exchange->outside, text);
+			outside_note(exchange->outside, record, text);
 		}
 	}
 }

@@ -405,22 +405,27 @@ const struct recall *rules_recall_for(const struct application_replica *replica,
 	return last->item == item && last->closed ? &last->recall_before : &replica->recall;
 }
 
+bool rules_declined(const struct outside *outside, const struct item_outcome *outcome)
+{
+	const struct application *application = outside_shared(outside);
+	return !outcome->decided && outcome->n_rejected < outcome->n_predictions &&
+		aggregator_uses_context(&application->settings.aggregator);
+}
+
 /* Tells the user once that the aggregator has returned `false`. */
 static void remark_if_declined(struct outside *outside, const struct closing_view *closing)
 {
 	const struct application *application = outside_shared(outside);
 	const struct plugin_value *rule = &application->settings.aggregator;
-	const struct item_outcome *outcome = &closing->outcome;
-	if (outcome->decided || outcome->n_rejected == outcome->n_predictions || !aggregator_uses_context(rule) ||
-		application->rules->has_declined) {
+	if (!rules_declined(outside, &closing->outcome) || application->rules->has_declined) {
 		return;
 	}
 	char text[200];
 	snprintf(text, sizeof(text), "the aggregator has declined to decide some items: `synod list %s` says what it needs",
 		rule->plugin->name);
 	application->rules->has_declined = true;
-	outside_remark(
-		outside, rule->plugin->from_file == NULL ? text : "the aggregator has returned `false` for some items");
+	outside_note(outside, "declined",
+		rule->plugin->from_file == NULL ? text : "the aggregator has returned `false` for some items");
 }
 
 void rules_accepted(struct outside *outside, const struct closing_view *closing)

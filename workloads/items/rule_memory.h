@@ -55,5 +55,7 @@ void rules_forget(struct rules *rules, const struct recall *kept);
 const struct recall *rules_recall_for(const struct application_replica *replica, uint64_t item);
 /* A client has accepted the closing. */
 void rules_accepted(struct outside *outside, const struct closing_view *closing);
+/* Has the aggregator declined to decide, although it had accepted reports? */
+bool rules_declined(const struct outside *outside, const struct item_outcome *outcome);
 
 #endif

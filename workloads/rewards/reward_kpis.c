@@ -28,21 +28,26 @@ static double submission_mean(const struct measured *run)
 }
 
 const struct kpi_table treasury_kpis[] = {
-	{.kpis = (const struct kpi[]){{KPI(VALUE, "rewards_paid", "rewards paid", rewards_paid), .unit = "ether",
-									  .help = "`rewards`: rewards that participants have claimed"},
-		 {KPI(VALUE, "rewards_unclaimed", "rewards unclaimed", rewards_unclaimed), .unit = "ether",
-			 .help = "`rewards`: rewards not claimed by the end"},
-		 {KPI(COUNT, "reward_gas", "gas for rewards", reward_gas),
-			 .help = "`rewards`: gas used by the treasury's accounts"},
-		 {KPI(COUNT, "submissions", "submissions", submissions), .view = VIEW_CLIENTS,
-			 .help = "`submit`: transactions sent to the treasury, including repeated ones"},
-		 {KPI(COUNT, "submissions_retried", "submissions sent again", submissions_retried), .view = VIEW_CLIENTS,
-			 .help = "`submit`: transactions repeated after a temporary refusal or a missing confirmation"},
-		 {KPI(COUNT, "submissions_given_up", "submissions given up", submissions_given_up), .view = VIEW_CLIENTS,
-			 .help = "`submit`: transactions given up after a permanent refusal or too many attempts"},
-		 {KPI(TIME, "submission_mean_s", "time to confirmation", submission_mean), .view = VIEW_CLIENTS, .unit = "s",
-			 .help = "`submit`: mean time from an account's decision to submit until the confirmation"},
-		 {0}},
+	{.kpis =
+			(const struct kpi[]){{KPI(VALUE, "rewards_paid", "rewards paid", rewards_paid), .covers = COVERS_ALL,
+									 .neither_is_better = true, .unit = "ether",
+									 .help = "`rewards`: rewards that participants have claimed"},
+				{KPI(VALUE, "rewards_unclaimed", "rewards unclaimed", rewards_unclaimed), .covers = COVERS_ALL,
+					.unit = "ether", .help = "`rewards`: rewards not claimed by the end"},
+				{KPI(COUNT, "reward_gas", "gas for rewards", reward_gas), .covers = COVERS_ALL,
+					.help = "`rewards`: gas used by the treasury's accounts"},
+				{KPI(COUNT, "submissions", "submissions", submissions), .covers = COVERS_ALL, .view = VIEW_CLIENTS,
+					.help = "`submit`: transactions sent to the treasury, including repeated ones"},
+				{KPI(COUNT, "submissions_retried", "submissions sent again", submissions_retried), .covers = COVERS_ALL,
+					.view = VIEW_CLIENTS,
+					.help = "`submit`: transactions repeated after a temporary refusal or a missing confirmation"},
+				{KPI(COUNT, "submissions_given_up", "submissions given up", submissions_given_up), .covers = COVERS_ALL,
+					.view = VIEW_CLIENTS,
+					.help = "`submit`: transactions given up after a permanent refusal or too many attempts"},
+				{KPI(TIME, "submission_mean_s", "time to confirmation", submission_mean),
+					.event = &(const struct kpi_event){submissions_given_up}, .view = VIEW_CLIENTS, .unit = "s",
+					.help = "`submit`: mean time from an account's decision to submit until the confirmation"},
+				{0}},
 		.view = VIEW_REPLICA},
 	{0},
 };
@@ -245,7 +250,7 @@ static void report_unpaid(
 			"%llu of %zu reward sessions paid only for presence, because no contribution was judged during them",
 			(unsigned long long)n_idle, n);
 	}
-	outside_remark(outside, text);
+	outside_note(outside, "unpaid-rewards", text);
 }
 
 /* A validator's income is the growth of what it owns or may still claim. */

@@ -198,18 +198,24 @@ static void gradients_table(struct outside *outside, const struct fl_nodes *trai
 
 #define DIVERGED 10 /* times the loss of the untrained model */
 
-bool loss_has_diverged(double first, double last)
+void judge_divergence(struct outside *outside, double first, double last)
 {
-	return first > 0 && !(last <= DIVERGED * first);
+	if (first > 0 && !(last <= DIVERGED * first)) {
+		outside_note(outside, "diverged loss",
+			"training diverged: the final `loss` is more than ten times that of the untrained model");
+		if (outside->findings != NULL) {
+			outside->findings->has_diverged = true;
+		}
+	}
 }
 
-static bool has_diverged(const struct version *last)
+static double first_loss(const struct version *last)
 {
 	const struct version *first = last;
 	while (first->before != NULL) {
 		first = first->before;
 	}
-	return loss_has_diverged(first->evaluation.loss, last->evaluation.loss);
+	return first->evaluation.loss;
 }
 
 static void remark(struct outside *outside, const struct fltrain_shared *shared, const struct version *last)
@@ -224,15 +230,14 @@ static void remark(struct outside *outside, const struct fltrain_shared *shared,
 			"rounds do not wait for their gradients: `workload.compute` (%g s) exceeds `workload.patience` (%lld epochs, "
 			"%g s)",
 			sim_time_to_s(settings->compute_ns), (long long)settings->patience, patience_s);
-		outside_remark(outside, text);
+		outside_note(outside, "slow-gradients", text);
 	} else if (sim_time_to_s(settings->compute_ns) + upload_s > patience_s) {
 		snprintf(text, sizeof(text),
 			"rounds do not wait for their gradients: an upload takes %.3g s (`workload.store.bandwidth`), and `workload.patience` is %g s",
 			upload_s, patience_s);
-		outside_remark(outside, text);
-	} else if (has_diverged(last)) {
-		outside_remark(outside, TRAINING_DIVERGED);
+		outside_note(outside, "slow-uploads", text);
 	}
+	judge_divergence(outside, first_loss(last), last->evaluation.loss);
 }
 
 void fltrain_report(struct outside *outside, void *state)
@@ -248,12 +253,12 @@ void fltrain_report(struct outside *outside, void *state)
 	training->rounds_closed = last->number;
 	training->weights_distance = weights_distance(outside, training, last);
 	if (training->ranked != NULL && training->shared->settings->staleness > 0) {
-		outside_remark(outside,
+		outside_note(outside, "stale-picks",
 			"gradients that `pick-reports` puts aside count in the next round, which weakens the attack: set "
 			"`workload.staleness: 0`");
 	}
 	if (training->shared->n_trainers > training->shared->data.training.n) {
-		outside_remark(outside,
+		outside_note(outside, "few-rows",
 			"the data have fewer training rows than there are shards, so each shard has one row, which other shards may have too");
 	}
 	remark(outside, training->shared, last);
@@ -346,45 +351,64 @@ static double settling(const struct measured *run)
 	return n > 0 ? sum / n : real_nan();
 }
 
+static double unsettled(const struct measured *run)
+{
+	const struct fl_nodes *training = run->application;
+	const double usual_s = settling(run);
+	double n = 0;
+	for (size_t i = 0; i < training->n_rounds; i++) {
+		const struct fl_round *round = &training->rounds[i];
+		n += round->gathered != SIM_NEVER && round->closed == SIM_NEVER &&
+			kpi_wait_is_overdue(run->end_s - sim_time_to_s(round->gathered), usual_s);
+	}
+	return n;
+}
+
 const struct kpi_table fltrain_kpis[] = {
 	{.kpis =
 			(const struct kpi[]){
-				{KPI(SHARE, "accuracy", "accuracy", accuracy), .importance = KPI_OUTCOME, .more_is_better = true,
-					.shown = {.heading = "accuracy", .decimals = 3},
+				{KPI(SHARE, "accuracy", "accuracy", accuracy), .traits = KPI_OF_MODEL, .importance = KPI_OUTCOME,
+					.more_is_better = true, .shown = {.heading = "accuracy", .decimals = 3},
 					.help =
 						"`fltrain`: final test accuracy, at the first live honest validator, or under `exchange` the mean of the honest nodes; NaN for numeric labels. "
 						"`readings`: share of the decisions that are the true class"},
-				{KPI(SHARE, "accuracy_worst", "accuracy on the worst class", accuracy_worst), .more_is_better = true,
+				{KPI(SHARE, "accuracy_worst", "accuracy on the worst class", accuracy_worst), .traits = KPI_OF_MODEL,
+					.more_is_better = true,
 					.help = "`fltrain`: final test accuracy on the worst class, which shows whose data was ignored"},
-				{KPI(VALUE, "loss", "test loss", loss), .importance = KPI_SERVICE,
-					.shown = {.heading = "loss", .decimals = -4}, .shown_with = "rounds",
+				{KPI(VALUE, "loss", "test loss", loss), .traits = KPI_OF_MODEL | KPI_OVERFLOWS,
+					.importance = KPI_SERVICE, .shown = {.heading = "loss", .decimals = -4}, .shown_with = "rounds",
 					.help =
 						"`fltrain`: final mean test loss: cross-entropy in nats, or half the squared error; under `exchange` the mean of the honest nodes"},
-				{KPI(COUNT, "rounds", "rounds", n_rounds),
+				{KPI(COUNT, "rounds", "rounds", n_rounds), .covers = COVERS_ALL, .neither_is_better = true,
 					.help = "`fltrain`: rounds completed by the first live honest validator"},
-				{KPI(COUNT, "bytes_stored", "bytes stored", bytes_stored), .view = VIEW_RUN, .unit = "bytes",
+				{KPI(COUNT, "bytes_stored", "bytes stored", bytes_stored), .covers = COVERS_ALL,
+					.traits = KPI_OF_CONSENSUS, .view = VIEW_RUN, .unit = "bytes",
 					.help = "`fltrain`: bytes written to the blob store, including all copies"},
-				{KPI(COUNT, "gradients_refused", "refused gradients", refused), .view = VIEW_RUN,
+				{KPI(COUNT, "gradients_refused", "refused gradients", refused), .covers = COVERS_ALL, .view = VIEW_RUN,
 					.help = "`fltrain`: rejected submissions"},
-				{KPI(COUNT, "gradients_stale", "stale gradients", stale), .view = VIEW_RUN,
+				{KPI(COUNT, "gradients_stale", "stale gradients", stale), .covers = COVERS_ALL, .view = VIEW_RUN,
 					.help = "`fltrain`: submissions rejected because their model was too old"},
-				{KPI(COUNT, "gradients_withheld", "withheld gradients", withheld), .view = VIEW_CLIENTS,
+				{KPI(COUNT, "gradients_withheld", "withheld gradients", withheld), .covers = COVERS_ALL,
+					.view = VIEW_CLIENTS,
 					.help =
 						"`fltrain`: gradients on the log that were left out because too few validators could fetch them"},
-				{KPI(TIME, "settling_mean_s", "mean time to settle availability", settling), .view = VIEW_RUN,
+				{KPI(TIME, "settling_mean_s", "mean time to settle availability", settling),
+					.event = &(const struct kpi_event){unsettled}, .view = VIEW_RUN,
 					.help =
 						"`fltrain`: mean time from when a round has a quorum of submissions until the validators have "
 						"agreed which of its gradients can be downloaded"},
-				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart), .view = VIEW_REPLICA,
+				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart), .traits = KPI_OF_MODEL,
+					.view = VIEW_REPLICA,
 					.help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
 							"another's, after the last round that all completed"},
-				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .importance = KPI_OUTCOME,
-					.since = 4, .shown = {.heading = "backdoor", .decimals = 3}, .shown_with = "backdoor_success",
+				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .traits = KPI_OF_MODEL,
+					.importance = KPI_OUTCOME, .since = 4, .shown = {.heading = "backdoor", .decimals = 3},
+					.shown_with = "backdoor_success",
 					.help =
 						"`fltrain` with the attack `backdoor`: share of the test rows to which the final model gives the "
 						"target if they have the whole trigger; rows whose label is the target are left out"},
-				{KPI(VALUE, "training_bytes", "traffic of the training", training_bytes), .view = VIEW_RUN,
-					.unit = "bytes", .since = 5,
+				{KPI(VALUE, "training_bytes", "traffic of the training", training_bytes), .covers = COVERS_ALL,
+					.view = VIEW_RUN, .unit = "bytes", .since = 5,
 					.help =
 						"`fltrain`: all bytes that validators send, and that they upload to the blob store or download from it; with `server: plain`, the models and the gradients alone"},
 				{0}},

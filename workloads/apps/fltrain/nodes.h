@@ -117,9 +117,8 @@ extern const struct kpi_table fltrain_kpis[];
 extern const struct table fltrain_tables[];
 enum { SERIES_COLUMNS = 3 };
 extern const struct column fltrain_series[SERIES_COLUMNS + 1];
-#define TRAINING_DIVERGED "training diverged: the final `loss` is more than ten times that of the untrained model"
-/* Has the loss grown without bound? It is NaN if the weights have overflowed. */
-bool loss_has_diverged(double first, double last);
+/* Marks the run as diverged if the last loss is far above that of the untrained model, or NaN. */
+void judge_divergence(struct outside *outside, double first, double last);
 void fltrain_report(struct outside *outside, void *state);
 /* Returns the number of rounds that were closed before `until`. */
 uint32_t fltrain_series_cells(struct outside *outside, const void *state, sim_time until, union cell *cells);

@@ -314,15 +314,15 @@ void own_models_report(struct own_models *self)
 	training->weights_distance = training->spread.farthest_from_first;
 	training->rounds_closed = self->n_settled;
 	arena_finish(&scratch);
-	if (n > 0 && loss_has_diverged(shared->first->version->evaluation.loss, training->evaluation.loss)) {
-		outside_remark(self->outside, TRAINING_DIVERGED);
+	if (n > 0) {
+		judge_divergence(self->outside, shared->first->version->evaluation.loss, training->evaluation.loss);
 	}
 	exchange_remark(self->exchange);
 	if (n > 2 && training->weights_distance > ROUNDING) {
 		char text[NOTE_BYTES];
 		snprintf(text, sizeof(text),
 			"`weights_apart` measures from the model of validator %u, while `model_distance` treats all alike", first);
-		outside_remark(self->outside, text);
+		outside_note(self->outside, "one-model weights_apart model_distance", text);
 	}
 	if (outside_records(self->outside, TABLE_OF_ROUNDS)) {
 		rounds_table(self);

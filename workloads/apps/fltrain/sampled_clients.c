@@ -227,11 +227,11 @@ void cohort_remark(struct outside *outside, const struct fl_nodes *training)
 		return;
 	}
 	if (training->clients->n_late > 0 && shared->settings->patience < FINE_PATIENCE) {
-		outside_remark(outside,
+		outside_note(outside, "early-deadline clients_late",
 			"a round's deadline comes up to one `workload.epoch` early, which may make clients late: for the same deadline, shorten the epoch and raise `workload.patience`");
 	}
 	if (training->clients->n_lost > 0 && shared->quorum == shared->n_seats) {
-		outside_remark(outside,
+		outside_note(outside, "waits-for-dropouts",
 			"each round in which a client drops out lasts all `workload.patience` epochs: for shorter rounds, lower this key or set `workload.quorum_share`");
 	}
 }
@@ -242,9 +242,9 @@ KPI_VALUE(clients_lost, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_lost);
 KPI_VALUE(clients_late, CLIENTS == NULL ? real_nan() : (double)CLIENTS->n_late);
 
 const struct kpi cohort_kpis[] = {
-	{KPI(VALUE, "clients_lost", "clients that dropped out", clients_lost), .since = 6,
+	{KPI(VALUE, "clients_lost", "clients that dropped out", clients_lost), .covers = COVERS_ALL, .since = 6,
 		.help = "`fltrain` with a `population`: drawn clients that dropped out, summed over the completed rounds"},
-	{KPI(VALUE, "clients_late", "late clients", clients_late), .since = 6,
+	{KPI(VALUE, "clients_late", "late clients", clients_late), .covers = COVERS_ALL, .since = 6,
 		.help =
 			"`fltrain` with a `population`: drawn clients that did not drop out, but whose round ended before their gradient arrived"},
 	{0},

@@ -284,15 +284,15 @@ void kv_judge(struct outside *outside, void *state)
 	free(history);
 	const struct workload_common *common = outside_settings(outside);
 	if (!checks_gets && ((const struct kv_settings *)outside_settings(outside))->reads > 0) {
-		outside_remark(outside,
+		outside_note(outside, "unchecked-gets",
 			"`linearizability` was checked only for puts, since `workload.endorsers` may answer gets with old values");
 	}
 	if (outside_asks_one(outside) && common->clients < outside_n_validators(outside)) {
-		outside_remark(outside,
+		outside_note(outside, "unchecked-validators",
 			"`linearizability` was checked only at the validators that have a client: set `workload.clients` to at "
 			"least the number of validators");
 	} else if (outside_asks_one(outside) && common->conflict == 0 && outside_n_validators(outside) > 1) {
-		outside_remark(outside,
+		outside_note(outside, "no-shared-keys",
 			"`linearizability` was not checked across validators, since each client has its own validator and its own "
 			"keys: set `workload.conflict` above 0");
 	}
@@ -307,10 +307,10 @@ const struct kpi_table kv_kpis[] = {
 		.after = "fast_commits",
 		.kpis =
 			(const struct kpi[]){
-				{KPI(COUNT, "aborts", "aborts", aborts),
+				{KPI(COUNT, "aborts", "aborts", aborts), .covers = COVERS_ALL,
 					.shown = {.heading = "aborts", .decimals = 1, .not_zero = true}, .shown_with = "aborts",
 					.help = "kv, optimistic: transactions aborted because their client knew an old version"},
-				{KPI(COUNT, "retries", "retries", retries),
+				{KPI(COUNT, "retries", "retries", retries), .covers = COVERS_ALL,
 					.help = "kv, optimistic: aborted transactions that clients submitted again"},
 				{0}},
 		.view = VIEW_CLIENTS,

@@ -160,7 +160,8 @@ double feed_decide(struct outside *outside, struct feed *feed, const struct clos
 		given.state = closing->learned; /* a validator's own state may have learned from this item and its lies */
 	}
 	const struct details *details = item_state(&feed->items, item)->details;
-	for (uint32_t i = 0; i < feed->items.n_identities; i++) {
+	const bool has_honest = !details->is_liar[feed->nodes[0]];
+	for (uint32_t i = 0; i < feed->items.n_identities && has_honest; i++) {
 		if (details->is_liar[i]) {
 			rules_reject(outside_shared(outside), i);
 		}

@@ -155,13 +155,14 @@ void tally_arrived(struct outside *outside, struct feed *feed, uint32_t item)
 	feed->n_arrived++;
 }
 
-/* Packs the reports of the validators that did not lie about the item, and returns their number. */
-static uint32_t pack_honest(struct feed *feed, const struct details *details)
+/* Packs the reports of the validators that did not lie about the item, and returns their number. With `of_attackers`,
+ * it packs what the others would have reported without their attack. */
+static uint32_t pack_honest(struct feed *feed, const struct details *details, bool of_attackers)
 {
 	const size_t dims = feed->data->dims;
 	uint32_t n = 0;
 	for (uint32_t i = 0; i < feed->items.n_validators; i++) {
-		if (!details->is_liar[i] && !isnan(details->honest[i * dims])) {
+		if (details->is_liar[i] == of_attackers && !isnan(details->honest[i * dims])) {
 			for (size_t k = 0; k < dims; k++) {
 				feed->packed[n * dims + k] = details->honest[i * dims + k];
 			}
@@ -257,7 +258,10 @@ void tally_accepted(struct outside *outside, struct items_outside *items, const 
 	if (!closing->outcome.decided) {
 		return;
 	}
-	const uint32_t n = pack_honest(feed, state->details);
+	uint32_t n = pack_honest(feed, state->details, false);
+	if (n == 0) {
+		n = pack_honest(feed, state->details, true);
+	}
 	const double *honest = closing->decision;
 	if (outside->exchange != NULL) {
 		honest = NULL; /* no single call of the aggregator tells what the exchange would give without liars */
@@ -354,7 +358,7 @@ void tally_report(struct outside *outside, void *state)
 	tally_live(outside, feed);
 	items_report(outside, state);
 	if (feed->hides_errors && data->dims > 1 && outside->remark[0] == '\0') {
-		outside_remark(outside,
+		outside_note(outside, "hidden-row-errors mae corruption_rate",
 			data->facts.n_classes > 0
 				? "`corruption_rate` judges an item's rows together, and misses some wrong rows. `accuracy` judges each row"
 				: "single rows are off by more than `max_error` in items that do not count as corrupted: `mae` and "
@@ -417,13 +421,14 @@ KPI_VALUE(best_mae, if_numbers(FEED, best_distance(FEED)));
 KPI_VALUE(best_accuracy, if_classes(FEED, 1 - best_distance(FEED)));
 
 static const struct kpi own_kpis[] = {
-	{KPI(SHARE, "accuracy", "accuracy", accuracy), .importance = KPI_OUTCOME, .more_is_better = true,
-		.shown = {.heading = "accuracy", .decimals = 4},
+	{KPI(SHARE, "accuracy", "accuracy", accuracy), .traits = KPI_OF_MODEL, .importance = KPI_OUTCOME,
+		.more_is_better = true, .shown = {.heading = "accuracy", .decimals = 4},
 		.help = "`readings`: share of the decisions that are the true class"},
 	{KPI(VALUE, "shift", "shift from the honest decision", shift), .unit = UNIT_OF_VALUES, .since = 3,
 		.shown = {.heading = "shift", .decimals = 4},
-		.help = "mean distance from the decision that all honest reports alone would give; with classes, the share of "
-				"decisions that differ; NaN if the protocol offers an exchange"},
+		.help =
+			"mean distance from the decision that all honest reports alone would give, or the attackers' unchanged reports if only they reported; with classes, the share of "
+			"decisions that differ; NaN if the protocol offers an exchange"},
 	{KPI(VALUE, "live_error", "live error", live_error), .unit = UNIT_OF_VALUES, .since = 3,
 		.shown = {.heading = "live error", .decimals = 4},
 		.help =
@@ -432,19 +437,21 @@ static const struct kpi own_kpis[] = {
 	{KPI(TIME, "age_mean_s", "mean age of the decision", age_mean), .since = 3,
 		.help = "mean over the same time of the simulated time since the item of this decision arrived; needs times"},
 	RANGE_KPI(outside_share, 3),
-	{KPI(VALUE, "bias", "bias", bias), .unit = UNIT_OF_VALUES, .since = 3,
+	{KPI(VALUE, "bias", "bias", bias), .neither_is_better = true, .unit = UNIT_OF_VALUES, .since = 3,
 		.help = "mean of the decision minus the truth"},
-	{KPI(SHARE, "published", "published rows", published), .since = 3, .help = "share of the rows that became items"},
-	{KPI(VALUE, "best_mae", "error of the best validator", best_mae), .unit = UNIT_OF_VALUES, .since = 3,
+	{KPI(SHARE, "published", "published rows", published), .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+		.since = 3, .help = "share of the rows that became items"},
+	{KPI(VALUE, "best_mae", "error of the best validator", best_mae), .traits = KPI_OF_SYSTEM, .unit = UNIT_OF_VALUES,
+		.since = 3,
 		.help = "the least mean absolute error of one validator's reports before any lie, among those that report at "
 				"least half of the items"},
-	{KPI(SHARE, "best_accuracy", "accuracy of the best validator", best_accuracy), .more_is_better = true, .since = 3,
-		.help = "the same for classes: the highest share of right reports"},
+	{KPI(SHARE, "best_accuracy", "accuracy of the best validator", best_accuracy), .traits = KPI_OF_SYSTEM,
+		.more_is_better = true, .since = 3, .help = "the same for classes: the highest share of right reports"},
 	{KPI(VALUE, "row_mae", "mean absolute error of a row", row_mae), .unit = UNIT_OF_VALUES, .since = 3,
 		.shown = {.heading = "row MAE", .decimals = 4},
 		.help =
 			"with `vector`: mean absolute error of the single rows; `mae` and `corruption_rate` then judge the mean of an item's rows"},
-	{KPI(VALUE, "reports_left_out", "reports left out", left_out), .since = 4,
+	{KPI(VALUE, "reports_left_out", "reports left out", left_out), .covers = COVERS_ALL, .since = 4,
 		.help = "with a table of sources: reports that were sent, but did not count because their item closed first; "
 				"NaN if the protocol offers an exchange, which has `values_missed`"},
 	{0},

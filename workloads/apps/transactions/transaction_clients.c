@@ -335,12 +335,12 @@ void txn_report(struct outside *outside, void *state)
 	const struct workload_common *common = outside_settings(outside);
 	analyse(outside, state, false);
 	if (outside->has_programs && !((const struct txn_clients *)state)->reads_last) {
-		outside_remark(outside,
+		outside_note(outside, "no-last-reads anomalies",
 			"the run ended before the last reads, so lost appends may not show: end it with `stop.items` alone");
 		return;
 	}
 	if (common->arrivals.plugin == NULL && common->clients * common->outstanding == 1) {
-		outside_remark(outside,
+		outside_note(outside, "no-concurrency anomalies",
 			"no two transactions overlapped, so the check of `isolation` saw no concurrency: raise `workload.clients`");
 	}
 }
@@ -362,16 +362,16 @@ KPI_VALUE(aborted, (double)((const struct txn_clients *)run->application)->n_abo
 
 const struct kpi_table txn_kpis[] = {
 	{.kpis = (const struct kpi
-			 []){{KPI(COUNT, "transactions_aborted", "aborted transactions", aborted),
+			 []){{KPI(COUNT, "transactions_aborted", "aborted transactions", aborted), .covers = COVERS_ALL,
 					 .help = "`transactions`, isolation: snapshot: transactions that were reported as aborted to their "
 							 "clients"},
-		 {KPI(COUNT, "anomalies", "anomalies", anomalies), .importance = KPI_OUTCOME,
+		 {KPI(COUNT, "anomalies", "anomalies", anomalies), .covers = COVERS_ALL, .importance = KPI_OUTCOME,
 			 .shown = {.heading = "anomalies", .not_zero = true},
 			 .help = "`transactions`: isolation anomalies in the clients' answers; a group of connected cycles counts "
 					 "once (record: [anomalies])"},
-		 {KPI(COUNT, "lost_updates", "lost updates", lost_updates),
+		 {KPI(COUNT, "lost_updates", "lost updates", lost_updates), .covers = COVERS_ALL,
 			 .help = "`transactions`: anomalies in which two transactions read the same list and both appended to it"},
-		 {KPI(COUNT, "write_skews", "write skews", write_skews),
+		 {KPI(COUNT, "write_skews", "write skews", write_skews), .covers = COVERS_ALL,
 			 .help = "`transactions`: anomalies in which neither of two transactions saw the other's append to another "
 					 "list"},
 		 {0}},

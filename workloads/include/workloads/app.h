@@ -382,6 +382,8 @@ bool outside_clients_move(const struct outside *outside);
 bool outside_asks_one(const struct outside *outside);
 /* A sentence about the run for the user, which the result file stores as a note. Equal sentences count once. */
 void outside_remark(struct outside *outside, const char *text);
+/* The same with a record: a code for programs, and the KPIs that the note concerns, as in "late-reports mae rmse". */
+void outside_note(struct outside *outside, const char *record, const char *text);
 bool outside_is_over(const struct outside *outside);
 /* Ends the run with the verdict `limit`: `why` in a few words, and a sentence for the user. */
 void outside_fail(struct outside *outside, const char *why, const char error[256]);

@@ -86,6 +86,17 @@ struct outside {
 	struct range_watch *range; /* workloads/honest_range.h; NULL: the application decides no numbers */
 	/* sim/exchange.h; NULL: the protocol orders or broadcasts commands */
 	struct exchange_port *exchange;
+	/* What all applications of a run tell the laboratory; NULL: it is not recorded. */
+	struct run_findings *findings;
+};
+
+struct run_findings {
+	struct recorded_note {
+		const char *record, *text;
+		const struct recorded_note *next;
+	} * notes;              /* in the run's arena */
+	uint64_t n_abstentions; /* items without a value because of a tie, or because the aggregator declined */
+	bool has_diverged;
 };
 
 #endif
