@@ -26,7 +26,8 @@ static bool read_parts(const char *name, size_t length, const char *sign, const 
 static bool read_comparison(struct claim_form *form, const char *that, bool has_than)
 {
 	static const char *const words[] = {"lower", "equal", "higher"};
-	static const char *const verdicts[] = {"completed", "stalled", "unsafe", "limit", "overloaded"};
+	static const char *const verdicts[] = {"completed", "stalled", "unsafe", "limit", "overloaded", "unfinished",
+		"halted", "starved", "training_diverged"};
 	const size_t length = strcspn(that, " <>=");
 	const char *rest = that + length + strspn(that + length, " ");
 	for (int i = 0; i < 3 && has_than; i++) {
@@ -49,10 +50,10 @@ static bool read_comparison(struct claim_form *form, const char *that, bool has_
 }
 
 const char *claim_form_read(
-	struct claim_form *form, const char *that, const char *margin, const char *in, bool has_than)
+	struct claim_form *form, const char *that, const char *margin, const char *in, const char *over, bool has_than)
 {
 	const bool has_margin = margin[0] != '\0';
-	*form = (struct claim_form){.margin.unit = "", .in_every_run = in[0] != '\0'};
+	*form = (struct claim_form){.margin.unit = "", .in_every_run = in[0] != '\0', .over_answered = over[0] != '\0'};
 	if (!read_comparison(form, that, has_than)) {
 		return has_than
 			? "with `than`, a claim's `that` is a KPI and `lower`, `higher` or `equal`, such as `mae lower`"
@@ -60,6 +61,9 @@ const char *claim_form_read(
 	}
 	if (form->in_every_run && strcmp(in, "every run") != 0) {
 		return "a claim's `in` can only be `every run`; leave it out for a claim about means";
+	}
+	if (form->over_answered && strcmp(over, "answered items") != 0) {
+		return "a claim's `over` can only be `answered items`; leave it out for a claim about all items";
 	}
 	if (has_margin && !(read_parts("m", 1, "<", margin, &form->margin) && form->margin.bound > 0)) {
 		return "a claim's `margin` must be above 0, such as 0.01, 5 ms or 10 %";

@@ -64,6 +64,9 @@ static void print_kpi(const struct kpi_list *kpis, size_t i, const char *value_u
 	const struct column column = kpi_column(kpis->kpis[i], value_unit);
 	print_column(&column);
 	print_views(column.name);
+	static const char *const covers[] = {"; covers only finished work", "", "; waits for events"};
+	printf(
+		"%s%s", covers[kpis->kpis[i]->covers], kpis->kpis[i]->neither_is_better ? "; neither direction is better" : "");
 	const char *only[REGISTRIES_MAX], *heading = kpis->kpis[i]->shown.heading;
 	size_t n = kpi_bringers(kpis, i, only, REGISTRIES_MAX);
 	for (size_t k = 0; k < n; k++) {

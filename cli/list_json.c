@@ -8,6 +8,7 @@
 #include "lab/run.h"
 #include "scenarios/scenario.h"
 #include "base/param_kind.h"
+#include "results/kpi_meaning.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -123,6 +124,9 @@ static void add_kpis(struct lister *lister)
 				json_text(&lister->json, NULL, only[k]);
 			}
 			json_end(&lister->json, ']');
+			const char *better = column.more_is_better ? "more" : "less";
+			json_text(&lister->json, "better", kpis.kpis[i]->neither_is_better ? "neither" : better);
+			json_text(&lister->json, "covers", kpi_covers_name(kpis.kpis[i]->covers));
 			json_end(&lister->json, '}');
 		}
 	}

@@ -597,6 +597,7 @@ static struct outside *make(struct lab *lab, const struct app *app, const void *
 		.adversary = adversary,
 		.models = models,
 		.calls = arena_new(arena, struct rule_calls),
+		.findings = &lab->measure->findings,
 		.program = app == lab->app ? program_of_run(lab) : NULL,
 	};
 	outside->calls->counted = outside->attacked ? arena_array(arena, bool, outside->n_validators) : NULL;

@@ -82,31 +82,53 @@ static uint32_t nth_client(const struct lab *lab, uint64_t item)
 
 static void on_arrival(struct world *world, void *context, uint64_t argument);
 
-/* The time of the next item. A bundle arrives with its last request. */
-static sim_time draw_arrival(struct lab *lab)
+/* The time of the next item after `at`. A bundle arrives with its last request. */
+static sim_time draw_arrival(const struct lab *lab, struct items *items, sim_time at)
 {
 	const struct plugin_value *arrivals = &lab->common->arrivals;
 	const struct arrival_process *process = (const struct arrival_process *)arrivals->plugin;
-	struct arrivals_so_far *so_far = &lab->items->so_far;
+	struct arrivals_so_far *so_far = &items->so_far;
 	const uint64_t n_requests = real_count(lab, 1);
-	sim_time at = lab->world.now;
 	if (n_requests > 1 && process->gaps != NULL) {
 		so_far->n += n_requests;
-		return sim_time_add(at, process->gaps(arrivals->settings, n_requests, &lab->items->arrivals));
+		return sim_time_add(at, process->gaps(arrivals->settings, n_requests, &items->arrivals));
 	}
 	for (uint64_t i = 0; i < n_requests && at != SIM_NEVER; i++) {
 		so_far->now = at;
-		at = sim_time_add(at, process->gap(arrivals->settings, so_far, &lab->items->arrivals));
+		at = sim_time_add(at, process->gap(arrivals->settings, so_far, &items->arrivals));
 		so_far->n++;
 	}
 	return at;
+}
+
+double items_never_arrived(const struct lab *lab)
+{
+	enum { DRAWN_MAX = 100000 }; /* later items arrive at the mean rate of these */
+	if (lab->items->arrivals_over || lab->common->arrivals.plugin == NULL) {
+		return 0;
+	}
+	struct items future = *lab->items;
+	const struct stop_settings *stop = &lab->scenario->stop;
+	const sim_time end = stop->arrivals_ns < stop->time_ns ? stop->arrivals_ns : stop->time_ns;
+	const double most = (double)(future.max - future.n);
+	sim_time at = future.next_arrival;
+	uint32_t n = 0;
+	for (; n < most && n < DRAWN_MAX && at < end; n++) {
+		at = draw_arrival(lab, &future, at);
+	}
+	if (at >= end) {
+		return n;
+	}
+	return at == future.next_arrival
+		? most
+		: fmin(most, n * (double)(end - future.next_arrival) / (double)(at - future.next_arrival));
 }
 
 static void schedule_arrival(struct lab *lab)
 {
 	const struct arrivals_so_far *so_far = &lab->items->so_far;
 	const struct stop_settings *stop = &lab->scenario->stop;
-	sim_time at = draw_arrival(lab);
+	sim_time at = lab->items->next_arrival = draw_arrival(lab, lab->items, lab->world.now);
 	bool stopped = stop->arrivals_ns < stop->time_ns && at >= stop->arrivals_ns;
 	if (stopped || (so_far->over && stop->items != INT64_MAX)) {
 		lab->items->max = lab->items->n;

@@ -34,11 +34,12 @@ struct items {
 	struct retention *retention;
 	uint64_t n_accepted, n_decided;
 	uint64_t max;
+	double n_never_arrived; /* at the end: items_never_arrived */
 	bool arrivals_over;
 	bool has_contract;      /* an application with predictions has submitted a command of its own, such as a payment */
 	bool clients_move;      /* validators crash or leave, and with them gateways */
 	sim_time waiting_since; /* the last acceptance, or the first arrival after none was outstanding */
-	sim_time first_arrival, last_arrival, last_acceptance;
+	sim_time first_arrival, last_arrival, next_arrival, last_acceptance;
 	uint64_t n_accepted_at_last_arrival;
 	struct random_stream arrivals;
 	uint64_t n_redrawn; /* how often the next arrival has been redrawn */
@@ -60,6 +61,8 @@ void items_destroy(struct lab *lab);
 void items_start(struct lab *lab);
 /* Redraws the next arrival when a run branches (lab/rare_events.c), if the arrival process is memoryless. */
 void items_redraw_arrival(struct lab *lab);
+/* The number of items that an open loop would still have offered after the run's end. */
+double items_never_arrived(const struct lab *lab);
 /* Adds an item that arrives now at this client. Existing items may move. */
 uint32_t item_new(struct lab *lab, uint32_t client);
 /* Lets one more item arrive now, although the arrivals are over. Only for applications with clients. */

@@ -76,6 +76,7 @@ struct ending {
 	sim_time waited_until; /* until when, the last time */
 	sim_time quiet_until;  /* replicas stay as they are until then: all agree, or a drain has waited in vain */
 	bool stalled;          /* no waiting item would ever have been accepted, even if the verdict is `unsafe` */
+	bool limited;          /* a limit has ended the run, even if the verdict is `unsafe` */
 	enum verdict verdict;
 	char verdict_reason[256];
 	double n_behind;               /* validators, as watch/totality.c has found; NaN: not judged */

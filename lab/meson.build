@@ -34,6 +34,7 @@ lab_sources = files(
   'measure/service.c',
   'measure/steady_rates.c',
   'measure/traffic.c',
+  'measure/unfinished.c',
   'measure/transaction_table.c',
   'measure/validator_table.c',
   'measure/warmup.c',

@@ -10,6 +10,7 @@
 #include "scenarios/population.h"
 #include "workloads/app.h"
 #include "workloads/workload.h"
+#include "measure/measure.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -89,6 +90,9 @@ static void put_traits(struct target *target, const struct scenario *scenario)
 	put(target, "traits.liar_leads", liar_leads(scenario));
 	put_number(target, "traits.leader_may_fail", leader_may_fail(scenario));
 	put_number(target, "traits.window_s", sim_time_to_s(scenario->window_ns));
+	if (drawn_attackers_share(scenario) > 0) {
+		put_number(target, "traits.drawn_attackers", drawn_attackers_share(scenario));
+	}
 	if (batch != 0) {
 		put_number(target, "traits.batch", (double)batch);
 	}
@@ -204,6 +208,7 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 	for (size_t i = 0; i < kpis.n; i++) {
 		put_looks(&target, kpis.kpis[i]);
 	}
+	kpi_meanings_store(target.settings, kpis.kpis, kpis.n);
 	put_number(&target, "summary.points", (double)scenario_n_points(file));
 	put_number(&target, "summary.replications", (double)scenario_point(file, 0)->replications);
 	for (target.point = 0; target.point < scenario_n_points(file); target.point++) {

@@ -244,8 +244,10 @@ static void add_caveat(struct lab *lab)
 
 static void measure_run(struct lab *lab, struct run_summary *summary)
 {
+	lab->items->n_never_arrived = items_never_arrived(lab);
 	measure_sort(lab);
-	kpis_measure(lab, &lab->measure->schemas->kpis, summary->kpis);
+	summary->left = lab->measure->left;
+	kpis_measure(lab, &lab->measure->schemas->kpis, summary->kpis, summary->missing);
 	viewpoint_remark(lab, &lab->measure->schemas->kpis, summary->kpis);
 	failover_remark(lab);
 	add_caveat(lab);
@@ -254,21 +256,38 @@ static void measure_run(struct lab *lab, struct run_summary *summary)
 	idle_causes_write(lab, summary->idle_causes, sizeof(summary->idle_causes));
 }
 
+/* Adds notes with their records. `record` NULL: that of outside_note, if there is one. */
+static void add_notes(const struct lab *lab, const char *texts, const char *record, struct run_summary *summary)
+{
+	struct note_record note;
+	for (const char *none = ""; note_record_next(&texts, &none, &note);) {
+		const char *words = record != NULL ? record : note.words;
+		for (const struct recorded_note *own = lab->measure->findings.notes; own != NULL; own = own->next) {
+			words = strcmp(own->text, note.text) == 0 ? own->record : words;
+		}
+		const size_t n_before = strlen(summary->notes);
+		note_list_add(summary->notes, NOTE_LIST_BYTES, note.text);
+		if (summary->notes[n_before] != '\0') {
+			note_records_add(summary->note_records, sizeof(summary->note_records), words);
+		}
+	}
+}
+
 static void collect_notes(const struct lab *lab, struct run_summary *summary)
 {
 	summary->range_findings = lab->environment->range == NULL ? 0 : lab->environment->range->findings;
 	note_list_add(summary->remarks[0], REMARK_BYTES, lab->environment->remark);
 	note_list_add(
 		summary->remarks[1], REMARK_BYTES, lab->treasury != NULL ? lab->treasury->remark : external_remark(lab));
-	note_list_add(summary->notes, NOTE_LIST_BYTES, summary->remarks[0]);
-	note_list_add(summary->notes, NOTE_LIST_BYTES, summary->remarks[1]);
+	add_notes(lab, summary->remarks[0], NULL, summary);
+	add_notes(lab, summary->remarks[1], NULL, summary);
 	for (unsigned bit = 0; bit < 64 && summary->range_findings >> bit != 0; bit++) {
 		if (summary->range_findings >> bit & 1) {
 			char text[RANGE_NOTE_BYTES];
 			const struct workload_common *workload = lab->scenario->workload.settings;
 			range_note(bit, workload_population(&lab->scenario->workload) > 0,
 				workload->quorum >= lab->scenario->n_validators, text);
-			note_list_add(summary->notes, NOTE_LIST_BYTES, text);
+			add_notes(lab, text, "outside-honest outside_honest", summary);
 		}
 	}
 }

@@ -158,7 +158,7 @@ static bool has_sentences(const struct column *column)
 /* Whether a column only feeds notes, which another version may have corrected. */
 static bool feeds_notes(const struct column *column)
 {
-	return is_text(column, "idle_parts") || is_text(column, "idle_causes");
+	return is_text(column, "idle_parts") || is_text(column, "idle_causes") || is_text(column, "note_records");
 }
 
 static void print_key(

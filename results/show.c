@@ -13,7 +13,9 @@
 #include "cell_text.h"
 #include "reader.h"
 #include "show_row.h"
+#include "results/outcome.h"
 
+#include <math.h>
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
@@ -230,6 +232,25 @@ static size_t gather_endings(
 	return n;
 }
 
+static void print_unfinished(const struct runs *runs, FILE *out)
+{
+	const struct outcome_columns columns = outcome_columns_of(runs->schema);
+	size_t n[CAUSES] = {0};
+	double first_s[CAUSES] = {0};
+	for (size_t row = 0; row < runs->block->n_rows; row++) {
+		const struct run_outcome run = outcome_of_row(&columns, runs->block, row);
+		if (run.verdict == VERDICT_COMPLETED && n[run.left.cause]++ == 0) {
+			first_s[run.left.cause] = run.left.from_s;
+		}
+	}
+	for (enum cause cause = CAUSE_HALTED; cause < CAUSES; cause++) {
+		if (n[cause] > 0) {
+			fprintf(out, "Of the completed runs, %zu left work unfinished: %s", n[cause], cause_name(cause));
+			fprintf(out, isnan(first_s[cause]) ? ".\n" : " at %.3g s in the first of them.\n", first_s[cause]);
+		}
+	}
+}
+
 static void print_verdicts(const struct runs *runs, FILE *out)
 {
 	int verdict = schema_find_text(runs->schema, "verdict");
@@ -247,6 +268,7 @@ static void print_verdicts(const struct runs *runs, FILE *out)
 		fprintf(out, ", %zu otherwise", n_other);
 	}
 	fprintf(out, ".\n");
+	print_unfinished(runs, out);
 	if (reason < 0) {
 		return;
 	}

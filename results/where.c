@@ -2,7 +2,7 @@
 
 #include "base/memory.h"
 #include "base/spelling.h"
-#include "results/saturation.h"
+#include "results/outcome.h"
 #include "results/verdict.h"
 
 #include <ctype.h>
@@ -316,31 +316,6 @@ static int64_t select_by_columns(const struct block *runs, const struct table_sc
 	return n;
 }
 
-/* NaN: the runs have no such number. */
-static double number_of(const struct block *runs, const struct table_schema *schema, size_t row, const char *name)
-{
-	const int column = schema_find(schema, name);
-	if (column < 0 || schema->columns[column].type == COLUMN_STRING) {
-		return NAN;
-	}
-	const union cell cell = block_get(runs, schema, row, (size_t)column);
-	return schema->columns[column].type == COLUMN_INT ? (double)cell.integer : cell.real;
-}
-
-/* The value that the column `overloaded` would have. All counts of a failed run are -1. */
-static int64_t derive_overloaded(const struct block *runs, const struct table_schema *schema, size_t row)
-{
-	const enum verdict verdict = verdict_of_row(runs, schema, row);
-	if (verdict == VERDICT_FAILED) {
-		return -1;
-	}
-	const double unanswered = number_of(runs, schema, row, "unanswered");
-	const double in_progress = items_in_progress(number_of(runs, schema, row, "throughput_per_s"),
-		number_of(runs, schema, row, "latency_mean_s"), unanswered - number_of(runs, schema, row, "overdue"));
-	return verdict != VERDICT_STALLED && verdict != VERDICT_UNSAFE &&
-		leaves_unanswered(unanswered, number_of(runs, schema, row, "items"), in_progress);
-}
-
 /* Files from before 0.6 lack the column `overloaded`, so a condition on it selects from a copy that has it. */
 int64_t runs_where(const struct block *runs, const struct table_schema *schema, const char *const *where,
 	size_t n_where, size_t **rows, struct results_error *error)
@@ -360,12 +335,14 @@ int64_t runs_where(const struct block *runs, const struct table_schema *schema, 
 	memcpy(columns, schema->columns, last * sizeof(*columns));
 	columns[last] = (struct column){.name = "overloaded", .type = COLUMN_INT};
 	const struct table_schema wider = {.n_columns = last + 1, .columns = columns};
+	const struct outcome_columns places = outcome_columns_of(schema);
 	struct block copy = {0};
 	for (size_t row = 0; row < runs->n_rows; row++) {
 		for (size_t i = 0; i < last; i++) {
 			cells[i] = block_get(runs, schema, row, i);
 		}
-		cells[last].integer = derive_overloaded(runs, schema, row);
+		const struct run_outcome run = outcome_of_row(&places, runs, row);
+		cells[last].integer = run.verdict == VERDICT_FAILED ? -1 : run.overloaded;
 		block_append(&copy, &wider, cells);
 	}
 	const int64_t n = select_by_columns(&copy, &wider, where, n_where, rows, error);

@@ -14,20 +14,13 @@
 #define ASSUMED_SKEWNESS 2
 #define TIED_RUNS_MIN 5 /* fewer counts or shares are often equal by chance */
 
-struct side {
-	const struct claim_test *test;
-	double sign; /* 1: the KPI must be above the other values; -1: below */
-	size_t n;
-	double *own, *other, *slack; /* without `than`, each of `other` is the bound */
-};
-
-static double slack_of(const struct side *side, double own, double other)
+double slack_of(const struct side *side, double own, double other)
 {
 	if (isinf(own) || isinf(other)) { /* no margin matters, and equal values lie on the bound */
 		return own == other ? 0 : side->sign * (own - other);
 	}
 	const struct claim_form *form = side->test->form;
-	const bool is_relative = strcmp(form->margin.unit, "share") == 0 && side->test->column->sort != SORT_SHARE;
+	const bool is_relative = strcmp(form->margin.unit, "share") == 0 && side->test->pivot->column->sort != SORT_SHARE;
 	const double margin = is_relative ? form->margin.bound * fabs(other) : form->margin.bound;
 	const double slack = side->sign * (own - other) + (form->direction == 0 ? margin : -margin);
 	return fabs(slack) <= ROUNDING * fmin(fabs(own), fabs(other)) ? 0 : slack;
@@ -41,7 +34,7 @@ static bool are_identical(const struct claim_test *test)
 /* Is each run a yes or a no? */
 static bool are_trials(const struct side *side)
 {
-	bool are = side->test->column->sort == SORT_SHARE && !are_identical(side->test);
+	bool are = side->test->pivot->column->sort == SORT_SHARE && !are_identical(side->test);
 	for (size_t i = 0; i < side->n; i++) {
 		are &= side->own[i] == 0 || side->own[i] == 1;
 		are &= side->test->other == NULL || side->other[i] == 0 || side->other[i] == 1;
@@ -65,7 +58,7 @@ static double tail_of(const struct column *column, const double *values, size_t 
 /* The skewness of the slack against `direction`: the measured one, or that of the KPI's assumed tail if this is larger. */
 static double adverse_skewness(const struct side *side, double direction)
 {
-	const struct column *column = side->test->column;
+	const struct column *column = side->test->pivot->column;
 	const double own = gsl_stats_variance(side->own, 1, side->n), other = gsl_stats_variance(side->other, 1, side->n);
 	double adverse = 0;
 	if (direction * side->sign * tail_of(column, side->own, side->n) < 0) {
@@ -106,18 +99,27 @@ static bool differ_alike(const struct side *side)
 	return alike || (test->cell->constant && (test->other == NULL || test->other->constant));
 }
 
-/* A time without the answers that never came is too low, and cannot show that its setting is the faster one. Returns a sentence
- * about such a result, or NULL. */
-static const char *why_too_low(const struct side *side, enum claim_result result)
+/* Diverged losses are too far apart for a t-test. An infinite mean exceeds any bound, and otherwise a sign test decides. */
+static bool divergence_shows(const struct side *side, double direction, double alpha)
 {
-	const bool own_is_lower = (side->sign < 0) == (result != CLAIM_CONTRADICTED);
-	const struct pivot_cell *lower = own_is_lower ? side->test->cell : side->test->other;
-	if (lower == NULL || !lower->cut_short) {
-		return NULL;
+	const struct claim_test *test = side->test;
+	const unsigned gaps = test->cell->gaps | (test->other != NULL ? test->other->gaps : 0);
+	if ((gaps & 1U << GAP_OF_DIVERGENCE) == 0 || (test->pivot->meaning.traits & KPI_OVERFLOWS) == 0) {
+		return false;
 	}
-	return lower->counts.n_ended[VERDICT_STALLED] > 0
-		? "The lower time omits answers or events that never came, so more runs cannot help."
-		: "The lower time omits answers or events that had not come by the end. More runs cannot help, but longer ones may.";
+	double sum = 0;
+	unsigned n_against = 0;
+	for (size_t i = 0; i < side->n; i++) {
+		sum += direction * side->slack[i];
+		n_against += direction * side->slack[i] <= 0;
+	}
+	return sum > 0 &&
+		((isinf(sum) && test->other == NULL) || gsl_cdf_binomial_P(n_against, .5, (unsigned)side->n) <= alpha);
+}
+
+static bool is_sure(const struct side *side, double direction, double alpha)
+{
+	return sure_slack(side, direction, alpha) > 0 || divergence_shows(side, direction, alpha);
 }
 
 static struct claim_finding test_side(const struct side *side)
@@ -131,7 +133,7 @@ static struct claim_finding test_side(const struct side *side)
 	const struct pivot_cell slack = cell_of_values(NULL, side->slack, side->n);
 	const bool is_unanimous = finding.n_breaking == 0 || finding.n_breaking == side->n;
 	const bool is_constant = (slack.constant || (differ_alike(side) && is_unanimous)) && !are_trials(side);
-	const bool is_discrete = test->column->sort == SORT_SHARE || test->column->sort == SORT_COUNT;
+	const bool is_discrete = test->pivot->column->sort == SORT_SHARE || test->pivot->column->sort == SORT_COUNT;
 	const bool may_be_tie = is_constant && is_discrete && side->n < TIED_RUNS_MIN && !are_identical(test);
 	finding.strength = slack.estimate.mean;
 	finding.is_direct = test->form->in_every_run ? are_identical(test) : is_constant && !may_be_tie;
@@ -142,9 +144,9 @@ static struct claim_finding test_side(const struct side *side)
 		finding.result = finding.n_breaking > 0 ? CLAIM_CONTRADICTED : CLAIM_SUPPORTED;
 	} else if (may_be_tie) {
 		finding.doubt = "So few runs can agree by chance. More runs could decide it.";
-	} else if (sure_slack(side, 1, test->alpha_for) > 0) {
+	} else if (is_sure(side, 1, test->alpha_for)) {
 		finding.result = CLAIM_SUPPORTED;
-	} else if (sure_slack(side, -1, test->form->direction == 0 ? test->alpha_against / 2 : test->alpha_against) > 0) {
+	} else if (is_sure(side, -1, test->form->direction == 0 ? test->alpha_against / 2 : test->alpha_against)) {
 		finding.result = CLAIM_CONTRADICTED;
 	} else if (slack.estimate.mean > 0 || side->n < 2) {
 		finding.shortfall = slack.estimate.mean > 0 ? -sure_slack(side, 1, test->alpha_for) : 0;
@@ -155,26 +157,8 @@ static struct claim_finding test_side(const struct side *side)
 	} else {
 		finding.doubt = "On average the runs do not meet the claim, so more runs are unlikely to support it.";
 	}
-	const char *doubt = why_too_low(side, finding.result);
-	if (doubt != NULL) {
-		finding.result = CLAIM_UNDECIDED;
-		finding.doubt = doubt;
-		finding.shortfall = 0;
-	}
+	claim_guard(side, &finding);
 	return finding;
-}
-
-/* The parts of runs that were never simulated could break any claim, except one about how the runs ended. Returns a sentence
- * about such runs, or NULL. */
-static const char *why_unfinished(const struct claim_test *test, const struct pivot_cell *cell)
-{
-	if (cell->counts.n_ended[VERDICT_FAILED] > 0) {
-		return "The failed runs could break it, so remove the cause of their failure.";
-	}
-	const bool is_about_end = strcmp(test->column->name, "limit") == 0 || strcmp(test->column->name, "completed") == 0;
-	return cell->counts.n_ended[VERDICT_LIMIT] > 0 && !is_about_end
-		? "A limit has ended runs early, and their rest could break it. Raise the limit, or stop only by time."
-		: NULL;
 }
 
 bool finding_is_worse(const struct claim_finding *a, const struct claim_finding *b)
@@ -206,11 +190,11 @@ struct claim_finding claim_test(const struct claim_test *test)
 		finding = finding_is_worse(&second, &finding) ? second : finding;
 		finding.n_breaking = n_breaking;
 	}
-	const char *doubt = why_unfinished(test, test->cell);
-	if (doubt == NULL && test->other != NULL) {
-		doubt = why_unfinished(test, test->other);
-	}
-	if (doubt == NULL && form->in_every_run && side.n < n_common) {
+	const char *doubt = NULL;
+	if (test->cell->counts.n_ended[VERDICT_FAILED] > 0 ||
+		(test->other != NULL && test->other->counts.n_ended[VERDICT_FAILED] > 0)) {
+		doubt = "The failed runs could break it, so remove the cause of their failure.";
+	} else if (form->in_every_run && side.n < n_common) {
 		doubt = "Some runs have no value, so more runs cannot help.";
 	}
 	if (doubt != NULL && finding.result == CLAIM_SUPPORTED) {

@@ -7,7 +7,7 @@
 
 struct claim_test {
 	const struct claim_form *form;
-	const struct column *column;
+	const struct pivot *pivot;             /* of `cell` */
 	const struct pivot_cell *cell, *other; /* `other` NULL: the claim has a bound */
 	double alpha_for, alpha_against;       /* one-sided levels for support and contradiction */
 };
@@ -18,9 +18,22 @@ struct claim_finding {
 	size_t n, n_breaking;   /* runs or pairs, and those of them in which the comparison is false */
 	bool is_direct;         /* the replications are equal, and needed no test */
 	const char *doubt;      /* a sentence on why it is undecided */
+	char objection[300];    /* the same if the runs leave out what could change the result; otherwise "" */
 	double shortfall;       /* of the test's bound, if the mean itself meets an undecided claim; otherwise 0 */
 	struct interval trials; /* the difference of paired shares of runs at 95 %; n = 0: there is none */
 };
+
+struct side {
+	const struct claim_test *test;
+	double sign; /* 1: the KPI must be above the other values; -1: below */
+	size_t n;
+	double *own, *other, *slack; /* without `than`, each of `other` is the bound */
+};
+
+/* The amount by which two values satisfy the side. */
+double slack_of(const struct side *side, double own, double other);
+/* Adds an objection to the finding of a side, which then is undecided. */
+void claim_guard(const struct side *side, struct claim_finding *finding);
 
 struct claim_finding claim_test(const struct claim_test *test);
 bool finding_is_worse(const struct claim_finding *a, const struct claim_finding *b);

@@ -28,6 +28,7 @@ struct trial {
 	bool *selected;          /* by row: the first selection, then the second, then both together */
 	struct pivot own, other; /* `other` has no cells without `than` */
 	struct claim_finding worst;
+	char shares[200];                    /* sentences on the answered and decided items of the worst setting */
 	size_t n_runs, n_breaking, n_fewest; /* runs or pairs: of all settings, and of the random setting with the fewest */
 	size_t n_direct;                     /* settings that needed no test */
 };
@@ -172,7 +173,7 @@ static struct claim_test *list_tests(const struct trial *trial, size_t *n)
 			const uint32_t keys = differing_keys(trial->frame, cell, &trial->other.cells[i]);
 			is_matched |= (keys & ~trial->compared) == 0;
 			if (keys != 0 && (keys & ~trial->compared) == 0 && !has_nearer(trial, cell, &trial->other.cells[i])) {
-				tests[(*n)++] = (struct claim_test){&trial->form, trial->own.column, cell, &trial->other.cells[i]};
+				tests[(*n)++] = (struct claim_test){&trial->form, &trial->own, cell, &trial->other.cells[i]};
 			}
 		}
 		if (!is_matched && trial->than.n > 0) {
@@ -180,8 +181,7 @@ static struct claim_test *list_tests(const struct trial *trial, size_t *n)
 				trial->claim->misfit, sizeof(trial->claim->misfit), "a selected point has no counterpart in `than`");
 		}
 		if (!is_matched) {
-			tests[(*n)++] = (struct claim_test){
-				&trial->form, trial->own.column, cell, trial->than.n > 0 ? &absent : NULL};
+			tests[(*n)++] = (struct claim_test){&trial->form, &trial->own, cell, trial->than.n > 0 ? &absent : NULL};
 		}
 	}
 	return tests;
@@ -193,7 +193,10 @@ static void keep_numbers(struct trial *trial, const struct claim_test *test)
 	claim->result = trial->worst.result;
 	claim->mean = test->cell->shown;
 	pivot_name(&trial->own, varying_keys(&trial->own), test->cell->row, claim->setting, sizeof(claim->setting));
-	if (test->other == NULL || test->other->row == SIZE_MAX) {
+	const bool has_other = test->other != NULL && test->other->row != SIZE_MAX;
+	cells_say_shares(&trial->own, test->cell, has_other ? test->other : NULL, trial->form.over_answered, trial->shares,
+		sizeof(trial->shares));
+	if (!has_other) {
 		return;
 	}
 	claim->other = test->other->shown;
@@ -284,14 +287,14 @@ static void say_numbers(const struct trial *trial)
 	} else if (!always && claim->n_settings > 1) {
 		SAY(claim, "; the worst of %zu settings: %s", claim->n_settings, claim->setting);
 	}
-	SAY(claim, ".");
+	SAY(claim, ".%s", trial->shares);
 	for (size_t f = 0; f < trial->frame->n_factors; f++) {
 		if ((trial->unnamed >> f & 1) != 0) {
 			SAY(claim, " The two sides also differ in `%s`.", trial->frame->factors[f].name);
 		}
 	}
 	if (claim->result == CLAIM_UNDECIDED) {
-		SAY(claim, " %s", trial->worst.doubt);
+		SAY(claim, " %s", trial->worst.objection[0] != '\0' ? trial->worst.objection : trial->worst.doubt);
 	} else if (claim->result == CLAIM_SUPPORTED ? trial->n_direct > 0 : trial->worst.is_direct) {
 		SAY(claim, " The %s is constant%s, so this result holds for these inputs.",
 			trial->than.n > 0 ? "difference" : "value", trial->n_direct < claim->n_settings ? " in some settings" : "");
@@ -308,8 +311,9 @@ static void say_caveats(const struct trial *trial)
 	}
 	struct pivot pivot;
 	pivot_open(&pivot, &(struct pivot_request){trial->frame, both, ALL_KEYS, .kpi = trial->form.that.name});
-	pivot_caveats(&pivot, CAVEATS_BRIEF | CAVEATS_OF_VALUES | CAVEATS_OF_RUNS | CAVEATS_IN_PRINT, trial->claim->numbers,
-		sizeof(trial->claim->numbers));
+	const unsigned said = trial->worst.objection[0] != '\0' ? CAVEATS_WITHOUT_GAPS : 0;
+	pivot_caveats(&pivot, said | CAVEATS_BRIEF | CAVEATS_OF_VALUES | CAVEATS_OF_RUNS | CAVEATS_IN_PRINT,
+		trial->claim->numbers, sizeof(trial->claim->numbers));
 	pivot_close(&pivot);
 	if (study_setting(trial->frame, "skipped_points")[0] != '\0' && trial->claim->result == CLAIM_SUPPORTED) {
 		SAY(trial->claim, " Skipped points were not tested.");
@@ -335,6 +339,7 @@ static void describe_test(const struct trial *trial, const struct point_settings
 		text_append(out, CAVEATS_BYTES, " %s", column->unit);
 	}
 	text_append(out, CAVEATS_BYTES, "%s", form->in_every_run ? " in every run" : " on average");
+	text_append(out, CAVEATS_BYTES, "%s", form->over_answered ? " over the answered items" : "");
 	static const char *const lists[][2] = {{"where", ", where "}, {"than", ", against "}};
 	for (size_t k = 0; k < 2; k++) {
 		const struct conditions conditions = conditions_of(settings, i, lists[k][0]);
@@ -353,8 +358,8 @@ static void check_claim(
 	struct trial trial = {frame, claim, .where = conditions_of(settings, i, "where"),
 		.than = conditions_of(settings, i, "than"), .selected = memory_zeroed(3 * frame->n_rows, sizeof(bool))};
 	struct results_error error = {0};
-	const char *mistake = claim_form_read(
-		&trial.form, claim->that, text_of(settings, i, "margin"), text_of(settings, i, "in"), trial.than.n > 0);
+	const char *mistake = claim_form_read(&trial.form, claim->that, text_of(settings, i, "margin"),
+		text_of(settings, i, "in"), text_of(settings, i, "over"), trial.than.n > 0);
 	if (mistake == NULL && keep_swept(&trial, &error) &&
 		open_cells(&trial, &trial.where, trial.selected, &trial.own, &error) &&
 		(trial.than.n == 0 ||

@@ -423,9 +423,11 @@ static bool answer(struct effect *effect, const char *scenario)
 		.later = memory_zeroed(effect->n_pairs * (size_t)point->n_validators, sizeof(double))};
 	bool good = run_pairs(effect);
 	struct frame *frames[2];
+	struct point_settings *meanings = settings_create();
+	kpi_meanings_store(meanings, effect->arms[0].schemas.kpis.kpis, effect->arms[0].schemas.kpis.n);
 	effect->pivots = memory_zeroed(2, sizeof(*effect->pivots));
 	for (int i = 0; i < 2; i++) {
-		frames[i] = frame_create(&effect->arms[i].schemas.tables[TABLE_RUNS], &effect->arms[i].runs, NULL);
+		frames[i] = frame_create(&effect->arms[i].schemas.tables[TABLE_RUNS], &effect->arms[i].runs, meanings);
 		pivot_open(&effect->pivots[i], &(struct pivot_request){frames[i]});
 	}
 	if (good) {
@@ -448,6 +450,7 @@ static bool answer(struct effect *effect, const char *scenario)
 		frame_destroy(frames[i]);
 		block_finish(&effect->arms[i].runs);
 	}
+	settings_destroy(meanings);
 	free(effect->pivots);
 	free(effect->changes.later);
 	return good;

@@ -14,7 +14,7 @@ struct heat {
 };
 
 /* The mean of the worst group, as shown; NaN: undefined. It is `troubled` if any group is. As in
- * `stats --worst-over`, a latency of only the answered items is worse than any other. */
+ * `stats --worst-over`, a setting that leaves work out is worse than any other, even without a value. */
 static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubled)
 {
 	const struct pivot_cell *worst = NULL;
@@ -22,12 +22,13 @@ static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubl
 	for (size_t group = 0; group < heat->layout.axes[AXIS_PANEL].n; group++) {
 		const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_PANEL] = group};
 		const struct pivot_cell *own = layout_cell(&heat->layout, &heat->kpi->pivot, place);
-		if (isfinite(own->shown.mean) && (worst == NULL || cell_order_harm(heat->kpi->column, own, worst) > 0)) {
+		if ((isfinite(own->shown.mean) || own->gaps != 0) &&
+			(worst == NULL || cell_order_harm(heat->kpi->column, own, worst) > 0)) {
 			worst = own;
 		}
 		*troubled |= cell_is_troubled(own);
 	}
-	return worst == NULL ? NAN : worst->shown.mean * heat->kpi->quantity.scale;
+	return worst == NULL || isinf(worst->shown.mean) ? NAN : worst->shown.mean * heat->kpi->quantity.scale;
 }
 
 /* The key with the most values among those without an axis. */
@@ -111,6 +112,9 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 				fprintf(plot->data, "%zu %zu %.10g %d ", i, j, value, dark ? 0xffffff : 0x202020);
 				write_number(heat, value, plot->data);
 				fputs(troubled ? TROUBLE_MARK "\n" : "\n", plot->data);
+			} else if (troubled) {
+				fprintf(plot->script,
+					"set label 'failed" TROUBLE_MARK "' at first %zu, first %zu center front font font_note\n", i, j);
 			}
 		}
 	}
@@ -156,6 +160,11 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 	char title[400], caption[CAPTION_MAX], count[64], of[300] = "";
 	size_t longest = 0;
 	find_range(heat);
+	if (isinf(heat->low)) {
+		snprintf(error->text, sizeof(error->text),
+			"the worst setting of each cell has no value: select settings with --where");
+		return FIGURE_NOTHING;
+	}
 	for (size_t f = 0; f < others->n_factors; f++) {
 		char word[LABEL_MAX];
 		key_prose(word, &job->frame->factors[others->factors[f]]);
@@ -169,11 +178,11 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 		replications_text(layout->replications, count), others->n > 1 ? "; worst case over " : "", of);
 	bool cut_short = false;
 	for (size_t i = 0; i < heat->kpi->pivot.n; i++) {
-		cut_short |= heat->kpi->pivot.cells[i].cut_short;
+		cut_short |= heat->kpi->pivot.cells[i].gaps != 0;
 	}
 	if (cut_short) {
 		text_append(caption, sizeof(caption),
-			" A setting at which answers or events never came counts as worse, whatever its number and colour are.");
+			" A setting that left work unfinished counts as worse, whatever its number and colour are.");
 	}
 	if (others->n > 1 && heat->kpi->pivot.n < x->n * y->n * others->n) {
 		text_append(caption, sizeof(caption), " Some cells lack settings, which were not run.");

@@ -160,7 +160,7 @@ void layout_describe_marks(const struct layout *layout, bool intervals, char *ou
 	}
 	append_once(omits ? "A share of items that is always 0 % or 100 % is drawn without its interval." : "", out, size);
 	troubled &= !layout_shows_troubles(layout);
-	append_once(troubled ? "A " TROUBLE_MARK " marks unsafe, stalled or overloaded runs." : "", out, size);
+	append_once(troubled ? "A " TROUBLE_MARK " marks runs that were unsafe or left work unfinished." : "", out, size);
 }
 
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)

@@ -147,7 +147,7 @@ static bool assign_keys(struct own_panel *panel, struct results_error *error)
 		layout_assign(layout, keys.axes[i], keys.factors[i]);
 	}
 	for (size_t k = 0; k < panel->n_kpis; k++) {
-		layout->hides |= is_of_answers(panel->kpis[k]->column->name);
+		layout->hides |= (frame_meaning(frame, panel->kpis[k]->column->name).traits & KPI_OF_ANSWERS) != 0;
 	}
 	layout_finish(layout);
 	layout->subtracts = stated->than[0] != '\0';
@@ -215,7 +215,8 @@ static struct estimate difference_at(const struct own_panel *panel, const size_t
 	const struct troubles a = estimate_at(kpi, base).troubles, b = estimate_at(kpi, place).troubles;
 	const double scale = kpi->quantity.scale;
 	return (struct estimate){{y.n, y.mean * scale, y.low * scale, y.high * scale},
-		.troubles = {a.n_unsafe + b.n_unsafe, a.n_stalled + b.n_stalled, a.n_overloaded + b.n_overloaded}};
+		.troubles = {a.n_unsafe + b.n_unsafe, a.n_stalled + b.n_stalled, a.n_overloaded + b.n_overloaded,
+			a.n_unfinished + b.n_unfinished}};
 }
 
 /* Reads the points of a curve. False: the sweep has no runs for it. */

@@ -82,8 +82,9 @@ struct estimate estimate_of(const struct pivot_cell *cell, double scale)
 	const struct interval *y = &cell->shown;
 	const struct run_counts *counts = &cell->counts;
 	struct estimate estimate = {.y = NO_ESTIMATE,
-		.troubles = {counts->n_ended[VERDICT_UNSAFE], counts->n_ended[VERDICT_STALLED], counts->n_overloaded},
-		.cut_short = cell->cut_short};
+		.troubles = {counts->n_ended[VERDICT_UNSAFE], counts->n_ended[VERDICT_STALLED], counts->n_overloaded,
+			counts->n_marked},
+		.cut_short = cell->gaps != 0};
 	if (!isfinite(y->mean)) {
 		return estimate;
 	}
@@ -114,7 +115,8 @@ void interval_write(const struct interval *y, FILE *out)
 
 void troubles_write(const struct troubles *troubles, FILE *out)
 {
-	fprintf(out, " %zu %zu %zu\n", troubles->n_unsafe, troubles->n_stalled, troubles->n_overloaded);
+	fprintf(out, " %zu %zu %zu %zu\n", troubles->n_unsafe, troubles->n_stalled, troubles->n_overloaded,
+		troubles->n_unfinished);
 }
 
 void troubles_mark(
@@ -122,7 +124,7 @@ void troubles_mark(
 {
 	const bool inside = (plot->page.x != NULL || (x >= panel->x_min && x <= panel->x_max)) && y >= panel->y_min &&
 		y <= panel->y_max;
-	if (inside && troubles->n_unsafe + troubles->n_stalled + troubles->n_overloaded > 0) {
+	if (inside && troubles->n_unsafe + troubles->n_stalled + troubles->n_overloaded + troubles->n_unfinished > 0) {
 		fprintf(plot->script,
 			"set label '" TROUBLE_MARK
 			"' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",

@@ -6,7 +6,7 @@
 #include "gnuplot_script.h"
 
 #define FEW_RUNS 4 /* so many replications can be drawn one by one */
-#define TROUBLES_COLUMNS "unsafe runs, stalled runs, overloaded runs"
+#define TROUBLES_COLUMNS "unsafe runs, stalled runs, overloaded runs, unfinished runs"
 #define TROUBLE_MARK "†"
 
 /* The job that made it owns it (figure_job.h). */
@@ -21,7 +21,7 @@ struct shown_kpi {
 };
 
 struct troubles {
-	size_t n_unsafe, n_stalled, n_overloaded;
+	size_t n_unsafe, n_stalled, n_overloaded, n_unfinished;
 };
 
 /* A cell in the unit of its axis. */

@@ -241,8 +241,7 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 	snprintf(out, size,
 		"Legend: the limit, %s %s%s. Triangles point to the runs at the limit. Each marker is a run; crosses miss the condition%s%s.",
 		n.most > 1 ? "as the mean over" : "from", replications_text(n, count), n.most > 1 ? " (95 % interval)" : "",
-		figure->has_bound ? " (dashed)" : "",
-		search_watches_queue(limits->search.key, &limits->search.condition) ? " or have a growing queue" : "");
+		figure->has_bound ? " (dashed)" : "", limits->watches_queue ? " or have a growing queue" : "");
 	if (n_hidden > 0) {
 		text_append(out, size, " Not shown: %zu run%s %swithout a value.", n_hidden, n_hidden == 1 ? "" : "s",
 			figure->n_collapsed > 0 ? "with collapsed throughput or " : "");

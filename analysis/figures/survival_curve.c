@@ -58,26 +58,16 @@ static void make_points(struct waiting *waiting, struct curve *curve)
 	free(lifetimes);
 }
 
-/* What ends and what starts each time: "12 runs without a detection", "10 runs without an attack". */
-struct time_words {
-	const char *kpi, *end, *start;
-};
-
-static const struct time_words *words_of(const char *kpi)
+/* What ends and what starts a time: "12 runs without a detection", "10 runs without an attack". */
+static struct kpi_event words_of(const struct frame *frame, const char *kpi)
 {
-	static const struct time_words known[] = {{"recovered_s", "a recovery", "an outage"},
-		{"recovery_s", "a recovery", "the end of a fault"}, {"detection_s", "a detection", "an attack"},
-		{"alarm_delay_s", "an alarm", "a change"}, {"first_violation_s", "a violation", "a beginning"},
-		{NULL, "the event", "the start of this time"}};
-	size_t i = 0;
-	while (known[i].kpi != NULL && strcmp(known[i].kpi, kpi) != 0) {
-		i++;
-	}
-	return &known[i];
+	const struct kpi_event event = frame_meaning(frame, kpi).event;
+	return (struct kpi_event){.name = event.name != NULL ? event.name : "the event",
+		.start = event.start != NULL ? event.start : "the start of this time"};
 }
 
 /* "none: without an outage", for the values of the colours' key that have no curve. NULL: there is none. */
-static const char *name_absent(const struct curves *curves, const struct time_words *words, char out[LABEL_MAX])
+static const char *name_absent(const struct curves *curves, const struct kpi_event *words, char out[LABEL_MAX])
 {
 	const struct frame *frame = curves->job->frame;
 	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
@@ -107,18 +97,18 @@ static const char *name_absent(const struct curves *curves, const struct time_wo
 static enum figure_outcome draw_curves(struct waiting *waiting, struct results_error *error)
 {
 	struct curves *curves = waiting->curves;
-	const struct time_words *words = words_of(waiting->kpi);
+	const struct kpi_event event = words_of(curves->job->frame, waiting->kpi), *words = &event;
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		make_points(waiting, &curves->all[c]);
 	}
 	curves_measure(curves);
 	char y_label[64], absent[LABEL_MAX];
-	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->end);
+	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->name);
 	curves_caption(curves, "Kaplan-Meier over", "95 % interval (Greenwood, log-log)");
 	curves_caption_add(curves, "%s", waiting->has_medians ? " Numbers: the medians." : "");
 	if (waiting->n_never > 0) {
 		curves_caption_add(curves, " %zu run%s without %s %s censored at %s end.", waiting->n_never,
-			waiting->n_never == 1 ? "" : "s", words->end, waiting->n_never == 1 ? "is" : "are",
+			waiting->n_never == 1 ? "" : "s", words->name, waiting->n_never == 1 ? "is" : "are",
 			waiting->n_never == 1 ? "its" : "their");
 	}
 	size_t n = curves->n_left_out;

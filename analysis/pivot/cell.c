@@ -1,4 +1,4 @@
-/* The estimate of one cell, the difference between two cells, and the KPIs that have rules of their own. */
+/* The estimate of one cell, and the difference between two cells. */
 #include "cell.h"
 
 #include "base/memory.h"
@@ -11,47 +11,6 @@
 
 #define ROUNDING 1e-12 /* of a value: sums in another order differ by less */
 #define SKEW_VALUES_MIN 8
-
-bool is_of_answers(const char *kpi)
-{
-	return strncmp(kpi, "latency_", strlen("latency_")) == 0 && strcmp(kpi, "latency_p50_all_s") != 0;
-}
-
-bool needs_consensus(const char *kpi)
-{
-	static const char *const prefixes[] = {
-		"latency_", "messages", "bytes", "throughput", "availability", "served_in_time", "outage_"};
-	size_t i = 0, n = sizeof(prefixes) / sizeof(prefixes[0]);
-	while (i < n && strncmp(kpi, prefixes[i], strlen(prefixes[i])) != 0) {
-		i++;
-	}
-	return i < n;
-}
-
-const struct never_reached *never_reached(const char *kpi)
-{
-	static const char event[] = "the event never happened", survival[] = "--survival";
-	static const char answer[] = "no measured item had an answer", within[] = "--kpi within";
-	static const struct never_reached kpis[] = {
-		{"latency_p50_all_s", "the service stalled, or half of the items had no answer", within},
-		{"latency_mean_s", answer, within},
-		{"latency_p50_s", answer, within},
-		{"latency_p95_s", answer, within},
-		{"latency_p99_s", answer, within},
-		{"latency_max_s", answer, within},
-		{"detection_s", event, survival, "nobody lied"},
-		{"recovered_s", event, survival, "no fault stopped the service"},
-		{"recovery_s", event, survival, "no fault ended"},
-		{"first_violation_s", event, survival, .is_harm = true},
-		{"alarm_delay_s", event, survival, "nothing changed"},
-	};
-	for (size_t i = 0; i < sizeof(kpis) / sizeof(kpis[0]); i++) {
-		if (strcmp(kpi, kpis[i].kpi) == 0) {
-			return &kpis[i];
-		}
-	}
-	return NULL;
-}
 
 bool are_constant(const double *values, size_t n)
 {
@@ -89,7 +48,7 @@ static enum interval_kind kind_of(const struct pivot_cell *cell, const struct co
 	if (column == NULL || column->sort != SORT_SHARE) {
 		return INTERVAL_T;
 	}
-	bool are_trials = column->share_of != NULL && strcmp(column->share_of, SHARE_OF_RUNS) == 0 && !cell->uneven;
+	bool are_trials = is_share_of_runs(column) && !cell->uneven;
 	for (size_t i = 0; i < cell->estimate.n; i++) {
 		are_trials &= cell->values[i] == 0 || cell->values[i] == 1;
 	}
@@ -138,34 +97,6 @@ struct pivot_cell cell_of_values(const struct column *column, double *values, si
 		.constant = are_constant(values, n)};
 	cell_estimate(&cell, column);
 	return cell;
-}
-
-bool cell_is_troubled(const struct pivot_cell *cell)
-{
-	const struct run_counts *counts = &cell->counts;
-	return counts->n_ended[VERDICT_UNSAFE] + counts->n_ended[VERDICT_STALLED] + counts->n_overloaded > 0;
-}
-
-int cell_order_cut_short(const struct pivot_cell *a, const struct pivot_cell *b)
-{
-	if (!a->cut_short || !b->cut_short) {
-		return a->cut_short - b->cut_short;
-	}
-	const struct run_counts *x = &a->counts, *y = &b->counts;
-	int order = ORDER(x->n_lacking[LACK_NEVER] * y->n_runs, y->n_lacking[LACK_NEVER] * x->n_runs);
-	if (order == 0) {
-		order = ORDER(x->n_ended[VERDICT_STALLED] * y->n_runs, y->n_ended[VERDICT_STALLED] * x->n_runs);
-	}
-	return order != 0 ? order : ORDER(a->unanswered, b->unanswered);
-}
-
-int cell_order_harm(const struct column *column, const struct pivot_cell *a, const struct pivot_cell *b)
-{
-	if (cell_order_cut_short(a, b) != 0) {
-		return cell_order_cut_short(a, b);
-	}
-	const int order = ORDER(a->estimate.mean, b->estimate.mean);
-	return column->more_is_better ? -order : order;
 }
 
 size_t cell_pairs(const struct pivot_cell *a, const struct pivot_cell *b, double *of_a, double *of_b, size_t *n_common)

@@ -10,11 +10,20 @@
 
 #include <stdlib.h>
 
+#define DOUBTFUL_SHARE_MAX .15 /* healthy runs with heavy tails end in a long wait less often */
+#define MISS_CHANCE .01        /* that no drawn attacker leads in enough replications */
+
 /* The runs of one cell in one setting. */
 struct point {
 	size_t cell, setting;
 	size_t first, end;                  /* in the sorted runs */
 	double unanswered, open, undecided; /* shares of its items, if they are many; otherwise 0 */
+	double answered, decided;
+	size_t n_for_leader;
+	bool ends_early;
+	bool has_cause;  /* some run has left work unfinished */
+	bool has_failed; /* its service has left work unfinished, surely or in many runs */
+	bool has_empty;  /* many of its items were closed without a value */
 	bool identical;
 	bool valued; /* for the present KPI */
 };
@@ -90,12 +99,54 @@ static void list_replications(struct pivot *pivot)
 	}
 }
 
-static struct point point_from(struct pivot *pivot, size_t first)
+static bool is_of_service(enum cause cause)
+{
+	return cause == CAUSE_HALTED || cause == CAUSE_STARVED || cause == CAUSE_OVERLOAD;
+}
+
+/* Sums the outcomes of a point's runs. Items that an early end kept from arriving count as unanswered. */
+static void judge_point(const struct pivot *pivot, struct point *point)
 {
 	const struct frame *frame = pivot->request.frame;
+	const struct sorted_run *sorted = pivot->runs->sorted;
+	struct run_outcome sum = {0};
+	double n = 0, n_flagged = 0, n_followed = 0, n_led = 0;
+	for (size_t i = point->first; i < point->end; i++) {
+		if (sorted[i].duplicate) {
+			continue;
+		}
+		const struct run_outcome *run = &frame->outcomes[sorted[i].row];
+		const double n_absent = outcome_never_arrived(run);
+		n++;
+		sum.items += run->items + n_absent;
+		sum.unanswered += run->unanswered + n_absent;
+		sum.undecided += run->undecided;
+		sum.in_progress += run->in_progress;
+		sum.left.n_empty += run->left.n_empty;
+		n_flagged += is_of_service(run->left.cause);
+		n_followed += run->attacker_led == 0;
+		n_led += run->attacker_led == 1;
+		point->ends_early |= n_absent > 0;
+		point->has_cause |= run->left.cause != CAUSE_NONE;
+		point->has_failed |= run->verdict == VERDICT_STALLED || (is_of_service(run->left.cause) && run->left.is_sure);
+	}
+	point->open = sum.items > 0 ? sum.unanswered / sum.items : 0;
+	point->answered = 1 - point->open;
+	point->decided = point->answered - (sum.items > 0 ? sum.undecided / sum.items : 0);
+	point->unanswered = leaves_unanswered(sum.unanswered, sum.items, sum.in_progress) ? point->open : 0;
+	point->undecided = leaves_empty(sum.undecided, sum.items) ? sum.undecided / sum.items : 0;
+	point->has_empty = leaves_empty(sum.left.n_empty, sum.items);
+	point->has_failed |= point->unanswered > 0 || n_flagged >= DOUBTFUL_SHARE_MAX * n;
+	if (n_followed > 0 && n_led == 0) {
+		const double share = strtod(frame_setting(frame, sorted[point->first].row, "traits.drawn_attackers"), NULL);
+		point->n_for_leader = share > 1e-9 && share < 1 ? (size_t)ceil(log(MISS_CHANCE) / log1p(-share)) : 1;
+	}
+}
+
+static struct point point_from(struct pivot *pivot, size_t first)
+{
 	struct sorted_run *sorted = pivot->runs->sorted;
 	struct point point = {sorted[first].cell, sorted[first].setting, first, first};
-	struct run_outcome sum = {0};
 	size_t n = 0, n_repeated = 0;
 	for (; point.end < pivot->runs->n && by_setting(&sorted[first], &sorted[point.end]) == 0; point.end++) {
 		struct sorted_run *run = &sorted[point.end];
@@ -105,20 +156,10 @@ static struct point point_from(struct pivot *pivot, size_t first)
 			continue;
 		}
 		n++;
-		n_repeated += frame->repeated[run->row];
-		sum.items += frame->outcomes[run->row].items;
-		sum.unanswered += frame->outcomes[run->row].unanswered;
-		sum.undecided += frame->outcomes[run->row].undecided;
-		sum.in_progress += frame->outcomes[run->row].in_progress;
+		n_repeated += pivot->request.frame->repeated[run->row];
 	}
 	point.identical = n > 1 && n_repeated + 1 >= n && (pivot->request.options & PIVOT_EACH_IDENTICAL) == 0;
-	point.open = sum.items > 0 ? sum.unanswered / sum.items : 0;
-	if (leaves_unanswered(sum.unanswered, sum.items, sum.in_progress)) {
-		point.unanswered = point.open;
-	}
-	if (sum.undecided > 0 && sum.undecided >= sum.items / 100) {
-		point.undecided = sum.undecided / sum.items;
-	}
+	judge_point(pivot, &point);
 	return point;
 }
 
@@ -216,9 +257,17 @@ static bool names_kpi(const char *text, const char *kpi)
 	return at != NULL;
 }
 
-bool note_concerns(const char *note, const char *kpi)
+bool find_note(const struct run_outcome *run, const char *kpi, struct note_record *note)
 {
-	return names_kpi(note, kpi) || strstr(note, "(such as `") != NULL;
+	if (run->note_records[0] != '\0' && !words_have(run->note_records, kpi)) {
+		return false; /* without copying any note */
+	}
+	for (const char *texts = run->notes, *records = run->note_records; note_record_next(&texts, &records, note);) {
+		if (note_concerns(note, kpi)) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* Decides which runs have a value. */
@@ -226,12 +275,14 @@ static void find_lacks(struct pivot *pivot, const double *values)
 {
 	const struct frame *frame = pivot->request.frame;
 	const char *kpi = pivot_kpi(pivot);
-	const bool hides = (pivot->request.options & PIVOT_HIDE_OVERLOADED) != 0 && is_of_answers(kpi);
-	const bool only_safe = (pivot->request.options & PIVOT_WITHOUT_UNSAFE) != 0 && needs_consensus(kpi);
+	const bool hides = (pivot->request.options & PIVOT_HIDE_OVERLOADED) != 0 &&
+		(pivot->meaning.traits & KPI_OF_ANSWERS) != 0;
+	const bool only_safe = (pivot->request.options & PIVOT_WITHOUT_UNSAFE) != 0 &&
+		(pivot->meaning.traits & KPI_OF_CONSENSUS) != 0;
 	const bool may_not_apply = (pivot->request.options & PIVOT_UNDEFINED_COUNTS) != 0 && values != NULL &&
 		pivot->column->sort == SORT_COUNT;
 	double *watched = NULL;
-	if (never_reached(kpi) != NULL) {
+	if (pivot->meaning.event.start_kpi != NULL) {
 		watched = memory_zeroed(frame->n_rows, sizeof(*watched));
 		frame_watched(frame, kpi, watched);
 	}
@@ -245,7 +296,9 @@ static void find_lacks(struct pivot *pivot, const double *values)
 			if (verdict == VERDICT_FAILED) {
 				run->lack = LACK_FAILED;
 			} else if (undefined || (values != NULL && isnan(values[run->row]))) {
-				run->lack = watched != NULL && !isnan(watched[run->row]) ? LACK_NEVER : LACK_UNDEFINED;
+				const bool has_waited = (watched != NULL && !isnan(watched[run->row])) ||
+					words_have(frame->outcomes[run->row].missing, kpi);
+				run->lack = has_waited ? LACK_NEVER : LACK_UNDEFINED;
 			} else if (hides && point->unanswered > 0) {
 				run->lack = LACK_HIDDEN;
 			} else if (only_safe && verdict == VERDICT_UNSAFE) {
@@ -308,29 +361,64 @@ static void omit_unshared(struct pivot *pivot)
 	free(n_compared);
 }
 
-static void count_run(struct run_counts *counts, const struct run_outcome *outcome, enum lack lack, const char *kpi)
+/* A run as the present KPI sees it. */
+struct judged_run {
+	const struct run_outcome *outcome;
+	enum lack lack;
+	unsigned own_gaps, gaps; /* the latter are those that its point confirms */
+	bool is_noted, is_unsettled;
+};
+
+static struct judged_run judge_run(const struct pivot *pivot, const struct point *point, const struct sorted_run *run)
 {
-	counts->n_runs++;
-	counts->n_ended[outcome->verdict]++;
-	counts->n_overloaded += outcome->overloaded;
-	if (lack == LACKS) {
-		counts->n_valued++;
-		counts->n_unrecovered += outcome->unrecovered && strcmp(kpi, "outage_max_s") == 0;
-		counts->n_noted += outcome->notes != NULL && note_concerns(outcome->notes, kpi);
-	} else {
-		counts->n_lacking[lack]++;
+	const struct kpi_meaning *meaning = &pivot->meaning;
+	const struct run_outcome *outcome = &pivot->request.frame->outcomes[run->row];
+	const char *kpi = pivot_kpi(pivot);
+	struct note_record note;
+	struct judged_run judged = {outcome, run->lack, outcome_gaps(outcome, kpi, meaning),
+		.is_noted = run->lack == LACKS && outcome->notes[0] != '\0' && find_note(outcome, kpi, &note),
+		.is_unsettled = run->lack == LACK_NEVER && outcome->is_unsettled && (meaning->traits & KPI_OF_SPEED) != 0};
+	judged.gaps = judged.own_gaps &
+		~((point->has_failed ? 0 : GAPS_OF_SERVICE) | (point->has_empty ? 0 : 1U << GAP_OF_VALUES));
+	if (judged.gaps == 0 && run->lack == LACK_NEVER && (meaning->traits & KPI_UNTIL_HARM) == 0) {
+		judged.gaps = 1U << GAP_OF_EVENTS;
+	} else if (judged.gaps == 0 && point->unanswered > 0 && !point->has_cause && meaning->covers == COVERS_FINISHED) {
+		judged.gaps = 1U << GAP_OF_OVERLOAD; /* only the sum of the runs shows it */
+	}
+	return judged;
+}
+
+static void count_cause(struct run_counts *counts, const struct point *point, const struct run_outcome *run)
+{
+	const enum cause cause = run->left.cause;
+	counts->n_causes[CAUSE_DIVERGED] += run->left.has_diverged && cause != CAUSE_DIVERGED;
+	if (is_of_service(cause) && !point->has_failed) {
+		counts->n_doubtful++;
+	} else if (cause != CAUSE_HALTED) {
+		counts->n_causes[cause]++;
+	} else if (run->verdict != VERDICT_STALLED) {
+		const bool is_first = counts->n_causes[cause]++ == 0;
+		counts->n_halted_completed += run->verdict == VERDICT_COMPLETED;
+		counts->first_halt_s = is_first ? run->left.from_s : fmin(counts->first_halt_s, run->left.from_s);
+		counts->last_halt_s = is_first ? run->left.from_s : fmax(counts->last_halt_s, run->left.from_s);
 	}
 }
 
-/* Is the KPI a time that leaves out what this run never finished? After a stall, even the median of all items lacks those
- * that were never sent. */
-static bool omits_waiting(const char *kpi, const struct point *point, const struct run_outcome *outcome)
+static void count_run(struct run_counts *counts, const struct point *point, const struct judged_run *run)
 {
-	if (outcome->verdict == VERDICT_STALLED && strcmp(kpi, "latency_p50_all_s") == 0) {
-		return true;
+	counts->n_runs++;
+	counts->n_ended[run->outcome->verdict]++;
+	counts->n_overloaded += run->outcome->overloaded;
+	counts->n_marked += run->gaps != 0 || (point->has_failed && is_of_service(run->outcome->left.cause));
+	counts->n_noted += run->is_noted;
+	counts->n_unsettled += run->is_unsettled;
+	count_cause(counts, point, run->outcome);
+	if (run->lack == LACKS) {
+		counts->n_valued++;
+		counts->n_partial += run->gaps != 0;
+	} else {
+		counts->n_lacking[run->lack]++;
 	}
-	const bool waits = point->unanswered > 0 || outcome->overloaded || outcome->verdict == VERDICT_STALLED;
-	return waits && (is_of_answers(kpi) || strstr(kpi, "commit_") == kpi || strcmp(kpi, "proposer_commit_mean_s") == 0);
 }
 
 /* Adds a point to its cell, whose mean and replications are sums until `combine` divides them. `n_added` counts the values
@@ -341,16 +429,21 @@ static void add_point(struct pivot *pivot, const struct point *point, const doub
 	size_t n = 0;
 	for (size_t i = point->first; i < point->end; i++) {
 		const struct sorted_run *run = &pivot->runs->sorted[i];
-		const struct run_outcome *outcome = &pivot->request.frame->outcomes[run->row];
-		count_run(&cell->counts, outcome, run->lack, pivot_kpi(pivot));
-		count_run(&pivot->counts, outcome, run->lack, pivot_kpi(pivot));
+		const struct judged_run judged = judge_run(pivot, point, run);
+		count_run(&cell->counts, point, &judged);
+		count_run(&pivot->counts, point, &judged);
+		cell->gaps |= judged.gaps;
+		cell->replications[run->place].gaps |= judged.own_gaps | judged.gaps;
 		if (values != NULL && pivot->counted[run->row]) {
 			double *sum = &cell->replications[run->place].value;
 			*sum = n_added[run->place]++ == 0 ? values[run->row] : *sum + values[run->row];
 			cell->values[n++] = values[run->row];
-			cell->answered_only |= omits_waiting(pivot_kpi(pivot), point, outcome);
 		}
 	}
+	cell->answered = fmin(cell->answered, point->answered);
+	cell->decided = fmin(cell->decided, point->decided);
+	cell->ends_early |= point->ends_early;
+	cell->n_for_leader = point->n_for_leader > cell->n_for_leader ? point->n_for_leader : cell->n_for_leader;
 	cell->open = fmax(cell->open, point->open);
 	cell->undecided = fmax(cell->undecided, point->undecided);
 	cell->unanswered = fmax(cell->unanswered, point->unanswered);
@@ -391,6 +484,7 @@ void pivot_measure(struct pivot *pivot, const struct column *column, const doubl
 	const struct pivot_runs *runs = pivot->runs;
 	size_t *n_added = memory_zeroed(runs->n, sizeof(*n_added));
 	pivot->column = column;
+	pivot->meaning = frame_meaning(pivot->request.frame, pivot_kpi(pivot));
 	pivot->counts = (struct run_counts){0};
 	find_lacks(pivot, values);
 	omit_unshared(pivot);
@@ -398,15 +492,17 @@ void pivot_measure(struct pivot *pivot, const struct column *column, const doubl
 		struct pivot_cell *cell = &pivot->cells[i];
 		*cell = (struct pivot_cell){.row = cell->row,
 			.values = cell->values,
+			.answered = 1,
+			.decided = 1,
 			.identical = true,
 			.n_replications = cell->n_replications,
 			.replications = cell->replications};
+		for (size_t k = 0; k < cell->n_replications; k++) {
+			cell->replications[k].gaps = 0;
+		}
 		for (size_t k = runs->first_point[i]; k < runs->first_point[i + 1]; k++) {
 			add_point(pivot, &runs->points[k], values, n_added);
 		}
-		cell->cut_short = cell->answered_only || cell->counts.n_unrecovered > 0 ||
-			cell->counts.n_lacking[LACK_HIDDEN] > 0 ||
-			(cell->counts.n_lacking[LACK_NEVER] > 0 && !never_reached(pivot_kpi(pivot))->is_harm);
 		combine(cell, n_added);
 		cell_estimate(cell, column);
 	}

@@ -57,10 +57,18 @@ static void add_name(const struct caveats *caveats, const struct pivot_cell *cel
 /* The number of a cell's runs that a sentence is about. `which` is a verdict, a lack or an omission. */
 typedef size_t cell_count(const struct pivot *pivot, size_t cell, size_t which);
 
-static size_t count_ended(const struct pivot *pivot, size_t cell, size_t verdict)
+/* The causes follow the verdicts. CAUSE_NONE stands for the doubtful runs. */
+static size_t n_ended(const struct run_counts *counts, size_t which)
 {
-	const struct run_counts *counts = &pivot->cells[cell].counts;
-	return verdict == VERDICTS ? counts->n_overloaded : counts->n_ended[verdict];
+	if (which == VERDICTS + CAUSE_NONE) {
+		return counts->n_doubtful;
+	}
+	return which < VERDICTS ? counts->n_ended[which] : counts->n_causes[which - VERDICTS];
+}
+
+static size_t count_ended(const struct pivot *pivot, size_t cell, size_t which)
+{
+	return n_ended(&pivot->cells[cell].counts, which);
 }
 
 static size_t count_lacking(const struct pivot *pivot, size_t cell, size_t lack)
@@ -123,19 +131,27 @@ static void say_verdicts(const struct caveats *caveats)
 {
 	static const char *const words[VERDICTS + 1][2] = {{""}, {"stalled", "stalled"}, {"was unsafe", "were unsafe"},
 		{"reached a limit", "reached a limit"}, {"failed (left out)", "failed (left out)"},
-		{"was overloaded", "were overloaded"}};
+		{"ended in a long wait", "ended in a long wait"}};
 	const struct run_counts *counts = &caveats->pivot->counts;
 	size_t n_said = 0;
-	for (size_t i = VERDICT_STALLED; i <= VERDICTS; i++) {
-		const size_t n = i == VERDICTS ? counts->n_overloaded : counts->n_ended[i];
-		if (n > 0 && counts->n_runs == 1) {
-			SAY(caveats, "%s %s", n_said == 0 ? "The run" : "and", words[i][0]);
-		} else if (n > 0 && n_said == 0) {
-			SAY(caveats, "Of %zu runs, %zu %s", counts->n_runs, n, words[i][n > 1]);
-		} else if (n > 0) {
-			ADD(caveats, ", %zu %s", n, words[i][n > 1]);
+	for (size_t i = VERDICT_STALLED; i < VERDICTS + CAUSE_LIMIT; i++) {
+		const size_t n = n_ended(counts, i);
+		if (n == 0) {
+			continue;
 		}
-		if (n > 0 && n < counts->n_runs && !caveats->brief) {
+		if (counts->n_runs == 1) {
+			SAY(caveats, "%s ", n_said == 0 ? "The run" : "and");
+		} else if (n_said == 0) {
+			SAY(caveats, "Of %zu runs, %zu ", counts->n_runs, n);
+		} else {
+			ADD(caveats, ", %zu ", n);
+		}
+		if (i <= VERDICTS) {
+			ADD(caveats, "%s", words[i][n > 1]);
+		} else {
+			cause_words(counts, i - VERDICTS, n > 1 ? "were " : "was ", caveats->out, caveats->size);
+		}
+		if (n < counts->n_runs && !caveats->brief) {
 			add_places(caveats, count_ended, i, true);
 		}
 		n_said += n;
@@ -160,8 +176,9 @@ static void say_items(const struct caveats *caveats, bool undecided)
 		return;
 	}
 	const bool is_largest = n > 1 || pivot->combined != 0;
-	SAY(caveats, "%s: %s%.3g %% of the items", undecided ? "Closed without a value" : "Unanswered at the end",
-		is_largest ? "up to " : "", 100 * (undecided ? worst->undecided : worst->open));
+	SAY(caveats, "%s: %s%.3g %% of the %sitems", undecided ? "Closed without a value" : "Unanswered at the end",
+		is_largest ? "up to " : "", 100 * (undecided ? worst->undecided : worst->open),
+		worst->ends_early ? "planned " : "");
 	if (pivot->n > 1 && !frame_samples(pivot->request.frame)) {
 		ADD(caveats, " (");
 		add_name(caveats, worst);
@@ -209,18 +226,14 @@ static void say_identical(const struct caveats *caveats)
 static void say_lacks(const struct caveats *caveats)
 {
 	const struct pivot *pivot = caveats->pivot;
-	const struct never_reached *never = never_reached(pivot_kpi(pivot));
-	const char *const reasons[LACKS] = {[LACK_NEVER] = never != NULL ? never->why : NULL,
-		[LACK_UNDEFINED] = never != NULL && never->unstarted != NULL ? never->unstarted : "the value is undefined",
-		[LACK_HIDDEN] = "many items of the point had no answer",
-		[LACK_UNSAFE] = "an unsafe run has not reached consensus"};
 	for (size_t lack = 0; lack < LACKS; lack++) {
 		const size_t n = pivot->counts.n_lacking[lack];
-		if (n == 0 || reasons[lack] == NULL) {
+		if (n == 0 || pivot_lack_words(pivot, lack) == NULL) {
 			continue;
 		}
 		SAY(caveats, "%zu of %zu %s %s left out, because %s", n, pivot->counts.n_runs,
-			frame_is_sheet(pivot->request.frame) ? "rows" : "runs", n == 1 ? "is" : "are", reasons[lack]);
+			frame_is_sheet(pivot->request.frame) ? "rows" : "runs", n == 1 ? "is" : "are",
+			pivot_lack_words(pivot, lack));
 		if (n < pivot->counts.n_runs) {
 			add_places(caveats, count_lacking, lack, true);
 		}
@@ -295,19 +308,66 @@ static void say_no_agreement(const struct caveats *caveats)
 	}
 }
 
-static void say_answered_only(const struct caveats *caveats)
+static size_t count_partial(const struct pivot *pivot, size_t cell, size_t unused)
+{
+	return pivot->cells[cell].counts.n_partial;
+}
+
+/* Says what the values leave out. Divergence is among the verdicts. */
+static void say_gaps(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	size_t n = 0;
+	unsigned gaps = 0;
+	const bool is_latency = (pivot->meaning.traits & KPI_OF_ANSWERS) != 0;
+	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+		const unsigned own = cell->counts.n_partial > 0 ||
+				(is_latency && cell->counts.n_valued > 0 && cell->unanswered > 0)
+			? cell->gaps & ~(1U << GAP_OF_DIVERGENCE)
+			: 0;
+		n += own != 0;
+		gaps |= own;
+	}
+	if (n == 0) {
+		return;
+	}
+	if (is_latency) {
+		SAY(caveats, "The latency describes only the answered items");
+		add_share_of_points(caveats, n);
+		const bool has_median = gaps == 1U << GAP_OF_OVERLOAD;
+		ADD(caveats, "%s.",
+			caveats->brief || !has_median ? "" : "; the median `latency_p50_all_s` includes the others");
+	} else if (pivot->meaning.covers == COVERS_EVENTS || gaps == 1U << GAP_OF_EVENTS) {
+		SAY(caveats, "The value is only a lower bound, because ");
+		if (pivot->counts.n_runs == 1) {
+			ADD(caveats, "the run");
+		} else {
+			ADD(caveats, "%zu of %zu runs", pivot->counts.n_partial, pivot->counts.n_runs);
+		}
+		ADD(caveats, " ended before %s",
+			pivot->meaning.event.name != NULL ? pivot->meaning.event.name : "an awaited event");
+		if (pivot->counts.n_partial < pivot->counts.n_runs) {
+			add_places(caveats, count_partial, 0, true);
+		}
+		ADD(caveats, ".");
+	} else {
+		SAY(caveats, "The value leaves out %s",
+			gaps == 1U << GAP_OF_VALUES ? "items that were closed without a value" : "unfinished work");
+		add_share_of_points(caveats, n);
+		ADD(caveats, ".");
+	}
+}
+
+static void say_followers(const struct caveats *caveats)
 {
 	size_t n = 0;
 	for (size_t i = 0; i < caveats->pivot->n; i++) {
-		n += caveats->pivot->cells[i].answered_only;
+		n += caveats->pivot->cells[i].n_for_leader > 0;
 	}
 	if (n > 0) {
-		SAY(caveats, "The %s describes only the answered items",
-			is_of_answers(pivot_kpi(caveats->pivot)) ? "latency" : "time");
+		SAY(caveats, "Only followers attacked");
 		add_share_of_points(caveats, n);
-		const bool has_median = caveats->pivot->counts.n_ended[VERDICT_STALLED] == 0;
-		ADD(caveats, "%s.",
-			caveats->brief || !has_median ? "" : "; the median `latency_p50_all_s` includes the others");
+		ADD(caveats, ", since no drawn attacker became the leader.");
 	}
 }
 
@@ -316,42 +376,14 @@ static void say_notes(const struct caveats *caveats)
 {
 	const struct pivot *pivot = caveats->pivot;
 	const struct frame *frame = pivot->request.frame;
-	char note[NOTE_BYTES];
+	struct note_record note;
 	for (size_t row = 0; row < frame->n_rows && !caveats->brief; row++) {
-		for (const char *rest = frame->outcomes[row].notes;
-			 rest != NULL && pivot->counted[row] && note_list_next(&rest, note);) {
-			if (note_concerns(note, pivot_kpi(pivot))) {
-				SAY(caveats, "%zu of %zu runs %s a note like this: %s.", pivot->counts.n_noted, pivot->counts.n_runs,
-					pivot->counts.n_noted == 1 ? "has" : "have", note);
-				return;
-			}
+		if (pivot->counted[row] && find_note(&frame->outcomes[row], pivot_kpi(pivot), &note)) {
+			SAY(caveats, "%zu of %zu runs %s a note like this: %s.", pivot->counts.n_noted, pivot->counts.n_runs,
+				pivot->counts.n_noted == 1 ? "has" : "have", note.text);
+			return;
 		}
 	}
-}
-
-static size_t count_unrecovered(const struct pivot *pivot, size_t cell, size_t unused)
-{
-	return pivot->cells[cell].counts.n_unrecovered;
-}
-
-static void say_unfinished_outages(const struct caveats *caveats)
-{
-	const struct pivot *pivot = caveats->pivot;
-	const size_t n = pivot->counts.n_unrecovered;
-	if (n == 0) {
-		return;
-	}
-	SAY(caveats, "The longest outage is only a lower bound, because ");
-	if (pivot->counts.n_runs == 1) {
-		ADD(caveats, "the run");
-	} else {
-		ADD(caveats, "%zu of %zu runs", n, pivot->counts.n_runs);
-	}
-	ADD(caveats, " ended in an outage");
-	if (n < pivot->counts.n_runs) {
-		add_places(caveats, count_unrecovered, 0, true);
-	}
-	ADD(caveats, ".");
 }
 
 static void say_spread(const struct caveats *caveats)
@@ -467,7 +499,7 @@ static void say_chance(const struct caveats *caveats)
 bool pivot_shows_troubles(const struct pivot *pivot)
 {
 	const struct run_counts *counts = &pivot->counts;
-	return verdict_named(pivot_kpi(pivot)) == VERDICT_UNSAFE && counts->n_overloaded == 0 &&
+	return verdict_named(pivot_kpi(pivot)) == VERDICT_UNSAFE && counts->n_overloaded + counts->n_marked == 0 &&
 		counts->n_ended[VERDICT_COMPLETED] + counts->n_ended[VERDICT_UNSAFE] == counts->n_runs;
 }
 
@@ -483,11 +515,13 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 			say_items(&caveats, false);
 			say_items(&caveats, true);
 		}
+		say_followers(&caveats);
 		say_source(&caveats);
 	}
 	if ((parts & CAVEATS_OF_VALUES) != 0) {
-		say_answered_only(&caveats);
-		say_unfinished_outages(&caveats);
+		if ((parts & CAVEATS_WITHOUT_GAPS) == 0) {
+			say_gaps(&caveats);
+		}
 		say_no_agreement(&caveats);
 		say_lacks(&caveats);
 		say_omissions(&caveats);

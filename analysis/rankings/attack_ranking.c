@@ -192,7 +192,7 @@ static bool read_lines(const struct worst *worst, const char *path, struct line 
 		results_close(results);
 		return false;
 	}
-	struct frame *frame = frame_create(schema, runs, NULL);
+	struct frame *frame = frame_create(schema, runs, results_settings(results));
 	struct pivot pivot;
 	pivot_open(&pivot,
 		&(struct pivot_request){
@@ -206,7 +206,7 @@ static bool read_lines(const struct worst *worst, const char *path, struct line 
 		lines[i].found.cell = *cell;
 		lines[i].found.harm = harm.mean;
 		lines[i].found.least_harm = harm.n > 1 && isnan(harm.low) ? harm.mean : harm.low; /* equal in all pairs */
-		lines[i].found.n_incomplete = cell->counts.n_runs - cell->counts.n_ended[VERDICT_COMPLETED];
+		lines[i].found.n_incomplete = cell->counts.n_runs - counts_told(&cell->counts, VERDICT_COMPLETED);
 		lines[i].found.is_unpaid = is_of_profit(worst) &&
 			lines[i].found.n_incomplete > lines[honest].found.n_incomplete;
 	}
@@ -276,7 +276,7 @@ static void add_attacks(struct text_table *table, const char *attacks)
 static bool is_shown(const struct worst *worst, const struct line *lines, size_t i)
 {
 	return worst->n_points == 1 || i <= SHOWN_MAX || lines[i - SHOWN_MAX - 1].point != lines[i].point ||
-		lines[i].found.n_incomplete > 0;
+		lines[i].found.n_incomplete > 0 || lines[i - SHOWN_MAX].found.cell.gaps != 0;
 }
 
 static void print_ranking(const struct worst *worst, const struct line *lines, size_t n)
@@ -355,6 +355,40 @@ static void print_deviation(const struct worst *worst, const struct line *honest
 	}
 }
 
+/* The attack that answers the search, among the ranked lines after `honest`. Unfinished runs rank first, but a search for an
+ * error is about the largest error. */
+static const struct line *answer_of(const struct worst *worst, const struct line *honest)
+{
+	const struct kpi_meaning meaning = kpi_meaning_of(worst->request->kpi);
+	const struct line *most = honest + 1, *end = most + case_of(worst, honest->point, worst->request->n_liars)->n;
+	for (const struct line *line = most; kpi_is_error(&meaning) && line < end; line++) {
+		most = line->found.harm > most->found.harm || isnan(most->found.harm) ? line : most;
+	}
+	return most;
+}
+
+static void print_harm(const struct worst *worst, const struct line *honest)
+{
+	const struct line *first = honest + 1, *most = answer_of(worst, honest);
+	const struct kpi_meaning meaning = kpi_meaning_of(worst->request->kpi);
+	const char *kpi = worst->request->kpi->name;
+	const bool is_cut_short = cell_order_cut_short(&first->found.cell, &honest->found.cell) > 0;
+	if (is_cut_short && !(kpi_is_error(&meaning) && most->found.least_harm > 0)) {
+		fprintf(worst->out, "under the worst attack found, runs %s, so `%s` understates the harm.\n",
+			gap_words(first->found.cell.gaps), kpi);
+	} else if (most->found.least_harm > 0) {
+		fprintf(worst->out, "the worst attack found changes `%s` from %.4g to %.4g.\n", kpi,
+			honest->found.cell.shown.mean, most->found.cell.shown.mean);
+		if (is_cut_short) {
+			fprintf(worst->out, "Under the table's first attack, runs %s, which `%s` does not show.\n",
+				gap_words(first->found.cell.gaps), kpi);
+		}
+	} else {
+		fprintf(worst->out, "no attack was found that makes `%s` worse than the %.4g of honest validators.\n", kpi,
+			honest->found.cell.shown.mean);
+	}
+}
+
 /* Says for each point whether lying does harm, and how much. */
 static void print_answers(const struct worst *worst, const struct line *lines, size_t n)
 {
@@ -362,7 +396,7 @@ static void print_answers(const struct worst *worst, const struct line *lines, s
 		if (i > 0 && lines[i].point == lines[i - 1].point) {
 			continue;
 		}
-		const struct line *honest = &lines[i], *most = &lines[i + 1];
+		const struct line *honest = &lines[i];
 		fputc('\n', worst->out);
 		for (size_t k = 0; k < worst->n_keys; k++) {
 			fprintf(worst->out, "%s %s%s", key_of(worst, k), value_of(worst, honest->point, k).text,
@@ -370,16 +404,8 @@ static void print_answers(const struct worst *worst, const struct line *lines, s
 		}
 		if (is_of_profit(worst)) {
 			print_deviation(worst, honest, lines + n);
-		} else if (cell_order_cut_short(&most->found.cell, &honest->found.cell) > 0) {
-			fprintf(worst->out,
-				"under the worst attack found, some answers or events never come, so `%s` understates the harm.\n",
-				worst->request->kpi->name);
-		} else if (most->found.least_harm > 0) {
-			fprintf(worst->out, "the worst attack found changes `%s` from %.4g to %.4g.\n", worst->request->kpi->name,
-				honest->found.cell.shown.mean, most->found.cell.shown.mean);
 		} else {
-			fprintf(worst->out, "no attack was found that makes `%s` worse than the %.4g of honest validators.\n",
-				worst->request->kpi->name, honest->found.cell.shown.mean);
+			print_harm(worst, honest);
 		}
 		print_endings(worst, case_of(worst, honest->point, worst->request->n_liars));
 	}
@@ -433,6 +459,9 @@ static bool rank(struct worst *worst)
 		for (size_t k = 0; k < found->n; k++) {
 			found->attacks[k] = lines[i + 1 + k].attacks;
 		}
+		const struct line *answer = answer_of(worst, &lines[i]);
+		found->attacks[answer - &lines[i + 1]] = found->attacks[0];
+		found->attacks[0] = answer->attacks;
 	}
 	if (good) {
 		uint64_t n_tried = 0;

@@ -157,13 +157,18 @@ static void print_endings(const struct section *section)
 		text_append(text, sizeof(text), " (only part %s of the sweep)", shard);
 	}
 	for (enum verdict i = 0; i < VERDICTS; i++) {
-		const size_t n = counts->n_ended[i];
+		const size_t n = counts_told(counts, i);
 		if (n > 0 || i == VERDICT_COMPLETED) {
 			text_append(text, sizeof(text), ", %zu %s", n, verbs[i][n > 1]);
 		}
 	}
-	text_append(text, sizeof(text), counts->n_overloaded > 0 ? "; %zu %s also overloaded." : ".", counts->n_overloaded,
-		counts->n_overloaded == 1 ? "was" : "were");
+	for (enum cause cause = CAUSE_HALTED; cause < CAUSE_LIMIT; cause++) {
+		if (counts->n_causes[cause] > 0) {
+			text_append(text, sizeof(text), "; %zu of all runs ", counts->n_causes[cause]);
+			cause_words(counts, cause, counts->n_causes[cause] == 1 ? "was " : "were ", text, sizeof(text));
+		}
+	}
+	text_append(text, sizeof(text), ".");
 	const size_t n_skipped = n_lines(skipped);
 	for (size_t i = 0; i < n_skipped && i < SKIPPED_NAMED; i++) {
 		text_append(text, sizeof(text), "%s%.*s",

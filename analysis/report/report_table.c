@@ -63,14 +63,20 @@ static void print_endings(FILE *out, const struct run_counts *counts)
 {
 	const char *comma = "";
 	for (enum verdict i = 0; i < VERDICTS; i++) {
-		if (counts->n_ended[i] > 0) {
-			fprintf(
-				out, "%s<span class=\"%s\">%zu %s</span>", comma, verdict_name(i), counts->n_ended[i], verdict_name(i));
+		if (counts_told(counts, i) > 0) {
+			fprintf(out, "%s<span class=\"%s\">%zu %s</span>", comma, verdict_name(i), counts_told(counts, i),
+				verdict_name(i));
 			comma = ", ";
 		}
 	}
-	if (counts->n_overloaded > 0) {
-		fprintf(out, "; <span class=\"overloaded\">%zu overloaded</span>", counts->n_overloaded);
+	for (enum cause cause = CAUSE_HALTED; cause < CAUSE_LIMIT; cause++) {
+		if (counts->n_causes[cause] > 0) {
+			char words[80] = "";
+			cause_words(counts, cause, "", words, sizeof(words));
+			fprintf(out, "%s<span class=\"unfinished\">%zu %s</span>", comma[0] != '\0' ? "; " : "",
+				counts->n_causes[cause], words);
+			comma = ", ";
+		}
 	}
 }
 

@@ -33,7 +33,7 @@ static void add_columns(struct run_table *table, const struct sheet *sheet, cons
 		*kpi = *roles->like;
 		kpi->name = name;
 		kpi->type = COLUMN_REAL;
-		kpi->share_of = NULL; /* the frame does not have that column */
+		kpi->share_of = is_share_of_runs(kpi) ? SHARE_OF_RUNS : NULL; /* the frame has no other column */
 	}
 }
 
@@ -113,7 +113,7 @@ static void fill(struct sheet *sheet, const char **cells, double *values, const 
 /* The settings that caveats need, by row of the joined frame. */
 static struct point_settings *join_settings(const struct frame *frames, size_t n_paths)
 {
-	static const char *const keys[] = {"traits.name", "protocol.caveat", "facts.protocol"};
+	static const char *const keys[] = {"traits.name", "protocol.caveat", "facts.protocol", "traits.drawn_attackers"};
 	struct point_settings *joined = settings_create();
 	for (size_t i = 0, first = 0; i < n_paths; first += frames[i++].n_rows) {
 		for (size_t row = 0; row < frames[i].n_rows; row++) {
@@ -198,8 +198,11 @@ static void relate(struct frame *frame, const struct frame *frames, size_t n_pat
 	for (size_t i = 0; i < n_paths; first += frames[i++].n_rows) {
 		for (size_t row = 0; row < frames[i].n_rows; row++) {
 			frame->repeated[first + row] = frames[i].repeated[row];
-			frame->outcomes[first + row] = frames[i].outcomes[row];
-			frames[i].outcomes[row].notes = NULL;
+			struct run_outcome *run = &frame->outcomes[first + row];
+			*run = frames[i].outcomes[row];
+			run->missing = arena_strdup(&frame->table->texts, run->missing);
+			run->notes = arena_strdup(&frame->table->texts, run->notes);
+			run->note_records = arena_strdup(&frame->table->texts, run->note_records);
 			frame->point[first + row] = first + frames[i].point[row];
 			frame->replication[first + row] = seeded ? seeds[i][row] : frame->replication[first + row];
 		}

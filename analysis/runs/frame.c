@@ -587,15 +587,13 @@ void frame_close(struct frame *frame)
 	free(frame->replication);
 	free(frame->repeated);
 	free(frame->point);
-	for (size_t row = 0; frame->outcomes != NULL && row < frame->n_rows; row++) {
-		free(frame->outcomes[row].notes);
-	}
 	free(frame->outcomes);
 	free(frame->by_run);
 	free(frame->row_at);
 	results_close(frame->file);
 	if (frame->table != NULL) {
 		settings_destroy(frame->table->settings);
+		arena_finish(&frame->table->texts);
 		block_finish(&frame->table->block);
 		for (size_t i = 0; i < frame->table->schema.n_columns; i++) {
 			free(frame->table->names[i]);

@@ -9,7 +9,7 @@
 #include "analysis/pivot.h"
 #include "user_labels.h"
 #include "labels.h"
-#include "results/verdict.h"
+#include "sim/arena.h"
 
 #define FACTORS_MAX 32
 #define CELL_TEXT_MAX 4096 /* bytes of a level, at most */
@@ -65,15 +65,7 @@ struct run_table {
 	struct table_schema schema;
 	struct block block;
 	struct point_settings *settings;
-};
-
-/* How a run has ended. Its numbers of items are 0 if they are unknown (results/saturation.h). */
-struct run_outcome {
-	enum verdict verdict;
-	bool overloaded;
-	bool unrecovered; /* it stalled, or had an outage and no recovery */
-	char *notes;      /* a copy, since a frame of several files closes them; NULL: there are none */
-	double items, unanswered, in_progress, undecided;
+	struct arena texts; /* of the outcomes of several files, which are closed */
 };
 
 struct frame {
@@ -151,6 +143,8 @@ bool frame_of_files(struct frame *frame, const char *const *paths, size_t n_path
 /* Writes a KPI's value in each row, or NaN. False: there is no such KPI. If the file has no `bytes_per_item`, this is
  * `bytes` / `items`. */
 bool frame_values(const struct frame *frame, const char *kpi, double *values);
+/* What the KPI declares. The columns of a user's table declare nothing. */
+struct kpi_meaning frame_meaning(const struct frame *frame, const char *kpi);
 /* How long each run was observed for the event at the end of a time (recovered_s, detection_s): from the start of that
  * time, such as a fault, until the run's end. NaN: it never started. False: the file has no simulated times. */
 bool frame_watched(const struct frame *frame, const char *kpi, double *watched);

@@ -2,7 +2,6 @@
 #include "frame.h"
 
 #include "base/memory.h"
-#include "results/saturation.h"
 #include "study_keys.h"
 
 #include <stdlib.h>
@@ -51,6 +50,29 @@ const struct column *frame_verdict(const char *kpi)
 	return verdict < VERDICT_FAILED ? &verdicts[verdict] : NULL;
 }
 
+struct kpi_meaning frame_meaning(const struct frame *frame, const char *kpi)
+{
+	if (frame_is_sheet(frame) || kpi[0] == '\0') {
+		return (struct kpi_meaning){.covers = COVERS_ALL};
+	}
+	return kpi_meaning_read(frame->file != NULL ? results_settings(frame->file) : frame->settings, kpi);
+}
+
+/* A loss that has overflowed is the worst outcome, and not a missing one. */
+static void restore_overflows(const struct frame *frame, const char *kpi, double *values)
+{
+	bool is_declared = false;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (frame->outcomes[row].left.has_diverged && isnan(values[row])) {
+			is_declared = is_declared || (frame_meaning(frame, kpi).traits & KPI_OVERFLOWS) != 0;
+			if (!is_declared) {
+				return;
+			}
+			values[row] = INFINITY;
+		}
+	}
+}
+
 bool frame_values(const struct frame *frame, const char *kpi, double *values)
 {
 	const int column = find_kpi(frame, kpi), bytes = find_kpi(frame, "bytes"), items = find_kpi(frame, "items");
@@ -72,22 +94,20 @@ bool frame_values(const struct frame *frame, const char *kpi, double *values)
 			values[row] = wanted == VERDICTS ? run->overloaded : run->verdict == wanted;
 		}
 	}
+	restore_overflows(frame, kpi, values);
 	return true;
 }
 
 bool frame_watched(const struct frame *frame, const char *kpi, double *watched)
 {
-	static const char *const starts[][2] = {{"recovered_s", "outage_from_s"}, {"recovery_s", "fault_end_s"},
-		{"detection_s", "lies_from_s"}, {"alarm_delay_s", "change_from_s"}};
 	if (!frame_values(frame, "simulated_s", watched)) {
 		return false;
 	}
+	const char *start = frame_meaning(frame, kpi).event.start_kpi;
 	double *from = memory_zeroed(frame->n_rows, sizeof(*from));
-	for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
-		if (strcmp(starts[i][0], kpi) == 0 && frame_values(frame, starts[i][1], from)) {
-			for (size_t row = 0; row < frame->n_rows; row++) {
-				watched[row] = from[row] > watched[row] ? (double)NAN : watched[row] - from[row];
-			}
+	if (start != NULL && frame_values(frame, start, from)) {
+		for (size_t row = 0; row < frame->n_rows; row++) {
+			watched[row] = from[row] > watched[row] ? (double)NAN : watched[row] - from[row];
 		}
 	}
 	free(from);
@@ -147,11 +167,6 @@ size_t frame_kpis(const struct frame *frame, const char **names, size_t max)
 	return n;
 }
 
-static double number_or_nan(const struct frame *frame, size_t row, int column)
-{
-	return column < 0 ? (double)NAN : cell_number(frame, row, (size_t)column);
-}
-
 static const char *text_or_empty(const struct frame *frame, size_t row, int column)
 {
 	const bool is_text = column >= (int)first_kpi(frame) - 1 && frame->schema->columns[column].type == COLUMN_STRING;
@@ -161,34 +176,15 @@ static const char *text_or_empty(const struct frame *frame, size_t row, int colu
 struct run_ending frame_ending(const struct frame *frame, size_t row)
 {
 	return (struct run_ending){(size_t)frame->run[row], frame_point_number(frame, row), frame->outcomes[row].verdict,
-		text_or_empty(frame, row, schema_find(frame->schema, "verdict_reason"))};
+		text_or_empty(frame, row, schema_find(frame->schema, "verdict_reason")), frame->outcomes[row].left.cause};
 }
 
 void frame_read_outcomes(struct frame *frame)
 {
-	const int items = find_kpi(frame, "items"), unanswered = find_kpi(frame, "unanswered");
-	const int throughput = find_kpi(frame, "throughput_per_s"), latency = find_kpi(frame, "latency_mean_s");
-	const int overdue = find_kpi(frame, "overdue"), undecided = find_kpi(frame, "undecided");
-	const int began = find_kpi(frame, "outage_from_s"), ended = find_kpi(frame, "recovered_s");
-	const int notes = schema_find_text(frame->schema, "notes");
+	const struct outcome_columns columns = outcome_columns_of(frame->schema);
 	frame->outcomes = memory_zeroed(frame->n_rows, sizeof(*frame->outcomes));
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		struct run_outcome *run = &frame->outcomes[row];
-		run->verdict = verdict_of_row(frame->runs, frame->schema, frame->row_at[row]);
-		const char *text = text_or_empty(frame, row, notes);
-		run->notes = text[0] == '\0' ? NULL : memory_copy_text(text);
-		run->unrecovered = run->verdict == VERDICT_STALLED ||
-			(ended >= 0 && !isnan(number_or_nan(frame, row, began)) && isnan(number_or_nan(frame, row, ended)));
-		if (run->verdict != VERDICT_FAILED && number_or_nan(frame, row, items) > 0 &&
-			number_or_nan(frame, row, unanswered) >= 0) {
-			run->items = number_or_nan(frame, row, items);
-			run->unanswered = number_or_nan(frame, row, unanswered);
-			run->undecided = fmax(number_or_nan(frame, row, undecided), 0);
-			run->in_progress = items_in_progress(number_or_nan(frame, row, throughput),
-				number_or_nan(frame, row, latency), run->unanswered - number_or_nan(frame, row, overdue));
-			run->overloaded = run->verdict != VERDICT_STALLED && run->verdict != VERDICT_UNSAFE &&
-				leaves_unanswered(run->unanswered, run->items, run->in_progress);
-		}
+		frame->outcomes[row] = outcome_of_row(&columns, frame->runs, frame->row_at[row]);
 	}
 }
 

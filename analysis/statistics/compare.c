@@ -143,7 +143,7 @@ static int open_frame(struct frame *frame, const struct compare_request *request
 static bool is_binary(const struct kpi_data *data, const double *values)
 {
 	if (data->request->sheet == NULL) {
-		return frame_verdict(data->kpi) != NULL;
+		return is_share_of_runs(frame_column(&data->frame, data->kpi));
 	}
 	size_t n = 0;
 	for (size_t row = 0; row < data->frame.n_rows; row++) {

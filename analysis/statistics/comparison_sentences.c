@@ -17,8 +17,10 @@ static struct quantity print_kpi_name(
 {
 	const struct part_name name = grouping_part_name(&data->grouping, comparison->a->part);
 	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), largest);
+	const bool is_partial = (data->grouping.pivot.meaning.traits & KPI_OF_ANSWERS) != 0 &&
+		comparison->a->cell->counts.n_partial + comparison->b->cell->counts.n_partial > 0;
 	fprintf(out, "%s%s%s%s", name.text, name.text[0] == '\0' ? "" : ": ", quantity.name,
-		comparison->a->cell->answered_only || comparison->b->cell->answered_only ? " of the answered items" : "");
+		is_partial ? " of the answered items" : "");
 	return quantity;
 }
 
@@ -54,6 +56,27 @@ struct finding {
 	double size;
 };
 
+/* The time that a run has not waited to its end is longer than measured. */
+static const char *by_words(const struct kpi_data *data, const struct comparison *comparison)
+{
+	const bool is_bound = data->column.sort == SORT_TIME &&
+		(comparison->a->cell->gaps | comparison->b->cell->gaps) != 0;
+	return is_bound && (data->grouping.pivot.meaning.traits & KPI_OF_ANSWERS) == 0 ? ", by at least " : ", by ";
+}
+
+/* Ends the line of a comparison with what its values leave out. */
+static void end_line(
+	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
+{
+	const struct pivot_cell *a = comparison->a->cell, *b = comparison->b->cell;
+	char shares[200] = "";
+	if ((a->gaps | b->gaps) != 0) {
+		fprintf(out, " Runs with %s %s.", a->gaps != 0 ? first : second, gap_words(a->gaps | b->gaps));
+	}
+	cells_say_shares(&data->grouping.pivot, b, a, false, shares, sizeof(shares));
+	fprintf(out, "%s\n", shares);
+}
+
 static bool excludes_0(const struct interval *interval)
 {
 	return interval->low > 0 || interval->high < 0;
@@ -74,7 +97,7 @@ static void print_finding(const struct comparisons *all, const struct comparison
 		fprintf(out, "%s with %s than with %s", lower ? "lower" : "higher", second, first);
 	}
 	if (supported) {
-		fputs(", by ", out);
+		fputs(by_words(all->data, comparison), out);
 		print_difference(out, fabs(difference->mean), &quantity);
 		fprintf(out, " (%s%s", what, what[0] == '\0' ? "" : ", ");
 	} else {
@@ -105,7 +128,8 @@ static void print_finding(const struct comparisons *all, const struct comparison
 	if (finding->effect != NULL && !isnan(finding->size)) {
 		fprintf(out, "; %s = %.2f", finding->effect, finding->size);
 	}
-	fputs(").\n", out);
+	fputs(").", out);
+	end_line(all->data, comparison, first, second, out);
 }
 
 /* Equal replications are one observation: a difference, and no test. */
@@ -118,12 +142,14 @@ static void print_constant(
 	if (by == 0 || isnan(by)) {
 		fprintf(out, "%s with %s and %s", by == 0 ? "equal" : "infinite", second, first);
 	} else {
-		fprintf(out, "%s with %s than with %s, by ", by < 0 ? "lower" : "higher", second, first);
+		fprintf(
+			out, "%s with %s than with %s%s", by < 0 ? "lower" : "higher", second, first, by_words(data, comparison));
 		print_difference(out, fabs(by), &quantity);
 	}
 	const bool identical = comparison->a->cell->identical && comparison->b->cell->identical;
-	fprintf(out, " (%s: n = 1, no test).\n",
+	fprintf(out, " (%s: n = 1, no test).",
 		identical ? "all replications are identical" : "each has the same value in all replications");
+	end_line(data, comparison, first, second, out);
 }
 
 /* Even if all pairs agree, Holm's correction leaves a p above .05. */
@@ -146,38 +172,40 @@ static void print_too_few(const struct comparisons *all, const struct comparison
 static void print_never_reached(
 	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
 {
-	const struct never_reached *never = never_reached(data->kpi);
+	const struct pivot *pivot = &data->grouping.pivot;
 	const struct run_counts *a = &comparison->a->cell->counts, *b = &comparison->b->cell->counts;
 	const enum lack lack = a->n_lacking[LACK_NEVER] + b->n_lacking[LACK_NEVER] > 0 ? LACK_NEVER : LACK_UNDEFINED;
 	print_kpi_name(data, comparison, 0, out);
 	fprintf(out,
 		" with %s and %s: not compared, because in %zu of %zu runs %s. These runs have no value, and the others alone "
-		"could mislead. %s uses all runs.\n",
-		first, second, a->n_lacking[lack] + b->n_lacking[lack], a->n_runs + b->n_runs,
-		lack == LACK_UNDEFINED && never->unstarted != NULL ? never->unstarted : never->why, never->instead);
+		"could mislead.%s\n",
+		first, second, a->n_lacking[lack] + b->n_lacking[lack], a->n_runs + b->n_runs, pivot_lack_words(pivot, lack),
+		pivot_instead(pivot));
 }
 
-/* A lower bound can only show that its setting is slower than one with complete values. */
-static bool flatters(const struct comparison *comparison)
+/* A cell that has left work out can only be called clearly worse than a complete one. */
+static bool flatters(const struct pivot *pivot, const struct comparison *comparison)
 {
-	const bool a = comparison->a->cell->cut_short, b = comparison->b->cell->cut_short;
-	if (a == b) {
-		return a;
-	}
-	const double sign = b ? 1 : -1;
-	const bool is_slower = sign * comparison->difference.mean > 0 && !(sign * comparison->shift.mean <= 0);
-	return !is_slower || !(comparison->constant || fmax(comparison->holm_p, comparison->rank_holm_p) < .05);
+	const unsigned a = comparison->a->cell->gaps, b = comparison->b->cell->gaps;
+	const double by = comparison->difference.mean;
+	const bool is_clear = fabs(by) > 0 && !(by * comparison->shift.mean <= 0) &&
+		(comparison->constant || fmax(comparison->holm_p, comparison->rank_holm_p) < .05);
+	return (a | b) != 0 && (!is_clear || gaps_flatter(pivot, a, by > 0) || gaps_flatter(pivot, b, by < 0));
 }
 
 static void print_cut_short(
 	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
 {
-	const char *which = comparison->a->cell->cut_short ? first : second;
-	const bool both = comparison->a->cell->cut_short && comparison->b->cell->cut_short;
-	const bool is_outage = comparison->a->cell->counts.n_unrecovered + comparison->b->cell->counts.n_unrecovered > 0;
+	const unsigned a = comparison->a->cell->gaps, b = comparison->b->cell->gaps;
 	print_kpi_name(data, comparison, 0, out);
-	fprintf(out, " with %s and %s: not compared, because runs with %s %s.\n", first, second, both ? "both" : which,
-		is_outage ? "ended in an outage" : "stalled or left many items unanswered");
+	fprintf(out, " with %s and %s: not compared, because runs with ", first, second);
+	if (a == 0 || b == 0) {
+		fprintf(out, "%s %s.\n", a != 0 ? first : second, gap_words(a | b));
+	} else if (gap_words(a) == gap_words(b)) {
+		fprintf(out, "both %s.\n", gap_words(a));
+	} else {
+		fprintf(out, "%s %s, and runs with %s %s.\n", first, gap_words(a), second, gap_words(b));
+	}
 }
 
 /* " (3 more without a value)", or "". */
@@ -258,7 +286,7 @@ void comparisons_print_sentences(const struct comparisons *all, FILE *out)
 		grouping_level_words(&all->data->grouping, comparison->b->level, second);
 		if (group_has_survivors(all->data, comparison->a) || group_has_survivors(all->data, comparison->b)) {
 			print_never_reached(all->data, comparison, first, second, out);
-		} else if (flatters(comparison)) {
+		} else if (flatters(&all->data->grouping.pivot, comparison)) {
 			print_cut_short(all->data, comparison, first, second, out);
 		} else if (comparison->n > 0 && comparison->constant) {
 			print_constant(all->data, comparison, first, second, out);

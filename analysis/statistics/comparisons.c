@@ -296,8 +296,8 @@ static void read_observations(struct comparisons *all)
 bool group_has_survivors(const struct kpi_data *data, const struct group *group)
 {
 	const size_t *n_lacking = group->cell->counts.n_lacking;
-	return data->request->sheet == NULL && never_reached(data->kpi) != NULL &&
-		n_lacking[LACK_NEVER] + n_lacking[LACK_UNDEFINED] > 0;
+	return n_lacking[LACK_NEVER] > 0 ||
+		(data->grouping.pivot.meaning.event.start_kpi != NULL && n_lacking[LACK_UNDEFINED] > 0);
 }
 
 /* Empties a test. With `keeps_df`, JSON still has the members for its degrees of freedom. */

@@ -198,7 +198,7 @@ static struct line fit_part(const struct kpi_data *data, const double *numbers, 
 	double *x = memory_zeroed(2 * grouping->n_levels, sizeof(*x)), *y = x + grouping->n_levels;
 	for (; *at < grouping->n && grouping->groups[*at].part == line.part; ++*at) {
 		struct interval mean = grouping->groups[*at].cell->estimate;
-		line.n_cut_short += grouping->groups[*at].cell->cut_short;
+		line.n_cut_short += grouping->groups[*at].cell->gaps != 0;
 		line.unanswered = fmax(line.unanswered, grouping->groups[*at].cell->unanswered);
 		if (mean.n > 0) {
 			x[line.n] = numbers[grouping->groups[*at].level];

@@ -46,7 +46,7 @@ static void add_value(struct grid *rows, const struct limits *limits, struct cel
 /* Adds the most frequent reason why the next value failed. People see `unclear` if the runs contradict each other. */
 static void add_cause(struct grid *rows, const struct limit *limit)
 {
-	static const char *const causes[SEARCH_OUTCOMES] = {"", "condition", "queue", "verdict"};
+	static const char *const causes[SEARCH_OUTCOMES] = {"", "condition", "queue", "verdict", "unfinished"};
 	size_t most = SEARCH_HOLDS;
 	for (size_t i = SEARCH_MISSES; i < SEARCH_OUTCOMES; i++) {
 		most = limit->ended_by[i] > limit->ended_by[most] ? i : most;
@@ -191,7 +191,7 @@ static void print_for_people(const struct limits *limits, FILE *latex, FILE *out
 	fputs(search->largest ? "largest " : "smallest ", out);
 	print_kpi(out, search->key, limits->factor->unit);
 	fprintf(out, " while %s%s%s\n\n", search->condition.sign[0] == '\0' ? "the run's verdict is " : "", search->written,
-		search_watches_queue(search->key, &search->condition) ? " and the queue does not grow" : "");
+		limits->watches_queue ? " and the queue does not grow" : "");
 	grid_print(&rows, NULL, latex, out);
 	fputs(
 		"\nlimit: mean over n replications, with Student's t interval. fails at: the next value that was run. cause: why "

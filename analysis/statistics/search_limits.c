@@ -102,16 +102,21 @@ static double *judge_runs(struct limits *limits)
 	frame_values(frame, SEARCH_GROWTH_KPI, growth);
 	frame_values(frame, "latency_p99_s", latency);
 	frame_values(frame, "simulated_s", length);
+	const char *kpi = search->condition.name;
+	const struct kpi_meaning meaning = frame_meaning(frame, kpi);
+	const bool more_is_better = frame_column(frame, kpi)->more_is_better;
+	limits->watches_queue = search_watches_queue(search->key, &search->condition, meaning.traits);
 	limits->least = INFINITY;
 	limits->most = -INFINITY;
 	for (size_t row = 0; row < n; row++) {
 		limits->values[row] = strtod(limits->factor->levels[limits->factor->of_row[row]], NULL);
 		limits->least = fmin(limits->least, limits->values[row]);
 		limits->most = fmax(limits->most, limits->values[row]);
-		limits->outcomes[row] = search_outcome_of(
-			search->key, &search->condition, frame->outcomes[row].verdict, limits->kpis[row], growth[row]);
-		if (search_watches_queue(search->key, &search->condition) && !isnan(growth[row]) &&
-			latency[row] > OVERLOAD_NEGLIGIBLE * length[row]) {
+		const struct run_outcome *run = &frame->outcomes[row];
+		const struct search_run found = {
+			run->verdict, limits->kpis[row], growth[row], outcome_has_sure_gap(run, kpi, &meaning)};
+		limits->outcomes[row] = search_outcome_of(search->key, &search->condition, more_is_better, &meaning, &found);
+		if (limits->watches_queue && !isnan(growth[row]) && latency[row] > OVERLOAD_NEGLIGIBLE * length[row]) {
 			hidden[row] = latency[row] / length[row];
 		}
 	}

@@ -23,6 +23,7 @@ struct limit {
 };
 
 struct limits {
+	bool watches_queue;
 	struct search_keys search;
 	const struct frame *frame;
 	const struct factor *factor;   /* the searched key */

@@ -27,7 +27,7 @@ static const char *value_words(const struct limits *limits, double value, char o
 static void print_causes(const struct limit *limit, FILE *out)
 {
 	static const char *const causes[SEARCH_OUTCOMES] = {
-		"", "the condition failed", "the queue grew", "the run did not complete"};
+		"", "the condition failed", "the queue grew", "the run did not complete", "the run left work unfinished"};
 	size_t n_said = 0;
 	for (size_t i = SEARCH_MISSES; i < SEARCH_OUTCOMES && limit->n_contradicting == 0; i++) {
 		if (limit->ended_by[i] > 0) {
@@ -47,8 +47,7 @@ void limit_sentences(const struct limits *limits, FILE *out)
 		char mean[LABEL_MAX], low[LABEL_MAX], high[LABEL_MAX];
 		begin_part(&limits->grouping, part, out);
 		fprintf(out, "%s limit of `%s` for `%s`%s ", limits->search.largest ? "upper" : "lower", limits->search.key,
-			limits->search.written,
-			search_watches_queue(limits->search.key, &limits->search.condition) ? " and a stable queue" : "");
+			limits->search.written, limits->watches_queue ? " and a stable queue" : "");
 		if (limit->n_contradicting > 0) {
 			fputs("is unclear, since the runs contradict each other.", out);
 		} else if (limit->value.n == 0) {

@@ -237,10 +237,10 @@ int survival_print(const struct kpi_data *data, FILE *out, struct results_error 
 		json_print_parts(data, &parts, out);
 		return 0;
 	}
-	const struct never_reached *never = never_reached(data->kpi);
+	const char *unstarted = grouping->pivot.meaning.event.unstarted;
 	const size_t n = grouping->pivot.counts.n_lacking[LACK_UNDEFINED];
-	if (n > 0 && never != NULL && never->unstarted != NULL) {
-		fprintf(out, "\nLeft out: %zu run%s in which %s.\n", n, n == 1 ? "" : "s", never->unstarted);
+	if (n > 0 && unstarted != NULL) {
+		fprintf(out, "\nLeft out: %zu run%s in which %s.\n", n, n == 1 ? "" : "s", unstarted);
 	}
 	if (format == COMPARE_TABLES) {
 		fputs(

@@ -109,6 +109,6 @@ void print_run_notes(const struct kpi_data *data, FILE *out)
 	pivot_print_caveats(pivot, parts, out);
 	if (instead == INSTEAD_NOTHING && data->request->format == COMPARE_TABLES &&
 		pivot->counts.n_lacking[LACK_NEVER] > 0) {
-		fprintf(out, "Groups that lack values are not tested. %s uses all runs.\n", never_reached(data->kpi)->instead);
+		fprintf(out, "Groups that lack values are not tested.%s\n", pivot_instead(pivot));
 	}
 }

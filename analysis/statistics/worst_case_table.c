@@ -23,11 +23,11 @@ static struct worst find_worst(const struct kpi_data *data, size_t first, size_t
 {
 	struct worst worst = {.part = data->grouping.groups[first].part, .attackers = NAN};
 	size_t n_alike = 0;
-	bool has_mean = false;
+	const struct run_counts *counts = &data->grouping.pivot.counts;
+	const bool applies = counts->n_valued + counts->n_lacking[LACK_NEVER] > 0;
 	for (const struct group *group = data->grouping.groups + first; group < data->grouping.groups + first + n;
 		 group++) {
-		has_mean |= group->cell->estimate.n > 0;
-		if (group->cell->estimate.n == 0 && !group->cell->cut_short) {
+		if (group->cell->estimate.n == 0 && (group->cell->gaps == 0 || !applies)) {
 			continue;
 		}
 		const int order = worst.n_defined++ == 0 ? 1 : cell_order_harm(&data->column, group->cell, worst.group->cell);
@@ -37,7 +37,6 @@ static struct worst find_worst(const struct kpi_data *data, size_t first, size_t
 		}
 		n_alike += order >= 0;
 	}
-	worst.group = has_mean ? worst.group : NULL;
 	if (worst.group != NULL) {
 		worst.interval = kpi_interval(data, worst.group, 1 - .05 / (double)worst.n_defined);
 		worst.any = n_alike == worst.n_defined && worst.n_defined > 1;
@@ -97,7 +96,7 @@ void worst_case_print(const struct kpi_data *data, FILE *out)
 	for (size_t i = 0, n; i < grouping->n; i += n) {
 		n = grouping_part_size(grouping, i);
 		struct worst worst = find_worst(data, i, n, &attackers);
-		is_cut_short |= worst.group != NULL && worst.group->cell->cut_short;
+		is_cut_short |= worst.group != NULL && worst.group->cell->gaps != 0;
 		any = any || worst.any;
 		add_worst(data, &worst, has_attackers, &rows);
 	}
@@ -112,6 +111,6 @@ void worst_case_print(const struct kpi_data *data, FILE *out)
 	grid_print(&rows, NULL, data->request->latex, out);
 	print_notes(data, any, has_attackers, out);
 	if (is_cut_short) {
-		fputs("A value at which answers or events never came is worse than the others, whatever its mean is.\n", out);
+		fputs("A value at which runs left work unfinished is worse than the others, whatever its mean is.\n", out);
 	}
 }

@@ -7,6 +7,7 @@
 #include "base/quantity.h"
 #include "scenarios/as_data.h"
 #include "workloads/workload.h"
+#include "base/facts.h"
 
 #include <math.h>
 
@@ -67,6 +68,9 @@ static bool waits_for_clients(const struct scenario *scenario, const struct run_
 	const struct workload_common *workload = scenario->workload.settings;
 	if (scenario->faults.n != 1 || scenario->attacks.n > 0 || kpi_of(run, "leader_changes") != 1) {
 		return false;
+	}
+	if (plugin_declares(&scenario->workload, "offers gradients")) {
+		return false; /* a round also waits for the updates of crashed validators */
 	}
 	double timeout_s = sim_time_to_s(workload->client_timeout_ns), outage_s = kpi_of(run, "outage_max_s");
 	bool before_change = protocol->client == CLIENT_TO_ALL && outage_s < 2 * timeout_s;

@@ -14,29 +14,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define OUTAGE_KPIS "availability served outage recovered recovery"
-
 /* Settings that most protocols have, and the KPIs that they affect. */
 static const struct common_setting {
 	const char *words, *unit, *affected;
-	const char *kpis;  /* the first words of their names */
-	const char *key;   /* among the stored settings */
-	bool after_faults; /* affects only runs with faults or attacks */
+	enum kpi_trait trait; /* of these KPIs */
+	const char *key;      /* among the stored settings */
+	bool after_faults;    /* affects only runs with faults or attacks */
 } common_settings[] = {
-	{"the largest batch has", " transactions", "throughput", "throughput latency within", "traits.batch", false},
-	{"a leader without progress is replaced after at least", " s", "outages", OUTAGE_KPIS, "traits.leader_timeout_s",
+	{"the largest batch has", " transactions", "throughput", KPI_OF_SPEED, "traits.batch", false},
+	{"a leader without progress is replaced after at least", " s", "outages", KPI_OF_OUTAGES, "traits.leader_timeout_s",
 		true},
-	{"clients repeat a request (`workload.client_timeout`) after", " s", "outages", OUTAGE_KPIS,
+	{"clients repeat a request (`workload.client_timeout`) after", " s", "outages", KPI_OF_OUTAGES,
 		"traits.client_timeout_s", true},
 };
-
-/* Does the setting affect the KPI? */
-static bool affects(const struct common_setting *setting, const char *kpi)
-{
-	char beginning[40];
-	snprintf(beginning, sizeof(beginning), "%.*s", (int)strcspn(kpi, "_"), kpi);
-	return strstr(setting->kpis, beginning) != NULL;
-}
 
 /* The points that the notes are about. */
 struct selection {
@@ -193,13 +183,14 @@ static void note_long_windows(const struct selection *points, FILE *out)
 static void print_notes(const struct selection *points, const char *kpi, FILE *out)
 {
 	struct found found[PLUGINS_MAX];
+	const unsigned traits = kpi == NULL ? 0 : kpi_meaning_read(points->settings, kpi).traits;
 	bool troubled = false;
 	for (size_t p = 0; p < points->n && !troubled; p++) {
 		troubled = number_at(points, p, "traits.leader_may_fail") == 1;
 	}
 	for (size_t i = 0; i < sizeof(common_settings) / sizeof(common_settings[0]); i++) {
 		const struct common_setting *setting = &common_settings[i];
-		bool concerned = kpi == NULL ? troubled || !setting->after_faults : affects(setting, kpi);
+		bool concerned = kpi == NULL ? troubled || !setting->after_faults : (traits & setting->trait) != 0;
 		size_t n = concerned ? find_values(points, setting->key, found) : 0;
 		if (n > 0 && by_range(&found[n - 1], found) > 0) {
 			begin_note(points, out);
@@ -208,7 +199,7 @@ static void print_notes(const struct selection *points, const char *kpi, FILE *o
 			fprintf(out, ", which affects %s\n", setting->affected);
 		}
 	}
-	if (troubled && (kpi == NULL || affects(&(const struct common_setting){.kpis = OUTAGE_KPIS " latency"}, kpi))) {
+	if (troubled && (kpi == NULL || (traits & (KPI_OF_OUTAGES | KPI_OF_ANSWERS)) != 0)) {
 		note_waits(points, out);
 	}
 	if (kpi != NULL && strcmp(kpi, "availability") == 0 && points->n > 1) {

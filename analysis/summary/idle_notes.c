@@ -83,12 +83,12 @@ static bool is_baseline(const struct summary *summary, size_t point, const char 
 
 /* --- Reasons --- */
 
-enum cause { CAUSE_LATE, CAUSE_LATE_ROUND, CAUSE_NO_ITEMS, CAUSE_OWN };
+enum idle_reason { CAUSE_LATE, CAUSE_LATE_ROUND, CAUSE_NO_ITEMS, CAUSE_OWN };
 
 /* The note on one part, for all points at which the same plugin is idle for the same cause. */
 struct idle_note {
 	struct scenario_part part; /* at `point`: the first of them */
-	enum cause cause;
+	enum idle_reason cause;
 	struct idle_cause recorded; /* explains CAUSE_OWN */
 	size_t point;
 	bool *points;
@@ -123,7 +123,7 @@ static bool has_gradients(const struct summary *summary, size_t point)
 	return part_has(&workload_registry, &scenario_point(summary->file, point)->workload, "offers gradients");
 }
 
-static enum cause cause_of(
+static enum idle_reason cause_of(
 	const struct summary *summary, size_t point, const struct scenario_part *part, const struct tally *tally)
 {
 	if (from_s(part) > 0 && from_s(part) >= tally->longest_s) {
@@ -402,7 +402,7 @@ struct idle_notes {
 static void add_to_note(struct idle_notes *notes, const struct summary *summary, size_t point,
 	const struct scenario_part *part, const struct tally *tally)
 {
-	const enum cause cause = tally->n_idle > 0 ? cause_of(summary, point, part, tally) : CAUSE_OWN;
+	const enum idle_reason cause = tally->n_idle > 0 ? cause_of(summary, point, part, tally) : CAUSE_OWN;
 	const struct idle_cause recorded = cause == CAUSE_OWN ? tally->cause : (struct idle_cause){IDLE_UNKNOWN, 0};
 	struct idle_note *note = notes->all;
 	while (note < notes->all + notes->n &&

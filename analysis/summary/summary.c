@@ -120,7 +120,7 @@ static void format_cell(const struct pivot_cell *cell, const struct display *dis
 	const struct interval estimate = cell->shown;
 	double scale = display->scale, mean = estimate.mean * scale;
 	double low = estimate.low * scale, high = estimate.high * scale, half = (high - low) / 2;
-	bool exact = estimate.n < 2 || cell->constant;
+	bool exact = estimate.n < 2 || cell->constant || isnan(low);
 	bool whole = fabs(mean - round(mean)) <= 1e-12 * fabs(mean); /* except for the rounding errors of sums */
 	int decimals = exact && whole ? 0 : decimals_of(mean, display->decimals);
 	if (!exact && decimals > 0 &&
@@ -159,23 +159,31 @@ static char *verdict_text(const struct summary *summary, size_t point)
 	char *text;
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	for (enum verdict i = 0; i < VERDICTS; i++) {
-		size_t count = counts->n_ended[i];
+		size_t count = counts_told(counts, i);
 		if (count == summary->n_replications) {
 			fprintf(out, "%s%s%s", verdict_name(i), caveat[0] == '\0' ? "" : ", ", caveat);
 		} else if (count > 0) {
 			fprintf(out, "%s%zu %s", n++ == 0 ? "" : ", ", count, verdict_name(i));
 		}
 	}
-	if (counts->n_overloaded > 0 && counts->n_overloaded == counts->n_runs) {
-		fputs(", overloaded", out);
-	} else if (counts->n_overloaded > 0) {
-		fprintf(out, ", %zu overloaded", counts->n_overloaded);
+	for (enum cause cause = CAUSE_HALTED; cause < CAUSE_LIMIT; cause++) {
+		if (counts->n_causes[cause] > 0) {
+			char words[80] = "";
+			if (counts->n_causes[cause] < counts->n_runs) {
+				snprintf(words, sizeof(words), "%zu ", counts->n_causes[cause]);
+			}
+			cause_words(counts, cause, "", words, sizeof(words));
+			fprintf(out, "%s%s", ftell(out) > 0 ? ", " : "", words);
+		}
+	}
+	if (counts->n_doubtful > 0) {
+		fprintf(out, ", %zu ended in a long wait", counts->n_doubtful);
 	}
 	if (cell->undecided > 0) {
 		fprintf(out, ", %.0f %% closed without a value", 100 * cell->undecided);
 	}
 	if (cell->unanswered > 0) {
-		fprintf(out, ", %.0f %% unanswered", 100 * cell->unanswered);
+		fprintf(out, ", %.0f %% %s", 100 * cell->unanswered, cell->ends_early ? "unserved" : "unanswered");
 	}
 	fclose(out);
 	return text;
@@ -188,8 +196,10 @@ static void print_reasons(const struct summary *summary, FILE *out)
 	for (size_t row = 0; row < summary->cells->pivot.counts.n_runs && n < 5; row++) {
 		const struct run_ending run = frame_ending(summary->cells->frame, row);
 		if (run.verdict != VERDICT_COMPLETED && !(expects_unsafe && run.verdict == VERDICT_UNSAFE)) {
-			fprintf(out, "%srun %zu %s%s: %s\n", n == 0 ? "\n" : "", run.run,
-				run.verdict == VERDICT_FAILED ? "" : "is ", verdict_name(run.verdict), run.reason);
+			fprintf(out, "%srun %zu %s%s: %s%s\n", n == 0 ? "\n" : "", run.run,
+				run.verdict == VERDICT_FAILED ? "" : "is ", verdict_name(run.verdict),
+				run.cause == CAUSE_DIVERGED && run.verdict != VERDICT_UNSAFE ? "the training diverged, and then " : "",
+				run.reason);
 			n++;
 		}
 	}

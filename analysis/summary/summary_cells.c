@@ -90,6 +90,9 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	snprintf(values->reason, sizeof(values->reason), "%s", run->verdict_reason);
 	memcpy(values->digest, run->digest, sizeof(values->digest));
 	values->notes = run->notes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->notes);
+	values->note_records = run->note_records[0] == '\0' ? "" : arena_strdup(&summary->texts, run->note_records);
+	values->missing = run->missing[0] == '\0' ? "" : arena_strdup(&summary->texts, run->missing);
+	values->cause = run->left.cause;
 	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
 	values->idle_causes = run->idle_causes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_causes);
 	values->simulated_s = value_of(summary, run, "simulated_s");
@@ -102,8 +105,8 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->unanswered = value_of(summary, run, "unanswered");
 	values->limit = run_limit(scenario, run);
 	values->values = summary->values + index * kpis->n;
-	for (size_t i = 0; i < kpis->n; i++) { /* equal runs get equal bits */
-		values->values[i] = isnan(run->kpis[i]) ? (double)NAN : run->kpis[i];
+	for (size_t i = 0; i < kpis->n; i++) { /* equal runs get equal bits, also if one is from a file */
+		values->values[i] = isnan(run->kpis[i]) || !kpi_is_stored(kpis->kpis[i]) ? (double)NAN : run->kpis[i];
 	}
 }
 
@@ -139,6 +142,9 @@ void summary_read(struct summary *summary, const struct table_schema *schema, co
 		snprintf(run.idle_parts, sizeof(run.idle_parts), "%s", text_at(schema, runs, row, "idle_parts"));
 		snprintf(run.idle_causes, sizeof(run.idle_causes), "%s", text_at(schema, runs, row, "idle_causes"));
 		snprintf(run.notes, sizeof(run.notes), "%s", text_at(schema, runs, row, "notes"));
+		snprintf(run.note_records, sizeof(run.note_records), "%s", text_at(schema, runs, row, "note_records"));
+		snprintf(run.missing, sizeof(run.missing), "%s", text_at(schema, runs, row, "missing_events"));
+		run.left.cause = cause_named(text_at(schema, runs, row, "unfinished_cause"));
 		summary_add(summary, &run);
 	}
 }
@@ -162,7 +168,7 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 	for (size_t i = 0; i < kpis->n; i++) {
 		if (kpis->kpis[i]->sort == SORT_COUNT) {
 			cells[at++].integer = isnan(run->values[i]) ? 0 : (int64_t)run->values[i];
-		} else {
+		} else if (kpi_is_stored(kpis->kpis[i])) {
 			cells[at++].real = run->values[i];
 		}
 		if (i + 1 == kpis->n_before_digest) {
@@ -174,6 +180,11 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 		}
 		if (i + 1 == kpis->n_before_notes) {
 			cells[at++].string = run->notes;
+		}
+		if (i + 1 == kpis->n_before_cause) {
+			cells[at++].string = cause_name(run->cause);
+			cells[at++].string = run->missing;
+			cells[at++].string = run->note_records;
 		}
 	}
 	assert(at == summary->schemas->tables[TABLE_RUNS].n_columns);
@@ -270,10 +281,10 @@ const struct pivot_cell *summary_cell(const struct summary *summary, size_t poin
 	return cells->row_end[point] == 0 ? &empty : &cells->pivot.cells[cells->pivot.of_row[cells->row_end[point] - 1]];
 }
 
-/* A point without any value shows `-`, which needs no sentence. No cell shows that an outage is unfinished. */
+/* A point without any value shows `-`, which needs no sentence.  */
 static bool has_doubtful_mean(const struct pivot *pivot)
 {
-	bool has = strcmp(pivot->column->name, "outage_max_s") == 0 && pivot->counts.n_valued > 0;
+	bool has = pivot->meaning.covers == COVERS_EVENTS && pivot->counts.n_partial > 0;
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
 		has |= cell->counts.n_valued > 0 &&
 			cell->counts.n_lacking[LACK_NEVER] + cell->counts.n_lacking[LACK_UNDEFINED] > 0;
@@ -285,10 +296,20 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 {
 	const struct pivot *pivot = &summary->cells->pivot;
 	char(*texts)[CAVEATS_BYTES] = memory_zeroed(columns->n, sizeof(*texts));
+	size_t n_partial = 0;
 	for (size_t i = 0; i < columns->n; i++) {
 		summary_measure(summary, columns->kpis[i]);
-		pivot_caveats(pivot, CAVEATS_BRIEF | CAVEATS_OF_SKEW | (has_doubtful_mean(pivot) ? CAVEATS_OF_VALUES : 0),
+		const bool is_listed = pivot->meaning.covers != COVERS_EVENTS && pivot->counts.n_partial > 0;
+		if (is_listed) {
+			fprintf(out, "%s%s", n_partial++ > 0 ? ", " : "", pivot->column->name);
+		}
+		pivot_caveats(pivot,
+			CAVEATS_BRIEF | CAVEATS_OF_SKEW | (has_doubtful_mean(pivot) ? CAVEATS_OF_VALUES : 0) |
+				(is_listed ? CAVEATS_WITHOUT_GAPS : 0),
 			texts[i], CAVEATS_BYTES);
+	}
+	if (n_partial > 0) {
+		fputs(": The value can look too good where runs left work unfinished.\n", out);
 	}
 	for (size_t i = 0; i < columns->n; i++) {
 		if (texts[i][0] == '\0') {

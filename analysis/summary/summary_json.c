@@ -27,7 +27,7 @@ static void find_members(const struct summary *summary, struct summary_columns *
 	for (size_t i = 0; i < 2 * kpis->n && summary->chosen.n == 0; i++) {
 		const struct kpi *kpi = kpis->kpis[i % kpis->n];
 		bool first = kpi->shown.heading != NULL && kpi->shown_with == NULL && kpi->since == 0;
-		if (first == (i < kpis->n)) {
+		if (first == (i < kpis->n) && kpi_is_stored(kpi)) {
 			members->kpis[members->n++] = i % kpis->n;
 		}
 	}

@@ -177,38 +177,40 @@ static void print_counts(const struct summary *summary, FILE *out)
 	}
 }
 
-/* Notes count as equal if only their examples differ, as when attackers are drawn. */
-static bool has_alike(const char *list, const char *note)
-{
-	const char *example = strstr(note, ". For example");
-	if (example == NULL) {
-		return note_list_has(list, note);
-	}
-	return list != NULL && memmem(list, strlen(list), note, (size_t)(example - note) + strlen(". For")) != NULL;
-}
-
 static bool has_note(const struct summary *summary, size_t point, const struct run_values *run, const void *note)
 {
-	return has_alike(run->notes, note);
+	struct note_record own;
+	for (const char *texts = run->notes, *records = run->note_records; note_record_next(&texts, &records, &own);) {
+		if (notes_are_alike(note, &own)) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* Prints the notes that the runs have stored, equal ones once. */
 static void print_run_notes(const struct summary *summary, FILE *out)
 {
 	enum { TOLD_MAX = 12 };
-	char told[(TOLD_MAX + 1) * NOTE_BYTES] = "", note[NOTE_BYTES];
+	struct note_record told[TOLD_MAX], note;
 	for (size_t r = 0, n_told = 0; r < summary->n_points * summary->n_replications; r++) {
-		for (const char *rest = summary->runs[r].notes; summary->runs[r].present && note_list_next(&rest, note);) {
-			if (has_alike(told, note)) {
+		const struct run_values *run = &summary->runs[r];
+		for (const char *texts = run->notes, *records = run->note_records;
+			 run->present && note_record_next(&texts, &records, &note);) {
+			size_t i = 0;
+			while (i < n_told && !notes_are_alike(&told[i], &note)) {
+				i++;
+			}
+			if (i < n_told) {
 				continue;
 			}
 			if (n_told++ == TOLD_MAX) {
 				fputs("\nnote: the column `notes` of the table `runs` has further notes\n", out);
 				return;
 			}
-			note_list_add(told, sizeof(told), note);
-			const size_t n = summary_begin_note(summary, has_note, note, out);
-			fputs(note, out);
+			told[i] = note;
+			const size_t n = summary_begin_note(summary, has_note, &note, out);
+			fputs(note.text, out);
 			if (summary->cells->pivot.counts.n_runs > 1) {
 				fprintf(out, " (%zu of %zu runs)", n, summary->cells->n_named);
 			}
@@ -265,7 +267,8 @@ static uint32_t n_attackers(const struct summary *summary, size_t point, const s
 	uint32_t n = 0, n_validators = (uint32_t)scenario->n_validators;
 	bool *attackers = memory_zeroed(2 * (size_t)n_validators, sizeof(*attackers)), *of_one = attackers + n_validators;
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
-		if (attack_on_nodes((const void *)scenario->attacks.values[i].plugin)) {
+		const struct attack *attack = (const void *)scenario->attacks.values[i].plugin;
+		if (attack_on_nodes(attack) && attack->pauses == NULL) { /* validators that only crash are no attackers */
 			attack_nodes(scenario->attacks.values[i].settings, seed, n_validators, of_one);
 			for (uint32_t k = 0; k < n_validators; k++) {
 				n += of_one[k] && !attackers[k];
@@ -366,13 +369,10 @@ static bool scales_file(const struct summary *summary, size_t point, const struc
 	return false;
 }
 
-/* If the file of features has a note of its own, that note ends with these words. */
 static void print_scaling(const struct summary *summary, FILE *out)
 {
-	static const char words[] = "features are scaled to mean 0 and deviation 1, unless `standardise` is off";
-	if (strstr(settings_get(summary->settings, 0, "scenario_notes"), words) == NULL &&
-		summary_begin_note(summary, scales_file, NULL, out) > 0) {
-		fprintf(out, "the file's %s\n", words);
+	if (summary_begin_note(summary, scales_file, NULL, out) > 0) {
+		fputs("the file's features are scaled to mean 0 and deviation 1, unless `standardise` is off\n", out);
 	}
 }
 
@@ -410,13 +410,12 @@ static void print_behind(const struct summary *summary, FILE *out)
 	}
 	int kpi = kpi_find(summary->kpis, "validators_behind");
 	size_t n = summary_begin_note(summary, leaves_behind, &kpi, out);
-	const char *what = strstr(first->reason, "validator ");
 	if (summary->cells->pivot.counts.n_runs > 1) {
 		fprintf(out, "%zu of %zu runs leave%s validators behind. In run %zu, ", n, summary->cells->n_named,
 			n == 1 ? "s" : "", (size_t)(first - summary->runs));
 	}
 	fprintf(out, "%s. Further requests do not help, although it is honest and connected (KPI `validators_behind`)\n",
-		what != NULL ? what : first->reason);
+		first->reason);
 }
 
 void summary_print_note_lines(const char *lines, FILE *out)

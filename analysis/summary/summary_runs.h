@@ -21,7 +21,8 @@ struct run_values {
 	struct run_limit limit;
 	char reason[256];
 	char digest[33];
-	const char *notes;
+	const char *notes, *note_records, *missing;
+	enum cause cause;
 };
 
 struct summary_cells {

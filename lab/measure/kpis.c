@@ -28,6 +28,7 @@ static const struct kpi_table *const laboratory[] = {
 	&profit_kpis,
 	&connection_kpis,
 	&disagreement_kpis,
+	&unfinished_kpis,
 	NULL,
 };
 
@@ -228,6 +229,7 @@ void kpi_list_init(struct kpi_list *list, const struct scenario_file *file)
 		add_reward_scripts(list, file, release, release);
 		list->n_before_idle = release == 4 ? list->n : list->n_before_idle;
 		list->n_before_notes = release == 6 ? list->n : list->n_before_notes;
+		list->n_before_cause = release == 7 ? list->n : list->n_before_cause;
 	}
 }
 
@@ -328,13 +330,24 @@ bool kpi_describes_replica(const struct lab *lab, const struct kpi_list *list, s
 	return is_provided && view_bit(in, name) == 1U << VIEW_REPLICA;
 }
 
-void kpis_measure(const struct lab *lab, const struct kpi_list *list, double *values)
+static void add_missing(const struct kpi *kpi, const struct measured *run, char missing[MISSING_BYTES])
+{
+	const double n = kpi->event->missing(run);
+	if (n > 0) {
+		const size_t at = strlen(missing);
+		snprintf(missing + at, MISSING_BYTES - at, "%s%s=%llu", at > 0 ? " " : "", kpi->name,
+			(unsigned long long)fmin(ceil(n), 1e18));
+	}
+}
+
+void kpis_measure(const struct lab *lab, const struct kpi_list *list, double *values, char missing[MISSING_BYTES])
 {
 	const struct measured run = {
 		.lab = lab,
 		.nodes = lab->world.nodes,
 		.n_validators = lab->world.n_validators,
 		.application = lab->environment->state,
+		.end_s = sim_time_to_s(lab->world.now),
 	};
 	struct measured beside = run;
 	beside.application = lab->treasury == NULL ? NULL : lab->treasury->state;
@@ -351,6 +364,9 @@ void kpis_measure(const struct lab *lab, const struct kpi_list *list, double *va
 			of = &beside;
 		}
 		values[i] = kpi != NULL ? kpi->value(of) : list->kpis[i]->sort == SORT_COUNT ? 0 : real_nan();
+		if (kpi != NULL && kpi->event != NULL && kpi->event->missing != NULL) {
+			add_missing(kpi, of, missing);
+		}
 	}
 }
 

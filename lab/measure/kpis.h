@@ -10,10 +10,10 @@
 extern const struct kpi_table service_kpis, backlog_kpis, agreement_kpis, traffic_kpis, leader_kpis, accuracy_kpis,
 	divergence_kpis, finality_kpis, outage_kpis, safety_kpis, work_kpis, cost_kpis, loss_kpis, step_kpis, attacker_kpis,
 	rarity_kpis, steady_kpis, search_kpis, first_commit_kpis, mempool_kpis, connection_kpis, profit_kpis,
-	disagreement_kpis;
+	disagreement_kpis, unfinished_kpis;
 
-/* Computes the KPIs of a finished run, in the order of the list. Call measure_sort before. */
-void kpis_measure(const struct lab *lab, const struct kpi_list *list, double *values);
+/* Computes the KPIs of a finished run, in the order of the list, and the column `missing_events`. Call measure_sort before. */
+void kpis_measure(const struct lab *lab, const struct kpi_list *list, double *values, char missing[MISSING_BYTES]);
 
 /* Does the laboratory or an application of this run provide the list's KPI with VIEW_REPLICA? */
 bool kpi_describes_replica(const struct lab *lab, const struct kpi_list *list, size_t i);
@@ -50,6 +50,9 @@ void profit_report(struct lab *lab);
 bool is_attacker(const struct lab *lab, uint32_t validator);
 /* Has an attack chosen this client of the population? */
 bool is_attacking_client(const struct lab *lab, uint32_t client);
+
+/* Are many more items unanswered than those in progress (results/saturation.h)? */
+bool leaves_many_unanswered(const struct lab *lab);
 
 /* The time in which steady rates are measured. */
 sim_time steady_from(const struct lab *lab);

@@ -40,6 +40,7 @@ void measure_sort(struct lab *lab)
 	lab->measure->latency_p50_s = packed_quantile_s(
 		warmup_counted(&lab->measure->warmup, &lab->measure->latencies), .5);
 	measure_all_items(lab);
+	measure_unfinished(lab);
 }
 
 void measure_accepted(struct lab *lab, const struct lab_item *item)

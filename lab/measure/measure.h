@@ -7,6 +7,7 @@
 #include "sample_array.h"
 #include "warmup.h"
 #include "workloads/app.h"
+#include "workloads/outside.h"
 
 struct lab;
 struct world;
@@ -35,6 +36,9 @@ struct measure {
 		uint64_t instance; /* 0: none yet */
 		sim_time proposed_ns;
 	} first_block, last_block; /* of the committed instances whose proposal is known */
+	struct run_findings findings;
+	struct unfinished left; /* from measure_unfinished */
+	bool drawn_attacker_led;
 };
 
 /* `out` and `schemas` may be NULL if no rows will be appended. */
@@ -52,6 +56,12 @@ void measure_fault(struct world *world, uint32_t node, const char *what);
 void measure_sort(struct lab *lab);
 /* Computes the KPIs that include unanswered items, after the warm-up has been determined. */
 void measure_all_items(struct lab *lab);
+/* Decides whether the run has left work unfinished. measure_sort calls it last. */
+void measure_unfinished(struct lab *lab);
+/* A validator has become the leader in a run with attacks. */
+void measure_leader(struct lab *lab, uint32_t validator);
+/* The largest share of the validators that one attack on the protocol draws at random; 0: none does. */
+double drawn_attackers_share(const struct scenario *scenario);
 /* Bytes allocated for samples and rows. */
 uint64_t measure_bytes(const struct measure *measure);
 /* The number of the table with this name; TABLE_NONE: it is not recorded. */

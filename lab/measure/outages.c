@@ -99,6 +99,16 @@ void outages_fault_ended(struct world *world)
 	samples_add(ends, lab->world.now);
 }
 
+sim_time outages_longest(const struct outages *outages)
+{
+	return outages->longest;
+}
+
+sim_time outages_newest_served(const struct outages *outages)
+{
+	return outages->newest_served;
+}
+
 sim_time outages_last_end(const struct outages *outages)
 {
 	return outages->ends.n == 0 ? 0 : outages->ends.values[outages->ends.n - 1];
@@ -311,37 +321,55 @@ static double outage_max(const struct measured *run)
 KPI_IS(recovery, samples_mean_s(&run->lab->outages->recoveries))
 KPI_IS(fault_end, run->lab->outages->ends.n == 0 ? real_nan() : sim_time_to_s(run->lab->outages->ends.values[0]))
 
+/* 1 if the run ends in an outage that a fault has caused. */
+static double unrecovered(const struct measured *run)
+{
+	return run->lab->outages->n > 0 && !isnan(outage_from(run)) && isnan(recovered(run));
+}
+
+static const struct kpi_event end_of_outage = {unrecovered, .name = "a recovery"};
+static const struct kpi_event return_of_service = {
+	unrecovered, "outage_from_s", "a recovery", "an outage", .unstarted = "no fault stopped the service"};
+static const struct kpi_event answer_after_fault = {
+	NULL, "fault_end_s", "a recovery", "the end of a fault", .unstarted = "no fault ended"};
+
 const struct kpi_table outage_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(SHARE, "availability", "availability", availability), .more_is_better = true,
+			{KPI(SHARE, "availability", "availability", availability), .covers = COVERS_ALL,
+				.traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES, .more_is_better = true,
 				.help =
 					"share of time windows in which an item was accepted; windows (`series.window`) without waiting "
 					"items do not count, nor does a last one that the run's end cuts short before an acceptance; a stall "
 					"lasts until `stop.time` or, without one, for `liveness_bound` (30 s if that is off)"},
-			{KPI(SHARE, "served_in_time", "time without overdue items", served_in_time), .more_is_better = true,
+			{KPI(SHARE, "served_in_time", "time without overdue items", served_in_time), .covers = COVERS_ALL,
+				.traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES, .more_is_better = true,
 				.shown = {.heading = "in time", .decimals = 4, .is_last = true},
 				.help =
 					"share of time in which no item has waited for longer than `kpi.within` (default 1 s); from the "
 					"first arrival to the last acceptance, or to the run's end if items are unanswered; the time after "
 					"a stall, which lasts as for `availability`, does not count as in time"},
-			{KPI(TIME, "outage_max_s", "longest outage", outage_max),
+			{KPI(TIME, "outage_max_s", "longest outage", outage_max), .covers = COVERS_EVENTS,
+				.traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES, .event = &end_of_outage,
 				.shown = {.heading = "outage ms", .scale = 1e3, .decimals = 1}, .shown_with = "outage_from_s",
 				.help =
 					"longest time in which items waited and none was accepted; a stall lasts as for `availability`"},
-			{KPI(TIME, "recovered_s", "time until service is back", recovered), .importance = KPI_SERVICE,
+			{KPI(TIME, "recovered_s", "time until service is back", recovered), .covers = COVERS_EVENTS,
+				.traits = KPI_OF_OUTAGES, .event = &return_of_service, .importance = KPI_SERVICE,
 				.help =
 					"for each fault, the longest outage between its beginning and the time when each validator has "
 					"led three times; mean over the faults that caused an outage, without those after which only older "
 					"requests got answers before the run ended in an outage"},
-			{KPI(TIME, "recovery_s", "time to recover", recovery),
+			{KPI(TIME, "recovery_s", "time to recover", recovery), .covers = COVERS_EVENTS, .traits = KPI_OF_OUTAGES,
+				.event = &answer_after_fault,
 				.help = "mean time from a fault's end until the next acceptance, excluding time in which no item "
 						"waited; 0 if the service was working when the fault ended"},
-			{KPI(TIME, "outage_from_s", "beginning of the first outage", outage_from),
+			{KPI(TIME, "outage_from_s", "beginning of the first outage", outage_from), .covers = COVERS_ALL,
+				.neither_is_better = true, .traits = KPI_OF_CONSENSUS | KPI_OF_OUTAGES,
 				.help =
 					"beginning of the first outage that a fault caused, even if the outage lasts until the run's end"},
-			{KPI(TIME, "fault_end_s", "end of the first fault", fault_end), .view = VIEW_RUN,
-				.help = "when the first fault ended"},
+			{KPI(TIME, "fault_end_s", "end of the first fault", fault_end), .covers = COVERS_ALL,
+				.neither_is_better = true, .view = VIEW_RUN, .help = "when the first fault ended"},
 			{0}},
 	.view = VIEW_CLIENTS,
 };

@@ -16,6 +16,19 @@ double kpi_of(const struct run_summary *summary, const char *name)
 	return summary->kpis[at];
 }
 
+bool kpi_has_sure_gap(const struct kpi_list *list, const struct run_summary *summary, size_t kpi)
+{
+	const struct kpi *declared = list->kpis[kpi];
+	const struct kpi_meaning meaning = kpi_meaning_of(declared);
+	const struct run_outcome outcome = {.verdict = summary->verdict,
+		.overloaded = summary->kpis[kpi_find(list, "overloaded")] == 1,
+		.left = summary->left,
+		.items = summary->kpis[kpi_find(list, "items")],
+		.unanswered = summary->kpis[kpi_find(list, "unanswered")],
+		.missing = summary->missing};
+	return outcome_has_sure_gap(&outcome, declared->name, &meaning);
+}
+
 uint64_t run_index(const struct run_request *request)
 {
 	return request->point * (uint64_t)scenario_point(request->file, request->point)->replications +
@@ -62,7 +75,7 @@ void run_row(const struct run_request *request, const struct run_summary *summar
 	for (size_t i = 0; i < list->n; i++) {
 		if (list->kpis[i]->sort == SORT_COUNT) {
 			cells[at++].integer = isnan(summary->kpis[i]) ? RUN_FAILED_COUNT : (int64_t)summary->kpis[i];
-		} else {
+		} else if (kpi_is_stored(list->kpis[i])) {
 			cells[at++].real = summary->kpis[i];
 		}
 		if (i + 1 == list->n_before_digest) {
@@ -74,6 +87,11 @@ void run_row(const struct run_request *request, const struct run_summary *summar
 		}
 		if (i + 1 == list->n_before_notes) {
 			cells[at++].string = summary->notes;
+		}
+		if (i + 1 == list->n_before_cause) {
+			cells[at++].string = cause_name(summary->left.cause);
+			cells[at++].string = summary->missing;
+			cells[at++].string = summary->note_records;
 		}
 	}
 	assert(at == request->schemas->tables[TABLE_RUNS].n_columns);

@@ -31,6 +31,15 @@ static const struct column runs_causes = {YIELDED_PREFIX "idle_causes", COLUMN_S
 static const struct column runs_notes = {YIELDED_PREFIX "notes", COLUMN_STRING, "",
 	"the warnings of the run in words, separated by a vertical bar between blanks"};
 
+static const struct column runs_unfinished[] = {
+	{YIELDED_PREFIX "unfinished_cause", COLUMN_STRING, "",
+		"why the run left work unfinished: halted, starved, overload, diverged or limit; empty if it finished"},
+	{YIELDED_PREFIX "missing_events", COLUMN_STRING, "",
+		"the KPIs whose events did not all come, each with the number of missing events, such as `detection_s=2`"},
+	{YIELDED_PREFIX "note_records", COLUMN_STRING, "",
+		"for each of the `notes`, its code and the KPIs that it concerns"},
+};
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* A growing list of columns. */
@@ -176,7 +185,9 @@ static void add_runs(
 	}
 	for (size_t i = 0; i < kpis->n; i++) {
 		const struct column column = kpi_column(kpis->kpis[i], value_unit);
-		add(columns, &column, value_unit);
+		if (kpi_is_stored(kpis->kpis[i])) {
+			add(columns, &column, value_unit);
+		}
 		if (i + 1 == kpis->n_before_digest) {
 			add(columns, &runs_digest, "");
 		}
@@ -186,6 +197,9 @@ static void add_runs(
 		}
 		if (i + 1 == kpis->n_before_notes) {
 			add_yielding(columns, runs_notes, kpis);
+		}
+		for (size_t k = 0; i + 1 == kpis->n_before_cause && k < COUNT(runs_unfinished); k++) {
+			add_yielding(columns, runs_unfinished[k], kpis);
 		}
 	}
 }

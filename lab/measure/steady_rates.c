@@ -137,7 +137,8 @@ static double transactions_per_item(const struct measured *run)
 const struct kpi_table search_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(VALUE, "queue_growth", "growth of the queue", queue_growth), .since = 3,
+			{KPI(VALUE, "queue_growth", "growth of the queue", queue_growth), .covers = COVERS_ALL,
+				.traits = KPI_OF_ARRIVALS, .since = 3,
 				.help =
 					"only with `search`: the share by which the load exceeds the capacity, estimated by the rise of the "
 					"latency during the run, or by the share of overdue items; undefined without "
@@ -155,38 +156,46 @@ static double service_kpi(const struct measured *run, const char *name)
 	return kpi->value(run);
 }
 
-static double overloaded(const struct measured *run)
+bool leaves_many_unanswered(const struct lab *lab)
 {
-	const double unanswered = service_kpi(run, "unanswered");
-	const enum verdict verdict = run->lab->ending.verdict;
-	if (unanswered == 0 || verdict == VERDICT_STALLED || verdict == VERDICT_UNSAFE) {
-		return 0;
+	if (lab->items->n_accepted == lab->items->n) {
+		return false;
 	}
+	const struct measured *run = &(const struct measured){.lab = lab};
+	const double unanswered = service_kpi(run, "unanswered");
 	const double in_progress = items_in_progress(
 		service_kpi(run, "throughput_per_s"), service_kpi(run, "latency_mean_s"), unanswered - overdue(run));
 	return leaves_unanswered(unanswered, service_kpi(run, "items"), in_progress);
 }
 
+static double overloaded(const struct measured *run)
+{
+	const enum verdict verdict = run->lab->ending.verdict;
+	return verdict != VERDICT_STALLED && verdict != VERDICT_UNSAFE && leaves_many_unanswered(run->lab);
+}
+
 const struct kpi_table steady_kpis = {
 	.kpis = (const struct
-		kpi[]){{KPI(VALUE, "steady_throughput_per_s", "throughput after the warm-up", steady_throughput), .unit = "1/s",
-				   .more_is_better = true, .since = 3, .shown = {.heading = "steady/s", .decimals = 1},
-				   .shown_with = "warmup_s",
+		kpi[]){{KPI(VALUE, "steady_throughput_per_s", "throughput after the warm-up", steady_throughput),
+				   .covers = COVERS_ALL, .unit = "1/s", .more_is_better = true, .since = 3,
+				   .shown = {.heading = "steady/s", .decimals = 1}, .shown_with = "warmup_s",
 				   .help =
 					   "accepted items / time, from the end of `warmup` until the run's end, or until the last arrival if "
 					   "`stop.items` or `stop.arrivals` ends the arrivals; a stall lasts as for `availability`"},
-		{KPI(VALUE, "offered_per_s", "offered load", offered), .unit = "1/s", .since = 3,
+		{KPI(VALUE, "offered_per_s", "offered load", offered), .traits = KPI_OF_SYSTEM, .neither_is_better = true,
+			.unit = "1/s", .since = 3,
 			.help = "requests that arrived at clients / time, after `warmup`; undefined without clients or without "
 					"`workload.arrivals`"},
-		{KPI(COUNT, "overdue", "overdue items", overdue), .since = 3,
+		{KPI(COUNT, "overdue", "overdue items", overdue), .covers = COVERS_ALL, .traits = KPI_OF_ARRIVALS, .since = 3,
 			.help =
 				"unanswered items that were not merely under way at the end: they had waited for more than 1.5 times "
 				"the 90 % quantile of the latency of the first fifth of the answers, or the run stalled"},
-		{KPI(VALUE, "transactions_per_item", "transactions per item", transactions_per_item), .view = VIEW_RUN,
-			.since = 3,
+		{KPI(VALUE, "transactions_per_item", "transactions per item", transactions_per_item), .traits = KPI_OF_SYSTEM,
+			.view = VIEW_RUN, .since = 3,
 			.help = "submitted transactions / arrived items; a new attempt after an abort counts, a repetition after a "
 					"timeout does not"},
-		{KPI(COUNT, "overloaded", "overloaded runs", overloaded), .since = 6,
+		{KPI(COUNT, "overloaded", "overloaded runs", overloaded), .covers = COVERS_ALL, .traits = KPI_OF_ARRIVALS,
+			.since = 6,
 			.help =
 				"1 if the run is neither stalled nor unsafe, but left many items unanswered, "
 				"as under overload or in a late outage; "

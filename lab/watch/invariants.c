@@ -503,6 +503,9 @@ void watch_leads(struct node *node, uint64_t view, enum lead_cause cause)
 		write_leader(lab, node->id, height, view, first ? LEAD_FIRST : cause);
 	}
 	term->leader = node->id;
+	if (lab->scenario->attacks.n > 0) {
+		measure_leader(lab, node->id);
+	}
 	if (lab->scenario->checkers && lab->protocol->log_last != NULL && !node->byzantine) {
 		check_leader_completeness(lab, node, view);
 		watch_check_leases(lab, node);

@@ -65,6 +65,7 @@ void end_run(struct lab *lab, enum verdict verdict, const char *format, ...)
 	lab->world.stopped = true;
 	lab->ending.verdict = verdict;
 	lab->ending.stalled = verdict == VERDICT_STALLED;
+	lab->ending.limited = verdict == VERDICT_LIMIT;
 	va_list arguments;
 	va_start(arguments, format);
 	vsnprintf(lab->ending.verdict_reason, sizeof(lab->ending.verdict_reason), format, arguments);

@@ -25,12 +25,12 @@ static bool is_condition(const struct tree *value)
 /* Returns NULL, or the end of a sentence about the key. */
 static const char *mistake_of(const char *key, const struct tree *value)
 {
-	if (is_one_of(key, "says|that|margin|in")) {
+	if (is_one_of(key, "says|that|margin|in|over")) {
 		const bool good = value->kind == TREE_SCALAR && value->text[0] != '\0' && strlen(value->text) <= SENTENCE_MAX;
 		return good ? NULL : "must be one text of at most 500 bytes";
 	}
 	if (!is_one_of(key, "where|than")) {
-		return "is unknown: a claim has says, that, where, than, margin and in. Put a sentence with a comma in quotes";
+		return "is unknown: a claim has says, that, where, than, margin, in and over. Put a sentence with a comma in quotes";
 	}
 	bool good = value->kind == TREE_LIST && value->n > 0 && value->n <= CLAIM_CONDITIONS_MAX;
 	for (size_t i = 0; good && i < value->n; i++) {
@@ -52,7 +52,7 @@ static bool check_claim(const struct tree *claim, struct diagnostics *diagnostic
 	const char *mistake = "a claim needs a sentence under `says`, and a comparison under `that`";
 	if (claim->kind == TREE_MAP && tree_get(claim, "says") != NULL && tree_get(claim, "that") != NULL) {
 		mistake = claim_form_read(&form, text_of(claim, "that"), text_of(claim, "margin"), text_of(claim, "in"),
-			tree_get(claim, "than") != NULL);
+			text_of(claim, "over"), tree_get(claim, "than") != NULL);
 	}
 	if (mistake != NULL) {
 		diagnostics_error(diagnostics, claim->place, "%s", mistake);
@@ -84,7 +84,7 @@ bool scenario_expects_unsafe(const struct scenario_file *file)
 	bool expects = false;
 	for (size_t i = 0; !section_is_empty(claims) && i < claims->n; i++) {
 		struct claim_form form;
-		expects |= claim_form_read(&form, text_of(claims->values[i], "that"), "", "", false) == NULL &&
+		expects |= claim_form_read(&form, text_of(claims->values[i], "that"), "", "", "", false) == NULL &&
 			strcmp(form.that.name, "unsafe") == 0 && form.direction >= 0 && form.that.bound > 0;
 	}
 	return expects;

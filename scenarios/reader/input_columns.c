@@ -90,11 +90,8 @@ bool read_columns(
 				excerpt(file->text).text, taken->error);
 			good = false;
 		} else if (*taken->note) {
-			diagnostics_warning(reader->diagnostics, (struct place){file->place.source, PLACE_WHOLE, 0},
-				"%s: `%s`: %s%s", path_text(&below).text, excerpt(file->text).text, taken->note,
-				plugin_declares(plugin, "standardises features")
-					? "; features are scaled to mean 0 and deviation 1, unless `standardise` is off"
-					: "");
+			diagnostics_warning(reader->diagnostics, (struct place){file->place.source, PLACE_WHOLE, 0}, "%s: `%s`: %s",
+				path_text(&below).text, excerpt(file->text).text, taken->note);
 		}
 	}
 	return good;

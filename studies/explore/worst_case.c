@@ -24,10 +24,11 @@
 #define FIRST_ROUND .3 /* its share of the runs; the later rounds have equal shares of the rest */
 #define BATCH 512      /* runs; an interrupted search repeats at most so many */
 #define ENTRANTS_MIN 8
-#define KINDS_CHANGED 6 /* so many of the worst kinds get changed copies, even if they are behind */
-#define HANDICAP .01    /* share of its effect that a second attack, a time window or `heard_by` must add */
-#define PAIRS .15       /* share of changed attacks that get a second one beside them */
-#define PLANNED 12      /* a round has one turn of planned changes for so many entrants */
+#define KINDS_CHANGED 6    /* so many of the worst kinds get changed copies, even if they are behind */
+#define HARM_OF_GAPS 1e300 /* unfinished work is worse than any value of the finished work */
+#define HANDICAP .01       /* share of its effect that a second attack, a time window or `heard_by` must add */
+#define PAIRS .15          /* share of changed attacks that get a second one beside them */
+#define PLANNED 12         /* a round has one turn of planned changes for so many entrants */
 
 /* The runs of each attack in each round, if the round has enough for ENTRANTS_MIN attacks. */
 static const unsigned replications[] = {1, 2, 2, 3, 4, 6, 10, 16};
@@ -70,6 +71,7 @@ struct search {
 struct outcome {
 	double value;    /* of the KPI; NaN: it is undefined, or the run failed */
 	int ending;      /* enum worst_ending; WORST_ENDINGS: another one */
+	bool has_gap;    /* the KPI leaves out work of this run */
 	char error[256]; /* of WORST_FAILED */
 };
 
@@ -102,9 +104,17 @@ static struct outcome run_once(const struct round *round, const char *attacks, u
 	struct run_summary summary;
 	if (run_one(&request, &blocks, &summary, outcome.error)) {
 		outcome.value = summary.kpis[kpi];
-		outcome.ending = summary.verdict == VERDICT_STALLED ? WORST_STALLED
-			: summary.verdict == VERDICT_UNSAFE             ? WORST_UNSAFE
-															: WORST_ENDINGS;
+		outcome.has_gap = kpi_has_sure_gap(&search->schemas.kpis, &summary, kpi);
+		if (isnan(outcome.value) && summary.left.has_diverged &&
+			(search->schemas.kpis.kpis[kpi]->traits & KPI_OVERFLOWS) != 0) {
+			outcome.value = HARM_OF_GAPS;
+		}
+		const bool has_halted = summary.left.is_sure &&
+			(summary.left.cause == CAUSE_HALTED || summary.left.cause == CAUSE_STARVED);
+		outcome.ending = summary.verdict == VERDICT_STALLED || (summary.verdict != VERDICT_UNSAFE && has_halted)
+			? WORST_STALLED
+			: summary.verdict == VERDICT_UNSAFE ? WORST_UNSAFE
+												: WORST_ENDINGS;
 	} else {
 		outcome.ending = WORST_FAILED;
 	}
@@ -190,6 +200,16 @@ static double mean_of(const struct round *round, size_t attack)
 	return sum / n_defined;
 }
 
+/* The share of an attack's runs in which the KPI leaves work out. */
+static double share_with_gaps(const struct round *round, size_t attack)
+{
+	double n = 0;
+	for (uint64_t r = 0; r < round->n_replications; r++) {
+		n += round->outcomes[attack * round->n_replications + r].has_gap;
+	}
+	return n / (double)round->n_replications;
+}
+
 /* Keeps the first attack that ends a run in each way. The runs of honest validators are the last ones of the round. */
 static void note_endings(const struct round *round)
 {
@@ -227,6 +247,8 @@ static void run_round(struct search *search, struct entrant *entrants, size_t n,
 	attacks[n] = search->honest;
 	run_batches(&round);
 	note_endings(&round);
+	/* A search for the largest error would otherwise end at the first attack that halts the service. The ranking names such attacks. */
+	const struct kpi_meaning meaning = kpi_meaning_of(search->schemas.kpis.kpis[search->kpi]);
 	for (size_t i = 0; i < n; i++) {
 		double mean = mean_of(&round, i);
 		bool changes = !isnan(mean) && mean != mean_of(&round, n);
@@ -235,6 +257,9 @@ static void run_round(struct search *search, struct entrant *entrants, size_t n,
 			(choice->heard != HEARD_BY_ALL);
 		double handicap = HANDICAP * extras * fmax(fabs(mean - mean_of(&round, n)), 0);
 		entrants[i].harm = changes ? search->sign * mean - handicap : -INFINITY;
+		if (!kpi_is_error(&meaning) && share_with_gaps(&round, i) > 0 && share_with_gaps(&round, n) == 0) {
+			entrants[i].harm = HARM_OF_GAPS * share_with_gaps(&round, i) * (1 - HANDICAP * extras);
+		}
 		search->any_value |= !isnan(mean);
 		free(attacks[i]);
 	}

@@ -184,7 +184,7 @@ size_t row_add_changed(struct fit *fit, size_t row, size_t column, double number
 /* --- Runs --- */
 
 /* Plain data, which ranks exchange. */
-struct run_outcome {
+struct trial_run {
 	double kpis[FIT_KPIS_MAX], n_events, served;
 	bool has_coarse_bundles;
 	enum verdict verdict;
@@ -200,7 +200,7 @@ struct planned_run {
 struct plan {
 	struct fit *fit;
 	struct planned_run *runs;
-	struct run_outcome *outcomes;
+	struct trial_run *outcomes;
 	size_t n, capacity;
 };
 
@@ -211,7 +211,7 @@ static double kpi_or_nan(const struct run_summary *summary, const char *name)
 }
 
 static void simulate(
-	const struct fit *fit, const struct scenario_file *file, unsigned replication, struct run_outcome *outcome)
+	const struct fit *fit, const struct scenario_file *file, unsigned replication, struct trial_run *outcome)
 {
 	struct run_schemas schemas;
 	run_schemas_init(&schemas, file);
@@ -240,7 +240,7 @@ static size_t execute(void *context, size_t i, bool *is_last)
 {
 	const struct plan *plan = context;
 	const struct planned_run *run = &plan->runs[i];
-	struct run_outcome *outcome = &plan->outcomes[i];
+	struct trial_run *outcome = &plan->outcomes[i];
 	outcome->verdict = VERDICT_FAILED;
 	outcome->served = NAN;
 	for (size_t kpi = 0; kpi < FIT_KPIS_MAX; kpi++) {
@@ -260,7 +260,7 @@ static size_t execute(void *context, size_t i, bool *is_last)
 
 static void condense(void *context, size_t n, FILE *record)
 {
-	fwrite(((const struct plan *)context)->outcomes, sizeof(struct run_outcome), n, record);
+	fwrite(((const struct plan *)context)->outcomes, sizeof(struct trial_run), n, record);
 }
 
 static void show_progress(void *context, size_t n_begun)
@@ -272,7 +272,7 @@ static void show_progress(void *context, size_t n_begun)
 }
 
 /* As in the table of `synod run`, a mean leaves out the runs without a value. */
-static void take_means(struct fit *fit, const struct run_outcome *runs, struct fit_outcome *outcome)
+static void take_means(struct fit *fit, const struct trial_run *runs, struct fit_outcome *outcome)
 {
 	for (size_t kpi = 0; kpi < fit->n_kpis; kpi++) {
 		double sum = 0, n = 0;
@@ -349,7 +349,7 @@ void trials_run(struct fit *fit, const struct fit_point *points, size_t n_points
 		.condense = condense,
 		.progress = show_progress};
 	size_t n_bytes;
-	struct run_outcome *record = shared_batch_run(fit->request.sharing, &batch, &n_bytes);
+	struct trial_run *record = shared_batch_run(fit->request.sharing, &batch, &n_bytes);
 	assert(record != NULL); /* all ranks end at the same run */
 	assert(n_bytes == plan.n * sizeof(*record));
 	for (size_t i = 0; i < plan.n; i++) {

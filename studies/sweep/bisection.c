@@ -21,7 +21,10 @@ struct chain {
 struct bisection {
 	const struct search_settings *search;
 	uint64_t n_replications;
-	int kpi, growth;       /* places among the KPIs; -1: the condition is a verdict */
+	int kpi, growth; /* places among the KPIs; -1: the condition is the verdict `failed` */
+	const struct kpi_list *kpis;
+	bool more_is_better;
+	struct kpi_meaning meaning;
 	unsigned char *states; /* by run: an enum state */
 	struct chain *chains;  /* by replication, then line */
 	size_t n_chains, n_open;
@@ -135,8 +138,13 @@ struct bisection *bisection_create(const struct scenario_file *file, const struc
 	}
 	struct bisection *bisection = memory_zeroed(1, sizeof(*bisection));
 	bisection->search = search;
+	bisection->kpis = &schemas->kpis;
 	bisection->n_replications = (uint64_t)scenario_point(file, 0)->replications;
-	bisection->kpi = has_kpi ? kpi_find(&schemas->kpis, search->condition.name) : -1;
+	bisection->kpi = kpi_find(&schemas->kpis, search->condition.name);
+	if (bisection->kpi >= 0) {
+		bisection->more_is_better = schemas->kpis.kpis[bisection->kpi]->more_is_better;
+		bisection->meaning = kpi_meaning_of(schemas->kpis.kpis[bisection->kpi]);
+	}
 	bisection->growth = kpi_find(&schemas->kpis, SEARCH_GROWTH_KPI);
 	assert(bisection->growth >= 0);
 	bisection->states = memory_zeroed(scenario_n_points(file) * bisection->n_replications, sizeof(*bisection->states));
@@ -157,11 +165,12 @@ void bisection_destroy(struct bisection *bisection)
 	}
 }
 
-static void judge(struct bisection *bisection, uint64_t run, enum verdict verdict, double value, double growth)
+static void judge(struct bisection *bisection, uint64_t run, const struct search_run *found)
 {
 	const struct search_settings *search = bisection->search;
 	if (bisection->states[run] < HOLDS) {
-		bool holds = search_outcome_of(search->key, &search->condition, verdict, value, growth) == SEARCH_HOLDS;
+		bool holds = search_outcome_of(search->key, &search->condition, bisection->more_is_better, &bisection->meaning,
+						 found) == SEARCH_HOLDS;
 		bisection->states[run] = holds ? HOLDS : FAILS;
 		update(bisection, chain_of(bisection, run));
 	}
@@ -169,15 +178,19 @@ static void judge(struct bisection *bisection, uint64_t run, enum verdict verdic
 
 void bisection_add(struct bisection *bisection, const struct run_summary *run)
 {
-	judge(bisection, run->point * bisection->n_replications + run->replication, run->verdict,
-		bisection->kpi < 0 ? (double)NAN : run->kpis[bisection->kpi], run->kpis[bisection->growth]);
+	struct search_run found = {run->verdict, NAN, run->kpis[bisection->growth]};
+	if (bisection->kpi >= 0) {
+		found.value = run->kpis[bisection->kpi];
+		found.has_gap = kpi_has_sure_gap(bisection->kpis, run, (size_t)bisection->kpi);
+	}
+	judge(bisection, run->point * bisection->n_replications + run->replication, &found);
 }
 
 static double number_in(const struct table_schema *schema, const struct block *runs, size_t row, const char *name)
 {
 	int column = schema_find(schema, name);
 	if (column < 0) {
-		return NAN;
+		return verdict_named(name) < VERDICTS ? verdict_of_row(runs, schema, row) == verdict_named(name) : (double)NAN;
 	}
 	union cell cell = block_get(runs, schema, row, (size_t)column);
 	return schema->columns[column].type == COLUMN_INT ? (double)cell.integer : cell.real;
@@ -185,10 +198,15 @@ static double number_in(const struct table_schema *schema, const struct block *r
 
 void bisection_read(struct bisection *bisection, const struct table_schema *schema, const struct block *runs)
 {
+	const struct outcome_columns columns = outcome_columns_of(schema);
+	const char *kpi = bisection->search->condition.name;
 	for (size_t row = 0; row < runs->n_rows; row++) {
-		judge(bisection, (uint64_t)number_in(schema, runs, row, "run"), verdict_of_row(runs, schema, row),
-			number_in(schema, runs, row, bisection->search->condition.name),
-			number_in(schema, runs, row, SEARCH_GROWTH_KPI));
+		const struct run_outcome run = outcome_of_row(&columns, runs, row);
+		const struct search_run found = {run.verdict, number_in(schema, runs, row, kpi),
+			number_in(schema, runs, row, SEARCH_GROWTH_KPI),
+			columns.cause >= 0 &&
+				outcome_has_sure_gap(&run, kpi, &bisection->meaning)}; /* older searches took their steps without it */
+		judge(bisection, (uint64_t)number_in(schema, runs, row, "run"), &found);
 	}
 }
 

@@ -32,9 +32,9 @@ struct stopping_rule {
 	struct bisection *search;        /* not NULL: it decides, and the other members are 0 */
 	const struct scenario *scenario; /* of the first point: all points have the same rules */
 	size_t n_rules;
-	size_t *kpis; /* by rule: its place in the schemas */
-	bool *share;  /* by rule: is the KPI a share? */
-	double *z;    /* by rule: the normal quantile of its confidence, a lower bound of all t quantiles */
+	size_t *kpis;           /* by rule: its place in the schemas */
+	struct column *columns; /* by rule */
+	double *z;              /* by rule: the normal quantile of its confidence, a lower bound of all t quantiles */
 	uint64_t n_points, min, max;
 	struct point *points;
 	bool *taken;     /* by run */
@@ -64,7 +64,7 @@ struct stopping_rule *stopping_rule_create(
 	*until = (struct stopping_rule){.scenario = scenario,
 		.n_rules = scenario->until.n,
 		.kpis = memory_zeroed(scenario->until.n, sizeof(*until->kpis)),
-		.share = memory_zeroed(scenario->until.n, sizeof(*until->share)),
+		.columns = memory_zeroed(scenario->until.n, sizeof(*until->columns)),
 		.z = memory_zeroed(scenario->until.n, sizeof(*until->z)),
 		.n_points = scenario_n_points(file),
 		.n_left = scenario_n_points(file),
@@ -82,7 +82,7 @@ struct stopping_rule *stopping_rule_create(
 		until->kpis[i] = (size_t)at;
 		until->z[i] = gsl_cdf_ugaussian_Pinv((1 + rule_of(until, i)->confidence) / 2);
 		if (at >= 0) {
-			until->share[i] = schemas->kpis.kpis[at]->sort == SORT_SHARE;
+			until->columns[i] = kpi_column(schemas->kpis.kpis[at], "");
 			continue;
 		}
 		for (size_t k = 0; k < schemas->kpis.n; k++) {
@@ -121,7 +121,7 @@ void stopping_rule_destroy(struct stopping_rule *until)
 	free(until->taken);
 	free(until->kpis);
 	free(until->z);
-	free(until->share);
+	free(until->columns);
 	free(until);
 }
 
@@ -135,13 +135,17 @@ static double share_half_width(double mean, double half)
 
 /* Is the half-width of the mean's interval small enough? For a share with an event in no run, or in all
  * runs, the interval is one-sided: 1 - (1 - confidence)^(1/n). */
-static bool is_known(const struct moments *moments, const struct precision *rule, double z, bool share)
+static bool is_known(const struct moments *moments, const struct precision *rule, double z, const struct column *column)
 {
+	const bool share = column->sort == SORT_SHARE;
 	if (moments->n < 2) {
 		return false;
 	}
 	double n = (double)moments->n, error = sqrt(moments->squares / (n - 1) / n);
 	double most = rule->absolute > 0 ? rule->absolute : rule->halfwidth * fabs(moments->mean);
+	if (is_share_of_runs(column)) { /* Wilson's interval */
+		return z * sqrt(moments->squares + z * z / 4) / (n + z * z) <= most;
+	}
 	if (moments->squares == 0 && (moments->mean == 0 || (share && moments->mean == 1))) {
 		return 1 - pow(1 - rule->confidence, 1 / n) <= most;
 	}
@@ -174,7 +178,7 @@ static void advance(struct stopping_rule *until, struct point *point)
 		for (size_t i = 0; i < until->n_rules; i++) {
 			add_value(&point->moments[i], values[i]);
 			known = known &&
-				(!point->varies || is_known(&point->moments[i], rule_of(until, i), until->z[i], until->share[i]));
+				(!point->varies || is_known(&point->moments[i], rule_of(until, i), until->z[i], &until->columns[i]));
 		}
 		point->settled = known;
 	}
@@ -221,15 +225,17 @@ void stopping_rule_read(struct stopping_rule *until, const struct table_schema *
 			.point = (uint64_t)block_get(runs, schema, row, (size_t)schema_find(schema, "point")).integer,
 			.replication = (uint64_t)block_get(runs, schema, row, (size_t)schema_find(schema, "replication")).integer,
 		};
-		bool failed = verdict_of_row(runs, schema, row) == VERDICT_FAILED;
+		const enum verdict verdict = verdict_of_row(runs, schema, row);
 		snprintf(run.digest, sizeof(run.digest), "%s",
 			block_get(runs, schema, row, (size_t)schema_find(schema, "digest")).string);
 		for (size_t i = 0; i < until->n_rules; i++) {
-			size_t column = (size_t)schema_find(schema, rule_of(until, i)->kpi);
-			union cell cell = block_get(runs, schema, row, column);
-			run.kpis[until->kpis[i]] = failed                ? (double)NAN
-				: schema->columns[column].type == COLUMN_INT ? (double)cell.integer
-															 : cell.real;
+			const int column = schema_find(schema, until->columns[i].name);
+			double value = verdict == verdict_named(until->columns[i].name);
+			if (column >= 0) {
+				const union cell cell = block_get(runs, schema, row, (size_t)column);
+				value = schema->columns[column].type == COLUMN_INT ? (double)cell.integer : cell.real;
+			}
+			run.kpis[until->kpis[i]] = verdict == VERDICT_FAILED ? (double)NAN : value;
 		}
 		stopping_rule_add(until, &run);
 	}

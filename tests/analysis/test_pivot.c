@@ -102,8 +102,8 @@ TEST(all_runs_with_a_value_count)
 	const char *path = WRITE(runs);
 	const struct pivot_cell *cells = open_cells(path, ALL_KEYS, 0);
 	assert_interval(1e-9, cells[0].shown, 2 - T_1, 2 + T_1);
-	assert_false(cells[0].answered_only);
-	assert_true(cells[1].answered_only && cell_is_troubled(&cells[1]) && cells[1].shown.mean == 5);
+	assert_int_equal(cells[0].counts.n_partial, 0);
+	assert_true(cells[1].counts.n_partial == 1 && cell_is_troubled(&cells[1]) && cells[1].shown.mean == 5);
 	expect_text(caveats(), "Of 5 runs, 1 stalled (raft: 1 of 4), 1 was unsafe", "1 was overloaded (pbft: 1 of 1)",
 		"40 % of the items (pbft)", "1 of 5 runs is left out, because no measured item had an answer");
 	cells = open_cells(path, ALL_KEYS, PIVOT_HIDE_OVERLOADED | PIVOT_WITHOUT_UNSAFE);
@@ -111,7 +111,7 @@ TEST(all_runs_with_a_value_count)
 	const size_t lacking[LACKS] = {[LACK_FAILED] = 1, [LACK_NEVER] = 1, [LACK_HIDDEN] = 1, [LACK_UNSAFE] = 1};
 	assert_memory_equal(pivot.counts.n_lacking, lacking, sizeof(lacking));
 	assert_true(pivot_read(&pivot, "mae")); /* neither option concerns an error */
-	assert_true(cells[0].shown.mean == 2 && cells[1].shown.mean == 5 && !cells[1].answered_only);
+	assert_true(cells[0].shown.mean == 2 && cells[1].shown.mean == 5 && cells[1].gaps == 1U << GAP_OF_OVERLOAD);
 }
 
 TEST(shared_settings_have_equal_weights)
@@ -180,12 +180,12 @@ TEST(unanswered_requests_never_look_fast)
 	}
 	const char *path = WRITE(runs);
 	struct compare_request request = {.kpi = "latency_mean_s", .format = COMPARE_WORDS};
-	expect_text(compared(path, request, 0), "with sound and quick: not compared, because runs with quick stalled",
+	expect_text(compared(path, request, 0), "with sound and quick: not compared, because runs with quick halted",
 		"of the answered items was higher with slow than with sound", "quick and slow: not compared", NOT "lower");
 	request = (struct compare_request){.kpi = "latency_mean_s", .worst_over = "protocol"};
 	expect_text(compared(path, request, 0), "\na       quick", "\nb       slow");
 	request.kpi = "mae";
-	expect_text(compared(path, request, 0), "\na       slow", "\nb       sound");
+	expect_text(compared(path, request, 0), "\na       quick", "\nb       sound");
 }
 
 TEST(constant_cells_have_no_test)
@@ -253,7 +253,7 @@ TEST(claims_follow_their_rules)
 		{CLAIM_UNDECIDED, {"mae higher", "protocol=p", "protocol=two", "290 %"}},
 		{CLAIM_SUPPORTED, {"mae equal", "protocol=two", "protocol=p", "11.5"}},
 		{CLAIM_CONTRADICTED, {"mae equal", "protocol=two", "protocol=p", "5"}},
-		{CLAIM_SUPPORTED, {"mae lower", "protocol=stuck", "protocol=p"}},
+		{CLAIM_UNDECIDED, {"mae lower", "protocol=stuck", "protocol=p"}},
 		{CLAIM_UNDECIDED, {"latency_mean_s lower", "protocol=stuck", "protocol=p"}},
 		{CLAIM_UNDECIDED, {"latency_mean_s lower", "protocol=p", "protocol=stuck"}},
 		{CLAIM_SUPPORTED, {"latency_mean_s > 500 ms", "protocol=stuck"}},

@@ -53,6 +53,7 @@ foreach name : [
   'trace_page',
   'training_rules',
   'truth_files', 'typed_tables',
+  'unfinished',
   'versions',
   'votes',
   'worst',

@@ -97,13 +97,13 @@ TEST(sentences_name_the_overload)
 TEST(an_unfinished_outage_is_a_lower_bound)
 {
 	expect("$SYNOD run late.yaml -q -o cut.h5 --set 'sweep={stop.time: [1.9 s, 9 s]}' --kpi outage_max_s", 0,
-		"lower bound, because 8 of 16 runs ended in an outage");
+		"lower bound, because 8 of 16 runs ended before a recovery");
 	expect("$SYNOD stats cut.h5 --kpi outage_max_s --words", 0, "only a lower bound");
 	expect("$SYNOD stats cut.h5 --kpi outage_max_s --words", 0, "not compared");
 	expect("$SYNOD stats cut.h5 --kpi outage_max_s --worst-over stop.time --json", 0, "\"worst\": \"1.9");
 	expect("$SYNOD stats cut.h5 --kpi outage_max_s --json | grep -c 'lower bound'", 1, "0");
 	expect("$SYNOD run late.yaml -q --set replications=1 --set 'faults.0.nodes=[0, 1]' --set liveness_bound=2s", 0,
-		"because the run ended in an outage");
+		"because the run ended before a recovery");
 }
 
 TEST(a_report_names_the_overload_once_for_all_panels)

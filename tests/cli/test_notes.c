@@ -601,7 +601,7 @@ TEST(marks_latencies_without_the_unanswered)
 		char command[300];
 		snprintf(command, sizeof(command),
 			"$SYNOD run open.yaml -q --force -o open.h5 --set '%s' > open.txt; "
-			"grep '^[a-z, ]*, [1-9][0-9]* %% unanswered ' open.txt && grep 'note: mean latencies exclude' open.txt",
+			"grep '^[a-z, ]*, [1-9][0-9]* %% un[a-z]*ed ' open.txt && grep 'note: mean latencies exclude' open.txt",
 			cases[i].set);
 		expect(command, cases[i].status, NULL);
 		expect("$SYNOD stats open.h5 --kpi latency_mean_s | grep 'Unanswered at the end'", 0, NULL);

@@ -213,7 +213,7 @@ TEST(the_caption_of_an_author_gets_only_the_caveats)
 		"attacks: [{kind: equivocate, nodes: []}]\nsweep: {attacks.0.nodes: [[], [0]], kpi.within: [1 s, 2 s]}\n"
 		"panels: [{kpi: messages, x: attacks.0.nodes, where: kpi.within=1 s}]\n",
 		RUN DRAW "printf '<'; " CAPTION, 0,
-		"<Raft, {lying}: 100 % `false`. A † marks unsafe, stalled or overloaded runs. Of 2 runs, 1 was unsafe.");
+		"<Raft, {lying}: 100 % `false`. A † marks runs that were unsafe or left work unfinished. Of 2 runs, 1 was unsafe.");
 	expect("grep -c \"^set label '†' at first 1,\" f.gp", 0, "1");
 	expect("sed -i 's/kpi: messages/kpi: unsafe/' s.yaml && " RUN DRAW "grep -c '†\\|was unsafe' f.gp", 1, "0");
 	expect_of(STUDY "caption: [a, b]\n", "$SYNOD check s.yaml", 1, "`caption` must be one text");

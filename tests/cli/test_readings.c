@@ -255,7 +255,7 @@ TEST(attacks_with_equally_many_liars_are_no_curve)
 	expect("$SYNOD run s.yaml -q -o same.h5 && $SYNOD plot same.h5 --format svg -o same", 0, NULL);
 	assert_false(exists("same/severity.svg"));
 	expect("$SYNOD plot same.h5 --kind severity --kpi mae --format svg -o same && cat same/severity*.dat", 0,
-		"\n0 0 NaN NaN 1 0.5 0 0 0\n1 2 NaN NaN 1 ");
+		"\n0 0 NaN NaN 1 0.5 0 0 0 0\n1 2 NaN NaN 1 ");
 }
 
 TEST(zeros_of_both_signs_are_one_decision)

@@ -108,7 +108,7 @@ TEST(overloaded_runs_can_be_selected)
 	expect("$SYNOD run load.yaml -q -o load.h5 >/dev/null 2>&1; "
 		   "$SYNOD show load.h5 --csv --where overloaded=0 | cut -d , -f 1 | paste -s",
 		0, "run\t0\t2\n");
-	expect("$SYNOD show load.h5 --csv | head -1 | tr -d '\\r'", 0, ",notes\n");
+	expect("$SYNOD show load.h5 --csv | head -1 | tr -d '\\r'", 0, ",notes,");
 }
 
 /* The title fills more than one attribute. */

@@ -30,7 +30,7 @@ static int setup(void **state)
 
 TEST(a_run_names_the_validator)
 {
-	expect(RUN, 0, "note: validator 1 stays behind: it has executed 2 of 5 instances");
+	expect(RUN, 0, "note: all 5 items accepted; validator 1 stays behind: it has executed 2 of 5 instances");
 	expect(RUN "--strict", 1, "completed");
 	expect(RUN "--set protocol.promises=on", 0, "stalled; the first is run 0: totality broken: validator 1");
 	expect(RUN "--set promises.totality=on -o r.h5 >/dev/null; $SYNOD show r.h5 --csv --table violations", 0,

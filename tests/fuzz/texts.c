@@ -77,8 +77,8 @@ bool fuzz_conditions(char *input, size_t n_bytes)
 	if (condition_parse(lines[0], &condition) && condition.sign[0] != '\0') {
 		condition_holds(&condition, 1);
 	}
-	const bool is_claim = claim_form_read(&form, lines[0], lines[1], lines[2], false) == NULL ||
-		claim_form_read(&form, lines[0], lines[1], lines[2], true) == NULL;
+	const bool is_claim = claim_form_read(&form, lines[0], lines[1], lines[2], "", false) == NULL ||
+		claim_form_read(&form, lines[0], lines[1], lines[2], "", true) == NULL;
 
 	static const struct column columns[] = {{"size", COLUMN_INT, "bytes"}, {"delay", COLUMN_REAL, "s"},
 		{"rate", COLUMN_REAL, "1/s"}, {"bandwidth", COLUMN_REAL, "bit/s"}, {"attacks.0.fraction", COLUMN_REAL, ""},

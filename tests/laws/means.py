@@ -40,11 +40,17 @@ def with_values(runs: pd.DataFrame, kpi: str) -> pd.DataFrame:
     p = np.fmax(np.fmax(runs.throughput_per_s * runs.latency_mean_s, runs.unanswered - runs.overdue), 0)
     ran = runs.verdict != "failed"
     items = runs[["unanswered", "items"]].assign(p=p).where(ran & (runs["items"] > 0), 0)
+    absent = ((runs["items"] - runs.unanswered) / (1 - runs.unserved_rate) - runs["items"]).round().fillna(0)
+    planned = items.assign(unanswered=items.unanswered + absent, items=items["items"] + absent)
     of_answers = kpi.startswith("latency_") and kpi != "latency_p50_all_s"
     return runs.assign(
         value=(runs.verdict == kpi if kpi in VERDICTS else runs[kpi]).astype(float).where(ran),
         overloaded=leaves_many(items) & ~runs.verdict.isin(["stalled", "unsafe"]),
-        hidden=leaves_many(items.groupby(runs.point).transform("sum")) & of_answers)
+        marked=runs.verdict.isin(["stalled", "unsafe"]) | runs.unfinished_cause.isin(["halted", "starved", "overload"])
+        | (runs.verdict == "limit") & (kpi not in (*VERDICTS, "items"))
+        | runs.missing_events.astype(str).str.contains(kpi + "="),
+        unfinished_cause=runs.unfinished_cause.astype(str),
+        hidden=leaves_many(planned.groupby(runs.point).transform("sum")) & of_answers)
 
 
 def interval(m: float, values: np.ndarray, share: bool, wilson: bool) -> tuple[float, float]:
@@ -67,7 +73,8 @@ def interval(m: float, values: np.ndarray, share: bool, wilson: bool) -> tuple[f
 def count(runs: np.recarray) -> dict[str, int]:
     counts = {verdict: int((runs.verdict == verdict).sum()) for verdict in VERDICTS}
     return counts | {"runs": len(runs), "values": int((~np.isnan(runs.value)).sum()),
-                     "overloaded": int(runs.overloaded.sum())}
+                     "overloaded": int((runs.unfinished_cause == "overload").sum()),
+                     "many open": int(runs.overloaded.sum()), "marked": int(runs.marked.sum())}
 
 
 def combine(runs: np.recarray, shared: set, kpi: str, share: bool) -> Cell:
@@ -87,7 +94,7 @@ def combine(runs: np.recarray, shared: set, kpi: str, share: bool) -> Cell:
 
 def cells(runs: pd.DataFrame, keys: list[str], averaged: str | None, kpi: str, share: bool) -> dict[tuple, Cell]:
     """A cell for each combination of the keys' values. The values of `averaged` are its settings."""
-    table = runs[["value", "verdict", "overloaded", "digest", "replication"]]
+    table = runs[["value", "verdict", "overloaded", "unfinished_cause", "marked", "digest", "replication"]]
     rows = table.assign(setting=runs[averaged] if averaged else 0).to_records()
     groups = {key if len(keys) > 1 else (key,): rows[at] for key, at in runs.groupby(keys).indices.items()}
     valued = [set(group.setting[~np.isnan(group.value)]) for group in groups.values()]
@@ -122,8 +129,3 @@ def difference(pairs: pd.DataFrame, kpi: str, share: bool) -> Cell:
     if share:
         cell.interval = tuple(np.clip(cell.interval, -1, 1))
     return cell
-
-
-def omits_answers(runs: pd.DataFrame) -> bool:
-    """Does the latency of a point describe only the answered requests?"""
-    return bool((runs.value.notna() & (runs.hidden | runs.overloaded | (runs.verdict == "stalled"))).any())

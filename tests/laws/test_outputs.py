@@ -170,7 +170,7 @@ class Outputs:
                 agree("stats --worst-over", [part["n"], part["mean"]], [len(cell.observations), cell.mean])
 
     def words(self) -> None:
-        """A sentence has the pairs and the difference of two points, and no incomplete latency is the lower one."""
+        """A sentence has the pairs and the difference of two points."""
         if self.compares_nothing:
             return
         _, count, other = self.rng.choice(list(self.points))
@@ -195,8 +195,6 @@ class Outputs:
             size = (middle if "median difference" in sentence else by.mean()) * SCALES.get(found[2], 1)
             sign = -1 if re.search("lower with .*, by", sentence) else 1
             agree_rounded("--words", [found[1]], [sign * size])
-        if (found := re.search(r"(lower|higher) with (\w+) than with (\w+)", sentence)) and "latency" in self.kpi:
-            assert not means.omits_answers(runs[runs.protocol == found[2 if found[1] == "lower" else 3]]), sentence
 
     def variant(self, name: str) -> tuple[Program, dict]:
         """A folder, and a scenario with one point of the sweep."""
@@ -266,8 +264,8 @@ class Outputs:
             own = runs[runs.point == (0 if name == "none" else written.index(long_names.get(name, name)))]
             cell = cells[own.attacks.iloc[0], ]
             agree_rounded("rankings", [it for it in numbers[:3] if it != "-"], [cell.mean, *cell.shown])
-            agree("counts in rankings", numbers[3:] or [0], [(own.verdict != "completed").sum()])
-            harm = np.inf if means.omits_answers(own) or own.value.isna().any() else round(cell.mean, 9)
+            agree("counts in rankings", numbers[3:] or [0], [((own.verdict != "completed") | (own.halted == 1)).sum()])
+            harm = np.inf if own.unfinished.any() or own.value.isna().any() else round(cell.mean, 9)
             order.append(harm)
         assert len(order) == len(cells), text
         assert order[0] == np.inf or order[1:] == sorted(order[1:], reverse=True), text
@@ -305,10 +303,10 @@ class Outputs:
         if n < 2 or (self.kpi in SHARES and not cell.wilson and cell.mean in (0, 1)):
             ends = means.NO_INTERVAL
         agree(kind, row[1:5], [scale * it for it in (cell.mean, *ends)] + [max(n, cell.n_settings > 0)])
-        agree("counts in data files", row[-3:], [cell.counts[it] for it in TROUBLES])
+        agree("counts in data files", row[-4:-1], [cell.counts[it] for it in ("unsafe", "stalled", "many open")])
 
     def caption(self, kind: str, caption: str, runs: pd.DataFrame) -> None:
-        counts, sentence = means.count(runs), re.search(r"(?:Of (\d+) runs|The run )[^.]*", caption)
+        counts, sentence = means.count(runs), re.search(r"(?:Of (\d+) runs|The run )(?:[^.]|\.\d)*", caption)
         agree_in_counts("sentences", sentence[0] if sentence else "", counts)
         assert not sentence or int(sentence[1] or 1) == counts["runs"], f"{kind}: {sentence[0]}, not {len(runs)}"
 
@@ -335,7 +333,7 @@ class Outputs:
             n_omitted = runs[other].nunique() - max(it.n_settings for it in valued.values())
             agree("omitted settings", [caption.count("(no value ")], [n_omitted])
             seen["sweeps with omitted settings"] += n_omitted > 0
-            n_troubled = sum(any(cell.counts[it] for it in TROUBLES) for cell in valued.values())
+            n_troubled = sum(cell.counts["marked"] > 0 for cell in valued.values())
             agree("daggers", [self.synod.read("panels.gp").count("set label '†' at first")], [n_troubled])
 
     def own_caption(self) -> None:

@@ -73,7 +73,7 @@ marker(i) = int(word("7 4 9 6 11 13 5 8 12 10 2 15 14 3", (i - 1) % 14 + 1))
 
 # A number above a bar: three digits, with halves rounded up.
 shown(x) = sprintf(abs(x) >= 100 ? "%.0f" : "%.3g", x * (1 + 1e-9))
-# The mark of a bar with n unsafe, stalled or overloaded runs.
+# The mark of a bar with n unsafe or unfinished runs.
 troubled(n) = n > 0 ? "†" : ""
 
 # Error bars; the grid; lines for orientation; the rings of knees; the points of a Pareto front; bounds.

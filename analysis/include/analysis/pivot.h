@@ -6,7 +6,7 @@
 #ifndef ANALYSIS_PIVOT_H
 #define ANALYSIS_PIVOT_H
 
-#include "results/verdict.h"
+#include "results/outcome.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -31,6 +31,7 @@ struct run_ending {
 	size_t run, point;
 	enum verdict verdict;
 	const char *reason;
+	enum cause cause;
 };
 /* Identifies a row, for a sentence that gives an example. */
 struct run_ending frame_ending(const struct frame *frame, size_t row);
@@ -86,29 +87,46 @@ enum lack {
 struct run_counts {
 	size_t n_runs, n_valued, n_lacking[LACKS];
 	size_t n_ended[VERDICTS + 1], n_overloaded; /* of all runs, with or without a value */
-	size_t n_unrecovered, n_noted;              /* runs whose value is an unfinished outage, or has a note */
+	/* Runs with unfinished work by cause, without the halts that `stalled` already tells. */
+	size_t n_causes[CAUSES];
+	size_t n_halted_completed;        /* the halted ones among them whose verdict is `completed` */
+	size_t n_doubtful;                /* further runs that ended in a long wait, as a few healthy runs do */
+	size_t n_marked;                  /* runs whose service failed, or that cut the KPI short */
+	size_t n_partial, n_noted;        /* runs whose value is cut short, or has a note */
+	size_t n_unsettled;               /* runs without a latency, since `warmup: auto` found no steady state */
+	double first_halt_s, last_halt_s; /* of the halted runs; NaN: unknown */
 };
+
+/* The number of runs with a verdict as people read it: a halted run is not called completed. */
+static inline size_t counts_told(const struct run_counts *counts, enum verdict verdict)
+{
+	return counts->n_ended[verdict] - (verdict == VERDICT_COMPLETED ? counts->n_halted_completed : 0);
+}
 
 enum interval_kind { INTERVAL_T, INTERVAL_LOGIT, INTERVAL_WILSON };
 
 struct pivot_cell {
 	size_t row; /* its first row in the frame, which has its values of the keys */
 	struct run_counts counts;
-	double unanswered;      /* the largest share of unanswered items among its points that leave many; otherwise 0 */
-	double open, undecided; /* that among all points; that of items closed without a value, from 1 % on */
+	double unanswered;        /* the largest share of unanswered items among its points that leave many; otherwise 0 */
+	double open, undecided;   /* that among all points; that of items closed without a value, from 1 % on */
+	double answered, decided; /* the lowest shares of the planned items among its points */
+	bool ends_early;          /* some of these items never arrived */
 
 	struct interval estimate; /* for programs, at 95 %; n counts the observations; the mean is NaN without a value */
 	struct interval shown;    /* for people: an interval of zero width has NaN at both ends */
 	enum interval_kind kind;
-	double *values;     /* estimate.n observations, in the order of their replications */
-	size_t n_settings;  /* that count */
-	bool identical;     /* nothing is random: the runs are one observation */
-	bool constant;      /* several replications have a value, and all have the same one */
-	bool skewed;        /* so clearly that Student's interval is too narrow */
-	bool uneven;        /* its settings have values in different replications, so the mean is not that of `values` */
-	bool unbounded;     /* the probability of an event that no run has seen, which has no upper bound */
-	bool answered_only; /* a latency of stalled or overloaded runs; it only chooses words */
-	bool cut_short; /* the mean is only a lower bound: no claim, sentence or ranking may take it for the lower one */
+	double *values;    /* estimate.n observations, in the order of their replications */
+	size_t n_settings; /* that count */
+	bool identical;    /* nothing is random: the runs are one observation */
+	bool constant;     /* several replications have a value, and all have the same one */
+	bool skewed;       /* so clearly that Student's interval is too narrow */
+	bool uneven;       /* its settings have values in different replications, so the mean is not that of `values` */
+	bool unbounded;    /* the probability of an event that no run has seen, which has no upper bound */
+	/* Bits of enum kpi_gap (results/outcome.h). With any of them, no output may call the cell better or equal: see gaps_flatter. */
+	unsigned gaps;
+	/* Above 0: no drawn attacker has led, and so many replications would meet one that does. */
+	size_t n_for_leader;
 
 	/* Its replications in ascending order, for pairs. The value is NaN unless each setting that counts has one. */
 	size_t n_replications;
@@ -116,12 +134,14 @@ struct pivot_cell {
 		int64_t replication;
 		size_t row;
 		double value;
+		unsigned gaps; /* of this replication alone, also doubtful ones */
 	} * replications;
 };
 
 struct pivot {
 	struct pivot_request request;
 	const struct column *column; /* of the KPI; NULL: there is none */
+	struct kpi_meaning meaning;
 	size_t n;
 	struct pivot_cell *cells; /* in the order of their first rows */
 	size_t *of_row;           /* the index of each row's cell; SIZE_MAX: the row is not selected */
@@ -151,8 +171,17 @@ bool pivot_settings_agree(const struct pivot *pivot, const double *values);
 /* Accepts a zeroed pivot. */
 void pivot_close(struct pivot *pivot);
 
-/* Are some of the cell's runs unsafe, stalled or overloaded? A figure marks such a point. */
+/* Are some of the cell's runs unsafe or unfinished? A figure marks such a point. */
 bool cell_is_troubled(const struct pivot_cell *cell);
+/* The guard of all outputs: would it praise a cell that has left work out, to call its value the lower or the higher one? */
+bool gaps_flatter(const struct pivot *pivot, unsigned gaps, bool is_lower);
+/* What the runs with the gravest of these gaps did: "halted". */
+const char *gap_words(unsigned gaps);
+/* Appends "halted at 5 s", "overloaded" or the like, after a number of runs. `verb`: "was ", "were " or "". */
+void cause_words(const struct run_counts *counts, enum cause cause, const char *verb, char *out, size_t size);
+/* Appends a sentence with the answered or decided shares of one or two cells, if `answered` or if an error needs it. */
+void cells_say_shares(const struct pivot *pivot, const struct pivot_cell *a, const struct pivot_cell *b, bool answered,
+	char *out, size_t size);
 /* Above 0 if `a` leaves out more answers or events than `b`, below 0 if fewer. A ranking asks this before it compares means. */
 int cell_order_cut_short(const struct pivot_cell *a, const struct pivot_cell *b);
 /* Above 0 if `a` is worse than `b`, by this order and then by their means. */
@@ -170,16 +199,10 @@ struct pivot_cell cell_of_values(const struct column *column, double *values, si
 /* "Student's t", "Student's t on the logit" or "Wilson". */
 const char *interval_words(enum interval_kind kind);
 
-/* A time that some runs never reach. */
-struct never_reached {
-	const char *kpi;
-	const char *why;       /* "the event never happened" */
-	const char *instead;   /* the option of `stats` that uses all runs */
-	const char *unstarted; /* why the time may never begin: "nobody lied"; NULL: it always begins */
-	bool is_harm;          /* a run without the event is a good one */
-};
-/* NULL: an undefined value of this KPI says nothing. */
-const struct never_reached *never_reached(const char *kpi);
+/* Why runs lack a value: "the event never happened". NULL: the verdict or an omission says it. */
+const char *pivot_lack_words(const struct pivot *pivot, enum lack lack);
+/* A blank and a sentence on the option of `stats` that also uses the runs with LACK_NEVER; "": there is none. */
+const char *pivot_instead(const struct pivot *pivot);
 
 enum caveat_part {
 	CAVEATS_OF_RUNS = 1 << 0,   /* verdicts, overload, identical runs, a shard: the same for each KPI */
@@ -192,6 +215,7 @@ enum caveat_part {
 	CAVEATS_OF_CHANCE = 1 << 5, /* for the sentences of a paper: what differs between the replications */
 	CAVEATS_IN_PRINT =
 		1 << 6, /* after an author's words: no advice, no count of constant cells, and no troubles that the KPI shows */
+	CAVEATS_WITHOUT_GAPS = 1 << 7, /* the caller has said what the values leave out */
 };
 #define CAVEATS_BYTES 4000
 

@@ -13,10 +13,11 @@ struct claim_form {
 	int direction;           /* -1: lower, 1: higher, 0: equal */
 	bool allows_equal;
 	bool in_every_run;
+	bool over_answered; /* it concerns only the answered items */
 };
 
 /* Reads the texts of these keys, which are "" if a claim lacks them. Returns NULL, or a sentence about the mistake. */
 const char *claim_form_read(
-	struct claim_form *form, const char *that, const char *margin, const char *in, bool has_than);
+	struct claim_form *form, const char *that, const char *margin, const char *in, const char *over, bool has_than);
 
 #endif

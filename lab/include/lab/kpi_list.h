@@ -10,7 +10,7 @@
 struct scenario;
 struct scenario_file;
 
-#define KPIS_MAX 256
+#define KPIS_MAX 288
 
 struct kpi_list {
 	size_t n;
@@ -19,6 +19,7 @@ struct kpi_list {
 	size_t n_before_digest; /* /runs has the column `digest` after so many KPIs */
 	size_t n_before_idle;   /* the same for `idle_parts` */
 	size_t n_before_notes;  /* the same for `notes` */
+	size_t n_before_cause;  /* the same for `unfinished_cause` */
 };
 
 /* `file`: NULL: all KPIs. */
@@ -30,6 +31,8 @@ int kpi_find(const struct kpi_list *list, const char *name);
 const char *kpi_called(const char *text);
 /* Do the laboratory or the plugins of the point provide the KPI? Otherwise its column has NaN, or 0 for a count. */
 bool kpi_applies(const struct kpi_list *list, size_t i, const struct scenario *scenario);
+/* False for the shares of the verdicts, such as `unsafe`, which readers take from the column `verdict`. */
+bool kpi_is_stored(const struct kpi *kpi);
 /* The KPI's column in /runs. `value_unit` is the unit of the workload's values. */
 struct column kpi_column(const struct kpi *kpi, const char *value_unit);
 /* The plugins that provide the KPI, such as "pbft". Writes at most `max` names and returns their number. 0:

@@ -7,7 +7,7 @@
 #include "lab/kpi_list.h"
 #include "lab/memory_limit.h"
 #include "results/results.h"
-#include "results/verdict.h"
+#include "results/outcome.h"
 #include "scenarios/scenario.h"
 
 /* The columns of every table of a scenario's result file; runs' columns include the swept keys. */
@@ -30,6 +30,8 @@ enum table_id run_schemas_find(const struct run_schemas *schemas, const char *na
  * workload's unit. The caller frees its columns. */
 struct table_schema table_describe(const struct table *table);
 
+#define MISSING_BYTES 1024
+
 struct run_summary {
 	const struct run_schemas *schemas;
 	uint64_t run, point, replication, seed;
@@ -45,10 +47,16 @@ struct run_summary {
 	char idle_parts[256];          /* the keys of the parts that have changed nothing: "attacks.0 faults.2 scorer" */
 	char idle_causes[256];         /* lab/idle_causes.h: "attacks.0:late scorer:reports=7" */
 	double took_s;                 /* seconds on this machine; set by run_all */
+	struct unfinished left;
+	char missing[MISSING_BYTES];            /* the column `missing_events` */
+	char note_records[NOTE_LIST_BYTES / 2]; /* base/note_list.h */
 };
 
 /* The value of an existing KPI. */
 double kpi_of(const struct run_summary *summary, const char *name);
+
+/* Does this run alone prove that the KPI with this index leaves work out (results/outcome.h)? */
+bool kpi_has_sure_gap(const struct kpi_list *list, const struct run_summary *summary, size_t kpi);
 
 struct trace_sink;
 struct path_listener;

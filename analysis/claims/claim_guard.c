@@ -1,0 +1,121 @@
+/* Makes a claim undecided if its result rests on runs that have left work out (docs/topics/unfinished.md). */
+#include "claim_test.h"
+
+/* A share cannot be worse than 0 or 1, whatever its runs have left out. */
+static bool holds_anyway(const struct side *side)
+{
+	return side->test->other == NULL && side->test->pivot->column->sort == SORT_SHARE &&
+		side->test->form->allows_equal && slack_of(side, side->sign > 0 ? 0 : 1, side->other[0]) >= 0;
+}
+
+/* The gaps that count for the claim, without those that it has excluded. */
+static unsigned gaps_for(const struct claim_test *test, unsigned gaps)
+{
+	const bool excludes = test->form->over_answered && test->pivot->meaning.covers == COVERS_FINISHED;
+	return excludes ? gaps & ~(GAPS_OF_SERVICE | 1U << GAP_OF_VALUES) : gaps;
+}
+
+/* A claim about each run's value cannot spare a doubtful run. */
+static unsigned gaps_of(const struct claim_test *test, const struct pivot_cell *cell)
+{
+	unsigned gaps = cell->gaps;
+	const bool needs_each = test->form->in_every_run && test->pivot->meaning.covers == COVERS_FINISHED;
+	for (size_t i = 0; needs_each && i < cell->n_replications; i++) {
+		gaps |= cell->replications[i].gaps;
+	}
+	return gaps_for(test, gaps);
+}
+
+/* Does a run or pair break the side, whatever other runs have left out? */
+static bool has_counterexample(const struct side *side)
+{
+	const struct claim_test *test = side->test;
+	const struct pivot_cell *other = test->other;
+	for (size_t i = 0, k = 0; i < test->cell->n_replications; i++) {
+		const struct replicate *a = &test->cell->replications[i];
+		while (other != NULL && k + 1 < other->n_replications && other->replications[k].replication < a->replication) {
+			k++;
+		}
+		const struct replicate b = other != NULL ? other->replications[k]
+												 : (struct replicate){a->replication, .value = side->other[0]};
+		const double slack = slack_of(side, a->value, b.value);
+		if (a->replication == b.replication && (slack < 0 || (slack == 0 && !test->form->allows_equal)) &&
+			!gaps_flatter(test->pivot, gaps_for(test, a->gaps), side->sign > 0) &&
+			!gaps_flatter(test->pivot, gaps_for(test, b.gaps), side->sign < 0)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static const char *advice_for(const struct claim_test *test, unsigned gaps)
+{
+	const struct kpi_meaning *meaning = &test->pivot->meaning;
+	if ((meaning->traits & KPI_OF_VERDICT) != 0) {
+		return "; the KPI `unfinished` counts them";
+	}
+	if (meaning->covers == COVERS_ALL) {
+		return test->cell->ends_early ? "; `unserved_rate` counts the whole planned load" : "";
+	}
+	if (meaning->covers == COVERS_FINISHED && (gaps & ~(GAPS_OF_SERVICE | 1U << GAP_OF_VALUES)) == 0) {
+		return "; `over: answered items` limits the claim to the rest";
+	}
+	return "";
+}
+
+/* Could the runs that a limit has ended break the side? They cannot if they had already failed, and the side says so. */
+static bool limit_matters(const struct side *side, const struct pivot_cell *cell, bool is_lower)
+{
+	const enum verdict about = verdict_named(side->test->pivot->column->name);
+	return cell->counts.n_ended[VERDICT_LIMIT] > 0 && about != VERDICT_LIMIT && about != VERDICT_COMPLETED &&
+		(cell->counts.n_causes[CAUSE_LIMIT] > 0 || gaps_flatter(side->test->pivot, 1U << GAP_OF_LIMIT, is_lower));
+}
+
+/* Writes an objection if the result would call the cell's value low or high although its runs cannot show that. */
+static void examine(
+	const struct side *side, const struct pivot_cell *cell, bool is_lower, struct claim_finding *finding)
+{
+	const struct claim_test *test = side->test;
+	const struct column *column = test->pivot->column;
+	const unsigned gaps = gaps_of(test, cell);
+	const bool flatters = gaps_flatter(test->pivot, gaps, is_lower);
+	const bool bounds_mean_time = test->other == NULL && !test->form->in_every_run && column->sort == SORT_TIME;
+	const char *whose = cell == test->cell ? "" : " of `than`";
+	char *out = finding->objection;
+	const size_t size = sizeof(finding->objection);
+	if (flatters && (gaps & -gaps) == 1U << GAP_OF_DIVERGENCE) {
+		snprintf(out, size, "Runs%s diverged, which is worse than any value of `%s`.", whose, column->name);
+	} else if (flatters && gaps == 1U << GAP_OF_EVENTS) {
+		snprintf(out, size, "Runs%s ended before %s, which `%s` therefore leaves out; longer runs may decide it.",
+			whose, test->pivot->meaning.event.name != NULL ? test->pivot->meaning.event.name : "an awaited event",
+			column->name);
+	} else if (flatters && gaps != 1U << GAP_OF_LIMIT) {
+		snprintf(out, size, "Runs%s %s, and `%s` leaves out their unfinished work%s.", whose, gap_words(gaps),
+			column->name, advice_for(test, gaps));
+	} else if (flatters || (finding->result == CLAIM_SUPPORTED && limit_matters(side, cell, is_lower))) {
+		snprintf(out, size,
+			"A limit has ended runs early, and their rest could break it. Raise the limit, or stop only by time.");
+	} else if (bounds_mean_time && is_lower && cell->n_for_leader > cell->n_replications) {
+		snprintf(out, size,
+			"The mean lacks the runs in which an attacker leads: name the attackers with `nodes`, or use at least %zu replications.",
+			cell->n_for_leader);
+	}
+}
+
+void claim_guard(const struct side *side, struct claim_finding *finding)
+{
+	const struct claim_test *test = side->test;
+	const bool is_contradicted = finding->result == CLAIM_CONTRADICTED,
+			   own_is_lower = (side->sign < 0) != is_contradicted;
+	if (holds_anyway(side) || (is_contradicted && test->form->in_every_run && has_counterexample(side))) {
+		return;
+	}
+	if (test->other != NULL) {
+		examine(side, test->other, !own_is_lower, finding);
+	}
+	examine(side, test->cell, own_is_lower, finding);
+	if (finding->objection[0] != '\0') {
+		finding->result = CLAIM_UNDECIDED;
+		finding->shortfall = 0;
+	}
+}

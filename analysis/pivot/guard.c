@@ -1,0 +1,126 @@
+/* Keeps outputs from calling a cell better that has left work out, and gives them the words for the reason. */
+#include "cell.h"
+
+#include "base/sort_order.h"
+#include "runs/labels.h"
+
+bool gaps_flatter(const struct pivot *pivot, unsigned gaps, bool is_lower)
+{
+	assert(pivot->column != NULL);
+	return gaps != 0 && kpi_is_praised(&pivot->meaning, pivot->column->more_is_better, is_lower);
+}
+
+bool cell_is_troubled(const struct pivot_cell *cell)
+{
+	const struct run_counts *counts = &cell->counts;
+	return counts->n_ended[VERDICT_UNSAFE] + counts->n_ended[VERDICT_STALLED] + counts->n_overloaded +
+		counts->n_marked >
+		0;
+}
+
+static double share_without_value(const struct run_counts *counts)
+{
+	return (double)(counts->n_lacking[LACK_NEVER] + counts->n_lacking[LACK_UNDEFINED]) / (double)counts->n_runs;
+}
+
+static double share_halted(const struct run_counts *counts)
+{
+	return (double)(counts->n_ended[VERDICT_STALLED] + counts->n_causes[CAUSE_HALTED]) / (double)counts->n_runs;
+}
+
+int cell_order_cut_short(const struct pivot_cell *a, const struct pivot_cell *b)
+{
+	if (a->gaps == 0 || b->gaps == 0) {
+		return (a->gaps != 0) - (b->gaps != 0);
+	}
+	int order = ORDER(share_without_value(&a->counts), share_without_value(&b->counts));
+	if (order == 0) {
+		order = ORDER(share_halted(&a->counts), share_halted(&b->counts));
+	}
+	return order != 0 ? order : ORDER(a->unanswered, b->unanswered);
+}
+
+int cell_order_harm(const struct column *column, const struct pivot_cell *a, const struct pivot_cell *b)
+{
+	if (cell_order_cut_short(a, b) != 0) {
+		return cell_order_cut_short(a, b);
+	}
+	const int order = ORDER(a->estimate.mean, b->estimate.mean);
+	return column->more_is_better ? -order : order;
+}
+
+const char *gap_words(unsigned gaps)
+{
+	static const char *const words[GAPS] = {"halted", "starved some clients", "were overloaded", "diverged",
+		"reached a limit", "ended before an awaited event", "closed items without a value"};
+	assert(gaps != 0);
+	assert(gaps < 1U << GAPS);
+	return words[__builtin_ctz(gaps)];
+}
+
+/* The last answers of several runs differ a little, although one fault has halted them all. */
+static double rounded_s(double time_s)
+{
+	const double step = time_s < 10 ? .1 : 1;
+	return rint(time_s / step) * step;
+}
+
+void cause_words(const struct run_counts *counts, enum cause cause, const char *verb, char *out, size_t size)
+{
+	if (cause == CAUSE_OVERLOAD) {
+		text_append(out, size, "%soverloaded", verb);
+		return;
+	}
+	text_append(out, size, "%s%s", cause_name(cause), cause == CAUSE_STARVED ? " some clients" : "");
+	const double first_s = rounded_s(counts->first_halt_s), last_s = rounded_s(counts->last_halt_s);
+	if (cause == CAUSE_HALTED && first_s == last_s) {
+		text_append(out, size, " at %g s", first_s);
+	} else if (cause == CAUSE_HALTED && !isnan(first_s)) {
+		text_append(out, size, " at %g to %g s", first_s, last_s);
+	}
+}
+
+static void say_shares(const char *what, double a, const double *b, char *out, size_t size)
+{
+	text_append(out, size, " The %s share of the items is %.3g %%", what, 100 * a);
+	if (b != NULL) {
+		text_append(out, size, " against %.3g %%", 100 * *b);
+	}
+	text_append(out, size, ".");
+}
+
+void cells_say_shares(const struct pivot *pivot, const struct pivot_cell *a, const struct pivot_cell *b, bool answered,
+	char *out, size_t size)
+{
+	if (answered) {
+		say_shares("answered", a->answered, b == NULL ? NULL : &b->answered, out, size);
+	}
+	if (kpi_is_error(&pivot->meaning) && (a->decided < a->answered || (b != NULL && b->decided < b->answered))) {
+		say_shares("decided", a->decided, b == NULL ? NULL : &b->decided, out, size);
+	}
+}
+
+const char *pivot_lack_words(const struct pivot *pivot, enum lack lack)
+{
+	const struct kpi_event *event = &pivot->meaning.event;
+	const struct run_counts *counts = &pivot->counts;
+	if (lack == LACK_NEVER && counts->n_unsettled > 0) {
+		return counts->n_unsettled == counts->n_lacking[lack]
+			? "`warmup: auto` found no steady state"
+			: "`warmup: auto` found no steady state, or no measured item had an answer";
+	}
+	const char *const reasons[LACKS] = {[LACK_NEVER] = event->never != NULL ? event->never : "the event never happened",
+		[LACK_UNDEFINED] = event->unstarted != NULL ? event->unstarted : "the value is undefined",
+		[LACK_HIDDEN] = "many items of the point had no answer",
+		[LACK_UNSAFE] = "an unsafe run has not reached consensus"};
+	return reasons[lack];
+}
+
+const char *pivot_instead(const struct pivot *pivot)
+{
+	if ((pivot->meaning.traits & KPI_OF_SPEED) != 0) {
+		return " --kpi within uses all runs.";
+	}
+	return pivot->meaning.event.start_kpi != NULL && pivot->column->sort == SORT_TIME ? " --survival uses all runs."
+																					  : "";
+}

@@ -1,0 +1,240 @@
+/* Decides once, at the end of a run, whether it has left work unfinished, and why (docs/topics/unfinished.md).
+ *
+ * A healthy run that ends by time has open items too, so the rule compares their ages with the latencies of the answered
+ * items. It takes one pass over the open items, and nothing during the run. */
+#include "engine/fault.h"
+#include "item_arrivals.h"
+#include "kpis.h"
+#include "measure.h"
+#include "outages.h"
+#include "watch/watch.h"
+#include "base/facts.h"
+
+/* Ages of the oldest open item, as multiples of the largest latency. */
+#define AGE_SUSPECT 2
+#define AGE_SURE_WITH_DAMAGE 4
+#define AGE_SURE 30
+
+#define MEAN_RISE_MAX 1.05 /* if the open items count with their ages */
+#define SATURATED .9       /* the busy share of a processor or network interface */
+
+/* In a short overloaded run even the first answers are slow, so only the size of the backlog shows the overload. */
+#define BACKLOG_MIN 10
+#define BACKLOG_SHARE .25
+#define BACKLOG_AGE 1.25 /* times the mean latency; a pipeline with a constant latency has no older item */
+
+struct open_items {
+	double n, sum_s, oldest_s; /* their ages */
+	double n_overtaken;        /* a much later item has been answered */
+};
+
+static struct open_items open_items_of(const struct lab *lab)
+{
+	struct open_items open = {0};
+	const sim_time newest = outages_newest_served(lab->outages);
+	const double usual_s = packed_mean_s(&lab->measure->latencies);
+	for (uint64_t i = lab->items->first; i < lab->items->n; i++) {
+		const struct lab_item *item = item_of(lab, i);
+		if (!item->accepted) {
+			const double age_s = sim_time_to_s(lab->world.now - item->arrived);
+			open.n++;
+			open.sum_s += age_s;
+			open.oldest_s = fmax(open.oldest_s, age_s);
+			open.n_overtaken += sim_time_to_s(newest - item->arrived) > usual_s;
+		}
+	}
+	return open;
+}
+
+/* Does a fault or an attack on the protocol act at the end? */
+static bool has_lasting_damage(const struct lab *lab)
+{
+	const struct scenario *scenario = lab->scenario;
+	const sim_time now = lab->world.now;
+	bool has = false;
+	for (size_t i = 0; i < scenario->faults.n; i++) {
+		const struct fault_common *fault = scenario->faults.values[i].settings;
+		has |= lab->world.faults_acted[i] && now <= fault->until_ns;
+	}
+	for (size_t i = 0; i < scenario->attacks.n; i++) {
+		const struct attack_common *attack = scenario->attacks.values[i].settings;
+		has |= lab->attacks.acted[i] && now <= attack->until_ns &&
+			attack_on_nodes((const void *)scenario->attacks.values[i].plugin);
+	}
+	return has;
+}
+
+static bool is_saturated(const struct lab *lab)
+{
+	bool is = false;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		is |= fmax(world_busy_share(&lab->world, i), world_card_busy_share(&lab->world, i)) > SATURATED;
+	}
+	return is;
+}
+
+/* Why the open items of a run wait. A run also stalls if the last items are those of a starved client. */
+static enum cause cause_of_waits(const struct lab *lab, const struct open_items *open)
+{
+	if (lab->ending.stalled) {
+		return lab->items->arrivals_over && 2 * open->n_overtaken > open->n ? CAUSE_STARVED : CAUSE_HALTED;
+	}
+	const double silence_s = sim_time_to_s(lab->world.now - lab->items->waiting_since);
+	const bool is_long = silence_s > 2 * sim_time_to_s(outages_longest(lab->outages));
+	const bool is_open = lab->common->arrivals.plugin != NULL;
+	if (is_open && is_saturated(lab) && !(is_long && has_lasting_damage(lab))) {
+		return CAUSE_OVERLOAD;
+	}
+	if (lab->items->n >= lab->items->max && 2 * open->n_overtaken > open->n) {
+		return CAUSE_STARVED;
+	}
+	if (is_long || silence_s > open->oldest_s / 2) {
+		return CAUSE_HALTED;
+	}
+	const bool refuses = lab->common->queue != INT64_MAX && !has_lasting_damage(lab);
+	return open->n_overtaken > 0 && !refuses ? CAUSE_STARVED : CAUSE_OVERLOAD;
+}
+
+static void judge_service(const struct lab *lab, struct unfinished *left)
+{
+	const struct packed *latencies = &lab->measure->latencies;
+	const struct open_items open = open_items_of(lab);
+	const double n = (double)latencies->n, mean_s = packed_mean_s(latencies),
+				 largest_s = fmax(packed_quantile_s(latencies, 1), 0);
+	const bool is_old = open.oldest_s > AGE_SUSPECT * largest_s;
+	const bool raises_mean = (n * mean_s + open.sum_s) / (n + open.n) > MEAN_RISE_MAX * mean_s;
+	const bool are_many = leaves_many_unanswered(lab);
+	const bool lags = lab->common->arrivals.plugin != NULL && open.n >= BACKLOG_MIN &&
+		open.n > BACKLOG_SHARE * (n + open.n) && open.oldest_s > BACKLOG_AGE * mean_s;
+	if (!lab->ending.stalled && !is_old && !raises_mean && !are_many && !lags) {
+		return;
+	}
+	if (lab->ending.limited && n == 0 && !has_lasting_damage(lab)) {
+		return; /* the limit came before the first answer */
+	}
+	left->cause = cause_of_waits(lab, &open);
+	left->is_sure = lab->ending.stalled || open.oldest_s > AGE_SURE * largest_s ||
+		(has_lasting_damage(lab) && (are_many || open.oldest_s > AGE_SURE_WITH_DAMAGE * largest_s));
+	const bool has_halted = left->cause == CAUSE_HALTED && open.n > 0;
+	left->from_s = has_halted ? sim_time_to_s(lab->items->waiting_since)
+							  : fmax(sim_time_to_s(lab->world.now) - open.oldest_s, 0);
+}
+
+void measure_unfinished(struct lab *lab)
+{
+	const struct items *items = lab->items;
+	const struct run_findings *findings = &lab->measure->findings;
+	struct unfinished *left = &lab->measure->left;
+	*left = (struct unfinished){.has_diverged = findings->has_diverged, .from_s = real_nan(), .unserved = real_nan()};
+	if (items->n_accepted < items->n || lab->ending.stalled) {
+		judge_service(lab, left);
+	}
+	/* The rounds of a diverged training wait for updates that are no longer finite. */
+	if (left->has_diverged && (left->cause == CAUSE_NONE || !has_lasting_damage(lab))) {
+		left->cause = CAUSE_DIVERGED;
+	} else if (left->cause == CAUSE_NONE && lab->ending.limited) {
+		left->cause = CAUSE_LIMIT;
+	}
+	left->is_sure |= left->has_diverged || lab->ending.limited;
+	if (lab->common->arrivals.plugin != NULL) {
+		const double n_planned = (double)items->n + items->n_never_arrived;
+		left->unserved = ratio(n_planned - (double)items->n_accepted, n_planned);
+	}
+	/* A round of training without a step lacks no value, since the final model is tested. */
+	const uint64_t n_undecided = items->n_accepted - items->n_decided;
+	if (n_undecided > findings->n_abstentions && !plugin_declares(&lab->scenario->workload, "offers gradients")) {
+		left->n_empty = (double)real_count(lab, n_undecided - findings->n_abstentions);
+	}
+}
+
+/* --- Drawn attackers --- */
+
+static bool is_drawn(const struct plugin_value *attack)
+{
+	const struct attack_common *common = attack->settings;
+	return !common->nodes.given && attack_on_nodes((const void *)attack->plugin);
+}
+
+double drawn_attackers_share(const struct scenario *scenario)
+{
+	double n = 0;
+	for (size_t i = 0; i < scenario->attacks.n; i++) {
+		if (is_drawn(&scenario->attacks.values[i])) {
+			n = fmax(n, attack_number(scenario->attacks.values[i].settings, (uint32_t)scenario->n_validators));
+		}
+	}
+	return n / (double)scenario->n_validators;
+}
+
+void measure_leader(struct lab *lab, uint32_t validator)
+{
+	for (size_t i = 0; i < lab->scenario->attacks.n && !lab->measure->drawn_attacker_led; i++) {
+		lab->measure->drawn_attacker_led = lab->attacks.attackers[i][validator] &&
+			is_drawn(&lab->scenario->attacks.values[i]);
+	}
+}
+
+static double attacker_led(const struct measured *run)
+{
+	const struct lab *lab = run->lab;
+	return lab->watch->terms.n_led > 0 && drawn_attackers_share(lab->scenario) > 0 ? lab->measure->drawn_attacker_led
+																				   : real_nan();
+}
+
+/* --- KPIs --- */
+
+KPI_IS(completed, run->lab->ending.verdict == VERDICT_COMPLETED)
+KPI_IS(stalled, run->lab->ending.verdict == VERDICT_STALLED)
+KPI_IS(unsafe, run->lab->ending.verdict == VERDICT_UNSAFE)
+KPI_IS(limit, run->lab->ending.verdict == VERDICT_LIMIT)
+KPI_IS(unfinished, run->lab->measure->left.cause != CAUSE_NONE)
+KPI_IS(surely, run->lab->measure->left.is_sure)
+KPI_IS(halted, run->lab->measure->left.cause == CAUSE_HALTED)
+KPI_IS(starved, run->lab->measure->left.cause == CAUSE_STARVED)
+KPI_IS(diverged, run->lab->measure->left.has_diverged)
+KPI_IS(unfinished_from, run->lab->measure->left.from_s)
+KPI_IS(unserved, run->lab->measure->left.unserved)
+KPI_IS(closed_empty, run->lab->measure->left.n_empty)
+
+#define OF_RUNS(name, label, function) KPI(SHARE, name, label, function), .share_of = SHARE_OF_RUNS, .since = 7
+
+const struct kpi_table unfinished_kpis = {
+	.kpis =
+		(const struct kpi[]){
+			{OF_RUNS("completed", "completed runs", completed), .covers = COVERS_ALL, .traits = KPI_OF_VERDICT,
+				.more_is_better = true, .help = "1 if the verdict is `completed`, otherwise 0; it has no column"},
+			{OF_RUNS("stalled", "stalled runs", stalled), .covers = COVERS_ALL, .traits = KPI_OF_VERDICT,
+				.help = "1 if the verdict is `stalled`, otherwise 0; it has no column"},
+			{OF_RUNS("unsafe", "unsafe runs", unsafe), .covers = COVERS_ALL,
+				.help = "1 if the verdict is `unsafe`, otherwise 0; it has no column"},
+			{OF_RUNS("limit", "runs that met a limit", limit), .covers = COVERS_ALL,
+				.help = "1 if the verdict is `limit`, otherwise 0; it has no column"},
+			{OF_RUNS("unfinished", "runs with unfinished work", unfinished), .covers = COVERS_ALL,
+				.help = "1 if the run left work unfinished, whatever its verdict is; `unfinished_cause` says why"},
+			{OF_RUNS("surely_unfinished", "runs with surely unfinished work", surely), .covers = COVERS_ALL,
+				.help = "1 if the run is `unfinished`, and a rare long delay cannot explain this"},
+			{OF_RUNS("halted", "halted runs", halted), .covers = COVERS_ALL,
+				.help = "1 if the service stopped answering, and had not resumed at the end"},
+			{OF_RUNS("starved", "runs with starved clients", starved), .covers = COVERS_EVENTS,
+				.help = "1 if some items got no answer, while the service answered later ones"},
+			{OF_RUNS("training_diverged", "diverged runs", diverged), .covers = COVERS_EVENTS,
+				.help = "1 if the final loss of a training is NaN, or more than ten times that of the untrained model"},
+			{KPI(TIME, "unfinished_from_s", "beginning of the unfinished work", unfinished_from), .since = 7,
+				.covers = COVERS_ALL, .neither_is_better = true,
+				.help = "time at which the service halted; after starvation or overload, the arrival of the oldest unanswered item"},
+			{KPI(SHARE, "unserved_rate", "unserved share of the planned load", unserved), .since = 7,
+				.covers = COVERS_ALL,
+				.help = "share of the planned items without an answer, including those that would have arrived after an early end; undefined without `workload.arrivals`"},
+			{KPI(COUNT, "closed_empty", "items closed without a value", closed_empty), .since = 7, .covers = COVERS_ALL,
+				.help = "`undecided` without ties, abstentions of the aggregator, and rounds of training"},
+			{OF_RUNS("drawn_attacker_led", "runs in which a drawn attacker led", attacker_led), .covers = COVERS_ALL,
+				.neither_is_better = true,
+				.help = "1 if an attacker of the protocol that `count` or `fraction` drew was ever the leader; undefined without such attackers or without leaders"},
+			{0}},
+	.view = VIEW_RUN,
+};
+
+bool kpi_is_stored(const struct kpi *kpi)
+{
+	return kpi->value != completed && kpi->value != stalled && kpi->value != unsafe && kpi->value != limit;
+}

@@ -1,0 +1,98 @@
+/* Whether a run has finished its work, and what a KPI of that run therefore leaves out. The run decides the former
+ * (lab/measure/unfinished.c), and every output asks outcome_gaps for the latter. docs/topics/unfinished.md has the rules. */
+#ifndef RESULTS_OUTCOME_H
+#define RESULTS_OUTCOME_H
+
+#include "results/kpi_meaning.h"
+#include "results/verdict.h"
+
+/* Why a run has left work unfinished. The first cause that holds is stored. */
+enum cause { CAUSE_NONE, CAUSE_HALTED, CAUSE_STARVED, CAUSE_OVERLOAD, CAUSE_DIVERGED, CAUSE_LIMIT, CAUSES };
+
+/* The word in the column `unfinished_cause`. */
+const char *cause_name(enum cause cause);
+/* CAUSE_NONE for any other text. */
+enum cause cause_named(const char *name);
+
+struct unfinished {
+	enum cause cause;
+	bool is_sure;      /* a rare long delay cannot explain it */
+	bool has_diverged; /* also beside another cause */
+	double from_s;     /* the beginning of the halt, or the arrival of the oldest open item; NaN: unknown */
+	double unserved;   /* the share of the planned load; NaN: the loop is closed */
+	double n_empty;    /* items that were closed without a value, except ties and abstentions */
+};
+
+/* Numbers of items are 0 if they are unknown (results/saturation.h). The texts are those of columns, and never NULL. */
+struct run_outcome {
+	enum verdict verdict;
+	bool overloaded;   /* as in the column of this name */
+	bool is_unsettled; /* `warmup: auto` found no steady state */
+	struct unfinished left;
+	double items, unanswered, in_progress, undecided;
+	double attacker_led; /* 0: drawn attackers of the protocol only followed; NaN: there are none */
+	const char *missing, *notes, *note_records;
+};
+
+/* The columns that an outcome comes from. Those from OUTCOME_UNFINISHED on are new in 0.7. */
+enum outcome_number {
+	OUTCOME_ITEMS,
+	OUTCOME_UNANSWERED,
+	OUTCOME_UNDECIDED,
+	OUTCOME_OVERDUE,
+	OUTCOME_THROUGHPUT,
+	OUTCOME_LATENCY,
+	OUTCOME_WARMUP,
+	OUTCOME_LATENCY_MAX,
+	OUTCOME_OUTAGE_MAX,
+	OUTCOME_OUTAGE_FROM,
+	OUTCOME_RECOVERED,
+	OUTCOME_TIES,
+	OUTCOME_ROUNDS,
+	OUTCOME_UNFINISHED,
+	OUTCOME_SURE,
+	OUTCOME_DIVERGED,
+	OUTCOME_FROM,
+	OUTCOME_UNSERVED,
+	OUTCOME_EMPTY,
+	OUTCOME_LED,
+	OUTCOME_NUMBERS,
+};
+
+/* The places of these columns in a table of runs; -1: it lacks one. */
+struct outcome_columns {
+	const struct table_schema *schema;
+	int numbers[OUTCOME_NUMBERS], cause, missing, notes, note_records;
+};
+
+struct outcome_columns outcome_columns_of(const struct table_schema *schema);
+/* The texts belong to the block. */
+struct run_outcome outcome_of_row(const struct outcome_columns *columns, const struct block *runs, size_t row);
+/* The number of items that would have arrived after the run's early end. */
+double outcome_never_arrived(const struct run_outcome *run);
+
+/* What the value of a KPI can leave out, from the gravest to the mildest. */
+enum kpi_gap {
+	GAP_OF_HALT,
+	GAP_OF_STARVATION,
+	GAP_OF_OVERLOAD,
+	GAP_OF_DIVERGENCE,
+	GAP_OF_LIMIT,
+	GAP_OF_EVENTS,
+	GAP_OF_VALUES,
+	GAPS
+};
+#define GAPS_OF_SERVICE (1U << GAP_OF_HALT | 1U << GAP_OF_STARVATION | 1U << GAP_OF_OVERLOAD)
+
+/* Do so many items lack a value that an error leaves them out? The numbers may be sums over runs. */
+static inline bool leaves_empty(double n_empty, double n_items)
+{
+	return n_empty > 0 && n_empty >= n_items / 100;
+}
+
+/* The bit 1 << gap for each gap of the KPI in this run. */
+unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const struct kpi_meaning *meaning);
+/* Is there a gap that this run alone proves? A search has no other runs to ask. */
+bool outcome_has_sure_gap(const struct run_outcome *run, const char *kpi, const struct kpi_meaning *meaning);
+
+#endif

@@ -1,0 +1,152 @@
+#include "results/outcome.h"
+
+#include "base/note_list.h"
+#include "older_outcomes.h"
+#include "results/saturation.h"
+
+const char *cause_name(enum cause cause)
+{
+	static const char *const names[CAUSES] = {"", "halted", "starved", "overload", "diverged", "limit"};
+	assert(cause < CAUSES);
+	return names[cause];
+}
+
+enum cause cause_named(const char *name)
+{
+	for (enum cause cause = 0; cause < CAUSES; cause++) {
+		if (strcmp(name, cause_name(cause)) == 0) {
+			return cause;
+		}
+	}
+	return CAUSE_NONE;
+}
+
+/* Columns before the verdict are swept keys, or those of a user's table. */
+static int if_result(int column, int verdict)
+{
+	return column > verdict ? column : -1;
+}
+
+struct outcome_columns outcome_columns_of(const struct table_schema *schema)
+{
+	static const char *const names[OUTCOME_NUMBERS] = {"items", "unanswered", "undecided", "overdue",
+		"throughput_per_s", "latency_mean_s", "warmup_s", "latency_max_s", "outage_max_s", "outage_from_s",
+		"recovered_s", "ties", "rounds", "unfinished", "surely_unfinished", "training_diverged", "unfinished_from_s",
+		"unserved_rate", "closed_empty", "drawn_attacker_led"};
+	const int verdict = schema_find(schema, "verdict");
+	struct outcome_columns columns = {.schema = schema,
+		.cause = if_result(schema_find_text(schema, "unfinished_cause"), verdict),
+		.missing = if_result(schema_find_text(schema, "missing_events"), verdict),
+		.notes = if_result(schema_find_text(schema, "notes"), verdict),
+		.note_records = if_result(schema_find_text(schema, "note_records"), verdict)};
+	for (size_t i = 0; i < OUTCOME_NUMBERS; i++) {
+		const int at = if_result(schema_find(schema, names[i]), verdict);
+		/* A module that has taken a new name has its column before `notes`. */
+		const bool is_foreign = i >= OUTCOME_UNFINISHED && (columns.cause < 0 || at < columns.notes);
+		columns.numbers[i] = at < 0 || is_foreign || schema->columns[at].type == COLUMN_STRING ? -1 : at;
+	}
+	return columns;
+}
+
+static const char *text_at(const struct table_schema *schema, const struct block *runs, size_t row, int column)
+{
+	return column < 0 ? "" : block_get(runs, schema, row, (size_t)column).string;
+}
+
+static double number_at(const struct table_schema *schema, const struct block *runs, size_t row, int column)
+{
+	if (column < 0) {
+		return NAN;
+	}
+	const union cell cell = block_get(runs, schema, row, (size_t)column);
+	return schema->columns[column].type == COLUMN_INT ? (double)cell.integer : cell.real;
+}
+
+struct run_outcome outcome_of_row(const struct outcome_columns *columns, const struct block *runs, size_t row)
+{
+	const struct table_schema *schema = columns->schema;
+	struct run_outcome run = {.verdict = verdict_of_row(runs, schema, row),
+		.missing = text_at(schema, runs, row, columns->missing),
+		.notes = text_at(schema, runs, row, columns->notes),
+		.note_records = text_at(schema, runs, row, columns->note_records)};
+	double numbers[OUTCOME_NUMBERS];
+	for (size_t i = 0; i < OUTCOME_NUMBERS; i++) {
+		numbers[i] = number_at(schema, runs, row, run.verdict == VERDICT_FAILED ? -1 : columns->numbers[i]);
+	}
+	if (numbers[OUTCOME_ITEMS] > 0 && numbers[OUTCOME_UNANSWERED] >= 0) {
+		run.items = numbers[OUTCOME_ITEMS];
+		run.unanswered = numbers[OUTCOME_UNANSWERED];
+		run.undecided = fmax(numbers[OUTCOME_UNDECIDED], 0);
+		run.in_progress = items_in_progress(
+			numbers[OUTCOME_THROUGHPUT], numbers[OUTCOME_LATENCY], run.unanswered - numbers[OUTCOME_OVERDUE]);
+		run.overloaded = run.verdict != VERDICT_STALLED && run.verdict != VERDICT_UNSAFE &&
+			leaves_unanswered(run.unanswered, run.items, run.in_progress);
+		run.is_unsettled = columns->numbers[OUTCOME_WARMUP] >= 0 && isnan(numbers[OUTCOME_WARMUP]) &&
+			run.unanswered < run.items;
+	}
+	run.attacker_led = numbers[OUTCOME_LED];
+	/* The summary of older shards has the new columns, but no values in them. */
+	if (columns->cause < 0 || (columns->numbers[OUTCOME_UNFINISHED] >= 0 && isnan(numbers[OUTCOME_UNFINISHED]))) {
+		older_outcome(&run, numbers);
+		return run;
+	}
+	const enum cause cause = cause_named(text_at(schema, runs, row, columns->cause));
+	run.left = (struct unfinished){cause, cause != CAUSE_NONE && numbers[OUTCOME_SURE] != 0,
+		cause == CAUSE_DIVERGED || numbers[OUTCOME_DIVERGED] > 0, numbers[OUTCOME_FROM], numbers[OUTCOME_UNSERVED],
+		fmax(numbers[OUTCOME_EMPTY], 0)};
+	return run;
+}
+
+double outcome_never_arrived(const struct run_outcome *run)
+{
+	return run->left.unserved < 1
+		? fmax(rint((run->items - run->unanswered) / (1 - run->left.unserved) - run->items), 0)
+		: 0;
+}
+
+/* Does a KPI that counts unfinished work still overlook the run's halt or starvation? */
+static bool overlooks(const struct run_outcome *run, unsigned traits)
+{
+	if ((traits & KPI_OF_VERDICT) != 0) {
+		return run->verdict != VERDICT_STALLED;
+	}
+	if (isnan(run->left.unserved)) {
+		return (traits & (KPI_OF_REQUESTS | KPI_OF_ARRIVALS)) != 0;
+	}
+	const bool is_early = outcome_never_arrived(run) > 0 ||
+		(run->left.unserved == 1 && run->verdict != VERDICT_COMPLETED);
+	return (traits & KPI_OF_ARRIVALS) != 0 && is_early;
+}
+
+unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const struct kpi_meaning *meaning)
+{
+	const enum cause cause = run->left.cause;
+	unsigned gaps = 0;
+	if (cause == CAUSE_STARVED) {
+		gaps = meaning->covers == COVERS_FINISHED || overlooks(run, meaning->traits) ? 1U << GAP_OF_STARVATION : 0;
+	} else if (cause == CAUSE_HALTED || run->verdict == VERDICT_STALLED) {
+		gaps = meaning->covers != COVERS_ALL || overlooks(run, meaning->traits) ? 1U << GAP_OF_HALT : 0;
+	} else if (cause == CAUSE_OVERLOAD && meaning->covers == COVERS_FINISHED) {
+		gaps = 1U << GAP_OF_OVERLOAD;
+	}
+	if (run->left.has_diverged && (meaning->traits & KPI_OF_MODEL) != 0) {
+		gaps |= 1U << GAP_OF_DIVERGENCE;
+	}
+	if ((cause == CAUSE_LIMIT || run->verdict == VERDICT_LIMIT) &&
+		(meaning->covers != COVERS_ALL || (meaning->traits & KPI_OF_ARRIVALS) != 0)) {
+		gaps |= 1U << GAP_OF_LIMIT;
+	}
+	if (run->missing[0] != '\0' && words_have(run->missing, kpi)) {
+		gaps |= 1U << GAP_OF_EVENTS;
+	}
+	if (kpi_is_error(meaning) && leaves_empty(run->left.n_empty, run->items)) {
+		gaps |= 1U << GAP_OF_VALUES;
+	}
+	return gaps;
+}
+
+bool outcome_has_sure_gap(const struct run_outcome *run, const char *kpi, const struct kpi_meaning *meaning)
+{
+	const unsigned doubtful = run->left.is_sure || run->overloaded ? 0 : GAPS_OF_SERVICE;
+	return (outcome_gaps(run, kpi, meaning) & ~doubtful) != 0;
+}

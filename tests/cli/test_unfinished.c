@@ -1,0 +1,194 @@
+/* Runs that leave work unfinished, and the outputs that must not praise them (docs/topics/unfinished.md). */
+#include "program.h"
+
+#define BASE "replications: 10\nnetwork: {latency: {kind: lognormal, median: 10 ms, sigma: 0.3}}\n"
+#define ONE_LINE " | tr -s ' \\n' ' '"
+
+static void run(const char *scenario, const char *wanted)
+{
+	write_file("s.yaml", scenario);
+	expect("$SYNOD run s.yaml -q --force -o s.h5" ONE_LINE, 0, wanted);
+}
+
+/* Tests a claim against the last run. `wanted` may be NULL. */
+static void claim(const char *keys, const char *result, const char *wanted)
+{
+	char text[400];
+	snprintf(text, sizeof(text), "claims: [{says: It holds., %s}]\n", keys);
+	write_file("c.yaml", text);
+	snprintf(text, sizeof(text), " %s: It holds.", result);
+	expect("$SYNOD show s.h5 --claims-from c.yaml" ONE_LINE " | tee said", 0, text);
+	expect("cat said", 0, wanted);
+}
+
+#define DEAD_SERVER \
+	BASE "validators: 3\nworkload: kv\nstop: {time: 9 s}\nfaults: [{kind: crash, nodes: [0], from: 2 s}]\n"
+#define SERVER "where: [protocol=central]"
+#define THAN_RAFT SERVER ", than: [protocol=raft]"
+
+TEST(a_halted_service_is_only_ever_the_worse_one)
+{
+	run(DEAD_SERVER "sweep: {protocol: [central, raft]}\n", "central halted at 2 s");
+	claim("that: completed, " SERVER, "undecided", "Runs halted");
+	claim("that: stalled = 0, " SERVER, "undecided", NULL);
+	claim("that: within > 90 %, " SERVER, "undecided", NULL);
+	claim("that: latency_p50_s lower, " THAN_RAFT, "undecided", "`over: answered items`");
+	claim("that: latency_p50_s higher, " THAN_RAFT, "undecided", NULL);
+	claim("that: latency_p50_s lower, over: answered items, " THAN_RAFT, "supported",
+		"The answered share of the items is");
+	claim("that: latency_p50_s < 1 ms, " SERVER, "contradicted", NULL);
+	claim("that: halted, " SERVER, "supported", NULL);
+	claim("that: availability lower, " THAN_RAFT, "supported", NULL);
+	claim("that: completed, where: [protocol=raft]", "supported", NULL);
+	expect(
+		"$SYNOD stats s.h5 --kpi commit_mean_s --words" ONE_LINE, 0, "not compared, because runs with central halted");
+	expect("$SYNOD stats s.h5 --kpi outage_max_s --words" ONE_LINE, 0, "by at least");
+	expect(
+		"$SYNOD plot s.h5 --kind box --format svg -o box >/dev/null && grep -c \"^set label '†'\" box/box.gp", 0, "1");
+	expect("$SYNOD show s.h5", 0, "10 left work unfinished: halted");
+}
+
+TEST(a_search_does_not_count_a_halted_run)
+{
+	run(DEAD_SERVER "protocol: central\nsweep: {faults.0.from: [1 s, 3 s, 10 s, 20 s]}\n"
+					"search: {smallest: faults.0.from, while: latency_p99_s < 1 s}\n",
+		"unfinished");
+	expect("$SYNOD stats s.h5 --words" ONE_LINE, 0, "was 10 s in 10 replications");
+}
+
+TEST(starvation_and_overload_are_told_apart)
+{
+	run(BASE "validators: 3\nprotocol: raft\nworkload: {kind: ledger, clients: 3}\nstop: {time: 5 s}\n"
+			 "attacks: [{kind: censor, nodes: [0], of: [client 2], from: 1 s}]\n",
+		"starved some clients");
+	claim("that: latency_max_s < 1 s, in: every run", "undecided", "Runs starved some clients");
+	claim("that: starved", "supported", NULL);
+	expect("$SYNOD run s.yaml -q --set 'stop={items: 200}'", 0, "stalled, starved some clients");
+	expect("$SYNOD run s.yaml -q --set attacks=[] --set workload.arrivals=50/s --set node.execute=40ms", 0,
+		"completed, overloaded");
+}
+
+/* The healthy twin has the same arrivals. */
+TEST(the_planned_load_includes_items_after_an_early_end)
+{
+	run("validators: 3\nprotocol: raft\nworkload: {kind: kv, arrivals: 30 /s}\nstop: {time: 10 s}\n"
+		"faults: [{kind: crash, nodes: [1, 2]}]\nsweep: {faults.0.from: [99 s, 1 s]}\n",
+		"% unserved");
+	expect(
+		"$SYNOD show s.h5 --csv | sed 's/\"[^\"]*\"//g' | awk -F, 'NR == 1 {for (i = 1; i <= NF; i++) at[$i] = i} NR == 2 {n = $at[\"items\"]} "
+		"NR == 3 {print (1 - $at[\"unserved_rate\"]) * n / $at[\"decided\"]}'",
+		0, "1\n");
+	claim("that: unanswered_rate > 50 %, in: every run, where: [faults.0.from=1 s]", "undecided", "`unserved_rate`");
+	claim("that: unserved_rate > 50 %, in: every run, where: [faults.0.from=1 s]", "supported", NULL);
+}
+
+TEST(events_that_never_came_are_counted)
+{
+	run(BASE "validators: 6\nprotocol: {kind: gasper, interval: 1 s, slots: 3, confirmations: 1}\nworkload: kv\n"
+			 "stop: {time: 90 s}\nattacks: [{kind: silent, from: 30 s}]\nsweep: {attacks.0.count: [0, 3]}\n",
+		NULL);
+	claim("that: finality_mean_s < 20 s, where: [attacks.0.count=3]", "undecided", "overdue epoch");
+	claim("that: finality_mean_s < 20 s, where: [attacks.0.count=0]", "supported", NULL);
+	run(BASE
+		"validators: 7\nprotocol: raft\nstop: {items: 5}\nworkload: {kind: dimweight, quorum: n}\n"
+		"scorer: iqr\nattacks: [{kind: targeted, nodes: [1], factor: 9}, {kind: targeted, nodes: [2], factor: 1.0001}]\n",
+		NULL);
+	claim("that: detection_items < 5", "undecided", "before a detection");
+	run(BASE
+		"validators: 3\nprotocol: raft\nworkload: kv\nstop: {time: 1.01 s}\nfaults: [{kind: crash, nodes: [0], from: 1 s}]\n",
+		NULL);
+	expect("$SYNOD show s.h5 --csv | grep -c election_mean_s=1", 0, "10");
+}
+
+TEST(a_drawn_attacker_that_never_led_leaves_a_bound_undecided)
+{
+	run(BASE
+		"seed: 2\nvalidators: 40\nprotocol: raft\nworkload: kv\nstop: {items: 5}\nattacks: [{kind: silent, count: 1}]\n"
+		"sweep: {network.latency.median: [5 ms, 10 ms]}\n",
+		NULL);
+	/* (39 / 40) ^ 182 is the first power below 1 %. */
+	claim("that: latency_mean_s < 50 ms", "undecided", "`nodes`, or use at least 182 replications");
+	claim("that: latency_mean_s lower, where: [network.latency.median=5 ms], than: [network.latency.median=10 ms]",
+		"supported", "Only followers attacked");
+}
+
+TEST(a_diverged_loss_is_the_worst_one)
+{
+	write_file("xy.csv", "x,y\n1,2\n2,4\n3,5\n4,9\n5,9\n6,13\n7,14\n8,15\n9,19\n10,20\n");
+	run(BASE "validators: 4\nprotocol: exchange\nworkload: {kind: fltrain, model: linear, data: xy.csv, rounds: 30}\n"
+			 "attacks: [{kind: sign-flip, count: 1, factor: 1e8}]\nsweep: {aggregator: [mean, median]}\n",
+		"diverged");
+	claim("that: loss lower, where: [aggregator=median], than: [aggregator=mean]", "supported", NULL);
+	claim("that: loss < 1000, where: [aggregator=mean]", "contradicted", NULL);
+	claim("that: training_diverged, where: [aggregator=mean]", "supported", NULL);
+	claim("that: latency_mean_s < 1 s", "supported", NULL);
+}
+
+TEST(ties_are_finished_work_but_empty_items_are_not)
+{
+	write_file("votes.csv", "a,b,c,d,truth\nx,x,y,y,x\nx,x,x,y,x\ny,y,y,y,y\nx,y,y,y,y\n");
+	run(BASE
+		"protocol: raft\nworkload: {kind: readings, data: votes.csv, quorum: n}\naggregator: {kind: majority, ties: undecided}\n",
+		NULL);
+	claim("that: accuracy > 50 %", "supported", "The decided share of the items is 75 %");
+	run(BASE "validators: 4\nprotocol: raft\nworkload: dimweight\nstop: {items: 20}\n"
+			 "attacks: [{kind: not-a-number, count: 4, from: 0.1 s}]\n",
+		"closed without a value");
+	claim("that: mae < 100", "undecided", "closed items without a value");
+	claim("that: latency_mean_s < 100 s", "supported", NULL);
+}
+
+TEST(a_worst_case_without_a_value_stays_the_worst)
+{
+	run("replications: 2\nworkload: kv\nstop: {items: 3}\nattacks: [{kind: silent}]\n"
+		"sweep: {protocol: [raft, pbft], validators: [4, 5], attacks.0.count: [0, 2, 3]}\n",
+		NULL);
+	expect("$SYNOD stats s.h5 --kpi commit_mean_s --worst-over validators | grep -c '^ *\\(raft\\|pbft\\) .*undefined'",
+		1, "0");
+	expect(
+		"$SYNOD plot s.h5 --kind heat --kpi latency_mean_s --x attacks.0.count --by protocol --format svg -o heat >/dev/null && grep -c 'failed†' heat/heat*.gp",
+		0, "4");
+}
+
+TEST(shift_counts_decisions_of_attackers_alone)
+{
+	write_file("gaps.csv", "a,b,c\n1.5,1.5,1.5\n,2.5,\n3.5,3.5,3.5\n");
+	run("protocol: raft\naggregator: median\nworkload: {kind: readings, data: gaps.csv, quorum: n}\nattacks: [{kind: targeted, offset: 21, nodes: [b]}]\n",
+		NULL);
+	claim("that: shift = 7", "supported", NULL);
+}
+
+TEST(a_note_concerns_the_kpis_of_its_record)
+{
+	run(BASE
+		"validators: 7\nprotocol: none\nworkload: dimweight\nscorer: reputation\nrewards: proportional\nstop: {items: 20}\nattacks: [{kind: targeted, count: 2}]\n",
+		"(such as");
+	expect("$SYNOD stats s.h5 --kpi rewards_paid" ONE_LINE, 0, "describe only validator");
+	expect("$SYNOD stats s.h5 --kpi bytes >said && grep -c 'note like this' said", 1, "0");
+}
+
+/* Wilson's interval of 0 of n has the half-width 1.92 / (n + 3.84). */
+TEST(a_verdict_is_a_kpi_everywhere)
+{
+	run("validators: 3\nprotocol: raft\nworkload: {kind: kv, arrivals: 9 /s}\nstop: {items: 2}\nreplications: {max: 99, until: {kpi: stalled, absolute: 0.1}}\n",
+		NULL);
+	expect("$SYNOD show s.h5", 0, "Of 16 runs");
+	expect("$SYNOD run s.yaml -q --kpi unsafe", 0, "unsafe");
+}
+
+TEST(crashes_are_no_attack_on_raft)
+{
+	run("validators: 5\nprotocol: raft\nworkload: kv\nstop: {items: 5}\nattacks: [{kind: crash-prone, count: 1}]\n",
+		"completed");
+	expect("$SYNOD show s.h5 --notes >said && grep -c 'crashes only' said", 1, "0");
+}
+
+TEST(a_missing_steady_state_is_named)
+{
+	run(BASE
+		"validators: 3\nprotocol: raft\nworkload: {kind: kv, arrivals: 100 /s}\nstop: {items: 200}\nnode: {execute: 30 ms}\nwarmup: auto\n",
+		NULL);
+	expect("$SYNOD stats s.h5 --kpi latency_mean_s" ONE_LINE, 0, "because `warmup: auto` found no steady state");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
