@@ -15,3 +15,8 @@ endforeach
 # `./dev outputs` tries 2,000 sweeps.
 test('python/outputs', find_program('../laws/test_outputs.py'), args: '16', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
+# `./dev failures` tries all cases.
+test('python/broken_twins', find_program('../laws/broken_twins.py'), args: '8', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)
+test('python/continued_runs', find_program('../laws/continued_runs.py'), args: '16', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)

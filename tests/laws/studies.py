@@ -1,0 +1,41 @@
+"""Runs scenarios in a temporary folder, for the laws of unfinished work. The variable SYNOD names the program."""
+import csv
+import json
+import os
+import subprocess
+import tempfile
+from pathlib import Path
+
+
+def number(text):
+    try:
+        return float(text or "nan")
+    except ValueError:
+        return text
+
+
+class Study:
+    def __init__(self, scenario):
+        self.scenario = scenario
+        self.folder = tempfile.TemporaryDirectory()
+        self.path = Path(self.folder.name)
+        (self.path / "s.yaml").write_text(json.dumps(scenario))
+        self.call("run", "s.yaml", "-q", "-j", "1", "--no-table", "-o", "s.h5")
+
+    def call(self, *words):
+        done = subprocess.run([os.environ["SYNOD"], *words], cwd=self.path, capture_output=True, text=True)
+        assert done.returncode in (0, 1), f"{words}: {done.stderr}\n{json.dumps(self.scenario)}"
+        return done.stdout
+
+    def table(self, name="runs"):
+        rows = csv.DictReader(self.call("show", "s.h5", "--csv", "--table", name).splitlines())
+        return [{key: number(text) for key, text in row.items()} for row in rows]
+
+    def results(self, claims):
+        """The result of each claim."""
+        found = []
+        for first in range(0, len(claims), 20):
+            some = [{"says": "It holds.", **claim} for claim in claims[first:first + 20]]
+            (self.path / "c.yaml").write_text(json.dumps({"claims": some}))
+            found += json.loads(self.call("show", "s.h5", "--claims-from", "c.yaml", "--json"))["claims"]
+        return [claim["result"] for claim in found]
