@@ -98,6 +98,8 @@ const struct fact_trait fact_traits[] = {
 	{"has a cohort", "A workload's parameter is the number of clients that are drawn for each round."},
 	{"names the owners of rows",
 		"A parameter is the heading of a column that gives the rows of the plugin's tables their names."},
+	{"names the features", "A parameter of `fltrain` lists the columns of its tables that are read as features."},
+	{"has its own bandwidth", "A workload's parameter limits the transfers that bypass the network."},
 	{"standardises features", "A workload scales each feature of its tables to mean 0 and standard deviation 1."},
 	{"has the work of a training",
 		"A workload's parameter is the size of a minibatch, beside which it estimates the work of its rounds."},

@@ -348,6 +348,7 @@ bool attackers_censor(const struct node *node, const struct message *message)
 	struct request_list requests = requests_in(lab, message, &one);
 	for (uint32_t i = 0; i < requests.n && node->byzantine; i++) {
 		if (is_ignored(lab, node, requests.ids[i])) {
+			transaction_of(lab, requests.ids[i])->is_censored = true;
 			node_log(node, "attack censors this request -> ignore it");
 			return true;
 		}

@@ -61,9 +61,9 @@ void clients_start(struct lab *lab)
 	lab->clients->set_free = NODE_NONE;
 	find_reply_kinds(lab);
 	failover_start(lab);
-	/* The longest timeout is a quarter of the liveness bound: otherwise clients that back off would look like a
-	 * stall. */
-	sim_time bound = lab->scenario->liveness_bound_ns;
+	/* The longest timeout is a quarter of the automatic liveness bound: otherwise clients that back off would look like a
+	 * stall. A stated bound only ends runs, and does not change the clients. */
+	sim_time bound = lab->scenario->auto_bound_ns;
 	sim_time longest = lab->common->client_timeout_ns;
 	for (lab->clients->backoff_max = 0; lab->clients->backoff_max + 1 < CLIENT_BACKOFFS; lab->clients->backoff_max++) {
 		longest = sim_time_add(longest, longest);

@@ -5,6 +5,7 @@
 #include "item_arrivals.h"
 #include "program_answer_store.h"
 #include "watch/members.h"
+#include "watch/reachable_quorum.h"
 #include "replicas.h"
 #include "report_versions.h"
 #include "selfish_validators.h"
@@ -428,6 +429,25 @@ static const struct command *host_command(const struct outside *outside, transac
 	return own ? &transaction_of(lab_in(outside), transaction)->command : NULL;
 }
 
+static bool host_is_under_way(const struct outside *outside, transaction_id id)
+{
+	const struct lab *lab = lab_in(outside);
+	return !transaction_is_answered(lab, id) && transaction_of(lab, id)->instance == 0 &&
+		!transaction_of(lab, id)->is_censored;
+}
+
+static bool host_lacks_quorum(const struct outside *outside)
+{
+	const struct lab *lab = lab_in(outside);
+	return lab->scenario->faults.n > 0 && lab->protocol->ordered && !lab->replicas->revocable && !reachable_quorum(lab);
+}
+
+static sim_time host_longest_timeout(const struct outside *outside)
+{
+	const struct lab *lab = lab_in(outside);
+	return client_timeout_at(lab, &(struct client){0}, &(struct outstanding){0}, lab->clients->backoff_max);
+}
+
 static bool host_records(const struct outside *outside, unsigned table)
 {
 	return measure_records(lab_in(outside), table_of(outside, table));
@@ -549,6 +569,9 @@ static const struct outside_ops ops = {
 	.n_commands = host_n_commands,
 	.first_command = host_first_command,
 	.command = host_command,
+	.is_under_way = host_is_under_way,
+	.lacks_quorum = host_lacks_quorum,
+	.longest_timeout = host_longest_timeout,
 	.records = host_records,
 	.row = host_row,
 	.keeps_history = host_keeps_history,

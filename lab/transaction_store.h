@@ -31,6 +31,7 @@ struct transaction {
 	bool committed;       /* by some honest validator; set only by measure/first_commit.c */
 	bool is_in_its_batch; /* the committed batch of `instance` has it; set only by retention.c */
 	bool was_proposed;    /* set only if transactions.marks_proposed */
+	bool is_censored;     /* some attacker has ignored it */
 };
 
 /* The times of a transaction, for /transactions; SIM_NEVER: never. */

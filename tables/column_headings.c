@@ -110,6 +110,10 @@ static bool is_boundary(const char *text, size_t i)
 		return true;
 	}
 	bool capital = isupper((unsigned char)text[i]), before = isupper((unsigned char)text[i - 1]);
+	if (strncmp(text + i - 1, "pH", 2) == 0 && (i == 1 || !is_letter(text + i - 2)) &&
+		!islower((unsigned char)text[i + 1])) {
+		return false; /* pH is one word */
+	}
 	return capital && (!before || islower((unsigned char)text[i + 1]));
 }
 

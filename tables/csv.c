@@ -262,7 +262,9 @@ static bool has_decimals(const struct csv_row *row)
 static bool count_columns(struct csv *csv, const struct csv_row *above)
 {
 	const struct csv_row *row = csv->first, *end = csv->rows.rows + csv->rows.n;
-	csv->table->n_columns = csv->n_cells = row->n;
+	const bool is_matrix = csv->request->columns != NULL && strcmp(csv->request->columns, LINK_MATRIX_COLUMNS) == 0;
+	const bool has_trailing_commas = is_matrix && csv_width(row) == (size_t)(end - row);
+	csv->table->n_columns = csv->n_cells = has_trailing_commas ? csv_width(row) : row->n;
 	csv->columns = arena_array(&csv->scratch, struct csv_column, row->n);
 	for (uint32_t i = 0; i < row->n; i++) {
 		csv->columns[i].cell = i;
@@ -295,8 +297,7 @@ static bool count_columns(struct csv *csv, const struct csv_row *above)
 	if (!stated && above != NULL && above->n == csv->n_cells && above->n > 1) {
 		text_add_note(csv->notes->note,
 			"line %u is a comment, so the columns are numbered from 1: remove its # if it is the header", above->line);
-	} else if (csv->request->form == CSV_TABLE && !stated &&
-		(csv->request->columns == NULL || strcmp(csv->request->columns, LINK_MATRIX_COLUMNS) != 0)) {
+	} else if (csv->request->form == CSV_TABLE && !stated && !is_matrix) {
 		text_add_note(csv->notes->note, "there is no header, so the columns are numbered from 1%s",
 			csv->any_columns ? "; `form: {header: 1}` takes the first row for names" : "");
 	}

@@ -36,6 +36,20 @@ static bool is_listed(const struct name_list *list, const char *text)
 	return i < list->n;
 }
 
+/* A whole number such as -200 also stands for -200.0. Three zeros may be thousands. */
+static bool is_listed_gap(const struct csv *csv, const struct name_list *list, const char *text)
+{
+	const size_t n = strspn(text, "-0123456789");
+	const size_t n_zeros = text[n] == '.' || text[n] == ',' ? strspn(text + n + 1, "0") : 0;
+	char whole[32];
+	if (n == 0 || n >= sizeof(whole) || n_zeros == 0 || n_zeros == 3 || text[n + 1 + n_zeros] != '\0' ||
+		csv->rows.statement->exact) {
+		return is_listed(list, text);
+	}
+	snprintf(whole, sizeof(whole), "%.*s", (int)n, text);
+	return is_listed(list, text) || is_listed(list, whole);
+}
+
 bool csv_cell_is_missing(const struct csv *csv, size_t column, const char *text)
 {
 	const struct table_statement *statement = csv->rows.statement;
@@ -44,10 +58,10 @@ bool csv_cell_is_missing(const struct csv *csv, size_t column, const char *text)
 		return *text == '\0';
 	}
 	if (stated != NULL && stated->missing.names != NULL) {
-		return is_listed(&stated->missing, text);
+		return is_listed_gap(csv, &stated->missing, text);
 	}
 	if (statement->missing.names != NULL || statement->exact) {
-		return is_listed(&statement->missing, text);
+		return is_listed_gap(csv, &statement->missing, text);
 	}
 	return csv_is_missing(text);
 }

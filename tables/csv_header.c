@@ -5,6 +5,7 @@
 #include "notation.h"
 #include "sim/columns.h"
 #include "tables/cells.h"
+#include "tables/network_tables.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -422,6 +423,11 @@ struct csv_header csv_header_find(const struct csv_rows *rows, const struct csv_
 	}
 	if (request->form == CSV_MATRIX) {
 		return (struct csv_header){at < rows->n ? at : begin, at < rows->n};
+	}
+	/* pandas numbers the columns of a matrix, which then has one row too many. */
+	if (request->columns != NULL && strcmp(request->columns, LINK_MATRIX_COLUMNS) == 0 &&
+		csv_counts_columns(&rows->rows[begin], 0) && rows->n - begin == rows->rows[begin].n + 1u) {
+		return (struct csv_header){begin, 1};
 	}
 	const size_t named = find_named(rows, &statement->headings);
 	at = named != SIZE_MAX ? named : prefer_full_row(rows, at, begin, request->columns);

@@ -162,7 +162,8 @@ static bool check_matrix(struct taking *taking)
 		}
 	}
 	return !has_header(table) || rows_follow_columns(table, table->column_names + table->n_columns - n) ||
-		taking_refuse(taking, "must name its rows and its columns in the same order");
+		taking_refuse(
+			taking, "must name its rows and its columns in the same order, and with the same spelling and letter case");
 }
 
 const struct csv_table *taking_link_matrix(struct taking *taking, struct arena *arena)

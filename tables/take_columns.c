@@ -14,6 +14,8 @@
 #include <string.h>
 #include <strings.h>
 
+#define LEFT_OUT_NAMED 3 /* columns that a note has room for */
+
 /* One column of the result. */
 struct taken {
 	size_t column;
@@ -29,6 +31,12 @@ struct row_place row_place(const struct csv_table *table, size_t row)
 	snprintf(place.text, sizeof(place.text), table->lines == NULL ? "row %zu" : "line %zu",
 		table->lines == NULL ? row + 1 : (size_t)table->lines[row]);
 	return place;
+}
+
+const char *row_owner(const struct csv_table *table, size_t row, size_t column, struct arena *arena)
+{
+	char room[32];
+	return arena_strdup(arena, spelling_composed(arena, cell_name(table, row, column, room)));
 }
 
 bool names_fit(const struct csv_table *table, size_t column, int64_t n, const char *key, char error[256])
@@ -551,13 +559,15 @@ static bool leave_out_gaps(struct taking *taking, struct arena *arena)
 static size_t list_taken(struct taking *taking, struct taken *all)
 {
 	const struct csv_table *table = taking->table;
-	size_t n = 0;
+	size_t n = 0, n_left_out = 0;
 	for (size_t i = 0; i < taking->n_values; i++) {
 		const struct want *want = &taking->wants[i];
 		for (size_t k = 0; k < table->n_columns; k++) {
 			bool other = want->rest && !taking->used[k];
 			if (other && !is_of_rest(taking, k)) {
-				text_add_note(taking->note, "left out: column %s", excerpt(table->column_names[k]).text);
+				if (n_left_out++ < LEFT_OUT_NAMED) {
+					text_add_note(taking->note, "left out: column %s", excerpt(table->column_names[k]).text);
+				}
 			} else if (other || k == want->column) {
 				double *numbers = arena_array(&taking->scratch, double, table->n_rows + 1);
 				for (size_t row = 0; row < table->n_rows; row++) {
@@ -566,6 +576,9 @@ static size_t list_taken(struct taking *taking, struct taken *all)
 				all[n++] = (struct taken){k, other ? table->column_names[k] : want->name, want, numbers};
 			}
 		}
+	}
+	if (n_left_out > LEFT_OUT_NAMED) {
+		text_add_note(taking->note, "%zu columns are left out in all", n_left_out);
 	}
 	return n;
 }
@@ -596,9 +609,7 @@ static const struct csv_table *build(struct taking *taking, struct arena *arena,
 	}
 	const char **owners = taking->owner == SIZE_MAX ? NULL : arena_array(arena, const char *, n_rows);
 	for (size_t i = 0; i < n_rows && owners != NULL; i++) {
-		char room[32];
-		const char *name = cell_name(table, rows == NULL ? i : rows[i].row, taking->owner, room);
-		owners[i] = arena_strdup(arena, spelling_composed(&taking->scratch, name));
+		owners[i] = row_owner(table, rows == NULL ? i : rows[i].row, taking->owner, arena);
 	}
 	*out = (struct csv_table){.n_rows = n_rows,
 		.row_names = owners,
@@ -674,6 +685,10 @@ static const struct csv_table *take(struct taking *taking, struct arena *arena)
 	if (strcmp(taking->request->columns, LINK_MATRIX_COLUMNS) == 0) {
 		tell(taking, whole, NULL, 0, NULL, arena);
 		return taking_link_matrix(taking, arena);
+	}
+	char sentence[256];
+	if (taking->owner != SIZE_MAX && column_blurs_names(whole, taking->owner, sentence)) {
+		text_add_note(taking->note, "%s", sentence);
 	}
 	if (taking_wants_links(taking) && !taking_is_link_list(taking)) {
 		return NULL;

@@ -2,12 +2,14 @@
 #include "csv_reader.h"
 
 #include "base/text.h"
+#include "csv_number.h"
 #include "notation.h"
 #include "tables/take_columns.h"
 
 #include <assert.h>
 #include <math.h>
 #include <stdio.h>
+#include <strings.h>
 
 #define UNITS_COMPARED 16
 
@@ -189,12 +191,36 @@ static bool has_different_units(const struct csv *csv, size_t k, const char *two
 	return are_units && two[0] != NULL;
 }
 
+/* Is column k headed as a unit, with two different cells? Writes these two, which need not be known units. */
+static bool has_different_cells(const struct csv *csv, size_t k, const char *two[2])
+{
+	const struct heading heading = heading_read(csv->names[k]);
+	const char *names = csv->request->names;
+	if (csv->typed[k].type == TYPE_NUMBER || !heading_ends_with(&heading, "unit") ||
+		(names != NULL && strcasecmp(names, csv->names[k]) == 0)) {
+		return false;
+	}
+	two[0] = "";
+	for (size_t row = 0; row < csv->table->n_rows; row++) {
+		two[1] = csv->texts[k][row];
+		if (csv_is_missing(two[1])) {
+			continue;
+		}
+		if (*two[0] == '\0') {
+			two[0] = two[1];
+		} else if (strcmp(two[0], two[1]) != 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Units that have converted nothing may be meant for any column of plain numbers, whatever their heading is. */
 static void doubt_unused_units(struct csv *csv, size_t k)
 {
 	const char *two[2];
 	if (csv->names == NULL || csv->texts[k] == NULL || csv->typed[k].gives_units || csv->typed[k].stated != NULL ||
-		!has_different_units(csv, k, two)) {
+		!(has_different_units(csv, k, two) || has_different_cells(csv, k, two))) {
 		return;
 	}
 	for (size_t i = 0; i < csv->table->n_columns; i++) {

@@ -30,6 +30,11 @@ static void cost_read(struct cost *cost, const struct figure_job *job)
 	bool chosen = job->request->kpi != NULL && !is_availability(job);
 	const char *const *kpis = chosen ? one : is_availability(job) ? service : costs;
 	size_t n = chosen ? 1 : is_availability(job) ? 2 : 3;
+	static const char *const training[] = {"training_bytes", "latency_mean_s"}; /* messages omit the models */
+	if (kpis == costs && frame_highest(job->frame, training[0]) > 0) {
+		kpis = training;
+		n = 2;
+	}
 	for (size_t i = 0; i < n; i++) {
 		cost->kpis[cost->n] = job_kpi(job, kpis[i]);
 		cost->n += cost->kpis[cost->n] != NULL;

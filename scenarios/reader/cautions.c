@@ -8,6 +8,7 @@
 #include "scenarios/parts.h"
 #include "base/facts.h"
 #include "workloads/app.h"
+#include "workloads/honest_range.h"
 #include "workloads/quorums.h"
 #include "workloads/rules.h"
 #include "workloads/training_work.h"
@@ -238,37 +239,48 @@ static void warn_of_few_clients(
 	}
 }
 
-/* Does a file of the plugin call the validators by words? */
-static bool has_names(const struct plugin_value *value)
-{
-	for (const struct param *param = value->plugin->params; param != NULL && param->name != NULL; param++) {
-		if (param->kind != PARAM_TABLE && param->kind != PARAM_MATRIX) {
-			continue;
-		}
-		const struct csv_table *table = *(const struct csv_table **)(void *)((char *)value->settings + param->offset);
-		if (table != NULL &&
-			((table->texts != NULL && table->texts[0] != NULL) ||
-				(table->row_names != NULL && strcmp(table->row_names[0], "0") != 0))) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/* Keys of the network that a user may wrongly take to describe the clients of a training. */
+/* Keys of the network that a user may wrongly take to describe the clients of a training, or the transfers of its models. */
 static void warn_of_network(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
-	const struct tree *latency = tree_at(root, "network.latency"), *topology = tree_at(root, "network.topology");
-	const char *const *owner = plugin_setting(&scenario->workload, "names the owners of rows");
+	const struct tree *latency = tree_at(root, "network.latency"), *loss = tree_at(root, "network.loss");
+	const struct tree *bandwidth = tree_at(root, "network.bandwidth");
 	const bool has_clients = workload_population(&scenario->workload) > 0;
-	if (latency != NULL && has_clients && plugin_declares(&scenario->workload, "needs a single server")) {
+	const bool is_plain = plugin_declares(&scenario->workload, "needs a single server");
+	if (latency != NULL && has_clients && is_plain) {
 		take(context, "network.latency", latency->place,
 			"does not delay sampled clients, which are no nodes of the network: put their round trip into `workload.answers.time`");
 	}
-	if (topology != NULL && !has_clients && owner != NULL && *owner != NULL && has_names(&scenario->network.topology)) {
-		take(context, "network.topology", topology->place,
-			"has names that are not matched with those of `workload.shards_by`, so nodes may get each other's rows: write the nodes as 0, 1, ... in the sorted order of their names");
+	if (loss != NULL && scenario->network.loss > 0 && has_clients && is_plain) {
+		take(context, "network.loss", loss->place,
+			"does not affect sampled clients, which are no nodes of the network: set `workload.answers.dropout`");
+	}
+	const double *store_bps = plugin_setting(&scenario->workload, "has its own bandwidth");
+	const bool is_limited = bandwidth != NULL &&
+		(bandwidth->kind != TREE_SCALAR || !is_one_of(bandwidth->text, "unlimited|off"));
+	if (is_limited && !plugin_declares(&scenario->protocol, "offers an exchange") && store_bps != NULL &&
+		*store_bps == 0) {
+		take(context, "network.bandwidth", bandwidth->place,
+			"does not limit the models and gradients of a plain server or a blob store: set `workload.store.bandwidth`");
+	}
+}
+
+/* An automatic f below the number of attackers weakens a rule that could tolerate them. */
+static void warn_of_low_faulty(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct tree *tree = tree_get(root, "aggregator");
+	const struct aggregator_common *common = scenario->aggregator.settings;
+	if (tree == NULL || common == NULL || common->n_faulty == 0 ||
+		!((const struct workload_common *)scenario->workload.settings)->auto_faulty) {
+		return;
+	}
+	const uint32_t n = scenario_n_false_reporters(scenario);
+	const bool is_script = scenario->aggregator.plugin->self != 0; /* which gets `faulty`, but may ignore it */
+	if (n > common->n_faulty && 2 * n < scenario_n_reporters(scenario) &&
+		(mixes_neighbours(common) || (!is_script && range_rule_reads_faulty(&scenario->aggregator)))) {
+		take(context, "aggregator.faulty", tree->place,
+			"is by default less than a third of the reports, but there are more attackers: `faulty: attackers` gives the aggregator their true number, as papers usually do");
 	}
 }
 
@@ -280,6 +292,7 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 		warn_of_network(scenario, root, take, context);
 	}
 	warn_of_no_faulty(scenario, root, take, context);
+	warn_of_low_faulty(scenario, root, take, context);
 	warn_of_small_sessions(scenario, root, take, context);
 	exchange_caution(scenario, root, take, context);
 	warn_of_size(scenario, root, take, context);

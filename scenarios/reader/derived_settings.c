@@ -339,6 +339,9 @@ static bool finish_aggregator(
 	}
 	struct shape shape = scenario->shape;
 	shape.n_validators = scenario_n_reporters(scenario);
+	if (aggregator->uses_faulty && common && common->n_faulty == FAULTY_ATTACKERS) {
+		common->n_faulty = scenario_n_false_reporters(scenario);
+	}
 	if (aggregator->uses_faulty && common && common->n_faulty == PARAM_AUTO_VALUE) {
 		common->n_faulty = third(shape.n_validators);
 		if (workload_good) {
@@ -481,9 +484,6 @@ static void finish_liveness(struct scenario *scenario, bool has_workload)
 {
 	const sim_time least = 30 * SIM_SECOND, hour = 3600 * SIM_SECOND;
 	scenario->liveness_grows = scenario->liveness_bound_ns == PARAM_AUTO_VALUE;
-	if (!scenario->liveness_grows) {
-		return;
-	}
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
 	const void *settings = scenario->protocol.settings;
 	const struct workload_common *common = scenario->workload.settings;
@@ -507,7 +507,10 @@ static void finish_liveness(struct scenario *scenario, bool has_workload)
 	bound = bound > wait_ns ? bound : wait_ns;
 	wait_ns = has_workload && common ? scale_time(2, workload_wait_ns(scenario)) : 0;
 	bound = bound > wait_ns ? bound : wait_ns;
-	scenario->liveness_bound_ns = bound > least ? bound : least;
+	scenario->auto_bound_ns = bound > least ? bound : least;
+	if (scenario->liveness_grows) {
+		scenario->liveness_bound_ns = scenario->auto_bound_ns;
+	}
 }
 
 /* Properties of the protocol that attacks and faults need. */

@@ -3,6 +3,7 @@
 
 #include "base/facts.h"
 #include "tables/take_columns.h"
+#include "workloads/training_tables.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -59,10 +60,56 @@ static const char *with_scaling(struct reader *reader, const struct plugin_value
 	return intern_text(&reader->interned, text);
 }
 
+/* The table of a training with `inputs`. It is made once, like a struct taken_table. */
+struct training_table {
+	struct training_table *next;
+	const struct csv_table *from, *to; /* to: NULL: refused, see `findings` */
+	struct training_request request;
+	struct data_findings findings;
+};
+
+static bool same_name(const char *a, const char *b)
+{
+	return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
+}
+
+/* The reader has interned the lists of names. */
+static bool same_request(const struct training_request *a, const struct training_request *b)
+{
+	return memcmp(&a->inputs, &b->inputs, sizeof(a->inputs)) == 0 && same_name(a->label, b->label) &&
+		same_name(a->owner, b->owner) && a->has_classes == b->has_classes && a->like == b->like;
+}
+
+static const struct csv_table *take_inputs(struct reader *reader, const struct plugin_value *plugin,
+	const struct csv_table *table, const struct training_request *request, const struct tree *file,
+	const struct key_path *path)
+{
+	struct training_table *made = reader->training_tables;
+	while (made != NULL && !(made->from == table && same_request(&made->request, request))) {
+		made = made->next;
+	}
+	if (made == NULL) {
+		made = arena_new(reader->arena, struct training_table);
+		*made = (struct training_table){.next = reader->training_tables, .from = table, .request = *request};
+		made->to = training_table_read(table, request, reader->arena, &made->findings);
+		reader->training_tables = made;
+	}
+	keep_account(reader, file, path, with_scaling(reader, plugin, made->findings.account));
+	for (size_t i = 0; i < made->findings.n_notes; i++) {
+		diagnostics_warning(reader->diagnostics, (struct place){file->place.source, PLACE_WHOLE, 0}, "%s: %s",
+			path_text(path).text, made->findings.notes[i]);
+	}
+	if (made->to == NULL) {
+		diagnostics_error(reader->diagnostics, file->place, "%s: %s", path_text(path).text, made->findings.error);
+	}
+	return made->to;
+}
+
 bool read_columns(
 	struct reader *reader, const struct tree *value, const struct plugin_value *plugin, const struct key_path *path)
 {
 	bool good = true;
+	struct training_request training = {0}; /* the test file has the features and the label of the file before */
 	for (const struct param *param = plugin->plugin->params; param && param->name; param++) {
 		bool is_table = param->kind == PARAM_TABLE || param->kind == PARAM_MATRIX;
 		const struct tree *file = is_table ? param_tree(value, param) : NULL;
@@ -77,11 +124,19 @@ bool read_columns(
 			.columns = reader->columns ? reader->columns : param->columns,
 			.key = selects ? param[1].name : NULL,
 			.chosen = selects ? *(const char **)((char *)plugin->settings + param[1].offset) : NULL,
-			.sources = reader->sources,
-			.n_validators = reader->sources ? reader->n_validators : 0,
+			.sources = owner ? NULL : reader->sources,
+			.n_validators = reader->sources && !owner ? reader->n_validators : 0,
 		};
-		const struct taken_table *taken = take_table(reader, *at, &request);
 		const struct key_path below = {path, param->name, 0};
+		const struct training_inputs *inputs = plugin_setting(plugin, "names the features");
+		if (inputs && inputs->columns.n > 0) {
+			training = (struct training_request){*inputs, request.chosen ? request.chosen : training.label,
+				request.owner, training_has_classes(plugin->settings), training.like};
+			training.like = *at = take_inputs(reader, plugin, *at, &training, table_name(file), &below);
+			good &= *at != NULL;
+			continue;
+		}
+		const struct taken_table *taken = take_table(reader, *at, &request);
 		*at = taken->to;
 		file = table_name(file);
 		keep_account(reader, file, &below, with_scaling(reader, plugin, taken->account));

@@ -55,11 +55,12 @@ const struct param scenario_params[] = {
 		.help = "required precision of KPIs; a point gets no further replications as soon as all KPIs have reached it"},
 	{KEY(INT, "stop.items", stop.items), .no_limit = {"unlimited|off", INT64_MAX}, RANGE(1, 4e9),
 		.fallback = "unlimited", .unit = "items",
-		.help = "number of items that arrive; 1000 if `stop` sets neither items nor time"},
+		.help =
+			"number of items that arrive; 1000 if `stop` sets neither items nor time, or more for a stated `workload.rounds`"},
 	{KEY(DURATION, "stop.time", stop.time_ns), .flags = PARAM_EXCLUDE_MIN, .no_limit = {"off|unlimited", SIM_NEVER},
 		.fallback = "off", .unit = "s",
 		.help = "simulated time at which the run ends; with `stop.items`, an upper limit; 600 s if `stop` sets "
-				"neither items nor time"},
+				"neither items nor time, and `workload.rounds` is not stated"},
 	{KEY(DURATION, "stop.arrivals", stop.arrivals_ns), .flags = PARAM_EXCLUDE_MIN,
 		.no_limit = {"off|unlimited", SIM_NEVER}, .fallback = "off", .unit = "s",
 		.help = "simulated time from which `workload.arrivals` brings no more items; the run ends when the others are "

@@ -1,7 +1,10 @@
 #include "named_validators.h"
 
+#include "point.h"
+
+#include "base/facts.h"
 #include "tables/source_names.h"
-#include "workloads/items.h"
+#include "workloads/training_tables.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -33,6 +36,23 @@ void names_use(struct reader *reader, const struct items_data *data)
 		reader->known_sources = known;
 	}
 	reader->sources = known->sources;
+}
+
+void names_use_clients(struct reader *reader, const struct tree *root)
+{
+	struct plugin_value workload = {0};
+	if (tree_at(root, "workload.shards_by") == NULL || reader->population > 0 ||
+		!read_plugin(reader, tree_get(root, "workload"), param_find(scenario_params, "workload"), &workload,
+			&(struct key_path){NULL, "workload", 0}) ||
+		plugin_setting(&workload, "names the features") == NULL) {
+		return;
+	}
+	const struct name_list clients = training_client_names(workload.settings, reader->scratch);
+	if (clients.n > 0) {
+		names_use(reader,
+			&(struct items_data){.n_validators = (uint32_t)clients.n,
+				.source_names = intern(&reader->interned, clients.names, clients.n * sizeof(*clients.names))});
+	}
 }
 
 static uint32_t find(const struct reader *reader, const char *text)

@@ -9,6 +9,8 @@ struct items_data;
 
 /* The current point has the sources of these data. NULL: it has none. Call it when the number of validators is known. */
 void names_use(struct reader *reader, const struct items_data *data);
+/* In a training with `shards_by`, the names in that column serve as those of sources. */
+void names_use_clients(struct reader *reader, const struct tree *root);
 
 /* Is the value meant as a source's name? Notes a number that is also the name of another source. */
 bool names_source(struct reader *reader, const struct tree *value, const struct key_path *path);

@@ -66,6 +66,7 @@ struct reader {
 	struct width *widths;
 	struct made_plugin *made_plugins;
 	struct prepared_workload *prepared_workloads;
+	struct training_table *training_tables;
 	struct known_sources *known_sources;
 	const char *columns;               /* of files in the current plugin, instead of its own `columns`; NULL: those */
 	struct statement_place *statement; /* NULL: none */

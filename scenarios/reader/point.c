@@ -9,6 +9,7 @@
 #include "base/facts.h"
 #include "engine/fault.h"
 #include "protocols/protocol.h"
+#include "workloads/training_work.h"
 #include "workloads/items.h"
 #include "workloads/rewards.h"
 #include "workloads/workload.h"
@@ -351,6 +352,19 @@ bool is_on(const struct tree *root, const char *key)
 	return value && value->kind == TREE_SCALAR && bool_of(value->text) == 1;
 }
 
+/* The defaults of `stop` guard against endless runs. A training with stated rounds has an end of its own. */
+static void lift_default_stop(const struct tree *root, struct scenario *scenario)
+{
+	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
+	if (work == NULL || tree_at(root, "workload.rounds") == NULL) {
+		return;
+	}
+	scenario->stop.time_ns = SIM_NEVER;
+	if ((int64_t)work->n_rounds > scenario->stop.items) {
+		scenario->stop.items = (int64_t)work->n_rounds;
+	}
+}
+
 enum point_state check_point(struct reader *reader, const struct tree *root, struct scenario *out)
 {
 	reader->plain_numbers = is_on(root, "plain_numbers");
@@ -367,6 +381,7 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	reader->n_validators = read_validators(root);
 	reader->population = read_population(root);
 	names_use(reader, items == NULL ? NULL : items->data);
+	names_use_clients(reader, root);
 	root = with_common_replies(reader, root);
 	bool good = read_params(
 		reader, with_workload_rules(root, items, reader->scratch), defaults_table(reader, NULL), NULL, scenario, NULL);
@@ -378,7 +393,9 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	}
 	good &= check_replications(reader, root, scenario);
 	const struct tree *stop = tree_get(root, "stop");
-	if (!tree_get(stop, "items") && !tree_get(stop, "time") && scenario->stop.arrivals_ns == SIM_NEVER) {
+	const bool has_default_stop = !tree_get(stop, "items") && !tree_get(stop, "time") &&
+		scenario->stop.arrivals_ns == SIM_NEVER;
+	if (has_default_stop) {
 		scenario->stop.items = 1000;
 		scenario->stop.time_ns = 600 * SIM_SECOND;
 	}
@@ -389,6 +406,9 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	good &= check_list(reader, root, "attacks", &scenario->attacks);
 	good &= check_list(reader, root, "faults", &scenario->faults);
 	bool fits = check_faulty(reader, root, scenario) && finish_point(reader, root, scenario);
+	if (has_default_stop) {
+		lift_default_stop(root, scenario);
+	}
 	fits &= check_arrivals(reader, root, scenario);
 	fits &= check_meshes(reader, root, scenario);
 	fits &= check_one_replica(reader, root, scenario);

@@ -31,6 +31,32 @@ uint32_t attack_n_candidates(const struct scenario *scenario, size_t a)
 	return attack_is_by_clients(scenario, a) ? workload_population(&scenario->workload) : scenario->shape.n_validators;
 }
 
+/* All attacks draw their attackers in the same order, so the largest number includes the others. */
+uint32_t scenario_n_false_reporters(const struct scenario *scenario)
+{
+	const uint32_t population = workload_population(&scenario->workload);
+	const uint32_t n = population > 0 ? population : scenario->shape.n_validators;
+	struct arena scratch = {0};
+	bool *is_named = arena_array(&scratch, bool, n);
+	uint64_t n_named = 0, n_drawn = 0;
+	for (size_t a = 0; a < scenario->attacks.n; a++) {
+		const struct attack_common *common = scenario->attacks.values[a].settings;
+		if (common == NULL || common->count > n ||
+			!attack_on_predictions((const void *)scenario->attacks.values[a].plugin)) {
+			continue;
+		}
+		for (size_t i = 0; i < common->nodes.n && common->nodes.nodes[i] < n; i++) {
+			n_named += !is_named[common->nodes.nodes[i]];
+			is_named[common->nodes.nodes[i]] = true;
+		}
+		if (!common->nodes.given && attack_number(common, n) > n_drawn) {
+			n_drawn = attack_number(common, n);
+		}
+	}
+	arena_finish(&scratch);
+	return n == 0 ? 0 : (uint32_t)(((n_named + n_drawn) * scenario_n_reporters(scenario) + n - 1) / n);
+}
+
 uint32_t read_population(const struct tree *root)
 {
 	const struct tree *value = tree_at(root, "workload.population");

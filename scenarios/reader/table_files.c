@@ -9,7 +9,7 @@
 #include <string.h>
 
 /* The keys beside `data` that name its columns. If a column names the sources, the last two may name its cells. */
-#define KEYS_OF_COLUMNS "item|source|value|target|time|features"
+#define KEYS_OF_COLUMNS "item|source|value|target|time|features|label|inputs"
 #define KEYS_OF_SOURCES "sources|truth"
 
 struct csv_file {
@@ -225,6 +225,10 @@ bool read_table(struct reader *reader, const struct tree *value, const struct pa
 																							  : reader->statement;
 	place->used = true;
 	const char *columns = reader->columns != NULL ? reader->columns : param->columns;
+	const struct tree *inputs = tree_get(place->map, "inputs");
+	if (inputs != NULL && (inputs->kind == TREE_SCALAR ? strcmp(inputs->text, "none") != 0 : inputs->n > 0)) {
+		columns = "*"; /* the scenario names them */
+	}
 	/* Missing values are checked with the columns. */
 	const struct csv_request request = param->kind == PARAM_MATRIX
 		? (struct csv_request){CSV_MATRIX}

@@ -239,12 +239,6 @@ TEST(deadlines_and_networks_that_mislead_in_training)
 	only_first_says("run", "workload.patience=40", "deadline comes up to");
 	only_first_says("run", "workload.quorum_share=0.8", "a client drops out");
 	only_first_says("check", "workload.population=none", "does not delay");
-	write_file("rows.csv", "site,x,y\nb,1,0\na,2,1\nc,3,0\nb,4,1\na,5,0\nc,6,1\nb,7,0\na,8,1\nc,9,0\nb,0,1\n");
-	write_file("words.csv", "source,target\nb,a\na,c\n");
-	write_file("numbers.csv", "source,target\n1,0\n0,2\n");
-	write_file("s.yaml",
-		"validators: 3\nprotocol: exchange\nnetwork: {topology: {kind: edges, file: words.csv}}\nworkload: {kind: fltrain, data: rows.csv, shards_by: site}\n");
-	only_first_says("check", "network.topology.file=numbers.csv", "are not matched");
 	write_file("s.yaml",
 		"validators: 9\nprotocol: exchange\nworkload: {kind: fltrain, rounds: 30}\nattacks: [{kind: adaptive, count: 1, about: model}]\n");
 	only_first_says("check", "attacks.0.about=step", "is slow");

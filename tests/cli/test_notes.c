@@ -615,7 +615,7 @@ TEST(marks_items_without_a_value)
 {
 	write_file("slow.yaml",
 		"validators: 4\nprotocol: {kind: sampled, throughput: 20 /s}\nstop: {items: 400}\n"
-		"workload: {kind: dimweight, arrivals: {kind: poisson, rate: 80 /s}}\n");
+		"workload: {kind: dimweight, arrivals: 80 /s, client_timeout: off, deadline: 2 s}\n");
 	expect(
 		"$SYNOD run slow.yaml -q > slow.txt; grep '^completed, .*, [1-9][0-9]* % closed without a value ' slow.txt && "
 		"grep 'note: items/s and latencies include items that were closed without a value' slow.txt",

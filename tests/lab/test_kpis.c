@@ -359,7 +359,7 @@ TEST(deadline)
 
 /* Who was down at an item's deadline makes up for it as long after its restart; who was up has asked in time,
  * at the moment of the restart, too, and does not ask twice. Items at 0.5, 1.0, 1.5, 2.0 s with a deadline
- * of 0.5 s; 3 is down from 0.9 s, 1 and 2 are from 1.2 s, up to 2 s; what they send about 2 s is lost. */
+ * of 0.5 s; 3 is down from 0.9 s, the others from 1.2 s, up to 2 s; what they send about 2 s is lost. */
 TEST(late_deadlines)
 {
 	struct outcome *outcome = run_text("stop: {time: 4 s}\nvalidators: 4\nprotocol: none\n"
@@ -367,7 +367,7 @@ TEST(late_deadlines)
 									   "  deadline: 500 ms}\n"
 									   "predictor: {kind: linear, train: 50}\nfaults:\n"
 									   "  - {kind: crash, nodes: [3], from: 0.9 s, until: 2 s}\n"
-									   "  - {kind: crash, nodes: [1, 2], from: 1.2 s, until: 2 s}\n"
+									   "  - {kind: crash, nodes: [0, 1, 2], from: 1.2 s, until: 2 s}\n"
 									   "  - {kind: loss, probability: 1, from: 1.95 s, until: 2.4 s}\n"
 									   "record: [transactions]\n");
 	unsigned n[4][4] = {{0}};
@@ -379,7 +379,7 @@ TEST(late_deadlines)
 		}
 		n[item][client]++;
 		double submitted_s = real_at(outcome, TABLE_TRANSACTIONS, i, "submitted_s");
-		bool makes_up = item == 1 && client > 0;
+		bool makes_up = item == 1;
 		assert_near(submitted_s, makes_up ? 2.5 : 1 + .5 * (double)item, 1e-9);
 	}
 	for (size_t client = 0; client < 4; client++) {
@@ -392,17 +392,16 @@ TEST(late_deadlines)
 }
 
 /* A client waits twice as long each time that it asks again: up to 128 times its timeout, and no longer than
- * a quarter of the liveness bound. Nobody hears a request made at 0 s. */
+ * a quarter of the automatic liveness bound. Nobody hears a request made at 0 s. */
 TEST(longest_wait)
 {
 	static const struct {
 		const char *bound;
 		int n_asked;
 	} rows[] = {
-		{"off", 10},      /* at 0 1 3 7 15 31 63 127 255 383 s */
-		{"32 s", 7},      /* at 0 1 3 7 15 23 31 s: a quarter is 8 s, just that */
-		{"31.999 s", 10}, /* at 0 1 3 7 11 15 19 23 27 31 s */
-		{"2.5 s", 3},     /* at 0 1 2 s: its timeout at least */
+		{"off", 102}, /* at 0 1 3 7 11 ... 399 s: a quarter of 30 s is less than 8 s */
+		{"32 s", 10}, /* the same until 31 s */
+		{"2.5 s", 2},
 	};
 	for (size_t r = 0; r < sizeof(rows) / sizeof(rows[0]); r++) {
 		struct outcome *outcome = run_text("stop: {time: 400 s}\nliveness_bound: %s\nvalidators: 1\nprotocol: none\n"

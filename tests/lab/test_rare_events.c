@@ -75,14 +75,14 @@ TEST(a_queue_overflows)
 	}
 }
 
-/* A request or its answer is lost with 1 - .9^2 = .19; the client asks again after 1, 2, 4, 8 … s. */
+/* A request or its answer is lost with 1 - .9^2 = .19; the client asks again after 1, 2, 4, 8, 8 … s. */
 TEST(lost_again_and_again)
 {
 	double runs;
 	struct estimate found = estimated("seed: 2\nreplications: 10\nvalidators: 1\nprotocol: raft\nstop: {items: 1}\n"
 									  "network: {latency: {kind: constant, value: 10 ms}, loss: 0.1}\n"
 									  "workload: {kind: requests, clients: 1, client_timeout: 1 s}\n"
-									  "liveness_bound: 10000 s\nrare: {event: latency > 100 s, runs: 50}\n",
+									  "liveness_bound: 10000 s\nrare: {event: latency > 35 s, runs: 50}\n",
 		&runs);
 	assert_near(found.mean, pow(.19, 7), 3 * found.error);
 	assert_true(found.error < .5 * pow(.19, 7));

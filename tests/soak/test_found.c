@@ -159,7 +159,7 @@ TEST(those_who_lag_do_not_drown_the_coordinator)
 		"seed: 697\nvalidators: 28\nprotocol: central\n"
 		"node: {send: 12 us, receive: 25 us, sign: 25 us, verify: 23 us}\n"
 		"network: {latency: {kind: constant, value: 10 ms}}\n"
-		"stop: {items: 156, events: 2000000}\nliveness_bound: 3600 s\n"
+		"stop: {items: 156, events: 2400000}\nliveness_bound: 3600 s\n"
 		"workload: {kind: dimweight, arrivals: {kind: poisson, rate: 20 /s}}\n"
 		"predictor: {kind: linear, train: 100}\naggregator: median\n"
 		"faults:\n"

@@ -12,6 +12,11 @@ bool aggregator_finish(void *settings, const struct shape *shape, const char **p
 	if (common->n_faulty == PARAM_AUTO_VALUE) {
 		common->n_faulty = (n - 1) / 3;
 	}
+	if (common->n_faulty == FAULTY_ATTACKERS) {
+		*param = "faulty";
+		snprintf(error, 256, "can be `attackers` only in the `aggregator` of a scenario: write a number");
+		return false;
+	}
 	if (common->n_faulty < 0 || 2 * common->n_faulty >= n) {
 		*param = "faulty";
 		snprintf(error, 256, "must be below half of the %" PRId64 " participants, got %" PRId64, n, common->n_faulty);

@@ -54,6 +54,56 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	return item_finish(settings, shape, param, error);
 }
 
+/* The errors of coordinates may cancel in their mean, which is the item's value, so they are also measured one by one. */
+struct vector_outside {
+	struct items_outside items;
+	double distances, n_judged;
+	bool hides_errors; /* a point is far from the truth, although the mean of its coordinates is close */
+};
+
+static void judge(struct outside *outside, struct items_outside *items, const struct closing_view *closing)
+{
+	struct vector_outside *own = (struct vector_outside *)items; /* its first member */
+	if (!closing->outcome.decided) {
+		return;
+	}
+	struct item real;
+	items_draw(items, outside_seed(outside), (uint32_t)closing->item, &real);
+	for (uint32_t j = 0; j < items->dims; j++) {
+		own->distances += fabs(closing->decision[j] - real.features[j]);
+	}
+	own->n_judged += items->dims;
+	const double allowed = fmax(items->common->absolute, items->common->tolerance * fabs(real.truth));
+	if (fabs(closing->outcome.value - real.truth) <= allowed && !own->hides_errors &&
+		!items_is_within_tolerance(items, closing->decision, real.features)) {
+		own->hides_errors = true;
+		outside_remark(outside,
+			"some points are far from the truth, but do not count as corrupted: `mae` and `corruption_rate` judge the mean of a point's coordinates. `row_mae` judges each coordinate");
+	}
+}
+
+static bool open_vectors(struct outside *outside, void *state, char error[256])
+{
+	((struct items_outside *)state)->accepted = judge;
+	return items_open(outside, state, error);
+}
+
+static double row_mae(const struct measured *run)
+{
+	const struct vector_outside *own = run->application;
+	return own->n_judged > 0 ? own->distances / own->n_judged : real_nan();
+}
+
+static const struct kpi error_kpis[] = {
+	{KPI(VALUE, "row_mae", "mean absolute error of a coordinate", row_mae), .unit = UNIT_OF_VALUES, .since = 7,
+		.importance = KPI_OUTCOME, .shown = {.heading = "row MAE", .decimals = 4},
+		.help =
+			"`vector`: mean absolute error of the single coordinates; `mae` and `corruption_rate` judge their mean"},
+	{0},
+};
+
+static const struct kpi_table kpis[] = {ITEMS_KPIS, {.kpis = error_kpis, .view = VIEW_CLIENTS}, {.kpis = NULL}};
+
 static const struct param params[] = {
 	ITEM_PARAMS("arrival process of points"),
 	{PARAM(INT, "dims", struct vector, dims), RANGE(1, ITEM_FEATURES_MIN), .fallback = "8",
@@ -72,7 +122,9 @@ const struct items_app app_vector = {
 				.summary = "validators estimate points in several dimensions from noisy observations, without a model",
 				.facts = "offers values to exchange", .finish = finish},
 			.value_unit = "",
-			ITEMS_APP,
+			ITEMS_APP_WITH(struct vector_outside, open_vectors, kpis),
+			.shown_kpis =
+				"decided,throughput_per_s,latency_mean_s,commit_mean_s,row_mae,corrupted,messages_per_item,bytes_per_item,served_in_time",
 		},
 	.draw = draw,
 	.say = say,

@@ -30,6 +30,15 @@ struct sealed {
 	bool *waits;             /* by identity: it has committed, and has yet to reveal */
 	bool *withheld;          /* by validator: it will reveal nothing */
 	sim_time opened;         /* when the first prediction could be revealed; SIM_NEVER: not yet */
+	sim_time put_off_to;     /* the wait for commitments lasts at least until then */
+};
+
+/* An item that is open after its deadline (deadlines.c). */
+struct overdue {
+	struct listed_report *reports; /* that may be under way */
+	sim_time look_at, grace_end;
+	uint32_t n_sending; /* gateways with a report under way when the grace began */
+	bool is_put_off;    /* no gateway asks to close the item */
 };
 
 /* What the identities send to one audience, as in struct details and struct sealed. */
@@ -49,6 +58,7 @@ struct details {
 	uint32_t version;      /* of the models that predicted */
 	struct sealed *sealed; /* NULL: reports are open */
 	struct said_to_audience *versions; /* by audience; NULL: all validators hear the same */
+	struct overdue overdue;
 };
 
 struct item_state {
@@ -58,8 +68,10 @@ struct item_state {
 	double optimal_error; /* error of the best estimate from all honest observations; NaN: unknown */
 	uint32_t n_predictions, n_rejected, n_disputed;
 	bool decided;
-	bool disputed;  /* by some honest validator's own estimate */
-	bool held_back; /* its predictions waited for an earlier item */
+	bool disputed;       /* by some honest validator's own estimate */
+	bool held_back;      /* its predictions waited for an earlier item */
+	bool met_outage : 1; /* it arrived during one, and has had no grace for it */
+	bool has_waited : 1; /* for reports, after its deadline */
 };
 
 /* A prediction that waits for its validator's processor. */
@@ -118,6 +130,8 @@ struct items_outside {
 	uint64_t n_ties;                 /* of the accepted closings */
 	uint32_t n_audiences;            /* of the adversary */
 	struct range_watch *range;       /* workloads/honest_range.h */
+	struct deadlines *deadlines;     /* NULL: no item has been overdue */
+	unsigned batch_kind;             /* of the commands whose body is a list of reports; 0: there are none */
 };
 
 /* Applications without a model may use this many features of an item. */
@@ -232,6 +246,8 @@ void items_worked(struct outside *outside, void *state, uint32_t node, uint64_t 
 void items_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 void items_changed(struct outside *outside, void *state, uint32_t node);
+/* Is the row within the tolerance of the row `own`? */
+bool items_is_within_tolerance(const struct items_outside *items, const double *value, const double *own);
 bool items_valid(struct outside *outside, void *state, uint32_t node, const struct command *command);
 bool items_moot(struct outside *outside, void *state, uint32_t node, const struct command *command);
 uint64_t items_bytes(const void *state);
@@ -271,14 +287,16 @@ extern const struct table items_tables[];
 	.bytes = items_bytes, .item_counts = items_counts, .has_versions = true
 
 /* All members for an application without commands of its own, but for plugin, unit and events. */
-#define ITEMS_APP \
+#define ITEMS_APP ITEMS_APP_WITH(struct items_outside, items_open, items_kpis)
+/* The same for an outside state that begins with a struct items_outside. */
+#define ITEMS_APP_WITH(state_, open_, kpis_) \
 	ITEMS_SHARED, .commands = items_commands, .rejects = items_rejects, .shared_size = sizeof(struct application), \
 				  .replica_size = sizeof(struct application_replica), .undo_size = sizeof(struct items_undo), \
 				  .start = items_share, .begin = items_begin, .execute = items_execute, .undo = items_undo, \
-				  .digest = items_digest, .outside_size = sizeof(struct items_outside), .open = items_open, \
-				  .arrives = items_arrives, .happens = items_happens, .executed = items_executed, \
-				  .changed = items_changed, .kpis = items_kpis, .tables = items_tables, .report = items_report, \
-				  .standing = items_standing, .contributions = items_contributions
+				  .digest = items_digest, .outside_size = sizeof(state_), .open = (open_), .arrives = items_arrives, \
+				  .happens = items_happens, .executed = items_executed, .changed = items_changed, .kpis = (kpis_), \
+				  .tables = items_tables, .report = items_report, .standing = items_standing, \
+				  .contributions = items_contributions
 
 #pragma GCC visibility pop
 

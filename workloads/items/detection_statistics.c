@@ -435,8 +435,8 @@ const struct kpi items_scoring_kpis[] = {
 		.help = "how well scores separate false predictions from honest ones: 1 is perfect, 0.5 is chance (area under "
 				"the ROC curve)"},
 	{KPI(VALUE, "detection_items", "lies until the first rejection", detection_items),
-		.help = "mean number of an attacker's false predictions up to and including the first rejected one; "
-				"excludes attackers that are never rejected"},
+		.help = "mean number of an attacker's scored false predictions up to and including the first rejected one; "
+				"excludes predictions that come after the quorum, and attackers that are never rejected"},
 	{KPI(COUNT, "identities_refused", "predictions of unknown senders refused", identities_refused), .view = VIEW_RUN,
 		.help = "predictions refused because their sender is not a participant"},
 	{KPI(COUNT, "ties", "tied votes", ties), .since = 4,

@@ -15,7 +15,5 @@ void exchanged_item_arrived(struct outside *outside, uint32_t item);
 /* Counts the validators that have begun the item with a value, and those of the values that dispute the decision. */
 void exchanged_item_count(
 	const struct items_outside *items, const struct closing_view *closing, struct item_state *item);
-/* item_lifecycle.c: is the row within the tolerance of the row `own`? */
-bool items_is_within_tolerance(const struct items_outside *items, const double *value, const double *own);
 
 #endif

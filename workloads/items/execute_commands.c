@@ -4,6 +4,7 @@
 #include "held.h"
 #include "rule_memory.h"
 #include "workloads/monitor.h"
+#include "workloads/outside.h"
 #include "workloads/workload.h"
 
 #include "sim/real.h"
@@ -83,6 +84,13 @@ struct application *application_create(const struct application_settings *settin
 	return application;
 }
 
+/* Without a protocol, a validator needs no other gateway's request to close an item at its deadline. */
+static uint32_t close_votes(const struct app_start *start)
+{
+	const bool decides_alone = start->outside != NULL && start->outside->asks_one && start->outside->exchange == NULL;
+	return decides_alone ? 1 : application_close_votes(start->n_validators);
+}
+
 void items_share(const void *settings, void *shared, const struct app_start *start)
 {
 	const struct workload_common *common = settings;
@@ -92,7 +100,7 @@ void items_share(const void *settings, void *shared, const struct app_start *sta
 		.n_participants = common->identities == IDENTITIES_OPEN ? start->n_participants : 0,
 		.quorum = (uint32_t)common->quorum,
 		.seed = start->seed,
-		.close_votes = application_close_votes(start->n_validators),
+		.close_votes = close_votes(start),
 		.tolerance = common->tolerance,
 		.absolute_row = common->absolute_row,
 		.dims = items_dims(app, settings),

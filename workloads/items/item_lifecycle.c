@@ -1,6 +1,7 @@
 /* The life of an item outside the replicas: it arrives, validators observe and predict it, their gateways submit the
  * predictions, and request its closing at the deadline. It ends when its client's validator has closed it. */
 #include "agents.h"
+#include "deadlines.h"
 #include "exchanged_items.h"
 #include "item_digest.h"
 #include "kpi_value.h"
@@ -37,68 +38,6 @@ static struct item_state *add_item(struct outside *outside, struct items_outside
 	return item_state(items, item);
 }
 
-/* Has the gateway's validator executed the item's closing? */
-static bool knows_closed(const struct outside *outside, uint32_t gateway, uint64_t item)
-{
-	return application_outcome(known_state(outside, gateway), item).closed;
-}
-
-/* The client repeats the command until it is ordered, also after a crash: once is enough. */
-static void request_closing(struct outside *outside, const struct items_outside *items, uint32_t gateway, uint32_t item)
-{
-	struct details *details = item_state(items, item)->details; /* NULL: the item is decided */
-	if (outside->exchange != NULL || (details != NULL && details->asked_to_close[gateway])) {
-		return;
-	}
-	if (details != NULL) {
-		details->asked_to_close[gateway] = true;
-	}
-	const struct command command = {COMMAND_BY(gateway, ITEMS_CLOSE, item, PREDICTION_BYTES)};
-	outside_submit(outside, item, &command);
-}
-
-/* At the deadline each gateway whose validator has not closed the item votes to close it. With seals, the others look
- * again later: their closing may be reverted, and another branch may count other commitments and refuse their reveals. */
-static void request_closings(struct outside *outside, const struct items_outside *items, uint32_t item)
-{
-	bool all_voted = true;
-	for (uint32_t i = 0; i < items->n_validators; i++) {
-		if (!outside_alive(outside, i)) {
-			continue;
-		}
-		if (knows_closed(outside, i, item)) {
-			all_voted = false;
-		} else {
-			request_closing(outside, items, i, item);
-		}
-	}
-	if (items->common->reports == REPORTS_SEALED && !all_voted && !outside_is_settled(outside, item)) {
-		outside_at(outside, sim_time_add(outside_now(outside), items->common->deadline_ns), item);
-	}
-}
-
-/* When the wait for an open item's predictions began. */
-static sim_time waited_from(const struct items_outside *items, uint32_t item)
-{
-	const struct item_state *state = item_state(items, item);
-	return items->common->reports == REPORTS_SEALED && state->details != NULL ? state->details->sealed->opened
-																			  : state->arrived;
-}
-
-/* A gateway that was down at an item's deadline votes later: one deadline's length after its restart, when its
- * validator has had time to catch up. Deadlines after the restart are handled as usual, including one at the same
- * moment, since restarts come first. */
-static void request_missed_closings(struct outside *outside, const struct items_outside *items, uint32_t node)
-{
-	sim_time deadline_ns = items->common->deadline_ns, up = outside_now(outside) - deadline_ns;
-	for (uint32_t item = 0; item < items->n_items && outside_alive(outside, node); item++) {
-		if (!outside_is_settled(outside, item) && sim_time_add(waited_from(items, item), deadline_ns) < up &&
-			!knows_closed(outside, node, item)) {
-			request_closing(outside, items, node, item);
-		}
-	}
-}
-
 /* Their columns are in result_tables. */
 const struct table items_tables[] = {
 	ITEMS_TABLES,
@@ -114,13 +53,13 @@ const struct kpi_table items_kpis[] = {
 void items_happens(struct outside *outside, void *state, uint64_t what)
 {
 	if ((what & ITEMS_LATE_DEADLINES) != 0) {
-		request_missed_closings(outside, state, (uint32_t)what);
+		deadlines_missed(outside, state, (uint32_t)what);
 	} else if ((what & ITEMS_AUDITED) != 0) {
 		alarms_audited(outside, state, (uint32_t)what);
 	} else if ((what & ITEMS_UNSEALED) != 0) {
 		sealed_happens(outside, state, (uint32_t)what);
 	} else {
-		request_closings(outside, state, (uint32_t)what);
+		deadline_happens(outside, state, (uint32_t)what);
 	}
 }
 
@@ -357,6 +296,7 @@ void items_show(struct outside *outside, void *state, uint32_t index)
 	if (items->effort > 0 || (items->adversary != NULL && items->adversary->chosen != NULL)) {
 		count_effort(outside, items, index);
 	}
+	deadline_begin(outside, item);
 	if (items->common->reports == REPORTS_SEALED) {
 		sealed_arrived(outside, items, index);
 	} else if (items->common->deadline_ns != SIM_NEVER) {
@@ -438,6 +378,7 @@ static void accept_closing(
 		items->accepted(outside, items, closing);
 	}
 	forget_closings(items, item);
+	item->details->overdue.is_put_off = false;
 	items->n_settled++;
 	outside_settled(outside, index, outcome.decided ? outcome.value : real_nan(), place);
 	release_held_back(outside, items, index);
@@ -593,8 +534,10 @@ bool items_moot(struct outside *outside, void *state, uint32_t node, const struc
 {
 	const struct items_outside *items = state;
 	uint32_t item = (uint32_t)command->subject;
+	const struct item_state *own = item_state(items, item);
 	return command->sender != node ||
-		outside_now(outside) >= sim_time_add(item_state(items, item)->arrived, items->common->deadline_ns) ||
+		(outside_now(outside) >= sim_time_add(own->arrived, items->common->deadline_ns) &&
+			!own->details->overdue.is_put_off) ||
 		application_outcome(outside_replica(outside, node), item).closed;
 }
 

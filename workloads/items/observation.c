@@ -34,6 +34,7 @@ static struct details *allocate_details(struct outside *outside, struct items_ou
 		details->confidence[i] = real_nan();
 		details->attacked[i] = false;
 	}
+	details->overdue = (struct overdue){0};
 	memset(details->asked_to_close, 0, items->n_validators * sizeof(*details->asked_to_close));
 	if (items->common->reports == REPORTS_SEALED) {
 		sealed_reset(outside, items, details);

@@ -4,7 +4,7 @@
  * deadline comes first, it does not wait for the quorum. The second round has a deadline of its own, after which the item
  * closes without the predictions that are still sealed. Gateways read their validator's state each time, so that they
  * follow reverted blocks. */
-#include "agents.h"
+#include "deadlines.h"
 
 #include <string.h>
 
@@ -24,6 +24,7 @@ void sealed_reset(struct outside *outside, const struct items_outside *items, st
 	memset(details->sealed->waits, 0, n * sizeof(bool));
 	memset(details->sealed->withheld, 0, items->n_validators * sizeof(bool));
 	details->sealed->opened = SIM_NEVER;
+	details->sealed->put_off_to = 0;
 }
 
 /* NULL: the item is settled. */
@@ -42,6 +43,7 @@ static sim_time seal_end(const struct items_outside *items, uint32_t item)
 static sim_time patience_end(const struct items_outside *items, uint32_t item)
 {
 	sim_time end = sim_time_add(item_state(items, item)->arrived, items->common->deadline_ns);
+	end = end > sealed_of(items, item)->put_off_to ? end : sealed_of(items, item)->put_off_to;
 	return end > seal_end(items, item) ? end : seal_end(items, item);
 }
 
@@ -148,6 +150,9 @@ void sealed_happens(struct outside *outside, struct items_outside *items, uint32
 	sim_time now = outside_now(outside);
 	if (sealed_of(items, item) == NULL) {
 		return;
+	}
+	if (now == patience_end(items, item) && sealed_of(items, item)->opened == SIM_NEVER) {
+		sealed_of(items, item)->put_off_to = deadline_of_commitments(outside, items, item);
 	}
 	reveal_all(outside, items, item);
 	if (now < patience_end(items, item)) {

@@ -22,6 +22,11 @@ static uint32_t numbers(const void *settings)
 	return model_size(&shape);
 }
 
+bool training_has_classes(const void *settings)
+{
+	return !fltrain_predicts_numbers(settings);
+}
+
 #define USUAL_AVAILABILITY .99 /* its outages are shorter than the least `liveness_bound` */
 
 /* The longest time that a round waits for the store. At worst, one store node transfers all uncompressed uploads and downloads,
@@ -88,6 +93,18 @@ static bool finish_store(struct fltrain *fltrain, const char **param, char error
 	return true;
 }
 
+static bool check_inputs(const struct fltrain *fltrain, const char **param, char error[256])
+{
+	if (fltrain->inputs.columns.n == 0) {
+		*param = "missing";
+		snprintf(error, 256, "needs `inputs`: name the features there, or write `form: {missing: ...}`");
+		return fltrain->inputs.missing.n == 0;
+	}
+	*param = "inputs";
+	snprintf(error, 256, "names columns, and needs a file as `data`");
+	return fltrain->data.table->cells != NULL;
+}
+
 static bool finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	struct fltrain *fltrain = settings;
@@ -112,7 +129,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 			common->quorum);
 		return false;
 	}
-	if (!finish_store(fltrain, param, error)) {
+	if (!finish_store(fltrain, param, error) || !check_inputs(fltrain, param, error)) {
 		return false;
 	}
 	if (fltrain->stake < fltrain->stake_min) {
@@ -252,6 +269,16 @@ static const struct param params[] = {
 		.help =
 			"heading of the label's column in a file; none: the column called label, class, target or y, otherwise the "
 			"last"},
+	{PARAM(NAMES, "inputs", struct fltrain, inputs.columns), .flags = PARAM_NONE, .fallback = "[]",
+		.facts = "names the features",
+		.help =
+			"the columns of a file that the model learns from, read like the `features` of `readings`: each word of a column becomes a feature; []: all columns of numbers"},
+	{PARAM(NAMES, "missing", struct fltrain, inputs.missing), .flags = PARAM_NONE, .fallback = "[]",
+		.help = "with `inputs`: further spellings of an empty cell, such as -200"},
+	{PARAM(CHOICE, "intercept", struct fltrain, intercept), .choices = "zero|mean", .fallback = "zero",
+		.when = "model = linear",
+		.help =
+			"the intercept before the training. mean: the mean label of the training rows, so that the labels' level need not be learned"},
 	{PARAM(BOOL, "standardise", struct fltrain, data.standardise), .fallback = "on",
 		.facts = "standardises features if standardise = on",
 		.help =
@@ -307,7 +334,8 @@ static const struct param params[] = {
 	{PARAM(CHOICE, "weights", struct fltrain, weights), .choices = "equal|rows", .fallback = "equal",
 		.when = "the aggregator is a mean",
 		.help = "weight of a gradient in the mean. rows: the number of its node's rows, as in FedAvg"},
-	INT("rounds", rounds, 1, 1e6, "200", "number of rounds until the session ends"),
+	INT("rounds", rounds, 1, 1e6, "200",
+		"number of rounds until the session ends; if it is stated, the defaults of `stop` do not end the run earlier"),
 	{PARAM(INT, "quorum", struct fltrain, common.quorum), .flags = PARAM_AUTO | PARAM_N, RANGE(1, SIM_NODES_MAX),
 		.fallback = "auto",
 		.help =
@@ -367,7 +395,7 @@ static const struct param params[] = {
 	{PARAM(INT, "store.copies", struct fltrain, store.copies), RANGE(1, 1000), .fallback = "2",
 		.when = "server = replicated", .help = "number of copies of each gradient"},
 	{PARAM(BANDWIDTH, "store.bandwidth", struct fltrain, store.bandwidth_bps), .flags = PARAM_EXCLUDE_MIN,
-		.no_limit = {"unlimited", 0}, .fallback = "unlimited", .unit = "bit/s",
+		.no_limit = {"unlimited", 0}, .fallback = "unlimited", .unit = "bit/s", .facts = "has its own bandwidth",
 		.help = "bandwidth of each store node, or of a plain server"},
 	{PARAM(REAL, "store.availability", struct fltrain, store.availability), RANGE(1e-6, 1), .fallback = "0.99",
 		.when = "server = replicated",
@@ -425,4 +453,5 @@ const struct app app_fltrain = {
 	.series_columns = fltrain_series,
 	.series_cells = sessions_series_cells,
 	.planned_wait_ns = planned_wait,
+	.shown_kpis = "decided,throughput_per_s,latency_mean_s,commit_mean_s,accuracy,loss,training_bytes,served_in_time",
 };

@@ -1,5 +1,6 @@
 #include "nodes.h"
 #include "workloads/outside.h"
+#include "constant_model.h"
 #include "gradient_alarms.h"
 #include "kpi_value.h"
 #include "own_models.h"
@@ -240,6 +241,7 @@ void fltrain_report(struct outside *outside, void *state)
 	struct fl_nodes *training = state;
 	if (training->own_models != NULL) {
 		own_models_report(training->own_models);
+		constant_model_remark(outside, training);
 		return;
 	}
 	const struct version *last = session_of(outside, outside_witness(outside))->version;
@@ -257,6 +259,7 @@ void fltrain_report(struct outside *outside, void *state)
 			"the data have fewer training rows than there are shards, so each shard has one row, which other shards may have too");
 	}
 	remark(outside, training->shared, last);
+	constant_model_remark(outside, training);
 	cohort_remark(outside, training);
 	if (outside_records(outside, TABLE_OF_ROUNDS)) {
 		rounds_table(outside, training, last);
@@ -385,6 +388,8 @@ const struct kpi_table fltrain_kpis[] = {
 						"target if they have the whole trigger; rows whose label is the target are left out"},
 				{KPI(VALUE, "training_bytes", "traffic of the training", training_bytes), .view = VIEW_RUN,
 					.unit = "bytes", .since = 5,
+					.shown = {.heading = "traffic MB", .scale = 1e-6, .decimals = -4, .is_last = true},
+					.shown_with = "rounds",
 					.help =
 						"`fltrain`: all bytes that validators send, and that they upload to the blob store or download from it; with `server: plain`, the models and the gradients alone"},
 				{0}},

@@ -50,6 +50,25 @@ static uint32_t number_names(const struct data_settings *settings, uint32_t *own
 	return n_names;
 }
 
+struct name_list training_client_names(const void *settings, struct arena *arena)
+{
+	const struct fltrain *fltrain = settings;
+	struct data_settings data = fltrain->data;
+	data.test_last = fltrain->test != 0;
+	if (data.table->row_names == NULL || data.test_rows >= (int64_t)data.table->n_rows) {
+		return (struct name_list){0};
+	}
+	struct arena scratch = {0};
+	uint32_t *owners = arena_array(&scratch, uint32_t, data.table->n_rows);
+	const uint32_t n = number_names(&data, owners);
+	const char **names = arena_array(arena, const char *, n);
+	for (size_t i = 0; i < (data.test_last ? count_training_rows(&data) : data.table->n_rows); i++) {
+		names[owners[i]] = data.table->row_names[i];
+	}
+	arena_finish(&scratch);
+	return (struct name_list){n, names};
+}
+
 bool named_shards_check(const struct fltrain *settings, uint32_t n_validators, const char **param, char error[256])
 {
 	struct data_settings data = settings->data;

@@ -1,4 +1,5 @@
 /* A round's aggregation: gradient clipping, the scenario's aggregator, the optimiser's step. */
+#include "constant_model.h"
 #include "external_model.h"
 #include "gradient_alarms.h"
 #include "gradient_scores.h"
@@ -109,6 +110,9 @@ const struct version *version_first(struct fltrain_shared *shared, uint64_t seed
 	double *weights = arena_array(shared->arena, double, shared->n_numbers);
 	struct random_stream stream = random_stream_make(seed, RANDOM_MODEL, UINT64_MAX);
 	model_begin(&shared->shape, &stream, weights);
+	if (shared->shape.kind == MODEL_LINEAR && shared->settings->intercept == INTERCEPT_MEAN) {
+		weights[shared->shape.n_features] = constant_model_label(&shared->data);
+	}
 	version->weights = weights;
 	version->singles = trains_singles(shared) ? version_singles(shared, version, shared->arena) : NULL;
 	version->scorer_state = scoring_first_state(shared);
@@ -140,10 +144,11 @@ static void version_descend(struct fltrain_shared *shared, struct version *versi
 {
 	const struct version *before = version->before;
 	const size_t n = shared->n_numbers, n_arrays = optimiser_n_arrays(shared->settings);
+	version->n_steps = before->n_steps + 1;
 	descend(shared->settings,
 		&(struct descent){.n = shared->n_numbers,
 			.round = before->number,
-			.n_steps = version->number,
+			.n_steps = version->n_steps,
 			.gradient = gradient,
 			.old_weights = before->weights,
 			.old_state = before->velocity,

@@ -23,6 +23,7 @@
 #include "workloads/rules.h"
 #include "workloads/quorum_share.h"
 #include "workloads/quorums.h"
+#include "workloads/training_tables.h"
 #include "workloads/training_work.h"
 #include "workloads/workload.h"
 #include "workloads/rule_context.h"
@@ -36,6 +37,8 @@ enum number_precision { PRECISION_DOUBLE, PRECISION_SINGLE };
 enum server { SERVER_REPLICATED, SERVER_PLAIN };
 enum slowness { SLOW_BY_CHANCE, SLOW_ALWAYS };
 enum liars_answer { LIARS_ALIKE, LIARS_IN_TIME };
+
+enum intercept { INTERCEPT_ZERO, INTERCEPT_MEAN };
 
 struct fltrain {
 	struct workload_common common;
@@ -59,7 +62,8 @@ struct fltrain {
 		int slow, liars;
 		bool may_fail; /* clients drop out or take time */
 	} answers;
-	int server, precision;
+	int server, precision, intercept;
+	struct training_inputs inputs;
 	int64_t sessions;
 	struct {
 		struct number_list begins; /* epochs */
@@ -126,6 +130,7 @@ struct gradient_verdict {
 /* A version of the model; each round makes the next one. */
 struct version {
 	uint32_t number;             /* rounds closed */
+	uint32_t n_steps;            /* of the optimiser: a round with too few gradients makes none */
 	uint32_t n_rows, n_withheld; /* gradients aggregated, and left out as unavailable, in the round that made it */
 	bool stepped;                /* false: too few gradients, the weights are unchanged */
 	uint64_t digest;             /* of the weights and the optimiser's state */

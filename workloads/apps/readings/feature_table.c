@@ -23,7 +23,7 @@ struct feature_column {
 
 struct feature_reader {
 	struct table_reader *reader;
-	size_t target;
+	size_t target, client; /* client: NO_COLUMN, unless a training divides the rows by it */
 	struct feature_column *columns;
 	size_t n_columns;
 	uint32_t n_features;
@@ -70,6 +70,13 @@ static bool take_columns(struct feature_reader *own)
 	own->columns = arena_array(&reader->scratch, struct feature_column, reader->table->n_columns + keys->features.n);
 	if (!reader_take(reader, "target", keys->target, &own->target) || !reader_take(reader, "item", keys->item, &item)) {
 		return false;
+	}
+	own->client = reader->is_for_training ? item : NO_COLUMN;
+	if (reader->is_for_training) {
+		reader->use.columns[own->target].role = "label";
+	}
+	if (own->client != NO_COLUMN) {
+		reader->use.columns[own->client].role = "client";
 	}
 	for (; own->n_columns < keys->features.n; own->n_columns++) {
 		if (!reader_take(
@@ -167,6 +174,9 @@ static bool read_rows(struct feature_reader *own)
 			return false;
 		}
 		size_t gap = isnan(item->truth) ? own->target : NO_COLUMN;
+		if (own->client != NO_COLUMN && cell_is_missing(table, row, own->client, &reader->keys->missing, true)) {
+			gap = own->client;
+		}
 		if (!read_features(own, row, data->values + item->first, &gap)) {
 			return false;
 		}
@@ -180,6 +190,9 @@ static bool read_rows(struct feature_reader *own)
 	if (data->n_rows < table->n_rows) {
 		reader_note(reader, "left out: %zu of %zu rows that lack the target or a feature, most often `%s`",
 			table->n_rows - data->n_rows, table->n_rows, excerpt(table->column_names[worst]).text);
+	}
+	if (reader->is_for_training) {
+		return data->n_rows > 0 || reader_refuse(reader, "data", "has no row with the label and all `inputs`");
 	}
 	data->n_training = split_n_training(reader->keys->training, data->n_rows);
 	return (data->n_training > 0 && data->n_training < data->n_rows) ||

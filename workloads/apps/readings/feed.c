@@ -10,7 +10,8 @@
 #include <math.h>
 #include <string.h>
 
-#define FEED_ROW (UINT64_C(1) << 62) /* the event of the next row */
+#define FEED_ROW (UINT64_C(1) << 62)     /* the event of the next row */
+#define DRAW_STRETCH (UINT64_C(1) << 62) /* a random stream that no item has */
 
 const struct reading_row *row_at_place(const struct readings *settings, uint64_t seed, size_t place)
 {
@@ -19,9 +20,18 @@ const struct reading_row *row_at_place(const struct readings *settings, uint64_t
 	return &data->rows[settings->shuffle ? split_shuffled(seed, place, data->n_rows) : place];
 }
 
+bool row_is_reported(const struct readings_data *data, uint32_t n_validators, const struct reading_row *row)
+{
+	bool reported = false;
+	for (uint32_t i = 0; i < row->n_reports; i++) {
+		reported = reported || data->senders[row->first + i] < n_validators;
+	}
+	return reported;
+}
+
 static bool has_row(const struct feed *feed)
 {
-	return feed->data->walk != NULL || feed->data->n_training + feed->place < feed->data->n_rows;
+	return feed->data->walk != NULL || feed->place < feed->end_place;
 }
 
 /* The current row's time in the data, from that of the first item. */
@@ -264,7 +274,7 @@ static sim_time arrival_ns(const struct feed *feed)
 {
 	const struct walk *walk = feed->data->walk;
 	if (walk == NULL) {
-		return (sim_time)floor(data_time_s(feed) / feed->settings->speed * 1e9 + .5);
+		return (sim_time)floor((data_time_s(feed) - feed->begin_s) / feed->settings->speed * 1e9 + .5);
 	}
 	return feed->place < (size_t)(SIM_NEVER / walk->every_ns) ? (sim_time)feed->place * walk->every_ns : SIM_NEVER;
 }
@@ -332,6 +342,29 @@ static void announce_vectors(struct outside *outside, struct feed *feed)
 	}
 }
 
+/* Limits the run to `stretch` consecutive rows that have reports. Each such stretch is equally likely. O(rows). */
+static void draw_stretch(const struct outside *outside, struct feed *feed)
+{
+	const struct readings_data *data = feed->data;
+	const size_t length = (size_t)feed->settings->stretch;
+	struct arena scratch = {0};
+	size_t *places = arena_array(&scratch, size_t, feed->end_place), n = 0;
+	for (size_t i = 0; i < feed->end_place; i++) {
+		if (data->n_sources == 0 ||
+			row_is_reported(data, feed->items.n_validators, &data->rows[data->n_training + i])) {
+			places[n++] = i;
+		}
+	}
+	if (n > length) {
+		struct random_stream stream = random_stream_make(outside_seed(outside), RANDOM_ITEM, DRAW_STRETCH);
+		const size_t first = random_below(&stream, n - length + 1);
+		feed->place = places[first];
+		feed->end_place = places[first + length - 1] + 1;
+		feed->begin_s = data_time_s(feed);
+	}
+	arena_finish(&scratch);
+}
+
 bool feed_open(struct outside *outside, void *state, char error[256])
 {
 	struct feed *feed = state;
@@ -355,6 +388,10 @@ bool feed_open(struct outside *outside, void *state, char error[256])
 	if (feed->data->dims > 1) {
 		announce_vectors(outside, feed);
 	}
+	feed->end_place = feed->data->n_rows - feed->data->n_training;
+	if (feed->settings->stretch > 0) {
+		draw_stretch(outside, feed);
+	}
 	if (feed->data->timed) {
 		outside_at(outside, 0, FEED_ROW);
 	} else {
@@ -363,4 +400,14 @@ bool feed_open(struct outside *outside, void *state, char error[256])
 		(void)reported;
 	}
 	return true;
+}
+
+void feed_report(struct outside *outside, void *state)
+{
+	const struct feed *feed = state;
+	tally_report(outside, state);
+	if (feed->n_judged > 0 && feed->data->tolerates_all && feed->settings->max_error == feed->data->typical_error) {
+		outside_remark(outside,
+			"the automatic `workload.max_error` exceeds the range of the table's values, so no decision within this range counts as corrupted: state a smaller one");
+	}
 }

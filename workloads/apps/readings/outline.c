@@ -22,6 +22,7 @@ struct readings_outline readings_outline(const void *settings)
 		.unit = data->app.app.value_unit,
 		.span_s = data->timed ? data->rows[data->n_rows - 1].time_s : 0,
 		.may_be_classes = data->may_be_classes,
+		.certainty = data->certainty,
 		.table = data->table,
 		.uses = data->uses,
 		.max_error = readings->max_error};

@@ -9,15 +9,6 @@
 
 #define SECONDS_MAX 9e9 /* of the simulated clock */
 
-static bool is_reported(const struct readings_data *data, uint32_t n_validators, const struct reading_row *row)
-{
-	bool reported = false;
-	for (uint32_t i = 0; i < row->n_reports; i++) {
-		reported = reported || data->senders[row->first + i] < n_validators;
-	}
-	return reported;
-}
-
 static bool check_sources(const struct readings_data *data, uint32_t n_validators, const char **param, char error[256])
 {
 	if (data->n_sources == 0) {
@@ -32,7 +23,7 @@ static bool check_sources(const struct readings_data *data, uint32_t n_validator
 		return false;
 	}
 	for (size_t i = 0; i < data->n_rows; i++) {
-		if (is_reported(data, n_validators, &data->rows[i])) {
+		if (row_is_reported(data, n_validators, &data->rows[i])) {
 			return true;
 		}
 	}
@@ -50,6 +41,9 @@ static bool check_times(const struct readings *readings, const char **param, cha
 	} else if (readings->shuffle && data->timed) {
 		*param = "shuffle";
 		problem = "must be off if items have times";
+	} else if (readings->stretch > 0 && (!data->timed || data->walk != NULL)) {
+		*param = "stretch";
+		problem = "needs the times of a file: set `time`, or draw single rows with `shuffle`";
 	} else if (readings->speed != 1 && (!data->timed || data->walk != NULL)) {
 		*param = "speed";
 		problem = "needs the times of a file: set `time`";
@@ -174,6 +168,9 @@ static const struct param params[] = {
 	{PARAM(DURATION, "max_age", struct readings, keys.max_age_ns), .no_limit = {"off", SIM_NEVER}, .max = 1e18,
 		.fallback = "off", .unit = "s",
 		.help = "the latest report of each source counts for later items too, until it is older than this"},
+	{PARAM(INT, "stretch", struct readings, stretch), .flags = PARAM_NONE, RANGE(1, 4e9), .fallback = "none",
+		.facts = "draws rows if stretch > 0",
+		.help = "number of consecutive items of a file with times that each replication takes from a random place"},
 	{PARAM(REAL, "speed", struct readings, speed), .flags = PARAM_EXCLUDE_MIN, .max = 1e15, .fallback = "1",
 		.help = "seconds of the file's time in one simulated second"},
 	{PARAM(REAL, "publish.deviation", struct readings, deviation), .flags = PARAM_PERCENT | PARAM_NONE, .max = 1e6,
@@ -185,7 +182,7 @@ static const struct param params[] = {
 	{PARAM(REAL, "max_error", struct readings, max_error), .flags = PARAM_AUTO, .max = 1e300, .fallback = "auto",
 		.help =
 			"largest error of a correct decision, in the unit of the values; auto: three times the typical error of a "
-			"report, half the standard deviation of a target, or 0 if `tolerance` is set"},
+			"report (at most 0.5 for probabilities), half the standard deviation of a target, or 0 if `tolerance` is set"},
 	{PARAM(REAL, "tolerance", struct workload_common, tolerance), RANGE(0, 1e6), .fallback = "0",
 		.help = "largest relative error of a correct decision, if that is more than `max_error`"},
 	{PARAM(PLUGIN, "arrivals", struct workload_common, arrivals), .registry = &arrival_registry,
@@ -224,7 +221,7 @@ const struct items_app app_readings = {
 			.changed = items_changed,
 			.kpis = readings_kpis,
 			.tables = readings_tables,
-			.report = tally_report,
+			.report = feed_report,
 			.standing = items_standing,
 			.unit = unit,
 			.shown_kpis =

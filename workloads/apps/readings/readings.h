@@ -32,6 +32,7 @@ struct readings {
 	double max_error, noise, speed;
 	double deviation;          /* publish; below 0: not given */
 	sim_time every_ns;         /* publish; SIM_NEVER: not given */
+	int64_t stretch;           /* not above 0: none */
 	const struct plugin *self; /* the first member of the struct readings_data */
 	struct table_keys keys;
 	bool shuffle;
@@ -62,7 +63,9 @@ struct readings_data {
 	const char *quantity; /* the user's name for the values */
 	const char *const *class_names;
 	double typical_error; /* the default of `max_error` */
+	bool tolerates_all;   /* it is at least the range of all reports and truths */
 	bool timed, is_series;
+	double certainty;    /* 1 or 100 if the reports are probabilities of a truth that is 0 or this; otherwise 0 */
 	bool may_be_classes; /* the values are a few whole numbers */
 
 	const struct walk *walk; /* NULL: there is a table */
@@ -117,6 +120,7 @@ struct table_reader {
 	const char *truth_account; /* of `truth_file`; NULL: none */
 	bool row_is_report;        /* the table has a column `source` */
 	bool truth_has_rows;       /* one of the sources in that column is the truth */
+	bool is_for_training;      /* of `fltrain`, which divides the rows itself; `item` names their clients */
 	bool chooses_columns;      /* the user has not named the sources or features */
 	/* The unit of the values, and by column the unit from which it is converted to that one, or NULL. */
 	struct common_unit unit;
@@ -128,6 +132,7 @@ struct table_reader {
 /* table_reader.c. These functions return false after an error about the key. */
 const struct items_app *readings_from_data(
 	const struct items_app *base, const void *settings, struct arena *arena, struct data_findings *findings);
+bool reader_read_table(struct table_reader *reader);
 bool reader_refuse(struct table_reader *reader, const char *key, const char *format, ...)
 	__attribute__((format(printf, 3, 4)));
 void reader_note(struct table_reader *reader, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -191,6 +196,8 @@ struct item_rows {
 bool item_rows_group(struct table_reader *reader, size_t item_column, bool row_is_report, struct item_rows *rows);
 /* own_clocks.c. Applies `window` and `max_age` to items in the order of their times, which have *n_values reports. */
 bool clocks_join(struct table_reader *reader, uint32_t n_sources, size_t *n_values);
+/* tolerated_error.c. Call it when the range of the n_values reports is known. */
+void tolerated_error_choose(struct readings_data *data, size_t n_values, struct arena *scratch);
 /* vectors.c */
 bool vectors_join(struct table_reader *reader);
 
@@ -242,6 +249,8 @@ struct feed {
 	struct items_outside items;
 	const struct readings *settings;
 	const struct readings_data *data;
+	size_t end_place; /* of the run's rows of a table */
+	double begin_s;   /* the time in the data at which the run begins */
 	/* The current row. */
 	size_t place; /* its number among the rows that are items */
 	const struct reading_row *row;
@@ -269,11 +278,14 @@ struct feed {
 };
 
 /* feed.c */
+/* Is one of the first n_validators sources among those of the row? */
+bool row_is_reported(const struct readings_data *data, uint32_t n_validators, const struct reading_row *row);
 /* The row at a place in the run's order, in which the training rows come first. */
 const struct reading_row *row_at_place(const struct readings *settings, uint64_t seed, size_t place);
 bool feed_open(struct outside *outside, void *state, char error[256]);
 void feed_arrives(struct outside *outside, void *state, uint32_t item);
 void feed_happens(struct outside *outside, void *state, uint64_t what);
+void feed_report(struct outside *outside, void *state);
 void feed_item(struct outside *outside, void *state, uint64_t index, struct item *item);
 double feed_say(
 	const void *settings, struct random_stream *stream, uint32_t validator, const struct item *item, double *row);

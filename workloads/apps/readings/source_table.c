@@ -10,9 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ERRORS_SAMPLED 20000 /* for the typical error of a report */
-#define SD_PER_MEDIAN 1.4826 /* of the absolute value of a normal error */
-
 /* Cases in which a later row replaces a value of an earlier one. */
 struct replaced {
 	size_t n;
@@ -673,27 +670,6 @@ static bool read_truth_file(struct source_reader *own, const struct truth_keys *
 
 /* --- The result --- */
 
-/* The error of a report that is typical by the median. Without a truth, errors count from the item's median. */
-static double typical_error(const struct readings_data *data, size_t n_values, struct arena *scratch)
-{
-	double *errors = arena_array(scratch, double, ERRORS_SAMPLED),
-		   *sorted = arena_array(scratch, double, data->n_sources);
-	uint32_t n = 0;
-	for (size_t i = 0; i < data->n_rows; i += n_values / ERRORS_SAMPLED + 1) {
-		const struct reading_row *row = &data->rows[i];
-		double from = row->truth;
-		if (isnan(from) && row->n_reports > 1) {
-			memcpy(sorted, data->values + row->first, row->n_reports * sizeof(*sorted));
-			from = median_in_place(sorted, row->n_reports);
-		}
-		for (uint32_t k = 0; k < row->n_reports && n < ERRORS_SAMPLED; k++) {
-			errors[n] = fabs(data->values[row->first + k] - from);
-			n += errors[n] > 0;
-		}
-	}
-	return n == 0 ? 0 : SD_PER_MEDIAN * median_in_place(errors, n);
-}
-
 static void describe(struct source_reader *own)
 {
 	struct table_reader *reader = own->reader;
@@ -710,11 +686,7 @@ static void describe(struct source_reader *own)
 		facts->low = data->values[i] < facts->low ? data->values[i] : facts->low;
 		facts->high = data->values[i] > facts->high ? data->values[i] : facts->high;
 	}
-	double error = 3 * typical_error(data, own->n_values, &reader->scratch);
-	data->typical_error = rounded_for_people(error > 0 ? error : (facts->high - facts->low) / 100);
-	if (data->may_be_classes && data->typical_error >= facts->high - facts->low) {
-		data->typical_error = .5; /* a decision must round to the truth, or else none could be wrong */
-	}
+	tolerated_error_choose(data, own->n_values, &reader->scratch);
 }
 
 static void note_replaced(struct table_reader *reader, const struct replaced *replaced, const char *what)

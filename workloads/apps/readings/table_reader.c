@@ -428,7 +428,7 @@ static bool keep_items_with_truth(struct table_reader *reader)
 	return true;
 }
 
-static bool read_table(struct table_reader *reader)
+bool reader_read_table(struct table_reader *reader)
 {
 	const struct csv_table *table = reader->table;
 	struct readings_data *data = reader->data;
@@ -491,7 +491,7 @@ const struct items_app *readings_from_data(
 		reader.table = digits ? digits_table(arena) : ((const struct data_file *)keys.data.settings)->table;
 		keys.target = digits && keys.target == NULL ? "digit" : keys.target;
 		keys.classes = digits && keys.classes == CLASSES_AUTO ? CLASSES_ON : keys.classes;
-		good = read_table(&reader);
+		good = reader_read_table(&reader);
 	}
 	if (keys.unit != NULL) {
 		data->app.app.value_unit = keys.unit;

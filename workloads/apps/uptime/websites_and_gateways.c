@@ -460,6 +460,7 @@ bool uptime_open(struct outside *outside, void *state, char error[256])
 	if (settings->batch > 1) {
 		own->pending = arena_array(arena, struct command, (size_t)n * BATCH_MAX);
 		own->items.submit = submit;
+		own->items.batch_kind = UPTIME_TICKS;
 	}
 	outside_at(outside, 0, SETUP);
 	outside_at(outside, settings->interval_ns, ROUND);

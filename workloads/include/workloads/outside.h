@@ -51,6 +51,11 @@ struct outside_ops {
 	sim_time (*round_trip)(const struct outside *outside, uint32_t validator, const char *region, uint64_t number);
 	uint32_t (*answerer)(const struct outside *outside, uint32_t item);
 	uint32_t (*witness)(const struct outside *outside);
+	/* Is the transaction neither ordered nor censored? It may have been discarded. */
+	bool (*is_under_way)(const struct outside *outside, transaction_id transaction);
+	/* Do faults keep the validators from forming the quorum that the log needs? */
+	bool (*lacks_quorum)(const struct outside *outside);
+	sim_time (*longest_timeout)(const struct outside *outside); /* of a client that backs off */
 };
 
 /* Is the validator under any attack, on the protocol or on predictions, at any time? /validators lists the same. */

@@ -23,6 +23,7 @@ struct readings_outline {
 	bool has_truth;          /* for any item */
 	double span_s;           /* from the first item to the last; 0: there are no times */
 	double max_error;        /* of a correct decision */
+	double certainty;        /* 1 or 100 if the values are probabilities; otherwise 0 */
 	bool may_be_classes;     /* the values are a few whole numbers */
 	const struct csv_table *table;
 	const struct column_use *uses; /* by column (tables/account.h) */

@@ -13,6 +13,8 @@
 
 #pragma GCC visibility push(default)
 
+#define FAULTY_ATTACKERS INT64_MAX /* `aggregator.faulty: attackers`, until the reader has counted them */
+
 struct rule_context; /* for rules in Lua */
 
 /* The stakes of the validators. If it is zeroed, every participant has the stake 1. */

@@ -13,5 +13,7 @@ uint32_t scenario_n_reporters(const struct scenario *scenario);
 bool attack_is_by_clients(const struct scenario *scenario, size_t a);
 /* The number of clients or validators among which this attack chooses its attackers. */
 uint32_t attack_n_candidates(const struct scenario *scenario, size_t a);
+/* The most reporters of one item that attacks on predictions control. Of a cohort: their expected number, rounded up. */
+uint32_t scenario_n_false_reporters(const struct scenario *scenario);
 
 #endif

@@ -166,7 +166,8 @@ struct scenario {
 	bool first_commit;           /* the KPIs of first commits are measured */
 	struct assumptions assumes;
 	struct promises promises;
-	int proposals; /* enum proposals */
+	int proposals;          /* enum proposals */
+	sim_time auto_bound_ns; /* the automatic `liveness_bound`, also if the scenario states another one */
 };
 
 /* The value of a swept key at a point, as stored in the result file. */

@@ -1,0 +1,30 @@
+/* What the reader of scenarios asks about the tables of a training. The results are in the given arena. */
+#ifndef WORKLOADS_TRAINING_TABLES_H
+#define WORKLOADS_TRAINING_TABLES_H
+
+#include "workloads/items.h"
+
+/* The setting of a parameter that declares "names the features". */
+struct training_inputs {
+	struct name_list columns; /* the parameter itself; empty: the features are the file's columns of numbers */
+	struct name_list missing;
+};
+
+struct training_request {
+	struct training_inputs inputs;
+	const char *label;
+	const char *owner; /* the heading of the column that becomes the `row_names`, if the file has it; NULL: none */
+	bool has_classes;
+	const struct csv_table *like; /* an earlier result, whose features this one must have; NULL: none */
+};
+
+/* Reads a file as `readings` reads one with a `target`. The result has the features and then the label. NULL: the findings
+ * have an error. */
+const struct csv_table *training_table_read(const struct csv_table *file, const struct training_request *request,
+	struct arena *arena, struct data_findings *findings);
+
+/* Both take the settings of `fltrain`. The clients are those of `shards_by`, in the order of their numbers. */
+bool training_has_classes(const void *settings);
+struct name_list training_client_names(const void *settings, struct arena *arena);
+
+#endif

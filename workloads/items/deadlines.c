@@ -1,0 +1,269 @@
+/* See deadlines.h. Most runs never reach a deadline with an open item, so reports are listed only when one does. */
+#include "deadlines.h"
+
+#include "workloads/outside.h"
+
+#include <string.h>
+
+#define REQUEST_BYTES 24
+#define LOOKS_PER_AGE 8 /* an overdue item is looked at again when it is older by an eighth */
+
+struct listed_report {
+	struct listed_report *next;
+	transaction_id transaction;
+	uint32_t gateway;
+};
+
+struct deadlines {
+	transaction_id n_listed; /* the earlier transactions have been looked at */
+	struct listed_report *free;
+	bool *is_sending; /* by gateway, for the item that was looked at last: its report is under way */
+};
+
+static sim_time later(sim_time a, sim_time b)
+{
+	return a > b ? a : b;
+}
+
+static void list_report(
+	struct outside *outside, struct items_outside *items, uint32_t item, const struct command *command)
+{
+	struct details *details = item < items->n_items ? item_state(items, item)->details : NULL;
+	if (details == NULL) {
+		return;
+	}
+	struct listed_report *report = items->deadlines->free;
+	if (report == NULL) {
+		report = arena_new(outside_arena(outside), struct listed_report);
+	}
+	items->deadlines->free = report->next;
+	*report = (struct listed_report){details->overdue.reports, command->number, command->sender};
+	details->overdue.reports = report;
+}
+
+static void list_new_reports(struct outside *outside, struct items_outside *items)
+{
+	if (items->deadlines == NULL) {
+		items->deadlines = arena_new(outside_arena(outside), struct deadlines);
+		items->deadlines->is_sending = arena_array(outside_arena(outside), bool, items->n_validators);
+	}
+	const transaction_id n = outside->ops->n_commands(outside);
+	for (transaction_id i = items->deadlines->n_listed; i < n; i++) {
+		const struct command *command = outside->ops->is_under_way(outside, i) ? outside_command(outside, i) : NULL;
+		if (command == NULL || command->kind == ITEMS_CLOSE || command->kind == ITEMS_AUDIT) {
+			continue;
+		}
+		if (command->kind <= ITEMS_PROPOSAL) {
+			list_report(outside, items, outside_item_of(outside, i), command);
+		} else if (command->kind == items->batch_kind) {
+			const struct command *reports = command->body;
+			for (uint32_t k = 0; k < command->n_body; k++) {
+				list_report(outside, items, (uint32_t)reports[k].subject, command);
+			}
+		}
+	}
+	items->deadlines->n_listed = n;
+}
+
+/* Sets `is_sending`, and returns the number of these gateways. */
+static uint32_t find_senders(struct outside *outside, struct items_outside *items, struct overdue *overdue)
+{
+	list_new_reports(outside, items);
+	struct deadlines *own = items->deadlines;
+	uint32_t n = 0;
+	memset(own->is_sending, 0, items->n_validators * sizeof(*own->is_sending));
+	for (struct listed_report **at = &overdue->reports; *at != NULL;) {
+		struct listed_report *report = *at;
+		assert(report->gateway < items->n_validators);
+		if (!outside->ops->is_under_way(outside, report->transaction)) {
+			*at = report->next;
+			report->next = own->free;
+			own->free = report;
+			continue;
+		}
+		if (outside_alive(outside, report->gateway) && !outside_lies(outside, report->gateway)) {
+			n += !own->is_sending[report->gateway];
+			own->is_sending[report->gateway] = true;
+		}
+		at = &report->next;
+	}
+	return n;
+}
+
+/* Has the gateway's validator executed the item's closing? */
+static bool knows_closed(const struct outside *outside, uint32_t gateway, uint64_t item)
+{
+	return application_outcome(known_state(outside, gateway), item).closed;
+}
+
+/* Can a report still count for the item? Without repetitions, a lost report never arrives. */
+static bool takes_reports(const struct outside *outside, const struct items_outside *items, uint32_t item)
+{
+	if (outside->asks_one || items->common->client_timeout_ns == SIM_NEVER || outside_is_settled(outside, item)) {
+		return false;
+	}
+	for (uint32_t i = 0; i < items->n_validators && !outside_may_revoke(outside); i++) {
+		if (knows_closed(outside, i, item)) {
+			return false;
+		}
+	}
+	return true;
+}
+
+/* Has the log no report of the item, or are too few gateways free to close it? Call it after find_senders. */
+static bool is_stuck(const struct outside *outside, const struct items_outside *items, uint32_t item)
+{
+	const struct sealed *sealed = item_state(items, item)->details->sealed;
+	const bool commits = sealed != NULL && sealed->opened == SIM_NEVER;
+	uint32_t n_free = 0;
+	bool has_report = false;
+	for (uint32_t i = 0; i < items->n_validators; i++) {
+		const void *known = known_state(outside, i);
+		n_free += outside_alive(outside, i) && !items->deadlines->is_sending[i];
+		has_report |= commits ? commitment_of(known, item, i) != NULL
+							  : application_outcome(known, item).n_predictions > 0;
+	}
+	return !has_report || n_free < application_close_votes(items->n_validators);
+}
+
+/* Are the item's reports held back for an earlier item whose deadline is put off? */
+static bool follows_delayed_item(const struct items_outside *items, uint32_t item)
+{
+	const struct details *before = item_state(items, item)->held_back ? item_state(items, item - 1)->details : NULL;
+	return before != NULL && before->overdue.is_put_off;
+}
+
+/* The time in which a report of this age is repeated and ordered. A timeout that doubles is at most the age plus the first one. */
+static sim_time grace_ns(const struct outside *outside, const struct items_outside *items, sim_time age_ns)
+{
+	const sim_time first_ns = items->common->client_timeout_ns, most_ns = outside->ops->longest_timeout(outside);
+	const sim_time doubled_ns = sim_time_add(age_ns, first_ns);
+	return sim_time_add(doubled_ns < most_ns ? doubled_ns : most_ns, later(items->common->deadline_ns, first_ns));
+}
+
+enum waiting { WAITING_NONE, WAITING_SENDERS, WAITING_ALL };
+
+/* The gateways that do not yet ask to close an overdue item. */
+static enum waiting find_waiting(struct outside *outside, struct items_outside *items, uint32_t item)
+{
+	if (!takes_reports(outside, items, item)) {
+		return WAITING_NONE;
+	}
+	struct item_state *state = item_state(items, item);
+	struct overdue *overdue = &state->details->overdue;
+	const sim_time now = outside_now(outside), timeout_ns = items->common->client_timeout_ns;
+	const uint32_t n_sending = find_senders(outside, items, overdue);
+	if (n_sending == 0) {
+		return follows_delayed_item(items, item) ? WAITING_ALL : WAITING_NONE;
+	}
+	/* Validators may refuse a proposed value for ever, so only an outage puts off the deadline of such values. */
+	const bool may_be_refused = items->common->validation != VALIDATION_OFF;
+	const bool stuck = !may_be_refused && is_stuck(outside, items, item);
+	const bool recovers = overdue->grace_end > 0 && n_sending < overdue->n_sending;
+	if (state->met_outage || recovers || (stuck && now - state->arrived >= timeout_ns) ||
+		outside->ops->lacks_quorum(outside)) {
+		overdue->grace_end = sim_time_add(now, grace_ns(outside, items, now - state->arrived));
+		overdue->n_sending = n_sending;
+		state->met_outage = false;
+	}
+	if (stuck || now < overdue->grace_end) {
+		return WAITING_ALL;
+	}
+	return may_be_refused ? WAITING_NONE : WAITING_SENDERS;
+}
+
+static sim_time next_look(const struct outside *outside, const struct items_outside *items, uint32_t item)
+{
+	const sim_time now = outside_now(outside), pause_ns = (now - item_state(items, item)->arrived) / LOOKS_PER_AGE + 1;
+	const sim_time most_ns = later(items->common->deadline_ns / 2, items->common->client_timeout_ns);
+	return sim_time_add(now, pause_ns < most_ns ? pause_ns : most_ns);
+}
+
+sim_time deadline_of_commitments(struct outside *outside, struct items_outside *items, uint32_t item)
+{
+	return find_waiting(outside, items, item) == WAITING_ALL ? next_look(outside, items, item) : outside_now(outside);
+}
+
+/* The client repeats the command until it is ordered, also after a crash: once is enough. */
+static void request_closing(struct outside *outside, const struct items_outside *items, uint32_t gateway, uint32_t item)
+{
+	struct details *details = item_state(items, item)->details; /* NULL: the item is decided */
+	if (outside->exchange != NULL || (details != NULL && details->asked_to_close[gateway])) {
+		return;
+	}
+	if (details != NULL) {
+		details->asked_to_close[gateway] = true;
+	}
+	const struct command command = {COMMAND_BY(gateway, ITEMS_CLOSE, item, REQUEST_BYTES)};
+	outside_submit(outside, item, &command);
+}
+
+/* The live gateways from `first` to before `end` ask to close the item, unless they wait. True: some of their validators
+ * have closed it already. */
+static bool request_closings(
+	struct outside *outside, struct items_outside *items, uint32_t item, uint32_t first, uint32_t end)
+{
+	struct item_state *state = item_state(items, item);
+	const enum waiting waiting = find_waiting(outside, items, item);
+	bool is_closed = false;
+	if (state->details != NULL) {
+		struct overdue *overdue = &state->details->overdue;
+		overdue->is_put_off = waiting == WAITING_ALL;
+		if (waiting != WAITING_NONE && overdue->look_at <= outside_now(outside)) {
+			state->has_waited = true;
+			overdue->look_at = next_look(outside, items, item);
+			outside_at(outside, overdue->look_at, item);
+		}
+	}
+	for (uint32_t i = first; i < end && waiting != WAITING_ALL; i++) {
+		if (!outside_alive(outside, i)) {
+			continue;
+		}
+		if (knows_closed(outside, i, item)) {
+			is_closed = true;
+		} else if (waiting == WAITING_NONE || !items->deadlines->is_sending[i]) {
+			request_closing(outside, items, i, item);
+		}
+	}
+	return is_closed && waiting == WAITING_NONE;
+}
+
+void deadline_begin(const struct outside *outside, struct item_state *item)
+{
+	item->met_outage = outside->ops->lacks_quorum(outside);
+}
+
+/* With seals, gateways that know of a closing look again later: it may be reverted, and another branch may count other
+ * commitments and refuse their reveals. */
+void deadline_happens(struct outside *outside, struct items_outside *items, uint32_t item)
+{
+	if (item_state(items, item)->has_waited && outside_is_settled(outside, item)) {
+		return;
+	}
+	if (request_closings(outside, items, item, 0, items->n_validators) && items->common->reports == REPORTS_SEALED &&
+		!outside_is_settled(outside, item)) {
+		outside_at(outside, sim_time_add(outside_now(outside), items->common->deadline_ns), item);
+	}
+}
+
+/* When the wait for an open item's predictions began. */
+static sim_time waited_from(const struct items_outside *items, uint32_t item)
+{
+	const struct item_state *state = item_state(items, item);
+	return items->common->reports == REPORTS_SEALED && state->details != NULL ? state->details->sealed->opened
+																			  : state->arrived;
+}
+
+/* A gateway that was down at an item's deadline votes later: one deadline's length after its restart, when its
+ * validator has had time to catch up. Deadlines after the restart are handled as usual, including one at the same
+ * moment, since restarts come first. */
+void deadlines_missed(struct outside *outside, struct items_outside *items, uint32_t gateway)
+{
+	sim_time deadline_ns = items->common->deadline_ns, up = outside_now(outside) - deadline_ns;
+	for (uint32_t item = 0; item < items->n_items && outside_alive(outside, gateway); item++) {
+		if (!outside_is_settled(outside, item) && sim_time_add(waited_from(items, item), deadline_ns) < up &&
+			!knows_closed(outside, gateway, item)) {
+			request_closings(outside, items, item, gateway, gateway + 1);
+		}
+	}
+}
