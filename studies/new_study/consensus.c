@@ -6,17 +6,19 @@
 #include "scenarios/scenario.h"
 
 #include <assert.h>
+#include <math.h>
 #include <string.h>
 
 #define VALIDATORS 10
 #define VALIDATORS_MIN 3 /* a liar, and two honest validators that can differ */
 #define ITEMS 40
+#define ITEMS_PER_S 100
 #define LIE_IN_MAX_ERRORS 5
 
 /* These texts differ between numbers and classes. The robust rule is compared with the plain one. */
 struct rules {
 	const char *plain, *robust; /* as cases */
-	const char *cases, *aggregators, *scorers, *heard_by, *equivocators, *quorums;
+	const char *cases, *aggregators, *scorers, *heard_by, *equivocators;
 	const char *one_lie; /* the conditions for the cases in which all validators hear the lie */
 	const char *split_rule, *disagreement;
 };
@@ -29,7 +31,6 @@ static const struct rules for_numbers = {
 	.scorers = "[none, none, classifier, none, none]",
 	.heard_by = "[all, all, all, half, all]",
 	.equivocators = "[[], [], [], [], [0]]",
-	.quorums = "\n  workload.quorum: [n, n, n, n, auto]",
 	.one_lie = "case=mean, case=median, case=scored median",
 	.split_rule = "median",
 	.disagreement = "disagreement",
@@ -44,7 +45,6 @@ static const struct rules for_classes = {
 	.scorers = "[none, {kind: reputation, evidence: decision, threshold: 0}, none, none]",
 	.heard_by = "[all, all, half, all]",
 	.equivocators = "[[], [], [], [0]]",
-	.quorums = "\n  workload.quorum: [n, n, n, auto]",
 	.one_lie = "case=majority, case=weighted majority",
 	.split_rule = "majority",
 	.disagreement = "divergence",
@@ -138,6 +138,13 @@ static bool propose_validators(struct study *study)
 	return true;
 }
 
+/* Items follow each other as closely as without times, so that their costs are not those of idle heartbeats. */
+static void propose_speed(struct study *study)
+{
+	const double speed = fmin(ITEMS_PER_S * study->outline.span_s / (double)study->outline.n_items, 1e15);
+	draft_propose(&study->draft, "workload.speed", speed > 1 ? draft_format(&study->draft, "%.0f", speed) : NULL, NULL);
+}
+
 static void propose_rows(struct study *study)
 {
 	struct scenario_draft *draft = &study->draft;
@@ -147,6 +154,12 @@ static void propose_rows(struct study *study)
 		draft_propose(draft, "workload.shuffle", "on", NULL);
 	}
 	draft_propose(draft, "workload.quorum", "n", NULL);
+	if (timed && outline->n_items > ITEMS && !draft_is_set(draft, "stop")) {
+		draft_propose(draft, "workload.stretch", draft_format(draft, "%d", ITEMS), NULL);
+		fprintf(study->account, "Each replication draws %s consecutive items (`stretch`).\n",
+			draft_setting(draft, "workload.stretch")->value);
+		return;
+	}
 	if (outline->n_items > ITEMS && !draft_is_set(draft, "stop")) {
 		draft_propose(draft, "stop", draft_format(draft, "{items: %d}", ITEMS), NULL);
 		fprintf(study->account, "A run has %d items (`stop`).\n", ITEMS);
@@ -164,7 +177,7 @@ static const char *describe_gaps(struct study *study)
 	const char *text = "";
 	if (outline->n_fewest_reports < outline->n_sources) {
 		text = draft_format(&study->draft,
-			" Sources have gaps, so the attackers' share differs between items, which have %.3g reports on average.",
+			" Sources have gaps, so the attackers' share differs between items, which have %.3g reports on average in the whole table.",
 			(double)outline->n_reports / (double)outline->n_items);
 	}
 	if (outline->has_truth && outline->n_truths < outline->n_items) {
@@ -193,6 +206,12 @@ static const char *propose_attacks(struct study *study)
 			return "shift each feature by {attacks.0.epsilon} standard deviations";
 		}
 	}
+	if (outline->certainty > 0) {
+		draft_propose(draft, "attacks",
+			draft_format(draft, "[{kind: targeted, factor: -1, offset: %g}, equivocate]", outline->certainty), NULL);
+		fputs("An attacker reverses its probability.\n", study->account);
+		return "reverse their probabilities";
+	}
 	const double spread = outline->max_error > 0 ? LIE_IN_MAX_ERRORS * outline->max_error
 												 : outline->high - outline->low;
 	const double offset = spread > 0 ? spread : 1;
@@ -213,16 +232,10 @@ static void propose_cases(struct study *study, const struct rules *rules, uint32
 	}
 	draft_propose(draft, "sweep", draft_format(draft, "{protocol: [none, raft, pbft], attacks.0.count: [%s]}", counts),
 		"each replication draws its attackers");
-	/* Without a protocol, the equivocator withholds its reports from one of four validators, which would wait forever. */
-	const bool would_stall = scenario_point(study->file, 0)->n_validators == 4 && !by_user(study, "workload.quorum");
-	if (would_stall) {
-		draft_propose(draft, "workload.quorum", NULL, NULL);
-	}
 	draft_propose(draft, "zip",
 		draft_format(draft,
-			"\n  case: %s\n  aggregator: %s\n  scorer: %s\n  attacks.0.heard_by: %s\n  attacks.1.nodes: %s%s",
-			rules->cases, rules->aggregators, rules->scorers, rules->heard_by, rules->equivocators,
-			would_stall ? rules->quorums : ""),
+			"\n  case: %s\n  aggregator: %s\n  scorer: %s\n  attacks.0.heard_by: %s\n  attacks.1.nodes: %s",
+			rules->cases, rules->aggregators, rules->scorers, rules->heard_by, rules->equivocators),
 		NULL);
 }
 
@@ -240,6 +253,14 @@ static void propose_figure(struct study *study, const struct rules *rules, const
 	const char *gaps = describe_gaps(study);
 	if (gaps[0] != '\0') {
 		fprintf(study->account, "%s\n", gaps + 1);
+	}
+	if (draft_setting(draft, "workload.stretch")->value != NULL) {
+		gaps = draft_format(draft, "%s Each run draws {workload.stretch} consecutive items.", gaps);
+	}
+	if (draft_setting(draft, "workload.speed")->value != NULL) {
+		gaps = draft_format(draft,
+			"%s The table is replayed {workload.speed} times as fast, and (d) includes the heartbeats between items.",
+			gaps);
 	}
 	draft_propose(draft, "caption",
 		draft_format(draft,
@@ -307,7 +328,7 @@ bool study_propose_consensus(struct study *study)
 	if (!study_accepted(study, TELL_ERRORS)) {
 		return false;
 	}
-	study_propose_speed(study);
+	propose_speed(study);
 	propose_rows(study);
 	draft_propose(draft, "protocol", NULL, NULL);
 	draft_propose(draft, "replications", "10", NULL);

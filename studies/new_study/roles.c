@@ -21,7 +21,7 @@ const struct study_role study_roles[DATA_OPTIONS] = {
 	[DATA_TRUTH_FILE] = {"workload.truth_file", "errors are measured from it"},
 	[DATA_TARGET] = {"workload.target", "validators learn to predict it", WORDS_ROLE_TARGET},
 	[DATA_FEATURES] = {"workload.features", "they learn from these"},
-	[DATA_LABEL] = {"workload.label", "the nodes learn it from the other columns of numbers"},
+	[DATA_LABEL] = {"workload.label", "the nodes learn to predict it"},
 	[DATA_TIME] = {"workload.time", "items arrive at these times"},
 	[DATA_TIME_FORMAT] = {"workload.time_format"},
 	[DATA_MISSING] = {"workload.missing", "stands for an empty cell"},
@@ -386,7 +386,7 @@ static size_t n_feature_values(const struct study *study, size_t column)
 }
 
 /* Names the features, except those whose gaps would cost most rows. */
-static void choose_features(struct study *study)
+static const char *choose_features(struct study *study)
 {
 	const struct csv_table *table = study->table;
 	size_t *n_values = arena_array(&study->draft.arena, size_t, table->n_columns), most = 0, n = 0;
@@ -403,7 +403,18 @@ static void choose_features(struct study *study)
 				excerpt(table->column_names[i]).text, n_values[i]);
 		}
 	}
-	study_propose(study, DATA_FEATURES, draft_names(&study->draft, names, n));
+	return draft_names(&study->draft, names, n);
+}
+
+const char *study_choose_inputs(struct study *study)
+{
+	mark_key(study, study_roles[DATA_LABEL].key);
+	mark_key(study, "workload.shards_by");
+	study->missing = names_of(study, study_roles[DATA_MISSING].key);
+	struct draft_setting *features = draft_setting(&study->draft, study_roles[DATA_FEATURES].key);
+	const char *named = features->value;
+	features->value = NULL; /* a training has them as `inputs` */
+	return named != NULL ? named : choose_features(study);
 }
 
 bool study_choose_roles(struct study *study)
@@ -416,7 +427,7 @@ bool study_choose_roles(struct study *study)
 	guess_by_headings(study);
 	study->missing = names_of(study, study_roles[DATA_MISSING].key);
 	if (study_has(study, DATA_TARGET) && !study_has(study, DATA_FEATURES)) {
-		choose_features(study);
+		study_propose(study, DATA_FEATURES, choose_features(study));
 	}
 	bool has_sources = study_has(study, DATA_SOURCES) || study_has(study, DATA_SOURCE);
 	if (!read_with_times(study) || (!study_has(study, DATA_TARGET) && !has_sources && !choose_sources(study))) {

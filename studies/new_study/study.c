@@ -12,6 +12,7 @@
 #include "stated_types.h"
 #include "tables/cells.h"
 #include "tables/csv.h"
+#include "tables/take_columns.h"
 #include "workloads/readings_outline.h"
 #include "workloads/rule_context.h"
 #include "workloads/workload.h"
@@ -127,6 +128,7 @@ static bool take_options(struct study *study, const struct data_values *values)
 		? draft_format(draft, "What does consensus buy on %s?", name)
 		: draft_format(draft, "%s under attack on %s", study->trains ? "Training" : "Aggregators", name);
 	draft_propose(draft, "title", draft_name(draft, title), NULL);
+	draft_propose(draft, "compress", "on", NULL);
 	draft_propose(draft, "validators", NULL, NULL);
 	study->shares_replica = !wants_messages(&values[DATA_SET]);
 	draft_propose(draft, "protocol", study->shares_replica ? "{kind: none, replicas: one}" : "none",
@@ -212,7 +214,7 @@ bool study_accepted(struct study *study, enum telling telling)
 /* --- The comparison --- */
 
 /* Leaves a second or more between items, so that the heartbeats of a protocol do not have to fill years. */
-void study_propose_speed(struct study *study)
+static void propose_speed(struct study *study)
 {
 	double speed = 1;
 	while (10 * speed * (double)study->outline.n_items <= study->outline.span_s && speed < 1e15) {
@@ -345,6 +347,9 @@ static unsigned propose_sweep(struct study *study, uint32_t n_validators)
 	if (classes) {
 		draft_propose(draft, "scorer", "{kind: reputation, evidence: decision, threshold: 0}",
 			"weights: agreement with earlier decisions");
+	} else if (study->outline.certainty > 0) {
+		lie = draft_format(
+			draft, ", factor: -1, offset: %g}]  # reverse their probabilities", study->outline.certainty);
 	} else {
 		const double offset = study->outline.max_error > 0 ? 5 * study->outline.max_error : 1;
 		lie = draft_format(draft, ", offset: %g}]  # add this to their values", offset);
@@ -426,7 +431,7 @@ static bool propose_comparison(struct study *study)
 			study->data);
 		return false;
 	}
-	study_propose_speed(study);
+	propose_speed(study);
 	propose_unit(study);
 	const uint32_t n_validators = propose_validators(study);
 	if (study->outline.n_sources == 0) {
@@ -534,6 +539,12 @@ static bool read_table(struct study *study, const struct data_values values[DATA
 	if (study->table == NULL) {
 		study_refuse(study, "%s: %s", study->data, notes.error);
 		return false;
+	}
+	const struct data_values *learned = &values[study->trains ? DATA_LABEL : DATA_TARGET];
+	if (learned->n > 0 && column_called(study->table, last_given(learned)) == SIZE_MAX) {
+		statement->headings = (struct name_list){learned->n, learned->values}; /* it may reveal the header */
+		const struct csv_table *again = csv_read(arena, study->data, &request, &notes);
+		study->table = again != NULL ? again : study->table;
 	}
 	study->used = arena_array(arena, bool, study->table->n_columns);
 	return true;

@@ -41,9 +41,10 @@ bool study_accepted(struct study *study, enum telling telling);
 bool study_has(struct study *study, enum data_option role);
 void study_propose(struct study *study, enum data_option role, const char *value);
 bool study_choose_roles(struct study *study);
+/* The features of a training, as a list in YAML. */
+const char *study_choose_inputs(struct study *study);
 /* Names the columns with the standard deviations and ages of the proposed sources. */
 void study_choose_companions(struct study *study);
-void study_propose_speed(struct study *study);
 void study_propose_training_share(struct study *study);
 bool study_has_rows_for(const struct study *study, uint32_t n_models);
 /* consensus.c: proposes the study of what consensus buys, after the roles are chosen. */

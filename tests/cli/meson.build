@@ -7,6 +7,7 @@ foreach name : [
   'cite',
   'claims',
   'commands',
+  'defaults',
   'effect',
   'eval',
   'explore',
