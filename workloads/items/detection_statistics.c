@@ -449,8 +449,8 @@ const struct kpi items_scoring_kpis[] = {
 				"the ROC curve)"},
 	{KPI(VALUE, "detection_items", "lies until the first rejection", detection_items), .covers = COVERS_EVENTS,
 		.event = &detection,
-		.help = "mean number of an attacker's false predictions up to and including the first rejected one; "
-				"excludes attackers that are never rejected"},
+		.help = "mean number of an attacker's scored false predictions up to and including the first rejected one; "
+				"excludes predictions that come after the quorum, and attackers that are never rejected"},
 	{KPI(COUNT, "identities_refused", "predictions of unknown senders refused", identities_refused),
 		.covers = COVERS_ALL, .view = VIEW_RUN,
 		.help = "predictions refused because their sender is not a participant"},
