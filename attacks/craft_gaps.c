@@ -34,7 +34,10 @@ void craft_around_gaps(const struct plugin_value *attack, const struct craft_vie
 			.dims = 1,
 			.decision = view->decision == NULL ? NULL : &view->decision[k],
 			.stream = view->stream,
-			.works = view->works};
+			.works = view->works,
+			.memory = view->memory,
+			.item = view->item,
+			.first = k};
 		const uint32_t n_missing = view->n_honest - column.n_honest + view->n_faulty - column.n_faulty;
 		if (n_missing == 0 || column.n_faulty == 0) {
 			continue;

@@ -50,11 +50,13 @@ void input_gradient(const struct attack_view *view, const double *x, double reac
 {
 	uint32_t n = view->model->workload->n_features;
 	assert(n <= FEATURES_MAX);
-	if (!prediction_has_gradient(view->model)) {
+	const double *scales = view->data == NULL ? NULL : view->data->feature_scales;
+	if (prediction_has_gradient(view->model)) {
+		prediction_gradient(view->model, x, slope);
+	} else if (!view->model->predictor->external || !external_slopes(view->model, x, scales, reach, slope)) {
 		differences(view, x, reach, slope);
 		return;
 	}
-	prediction_gradient(view->model, x, slope);
 	for (uint32_t i = 0; i < n; i++) {
 		slope[i] *= scale_of(view, i);
 	}

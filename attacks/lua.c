@@ -1,13 +1,16 @@
 /* `lua`: an attack of the user on predictions. Its script has a function `lie(honest, own)` for numbers, or
- * `lie_vectors(honest, own)` for whole vectors. */
+ * `lie_vectors(honest, own)` for whole vectors. Both may have a third parameter `context`. */
 #include "common.h"
 #include "craft.h"
 
 #include "sim/arena.h"
+#include "sim/real.h"
 #include "sim/script.h"
 #include "workloads/rule_context.h"
 #include "workloads/rule_program.h"
 
+#include <lua.h>
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -24,7 +27,57 @@ struct lua_attack {
 	const struct script_file *file;
 	bool for_numbers, for_vectors;           /* the script has these functions */
 	bool numbers_omit_own, vectors_omit_own; /* they name only `honest`, so that the attackers need not work */
+	bool numbers_take_context, vectors_take_context;
 };
+
+#define CONTEXT_PARAMETER 3
+
+/* The colluders' context for this item. Outside a run, it lasts as long as `scratch`. */
+static struct lie_context *context_of(const struct craft_view *view, struct arena *scratch)
+{
+	struct craft_memory single = {.arena = scratch}, *memory = view->memory != NULL ? view->memory : &single;
+	const struct craft_item item = view->item != NULL ? *view->item : (struct craft_item){.truth = real_nan()};
+	if (memory->kept == NULL) {
+		memory->kept = arena_new(memory->arena, struct lie_context);
+	}
+	struct lie_context *context = memory->kept;
+	context->room.arena = memory->arena;
+	context->item = item.number;
+	context->round = item.round;
+	context->time_s = sim_time_to_s(item.now);
+	context->truth = item.truth;
+	return context;
+}
+
+static void push_context(lua_State *lua, void *data)
+{
+	const struct lie_context *context = data;
+	lua_createtable(lua, 0, 6);
+	lua_pushinteger(lua, (lua_Integer)context->item);
+	lua_setfield(lua, -2, "item");
+	lua_pushinteger(lua, context->round);
+	lua_setfield(lua, -2, "round");
+	lua_pushnumber(lua, context->time_s);
+	lua_setfield(lua, -2, "time");
+	if (context->coordinate > 0) {
+		lua_pushinteger(lua, context->coordinate);
+		lua_setfield(lua, -2, "coordinate");
+	}
+	if (!isnan(context->truth)) {
+		lua_pushnumber(lua, context->truth);
+		lua_setfield(lua, -2, "truth");
+	}
+	script_push_memory(lua, &context->memory);
+	lua_setfield(lua, -2, "memory");
+}
+
+static void take_context(lua_State *lua, void *data)
+{
+	struct lie_context *context = data;
+	lua_pushliteral(lua, "memory");
+	lua_rawget(lua, -2);
+	context->memory = script_pop_memory(lua, &context->room);
+}
 
 static void column(const double *rows, uint32_t n, uint32_t dims, uint32_t k, double *out)
 {
@@ -42,12 +95,22 @@ static void craft_numbers(const void *settings, const struct craft_view *view, d
 	double *lies = arena_array(&arena, double, view->n_faulty);
 	const struct script_value arguments[] = {
 		{.numbers = honest, .n = view->n_honest}, {.numbers = mine, .n = view->n_faulty}};
+	struct lie_context *context = context_of(view, &arena);
+	const struct script_argument further = {push_context, take_context, context};
+	const struct script_request request = {.function = "lie",
+		.arguments = arguments,
+		.n_arguments = 2,
+		.further = own->self->numbers_take_context ? &further : NULL,
+		.random = view->stream,
+		.out = lies,
+		.n_out = view->n_faulty};
 	char why[SCRIPT_WHY];
 	craft_own(view, out);
 	for (uint32_t k = 0; k < view->dims; k++) {
 		column(view->honest, view->n_honest, view->dims, k, honest);
 		column(out, view->n_faulty, view->dims, k, mine);
-		if (!script_apply(own->self->file, settings, "lie", arguments, 2, view->stream, lies, view->n_faulty, why)) {
+		context->coordinate = view->first + k + 1;
+		if (!script_run(own->self->file, settings, &request, why)) {
 			script_fail(why);
 			break;
 		}
@@ -58,8 +121,8 @@ static void craft_numbers(const void *settings, const struct craft_view *view, d
 	arena_finish(&arena);
 }
 
-static void craft_vectors(
-	const struct script_file *file, const void *settings, const struct craft_view *view, double *out)
+static void craft_vectors(const struct script_file *file, const void *settings, bool takes_context,
+	const struct craft_view *view, double *out)
 {
 	struct arena arena = {0};
 	double *mine = arena_array(&arena, double, (size_t)view->n_faulty * view->dims);
@@ -67,7 +130,10 @@ static void craft_vectors(
 			? (struct script_value){.numbers = mine}
 			: (struct script_value){.numbers = view->honest, .n = view->dims, .n_rows = view->n_honest},
 		{.numbers = mine, .n = view->dims, .n_rows = view->n_faulty}};
+	const struct script_argument further = {push_context, take_context, context_of(view, &arena)};
 	const struct script_request request = {.function = "lie_vectors",
+		.further = takes_context ? &further : NULL,
+		.turn = view->item == NULL ? 0 : view->item->number,
 		.arguments = arguments,
 		.n_arguments = 2,
 		.random = view->stream,
@@ -92,7 +158,7 @@ static void lua_craft(const void *settings, const struct craft_view *view, doubl
 		own.works = NULL;
 	}
 	if (by_vectors) {
-		craft_vectors(self->file, settings, &own, out);
+		craft_vectors(self->file, settings, self->vectors_take_context, &own, out);
 	} else {
 		craft_numbers(settings, &own, out);
 	}
@@ -118,6 +184,9 @@ static const struct plugin *from_file(
 	made->for_vectors = good && script_n_parameters(made->file, "lie_vectors") >= 0;
 	made->numbers_omit_own = good && script_n_parameters(made->file, "lie") == 1;
 	made->vectors_omit_own = good && script_n_parameters(made->file, "lie_vectors") == 1;
+	made->numbers_take_context = good && script_names_context(made->file, "lie", CONTEXT_PARAMETER);
+	made->vectors_take_context = good && script_names_context(made->file, "lie_vectors", CONTEXT_PARAMETER);
+	made->attack.uses_truth = made->numbers_take_context || made->vectors_take_context;
 	if (made->for_numbers && !made->for_vectors) {
 		add_fact(&made->attack.plugin, "treats each number alone", arena);
 	}
@@ -145,18 +214,21 @@ const struct attack attack_lua = {
 struct external_settings {
 	struct lua_settings lua;
 	struct rule_program_settings rule;
+	bool context;
 };
 
 static const struct param external_params[] = {
 	ATTACK_COMMON_PARAMS(struct lua_settings),
 	RULE_PROGRAM_PARAMS(struct external_settings),
+	{PARAM(BOOL, "context", struct external_settings, context), .fallback = "off",
+		.help = "on: each question has the item, its true value and the attackers' memory"},
 	PARAM_END,
 };
 
 static void external_craft(const void *settings, const struct craft_view *view, double *out)
 {
 	static const struct rule_program program = RULE_PROGRAM(struct external_settings);
-	craft_vectors(&program.file, settings, view, out);
+	craft_vectors(&program.file, settings, ((const struct external_settings *)settings)->context, view, out);
 }
 
 const struct attack attack_external = {
@@ -166,5 +238,6 @@ const struct attack attack_external = {
 	.knows =
 		"all honest predictions before the attackers send theirs (rushing), and the attackers' own. Colluders coordinate",
 	.craft = external_craft,
+	.uses_truth = true,
 	.effortless = true,
 };

@@ -55,4 +55,4 @@ libattacks = static_library('attacks', attacks_sources,
   link_whole: attacks_single,
   include_directories: attacks_includes,
   implicit_include_directories: false,
-  dependencies: [gsl])
+  dependencies: [gsl, lua.partial_dependency(compile_args: true, includes: true)])

@@ -233,12 +233,22 @@ static void craft_without_stand_ins(struct predictions_adversary *self, size_t a
 	arena_finish(&scratch);
 }
 
+static struct craft_item item_of_speech(const struct predictions_adversary *self)
+{
+	const struct speech *speech = self->speech;
+	const uint64_t number = speech->item - ((uint64_t)speech->round << SPEECH_ROUND_SHIFT);
+	const bool has_truth = self->truths != NULL && number < self->truths->n;
+	return (struct craft_item){
+		number, speech->round, speech->now, has_truth ? self->truths->values[number] : real_nan()};
+}
+
 /* Returns whether the colluders have needed their own predictions. */
 static bool apply_craft(struct predictions_adversary *self, size_t a)
 {
 	const struct speech *speech = self->speech;
 	struct random_stream stream = attack_stream(self, a, 0);
 	struct craft_defence defence = {.decide = decide, .context = self};
+	const struct craft_item item = item_of_speech(self);
 	bool at_reach = false, works = false;
 	struct craft_view view = {
 		.honest = self->honest,
@@ -251,6 +261,7 @@ static bool apply_craft(struct predictions_adversary *self, size_t a)
 		.memory = is_about_model(self, a) ? &self->roles[a].by_receiver[speech->among[0]]
 										  : &self->memories[a * self->audiences.n + speech->audience],
 		.works = &works,
+		.item = &item,
 	};
 	split_honest(self, a, &view);
 	self->n_speakers = view.n_honest + view.n_faulty;
@@ -513,6 +524,15 @@ static void start_lies_about_models(struct predictions_adversary *self)
 	}
 }
 
+static void keep_truth(struct item_truths *truths, uint64_t index, double truth, struct arena *arena)
+{
+	while (truths->n <= index) {
+		truths->values = arena_grow(arena, truths->values, sizeof(double), truths->n, truths->n + 1, &truths->capacity);
+		truths->values[truths->n++] = real_nan();
+	}
+	truths->values[index] = truth;
+}
+
 static void stamp(const struct adversary *adversary, sim_time now, uint64_t index, struct item *item)
 {
 	const struct predictions_adversary *self = self_of(adversary);
@@ -525,6 +545,9 @@ static void stamp(const struct adversary *adversary, sim_time now, uint64_t inde
 			*self->roles[a].acted = true;
 			attack->stamp(common, self->settings.workload, self->settings.workload_settings, &stream, item);
 		}
+	}
+	if (self->truths != NULL) {
+		keep_truth(self->truths, index, item->truth, self->arena);
 	}
 }
 
@@ -647,6 +670,9 @@ struct adversary *predictions_adversary(const struct predictions_settings *setti
 	for (size_t a = 0; a < n_attacks; a++) {
 		self->attackers[a] = arena_array(arena, bool, n);
 		self->attacking[a] = arena_array(arena, bool, n);
+		if (attack_at(self, a)->uses_truth && self->truths == NULL) {
+			self->truths = arena_new(arena, struct item_truths);
+		}
 		if (settings->population == 0) {
 			attack_nodes(self->roles[a].who, settings->seed, n, self->attackers[a]);
 			self->roles[a].ranks = attack_ranks(self->roles[a].who, settings->seed, n, arena);

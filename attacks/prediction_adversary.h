@@ -22,6 +22,12 @@ struct attack_role {
 	struct craft_memory *by_receiver; /* for a lie about the model; NULL: it is another attack */
 };
 
+/* The true values by item. An exchange or a dispute returns to earlier items. */
+struct item_truths {
+	double *values;
+	size_t n, capacity;
+};
+
 struct predictions_adversary {
 	struct adversary adversary;
 	struct predictions_settings settings;
@@ -51,6 +57,7 @@ struct predictions_adversary {
 		double *rows, *confidence; /* NULL: no item has closed */
 		bool *known;
 	} revealed;
+	struct item_truths *truths; /* NULL: no attack uses them */
 	struct arena *arena;
 };
 

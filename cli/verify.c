@@ -109,7 +109,25 @@ static void explain_difference(const char *path, struct results_file *results, s
 	}
 }
 
-static int compare(const char *path, const char *again, struct results_file *results)
+/* A program writes the versions that it needs and lacks into the file that this variable names, as one line. */
+#define NEEDS_VARIABLE "SYNOD_NEEDS"
+
+/* With other versions, a difference says nothing about the result. False: no program lacks any. */
+static bool name_needed_versions(const char *path, const char *needs)
+{
+	char line[1024];
+	FILE *file = fopen(needs, "r");
+	const bool lacks = file != NULL && fgets(line, sizeof(line), file) != NULL;
+	if (lacks) {
+		printf("%s: not verified, since its code needs %s", path, line);
+	}
+	if (file != NULL) {
+		fclose(file);
+	}
+	return lacks;
+}
+
+static int compare(const char *path, const char *again, const char *needs, struct results_file *results)
 {
 	struct results_error error = {0};
 	int difference = results_diff(path, again, "the new run", stdout, &error);
@@ -121,6 +139,9 @@ static int compare(const char *path, const char *again, struct results_file *res
 		printf("%s: reproduced\n", path);
 		return EXIT_DONE;
 	}
+	if (name_needed_versions(path, needs)) {
+		return EXIT_NO;
+	}
 	struct results_file *repeated = results_open(again, &error);
 	explain_difference(path, results, repeated);
 	results_close(repeated);
@@ -129,7 +150,7 @@ static int compare(const char *path, const char *again, struct results_file *res
 
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
-	char folder[TEMPORARY_PATH], output[TEMPORARY_PATH + 16];
+	char folder[TEMPORARY_PATH], output[TEMPORARY_PATH + 16], needs[TEMPORARY_PATH + 16];
 	struct results_error error = {0};
 	const char *for_text = option_last(&values[OPTION_FOR]);
 	const struct claims_request claims = {.required = values[OPTION_REQUIRE_CLAIMS].n > 0};
@@ -166,13 +187,15 @@ static int run(const struct option_values *values, const char *const *arguments,
 		complain("cannot create the folder %s: %s", folder, strerror(errno));
 	} else {
 		snprintf(output, sizeof(output), "%s/again.h5", folder);
+		snprintf(needs, sizeof(needs), "%s/needs", folder);
+		setenv(NEEDS_VARIABLE, needs, 1);
 		status = run_file(&(struct run_file){.scenario = arguments[0],
 			.output = output,
 			.shard = shard,
 			.jobs = option_last(&values[OPTION_JOBS]),
 			.quiet = values[OPTION_QUIET].n > 0});
 		/* Failed and unsafe runs are also part of the result. */
-		status = access(output, R_OK) == 0 ? compare(arguments[0], output, results) : status;
+		status = access(output, R_OK) == 0 ? compare(arguments[0], output, needs, results) : status;
 		temporary_remove(folder);
 		status = status == EXIT_DONE ? print_claims_of_result(results, &claims) : status;
 	}

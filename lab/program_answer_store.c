@@ -202,7 +202,7 @@ static bool find(void *context, int64_t number, uint64_t asked, struct process_m
 struct program *program_of_run(struct lab *lab)
 {
 	static _Thread_local int64_t n_questions; /* a thread has one run at a time */
-	const struct program_host host = {lab, failed, answered, kept.used ? find : NULL, remark, &n_questions};
+	const struct program_host host = {lab, failed, answered, kept.used ? find : NULL, remark, &n_questions, lab->seed};
 	n_questions = 0;
 	rule_programs_begin(&host);
 	return program_create(&host);

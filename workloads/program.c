@@ -1,6 +1,7 @@
 #include "workloads/program.h"
 
 #include "base/memory.h"
+#include "base/note_list.h"
 #include "base/text.h"
 #include "sim/real.h"
 
@@ -21,6 +22,7 @@ struct program {
 	const char *fields;
 	struct process *process, own_process;
 	bool binary;
+	bool begins;   /* the next question tells the program that a run begins */
 	json_t *known; /* of a rule: each earlier answer, with its 0 and its numbers, by the digest of its question */
 	size_t n_known_bytes;
 	char why[PROCESS_WHY]; /* "": it has not failed */
@@ -60,11 +62,27 @@ void program_use(struct program *program, const struct program_settings *setting
 	program->fields = fields;
 }
 
-void program_serve_rule(struct program *program, struct process *process, bool binary)
+void program_serve_rule(struct program *program, struct process *process, bool binary, bool begins)
 {
+	program->begins = begins;
 	program->process = process;
 	program->binary = binary;
 	program->known = must(json_object());
+}
+
+void program_borrow(struct program *program, struct process *process)
+{
+	assert(program->own_process.pid == 0);
+	program->process = process;
+}
+
+void program_remark(const struct program *program, const char *text)
+{
+	char visible[NOTE_BYTES];
+	if (program->host.remark != NULL) {
+		text_make_visible(visible, sizeof(visible), text);
+		program->host.remark(program->host.context, visible);
+	}
 }
 
 const char *program_failure(const struct program *program)
@@ -136,6 +154,17 @@ static size_t count_numbers(const char *line)
 	return n > 0 && n <= NUMBERS_MAX ? (size_t)n : 0;
 }
 
+/* A question of its own would slow short runs down. The field is added after the digest is taken, so that a replica
+ * which repeats the first question gets the known answer. */
+static void add_beginning(struct program *program)
+{
+	fseek(program->json.out, (long)(strlen(program->line) - strlen("}\n")), SEEK_SET);
+	fprintf(program->json.out, ",\"begin\":%" PRIu32 "}\n%c", (uint32_t)program->host.seed, '\0');
+	fflush(program->json.out);
+	program->question.line = program->line;
+	program->begins = false;
+}
+
 /* Lets the program answer, or finds the answer that it has given in an earlier run. */
 static bool get_answer(struct program *program, uint64_t asked)
 {
@@ -151,6 +180,9 @@ static bool get_answer(struct program *program, uint64_t asked)
 			return program_refuse(program, "the scenario starts programs, which needs the option --allow-external");
 		}
 		good = process_start(program->process, settings->command, settings->log, why);
+	}
+	if (program->begins) {
+		add_beginning(program);
 	}
 	good = good &&
 		process_question(
@@ -174,7 +206,7 @@ static void note_unknown_field(const struct program *program)
 {
 	for (void *at = json_object_iter(program->object); at != NULL; at = json_object_iter_next(program->object, at)) {
 		const char *field = json_object_iter_key(at);
-		if (!is_listed(program->fields, field) && !is_listed("error, doubles", field)) {
+		if (!is_listed(program->fields, field) && !is_listed("error, note, doubles", field)) {
 			char visible[40], text[200];
 			text_make_visible(visible, sizeof(visible), field);
 			snprintf(text, sizeof(text), "the field `%s` in the program's answers is ignored; synod reads %s", visible,
@@ -221,6 +253,9 @@ static void report_answer(const struct program *program, uint64_t asked)
 	const struct program_host *host = &program->host;
 	if (host->answered != NULL) {
 		note_unknown_field(program);
+		if (program_text(program, "note") != NULL) {
+			program_remark(program, program_text(program, "note"));
+		}
 		host->answered(host->context, (*host->n_questions)++, asked, digest(&program->answer), &program->answer,
 			program->settings->keep);
 	}

@@ -24,7 +24,7 @@
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
-#define SYNOD_ABI 40 /* headers 81125548f5c0f355 */
+#define SYNOD_ABI 41 /* headers 3cd9ebd080a571a1 */
 
 /* The aggregators of `synod eval` had a registry of their own up to version 0.3. */
 #define eval_aggregator_registry aggregator_registry

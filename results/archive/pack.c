@@ -56,6 +56,22 @@ static bool add_file(struct contents *contents, const char *name, const char *pa
 	return true;
 }
 
+/* The Python package writes such a file beside each function or model. Its first line is a comment with the versions. */
+static bool describe_python_source(struct contents *contents, const char *packed, const char *path)
+{
+	char line[1024];
+	FILE *file = strstr(packed, ".source.txt") == NULL ? NULL : fopen(path, "r");
+	const bool is_source = file != NULL && fgets(line, sizeof(line), file) != NULL && strncmp(line, "# ", 2) == 0;
+	if (is_source) {
+		fprintf(
+			contents->lines, "    %-20s  source code, run with %.*s\n", packed, (int)strcspn(line + 2, "\n"), line + 2);
+	}
+	if (file != NULL) {
+		fclose(file);
+	}
+	return is_source;
+}
+
 /* Finds the file that the runs have read, by its digest: in the current folder, beside the result, or among the scripts that
  * come with synod. */
 static bool add_input(struct contents *contents, const char *name, const char *digest)
@@ -75,7 +91,13 @@ static bool add_input(struct contents *contents, const char *name, const char *d
 		exists = true;
 		if (strcmp(now, digest) == 0) {
 			scenario_packed_name(name, packed, sizeof(packed));
-			fprintf(contents->lines, "    %-20s  read by the simulations\n", packed);
+			if (!describe_python_source(contents, packed, places[i])) {
+				fprintf(contents->lines, "    %-20s  read by the simulations\n", packed);
+			} else if (name[0] == '/') {
+				fprintf(stderr,
+					"synod: note: the archive shows the path %s: for an anonymous archive, run the scenario with a relative `output`\n",
+					name);
+			}
 			return add_file(contents, packed, places[i]);
 		}
 	}

@@ -225,7 +225,7 @@ static void try_with_memory(struct kept *rule, const struct script_request *done
 	bool differs = good && memcmp(call.out, done->out, n_out * sizeof(*call.out)) != 0;
 	if (differs && !atomic_flag_test_and_set(&noted)) {
 		notice_note(
-			"%s: `%s` uses variables from earlier calls, but a rule has no memory in its variables, since each call runs the file anew: aggregators, scorers and reward rules have `context.memory`",
+			"%s: `%s` uses variables from earlier calls, but a rule has no memory in its variables, since each call runs the file anew: aggregators, scorers, attacks and reward rules have `context.memory`",
 			file->name, call.function);
 	}
 	if (call.n_arguments > 0) {
@@ -312,6 +312,12 @@ static struct signature signature_of(const struct script_file *file, const char 
 int script_n_parameters(const struct script_file *file, const char *function)
 {
 	return signature_of(file, function, 1).n_parameters;
+}
+
+bool script_names_context(const struct script_file *file, const char *function, int place)
+{
+	const struct signature signature = signature_of(file, function, place);
+	return strcmp(signature.name, "context") == 0;
 }
 
 bool script_takes_context(const struct script_file *file, const char *function, int place)

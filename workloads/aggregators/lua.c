@@ -1,6 +1,6 @@
 /* Aggregators in Lua: `lua`, which is the user's, and those that are shipped in scenarios/lua/. A script has a function
  * `aggregate(predictions, faulty, scores, context)`. */
-#include "rows.h"
+#include "row_kernels.h"
 
 #include "scripts/rule_script.h"
 #include "workloads/rule_program.h"
@@ -44,7 +44,8 @@ static void lua_rows(
 		.n_arguments = 3,
 		.out = out,
 		.n_out = rows->dims,
-		.may_decline = rule->uses_context};
+		.may_decline = rule->uses_context,
+		.turn = rows->round};
 	if (rule->uses_context ? !rule_call(file, settings, &request, ROLE_AGGREGATOR, rows, why)
 						   : !script_run(file, settings, &request, why)) {
 		memset(out, 0, rows->dims * sizeof(*out));
@@ -94,7 +95,31 @@ struct external_settings {
 	struct lua_settings lua;
 	struct rule_program_settings rule;
 	bool context, by_stake;
+	int order;
 };
+
+enum { ORDER_ASCENDING, ORDER_SENDER };
+
+static void external_rows(
+	const void *settings, const struct rows *rows, uint32_t n_faulty, double *out, struct arena *scratch)
+{
+	struct rows ordered = *rows;
+	if (rows->round == 0 && rows->context != NULL) { /* `eval` numbers its items only in the context */
+		ordered.round = rows->context->item;
+	}
+	if (((const struct external_settings *)settings)->order == ORDER_SENDER) {
+		ordered = rows_by_sender(&ordered, scratch);
+		ordered = rows_packed(&ordered, scratch);
+	}
+	lua_rows(settings, &ordered, n_faulty, out, scratch);
+}
+
+static bool external_finish(void *settings, const struct shape *shape, const char **param, char error[256])
+{
+	const struct external_settings *own = settings;
+	return own->context || own->order == ORDER_SENDER ? aggregator_finish_by_sender(settings, shape, param, error)
+													  : aggregator_finish(settings, shape, param, error);
+}
 
 static const struct param external_params[] = {
 	AGGREGATOR_PARAMS(NULL, "number of liars, which each question names"),
@@ -103,6 +128,8 @@ static const struct param external_params[] = {
 		.help = "on: each question has the context and the memory that a rule in Lua has"},
 	{PARAM(BOOL, "by_stake", struct external_settings, by_stake), .fallback = "off",
 		.help = "on: the rule weighs by stake, so that the default quorum waits for enough stake"},
+	{PARAM(CHOICE, "order", struct external_settings, order), .choices = "ascending|sender", .fallback = "ascending",
+		.help = "the order of the reports in a question: by their values, or by the numbers of their senders"},
 	PARAM_END,
 };
 
@@ -110,21 +137,20 @@ static const struct rule_program program = RULE_PROGRAM(struct external_settings
 static struct rule_script program_script = {.file = &program.file};
 static const struct plugin *external_variant(const void *settings);
 
-#define EXTERNAL(context_, finish_, facts_) \
+#define EXTERNAL(context_, facts_) \
 	{ \
 		{.plugin = {PLUGIN("external", external_params, struct external_settings), \
 			 .summary = "an aggregator of your own, which a program computes; needs --allow-external", \
-			 .finish = (finish_), .self = offsetof(struct lua_settings, self), .variant = external_variant, \
+			 .finish = external_finish, .self = offsetof(struct lua_settings, self), .variant = external_variant, \
 			 .facts = "takes classes, reads scores, weighs by stake if by_stake = on" facts_}, \
 			.uses_faulty = true, \
 			.n_min = n_min_one, \
-			.aggregate_rows = lua_rows, \
+			.aggregate_rows = external_rows, \
 			.uses_context = (context_)}, \
 			&program_script \
 	}
-const struct lua_aggregator aggregator_external = EXTERNAL(false, aggregator_finish, "");
-static const struct lua_aggregator with_context = EXTERNAL(
-	true, aggregator_finish_by_sender, ", reads stakes, reads confidence, reads audits");
+const struct lua_aggregator aggregator_external = EXTERNAL(false, "");
+static const struct lua_aggregator with_context = EXTERNAL(true, ", reads stakes, reads confidence, reads audits");
 
 static const struct plugin *external_variant(const void *settings)
 {

@@ -8,6 +8,8 @@
 
 /* Like rows_ascending and rows_mix, but the results have `starts`, and no row is copied. */
 struct rows rows_ordered(const struct rows *rows, struct arena *arena);
+/* The same in the order of the senders, which the rows must have. */
+struct rows rows_by_sender(const struct rows *rows, struct arena *arena);
 struct rows rows_mix_ordered(
 	const struct aggregator_common *common, const struct rows *rows, uint32_t n_faulty, struct arena *scratch);
 

@@ -117,6 +117,17 @@ struct rows rows_ordered(const struct rows *rows, struct arena *arena)
 	return rows_by_keys(rows, keys, arena);
 }
 
+struct rows rows_by_sender(const struct rows *rows, struct arena *arena)
+{
+	assert(rows->senders != NULL);
+	struct key *keys = arena_array(arena, struct key, rows->n);
+	for (uint32_t i = 0; i < rows->n; i++) {
+		keys[i] = (struct key){rows->senders[i], i};
+	}
+	sort_keys(rows, keys, rows->n);
+	return rows_by_keys(rows, keys, arena);
+}
+
 struct kept_order {
 	uint32_t n, capacity;
 	struct key *keys, *changed;

@@ -10,6 +10,7 @@
 
 #include "sim/real.h"
 #include "workloads/rule_calls.h"
+#include "workloads/rule_program.h"
 
 #include <math.h>
 #include <string.h>
@@ -179,7 +180,10 @@ struct item_outcome closing_decide_alone(
 	if (context != NULL && context->n_faulty >= given->n) {
 		context->n_faulty = given->n - 1;
 	}
-	return decide(application, given, given->confidence, n_faulty, room);
+	rule_programs_try(true);
+	const struct item_outcome outcome = decide(application, given, given->confidence, n_faulty, room);
+	rule_programs_try(false);
+	return outcome;
 }
 
 /* The scorer's input for a closing. */

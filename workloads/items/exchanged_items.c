@@ -170,7 +170,8 @@ static struct speech prepare(
 		items->alive[i] = all_finite(rows + (size_t)i * items->dims, items->dims);
 		self->said.confidence[i] = real_nan();
 	}
-	return (struct speech){.item = series->subject + ((uint64_t)round << 21),
+	return (struct speech){.item = series->subject + ((uint64_t)round << SPEECH_ROUND_SHIFT),
+		.round = round,
 		.alive = items->alive,
 		.models = items->models == NULL ? NULL : items->models->by_validator,
 		.seen = item->seen != NULL ? item->seen : items->seen,

@@ -1,12 +1,12 @@
 /* `external`: a program of the user learns and predicts. One program serves all validators of a run, each with a model of
  * its own.
  *
- * It has no gradient: attacks that need one use finite differences. */
+ * Attacks use finite differences, unless the program answers the question `gradient`. */
 #include "predictors.h"
 
 #include "workloads/external_predictor.h"
 #include "workloads/items.h"
-#include "workloads/program.h"
+#include "workloads/rule_program.h"
 
 #include "base/memory.h"
 #include "base/param_kind.h"
@@ -35,7 +35,7 @@ struct external_settings {
 	struct predictor_common common;
 	struct program_settings program;
 	const char *file;
-	bool batch, raw, classifier;
+	bool batch, raw, classifier, gradient, reuse;
 	const struct plugin *self;
 	union own_value own[OWN_PARAMS_MAX]; /* of the parameters that `file` declares */
 };
@@ -56,8 +56,9 @@ struct last_answer {
 	double x[FEATURES_MAX], y;
 	double sd; /* NaN: none */
 	struct answer_batch batches[BATCH_KINDS];
-	uint64_t items_end; /* the first item after the last batch */
-	size_t n_items;     /* of that batch */
+	uint64_t items_end;  /* the first item after the last batch */
+	size_t n_items;      /* of that batch */
+	bool lacks_gradient; /* the program has said so */
 };
 
 struct external_model {
@@ -182,8 +183,11 @@ static bool external_train(
 		snprintf(error, 256, "the predictor `external` works only in runs");
 		return false;
 	}
-	program_use(model->program, &own->program, "y, sd");
-	if (model->is_first && (own->batch || own->raw || own->file != NULL)) {
+	program_use(model->program, &own->program, own->gradient ? "y, sd, gradient" : "y, sd");
+	if (model->is_first && own->reuse) {
+		program_borrow(model->program, rule_programs_process(own->program.command));
+	}
+	if (model->is_first && (own->reuse || own->batch || own->raw || own->file != NULL)) {
 		ask_to_begin(model);
 	}
 	struct json *question = begin_question(model, "train", sample->x, sample->n, sample->n_features);
@@ -335,6 +339,49 @@ static double external_spread(const void *state, const double *x)
 	return model->last->sd;
 }
 
+/* --- Gradients --- */
+
+static bool ask_for_gradient(
+	const struct external_model *model, const double *x, const double *scales, double reach, double *gradient)
+{
+	struct json *question = begin_question(model, "gradient", x, 1, 0);
+	json_number(question, "reach", reach);
+	json_begin(question, "scales", '[');
+	for (uint32_t i = 0; i < model->n_features; i++) {
+		json_number(question, NULL, scales == NULL ? 1 : scales[i]);
+	}
+	json_end(question, ']');
+	bool good = program_answers(model->program) && program_count(model->program, "gradient") > 0 &&
+		program_read(model->program, "gradient", gradient, model->n_features);
+	for (uint32_t i = 0; i < model->n_features && good; i++) {
+		good = isfinite(gradient[i]) ||
+			program_refuse(model->program, "the program's gradient must have finite numbers");
+	}
+	return good;
+}
+
+bool external_slopes(
+	const struct prediction_model *of, const double *x, const double *scales, double reach, double *gradient)
+{
+	assert(of->predictor->external);
+	const struct external_model *model = of->model;
+	double of_output[FEATURES_MAX];
+	if (model->last->lacks_gradient || of->workload->value_gradient == NULL) {
+		return false;
+	}
+	if (model->settings->gradient && ask_for_gradient(model, x, scales, reach, of_output)) {
+		of->workload->value_gradient(of->workload_settings, x, external_output(model, x), of_output, gradient);
+		return true;
+	}
+	model->last->lacks_gradient = true;
+	if (model->n_classes > 0) {
+		program_remark(model->program,
+			"the attacks `gradient` and `pgd` cannot measure the robustness of a model that gives only labels: give it "
+			"`decision_function` or `predict_proba` in Python, or let its program answer the question `gradient`");
+	}
+	return false;
+}
+
 static const struct param params[] = {
 	PREDICTOR_COMMON_PARAMS(struct external_settings),
 	PROGRAM_PARAMS(struct external_settings),
@@ -349,6 +396,11 @@ static const struct param params[] = {
 	{PARAM(PATH, "file", struct external_settings, file), .flags = PARAM_NONE, .fallback = "none",
 		.help =
 			"a JSON file that declares further keys for the program, each as real, integer or text; `begin` has their values as `parameters`"},
+	{PARAM(BOOL, "gradient", struct external_settings, gradient), .fallback = "off",
+		.help =
+			"attacks ask the question `gradient`, with one row `x`, the features' `scales`, and their step `reach` in these units; the answer's `gradient` is that of `y`, or of the runner-up's score minus the predicted class's; after the answer `{}`, they use finite differences"},
+	{PARAM(BOOL, "reuse", struct external_settings, reuse), .fallback = "off",
+		.help = "one process serves all runs of a thread, and must forget its models at each question `begin`"},
 	PARAM_END,
 };
 

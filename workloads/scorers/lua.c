@@ -53,7 +53,8 @@ static void lua_score(const void *settings, const struct scoring *given, double 
 		.arguments = arguments,
 		.n_arguments = claimed || uses_context ? 2 : 1,
 		.out = results,
-		.n_out = n};
+		.n_out = n,
+		.turn = given->item};
 	bool good = n == 0 ||
 		(uses_context ? rule_call(own->self->file, settings, &request, ROLE_SCORER, &reports, why)
 					  : script_run(own->self->file, settings, &request, why));

@@ -249,6 +249,7 @@ bool rule_call(const struct script_file *file, const void *settings, const struc
 		call.context->seed, RANDOM_SCORER, ((uint64_t)role + 1) << ROLE_SHIFT | call.context->item);
 	struct script_request whole = *request;
 	whole.random = &random;
+	whole.turn = call.context->mixer != NULL ? reports->round : call.context->item;
 	whole.further = &(struct script_argument){push_context, take_context, &call};
 	return script_run(file, settings, &whole, why);
 }

@@ -13,6 +13,9 @@
 struct server {
 	struct server *next;
 	char *command;
+	bool is_copy;   /* it answers the trials of a rule with a state */
+	bool has_state; /* the program has said so in this run */
+	uint64_t next_turn;
 	struct process process;
 	struct program *program; /* of the present run; NULL: it has not asked yet */
 };
@@ -20,6 +23,7 @@ struct server {
 static _Thread_local struct {
 	struct server *servers;
 	struct program_host host;
+	bool tries;
 } thread;
 
 /* The names of the arguments of each function, in the order of the plugins for Lua. */
@@ -53,26 +57,46 @@ static void make_key(void)
 	pthread_key_create(&at_end, end_servers);
 }
 
-static struct program *program_for(const struct rule_program_settings *settings)
+static struct server *server_for(const char *command, bool is_copy)
 {
 	static pthread_once_t once = PTHREAD_ONCE_INIT;
 	struct server *server = thread.servers;
-	while (server != NULL && strcmp(server->command, settings->program.command) != 0) {
+	while (server != NULL && (server->is_copy != is_copy || strcmp(server->command, command) != 0)) {
 		server = server->next;
 	}
 	if (server == NULL) {
 		server = memory_zeroed(1, sizeof(*server));
-		*server = (struct server){.next = thread.servers, .command = memory_copy_text(settings->program.command)};
+		*server = (struct server){.next = thread.servers, .command = memory_copy_text(command), .is_copy = is_copy};
 		thread.servers = server;
 		pthread_once(&once, make_key);
 		pthread_setspecific(at_end, server);
 	}
+	return server;
+}
+
+struct process *rule_programs_process(const char *command)
+{
+	return &server_for(command, false)->process;
+}
+
+static struct server *server_of_rule(const struct rule_program_settings *settings)
+{
+	struct server *server = server_for(settings->program.command, false);
+	if (thread.tries && server->has_state) {
+		server = server_for(settings->program.command, true);
+	}
 	if (server->program == NULL) {
 		server->program = program_create(&thread.host);
-		program_serve_rule(server->program, &server->process, settings->binary);
+		program_serve_rule(server->program, &server->process, settings->binary, settings->begin);
 	}
-	program_use(server->program, &settings->program, "result, interval, weights, memory, needs");
-	return server->program;
+	program_use(server->program, &settings->program, "result, interval, weights, memory, needs, stateful");
+	return server;
+}
+
+void rule_programs_try(bool tries)
+{
+	assert(thread.tries != tries);
+	thread.tries = tries;
 }
 
 void rule_programs_begin(const struct program_host *host)
@@ -86,6 +110,8 @@ void rule_programs_end(void)
 	for (struct server *server = thread.servers; server != NULL; server = server->next) {
 		program_destroy(server->program);
 		server->program = NULL;
+		server->has_state = false;
+		server->next_turn = 0;
 	}
 	thread.host = (struct program_host){0};
 }
@@ -220,6 +246,20 @@ static void write_context(struct json *question, const struct rule_call *call, c
 	json_end(question, '}');
 }
 
+static void write_lie_context(struct json *question, const struct lie_context *context)
+{
+	json_begin(question, "context", '{');
+	json_numbers(question, {"item", (double)context->item}, {"round", context->round}, {"time", context->time_s},
+		{"truth", context->truth});
+	json_text(question, "memory", context->memory.n > 0 ? (const char *)context->memory.bytes : "");
+	json_end(question, '}');
+}
+
+static bool is_lie(const struct script_request *request)
+{
+	return strcmp(request->function, "lie_vectors") == 0;
+}
+
 /* --- Answers --- */
 
 static bool read_result(struct program *program, const struct script_request *request)
@@ -238,7 +278,7 @@ static bool read_result(struct program *program, const struct script_request *re
 	} else if (!program_read(program, "result", request->out, n)) {
 		return false;
 	}
-	for (size_t i = 0; i < n; i++) {
+	for (size_t i = 0; i < n && !is_lie(request); i++) { /* attackers may send anything */
 		if (!isfinite(request->out[i])) {
 			return program_refuse(
 				program, "the program's result must be finite, but its number %zu is %g", i + 1, request->out[i]);
@@ -282,12 +322,10 @@ static bool read_weights(struct program *program, const struct rule_call *call)
 }
 
 /* An answer without a memory leaves it as it is. */
-static bool read_memory(struct program *program, struct rule_context *context)
+static bool read_memory(struct program *program, struct script_memory_room *room, struct script_memory *memory)
 {
 	const char *text = program_text(program, "memory");
-	struct script_memory_room *room = context->room;
 	if (text == NULL) {
-		context->memory_after = context->memory;
 		return !program_has(program, "memory") || program_refuse(program, "the program's `memory` must be a text");
 	}
 	const size_t n = strlen(text) + 1;
@@ -297,21 +335,29 @@ static bool read_memory(struct program *program, struct rule_context *context)
 	}
 	if (room != NULL) {
 		room->bytes = arena_grow(room->arena, room->bytes, 1, 0, n, &room->capacity);
-		context->memory_after = (struct script_memory){memcpy(room->bytes, text, n), n};
+		*memory = (struct script_memory){memcpy(room->bytes, text, n), n};
 	}
 	return true;
 }
 
-static bool read_context(struct program *program, const struct rule_call *call)
+static bool read_context(struct program *program, const struct script_request *request)
 {
+	if (is_lie(request)) {
+		struct lie_context *context = request->further->data;
+		return read_memory(program, &context->room, &context->memory);
+	}
+	const struct rule_call *call = request->further->data;
 	call->context->called = true;
+	if (!program_has(program, "memory")) {
+		call->context->memory_after = call->context->memory;
+	}
 	return (call->role != ROLE_AGGREGATOR || (read_interval(program, call) && read_weights(program, call))) &&
-		read_memory(program, call->context);
+		read_memory(program, call->context->room, &call->context->memory_after);
 }
 
 /* `trusted` is NULL until the program needs it. */
-static bool ask(
-	struct program *program, const struct script_request *request, bool binary, double seed, const double *trusted)
+static bool ask(struct program *program, const struct script_request *request,
+	const struct rule_program_settings *settings, double seed, const double *trusted)
 {
 	size_t kind = 0;
 	while (strcmp(questions[kind].function, request->function) != 0) {
@@ -321,21 +367,28 @@ static bool ask(
 	struct json *question = program_question(program, questions[kind].type);
 	for (unsigned i = 0; i < request->n_arguments; i++) {
 		assert(questions[kind].arguments[i] != NULL);
-		write_argument(program, question, questions[kind].arguments[i], &request->arguments[i], binary && i == 0);
+		write_argument(
+			program, question, questions[kind].arguments[i], &request->arguments[i], settings->binary && i == 0);
 	}
 	if (request->random != NULL) {
 		json_number(question, "seed", seed);
 	}
-	if (request->further != NULL) {
+	if (request->further != NULL && is_lie(request)) {
+		write_lie_context(question, request->further->data);
+	} else if (request->further != NULL) {
 		write_context(question, request->further->data, trusted);
+	}
+	if (settings->begin) {
+		json_number(question, "turn", (double)request->turn);
 	}
 	return program_answers(program);
 }
 
 /* Repeats the question with the trusted gradient, which is long and costly, and which most rules do without. */
-static bool ask_again(struct program *program, const struct script_request *request, bool binary, double seed)
+static bool ask_again(struct program *program, const struct script_request *request,
+	const struct rule_program_settings *settings, double seed)
 {
-	const struct rule_call *call = request->further == NULL ? NULL : request->further->data;
+	const struct rule_call *call = request->further == NULL || is_lie(request) ? NULL : request->further->data;
 	const char *needs = program_text(program, "needs");
 	if (needs == NULL || strcmp(needs, "trusted") != 0 || call == NULL) {
 		return program_refuse(program, "the program's `needs` can only be \"trusted\", and only with `context: on`");
@@ -344,7 +397,7 @@ static bool ask_again(struct program *program, const struct script_request *requ
 	if (data == NULL) {
 		return program_refuse(program, "`context.trusted` needs the trusted data of the workload `fltrain`");
 	}
-	return ask(program, request, binary, seed, data->gradient(data)) &&
+	return ask(program, request, settings, seed, data->gradient(data)) &&
 		(!program_has(program, "needs") ||
 			program_refuse(program, "the program's answer has `needs`, although the context has `trusted`"));
 }
@@ -354,12 +407,18 @@ bool rule_program_ask(
 {
 	const struct rule_program_settings *own =
 		(const void *)((const char *)settings + ((const struct rule_program *)file)->offset);
-	const struct rule_call *call = request->further == NULL ? NULL : request->further->data;
-	struct program *program = program_for(own);
+	struct server *server = server_of_rule(own);
+	struct program *program = server->program;
 	const double seed = request->random == NULL ? 0 : floor(random_unit(request->random) * 0x1p32);
-	bool good = ask(program, request, own->binary, seed, NULL) &&
-		(!program_has(program, "needs") || ask_again(program, request, own->binary, seed)) &&
-		read_result(program, request) && (call == NULL || read_context(program, call));
+	bool good = ask(program, request, own, seed, NULL) &&
+		(!program_has(program, "needs") || ask_again(program, request, own, seed)) && read_result(program, request) &&
+		(request->further == NULL || read_context(program, request));
+	if (server->is_copy && request->turn > server->next_turn) {
+		program_remark(program,
+			"the KPI `shift` is unreliable, since the rule has a state of its own, and its copy without attackers has missed items: keep the state in `context.memory`");
+	}
+	server->next_turn = request->turn + 1;
+	server->has_state |= own->begin && program_has(program, "stateful");
 	if (!good) {
 		snprintf(why, SCRIPT_WHY, "%s", program_failure(program));
 	}

@@ -107,6 +107,13 @@ struct craft_memory {
 	struct arena *arena; /* the run's */
 };
 
+struct craft_item {
+	uint64_t number;
+	uint32_t round; /* of an exchange about this item */
+	sim_time now;
+	double truth; /* NaN: there is none, or no attack has `uses_truth` */
+};
+
 /* The knowledge of colluders. Rows have dims numbers each and lie one after the other. */
 struct craft_view {
 	const double *honest;                /* n_honest rows that honest nodes send, in the order of the nodes */
@@ -119,9 +126,11 @@ struct craft_view {
 	const double *decision;              /* dims numbers: the latest decision; NULL: none yet */
 	const struct craft_defence *defence; /* NULL: unknown */
 	bool *at_reach; /* output: whether the result of a search lies at the end of the searched range; NULL: not wanted */
-	struct random_stream *stream; /* shared by the colluders; as above with node 0 */
-	struct craft_memory *memory;  /* NULL: there is only this item */
-	bool *works;                  /* output: set if the result needs `own`; NULL: not wanted */
+	struct random_stream *stream;  /* shared by the colluders; as above with node 0 */
+	struct craft_memory *memory;   /* NULL: there is only this item */
+	bool *works;                   /* output: set if the result needs `own`; NULL: not wanted */
+	const struct craft_item *item; /* NULL: there is no run */
+	uint32_t first;                /* the place of a row's first number in the whole vector */
 };
 
 /* The knowledge of an attacker about a training: the rows that it contributes. */
@@ -328,6 +337,7 @@ struct attack {
 	const struct script_lie *(*in_blocks)(const void *settings);
 	/* `craft` for floats, which some built-in attacks have. If it is NULL, or its result is not finite, the rows are converted. */
 	void (*craft_single)(const void *settings, const struct craft_view_single *view, float *out);
+	bool uses_truth; /* `craft` needs the item's true value */
 };
 
 extern const struct registry attack_registry;

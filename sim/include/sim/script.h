@@ -129,6 +129,7 @@ struct script_request {
 	uint32_t n_out;
 	uint32_t n_out_rows; /* the result is a list of this many lists of n_out numbers; 0: it is one list or number */
 	bool may_decline;    /* the result may be `false`, which makes all numbers NaN */
+	uint64_t turn;       /* for programs: the number of the item, round or session, which grows during a run */
 };
 
 /* The general form of script_apply. */
@@ -142,6 +143,9 @@ int script_n_parameters(const struct script_file *file, const char *function);
 /* Does the function name the parameter at `place`, from 1, which gets the context? Before version 0.3 that parameter was nil,
  * so it gets a note if its name suggests another meaning. */
 bool script_takes_context(const struct script_file *file, const char *function, int place);
+
+/* Is the parameter at `place` called `context`? */
+bool script_names_context(const struct script_file *file, const char *function, int place);
 
 /* A table of plain values as bytes, at most SCRIPT_MEMORY_MAX of them. Without bytes, it is empty. */
 struct script_memory {

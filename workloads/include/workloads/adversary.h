@@ -31,7 +31,10 @@ struct speech {
 	const uint32_t *among;
 	uint32_t n_among;
 	float *singles; /* unless NULL: the honest rows, which `speak` changes in place; it then marks them in `attacked` */
+	uint32_t round; /* of an exchange about one item; `item` includes it, shifted by SPEECH_ROUND_SHIFT */
 };
+
+#define SPEECH_ROUND_SHIFT 21
 
 struct poisoning;    /* the poisoners of one training */
 struct backdoor;     /* workloads/local_attack.h */

@@ -28,6 +28,11 @@ void external_prepare(void *model, const struct training *training, struct arena
  * This takes a further question, which results of version 0.3 lack. So it is asked only if something reads claims. */
 void external_claim(struct prediction_model *model, const struct training *training);
 
+/* Asks for the gradient of the prediction at x; for classes, that of the runner-up's score minus the predicted class's.
+ * `scales` has the features' units, or is NULL, and the attack moves by `reach` of them. False: the program has none. */
+bool external_slopes(
+	const struct prediction_model *model, const double *x, const double *scales, double reach, double *gradient);
+
 /* The name that the user has given the model, or else that of its predictor. */
 const char *predictor_name(const struct plugin_value *predictor);
 

@@ -55,6 +55,7 @@ struct program_host {
 	bool (*find)(void *context, int64_t number, uint64_t asked, struct process_message *answer, char why[PROCESS_WHY]);
 	void (*remark)(void *context, const char *text); /* a note for the user */
 	int64_t *n_questions;                            /* that all programs of the run have answered */
+	uint64_t seed;                                   /* of the run */
 };
 
 /* The process starts at the first question. */
@@ -64,9 +65,14 @@ void program_destroy(struct program *program);
 
 /* To be called before the first question. `fields` are those that answers may have, as "y, sd". Others get a note. */
 void program_use(struct program *program, const struct program_settings *settings, const char *fields);
-/* Makes it the program of a rule, whose answers depend on their questions alone. A repeated question gets the earlier answer.
- * The process belongs to the caller, and may have served earlier runs. `binary` fixes the form of the questions' numbers. */
-void program_serve_rule(struct program *program, struct process *process, bool binary);
+/* Makes it the program of a rule. A repeated question gets the earlier answer.
+ * The process belongs to the caller, and may have served earlier runs. `binary` fixes the form of the questions' numbers.
+ * With `begins`, the first question has the run's seed as `begin`. */
+void program_serve_rule(struct program *program, struct process *process, bool binary, bool begins);
+/* Lets a process of the caller answer, which may have served earlier runs. */
+void program_borrow(struct program *program, struct process *process);
+/* Gives the run a note. */
+void program_remark(const struct program *program, const char *text);
 /* NULL: the program has not failed. */
 const char *program_failure(const struct program *program);
 

@@ -1,8 +1,8 @@
 /* Rules that a program of the user computes: `kind: external` for aggregators, scorers, lies and reward rules.
  *
  * Such a rule is a script without code, so the plugins for Lua serve both. Each call becomes a question (program.h), which
- * docs/topics/external-rules.md describes. An answer must depend on its question alone. A run therefore asks each
- * question once, whichever replica calls the rule, and the program goes on to serve the next run of the same thread. */
+ * docs/topics/external-rules.md describes. A run asks each question once, whichever replica calls the rule, and the
+ * program goes on to serve the next run of the same thread. Only a program with `begin` can therefore keep a state. */
 #ifndef WORKLOADS_RULE_PROGRAM_H
 #define WORKLOADS_RULE_PROGRAM_H
 
@@ -12,12 +12,14 @@
 /* Part of the settings of such a rule. */
 struct rule_program_settings {
 	struct program_settings program;
-	bool binary;
+	bool binary, begin;
 };
 
 /* Parameters of a plugin with a `struct rule_program_settings rule`. */
 #define RULE_PROGRAM_PARAMS(type) \
 	PROGRAM_PARAMS_AT(type, rule.program), \
+		{PARAM(BOOL, "begin", type, rule.begin), .fallback = "off", \
+			.help = "on: a run's first question has a seed as `begin`, and each question has its `turn`"}, \
 	{ \
 		PARAM(BOOL, "binary", type, rule.binary), \
 			.fallback = "off", .help = "on: the first list of each question follows its line as binary doubles" \
@@ -35,9 +37,26 @@ struct rule_program {
 bool rule_program_ask(
 	const struct script_file *file, const void *settings, const struct script_request *request, char why[SCRIPT_WHY]);
 
+/* The data of the further argument of an attack. A call replaces the memory. */
+struct lie_context {
+	uint64_t item;
+	uint32_t round;      /* of an exchange */
+	uint32_t coordinate; /* from 1, in a call for one number of each report; otherwise 0 */
+	double time_s;
+	double truth; /* NaN: there is none */
+	struct script_memory memory;
+	struct script_memory_room room;
+};
+
+/* The process that serves this command in all runs of this thread. It may not have started yet. */
+struct process *rule_programs_process(const char *command);
+
 /* The rules that this thread calls between the two functions belong to one run, and report to its host. Outside a run, as
  * in `synod eval`, they have no host. */
 void rule_programs_begin(const struct program_host *host);
 void rule_programs_end(void);
+/* While `tries` is set, calls only measure what a rule would decide without attackers. They must not change its state, so a
+ * second process answers them if the program has one. */
+void rule_programs_try(bool tries);
 
 #endif
