@@ -10,6 +10,7 @@ import('python').find_installation().install_sources(
   'synod/joins.py',
   'synod/messages.py',
   'synod/models.py',
+  'synod/packing.py',
   'synod/program.py',
   'synod/py.typed',
   'synod/result.py',
@@ -18,5 +19,8 @@ import('python').find_installation().install_sources(
   'synod/serve.py',
   'synod/serve_estimator.py',
   'synod/serve_rule.py',
+  'synod/sources.py',
   'synod/studies.py',
+  'synod/trained_module.py',
+  'synod/unpacking.py',
   subdir: 'synod')

@@ -20,7 +20,8 @@ def executed(stored: Any, folder: Path) -> Any:
     notebook = execute(copy.deepcopy(stored), cwd=str(folder), timeout=600, record_timing=False, coalesce_streams=True)
     for cell in notebook.cells:
         if cell.cell_type == "code":
-            cell.outputs = [output for output in cell.outputs if output.get("name") != "stderr"]
+            cell.outputs = [output for output in cell.outputs if output.get("name") != "stderr" and
+                            output.get("data") != {"text/plain": ""}]
             for output in cell.outputs:
                 if "text" in output:
                     output.text = re.sub(r"\nresults: .*\n\n*", "", output.text)

@@ -39,6 +39,7 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
     """
     folder = None if output is None else os.path.splitext(output)[0] + "-inputs"
     words, text = arguments(scenario, {**(set or {}), **keys}, folder)
+    words += [f"--allow-command={command}" for command in getattr(scenario, "commands", ())]
     common = options({"module": list(modules)})
     key = (text, os.getcwd(), *words)
     path = os.fspath(output) if output is not None else INTERRUPTED.pop(key, "") or scratch_name(".h5")
@@ -57,6 +58,9 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
             INTERRUPTED[key] = path
         print("\nsynod: the finished runs are kept; the same call continues", file=sys.stderr)
         raise
+    if f"results: {path}, already complete" in said and any(word.startswith("--allow-command") for word in words):
+        note(f"{path} is already complete, and your code and its values are unchanged. synod cannot tell whether files "
+             "or environment variables that the code reads have changed: force=True runs it again")
     summary = []
     for paragraph in reworded(re.sub(r"^results: .*\n", "", said, flags=re.MULTILINE)).split("\n\n"):
         if paragraph.startswith("note: ") and "changes none of the table's KPIs" not in paragraph:

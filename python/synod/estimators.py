@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import contextlib
+import copy
 import difflib
 import io
 import math
@@ -12,6 +13,7 @@ from typing import Any
 
 from .frames import name_of
 from .program import Error
+from .unpacking import Code
 
 TRIAL_ROWS = 200
 
@@ -40,6 +42,14 @@ def is_classifier(estimator: Any) -> bool:
     return getattr(estimator, "_estimator_type", None) == "classifier"
 
 
+def clone(estimator: Any) -> Any:
+    if not hasattr(estimator, "get_params"):
+        return copy.deepcopy(estimator)
+    import sklearn.base
+
+    return sklearn.base.clone(estimator, safe=False)
+
+
 def parameters_of(estimator: Any) -> dict[str, Any]:
     return dict(estimator.get_params()) if hasattr(estimator, "get_params") else {}
 
@@ -62,18 +72,20 @@ def failure_on(estimator: Any, x: Any, y: Any) -> str | None:
     Complete numbers need no trial: they give the same rows in both forms, and serve.py chooses the form.
     """
     import numpy
-    from sklearn.base import clone
+
+    from .packing import pack
 
     gaps = x.isna().to_numpy()
     if len(x) == 0 or (not gaps.any() and all(dtype.kind in "iufb" for dtype in x.dtypes)):
         return None
     some = numpy.union1d(numpy.arange(0, len(x), max(1, len(x) // TRIAL_ROWS)), gaps.argmax(axis=0))
+    code = Code(pack({"estimator": estimator}).stored)  # the trial must not change the user's variables
     state, why = numpy.random.get_state(), None
     for rows in some, slice(None):  # a few rows may be too few, as for a rare class
         try:
-            with warnings.catch_warnings(), contextlib.redirect_stdout(io.StringIO()):
+            with warnings.catch_warnings(), contextlib.redirect_stdout(io.StringIO()), code.importing():
                 warnings.simplefilter("ignore")
-                model = clone(estimator, safe=False)
+                model = clone(code.fresh()["estimator"])
                 model.fit(x.iloc[rows], y.iloc[rows])
                 model.predict(x.iloc[some])
             return None

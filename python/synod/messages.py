@@ -19,8 +19,10 @@ RENAMED = {"as": "names", "for": "for_", "from": "from_"}  # Python reserves the
 # A value is a placeholder, a number, a name of a key or a KPI, or whatever ends a quotation.
 OPTION = re.compile(r"(?<![\w'\"=-])--([a-z][a-z-]*)(?![\w-])"
                     r"(?:[ =]([\w.]+=[\w.]*\w|[A-Z][A-Z.:]*[A-Z]\b|[A-Z]\b|\d+\b|\w+[._][\w.]*\w|[\w.,-]+(?=`)))?")
-# Whole command lines, rows of tables, the long settings below them, and the commands that a user has to review.
-VERBATIM = re.compile(rf"(`synod [^`]*`|^(?:{MARK}|\(\d+\)  ).*|(?<=--allow-external)(?:\n  .*)+)", re.MULTILINE)
+# Whole command lines, rows of tables, the long settings below them, the commands that a user has to review, and
+# the user's own claims.
+VERBATIM = re.compile(rf"(`synod [^`]*`|^(?:{MARK}|\(\d+\)  ).*|(?<=--allow-external)(?:\n  .*)+"
+                      r"|^(?:supported|contradicted|undecided): .*)", re.MULTILINE)
 LIST = re.compile(r"`synod (list|help) ([^`]+)`")
 
 

@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import atexit
 import functools
+import importlib
 import itertools
 import json
 import os
@@ -125,9 +126,16 @@ class Bar:
 
     def __init__(self) -> None:
         self.width = 0
+        self.display: Any = None  # a notebook replaces its text, and so keeps no lines of the bar
 
     def show(self, found: re.Match[bytes]) -> bytes:
         text = found[1].decode(errors="replace")
+        if "ipykernel" in sys.modules and type(sys.stderr).__module__.startswith("ipykernel"):
+            if self.display is None:
+                self.display = importlib.import_module("IPython.display").DisplayHandle()
+                self.display.display({"text/plain": ""}, raw=True)
+            self.display.update({"text/plain": text}, raw=True)
+            return b""
         sys.stderr.write("\r" + text.ljust(self.width) + ("" if text else "\r"))
         sys.stderr.flush()
         self.width = len(text)
@@ -184,15 +192,17 @@ def note(text: str) -> None:
 
 
 def take_reports(path: str) -> tuple[list[str], list[str]]:
-    """The notes and the first traceback that the user's models and rules have left. serve.py writes them."""
+    """The notes and the first traceback that the user's models and rules have left. Shows what they have printed."""
     if not os.path.exists(path):
         return [], []
     with open(path, "rb") as file:
         records = [json.loads(line) for line in file if line.endswith(b"\n")]
     os.remove(path)
+    printed = sorted((record for record in records if "printed" in record), key=lambda record: int(record["process"]))
+    print("".join(record["printed"] for record in printed), end="")
     notes = list(dict.fromkeys(record["note"] for record in records if "note" in record))
     tracebacks = ["\nTraceback (most recent call last):\n" + "".join(traceback.format_list(
-        [traceback.FrameSummary(*frame) for frame in record["frames"]])) + record["error"].rstrip()
+        [traceback.FrameSummary(*place, line=line) for *place, line in record["frames"]])) + record["error"].rstrip()
         for record in records if "frames" in record]
     return notes[:REPORTED_NOTES_MAX], tracebacks[:1]
 

@@ -1,6 +1,6 @@
 """Python functions as aggregators, scorers, lies and reward rules.
 
-`with_rules` packs the functions of a scenario as models.py packs an estimator. serve_rule.py answers with them.
+`with_rules` makes a Model of each function in a scenario. serve_rule.py answers with them.
 """
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from .frames import is_frame
-from .models import Model, pickled
+from .models import Model
 
 # What a function may ask for after its first parameter, by the key of the scenario that it stands under.
 OFFERED = {"aggregator": ("faulty", "scores", "stakes", "rng", "context"),
            "scorer": ("sd", "stakes", "rng", "context"),
-           "attacks": ("own", "rng"),
+           "attacks": ("own", "rng", "context"),
            "rewards": ("stakes", "rng", "context")}
 
 
@@ -33,7 +33,8 @@ def rule(function: Callable[..., Any] | None = None, *, credit: Callable[..., An
     """Gives a function further keys of the kind `external`, such as `count` for a lie, `threshold`, `name` or `keep`.
 
     Without such keys, the function itself can stand in the scenario. A reward rule has a `function` that weighs the
-    participants of a session, or a function `credit` that judges the reports of each item, or both.
+    participants of a session, or a function `credit` that judges the reports of each item, or both. An aggregator
+    gets its reports in ascending order, or with `order="sender"` in that of their senders.
     """
     if not all(callable(one) for one in (function, credit) if one is not None) or (function or credit) is None:
         raise TypeError("synod.rule needs a function, such as `def midrange(reports): ...`")
@@ -74,16 +75,16 @@ def packed(value: Rule, role: str) -> Model:
     given = {types[role]: value.function, "credit": value.credit}
     functions = {type_: (function, wanted(function, role)) for type_, function in given.items() if function is not None}
     names = {name for _, parameters in functions.values() for name in parameters}
-    keys: dict[str, Any] = {"binary": True}
+    keys: dict[str, Any] = {"binary": True, "begin": True}
     if role == "rewards":
         keys["answers"] = "both" if len(functions) == 2 else next(iter(functions))
-    elif role != "attacks" and names & {"stakes", "rng", "context"}:
+    elif "context" in names or (role != "attacks" and names & {"stakes", "rng"}):
         keys["context"] = True
     if role == "aggregator" and "stakes" in names:
         keys["by_stake"] = True
     keys.update(value.keys)
     name = keys.pop("name", name_of(next(iter(functions.values()))[0]))
-    return Model(name, pickled({"rules": functions}), keys)
+    return Model(name, {"rules": functions, "name": name, "states_order": "order" in keys}, keys)
 
 
 def is_function(value: Any) -> bool:
@@ -111,6 +112,9 @@ def with_rules(value: Any, role: str = "", key: str = "") -> Any:
     if isinstance(value, (list, tuple)) or (role and (isinstance(value, (Iterator, ValuesView)) or has_objects(value))):
         entries = [with_rules(entry, role) for entry in value]
         return tuple(entries) if isinstance(value, tuple) else entries  # a tuple may name a column
+    if role and callable(getattr(value, "fit", None)):
+        example = ", such as `lambda x: model.fit_predict(x.reshape(len(x), -1)) > 0`" if role == "scorer" else ""
+        raise TypeError(f"`{role}` takes no estimator: write a function of the reports{example}")
     if isinstance(value, Rule) or (role and is_function(value)):
         if not role:
             raise TypeError(f"a rule must stand under one of these keys: {', '.join(OFFERED)}")

@@ -17,11 +17,11 @@ from typing import Any, Union
 
 from .estimators import Parameter, check, failure_on, nearest_parameter, parameters_of, rows_of
 from .frames import (Table, Use, as_frame, duration, is_default, is_frame, name_of, note_mixed_sources, roles_of,
-                     settings_text, table_of)
-from .graphs import GraphFile, topology, topology_file
+                     settings_text, table_of, text_of)
+from .graphs import GraphFile, ends_of, file_value, topology, topology_file, with_names
 from .joins import has_labels, is_series, is_shuffled, key_shared_with_file, may_number_rows, truths_in_order
-from .models import Model, pickled, predictor
-from .program import Error, note, scratch, scratch_name, start
+from .models import Model, predictor
+from .program import Error, conditions, note, scratch, scratch_name, start
 from .rules import OFFERED, has_objects, with_rules
 
 Scenario = Union[Mapping[str, Any], str, "os.PathLike[str]"]
@@ -68,9 +68,11 @@ def prepared(value: Any, key: str = "", is_swept: bool = False) -> Any:
                         f'`workload.data`, as in frame.assign(y=values), and write "{last}": "y"')
     if key == "predictor" and isinstance(value, (list, tuple)):
         return [prepared(entry, key) for entry in value]
-    if key == "predictor" and hasattr(value, "named_parameters") and not hasattr(value, "fit"):
-        raise TypeError("a PyTorch module is no predictor: write synod.torch_model(module) as the `model` of the "
-                        "workload `fltrain`")
+    if key == "workload.model" and hasattr(value, "named_parameters"):
+        raise TypeError("`workload.model` takes no bare module of PyTorch: write synod.torch_model(module)")
+    if key == "claims" and isinstance(value, (list, tuple)):
+        return [{name: conditions(one) if isinstance(one, Mapping) else one for name, one in claim.items()}
+                if isinstance(claim, Mapping) else claim for claim in value]
     if key == "predictor" and (callable(value) or hasattr(value, "fit")):
         return predictor(value)
     return value
@@ -115,12 +117,12 @@ class Writer:
                        if is_frame(value) and (key.rpartition(".")[2] in DATA_KEYS or key.endswith("data.file"))]
         self.labels = {label for frame in self.frames for label in (*frame.columns, *frame.index.names)} - {None}
         self.named = [name for key in COLUMN_KEYS for names in self.columns(key) for name in names]
-        self.estimators = {model.pickled: pickle.loads(model.pickled)["estimator"]
+        self.estimators = {model: model.content["estimator"]
                            for model in self.given.get("predictor", ()) if is_estimator(model)}
         self.parameters = self.estimator_parameters()
         # `prepare` and `join_series` set these five.
         self.rows: list[tuple[Any, Any]] = []
-        self.failures: dict[bytes, str | None] = {}  # of the estimators that were tried; None: it takes the rows
+        self.failures: dict[Model, str | None] = {}  # of the estimators that were tried; None: it takes the rows
         self.by_label: set[int] = set()  # the identities of the Series that are written with their labels
         self.matched: dict[int, str | None] = {}  # the labels that have ordered each DataFrame of truths
         self.tables: dict[int, Table] = {}  # by the identity of their DataFrame
@@ -149,7 +151,7 @@ class Writer:
         elif self.estimators:
             self.rows = self.own_rows()
         if self.rows:
-            self.failures = {packed: self.first_failure(estimator) for packed, estimator in self.estimators.items()}
+            self.failures = {model: self.first_failure(estimator) for model, estimator in self.estimators.items()}
         chooses_columns = "workload.kind" not in self.given or any(map(self.columns, ("sources", "value", "features")))
         truths = self.truths()
         has_file = not all(map(is_frame, truths)) if truths else not is_whole
@@ -176,6 +178,17 @@ class Writer:
         """The name of the source that a label stands for. A bare number would be a position."""
         name = self.column(label)
         return name if isinstance(name, str) else f"source {name}"
+
+    def source_names(self) -> dict[Any, str]:
+        """The program's name of each source in a DataFrame, by its label."""
+        frames = [frame for frame in self.data() if id(frame) in self.tables and self.has_sources]
+        for frame in frames:
+            for name, column in self.tables[id(frame)].columns.items():
+                if not column.is_index and (column.role == "source" or [name] in self.columns("source")):
+                    return {source: text_of(source, "class") for source in frame[column.label].unique()}
+        chosen: list[str] = sum(self.columns("sources"), [])
+        names = {label: name_of(label) for frame in frames for label in frame.columns}
+        return {label: name for label, name in names.items() if (name in chosen if chosen else name not in self.named)}
 
     def first_failure(self, estimator: Any) -> str | None:
         return next(filter(None, (failure_on(estimator, x, y) for x, y in self.rows)), None)
@@ -223,9 +236,9 @@ class Writer:
         for table in self.tables.values() if not self.columns("sources") + self.columns("value") else ():
             note_mixed_sources(table, self.named)
 
-    def file(self, stem: str, ending: str, content: bytes) -> str:
+    def file(self, stem: str, ending: str, content: bytes, identity: bytes | None = None) -> str:
         folder, stem = self.folder or scratch(), re.sub(r"\W+", "-", stem, flags=re.ASCII).strip("-")[:40]
-        path = os.path.join(folder, f"{stem}-{hashlib.sha256(content).hexdigest()[:12]}{ending}")
+        path = os.path.join(folder, f"{stem}-{hashlib.sha256(identity or content).hexdigest()[:12]}{ending}")
         if not os.path.exists(path):
             os.makedirs(folder, exist_ok=True)
             unfinished = os.path.join(folder, os.path.basename(scratch_name(".part")))
@@ -262,26 +275,32 @@ class Writer:
                 for frame, target, features in cases]
         return [] if None in rows else list(filter(None, rows))
 
-    def estimator(self, model: Model) -> tuple[bytes, dict[str, Any]]:
+    def estimator(self, model: Model) -> tuple[dict[str, Any], dict[str, Any]]:
         """What the scenario adds to the file of an estimator, and to its keys."""
-        estimator = pickle.loads(model.pickled)["estimator"]
+        estimator = model.content["estimator"]
         own = {name: one for name, one in self.parameters.items() if name in parameters_of(estimator)}
-        failure = self.failures.get(model.pickled)
+        failure = self.failures.get(model)
         if failure is not None:
             note(f"{model.keys['name'] if len(model.keys['name']) <= 60 else model.name} gets a matrix of numbers, "
                  "with a column for each name and without the rows with gaps, since it fails on the table's own rows "
                  f"with {failure.splitlines()[0]}")
         tables = [self.tables[id(frame)].columns for frame in self.data() if id(frame) in self.tables and self.rows]
         rows = {"tables": tables, "named": self.named, "failure": failure}
-        keys: dict[str, Any] = {"raw": model.pickled in self.failures and failure is None}
+        keys: dict[str, Any] = {"raw": model in self.failures and failure is None}
         if own:
             keys["file"] = self.file("parameters", ".json", json.dumps({name: own[name].type for name in own}).encode())
-        return pickled({**rows, "values": {name: (one.type, one.values) for name, one in own.items()}}), keys
+        return {**rows, "values": {name: (one.type, one.values) for name, one in own.items()}}, keys
 
     def model(self, model: Model) -> dict[str, Any]:
-        more, keys = self.estimator(model) if model.is_estimator else (b"", {})
-        path = shlex.quote(self.file(model.name, ".pickle", model.pickled + more))
-        command = f"{SERVE} {path}"
+        from .packing import pack  # it needs cloudpickle
+
+        more, keys = self.estimator(model) if model.is_estimator else ({}, {})
+        code = pack({**model.content, **more})
+        files = {".pickle": pickle.dumps(code.stored, 4), ".source.txt": code.listing.encode()}
+        if self.folder is not None and len(os.getcwd()) > 1 and os.fsencode(os.getcwd()) in files[".pickle"]:
+            note(f"`{model.name}` or one of its variables contains the path {os.getcwd()}, which an archive will show")
+        paths = [self.file(model.name, ending, content, code.identity) for ending, content in files.items()]
+        command = f"{SERVE} {shlex.join(paths)}"  # a result and its archive have the files that the command names
         self.commands.append(command)
         keys = {"kind": "external", "name": model.name, "command": command, **keys, **self.plain(model.keys)}
         namesakes = self.names.setdefault(str(keys["name"]), [])
@@ -322,7 +341,8 @@ class Writer:
         if getattr(getattr(value, "dtype", None), "kind", "") == "m":  # `tolist` would give nanoseconds
             return [self.plain(entry) for entry in value] if value.ndim > 0 else duration(value[()])
         if isinstance(value, GraphFile):
-            return self.file("graph", ".csv", value.text.encode())
+            path = self.file("graph", ".csv", value.text(self.source_names()).encode())
+            return file_value(path, value.nodes, value.header[:2])
         if isinstance(value, Model):
             return self.model(value)
         if id(value) in self.tables:
@@ -332,6 +352,9 @@ class Writer:
                 value = self.joined(value)
             elif key not in SWEEPS and value.index.name is None and is_shuffled(value.index):
                 note(f"the index of the DataFrame in `{key}` is ignored, so its rows count in their order")
+            if key == "network.topology.file":
+                path = self.file("table", ".csv", settings_text(with_names(value, self.source_names())).encode())
+                return file_value(path, value[ends_of(value)].to_numpy().ravel(), ends_of(value))
             return self.file("table", ".csv", settings_text(value).encode())
         if hasattr(value, "fit"):
             check(value)
@@ -495,7 +518,7 @@ def explained(error: Error, scenario: Scenario, keys: Mapping[str, Any], words: 
     `words` and `text` give the program the scenario.
     """
     given = [*settings(scenario), *settings(keys)]
-    estimators = [pickle.loads(value.pickled)["estimator"] if is_estimator(value) else value for key, value in given
+    estimators = [value.content["estimator"] if is_estimator(value) else value for key, value in given
                   if key == "predictor" and (is_estimator(value) or hasattr(value, "get_params"))]
     lies_in_python = any(has_objects(value if isinstance(value, list) else [value])
                          for key, value in given if key == "attacks")

@@ -8,7 +8,15 @@ from typing import Any
 
 import numpy
 
+from .estimators import clone, parameters_of
 from .serve import Message, note
+from .trained_module import TrainedModule
+from .unpacking import seed_generators
+
+STEP = 1e-4  # of the differences that stand for a gradient, in standard deviations
+TRIED_ROWS = 10  # show whether a model has a gradient
+FLAT = ("the attacks `gradient` and `pgd` cannot measure this model's robustness, since its gradient is nearly always "
+        "zero, as for trees: a stronger attack may change more predictions")
 
 
 def restored(numbers: Any, column: Any) -> Any:
@@ -47,6 +55,19 @@ def values_of(names: list[str], column: Any) -> Any:
             return restored(numbers, column) if column is not None else pandas.Series(numbers).convert_dtypes().astype(
                 int if (numbers == numbers.round()).all() else float)
     return pandas.Series([*names, numpy.nan], dtype=object)
+
+
+def scores_of(model: Any, x: Any) -> Any:
+    """A column for each class, on the scale of logits. None: the model gives only labels."""
+    compares_pairs = any(name.endswith("decision_function_shape") and value == "ovo"
+                         for name, value in parameters_of(model).items()) and len(model.classes_) > 2
+    if hasattr(model, "decision_function") and not compares_pairs:
+        scores = numpy.asarray(model.decision_function(x), float).reshape(len(x), -1)
+        return numpy.hstack([0 * scores, scores]) if scores.shape[1] == 1 else scores
+    if not hasattr(model, "predict_proba"):
+        return None
+    shares = numpy.asarray(model.predict_proba(x), float).reshape(len(x), -1)
+    return numpy.log(numpy.maximum(numpy.hstack([1 - shares, shares]) if shares.shape[1] == 1 else shares, 1e-300))
 
 
 class Rows:
@@ -92,6 +113,9 @@ class Estimators:
         self.rows = Rows({}, (), ())
         self.n_features = 0  # 0: the questions have lists of rows
         self.fitted: dict[int, Any] = {}
+        self.samples: dict[int, Any] = {}  # some training rows of each model
+        self.has_classes = False
+        self.is_flat: dict[int, bool] = {}
         # The forms that remain to be tried: is x a DataFrame, and has y the user's labels?
         self.forms = [(False, False)]
 
@@ -121,19 +145,20 @@ class Estimators:
         """Has y the user's labels? The answers in the order of their trials."""
         return [False] if self.rows.labels is None else [True, False]
 
-    def x_of(self, question: Message, as_frame: bool) -> Any:
+    def numbers_of(self, question: Message) -> Any:
         x = numpy.array(question["numbers"] if "numbers" in question else question["x"], float)
-        x = x.reshape(-1, self.n_features) if x.ndim == 1 else x
+        return x.reshape(-1, self.n_features) if x.ndim == 1 else x
+
+    def x_of(self, question: Message, as_frame: bool) -> Any:
+        x = self.numbers_of(question)
         return self.rows.frame(x) if as_frame else self.rows.matrix(x)
 
     def fit(self, question: Message, as_frame: bool, as_labels: bool) -> Any:
-        from sklearn.base import clone
-
-        model = clone(self.estimator, safe=False)
+        model = clone(self.estimator)
         for name, value in (model.get_params() if hasattr(model, "get_params") else {}).items():
             if name.endswith("random_state") and value is None:
                 model.set_params(**{name: question["seed"]})
-        numpy.random.seed(question["seed"])
+        seed_generators(question["seed"])
         y: Any = numpy.array(question["y"], int if "classes" in question else float)
         if as_labels:
             y = self.rows.labels.iloc[y] if as_frame else numpy.asarray(self.rows.labels.tolist())[y]
@@ -142,7 +167,13 @@ class Estimators:
         if as_frame and hasattr(y, "iloc"):
             y = y.reset_index(drop=True).rename(self.rows.target.label if self.rows.target else None)
         x = self.x_of(question, as_frame)
-        model.fit(x, y)
+        rows = self.numbers_of(question)
+        self.samples[question["model"]] = rows[::max(1, len(rows) // TRIED_ROWS)].copy()
+        self.has_classes = "classes" in question
+        if isinstance(model, TrainedModule) and self.has_classes:
+            model.fit(x, y, list(range(question["classes"]) if self.rows.labels is None else self.rows.labels))
+        else:
+            model.fit(x, y)
         if len(self.forms) > 1:
             model.predict(x[:1])  # may fail only now
         return model
@@ -175,6 +206,57 @@ class Estimators:
                 return {}
             raise
         return {"doubles": y} if self.n_features > 0 else {"y": y.tolist()}
+
+    def heights(self, number: int, rows: Any) -> Any:
+        """What an attack raises: the prediction, or the runner-up's score minus that of the first row's class.
+
+        None: the classifier has no score for each class.
+        """
+        model, x = self.fitted[number], self.x_of({"x": rows}, self.forms[0][0])
+        if not self.has_classes:
+            return numpy.asarray(model.predict(x), float).ravel()
+        scores = scores_of(model, x)
+        if scores is None:
+            return None
+        classes, label = list(getattr(model, "classes_", ())), numpy.asarray(model.predict(x[:1])).item()
+        own = classes.index(label) if label in classes and len(classes) == scores.shape[1] else scores[0].argmax()
+        second = numpy.where(numpy.arange(scores.shape[1]) == own, -numpy.inf, scores[0]).argmax()
+        return scores[:, second] - scores[:, own]
+
+    def slopes(self, number: int, row: Any, steps: Any) -> Any:
+        """The gradient by autograd, or else central differences. A feature with the step 0 does not move."""
+        model, slopes, moving = self.fitted[number], numpy.zeros(len(row)), numpy.flatnonzero(steps)
+        if isinstance(model, TrainedModule):
+            slopes[self.rows.matrix(numpy.arange(len(row))[None])[0]] = model.gradient(self.rows.matrix(row[None]))
+            return slopes
+        moves = numpy.diag(steps)[moving]
+        heights = self.heights(number, numpy.vstack([row, row + moves, row - moves]))
+        above, below = heights[1:].reshape(2, len(moving))
+        is_rounding = abs(above - below) <= 1e-14 * abs(above)
+        slopes[moving] = numpy.where(is_rounding, 0, above - below) / (2 * steps[moving])
+        return slopes
+
+    def lacks_slopes(self, number: int, scales: Any) -> bool:
+        """Do small steps show less than half of the influences that large steps show?"""
+        small, large = (numpy.count_nonzero([self.slopes(number, row, step * scales)
+                                             for row in self.samples[number]]) for step in (STEP, 1000 * STEP))
+        return bool(2 * small <= large)
+
+    def gradient(self, question: Message) -> Message:
+        """Without a gradient in the answer, the program takes differences of the predictions."""
+        number, row, scales = question["model"], self.numbers_of(question)[0], numpy.array(question["scales"], float)
+        has_autograd = isinstance(self.fitted[number], TrainedModule)
+        if number not in self.is_flat:
+            if not has_autograd and self.heights(number, row[None]) is None:
+                return {}
+            self.is_flat[number] = False
+            with contextlib.suppress(ValueError):  # a step may leave the values that the model accepts
+                self.is_flat[number] = self.lacks_slopes(number, scales)
+        answer: Message = {"note": FLAT} if self.is_flat[number] else {}
+        if self.has_classes or has_autograd:
+            step = question["reach"] if self.is_flat[number] else STEP
+            answer["gradient"] = self.slopes(number, row, step * scales).tolist()
+        return answer
 
     def classes_of(self, labels: Any) -> Any:
         numbers = {label: float(at) for at, label in enumerate(self.rows.labels)}

@@ -1,26 +1,30 @@
 """Answers questions with the functions that rules.py has packed.
 
-docs/topics/external-rules.md describes them. An answer depends on its question alone, so one process serves many runs.
+docs/topics/external-rules.md describes them. One process serves many runs, and restores the functions for each.
 """
 from __future__ import annotations
 
 import base64
 import hashlib
-import json
+import io
+import math
 import pickle
-import random
-import sys
 import zlib
 from collections.abc import Callable
 from types import SimpleNamespace
-from typing import Any, BinaryIO
+from typing import Any
 
 import numpy
 
-Message = dict[str, Any]
+from .serve import Message, note
+from .unpacking import Code, reduced_array, seed_generators
+
 JUDGED = {"score": "report", "credit": "report", "weights": "participant"}
 # The true values that rules have been told. A key stands for a history: it leads to the earlier one and the new values.
 HISTORIES: dict[str, tuple[str, dict[int, float]]] = {}
+CLASSES: dict[str, type] = {}  # those of the script that memories have objects of
+STATE_BYTES = 4000  # a larger state is compared less often
+EARLY_CHECKS = {4**k for k in range(12)}
 
 
 class NeedsTrusted(BaseException):
@@ -71,13 +75,45 @@ class Context:
             raise NeedsTrusted
         return numpy.array(self._trusted, float)
 
-    def answer(self) -> Message:
+    def answer(self, pickler: Any) -> Message:
         lists = {name: numpy.asarray(value, float).ravel().tolist()
                  for name, value in (("interval", self.interval), ("weights", self.weights)) if value is not None}
-        return {**lists, "memory": base64.b64encode(pickle.dumps((self._history, self.memory), 4)).decode()}
+        return {**lists, "memory": as_text((self._history, self.memory), pickler)}
 
 
-def arguments(question: Message, names: list[str], first: Any, context: Context | None) -> Message:
+class AttackContext:
+    """What colluders know beyond the reports. `truth` is None if the item has no true value."""
+
+    def __init__(self, given: Message, values: Any) -> None:
+        self.item, self.round, self.time = given["item"], given["round"], given["time"]
+        self.truth = None if given["truth"] is None else float(given["truth"])
+        self.memory = pickle.loads(base64.b64decode(given["memory"])) if given["memory"] else {}
+
+    def answer(self, pickler: Any) -> Message:
+        return {"memory": as_text(self.memory, pickler)}
+
+
+class Portable(pickle.Pickler):
+    """A memory is part of an answer, whose digest must not depend on the version of NumPy."""
+
+    def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, type) and value.__module__ == "__main__":
+            CLASSES[value.__qualname__] = value
+            return class_called, (value.__qualname__,)
+        return reduced_array(value)
+
+
+def class_called(name: str) -> type:
+    return CLASSES[name]
+
+
+def as_text(memory: Any, pickler: Any) -> str:
+    file = io.BytesIO()
+    pickler(file, 4).dump(memory)
+    return base64.b64encode(file.getvalue()).decode()
+
+
+def arguments(question: Message, names: list[str], first: Any, context: Any) -> Message:
     """The values of the parameters that the function names after its first one."""
     values = {}
     for name in names:
@@ -99,9 +135,11 @@ def arguments(question: Message, names: list[str], first: Any, context: Context 
 def checked(result: Any, question: Message, first: Any, name: str) -> Any:
     """The result as an array of the shape that the question needs. All liars may send the same lie."""
     type_ = question["type"]
+    if isinstance(result, float) and type_ == "aggregate" and first.ndim == 1 and math.isfinite(result):
+        return numpy.array(result)  # the usual case is quick
     if result is None:
         raise TypeError(f"`{name}` has returned None: it needs a `return`")
-    result = numpy.asarray(result, float)
+    result = numpy.asarray(result.detach() if hasattr(result, "detach") else result, float)
     if type_ == "lie":
         shape, what = numpy.shape(question["own"]), "one lie, or a lie for each attacker"
         result = numpy.broadcast_to(result, shape) if result.shape == shape[1:] else result
@@ -113,39 +151,86 @@ def checked(result: Any, question: Message, first: Any, name: str) -> Any:
         shape, what = (question["shape"][0],), f"a number for each {JUDGED[type_]}"
     if result.shape != shape:
         raise ValueError(f"`{name}` must return {what}: the shape {shape}, and not {result.shape}")
-    if not numpy.isfinite(result).all():
+    if type_ != "lie" and not numpy.isfinite(result).all():
         raise ValueError(f"`{name}` must return finite numbers, but has returned {result}")
     return result
 
 
-def answer_to(question: Message, numbers: bytes, function: Callable[..., Any], names: list[str]) -> bytes:
+def answer_to(question: Message, numbers: bytes, function: Callable[..., Any], names: list[str]) -> Message:
     first: Any = numpy.frombuffer(numbers).reshape(question["shape"]).copy()
-    context = Context(question["context"], first) if "context" in question else None
+    kind: Any = AttackContext if question["type"] == "lie" else Context
+    context = kind(question["context"], first) if "context" in question else None
     given = first
     if question["type"] == "weights":
         given = numpy.rec.fromarrays(first.reshape(-1, 3).T, names="score,quality,reliability")
     result = function(given, **arguments(question, names, first, context))
-    answer = {} if context is None else context.answer()
+    answer: Message = {} if context is None else context.answer(Portable if "turn" in question else pickle.Pickler)
     if result is False and context is not None and question["type"] == "aggregate":
-        return json.dumps(answer).encode() + b"\n"
+        return answer
     result = checked(result, question, first, getattr(function, "__name__", "the rule"))
-    return json.dumps({**answer, "doubles": result.size}).encode() + b"\n" + bytes(result.tobytes())
+    if question["type"] == "lie" and not numpy.isfinite(result).all():
+        answer["note"] = "your attack has returned NaN or infinity: such reports never reach the aggregator"
+    return {**answer, "doubles": result}
 
 
-def serve(functions: dict[str, tuple[Callable[..., Any], list[str]]], answers: BinaryIO,
-          report: Callable[[Exception], Message]) -> None:
-    """Answers until the input ends. `report` makes the answer for an exception."""
-    for line in sys.stdin.buffer:
-        question = json.loads(line)
-        numbers = sys.stdin.buffer.read(8 * question["doubles"])
-        seed = zlib.crc32(numbers, zlib.crc32(line))  # the global generators also repeat with the question
-        random.seed(seed)
-        numpy.random.seed(seed)
+class Rules:
+    """Calls the functions, and watches whether their own state can stand for that of a replica."""
+
+    def __init__(self, code: Code) -> None:
+        self.code, self.content, self.seed = code, code.stored, 0
+        self.turns: dict[str, int] = {}  # the latest one of each function in this run
+        self.needs_trusted = self.has_noted = False
+        self.state: int | None = None  # at the beginning of each run
+        self.n_doubtful = 0  # the calls since the first one that was repeated or out of order
+
+    def begin(self, seed: int) -> None:
+        HISTORIES.clear()
+        self.content, self.seed, self.turns = self.code.fresh(), seed, {}
+        self.needs_trusted, self.has_noted, self.n_doubtful = False, False, 0
+        if self.state is None:
+            self.state = self.code.state()
+
+    def answer(self, question: Message, line: bytes, numbers: bytes) -> Message:
+        type_ = question["type"]
+        if "begin" in question:
+            self.begin(question["begin"])
+        if self.needs_trusted and "trusted" not in question["context"]:
+            return {"needs": "trusted"}
+        if "seed" in question and "turn" in question:  # this seed follows from the run's and from the turn
+            line = line[:line.rindex(b",", 0, line.rindex(b'"turn"'))] + b"}\n"
+        seed_generators(zlib.crc32(numbers, zlib.crc32(line, 0 if "seed" in question else self.seed)))
         try:
-            answer = answer_to(question, numbers, *functions[question["type"]])
+            answer = answer_to(question, numbers, *self.content["rules"][type_])
         except NeedsTrusted:
-            answer = b'{"needs": "trusted"}\n'
-        except Exception as error:
-            answer = json.dumps(report(error)).encode() + b"\n"
-        answers.write(answer)
-        answers.flush()
+            self.interrupted(question)
+            return {"needs": "trusted"}
+        return {**answer, **self.watch(question)} if "turn" in question else answer
+
+    def interrupted(self, question: Message) -> None:
+        """The first call of a run can be undone. All later calls get the trusted gradient before they begin."""
+        self.needs_trusted = "turn" in question
+        if self.turns:
+            self.n_doubtful += 1
+        else:
+            self.content = self.code.fresh()
+
+    def watch(self, question: Message) -> Message:
+        type_, name = question["type"], self.content["name"]
+        if not self.turns and type_ == "aggregate" and len(question["shape"]) > 1 and not self.content["states_order"]:
+            note(f"`{name}` gets the vectors sorted by their values, so row i is not that of node i: state the order "
+                 'with synod.rule(function, order="sender") or order="ascending"')
+        if self.n_doubtful > 0 or question["turn"] <= self.turns.get(type_, -1):
+            self.n_doubtful += 1
+        is_first, self.turns[type_] = not self.turns, question["turn"]
+        if is_first and "context" not in self.content["rules"][type_][1] and self.code.state() != self.state:
+            return {"stateful": True}  # a copy then gets the calls that measure the KPI `shift`
+        if self.has_noted or not self.is_due() or self.code.state() == self.state:
+            return {}
+        self.has_noted = True
+        return {"note": f"`{name}` changes its own state, but is not called once for each item and in order, as when "
+                        "replicas differ or an attack probes the defence: keep the state in `context.memory`"}
+
+    def is_due(self) -> bool:
+        """A comparison costs more than a call. It follows the calls 1, 4, 16 and so on, and then has a fixed period."""
+        n, period = self.n_doubtful, 13 * (1 + len(self.code.stored["pickles"]) // STATE_BYTES)
+        return n > 0 and (n % period == 0 or n in EARLY_CHECKS)

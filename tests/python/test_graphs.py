@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """Graphs and mixing rules in Python, and the example of docs/guide/training.md."""
 import importlib.util
+import itertools
 import os
+import random
 import re
 import subprocess
 import sys
@@ -41,6 +43,26 @@ def clipped(models, context):
     return context.own + context.reports.weight / numpy.maximum(lengths, 1) @ differences
 
 
+def forms_of(labels, links, directed):
+    """One graph in all its forms. `links` has pairs of positions."""
+    pairs = [(labels[a], labels[b]) for a, b in links]
+    matrix = numpy.zeros((len(labels), len(labels)))
+    for a, b in links + ([] if directed else [link[::-1] for link in links]):
+        matrix[b, a] = 1
+    lists = [pairs, [(*pair, {}) for pair in pairs], pandas.DataFrame(pairs, columns=["source", "target"])]
+    forms = [Graph(labels[::-1], pairs, directed), pandas.DataFrame(matrix, labels, labels).iloc[::-1]]
+    if isinstance(labels[0], int):
+        lists.append(numpy.array(pairs, float))
+    if labels == list(range(len(labels))):
+        forms.append(matrix)
+    if importlib.util.find_spec("networkx"):
+        import networkx
+
+        for kind in (networkx.DiGraph, networkx.MultiDiGraph) if directed else (networkx.Graph, networkx.MultiGraph):
+            forms += [kind(pairs), kind(pairs).edges, kind(pairs).edges(), kind(pairs).edges(data=True)]
+    return matrix, forms + [{"kind": "edges", "file": one, "directed": directed} for one in lists]
+
+
 class Graphs(unittest.TestCase):
     def setUp(self):
         warnings.simplefilter("ignore")
@@ -63,6 +85,32 @@ class Graphs(unittest.TestCase):
                                     "workload": {"kind": "readings", "data": data, "classes": False},
                                     "record": ["outputs"]})
                 numpy.testing.assert_allclose(result.table("outputs").sort_values("node")["value"], wanted)
+
+    def test_all_forms_of_a_graph_and_a_table_mix_alike(self):
+        names = [[0, 1, 2, 3], [1, 2, 3, 4], [40, 7, 19, 2], list("abcd"), ["# x", "b ", "c,d", "e"],
+                 ["01", "1", "2", "3"], [.5, 1.5, 2.5, 3.5]]
+        for number in range(len(names) * int(os.environ.get("EXAMPLES", 1))):
+            draw, labels = random.Random(number), names[number % len(names)]
+            path, directed = draw.sample(range(4), 4), draw.random() < .5
+            matrix, forms = forms_of(labels, list(zip(path, path[1:])), directed)
+            values, degrees = numpy.array([draw.uniform(0, 99) for _ in labels]), matrix.sum(axis=1)
+            weights = matrix / (1 + (degrees[:, None] if directed else numpy.maximum.outer(degrees, degrees)))
+            wanted = sorted(values + weights @ values - weights.sum(axis=1) * values)
+            wide = pandas.DataFrame([values], columns=labels).iloc[:, draw.sample(range(4), 4)]
+            tables = [wide, wide.melt(var_name="source").assign(item=0)] + [values[None]] * (labels[0] == 0)
+            if "01" in labels:  # a long table takes it for 1, and says that this source reports twice
+                tables = [wide]
+            for graph, table in itertools.product(forms, tables):
+                with self.subTest(graph=graph, table=table):
+                    result = synod.run({"protocol": "exchange", "aggregator": "mean", "network": {"topology": graph},
+                                        "workload": {"kind": "readings", "data": table}, "record": ["outputs"]})
+                    numpy.testing.assert_allclose(sorted(result["outputs"]["value"]), wanted)
+
+    def test_a_matrix_may_have_rounding_errors_and_names_its_direction(self):
+        scenario = {"protocol": "exchange", "validators": 3, "workload": "vector", "stop": {"items": 1}}
+        synod.run(scenario, network={"topology": [[1 - .9 - .1, .9, .1], *MATRIX[1:]]})
+        with self.assertWarnsRegex(synod.Note, "transpose"):
+            synod.run(scenario, network={"topology": numpy.roll(numpy.eye(3), 1, 0)})
 
     def test_own_rules_give_the_losses_of_clipped_gossip(self):
         with tempfile.TemporaryDirectory() as folder:

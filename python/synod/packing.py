@@ -1,0 +1,289 @@
+"""Packs the user's functions and models with all that they depend on, and gives them an identity.
+
+Libraries are stored by name and version. The user's modules are stored as source, with the present values of the
+variables that the code names. Functions are stored as source too, with their closures. unpacking.py is the reverse.
+"""
+from __future__ import annotations
+
+import ast
+import contextlib
+import dis
+import enum
+import functools
+import hashlib
+import importlib
+import io
+import marshal
+import os
+import re
+import sys
+import textwrap
+import types
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+import cloudpickle  # unlike pickle, it can store a class that a notebook defines
+
+from . import unpacking
+from .program import note
+from .sources import behaviour, definition_of, imported, imports, is_own, module_source, parsed
+from .unpacking import PYTHON, closure_of, generator_name, listed, nested, public, reduced_array, version_of
+
+ATTRIBUTES = ("__name__", "__qualname__", "__module__", "__defaults__", "__kwdefaults__", "__dict__")
+CACHED = type(functools.lru_cache(len))
+NOWHERE = types.SimpleNamespace(write=lambda data: None)
+
+
+class Packed(NamedTuple):
+    stored: dict[str, Any]  # for unpacking.Code
+    identity: bytes  # equal for equal code and values, in any process and folder
+    listing: str  # for people; `synod pack` copies the versions from its first line
+
+
+def all_code(code: types.CodeType) -> list[types.CodeType]:
+    return [code, *(inner for one in nested(code) for inner in all_code(one))]
+
+
+def without_path(code: types.CodeType) -> types.CodeType:
+    constants = tuple(without_path(one) if isinstance(one, types.CodeType) else one for one in code.co_consts)
+    return code.replace(co_filename=os.path.basename(code.co_filename), co_consts=constants)
+
+
+def has_name(value: Any) -> bool:
+    """Can another process import this function or class?"""
+    found = None if value.__module__ in ("__main__", "__mp_main__") else sys.modules.get(value.__module__)
+    for name in getattr(value, "__qualname__", "").split("."):
+        found = getattr(found, name, None)
+    return found is value
+
+
+def home_of(function: Any) -> Any:
+    """The module that has the function's global variables. None: it is a script or a notebook."""
+    name = function.__globals__.get("__name__")
+    module = None if name in ("__main__", "__mp_main__") else sys.modules.get(name)
+    return module if getattr(module, "__dict__", None) is function.__globals__ else None
+
+
+def is_written(member: Any) -> bool:
+    """Is this a method by the user, and not one that a decorator such as `dataclass` generates?"""
+    function = member.fget if isinstance(member, property) else getattr(member, "__func__", member)
+    return isinstance(function, types.FunctionType) and function.__code__.co_filename != "<string>" and \
+        (home_of(function) is None or is_own(home_of(function).__name__))
+
+
+class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
+    """Writes the content, and then the attributes of the user's modules and classes that it can reach."""
+
+    def __init__(self, file: Any, by_name: bool = False) -> None:
+        """With `by_name`, the functions of modules are imported, since some closure cannot be copied."""
+        super().__init__(file, protocol=4)
+        self.by_name = by_name
+        self.words: set[str] = set()  # all names in the code
+        self.owners: dict[Any, set[str]] = {}  # the modules and classes, each with its written attributes
+        self.open: set[Any] = set()  # the modules whose attributes the code may find by a computed name
+        self.modules: set[str] = set()
+        self.scripts: dict[int, dict[str, Any]] = {}  # stand for the global variables of scripts
+        self.lines: list[str] = []
+        self.lost: list[str] = []
+
+    def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, types.ModuleType) and value.__name__ in sys.modules:
+            self.open.add(value)
+            value = Home(value.__name__)
+        if isinstance(value, Home):
+            self.meet(value.name)
+            return importlib.import_module, (value.name,)
+        if isinstance(value, types.CellType):
+            return unpacking.make_cell, ()
+        if isinstance(value, type):
+            return self.reduced_class(value)
+        if isinstance(value, types.FunctionType) and (not has_name(value) or is_written(value) and not self.by_name):
+            return self.reduced_function(value)
+        if isinstance(value, CACHED) and is_written(value.__wrapped__):
+            return unpacking.make_cached, (value.__wrapped__, getattr(value, "cache_parameters")())
+        if callable(value) and isinstance(getattr(value, "__module__", None), str):
+            self.meet(value.__module__)
+            self.meet_wrapped(value)
+        generator = generator_name(value)
+        return (getattr, (sys.modules[generator[0]], generator[1])) if generator else reduced_array(value)
+
+    def meet(self, name: str) -> None:
+        if name in sys.modules and name not in self.modules:
+            self.modules.add(name)
+            if is_own(name):
+                self.owners[sys.modules[name]] = set()
+                self.meet(name.rpartition(".")[0])
+
+    def meet_wrapped(self, value: Any) -> None:
+        """Reads the code of a function that is imported by name, so that its variables get their values."""
+        inner = getattr(value, "__dict__", {})
+        if isinstance(value, types.FunctionType) and is_written(value):
+            self.read(value)
+        elif "__wrapped__" in inner or isinstance(value, functools.cached_property):
+            cases = inner["registry"].values() if "dispatch" in inner else ()  # of functools.singledispatch
+            for function in inner.get("__wrapped__") or value.func, *cases:
+                self.meet_wrapped(function)
+
+    def reduced_class(self, value: type) -> Any:
+        if has_name(value):
+            for base in value.__mro__:
+                self.meet(base.__module__)
+                if is_own(base.__module__) and has_name(base):
+                    self.owners.setdefault(base, set())
+            return NotImplemented
+        reduced = super().reducer_override(value)
+        if reduced is NotImplemented or len(reduced) < 3:
+            return reduced
+        # With its random identifier, cloudpickle would give each run the class of the run before.
+        arguments = tuple(None if isinstance(one, str) and re.fullmatch("[0-9a-f]{32}", one) else one
+                          for one in reduced[1])
+        members = {name: one for name, one in public(reduced[2][0]).items() if name != "__firstlineno__"}
+        self.show(f"{value.__name__}.", members)
+        return reduced[0], arguments, (members, reduced[2][1]), *reduced[3:]
+
+    def read(self, function: Any) -> list[str]:
+        """Notes the names and the imports in a function, and returns the names of its global variables."""
+        names = set()
+        for code in all_code(function.__code__):
+            self.words.update(code.co_names, (one for one in code.co_consts if isinstance(one, str)))
+            steps = [step for step in dis.get_instructions(code) if step.opname != "EXTENDED_ARG"]
+            names |= {step.argval for step in steps if step.opname.endswith(("_GLOBAL", "LOAD_NAME"))}
+            for level, members, step in zip(steps, steps[1:], steps[2:]):
+                if step.opname == "IMPORT_NAME":
+                    package = function.__globals__.get("__package__")
+                    for name in imported("." * level.argval + step.argval, members.argval, package):
+                        with contextlib.suppress(Exception):  # the run reports it, if it comes to this line
+                            self.open.add(importlib.import_module(name))
+                            self.meet(name)
+                            self.meet(name.partition(".")[0])
+        if names & {"globals", "eval"} and home_of(function) is not None:
+            self.words.update(function.__globals__)
+        return sorted(names & function.__globals__.keys() - {"__builtins__"})
+
+    def reduced_function(self, function: Any) -> Any:
+        home, closure = home_of(function), closure_of(function)
+        names = {name: function.__globals__[name] for name in self.read(function)}
+        if home is None:
+            package = function.__globals__.get("__package__")
+            home = self.scripts.setdefault(id(function.__globals__), {"__name__": "__main__", "__package__": package})
+        else:
+            home, names = Home(home.__name__), {}
+        self.show("", {**names, **closure})
+        cells = dict(zip(function.__code__.co_freevars, function.__closure__ or ()))
+        state = {name: getattr(function, name) for name in ATTRIBUTES}, names, closure
+        return unpacking.make_function, (self.source(function), home, cells), state, None, None, unpacking.fill_function
+
+    def source(self, function: Any) -> Any:
+        found = definition_of(function.__code__)
+        if found is None and is_written(function):
+            self.lines.append(f"# Python had no source of {function.__qualname__}, so only its bytecode is stored.")
+        elif found is not None and home_of(function) is None:
+            self.lines.append(f"\n# {function.__qualname__}\n{textwrap.dedent(found.text)}\n")
+        return found or (PYTHON, marshal.dumps(without_path(function.__code__)))
+
+    def show(self, prefix: str, values: dict[str, Any]) -> None:
+        for name, value in values.items():
+            if isinstance(value, types.ModuleType) and not prefix:
+                self.lines.append(f"import {value.__name__} as {name}")
+            elif isinstance(value, (int, float, str)) and not name.startswith("__"):
+                self.lines.append(f"{prefix}{name} = {value!r}")
+
+    def is_needed(self, owner: Any, name: str, value: Any) -> bool:
+        if not isinstance(owner, type):
+            is_computed = not self.words.isdisjoint(("getattr", "vars", "__dict__")) and owner in self.open
+            return not name.startswith("__") and (name in self.words or is_computed)
+        if hasattr(type(value), "__get__"):
+            self.meet_wrapped(value)
+            return is_written(value) or isinstance(value, CACHED)
+        return not issubclass(owner, enum.Enum) and not name.startswith("__") and \
+            (name in self.words or not name.startswith("_"))
+
+    def attributes(self, owner: Any) -> Iterator[tuple[str, Any]]:
+        """Those that are needed and not yet written."""
+        for name, value in sorted(vars(owner).items()):
+            if name not in self.owners[owner] and self.is_needed(owner, name, value):
+                self.owners[owner].add(name)
+                if failure_of(value) is None:
+                    yield name, value
+                else:
+                    self.meet_wrapped(value)
+                    self.lost.append(f"`{owner.__name__}.{name}`")
+
+    def write(self, content: dict[str, Any]) -> None:
+        """Written values lead to further names and modules, so this repeats until nothing is new."""
+        self.dump(content)
+        before = None
+        while before != (len(self.words), len(self.owners), len(self.open)):
+            before = len(self.words), len(self.owners), len(self.open)
+            for owner in list(self.owners):
+                values = dict(self.attributes(owner))
+                self.show(f"{owner.__name__}.", values)
+                self.dump((owner if isinstance(owner, type) else Home(owner.__name__), values))
+        self.dump(None)
+
+
+class Home(NamedTuple):
+    """A module as the place of variables, and not as a value that the code can inspect."""
+
+    name: str
+
+
+class Identifier(Packer):
+    """Leaves out what differs between processes: the places of code, the order of sets, and which texts are shared."""
+
+    def source(self, function: Any) -> Any:
+        return behaviour(function.__code__)
+
+    def persistent_id(self, value: Any) -> Any:
+        if type(value) is str:
+            return sys.intern(value)
+        if type(value) in (set, frozenset):
+            return [type(value), *sorted(value, key=repr)]
+        if type(value).__name__ == "ndarray" and value.dtype.names:  # the bytes between its fields are arbitrary
+            return {name: value[name] for name in value.dtype.names}
+        return None
+
+
+def failure_of(value: Any) -> Exception | None:
+    try:
+        Identifier(NOWHERE).dump(value)
+    except Exception as error:
+        return error
+    return None
+
+
+def own_modules(names: set[str]) -> dict[str, tuple[str, str]]:
+    """The source of the user's modules among these, and of all that they import."""
+    found, waiting = {}, list(names)
+    while waiting:
+        name = waiting.pop()
+        if name not in found and is_own(name):
+            found[name] = module_source(name)
+            waiting += [name.rpartition(".")[0], *imports(found[name][1], sys.modules[name].__package__)]
+    return dict(sorted(found.items()))
+
+
+def versions_of(modules: set[str]) -> dict[str, Any]:
+    names = {name.partition(".")[0] for name in modules if not is_own(name)} - {"synod", "__main__", "__mp_main__"}
+    names -= getattr(sys, "stdlib_module_names", set())
+    return {name: version_of(name) for name in ["Python", *sorted(names | {"numpy"})]}
+
+
+def pack(content: dict[str, Any]) -> Packed:
+    file, digest, failure = io.BytesIO(), hashlib.sha256(), failure_of(content)
+    packer = Packer(file, failure is not None)
+    packer.write(content)
+    Identifier(types.SimpleNamespace(write=digest.update), packer.by_name).write(content)
+    lost = packer.lost or ([f"a function's variables ({failure})"] if failure else [])
+    if lost:
+        note(f"synod cannot copy {', '.join(lost)}, so each run imports your modules again, and any later change of "
+             "such a value is neither used nor noticed")
+    modules, versions = own_modules(packer.modules), versions_of(packer.modules)
+    digest.update(repr((versions, [(path, ast.dump(parsed(text))) for path, text in modules.values()])).encode())
+    submodules = [name for name in list(sys.modules) if name.partition(".")[0] in packer.modules and
+                  packer.words.issuperset(name.split(".")[1:]) and not is_own(name)]  # as after `import scipy.stats`
+    stored = {"pickles": file.getvalue(), "modules": modules, "versions": versions, "imports_again": bool(lost),
+              "imports": sorted(submodules), "keys": list(content)}
+    lines = [f"# {listed(versions)}", "# This is a copy for readers. The runs load the .pickle file of the same name.",
+             *dict.fromkeys(packer.lines), *(f"\n# --- {path} ---\n{text}" for path, text in modules.values())]
+    return Packed(stored, digest.digest(), "\n".join(lines) + "\n")

@@ -1,0 +1,285 @@
+"""Restores the code that packing.py has packed, in the state that it had at the user's call.
+
+Stored files name the functions of this module, so their names and parameters must stay.
+"""
+from __future__ import annotations
+
+import ast
+import contextlib
+import functools
+import importlib
+import importlib.machinery
+import io
+import linecache
+import marshal
+import os
+import pickle
+import random
+import sys
+import types
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+PYTHON = "{}.{}".format(*sys.version_info)
+
+
+class Definition(NamedTuple):
+    """The source of one function, which any version of Python can compile."""
+
+    text: str
+    file: str  # without folders
+    line: int
+    owner: str  # the class around it, which gives private names their prefix
+    free: tuple[str, ...]  # the variables of its closure
+    flags: int
+
+
+def nested(code: types.CodeType) -> list[types.CodeType]:
+    return [constant for constant in code.co_consts if isinstance(constant, types.CodeType)]
+
+
+@functools.lru_cache(maxsize=None)
+def compiled(source: Definition, preamble: str = "") -> types.CodeType:
+    """Compiles the definition within a function that has its free variables. Nothing runs."""
+    text = source.text if source.text.split()[0] == "def" else f"({source.text})"
+    outer: Any = ast.parse("\n" * (source.line - 1) + ("if 1:\n" if text[0].isspace() else "\n") + text).body[0]
+    node = ast.increment_lineno(outer.body[0] if isinstance(outer, ast.If) else outer, -1)
+    tree: Any = ast.parse(f"{preamble}\nclass {source.owner}:\n def outer({', '.join(source.free)}): pass")
+    is_global = hasattr(node, "name") and node.name not in source.free
+    tree.body[-1].body[0].body = [*ast.parse(f"global {node.name}" if is_global else "").body, node]
+    code: types.CodeType = compile(tree, source.file, "exec", source.flags, dont_inherit=True)
+    for _ in range(4 if getattr(node, "type_params", None) else 3):
+        code = nested(code)[-1]
+    return code
+
+
+@functools.lru_cache(maxsize=None)
+def code_of(source: Definition | tuple[str, bytes]) -> Any:
+    if not isinstance(source, Definition):
+        if source[0] != PYTHON:
+            raise ImportError("a function is stored without its source")
+        return marshal.loads(source[1])
+    cache: Any = linecache.cache
+    lines = cache.setdefault(source.file, (0, None, [], source.file))[2]
+    own = [line + "\n" for line in source.text.split("\n")]  # for tracebacks
+    lines += ["\n"] * (source.line - len(lines))
+    lines[source.line - 1:source.line - 1 + len(own)] = own
+    return compiled(source)
+
+
+def make_function(source: Any, home: Any, cells: dict[str, Any]) -> Any:
+    code = code_of(source)
+    names = home if isinstance(home, dict) else vars(home)
+    names.setdefault("__builtins__", __builtins__)
+    return types.FunctionType(code, names, None, None, tuple(cells[name] for name in code.co_freevars))
+
+
+def fill_function(function: Any, state: tuple[dict[str, Any], ...]) -> None:
+    attributes, names, closure = state
+    for name, value in attributes.items():
+        setattr(function, name, value)
+    function.__globals__.update(names)
+    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
+        if name in closure:
+            cell.cell_contents = closure[name]
+
+
+def closure_of(function: Any) -> dict[str, Any]:
+    values = {}
+    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
+        with contextlib.suppress(ValueError):  # the variable has no value yet
+            values[name] = cell.cell_contents
+    return values
+
+
+def make_cell() -> Any:
+    return types.CellType()
+
+
+def make_cached(function: Any, parameters: dict[str, Any]) -> Any:
+    return functools.lru_cache(**parameters)(function)
+
+
+def make_array(data: bytes, kind: str, shape: tuple[int, ...] | None, order: str) -> Any:
+    import numpy
+
+    array = numpy.frombuffer(data, kind)
+    return array[0] if shape is None else array.reshape(shape, order=order).copy(order)
+
+
+def make_tensor(array: Any, requires_grad: bool) -> Any:
+    return importlib.import_module("torch").tensor(array, requires_grad=requires_grad)
+
+
+def make_generator(seeds: dict[str, Any], state: dict[str, Any]) -> Any:
+    import numpy
+
+    generator = numpy.random.default_rng(numpy.random.SeedSequence(**seeds))
+    generator.bit_generator.state = state
+    return generator
+
+
+def reduced_array(value: Any) -> Any:
+    """NumPy's own form depends on its version, and that of PyTorch has an address."""
+    numpy, torch = sys.modules.get("numpy"), sys.modules.get("torch")
+    if torch is not None and type(value) is torch.Tensor:
+        return make_tensor, (value.detach().cpu().numpy(), value.requires_grad and value.is_leaf)
+    if numpy is not None and type(value) is numpy.random.Generator and type(value.bit_generator) is numpy.random.PCG64:
+        return make_generator, (value.bit_generator._seed_seq.state, value.bit_generator.state)
+    if numpy is not None and (type(value) is numpy.ndarray or isinstance(value, numpy.generic)):
+        if value.dtype.kind in "biuf":
+            shape, order = value.shape if type(value) is numpy.ndarray else None, "F" if value.flags.fnc else "C"
+            return make_array, (value.tobytes(order), value.dtype.str, shape, order)
+    return NotImplemented
+
+
+def seed_generators(seed: int) -> None:
+    import numpy
+
+    random.seed(seed)
+    numpy.random.seed(seed)
+    if "torch" in sys.modules:
+        sys.modules["torch"].default_generator.manual_seed(seed)
+
+
+def version_of(name: str) -> str | None:
+    """None: this Python lacks the library."""
+    try:
+        return PYTHON if name == "Python" else str(getattr(importlib.import_module(name), "__version__", ""))
+    except ImportError:
+        return None
+
+
+def listed(versions: dict[str, Any]) -> str:
+    return ", ".join(f"no {name}" if one is None else f"{name} {one}".strip() for name, one in versions.items())
+
+
+class State(pickle.Pickler):
+    """Writes all that the user's code can change. The bytes serve only for a comparison."""
+
+    def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, types.FunctionType) and value.__module__ != __name__:
+            names = {} if "__spec__" in value.__globals__ else value.__globals__  # a module's are listed
+            return tuple, (), (closure_of(value), value.__defaults__, value.__kwdefaults__, vars(value), public(names))
+        if isinstance(value, type) and value is not tuple:
+            is_imported = getattr(sys.modules.get(value.__module__), value.__name__, None) is value
+            return tuple, (), value.__name__ if is_imported else (public(vars(value)), value.__bases__)
+        if isinstance(value, (staticmethod, classmethod, property)):
+            return tuple, (), value.fget if isinstance(value, property) else value.__func__
+        if isinstance(value, types.ModuleType) or generator_name(value):
+            return tuple, ()
+        try:
+            reduced = reduced_array(value)
+            if reduced is NotImplemented and value is not tuple and not isinstance(value, types.FunctionType):
+                reduced = value.__reduce_ex__(4)
+            return (tuple, ()) if isinstance(reduced, str) else reduced
+        except Exception:  # such as a lock
+            return tuple, ()
+
+
+def public(names: Any) -> dict[str, Any]:
+    return {name: names[name] for name in names if name not in ("__builtins__", "__slotnames__", "__warningregistry__")}
+
+
+def generator_name(value: Any) -> tuple[str, str] | None:
+    """The module and the name of a global generator. `from random import gauss` must not make a copy of it."""
+    for module, name in ("random", "_inst"), ("numpy.random.mtrand", "_rand"), ("torch", "default_generator"):
+        if module in sys.modules and value is getattr(sys.modules[module], name, None):
+            return module, name
+    return None
+
+
+class Code:
+    """Packed code. It is also the importer of the user's modules, whose source it has."""
+
+    def __init__(self, stored: dict[str, Any]) -> None:
+        self.stored, self.modules = stored, stored.get("modules", {})
+        self.others: list[str] = []  # modules that were imported from files, since the last call of `strangers`
+        self.unknown: set[str] = set()  # the user's among all of them
+        self.content: dict[str, Any] = {}
+        self.entries: list[tuple[Any, str]] = []  # the restored attributes of modules and classes
+        self.names: dict[Any, set[str]] = {}  # all attributes that these have at the beginning of a run
+
+    def find_spec(self, name: str, path: Any, target: Any = None) -> Any:
+        if name not in self.modules:
+            self.others.append(name)
+            return None
+        file, real = self.modules[name][0], importlib.machinery.PathFinder.find_spec(name, path)
+        loader: Any = self
+        spec = importlib.machinery.ModuleSpec(name, loader, origin=real and real.origin or os.path.abspath(file))
+        spec.has_location = True  # a module may read the files beside it
+        if file.endswith("/__init__.py"):
+            spec.submodule_search_locations = list(real and real.submodule_search_locations or ())
+        return spec
+
+    def create_module(self, spec: Any) -> None:
+        return None
+
+    def exec_module(self, module: Any) -> None:
+        file, text = self.modules[module.__name__]
+        linecache.cache[module.__file__] = (0, None, text.splitlines(True), file)
+        exec(compile(text, module.__file__, "exec", dont_inherit=True), vars(module))
+
+    @contextlib.contextmanager
+    def importing(self) -> Iterator[None]:
+        """Within this block, the packed modules stand in for those of this process."""
+        hidden = self.forget_modules()
+        sys.meta_path.insert(0, self)
+        try:
+            yield
+        finally:
+            sys.meta_path.remove(self)
+            self.forget_modules()
+            sys.modules.update(hidden)
+
+    def forget_modules(self) -> dict[str, Any]:
+        self.names = {}
+        return {name: sys.modules.pop(name) for name in [*self.modules, *self.unknown] if name in sys.modules}
+
+    def strangers(self) -> list[str]:
+        """The user's modules that were just imported, although they are not packed."""
+        if not self.others or "pickles" not in self.stored:
+            return []
+        from .sources import is_own
+
+        found, self.others = sorted(set(filter(is_own, self.others)) - self.unknown), []
+        self.unknown.update(found)
+        return found
+
+    def needs(self) -> str:
+        """The versions that the author had, if this Python has others."""
+        wanted = {name: one for name, one in self.stored.get("versions", {}).items() if version_of(name) != one}
+        return f"{listed(wanted)}, but this is {listed({name: version_of(name) for name in wanted})}" if wanted else ""
+
+    def fresh(self) -> dict[str, Any]:
+        """A new copy of the content. Modules are imported only once, and then get their values back."""
+        if "pickles" not in self.stored:  # a file of release 0.6 or earlier is the content itself
+            return self.stored
+        if self.stored["imports_again"] or self.unknown:
+            self.forget_modules()
+        for name in self.stored["imports"]:
+            if name not in sys.modules:
+                with contextlib.suppress(ImportError):
+                    importlib.import_module(name)
+        for owner, name in self.added():
+            delattr(owner, name)
+        reader = pickle.Unpickler(io.BytesIO(self.stored["pickles"]))
+        self.content, self.entries = reader.load(), []
+        owners = []
+        while (entry := reader.load()) is not None:
+            owner, values = entry
+            owners.append(owner)
+            for name, value in values.items():
+                setattr(owner, name, value)
+                self.entries.append((owner, name))
+        self.names = {owner: set(vars(owner)) for owner in owners}
+        return self.content
+
+    def added(self) -> list[tuple[Any, str]]:
+        return [(owner, name) for owner, names in self.names.items() for name in sorted(vars(owner).keys() - names)
+                if not name.startswith("__") and not isinstance(vars(owner)[name], types.ModuleType)]
+
+    def state(self) -> int:
+        file = io.BytesIO()
+        State(file, 4).dump((self.content, [vars(owner).get(name) for owner, name in self.entries + self.added()]))
+        return hash(file.getvalue())

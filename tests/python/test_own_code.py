@@ -1,0 +1,263 @@
+#!/usr/bin/env python3
+"""Laws about the user's own code: each run begins afresh, and code is identified by what it does.
+
+The variable EXAMPLES multiplies the number of examples. OTHER_PYTHON names a Python of another version.
+"""
+import importlib.util
+import itertools
+import os
+import random
+import subprocess
+import sys
+import warnings
+import zipfile
+from pathlib import Path
+from unittest import mock
+
+from common import Case, main, synod
+
+import numpy
+import pandas
+
+EXAMPLES = int(os.environ.get("EXAMPLES", 1))
+NUMBERS = itertools.count()
+# Equal rows show whether a function is called for each item.
+SOURCES = pandas.DataFrame([[9.5, 10, 12, 14.5, 10]] * 4, columns=[*"abcd", "truth"])
+READINGS = {"protocol": "pbft", "aggregator": "mean", "workload": {"kind": "readings", "data": SOURCES, "quorum": "n"}}
+# Each defines `count()`, which returns 1, 2, 3 and so on.
+COUNTERS = [
+    "seen = []\ndef count():\n seen.append(1)\n return len(seen)",
+    "n = 0\ndef count():\n global n\n n += 1\n return n",
+    "def count():\n global n\n try: n += 1\n except NameError: n = 1\n return n",
+    "def count(seen=[]):\n seen.append(1)\n return len(seen)",
+    "def count():\n count.n = getattr(count, 'n', 0) + 1\n return count.n",
+    "def make():\n n = 0\n def add():\n  nonlocal n\n  n += 1\n return lambda: add() or n\ncount = make()",
+    "class A:\n def __init__(s): s.__n = numpy.zeros(1)\n"
+    " def __call__(s):\n  s.__n += 1\n  return s.__n[0]\ncount = A()",
+    "class A:\n n = 0\nclass B(A):\n @classmethod\n def add(c):\n  c.n += 1\n  return c.n\ncount = B.add",
+    "@functools.lru_cache\ndef box(): return []\ndef count():\n box().append(1)\n return len(box())",
+    "@dataclasses.dataclass\nclass A:\n n: int = 0\na = A()\ndef count():\n a.n += 1\n return a.n",
+]
+GENERATORS = ["draw = lambda: numpy.random.rand()", "from numpy.random import rand as draw",
+              "from random import random as draw", "def draw():\n import random\n return random.random()"]
+if importlib.util.find_spec("torch") and EXAMPLES > 1:
+    GENERATORS.append("def draw():\n import torch\n return torch.rand(()).item()")
+ROLES = {"aggregator": "def part(x): return x.mean() + count() + draw()",
+         "scorer": "def part(x): return (numpy.arange(len(x)) / 7 + count() / 9 + draw()) % 1",
+         "attacks": "def part(x): return x.mean() + count() + draw()",
+         "predictor": "class P:\n def fit(s, x, y): s.y = count() + draw()\n"
+                      " def predict(s, x): return [s.y + draw()] * len(x)\npart = P()"}
+
+
+def defined(text, is_module):
+    """The variables of a new module or script."""
+    name, text = f"own{next(NUMBERS)}", f"import dataclasses, functools, numpy\n{text}\n"
+    Path(f"{name}.py").write_text(text)
+    if is_module:
+        with mock.patch("sys.path", [os.getcwd(), *sys.path]):
+            importlib.invalidate_caches()
+            module = importlib.import_module(name)
+        sys.path.append(os.getcwd())
+        return vars(module)
+    names = {"__name__": "__main__"}
+    exec(compile(text, os.path.abspath(f"{name}.py"), "exec"), names)
+    return names
+
+
+def notes_of(*arguments, **keys):
+    with warnings.catch_warnings(record=True) as notes:
+        warnings.simplefilter("always", synod.Note)
+        result = synod.run(*arguments, **keys)
+    return result, " ".join(" ".join(str(note.message).split()) for note in notes)
+
+
+class Afresh(Case):
+    def test_a_run_has_the_same_numbers_in_any_company(self):
+        for number in range(len(ROLES) * EXAMPLES):
+            draw, role = random.Random(number), list(ROLES)[number % len(ROLES)]
+            text = "\n".join([draw.choice(COUNTERS), draw.choice(GENERATORS), ROLES[role]])
+            part = defined(text, draw.random() < .5)["part"]
+            scenario = {**READINGS, "replications": 2, **{
+                "aggregator": lambda: {"aggregator": part},
+                "scorer": lambda: {"scorer": synod.rule(part, threshold=0), "aggregator": "weighted-mean"},
+                "attacks": lambda: {"attacks": [synod.rule(part, nodes=[0])]},
+                "predictor": lambda: {"validators": 4, "workload": "dimweight", "stop": {"items": 3},
+                                      "predictor": synod.predictor(part, **{"reuse": True} if number % 8 == 3 else {})},
+            }[role]()}
+
+            def errors(protocols, **keys):
+                runs = synod.run(scenario, sweep={"protocol": protocols}, **{"jobs": 1, **keys}).runs
+                return list(runs[runs["protocol"] == "raft"]["mae"])
+
+            with self.subTest(text):
+                alone = errors(["raft"], replications=1, output=f"{number}.h5")
+                resumed = errors(["raft"], output=f"{number}.h5")  # the second run is the first of its process
+                self.assertEqual(resumed[:1], alone)
+                self.assertNotEqual(resumed[0], resumed[1])
+                self.assertEqual(errors(["pbft", "raft"]), resumed)
+                self.assertEqual(errors(["raft", "pbft"], jobs=2), resumed)
+
+    def test_state_begins_as_at_the_call_and_follows_the_items(self):
+        counters = [defined(text, is_module)["count"] for text in COUNTERS for is_module in (False, True)]
+        counters.append(defined("seen = []\n@functools.singledispatch\ndef f(x): pass\ncount = lambda: f(0)\n"
+                                "f.register(int, lambda x: seen.append(1) or len(seen))", True)["count"])
+        advanced = [count() for count in counters[:4]]
+        result, notes = notes_of(READINGS, replications=3, jobs=1,
+                                 aggregator=lambda x: 10 + sum(count() for count in counters))
+        self.assertEqual(list(result.runs["mae"]), [2.5 * len(counters) + len(advanced)] * 3)
+        self.assertNotIn("context.memory", notes)
+
+    def test_state_follows_the_items_of_a_table(self):
+        seen, rows = [], pandas.DataFrame({"item": [0, 1, 2], "v": [.5] * 3})
+        self.assertEqual(list(synod.aggregate(lambda x: seen.append(1) or len(seen), rows)["decision"]), [1, 2, 3])
+
+    def test_measuring_the_shift_leaves_the_state_alone(self):
+        seen = []
+        result = synod.run(READINGS, aggregator=lambda x: seen.append(x.max()) or sum(seen), replications=2, jobs=1,
+                           attacks=[{"kind": "targeted", "nodes": [0], "offset": 10}])
+        self.assertEqual(result.runs[["mae", "shift"]].to_numpy().tolist(), [[2.5 * 19.5 - 10, 2.5 * 5]] * 2)
+        self.assertNotIn("context.memory", str(result.notes))
+        late = synod.run(READINGS, aggregator=lambda x: seen.append(1) or len(seen),
+                         attacks=[synod.rule(lambda honest, own, context: own + context.item, nodes=[0])])
+        self.assertIn("`shift` is unreliable", str(late.notes))
+
+    def test_state_gets_a_note_if_calls_repeat(self):
+        cases = [{"attacks": [{"kind": "adaptive", "nodes": [0]}]},
+                 {"protocol": "none", "attacks": [{"kind": "targeted", "nodes": [0], "heard_by": [1]}]}]
+        texts = ["count = lambda: numpy.random.rand()", *(one for one in COUNTERS if "lru_cache" not in one)]
+        for number, text in enumerate(texts[:3 * EXAMPLES]):
+            for is_module in [False, True][:EXAMPLES]:
+                rule = defined(text + "\nrule = lambda x: x.mean() + count()", is_module)["rule"]
+                result = synod.run(READINGS, aggregator=rule, **cases[number % 2])
+                self.assertEqual("context.memory" in str(result.notes), number > 0, text)
+
+    def test_a_memory_keeps_an_object_of_the_script(self):
+        rule = defined(COUNTERS[6] + "\nrule = lambda x, context: 10 + context.memory.setdefault(0, A())()", False)
+        result = synod.run(READINGS, aggregator=rule["rule"], attacks=[{"kind": "adaptive", "nodes": [0]}])
+        self.assertEqual(result.runs["mae"][0], 2.5)
+        self.assertNotIn("context.memory", str(result.notes))
+
+    def test_an_attack_knows_the_item_its_truth_and_its_memory(self):
+        def attack(honest, context):
+            context.memory["sum"] = context.memory.get("sum", 0) + context.truth
+            return context.memory["sum"] + 100 * context.item
+
+        body = "context.memory.sum = (context.memory.sum or 0) + context.truth\n" \
+               "local x = context.memory.sum + 100 * context.item\n"
+        Path("a.lua").write_text(f"function lie(honest, own, context) {body} return {{x}} end")
+        Path("b.lua").write_text(f"function lie_vectors(honest, own, context) {body} return {{{{x}}}} end")
+        attacks = [{"kind": attack}, {"kind": "lua", "file": "a.lua"}, {"kind": "lua", "file": "b.lua"}]
+        result = synod.run(READINGS, {"workload.data": SOURCES.assign(truth=[1.5, 2, 4, 8])}, record=["predictions"],
+                           sweep={"attacks": [[{**one, "nodes": [0]}] for one in attacks]}, replications=2, jobs=1)
+        self.assertEqual(list(result["predictions"].query("node == 0")["sent"]), [1.5, 103.5, 207.5, 315.5] * 6)
+
+    def test_an_attack_may_send_infinity(self):
+        result, notes = notes_of(READINGS, attacks=[synod.rule(lambda honest: numpy.inf, nodes=[0])])
+        built_in = synod.run(READINGS, attacks=[{"kind": "not-a-number", "nodes": [0]}])
+        numpy.testing.assert_array_equal(result.runs[["mae", "decided"]], built_in.runs[["mae", "decided"]])
+        self.assertIn("infinity", notes)
+
+    def test_vectors_come_in_the_stated_order(self):
+        def first(rows):
+            return rows[0]
+
+        scenario = {"validators": 4, "protocol": "pbft", "workload": {"kind": "vector", "quorum": "n"},
+                    "stop": {"items": 3}, "attacks": [{"kind": "targeted", "nodes": [2], "offset": -100}]}
+        for rule, error in (first, 100), (synod.rule(first, order="sender"), 0):
+            result, notes = notes_of(scenario, aggregator=rule)
+            self.assertAlmostEqual(result.runs["mae"][0], error, delta=1)
+            self.assertEqual('order="sender"' in notes, rule is first)
+
+
+# Each <name> is a number that the decision depends on.
+PROJECT = {
+    "lab/__init__.py": "",
+    "lab/config.py": "import dataclasses\nK = <constant>\nlater = 0\n@dataclasses.dataclass\nclass Settings:\n  k: int",
+    "lab/lazy.py": "def get(): return <lazy>",
+    "lab/rules.py": """import numpy, time
+from . import config
+BEGUN = time.time()
+class Base:
+    shift = 0
+    def __call__(self, x, default=<default>):
+        from .lazy import get
+        return get() + default + config.K + getattr(config, "lat" + "er") + self.shift + self.parts[0].k + \\
+            self.parts[1].sum() + sum(x * 0 + <body>) / len(x) + patched()
+def patched(): return 0
+""",
+    "main.py": """import numpy, synod, sys
+from lab import config, rules
+config.later, rules.Base.shift, G, NAMES = <setting>, <of_class>, <global>, {"a", "b", "c", "d"}
+rules.patched = lambda: <patch>
+def adder(k): return lambda x: x + k
+class Mine(rules.Base):
+    def __call__(self, x):
+        return self.add(super().__call__(x)) + G * ("a" in NAMES) + <method>
+rule = rules.Base() if sys.argv[1:] else Mine()
+rule.parts, rule.add = (config.Settings(<field>), numpy.array([0., <array>])), adder(<closure>)
+synod.run({"protocol": "none", "aggregator": rule, "workload": {"kind": "readings", "data": "t.csv"}}, output="r.h5")
+""", "t.csv": "a,truth\n1.5,0\n"}
+PLACES = "setting lazy constant default body of_class global patch method field array closure".split()
+
+
+def start(edited="", comment="", *words):
+    for name, text in PROJECT.items():
+        for place in PLACES:
+            text = text.replace(f"<{place}>", "8" if place == edited else "1")
+        Path(name).parent.mkdir(exist_ok=True)
+        Path(name).write_text(comment + text if name.endswith(".py") else text)
+    return subprocess.run([sys.executable, "-B", "main.py", *words], capture_output=True, text=True).stderr
+
+
+def verified(python):
+    return subprocess.run([os.environ["SYNOD"], "verify", "r.zip", "--allow-external"], capture_output=True, text=True,
+                          env={**os.environ, "SYNOD_PYTHON": python}).stdout
+
+
+class Identity(Case):
+    def test_only_unchanged_code_is_reused(self):
+        start()
+        self.assertEqual(synod.open("r.h5").runs["mae"][0], len(PLACES))
+        for number, place in enumerate(PLACES):
+            with self.subTest(place):
+                self.assertIn("force=True", start(place).partition("synod.program.Error")[2])
+                if number < EXAMPLES:
+                    self.assertIn("already complete", start("", "# a comment\n" * (number + 1)))
+                    os.rename("r.h5", "first.h5")
+                    start(place)
+                    self.assertEqual(synod.open("r.h5").runs["mae"][0], len(PLACES) + 7)
+                    os.rename("first.h5", "r.h5")
+
+    def test_an_archive_has_the_source_and_the_versions_but_no_path(self):
+        start("", "", "without a class of the script")
+        synod.call("pack", "r.h5")
+        with zipfile.ZipFile("r.zip") as archive:
+            self.assertFalse(any(os.getcwd().encode() in archive.read(name) for name in archive.namelist()))
+            self.assertIn(f"numpy {numpy.__version__}", archive.read("r/README.txt").decode())
+            source = archive.read(next(name for name in archive.namelist() if name.endswith(".source.txt"))).decode()
+        for text in "def get(): return 1", "lambda x: x + k", "lab.config.later = 1":
+            self.assertIn(text, source)
+        self.assertIn("r.h5: reproduced", verified(os.environ.get("OTHER_PYTHON", sys.executable)))
+
+    def test_verify_names_the_python_that_bytecode_needs(self):
+        with mock.patch("synod.packing.PYTHON", "3.1"), mock.patch("synod.unpacking.PYTHON", "3.1"):
+            Path("python").write_text(f"#!/bin/sh\nexec {sys.executable} -c 'import sys, synod.serve as s, "
+                                      "synod.unpacking as u; u.PYTHON = \"3.1\"; s.main(sys.argv[2])' \"$@\"")
+            Path("python").chmod(0o700)
+            with mock.patch("sys.executable", os.path.abspath("python")):
+                synod.call("pack", synod.run(READINGS, aggregator=eval("lambda x: x[0]"), output="r.h5"))
+        said = verified(sys.executable)
+        self.assertIn("not verified, since its code needs Python 3.1,", said)
+        self.assertNotIn("not reproduced", said)
+
+    def test_what_cannot_be_followed_gets_a_note_and_begins_afresh(self):
+        hidden = defined(COUNTERS[0], True)["__name__"]
+        texts = {"cannot copy": "numbers = (n for n in range(1, 99))\nrule = lambda x: 10 + next(numbers)",
+                 "cannot follow": f"rule = lambda x: 10 + __import__('{hidden}').count()"}
+        for wanted, text in texts.items():
+            result, notes = notes_of(READINGS, aggregator=defined(text, True)["rule"], replications=2, jobs=1)
+            self.assertEqual(list(result.runs["mae"]), [2.5, 2.5])
+            self.assertIn(wanted, notes)
+
+
+main()
