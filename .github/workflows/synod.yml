@@ -38,12 +38,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [sanitize, growth, soak]
+        command: [sanitize, growth, soak, torch build-byzfl]
     steps:
-      - run: apt-get update && apt-get install -y git ca-certificates
+      - run: apt-get update && apt-get install -y git ca-certificates bzip2
       - uses: actions/checkout@v6
         with: {fetch-depth: 0}
       - run: git config --global --add safe.directory "$PWD"
+      - if: startsWith(matrix.command, 'torch')
+        uses: mamba-org/setup-micromamba@v3
+        with: {init-shell: none, micromamba-binary-path: /usr/local/bin/micromamba}
+      - if: startsWith(matrix.command, 'torch')
+        uses: actions/checkout@v6
+        with: {repository: LPD-EPFL/byzfl, ref: 69bd1ac0116fa7ff9eaf6d8ae049650d8e5f7e55, path: build-byzfl}
       - run: ./dev ${{ matrix.command }}
 
   packages:
