@@ -296,6 +296,7 @@ static bool host_wants_items(const struct outside *outside)
 static void host_no_more_items(struct outside *outside)
 {
 	lab_in(outside)->items->max = lab_in(outside)->items->n;
+	final_wait_may_begin(lab_in(outside));
 }
 
 static uint32_t host_client(const struct outside *outside, uint32_t item)

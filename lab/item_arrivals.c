@@ -46,6 +46,9 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		lab->items->waiting_since = lab->world.now;
 		note_progress(lab); /* the first outstanding item: the liveness bound starts now */
 	}
+	if (items->n >= items->max) {
+		final_wait_may_begin(lab);
+	}
 	return (uint32_t)(items->n - 1);
 }
 
@@ -132,6 +135,7 @@ static void schedule_arrival(struct lab *lab)
 	bool stopped = stop->arrivals_ns < stop->time_ns && at >= stop->arrivals_ns;
 	if (stopped || (so_far->over && stop->items != INT64_MAX)) {
 		lab->items->max = lab->items->n;
+		final_wait_may_begin(lab);
 	}
 	if (stopped || at >= stop->time_ns) {
 		lab->items->arrivals_over = true;
@@ -247,6 +251,9 @@ void items_accepted(struct lab *lab, uint32_t index)
 		} else {
 			world_call_at(&lab->world, sim_time_add(lab->world.now, wait_ns), on_next_request, lab, item->client);
 		}
+	}
+	if (lab->items->n >= lab->items->max && lab->items->n_accepted < lab->items->n) {
+		final_wait_may_begin(lab);
 	}
 	check_completion(lab);
 }

@@ -39,6 +39,7 @@ lab_sources = files(
   'measure/validator_table.c',
   'measure/warmup.c',
   'measure/simulation_cost.c',
+  'measure/final_wait.c',
   'measure/first_commit.c',
   'measure/mempool_kpis.c',
   'memory_use.c',

@@ -281,6 +281,7 @@ static void collect_notes(const struct lab *lab, struct run_summary *summary)
 		summary->remarks[1], REMARK_BYTES, lab->treasury != NULL ? lab->treasury->remark : external_remark(lab));
 	add_notes(lab, summary->remarks[0], NULL, summary);
 	add_notes(lab, summary->remarks[1], NULL, summary);
+	final_wait_notes(lab, add_notes, summary);
 	for (unsigned bit = 0; bit < 64 && summary->range_findings >> bit != 0; bit++) {
 		if (summary->range_findings >> bit & 1) {
 			char text[RANGE_NOTE_BYTES];

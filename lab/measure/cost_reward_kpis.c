@@ -167,7 +167,7 @@ static double busy(const struct measured *run)
 {
 	double busy_s = 0;
 	for (uint32_t i = 0; i < run->n_validators; i++) {
-		busy_s += sim_time_to_s(world_busy_ns(&run->lab->world, i));
+		busy_s += sim_time_to_s(spent_by(run->lab, i).busy_ns);
 	}
 	return busy_s;
 }
@@ -194,11 +194,11 @@ static double cost_per_item(const struct measured *run)
 /* The validator whose processor or network card is busiest, and the larger of these shares. */
 static uint32_t busiest(const struct measured *run, double *share)
 {
-	const struct world *world = &run->lab->world;
 	uint32_t most = 0;
 	*share = 0;
 	for (uint32_t i = 0; i < run->n_validators; i++) {
-		double busy = fmax(world_busy_share(world, i), world_card_busy_share(world, i));
+		const struct spent_by spent = spent_by(run->lab, i);
+		double busy = fmax(spent.processor_share, spent.card_share);
 		most = busy > *share ? i : most;
 		*share = fmax(busy, *share);
 	}
@@ -211,8 +211,8 @@ static double busiest_validator(const struct measured *run)
 	return busiest(run, &share);
 }
 
-KPI_IS(processor_busy, world_busy_share(&run->lab->world, (uint32_t)busiest_validator(run)))
-KPI_IS(card_busy, world_card_busy_share(&run->lab->world, (uint32_t)busiest_validator(run)))
+KPI_IS(processor_busy, spent_by(run->lab, (uint32_t)busiest_validator(run)).processor_share)
+KPI_IS(card_busy, spent_by(run->lab, (uint32_t)busiest_validator(run)).card_share)
 
 const struct kpi_table cost_kpis = {
 	.kpis =

@@ -29,18 +29,20 @@ void measure_destroy(struct measure *measure)
 	packed_finish(&measure->latencies);
 	packed_finish(&measure->commits);
 	warmup_finish(&measure->warmup);
+	free(measure->spent.by);
 	free(measure);
 }
 
 void measure_sort(struct lab *lab)
 {
 	packed_sort(&lab->measure->latencies);
-	packed_sort(&lab->measure->commits);
 	warmup_end(&lab->measure->warmup, &lab->measure->latencies);
 	lab->measure->latency_p50_s = packed_quantile_s(
 		warmup_counted(&lab->measure->warmup, &lab->measure->latencies), .5);
 	measure_all_items(lab);
 	measure_unfinished(lab);
+	final_wait_discount(lab);
+	packed_sort(&lab->measure->commits);
 }
 
 void measure_accepted(struct lab *lab, const struct lab_item *item)
@@ -92,12 +94,23 @@ enum table_id run_schemas_find(const struct run_schemas *schemas, const char *na
 	return table;
 }
 
+static bool are_alike(const struct column *a, const struct column *b)
+{
+	if (a == b || b == NULL) {
+		return a == b;
+	}
+	for (; a->name != NULL && b->name != NULL && a->type == b->type && strcmp(a->name, b->name) == 0; a++) {
+		b++;
+	}
+	return a->name == NULL && b->name == NULL;
+}
+
 enum table_id measure_own_table(const struct lab *lab, const char *name, const struct column *columns)
 {
 	const struct run_schemas *schemas = lab->measure->schemas;
 	const enum table_id table = schemas == NULL ? TABLE_NONE : run_schemas_find(schemas, name);
 	const bool is_foreign = table != TABLE_NONE && schemas->own_columns[table] != NULL &&
-		schemas->own_columns[table] != columns;
+		!are_alike(schemas->own_columns[table], columns);
 	return is_foreign ? TABLE_NONE : table;
 }
 

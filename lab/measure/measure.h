@@ -8,6 +8,7 @@
 #include "warmup.h"
 #include "workloads/app.h"
 #include "workloads/outside.h"
+#include "final_wait.h"
 
 struct lab;
 struct world;
@@ -39,6 +40,8 @@ struct measure {
 	struct run_findings findings;
 	struct unfinished left; /* from measure_unfinished */
 	bool drawn_attacker_led;
+	bool leaves_many; /* leaves_many_unanswered */
+	struct spent spent;
 };
 
 /* `out` and `schemas` may be NULL if no rows will be appended. */
@@ -56,7 +59,7 @@ void measure_fault(struct world *world, uint32_t node, const char *what);
 void measure_sort(struct lab *lab);
 /* Computes the KPIs that include unanswered items, after the warm-up has been determined. */
 void measure_all_items(struct lab *lab);
-/* Decides whether the run has left work unfinished. measure_sort calls it last. */
+/* Decides whether the run has left work unfinished. measure_sort calls it. */
 void measure_unfinished(struct lab *lab);
 /* A validator has become the leader in a run with attacks. */
 void measure_leader(struct lab *lab, uint32_t validator);

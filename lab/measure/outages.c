@@ -38,6 +38,7 @@ struct outages {
 	struct samples ends, recoveries; /* times; since the last acceptance: from end_next on */
 	size_t end_next;
 	sim_time newest_served;           /* the latest arrival of an accepted item */
+	sim_time largest_since_end;       /* latency of the items that arrived after the last end of a fault */
 	sim_time longest, longest_before; /* longest_before: before the first fault */
 };
 
@@ -97,11 +98,17 @@ void outages_fault_ended(struct world *world)
 		return; /* of the same fault at another node */
 	}
 	samples_add(ends, lab->world.now);
+	lab->outages->largest_since_end = 0;
 }
 
 sim_time outages_longest(const struct outages *outages)
 {
 	return outages->longest;
+}
+
+sim_time outages_largest_since_end(const struct outages *outages)
+{
+	return outages->largest_since_end;
 }
 
 sim_time outages_newest_served(const struct outages *outages)
@@ -114,14 +121,26 @@ sim_time outages_last_end(const struct outages *outages)
 	return outages->ends.n == 0 ? 0 : outages->ends.values[outages->ends.n - 1];
 }
 
+/* Has the whole service stalled, and not only that of some clients after the last arrival? */
+static bool has_stalled(const struct lab *lab)
+{
+	return lab->ending.stalled && final_wait_load_end(lab) == SIM_NEVER;
+}
+
+/* The end of the time that the KPIs of the service describe, unless it has stalled. */
+static sim_time measured_end(const struct lab *lab)
+{
+	return final_wait_load_end(lab) < lab->world.now ? final_wait_load_end(lab) : lab->world.now;
+}
+
 /* The end of the outage in which the run ended. A stalled run ends early, but its outage would have lasted until
  * `stop.time` or, without one, until the limit that declares a stall. */
 static sim_time outage_end(const struct lab *lab)
 {
 	const struct scenario *scenario = lab->scenario;
 	sim_time now = lab->world.now, last = lab->ending.last_progress, change = lab->world.change_ns;
-	if (!lab->ending.stalled) {
-		return now;
+	if (!has_stalled(lab)) {
+		return measured_end(lab);
 	}
 	sim_time bound = scenario->liveness_bound_ns == SIM_NEVER ? UNLIMITED_STALL_NS : scenario->liveness_bound_ns;
 	sim_time stalled_at = sim_time_add(last > change ? last : change, bound);
@@ -162,6 +181,10 @@ void outages_accepted(struct lab *lab, const struct lab_item *item)
 	sim_time wait = now - lab->items->waiting_since;
 	outages->longest = wait > outages->longest ? wait : outages->longest;
 	outages->newest_served = item->arrived > outages->newest_served ? item->arrived : outages->newest_served;
+	if (outages->ends.n > 0 && item->arrived >= outages_last_end(outages) &&
+		now - item->arrived > outages->largest_since_end) {
+		outages->largest_since_end = now - item->arrived;
+	}
 	for (; outages->end_next < outages->ends.n; outages->end_next++) {
 		bool stopped = outages->n == 0 || is_outage(&outages->faults[outages->n - 1], wait, 0);
 		sim_time since = waiting_after(lab, outages->ends.values[outages->end_next]);
@@ -228,7 +251,7 @@ static double availability(const struct measured *run)
 	const struct measure *measure = lab->measure;
 	int64_t n_accepted = measure->n_windows_accepted;
 	struct coverage work = measure->work;
-	sim_time end = lab->world.now;
+	sim_time end = measured_end(lab);
 	for (size_t i = lab->items->first; i < lab->items->n; i++) {
 		const struct lab_item *item = item_of(lab, i);
 		cover(&work, window_within(lab, item->arrived), window_within(lab, item->accepted ? item->decided : end));
@@ -237,10 +260,10 @@ static double availability(const struct measured *run)
 	if (n_accepted > 1 && window_within(lab, lab->items->last_acceptance) == measure->window_accepted_before) {
 		n_accepted--;
 	}
-	if (lab->ending.stalled) {
+	if (has_stalled(lab)) {
 		cover(&work, window_of(lab, end), window_of(lab, outage_end(lab) - 1));
 	}
-	bool cut_short = !lab->ending.stalled && end % lab->scenario->window_ns != 0 &&
+	bool cut_short = !has_stalled(lab) && end % lab->scenario->window_ns != 0 &&
 		lab->items->n_accepted < lab->items->n && (n_accepted == 0 || measure->window_accepted < window_of(lab, end));
 	return ratio((double)n_accepted, (double)(work.n - cut_short));
 }
@@ -250,12 +273,12 @@ static double served_in_time(const struct measured *run)
 	const struct lab *lab = run->lab;
 	const struct items *items = lab->items;
 	struct coverage late = lab->measure->late;
-	sim_time end = items->n_accepted == items->n && !lab->ending.stalled ? items->last_acceptance : lab->world.now;
+	sim_time end = items->n_accepted == items->n && !lab->ending.stalled ? items->last_acceptance : measured_end(lab);
 	for (size_t i = items->first; i < items->n; i++) {
 		const struct lab_item *item = item_of(lab, i);
 		cover_late(lab, &late, item, item->accepted ? item->decided : end);
 	}
-	sim_time stalled = outage_end(lab) - lab->world.now; /* 0: the run worked until its end */
+	sim_time stalled = outage_end(lab) - measured_end(lab); /* 0: the run worked until its end */
 	double whole = (double)(end - items->first_arrival + stalled);
 	return ratio(whole - (double)(late.n + stalled), whole);
 }

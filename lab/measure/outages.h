@@ -11,6 +11,8 @@ void outages_fault_began(struct world *world);
 void outages_fault_ended(struct world *world);
 /* The longest time in which items waited and none was accepted, among those that an acceptance has ended. */
 sim_time outages_longest(const struct outages *outages);
+/* The largest latency of an item that arrived after the last end of a fault; 0: there is none. */
+sim_time outages_largest_since_end(const struct outages *outages);
 /* The latest arrival of an accepted item. */
 sim_time outages_newest_served(const struct outages *outages);
 /* The latest end of a fault; 0: none has ended. */

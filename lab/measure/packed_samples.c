@@ -67,6 +67,16 @@ int64_t packed_at(const struct packed *samples, size_t i)
 									 : samples->latest[i - samples->n_blocks * PACKED_BLOCK];
 }
 
+void packed_keep(struct packed *samples, size_t n)
+{
+	struct packed kept = {0};
+	for (size_t i = 0; i < n && i < samples->n; i++) {
+		packed_add(&kept, packed_at(samples, i));
+	}
+	packed_finish(samples);
+	*samples = kept;
+}
+
 void packed_sort(struct packed *samples)
 {
 	if (samples->n == 0 || samples->n > SORTED_MAX) {

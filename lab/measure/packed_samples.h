@@ -31,6 +31,8 @@ void packed_add(struct packed *samples, int64_t value);
 int64_t packed_at(const struct packed *samples, size_t i);
 /* Makes a sorted copy if there are few samples, so that quantiles are cheap. No more samples may follow. */
 void packed_sort(struct packed *samples);
+/* Keeps the first n samples, before packed_sort. O(n). */
+void packed_keep(struct packed *samples, size_t n);
 size_t packed_size(const struct packed *samples);
 void packed_finish(struct packed *samples);
 

@@ -16,7 +16,8 @@
 /* Did the run go on after its last item had arrived, only to finish the others? */
 static bool has_drained(const struct lab *lab)
 {
-	return !lab->ending.stalled && (lab->items->n >= lab->items->max || lab->items->so_far.over);
+	return (!lab->ending.stalled || final_wait_load_end(lab) != SIM_NEVER) &&
+		(lab->items->n >= lab->items->max || lab->items->so_far.over);
 }
 
 sim_time steady_from(const struct lab *lab)
@@ -171,7 +172,7 @@ bool leaves_many_unanswered(const struct lab *lab)
 static double overloaded(const struct measured *run)
 {
 	const enum verdict verdict = run->lab->ending.verdict;
-	return verdict != VERDICT_STALLED && verdict != VERDICT_UNSAFE && leaves_many_unanswered(run->lab);
+	return verdict != VERDICT_STALLED && verdict != VERDICT_UNSAFE && run->lab->measure->leaves_many;
 }
 
 const struct kpi_table steady_kpis = {

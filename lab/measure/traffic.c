@@ -2,10 +2,17 @@
 #include "item_arrivals.h"
 #include "kpis.h"
 #include "watch/watch.h"
+#include "measure.h"
 
 static double between_validators(const uint64_t by_class[CLASS_N])
 {
 	return (double)(by_class[CLASS_AGREEMENT] + by_class[CLASS_HEARTBEAT] + by_class[CLASS_CONTROL]);
+}
+
+static double n_instances(const struct measured *run)
+{
+	const struct spent *spent = &run->lab->measure->spent;
+	return (double)(spent->counts ? spent->n_committed : run->lab->watch->n_committed);
 }
 
 static double n_decided(const struct measured *run)
@@ -13,9 +20,8 @@ static double n_decided(const struct measured *run)
 	return (double)real_count(run->lab, run->lab->items->n_decided);
 }
 
-KPI_IS(messages_per_instance,
-	ratio((double)run->lab->world.messages[CLASS_AGREEMENT], (double)run->lab->watch->n_committed))
-KPI_IS(bytes_per_instance, ratio((double)run->lab->world.bytes[CLASS_AGREEMENT], (double)run->lab->watch->n_committed))
+KPI_IS(messages_per_instance, ratio((double)run->lab->world.messages[CLASS_AGREEMENT], n_instances(run)))
+KPI_IS(bytes_per_instance, ratio((double)run->lab->world.bytes[CLASS_AGREEMENT], n_instances(run)))
 KPI_IS(messages_per_item, ratio(between_validators(run->lab->world.messages), n_decided(run)))
 KPI_IS(bytes_per_item, ratio(between_validators(run->lab->world.bytes), n_decided(run)))
 KPI_IS(messages, between_validators(run->lab->world.messages))

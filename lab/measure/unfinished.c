@@ -9,16 +9,18 @@
 #include "outages.h"
 #include "watch/watch.h"
 #include "base/facts.h"
+#include "replicas.h"
 
 /* Ages of the oldest open item, as multiples of the largest latency. */
 #define AGE_SUSPECT 2
-#define AGE_SURE_WITH_DAMAGE 4
+#define AGE_SURE_WITH_DAMAGE 10
 #define AGE_SURE 30
 
 #define MEAN_RISE_MAX 1.05 /* if the open items count with their ages */
 #define SATURATED .9       /* the busy share of a processor or network interface */
 
-/* In a short overloaded run even the first answers are slow, so only the size of the backlog shows the overload. */
+/* In a short overloaded run even the first answers are slow, so only the size of the backlog shows the overload. Chains
+ * have such a backlog anyway, since their items wait for confirmations. */
 #define BACKLOG_MIN 10
 #define BACKLOG_SHARE .25
 #define BACKLOG_AGE 1.25 /* times the mean latency; a pipeline with a constant latency has no older item */
@@ -46,22 +48,37 @@ static struct open_items open_items_of(const struct lab *lab)
 	return open;
 }
 
-/* Does a fault or an attack on the protocol act at the end? */
-static bool has_lasting_damage(const struct lab *lab)
+/* Does a fault or an attack on the protocol act at the end, which began at `since` or later? */
+static bool has_damage_since(const struct lab *lab, sim_time since)
 {
 	const struct scenario *scenario = lab->scenario;
 	const sim_time now = lab->world.now;
 	bool has = false;
 	for (size_t i = 0; i < scenario->faults.n; i++) {
 		const struct fault_common *fault = scenario->faults.values[i].settings;
-		has |= lab->world.faults_acted[i] && now <= fault->until_ns;
+		has |= lab->world.faults_acted[i] && since <= fault->from_ns && now <= fault->until_ns;
 	}
 	for (size_t i = 0; i < scenario->attacks.n; i++) {
 		const struct attack_common *attack = scenario->attacks.values[i].settings;
-		has |= lab->attacks.acted[i] && now <= attack->until_ns &&
+		has |= lab->attacks.acted[i] && since <= attack->from_ns && now <= attack->until_ns &&
 			attack_on_nodes((const void *)scenario->attacks.values[i].plugin);
 	}
 	return has;
+}
+
+static bool has_lasting_damage(const struct lab *lab)
+{
+	return has_damage_since(lab, 0);
+}
+
+/* The latencies of an outage that has healed must not hide a later failure. */
+static double largest_usual_s(const struct lab *lab)
+{
+	const sim_time recent = outages_largest_since_end(lab->outages);
+	if (recent > 0 && has_damage_since(lab, outages_last_end(lab->outages))) {
+		return sim_time_to_s(recent);
+	}
+	return fmax(packed_quantile_s(&lab->measure->latencies, 1), 0);
 }
 
 static bool is_saturated(const struct lab *lab)
@@ -82,6 +99,10 @@ static enum cause cause_of_waits(const struct lab *lab, const struct open_items 
 	const double silence_s = sim_time_to_s(lab->world.now - lab->items->waiting_since);
 	const bool is_long = silence_s > 2 * sim_time_to_s(outages_longest(lab->outages));
 	const bool is_open = lab->common->arrivals.plugin != NULL;
+	if (lab->watch->leader < lab->world.n_validators && !lab->world.nodes[lab->watch->leader].alive &&
+		open->n_overtaken == 0) {
+		return CAUSE_HALTED;
+	}
 	if (is_open && is_saturated(lab) && !(is_long && has_lasting_damage(lab))) {
 		return CAUSE_OVERLOAD;
 	}
@@ -99,12 +120,11 @@ static void judge_service(const struct lab *lab, struct unfinished *left)
 {
 	const struct packed *latencies = &lab->measure->latencies;
 	const struct open_items open = open_items_of(lab);
-	const double n = (double)latencies->n, mean_s = packed_mean_s(latencies),
-				 largest_s = fmax(packed_quantile_s(latencies, 1), 0);
+	const double n = (double)latencies->n, mean_s = packed_mean_s(latencies), largest_s = largest_usual_s(lab);
 	const bool is_old = open.oldest_s > AGE_SUSPECT * largest_s;
 	const bool raises_mean = (n * mean_s + open.sum_s) / (n + open.n) > MEAN_RISE_MAX * mean_s;
-	const bool are_many = leaves_many_unanswered(lab);
-	const bool lags = lab->common->arrivals.plugin != NULL && open.n >= BACKLOG_MIN &&
+	const bool are_many = lab->measure->leaves_many;
+	const bool lags = !lab->replicas->revocable && lab->common->arrivals.plugin != NULL && open.n >= BACKLOG_MIN &&
 		open.n > BACKLOG_SHARE * (n + open.n) && open.oldest_s > BACKLOG_AGE * mean_s;
 	if (!lab->ending.stalled && !is_old && !raises_mean && !are_many && !lags) {
 		return;
@@ -114,7 +134,7 @@ static void judge_service(const struct lab *lab, struct unfinished *left)
 	}
 	left->cause = cause_of_waits(lab, &open);
 	left->is_sure = lab->ending.stalled || open.oldest_s > AGE_SURE * largest_s ||
-		(has_lasting_damage(lab) && (are_many || open.oldest_s > AGE_SURE_WITH_DAMAGE * largest_s));
+		(has_lasting_damage(lab) && open.oldest_s > AGE_SURE_WITH_DAMAGE * largest_s);
 	const bool has_halted = left->cause == CAUSE_HALTED && open.n > 0;
 	left->from_s = has_halted ? sim_time_to_s(lab->items->waiting_since)
 							  : fmax(sim_time_to_s(lab->world.now) - open.oldest_s, 0);
@@ -127,6 +147,7 @@ void measure_unfinished(struct lab *lab)
 	struct unfinished *left = &lab->measure->left;
 	*left = (struct unfinished){.has_diverged = findings->has_diverged, .from_s = real_nan(), .unserved = real_nan()};
 	if (items->n_accepted < items->n || lab->ending.stalled) {
+		lab->measure->leaves_many = leaves_many_unanswered(lab);
 		judge_service(lab, left);
 	}
 	/* The rounds of a diverged training wait for updates that are no longer finite. */
@@ -236,5 +257,6 @@ const struct kpi_table unfinished_kpis = {
 
 bool kpi_is_stored(const struct kpi *kpi)
 {
-	return kpi->value != completed && kpi->value != stalled && kpi->value != unsafe && kpi->value != limit;
+	return kpi->since != 7 ||
+		(kpi->value != completed && kpi->value != stalled && kpi->value != unsafe && kpi->value != limit);
 }

@@ -50,7 +50,7 @@ void validators_table(struct lab *lab)
 			{.integer = node->byzantine || is_attacker(lab, i)}, {.integer = (int64_t)replica_of(lab, i)->n_committed},
 			{.integer = standing.accepted}, {.integer = standing.rejected}, {.real = standing.score_mean},
 			{.real = standing.reputation}, {.real = standing.reward}, {.integer = (int64_t)node->messages_sent},
-			{.integer = (int64_t)node->bytes_sent}, {.real = sim_time_to_s(world_busy_ns(&lab->world, i))}};
+			{.integer = (int64_t)node->bytes_sent}, {.real = sim_time_to_s(spent_by(lab, i).busy_ns)}};
 		measure_row(lab, TABLE_VALIDATORS, cells);
 	}
 }

@@ -19,6 +19,7 @@
 #include "engine/fault.h"
 #include "protocols/questions.h"
 #include "sim/exchange.h"
+#include "measure/final_wait.h"
 
 #include <stdarg.h>
 #include <string.h>
@@ -253,6 +254,7 @@ void check_completion(struct lab *lab)
 	if (all_accepted(lab)) {
 		if (lab->ending.phase != PHASE_DRAINING) {
 			lab->ending.phase = PHASE_DRAINING;
+			final_wait_may_begin(lab);
 			note_progress(lab);
 		}
 		if (all_executed(lab)) {

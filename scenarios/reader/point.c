@@ -396,8 +396,8 @@ enum point_state check_point(struct reader *reader, const struct tree *root, str
 	const bool has_default_stop = !tree_get(stop, "items") && !tree_get(stop, "time") &&
 		scenario->stop.arrivals_ns == SIM_NEVER;
 	if (has_default_stop) {
-		scenario->stop.items = 1000;
-		scenario->stop.time_ns = 600 * SIM_SECOND;
+		scenario->stop.items = STOP_ITEMS_DEFAULT;
+		scenario->stop.time_ns = STOP_TIME_DEFAULT_NS;
 	}
 	good &= check_record(reader, root, &scenario->record);
 	good = good && check_n_tables(reader, root, scenario);

@@ -7,3 +7,5 @@ test('laws/sample',
 # Without an argument, it tries 2,200 cases.
 test('laws/healed', find_program('test_healed.py'), args: '88', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
+test('laws/guards', find_program('test_guards.py'), args: '110', suite: 'laws', timeout: 120,
+  env: {'SYNOD': synod.full_path()}, depends: synod)

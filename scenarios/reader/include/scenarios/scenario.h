@@ -18,6 +18,10 @@
 struct scenario_file;
 void scenario_warning(const struct scenario_file *file, size_t key, struct diagnostics *diagnostics, const char *text);
 
+/* If `stop` states no length. */
+#define STOP_ITEMS_DEFAULT 1000
+#define STOP_TIME_DEFAULT_NS (600 * SIM_SECOND)
+
 struct stop_settings {
 	int64_t items;    /* INT64_MAX: unlimited */
 	sim_time time_ns; /* SIM_NEVER: unlimited */

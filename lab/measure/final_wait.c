@@ -1,0 +1,130 @@
+#include "final_wait.h"
+
+#include "base/memory.h"
+#include "engine/fault.h"
+#include "item_arrivals.h"
+#include "measure.h"
+#include "watch/watch.h"
+
+#define RATES "throughput_per_s steady_throughput_per_s availability served_in_time"
+#define COSTS "messages bytes messages_per_item bytes_per_item cpu_per_item_s cost_per_item"
+
+struct spent_by spent_by(const struct lab *lab, uint32_t validator)
+{
+	const struct world *world = &lab->world;
+	assert(validator < world->n_validators);
+	if (lab->measure->spent.counts) {
+		return lab->measure->spent.by[validator];
+	}
+	return (struct spent_by){world->nodes[validator].messages_sent, world->nodes[validator].bytes_sent,
+		world_busy_ns(world, validator), world_busy_share(world, validator), world_card_busy_share(world, validator)};
+}
+
+void final_wait_may_begin(struct lab *lab)
+{
+	const struct world *world = &lab->world;
+	struct spent *spent = &lab->measure->spent;
+	struct spent_by *by = spent->by;
+	if (by == NULL) {
+		by = memory_zeroed(world->n_validators, sizeof(*by));
+	} else if (lab->ending.phase != PHASE_DRAINING && world->events - spent->events < world->n_validators) {
+		return;
+	}
+	*spent = (struct spent){world->events, lab->watch->n_committed, .lost = world->lost, .cut = world->cut,
+		.corrupted = world->corrupted, .duplicated = world->duplicated, .unlinked = world->unlinked,
+		.refused = world->refused, .by = by, .n_commits = lab->measure->commits.n,
+		.proposer_commits = lab->measure->proposer_commits};
+	memcpy(spent->messages, world->messages, sizeof(spent->messages));
+	memcpy(spent->bytes, world->bytes, sizeof(spent->bytes));
+	for (uint32_t i = 0; i < world->n_validators; i++) {
+		by[i] = spent_by(lab, i);
+	}
+}
+
+sim_time final_wait_load_end(const struct lab *lab)
+{
+	const struct items *items = lab->items;
+	if (lab->measure->left.cause != CAUSE_STARVED || items->n < items->max) {
+		return SIM_NEVER;
+	}
+	return items->last_acceptance > items->last_arrival ? items->last_acceptance : items->last_arrival;
+}
+
+void final_wait_discount(struct lab *lab)
+{
+	struct world *world = &lab->world;
+	struct spent *spent = &lab->measure->spent;
+	const bool has_laggard = lab->ending.phase == PHASE_DRAINING && lab->ending.quiet_until != SIM_NEVER;
+	/* Without further events, the work has ended by itself. */
+	spent->counts = spent->by != NULL && !queue_is_empty(&world->queue) &&
+		(has_laggard || final_wait_load_end(lab) != SIM_NEVER);
+	if (!spent->counts) {
+		return;
+	}
+	/* The ticks of a workload's clock go on while clients starve. A drain only adds the commits of the last items. */
+	if (!has_laggard) {
+		packed_keep(&lab->measure->commits, spent->n_commits);
+		lab->measure->proposer_commits = spent->proposer_commits;
+	}
+	memcpy(world->messages, spent->messages, sizeof(spent->messages));
+	memcpy(world->bytes, spent->bytes, sizeof(spent->bytes));
+	world->lost = spent->lost;
+	world->cut = spent->cut;
+	world->corrupted = spent->corrupted;
+	world->duplicated = spent->duplicated;
+	world->unlinked = spent->unlinked;
+	world->refused = spent->refused;
+	for (uint32_t i = 0; i < world->n_validators; i++) {
+		world->nodes[i].messages_sent = spent->by[i].messages;
+		world->nodes[i].bytes_sent = spent->by[i].bytes;
+	}
+}
+
+/* Have the default items of an open loop run out while a fault had stopped the service? */
+static bool arrivals_end_in_outage(const struct lab *lab)
+{
+	const struct scenario *scenario = lab->scenario;
+	const struct items *items = lab->items;
+	if (scenario->stop.items != STOP_ITEMS_DEFAULT || scenario->stop.time_ns != STOP_TIME_DEFAULT_NS ||
+		lab->common->arrivals.plugin == NULL || items->n < STOP_ITEMS_DEFAULT) {
+		return false;
+	}
+	bool does = false;
+	for (size_t i = 0; i < scenario->faults.n; i++) {
+		const struct fault_common *fault = scenario->faults.values[i].settings;
+		does |= fault->from_ns < items->last_arrival && items->last_arrival < fault->until_ns &&
+			fault->until_ns <= items->last_acceptance;
+	}
+	return does;
+}
+
+void final_wait_notes(const struct lab *lab,
+	void (*add)(const struct lab *lab, const char *text, const char *record, struct run_summary *summary),
+	struct run_summary *summary)
+{
+	if (final_wait_load_end(lab) != SIM_NEVER) {
+		static const char words[] =
+			"some clients never got an answer, so rates and costs describe only the time in which the load was offered";
+		uint64_t oldest = lab->items->first;
+		while (item_of(lab, oldest)->accepted) {
+			oldest++;
+		}
+		const uint32_t client = item_of(lab, oldest)->client, n = lab->world.n_validators;
+		char text[NOTE_BYTES], record[NOTE_BYTES];
+		snprintf(text, sizeof(text), "%s. For example, %s %u was cut off or ignored", words,
+			client < n ? "the gateway of validator" : "client", client < n ? client : client - n);
+		snprintf(record, sizeof(record), "starved-clients " RATES " example=%zu", strlen(words));
+		add(lab, text, record, summary);
+	} else if (lab->ending.stalled) {
+		add(lab,
+			lab->scenario->stop.time_ns == SIM_NEVER
+				? "the final outage lasts for `liveness_bound`, so throughput, availability and costs depend on this key. Set `stop.time` to compare them over the same time"
+				: "the final outage lasts until `stop.time`, so throughput and availability depend on this key. Costs count until the stall is noticed, at the latest after `liveness_bound`",
+			"depends-on-guard outage_max_s " RATES " " COSTS, summary);
+	}
+	if (arrivals_end_in_outage(lab)) {
+		add(lab,
+			"the default `stop.items` ended the arrivals during a fault, which lowers the throughput: state a `stop.time` after the fault's end",
+			"arrivals-end-in-fault " RATES, summary);
+	}
+}

@@ -1,0 +1,35 @@
+/* A run may wait in vain at its end, for a validator that never catches up or for a starved client. Only a guard such as
+ * `liveness_bound` ends this wait, so it is no part of the simulated system, and counts in no cost and no rate. */
+#ifndef LAB_MEASURE_FINAL_WAIT_H
+#define LAB_MEASURE_FINAL_WAIT_H
+
+#include "lab.h"
+
+/* What the run had spent when the wait may have begun. */
+struct spent {
+	uint64_t events, n_committed, messages[CLASS_N], bytes[CLASS_N];
+	uint64_t lost, cut, corrupted, duplicated, unlinked, refused;
+	struct spent_by {
+		uint64_t messages, bytes;
+		sim_time busy_ns;
+		double processor_share, card_share;
+	} * by; /* validator; measure_destroy frees them */
+	size_t n_commits;
+	struct total proposer_commits;
+	bool counts; /* the wait was in vain */
+};
+
+/* Call it after the last arrival, after each later answer, and when the run begins to drain. O(1) for each event. */
+void final_wait_may_begin(struct lab *lab);
+/* Takes the traffic of a wait in vain out of the world's counters. Call it after measure_unfinished. */
+void final_wait_discount(struct lab *lab);
+/* What a validator has spent, without such a wait. */
+struct spent_by spent_by(const struct lab *lab, uint32_t validator);
+/* The end of the offered load if only starved clients waited after it; otherwise SIM_NEVER. */
+sim_time final_wait_load_end(const struct lab *lab);
+/* Calls `add` with the record and the text of each note on how the run's end affects its KPIs. */
+void final_wait_notes(const struct lab *lab,
+	void (*add)(const struct lab *lab, const char *text, const char *record, struct run_summary *summary),
+	struct run_summary *summary);
+
+#endif
