@@ -123,7 +123,10 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 	const enum cause cause = run->left.cause;
 	unsigned gaps = 0;
 	if (cause == CAUSE_STARVED) {
-		gaps = meaning->covers == COVERS_FINISHED || overlooks(run, meaning->traits) ? 1U << GAP_OF_STARVATION : 0;
+		const bool is_outage = meaning->covers == COVERS_EVENTS && (meaning->traits & KPI_OF_OUTAGES) != 0;
+		gaps = meaning->covers == COVERS_FINISHED || is_outage || overlooks(run, meaning->traits)
+			? 1U << GAP_OF_STARVATION
+			: 0;
 	} else if (cause == CAUSE_HALTED || run->verdict == VERDICT_STALLED) {
 		gaps = meaning->covers != COVERS_ALL || overlooks(run, meaning->traits) ? 1U << GAP_OF_HALT : 0;
 	} else if (cause == CAUSE_OVERLOAD && meaning->covers == COVERS_FINISHED) {

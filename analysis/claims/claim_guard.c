@@ -79,12 +79,15 @@ static void examine(
 	const struct column *column = test->pivot->column;
 	const unsigned gaps = gaps_of(test, cell);
 	const bool flatters = gaps_flatter(test->pivot, gaps, is_lower);
-	const bool bounds_mean_time = test->other == NULL && !test->form->in_every_run && column->sort == SORT_TIME;
+	const bool needs_leader = column->sort == SORT_TIME ||
+		(test->pivot->meaning.traits & (KPI_OF_SPEED | KPI_OF_OUTAGES)) != 0;
+	const bool bounds_mean = test->other == NULL && !test->form->in_every_run && is_lower != column->more_is_better;
 	const char *whose = cell == test->cell ? "" : " of `than`";
 	char *out = finding->objection;
 	const size_t size = sizeof(finding->objection);
 	if (flatters && (gaps & -gaps) == 1U << GAP_OF_DIVERGENCE) {
-		snprintf(out, size, "Runs%s diverged, which is worse than any value of `%s`.", whose, column->name);
+		snprintf(out, size, "Runs%s diverged, so their `%s` can only count as worse than that of a sound training.",
+			whose, column->name);
 	} else if (flatters && gaps == 1U << GAP_OF_EVENTS) {
 		snprintf(out, size, "Runs%s ended before %s, which `%s` therefore leaves out; longer runs may decide it.",
 			whose, test->pivot->meaning.event.name != NULL ? test->pivot->meaning.event.name : "an awaited event",
@@ -95,7 +98,7 @@ static void examine(
 	} else if (flatters || (finding->result == CLAIM_SUPPORTED && limit_matters(side, cell, is_lower))) {
 		snprintf(out, size,
 			"A limit has ended runs early, and their rest could break it. Raise the limit, or stop only by time.");
-	} else if (bounds_mean_time && is_lower && cell->n_for_leader > cell->n_replications) {
+	} else if (needs_leader && bounds_mean && cell->n_for_leader > cell->n_replications) {
 		snprintf(out, size,
 			"The mean lacks the runs in which an attacker leads: name the attackers with `nodes`, or use at least %zu replications.",
 			cell->n_for_leader);

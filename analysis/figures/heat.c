@@ -15,7 +15,7 @@ struct heat {
 
 /* The mean of the worst group, as shown; NaN: undefined. It is `troubled` if any group is. As in
  * `stats --worst-over`, a setting that leaves work out is worse than any other, even without a value. */
-static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubled)
+static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubled, bool *is_partial)
 {
 	const struct pivot_cell *worst = NULL;
 	*troubled = false;
@@ -28,6 +28,7 @@ static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubl
 		}
 		*troubled |= cell_is_troubled(own);
 	}
+	*is_partial = worst != NULL && worst->gaps != 0;
 	return worst == NULL || isinf(worst->shown.mean) ? NAN : worst->shown.mean * heat->kpi->quantity.scale;
 }
 
@@ -94,6 +95,19 @@ static void write_number(const struct heat *heat, double value, FILE *out)
 	}
 }
 
+/* Covers a cell whose value leaves work out, since its colour could be the best one. */
+static void draw_grey(struct plot *plot, const struct heat *heat, size_t x, size_t y, double value)
+{
+	fprintf(plot->script,
+		"set object rectangle center first %zu, %zu size first 0.97, 0.93 front fc rgb '#d0d0d0' fs solid 1 noborder\n",
+		x, y);
+	if (!isnan(value)) {
+		fputs("set label '", plot->script);
+		write_number(heat, value, plot->script);
+		fprintf(plot->script, TROUBLE_MARK "' at first %zu, first %zu center front font font_text\n", x, y);
+	}
+}
+
 /* Writes each cell with its number, in a light colour on dark cells and vice versa. */
 static void draw_cells(struct plot *plot, struct heat *heat)
 {
@@ -104,17 +118,20 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 	size_t block = plot_block(plot, comment);
 	for (size_t j = 0; j < y->n; j++) {
 		for (size_t i = 0; i < x->n; i++) {
-			bool troubled;
-			double value = worst_at(heat, i, j, &troubled);
+			bool troubled, is_partial;
+			double value = worst_at(heat, i, j, &troubled, &is_partial);
 			double part = heat->high > heat->low ? (value - heat->low) / (heat->high - heat->low) : 0;
-			bool dark = (heat->low_is_worse ? part : 1 - part) < .55;
+			bool dark = !is_partial && (heat->low_is_worse ? part : 1 - part) < .55;
 			if (!isnan(value)) {
 				fprintf(plot->data, "%zu %zu %.10g %d ", i, j, value, dark ? 0xffffff : 0x202020);
 				write_number(heat, value, plot->data);
-				fputs(troubled ? TROUBLE_MARK "\n" : "\n", plot->data);
+				fprintf(plot->data, "%s\n", troubled ? TROUBLE_MARK : "");
 			} else if (troubled) {
 				fprintf(plot->script,
 					"set label 'failed" TROUBLE_MARK "' at first %zu, first %zu center front font font_note\n", i, j);
+			}
+			if (is_partial) {
+				draw_grey(plot, heat, i, j, value);
 			}
 		}
 	}
@@ -144,8 +161,8 @@ static void find_range(struct heat *heat)
 	heat->high = -INFINITY;
 	for (size_t j = 0; j < heat->layout.axes[AXIS_COLOUR].n; j++) {
 		for (size_t i = 0; i < heat->layout.axes[AXIS_X].n; i++) {
-			bool troubled;
-			double value = worst_at(heat, i, j, &troubled);
+			bool troubled, is_partial;
+			double value = worst_at(heat, i, j, &troubled, &is_partial);
 			heat->least = value != 0 ? fmin(heat->least, fabs(value)) : heat->least;
 			heat->low = fmin(heat->low, value);
 			heat->high = fmax(heat->high, value);
@@ -182,7 +199,7 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 	}
 	if (cut_short) {
 		text_append(caption, sizeof(caption),
-			" A setting that left work unfinished counts as worse, whatever its number and colour are.");
+			" A grey cell left work unfinished, and counts as worse, whatever its number is.");
 	}
 	if (others->n > 1 && heat->kpi->pivot.n < x->n * y->n * others->n) {
 		text_append(caption, sizeof(caption), " Some cells lack settings, which were not run.");

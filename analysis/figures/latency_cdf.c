@@ -28,12 +28,15 @@ struct answers {
 };
 
 /* `times` and `shares` have space for all n > 0 items. An unanswered item passes its weight on to all that took or waited
- * longer. */
-static struct answers answers_of(const struct sample *samples, size_t n, double *times, double *shares)
+ * longer. Items that an early end kept from arriving wait for ever. */
+static struct answers answers_of(
+	const struct frame *frame, const struct sample *samples, size_t n, double *times, double *shares)
 {
 	struct answers answers = {times, shares, 0};
-	double *waits = times + n, weight = 1;
+	double *waits = times + n, weight = 1, n_absent = 0;
 	for (size_t i = 0; i < n; i++) {
+		const struct run_outcome *run = &frame->outcomes[samples[i].row];
+		n_absent += run->items > 0 ? outcome_never_arrived(run) / run->items : 0;
 		if (samples[i].values[0] == 0) {
 			times[answers.n++] = samples[i].x;
 		} else {
@@ -42,13 +45,14 @@ static struct answers answers_of(const struct sample *samples, size_t n, double 
 	}
 	stats_sort(times, answers.n);
 	stats_sort(waits, n - answers.n);
-	size_t n_left = n;
+	const size_t n_planned = n + (size_t)fmin(rint(n_absent), 1e15);
+	size_t n_left = n_planned;
 	for (size_t i = 0; i < answers.n; i++) {
 		for (; waits < times + n && *waits < times[i]; waits++, n_left--) {
 			weight *= (double)n_left / (double)(n_left - 1);
 		}
 		n_left--;
-		shares[i] = ((double)n - weight * (double)n_left) / (double)n;
+		shares[i] = ((double)n_planned - weight * (double)n_left) / (double)n_planned;
 	}
 	return answers;
 }
@@ -83,13 +87,13 @@ static void make_points(struct cdf *cdf, struct curve *curve)
 		return;
 	}
 	double *numbers = memory_zeroed(4 * n, sizeof(*numbers)), *times = numbers + 2 * n, *shares = times + n;
-	struct answers pooled = answers_of(samples, n, numbers, numbers + n);
+	struct answers pooled = answers_of(cdf->curves->job->frame, samples, n, numbers, numbers + n);
 	struct answers *own = NULL; /* by replication */
 	for (size_t start = 0, end; start < n; start = end) {
 		for (end = start; end < n && samples[end].replication == samples[start].replication; end++) {
 		}
 		own = memory_grow(own, sizeof(*own), n_own + 1, &capacity);
-		own[n_own++] = answers_of(samples + start, end - start, times + start, shares + start);
+		own[n_own++] = answers_of(cdf->curves->job->frame, samples + start, end - start, times + start, shares + start);
 	}
 	if (pooled.n > 0) {
 		cdf->least = fmin(cdf->least, pooled.times[0]);

@@ -94,6 +94,9 @@ void cells_say_shares(const struct pivot *pivot, const struct pivot_cell *a, con
 {
 	if (answered) {
 		say_shares("answered", a->answered, b == NULL ? NULL : &b->answered, out, size);
+		if (a->stops_sending || (b != NULL && b->stops_sending)) {
+			text_append(out, size, " This share omits the items that the failure kept from being sent.");
+		}
 	}
 	if (kpi_is_error(&pivot->meaning) && (a->decided < a->answered || (b != NULL && b->decided < b->answered))) {
 		say_shares("decided", a->decided, b == NULL ? NULL : &b->decided, out, size);

@@ -432,6 +432,7 @@ static void add_point(struct pivot *pivot, const struct point *point, const doub
 		const struct judged_run judged = judge_run(pivot, point, run);
 		count_run(&cell->counts, point, &judged);
 		count_run(&pivot->counts, point, &judged);
+		cell->stops_sending |= (judged.gaps & GAPS_OF_SERVICE) != 0 && isnan(judged.outcome->left.unserved);
 		cell->gaps |= judged.gaps;
 		cell->replications[run->place].gaps |= judged.own_gaps | judged.gaps;
 		if (values != NULL && pivot->counted[run->row]) {

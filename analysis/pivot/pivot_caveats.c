@@ -159,7 +159,7 @@ static void say_verdicts(const struct caveats *caveats)
 	ADD(caveats, "%s", n_said > 0 ? "." : "");
 	if (n_said > counts->n_ended[VERDICT_FAILED] && counts->n_runs > 1 && !caveats->brief &&
 		caveats->pivot->column != NULL && counts->n_lacking[LACK_UNSAFE] + counts->n_lacking[LACK_HIDDEN] == 0) {
-		SAY(caveats, "Such runs count if they have a value.");
+		SAY(caveats, "Such runs count in a mean if they have a value.");
 	}
 }
 

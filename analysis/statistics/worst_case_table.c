@@ -67,6 +67,10 @@ static void add_worst(const struct kpi_data *data, const struct worst *worst, bo
 	grid_number(rows, CELL_NUMBER, NAMED(has_attackers ? "attackers" : NULL, "attackers"), worst->attackers);
 	grid_number(rows, CELL_COUNT, NAMED("runs", "n"), (double)worst->interval.n);
 	grid_interval(rows, "mean", &worst->interval);
+	const unsigned gaps = worst->group != NULL ? worst->group->cell->gaps : 0;
+	if (data->grouping.pivot.counts.n_marked > 0 && data->request->format != COMPARE_JSON) {
+		grid_text(rows, CELL_WORDS, NAMED("its runs"), gaps != 0 ? gap_words(gaps) : "");
+	}
 }
 
 static void print_notes(const struct kpi_data *data, bool any, bool has_attackers, FILE *out)
@@ -75,7 +79,7 @@ static void print_notes(const struct kpi_data *data, bool any, bool has_attacker
 	print_interval_note(data, false, out);
 	fprintf(out, "Intervals are widened (Bonferroni), because each mean was selected as the worst of several.\n");
 	if (any) {
-		fprintf(out, ANY ": the mean is the same at all values.\n");
+		fprintf(out, ANY ": the mean is the same, or missing, at all values.\n");
 	}
 	if (has_attackers) {
 		fprintf(out, "attackers: number of attackers in the worst case; it can exceed f.\n");

@@ -50,7 +50,7 @@ static double missing_epochs(const struct measured *run, bool final)
 
 static double unfinalized(const struct measured *run)
 {
-	return missing_epochs(run, true);
+	return fmax(missing_epochs(run, true), missing_epochs(run, false)); /* finality needs the justification */
 }
 
 static double unjustified(const struct measured *run)

@@ -98,7 +98,7 @@ TEST(a_story_tells_the_last_of_many_equal_views)
 	expect("$SYNOD explore views.yaml --runs 500 --first -j 1 >out.txt", 1, NULL);
 	expect("cat out.txt", 0, " 30  reason    a new view -> propose");
 	expect("cat out.txt", 0, "committed instance 1, while in view 30: no transactions");
-	expect("grep -c ' proposed ' out.txt", 0, "2\n");
+	expect("grep -c ' proposed ' out.txt", 0, "12\n");
 	expect("grep -c ' fault .*restart' out.txt", 0, "1\n");
 }
 

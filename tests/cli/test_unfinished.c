@@ -48,6 +48,14 @@ TEST(a_halted_service_is_only_ever_the_worse_one)
 	expect("$SYNOD show s.h5", 0, "10 left work unfinished: halted");
 }
 
+TEST(a_healed_outage_hides_no_later_halt)
+{
+	run(BASE "validators: 3\nprotocol: central\nworkload: kv\nstop: {time: 40 s}\n"
+			 "faults: [{kind: pause, nodes: [0], from: 1 s, until: 4 s}, {kind: crash, nodes: [0], from: 39 s}]\n",
+		"halted at 39 s");
+	expect("$SYNOD run s.yaml -q --set stop.time=38s --kpi unfinished" ONE_LINE, 0, "completed 0 ");
+}
+
 TEST(a_search_does_not_count_a_halted_run)
 {
 	run(DEAD_SERVER "protocol: central\nsweep: {faults.0.from: [1 s, 3 s, 10 s, 20 s]}\n"
@@ -174,6 +182,21 @@ TEST(a_verdict_is_a_kpi_everywhere)
 		NULL);
 	expect("$SYNOD show s.h5", 0, "Of 16 runs");
 	expect("$SYNOD run s.yaml -q --kpi unsafe", 0, "unsafe");
+}
+
+/* With two followers that answer, an item costs four messages. */
+TEST(a_wait_in_vain_costs_nothing)
+{
+	run("validators: 4\nreplications: 2\nprotocol: raft\nworkload: kv\nstop: {items: 50}\nfaults: [{kind: partition, groups: [[3]]}]\n",
+		"completed");
+	claim("that: messages_per_item = 4.5, margin: 0.5", "supported", NULL);
+	run(BASE
+		"validators: 4\nprotocol: raft\nworkload: {kind: vector, arrivals: 20 /s}\nstop: {items: 200}\nfaults: [{kind: partition, groups: [[3]]}]\n",
+		"the gateway of validator 3 was cut off");
+	claim("that: throughput_per_s = 15, margin: 2", "supported", NULL);
+	claim("that: availability = 1", "supported", NULL);
+	run("validators: 3\nprotocol: raft\nworkload: vector\nfaults: [{kind: crash, nodes: [0, 1], from: 9 s, until: 13 s}]\n",
+		"the default `stop.items` ended the arrivals during a fault");
 }
 
 TEST(crashes_are_no_attack_on_raft)

@@ -112,6 +112,7 @@ struct pivot_cell {
 	double open, undecided;   /* that among all points; that of items closed without a value, from 1 % on */
 	double answered, decided; /* the lowest shares of the planned items among its points */
 	bool ends_early;          /* some of these items never arrived */
+	bool stops_sending;       /* a failed service kept an unknown number of further items from being sent */
 
 	struct interval estimate; /* for programs, at 95 %; n counts the observations; the mean is NaN without a value */
 	struct interval shown;    /* for people: an interval of zero width has NaN at both ends */

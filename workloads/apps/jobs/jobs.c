@@ -176,7 +176,8 @@ static double observers_behind(const struct measured *run)
 	}
 
 static const struct kpi own_kpis[] = {
-	COUNT("jobs_completed", "jobs completed", jobs_completed, "`jobs`: jobs with a rating of at least 40"),
+	{KPI(COUNT, "jobs_completed", "jobs completed", jobs_completed), .covers = COVERS_ALL, .more_is_better = true,
+		.help = "`jobs`: jobs with a rating of at least 40"},
 	COUNT("jobs_failed", "jobs failed", jobs_failed, "`jobs`: jobs with a rating below 40, or without a rating"),
 	COUNT("jobs_expired", "jobs expired", jobs_expired, "`jobs`: jobs without a result by their deadline"),
 	COUNT("jobs_cancelled", "jobs cancelled", jobs_cancelled, "`jobs`: jobs withdrawn because no worker took them"),
