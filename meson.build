@@ -67,7 +67,6 @@ endif
 yaml = dependency('yaml-0.1')
 sleef = dependency('sleef')
 xxhash = dependency('libxxhash')
-cc.has_header('Random123/philox.h', required: true) # Debian: librandom123-dev
 cmocka = dependency('cmocka', required: get_option('tests'))
 jansson = dependency('jansson') # what programs of others say: `protocol: external`
 # HDF5's static library if it links without further ones: the shared one pulls in curl and Kerberos on Debian, 8 to 10 ms

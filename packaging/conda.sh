@@ -9,9 +9,7 @@ processor=$(uname -m)
 channel=$PWD/build/conda
 
 download_sources() {
-	apt_for "$processor" source --tar-only librandom123 lua5.4 # without Debian's changes
-	mkdir random123
-	tar -xf librandom123_*.orig.tar.* --strip-components=1 -C random123
+	apt_for "$processor" source --tar-only lua5.4 # without Debian's changes
 	tar -xf lua5.4_*.orig.tar.gz
 	mv lua-*/src lua
 }

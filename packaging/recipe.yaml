@@ -1,5 +1,5 @@
 # A conda package, with conda-forge as its only channel: rattler-build build --recipe packaging/recipe.yaml
-# The variable SYNOD_SOURCES may name a folder with the sources random123/ and lua/. `./dev conda` takes Debian's.
+# The variable SYNOD_SOURCES may name a folder with the sources lua/. `./dev conda` takes Debian's.
 context:
   local_sources: ${{ env.get("SYNOD_SOURCES", default="") }}
 
@@ -9,17 +9,12 @@ package:
 
 source:
   - path: ..
-  # conda-forge has neither these headers nor Lua's static library, which the build changes.
+  # conda-forge lacks Lua's static library, which the build changes.
   - if: local_sources
     then:
-      - path: ${{ local_sources }}/random123
-        target_directory: random123
       - path: ${{ local_sources }}/lua
         target_directory: lua
     else:
-      - git: https://github.com/DEShawResearch/random123.git
-        tag: v1.14.0
-        target_directory: random123
       - git: https://github.com/lua/lua.git
         tag: v5.4.8
         target_directory: lua
@@ -27,7 +22,6 @@ source:
 build:
   number: 0
   script:
-    - export CPPFLAGS="$CPPFLAGS -I$SRC_DIR/random123/include"
     - (cd lua && rm -f lua.c luac.c ltests.c onelua.c && $CC $CFLAGS -DLUA_COMPAT_5_3 -fPIC -c ./*.c && $AR rcs liblua.a ./*.o)
     - meson setup build --prefix="$PREFIX" --libdir=lib -Dlua=lua -Dmpi=disabled -Dxgboost=disabled -Dpython=yes -Dtests=false
       -Dpython.purelibdir="$SP_DIR" # Meson itself may run on another Python
@@ -68,10 +62,9 @@ tests:
 
 about:
   summary: simulator of consensus protocols
-  license: MIT AND BSD-3-Clause AND CC-BY-4.0 AND GPL-3.0-or-later
+  license: MIT AND CC-BY-4.0 AND GPL-3.0-or-later
   license_file:
     - LICENSE
     - debian/copyright # the built-in data, with the text of CC-BY-4.0
     - packaging/GPL-3.txt # GSL, whose BLAS the program contains
     - lua/lua.h # ends with Lua's licence
-    - random123/include/Random123/philox.h # begins with its licence

@@ -20,7 +20,7 @@ TARGETS = {"macos": "aarch64-macos.13.0", "musl": "aarch64-linux-musl"}
 WARNINGS = ["-Werror", "-Wno-gnu-zero-variadic-macro-arguments"]
 INCLUDE = pathlib.Path("/usr/include")
 # The headers of libraries that lie among those of this machine's C library.
-LIBRARIES = ["Random123", "archive*.h", "cmocka*.h", "gsl", "jansson*.h", "lua*.h", "raft*", "sleef*.h", "xgboost",
+LIBRARIES = ["archive*.h", "cmocka*.h", "gsl", "jansson*.h", "lua*.h", "raft*", "sleef*.h", "xgboost",
              "xxh*.h", "yaml.h", "zconf.h", "zlib.h"]
 
 

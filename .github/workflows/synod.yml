@@ -87,12 +87,10 @@ jobs:
     continue-on-error: true # synod has never been linked on macOS
     steps:
       - uses: actions/checkout@v6
-      - uses: actions/checkout@v6
-        with: {repository: DEShawResearch/random123, ref: v1.14.0, path: build-random123}
       - run: brew install meson pkgconf llvm gsl hdf5 libaec libyaml sleef xxhash jansson lua@5.4 cmocka gnuplot
       - run: |
           brew=$(brew --prefix)
           export PATH="$PATH:$brew/opt/llvm/bin" PKG_CONFIG_PATH="$brew/opt/lua@5.4/lib/pkgconfig"
-          export CPPFLAGS="-I$brew/include -I$PWD/build-random123/include" LDFLAGS="-L$brew/lib"
+          export CPPFLAGS="-I$brew/include" LDFLAGS="-L$brew/lib"
           ./dev build
           build/synod run textbook-pbft

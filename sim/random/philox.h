@@ -5,7 +5,27 @@
 
 #include "sim/random.h"
 
-#include <Random123/philox.h>
+/* The paper's two multipliers, and the increments of the two words of the key. */
+#define PHILOX_M4x32_0 UINT32_C(0xd2511f53)
+#define PHILOX_M4x32_1 UINT32_C(0xcd9e8d57)
+#define PHILOX_W32_0 UINT32_C(0x9e3779b9)
+#define PHILOX_W32_1 UINT32_C(0xbb67ae85)
+
+static inline void philox_portable(
+	struct random_key key, uint64_t counter, uint32_t index, uint32_t domain, uint64_t out[2])
+{
+	uint32_t a = index, b = domain, c = (uint32_t)counter, d = (uint32_t)(counter >> 32);
+#pragma GCC unroll 10
+	for (uint32_t round = 0; round < 10; round++) {
+		const uint64_t p = (uint64_t)a * PHILOX_M4x32_0, q = (uint64_t)c * PHILOX_M4x32_1;
+		a = (uint32_t)(q >> 32) ^ b ^ (key.k[0] + round * PHILOX_W32_0);
+		c = (uint32_t)(p >> 32) ^ d ^ (key.k[1] + round * PHILOX_W32_1);
+		b = (uint32_t)q;
+		d = (uint32_t)p;
+	}
+	out[0] = a | (uint64_t)b << 32;
+	out[1] = c | (uint64_t)d << 32;
+}
 
 #ifdef __x86_64__
 #include <immintrin.h>
@@ -33,14 +53,7 @@ static inline void philox(struct random_key key, uint64_t counter, uint32_t inde
 	_mm_storeu_si128((__m128i *)(void *)out, _mm_unpacklo_epi64(low, high));
 }
 #else
-static inline void philox(struct random_key key, uint64_t counter, uint32_t index, uint32_t domain, uint64_t out[2])
-{
-	philox4x32_ctr_t c = {{index, domain, (uint32_t)counter, (uint32_t)(counter >> 32)}};
-	philox4x32_key_t k = {{key.k[0], key.k[1]}};
-	philox4x32_ctr_t r = philox4x32(c, k);
-	out[0] = r.v[0] | (uint64_t)r.v[1] << 32;
-	out[1] = r.v[2] | (uint64_t)r.v[3] << 32;
-}
+#define philox philox_portable
 #endif
 
 #ifdef __x86_64__

@@ -1,3 +1,4 @@
+#include "philox.h"
 #include "sim/random.h"
 
 #include "ziggurat.h"
@@ -84,6 +85,9 @@ TEST(test_known_answers)
 		random_block(key, c[2] | (uint64_t)c[3] << 32, c[0], c[1], words);
 		assert_int_equal(words[0], vectors[i].out[0] | (uint64_t)vectors[i].out[1] << 32);
 		assert_int_equal(words[1], vectors[i].out[2] | (uint64_t)vectors[i].out[3] << 32);
+		uint64_t portable[2];
+		philox_portable(key, c[2] | (uint64_t)c[3] << 32, c[0], c[1], portable);
+		assert_memory_equal(portable, words, sizeof(words));
 	}
 }
 

@@ -17,7 +17,7 @@ HEADERS = """assert ctype dirent dlfcn errno fcntl fenv float fnmatch glob intty
     pthread pwd regex sched search setjmp signal spawn stdalign stdarg stdatomic stdbool stddef stdint stdio stdlib
     string strings sys/mman sys/resource sys/select sys/socket sys/stat sys/statvfs sys/time sys/types sys/uio sys/un
     sys/utsname sys/wait termios time unistd wchar wctype""".split()
-LIBRARIES = r"gsl/|Random123/|xgboost/|sanitizer/|H5|(hdf5|archive|archive_entry|immintrin|jansson|lauxlib|lua|lualib" \
+LIBRARIES = r"gsl/|xgboost/|sanitizer/|H5|(hdf5|archive|archive_entry|immintrin|jansson|lauxlib|lua|lualib" \
     r"|mpi|sleef|xxhash|yaml|zlib)\.h"
 POSIX_2024 = {"asprintf", "vasprintf", "memmem"}  # macOS has these too
 NAMES = {

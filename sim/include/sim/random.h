@@ -1,5 +1,5 @@
 /* Counter-based random numbers: Philox4x32-10 (Salmon, Moraes, Dror, Shaw: Parallel random numbers: as easy
- * as 1, 2, 3; SC 2011), by Random123.
+ * as 1, 2, 3; SC 2011).
  *
  * A stream is named by (seed, purpose, entity), so that draws never shift those of other streams. For
  * example, an additional number for a predictor's noise changes no message's delay. There are two ways to
