@@ -217,7 +217,11 @@ static void print_plugin(
 	char why[PLUGIN_WHY];
 	bool is_shipped = plugin->from_file != NULL && param_find(plugin->params, "file") == NULL;
 	const struct plugin *whole = is_shipped ? plugin->from_file(&arena, plugin, NULL, why) : plugin;
-	assert(whole != NULL);
+	if (whole == NULL) { /* a build without Lua */
+		printf("    %s\n", why);
+		arena_finish(&arena);
+		return;
+	}
 	list_facts_of(registry, whole);
 	print_params(whole->params, which, known, "    ");
 	if (registry == &protocol_registry && (plugin->from_file == NULL || is_shipped)) {

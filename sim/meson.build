@@ -5,20 +5,26 @@ if get_option('lua') != ''
   lua_folder = meson.project_source_root() / get_option('lua')
   lua = declare_dependency(compile_args: '-I' + lua_folder)
 else
-  lua = dependency('lua5.4', 'lua-5.4', 'lua', version: ['>=5.4', '<5.5'], required: false)
-  if not lua.found()
-    error('Lua 5.4 is missing, and no other version will do: ' + lua_advice)
-  endif
-  lua_folder = lua.get_variable('libdir')
+  lua = dependency('lua5.4', 'lua-5.4', 'lua', version: ['>=5.4', '<5.5'], required: false, allow_fallback: false)
+  lua_folder = lua.found() ? lua.get_variable('libdir') : ''
 endif
 lua_library = lua_folder / 'liblua5.4.a' # Debian's name
 if not fs.exists(lua_library)
   lua_library = lua_folder / 'liblua.a'
 endif
-if not fs.exists(lua_library)
+has_scripts = fs.exists(lua_library)
+if not has_scripts and get_option('lua') != ''
   error('Lua\'s static library ' + lua_library + ' is missing: ' + lua_advice)
-endif
-if meson.can_run_host_binaries()
+elif not has_scripts
+  lua_sources = subproject('lua', required: false)
+  has_scripts = lua_sources.found()
+  if has_scripts
+    lua = lua_sources.get_variable('headers')
+    lua_library = lua_sources.get_variable('archive')
+  elif not lua.found()
+    error('Lua 5.4 is missing, and no other version will do: ' + lua_advice)
+  endif
+elif meson.can_run_host_binaries()
   lua_trial = cc.run(files('script/check_lua.c'), name: 'Lua\'s static library',
     dependencies: [lua.partial_dependency(compile_args: true, includes: true), declare_dependency(link_args: lua_library), libm, dl])
   if not lua_trial.compiled()
@@ -27,9 +33,14 @@ if meson.can_run_host_binaries()
     error(lua_library + ' ' + lua_trial.stdout() + ': ' + lua_advice)
   endif
 endif
-exact_lua = custom_target('exact_lua', output: 'libexact_lua.a', depend_files: [lua_library, 'script/exact_lua.sh'],
-  command: ['sh', files('script/exact_lua.sh'), find_program('ar'), find_program('objcopy'), find_program('nm'),
-    lua_library, '@OUTPUT@'])
+if has_scripts
+  exact_lua = custom_target('exact_lua', input: lua_library, output: 'libexact_lua.a', depend_files: 'script/exact_lua.sh',
+    command: ['sh', files('script/exact_lua.sh'), find_program('ar'), find_program('objcopy'), find_program('nm'),
+      '@INPUT@', '@OUTPUT@'])
+else
+  warning('this build runs no scripts, since the sources of Lua could not be downloaded; see docs/install.md')
+  exact_lua = []
+endif
 
 # The scripts that are part of the program (script_shipped). Their names without folders must differ.
 shipped_scripts = files(
@@ -126,9 +137,9 @@ sim_sources = files(
   'script/time_limit.c',
 )
 inc_sim_private = include_directories('.', 'engine', 'faults', 'network', 'random')
-libsim = static_library('sim', sim_sources, shipped_scripts_h,
+libsim = static_library('sim', sim_sources, shipped_scripts_h, has_scripts ? 'script/with_lua.c' : 'script/without_lua.c',
   include_directories: [inc_sim, inc_engine, inc_sim_private],
   implicit_include_directories: false,
   link_with: [libbase, libuser_tables, exact_lua],
-  dependencies: [lua.partial_dependency(compile_args: true, includes: true), threads, xxhash, sleef, libm,
+  dependencies: [has_scripts ? lua.partial_dependency(compile_args: true, includes: true) : lua, threads, xxhash, sleef, libm,
     cc.find_library('rt', required: false)])

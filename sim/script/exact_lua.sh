@@ -14,7 +14,14 @@ folder=$out.objects
 rm -rf "$folder" "$out"
 mkdir "$folder"
 trap 'rm -rf "$folder"' EXIT
-(cd "$folder" && "$ar" x "$library")
+"$ar" t "$library" | while read -r member; do
+	name=${member##*[/_]} # Meson calls lvm.o src_lvm.c.o
+	if [ "$(head -c 7 "$library")" = '!<thin>' ]; then
+		cat "$member"
+	else
+		"$ar" p "$library" "$member"
+	fi >"$folder/${name%%.*}.o"
+done
 
 # The linker would prefer the compiler's intermediate code (-flto), in which objcopy replaces nothing.
 for object in "$folder"/l*.o; do

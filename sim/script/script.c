@@ -16,7 +16,6 @@
 /* What exact_lua.sh puts in place of functions that Lua calls. */
 int script_step(lua_State *lua, const uint32_t *instruction);
 void script_throw(lua_State *lua, int status);
-void luaD_throw(lua_State *lua, int status);
 unsigned script_hash_seed(const char *text, size_t n, unsigned seed);
 long script_no_clock(void);
 long script_no_time(long *out);
@@ -212,6 +211,9 @@ bool script_begin(struct script *script, char why[SCRIPT_WHY])
 
 static struct script *prepare_state(const struct script_file *file, char why[SCRIPT_WHY])
 {
+	if (!script_is_possible(why)) {
+		return NULL;
+	}
 	struct script *script = script_create(file);
 	script->lua = must(lua_newstate(script_allocate, script));
 	script_collect_seldom(script);

@@ -11,3 +11,4 @@ test('tree/system_calls', find_program('test_system_calls.py'), args: [meson.pro
   suite: 'tree')
 test('tree/release', find_program('test_release.py'), args: meson.project_source_root(), suite: 'tree')
 test('tree/gate', find_program('test_gate.py'), args: meson.project_source_root(), suite: 'tree')
+test('tree/without_root', find_program('test_without_root.py'), args: meson.project_source_root(), suite: 'tree')

@@ -13,7 +13,7 @@ NAME = re.compile(r"(?<![\w/.*<>$-])(?:[\w/-]+\.(?:c|h|sh|js|css|bib)|docs/[\w/-
 
 def paths_in(root):
     for folder, folders, names in os.walk(root):
-        folders[:] = [name for name in folders if not name.startswith((".", "build"))]
+        folders[:] = [name for name in folders if not name.startswith((".", "build", "lua-5"))]
         for name in names:
             yield os.path.relpath(os.path.join(folder, name), root)
 

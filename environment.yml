@@ -1,0 +1,30 @@
+# The packages from conda-forge that build and test synod. `./dev` installs them in build-conda/ if it cannot use apt.
+name: synod
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  - gcc
+  - binutils
+  - meson
+  - ninja
+  - pkg-config
+  - gsl
+  - hdf5
+  - libaec
+  - zlib
+  - jansson
+  - sleef
+  - xxhash
+  - yaml
+  - cmocka
+  - lua=5.4
+  - libarchive
+  - libxgboost=*=cpu*
+  - gnuplot
+  - pandas
+  - cloudpickle
+  - scikit-learn
+  - matplotlib-base
+  - jsonschema
+  - pyyaml
