@@ -2,7 +2,8 @@
 """Reads what Meson records about the tests of a build folder, for `./dev`.
 
     meson_tests.py names BUILD    prints the name of each test program
-    meson_tests.py counts BUILD   prints how many tests of the last run passed, failed and were skipped
+    meson_tests.py counts BUILD   prints how many tests of the last run passed, failed and were skipped,
+                                  and on stderr the reason of each skip
 
 In the gate (GATE=on), a skipped test counts as failed unless tests/skips.txt lists it.
 """
@@ -19,17 +20,24 @@ def names(build: Path) -> list[str]:
     return [test["name"] for test in json.loads((build / "meson-info" / "intro-tests.json").read_text())]
 
 
-def intended_skips(build: Path) -> set[tuple[str, str]]:
-    """The programs and tests that tests/skips.txt lists for this build."""
+def intended_skips(build: Path) -> dict[tuple[str, str], str]:
+    """The reasons by program and test that tests/skips.txt lists for this build."""
     options = json.loads((build / "meson-info" / "intro-buildoptions.json").read_text())
     is_sanitized = any(option["name"] == "b_sanitize" and "address" in option["value"] for option in options)
     builds = {"all", "sanitized"} if is_sanitized else {"all"}
     rows = [line.split() for line in SKIPS.read_text().splitlines() if line and not line.startswith("#")]
-    return {(program, test) for where, program, test, *_ in rows if where in builds}
+    return {(program, test): " ".join(why) for where, program, test, *why in rows if where in builds}
 
 
 def total(pattern: str, output: str) -> int:
     return sum(int(number) for number in re.findall(pattern, output, re.MULTILINE))
+
+
+def stated_reason(output: str, test: str) -> str:
+    """What a test says that it lacks, in the line before its skip. A whole program says so anywhere."""
+    follows = "" if test == "all" else rf"\n\[  SKIPPED \] {re.escape(test)}$"
+    said = re.search(r"^NOT TRIED, for want of (.*)" + follows, output, re.MULTILINE)
+    return f"It needs {said[1]}." if said else "Its source has the reason."
 
 
 def counts(build: Path) -> tuple[int, int, int]:
@@ -53,6 +61,8 @@ def counts(build: Path) -> tuple[int, int, int]:
                 print(f"dev: {program} skipped `{test}`, which tests/skips.txt does not list", file=sys.stderr)
                 n_failed += 1
             else:
+                reason = intended.get((program, test)) or stated_reason(output, test)
+                print(f"dev: {program} skipped `{test}`. {reason}", file=sys.stderr)
                 n_skipped += 1
     return n_passed, n_failed, n_skipped
 

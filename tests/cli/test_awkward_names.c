@@ -62,7 +62,7 @@ TEST(the_names_in_an_archive_are_not_interpreted)
 	bool without_archives = strstr(output.err, "without it") != NULL;
 	output_free(&output);
 	if (without_archives) {
-		skip();
+		skip_without("libarchive");
 	}
 	expect("$SYNOD plot r.h5 --kind cost -o fig -f svg '--title=C:\\' && $SYNOD pack r.h5 --figures fig && "
 		   "python3 -m zipfile -e r.zip .",

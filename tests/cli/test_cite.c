@@ -86,7 +86,7 @@ TEST(bibtex_reads_them)
 	struct output output = finish(start("command -v bibtex"));
 	output_free(&output);
 	if (output.status != 0) {
-		skip();
+		skip_without("bibtex");
 	}
 	write_file("check.bst", style);
 	write_file("all.aux", "\\relax\n\\citation{*}\n\\bibstyle{check}\n\\bibdata{references}\n");

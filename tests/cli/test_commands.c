@@ -170,7 +170,7 @@ TEST(makes_manual_pages)
 		"grep -A 1 '^.B protocol$' man/man5/synod-scenario.5", 0, "consensus protocol. Values: protocol; required.\n");
 	expect("grep -A 1 '^.B latency_mean_s$' man/man5/synod-results.5", 0, "mean time from an item's arrival");
 	if (system("command -v man >/dev/null") != 0) {
-		skip();
+		skip_without("man");
 	}
 	expect("for page in man/man?/*; do "
 		   "LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 $page 2>&1 >/dev/null; done | wc -c",

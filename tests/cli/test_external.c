@@ -163,7 +163,7 @@ static void find_out_about_idleness(void)
 static void need_idleness(void)
 {
 	if (getenv("SAYS_DONE") != NULL) {
-		skip();
+		skip_without("Linux's view of idle programs");
 	}
 }
 

@@ -32,7 +32,7 @@ TEST(time_grows_with_the_input)
 		{"", "$SYNOD run streamlet.yaml -q --set stop.events=$N", 4000},
 	};
 	if (system("valgrind --version >/dev/null 2>&1") != 0) {
-		skip();
+		skip_without("valgrind");
 	}
 	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
 		double costs[2];

@@ -351,7 +351,7 @@ TEST(an_archive_has_their_source)
 	bool without = strstr(output.err, "without it") != NULL;
 	output_free(&output);
 	if (without) {
-		skip();
+		skip_without("libarchive");
 	}
 	expect("$INSTALLED run small.yaml -q --module all.so -o p.h5 && $INSTALLED pack p.h5", 2,
 		"p.h5 was made with the module `example`, whose source example.c does not exist");
@@ -379,7 +379,7 @@ TEST(their_references_are_cited)
 TEST(ranks_load_them_too)
 {
 	if (getenv("MODULE") == NULL) {
-		skip();
+		skip_without("MPI");
 	}
 	expect(
 		"OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 ASAN_OPTIONS=detect_leaks=0 mpirun --oversubscribe "

@@ -27,7 +27,7 @@ static void need_archives(void)
 	bool without = strstr(output.err, "without it") != NULL;
 	output_free(&output);
 	if (without) {
-		skip();
+		skip_without("libarchive");
 	}
 }
 

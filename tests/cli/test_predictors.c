@@ -51,8 +51,7 @@ TEST(results_of_trees_are_the_same_bytes)
 	static const char *const predictors[] = {".kind=trees", ".kind=forest", "={kind: trees, method: hist}"};
 	expect(scenario, 0, NULL);
 	if (!has_trees()) {
-		print_message("XGBoost is not here (Debian: libxgboost-dev)\n");
-		skip();
+		skip_without("XGBoost");
 	}
 	expect_same_bytes(predictors, sizeof(predictors) / sizeof(predictors[0]));
 }
@@ -63,7 +62,7 @@ TEST(the_trees_library_is_loaded_for_trees_alone)
 	expect(scenario, 0, NULL);
 	expect("! LD_DEBUG=files $SYNOD run s.yaml -q 2>&1 | grep -q 'xgboost\\|libgomp'", 0, NULL);
 	if (!has_trees()) {
-		skip();
+		skip_without("XGBoost");
 	}
 	expect("LD_DEBUG=files $SYNOD run s.yaml -q --set predictor=trees 2>&1 | grep -q xgboost", 0, NULL);
 	/* It says nothing of its own. */
@@ -97,7 +96,7 @@ TEST(a_scorer_learns_from_recorded_ticks)
 	expect(scenario, 0, NULL);
 	expect(uptime, 0, NULL);
 	if (!has_trees()) {
-		skip();
+		skip_without("XGBoost");
 	}
 	expect("$SYNOD run u.yaml -q -o u.h5 && $SYNOD show u.h5 --table ticks --csv >ticks.csv", 0, NULL);
 	expect(

@@ -232,8 +232,7 @@ TEST(what_is_wrong_leaves_no_page)
 TEST(it_fits_the_window)
 {
 	if (system("command -v chromium >/dev/null") != 0) {
-		print_message("chromium is not installed: the page was not looked at\n");
-		skip();
+		skip_without("chromium");
 	}
 	write_file("measure.js",
 		"<script>const w = document.documentElement.clientWidth, all = [...document.body.querySelectorAll('*')]"
@@ -267,7 +266,7 @@ TEST(figures_are_dark_in_a_dark_window)
 TEST(paper_has_all_columns)
 {
 	if (system("command -v chromium >/dev/null") != 0) {
-		skip();
+		skip_without("chromium");
 	}
 	expect("$SYNOD run s.yaml -q -o w.h5 --set workload.arrivals='{kind: poisson, rate: 50 /s}' --set stop.time='2 s' "
 		   "--set sweep.network.loss=[0.2,0.3] && $SYNOD report w.h5 -o w.html",

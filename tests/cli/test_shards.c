@@ -135,8 +135,7 @@ TEST(a_slurm_array_repeats_a_single_shard)
 static void want_ranks(void)
 {
 	if (getenv("MODULE") == NULL || system("command -v mpirun >/dev/null") != 0) {
-		fprintf(stderr, "mpirun or the module with MPI is not there: sweeps over ranks are NOT tested\n");
-		skip();
+		skip_without("MPI");
 	}
 }
 

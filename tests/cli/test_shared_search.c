@@ -25,7 +25,7 @@ TEST(a_killed_search_continues)
 TEST(ranks_find_the_same)
 {
 	if (getenv("MODULE") == NULL || system("command -v mpirun >/dev/null") != 0) {
-		skip();
+		skip_without("MPI");
 	}
 	write_file("s.yaml", SCENARIO);
 	expect("$SYNOD explore s.yaml --runs 150 -q -j 2" WITHOUT_TIMES " >whole.txt; " MPIRUN

@@ -127,7 +127,7 @@ TEST(mistakes_are_told)
 TEST(the_documents_figures_are_drawn_again)
 {
 	if (no_gnuplot()) {
-		skip();
+		skip_without("gnuplot");
 	}
 	expect(SAME_FIGURE "$SYNOD trace " VIEW_CHANGE " " KINDS " -o view-change.svg && "
 					   "same view-change.svg $SOURCE/docs/figures/view-change.svg",
@@ -152,7 +152,7 @@ TEST(the_documents_figures_are_drawn_again)
 TEST(a_figure_shows_what_happened)
 {
 	if (no_gnuplot()) {
-		skip();
+		skip_without("gnuplot");
 	}
 	expect("$SYNOD trace " VIEW_CHANGE " " KINDS " -o v.svg", 0, NULL);
 	expect("awk '/^# committed/ {on = 1; next} /^$/ {on = 0} on' v.dat | wc -l", 0, "3\n");
@@ -178,7 +178,7 @@ TEST(a_figure_shows_what_happened)
 TEST(a_deposed_leader_leads_no_more)
 {
 	if (no_gnuplot()) {
-		skip();
+		skip_without("gnuplot");
 	}
 	write_file("deposed.yaml",
 		"validators: 3\nprotocol: {kind: raft, election_timeout: [30 ms, 60 ms], heartbeat: 200 ms}\n"
@@ -193,7 +193,7 @@ TEST(a_deposed_leader_leads_no_more)
 TEST(liars_are_marked)
 {
 	if (no_gnuplot()) {
-		skip();
+		skip_without("gnuplot");
 	}
 	write_file("lies.yaml",
 		"validators: 4\nprotocol: pbft\nnetwork: {latency: {kind: constant, value: 10 ms}}\n"

@@ -66,8 +66,7 @@ TEST(a_foreign_page_is_replaced_with_a_note)
 TEST(a_page_can_be_used)
 {
 	if (system("command -v chromium >/dev/null") != 0) {
-		print_message("chromium is not installed: the page was not used\n");
-		skip();
+		skip_without("chromium");
 	}
 	expect(
 		"$SYNOD trace s.yaml -o s.html && (cat s.html; echo '<script>'; cat $SOURCE/tests/cli/trace_page.js; echo '</script>') "

@@ -375,6 +375,7 @@ def follow(source, build, guide):
 	finally:
 		shutil.rmtree(folder)
 	for program in left_out:
+		print("NOT TRIED, for want of", program)
 		print("[  SKIPPED ] %s:%s" % (os.path.basename(guide), program))
 	return "%d blocks of files (%d made, %d changed), %d commands" % (n_files, len(copy.made), len(copy.changed), n_commands)
 

@@ -143,7 +143,7 @@ TEST_WITH(nothing_has_a_time, folder_setup, folder_teardown)
 TEST_WITH(h5dump_reads_it, folder_setup, folder_teardown)
 {
 	if (system("command -v h5dump >/dev/null 2>&1") != 0) {
-		skip();
+		skip_without("h5dump");
 	}
 	const char *path = in_folder(state, "x.h5");
 	must_write(path);

@@ -24,6 +24,9 @@
 #endif
 #undef stop
 
+/* Skips the test, and tells `./dev` what it lacks. */
+#define skip_without(what) (print_message("NOT TRIED, for want of %s\n", what), skip())
+
 #define TEST(name) TEST_WITH(name, NULL, NULL)
 
 #define TEST_WITH(name, setup, teardown) \

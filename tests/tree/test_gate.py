@@ -24,7 +24,7 @@ def counts(name, result, output, gate, sanitizer):
             Path(build, path).parent.mkdir()
             Path(build, path).write_text(json.dumps(content))
         return subprocess.run([sys.executable, TOOL, "counts", build], env={**os.environ, "GATE": gate},
-                              capture_output=True, text=True, check=True).stdout.strip()
+                              capture_output=True, text=True, check=True)
 
 
 CASES = [
@@ -40,7 +40,10 @@ CASES = [
     ("lab - synod:lab/memory_use", "OK", skip(LISTED), "on", ["address", "undefined"], "3 0 1"),  # Meson 1.12
 ]
 for *case, expected in CASES:
-    assert counts(*case) == expected, case
+    assert counts(*case).stdout.strip() == expected, case
+LACKS = "NOT TRIED, for want of {}\n".format
+said = counts("synod:lab / lab/kv", "OK", LACKS("man") + skip("a") + LACKS("MPI") + skip("b"), "", "none").stderr
+assert said == "dev: lab/kv skipped `a`. It needs man.\ndev: lab/kv skipped `b`. It needs MPI.\n", said
 
 
 def dev_passes(meson_status, counts_said):

@@ -340,7 +340,7 @@ TEST(test_one_tree_by_hand)
 	SCOPED(fixture, f) = {.sample = {.n = 4, .n_features = 1, .x = x, .target = y, .truth = y}};
 	char error[256];
 	if (!xgboost_check(error)) {
-		skip();
+		skip_without("XGBoost");
 	}
 	struct plugin_value value = trees_make(&f.arena, "trees", 1);
 	set_int(value, "rounds", 1);
@@ -359,7 +359,7 @@ TEST(trees_learn_labels_in_a_large_unit)
 	SCOPED(fixture, f) = {.sample = {.n = 4, .n_features = 1, .x = x, .target = y, .truth = y}};
 	char error[256];
 	if (!xgboost_check(error)) {
-		skip();
+		skip_without("XGBoost");
 	}
 	struct plugin_value value = trees_make(&f.arena, "trees", 1);
 	set_int(value, "rounds", 1);
@@ -376,7 +376,7 @@ TEST(test_trees_and_forest)
 	struct fixture f;
 	char error[256];
 	if (!xgboost_check(error)) {
-		skip();
+		skip_without("XGBoost");
 	}
 	for (int forest = 0; forest <= 1; forest++) {
 		fixture_make(&f, ROWS, 0);
@@ -403,7 +403,7 @@ TEST(trees_draw_features_with_both_methods)
 	SCOPED(fixture, f);
 	char error[256];
 	if (!xgboost_check(error)) {
-		skip();
+		skip_without("XGBoost");
 	}
 	fixture_make(&f, ROWS, 0);
 	for (int hist = 0; hist <= 1; hist++) {
@@ -422,7 +422,7 @@ TEST(test_trees_refuse_what_floats_cannot_hold)
 	SCOPED(fixture, f);
 	char error[256] = "";
 	if (!xgboost_check(error)) {
-		skip();
+		skip_without("XGBoost");
 	}
 	fixture_make(&f, ROWS, 0);
 	f.target[3] = 1e300;
