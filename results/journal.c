@@ -313,11 +313,18 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 		what = "other tables or columns";
 	}
 	error->other = what != NULL;
+	const char *way = "";
+	if (found->version >= JOURNAL_VERSION && found->version <= JOURNAL_WITH_INPUTS) {
+		way = found->hash_build != wanted->hash_build
+			? "save its runs with `synod merge --partial`, "
+			: "save its runs with `synod merge --partial JOURNAL -o NEW.h5` and run with `-o NEW.h5`, which reuses them "
+			  "if their settings are the same; or else ";
+	}
 	return !what ||
 		results_fail(error,
-			"cannot write %s: it would replace unfinished work of %s (%s); name another file, or "
+			"cannot write %s: it would replace unfinished work of %s (%s); %sname another file, or "
 			"discard that work with --force",
-			journal->path, what, journal->path_journal);
+			journal->path, what, journal->path_journal, way);
 }
 
 /* Reads the part at *offset, and moves the offset behind it. Returns NULL if it is damaged. The caller frees it. */
