@@ -8,6 +8,7 @@
 # The scenario `consensus` has two more fixed lies, five attackers, and all rules in each case.
 title: What does consensus buy?
 seed: 1
+compress: on
 replications: 25
 stop: {items: 40}
 validators: 10

@@ -11,6 +11,7 @@
 # use `synod new mine --like consensus --data TABLE.csv`.
 title: What does consensus buy?
 seed: 1
+compress: on
 replications: 10
 stop: {items: 20}
 validators: 10

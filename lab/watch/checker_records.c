@@ -143,18 +143,20 @@ void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t
 	uint64_t value_b, const char *detail)
 {
 	/* A wrongly committed batch is also executed, but only reported once. */
-	for (uint64_t i = 0; i < lab->watch->n_violations && i < VIOLATIONS_MAX; i++) {
+	const uint64_t n_kept = lab->watch->n_violations < VIOLATIONS_MAX ? lab->watch->n_violations : VIOLATIONS_MAX;
+	for (uint64_t i = n_kept; i-- > 0 && instance <= lab->watch->violations[i].highest_instance;) {
 		const struct violation *told = &lab->watch->violations[i];
-		if (strcmp(told->invariant, invariant) == 0 && told->node_b == b && told->instance == instance &&
-			told->value_a == value_a && told->value_b == value_b) {
+		if (told->instance == instance && told->node_b == b && told->value_a == value_a && told->value_b == value_b &&
+			strcmp(told->invariant, invariant) == 0) {
 			return;
 		}
 	}
 	if (lab->watch->n_violations < VIOLATIONS_MAX) {
+		const uint64_t highest = n_kept == 0 ? 0 : lab->watch->violations[n_kept - 1].highest_instance;
 		detail = strcmp(invariant, "agreement") == 0 ? blame_signers(lab, detail) : detail;
 		lab->watch->violations[lab->watch->n_violations] = (struct violation){invariant, lab->world.now, a, b, instance,
 			value_a, value_b, detail, 0, strcmp(invariant, "liveness") == 0 || strcmp(invariant, "totality") == 0,
-			false};
+			false, instance > highest ? instance : highest};
 		tell_listener(lab, &lab->watch->violations[lab->watch->n_violations]);
 	}
 	lab->watch->n_violations++;

@@ -46,8 +46,9 @@ struct violation {
 	uint64_t instance, value_a, value_b;
 	const char *detail; /* what happened, in words */
 	uint32_t order;
-	bool liveness;    /* a liveness violation */
-	bool transaction; /* between clients: `instance` is a transaction */
+	bool liveness;             /* a liveness violation */
+	bool transaction;          /* between clients: `instance` is a transaction */
+	uint64_t highest_instance; /* of this one and those found before it */
 };
 
 #define VIOLATIONS_MAX 1000
