@@ -64,7 +64,7 @@ static bool open_runs(struct own_panel *panel, const struct figure_job *job, str
 			where[n++] = condition;
 		}
 	}
-	good = good && frame_open(&panel->frame, request->path, where + n_fixed, n - n_fixed, error);
+	good = good && frame_open_beside(&panel->frame, job->frame, request->path, where + n_fixed, n - n_fixed, error);
 	free(where);
 	if (!good) {
 		panel->frame.file = NULL;

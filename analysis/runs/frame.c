@@ -504,15 +504,10 @@ bool frame_select(
 	return n >= 0;
 }
 
-bool frame_open(
+/* Fills a frame that has only its file. */
+static bool read_rows(
 	struct frame *frame, const char *path, const char *const *where, size_t n_where, struct results_error *error)
 {
-	*frame = (struct frame){0};
-	error->text[0] = '\0';
-	frame->file = results_open(path, error);
-	if (frame->file == NULL) {
-		return false;
-	}
 	frame->runs = results_table(frame->file, TABLE_RUNS, &frame->schema, error);
 	if (frame->runs == NULL || !frame_fits(frame->schema)) {
 		if (error->text[0] == '\0') {
@@ -541,6 +536,25 @@ bool frame_open(
 	frame->settings = results_settings(frame->file);
 	frame_fill(frame);
 	return true;
+}
+
+bool frame_open(
+	struct frame *frame, const char *path, const char *const *where, size_t n_where, struct results_error *error)
+{
+	error->text[0] = '\0';
+	*frame = (struct frame){.file = results_open(path, error)};
+	return frame->file != NULL && read_rows(frame, path, where, n_where, error);
+}
+
+bool frame_open_beside(struct frame *frame, const struct frame *other, const char *path, const char *const *where,
+	size_t n_where, struct results_error *error)
+{
+	if (other->file == NULL) {
+		return frame_open(frame, path, where, n_where, error);
+	}
+	error->text[0] = '\0';
+	*frame = (struct frame){.file = other->file, .borrows_file = true};
+	return read_rows(frame, path, where, n_where, error);
 }
 
 void frame_fill(struct frame *frame)
@@ -593,7 +607,9 @@ void frame_close(struct frame *frame)
 	free(frame->outcomes);
 	free(frame->by_run);
 	free(frame->row_at);
-	results_close(frame->file);
+	if (!frame->borrows_file) {
+		results_close(frame->file);
+	}
 	if (frame->table != NULL) {
 		settings_destroy(frame->table->settings);
 		block_finish(&frame->table->block);

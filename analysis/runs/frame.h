@@ -97,12 +97,16 @@ struct frame {
 	struct run_outcome *outcomes; /* of each row */
 	char by_results[200];         /* the conditions that select runs by their verdicts or KPIs */
 	bool wrong_where;
+	bool borrows_file;
 };
 
 /* Reads the rows of the table of runs that satisfy all conditions (results/where.h). The frame owns the file. False: see
  * `error`; frame->wrong_where if a condition is invalid. O(rows log rows) for each key. */
 bool frame_open(
 	struct frame *frame, const char *path, const char *const *where, size_t n_where, struct results_error *error);
+/* The same without a second copy of the runs. `other` is from the same path, and must outlive the frame. */
+bool frame_open_beside(struct frame *frame, const struct frame *other, const char *path, const char *const *where,
+	size_t n_where, struct results_error *error);
 void frame_close(struct frame *frame);
 /* Gives keys and levels their names in a paper. `names` must live as long as the frame. False: two levels of a key would have
  * the same name. */
