@@ -49,6 +49,7 @@ struct legend_item {
 	enum legend_kind kind;
 	size_t style; /* from 0 */
 	const char *text;
+	bool is_too_tall; /* its style's marker would cover the next row */
 };
 
 /* The size of a marker that lies under n others. */

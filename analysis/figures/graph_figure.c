@@ -52,8 +52,8 @@ bool graph_figure_draw(const struct graph_picture *picture, const struct figures
 		.top_pt = 2 * TEXT_PT};
 	for (enum graph_shape shape = 0; shape < SHAPES; shape++) {
 		if (picture->legend[shape] != NULL) {
-			page.legend[page.n_legend++] = (struct legend_item){
-				shape <= SHAPE_PATH ? LEGEND_STROKE : LEGEND_POINT, FIRST_STYLE + shape, picture->legend[shape]};
+			page.legend[page.n_legend++] = (struct legend_item){shape <= SHAPE_PATH ? LEGEND_STROKE : LEGEND_POINT,
+				FIRST_STYLE + shape, picture->legend[shape], shape == SHAPE_ANCHOR};
 		}
 	}
 	struct plot plot = {0};

@@ -86,8 +86,8 @@ static void draw_symbol(struct plot *plot, const struct legend_item *item, doubl
 		}
 	}
 	if (item->kind == LEGEND_LINE || item->kind == LEGEND_POINT) {
-		fprintf(plot->script, "set label '' at screen %.5f, %.5f point ls %zu\n", (x + width / 2) / plot->width, level,
-			style);
+		fprintf(plot->script, "set label '' at screen %.5f, %.5f point ls %zu%s\n", (x + width / 2) / plot->width,
+			level, style, item->is_too_tall ? " ps 1.4" : "");
 	}
 	if (item->kind == LEGEND_BAR || item->kind == LEGEND_PALE_BAR || item->kind == LEGEND_AREA) {
 		draw_colour(plot, x, width, y, item->style, item->kind == LEGEND_PALE_BAR);
