@@ -14,7 +14,7 @@ extern const struct attack attack_random, attack_targeted, attack_gradient, atta
 extern const struct attack attack_balancing, attack_ex_ante_reorg, attack_eclipse, attack_lua, attack_pick_reports,
 	attack_external;
 extern const struct attack attack_withhold_batches, attack_own_lie, attack_miscode, attack_false_field,
-	attack_early_block;
+	attack_early_block, attack_false_role;
 extern const struct attack attack_no_reveal, attack_lazy, attack_skip_check, attack_honest, attack_choose;
 extern const struct attack attack_dissensus;
 
@@ -84,5 +84,6 @@ const struct plugin *const builtin_attacks[] = {
 	&attack_dissensus.plugin,
 	&attack_false_field.plugin,
 	&attack_early_block.plugin,
+	&attack_false_role.plugin,
 	NULL,
 };

@@ -1,4 +1,5 @@
-/* `false-field` and `early-block`: lies within the tables of a script's messages, and in the blocks of its graph. */
+/* Attacks on scripts. `false-field` and `early-block` falsify the tables of messages and the blocks of a graph, and `false-role`
+ * sends the messages of other validators. */
 #include "on_nodes.h"
 #include "sim/script_lie.h"
 
@@ -17,14 +18,19 @@ static const struct script_lie *in_blocks(const void *settings)
 	return lie->field == NULL || strcmp(lie->message, SCRIPT_LIE_BLOCK) == 0 ? lie : NULL;
 }
 
+static bool is_meant(const struct node_list *to, uint32_t receiver)
+{
+	bool is = !to->given;
+	for (size_t i = 0; i < to->n; i++) {
+		is |= to->nodes[i] == receiver;
+	}
+	return is;
+}
+
 static void tamper(const void *settings, struct attack_copy *copy)
 {
 	const struct attack_false_field *attack = settings;
-	bool is_meant = !attack->to.given;
-	for (size_t i = 0; i < attack->to.n; i++) {
-		is_meant |= attack->to.nodes[i] == copy->to;
-	}
-	if (is_meant && attack->lie.field != NULL) {
+	if (is_meant(&attack->to, copy->to) && attack->lie.field != NULL) {
 		copy->hands->falsify(copy, &attack->lie);
 	}
 }
@@ -58,8 +64,11 @@ static const struct param false_field_params[] = {
 	{PARAM(CHOICE, "change", struct attack_false_field, lie.change), .choices = SCRIPT_LIE_CHANGES, .fallback = "none",
 		.help = "none: omit a certificate or a block's field, or empty a list; previous: subtract 1, take another "
 				"certificate, or shorten a list; next: add 1, negate a truth value, or sign the next statement alone; "
-				"earlier: repeat an earlier value; zero: send 0, or sign the statement alone"},
+				"earlier: repeat an earlier value; zero: send 0, or sign the statement alone; "
+				"fill: put an earlier certificate into the field if it is nil"},
 	{PARAM(NODES, "to", struct attack_false_field, to), .help = "the validators that receive the lie; unset: all"},
+	{PARAM(STRING, "statement", struct attack_false_field, lie.statement), .when = "change = fill",
+		.help = "the first value of the certificate's statement, such as vote; unset: any"},
 	PARAM_END,
 };
 
@@ -89,4 +98,99 @@ const struct attack attack_early_block = {
 	.knows = "its own state. The block has the fields that `graph.fields` returns at that time",
 	.tamper = tamper,
 	.in_blocks = in_blocks,
+};
+
+struct attack_false_role {
+	struct attack_common common;
+	const char *message;
+	bool other_batch;
+	int64_t times;
+	struct node_list to;
+	unsigned kind; /* of `message` */
+};
+
+struct false_role_memory {
+	struct message heard;
+	enum message_role role;
+	bool is_due;
+	int64_t n_sent;
+};
+
+static void false_role_hear(const void *settings, struct attack_heard *heard)
+{
+	const struct attack_false_role *attack = settings;
+	struct false_role_memory *memory = heard->memory;
+	if (heard->message->kind == attack->kind && memory->n_sent < attack->times) {
+		*memory = (struct false_role_memory){*heard->message, heard->role, true, memory->n_sent};
+	}
+}
+
+static void false_role_tamper(const void *settings, struct attack_copy *copy)
+{
+	const struct attack_false_role *attack = settings;
+	struct false_role_memory *memory = copy->memory;
+	if (!memory->is_due) {
+		return;
+	}
+	memory->is_due = false;
+	memory->n_sent++;
+	for (uint32_t to = 0; to < copy->node->n_validators; to++) {
+		if (to == copy->node->id || !is_meant(&attack->to, to)) {
+			continue;
+		}
+		struct message message = memory->heard;
+		struct attack_copy own = *copy;
+		own.message = &message;
+		own.to = to;
+		if (attack->other_batch && memory->role == ROLE_PROPOSAL) {
+			copy->hands->propose(&own, 1);
+		}
+		copy->hands->send(copy, to, &message);
+	}
+}
+
+static bool false_role_finish(void *settings, const struct shape *shape, const char **param, char error[256])
+{
+	struct attack_false_role *attack = settings;
+	if (attack->to.leader) {
+		*param = "to";
+		snprintf(error, 256, "takes validator numbers");
+		return false;
+	}
+	unsigned i = 0;
+	const char *const *names = shape->message_names; /* without them, the attack's facts refuse the protocol */
+	while (names != NULL && names[i] != NULL && strcmp(names[i], attack->message) != 0) {
+		i++;
+	}
+	if (names != NULL && names[i] == NULL) {
+		*param = "message";
+		snprintf(error, 256, "must be a message of the script");
+		return false;
+	}
+	attack->kind = MESSAGE_PROTOCOL + i;
+	return attack_nodes_finish(settings, shape, param, error);
+}
+
+static const struct param false_role_params[] = {
+	ATTACK_WHO_PARAMS(struct attack_false_role),
+	{PARAM(STRING, "message", struct attack_false_role, message), .flags = PARAM_REQUIRED,
+		.help = "the kind of message"},
+	{PARAM(BOOL, "other_batch", struct attack_false_role, other_batch), .fallback = "on",
+		.help = "a proposal gets another batch, as in `equivocate`"},
+	{PARAM(INT, "times", struct attack_false_role, times), RANGE(1, 1e6), .fallback = "20",
+		.help = "maximum number of messages that each attacker imitates, since answers may cause further ones"},
+	{PARAM(NODES, "to", struct attack_false_role, to), .help = "the validators that receive the message; unset: all"},
+	PARAM_END,
+};
+
+const struct attack attack_false_role = {
+	.plugin = {PLUGIN("false-role", false_role_params, struct attack_false_role),
+		.summary =
+			"sends another validator's message of a script in its own name, such as a proposal although it does not lead",
+		.finish = false_role_finish, .facts = "needs a script's fields"},
+	.knows =
+		"the latest message of this kind that it has received. It sends its imitation together with its own next message",
+	.tamper = false_role_tamper,
+	.hear = false_role_hear,
+	.memory_size = sizeof(struct false_role_memory),
 };

@@ -222,7 +222,7 @@ static void print_summary(const struct explore_request *request, const struct ex
 		bool goes_on = result->heals && result->at_known_limit.n == 0;
 		printf("\nNothing was found: no invariant broke%s. Other schedules may still break the protocol.\n",
 			goes_on ? ", and every run went on once its faults had ended" : "");
-		gaps_print(result, scenario_n_points(request->file) > 1);
+		gaps_print(request, result);
 	}
 	if ((request->for_s > 0 || atomic_load(&interrupted)) && result->n_runs > 0) {
 		printf("\nWith `--runs %" PRIu64 " --seed %" PRIu64 "`, the same search gives the same result.\n",

@@ -2,6 +2,7 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "protocols/questions.h"
 
 #include <string.h>
 
@@ -55,8 +56,28 @@ static void print_sort(const struct explore_result *result, enum explore_gap_sor
 	puts(n == 0 ? "." : ", ...; `--json` lists all.");
 }
 
-void gaps_print(const struct explore_result *result, bool names_protocols)
+/* The lists above it count only what the search can do. */
+static void print_never_tried(const struct explore_request *request, const struct explore_result *result)
 {
+	bool are_scripts = true;
+	for (size_t point = 0; point < scenario_n_points(request->file); point++) {
+		are_scripts &= protocol_is_script((const void *)scenario_point(request->file, point)->protocol.plugin);
+	}
+	if (!request->beyond && result->n_faulty_max == 0) {
+		return;
+	}
+	puts(
+		"  The search never tries some Byzantine behaviour: messages that resemble no honest one, false texts or fractions,\n"
+		"  longer lists, values of another type, and values that are computed to pass a check.");
+	if (!are_scripts || result->n_lies_tried == 0 || result->n_lies_tried < result->n_lies) {
+		printf("  Messages of another role, and earlier certificates in empty fields, are tried only %s.\n",
+			are_scripts ? "among the simple lies, which this search has not completed" : "for protocols in Lua");
+	}
+}
+
+void gaps_print(const struct explore_request *request, const struct explore_result *result)
+{
+	const bool names_protocols = scenario_n_points(request->file) > 1;
 	for (enum explore_gap_sort sort = 0; sort < GAP_SORTS; sort++) {
 		if (result->gaps.n_targets[sort] > 0) {
 			print_sort(result, sort, names_protocols);
@@ -69,6 +90,7 @@ void gaps_print(const struct explore_result *result, bool names_protocols)
 		puts(
 			"  The search cannot list all that never happened, since a protocol declares no messages or is too large.");
 	}
+	print_never_tried(request, result);
 }
 
 static void print_untried(const struct explore_result *result, struct json *json)

@@ -4,8 +4,8 @@
 
 #include "studies/explore.h"
 
-/* Prints at most five lines. */
-void gaps_print(const struct explore_result *result, bool names_protocols);
+/* Prints a line for each sort of gap, and the behaviour that the search never tries. */
+void gaps_print(const struct explore_request *request, const struct explore_result *result);
 void gaps_print_json(const struct explore_request *request, const struct explore_result *result);
 
 #endif

@@ -1,7 +1,7 @@
 /* Finds and changes the values within a script's tables (protocols/script_fields.h).
  *
- * Both work on the bytes of values.h. No lie makes a value longer, so it is changed in place. Transactions are left to the
- * attacks on batches, since a liar cannot invent a client's signature. */
+ * Both work on the bytes of values.h. Values are changed in place, and only `fill` needs further room. Transactions are left to
+ * the attacks on batches, since a liar cannot invent a client's signature. */
 #include "graph_script.h"
 #include "message_values.h"
 
@@ -51,7 +51,12 @@ static struct script_field field_at(const char *path, const char *value)
 	size_t n = (size_t)(value_skip(value) - value);
 	bool is_empty = *value == 'n' || (*value == '{' && n == 2) || (*value == 'i' && memcmp(value, zero, n) == 0);
 	uint64_t digest = node_digest(value, n); /* it depends on addresses, and serves only for comparisons */
-	return (struct script_field){path, digest, is_empty, true, changes_of(value)};
+	struct script_field field = {path, digest, is_empty, true, changes_of(value)};
+	if (*value == 'c' && value_certificate(value)->code == NULL) {
+		field.changes |= BIT(CHANGE_FILL);
+		certificate_name(value_certificate(value), field.statement);
+	}
+	return field;
 }
 
 static void visit_entries(const struct visitor *visitor, const char *path, const char *table)
@@ -121,7 +126,8 @@ struct liar {
 	struct node *node;
 	const struct script_lie *lie;
 	struct script_lie_memory *memory;
-	char *end; /* of all values */
+	char *end;                         /* of all values */
+	const struct certificate *filling; /* NULL: it fills no field */
 	bool has_lied;
 };
 
@@ -177,8 +183,49 @@ static void change_scalar(struct liar *liar, char *value)
 	liar->has_lied |= memcmp(honest, value, n) != 0;
 }
 
+static const struct certificate *filling_of(struct node *node, const struct script_lie *lie)
+{
+	return lie->change == CHANGE_FILL ? scripted_earlier_certificate(node, lie->statement) : NULL;
+}
+
+static size_t entry_bytes(const char *name)
+{
+	return 1 + sizeof(size_t) + strlen(name) + VALUE_CERTIFICATE_BYTES;
+}
+
+/* The most bytes that the lie adds to these values: an entry for each table. */
+static size_t added_bytes(const struct script_lie *lie, const char *values, size_t n)
+{
+	size_t n_tables = 0;
+	for (size_t i = 0; i < n && lie->change == CHANGE_FILL; i++) {
+		n_tables += values[i] == '{';
+	}
+	return n_tables * entry_bytes(lie->field);
+}
+
+/* Adds the lie's field to the table with this path, if it belongs there and is missing. A list gets no named entry. */
+static void fill_table(struct liar *liar, const char *path, char *table)
+{
+	const char *field = liar->lie->field, *dot = strrchr(field, '.'), *name = dot == NULL ? field : dot + 1;
+	const size_t n_path = dot == NULL ? 0 : (size_t)(dot - field), n_name = strlen(name);
+	const bool has_names = table[1] == 's' || *path == '\0';
+	if (!has_names || strlen(path) != n_path || strncmp(path, field, n_path) != 0 || value_entry(table, name) != NULL) {
+		return;
+	}
+	char *entry = table + (value_skip(table) - table) - 1;
+	memmove(entry + entry_bytes(name), entry, (size_t)(liar->end - entry));
+	*entry = 's';
+	memcpy(entry + 1, &n_name, sizeof(n_name));
+	value_set_certificate(stpcpy(entry + 1 + sizeof(n_name), name), liar->filling);
+	liar->end += entry_bytes(name);
+	liar->has_lied = true;
+}
+
 static void falsify(struct liar *liar, const char *path, char *value, bool is_optional)
 {
+	if (liar->filling != NULL && *value == '{') {
+		fill_table(liar, path, value);
+	}
 	if (strcmp(path, liar->lie->field) != 0 || *path == '\0') {
 		for (char *key = value + 1; *value == '{' && *key != '}'; key += value_skip(value_skip(key)) - key) {
 			char longer[SCRIPT_PATH_BYTES];
@@ -194,17 +241,27 @@ static void falsify(struct liar *liar, const char *path, char *value, bool is_op
 	}
 }
 
-/* The message keeps its size on the wire. */
+/* Changes within tables keep the message's size on the wire. */
 void protocol_falsify(
 	struct node *node, struct message *copy, const struct script_lie *lie, struct script_lie_memory *memory)
 {
 	const struct scripted_kind *kind = own_kind(scripted_protocol_of(node), copy);
-	if (kind == NULL || copy->body == NULL || strcmp(kind->name, lie->message) != 0) {
+	if (kind == NULL || strcmp(kind->name, lie->message) != 0) {
 		return;
 	}
-	size_t size = sizeof(struct body) + ((const struct body *)copy->body)->n_bytes;
-	struct body *body = memcpy(node_passing(node, size), copy->body, size);
-	struct liar liar = {node, lie, memory, body->content + body->n_bytes};
+	const struct certificate *filling = filling_of(node, lie);
+	for (unsigned i = 0; i < kind->n_fields && filling != NULL; i++) {
+		if (strcmp(kind->fields[i], lie->field) == 0 && !scripted_names_transactions(lie->field)) {
+			scripted_fill_field(node, copy, i, filling);
+		}
+	}
+	const struct body *honest = copy->body;
+	if (honest == NULL) {
+		return;
+	}
+	const size_t size = sizeof(*honest) + honest->n_bytes, more = added_bytes(lie, honest->content, honest->n_bytes);
+	struct body *body = memcpy(node_passing(node, size + more), honest, size);
+	struct liar liar = {node, lie, memory, body->content + body->n_bytes, filling};
 	char *value = body->content;
 	for (unsigned i = 0; i < kind->n_fields; i++) {
 		if (type_of(copy, kind, i) != TYPE_IN_BODY) {
@@ -228,15 +285,28 @@ void protocol_use_block_lies(const struct node *node, block_lies lies)
 bool scripted_falsify_block(struct node *node, const struct script_lie *lie, void *memory, void *block)
 {
 	struct graph_fields *fields = ((struct graph_block *)block)->fields;
-	if (lie->field == NULL || fields == NULL || fields->digest == 0) {
+	const bool has_fields = fields != NULL && fields->digest != 0;
+	const struct certificate *filling = filling_of(node, lie);
+	if (lie->field == NULL || (!has_fields && filling == NULL)) {
 		return false;
 	}
-	struct liar liar = {node, lie, memory, fields->content + (value_skip(fields->content) - fields->content)};
+	if (!has_fields) {
+		fields = scripted_fields_of(node, block);
+		fields->content = arena_grow(node_arena(node), fields->content, 1, 0, sizeof("{}"), &fields->capacity);
+		memcpy(fields->content, "{}", sizeof("{}"));
+	}
+	const size_t n = (size_t)(value_skip(fields->content) - fields->content),
+				 more = added_bytes(lie, fields->content, n);
+	fields->content = arena_grow(node_arena(node), fields->content, 1, n, n + more, &fields->capacity);
+	struct liar liar = {node, lie, memory, fields->content + n, filling};
 	falsify(&liar, "", fields->content, false);
 	if (liar.has_lied) {
 		node_log(node, "the attack `false-field` changes a field of this validator's block");
 		fields->digest = values_hash(fields->content, (size_t)(liar.end - fields->content)) | 1;
-		fields->lie = lie->field;
+		/* Most blocks rightly lack a field, so a search follows a filled one only in a block that should have waited for it. */
+		if (filling == NULL || fields->lie != NULL || !scripted_protocol_of(node)->holds_blocks_back) {
+			fields->lie = lie->field;
+		}
 		((struct scripted_node *)node->state)->breaks_own_rules = true;
 	}
 	return liar.has_lied;

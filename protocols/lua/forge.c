@@ -444,6 +444,42 @@ static const struct certificate *another(struct node *node, const struct certifi
 	return NULL;
 }
 
+void certificate_name(const struct certificate *certificate, char name[SCRIPT_PATH_BYTES])
+{
+	const char *first = certificate->statement;
+	name[0] = '\0';
+	if (certificate->n_bytes > 0 && *first == 's') {
+		const char *text = first + 1 + sizeof(size_t);
+		snprintf(name, SCRIPT_PATH_BYTES, "%.*s", (int)(value_skip(first) - text), text);
+	}
+}
+
+const struct certificate *scripted_earlier_certificate(struct node *node, const char *statement)
+{
+	const struct knowledge *knowledge = knowledge_of(node);
+	const struct certificate *best = NULL;
+	for (size_t i = 1; i <= knowledge->n_certificates && i <= REMEMBERED; i++) {
+		const struct certificate *seen = knowledge->certificates[(knowledge->n_certificates - i) % REMEMBERED];
+		char name[SCRIPT_PATH_BYTES];
+		certificate_name(seen, name);
+		if ((statement == NULL || strcmp(name, statement) == 0) &&
+			(best == NULL || seen->n_signers > best->n_signers)) {
+			best = seen;
+		}
+	}
+	return best;
+}
+
+void scripted_fill_field(struct node *node, struct message *copy, unsigned field, const struct certificate *certificate)
+{
+	const struct scripted_kind *kind = kind_of(node, copy);
+	const enum type type = type_of(copy, kind, field);
+	if (type == TYPE_NIL || (type == TYPE_IN_BODY && content_of(copy)[bytes_before(copy, kind, field)] == 'n')) {
+		value_set_certificate(make_room(node, copy, field, VALUE_CERTIFICATE_BYTES), certificate);
+		set_place(copy, kind, field, TYPE_IN_BODY, certificate->id + 1);
+	}
+}
+
 /* The statement with the liar's signature alone. Its integer number `which` is raised by 1, if it has so many. The false form
  * of a fragment belongs to an inconsistent code. */
 static const struct certificate *signed_alone(struct node *node, const struct certificate *honest, uint64_t which)

@@ -81,7 +81,7 @@ static bool is_field_name(lua_State *lua, int i)
 		strcmp(lua_tostring(lua, i), "author") != 0;
 }
 
-static struct graph_fields *fields_of(const struct node *node, struct graph_block *block)
+struct graph_fields *scripted_fields_of(const struct node *node, struct graph_block *block)
 {
 	if (block->fields == NULL) {
 		block->fields = arena_new(node_arena(node), struct graph_fields);
@@ -121,7 +121,7 @@ static void take_fields(lua_State *lua, struct node *node, struct question *ques
 	if (size_bytes > FIELDS_BYTES_MAX) {
 		refuse_fields(lua, node, "100 MB");
 	}
-	struct graph_fields *fields = fields_of(node, question->block);
+	struct graph_fields *fields = scripted_fields_of(node, question->block);
 	scripted_run_of(node)->fields_bytes += writer.n > fields->capacity ? writer.n : 0;
 	if (scripted_run_of(node)->fields_bytes > KEPT_BYTES_MAX * node->n_validators) {
 		refuse_fields(lua, node, "64 MiB for each validator in the blocks that are kept");
@@ -205,7 +205,7 @@ static void fill(struct node *node, struct graph_block *block)
 	}
 	if (scripted_graph_of(node)->is_early) {
 		node_log(node, "the attack `early-block` makes a block that `graph.may_advance` forbids");
-		fields_of(node, block)->lie = SCRIPT_LIE_EARLY;
+		scripted_fields_of(node, block)->lie = SCRIPT_LIE_EARLY;
 		((struct scripted_node *)node->state)->breaks_own_rules = true;
 	}
 	ask(node, (struct question){HOOK_FIELDS, (lua_Integer)block->round, .take = take_fields, .block = block});

@@ -57,6 +57,8 @@ bool scripted_is_graph_call(const char *name);
 
 /* false_fields.c: a block_lie_teller, whose context is the new block. */
 bool scripted_falsify_block(struct node *node, const struct script_lie *lie, void *memory, void *block);
+/* Gives the block empty fields if it has none. */
+struct graph_fields *scripted_fields_of(const struct node *node, struct graph_block *block);
 
 /* graph_rules.c: `start` of struct protocol. */
 void scripted_graph_start(struct node *node);

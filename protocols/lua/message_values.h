@@ -28,4 +28,12 @@ static inline uint64_t place_of(const struct message *message, const struct scri
 	return place;
 }
 
+/* forge.c. A certificate's name is the first value of its statement, or empty if that is no text. */
+void certificate_name(const struct certificate *certificate, char name[SCRIPT_PATH_BYTES]);
+/* Among the certificates with this name (NULL: any) that the attacker remembers, the latest with the most signers, or NULL. */
+const struct certificate *scripted_earlier_certificate(struct node *node, const char *statement);
+/* Has no effect unless the field is nil. */
+void scripted_fill_field(
+	struct node *node, struct message *copy, unsigned field, const struct certificate *certificate);
+
 #endif

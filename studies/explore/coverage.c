@@ -28,6 +28,7 @@ struct coverage {
 	} wanted[GAP_SORTS];
 	struct told_lie under_way[UNDER_WAY], handled;
 	size_t n_told;
+	const struct target *imitated; /* the kind of message that attackers send out of their role; NULL: none */
 	/* The latest false block that an honest validator has added, and the authors that its parents lack. */
 	struct false_block {
 		const struct target *target; /* NULL: there is none */
@@ -170,6 +171,10 @@ static void note_received(struct coverage *coverage, const struct trace_event *e
 			coverage->handled = *lie;
 		}
 	}
+	if (coverage->imitated != NULL && event->message->kind == MESSAGE_PROTOCOL + coverage->imitated->number) {
+		note_arrival(coverage, coverage->imitated);
+		coverage->handled.target = coverage->imitated;
+	}
 	note_block(coverage, protocol_block_lie(coverage->run.protocol, event->message));
 }
 
@@ -215,6 +220,18 @@ static void note(void *context, const struct trace_event *event)
 	}
 }
 
+static bool imitates(struct schedule *schedule, const struct target *target)
+{
+	for (size_t i = 0; i < schedule->parts.n && target->may_be_imitated; i++) {
+		struct part *part = &schedule->parts.all[i];
+		const struct setting *message = part_find(part, "other_batch") == NULL ? NULL : part_find(part, "message");
+		if (message != NULL && strcmp(message->word, target->owner) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
 void coverage_run(const struct coverage_request *request, struct schedule *schedule, struct attempt *attempt,
 	struct hits *hits, struct reached *reached)
 {
@@ -231,6 +248,9 @@ void coverage_run(const struct coverage_request *request, struct schedule *sched
 		if (targets->all[i].point == point && is_wanted && (has_liars || sort != GAP_FIELD)) {
 			wanted[n++] = &targets->all[i];
 			coverage.wanted[sort].all = wanted + n - ++coverage.wanted[sort].n;
+		}
+		if (targets->all[i].point == point && imitates(schedule, &targets->all[i])) {
+			coverage.imitated = &targets->all[i];
 		}
 	}
 	*hits = (struct hits){0};

@@ -1,8 +1,8 @@
 /* The search: batches of runs, shared by threads and ranks. A run is a function of its number and of the earlier batches, and
  * its outcome is plain data. Outcomes are merged in the order of the runs' numbers, whoever has executed them.
  *
- * A batch belongs to one of two *strands*: drawn schedules, or simple lies (lie_cases.h). Each strand numbers its own runs and
- * learns its own states, so that neither changes the schedules of the other.
+ * A batch belongs to one of three *strands*: drawn schedules, simple lies, or additions (lie_cases.h). Each strand numbers its
+ * own runs and learns its own states, so that none changes the schedules of another.
  *
  * The record of a batch (studies/shared_batches.h) is small, since a journal keeps all records. It has the notable runs, whose
  * schedules are drawn again from their numbers, and the words of the known states that have changed. */
@@ -36,7 +36,7 @@
 #define LIES_EARLY 10
 #define LIES_LATER_EVERY 16
 
-enum strand { DRAWN, LIES, STRANDS };
+enum strand { DRAWN, LIES, ADDITIONS, STRANDS };
 
 #define KNOWN_PLAIN offsetof(struct known_states, schedules) /* bytes without pointers */
 
@@ -74,7 +74,7 @@ struct search {
 	struct known_states known[STRANDS];
 	struct targets targets;
 	struct hits hits;
-	struct lie_cases lies;
+	struct lie_cases lies[STRANDS];
 	double begun_s; /* earlier by the time of an interrupted search */
 };
 
@@ -98,16 +98,29 @@ static uint64_t n_lie_batches(uint64_t n)
 	return n <= n_early ? (n + LIES_EVERY - 2) / LIES_EVERY : LIES_EARLY + (n - n_early) / LIES_LATER_EVERY;
 }
 
+/* Additions get half as many batches, from batch 4 on. Their numbers are even, and those of simple lies are odd. */
+static uint64_t n_batches_of(const struct search *search, enum strand strand, uint64_t n)
+{
+	if (search->lies[strand].n_own == 0) {
+		return 0;
+	}
+	if (strand == LIES) {
+		return n_lie_batches(n);
+	}
+	return n < 3 ? 0 : (n_lie_batches(n - 3) + 1) / 2;
+}
+
 static struct turn turn_of(const struct search *search, uint64_t run)
 {
-	uint64_t batch = run / EXPLORE_BATCH, n_before = n_lie_batches(batch);
-	if (search->lies.n == 0) {
-		return (struct turn){DRAWN, run};
+	uint64_t batch = run / EXPLORE_BATCH, n_others = 0;
+	for (enum strand strand = LIES; strand < STRANDS; strand++) {
+		const uint64_t n_before = n_batches_of(search, strand, batch);
+		if (n_batches_of(search, strand, batch + 1) > n_before) {
+			return (struct turn){strand, n_before * EXPLORE_BATCH + run % EXPLORE_BATCH};
+		}
+		n_others += n_before;
 	}
-	if (n_lie_batches(batch + 1) > n_before) {
-		return (struct turn){LIES, n_before * EXPLORE_BATCH + run % EXPLORE_BATCH};
-	}
-	return (struct turn){DRAWN, run - n_before * EXPLORE_BATCH};
+	return (struct turn){DRAWN, run - n_others * EXPLORE_BATCH};
 }
 
 /* The frame whose small case the run tries, and the number of this case. NULL: the run is no small case. */
@@ -128,8 +141,9 @@ static uint32_t schedule_of(const struct search *search, uint64_t run, struct sc
 {
 	const struct turn turn = turn_of(search, run);
 	uint64_t number, seed = search->request->seed;
-	if (turn.strand == LIES) {
-		return lie_case_schedule(search->frames, &search->lies, &search->known[LIES], seed, turn.number, schedule);
+	if (turn.strand != DRAWN) {
+		return lie_case_schedule(
+			search->frames, &search->lies[turn.strand], &search->known[turn.strand], seed, turn.number, schedule);
 	}
 	const struct frame *frame = small_case_of(search->frames, turn.number, &number);
 	if (frame != NULL) {
@@ -184,7 +198,7 @@ static void outcome_of(const struct search *search, struct schedule *schedule, s
 	outcome->reached.n = 0;
 	if (search->request->counts || search->request->learns) {
 		const struct coverage_request watched = {
-			search->frames, &search->targets, &search->hits, turn_of(search, outcome->note.run).strand == LIES};
+			search->frames, &search->targets, &search->hits, turn_of(search, outcome->note.run).strand != DRAWN};
 		coverage_run(&watched, schedule, &outcome->note.attempt, &outcome->hits, &outcome->reached);
 	} else {
 		attempt_run(&outcome->note.attempt, frame, schedule, NULL);
@@ -376,7 +390,7 @@ static void apply(struct search *search, uint64_t first_run, const void *record,
 	for (uint64_t i = 0, number; i < head->n_runs; i++) {
 		result->n_cases_tried += turn.strand == DRAWN &&
 			small_case_of(search->frames, turn.number + i, &number) != NULL;
-		result->n_lies_tried += turn.strand == LIES && turn.number + i < search->lies.n;
+		result->n_lies_tried += turn.number + i < search->lies[turn.strand].n_own;
 	}
 	result->n_runs += head->n_runs;
 	result->n_states = search->known[DRAWN].n;
@@ -520,8 +534,9 @@ bool explore(const struct explore_request *request, struct explore_result *resul
 	}
 	if (request->learns) {
 		assert(request->first_run == 0); /* no batch spans two strands */
-		search->lies = lie_cases_of(&search->targets);
-		result->n_lies = search->lies.n;
+		search->lies[LIES] = lie_cases_of(&search->targets, false);
+		search->lies[ADDITIONS] = lie_cases_of(&search->targets, true);
+		result->n_lies = search->lies[LIES].n_own + search->lies[ADDITIONS].n_own;
 	}
 	while (good && goes_on(request, result, search->begun_s) && !frame_is_interrupted(frames) &&
 		result->n_runs < request->n_runs) {
@@ -538,9 +553,10 @@ bool explore(const struct explore_request *request, struct explore_result *resul
 		targets_report(&search->targets, &search->hits, frames, result);
 	}
 	free(batch);
-	known_free(&search->known[DRAWN]);
-	known_free(&search->known[LIES]);
-	free(search->lies.all);
+	for (enum strand strand = 0; strand < STRANDS; strand++) {
+		known_free(&search->known[strand]);
+		free(search->lies[strand].all);
+	}
 	free(search->targets.all);
 	free(search);
 	free(frames);

@@ -1,6 +1,7 @@
 #include "lie_cases.h"
 
 #include "attacks/attack.h"
+#include "base/facts.h"
 #include "base/memory.h"
 #include "sim/real.h"
 
@@ -10,6 +11,9 @@
 /* The entities of the random streams, beyond the numbers of runs. */
 #define OF_BACKDROPS (UINT64_C(1) << 48)
 #define OF_CASES (UINT64_C(2) << 48)
+#define WAITS (CHANGE_ZERO + 1) /* cases for each field of a block that may be early */
+#define IMITATIONS 3            /* cases for each kind of message, which draw their receivers, batches and views */
+#define SLOW_BACKDROPS UINT64_C(0x2222222222222222) /* a bit for each in which one validator is slow */
 
 /* --- Delays and partitions --- */
 
@@ -145,27 +149,45 @@ static const char *const *changes_by_rule(const struct message_field *field)
 	}
 }
 
-struct lie_cases lie_cases_of(const struct targets *targets)
+static void add_additions(struct lie_cases *cases, const struct targets *targets)
+{
+	for (size_t t = 0; t < targets->n; t++) {
+		const struct target *target = &targets->all[t];
+		for (int i = 0; (target->changes >> CHANGE_FILL & 1) != 0 && i < (target->may_be_early ? WAITS : 1); i++) {
+			add_case(cases, (struct lie_case){target, "fill"});
+		}
+		for (int i = 0; target->may_be_imitated && i < IMITATIONS; i++) {
+			add_case(cases, (struct lie_case){target});
+		}
+	}
+	cases->n_own = cases->n;
+}
+
+struct lie_cases lie_cases_of(const struct targets *targets, bool are_additions)
 {
 	static const char *const changes[] = {[CHANGE_NONE] = "none",
 		[CHANGE_PREVIOUS] = "previous",
 		[CHANGE_NEXT] = "next",
 		[CHANGE_EARLIER] = "earlier",
 		[CHANGE_ZERO] = "zero"};
-	struct lie_cases cases = {0};
+	struct lie_cases cases = {.are_additions = are_additions};
+	if (are_additions) {
+		add_additions(&cases, targets);
+	}
 	for (size_t t = 0; t < targets->n; t++) {
 		const struct target *target = &targets->all[t];
 		for (size_t i = 0; target->field != NULL && changes_by_rule(target->field)[i] != NULL; i++) {
 			add_case(&cases, (struct lie_case){target, changes_by_rule(target->field)[i], true});
 		}
-		for (unsigned left = target->changes; left != 0; left &= left - 1) {
+		for (unsigned left = target->changes & ~(1U << CHANGE_FILL); left != 0; left &= left - 1) {
 			add_case(&cases, (struct lie_case){target, changes[__builtin_ctz(left)]});
 		}
 		/* A liar can also lack a block's field because it has not waited for it. It tries as many waits as changes. */
-		for (int i = 0; target->may_be_early && i <= CHANGE_ZERO; i++) {
+		for (int i = 0; target->may_be_early && i < WAITS; i++) {
 			add_case(&cases, (struct lie_case){target});
 		}
 	}
+	cases.n_own = are_additions ? cases.n_own : cases.n;
 	return cases;
 }
 
@@ -179,14 +201,32 @@ static const struct plugin *attack_named(const char *name)
 	return *attack;
 }
 
+static bool fills(const struct lie_case *lie)
+{
+	return lie->change != NULL && strcmp(lie->change, "fill") == 0;
+}
+
+static const char *attack_for(const struct lie_case *lie)
+{
+	if (lie->change != NULL) {
+		return "false-field";
+	}
+	return lie->target->may_be_imitated ? "false-role" : "early-block";
+}
+
 /* `to` 0: all receivers. */
 static void tell_lie(struct writer *writer, const struct lie_case *lie, uint64_t to)
 {
 	struct drawing *drawing = &writer->drawing;
 	const struct target *target = lie->target;
-	const struct plugin *attack = attack_named(lie->change == NULL ? "early-block" : "false-field");
-	if (writer->liars == 0 || (attack == NULL && !lie->by_rule)) {
+	const struct plugin *attack = attack_named(attack_for(lie));
+	const bool is_of_module = target->may_be_imitated && attack != NULL &&
+		!plugin_declares(&(struct plugin_value){attack}, "needs a script's fields");
+	if (writer->liars == 0 || (attack == NULL && !lie->by_rule) || is_of_module) {
 		return;
+	}
+	if (fills(lie) && target->may_be_early) { /* a field that is needed is empty only in an early block */
+		tell_lie(writer, &(struct lie_case){target}, 0);
 	}
 	(lie->by_rule ? draw_fault_named(drawing, "rule") : draw_part(drawing, "attacks", attack))->blame = BLAME_LIES;
 	put_nodes(drawing, lie->by_rule ? "from_nodes" : "nodes", writer->liars);
@@ -202,6 +242,11 @@ static void tell_lie(struct writer *writer, const struct lie_case *lie, uint64_t
 	} else if (lie->change != NULL) {
 		put_word(drawing, "field", target->path);
 		put_word(drawing, "change", lie->change);
+		if (fills(lie) && target->statement[0] != '\0') {
+			put_word(drawing, "statement", target->statement);
+		}
+	} else if (target->may_be_imitated) {
+		put_word(drawing, "other_batch", draw_below(drawing, 4) > 0 ? "on" : "off");
 	} else {
 		put_length(drawing, "wait", some_length_ns(drawing));
 		put_word(drawing, "ignores_leader", draw_coin(drawing) ? "on" : "off");
@@ -233,12 +278,52 @@ static uint64_t backdrops_with(const uint64_t senders[BACKDROPS], uint64_t may_l
 	return backdrops;
 }
 
+/* An earlier certificate is of use when its occasion nearly comes again. The lies therefore begin after the first occasion, and
+ * the backdrop's slow validator then gets a shorter delay. */
+static void await_second_occasion(struct writer *writer, sim_time first_ns)
+{
+	struct drawing *drawing = &writer->drawing;
+	uint64_t slow = 0;
+	double delay_ns = 0;
+	for (size_t i = 0; i < drawing->parts->n; i++) {
+		struct part *part = &drawing->parts->all[i];
+		if (part->blame == BLAME_LIES) {
+			assert(part->n < PART_SETTINGS_MAX);
+			part->settings[part->n++] = (struct setting){"from", .type = SETTING_MOMENT, .whole = first_ns + 1};
+		} else if (part_find(part, "delay") != NULL) {
+			slow = part_find(part, "from_nodes")->nodes;
+			delay_ns = (double)part_find(part, "delay")->whole;
+		}
+	}
+	if (drawing->round_ns > 0 && draws_arrivals(writer->frame)) {
+		writer->schedule->n_items *= 2; /* later blocks are full too */
+	}
+	if (slow != 0) {
+		begin_rule(drawing, slow, draw_everyone(drawing), "delay");
+		put_length(drawing, "delay", round_time(delay_ns * real_pow(8, -random_unit(&drawing->stream))));
+		put_moment(drawing, "from", first_ns);
+		put_moment(drawing, "until", drawing->span_ns);
+	}
+}
+
+/* Moves an imitated message to the next view or instance, where it may come before the true one. NULL: it names neither. */
+static const struct lie_case *case_of_moving(const struct lie_cases *cases, const struct target *message)
+{
+	for (const struct lie_case *lie = cases->all; lie < cases->all + cases->n; lie++) {
+		if (lie->by_rule && lie->target->point == message->point && lie->target->number == message->number &&
+			field_is_subject(lie->target->field) && strcmp(lie->change, "next") == 0) {
+			return lie;
+		}
+	}
+	return NULL;
+}
+
 /* In the first pass through the cases, all receivers get the lie. Later passes may divide them, may change a second field,
  * and delay a kind of message, since a validator that knows less accepts more. */
 static void try_case(const struct frame *frames, const struct lie_cases *cases, uint64_t seed, uint64_t turn,
 	struct drawing *first, struct schedule *schedule)
 {
-	const struct lie_case *lie = &cases->all[turn % cases->n];
+	const struct lie_case *lie = &cases->all[turn % cases->n_own];
 	const struct target *target = lie->target;
 	const struct frame *frame;
 	do {
@@ -252,25 +337,34 @@ static void try_case(const struct frame *frames, const struct lie_cases *cases, 
 	}
 	const uint64_t *senders = backdrops_with(target->filling, may_lie) != 0 ? target->filling : target->senders;
 	uint64_t backdrops = backdrops_with(senders, may_lie);
+	if (fills(lie) && (backdrops & SLOW_BACKDROPS) != 0) {
+		backdrops &= SLOW_BACKDROPS;
+	}
 	uint32_t backdrop = backdrops != 0 ? draw_bit(first, backdrops) : draw_below(first, BACKDROPS);
 	backdrop_schedule(frame, seed, backdrop, schedule);
 	struct writer writer = writer_make(frame, schedule, first->stream);
 	struct drawing *drawing = &writer.drawing;
 	may_lie &= backdrops != 0 ? senders[backdrop] : UINT64_MAX;
 	writer.liars = may_lie == 0 ? 0 : UINT64_C(1) << draw_bit(drawing, may_lie);
-	if (backdrops == 0 && frame->usual_kinds != 0 && draw_coin(drawing)) {
+	if (backdrops == 0 && !target->may_be_imitated && frame->usual_kinds != 0 && draw_coin(drawing)) {
 		draw_chaos(&writer, 0); /* it may cause a message that no backdrop has */
 	}
-	bool is_later = turn >= cases->n;
+	bool is_later = turn >= cases->n_own;
 	uint64_t to = is_later && draw_below(drawing, 4) == 0 ? draw_some_nodes(drawing) : 0;
 	const struct lie_case *second = is_later && draw_below(drawing, 4) == 0
 		? some_case(drawing, cases, target->point, target)
 		: NULL;
+	if (target->may_be_imitated) {
+		to = draw_coin(drawing) ? draw_some_nodes(drawing) : 0;
+		second = draw_below(drawing, 3) == 0 ? case_of_moving(cases, target) : second;
+	}
 	tell_lie(&writer, lie, to);
 	if (second != NULL) {
 		tell_lie(&writer, second, to);
 	}
-	if (is_later) {
+	if (fills(lie) && backdrops != 0 && target->filled_ns[backdrop] + 1 < drawing->span_ns) {
+		await_second_occasion(&writer, target->filled_ns[backdrop]);
+	} else if (is_later) {
 		delay_kind(&writer);
 	}
 }
@@ -318,26 +412,28 @@ static void combine(
 	}
 }
 
-/* Prefers the states of accepted lies to the other states after a lie. */
-static const struct known_state *some_state(struct drawing *drawing, const struct known_states *known)
+/* Prefers the states of accepted lies to the other states after a lie. NULL: no addition has been accepted, so a new try is better. */
+static const struct known_state *some_state(
+	struct drawing *drawing, const struct known_states *known, bool are_additions)
 {
 	for (unsigned family = OF_OMISSIONS; family >= OF_LIES; family--) {
 		if (known->families[family].n > 0 && draw_fitted(drawing, FITTED_CHOOSES_ACCEPTED)) {
 			return known_rarest(drawing, known, &known->families[family], 2);
 		}
 	}
-	return known_rare_state(drawing, known);
+	const bool any_accepted = known->families[OF_LIES].n > 0 || known->families[OF_OMISSIONS].n > 0;
+	return !are_additions || any_accepted || draw_coin(drawing) ? known_rare_state(drawing, known) : NULL;
 }
 
 uint32_t lie_case_schedule(const struct frame *frames, const struct lie_cases *cases, const struct known_states *known,
 	uint64_t seed, uint64_t number, struct schedule *schedule)
 {
-	assert(cases->n > 0);
+	assert(cases->n_own > 0);
 	struct drawing first = {
 		.stream = random_stream_make(seed, RANDOM_FAULT, OF_CASES + number), .timeout_ns = frames->drawing.timeout_ns};
 	const struct known_state *state = NULL;
-	if (number >= cases->n && known->families[OF_SPREAD].n > 0 && draw_fitted(&first, FITTED_COMBINES_LIE)) {
-		state = some_state(&first, known);
+	if (number >= cases->n_own && known->families[OF_SPREAD].n > 0 && draw_fitted(&first, FITTED_COMBINES_LIE)) {
+		state = some_state(&first, known, cases->are_additions);
 	}
 	if (state == NULL || known->schedules[state->schedule].parts.n > FITTED_MOST_PARTS) {
 		try_case(frames, cases, seed, number, &first, schedule);

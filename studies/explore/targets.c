@@ -16,6 +16,7 @@ struct finder {
 	size_t first; /* of this protocol's targets */
 	/* The message that is being sent. */
 	uint32_t backdrop, sender, kind;
+	sim_time now_ns;
 };
 
 /* NULL: there are too many. */
@@ -54,8 +55,14 @@ static void note_field(void *context, const struct script_field *field)
 	struct finder *finder = context;
 	struct target *target = field_target(finder, finder->kind, field->path);
 	if (target != NULL) {
-		target->changes |= field->is_in_table ? field->changes : 0;
+		target->changes |= field->is_in_table ? field->changes : field->changes & 1U << CHANGE_FILL;
+		if (field->statement[0] != '\0') {
+			memcpy(target->statement, field->statement, sizeof(target->statement));
+		}
 		target->senders[finder->backdrop] |= UINT64_C(1) << finder->sender;
+		if (!field->is_empty && target->filling[finder->backdrop] == 0) {
+			target->filled_ns[finder->backdrop] = finder->now_ns;
+		}
 		target->filling[finder->backdrop] |= (uint64_t)!field->is_empty << finder->sender;
 	}
 }
@@ -73,6 +80,7 @@ static void note_sent(void *context, const struct trace_event *event)
 		return;
 	}
 	finder->sender = event->node;
+	finder->now_ns = event->at_ns;
 	finder->kind = event->message->kind - (uint32_t)MESSAGE_PROTOCOL;
 	if (finder->outline.file != NULL) {
 		finder->kind = finder->kind < finder->outline.first_kind ? IN_BLOCK : finder->kind;
@@ -133,12 +141,16 @@ static void find_for(struct targets *targets, const struct frame *frame, uint64_
 		targets->is_partial = true;
 		return;
 	}
-	if (frame->small_changes && (frame->beyond || frame_n_liars(frame, frame->sizes[0]) > 0)) {
+	const bool has_lies = frame->small_changes && (frame->beyond || frame_n_liars(frame, frame->sizes[0]) > 0);
+	if (has_lies) {
 		find_fields(&finder, seed);
 	}
 	uint32_t n_kinds = finder.outline.file != NULL ? finder.outline.n_kinds : UINT32_MAX;
 	for (uint32_t kind = finder.outline.first_kind; kind < n_kinds && protocol->message_names[kind] != NULL; kind++) {
-		add(&finder, GAP_MESSAGE, kind, protocol->message_names[kind]);
+		struct target *target = add(&finder, GAP_MESSAGE, kind, protocol->message_names[kind]);
+		if (target != NULL) {
+			target->may_be_imitated = has_lies && finder.outline.file != NULL;
+		}
 	}
 	const char *const *timers = protocol->words == NULL ? NULL : protocol->words->timer_names;
 	for (uint32_t timer = finder.outline.first_timer; timers != NULL && timers[timer] != NULL; timer++) {

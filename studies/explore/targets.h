@@ -25,8 +25,11 @@ struct target {
 	const struct message_field *field; /* for the fault `rule`; NULL: it cannot change the field */
 	unsigned changes;                  /* for the attack `false-field`, a bit each */
 	bool may_be_early;                 /* it belongs to a block that the script can hold back */
+	char statement[SCRIPT_PATH_BYTES]; /* the name of a certificate that it has held */
+	bool may_be_imitated;              /* of a kind of message: by the attack `false-role` */
 	/* By backdrop: the validators that send the field, and those that send it with a value other than nil or 0. */
 	uint64_t senders[BACKDROPS], filling[BACKDROPS];
+	sim_time filled_ns[BACKDROPS]; /* when it is first sent with such a value */
 };
 
 struct targets {

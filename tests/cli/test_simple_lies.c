@@ -129,6 +129,55 @@ TEST(liars_change_blocks_and_make_them_early)
 		0, "completed");
 }
 
+/* Only the first message has the certificate, in a field, in a table, and in each entry of a list. */
+TEST(an_earlier_certificate_fills_an_empty_field)
+{
+	static const char *const cases[][2] = {
+		{"proof", "true false false"}, {"about.proof", "false true false"}, {"about.rows.proof", "false false true"}};
+	write_script("");
+	write_file("news.lua",
+		"tolerates = 'n > 3f'\n"
+		"function request(transaction)\n"
+		"  commit(transaction + 1, transaction)\n"
+		"  local p = transaction == 0 and signed(self, 'seen', 5) or nil\n"
+		"  signed(self, 'other', transaction)\n"
+		"  if self == 2 then send(1, 'news', p, {proof = p, rows = {{x = 1, proof = p}, {x = 2, proof = p}}}) end\n"
+		"end\n"
+		"local function is(p) return verify(p, 1, 'seen', 5) end\n"
+		"function message.news(from, proof, about)\n"
+		"  log(('has %s %s %s'):format(is(proof), is(about.proof), is(about.rows[1].proof) and is(about.rows[2].proof)))\n"
+		"end\n");
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char command[400], wanted[100];
+		snprintf(command, sizeof(command),
+			"$SYNOD trace s.yaml --set 'attacks=[{kind: false-field, nodes: [2], message: news, field: %s, change: fill, "
+			"statement: seen}]' --node v1 --kind reason | grep -o 'has .*'",
+			cases[i][0]);
+		snprintf(wanted, sizeof(wanted), "has true true true\nhas %s\n", cases[i][1]);
+		expect(command, 0, wanted);
+	}
+	write_file("more.lua",
+		"function graph.fields(round) return round == 1 and {first = signed(self, 'first')} or nil end\n"
+		"function graph.valid(block) return assert(block.round == 1 or not block.first) end\n");
+	expect(GRAPH "$SYNOD explore s.yaml --runs 1100 --first -j 1", 1, "change: fill");
+}
+
+TEST(the_search_sends_the_messages_of_another_role)
+{
+	write_script("");
+	expect("sed -i '13s/.*/assert(false)/' news.lua", 0, NULL);
+	expect("$SYNOD explore s.yaml --runs 1100 --first -j 1", 1, "kind: false-role");
+	expect("$SYNOD run s.yaml --set 'attacks=[{kind: false-role, nodes: [1], message: olds}]'", 2,
+		"must be a message of the script");
+}
+
+TEST(the_search_names_what_it_never_tries)
+{
+	expect("$SYNOD explore textbook-pbft --runs 2", 0, "never tries some Byzantine behaviour");
+	expect("$SYNOD explore textbook-pbft --runs 2", 0, "tried only for protocols in Lua");
+	expect("$SYNOD explore textbook-pbft --set protocol=simplex.lua --runs 2", 0, "this search has not completed");
+}
+
 TEST(fragments_and_fields_have_limits_of_memory)
 {
 	write_script("for i = 1, 1e6 do encode({i}, 3, 60000) end");

@@ -54,6 +54,7 @@ static const struct {
 } own_examples[] = {
 	{"attack early-block", "count", "5"},
 	{"attack false-field", "field", "timeouts"},
+	{"attack false-role", "message", "proposal"},
 	{"attack pick-reports", "count", "6"},
 	{"attack self-rate", "count", "6"},
 	{"attack skip-check", "count", "6"},

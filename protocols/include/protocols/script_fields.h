@@ -11,10 +11,11 @@
 
 struct script_field {
 	const char *path;
-	uint64_t digest;  /* of the value */
-	bool is_empty;    /* nil, 0 or an empty table */
-	bool is_in_table; /* or is a table itself; the fault `rule` changes the other values */
-	unsigned changes; /* a bit for each enum script_change that can have an effect */
+	uint64_t digest;                   /* of the value */
+	bool is_empty;                     /* nil, 0 or an empty table */
+	bool is_in_table;                  /* or is a table itself; the fault `rule` changes the other values */
+	unsigned changes;                  /* a bit for each enum script_change that can have an effect */
+	char statement[SCRIPT_PATH_BYTES]; /* of a certificate: its first value, if that is a text */
 };
 
 /* Visits the values in a message of the script's own, or in the further fields of a message's block. */

@@ -4,8 +4,8 @@
 
 #include "sim/types.h"
 
-#define SCRIPT_LIE_CHANGES "none|previous|next|earlier|zero"
-enum script_change { CHANGE_NONE, CHANGE_PREVIOUS, CHANGE_NEXT, CHANGE_EARLIER, CHANGE_ZERO };
+#define SCRIPT_LIE_CHANGES "none|previous|next|earlier|zero|fill"
+enum script_change { CHANGE_NONE, CHANGE_PREVIOUS, CHANGE_NEXT, CHANGE_EARLIER, CHANGE_ZERO, CHANGE_FILL };
 
 #define SCRIPT_LIE_BLOCK "graph.fields"      /* in place of a message's name */
 #define SCRIPT_LIE_EARLY "graph.may_advance" /* in place of a field's name */
@@ -16,6 +16,7 @@ struct script_lie {
 	int change;        /* enum script_change */
 	sim_time wait_ns;  /* before an early block */
 	bool ignores_leader;
+	const char *statement; /* the name of the certificate that fills an empty field; NULL: any */
 };
 
 /* The liar's two latest different values of the field. Zeroed at first. */
