@@ -386,45 +386,47 @@ INLINED vector column_of(const scalar *const rows[LANES], size_t k)
 	return column;
 }
 
+enum { SQUARE = LANES > TILE_ROWS ? LANES : TILE_ROWS };
+
 /* Adds the squared differences between the lanes of `columns` and each of the rows, from their column `first` on. */
-INLINED void add_distance_tile(const vector *columns, size_t n_columns, const scalar *const rows[TILE_ROWS],
-	size_t first, scalar *out, size_t stride)
+INLINED void add_distance_tile(
+	const vector *columns, size_t n_columns, const scalar *const rows[SQUARE], size_t first, scalar *out, size_t stride)
 {
-	vector sums[TILE_ROWS];
+	vector sums[SQUARE];
 	UNROLLED
-	for (size_t r = 0; r < TILE_ROWS; r++) {
+	for (size_t r = 0; r < SQUARE; r++) {
 		sums[r] = IS_SINGLE ? (vector){0} : load(out + r * stride);
 	}
 	for (size_t k = 0; k < n_columns; k++) {
 		UNROLLED
-		for (size_t r = 0; r < TILE_ROWS; r++) {
+		for (size_t r = 0; r < SQUARE; r++) {
 			vector difference = columns[k] - rows[r][first + k];
 			sums[r] = plus_products(sums[r], difference, difference);
 		}
 	}
 	UNROLLED
-	for (size_t r = 0; r < TILE_ROWS; r++) {
+	for (size_t r = 0; r < SQUARE; r++) {
 		store(out + r * stride, IS_SINGLE ? load(out + r * stride) + sums[r] : sums[r]);
 	}
 }
 
 /* Computes the tiles on and below the diagonal, and mirrors them. */
-static void distances_between(const scalar *const *rows, size_t n, size_t dims, scalar *out, size_t stride)
+static void distances_of_first(
+	const scalar *const *rows, size_t n, size_t n_first, size_t dims, scalar *out, size_t stride)
 {
 	vector columns[PART_DIMS];
-	enum { SQUARE = LANES > TILE_ROWS ? LANES : TILE_ROWS };
 	const scalar *taken[SQUARE];
 	assert(stride >= n);
 	assert(stride % SQUARE == 0);
 	for (size_t first = 0; first < dims; first += PART_DIMS) {
 		size_t n_columns = least(PART_DIMS, dims - first);
-		for (size_t j = 0; j < n; j += LANES) {
+		for (size_t j = 0; j < n_first; j += LANES) {
 			take_rows(rows, n, j, taken, LANES);
 			for (size_t k = 0; k < n_columns; k++) {
 				columns[k] = column_of(taken, first + k);
 			}
-			for (size_t i = j - j % TILE_ROWS; i < n; i += TILE_ROWS) {
-				take_rows(rows, n, i, taken, TILE_ROWS);
+			for (size_t i = j - j % SQUARE; i < n; i += SQUARE) {
+				take_rows(rows, n, i, taken, SQUARE);
 				add_distance_tile(columns, n_columns, taken, first, out + i * stride + j, stride);
 			}
 		}
@@ -435,10 +437,15 @@ static void distances_between(const scalar *const *rows, size_t n, size_t dims, 
 		for (size_t lane = 0; lane < LANES; lane++) {
 			mirrored[lane] = out + (i + lane) * stride;
 		}
-		for (size_t j = 0; j < i - i % TILE_ROWS; j++) {
+		for (size_t j = 0; j < i - i % SQUARE; j++) {
 			store(out + j * stride + i, column_of(mirrored, j));
 		}
 	}
+}
+
+static void distances_between(const scalar *const *rows, size_t n, size_t dims, scalar *out, size_t stride)
+{
+	distances_of_first(rows, n, n, dims, out, stride);
 }
 
 /* --- Single rows --- */
@@ -519,6 +526,34 @@ static void rectify(scalar *x, const scalar *gate, size_t n)
 	}
 	for (; i < n; i++) {
 		x[i] = gate[i] > 0 ? x[i] : 0;
+	}
+}
+
+/* NaN stays NaN, so a row leaves out its first columns once they are NaN, which in a diverged model may be all. */
+static void add_product_without_zeros(const struct PRODUCT *product)
+{
+	const size_t n = product->n_columns;
+	if (product->replaces) {
+		memset(product->c, 0, product->n_rows * n * sizeof(scalar));
+	}
+	for (size_t i = 0; i < product->n_rows; i++) {
+		scalar *c = product->c + i * n;
+		for (size_t k = 0, first = 0; k < product->n_terms && first < n; k++) {
+			const scalar x = product->a[i * product->a_row_step + k * product->a_term_step], *b = product->b + k * n;
+			size_t j = x == 0 ? n : first - first % LANES;
+			for (; j + LANES <= n; j += LANES) {
+				store(c + j, load(c + j) + x * load(b + j));
+			}
+			for (; j < n; j++) {
+				c[j] += x * b[j];
+			}
+			while (first < n && isnan(c[first])) {
+				first++;
+			}
+		}
+	}
+	if (product->divisor != 0) {
+		divide(product->c, product->n_rows * n, product->divisor);
 	}
 }
 
@@ -649,6 +684,36 @@ static double add_then_dot(double *to, double factor, const double *from, const 
 	return next == NULL ? 0 : finish_dot(sums, next, to, i, n);
 }
 
+static bool median_of_three(double *to, const double *a, const double *b, const double *c, size_t n)
+{
+	mask zeros = {0};
+	assert(n % LANES == 0);
+	for (size_t i = 0; i < n; i += LANES) {
+		vector low = load(a + i), middle = load(b + i), high = load(c + i);
+		order(&low, &middle);
+		order(&middle, &high);
+		order(&low, &middle);
+		store(to + i, middle);
+		zeros |= (mask)(middle == (vector){0});
+	}
+	return is_empty(zeros);
+}
+
+static bool are_surrounded(const double *x, const double *const *rows, size_t n_rows, size_t first, size_t n)
+{
+	mask outside = {0};
+	assert(n % LANES == 0);
+	for (size_t k = 0; k < n; k += LANES) {
+		mask below = {0}, above = {0};
+		for (size_t i = 0; i < n_rows; i++) {
+			below |= (mask)(load(rows[i] + first + k) <= load(x + k));
+			above |= (mask)(load(rows[i] + first + k) >= load(x + k));
+		}
+		outside |= ~(below & above);
+	}
+	return is_empty(outside) && are_finite(x, n);
+}
+
 static void to_floats(float *to, const double *from, size_t n)
 {
 	size_t i = 0;
@@ -697,6 +762,7 @@ const struct PRECISE(kernels) PATH = {
 	.sort_strip = sort_strip,
 	.sum_strip = sum_strip,
 	.add_product = add_product,
+	.add_product_without_zeros = add_product_without_zeros,
 	.distances_between = distances_between,
 	.divide = divide,
 	.are_finite = are_finite,
@@ -706,7 +772,10 @@ const struct PRECISE(kernels) PATH = {
 #ifndef SINGLE_PRECISION
 	.heap_sort_strip = heap_sort_strip,
 	.remove_from_strip = remove_from_strip,
+	.distances_of_first = distances_of_first,
 	.distances_from = distances_from,
+	.median_of_three = median_of_three,
+	.are_surrounded = are_surrounded,
 	.dot = dot,
 	.add_then_dot = add_then_dot,
 	.to_floats = to_floats,

@@ -28,7 +28,9 @@ import numpy as np  # noqa: E402 (BLAS reads the variables when it is loaded)
 
 Array = Any
 ROWS, TEST_ROWS, FEATURES, CLASSES, RATE, LIARS = 70000, 10000, 784, 10, 0.05, 5
-PRECISIONS = {"double": (np.float64, 1.3), "single": (np.float32, 1.0)}  # with the goal for synod's time / NumPy's
+PRECISIONS = {"double": np.float64, "single": np.float32}
+EPSILON = 10  # of `inner-product`; Krum would select a short row, and the two losses could not be compared
+NEGATES_EVERY = 10  # nodes of the attacked ring
 
 
 @dataclass
@@ -41,22 +43,34 @@ class Case:
     long: int
     test_rows: int = 500
     minibatch: int = 32  # 0: all rows
+    goals: tuple[float, float] = (1.3, 1.0)  # for synod's time / NumPy's, in double and single precision
+
+    @property
+    def is_ring(self) -> bool:
+        return self.name in ("ring", "median")
 
 
 CASES = [Case("mnist", 25, 25, 100, 20, 100, TEST_ROWS), Case("clients", 1000, 100, 1258, 4, 12),
-         Case("ring", 100, 100, 100, 5, 45)]
+         Case("ring", 100, 100, 100, 5, 45), Case("krum", 50, 50, 248, 5, 35, goals=(1.0, 1.3)),
+         Case("median", 100, 100, 100, 5, 35, goals=(1.0, 1.3))]
 
 
 def scenario(case: Case, **keys: Any) -> dict[str, Any]:
     workload = {"kind": "fltrain", "minibatch": case.minibatch, "evaluate_every": 1000, "rate": RATE, **keys}
     whole = {"seed": 1, "validators": case.nodes, "protocol": "central", "aggregator": "mean", "workload": workload}
-    if case.name == "ring":
+    if case.name == "median":
+        attackers = list(range(0, case.nodes, NEGATES_EVERY))
+        whole.update(aggregator="median", attacks=[{"kind": "sign-flip", "about": "model", "nodes": attackers}])
+    if case.is_ring:
         return {**whole, "protocol": "exchange", "network": {"topology": "ring"}}
     workload["store"] = {"copies": 1, "availability": 1}
     if case.name == "clients":
         workload.update(population=case.nodes, cohort=case.cohort)
         return {**whole, "validators": 1}
     workload["quorum"] = "n"
+    if case.name == "krum":
+        return {**whole, "aggregator": {"kind": "krum", "faulty": LIARS},
+                "attacks": [{"kind": "inner-product", "epsilon": EPSILON, "nodes": list(range(LIARS))}]}
     return {**whole, "aggregator": {"kind": "trimmed-mean", "before": "nnm", "faulty": LIARS},
             "attacks": [{"kind": "alie", "nodes": list(range(LIARS))}]}
 
@@ -117,6 +131,25 @@ def attack_and_defend(rows: Array) -> Array:
     return mixed[LIARS:-LIARS].mean(axis=0)
 
 
+def attack_krum(rows: Array) -> Array:
+    rows[:LIARS] = -EPSILON * rows[LIARS:].mean(axis=0)
+    products = rows @ rows.T
+    distances = products.diagonal() + products.diagonal()[:, None] - 2 * products
+    distances.sort(axis=1)
+    return rows[distances[:, 1:len(rows) - LIARS - 1].sum(axis=1).argmin()]
+
+
+def attack_medians(rows: Array, models: Array) -> None:
+    """Each node takes the median of its own row and its two neighbours'. Attackers send their negated rows."""
+    low = np.empty_like(rows[0])
+    for i, model in enumerate(models):
+        a, b = (-rows[k] if k % NEGATES_EVERY == 0 else rows[k] for k in ((i - 1) % len(rows), (i + 1) % len(rows)))
+        np.minimum(a, b, out=low)  # these four passes are much faster than a sort
+        np.maximum(a, b, out=model)
+        np.minimum(model, rows[i], out=model)
+        np.maximum(model, low, out=model)
+
+
 def train(case: Case, x: Array, y: Array) -> tuple[float, float]:
     """Returns the processor's seconds for a round, and the loss. Row i belongs to node i modulo their number."""
     random = np.random.default_rng(1)
@@ -124,7 +157,7 @@ def train(case: Case, x: Array, y: Array) -> tuple[float, float]:
     first = np.zeros(sum((n_in + 1) * n_out for n_in, n_out in zip(sizes, sizes[1:])), x.dtype)
     for weights, _ in layers(first, sizes) if case.hidden > 0 else []:
         weights[:] = random.normal(0, (2 / len(weights)) ** 0.5, weights.shape)
-    models = np.tile(first, (case.nodes if case.name == "ring" else 1, 1))
+    models = np.tile(first, (case.nodes if case.is_ring else 1, 1))
     velocities, rows = np.zeros_like(models), np.zeros((case.cohort, len(first)), x.dtype)
     starts = []
     for _ in range(case.long):
@@ -134,20 +167,25 @@ def train(case: Case, x: Array, y: Array) -> tuple[float, float]:
             if case.minibatch > 0:
                 batch = batch[random.integers(len(batch), size=case.minibatch)]
             loss_and_gradient(models[seat % len(models)], sizes, x[batch], y[batch], rows[seat])
-            if case.name == "ring":  # row by row, which stays in the cache
+            if case.is_ring:  # row by row, which stays in the cache
                 velocities[seat] *= 0.9
                 velocities[seat] += rows[seat]
                 np.subtract(models[seat], RATE * velocities[seat], out=rows[seat])
-        if case.name == "ring":
+        if case.name == "median":
+            attack_medians(rows, models)
+        elif case.is_ring:
             for i, model in enumerate(models):
                 np.add(rows[i - 1], rows[i], out=model)
                 model += rows[(i + 1) % case.nodes]
                 model *= 1 / 3
         else:
             velocities *= 0.9
-            velocities += attack_and_defend(rows) if case.name == "mnist" else rows.mean(axis=0)
+            attacked = {"mnist": attack_and_defend, "krum": attack_krum}.get(case.name)
+            velocities += attacked(rows) if attacked else rows.mean(axis=0)
             models -= RATE * velocities
     seconds = (time.process_time() - starts[case.short]) / (case.long - case.short)
+    if case.name == "median":
+        models = models[np.arange(case.nodes) % NEGATES_EVERY != 0]
     test = slice(-case.test_rows, None)
     return seconds, statistics.mean(loss_and_gradient(model, sizes, x[test], y[test], rows[0]) for model in models)
 
@@ -167,13 +205,13 @@ def check_losses(synod: str, case: Case, precision: str) -> None:
     np.savetxt("rows.csv", np.c_[np.arange(len(y)) % case.nodes, x, y], "%.9g", ",", header=heading, comments="")
     own = run(synod, scenario(case, data="rows.csv", shards_by="client", standardise=False, test="last",
                               test_rows=case.test_rows, rounds=case.long, precision=precision))[2]
-    other = train(case, x.astype(PRECISIONS[precision][0]), y)[1]
+    other = train(case, x.astype(PRECISIONS[precision]), y)[1]
     if not abs(own - other) < 1e-4 * other:
         sys.exit(f"{case.name}, {precision} precision: synod reaches the loss {own}, but NumPy {other}")
 
 
 def measure(synod: str, case: Case, precision: str, n_repeats: int, x: Array, y: Array) -> None:
-    dtype, goal = PRECISIONS[precision]
+    dtype, goal = PRECISIONS[precision], case.goals[precision == "single"]
     keys = dict(model="mlp", hidden=case.hidden, data="synthetic", features=FEATURES, rows=len(y),
                 test_rows=case.test_rows, precision=precision)
     turns = [(run(synod, scenario(case, rounds=case.short, **keys)),
@@ -190,7 +228,7 @@ def measure(synod: str, case: Case, precision: str, n_repeats: int, x: Array, y:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("synod")
-    parser.add_argument("cases", nargs="*", help="mnist, clients or ring; by default all")
+    parser.add_argument("cases", nargs="*", help="mnist, clients, ring, krum or median; by default all")
     parser.add_argument("--repeat", type=int, default=3)
     options = parser.parse_intermixed_args()
     options.synod = os.path.abspath(options.synod)

@@ -2,6 +2,7 @@
 #include "workloads/honest_range.h"
 
 #include "base/facts.h"
+#include "base/kernels.h"
 #include "sim/real.h"
 #include "workloads/outside.h"
 
@@ -336,6 +337,21 @@ static bool is_block_inside(
 	return false;
 }
 
+#define SURROUNDING_MAX 32
+
+/* The same for the first few honest rows of doubles. */
+static bool is_block_among_numbers(const struct range_watch *watch, uint32_t n, uint32_t first, const double *decision)
+{
+	const double *rows[SURROUNDING_MAX];
+	size_t n_rows = 0;
+	for (uint32_t i = 0; i < n && n_rows < SURROUNDING_MAX; i++) {
+		if (watch->reports[i].singles == NULL && watch->reports[i].numbers != NULL) {
+			rows[n_rows++] = watch->reports[i].numbers;
+		}
+	}
+	return n_rows > 0 && kernels()->are_surrounded(decision + first, rows, n_rows, first, BLOCK);
+}
+
 void range_judge(struct range_watch *watch, const double *decision, uint32_t dims, uint32_t n)
 {
 	bool has_gaps = false, is_explained = false;
@@ -345,7 +361,8 @@ void range_judge(struct range_watch *watch, const double *decision, uint32_t dim
 	}
 	for (uint32_t k = 0; k < dims; k++) {
 		if (k % BLOCK == 0 && k + BLOCK <= dims && !has_gaps && !watch->classes &&
-			is_block_inside(watch, n, k, k + 2 * BLOCK > dims, decision)) {
+			(is_block_among_numbers(watch, n, k, decision) ||
+				is_block_inside(watch, n, k, k + 2 * BLOCK > dims, decision))) {
 			watch->n_compared += BLOCK;
 			k += BLOCK - 1;
 			continue;

@@ -343,3 +343,41 @@ TEST(strips_of_floats_are_sorted_and_added)
 {
 	for_all(sorts_singles);
 }
+
+static void leaves_out_zeros(struct trial *trial)
+{
+	const size_t n = between(trial, 1, 3), n_terms = between(trial, 1, 30), width = between(trial, 1, 13);
+	double *a = numbers(trial, n * n_terms), *b = numbers(trial, n_terms * width), *c = numbers(trial, n * width);
+	double *sums = copy(trial, c, n * width);
+	trial->path->add_product_without_zeros(&(struct product){n, n_terms, width, a, n_terms, 1, b, .c = c});
+	for (size_t at = 0; at < n * width; at++) {
+		for (size_t k = 0; k < n_terms; k++) {
+			const double x = a[at / width * n_terms + k];
+			sums[at] = x == 0 ? sums[at] : sums[at] + x * b[k * width + at % width];
+		}
+		assert_same(c[at], sums[at]);
+	}
+}
+
+TEST(a_product_can_leave_out_zeros)
+{
+	for_all(leaves_out_zeros);
+}
+
+static void finds_the_outsider(struct trial *trial)
+{
+	const double *const rows[] = {numbers(trial, 9), numbers(trial, 9)};
+	double *x = copy(trial, rows[between(trial, 0, 1)] + 1, 8);
+	x[between(trial, 0, 7)] = *numbers(trial, 1);
+	bool are_inside = true;
+	for (size_t k = 0; k < 8; k++) {
+		const double a = rows[0][k + 1], b = rows[1][k + 1];
+		are_inside = are_inside && isfinite(x[k]) && x[k] >= fmin(a, b) && x[k] <= fmax(a, b);
+	}
+	assert_int_equal(trial->path->are_surrounded(x, rows, 2, 1, 8), are_inside);
+}
+
+TEST(rows_surround_numbers)
+{
+	for_all(finds_the_outsider);
+}

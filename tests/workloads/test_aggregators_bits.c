@@ -190,3 +190,52 @@ TEST(mixing_gives_ties_to_the_first_row)
 		}
 	}
 }
+
+TEST(long_medians_of_three_follow_the_heap_sort)
+{
+	enum { DIMS = 1100 };
+	struct random_stream stream = random_stream_make(6, RANDOM_ITEM, 0);
+	double *values = arena_array(&arena, double, 3 * DIMS), out[DIMS], column[3];
+	for (uint32_t k = 0; k < 3 * DIMS; k++) {
+		const bool is_zero = k % DIMS / 200 == 2 && random_below(&stream, 4) > 0;
+		values[k] = random_normal(&stream) * (is_zero ? 0 : 1);
+	}
+	const struct rows given = {.n = 3, .dims = DIMS, .values = values}, ascending = rows_ascending(&given, &arena);
+	const struct plugin_value rule = rule_make("median");
+	aggregator_apply(&rule, &given, 0, out, &arena);
+	for (uint32_t k = 0; k < DIMS; k++) {
+		sorted_column(&ascending, NULL, k, column);
+		assert_bits(out[k], column[1]);
+	}
+}
+
+/* Each row is a rotation of the first, so that all scores are equal except for rounding. Some are copies or far away, and the
+ * squares may underflow or overflow. */
+TEST(krum_selects_the_same_row_among_floats)
+{
+	static const float scales[] = {1, 1, 1e-23F, 1e18F, 1e30F};
+	const struct plugin_value rule = rule_make("krum");
+	for (uint64_t trial = 0; trial < TRIALS; trial++) {
+		struct random_stream stream = random_stream_make(7, RANDOM_ITEM, trial);
+		const uint32_t n = 5 + (uint32_t)random_below(&stream, 15), turn = 1 + (uint32_t)random_below(&stream, 200);
+		const size_t dims = (size_t)n * turn;
+		float *singles = arena_array(&arena, float, (n + 1) * dims), *out = singles + n * dims;
+		double *values = arena_array(&arena, double, (n + 1) * dims), *expected = values + n * dims;
+		const float *starts[ROWS_MAX];
+		for (size_t i = 0; i < n; i++) {
+			const uint64_t sort = trial % 2 == 0 ? 2 : random_below(&stream, 6);
+			starts[i] = singles + i * dims;
+			for (size_t k = 0; k < dims; k++) {
+				const float turned = singles[(k + (sort == 0 ? 0 : i * turn)) % dims] * (sort == 1 ? 3.F : 1.F);
+				singles[i * dims + k] = i == 0 ? (float)random_normal(&stream) * scales[trial % 5] : turned;
+				values[i * dims + k] = starts[i][k];
+			}
+		}
+		const struct rows rows = {.n = n, .dims = (uint32_t)dims, .values = values};
+		aggregator_apply(&rule, &rows, (n - 3) / 2, expected, &arena);
+		aggregator_apply_single(&rule, &rows, starts, (n - 3) / 2, out, &arena);
+		for (size_t k = 0; k < dims; k++) {
+			assert_bits(out[k], expected[k]);
+		}
+	}
+}

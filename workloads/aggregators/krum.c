@@ -1,4 +1,5 @@
 /* Krum, multi-Krum and Bulyan: rules that select the rows closest to their nearest neighbours. */
+#include "krum.h"
 #include "row_kernels.h"
 
 #include <inttypes.h>
@@ -95,6 +96,101 @@ const struct aggregator aggregator_krum = {
 	.aggregate_rows = krum_aggregate,
 	.uses_row_at = true,
 };
+
+bool aggregator_is_plain_krum(const struct plugin_value *aggregator)
+{
+	const struct aggregator_common *common = aggregator->settings;
+	return aggregator->plugin == &aggregator_krum.plugin && common->before == MIXING_NONE;
+}
+
+#define ROUGH_COLUMNS 2048
+#define EXACT_COLUMNS 120
+/* Floats round each positive term of a sum of ROUGH_COLUMNS at most 147 times by 2^-24 (base/kernels.h), which is 8.8e-6. */
+#define ROUGH_ERROR 2e-5
+
+static const double *scores_of(struct distances distances, uint32_t n, uint32_t n_faulty, struct arena *scratch)
+{
+	struct neighbourhood hood = {.rows = &(struct rows){.n = n}, .n_left = n};
+	hood.sorted = distances_sorted(&distances, n, scratch);
+	hood.scores = arena_array(scratch, double, distances.stride);
+	krum_score(&hood, n_faulty);
+	return hood.scores;
+}
+
+static uint32_t first_least(const double *scores, uint32_t n)
+{
+	uint32_t best = 0;
+	for (uint32_t i = 1; i < n; i++) {
+		best = scores[i] < scores[best] ? i : best;
+	}
+	return best;
+}
+
+static struct distances rough_distances(const float *const *rows, uint32_t n, size_t dims, struct arena *scratch)
+{
+	const size_t stride = ((size_t)n + STRIP_WIDTH - 1) / STRIP_WIDTH * STRIP_WIDTH, n_cells = stride * stride;
+	const float **slice = arena_array(scratch, const float *, n);
+	float *cells = arena_array(scratch, float, n_cells);
+	double *sums = arena_array(scratch, double, n_cells);
+	for (size_t first = 0; first < dims; first += ROUGH_COLUMNS) {
+		for (uint32_t i = 0; i < n; i++) {
+			slice[i] = rows[i] + first;
+		}
+		kernels_single()->distances_between(
+			slice, n, dims - first < ROUGH_COLUMNS ? dims - first : ROUGH_COLUMNS, cells, stride);
+		for (size_t k = 0; k < n_cells; k++) {
+			sums[k] += (double)cells[k];
+			cells[k] = 0;
+		}
+	}
+	return (struct distances){sums, stride};
+}
+
+/* The distances of the first n_first rows, with the bits of rows_distances. */
+static struct distances exact_distances(
+	const float *const *rows, uint32_t n, uint32_t n_first, size_t dims, size_t stride, struct arena *scratch)
+{
+	double *sums = arena_array(scratch, double, (stride * stride)),
+		   *values = arena_array(scratch, double, (stride * EXACT_COLUMNS));
+	const double *const *slice = rows_starts(&(struct rows){.n = n, .dims = EXACT_COLUMNS, .values = values}, scratch);
+	for (size_t first = 0; first < dims; first += EXACT_COLUMNS) {
+		const size_t width = dims - first < EXACT_COLUMNS ? dims - first : EXACT_COLUMNS;
+		for (size_t i = 0; i < n; i++) {
+			kernels()->from_floats(values + i * EXACT_COLUMNS, rows[i] + first, width);
+		}
+		kernels()->distances_of_first(slice, n, n_first, width, sums, stride);
+	}
+	return (struct distances){sums, stride};
+}
+
+/* Scores from floats exclude the rows that are worse than the best by more than both errors, of which underflow adds at most
+ * 2^-149 for each term. After an overflow, they exclude none. Doubles decide among the others, unless all are copies. */
+const float *krum_among_singles(
+	const float *const *rows, uint32_t n, size_t dims, uint32_t n_faulty, struct arena *scratch)
+{
+	assert(n >= 2 * n_faulty + 3);
+	const struct distances rough = rough_distances(rows, n, dims, scratch);
+	const double *scores = scores_of(rough, n, n_faulty, scratch), underflow = n * (double)dims * 0x1p-149;
+	const double bound = scores[first_least(scores, n)] * (1 + 2 * ROUGH_ERROR) + 2 * underflow;
+	const bool has_overflowed = !kernels()->are_finite(rough.at, n * rough.stride);
+	const float **ordered = arena_array(scratch, const float *, n);
+	uint32_t n_close = 0;
+	bool differ = false;
+	for (uint32_t i = 0, n_far = 0; i < n; i++) {
+		if (has_overflowed || scores[i] <= bound) {
+			differ = differ || (n_close > 0 && memcmp(rows[i], ordered[0], dims * sizeof(float)) != 0);
+			ordered[n_close++] = rows[i];
+		} else {
+			ordered[n - ++n_far] = rows[i];
+		}
+	}
+	assert(n_close > 0);
+	if (!differ) {
+		return ordered[0];
+	}
+	scores = scores_of(exact_distances(ordered, n, n_close, dims, rough.stride, scratch), n, n_faulty, scratch);
+	return ordered[first_least(scores, n_close)];
+}
 
 struct multi_krum_settings {
 	struct aggregator_common common;

@@ -1,5 +1,6 @@
 /* The usual rules for rows of floats. The columns pass `nnm` and the rule in slices, which stay in the cache. All memory is the
  * caller's scratch arena's. */
+#include "krum.h"
 #include "row_kernels.h"
 
 #include <string.h>
@@ -125,6 +126,10 @@ void aggregator_apply_single(const struct plugin_value *aggregator, const struct
 	uint32_t n_faulty, float *out, struct arena *scratch)
 {
 	if (aggregator_takes_singles(aggregator) && apply_to_slices(aggregator, rows, starts, n_faulty, out, scratch)) {
+		return;
+	}
+	if (aggregator_is_plain_krum(aggregator) && rows->index == NULL) {
+		memcpy(out, krum_among_singles(starts, rows->n, rows->dims, n_faulty, scratch), rows->dims * sizeof(*out));
 		return;
 	}
 	double *values = rows_room(rows, scratch), *result = arena_array(scratch, double, rows->dims);

@@ -14,6 +14,8 @@
 #define STRIP_COLUMNS_MIN 3
 /* The processor follows only a few rows by itself. */
 #define PREFETCHED_COLUMNS (4 * STRIP_WIDTH)
+/* The three rows of a node in a ring need no strip, and are read in parts of this length. */
+#define RING_COLUMNS (16 * STRIP_WIDTH)
 
 /* Sorting methods may also differ in the place of NaN. */
 static bool needs_heap_sort(const double *values, size_t step, uint32_t n)
@@ -176,6 +178,11 @@ void rows_median(const struct rows *rows, double *out, struct arena *scratch)
 	struct zero_medians zeros = {0};
 	assert(n > 0);
 	for (uint32_t first = 0, width; first < rows->dims; first += width) {
+		width = RING_COLUMNS;
+		if (n == 3 && first % width == 0 && first + width <= rows->dims &&
+			kernels()->median_of_three(out + first, starts[0] + first, starts[1] + first, starts[2] + first, width)) {
+			continue;
+		}
 		width = strip_sorted(starts, n, rows->dims, first, strip);
 		for (uint32_t k = 0; k < width; k++) {
 			out[first + k] = median_of(strip + k, STRIP_WIDTH, n);

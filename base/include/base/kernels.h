@@ -43,9 +43,14 @@ struct kernels {
 	void (*remove_from_strip)(double *strip, size_t n, const double numbers[STRIP_WIDTH]);
 	/* Adds the terms to each element of c, from the first to the last. */
 	void (*add_product)(const struct product *product);
+	/* The same without the terms in which a is 0, also where b is not finite. Needs `b`. Floats are not fused here. */
+	void (*add_product_without_zeros)(const struct product *product);
 	/* out[i * stride + j] becomes the squared distance between rows i and j, added from the first column to the last.
 	 * `out` has `stride` zeroed rows, and `stride` is at least n and a multiple of 4. Other elements get any value. */
 	void (*distances_between)(const double *const *rows, size_t n, size_t dims, double *out, size_t stride);
+	/* The same for the pairs with one of the first n_first rows. A further call adds further columns to these sums. */
+	void (*distances_of_first)(
+		const double *const *rows, size_t n, size_t n_first, size_t dims, double *out, size_t stride);
 	/* The same for the distance of each row from one point. */
 	void (*distances_from)(const double *point, const double *const *rows, size_t n, size_t dims, double *out);
 	/* The scalar product, as (s0 + s1) + (s2 + s3). Sum k has the terms k, k + 4, ..., and s0 also the last n mod 4. */
@@ -60,6 +65,12 @@ struct kernels {
 	void (*add_squares)(double *to, const double *a, const double *b, size_t n);
 	/* Sets x to 0 wherever `gate` is not above 0. They may be the same. */
 	void (*rectify)(double *x, const double *gate, size_t n);
+	/* The median of each column of three rows without NaN, where n is a multiple of 4. False: a median is 0, which may
+	 * have either sign. */
+	bool (*median_of_three)(double *to, const double *a, const double *b, const double *c, size_t n);
+	/* Is each x finite, and between the least and the largest of its column? The rows count from column `first` on, and n is a
+	 * multiple of 4. */
+	bool (*are_surrounded)(const double *x, const double *const *rows, size_t n_rows, size_t first, size_t n);
 	/* Gradients travel in single precision. */
 	void (*to_floats)(float *to, const double *from, size_t n);
 	void (*from_floats)(double *to, const float *from, size_t n);
@@ -84,6 +95,7 @@ struct kernels_single {
 	void (*sort_strip)(float *strip, size_t n);
 	void (*sum_strip)(const float *strip, size_t n, float sums[STRIP_WIDTH_SINGLE]);
 	void (*add_product)(const struct product_single *product);
+	void (*add_product_without_zeros)(const struct product_single *product);
 	/* `stride` is a multiple of 8. Each 128 columns are added by themselves first, which keeps the error small. */
 	void (*distances_between)(const float *const *rows, size_t n, size_t dims, float *out, size_t stride);
 	void (*divide)(float *x, size_t n, float divisor);

@@ -80,6 +80,7 @@ static void learn(const struct fltrain_shared *shared, const struct lesson *less
 #else
 	const scalar *weights = version->weights;
 #endif
+	const bool exceeds_floats = IS_SINGLE && version_exceeds_floats(shared, version);
 	double rate = fltrain_rate(settings, version->number);
 	scalar *own = NULL,
 		   *gradient = out; /* the first step needs no weights of its own, and its gradient is the first sum */
@@ -100,7 +101,8 @@ static void learn(const struct fltrain_shared *shared, const struct lesson *less
 		} else if (lesson->rounded != NULL) {
 			model_rounded_gradient(&shared->shape, weights, &batch, lesson->rounded, gradient, room);
 #endif
-		} else if (!isfinite(PRECISE(model_loss)(&shared->shape, weights, &batch, gradient, room)) && step == 0) {
+		} else if ((step == 0 && exceeds_floats) ||
+			(!isfinite(PRECISE(model_loss)(&shared->shape, weights, &batch, gradient, room)) && step == 0)) {
 			repeat_with_doubles(shared, version, &batch, gradient, scratch);
 		}
 		if (step + 1 < settings->local_steps) {

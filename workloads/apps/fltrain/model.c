@@ -55,25 +55,14 @@ static void block_fill(struct block *block, const struct shape_of_model *shape, 
 	}
 }
 
-/* An input of 0 adds nothing, even if a model has diverged and its weight is not finite. For finite numbers, the kernel
- * gives the same sums. */
-static void add_product_without_zeros(const struct PRODUCT *product)
+/* An input of 0 adds nothing, even if a model has diverged and its weight is not finite. Does the plain product give these sums? */
+static bool suits_plain_product(const scalar *in, size_t n)
 {
-	size_t n_sums = product->n_rows * product->n_columns;
-	if (product->replaces) {
-		memset(product->c, 0, n_sums * sizeof(*product->c));
+	size_t i = 0;
+	while (!IS_SINGLE && i < n && in[i] != 0) {
+		i++;
 	}
-	for (size_t i = 0; i < product->n_rows; i++) {
-		for (size_t k = 0; k < product->n_terms; k++) {
-			scalar x = product->a[i * product->a_row_step + k * product->a_term_step];
-			for (size_t j = 0; j < product->n_columns && x != 0; j++) {
-				product->c[i * product->n_columns + j] += x * product->b[k * product->n_columns + j];
-			}
-		}
-	}
-	if (product->divisor != 0) {
-		KERNELS->divide(product->c, n_sums, product->divisor);
-	}
+	return i == n;
 }
 
 static void copy_biases(const scalar *biases, uint32_t n, scalar *out, uint32_t n_out)
@@ -96,13 +85,20 @@ static bool forward(const scalar *weights, uint32_t n, const scalar *in, uint32_
 		.b = weights,
 		.c = out};
 	copy_biases(biases, n, out, n_out);
-	KERNELS->add_product(&product);
-	if (!KERNELS->are_finite(out, (size_t)n * n_out)) {
-		copy_biases(biases, n, out, n_out);
-		add_product_without_zeros(&product);
-		return false;
+	const bool may_be_finite = KERNELS->are_finite(biases, n_out);
+	if (may_be_finite) {
+		KERNELS->add_product(&product);
+		if (KERNELS->are_finite(out, (size_t)n * n_out)) {
+			return true;
+		}
 	}
-	return true;
+	if (!suits_plain_product(in, (size_t)n * n_in)) {
+		copy_biases(biases, n, out, n_out);
+		KERNELS->add_product_without_zeros(&product);
+	} else if (!may_be_finite) {
+		KERNELS->add_product(&product);
+	}
+	return false;
 }
 
 static void round_part(float *rounded, size_t at, const scalar *part, size_t n)
@@ -142,7 +138,7 @@ static void backward(const struct block *block, const scalar *in, uint32_t n_in,
 	for (size_t first = 0; first < n_in; first += n_at_once) {
 		of_weights.n_rows = n_in - first < n_at_once ? n_in - first : n_at_once;
 		of_weights.a = in + first;
-		(is_finite ? KERNELS->add_product : add_product_without_zeros)(&of_weights);
+		(is_finite ? KERNELS->add_product : KERNELS->add_product_without_zeros)(&of_weights);
 		round_part(rounded, first * n_out, gradient, of_weights.n_rows * n_out);
 	}
 	KERNELS->add_product(&of_biases);
@@ -296,6 +292,19 @@ double PRECISE(model_loss)(const struct shape_of_model *shape, const scalar *wei
 	return loss / samples->n;
 }
 
+/* As `output`, without the hidden units. If all biases of the last layer are NaN, so are all scores. */
+static void output_scores(const struct shape_of_model *shape, const scalar *weights, struct block *block)
+{
+	const scalar *biases = weights + model_size(shape) - shape->n_outputs;
+	for (uint32_t k = 0; k < shape->n_outputs; k++) {
+		if (!isnan(biases[k])) {
+			output(shape, weights, block);
+			return;
+		}
+	}
+	copy_biases(biases, block->n, block->scores, shape->n_outputs);
+}
+
 void PRECISE(model_evaluate)(const struct shape_of_model *shape, const scalar *weights, const struct samples *samples,
 	struct evaluation *evaluation, scalar *room)
 {
@@ -312,7 +321,7 @@ void PRECISE(model_evaluate)(const struct shape_of_model *shape, const scalar *w
 	memset(there, 0, 2 * n * sizeof(*there));
 	for (uint32_t first = 0; first < samples->n; first += block.n) {
 		block_fill(&block, shape, samples, first, (void *)(right + n));
-		output(shape, weights, &block);
+		output_scores(shape, weights, &block);
 		judge(shape, &block);
 		for (uint32_t s = 0; s < block.n; s++) {
 			uint32_t class = shape->kind == MODEL_LINEAR ? 0 : (uint32_t)block.labels[s];

@@ -2,6 +2,7 @@
 #include "external_model.h"
 #include "gradient_alarms.h"
 #include "gradient_scores.h"
+#include "krum.h"
 #include "optimiser.h"
 #include "row_kernels.h"
 #include "running_mean.h"
@@ -61,18 +62,31 @@ const float *version_singles(const struct fltrain_shared *shared, const struct v
 	return singles;
 }
 
+bool version_exceeds_floats(const struct fltrain_shared *shared, const struct version *version)
+{
+	enum { TESTED = 512 };
+	float last[TESTED];
+	const size_t n = shared->n_numbers < TESTED ? shared->n_numbers : TESTED;
+	if (version->weights == NULL) {
+		return false;
+	}
+	kernels()->to_floats(last, version->weights + shared->n_numbers - n, n);
+	return !kernels_single()->are_finite(last, n);
+}
+
 void version_evaluate(const struct fltrain_shared *shared, const struct version *version)
 {
 	struct version *own = (struct version *)(uintptr_t)version; /* the evaluation is no part of the replicated state */
 	if (!own->evaluated) {
 		struct arena scratch = {0};
 		void *room = arena_array(&scratch, double, MODEL_ROOM(&shared->shape));
-		if (trains_singles(shared)) {
+		const bool tries_singles = trains_singles(shared) && !version_exceeds_floats(shared, version);
+		if (tries_singles) {
 			model_evaluate_single(
 				&shared->shape, version_singles(shared, version, &scratch), &shared->data.test, &own->evaluation, room);
 		}
 		const bool exceeds_floats = !isfinite(own->evaluation.loss) && version->weights != NULL;
-		if (!trains_singles(shared) || exceeds_floats) {
+		if (!tries_singles || exceeds_floats) {
 			model_evaluate(&shared->shape, own->weights, &shared->data.test, &own->evaluation, room);
 		}
 		version_try_triggers(shared, version);
@@ -359,6 +373,13 @@ bool round_takes_singles(const struct fltrain_shared *shared)
 		keeps_gradients(shared);
 }
 
+/* Krum selects a gradient, so its result is a row of floats in both precisions. */
+static bool selects_singles(const struct fltrain_shared *shared)
+{
+	return shared->n_numbers > SLICE_COLUMNS && aggregator_is_plain_krum(&shared->aggregator) &&
+		keeps_gradients(shared);
+}
+
 struct placed_gradient {
 	const struct gradient *gradient;
 	uint32_t place;
@@ -444,7 +465,7 @@ static bool aggregate_singles(const struct fltrain_shared *shared, const struct 
 static bool aggregate_round(const struct fltrain_shared *shared, const struct version *before, const struct rows *rows,
 	const struct gradient *const *taken, uint32_t n_left_out, double *out)
 {
-	if (round_takes_singles(shared)) {
+	if (round_takes_singles(shared) || selects_singles(shared)) {
 		return aggregate_singles(shared, before, rows, taken, n_left_out, out);
 	}
 	return takes_slices(shared) ? aggregate_slices(shared, before, rows, taken, n_left_out, out)
@@ -489,7 +510,7 @@ static struct rows gather_rows(struct fltrain_shared *shared, const struct versi
 	bool *present = arena_array(scratch, bool, n_nodes);
 	uint32_t *senders = arena_array(scratch, uint32_t, n_nodes);
 	double *scores = arena_array(scratch, double, n_nodes), *weights = arena_array(scratch, double, n_nodes);
-	bool has_values = !takes_slices(shared) && !round_takes_singles(shared);
+	bool has_values = !takes_slices(shared) && !round_takes_singles(shared) && !selects_singles(shared);
 	if (has_values && shared->row_values == NULL) {
 		shared->row_values = arena_array(shared->arena, double, (size_t)n_nodes *n);
 	}

@@ -309,6 +309,8 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 	const struct gradient *const *rows, const bool *withheld);
 /* The weights as floats, which are rounded into `scratch` if the version has none. */
 const float *version_singles(const struct fltrain_shared *shared, const struct version *version, struct arena *scratch);
+/* Do its last few weights show that its loss among floats is not finite, so that its doubles are needed? */
+bool version_exceeds_floats(const struct fltrain_shared *shared, const struct version *version);
 /* Evaluates a version that `evaluate_every` has skipped. */
 void version_evaluate(const struct fltrain_shared *shared, const struct version *version);
 /* Measures the success of the backdoors in an evaluated version. */
