@@ -4,6 +4,7 @@
 #include "clients.h"
 #include "environment.h"
 #include "replicas.h"
+#include "retention.h"
 #include "watch/replica_states.h"
 #include "transaction_store.h"
 #include "item_arrivals.h"
@@ -66,6 +67,7 @@ void replicas_start(struct lab *lab)
 		replica_init(lab, replica_of(lab, i));
 	}
 	states_start(lab);
+	retention_start(lab);
 	lab->replicas->shares_execution = lab->scenario->mempool.plugin != NULL && lab->replicas->answers_positions &&
 		lab->protocol->ordered && lab->replicas->states == NULL;
 }

@@ -1,5 +1,7 @@
 #include "retention.h"
 
+#include "attacks/attack.h"
+#include "environment.h"
 #include "item_arrivals.h"
 #include "measure/measure.h"
 #include "mempool/mempool.h"
@@ -244,6 +246,41 @@ void discard_old_state(struct lab *lab)
 		retention->items = discardable_items(lab);
 	}
 	world_note_flights(&lab->world, &retention->flights);
+}
+
+static bool may_go_back(const struct outside *outside)
+{
+	const struct lab *lab = outside->host;
+	for (size_t a = 0; a < lab->scenario->attacks.n; a++) {
+		if (((const struct attack *)(const void *)lab->scenario->attacks.values[a].plugin)->alter != NULL) {
+			return true;
+		}
+	}
+	return lab->replicas->revocable || lab->twins != NULL || lab->world.disks != NULL;
+}
+
+static bool stays_down(const struct outside *outside, uint32_t validator)
+{
+	return ((const struct lab *)outside->host)->world.ports[validator].stays_down;
+}
+
+static bool has_colluders(const struct outside *outside)
+{
+	const struct plugin_list *attacks = &((const struct lab *)outside->host)->scenario->attacks;
+	for (size_t a = 0; a < attacks->n; a++) {
+		const struct attack *attack = (const void *)attacks->values[a].plugin;
+		const struct attack_common *common = attacks->values[a].settings;
+		if (attack->chooses || (attack->craft != NULL && common->about != LIE_ABOUT_MODEL)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+void retention_start(struct lab *lab)
+{
+	static const struct retention_ops ops = {may_go_back, stays_down, has_colluders};
+	lab->environment->retention = &ops;
 }
 
 void retention_finish(struct lab *lab)

@@ -12,6 +12,8 @@
 
 #include "lab.h"
 
+/* Lets the workload ask what it may reuse by itself. */
+void retention_start(struct lab *lab);
 /* Discards what can be discarded. Called between two events. O(discarded elements, and packets). */
 void discard_old_state(struct lab *lab);
 void retention_finish(struct lab *lab);

@@ -49,6 +49,7 @@ workloads_sources = files(
   'apps/fltrain/external_model.c',
   'apps/fltrain/fltrain.c',
   'apps/fltrain/fltrain_kpis.c',
+  'apps/fltrain/held_numbers.c',
   'apps/fltrain/model.c',
   'apps/fltrain/model_spread.c',
   'apps/fltrain/named_shards.c',

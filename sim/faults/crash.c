@@ -126,6 +126,9 @@ static void begin_unless_spared(struct world *world, struct outage *outage, sim_
 		outage->node = NODE_NONE;
 	} else {
 		begin(world, outage);
+		if (!outage->pause && until_ns == SIM_NEVER) {
+			world->ports[outage->node].stays_down = true;
+		}
 	}
 }
 
@@ -196,6 +199,7 @@ static void soon_begins(struct world *world, void *context, uint64_t node)
 		world_call_at(world, until_ns, soon_ends, NULL, node);
 	}
 	begin(world, &(struct outage){.node = (uint32_t)node, .acted = crash->acted});
+	world->ports[node].stays_down |= until_ns == SIM_NEVER;
 }
 
 void fault_crash_soon(struct world *world, uint32_t node, sim_time until_ns, bool *acted)

@@ -106,6 +106,25 @@ TEST(long_gradients_are_discarded_soon)
 	assert_run(outcome, "completed", "decided = 60");
 }
 
+/* A round's gradients alone have 0.4 MB. The sanitized build uses nothing again, but notices a late access. */
+TEST(training_keeps_level_memory_under_faults)
+{
+	static const char *const cases[] = {"protocol: none",
+		"protocol: pbft\nfaults: [{kind: crash, nodes: [3], from: 0.5 s}]",
+		"protocol: pbft\nattacks: [{kind: equivocate, nodes: [0]}]",
+		"protocol: none\nattacks: [{kind: sign-flip, nodes: [0], heard_by: [1]}]"};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct outcome *outcome = run_text(
+			"validators: 4\n%s\nstop: {items: 80}\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
+			"workload: {kind: fltrain, data: synthetic, rows: 50, features: 200, model: mlp, hidden: 120, minibatch: 1}\n",
+			cases[i]);
+		if (!POISONED_FOR_GOOD) {
+			assert_in_range(outcome->summary.bytes, MIB, 32 * MIB);
+		}
+		assert_run(outcome, "completed", "decided = 80");
+	}
+}
+
 /* Arrays of 1 MiB and more grow in smaller steps, so that those with small and with large elements differ from here on. */
 TEST(long_run_without_an_order)
 {

@@ -32,12 +32,12 @@ static double weights_distance(
 		while (other->number > common) {
 			other = other->before;
 		}
-		for (uint32_t k = 0; k < training->shared->n_numbers && other != first; k++) {
+		bool counts = outside_honest(outside, i) && outside_alive(outside, i) && !outside_attacks(outside, i);
+		for (uint32_t k = 0; k < training->shared->n_numbers && counts && other != first; k++) {
 			double difference = other->weights[k] - first->weights[k];
 			sum += difference * difference;
 		}
-		bool counts = outside_honest(outside, i) && outside_alive(outside, i) && !outside_attacks(outside, i);
-		most = counts && sqrt(sum) > most ? sqrt(sum) : most;
+		most = sqrt(sum) > most ? sqrt(sum) : most;
 	}
 	return most;
 }

@@ -1,11 +1,12 @@
 /* See gradient_versions.h. */
 #include "gradient_versions.h"
+#include "held_numbers.h"
 
 #include "base/kernels.h"
 
 #include <string.h>
 
-/* The head of a block. Each audience's struct command_version follows, then its struct gradient, then its numbers. */
+/* The head of a block. Each audience's struct command_version follows, and then its struct gradient. */
 struct told {
 	struct told *next;
 	uint64_t round;
@@ -29,8 +30,7 @@ struct gradient_versions *gradient_versions_create(struct outside *outside, cons
 	}
 	struct arena *arena = outside_arena(outside);
 	struct gradient_versions *versions = arena_new(arena, struct gradient_versions);
-	const size_t each = sizeof(struct command_version) + sizeof(struct gradient) +
-		training->shared->n_numbers * sizeof(float);
+	const size_t each = sizeof(struct command_version) + sizeof(struct gradient);
 	versions->n_audiences = training->adversary->n_audiences;
 	versions->blocks = recycling_create(arena, sizeof(struct told) + versions->n_audiences * each);
 	versions->blocks->is_overwritten = true;
@@ -158,7 +158,8 @@ const struct command_version *gradient_versions_make(
 	liar->told = told;
 	struct command_version *versions = (void *)(told + 1);
 	struct gradient *gradients = (void *)(versions + n);
-	const float *rows = memcpy(gradients + n, liar->rows, (size_t)n * dims * sizeof(*rows));
+	like->held->told = recycling_take(training->told_numbers);
+	const float *rows = memcpy(like->held->told, liar->rows, (size_t)n * dims * sizeof(*rows));
 	for (uint32_t k = 0; k < n; k++) {
 		const uint32_t first = first_alike(rows, dims, k);
 		if (first < k) {

@@ -1,6 +1,7 @@
 #include "nodes.h"
 #include "gradient_alarms.h"
 #include "gradient_versions.h"
+#include "held_numbers.h"
 #include "kpi_value.h"
 #include "own_models.h"
 #include "parallel_sessions.h"
@@ -103,13 +104,14 @@ static struct gradient *make_gradient(
 {
 	const struct fltrain_shared *shared = training->shared;
 	const uint32_t n = shared->n_numbers;
-	struct gradient *gradient = recycling_take(training->gradients);
-	*gradient = (struct gradient){.n = n, .bytes = worker_bytes(shared), .reach = shared->n_validators};
+	struct held_gradient *held = held_gradient_create(training, node, version->number);
+	struct gradient *gradient = &held->sent.gradient;
+	*gradient = (struct gradient){.n = n, .bytes = worker_bytes(shared), .reach = shared->n_validators, .held = held};
 	if (shared->running_mean != NULL) {
-		running_mean_add(shared, version, node, (struct summed_gradient *)gradient);
+		running_mean_add(shared, version, node, &held->sent);
 		return gradient;
 	}
-	float *values = (float *)(gradient + 1);
+	float *values = held->values;
 	const float *row = gradient_to_send(outside, training, node, version, values);
 	if (row != values) {
 		memcpy(values, row, n * sizeof(*row));
@@ -149,19 +151,6 @@ static void begin_gradient(
 	transfer_soon(outside, training);
 }
 
-/* Recycling needs time to pass, but the rounds of a lone server may take none. If the run discards old commands, such a server
- * never returns to a round that is over. */
-static void give_back(struct outside *outside, const struct fl_nodes *training, bool is_over,
-	struct recycling *recycling, const void *block)
-{
-	if (is_over && training->shared->n_validators == 1 && !outside_may_revoke(outside) &&
-		outside->ops->first_command(outside) > 0) {
-		recycling_give_at_once(recycling, block);
-	} else {
-		recycling_give(recycling, outside, block);
-	}
-}
-
 /* Lets the sampled clients compute that the validator's round still lacks, if they are to submit through this validator. */
 static void serve_cohort(struct outside *outside, struct fl_nodes *training, uint32_t node)
 {
@@ -171,15 +160,15 @@ static void serve_cohort(struct outside *outside, struct fl_nodes *training, uin
 	}
 	for (uint32_t seat = 0; seat < training->shared->n_seats; seat++) {
 		struct fl_node *own = &training->nodes[seat];
-		if (training->recycles && own->version < session->version->number) {
-			give_back(
-				outside, training, training->n_settled == session->version->number, training->gradients, own->counted);
+		if (own->version < session->version->number) {
+			own->counted = own->gradient = NULL;
 		}
+	}
+	held_numbers_release(outside, training);
+	for (uint32_t seat = 0; seat < training->shared->n_seats; seat++) {
 		if (session->rows[seat] == NULL) {
 			begin_gradient(outside, training, seat, session->version);
-			own->counted = own->gradient;
-		} else if (own->version < session->version->number) {
-			own->counted = own->gradient = NULL;
+			training->nodes[seat].counted = training->nodes[seat].gradient;
 		}
 	}
 }
@@ -196,6 +185,7 @@ static void compute(struct outside *outside, struct fl_nodes *training, uint32_t
 		serve_cohort(outside, training, node);
 	} else if (training->nodes[node].gradient == NULL && session->latest[node] <= version->number &&
 		fltrain_has(training->shared, node)) {
+		held_numbers_release(outside, training);
 		begin_gradient(outside, training, node, version);
 	}
 }
@@ -213,7 +203,6 @@ static void submit_gradient(struct outside *outside, struct fl_nodes *training, 
 	if (own->versions != NULL) {
 		command.body = own->versions;
 		command.n_versions = (uint16_t)training->adversary->n_audiences;
-		recycling_give(training->gradients, outside, own->gradient);
 	}
 	own->gradient = NULL;
 	if (training->clients != NULL) {
@@ -414,45 +403,12 @@ static void settle(struct outside *outside, struct fl_nodes *training)
 	}
 }
 
-/* The version before this one is needed until all validators have this one. Without a step, both have the same numbers. */
-static void recycle_version(struct outside *outside, struct fl_nodes *training, const struct version *version)
-{
-	if (training->recycles && version->stepped) {
-		give_back(outside, training, true, training->shared->steps, version->before->aggregate);
-	}
-}
-
 /* A state is needed until all validators have executed the command that first led away from it. A validator that executes
  * this command at another place of its log does not reach the state afterwards. */
 static void recycle_states(struct outside *outside, struct fltrain_shared *shared)
 {
 	for (; shared->left != NULL; shared->left = shared->left->next_left) {
 		recycling_give(shared->states, outside, shared->left);
-	}
-}
-
-/* A node's gradient is needed until all validators have refused it, replaced it, or closed its round. An attacker's altered
- * copy of a gradient is no block of its own. */
-static void recycle_gradients(
-	struct outside *outside, struct fl_nodes *training, uint32_t node, const struct command *command)
-{
-	const struct session *session = session_of(outside, node);
-	struct fl_node *own = &training->nodes[node];
-	if (session->deferred != NULL) {
-		return; /* a gradient may count later */
-	}
-	if (own->counted != NULL && own->counted != session->rows[node]) {
-		recycling_give(training->gradients, outside, own->counted);
-		own->counted = NULL;
-	}
-	const struct gradient *gradient = command->kind == FL_SUBMIT && command->sender == node ? command->body : NULL;
-	if (gradient == NULL || gradient->values != (const float *)(gradient + 1)) {
-		return;
-	}
-	if (gradient == session->rows[node]) {
-		own->counted = gradient;
-	} else {
-		recycling_give(training->gradients, outside, gradient);
 	}
 }
 
@@ -472,7 +428,6 @@ static void handle_progress(struct outside *outside, struct fl_nodes *training, 
 			}
 			gradient_range_closed(outside, training, version_of_round(outside, node, own->n_closed));
 			cohort_closed(outside, training, version_of_round(outside, node, own->n_closed));
-			recycle_version(outside, training, version_of_round(outside, node, own->n_closed));
 		}
 		outside_came_to(outside, node, own->n_closed, fingerprint(version_of_round(outside, node, own->n_closed)));
 	}
@@ -521,8 +476,8 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 {
 	struct fl_nodes *training = state;
 	recycle_states(outside, training->shared);
-	if (training->recycles && training->clients == NULL) {
-		recycle_gradients(outside, training, node, command);
+	if (training->clients == NULL && command->kind == FL_SUBMIT && command->body != NULL) {
+		held_gradient_executed(command->body, session_of(outside, node)->version->number);
 	}
 	if (training->clients != NULL && command->kind == FL_SUBMIT && effect->reject == FL_PAUSED) {
 		cohort_loses_relay(training, node); /* its clients submit again after the pause */
@@ -745,10 +700,7 @@ bool nodes_open(struct outside *outside, void *state, char error[256])
 	for (uint32_t i = 0; i < n && training->clients == NULL; i++) {
 		worker_begin(&training->nodes[i].worker, training->shared, arena);
 	}
-	training->gradients = recycling_create(arena,
-		keeps_numbers ? sizeof(struct gradient) + training->shared->n_numbers * sizeof(float)
-					  : sizeof(struct summed_gradient));
-	training->gradients->is_overwritten = true;
+	held_numbers_open(training);
 	training->versions = gradient_versions_create(outside, training);
 	if (outside->exchange != NULL) {
 		own_models_open(outside, training);

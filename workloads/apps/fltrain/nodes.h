@@ -24,7 +24,7 @@ struct fl_node {
 	uint32_t settling;                      /* their version */
 	uint32_t n_lacking;                     /* blobs that it must get from other validators */
 	uint32_t n_closed;                      /* rounds closed at its validator */
-	const struct gradient *counted;         /* its gradient in its validator's open round; NULL: none */
+	const struct gradient *counted;         /* a sampled client's latest gradient; NULL: none */
 	uint32_t n_computed, n_fetched;         /* started computations and downloads; events of earlier ones are ignored */
 };
 
@@ -48,10 +48,13 @@ struct fl_nodes {
 	size_t n_rounds, rounds_capacity;
 	uint32_t n_settled; /* items below it are settled */
 	struct store store;
-	struct recycling *gradients; /* each a struct gradient and its values */
-	struct recycling *unheard;   /* of the rounds, each with its values */
-	bool recycles;               /* no table needs old gradients at the end */
-	sim_time last_request_at;    /* the owner's last request: time and kind */
+	/* held_numbers.h: the memory of gradients, those that are in use, and the oldest round at the last release. */
+	struct recycling *gradients, *numbers, *told_numbers;
+	struct held_gradient *held;
+	uint32_t released_below;
+	struct recycling *unheard; /* of the rounds, each with its values */
+	bool recycles;             /* no table needs old gradients at the end */
+	sim_time last_request_at;  /* the owner's last request: time and kind */
 	uint16_t last_request_kind;
 	/* Requests to start the session or to change its phase: how many in this round have followed an executed one, and whether
 	 * one has been executed since the last. */

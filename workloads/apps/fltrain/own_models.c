@@ -18,6 +18,7 @@
 #include <string.h>
 
 #define WEIGHT_BYTES 4
+#define PART_NUMBERS 512 /* of a step, which stay in the cache */
 
 struct own_round {
 	sim_time opened, closed; /* SIM_NEVER: not yet */
@@ -32,10 +33,11 @@ struct own_models {
 	struct fl_nodes *training;
 	struct exchange *exchange;
 	struct exchange_series *series; /* NULL: the run has not begun */
-	/* By node, and by audience if it trains apart: the optimiser's state, and for attacks the weights after the step. */
+	/* By node, and by audience if it trains apart: the optimiser's state, and an attacker's weights after the step. */
 	double **steps;
 	size_t step_size, state_size, row_size; /* in doubles */
 	bool has_singles;                       /* models and states are floats, which take half the room */
+	bool shows_all;                         /* attackers see the directions of honest nodes too */
 	uint32_t *n_steps;                      /* by node */
 	double *rates;                          /* by node: of its latest step */
 	struct own_round *rounds;
@@ -59,13 +61,34 @@ static const double *stepped_model(const struct own_models *self, uint32_t node,
 }
 
 /* Writes the direction of the node's step among the rows that attackers see. */
-static void show_direction(const struct own_models *self, uint32_t node, uint32_t audience)
+static void show_direction(const struct own_models *self, uint32_t node, const double *after)
 {
 	const size_t dims = self->training->shared->n_numbers;
-	const double *before = self->series->rows + node * dims, *after = stepped_model(self, node, audience);
-	for (size_t k = 0; k < dims; k++) {
-		self->training->honest[node * dims + k] = self->rates[node] > 0 ? (before[k] - after[k]) / self->rates[node]
-																		: 0;
+	double *direction = self->training->honest + node * dims;
+	if (self->rates[node] > 0) {
+		kernels()->add_multiple(direction, self->series->rows + node * dims, -1, after, dims);
+		kernels()->divide(direction, dims, self->rates[node]);
+	} else {
+		memset(direction, 0, dims * sizeof(*direction));
+	}
+}
+
+/* The step of a model of doubles with a gradient of floats. Adam's two arrays follow each other, so it takes one part. */
+static void descend_in_parts(const struct fl_nodes *training, const struct descent *whole)
+{
+	const struct fltrain *settings = training->shared->settings;
+	const size_t n_arrays = optimiser_n_arrays(settings), widest = n_arrays > 1 ? whole->n : PART_NUMBERS;
+	struct descent part = *whole;
+	part.gradient = training->row;
+	for (size_t first = 0; first < whole->n; first += widest) {
+		part.n = (uint32_t)(whole->n - first < widest ? whole->n - first : widest);
+		part.old_weights = (const double *)whole->old_weights + first;
+		part.weights = (double *)whole->weights + first;
+		if (n_arrays > 0) {
+			part.old_state = part.state = (double *)whole->state + first;
+		}
+		kernels()->from_floats(training->row, (const float *)whole->gradient + first, part.n);
+		descend(settings, &part);
 	}
 }
 
@@ -84,6 +107,7 @@ static void step(void *context, const struct exchange_series *series, uint32_t n
 	struct fl_nodes *training = self->training;
 	const size_t dims = training->shared->n_numbers;
 	const struct version before = model_of(self, node);
+	const bool keeps_step = training->honest != NULL && self->exchange->attacks[node];
 	self->n_steps[node]++;
 	for (uint32_t audience = 0; audience < n_faces(self, node); audience++) {
 		double *state = self->steps[node] + audience * self->step_size;
@@ -93,20 +117,20 @@ static void step(void *context, const struct exchange_series *series, uint32_t n
 			.gradient = nodes_train_alone(self->outside, training, &before, node, audience),
 			.old_weights = series->rows + node * self->row_size,
 			.old_state = state,
-			.weights = training->honest == NULL ? out : state + self->state_size,
+			.weights = keeps_step ? state + self->state_size : out,
 			.state = state};
 		if (self->has_singles) {
 			descend_single(training->shared->settings, &descent);
 		} else {
-			kernels()->from_floats(training->row, descent.gradient, dims);
-			descent.gradient = training->row;
-			descend(training->shared->settings, &descent);
+			descend_in_parts(training, &descent);
 		}
 	}
-	if (training->honest != NULL) {
+	if (keeps_step) {
 		memcpy(out, stepped_model(self, node, 0), dims * sizeof(*out));
+	}
+	if (keeps_step || self->shows_all) {
 		self->rates[node] = fltrain_rate(training->shared->settings, series->members[node].round);
-		show_direction(self, node, 0);
+		show_direction(self, node, out);
 	}
 }
 
@@ -117,12 +141,13 @@ static struct speech prepare(
 	const struct own_models *self = context;
 	struct fl_nodes *training = self->training;
 	const uint32_t end = node == NODE_NONE ? training->shared->n_validators : node + 1;
+	assert(node != NODE_NONE || self->shows_all);
 	const bool *attacks = self->exchange->attacks;
 	for (uint32_t i = node == NODE_NONE ? 0 : node; i < end; i++) {
 		training->alive[i] = self->n_steps[i] > 0 &&
 			(outside_alive(self->outside, i) || (attacks[i] && series->members[i].round == round));
 		if (n_faces(self, i) > 1 && series->members[i].round == round) {
-			show_direction(self, i, audience);
+			show_direction(self, i, stepped_model(self, i, audience));
 		}
 	}
 	return (struct speech){.item = round,
@@ -233,6 +258,7 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 		!((const struct exchange_settings *)outside->exchange->nodes[0].settings)->is_dolev;
 	const uint32_t row_size = has_singles ? (shared->n_numbers + 1) / 2 : shared->n_numbers;
 	const size_t state_size = optimiser_n_arrays(shared->settings) * row_size;
+	const bool shows_all = training->honest != NULL && outside->retention->has_colluders(outside);
 	struct own_models *self = training->own_models = arena_new(arena, struct own_models);
 	const struct exchange_user user = {.context = self,
 		.aggregator = &shared->aggregator,
@@ -243,7 +269,7 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 		.step_ns = shared->settings->compute_ns,
 		.step = step,
 		.prepare = prepare,
-		.shown = training->honest,
+		.shown = shows_all ? training->honest : NULL,
 		.convert_lie = step_falsely,
 		.mixed = mixed,
 		.rejoins = true};
@@ -255,11 +281,14 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 		.state_size = state_size,
 		.row_size = row_size,
 		.has_singles = has_singles,
+		.shows_all = shows_all,
 		.n_steps = arena_array(arena, uint32_t, n),
 		.rates = arena_array(arena, double, n),
 		.latest_loss = shared->first->version->latest_loss};
 	for (uint32_t i = 0; i < n; i++) {
-		self->steps[i] = arena_array(arena, double, n_faces(self, i) * self->step_size);
+		const size_t size = self->exchange->attacks[i] ? n_faces(self, i) * self->step_size : state_size;
+		assert(self->exchange->attacks[i] || n_faces(self, i) == 1);
+		self->steps[i] = arena_array(arena, double, size);
 	}
 	outside_at(outside, 0, 0);
 }

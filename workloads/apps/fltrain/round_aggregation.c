@@ -559,6 +559,21 @@ static struct rows gather_rows(struct fltrain_shared *shared, const struct versi
 	return rows;
 }
 
+/* Keeps the block of a new version's step, or else the one that it shares with the version before. */
+static void hold_numbers(struct fltrain_shared *shared, struct version *version, const double *block)
+{
+	if (version->stepped) {
+		version->held = arena_new(shared->arena, struct held_model);
+		*version->held = (struct held_model){.next = shared->held, .numbers = block};
+		shared->held = version->held;
+	} else {
+		recycling_give_at_once(shared->steps, block);
+	}
+	if (version->held != NULL && version->held->last_round < version->number) {
+		version->held->last_round = version->number;
+	}
+}
+
 const struct version *version_after(struct fltrain_shared *shared, const struct version *before,
 	const struct gradient *const *gradients, const bool *withheld)
 {
@@ -623,6 +638,7 @@ const struct version *version_after(struct fltrain_shared *shared, const struct 
 		after->aggregate = aggregate;
 		version_descend(shared, after, aggregate);
 	}
+	hold_numbers(shared, after, aggregate);
 	after->deviations = shared->monitored ? alarms_deviations(shared, after) : NULL;
 	after->verdicts = NULL;
 	if (screening.given.n > 0) {

@@ -5,7 +5,7 @@
  * Replicas that have executed the same commands are at the same state, so a round's cost is paid once for all
  * validators. Models are shared by the gradients that they were made from, also between replicas that executed these
  * in different orders. Memory is the run's arena's. States, and the numbers of gradients and versions, are used again
- * when all validators have left them behind (workloads/recycling.h).
+ * when all validators have left them behind (workloads/recycling.h, held_numbers.h).
  *
  * A round: gradients are collected until `quorum` nodes have submitted one. Then each validator fetches the blobs
  * and attests which ones it holds. After n - floor((n-1)/3) attestations, blobs held by at least floor((n-1)/3) + 1
@@ -123,6 +123,13 @@ struct gradient_verdict {
 	bool attacked; /* for the KPIs */
 };
 
+/* The numbers that a step has made, in a list for held_numbers.h. Later versions without a step share them. */
+struct held_model {
+	struct held_model *next;
+	const double *numbers;
+	uint32_t last_round; /* the highest number of these versions */
+};
+
 /* A version of the model; each round makes the next one. */
 struct version {
 	uint32_t number;             /* rounds closed */
@@ -154,6 +161,7 @@ struct version {
 	uint64_t scorer_digest;
 	const double *deviations; /* for a monitor: gradient_alarms.h */
 	const uint32_t *cohort;   /* by seat: the clients that train this version; NULL: the validators do */
+	struct held_model *held;  /* NULL: it has the first weights */
 };
 
 /* The application's events. Subject: the version; values: number of gradients aggregated, phase. */
@@ -230,6 +238,7 @@ struct fltrain_shared {
 	uint64_t begins;
 	struct fltrain_shared *others;
 	struct recycling *steps;  /* a version's aggregate, weights and state of the optimiser, and its `singles` */
+	struct held_model *held;  /* the steps that are in use */
 	struct recycling *states; /* all but the first */
 	struct recycling *reputations, *scorer_states; /* of versions */
 	const struct session *left; /* states that have got their first successor, until nodes.c gives them back */

@@ -11,8 +11,9 @@ struct gradient {
 	uint32_t reach;  /* validators that can fetch it, counted from its owner; fewer than all if a liar withholds it */
 	uint64_t digest; /* of the numbers in the store */
 	const float *values;
-	bool attacked;             /* for the KPIs; no rule sees it */
-	const float *found_finite; /* equals `values` if these were tested while they were in the cache */
+	bool attacked;              /* for the KPIs; no rule sees it */
+	const float *found_finite;  /* equals `values` if these were tested while they were in the cache */
+	struct held_gradient *held; /* the owner of its memory */
 };
 
 struct command;

@@ -53,6 +53,15 @@ struct outside_ops {
 	uint32_t (*witness)(const struct outside *outside);
 };
 
+/* For a workload that reuses large data before the run discards their commands (lab/retention.h). */
+struct retention_ops {
+	/* May a replica or an attacker return to a state or command that all validators have left behind? */
+	bool (*may_go_back)(const struct outside *outside);
+	bool (*stays_down)(const struct outside *outside, uint32_t validator); /* it has crashed, and will not restart */
+	bool (*has_colluders)(
+		const struct outside *outside); /* an attack may read all honest validators' steps or reports */
+};
+
 /* Is the validator under any attack, on the protocol or on predictions, at any time? /validators lists the same. */
 bool outside_attacks(const struct outside *outside, uint32_t validator);
 
@@ -76,6 +85,7 @@ struct outside {
 	const struct submit_settings *submitting;
 	struct adversary *adversary; /* NULL: the application has no predictions */
 	struct model_cache *models;
+	const struct retention_ops *retention;
 	char remark[REMARK_BYTES]; /* the notes of outside_remark */
 	struct program *program;
 	bool asks_one;

@@ -204,7 +204,8 @@ struct port {
 	uint64_t *waiting;
 	uint32_t waiting_first, waiting_n, waiting_capacity;
 	bool in_service : 1;
-	uint32_t n_crashes : 23; /* crashes in force; the node restarts when all have ended */
+	bool stays_down : 1;     /* one of its crashes has no end */
+	uint32_t n_crashes : 22; /* crashes in force; the node restarts when all have ended */
 	uint8_t reception;       /* enum reception */
 	uint64_t service_handle;
 	sim_time service_at;

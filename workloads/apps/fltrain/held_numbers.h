@@ -1,0 +1,32 @@
+/* The memory for the numbers of gradients and models, which is used again when no validator can read them any more.
+ *
+ * Let r be the oldest round that is unsettled, or open at a validator that can still act. The models before round r are not
+ * needed. Neither is a gradient that round r would refuse as stale, or that all validators have executed in earlier rounds. A
+ * validator that is down for good keeps only its last model, for the KPIs. One that may return holds r back.
+ *
+ * If a replica may return to an earlier state, the numbers also wait until the run discards the commands
+ * (workloads/recycling.h). A struct gradient always does so, since late commands refer to it. */
+#ifndef FLTRAIN_HELD_NUMBERS_H
+#define FLTRAIN_HELD_NUMBERS_H
+
+#include "nodes.h"
+#include "running_mean.h"
+
+struct held_gradient {
+	struct summed_gradient sent; /* without a running mean, only its `gradient` is used */
+	struct held_gradient *next;
+	float *values; /* NULL: a running mean has them */
+	float *told;   /* an equivocating node's values by audience, from `told_numbers`; NULL: there are none */
+	uint32_t seat, version;
+	uint32_t n_executed, last_round; /* the validators that have executed it, and the latest round that may count it */
+};
+
+void held_numbers_open(struct fl_nodes *training);
+/* A zeroed gradient of this seat for the model with this number. Its values are not set. */
+struct held_gradient *held_gradient_create(struct fl_nodes *training, uint32_t seat, uint32_t version);
+/* A validator has executed the gradient's command, and is now in this round. */
+void held_gradient_executed(const struct gradient *gradient, uint32_t round);
+/* Gives back what is not needed. O(validators), and O(held gradients and models) once in a round. */
+void held_numbers_release(struct outside *outside, struct fl_nodes *training);
+
+#endif
