@@ -51,7 +51,8 @@ def draw(case):
 def synod(command, scenario):
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         print(json.dumps(scenario), file=file, flush=True)
-        done = subprocess.run([os.environ["SYNOD"], command, file.name, "--json"], capture_output=True, text=True)
+        done = subprocess.run([os.environ["SYNOD"], command, file.name, "--json"], capture_output=True, text=True,
+                              timeout=100)
     assert done.returncode in (0, 1), f"{json.dumps(scenario)}\n{done.stdout}{done.stderr}"
     return done
 
