@@ -199,6 +199,15 @@ TEST(a_wait_in_vain_costs_nothing)
 		"the default `stop.items` ended the arrivals during a fault");
 }
 
+/* The partition falls between a worker's registration and its verification at some of these times. */
+TEST(a_worker_that_is_cut_off_does_not_keep_the_run_going)
+{
+	run("validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 4, time: 2 h}\nfaults: [{kind: partition, groups: [[3]]}]\n"
+		"sweep: {faults.0.from: [35 ms, 55 ms, 75 ms, 135 ms, 0.5 s, 1 s]}\n",
+		NULL);
+	claim("that: limit = 0", "supported", NULL);
+}
+
 TEST(crashes_are_no_attack_on_raft)
 {
 	run("validators: 5\nprotocol: raft\nworkload: kv\nstop: {items: 5}\nattacks: [{kind: crash-prone, count: 1}]\n",

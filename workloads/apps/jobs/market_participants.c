@@ -137,6 +137,18 @@ bool market_open(struct outside *outside, void *state, char error[256])
 	return true;
 }
 
+/* The operator repeats no command that it has seen succeed. A worker that is cut off would otherwise keep the run going for ever. */
+static bool operator_may_request(struct outside *outside, struct worker *worker, enum jobs_command kind)
+{
+	if (worker->last_request.kind == kind) {
+		const money *seen = jobs_account(known_state(outside, outside_gateway(outside, 0)), worker->account);
+		if (seen != NULL && (seen[WORKER_VERIFIED] != 0) == (kind == JOBS_VERIFY)) {
+			return false;
+		}
+	}
+	return market_may_request(outside, &worker->last_request, kind);
+}
+
 /* Registers a worker's account, and has the operator verify it or withdraw the verification. A whitewashing worker
  * with a bad reputation opens a new account. */
 static void advance_worker(struct outside *outside, struct market *market, uint32_t number)
@@ -153,13 +165,12 @@ static void advance_worker(struct outside *outside, struct market *market, uint3
 	}
 	bool spent = jobs_is_barred(settings, account);
 	if (account[WORKER_VERIFIED] == 0 && !worker->was_verified) {
-		if (market_may_request(outside, &worker->last_request, JOBS_VERIFY)) {
+		if (operator_may_request(outside, worker, JOBS_VERIFY)) {
 			operator_submits(outside, market, JOBS_VERIFY, worker->account);
 		}
 	} else if (account[WORKER_VERIFIED] != 0) {
 		worker->was_verified = true;
-		if (account[WORKER_REPUTATION] < settings->unverify &&
-			market_may_request(outside, &worker->last_request, JOBS_UNVERIFY)) {
+		if (account[WORKER_REPUTATION] < settings->unverify && operator_may_request(outside, worker, JOBS_UNVERIFY)) {
 			operator_submits(outside, market, JOBS_UNVERIFY, worker->account);
 		}
 	}
