@@ -46,7 +46,7 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		lab->items->waiting_since = lab->world.now;
 		note_progress(lab); /* the first outstanding item: the liveness bound starts now */
 	}
-	if (items->n >= items->max) {
+	if (items->n >= items->max || (items_are_self_paced(lab) && items->n > items->n_accepted + 1)) {
 		final_wait_may_begin(lab);
 	}
 	return (uint32_t)(items->n - 1);

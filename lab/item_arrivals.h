@@ -53,6 +53,12 @@ static inline struct lab_item *item_of(const struct lab *lab, uint64_t item)
 	return &lab->items->all[item & (lab->items->capacity - 1)];
 }
 
+/* Does each item begin when the validators have finished the last one, as the rounds of a training do? */
+static inline bool items_are_self_paced(const struct lab *lab)
+{
+	return !lab->app->has_clients && !lab->app->predicted && lab->common->arrivals.plugin == NULL;
+}
+
 /* Call it before all code that uses items. */
 void items_create(struct lab *lab);
 void items_destroy(struct lab *lab);

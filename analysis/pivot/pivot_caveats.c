@@ -337,7 +337,7 @@ static void say_gaps(const struct caveats *caveats)
 		const bool has_median = gaps == 1U << GAP_OF_OVERLOAD;
 		ADD(caveats, "%s.",
 			caveats->brief || !has_median ? "" : "; the median `latency_p50_all_s` includes the others");
-	} else if (pivot->meaning.covers == COVERS_EVENTS || gaps == 1U << GAP_OF_EVENTS) {
+	} else if ((pivot->meaning.covers == COVERS_EVENTS && gaps != 1U << GAP_OF_LIMIT) || gaps == 1U << GAP_OF_EVENTS) {
 		SAY(caveats, "The value is only a lower bound, because ");
 		if (pivot->counts.n_runs == 1) {
 			ADD(caveats, "the run");

@@ -5,6 +5,7 @@
 #include "item_arrivals.h"
 #include "measure.h"
 #include "watch/watch.h"
+#include "transaction_store.h"
 
 #define RATES "throughput_per_s steady_throughput_per_s availability served_in_time"
 #define COSTS "messages bytes messages_per_item bytes_per_item cpu_per_item_s cost_per_item"
@@ -32,8 +33,8 @@ void final_wait_may_begin(struct lab *lab)
 	}
 	*spent = (struct spent){world->events, lab->watch->n_committed, .lost = world->lost, .cut = world->cut,
 		.corrupted = world->corrupted, .duplicated = world->duplicated, .unlinked = world->unlinked,
-		.refused = world->refused, .by = by, .n_commits = lab->measure->commits.n,
-		.proposer_commits = lab->measure->proposer_commits};
+		.refused = world->refused, .by = by, .n_transactions = lab->transactions->n,
+		.n_commits = lab->measure->commits.n, .proposer_commits = lab->measure->proposer_commits};
 	memcpy(spent->messages, world->messages, sizeof(spent->messages));
 	memcpy(spent->bytes, world->bytes, sizeof(spent->bytes));
 	for (uint32_t i = 0; i < world->n_validators; i++) {
@@ -44,7 +45,8 @@ void final_wait_may_begin(struct lab *lab)
 sim_time final_wait_load_end(const struct lab *lab)
 {
 	const struct items *items = lab->items;
-	if (lab->measure->left.cause != CAUSE_STARVED || items->n < items->max) {
+	const bool has_ended = items->n >= items->max || (items_are_self_paced(lab) && lab->ending.stalled);
+	if (lab->measure->left.cause != CAUSE_STARVED || !has_ended) {
 		return SIM_NEVER;
 	}
 	return items->last_acceptance > items->last_arrival ? items->last_acceptance : items->last_arrival;
@@ -118,7 +120,7 @@ void final_wait_notes(const struct lab *lab,
 	} else if (lab->ending.stalled) {
 		add(lab,
 			lab->scenario->stop.time_ns == SIM_NEVER
-				? "the final outage lasts for `liveness_bound`, so throughput, availability and costs depend on this key. Set `stop.time` to compare them over the same time"
+				? "the final outage lasts for `liveness_bound` (30 s if that is off), so throughput, availability and costs depend on this key. Set `stop.time` to compare them over the same time"
 				: "the final outage lasts until `stop.time`, so throughput and availability depend on this key. Costs count until the stall is noticed, at the latest after `liveness_bound`",
 			"depends-on-guard outage_max_s " RATES " " COSTS, summary);
 	}

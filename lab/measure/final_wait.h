@@ -14,7 +14,7 @@ struct spent {
 		sim_time busy_ns;
 		double processor_share, card_share;
 	} * by; /* validator; measure_destroy frees them */
-	size_t n_commits;
+	size_t n_transactions, n_commits;
 	struct total proposer_commits;
 	bool counts; /* the wait was in vain */
 };

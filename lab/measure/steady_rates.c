@@ -132,7 +132,8 @@ static double queue_growth(const struct measured *run)
 static double transactions_per_item(const struct measured *run)
 {
 	const struct lab *lab = run->lab;
-	return lab->items->n > 0 ? (double)lab->transactions->n / (double)lab->items->n : real_nan();
+	const size_t n = lab->measure->spent.counts ? lab->measure->spent.n_transactions : lab->transactions->n;
+	return lab->items->n > 0 ? (double)n / (double)lab->items->n : real_nan();
 }
 
 const struct kpi_table search_kpis = {

@@ -27,7 +27,7 @@
 
 struct open_items {
 	double n, sum_s, oldest_s; /* their ages */
-	double n_overtaken;        /* a much later item has been answered */
+	double n_overtaken;        /* a much later item has been answered, or only their client has missed the decision */
 };
 
 static struct open_items open_items_of(const struct lab *lab)
@@ -42,7 +42,9 @@ static struct open_items open_items_of(const struct lab *lab)
 			open.n++;
 			open.sum_s += age_s;
 			open.oldest_s = fmax(open.oldest_s, age_s);
-			open.n_overtaken += sim_time_to_s(newest - item->arrived) > usual_s;
+			const bool is_unheard = item->closed_somewhere &&
+				sim_time_to_s(lab->ending.last_progress - item->arrived) > AGE_SUSPECT * usual_s;
+			open.n_overtaken += sim_time_to_s(newest - item->arrived) > usual_s || (lab->ending.stalled && is_unheard);
 		}
 	}
 	return open;
@@ -94,7 +96,9 @@ static bool is_saturated(const struct lab *lab)
 static enum cause cause_of_waits(const struct lab *lab, const struct open_items *open)
 {
 	if (lab->ending.stalled) {
-		return lab->items->arrivals_over && 2 * open->n_overtaken > open->n ? CAUSE_STARVED : CAUSE_HALTED;
+		const bool have_arrived = lab->items->arrivals_over || lab->items->n >= lab->items->max ||
+			items_are_self_paced(lab);
+		return have_arrived && 2 * open->n_overtaken > open->n ? CAUSE_STARVED : CAUSE_HALTED;
 	}
 	const double silence_s = sim_time_to_s(lab->world.now - lab->items->waiting_since);
 	const bool is_long = silence_s > 2 * sim_time_to_s(outages_longest(lab->outages));
@@ -153,10 +157,13 @@ void measure_unfinished(struct lab *lab)
 	/* The rounds of a diverged training wait for updates that are no longer finite. */
 	if (left->has_diverged && (left->cause == CAUSE_NONE || !has_lasting_damage(lab))) {
 		left->cause = CAUSE_DIVERGED;
+	} else if (left->cause == CAUSE_NONE && findings->has_given_up) {
+		left->cause = CAUSE_HALTED;
+		left->from_s = sim_time_to_s(items->last_acceptance);
 	} else if (left->cause == CAUSE_NONE && lab->ending.limited) {
 		left->cause = CAUSE_LIMIT;
 	}
-	left->is_sure |= left->has_diverged || lab->ending.limited;
+	left->is_sure |= left->has_diverged || findings->has_given_up || lab->ending.limited;
 	if (lab->common->arrivals.plugin != NULL) {
 		const double n_planned = (double)items->n + items->n_never_arrived;
 		left->unserved = ratio(n_planned - (double)items->n_accepted, n_planned);

@@ -496,7 +496,8 @@ TEST_WITH(test_worst, folder_setup, folder_teardown)
 	expect(path, 0, REQUEST(.kpi = "decided", .worst_over = "a"), "the worst (lowest) mean among the values of a");
 	/* In two runs none: the bound, at 1 - .05 / 2. No value is the worst. */
 	expect(path, 0, REQUEST(.kpi = "corruption_rate", .worst_over = "a"),
-		"\n1    (any)      2     2           0           0     0.84189", "(any): the mean is the same at all values.");
+		"\n1    (any)      2     2           0           0     0.84189",
+		"(any): the mean is the same, or missing, at all values.");
 }
 
 /* All with all up to a hundred values; with one of them, or the worst, any number. */

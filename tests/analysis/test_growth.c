@@ -156,7 +156,7 @@ TEST_WITH(test_meeting_curves, folder_setup, folder_teardown)
 	expect_figures(FIGURES(path, figures, .kind = "pareto"), 0);
 	expect_text(caption_of(figures, "pareto.gp"), "Curves that coincide: pbft ≈ qbft.");
 	/* The markers of pbft grow under two others, and at the last rate under one. */
-	expect_text(file_text(figures, "pareto.dat"), " 1 1.14 0 0 0\n400 ");
+	expect_text(file_text(figures, "pareto.dat"), " 1 1.14 0 0 0 0\n400 ");
 }
 
 /* Without attackers, no decision is corrupted: in one column, this panel is left out. */
@@ -276,7 +276,7 @@ TEST_WITH(test_the_step, folder_setup, folder_teardown)
 	const double mixed[] = {0, 0, 3, .5, .1, 2, 3, .8, .2, 1, 3, .6};
 	write_runs(in_folder(state, "mixed.h5"), "attacks.0.fraction", kpis, 3, mixed, 3);
 	expect_figures(FIGURES(in_folder(state, "mixed.h5"), figures, .kind = "severity"), 0);
-	expect_text(file_text(figures, "severity.dat"), "0 50 NaN NaN 1 0.5 0 0 0\n1 60 NaN NaN 1 0.5 0 0 0\n2 80 ");
+	expect_text(file_text(figures, "severity.dat"), "0 50 NaN NaN 1 0.5 0 0 0 0\n1 60 NaN NaN 1 0.5 0 0 0 0\n2 80 ");
 }
 
 /* Ten replications, most of them in the middle: the outline is widest there, lies as far to the left as to the

@@ -574,7 +574,7 @@ TEST(draws_latencies_up_to_the_end)
 		   "-o stalled.h5",
 		0, NULL);
 	expect("$SYNOD plot stalled.h5 -o open --force --format svg --kind latency-cdf && cat open/latency-cdf.dat", 0,
-		"\n80 95.97");
+		"\n80 95.5 "); /* 191 of the 200 planned items */
 	expect("grep -c unanswered open/latency-cdf.gp", 1, "0");
 }
 

@@ -74,7 +74,7 @@ TEST(results_remember_the_script)
 TEST(parameters_of_a_script_are_swept)
 {
 	expect("$SYNOD run mine.yaml -q --set sweep.protocol.step='[1, 2]' --set stop.time='20 s'", 0,
-		"\n2          limit, overloaded, 100 % unanswered");
+		"\n2          limit, 100 % unanswered");
 	expect("$SYNOD check mine.yaml --set protocol.stp=2", 1, "did you mean `step`?");
 	expect("$SYNOD check mine.yaml --set protocol.step=x", 1, "protocol.step must be a number");
 }

@@ -208,6 +208,13 @@ TEST(a_worker_that_is_cut_off_does_not_keep_the_run_going)
 	claim("that: limit = 0", "supported", NULL);
 }
 
+TEST(a_training_that_gives_up_has_halted)
+{
+	run("validators: 3\nprotocol: raft\nworkload: {kind: fltrain, rounds: 20, compute: 200 s}\n",
+		"the training gave up early");
+	claim("that: halted", "supported", NULL);
+}
+
 TEST(crashes_are_no_attack_on_raft)
 {
 	run("validators: 5\nprotocol: raft\nworkload: kv\nstop: {items: 5}\nattacks: [{kind: crash-prone, count: 1}]\n",

@@ -18,7 +18,8 @@ from studies import Study
 WITH_CLIENTS = ("requests", "kv", "ledger", "transactions", "broadcast")
 # The settings of each workload, the seconds of a run, and about its items.
 WORKLOADS = {kind: ({"clients": 4, "arrivals": "20 /s"}, 6, 120) for kind in WITH_CLIENTS} | {
-    kind: ({"arrivals": "20 /s"}, 4, 80) for kind in ("dimweight", "vector", "readings")} | {
+    kind: ({"arrivals": "20 /s"}, 4, 80) for kind in ("dimweight", "vector")} | {
+    "readings": ({"data": {"kind": "walk", "every": "50 ms"}}, 4, 80),
     "uptime": ({}, 300, 30), "jobs": ({"arrivals": "0.2 /s"}, 200, 40),
     "fltrain": ({"data": "synthetic", "rows": 200, "features": 4, "classes": 3, "rounds": 1000}, 4, 40)}
 CASES = [case for case in itertools.product(
@@ -117,7 +118,7 @@ def try_case(case):
         wrong += re.findall(f"^.*(?:{better} with broken|{worse} with healthy)", words)
         if not re.search(r"^(\(1\))? *broken\b", worst, re.M):
             wrong.append(f"the worst case of {kpi} is not the broken one")
-    if case[1] not in ("overload", "divergence"):
+    if case[1] in ("silent", "crash", "server") or (case[1] == "censor" and case[0] in WITH_CLIENTS):
         claims += [{"that": that, "where": SIDES["where"]} for that in ("completed", "stalled = 0")]
     wrong += [claim["that"] for claim, result in zip(claims, study.results(claims)) if result == "supported"]
     true = {"that": "latency_mean_s lower", "where": ["case=quick"], "than": ["case=healthy"]}

@@ -241,6 +241,21 @@ static void remark(struct outside *outside, const struct fltrain_shared *shared,
 	judge_divergence(outside, first_loss(last), last->evaluation.loss);
 }
 
+static void judge_failure(struct outside *outside, const struct fltrain_shared *shared)
+{
+	bool has_failed = false;
+	for (uint32_t i = 0; i < shared->n_validators; i++) {
+		has_failed |= outside_honest(outside, i) && session_of(outside, i)->phase == PHASE_FAILED;
+	}
+	if (has_failed && session_of(outside, outside_witness(outside))->phase != PHASE_COMPLETED) {
+		outside_note(outside, "gave-up accuracy loss rounds",
+			"the training gave up early, because three rounds in a row had no usable updates within `workload.patience`");
+		if (outside->findings != NULL) {
+			outside->findings->has_given_up = true;
+		}
+	}
+}
+
 void fltrain_report(struct outside *outside, void *state)
 {
 	struct fl_nodes *training = state;
@@ -264,6 +279,7 @@ void fltrain_report(struct outside *outside, void *state)
 			"the data have fewer training rows than there are shards, so each shard has one row, which other shards may have too");
 	}
 	remark(outside, training->shared, last);
+	judge_failure(outside, training->shared);
 	constant_model_remark(outside, training);
 	cohort_remark(outside, training);
 	if (outside_records(outside, TABLE_OF_ROUNDS)) {

@@ -112,6 +112,7 @@ struct run_findings {
 	} * notes;              /* in the run's arena */
 	uint64_t n_abstentions; /* items without a value because of a tie, or because the aggregator declined */
 	bool has_diverged;
+	bool has_given_up; /* the workload has ended before its planned work was done */
 };
 
 #endif
