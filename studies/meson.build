@@ -48,6 +48,7 @@ studies_sources = files(
   'fit/report.c',
   'fit/trials.c',
   'new_study/consensus.c',
+  'new_study/convergence.c',
   'new_study/draft.c',
   'new_study/roles.c',
   'new_study/stated_types.c',

@@ -7,8 +7,10 @@
 #include "scenarios/population.h"
 #include "scenarios/parts.h"
 #include "base/facts.h"
+#include "engine/fault.h"
 #include "workloads/app.h"
 #include "workloads/honest_range.h"
+#include "workloads/items.h"
 #include "workloads/quorums.h"
 #include "workloads/rules.h"
 #include "workloads/training_work.h"
@@ -265,7 +267,7 @@ static void warn_of_network(
 	}
 }
 
-/* An automatic f below the number of attackers weakens a rule that could tolerate them. */
+/* An automatic f below the number of attackers weakens a rule. */
 static void warn_of_low_faulty(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
@@ -277,10 +279,47 @@ static void warn_of_low_faulty(
 	}
 	const uint32_t n = scenario_n_false_reporters(scenario);
 	const bool is_script = scenario->aggregator.plugin->self != 0; /* which gets `faulty`, but may ignore it */
-	if (n > common->n_faulty && 2 * n < scenario_n_reporters(scenario) &&
+	if (n > common->n_faulty &&
 		(mixes_neighbours(common) || (!is_script && range_rule_reads_faulty(&scenario->aggregator)))) {
 		take(context, "aggregator.faulty", tree->place,
-			"is by default less than a third of the reports, but there are more attackers: `faulty: attackers` gives the aggregator their true number, as papers usually do");
+			2 * n >= scenario_n_reporters(scenario)
+				? "is by default less than a third of the reports, but half or more come from attackers, which no value of this key tolerates"
+				: "is by default less than a third of the reports, but there are more attackers: `faulty: attackers` gives the aggregator their true number, as papers usually do");
+	}
+}
+
+/* A workload drops a stated arrival process if its data have times. */
+static void warn_of_dropped_arrivals(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct tree *tree = tree_at(root, "workload.arrivals");
+	const struct workload_common *common = scenario->workload.settings;
+	const struct items_app *items = items_of((const void *)scenario->workload.plugin);
+	if (tree != NULL && items != NULL && items->data != NULL && common->arrivals.plugin == NULL &&
+		(tree->kind != TREE_SCALAR || !is_one_of(tree->text, "none|off"))) {
+		take(context, "workload.arrivals", tree->place,
+			"is ignored, since the data have their own times: set `workload.data.every` for a walk, or `workload.speed` for a table");
+	}
+}
+
+/* A fault that would heal looks permanent if the default `stop.time` comes first. */
+static void warn_of_late_healing(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct tree *faults = tree_get(root, "faults");
+	if (faults == NULL || tree_at(root, "stop.time") != NULL) {
+		return;
+	}
+	for (size_t i = 0; i < scenario->faults.n; i++) {
+		const struct fault_common *fault = scenario->faults.values[i].settings;
+		if (fault->until_ns != SIM_NEVER && fault->until_ns >= scenario->stop.time_ns) {
+			char subject[40], predicate[200];
+			snprintf(subject, sizeof(subject), "faults.%zu", i);
+			snprintf(predicate, sizeof(predicate),
+				"heals at %g s, but the default `stop.time` ends the run by %g s: state a later one to see the recovery",
+				sim_time_to_s(fault->until_ns), sim_time_to_s(scenario->stop.time_ns));
+			take(context, subject, faults->place, predicate);
+		}
 	}
 }
 
@@ -293,6 +332,8 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 	}
 	warn_of_no_faulty(scenario, root, take, context);
 	warn_of_low_faulty(scenario, root, take, context);
+	warn_of_dropped_arrivals(scenario, root, take, context);
+	warn_of_late_healing(scenario, root, take, context);
 	warn_of_small_sessions(scenario, root, take, context);
 	exchange_caution(scenario, root, take, context);
 	warn_of_size(scenario, root, take, context);

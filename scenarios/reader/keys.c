@@ -59,8 +59,10 @@ const struct param scenario_params[] = {
 			"number of items that arrive; 1000 if `stop` sets neither items nor time, or more for a stated `workload.rounds`"},
 	{KEY(DURATION, "stop.time", stop.time_ns), .flags = PARAM_EXCLUDE_MIN, .no_limit = {"off|unlimited", SIM_NEVER},
 		.fallback = "off", .unit = "s",
-		.help = "simulated time at which the run ends; with `stop.items`, an upper limit; 600 s if `stop` sets "
-				"neither items nor time, and `workload.rounds` is not stated"},
+		.help =
+			"simulated time at which the run ends; with `stop.items`, an upper limit; 600 s if `stop` sets "
+			"neither items nor time, or 1000 periods of a walk. A stated `workload.rounds` lifts this default, or only "
+			"extends it if `liveness_bound` is off"},
 	{KEY(DURATION, "stop.arrivals", stop.arrivals_ns), .flags = PARAM_EXCLUDE_MIN,
 		.no_limit = {"off|unlimited", SIM_NEVER}, .fallback = "off", .unit = "s",
 		.help = "simulated time from which `workload.arrivals` brings no more items; the run ends when the others are "

@@ -352,14 +352,17 @@ bool is_on(const struct tree *root, const char *key)
 	return value && value->kind == TREE_SCALAR && bool_of(value->text) == 1;
 }
 
-/* The defaults of `stop` guard against endless runs. A training with stated rounds has an end of its own. */
+/* The defaults of `stop` guard against endless runs. A training with stated rounds has an end of its own, unless it
+ * stalls. If no `liveness_bound` notices that, the time limit stays, and grows by the automatic bound for each round. */
 static void lift_default_stop(const struct tree *root, struct scenario *scenario)
 {
 	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
 	if (work == NULL || tree_at(root, "workload.rounds") == NULL) {
 		return;
 	}
-	scenario->stop.time_ns = SIM_NEVER;
+	const double limit_ns = (double)STOP_TIME_DEFAULT_NS + work->n_rounds * (double)scenario->auto_bound_ns;
+	const bool keeps_limit = scenario->liveness_bound_ns == SIM_NEVER && limit_ns < (double)SIM_NEVER;
+	scenario->stop.time_ns = keeps_limit ? (sim_time)limit_ns : SIM_NEVER;
 	if ((int64_t)work->n_rounds > scenario->stop.items) {
 		scenario->stop.items = (int64_t)work->n_rounds;
 	}

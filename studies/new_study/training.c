@@ -1,7 +1,9 @@
 /* `synod new --data --label`: proposes a comparison of mixing rules in decentralized training. */
+#include "convergence.h"
 #include "study.h"
 
 #include "base/facts.h"
+#include "base/param_kind.h"
 #include "scenarios/scenario.h"
 #include "tables/cells.h"
 #include "tables/column_types.h"
@@ -9,12 +11,17 @@
 #include "tables/take_columns.h"
 #include "workloads/app.h"
 
+#include <assert.h>
 #include <math.h>
 #include <string.h>
 
 #define NODES 10
 #define DEGREE 4
 #define CLASSES_FEW 20
+#define CLASS_MAX 999 /* fltrain numbers its classes from 0 to this */
+#define REGRESSION_ROUNDS 1000
+#define GAIN_WANTED 0.95
+#define SPREAD_PER_SD 2.5 /* about the distance between the deciles of a normal distribution */
 #define RATE_MAX 0.05
 #define MODEL_RADIUS 0.002 /* as a share of the labels' spread */
 #define GRADIENT_RADIUS 0.2
@@ -25,7 +32,8 @@ static bool suggests_classes(const struct csv_table *table, size_t column)
 	return heading_has_word(&heading, WORDS_CLASS) || column_is_stated(table, column, TYPE_CLASS);
 }
 
-/* Whole numbers such as prices would pass for classes, each with only a few rows. */
+/* Whole numbers such as prices would pass for classes, each with only a few rows. Those outside the range of
+ * classes are numbers, unless there are only two, such as -1 and 1. */
 static bool labels_are_numbers(const struct study *study, const char *label)
 {
 	const struct csv_table *table = study->table;
@@ -34,8 +42,9 @@ static bool labels_are_numbers(const struct study *study, const char *label)
 		return false;
 	}
 	const struct column_profile profile = column_profile(table, column, &study->missing);
+	const size_t n_classes_max = profile.low < 0 || profile.high > CLASS_MAX ? 2 : CLASSES_FEW;
 	return profile.content == CONTENT_NUMBERS &&
-		(!profile.whole || column_n_different(table, column, &study->missing, CLASSES_FEW) > CLASSES_FEW) &&
+		(!profile.whole || column_n_different(table, column, &study->missing, n_classes_max) > n_classes_max) &&
 		!(profile.whole && suggests_classes(table, column));
 }
 
@@ -61,6 +70,38 @@ static bool propose_reading(struct study *study, const char *label)
 	return study_accepted(study, TELL_ERRORS);
 }
 
+/* The rows as the accepted training has them: the features as numbers, then the label. */
+static const struct csv_table *training_rows(const struct study *study)
+{
+	const struct plugin_value *workload = &scenario_point(study->file, 0)->workload;
+	const struct param *data = param_find(workload->plugin->params, "data");
+	assert(data != NULL && data->kind == PARAM_TABLE);
+	return *(const struct csv_table *const *)(const void *)((const char *)workload->settings + data->offset);
+}
+
+/* The prediction holds only for the proposed optimiser. */
+static void tell_of_slow_convergence(struct study *study, double rate)
+{
+	static const char *const keys[] = {
+		"workload.rounds", "workload.rate", "workload.optimiser", "workload.schedule", "workload.standardise"};
+	for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++) {
+		if (draft_is_set(&study->draft, keys[i])) {
+			return;
+		}
+	}
+	const struct csv_table *rows = training_rows(study);
+	if (rows->cells == NULL || rows->n_columns - 1 > CONVERGENCE_FEATURES_MAX) {
+		fputs("It is not checked whether `workload.rounds` is enough for these data.\n", study->account);
+		return;
+	}
+	const double share = convergence_share(rows, rate, REGRESSION_ROUNDS, &study->draft.arena);
+	if (share < GAIN_WANTED) {
+		fprintf(study->account,
+			"The training will not converge, since features are strongly correlated: it reaches about %.0f %% of the gain of least squares over a constant. Raise `workload.rounds`, or decorrelate the features.\n",
+			100 * share);
+	}
+}
+
 /* The curvature of least squares is at most the number of standardised features, so its inverse is a stable rate for any table.
  * With the mean label as the first intercept, the steps depend neither on the labels' level nor on their unit. */
 static void propose_regression(struct study *study)
@@ -68,23 +109,22 @@ static void propose_regression(struct study *study)
 	struct scenario_draft *draft = &study->draft;
 	const struct plugin_value *workload = &scenario_point(study->file, 0)->workload;
 	const double n_weights = ((const struct app *)(const void *)workload->plugin)->numbers(workload->settings);
-	draft_propose(draft, "workload.rounds", "1000", NULL);
+	const double rate = fmin(RATE_MAX, 1 / n_weights);
+	draft_propose(draft, "workload.rounds", draft_format(draft, "%d", REGRESSION_ROUNDS), NULL);
 	draft_propose(draft, "workload.evaluate_every", "20", NULL);
 	draft_propose(draft, "workload.schedule", "cosine", "the rate falls to 0, so that the models settle");
 	draft_propose(draft, "workload.minibatch", "64", NULL);
 	draft_propose(draft, "workload.intercept", "mean", "the model begins as the best constant");
-	draft_propose(draft, "workload.rate", draft_format(draft, "%.2g", fmin(RATE_MAX, 1 / n_weights)), NULL);
+	draft_propose(draft, "workload.rate", draft_format(draft, "%.2g", rate), NULL);
+	tell_of_slow_convergence(study, rate);
 }
 
-/* The weights and gradients of a regression have the labels' unit, so the radius of a clipping rule follows their spread. */
-static const char *with_radius(struct study *study, const char *rule, const char *label, double share)
+/* The weights and gradients of a regression have the labels' unit, so the radius of a clipping rule follows their spread.
+ * Rare large labels move the weights too, and only the standard deviation shows them. */
+static const char *with_radius(struct study *study, const char *rule, double share)
 {
-	const size_t column = column_called(study->table, label);
-	if (column == SIZE_MAX) {
-		return rule;
-	}
-	const struct column_profile profile = column_profile(study->table, column, &study->missing);
-	const double spread = profile.spread > 0 ? profile.spread : profile.high - profile.low;
+	const struct csv_table *rows = training_rows(study);
+	const double spread = rows->cells == NULL ? 0 : SPREAD_PER_SD * convergence_moments(rows, rows->n_columns - 1).sd;
 	return spread > 0 ? draft_format(&study->draft, "{kind: %s, tau: %.2g}", rule, share * spread) : rule;
 }
 
@@ -116,7 +156,7 @@ bool study_propose_training(struct study *study, const char *file, const char *l
 	const char *clipping = exchanges ? "clipped-gossip" : "centered-clipping";
 	if (model != NULL && strcmp(model, "linear") == 0) {
 		propose_regression(study);
-		clipping = with_radius(study, clipping, label, exchanges ? MODEL_RADIUS : GRADIENT_RADIUS);
+		clipping = with_radius(study, clipping, exchanges ? MODEL_RADIUS : GRADIENT_RADIUS);
 	}
 	if (exchanges && scenario->n_validators > DEGREE + 1 && !draft_is_set(draft, "network.topology")) {
 		draft_propose(draft, "network.topology", draft_format(draft, "{kind: time-varying, degree: %d}", DEGREE),

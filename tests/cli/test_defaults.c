@@ -93,6 +93,65 @@ TEST(stated_rounds_lift_the_defaults_of_stop)
 	expect_mean("decided", "--set stop.items=7", 7, 0);
 }
 
+TEST(a_stalled_training_ends_without_a_liveness_bound)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: pbft\nliveness_bound: off\nworkload: {kind: fltrain, rounds: 40}\nfaults: [{kind: partition, groups: [[3]], from: 1 s}]\n");
+	expect_note("--set stop.events=1e7", "reached `stop.time`", true);
+	write_file("s.yaml",
+		SERVER "data: synthetic, rows: 20, features: 2, population: 4, cohort: 2, compute: 1 s, rounds: 700}\n");
+	expect_mean("rounds", "--set liveness_bound=off", 700, 0);
+}
+
+TEST(a_deadline_that_cuts_off_sealed_reports_is_named)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nstop: {items: 100}\nworkload: {kind: dimweight, arrivals: 10 /s, reports: sealed}\n"
+		"network: {loss: 0.3}\nattacks: [{kind: targeted, count: 2}]\n");
+	expect_note("", "`workload.deadline` passed", true);
+	expect_note("--set workload.deadline=60s", "`workload.deadline` passed", false);
+	expect_note("--set network.loss=0", "`workload.deadline` passed", false);
+}
+
+TEST(a_walk_names_the_keys_of_its_pace_and_its_end)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: readings, data: walk}\nfaults: [{kind: crash, nodes: [3], from: 1 s, until: 1200 s}]\n");
+	expect_note("--set stop.items=3 --set workload.arrivals=100/s", "workload.data.every", true);
+	expect_note("--set stop.items=3", "workload.data.every", false);
+	expect_note("", "default `stop.time` ends the run by 1000 s", true);
+	expect_note("--set workload=requests", "default `stop.time` ends the run by 600 s", true);
+	expect_note("--set stop.time=5s", "default `stop.time`", false);
+	expect_note("--set faults.0.until=off", "default `stop.time`", false);
+}
+
+/* Writes s.yaml for a table whose label y follows from x and z. */
+#define NEW_TRAINING(body) \
+	"awk 'BEGIN {print \"x,z,y\"; for (i = 0; i < 600; i++) {x = cos(i); z = sin(7 * i); " body \
+	"; print x \",\" z \",\" y}}' >d.csv; " \
+	"rm -f s.yaml; $SYNOD new s --data d.csv --label y"
+
+TEST(signed_or_large_whole_labels_are_numbers)
+{
+	expect(NEW_TRAINING("y = int(5 * x)") " && cat s.yaml", 0, "model: linear");
+	expect(NEW_TRAINING("y = 2000 + int(5 * x)") " && cat s.yaml", 0, "model: linear");
+	expect(NEW_TRAINING("y = x < 0 ? -1 : 1") " && ! grep linear s.yaml", 0, NULL);
+}
+
+TEST(a_generated_radius_fits_rare_large_labels)
+{
+	expect(NEW_TRAINING("z = (i % 10 == 0); y = x + 1000 * z") " && sed -i '/attacks/d; s/mean, median, //' s.yaml", 0,
+		NULL);
+	expect_mean("loss", "", 0, 1); /* a constant has 45,000 */
+}
+
+TEST(a_generated_regression_says_if_it_will_not_converge)
+{
+	expect(NEW_TRAINING("y = z; z = x + .03 * z"), 0, "will not converge");
+	expect(NEW_TRAINING("y = x; z = x + .03 * z") " >said 2>&1 && ! grep converge said", 0, NULL);
+	expect(NEW_TRAINING("y = z = x") " >said 2>&1 && ! grep converge said", 0, NULL);
+}
+
 TEST(probabilities_must_round_to_the_truth)
 {
 	write_file("d.csv", "a,b,c,truth\n.8,.3,.6,1\n.1,.4,.7,0\n.4,.3,.9,1\n.6,.2,.3,0\n");
@@ -135,6 +194,7 @@ TEST(faulty_follows_the_attackers)
 		"attacks: [{kind: targeted, count: 4, offset: 10}]\n");
 	expect_mean("mae", "", 2 * 10 / 5., 1e-9);
 	expect_note("", "faulty: attackers", true);
+	expect_note("--set attacks.0.count=5", "half or more come from attackers", true);
 	expect_note("--set attacks.0.count=2", "faulty: attackers", false);
 	expect_mean("mae", "--set aggregator.faulty=attackers", 0, 1e-9);
 	expect(

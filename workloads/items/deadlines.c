@@ -179,9 +179,20 @@ static sim_time next_look(const struct outside *outside, const struct items_outs
 	return sim_time_add(now, pause_ns < most_ns ? pause_ns : most_ns);
 }
 
+/* The other gateways go on without the senders. With seals, an item may then have fewer reports than its quorum, in either round. */
+static void note_late_seals(struct outside *outside, const struct items_outside *items, enum waiting waiting)
+{
+	if (waiting == WAITING_SENDERS && items->common->reports == REPORTS_SEALED) {
+		outside_note(outside, "late-sealed-reports corruption_rate mae",
+			"`workload.deadline` passed while honest sealed reports were still under way, so `corruption_rate` and `mae` may depend on this key: compare with a longer deadline");
+	}
+}
+
 sim_time deadline_of_commitments(struct outside *outside, struct items_outside *items, uint32_t item)
 {
-	return find_waiting(outside, items, item) == WAITING_ALL ? next_look(outside, items, item) : outside_now(outside);
+	const enum waiting waiting = find_waiting(outside, items, item);
+	note_late_seals(outside, items, waiting);
+	return waiting == WAITING_ALL ? next_look(outside, items, item) : outside_now(outside);
 }
 
 /* The client repeats the command until it is ordered, also after a crash: once is enough. */
@@ -205,6 +216,7 @@ static bool request_closings(
 {
 	struct item_state *state = item_state(items, item);
 	const enum waiting waiting = find_waiting(outside, items, item);
+	note_late_seals(outside, items, waiting);
 	bool is_closed = false;
 	if (state->details != NULL) {
 		struct overdue *overdue = &state->details->overdue;
