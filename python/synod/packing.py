@@ -12,17 +12,22 @@ import enum
 import functools
 import hashlib
 import importlib
+import importlib.machinery
+import inspect
 import io
 import marshal
 import os
+import random
 import re
 import sys
 import textwrap
 import types
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
+from pathlib import Path
 from typing import Any, NamedTuple
 
 import cloudpickle  # unlike pickle, it can store a class that a notebook defines
+import numpy
 
 from . import unpacking
 from .program import note
@@ -71,13 +76,53 @@ def is_written(member: Any) -> bool:
         (home_of(function) is None or is_own(home_of(function).__name__))
 
 
+def base_of(value: Any) -> Any:
+    """The array or tensor whose memory this one shares, if a copy of it has the same layout."""
+    if type(value) is numpy.ndarray and type(value.base) is numpy.ndarray and value.dtype.kind in "biuf":
+        return value.base if value.base.flags.forc and value.base.dtype == value.dtype and value.size else None
+    if type(value) is getattr(sys.modules.get("torch"), "Tensor", None) and value._base is not None:
+        is_plain = value._base.layout == value.layout and value._base.dtype == value.dtype
+        return value._base if is_plain and value._base.is_contiguous() else None
+    return None
+
+
+def reduced_view(value: Any, base: Any) -> Any:
+    if isinstance(value, numpy.ndarray):
+        offset = value.ctypes.data - base.ctypes.data
+        return numpy.ndarray, (value.shape, value.dtype.str, base, offset, value.strides)
+    offset = value.storage_offset() - base.storage_offset()
+    return sys.modules["torch"].as_strided, (base, tuple(value.shape), value.stride(), offset)
+
+
+def is_own_generator(value: Any) -> bool:
+    of_torch = getattr(sys.modules.get("torch"), "Generator", None)
+    return type(value) in (numpy.random.Generator, numpy.random.RandomState, random.Random, of_torch) and \
+        not generator_name(value)
+
+
+def portable(owner: Any, value: Any) -> Any:
+    """A module's path within its own project, such as `Path(__file__).parent`, moves with the module."""
+    if isinstance(owner, type) or type(value) not in (str, type(Path())) or not vars(owner).get("__file__"):
+        return value
+    root = unpacking.beside(owner, "", True)
+    found = importlib.machinery.PathFinder.find_spec(owner.__name__.partition(".")[0])
+    if found is None or not f"{value}/".startswith(f"{root}/"):
+        return value
+    return Call(unpacking.beside, (Home(owner.__name__), str(value)[len(root):], type(value) is str))
+
+
 class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
     """Writes the content, and then the attributes of the user's modules and classes that it can reach."""
 
-    def __init__(self, file: Any, by_name: bool = False) -> None:
-        """With `by_name`, the functions of modules are imported, since some closure cannot be copied."""
+    def __init__(self, file: Any, by_name: bool = False, shared: Container[int] = ()) -> None:
+        """With `by_name`, the functions of modules are imported, since some closure cannot be copied.
+
+        `shared` has the identities of the arrays whose views stay views.
+        """
         super().__init__(file, protocol=4)
-        self.by_name = by_name
+        self.by_name, self.shared = by_name, shared
+        self.variables: dict[int, tuple[str, Any]] = {}  # the user's own, with their names, by their identities
+        self.bases: set[int] = set()  # the identities of the arrays that have views
         self.words: set[str] = set()  # all names in the code
         self.owners: dict[Any, set[str]] = {}  # the modules and classes, each with its written attributes
         self.open: set[Any] = set()  # the modules whose attributes the code may find by a computed name
@@ -93,6 +138,16 @@ class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
         if isinstance(value, Home):
             self.meet(value.name)
             return importlib.import_module, (value.name,)
+        if isinstance(value, Call):
+            return tuple(value)
+        if value is os.environ:  # it may have secrets, which no archive should show
+            return getattr, (os, "environ")
+        if type(value) is object:
+            return self.reduced_sentinel(value)
+        if (base := base_of(value)) is not None:
+            self.bases.add(id(base))
+            if id(base) in self.shared:
+                return reduced_view(value, base)
         if isinstance(value, types.CellType):
             return unpacking.make_cell, ()
         if isinstance(value, type):
@@ -104,8 +159,40 @@ class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
         if callable(value) and isinstance(getattr(value, "__module__", None), str):
             self.meet(value.__module__)
             self.meet_wrapped(value)
+        if isinstance(value, types.FunctionType) and is_written(inspect.unwrap(value)) and not self.by_name:
+            return self.reduced_decorated(value)
+        if type(value).__module__ == "__main__" or is_own(type(value).__module__):
+            return self.reduced_object(value)
         generator = generator_name(value)
         return (getattr, (sys.modules[generator[0]], generator[1])) if generator else reduced_array(value)
+
+    def reduced_sentinel(self, value: object) -> Any:
+        """A module's `MISSING = object()` stays the object that its import has handed out."""
+        for module in sorted(filter(is_own, list(sys.modules))):
+            for name, one in vars(sys.modules[module]).items():
+                if one is value:
+                    return unpacking.sentinel, (Home(module), name)
+        return NotImplemented
+
+    def reduced_decorated(self, value: Any) -> Any:
+        """A function under a library's decorator, such as `torch.no_grad()`, is imported and then gets its state."""
+        inner = inspect.unwrap(value)
+        if "dispatch" in vars(value) or not isinstance(inner, types.FunctionType):
+            return NotImplemented
+        own = {name: one for name, one in vars(value).items() if unpacking.is_data(name, one)}
+        state = own, ({name: getattr(inner, name) for name in ("__defaults__", "__kwdefaults__")}, {}, {})
+        place = Home(value.__module__), value.__qualname__
+        return unpacking.member, place, state, None, None, unpacking.fill_decorated
+
+    def reduced_object(self, value: Any) -> Any:
+        """pickle would ask an empty object for `__setstate__`, which the usual `__getattr__` does not survive."""
+        kind = type(value)
+        if kind.__dictoffset__:
+            self.name(f"{kind.__name__}.", vars(value))
+        if not any("__getattr__" in vars(base) for base in kind.__mro__) or hasattr(kind, "__setstate__"):
+            return NotImplemented
+        reduced = value.__reduce_ex__(4)
+        return (*reduced, unpacking.fill_object) if len(reduced) == 5 and isinstance(reduced[2], dict) else reduced
 
     def meet(self, name: str) -> None:
         if name in sys.modules and name not in self.modules:
@@ -181,7 +268,11 @@ class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
             self.lines.append(f"\n# {function.__qualname__}\n{textwrap.dedent(found.text)}\n")
         return found or (PYTHON, marshal.dumps(without_path(function.__code__)))
 
+    def name(self, prefix: str, values: dict[str, Any]) -> None:
+        self.variables.update({id(value): (f"{prefix}{name}", value) for name, value in values.items()})
+
     def show(self, prefix: str, values: dict[str, Any]) -> None:
+        self.name(prefix, values)
         for name, value in values.items():
             if isinstance(value, types.ModuleType) and not prefix:
                 self.lines.append(f"import {value.__name__} as {name}")
@@ -204,7 +295,7 @@ class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
             if name not in self.owners[owner] and self.is_needed(owner, name, value):
                 self.owners[owner].add(name)
                 if failure_of(value) is None:
-                    yield name, value
+                    yield name, portable(owner, value)
                 else:
                     self.meet_wrapped(value)
                     self.lost.append(f"`{owner.__name__}.{name}`")
@@ -226,6 +317,13 @@ class Home(NamedTuple):
     """A module as the place of variables, and not as a value that the code can inspect."""
 
     name: str
+
+
+class Call(NamedTuple):
+    """Stands for the value that this call has in a run."""
+
+    function: Any
+    arguments: tuple[Any, ...]
 
 
 class Identifier(Packer):
@@ -273,7 +371,14 @@ def pack(content: dict[str, Any]) -> Packed:
     file, digest, failure = io.BytesIO(), hashlib.sha256(), failure_of(content)
     packer = Packer(file, failure is not None)
     packer.write(content)
-    Identifier(types.SimpleNamespace(write=digest.update), packer.by_name).write(content)
+    if shared := packer.bases & packer.variables.keys():
+        file = io.BytesIO()
+        packer = Packer(file, packer.by_name, shared)
+        packer.write(content)
+    Identifier(types.SimpleNamespace(write=digest.update), packer.by_name, shared).write(content)
+    for name in (name for name, value in packer.variables.values() if is_own_generator(value)):
+        note(f"each run gets the generator `{name}` in the same state, so all replications draw the same numbers from "
+             "it: use a rule's parameter `rng`, or the global generator of NumPy, `random` or PyTorch")
     lost = packer.lost or ([f"a function's variables ({failure})"] if failure else [])
     if lost:
         note(f"synod cannot copy {', '.join(lost)}, so each run imports your modules again, and any later change of "

@@ -9,6 +9,7 @@ import contextlib
 import functools
 import importlib
 import importlib.machinery
+import inspect
 import io
 import linecache
 import marshal
@@ -18,6 +19,7 @@ import random
 import sys
 import types
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any, NamedTuple
 
 PYTHON = "{}.{}".format(*sys.version_info)
@@ -84,6 +86,36 @@ def fill_function(function: Any, state: tuple[dict[str, Any], ...]) -> None:
             cell.cell_contents = closure[name]
 
 
+def member(module: Any, name: str) -> Any:
+    return functools.reduce(getattr, name.split("."), module)
+
+
+def is_data(name: str, value: Any) -> bool:
+    """Can this attribute of a decorated function be the user's state?"""
+    return not name.startswith("__") and not callable(value)
+
+
+def fill_decorated(function: Any, state: tuple[Any, Any]) -> None:
+    function.__dict__ = {**{name: one for name, one in vars(function).items() if not is_data(name, one)}, **state[0]}
+    fill_function(inspect.unwrap(function), state[1])
+
+
+def fill_object(value: Any, state: dict[str, Any]) -> None:
+    vars(value).update(state)
+
+
+def sentinel(module: Any, name: str) -> object:
+    found = vars(module).get(name)
+    return found if type(found) is object else object()
+
+
+def beside(module: Any, rest: str, is_text: bool) -> str | Path:
+    """A path that begins with the folder from which the module or its package is imported."""
+    depth = module.__name__.count(".") + ("__path__" in vars(module))
+    path = os.path.abspath(os.path.join(module.__file__, *[os.pardir] * (depth + 1))) + rest
+    return path if is_text else Path(path)
+
+
 def closure_of(function: Any) -> dict[str, Any]:
     values = {}
     for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
@@ -107,8 +139,8 @@ def make_array(data: bytes, kind: str, shape: tuple[int, ...] | None, order: str
     return array[0] if shape is None else array.reshape(shape, order=order).copy(order)
 
 
-def make_tensor(array: Any, requires_grad: bool) -> Any:
-    return importlib.import_module("torch").tensor(array, requires_grad=requires_grad)
+def make_tensor(array: Any, requires_grad: bool, kind: Any = None) -> Any:
+    return importlib.import_module("torch").tensor(array, dtype=kind, requires_grad=requires_grad)
 
 
 def make_generator(seeds: dict[str, Any], state: dict[str, Any]) -> Any:
@@ -123,7 +155,11 @@ def reduced_array(value: Any) -> Any:
     """NumPy's own form depends on its version, and that of PyTorch has an address."""
     numpy, torch = sys.modules.get("numpy"), sys.modules.get("torch")
     if torch is not None and type(value) is torch.Tensor:
-        return make_tensor, (value.detach().cpu().numpy(), value.requires_grad and value.is_leaf)
+        plain, requires_grad = value.detach().cpu(), value.requires_grad and value.is_leaf
+        with contextlib.suppress(TypeError, RuntimeError):  # NumPy has no sparse or quantised arrays
+            if value.dtype == torch.bfloat16:
+                return make_tensor, (plain.float().numpy(), requires_grad, value.dtype)
+            return make_tensor, (plain.numpy(), requires_grad)
     if numpy is not None and type(value) is numpy.random.Generator and type(value.bit_generator) is numpy.random.PCG64:
         return make_generator, (value.bit_generator._seed_seq.state, value.bit_generator.state)
     if numpy is not None and (type(value) is numpy.ndarray or isinstance(value, numpy.generic)):

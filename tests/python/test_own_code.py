@@ -37,11 +37,20 @@ COUNTERS = [
     "class A:\n n = 0\nclass B(A):\n @classmethod\n def add(c):\n  c.n += 1\n  return c.n\ncount = B.add",
     "@functools.lru_cache\ndef box(): return []\ndef count():\n box().append(1)\n return len(box())",
     "@dataclasses.dataclass\nclass A:\n n: int = 0\na = A()\ndef count():\n a.n += 1\n return a.n",
+    "import contextlib\nclass Quiet(contextlib.nullcontext, contextlib.ContextDecorator): pass\n@Quiet()\n"
+    "def count(seen=[]):\n seen.append(1)\n count.n = getattr(count, 'n', 0) + 1\n return max(len(seen), count.n)",
+    "a = numpy.zeros((3, 3))\nview = a[::-1, 1]\ndef count():\n a[2, 1] += 1\n return view[0]",
+    "class A:\n def __init__(s): s.d = {'seen': []}\n def __getattr__(s, name):\n  if name in s.d: return s.d[name]\n"
+    "  raise AttributeError\na = A()\ncount = lambda: a.seen.append(1) or len(a.seen)",
+    "NONE, seen = object(), []\n@dataclasses.dataclass\nclass A:\n n: object = NONE\n"
+    "count = lambda: seen.append(A().n is NONE) or sum(seen)",
 ]
 GENERATORS = ["draw = lambda: numpy.random.rand()", "from numpy.random import rand as draw",
               "from random import random as draw", "def draw():\n import random\n return random.random()"]
 if importlib.util.find_spec("torch") and EXAMPLES > 1:
     GENERATORS.append("def draw():\n import torch\n return torch.rand(()).item()")
+    COUNTERS.append("import torch\na, one = torch.zeros(3, dtype=torch.bfloat16), torch.ones(1).to_sparse()\n"
+                    "view = a[1:]\ndef count():\n a[1] += one.sum().item()\n return view[0].item()")
 ROLES = {"aggregator": "def part(x): return x.mean() + count() + draw()",
          "scorer": "def part(x): return (numpy.arange(len(x)) / 7 + count() / 9 + draw()) % 1",
          "attacks": "def part(x): return x.mean() + count() + draw()",
@@ -130,6 +139,11 @@ class Afresh(Case):
                 rule = defined(text + "\nrule = lambda x: x.mean() + count()", is_module)["rule"]
                 result = synod.run(READINGS, aggregator=rule, **cases[number % 2])
                 self.assertEqual("context.memory" in str(result.notes), number > 0, text)
+
+    def test_a_generator_that_ignores_the_seed_gets_a_note(self):
+        own = numpy.random.default_rng(0)
+        self.assertIn("generator `own`", notes_of(READINGS, aggregator=lambda x: own.choice(x))[1])
+        self.assertNotIn("generator", notes_of(READINGS, aggregator=lambda x, rng: rng.choice(x))[1])
 
     def test_a_memory_keeps_an_object_of_the_script(self):
         rule = defined(COUNTERS[6] + "\nrule = lambda x, context: 10 + context.memory.setdefault(0, A())()", False)
@@ -238,6 +252,16 @@ class Identity(Case):
         for text in "def get(): return 1", "lambda x: x + k", "lab.config.later = 1":
             self.assertIn(text, source)
         self.assertIn("r.h5: reproduced", verified(os.environ.get("OTHER_PYTHON", sys.executable)))
+
+    def test_neither_the_folder_of_a_module_nor_the_environment_is_stored(self):
+        Path("k.txt").write_text("12")
+        text = "import pathlib\nfrom os import environ\nFILE = pathlib.Path(__file__).parent / 'k.txt'\n" \
+               "NAME = str(FILE)\nrule = lambda x: int(FILE.read_text()) + FILE.samefile(NAME) + len(environ['WORD'])"
+        with mock.patch.dict(os.environ, WORD="private"):
+            result = synod.run(READINGS, aggregator=defined(text, True)["rule"], output="r.h5")
+        self.assertEqual(result.runs["mae"][0], 10)
+        stored = next(Path("r-inputs").glob("*.pickle")).read_bytes()
+        self.assertEqual([word for word in ("private", Path.cwd().name) if word.encode() in stored], [])
 
     def test_verify_names_the_python_that_bytecode_needs(self):
         with mock.patch("synod.packing.PYTHON", "3.1"), mock.patch("synod.unpacking.PYTHON", "3.1"):
