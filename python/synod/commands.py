@@ -21,6 +21,7 @@ from .scenario import Scenario, arguments, explained
 if TYPE_CHECKING:
     import pandas
 
+REVERSED_AUC = .25  # far below the 0.5 of chance
 # The temporary result files of interrupted calls, by their command line and input.
 INTERRUPTED: dict[tuple[str, ...], str] = {}
 
@@ -69,7 +70,18 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
             summary.append(paragraph)
     result = result_of(path, common, output is None, "\n\n".join(summary))
     assert result is not None
+    if any(word.startswith("--allow-command") for word in words) and "scorer" in " ".join(key):
+        note_reversed_scores(result.runs)
     return result
+
+
+def note_reversed_scores(runs: pandas.DataFrame) -> None:
+    """Anomaly detectors give attackers high scores, but a scorer must do the opposite."""
+    if "auc" in runs:
+        best = runs.groupby("scorer", observed=True)["auc"].max().min() if "scorer" in runs else runs["auc"].max()
+        if best < REVERSED_AUC:
+            note(f"a scorer's `auc` is at most {best:.2g}, so it trusts attackers more than honest nodes. A high score "
+                 "means honest: if your function gives an anomaly score, return 1 minus this score")
 
 
 def result_of(path: str, common: Sequence[str], temporary: bool, summary: str | None) -> Result | None:

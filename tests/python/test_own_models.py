@@ -87,6 +87,19 @@ class Models(Case):
     def test_an_estimator_as_a_scorer_gets_advice(self):
         self.assertRaisesRegex(TypeError, "fit_predict", synod.run, SMALL, scorer=ensemble.IsolationForest())
 
+    def test_an_anomaly_score_gets_a_note(self):
+        def anomaly(x):
+            return 1. * (x == x.max())
+
+        scenario = {"validators": 4, "protocol": "pbft", "workload": {"kind": "dimweight", "quorum": "n"},
+                    "stop": {"items": 5}, "attacks": [{"kind": "targeted", "nodes": [0], "offset": 1000}]}
+        for keys, is_reversed in ({"scorer": anomaly}, True), ({"scorer": lambda x: 1 - anomaly(x)}, False), \
+                ({"sweep": {"scorer": [anomaly, lambda x: 1 - anomaly(x)]}}, True):
+            with warnings.catch_warnings(record=True) as notes:
+                warnings.simplefilter("always", synod.Note)
+                synod.run(scenario, jobs=1, **keys)
+            self.assertEqual(any("anomaly score" in str(note.message) for note in notes), is_reversed)
+
     def test_a_claim_keeps_its_words_and_takes_a_dict(self):
         claim = {"says": "try --jobs 2", "that": "unsafe = 0", "where": {"validators": 7}}
         self.assertIn("try --jobs 2", repr(synod.run(SMALL, sweep={"validators": [4, 7]}, claims=[claim])))
