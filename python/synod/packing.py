@@ -30,6 +30,7 @@ import cloudpickle  # unlike pickle, it can store a class that a notebook define
 import numpy
 
 from . import unpacking
+from .estimators import printed
 from .program import note
 from .sources import behaviour, definition_of, imported, imports, is_own, module_source, parsed
 from .unpacking import PYTHON, closure_of, generator_name, listed, nested, public, reduced_array, version_of
@@ -104,7 +105,7 @@ def portable(owner: Any, value: Any) -> Any:
     """A module's path within its own project, such as `Path(__file__).parent`, moves with the module."""
     if isinstance(owner, type) or type(value) not in (str, type(Path())) or not vars(owner).get("__file__"):
         return value
-    root = unpacking.beside(owner, "", True)
+    root = str(unpacking.beside(owner, "", True))
     found = importlib.machinery.PathFinder.find_spec(owner.__name__.partition(".")[0])
     if found is None or not f"{value}/".startswith(f"{root}/"):
         return value
@@ -130,6 +131,7 @@ class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
         self.scripts: dict[int, dict[str, Any]] = {}  # stand for the global variables of scripts
         self.lines: list[str] = []
         self.lost: list[str] = []
+        self.stale: set[str] = set()  # the modules whose files no longer have the code of their functions
 
     def reducer_override(self, value: Any) -> Any:
         if isinstance(value, types.ModuleType) and value.__name__ in sys.modules:
@@ -180,7 +182,7 @@ class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
         if "dispatch" in vars(value) or not isinstance(inner, types.FunctionType):
             return NotImplemented
         own = {name: one for name, one in vars(value).items() if unpacking.is_data(name, one)}
-        state = own, ({name: getattr(inner, name) for name in ("__defaults__", "__kwdefaults__")}, {}, {})
+        state: Any = own, ({name: getattr(inner, name) for name in ("__defaults__", "__kwdefaults__")}, {}, {})
         place = Home(value.__module__), value.__qualname__
         return unpacking.member, place, state, None, None, unpacking.fill_decorated
 
@@ -264,6 +266,8 @@ class Packer(cloudpickle.CloudPickler):  # type: ignore[misc]
         found = definition_of(function.__code__)
         if found is None and is_written(function):
             self.lines.append(f"# Python had no source of {function.__qualname__}, so only its bytecode is stored.")
+            if home_of(function) is not None and function.__code__.co_filename == function.__globals__.get("__file__"):
+                self.stale.add(home_of(function).__name__)
         elif found is not None and home_of(function) is None:
             self.lines.append(f"\n# {function.__qualname__}\n{textwrap.dedent(found.text)}\n")
         return found or (PYTHON, marshal.dumps(without_path(function.__code__)))
@@ -389,6 +393,14 @@ def pack(content: dict[str, Any]) -> Packed:
                   packer.words.issuperset(name.split(".")[1:]) and not is_own(name)]  # as after `import scipy.stats`
     stored = {"pickles": file.getvalue(), "modules": modules, "versions": versions, "imports_again": bool(lost),
               "imports": sorted(submodules), "keys": list(content)}
-    lines = [f"# {listed(versions)}", "# This is a copy for readers. The runs load the .pickle file of the same name.",
-             *dict.fromkeys(packer.lines), *(f"\n# --- {path} ---\n{text}" for path, text in modules.values())]
+    lines = [f"# {listed(versions)} and the package synod; the variable SYNOD_PYTHON names such a Python",
+             "# This is a copy for readers. The runs load the .pickle file of the same name.",
+             *([textwrap.indent(printed(content["estimator"]), "# ")] if "estimator" in content else []),
+             *dict.fromkeys(packer.lines)]
+    for name, (path, text) in modules.items():
+        if name in packer.stale:
+            note(f"{path} has changed since its import, so the runs use its old functions, whose source no archive "
+                 "can show: reload the module or restart Python")
+            text = "# The file was changed after its import, so its text is not the code of the runs."
+        lines.append(f"\n# --- {path} ---\n{text}")
     return Packed(stored, digest.digest(), "\n".join(lines) + "\n")

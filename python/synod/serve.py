@@ -217,7 +217,6 @@ def serve(server: Any, answers: BinaryIO, needs: str) -> None:
 def main(path: str) -> None:
     for name in "OMP_NUM_THREADS", "OPENBLAS_NUM_THREADS", "MKL_NUM_THREADS":
         os.environ[name] = "1"  # equal sums in every run; the runs themselves use the cores
-    from .serve_rule import Rules
     from .unpacking import Code
 
     answers = open(os.dup(1), "wb")
@@ -232,7 +231,9 @@ def main(path: str) -> None:
     needs = code.needs()
     if needs and "SYNOD_NEEDS" in os.environ:  # `synod verify` reads this file
         with open(os.environ["SYNOD_NEEDS"], "a") as lacking:
-            lacking.write(needs + "\n")
+            lacking.write(f"{needs}; the variable SYNOD_PYTHON chooses another Python\n")
+    from .serve_rule import Rules  # it needs NumPy, which this Python may lack
+
     warnings.showwarning = lambda message, category, *place: note(f"your code warns: {category.__name__}: {message}")
     with code.importing():
         serve(Rules(code) if "rules" in stored.get("keys", stored) else Models(code), answers, needs)

@@ -263,6 +263,22 @@ class Identity(Case):
         stored = next(Path("r-inputs").glob("*.pickle")).read_bytes()
         self.assertEqual([word for word in ("private", Path.cwd().name) if word.encode() in stored], [])
 
+    def test_a_file_that_has_changed_since_its_import_is_not_shown_as_the_source(self):
+        module = defined("def rule(x): return 11", True)
+        self.assertNotIn("since its import", notes_of(READINGS, aggregator=module["rule"])[1])
+        Path(module["__file__"]).write_text("\ndef rule(x): return 2000")
+        result, notes = notes_of(READINGS, aggregator=module["rule"], output="r.h5")
+        self.assertEqual(result.runs["mae"][0], 1)
+        self.assertIn("since its import", notes)
+        self.assertNotIn("2000", next(Path("r-inputs").glob("*.source.txt")).read_text())
+
+    def test_verify_names_a_missing_numpy(self):
+        synod.call("pack", synod.run(READINGS, aggregator=lambda x: x[0], output="r.h5"))
+        Path("python").write_text(f"#!/bin/sh\nexec {sys.executable} -c 'import sys; sys.modules[\"numpy\"] = None; "
+                                  "import synod.serve as s; s.main(sys.argv[2])' \"$@\"")
+        Path("python").chmod(0o700)
+        self.assertRegex(verified(os.path.abspath("python")), "not verified, .* no numpy; .*SYNOD_PYTHON")
+
     def test_verify_names_the_python_that_bytecode_needs(self):
         with mock.patch("synod.packing.PYTHON", "3.1"), mock.patch("synod.unpacking.PYTHON", "3.1"):
             Path("python").write_text(f"#!/bin/sh\nexec {sys.executable} -c 'import sys, synod.serve as s, "
