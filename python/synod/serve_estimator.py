@@ -17,6 +17,8 @@ STEP = 1e-4  # of the differences that stand for a gradient, in standard deviati
 TRIED_ROWS = 10  # show whether a model has a gradient
 FLAT = ("the attacks `gradient` and `pgd` cannot measure this model's robustness, since its gradient is nearly always "
         "zero, as for trees: a stronger attack may change more predictions")
+SATURATED = ("the attacks `gradient` and `pgd` may overstate this model's robustness, since its gradient is zero at "
+             "some rows, as when a probability is rounded to 1: let it give logits, as `decision_function` does")
 
 
 def restored(numbers: Any, column: Any) -> Any:
@@ -255,7 +257,14 @@ class Estimators:
         answer: Message = {"note": FLAT} if self.is_flat[number] else {}
         if self.has_classes or has_autograd:
             step = question["reach"] if self.is_flat[number] else STEP
-            answer["gradient"] = self.slopes(number, row, step * scales).tolist()
+            slopes = self.slopes(number, row, step * scales)
+            for step in () if has_autograd or answer else (100 * STEP, question["reach"]):
+                if scales[slopes == 0].any():  # rounding, as in single precision, can hide the effect of a small step
+                    with contextlib.suppress(ValueError):
+                        slopes += self.slopes(number, row, step * scales * (slopes == 0))
+            if not answer and not slopes.any():
+                answer["note"] = SATURATED
+            answer["gradient"] = slopes.tolist()
         return answer
 
     def classes_of(self, labels: Any) -> Any:

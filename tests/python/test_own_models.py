@@ -39,6 +39,16 @@ class Shares(Labels):
         return self.inner.predict_proba(x)
 
 
+class Rounded(Labels):
+    """The lead is multiplied by `factor`, and the probability has single precision."""
+
+    def __init__(self, factor):
+        self.factor = factor
+
+    def predict_proba(self, x):
+        return (1 / (1 + numpy.exp(-self.factor * self.inner.decision_function(x)))).astype("float32")
+
+
 class Models(Case):
     def test_the_attack_is_one_signed_step_against_the_lead(self):
         for load, model in (datasets.load_breast_cancer, linear_model.LogisticRegression()), \
@@ -62,6 +72,11 @@ class Models(Case):
         rows, notes = attacked(frame, naive_bayes.GaussianNB(), kind="pgd", iterations=3)
         self.assertGreater((rows["sent"] != rows["honest"]).mean(), .3)
         self.assertNotIn("robustness", notes)
+
+    def test_rounded_probabilities_do_not_hide_the_gradient_in_silence(self):
+        frame = standardised(datasets.load_breast_cancer)[:100]
+        self.assertEqual(*(list(attacked(frame, model, epsilon=1)[0]["sent"]) for model in (Rounded(1), Shares())))
+        self.assertIn("robustness", attacked(frame, Rounded(4))[1])
 
     def test_a_study_compares_the_user_s_parts(self):
         frame = standardised(datasets.load_iris)
