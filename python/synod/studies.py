@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     import pandas
 
 TOP_KEYS = ("title", "caption", "seed", "replications", "validators", "network", "stop", "predictor", "scorer",
-            "aggregator")
+            "aggregator", "attacks")
 
 
 @dataclass(repr=False)
@@ -59,7 +59,7 @@ class Permitted(Text):
 
 
 def with_cases(text: str, own: list[tuple[str, Any]]) -> str:
-    """Adds a case for each aggregator and scorer to `zip` and to the first panel. `synod new` gives each key a line.
+    """Adds each aggregator and scorer to `zip`, the first panel and the claims. `synod new` gives each key a line.
 
     A scorer stands before the aggregator of the built-in scorer. Other keys are those of the first case.
     """
@@ -70,6 +70,7 @@ def with_cases(text: str, own: list[tuple[str, Any]]) -> str:
         rows["aggregator"][at] = f"{{kind: {rows['aggregator'][at]}, ties: {ties}}}"
     scored = next(rule for rule, scorer in zip(rows["aggregator"], rows["scorer"]) if scorer != "none")
     shown = ""
+    claim = re.search(r"^  - {says: .*?( withstands one attacker .*?where: \[case=)[^,]*(.*\n)", text, re.MULTILINE)
     for key, rule in own:
         name = rule if isinstance(rule, str) else rule.get("name", rule.get("kind"))
         name = "your " + re.sub(r"[^\w.-]+", " ", str(name)).strip()
@@ -78,10 +79,20 @@ def with_cases(text: str, own: list[tuple[str, Any]]) -> str:
         for one, values in rows.items():
             values.append(case.get(one, values[0]))
         shown += f", case={name}"
+        if claim is not None:
+            text = text.replace(claim[0], f"  - {{says: Y{name[1:]}{claim[1]}{name}{claim[2]}{claim[0]}")
     text = text.replace(block[1], "".join(f"  {key}: [{', '.join(values)}]\n" for key, values in rows.items()))
     text, n_panels = re.subn(r"(\npanels:\n.*)\]", rf"\1{shown}]", text)
     assert n_panels == 1
     return text
+
+
+def with_attack(text: str, attack: Any) -> str:
+    """Replaces the lie, and the sentence of the caption that describes it."""
+    attack = {"kind": attack} if isinstance(attack, str) else attack
+    text, n_lists = re.subn(r"(?<=\nattacks: \[).*(?=, equivocate\])", lambda _: as_yaml(attack), text)
+    assert n_lists == 1
+    return re.sub(r"(\ncaption: Attackers among \S+ \w+) .*?\.(?=\s)", r"\1 lie.", text)
 
 
 def table_options(plain: dict[str, Any]) -> list[str]:
@@ -99,13 +110,15 @@ def table_options(plain: dict[str, Any]) -> list[str]:
 
 
 def study(data: Any, set: Mapping[str, Any] | None = None, *, output: str | os.PathLike[str] | None = None,
-          jobs: int | None = None, progress: bool | None = None, **workload: Any) -> Study:
+          jobs: int | None = None, progress: bool | None = None, force: bool = False, **workload: Any) -> Study:
     """Runs the study of `synod new --like consensus --data` on a DataFrame or a CSV file.
 
     Other keywords are keys of the workload `readings`: `truth="reference"`, `target="power"`, `sources=["a", "b"]`.
-    `caption`, `replications` and other usual keys of the scenario work too, and `set` takes any.
+    `caption`, `replications` and other usual keys of the scenario work too, and `set` takes dotted keys.
     All cases use your `predictor`. Your `aggregator` and `scorer`, or lists of them, become further cases.
-    Print the study to see how the table was read. `output`, `jobs` and `progress` are those of `synod.run`.
+    `attacks` replaces the study's lie by one attack, and keys such as "attacks.0.epsilon" change it.
+    Each case has up to 9 runs in each of the 10 `replications`, so try a slow model with `replications=1` first.
+    Print the study to see how the table was read. `output`, `jobs`, `progress` and `force` are those of `synod.run`.
     """
     folder = None if output is None else os.path.splitext(output)[0] + "-inputs"
     keys = {key if key in TOP_KEYS else f"workload.{key}": value for key, value in {"data": data, **workload}.items()}
@@ -119,13 +132,24 @@ def study(data: Any, set: Mapping[str, Any] | None = None, *, output: str | os.P
     writer.prepare()
     plain = writer.plain(keys)
     own = [(key, rule) for key in ("aggregator", "scorer") for rule in several(plain.pop(key, []))]
+    attacks = several(plain.pop("attacks", []))
+    if len(attacks) > 1:
+        raise ValueError("a study takes one attack, which replaces its lie: run a study for each attack")
+    changes = {key: plain.pop(key) for key in list(plain) if key.startswith("attacks.")}
     said = quietly(["new", path, "--like=consensus", *table_options(plain)])
     text = Path(path).read_text(encoding="utf-8")
     if folder is not None:  # `synod new` writes the absolute path, but an archive should not show it
         text = text.replace(f"{os.path.realpath(folder)}/", f"{folder}/")
+    text = with_attack(text, attacks[0]) if attacks else text
+    account = said.partition(f"\n{path}: ")[0]
+    if attacks or changes:
+        account = re.sub(r"\nAn attacker .*", "", account)
     scenario = Permitted(with_cases(text, own) if own else text)
     scenario.commands = writer.commands
     with warnings.catch_warnings():
         warnings.filterwarnings("ignore", r"\d+ of \d+ runs (is|are) unsafe", Note)  # the claims are about these runs
-        result = run(scenario, output=output, jobs=jobs, progress=progress)
-    return Study(result, scenario, Text(said.partition(f"\n{path}: ")[0]))
+        result = run(scenario, changes, output=output, jobs=jobs, progress=progress, force=force)
+    if changes:
+        scenario = Permitted(result.scenario)
+        scenario.commands = writer.commands
+    return Study(result, scenario, Text(account))

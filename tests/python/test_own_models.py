@@ -9,6 +9,7 @@ from common import SMALL, Case, main, readings, synod
 from forked_server import forked_server
 
 import numpy
+import pandas
 from sklearn import datasets, ensemble, linear_model, naive_bayes
 
 
@@ -78,6 +79,14 @@ class Models(Case):
         self.assertEqual(*(list(attacked(frame, model, epsilon=1)[0]["sent"]) for model in (Rounded(1), Shares())))
         self.assertIn("robustness", attacked(frame, Rounded(4))[1])
 
+    def test_a_study_takes_another_attack_and_replaces_its_result(self):
+        frame = pandas.DataFrame([[9.5, 10.5, 9.75, 10.25, 10]] * 3, columns=[*"abcd", "truth"]).cumsum()
+        for error, keys in (2, {"attacks": [lambda honest, own: own + 8]}), \
+                (3, {"attacks": {"kind": "targeted"}, "set": {"attacks.0.offset": 12}}):
+            runs = synod.study(frame, truth="truth", replications=1, output="s.h5", force=True, **keys).result.runs
+            self.assertEqual(set(runs.query("case == 'mean' and `attacks.0.count` == 1")["mae"]), {error})
+        self.assertRaisesRegex(ValueError, "one attack", synod.study, frame, attacks=["noise", "targeted"])
+
     def test_a_study_compares_the_user_s_parts(self):
         frame = standardised(datasets.load_iris)
         for model, kpi, rule, twin in (linear_model.Ridge(), "mae", numpy.median, "median"), \
@@ -89,6 +98,7 @@ class Models(Case):
                                     scorer=synod.rule(lambda x: x * 0 + 1, name="scorer"))
             values = study.result.runs.query("protocol == 'raft' and `attacks.0.count` == 0").set_index("case")[kpi]
             self.assertEqual([values["your rule"], values["your scorer"]], [values[twin]] * 2)
+            self.assertIn("Your rule withstands", repr(study))
             self.assertIn("Ridge", study.result.scenario)
             self.assertIn("your rule", study.figure._repr_svg_())
             self.assertNotIn(os.getcwd(), study.result.scenario)
