@@ -9,6 +9,7 @@ from common import SMALL, Case, main, readings, synod
 from forked_server import forked_server
 
 import numpy
+import pandas
 from sklearn import datasets, ensemble, linear_model, naive_bayes
 
 
@@ -39,6 +40,16 @@ class Shares(Labels):
         return self.inner.predict_proba(x)
 
 
+class Rounded(Labels):
+    """The lead is multiplied by `factor`, and the probability has single precision."""
+
+    def __init__(self, factor):
+        self.factor = factor
+
+    def predict_proba(self, x):
+        return (1 / (1 + numpy.exp(-self.factor * self.inner.decision_function(x)))).astype("float32")
+
+
 class Models(Case):
     def test_the_attack_is_one_signed_step_against_the_lead(self):
         for load, model in (datasets.load_breast_cancer, linear_model.LogisticRegression()), \
@@ -63,6 +74,19 @@ class Models(Case):
         self.assertGreater((rows["sent"] != rows["honest"]).mean(), .3)
         self.assertNotIn("robustness", notes)
 
+    def test_rounded_probabilities_do_not_hide_the_gradient_in_silence(self):
+        frame = standardised(datasets.load_breast_cancer)[:100]
+        self.assertEqual(*(list(attacked(frame, model, epsilon=1)[0]["sent"]) for model in (Rounded(1), Shares())))
+        self.assertIn("robustness", attacked(frame, Rounded(4))[1])
+
+    def test_a_study_takes_another_attack_and_replaces_its_result(self):
+        frame = pandas.DataFrame([[9.5, 10.5, 9.75, 10.25, 10]] * 3, columns=[*"abcd", "truth"]).cumsum()
+        for error, keys in (2, {"attacks": [lambda honest, own: own + 8]}), \
+                (3, {"attacks": {"kind": "targeted"}, "set": {"attacks.0.offset": 12}}):
+            runs = synod.study(frame, truth="truth", replications=1, output="s.h5", force=True, **keys).result.runs
+            self.assertEqual(set(runs.query("case == 'mean' and `attacks.0.count` == 1")["mae"]), {error})
+        self.assertRaisesRegex(ValueError, "one attack", synod.study, frame, attacks=["noise", "targeted"])
+
     def test_a_study_compares_the_user_s_parts(self):
         frame = standardised(datasets.load_iris)
         for model, kpi, rule, twin in (linear_model.Ridge(), "mae", numpy.median, "median"), \
@@ -74,6 +98,7 @@ class Models(Case):
                                     scorer=synod.rule(lambda x: x * 0 + 1, name="scorer"))
             values = study.result.runs.query("protocol == 'raft' and `attacks.0.count` == 0").set_index("case")[kpi]
             self.assertEqual([values["your rule"], values["your scorer"]], [values[twin]] * 2)
+            self.assertIn("Your rule withstands", repr(study))
             self.assertIn("Ridge", study.result.scenario)
             self.assertIn("your rule", study.figure._repr_svg_())
             self.assertNotIn(os.getcwd(), study.result.scenario)
@@ -86,6 +111,19 @@ class Models(Case):
 
     def test_an_estimator_as_a_scorer_gets_advice(self):
         self.assertRaisesRegex(TypeError, "fit_predict", synod.run, SMALL, scorer=ensemble.IsolationForest())
+
+    def test_an_anomaly_score_gets_a_note(self):
+        def anomaly(x):
+            return 1. * (x == x.max())
+
+        scenario = {"validators": 4, "protocol": "pbft", "workload": {"kind": "dimweight", "quorum": "n"},
+                    "stop": {"items": 5}, "attacks": [{"kind": "targeted", "nodes": [0], "offset": 1000}]}
+        for keys, is_reversed in ({"scorer": anomaly}, True), ({"scorer": lambda x: 1 - anomaly(x)}, False), \
+                ({"sweep": {"scorer": [anomaly, lambda x: 1 - anomaly(x)]}}, True):
+            with warnings.catch_warnings(record=True) as notes:
+                warnings.simplefilter("always", synod.Note)
+                synod.run(scenario, jobs=1, **keys)
+            self.assertEqual(any("anomaly score" in str(note.message) for note in notes), is_reversed)
 
     def test_a_claim_keeps_its_words_and_takes_a_dict(self):
         claim = {"says": "try --jobs 2", "that": "unsafe = 0", "where": {"validators": 7}}
