@@ -37,8 +37,12 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		.truth = real_nan(),
 		.value = real_nan(),
 	};
-	items->last_arrival = lab->world.now;
-	items->n_accepted_at_last_arrival = items->n_accepted;
+	if (items->n > items->max && lab->app->has_clients && lab->app->planned_wait_ns != NULL) {
+		items->load_accepted = items->n_checks++ == 0 ? items->last_acceptance : items->load_accepted;
+	} else {
+		items->last_arrival = lab->world.now;
+		items->n_accepted_at_last_arrival = items->n_accepted;
+	}
 	if (lab->items->n == 1) {
 		lab->items->first_arrival = lab->world.now;
 	}

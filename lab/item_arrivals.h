@@ -41,6 +41,9 @@ struct items {
 	sim_time waiting_since; /* the last acceptance, or the first arrival after none was outstanding */
 	sim_time first_arrival, last_arrival, next_arrival, last_acceptance;
 	uint64_t n_accepted_at_last_arrival;
+	/* The reads with which a workload checks its result after a planned wait are no part of the load. */
+	uint64_t n_checks;
+	sim_time load_accepted; /* the last acceptance before them */
 	struct random_stream arrivals;
 	uint64_t n_redrawn; /* how often the next arrival has been redrawn */
 	struct arrivals_so_far so_far;

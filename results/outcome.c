@@ -123,8 +123,9 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 	const enum cause cause = run->left.cause;
 	unsigned gaps = 0;
 	if (cause == CAUSE_STARVED) {
-		const bool is_outage = meaning->covers == COVERS_EVENTS && (meaning->traits & KPI_OF_OUTAGES) != 0;
-		gaps = meaning->covers == COVERS_FINISHED || is_outage || overlooks(run, meaning->traits)
+		const bool awaits_answers = meaning->covers == COVERS_EVENTS &&
+			(meaning->traits & (KPI_OF_OUTAGES | KPI_OF_SPEED)) != 0;
+		gaps = meaning->covers == COVERS_FINISHED || awaits_answers || overlooks(run, meaning->traits)
 			? 1U << GAP_OF_STARVATION
 			: 0;
 	} else if (cause == CAUSE_HALTED || run->verdict == VERDICT_STALLED) {

@@ -16,6 +16,10 @@ KPI_IS(unanswered_rate, ratio(unanswered(run), items(run)))
 static double throughput(const struct measured *run)
 {
 	const struct items *items = run->lab->items;
+	if (items->n_checks > 0 && items->n_accepted == items->n) {
+		return ratio((double)real_count(run->lab, items->n - items->n_checks),
+			sim_time_to_s(items->load_accepted - items->first_arrival));
+	}
 	sim_time time = outages_served_until(run->lab) - items->first_arrival;
 	return items->n == 0 ? real_nan() : ratio((double)real_count(run->lab, items->n_accepted), sim_time_to_s(time));
 }
@@ -127,8 +131,9 @@ KPI_IS(within, run->lab->measure->within)
 
 #define LATENCY_TRAITS (KPI_OF_ANSWERS | KPI_OF_CONSENSUS | KPI_OF_SPEED)
 static const struct kpi_event an_answer = {.start_kpi = KPI_FROM_START, .never = "no measured item had an answer"};
-static const struct kpi_event median_answer = {
-	.start_kpi = KPI_FROM_START, .never = "the service stalled, or half of the items had no answer"};
+static const struct kpi_event median_answer = {.start_kpi = KPI_FROM_START,
+	.name = "all answers",
+	.never = "the service stalled, or half of the items had no answer"};
 
 const struct kpi_table service_kpis = {
 	.kpis = (const struct kpi[]){{KPI(COUNT, "items", "items", items), .covers = COVERS_ALL, .neither_is_better = true,
@@ -155,8 +160,8 @@ const struct kpi_table service_kpis = {
 			.help = "standard deviation of the latency over items (n - 1)"},
 		{KPI(TIME, "latency_p50_s", "median latency", latency_p50), .traits = LATENCY_TRAITS, .event = &an_answer,
 			.help = "median latency over items; quantiles interpolate linearly between order statistics"},
-		{KPI(TIME, "latency_p50_all_s", "median latency of all items", latency_p50_all), .covers = COVERS_ALL,
-			.traits = KPI_OF_ARRIVALS | KPI_OF_CONSENSUS | KPI_OF_SPEED, .event = &median_answer,
+		{KPI(TIME, "latency_p50_all_s", "median latency of all items", latency_p50_all), .covers = COVERS_EVENTS,
+			.traits = KPI_OF_CONSENSUS | KPI_OF_SPEED, .event = &median_answer,
 			.help =
 				"median latency over all items; an unanswered item counts as slower than the time that it has waited "
 				"(Kaplan-Meier estimate), and as infinite if the run stalled; undefined if fewer than half of the items "

@@ -66,6 +66,7 @@ static double offered(const struct measured *run)
 		return real_nan();
 	}
 	uint64_t n = warmup_counted(warmup, &lab->measure->latencies)->n + n_waiting(lab, warmup->until_ns, SIM_NEVER);
+	n -= n >= lab->items->n_checks ? lab->items->n_checks : 0;
 	n -= n > 0 && from == lab->items->first_arrival; /* this arrival only begins the time */
 	return (double)real_count(lab, n) / sim_time_to_s(until - from);
 }
