@@ -5,73 +5,73 @@
 #include <math.h>
 
 /* These lists describe the releases up to 0.6, and never grow. */
+static const char covers_all[] =
+	"dropped instances leader_changes elections split_votes reorganisations reorganisation_depth_max reversed "
+	"safety_violations first_violation_s gas busiest_validator first_commit_per_s batches batches_fetched "
+	"availability served_in_time outage_from_s fault_end_s effort profit_of_honest profit_of_attackers "
+	"honest_punished rare_probability rare_runs rare_reached items decided undecided unanswered "
+	"throughput_per_s latency_p50_all_s within warmup_s unanswered_rate events simulated_s queue_growth "
+	"steady_throughput_per_s offered_per_s overdue overloaded messages bytes heartbeats client_messages "
+	"refused messages_lost messages_cut messages_corrupted messages_duplicated messages_unlinked "
+	"steps_refused attackers tolerated blocks_lost views_given_up speculations_undone finalized_epoch heads "
+	"head_changes leaders_skipped leader_timeouts fast_commits membership_given_up charged disputes_opened "
+	"disputes_upheld rounds bytes_stored gradients_refused gradients_stale gradients_withheld training_bytes "
+	"rounds_over_bound clients_lost clients_late jobs_paid spoils workers_punished aborts retries paid_in "
+	"reports_left_out transactions_aborted anomalies lost_updates write_skews ticks_accepted ticks_rejected "
+	"paid change_from_s lies_from_s identities_refused ties rewards_paid rewards_unclaimed reward_gas "
+	"submissions submissions_retried submissions_given_up jobs_completed jobs_failed jobs_expired "
+	"jobs_cancelled completed stalled unsafe limit";
+static const char covers_events[] =
+	"election_mean_s outage_max_s recovered_s recovery_s justification_mean_s finality_mean_s detection_s "
+	"detection_items alarm_delay_s observer_catchup_s";
+static const struct {
+	enum kpi_trait trait;
+	const char *kpis;
+} traits[] = {
+	{KPI_OF_SYSTEM,
+		"queue_max queue_mean connection_busy divergence validators_behind cpu_per_item_s cost_per_item "
+		"reward_gini reward_of_attackers reputation_of_attackers trust_entropy processor_busy card_busy "
+		"batch_requests_mean worker_processor_busy worker_card_busy honest_share proposals_refused "
+		"transactions_per_item messages_per_instance bytes_per_instance messages_per_item bytes_per_item at_reach "
+		"values_missed rounds_unmixed honest_stale_rate vote_participation attestation_reach aggregate_reach "
+		"stale_rate revenue_share double_spent growth_per_s observer_backlog_max verification_cost "
+		"right_result_cost job_profit_honest job_profit_lazy published best_mae best_accuracy false_accept_rate "
+		"false_reject_rate auc false_alarms_per_1000"},
+	{KPI_OF_MODEL,
+		"accuracy accuracy_worst loss weights_apart backdoor_success accuracy_mean accuracy_worst_node "
+		"accuracy_of_mean model_distance"},
+	{KPI_OVERFLOWS, "loss"},
+	{KPI_OF_ANSWERS, "latency_mean_s latency_p50_s latency_p95_s latency_p99_s latency_max_s latency_sd_s"},
+	{KPI_OF_REQUESTS, "within"},
+	{KPI_OF_ARRIVALS, "unanswered unanswered_rate overdue latency_p50_all_s queue_growth overloaded"},
+	{KPI_OF_CONSENSUS,
+		"availability served_in_time outage_max_s outage_from_s throughput_per_s latency_mean_s latency_sd_s "
+		"latency_p50_s latency_p50_all_s latency_p95_s latency_p99_s latency_max_s messages_per_instance "
+		"bytes_per_instance messages_per_item bytes_per_item messages bytes messages_lost messages_cut "
+		"messages_corrupted messages_duplicated messages_unlinked bytes_stored"},
+	{KPI_OF_SPEED,
+		"throughput_per_s latency_mean_s latency_sd_s latency_p50_s latency_p50_all_s latency_p95_s latency_p99_s "
+		"latency_max_s within"},
+	{KPI_OF_OUTAGES, "availability served_in_time outage_max_s recovered_s recovery_s outage_from_s"},
+	{KPI_UNTIL_HARM, "first_violation_s"},
+	{KPI_OF_VERDICT, "completed stalled"},
+};
+static const struct {
+	const char *kpis;
+	struct kpi_event event;
+} events[] = {
+	{"latency_mean_s latency_p50_s latency_p95_s latency_p99_s latency_max_s",
+		{NULL, KPI_FROM_START, .never = "no measured item had an answer"}},
+	{"latency_p50_all_s", {NULL, KPI_FROM_START, .never = "the service stalled, or half of the items had no answer"}},
+	{"detection_s detection_items", {NULL, "lies_from_s", "a detection", "an attack", NULL, "nobody lied"}},
+	{"recovered_s", {NULL, "outage_from_s", "a recovery", "an outage", NULL, "no fault stopped the service"}},
+	{"recovery_s", {NULL, "fault_end_s", "a recovery", "the end of a fault", NULL, "no fault ended"}},
+	{"alarm_delay_s", {NULL, "change_from_s", "an alarm", "a change", NULL, "nothing changed"}},
+	{"first_violation_s", {NULL, KPI_FROM_START, "a violation", "a beginning"}},
+};
+
 struct kpi_meaning older_kpi_meaning(const char *kpi)
 {
-	static const char covers_all[] =
-		"dropped instances leader_changes elections split_votes reorganisations reorganisation_depth_max reversed "
-		"safety_violations first_violation_s gas busiest_validator first_commit_per_s batches batches_fetched "
-		"availability served_in_time outage_from_s fault_end_s effort profit_of_honest profit_of_attackers "
-		"honest_punished rare_probability rare_runs rare_reached items decided undecided unanswered "
-		"throughput_per_s latency_p50_all_s within warmup_s unanswered_rate events simulated_s queue_growth "
-		"steady_throughput_per_s offered_per_s overdue overloaded messages bytes heartbeats client_messages "
-		"refused messages_lost messages_cut messages_corrupted messages_duplicated messages_unlinked "
-		"steps_refused attackers tolerated blocks_lost views_given_up speculations_undone finalized_epoch heads "
-		"head_changes leaders_skipped leader_timeouts fast_commits membership_given_up charged disputes_opened "
-		"disputes_upheld rounds bytes_stored gradients_refused gradients_stale gradients_withheld training_bytes "
-		"rounds_over_bound clients_lost clients_late jobs_paid spoils workers_punished aborts retries paid_in "
-		"reports_left_out transactions_aborted anomalies lost_updates write_skews ticks_accepted ticks_rejected "
-		"paid change_from_s lies_from_s identities_refused ties rewards_paid rewards_unclaimed reward_gas "
-		"submissions submissions_retried submissions_given_up jobs_completed jobs_failed jobs_expired "
-		"jobs_cancelled completed stalled unsafe limit";
-	static const char covers_events[] =
-		"election_mean_s outage_max_s recovered_s recovery_s justification_mean_s finality_mean_s detection_s "
-		"detection_items alarm_delay_s observer_catchup_s";
-	static const struct {
-		enum kpi_trait trait;
-		const char *kpis;
-	} traits[] = {
-		{KPI_OF_SYSTEM,
-			"queue_max queue_mean connection_busy divergence validators_behind cpu_per_item_s cost_per_item "
-			"reward_gini reward_of_attackers reputation_of_attackers trust_entropy processor_busy card_busy "
-			"batch_requests_mean worker_processor_busy worker_card_busy honest_share proposals_refused "
-			"transactions_per_item messages_per_instance bytes_per_instance messages_per_item bytes_per_item at_reach "
-			"values_missed rounds_unmixed honest_stale_rate vote_participation attestation_reach aggregate_reach "
-			"stale_rate revenue_share double_spent growth_per_s observer_backlog_max verification_cost "
-			"right_result_cost job_profit_honest job_profit_lazy published best_mae best_accuracy false_accept_rate "
-			"false_reject_rate auc false_alarms_per_1000"},
-		{KPI_OF_MODEL,
-			"accuracy accuracy_worst loss weights_apart backdoor_success accuracy_mean accuracy_worst_node "
-			"accuracy_of_mean model_distance"},
-		{KPI_OVERFLOWS, "loss"},
-		{KPI_OF_ANSWERS, "latency_mean_s latency_p50_s latency_p95_s latency_p99_s latency_max_s latency_sd_s"},
-		{KPI_OF_REQUESTS, "within"},
-		{KPI_OF_ARRIVALS, "unanswered unanswered_rate overdue latency_p50_all_s queue_growth overloaded"},
-		{KPI_OF_CONSENSUS,
-			"availability served_in_time outage_max_s outage_from_s throughput_per_s latency_mean_s latency_sd_s "
-			"latency_p50_s latency_p50_all_s latency_p95_s latency_p99_s latency_max_s messages_per_instance "
-			"bytes_per_instance messages_per_item bytes_per_item messages bytes messages_lost messages_cut "
-			"messages_corrupted messages_duplicated messages_unlinked bytes_stored"},
-		{KPI_OF_SPEED,
-			"throughput_per_s latency_mean_s latency_sd_s latency_p50_s latency_p50_all_s latency_p95_s latency_p99_s "
-			"latency_max_s within"},
-		{KPI_OF_OUTAGES, "availability served_in_time outage_max_s recovered_s recovery_s outage_from_s"},
-		{KPI_UNTIL_HARM, "first_violation_s"},
-		{KPI_OF_VERDICT, "completed stalled"},
-	};
-	static const struct {
-		const char *kpis;
-		struct kpi_event event;
-	} events[] = {
-		{"latency_mean_s latency_p50_s latency_p95_s latency_p99_s latency_max_s",
-			{NULL, KPI_FROM_START, .never = "no measured item had an answer"}},
-		{"latency_p50_all_s",
-			{NULL, KPI_FROM_START, .never = "the service stalled, or half of the items had no answer"}},
-		{"detection_s detection_items", {NULL, "lies_from_s", "a detection", "an attack", NULL, "nobody lied"}},
-		{"recovered_s", {NULL, "outage_from_s", "a recovery", "an outage", NULL, "no fault stopped the service"}},
-		{"recovery_s", {NULL, "fault_end_s", "a recovery", "the end of a fault", NULL, "no fault ended"}},
-		{"alarm_delay_s", {NULL, "change_from_s", "an alarm", "a change", NULL, "nothing changed"}},
-		{"first_violation_s", {NULL, KPI_FROM_START, "a violation", "a beginning"}},
-	};
 	struct kpi_meaning meaning = {
 		.neither_is_better = words_have("bias overcharged batch_requests_mean published trust_entropy at_reach", kpi)};
 	if (words_have(covers_all, kpi)) {

@@ -115,7 +115,7 @@ int schema_find_text(const struct table_schema *schema, const char *name)
 int schema_find(const struct table_schema *schema, const char *name)
 {
 	for (size_t i = 0; i < schema->n_columns; i++) {
-		if (strcmp(schema->columns[i].name, name) == 0) {
+		if (schema->columns[i].name[0] == name[0] && strcmp(schema->columns[i].name, name) == 0) {
 			return (int)i;
 		}
 	}

@@ -386,9 +386,12 @@ static bool is_heading(const char *text, const char *heading)
 
 const char *kpi_called(const char *text)
 {
+	if (text == NULL || text[0] == '\0') {
+		return text;
+	}
 	struct kpi_list list;
 	kpi_list_init(&list, NULL);
-	for (size_t i = 0; text != NULL && kpi_find(&list, text) < 0 && i < list.n; i++) {
+	for (size_t i = 0; kpi_find(&list, text) < 0 && i < list.n; i++) {
 		const char *name = list.kpis[i]->name, *heading = list.kpis[i]->shown.heading;
 		if (same_word(text, strlen(text), name, strlen(name)) || (heading != NULL && is_heading(text, heading))) {
 			return name;
