@@ -122,7 +122,7 @@ def try_case(case):
         claims += [{"that": that, "where": SIDES["where"]} for that in ("completed", "stalled = 0")]
     wrong += [claim["that"] for claim, result in zip(claims, study.results(claims)) if result == "supported"]
     true = {"that": "latency_mean_s lower", "where": ["case=quick"], "than": ["case=healthy"]}
-    is_clear = max(run["latency_mean_s"] for run in runs["quick"]) < min(run["latency_mean_s"] for run in runs["healthy"])
+    is_clear = all(a["latency_mean_s"] < b["latency_mean_s"] for a in runs["quick"] for b in runs["healthy"])
     if is_clear and study.results([true]) != ["supported"]:
         wrong.append("the true claim between healthy settings is not supported")
     if wrong:

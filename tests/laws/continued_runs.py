@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """A run knows whether its work would have finished: continued_runs.py [N [SEED]] tries N settings, or all.
 
-Each run is repeated with three times its length, and without further arrivals. It was truly cut if an item that was open
-at its end gets no answer even then, or if these items raise the mean latency by more than 10 %."""
+Each run is repeated with three times its length, and without further arrivals. It was truly cut if an item that was
+open at its end gets no answer even then, or if these items raise the mean latency by more than 10 %."""
 import itertools
 import math
 import multiprocessing
@@ -68,7 +68,7 @@ def try_setting(setting):
     flagged = [run["unfinished"] == 1 for run in study.table()]
     counts = Counter(runs=len(cut))
     if setting[1] in DAMAGES:
-        counts.update(damaged=sum(cut), missed=sum(is_cut and not is_flagged for is_cut, is_flagged in zip(cut, flagged)))
+        counts.update(damaged=sum(cut), missed=sum(is_cut and not flag for is_cut, flag in zip(cut, flagged)))
     elif sum(cut) <= 1:  # otherwise the protocol does not cope with this setting
         claim = [{"that": "latency_mean_s < 1000 s"}]
         counts.update(healthy=1, blocked_10=study.results(claim) != ["supported"],

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """The simulator's guards decide no result: test_guards.py [N [FIRST]] tries N scenarios (5,000).
 
-`liveness_bound` and the defaults of `stop` are multiplied by ten. No KPI of service, cost or error may move by more than
-1 %, unless the run halted or reached a limit, and names the key. The variable SYNOD names the program."""
+`liveness_bound` and the defaults of `stop` are multiplied by ten. No KPI of service, cost or error may move by more
+than 1 %, unless the run halted or reached a limit, and names the key. The variable SYNOD names the program."""
 import json
 import math
 import multiprocessing
