@@ -10,6 +10,7 @@ import sys
 import tempfile
 
 WANTED = "NOT TRIED, for want of Lua\n"
+FAILURES = re.compile(r"^\[  FAILED  \].* (\d+) test\(s\), listed below:$", re.MULTILINE)
 
 with tempfile.NamedTemporaryFile() as file, open(file.name, "a") as log:
     environment = {**os.environ, "SYNOD_LUA_WANTED": file.name}
@@ -17,7 +18,7 @@ with tempfile.NamedTemporaryFile() as file, open(file.name, "a") as log:
     output, *tests = re.split(r"(?=\[ RUN      \] )", file.read().decode(errors="replace"))
 
 if not tests and status > 0 and WANTED in output:
-    print(WANTED + output)
+    print(WANTED + FAILURES.sub("", output))
     sys.exit(77)
 n_excused = 0
 for test in tests:
@@ -27,7 +28,7 @@ for test in tests:
         n_excused += test.split("[  PASSED  ]")[0].count(failure)  # Python reports each subtest
         test = f"{WANTED}[  SKIPPED ] {name}\n{after}"
     output += test
-summary = re.search(r"^\[  FAILED  \].* (\d+) test\(s\), listed below:$", output, re.MULTILINE)
+summary = FAILURES.search(output)
 if summary and n_excused > 0:
     n_failed = int(summary[1]) - n_excused
     output = output[:summary.start(1)] + str(n_failed) + output[summary.end(1):]

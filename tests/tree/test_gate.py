@@ -45,6 +45,29 @@ LACKS = "NOT TRIED, for want of {}\n".format
 said = counts("synod:lab / lab/kv", "OK", LACKS("man") + skip("a") + LACKS("MPI") + skip("b"), "", "none").stderr
 assert said == "dev: lab/kv skipped `a`. It needs man.\ndev: lab/kv skipped `b`. It needs MPI.\n", said
 
+# In a build without Lua, the output passes through a wrapper before it is counted.
+STEPS = """asks() { echo 'NOT TRIED, for want of Lua' >>"$SYNOD_LUA_WANTED"; }
+begins() { echo "[ RUN      ] $1"; }
+fails() { echo "[  FAILED  ] $1"; }
+ends() { echo "[  FAILED  ] tests: $1 test(s), listed below:"; exit $1; }
+"""
+for steps, status, skips_a, expected in [
+        ("asks", 0, False, "0 0 0"),
+        ("exit 1", 1, False, "0 1 0"),
+        ("ends 2", 2, False, "0 2 0"),
+        ("asks; exit 1", 77, False, "0 0 1"),
+        ("asks; ends 1", 77, False, "0 0 1"),
+        ("asks; kill $$", 143, False, "0 1 0"),
+        ("begins a; asks; fails a; ends 1", 0, True, "0 0 1"),
+        ("begins a; asks; fails a; begins b; fails b; ends 2", 1, True, "0 1 1"),
+        ("begins a; asks; fails a; begins b; exit 1", 1, True, "0 1 1"),
+        ("begins a; fails a; begins b; asks; ends 1", 1, False, "0 1 0")]:
+    done = subprocess.run([Path(sys.argv[1], "tests/without_lua.py"), "sh", "-c", STEPS + steps],
+                          capture_output=True, text=True)
+    assert (done.returncode, "Lua\n[  SKIPPED ] a" in done.stdout) == (status, skips_a), steps
+    result = {0: "OK", 77: "SKIP"}.get(status, "FAIL")
+    assert counts("synod:lab / lab/kv", result, done.stdout, "", "none").stdout.strip() == expected, steps
+
 
 def dev_passes(meson_status, counts_said):
     """Calls the two functions of ./dev that judge the tests, with stand-ins for the programs that they start."""
@@ -58,4 +81,4 @@ def dev_passes(meson_status, counts_said):
 assert dev_passes(0, "3 0 1")
 for case in [(1, "3 0 0"), (1, ""), (0, ""), (0, "0 0 0"), (0, "0 0 2"), (0, "3 1 0")]:
     assert not dev_passes(*case), case
-print("[  PASSED  ] 2 test(s).")
+print("[  PASSED  ] 3 test(s).")

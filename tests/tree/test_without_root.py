@@ -49,18 +49,4 @@ with tempfile.TemporaryDirectory() as folder:
         (top / "bin" / name).write_text('#!/bin/sh\ncase "$*" in *hdf5*) exit 1 ;; esac\n')
         (top / "bin" / name).chmod(0o755)
     assert build().returncode == 0 and (top / "build-conda").exists()
-
-STEPS = """asks() { echo 'NOT TRIED, for want of Lua' >>"$SYNOD_LUA_WANTED"; }
-begins() { echo "[ RUN      ] $1"; }
-fails() { echo "[  FAILED  ] $1"; }
-ends() { echo "[  FAILED  ] tests: $1 test(s), listed below:"; exit $1; }
-"""
-for steps, status, skips_a in [
-        ("asks; exit 1", 77, False), ("asks", 0, False), ("exit 1", 1, False), ("asks; kill $$", 143, False),
-        ("begins a; asks; fails a; ends 1", 0, True),
-        ("begins a; asks; fails a; begins b; fails b; ends 2", 1, True),
-        ("begins a; asks; fails a; begins b; exit 1", 1, True),
-        ("begins a; fails a; begins b; asks; ends 1", 1, False)]:
-    done = subprocess.run([Path(sys.argv[1], "tests/without_lua.py"), "sh", "-c", STEPS + steps], capture_output=True)
-    assert (done.returncode, b"Lua\n[  SKIPPED ] a" in done.stdout) == (status, skips_a), steps
-print("[  PASSED  ] 2 test(s).")
+print("[  PASSED  ] 1 test(s).")
