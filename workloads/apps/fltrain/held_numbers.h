@@ -24,8 +24,8 @@ struct held_gradient {
 void held_numbers_open(struct fl_nodes *training);
 /* A zeroed gradient of this seat for the model with this number. Its values are not set. */
 struct held_gradient *held_gradient_create(struct fl_nodes *training, uint32_t seat, uint32_t version);
-/* A validator has executed the gradient's command, and is now in this round. */
-void held_gradient_executed(const struct gradient *gradient, uint32_t round);
+/* A validator has executed the gradient's command, and is now in this state. */
+void held_gradient_executed(const struct gradient *gradient, const struct session *session);
 /* Gives back what is not needed. O(validators), and O(held gradients and models) once in a round. */
 void held_numbers_release(struct outside *outside, struct fl_nodes *training);
 

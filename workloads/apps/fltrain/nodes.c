@@ -509,7 +509,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 	struct fl_nodes *training = state;
 	recycle_states(outside, training->shared);
 	if (training->clients == NULL && command->kind == FL_SUBMIT && command->body != NULL) {
-		held_gradient_executed(command->body, session_of(outside, node)->version->number);
+		held_gradient_executed(command->body, session_of(outside, node));
 	}
 	if (training->clients != NULL && command->kind == FL_SUBMIT && effect->reject == FL_PAUSED) {
 		cohort_loses_relay(training, node); /* its clients submit again after the pause */

@@ -15,8 +15,6 @@
 #define FRUITLESS_MAX 3
 /* It also fails if nobody has started it after as many times `patience`, or after this many epochs if they are more. */
 #define START_EPOCHS_MIN 90
-/* Without a total order: how many versions ahead a deferred command may be. */
-#define AHEAD_MAX 2
 
 static uint32_t n_liars(const struct fltrain_shared *shared)
 {

@@ -371,4 +371,7 @@ struct shape_of_model fltrain_shape(const struct fltrain *settings, uint32_t n_f
 
 uint64_t gradient_digest(const float *values, uint32_t n);
 
+/* Without a total order: how many versions ahead a deferred command may be. */
+#define AHEAD_MAX 2
+
 #endif
