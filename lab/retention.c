@@ -18,7 +18,18 @@ struct retention {
 	uint64_t transactions, instances, items;
 	uint64_t executed; /* the last instance that all have executed */
 	struct flights flights;
+	/* For delivered_before: its answer, and the messages that were under way at a later time. */
+	sim_time delivered_before, noted_at;
+	struct flights noted;
 };
+
+static struct retention *retention_of(struct lab *lab)
+{
+	if (lab->items->retention == NULL) {
+		lab->items->retention = arena_new(&lab->world.arena, struct retention);
+	}
+	return lab->items->retention;
+}
 
 /* Must everything be kept, since a node or a check may ask for it later? */
 static bool keeps_everything(const struct lab *lab)
@@ -220,10 +231,7 @@ static bool protocol_discards(const struct lab *lab)
 
 void discard_old_state(struct lab *lab)
 {
-	struct retention *retention = lab->items->retention;
-	if (retention == NULL) {
-		retention = lab->items->retention = arena_new(&lab->world.arena, struct retention);
-	}
+	struct retention *retention = retention_of(lab);
 	if (!world_landed(&lab->world, &retention->flights) ||
 		(lab->mempool != NULL && !mempool_has_handled(lab->mempool))) {
 		return;
@@ -277,9 +285,37 @@ static bool has_colluders(const struct outside *outside)
 	return false;
 }
 
+/* Is a transaction sent to the other validators only at the moment when its sender executes it? */
+static bool sends_only_once(const struct lab *lab)
+{
+	const struct protocol *protocol = lab->protocol;
+	if (protocol->ordered || protocol->client != CLIENT_OWN_VALIDATOR || protocol->settled == NULL ||
+		lab->mempool != NULL || lab->world.gossip != NULL || lab->node_attacks != NULL) {
+		return false;
+	}
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		if (lab->world.nodes[i].byzantine || protocol->settled(&lab->world.nodes[i]) != UINT64_MAX) {
+			return false;
+		}
+	}
+	return true;
+}
+
+static sim_time delivered_before(const struct outside *outside)
+{
+	struct lab *lab = outside->host;
+	struct retention *retention = retention_of(lab);
+	if (world_landed(&lab->world, &retention->noted) && sends_only_once(lab) && !may_go_back(outside)) {
+		retention->delivered_before = retention->noted_at;
+		retention->noted_at = lab->world.now;
+		world_note_flights(&lab->world, &retention->noted);
+	}
+	return retention->delivered_before;
+}
+
 void retention_start(struct lab *lab)
 {
-	static const struct retention_ops ops = {may_go_back, stays_down, has_colluders};
+	static const struct retention_ops ops = {may_go_back, stays_down, has_colluders, delivered_before};
 	lab->environment->retention = &ops;
 }
 
@@ -287,5 +323,6 @@ void retention_finish(struct lab *lab)
 {
 	if (lab->items->retention != NULL) {
 		free(lab->items->retention->flights.list);
+		free(lab->items->retention->noted.list);
 	}
 }

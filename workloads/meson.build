@@ -62,6 +62,7 @@ workloads_sources = files(
   'apps/fltrain/round_aggregation.c',
   'apps/fltrain/sampled_clients.c',
   'apps/fltrain/session_state.c',
+  'apps/fltrain/stranded_validators.c',
   'apps/fltrain/parallel_sessions.c',
   'apps/fltrain/round_gradients.c',
   'apps/fltrain/running_mean.c',

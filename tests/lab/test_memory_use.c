@@ -125,6 +125,22 @@ TEST(training_keeps_level_memory_under_faults)
 	}
 }
 
+/* Nobody repeats the commands that validator 3 has missed. */
+TEST(a_validator_that_cannot_catch_up_keeps_no_later_rounds)
+{
+	uint64_t bytes[2];
+	for (int i = 0; i < 2; i++) {
+		struct outcome *outcome = run_text(
+			"validators: 4\nprotocol: none\nstop: {items: %d}\nnetwork: {latency: 20 ms}\n"
+			"faults: [{kind: crash, nodes: [3], from: 0.2 s, until: 0.5 s}]\n"
+			"workload: {kind: fltrain, data: synthetic, rows: 50, features: 200, model: mlp, hidden: 120, minibatch: 1}\n",
+			25 + 50 * i);
+		bytes[i] = outcome->summary.bytes;
+		assert_run(outcome, "completed", "decided >= 25");
+	}
+	assert_true(POISONED_FOR_GOOD || bytes[1] < bytes[0] * 3 / 2);
+}
+
 /* Arrays of 1 MiB and more grow in smaller steps, so that those with small and with large elements differ from here on. */
 TEST(long_run_without_an_order)
 {

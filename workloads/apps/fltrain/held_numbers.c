@@ -1,5 +1,6 @@
 /* See held_numbers.h. */
 #include "held_numbers.h"
+#include "stranded_validators.h"
 
 #include "workloads/outside.h"
 
@@ -42,7 +43,7 @@ static uint32_t oldest_round(const struct outside *outside, const struct fl_node
 		/* The replica's own round is later after a tentative execution, and earlier after a revocation. */
 		const uint32_t closed = training->nodes[i].n_closed, own = session_of(outside, i)->version->number;
 		const uint32_t round = closed < own ? closed : own;
-		if (round < oldest && !outside->retention->stays_down(outside, i)) {
+		if (round < oldest && !training->nodes[i].lag.is_stranded && !outside->retention->stays_down(outside, i)) {
 			oldest = round;
 		}
 	}
@@ -63,11 +64,15 @@ static bool is_needed(const struct fl_nodes *training, const struct held_gradien
 	if (training->nodes[held->seat].gradient == &held->sent.gradient) {
 		return true; /* it is not submitted yet */
 	}
+	const int64_t last = held->version + (training->clients != NULL ? 0 : training->shared->settings->staleness);
+	if (stranded_may_reach(training, held->version, (uint64_t)last)) {
+		return true;
+	}
 	const bool is_executed_once = at_once && held->told == NULL; /* each audience has its own command */
 	if (is_executed_once && held->n_executed == training->shared->n_validators && held->last_round < oldest) {
 		return false;
 	}
-	return held->version + (training->clients != NULL ? 0 : training->shared->settings->staleness) >= oldest;
+	return last >= oldest;
 }
 
 static void release_gradients(const struct outside *outside, struct fl_nodes *training, uint32_t oldest, bool at_once)
@@ -90,8 +95,9 @@ static void release_gradients(const struct outside *outside, struct fl_nodes *tr
 	}
 }
 
-static void release_models(const struct outside *outside, struct fltrain_shared *shared, uint32_t oldest, bool at_once)
+static void release_models(const struct outside *outside, struct fl_nodes *training, uint32_t oldest, bool at_once)
 {
+	struct fltrain_shared *shared = training->shared;
 	for (uint32_t i = 0; i < shared->n_validators; i++) {
 		struct held_model *last = session_of(outside, i)->version->held;
 		if (last != NULL && outside->retention->stays_down(outside, i)) {
@@ -100,7 +106,7 @@ static void release_models(const struct outside *outside, struct fltrain_shared 
 	}
 	for (struct held_model **at = &shared->held; *at != NULL;) {
 		struct held_model *held = *at;
-		if (held->last_round >= oldest) {
+		if (held->last_round >= oldest || stranded_may_reach(training, held->first_round, held->last_round)) {
 			at = &held->next;
 		} else {
 			*at = held->next;
@@ -116,6 +122,6 @@ void held_numbers_release(struct outside *outside, struct fl_nodes *training)
 		const bool at_once = !outside->retention->may_go_back(outside);
 		training->released_below = oldest;
 		release_gradients(outside, training, oldest, at_once);
-		release_models(outside, training->shared, oldest, at_once);
+		release_models(outside, training, oldest, at_once);
 	}
 }

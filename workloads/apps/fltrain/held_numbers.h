@@ -2,7 +2,8 @@
  *
  * Let r be the oldest round that is unsettled, or open at a validator that can still act. The models before round r are not
  * needed. Neither is a gradient that round r would refuse as stale, or that all validators have executed in earlier rounds. A
- * validator that is down for good keeps only its last model, for the KPIs. One that may return holds r back.
+ * validator that is down for good keeps only its last model, for the KPIs. One that may return holds r back, unless it
+ * can never catch up (stranded_validators.h). The few rounds that it may still reach then stay in memory.
  *
  * If a replica may return to an earlier state, the numbers also wait until the run discards the commands
  * (workloads/recycling.h). A struct gradient always does so, since late commands refer to it. */
@@ -26,7 +27,7 @@ void held_numbers_open(struct fl_nodes *training);
 struct held_gradient *held_gradient_create(struct fl_nodes *training, uint32_t seat, uint32_t version);
 /* A validator has executed the gradient's command, and is now in this state. */
 void held_gradient_executed(const struct gradient *gradient, const struct session *session);
-/* Gives back what is not needed. O(validators), and O(held gradients and models) once in a round. */
+/* Gives back what is not needed. O(validators), and that for each held gradient and model once in a round. */
 void held_numbers_release(struct outside *outside, struct fl_nodes *training);
 
 #endif

@@ -9,6 +9,7 @@
 #include "row_kernels.h"
 #include "running_mean.h"
 #include "sampled_clients.h"
+#include "stranded_validators.h"
 
 #include "base/kernels.h"
 #include "sim/real.h"
@@ -328,6 +329,7 @@ static void transfer(struct outside *outside, struct fl_nodes *training)
 	stream.counter = (uint64_t)outside_now(outside) << 12;
 	random_permutation(&stream, training->order, n);
 	training->transfers = false;
+	stranded_find(outside, training);
 	for (uint32_t i = 0; i < n; i++) {
 		uint32_t node = training->order[i];
 		if (training->nodes[node].downloads) {
@@ -359,6 +361,7 @@ static void fetched(struct outside *outside, struct fl_nodes *training, uint32_t
 		.bytes = training->shared->n_seats / 8 + 1 + own->n_scored * SCORE_BYTES,
 	};
 	own->held_blobs = NULL;
+	own->n_attesting++;
 	submit(outside, training, node, command);
 }
 
@@ -508,6 +511,9 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 {
 	struct fl_nodes *training = state;
 	recycle_states(outside, training->shared);
+	if (command->kind == FL_ATTEST && command->sender == node) {
+		training->nodes[node].n_attesting--;
+	}
 	if (training->clients == NULL && command->kind == FL_SUBMIT && command->body != NULL) {
 		held_gradient_executed(command->body, session_of(outside, node));
 	}

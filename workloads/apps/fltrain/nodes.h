@@ -27,6 +27,13 @@ struct fl_node {
 	uint32_t n_closed;                      /* rounds closed at its validator */
 	const struct gradient *counted;         /* a sampled client's latest gradient; NULL: none */
 	uint32_t n_computed, n_fetched;         /* started computations and downloads; events of earlier ones are ignored */
+	uint32_t n_attesting;                   /* its attestations that its own validator has not executed */
+	/* stranded_validators.h: since that time, too few others can attest the rounds that follow the validator's. */
+	struct fl_lag {
+		bool is_left_behind, is_stranded;
+		uint32_t round;
+		sim_time since;
+	} lag;
 };
 
 /* A round as its item. */

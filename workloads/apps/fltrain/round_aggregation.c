@@ -578,7 +578,7 @@ static void hold_numbers(struct fltrain_shared *shared, struct version *version,
 {
 	if (version->stepped) {
 		version->held = arena_new(shared->arena, struct held_model);
-		*version->held = (struct held_model){.next = shared->held, .numbers = block};
+		*version->held = (struct held_model){.next = shared->held, .numbers = block, .first_round = version->number};
 		shared->held = version->held;
 	} else {
 		recycling_give_at_once(shared->steps, block);

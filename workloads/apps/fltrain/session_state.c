@@ -11,15 +11,8 @@
 #include <math.h>
 #include <string.h>
 
-/* The session fails after this many consecutive rounds without a step, unless its clients may fail. */
-#define FRUITLESS_MAX 3
-/* It also fails if nobody has started it after as many times `patience`, or after this many epochs if they are more. */
+/* The session fails if nobody has started it after FRUITLESS_MAX times `patience`, or after this many epochs if they are more. */
 #define START_EPOCHS_MIN 90
-
-static uint32_t n_liars(const struct fltrain_shared *shared)
-{
-	return (shared->n_validators - 1) / 3;
-}
 
 /* A copy of an array for a command that changes it. Unchanged arrays are shared between states. */
 #define CHANGED(shared, now, member, n) \

@@ -134,7 +134,7 @@ struct gradient_verdict {
 struct held_model {
 	struct held_model *next;
 	const double *numbers;
-	uint32_t last_round; /* the highest number of these versions */
+	uint32_t first_round, last_round; /* the lowest and the highest number of these versions */
 };
 
 /* A version of the model; each round makes the next one. */
@@ -371,7 +371,14 @@ struct shape_of_model fltrain_shape(const struct fltrain *settings, uint32_t n_f
 
 uint64_t gradient_digest(const float *values, uint32_t n);
 
+/* The session fails after this many consecutive rounds without a step, unless its clients may fail. */
+#define FRUITLESS_MAX 3
 /* Without a total order: how many versions ahead a deferred command may be. */
 #define AHEAD_MAX 2
+
+static inline uint32_t n_liars(const struct fltrain_shared *shared)
+{
+	return (shared->n_validators - 1) / 3;
+}
 
 #endif

@@ -65,6 +65,9 @@ struct retention_ops {
 	bool (*stays_down)(const struct outside *outside, uint32_t validator); /* it has crashed, and will not restart */
 	bool (*has_colluders)(
 		const struct outside *outside); /* an attack may read all honest validators' steps or reports */
+	/* No further validator will execute a command that its sender executed before this time. The time advances from call
+	 * to call, and stays 0 if the protocol or an attacker may repeat commands. Do not call it while a message is handled. */
+	sim_time (*delivered_before)(const struct outside *outside);
 };
 
 /* Is the validator under any attack, on the protocol or on predictions, at any time? /validators lists the same. */
