@@ -22,8 +22,8 @@ with tempfile.TemporaryDirectory() as folder:
     for name in ["dev", "environment.yml"]:
         shutil.copy(Path(sys.argv[1], name), top)
 
-    def build():
-        return subprocess.run([top / "dev", "build"], env={"PATH": top / "bin"}, capture_output=True, text=True)
+    def build(root=top):
+        return subprocess.run([root / "dev", "build"], env={"PATH": top / "bin"}, capture_output=True, text=True)
 
     refusal = build()
     assert refusal.returncode == 3 and refusal.stderr.count("\n") == 1, refusal
@@ -31,6 +31,13 @@ with tempfile.TemporaryDirectory() as folder:
 
     (top / "bin/mamba").write_text(CONDA)
     (top / "bin/mamba").chmod(0o755)
+    (top / "my work").mkdir()
+    for name in ["dev", "environment.yml"]:
+        shutil.copy(top / name, top / "my work")
+    refusal = build(top / "my work")
+    assert refusal.returncode == 3 and "path with a space" in refusal.stderr, refusal
+    assert not (top / "my work/installed").exists()
+
     for _ in range(2):
         done = build()
         assert done.returncode == 0, done
