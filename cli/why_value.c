@@ -92,6 +92,24 @@ static struct excerpt words_of(const struct telling *telling, double value)
 	return words;
 }
 
+struct row_words {
+	char text[sizeof(struct excerpt) + 16];
+};
+
+/* The value of a report or an aggregate. The likeliest class comes with its probability. */
+static struct row_words words_of_row(const struct telling *telling, const double *row)
+{
+	const double value = value_of(telling, row);
+	struct row_words words;
+	if (items_have_probabilities(telling->app) && !isnan(value)) {
+		assert(value < telling->told->dims);
+		snprintf(words.text, sizeof(words.text), "%s (%.3g)", words_of(telling, value).text, row[(size_t)value]);
+	} else {
+		snprintf(words.text, sizeof(words.text), "%s", words_of(telling, value).text);
+	}
+	return words;
+}
+
 static void find_centre(const struct telling *telling)
 {
 	double n = 0;
@@ -160,7 +178,7 @@ static void add_report(const struct telling *telling, uint32_t i, struct text_ta
 	}
 	const double *row = row_of(telling, report);
 	add_cell(table, i, TEXT_NUMBER, telling->app == NULL ? "norm" : "report",
-		is_sent(report) ? words_of(telling, value_of(telling, row)).text : "-");
+		is_sent(report) ? words_of_row(telling, row).text : "-");
 	if (told->dims > 1) {
 		const double apart = distance(telling, row, telling->centre);
 		snprintf(text, sizeof(text), isnan(apart) ? "-" : "%.4g", apart);
@@ -172,7 +190,7 @@ static void add_report(const struct telling *telling, uint32_t i, struct text_ta
 	if (told->honest != NULL) {
 		const double *honest = told->honest + (size_t)i * told->dims;
 		add_cell(table, i, TEXT_NUMBER, "before attack",
-			is_honest(report) || isnan(*honest) ? "-" : words_of(telling, value_of(telling, honest)).text);
+			is_honest(report) || isnan(*honest) ? "-" : words_of_row(telling, honest).text);
 	}
 	snprintf(text, sizeof(text), telling->has_scorer && report->ends_at >= RANGE_SCORER ? "%.4f" : "-", report->score);
 	add_cell(table, i, TEXT_NUMBER, "score", text);
@@ -346,8 +364,8 @@ static void print_outcome(const struct telling *telling)
 	}
 	const double value = value_of(telling, told->aggregate);
 	const bool is_right = !isnan(telling->truth) && !trace_is_corrupted(telling->run, told->item, value);
-	fprintf(out, "aggregate:  %s%s, by %s", telling->app == NULL ? "norm " : "", words_of(telling, value).text,
-		makers[told->by]);
+	fprintf(out, "aggregate:  %s%s, by %s", telling->app == NULL ? "norm " : "",
+		words_of_row(telling, told->aggregate).text, makers[told->by]);
 	fputs(told->watch->common->before != MIXING_NONE ? " after the steps of `aggregator.before`" : "", out);
 	const double apart = distance(telling, told->aggregate, telling->centre);
 	fprintf(out, told->dims > 1 && !isnan(apart) ? "; distance %.4g\n" : "\n", apart);
@@ -404,6 +422,9 @@ static void print_story(struct telling *telling)
 	if (told->dims > 1) {
 		fprintf(telling->out, "Each %s has %u numbers. Distances are from the mean of the honest %ss.\n", telling->noun,
 			told->dims, telling->noun);
+	}
+	if (items_have_probabilities(telling->app)) {
+		fputs("Each report is shown as its likeliest class, with the probability of that class.\n", telling->out);
 	}
 	if (told->watch->outside->replicas_differ) {
 		fputs("This is one validator's view. Without consensus, others may hear and decide other values.\n",

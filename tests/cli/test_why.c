@@ -74,6 +74,18 @@ TEST(attackers_in_a_committee_are_a_cause)
 	expect(COMMITTEE "--set workload.committee.size=2 --set attacks.0.count=2", 0, "Attackers in the committee.");
 }
 
+/* One confident source outweighs two doubtful ones: (0.4 + 0.45 + 0.95) / 3 = 0.6. */
+TEST(soft_votes_show_their_probabilities)
+{
+	write_file(
+		"pets.csv", "a_cat,a_dog,b_cat,b_dog,c_cat,c_dog,truth\n0.6,0.4,0.55,0.45,0.05,0.95,cat\n0,1,0,1,0,1,dog\n");
+	write_file("pets.yaml",
+		"validators: 3\nprotocol: raft\naggregator: mean\n"
+		"workload: {kind: readings, data: pets.csv, probability_of: [cat, dog], quorum: n}\n");
+	expect("$SYNOD why pets.yaml --worst >out; grep 'v1 .* cat (0.55)' out && grep 'v2 .* dog (0.95)' out && cat out",
+		0, "aggregate:  dog (0.6), by mean");
+}
+
 TEST(a_round_lists_its_updates)
 {
 	expect(
