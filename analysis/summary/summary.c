@@ -18,10 +18,12 @@
 
 /* The default table. */
 #define SCREEN_ROWS_MAX 60
-#define ALL_POINTS_MAX 23 /* a larger sweep with claims shows only their points */
-#define FILE_WIDTH 100    /* in a file or a pipe */
-#define MAIN_KPIS 4       /* verdicts and headings become shorter to make room for so many */
-#define USUAL_KPIS 6      /* only claims and panels bring more */
+#define ALL_POINTS_MAX 30         /* a larger sweep with claims shows only their points */
+#define MANY_CLAIMS 4             /* with the notes, they take more than half of SCREEN_ROWS_MAX */
+#define BESIDE_MANY_CLAIMS_MAX 23 /* points */
+#define FILE_WIDTH 100            /* in a file or a pipe */
+#define MAIN_KPIS 4               /* verdicts and headings become shorter to make room for so many */
+#define USUAL_KPIS 6              /* only claims and panels bring more */
 
 /* Prints "10 replications" or "10 to 46 replications". */
 static void print_replications(const struct summary *summary, bool any_share, FILE *out)
@@ -520,7 +522,8 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 	} else if (has_table && summary->is_sampled) {
 		summary_print_spread(summary, out);
 	} else if (has_table) {
-		if (is_default && summary->n_points > ALL_POINTS_MAX) {
+		const size_t most = claims.n >= MANY_CLAIMS ? BESIDE_MANY_CLAIMS_MAX : ALL_POINTS_MAX;
+		if (is_default && summary->n_points > most) {
 			view.omitted = omitted = unclaimed_points(summary, &claims);
 		}
 		shown = print_table(&view, is_default, out);
