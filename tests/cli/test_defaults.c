@@ -143,6 +143,30 @@ TEST(default_timers_that_discard_honest_gradients_are_named)
 	expect_note("--set workload.answers.time=40s", patience, true);
 }
 
+TEST(a_short_lookahead_is_named)
+{
+	static const char note[] = "`workload.lookahead`";
+	write_file("s.yaml",
+		"validators: 7\nprotocol: none\nreplications: 24\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 1}}\n"
+		"workload: {kind: fltrain, data: synthetic, rows: 50, features: 4, minibatch: 1, rounds: 60}\n");
+	expect("$SYNOD run s.yaml --force >out; grep 'is stalled' out && cat out", 0, note);
+	expect("$SYNOD run s.yaml --force --strict --set workload.lookahead=60 >out && ! grep '`workload.lookahead`' out",
+		0, NULL);
+	/* A crash loses the messages, whatever the lookahead is. */
+	expect_note(
+		"--set network.latency=20ms --set 'faults=[{kind: crash, nodes: [3], from: 0.2 s, until: 1 s}]'", note, false);
+}
+
+TEST(the_default_patience_of_requesters_is_named)
+{
+	static const char note[] = "default `workload.patience`";
+	write_file(
+		"s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: jobs, workers: 2, work: 20 s}\nstop: {items: 20}\n");
+	expect_note("", note, true);
+	expect_note("--set workload.patience=10", note, false);
+	expect_note("--set workload.workers=40 --set workload.work=1s", note, false);
+}
+
 TEST(slow_workloads_complete_at_the_default_time)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: pbft\nworkload: uptime\n");

@@ -8,6 +8,7 @@
 #include "kpi_value.h"
 #include "own_models.h"
 #include "sampled_clients.h"
+#include "stranded_validators.h"
 
 #include "results/tables.h"
 #include "sim/real.h"
@@ -256,6 +257,10 @@ static void remark(struct outside *outside, const struct fl_nodes *training, con
 	if (training->has_honest_stale && settings->common.auto_staleness) {
 		outside_note(outside, "default-staleness accuracy loss",
 			"the default `workload.staleness` discarded honest gradients as too old: compare with a higher value");
+	}
+	if (stranded_lacked_lookahead(training)) {
+		outside_note(outside, "short-lookahead",
+			"a validator fell more than `workload.lookahead` rounds behind and discarded messages of later rounds, which can delay or stall it: compare with a higher value");
 	}
 	judge_divergence(outside, first_loss(last), last->evaluation.loss);
 }

@@ -25,12 +25,14 @@ struct held_gradient *held_gradient_create(struct fl_nodes *training, uint32_t s
 	return training->held = held;
 }
 
-void held_gradient_executed(const struct gradient *gradient, const struct session *session)
+void held_gradient_executed(
+	const struct fl_nodes *training, const struct gradient *gradient, const struct session *session)
 {
 	struct held_gradient *held = gradient->held;
 	uint32_t round = session->version->number;
 	if (session->deferred != NULL && held->version >= round) {
-		round = held->version + AHEAD_MAX + 1; /* other deferred commands may close rounds before this one is applied */
+		/* Other deferred commands may close rounds before this one is applied. */
+		round = held->version + (uint32_t)training->shared->settings->lookahead + 1;
 	}
 	held->n_executed++;
 	held->last_round = round > held->last_round ? round : held->last_round;

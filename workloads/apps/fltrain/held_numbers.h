@@ -26,7 +26,8 @@ void held_numbers_open(struct fl_nodes *training);
 /* A zeroed gradient of this seat for the model with this number. Its values are not set. */
 struct held_gradient *held_gradient_create(struct fl_nodes *training, uint32_t seat, uint32_t version);
 /* A validator has executed the gradient's command, and is now in this state. */
-void held_gradient_executed(const struct gradient *gradient, const struct session *session);
+void held_gradient_executed(
+	const struct fl_nodes *training, const struct gradient *gradient, const struct session *session);
 /* Gives back what is not needed. O(validators), and that for each held gradient and model once in a round. */
 void held_numbers_release(struct outside *outside, struct fl_nodes *training);
 

@@ -511,11 +511,9 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 {
 	struct fl_nodes *training = state;
 	recycle_states(outside, training->shared);
-	if (command->kind == FL_ATTEST && command->sender == node) {
-		training->nodes[node].n_attesting--;
-	}
+	stranded_see_command(outside, training, node, command, effect);
 	if (training->clients == NULL && command->kind == FL_SUBMIT && command->body != NULL) {
-		held_gradient_executed(command->body, session_of(outside, node));
+		held_gradient_executed(training, command->body, session_of(outside, node));
 	}
 	if (training->clients != NULL && command->kind == FL_SUBMIT && effect->reject == FL_PAUSED) {
 		cohort_loses_relay(training, node); /* its clients submit again after the pause */

@@ -28,6 +28,7 @@ struct fl_node {
 	const struct gradient *counted;         /* a sampled client's latest gradient; NULL: none */
 	uint32_t n_computed, n_fetched;         /* started computations and downloads; events of earlier ones are ignored */
 	uint32_t n_attesting;                   /* its attestations that its own validator has not executed */
+	uint32_t first_discarded;               /* the lowest round of a command beyond its `lookahead`; 0: none */
 	/* stranded_validators.h: since that time, too few others can attest the rounds that follow the validator's. */
 	struct fl_lag {
 		bool is_left_behind, is_stranded;

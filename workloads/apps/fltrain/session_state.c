@@ -446,7 +446,7 @@ static uint64_t command_digest(const struct command *command)
 /* Defers a command until the replica reaches its version. */
 static enum fltrain_reject defer(struct fltrain_shared *shared, struct session *next, const struct command *command)
 {
-	if (command->subject - next->version->number > AHEAD_MAX) {
+	if (command->subject - next->version->number > (uint64_t)shared->settings->lookahead) {
 		return FL_EARLY;
 	}
 	struct deferred *deferred = arena_new(shared->arena, struct deferred);

@@ -46,7 +46,7 @@ struct fltrain {
 	struct data_settings data; /* its n_nodes and seed are the run's */
 	struct plugin_value model; /* a struct training_model */
 	int optimiser, compression, test;
-	int64_t hidden, rounds, local_steps, patience, staleness;
+	int64_t hidden, rounds, local_steps, patience, staleness, lookahead;
 	struct training_work work;
 	int64_t stake, stake_min;
 	double rate, clip, worker_momentum, top;
@@ -373,8 +373,6 @@ uint64_t gradient_digest(const float *values, uint32_t n);
 
 /* The session fails after this many consecutive rounds without a step, unless its clients may fail. */
 #define FRUITLESS_MAX 3
-/* Without a total order: how many versions ahead a deferred command may be. */
-#define AHEAD_MAX 2
 
 static inline uint32_t n_liars(const struct fltrain_shared *shared)
 {

@@ -133,6 +133,10 @@ static void report(struct outside *outside, void *state)
 			}
 		}
 	}
+	if (market->n_by_state[JOB_CANCELLED] > 0 && market->items.common->auto_patience) {
+		outside_note(outside, "default-patience jobs_completed jobs_cancelled",
+			"requesters withdrew jobs that had no worker within the default `workload.patience`: compare with a higher value");
+	}
 	verification_report(outside, market, replica);
 	profit_enter(outside, market, replica);
 }
