@@ -430,6 +430,7 @@ def law_of_table(sweep: Sweep, rng: random.Random, folder: Path, number: int) ->
         scenario["sweep"] |= {"protocol": ["raft", "pbft", "tendermint", "hotstuff"], COUNT: [0, 1, 2]}
         scenario["claims"] = [{"says": "It is cheaper.", "that": "bytes_per_item lower",
                                "where": [f"protocol={own}", f"{COUNT}=1"], "than": f"protocol={other}"}]
+        scenario["claims"] *= rng.choice([1, 4])
     text = synod.run(scenario, [])
     table, _, rest = text.partition("\n\n")
     assert synod("show", "r.h5", "--summary").startswith(table), "the file has another table"
@@ -437,7 +438,7 @@ def law_of_table(sweep: Sweep, rng: random.Random, folder: Path, number: int) ->
     assert not re.search(r"\S  +\S|skewed", rest), f"a second table or a needless caveat:\n{text}"
     head, *rows = [re.split("  +", line) for line in table.splitlines() if not line.startswith(" ")]
     keys, runs = ["protocol", COUNT, sweep.other], read_runs(synod, "r.h5")
-    if has_claim and runs.point.nunique() >= 24:
+    if has_claim and runs.point.nunique() > (23 if len(scenario["claims"]) >= 4 else 30):
         runs = runs[runs.protocol.isin([own, other]) & (runs[COUNT] == 1)]
         seen["tables of claimed points"] += 1
     points = [(row[0], int(row[1]), row[2]) for row in rows]
