@@ -511,7 +511,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 {
 	struct fl_nodes *training = state;
 	recycle_states(outside, training->shared);
-	stranded_see_command(outside, training, node, command, effect);
+	stranded_see_command(training, node, command, effect);
 	if (training->clients == NULL && command->kind == FL_SUBMIT && command->body != NULL) {
 		held_gradient_executed(training, command->body, session_of(outside, node));
 	}

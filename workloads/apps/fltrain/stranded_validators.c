@@ -3,14 +3,14 @@
 
 #include "workloads/outside.h"
 
-void stranded_see_command(const struct outside *outside, struct fl_nodes *training, uint32_t node,
-	const struct command *command, const struct effect *effect)
+void stranded_see_command(
+	struct fl_nodes *training, uint32_t node, const struct command *command, const struct effect *effect)
 {
 	struct fl_node *own = &training->nodes[node];
 	if (command->kind == FL_ATTEST && command->sender == node) {
 		own->n_attesting--;
 	}
-	if (effect->reject == FL_EARLY && outside->replicas_differ && command->subject > own->n_closed &&
+	if (effect->reject == FL_EARLY && command->subject > own->n_closed &&
 		(own->first_discarded == 0 || command->subject < own->first_discarded)) {
 		own->first_discarded = (uint32_t)command->subject;
 	}
@@ -38,7 +38,9 @@ static uint32_t n_attesters_before(const struct outside *outside, const struct f
 {
 	uint32_t n = 0;
 	for (uint32_t i = 0; i < training->shared->n_validators; i++) {
-		const bool may_attest = training->nodes[i].n_closed < round || training->nodes[i].n_attesting > 0;
+		const struct fl_node *own = &training->nodes[i];
+		const bool still_downloads = own->held_blobs != NULL && own->settling < round;
+		const bool may_attest = own->n_closed < round || still_downloads || own->n_attesting > 0;
 		n += may_attest && !outside->retention->stays_down(outside, i);
 	}
 	return n;

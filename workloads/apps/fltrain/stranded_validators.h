@@ -10,8 +10,8 @@
 #include "nodes.h"
 
 /* The node's validator has executed this command. */
-void stranded_see_command(const struct outside *outside, struct fl_nodes *training, uint32_t node,
-	const struct command *command, const struct effect *effect);
+void stranded_see_command(
+	struct fl_nodes *training, uint32_t node, const struct command *command, const struct effect *effect);
 /* Has a validator reached a round of which it had discarded a command, because of `lookahead`? */
 bool stranded_lacked_lookahead(const struct fl_nodes *training);
 /* Updates each node's `lag`. Call it in an event of the workload, and not while a message is handled. O(validators), and as
