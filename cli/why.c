@@ -1,5 +1,7 @@
 /* synod why: explains an item's latency step by step, and its value report by report. */
 #include "base/memory.h"
+#include "base/note_list.h"
+#include "base/text_wrap.h"
 #include "command.h"
 #include "stored_run.h"
 #include "why_unanswered.h"
@@ -70,7 +72,7 @@ static const char *what_of(const struct path_step *step)
 	static const char *const waits[PATH_PARTS] = {[PATH_CLIENT] = "the request is not sent yet",
 		[PATH_BATCHING] = "waits for the next proposal",
 		[PATH_LEADER] = "has the request, but does not lead yet",
-		[PATH_ORDER] = "waits for earlier instances or requests"};
+		[PATH_ORDER] = "waits for other instances or the workload"};
 	if (step->what != NULL && step->what[0] != '\0') {
 		return step->what;
 	}
@@ -162,6 +164,18 @@ static bool explain(
 	return why->found || requests->n > 0;
 }
 
+/* The workload's own timers and limits can cause a wait that the protocol's steps do not explain. */
+static void print_workload_notes(const struct run_summary *summary)
+{
+	struct text_wrapping wrapping;
+	FILE *out = text_wrap_begin(&wrapping, stdout);
+	char note[NOTE_BYTES];
+	for (const char *notes = summary->remarks[0]; note_list_next(&notes, note);) {
+		fprintf(out, "\nnote on the whole run: %s\n", note);
+	}
+	text_wrap_end(&wrapping, 0);
+}
+
 static int answer(struct why *why, const struct scenario_file *file, long long run)
 {
 	struct item_requests requests = {.item = why->item};
@@ -195,6 +209,8 @@ static int answer(struct why *why, const struct scenario_file *file, long long r
 		complain("%s", error);
 	} else if (!explain(why, &requests, &summary, bundle_size(scenario_point(file, request.point)))) {
 		status = EXIT_USAGE;
+	} else if (!why->value.seeks_worst) {
+		print_workload_notes(&summary);
 	}
 	if (good && summary.verdict != VERDICT_COMPLETED) {
 		fprintf(status == EXIT_DONE ? stdout : stderr,
@@ -239,7 +255,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		if (option_number("--run", option_last(&values[OPTION_RUN]), 0, n_runs - 1, &number)) {
 			const bool is_worst = worst >= 0 && worst < n_runs;
 			number = is_worst ? worst : number;
-			if (n_runs > 1 && (why.value.seeks_worst || why.item >= 0)) {
+			if (n_runs > 1) {
 				print_run(file, number, n_runs, is_worst);
 			}
 			status = answer(&why, file, number);

@@ -119,7 +119,7 @@ void final_wait_notes(const struct lab *lab,
 		}
 		const uint32_t client = item_of(lab, oldest)->client, n = lab->world.n_validators;
 		char text[NOTE_BYTES], record[NOTE_BYTES];
-		snprintf(text, sizeof(text), "%s. For example, %s %u was cut off or ignored", words,
+		snprintf(text, sizeof(text), "%s. For example, %s %u was cut off, ignored or left behind", words,
 			client < n ? "the gateway of validator" : "client", client < n ? client : client - n);
 		snprintf(record, sizeof(record), "starved-clients " RATES " example=%zu", strlen(words));
 		add(lab, text, record, summary);

@@ -33,7 +33,7 @@ const char *const path_help[PATH_PARTS] = {
 		"from the request's arrival at a leader until the leader's proposal, and the wait in a mempool's open batch",
 	[PATH_LEADER] = "from the request's arrival at a validator until this validator became leader",
 	[PATH_TIMEOUT] = "waiting for a validator's timer",
-	[PATH_ORDER] = "waiting for earlier instances, or for the execution",
+	[PATH_ORDER] = "waiting for earlier instances, the execution, or the workload",
 	[PATH_STORAGE] = "a validator's own writes and computations",
 };
 

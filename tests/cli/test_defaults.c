@@ -152,6 +152,7 @@ TEST(a_short_lookahead_is_named)
 	expect("$SYNOD run s.yaml --force >out; grep 'is stalled' out && cat out", 0, note);
 	expect("$SYNOD run s.yaml --force --strict --set workload.lookahead=60 >out && ! grep '`workload.lookahead`' out",
 		0, NULL);
+	expect("$SYNOD why s.yaml --run 23 >out; grep '^run 23 of 24' out && cat out", 0, note);
 	/* A crash loses the messages, whatever the lookahead is. */
 	expect_note(
 		"--set network.latency=20ms --set 'faults=[{kind: crash, nodes: [3], from: 0.2 s, until: 1 s}]'", note, false);

@@ -135,7 +135,7 @@ static void report(struct outside *outside, void *state)
 	}
 	if (market->n_by_state[JOB_CANCELLED] > 0 && market->items.common->auto_patience) {
 		outside_note(outside, "default-patience jobs_completed jobs_cancelled",
-			"requesters withdrew jobs that had no worker within the default `workload.patience`: compare with a higher value");
+			"requesters withdrew jobs that found no free and eligible worker within the default `workload.patience`: raise it together with `workload.due`, add `workload.workers`, or check `workload.minimum`");
 	}
 	verification_report(outside, market, replica);
 	profit_enter(outside, market, replica);
