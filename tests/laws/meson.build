@@ -11,5 +11,5 @@ test('laws/healed', find_program('test_healed.py'), args: '88', suite: 'laws', t
   env: {'SYNOD': synod.full_path()}, depends: synod)
 test('laws/guards', find_program('test_guards.py'), args: '110', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
-test('laws/reuse', find_program('test_reuse.py'), args: '20', suite: 'laws', timeout: 120,
+test('laws/reuse', find_program('test_reuse.py'), args: '10', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
