@@ -371,7 +371,7 @@ static const struct param params[] = {
 	{PARAM(INT, "staleness", struct fltrain, staleness), RANGE(0, 1e6), .fallback = "2", .when = "population = none",
 		.help = "maximum age of a gradient's model, in versions"},
 	INT("lookahead", lookahead, 0, 100, "2",
-		"number of future rounds whose messages a validator keeps if messages overtake each other, as under `none` or after a fork; it discards later ones. After a crash, so many more rounds may stay in memory"),
+		"number of future rounds whose messages a validator keeps if messages overtake each other, as under `none` or after a fork; it discards later ones. A higher value can need more memory after a crash"),
 	EPOCH_PARAM(struct fltrain, epoch_ns),
 	CHOICE("optimiser", optimiser, "sgd|momentum|adam", "momentum", "method that updates the model with the aggregate"),
 	{PARAM(REAL, "rate", struct fltrain, rate), .flags = PARAM_EXCLUDE_MIN, .max = 1e6, .fallback = "0.2",
