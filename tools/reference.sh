@@ -1,5 +1,6 @@
 #!/bin/sh
 # Writes docs/reference/ from what `synod list` prints, so that nothing is described twice.
+# Any other page in that folder is written by hand. It is kept, and the index lists it under its title.
 #
 #   sh tools/reference.sh SYNOD            after a change of a parameter, key, KPI or table
 #   sh tools/reference.sh SYNOD --check    changes nothing; fails, and names the pages, if one is out of date
@@ -72,7 +73,7 @@ combinations() {
 	"$synod" list facts | sed -E '1d; s/^  (.*[^ ])  +(.*)/- `\1`: \2/; s/^  a (.*)/A \1:/'
 }
 
-printf '# Reference\n\nEverything that a scenario can say and a result file can hold. `synod list NAME` prints each entry. `./dev reference` writes these pages.\n\n' >"$new/README.md"
+printf '# Reference\n\nThese pages list everything that a scenario can say and a result file can hold. `./dev reference` writes them, and `synod list NAME` prints each entry.\n\n' >"$new/README.md"
 {
 	printf '# Commands\n\nOn the command line, `synod help COMMAND` describes the options of a command, with an example.\n\n'
 	"$synod" --help | sed -n 's/^  \([a-z]*\)  *\(.*\)/- `synod \1`: \2/p'
@@ -95,8 +96,14 @@ page kpis 'KPIs' 'KPIs are the metrics that synod measures in each run. This pag
 page tables 'Tables of a result file' 'This page explains the columns of each table in the output file.' tables
 sh ../tools/gallery.sh "$synod" >"$new/gallery.md"
 printf -- '- [Gallery of figures](gallery.md)\n' >>"$new/README.md"
-cp reference/older-results.md "$new" # written by hand
-printf -- '- [Results of older releases](older-results.md), which is written by hand\n' >>"$new/README.md"
+printf '\nThese pages are written by hand. They specify the thresholds, formulas and corner cases of the rules that [the topics](../topics/README.md) explain.\n\n' >>"$new/README.md"
+for path in reference/*.md; do
+	name=${path#reference/}
+	if [ ! -e "$new/$name" ]; then
+		cp "$path" "$new"
+		printf -- '- [%s](%s)\n' "$(sed -n '1s/^# //p' "$path")" "$name" >>"$new/README.md"
+	fi
+done
 
 if [ "$to" = --check ]; then
 	diff -rq "$new" reference >&2 || {
