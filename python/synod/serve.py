@@ -1,6 +1,6 @@
 """`python3 -m synod.serve FILE` answers the questions of one run with a model that packing.py has packed.
 
-docs/topics/predictors.md and docs/topics/workloads/fltrain.md describe the questions.
+docs/topics/predictors.md and docs/reference/training-programs.md describe the questions.
 """
 from __future__ import annotations
 

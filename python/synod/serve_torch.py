@@ -1,4 +1,4 @@
-"""Answers the questions of a training with a PyTorch module. docs/topics/workloads/fltrain.md describes them.
+"""Answers the questions of a training with a PyTorch module. docs/reference/training-programs.md describes them.
 
 Stored files name the parameters of `Network`, and `verify` compares its answers byte by byte with those of older
 releases, so a new field appears only in the answers about a model that needs it.

@@ -2,7 +2,7 @@
 """No ordered gradient is lost without a cause that the manual lists: test_gradients.py [CASES [FIRST]]
 
 The law reads the log from the table `transactions`, and follows each gradient by the rules of
-docs/topics/workloads/stragglers.md. Each round must aggregate exactly the nodes that these rules give it. An instance
+docs/reference/training-rules.md. Each round must aggregate exactly the nodes that these rules give it. An instance
 has one transaction, so that the table shows the whole order.
 """
 import collections
