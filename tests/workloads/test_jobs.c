@@ -149,7 +149,7 @@ static void enter(struct shop *shop)
 	STEPS(shop, {"", WORKER, JOBS_REGISTER, WORKER, 3}, {"", OPERATOR, JOBS_VERIFY, WORKER});
 }
 
-/* The table of docs/topics/workloads/formulas.md. */
+/* The table of docs/reference/formulas.md. */
 TEST(each_rating_changes_the_reputation_as_documented)
 {
 	static const struct {

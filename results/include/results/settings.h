@@ -1,4 +1,4 @@
-/* The resolved settings and the facts of a sweep's points, as texts under dotted keys. docs/topics/stored-settings.md lists
+/* The resolved settings and the facts of a sweep's points, as texts under dotted keys. docs/reference/stored-settings.md lists
  * the keys.
  *
  * Most keys have one value at all points, so a key keeps ranges of points with equal values. The store owns its texts. */

@@ -1,4 +1,4 @@
-/* Reads table files: the form that docs/topics/table-rules.md describes, whatever program wrote it. sim/columns.h finds
+/* Reads table files: the form that docs/reference/table-rules.md describes, whatever program wrote it. sim/columns.h finds
  * the columns and their units. */
 #ifndef SCENARIOS_CSV_H
 #define SCENARIOS_CSV_H
