@@ -93,7 +93,8 @@ static void draw_runs(const struct curve *curve, size_t style, struct plot *plot
 		block, style);
 }
 
-/* Joins the ends of the gaps in a dense curve, and marks points between two gaps, which no line shows. */
+/* Marks the ends of the gaps in a dense curve, since no line shows a point between two gaps. A line across a gap between
+ * steps would show the next value too early. */
 static void draw_gaps(const struct curve *curve, size_t style, struct plot *plot, bool *begun)
 {
 	size_t n_gaps = 0, block = 0;
@@ -109,8 +110,8 @@ static void draw_gaps(const struct curve *curve, size_t style, struct plot *plot
 		last = i;
 	}
 	if (n_gaps > 0) {
-		fprintf(next_part(plot, begun),
-			"data index %zu using 1:2 with linespoints lw 1 dt (2, 4) pt 7 ps 0.35 lc rgb colour(%zu)", block, style);
+		fprintf(next_part(plot, begun), "data index %zu using 1:2 with %s pt 7 ps 0.35 lc rgb colour(%zu)", block,
+			curve->step > 0 ? "points" : "linespoints lw 1 dt (2, 4)", style);
 	}
 }
 
@@ -126,8 +127,9 @@ static void draw_interval(
 		return;
 	}
 	size_t every = curve->every > 0 ? curve->every : 1;
-	fprintf(out, "data index %zu every %zu::%zu using 1:%s:(0):($4 - %s) with vectors nohead lw 0.8 lc rgb colour(%zu)",
-		block, every, curve->first < curve->n ? curve->first : 0, low, low, style);
+	fprintf(out,
+		"data index %zu every %zu::%zu using ($1 + %.10g):%s:(0):($4 - %s) with vectors nohead lw 0.8 lc rgb colour(%zu)",
+		block, every, curve->first < curve->n ? curve->first : 0, curve->step / 2, low, low, style);
 }
 
 /* The number of notes that fit side by side above a panel. */

@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -267,6 +268,21 @@ void curve_make_dense(struct curve *curve, size_t every, bool trim)
 	curve->first = 1 + every * (curve->colour % 6 + 1) / 7;
 }
 
+void curve_make_steps(struct curve *curve, double width)
+{
+	assert(curve->every > 0);
+	curve->points = memory_grow(curve->points, sizeof(*curve->points), 2 * curve->n, &curve->capacity);
+	for (size_t i = curve->n; i-- > 0;) {
+		curve->points[2 * i + 1] = curve->points[i];
+		curve->points[2 * i] = curve->points[2 * i + 1];
+		curve->points[2 * i + 1].x += width;
+	}
+	curve->n *= 2;
+	curve->every *= 2;
+	curve->first *= 2;
+	curve->step = width;
+}
+
 /* Extends the range of a row of panels, and that of the numbers of replications. */
 static void find_range(struct curves *curves, struct reach *reach, const struct curve *curve)
 {
@@ -516,8 +532,8 @@ static bool fit_x(struct curves *curves, size_t n_rows, size_t p, struct panel *
 		for (size_t k = 1; k < curve->n; k++) {
 			const struct interval *y = &curve->points[k].y, *last = &curve->points[k - 1].y;
 			if ((y->n > 0) != (last->n > 0) || (y->n > 0 && fabs(y->mean - last->mean) > visible)) {
-				from = fmin(from, curve->points[k - 1].x);
-				until = fmax(until, curve->points[k].x);
+				from = fmin(from, curve->points[k - 1].x - curve->step);
+				until = fmax(until, curve->points[k].x + curve->step);
 			}
 		}
 	}

@@ -37,6 +37,7 @@ struct curve {
 	size_t capacity;
 	const struct shown_kpi *kpi; /* of curves_fill */
 	size_t every, first; /* a dense curve has no markers, and error bars at this distance; every = 0: it is not dense */
+	double step;         /* the width of a step, which is a pair of points; 0: the curve has no steps */
 	char note[32];       /* its result as a number, for the legend; "": none */
 	struct troubles troubles; /* of a dense curve, whose points all have the same runs */
 	size_t ring;              /* in `pareto`: the point at its knee; SIZE_MAX: none */
@@ -127,6 +128,8 @@ struct height {
 void curves_average(struct curves *curves, size_t row, double x, const struct height *height);
 /* Makes a curve dense, with error bars at this distance. With `trim`, it loses its points without a value. */
 void curve_make_dense(struct curve *curve, size_t every, bool trim);
+/* Lets each point of a dense curve hold from its x on, for this width. */
+void curve_make_steps(struct curve *curve, double width);
 /* Finds the ranges and the spread, once all points are added. */
 void curves_measure(struct curves *curves);
 

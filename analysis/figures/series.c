@@ -4,6 +4,7 @@
 #include "base/sort_order.h"
 #include "fault_windows.h"
 #include "curves.h"
+#include "tables/headings.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -11,11 +12,14 @@
 
 #define KPIS_MAX (CURVES_VALUES - 1)
 #define LENGTH KPIS_MAX /* the last value of a sample is its window's length in seconds */
+/* All other columns, also those of workloads, are measured at the end of a window. */
+#define OF_WHOLE_WINDOWS "length_s|arrived|accepted_per_s|latency_mean_s|mae|corruption_rate"
 
 struct series {
 	struct curves *curves;          /* of a sample x is the time in seconds, the values are those of the KPIs */
 	size_t n_kpis, value[KPIS_MAX]; /* by row of panels: which of a sample's values it shows */
 	struct quantity quantities[KPIS_MAX];
+	bool is_step[KPIS_MAX];       /* the value describes its whole window, and not the window's end */
 	double shortest_s, longest_s; /* of the runs' windows */
 	struct fault_windows windows;
 };
@@ -54,6 +58,7 @@ static size_t choose(struct series *series, const char *const *columns)
 		if (largest >= 0) {
 			const struct column *column = &schema->columns[schema_find(schema, columns[1 + k])];
 			series->value[series->n_kpis] = k;
+			series->is_step[series->n_kpis] = cell_is_one_of(column->name, OF_WHOLE_WINDOWS);
 			series->quantities[series->n_kpis++] = frame_quantity(curves->job->frame, column, largest);
 		}
 	}
@@ -118,8 +123,47 @@ static void make_points(struct series *series)
 	}
 	free(seen_until);
 	free(sorted);
+}
+
+static void measure(struct curves *curves)
+{
 	curves_measure(curves);
 	curves->replications.least = curves->replications.most; /* for "up to" */
+}
+
+/* Moves each value from the start of its window to the time that it describes. False: no curve has a second window. */
+static bool place_in_time(struct series *series)
+{
+	struct curves *curves = series->curves;
+	bool has_second = false;
+	for (size_t c = 0; c < series->n_kpis * curves->n_curves; c++) {
+		struct curve *curve = &curves->all[c];
+		double length_s = 0;
+		for (size_t i = 0; i < curve->n_samples; i++) {
+			length_s = fmax(length_s, curve->samples[i].values[LENGTH]);
+		}
+		has_second |= curve->n > 0 && curve->points[curve->n - 1].x > 0;
+		if (series->is_step[c / curves->n_curves]) {
+			curve_make_steps(curve, length_s);
+			continue;
+		}
+		for (size_t i = 0; i < curve->n; i++) {
+			curve->points[i].x += length_s;
+		}
+	}
+	return has_second;
+}
+
+/* Does a fault begin within a window, and not between two? */
+static bool splits_a_window(const struct series *series)
+{
+	const struct fault_windows *faults = &series->windows;
+	for (const struct fault_window *fault = faults->windows; fault < faults->windows + faults->n; fault++) {
+		if (fabs(remainder(fault->from_s, series->longest_s)) > 1e-6 * series->longest_s) {
+			return true;
+		}
+	}
+	return false;
 }
 
 static void faults(const void *of, size_t p, struct plot *plot, const struct panel *panel)
@@ -149,25 +193,29 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 	struct curves *curves = series->curves;
 	double end_s = 0;
 	make_points(series);
+	if (!place_in_time(series)) {
+		return job_refuse(error, "no run is longer than one window; a shorter `series.window` gives more windows");
+	}
+	measure(curves);
 	for (size_t k = 0; k < series->n_kpis; k++) {
 		end_s = fmax(end_s, curves->reach[k].end);
-	}
-	if (end_s <= 0) {
-		return job_refuse(error, "no run is longer than one window; a shorter `series.window` gives more windows");
 	}
 	curves_caption(curves, "Mean over up to", NULL);
 	fault_windows_caption(&series->windows, &curves->layout, curves->caption, sizeof(curves->caption));
 	if (series->longest_s > 0) {
 		struct quantity length = quantity_describe(&(struct column){.name = "length", .unit = "s"}, series->longest_s);
-		curves_caption_add(curves, " Windows of ");
+		curves_caption_add(curves, " Windows last ");
 		if (series->shortest_s < series->longest_s) {
 			curves_caption_add(curves, "%.3g to ", series->shortest_s * length.scale);
 		}
 		curves_caption_add(
-			curves, "%.3g %s; incomplete ones are left out.", series->longest_s * length.scale, length.unit);
+			curves, "%.3g %s, and incomplete ones are left out.", series->longest_s * length.scale, length.unit);
+		if (splits_a_window(series)) {
+			curves_caption_add(curves, " A window in which a fault begins also covers time before it.");
+		}
 	}
 	if (has_gaps(series)) {
-		curves_caption_add(curves, " Thin dotted lines bridge windows without a value, as in an outage.");
+		curves_caption_add(curves, " Dots enclose windows without a value, as in an outage.");
 	}
 	char title[LABEL_MAX + 16], shaded[LABEL_MAX];
 	snprintf(title, sizeof(title), "%s over time", series->n_kpis == 1 ? series->quantities[0].name : "service");
@@ -218,6 +266,7 @@ static enum figure_outcome draw_training(struct series *series, struct results_e
 {
 	struct curves *curves = series->curves;
 	make_points(series);
+	measure(curves);
 	curves_caption(curves, "Mean over up to", NULL);
 	char title[LABEL_MAX + 20];
 	snprintf(

@@ -27,21 +27,30 @@ struct window {
 	size_t row;
 };
 
+static double window_s(const struct shares *shares)
+{
+	return shares->end_s / (double)shares->n_windows;
+}
+
 static size_t window_of(const struct shares *shares, double time_s)
 {
 	return (size_t)fmin(time_s / shares->end_s * (double)shares->n_windows, (double)shares->n_windows - 1);
 }
 
-/* The mean of a run's periods in the window. NaN: there is none. */
+/* The mean of a run's periods that end in the window. A period ends where the next one begins. NaN: there is none. */
 static double window_mean(const struct sample *samples, size_t n, double time_s, const void *of)
 {
 	const struct window *window = of;
-	bool is_error = window->row == window->shares->n_strategies;
+	const struct shares *shares = window->shares;
+	const size_t wanted = window_of(shares, time_s + window_s(shares) / 2);
+	bool is_error = window->row == shares->n_strategies;
 	double sum = 0, n_values = 0;
-	for (size_t i = 0; i < n; i++) {
-		double value = is_error ? samples[i].values[ERROR] * window->shares->error.scale
-								: samples[i].values[SHARE] * 100;
-		if (window_of(window->shares, samples[i].x) == window_of(window->shares, time_s) && isfinite(value) &&
+	for (size_t i = 0, next = 0; i < n; i++) {
+		while (next < n && samples[next].x <= samples[i].x) {
+			next++;
+		}
+		double value = is_error ? samples[i].values[ERROR] * shares->error.scale : samples[i].values[SHARE] * 100;
+		if (next < n && window_of(shares, samples[next].x) == wanted && isfinite(value) &&
 			(is_error || samples[i].values[STRATEGY] == (double)window->row)) {
 			sum += value;
 			n_values++;
@@ -55,11 +64,12 @@ static void make_points(struct shares *shares, size_t row)
 	struct curves *curves = shares->curves;
 	const struct height height = {window_mean, &(struct window){shares, row}, false, 1};
 	for (size_t i = 0; i < shares->n_windows; i++) {
-		curves_average(curves, row, shares->end_s * ((double)i + .5) / (double)shares->n_windows, &height);
+		curves_average(curves, row, window_s(shares) * (double)i, &height);
 	}
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		struct curve *curve = &curves->all[row * curves->n_curves + c];
 		curve_make_dense(curve, shares->n_windows / 5, true);
+		curve_make_steps(curve, window_s(shares));
 		for (size_t i = 0; i < curve->n; i++) {
 			struct interval *y = &curve->points[i].y;
 			y->low = fmax(y->low, 0);
@@ -140,7 +150,9 @@ static enum figure_outcome draw_curves(struct shares *shares, struct results_err
 		hide_single_shares(shares);
 	}
 	curves_caption(curves, "Mean over", NULL);
-	curves_caption_add(curves, " Shares are of the choosers' reports or jobs.%s", error_sentence(curves->job));
+	curves_caption_add(curves,
+		" A step covers the periods that end in it. Shares are of the choosers' reports or jobs.%s",
+		error_sentence(curves->job));
 	struct curves_drawing drawing = {.title = "choice of strategies over time",
 		.style = "lines",
 		.cut = true,

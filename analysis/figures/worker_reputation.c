@@ -38,6 +38,7 @@ static enum figure_outcome draw_curves(struct curves *curves, double until_s, st
 	}
 	for (size_t c = 0; c < curves->n_curves; c++) {
 		curve_make_dense(&curves->all[c], TIMES / 5, true);
+		curve_make_steps(&curves->all[c], until_s / (TIMES - 1)); /* a line would show a change before its time */
 	}
 	curves_measure(curves);
 	curves_caption(curves, "Mean of all workers over", NULL);

@@ -133,13 +133,14 @@ TEST_WITH(test_series_numbers, folder_setup, folder_teardown)
 {
 	char *data = drawn(state, "series", "dat");
 	double half = 3.1824463053 * sqrt(5.0 / 3 / 4);
-	expect_row(data, "# accepted (1/s):  raft", 3, 3, 21.5, 21.5 - half, ANY, 4);
+	expect_row(data, "# accepted (1/s):  raft", 6, 3, 21.5, 21.5 - half, ANY, 4);
+	expect_row(data, "# accepted (1/s):  raft", 7, 4, 21.5); /* the end of the step */
 	/* In window 2 the first replication accepted nothing: three are left. */
-	expect_row(data, "# mean latency (ms):  raft", 2, ANY, 220, ANY, ANY, 3);
+	expect_row(data, "# mean latency (ms):  raft", 4, 2, 220, ANY, ANY, 3);
 	/* The end of the run cuts the last window. */
-	assert_null(strstr(data, "\n6 "));
+	assert_null(strstr(data, " 1000 "));
 	free(data);
-	expect_text(caption_of(in_folder(state, "figures/deep"), "series.gp"), "Windows of 1 s");
+	expect_text(caption_of(in_folder(state, "figures/deep"), "series.gp"), "Windows last 1 s");
 }
 
 /* In per cent, of four shares a hundredth apart around the mean: Student's t on the logit. */
@@ -188,7 +189,7 @@ TEST_WITH(test_reputation_numbers, folder_setup, folder_teardown)
 	static const double means[][2] = {{20, 500}, {45, 600}, {60, 650}}; /* raft at 1, 2.25 and 3 s */
 	for (int i = 0; i < 3; i++) {
 		/* The first 20 of 61 times have none. */
-		expect_row(data, "# mean reputation:  raft", (size_t)means[i][0] - 20, means[i][0] / 20, means[i][1]);
+		expect_row(data, "# mean reputation:  raft", 2 * ((size_t)means[i][0] - 20), means[i][0] / 20, means[i][1]);
 	}
 	free(data);
 }
