@@ -26,7 +26,8 @@ static const char *status_of(const struct limit *limit)
 }
 
 /* Adds a value of the key. People see infinite ones as "> 32000". */
-static void add_value(struct grid *rows, const struct limits *limits, struct cell_names names, double value)
+static void add_value(
+	struct grid *rows, const struct limits *limits, const struct limit *limit, struct cell_names names, double value)
 {
 	struct grid_cell *cell = grid_number(rows, CELL_NUMBER, names, isinf(value) ? (double)NAN : value);
 	const char *sign = "";
@@ -34,11 +35,14 @@ static void add_value(struct grid *rows, const struct limits *limits, struct cel
 		bool holds_at_end = (value > 0) == limits->search.largest;
 		static const char *const signs[2][2] = {{"< ", "<= "}, {"> ", ">= "}};
 		sign = signs[value > 0][holds_at_end];
-		value = value > 0 ? limits->most : limits->least;
+		value = value > 0 ? limit->most : limit->least;
 	}
 	if (!isnan(value)) {
-		char text[48];
+		char text[2 * LABEL_MAX], nodes[LABEL_MAX];
 		snprintf(text, sizeof(text), fabs(value) >= 1e3 && fabs(value) < 1e12 ? "%s%.0f" : "%s%.4g", sign, value);
+		if (strcmp(names.json, "limit") == 0 || strcmp(names.json, "fails_at") == 0) {
+			text_append(text, sizeof(text), "%s", limit_nodes_words(limit, value, nodes));
+		}
 		cell_show(cell, text);
 	}
 }
@@ -84,13 +88,13 @@ static void add_limits(struct grid *rows, const struct limits *limits, bool for_
 		add_settings(rows, limits, part, for_people);
 		grid_number(rows, CELL_COUNT, NAMED("n", "n", "n"), (double)limit->n);
 		bool outside = isinf(limit->lowest) && limit->lowest == limit->highest;
-		add_value(rows, limits, NAMED("limit", "limit", "limit"), outside ? limit->lowest : limit->value.mean);
+		add_value(rows, limits, limit, NAMED("limit", "limit", "limit"), outside ? limit->lowest : limit->value.mean);
 		const struct interval ends = for_people && limit->lowest == limit->highest ? NO_ESTIMATE : limit->value;
-		add_value(rows, limits, NAMED("95 % from", "low", "low"), ends.low);
-		add_value(rows, limits, NAMED("to", "high", "high"), ends.high);
-		add_value(rows, limits, NAMED("lowest", "lowest", "lowest"), outside ? (double)NAN : limit->lowest);
-		add_value(rows, limits, NAMED("highest", "highest", "highest"), outside ? (double)NAN : limit->highest);
-		add_value(rows, limits, NAMED("fails at", "fails_at", "fails_at"), limit->fails_at);
+		add_value(rows, limits, limit, NAMED("95 % from", "low", "low"), ends.low);
+		add_value(rows, limits, limit, NAMED("to", "high", "high"), ends.high);
+		add_value(rows, limits, limit, NAMED("lowest", "lowest", "lowest"), outside ? (double)NAN : limit->lowest);
+		add_value(rows, limits, limit, NAMED("highest", "highest", "highest"), outside ? (double)NAN : limit->highest);
+		add_value(rows, limits, limit, NAMED("fails at", "fails_at", "fails_at"), limit->fails_at);
 		add_cause(rows, limit);
 		grid_text(rows, CELL_WORDS, NAMED(NULL, "status", "status"), status_of(limit));
 		struct grid *each = grid_inner(rows, "replications");
@@ -136,12 +140,12 @@ static void print_doubts(const struct limits *limits, size_t part, FILE *out)
 	if (limit->n_never > 0) {
 		begin_note(limits, part, limit->n_never, out);
 		fprintf(out, "no run met the condition, not even at %s: extend the range, or relax the condition\n",
-			written(limits, largest ? limits->least : limits->most, a));
+			written(limits, largest ? limit->least : limit->most, a));
 	}
 	if (limit->n_always > 0) {
 		begin_note(limits, part, limit->n_always, out);
 		fprintf(out, "the condition still holds at %s, the end of the range: extend the range\n",
-			written(limits, largest ? limits->most : limits->least, a));
+			written(limits, largest ? limit->most : limit->least, a));
 	}
 }
 
@@ -151,7 +155,9 @@ static bool is_coarse(const struct limits *limits, const struct limit *limit)
 	const struct frame *frame = limits->frame;
 	bool whole = frame->schema->columns[schema_find(frame->schema, limits->search.key)].type == COLUMN_INT;
 	double gap = fabs(limit->fails_at - limit->value.mean);
-	return gap > .1 * fabs(limit->value.mean) && gap > (whole ? 1.001 : (limits->most - limits->least) / 500);
+	double finest = whole ? 1.001 : (limit->most - limit->least) / 500;
+	finest = limit->n_nodes > 0 ? 1.001 / limit->n_nodes : finest;
+	return gap > .1 * fabs(limit->value.mean) && gap > finest;
 }
 
 static void print_notes(const struct limits *limits, FILE *out)
@@ -194,8 +200,8 @@ static void print_for_people(const struct limits *limits, FILE *latex, FILE *out
 		limits->watches_queue ? " and the queue does not grow" : "");
 	grid_print(&rows, NULL, latex, out);
 	fputs(
-		"\nlimit: mean over n replications, with Student's t interval. fails at: the next value that was run. cause: why "
-		"it failed most often.\n",
+		"\nlimit: mean over n replications, with Student's t interval. fails at: mean of the next values that were run. cause: why "
+		"they failed most often.\n",
 		out);
 }
 

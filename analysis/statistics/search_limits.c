@@ -7,6 +7,40 @@
 #include <stdlib.h>
 
 #define OVERLOAD_NEGLIGIBLE .02 /* the distance between the values of a range */
+#define QUORUM_SHARE "workload.quorum_share"
+
+/* The number of validators or clients of which the searched key is a share; 0: it is none. */
+static double nodes_shared(const struct limits *limits, size_t row)
+{
+	const struct frame *frame = limits->frame;
+	const char *key = limits->search.key, *whole = "validators";
+	const size_t n_index = strncmp(key, "attacks.", 8) == 0 ? strspn(key + 8, "0123456789.") : SIZE_MAX;
+	if (strcmp(key, QUORUM_SHARE) == 0) {
+		const bool has_clients = strtod(frame_setting(frame, row, "workload.population"), NULL) > 0;
+		whole = has_clients ? "workload.cohort" : whole;
+	} else if (n_index != SIZE_MAX && strcmp(key + 8 + n_index, "fraction") == 0) {
+		char part[32];
+		snprintf(part, sizeof(part), "attacks.%lu", strtoul(key + 8, NULL, 10)); /* a single attack needs no index */
+		whole = frame_has_fact(frame, row, part, FACT_BY_CLIENTS) ? "workload.population" : whole;
+	} else {
+		return 0;
+	}
+	return strtod(frame_setting(frame, row, whole), NULL);
+}
+
+/* The value of the searched key with which a row ran. Attackers are rounded to the nearest number, and quorums up. */
+static double value_that_ran(const struct limits *limits, size_t row)
+{
+	const double value = strtod(limits->factor->levels[limits->factor->of_row[row]], NULL);
+	const double n = nodes_shared(limits, row);
+	if (n == 0) {
+		return value;
+	}
+	if (strcmp(limits->search.key, QUORUM_SHARE) == 0) {
+		return ceil(round(value * 1e6) * n / 1e6) / n; /* as in quorum_of_share */
+	}
+	return floor(value * n + .5 + 1e-9) / n; /* as in attack_count */
+}
 
 static int compare_rows(const void *a, const void *b, void *context)
 {
@@ -70,6 +104,13 @@ static struct limit limit_of(struct limits *limits, const double *hidden, const 
 		}
 	}
 	sort_stable_with(rows, n, sizeof(*rows), compare_rows, limits);
+	limit.least = INFINITY;
+	limit.most = -INFINITY;
+	for (size_t i = 0; i < n; i++) {
+		limit.least = fmin(limit.least, limits->values[rows[i]]);
+		limit.most = fmax(limit.most, limits->values[rows[i]]);
+	}
+	limit.n_nodes = nodes_shared(limits, groups->cell->row);
 	const int64_t *replication = limits->frame->replication;
 	for (size_t first = 0, end = 0; first < n; first = end) {
 		while (end < n && replication[rows[end]] == replication[rows[first]]) {
@@ -83,7 +124,7 @@ static struct limit limit_of(struct limits *limits, const double *hidden, const 
 		return limit;
 	}
 	limit.value = cell_of_values(NULL, limit.of_replications, limit.n).estimate;
-	if (limit.value.low < 0 && limits->least >= 0) {
+	if (limit.value.low < 0 && limit.least >= 0) {
 		limit.value.low = 0;
 	}
 	limit.fails_at /= (double)limit.n;
@@ -106,12 +147,8 @@ static double *judge_runs(struct limits *limits)
 	const struct kpi_meaning meaning = frame_meaning(frame, kpi);
 	const bool more_is_better = frame_column(frame, kpi)->more_is_better;
 	limits->watches_queue = search_watches_queue(search->key, &search->condition, meaning.traits);
-	limits->least = INFINITY;
-	limits->most = -INFINITY;
 	for (size_t row = 0; row < n; row++) {
-		limits->values[row] = strtod(limits->factor->levels[limits->factor->of_row[row]], NULL);
-		limits->least = fmin(limits->least, limits->values[row]);
-		limits->most = fmax(limits->most, limits->values[row]);
+		limits->values[row] = value_that_ran(limits, row);
 		const struct run_outcome *run = &frame->outcomes[row];
 		const struct search_run found = {
 			run->verdict, limits->kpis[row], growth[row], outcome_has_sure_gap(run, kpi, &meaning)};
@@ -169,6 +206,16 @@ bool limits_init(struct limits *limits, const struct frame *frame, const char *c
 	}
 	free(hidden);
 	return true;
+}
+
+const char *limit_nodes_words(const struct limit *limit, double value, char out[LABEL_MAX])
+{
+	const double n = value * limit->n_nodes;
+	out[0] = '\0';
+	if (limit->n_nodes > 0 && limit->lowest == limit->highest && fabs(n - round(n)) < 1e-6) {
+		text_append(out, LABEL_MAX, " (%.0f of %.0f)", n, limit->n_nodes);
+	}
+	return out;
 }
 
 void limits_finish(struct limits *limits)

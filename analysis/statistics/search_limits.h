@@ -1,5 +1,6 @@
 /* The limits of a search, from its runs. The limit of a replication is the hardest value at which the condition held: the
- * largest one, or the smallest in a search for `smallest`. */
+ * largest one, or the smallest in a search for `smallest`. A share of nodes counts as the share that ran: 0.44 of ten validators
+ * is 0.4. */
 #ifndef ANALYSIS_SEARCH_LIMITS_H
 #define ANALYSIS_SEARCH_LIMITS_H
 
@@ -18,6 +19,8 @@ struct limit {
 	double lowest, highest;           /* of the replications' limits; infinite: outside the range */
 	double fails_at;                  /* the mean of the next harder values that were run; NaN like `value` */
 	size_t ended_by[SEARCH_OUTCOMES]; /* the outcomes at these values */
+	double least, most;               /* the range of the key */
+	double n_nodes;                   /* of which the key is a share that is rounded; 0: it is no such share */
 	double *of_replications;          /* n limits, in order */
 	size_t *rows;                     /* their runs; SIZE_MAX: no value held */
 };
@@ -30,7 +33,6 @@ struct limits {
 	struct grouping grouping;      /* by this key; its parts are the settings of the other keys */
 	double *values, *kpis;         /* by row: of the key, and of the condition's KPI or verdict */
 	enum search_outcome *outcomes; /* by row */
-	double least, most;            /* the range of the key */
 	double hidden_overload; /* the largest share by which a run at a limit may exceed the capacity; 0: negligible */
 	struct limit *of_part;
 };
@@ -40,5 +42,7 @@ struct limits {
 bool limits_init(struct limits *limits, const struct frame *frame, const char *const *where, size_t n_where,
 	struct results_error *error);
 void limits_finish(struct limits *limits);
+/* " (4 of 10)" for a share of nodes at which all replications agree; otherwise "". */
+const char *limit_nodes_words(const struct limit *limit, double value, char out[LABEL_MAX]);
 
 #endif

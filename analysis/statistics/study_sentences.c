@@ -44,7 +44,7 @@ void limit_sentences(const struct limits *limits, FILE *out)
 {
 	for (size_t part = 0; part < limits->grouping.n_parts; part++) {
 		const struct limit *limit = &limits->of_part[part];
-		char mean[LABEL_MAX], low[LABEL_MAX], high[LABEL_MAX];
+		char mean[LABEL_MAX], low[LABEL_MAX], high[LABEL_MAX], nodes[LABEL_MAX];
 		begin_part(&limits->grouping, part, out);
 		fprintf(out, "%s limit of `%s` for `%s`%s ", limits->search.largest ? "upper" : "lower", limits->search.key,
 			limits->search.written, limits->watches_queue ? " and a stable queue" : "");
@@ -52,15 +52,19 @@ void limit_sentences(const struct limits *limits, FILE *out)
 			fputs("is unclear, since the runs contradict each other.", out);
 		} else if (limit->value.n == 0) {
 			fprintf(out, "was outside the range from %s to %s in %zu of %zu replications.",
-				value_words(limits, limits->least, low), value_words(limits, limits->most, high),
+				value_words(limits, limit->least, low), value_words(limits, limit->most, high),
 				limit->n_never + limit->n_always, limit->n);
 		} else if (limit->lowest == limit->highest) {
-			fprintf(out, "was %s in %zu replication%s.", value_words(limits, limit->value.mean, mean), limit->n,
-				limit->n == 1 ? "" : "s");
+			fprintf(out, "was %s%s in %zu replication%s.", value_words(limits, limit->value.mean, mean),
+				limit_nodes_words(limit, limit->value.mean, nodes), limit->n, limit->n == 1 ? "" : "s");
 		} else {
 			fprintf(out, "was %s (mean of %zu replications, 95 %% CI %s to %s).",
 				value_words(limits, limit->value.mean, mean), limit->n, value_words(limits, limit->value.low, low),
 				value_words(limits, limit->value.high, high));
+		}
+		if (limit->n_contradicting == 0 && limit->value.n > 0 && limit->n_nodes > 0 && limit->lowest < limit->highest) {
+			fprintf(out, " Single replications gave %.0f to %.0f of %.0f nodes.", limit->lowest * limit->n_nodes,
+				limit->highest * limit->n_nodes, limit->n_nodes);
 		}
 		print_causes(limit, out);
 	}
