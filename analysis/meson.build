@@ -58,6 +58,7 @@ analysis_sources = files(
   'pivot/guard.c',
   'pivot/pivot.c',
   'pivot/pivot_caveats.c',
+  'pivot/short_runs.c',
   'report/report.c',
   'report/html.c',
   'report/report_table.c',

@@ -214,6 +214,7 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 	put_number(&target, "summary.replications", (double)scenario_point(file, 0)->replications);
 	for (target.point = 0; target.point < scenario_n_points(file); target.point++) {
 		const struct scenario *scenario = scenario_point(file, target.point);
+		const struct workload_common *workload = scenario->workload.settings;
 		put_traits(&target, scenario);
 		put_summary(&target, scenario, &kpis);
 		scenario_visit_labels(file, target.point, &visitor);
@@ -222,6 +223,8 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 			for (struct scenario_part part = {0}; part_next(scenario, &part);) {
 				put_facts(&target, scenario, &part);
 			}
+		} else if (workload != NULL && workload->arrivals.plugin != NULL) { /* short runs matter under an open load */
+			settings_put(target.settings, target.point, "workload.arrivals.kind", workload->arrivals.plugin->name);
 		}
 	}
 	return target.settings;

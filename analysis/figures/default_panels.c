@@ -1,6 +1,8 @@
 /* The panels of a scenario that states none: its most important KPIs against its swept keys. */
 #include "panels.h"
 
+#include "analysis/short_runs.h"
+
 #define PANELS 4
 #define OUTCOMES_MAX 2 /* leaves room for the latency and a cost */
 #define GROUPS_MAX 12  /* further keys are averaged, as the caption then says */
@@ -69,7 +71,8 @@ static size_t add_kpis(
 		for (size_t i = 0; i < request->n_kpis && n < end && n < PANELS; i++) {
 			const struct kpi *kpi = request->kpis[i];
 			if (kpi->importance == importance && !is_among(kpi->name, names, n) &&
-				pivot_has_values(points, kpi->name, true) && pivot_means_differ(points) == differing) {
+				!pivot_is_too_short_for(points, kpi->name) && pivot_has_values(points, kpi->name, true) &&
+				pivot_means_differ(points) == differing) {
 				names[n++] = kpi->name;
 			}
 		}

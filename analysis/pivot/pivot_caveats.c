@@ -1,6 +1,7 @@
 /* The sentences that a reader needs beside the cells of a pivot. All their numbers come from the cells. */
 #include "cell.h"
 
+#include "analysis/short_runs.h"
 #include "base/memory.h"
 #include "base/note_list.h"
 #include "runs/study_keys.h"
@@ -587,6 +588,10 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 		say_no_agreement(&caveats);
 		if (!caveats.in_figure && strstr(pivot_kpi(pivot), "latency") != NULL) {
 			say_changed_answers(&caveats);
+		}
+		if (pivot_is_too_short_for(pivot, pivot_kpi(pivot))) {
+			SAY(&caveats, "In runs this short, the latency lowers the throughput by more than 5 %%%s.",
+				caveats.in_print ? "" : ": use longer runs");
 		}
 		say_lacks(&caveats);
 		say_omissions(&caveats);

@@ -1,6 +1,7 @@
 /* The table of a report, with a row for each point. */
 #include "report_parts.h"
 
+#include "analysis/short_runs.h"
 #include "base/memory.h"
 
 #include <stdlib.h>
@@ -20,7 +21,7 @@ static bool read_column(
 	struct kpi_column *column, struct pivot *points, const struct report_request *request, const struct kpi *kpi)
 {
 	const struct kpi *occasion = kpi_shown_with(kpi, request->kpis, request->n_kpis);
-	if ((kpi->shown.heading == NULL && kpi->importance == KPI_DETAIL) ||
+	if ((kpi->shown.heading == NULL && kpi->importance == KPI_DETAIL) || pivot_is_too_short_for(points, kpi->name) ||
 		(occasion != NULL && !pivot_has_values(points, occasion->name, occasion->shown.not_zero)) ||
 		!pivot_has_values(points, kpi->name, kpi->shown.not_zero || kpi->shown.heading == NULL)) {
 		return false;

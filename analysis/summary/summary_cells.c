@@ -1,6 +1,7 @@
 /* Collects the runs of a summary for a pivot, from which the table and the JSON take their means, counts and caveats. */
 #include "summary_runs.h"
 
+#include "analysis/short_runs.h"
 #include "base/memory.h"
 #include "scenarios/as_data.h"
 #include "scenarios/study.h"
@@ -30,9 +31,9 @@ static struct summary *summary_of(
 
 static struct summary *summary_without_runs(const struct scenario_file *file, const struct run_schemas *schemas)
 {
-	/* A claim's condition may name any setting. */
+	/* A claim's condition may name any setting, and the limit of a search may be a share of the nodes. */
 	struct point_settings *settings = settings_of_scenario(
-		file, scenario_has_claims(file) ? SETTINGS_FOR_FILE : SETTINGS_FOR_SUMMARY);
+		file, scenario_has_claims(file) || scenario_search(file) != NULL ? SETTINGS_FOR_FILE : SETTINGS_FOR_SUMMARY);
 	struct summary *summary = summary_of(settings, &schemas->tables[TABLE_RUNS], &schemas->kpis);
 	summary->own_settings = settings;
 	summary->file = file;
@@ -295,6 +296,22 @@ static bool has_doubtful_mean(const struct pivot *pivot)
 	return has;
 }
 
+/* The default table explains this only for a sweep of the load, in which readers look for the throughput. */
+static void say_omitted_throughput(const struct summary *summary, const struct summary_columns *columns,
+	const struct pivot *pivot, bool brief, FILE *out)
+{
+	bool is_missed = !brief && summary->chosen.n == 0;
+	for (size_t k = 0; k < summary->n_keys && brief; k++) {
+		is_missed |= strncmp(summary->keys[k].name, "workload.arrivals", 17) == 0;
+	}
+	for (size_t i = 0; i < columns->n; i++) {
+		is_missed &= strstr(summary->kpis->kpis[columns->kpis[i]]->name, "throughput_per_s") == NULL;
+	}
+	if (is_missed && pivot_is_too_short_for(pivot, "throughput_per_s")) {
+		fputs("The table omits the throughput, which the latency lowers in runs this short: use longer runs.\n", out);
+	}
+}
+
 void summary_print_caveats(const struct summary *summary, const struct summary_columns *columns, bool brief, FILE *out)
 {
 	struct pivot part = {0}, *pivot = &summary->cells->pivot;
@@ -316,12 +333,13 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 		if (is_listed) {
 			fprintf(out, "%s%s", n_partial++ > 0 ? ", " : "", pivot->column->name);
 		}
-		if (!has_doubtful_mean(pivot)) {
+		const bool is_short = pivot_is_too_short_for(pivot, summary->kpis->kpis[columns->kpis[i]]->name);
+		if (!has_doubtful_mean(pivot) && !is_short) {
 			continue;
 		}
 		const size_t *n_lacking = pivot->counts.n_lacking;
 		const bool has_one_cause = n_lacking[LACK_NEVER] == 0 || n_lacking[LACK_UNDEFINED] == 0;
-		if (brief && has_one_cause && (is_listed || pivot->counts.n_partial == 0)) {
+		if (brief && !is_short && has_one_cause && (is_listed || pivot->counts.n_partial == 0)) {
 			snprintf(texts[i], CAVEATS_BYTES, "Means with (n=...) omit runs in which %s.",
 				pivot_lack_words(pivot, n_lacking[LACK_NEVER] > 0 ? LACK_NEVER : LACK_UNDEFINED));
 		} else {
@@ -345,6 +363,7 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 		}
 		fprintf(out, ": %s\n", texts[i]);
 	}
+	say_omitted_throughput(summary, columns, pivot, brief, out);
 	pivot_close(&part);
 	free(selected);
 	free(texts);

@@ -1,6 +1,7 @@
 /* Chooses the KPIs that the table shows, and notes swept keys that change none of them. */
 #include "summary_runs.h"
 
+#include "analysis/short_runs.h"
 #include "base/spelling.h"
 
 #include <assert.h>
@@ -127,7 +128,9 @@ size_t summary_find_columns(const struct summary *summary, struct summary_column
 		}
 	}
 	for (size_t i = 0; i < wanted.n; i++) {
-		if (has_values(summary, (int)wanted.kpis[i], kpis->kpis[wanted.kpis[i]]->shown.not_zero)) {
+		const struct kpi *kpi = kpis->kpis[wanted.kpis[i]];
+		if (has_values(summary, (int)wanted.kpis[i], kpi->shown.not_zero) &&
+			!pivot_is_too_short_for(&summary->cells->pivot, kpi->name)) {
 			add(columns, wanted.kpis[i]);
 		}
 	}

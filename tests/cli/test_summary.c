@@ -217,4 +217,19 @@ TEST(messages_beside_the_topology_are_noted)
 	expect_run("", "note: network.unicast direct: messages for a single validator went directly", NULL);
 }
 
+/* An answer takes 200 ms, so 20 requests at 100/s take 0.39 s instead of 0.19 s, and 1,000 lose only 2 %. */
+TEST(a_short_run_shows_no_throughput)
+{
+	write_file("s.yaml",
+		"validators: 1\nprotocol: central\nnetwork: {latency: 100 ms}\nstop: {items: 20}\n"
+		"workload: {kind: requests, arrivals: {kind: regular, rate: 100 /s}}\n");
+	expect_run("-o r.h5", "The table omits the throughput", "items/s");
+	expect("$SYNOD show r.h5 --csv | grep -q throughput_per_s && $SYNOD report r.h5 -o r.html && ! grep '(1/s)' r.html",
+		0, NULL);
+	expect_run("--kpi throughput_per_s", "the latency lowers the throughput by more than 5 %", "omits");
+	expect_run("--set stop.items=1000", "items/s", "lowers");
+	expect_run("--set 'workload={kind: requests}'", "items/s", "lowers"); /* a closed loop */
+	expect_run("--set 'node={execute: 500 ms}' --set network.latency=1ms --set stop.items=60", "items/s", "lowers");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);

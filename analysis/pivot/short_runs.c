@@ -1,0 +1,44 @@
+#include "analysis/short_runs.h"
+
+#include "base/memory.h"
+#include "runs/study_keys.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define LOSS_MAX .05
+
+enum { THROUGHPUT, LATENCY, DEVIATION, ITEMS, UNANSWERED, N_KPIS };
+
+/* Under overload, the latency rises steadily and the throughput is the capacity. Only the latency of the first answers is
+ * then lost, which is the lower end of a uniform distribution with the run's mean and standard deviation. */
+static double share_lost(const double *const kpis[N_KPIS], size_t row)
+{
+	const double first_latency_s = kpis[LATENCY][row] - sqrt(3) * fmax(kpis[DEVIATION][row], 0);
+	const double length_s = (kpis[ITEMS][row] - kpis[UNANSWERED][row]) / kpis[THROUGHPUT][row];
+	return first_latency_s / length_s;
+}
+
+bool pivot_is_too_short_for(const struct pivot *pivot, const char *kpi)
+{
+	static const char *const names[N_KPIS] = {
+		"throughput_per_s", "latency_mean_s", "latency_sd_s", "items", "unanswered"};
+	const struct frame *frame = pivot->request.frame;
+	if (strcmp(kpi, names[THROUGHPUT]) != 0) {
+		return false;
+	}
+	double *values = memory_zeroed(N_KPIS * frame->n_rows, sizeof(*values));
+	const double *kpis[N_KPIS];
+	bool has_kpis = true, is_short = false;
+	for (size_t k = 0; k < N_KPIS && has_kpis; k++) {
+		kpis[k] = values + k * frame->n_rows;
+		has_kpis = frame_values(frame, names[k], values + k * frame->n_rows);
+	}
+	for (size_t row = 0; has_kpis && row < frame->n_rows && !is_short; row++) {
+		is_short = pivot->of_row[row] != SIZE_MAX && frame->outcomes[row].verdict == VERDICT_COMPLETED &&
+			share_lost(kpis, row) > LOSS_MAX && frame_setting(frame, row, "workload.arrivals.kind")[0] != '\0';
+	}
+	free(values);
+	return is_short;
+}
