@@ -313,6 +313,16 @@ TEST(headers_lack_nothing)
 		0, NULL);
 }
 
+/* A header on standard input does not find its neighbours by its own folder. */
+TEST(a_module_builds_from_a_checkout)
+{
+	expect("export PKG_CONFIG_PATH=$BUILD/meson-uninstalled; flags=$(pkg-config --cflags synod); "
+		   "cat $(find $DESTDIR -name '*.h') | grep '^#include \"' | cc -E $flags -x c - >all.i && "
+		   "echo 'SYNOD_MODULE(.name = \"mine\", .attacks = {&attack_fang});' | cat example/fang.c - >mine.c && " CC
+		   "mine.c -o mine.so && $SYNOD list my-fang --module mine.so",
+		0, "my-fang: sends");
+}
+
 /* Calls that modules for version 0.1 make and today's protocols do not. */
 TEST(calls_of_0_1)
 {
