@@ -34,6 +34,19 @@ void text_table_end_row(struct text_table *table)
 	}
 }
 
+void text_table_finish(struct text_table *table)
+{
+	for (size_t i = 0; i < table->n_cells; i++) {
+		free(table->cells[i]);
+	}
+	for (size_t c = 0; c < table->n_columns; c++) {
+		free(table->headings[c].text);
+	}
+	free(table->cells);
+	free(table->headings);
+	*table = (struct text_table){0};
+}
+
 void text_table_number(struct text_table *table, double value)
 {
 	char text[32] = "-";
@@ -549,14 +562,6 @@ bool text_table_print(struct text_table *table, size_t width, FILE *out)
 	free(layout.printed);
 	free(layout.settings);
 	free(layout.same);
-	for (size_t i = 0; i < table->n_cells; i++) {
-		free(table->cells[i]);
-	}
-	for (size_t c = 0; c < table->n_columns; c++) {
-		free(table->headings[c].text);
-	}
-	free(table->cells);
-	free(table->headings);
-	*table = (struct text_table){0};
+	text_table_finish(table);
 	return !layout.overflows;
 }

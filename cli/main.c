@@ -171,8 +171,6 @@ static int unknown_option(const struct command *command, const char *text)
 	if (sets_key(command, key)) {
 		complain("synod %s has no option '%s'; to set this key, write --set %s%s", command->name, text, key,
 			strchr(key, '=') == NULL ? "=VALUE" : "");
-	} else if (strcmp(command->name, "show") == 0 && strncmp(key, "kpi", 3) == 0) {
-		complain("synod show has no option '%s'; `synod stats FILE.h5 --kpi NAME` prints a KPI's means", text);
 	} else if (nearest != NULL) {
 		complain("synod %s has no option '%s'; did you mean '%s'?", command->name, text, nearest);
 	} else {

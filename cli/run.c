@@ -42,6 +42,7 @@ static const struct option_spec options[] = {
 	{"--long", NULL, NULL, "print all usual KPIs, keys and points, in several tables if necessary"},
 	{"--no-table", NULL, NULL, "print no table, only notes"},
 	{"--json", NULL, NULL, "print all KPIs as JSON, with 17 significant digits, and notes to standard error"},
+	{"--latex", NULL, NULL, "print the table for a paper, with a caption, and notes to standard error"},
 	{"--kpi", NULL, "KPI,...", "print only these KPIs, such as latency_p99_s,outage_max_s (`synod list kpis`)"},
 	{"--verbose", "-v", NULL,
 		"print the error of each validator's model in each run, and the importance of its "
@@ -65,6 +66,7 @@ enum {
 	OPTION_LONG,
 	OPTION_NO_TABLE,
 	OPTION_JSON,
+	OPTION_LATEX,
 	OPTION_KPI,
 	OPTION_VERBOSE,
 	OPTION_POSTPONE,
@@ -99,7 +101,7 @@ struct job {
 /* Where notes go: standard output, if it is for people. */
 static FILE *notes_of(const struct job *job)
 {
-	return job->form == SUMMARY_JSON ? stderr : stdout;
+	return job->form >= SUMMARY_JSON ? stderr : stdout;
 }
 
 struct watcher {
@@ -453,36 +455,6 @@ static bool read_shard(const char *text, struct shard *shard)
 	return true;
 }
 
-/* Reads --kpi. Prints an error and returns false if the runs will not have one of the KPIs. */
-static bool read_columns(
-	const struct option_values *given, const struct kpi_list *kpis, struct summary_columns *columns)
-{
-	char unknown[64];
-	size_t n = 0;
-	while (n < given->n && summary_columns_add(columns, kpis, given->values[n], unknown)) {
-		n++;
-	}
-	if (n == given->n) {
-		return true;
-	}
-	struct kpi_list all;
-	const char *names[KPIS_MAX];
-	kpi_list_init(&all, NULL);
-	for (size_t i = 0; i < kpis->n; i++) {
-		names[i] = kpis->kpis[i]->name;
-	}
-	const char *nearest = nearest_name(unknown, names, kpis->n);
-	if (kpi_find(&all, kpi_called(unknown)) >= 0) {
-		complain("--kpi: this scenario has no KPI `%s`; `synod list %s` says which scenarios have it", unknown,
-			kpi_called(unknown));
-	} else if (nearest != NULL) {
-		complain("--kpi: there is no KPI `%s`; did you mean `%s`?", unknown, nearest);
-	} else {
-		complain("--kpi: there is no KPI `%s`; `synod list kpis` describes all", unknown);
-	}
-	return false;
-}
-
 /* The settings of all points as a result file stores them. The caller frees the text. */
 static char *settings_text(const struct scenario_file *file)
 {
@@ -518,12 +490,15 @@ static int execute(const struct option_values *values, const struct scenario_fil
 		.shard = shard,
 		.ranks = ranks,
 		.form = values[OPTION_JSON].n > 0   ? SUMMARY_JSON
+			: values[OPTION_LATEX].n > 0    ? SUMMARY_LATEX
 			: values[OPTION_NO_TABLE].n > 0 ? SUMMARY_NO_TABLE
 			: values[OPTION_LONG].n > 0     ? SUMMARY_LONG
 											: SUMMARY_TABLE,
 		.n_runs = scenario_n_points(file) * (uint64_t)scenario_point(file, 0)->replications,
 	};
-	if (!read_columns(&values[OPTION_KPI], &schemas.kpis, &job.columns)) {
+	struct summary_request request = {.kpis = values[OPTION_KPI].values, .n_kpis = values[OPTION_KPI].n};
+	if (!summary_columns_read(&job.columns, &schemas.kpis, &request)) {
+		complain("%s", request.error);
 		run_schemas_finish(&schemas);
 		return EXIT_USAGE;
 	}
@@ -604,6 +579,10 @@ static int run_ranked(const struct option_values *values, const char *const *arg
 		complain("--resume continues a run and --force discards it: use only one of them");
 		return EXIT_USAGE;
 	}
+	if (values[OPTION_LATEX].n > 0 && values[OPTION_LONG].n + values[OPTION_NO_TABLE].n + values[OPTION_JSON].n > 0) {
+		complain("--latex prints one table, whose columns --kpi selects: leave out --long, --no-table and --json");
+		return EXIT_USAGE;
+	}
 	struct shard shard;
 	if (!read_shard(option_last(&values[OPTION_SHARD]), &shard)) {
 		return EXIT_USAGE;
@@ -646,8 +625,8 @@ const struct command command_run = {
 	COMMAND("run", 1, 1),
 	.summary = "run all points and replications of a scenario",
 	.usage = "SCENARIO [--set KEY=VALUE]... [-j N] [-o FILE.h5 [--shard I/N]] [--resume | --force]\n"
-			 "          [--skip-unfit] [--strict] [--quiet] [--long | --no-table | --json] [--kpi KPI,...]\n"
-			 "          [--verbose] [--require-claims]",
+			 "          [--skip-unfit] [--strict] [--quiet] [--long | --no-table | --json | --latex]\n"
+			 "          [--kpi KPI,...] [--verbose] [--require-claims]",
 	.example = "  synod run textbook-pbft.yaml\n"
 			   "      run the shipped scenario of that name and print a summary\n"
 			   "  synod run compare-protocols.yaml -o demo.h5 --set replications=5\n"

@@ -32,6 +32,8 @@ static const struct option_spec options[] = {
 	{"--summary", NULL, NULL,
 		"print the summary of `synod run` again; a result from before 0.6 needs the files that its scenario names"},
 	{"--long", NULL, NULL, "with --summary: print the tables of `synod run --long`"},
+	{"--kpi", NULL, "KPI,...", "print the summary with only these KPIs"},
+	{"--latex", NULL, NULL, "print the summary's table for a paper, with a caption, and notes to standard error"},
 	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
 	{"--claims-from", NULL, "FILE.yaml", "test the `claims` of this file instead, and mark them as stated afterwards"},
 	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
@@ -53,6 +55,8 @@ enum {
 	OPTION_BINARY,
 	OPTION_SUMMARY,
 	OPTION_LONG,
+	OPTION_KPI,
+	OPTION_LATEX,
 	OPTION_CLAIMS,
 	OPTION_CLAIMS_FROM,
 	OPTION_REQUIRE_CLAIMS,
@@ -116,12 +120,9 @@ static int show(struct results_file *file, const struct option_values *where, st
 	return status;
 }
 
-static int show_summary(
-	const char *path, struct results_file *results, enum summary_form form, struct results_error *error)
+static int show_older_summary(
+	const char *path, struct results_file *results, struct summary_request *request, struct results_error *error)
 {
-	if (summary_print_stored(results, form, stdout)) {
-		return 0;
-	}
 	const char *const no_sets[1] = {0};
 	struct diagnostics *diagnostics = diagnostics_create();
 	struct scenario_file *file = scenario_of_result(path, no_sets, 0, diagnostics);
@@ -134,12 +135,30 @@ static int show_summary(
 			"--summary of an older or unfinished file needs its scenario; leave it out to see the runs, or use --notes");
 		return 1;
 	}
-	const bool is_printed = print_summary_of_result(file, results, form, stdout);
+	const bool is_printed = print_summary_of_result(file, results, request, stdout);
 	scenario_close(file);
 	if (!is_printed) {
 		snprintf(error->text, sizeof(error->text), "the runs no longer fit their scenario; leave out --summary");
 	}
 	return is_printed ? 0 : -1;
+}
+
+static int show_summary(
+	const char *path, struct results_file *results, const struct option_values *values, struct results_error *error)
+{
+	struct summary_request request = {values[OPTION_LONG].n > 0 ? SUMMARY_LONG : SUMMARY_TABLE,
+		values[OPTION_KPI].values, .n_kpis = values[OPTION_KPI].n};
+	if (values[OPTION_LATEX].n > 0) {
+		request.form = SUMMARY_LATEX;
+	}
+	const int status = summary_print_stored(results, &request, stdout)
+		? 0
+		: show_older_summary(path, results, &request, error);
+	if (request.error[0] == '\0') {
+		return status;
+	}
+	snprintf(error->text, sizeof(error->text), "%s", request.error);
+	return 1;
 }
 
 static int show_notes(const char *path, struct results_error *error)
@@ -243,13 +262,29 @@ static int show_claims(const struct option_values *values, const char *path)
 	return status;
 }
 
+/* --kpi and --latex imply --summary. Prints an error and returns false if another option asks for another output. */
+static bool summary_options_fit(const struct option_values *values)
+{
+	const bool is_latex = values[OPTION_LATEX].n > 0;
+	for (size_t i = 0; options[i].name != NULL && (is_latex || values[OPTION_KPI].n > 0); i++) {
+		const bool fits = i == OPTION_SUMMARY || i == OPTION_KPI || i == OPTION_LATEX ||
+			(i == OPTION_LONG && !is_latex);
+		if (values[i].n > 0 && !fits) {
+			complain("%s prints the table of `synod run`: leave out %s, or use `synod stats FILE.h5 --kpi KPI`",
+				is_latex ? "--latex" : "--kpi", options[i].name);
+			return false;
+		}
+	}
+	return true;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	if (values[OPTION_CLAIMS].n + values[OPTION_CLAIMS_FROM].n + values[OPTION_REQUIRE_CLAIMS].n > 0) {
 		return show_claims(values, arguments[0]);
 	}
 	const char *table = last_text(&values[OPTION_TABLE], "runs");
-	if (!is_table(arguments[0], table)) {
+	if (!summary_options_fit(values) || !is_table(arguments[0], table)) {
 		return EXIT_USAGE;
 	}
 	long long transaction = 0;
@@ -289,8 +324,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		if (values[OPTION_SCENARIO].n > 0) {
 			print_scenario(results_header(file));
 			status = 0;
-		} else if (values[OPTION_SUMMARY].n > 0) {
-			status = show_summary(arguments[0], file, values[OPTION_LONG].n > 0 ? SUMMARY_LONG : SUMMARY_TABLE, &error);
+		} else if (values[OPTION_SUMMARY].n + values[OPTION_KPI].n + values[OPTION_LATEX].n > 0) {
+			status = show_summary(arguments[0], file, values, &error);
 		} else if (values[OPTION_NOTES].n > 0) {
 			status = show_notes(arguments[0], &error);
 		} else if (values[OPTION_SETTINGS].n > 0) {
@@ -320,11 +355,12 @@ const struct command command_show = {
 	COMMAND("show", 1, 1),
 	.summary = "print the contents of a result file: overview, violations, tables, or one transaction",
 	.usage = "FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]...\n"
-			 "          [--scenario | --summary [--long] | --notes | --settings]\n"
+			 "          [--scenario | --summary [--long] | --notes | --settings] [--kpi KPI,...] [--latex]\n"
 			 "          [--claims | --claims-from FILE.yaml] [--require-claims]\n"
 			 "          [--transaction N [--run R]] [--history edn|json|porcupine [--key K] [--run R]]",
 	.example = "  synod show results/demo.h5\n"
 			   "  synod show results/demo.h5 --csv > runs.csv\n"
+			   "  synod show results/demo.h5 --latex --kpi latency_mean_s,latency_p99_s > table.tex\n"
 			   "  synod show mine.h5 --transaction 12 --run 3\n"
 			   "      needs `record: [transactions]` in the scenario\n",
 	.rare = "--transaction|--history|--key|--binary",

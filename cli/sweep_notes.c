@@ -91,7 +91,7 @@ static bool are_runs_of(const struct scenario_file *file, const struct table_sch
 
 /* Prints the summary unless `out` is NULL, and returns the notes that are not printed. NULL: the runs do not fit. */
 static char *summarise(
-	const struct scenario_file *file, struct results_file *results, enum summary_form form, FILE *out)
+	const struct scenario_file *file, struct results_file *results, struct summary_request *request, FILE *out)
 {
 	struct results_error error;
 	const struct table_schema *schema;
@@ -111,8 +111,10 @@ static char *summarise(
 	if (until != NULL) {
 		stopping_rule_read(until, schema, rows);
 	}
-	if (out != NULL) {
-		summary_print(summary, form, out);
+	struct summary_columns columns = {0};
+	if (out != NULL && summary_columns_read(&columns, &schemas.kpis, request)) {
+		summary_choose(summary, &columns);
+		summary_print(summary, request->form, out);
 	}
 	char *notes = note_lines(&(struct sweep_runs){file, summary, until}, results_header(results), out == NULL);
 	stopping_rule_destroy(until);
@@ -122,13 +124,13 @@ static char *summarise(
 }
 
 bool print_summary_of_result(
-	const struct scenario_file *file, struct results_file *results, enum summary_form form, FILE *out)
+	const struct scenario_file *file, struct results_file *results, struct summary_request *request, FILE *out)
 {
-	char *notes = summarise(file, results, form, out);
+	char *notes = summarise(file, results, request, out);
 	if (notes == NULL) {
 		return false;
 	}
-	print_note_lines(notes, out);
+	print_note_lines(request->error[0] == '\0' ? notes : "", request->form == SUMMARY_LATEX ? stderr : out);
 	free(notes);
 	return true;
 }
@@ -154,7 +156,7 @@ char *notes_of_result(const char *path)
 		notes = memory_copy_text(results_header(results)->notes);
 	} else if (results != NULL) {
 		struct scenario_file *file = read_scenario_again(path, results_header(results));
-		notes = file == NULL ? NULL : summarise(file, results, SUMMARY_TABLE, NULL);
+		notes = file == NULL ? NULL : summarise(file, results, NULL, NULL);
 		scenario_close(file);
 	}
 	results_close(results);

@@ -19,9 +19,10 @@ void print_unmet_note(const struct sweep_runs *runs, FILE *out);
 /* Prints lines as notes for a terminal. */
 void print_note_lines(const char *lines, FILE *out);
 
-/* Prints the summary of `run` with all its notes. False: the runs do not fit the scenario, or cannot be read. */
+/* Prints the summary of `run` with all its notes, or sets the request's error. False: the runs do not fit the scenario,
+ * or cannot be read. */
 bool print_summary_of_result(
-	const struct scenario_file *file, struct results_file *results, enum summary_form form, FILE *out);
+	const struct scenario_file *file, struct results_file *results, struct summary_request *request, FILE *out);
 
 /* The stored notes of a result, which the caller frees. An older or unfinished result has none, so they are derived from its
  * scenario; NULL if this fails. */

@@ -9,6 +9,7 @@
 #include "tests.h"
 
 #include "base/json.h"
+#include "base/text_table.h"
 
 enum cell_kind {
 	CELL_SETTING, /* text that identifies the row */
@@ -64,6 +65,8 @@ void cell_show(struct grid_cell *cell, const char *words);
 
 /* Each printer leaves the grid empty. */
 
+/* The cells that people see. */
+struct text_table grid_as_text(struct grid *grid);
 /* As wide as the terminal. */
 void grid_print_text(struct grid *grid, FILE *out);
 /* The same or, unless `latex` is NULL, a `tabular` there, with the title unless this is NULL. */

@@ -3,33 +3,14 @@
 
 #include "base/memory.h"
 #include "base/system.h"
+#include "latex_text.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-/* No character of the text becomes a command, a ligature or an optional argument of the line's end. */
 static void print_text(const char *text, FILE *out)
 {
-	static const char *const commands[][2] = {{"\\", "\\textbackslash{}"}, {"^", "\\textasciicircum{}"},
-		{"~", "\\textasciitilde{}"}, {"<", "$<$"}, {">", "$>$"}, {"|", "$|$"}, {"`", "\\textasciigrave{}"},
-		{"\"", "''"}};
-	for (const char *c = text; *c != '\0'; c++) {
-		size_t i = 0, n = sizeof(commands) / sizeof(commands[0]);
-		while (i < n && commands[i][0][0] != *c) {
-			i++;
-		}
-		if ((*c == '<' || *c == '>') && c[1] == '=') {
-			fputs(*c++ == '<' ? "$\\leq$" : "$\\geq$", out);
-		} else if (i < n) {
-			fputs(commands[i][1], out);
-		} else if (strchr("#$%&_{}", *c) != NULL) {
-			fprintf(out, "\\%c", *c);
-		} else if ((c == text && strchr("[(*", *c) != NULL) || (*c == '-' && c[1] == '-')) {
-			fprintf(out, *c == '-' ? "%c{}" : "{%c}", *c);
-		} else {
-			fputc((unsigned char)*c < ' ' || *c == 0x7f ? ' ' : *c, out);
-		}
-	}
+	latex_print_text(text, strlen(text), out);
 }
 
 /* "-1.5e-05" is $-1.5 \times 10^{-5}$. */

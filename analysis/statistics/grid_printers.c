@@ -8,7 +8,7 @@
 
 #include <math.h>
 
-void grid_print_text(struct grid *grid, FILE *out)
+struct text_table grid_as_text(struct grid *grid)
 {
 	static const enum text_column kinds[] = {TEXT_SETTING, TEXT_NAME, TEXT_WORDS};
 	struct text_table text = {.plain = true};
@@ -26,10 +26,16 @@ void grid_print_text(struct grid *grid, FILE *out)
 			}
 		}
 	}
+	grid_finish(grid);
+	return text;
+}
+
+void grid_print_text(struct grid *grid, FILE *out)
+{
+	struct text_table text = grid_as_text(grid);
 	if (text.n_columns > 0) {
 		text_table_print(&text, text_screen_width(TEXT_WIDTH), out);
 	}
-	grid_finish(grid);
 }
 
 static void print_csv_line(const struct grid *grid, size_t first, bool headings, FILE *out)

@@ -1,6 +1,8 @@
 /* The table of the limits of a search, and notes on those that a reader must not take at face value. */
 #include "analysis/limit_table.h"
 
+#include "analysis/paper_table.h"
+#include "base/memory.h"
 #include "base/text_wrap.h"
 #include "json_writer.h"
 #include "results/where.h"
@@ -274,6 +276,46 @@ void limit_table_print(const struct frame *frame, struct json *json, FILE *out)
 		}
 		limits_finish(&limits);
 	}
+}
+
+/* The columns from `limit` to `fails at` have the key's unit. */
+static void add_units(struct text_table *table, const char *unit)
+{
+	for (size_t c = 0; c < table->n_columns && unit[0] != '\0'; c++) {
+		char *heading = table->headings[c].text, text[LABEL_MAX];
+		if (table->headings[c].kind == TEXT_NUMBER && strcmp(heading, "n") != 0) {
+			snprintf(text, sizeof(text), "%s (%s)", heading, unit);
+			table->headings[c].text = memory_copy_text(text);
+			free(heading);
+		}
+	}
+}
+
+void limit_table_print_paper(const struct frame *frame, const char *title, FILE *out)
+{
+	struct limits limits;
+	struct results_error ignored;
+	if (!limits_init(&limits, frame, NULL, 0, &ignored)) {
+		return;
+	}
+	const struct search_keys *search = &limits.search;
+	char caption[1024];
+	snprintf(caption, sizeof(caption), "%.500sThe %s value of %s at which %s%s%s.", title,
+		search->largest ? "largest" : "smallest", search->key,
+		search->condition.sign[0] == '\0' ? "the run's verdict is " : "", search->written,
+		limits.watches_queue ? " and the queue does not grow" : "");
+	char notes[CAVEATS_BYTES] =
+		"The limit is the mean over n replications, with its 95 % confidence interval (Student's "
+		"t), and the lowest and highest limit among them. The condition fails at the next value that "
+		"was run, most often for the given cause. A limit with a sign of inequality lies at or beyond an "
+		"end of the searched range, and a dash stands for no value.";
+	pivot_caveats(&limits.grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, notes, sizeof(notes));
+	struct grid rows = {0};
+	add_limits(&rows, &limits, true);
+	struct text_table table = grid_as_text(&rows);
+	add_units(&table, strcmp(limits.factor->unit, "1") == 0 ? "" : limits.factor->unit);
+	paper_table_print(&table, caption, notes, out);
+	limits_finish(&limits);
 }
 
 void limit_notes_print(const struct frame *frame, FILE *out)

@@ -9,6 +9,7 @@ summary_sources = files(
   'summary_columns.c',
   'summary_json.c',
   'summary_notes.c',
+  'summary_paper.c',
   'vote_notes.c',
   'summary_studies.c',
 )

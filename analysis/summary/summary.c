@@ -2,6 +2,7 @@
 #include "summary_runs.h"
 
 #include "analysis/limit_table.h"
+#include "analysis/paper_table.h"
 #include "base/memory.h"
 #include "base/spelling.h"
 #include "base/text_table.h"
@@ -14,6 +15,7 @@
 #include <unistd.h>
 
 #define EXPONENT_FROM 1e12 /* larger numbers are printed with an exponent */
+#define DECIMALS_MAX 6     /* and so are numbers that need more decimals */
 #define ROWS_MAX 200       /* more would not be useful on a screen */
 
 /* The default table. */
@@ -25,16 +27,23 @@
 #define MAIN_KPIS 4               /* verdicts and headings become shorter to make room for so many */
 #define USUAL_KPIS 6              /* only claims and panels bring more */
 
+struct replication_counts summary_count_replications(const struct summary *summary)
+{
+	struct replication_counts counts = {.least = SIZE_MAX};
+	for (size_t p = 0; p < summary->n_points; p++) {
+		const size_t n = summary_cell(summary, p)->counts.n_runs;
+		counts.n_identical += summary_cell(summary, p)->identical;
+		counts.least = n < counts.least && n > 0 ? n : counts.least;
+		counts.most = n > counts.most ? n : counts.most;
+	}
+	return counts;
+}
+
 /* Prints "10 replications" or "10 to 46 replications". */
 static void print_replications(const struct summary *summary, bool any_share, FILE *out)
 {
-	size_t least = SIZE_MAX, most = 0, n_repeated = 0;
-	for (size_t p = 0; p < summary->n_points; p++) {
-		const size_t n = summary_cell(summary, p)->counts.n_runs;
-		n_repeated += summary_cell(summary, p)->identical;
-		least = n < least && n > 0 ? n : least;
-		most = n > most ? n : most;
-	}
+	const struct replication_counts counts = summary_count_replications(summary);
+	const size_t least = counts.least, most = counts.most, n_repeated = counts.n_identical;
 	if (most < 2) {
 		return; /* a shard has no means */
 	}
@@ -55,16 +64,48 @@ static void print_replications(const struct summary *summary, bool any_share, FI
 	}
 }
 
-/* The unit and the digits in which all values of a column are printed. */
-struct display {
-	char heading[96];
-	double scale;
-	int decimals; /* negative: significant digits */
-	bool is_percent;
-};
+/* The unit of values with this scale; NULL: it has no name. */
+static const char *scaled_unit(const char *unit, double scale)
+{
+	static const struct {
+		const char *unit, *scaled;
+		double scale;
+	} units[] = {{"s", "ms", 1e3}, {"s", "h", 1. / 3600}, {"1/s", "1/h", 3600}, {"bytes", "MB", 1e-6}};
+	for (size_t i = 0; i < sizeof(units) / sizeof(units[0]); i++) {
+		if (strcmp(units[i].unit, unit) == 0 && fabs(scale / units[i].scale - 1) < 1e-9) {
+			return units[i].scaled;
+		}
+	}
+	return fabs(scale - 1) < 1e-9 ? unit : NULL;
+}
 
-/* Long times are in seconds or hours, and low rates per hour. The cells must have this KPI. */
-static struct display display_of(const struct summary *summary, size_t at)
+/* Replaces a short heading by "latency_p50 ms" or, in a paper, by "median latency (ms)". */
+static void spell_heading(const struct summary *summary, size_t at, const char *unit_of_values, struct display *display)
+{
+	const char *words = summary_kpi_words(summary, at);
+	const char *stored = frame_column(summary->cells->frame, summary->kpis->kpis[at]->name)->unit;
+	const char *unit = display->is_percent ? "%" : scaled_unit(stored, display->scale);
+	if (unit == NULL) {
+		return;
+	}
+	size_t n = strlen(words);
+	if (summary->is_for_paper) {
+		const bool is_told = strcmp(unit, "1") == 0 || (strstr(words, unit) != NULL && strlen(unit) > 2);
+		unit = is_told ? "" : unit;
+		snprintf(display->heading, sizeof(display->heading), unit[0] == '\0' ? "%s%s" : "%s (%s)", words, unit);
+		return;
+	}
+	const char *suffix = strcmp(stored, "1/s") == 0 ? "_per_s" : "_s";
+	if (unit == stored) {
+		unit = unit_of_values;
+	} else if (n > strlen(suffix) && strcmp(words + n - strlen(suffix), suffix) == 0) {
+		n -= strlen(suffix);
+	}
+	snprintf(display->heading, sizeof(display->heading), "%.*s%s%s", (int)n, words, unit[0] == '\0' ? "" : " ", unit);
+}
+
+/* Long times are in seconds or hours, and low rates per hour. */
+static void fit_unit(const struct summary *summary, struct display *display)
 {
 	static const struct {
 		const char *unit, *other;
@@ -74,43 +115,51 @@ static struct display display_of(const struct summary *summary, size_t at)
 		{" s", " h", 1. / 3600, 3000, INFINITY},
 		{"/s", "/h", 3600, 0, .1},
 	};
+	double largest = 0;
+	for (size_t p = 0; p < summary->n_points; p++) {
+		const struct pivot_cell *cell = summary_cell(summary, p);
+		for (size_t i = 0; i < cell->estimate.n; i++) {
+			largest = fmax(largest, fabs(cell->values[i]) * display->scale);
+		}
+	}
+	for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++) {
+		size_t length = strlen(display->heading), n = strlen(changes[i].unit);
+		char *unit = display->heading + (length > n ? length - n : 0);
+		if (strcmp(unit, changes[i].unit) == 0 && largest > changes[i].from && largest < changes[i].below) {
+			strcpy(unit, changes[i].other);
+			display->scale *= changes[i].factor;
+			largest *= changes[i].factor;
+			display->decimals = largest < 10 ? 3 : largest < 100 ? 2 : 1;
+		}
+	}
+}
+
+struct display summary_display(const struct summary *summary, size_t at)
+{
 	const struct kpi *kpi = summary->kpis->kpis[at];
 	struct display display = {.scale = kpi->shown.scale == 0 ? 1 : kpi->shown.scale, .decimals = kpi->shown.decimals};
-	bool named = summary->chosen.n > 0 || kpi->shown.heading == NULL;
-	if (named) { /* with the name and the unit that it has in result files */
-		display = (struct display){.scale = 1, .decimals = -5};
-	}
 	const char *unit_of_values = kpi->unit != NULL && strcmp(kpi->unit, UNIT_OF_VALUES) == 0
 		? summary_common(summary, "summary.unit")
 		: "";
-	snprintf(display.heading, sizeof(display.heading), "%s%s%s", named ? kpi->name : kpi->shown.heading,
-		unit_of_values[0] == '\0' ? "" : " ", unit_of_values);
-	if (kpi->sort == SORT_SHARE && summary->chosen.n == 0 && display.scale == 1) {
+	if (kpi->shown.heading != NULL) {
+		snprintf(display.heading, sizeof(display.heading), "%.100s%s%s", kpi->shown.heading,
+			unit_of_values[0] == '\0' ? "" : " ", unit_of_values);
+	} else if (kpi->sort == SORT_TIME && strcmp(frame_column(summary->cells->frame, kpi->name)->unit, "s") == 0) {
+		display = (struct display){" ms", .scale = 1e3, .decimals = 3};
+	} else {
+		display = (struct display){.scale = 1, .decimals = -5};
+	}
+	if (kpi->sort == SORT_SHARE && display.scale == 1) {
 		const size_t length = strlen(display.heading);
 		snprintf(display.heading + length, sizeof(display.heading) - length, " %%");
 		display.scale = 100;
 		display.decimals = 1;
 		display.is_percent = true;
+	} else if (unit_of_values[0] == '\0') {
+		fit_unit(summary, &display);
 	}
-	if (named || unit_of_values[0] != '\0') {
-		return display;
-	}
-	double largest = 0;
-	for (size_t p = 0; p < summary->n_points; p++) {
-		const struct pivot_cell *cell = summary_cell(summary, p);
-		for (size_t i = 0; i < cell->estimate.n; i++) {
-			largest = fmax(largest, fabs(cell->values[i]) * display.scale);
-		}
-	}
-	for (size_t i = 0; i < sizeof(changes) / sizeof(changes[0]); i++) {
-		size_t length = strlen(display.heading), n = strlen(changes[i].unit);
-		char *unit = display.heading + (length > n ? length - n : 0);
-		if (strcmp(unit, changes[i].unit) == 0 && largest > changes[i].from && largest < changes[i].below) {
-			strcpy(unit, changes[i].other);
-			display.scale *= changes[i].factor;
-			largest *= changes[i].factor;
-			display.decimals = largest < 10 ? 3 : largest < 100 ? 2 : 1;
-		}
+	if (kpi->shown.heading == NULL || summary->chosen.n > 0 || summary->is_for_paper) {
+		spell_heading(summary, at, unit_of_values, &display);
 	}
 	return display;
 }
@@ -124,7 +173,19 @@ static int decimals_of(double value, int decimals)
 		return decimals;
 	}
 	int needed = 1 - (int)floor(log10(fabs(value)));
-	return needed <= 6 ? needed : -3;
+	return needed <= DECIMALS_MAX ? needed : -3;
+}
+
+/* The decimals of a mean with an interval: those of its column, but they show one or two digits of the half-width. */
+static int interval_decimals(double mean, double half, int decimals)
+{
+	const double first = -floor(log10(half)); /* the decimal of its first digit */
+	if (!isfinite(first) || first + (decimals < 0) > DECIMALS_MAX) {
+		return decimals;
+	}
+	const double own = decimals >= 0 ? decimals : -decimals - 1 - floor(log10(fmax(fabs(mean), half)));
+	const double least = half * pow(10, own) < .5 ? first : 0;
+	return (int)fmax(fmax(least, 0), fmin(own, first + 1));
 }
 
 /* The decimals of a percentage show at least one digit of its interval, and never round it to 0 or 100. */
@@ -147,10 +208,8 @@ static void format_cell(const struct pivot_cell *cell, const struct display *dis
 	bool exact = estimate.n < 2 || cell->constant || isnan(low);
 	bool whole = fabs(mean - round(mean)) <= 1e-12 * fabs(mean); /* except for the rounding errors of sums */
 	int decimals = exact && whole ? 0 : decimals_of(mean, display->decimals);
-	if (!exact && decimals > 0 &&
-		half > 0) { /* two digits of the interval are enough, and wide tables become shorter */
-		int needed = 1 - (int)floor(log10(half));
-		decimals = needed < 0 ? 0 : needed < decimals ? needed : decimals;
+	if (!exact && half > 0) {
+		decimals = interval_decimals(mean, half, decimals);
 	}
 	if (display->is_percent && decimals >= 0) {
 		decimals = exact ? percent_decimals(mean, 1, decimals) : percent_decimals(mean, half, half < 10 ? 1 : 0);
@@ -188,7 +247,8 @@ static char *verdict_text(const struct summary *summary, size_t point, bool brie
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	for (enum verdict i = 0; i < VERDICTS; i++) {
 		size_t count = counts_told(counts, i);
-		if (brief && i == VERDICT_COMPLETED && caveat[0] == '\0' && counts->n_runs == summary->n_replications) {
+		if ((brief || summary->is_for_paper) && i == VERDICT_COMPLETED && caveat[0] == '\0' &&
+			counts->n_runs == summary->n_replications) {
 			continue;
 		}
 		if (count == summary->n_replications) {
@@ -312,7 +372,7 @@ enum summary_alarm summary_alarm(const struct summary *summary, FILE *out)
 
 /* The rows, the columns and the form of a table. */
 struct plan {
-	size_t points[ROWS_MAX], n_rows;
+	size_t points[ROWS_MAX], n_rows, width;
 	struct summary_columns columns;
 	bool is_default;                                       /* one table, in which no row stands twice */
 	bool all_completed;                                    /* a sentence replaces the column of verdicts */
@@ -324,9 +384,10 @@ struct plan {
 static void plan_rows(const struct summary *summary, size_t n_max, struct plan *plan)
 {
 	assert(n_max <= ROWS_MAX);
-	plan->all_completed = plan->is_default && summary->n_points > 1 && plan->columns.n > 0;
+	plan->all_completed = (plan->is_default || summary->is_for_paper) && summary->n_points > 1 && plan->columns.n > 0;
 	for (size_t p = 0; p < summary->n_points && plan->n_rows < n_max; p++) {
-		if (!summary_omits(summary, p) && (!summary->is_search || summary_cell(summary, p)->counts.n_runs > 0)) {
+		const bool needs_runs = summary->is_search || summary->is_for_paper;
+		if (!summary_omits(summary, p) && (!needs_runs || summary_cell(summary, p)->counts.n_runs > 0)) {
 			plan->points[plan->n_rows++] = p;
 			char *verdict = verdict_text(summary, p, false);
 			plan->all_completed &= strcmp(verdict, verdict_name(VERDICT_COMPLETED)) == 0;
@@ -349,8 +410,8 @@ static bool is_zipped(const struct summary *summary, const char *key)
 static bool has_column(const struct summary *summary, const struct plan *plan, size_t key)
 {
 	const char *name = summary->keys[key].name, *cases[ROWS_MAX], *values[ROWS_MAX];
-	bool has = !plan->is_default || !is_zipped(summary, "case") || !is_zipped(summary, name) ||
-		strcmp(name, "case") == 0;
+	bool has = !(plan->is_default || summary->is_for_paper) || !is_zipped(summary, "case") ||
+		!is_zipped(summary, name) || strcmp(name, "case") == 0;
 	for (size_t row = 0; row < plan->n_rows && !has; row++) {
 		cases[row] = settings_get(summary->settings, plan->points[row], "label.case");
 		values[row] = summary_label(summary, plan->points[row], key);
@@ -361,8 +422,14 @@ static bool has_column(const struct summary *summary, const struct plan *plan, s
 	return has;
 }
 
-/* Prints a line for each point, with its verdict and KPIs. Returns whether the lines fit the width. */
-static bool print_points(const struct summary *summary, struct plan *plan, FILE *out)
+/* NULL: the column has the key itself as its heading, and the values as the scenario writes them. */
+static const char *key_heading(const struct summary *summary, size_t key)
+{
+	return summary->is_for_paper ? paper_key_heading(summary->cells->frame, summary->keys[key].name) : NULL;
+}
+
+/* A row for each point, with its verdict and KPIs. */
+static struct text_table table_of_points(const struct summary *summary, struct plan *plan)
 {
 	const struct summary_columns *columns = &plan->columns;
 	struct text_table table = {.plain = plan->is_default || count_listed(summary) > ROWS_MAX,
@@ -373,7 +440,9 @@ static bool print_points(const struct summary *summary, struct plan *plan, FILE 
 	for (size_t k = 0; k < summary->n_keys; k++) {
 		if (has_column(summary, plan, k)) {
 			keys[n_keys++] = k;
-			text_table_column(&table, TEXT_SETTING, key_spelled(summary->keys[k].name).text);
+			const char *heading = key_heading(summary, k);
+			text_table_column(
+				&table, TEXT_SETTING, heading != NULL ? heading : key_spelled(summary->keys[k].name).text);
 		}
 	}
 	if (!plan->all_completed) {
@@ -381,7 +450,7 @@ static bool print_points(const struct summary *summary, struct plan *plan, FILE 
 	}
 	for (size_t i = 0; i < columns->n; i++) {
 		summary_measure(summary, columns->kpis[i]);
-		const struct display display = display_of(summary, columns->kpis[i]);
+		const struct display display = summary_display(summary, columns->kpis[i]);
 		text_table_column(&table, TEXT_NUMBER, display.heading);
 		for (size_t row = 0; row < plan->n_rows; row++) {
 			format_cell(summary_cell(summary, plan->points[row]), &display, texts[row * columns->n + i]);
@@ -390,7 +459,14 @@ static bool print_points(const struct summary *summary, struct plan *plan, FILE 
 	plan->any_share = false;
 	for (size_t row = 0; row < plan->n_rows; row++) {
 		for (size_t k = 0; k < n_keys; k++) {
-			text_table_cell(&table, summary_label(summary, plan->points[row], keys[k]));
+			char words[PAPER_WORDS_BYTES];
+			const char *value = summary_label(summary, plan->points[row], keys[k]);
+			if (key_heading(summary, keys[k]) != NULL) {
+				paper_key_value(summary->cells->frame, summary->keys[keys[k]].name,
+					summary_cell(summary, plan->points[row])->row, words);
+				value = words;
+			}
+			text_table_cell(&table, value);
 		}
 		if (!plan->all_completed) {
 			char *verdict = verdict_text(summary, plan->points[row], plan->squeeze >= BRIEF_VERDICTS);
@@ -405,7 +481,14 @@ static bool print_points(const struct summary *summary, struct plan *plan, FILE 
 	}
 	free(keys);
 	free(texts);
-	return text_table_print(&table, text_screen_width(plan->is_default ? FILE_WIDTH : TEXT_WIDTH), out);
+	return table;
+}
+
+/* Returns whether the lines fit the plan's width. */
+static bool print_points(const struct summary *summary, struct plan *plan, FILE *out)
+{
+	struct text_table table = table_of_points(summary, plan);
+	return text_table_print(&table, plan->width, out);
 }
 
 /* Drops the least important KPIs until the table fits. One KPI always stays. */
@@ -431,8 +514,8 @@ static void fit_columns(const struct summary *summary, size_t n_stated, struct p
 	free(text);
 }
 
-/* Says what the default table leaves out, and how to see it. */
-static void print_rest(const struct summary *summary, const struct plan *plan, size_t n_kpis, FILE *out)
+/* The points outside the table that have unsafe or unfinished runs. */
+static size_t count_troubled_others(const struct summary *summary, const struct plan *plan)
 {
 	size_t n_troubled = 0;
 	for (size_t p = 0, row = 0; p < summary->n_points; p++) {
@@ -440,6 +523,13 @@ static void print_rest(const struct summary *summary, const struct plan *plan, s
 		row += is_row;
 		n_troubled += !is_row && cell_is_troubled(summary_cell(summary, p));
 	}
+	return n_troubled;
+}
+
+/* Says what the default table leaves out, and how to see it. */
+static void print_rest(const struct summary *summary, const struct plan *plan, size_t n_kpis, FILE *out)
+{
+	const size_t n_troubled = count_troubled_others(summary, plan);
 	if (plan->n_rows < summary->n_points) {
 		fprintf(out, "these are %s%zu of %zu points%s", summary->omitted == NULL ? "the first " : "", plan->n_rows,
 			summary->n_points, summary->omitted == NULL ? "" : ", chosen by the claims");
@@ -459,10 +549,37 @@ static void print_rest(const struct summary *summary, const struct plan *plan, s
 	fputs("`run --kpi` selects any KPI\n", out);
 }
 
+/* Has the columns that the default table has in a file, but whole verdicts. Returns its KPIs. */
+static struct summary_columns print_paper(const struct summary *summary, bool is_default, FILE *out)
+{
+	struct plan plan = {.is_default = is_default, .width = FILE_WIDTH};
+	struct summary in_file = *summary;
+	in_file.is_for_paper = false;
+	const size_t n_stated = summary_find_columns(summary, &plan.columns);
+	plan_rows(summary, ROWS_MAX, &plan);
+	if (is_default) {
+		fit_columns(&in_file, n_stated, &plan);
+	}
+	plan.squeeze = ROOMY;
+	char others[80] = "", rows[160] = "", remarks[200];
+	if (count_troubled_others(summary, &plan) > 0) {
+		snprintf(others, sizeof(others), ", and %zu of the others have unsafe or unfinished runs",
+			count_troubled_others(summary, &plan));
+	}
+	if (plan.n_rows < count_listed(summary)) {
+		snprintf(
+			rows, sizeof(rows), "The table shows %zu of %zu points%s.\n", plan.n_rows, count_listed(summary), others);
+	}
+	snprintf(remarks, sizeof(remarks), "%s%s", rows, plan.all_completed ? "All runs of the table completed.\n" : "");
+	struct text_table table = table_of_points(summary, &plan);
+	summary_print_paper(summary, &table, &plan.columns, remarks, out);
+	return plan.columns;
+}
+
 /* Returns the KPIs that it has printed. */
 static struct summary_columns print_table(const struct summary *summary, bool is_default, FILE *out)
 {
-	struct plan plan = {.is_default = is_default};
+	struct plan plan = {.is_default = is_default, .width = text_screen_width(is_default ? FILE_WIDTH : TEXT_WIDTH)};
 	const size_t n_stated = summary_find_columns(summary, &plan.columns), n_kpis = plan.columns.n;
 	plan_rows(summary, is_default && out == stdout && isatty(STDOUT_FILENO) ? SCREEN_ROWS_MAX : ROWS_MAX, &plan);
 	if (is_default) {
@@ -507,32 +624,37 @@ static bool *unclaimed_points(const struct summary *summary, const struct claims
 
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out)
 {
-	const bool has_table = form <= SUMMARY_LONG, is_default = form == SUMMARY_TABLE && summary->chosen.n == 0;
+	const bool is_latex = form == SUMMARY_LATEX, has_table = form <= SUMMARY_LONG || is_latex;
+	const bool is_default = (form == SUMMARY_TABLE || is_latex) && summary->chosen.n == 0;
 	summary_open_cells(summary, has_table && summary_hides_latencies(summary) ? PIVOT_HIDE_OVERLOADED : 0);
 	struct claims claims = form == SUMMARY_JSON ? (struct claims){0} : summary_claims(summary);
 	struct summary view = *summary;
 	struct summary_columns shown;
 	bool *omitted = NULL;
-	if (has_table && summary->is_search) {
+	view.is_for_paper = is_latex;
+	if (is_latex && summary->is_search && is_default) {
+		limit_table_print_paper(summary->cells->frame, summary_title(summary).text, out);
+	} else if (has_table && summary->is_search && !is_latex) {
 		if (summary->chosen.n > 0) {
 			print_table(summary, false, out);
 			fputc('\n', out);
 		}
 		limit_table_print(summary->cells->frame, NULL, out);
-	} else if (has_table && summary->is_sampled) {
-		summary_print_spread(summary, out);
+	} else if (has_table && summary->is_sampled && !summary->is_search) {
+		summary_print_spread(&view, out);
 	} else if (has_table) {
 		const size_t most = claims.n >= MANY_CLAIMS ? BESIDE_MANY_CLAIMS_MAX : ALL_POINTS_MAX;
 		if (is_default && summary->n_points > most) {
 			view.omitted = omitted = unclaimed_points(summary, &claims);
 		}
-		shown = print_table(&view, is_default, out);
+		shown = (is_latex ? print_paper : print_table)(&view, is_default, out);
 		view.shown = &shown;
 	} else if (form == SUMMARY_JSON) {
 		summary_print_json(summary, out);
 	}
 	struct text_wrapping wrapping;
-	FILE *notes = text_wrap_begin(&wrapping, form == SUMMARY_JSON ? stderr : out);
+	out = form >= SUMMARY_JSON ? stderr : out;
+	FILE *notes = text_wrap_begin(&wrapping, out);
 	if (has_table && summary->stored_notes == NULL) {
 		limit_notes_print(summary->cells->frame, notes);
 	}

@@ -228,7 +228,7 @@ const struct run_counts *summary_open_cells(const struct summary *summary, unsig
 	return &cells->pivot.counts;
 }
 
-bool summary_print_stored(struct results_file *results, enum summary_form form, FILE *out)
+bool summary_print_stored(struct results_file *results, struct summary_request *request, FILE *out)
 {
 	struct results_error ignored;
 	const struct table_schema *schema;
@@ -249,10 +249,15 @@ bool summary_print_stored(struct results_file *results, enum summary_form form, 
 		list.kpis[list.n] = &kpis[list.n];
 		list.n += schema->columns[i].type != COLUMN_STRING;
 	}
+	for (size_t i = 0; i < known.n && list.n < KPIS_MAX; i++) {
+		if (!kpi_is_stored(known.kpis[i])) {
+			list.kpis[list.n++] = known.kpis[i];
+		}
+	}
 	const bool fits = summary->n_points > 0 && summary->n_points <= STORED_POINTS_MAX &&
 		make_cells(summary, schema, rows);
-	if (fits) {
-		summary_print(summary, form, out);
+	if (fits && summary_columns_read(&summary->chosen, &list, request)) {
+		summary_print(summary, request->form, out);
 	}
 	summary_destroy(summary);
 	return fits;
@@ -261,6 +266,12 @@ bool summary_print_stored(struct results_file *results, enum summary_form form, 
 const char *summary_label(const struct summary *summary, size_t point, size_t key)
 {
 	return settings_below(summary->settings, point, "label", summary->keys[key].name);
+}
+
+const char *summary_kpi_words(const struct summary *summary, size_t at)
+{
+	const char *name = summary->kpis->kpis[at]->name, *label = frame_column(summary->cells->frame, name)->label;
+	return summary->is_for_paper && label != NULL && label[0] != '\0' ? label : name;
 }
 
 const char *summary_common(const struct summary *summary, const char *key)
@@ -331,7 +342,7 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 		pivot_read(pivot, summary->kpis->kpis[columns->kpis[i]]->name);
 		const bool is_listed = pivot->meaning.covers != COVERS_EVENTS && pivot->counts.n_partial > 0;
 		if (is_listed) {
-			fprintf(out, "%s%s", n_partial++ > 0 ? ", " : "", pivot->column->name);
+			fprintf(out, "%s%s", n_partial++ > 0 ? ", " : "", summary_kpi_words(summary, columns->kpis[i]));
 		}
 		const bool is_short = pivot_is_too_short_for(pivot, summary->kpis->kpis[columns->kpis[i]]->name);
 		if (!has_doubtful_mean(pivot) && !is_short) {
@@ -354,10 +365,10 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 		if (texts[i][0] == '\0') {
 			continue;
 		}
-		fputs(summary->kpis->kpis[columns->kpis[i]]->name, out);
+		fputs(summary_kpi_words(summary, columns->kpis[i]), out);
 		for (size_t k = i + 1; k < columns->n; k++) {
 			if (strcmp(texts[k], texts[i]) == 0) {
-				fprintf(out, ", %s", summary->kpis->kpis[columns->kpis[k]]->name);
+				fprintf(out, ", %s", summary_kpi_words(summary, columns->kpis[k]));
 				texts[k][0] = '\0';
 			}
 		}

@@ -32,8 +32,8 @@ static void add(struct summary_columns *columns, size_t kpi)
 	columns->kpis[columns->n++] = kpi;
 }
 
-bool summary_columns_add(
-	struct summary_columns *columns, const struct kpi_list *kpis, const char *names, char unknown[64])
+/* Adds the KPIs of a list with commas. False: `unknown` is the first name that is no KPI of `kpis`. */
+static bool add_named(struct summary_columns *columns, const struct kpi_list *kpis, const char *names, char unknown[64])
 {
 	do {
 		names += strspn(names, ", ");
@@ -51,6 +51,36 @@ bool summary_columns_add(
 		names += n;
 	} while (names[strspn(names, ", ")] != '\0');
 	return true;
+}
+
+bool summary_columns_read(struct summary_columns *columns, const struct kpi_list *kpis, struct summary_request *request)
+{
+	char unknown[64];
+	size_t n = 0;
+	while (n < request->n_kpis && add_named(columns, kpis, request->kpis[n], unknown)) {
+		n++;
+	}
+	if (n == request->n_kpis) {
+		return true;
+	}
+	struct kpi_list all;
+	const char *names[KPIS_MAX];
+	kpi_list_init(&all, NULL);
+	for (size_t i = 0; i < kpis->n; i++) {
+		names[i] = kpis->kpis[i]->name;
+	}
+	const char *nearest = nearest_name(unknown, names, kpis->n);
+	const size_t size = sizeof(request->error);
+	if (kpi_find(&all, kpi_called(unknown)) >= 0) {
+		snprintf(request->error, size,
+			"--kpi: this scenario has no KPI `%s`; `synod list %s` says which scenarios have it", unknown,
+			kpi_called(unknown));
+	} else if (nearest != NULL) {
+		snprintf(request->error, size, "--kpi: there is no KPI `%s`; did you mean `%s`?", unknown, nearest);
+	} else {
+		snprintf(request->error, size, "--kpi: there is no KPI `%s`; `synod list kpis` describes all", unknown);
+	}
+	return false;
 }
 
 static bool has_occasion(const struct summary *summary, const struct kpi *kpi)
@@ -118,7 +148,7 @@ size_t summary_find_columns(const struct summary *summary, struct summary_column
 		add(columns, (size_t)changed);
 	}
 	const size_t n_stated = columns->n;
-	summary_columns_add(&wanted, kpis, list, unknown);
+	add_named(&wanted, kpis, list, unknown);
 	for (size_t i = 0; i < 2 * kpis->n; i++) {
 		const struct kpi *kpi = kpis->kpis[i % kpis->n];
 		bool usual = kpi->shown_with == NULL && !kpi->shown.not_zero && !kpi->shown.with_audiences;

@@ -3,6 +3,7 @@
 #define CLI_SUMMARY_RUNS_H
 
 #include "analysis/claims.h"
+#include "base/text_table.h"
 #include "bottleneck_notes.h"
 #include "lab/point_settings.h"
 #include "sim/arena.h"
@@ -41,6 +42,7 @@ struct summary {
 	const struct column *keys; /* the swept ones */
 	size_t n_keys;
 	bool is_search, is_sampled, is_shard;
+	bool is_for_paper;        /* the table is for LaTeX, and calls keys and KPIs by their labels */
 	const char *stored_notes; /* of a result file, whose summary has no scenario, schemas and runs; otherwise NULL */
 	const struct scenario_file *file;
 	const struct run_schemas *schemas;
@@ -74,6 +76,32 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 /* Tests the scenario's claims. The caller finishes them. */
 struct claims summary_claims(const struct summary *summary);
 void summary_print_json(const struct summary *summary, FILE *out);
+
+struct replication_counts {
+	size_t least, most; /* of the points with runs */
+	size_t n_identical; /* points at which nothing is random */
+};
+struct replication_counts summary_count_replications(const struct summary *summary);
+
+/* The unit and the digits in which all values of a column are printed. */
+struct display {
+	char heading[160];
+	double scale;
+	int decimals; /* negative: significant digits */
+	bool is_percent;
+};
+/* The cells must have the KPI of this index. */
+struct display summary_display(const struct summary *summary, size_t at);
+/* The name of the KPI of this index or, in a paper, its label. */
+const char *summary_kpi_words(const struct summary *summary, size_t at);
+/* The scenario's title as a sentence with a blank after it, or "". */
+struct paper_title {
+	char text[404];
+};
+struct paper_title summary_title(const struct summary *summary);
+/* Prints a table of points for LaTeX, and releases it. `remarks` are sentences for its notes. */
+void summary_print_paper(const struct summary *summary, struct text_table *table, const struct summary_columns *columns,
+	const char *remarks, FILE *out);
 
 /* Does the table hide the latency of a point that leaves many items unanswered? It would stand beside others. */
 bool summary_hides_latencies(const struct summary *summary);

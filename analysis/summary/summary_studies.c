@@ -1,6 +1,7 @@
 /* What `synod run` prints instead of a line for each point: the spread of the KPIs in a sample. */
 #include "summary_runs.h"
 
+#include "analysis/paper_table.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "base/text_table.h"
@@ -12,6 +13,15 @@
 static int compare_numbers(const void *a, const void *b)
 {
 	return ORDER(*(const double *)a, *(const double *)b);
+}
+
+static void print_for_paper(const struct summary *summary, struct text_table *table, FILE *out)
+{
+	char caption[600], notes[CAVEATS_BYTES] = "The column of points counts those with a value.";
+	snprintf(caption, sizeof(caption), "%sThe range of the means over a sample of %zu points of %zu keys.",
+		summary_title(summary).text, summary->n_points, summary->n_keys);
+	pivot_caveats(&summary->cells->pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, notes, sizeof(notes));
+	paper_table_print(table, caption, notes, out);
 }
 
 void summary_print_spread(const struct summary *summary, FILE *out)
@@ -28,12 +38,13 @@ void summary_print_spread(const struct summary *summary, FILE *out)
 	for (size_t i = 0; i < columns.n; i++) {
 		size_t n = 0;
 		summary_measure(summary, columns.kpis[i]);
+		const struct display display = summary_display(summary, columns.kpis[i]);
 		for (size_t point = 0; point < summary->n_points; point++) {
-			means[n] = summary_cell(summary, point)->estimate.mean;
+			means[n] = summary_cell(summary, point)->estimate.mean * (summary->is_for_paper ? display.scale : 1);
 			n += !isnan(means[n]);
 		}
 		sort_stable(means, n, sizeof(*means), compare_numbers);
-		text_table_cell(&table, summary->kpis->kpis[columns.kpis[i]]->name);
+		text_table_cell(&table, summary->is_for_paper ? display.heading : summary->kpis->kpis[columns.kpis[i]]->name);
 		text_table_number(&table, (double)n);
 		if (n > 0) {
 			text_table_number(&table, means[0]);
@@ -43,6 +54,10 @@ void summary_print_spread(const struct summary *summary, FILE *out)
 		text_table_end_row(&table);
 	}
 	free(means);
+	if (summary->is_for_paper) {
+		print_for_paper(summary, &table, out);
+		return;
+	}
 	text_table_print(&table, text_screen_width(TEXT_WIDTH), out);
 	struct text_wrapping wrapping;
 	fprintf(text_wrap_begin(&wrapping, out),

@@ -270,6 +270,11 @@ class Result:
         finally:
             path.unlink()
 
+    def latex(self, kpi: str | Sequence[str] = ()) -> Text:
+        """The table for a paper, with a caption. `kpi` selects its columns: `["mae", "latency_p99_s"]`."""
+        names = [kpi] if isinstance(kpi, str) else kpi
+        return quietly(["show", os.fspath(self), "--latex", *self._common, *(f"--kpi={name}" for name in names)])
+
     def stats(self, kpi: str | None = None, *, by: str | Sequence[str] | None = None, against: Any = None,
               where: Where = None, worst_over: str | None = None, fit: str | None = None,
               unpaired: bool = False, survival: bool = False, steady: bool = False, theory: bool = False,

@@ -546,7 +546,7 @@ TEST(a_note_agrees_with_that_of_each_replication_alone)
 		free(all);
 	}
 	/* The engine's own count: four runs of the last scenario have three attackers, and two have two. */
-	expect("$SYNOD run runs.yaml -q --kpi attackers", 0, "2.6667");
+	expect("$SYNOD run runs.yaml -q --kpi attackers", 0, " 2.67 ");
 	expect("$SYNOD run runs.yaml -q", 0, "note: in 4 completed runs, 3 validators");
 }
 

@@ -55,7 +55,7 @@ TEST(names_stand_for_validators)
 	expect(
 		"$SYNOD check s.yaml --set 'faults=[{kind: partition, groups: [[roof, north], [south]]}]'", 0, "[[0, 2], [1]]");
 	expect(RUN "--set 'aggregator={kind: monna, faulty: 1}' --set 'sweep.aggregator.trusted=[north, roof]' -o r.h5 | "
-			   "grep -c '^north .* 1\\(.0\\)\\?$\\|^roof .* 3.5$'",
+			   "grep -c '^north .* 1\\(.0\\)\\?$\\|^roof .* 3.50*$'",
 		0, "2");
 	expect("$SYNOD verify r.h5", 0, NULL);
 	expect(RUN "--set 'faults=[{kind: crash, nodes: [roof]}]' --set validators=2", 2, "no validator reports `roof`");
@@ -110,8 +110,8 @@ TEST(reports_that_never_meet_get_a_note)
 	expect(RUN "--set workload.time=time", 0,
 		"no item has two reports, so one source decides each item alone: set `window`");
 	expect(RUN "--set workload.time=time --set 'workload.window=1 s'", 0, "raise `window` or `max_age`");
-	expect(
-		RUN "--set workload.time=time --set 'workload.window=10 s' 2> notes.txt && ! grep note notes.txt", 0, " 0.5\n");
+	expect(RUN "--set workload.time=time --set 'workload.window=10 s' 2> notes.txt && ! grep note notes.txt", 0,
+		" 0.5000\n");
 	begin("time,a,b\n5,1.5,\n6,,2\n7,2.5,3\n");
 	expect(RUN "--set workload.time=time", 0, "2 of 3 items have only one report");
 	begin("time,a,b\n5,1.5,2\n5,2.5,3\n");
@@ -127,7 +127,7 @@ TEST(reports_that_never_meet_get_a_note)
 TEST(rules_use_the_numbers_that_exist)
 {
 	begin(GAPS);
-	expect(VECTORS "--set aggregator=crh", 0, " 0.29616");
+	expect(VECTORS "--set aggregator=crh", 0, " 0.2962");
 	expect(VECTORS "--set aggregator=mean", 0, " 1.6146");
 	expect("! " VECTORS "--set 'sweep.aggregator=[crh, mean, weighted-median]' 2>&1 | grep gaps", 0, NULL);
 	expect(VECTORS "--set aggregator=geometric-median", 0,
@@ -146,7 +146,7 @@ TEST(a_source_without_loss_decides_only_its_own_items)
 		"truth,a,b,c,e\ncat,cat,cat,cat,cat\ndog,cat,dog,dog,\ncat,dog,cat,cat,\ndog,dog,cat,dog,\ncat,cat,cat,dog,\n");
 	expect(
 		"$SYNOD run s.yaml --set workload.vector=all --set aggregator=crh --set 'workload.sources=[a, b, c, e]' --kpi accuracy",
-		0, " 1\n");
+		0, " 100\n");
 }
 
 TEST(yuma_takes_a_gap_for_0)

@@ -20,7 +20,7 @@ TEST(an_exchange_has_no_column_for_divergence)
 	write_file(
 		"s.yaml", "validators: 6\nprotocol: exchange\nnetwork: {topology: ring}\nworkload: vector\nstop: {items: 5}\n");
 	expect_run("", "completed", "diverged");
-	expect_run("--kpi divergence", "completed 1 ", NULL);
+	expect_run("--kpi divergence", "completed 100 ", NULL);
 	expect_run("--json", "\"divergence\"", NULL);
 }
 
@@ -64,6 +64,53 @@ TEST(kpi_chooses_columns_and_json_has_all)
 	expect("$SYNOD run s.yaml --kpi ,", 2, "there is no KPI");
 }
 
+/* PBFT answers after five delays, and its commit takes three. */
+#define FIVE_DELAYS \
+	"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 5}\nsweep: {network.latency: [10 ms, 28 ms]}\n"
+
+TEST(kpi_keeps_the_units_and_digits_of_the_default_table)
+{
+	write_file("s.yaml", FIVE_DELAYS);
+	expect_run("--kpi latency_mean_s,latency_p50_s -o k.h5", "latency_mean ms latency_p50 ms 10 ms 50 50", NULL);
+	expect("$SYNOD show k.h5 --kpi latency_max_s,within | xargs", 0, "28 ms 140 ");
+	expect("$SYNOD show k.h5 --kpi unsafe,within | xargs", 0, "unsafe % within % completed 0 100 ");
+	expect("$SYNOD show k.h5 --kpi within --csv", 2, "leave out --csv");
+	expect("$SYNOD show k.h5 --kpi witin", 2, "did you mean `within`?");
+	/* The half-width is 1e-7 s or less, so three decimals of a millisecond would round it to zero. */
+	expect(
+		"$SYNOD run s.yaml -q --kpi latency_p50_s --set sweep=none --set replications=5 "
+		"--set 'network.latency={kind: normal, mean: 10 ms, sd: 0.1 us}' | grep -E ' [45][09][.][0-9]{4,5} ±0[.]000+[1-9]$'",
+		0, NULL);
+}
+
+TEST(latex_gives_one_table_for_a_paper)
+{
+	write_file("s.yaml", "title: '5 % of $x_1 \\relax, α'\n" FIVE_DELAYS);
+	expect(
+		"$SYNOD run s.yaml -q --latex -o p.h5 2>notes >t.tex && $SYNOD show p.h5 --latex 2>notes | cmp - t.tex && cat t.tex",
+		0, "\\caption{5 \\% of \\$x\\_1 \\textbackslash{}relax, $\\alpha$. ");
+	expect("grep -c -e 'begin{tab' -e 'end{tab' t.tex; tail -n 1 t.tex; grep -c '^note: ' notes", 0,
+		"4\n\\end{table}\n1\n");
+	expect("$SYNOD show p.h5 --latex --kpi latency_mean_s,within", 0, "\n28 & $140$ & $100$ \\\\\n");
+	expect("$SYNOD show p.h5 --latex --kpi latency_mean_s | tr -d '{}\\\\' | xargs", 0, "(ms) & (ms) midrule");
+	expect("$SYNOD run s.yaml --latex --json", 2, "leave out");
+}
+
+/* A mark occurs in the notes only if it occurs in the table. */
+TEST(a_table_for_a_paper_explains_its_marks_and_continues_on_further_pages)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 5}\nreplications: 2\n"
+		"network: {latency: {kind: exponential, mean: 1 ms}}\nsweep: {workload.size: {from: 1 B, to: 60 B, step: 1 B}}\n");
+	expect(
+		"$SYNOD run s.yaml -q --latex --kpi latency_mean_s >t.tex; grep -c '& ${}.pm [0-9]' t.tex; grep -c 'half-width' t.tex; "
+		"grep -c 'label{' t.tex; ! grep -e stalled -e Brackets -e dash t.tex",
+		0, "60\n2\n1\n");
+	expect("$SYNOD run s.yaml -q --latex --kpi latency_mean_s --set 'sweep={faults.0.nodes: [[1], [1, 2]]}' "
+		   "--set 'faults=[{kind: crash, nodes: [1], from: 0 s}]' 2>notes",
+		0, "A stalled run stopped making progress.");
+}
+
 TEST(a_key_that_changes_only_other_kpis_is_noted)
 {
 	write_file("s.yaml",
@@ -88,7 +135,7 @@ TEST(a_large_sweep_shows_the_points_of_its_claims_with_their_notes)
 		"zip: {case: [calm, dead], network.loss: [0, 1]}\n"
 		"claims: [{says: It is quick., that: latency_max_s < 1 s, where: [case=calm, validators=5]}]\n");
 	expect(
-		"$SYNOD run s.yaml -q >all && ! grep 'note: .*dead' all && grep '^validators  case  latency_max_s ' all && cat all",
+		"$SYNOD run s.yaml -q >all && ! grep 'note: .*dead' all && grep '^validators  case  latency_max ms ' all && cat all",
 		0, "1 of 32 points, chosen by the claims; unsafe or unfinished runs occur at 16 of the others");
 	expect("grep -c 'is stalled' all", 0, "1");
 	expect_run("", "note: case dead", "chosen by");
@@ -151,7 +198,7 @@ TEST(a_run_can_stop_its_arrivals_and_finish_the_rest)
 	write_file("s.yaml", load);
 	expect_run(
 		"--set 'stop={arrivals: 4.01 s}' --set 'workload.arrivals.rate=100 /s' --kpi unanswered,steady_throughput_per_s",
-		"completed 0 33.333", NULL);
+		"completed 0 33.3 ", NULL);
 	expect("$SYNOD run s.yaml --set 'stop={arrivals: 2 s}' --set workload=requests", 2, "use stop.items or stop.time");
 	expect("$SYNOD run s.yaml --set 'stop={arrivals: 1 s}'", 2, "warmup must be below stop.arrivals");
 }

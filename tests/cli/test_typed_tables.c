@@ -103,7 +103,8 @@ TEST(tables_are_read_as_they_are_meant)
 		snprintf(text, sizeof(text), SCENARIO, rows[i].keys);
 		write_file("s.yaml", text);
 		snprintf(text, sizeof(text),
-			"$SYNOD run s.yaml --kpi %s >said 2>&1 && cat said && grep -qE '^completed +%s$' said || ! cat said",
+			"$SYNOD run s.yaml --json --kpi %s >said 2>&1 && cat said && "
+			"printf %%.7g $(sed -n 's/.*\"mean\": \\([^,]*\\),.*/\\1/p' said) | grep -qx '%s' || ! cat said",
 			rows[i].kpi, rows[i].value != NULL ? rows[i].value : "");
 		expect(text, rows[i].value == NULL, rows[i].words);
 	}
@@ -244,7 +245,7 @@ TEST(a_file_of_truths_keeps_its_stated_classes)
 	write_file("u.csv", "truth\n2.5\n2.50\n7\n");
 	write_file("s.yaml",
 		"protocol: none\nworkload: {kind: readings, data: t.csv, classes: on,\n  truth_file: {file: u.csv, columns: {truth: class}}}\n");
-	expect("$SYNOD run s.yaml --kpi accuracy", 0, "0.6666");
+	expect("$SYNOD run s.yaml --kpi accuracy", 0, " 66.7\n");
 }
 
 TEST(small_delays_may_be_seconds)

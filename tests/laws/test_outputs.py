@@ -130,10 +130,26 @@ class Outputs:
             for key, cell in self.points.items():
                 rows = list(self.rows_of(key))
                 assert rows, f"run: no row for {key}"
-                for text in [row.split("  ")[-1] for table, row in rows if has_kpi and f"{self.kpi}\n" in table]:
-                    bare = self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
-                    agree_in_words("run", text, replace(cell, interval=means.NO_INTERVAL) if bare else cell, 1)
+                for table, row in rows if has_kpi else ():
+                    if heading := re.search(rf"{self.kpi.removesuffix('_s')}(?:_s| (ms|%))?\n", table):
+                        self.summary_cell("run", row.split("  ")[-1], cell, scale_of(f"({heading[1]})"))
                 agree_in_counts("run", " ".join(row for _, row in rows), cell.counts)
+
+    def summary_cell(self, output: str, text: str, cell: Cell, scale: float) -> None:
+        bare = self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
+        agree_in_words(output, text, replace(cell, interval=means.NO_INTERVAL) if bare else cell, scale)
+
+    def paper(self) -> None:
+        """The rows follow the points. A formula holds a mean or its interval."""
+        if self.sweep.other == DELAY or self.sweep.shards:
+            return
+        text = self.synod("show", "r.h5", "--latex", "--kpi", self.kpi)
+        head, body = re.findall(r"toprule(.*)midrule\n(.*)\\bottomrule", text, re.DOTALL)[0]
+        points = list(self.runs[self.keys].drop_duplicates().itertuples(index=False))
+        for point, row in zip(points, re.findall(r".* \\\\$", body, re.MULTILINE), strict=True):
+            numbers = " ".join(re.findall(r"\$(.*?)\$", row)).replace("\\pm", "±")
+            numbers = re.sub(r" \\times 10\^\{(.*?)\}", r"e\1", numbers)
+            self.summary_cell("--latex", numbers, self.point(*point), scale_of(re.sub(r"[{}\\]", "", head)))
 
     def rows_of(self, point: tuple) -> Iterator[tuple[str, str]]:
         """The tables of the terminal with their row for a point. A row may stand for several points."""
@@ -391,7 +407,7 @@ class Outputs:
 def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
     outputs, failures = Outputs(sweep, Program(folder / "a", number % 50 == 0), rng), []
     checks = [outputs.terminal, outputs.stats, outputs.worst_case, outputs.panels, outputs.plot, outputs.report]
-    rarer = {outputs.words: 2, outputs.effect: 7, outputs.search: 7, outputs.ranking: 25,
+    rarer = {outputs.words: 2, outputs.paper: 2, outputs.effect: 7, outputs.search: 7, outputs.ranking: 25,
              outputs.own_caption: 3}  # in one of so many sweeps
     for check in checks + [check for check, every in rarer.items() if number % every == 0]:
         try:

@@ -79,6 +79,7 @@ class Package(Case):
         means = result.runs.groupby("protocol", observed=True)["latency_mean_s"].mean()
         numpy.testing.assert_allclose(statistics.groups["mean"], means[["raft", "pbft"]])
         self.assertAlmostEqual(statistics.comparisons["mean"][0], means["pbft"] - means["raft"])
+        self.assertEqual(result.latex(["latency_mean_s", "decided"]).count("\\begin{tabular}{lr"), 1)
         self.assertIn("Rafters", result.plot("box", kpi="latency_mean_s", names={"raft": "Rafters"})._repr_svg_())
         Path("cut.h5").write_bytes(Path("a b.h5").read_bytes()[:-1])
         self.assertRaises(synod.Error, synod.open, "cut.h5")

@@ -43,6 +43,8 @@ void text_table_column(struct text_table *table, enum text_column kind, const ch
 void text_table_cell(struct text_table *table, const char *text);
 /* Fills the rest of the last row with empty cells. */
 void text_table_end_row(struct text_table *table);
+/* Releases a table without printing it. */
+void text_table_finish(struct text_table *table);
 /* Adds a real number with 5 significant digits; "-" if it is not finite. */
 void text_table_number(struct text_table *table, double value);
 /* Writes the short form of a long setting, "pbft (2)", or the text itself. Returns whether it is long. */

@@ -13,9 +13,6 @@ void summary_destroy(struct summary *summary);
 struct summary_columns {
 	size_t n, kpis[KPIS_MAX];
 };
-/* Adds the KPIs of a list with commas. False: `unknown` is the first name that is no KPI of `kpis`. */
-bool summary_columns_add(
-	struct summary_columns *columns, const struct kpi_list *kpis, const char *names, char unknown[64]);
 /* Limits the table and the JSON to these KPIs, unless there are none. */
 void summary_choose(struct summary *summary, const struct summary_columns *columns);
 /* Prints the notes that summary_print has if the user chooses no KPIs. */
@@ -30,11 +27,22 @@ enum summary_form {
 	SUMMARY_TABLE,    /* one table with the main KPIs, unless the user has chosen some */
 	SUMMARY_LONG,     /* all points and all usual KPIs, in as many tables as they need */
 	SUMMARY_NO_TABLE, /* only notes */
-	SUMMARY_JSON,     /* notes are on standard error */
+	SUMMARY_JSON,     /* from this form on, notes are on standard error */
+	SUMMARY_LATEX,    /* the table of SUMMARY_TABLE, for a paper */
 };
+struct summary_request {
+	enum summary_form form;
+	const char *const *kpis; /* the values of --kpi, each a list with commas */
+	size_t n_kpis;
+	char error[256]; /* names a KPI that the runs lack; otherwise "" */
+};
+/* Finds the requested KPIs. False: see the request's error. */
+bool summary_columns_read(
+	struct summary_columns *columns, const struct kpi_list *kpis, struct summary_request *request);
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out);
-/* Prints the table and the notes from a result file alone. False: the file is older, unfinished or damaged. */
-bool summary_print_stored(struct results_file *results, enum summary_form form, FILE *out);
+/* Prints the table and the notes from a result file alone, or sets the request's error. False: the file is older,
+ * unfinished or damaged. */
+bool summary_print_stored(struct results_file *results, struct summary_request *request, FILE *out);
 /* Prints each line as a note. */
 void summary_print_note_lines(const char *lines, FILE *out);
 /* Adds a remark for each swept key whose values have not affected any run. */

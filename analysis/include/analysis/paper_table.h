@@ -1,0 +1,22 @@
+/* A table for a paper: one float for LaTeX, with a caption, and with notes below it. */
+#ifndef ANALYSIS_PAPER_TABLE_H
+#define ANALYSIS_PAPER_TABLE_H
+
+#include "base/text_table.h"
+
+struct frame;
+
+/* Prints the table and releases it. All its texts are plain text. The float fits the page: it shrinks to the width of a
+ * line, and rows that exceed a page continue under the same number. A number such as "1.2 ±0.3" is aligned at its first
+ * blank. */
+void paper_table_print(struct text_table *table, const char *caption, const char *notes, FILE *out);
+
+#define PAPER_WORDS_BYTES 256
+
+/* The heading of a swept key, with its unit, as figures have it. NULL: only the key itself is clear, as for the counts
+ * of two attacks. */
+const char *paper_key_heading(const struct frame *frame, const char *key);
+/* Writes the value of a key with a heading in a row of the frame, in that unit. */
+void paper_key_value(const struct frame *frame, const char *key, size_t row, char out[PAPER_WORDS_BYTES]);
+
+#endif

@@ -1,0 +1,48 @@
+#include "latex_text.h"
+
+#include "base/text.h"
+
+#include <string.h>
+
+static const char *const commands[][2] = {{"\\", "\\textbackslash{}"}, {"^", "\\textasciicircum{}"},
+	{"~", "\\textasciitilde{}"}, {"<=", "$\\leq$"}, {">=", "$\\geq$"}, {"<", "$<$"}, {">", "$>$"}, {"|", "$|$"},
+	{"`", "\\textasciigrave{}"}, {"\"", "''"}, {"±", "$\\pm$"}, {"×", "$\\times$"}, {"≤", "$\\leq$"}, {"≥", "$\\geq$"},
+	{"≈", "$\\approx$"}, {"∞", "$\\infty$"}, {"−", "$-$"}, {"–", "--"}, {"…", "\\dots{}"}, {"µ", "$\\mu$"},
+	{"Δ", "$\\Delta$"}, {"α", "$\\alpha$"}, {"β", "$\\beta$"}, {"γ", "$\\gamma$"}, {"δ", "$\\delta$"},
+	{"ε", "$\\varepsilon$"}, {"η", "$\\eta$"}, {"θ", "$\\theta$"}, {"κ", "$\\kappa$"}, {"λ", "$\\lambda$"},
+	{"μ", "$\\mu$"}, {"π", "$\\pi$"}, {"ρ", "$\\rho$"}, {"σ", "$\\sigma$"}, {"τ", "$\\tau$"}, {"φ", "$\\varphi$"},
+	{"ω", "$\\omega$"}};
+#define N_COMMANDS (sizeof(commands) / sizeof(commands[0]))
+
+static size_t find_command(const char *text)
+{
+	size_t i = 0;
+	while (i < N_COMMANDS && strncmp(text, commands[i][0], strlen(commands[i][0])) != 0) {
+		i++;
+	}
+	return i;
+}
+
+void latex_print_text(const char *text, size_t n, FILE *out)
+{
+	for (const char *c = text; c < text + n;) {
+		const size_t command = find_command(c);
+		size_t length = text_character(c, (size_t)(text + n - c));
+		if (command < N_COMMANDS) {
+			fputs(commands[command][1], out);
+			length = strlen(commands[command][0]);
+		} else if (length == 0 || (unsigned char)*c < ' ') {
+			fputc((unsigned char)*c < 0x80 ? ' ' : '?', out);
+			length = 1;
+		} else if (strchr("#$%&_{}", *c) != NULL) {
+			fprintf(out, "\\%c", *c);
+		} else if (c == text && strchr("[(*", *c) != NULL) {
+			fprintf(out, "{%c}", *c);
+		} else if ((*c == '-' || *c == ',') && c[1] == *c) {
+			fprintf(out, "%c{}", *c);
+		} else {
+			fwrite(c, 1, length, out);
+		}
+		c += length;
+	}
+}

@@ -1,0 +1,12 @@
+/* Plain text and numbers as LaTeX reads them. */
+#ifndef ANALYSIS_STATISTICS_LATEX_TEXT_H
+#define ANALYSIS_STATISTICS_LATEX_TEXT_H
+
+#include <stddef.h>
+#include <stdio.h>
+
+/* Prints n bytes. No character becomes a command, a ligature or an optional argument of the line's end. Greek letters and
+ * the usual signs become formulas, since pdfLaTeX lacks them in text. */
+void latex_print_text(const char *text, size_t n, FILE *out);
+
+#endif

@@ -1,0 +1,293 @@
+/* Prints a table for a paper. Only LaTeX knows the widths of the page and of the letters, so it shrinks the table itself.
+ * The heights are counted here, for the smallest usual page: that of the class `article`. */
+#include "analysis/paper_table.h"
+
+#include "base/memory.h"
+#include "base/text_wrap.h"
+#include "latex_text.h"
+#include "runs/frame.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define PAGE_LINES 42      /* of rows, caption and notes, beside the headings and the rules */
+#define LINE_CHARACTERS 70 /* of the caption and the notes */
+#define PART_LINES_MIN 10
+#define WORDS_WIDTH 26   /* a longer cell of words has several lines */
+#define HEADING_WIDTH 11 /* a longer heading has several lines, unless its cells are as wide */
+#define HEADING_LINES 3
+#define VALUE_CHARACTERS 60
+
+struct paper_column {
+	bool is_number, has_intervals;
+	size_t n_lines;
+	const char *lines[HEADING_LINES + 1]; /* of the heading: where each begins, and where the last one ends */
+};
+
+struct paper {
+	const struct text_table *table;
+	struct paper_column *columns;
+	size_t n_rows, n_heading_lines;
+	bool has_groups; /* a gap precedes each new value of the first column */
+	FILE *out;
+};
+
+static const char *cell_at(const struct paper *paper, size_t row, size_t column)
+{
+	assert(row < paper->n_rows);
+	return paper->table->cells[row * paper->table->n_columns + column];
+}
+
+static void print_text(const char *text, FILE *out)
+{
+	latex_print_text(text, strlen(text), out);
+}
+
+/* The bytes of the mean in "1.2 ±0.3", "80 [31, 97]" or "4 (n=2)". */
+static size_t mean_length(const char *text)
+{
+	return strchr("<>", text[0]) != NULL ? strlen(text) : strcspn(text, " ");
+}
+
+static void print_formula(const char *text, size_t n, FILE *out)
+{
+	if (n == 1 && text[0] == '-') {
+		fputs("--", out);
+		return;
+	}
+	fputs(n > 0 ? "$" : "", out);
+	for (const char *c = text; c < text + n; c++) {
+		if (*c == 'e') {
+			char *end;
+			fprintf(out, " \\times 10^{%ld}", strtol(c + 1, &end, 10));
+			c = end - 1;
+		} else if (strncmp(c, " ±", strlen(" ±")) == 0) {
+			fputs("{}\\pm ", out);
+			c += strlen("±");
+		} else if (strncmp(c, "inf", strlen("inf")) == 0) {
+			fputs("\\infty", out);
+			c += strlen("nf");
+		} else if (strchr("<>", *c) != NULL && c[1] == '=') {
+			fputs(*c++ == '<' ? "\\leq" : "\\geq", out);
+		} else {
+			fprintf(out, *c == ' ' && strchr("[(", c[1]) != NULL ? "\\;" : "%c", *c);
+		}
+	}
+	fputs(n > 0 ? "$" : "", out);
+}
+
+static size_t lines_of(const struct paper *paper, size_t row, size_t column)
+{
+	const char *text = cell_at(paper, row, column);
+	const size_t n = text_n_characters(text);
+	if (paper->columns[column].is_number || n <= WORDS_WIDTH || strchr(text, ' ') == NULL) {
+		return 1;
+	}
+	return 1 + n / WORDS_WIDTH;
+}
+
+static bool begins_group(const struct paper *paper, size_t row)
+{
+	return row > 0 && strcmp(cell_at(paper, row, 0), cell_at(paper, row - 1, 0)) != 0;
+}
+
+/* In lines. */
+static double height_of(const struct paper *paper, size_t row)
+{
+	size_t most = 1;
+	for (size_t c = 0; c < paper->table->n_columns; c++) {
+		most = lines_of(paper, row, c) > most ? lines_of(paper, row, c) : most;
+	}
+	return (double)most + (paper->has_groups && begins_group(paper, row) ? .5 : 0);
+}
+
+static void print_row(const struct paper *paper, size_t row)
+{
+	for (size_t c = 0; c < paper->table->n_columns; c++) {
+		const char *text = cell_at(paper, row, c);
+		fputs(c > 0 ? " & " : "", paper->out);
+		if (paper->columns[c].is_number) {
+			const size_t n = mean_length(text);
+			print_formula(text, n, paper->out);
+			fputs(paper->columns[c].has_intervals ? " & " : "", paper->out);
+			print_formula(text + n, strlen(text + n), paper->out);
+		} else if (lines_of(paper, row, c) > 1) {
+			fputs("\\parbox[t]{13em}{\\raggedright\\hangindent1em ", paper->out);
+			print_text(text, paper->out);
+			fputs("\\strut}", paper->out);
+		} else {
+			print_text(text, paper->out);
+		}
+	}
+	fputs(" \\\\\n", paper->out);
+}
+
+/* The headings end in the same line. */
+static void print_headings(const struct paper *paper)
+{
+	for (size_t n_left = paper->n_heading_lines; n_left > 0; n_left--) {
+		for (size_t c = 0; c < paper->table->n_columns; c++) {
+			const struct paper_column *column = &paper->columns[c];
+			fprintf(paper->out, "%s%s", c > 0 ? " & " : "", column->has_intervals ? "\\multicolumn{2}{c}{" : "");
+			if (n_left <= column->n_lines) {
+				const char *const *line = &column->lines[column->n_lines - n_left];
+				latex_print_text(line[0], (size_t)(line[1] - line[0]) - (n_left > 1), paper->out);
+			}
+			fputs(column->has_intervals ? "}" : "", paper->out);
+		}
+		fputs(" \\\\\n", paper->out);
+	}
+}
+
+static struct paper_column plan_column(const struct paper *paper, size_t c)
+{
+	const char *heading = paper->table->headings[c].text;
+	struct paper_column column = {paper->table->headings[c].kind == TEXT_NUMBER, .n_lines = 1, .lines = {heading}};
+	size_t width = strlen(heading) / HEADING_LINES + 3;
+	width = width > HEADING_WIDTH ? width : HEADING_WIDTH;
+	for (size_t row = 0; row < paper->n_rows; row++) {
+		const char *text = cell_at(paper, row, c);
+		column.has_intervals |= column.is_number && text[mean_length(text)] != '\0';
+		width = lines_of(paper, row, c) == 1 && text_n_characters(text) > width ? text_n_characters(text) : width;
+	}
+	for (const char *blank = strchr(heading, ' '); blank != NULL; blank = strchr(blank + 1, ' ')) {
+		const size_t with_word = (size_t)(blank - column.lines[column.n_lines - 1]) + 1 + strcspn(blank + 1, " ");
+		if (with_word > width && blank[1] != '%' && column.n_lines < HEADING_LINES) {
+			column.lines[column.n_lines++] = blank + 1;
+		}
+	}
+	column.lines[column.n_lines] = heading + strlen(heading);
+	return column;
+}
+
+static void print_tabular(const struct paper *paper, size_t first, size_t end)
+{
+	fputs("\\resizebox{\\ifdim\\width>\\linewidth\\linewidth\\else\\width\\fi}{!}{%\n\\begin{tabular}{", paper->out);
+	for (size_t c = 0; c < paper->table->n_columns; c++) {
+		const struct paper_column *column = &paper->columns[c];
+		fputs(column->has_intervals ? "r@{}l" : column->is_number ? "r" : "l", paper->out);
+	}
+	fputs("}\n\\toprule\n", paper->out);
+	print_headings(paper);
+	fputs("\\midrule\n", paper->out);
+	for (size_t row = first; row < end; row++) {
+		fputs(row > first && paper->has_groups && begins_group(paper, row) ? "\\addlinespace\n" : "", paper->out);
+		print_row(paper, row);
+	}
+	fputs("\\bottomrule\n\\end{tabular}}\n", paper->out);
+}
+
+/* The label consists of the caption's first words. */
+static void print_caption(const char *caption, FILE *out)
+{
+	fputs("\\caption{", out);
+	print_text(caption, out);
+	fputs("}\n\\label{tab:", out);
+	size_t n_words = 0;
+	for (const char *c = caption; *c != '\0' && *c != '.'; c++) {
+		const bool begins_word = isalnum((unsigned char)*c) && (c == caption || !isalnum((unsigned char)c[-1]));
+		n_words += begins_word;
+		if (isalnum((unsigned char)*c) && n_words <= 5) {
+			fprintf(out, "%s%c", begins_word && n_words > 1 ? "-" : "", tolower((unsigned char)*c));
+		}
+	}
+	fputs("}\n", out);
+}
+
+static void print_part(const struct paper *paper, size_t first, size_t end, const char *caption, const char *notes)
+{
+	fputs("\\begin{table}[tbp]\n\\centering\n", paper->out);
+	if (first == 0) {
+		print_caption(caption, paper->out);
+	} else {
+		fputs("\\addtocounter{table}{-1}\\def\\theHtable{\\thetable.\\the\\inputlineno}\n"
+			  "\\caption[Continued.]{Continued.}\n",
+			paper->out);
+	}
+	fputs("\\smallskip\\small\\setlength{\\tabcolsep}{4pt}\n", paper->out);
+	print_tabular(paper, first, end);
+	if (notes[0] != '\0') {
+		fputs("\\par\\smallskip\\parbox{\\linewidth}{\\footnotesize ", paper->out);
+		print_text(notes, paper->out);
+		fputs("}\n", paper->out);
+	}
+	fputs("\\end{table}\n", paper->out);
+}
+
+/* Divides the rows into the fewest parts that fit a page, of about equal heights. A part prefers to end with a group. */
+static void print_parts(const struct paper *paper, const char *caption, const char *notes)
+{
+	const double room = fmax(PART_LINES_MIN, PAGE_LINES - (double)(strlen(caption) + strlen(notes)) / LINE_CHARACTERS);
+	double rest = 0;
+	for (size_t row = 0; row < paper->n_rows; row++) {
+		rest += height_of(paper, row);
+	}
+	size_t first = 0;
+	do {
+		const double n_later = ceil(rest / room) - 1, even = rest / (n_later + 1);
+		size_t end = first;
+		for (double height = 0; end < paper->n_rows && height < even; end++) {
+			if (height > even - 3 && rest <= n_later * room && begins_group(paper, end)) {
+				break;
+			}
+			height += height_of(paper, end);
+			rest -= height_of(paper, end);
+		}
+		print_part(paper, first, end, caption, notes);
+		first = end;
+	} while (first < paper->n_rows);
+}
+
+void paper_table_print(struct text_table *table, const char *caption, const char *notes, FILE *out)
+{
+	assert(table->n_columns > 0);
+	char *text;
+	size_t n_bytes, n_groups = 1;
+	struct paper paper = {table, memory_zeroed(table->n_columns, sizeof(*paper.columns)),
+		.n_rows = table->n_cells / table->n_columns, .out = must(open_memstream(&text, &n_bytes))};
+	for (size_t c = 0; c < table->n_columns; c++) {
+		paper.columns[c] = plan_column(&paper, c);
+		if (paper.columns[c].n_lines > paper.n_heading_lines) {
+			paper.n_heading_lines = paper.columns[c].n_lines;
+		}
+	}
+	for (size_t row = 0; row < paper.n_rows; row++) {
+		n_groups += begins_group(&paper, row);
+	}
+	paper.has_groups = 2 * n_groups <= paper.n_rows;
+	print_parts(&paper, caption, notes);
+	fclose(paper.out);
+	fputs("% needs \\usepackage{booktabs,graphicx}\n", out);
+	if (text_n_characters(text) < n_bytes) {
+		fprintf(out,
+			"%% Some letters need \\usepackage[T1]{fontenc}, or LuaLaTeX with a font that has them. pdfLaTeX prints a\n"
+			"%% framed question mark for a letter that it does not know.\n"
+			"\\begingroup\\expandafter\\def\\csname UTFviii@undefined@err\\endcsname#1{\\fbox{?}}\n%s\\endgroup\n",
+			text);
+	} else {
+		fputs(text, out);
+	}
+	free(text);
+	free(paper.columns);
+	text_table_finish(table);
+}
+
+const char *paper_key_heading(const struct frame *frame, const char *key)
+{
+	const int at = frame_factor(frame, key);
+	for (int other = 0; at >= 0 && other < (int)frame->n_factors; other++) {
+		if (other != at && strcmp(frame->factors[other].bare, frame->factors[at].bare) == 0) {
+			return NULL;
+		}
+	}
+	return at < 0 ? NULL : factor_heading(&frame->factors[at]);
+}
+
+void paper_key_value(const struct frame *frame, const char *key, size_t row, char out[PAPER_WORDS_BYTES])
+{
+	const int at = frame_factor(frame, key);
+	assert(at >= 0);
+	factor_level(out, PAPER_WORDS_BYTES, &frame->factors[at], frame->factors[at].of_row[row], VALUE_CHARACTERS);
+}

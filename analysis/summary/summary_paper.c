@@ -1,0 +1,130 @@
+/* The caption and the notes of the summary as a table for a paper. */
+#include "summary_runs.h"
+
+#include "analysis/paper_table.h"
+#include "base/memory.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* The notes explain each of these that some number or verdict has. */
+static const struct {
+	enum text_column kind;
+	const char *mark, *meaning;
+} marks[] = {
+	{TEXT_NUMBER, "±", "± gives the half-width of the 95 % confidence interval (Student's t)."},
+	{TEXT_NUMBER, "[", "Brackets give the 95 % confidence interval of a share."},
+	{TEXT_NUMBER, "(n=", "A mean over fewer replications has their number n beside it."},
+	{TEXT_WORDS, "unsafe", "An unsafe run violated an invariant."},
+	{TEXT_WORDS, "stalled", "A stalled run stopped making progress."},
+	{TEXT_WORDS, "overloaded", "In an overloaded run, items arrived faster than they were answered."},
+	{TEXT_WORDS, "limit", "A run that reached a limit was stopped early."},
+	{TEXT_WORDS, "failed", "Failed runs could not be executed, and are left out."},
+	{TEXT_WORDS, "%", "The percentages of a verdict are shares of the items."},
+};
+
+static bool has_mark(const struct text_table *table, enum text_column kind, const char *mark)
+{
+	for (size_t i = 0; i < table->n_cells; i++) {
+		if (table->headings[i % table->n_columns].kind == kind && strstr(table->cells[i], mark) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void explain_cells(const struct summary *summary, const struct text_table *table, FILE *out)
+{
+	bool has_plain = false, has_dash = false, has_counts = false;
+	for (size_t i = 0; i < table->n_cells; i++) {
+		const enum text_column kind = table->headings[i % table->n_columns].kind;
+		const char *text = table->cells[i];
+		has_dash |= kind == TEXT_NUMBER && strcmp(text, "-") == 0;
+		has_plain |= kind == TEXT_NUMBER && strcmp(text, "-") != 0 && strchr(text, ' ') == NULL;
+		has_counts |= kind == TEXT_WORDS && isdigit((unsigned char)text[0]);
+	}
+	for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+		if (has_mark(table, marks[i].kind, marks[i].mark)) {
+			fprintf(out, "%s\n", marks[i].meaning);
+		}
+	}
+	if (has_counts) {
+		fputs("A number before a verdict counts replications.\n", out);
+	}
+	if (has_plain && (has_mark(table, TEXT_NUMBER, "±") || has_mark(table, TEXT_NUMBER, "["))) {
+		fputs("A number without an interval is the same in all replications.\n", out);
+	}
+	if (has_dash) {
+		const bool hides = summary_hides_latencies(summary) && has_mark(table, TEXT_WORDS, "%");
+		fprintf(out, "A dash means that no run has a value%s.\n",
+			hides ? ", or that too many items are unanswered for a latency" : "");
+	}
+}
+
+static void describe_replications(const struct summary *summary, FILE *out)
+{
+	const struct replication_counts counts = summary_count_replications(summary);
+	if (counts.most < 2) {
+		fputs("Each value is from one run.", out);
+	} else if (counts.n_identical == summary->n_points) {
+		fputs("All replications are identical, since nothing is random.", out);
+	} else if (counts.least < counts.most) {
+		fprintf(out, "Means over %zu to %zu replications.", counts.least, counts.most);
+	} else {
+		fprintf(out, "Means over %zu replications.", counts.most);
+	}
+}
+
+struct paper_title summary_title(const struct summary *summary)
+{
+	struct paper_title title = {""};
+	const char *text = summary->file != NULL ? scenario_point(summary->file, 0)->title
+											 : settings_get(summary->settings, 0, "title");
+	if (text != NULL && text[0] != '\0') {
+		snprintf(title.text, sizeof(title.text), "%.400s%s", text,
+			strchr(".?!", text[strlen(text) - 1]) != NULL ? " " : ". ");
+	}
+	return title;
+}
+
+/* "Results by protocol and validators." The headings lose their units. */
+static void describe_keys(const struct text_table *table, FILE *out)
+{
+	size_t n = 0;
+	while (n < table->n_columns && table->headings[n].kind == TEXT_SETTING) {
+		n++;
+	}
+	for (size_t k = 0; k < n; k++) {
+		const char *heading = table->headings[k].text, *unit = strstr(heading, " (");
+		fputs(k == 0 ? "Results by " : k + 1 < n ? ", " : " and ", out);
+		fprintf(out, "%.*s%s", (int)(unit == NULL ? strlen(heading) : (size_t)(unit - heading)), heading,
+			k + 1 < n ? "" : ". ");
+	}
+}
+
+void summary_print_paper(const struct summary *summary, struct text_table *table, const struct summary_columns *columns,
+	const char *remarks, FILE *out)
+{
+	char *caption, *notes;
+	size_t n_bytes;
+	FILE *words = must(open_memstream(&caption, &n_bytes));
+	fputs(summary_title(summary).text, words);
+	if (ftell(words) == 0) {
+		describe_keys(table, words);
+	}
+	describe_replications(summary, words);
+	fclose(words);
+	words = must(open_memstream(&notes, &n_bytes));
+	explain_cells(summary, table, words);
+	fputs(remarks, words);
+	summary_print_caveats(summary, columns, true, words);
+	fclose(words);
+	for (char *line = strchr(notes, '\n'); line != NULL; line = strchr(line + 1, '\n')) {
+		line[1] = (char)toupper((unsigned char)line[1]);
+	}
+	notes[0] = (char)toupper((unsigned char)notes[0]);
+	paper_table_print(table, caption, notes, out);
+	free(caption);
+	free(notes);
+}
