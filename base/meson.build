@@ -6,6 +6,7 @@ base_sources = files(
   'cleanup.c',
   'claim_form.c',
   'condition.c',
+  'declared_notes.c',
   'facts.c',
   'file_digest.c',
   'foreign_file_formats.c',

@@ -127,7 +127,7 @@ static bool begin(struct merge *merge)
 		return false;
 	}
 	merge->header = *results_header(merge->first);
-	merge->header.notes = NULL; /* they are about one shard */
+	merge->header.notes = merge->header.note_records = NULL; /* they are about one shard */
 	struct diagnostics *diagnostics = diagnostics_create();
 	const char *text = merge->header.scenario;
 	merge->file = scenario_parse(text, strlen(text), merge->paths[0], ".", NULL, 0, diagnostics);
@@ -227,7 +227,7 @@ static char *add_notes(const struct merge *merge, struct journal *journal, struc
 		notes = sweep_notes(&(struct sweep_runs){merge->file, summary, merge->until}, &merge->header);
 	}
 	summary_destroy(summary);
-	if (notes != NULL && merge->header.settings != NULL && !journal_add_notes(journal, notes, error)) {
+	if (notes != NULL && merge->header.settings != NULL && !journal_add_notes(journal, notes, "", error)) {
 		free(notes);
 		return NULL;
 	}

@@ -330,7 +330,7 @@ static bool complete(const struct job *job, struct journal *journal, const struc
 	const char *runs_path, struct results_error *error)
 {
 	char *notes = sweep_notes(&(struct sweep_runs){job->file, summary, job->until}, job->header);
-	const bool noted = journal_add_notes(journal, notes, error);
+	const bool noted = journal_add_notes(journal, notes, "", error);
 	free(notes);
 	if (!noted) {
 		journal_close(journal);

@@ -10,14 +10,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NOTE "note: "
+#define BEGINNING "note: "
 
 void print_unmet_note(const struct sweep_runs *runs, FILE *out)
 {
 	const uint64_t n = runs->until == NULL ? 0 : stopping_rule_n_unmet(runs->until);
 	if (n > 0) {
 		fprintf(out,
-			"\n" NOTE
+			"\n" BEGINNING
 			"%llu point%s reached the maximum of %lld replications before `replications.until` was satisfied\n",
 			(unsigned long long)n, n == 1 ? "" : "s", (long long)scenario_point(runs->file, 0)->replications);
 	}
@@ -35,7 +35,7 @@ static void remove_note_marks(char *text)
 {
 	char *to = text, *rest;
 	for (const char *line = strtok_r(text, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
-		line += strncmp(line, NOTE, strlen(NOTE)) == 0 ? strlen(NOTE) : 0;
+		line += strncmp(line, BEGINNING, strlen(BEGINNING)) == 0 ? strlen(BEGINNING) : 0;
 		const size_t length = strlen(line);
 		memmove(to, line, length);
 		to[length] = '\n';

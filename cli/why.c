@@ -169,9 +169,10 @@ static void print_workload_notes(const struct run_summary *summary)
 {
 	struct text_wrapping wrapping;
 	FILE *out = text_wrap_begin(&wrapping, stdout);
-	char note[NOTE_BYTES];
-	for (const char *notes = summary->remarks[0]; note_list_next(&notes, note);) {
-		fprintf(out, "\nnote on the whole run: %s\n", note);
+	struct note_record note;
+	for (const char *texts = summary->notes, *records = summary->note_records;
+		 note_record_next(&texts, &records, &note);) {
+		fprintf(out, "\nnote on the whole run: %s\n", note.text);
 	}
 	text_wrap_end(&wrapping, 0);
 }

@@ -131,11 +131,9 @@ static void remark_on_shares(const struct lab *lab)
 		}
 	}
 	if (busy.n > 0) {
-		char text[400];
-		snprintf(text, sizeof(text),
-			"clients left a failed validator, and validator%s %s got more than %g times an equal share of the requests. %s",
-			busy.n > 1 ? "s" : "", busy.text, UNEVEN, advice(lab));
-		outside_note(lab->environment, "uneven-failover", text);
+		outside_add_note(lab->environment,
+			NOTE("uneven-failover", PHRASE("validator%s %s", busy.n > 1 ? "s" : "", busy.text), PHRASE("%g", UNEVEN),
+				advice(lab)));
 	}
 }
 
@@ -150,12 +148,8 @@ static void remark_on_blocks(const struct lab *lab)
 		}
 	}
 	if (full.n > 0 && 3 * full.n <= lab->world.n_validators) {
-		char text[400];
-		snprintf(text, sizeof(text),
-			"only validator%s %s had full blocks for most of the run, so the latency includes the queue there. Raise "
-			"`protocol.batch`, or spread the load",
-			full.n > 1 ? "s" : "", full.text);
-		outside_note(lab->environment, "full-blocks latency_mean_s", text);
+		outside_add_note(
+			lab->environment, NOTE("full-blocks", PHRASE("validator%s %s", full.n > 1 ? "s" : "", full.text)));
 	}
 }
 
@@ -163,8 +157,7 @@ void failover_remark(const struct lab *lab)
 {
 	if (lab->app->has_clients && lab->common->failover == FAILOVER_SPREAD &&
 		lab->clients->policy == CLIENT_OWN_VALIDATOR) {
-		outside_note(lab->environment, "idle-failover",
-			"`workload.failover` has no effect: under this protocol, a client stays with its validator even after a crash");
+		outside_add_note(lab->environment, NOTE("idle-failover"));
 	}
 	if (lab->clients->n_received != NULL && lab->clients->any_turned) {
 		remark_on_shares(lab);

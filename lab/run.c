@@ -257,41 +257,20 @@ static void measure_run(struct lab *lab, struct run_summary *summary)
 	idle_causes_write(lab, summary->idle_causes, sizeof(summary->idle_causes));
 }
 
-/* Adds notes with their records. `record` NULL: that of outside_note, if there is one. */
-static void add_notes(const struct lab *lab, const char *texts, const char *record, struct run_summary *summary)
-{
-	struct note_record note;
-	for (const char *none = ""; note_record_next(&texts, &none, &note);) {
-		const char *words = record != NULL ? record : note.words;
-		for (const struct recorded_note *own = lab->measure->findings.notes; own != NULL; own = own->next) {
-			words = strcmp(own->text, note.text) == 0 ? own->record : words;
-		}
-		const size_t n_before = strlen(summary->notes);
-		note_list_add(summary->notes, NOTE_LIST_BYTES, note.text);
-		if (summary->notes[n_before] != '\0') {
-			note_records_add(summary->note_records, sizeof(summary->note_records), words);
-		}
-	}
-}
-
 static void collect_notes(const struct lab *lab, struct run_summary *summary)
 {
 	summary->range_findings = lab->environment->range == NULL ? 0 : lab->environment->range->findings;
-	note_list_add(summary->remarks[0], REMARK_BYTES, lab->environment->remark);
-	note_list_add(
-		summary->remarks[1], REMARK_BYTES, lab->treasury != NULL ? lab->treasury->remark : external_remark(lab));
-	add_notes(lab, summary->remarks[0], NULL, summary);
-	add_notes(lab, summary->remarks[1], NULL, summary);
-	final_wait_notes(lab, add_notes, summary);
+	outside_remark(lab->environment, external_remark(lab));
+	final_wait_notes(lab);
 	for (unsigned bit = 0; bit < 64 && summary->range_findings >> bit != 0; bit++) {
 		if (summary->range_findings >> bit & 1) {
-			char text[RANGE_NOTE_BYTES];
 			const struct workload_common *workload = lab->scenario->workload.settings;
-			range_note(bit, workload_population(&lab->scenario->workload) > 0,
-				workload->quorum >= lab->scenario->n_validators, text);
-			add_notes(lab, text, "outside-honest outside_honest", summary);
+			const bool of_clients = workload_population(&lab->scenario->workload) > 0;
+			outside_add_note(
+				lab->environment, range_note(bit, of_clients, workload->quorum >= lab->scenario->n_validators));
 		}
 	}
+	note_list_store(&lab->measure->findings.notes, summary->notes, summary->note_records);
 }
 
 static void finish_node(void *node)

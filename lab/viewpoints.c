@@ -11,7 +11,6 @@
 #include "workloads/items.h"
 
 #define NAMED_KPIS_MAX 3
-#define UNEQUAL_TURNS "honest validators decided differently and answered unequal numbers of items"
 #define FIRST_TURN_ENTITY 2 /* of RANDOM_ARRIVALS */
 
 /* How well a validator stands for the honest ones, from the worst to the best. */
@@ -216,14 +215,9 @@ static void remark_turns(const struct lab *lab)
 	const bool is_remainder = most == fewest + 1;
 	const bool is_drawn = is_remainder && honest_take_turns(lab) && turns_of(lab)->has_attackers;
 	if (some_were_down && !is_remainder) {
-		outside_note(lab->environment, "turns-after-crash",
-			UNEQUAL_TURNS
-			", since a crash costs a validator its turns. The errors describe the answers that clients got. "
-			"Crash another validator to see whether this matters");
+		outside_add_note(lab->environment, NOTE("turns-after-crash"));
 	} else if (!is_drawn || most >= 2 * fewest) {
-		outside_note(lab->environment, "unequal-turns",
-			UNEQUAL_TURNS
-			", so the errors depend on which of them were asked. Use more items, or a multiple of the honest validators");
+		outside_add_note(lab->environment, NOTE("unequal-turns"));
 	}
 }
 
@@ -231,9 +225,7 @@ void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const 
 {
 	remark_turns(lab);
 	if (ends_before_closings(lab)) {
-		outside_note(lab->environment, "open-closings disagreement divergence",
-			"the run ended while some honest validators still waited for reports of its last items, "
-			"so `disagreement` and `divergence` lack their decisions of these items. More items make this effect smaller");
+		outside_add_note(lab->environment, NOTE("open-closings"));
 	}
 	const uint32_t witness = viewpoint_witness(lab);
 	const bool is_honest = standing_of(lab, witness) != UNFIT;
@@ -242,23 +234,22 @@ void viewpoint_remark(const struct lab *lab, const struct kpi_list *list, const 
 	}
 	/* A KPI of a feature that is off is 0, but so are all KPIs of a replica that has been cut off from the log. */
 	const bool is_cut_off = lab->protocol->ordered && replica_of(lab, witness)->n_applied == 0;
-	char names[NAMED_KPIS_MAX * 48] = "", record[2 * NOTE_BYTES] = "one-replica";
+	char names[NAMED_KPIS_MAX * 48] = "", kpis[NOTE_BYTES] = "";
 	size_t n = 0;
 	for (size_t i = 0; i < list->n; i++) {
 		if (isnan(values[i]) || (values[i] == 0 && !is_cut_off) || !kpi_describes_replica(lab, list, i)) {
 			continue;
 		}
-		const size_t at = strlen(names), end = strlen(record);
-		snprintf(record + end, sizeof(record) - end, " %s", list->kpis[i]->name);
+		const size_t at = strlen(names), end = strlen(kpis);
+		snprintf(kpis + end, sizeof(kpis) - end, "%s%s", end > 0 ? " " : "", list->kpis[i]->name);
 		if (n < NAMED_KPIS_MAX) {
 			snprintf(names + at, sizeof(names) - at, "%s`%.40s`", n++ > 0 ? ", " : "", list->kpis[i]->name);
 		}
 	}
 	if (n > 0) {
-		char text[320];
-		snprintf(text, sizeof(text), "%s, and the KPIs of one replica describe only validator %u (%s%s)",
-			is_honest ? "honest replicas differ at the end" : "no honest validator is up at the end", witness,
-			n == NAMED_KPIS_MAX ? "such as " : "", names);
-		outside_note(lab->environment, record, text);
+		const char *state = is_honest ? "honest replicas differ" : "no honest validator is up";
+		outside_add_note(lab->environment,
+			NOTE_ON(kpis, "one-replica", state, PHRASE("%u", witness),
+				PHRASE("%s%s", n == NAMED_KPIS_MAX ? "such as " : "", names)));
 	}
 }

@@ -41,12 +41,6 @@ struct journal_head {
 	uint64_t check; /* hash of the fields above */
 };
 
-/* Precedes the text of results_header.inputs, the description, and the notes. */
-struct part_head {
-	uint64_t bytes;
-	uint64_t check; /* hash of the text */
-};
-
 struct journal {
 	char *path, *path_partial, *path_journal; /* NULL for a journal without a name */
 	int fd;                                   /* locked against other processes while it is open */
@@ -248,10 +242,7 @@ static bool write_description(struct journal *journal)
 	size_t n_bytes = 0; /* a journal without a name ends with its process, and needs none */
 	char *bytes = journal->path ? description_write(&journal->header, journal->schemas, &n_bytes)
 								: memory_copy_text("");
-	struct part_head head = {n_bytes, XXH3_64bits(bytes, n_bytes)};
-	struct iovec parts[] = {{&head, sizeof(head)}, {bytes, n_bytes}};
-	bool written = write_at(journal->fd, parts, 2, journal->end);
-	journal->end += sizeof(head) + n_bytes;
+	bool written = write_part(journal->fd, bytes, n_bytes, &journal->end);
 	free(bytes);
 	return written;
 }
@@ -325,23 +316,6 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 			"cannot write %s: it would replace unfinished work of %s (%s); %sname another file, or "
 			"discard that work with --force",
 			journal->path, what, journal->path_journal, way);
-}
-
-/* Reads the part at *offset, and moves the offset behind it. Returns NULL if it is damaged. The caller frees it. */
-static char *read_part(int fd, uint64_t *offset, uint64_t file_bytes)
-{
-	struct part_head head = {0};
-	if (read_at(fd, &head, sizeof(head), *offset) != READ_WHOLE || head.bytes > file_bytes) {
-		return NULL;
-	}
-	char *bytes = memory_zeroed(head.bytes + 1, 1);
-	if (read_at(fd, bytes, head.bytes, *offset + sizeof(head)) != READ_WHOLE ||
-		XXH3_64bits(bytes, head.bytes) != head.check) {
-		free(bytes);
-		return NULL;
-	}
-	*offset += sizeof(head) + head.bytes;
-	return bytes;
 }
 
 /* Reads the list of input files behind a header, and sets *end to its end. Returns NULL if it is damaged. */
@@ -607,14 +581,15 @@ bool journal_keep(struct journal *journal, bool (*wanted)(const void *context, u
 	return read;
 }
 
-bool journal_add_notes(struct journal *journal, const char *notes, struct results_error *error)
+bool journal_add_notes(struct journal *journal, const char *notes, const char *records, struct results_error *error)
 {
 	assert(journal->header.notes == NULL);
-	char *copy = memory_copy_text(notes);
-	journal->header.notes = copy;
-	struct part_head head = {strlen(copy), XXH3_64bits(copy, strlen(copy))};
-	struct iovec parts[] = {{&head, sizeof(head)}, {copy, head.bytes}};
-	return write_at(journal->fd, parts, 2, journal->end) || cannot_append(journal, error);
+	journal->header.notes = memory_copy_text(notes);
+	journal->header.note_records = memory_copy_text(records);
+	uint64_t end = journal->end;
+	return (write_part(journal->fd, notes, strlen(notes), &end) &&
+			   write_part(journal->fd, records, strlen(records), &end)) ||
+		cannot_append(journal, error);
 }
 
 static bool write_runs(struct journal *journal, struct writer *writer, struct results_error *error)
@@ -743,6 +718,7 @@ struct journal *journal_read(const char *path, struct results_error *error)
 	}
 	uint64_t end = journal->end;
 	journal->header.notes = read_part(fd, &end, (uint64_t)status.st_size);
+	journal->header.note_records = read_part(fd, &end, (uint64_t)status.st_size);
 	return journal;
 }
 

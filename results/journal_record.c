@@ -5,6 +5,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 #include <xxhash.h>
@@ -234,4 +235,29 @@ unsigned char *run_pack(const struct table_schema schemas[TABLES_MAX], uint64_t 
 		}
 	}
 	return packed;
+}
+
+char *read_part(int fd, uint64_t *offset, uint64_t file_bytes)
+{
+	struct part_head head = {0};
+	if (read_at(fd, &head, sizeof(head), *offset) != READ_WHOLE || head.bytes > file_bytes) {
+		return NULL;
+	}
+	char *bytes = memory_zeroed(head.bytes + 1, 1);
+	if (read_at(fd, bytes, head.bytes, *offset + sizeof(head)) != READ_WHOLE ||
+		XXH3_64bits(bytes, head.bytes) != head.check) {
+		free(bytes);
+		return NULL;
+	}
+	*offset += sizeof(head) + head.bytes;
+	return bytes;
+}
+
+bool write_part(int fd, const char *bytes, size_t n_bytes, uint64_t *offset)
+{
+	struct part_head head = {n_bytes, XXH3_64bits(bytes, n_bytes)};
+	struct iovec parts[] = {{&head, sizeof(head)}, {(void *)(uintptr_t)bytes, n_bytes}};
+	const bool written = write_at(fd, parts, 2, *offset);
+	*offset += sizeof(head) + n_bytes;
+	return written;
 }

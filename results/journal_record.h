@@ -29,6 +29,17 @@ enum read_result read_at(int fd, void *into, size_t bytes, uint64_t offset);
 /* Writes all parts and modifies `parts`. False: see errno. */
 bool write_at(int fd, struct iovec *parts, int n_parts, uint64_t offset);
 
+/* Precedes the text of results_header.inputs, the description, the notes, and their records. */
+struct part_head {
+	uint64_t bytes;
+	uint64_t check; /* hash of the text */
+};
+
+/* Reads the part at *offset, and moves the offset behind it. Returns NULL if it is damaged. The caller frees it. */
+char *read_part(int fd, uint64_t *offset, uint64_t file_bytes);
+/* Writes a part at *offset, and moves the offset behind it. False: see errno. */
+bool write_part(int fd, const char *bytes, size_t n_bytes, uint64_t *offset);
+
 /* Reads and checks the record at `offset` in a file of `file_bytes`. READ_SHORT: there is no complete record. */
 enum read_result record_read(int fd, const struct table_schema schemas[TABLES_MAX], uint64_t n_runs, uint64_t offset,
 	uint64_t file_bytes, struct record_buffer *buffer);

@@ -206,6 +206,7 @@ static bool read_header(struct results_file *file, struct results_error *error)
 	header->inputs = read_long_text(file->file, "inputs");
 	header->settings = read_long_text(file->file, "settings");
 	header->notes = read_long_text(file->file, "notes");
+	header->note_records = read_long_text(file->file, "note_records");
 	header->tables = read_text(file->file, "data_tables");
 	header->shard = read_text(file->file, "shard");
 	return read_integer(file->file, "seed", H5T_NATIVE_UINT64, &header->seed) || lacks(file, "seed", error);

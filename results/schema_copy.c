@@ -60,6 +60,7 @@ struct results_header header_copy(const struct results_header *header)
 		.tables = header->tables ? memory_copy_text(header->tables) : NULL,
 		.settings = header->settings ? memory_copy_text(header->settings) : NULL,
 		.notes = header->notes ? memory_copy_text(header->notes) : NULL,
+		.note_records = header->note_records ? memory_copy_text(header->note_records) : NULL,
 		.shard = header->shard ? memory_copy_text(header->shard) : NULL,
 	};
 }
@@ -75,5 +76,6 @@ void header_finish(struct results_header *header)
 	text_free(header->tables);
 	text_free(header->settings);
 	text_free(header->notes);
+	text_free(header->note_records);
 	*header = (struct results_header){0};
 }

@@ -138,6 +138,7 @@ static bool write_header(struct writer *writer, const struct results_header *hea
 		(!header->inputs || write_long_text(writer->file, "inputs", header->inputs)) &&
 		(!header->settings || write_long_text(writer->file, "settings", header->settings)) &&
 		(!header->notes || write_long_text(writer->file, "notes", header->notes)) &&
+		(!header->note_records || write_long_text(writer->file, "note_records", header->note_records)) &&
 		(!header->tables || write_tables(writer->file, header->tables)) &&
 		(!header->shard || write_text(writer->file, "shard", header->shard)) &&
 		write_scenario(writer->file, header->scenario);

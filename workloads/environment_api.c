@@ -102,19 +102,20 @@ struct arena *outside_arena(struct outside *outside)
 	return outside->arena;
 }
 
-void outside_remark(struct outside *outside, const char *text)
-{
-	note_list_add(outside->remark, sizeof(outside->remark), text);
-}
-
 void outside_note(struct outside *outside, const char *record, const char *text)
 {
-	const size_t n_before = strlen(outside->remark);
-	outside_remark(outside, text);
-	if (outside->findings != NULL && outside->remark[n_before] != '\0') {
-		struct recorded_note *note = arena_new(outside->arena, struct recorded_note);
-		*note = (struct recorded_note){
-			arena_strdup(outside->arena, record), arena_strdup(outside->arena, text), outside->findings->notes};
-		outside->findings->notes = note;
+	outside->has_notes |= text[0] != '\0';
+	if (outside->findings != NULL) {
+		note_list_add(&outside->findings->notes, record, text);
 	}
+}
+
+void outside_remark(struct outside *outside, const char *text)
+{
+	outside_note(outside, NULL, text);
+}
+
+void outside_add_note(struct outside *outside, struct note_record note)
+{
+	outside_note(outside, note.words, note.text);
 }

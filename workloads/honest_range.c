@@ -62,7 +62,7 @@ static const char quorum_of_clients[] =
 static const char full_quorum[] =
 	"Missing reports are the cause: the quorum is all validators, but honest reports were lost or missed a deadline";
 
-void range_note(unsigned bit, bool of_clients, bool waits_for_all, char text[RANGE_NOTE_BYTES])
+struct note_record range_note(unsigned bit, bool of_clients, bool waits_for_all)
 {
 	assert(bit / RANGE_PARTS < BOUNDS);
 	assert(causes[bit % RANGE_PARTS] != NULL);
@@ -78,10 +78,8 @@ void range_note(unsigned bit, bool of_clients, bool waits_for_all, char text[RAN
 	if (bit % RANGE_PARTS == RANGE_QUORUM && (of_clients || waits_for_all)) {
 		cause = of_clients ? quorum_of_clients : full_quorum;
 	}
-	snprintf(text, RANGE_NOTE_BYTES,
-		"%s. Overall, the attackers %s%s, but the aggregator's guarantee depends on the reports that count for each "
-		"decision. %s",
-		finding, bound->words, bound->share > 0 && !bound->by_stake ? senders : "", cause);
+	return NOTE("outside-honest", finding,
+		PHRASE("%s%s", bound->words, bound->share > 0 && !bound->by_stake ? senders : ""), cause);
 }
 
 static const struct range_bound *declared_bound(const struct plugin_value *aggregator)

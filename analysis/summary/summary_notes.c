@@ -178,6 +178,17 @@ static void print_counts(const struct summary *summary, FILE *out)
 	}
 }
 
+/* Do the notes differ only in details, such as the number of a validator? */
+static bool notes_are_alike(const struct note_record *a, const struct note_record *b)
+{
+	const struct note_declaration *declared = note_declared(a->words);
+	if (declared == NULL || declared == note_declared("remark")) {
+		return strcmp(a->text, b->text) == 0;
+	}
+	const char *one = strstr(a->words, " variant="), *other = strstr(b->words, " variant=");
+	return declared == note_declared(b->words) && (one == NULL || other == NULL || strcmp(one, other) == 0);
+}
+
 static bool has_note(const struct summary *summary, size_t point, const struct run_values *run, const void *note)
 {
 	struct note_record own;

@@ -189,11 +189,7 @@ void repairs_count_answers(struct lab *lab, uint64_t from, uint64_t to)
 
 void repairs_note_weaker(struct lab *lab, const char *invariant)
 {
-	char text[NOTE_BYTES];
-	snprintf(text, sizeof(text),
-		"the first answers break `%.40s`. This is the weaker guarantee of `%.40s`, and no safety violation", invariant,
-		lab->protocol->plugin.name);
-	outside_note(lab->environment, "weaker-guarantee", text);
+	outside_add_note(lab->environment, NOTE("weaker-guarantee", invariant, lab->protocol->plugin.name));
 	lab->replicas->repairs->is_weaker = true;
 }
 
@@ -210,8 +206,7 @@ void repairs_conclude(struct lab *lab)
 	/* Transactions that are merely under way at `stop.time` need no note. */
 	if (!convergence_is_reached(lab) &&
 		(lab->world.n_cuts > 0 || repairs->healed_at != SIM_NEVER || lab->ending.quiet_until > 0)) {
-		outside_note(lab->environment, "not-converged changed_rate",
-			"the run ended before the replicas had converged, so `changed_rate` lacks the answers that would change later");
+		outside_add_note(lab->environment, NOTE("not-converged"));
 	}
 }
 

@@ -7,9 +7,6 @@
 #include "watch/watch.h"
 #include "transaction_store.h"
 
-#define RATES "throughput_per_s steady_throughput_per_s availability served_in_time"
-#define COSTS "messages bytes messages_per_item bytes_per_item cpu_per_item_s cost_per_item"
-
 struct spent_by spent_by(const struct lab *lab, uint32_t validator)
 {
 	const struct world *world = &lab->world;
@@ -106,33 +103,27 @@ static bool arrivals_end_in_outage(const struct lab *lab)
 	return does;
 }
 
-void final_wait_notes(const struct lab *lab,
-	void (*add)(const struct lab *lab, const char *text, const char *record, struct run_summary *summary),
-	struct run_summary *summary)
+void final_wait_notes(const struct lab *lab)
 {
 	if (final_wait_load_end(lab) != SIM_NEVER) {
-		static const char words[] =
-			"some clients never got an answer, so rates and costs describe only the time in which the load was offered";
 		uint64_t oldest = lab->items->first;
 		while (item_of(lab, oldest)->accepted) {
 			oldest++;
 		}
 		const uint32_t client = item_of(lab, oldest)->client, n = lab->world.n_validators;
-		char text[NOTE_BYTES], record[NOTE_BYTES];
-		snprintf(text, sizeof(text), "%s. For example, %s %u was cut off, ignored or left behind", words,
-			client < n ? "the gateway of validator" : "client", client < n ? client : client - n);
-		snprintf(record, sizeof(record), "starved-clients " RATES " example=%zu", strlen(words));
-		add(lab, text, record, summary);
+		outside_add_note(lab->environment,
+			NOTE("starved-clients",
+				client < n ? PHRASE("the gateway of validator %u", client) : PHRASE("client %u", client - n)));
+	} else if (lab->ending.stalled && lab->scenario->stop.time_ns == SIM_NEVER) {
+		outside_add_note(lab->environment,
+			NOTE("depends-on-guard", "for `liveness_bound` (30 s if that is off)", "throughput, availability and costs",
+				"Set `stop.time` to compare them over the same time"));
 	} else if (lab->ending.stalled) {
-		add(lab,
-			lab->scenario->stop.time_ns == SIM_NEVER
-				? "the final outage lasts for `liveness_bound` (30 s if that is off), so throughput, availability and costs depend on this key. Set `stop.time` to compare them over the same time"
-				: "the final outage lasts until `stop.time`, so throughput and availability depend on this key. Costs count until the stall is noticed, at the latest after `liveness_bound`",
-			"depends-on-guard outage_max_s " RATES " " COSTS, summary);
+		outside_add_note(lab->environment,
+			NOTE("depends-on-guard", "until `stop.time`", "throughput and availability",
+				"Costs count until the stall is noticed, at the latest after `liveness_bound`"));
 	}
 	if (arrivals_end_in_outage(lab)) {
-		add(lab,
-			"the default `stop.items` ended the arrivals during a fault, which lowers the throughput: state a `stop.time` after the fault's end",
-			"arrivals-end-in-fault " RATES, summary);
+		outside_add_note(lab->environment, NOTE("arrivals-end-in-fault"));
 	}
 }

@@ -35,8 +35,6 @@ struct spent_by spent_by(const struct lab *lab, uint32_t validator);
 /* The end of the offered load if only starved clients waited after it; otherwise SIM_NEVER. */
 sim_time final_wait_load_end(const struct lab *lab);
 /* Calls `add` with the record and the text of each note on how the run's end affects its KPIs. */
-void final_wait_notes(const struct lab *lab,
-	void (*add)(const struct lab *lab, const char *text, const char *record, struct run_summary *summary),
-	struct run_summary *summary);
+void final_wait_notes(const struct lab *lab);
 
 #endif

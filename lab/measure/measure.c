@@ -29,6 +29,7 @@ void measure_destroy(struct measure *measure)
 	packed_finish(&measure->latencies);
 	packed_finish(&measure->commits);
 	warmup_finish(&measure->warmup);
+	note_list_finish(&measure->findings.notes);
 	free(measure->spent.by);
 	free(measure);
 }

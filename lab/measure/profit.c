@@ -61,9 +61,8 @@ static void remark_gas(struct lab *lab, double gas_ether)
 {
 	const struct treasury_settings *rewards = lab->scenario->rewards.settings;
 	const double pools_ether = (double)rewards->sessions * (double)rewards->pool / (double)MONEY_ETHER;
-	if (gas_ether > pools_ether && rewards->plan.pools.n == 0 && lab->environment->remark[0] == '\0') {
-		outside_note(lab->environment, "gas-exceeds-pools profit_of_honest profit_of_attackers",
-			"the validators' gas cost more than all reward pools hold: lower costs.gas_price, or raise rewards.pool");
+	if (gas_ether > pools_ether && rewards->plan.pools.n == 0 && !lab->environment->has_notes) {
+		outside_add_note(lab->environment, NOTE("gas-exceeds-pools"));
 	}
 }
 
@@ -76,9 +75,8 @@ static void remark_unpaid(struct lab *lab)
 		n += sim_time_to_s(item_of(lab, i)->arrived) + sim_time_to_s(lab->common->seal_ns) > end_s;
 	}
 	if (n > UNPAID_NOTED * (double)lab->items->n && rewards->plan.begins.n + rewards->plan.epochs.n == 0 &&
-		lab->environment->remark[0] == '\0') {
-		outside_note(lab->environment, "unpaid-items profit_of_honest profit_of_attackers",
-			"many items came after the last reward session, so their effort earned nothing: raise rewards.sessions");
+		!lab->environment->has_notes) {
+		outside_add_note(lab->environment, NOTE("unpaid-items"));
 	}
 }
 
@@ -112,17 +110,13 @@ static bool is_paid_late(const struct lab *lab)
 /* Shares of strategies that tell nothing about what pays. */
 static void remark_choices(struct lab *lab, const struct choices *choices)
 {
-	if (lab->environment->remark[0] != '\0') {
+	if (lab->environment->has_notes) {
 		return;
 	}
 	if (lab->environment->adversary->chosen != NULL && is_paid_late(lab)) {
-		outside_note(lab->environment, "late-rewards honest_share",
-			"decisions took longer than a reward session, so validators that choose could not tell which strategy "
-			"was paid: raise rewards.epoch");
+		outside_add_note(lab->environment, NOTE("late-rewards"));
 	} else if (is_still_trying(choices)) {
-		outside_note(lab->environment, "untried-strategies honest_share",
-			"after half of the items, those that choose had not yet learnt each strategy's profit, so honest_share "
-			"counts their trials: use more items");
+		outside_add_note(lab->environment, NOTE("untried-strategies"));
 	}
 }
 

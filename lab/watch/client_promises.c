@@ -17,6 +17,7 @@
 #include "transaction_store.h"
 #include "client_promises.h"
 #include "item_arrivals.h"
+#include "workloads/outside.h"
 
 #include <stdlib.h>
 
@@ -139,8 +140,7 @@ static transaction_id find_lost(const struct lab *lab, const struct accepted_set
 static void remark_unchecked(struct lab *lab)
 {
 	if (lab->ending.phase == PHASE_DRAINING && lab->clients->tentative_quorum == 0) {
-		outside_note(lab->environment, "unchecked-durability",
-			"`durability` was not checked for some accepted answers, because only attackers have executed their requests");
+		outside_add_note(lab->environment, NOTE("unchecked-durability"));
 	}
 }
 

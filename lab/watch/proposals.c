@@ -150,23 +150,16 @@ bool proposals_is_own(const struct node *node, uint64_t instance, const struct b
 void proposals_remark(struct lab *lab)
 {
 	const struct script_proposals *all = lab->watch->proposals.of_script;
-	char text[sizeof(lab->environment->remark)];
-	if (lab->environment->remark[0] != '\0' || lab->watch->n_committed == 0 || lab->protocol->external) {
+	if (lab->environment->has_notes || lab->watch->n_committed == 0 || lab->protocol->external) {
 		return;
 	}
 	if (!lab->watch->proposals.are_reported) {
 		bool has_collectors = lab->scenario->mempool.plugin != NULL;
 		if (lab->scenario->replies == REPLIERS_PROPOSER && lab->app->has_clients && !has_collectors) {
-			snprintf(text, sizeof(text),
-				"the protocol has not called `%s`, so all validators answer despite `replies: proposer`, and no commit "
-				"time is measured",
-				all != NULL ? "propose" : "node_proposed");
-			outside_note(lab->environment, "no-proposals commit_mean_s", text);
+			outside_add_note(lab->environment, NOTE("no-proposals", all != NULL ? "propose" : "node_proposed"));
 		}
 	} else if (all != NULL && all->n_misfits >= MISFITS_MIN &&
 		(double)all->n_misfits > MISFITS_SHARE * (double)all->n_filled) {
-		outside_note(lab->environment, "wrong-proposals commit_mean_s commit_p50_s commit_p99_s",
-			"instances often commit other transactions than `propose` has named for them, so the commit time is wrong. If "
-			"the instance is unknown at first, call `propose(transactions)` with a list");
+		outside_add_note(lab->environment, NOTE("wrong-proposals"));
 	}
 }

@@ -278,13 +278,11 @@ void totality_judge(struct lab *lab, const struct run_request *request, const st
 		}
 	}
 	if (probe.is_decided && probe.n_behind > 0 && may_be_slow(lab->scenario, &probe)) {
-		outside_note(lab->environment, "unchecked-totality validators_behind",
-			"a validator lags at the end, but `totality` was not checked, because it may only be slow");
+		outside_add_note(lab->environment, NOTE("unchecked-totality", "it may only be slow"));
 	} else if (probe.is_decided) {
 		lab->ending.n_behind = probe.n_behind;
 	} else if (has_waited_in_vain(lab)) {
-		outside_note(lab->environment, "unchecked-totality validators_behind",
-			"a validator lags at the end, but `totality` was not checked, because no further requests could be committed");
+		outside_add_note(lab->environment, NOTE("unchecked-totality", "no further requests could be committed"));
 	}
 	if (lab->ending.n_behind > 0) {
 		report(lab, &probe);

@@ -4,6 +4,7 @@ names = [
   'kernels',
   'money',
   'mser',
+  'note_list',
   'param_kind',
   'quantity',
   'sort_stable',

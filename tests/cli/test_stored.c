@@ -1,7 +1,6 @@
 /* A result file has the notes, settings and facts that its readers need, however it was made. */
 #include "program.h"
 
-#include "base/note_list.h"
 #include "base/spelling.h"
 #include "results/settings.h"
 
@@ -178,18 +177,6 @@ TEST(a_swept_value_has_one_spelling)
 	assert_string_equal(value_spelled("case", "0.2 s").text, "0.2 s");
 	assert_string_equal(
 		value_spelled("protocol", "{kind: external, command: 'b, a'}").text, "{kind: external, command: 'b, a'}");
-}
-
-TEST(a_full_list_of_notes_says_so)
-{
-	char list[REMARK_BYTES] = "", note[32];
-	note_list_add(list, sizeof(list), "one two | one | one two");
-	assert_string_equal(list, "one two | one");
-	for (int i = 0; i < 200; i++) {
-		snprintf(note, sizeof(note), "note %d", i);
-		note_list_add(list, sizeof(list), note);
-	}
-	assert_string_equal(strrchr(list, '|'), "| the run has further notes, for which there is no room");
 }
 
 ALL_TESTS_WITH(prepare, NULL);

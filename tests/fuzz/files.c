@@ -44,7 +44,7 @@ void fuzz_prepare_journals(void)
 	header.tables = "data.csv has 3 rows\n";
 	header.compress = true;
 	struct journal *journal = journal_with("../seeds/noted", &header);
-	journal_add_notes(journal, "A note.\n", &error);
+	journal_add_notes(journal, "A note.\n", "remark\n", &error);
 	journal_close(journal);
 }
 

@@ -164,11 +164,11 @@ static void write_table(char text[CELL_BYTES], const struct outcome *outcome, en
 	snprintf(text, CELL_BYTES, "%zux%zu:%08" PRIx32, n_columns, block->n_rows, (uint32_t)digest);
 }
 
-/* What the run adds to the notes: which remarks it has, how a guarantee failed, and why parts had no effect. */
-static void write_remarks(char text[CELL_BYTES], const struct run_summary *summary)
+/* What the run adds to the notes: how a guarantee failed, and why parts had no effect. */
+static void write_causes(char text[CELL_BYTES], const struct run_summary *summary)
 {
-	snprintf(text, CELL_BYTES, "%d%d %" PRIx64 "%s%.150s", *summary->remarks[0] != '\0', *summary->remarks[1] != '\0',
-		summary->range_findings, *summary->idle_causes != '\0' ? " " : "", summary->idle_causes);
+	snprintf(text, CELL_BYTES, "%" PRIx64 "%s%.150s", summary->range_findings, *summary->idle_causes != '\0' ? " " : "",
+		summary->idle_causes);
 }
 
 /* The code of each note of the run, in their order. The rest of a note's record may depend on its wording. */
@@ -196,7 +196,7 @@ static void write_value(char text[CELL_BYTES], const struct trial *trial, const 
 	} else if (outcome->file == NULL) {
 		snprintf(text, CELL_BYTES, "refused");
 	} else if (strcmp(column, "?run") == 0) {
-		write_remarks(text, &outcome->summary);
+		write_causes(text, &outcome->summary);
 	} else if (strcmp(column, "?notes") == 0) {
 		write_codes(text, &outcome->summary);
 	} else if (*column == '/') {

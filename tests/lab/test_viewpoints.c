@@ -8,7 +8,7 @@
 /* Returns the outcome, for assert_run. `text` NULL: the run has no note. */
 static struct outcome *noting(const char *text, struct outcome *outcome)
 {
-	const char *notes = outcome->summary.remarks[0];
+	const char *notes = outcome->summary.notes;
 	if (text == NULL ? notes[0] != '\0' : strstr(notes, text) == NULL) {
 		fail_msg("the notes are \"%s\"", notes);
 	}

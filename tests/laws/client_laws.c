@@ -160,7 +160,7 @@ enum ruling law_of_shares(struct attempt *attempt)
 		return discard(attempt, "no client leaves the failed validator");
 	}
 	const bool must_be_even = spreads && n_clients % n == 0 && load.n_others_moved == 0;
-	const char *notes = attempt->before.summary.remarks[0], *key = spreads ? "workload.clients" : "workload.failover";
+	const char *notes = attempt->before.summary.notes, *key = spreads ? "workload.clients" : "workload.failover";
 	for (size_t i = 0; i < n; i++) {
 		const bool is_busy = 2 * load.n_received[i] * (n - 1) > 3 * load.n_all;
 		if ((is_busy && must_be_even) || is_busy != names_validator_and_key(notes, i, key)) {

@@ -191,7 +191,7 @@ void put_graph(struct attempt *attempt)
 
 bool notes_say(const struct outcome *outcome, const char *text)
 {
-	return strstr(outcome->summary.remarks[0], text) != NULL;
+	return strstr(outcome->summary.notes, text) != NULL;
 }
 
 bool graph_lets_liars_in(struct attempt *attempt)

@@ -5,7 +5,7 @@
 #include "apps/common/program_errors.h"
 
 #include "results/kpi.h"
-#include "workloads/app.h"
+#include "workloads/outside.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -208,9 +208,7 @@ static void judge(struct outside *outside, void *state)
 static void report(struct outside *outside, void *state)
 {
 	if (!((const struct clients *)state)->all_read) {
-		outside_note(outside, "unchecked-delivery undelivered",
-			"`delivery` was not checked, because the run ended before the final reads: they follow the last number "
-			"of `stop.items` or `stop.arrivals`");
+		outside_add_note(outside, NOTE("unchecked-delivery"));
 	}
 }
 

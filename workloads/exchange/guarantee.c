@@ -130,11 +130,9 @@ void guarantee_remark(const struct exchange *exchange)
 	for (enum range_part part = RANGE_VALIDATORS; part < RANGE_PARTS; part++) {
 		const struct failed_guarantee *failed = &exchange->failed[part];
 		if (notes[part] != NULL && failed->n_peers > 0) {
-			char text[NOTE_BYTES], record[64];
-			snprintf(record, sizeof(record), "mixed-outside-honest example=%zu", strlen(notes[part]));
-			snprintf(text, sizeof(text), "%s. For example, validator %u had %u attackers among %u peers", notes[part],
-				failed->node, failed->n_liars, failed->n_peers);
-			outside_note(exchange->outside, record, text);
+			outside_add_note(exchange->outside,
+				NOTE("mixed-outside-honest", notes[part], PHRASE("%u", failed->node), PHRASE("%u", failed->n_liars),
+					PHRASE("%u", failed->n_peers)));
 		}
 	}
 }

@@ -444,36 +444,23 @@ void exchange_remark(const struct exchange *exchange)
 	const struct exchange_port *port = exchange->port;
 	const struct exchange_settings *settings = exchange->settings;
 	const bool may_wait_in_vain = port->n_open > 0 && node_may_miss(&port->nodes[0]);
-	const bool has_remark = exchange->outside->remark[0] != '\0';
+	const bool has_remark = exchange->outside->has_notes;
 	if (may_wait_in_vain && !settings->is_dolev && settings->deadline_ns == SIM_NEVER) {
-		outside_note(exchange->outside, "no-deadline",
-			"some validators did not finish, since a round waits for ever for lost values and for silent peers: set "
-			"`protocol.deadline`");
+		outside_add_note(exchange->outside, NOTE("no-deadline"));
 	} else if (may_wait_in_vain && settings->is_dolev && settings->rule == DOLEV_ASYNCHRONOUS) {
-		outside_note(exchange->outside, "too-few-values",
-			"some validators did not finish. The asynchronous rule sends nothing twice, so it waits for ever if lost "
-			"messages and silent peers leave it fewer than n - f values");
+		outside_add_note(exchange->outside, NOTE("too-few-values"));
 	} else if (!has_remark && exchange->lacks_outputs) {
-		outside_note(exchange->outside, "late-restart",
-			"some validators restarted after all others had finished an item, and have no output for it, since no value "
-			"is sent twice");
+		outside_add_note(exchange->outside, NOTE("late-restart"));
 	} else if (!has_remark && port->n_unmixed > exchange->n_without_senders && settings->wait > 0) {
-		outside_note(exchange->outside, "unmixed rounds_unmixed values_missed",
-			"in some rounds, validators kept their own value, since no peer's value came in time, or the aggregator had too few "
-			"values or declined: see the KPIs `rounds_unmixed` and `values_missed`");
+		outside_add_note(exchange->outside, NOTE("unmixed"));
 	} else if (!has_remark && lowers_wait(exchange)) {
-		outside_note(exchange->outside, "few-peers",
-			"some validators have fewer peers than `protocol.wait`, and so waited for all of their peers");
+		outside_add_note(exchange->outside, NOTE("few-peers"));
 	}
 	if (exchange->lags) {
-		outside_note(exchange->outside, "raced-deadlines",
-			"some values missed the deadline because their senders were behind. A validator that waits for a crashed peer or a lost "
-			"value sends a whole deadline later, and so races its peers' deadlines, however long these are");
+		outside_add_note(exchange->outside, NOTE("raced-deadlines"));
 	}
 	if (exchange->mixes_gaps) {
-		outside_note(exchange->outside, "mixed-gaps",
-			"with gaps, mixing does not keep the mean of the reports: a validator without a report takes the mean of its peers' "
-			"values, and its own weight goes to other values");
+		outside_add_note(exchange->outside, NOTE("mixed-gaps"));
 	}
 	guarantee_remark(exchange);
 }

@@ -120,8 +120,7 @@ static void remark_negative_support(const struct application_settings *settings,
 	}
 	if (is_negative && settings->outside != NULL) {
 		struct outside *outside = (struct outside *)(uintptr_t)settings->outside; /* a note is no replicated state */
-		outside_note(outside, "negative-support decided",
-			"items stay undecided, since the aggregator gives no class a value above 0: let it return probabilities, and not their logarithms");
+		outside_add_note(outside, NOTE("negative-support"));
 	}
 }
 

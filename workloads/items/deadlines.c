@@ -188,8 +188,7 @@ static sim_time next_look(const struct outside *outside, const struct items_outs
 static void note_late_seals(struct outside *outside, const struct items_outside *items, enum waiting waiting)
 {
 	if (waiting == WAITING_SENDERS && items->common->reports == REPORTS_SEALED) {
-		outside_note(outside, "late-sealed-reports corruption_rate mae",
-			"`workload.deadline` passed while honest sealed reports were still under way, so `corruption_rate` and `mae` may depend on this key: compare with a longer deadline");
+		outside_add_note(outside, NOTE("late-sealed-reports"));
 	}
 }
 
@@ -214,8 +213,7 @@ void deadline_executed(
 			application_quorum(outside_shared(outside), item).n;
 	}
 	if (has_discarded) {
-		outside_note(outside, "default-deadline corruption_rate mae",
-			"the default `workload.deadline` closed items without some honest reports: compare with a longer one");
+		outside_add_note(outside, NOTE("default-deadline"));
 	}
 }
 

@@ -420,12 +420,12 @@ static void remark_if_declined(struct outside *outside, const struct closing_vie
 	if (!rules_declined(outside, &closing->outcome) || application->rules->has_declined) {
 		return;
 	}
-	char text[200];
-	snprintf(text, sizeof(text), "the aggregator has declined to decide some items: `synod list %s` says what it needs",
-		rule->plugin->name);
 	application->rules->has_declined = true;
-	outside_note(outside, "declined",
-		rule->plugin->from_file == NULL ? text : "the aggregator has returned `false` for some items");
+	outside_add_note(outside,
+		NOTE("declined",
+			rule->plugin->from_file == NULL
+				? PHRASE("declined to decide some items: `synod list %s` says what it needs", rule->plugin->name)
+				: "returned `false` for some items"));
 }
 
 void rules_accepted(struct outside *outside, const struct closing_view *closing)

@@ -202,6 +202,8 @@ static uint64_t n_without_contributions(const struct treasury *treasury)
 	return n;
 }
 
+#define SESSIONS "%zu of %zu reward sessions"
+
 /* Names the sessions that were given up without paying anyone, and the reasons. Equal ones in a row stand together. */
 static void report_unpaid(
 	struct outside *outside, const struct treasury_client *client, const struct treasury *treasury)
@@ -218,7 +220,7 @@ static void report_unpaid(
 			!is_paid(treasury, end)) {
 			end++;
 		}
-		const char *before = at == 0 ? "rewards of" : "; those of";
+		const char *before = at == 0 ? "of" : "; those of";
 		int length = end == s + 1
 			? snprintf(text + at, sizeof(text) - at, "%s session %zu", before, s)
 			: snprintf(text + at, sizeof(text) - at, "%s sessions %zu to %zu", before, s, end - 1);
@@ -238,19 +240,20 @@ static void report_unpaid(
 		n_open += client->failures[s].kind == NULL && !is_paid(treasury, s) && !is_unearned(treasury, s);
 	}
 	uint64_t n_idle = at == 0 ? n_without_contributions(treasury) : 0;
-	if (at == 0 && n_open > 0) {
-		snprintf(text, sizeof(text), "%zu of %zu reward sessions were unpaid when the run ended", n_open, n);
-	} else if (at == 0 && n_unearned > 0) {
-		snprintf(text, sizeof(text),
-			"%zu of %zu reward sessions paid nothing, because no validator earned a share: check the reward rule, and "
-			"whether items were decided during them",
-			n_unearned, n);
+	if (at > 0) {
+		outside_add_note(outside, NOTE("unpaid-rewards", "rewards", text));
+	} else if (n_open > 0) {
+		outside_add_note(
+			outside, NOTE("unpaid-rewards", PHRASE(SESSIONS, n_open, n), "were unpaid when the run ended"));
+	} else if (n_unearned > 0) {
+		outside_add_note(outside,
+			NOTE("unpaid-rewards", PHRASE(SESSIONS, n_unearned, n),
+				"paid nothing, because no validator earned a share: check the reward rule, and whether items were decided during them"));
 	} else if (n_idle > 0) {
-		snprintf(text, sizeof(text),
-			"%llu of %zu reward sessions paid only for presence, because no contribution was judged during them",
-			(unsigned long long)n_idle, n);
+		outside_add_note(outside,
+			NOTE("unpaid-rewards", PHRASE(SESSIONS, (size_t)n_idle, n),
+				"paid only for presence, because no contribution was judged during them"));
 	}
-	outside_note(outside, "unpaid-rewards", text);
 }
 
 /* A validator's income is the growth of what it owns or may still claim. */

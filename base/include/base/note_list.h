@@ -1,37 +1,81 @@
-/* The notes of a run as one line of text, in which " | " separates them. The caller owns the line.
+/* Notes about a run or a sweep.
  *
- * A second line has a record for each note, in the same order. A record consists of words: the note's code, the KPIs that
- * it concerns, and `example=N` if the text is only an example after N bytes. */
+ * base/declared_notes.c declares each note once. NOTE fills in its text, and a struct note_list collects the notes of a run
+ * or a sweep. A result file stores a list as two strings: the texts, and their records in the same order. A record consists
+ * of words: the note's code, the KPIs that it concerns, and `variant=DIGEST` if the declaration has variants. */
 #ifndef BASE_NOTE_LIST_H
 #define BASE_NOTE_LIST_H
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
 
-#define NOTE_BYTES 512       /* of one note; a longer one is cut */
-#define REMARK_BYTES 1024    /* of the notes of an application */
-#define NOTE_LIST_BYTES 4096 /* of all notes of a run */
+#define NOTE_BYTES 1024      /* of one note; a longer one is cut */
+#define NOTE_LIST_BYTES 4096 /* of all stored notes of a run */
 
-/* Adds the notes in `more` that the list lacks. If they do not fit, a last note says so. */
-void note_list_add(char *list, size_t size, const char *more);
-/* Copies the next note, and advances `*list`. False: there are no more. */
-bool note_list_next(const char **list, char note[NOTE_BYTES]);
-bool note_list_has(const char *list, const char *note);
+enum note_priority {
+	NOTE_LOW,    /* it explains a result */
+	NOTE_NORMAL, /* a setting may distort a result */
+	NOTE_HIGH,   /* a result is unchecked, or does not mean what its name says */
+};
+
+struct note_declaration {
+	const char *code;
+	enum note_priority priority;
+	const char *kpis;    /* separated by blanks; NULL: each use names them with NOTE_ON */
+	const char *text;    /* with placeholders such as {validators} */
+	const char *variant; /* the placeholders that change the meaning, and not only a detail; NULL: none */
+	bool is_on_sweep;    /* it is derived from all runs together, so no run stores it */
+};
+
+/* Ends with a NULL code. */
+extern const struct note_declaration declared_notes[];
+/* The declaration of a record's code; NULL: a module has chosen the code. */
+const struct note_declaration *note_declared(const char *record);
+enum note_priority note_priority_of(const char *record);
+const char *note_priority_name(enum note_priority priority);
 
 struct note_record {
 	char text[NOTE_BYTES];
-	char words[2 * NOTE_BYTES];
+	char words[NOTE_BYTES];
 };
 
-/* Copies the next note with its record, and advances both lines. A note without a record, as of a module or an older file,
- * gets the code `remark` and concerns the names that its text has in backticks. False: there are no more. */
-bool note_record_next(const char **list, const char **records, struct note_record *note);
-/* Appends a record. */
-void note_records_add(char *records, size_t size, const char *words);
-bool note_concerns(const struct note_record *note, const char *kpi);
-/* Are the texts equal, except for their examples? */
-bool notes_are_alike(const struct note_record *a, const struct note_record *b);
+/* NOTE("code", ...) takes a string for each placeholder, in the order of the text. tests/tree checks each use. */
+#define NOTE(...) note_make(NULL, (const char *const[]){__VA_ARGS__, NULL})
+#define NOTE_ON(kpis, ...) note_make(kpis, (const char *const[]){__VA_ARGS__, NULL})
+struct note_record note_make(const char *kpis, const char *const *code_and_phrases);
 
+/* Formats a string for a placeholder, which lasts until the end of the statement. */
+#define PHRASE(...) (note_phrase(__VA_ARGS__).text)
+struct note_phrase {
+	char text[NOTE_BYTES];
+};
+struct note_phrase note_phrase(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
+/* The list owns its strings. A zeroed list is empty. */
+struct note_list {
+	struct listed_note {
+		char *record, *text;
+	} * all;
+	size_t n, capacity, n_foreign;
+};
+
+/* Adds a note, unless the list has its text. Without a record, it gets the code `remark` and concerns the names that its
+ * text has in backticks. Only the first few notes of modules and programs are taken, and a further note says so. */
+void note_list_add(struct note_list *list, const char *record, const char *text);
+/* Removes the last note of the lowest priority. */
+void note_list_drop(struct note_list *list);
+void note_list_finish(struct note_list *list);
+
+/* Writes the columns `notes` and `note_records`, in which " | " separates the notes. Drops the notes that do not fit. */
+void note_list_store(struct note_list *list, char texts[NOTE_LIST_BYTES], char records[NOTE_LIST_BYTES / 2]);
+/* Copies the next note of these columns, and advances both. Older files have no records. False: there are no more. */
+bool note_record_next(const char **texts, const char **records, struct note_record *note);
+
+/* Prints each note as a paragraph. */
+void note_list_print(const struct note_list *list, FILE *out);
+
+bool note_concerns(const struct note_record *note, const char *kpi);
 /* Is `word` among the words, which blanks separate? `=` and a value may follow a word. */
 bool words_have(const char *words, const char *word);
 

@@ -42,8 +42,7 @@ struct run_summary {
 	char verdict_reason[256];
 	uint64_t range_findings; /* how the aggregator's guarantee failed: workloads/honest_range.h */
 	char digest[33];
-	char remarks[2][REMARK_BYTES]; /* of its application, and about its rewards or programs; "": none */
-	char notes[NOTE_LIST_BYTES];   /* the column `notes`: the remarks, and the findings in words */
+	char notes[NOTE_LIST_BYTES];   /* the column `notes` */
 	char idle_parts[256];          /* the keys of the parts that have changed nothing: "attacks.0 faults.2 scorer" */
 	char idle_causes[256];         /* lab/idle_causes.h: "attacks.0:late scorer:reports=7" */
 	double took_s;                 /* seconds on this machine; set by run_all */

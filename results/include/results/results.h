@@ -39,6 +39,7 @@ struct results_header {
 	const char *tables;   /* lines for people about the rows and columns of the data files; NULL: none */
 	const char *settings; /* the text of results/settings.h; NULL: the file is from before 0.6 */
 	const char *notes;    /* a line for each note on the runs together; NULL: they were not stored */
+	const char *note_records; /* a line for each of these notes (base/note_list.h); NULL: the file is from before 0.8 */
 };
 
 /* The first file in `old` that has another digest in `new`, which are `inputs` of two headers. Returns the length of its
@@ -113,7 +114,7 @@ bool journal_append_packed(
 bool journal_keep(struct journal *journal, bool (*wanted)(const void *context, uint64_t run), const void *context,
 	struct results_error *error);
 /* Sets the header's notes after the last run. They also stay in the journal's file until the sweep is continued. */
-bool journal_add_notes(struct journal *journal, const char *notes, struct results_error *error);
+bool journal_add_notes(struct journal *journal, const char *notes, const char *records, struct results_error *error);
 /* Closes the journal and keeps its file for --resume. */
 void journal_close(struct journal *journal);
 /* Writes the result file from the journal's runs, renames it to its final name and removes the journal. The

@@ -236,7 +236,7 @@ TEST(a_rule_in_lua_has_a_memory_at_each_validator)
 TEST(without_a_deadline_a_crash_stalls_its_peers)
 {
 	struct outcome *outcome = run_on(SIX, 6, "exchange", CRASH);
-	assert_non_null(strstr(outcome->summary.remarks[0], "protocol.deadline"));
+	assert_non_null(strstr(outcome->summary.notes, "protocol.deadline"));
 	assert_run(outcome, "stalled", "decided = 3");
 }
 
@@ -273,7 +273,7 @@ TEST(an_older_value_is_dropped_wherever_the_slowest_validator_is)
 		snprintf(text, sizeof(text), RING "aggregator: mean\n%s", faults[i]);
 		struct outcome *outcome = run_on(SIX, 6, "{kind: exchange, deadline: 4 ms, rounds: 20}", text);
 		assert_near(output_of(outcome, 0), 0, 0);
-		assert_non_null(strstr(outcome->summary.remarks[0], "in time"));
+		assert_non_null(strstr(outcome->summary.notes, "in time"));
 		assert_run(outcome, "completed", i == 0 ? "rounds_unmixed = 1" : "rounds_unmixed > 0.8");
 	}
 }
@@ -295,7 +295,7 @@ TEST(a_validator_that_was_down_for_a_whole_item_gets_a_note)
 		"workload: {kind: readings, data: %s, classes: off, arrivals: {kind: regular, rate: 1 /s}}\n"
 		"faults: [{kind: crash, nodes: [0], from: 0 ms, until: %s}]\n";
 	struct outcome *outcome = run_text(text, write_file(TABLE, "a,b,c\n1,2,3\n1,2,3\n1,2,3\n"), "1900 ms");
-	assert_non_null(strstr(outcome->summary.remarks[0], "have no output for it"));
+	assert_non_null(strstr(outcome->summary.notes, "have no output for it"));
 	outcome_close(outcome);
 }
 
@@ -319,11 +319,11 @@ TEST(lies_with_varying_delays_stay_the_same_on_a_full_topology)
 TEST(notes_name_what_the_exchange_lacked)
 {
 	struct outcome *outcome = run_on(SIX, 6, "{kind: exchange, wait: 3}", RING);
-	assert_non_null(strstr(outcome->summary.remarks[0], "fewer peers than `protocol.wait`"));
+	assert_non_null(strstr(outcome->summary.notes, "fewer peers than `protocol.wait`"));
 	outcome_close(outcome);
 	outcome = run_on(
 		SIX, 6, "{kind: approximate, rule: asynchronous, rounds: 5}", "faults: [{kind: loss, probability: 0.5}]");
-	assert_non_null(strstr(outcome->summary.remarks[0], "lost messages"));
+	assert_non_null(strstr(outcome->summary.notes, "lost messages"));
 	outcome_close(outcome);
 	assert_run(run_text("protocol: {kind: approximate, distance: 0.01, range: 64}\n"
 						"workload: {kind: readings, data: %s, classes: off}\n",
@@ -357,7 +357,7 @@ TEST(notes_name_what_a_neighbourhood_lacks)
 	};
 	for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
 		struct outcome *outcome = run_on(rows[i].values, 6, rows[i].protocol, rows[i].more);
-		const char *notes = outcome->summary.remarks[0];
+		const char *notes = outcome->summary.notes;
 		if (!rows[i].note ? *notes && strstr(notes, "honest validators dec") != notes : !strstr(notes, rows[i].note)) {
 			fail_msg("row %zu has the notes: %s", i, notes);
 		}
@@ -387,7 +387,7 @@ TEST(a_number_of_peers_leaves_out_the_slowest)
 TEST(a_stated_f_holds_also_if_the_rule_then_has_too_few_values)
 {
 	struct outcome *outcome = run_on(SIX, 6, "exchange", RING "aggregator: {kind: trimmed-mean, faulty: 2}");
-	assert_non_null(strstr(outcome->summary.remarks[0], "rounds_unmixed"));
+	assert_non_null(strstr(outcome->summary.notes, "rounds_unmixed"));
 	assert_run(outcome, "completed", "rounds_unmixed = 1, disagreement = 60");
 }
 

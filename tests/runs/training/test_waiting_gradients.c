@@ -9,7 +9,7 @@
 
 static bool has_note(const struct outcome *outcome, const char *words)
 {
-	return strstr(outcome->summary.remarks[0], words) != NULL;
+	return strstr(outcome->summary.notes, words) != NULL;
 }
 
 /* Each node has one or two digits, so the accuracy shows whether all nodes count. */

@@ -87,7 +87,7 @@ TEST(limit)
 		assert_verdict(outcome, "completed");
 		assert_int_equal(count(outcome, "calculate", ""), 1);
 		assert_int_equal(count(outcome, "claim", ""), n);
-		assert_string_equal(outcome->summary.remarks[1], "");
+		assert_string_equal(outcome->summary.notes, "");
 		outcome_close(outcome);
 	}
 }
@@ -100,7 +100,7 @@ TEST(slow_finality)
 		struct outcome *outcome = run_text("validators: 5\nprotocol: %s\n"
 										   "rewards: {kind: minimum, epochs: 2, sessions: 2}\n" ITEMS,
 			protocols[i]);
-		assert_null(strstr(outcome->summary.remarks[1], "not paid"));
+		assert_null(strstr(outcome->summary.notes, "not paid"));
 		assert_run(outcome, "completed", "rewards_paid > .19999, submissions_given_up = 0");
 	}
 }
@@ -123,7 +123,7 @@ TEST(given_up)
 									   "submit: {confirm_timeout: 10 s, retries: 0}\n"
 									   "faults: [{kind: partition, groups: [[0], [1, 2, 3]], until: 45 s}]\n" ITEMS);
 	assert_string_equal(
-		outcome->summary.remarks[1], "rewards of sessions 0 to 1 were not paid: `calculate` was refused (out-of-gas)");
+		outcome->summary.notes, "rewards of sessions 0 to 1 were not paid: `calculate` was refused (out-of-gas)");
 	outcome_close(outcome);
 }
 
@@ -274,7 +274,7 @@ TEST(sessions_without_contributions)
 	struct outcome *outcome = run_text("validators: 4\nprotocol: raft\nworkload: uptime\nstop: {items: 5}\n"
 									   "rewards: {kind: proportional, epochs: 8, sessions: 2}\n");
 	assert_verdict(outcome, "completed");
-	assert_string_equal(outcome->summary.remarks[1],
+	assert_string_equal(outcome->summary.notes,
 		"1 of 2 reward sessions paid only for presence, because no contribution was judged during them");
 	outcome_close(outcome);
 }
@@ -284,7 +284,7 @@ TEST(cut_off)
 	struct outcome *outcome = run_text("validators: 4\nprotocol: pbft\nworkload: vector\nstop: {items: 50, time: 5 s}\n"
 									   "rewards: {kind: hybrid, epochs: 3, sessions: 3}\n");
 	assert_verdict(outcome, "limit");
-	assert_string_equal(outcome->summary.remarks[1], "2 of 3 reward sessions were unpaid when the run ended");
+	assert_string_equal(outcome->summary.notes, "2 of 3 reward sessions were unpaid when the run ended");
 	outcome_close(outcome);
 }
 

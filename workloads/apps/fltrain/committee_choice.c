@@ -237,19 +237,15 @@ double committee_report(struct outside *outside, const struct fltrain_shared *sh
 		kept_all |= has_kept_all(shared, version);
 	}
 	if (outside->replicas_differ && shared->quorum + own->size < shared->n_validators) {
-		outside_note(outside, "split-committee",
-			"without consensus, members may score different updates and elect different committees, which weakens and delays the rounds: compare with `workload.quorum: n`");
+		outside_add_note(outside, NOTE("split-committee"));
 	} else if (lacks_scores) {
-		outside_note(outside, "missing-scores",
-			"some rounds ended without the scores of all committee members, for which a round waits up to `workload.patience` epochs");
+		outside_add_note(outside, NOTE("missing-scores"));
 	}
 	if (is_swayed && own->attackers != COMMITTEE_HONEST) {
-		outside_note(outside, "swayed-committee captured_rounds",
-			"`captured_rounds` omits rounds in which attackers had no majority of the seats, but gave at least half of the scores, which moves their median too");
+		outside_add_note(outside, NOTE("swayed-committee"));
 	}
 	if (kept_all) {
-		outside_note(outside, "kept-all",
-			"in some rounds the committee rejected nothing, since at most `workload.committee.keep` updates had arrived");
+		outside_add_note(outside, NOTE("kept-all"));
 	}
 	return n_captured;
 }

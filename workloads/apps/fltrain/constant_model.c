@@ -57,12 +57,8 @@ static bool remark_imbalance(struct outside *outside, const struct data *data, c
 	if (most < (double)UNBALANCED_RATIO * fewest) {
 		return false;
 	}
-	char note[256];
-	snprintf(note, sizeof(note),
-		"the classes are unbalanced, with %u to %u of the %u rows, and `accuracy` hides that the model misses most rows of a class: "
-		"compare `macro_f1` and `accuracy_worst`",
-		fewest, most, data->n);
-	outside_note(outside, "unbalanced-classes accuracy", note);
+	outside_add_note(
+		outside, NOTE("unbalanced-classes", PHRASE("%u", most), PHRASE("%u", data->n), PHRASE("%u", fewest)));
 	return true;
 }
 
@@ -84,12 +80,14 @@ void constant_model_remark(struct outside *outside, const struct fl_nodes *train
 		return;
 	}
 	if (data->n_classes > 0 && training->evaluation.accuracy < accuracy - ROUNDING) {
-		outside_note(outside, "below-constant accuracy",
-			"without any attacker, the model is less accurate than a constant, the commonest class: raise `workload.rounds`, or change `workload.rate`");
+		outside_add_note(outside,
+			NOTE_ON("accuracy", "below-constant", "is less accurate", "the commonest class",
+				"raise `workload.rounds`, or change `workload.rate`"));
 	}
 	/* An external model may define its loss in another way. */
 	if (training->shared->shape.kind == MODEL_LINEAR && training->evaluation.loss > loss * (1 + ROUNDING)) {
-		outside_note(outside, "below-constant loss",
-			"without any attacker, the model has a higher `loss` than a constant, the mean label: check `workload.intercept`, `workload.rounds` and `workload.rate`");
+		outside_add_note(outside,
+			NOTE_ON("loss", "below-constant", "has a higher `loss`", "the mean label",
+				"check `workload.intercept`, `workload.rounds` and `workload.rate`"));
 	}
 }

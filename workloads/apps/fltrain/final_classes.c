@@ -7,6 +7,7 @@
 #include "kpi_value.h"
 
 #include "sim/real.h"
+#include "workloads/outside.h"
 
 #include <math.h>
 
@@ -45,8 +46,7 @@ void final_classes_report(struct outside *outside, struct fl_nodes *training, co
 		n_classes = (uint32_t)fmax(n_classes, classes[i] + 1);
 	}
 	if (is_known && n_classes > LABELS_MAX) {
-		outside_note(outside, "many-classes macro_f1",
-			"the model has more than 1,000 classes, so the run has neither `macro_f1` nor the tables by class");
+		outside_add_note(outside, NOTE("many-classes"));
 		is_known = false;
 	}
 	struct confusion all = confusion_make(is_known ? n_classes : 0, records && is_known, &scratch);

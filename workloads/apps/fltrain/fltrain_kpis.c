@@ -222,8 +222,7 @@ static void gradients_table(struct outside *outside, const struct fl_nodes *trai
 void judge_divergence(struct outside *outside, double first, double last)
 {
 	if (first > 0 && !(last <= DIVERGED * first)) {
-		outside_note(outside, "diverged loss",
-			"training diverged: the final `loss` is more than ten times that of the untrained model");
+		outside_add_note(outside, NOTE("diverged"));
 		if (outside->findings != NULL) {
 			outside->findings->has_diverged = true;
 		}
@@ -246,29 +245,22 @@ static void remark(struct outside *outside, const struct fl_nodes *training, con
 	double upload_s = settings->store.bandwidth_bps > 0 ? 8.0 * worker_bytes(shared) / settings->store.bandwidth_bps
 														: 0;
 	double patience_s = (double)settings->patience * sim_time_to_s(settings->epoch_ns);
-	char text[200];
 	if (sim_time_to_s(settings->compute_ns) > patience_s) {
-		snprintf(text, sizeof(text),
-			"rounds do not wait for their gradients: `workload.compute` (%g s) exceeds `workload.patience` (%lld epochs, "
-			"%g s)",
-			sim_time_to_s(settings->compute_ns), (long long)settings->patience, patience_s);
-		outside_note(outside, "slow-gradients", text);
+		outside_add_note(outside,
+			NOTE("slow-gradients", PHRASE("%g s", sim_time_to_s(settings->compute_ns)),
+				PHRASE("%lld epochs, %g s", (long long)settings->patience, patience_s)));
 	} else if (sim_time_to_s(settings->compute_ns) + upload_s > patience_s) {
-		snprintf(text, sizeof(text),
-			"rounds do not wait for their gradients: an upload takes %.3g s (`workload.store.bandwidth`), and `workload.patience` is %g s",
-			upload_s, patience_s);
-		outside_note(outside, "slow-uploads", text);
+		outside_add_note(outside, NOTE("slow-uploads", PHRASE("%.3g s", upload_s), PHRASE("%g s", patience_s)));
 	} else if (training->has_honest_late && settings->common.auto_patience) {
-		outside_note(outside, "default-patience accuracy loss",
-			"the default `workload.patience` ended rounds without some honest gradients: compare with a higher value");
+		outside_add_note(outside,
+			NOTE_ON("accuracy loss", "default-patience", "ended rounds without some honest gradients",
+				"compare with a higher value"));
 	}
 	if (training->has_honest_stale && settings->common.auto_staleness) {
-		outside_note(outside, "default-staleness accuracy loss",
-			"the default `workload.staleness` discarded honest gradients as too old: compare with a higher value");
+		outside_add_note(outside, NOTE("default-staleness"));
 	}
 	if (stranded_lacked_lookahead(training)) {
-		outside_note(outside, "short-lookahead",
-			"a validator fell more than `workload.lookahead` rounds behind and discarded messages of later rounds, which can delay or stall it: compare with a higher value");
+		outside_add_note(outside, NOTE("short-lookahead"));
 	}
 	judge_divergence(outside, first_loss(last), last->evaluation.loss);
 }
@@ -280,8 +272,7 @@ static void judge_failure(struct outside *outside, const struct fltrain_shared *
 		has_failed |= outside_honest(outside, i) && session_of(outside, i)->phase == PHASE_FAILED;
 	}
 	if (has_failed && session_of(outside, outside_witness(outside))->phase != PHASE_COMPLETED) {
-		outside_note(outside, "gave-up accuracy loss rounds",
-			"the training gave up early, because three rounds in a row had no usable updates within `workload.patience`");
+		outside_add_note(outside, NOTE("gave-up"));
 		if (outside->findings != NULL) {
 			outside->findings->has_given_up = true;
 		}
@@ -302,13 +293,10 @@ void fltrain_report(struct outside *outside, void *state)
 	training->rounds_closed = last->number;
 	training->weights_distance = weights_distance(outside, training, last);
 	if (training->ranked != NULL && training->shared->settings->staleness > 0) {
-		outside_note(outside, "stale-picks",
-			"gradients that `pick-reports` puts aside count in the next round, which weakens the attack: set "
-			"`workload.staleness: 0`");
+		outside_add_note(outside, NOTE("stale-picks"));
 	}
 	if (training->shared->n_trainers > training->shared->data.training.n) {
-		outside_note(outside, "few-rows",
-			"the data have fewer training rows than there are shards, so each shard has one row, which other shards may have too");
+		outside_add_note(outside, NOTE("few-rows"));
 	}
 	remark(outside, training, last);
 	judge_failure(outside, training->shared);
@@ -456,8 +444,9 @@ const struct kpi_table fltrain_kpis[] = {
 						"agreed which of its gradients can be downloaded"},
 				{KPI(VALUE, "weights_apart", "distance of weights", weights_apart), .traits = KPI_OF_MODEL,
 					.view = VIEW_REPLICA,
-					.help = "`fltrain`: largest Euclidean distance between the first live honest validator's model and "
-							"another's, after the last round that all completed"},
+					.help =
+						"`fltrain`: largest Euclidean distance between the first live honest validator's model and "
+						"another's, after the last round that all completed; `model_distance` treats all validators alike"},
 				{KPI(SHARE, "backdoor_success", "success of the backdoor", backdoor_success), .traits = KPI_OF_MODEL,
 					.importance = KPI_OUTCOME, .since = 4, .shown = {.heading = "backdoor", .decimals = 3},
 					.shown_with = "backdoor_success",

@@ -39,6 +39,16 @@ static double shortening_factor(
 	return weight * weight * length2 > clip * clip ? clip / sqrt(length2) : weight;
 }
 
+/* Why a seat's gradient has not come. Without consensus, the latest gradients may be those of a replica with another
+ * committee, whose members compute none although they are up. */
+static enum range_part why_unheard(const struct fl_nodes *training, const struct version *version, uint32_t node)
+{
+	if (training->version != NULL && is_in_committee(training->version, node)) {
+		return training->version->number + 1 == version->number ? RANGE_GAPS : RANGE_QUORUM;
+	}
+	return training->alive[node] ? RANGE_QUORUM : RANGE_CRASHES;
+}
+
 /* The report of a seat if its gradient does not reach the round. */
 static struct range_report unheard_report(const struct fl_nodes *training, const struct version *version, uint32_t node)
 {
@@ -46,7 +56,7 @@ static struct range_report unheard_report(const struct fl_nodes *training, const
 	if (kept != NULL) {
 		return kept[node];
 	}
-	struct range_report report = {.score = 1, .ends_at = training->alive[node] ? RANGE_QUORUM : RANGE_CRASHES};
+	struct range_report report = {.score = 1, .ends_at = why_unheard(training, version, node)};
 	if (clients_compute_alone(training)) {
 		const struct fl_node *seat = &training->nodes[node];
 		report.singles = seat->counted != NULL && seat->version + 1 == version->number ? seat->counted->values : NULL;

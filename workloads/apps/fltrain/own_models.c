@@ -335,18 +335,15 @@ static void rounds_table(const struct own_models *self)
 	}
 }
 
-#define ROUNDING 1e-6 /* of the distance between equal models */
-
 void own_models_report(struct own_models *self)
 {
 	struct fl_nodes *training = self->training;
 	const struct fltrain_shared *shared = training->shared;
 	struct arena scratch = {0};
 	struct version *models = arena_array(&scratch, struct version, shared->n_validators);
-	uint32_t *owners = arena_array(&scratch, uint32_t, shared->n_validators), n = 0, first = 0;
+	uint32_t *owners = arena_array(&scratch, uint32_t, shared->n_validators), n = 0;
 	for (uint32_t i = 0; i < shared->n_validators; i++) {
 		if (!self->exchange->attacks[i] && outside_alive(self->outside, i)) {
-			first = n == 0 ? i : first;
 			owners[n] = i;
 			models[n++] = self->series == NULL ? *shared->first->version : model_of(self, i);
 		}
@@ -364,12 +361,6 @@ void own_models_report(struct own_models *self)
 		judge_divergence(self->outside, shared->first->version->evaluation.loss, training->evaluation.loss);
 	}
 	exchange_remark(self->exchange);
-	if (n > 2 && training->weights_distance > ROUNDING) {
-		char text[NOTE_BYTES];
-		snprintf(text, sizeof(text),
-			"`weights_apart` measures from the model of validator %u, while `model_distance` treats all alike", first);
-		outside_note(self->outside, "one-model weights_apart model_distance", text);
-	}
 	if (outside_records(self->outside, TABLE_OF_ROUNDS)) {
 		rounds_table(self);
 	}

@@ -340,9 +340,7 @@ void sessions_report(struct outside *outside, void *state)
 	for (uint32_t i = 0; i < n; i++) {
 		struct fl_nodes *training = first->sides[i].outside.state;
 		fltrain_report(&first->sides[i].outside, training);
-		if (first->sides[i].outside.remark[0] != '\0') {
-			outside_remark(outside, first->sides[i].outside.remark);
-		}
+		outside->has_notes |= first->sides[i].outside.has_notes;
 		if (training->rounds_closed > 0) {
 			sum.loss += training->evaluation.loss;
 			sum.accuracy += training->evaluation.accuracy;

@@ -70,13 +70,9 @@ void rare_nodes_remark(
 		}
 	}
 	if (n_rare > 0) {
-		char names[128], text[NOTE_BYTES];
+		char names[128];
 		name_nodes(rare, n_rare, names, sizeof(names));
-		snprintf(text, sizeof(text),
-			"the gradients of honest %s counted far less often than those of the others, so the model may neglect "
-			"their data: compare with a higher `workload.%s` or `workload.staleness`",
-			names, was_impatient ? "patience" : "quorum");
-		outside_note(outside, "rare-nodes accuracy accuracy_worst loss", text);
+		outside_add_note(outside, NOTE("rare-nodes", names, was_impatient ? "workload.patience" : "workload.quorum"));
 	}
 	arena_finish(&scratch);
 }

@@ -227,12 +227,10 @@ void cohort_remark(struct outside *outside, const struct fl_nodes *training)
 		return;
 	}
 	if (training->clients->n_late > 0 && shared->settings->patience < FINE_PATIENCE) {
-		outside_note(outside, "early-deadline clients_late",
-			"a round's deadline comes up to one `workload.epoch` early, which may make clients late: for the same deadline, shorten the epoch and raise `workload.patience`");
+		outside_add_note(outside, NOTE("early-deadline"));
 	}
 	if (training->clients->n_lost > 0 && shared->quorum == shared->n_seats) {
-		outside_note(outside, "waits-for-dropouts",
-			"each round in which a client drops out lasts all `workload.patience` epochs: for shorter rounds, lower this key or set `workload.quorum_share`");
+		outside_add_note(outside, NOTE("waits-for-dropouts"));
 	}
 }
 

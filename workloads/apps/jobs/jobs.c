@@ -134,8 +134,10 @@ static void report(struct outside *outside, void *state)
 		}
 	}
 	if (market->n_by_state[JOB_CANCELLED] > 0 && market->items.common->auto_patience) {
-		outside_note(outside, "default-patience jobs_completed jobs_cancelled",
-			"requesters withdrew jobs that found no free and eligible worker within the default `workload.patience`: raise it together with `workload.due`, add `workload.workers`, or check `workload.minimum`");
+		outside_add_note(outside,
+			NOTE_ON("jobs_completed jobs_cancelled", "default-patience",
+				"made requesters withdraw jobs that found no free and eligible worker",
+				"raise it together with `workload.due`, add `workload.workers`, or check `workload.minimum`"));
 	}
 	verification_report(outside, market, replica);
 	profit_enter(outside, market, replica);

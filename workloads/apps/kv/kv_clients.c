@@ -3,6 +3,7 @@
 #include "kv.h"
 #include "linearizable.h"
 #include "apps/common/program_errors.h"
+#include "workloads/outside.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -284,17 +285,12 @@ void kv_judge(struct outside *outside, void *state)
 	free(history);
 	const struct workload_common *common = outside_settings(outside);
 	if (!checks_gets && ((const struct kv_settings *)outside_settings(outside))->reads > 0) {
-		outside_note(outside, "unchecked-gets",
-			"`linearizability` was checked only for puts, since `workload.endorsers` may answer gets with old values");
+		outside_add_note(outside, NOTE("unchecked-gets"));
 	}
 	if (outside_asks_one(outside) && common->clients < outside_n_validators(outside)) {
-		outside_note(outside, "unchecked-validators",
-			"`linearizability` was checked only at the validators that have a client: set `workload.clients` to at "
-			"least the number of validators");
+		outside_add_note(outside, NOTE("unchecked-validators"));
 	} else if (outside_asks_one(outside) && common->conflict == 0 && outside_n_validators(outside) > 1) {
-		outside_note(outside, "no-shared-keys",
-			"`linearizability` was not checked across validators, since each client has its own validator and its own "
-			"keys: set `workload.conflict` above 0");
+		outside_add_note(outside, NOTE("no-shared-keys"));
 	}
 }
 

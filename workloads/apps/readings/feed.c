@@ -409,7 +409,6 @@ void feed_report(struct outside *outside, void *state)
 	const struct feed *feed = state;
 	tally_report(outside, state);
 	if (feed->n_judged > 0 && feed->data->tolerates_all && feed->settings->max_error == feed->data->typical_error) {
-		outside_note(outside, "loose-max-error corruption_rate",
-			"the automatic `workload.max_error` exceeds the range of the table's values, so no decision within this range counts as corrupted: state a smaller one");
+		outside_add_note(outside, NOTE("loose-max-error"));
 	}
 }

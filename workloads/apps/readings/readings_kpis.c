@@ -438,15 +438,13 @@ void tally_report(struct outside *outside, void *state)
 	items_report(outside, state);
 	confusion_record(&feed->confusion, data->class_names, outside, TABLE_CLASSES);
 	if (feed->has_ties) {
-		outside_note(outside, "tied-probabilities accuracy macro_f1",
-			"several classes had the largest probability in some decisions, and the first in the order of their names won");
+		outside_add_note(outside, NOTE("tied-probabilities"));
 	}
-	if (feed->hides_errors && data->dims > 1 && outside->remark[0] == '\0') {
-		outside_note(outside, "hidden-row-errors mae corruption_rate",
-			data->facts.n_classes > 0
-				? "`corruption_rate` judges an item's rows together, and misses some wrong rows. `accuracy` judges each row"
-				: "single rows are off by more than `max_error` in items that do not count as corrupted: `mae` and "
-				  "`corruption_rate` judge the mean of an item's rows. `row_mae` judges each row");
+	if (feed->hides_errors && data->dims > 1 && !outside->has_notes) {
+		const bool has_classes = data->facts.n_classes > 0;
+		outside_add_note(outside,
+			NOTE("hidden-row-errors", has_classes ? "rows are wrong" : "rows are off by more than `max_error`",
+				has_classes ? "accuracy" : "row_mae"));
 	}
 	for (size_t i = 0; feed->records != NULL && i < feed->n_arrived * n_parts(feed); i++) {
 		const struct reading_record *row = &feed->records[i];

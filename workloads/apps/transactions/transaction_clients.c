@@ -335,13 +335,11 @@ void txn_report(struct outside *outside, void *state)
 	const struct workload_common *common = outside_settings(outside);
 	analyse(outside, state, false);
 	if (outside->has_programs && !((const struct txn_clients *)state)->reads_last) {
-		outside_note(outside, "no-last-reads anomalies",
-			"the run ended before the last reads, so lost appends may not show: end it with `stop.items` alone");
+		outside_add_note(outside, NOTE("no-last-reads"));
 		return;
 	}
 	if (common->arrivals.plugin == NULL && common->clients * common->outstanding == 1) {
-		outside_note(outside, "no-concurrency anomalies",
-			"no two transactions overlapped, so the check of `isolation` saw no concurrency: raise `workload.clients`");
+		outside_add_note(outside, NOTE("no-concurrency"));
 	}
 }
 

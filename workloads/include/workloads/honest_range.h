@@ -6,6 +6,7 @@
 #ifndef WORKLOADS_HONEST_RANGE_H
 #define WORKLOADS_HONEST_RANGE_H
 
+#include "base/note_list.h"
 #include "workloads/app.h"
 #include "workloads/rules.h"
 
@@ -106,10 +107,9 @@ double range_outside_share(const struct range_watch *watch);
 					"validator reported; each number of a vector or gradient counts as a decision" \
 	}
 
-#define RANGE_NOTE_BYTES 500
-/* Writes the note for one bit of `findings`. `of_clients`: the reports come from sampled clients. `waits_for_all`: the quorum
+/* The note for one bit of `findings`. `of_clients`: the reports come from sampled clients. `waits_for_all`: the quorum
  * of validators cannot be raised. */
-void range_note(unsigned bit, bool of_clients, bool waits_for_all, char text[RANGE_NOTE_BYTES]);
+struct note_record range_note(unsigned bit, bool of_clients, bool waits_for_all);
 
 struct closing_view;
 struct items_outside;

@@ -73,6 +73,9 @@ struct retention_ops {
 /* Is the validator under any attack, on the protocol or on predictions, at any time? /validators lists the same. */
 bool outside_attacks(const struct outside *outside, uint32_t validator);
 
+/* Adds a declared note to the run, as in outside_add_note(outside, NOTE("kept-all")). Equal texts count once. */
+void outside_add_note(struct outside *outside, struct note_record note);
+
 struct rule_calls; /* workloads/rule_calls.h */
 
 struct outside {
@@ -94,7 +97,7 @@ struct outside {
 	struct adversary *adversary; /* NULL: the application has no predictions */
 	struct model_cache *models;
 	const struct retention_ops *retention;
-	char remark[REMARK_BYTES]; /* the notes of outside_remark */
+	bool has_notes; /* this application has added a note */
 	struct program *program;
 	bool asks_one;
 	bool replicas_differ;      /* no common log keeps them alike */
@@ -109,10 +112,7 @@ struct outside {
 };
 
 struct run_findings {
-	struct recorded_note {
-		const char *record, *text;
-		const struct recorded_note *next;
-	} * notes;              /* in the run's arena */
+	struct note_list notes;
 	uint64_t n_abstentions; /* items without a value because of a tie, or because the aggregator declined */
 	const struct decision_listener *listener; /* NULL: none */
 	bool has_diverged;
