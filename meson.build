@@ -129,7 +129,7 @@ public_headers = {
     'sim/include/sim/mining.h',
     'base/include/sim/money.h', 'sim/include/sim/node.h', 'base/include/sim/param.h', 'sim/include/sim/plots.h',
     'sim/include/sim/random.h',
-    'sim/include/sim/real.h', 'base/include/sim/types.h'),
+    'sim/include/sim/real.h', 'sim/include/sim/timer_kind.h', 'base/include/sim/types.h'),
   'results': files('results/plain/results/column.h', 'results/plain/results/kpi.h', 'results/plain/results/tables.h'),
   'protocols': files('protocols/bits.h', 'protocols/blocks.h', 'protocols/epochs.h', 'protocols/pace.h',
     'protocols/requests.h', 'protocols/shared_params.h', 'protocols/signatures.h', 'protocols/include/protocols/protocol.h',

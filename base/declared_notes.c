@@ -55,6 +55,9 @@ const struct note_declaration declared_notes[] = {
 	ON_RUN("full-blocks", NORMAL, "latency_mean_s",
 		"only {validators} had full blocks for most of the run, so the latency includes the queue there. Raise "
 		"`protocol.batch`, or spread the load"),
+	ON_RUN("unhandled-event", HIGH, "",
+		"the workload calls `outside_at` for an event that it does not handle, so synod takes it for one of its own, such "
+		"as an item's deadline: use `outside_timer` with a `struct app_timer`"),
 	ON_RUN("no-proposals", HIGH, "commit_mean_s",
 		"the protocol has not called `{function}`, so all validators answer despite `replies: proposer`, and no "
 		"commit time is measured"),

@@ -202,6 +202,14 @@ void client_repeat(struct lab *lab, uint32_t id, transaction_id transaction, uin
 	}
 }
 
+const struct timer_kind client_timers[] = {
+	[CLIENT_TIMEOUT] = {"client timeout", "workload.client_timeout"},      /* also of reads at endorsers */
+	[CLIENT_RECEIPT] = {"receipt overdue", "workload.client_timeout"},     /* the key can only shorten it */
+	[CLIENT_PROBE] = {"probe after a silence", "workload.client_timeout"}, /* twice the timeout */
+	[CLIENT_SEARCH] = {"search for the leader", NULL},                     /* its pauses are constants */
+	{NULL, NULL},
+};
+
 void client_timer(struct node *node)
 {
 	struct lab *lab = lab_of(node);
@@ -231,6 +239,7 @@ void client_timer(struct node *node)
 			}
 			outstanding_pop(waiting);
 			if (!answered) {
+				world_timer_expires(&lab->world, &client_timers[CLIENT_TIMEOUT], lab->world.now - head.sent_at);
 				client_repeat(lab, node->id, head.transaction, &next);
 				if (level > 0) {
 					client_heard_nothing(lab, node->id);

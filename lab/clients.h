@@ -99,6 +99,9 @@ transaction_id client_prepare(const struct outside *from, uint32_t item, const s
 void client_send(struct lab *lab, transaction_id transaction);
 void client_receive(struct node *node, const struct message *message);
 void client_timer(struct node *node);
+/* The timers that share the node's timer for its client. The table ends with a NULL name. */
+enum { CLIENT_TIMEOUT, CLIENT_RECEIPT, CLIENT_PROBE, CLIENT_SEARCH };
+extern const struct timer_kind client_timers[];
 void clients_restart(struct lab *lab, struct node *node);
 
 /* proposer_replies.c: call it before other functions are put in front of `ops`. */

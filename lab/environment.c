@@ -179,6 +179,45 @@ static void host_at(struct outside *outside, sim_time at_ns, uint64_t what)
 	world_call_at(&lab_in(outside)->world, at_ns, happens, outside, what);
 }
 
+/* A timer of an application that has been set. Expired ones are used again. */
+struct running_timer {
+	const struct app_timer *timer;
+	struct outside *outside;
+	sim_time set_ns;
+	struct running_timer *next_free;
+};
+
+static void expire(struct world *world, void *context, uint64_t subject)
+{
+	struct running_timer *running = context;
+	struct environment *environment = environment_around(((struct lab *)world->host)->environment);
+	const struct app_timer *timer = running->timer;
+	struct outside *outside = running->outside;
+	if (timer->acts == NULL || timer->acts(outside, outside->state, subject)) {
+		world_timer_expires(world, &timer->kind, world->now - running->set_ns);
+	}
+	running->next_free = environment->free_timers;
+	environment->free_timers = running;
+	timer->expires(outside, outside->state, subject);
+}
+
+static void host_timer(struct outside *outside, const struct app_timer *timer, sim_time at_ns, uint64_t subject)
+{
+	assert(timer->expires != NULL);
+	if (at_ns == SIM_NEVER) {
+		return;
+	}
+	struct lab *lab = lab_in(outside);
+	struct environment *environment = environment_around(lab->environment);
+	struct running_timer *running = environment->free_timers;
+	if (running == NULL) {
+		running = arena_new(&lab->world.arena, struct running_timer);
+	}
+	environment->free_timers = running->next_free;
+	*running = (struct running_timer){.timer = timer, .outside = outside, .set_ns = lab->world.now};
+	world_call_at(&lab->world, at_ns, expire, running, subject);
+}
+
 static enum table_id table_of(const struct outside *outside, unsigned table)
 {
 	return ((const struct environment *)outside)->tables[table];
@@ -561,6 +600,7 @@ static const struct outside_ops ops = {
 	.witness = host_witness,
 	.informant = host_informant,
 	.at = host_at,
+	.timer = host_timer,
 	.work = host_work,
 	.more = host_more,
 	.item = host_item,

@@ -22,6 +22,7 @@ struct environment {
 		transaction_id transaction;
 		int64_t code;
 	} refused; /* the last error answered by an external program: external_node_requests.c */
+	struct running_timer *free_timers; /* a list; the treasury uses that of the scenario's application */
 };
 
 static inline struct environment *environment_around(struct outside *outside)

@@ -149,7 +149,9 @@ void client_continue_search(struct lab *lab, uint32_t id)
 		client->search_pause_ns = 0;
 		return;
 	}
-	if (lab->clients->policy == CLIENT_HINTED) {
+	const bool is_hinted = lab->clients->policy == CLIENT_HINTED;
+	world_timer_expires(&lab->world, &client_timers[is_hinted ? CLIENT_SEARCH : CLIENT_PROBE], client->search_pause_ns);
+	if (is_hinted) {
 		client_ask(lab, id, transaction, next_server(lab, id, transaction_of(lab, transaction)->sent_to));
 		client->search_pause_ns *= client->search_pause_ns < SEARCH_PAUSE_MAX_NS ? 2 : 1;
 	} else {

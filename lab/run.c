@@ -352,6 +352,9 @@ static void choose_ops(struct lab *lab, const struct run_request *request, struc
 	direct->expect = lab->protocol->expect;
 	direct->timer = lab->protocol->timer;
 	direct->restart = lab->protocol->restart;
+	for (unsigned i = 0; i < NODE_TIMER_CLIENT; i++) {
+		lab->world.timer_kinds[i] = protocol_timer(lab->protocol, i);
+	}
 	if (lab->twins != NULL) {
 		direct->receive = twins_receive;
 		direct->timer = twins_timer;

@@ -306,6 +306,13 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 		.in_order = true};
 }
 
+static const struct timer_kind timers[] = {
+	[CENTRAL_TIMER_FETCH] = {"an update is overdue", "protocol.fetch_delay"},
+	[CENTRAL_TIMER_TELL] = {"the coordinator is idle", "protocol.fetch_delay"},
+	{NULL, NULL},
+};
+static const struct protocol_words words = {.timers = timers};
+
 const struct protocol protocol_central = {
 	.plugin = {PLUGIN("central", params, struct central_settings),
 		.summary = "no consensus: node 0 orders and executes all requests, answers, and sends updates to the others",
@@ -317,6 +324,7 @@ const struct protocol protocol_central = {
 	.state_size = sizeof(struct central),
 	.message_names = message_names,
 	.messages = messages,
+	.words = &words,
 	.faulty_most = solo_faulty_most,
 	.faulty_rule = "n > f",
 	.quorum = solo_quorum,

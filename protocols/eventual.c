@@ -455,7 +455,8 @@ static const struct message_field offer_fields[] = {
 	BODY_FIELD("writes", FIELD_COUNT, struct offer, n_writes), MESSAGE_FIELDS_END};
 static const struct message_format messages[] = {
 	{write_fields}, {offer_fields}, {offer_fields}, {offer_fields}, {NULL}};
-static const struct protocol_words words = {.timer_names = (const char *const[]){"exchange", NULL}};
+static const struct timer_kind timers[] = {{"exchange", "protocol.interval"}, {NULL, NULL}};
+static const struct protocol_words words = {.timers = timers};
 
 const struct protocol protocol_eventual = {
 	.plugin = {PLUGIN("eventual", params, struct eventual_settings),

@@ -403,8 +403,8 @@ static const struct message_format messages[] = {
 	BLOCK_FORMAT(proposal_fields), {vote_fields}, {fetch_fields}, BLOCK_FORMAT(block_fields), {NULL}};
 
 static const char *const message_names[] = {"proposal", "vote", "fetch", "block", NULL};
-static const char *const timer_names[] = {"the next epoch that it leads", NULL};
-static const struct protocol_words words = {.view = "epoch", .instance = "height", .timer_names = timer_names};
+static const struct timer_kind timers[] = {{"the next epoch that it leads", "protocol.delta"}, {NULL, NULL}};
+static const struct protocol_words words = {.view = "epoch", .instance = "height", .timers = timers};
 
 static struct protocol_traits traits(const void *settings)
 {

@@ -67,6 +67,7 @@ sim_sources = files(
   'engine/arrive.c',
   'engine/card.c',
   'engine/cores.c',
+  'engine/defaults.c',
   'engine/digest.c',
   'engine/disk.c',
   'engine/executor.c',

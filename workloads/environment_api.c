@@ -72,6 +72,8 @@ DO(hold, (struct outside * outside), outside)
 DO(let_go, (struct outside * outside), outside)
 DO(fail, (struct outside * outside, const char *why, const char error[256]), outside, why, error)
 DO(at, (struct outside * outside, sim_time at_ns, uint64_t what), outside, at_ns, what)
+DO(timer, (struct outside * outside, const struct app_timer *timer, sim_time at_ns, uint64_t subject), outside, timer,
+	at_ns, subject)
 DO(work, (struct outside * outside, uint32_t validator, sim_time cost_ns, uint64_t what), outside, validator, cost_ns,
 	what)
 CALL(uint32_t, item, (struct outside * outside, uint32_t client), outside, client)
@@ -118,4 +120,9 @@ void outside_remark(struct outside *outside, const char *text)
 void outside_add_note(struct outside *outside, struct note_record note)
 {
 	outside_note(outside, note.words, note.text);
+}
+
+void outside_after(struct outside *outside, const struct app_timer *timer, sim_time delay_ns, uint64_t subject)
+{
+	outside_timer(outside, timer, sim_time_add(outside_now(outside), delay_ns), subject);
 }

@@ -13,7 +13,12 @@ static const char *application_lacks(const struct plugin *plugin)
 	const struct app *app = (const void *)plugin;
 	const struct items_app *items = items_of(app);
 	bool modelled = items != NULL && items->say == NULL;
+	bool handles_timers = true;
+	for (const struct app_timer *timer = app->timers; timer != NULL && timer->kind.name != NULL; timer++) {
+		handles_timers &= timer->expires != NULL;
+	}
 	const struct needed members[] = {
+		{"timers.expires", handles_timers},
 		{"commands", app->commands != NULL},
 		{"command_cells", app->command_cells != NULL || app->command_columns == NULL},
 		{"series_cells", app->series_cells != NULL || app->series_columns == NULL},

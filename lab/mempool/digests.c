@@ -64,7 +64,7 @@ static void offer_again(struct world *world, void *context, uint64_t n_attempts)
 		return;
 	}
 	if (node->alive) {
-		trace_timer(node, MEMPOOL_TIMER_RETRY);
+		timer_acts(node, MEMPOOL_RETRY, retry_wait_ns(world->host, n_attempts));
 		node_log(node, "a batch is not executed yet -> offer its digest again");
 		offer(world->host, node, batch->digest, true);
 	}

@@ -197,7 +197,7 @@ static void fetch_again(struct world *world, void *context, uint64_t n_attempts)
 		return;
 	}
 	if (node->alive) {
-		trace_timer(node, MEMPOOL_TIMER_RETRY);
+		timer_acts(node, MEMPOOL_RETRY, retry_wait_ns(world->host, n_attempts));
 		for (size_t i = executor->first; i < executor->n_steps; i++) {
 			fetch_missing(node, &executor->steps[i], n_attempts + 1);
 		}

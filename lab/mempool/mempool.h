@@ -23,6 +23,8 @@
 /* Timers of the mempool in traces, after those of a node. */
 enum { MEMPOOL_TIMER_CLOSE = NODE_TIMERS, MEMPOOL_TIMER_RETRY };
 extern const char mempool_close_timer[], mempool_retry_timer[]; /* their names */
+enum { MEMPOOL_BATCH_DELAY, MEMPOOL_HEADER_DELAY, MEMPOOL_RETRY };
+extern const struct timer_kind mempool_timers[]; /* ends with a NULL name */
 
 /* Requests by their numbers. */
 struct request_list {

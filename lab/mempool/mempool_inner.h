@@ -28,19 +28,26 @@ static inline bool has_stored(const struct pooled_batch *batch, uint32_t validat
 	return validator == batch->origin ? batch->is_stored_by_origin : has_bit(batch->holders, validator);
 }
 
-/* The time of the next attempt after so many failed attempts. */
-static inline sim_time retry_at(const struct lab *lab, uint64_t n_attempts)
+/* The time until the next attempt after so many failed attempts. */
+static inline sim_time retry_wait_ns(const struct lab *lab, uint64_t n_attempts)
 {
 	unsigned doublings = n_attempts < DOUBLINGS_MAX ? (unsigned)n_attempts : DOUBLINGS_MAX;
-	return sim_time_add(lab->world.now, lab->mempool->settings->retry_ns << doublings);
+	return lab->mempool->settings->retry_ns << doublings;
 }
 
-static inline void trace_timer(const struct node *node, unsigned timer)
+static inline sim_time retry_at(const struct lab *lab, uint64_t n_attempts)
+{
+	return sim_time_add(lab->world.now, retry_wait_ns(lab, n_attempts));
+}
+
+/* One of mempool_timers has expired, and has work to do. */
+static inline void timer_acts(const struct node *node, unsigned timer, sim_time waited_ns)
 {
 	const struct tracer *tracer = node->world->tracer;
 	if (tracer != NULL && tracer->timer != NULL) {
-		tracer->timer(tracer->context, node, timer);
+		tracer->timer(tracer->context, node, timer == MEMPOOL_RETRY ? MEMPOOL_TIMER_RETRY : MEMPOOL_TIMER_CLOSE);
 	}
+	world_timer_expires(node->world, &mempool_timers[timer], waited_ns);
 }
 
 /* workers.c */

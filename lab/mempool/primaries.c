@@ -170,7 +170,7 @@ static void end_delay(struct world *world, void *context, uint64_t unused)
 	struct node *node = context;
 	if (!world_defer(world, node->id, end_delay, context, unused) && node->alive &&
 		is_due(lab, &lab->mempool->primaries[node->id])) {
-		trace_timer(node, MEMPOOL_TIMER_CLOSE);
+		timer_acts(node, MEMPOOL_HEADER_DELAY, lab->mempool->settings->headers_ns);
 		make_header(lab, node);
 	}
 }
@@ -183,10 +183,10 @@ static void check_progress(struct world *world, void *context, uint64_t round)
 	const struct primary *primary = &lab->mempool->primaries[node->id];
 	if (node->alive && !world_paused(world, node->id)) {
 		if (is_due(lab, primary)) {
-			trace_timer(node, MEMPOOL_TIMER_RETRY);
+			timer_acts(node, MEMPOOL_RETRY, retry_wait_ns(lab, 0));
 			make_header(lab, node);
 		} else if (primary->own->round == round && world->now >= primary->due_ns) {
-			trace_timer(node, MEMPOOL_TIMER_RETRY);
+			timer_acts(node, MEMPOOL_RETRY, retry_wait_ns(lab, 0));
 			node_log(node, "the primary's round does not end -> repeat its header or certificate");
 			send_own(lab, node, CLASS_CONTROL);
 		}

@@ -123,7 +123,7 @@ static void fetch_again(struct world *world, void *context, uint64_t number)
 		remove_held(lab->mempool->voters, held);
 		return;
 	}
-	trace_timer(node, MEMPOOL_TIMER_RETRY);
+	timer_acts(node, MEMPOOL_RETRY, retry_wait_ns(lab, held->n_attempts - 1));
 	node_log(node, "a message still waits for a batch -> fetch it from other validators");
 	for (size_t i = 0; i < held->n_missing; i++) {
 		if (!has_stored(held->missing[i], node->id)) {

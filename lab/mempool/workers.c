@@ -113,6 +113,13 @@ static void send_batch(struct lab *lab, struct node *node, const struct pooled_b
 	}
 }
 
+const struct timer_kind mempool_timers[] = {
+	[MEMPOOL_BATCH_DELAY] = {mempool_close_timer, "mempool.delay"},
+	[MEMPOOL_HEADER_DELAY] = {mempool_close_timer, "mempool.headers"},
+	[MEMPOOL_RETRY] = {mempool_retry_timer, "mempool.retry"},
+	{NULL, NULL},
+};
+
 /* A batch that only waits in a long queue is not sent again: earlier batches then still reach their quorums, in order. */
 static void resend_batch(struct world *world, void *context, uint64_t n_attempts)
 {
@@ -126,7 +133,7 @@ static void resend_batch(struct world *world, void *context, uint64_t n_attempts
 	bool is_queued = worker->last_certified < batch->number &&
 		world->now - worker->certified_ns < lab->mempool->settings->retry_ns;
 	if (node->alive && !is_queued) {
-		trace_timer(node, MEMPOOL_TIMER_RETRY);
+		timer_acts(node, MEMPOOL_RETRY, retry_wait_ns(lab, n_attempts));
 		node_log(node, "no quorum has acknowledged a batch -> send it again");
 		send_batch(lab, node, batch, CLASS_CONTROL);
 	}
@@ -272,7 +279,7 @@ static void end_delay(struct world *world, void *context, uint64_t n_opened)
 		world_defer(world, node->id, end_delay, context, n_opened)) {
 		return;
 	}
-	trace_timer(node, MEMPOOL_TIMER_CLOSE);
+	timer_acts(node, MEMPOOL_BATCH_DELAY, lab->mempool->settings->delay_ns);
 	node_log(node, "the batch's delay is over -> close it and send it to all");
 	close_batch(lab, node, worker);
 }

@@ -179,13 +179,8 @@ const char *trace_timer_name(const struct protocol *protocol, unsigned timer)
 	if (timer >= MEMPOOL_TIMER_CLOSE) {
 		return timer == MEMPOOL_TIMER_CLOSE ? mempool_close_timer : mempool_retry_timer;
 	}
-	const char *const *names = protocol->words == NULL ? NULL : protocol->words->timer_names;
-	for (unsigned i = 0; names != NULL && names[i] != NULL; i++) {
-		if (i == timer) {
-			return names[i];
-		}
-	}
-	return "timer";
+	const char *name = protocol_timer_name(protocol, timer);
+	return name == NULL ? "timer" : name;
 }
 
 const char *trace_protocol_name(const struct scenario *scenario)

@@ -237,11 +237,21 @@ static struct protocol_theory theory(const void *settings, uint32_t n_validators
 		.in_views = true};
 }
 
+static const struct timer_kind timers[] = {
+	[CHAINED_TIMER_VIEW] = {"view timeout", "protocol.view_timeout"},
+	[CHAINED_TIMER_FIRST] = {"first view", NULL}, /* expires at once */
+	{NULL, NULL},
+};
+static const struct protocol_words words = {.view = "view", .timers = timers};
+
 const struct protocol protocol_hotstuff = {
 	.plugin = {PLUGIN("hotstuff", params, struct chained_settings),
 		.summary = "HotStuff (Yin et al., PODC 2019): four phases per block, with linear message complexity",
 		.finish = chained_finish, .facts = "promises totality, adds retransmission"},
-	CHAINED_PROTOCOL,
+	CHAINED_FAMILY,
+	.words = &words,
+	.forgery = &chained_forgery,
+	.kpis = chained_kpi_tables,
 	.state_size = sizeof(struct hotstuff),
 	.message_names = hotstuff_message_names,
 	.messages = hotstuff_messages,

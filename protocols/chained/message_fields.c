@@ -45,5 +45,5 @@ const struct message_format hotstuff_messages[] = {BLOCK_FORMAT(proposal), {phas
 	{chained_fetch_fields}, BLOCK_FORMAT(chained_block_fields), {phase_certificate}, {phase_certificate},
 	{phase_certificate}, {NULL}};
 
-static const char *const timer_names[] = {"view timeout", NULL};
-const struct protocol_words chained_words = {.view = "view", .timer_names = timer_names};
+static const struct timer_kind timers[] = {{"view timeout", "protocol.view_timeout"}, {NULL, NULL}};
+const struct protocol_words chained_words = {.view = "view", .timers = timers};

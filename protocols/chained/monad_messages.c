@@ -23,7 +23,12 @@ const struct message_format monad_messages[] = {{proposal}, {chained_vote_fields
 	BLOCK_FORMAT(chained_block_fields), {certificate, MESSAGE_BODY(struct monad_shown)},
 	{certificate, MESSAGE_BODY(struct monad_shown)}, {chained_vote_fields}, {NULL}};
 
-static const char *const timer_names[] = {"view timeout", "first view", "vote pace", NULL};
+static const struct timer_kind timers[] = {
+	[CHAINED_TIMER_VIEW] = {"view timeout", "protocol.view_timeout"},
+	[CHAINED_TIMER_FIRST] = {"first view", NULL}, /* expires at once */
+	[CHAINED_TIMER_PACE] = {"vote pace", "protocol.vote_pace"},
+	{NULL, NULL},
+};
 
 static bool tell(const struct message *message, char *out, size_t size)
 {
@@ -36,4 +41,4 @@ static bool tell(const struct message *message, char *out, size_t size)
 	return again || tip->unendorsed != NULL;
 }
 
-const struct protocol_words monad_words = {.view = "view", .timer_names = timer_names, .tell = tell};
+const struct protocol_words monad_words = {.view = "view", .timers = timers, .tell = tell};

@@ -29,7 +29,13 @@ const struct message_format gasper_messages[] = {{block}, NAKAMOTO_OTHER_FORMATS
 	{attestation, MESSAGE_BODY(struct gasper_vote), .seal = seal_attestation}, {aggregate}, {nakamoto_blocks_fields},
 	{nakamoto_blocks_fields}, {NULL}};
 
-static const char *const timer_names[] = {"an epoch begins", "its slot begins", "a third of the slot",
-	"aggregation of votes", "next step of an attack", NULL};
+static const struct timer_kind timers[] = {
+	[GASPER_TIMER_EPOCH] = {"an epoch begins", "protocol.interval"},
+	[GASPER_TIMER_PROPOSE] = {"its slot begins", "protocol.interval protocol.proposal_delay"},
+	[GASPER_TIMER_VOTE] = {"a third of the slot", "protocol.interval"},
+	[GASPER_TIMER_AGGREGATE] = {"aggregation of votes", "protocol.interval"},
+	[GASPER_TIMER_PLOT] = {"next step of an attack", "protocol.interval"},
+	{NULL, NULL},
+};
 
-const struct protocol_words gasper_words = {.view = "slot", .instance = "height", .timer_names = timer_names};
+const struct protocol_words gasper_words = {.view = "slot", .instance = "height", .timers = timers};

@@ -206,8 +206,8 @@ static bool tell(const struct message *message, char *out, size_t size)
 	return message->digest != 0;
 }
 
-const struct protocol_words glue_words = {
-	.view = "view", .timer_names = (const char *const[]){"tick", NULL}, .tell = tell};
+static const struct timer_kind timers[] = {{"tick", "protocol.tick"}, {NULL, NULL}};
+const struct protocol_words glue_words = {.view = "view", .timers = timers, .tell = tell};
 
 bool glue_stores(const void *settings)
 {

@@ -40,7 +40,12 @@ const char *const narwhal_message_names[] = {"certificate", "fetch", "blocks", "
 const struct message_format narwhal_messages[] = {
 	BLOCK_FORMAT(certificate), {fetch}, {blocks}, BLOCK_FORMAT(block), {vote}, {NULL}};
 
-static const char *const timer_names[] = {
-	"its next block", "leader timeout", "check for missing blocks", "request for a block", NULL};
+static const struct timer_kind timers[] = {
+	[GRAPH_TIMER_BLOCK] = {"its next block", NULL}, /* expires at once */
+	[GRAPH_TIMER_LEADER] = {"leader timeout", "protocol.leader_timeout"},
+	[GRAPH_TIMER_FETCH] = {"check for missing blocks", "protocol.ask_after"},
+	[GRAPH_TIMER_ASK] = {"request for a block", "protocol.ask_after"},
+	{NULL, NULL},
+};
 
-const struct protocol_words graph_words = {.view = "round", .timer_names = timer_names};
+const struct protocol_words graph_words = {.view = "round", .timers = timers};

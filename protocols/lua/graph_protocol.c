@@ -377,7 +377,10 @@ static void add_messages(lua_State *lua, struct scripted_protocol *made)
 
 static void add_timers(struct scripted_protocol *made)
 {
-	const char *const *names = graph_words.timer_names;
+	const char *names[GRAPH_TIMERS];
+	for (unsigned i = 0; i < GRAPH_TIMERS; i++) {
+		names[i] = graph_words.timers[i].name;
+	}
 	unsigned n_own = made->n_timers;
 	made->timer_names = joined(made->arena, sizeof(*names), names, GRAPH_TIMERS, made->timer_names, n_own);
 	made->timer_has_arguments = joined(made->arena, sizeof(bool), NULL, GRAPH_TIMERS, made->timer_has_arguments, n_own);
@@ -386,11 +389,6 @@ static void add_timers(struct scripted_protocol *made)
 	struct protocol_words *words = arena_new(made->arena, struct protocol_words);
 	*words = graph_words;
 	words->tell = made->is_certified ? tell_certified : tell_uncertified;
-	words->timer_names = made->timer_names;
-	if (made->n_timers > SCRIPTED_SLOTS) {
-		words->timer_names = joined(
-			made->arena, sizeof(*names), made->timer_names, SCRIPTED_SLOTS - 1, (const char *[]){"other"}, 1);
-	}
 	made->protocol.words = words;
 }
 

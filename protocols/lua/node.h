@@ -266,6 +266,8 @@ uint32_t scripted_n_unknown(struct node *node, const struct message *message);
 /* timers.c: the calls `set_timer` and `cancel_timer`. */
 int scripted_set_timer(lua_State *lua);
 int scripted_cancel_timer(lua_State *lua);
+/* Puts the timers into the protocol's words, with their keys among the script's own parameters. */
+void scripted_declare_timers(struct scripted_protocol *made);
 /* The script's timer that expires with this timer of the engine. Its arguments are in memory that the caller frees. */
 struct alarm {
 	sim_time at_ns;

@@ -253,9 +253,7 @@ static void describe_messages(lua_State *lua, struct arena *arena, struct script
 
 static void describe_timers(lua_State *lua, struct arena *arena, struct scripted_protocol *made)
 {
-	struct protocol_words *words = arena_new(arena, struct protocol_words);
-	*words = *made->protocol.words;
-	made->timer_names = words->timer_names = function_names(lua, arena, "timer", &made->n_timers);
+	made->timer_names = function_names(lua, arena, "timer", &made->n_timers);
 	bool *has_arguments = arena_array(arena, bool, made->n_timers + 1);
 	lua_getfield(lua, 1, "timer");
 	for (unsigned i = 0; i < made->n_timers; i++) {
@@ -266,13 +264,6 @@ static void describe_timers(lua_State *lua, struct arena *arena, struct scripted
 	}
 	lua_pop(lua, 1);
 	made->timer_has_arguments = has_arguments;
-	if (made->n_timers > SCRIPTED_SLOTS) {
-		const char **names = arena_array(arena, const char *, SCRIPTED_SLOTS + 1);
-		memcpy(names, made->timer_names, SCRIPTED_SLOTS * sizeof(*names));
-		names[SCRIPTED_SLOTS - 1] = "other";
-		words->timer_names = names;
-	}
-	made->protocol.words = words;
 }
 
 /* The index of a global text in a list; the first is the default. */
@@ -439,6 +430,7 @@ const struct plugin *scripted_from_file(
 	if (made->file == NULL) {
 		return NULL;
 	}
+	scripted_declare_timers(made);
 	made->protocol.plugin = *base;
 	made->protocol.plugin.params = all_params(arena, made);
 	made->protocol.plugin.settings_size = made->file->settings_size;

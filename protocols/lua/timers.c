@@ -7,7 +7,9 @@
 #include "base/memory.h"
 
 #include <math.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define ALARMS_MAX 10000
 
@@ -138,4 +140,49 @@ void scripted_forget_alarms(struct scripted_node *state)
 	free(state->alarms);
 	state->alarms = NULL;
 	state->n_alarms = state->alarms_capacity = 0;
+}
+
+/* Does the name of one of the script's own timers occur in the parameter's? */
+static bool is_named_after_timer(const struct scripted_protocol *made, const struct param *param)
+{
+	for (unsigned i = made->first_timer; i < made->n_timers; i++) {
+		if (strstr(param->name, made->timer_names[i]) != NULL) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* The keys of the durations that are named after this timer, or after no timer if it is NULL. NULL: there are none. */
+static const char *keys_of(const struct scripted_protocol *made, const char *timer)
+{
+	char keys[256] = "";
+	size_t n = 0;
+	for (const struct param *param = made->file->params; param->name != NULL; param++) {
+		const bool fits = timer == NULL ? !is_named_after_timer(made, param) : strstr(param->name, timer) != NULL;
+		if (param->kind == PARAM_DURATION && fits && n + sizeof(" protocol.") + strlen(param->name) <= sizeof(keys)) {
+			n += (size_t)snprintf(keys + n, sizeof(keys) - n, "%sprotocol.%s", n == 0 ? "" : " ", param->name);
+		}
+	}
+	return n == 0 ? NULL : arena_strdup(made->arena, keys);
+}
+
+/* A script gives `set_timer` only a number, so that names must tell which parameter sets a timer: `fetch_after` sets the
+ * timer `fetch`. A timer without such a parameter gets all durations that are named after no timer. */
+void scripted_declare_timers(struct scripted_protocol *made)
+{
+	struct timer_kind *kinds = arena_array(made->arena, struct timer_kind, SCRIPTED_SLOTS + 1);
+	const char *other_keys = keys_of(made, NULL);
+	for (unsigned i = 0; i < made->n_timers && i < SCRIPTED_SLOTS; i++) {
+		const char *keys = keys_of(made, made->timer_names[i]);
+		const struct timer_kind own = {made->timer_names[i], keys != NULL ? keys : other_keys};
+		kinds[i] = i < made->first_timer ? made->protocol.words->timers[i] : own;
+	}
+	if (made->n_timers > SCRIPTED_SLOTS) {
+		kinds[SCRIPTED_SLOTS - 1] = (struct timer_kind){"other", keys_of(made, "")};
+	}
+	struct protocol_words *words = arena_new(made->arena, struct protocol_words);
+	*words = *made->protocol.words;
+	words->timers = kinds;
+	made->protocol.words = words;
 }

@@ -73,8 +73,8 @@ static sim_time planned_wait_ns(const void *of)
 	return ns < 9e18 ? (sim_time)ns : SIM_NEVER;
 }
 
-static const char *const timer_names[] = {"its turn", NULL};
-static const struct protocol_words words = {.instance = "height", .timer_names = timer_names};
+static const struct timer_kind timers[] = {{"its turn", "protocol.interval"}, {NULL, NULL}};
+static const struct protocol_words words = {.instance = "height", .timers = timers};
 
 static struct protocol_traits traits(const void *settings)
 {

@@ -12,6 +12,6 @@ const struct message_field nakamoto_blocks_fields[] = {
 const char *const nakamoto_message_names[] = {"block", "transaction", "fetch", "blocks", NULL};
 const struct message_format nakamoto_messages[] = {{block}, NAKAMOTO_OTHER_FORMATS, {NULL}};
 
-static const char *const timer_names[] = {"a block is found", NULL};
+static const struct timer_kind timers[] = {{"a block is found", "protocol.interval"}, {NULL, NULL}};
 
-const struct protocol_words nakamoto_words = {.instance = "height", .timer_names = timer_names};
+const struct protocol_words nakamoto_words = {.instance = "height", .timers = timers};

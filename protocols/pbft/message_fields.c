@@ -3,14 +3,14 @@
 
 #include <stdio.h>
 
-static const char *const timer_names[] = {
-	[PBFT_TIMER_VIEW] = "view timeout",
-	[PBFT_TIMER_BATCH] = "batch delay over",
-	[PBFT_TIMER_FETCH] = "fetch the state",
-	[PBFT_TIMER_STATUS] = "no progress",
-	[PBFT_TIMER_FALL_BACK] = "fall back",
-	[PBFT_TIMER_REPAIR] = "look for overdue messages",
-	NULL,
+static const struct timer_kind timers[] = {
+	[PBFT_TIMER_VIEW] = {"view timeout", "protocol.view_timeout"},
+	[PBFT_TIMER_BATCH] = {"batch delay over", "protocol.batch_delay"},
+	[PBFT_TIMER_FETCH] = {"fetch the state", "protocol.view_timeout protocol.retransmit"},
+	[PBFT_TIMER_STATUS] = {"no progress", "protocol.view_timeout"},
+	[PBFT_TIMER_FALL_BACK] = {"fall back", "protocol.view_timeout"},
+	[PBFT_TIMER_REPAIR] = {"look for overdue messages", "protocol.retransmit"},
+	{NULL, NULL},
 };
 
 static void seal_pre_prepare(struct node *node, struct message *copy, void *body)
@@ -79,6 +79,6 @@ static bool tell(const struct message *message, char *out, size_t size)
 
 const struct protocol_words pbft_words = {
 	.view = "view",
-	.timer_names = timer_names,
+	.timers = timers,
 	.tell = tell,
 };

@@ -1,11 +1,11 @@
 /* The fields of QBFT's messages, with the paper's names, and the names of its timers for traces. */
 #include "qbft.h"
 
-static const char *const timer_names[] = {
-	[ROUNDS_TIMER_STATUS] = "no progress",
-	[QBFT_TIMER_ROUND] = "round timeout",
-	[QBFT_TIMER_BLOCK] = "block period over",
-	NULL,
+static const struct timer_kind timers[] = {
+	[ROUNDS_TIMER_STATUS] = {"no progress", "protocol.round_timeout"},
+	[QBFT_TIMER_ROUND] = {"round timeout", "protocol.round_timeout"},
+	[QBFT_TIMER_BLOCK] = {"block period over", "protocol.block_period protocol.empty_period"},
+	{NULL, NULL},
 };
 
 static void seal_round_change(struct node *node, struct message *copy, void *body)
@@ -35,5 +35,5 @@ const struct message_format qbft_messages[] = {ROUNDS_PROPOSAL_FORMAT(pre_prepar
 const struct protocol_words qbft_words = {
 	.view = "round",
 	.instance = "height",
-	.timer_names = timer_names,
+	.timers = timers,
 };

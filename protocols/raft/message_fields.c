@@ -1,15 +1,15 @@
 /* The fields of Raft's messages, named as in the paper's figure 2, and the names of its timers for traces. */
 #include "raft.h"
 
-static const char *const timer_names[] = {
-	[RAFT_TIMER_ELECTION] = "election timeout",
-	[RAFT_TIMER_HEARTBEAT] = "heartbeat due",
-	[RAFT_TIMER_BATCH] = "batch delay over",
-	[RAFT_TIMER_RESEND] = "check for lagging servers",
-	[RAFT_TIMER_TRANSFER] = "transfer timeout",
-	[RAFT_TIMER_READ_INDEX] = "read index overdue",
-	[RAFT_TIMER_RETRANSMIT] = "check for overdue answers",
-	NULL,
+static const struct timer_kind timers[] = {
+	[RAFT_TIMER_ELECTION] = {"election timeout", "protocol.election_timeout"},
+	[RAFT_TIMER_HEARTBEAT] = {"heartbeat due", "protocol.heartbeat"},
+	[RAFT_TIMER_BATCH] = {"batch delay over", "protocol.batch_delay"},
+	[RAFT_TIMER_RESEND] = {"check for lagging servers", "protocol.heartbeat"},
+	[RAFT_TIMER_TRANSFER] = {"transfer timeout", "protocol.election_timeout"},
+	[RAFT_TIMER_READ_INDEX] = {"read index overdue", "protocol.retransmit protocol.heartbeat"},
+	[RAFT_TIMER_RETRANSMIT] = {"check for overdue answers", "protocol.retransmit"},
+	{NULL, NULL},
 };
 
 enum {
@@ -127,7 +127,7 @@ const struct message_format raft_messages[] = {{append_entries}, {append_answer}
 const struct protocol_words raft_words = {
 	.view = "term",
 	.instance = "index",
-	.timer_names = timer_names,
+	.timers = timers,
 	.phase_names = phase_names,
 	.phase = phase,
 };

@@ -1,13 +1,13 @@
 /* The fields of Tendermint's messages, with the paper's names, and the names of its timers for traces. */
 #include "tendermint.h"
 
-static const char *const timer_names[] = {
-	[ROUNDS_TIMER_STATUS] = "no progress",
-	[TENDERMINT_TIMER_PROPOSE] = "timeoutPropose",
-	[TENDERMINT_TIMER_PREVOTE] = "timeoutPrevote",
-	[TENDERMINT_TIMER_PRECOMMIT] = "timeoutPrecommit",
-	[TENDERMINT_TIMER_HEIGHT] = "commit delay over",
-	NULL,
+static const struct timer_kind timers[] = {
+	[ROUNDS_TIMER_STATUS] = {"no progress", "protocol.timeout_propose"},
+	[TENDERMINT_TIMER_PROPOSE] = {"timeoutPropose", "protocol.timeout_propose protocol.timeout_propose_delta"},
+	[TENDERMINT_TIMER_PREVOTE] = {"timeoutPrevote", "protocol.timeout_prevote protocol.timeout_prevote_delta"},
+	[TENDERMINT_TIMER_PRECOMMIT] = {"timeoutPrecommit", "protocol.timeout_precommit protocol.timeout_precommit_delta"},
+	[TENDERMINT_TIMER_HEIGHT] = {"commit delay over", "protocol.commit_delay"},
+	{NULL, NULL},
 };
 
 /* Votes for nil and votes for a value are different phases. */
@@ -36,7 +36,7 @@ const struct message_format tendermint_messages[] = {
 const struct protocol_words tendermint_words = {
 	.view = "round",
 	.instance = "height",
-	.timer_names = timer_names,
+	.timers = timers,
 	.phase_names = phase_names,
 	.phase = phase,
 };

@@ -59,6 +59,7 @@ void world_init(struct world *world, const struct world_settings *settings, cons
 		world->cards = arena_array(&world->arena, struct card, settings->n_validators);
 	}
 	world->ids = arena_array(&world->arena, uint32_t, n_nodes);
+	world->timers_set_ns = arena_alloc(&world->arena, n_nodes * sizeof(*world->timers_set_ns));
 	world->delays = arena_array(&world->arena, sim_time, n_nodes);
 	world->entries = arena_array(&world->arena, struct queue_entry, n_nodes);
 	for (uint32_t i = 0; i < n_nodes; i++) {
@@ -133,6 +134,7 @@ static __attribute__((noinline, cold)) void timer_set_skewed(struct node *node, 
 void node_timer_set(struct node *node, unsigned timer, sim_time at_ns)
 {
 	assert(timer < NODE_TIMERS);
+	node->world->timers_set_ns[node->id][timer] = node->world->now;
 	if (node->skewed) {
 		timer_set_skewed(node, timer, at_ns);
 	} else {
@@ -189,6 +191,9 @@ static void timer_event(struct world *world, uint32_t whom, unsigned timer)
 	digest_add(&world->digest, (uint64_t)world->now, (uint64_t)whom << 44 | timer_mark[timer]);
 	if (world->tracer != NULL && world->tracer->timer != NULL) {
 		world->tracer->timer(world->tracer->context, node, timer);
+	}
+	if (world->timer_kinds[timer] != NULL) {
+		world_timer_expires(world, world->timer_kinds[timer], world->now - world->timers_set_ns[whom][timer]);
 	}
 	if (timer == NODE_TIMER_CLIENT) {
 		world->ops->client_timer(node);

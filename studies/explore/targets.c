@@ -158,9 +158,8 @@ static void find_for(struct targets *targets, const struct frame *frame, uint64_
 			target->is_proposal = kind < 64 && (finder.proposals >> kind & 1) != 0;
 		}
 	}
-	const char *const *timers = protocol->words == NULL ? NULL : protocol->words->timer_names;
-	for (uint32_t timer = finder.outline.first_timer; timers != NULL && timers[timer] != NULL; timer++) {
-		add(&finder, GAP_TIMER, timer, timers[timer]);
+	for (uint32_t timer = finder.outline.first_timer; protocol_timer_name(protocol, timer) != NULL; timer++) {
+		add(&finder, GAP_TIMER, timer, protocol_timer_name(protocol, timer));
 	}
 	if (finder.outline.file != NULL) {
 		script_visit_lines(finder.outline.file, add_line, &finder);

@@ -21,6 +21,7 @@ names = [
   'samples',
   'tables',
   'terms',
+  'timers',
   'trace',
   'trace_chrome',
   'twins',

@@ -133,7 +133,7 @@ static void arrives(struct outside *outside, void *state, uint32_t item)
 
 /* Called `settle` after the last acknowledgement: each client reads the set once, as an item of its own. If a read shows
  * only one validator's set, the clients also read at all live validators that have no client, as in Maelstrom. */
-static void happens(struct outside *outside, void *state, uint64_t what)
+static void read_sets(struct outside *outside, void *state, uint64_t unused)
 {
 	const struct workload_common *common = outside_settings(outside);
 	struct clients *clients = state;
@@ -151,6 +151,11 @@ static void happens(struct outside *outside, void *state, uint64_t what)
 	}
 }
 
+static const struct app_timer timers[] = {
+	{{"final reads", "workload.settle"}, read_sets},
+	{.kind = {NULL, NULL}},
+};
+
 static bool answered(struct outside *outside, void *state, const struct command *command, uint64_t result)
 {
 	struct clients *clients = state;
@@ -163,7 +168,7 @@ static bool answered(struct outside *outside, void *state, const struct command 
 	if (command->kind == TELL) {
 		add(&clients->told, command->subject);
 		if (clients->told.n == clients->n_asked && !outside_wants_items(outside)) {
-			outside_at(outside, sim_time_add(outside_now(outside), settings->settle_ns), 0);
+			outside_after(outside, &timers[0], settings->settle_ns, 0);
 		}
 		return true;
 	}
@@ -255,7 +260,7 @@ const struct app app_broadcast = {
 	.outside_size = sizeof(struct clients),
 	.open = open,
 	.arrives = arrives,
-	.happens = happens,
+	.timers = timers,
 	.answered = answered,
 	.judge = judge,
 	.kpis = kpis,

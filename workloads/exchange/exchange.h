@@ -43,6 +43,7 @@ struct exchange_member {
 	enum { MEMBER_IDLE, MEMBER_COMPUTING, MEMBER_WAITING, MEMBER_DONE } stage;
 	uint32_t round;
 	sim_time begun_ns; /* when it sent its first value */
+	sim_time waits_ns; /* from its latest value until the round's deadline */
 	bool tied;         /* its rule has met a tie in some round */
 	bool has_interval; /* its rule has given one in the latest round */
 	double interval[2];

@@ -294,6 +294,7 @@ static void send_value(struct exchange *exchange, struct exchange_series *series
 	}
 	const sim_time left_ns = time_to_deadline(exchange, member);
 	if (left_ns != SIM_NEVER && value->n_heard < n_awaited(exchange, round->graph, node->id)) {
+		series->members[node->id].waits_ns = left_ns;
 		node_later(node, left_ns, message_about(node, EXCHANGE_DEADLINE, series, 0));
 	}
 	end_round_if_complete(exchange, series, node);
@@ -334,7 +335,9 @@ static void receive_value(
 static void handle_deadline(
 	struct exchange *exchange, struct exchange_series *series, struct node *node, const struct message *message)
 {
+	static const struct timer_kind deadline = {"deadline of a round", "protocol.deadline"};
 	if (message->extra != 0) {
+		world_timer_expires(node->world, &deadline, series->members[node->id].waits_ns);
 		end_round(exchange, series, node, true);
 		return;
 	}

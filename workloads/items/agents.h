@@ -86,11 +86,18 @@ struct said {
 struct alarms;
 struct recycling;
 
-/* Kinds of events. Other numbers stand for the deadline of the item with that number. ITEMS_LATE_DEADLINES: a validator
- * votes on the deadlines during its outage. ITEMS_AUDITED: an audit. */
+/* The timers that all applications on items share. Their subjects are items, but for the last two: a gateway that votes
+ * on the deadlines during its outage, and an audit. */
+enum { ITEMS_TIMER_DEADLINE, ITEMS_TIMER_SEAL, ITEMS_TIMER_COMMITMENTS, ITEMS_TIMER_MISSED, ITEMS_TIMER_AUDIT };
+extern const struct app_timer items_timers[];
+/* For the member `acts` of a timer whose subject is an item: is the item still to be settled? */
+bool items_is_open(const struct outside *outside, const void *state, uint64_t item);
+
+/* The same events as numbers for items_happens, which older modules may give to outside_at. A number without these bits is
+ * the deadline of that item. */
 #define ITEMS_LATE_DEADLINES (UINT64_C(1) << 63)
-#define ITEMS_UNSEALED (UINT64_C(1) << 60) /* the item's sealed predictions may be due */
-#define ITEMS_AUDITED (UINT64_C(1) << 61)  /* bit 62 belongs to the applications */
+#define ITEMS_UNSEALED (UINT64_C(1) << 60)
+#define ITEMS_AUDITED (UINT64_C(1) << 61)
 
 /* The outside state of the application. */
 struct items_outside {
@@ -214,7 +221,7 @@ void sealed_reset(struct outside *outside, const struct items_outside *items, st
 void sealed_arrived(struct outside *outside, const struct items_outside *items, uint32_t item);
 /* Keeps a prediction, and submits the commitment to it. */
 void sealed_submit(struct outside *outside, struct items_outside *items, uint32_t item, const struct command *said);
-/* The event ITEMS_UNSEALED. */
+/* The item's sealed predictions may be due. */
 void sealed_happens(struct outside *outside, struct items_outside *items, uint32_t item);
 /* A validator has executed a commitment, or a revealed prediction. */
 void sealed_executed(struct outside *outside, struct items_outside *items, uint32_t node, const struct command *command,

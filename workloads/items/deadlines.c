@@ -253,7 +253,7 @@ static bool request_closings(
 		if (waiting != WAITING_NONE && overdue->look_at <= outside_now(outside)) {
 			state->has_waited = true;
 			overdue->look_at = next_look(outside, items, item);
-			outside_at(outside, overdue->look_at, item);
+			outside_timer(outside, &items_timers[ITEMS_TIMER_DEADLINE], overdue->look_at, item);
 		}
 	}
 	for (uint32_t i = first; i < end && waiting != WAITING_ALL; i++) {
@@ -283,7 +283,7 @@ void deadline_happens(struct outside *outside, struct items_outside *items, uint
 	}
 	if (request_closings(outside, items, item, 0, items->n_validators) && items->common->reports == REPORTS_SEALED &&
 		!outside_is_settled(outside, item)) {
-		outside_at(outside, sim_time_add(outside_now(outside), items->common->deadline_ns), item);
+		outside_after(outside, &items_timers[ITEMS_TIMER_DEADLINE], items->common->deadline_ns, item);
 	}
 }
 

@@ -56,8 +56,7 @@ void alarms_arrived(struct outside *outside, struct items_outside *items, uint32
 	alarms->audits = arena_grow(outside_arena(outside), alarms->audits, sizeof(*alarms->audits), alarms->n_audits,
 		alarms->n_audits + 1, &alarms->capacity);
 	alarms->audits[alarms->n_audits] = (struct audit){item, truth};
-	outside_at(outside, sim_time_add(outside_now(outside), alarms->monitoring->audit_delay_ns),
-		ITEMS_AUDITED | alarms->n_audits++);
+	outside_after(outside, &items_timers[ITEMS_TIMER_AUDIT], alarms->monitoring->audit_delay_ns, alarms->n_audits++);
 }
 
 static void submit_audit(struct outside *outside, const struct audit *audit, uint32_t client)
@@ -94,7 +93,7 @@ static void resume_audit(struct outside *outside, const struct alarms *alarms, u
 	}
 	const struct audit *audit = bsearch(&item, alarms->audits, alarms->n_audits, sizeof(*audit), compare_items);
 	if (audit != NULL && audit->waits) {
-		outside_at(outside, outside_now(outside), ITEMS_AUDITED | (uint64_t)(audit - alarms->audits));
+		outside_after(outside, &items_timers[ITEMS_TIMER_AUDIT], 0, (uint64_t)(audit - alarms->audits));
 	}
 }
 

@@ -51,16 +51,59 @@ const struct kpi_table items_kpis[] = {
 	{.kpis = NULL},
 };
 
+bool items_is_open(const struct outside *outside, const void *state, uint64_t item)
+{
+	return !outside_is_settled(outside, (uint32_t)item);
+}
+
+static bool has_open_items(const struct outside *outside, const void *state, uint64_t gateway)
+{
+	const struct items_outside *items = state;
+	return items->n_settled < items->n_items;
+}
+
+static void on_deadline(struct outside *outside, void *state, uint64_t item)
+{
+	deadline_happens(outside, state, (uint32_t)item);
+}
+
+static void on_unsealed(struct outside *outside, void *state, uint64_t item)
+{
+	sealed_happens(outside, state, (uint32_t)item);
+}
+
+static void on_missed(struct outside *outside, void *state, uint64_t gateway)
+{
+	deadlines_missed(outside, state, (uint32_t)gateway);
+}
+
+static void on_audit(struct outside *outside, void *state, uint64_t audit)
+{
+	alarms_audited(outside, state, (uint32_t)audit);
+}
+
+const struct app_timer items_timers[] = {
+	[ITEMS_TIMER_DEADLINE] = {{"deadline", "workload.deadline"}, on_deadline, items_is_open},
+	[ITEMS_TIMER_SEAL] = {{"end of the seal", "workload.seal"}, on_unsealed, items_is_open},
+	[ITEMS_TIMER_COMMITMENTS] = {{"deadline of commitments", "workload.deadline"}, on_unsealed, items_is_open},
+	[ITEMS_TIMER_MISSED] = {{"deadline after a restart", "workload.deadline"}, on_missed, has_open_items},
+	[ITEMS_TIMER_AUDIT] = {{"audit", "audit.delay"}, on_audit},
+	{.kind = {NULL, NULL}},
+};
+
+/* Only a module that calls outside_at comes here. It has probably meant a timer of its own. */
 void items_happens(struct outside *outside, void *state, uint64_t what)
 {
+	const struct items_outside *items = state;
+	outside_add_note(outside, NOTE("unhandled-event"));
 	if ((what & ITEMS_LATE_DEADLINES) != 0) {
-		deadlines_missed(outside, state, (uint32_t)what);
+		on_missed(outside, state, what);
 	} else if ((what & ITEMS_AUDITED) != 0) {
-		alarms_audited(outside, state, (uint32_t)what);
+		on_audit(outside, state, what);
 	} else if ((what & ITEMS_UNSEALED) != 0) {
-		sealed_happens(outside, state, (uint32_t)what);
-	} else {
-		deadline_happens(outside, state, (uint32_t)what);
+		on_unsealed(outside, state, what);
+	} else if ((uint32_t)what < items->n_items) {
+		on_deadline(outside, state, what);
 	}
 }
 
@@ -301,7 +344,7 @@ void items_show(struct outside *outside, void *state, uint32_t index)
 	if (items->common->reports == REPORTS_SEALED) {
 		sealed_arrived(outside, items, index);
 	} else if (items->common->deadline_ns != SIM_NEVER) {
-		outside_at(outside, sim_time_add(outside_now(outside), items->common->deadline_ns), index);
+		outside_after(outside, &items_timers[ITEMS_TIMER_DEADLINE], items->common->deadline_ns, index);
 	}
 }
 
@@ -501,8 +544,7 @@ void items_changed(struct outside *outside, void *state, uint32_t node)
 {
 	const struct items_outside *items = state;
 	if (node != NODE_NONE && outside_alive(outside, node) && items->common->deadline_ns != SIM_NEVER) {
-		outside_at(
-			outside, sim_time_add(outside_now(outside), items->common->deadline_ns), ITEMS_LATE_DEADLINES | node);
+		outside_after(outside, &items_timers[ITEMS_TIMER_MISSED], items->common->deadline_ns, node);
 		if (items->common->reports == REPORTS_SEALED) {
 			sealed_restarted(outside, state, node);
 		}

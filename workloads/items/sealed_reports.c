@@ -51,9 +51,9 @@ void sealed_arrived(struct outside *outside, const struct items_outside *items, 
 {
 	if (items->common->seal_ns > 0) {
 		outside_awaits(outside, seal_end(items, item));
-		outside_at(outside, seal_end(items, item), ITEMS_UNSEALED | item);
+		outside_timer(outside, &items_timers[ITEMS_TIMER_SEAL], seal_end(items, item), item);
 	} else {
-		outside_at(outside, patience_end(items, item), ITEMS_UNSEALED | item);
+		outside_timer(outside, &items_timers[ITEMS_TIMER_COMMITMENTS], patience_end(items, item), item);
 	}
 }
 
@@ -99,7 +99,7 @@ static void begin_second_round(struct outside *outside, const struct items_outsi
 	struct sealed *sealed = sealed_of(items, item);
 	if (sealed->opened == SIM_NEVER) {
 		sealed->opened = outside_now(outside);
-		outside_at(outside, sim_time_add(sealed->opened, items->common->deadline_ns), item);
+		outside_after(outside, &items_timers[ITEMS_TIMER_DEADLINE], items->common->deadline_ns, item);
 	}
 }
 
@@ -156,10 +156,11 @@ void sealed_happens(struct outside *outside, struct items_outside *items, uint32
 	}
 	reveal_all(outside, items, item);
 	if (now < patience_end(items, item)) {
-		outside_at(outside, patience_end(items, item), ITEMS_UNSEALED | item);
+		outside_timer(outside, &items_timers[ITEMS_TIMER_COMMITMENTS], patience_end(items, item), item);
 	} else if (sealed_of(items, item)->opened == SIM_NEVER && expects_commitment(outside, items, item)) {
 		/* The waits double, since a protocol may take far longer than the deadline. */
-		outside_at(outside, sim_time_add(now, now - item_state(items, item)->arrived), ITEMS_UNSEALED | item);
+		outside_timer(outside, &items_timers[ITEMS_TIMER_COMMITMENTS],
+			sim_time_add(now, now - item_state(items, item)->arrived), item);
 	} else {
 		begin_second_round(outside, items, item);
 	}

@@ -20,13 +20,8 @@
 #define HEADER_BYTES 110 /* of a transaction with a signature, a nonce and a gas limit */
 #define PART_BYTES 32
 
-/* An event: kind, account, and detail: for a confirmation the attempt, for a wallet 0 at the start. */
-enum { WAKE_EPOCH, WAKE_WALLET, WAKE_CONFIRM, WAKE_PAUSE, WAKE_RESUME };
-
-static uint64_t wake(uint64_t sort, uint32_t who, uint32_t detail)
-{
-	return sort << 56 | (uint64_t)who << 32 | detail;
-}
+/* The subject of TIMER_RETRY is an account. That of TIMER_CONFIRM is an account, and below it 32 bits for the attempt. */
+enum { TIMER_BEGIN, TIMER_EPOCH, TIMER_RETRY, TIMER_CONFIRM, TIMER_PAUSE, TIMER_RESUME };
 
 /* The attempt of a transaction, as one number. */
 static uint32_t try_of(const struct transaction *transaction)
@@ -84,8 +79,8 @@ static void send(struct outside *outside, struct treasury_client *client, uint32
 	insert_by_number(&wallet->sent, transaction);
 	client->sums.n_submitted++;
 	command->number = outside_submit(outside, OUTSIDE_NO_ITEM, command);
-	outside_at(outside, sim_time_add(outside_now(outside), client->how->confirm_timeout_ns),
-		wake(WAKE_CONFIRM, who, try_of(transaction)));
+	outside_after(outside, &treasury_timers[TIMER_CONFIRM], client->how->confirm_timeout_ns,
+		(uint64_t)who << 32 | try_of(transaction));
 }
 
 static void retry_or_give_up(struct outside *outside, struct treasury_client *client, uint32_t who,
@@ -187,7 +182,7 @@ bool treasury_client_open(struct outside *outside, void *state, char error[256])
 		.how = outside_submitting(outside),
 		.settings = settings,
 		.gateways = {.epoch_ns = settings->epoch_ns,
-			.what = wake(WAKE_EPOCH, 0, 0),
+			.timer = &treasury_timers[TIMER_EPOCH],
 			.kind = TREASURY_TICK,
 			.of = epochs_of},
 		.n = settings->population > 0 ? settings->population : outside_n_validators(outside),
@@ -198,10 +193,10 @@ bool treasury_client_open(struct outside *outside, void *state, char error[256])
 	outside_hold(outside);
 	epochs_open(outside, &client->gateways);
 	if (settings->pause_ns[0] != SIM_NEVER) {
-		outside_at(outside, settings->pause_ns[0], wake(WAKE_PAUSE, 0, 0));
-		outside_at(outside, settings->pause_ns[1], wake(WAKE_RESUME, 0, 0));
+		outside_timer(outside, &treasury_timers[TIMER_PAUSE], settings->pause_ns[0], 0);
+		outside_timer(outside, &treasury_timers[TIMER_RESUME], settings->pause_ns[1], 0);
 	}
-	outside_at(outside, 0, wake(WAKE_WALLET, client->n, 0)); /* when the protocol has started */
+	outside_timer(outside, &treasury_timers[TIMER_BEGIN], 0, 0); /* when the protocol has started */
 	return true;
 }
 
@@ -317,16 +312,22 @@ static struct transaction *remove_sent(struct wallet *wallet, const uint32_t *tr
 	return transaction;
 }
 
-/* Does the validator that the client reads execute transactions that are newer than this one? Until then the protocol is slow, and
- * the transaction is not lost. */
-static bool is_overdue(
-	const struct outside *outside, const struct treasury_client *client, uint32_t who, uint32_t attempt)
+/* NULL: the attempt has been confirmed or given up. */
+static const struct transaction *find_sent(const struct treasury_client *client, uint32_t who, uint32_t attempt)
 {
 	const struct transaction *sent = client->wallets[who].sent;
 	while (sent != NULL && try_of(sent) != attempt) {
 		sent = sent->next;
 	}
-	return sent == NULL || sent->command.number < client->newest[informant_of(outside, client, who)];
+	return sent;
+}
+
+/* Does the validator that the client reads execute transactions that are newer than this one? Until then the protocol is slow, and
+ * the transaction is not lost. */
+static bool is_overdue(
+	const struct outside *outside, const struct treasury_client *client, uint32_t who, uint32_t attempt)
+{
+	return find_sent(client, who, attempt)->command.number < client->newest[informant_of(outside, client, who)];
 }
 
 /* Is the rejection temporary, so that a retry makes sense? */
@@ -395,7 +396,7 @@ static void retry_or_give_up(struct outside *outside, struct treasury_client *cl
 	insert_by_number(&wallet->waiting, transaction);
 	wallet->stopped = true;
 	wallet->from = sim_time_add(outside_now(outside), delay);
-	outside_at(outside, wallet->from, wake(WAKE_WALLET, who, 1));
+	outside_timer(outside, &treasury_timers[TIMER_RETRY], wallet->from, who);
 }
 
 static void send_all_ready(struct outside *outside, struct treasury_client *client)
@@ -407,47 +408,86 @@ static void send_all_ready(struct outside *outside, struct treasury_client *clie
 	send_ready(outside, client, client->n);
 }
 
-void treasury_client_wake(struct outside *outside, void *state, uint64_t what)
+static bool is_running(const struct outside *outside, const void *state, uint64_t unused)
+{
+	return !((const struct treasury_client *)state)->over;
+}
+
+static void on_begin(struct outside *outside, void *state, uint64_t unused)
 {
 	struct treasury_client *client = state;
-	uint32_t who = (uint32_t)(what >> 32) & 0xffffff, detail = (uint32_t)what;
-	struct transaction *transaction;
-	if (client->over) {
-		return;
+	if (!client->over) {
+		begin(outside, client);
+		send_ready(outside, client, client->n);
 	}
-	switch (what >> 56) {
-	case WAKE_EPOCH:
+}
+
+static void on_epoch(struct outside *outside, void *state, uint64_t unused)
+{
+	struct treasury_client *client = state;
+	if (!client->over) {
 		epochs_happen(outside, &client->gateways);
 		if (client->settings->pause_ns[0] != SIM_NEVER) {
 			send_all_ready(outside, client); /* a pause may be over */
 		}
-		break;
-	case WAKE_WALLET:
-		if (detail == 0) {
-			begin(outside, client);
-		}
-		send_ready(outside, client, who);
-		break;
-	case WAKE_CONFIRM:
-		if (!is_overdue(outside, client, who, detail)) {
-			outside_at(outside, sim_time_add(outside_now(outside), client->how->confirm_timeout_ns), what);
-			break;
-		}
-		transaction = remove_sent(&client->wallets[who], &detail, 0);
-		if (transaction != NULL) {
-			retry_or_give_up(outside, client, who, transaction, TREASURY_FINE);
-			send_ready(outside, client, who);
-		}
-		break;
-	case WAKE_PAUSE:
-		outside_awaits(outside, client->settings->pause_ns[1]);
-		enqueue_without_parts(outside, client, TREASURY_PAUSE, 0);
-		break;
-	default:
-		enqueue_without_parts(outside, client, TREASURY_RESUME, 0);
-		break;
 	}
 }
+
+static void on_retry(struct outside *outside, void *state, uint64_t who)
+{
+	struct treasury_client *client = state;
+	if (!client->over) {
+		send_ready(outside, client, (uint32_t)who);
+	}
+}
+
+static bool is_unconfirmed(const struct outside *outside, const void *state, uint64_t subject)
+{
+	const struct treasury_client *client = state;
+	return !client->over && find_sent(client, (uint32_t)(subject >> 32), (uint32_t)subject) != NULL;
+}
+
+static void on_confirm(struct outside *outside, void *state, uint64_t subject)
+{
+	struct treasury_client *client = state;
+	const uint32_t who = (uint32_t)(subject >> 32), attempt = (uint32_t)subject;
+	if (!is_unconfirmed(outside, client, subject)) {
+		return;
+	}
+	if (is_overdue(outside, client, who, attempt)) {
+		retry_or_give_up(outside, client, who, remove_sent(&client->wallets[who], &attempt, 0), TREASURY_FINE);
+		send_ready(outside, client, who);
+	} else {
+		outside_after(outside, &treasury_timers[TIMER_CONFIRM], client->how->confirm_timeout_ns, subject);
+	}
+}
+
+static void on_pause(struct outside *outside, void *state, uint64_t unused)
+{
+	struct treasury_client *client = state;
+	if (!client->over) {
+		outside_awaits(outside, client->settings->pause_ns[1]);
+		enqueue_without_parts(outside, client, TREASURY_PAUSE, 0);
+	}
+}
+
+static void on_resume(struct outside *outside, void *state, uint64_t unused)
+{
+	struct treasury_client *client = state;
+	if (!client->over) {
+		enqueue_without_parts(outside, client, TREASURY_RESUME, 0);
+	}
+}
+
+const struct app_timer treasury_timers[] = {
+	[TIMER_BEGIN] = {{"first transactions", NULL}, on_begin, is_running}, /* expires at once */
+	[TIMER_EPOCH] = {{"epoch of rewards", "rewards.epoch"}, on_epoch, is_running},
+	[TIMER_RETRY] = {{"retry of a transaction", "submit.retry_delay"}, on_retry, is_running},
+	[TIMER_CONFIRM] = {{"confirmation overdue", "submit.confirm_timeout"}, on_confirm, is_unconfirmed},
+	[TIMER_PAUSE] = {{"pause of rewards", "rewards.pause"}, on_pause, is_running},
+	[TIMER_RESUME] = {{"end of the pause", "rewards.pause"}, on_resume, is_running},
+	{.kind = {NULL, NULL}},
+};
 
 void treasury_client_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect)

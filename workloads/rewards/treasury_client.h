@@ -56,7 +56,7 @@ struct treasury_client {
 };
 
 bool treasury_client_open(struct outside *outside, void *state, char error[256]);
-void treasury_client_wake(struct outside *outside, void *state, uint64_t what);
+extern const struct app_timer treasury_timers[];
 void treasury_client_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 

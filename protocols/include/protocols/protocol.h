@@ -35,6 +35,7 @@
 #include "sim/node.h"
 #include "sim/param.h"
 #include "sim/plots.h"
+#include "sim/timer_kind.h"
 
 #pragma GCC visibility push(default)
 
@@ -159,7 +160,7 @@ struct protocol_patience {
 struct protocol_words {
 	const char *view;               /* "view", "term"; NULL: the protocol has no views */
 	const char *instance;           /* "instance", "index"; NULL: "instance" */
-	const char *const *timer_names; /* from timer 0 on; ends with NULL */
+	const char *const *timer_names; /* in place of `timers`, without keys; ends with NULL */
 	/* Phases divide messages more finely than their kinds do: a granted vote and a refused one are two phases.
 	 * Figures give each phase a colour. NULL: each kind is a phase. */
 	const char *const *phase_names;                   /* ends with NULL */
@@ -167,6 +168,7 @@ struct protocol_words {
 	/* Writes the content of one of the protocol's own messages in the paper's terms, without its kind. Returns false
 	 * if it has no text for this message. */
 	bool (*tell)(const struct message *message, char *out, size_t size);
+	const struct timer_kind *timers; /* from timer 0 on; ends with a NULL name */
 };
 
 /* Whether an executed instance may be reverted (node_revoked). */
@@ -320,6 +322,31 @@ struct protocol {
 	/* NULL: `--theory` knows no numbers of messages and delays. */
 	struct protocol_theory (*theory)(const void *settings, uint32_t n_validators, uint32_t n_faulty);
 };
+
+/* NULL: the protocol does not declare this timer. O(timers). */
+static inline const struct timer_kind *protocol_timer(const struct protocol *protocol, unsigned timer)
+{
+	const struct timer_kind *kinds = protocol->words == NULL ? NULL : protocol->words->timers;
+	for (unsigned i = 0; kinds != NULL && kinds[i].name != NULL; i++) {
+		if (i == timer) {
+			return &kinds[i];
+		}
+	}
+	return NULL;
+}
+
+/* NULL: the timer has no name. O(timers). */
+static inline const char *protocol_timer_name(const struct protocol *protocol, unsigned timer)
+{
+	const char *const *names = protocol->words == NULL ? NULL : protocol->words->timer_names;
+	for (unsigned i = 0; names != NULL && names[i] != NULL; i++) {
+		if (i == timer) {
+			return names[i];
+		}
+	}
+	const struct timer_kind *kind = protocol_timer(protocol, timer);
+	return kind == NULL ? NULL : kind->name;
+}
 
 static inline struct protocol_patience protocol_patience_of(const struct protocol *protocol, const void *settings)
 {

@@ -121,14 +121,15 @@ static void pays_too_much(
 }
 
 /* An observer that skips an event when it has its first chunk, or forgets what it has. */
-static bool forgets;
+static bool forgets, has_erred;
 
-static void watches_badly(struct outside *outside, void *state, uint64_t what)
+static void watches_badly(struct outside *outside, void *state, uint32_t node, const struct command *command,
+	struct log_place place, const struct effect *effect)
 {
 	struct observer *observer = &((struct market *)state)->observers.all[0];
-	size_t before = observer->held.n;
-	market_happens(outside, state, what);
-	if (before == 0 && observer->held.n > 0) {
+	app_jobs.app.executed(outside, state, node, command, place, effect);
+	if (!has_erred && observer->held.n > 0) {
+		has_erred = true;
 		observer->next += forgets ? -1 : 1;
 		memset(observer->seen, 0, forgets ? observer->seen_capacity : 0);
 	}
@@ -144,9 +145,10 @@ TEST(broken)
 	assert_int_equal(strncmp(outcome->summary.verdict_reason, "conservation broken at ", 23), 0);
 	outcome_close(outcome);
 	app = app_jobs;
-	app.app.happens = watches_badly;
+	app.app.executed = watches_badly;
 	for (int i = 0; i < 2; i++) {
 		forgets = i != 0;
+		has_erred = false;
 		outcome = run_as(&app, text);
 		assert_verdict(outcome, "unsafe");
 		assert_int_equal(strncmp(outcome->summary.verdict_reason, "index broken at ", 16), 0);

@@ -83,7 +83,11 @@ void epochs_take_back(struct epochs *epochs, const struct command *tick, const s
 
 static void come_again(struct outside *outside, const struct epoch_gateways *gateways)
 {
-	outside_at(outside, sim_time_add(outside_now(outside), gateways->epoch_ns), gateways->what);
+	if (gateways->timer != NULL) {
+		outside_after(outside, gateways->timer, gateways->epoch_ns, 0);
+	} else {
+		outside_at(outside, sim_time_add(outside_now(outside), gateways->epoch_ns), gateways->what);
+	}
 }
 
 void epochs_open(struct outside *outside, struct epoch_gateways *gateways)

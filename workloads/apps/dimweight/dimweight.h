@@ -219,7 +219,7 @@ struct dispute_record {
 };
 
 bool parcel_open(struct outside *outside, void *state, char error[256]);
-void parcel_happens(struct outside *outside, void *state, uint64_t what);
+extern const struct app_timer parcel_timers[];
 void parcel_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 void parcel_report(struct outside *outside, void *state);

@@ -11,7 +11,6 @@
 #include <string.h>
 
 #define ORDER_BYTES 24
-#define REPRICE (UINT64_C(1) << 62) /* event kind, beside items' deadlines */
 
 static struct command command_of(uint32_t gateway, enum parcel_command kind, uint64_t subject)
 {
@@ -25,8 +24,9 @@ static void submit_order(struct outside *outside, const struct command *command)
 	}
 }
 
-static void reprice(struct outside *outside, const struct dimweight *settings)
+static void reprice(struct outside *outside, void *state, uint64_t unused)
 {
+	const struct dimweight *settings = ((const struct parcel_outside *)state)->settings;
 	uint32_t owner = outside_gateway(outside, 0);
 	const struct parcel_replica *known = known_state(outside, owner);
 	const money *rates = known->tables[TABLE_RATES].all +
@@ -41,18 +41,13 @@ static void reprice(struct outside *outside, const struct dimweight *settings)
 			submit_order(outside, &command);
 		}
 	}
-	outside_at(outside, sim_time_add(outside_now(outside), settings->reprice_ns), REPRICE);
+	outside_after(outside, &parcel_timers[0], settings->reprice_ns, 0);
 }
 
-void parcel_happens(struct outside *outside, void *state, uint64_t what)
-{
-	const struct parcel_outside *own = state;
-	if (what == REPRICE) {
-		reprice(outside, own->settings);
-	} else {
-		items_happens(outside, state, what);
-	}
-}
+const struct app_timer parcel_timers[] = {
+	{{"new rates", "workload.reprice"}, reprice},
+	{.kind = {NULL, NULL}},
+};
 
 /* The record of a parcel's dispute of that kind; there is at most one. NULL: no validator has executed its opening. */
 static struct dispute_record *dispute_record_of(const struct parcel_outside *own, uint64_t parcel, int64_t kind)
@@ -298,7 +293,7 @@ bool parcel_open(struct outside *outside, void *state, char error[256])
 		}
 	}
 	if (shared->bills && own->settings->reprice_ns != SIM_NEVER) {
-		outside_at(outside, own->settings->reprice_ns, REPRICE);
+		outside_timer(outside, &parcel_timers[0], own->settings->reprice_ns, 0);
 	}
 	return true;
 }

@@ -43,7 +43,7 @@ void attester_download(struct outside *outside, struct fl_nodes *training, uint3
 		arena_finish(&scratch);
 		last = sim_time_add(last, (own->n_scored - own->n_lacking) * training->shared->committee->compute_ns);
 	}
-	outside_at(outside, last, WHAT(HAPPENS_FETCHED, ++own->n_fetched, node));
+	outside_timer(outside, &nodes_timers[NODES_TIMER_FETCHED], last, nodes_subject(++own->n_fetched, node));
 }
 
 void attester_fetch(struct outside *outside, struct fl_nodes *training, uint32_t node)

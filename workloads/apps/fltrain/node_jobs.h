@@ -4,20 +4,11 @@
 
 #include "nodes.h"
 
-/* An event: kind, serial number of the computation or download, node. */
-enum {
-	HAPPENS_BEGIN,
-	HAPPENS_TICK,
-	HAPPENS_TRANSFER,
-	HAPPENS_READY,
-	HAPPENS_FETCHED,
-	HAPPENS_GOVERN,
-	HAPPENS_START,
-	HAPPENS_UPLOAD
-};
-#define WHAT(kind, serial, of) ((uint64_t)(kind) << 56 | (uint64_t)(serial) << 24 | (uint64_t)(of))
-#define WHAT_OF(what) ((uint32_t)(what)&0xffffff)
-#define WHAT_SERIAL(what) ((uint32_t)((what) >> 24))
+/* The subject of a node's timer: the serial number of its computation or download, and the node. */
+static inline uint64_t nodes_subject(uint32_t serial, uint32_t node)
+{
+	return (uint64_t)serial << 32 | node;
+}
 
 #define COMMAND_BYTES 48 /* kind, session, version, digest */
 
@@ -37,7 +28,7 @@ static inline void nodes_transfer_soon(struct outside *outside, struct fl_nodes 
 {
 	if (!training->transfers) {
 		training->transfers = true;
-		outside_at(outside, outside_now(outside), WHAT(HAPPENS_TRANSFER, 0, 0));
+		outside_after(outside, &nodes_timers[NODES_TIMER_TRANSFER], 0, 0);
 	}
 }
 
@@ -81,7 +72,9 @@ void requests_begin(struct outside *outside, struct fl_nodes *training);
 void requests_see(struct outside *outside, struct fl_nodes *training, uint32_t node, const struct command *command);
 /* Requests the start again in every epoch until all live validators have started the session or given it up:
  * registrations may be missing or lost. After the run's last round, no validator needs to start. */
-void requests_start(struct outside *outside, struct fl_nodes *training);
+void requests_start(struct outside *outside, void *state, uint64_t unused);
+/* Does some live validator still wait for the start? */
+bool requests_await_start(const struct outside *outside, const void *state, uint64_t unused);
 /* The owner pauses, resumes and stops the session at the scenario's times, and repeats this every epoch, since it
  * may have been down. */
 void requests_control(struct outside *outside, struct fl_nodes *training);

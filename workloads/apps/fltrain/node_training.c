@@ -187,14 +187,14 @@ void trainer_upload(struct outside *outside, struct fl_nodes *training, uint32_t
 		own->n_lacking = 0;
 	}
 	if (ready > now) {
-		outside_at(outside, ready, WHAT(HAPPENS_UPLOAD, own->n_computed, node));
+		outside_timer(outside, &nodes_timers[NODES_TIMER_UPLOAD], ready, nodes_subject(own->n_computed, node));
 		return;
 	}
 	sim_time stored = store_versions(training, own, now);
 	if (waited && stored == now) {
 		trainer_submit(outside, training, node);
 	} else {
-		outside_at(outside, stored, WHAT(HAPPENS_READY, own->n_computed, node));
+		outside_timer(outside, &nodes_timers[NODES_TIMER_STORED], stored, nodes_subject(own->n_computed, node));
 	}
 }
 

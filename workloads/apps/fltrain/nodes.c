@@ -116,50 +116,85 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 	}
 }
 
-void nodes_happens(struct outside *outside, void *state, uint64_t what)
+static void on_begin(struct outside *outside, void *state, uint64_t unused)
 {
 	struct fl_nodes *training = state;
-	uint32_t of = WHAT_OF(what), serial = WHAT_SERIAL(what);
-	if (training->own_models != NULL) {
-		own_models_begin(training->own_models);
-		return;
-	}
-	switch (what >> 56) {
-	case HAPPENS_BEGIN:
-		training->recycles = !outside_records(outside, TABLE_OF_GRADIENTS);
-		round_items_open(outside, training, 0);
-		requests_begin(outside, training);
-		break;
-	case HAPPENS_TICK:
-		requests_control(outside, training);
-		epochs_happen(outside, &training->gateways);
-		break;
-	case HAPPENS_TRANSFER:
-		transfer(outside, training);
-		break;
-	case HAPPENS_UPLOAD:
-		if (training->nodes[of].gradient != NULL && training->nodes[of].n_computed == serial) {
-			trainer_upload(outside, training, of, outside_now(outside), true);
-		}
-		break;
-	case HAPPENS_READY:
-		if (training->nodes[of].gradient != NULL && training->nodes[of].n_computed == serial) {
-			trainer_submit(outside, training, of);
-		}
-		break;
-	case HAPPENS_FETCHED:
-		if (training->nodes[of].held_blobs != NULL && training->nodes[of].n_fetched == serial) {
-			attester_submit(outside, training, of);
-		}
-		break;
-	case HAPPENS_START:
-		requests_start(outside, training);
-		break;
-	default:
-		requests_control(outside, training);
-		break;
+	training->recycles = !outside_records(outside, TABLE_OF_GRADIENTS);
+	round_items_open(outside, training, 0);
+	requests_begin(outside, training);
+}
+
+static void on_epoch(struct outside *outside, void *state, uint64_t unused)
+{
+	requests_control(outside, state);
+	epochs_happen(outside, &((struct fl_nodes *)state)->gateways);
+}
+
+static void on_govern(struct outside *outside, void *state, uint64_t unused)
+{
+	requests_control(outside, state);
+}
+
+static void on_transfer(struct outside *outside, void *state, uint64_t unused)
+{
+	transfer(outside, state);
+}
+
+static bool has_gradient(const struct outside *outside, const void *state, uint64_t subject)
+{
+	const struct fl_node *node = &((const struct fl_nodes *)state)->nodes[(uint32_t)subject];
+	return node->gradient != NULL && node->n_computed == subject >> 32;
+}
+
+static void on_upload(struct outside *outside, void *state, uint64_t subject)
+{
+	if (has_gradient(outside, state, subject)) {
+		trainer_upload(outside, state, (uint32_t)subject, outside_now(outside), true);
 	}
 }
+
+static void on_stored(struct outside *outside, void *state, uint64_t subject)
+{
+	if (has_gradient(outside, state, subject)) {
+		trainer_submit(outside, state, (uint32_t)subject);
+	}
+}
+
+static bool is_fetching(const struct outside *outside, const void *state, uint64_t subject)
+{
+	const struct fl_node *node = &((const struct fl_nodes *)state)->nodes[(uint32_t)subject];
+	return node->held_blobs != NULL && node->n_fetched == subject >> 32;
+}
+
+static void on_fetched(struct outside *outside, void *state, uint64_t subject)
+{
+	if (is_fetching(outside, state, subject)) {
+		attester_submit(outside, state, (uint32_t)subject);
+	}
+}
+
+static void on_own_models(struct outside *outside, void *state, uint64_t unused)
+{
+	own_models_begin(((struct fl_nodes *)state)->own_models);
+}
+
+/* A transfer waits for a store node that is unavailable. No key sets the length of these outages, only their share. */
+const struct app_timer nodes_timers[] = {
+	[NODES_TIMER_BEGIN] = {{"begin of the session", "workload.plan.begins workload.epoch"}, on_begin},
+	[NODES_TIMER_EPOCH] = {{"epoch", "workload.epoch"}, on_epoch},
+	[NODES_TIMER_START] = {{"retry of the start", "workload.epoch"}, requests_start, requests_await_start},
+	[NODES_TIMER_GOVERN] = {{"the owner's order", "workload.pause_at workload.resume_at workload.stop_at"}, on_govern},
+	[NODES_TIMER_TRANSFER] = {{"transfers begin", NULL}, on_transfer}, /* expires at once */
+	[NODES_TIMER_UPLOAD] = {{"gradient computed", "workload.compute workload.store.availability"}, on_upload,
+		has_gradient},
+	[NODES_TIMER_STORED] = {{"gradient stored", "workload.store.availability workload.store.bandwidth"}, on_stored,
+		has_gradient},
+	[NODES_TIMER_FETCHED] = {{"gradients fetched",
+								 "workload.store.availability workload.store.bandwidth workload.committee.compute"},
+		on_fetched, is_fetching},
+	[NODES_TIMER_OWN_MODELS] = {{"first round", NULL}, on_own_models}, /* expires at once */
+	{.kind = {NULL, NULL}},
+};
 
 /* A failed node loses its work; after the restart it continues from its validator's state. */
 void nodes_changed(struct outside *outside, void *state, uint32_t node)
@@ -257,12 +292,12 @@ bool nodes_open(struct outside *outside, void *state, char error[256])
 	}
 	store_open(&training->store, training->shared->settings, outside_seed(outside), arena);
 	sim_time begins = (sim_time)training->shared->begins * training->shared->settings->epoch_ns;
-	outside_at(outside, begins, WHAT(HAPPENS_BEGIN, 0, 0));
+	outside_timer(outside, &nodes_timers[NODES_TIMER_BEGIN], begins, 0);
 	if (begins > 0) {
 		outside_awaits(outside, begins);
 	}
 	training->gateways = (struct epoch_gateways){.epoch_ns = training->shared->settings->epoch_ns,
-		.what = WHAT(HAPPENS_TICK, 0, 0),
+		.timer = &nodes_timers[NODES_TIMER_EPOCH],
 		.kind = FL_TICK,
 		.of = epochs_of};
 	epochs_open(outside, &training->gateways);

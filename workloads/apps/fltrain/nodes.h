@@ -98,7 +98,18 @@ struct fl_nodes {
 };
 
 bool nodes_open(struct outside *outside, void *state, char error[256]);
-void nodes_happens(struct outside *outside, void *state, uint64_t what);
+enum {
+	NODES_TIMER_BEGIN,
+	NODES_TIMER_EPOCH,
+	NODES_TIMER_START,
+	NODES_TIMER_GOVERN,
+	NODES_TIMER_TRANSFER,
+	NODES_TIMER_UPLOAD,
+	NODES_TIMER_STORED,
+	NODES_TIMER_FETCHED,
+	NODES_TIMER_OWN_MODELS,
+};
+extern const struct app_timer nodes_timers[];
 void nodes_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 void nodes_changed(struct outside *outside, void *state, uint32_t node);

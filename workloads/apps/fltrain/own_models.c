@@ -302,7 +302,7 @@ void own_models_open(struct outside *outside, struct fl_nodes *training)
 		assert(self->exchange->attacks[i] || n_faces(self, i) == 1);
 		self->steps[i] = arena_array(arena, double, size);
 	}
-	outside_at(outside, 0, 0);
+	outside_timer(outside, &nodes_timers[NODES_TIMER_OWN_MODELS], 0, 0);
 }
 
 void own_models_begin(struct own_models *self)

@@ -217,7 +217,7 @@ static void side_fail(struct outside *outside, const char *why, const char error
 	outside_fail(side_of(outside)->outer, why, error);
 }
 
-static const struct app app_side = {.happens = nodes_happens};
+static const struct app app_side = {.timers = nodes_timers};
 
 uint32_t sessions_item(const struct outside *outside, uint32_t round)
 {

@@ -62,10 +62,10 @@ void requests_begin(struct outside *outside, struct fl_nodes *training)
 	}
 	for (int i = 0; i < 3; i++) {
 		if (at[i] != SIM_NEVER) {
-			outside_at(outside, at[i], WHAT(HAPPENS_GOVERN, 0, 0));
+			outside_timer(outside, &nodes_timers[NODES_TIMER_GOVERN], at[i], 0);
 		}
 	}
-	outside_at(outside, sim_time_add(outside_now(outside), settings->epoch_ns), WHAT(HAPPENS_START, 0, 0));
+	outside_after(outside, &nodes_timers[NODES_TIMER_START], settings->epoch_ns, 0);
 }
 
 /* Is the node's latest registration no longer under way, although no replica has it? */
@@ -98,21 +98,27 @@ static uint32_t registered_starter(const struct outside *outside, const struct f
 	return usual;
 }
 
-void requests_start(struct outside *outside, struct fl_nodes *training)
+bool requests_await_start(const struct outside *outside, const void *state, uint64_t unused)
 {
+	const struct fl_nodes *training = state;
 	bool waits = false;
 	for (uint32_t i = 0; i < training->shared->n_validators; i++) {
 		waits |= outside_alive(outside, i) && session_of(outside, i)->phase == PHASE_PREPARING;
 	}
-	if (!waits || (training->n_settled == training->n_rounds && !outside_wants_items(outside))) {
+	return waits && (training->n_settled != training->n_rounds || outside_wants_items(outside));
+}
+
+void requests_start(struct outside *outside, void *state, uint64_t unused)
+{
+	struct fl_nodes *training = state;
+	if (!requests_await_start(outside, training, 0)) {
 		return;
 	}
 	uint32_t by = starter(outside, training);
 	if (by != NODE_NONE) {
 		request_phase(outside, training, registered_starter(outside, training, by), FL_START);
 	}
-	outside_at(
-		outside, sim_time_add(outside_now(outside), training->shared->settings->epoch_ns), WHAT(HAPPENS_START, 0, 0));
+	outside_after(outside, &nodes_timers[NODES_TIMER_START], training->shared->settings->epoch_ns, 0);
 }
 
 void requests_control(struct outside *outside, struct fl_nodes *training)

@@ -1,13 +1,10 @@
 /* Observers: see event_indexer.h. */
 #include "event_indexer.h"
 
+#include "market.h"
 #include "sim/real.h"
 
 #include <string.h>
-
-/* Bits of an event: the observer's number, and whether the answer arrives. */
-#define ANSWERED 0x10000u
-#define OBSERVER_MASK 0xffffu
 
 static void add(struct outside *outside, struct event_list *list, const struct event *event)
 {
@@ -16,7 +13,7 @@ static void add(struct outside *outside, struct event_list *list, const struct e
 	list->all[list->n++] = *event;
 }
 
-void observers_open(struct outside *outside, struct observers *observers, const struct jobs *settings, uint64_t what)
+void observers_open(struct outside *outside, struct observers *observers, const struct jobs *settings)
 {
 	struct arena *arena = outside_arena(outside);
 	uint32_t n = outside_n_validators(outside);
@@ -29,7 +26,7 @@ void observers_open(struct outside *outside, struct observers *observers, const 
 	for (uint32_t i = 0; i < settings->observers; i++) {
 		observers->all[i].validator = i % n;
 		observers->all[i].back_at = SIM_NEVER;
-		outside_at(outside, settings->poll_ns, what + i);
+		outside_timer(outside, &market_timers[MARKET_TIMER_POLL], settings->poll_ns, i);
 	}
 }
 
@@ -84,38 +81,37 @@ static void switch_validator(const struct outside *outside, struct observers *ob
 	}
 }
 
-static void request_events(struct outside *outside, struct observers *observers, uint64_t what)
+void observer_requests(struct outside *outside, void *state, uint64_t number)
 {
-	struct observer *observer = &observers->all[what & OBSERVER_MASK];
+	struct observers *observers = &((struct market *)state)->observers;
+	struct observer *observer = &observers->all[number];
 	const sim_time *outage = observers->settings->outage_ns;
 	sim_time now = outside_now(outside);
 	if (outage[0] != SIM_NEVER && now >= outage[0] && now < outage[1]) {
 		observer->back_at = outage[1];
-		outside_at(outside, outage[1], what);
+		outside_timer(outside, &market_timers[MARKET_TIMER_OUTAGE], outage[1], number);
 		return;
 	}
 	switch_validator(outside, observers, observer);
 	size_t n = observers->lists[observer->validator].n;
 	uint64_t backlog = n > observer->next ? n - observer->next : 0;
 	observers->backlog_max = backlog > observers->backlog_max ? backlog : observers->backlog_max;
-	outside_at(outside, sim_time_add(now, observers->settings->request_ns), what | ANSWERED);
+	outside_after(outside, &market_timers[MARKET_TIMER_ANSWER], observers->settings->request_ns, number);
 }
 
-void observers_wake(struct outside *outside, struct observers *observers, uint64_t what)
+void observer_receives(struct outside *outside, void *state, uint64_t number)
 {
-	struct observer *observer = &observers->all[what & OBSERVER_MASK];
-	uint64_t asks = what & ~(uint64_t)ANSWERED;
-	if ((what & ANSWERED) == 0) {
-		request_events(outside, observers, what);
-	} else if (fetch_chunk(outside, observers, observer)) {
-		request_events(outside, observers, asks);
+	struct observers *observers = &((struct market *)state)->observers;
+	struct observer *observer = &observers->all[number];
+	if (fetch_chunk(outside, observers, observer)) {
+		observer_requests(outside, state, number);
 	} else {
 		if (observer->back_at != SIM_NEVER) {
 			double took_s = sim_time_to_s(outside_now(outside) - observer->back_at);
 			observers->catchup_s = observers->catchup_s > took_s ? observers->catchup_s : took_s;
 			observer->back_at = SIM_NEVER;
 		}
-		outside_at(outside, sim_time_add(outside_now(outside), observers->settings->poll_ns), asks);
+		outside_after(outside, &market_timers[MARKET_TIMER_POLL], observers->settings->poll_ns, number);
 	}
 }
 

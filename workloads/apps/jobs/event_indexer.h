@@ -36,13 +36,13 @@ struct observers {
 	uint64_t n_lags, backlog_max;
 };
 
-void observers_open(struct outside *outside, struct observers *observers, const struct jobs *settings, uint64_t what);
+void observers_open(struct outside *outside, struct observers *observers, const struct jobs *settings);
 /* A validator has executed a command and publishes its events. */
 void observers_publish(struct outside *outside, struct observers *observers, uint32_t node,
 	const struct command *command, const struct effect *effect);
-/* An observer's event: it polls, or the answer arrives. `what`: as passed to observers_open, plus the observer's
- * number. */
-void observers_wake(struct outside *outside, struct observers *observers, uint64_t what);
+/* Handlers of market_timers: the observer polls, or the answer arrives. `state` is the struct market. */
+void observer_requests(struct outside *outside, void *state, uint64_t number);
+void observer_receives(struct outside *outside, void *state, uint64_t number);
 /* Checks the invariant `index`: each observer has a prefix of the events, complete and without duplicates. */
 void observers_judge(struct outside *outside, const struct observers *observers);
 

@@ -119,13 +119,18 @@ static inline uint32_t market_item(const struct market *market, uint64_t job)
 	return (uint32_t)job / jobs_copies(market->settings);
 }
 
-/* Event kinds beside items' deadlines. The lower bits are the job's or observer's number. */
-enum { WAKE_EPOCH = 1, WAKE_BEGIN, WAKE_DONE, WAKE_OBSERVER, WAKE_RECOMPUTED };
-
-static inline uint64_t wake(uint64_t sort, uint64_t detail)
-{
-	return sort << 56 | detail;
-}
+/* The subjects of the last three timers are observers, and those of the three before them jobs. */
+enum {
+	MARKET_TIMER_BEGIN,
+	MARKET_TIMER_EPOCH,
+	MARKET_TIMER_DONE,
+	MARKET_TIMER_DELIVERY,
+	MARKET_TIMER_RECOMPUTED,
+	MARKET_TIMER_POLL,
+	MARKET_TIMER_OUTAGE,
+	MARKET_TIMER_ANSWER,
+};
+extern const struct app_timer market_timers[];
 
 /* Accounts are numbered: each worker's first account, the requesters, the operator, then the workers' later accounts
  * in turn. */
@@ -145,7 +150,7 @@ static inline void market_wake(struct outside *outside, struct market *market)
 {
 	if (market->idle) {
 		market->idle = false;
-		outside_at(outside, sim_time_add(outside_now(outside), market->settings->epoch_ns), wake(WAKE_EPOCH, 0));
+		outside_after(outside, &market_timers[MARKET_TIMER_EPOCH], market->settings->epoch_ns, 0);
 	}
 }
 
@@ -191,7 +196,6 @@ extern const struct kpi worker_profit_kpis[];
 
 bool market_open(struct outside *outside, void *state, char error[256]);
 void market_arrives(struct outside *outside, void *state, uint32_t item);
-void market_happens(struct outside *outside, void *state, uint64_t what);
 void market_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 void market_judge(struct outside *outside, void *state);

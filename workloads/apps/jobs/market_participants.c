@@ -129,11 +129,13 @@ bool market_open(struct outside *outside, void *state, char error[256])
 	}
 	verification_open(outside, market);
 	profit_open(outside, market);
-	market->gateways = (struct epoch_gateways){
-		.epoch_ns = settings->epoch_ns, .what = wake(WAKE_EPOCH, 0), .kind = JOBS_TICK, .of = epochs_of};
+	market->gateways = (struct epoch_gateways){.epoch_ns = settings->epoch_ns,
+		.timer = &market_timers[MARKET_TIMER_EPOCH],
+		.kind = JOBS_TICK,
+		.of = epochs_of};
 	epochs_open(outside, &market->gateways);
-	outside_at(outside, 0, wake(WAKE_BEGIN, 0)); /* when the protocol has started */
-	observers_open(outside, &market->observers, settings, wake(WAKE_OBSERVER, 0));
+	outside_timer(outside, &market_timers[MARKET_TIMER_BEGIN], 0, 0); /* when the protocol has started */
+	observers_open(outside, &market->observers, settings);
 	return true;
 }
 
@@ -284,7 +286,7 @@ static void begin_work(struct outside *outside, struct market *market, uint32_t 
 	worker->free_at = progress->cheats && from == now ? worker->free_at : done_at;
 	progress->done_at = done_at;
 	profit_worked(outside, market, job);
-	outside_at(outside, done_at, wake(WAKE_DONE, job));
+	outside_timer(outside, &market_timers[MARKET_TIMER_DONE], done_at, job);
 }
 
 /* A job has ended: its escrow is withdrawn, and the worker slashed if it is guilty. Then the job is finished. */
@@ -359,7 +361,7 @@ static void deliver(struct outside *outside, struct market *market, uint32_t job
 	}
 	if (!outside_alive(outside, outside_gateway(outside, market_home(outside, progress->worker)))) {
 		progress->done_at = sim_time_add(outside_now(outside), market->settings->epoch_ns);
-		outside_at(outside, progress->done_at, wake(WAKE_DONE, job));
+		outside_timer(outside, &market_timers[MARKET_TIMER_DELIVERY], progress->done_at, job);
 		return;
 	}
 	market->workers[progress->worker].n_jobs--;
@@ -467,8 +469,9 @@ static void enforce_pause(struct outside *outside, struct market *market)
 }
 
 /* All participants check their jobs and accounts. */
-static void advance_all(struct outside *outside, struct market *market)
+static void advance_all(struct outside *outside, void *state, uint64_t unused)
 {
+	struct market *market = state;
 	size_t n = 0;
 	enforce_pause(outside, market);
 	reorgs_retry(outside, market);
@@ -484,35 +487,42 @@ static void advance_all(struct outside *outside, struct market *market)
 	market->n_open = outside_is_over(outside) ? market->n_open : n;
 }
 
-void market_happens(struct outside *outside, void *state, uint64_t what)
+static void on_epoch(struct outside *outside, void *state, uint64_t unused)
 {
 	struct market *market = state;
-	uint32_t job = (uint32_t)what;
-	switch (what >> 56) {
-	case WAKE_EPOCH:
-		advance_all(outside, market);
-		market->idle = market->n_open == 0 && !outside_more(outside);
-		if (!market->idle) {
-			epochs_happen(outside, &market->gateways);
-		}
-		break;
-	case WAKE_BEGIN:
-		advance_all(outside, market);
-		break;
-	case WAKE_DONE:
-		deliver(outside, market, job);
-		break;
-	case WAKE_RECOMPUTED:
-		advance_job(outside, market, job);
-		break;
-	case WAKE_OBSERVER:
-		observers_wake(outside, &market->observers, what);
-		break;
-	default:
-		items_happens(outside, state, what);
-		break;
+	advance_all(outside, market, 0);
+	market->idle = market->n_open == 0 && !outside_more(outside);
+	if (!market->idle) {
+		epochs_happen(outside, &market->gateways);
 	}
 }
+
+static void on_done(struct outside *outside, void *state, uint64_t job)
+{
+	deliver(outside, state, (uint32_t)job);
+}
+
+static bool is_still_assigned(const struct outside *outside, const void *state, uint64_t job)
+{
+	return ((const struct market *)state)->jobs[job].done_at == outside_now(outside);
+}
+
+static void on_recomputed(struct outside *outside, void *state, uint64_t job)
+{
+	advance_job(outside, state, (uint32_t)job);
+}
+
+const struct app_timer market_timers[] = {
+	[MARKET_TIMER_BEGIN] = {{"registrations", NULL}, advance_all}, /* expires at once */
+	[MARKET_TIMER_EPOCH] = {{"epoch", "workload.epoch"}, on_epoch},
+	[MARKET_TIMER_DONE] = {{"work done", "workload.work"}, on_done, is_still_assigned},
+	[MARKET_TIMER_DELIVERY] = {{"retry of a delivery", "workload.epoch"}, on_done, is_still_assigned},
+	[MARKET_TIMER_RECOMPUTED] = {{"result recomputed", "workload.work"}, on_recomputed},
+	[MARKET_TIMER_POLL] = {{"poll", "workload.poll"}, observer_requests},
+	[MARKET_TIMER_OUTAGE] = {{"end of the outage", "workload.outage"}, observer_requests},
+	[MARKET_TIMER_ANSWER] = {{"answer to a poll", "workload.request"}, observer_receives},
+	{.kind = {NULL, NULL}},
+};
 
 /* Removes an offer whose claim or assignment has been executed. */
 static void close_offer(const struct outside *outside, struct market *market, const struct command *command)

@@ -114,7 +114,7 @@ static bool is_recomputed(struct outside *outside, struct market *market, uint32
 		progress->recomputed_at = sim_time_add(now, ns < 1e18 ? 1 + (sim_time)ns : SIM_NEVER);
 		progress->disputed = all;
 		progress->n_recomputed += all ? outside_n_validators(outside) - market->settings->rate_others : 1;
-		outside_at(outside, progress->recomputed_at, wake(WAKE_RECOMPUTED, job));
+		outside_timer(outside, &market_timers[MARKET_TIMER_RECOMPUTED], progress->recomputed_at, job);
 		outside_awaits(outside, progress->recomputed_at);
 		return false;
 	}

@@ -10,7 +10,6 @@
 #include <math.h>
 #include <string.h>
 
-#define FEED_ROW (UINT64_C(1) << 62)     /* the event of the next row */
 #define DRAW_STRETCH (UINT64_C(1) << 62) /* a random stream that no item has */
 
 const struct reading_row *row_at_place(const struct readings *settings, uint64_t seed, size_t place)
@@ -280,8 +279,9 @@ static sim_time arrival_ns(const struct feed *feed)
 	return feed->place < (size_t)(SIM_NEVER / walk->every_ns) ? (sim_time)feed->place * walk->every_ns : SIM_NEVER;
 }
 
-static void row_arrives(struct outside *outside, struct feed *feed)
+static void row_arrives(struct outside *outside, void *state, uint64_t unused)
 {
+	struct feed *feed = state;
 	tally_live(outside, feed);
 	load_row(outside, feed);
 	feed->live.n_samples = 0;
@@ -293,7 +293,7 @@ static void row_arrives(struct outside *outside, struct feed *feed)
 	}
 	feed->place++;
 	if (has_row(feed) && outside_wants_items(outside) && arrival_ns(feed) != SIM_NEVER) {
-		outside_at(outside, arrival_ns(feed), FEED_ROW);
+		outside_timer(outside, &feed_timers[0], arrival_ns(feed), 0);
 		return;
 	}
 	feed->live.until = SIM_NEVER;
@@ -302,14 +302,10 @@ static void row_arrives(struct outside *outside, struct feed *feed)
 	outside_let_go(outside); /* ends the run if all items are accepted */
 }
 
-void feed_happens(struct outside *outside, void *state, uint64_t what)
-{
-	if (what == FEED_ROW) {
-		row_arrives(outside, state);
-	} else {
-		items_happens(outside, state, what);
-	}
-}
+const struct app_timer feed_timers[] = {
+	{{"next row", NULL}, row_arrives}, /* the data give its time */
+	{.kind = {NULL, NULL}},
+};
 
 /* Attackers ask about an item before it is tallied. */
 static const struct reading_row *row_of_item(const struct feed *feed, uint64_t item)
@@ -395,7 +391,7 @@ bool feed_open(struct outside *outside, void *state, char error[256])
 		draw_stretch(outside, feed);
 	}
 	if (feed->data->timed) {
-		outside_at(outside, 0, FEED_ROW);
+		outside_timer(outside, &feed_timers[0], 0, 0);
 	} else {
 		bool reported = load_reported_row(outside, feed);
 		assert(reported); /* `finish` has checked it */

@@ -301,7 +301,7 @@ bool row_is_reported(const struct readings_data *data, uint32_t n_validators, co
 const struct reading_row *row_at_place(const struct readings *settings, uint64_t seed, size_t place);
 bool feed_open(struct outside *outside, void *state, char error[256]);
 void feed_arrives(struct outside *outside, void *state, uint32_t item);
-void feed_happens(struct outside *outside, void *state, uint64_t what);
+extern const struct app_timer feed_timers[];
 void feed_report(struct outside *outside, void *state);
 void feed_item(struct outside *outside, void *state, uint64_t index, struct item *item);
 double feed_say(

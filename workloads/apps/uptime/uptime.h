@@ -184,7 +184,7 @@ struct uptime_outside {
 };
 
 bool uptime_open(struct outside *outside, void *state, char error[256]);
-void uptime_happens(struct outside *outside, void *state, uint64_t what);
+extern const struct app_timer uptime_timers[];
 void uptime_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 void uptime_changed(struct outside *outside, void *state, uint32_t node);

@@ -13,13 +13,8 @@
 #define ORDER_BYTES 24
 #define TOP_UP_CHECKS 10 /* owners add funds when the balance is below the price of this many checks */
 
-/* Event kinds beside items' deadlines (the item's number, or bit 63). */
-#define SETUP (UINT64_C(1) << 62)
-#define ROUND (SETUP + 1)
-#define CLAIM (SETUP + 2)
-#define RENEW (UINT64_C(1) << 61) /* + the website */
-#define RETRY (UINT64_C(1) << 60) /* + the index in `deferred` */
-#define EARLY (UINT64_C(1) << 59) /* likewise */
+/* The subject of TIMER_RENEW and TIMER_OWNER is a website, and that of the last two an index in `deferred`. */
+enum { TIMER_SETUP, TIMER_ROUND, TIMER_CLAIM, TIMER_RENEW, TIMER_OWNER, TIMER_RETRY, TIMER_EARLY };
 
 const struct profile uptime_profiles[] = {{"good", 220, 60}, {"ok", 600, 150}, {"noisy", 2500, 700}, {NULL, 0, 0}};
 
@@ -65,12 +60,13 @@ static void create(struct outside *outside, struct uptime_outside *own, uint32_t
 		}
 	}
 	if (settings->lifetime_ns != SIM_NEVER) {
-		outside_at(outside, sim_time_add(outside_now(outside), settings->lifetime_ns), RENEW + website);
+		outside_after(outside, &uptime_timers[TIMER_RENEW], settings->lifetime_ns, website);
 	}
 }
 
-static void set_up(struct outside *outside, struct uptime_outside *own)
+static void set_up(struct outside *outside, void *state, uint64_t unused)
 {
+	struct uptime_outside *own = state;
 	for (uint32_t i = 0; i < outside_n_validators(outside); i++) {
 		own->registrations[i] = outside_alive(outside, i) ? submit_order(outside, i, UPTIME_REGISTER, 0, 0)
 														  : TRANSACTION_NONE;
@@ -81,13 +77,14 @@ static void set_up(struct outside *outside, struct uptime_outside *own)
 }
 
 /* Its owner deletes the website, and creates it again when that has been executed. */
-static void renew(struct outside *outside, struct uptime_outside *own, uint32_t website)
+static void renew(struct outside *outside, void *state, uint64_t website)
 {
+	const struct uptime_outside *own = state;
 	uint32_t owner = own->sites[website].owner;
 	if (outside_alive(outside, owner)) {
 		submit_order(outside, owner, UPTIME_DELETE, website, 0);
 	} else {
-		outside_at(outside, sim_time_add(outside_now(outside), own->settings->interval_ns), RENEW + website);
+		outside_after(outside, &uptime_timers[TIMER_OWNER], own->settings->interval_ns, website);
 	}
 }
 
@@ -273,8 +270,9 @@ static void record_ticks(struct outside *outside, const struct uptime_outside *o
 }
 
 /* Checks every website; with recorded data, those of the next round. */
-static void check_websites(struct outside *outside, struct uptime_outside *own)
+static void check_websites(struct outside *outside, void *state, uint64_t unused)
 {
+	struct uptime_outside *own = state;
 	const struct uptime *settings = own->settings;
 	const struct recorded *recorded = shared_of(outside)->recorded;
 	uint32_t n = outside_n_validators(outside), first = own->items.n_items;
@@ -301,36 +299,38 @@ static void check_websites(struct outside *outside, struct uptime_outside *own)
 		top_up(outside, own, i);
 	}
 	if (outside_more(outside)) {
-		outside_at(outside, sim_time_add(outside_now(outside), settings->interval_ns), ROUND);
+		outside_after(outside, &uptime_timers[TIMER_ROUND], settings->interval_ns, 0);
 	}
 }
 
 /* Each validator claims what its own replica shows as due; otherwise a slow system would get ever more claims. */
-static void claim(struct outside *outside, const struct uptime *settings)
+static void claim(struct outside *outside, void *state, uint64_t unused)
 {
+	const struct uptime *settings = ((const struct uptime_outside *)state)->settings;
 	for (uint32_t i = 0; i < outside_n_validators(outside); i++) {
 		if (outside_alive(outside, i) && uptime_due(outside_replica(outside, i), i) > 0) {
 			submit_order(outside, i, UPTIME_CLAIM, 0, 0);
 		}
 	}
-	outside_at(outside, sim_time_add(outside_now(outside), settings->claim_ns), CLAIM);
+	outside_after(outside, &uptime_timers[TIMER_CLAIM], settings->claim_ns, 0);
 }
 
 /* With probable finality a reorganisation can put a tick before its validator's registration or its website's
  * creation. Its sender submits it again when these exist. */
 static void defer_tick(
-	struct outside *outside, struct uptime_outside *own, const struct command *tick, sim_time pause_ns, uint64_t event)
+	struct outside *outside, struct uptime_outside *own, const struct command *tick, sim_time pause_ns, unsigned timer)
 {
 	size_t n = own->n_deferred++;
 	own->deferred = arena_grow(
 		outside_arena(outside), own->deferred, sizeof(*own->deferred), n, n + 1, &own->deferred_capacity);
 	own->deferred[n] = *tick;
-	outside_at(outside, sim_time_add(outside_now(outside), pause_ns), event + n);
+	outside_after(outside, &uptime_timers[timer], pause_ns, n);
 }
 
-static void retry_tick(struct outside *outside, const struct uptime_outside *own, uint64_t at)
+static void retry_tick(struct outside *outside, void *state, uint64_t at)
 {
-	const struct command tick = own->deferred[at - RETRY];
+	const struct uptime_outside *own = state;
+	const struct command tick = own->deferred[at];
 	uint32_t item = (uint32_t)tick.subject;
 	const struct uptime_replica *known = known_state(outside, tick.sender);
 	if (outside_is_settled(outside, item) || outside_is_over(outside)) {
@@ -340,7 +340,7 @@ static void retry_tick(struct outside *outside, const struct uptime_outside *own
 		uptime_exists(known, uptime_website(shared_of(outside), item))) {
 		outside_submit(outside, item, &tick);
 	} else {
-		outside_at(outside, sim_time_add(outside_now(outside), own->settings->interval_ns), at);
+		outside_after(outside, &uptime_timers[TIMER_RETRY], own->settings->interval_ns, at);
 	}
 }
 
@@ -373,16 +373,17 @@ static void defer_early_tick(struct outside *outside, struct uptime_outside *own
 	if (overdue->deferred_below[tick->identity] <= tick->number) {
 		overdue->deferred_below[tick->identity] = tick->number + 1;
 		overdue->n_deferred++;
-		defer_tick(outside, own, tick, own->items.common->client_timeout_ns, EARLY);
+		defer_tick(outside, own, tick, own->items.common->client_timeout_ns, TIMER_EARLY);
 	}
 }
 
-static void repeat_early_tick(struct outside *outside, const struct uptime_outside *own, uint64_t at)
+static void repeat_early_tick(struct outside *outside, void *state, uint64_t at)
 {
-	const struct command tick = own->deferred[at - EARLY];
+	const struct uptime_outside *own = state;
+	const struct command tick = own->deferred[at];
 	const uint32_t item = (uint32_t)tick.subject;
 	if (is_early(outside, own, tick.sender, &tick)) {
-		outside_at(outside, sim_time_add(outside_now(outside), own->items.common->client_timeout_ns), at);
+		outside_after(outside, &uptime_timers[TIMER_EARLY], own->items.common->client_timeout_ns, at);
 	} else if (!outside_is_settled(outside, item)) {
 		item_state(&own->items, item)->details->overdue.n_deferred--;
 		if (outside_alive(outside, tick.sender)) {
@@ -391,25 +392,21 @@ static void repeat_early_tick(struct outside *outside, const struct uptime_outsi
 	}
 }
 
-void uptime_happens(struct outside *outside, void *state, uint64_t what)
+static bool is_tick_needed(const struct outside *outside, const void *state, uint64_t at)
 {
-	struct uptime_outside *own = state;
-	if (what == SETUP) {
-		set_up(outside, own);
-	} else if (what == ROUND) {
-		check_websites(outside, own);
-	} else if (what == CLAIM) {
-		claim(outside, own->settings);
-	} else if (what >> 59 == EARLY >> 59) {
-		repeat_early_tick(outside, own, what);
-	} else if (what >> 60 == RETRY >> 60) {
-		retry_tick(outside, own, what);
-	} else if ((what & RENEW) != 0 && what < SETUP) {
-		renew(outside, own, (uint32_t)what);
-	} else {
-		items_happens(outside, state, what);
-	}
+	return items_is_open(outside, state, ((const struct uptime_outside *)state)->deferred[at].subject);
 }
+
+const struct app_timer uptime_timers[] = {
+	[TIMER_SETUP] = {{"registrations", NULL}, set_up}, /* expires at once */
+	[TIMER_ROUND] = {{"next checks", "workload.interval"}, check_websites},
+	[TIMER_CLAIM] = {{"claims", "workload.claim"}, claim},
+	[TIMER_RENEW] = {{"end of a website", "workload.lifetime"}, renew},
+	[TIMER_OWNER] = {{"wait for an owner", "workload.interval"}, renew},
+	[TIMER_RETRY] = {{"retry of a reverted tick", "workload.interval"}, retry_tick, is_tick_needed},
+	[TIMER_EARLY] = {{"retry of an early tick", "workload.client_timeout"}, repeat_early_tick, is_tick_needed},
+	{.kind = {NULL, NULL}},
+};
 
 /* Counts a check that closes at its client's validator. */
 static __attribute__((noinline)) void count(
@@ -439,7 +436,7 @@ static inline void handle_tick(struct outside *outside, struct uptime_outside *o
 	if (lacks_setup && is_early(outside, own, node, command)) {
 		defer_early_tick(outside, own, command);
 	} else if (lacks_setup && node == command->identity && outside_may_revoke(outside)) {
-		defer_tick(outside, own, command, own->settings->interval_ns, RETRY);
+		defer_tick(outside, own, command, own->settings->interval_ns, TIMER_RETRY);
 	}
 	items_executed(outside, &own->items, node, command, place, effect);
 }
@@ -522,10 +519,10 @@ bool uptime_open(struct outside *outside, void *state, char error[256])
 		own->items.submit = submit;
 		own->items.batch_kind = UPTIME_TICKS;
 	}
-	outside_at(outside, 0, SETUP);
-	outside_at(outside, settings->interval_ns, ROUND);
+	outside_timer(outside, &uptime_timers[TIMER_SETUP], 0, 0);
+	outside_timer(outside, &uptime_timers[TIMER_ROUND], settings->interval_ns, 0);
 	if (settings->claim_ns != SIM_NEVER) {
-		outside_at(outside, settings->claim_ns, CLAIM);
+		outside_timer(outside, &uptime_timers[TIMER_CLAIM], settings->claim_ns, 0);
 	}
 	return true;
 }

@@ -20,6 +20,7 @@
 #include "sim/node.h"
 #include "sim/param.h"
 #include "sim/random.h"
+#include "sim/timer_kind.h"
 
 #pragma GCC visibility push(default)
 
@@ -192,6 +193,16 @@ struct app_check {
 	bool (*holds)(const void *settings, const void *replica, char what[160]);
 };
 
+/* A timer of the outside half. Its address identifies it, so that the timers of different tables cannot be confused.
+ * `subject` is the number that outside_timer was given, such as an item. */
+struct app_timer {
+	struct timer_kind kind;
+	void (*expires)(struct outside *outside, void *state, uint64_t subject);
+	/* Is there still work for the timer? Otherwise nothing has waited for its key. `expires` is called in either case.
+	 * NULL: always. */
+	bool (*acts)(const struct outside *outside, const void *state, uint64_t subject);
+};
+
 #define APP_COLUMNS_MAX 16
 
 struct app {
@@ -326,6 +337,7 @@ struct app {
 	 * left out. KPIs with `shown_with` or `not_zero` follow (results/kpi.h). NULL: all KPIs with a heading. */
 	const char *shown_kpis;
 	bool has_versions; /* it submits predictions in a version for each audience, so that attacks may have `heard_by` */
+	const struct app_timer *timers; /* the application's own; end with a NULL name; NULL: none */
 };
 
 /* The functions that the outside half may call. Times are ns from the start of the run. */
@@ -396,7 +408,12 @@ uint32_t outside_witness(const struct outside *outside);
 /* The validator whose state this gateway can read: its own if it is a member, otherwise the latest leader. */
 uint32_t outside_informant(const struct outside *outside, uint32_t validator);
 
-/* Schedules a call of `happens` with `what`, now at the earliest. */
+/* Lets the timer expire at this time, now at the earliest. Each call leads to one expiry, which cannot be cancelled. The
+ * timer must live as long as the run. */
+void outside_timer(struct outside *outside, const struct app_timer *timer, sim_time at_ns, uint64_t subject);
+/* The same after a time from now. */
+void outside_after(struct outside *outside, const struct app_timer *timer, sim_time delay_ns, uint64_t subject);
+/* Schedules a call of `happens` with `what`. Such an event has no name and no key, so that no output can explain it. */
 void outside_at(struct outside *outside, sim_time at_ns, uint64_t what);
 /* Occupies the validator's processor for `cost_ns`, after earlier work and waiting messages, and then calls `worked`. A
  * crash cancels the work. */

@@ -26,6 +26,7 @@ struct outside_ops {
 	uint32_t (*gateway)(const struct outside *outside, uint32_t from);
 	uint32_t (*informant)(const struct outside *outside, uint32_t validator);
 	void (*at)(struct outside *outside, sim_time at_ns, uint64_t what);
+	void (*timer)(struct outside *outside, const struct app_timer *timer, sim_time at_ns, uint64_t subject);
 	void (*work)(struct outside *outside, uint32_t validator, sim_time cost_ns, uint64_t what);
 	bool (*more)(const struct outside *outside);
 	uint32_t (*item)(struct outside *outside, uint32_t client);

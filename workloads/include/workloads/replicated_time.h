@@ -55,12 +55,13 @@ struct epoch_gateways {
 	uint16_t kind; /* the kind of the tick among the application's commands; needs COMMAND_RECURS */
 	const struct epochs *(*of)(const void *replica);
 	struct epoch_asked *asked; /* by validator; allocated by epochs_open */
+	const struct app_timer *timer; /* calls epochs_happen, in place of `happens`; NULL: `what` is used */
 };
 
 /* Call this from `open`: the first ticks follow one epoch later. */
 void epochs_open(struct outside *outside, struct epoch_gateways *gateways);
-/* Call this from `happens`: each gateway that is up submits a tick for the epoch after that of its own validator. The
- * next ticks follow one epoch later.
+/* Call this when the timer expires: each gateway that is up submits a tick for the epoch after that of its own
+ * validator. The next ticks follow one epoch later.
  *
  * If the epoch has not come by then, the gateway's tick is still on its way. It is repeated only after 2, 4, 8, ...
  * epochs, and after the first, second, fourth, ... crash of its validator, so that ticks alone cannot overload the

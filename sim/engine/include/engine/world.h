@@ -18,6 +18,7 @@
 #include "engine/queue.h"
 #include "engine/topology.h"
 #include "sim/node.h"
+#include "sim/timer_kind.h"
 
 /* Timers 0 .. 6 belong to the protocol, and the last one to the client or gateway at the node. */
 #define NODE_TIMER_CLIENT (NODE_TIMERS - 1)
@@ -359,6 +360,9 @@ struct world {
 	struct coins *coins;             /* the common coins that have been drawn; NULL: none */
 	uint32_t *n_recovered; /* by validator: its `n_downs` at its last node_recovered; NULL: the protocol reports none */
 	uint32_t (*n_unknown)(struct node *receiver, const struct message *message); /* node_verify_only; may be NULL */
+
+	const struct timer_kind *timer_kinds[NODE_TIMERS]; /* the protocol's, set by the host; NULL: not declared */
+	sim_time (*timers_set_ns)[NODE_TIMERS];            /* by node and timer: when node_timer_set was last called */
 };
 
 void world_init(struct world *world, const struct world_settings *settings, const struct host_ops *ops, void *host);
