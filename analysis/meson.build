@@ -33,6 +33,7 @@ analysis_sources = files(
   'figures/point_estimate.c',
   'figures/gnuplot_script.c',
   'figures/gnuplot_text.c',
+  'figures/missing_glyphs.c',
   'figures/palette.c',
   'figures/panels.c',
   'figures/panel_caption.c',

@@ -4,6 +4,7 @@
 #include "text_width.h"
 
 #include "base/sort_order.h"
+#include "results/names.h"
 #include "tables/classes.h"
 
 #include <math.h>
@@ -53,10 +54,17 @@ static void find_classes(struct matrices *all, const struct frame *frame)
 	}
 	sort_stable(seen.names, seen.n, sizeof(*seen.names), classes_order);
 	all->names = (struct axis){.n = seen.n, .names = arena_array(&all->arena, char *, seen.n)};
+	const char **whole = arena_array(&all->arena, const char *, seen.n);
 	for (size_t c = 0; c < seen.n; c++) {
+		const char *given = given_name(frame->given, seen.names[c]);
 		name_index_add(&all->classes, seen.names[c], &all->arena);
+		whole[c] = given != NULL ? given : seen.names[c];
+	}
+	for (size_t c = 0; c < seen.n && seen.n <= CLASSES_SHOWN; c++) {
+		char name[LABEL_MAX];
+		name_cut(name, sizeof(name), whole, seen.n, c, NAME_CHARACTERS);
 		all->names.names[c] = arena_alloc(&all->arena, LABEL_MAX);
-		text_clean(all->names.names[c], LABEL_MAX, seen.names[c], NAME_CHARACTERS);
+		text_clean(all->names.names[c], LABEL_MAX, name, NAME_CHARACTERS);
 	}
 }
 
@@ -147,8 +155,8 @@ static enum figure_outcome draw_page(struct matrices *all, const struct figure_j
 	}
 	layout_title(layout, "confusion matrix", title, sizeof(title));
 	snprintf(caption, sizeof(caption),
-		"Share of each true class (%%), so the diagonal is the recall; darker is more. Mean over %s.",
-		replications_text(layout->replications, count));
+		"Cells are shares of each true class (%%), so the diagonal has the recalls. They are %s %s.",
+		layout->replications.most > 1 ? "means over" : "from", replications_text(layout->replications, count));
 	layout_describe(layout, caption, sizeof(caption));
 	layout_describe_runs(layout, false, caption, sizeof(caption));
 	const struct page page = {.title = title,

@@ -1,6 +1,7 @@
 #include "gnuplot_script.h"
 
 #include "factor_layout.h"
+#include "missing_glyphs.h"
 #include "run_gnuplot.h"
 #include "text_width.h"
 #include "user_axes.h"
@@ -20,27 +21,12 @@
 #define TURNED_PT 14.0   /* distance between names that are rotated by 35 degrees */
 #define TITLE_PT 9.5
 #define LEADING_PT 9.0         /* between the lines of an axis's label */
-#define CAPTION_COLUMN_MAX 320 /* characters: seven lines of one column */
+#define CAPTION_COLUMN_MAX 370 /* characters: eight lines of one column */
 #define TIC_MIN_PT 6.5
 #define TIC_GAP_PT 4.0      /* between names along x */
 #define HEIGHT_MAX_PT 610.0 /* 21.5 cm: a page's text, without a caption of LaTeX */
 #define GUTTER_PT 3.0       /* keeps a label along y away from the panel to its left */
 #define PANEL_MIN_PT 55.0
-
-size_t plot_style(size_t i)
-{
-	return i % PLOT_COLOURS + 1 + 100 * (i / PLOT_COLOURS % (2 + PLOT_DASHES));
-}
-
-bool plot_hatching(size_t i, bool pale, char fill[120])
-{
-	static const int patterns[] = {0, 4, 5, 1, 6, 7, 2}; /* of gnuplot; 0: no lines */
-	char colour[32];
-	snprintf(colour, sizeof(colour), pale ? "colour(%zu)" : "'#ffffff'", plot_style(i));
-	int pattern = patterns[(i < 2 * PLOT_COLOURS ? i : i / PLOT_COLOURS - 2) % 7];
-	snprintf(fill, 120, "fc rgb %s fs transparent pattern %d noborder", colour, pattern);
-	return pattern > 0;
-}
 
 /* Breaks a name on the x axis into lines, and returns their number. */
 static size_t wrap_tic(const struct plot *plot, const char *name, char out[400])
@@ -178,7 +164,7 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	bool named = n_tics != 1 || plot->tics[0][0] != '\0';
 	/* The label of the axis must not look like the second line of a name. In SVG lines are 12 pt apart. */
 	double room = n_tics > 0 && n_lines == 1 ? 32 : 26;
-	room = page->own_axes ? 22 : room; /* the tics are nearer to the axis */
+	room -= page->own_axes ? 4 : 0; /* the tics are nearer to the axis */
 	plot->tic_room = (named ? room : 8) + 12 * (double)(plot->rotate ? 0 : n_lines - 1);
 	plot->tic_room -= named && n_tics > 0 && page->x_label == NULL && plot->request->x_label == NULL ? room - 18 : 0;
 	plot->label_pt = plot->panel_width + 2 * fmin(others, right);
@@ -437,6 +423,7 @@ bool plot_begin(struct plot *plot, const struct figures_request *request, const 
 	plot->script = plot->script_file.file;
 	plot->data = plot->data_file.file;
 	write_head(plot);
+	plot->script = must(open_memstream(&plot->commands, &plot->n_command_bytes));
 	plot_lines(plot, PAD_PT, plot->height - PAD_PT - 5, 12, title, "left tc rgb grey_dark font font_title");
 	plot_lines(plot, PAD_PT, PAD_PT + 9 * (double)n_caption - 5, 9, caption, "left tc rgb grey_note font font_note");
 	plot_legend(plot, plot->height - PAD_PT - 12 * (double)n_title - 6, true);
@@ -538,7 +525,8 @@ static void write_logarithmic(FILE *out, char axis, double low, double high, dou
 		for (int digit = 1; digit <= 9; digit++) {
 			const double tic = digit * power;
 			const bool has_number = digit == 1 || (few && (digit == 2 || digit == 5));
-			if (tic >= low * (1 - 1e-9) && tic <= high * (1 + 1e-9) && (has_number || (!few && high / low <= 300))) {
+			if (tic >= low * (1 - 1e-9) && tic <= high * (1 + 1e-9) &&
+				(has_number || (!few && length_pt >= 20 * log10(high / low)))) {
 				if (has_number && high >= 1e5 && tic >= 1e3) {
 					fprintf(out, "%s'%de%.0f' %.10g", comma, digit, log10(power), tic);
 				} else {
@@ -589,7 +577,7 @@ static void write_x(struct plot *plot, const struct panel *panel, bool shown)
  * ones would reach the axis's label. */
 static void write_y(FILE *out, double low, double high, double step, bool shown)
 {
-	fprintf(out, "set yrange [%.10g:%.10g]\nset ytics ", low, high);
+	fprintf(out, "unset logscale y\nset yrange [%.10g:%.10g]\nset ytics ", low, high);
 	double largest = fmax(high, -low);
 	int exponent = largest >= 1e4 ? 3 : 0;
 	char unit[16] = "k";
@@ -765,10 +753,28 @@ static bool draw(const struct plot *plot, const char *script, struct results_err
 	return good;
 }
 
+static void write_commands(struct plot *plot)
+{
+	const struct figures_request *request = plot->request;
+	fputs("\nunset multiplot\nunset output\nreset\n", plot->script);
+	fclose(plot->script);
+	plot->script = plot->script_file.file;
+	if (request->formats == FIGURE_SVG) {
+		fputs(plot->commands, plot->script);
+	} else if (write_without_missing_glyphs(plot->commands, plot->script) && request->log != NULL) {
+		fprintf(request->log,
+			"Note: no installed font has some characters of the figure %s, so PNG and PDF show `?` for them. Install a font "
+			"that has them, such as Noto, use SVG, or give other names with --names.\n",
+			plot->name);
+	}
+	free(plot->commands);
+}
+
 bool plot_end(struct plot *plot, struct results_error *error)
 {
 	char why[200];
 	user_axes_check(plot, why);
+	write_commands(plot);
 	if (why[0] != '\0') {
 		output_close(&plot->data_file, false, error);
 		output_close(&plot->script_file, false, error);
@@ -776,7 +782,6 @@ bool plot_end(struct plot *plot, struct results_error *error)
 		return FAILURE(error, "%s", why);
 	}
 	user_axes_note(plot);
-	fprintf(plot->script, "\nunset multiplot\nunset output\nreset\n");
 	int lock = output_keep_lock(&plot->script_file); /* until gnuplot has drawn the figure */
 	bool whole = output_close(&plot->script_file, true, error);
 	whole = output_close(&plot->data_file, whole, error) && whole;

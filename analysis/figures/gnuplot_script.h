@@ -102,7 +102,9 @@ struct plot {
 	bool stacked;
 	const char *name;
 	struct output script_file, data_file;
-	FILE *script, *data; /* of these files */
+	FILE *script, *data; /* for these files */
+	char *commands;      /* of `script`, until plot_end has checked their characters */
+	size_t n_command_bytes;
 	size_t n_blocks, n_panels;
 	double width, height, panel_width, left, step, top;
 	double panel_left, panel_top;     /* of the last panel */

@@ -1,6 +1,8 @@
 #include "palette.h"
 
 #include "base/memory.h"
+#include "factor_layout.h"
+#include "gnuplot_script.h"
 
 #include <stdlib.h>
 
@@ -44,4 +46,19 @@ void palette_place(struct frame *frame, const char *first)
 		placed[f] = true;
 	}
 	free(panels);
+}
+
+size_t plot_style(size_t i)
+{
+	return i % PLOT_COLOURS + 1 + 100 * (i / PLOT_COLOURS % (2 + PLOT_DASHES));
+}
+
+bool plot_hatching(size_t i, bool pale, char fill[120])
+{
+	static const int patterns[] = {0, 4, 5, 1, 6, 7, 2}; /* of gnuplot; 0: no lines */
+	char colour[32];
+	snprintf(colour, sizeof(colour), pale ? "colour(%zu)" : "'#ffffff'", plot_style(i));
+	int pattern = patterns[(i < 2 * PLOT_COLOURS ? i : i / PLOT_COLOURS - 2) % 7];
+	snprintf(fill, 120, "fc rgb %s fs transparent pattern %d noborder", colour, pattern);
+	return pattern > 0;
 }

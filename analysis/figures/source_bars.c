@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "figure_job.h"
+#include "results/names.h"
 #include "text_width.h"
 
 #include <math.h>
@@ -92,7 +93,6 @@ static void make_bars(struct sources *sources)
 		for (size_t row = sources->first; column >= 0 && row < sources->first + sources->n; row++) {
 			const double value = measures[m].factor * value_of(sources, row);
 			bars[n] = (struct bar){value, measures[m].more_is_better ? -value : value, row};
-			text_clean(bars[n].name, sizeof(bars[n].name), name_of(sources, row), NAME_CHARACTERS);
 			n += isfinite(value) != 0;
 		}
 	}
@@ -101,6 +101,20 @@ static void make_bars(struct sources *sources)
 	if (n > SHOWN_MAX) {
 		memmove(bars + SHOWN_MAX / 2, bars + n - SHOWN_MAX / 2, SHOWN_MAX / 2 * sizeof(*bars));
 		sources->n_bars = SHOWN_MAX;
+	}
+}
+
+static void name_bars(struct sources *sources, struct given_names *given)
+{
+	const char *whole[SHOWN_MAX];
+	for (size_t i = 0; i < sources->n_bars; i++) {
+		const char *own = name_of(sources, sources->bars[i].row);
+		whole[i] = given_name(given, own) != NULL ? given_name(given, own) : own;
+	}
+	for (size_t i = 0; i < sources->n_bars; i++) {
+		char name[sizeof(sources->bars[i].name)];
+		name_cut(name, sizeof(name), whole, sources->n_bars, i, NAME_CHARACTERS);
+		text_clean(sources->bars[i].name, sizeof(name), name, NAME_CHARACTERS);
 	}
 }
 
@@ -119,7 +133,7 @@ static bool other_runs_differ(const struct sources *sources, const struct frame 
 
 static void write_caption(const struct sources *sources, const struct frame *frame, char *out, size_t size)
 {
-	snprintf(out, size, "Each source's own reports, before any attack.");
+	snprintf(out, size, "Bars describe each source's own reports, before any attack.");
 	if (other_runs_differ(sources, frame)) {
 		text_append(out, size, " The bars are those of run %lld; other runs differ.",
 			(long long)run_of(sources, sources->first));
@@ -196,6 +210,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	}
 	sources.bars = memory_zeroed(sources.n, sizeof(*sources.bars));
 	make_bars(&sources);
+	name_bars(&sources, job->frame->given);
 	const enum figure_outcome outcome = sources.n_bars > 0 ? draw_page(&sources, job, error)
 														   : job_refuse(error, nothing);
 	free(sources.bars);

@@ -1,0 +1,88 @@
+#include "missing_glyphs.h"
+
+#include "base/child.h"
+#include "base/cleanup.h"
+#include "base/memory.h"
+#include "base/system.h"
+
+#include <assert.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define CHARACTERS 0x110000u
+
+/* Reads one character, and returns its bytes. */
+static size_t decode(const char *text, uint32_t *code)
+{
+	const unsigned char first = (unsigned char)text[0];
+	size_t n = 1;
+	while (((unsigned char)text[n] & 0xc0) == 0x80) {
+		n++;
+	}
+	assert(n <= 4);
+	*code = n == 1 ? first : first & (0xffu >> (n + 1));
+	for (size_t i = 1; i < n; i++) {
+		*code = *code << 6 | ((unsigned char)text[i] & 0x3fu);
+	}
+	return n;
+}
+
+/* Latin, Greek and Cyrillic letters, punctuation and mathematical signs are in every font for figures. */
+static bool is_common(uint32_t code)
+{
+	return code < 0x500 || (code >= 0x2000 && code < 0x2300) || code >= CHARACTERS;
+}
+
+static bool write_to(const void *descriptor)
+{
+	return dup2(*(const int *)descriptor, STDOUT_FILENO) >= 0;
+}
+
+/* Marks the characters of all fonts, which `fc-list` prints as ranges such as "20-7e a0". False: it has printed none. */
+static bool read_installed(bool *installed)
+{
+	static const char *const arguments[] = {"fc-list", "--format", "%{charset}\n", NULL};
+	int ends[2];
+	if (!system_pipe(ends)) {
+		return false;
+	}
+	const pid_t process = child_start(&(struct child_program){arguments, ".", false, write_to, &ends[1]});
+	close(ends[1]);
+	FILE *in = must(fdopen(ends[0], "r"));
+	bool any = false;
+	for (char range[32]; fscanf(in, "%31s", range) == 1; any = true) {
+		char *end;
+		const unsigned long first = strtoul(range, &end, 16), last = *end == '-' ? strtoul(end + 1, NULL, 16) : first;
+		if (first <= last && last < CHARACTERS) {
+			memset(installed + first, true, last - first + 1);
+		}
+	}
+	fclose(in);
+	if (process >= 0) {
+		cleanup_end_group(process);
+	}
+	return any;
+}
+
+bool write_without_missing_glyphs(const char *commands, FILE *out)
+{
+	bool *installed = NULL, knows_fonts = false, any = false;
+	for (size_t n; *commands != '\0'; commands += n) {
+		uint32_t code;
+		n = decode(commands, &code);
+		if (!is_common(code) && installed == NULL) {
+			installed = memory_zeroed(CHARACTERS, sizeof(*installed));
+			knows_fonts = read_installed(installed);
+		}
+		if (is_common(code) || !knows_fonts || installed[code]) {
+			fwrite(commands, 1, n, out);
+			continue;
+		}
+		fprintf(out, "'.(format eq 'svg' ? '%.*s' : '?').'", (int)n, commands);
+		any = true;
+	}
+	free(installed);
+	return any;
+}
