@@ -170,6 +170,20 @@ static void write_notes(const struct curves *curves, const struct curve *all, st
 	}
 }
 
+/* The first colour has a solid line, which would hide dashed ones and therefore lies below them. */
+static void draw_lines(
+	const struct axis *colours, const char *style, size_t first_block, struct plot *plot, bool *begun)
+{
+	for (int is_above = 0; is_above < 2; is_above++) {
+		for (size_t c = 0; c < colours->n; c++) {
+			if ((colours->styles[c] != 0) == is_above) {
+				fprintf(next_part(plot, begun), "data index %zu using 1:2 with %s ls %zu", first_block + c, style,
+					plot_style(colours->styles[c]));
+			}
+		}
+	}
+}
+
 void curves_draw_panel(const struct curves *curves, const struct curves_drawing *drawing, const struct curve *all,
 	const struct panel *panel, struct plot *plot, const void *of)
 {
@@ -216,9 +230,8 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 			draw_gaps(&all[c], style, plot, &begun);
 		}
 	}
-	for (size_t c = 0; c < colours->n && strcmp(drawing->style, "points") != 0; c++) {
-		fprintf(next_part(plot, &begun), "data index %zu using 1:2 with %s ls %zu", first + c, drawing->style,
-			plot_style(colours->styles[c]));
+	if (strcmp(drawing->style, "points") != 0) {
+		draw_lines(colours, drawing->style, first, plot, &begun);
 	}
 	for (size_t c = 0; c < colours->n; c++) {
 		if (all[c].every == 0 || all[c].n == 1) {

@@ -4,7 +4,27 @@
 #include "factor_layout.h"
 #include "gnuplot_script.h"
 
+#include <assert.h>
 #include <stdlib.h>
+#include <string.h>
+
+#define STYLES ((size_t)2 * PLOT_COLOURS)
+#define SHARING_MAX 3
+
+/* The protocols of each colour of style.gp. Those of one row are rarely compared. */
+static const char *const protocols[PLOT_COLOURS][SHARING_MAX] = {
+	{"pbft"},
+	{"raft"},
+	{"none"},
+	{"hotstuff", "exchange"},
+	{"tendermint", "approximate", "mahi-mahi"},
+	{"jolteon", "eventual", "sailfish"},
+	{"central", "simplex"},
+	{"qbft", "tusk", "gasper"},
+	{"bullshark", "authority", "monadbft"},
+	[PALETTE_GREY + 1] = {"mysticeti", "streamlet", "sampled"},
+	{"nakamoto", "chained-hotstuff"},
+};
 
 int palette_key(const struct frame *frame, const struct study_panel *panel)
 {
@@ -18,13 +38,75 @@ int palette_key(const struct frame *frame, const struct study_panel *panel)
 	return key;
 }
 
+/* The first colour that is free, apart from grey. */
+static size_t take_free(bool taken[STYLES], size_t *next)
+{
+	while (*next == PALETTE_GREY || (*next < STYLES && taken[*next])) {
+		++*next;
+	}
+	if (*next < STYLES) {
+		taken[*next] = true;
+	}
+	return (*next)++;
+}
+
+/* Gives a protocol its own colour if it is free, in the order of the table's columns, and otherwise the first free one. */
+static void place_protocols(const struct frame *frame, struct factor *factor, bool taken[STYLES])
+{
+	size_t colours[STYLES], next = 0;
+	assert(factor->n_places <= STYLES);
+	for (size_t place = 0; place < factor->n_places; place++) {
+		colours[place] = SIZE_MAX;
+	}
+	for (size_t i = 0; i < (size_t)SHARING_MAX * PLOT_COLOURS; i++) {
+		const size_t colour = i % PLOT_COLOURS;
+		const char *owner = protocols[colour][i / PLOT_COLOURS];
+		for (size_t place = 0; place < factor->n_places && owner != NULL && !taken[colour]; place++) {
+			if (strcmp(settings_get(frame->settings, factor->place_points[place], "protocol.kind"), owner) == 0) {
+				colours[place] = colour;
+				taken[colour] = true;
+			}
+		}
+	}
+	for (size_t place = 0; place < factor->n_places; place++) {
+		colours[place] = colours[place] != SIZE_MAX ? colours[place] : take_free(taken, &next);
+	}
+	for (size_t level = 0; level < factor->n_levels; level++) {
+		factor->places[level] = colours[factor->places[level]];
+	}
+}
+
+/* Gives the key's values the next free colours. */
+static void place_next(struct factor *factor, bool taken[STYLES], size_t *next)
+{
+	size_t *colours = memory_zeroed(factor->n_places, sizeof(*colours));
+	for (size_t place = 0; place < factor->n_places; place++) {
+		colours[place] = take_free(taken, next);
+	}
+	for (size_t level = 0; level < factor->n_levels; level++) {
+		factor->places[level] = colours[factor->places[level]];
+	}
+	free(colours);
+}
+
 void palette_place(struct frame *frame, const char *first)
 {
 	struct study_panel *panels = memory_zeroed(STUDY_PANELS_MAX, sizeof(*panels));
 	const size_t n = first == NULL ? frame_panels(frame, panels) : 0;
-	bool placed[FACTORS_MAX] = {false};
+	bool placed[FACTORS_MAX] = {false}, taken[STYLES] = {false}, shares_figure = false;
 	frame_place_levels(frame, first);
-	for (size_t n_taken = 0;;) {
+	const int protocol = first == NULL ? frame_factor(frame, "protocol") : -1;
+	if (protocol >= 0 && frame->factors[protocol].n_places < STYLES) {
+		place_protocols(frame, &frame->factors[protocol], taken);
+		placed[protocol] = true;
+	}
+	for (size_t i = 0; i < n; i++) {
+		shares_figure |= palette_key(frame, &panels[i]) == protocol;
+	}
+	if (!shares_figure) {
+		memset(taken, 0, sizeof(taken));
+	}
+	for (size_t next = 0;;) {
 		int f = -1; /* short lists get the first colours, which differ most */
 		for (size_t i = 0; i < n; i++) {
 			const int key = palette_key(frame, &panels[i]);
@@ -35,14 +117,7 @@ void palette_place(struct frame *frame, const char *first)
 		if (f < 0) {
 			break;
 		}
-		struct factor *factor = &frame->factors[f];
-		for (size_t level = 0; level < factor->n_levels; level++) {
-			factor->places[level] += n_taken;
-			if (factor->places[level] >= PALETTE_GREY) {
-				factor->places[level]++;
-			}
-		}
-		n_taken += factor->n_places;
+		place_next(&frame->factors[f], taken, &next);
 		placed[f] = true;
 	}
 	free(panels);

@@ -1,5 +1,6 @@
 /* The colours of a file's swept values. They depend only on the file and on --colours, so that a value has the same colour
- * in all figures and in the report. The values of a key have successive colours from the first one on. The keys that colour
+ * in all figures and in the report. A protocol also has the same colour in all files. The values of another key have
+ * successive colours from the first one on. The keys that colour
  * the scenario's panels follow each other instead, since they meet in one figure. */
 #ifndef ANALYSIS_PALETTE_H
 #define ANALYSIS_PALETTE_H

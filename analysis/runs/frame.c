@@ -399,6 +399,7 @@ static void factor_free(struct factor *factor)
 	free(factor->given);
 	free(factor->of_row);
 	free(factor->places);
+	free(factor->place_points);
 }
 
 void frame_place_levels(struct frame *frame, const char *first)
@@ -413,6 +414,12 @@ void frame_place_levels(struct frame *frame, const char *first)
 		factor->places = memory_zeroed(factor->n_levels, sizeof(*factor->places));
 		for (size_t row = 0; row < frame->n_rows; row++) {
 			factor->places[factor->of_row[row]] = all.places[all.of_row[frame->row_at[row]]];
+		}
+		factor->place_points = first == NULL ? memory_zeroed(all.n_levels, sizeof(*factor->place_points)) : NULL;
+		for (size_t row = 0; first == NULL && row < whole.n_rows; row++) {
+			if (row == 0 || all.of_row[row] != all.of_row[row - 1]) {
+				factor->place_points[all.of_row[row]] = frame_point_number(&whole, row);
+			}
 		}
 		factor_free(&all);
 	}

@@ -41,6 +41,7 @@ struct factor {
 	size_t
 		*places; /* of each level among all of the file, also those that conditions leave out; see frame_place_levels */
 	size_t n_places;
+	size_t *place_points; /* the number of a point at each place; NULL if frame_place_levels got a list */
 };
 
 /* Writes a level in at most max_characters. factor_heading is the heading above such levels, with their unit, or without

@@ -20,6 +20,8 @@ static struct {
 	{"results/older_settings.c", NULL, "the facts of plugins in files from before 0.6"},
 	{"studies/bench/fixed_cases.c", NULL, "the scenarios of benchmarks"},
 	{"studies/bench/kernels.c", NULL, "the scenario of a benchmark"},
+	{"analysis/figures/palette.c", NULL, "the colours of protocols, which must also hold for older result files"},
+	{"analysis/figures/plot_driver.c", NULL, "kinds of figures, such as `line` and `path`"},
 	{"cli/bench.c", "raft", "the name of a benchmark"},
 	{"scenarios/reader/print.c", "unit", "a comment on the unit that a table states itself"},
 	{"workloads/apps/requests.c", "protocol.fast_path = on", "a condition that `synod list` prints"},
