@@ -337,10 +337,11 @@ void bars_caption(const struct layout *layout, char *caption, size_t size)
 	const struct replications n = layout->replications;
 	char count[64], kinds[64];
 	if (n.most <= 2) {
-		snprintf(caption, size, n.most == 2 ? "Mean over %s; dots: the replications." : "From %s, without intervals.",
+		snprintf(caption, size,
+			n.most == 2 ? "Bars are means over %s, which the dots show." : "Bars are from %s, and have no intervals.",
 			replications_text(n, count));
 		return;
 	}
-	snprintf(caption, size, "Mean over %s; error bars: 95 %% interval (%s)%s.", replications_text(n, count),
-		layout_interval_words(layout, kinds), n.least <= 2 ? "; dots: the replications, if there are two" : "");
+	snprintf(caption, size, "Bars are means over %s, with 95 %% intervals (%s).%s", replications_text(n, count),
+		layout_interval_words(layout, kinds), n.least <= 2 ? " If a bar has only two, dots show them." : "");
 }

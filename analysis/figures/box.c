@@ -324,7 +324,7 @@ static void fill_legend(const struct boxes *boxes, struct page *page, char *capt
 			n_values += box_values(boxes->kpi, k / axes[AXIS_X].n, i, k % axes[AXIS_X].n, scratch);
 		}
 		if (n_values == 0) {
-			const char *lead = boxes->honest != NULL ? " Only a line: " : " No value: ";
+			const char *lead = boxes->honest != NULL ? " There is only a line for " : " There is no value for ";
 			text_append(caption, size, "%s%s", n_empty++ == 0 ? lead : "; ", item.text);
 			continue;
 		}
@@ -362,18 +362,19 @@ static enum figure_outcome boxes_draw(
 	char title[400], caption[CAPTION_MAX], count[64];
 	layout_title(&boxes->layout, boxes->kpi->quantity.name, title, sizeof(title));
 	snprintf(caption, sizeof(caption),
-		boxes->violins                             ? "Over %s: density, median and quartiles."
-			: boxes->layout.replications.most == 1 ? "From %s."
+		boxes->violins                             ? "Violins show the density, median and quartiles over %s."
+			: boxes->layout.replications.most == 1 ? "Each point is from %s."
 			: boxes->layout.replications.most < BOX_LEAST
-			? "A point for each of %s."
-			: "Median and quartiles over %s; whiskers end at the last value within 1.5 box lengths.",
+			? "Each of %s has a point."
+			: "Boxes show the median and quartiles over %s. Whiskers end at the last value within 1.5 box lengths.",
 		replications_text(boxes->layout.replications, count));
 	if (boxes->layout.replications.most >= BOX_LEAST) {
 		text_append(caption, sizeof(caption),
-			boxes->layout.replications.most <= RUNS_MAX ? " Small dots: the replications." : " Small dots: outliers.");
+			boxes->layout.replications.most <= RUNS_MAX ? " Small dots are the replications."
+														: " Small dots are outliers.");
 	}
 	if (boxes->honest != NULL) {
-		text_append(caption, sizeof(caption), " Black lines: an honest validator's median profit in the same runs.");
+		text_append(caption, sizeof(caption), " Black lines are an honest validator's median profit in the same runs.");
 	}
 	theories_describe(&boxes->theories, caption, sizeof(caption));
 	layout_describe(&boxes->layout, caption, sizeof(caption));

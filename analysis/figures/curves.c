@@ -386,15 +386,15 @@ void curves_caption_item(struct curves *curves, size_t i, bool first)
 void curves_caption(struct curves *curves, const char *start, const char *interval)
 {
 	char count[64], kinds[64], own[100];
-	snprintf(own, sizeof(own), "95 %% interval (%s)", layout_interval_words(&curves->layout, kinds));
+	snprintf(own, sizeof(own), "95 %% intervals (%s)", layout_interval_words(&curves->layout, kinds));
 	if (curves->replications.most <= 1) {
-		curves_caption_add(curves, "From one replication, without a band.");
+		curves_caption_add(curves, "Curves are from one replication.");
 	} else if (curves->spread == SPREAD_RUNS) {
-		curves_caption_add(curves, "%s %s; %s: the replications.", start,
-			replications_text(curves->replications, count), curves->all[0].every > 0 ? "thin lines" : "small dots");
+		curves_caption_add(curves, "%s %s, which %s show.", start, replications_text(curves->replications, count),
+			curves->all[0].every > 0 ? "thin lines" : "small dots");
 	} else {
-		curves_caption_add(curves, "%s %s; %s: %s.", start, replications_text(curves->replications, count),
-			curves->spread == SPREAD_BARS ? "error bars" : "band", interval != NULL ? interval : own);
+		curves_caption_add(curves, "%s %s, and %s are %s.", start, replications_text(curves->replications, count),
+			curves->spread == SPREAD_BARS ? "error bars" : "bands", interval != NULL ? interval : own);
 	}
 	curves_caption_add(curves, "%s", curves->skips_counts ? SKIPPED_COUNTS : "");
 	theories_describe(&curves->theories, curves->caption, sizeof(curves->caption));
@@ -456,7 +456,7 @@ static bool colours_hide(
 	return near && seen;
 }
 
-/* " Curves that coincide: tendermint ≈ qbft ≈ pbft; raft ≈ jolteon." */
+/* " Some curves coincide: tendermint ≈ qbft ≈ pbft; raft ≈ jolteon." */
 static void say_coinciding(struct curves *curves, const struct curves_drawing *drawing, size_t n_rows)
 {
 	const struct axis *colours = &curves->layout.axes[AXIS_COLOUR];
@@ -467,7 +467,7 @@ static void say_coinciding(struct curves *curves, const struct curves_drawing *d
 				continue;
 			}
 			if (n++ == 0) {
-				curves_caption_add(curves, "%s%s", some ? "; " : " Curves that coincide: ", colours->names[a]);
+				curves_caption_add(curves, "%s%s", some ? "; " : " Some curves coincide: ", colours->names[a]);
 			}
 			curves_caption_add(curves, " ≈ %s", colours->names[b]);
 			told[b] = some = true;

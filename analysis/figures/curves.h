@@ -133,7 +133,7 @@ void curve_make_steps(struct curve *curve, double width);
 /* Finds the ranges and the spread, once all points are added. */
 void curves_measure(struct curves *curves);
 
-/* Begins the caption: "START 10 replications; band: INTERVAL.", as far as the figure has a band, and sentences about keys that
+/* Begins the caption: "START 10 replications, and bands are INTERVALS.", as far as the figure has a band, and sentences about keys that
  * are not on an axis. `interval` NULL: those of the KPIs. */
 void curves_caption(struct curves *curves, const char *start, const char *interval);
 /* Appends to it, like printf. */

@@ -57,6 +57,7 @@ struct layout {
 	bool pools;                       /* set it: the figure pools the items or runs of averaged keys */
 	bool subtracts;                   /* set it: the figure shows differences of cells */
 	bool has_own_caption;             /* set it: the caveats follow an author's text, and are for a paper's readers */
+	const char *shades;               /* set it: the caption's sentence about shaded faults, or NULL */
 	char inert[256];                  /* labels of inert keys, "a, b and c" */
 	char aliased[256];                /* "faults and validators" */
 	char fixed[256];                  /* "64 validators and 5 attackers" */

@@ -179,7 +179,7 @@ void fault_windows_describe(const struct fault_windows *shared, char *out, size_
 {
 	for (size_t i = 0; i < shared->n && i < SHOWN_MAX; i++) {
 		const struct fault_window *window = &shared->windows[i];
-		text_append(out, size, "%s %s", i == 0 ? " Grey:" : ",", window->what);
+		text_append(out, size, "%s the %s", i == 0 ? " Grey marks" : i + 1 == shared->n ? " and" : ",", window->what);
 		if (*window->who != '\0') {
 			text_append(out, size, " of %s", window->who);
 		}
@@ -208,7 +208,7 @@ void fault_windows_caption(const struct fault_windows *windows, const struct lay
 		if (p == 0) {
 			snprintf(first, sizeof(first), "%s", words);
 		} else if (strcmp(first, words) != 0) {
-			snprintf(first, sizeof(first), " Grey: faults.");
+			snprintf(first, sizeof(first), " Grey marks the faults.");
 			break;
 		}
 	}

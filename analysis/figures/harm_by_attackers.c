@@ -118,7 +118,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 		crashes |= bounds.counts_crashes;
 		n_label_rows = bounds.n > n_label_rows ? bounds.n : n_label_rows;
 	}
-	curves_caption(curves, "Mean over", NULL);
+	curves_caption(curves, "Curves are means over", NULL);
 	curves_caption_add(curves, "%s%s", n_label_rows > 0 ? BOUND_OF_F : "", crashes ? BOUND_OF_CRASHES : "");
 	if (severity->merged) {
 		curves_caption_add(

@@ -191,8 +191,9 @@ static enum figure_outcome draw_heat(struct heat *heat, struct figure_job *job, 
 		longest = text_n_characters(y->names[j]) > longest ? text_n_characters(y->names[j]) : longest;
 	}
 	snprintf(title, sizeof(title), "%s%s", heat->kpi->quantity.axis, others->n > 1 ? ", worst case" : "");
-	snprintf(caption, sizeof(caption), "Mean over %s%s%s. Darker is worse.",
-		replications_text(layout->replications, count), others->n > 1 ? "; worst case over " : "", of);
+	snprintf(caption, sizeof(caption), "Cells are %s %s%s%s. Darker is worse.",
+		heat->layout.replications.most > 1 ? "means over" : "from", replications_text(layout->replications, count),
+		others->n > 1 ? "; worst case over " : "", of);
 	bool cut_short = false;
 	for (size_t i = 0; i < heat->kpi->pivot.n; i++) {
 		cut_short |= heat->kpi->pivot.cells[i].gaps != 0;

@@ -74,10 +74,11 @@ static void write_caption(const struct bars *bars, char *out, size_t size)
 		}
 	}
 	snprintf(out, size,
-		"Sobol indices from %zu points.%s Numbers and lines: the total "
-		"and its 95 %% interval. Unexplained: %s%.1f %%.",
+		"Bars are Sobol indices from %zu points.%s Numbers and lines give the total "
+		"and its 95 %% interval. The keys leave %s%.1f %% unexplained.",
 		influence->grouping.n_levels,
-		together > VISIBLE * bars->largest ? " Full: the key alone. Pale: together with another key." : "",
+		together > VISIBLE * bars->largest ? " Full parts belong to the key alone, and pale ones to pairs of keys."
+										   : "",
 		influence->grouping.n_parts > 1 ? "up to " : "", 100 * unexplained);
 	influence_doubts(influence, out, size);
 }

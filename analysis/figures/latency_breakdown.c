@@ -106,7 +106,7 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		parts->largest = fmax(parts->largest, mean_of(parts->latencies, i));
 	}
 	struct quantity latency = quantity_describe(&latency_column, parts->largest);
-	char title[400], caption[CAPTION_MAX] = "Along the critical path of each item.";
+	char title[400], caption[CAPTION_MAX] = "The parts lie along the critical path of each item.";
 	layout_title(&parts->layout, "composition of the latency", title, sizeof(title));
 	layout_describe(&parts->layout, caption, sizeof(caption));
 	layout_describe_runs(&parts->layout, false, caption, sizeof(caption));

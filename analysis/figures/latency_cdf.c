@@ -165,8 +165,8 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 	for (size_t i = 0; i < curves->n_curves; i++) {
 		finish_curve(&curves->all[i], cdf, right, quantity.scale);
 	}
-	curves_caption(curves, "Pooled items of", "central 95 % of the single replications' curves, pointwise");
-	curves_caption_add(curves, " Numbers: the medians.");
+	curves_caption(curves, "Curves pool the items of", "the pointwise central 95 % of the single replications' curves");
+	curves_caption_add(curves, " The numbers are the medians.");
 	if (cdf->warmed_up) {
 		curves_caption_add(curves, " Items of the warm-up are left out.");
 	}

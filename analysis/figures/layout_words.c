@@ -1,11 +1,13 @@
 /* The words of titles and captions about a layout (factor_layout.h). */
 #include "factor_layout.h"
 
+#include "base/memory.h"
 #include "point_estimate.h"
 #include "runs/study_keys.h"
 #include "tables/headings.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define PARTS_NAMED 3 /* attacks in a caption, and as many faults */
@@ -40,75 +42,122 @@ const char *rate_words(double per_s, char out[LABEL_MAX])
 	return out;
 }
 
-static const char *part_setting(const struct frame *frame, size_t row, const char *part, const char *name)
-{
-	return settings_below(frame->settings, frame_point_number(frame, row), part, name);
-}
+/* The selected runs that have a part such as "attacks.0", by one row for each of their points. */
+struct part_rows {
+	char name[32];
+	size_t *rows, n;
+	bool in_all;
+};
 
-/* A setting of a part such as "attacks.0", if it is the same in all selected runs with this part; otherwise "". */
-static const char *shared_setting(const struct layout *layout, const char *part, const char *name)
+static void find_part(const struct layout *layout, struct part_rows *part)
 {
 	const struct frame *frame = layout->frame;
-	const char *shared = NULL;
-	for (size_t row = 0; row < frame->n_rows; row++) {
-		if (layout->selected[row] && part_setting(frame, row, part, "kind")[0] != '\0') {
-			const char *own = part_setting(frame, row, part, name);
-			if (shared != NULL && strcmp(shared, own) != 0) {
-				return "";
-			}
-			shared = own;
-		}
-	}
-	return shared == NULL || cell_is_one_of(shared, "none|off|0 s") ? "" : shared;
-}
-
-/* Appends ", crash, node 0, from 2 s". A swept setting is left to the axes and the legend. */
-static void describe_part(const struct layout *layout, const char *part, char *out, size_t size)
-{
-	static const char *const names[] = {"kind", "count", "fraction", "nodes", "from", "until"};
-	for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-		const char *value = shared_setting(layout, part, names[i]);
-		char key[64], words[LABEL_MAX];
-		snprintf(key, sizeof(key), "%s.%s", part, names[i]);
-		if (value[0] == '\0') {
+	char key[64];
+	snprintf(key, sizeof(key), "%s.kind", part->name);
+	part->n = 0;
+	part->in_all = true;
+	for (size_t row = 0, last = SIZE_MAX; row < frame->n_rows; row++) {
+		if (!layout->selected[row] || frame->point[row] == last) {
 			continue;
 		}
-		if (strcmp(names[i], "nodes") == 0 && strcmp(value, "[]") != 0) {
-			strcpy(key, "faults.nodes"); /* gives "nodes 0–2", since "attackers 0–2" would read as a count */
-		}
-		if (cell_is_one_of(names[i], "kind|count|fraction")) {
-			level_label(words, key, "", value);
-		} else if (!level_nodes_words(words, key, value)) {
-			snprintf(words, sizeof(words), "%s %s", names[i], value);
-		}
-		text_append(out, size, ", %s", words);
+		last = frame->point[row];
+		const bool has = frame_setting(frame, row, key)[0] != '\0';
+		part->in_all &= has;
+		part->rows[part->n] = row;
+		part->n += has;
 	}
 }
 
-/* " Fault: crash, node 0, from 2 s." */
-static void describe_parts(const struct layout *layout, const char *list, const char *noun, char *out, size_t size)
+/* A setting of the part, if it is the same in all its runs; otherwise "". */
+static const char *shared_setting(const struct frame *frame, const struct part_rows *part, const char *name)
 {
-	for (int i = 0; i <= PARTS_NAMED; i++) {
-		char part[32], words[4 * LABEL_MAX] = "";
-		snprintf(part, sizeof(part), "%s.%d", list, i);
-		describe_part(layout, part, words, sizeof(words));
-		if (words[0] != '\0' && i == PARTS_NAMED) {
-			text_append(out, size, " The scenario has further %s.", list);
-		} else if (words[0] != '\0') {
-			bool in_all = true;
-			for (size_t row = 0; row < layout->frame->n_rows; row++) {
-				in_all &= !layout->selected[row] || part_setting(layout->frame, row, part, "kind")[0] != '\0';
-			}
-			text_append(out, size, " %s%s:%s.", noun, in_all ? "" : " in some runs", words + 1);
+	char key[64];
+	snprintf(key, sizeof(key), "%s.%s", part->name, name);
+	const char *shared = frame_setting(frame, part->rows[0], key);
+	if (shared[0] == '\0' || cell_is_one_of(shared, "none|off|0 s")) {
+		return "";
+	}
+	for (size_t i = 1; i < part->n; i++) {
+		if (strcmp(shared, frame_setting(frame, part->rows[i], key)) != 0) {
+			return "";
 		}
 	}
+	return shared;
+}
+
+/* Appends " with 2 attackers" or " at node 0". */
+static void describe_nodes(const struct frame *frame, const struct part_rows *part, char *out, size_t size)
+{
+	static const char *const amounts[] = {"count", "fraction"};
+	char key[64], words[LABEL_MAX];
+	for (size_t i = 0; i < 2; i++) {
+		const char *value = shared_setting(frame, part, amounts[i]);
+		if (value[0] != '\0') {
+			snprintf(key, sizeof(key), "%s.%s", part->name, amounts[i]);
+			level_label(words, key, "", value);
+			text_append(out, size, " with %s", words);
+		}
+	}
+	const char *nodes = shared_setting(frame, part, "nodes");
+	if (strcmp(nodes, "[]") == 0) {
+		text_append(out, size, " without nodes");
+	} else if (nodes[0] != '\0') {
+		/* This key gives "nodes 0–2", since "attackers 0–2" would read as a count. */
+		if (!level_nodes_words(words, "faults.nodes", nodes)) {
+			snprintf(words, sizeof(words), "nodes %s", nodes);
+		}
+		text_append(out, size, part->name[0] == 'a' ? " by %s" : " at %s", words);
+	}
+}
+
+/* " All runs have a crash fault at node 0 from 2 s on." A swept setting is left to the axes and the legend, and the times of a
+ * shaded fault to the sentence about the shades. */
+static void describe_part(
+	const struct layout *layout, const struct part_rows *part, const char *noun, char *out, size_t size)
+{
+	const char *kind = shared_setting(layout->frame, part, "kind"), *from = shared_setting(layout->frame, part, "from");
+	const char *until = shared_setting(layout->frame, part, "until");
+	const bool is_shaded = kind[0] != '\0' && layout->shades != NULL && strstr(layout->shades, kind) != NULL;
+	char name[LABEL_MAX], details[4 * LABEL_MAX] = "";
+	describe_nodes(layout->frame, part, details, sizeof(details));
+	if (!is_shaded && from[0] != '\0') {
+		text_append(details, sizeof(details), until[0] != '\0' ? " from %s" : " from %s on", from);
+	}
+	if (!is_shaded && until[0] != '\0') {
+		text_append(details, sizeof(details), " until %s", until);
+	}
+	if (details[0] == '\0' && (is_shaded || kind[0] == '\0')) {
+		return;
+	}
+	text_clean(name, sizeof(name), kind, LEVEL_NAMED);
+	text_append(name, sizeof(name), "%s%s", kind[0] != '\0' ? " " : "", noun);
+	text_append(out, size, " %s have %s %s%s.", part->in_all ? "The runs" : "Some runs",
+		strchr("aeio", name[0]) != NULL ? "an" : "a", name, details);
+}
+
+static void describe_parts(const struct layout *layout, const char *noun, char *out, size_t size)
+{
+	struct part_rows part = {.rows = memory_zeroed(layout->frame->n_rows, sizeof(*part.rows))};
+	for (int i = 0; i <= PARTS_NAMED; i++) {
+		snprintf(part.name, sizeof(part.name), "%ss.%d", noun, i);
+		find_part(layout, &part);
+		if (part.n == 0) {
+			break;
+		}
+		if (i == PARTS_NAMED) {
+			text_append(out, size, " The scenario has further %ss.", noun);
+		} else {
+			describe_part(layout, &part, noun, out, size);
+		}
+	}
+	free(part.rows);
 }
 
 void layout_describe(const struct layout *layout, char *out, size_t size)
 {
 	if (!layout->has_own_caption) {
-		describe_parts(layout, "attacks", "Attack", out, size);
-		describe_parts(layout, "faults", "Fault", out, size);
+		describe_parts(layout, "attack", out, size);
+		describe_parts(layout, "fault", out, size);
 	}
 	char averaged[256] = "", word[LABEL_MAX];
 	for (size_t f = 0, i = 0; f < layout->frame->n_factors; f++) {
@@ -117,9 +166,10 @@ void layout_describe(const struct layout *layout, char *out, size_t size)
 			list_append(averaged, sizeof(averaged), word, i++, layout_n_unassigned(layout));
 		}
 	}
-	const char *const sentences[][2] = {{layout->pools ? "Pooled over" : "Averaged over", averaged},
-		{"Only runs with", layout->fixed}, {"These values do not depend on", layout->inert},
-		{"Varied together:", layout->aliased}};
+	const char *const sentences[][2] = {
+		{layout->pools ? "The runs are pooled over" : "Values are averaged over", averaged},
+		{"The figure shows only runs with", layout->fixed}, {"These values do not depend on", layout->inert},
+		{"The sweep jointly varies", layout->aliased}};
 	for (size_t i = 0; i < sizeof(sentences) / sizeof(sentences[0]); i++) {
 		if (sentences[i][1][0] != '\0') {
 			text_append(out, size, " %s %s.", sentences[i][0], sentences[i][1]);

@@ -27,7 +27,7 @@ static enum figure_outcome draw_curves(struct curves *curves, unsigned logarithm
 	if (log_y && !isfinite(reach->positive)) {
 		return job_refuse(error, "a logarithmic axis needs a value above 0");
 	}
-	curves_caption(curves, "Mean over", NULL);
+	curves_caption(curves, "Curves are means over", NULL);
 	curves_caption_add(curves, "%s", log_y && reach->low <= 0 ? " Values of 0 are not shown." : "");
 	double range = high - low, largest = fmax(fabs(low), fabs(high));
 	double room = (range > PLOT_EPSILON * largest ? range : largest) * .02;

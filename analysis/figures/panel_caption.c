@@ -11,7 +11,7 @@ static const char *common_setting(const struct frame *frame, const char *path)
 {
 	const char *first = frame_setting(frame, 0, path);
 	for (size_t row = 1; row < frame->n_rows; row++) {
-		if (strcmp(frame_setting(frame, row, path), first) != 0) {
+		if (frame->point[row] == row && strcmp(frame_setting(frame, row, path), first) != 0) {
 			return "";
 		}
 	}

@@ -350,7 +350,8 @@ static void describe_runs(const struct course *course, char *out, size_t size)
 static enum figure_outcome draw_page(const struct course *course, struct results_error *error)
 {
 	const struct axis *panels = &course->layout.axes[AXIS_PANEL];
-	char caption[CAPTION_MAX] = "One replication. A decision holds from its acceptance until that of a later item.";
+	char caption[CAPTION_MAX] =
+		"Each panel shows one run. A decision holds from its acceptance until that of a later item.";
 	char label[2 * LABEL_MAX], title[300];
 	/* Lies may at most triple the axis. */
 	double room = course->honest.high - course->honest.low;
@@ -363,8 +364,12 @@ static enum figure_outcome draw_page(const struct course *course, struct results
 	text_append(
 		caption, sizeof(caption), "%s", course->has_gaps ? " In gaps of the data only the decision is drawn." : "");
 	const char *x_label = describe_time(course, caption, sizeof(caption));
-	fault_windows_caption(&course->faults, &course->layout, caption, sizeof(caption));
-	layout_describe(&course->layout, caption, sizeof(caption));
+	char shades[CAPTION_MAX] = "";
+	struct layout described = course->layout;
+	described.shades = shades;
+	fault_windows_caption(&course->faults, &course->layout, shades, sizeof(shades));
+	layout_describe(&described, caption, sizeof(caption));
+	text_append(caption, sizeof(caption), "%s", shades);
 	describe_runs(course, caption, sizeof(caption));
 	name_values(course, label, sizeof(label));
 	layout_title(&course->layout, "truth, reports and decisions", title, sizeof(title));

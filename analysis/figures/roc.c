@@ -48,8 +48,9 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 		finish_curve(&curves->all[c]);
 	}
 	curves_measure(curves);
-	curves_caption(curves, "Mean at equal false positives over", "95 % interval (Student's t on the logit), pointwise");
-	curves_caption_add(curves, " AUC: the area under the drawn curve.");
+	curves_caption(curves, "Curves are means at equal false positives over",
+		"pointwise 95 % intervals (Student's t on the logit)");
+	curves_caption_add(curves, " AUC is the area under the drawn curve.");
 	const struct curves_drawing drawing = {.title = "detection of attacked predictions",
 		.style = "lines",
 		.panel_pt = curves->layout.axes[AXIS_PANEL].n > 1 ? 130 : 170,

@@ -45,17 +45,17 @@ static void fitted(const void *of, size_t p, struct plot *plot, const struct pan
 
 #define INTERVALS_MAX 3 /* more of them would fill ten lines */
 
-/* " Lines and numbers: fitted power laws and their exponents; with 95 % intervals: pbft 2.093 [2.021, 2.166]." */
+/* " Lines are fitted power laws, and numbers are their exponents; with 95 % intervals: pbft 2.093 [2.021, 2.166]." */
 static void say_exponents(struct curves *curves)
 {
 	size_t n = 0;
 	for (size_t i = 0; i < curves->n_curves; i++) {
 		const struct interval *slope = &curves->all[i].fit.slope;
 		if (slope->n > 0 && n++ == 0) {
-			curves_caption_add(curves, " Lines and numbers: fitted power laws and their exponents");
+			curves_caption_add(curves, " Lines are fitted power laws, and numbers are their exponents");
 		}
 		if (slope->n > 0 && curves->n_curves <= INTERVALS_MAX) {
-			curves_caption_add(curves, "%s", n == 1 ? "; with 95 % intervals: " : "");
+			curves_caption_add(curves, "%s", n == 1 ? ", here with 95 % intervals: " : "");
 			curves_caption_item(curves, i, n == 1);
 			curves_caption_add(curves, "%.4g [%.4g, %.4g]", slope->mean, slope->low, slope->high);
 		}
@@ -74,7 +74,7 @@ static enum figure_outcome draw_curves(struct curves *curves, struct results_err
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
 		return job_refuse(error, "logarithmic axes cannot show values of 0 or less: exclude them (--where)");
 	}
-	curves_caption(curves, "Mean over", NULL);
+	curves_caption(curves, "Curves are means over", NULL);
 	say_exponents(curves);
 	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
 		.style = "points",

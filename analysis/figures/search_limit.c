@@ -239,17 +239,18 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 	}
 	char count[64];
 	snprintf(out, size,
-		"Legend: the limit, %s %s%s. Triangles point to the runs at the limit. Each marker is a run; crosses miss the condition%s%s.",
+		"The legend gives the limit %s %s%s. Triangles point to the runs at the limit. Each marker is a run; crosses miss the condition%s%s.",
 		n.most > 1 ? "as the mean over" : "from", replications_text(n, count), n.most > 1 ? " (95 % interval)" : "",
 		figure->has_bound ? " (dashed)" : "", limits->watches_queue ? " or have a growing queue" : "");
 	if (n_hidden > 0) {
-		text_append(out, size, " Not shown: %zu run%s %swithout a value.", n_hidden, n_hidden == 1 ? "" : "s",
+		text_append(out, size, " The figure omits %zu run%s %swithout a value.", n_hidden, n_hidden == 1 ? "" : "s",
 			figure->n_collapsed > 0 ? "with collapsed throughput or " : "");
 	}
 	pivot_caveats(&limits->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, out, size);
 	const double hidden = limits->hidden_overload;
 	if (hidden > 0) {
-		text_append(out, size, " Short runs: the load at a limit may be about %.0f %% too high.", ceil(100 * hidden));
+		text_append(out, size, " The runs are short, so the load at a limit may be about %.0f %% too high.",
+			ceil(100 * hidden));
 	}
 }
 

@@ -149,7 +149,7 @@ static enum figure_outcome draw_curves(struct shares *shares, struct results_err
 	if (curves->spread == SPREAD_RUNS) {
 		hide_single_shares(shares);
 	}
-	curves_caption(curves, "Mean over", NULL);
+	curves_caption(curves, "Curves are means over", NULL);
 	curves_caption_add(curves,
 		" A step covers the periods that end in it. Shares are of the choosers' reports or jobs.%s",
 		error_sentence(curves->job));

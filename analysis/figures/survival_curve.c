@@ -104,8 +104,8 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	curves_measure(curves);
 	char y_label[64], absent[LABEL_MAX];
 	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->name);
-	curves_caption(curves, "Kaplan-Meier over", "95 % interval (Greenwood, log-log)");
-	curves_caption_add(curves, "%s", waiting->has_medians ? " Numbers: the medians." : "");
+	curves_caption(curves, "Curves are Kaplan-Meier estimates over", "95 % intervals (Greenwood, log-log)");
+	curves_caption_add(curves, "%s", waiting->has_medians ? " The numbers are the medians." : "");
 	if (waiting->n_never > 0) {
 		curves_caption_add(curves, " %zu run%s without %s %s censored at %s end.", waiting->n_never,
 			waiting->n_never == 1 ? "" : "s", words->name, waiting->n_never == 1 ? "is" : "are",

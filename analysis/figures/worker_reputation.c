@@ -41,7 +41,7 @@ static enum figure_outcome draw_curves(struct curves *curves, double until_s, st
 		curve_make_steps(&curves->all[c], until_s / (TIMES - 1)); /* a line would show a change before its time */
 	}
 	curves_measure(curves);
-	curves_caption(curves, "Mean of all workers over", NULL);
+	curves_caption(curves, "Curves are means of all workers over", NULL);
 	const struct curves_drawing drawing = {.title = "reputation over time",
 		.style = "lines",
 		.panel_pt = curves->layout.axes[AXIS_PANEL].n > 1 ? 130 : 170,

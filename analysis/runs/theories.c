@@ -59,8 +59,8 @@ void theories_describe(const struct theories *theories, char *out, size_t size)
 {
 	if (theories->n_known > 0) {
 		bool liars = strcmp(theories->kpi, "breakdown") == 0;
-		text_append(out, size, " Wide pale lines: %s%s.",
-			liars ? "the number of attackers that the aggregator tolerates" : "theory",
+		text_append(out, size, " Wide pale lines show %s%s.",
+			liars ? "the number of attackers that the aggregator tolerates" : "the theory",
 			theories->n_unknown > 0 ? ", if it is known" : "");
 	}
 }

@@ -250,7 +250,7 @@ TEST_WITH(test_formats, folder_setup, folder_teardown)
 	assert_null(file_text(figures, "cost.svg"));
 	free(png);
 	free(pdf);
-	expect_text(file_text(figures, "cost.gp"), "without intervals");
+	expect_text(caption_of(figures, "cost.gp"), "have no intervals");
 	assert_int_equal(figure_formats_parse("svg"), FIGURE_SVG);
 	assert_int_equal(figure_formats_parse("svg,jpg"), 0);
 	assert_int_equal(figure_formats_parse(""), 0);
@@ -337,7 +337,7 @@ TEST_WITH(test_faults, folder_setup, folder_teardown)
 		"set object rectangle from first 2, graph 0 to first 3, graph 1 back",
 		"set arrow from first 4.5, graph 0 to first 4.5, graph 1 nohead back", NOT "from first 0.5, graph 0");
 	expect_text(caption_of(in_folder(state, "figures/deep"), "series.gp"),
-		"Grey: crash from 2 to 3 s, crash from 2 to 4 s, campaign at 4.5 s.");
+		"Grey marks the crash from 2 to 3 s, the crash from 2 to 4 s and the campaign at 4.5 s.");
 }
 
 TEST_WITH(test_logarithmic, folder_setup, folder_teardown)
@@ -364,11 +364,11 @@ TEST_WITH(test_own_words, folder_setup, folder_teardown)
 	sweep_write(path, &(struct sweep){0});
 	struct figures_request request = *FIGURES(path, figures, .kind = "cost", .title = "What it costs", .note = "none");
 	expect_figures(&request, 0);
-	expect_text(file_text(figures, "cost.gp"), "set label 'What it costs'", NOT "Mean over");
+	expect_text(file_text(figures, "cost.gp"), "set label 'What it costs'", NOT "are means over");
 	request.title = "none";
 	request.note = NULL;
 	expect_figures(&request, 0);
-	expect_text(file_text(figures, "cost.gp"), NOT "font font_title\n", "Mean over");
+	expect_text(file_text(figures, "cost.gp"), NOT "font font_title\n", "are means over");
 }
 
 /* A verdict is a KPI: all of 4 runs, with Wilson's interval (prop.test(4, 4, correct = FALSE)). */
@@ -424,13 +424,13 @@ TEST_WITH(test_fixed_numbers, folder_setup, folder_teardown)
 	expect_row(data, "# mean latency (ms):  raft", 0, ANY, 4 + 8);
 	expect_row(data, "# mean latency (ms):  raft", 1, ANY, 64 + 8);
 	free(data);
-	expect_text(caption_of(figures, "cost.gp"), "Only runs with batch 8.", NOT "veraged");
+	expect_text(caption_of(figures, "cost.gp"), "only runs with batch 8.", NOT "veraged");
 	/* At equal numbers of messages, one curve hides the other. */
 	static const char *const kpis[] = {"messages", "latency_mean_s"};
 	for (size_t i = 0; i < 2; i++) {
 		expect_figures(FIGURES(path, figures, .kind = "line", .by = "protocol", .x = "validators", .kpi = kpis[i]), 0);
 	}
-	expect_text(caption_of(figures, "line-messages-by-protocol.gp"), "Curves that coincide: raft ≈ pbft.");
+	expect_text(caption_of(figures, "line-messages-by-protocol.gp"), "Some curves coincide: raft ≈ pbft.");
 	expect_text(caption_of(figures, "line-latency_mean_s-by-protocol.gp"), NOT "coincide");
 	/* Long numbers would cover the label of the axis. */
 	expect_figures(FIGURES(path, figures, .kind = "cost", .kpi = "messages"), 0);
@@ -483,7 +483,7 @@ TEST_WITH(test_panels_that_say_something, folder_setup, folder_teardown)
 	expect_figures(FIGURES(path, figures, .kind = "survival"), 0);
 	expect_text(file_text(figures, "survival.dat"), "ring raft", "full pbft", "star pbft");
 	/* Protocols keep the colours that they have beside `none`. */
-	expect_text(file_text(figures, "survival.gp"), "ls 2 nohead", "ls 3 nohead", NOT "ls 1 nohead");
+	expect_text(file_text(figures, "survival.gp"), "ls 2 nohead", "ls 1 nohead", NOT "ls 3 nohead");
 }
 
 /* Exactly half of the runs remain from 2 s to 6 s. */
@@ -678,9 +678,9 @@ TEST_WITH(test_curves_that_hide_each_other, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
 	write_topologies(path, 1);
 	expect_figures(FIGURES(path, figures, .name = "one"), 0); /* a line, since a number is swept */
-	expect_text(caption_of(figures, "one.gp"), "Curves that coincide: raft ≈ pbft.");
+	expect_text(caption_of(figures, "one.gp"), "Some curves coincide: raft ≈ pbft.");
 	expect_figures(FIGURES(path, figures, .kind = "line", .logarithmic = FIGURE_Y), 0);
-	expect_text(caption_of(figures, "line.gp"), "Curves that coincide: raft ≈ pbft.");
+	expect_text(caption_of(figures, "line.gp"), "Some curves coincide: raft ≈ pbft.");
 	expect_figures(FIGURES(path, figures, .kind = "line", .y_range = {2, 2.5}), 0);
 	expect_text(caption_of(figures, "line.gp"), NOT "coincide");
 }

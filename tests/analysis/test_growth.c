@@ -154,7 +154,7 @@ TEST_WITH(test_meeting_curves, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
 	write_table(path, "", columns, 9, &cells[0][0], 9);
 	expect_figures(FIGURES(path, figures, .kind = "pareto"), 0);
-	expect_text(caption_of(figures, "pareto.gp"), "Curves that coincide: pbft ≈ qbft.");
+	expect_text(caption_of(figures, "pareto.gp"), "Some curves coincide: pbft ≈ qbft.");
 	/* The markers of pbft grow under two others, and at the last rate under one. */
 	expect_text(file_text(figures, "pareto.dat"), " 1 1.14 0 0 0 0\n400 ");
 }
@@ -271,7 +271,8 @@ TEST_WITH(test_the_step, folder_setup, folder_teardown)
 	write_runs(in_folder(state, "unsafe.h5"), "attacks.0.fraction", kpis, 3, rows, 6);
 	unsafe_from = SIZE_MAX;
 	expect_figures(FIGURES(in_folder(state, "unsafe.h5"), figures, .kind = "severity"), 0);
-	expect_text(caption_of(figures, "severity.gp"), "without a band. Dotted: f, the number", "unsafe runs (%)");
+	expect_text(
+		caption_of(figures, "severity.gp"), "one replication. Dotted lines mark f, the number", "unsafe runs (%)");
 	/* The sweep has another order than the numbers of attackers, and there are errors without any attacker. */
 	const double mixed[] = {0, 0, 3, .5, .1, 2, 3, .8, .2, 1, 3, .6};
 	write_runs(in_folder(state, "mixed.h5"), "attacks.0.fraction", kpis, 3, mixed, 3);

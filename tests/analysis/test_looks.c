@@ -23,9 +23,9 @@ static char *script_of(void **state, const struct figures_request *request)
 TEST_WITH(test_colours_stay, folder_setup, folder_teardown)
 {
 	sweep_write(in_folder(state, "r.h5"), &(struct sweep){0});
-	expect_text(SCRIPT(.kind = "latency-cdf", WHERE("protocol=pbft")), "with steps ls 3", NOT "steps ls 1");
+	expect_text(SCRIPT(.kind = "latency-cdf", WHERE("protocol=raft")), "with steps ls 2", NOT "steps ls 1");
 	expect_text(
-		SCRIPT(.kind = "cost", WHERE("protocol=pbft", "protocol=raft")), "colour(2)", "colour(3)", NOT "colour(1)");
+		SCRIPT(.kind = "cost", WHERE("protocol=pbft", "protocol=raft")), "colour(2)", "colour(1)", NOT "colour(3)");
 	expect_text(
 		SCRIPT(.kind = "box", .colours = "qbft, tusk,mad,pbft", WHERE("protocol=pbft")), "colour(4)", NOT "colour(3)");
 }
@@ -58,7 +58,7 @@ TEST_WITH(test_axes_take_units, folder_setup, folder_teardown)
 	FILE *log = open_memstream(&said, &n);
 	free(SCRIPT(.kind = "box", .y_range = {0, 50000}, .log = log, .note = "none"));
 	fclose(log);
-	expect_text(said, "--yrange ends at 50000 ms, but the values end at 330 ms", "The caption would be: A point");
+	expect_text(said, "--yrange ends at 50000 ms, but the values end at 330 ms", "The caption would be: Each of 4");
 }
 
 /* Without a scorer, 80 and 81 % of the decisions are wrong. */
@@ -66,9 +66,9 @@ TEST_WITH(test_two_runs_are_shown, folder_setup, folder_teardown)
 {
 	const char *figures = in_folder(state, "figures");
 	sweep_write(in_folder(state, "r.h5"), &(struct sweep){.n_replications = 2});
-	expect_text(SCRIPT(.kind = "line", .x = "attacks.0.fraction"), "the replications", NOT "filledcurves");
+	expect_text(SCRIPT(.kind = "line", .x = "attacks.0.fraction"), "dots show", NOT "filledcurves");
 	expect_text(file_text(figures, "f.dat"), "\n0.3 80\n", "\n0.3 81\n");
-	expect_text(SCRIPT(.kind = "accuracy"), "the replications", "with labels");
+	expect_text(SCRIPT(.kind = "accuracy"), "dots show", "with labels");
 	expect_text(file_text(figures, "f.dat"), " 80.5 73.", " 2 80 81 ");
 }
 

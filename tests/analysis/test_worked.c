@@ -37,7 +37,7 @@ static const char conclusions[] =
 	" queue condition verdict completed unsafe stalled unanswered answered exclude biased together zip depends detectable tell"
 	" random crash crashes others exponent slope factor intercept logarithms points point ms kg share percentage and or"
 	" Holm Welch Wilcoxon Mann McNemar Fisher Friedman Cochran Kruskal ANOVA Tukey Wilson BCa Newcombe logit Student NaN"
-	" Averaged Points Dotted Only Latencies Costs Runs With logscale protocol raft pbft paxos hotstuff honest lying case mae ";
+	" averaged Points Dotted only Latencies Costs Runs With logscale protocol raft pbft paxos hotstuff honest lying case mae ";
 
 struct list {
 	const char *kind, *name, *unit;

@@ -28,8 +28,8 @@ TEST(each_panel_shows_its_own_runs)
 					"  - {kpi: mae, x: attacks.0.count, marks: case, where: [aggregator=mean]}\n"
 					"  - {kpi: mae, x: attackers, along: attacks.0.count, where: [aggregator=mean]}\n",
 		RUN POINTS, 0, "0 0,1 2,0 0,1 0,0 0,1 2,0 0,1 4,0 0,1 3\n");
-	expect(CAPTION, 0, "Averaged over case");
-	expect("$SYNOD report r.h5 -o r.html > /dev/null && grep -c 'Averaged' r.html", 0, NULL);
+	expect(CAPTION, 0, "averaged over case");
+	expect("$SYNOD report r.h5 -o r.html > /dev/null && grep -c 'averaged' r.html", 0, NULL);
 	expect("where='--where attacks.0.count=1'; " POINTS, 0, "1 2,1 0,1 2,1 4,1 3\n");
 	expect("where='--where case=large'; " POINTS, 0, "0 0,1 4,0 0,1 4\n");
 	expect(CAPTION, 0, "Panel (a) is left out");
@@ -55,7 +55,7 @@ TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
 	"protocol: pbft\nworkload: requests\nstop: {items: 2}\nsweep: {validators: [4, 5]}\n" \
 	"zip: {case: [near, far], workload.size: [10 B, 900 B], network.latency.value: [1 ms, 9 ms]}\n" \
 	"panels: [{kpi: latency_mean_s, x: validators, by: " by "}]\n"
-#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION " | grep -c 'Varied together: .*delay'"
+#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION " | grep -c 'jointly varies .*delay'"
 	expect_of(ZIPPED("workload.size"), SAYS, 0, NULL);
 	expect_of(ZIPPED("case"), SAYS, 1, "0");
 }
@@ -201,7 +201,7 @@ TEST(listed_attackers_do_not_read_as_a_count)
 {
 	expect_of("protocol: pbft\nvalidators: 7\nworkload: dimweight\nstop: {items: 3}\n"
 			  "attacks: [{kind: targeted, nodes: [0, 1, 2]}]\nsweep: {aggregator: [mean, median]}\n",
-		"where='--kind panels'; " RUN DRAW CAPTION, 0, "Attack: targeted, nodes 0–2.");
+		"where='--kind panels'; " RUN DRAW CAPTION, 0, "The runs have a targeted attack by nodes 0–2.");
 }
 
 TEST(a_default_figure_names_its_setting_and_shows_small_errors)
@@ -210,7 +210,7 @@ TEST(a_default_figure_names_its_setting_and_shows_small_errors)
 			  "attacks: [{kind: targeted, count: 2}]\nfaults: [{kind: crash, from: 2 s}]\n"
 			  "sweep: {attacks.0.offset: [5, 6, 1e12], workload.quorum: [n, auto], faults.0.nodes: [[], [3]]}\n",
 		"where='--kind panels'; " RUN DRAW CAPTION, 0,
-		"Attack: targeted, 2 attackers. Fault in some runs: crash, node 3, from 2 s.");
+		"The runs have a targeted attack with 2 attackers. Some runs have a crash fault at node 3 from 2 s on.");
 	expect("grep -c '^set logscale y' f.gp", 0, "1\n");
 	expect("where='--kind panels -w attacks.0.offset=5'; " DRAW "grep -c '^set logscale y' f.gp", 1, "0");
 	expect("where='--kind line --kpi mae'; " DRAW "grep ytics f.gp", 0, "'2e11' 2e+11");
