@@ -15,14 +15,15 @@ static const struct option_spec options[] = {
 	{"--kind", "-k", "KIND", "the kind of figure (see below; default: every kind that the file has data for)"},
 	{"--kpi", NULL, "KPI", "the KPI to show, for kinds that can show several"},
 	{"--by", NULL, "KEY", "the swept key to compare by (default: the first)"},
-	{"--x", NULL, "KEY", "kind line: the swept number on the x axis (default: the one with the most values)"},
+	{"--x", NULL, "KEY", "kinds such as line: the swept number on the x axis (default: the one with the most values)"},
 	{"--y", NULL, "KPI", "the same as --kpi"},
 	{"--where", "-w", "KEY=VALUE",
 		"use only runs with this value, or with a comparison such as 'KEY<=2'; several values of one key are alternatives (repeatable)"},
 	{"--theory", NULL, NULL,
 		"add theoretical predictions (kinds box, violin, line and scaling; in severity: the number of "
 		"attackers that the aggregator tolerates)"},
-	{"--log", NULL, "AXES", "logarithmic axes: x, y, x,y or none (kind line; box: y; latency-cdf: x)"},
+	{"--log", NULL, "AXES",
+		"logarithmic axes: x, y, x,y or none (kinds line, pareto, scatter and limit; box, series and rounds: y; latency-cdf: x)"},
 	{"--width", NULL, "WIDTH",
 		"the figure's width: a length such as 8 cm, 3.3 in or 229.5pt, column (8.5 cm) or page (17.5 cm); default: by content"},
 	{"--xrange", NULL, "LOW:HIGH", "the part of the x axis to show, such as 0:500 or '0:500 ms' (with --kind)"},
@@ -34,7 +35,7 @@ static const struct option_spec options[] = {
 	{"--ylabel", NULL, "TEXT",
 		"the label of the y axis (with --kind, and --kpi if the kind shows several KPIs); none: no label"},
 	{"--names", NULL, "FILE",
-		"names for arms, swept keys and KPIs, one a line: `pbft = PBFT`, `validators = replicas`, "
+		"names for arms, swept keys, KPIs, classes and sources, one a line: `pbft = PBFT`, `validators = replicas`, "
 		"`faults.0.delay=20 ms = slow link`"},
 	{"--colours", NULL, "LIST", "values that get the first colours, so that several results match: raft,pbft"},
 	{"--font", NULL, "NAME",

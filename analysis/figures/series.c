@@ -11,7 +11,9 @@
 #include <string.h>
 
 #define KPIS_MAX (CURVES_VALUES - 1)
-#define LENGTH KPIS_MAX /* the last value of a sample is its window's length in seconds */
+#define LINEAR_RATIO_MAX 30 /* beyond it, a curve of the smallest values lies on the axis */
+#define DIVERGED_RATIO 1e6  /* to the highest other curve, at which a diverged one ends */
+#define LENGTH KPIS_MAX     /* the last value of a sample is its window's length in seconds */
 /* All other columns, also those of workloads, are measured at the end of a window. */
 #define OF_WHOLE_WINDOWS "length_s|arrived|accepted_per_s|latency_mean_s|mae|corruption_rate"
 
@@ -22,6 +24,7 @@ struct series {
 	bool is_step[KPIS_MAX];       /* the value describes its whole window, and not the window's end */
 	double shortest_s, longest_s; /* of the runs' windows */
 	struct fault_windows windows;
+	const struct shown_kpi *diverged; /* 1 for a training that has diverged; NULL: none is known */
 };
 
 /* Leaves out last windows that the end of the run cuts. Most runs end with the last acceptance, when no new items arrive, so
@@ -166,6 +169,27 @@ static bool splits_a_window(const struct series *series)
 	return false;
 }
 
+/* Sets the y axis of a row. With `chooses`, it becomes logarithmic if the values need it. Shares stay linear, unless the figure
+ * has nothing else. */
+static void set_y(struct series *series, size_t row, bool chooses, struct panel *panel)
+{
+	struct curves *curves = series->curves;
+	const struct reach *reach = &curves->reach[row];
+	const unsigned asked = curves->job->request->logarithmic;
+	const bool is_share = series->quantities[row].share;
+	if ((asked & FIGURE_Y) != 0) {
+		panel->log_y = isfinite(reach->positive) && (!is_share || series->n_kpis == 1);
+	} else if (asked == 0 && chooses) {
+		panel->log_y = !is_share && reach->low > 0 && reach->high > LINEAR_RATIO_MAX * reach->low;
+	}
+	curves_along_y(curves, row, &series->quantities[row], panel);
+	if (panel->log_y) {
+		panel->y_min = fmax(panel->y_min, reach->low / 2); /* an interval may end just above 0 */
+		curves_caption_add(curves, " The axis of %s is logarithmic%s.", series->quantities[row].name,
+			reach->low <= 0 ? ", and does not show 0" : "");
+	}
+}
+
 static void faults(const void *of, size_t p, struct plot *plot, const struct panel *panel)
 {
 	const struct series *series = of;
@@ -200,8 +224,12 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 	for (size_t k = 0; k < series->n_kpis; k++) {
 		end_s = fmax(end_s, curves->reach[k].end);
 	}
-	curves_caption(curves, "Mean over up to", NULL);
-	fault_windows_caption(&series->windows, &curves->layout, curves->caption, sizeof(curves->caption));
+	char shades[CAPTION_MAX] = "";
+	fault_windows_caption(&series->windows, &curves->layout, shades, sizeof(shades));
+	curves->layout.shades = shades;
+	curves_caption(curves, "Curves are means over up to", NULL);
+	curves->layout.shades = NULL;
+	curves_caption_add(curves, "%s", shades);
 	if (series->longest_s > 0) {
 		struct quantity length = quantity_describe(&(struct column){.name = "length", .unit = "s"}, series->longest_s);
 		curves_caption_add(curves, " Windows last ");
@@ -229,7 +257,7 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 		.behind = faults};
 	for (size_t k = 0; k < series->n_kpis; k++) {
 		drawing.panels[k] = (struct panel){.x_label = "time (s)", .x_max = end_s * 1.02};
-		curves_along_y(curves, k, &series->quantities[k], &drawing.panels[k]);
+		set_y(series, k, false, &drawing.panels[k]);
 	}
 	return curves_draw(curves, &drawing, series, error);
 }
@@ -260,14 +288,81 @@ const struct figure_kind figure_series = {
 	FIGURE("series", true),
 	.summary = "KPIs in successive time windows, a curve for each group, with 95 % bands",
 	.needs = "the table of series",
+	.logarithms = FIGURE_Y,
 };
+
+/* The last round in which all diverged runs of a curve have a value in this row. NaN: no run has diverged. */
+static double last_finite_round(const struct series *series, const struct curve *curve, size_t row)
+{
+	double last = NAN, own = -1;
+	for (size_t i = 0; series->diverged != NULL && !series->quantities[row].share && i < curve->n_samples; i++) {
+		const struct sample *sample = &curve->samples[i];
+		own = isfinite(sample->values[series->value[row]]) ? sample->x : own;
+		if (i + 1 == curve->n_samples || sample[1].row != sample->row) {
+			last = series->diverged->values[sample->row] > 0 ? fmin(last, own) : last;
+			own = -1;
+		}
+	}
+	return last;
+}
+
+/* Ends the curves with diverged runs. After an overflow, the mean of the other runs would look like a recovery. Returns
+ * whether there is such a curve. */
+static bool end_diverged(struct series *series, size_t row)
+{
+	struct curve *all = &series->curves->all[row * series->curves->n_curves], *end = all + series->curves->n_curves;
+	double highest = NAN;
+	bool any = false;
+	for (const struct curve *curve = all; curve < end; curve++) {
+		const bool is_sound = isnan(last_finite_round(series, curve, row));
+		for (size_t i = 0; is_sound && i < curve->n; i++) {
+			highest = curve->points[i].y.n > 0 ? fmax(highest, curve->points[i].y.mean) : highest;
+		}
+	}
+	for (struct curve *curve = all; curve < end; curve++) {
+		const double last = last_finite_round(series, curve, row);
+		size_t n = 0;
+		while (n < curve->n && curve->points[n].x <= last && !(curve->points[n].y.mean > DIVERGED_RATIO * highest)) {
+			n++;
+		}
+		curve->n = isnan(last) ? curve->n : n;
+		any |= !isnan(last);
+	}
+	return any;
+}
+
+/* A curve that has diverged before its first point has its cross at the top left. */
+static void cross_diverged(const void *of, size_t p, struct plot *plot, const struct panel *panel)
+{
+	const struct series *series = of;
+	const struct axis *colours = &series->curves->layout.axes[AXIS_COLOUR];
+	const struct curve *all = &series->curves->all[panel->row * series->curves->n_curves + p * colours->n];
+	for (size_t c = 0; c < colours->n; c++) {
+		if (isnan(last_finite_round(series, &all[c], panel->row))) {
+			continue;
+		}
+		const struct point corner = {panel->x_min, {.mean = panel->y_max}};
+		const struct point *last = all[c].n > 0 ? &all[c].points[all[c].n - 1] : &corner;
+		if (last->x >= panel->x_min && last->x <= panel->x_max && last->y.mean >= panel->y_min &&
+			last->y.mean <= panel->y_max) {
+			fprintf(plot->script,
+				"set label '' at first %.10g, %.10g front point pt 2 ps 1 lw 1.6 lc rgb colour(%zu)\n", last->x,
+				last->y.mean, plot_style(colours->styles[c]));
+		}
+	}
+}
 
 static enum figure_outcome draw_training(struct series *series, struct results_error *error)
 {
 	struct curves *curves = series->curves;
+	bool has_diverged = false;
 	make_points(series);
+	for (size_t k = 0; k < series->n_kpis; k++) {
+		has_diverged |= end_diverged(series, k);
+	}
 	measure(curves);
-	curves_caption(curves, "Mean over up to", NULL);
+	curves_caption(curves, "Curves are means over up to", NULL);
+	curves_caption_add(curves, "%s", has_diverged ? " A curve with a diverged run ends in a cross." : "");
 	char title[LABEL_MAX + 20];
 	snprintf(
 		title, sizeof(title), "%s from round to round", series->n_kpis == 1 ? series->quantities[0].name : "training");
@@ -275,10 +370,11 @@ static enum figure_outcome draw_training(struct series *series, struct results_e
 		.style = "lines",
 		.cut = true,
 		.n_rows = series->n_kpis,
-		.panel_pt = series->n_kpis == 1 ? 120 : 100};
+		.panel_pt = series->n_kpis == 1 ? 120 : 100,
+		.behind = cross_diverged};
 	for (size_t k = 0; k < series->n_kpis; k++) {
 		drawing.panels[k] = (struct panel){.x_label = "round", .x_max = fmax(curves->reach[k].end, 1) * 1.02};
-		curves_along_y(curves, k, &series->quantities[k], &drawing.panels[k]);
+		set_y(series, k, true, &drawing.panels[k]);
 	}
 	return curves_draw(curves, &drawing, series, error);
 }
@@ -319,7 +415,7 @@ static enum figure_outcome draw_rounds(struct figure_job *job, struct results_er
 	const char *const *columns = kpi != NULL ? chosen : usual;
 	const char *absent = kpi != NULL ? "the file has no table of rounds with a value of this KPI"
 									 : "the file has no table of rounds (scenario: `record: [rounds]`, in `fltrain`)";
-	struct series series = {.curves = job->curves};
+	struct series series = {.curves = job->curves, .diverged = job_kpi(job, "training_diverged")};
 	struct curves *curves = series.curves;
 	curves->max_panels = 4;
 	const bool found = curves_read(curves, "rounds", columns, 1, 1 + KPIS_MAX, error);
@@ -338,4 +434,5 @@ const struct figure_kind figure_rounds = {
 	.summary =
 		"test accuracy, and the success of a backdoor, the worst node or the loss, after each round of training, with 95 % bands",
 	.needs = "the table of rounds",
+	.logarithms = FIGURE_Y,
 };
