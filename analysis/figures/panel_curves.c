@@ -128,7 +128,12 @@ static void draw_symbol(const struct meaning *meaning, struct plot *plot, double
 	if (meaning->style > 0) {
 		snprintf(colour, sizeof(colour), "colour(%zu)", meaning->style);
 	}
-	if (meaning->dash > 0 || (meaning->style > 0 && (meaning->has_line || meaning->marker == 0))) {
+	if (meaning->style > 0 && !meaning->has_line &&
+		meaning->marker == 0) { /* a colour of markers with other meanings */
+		fprintf(plot->script,
+			"set object rectangle from screen %.5f, %.5f rto screen %.5f, %.5f fc rgb %s fs solid 1 noborder\n",
+			(x + 2) / plot->width, (y - 3) / plot->height, (SYMBOL_PT - 2) / plot->width, 6 / plot->height, colour);
+	} else if (meaning->dash > 0 || (meaning->style > 0 && meaning->has_line)) {
 		/* In SVG, gnuplot changes the dashes of arrows only together with their colour or width. */
 		fprintf(plot->script, "set arrow from screen %.5f, %.5f rto screen %.5f, 0 nohead lw %g dt %s lc rgb %s\n",
 			x / plot->width, y / plot->height, SYMBOL_PT / plot->width, 1.2 + .01 * (double)meaning->dash,

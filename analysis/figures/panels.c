@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "palette.h"
 #include "pivot/cell.h"
+#include "tables/headings.h"
 #include "user_axes.h"
 
 #include <math.h>
@@ -179,6 +180,13 @@ static void describe_x(struct own_panel *panel)
 	}
 	panel->x_is_named = x->n_factors != 1 || !factor_is_number(first);
 	panel->x_counts_attackers = !panel->x_is_named && factor_counts_nodes(first);
+	if (x->n_factors == 1 && !first->renamed && strchr(first->name, '.') != NULL &&
+		cell_is_one_of(first->label, "attacks|faults")) {
+		char noun[LABEL_MAX];
+		key_prose(noun, first);
+		text_append(panel->x_label, sizeof(panel->x_label), "%s", noun);
+		return;
+	}
 	for (size_t i = 0; i < x->n_factors; i++) {
 		list_append(panel->x_label, sizeof(panel->x_label),
 			x->n_factors == 1 ? factor_axis_label(first) : panel->frame.factors[x->factors[i]].bare, i, x->n_factors);
@@ -291,7 +299,7 @@ static bool read_curves(struct own_panel *panel, struct results_error *error)
 static void widen(struct figure_range *range, const struct interval *value, bool logarithmic)
 {
 	const double low = fmin(value->low, value->mean); /* fmin and fmax ignore ends that are NaN */
-	range->low = fmin(range->low, logarithmic && low < value->mean / 2 ? value->mean / 2 : low);
+	range->low = fmin(range->low, logarithmic && low < value->mean / 3 ? value->mean / 3 : low);
 	range->high = fmax(range->high, fmax(value->high, value->mean));
 }
 

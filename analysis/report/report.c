@@ -333,7 +333,7 @@ static void print_means(const struct frame *frame, const struct claim *claim, FI
 	html_element(out, "small", text);
 }
 
-/* A supported claim shows its means. Its other numbers are folded, so that the figure begins on the first screen. */
+/* A supported claim shows its means. Its other numbers are folded. */
 static void print_claims(const struct frame *frame, FILE *out)
 {
 	struct claims claims;
@@ -378,10 +378,10 @@ static bool print_section(struct section *section)
 		print_design(section);
 	}
 	free(question);
-	print_claims(&section->frame, out);
 	if (!draw_first_figure(section)) {
 		return false;
 	}
+	print_claims(&section->frame, out);
 	print_endings(section);
 	const bool good = print_folds(section, about);
 	fputs("</section>\n", out);

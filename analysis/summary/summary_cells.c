@@ -8,6 +8,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define STORED_POINTS_MAX 1000000 /* no sweep has more */
 
@@ -268,10 +269,21 @@ const char *summary_label(const struct summary *summary, size_t point, size_t ke
 	return settings_below(summary->settings, point, "label", summary->keys[key].name);
 }
 
+/* Is the label the name in the spelling of the field, such as "macro-F1" for `macro_f1`? */
+static bool is_hyphenated(const char *label, const char *name)
+{
+	const size_t n = strcspn(label, "-");
+	return label[n] == '-' && strncasecmp(label, name, n) == 0 && name[n] == '_' &&
+		strcasecmp(label + n + 1, name + n + 1) == 0;
+}
+
 const char *summary_kpi_words(const struct summary *summary, size_t at)
 {
 	const char *name = summary->kpis->kpis[at]->name, *label = frame_column(summary->cells->frame, name)->label;
-	return summary->is_for_paper && label != NULL && label[0] != '\0' ? label : name;
+	if (label == NULL || label[0] == '\0') {
+		return name;
+	}
+	return summary->is_for_paper || (summary->chosen.n == 0 && is_hyphenated(label, name)) ? label : name;
 }
 
 const char *summary_common(const struct summary *summary, const char *key)
