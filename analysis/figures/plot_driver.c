@@ -5,11 +5,13 @@
 #include "results/where.h"
 #include "runs/study_keys.h"
 #include "statistics/limit_frame.h"
+#include "tables/headings.h"
 #include "user_axes.h"
 #include "curves.h"
 #include "run_gnuplot.h"
 
 #include <ctype.h>
+#include <limits.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -104,6 +106,10 @@ static int find_kind(const char *name, const struct figure_kind **kind, struct r
 			"the kinds with bars are `cost` (any KPI, with --kpi), `accuracy`, `availability`, `path` and `influence`");
 		return WRONG_REQUEST;
 	}
+	if (strstr(name, "time") != NULL) {
+		return REFUSAL(
+			error, "there is no kind `%.60s`: `series` draws KPIs over time, and needs `record: [series]`", name);
+	}
 	return refuse_name(error, "kind of figure", name, names, n);
 }
 
@@ -126,6 +132,10 @@ static int check_kpi(struct frame *frame, const char *kpi, struct results_error 
 		if (strcmp(names[i], kpi) == 0 || frame_verdict(kpi) != NULL) {
 			return DONE;
 		}
+	}
+	if (strchr(kpi, ',') != NULL) {
+		return REFUSAL(
+			error, "--kpi takes one KPI here: draw a figure for each, or list several under `panels` in the scenario");
 	}
 	return refuse_name(error, "KPI", kpi, names, n);
 }
@@ -252,11 +262,45 @@ static enum figure_outcome draw_kind(struct figure_job *job, struct results_erro
 	return outcome;
 }
 
+static const char *const optional[] = {"--x", "--by", "--without", "--colours", "--log", "--skipped"};
+
+/* The options that the request gives and this kind ignores, as bits in the order of `optional`. */
+static unsigned ignored_options(const struct figures_request *request, const struct figure_kind *kind)
+{
+	const bool ignores[] = {
+		request->x != NULL && !cell_is_one_of(kind->name, "line|scaling|pareto|severity|heat|scatter|limit"),
+		request->by != NULL && cell_is_one_of(kind->name, "panels|limit|scatter|influence|sources"),
+		request->without != 0 && kind != &figure_pareto,
+		request->colours != NULL && cell_is_one_of(kind->name, "heat|confusion|readings|sources|path"),
+		request->logarithmic != 0 && kind->logarithms == 0 && kind != &figure_panels,
+		request->say_skipped && request->kind != NULL,
+	};
+	unsigned bits = 0;
+	for (size_t i = 0; i < sizeof(optional) / sizeof(optional[0]); i++) {
+		bits |= (unsigned)ignores[i] << i;
+	}
+	return bits;
+}
+
+/* `kind` is NULL if several figures were drawn. */
+static void say_ignored(unsigned bits, const struct figure_kind *kind, FILE *log)
+{
+	for (size_t i = 0; i < sizeof(optional) / sizeof(optional[0]) && log != NULL; i++) {
+		if ((bits >> i & 1) != 0 && kind != NULL) {
+			fprintf(log, "Note: %s has no effect on a figure of kind `%s`.\n", optional[i], kind->name);
+		} else if ((bits >> i & 1) != 0) {
+			fprintf(log, "Note: %s has no effect on any of these figures.\n", optional[i]);
+		}
+	}
+}
+
 static int draw_kinds(const struct figures_request *request, const struct frame *frame, int by,
 	const struct figure_kind *only, struct results_error *error)
 {
 	const struct figure_kind *kinds[KINDS_MAX];
+	const struct figure_kind *drawn = NULL;
 	size_t n_drawn = 0;
+	unsigned ignored = UINT_MAX; /* by all figures */
 	order_kinds(request, frame, kinds);
 	for (size_t i = 0; kinds[i] != NULL && (n_drawn == 0 || request->name == NULL); i++) {
 		const struct figure_kind *kind = kinds[i];
@@ -281,6 +325,8 @@ static int draw_kinds(const struct figures_request *request, const struct frame 
 		}
 		if (outcome == FIGURE_DRAWN) {
 			n_drawn++;
+			drawn = kind;
+			ignored &= ignored_options(request, kind);
 			say_drawn(&job);
 		} else if (request->log != NULL && only == NULL && request->say_skipped) {
 			fprintf(request->log, "skipped %s: %s\n", kind->name, error->text);
@@ -291,6 +337,7 @@ static int draw_kinds(const struct figures_request *request, const struct frame 
 		return REFUSAL(error, "%.150s: nothing to show%s%.290s", request->path,
 			only != NULL ? ": " : "; --skipped gives the reason for each kind", only != NULL ? why.text : "");
 	}
+	say_ignored(ignored, n_drawn == 1 ? drawn : NULL, request->log);
 	error->text[0] = '\0';
 	return DONE;
 }

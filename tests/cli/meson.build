@@ -21,6 +21,7 @@ names = [
   'hints',
   'idle',
   'large_loads',
+  'legible',
   'lua',
   'lua_fragments',
   'lua_graph',
