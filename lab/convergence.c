@@ -16,7 +16,9 @@ static void change_set(const struct node *node, uint64_t instance, bool adds)
 	struct converging_replica *own = &convergence->list[node->id];
 	const uint64_t digest = app_digest(instance, app_digest(instance, 0)), change = adds ? digest : -digest;
 	own->set += change;
-	own->old_set += instance < convergence->n_old ? change : 0;
+	for (size_t place = 0; place < REPAIRS_MAX; place++) {
+		own->old_sets[place] += instance < convergence->marks[place] ? change : 0;
+	}
 	convergence->is_changing = true;
 }
 

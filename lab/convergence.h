@@ -15,11 +15,13 @@
 #include "watch/watch.h"
 
 #define STATES_KEPT 256 /* a later set of instances may take the place of an earlier one */
+#define REPAIRS_MAX 8   /* that are timed at once; further ones prolong the last of these */
 
 struct converging_replica {
-	uint64_t set, old_set; /* digests of its executed instances, and of the old ones among them */
-	uint64_t settled;      /* the undo data of all instances up to this one are released */
-	uint64_t n_positions;  /* transactions whose undo data are released */
+	uint64_t set;                   /* the digest of its executed instances */
+	uint64_t old_sets[REPAIRS_MAX]; /* the same for the instances below each of `marks` */
+	uint64_t settled;               /* the undo data of all instances up to this one are released */
+	uint64_t n_positions;           /* transactions whose undo data are released */
 };
 
 struct known_state {
@@ -31,7 +33,7 @@ struct convergence {
 	struct host_ops inner;
 	struct converging_replica *list; /* by validator */
 	bool is_changing;                /* the running handler has changed its replica */
-	uint64_t n_old;                  /* the instances below this number are old */
+	uint64_t marks[REPAIRS_MAX];     /* the number of instances when the repair in this place began */
 	struct known_state states[STATES_KEPT];
 	enum table_id table; /* `logs` */
 	sim_time *stamps;    /* by instance, if the table is recorded */
@@ -59,13 +61,14 @@ static inline bool convergence_is_reached(const struct lab *lab)
 	return is;
 }
 
-/* Calls the present instances old. */
-static inline void convergence_mark_old(struct lab *lab)
+/* Calls the present instances old, for the repair in this place. */
+static inline void convergence_mark_old(struct lab *lab, size_t place)
 {
 	struct convergence *convergence = convergence_of(lab);
-	convergence->n_old = lab->watch->n_instances;
+	assert(place < REPAIRS_MAX);
+	convergence->marks[place] = lab->watch->n_instances;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		convergence->list[i].old_set = convergence->list[i].set;
+		convergence->list[i].old_sets[place] = convergence->list[i].set;
 	}
 }
 
@@ -79,7 +82,7 @@ void convergence_conclude(struct lab *lab);
 
 /* Call it after convergence_start. */
 void repairs_start(struct lab *lab, struct host_ops *ops);
-/* A replica has changed, so that all may have what they lacked when the last fault ended. */
+/* A replica has changed, so that all may have what they lacked when a fault ended. */
 void repairs_check(struct lab *lab);
 /* Compares the accepted answers to the transactions from .. to - 1 with their present results. Call it once for each. */
 void repairs_count_answers(struct lab *lab, uint64_t from, uint64_t to);

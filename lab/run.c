@@ -442,7 +442,8 @@ static void check_whole_run(struct lab *lab)
 		states_compare_final(lab);
 	}
 	durability_finish(lab);
-	bool has_no_log = (lab->protocol->external || lab->replicas->converges) && lab->scenario->checkers;
+	bool has_first_answers = lab->replicas->converges && lab->app->has_clients; /* other checkers need a final log */
+	bool has_no_log = (lab->protocol->external || has_first_answers) && lab->scenario->checkers;
 	if (lab->app->judge != NULL && (durability_is_promised(lab) || has_no_log)) {
 		lab->app->judge(lab->environment, lab->environment->state);
 	}

@@ -14,14 +14,33 @@
 #include "workloads/application.h"
 #include "workloads/items.h"
 
+/* It lasts from a fault's end until the replicas have the same of the transactions from before that end. */
+struct repair {
+	sim_time healed_at;
+	uint64_t last_old; /* in a common log: the last instance that a replica had executed at that time */
+	uint32_t n_cuts;   /* that were still in force */
+};
+
+struct answer {
+	sim_time arrived_at; /* of its item */
+	uint64_t result;
+};
+
+struct outcome_of_answer {
+	sim_time arrived_at;
+	bool has_changed;
+};
+
 struct repairs {
 	struct host_ops inner;
-	sim_time healed_at; /* the end of the last fault; SIM_NEVER: the replicas have agreed since then */
-	uint64_t last_old;  /* in a common log: the last instance that a replica had executed at that time */
-	double longest_s;   /* NaN: no repair has ended */
-	uint64_t *answers;  /* the accepted results by transaction, a ring */
-	size_t capacity;    /* a power of 2 */
+	struct repair pending[REPAIRS_MAX]; /* a ring; they end in their order, since each includes the earlier ones */
+	size_t first, end;
+	double longest_s;       /* NaN: no repair has ended */
+	struct answer *answers; /* the accepted ones by transaction, a ring */
+	size_t capacity;        /* a power of 2 */
 	uint64_t n_answers, n_changed;
+	struct outcome_of_answer *uncounted; /* `warmup: auto` is known only at the end */
+	size_t n_uncounted, uncounted_capacity;
 	bool is_weaker;
 };
 
@@ -38,47 +57,69 @@ static bool counts(const struct lab *lab, uint32_t validator)
 }
 
 /* A number that is equal at replicas with the same old transactions. */
-static uint64_t old_part(const struct lab *lab, uint32_t validator)
+static uint64_t old_part(const struct lab *lab, uint32_t validator, size_t place)
 {
 	if (lab->replicas->converges) {
-		return convergence_of(lab)->list[validator].old_set;
+		return convergence_of(lab)->list[validator].old_sets[place];
 	}
-	const uint64_t applied = replica_of(lab, validator)->applied, last_old = lab->replicas->repairs->last_old;
+	const uint64_t applied = replica_of(lab, validator)->applied;
+	const uint64_t last_old = lab->replicas->repairs->pending[place].last_old;
 	return applied < last_old ? applied : last_old;
 }
 
-void repairs_check(struct lab *lab)
+static bool is_repaired(const struct lab *lab, size_t place)
 {
-	struct repairs *repairs = lab->replicas->repairs;
-	if (repairs->healed_at == SIM_NEVER) {
-		return;
-	}
 	uint32_t first = NODE_NONE;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
 		if (!counts(lab, i)) {
 			continue;
 		}
 		first = first == NODE_NONE ? i : first;
-		if (old_part(lab, i) != old_part(lab, first)) {
-			return;
+		if (old_part(lab, i, place) != old_part(lab, first, place)) {
+			return false;
 		}
 	}
-	repairs->longest_s = fmax(repairs->longest_s, sim_time_to_s(lab->world.now - repairs->healed_at));
-	repairs->healed_at = SIM_NEVER;
+	return true;
 }
 
+/* The time for which the oldest repair has lasted. */
+static double pending_s(const struct lab *lab)
+{
+	const struct repairs *repairs = lab->replicas->repairs;
+	assert(repairs->first < repairs->end);
+	return sim_time_to_s(lab->world.now - repairs->pending[repairs->first % REPAIRS_MAX].healed_at);
+}
+
+void repairs_check(struct lab *lab)
+{
+	struct repairs *repairs = lab->replicas->repairs;
+	while (repairs->first < repairs->end && is_repaired(lab, repairs->first % REPAIRS_MAX)) {
+		repairs->longest_s = fmax(repairs->longest_s, pending_s(lab));
+		repairs->first++;
+	}
+}
+
+/* A repair that began while links were cut may have had to wait for them, so their return replaces it. */
 static void fault_ended(struct world *world)
 {
 	struct lab *lab = world->host;
 	struct repairs *repairs = lab->replicas->repairs;
 	repairs->inner.fault_ended(world);
-	repairs->healed_at = world->now;
+	while (repairs->first < repairs->end && repairs->pending[(repairs->end - 1) % REPAIRS_MAX].n_cuts > world->n_cuts) {
+		repairs->end--;
+	}
+	const bool joins_last = repairs->end - repairs->first == REPAIRS_MAX ||
+		(repairs->first < repairs->end && repairs->pending[(repairs->end - 1) % REPAIRS_MAX].healed_at == world->now);
+	if (!joins_last) {
+		repairs->pending[repairs->end++ % REPAIRS_MAX] = (struct repair){world->now, .n_cuts = world->n_cuts};
+	}
+	const size_t place = (repairs->end - 1) % REPAIRS_MAX;
 	if (lab->replicas->converges) {
-		convergence_mark_old(lab);
+		convergence_mark_old(lab, place);
 	}
 	for (uint32_t i = 0; i < world->n_validators && !lab->replicas->converges; i++) {
-		if (counts(lab, i) && replica_of(lab, i)->applied > repairs->last_old) {
-			repairs->last_old = replica_of(lab, i)->applied;
+		if (counts(lab, i) && replica_of(lab, i)->applied > repairs->pending[place].last_old) {
+			repairs->pending[place].last_old = replica_of(lab, i)->applied;
 		}
 	}
 	repairs_check(lab);
@@ -117,14 +158,17 @@ static void keep_answer(struct lab *lab, transaction_id id, uint64_t result)
 		while (id - first >= capacity) {
 			capacity *= 2;
 		}
-		uint64_t *answers = arena_array(&lab->world.arena, uint64_t, capacity);
+		struct answer *answers = arena_array(&lab->world.arena, struct answer, capacity);
 		for (uint64_t i = first; i < first + repairs->capacity; i++) {
 			answers[i & (capacity - 1)] = repairs->answers[i & (repairs->capacity - 1)];
 		}
 		repairs->answers = answers;
 		repairs->capacity = capacity;
 	}
-	repairs->answers[id & (repairs->capacity - 1)] = result;
+	const uint32_t item = transaction_of(lab, id)->item;
+	const bool has_item = item != OUTSIDE_NO_ITEM && item >= lab->items->first;
+	repairs->answers[id & (repairs->capacity - 1)] = (struct answer){
+		has_item ? item_of(lab, item)->arrived : lab->world.now, result};
 }
 
 /* A client accepts the first reply. */
@@ -153,7 +197,7 @@ static bool has_answer_changed(const struct lab *lab, transaction_id id)
 	for (uint32_t k = 0; k < 2 * lab->world.n_validators; k++) {
 		const uint32_t judge = nth_judge(lab, transaction_of(lab, id)->sent_to, k);
 		if (judge != NODE_NONE && replica_has_executed(replica_of(lab, judge), id)) {
-			return replica_reply_of(lab, judge, id).result != repairs->answers[id & (repairs->capacity - 1)];
+			return replica_reply_of(lab, judge, id).result != repairs->answers[id & (repairs->capacity - 1)].result;
 		}
 	}
 	return true;
@@ -175,14 +219,26 @@ static bool has_decision_changed(const struct lab *lab, uint64_t index)
 	return item->decided_value;
 }
 
+static void count_answer(struct lab *lab, sim_time arrived_at, bool has_changed)
+{
+	struct repairs *repairs = lab->replicas->repairs;
+	if (lab->measure->warmup.until_ns == PARAM_AUTO_VALUE) {
+		repairs->uncounted = arena_grow(&lab->world.arena, repairs->uncounted, sizeof(*repairs->uncounted),
+			repairs->n_uncounted, repairs->n_uncounted + 1, &repairs->uncounted_capacity);
+		repairs->uncounted[repairs->n_uncounted++] = (struct outcome_of_answer){arrived_at, has_changed};
+	} else if (arrived_at >= lab->measure->warmup.until_ns) {
+		repairs->n_answers++;
+		repairs->n_changed += has_changed;
+	}
+}
+
 void repairs_count_answers(struct lab *lab, uint64_t from, uint64_t to)
 {
 	struct repairs *repairs = lab->replicas->repairs;
 	for (transaction_id id = (transaction_id)from; id < to && lab->app->has_clients; id++) {
 		const struct transaction *transaction = transaction_of(lab, id);
 		if (transaction->answered && transaction->command.sender >= lab->world.n_validators) {
-			repairs->n_answers++;
-			repairs->n_changed += has_answer_changed(lab, id);
+			count_answer(lab, repairs->answers[id & (repairs->capacity - 1)].arrived_at, has_answer_changed(lab, id));
 		}
 	}
 }
@@ -199,13 +255,12 @@ void repairs_conclude(struct lab *lab)
 	repairs_count_answers(lab, lab->transactions->first, lab->transactions->n);
 	for (uint64_t i = 0; i < lab->items->n && items_of(lab->app) != NULL; i++) {
 		if (item_of(lab, i)->accepted) {
-			repairs->n_answers++;
-			repairs->n_changed += has_decision_changed(lab, i);
+			count_answer(lab, item_of(lab, i)->arrived, has_decision_changed(lab, i));
 		}
 	}
 	/* Transactions that are merely under way at `stop.time` need no note. */
 	if (!convergence_is_reached(lab) &&
-		(lab->world.n_cuts > 0 || repairs->healed_at != SIM_NEVER || lab->ending.quiet_until > 0)) {
+		(lab->world.n_cuts > 0 || repairs->first < repairs->end || lab->ending.quiet_until > 0)) {
 		outside_add_note(lab->environment, NOTE("not-converged"));
 	}
 }
@@ -218,7 +273,7 @@ void repairs_start(struct lab *lab, struct host_ops *ops)
 		return;
 	}
 	lab->replicas->repairs = arena_new(&lab->world.arena, struct repairs);
-	*lab->replicas->repairs = (struct repairs){*ops, .healed_at = SIM_NEVER, .longest_s = real_nan()};
+	*lab->replicas->repairs = (struct repairs){*ops, .longest_s = real_nan()};
 	ops->fault_ended = fault_ended;
 	ops->changed = changed;
 	if (converges) {
@@ -234,11 +289,20 @@ void repairs_start(struct lab *lab, struct host_ops *ops)
 static double changed_rate(const struct measured *run)
 {
 	const struct lab *lab = run->lab;
-	if (lab->replicas->converges) {
-		return ratio((double)lab->replicas->repairs->n_changed, (double)lab->replicas->repairs->n_answers);
+	const struct warmup *warmup = &lab->measure->warmup;
+	if (!lab->replicas->converges) {
+		const bool is_final = has_final_log(lab) && lab->ending.verdict != VERDICT_UNSAFE;
+		return is_final && warmup_counted(warmup, &lab->measure->latencies)->n > 0 ? 0 : real_nan();
 	}
-	const bool is_final = has_final_log(lab) && lab->ending.verdict != VERDICT_UNSAFE;
-	return is_final && lab->items->n_accepted > 0 ? 0 : real_nan();
+	const struct repairs *repairs = lab->replicas->repairs;
+	uint64_t n_answers = repairs->n_answers, n_changed = repairs->n_changed;
+	for (size_t i = 0; i < repairs->n_uncounted; i++) {
+		if (repairs->uncounted[i].arrived_at >= warmup->until_ns) {
+			n_answers++;
+			n_changed += repairs->uncounted[i].has_changed;
+		}
+	}
+	return ratio((double)n_changed, (double)n_answers);
 }
 
 static double convergence(const struct measured *run)
@@ -250,8 +314,7 @@ static double convergence(const struct measured *run)
 static double missing_convergence(const struct measured *run)
 {
 	const struct repairs *repairs = run->lab->replicas->repairs;
-	return repairs != NULL && repairs->healed_at != SIM_NEVER &&
-		!(sim_time_to_s(run->lab->world.now - repairs->healed_at) <= repairs->longest_s);
+	return repairs != NULL && repairs->first < repairs->end && !(pending_s(run->lab) <= repairs->longest_s);
 }
 
 static double weaker_guarantee(const struct measured *run)
@@ -261,7 +324,7 @@ static double weaker_guarantee(const struct measured *run)
 		return 1;
 	}
 	const bool is_judged = lab->app->judge != NULL && lab->scenario->checkers &&
-		(lab->replicas->converges || has_final_log(lab));
+		(lab->replicas->converges ? lab->app->has_clients : has_final_log(lab));
 	return is_judged && lab->ending.verdict != VERDICT_UNSAFE ? 0 : real_nan();
 }
 
@@ -272,16 +335,17 @@ static const struct kpi kpis[] = {
 		.traits = KPI_OF_SYSTEM, .view = VIEW_CLIENTS, .shown = {.heading = "changed", .decimals = 4},
 		.help =
 			"share of the accepted answers or decisions whose value at the end of the run is another one, or which "
-			"are lost; the value is that of the validator that answered, or else of the next one that is up and has "
+			"are lost, for the items after `warmup`; the value is that of the validator that answered, or else of the next one that is up and has "
 			"it. For `requests` it is the position in the log, for `kv` the key's version and value, for `ledger` the "
 			"balance, and for a vector its summary. 0 for a safe run of a protocol with certain finality; no value "
 			"for other protocols"},
 	{KPI(TIME, "convergence_s", "time to converge", convergence), .since = 8, .covers = COVERS_EVENTS,
 		.event = &agreement, .traits = KPI_OF_OUTAGES, .importance = KPI_SERVICE,
 		.shown = {.heading = "converged ms", .scale = 1e3, .decimals = 1}, .shown_with = "fault_end_s",
-		.help = "time from a fault's end until all honest validators that are up have executed the same of the "
-				"transactions from before that end; the longest such time of the run. If another fault ends first, the "
-				"time counts from that end. Only for `eventual` and protocols with certain finality"},
+		.help =
+			"time from a fault's end until all honest validators that are up have executed the same of the "
+			"transactions from before that end; the longest such time of the run. If a partition or cut was still in force and ends before the agreement, the "
+			"time counts from its end. Only for `eventual` and protocols with certain finality"},
 	{KPI(SHARE, "weaker_guarantee", "runs with a weaker guarantee", weaker_guarantee), .since = 8,
 		.share_of = SHARE_OF_RUNS, .covers = COVERS_ALL, .view = VIEW_CLIENTS,
 		.help = "1 if the first answers break an invariant of the workload that `eventual` does not promise, such as "

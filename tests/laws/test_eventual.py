@@ -55,7 +55,8 @@ def draw(case: int) -> dict[str, Any]:
     latency = rng.choice(["5 ms", {"kind": "lognormal", "median": "20 ms", "sigma": 1}])
     return {"seed": case, "validators": n, "workload": workload, "faults": faults, "stop": {"arrivals": "5 s"},
             "protocol": {"kind": "eventual", "interval": rng.choice(["100 ms", "1 s"])},
-            "network": {"latency": latency, "loss": rng.choice([0, 0, .1])}, "record": ["logs", "transactions"]}
+            "network": {"latency": latency, "loss": rng.choice([0, 0, .1])}, "record": ["logs", "transactions"],
+            "warmup": rng.choice(["0 s", "2 s"])}
 
 
 # --- The sequential execution ---
@@ -178,10 +179,10 @@ def find_failures(scenario: dict[str, Any], folder: Path, met: collections.Count
 
     if workload["kind"] == "kv":
         final = {number: result.removeprefix("aborted: ") for number, result in zip(order, results)}
-        n_changed = sum(final.get(number) != f"version {row['version']}, value {row['value']}".replace("-1", "none yet")
-                        for number, row in enumerate(commands))
-        if abs(n_changed / len(commands) - float(runs[0]["changed_rate"])) > 1e-9:
-            failures.append(f"{n_changed} of {len(commands)} answers changed, not {runs[0]['changed_rate']}")
+        changed = [final.get(number) != f"version {row['version']}, value {row['value']}".replace("-1", "none yet")
+                   for number, row in enumerate(commands) if in_ns(row["submitted_s"]) >= in_ns(scenario["warmup"])]
+        if abs(sum(changed) / len(changed) - float(runs[0]["changed_rate"])) > 1e-9:
+            failures.append(f"{sum(changed)} of {len(changed)} answers changed, not {runs[0]['changed_rate']}")
     met.update({"undoing": int(runs[0]["reorganisations"]) > 0, "two stamps": len(logged) > len(order),
                 "lost writes": len(order) < len(commands), "final writes": any(row["final"] == "1" for row in logs)})
     return failures

@@ -41,6 +41,50 @@ TEST(the_position_of_a_request_changes)
 	assert_run(outcome, "completed", "changed_rate = 0, divergence = 1, convergence_s = nan");
 }
 
+static double convergence_with(const char *protocol, const char *fault)
+{
+	struct study *study = study_open(FOUR SHARED_KEY
+		"stop: {arrivals: 9 s}\nsweep: {protocol: [%s, eventual]}\n"
+		"faults: [{kind: partition, groups: [[3]], from: 1 s, until: 6 s}, %s]\n",
+		protocol, fault);
+	struct outcome *outcome = study_run(study, 0, 0);
+	const double seconds = kpi(outcome, "convergence_s");
+	outcome_destroy(outcome);
+	study_close(study);
+	return seconds;
+}
+
+/* A repair takes at least a message delay of 10 ms. Only a partition that was in force at the first healing postpones it. */
+TEST(a_later_fault_does_not_shorten_a_repair)
+{
+	static const char *const protocols[] = {"raft", "{kind: eventual, interval: 2 s}"};
+	for (size_t i = 0; i < 2; i++) {
+		const double alone = convergence_with(protocols[i], "{kind: skew, nodes: [1], offset: 1 ns, until: 1 s}");
+		assert_true(alone >= .01);
+		assert_true(convergence_with(protocols[i], "{kind: skew, nodes: [1], offset: 1 ns, until: 6009 ms}") == alone);
+		assert_true(convergence_with(protocols[i], "{kind: partition, groups: [[3]], from: 2 s, until: 3 s}") == alone);
+	}
+}
+
+/* The first of the four requests keeps its position, and the warm-up excludes it. */
+TEST(the_warm_up_does_not_count)
+{
+	static const char text[] = "validators: 2\nprotocol: eventual\nstop: {items: %d}\nwarmup: %s\n"
+							   "workload: {kind: requests, clients: 2, arrivals: {kind: regular, rate: 10 /s}}\n"
+							   "faults: [{kind: partition, groups: [[0]], until: 2 s}]\n";
+	assert_run(run_text(text, 4, "150 ms"), "completed", "changed_rate = 1");
+	assert_run(run_text(text, 200, "9 s"), "completed", "changed_rate = 0, reversed > 10");
+	assert_run(run_text(text, 200, "auto"), "completed", "warmup_s = 0, changed_rate > .09");
+}
+
+/* As under chains, observers have no final log that they could be compared with. */
+TEST(the_events_of_jobs_are_not_judged)
+{
+	struct outcome *outcome = run_text(FOUR "workload: jobs\nstop: {items: 5}\n");
+	assert_null(strstr(outcome->summary.notes, "weaker"));
+	assert_run(outcome, "completed", "reorganisations > 0, weaker_guarantee = nan");
+}
+
 /* Validator 0 decides its quarter of the 20 items in the partition alone, at their deadline. */
 TEST(a_small_side_answers_items_late)
 {
@@ -89,6 +133,7 @@ TEST(final_transactions_are_released)
 {
 #ifndef SIM_POISONS
 	assert_true(bytes_per_item("workload: {kind: ledger, accounts: 4, clients: 4}\n", 20000) < 40);
+	assert_true(bytes_per_item("workload: {kind: kv, clients: 4}\n", 20000) < 150); /* with its history */
 	assert_true(bytes_per_item("workload: {kind: dimweight, arrivals: 100 /s}\npredictor: oracle\n", 5000) < 600);
 #endif
 	assert_true(
