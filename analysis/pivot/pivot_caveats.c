@@ -333,14 +333,15 @@ static void measure_changed_rates(struct pivot *points)
 	free(rates);
 }
 
-/* Such a protocol would look like the fastest one. */
+/* Such a protocol would look like the fastest one. A legend may also name runs that have no cell: "without an outage". */
 static void say_changed_answers(const struct caveats *caveats)
 {
 	const struct pivot *pivot = caveats->pivot;
 	const struct frame *frame = pivot->request.frame;
 	bool *selected = memory_zeroed(frame->n_rows, sizeof(*selected)), any = false;
 	for (size_t row = 0; row < frame->n_rows; row++) {
-		selected[row] = pivot->of_row[row] != SIZE_MAX && frame_setting(frame, row, "traits.converges")[0] != '\0';
+		selected[row] = (caveats->in_figure || pivot->of_row[row] != SIZE_MAX) &&
+			frame_setting(frame, row, "traits.converges")[0] != '\0';
 		any |= selected[row];
 	}
 	if (!any) {

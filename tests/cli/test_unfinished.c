@@ -243,6 +243,10 @@ TEST(the_latency_of_eventual_comes_with_its_changed_answers)
 	expect("$SYNOD run e.yaml -q -o both.h5 --set 'sweep={protocol: [raft, eventual]}'", 0, "changed %");
 	expect("$SYNOD stats both.h5 --kpi latency_mean_s" ONE_LINE, 0, sentence);
 	expect("$SYNOD plot both.h5 --kind box --format svg -o both --note none 2>&1" ONE_LINE, 0, sentence);
+	expect("$SYNOD run e.yaml -q -o late.h5 --set 'sweep={protocol: [raft, eventual]}' --set stop.items=60 "
+		   "--set 'faults.0={kind: partition, groups: [[0]], from: 2 s, until: 4 s}' && "
+		   "$SYNOD plot late.h5 --kind survival --format svg -o late --note none 2>&1" ONE_LINE,
+		0, "of its answers changed later");
 	expect("$SYNOD run e.yaml -q -o eventual.h5 && $SYNOD run e.yaml -q -o raft.h5 --set protocol=raft", 0, NULL);
 	expect("$SYNOD stats raft.h5 eventual.h5 --kpi latency_mean_s" ONE_LINE, 0, sentence);
 	expect("$SYNOD stats eventual.h5 raft.h5 --kpi latency_mean_s" ONE_LINE, 0, sentence);
