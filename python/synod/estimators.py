@@ -50,6 +50,24 @@ def clone(estimator: Any) -> Any:
     return sklearn.base.clone(estimator, safe=False)
 
 
+class InTurn:
+    """The estimators of validators 0, 1, 2 and so on. `fit` and `predict` serve only the trial, and try all of them."""
+
+    def __init__(self, estimators: list[Any]) -> None:
+        self.estimators = estimators
+
+    def __repr__(self) -> str:
+        return " + ".join(map(printed, self.estimators))
+
+    def fit(self, x: Any, y: Any) -> None:
+        self.estimators = [clone(one) for one in self.estimators]
+        for one in self.estimators:
+            one.fit(x, y)
+
+    def predict(self, x: Any) -> Any:
+        return [one.predict(x) for one in self.estimators]
+
+
 def parameters_of(estimator: Any) -> dict[str, Any]:
     return dict(estimator.get_params()) if hasattr(estimator, "get_params") else {}
 

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from .estimators import check, is_classifier, printed
+from .estimators import InTurn, check, is_classifier, printed
 from .program import note
 from .trained_module import TrainedModule
 from .unpacking import closure_of
@@ -66,8 +66,18 @@ def predictor(estimator: Any, **keys: Any) -> Model:
 
     `keys` are those of the predictor `external`, such as `cost` or `keep`. Without them, the estimator itself can
     stand in the scenario. `name` replaces scikit-learn's own in tables and figures. A `random_state` that is None comes
-    from the run's seed. A trained PyTorch module is used as it is.
+    from the run's seed. A trained PyTorch module is used as it is. The validators get the estimators of a list in turn.
     """
+    if isinstance(estimator, (list, tuple)):
+        if any(isinstance(one, Model) for one in estimator):
+            raise TypeError("the models of a list share their keys: write synod.predictor([first, second], cost=...)")
+        models = [predictor(one) for one in estimator]
+        if len({one.keys["classifier"] for one in models}) != 1:
+            raise TypeError("a list of predictors must have either classifiers or regressors")
+        note("the validators get the predictors of the list in turn. To compare them instead, write "
+             'sweep={"predictor": [...]}')
+        estimator = InTurn([one.content["estimator"] for one in models])
+        keys = {"classifier": models[0].keys["classifier"], **keys}
     if hasattr(estimator, "named_parameters") and not hasattr(estimator, "fit") and not isinstance(estimator, type):
         last = list(estimator.parameters())[-1:]
         keys = {"classifier": any(part.ndim > 0 and len(part) > 1 for part in last), **keys}

@@ -71,8 +71,8 @@ def prepared(value: Any, key: str = "", is_swept: bool = False) -> Any:
                                                                 last not in LIST_KEYS and hasattr(value, "iloc")):
         raise TypeError(f"`{key}` takes names of columns, and not their values: add the values to the DataFrame in "
                         f'`workload.data`, as in frame.assign(y=values), and write "{last}": "y"')
-    if key == "predictor" and isinstance(value, (list, tuple)):
-        return [prepared(entry, key) for entry in value]
+    if key == "predictor" and isinstance(value, (list, tuple)) and has_objects(list(value)):
+        return predictor(value)
     if key == "workload.model" and hasattr(value, "named_parameters"):
         raise TypeError("`workload.model` takes no bare module of PyTorch: write synod.torch_model(module)")
     if key == "claims" and isinstance(value, (list, tuple)):
@@ -552,11 +552,6 @@ def explained(error: Error, scenario: Scenario, keys: Mapping[str, Any], words: 
     `words` and `text` give the program the scenario.
     """
     given = [*settings(scenario), *settings(keys)]
-    if any(key == "predictor" and has_objects(list(value)) for key, value in given if isinstance(value, (list, tuple))):
-        error.args = ("`predictor` takes one model, of which each validator gets a clone, and no list with a model for "
-                      "each validator. To combine different models, put their predictions into the columns of "
-                      '`workload.data` of `readings`. To compare them, write sweep={"predictor": [...]}',)
-        return
     estimators = [value.content["estimator"] if is_estimator(value) else value for key, value in given
                   if key == "predictor" and (is_estimator(value) or hasattr(value, "get_params"))]
     lies_in_python = any(has_objects(value if isinstance(value, list) else [value])

@@ -8,7 +8,7 @@ from typing import Any
 
 import numpy
 
-from .estimators import clone, parameters_of
+from .estimators import InTurn, clone, parameters_of
 from .serve import Message, note
 from .trained_module import TrainedModule
 from .unpacking import seed_generators
@@ -157,7 +157,8 @@ class Estimators:
         return self.rows.frame(x) if as_frame else self.rows.matrix(x)
 
     def fit(self, question: Message, as_frame: bool, as_labels: bool) -> Any:
-        model = clone(self.estimator)
+        given = self.estimator.estimators if isinstance(self.estimator, InTurn) else [self.estimator]
+        model = clone(given[question["model"] % len(given)])
         for name, value in (model.get_params() if hasattr(model, "get_params") else {}).items():
             if name.endswith("random_state") and value is None:
                 model.set_params(**{name: question["seed"]})

@@ -217,11 +217,18 @@ class Rules(Case):
         self.assertIn("`binary: on` is much faster", notes())
         self.assertNotIn("is slow", notes(binary=True))
 
-    def test_values_for_each_validator_are_refused_with_their_cause(self):
-        from sklearn.dummy import DummyRegressor
+    def test_validators_get_a_list_of_predictors_in_turn(self):
+        from sklearn.dummy import DummyClassifier, DummyRegressor
 
-        self.assertRaisesRegex(synod.Error, "no list with a model for each", synod.run, self.READINGS,
-                               predictor=[DummyRegressor()] * 4)
+        data = pandas.DataFrame({"x": range(40), "word": ["a", "b"] * 20, "y": numpy.arange(40) / 7})
+        scenario = {"validators": 5, "protocol": "pbft", "record": ["predictions"],
+                    "workload": {"kind": "readings", "data": data, "target": "y", "quorum": "n"}}
+        models = [DummyRegressor(strategy="constant", constant=k) for k in (3, 8)]
+        sent = synod.run(scenario, predictor=models)["predictions"].groupby("node")["sent"]
+        self.assertEqual([list(sent.min()), list(sent.max())], [[3, 8, 3, 8, 3]] * 2)
+        self.assertRaisesRegex(TypeError, "either", synod.run, scenario, predictor=[*models, DummyClassifier()])
+
+    def test_values_for_each_validator_are_refused_with_their_cause(self):
         self.assertRaisesRegex(TypeError, "as a column", train, {"shards": [[0, 1], [2]]})
         self.assertRaisesRegex(TypeError, "frame.assign", train, {"shards_by": numpy.arange(60) % 4})
 
