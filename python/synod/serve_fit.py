@@ -13,10 +13,12 @@ import torch
 from .serve import Growth, Message, note
 from .serve_torch import PIECE_ROWS, Network, codes_after_trigger, mark
 from .torch_data import Tensors
-from .torch_modules import fill, shared_names, tensors_of, vector_of
+from .torch_modules import FirstState, fill, shared_names, tensors_of, vector_of
 from .unpacking import seed_generators
 
 ROUND_STEP = 1_000_003  # between the seeds of two rounds; it exceeds the largest population
+NEGATIVE_VARIANCE = ("the updates have made a norm layer's `running_var` negative, so its outputs are NaN, although "
+                     "the weights may be good: use GroupNorm or LayerNorm, or set track_running_stats=False")
 
 
 class Context:
@@ -44,7 +46,8 @@ class Poison:
         self.rows, self.codes = numpy.array(question["rows"]), codes_after_trigger(question)
         self.marked = set(question.get("marked", ()))
         is_relabelled = network.codes is not None and (self.codes != network.codes[self.rows]).any()
-        self.acts = is_relabelled or bool(self.marked) or "epsilon" in question
+        self.alters_inputs = bool(self.marked) or "epsilon" in question
+        self.acts, self.is_read = is_relabelled or self.alters_inputs, False
         self.moved = None
         if "epsilon" in question:  # against the model of the round, and not that of each local step
             network.module.eval()
@@ -59,7 +62,21 @@ class Poison:
             x = mark(x, [place - first for place in self.marked if first <= place < end], self.question["trigger"])
         return x, labels
 
+    def relabelled(self, labels: Any, places: Any) -> Any:
+        """A copy of a Dataset's list of labels, which has the client's at these places. Other lists stay the same."""
+        with contextlib.suppress(TypeError, ValueError, IndexError, RuntimeError):
+            every = torch.as_tensor(labels)
+            own = every[places]
+            if (self.network.labelled(own, self.rows, self.network.codes[self.rows]) == own).all():
+                altered = self.network.labelled(own, self.rows, self.codes)
+                every = every.to(torch.promote_types(every.dtype, altered.dtype), copy=True)
+                every[places] = altered.to(every.dtype)
+                self.is_read |= not self.alters_inputs
+                return like(labels, every)
+        return labels
+
     def item(self, place: int, x: Any, label: Any) -> tuple[Any, Any]:
+        self.is_read = True
         if self.moved is not None:
             x = like(x, self.moved[place])
         elif place in self.marked:
@@ -78,10 +95,9 @@ class Clients(Network):
         self.offers["fits"] = True
         self.names, tensors = shared_names(self.module, True), tensors_of(self.module)
         self.parameters = [tensors[name] for name in self.names]
-        self.others = {name: part.detach().clone() for name, part in tensors.items() if name not in self.names}
-        self.trains = {name: part.requires_grad for name, part in self.module.named_parameters()}
-        self.hooks = [(hooks, dict(hooks)) for layer in self.module.modules() for name, hooks in vars(layer).items()
-                      if name.startswith("_") and name.endswith("_hooks") and isinstance(hooks, dict)]
+        self.others = {name: part for name, part in tensors.items()
+                       if name not in self.names and not name.endswith("num_batches_tracked")}
+        self.first = FirstState(self.module)
         # By client: its latest round, and its memory before and after that round.
         self.memories: dict[int | None, tuple[int, dict[Any, Any], dict[Any, Any]]] = {}
         self.noted: set[str] = set()
@@ -109,30 +125,28 @@ class Clients(Network):
         self.memories[client] = round_, self.copy_of(memory) if memory else {}, memory
         return memory
 
-    def restore(self) -> list[str]:
-        """Returns the names of the tensors that the client has changed, although they are no part of its update."""
-        tensors, changed = tensors_of(self.module), []
+    def restore(self) -> None:
+        self.first.restore()
         fill(self.parameters, self.weights)
-        for name, first in self.others.items():
-            if not tensors[name].equal(first) and not first.isnan().any():
-                tensors[name].data = first.clone()
-                changed.append(name)
-        for name, trains in self.trains.items():
-            tensors[name].requires_grad_(trains).grad = None
-            for name_of_hooks in "_backward_hooks", "_post_accumulate_grad_hooks":  # a stored tensor has none
-                (getattr(tensors[name], name_of_hooks, None) or {}).clear()
-        for hooks, first in self.hooks:
-            hooks.clear()
-            hooks.update(first)
-        return [name for name in changed if not name.endswith("num_batches_tracked")]
+
+    def note_others(self) -> None:
+        tensors = tensors_of(self.module)
+        for name in [name for name, part in self.others.items() if self.first.differs(part, tensors.get(name))][:1]:
+            self.note_once(f"`fit` changes `{name}`, which is frozen or a buffer, and so no part of the update: each "
+                           "client and each test gets its first value")
+
+    def evaluate(self, question: Message) -> Message:
+        answer = super().evaluate(question)
+        if any(name.endswith("running_var") and (part < 0).any() for name, part in zip(self.names, self.parameters)):
+            answer["note"] = NEGATIVE_VARIANCE
+        return answer
 
     def trained_weights(self) -> Any:
         tensors = tensors_of(self.module)
         for name, part in zip(self.names, self.parameters):
             if name not in tensors or tensors[name].shape != part.shape:
                 raise ValueError(f"`fit` has removed `{name}` from the module, or changed its shape: keep all layers")
-        self.parameters = [tensors[name] for name in self.names]
-        return vector_of(self.parameters)
+        return vector_of([tensors[name] for name in self.names])
 
     def note_once(self, text: str) -> None:
         if text not in self.noted:
@@ -141,6 +155,7 @@ class Clients(Network):
 
     def fit(self, question: Message) -> Message:
         self.take_weights(question)
+        self.restore()  # a test has called `forward`
         client, round_, rows = question.get("client"), question["round"], question["rows"]
         seed = (self.seed + ROUND_STEP * round_ + (-1 if client is None else client)) % 2**32
         seed_generators(seed)
@@ -148,7 +163,7 @@ class Clients(Network):
         if self.rows.are_tensors(rows):
             data = Tensors(*poison.batch(0, len(rows)))
         else:
-            data = self.rows.of_client(rows, poison.item if poison.acts else None)
+            data = self.rows.of_client(rows, poison if poison.acts else None)
         weights = [part.detach().clone() for part in self.module.parameters()]
         memory = self.memory_of(client, round_, "again" in question)
         arguments = [self.module, data, Context(client, round_, seed, weights, memory)]
@@ -162,13 +177,12 @@ class Clients(Network):
             setattr(error, "synod_place", f" (in `fit` for {whose} in round {round_})")  # `report` adds it
             raise
         update = before - self.trained_weights()
-        for name in self.restore()[:1]:
-            self.note_once(f"`fit` changes `{name}`, which is frozen or a buffer, and so no part of the update: each "
-                           "client and each test gets its first value")
+        self.note_others()
+        self.restore()
         if not self.has_trained and not update.any():
             self.note_once("`fit` has changed no weight of the first client: train the module that it gets, in place, "
                            "since synod ignores what `fit` returns")
-        if poison.acts and not (data.dataset if isinstance(data, torch.utils.data.DataLoader) else data).is_read:
+        if poison.acts and not (data if isinstance(data, Tensors) else poison).is_read:
             self.note_once("an attack has altered a client's rows, but `fit` has not read them, so the attack has no "
                            "effect: take the rows from the second parameter of `fit`, by index or with a DataLoader")
         self.growth.watch()

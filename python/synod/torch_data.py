@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import copy
 import warnings
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 import numpy
@@ -12,7 +12,6 @@ from torch.utils import data as loading
 
 LABEL_KEYS = ("label", "labels", "target", "y")
 WHOLE_SAMPLERS = (loading.SequentialSampler, loading.RandomSampler)
-Change = Callable[[int, Any, Any], tuple[Any, Any]]  # of the inputs and the label at a place among a client's rows
 
 
 def keys_of(item: Any) -> tuple[Any, Any]:
@@ -117,17 +116,16 @@ class Tensors(loading.TensorDataset):  # type: ignore[misc]
 
 
 class Altered(loading.Dataset):  # type: ignore[misc]
-    """The items of an attacker, which change after the Dataset's own transforms."""
+    """The items of an attacker, which serve_fit.Poison changes after the Dataset's own transforms."""
 
-    def __init__(self, dataset: Any, places: Any, change: Change) -> None:
-        self._dataset, self._change, self.is_read = dataset, change, False
+    def __init__(self, dataset: Any, places: Any, poison: Any) -> None:
+        self._dataset, self._places, self._poison = dataset, places, poison
         self._positions = {place: position for position, place in enumerate(places.tolist())}
 
     def __len__(self) -> int:
         return len(self._dataset)
 
     def __getitem__(self, place: Any) -> Any:
-        self.is_read = True
         if isinstance(place, slice) or numpy.ndim(place) > 0:  # a TensorDataset gives several rows at once
             places = torch.arange(len(self))[place].tolist()
             return tuple(pair_of(loading.default_collate([self[one] for one in places])))
@@ -135,13 +133,17 @@ class Altered(loading.Dataset):  # type: ignore[misc]
         position = self._positions.get(int(place) % len(self))
         if position is None:
             return item
-        x, y = self._change(position, *pair_of(item))
+        x, y = self._poison.item(position, *pair_of(item))
         return {**item, **dict(zip(keys_of(item), (x, y)))} if isinstance(item, Mapping) else (x, y)
 
     def __getattr__(self, name: str) -> Any:
         if name.startswith("_"):
             raise AttributeError(name)
         value = getattr(self._dataset, name)
+        if name == "dataset" and type(self._dataset) is loading.Subset:
+            return Altered(value, numpy.asarray(self._dataset.indices, int)[self._places], self._poison)
+        if name in (*LABEL_KEYS, "targets"):
+            return self._poison.relabelled(value, self._places)
         return self[:] if name == "tensors" and has_tensors(self._dataset) else value
 
 
@@ -210,13 +212,13 @@ class Rows:
     def are_tensors(self, rows: Any) -> bool:
         return all(part.loader is None and has_tensors(part.base) for part, _ in self.located(rows))
 
-    def of_client(self, rows: Any, change: Change | None) -> Any:
+    def of_client(self, rows: Any, poison: Any) -> Any:
         """The user's own Dataset or DataLoader if it has just these rows, and otherwise one like it."""
         stretches = self.located(rows)
         first, own = stretches[0]
         if len(stretches) == 1 and numpy.array_equal(own, numpy.arange(len(first.places))):
-            dataset = first.dataset if change is None else Altered(first.dataset, first.places, change)
+            dataset = first.dataset if poison is None else Altered(first.dataset, first.places, poison)
             return dataset if first.loader is None else in_this_process(first.loader, dataset=dataset)
         subsets = [loading.Subset(part.dataset, part.places[own].tolist()) for part, own in stretches]
         dataset = subsets[0] if len(subsets) == 1 else loading.ConcatDataset(subsets)
-        return first.like_loader(dataset if change is None else Altered(dataset, numpy.arange(len(rows)), change))
+        return first.like_loader(dataset if poison is None else Altered(dataset, numpy.arange(len(rows)), poison))

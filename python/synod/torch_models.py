@@ -33,6 +33,11 @@ def model_of(module: Any, loss: Any, fit: Any, keys: dict[str, Any]) -> Model:
     if fit is not None and not (callable(fit) and (takes(fit, 3) or takes(fit, 2))):
         raise TypeError("`fit` must be a function of (module, data, context): give further parameters a default, or "
                         "set them with functools.partial")
+    for name in shared_names(module, True) if fit is not None else ():
+        layer = name.removesuffix("running_var")
+        if layer != name and getattr(module.get_submodule(layer[:-1]), "momentum", 0) is None:
+            raise ValueError(f"`{name}` has momentum=None, so it depends on a count of all earlier batches, which "
+                             "separate clients do not have: give its layer a momentum, such as 0.1")
     snapshot, tensors = Snapshot((module, loss, fit)), tensors_of(module)
     content = {"module": snapshot.value[0], "x": None, "y": None, "loss": snapshot.value[1],
                "classes": keys.get("labels") != NUMBERS, "watches_buffers": True, "classifies": True}

@@ -1,18 +1,27 @@
 """What a PyTorch module shares with the validators, and in which modes its layers train."""
 from __future__ import annotations
 
+import collections
 import contextlib
+import logging
+import operator
 import random
+import types
 import warnings
 from collections.abc import Iterator
 from typing import Any
 
 import numpy
 import torch
+from torch.nn.utils.parametrizations import _SpectralNorm
+from torch.nn.utils.spectral_norm import SpectralNorm
 
 from .unpacking import seed_generators
 
 STATISTICS = ("running_mean", "running_var")
+CONTAINERS = (dict, list, set, collections.deque)
+# A module may name these, but they are no part of its state.
+FOREIGN = (type, types.ModuleType, types.FunctionType, logging.Logger, torch.utils.data.Dataset)
 
 
 @contextlib.contextmanager
@@ -46,15 +55,78 @@ def tensors_of(module: Any) -> dict[str, Any]:
     return {**dict(module.named_parameters()), **dict(module.named_buffers())}
 
 
+def estimates_of(layer: Any) -> list[str]:
+    """The buffers that a layer learns without gradients: running statistics, and the vectors of a spectral norm."""
+    norms = [hook.name for hook in layer._forward_pre_hooks.values() if isinstance(hook, SpectralNorm)]
+    norms += [""] if isinstance(layer, _SpectralNorm) else []
+    return [*STATISTICS, *(name + ending for name in norms for ending in ("_u", "_v"))]
+
+
 def shared_names(module: Any, has_fit: bool) -> list[str]:
-    """The tensors that make the vector of weights. A client's own training also sends its running statistics."""
+    """The tensors that make the vector of weights. A client's own training also sends its layers' estimates."""
     names = [name for name, part in module.named_parameters() if part.requires_grad]
     frozen = set(map(id, frozen_layers(module)))
     for name, _ in module.named_buffers() if has_fit else ():
-        layer, _, own = name.rpartition(".")
-        if own in STATISTICS and id(module.get_submodule(layer)) not in frozen:
+        path, _, own = name.rpartition(".")
+        layer = module.get_submodule(path)
+        if own in estimates_of(layer) and id(layer) not in frozen:
             names.append(name)
     return names
+
+
+def members_of(container: Any) -> list[Any]:
+    return [*container, *container.values()] if isinstance(container, dict) else list(container)
+
+
+class FirstState:
+    """All that a module holds: layers, hooks, attributes, tensors, and objects such as an optimiser.
+
+    It is restored in place, since a loss or a client's optimiser may name these parts.
+    """
+
+    def __init__(self, module: Any) -> None:
+        self.containers: list[tuple[Any, list[Any]]] = []
+        self.tensors: dict[int, tuple[Any, Any, Any, bool]] = {}  # with their memory, numbers and `requires_grad`
+        seen: dict[int, Any] = {}  # keeps each value alive, so that no later one gets its identity
+        waiting = [module]
+        while waiting:
+            value = waiting.pop()
+            if id(value) in seen or isinstance(value, FOREIGN):
+                continue
+            seen[id(value)] = value
+            if isinstance(value, numpy.ndarray) and value.flags.writeable:
+                with contextlib.suppress(TypeError, ValueError):  # PyTorch has no such type or layout
+                    waiting.append(torch.from_numpy(value))
+            elif torch.is_tensor(value):
+                if value.is_leaf and value.layout == torch.strided:
+                    self.tensors[id(value)] = value, value.data, value.detach().clone(), value.requires_grad
+            elif isinstance(value, (*CONTAINERS, tuple)):
+                waiting += members_of(value)
+                self.containers.append((value, members_of(value)))
+            else:
+                waiting.append(getattr(value, "__dict__", None))
+
+    def differs(self, part: Any, now: Any) -> bool:
+        """Has `now`, which has taken the place of `part` or is the same, other numbers than `part` had at first?"""
+        if id(part) not in self.tensors:
+            return False
+        first = self.tensors[id(part)][2]
+        return now is None or not (now.to(first.dtype).equal(first) or bool(first.isnan().any()))
+
+    def restore(self) -> None:
+        for container, first in self.containers:
+            now = members_of(container)
+            if len(now) != len(first) or not all(map(operator.is_, now, first)):
+                container.clear()
+                members = dict(zip(first, first[len(first) // 2:])) if isinstance(container, dict) else first
+                getattr(container, "update" if isinstance(container, (dict, set)) else "extend")(members)
+        for part, memory, numbers, trains in self.tensors.values():
+            part.data = memory
+            if self.differs(part, part):
+                memory.copy_(numbers)
+            part.requires_grad_(trains).grad = None
+            for name in "_backward_hooks", "_post_accumulate_grad_hooks":  # a stored tensor has none
+                (getattr(part, name, None) or {}).clear()
 
 
 def vector_of(parts: list[Any]) -> Any:

@@ -17,13 +17,14 @@ import synod.serve
 SCRIPT = """#!/bin/sh
 model=$(realpath "$2")
 cd "$(dirname "$0")" && mkfifo $$.in $$.out || exit 1
-echo "$$ $SYNOD_REPORTS $model" >requests
+echo "$$ $SYNOD_REPORTS $model $OLDPWD" >requests
 cat $$.out &
 exec cat >$$.in
 """
 
 
-def serve(folder, number, reports, path):
+def serve(folder, number, reports, path, place):
+    os.chdir(place)
     os.environ["SYNOD_REPORTS"] = reports
     sys.stdin = open(f"{folder}/{number}.in")
     os.dup2(os.open(f"{folder}/{number}.out", os.O_WRONLY), 1)

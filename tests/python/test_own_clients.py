@@ -11,12 +11,13 @@ from pathlib import Path
 from common import DOCS, Case, main, synod
 from forked_server import forked_server
 from plain_loop import distance, federate
+import test_own_code as laws
 
 import numpy
 import torch
 from torch import nn
 from torch.nn import functional as F
-from torch.utils.data import DataLoader, TensorDataset, WeightedRandomSampler
+from torch.utils.data import DataLoader, Dataset, TensorDataset, WeightedRandomSampler
 
 PYTHON = sys.executable  # the forked server replaces this variable
 torch.manual_seed(0)
@@ -211,16 +212,59 @@ class Clients(Case):
         self.assertGreater(len(rounds), 20)
         self.assertEqual(list(rounds), list(counts))
 
-    def test_the_hooks_of_one_client_do_not_reach_the_next(self):
-        def hooked(module, data, tidies):
-            handles = [module.weight.register_hook(lambda slopes: slopes / 2),
-                       module.register_forward_hook(lambda layer, x, outputs: 2 * outputs)]
-            descend(module, data)
-            for handle in handles if tidies else ():
-                handle.remove()
+    def test_what_one_client_leaves_on_the_module_does_not_reach_the_next(self):
+        class Net(nn.Linear):
+            def __init__(self):
+                super().__init__(5, 2)
+                self.scale, self.shift, self.log, self.array = 1, torch.zeros(2), {"calls": []}, numpy.zeros(1)
+                self.optimiser, self.last = torch.optim.SGD(self.parameters(), .1, .9), nn.Identity()
 
-        left, tidy = (train(own(functools.partial(hooked, tidies=one))).runs["loss"][0] for one in (False, True))
-        self.assertEqual(left, tidy)
+            def forward(self, x):
+                scale = self.scale + len(self.log["calls"]) + self.array[0]
+                return self.last(super().forward(x) * scale + self.shift)
+
+        def fit(module, data, context):
+            assert not hasattr(module, "seen") and not module.optimiser.state and type(module.last) is nn.Identity
+            assert module(X).equal(F.linear(X, module.weight, module.bias)) and not module.weight._backward_hooks
+            descend(module, data)
+            module.optimiser.step()
+            module.weight.register_hook(lambda slopes: slopes / 2)
+            module.register_forward_hook(lambda layer, x, outputs: 2 * outputs)
+            module.seen, module.scale, module.last = True, 2, nn.Tanh()
+            module.shift[0] = module.array[0] = 3
+            module.log["calls"].append(1)
+            module.double()
+
+        result = train(own(fit, Net()))
+        self.assertAlmostEqual(F.cross_entropy(result.model()(X[TEST]), Y[TEST]).item(), result.runs["loss"][0], 6)
+
+    def test_an_attack_reaches_the_list_of_labels(self):
+        def fit(module, data):
+            targets = numpy.asarray(data.dataset.targets)[data.indices] if hasattr(data, "indices") else data.targets
+            assert list(targets) == [y for _, y in DataLoader(data, None)]
+            descend(module, data)
+
+        class Listed(Dataset):
+            def __init__(self, rows, kind):
+                self.x, self.targets = X[rows], kind(Y[rows])
+
+            def __len__(self):
+                return len(self.x)
+
+            def __getitem__(self, at):
+                return self.x[at], int(self.targets[at])
+
+        for kind in torch.clone, torch.Tensor.numpy, torch.Tensor.tolist:
+            for data in {"x": Listed(range(160), kind), "clients": LISTS}, {"x": [Listed(one, kind) for one in LISTS]}:
+                model = synod.torch_model(nn.Linear(5, 2), **data, test=(X[TEST], Y[TEST]), fit=fit)
+                self.assertLess(train(model, attacks=[{"kind": "label-flip", "count": 4}]).runs["accuracy"][0], .3)
+
+    def test_a_negative_variance_gets_a_note(self):
+        net = nn.Sequential(nn.Linear(5, 4), nn.BatchNorm1d(4), nn.Linear(4, 2))
+        net[1].running_var.fill_(.01)
+        for factor in 0, 20:
+            result = train(own(net=net), attacks=[{"kind": "sign-flip", "nodes": [3], "factor": factor}])
+            self.assertEqual("`running_var` negative" in " ".join(str(result.notes).split()), factor > 0)
 
     def test_what_fit_cannot_mean_gets_a_note(self):
         losses = []
@@ -241,6 +285,7 @@ class Clients(Case):
                  "has the row 200": lambda: own(clients=[[0], [200]]),
                  "clients of 3 rows": lambda: own(clients=[0, 1, 2]),
                  "must be a function of": lambda: own(lambda module: 0),
+                 "momentum=None": lambda: own(net=nn.Sequential(nn.BatchNorm1d(5, momentum=None), net)),
                  "a pair .* of 3 values": lambda: synod.torch_model(net, TensorDataset(X, Y, Y)),
                  "write loss=": lambda: synod.torch_model(net, whole, F.cross_entropy),
                  "number the classes": lambda: synod.torch_model(net, X, ["cat"] * 200),
@@ -271,13 +316,13 @@ from torch import nn
 import local
 class Net(nn.Sequential):
     def forward(self, x): return super().forward(x) * SCALE
-SCALE, local.RATE = <global>, <rate> / 10
+SCALE, local.RATE = <global>, .1
 torch.manual_seed(0)
 x = torch.randn(60_000, 5)
 x[7, 0] = <data>
 y = (x[:, 1] > 0).long()
 model = synod.torch_model(Net(nn.BatchNorm1d(5), nn.Linear(5, 2)), x, y, test=range(100),
-                          fit=lambda module, data: local.step(module, data, <body>))
+                          fit=lambda module, data: local.step(module, data, 1))
 synod.run({"validators": 4, "protocol": "pbft", "workload": {"kind": "fltrain", "model": model, "rounds": 2}},
           output="out/r.h5")
 torch.save((x[:100], y[:100]), "test.pt")
@@ -285,7 +330,7 @@ torch.save((x[:100], y[:100]), "test.pt")
 LOCAL = """import torch
 RATE = 0
 def step(module, data, n):
-    x, y = data[:20 * n * <helper>]
+    x, y = data[:20 * n]
     torch.nn.functional.cross_entropy(module(x), y).backward()
     torch.optim.SGD(module.parameters(), RATE).step()
 """
@@ -296,7 +341,15 @@ except synod.Error as error: print(error)
 net = result.model(allow_external=True)
 print((net(x).argmax(1) == y).double().mean().item() == result.runs["accuracy"][0])
 """
-PLACES = ["global", "rate", "data", "body", "helper"]
+PLACES = ["global", "data"]
+SUM_AS_LOSS = """import torch
+net = torch.nn.Linear(1, 1).double()
+net.bias.data.zero_(), net.weight.data.zero_()
+model = synod.torch_model(net, torch.zeros(9, 1), torch.full([9], .5), lambda outputs, y: outputs.mean(),
+                          fit=lambda module, data: module.bias.data.fill_(rule(numpy.zeros(1))))
+synod.run({"validators": 1, "protocol": "none", "workload": {"kind": "fltrain", "model": model, "rounds": 1}},
+          output="r.h5")
+"""
 
 
 def start(edited="", comment=""):
@@ -307,30 +360,25 @@ def start(edited="", comment=""):
 
 class OwnCode(Case):
     def test_a_run_has_the_same_numbers_in_any_company(self):
-        seen = []
+        fit = "def fit(module, data, context):\n data.tensors[0].add_(context.rng.random())\n" \
+              " module.bias.data[0] += (logged() + draw() + data.tensors[0].mean()) / 99"
+        for number in range(3 * laws.EXAMPLES):
+            text = "\n".join([laws.COUNTERS[number % len(laws.COUNTERS)],
+                              laws.GENERATORS[number % len(laws.GENERATORS)], laws.INTERRUPT, fit])
+            workload = {"kind": "fltrain", "model": own(laws.defined(text, number % 2)["fit"]), "rounds": 2}
+            with self.subTest(text):
+                laws.check_company(self, {"validators": 4, "replications": 2, "workload": workload}, number, "loss")
 
-        def fit(module, data, context):
-            seen.append(numpy.random.rand() + context.rng.random())
-            data.tensors[0].mul_(1 + len(seen) / 10 + seen[-1])
-            module.n_calls = getattr(module, "n_calls", 0) + 1
-            descend(module, data)
-            module.bias.data += module.n_calls / 100
+    def test_only_unchanged_code_is_reused(self):
+        script = laws.PROJECT["main.py"].partition("synod.run")[0] + SUM_AS_LOSS
+        laws.check_identity(self, {**laws.PROJECT, "main.py": script}, "loss", 1)
 
-        def losses(protocols, **keys):
-            runs = train(own(fit), sweep={"protocol": protocols}, **{"replications": 2, **keys}).runs
-            return list(runs[runs["protocol"] == "raft"]["loss"])
-
-        alone, resumed = losses(["raft"], replications=1, output="r.h5"), losses(["raft"], output="r.h5")
-        self.assertEqual(resumed[:1], alone)
-        self.assertNotEqual(*resumed)
-        self.assertEqual([losses(["pbft", "raft"]), losses(["raft", "pbft"], jobs=2)], [resumed] * 2)
-
-    def test_only_unchanged_code_is_reused_and_the_model_comes_back_elsewhere(self):
+    def test_only_an_unchanged_module_is_reused_and_the_model_comes_back_elsewhere(self):
         start()
         self.assertIn("already complete", start(comment="# a comment\n"))
         for place in PLACES:
             self.assertIn("force=True", start(place).partition("synod.program.Error")[2], place)
-        self.assertIn("data[:20 * n * 1]", next(Path("out/r-inputs").glob("*.source.txt")).read_text())
+        self.assertIn("data[:20 * n]", next(Path("out/r-inputs").glob("*.source.txt")).read_text())
         os.mkdir("elsewhere")
         lines = subprocess.run([PYTHON, "-c", OPEN, "../out/r.h5", "../test.pt"], cwd="elsewhere", text=True,
                                stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout

@@ -21,6 +21,7 @@ import numpy
 import pandas
 
 EXAMPLES = int(os.environ.get("EXAMPLES", 1))
+PYTHON = sys.executable  # a forked server replaces this variable
 NUMBERS = itertools.count()
 # Equal rows show whether a function is called for each item.
 SOURCES = pandas.DataFrame([[9.5, 10, 12, 14.5, 10]] * 4, columns=[*"abcd", "truth"])
@@ -91,10 +92,31 @@ def notes_of(*arguments, **keys):
     return result, " ".join(" ".join(str(note.message).split()) for note in notes)
 
 
+def check_company(case, scenario, number, kpi):
+    """The law of fresh state, for a scenario with two replications whose code calls `logged`."""
+    signal.signal(signal.SIGINT, signal.default_int_handler)  # a job in the background ignores it
+    Path("victim").write_text(str(os.getpid()))
+
+    def errors(protocols, **keys):
+        runs = synod.run(scenario, sweep={"protocol": protocols}, **{"jobs": 1, **keys}).runs
+        return list(runs[runs["protocol"] == "raft"][kpi])
+
+    alone = errors(["raft"], replications=1, output=f"{number}.h5")
+    resumed = errors(["raft"], output=f"{number}.h5")  # the second run is the first of its process
+    case.assertEqual(resumed[:1], alone)
+    case.assertNotEqual(resumed[0], resumed[1])
+    case.assertEqual(errors(["pbft", "raft"]), resumed)
+    case.assertEqual(errors(["raft", "pbft"], jobs=2), resumed)
+    Path("begun").write_text("")
+    case.assertRaises(KeyboardInterrupt, errors, ["raft", "pbft"], output=f"cut{number}.h5")
+    Path("begun").write_text("..")
+    case.assertEqual(errors(["raft", "pbft"], output=f"cut{number}.h5"), resumed)
+    case.assertIn(len(Path("begun").read_text()) - 2, (2, 3))  # of four runs
+    Path("begun").unlink()
+
+
 class Afresh(Case):
     def test_a_run_has_the_same_numbers_in_any_company(self):
-        signal.signal(signal.SIGINT, signal.default_int_handler)  # a job in the background ignores it
-        Path("victim").write_text(str(os.getpid()))
         for number in range(len(ROLES) * EXAMPLES):
             draw, role = random.Random(number), list(ROLES)[number % len(ROLES)]
             text = "\n".join([draw.choice(COUNTERS), draw.choice(GENERATORS), INTERRUPT,
@@ -108,23 +130,8 @@ class Afresh(Case):
                                       "predictor": synod.predictor(part, **{"reuse": True} if number % 8 == 3 else {})},
             }[role]()}
 
-            def errors(protocols, **keys):
-                runs = synod.run(scenario, sweep={"protocol": protocols}, **{"jobs": 1, **keys}).runs
-                return list(runs[runs["protocol"] == "raft"]["mae"])
-
             with self.subTest(text):
-                alone = errors(["raft"], replications=1, output=f"{number}.h5")
-                resumed = errors(["raft"], output=f"{number}.h5")  # the second run is the first of its process
-                self.assertEqual(resumed[:1], alone)
-                self.assertNotEqual(resumed[0], resumed[1])
-                self.assertEqual(errors(["pbft", "raft"]), resumed)
-                self.assertEqual(errors(["raft", "pbft"], jobs=2), resumed)
-                Path("begun").write_text("")
-                self.assertRaises(KeyboardInterrupt, errors, ["raft", "pbft"], output=f"cut{number}.h5")
-                Path("begun").write_text("..")
-                self.assertEqual(errors(["raft", "pbft"], output=f"cut{number}.h5"), resumed)
-                self.assertIn(len(Path("begun").read_text()) - 2, (2, 3))  # of four runs
-                Path("begun").unlink()
+                check_company(self, scenario, number, "mae")
 
     def test_state_begins_as_at_the_call_and_follows_the_items(self):
         counters = [defined(text, is_module)["count"] for text in COUNTERS for is_module in (False, True)]
@@ -234,13 +241,13 @@ synod.run({"protocol": "none", "aggregator": rule, "workload": {"kind": "reading
 PLACES = "setting lazy constant default body of_class global patch method field array closure".split()
 
 
-def start(edited="", comment="", *words):
-    for name, text in PROJECT.items():
+def start(edited="", comment="", *words, project=PROJECT):
+    for name, text in project.items():
         for place in PLACES:
             text = text.replace(f"<{place}>", "8" if place == edited else "1")
         Path(name).parent.mkdir(exist_ok=True)
         Path(name).write_text(comment + text if name.endswith(".py") else text)
-    return subprocess.run([sys.executable, "-B", "main.py", *words], capture_output=True, text=True).stderr
+    return subprocess.run([PYTHON, "-B", "main.py", *words], capture_output=True, text=True).stderr
 
 
 def verified(python, path="r.zip"):
@@ -248,19 +255,24 @@ def verified(python, path="r.zip"):
                           env={**os.environ, "SYNOD_PYTHON": python}).stdout
 
 
+def check_identity(case, project, kpi, n_repeated):
+    """The law of code identity, for a project whose KPI is the sum of its numbers."""
+    start(project=project)
+    case.assertEqual(synod.open("r.h5").runs[kpi][0], len(PLACES))
+    for number, place in enumerate(PLACES):
+        with case.subTest(place):
+            case.assertIn("force=True", start(place, project=project).partition("synod.program.Error")[2])
+            if number < n_repeated:
+                case.assertIn("already complete", start("", "# a comment\n" * (number + 1), project=project))
+                os.rename("r.h5", "first.h5")
+                start(place, project=project)
+                case.assertEqual(synod.open("r.h5").runs[kpi][0], len(PLACES) + 7)
+                os.rename("first.h5", "r.h5")
+
+
 class Identity(Case):
     def test_only_unchanged_code_is_reused(self):
-        start()
-        self.assertEqual(synod.open("r.h5").runs["mae"][0], len(PLACES))
-        for number, place in enumerate(PLACES):
-            with self.subTest(place):
-                self.assertIn("force=True", start(place).partition("synod.program.Error")[2])
-                if number < EXAMPLES:
-                    self.assertIn("already complete", start("", "# a comment\n" * (number + 1)))
-                    os.rename("r.h5", "first.h5")
-                    start(place)
-                    self.assertEqual(synod.open("r.h5").runs["mae"][0], len(PLACES) + 7)
-                    os.rename("first.h5", "r.h5")
+        check_identity(self, PROJECT, "mae", EXAMPLES)
 
     def test_an_archive_has_the_source_and_the_versions_but_no_path(self):
         start("", "", "without a class of the script")
@@ -344,4 +356,5 @@ class Identity(Case):
             self.assertIn(wanted, notes)
 
 
-main()
+if __name__ == "__main__":
+    main()

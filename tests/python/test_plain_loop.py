@@ -62,7 +62,10 @@ BODIES = {"plain": lambda: [], "tanh": lambda: [nn.Linear(6, 6), nn.Tanh()],
           "frozen": lambda: [nn.Linear(6, 6).requires_grad_(False), nn.Dropout().eval()],
           "frozen norm": lambda: [frozen_norm()], "norm": lambda: [nn.BatchNorm1d(6)],
           "weight norm": lambda: [nn.utils.parametrizations.weight_norm(nn.Linear(6, 6))],
+          "spectral norm": lambda: [nn.utils.parametrizations.spectral_norm(nn.Linear(6, 6))],
+          "old spectral norm": lambda: [nn.utils.spectral_norm(nn.Linear(6, 6))],
           "auxiliary": lambda: [nn.Linear(6, 6), Sparse()], "dropout": lambda: [nn.Dropout(.3)]}
+ONLY_WITH_FIT = "dropout", "spectral norm", "old spectral norm"  # without it, they depend on the order of the clients
 
 
 class Items(Dataset):
@@ -86,7 +89,7 @@ class Example:
         self.kind = list(LABELS)[number % len(LABELS)]
         n_outputs, labels, losses = LABELS[self.kind]
         self.local = draw.choice([None, None, *OPTIMISERS])
-        self.body = draw.choice([name for name in BODIES if self.local or name != "dropout"])
+        self.body = draw.choice([name for name in BODIES if self.local or name not in ONLY_WITH_FIT])
         self.dtype = draw.choice([torch.float32, torch.float64])
         end = [ENDS[self.kind]()] if self.kind in ENDS else []
         self.net = nn.Sequential(*BODIES[self.body](), nn.Linear(N_FEATURES, n_outputs), *end).to(self.dtype)
@@ -215,7 +218,8 @@ class Example:
                 step(optimisers[client], *batch)
 
         names = [name for name, part in net.named_parameters() if part.requires_grad]
-        names += ["0.running_mean", "0.running_var"] if self.local and self.body == "norm" else []
+        if self.local and self.body != "frozen norm":
+            names += [name for name, part in net.named_buffers() if part.is_floating_point()]
         return federate(net, names, train, list(map(len, self.lists)), self.rounds, seed, self.how,
                         {self.attacker: -2} if self.attack == "sign-flip" else {})
 
@@ -249,7 +253,7 @@ class Law(Case):
         """Four equal shards and one full batch for each make a step on all rows, whatever the partition is."""
         for number in range(len(LABELS) * int(os.environ.get("EXAMPLES", 1))):
             twins = Example(number), Example(number)
-            if twins[0].body in ("norm", "dropout"):
+            if twins[0].body in ("norm", *ONLY_WITH_FIT):
                 continue
             for one in twins:
                 one.local, one.attack, one.how, one.steps, one.lists = None, None, "equal", 1, [list(range(N_TRAINING))]
