@@ -28,11 +28,11 @@ END
 	question 05-ensembles "Do ensembles and robust aggregators help against attackers?" --kind box --kpi corruption_rate --by aggregator \
 		--where protocol=raft
 	question 06-subtle "After how many false predictions is an attacker detected?" --kind roc --by attacks.0.epsilon --where scorer=mad
-	question 07-second "Can requests be final within a second?" --kind latency-cdf --by protocol --log x
+	question 07-regions "Can requests be final within a second?" --kind latency-cdf --by protocol --log x
 	question 08-consistency "What does a partition do?" --kind availability --by protocol --where workload=kv
 	question 09-architecture "What is the smallest system that meets a target?" \
 		--kind heat --kpi within --x validators --by protocol --where attacks.0.count=0
-	question 10-accuracy "Does agreement make predictions more accurate?"
+	question 10-agreement "Does agreement make predictions more accurate?"
 	question 11-drift "Is it noticed if a model becomes worse?"
 	question 12-computing "How much computing do predictions by many validators cost?" \
 		--kind scaling --kpi cpu_per_item_s --by protocol --x validators --where predictor.cost=0.05

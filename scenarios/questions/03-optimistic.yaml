@@ -34,9 +34,9 @@ claims:
     margin: 1.5x
     where: [protocol.fast_path=on, workload.concurrency=off, workload.conflict=0]
     than: [protocol.fast_path=off]
-  - says: If all updates conflict, it changes the latency by less than a tenth.
+  - says: If all updates conflict, it changes the latency by less than 5 %.
     that: latency_mean_s equal
-    margin: 10 %
+    margin: 5 %
     where: [protocol.fast_path=on, workload.concurrency=off, workload.conflict=1]
     than: [protocol.fast_path=off]
   - says: With optimistic concurrency and half of the updates in conflict, most attempts fail.

@@ -5,7 +5,7 @@
 #
 # Neighbours:
 #   between cloud regions: --set 'network.latency={kind: regions, matrix: aws}'
-#   with all ten predictions: --set workload.quorum=n
+#   with all ten predictions: --set workload.quorum=n --set replications=60
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst mae --liars 3 --runs 400 --set 'sweep={aggregator: [median]}'
@@ -42,6 +42,6 @@ claims:
   - says: Although the replicas of PBFT agree, three attackers corrupt most decisions by the mean.
     that: corruption_rate > 0.5
     where: [protocol=pbft, aggregator=mean, "attacks.0.nodes=[0, 1, 2]"]
-  - says: They corrupt less than a fifth of the decisions by the median.
-    that: corruption_rate < 0.2
+  - says: They corrupt less than a tenth of the decisions by the median.
+    that: corruption_rate < 0.1
     where: [protocol=pbft, aggregator=median, "attacks.0.nodes=[0, 1, 2]"]

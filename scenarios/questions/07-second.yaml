@@ -1,13 +1,8 @@
-# Can requests be final within a second if the validators are in different cloud regions?
+# Can requests be final within a second if the validators are in different cloud regions? 07-regions.yaml has the same points,
+# and names its cases.
 #
 # The validators are in cloud regions, or on the internet with the first leader (validator 0) in North or South America. Each
 # message takes a random time more than the distance requires, 5 ms on average.
-#
-# Neighbours:
-#   with four validators: --set validators=4
-#   with 31 validators: --set validators=31 --set replications=5
-#   at 100 requests a second: --set 'workload.arrivals.rate=100 /s' --set stop.items=500
-#   with one validator down: --set 'faults=[{kind: crash, nodes: [2], from: 0 s}]'
 title: Finality within a second
 seed: 27
 replications: 10
@@ -29,11 +24,3 @@ claims:
     that: within >= 0.99
     in: every run
     where: ["network.latency={kind: regions, matrix: aws, jitter: {kind: exponential, mean: 5 ms}}", protocol=raft, protocol=pbft, protocol=tendermint]
-  - says: Over the internet, PBFT answers far more in time with a leader in North America than in South America.
-    that: within higher
-    margin: 20 %
-    where: ["network.latency={kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}}", protocol=pbft]
-    than: ["network.latency={kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}, place: [sa, ap, jp, au, na, eu]}"]
-  - says: Over the internet, HotStuff needs more than a second on average.
-    that: latency_mean_s > 1 s
-    where: ["network.latency={kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}}", "network.latency={kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}, place: [sa, ap, jp, au, na, eu]}", protocol=hotstuff]

@@ -5,10 +5,10 @@
 # In the prices, 1 ether stands for 1 $: a core costs 0.04 $ an hour, traffic 0.09 $ a GB.
 #
 # Neighbours:
-#   if validator 1 is down: --set 'zip={attacks.0.count: [0], faults: [[{kind: crash, nodes: [1], from: 0 s}]]}' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}'
-#   if validator 2 is down: --set 'zip={attacks.0.count: [0], faults: [[{kind: crash, nodes: [2], from: 0 s}]]}' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}'
-#   if validator 3 is down: --set 'zip={attacks.0.count: [0], faults: [[{kind: crash, nodes: [3], from: 0 s}]]}' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}'
-#   after the first ten seconds: --set 'warmup=10 s' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}'
+#   if validator 1 is down: --set 'zip={attacks.0.count: [0], faults: [[{kind: crash, nodes: [1], from: 0 s}]]}' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}' --set replications=50
+#   if validator 2 is down: --set 'zip={attacks.0.count: [0], faults: [[{kind: crash, nodes: [2], from: 0 s}]]}' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}' --set replications=50
+#   if validator 3 is down: --set 'zip={attacks.0.count: [0], faults: [[{kind: crash, nodes: [3], from: 0 s}]]}' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}' --set replications=50
+#   after the first ten seconds: --set 'warmup=10 s' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}' --set replications=50
 #   in a run of five seconds: --set stop.items=100 --set replications=20 --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}'
 #   with a deadline of 250 ms: --set 'kpi.within=250 ms' --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [4]}'
 #   with a quorum of two predictions: --set workload.quorum=2 --set 'sweep={protocol: [raft, pbft, tendermint, hotstuff], validators: [3, 4]}'
@@ -37,7 +37,7 @@ zip:
   attacks.0.count: [1, 0]
   faults: [[], [{kind: crash, nodes: [0], from: 0 s}]]
 claims:
-  - says: Four validators under Raft or PBFT meet the target, although the first leader has crashed.
+  - says: The target is to weigh 90 % of the parcels within half a second. Four validators under Raft or PBFT meet it, although the first leader has crashed.
     that: within >= 0.9
     where: [validators=4, attacks.0.count=0, protocol=raft, protocol=pbft]
   - says: With four validators, Tendermint and HotStuff miss it.

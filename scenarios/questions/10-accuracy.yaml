@@ -1,13 +1,9 @@
-# Does agreement make predictions more accurate?
+# Does agreement make predictions more accurate? 10-agreement.yaml has the same points, and names its cases.
 #
 # Each of nine validators has a random error of 5 %. In half of the runs, all of them also predict 5 % too much. An item is
 # decided from the first prediction (`quorum: 1`) or from the predictions of a quorum. With `validation: tolerance`, one
 # validator decides, and a quorum must find its value within 10 % of their own predictions. In the last arm, there is only
 # one party, and no agreement.
-#
-# Neighbours:
-#   with random errors of 2 %: --set predictor.sd=0.02
-#   with random errors of 20 %: --set predictor.sd=0.2
 title: What validation does to accuracy
 seed: 30
 replications: 10
@@ -34,15 +30,3 @@ claims:
     margin: 1.5x
     where: ["workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}}", validators=9, aggregator=mean, predictor.bias=0]
     than: ["workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, quorum: 1}"]
-  - says: An error that all validators make remains.
-    that: mae higher
-    margin: 10 %
-    where: ["workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}}", validators=9, aggregator=mean, predictor.bias=0.05]
-    than: [predictor.bias=0]
-  - says: "Agreement alone helps less: voting on one prediction has a larger error than combining."
-    that: mae lower
-    where: ["workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}}", validators=9, aggregator=mean, predictor.bias=0]
-    than: ["workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, validation: tolerance}"]
-  - says: Voting decides most of the 60 parcels.
-    that: decided > 30
-    where: ["workload={kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, validation: tolerance}", aggregator=mean, predictor.bias=0]

@@ -4,7 +4,7 @@
 # decisions. If items are audited, it also compares the decisions with the true values.
 #
 # Neighbours, also in pairs:
-#   with four validators: --set validators=4
+#   with four validators: --set validators=4 --set replications=20
 #   with half the threshold: --set monitor.threshold=6
 #   with twice the threshold: --set monitor.threshold=24
 title: Detection of drift

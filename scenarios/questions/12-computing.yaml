@@ -27,6 +27,11 @@ claims:
     margin: 55x
     where: [protocol=raft, predictor.cost=50ms, validators=64]
     than: [validators=1]
+  - says: They need less than 75 times as much, so the work grows about linearly.
+    that: cpu_per_item_s equal
+    margin: 75x
+    where: [protocol=raft, predictor.cost=50ms, validators=64]
+    than: [validators=1]
   - says: Their error is more than three times smaller.
     that: mae lower
     margin: 3x

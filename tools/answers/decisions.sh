@@ -67,7 +67,7 @@ answer_06() {
 		mean 06-subtle auc "" scorer mad "attacks.0.epsilon=$1"
 	}
 	cat <<END
-After a few, if they are far off. If attackers shift their predictions by 10 %, the scorer \`mad\` first rejects an attacker after $(lies mad 0.1) predictions, and \`reputation\`, which averages past scores, after $(lies reputation 0.1). If the shift is 0.3 %, \`mad\` needs $(lies mad 0.003), and its rejections are no better than chance. The area under its ROC curve is then $(auc 0.003), compared with $(auc 0.1) at 10 %. The scorer \`z-score\` rejects no attacker in $(never 06-subtle detection_s scorer z-score attacks.0.epsilon=0.1) of the runs.
+After a few, if they are far off. If attackers shift their predictions by 10 %, the scorer \`mad\` first rejects an attacker after $(lies mad 0.1) predictions, and \`reputation\`, which averages past scores, after $(lies reputation 0.1). If the shift is 0.3 %, \`mad\` needs $(lies mad 0.003), and its rejections are no better than chance. The area under its ROC curve is then $(auc 0.003), compared with $(auc 0.1) at 10 %. Under the scorer \`z-score\`, the share of the runs without any detection is $(never 06-subtle detection_s scorer z-score attacks.0.epsilon=0.1).
 
 With 20 parcels a second, detection takes $(seconds mad 0.1) under \`mad\` and $(seconds reputation 0.1) under \`reputation\`. For the small shift, \`mad\` takes $(seconds mad 0.003). These times include the agreement.
 
@@ -80,26 +80,23 @@ END
 }
 
 answer_10() {
-	one="{kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, quorum: 1}"
-	all="{kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}}"
-	validated="{kind: dimweight, arrivals: {kind: poisson, rate: 5 /s}, validation: tolerance}"
-	noisy="with random errors of 20 %"
+	one="first prediction" noisy="with random errors of 20 %"
 	error() {
-		mean 10-accuracy mae g aggregator "${3:-mean}" "workload=$1" "predictor.bias=$2" "validators=${4:-9}"
+		mean 10-agreement mae g aggregator "${3:-mean}" "case=$1" "predictor.bias=$2"
 	}
-	price() {
-		mean 10-accuracy "$1" "$2" aggregator mean "workload=$all" predictor.bias=0 validators=9
+	of() {
+		mean 10-agreement "$1" "$2" aggregator mean "case=${3:-quorum}" predictor.bias=0
 	}
 	cat <<END
-Yes, if their errors are independent. The mean error of a single validator is $(error "$one" 0). If the predictions of a quorum are combined, the error is $(error "$all" 0) with the mean, and $(error "$all" 0 median) with the median. Errors that all validators make remain: if all predict 5 % too much, the error is $(error "$one" 0.05) for a single validator and $(error "$all" 0.05) for the mean.
+Yes, if their errors are independent. The mean error of a single validator is $(error "$one" 0). If the predictions of a quorum are combined, the error is $(error quorum 0) with the mean, and $(error quorum 0 median) with the median. Errors that all validators make remain: if all predict 5 % too much, the error is $(error "$one" 0.05) for a single validator and $(error quorum 0.05) for the mean.
 
-Validators can also vote on the prediction of one of them, instead of combining all. The error is then $(error "$validated" 0), because the votes only exclude values that are far off.
+Validators can also vote on the prediction of one of them, instead of combining all. The error is then $(error voting 0), because the votes only exclude values that are far off.
 
-*A centralised service* without agreement has an error of $(error "$all" 0 mean 1), like one validator: accuracy comes from combining, not agreement. Combining with agreement costs $(price latency_mean_s ms) and $(price messages_per_item "") messages for each parcel.
+*A centralised service* without agreement has an error of $(error "single party" 0), like one validator: accuracy comes from combining, not agreement. Combining with agreement costs $(of latency_mean_s ms) and $(of messages_per_item "") messages for each parcel.
 
 *Theory:* the mean of seven independent errors is 2.6 times smaller than one of them.
 
-*Limits:* there are no attackers (question 05). Voting fails $(ends "$noisy") (the relative standard deviation of a prediction): it decides only $(at "$noisy" mean 10-accuracy decided "" aggregator mean "workload=$validated" predictor.bias=0 validators=9) of 60 parcels.
+*Limits:* there are no attackers (question 05). Voting fails $(ends "$noisy") (the relative standard deviation of a prediction): it decides only $(at "$noisy" of decided "" voting) of 60 parcels.
 END
 }
 
@@ -129,14 +126,21 @@ answer_11() {
 	cat <<END
 Yes, if other models stay accurate. If the predictions of one validator jump by 5 %, a CUSUM drift monitor raises an alarm after $(mean 11-drift alarm_delay_s ms attacks.0.count "$alone"), with $(mean 11-drift false_alarms_per_1000 "" attacks.0.count "$alone") false alarms per 1000 decisions.
 
-If the predictions of *all* validators jump, there is no alarm in $(never 11-drift alarm_delay_s attacks.0.count "$all") of the runs. The monitor then needs true values. If it learns the true value of three parcels in ten, each with a delay of one second, the alarm comes after $(mean 11-drift alarm_delay_s ms attacks.0.count "$audited").
+If the predictions of *all* validators jump, the monitor misses it: the share of the runs without any alarm is $(never 11-drift alarm_delay_s attacks.0.count "$all"). The monitor then needs true values. If it learns the true value of three parcels in ten, each with a delay of one second, the alarm comes after $(mean 11-drift alarm_delay_s ms attacks.0.count "$audited").
 
-*Poisoned data* (\`11-poison\`) are noticed in the same cases. One validator poisons a fifth of its training data before all retrain. If only its own model learns from them, the alarm comes after $(poisoned alarm_delay_s ms "1, own, 0"). If all validators share their data, the error rises from $(poisoned mae g "0, shared, 0") to $(poisoned mae g "1, shared, 0") over the whole run, and $(unnoticed "1, shared, 0") of the runs have no alarm. With the true values, $(unnoticed "1, shared, 0.3") have none, and the others have one after $(poisoned alarm_delay_s s "1, shared, 0.3").
+*Poisoned data* (\`11-poison\`) are noticed in the same cases. One validator poisons a fifth of its training data before all retrain. If only its own model learns from them, the alarm comes after $(poisoned alarm_delay_s ms "1, own, 0"). If all validators share their data, the error rises from $(poisoned mae g "0, shared, 0") to $(poisoned mae g "1, shared, 0") over the whole run, and the share of the runs without an alarm is $(unnoticed "1, shared, 0"). With the true values, this share is $(unnoticed "1, shared, 0.3"), and the other runs have an alarm after $(poisoned alarm_delay_s s "1, shared, 0.3").
 
 *Theory:* the monitor compares predictions with decisions, and a common error changes both.
 
 *Limits:* a validator that attacks from the beginning causes no alarm. There are $(at "$low" mean 11-drift false_alarms_per_1000 "" attacks.0.count "$alone") false alarms per 1000 decisions $(ends "$low"), and one validator's jump causes no new alarm in $(at "$low" never 11-drift alarm_delay_s attacks.0.count "$alone") of the runs.
 END
+}
+
+holds_12() {
+	error_with() {
+		value 12-computing mae validators "$1" protocol=raft predictor.cost=0.05
+	}
+	check "the error falls about with the square root" "(ratio = $(error_with 64) / $(error_with 1)) > 0.1 && ratio < 0.25"
 }
 
 answer_12() {

@@ -1,6 +1,13 @@
 # The answers about protocols: their speed, their cost and their faults. Read by tools/answers.sh.
 # shellcheck shell=sh
 
+holds_01() {
+	wait_with() {
+		value 01-overhead latency_mean_s validators "$1" protocol=pbft node.crypto=none
+	}
+	check "the latency hardly grows without signatures" "$(wait_with 61) < 1.2 * $(wait_with 4)"
+}
+
 answer_01() {
 	latency() {
 		mean 01-overhead latency_mean_s ms validators "$2" "protocol=$1" "node.crypto=$3"
@@ -52,14 +59,12 @@ END
 }
 
 answer_07() {
-	jitter="jitter: {kind: exponential, mean: 5 ms}"
-	cloud="{kind: regions, matrix: aws, $jitter}" north="{kind: regions, matrix: internet, $jitter}"
-	south="{kind: regions, matrix: internet, $jitter, place: [sa, ap, jp, au, na, eu]}"
+	cloud="cloud regions" north="leader in North America" south="leader in South America"
 	p99() {
-		mean 07-second latency_p99_s ms protocol "$1" "network.latency=$cloud"
+		mean 07-regions latency_p99_s ms protocol "$1" "case=$cloud"
 	}
 	within() {
-		mean 07-second within % protocol "$1" "network.latency=$2"
+		mean 07-regions within % protocol "$1" "case=$2"
 	}
 	cat <<END
 Between cloud regions, yes: 99 % of the requests are answered within $(p99 raft) under Raft, $(p99 pbft) under PBFT and $(p99 tendermint) under Tendermint. HotStuff answers $(within hotstuff "$cloud") within a second.
@@ -74,23 +79,26 @@ END
 
 answer_08() {
 	of() {
-		mean 08-consistency "$1" "$2" protocol "$3" "workload=$4" "case=${5:-4 and 4}"
+		mean 08-consistency "$1" "$2" protocol "$3" "workload=$4" "case=$5"
+	}
+	split() {
+		of "$@" "4+4 always"
 	}
 	cat <<END
-Consensus stops on each side without a quorum, while [\`eventual\`](protocols/eventual.md) answers and later changes some answers. Eight validators are split into halves for 10 s of a 30 s run:
+Consensus stops on each side without a quorum, while [\`eventual\`](protocols/eventual.md) answers and later changes some answers. This table describes the items that arrive while eight validators are split into halves. The split heals 10 s after the last arrival.
 
 | | \`eventual\` | Raft | PBFT |
 |---|---|---|---|
-| \`kv\`: answered within a second | $(of within % eventual kv) | $(of within % raft kv) | $(of within % pbft kv) |
-| \`kv\`: changed later | $(of changed_rate % eventual kv) | none | none |
-| parcels: weighed within a second | $(of within % eventual dimweight) | $(of within % raft dimweight) | $(of within % pbft dimweight) |
-| parcels: mean error | $(of mae g eventual dimweight) | $(of mae g raft dimweight) | $(of mae g pbft dimweight) |
+| \`kv\`: mean latency | $(split latency_mean_s s eventual kv) | $(split latency_mean_s s raft kv) | $(split latency_mean_s s pbft kv) |
+| \`kv\`: changed later | $(split changed_rate % eventual kv) | none | none |
+| parcels: mean latency | $(split latency_mean_s s eventual dimweight) | $(split latency_mean_s s raft dimweight) | $(split latency_mean_s s pbft dimweight) |
+| parcels: mean error of the first answer | $(split mae g eventual dimweight) | $(split mae g raft dimweight) | $(split mae g pbft dimweight) |
 
-The first answers of \`kv\` are not linearizable. Parcels need a quorum of predictions, so under \`eventual\` both halves answer only at the deadline. Of these weights, $(of changed_rate % eventual dimweight) change later, and $(of changed_rate % eventual dimweight none) even without a partition, because the stamps select other predictions. Four of seven validators suffice for Raft ($(of within % raft kv "3 and 4") in time), but not for PBFT ($(of within % pbft kv "3 and 4")).
+The first answers of \`kv\` are not linearizable. Parcels need a quorum of predictions, so under \`eventual\` both halves answer only at the deadline. Of these weights, $(split changed_rate % eventual dimweight) change later, and $(of changed_rate % eventual dimweight none) even without a partition, because the stamps select other predictions. These changes are small, as the errors show.
 
-After a split into two and six heals, all replicas of \`kv\` agree within $(of convergence_s ms eventual kv "2 and 6") under \`eventual\`, $(of convergence_s ms raft kv "2 and 6") under Raft and $(of convergence_s ms pbft kv "2 and 6") under PBFT.
+If a partition lasts for 10 s of a 30 s run, four of seven validators suffice for Raft ($(of within % raft kv "3+4 of 7") in time), but not for PBFT ($(of within % pbft kv "3+4 of 7")). After a split into two and six heals, all replicas of \`kv\` agree within $(of convergence_s ms eventual kv "2+6 of 8") under \`eventual\`, $(of convergence_s ms raft kv "2+6 of 8") under Raft and $(of convergence_s ms pbft kv "2+6 of 8") under PBFT.
 
-*Limits:* clients can reach all validators, and a fifth of their operations share one key.
+*Limits:* a partition does not cut off clients, and a fifth of their operations share one key.
 END
 }
 

@@ -1,0 +1,41 @@
+# Can requests be final within a second if the validators are in different cloud regions?
+#
+# The validators are in cloud regions, or on the internet with the first leader (validator 0) in North or South America. Each
+# message takes a random time more than the distance requires, 5 ms on average.
+#
+# Neighbours:
+#   with four validators: --set validators=4
+#   with 31 validators: --set validators=31 --set replications=5
+#   at 100 requests a second: --set 'workload.arrivals.rate=100 /s' --set stop.items=500
+#   with one validator down: --set 'faults=[{kind: crash, nodes: [2], from: 0 s}]'
+title: Finality within a second, by region
+seed: 27
+replications: 10
+stop: {items: 100}
+validators: 10
+protocol: pbft
+network: {latency: {kind: regions, matrix: aws}}
+node: {crypto: ed25519, send: 2 us, receive: 2 us}
+workload: {kind: requests, clients: 10, size: 200 B, arrivals: {kind: poisson, rate: 10 /s}}
+zip:
+  case: [cloud regions, leader in North America, leader in South America]
+  network.latency:
+    - {kind: regions, matrix: aws, jitter: {kind: exponential, mean: 5 ms}}
+    - {kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}}
+    - {kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}, place: [sa, ap, jp, au, na, eu]}
+sweep:
+  protocol: [raft, pbft, tendermint, hotstuff]
+record: [decisions]
+claims:
+  - says: Between cloud regions, Raft, PBFT and Tendermint answer at least 99 % of the requests within a second.
+    that: within >= 0.99
+    in: every run
+    where: [case=cloud regions, protocol=raft, protocol=pbft, protocol=tendermint]
+  - says: Over the internet, PBFT answers far more in time with a leader in North America than in South America.
+    that: within higher
+    margin: 20 %
+    where: [case=leader in North America, protocol=pbft]
+    than: [case=leader in South America]
+  - says: Over the internet, HotStuff needs more than a second on average.
+    that: latency_mean_s > 1 s
+    where: [case=leader in North America, case=leader in South America, protocol=hotstuff]
