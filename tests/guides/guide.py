@@ -127,7 +127,8 @@ class Copy:
 				os.symlink(os.path.join(at, name), os.path.join(here, name))
 		os.mkdir(os.path.join(folder, "build"))
 		os.mkdir(os.path.join(folder, "objects"))
-		os.symlink(os.path.join(build, "synod"), os.path.join(folder, "build", "synod"))
+		for name in "synod", "meson-uninstalled":
+			os.symlink(os.path.join(build, name), os.path.join(folder, "build", name))
 
 	def path(self, name):
 		return os.path.join(self.folder, name)
