@@ -97,6 +97,9 @@ struct kpi_meaning kpi_meaning_read(const struct point_settings *settings, const
 		bits |= (unsigned)words_have(settings_get(settings, 0, key), kpi) << w;
 	}
 	struct kpi_meaning meaning = {.neither_is_better = (bits & BIT_NEITHER) != 0, .traits = bits & (BIT_NEITHER - 1)};
+	if (strcmp(kpi, "divergence") == 0) {
+		meaning.traits &= ~(unsigned)KPI_OF_SYSTEM; /* files of 0.7 declare this wrongly */
+	}
 	if ((bits & (BIT_ALL | BIT_EVENTS)) != 0) {
 		meaning.covers = (bits & BIT_ALL) != 0 ? COVERS_ALL : COVERS_EVENTS;
 	}

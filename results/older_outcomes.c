@@ -29,7 +29,7 @@ static const struct {
 	const char *kpis;
 } traits[] = {
 	{KPI_OF_SYSTEM,
-		"queue_max queue_mean connection_busy divergence validators_behind cpu_per_item_s cost_per_item "
+		"queue_max queue_mean connection_busy validators_behind cpu_per_item_s cost_per_item "
 		"reward_gini reward_of_attackers reputation_of_attackers trust_entropy processor_busy card_busy "
 		"batch_requests_mean worker_processor_busy worker_card_busy honest_share proposals_refused "
 		"transactions_per_item messages_per_instance bytes_per_instance messages_per_item bytes_per_item at_reach "
@@ -114,4 +114,14 @@ void older_outcome(struct run_outcome *run, const double numbers[OUTCOME_NUMBERS
 		left->n_empty = fmax(run->undecided - fmax(numbers[OUTCOME_TIES], 0), 0);
 	}
 	run->missing = is_unrecovered ? "outage_max_s=1" : "";
+	left->evidence = older_evidence(run, numbers);
+}
+
+enum evidence older_evidence(const struct run_outcome *run, const double numbers[OUTCOME_NUMBERS])
+{
+	const double outage_s = numbers[OUTCOME_OUTAGE_MAX], latency_s = numbers[OUTCOME_LATENCY_MAX];
+	const bool is_explained = run->left.cause == CAUSE_HALTED
+		? !run->left.is_sure && outage_s <= 2 * latency_s
+		: run->left.cause == CAUSE_OVERLOAD && latency_s <= 2 * outage_s;
+	return is_explained ? EVIDENCE_NONE : EVIDENCE_UNSTATED;
 }

@@ -21,6 +21,23 @@ enum cause cause_named(const char *name)
 	return CAUSE_NONE;
 }
 
+const char *evidence_name(enum evidence evidence)
+{
+	static const char *const names[EVIDENCES] = {"", "none", "stall", "gave-up", "silence", "saturation", "backlog"};
+	assert(evidence < EVIDENCES);
+	return names[evidence];
+}
+
+enum evidence evidence_named(const char *name)
+{
+	for (enum evidence evidence = 0; evidence < EVIDENCES; evidence++) {
+		if (strcmp(name, evidence_name(evidence)) == 0) {
+			return evidence;
+		}
+	}
+	return EVIDENCE_UNSTATED;
+}
+
 /* Columns before the verdict are swept keys, or those of a user's table. */
 static int if_result(int column, int verdict)
 {
@@ -36,6 +53,7 @@ struct outcome_columns outcome_columns_of(const struct table_schema *schema)
 	const int verdict = schema_find(schema, "verdict");
 	struct outcome_columns columns = {.schema = schema,
 		.cause = if_result(schema_find_text(schema, "unfinished_cause"), verdict),
+		.evidence = if_result(schema_find_text(schema, "unfinished_evidence"), verdict),
 		.missing = if_result(schema_find_text(schema, "missing_events"), verdict),
 		.notes = if_result(schema_find_text(schema, "notes"), verdict),
 		.note_records = if_result(schema_find_text(schema, "note_records"), verdict)};
@@ -93,7 +111,10 @@ struct run_outcome outcome_of_row(const struct outcome_columns *columns, const s
 	const enum cause cause = cause_named(text_at(schema, runs, row, columns->cause));
 	run.left = (struct unfinished){cause, cause != CAUSE_NONE && numbers[OUTCOME_SURE] != 0,
 		cause == CAUSE_DIVERGED || numbers[OUTCOME_DIVERGED] > 0, numbers[OUTCOME_FROM], numbers[OUTCOME_UNSERVED],
-		fmax(numbers[OUTCOME_EMPTY], 0)};
+		fmax(numbers[OUTCOME_EMPTY], 0), evidence_named(text_at(schema, runs, row, columns->evidence))};
+	if (run.left.evidence == EVIDENCE_UNSTATED) {
+		run.left.evidence = older_evidence(&run, numbers);
+	}
 	return run;
 }
 
@@ -133,6 +154,9 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 	} else if (cause == CAUSE_OVERLOAD && meaning->covers == COVERS_FINISHED) {
 		gaps = 1U << GAP_OF_OVERLOAD;
 	}
+	if (gaps != 0 && run->left.evidence == EVIDENCE_NONE) {
+		gaps = 1U << GAP_OF_WAIT;
+	}
 	if (run->left.has_diverged && (meaning->traits & KPI_OF_MODEL) != 0) {
 		gaps |= 1U << GAP_OF_DIVERGENCE;
 	}
@@ -147,6 +171,30 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 		gaps |= 1U << GAP_OF_VALUES;
 	}
 	return gaps;
+}
+
+bool kpi_lacks_evidence(const char *kpi)
+{
+	return strcmp(kpi, "halted") == 0 || strcmp(kpi, "overloaded") == 0;
+}
+
+bool kpi_is_cost(const struct column *kpi, const struct kpi_meaning *meaning)
+{
+	return meaning->covers == COVERS_ALL && !kpi->more_is_better && !meaning->neither_is_better &&
+		(meaning->traits & (KPI_OF_REQUESTS | KPI_OF_ARRIVALS | KPI_OF_VERDICT | KPI_UNTIL_HARM)) == 0 &&
+		!words_have("halted unfinished surely_unfinished unserved_rate limit", kpi->name);
+}
+
+unsigned outcome_doubts(const struct run_outcome *run, const struct column *kpi, const struct kpi_meaning *meaning)
+{
+	const bool has_stopped = run->left.cause == CAUSE_HALTED, is_wait = run->left.evidence == EVIDENCE_NONE;
+	bool is_doubted = has_stopped && (!is_wait || run->left.is_sure) && kpi_is_cost(kpi, meaning);
+	if (strcmp(kpi->name, "halted") == 0) {
+		is_doubted = has_stopped && is_wait;
+	} else if (strcmp(kpi->name, "overloaded") == 0) {
+		is_doubted = run->overloaded && (has_stopped || is_wait);
+	}
+	return is_doubted ? 1U << (is_wait ? GAP_OF_WAIT : GAP_OF_HALT) : 0;
 }
 
 bool outcome_has_sure_gap(const struct run_outcome *run, const char *kpi, const struct kpi_meaning *meaning)

@@ -1,6 +1,10 @@
 /* Makes a claim undecided if its result rests on runs that have left work out (docs/topics/unfinished.md). */
 #include "claim_test.h"
 
+#include "base/memory.h"
+
+#include <stdlib.h>
+
 /* A share cannot be worse than 0 or 1, whatever its runs have left out. */
 static bool holds_anyway(const struct side *side)
 {
@@ -8,9 +12,22 @@ static bool holds_anyway(const struct side *side)
 		side->test->form->allows_equal && slack_of(side, side->sign > 0 ? 0 : 1, side->other[0]) >= 0;
 }
 
+/* Does the claim only say that something never happened, such as a violation of safety? That is true of a halted run too. */
+static bool denies_events(const struct claim_test *test)
+{
+	const struct column *column = test->pivot->column;
+	const double bound = test->form->that.bound;
+	return test->other == NULL && kpi_is_cost(column, &test->pivot->meaning) &&
+		(bound == 0 || is_share_of_runs(column) ||
+			(column->sort == SORT_COUNT && bound == 1 && !test->form->allows_equal));
+}
+
 /* The gaps that count for the claim, without those that it has excluded. */
 static unsigned gaps_for(const struct claim_test *test, unsigned gaps)
 {
+	if (denies_events(test)) {
+		gaps &= ~GAPS_OF_SERVICE;
+	}
 	const bool excludes = test->form->over_answered && test->pivot->meaning.covers == COVERS_FINISHED;
 	return excludes ? gaps & ~(GAPS_OF_SERVICE | 1U << GAP_OF_VALUES) : gaps;
 }
@@ -18,7 +35,7 @@ static unsigned gaps_for(const struct claim_test *test, unsigned gaps)
 /* A claim about each run's value cannot spare a doubtful run. */
 static unsigned gaps_of(const struct claim_test *test, const struct pivot_cell *cell)
 {
-	unsigned gaps = cell->gaps;
+	unsigned gaps = cell->gaps | cell->doubts;
 	const bool needs_each = test->form->in_every_run && test->pivot->meaning.covers == COVERS_FINISHED;
 	for (size_t i = 0; needs_each && i < cell->n_replications; i++) {
 		gaps |= cell->replications[i].gaps;
@@ -51,6 +68,11 @@ static bool has_counterexample(const struct side *side)
 static const char *advice_for(const struct claim_test *test, unsigned gaps)
 {
 	const struct kpi_meaning *meaning = &test->pivot->meaning;
+	if ((gaps & -gaps) == 1U << GAP_OF_WAIT) {
+		return meaning->covers == COVERS_FINISHED
+			? "; longer runs may decide it, and `over: answered items` limits the claim to the rest"
+			: "; longer runs may decide it";
+	}
 	if ((meaning->traits & KPI_OF_VERDICT) != 0) {
 		return "; the KPI `unfinished` counts them";
 	}
@@ -88,6 +110,12 @@ static void examine(
 	if (flatters && (gaps & -gaps) == 1U << GAP_OF_DIVERGENCE) {
 		snprintf(out, size, "Runs%s diverged, so their `%s` can only count as worse than that of a sound training.",
 			whose, column->name);
+	} else if (flatters && (gaps & cell->doubts) != 0) {
+		snprintf(out, size,
+			kpi_lacks_evidence(column->name) ? "Runs%s %s, which is no evidence for `%s`%s."
+											 : "Runs%s %s, so their `%s` counts only the part before that%s.",
+			whose, gap_words(cell->doubts), column->name,
+			cell->doubts == 1U << GAP_OF_WAIT ? "; longer runs may decide it" : "");
 	} else if (flatters && gaps == 1U << GAP_OF_EVENTS) {
 		snprintf(out, size, "Runs%s ended before %s, which `%s` therefore leaves out; longer runs may decide it.",
 			whose, test->pivot->meaning.event.name != NULL ? test->pivot->meaning.event.name : "an awaited event",
@@ -105,6 +133,45 @@ static void examine(
 	}
 }
 
+/* A copy of the cell without gaps. Each share whose gaps could flatter it has moved as far as they reach. The caller frees
+ * the replications. */
+static struct pivot_cell at_worst(const struct claim_test *test, const struct pivot_cell *cell, bool is_lower)
+{
+	struct pivot_cell worst = *cell;
+	worst.gaps = worst.doubts = 0;
+	worst.replications = memory_zeroed(cell->n_replications, sizeof(*worst.replications));
+	for (size_t i = 0; i < cell->n_replications; i++) {
+		const struct replicate *run = &cell->replications[i];
+		double value = run->value;
+		if (gaps_flatter(test->pivot, gaps_for(test, run->gaps), is_lower)) {
+			value = is_lower ? fmin(value + run->reach, 1) : fmax(value - run->reach, 0); /* NaN becomes the end */
+			worst.constant = false;
+		}
+		worst.replications[i] = (struct replicate){run->replication, run->row, value};
+	}
+	return worst;
+}
+
+/* Only a share has a worst value. The work that a time or an error leaves out could change any result. */
+static bool holds_at_worst(const struct side *side, bool own_is_lower, enum claim_result result)
+{
+	const struct claim_test *test = side->test;
+	const unsigned gaps = gaps_of(test, test->cell) | (test->other != NULL ? gaps_of(test, test->other) : 0);
+	if (result == CLAIM_UNDECIDED || gaps == 0 || test->pivot->column->sort != SORT_SHARE) {
+		return false;
+	}
+	struct claim_test again = *test;
+	const struct pivot_cell own = at_worst(test, test->cell, own_is_lower);
+	const struct pivot_cell other = test->other != NULL ? at_worst(test, test->other, !own_is_lower)
+														: (struct pivot_cell){0};
+	again.cell = &own;
+	again.other = test->other != NULL ? &other : NULL;
+	const bool holds = claim_test_side(&again, side->sign).result == result;
+	free(own.replications);
+	free(other.replications);
+	return holds;
+}
+
 void claim_guard(const struct side *side, struct claim_finding *finding)
 {
 	const struct claim_test *test = side->test;
@@ -117,7 +184,10 @@ void claim_guard(const struct side *side, struct claim_finding *finding)
 		examine(side, test->other, !own_is_lower, finding);
 	}
 	examine(side, test->cell, own_is_lower, finding);
-	if (finding->objection[0] != '\0') {
+	if (finding->objection[0] != '\0' && holds_at_worst(side, own_is_lower, finding->result)) {
+		finding->objection[0] = '\0';
+		finding->is_retested = true;
+	} else if (finding->objection[0] != '\0') {
 		finding->result = CLAIM_UNDECIDED;
 		finding->shortfall = 0;
 	}

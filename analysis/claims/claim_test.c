@@ -203,6 +203,17 @@ static bool rests_on_no_events(const struct side *side, const struct claim_findi
 	return slack <= bound * (is_own ? 1 : multiple_of(side));
 }
 
+/* Runs without an exception are weak evidence for a mean, since the items of a rare run may all fail together. */
+static void advise_on_flawless(const struct side *side, struct claim_finding *finding)
+{
+	finding->doubt =
+		"No run breaks the claim, but a rare run could break the mean. Add `in: every run` to claim what these runs show.";
+	const double slack = side->slack[0];
+	if (side->test->other == NULL && slack < 1) {
+		finding->n_needed = floor(log(side->test->alpha_for) / log1p(-slack)) + 1;
+	}
+}
+
 static struct claim_finding test_side(const struct side *side)
 {
 	const struct claim_test *test = side->test;
@@ -242,6 +253,9 @@ static struct claim_finding test_side(const struct side *side)
 		finding.shortfall = slack.estimate.mean > 0 ? -sure_slack(side, 1, test->alpha_for) : 0;
 		finding.doubt = are_trials(side) || side->n < 2 ? "More runs could decide it."
 														: "More or longer runs could decide it.";
+		if (are_trials(side) && slack.constant && slack.estimate.mean > 0) {
+			advise_on_flawless(side, &finding);
+		}
 	} else if (finding.n_breaking == 0) {
 		finding.doubt = "All runs lie on the bound, so more runs cannot help: add `in: every run`.";
 	} else {
@@ -267,13 +281,12 @@ bool finding_is_worse(const struct claim_finding *a, const struct claim_finding 
 	return a->result != b->result ? a->result > b->result : a->strength < b->strength;
 }
 
-struct claim_finding claim_test(const struct claim_test *test)
+struct claim_finding claim_test_side(const struct claim_test *test, double sign)
 {
-	assert(test->alpha_against <= test->alpha_for);
 	const struct claim_form *form = test->form;
 	const size_t most = test->cell->n_replications;
 	double *values = memory_zeroed(3 * most, sizeof(*values));
-	struct side side = {test, form->direction > 0 ? 1 : -1, 0, values, values + most, values + 2 * most};
+	struct side side = {test, sign, 0, values, values + most, values + 2 * most};
 	size_t n_common;
 	side.n = cell_pairs(test->cell, test->other != NULL ? test->other : test->cell, side.own, side.other, &n_common);
 	for (size_t i = 0; i < side.n && test->other == NULL; i++) {
@@ -283,13 +296,6 @@ struct claim_finding claim_test(const struct claim_test *test)
 		CLAIM_UNDECIDED, -INFINITY, .doubt = "There is no value to compare, so more runs are unlikely to help."};
 	if (side.n > 0) {
 		finding = test_side(&side);
-	}
-	if (side.n > 0 && form->direction == 0) {
-		side.sign = 1;
-		const struct claim_finding second = test_side(&side);
-		const size_t n_breaking = finding.n_breaking + second.n_breaking;
-		finding = finding_is_worse(&second, &finding) ? second : finding;
-		finding.n_breaking = n_breaking;
 	}
 	const char *doubt = NULL;
 	if (test->cell->counts.n_ended[VERDICT_FAILED] > 0 ||
@@ -303,5 +309,19 @@ struct claim_finding claim_test(const struct claim_test *test)
 		finding.doubt = doubt;
 	}
 	free(values);
+	return finding;
+}
+
+struct claim_finding claim_test(const struct claim_test *test)
+{
+	assert(test->alpha_against <= test->alpha_for);
+	const struct claim_finding first = claim_test_side(test, test->form->direction > 0 ? 1 : -1);
+	if (test->form->direction != 0) {
+		return first;
+	}
+	const struct claim_finding second = claim_test_side(test, 1);
+	struct claim_finding finding = finding_is_worse(&second, &first) ? second : first;
+	finding.n_breaking = first.n_breaking + second.n_breaking;
+	finding.is_retested = first.is_retested || second.is_retested;
 	return finding;
 }

@@ -19,6 +19,8 @@ struct claim_finding {
 	bool is_direct;         /* the replications are equal, and needed no test */
 	const char *doubt;      /* a sentence on why it is undecided */
 	char objection[300];    /* the same if the runs leave out what could change the result; otherwise "" */
+	bool is_retested;       /* the result also holds if the work that runs have left out has the worst values */
+	double n_needed;        /* the runs without an exception that would support an undecided bound; 0: unknown */
 	double shortfall;       /* of the test's bound, if the mean itself meets an undecided claim; otherwise 0 */
 	struct interval trials; /* the difference of paired shares of runs at 95 %; n = 0: there is none */
 	struct interval ratio;  /* of the means, for a margin such as `2x`; n = 0: there is none */
@@ -36,6 +38,8 @@ double slack_of(const struct side *side, double own, double other);
 /* Adds an objection to the finding of a side, which then is undecided. */
 void claim_guard(const struct side *side, struct claim_finding *finding);
 
+/* `sign` is that of struct side. */
+struct claim_finding claim_test_side(const struct claim_test *test, double sign);
 struct claim_finding claim_test(const struct claim_test *test);
 bool finding_is_worse(const struct claim_finding *a, const struct claim_finding *b);
 

@@ -336,6 +336,11 @@ static void say_numbers(const struct trial *trial)
 	}
 	if (claim->result == CLAIM_UNDECIDED) {
 		SAY(claim, " %s", trial->worst.objection[0] != '\0' ? trial->worst.objection : trial->worst.doubt);
+		if (trial->worst.objection[0] == '\0' && trial->worst.n_needed > 0) {
+			SAY(claim, " The mean needs %.15g such runs.", trial->worst.n_needed);
+		}
+	} else if (trial->worst.is_retested) {
+		SAY(claim, " The result also holds if the unfinished work has the least favourable values.");
 	} else if (claim->result == CLAIM_SUPPORTED ? trial->n_direct > 0 : trial->worst.is_direct) {
 		SAY(claim, " The %s is constant%s, so this result holds for these inputs.",
 			trial->than.n > 0 ? "difference" : "value", trial->n_direct < claim->n_settings ? " in some settings" : "");

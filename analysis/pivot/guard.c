@@ -7,6 +7,9 @@
 bool gaps_flatter(const struct pivot *pivot, unsigned gaps, bool is_lower)
 {
 	assert(pivot->column != NULL);
+	if ((gaps & GAPS_OF_SERVICE) != 0 && kpi_lacks_evidence(pivot_kpi(pivot))) {
+		return true;
+	}
 	return gaps != 0 && kpi_is_praised(&pivot->meaning, pivot->column->more_is_better, is_lower);
 }
 
@@ -51,8 +54,8 @@ int cell_order_harm(const struct column *column, const struct pivot_cell *a, con
 
 const char *gap_words(unsigned gaps)
 {
-	static const char *const words[GAPS] = {"halted", "starved some clients", "were overloaded", "diverged",
-		"reached a limit", "ended before an awaited event", "closed items without a value"};
+	static const char *const words[GAPS] = {"halted", "starved some clients", "were overloaded", "ended in a long wait",
+		"diverged", "reached a limit", "ended before an awaited event", "closed items without a value"};
 	assert(gaps != 0);
 	assert(gaps < 1U << GAPS);
 	return words[__builtin_ctz(gaps)];

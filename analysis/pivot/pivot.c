@@ -128,7 +128,8 @@ static void judge_point(const struct pivot *pivot, struct point *point)
 		n_led += run->attacker_led == 1;
 		point->ends_early |= n_absent > 0;
 		point->has_cause |= run->left.cause != CAUSE_NONE;
-		point->has_failed |= run->verdict == VERDICT_STALLED || (is_of_service(run->left.cause) && run->left.is_sure);
+		point->has_failed |= run->verdict == VERDICT_STALLED || run->left.evidence == EVIDENCE_SILENCE ||
+			(is_of_service(run->left.cause) && run->left.is_sure);
 	}
 	point->open = sum.items > 0 ? sum.unanswered / sum.items : 0;
 	point->answered = 1 - point->open;
@@ -366,6 +367,7 @@ struct judged_run {
 	const struct run_outcome *outcome;
 	enum lack lack;
 	unsigned own_gaps, gaps; /* the latter are those that its point confirms */
+	unsigned doubts;
 	bool is_noted, is_unsettled;
 };
 
@@ -383,16 +385,29 @@ static struct judged_run judge_run(const struct pivot *pivot, const struct point
 	if (judged.gaps == 0 && run->lack == LACK_NEVER && (meaning->traits & KPI_UNTIL_HARM) == 0) {
 		judged.gaps = 1U << GAP_OF_EVENTS;
 	} else if (judged.gaps == 0 && point->unanswered > 0 && !point->has_cause && meaning->covers == COVERS_FINISHED) {
-		judged.gaps = 1U << GAP_OF_OVERLOAD; /* only the sum of the runs shows it */
+		judged.gaps = 1U << GAP_OF_WAIT; /* only the sum of the runs shows it */
 	}
+	judged.doubts = kpi[0] != '\0' ? outcome_doubts(outcome, pivot->column, meaning) : 0;
 	return judged;
+}
+
+/* A share of the items can move by the share of the planned items that have no value. Other shares can be anything. */
+static double reach_of(const struct pivot *pivot, const struct run_outcome *run, unsigned gaps)
+{
+	const char *whole = pivot->column != NULL && pivot->column->share_of != NULL ? pivot->column->share_of : "";
+	const unsigned counted = (isnan(run->left.unserved) ? 0 : GAPS_OF_SERVICE) | 1U << GAP_OF_VALUES;
+	if ((gaps & ~counted) != 0 || pivot->meaning.covers != COVERS_FINISHED || !words_have("items decided", whole)) {
+		return 1;
+	}
+	const double n_absent = outcome_never_arrived(run);
+	return fmin((run->unanswered + run->undecided + n_absent) / (run->items + n_absent), 1);
 }
 
 static void count_cause(struct run_counts *counts, const struct point *point, const struct run_outcome *run)
 {
 	const enum cause cause = run->left.cause;
 	counts->n_causes[CAUSE_DIVERGED] += run->left.has_diverged && cause != CAUSE_DIVERGED;
-	if (is_of_service(cause) && !point->has_failed) {
+	if (is_of_service(cause) && (!point->has_failed || run->left.evidence == EVIDENCE_NONE)) {
 		counts->n_doubtful++;
 	} else if (cause != CAUSE_HALTED) {
 		counts->n_causes[cause]++;
@@ -434,9 +449,14 @@ static void add_point(struct pivot *pivot, const struct point *point, const doub
 		count_run(&pivot->counts, point, &judged);
 		cell->stops_sending |= (judged.gaps & GAPS_OF_SERVICE) != 0 && isnan(judged.outcome->left.unserved);
 		cell->gaps |= judged.gaps;
-		cell->replications[run->place].gaps |= judged.own_gaps | judged.gaps;
+		cell->doubts |= judged.doubts;
+		struct replicate *replicate = &cell->replications[run->place];
+		replicate->gaps |= judged.own_gaps | judged.gaps | judged.doubts;
+		if (replicate->gaps != 0) {
+			replicate->reach = fmax(replicate->reach, reach_of(pivot, judged.outcome, replicate->gaps));
+		}
 		if (values != NULL && pivot->counted[run->row]) {
-			double *sum = &cell->replications[run->place].value;
+			double *sum = &replicate->value;
 			*sum = n_added[run->place]++ == 0 ? values[run->row] : *sum + values[run->row];
 			cell->values[n++] = values[run->row];
 		}
@@ -500,6 +520,7 @@ void pivot_measure(struct pivot *pivot, const struct column *column, const doubl
 			.replications = cell->replications};
 		for (size_t k = 0; k < cell->n_replications; k++) {
 			cell->replications[k].gaps = 0;
+			cell->replications[k].reach = 0;
 		}
 		for (size_t k = runs->first_point[i]; k < runs->first_point[i + 1]; k++) {
 			add_point(pivot, &runs->points[k], values, n_added);

@@ -394,7 +394,7 @@ static void say_gaps(const struct caveats *caveats)
 	if (is_latency) {
 		SAY(caveats, "The latency describes only the answered items");
 		add_share_of_points(caveats, n);
-		const bool has_median = gaps == 1U << GAP_OF_OVERLOAD;
+		const bool has_median = (gaps & ~(1U << GAP_OF_OVERLOAD | 1U << GAP_OF_WAIT)) == 0;
 		ADD(caveats, "%s.",
 			caveats->brief || !has_median ? "" : "; the median `latency_p50_all_s` includes the others");
 	} else if ((pivot->meaning.covers == COVERS_EVENTS && gaps != 1U << GAP_OF_LIMIT) || gaps == 1U << GAP_OF_EVENTS) {

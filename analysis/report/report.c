@@ -168,6 +168,9 @@ static void print_endings(const struct section *section)
 			cause_words(counts, cause, counts->n_causes[cause] == 1 ? "was " : "were ", text, sizeof(text));
 		}
 	}
+	if (counts->n_doubtful > 0) {
+		text_append(text, sizeof(text), "; %zu of all runs ended in a long wait", counts->n_doubtful);
+	}
 	text_append(text, sizeof(text), ".");
 	const size_t n_skipped = n_lines(skipped);
 	for (size_t i = 0; i < n_skipped && i < SKIPPED_NAMED; i++) {

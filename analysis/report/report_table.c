@@ -79,6 +79,9 @@ static void print_endings(FILE *out, const struct run_counts *counts)
 			comma = ", ";
 		}
 	}
+	if (counts->n_doubtful > 0) {
+		fprintf(out, "; <span class=\"unfinished\">%zu ended in a long wait</span>", counts->n_doubtful);
+	}
 }
 
 static void print_row(FILE *out, const struct pivot *points, size_t point, const struct kpi_column *columns, size_t n)

@@ -188,10 +188,15 @@ static void print_never_reached(
 		pivot_instead(pivot));
 }
 
+static unsigned gaps_of(const struct group *group)
+{
+	return group->cell->gaps | group->cell->doubts;
+}
+
 /* A cell that has left work out can only be called clearly worse than a complete one. */
 static bool flatters(const struct pivot *pivot, const struct comparison *comparison)
 {
-	const unsigned a = comparison->a->cell->gaps, b = comparison->b->cell->gaps;
+	const unsigned a = gaps_of(comparison->a), b = gaps_of(comparison->b);
 	const double by = comparison->difference.mean;
 	const bool is_clear = fabs(by) > 0 && !(by * comparison->shift.mean <= 0) &&
 		(comparison->constant || fmax(comparison->holm_p, comparison->rank_holm_p) < .05);
@@ -201,7 +206,7 @@ static bool flatters(const struct pivot *pivot, const struct comparison *compari
 static void print_cut_short(
 	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
 {
-	const unsigned a = comparison->a->cell->gaps, b = comparison->b->cell->gaps;
+	const unsigned a = gaps_of(comparison->a), b = gaps_of(comparison->b);
 	print_kpi_name(data, comparison, 0, out);
 	fprintf(out, " with %s and %s: not compared, because runs with ", first, second);
 	if (a == 0 || b == 0) {

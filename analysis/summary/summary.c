@@ -268,7 +268,9 @@ static char *verdict_text(const struct summary *summary, size_t point, bool brie
 			fprintf(out, "%s%s", ftell(out) > 0 ? ", " : "", words);
 		}
 	}
-	if (counts->n_doubtful > 0) {
+	if (counts->n_doubtful > 0 && counts->n_doubtful == counts->n_runs) {
+		fputs(", ended in a long wait", out);
+	} else if (counts->n_doubtful > 0) {
 		fprintf(out, ", %zu ended in a long wait", counts->n_doubtful);
 	}
 	if (cell->undecided > 0) {

@@ -95,6 +95,7 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->note_records = run->note_records[0] == '\0' ? "" : arena_strdup(&summary->texts, run->note_records);
 	values->missing = run->missing[0] == '\0' ? "" : arena_strdup(&summary->texts, run->missing);
 	values->cause = run->left.cause;
+	values->evidence = run->left.evidence;
 	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
 	values->idle_causes = run->idle_causes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_causes);
 	values->simulated_s = value_of(summary, run, "simulated_s");
@@ -147,6 +148,7 @@ void summary_read(struct summary *summary, const struct table_schema *schema, co
 		snprintf(run.note_records, sizeof(run.note_records), "%s", text_at(schema, runs, row, "note_records"));
 		snprintf(run.missing, sizeof(run.missing), "%s", text_at(schema, runs, row, "missing_events"));
 		run.left.cause = cause_named(text_at(schema, runs, row, "unfinished_cause"));
+		run.left.evidence = evidence_named(text_at(schema, runs, row, "unfinished_evidence"));
 		summary_add(summary, &run);
 	}
 }
@@ -189,6 +191,7 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 			cells[at++].string = run->note_records;
 		}
 	}
+	cells[at++].string = evidence_name(run->evidence);
 	assert(at == summary->schemas->tables[TABLE_RUNS].n_columns);
 	block_append(rows, &summary->schemas->tables[TABLE_RUNS], cells);
 }

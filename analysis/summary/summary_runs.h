@@ -24,6 +24,7 @@ struct run_values {
 	char digest[33];
 	const char *notes, *note_records, *missing;
 	enum cause cause;
+	enum evidence evidence;
 };
 
 struct summary_cells {

@@ -143,7 +143,7 @@ static double validators_behind(const struct measured *run)
 const struct kpi_table divergence_kpis = {
 	.kpis =
 		(const struct kpi[]){
-			{KPI(SHARE, "divergence", "diverging items", divergence), .traits = KPI_OF_SYSTEM, .share_of = "items",
+			{KPI(SHARE, "divergence", "diverging items", divergence), .share_of = "items",
 				.shown = {.heading = "diverged", .decimals = 4, .not_zero = true, .not_exchanged = true},
 				.help = "share of items (with `requests`: of log positions) that two honest replicas decided "
 						"differently; a "

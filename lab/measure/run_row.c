@@ -94,6 +94,7 @@ void run_row(const struct run_request *request, const struct run_summary *summar
 			cells[at++].string = summary->note_records;
 		}
 	}
+	cells[at++].string = evidence_name(summary->left.evidence);
 	assert(at == request->schemas->tables[TABLE_RUNS].n_columns);
 }
 

@@ -41,6 +41,10 @@ static const struct column runs_unfinished[] = {
 		"for each of the `notes`, its code and the KPIs that it concerns"},
 };
 
+static const struct column runs_evidence = {YIELDED_PREFIX "unfinished_evidence", COLUMN_STRING, "",
+	"what shows a halt (stall, gave-up, silence) or an overload (saturation, backlog); none if the run only ended in a long "
+	"wait, so that a longer run may finish the work; empty for the other values of `unfinished_cause`"};
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* A growing list of columns. */
@@ -203,6 +207,7 @@ static void add_runs(
 			add_yielding(columns, runs_unfinished[k], kpis);
 		}
 	}
+	add_yielding(columns, runs_evidence, kpis);
 }
 
 static bool any_point_has_faults(const struct scenario_file *file)

@@ -25,6 +25,8 @@
 #define BACKLOG_SHARE .25
 #define BACKLOG_AGE 1.25 /* times the mean latency; a pipeline with a constant latency has no older item */
 
+#define OUTAGE_GROWTH 2 /* a wait that is this much longer than all earlier outages is no repetition of them */
+
 struct open_items {
 	double n, sum_s, oldest_s; /* their ages */
 	double n_overtaken;        /* a much later item has been answered, or only their client has missed the decision */
@@ -120,6 +122,57 @@ static enum cause cause_of_waits(const struct lab *lab, const struct open_items 
 	return open->n_overtaken > 0 && !refuses ? CAUSE_STARVED : CAUSE_OVERLOAD;
 }
 
+static double seconds_if_set(sim_time timeout_ns)
+{
+	return timeout_ns == SIM_NEVER ? 0 : sim_time_to_s(timeout_ns);
+}
+
+/* The longest silence that the timers of a live service explain. An item waits for the workload, its client turns to
+ * another validator, each faulty validator may be the next leader, and one more election may fail. With more faults than the
+ * protocol tolerates, further leaders would not help. */
+static double timeouts_s(const struct lab *lab)
+{
+	const void *settings = lab->scenario->protocol.settings;
+	const struct protocol_patience patience = protocol_patience_of(lab->protocol, settings);
+	double n_faulty = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		n_faulty += !lab->world.nodes[i].alive || lab->world.nodes[i].byzantine;
+	}
+	const double n_leaders = n_faulty <= (double)lab->scenario->n_faulty ? n_faulty + 1 : 1;
+	const double n_turns = patience.doubles ? ldexp(1, (int)fmin(n_leaders, 60)) - 1 : n_leaders;
+	return n_turns * seconds_if_set(patience.most_ns) + seconds_if_set(lab->common->client_timeout_ns) +
+		seconds_if_set(lab->app->predicted ? lab->common->deadline_ns : 0) +
+		seconds_if_set(lab->app->planned_wait_ns != NULL ? lab->app->planned_wait_ns(lab->common) : 0) +
+		seconds_if_set(lab->protocol->planned_wait_ns != NULL ? lab->protocol->planned_wait_ns(settings) : 0);
+}
+
+static enum evidence evidence_of_halt(const struct lab *lab)
+{
+	if (lab->ending.stalled) {
+		return EVIDENCE_STALL;
+	}
+	sim_time since = lab->items->waiting_since;
+	if (!has_lasting_damage(lab) && since < outages_last_end(lab->outages)) {
+		since = outages_last_end(lab->outages); /* the service needs its timeouts to recover */
+	}
+	if (lab->ending.n_holds > 0 && since < lab->ending.last_effect) {
+		since = lab->ending.last_effect; /* the workload is busy, as with a long job, and its commands are executed */
+	}
+	const double earlier_s = fmin(sim_time_to_s(outages_longest(lab->outages)), largest_usual_s(lab));
+	const double silence_s = sim_time_to_s(lab->world.now - since);
+	return silence_s > fmax(timeouts_s(lab), OUTAGE_GROWTH * earlier_s) ? EVIDENCE_SILENCE : EVIDENCE_NONE;
+}
+
+/* A fixed wait, as for a deadline, begins with an outage of its length. Only a queue lets waits grow without one. */
+static enum evidence evidence_of_overload(const struct lab *lab, const struct open_items *open)
+{
+	if (is_saturated(lab)) {
+		return EVIDENCE_SATURATION;
+	}
+	return open->oldest_s > OUTAGE_GROWTH * sim_time_to_s(outages_longest(lab->outages)) ? EVIDENCE_BACKLOG
+																						 : EVIDENCE_NONE;
+}
+
 static void judge_service(const struct lab *lab, struct unfinished *left)
 {
 	const struct packed *latencies = &lab->measure->latencies;
@@ -138,6 +191,9 @@ static void judge_service(const struct lab *lab, struct unfinished *left)
 		return; /* the limit came before the first answer */
 	}
 	left->cause = cause_of_waits(lab, &open);
+	if (left->cause != CAUSE_STARVED) {
+		left->evidence = left->cause == CAUSE_HALTED ? evidence_of_halt(lab) : evidence_of_overload(lab, &open);
+	}
 	left->is_sure = lab->ending.stalled || open.oldest_s > AGE_SURE * largest_s ||
 		(has_lasting_damage(lab) && open.oldest_s > AGE_SURE_WITH_DAMAGE * largest_s);
 	const bool has_halted = left->cause == CAUSE_HALTED && open.n > 0;
@@ -158,11 +214,15 @@ void measure_unfinished(struct lab *lab)
 	/* The rounds of a diverged training wait for updates that are no longer finite. */
 	if (left->has_diverged && (left->cause == CAUSE_NONE || !has_lasting_damage(lab))) {
 		left->cause = CAUSE_DIVERGED;
+		left->evidence = EVIDENCE_UNSTATED;
 	} else if (left->cause == CAUSE_NONE && findings->has_given_up) {
 		left->cause = CAUSE_HALTED;
 		left->from_s = sim_time_to_s(items->last_acceptance);
 	} else if (left->cause == CAUSE_NONE && lab->ending.limited) {
 		left->cause = CAUSE_LIMIT;
+	}
+	if (left->cause == CAUSE_HALTED && findings->has_given_up) {
+		left->evidence = EVIDENCE_GAVE_UP;
 	}
 	left->is_sure |= left->has_diverged || findings->has_given_up || lab->ending.limited;
 	if (lab->common->arrivals.plugin != NULL) {
@@ -243,7 +303,8 @@ const struct kpi_table unfinished_kpis = {
 			{OF_RUNS("surely_unfinished", "runs with surely unfinished work", surely), .covers = COVERS_ALL,
 				.help = "1 if the run is `unfinished`, and a rare long delay cannot explain this"},
 			{OF_RUNS("halted", "halted runs", halted), .covers = COVERS_ALL,
-				.help = "1 if the service stopped answering, and had not resumed at the end"},
+				.help =
+					"1 if the service stopped answering, and had not resumed at the end; `unfinished_evidence` says whether this was more than a long wait"},
 			{OF_RUNS("starved", "runs with starved clients", starved), .covers = COVERS_EVENTS,
 				.help = "1 if some items got no answer, while the service answered later ones"},
 			{OF_RUNS("training_diverged", "diverged runs", diverged), .covers = COVERS_EVENTS,

@@ -109,7 +109,7 @@ static struct outcome run_once(const struct round *round, const char *attacks, u
 			(search->schemas.kpis.kpis[kpi]->traits & KPI_OVERFLOWS) != 0) {
 			outcome.value = HARM_OF_GAPS;
 		}
-		const bool has_halted = summary.left.is_sure &&
+		const bool has_halted = summary.left.is_sure && summary.left.evidence != EVIDENCE_NONE &&
 			(summary.left.cause == CAUSE_HALTED || summary.left.cause == CAUSE_STARVED);
 		outcome.ending = summary.verdict == VERDICT_STALLED || (summary.verdict != VERDICT_UNSAFE && has_halted)
 			? WORST_STALLED

@@ -56,6 +56,78 @@ TEST(a_healed_outage_hides_no_later_halt)
 	expect("$SYNOD run s.yaml -q --set stop.time=38s --kpi unfinished" ONE_LINE, 0, "completed 0 ");
 }
 
+/* Raft elects a new leader after 3 s at the earliest. The two silent validators of PBFT leave no quorum. */
+TEST(a_halt_needs_a_silence_beyond_the_timeouts)
+{
+	run(BASE "validators: 3\nprotocol: {kind: raft, election_timeout: [3 s, 4 s]}\nworkload: kv\nstop: {time: 4 s}\n"
+			 "faults: [{kind: crash, nodes: [0], from: 2 s}]\n",
+		"completed, ended in a long wait");
+	expect("$SYNOD show s.h5 --csv | grep -c ',halted,.*,none$'", 0, "10");
+	expect("$SYNOD show s.h5", 0, "10 ended in a long wait");
+	claim("that: halted", "undecided", "longer runs may decide it");
+	claim("that: halted = 0", "undecided", NULL);
+	claim("that: latency_mean_s < 1 s", "undecided", "Runs ended in a long wait");
+	claim("that: unfinished", "supported", NULL);
+	run(BASE "validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nworkload: {kind: kv, client_timeout: 0.5 s}\n"
+			 "attacks: [{kind: silent, nodes: [1, 2], from: 2 s}]\nsweep: {stop.time: [3.3 s, 3.7 s]}\n",
+		"3.7 s halted at 2 s");
+	claim("that: halted, where: [stop.time=3.3 s]", "undecided", NULL);
+	claim("that: halted, where: [stop.time=3.7 s]", "supported", NULL);
+	run("validators: 3\nprotocol: raft\nworkload: {kind: jobs, arrivals: 0.2 /s, work: 1000 s, due: 9000}\nstop: {time: 30 s}\n",
+		"ended in a long wait");
+}
+
+/* A window of one request, with its round trip of 20 ms, serves 50 of the 100 requests a second. */
+TEST(an_overload_needs_a_queue)
+{
+	run(BASE "validators: 4\nprotocol: pbft\nworkload: {kind: vector, arrivals: 20 /s, quorum: n, deadline: 2 s}\n"
+			 "stop: {time: 6 s}\nfaults: [{kind: crash, nodes: [3], from: 2 s}]\n",
+		"completed, ended in a long wait");
+	claim("that: overloaded > 50 %", "undecided", "no evidence for `overloaded`");
+	run(BASE "validators: 3\nprotocol: {kind: raft, batch: 1, window: 1}\nworkload: {kind: kv, arrivals: 100 /s}\n"
+			 "stop: {time: 2 s}\n",
+		"completed, overloaded");
+	expect("$SYNOD show s.h5 --csv | grep -c ',backlog$'", 0, "10");
+	claim("that: overloaded", "supported", NULL);
+	run(DEAD_SERVER "protocol: central\nsweep: {workload.arrivals: [20 /s]}\n", "halted at");
+	claim("that: overloaded", "undecided", "Runs halted, which is no evidence");
+}
+
+#define DEAD "where: [faults.0.from=0.5 s]"
+#define THAN_LIVE DEAD ", than: [faults.0.from=9 s]"
+
+/* Two equivocating validators of four break PBFT, unless the others have crashed by then. */
+TEST(a_dead_system_is_neither_cheaper_nor_safer)
+{
+	run(BASE "validators: 4\nprotocol: pbft\nworkload: {kind: kv, clients: 4}\nstop: {time: 2 s}\n"
+			 "attacks: [{kind: equivocate, nodes: [0, 1], from: 1 s}]\nfaults: [{kind: crash, nodes: [2, 3]}]\n"
+			 "sweep: {faults.0.from: [0.5 s, 9 s]}\n",
+		"9 s unsafe");
+	claim("that: unsafe lower, " THAN_LIVE, "undecided", "Runs halted, so their `unsafe` counts only");
+	claim("that: bytes lower, " THAN_LIVE, "undecided", NULL);
+	claim("that: bytes < 1e9, " DEAD, "undecided", NULL);
+	claim("that: decided lower, " THAN_LIVE, "supported", NULL);
+	claim("that: unsafe = 0, " DEAD, "supported", NULL);
+	claim("that: safety_violations < 1, " DEAD, "supported", NULL);
+	expect("$SYNOD stats s.h5 --kpi bytes --words" ONE_LINE, 0, "not compared");
+	expect("$SYNOD stats s.h5 --kpi unsafe --worst-over faults.0.from | grep -c halted", 1, "0");
+}
+
+/* The last 4 of 20 items have no value, and no other item is corrupted. */
+TEST(a_gap_blocks_only_the_claims_that_it_could_change)
+{
+	run(BASE
+		"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, arrivals: {kind: regular, rate: 1 /s}, tolerance: 99}\n"
+		"stop: {items: 20}\nattacks: [{kind: not-a-number, count: 4, from: 16.5 s}]\n",
+		"20 % closed without a value");
+	claim("that: corruption_rate < 21 %, in: every run", "supported", "least favourable values");
+	claim("that: corruption_rate < 19 %, in: every run", "undecided", "closed items without a value");
+	claim("that: divergence < 19 %, in: every run", "undecided", "closed items without a value");
+	claim("that: mae < 100", "undecided", NULL);
+	/* 0.95 ^ 72 is the first power below 2.5 %. */
+	claim("that: unanswered_rate < 5 %", "undecided", "to claim what these runs show. The mean needs 72 such runs");
+}
+
 TEST(a_search_does_not_count_a_halted_run)
 {
 	run(DEAD_SERVER "protocol: central\nsweep: {faults.0.from: [1 s, 3 s, 10 s, 20 s]}\n"

@@ -3,7 +3,8 @@
 
 Each case has four settings. `healthy` has a slow network, `quick` a fast one, and `broken` is `quick` with a damage.
 `longer` is `quick` with twice the length. These runs alone tell which KPIs the damage cuts short: it changes them, but
-they hardly notice the loss, and they are no totals, which grow with the length."""
+they hardly notice the loss, and they are no totals, which grow with the length. A dead system must
+not save traffic either."""
 import itertools
 import json
 import math
@@ -102,6 +103,10 @@ def try_case(case):
         return None, []
     kpis, claims, wrong = [], [], []
     columns = list(rows[0])
+    # The margin of a share is in percentage points, so it must be one that the missing items could exceed.
+    shares = [kpi["name"] for kpi in json.loads(study.call("list", "kpis", "--json"))["kpis"] if kpi["unit"] == "share"]
+    missing = mean(runs["broken"], "unserved_rate")
+    points = f"{90 * missing if missing > 0 else 50:.3g} %"
     for kpi in columns[columns.index("verdict"):]:
         if not may_be_cut_short(runs, kpi, case[1]):
             continue
@@ -114,7 +119,8 @@ def try_case(case):
         if (broken < quick - .1 * abs(quick) and case[1] != "divergence") or broken <= healthy:
             continue  # the KPI shows the damage, or the finished work does not look good
         kpis.append(kpi)
-        claims += [{"that": f"{kpi} {better}", **SIDES}, {"that": f"{kpi} equal", "margin": "99 %", **SIDES},
+        claims += [{"that": f"{kpi} {better}", **SIDES},
+                   {"that": f"{kpi} equal", "margin": points if kpi in shares else "99 %", **SIDES},
                    {"that": f"{kpi} {'>' if sign > 0 else '<'} {sign * healthy}", "where": SIDES["where"]}]
         words = " ".join(study.call(*stats, "--by", "case", "--words").split())
         wrong += re.findall(f"^.*(?:{better} with broken|{worse} with healthy)", words)
@@ -122,6 +128,8 @@ def try_case(case):
             wrong.append(f"the worst case of {kpi} is not the broken one")
     if case[1] in ("silent", "crash", "server") or (case[1] == "censor" and case[0] in WITH_CLIENTS):
         claims += [{"that": that, "where": SIDES["where"]} for that in ("completed", "stalled = 0")]
+    if case[1] in ("silent", "crash", "server"):
+        claims += [{"that": f"{kpi} lower", **SIDES} for kpi in columns if kpi.endswith(("messages", "bytes"))]
     wrong += [claim["that"] for claim, result in zip(claims, study.results(claims)) if result == "supported"]
     true = {"that": "latency_mean_s lower", "where": ["case=quick"], "than": ["case=healthy"]}
     is_clear = all(a["latency_mean_s"] < b["latency_mean_s"] for a in runs["quick"] for b in runs["healthy"])

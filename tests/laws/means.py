@@ -1,4 +1,4 @@
-"""The means, intervals and counts of docs/topics/means.md, computed from `synod show --csv` as that page says."""
+"""The means, intervals and counts of docs/reference/mean-rules.md, computed from `synod show --csv` as it says."""
 from dataclasses import dataclass
 
 import numpy as np
@@ -49,7 +49,7 @@ def with_values(runs: pd.DataFrame, kpi: str) -> pd.DataFrame:
         marked=runs.verdict.isin(["stalled", "unsafe"]) | runs.unfinished_cause.isin(["halted", "starved", "overload"])
         | (runs.verdict == "limit") & (kpi not in (*VERDICTS, "items"))
         | runs.missing_events.astype(str).str.contains(kpi + "="),
-        unfinished_cause=runs.unfinished_cause.astype(str),
+        unfinished_cause=runs.unfinished_cause.astype(str).where(runs.unfinished_evidence != "none", "long wait"),
         hidden=leaves_many(planned.groupby(runs.point).transform("sum")) & of_answers)
 
 

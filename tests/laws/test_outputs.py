@@ -289,7 +289,8 @@ class Outputs:
             own = runs[runs.point == (0 if name == "none" else written.index(long_names.get(name, name)))]
             cell = cells[own.attacks.iloc[0], ]
             agree_rounded("rankings", [it for it in numbers[:3] if it != "-"], [cell.mean, *cell.shown])
-            agree("counts in rankings", numbers[3:] or [0], [((own.verdict != "completed") | (own.halted == 1)).sum()])
+            agree("counts in rankings", numbers[3:] or [0],
+                  [((own.verdict != "completed") | (own.unfinished_cause == "halted")).sum()])
             harm = np.inf if own.unfinished.any() or own.value.isna().any() else round(cell.mean, 9)
             order.append(harm)
         assert len(order) == len(cells), text

@@ -90,7 +90,7 @@ struct run_counts {
 	/* Runs with unfinished work by cause, without the halts that `stalled` already tells. */
 	size_t n_causes[CAUSES];
 	size_t n_halted_completed;        /* the halted ones among them whose verdict is `completed` */
-	size_t n_doubtful;                /* further runs that ended in a long wait, as a few healthy runs do */
+	size_t n_doubtful;                /* further runs that ended in a long wait: they lack evidence, or are few */
 	size_t n_marked;                  /* runs whose service failed, or that cut the KPI short */
 	size_t n_partial, n_noted;        /* runs whose value is cut short, or has a note */
 	size_t n_unsettled;               /* runs without a latency, since `warmup: auto` found no steady state */
@@ -126,6 +126,7 @@ struct pivot_cell {
 	bool unbounded;    /* the probability of an event that no run has seen, which has no upper bound */
 	/* Bits of enum kpi_gap (results/outcome.h). With any of them, no output may call the cell better or equal: see gaps_flatter. */
 	unsigned gaps;
+	unsigned doubts; /* further bits, which only tests and their sentences heed (outcome_doubts) */
 	/* Above 0: no drawn attacker has led, and so many replications would meet one that does. */
 	size_t n_for_leader;
 
@@ -135,7 +136,8 @@ struct pivot_cell {
 		int64_t replication;
 		size_t row;
 		double value;
-		unsigned gaps; /* of this replication alone, also doubtful ones */
+		unsigned gaps; /* of this replication alone, also doubtful ones and `doubts` */
+		double reach;  /* the most by which these gaps could move a share */
 	} * replications;
 };
 

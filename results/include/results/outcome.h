@@ -14,6 +14,23 @@ const char *cause_name(enum cause cause);
 /* CAUSE_NONE for any other text. */
 enum cause cause_named(const char *name);
 
+/* What shows a halt or an overload. Without evidence, people read that the run "ended in a long wait". */
+enum evidence {
+	EVIDENCE_UNSTATED, /* the cause is another one, or the file is older */
+	EVIDENCE_NONE,
+	EVIDENCE_STALL,
+	EVIDENCE_GAVE_UP,
+	EVIDENCE_SILENCE,
+	EVIDENCE_SATURATION,
+	EVIDENCE_BACKLOG,
+	EVIDENCES
+};
+
+/* The word in the column `unfinished_evidence`. */
+const char *evidence_name(enum evidence evidence);
+/* EVIDENCE_UNSTATED for any other text. */
+enum evidence evidence_named(const char *name);
+
 struct unfinished {
 	enum cause cause;
 	bool is_sure;      /* a rare long delay cannot explain it */
@@ -21,6 +38,7 @@ struct unfinished {
 	double from_s;     /* the beginning of the halt, or the arrival of the oldest open item; NaN: unknown */
 	double unserved;   /* the share of the planned load; NaN: the loop is closed */
 	double n_empty;    /* items that were closed without a value, except ties and abstentions */
+	enum evidence evidence;
 };
 
 /* Numbers of items are 0 if they are unknown (results/saturation.h). The texts are those of columns, and never NULL. */
@@ -62,7 +80,7 @@ enum outcome_number {
 /* The places of these columns in a table of runs; -1: it lacks one. */
 struct outcome_columns {
 	const struct table_schema *schema;
-	int numbers[OUTCOME_NUMBERS], cause, missing, notes, note_records;
+	int numbers[OUTCOME_NUMBERS], cause, evidence, missing, notes, note_records;
 };
 
 struct outcome_columns outcome_columns_of(const struct table_schema *schema);
@@ -76,13 +94,14 @@ enum kpi_gap {
 	GAP_OF_HALT,
 	GAP_OF_STARVATION,
 	GAP_OF_OVERLOAD,
+	GAP_OF_WAIT, /* a halt or an overload without evidence */
 	GAP_OF_DIVERGENCE,
 	GAP_OF_LIMIT,
 	GAP_OF_EVENTS,
 	GAP_OF_VALUES,
 	GAPS
 };
-#define GAPS_OF_SERVICE (1U << GAP_OF_HALT | 1U << GAP_OF_STARVATION | 1U << GAP_OF_OVERLOAD)
+#define GAPS_OF_SERVICE (1U << GAP_OF_HALT | 1U << GAP_OF_STARVATION | 1U << GAP_OF_OVERLOAD | 1U << GAP_OF_WAIT)
 
 /* Do so many items lack a value that an error leaves them out? The numbers may be sums over runs. */
 static inline bool leaves_empty(double n_empty, double n_items)
@@ -92,6 +111,13 @@ static inline bool leaves_empty(double n_empty, double n_items)
 
 /* The bit 1 << gap for each gap of the KPI in this run. */
 unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const struct kpi_meaning *meaning);
+/* The same for gaps that forbid a comparison, but do not make the value a bad one in a ranking: a halt cuts short a total for
+ * which less is better, and a long wait is neither surely a halt nor surely an overload. */
+unsigned outcome_doubts(const struct run_outcome *run, const struct column *kpi, const struct kpi_meaning *meaning);
+/* Is the KPI a total for which less is better, other than one that counts the unfinished work itself? */
+bool kpi_is_cost(const struct column *kpi, const struct kpi_meaning *meaning);
+/* Does the KPI count runs without asking for their evidence? */
+bool kpi_lacks_evidence(const char *kpi);
 /* Is there a gap that this run alone proves? A search has no other runs to ask. */
 bool outcome_has_sure_gap(const struct run_outcome *run, const char *kpi, const struct kpi_meaning *meaning);
 
