@@ -18,5 +18,8 @@ test('python/outputs', find_program('../laws/test_outputs.py'), args: '16', suit
 # `./dev failures` tries all cases.
 test('python/broken_twins', find_program('../laws/broken_twins.py'), args: '8', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
+# `./dev halts` tries 1,000 settings.
+test('python/halts', find_program('../laws/halts.py'), args: '27', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)
 test('python/continued_runs', find_program('../laws/continued_runs.py'), args: '16', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
