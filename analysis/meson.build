@@ -125,6 +125,10 @@ experiments_sources = files(
   'traces/story_relevance.c',
   'traces/trace_figure.c',
   'traces/trace_story.c',
+  'traces/why_events.c',
+  'traces/why_latency.c',
+  'traces/why_unanswered.c',
+  'traces/why_value.c',
 )
 inc_experiments = include_directories('effects', 'rankings', 'traces')
 libexperiments = static_library('experiments', experiments_sources,

@@ -86,6 +86,6 @@ cli_sources = files(
   'trace.c',
   'verify.c',
   'verify_changes.c',
-  'why.c', 'why_events.c', 'why_unanswered.c', 'why_value.c',
+  'why.c',
   'explore_worst.c',
 ) + [version_h, text_lines_h, source_root_h]

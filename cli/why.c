@@ -4,11 +4,10 @@
 #include "base/text_wrap.h"
 #include "command.h"
 #include "stored_run.h"
+#include "why_latency.h"
 #include "why_unanswered.h"
 #include "why_value.h"
 
-#include "lab/critical_path.h"
-#include "lab/latency_parts.h"
 #include "lab/run.h"
 #include "lab/trace.h"
 #include "scenarios/bundles.h"
@@ -32,87 +31,10 @@ static const struct option_spec options[] = {
 enum { OPTION_ITEM, OPTION_RUN, OPTION_SET, OPTION_WORST };
 
 struct why {
-	long long item;     /* -1: the slowest */
 	const char *stored; /* the file whose run is repeated; NULL: --set changes it */
-	struct path kept;
-	struct path_step *steps;
-	size_t capacity;
-	bool found;
-	struct latency_parts parts;
+	struct latency_story latency;
 	struct value_story value;
 };
-
-static void found(void *context, const struct path *path)
-{
-	struct why *why = context;
-	sim_time latency = path->accepted_ns - path->arrived_ns;
-	latency_parts_add(&why->parts, path);
-	if (why->item >= 0 ? path->item == why->item
-					   : !why->found || latency > why->kept.accepted_ns - why->kept.arrived_ns) {
-		why->steps = memory_grow(why->steps, sizeof(*why->steps), path->n_steps, &why->capacity);
-		memcpy(why->steps, path->steps, path->n_steps * sizeof(*why->steps));
-		why->kept = *path;
-		why->kept.steps = why->steps;
-		why->found = true;
-	}
-}
-
-static void node_name(uint32_t node, uint32_t n_validators, char out[16])
-{
-	snprintf(out, 16, "%c%u", node < n_validators ? 'v' : 'c', node < n_validators ? node : node - n_validators);
-}
-
-static double ms(sim_time ns)
-{
-	return (double)ns / 1e6;
-}
-
-static const char *what_of(const struct path_step *step)
-{
-	static const char *const waits[PATH_PARTS] = {[PATH_CLIENT] = "the request is not sent yet",
-		[PATH_BATCHING] = "waits for the next proposal",
-		[PATH_LEADER] = "has the request, but does not lead yet",
-		[PATH_ORDER] = "waits for other instances or the workload"};
-	if (step->what != NULL && step->what[0] != '\0') {
-		return step->what;
-	}
-	return waits[step->part] != NULL ? waits[step->part] : "";
-}
-
-static void print_item(const struct why *why, struct item_requests *requests)
-{
-	const uint32_t n_validators = requests->run.n_validators;
-	const struct path *path = &why->kept;
-	printf("item %" PRIu32 "%s took %.6f ms, from %.6f to %.6f ms\n\n", path->item,
-		why->item < 0 ? ", the slowest," : "", ms(path->accepted_ns - path->arrived_ns), ms(path->arrived_ns),
-		ms(path->accepted_ns));
-	printf("  %14s %14s  %-12s %-12s %s\n", "from ms", "took ms", "where", "part", "what");
-	for (size_t i = 0; i < path->n_steps; i++) {
-		const struct path_step *step = &path->steps[i];
-		run_events_print(&requests->events, &requests->run, path->arrived_ns, step->from_ns);
-		char node[16], peer[16] = "", where[40];
-		node_name(step->node, n_validators, node);
-		if (step->peer != NODE_NONE) {
-			node_name(step->peer, n_validators, peer);
-		}
-		snprintf(where, sizeof(where), "%s%s%s", peer, step->peer != NODE_NONE ? " -> " : "", node);
-		printf("  %14.6f %14.6f  %-12s %-12s %s\n", ms(step->from_ns), ms(step->until_ns - step->from_ns), where,
-			path_words[step->part], what_of(step));
-	}
-	run_events_print(&requests->events, &requests->run, path->arrived_ns, path->accepted_ns);
-}
-
-static void print_parts(const struct latency_parts *parts, uint64_t bundle)
-{
-	printf("\ncomposition of the mean latency over %" PRIu64 " items, %.6f ms:\n\n", bundle * parts->n_items,
-		latency_mean_ms(parts));
-	for (enum path_part part = 0; part < PATH_PARTS; part++) {
-		if (parts->sums_ns[part] > 0) {
-			printf("  %14.6f ms %5.1f %%  %-12s %s\n", latency_part_mean_ms(parts, part),
-				latency_part_percent(parts, part), path_words[part], path_help[part]);
-		}
-	}
-}
 
 static bool explain_worst(const struct value_story *value, long long run)
 {
@@ -138,30 +60,30 @@ static bool explain(
 	if (why->value.seeks_worst) {
 		return explain_worst(&why->value, run);
 	}
-	if (why->found) {
-		print_item(why, requests);
-		print_parts(&why->parts, bundle);
+	if (why->latency.found) {
+		latency_story_print(&why->latency, &requests->run, &requests->events, bundle);
 	} else if (requests->n > 0) {
 		item_requests_print(requests);
-	} else if (why->item >= n_items) {
-		complain("run %lld has no request for item %lld; it has %lld items, numbered from 0", run, why->item, n_items);
-	} else if (why->item >= 0) {
-		complain("item %lld has no answer, and no request for it was submitted to the protocol", why->item);
+	} else if (why->latency.item >= n_items) {
+		complain("run %lld has no request for item %lld; it has %lld items, numbered from 0", run, why->latency.item,
+			n_items);
+	} else if (why->latency.item >= 0) {
+		complain("item %lld has no answer, and no request for it was submitted to the protocol", why->latency.item);
 	} else if (n_waiting > 0) {
 		complain("no item was accepted in run %lld; `--item %zu` shows what the first one waited for", run, first);
 	} else {
 		complain("run %lld has no items", run);
 	}
-	if (n_waiting > 0 && why->found && why->item < 0) {
+	if (n_waiting > 0 && why->latency.found && why->latency.item < 0) {
 		printf("\n%zu item%s no answer; `--item %zu` shows what %s waited for\n", n_waiting,
 			n_waiting == 1 ? " has" : "s have", first, n_waiting == 1 ? "it" : "the first");
 	}
 	if (why->value.text != NULL) {
 		printf("\n%s", why->value.text);
-	} else if (why->value.has_values && why->item < 0) {
+	} else if (why->value.has_values && why->latency.item < 0) {
 		printf("\n`--item N` also explains the value of an item, and `--worst` the one with the largest error\n");
 	}
-	return why->found || requests->n > 0;
+	return why->latency.found || requests->n > 0;
 }
 
 /* The workload's own timers and limits can cause a wait that the protocol's steps do not explain. */
@@ -179,11 +101,11 @@ static void print_workload_notes(const struct run_summary *summary)
 
 static int answer(struct why *why, const struct scenario_file *file, long long run)
 {
-	struct item_requests requests = {.item = why->item};
+	struct item_requests requests = {.item = why->latency.item};
 	struct trace_sink sink = item_requests_sink(&requests);
-	struct path_listener listener = {why, found};
+	struct path_listener listener = {&why->latency, latency_story_hear};
 	why->value.run = &requests.run;
-	why->value.item = why->item;
+	why->value.item = why->latency.item;
 	struct run_schemas schemas;
 	run_schemas_init(&schemas, file);
 	uint64_t n_replications = (uint64_t)scenario_point(file, 0)->replications;
@@ -237,13 +159,13 @@ static void print_run(const struct scenario_file *file, long long run, long long
 
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
-	struct why why = {.item = -1, .stored = values[OPTION_SET].n == 0 ? arguments[0] : NULL};
+	struct why why = {.latency.item = -1, .stored = values[OPTION_SET].n == 0 ? arguments[0] : NULL};
 	long long number = 0;
-	if (!option_number("--item", option_last(&values[OPTION_ITEM]), 0, UINT32_MAX - 1, &why.item)) {
+	if (!option_number("--item", option_last(&values[OPTION_ITEM]), 0, UINT32_MAX - 1, &why.latency.item)) {
 		return EXIT_USAGE;
 	}
 	why.value.seeks_worst = values[OPTION_WORST].n > 0;
-	if (why.value.seeks_worst && why.item >= 0) {
+	if (why.value.seeks_worst && why.latency.item >= 0) {
 		complain("--item and --worst both choose the item: leave one out");
 		return EXIT_USAGE;
 	}
@@ -262,7 +184,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 			status = answer(&why, file, number);
 		}
 	}
-	free(why.steps);
+	latency_story_finish(&why.latency);
 	free(why.value.text);
 	scenario_close(file);
 	return status;

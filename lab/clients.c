@@ -12,6 +12,7 @@
 #include "watch/members.h"
 #include "watch/client_promises.h"
 #include "watch/watch.h"
+#include "trace/critical_path.h"
 
 #include "protocols/questions.h"
 
@@ -210,6 +211,12 @@ const struct timer_kind client_timers[] = {
 	{NULL, NULL},
 };
 
+void client_timer_acts(struct lab *lab, unsigned timer, sim_time waited_ns)
+{
+	paths_name_timer(trace_paths(lab), &client_timers[timer]);
+	world_timer_expires(&lab->world, &client_timers[timer], waited_ns);
+}
+
 void client_timer(struct node *node)
 {
 	struct lab *lab = lab_of(node);
@@ -239,7 +246,7 @@ void client_timer(struct node *node)
 			}
 			outstanding_pop(waiting);
 			if (!answered) {
-				world_timer_expires(&lab->world, &client_timers[CLIENT_TIMEOUT], lab->world.now - head.sent_at);
+				client_timer_acts(lab, CLIENT_TIMEOUT, lab->world.now - head.sent_at);
 				client_repeat(lab, node->id, head.transaction, &next);
 				if (level > 0) {
 					client_heard_nothing(lab, node->id);

@@ -102,6 +102,8 @@ void client_timer(struct node *node);
 /* The timers that share the node's timer for its client. The table ends with a NULL name. */
 enum { CLIENT_TIMEOUT, CLIENT_RECEIPT, CLIENT_PROBE, CLIENT_SEARCH };
 extern const struct timer_kind client_timers[];
+/* One of them has expired, and has work to do. */
+void client_timer_acts(struct lab *lab, unsigned timer, sim_time waited_ns);
 void clients_restart(struct lab *lab, struct node *node);
 
 /* proposer_replies.c: call it before other functions are put in front of `ops`. */

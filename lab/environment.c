@@ -13,6 +13,7 @@
 #include "viewpoints.h"
 #include "workloads/application.h"
 #include "watch/watch.h"
+#include "trace/critical_path.h"
 
 #include "attacks/on_predictions.h"
 #include "measure/kpis.h"
@@ -184,6 +185,7 @@ struct running_timer {
 	const struct app_timer *timer;
 	struct outside *outside;
 	sim_time set_ns;
+	struct workload_cause cause; /* for critical paths */
 	struct running_timer *next_free;
 };
 
@@ -196,9 +198,16 @@ static void expire(struct world *world, void *context, uint64_t subject)
 	if (timer->acts == NULL || timer->acts(outside, outside->state, subject)) {
 		world_timer_expires(world, &timer->kind, world->now - running->set_ns);
 	}
+	struct paths *paths = trace_paths(world->host);
+	if (paths != NULL) {
+		paths_add_wait(paths, (struct workload_wait){&timer->kind, running->set_ns, running->cause});
+	}
 	running->next_free = environment->free_timers;
 	environment->free_timers = running;
 	timer->expires(outside, outside->state, subject);
+	if (paths != NULL) {
+		paths->workload.handled = 0;
+	}
 }
 
 static void host_timer(struct outside *outside, const struct app_timer *timer, sim_time at_ns, uint64_t subject)
@@ -215,6 +224,9 @@ static void host_timer(struct outside *outside, const struct app_timer *timer, s
 	}
 	environment->free_timers = running->next_free;
 	*running = (struct running_timer){.timer = timer, .outside = outside, .set_ns = lab->world.now};
+	if (lab->trace != NULL && trace_paths(lab) != NULL) {
+		running->cause = paths_present_cause(trace_paths(lab));
+	}
 	world_call_at(&lab->world, at_ns, expire, running, subject);
 }
 
@@ -444,6 +456,9 @@ static transaction_id host_submit(struct outside *outside, uint32_t item, const 
 	struct world *world = &lab_in(outside)->world;
 	size_t n = gateways->n_waiting;
 	bool recurs = (outside->app->commands[command->kind].flags & COMMAND_RECURS) != 0;
+	if (lab_in(outside)->trace != NULL && trace_paths(world->host) != NULL) {
+		paths_add_command(trace_paths(world->host), command->sender, item);
+	}
 	if (!gateways->random_order || recurs) {
 		return submit(outside, item, command);
 	}

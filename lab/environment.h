@@ -21,7 +21,7 @@ struct environment {
 		uint32_t node;
 		transaction_id transaction;
 		int64_t code;
-	} refused; /* the last error answered by an external program: external_node_requests.c */
+	} refused;                         /* the last error answered by an external program: external_node_requests.c */
 	struct running_timer *free_timers; /* a list; the treasury uses that of the scenario's application */
 };
 

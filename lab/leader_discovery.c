@@ -150,7 +150,7 @@ void client_continue_search(struct lab *lab, uint32_t id)
 		return;
 	}
 	const bool is_hinted = lab->clients->policy == CLIENT_HINTED;
-	world_timer_expires(&lab->world, &client_timers[is_hinted ? CLIENT_SEARCH : CLIENT_PROBE], client->search_pause_ns);
+	client_timer_acts(lab, is_hinted ? CLIENT_SEARCH : CLIENT_PROBE, client->search_pause_ns);
 	if (is_hinted) {
 		client_ask(lab, id, transaction, next_server(lab, id, transaction_of(lab, transaction)->sent_to));
 		client->search_pause_ns *= client->search_pause_ns < SEARCH_PAUSE_MAX_NS ? 2 : 1;

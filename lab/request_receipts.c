@@ -63,7 +63,7 @@ void client_check_receipt(struct lab *lab, uint32_t id)
 	}
 	client->confirm_at = 0;
 	if (!transaction_is_answered(lab, client->confirm) && !transaction_of(lab, client->confirm)->confirmed) {
-		world_timer_expires(&lab->world, &client_timers[CLIENT_RECEIPT], wait_ns(lab, client));
+		client_timer_acts(lab, CLIENT_RECEIPT, wait_ns(lab, client));
 		client->n_unconfirmed++;
 		failover_leave(lab, id, client->believed_leader);
 		client_ask_leader(lab, id, client->confirm);

@@ -3,6 +3,7 @@
 #define LAB_MEMPOOL_MEMPOOL_INNER_H
 
 #include "mempool.h"
+#include "trace/critical_path.h"
 
 #define DOUBLINGS_MAX 3 /* of `mempool.retry` */
 
@@ -46,6 +47,7 @@ static inline void timer_acts(const struct node *node, unsigned timer, sim_time 
 	const struct tracer *tracer = node->world->tracer;
 	if (tracer != NULL && tracer->timer != NULL) {
 		tracer->timer(tracer->context, node, timer == MEMPOOL_RETRY ? MEMPOOL_TIMER_RETRY : MEMPOOL_TIMER_CLOSE);
+		paths_name_timer(trace_paths(lab_of(node)), &mempool_timers[timer]);
 	}
 	world_timer_expires(node->world, &mempool_timers[timer], waited_ns);
 }

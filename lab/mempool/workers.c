@@ -115,7 +115,7 @@ static void send_batch(struct lab *lab, struct node *node, const struct pooled_b
 
 const struct timer_kind mempool_timers[] = {
 	[MEMPOOL_BATCH_DELAY] = {mempool_close_timer, "mempool.delay"},
-	[MEMPOOL_HEADER_DELAY] = {mempool_close_timer, "mempool.headers"},
+	[MEMPOOL_HEADER_DELAY] = {"mempool headers", "mempool.headers"},
 	[MEMPOOL_RETRY] = {mempool_retry_timer, "mempool.retry"},
 	{NULL, NULL},
 };

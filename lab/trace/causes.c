@@ -25,7 +25,7 @@ const char *const path_words[PATH_PARTS] = {
 };
 
 const char *const path_help[PATH_PARTS] = {
-	[PATH_CLIENT] = "time until the client sent or repeated the request",
+	[PATH_CLIENT] = "time until the workload or its client sent or repeated the request",
 	[PATH_PROPAGATION] = "network delays of requests, proposals and replies",
 	[PATH_QUORUM] = "network delays of the last vote or certificate of each quorum",
 	[PATH_QUEUE] = "waiting for CPUs, network interfaces and connections, or delayed by a fault or attacker",
@@ -64,6 +64,8 @@ void paths_destroy(struct paths *paths)
 		free(paths->transactions);
 		free(paths->items);
 		free(paths->steps);
+		free(paths->workload.waits);
+		free(paths->workload.commands);
 		free(paths);
 	}
 }
@@ -224,6 +226,35 @@ static void accepted(struct paths *paths, uint32_t item)
 	}
 }
 
+void paths_name_timer(struct paths *paths, const struct timer_kind *timer)
+{
+	if (paths != NULL && paths->now > 0 && paths->moments[paths->now - 1].declared == NULL) {
+		paths->moments[paths->now - 1].declared = timer;
+	}
+}
+
+struct workload_cause paths_present_cause(const struct paths *paths)
+{
+	const bool is_handling = paths->now > 0 && paths->moments[paths->now - 1].at_ns == paths->lab->world.now;
+	if (paths->workload.handled == 0 && is_handling) {
+		return (struct workload_cause){.moment = paths->now};
+	}
+	return (struct workload_cause){.wait = paths->workload.handled};
+}
+
+void paths_add_wait(struct paths *paths, struct workload_wait wait)
+{
+	assert(wait.cause.wait <= paths->workload.n_waits);
+	*ADD(paths->workload.waits, paths->workload.n_waits, paths->workload.waits_capacity) = wait;
+	paths->workload.handled = (uint32_t)paths->workload.n_waits;
+}
+
+void paths_add_command(struct paths *paths, uint32_t sender, uint32_t item)
+{
+	const struct caused_command command = {paths->lab->world.now, sender, item, paths_present_cause(paths)};
+	*ADD(paths->workload.commands, paths->workload.n_commands, paths->workload.commands_capacity) = command;
+}
+
 void paths_add_event(struct paths *paths, const struct trace_event *event)
 {
 	struct node_history *party = event->node == NODE_NONE ? NULL : &paths->parties[event->node];
@@ -241,6 +272,7 @@ void paths_add_event(struct paths *paths, const struct trace_event *event)
 		break;
 	case TRACE_TIMER:
 		begin(paths, event, TRIGGER_TIMER)->timer = event->text;
+		paths_name_timer(paths, protocol_timer(paths->lab->protocol, event->timer));
 		break;
 	case TRACE_SEND:
 		sent(paths, event);

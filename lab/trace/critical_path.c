@@ -2,7 +2,9 @@
 #include "base/memory.h"
 #include "item_arrivals.h"
 #include "mempool/mempool.h"
+#include "sim/exchange.h"
 #include "watch/watch.h"
+#include "workloads/outside.h"
 #include "critical_path.h"
 
 struct walk {
@@ -12,6 +14,10 @@ struct walk {
 	uint32_t at;       /* the current moment */
 	uint64_t instance; /* that contains the answer; 0: none */
 	bool over;
+	/* Once the walk has reached a command that the workload has submitted, all earlier time belongs to one part. The walk
+	 * continues only to find the timers in it. */
+	bool is_in_workload;
+	enum path_part workload_part;
 };
 
 /* The item's latest transaction, from 1 on; 0: it has none. */
@@ -34,18 +40,64 @@ static bool is_at_worker(const struct walk *walk)
 			moment->timer == mempool_retry_timer);
 }
 
+/* The timer that has led to this moment, directly or through messages, and has expired after `since_ns`. NULL: none. */
+static const struct timer_kind *timer_behind(const struct paths *paths, uint32_t moment_i, sim_time since_ns)
+{
+	const struct moment *moment = &paths->moments[moment_i];
+	while (moment->at_ns > since_ns && moment->cause > 0) {
+		moment = &paths->moments[moment->cause - 1];
+	}
+	return moment->at_ns > since_ns && moment->trigger == TRIGGER_TIMER ? moment->declared : NULL;
+}
+
+static const char earlier_steps[] = "earlier steps of the workload";
+
+static void add_timed_step(struct walk *walk, struct path_step step)
+{
+	struct paths *paths = walk->paths;
+	step.from_ns = step.from_ns < walk->arrived ? walk->arrived : step.from_ns;
+	step.node = current(walk)->node;
+	if (step.from_ns >= step.until_ns) {
+		return;
+	}
+	if (walk->is_in_workload) {
+		step.part = walk->workload_part;
+		step.peer = NODE_NONE;
+		step.what = step.timer != NULL ? step.timer->name : earlier_steps;
+	}
+	struct path_step *next = paths->n_steps == 0 ? NULL : &paths->steps[paths->n_steps - 1];
+	if (walk->is_in_workload && next != NULL && next->part == step.part && next->what == step.what &&
+		next->timer == step.timer) {
+		next->from_ns = step.from_ns;
+		return;
+	}
+	paths->steps = memory_grow(paths->steps, sizeof(*paths->steps), paths->n_steps + 1, &paths->steps_capacity);
+	paths->steps[paths->n_steps++] = step;
+}
+
 /* Adds the step that ends at the current moment. Steps are found last first, and none begins before the item's
  * arrival. */
 static void add_step(
 	struct walk *walk, sim_time from_ns, sim_time until_ns, enum path_part part, uint32_t peer, const char *what)
 {
-	struct paths *paths = walk->paths;
-	from_ns = from_ns < walk->arrived ? walk->arrived : from_ns;
-	if (from_ns >= until_ns) {
-		return;
-	}
-	paths->steps = memory_grow(paths->steps, sizeof(*paths->steps), paths->n_steps + 1, &paths->steps_capacity);
-	paths->steps[paths->n_steps++] = (struct path_step){from_ns, until_ns, part, current(walk)->node, peer, what};
+	const bool is_wait = peer == NODE_NONE && part != PATH_STORAGE;
+	const struct timer_kind *timer = is_wait ? timer_behind(walk->paths, walk->at, from_ns) : NULL;
+	add_timed_step(walk,
+		(struct path_step){
+			.from_ns = from_ns, .until_ns = until_ns, .part = part, .peer = peer, .what = what, .timer = timer});
+}
+
+/* A step that is named after its timer. */
+static void add_timer_step(
+	struct walk *walk, sim_time from_ns, sim_time until_ns, enum path_part part, const struct timer_kind *timer)
+{
+	add_timed_step(walk,
+		(struct path_step){.from_ns = from_ns,
+			.until_ns = until_ns,
+			.part = part,
+			.peer = NODE_NONE,
+			.what = timer->name,
+			.timer = timer});
 }
 
 static void go_back(struct walk *walk, uint32_t moment)
@@ -83,7 +135,7 @@ static bool back_to_commit(struct walk *walk)
 {
 	const struct paths *paths = walk->paths;
 	const struct node_history *party = &paths->parties[current(walk)->node];
-	for (size_t i = party->n_executions; i-- > 0;) {
+	for (size_t i = party->n_executions; i-- > 0 && !walk->is_in_workload;) {
 		const struct execution *done = &party->executions[i];
 		if (paths->moments[done->committed].at_ns < walk->arrived) {
 			break;
@@ -168,11 +220,16 @@ static bool back_to_request(struct walk *walk)
 	}
 	const struct node_history *party = &walk->paths->parties[current(walk)->node];
 	sim_time known = walk->paths->moments[moment].at_ns, led = known;
+	uint32_t led_i = moment;
 	for (size_t i = 0; i < party->n_led; i++) {
 		sim_time at = walk->paths->moments[party->led[i]].at_ns;
-		led = party->led[i] <= walk->at && at > led ? at : led;
+		if (party->led[i] <= walk->at && at > led) {
+			led = at;
+			led_i = party->led[i];
+		}
 	}
 	add_step(walk, led, current(walk)->at_ns, PATH_BATCHING, NODE_NONE, "");
+	walk->at = led_i;
 	add_step(walk, known, led, PATH_LEADER, NODE_NONE, "");
 	go_back(walk, moment);
 	return true;
@@ -192,8 +249,8 @@ static bool back_to_batch(struct walk *walk)
 		last = certified <= walk->at && certified > last ? certified : last;
 	}
 	if (last > 0) {
-		add_step(
-			walk, paths->moments[last - 1].at_ns, current(walk)->at_ns, PATH_BATCHING, NODE_NONE, "mempool headers");
+		add_timer_step(walk, paths->moments[last - 1].at_ns, current(walk)->at_ns, PATH_BATCHING,
+			&mempool_timers[MEMPOOL_HEADER_DELAY]);
 		go_back(walk, last - 1);
 	}
 	return last > 0;
@@ -223,6 +280,76 @@ static bool submits_item(const struct walk *walk)
 		}
 	}
 	return false;
+}
+
+/* The cause of a command that the node has submitted at this moment, and that is for the item if `is_own`. O(log commands). */
+static struct workload_cause cause_of_command(const struct walk *walk, bool is_own)
+{
+	const struct caused_command *commands = walk->paths->workload.commands;
+	const size_t n_commands = walk->paths->workload.n_commands;
+	size_t first = 0;
+	for (size_t end_i = n_commands; first < end_i;) {
+		const size_t middle = first + (end_i - first) / 2;
+		if (commands[middle].at_ns < current(walk)->at_ns) {
+			first = middle + 1;
+		} else {
+			end_i = middle;
+		}
+	}
+	for (size_t i = first; i < n_commands && commands[i].at_ns == current(walk)->at_ns; i++) {
+		if (commands[i].sender == current(walk)->node && (!is_own || commands[i].item == walk->item)) {
+			return commands[i].cause;
+		}
+	}
+	return (struct workload_cause){0};
+}
+
+/* The latest earlier moment in which a command was submitted for the item, from 1 on; 0: none. */
+static uint32_t last_submission(const struct walk *walk)
+{
+	const struct known_transaction *transactions = walk->paths->transactions;
+	uint32_t t = first_asked(walk);
+	while (t > 0 && transactions[t - 1].submitted > walk->at) {
+		t = transactions[t - 1].next;
+	}
+	return t == 0 ? 0 : transactions[t - 1].submitted;
+}
+
+/* The workload has caused the current moment. Goes back through the timers that have set each other, such as a
+ * computation and an upload, to the event before them. A timer that repeats itself makes one step. If it serves all items,
+ * as an epoch does, the item has waited for it only since its own last command. */
+static void back_through_workload(struct walk *walk)
+{
+	const struct paths *paths = walk->paths;
+	const bool is_own = submits_item(walk);
+	const enum path_part part = is_own ? PATH_CLIENT : PATH_ORDER;
+	struct workload_cause cause = cause_of_command(walk, is_own);
+	const uint32_t last = is_own || cause.wait == 0 ? 0 : last_submission(walk);
+	const sim_time since_ns = last == 0 ? walk->arrived : paths->moments[last - 1].at_ns;
+	sim_time until_ns = current(walk)->at_ns;
+	while (cause.wait > 0 && until_ns > since_ns) {
+		const struct workload_wait *wait = &paths->workload.waits[cause.wait - 1];
+		while (wait->cause.wait > 0 && wait->set_ns > since_ns &&
+			paths->workload.waits[wait->cause.wait - 1].timer == wait->timer) {
+			wait = &paths->workload.waits[wait->cause.wait - 1];
+		}
+		const sim_time from_ns = wait->set_ns > since_ns ? wait->set_ns : since_ns;
+		add_timer_step(walk, from_ns, until_ns, part, wait->timer);
+		until_ns = from_ns;
+		cause = wait->cause;
+	}
+	const uint32_t earlier = until_ns == since_ns ? last : cause.moment;
+	if (earlier == 0 || earlier > walk->at || until_ns <= walk->arrived) {
+		add_step(walk, walk->arrived, until_ns, part, NODE_NONE, "");
+		walk->over = true;
+		return;
+	}
+	assert(paths->moments[earlier - 1].at_ns == until_ns);
+	if (!walk->is_in_workload) {
+		walk->is_in_workload = true;
+		walk->workload_part = part;
+	}
+	go_back(walk, earlier - 1);
 }
 
 /* Was the node triggered by a request for another item? */
@@ -259,7 +386,7 @@ static void step_back(struct walk *walk)
 	bool has_waited = moment->trigger == TRIGGER_TIMER && moment->cause == 0;
 	if (validator &&
 		(back_to_commit(walk) || back_to_request(walk) || back_to_batch(walk) ||
-			(is_for_other_item(walk) &&
+			(!walk->is_in_workload && is_for_other_item(walk) &&
 				back_to_last_known(walk, PATH_BATCHING, is_at_worker(walk) ? "mempool size" : "")) ||
 			(has_waited && back_to_last_known(walk, timeout_of(moment), moment->timer)))) {
 		return;
@@ -269,7 +396,11 @@ static void step_back(struct walk *walk)
 	} else if (moment->trigger == TRIGGER_TIMER) {
 		go_back(walk, moment->cause - 1);
 	} else if (moment->cause == 0) {
-		end(walk, submits_item(walk) ? PATH_CLIENT : PATH_ORDER, "");
+		back_through_workload(walk);
+	} else if (walk->paths->lab->environment->exchange != NULL && moment->kind == EXCHANGE_DEADLINE) {
+		add_timer_step(
+			walk, walk->paths->moments[moment->cause - 1].at_ns, moment->at_ns, PATH_STORAGE, &exchange_deadline);
+		go_back(walk, moment->cause - 1);
 	} else if (moment->trigger == TRIGGER_SELF) {
 		add_step(walk, walk->paths->moments[moment->cause - 1].at_ns, moment->at_ns, PATH_STORAGE, NODE_NONE,
 			trace_message_name(walk->paths->lab->protocol, moment->kind));
@@ -282,6 +413,7 @@ static void step_back(struct walk *walk)
 static void walk_back_to(struct walk *walk, sim_time until_ns)
 {
 	walk->arrived = until_ns;
+	walk->is_in_workload = false;
 	walk->over = current(walk)->at_ns <= until_ns;
 	while (!walk->over) {
 		step_back(walk);
@@ -316,6 +448,7 @@ static void walk_back_through_block(struct walk *walk, uint32_t block)
 	sim_time arrived = walk->arrived;
 	walk_back_to(walk, walk->paths->moments[block].at_ns);
 	walk->arrived = arrived;
+	walk->is_in_workload = false;
 	walk->at = block;
 	uint32_t request;
 	if (last_request(walk, false, false, &request)) {

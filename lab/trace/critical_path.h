@@ -16,7 +16,8 @@ enum trigger {
 /* The actions of a node at one event. */
 struct moment {
 	sim_time at_ns;
-	const char *timer; /* its name */
+	const char *timer;                 /* its name */
+	const struct timer_kind *declared; /* the same timer; NULL: it has no declaration */
 	uint32_t node;
 	uint32_t
 		cause; /* the moment in which the message was given away, or the timer was set without a delay, from 1 on; 0: not known */
@@ -66,6 +67,25 @@ struct known_transaction {
 	uint64_t instance;  /* that some node has executed it in */
 };
 
+/* The event in which the workload has set a timer or submitted a command. Both count from 1, and at most one is not 0. */
+struct workload_cause {
+	uint32_t wait;   /* the expiry of one of its timers */
+	uint32_t moment; /* a node's handler, in which it has executed a command, for example */
+};
+
+/* The time for which a timer of the workload has run. */
+struct workload_wait {
+	const struct timer_kind *timer;
+	sim_time set_ns;
+	struct workload_cause cause;
+};
+
+struct caused_command {
+	sim_time at_ns;
+	uint32_t sender, item;
+	struct workload_cause cause;
+};
+
 struct paths {
 	struct lab *lab;
 	const struct path_listener *listener; /* NULL: none */
@@ -87,17 +107,30 @@ struct paths {
 	sim_time sums[PATH_PARTS];
 	uint64_t n_found;
 	size_t n_certified; /* batches whose requests have their `certified` */
+	struct {
+		struct workload_wait *waits;
+		struct caused_command *commands; /* in order of time */
+		size_t n_waits, waits_capacity, n_commands, commands_capacity;
+		uint32_t handled; /* the wait whose handler is running, from 1 on; 0: none */
+	} workload;
 };
 
 struct paths *paths_create(struct lab *lab, const struct path_listener *listener);
 void paths_destroy(struct paths *paths); /* accepts NULL */
 /* Takes the events of a trace, in order. */
 void paths_add_event(struct paths *paths, const struct trace_event *event);
+/* The running handler is that of this timer, which shares the node's timer with others. Accepts NULL for `paths`. */
+void paths_name_timer(struct paths *paths, const struct timer_kind *timer);
+struct workload_cause paths_present_cause(const struct paths *paths);
+/* A timer of the workload expires. The caller clears `workload.handled` after its handler. */
+void paths_add_wait(struct paths *paths, struct workload_wait wait);
+/* The workload submits a command, which may leave only at the end of the instant. */
+void paths_add_command(struct paths *paths, uint32_t sender, uint32_t item);
 /* The rows of the table `path`. */
 void paths_table(const struct paths *paths);
 
 /* trace.c: the paths of the run, or NULL. trace_finish frees them. */
-const struct paths *trace_paths(const struct lab *lab);
+struct paths *trace_paths(const struct lab *lab);
 void trace_finish(struct lab *lab);
 
 /* critical_path.c: writes the critical path of an item that has just been accepted to paths->steps. */

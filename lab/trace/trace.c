@@ -494,7 +494,7 @@ void trace_finish(struct lab *lab)
 	}
 }
 
-const struct paths *trace_paths(const struct lab *lab)
+struct paths *trace_paths(const struct lab *lab)
 {
 	return lab->trace == NULL ? NULL : lab->trace->paths;
 }

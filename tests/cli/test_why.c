@@ -115,3 +115,34 @@ TEST(an_answered_item_stays_answered)
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
+
+#define CRASH "$SYNOD why waits.yaml --item 0 "
+
+/* Each setting is far longer than all other steps together, and has a value of its own. */
+TEST(a_wait_has_the_key_of_its_timer)
+{
+	static const char *const cases[][2] = {
+		{"--set protocol=none", "700.000000 .* deadline (.workload.deadline.)"},
+		{"--set protocol=raft", "700.000000 .* deadline (.workload.deadline.)"},
+		{"--set protocol=pbft", "of these, 700.000000 ms ended with the timer of .workload.deadline."},
+		{"--set 'workload={kind: vector, reports: sealed, seal: 600 ms}'", "600.000000 .* (.workload.seal.)"},
+		{"--set 'workload={kind: fltrain, rounds: 2, compute: 9 s}'", "9000.000000 .* (.workload.compute."},
+		{"--set 'workload={kind: fltrain, rounds: 2, quorum: n, patience: 7}'",
+			" 5[0-9]\\{3\\}[.][0-9]* .* epoch (.workload.epoch.)"},
+		{"--set 'workload={kind: jobs, work: 20 s}'", "work done (.workload.work.)"},
+		{"--set 'protocol={kind: exchange, deadline: 300 ms}'", "300.000000 .* deadline (.protocol.deadline.)"},
+		{"--set workload=requests --set mempool=batches", "200.000000 .* mempool delay (.mempool.delay.)"},
+		{"--set workload=requests --set protocol.batch_delay=40ms", "40.000000 .*proposal.* (.protocol.batch_delay.)"},
+		{"--set workload=requests --set faults.0.nodes=[0]", "client timeout (.workload.client_timeout.)"},
+		{"--set workload=requests --set faults.0.nodes=[0]", "does not lead yet.* (.protocol.view_timeout.)"},
+	};
+	write_file("waits.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: vector, quorum: n, deadline: 700 ms}\nstop: {items: 2}\n"
+		"faults: [{kind: crash, nodes: [3]}]\n");
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char command[300];
+		snprintf(command, sizeof(command), CRASH "%s | grep '%s'", cases[i][0], cases[i][1]);
+		expect(command, 0, NULL);
+	}
+	expect(CRASH "--set 'faults=[]' >out && ! grep 'workload\\.\\|protocol\\.' out", 0, NULL);
+}

@@ -4,6 +4,7 @@
 
 #include "mempool/mempool.h"
 #include "items/agents.h"
+#include "sim/exchange.h"
 #include "workloads/treasury.h"
 
 #include <stdio.h>
@@ -61,8 +62,9 @@ TEST(keys_of_workloads)
 	assert_true(n > 30);
 }
 
-TEST(keys_of_clients)
+TEST(keys_of_clients_mempools_and_the_exchange)
 {
+	check_keys(&exchange_deadline, "", NULL);
 	for (const struct timer_kind *timer = client_timers; timer->name != NULL; timer++) {
 		check_keys(timer, "", NULL);
 	}

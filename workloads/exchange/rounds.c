@@ -331,13 +331,14 @@ static void receive_value(
 	}
 }
 
+const struct timer_kind exchange_deadline = {"deadline", "protocol.deadline"};
+
 /* A deadline returns once more at the same instant, so that the values which arrive with it are in time. */
 static void handle_deadline(
 	struct exchange *exchange, struct exchange_series *series, struct node *node, const struct message *message)
 {
-	static const struct timer_kind deadline = {"deadline of a round", "protocol.deadline"};
 	if (message->extra != 0) {
-		world_timer_expires(node->world, &deadline, series->members[node->id].waits_ns);
+		world_timer_expires(node->world, &exchange_deadline, series->members[node->id].waits_ns);
 		end_round(exchange, series, node, true);
 		return;
 	}

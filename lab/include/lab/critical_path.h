@@ -6,6 +6,7 @@
 #ifndef LAB_CRITICAL_PATH_H
 #define LAB_CRITICAL_PATH_H
 
+#include "sim/timer_kind.h"
 #include "sim/types.h"
 
 #include <stddef.h>
@@ -35,6 +36,9 @@ struct path_step {
 	uint32_t node;    /* where the step ends */
 	uint32_t peer;    /* the sender; NODE_NONE: no message */
 	const char *what; /* a message's or timer's name; or "" */
+	/* The timer whose expiry has ended this wait, directly or through messages; NULL: none. It lives as long as the
+	 * scenario. */
+	const struct timer_kind *timer;
 };
 
 struct path {

@@ -6,9 +6,11 @@
 #define SIM_EXCHANGE_H
 
 #include "sim/node.h"
+#include "sim/timer_kind.h"
 
 /* In each message, `instance` is the item, and `view` the round. Only values leave their validator. */
 enum exchange_message { EXCHANGE_VALUE = MESSAGE_PROTOCOL, EXCHANGE_READY, EXCHANGE_DEADLINE };
+extern const struct timer_kind exchange_deadline; /* for which the last of them stands */
 
 enum dolev_rule { DOLEV_SYNCHRONOUS, DOLEV_ASYNCHRONOUS };
 enum link_weights { LINKS_METROPOLIS, LINKS_EQUAL };

@@ -54,7 +54,7 @@ struct epoch_gateways {
 	uint64_t what; /* the value of `what` for which the application's `happens` calls epochs_happen */
 	uint16_t kind; /* the kind of the tick among the application's commands; needs COMMAND_RECURS */
 	const struct epochs *(*of)(const void *replica);
-	struct epoch_asked *asked; /* by validator; allocated by epochs_open */
+	struct epoch_asked *asked;     /* by validator; allocated by epochs_open */
 	const struct app_timer *timer; /* calls epochs_happen, in place of `happens`; NULL: `what` is used */
 };
 

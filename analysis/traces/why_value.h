@@ -1,6 +1,6 @@
 /* Explains the value of one item: its reports, their fates, the aggregate, and the cause of its error. */
-#ifndef CLI_WHY_VALUE_H
-#define CLI_WHY_VALUE_H
+#ifndef ANALYSIS_WHY_VALUE_H
+#define ANALYSIS_WHY_VALUE_H
 
 #include "lab/trace.h"
 #include "workloads/decision_listener.h"

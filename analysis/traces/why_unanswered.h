@@ -1,6 +1,6 @@
 /* Follows the requests of one item through a run, to explain what an item without an answer waited for. */
-#ifndef CLI_WHY_UNANSWERED_H
-#define CLI_WHY_UNANSWERED_H
+#ifndef ANALYSIS_WHY_UNANSWERED_H
+#define ANALYSIS_WHY_UNANSWERED_H
 
 #include "why_events.h"
 

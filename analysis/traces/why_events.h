@@ -1,6 +1,6 @@
 /* Keeps the faults and view changes of a run, to show them between the steps of an item. */
-#ifndef CLI_WHY_EVENTS_H
-#define CLI_WHY_EVENTS_H
+#ifndef ANALYSIS_WHY_EVENTS_H
+#define ANALYSIS_WHY_EVENTS_H
 
 #include "lab/trace.h"
 
