@@ -259,6 +259,44 @@ static bool withholding_suffices(const struct telling *telling, uint32_t k)
 	return part < RANGE_QUORUM;
 }
 
+/* The number in which the aggregate is farthest from the honest reports. */
+static uint32_t worst_number(const struct telling *telling)
+{
+	const struct told_decision *told = telling->told;
+	uint32_t worst = 0;
+	for (uint32_t k = 0; k < told->dims; k++) {
+		if (fabs(told->aggregate[k] - telling->centre[k]) > fabs(told->aggregate[worst] - telling->centre[worst])) {
+			worst = k;
+		}
+	}
+	return worst;
+}
+
+/* The aggregator's f for the worst number, before a scorer lowers it. The default follows the sources that have a value. */
+static uint32_t faulty_of_item(const struct telling *telling)
+{
+	const struct range_watch *watch = telling->told->watch;
+	const uint32_t k = worst_number(telling);
+	uint32_t n_gaps = 0;
+	for (uint32_t i = 0; i < telling->told->n_reports; i++) {
+		const struct range_report *report = &telling->reports[i];
+		const bool has_gap = report->ends_at == RANGE_GAPS || (report->gaps != NULL && report->gaps[k]);
+		n_gaps += has_gap && report->sender < telling->run->n_validators;
+	}
+	if (!watch->faulty_follows_gaps || n_gaps == 0 || n_gaps == telling->run->n_validators) {
+		return watch->n_faulty;
+	}
+	return (telling->run->n_validators - n_gaps - 1) / 3;
+}
+
+/* Would the aggregator have tolerated the attackers despite the gaps, if these had not lowered its f? */
+static bool is_fault_of_default(const struct telling *telling, uint32_t k)
+{
+	struct range_watch watch = *telling->told->watch;
+	watch.faulty_follows_gaps = false;
+	return range_blame(&watch, telling->told->n_reports, k, telling->has_scorer) == RANGE_AGGREGATOR;
+}
+
 /* For a decision in which a false report has counted. NULL: the false reports are within the tolerance. */
 static const char *cause_of(const struct telling *telling)
 {
@@ -278,13 +316,11 @@ static const char *cause_of(const struct telling *telling)
 			"The scorer's mistake. The attackers that were in time were few enough for this defence. However, the scorer accepted too many of them, or rejected or discounted honest senders.",
 	};
 	const struct told_decision *told = telling->told;
-	uint32_t worst = 0;
-	for (uint32_t k = 0; k < told->dims; k++) {
-		if (fabs(told->aggregate[k] - telling->centre[k]) > fabs(told->aggregate[worst] - telling->centre[worst])) {
-			worst = k;
-		}
-	}
+	const uint32_t worst = worst_number(telling);
 	const enum range_part part = range_blame(told->watch, told->n_reports, worst, telling->has_scorer);
+	if (part == RANGE_GAPS && is_fault_of_default(telling, worst)) {
+		return "The default `aggregator.faulty`. It is less than a third of the sources that have a value, so gaps lower it. State a number, or `attackers` for their true number.";
+	}
 	if (part == RANGE_SCORER && !telling->has_scorer) {
 		return "`workload.reputation`, which distrusted honest senders.";
 	}
@@ -324,8 +360,11 @@ static void print_cause(const struct telling *telling, uint32_t n_false, bool is
 								: ", and there is no scorer");
 	} else {
 		fprintf(out, "bound:      The aggregator tolerates attackers that %s", bound);
-		if (strstr(bound, "aggregator.faulty") != NULL) {
-			fprintf(out, " (%u if all senders count)", telling->told->watch->n_faulty);
+		const uint32_t n_faulty = telling->told->watch->n_faulty;
+		if (strstr(bound, "aggregator.faulty") != NULL && faulty_of_item(telling) < n_faulty) {
+			fprintf(out, " (f was %u for this item, and is %u without gaps)", faulty_of_item(telling), n_faulty);
+		} else if (strstr(bound, "aggregator.faulty") != NULL) {
+			fprintf(out, " (%u if all senders count)", n_faulty);
 		}
 		fprintf(out, "%s.\n", telling->told->watch->common->before != MIXING_NONE ? ", after these steps" : "");
 	}

@@ -13,6 +13,7 @@
 #include "tables/cells.h"
 #include "tables/csv.h"
 #include "tables/take_columns.h"
+#include "workloads/items.h"
 #include "workloads/readings_outline.h"
 #include "workloads/rule_context.h"
 #include "workloads/workload.h"
@@ -311,14 +312,20 @@ static bool is_candidate(const struct plugin_value *rule, bool classes)
 		(plugin_declares(rule, "is a mean") || plugin_declares(rule, "stays within the honest range"));
 }
 
-/* The rule as the sweep names it. With fewer than four validators, the default f is 0, and a rule that removes f reports has to
- * be told of the study's liar. NULL: there are too few reports for this. */
+/* The rule as the sweep names it. The default f is less than a third of an item's reports. It is therefore too small with
+ * gaps, or with fewer than four validators, and a rule that removes f reports has to be told of the study's attackers.
+ * NULL: there are too few reports for this. */
 static const char *aggregator_text(struct study *study, const struct plugin_value *rule, uint32_t n_validators)
 {
 	const char *facts = rule->plugin->facts;
 	struct fact fact;
-	if (n_validators >= 4 || !fact_next(&facts, "removes nothing", &fact)) {
+	if (!fact_next(&facts, "removes nothing", &fact)) {
 		return rule->plugin->name;
+	}
+	if (n_validators >= 4) {
+		const struct items_data *data = items_of((const void *)scenario_point(study->file, 0)->workload.plugin)->data;
+		const bool has_gaps = data->has_gaps || data->n_partial_vectors > 0;
+		return draft_format(&study->draft, has_gaps ? "{kind: %s, faulty: attackers}" : "%s", rule->plugin->name);
 	}
 	const struct workload_common *workload = scenario_point(study->file, 0)->workload.settings;
 	const uint32_t n_needed = aggregator_n_min(rule, 1);

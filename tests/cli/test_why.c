@@ -146,3 +146,22 @@ TEST(a_wait_has_the_key_of_its_timer)
 	}
 	expect(CRASH "--set 'faults=[]' >out && ! grep 'workload\\.\\|protocol\\.' out", 0, NULL);
 }
+
+/* Ten sources have f = 3, and nine have f = 2. Three attackers are too many only for the latter. */
+TEST(gaps_lower_the_default_f)
+{
+	write_file("ten.csv",
+		"truth,a,b,c,d,e,f,g,h,i,j\n5.5,5.5,5.4,5.6,5.5,5.4,5.6,5.5,5.4,5.6,\n"
+		"6.5,6.5,6.4,6.6,6.5,6.4,6.6,6.5,6.4,6.6,6.5\n");
+	write_file("ten.yaml",
+		"protocol: none\nworkload: {kind: readings, data: ten.csv, quorum: n}\naggregator: trimmed-mean\n"
+		"attacks: [{kind: targeted, offset: 50, nodes: [0, 1, 2]}]\n");
+	expect("$SYNOD why ten.yaml --worst | tr -s ' \\n' ' '", 0,
+		"(f was 2 for this item, and is 3 without gaps). cause: The default `aggregator.faulty`.");
+	expect("$SYNOD why ten.yaml --item 0 --set aggregator.faulty=attackers | tr -s ' \\n' ' '", 0,
+		"(3 if all senders count). The attacked reports that counted are within this bound");
+	expect(
+		"$SYNOD new study --data ten.csv >said && $SYNOD run study.yaml -q -o study.h5 --set replications=3 >said && "
+		"$SYNOD why study.h5 --run 24 --item 0 | tr -s ' \\n' ' '",
+		0, "(3 if all senders count). The attacked reports that counted are within this bound");
+}
