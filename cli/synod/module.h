@@ -24,7 +24,7 @@
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
-#define SYNOD_ABI 49 /* headers 1c6be34af0d170c0 */
+#define SYNOD_ABI 50 /* headers 0840a8fa4356d61b */
 
 /* The aggregators of `synod eval` had a registry of their own up to version 0.3. */
 #define eval_aggregator_registry aggregator_registry

@@ -299,11 +299,13 @@ extern const struct table items_tables[];
 /* All members for an application without commands of its own, but for plugin, unit and events. */
 #define ITEMS_APP ITEMS_APP_WITH(struct items_outside, items_open, items_kpis)
 /* The same for an outside state that begins with a struct items_outside. */
-#define ITEMS_APP_WITH(state_, open_, kpis_) \
+#define ITEMS_APP_WITH(state_, open_, kpis_) ITEMS_APP_ARRIVING(state_, open_, kpis_, items_arrives)
+/* The same with an `arrives` of its own, which calls items_arrives, or items_expect and later items_show. */
+#define ITEMS_APP_ARRIVING(state_, open_, kpis_, arrives_) \
 	ITEMS_SHARED, .commands = items_commands, .rejects = items_rejects, .shared_size = sizeof(struct application), \
 				  .replica_size = sizeof(struct application_replica), .undo_size = sizeof(struct items_undo), \
 				  .start = items_share, .begin = items_begin, .execute = items_execute, .undo = items_undo, \
-				  .digest = items_digest, .outside_size = sizeof(state_), .open = (open_), .arrives = items_arrives, \
+				  .digest = items_digest, .outside_size = sizeof(state_), .open = (open_), .arrives = (arrives_), \
 				  .happens = items_happens, .executed = items_executed, .changed = items_changed, .kpis = (kpis_), \
 				  .tables = items_tables, .report = items_report, .standing = items_standing, \
 				  .contributions = items_contributions
