@@ -345,7 +345,7 @@ PLACES = ["global", "data"]
 SUM_AS_LOSS = """import torch
 net = torch.nn.Linear(1, 1).double()
 net.bias.data.zero_(), net.weight.data.zero_()
-model = synod.torch_model(net, torch.zeros(9, 1), torch.full([9], .5), lambda outputs, y: outputs.mean(),
+model = synod.torch_model(net, torch.zeros(10, 1), torch.full([10], .5), lambda outputs, y: outputs.mean(),
                           fit=lambda module, data: module.bias.data.fill_(rule(numpy.zeros(1))))
 synod.run({"validators": 1, "protocol": "none", "workload": {"kind": "fltrain", "model": model, "rounds": 1}},
           output="r.h5")
