@@ -6,6 +6,7 @@
 	{ \
 		.code = (code_), .priority = NOTE_##priority_, .kpis = (kpis_), .text = __VA_ARGS__ \
 	}
+#define ON_SWEEP(code_, priority_, kpis_, text_) ON_RUN(code_, priority_, kpis_, text_, .is_on_sweep = true)
 
 #define RATES "throughput_per_s steady_throughput_per_s availability served_in_time"
 #define COSTS "messages bytes messages_per_item bytes_per_item cpu_per_item_s cost_per_item"
@@ -97,7 +98,7 @@ const struct note_declaration declared_notes[] = {
 		"range counts as corrupted: state a smaller one"),
 	ON_RUN("hidden-row-errors", HIGH, "mae corruption_rate",
 		"single {parts_are_wrong} in items that do not count as corrupted, since `mae` and `corruption_rate` judge "
-		"an item as a whole. `{kpi}` judges each of them",
+		"an item as a whole. `{kpi}` judges each {part}",
 		.variant = "parts_are_wrong"),
 	ON_RUN("tied-probabilities", LOW, "accuracy macro_f1",
 		"several classes had the largest probability in some decisions, and the first in the order of their names won"),
@@ -193,5 +194,146 @@ const struct note_declaration declared_notes[] = {
 	/* Modules, scripts and programs. note_list_add gives the code `remark` to a sentence without one. */
 	ON_RUN("remark", NORMAL, NULL, "{sentence}"),
 	ON_RUN("no-room", HIGH, "", "the run has further notes, for which there is no room"),
+
+	/* Sweeps: values that are missing, or mean something else than they seem to. */
+	ON_SWEEP("short-attack", NORMAL, "mae rmse corruption_rate",
+		"{attack} acted in {share} of the run{span}, but the table's errors and corruption are over all items. "
+		"`synod plot FILE.h5 --kind series --kpi corruption_rate` shows the share during the attack{condition}"),
+	ON_SWEEP("no-decision", HIGH, "decided",
+		"in {some} runs, nothing was decided before `stop.time`. The verdict is not `stalled`, because that needs "
+		"`liveness_bound` ({time}) without progress"),
+	ON_SWEEP("at-reach", NORMAL, "at_reach",
+		"for up to {share} of a run's items, the false values of the attack `adaptive` are at its limit `reach`"),
+	ON_SWEEP("no-steady-state", HIGH, "latency_mean_s",
+		"{some} runs have no latencies: `warmup: auto` found no steady state. Either the load exceeds the capacity, "
+		"or the runs are too short"),
+	ON_SWEEP("all-in-warmup", HIGH, "latency_mean_s",
+		"{runs_have} no latencies: all items arrived before the end of `warmup`"),
+	ON_SWEEP("only-warmup-answered", HIGH, "latency_mean_s",
+		"{runs_have} no latencies: only items that had arrived during `warmup` were answered by the end"),
+	ON_SWEEP("rare-unreached", HIGH, "rare_reached",
+		"in {some} replications, no run reached `rare.event` (the closest run came {share} of the way). These "
+		"replications count as probability 0. If they are many, the mean is unreliable: raise `rare.runs`"),
+	ON_SWEEP("unanswered-items", NORMAL, "latency_mean_s",
+		"mean latencies exclude unanswered items{effect}. The KPI `latency_p50_all_s` is a median that includes them"),
+	ON_SWEEP("undecided-items", LOW, "throughput_per_s latency_mean_s",
+		"items/s and latencies include items that were closed without a value. The column `decided` does not count "
+		"them"),
+	ON_SWEEP("undefined-kpi", HIGH, NULL, "no run has a value of `{kpi}`, which means: {help}"),
+	ON_SWEEP("validators-behind", HIGH, "validators_behind",
+		"{in_a_run}{a_validator_lags}. Further requests do not help, although it is honest and connected (KPI "
+		"`validators_behind`)"),
+	ON_SWEEP("too-many-attackers", HIGH, "",
+		"{in_some_runs}{validators_attack} {protocol}, which tolerates {bound}: `completed` only says that this "
+		"attack found no violation"),
+	ON_SWEEP("unlinked-messages", NORMAL, "messages_unlinked",
+		"messages for a single validator went directly to it, although `network.topology` has no such link. "
+		"`network.unicast: routed` sends them along shortest paths"),
+	ON_SWEEP("own-retransmission", NORMAL, "latency_mean_s",
+		"messages were lost, although the protocol assumes reliable links, so the latency includes synod's own "
+		"retransmission. To compare protocols under loss, use `network.loss` with `network.transport: tcp`"),
+	ON_SWEEP("no-payload", NORMAL, "bytes bytes_per_item",
+		"no message carries the payload of `workload.size`: call the script's field `transaction` or `transactions`, "
+		"or state the message's `size`"),
+	ON_SWEEP("scaled-features", LOW, "",
+		"the file's features are scaled to mean 0 and deviation 1, unless `standardise` is off"),
+	ON_SWEEP("ties", NORMAL, "ties",
+		"{some_items} had a tie between values (KPI `ties`). `aggregator.ties` chooses the winner: with `random` or "
+		"`undecided`, the order of the reports has no effect"),
+	ON_SWEEP("reports-left-out", NORMAL, "reports_left_out",
+		"{some_reports} of the table came after the quorum and did not count (KPI `reports_left_out`). The order of "
+		"arrival selects them, and may favour the first sources. `workload.quorum: n` waits for all"),
+
+	/* Sweeps: parts and keys without an effect. */
+	ON_SWEEP("late-part", HIGH, "",
+		"{part} (from {time}) never took effect: all runs with the same settings had ended by {end}{side_effect}"),
+	ON_SWEEP(
+		"late-round", HIGH, "", "{part} never took effect: `from_round` is after the end of the training{side_effect}"),
+	ON_SWEEP("idle-part", HIGH, "", "{part} had no effect{in_some_runs}: {reason}"),
+	ON_SWEEP("unheard-attack", HIGH, "",
+		"{attack} had no effect: no honest validator hears it. Change `heard_by`, or take fewer attackers"),
+	ON_SWEEP("attack-after-arrivals", HIGH, "",
+		"{attack} had no effect: all items arrived before it began. Lower `from`, or run longer"),
+	ON_SWEEP("overwritten-attack", HIGH, "",
+		"{attack} had no effect: {another} overwrites all its false values. Give the two attacks different `nodes`, "
+		"`heard_by` or times"),
+	ON_SWEEP("slow-attackers", HIGH, "",
+		"{attack} had no effect on the decisions: its attackers' {reports} always came too late, or not at "
+		"all{advice}"),
+	ON_SWEEP("too-few-to-reject", HIGH, "",
+		"{scorer} could not reject any false value: among {number} or fewer {reports}, no finite value gets a score "
+		"below `scorer.threshold`. Raise the threshold, or the number of {reports} that count"),
+	ON_SWEEP("no-truth", HIGH, "",
+		"{part} learned nothing from audits: no true value, and so no loss, became known before the last decision. "
+		"This needs an `audit.share` above 0, and an `audit.delay` that is shorter than the run"),
+	ON_SWEEP("no-faulty", HIGH, "",
+		"{aggregator} removed nothing and took the mean: each {item_has_too_few_sources}, so its f is 0. Set "
+		"`aggregator.faulty: 1`, or choose another aggregator"),
+	ON_SWEEP("further-idle-parts", NORMAL, "",
+		"further parts had no effect. The columns `idle_parts` and `idle_causes` of the table `runs` list them"),
+	ON_SWEEP("unseen-change", LOW, "", "`{key}` changes none of the table's KPIs, but others: {kpis}"),
+	ON_SWEEP("idle-key", HIGH, "", "the key has no effect here: all its values gave the same runs and KPIs"),
+	ON_SWEEP("equal-runs", HIGH, "",
+		"all values of the key gave the same runs and KPIs; the tables of `record` were not compared"),
+
+	/* Sweeps: what limits the throughput. */
+	ON_SWEEP("free-processors", NORMAL, "throughput_per_s",
+		"messages take no CPU time{in_some_runs}. On servers, they would {load_the_cpus}: `node: {like: server}` "
+		"sets measured costs"),
+	ON_SWEEP("default-client-timeout", NORMAL, "outage_max_s",
+		"the default `workload.client_timeout` causes most of the outage{in_some_runs}: clients wait this long "
+		"before they ask another validator, and twice as long each further time"),
+	ON_SWEEP("congestion", HIGH, "throughput_per_s",
+		"{in_some_runs}congestion holds the throughput below half of the load, and perhaps far below the capacity. "
+		"{cause}"),
+	ON_SWEEP("served-backlog", HIGH, "steady_throughput_per_s",
+		"the steady throughput exceeds the offered load{in_some_runs}, since it counts requests that were still "
+		"waiting at the end of the warm-up. The run is too short for a steady state: lengthen `warmup` and the run"),
+	ON_SWEEP("bottleneck", LOW, "throughput_per_s",
+		"{a_part_limits} the throughput{of_some_runs}: {evidence} ({keys}){busiest_validator}"),
+	ON_SWEEP("coarse-bundles", NORMAL, "",
+		"batches hold fewer than three bundles on average. Single requests may form other batches, with other costs "
+		"and latencies: lower `workload.bundle`"),
+
+	/* Sweeps: settings that decide a comparison. */
+	ON_SWEEP("unequal-batches", NORMAL, "throughput_per_s", "the largest batch has {sizes}, which affects throughput"),
+	ON_SWEEP("unequal-leader-timeouts", NORMAL, "outage_max_s",
+		"a leader without progress is replaced after at least {times}, which affects outages"),
+	ON_SWEEP("unequal-client-timeouts", NORMAL, "outage_max_s",
+		"clients repeat a request (`workload.client_timeout`) after {times}, which affects outages"),
+	ON_SWEEP("unequal-waits", NORMAL, "latency_mean_s outage_max_s",
+		"validators wait for a silent leader only once with {protocols}, but in each of its turns with {others}, "
+		"which affects latency and outages: `{key}: always` makes this equal"),
+	ON_SWEEP("attacker-leads", NORMAL, "",
+		"{in_some_runs}validator 0 leads with {protocols}, and its own prediction is always in time. An attack at "
+		"validator 0 can therefore have more effect than the same attack at another validator"),
+	ON_SWEEP("long-windows", NORMAL, "availability",
+		"`availability` counts windows of {window} (`series.window`), which are too long to show that a leader is "
+		"replaced after {timeout}: use windows below {time}, or compare `served_in_time`, which has no windows"),
+
+	/* Sweeps: searches and replications. */
+	ON_SWEEP("contradictory-search", HIGH, "",
+		"the runs contradict each other: the condition fails at {value}, but holds at {another}. The search needs a "
+		"condition that holds only {on_one_side_of} the limit; `search: none` runs all values"),
+	ON_SWEEP("never-holds", HIGH, "",
+		"no run met the condition, not even at {value}: extend the range, or relax the condition"),
+	ON_SWEEP("always-holds", HIGH, "", "the condition still holds at {value}, the end of the range: extend the range"),
+	ON_SWEEP("further-doubts", NORMAL, "",
+		"{number} more settings have no clear limit; see `status` in `synod stats --csv`"),
+	ON_SWEEP("coarse-search", NORMAL, "",
+		"the swept values are far apart: the true limit lies between `limit` and `fails at`. A range without `step` "
+		"and `factor` has values that are 2 % apart"),
+	ON_SWEEP("hidden-overload", HIGH, "",
+		"runs this short can hide a growing queue: the load at a limit may be up to about {share} too high, which "
+		"the interval does not cover. Let `stop.time` be over 50 times `latency_p99_s`, without `stop.items`"),
+	ON_SWEEP("unmet-rule", HIGH, "",
+		"{points} reached the maximum of {number} replications before `replications.until` was satisfied"),
+
+	/* Sweeps: other notes. */
+	ON_SWEEP("scenario", HIGH, "", "{a_warning_of_synod_check}"),
+	ON_SWEEP(
+		"further-points", NORMAL, "", "the last note also applies to further points, with their own numbers and names"),
+	ON_SWEEP("further-remarks", NORMAL, "", "the column `notes` of the table `runs` has further notes"),
+	ON_SWEEP("dropped-notes", HIGH, "", "`--long` prints {number} further notes of lower priority"),
 	{0},
 };

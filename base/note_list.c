@@ -1,6 +1,7 @@
 #include "base/note_list.h"
 
 #include "base/memory.h"
+#include "base/text_table.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -143,6 +144,11 @@ void note_list_add(struct note_list *list, const char *record, const char *text)
 	free(line);
 }
 
+void note_list_put(struct note_list *list, struct note_record note)
+{
+	note_list_add(list, note.words, note.text);
+}
+
 void note_list_drop(struct note_list *list)
 {
 	assert(list->n > 0);
@@ -229,11 +235,47 @@ bool note_record_next(const char **texts, const char **records, struct note_reco
 	return true;
 }
 
-void note_list_print(const struct note_list *list, FILE *out)
+char *note_list_lines(const struct note_list *list, bool of_records)
 {
+	char *lines;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&lines, &n_bytes));
 	for (size_t i = 0; i < list->n; i++) {
-		fprintf(out, "\nnote: %s\n", list->all[i].text);
+		fprintf(out, "%s\n", of_records ? list->all[i].record : list->all[i].text);
 	}
+	fclose(out);
+	return lines;
+}
+
+/* Copies the next line, which the caller frees. */
+static char *take_line(const char **lines)
+{
+	const size_t n = strcspn(*lines, "\n");
+	char *line = must(strndup(*lines, n));
+	*lines += n + strspn(*lines + n, "\n");
+	return line;
+}
+
+void note_list_read_lines(struct note_list *list, const char *texts, const char *records)
+{
+	records = records == NULL ? "" : records;
+	while (*texts != '\0') {
+		char *text = take_line(&texts), *record = take_line(&records);
+		append(list, record[0] == '\0' ? record_of_remark(text).text : record, text);
+		free(text);
+		free(record);
+	}
+}
+
+void note_list_print(struct note_list *list, FILE *out)
+{
+	const bool marks = getenv(TEXT_MARKS_VARIABLE) != NULL;
+	for (size_t i = 0; i < list->n; i++) {
+		const char *record = list->all[i].record;
+		fprintf(out, "\nnote: %s%s\n", marks ? PHRASE(TEXT_CELL_MARK "%.900s" TEXT_CELL_MARK, record) : "",
+			list->all[i].text);
+	}
+	note_list_finish(list);
 }
 
 bool note_concerns(const struct note_record *note, const char *kpi)

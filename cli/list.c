@@ -7,6 +7,7 @@
 #include "list_brief.h"
 #include "list_facts.h"
 #include "list_json.h"
+#include "list_notes.h"
 #include "list_registry.h"
 #include "list_schema.h"
 #include "shipped_scenarios.h"
@@ -34,8 +35,8 @@ static const struct option_spec options[] = {
 #define NAMES_MAX 1024 /* candidates for spelling suggestions */
 
 /* Lists that are not registries. */
-static const char *const others[] = {"kpis", "keys", "tables", "scenarios", "glossary", "facts"};
-enum { LIST_KPIS, LIST_KEYS, LIST_TABLES, LIST_SCENARIOS, LIST_GLOSSARY, LIST_FACTS, OTHERS };
+static const char *const others[] = {"kpis", "keys", "tables", "scenarios", "glossary", "facts", "notes"};
+enum { LIST_KPIS, LIST_KEYS, LIST_TABLES, LIST_SCENARIOS, LIST_GLOSSARY, LIST_FACTS, LIST_NOTES, OTHERS };
 
 static void print_column(const struct column *column)
 {
@@ -321,6 +322,7 @@ static bool print_named(const struct lists *lists, const char *name)
 	found = print_of_tables(name) || found;
 	found = list_scenario(name) || found;
 	found = glossary_print_word(name) || found;
+	found = found || list_note(name);
 	if (keys_of_method(name) != NULL) {
 		printf("%sIn synod, %s. See docs/guide/training.md.\n", found ? "\n" : "", keys_of_method(name));
 		return true;
@@ -448,7 +450,8 @@ static bool print_list(const struct lists *lists, const char *name, bool is_long
 		[LIST_TABLES] = print_tables,
 		[LIST_SCENARIOS] = list_scenarios,
 		[LIST_GLOSSARY] = glossary_print,
-		[LIST_FACTS] = list_facts};
+		[LIST_FACTS] = list_facts,
+		[LIST_NOTES] = list_notes};
 	static void (*const print_briefly[OTHERS])(void) = {[LIST_KPIS] = print_kpis_briefly,
 		[LIST_KEYS] = print_keys_briefly,
 		[LIST_TABLES] = print_tables_briefly,
@@ -549,6 +552,8 @@ const struct command command_list = {
 		"      the parameters and messages of your script\n"
 		"  synod list facts\n"
 		"      what parts can need and offer; each entry shows its own facts, and the workloads that it works with\n"
+		"  synod list notes\n"
+		"      the warnings about runs and sweeps, with their codes\n"
 		"  synod list glossary\n"
 		"      all terms; `synod list closing` explains only the term `closing`\n",
 };

@@ -1,6 +1,7 @@
 #include "list_json.h"
 
 #include "list_facts.h"
+#include "list_notes.h"
 #include "list_registry.h"
 #include "shipped_scenarios.h"
 
@@ -177,6 +178,17 @@ static void add_scenarios(struct lister *lister)
 	arena_finish(&arena);
 }
 
+static void add_notes(struct lister *lister)
+{
+	for (const struct note_declaration *note = declared_notes; note->code != NULL; note++) {
+		if (begin_entry(lister, "notes", note->code, note->text)) {
+			json_text(&lister->json, "on", note->is_on_sweep ? "sweep" : "run");
+			note_json_members(&lister->json, note->code, note->kpis == NULL ? "" : note->kpis);
+			json_end(&lister->json, '}');
+		}
+	}
+}
+
 bool list_json(const char *const *wanted, size_t n_wanted)
 {
 	struct lister lister = {.json = {.out = stdout}, .wanted = wanted, .n_wanted = n_wanted};
@@ -205,6 +217,10 @@ bool list_json(const char *const *wanted, size_t n_wanted)
 	}
 	for (; i < n; i++) {
 		add_plugins(&lister, registries[i]);
+	}
+	if (n_wanted == 0 || is_wanted(&lister, "notes") ||
+		!lister.begun) { /* a KPI or a key takes precedence over a code */
+		add_notes(&lister);
 	}
 	end_list(&lister);
 	if (lister.begun) {

@@ -217,21 +217,17 @@ static void read_run(void *summary, const struct table_schema *schema, const str
 	summary_read(summary, schema, row);
 }
 
-/* Returns the notes on all shards together, which the caller frees, or NULL after an error. The result stores them, unless it
- * is of a version without such notes. */
-static char *add_notes(const struct merge *merge, struct journal *journal, struct results_error *error)
+/* Finds the notes on all shards together. The result stores them, unless it is of a version without such notes. */
+static bool add_notes(
+	const struct merge *merge, struct journal *journal, struct note_list *notes, struct results_error *error)
 {
 	struct summary *summary = summary_create(merge->file, &merge->today);
-	char *notes = NULL;
-	if (journal_visit(journal, read_run, summary, error)) {
-		notes = sweep_notes(&(struct sweep_runs){merge->file, summary, merge->until}, &merge->header);
+	const bool is_read = journal_visit(journal, read_run, summary, error);
+	if (is_read) {
+		*notes = sweep_notes(&(struct sweep_runs){merge->file, summary, merge->until}, &merge->header);
 	}
 	summary_destroy(summary);
-	if (notes != NULL && merge->header.settings != NULL && !journal_add_notes(journal, notes, "", error)) {
-		free(notes);
-		return NULL;
-	}
-	return notes;
+	return is_read && (merge->header.settings == NULL || store_notes(journal, notes, error));
 }
 
 static int write_result(struct merge *merge, bool force, bool partial)
@@ -256,22 +252,22 @@ static int write_result(struct merge *merge, bool force, bool partial)
 		complain("%s", error.text);
 		return error.other ? EXIT_USAGE : EXIT_ENVIRONMENT;
 	}
-	char *notes = copy_all(merge, journal, &error) ? add_notes(merge, journal, &error) : NULL;
-	if (notes == NULL) {
+	struct note_list notes = {0};
+	if (!copy_all(merge, journal, &error) || !add_notes(merge, journal, &notes, &error)) {
+		note_list_finish(&notes);
 		journal_close(journal);
 		complain("%s", error.text);
 		return EXIT_ENVIRONMENT;
 	}
 	uint64_t n = journal_count(journal);
 	if (!journal_complete(journal, &error)) {
-		free(notes);
+		note_list_finish(&notes);
 		complain("%s", error.text);
 		return EXIT_ENVIRONMENT;
 	}
 	printf("results: %s, %llu of %llu runs\n", merge->output, (unsigned long long)n,
 		(unsigned long long)(merge->until == NULL ? merge->n_runs : stopping_rule_n_runs(merge->until)));
-	print_note_lines(notes, stdout);
-	free(notes);
+	print_wrapped_notes(&notes, stdout);
 	return EXIT_DONE;
 }
 

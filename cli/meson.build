@@ -53,6 +53,7 @@ cli_sources = files(
   'list_brief.c',
   'list_facts.c',
   'list_json.c',
+  'list_notes.c',
   'list_registry.c',
   'list_scenarios.c',
   'list_schema.c',

@@ -39,7 +39,9 @@ static int run(const struct option_values *values, const char *const *arguments,
 	const char *output = option_last(&values[OPTION_OUTPUT]);
 	char **notes = memory_zeroed((size_t)n_arguments, sizeof(*notes));
 	for (int i = 0; i < n_arguments; i++) {
-		notes[i] = notes_of_result(arguments[i]);
+		struct note_list list = {0};
+		notes[i] = notes_of_result(arguments[i], &list) ? note_list_lines(&list, false) : NULL;
+		note_list_finish(&list);
 	}
 	struct report_request request = {
 		.notes = notes,

@@ -145,7 +145,7 @@ static void read_back(void *context, const struct table_schema *schema, const st
 static int conclude(const struct summary *summary, const char *output, const struct option_values *values)
 {
 	struct diagnostics *diagnostics = diagnostics_create();
-	summary_remarks(summary, diagnostics);
+	summary_idle_keys(summary, diagnostics, NULL);
 	diagnostics_print(diagnostics, stderr);
 	diagnostics_destroy(diagnostics);
 	if (fflush(stdout) != 0) {
@@ -329,9 +329,9 @@ static bool drop_surplus(
 static bool complete(const struct job *job, struct journal *journal, const struct summary *summary,
 	const char *runs_path, struct results_error *error)
 {
-	char *notes = sweep_notes(&(struct sweep_runs){job->file, summary, job->until}, job->header);
-	const bool noted = journal_add_notes(journal, notes, "", error);
-	free(notes);
+	struct note_list notes = sweep_notes(&(struct sweep_runs){job->file, summary, job->until}, job->header);
+	const bool noted = store_notes(journal, &notes, error);
+	note_list_finish(&notes);
 	if (!noted) {
 		journal_close(journal);
 		return false;

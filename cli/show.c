@@ -7,6 +7,7 @@
 #include "lab/kpi_list.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
+#include "list_notes.h"
 #include "sweep_notes.h"
 
 #include <errno.h>
@@ -37,7 +38,8 @@ static const struct option_spec options[] = {
 	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
 	{"--claims-from", NULL, "FILE.yaml", "test the `claims` of this file instead, and mark them as stated afterwards"},
 	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
-	{"--notes", NULL, NULL, "print the notes of `synod run`, each on one line"},
+	{"--notes", NULL, NULL,
+		"print the notes of `synod run`, each on one line; with --json, also their codes, KPIs and priorities"},
 	{"--settings", NULL, NULL, "print the resolved settings and the facts: key, value and points, separated by tabs"},
 	{0},
 };
@@ -161,16 +163,21 @@ static int show_summary(
 	return 1;
 }
 
-static int show_notes(const char *path, struct results_error *error)
+static int show_notes(const char *path, bool as_json, struct results_error *error)
 {
-	char *notes = notes_of_result(path);
-	if (notes == NULL) {
+	struct note_list notes = {0};
+	if (!notes_of_result(path, &notes)) {
 		snprintf(error->text, sizeof(error->text),
 			"the file is older or unfinished, and stores no notes: repeat this command in the folder with its scenario's files");
 		return 1;
 	}
-	fputs(notes, stdout);
-	free(notes);
+	if (as_json) {
+		notes_print_json(&notes);
+	}
+	for (size_t i = 0; i < notes.n && !as_json; i++) {
+		puts(notes.all[i].text);
+	}
+	note_list_finish(&notes);
 	return 0;
 }
 
@@ -327,7 +334,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		} else if (values[OPTION_SUMMARY].n + values[OPTION_KPI].n + values[OPTION_LATEX].n > 0) {
 			status = show_summary(arguments[0], file, values, &error);
 		} else if (values[OPTION_NOTES].n > 0) {
-			status = show_notes(arguments[0], &error);
+			status = show_notes(arguments[0], values[OPTION_JSON].n > 0, &error);
 		} else if (values[OPTION_SETTINGS].n > 0) {
 			status = show_settings(results_header(file), &error);
 		} else if (values[OPTION_TRANSACTION].n > 0) {

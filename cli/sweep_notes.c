@@ -10,69 +10,63 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define BEGINNING "note: "
-
-void print_unmet_note(const struct sweep_runs *runs, FILE *out)
+static void add_unmet_note(const struct sweep_runs *runs, struct note_list *notes)
 {
 	const uint64_t n = runs->until == NULL ? 0 : stopping_rule_n_unmet(runs->until);
 	if (n > 0) {
-		fprintf(out,
-			"\n" BEGINNING
-			"%llu point%s reached the maximum of %lld replications before `replications.until` was satisfied\n",
-			(unsigned long long)n, n == 1 ? "" : "s", (long long)scenario_point(runs->file, 0)->replications);
+		note_list_put(notes,
+			NOTE("unmet-rule", PHRASE("%llu point%s", (unsigned long long)n, n == 1 ? "" : "s"),
+				PHRASE("%lld", (long long)scenario_point(runs->file, 0)->replications)));
 	}
 }
 
-void print_note_lines(const char *lines, FILE *out)
+void print_unmet_note(const struct sweep_runs *runs, FILE *out)
+{
+	struct note_list notes = {0};
+	add_unmet_note(runs, &notes);
+	note_list_print(&notes, out);
+}
+
+void print_wrapped_notes(struct note_list *notes, FILE *out)
 {
 	struct text_wrapping wrapping;
-	summary_print_note_lines(lines, text_wrap_begin(&wrapping, out));
+	note_list_print(notes, text_wrap_begin(&wrapping, out));
 	text_wrap_end(&wrapping, 0);
 }
 
-/* Leaves only the text of each note, on a line of its own. */
-static void remove_note_marks(char *text)
-{
-	char *to = text, *rest;
-	for (const char *line = strtok_r(text, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
-		line += strncmp(line, BEGINNING, strlen(BEGINNING)) == 0 ? strlen(BEGINNING) : 0;
-		const size_t length = strlen(line);
-		memmove(to, line, length);
-		to[length] = '\n';
-		to += length + 1;
-	}
-	*to = '\0';
-}
-
 /* `with_summary`: also the notes that summary_print prints. */
-static char *note_lines(const struct sweep_runs *runs, const struct results_header *header, bool with_summary)
+static void add_notes(
+	const struct sweep_runs *runs, const struct results_header *header, bool with_summary, struct note_list *notes)
 {
-	char *text = NULL;
-	size_t n_bytes;
-	FILE *out = must(open_memstream(&text, &n_bytes));
 	struct point_settings *settings = header->settings != NULL ? settings_read(header->settings)
 															   : settings_of_scenario(runs->file, SETTINGS_FOR_SUMMARY);
-	fputs(settings_get(settings, 0, "scenario_notes"), out);
+	char *lines = memory_copy_text(settings_get(settings, 0, "scenario_notes")), *rest;
+	for (const char *line = strtok_r(lines, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
+		note_list_put(notes, NOTE("scenario", line));
+	}
+	free(lines);
 	settings_destroy(settings);
 	if (with_summary) {
-		summary_usual_notes(runs->summary, out);
+		summary_usual_notes(runs->summary, notes);
 	}
-	print_unmet_note(runs, out);
-	struct diagnostics *idle_keys = diagnostics_create();
-	summary_remarks(runs->summary, idle_keys);
-	for (size_t i = 0; diagnostics_text(idle_keys, i) != NULL; i++) {
-		fprintf(out, "%s\n", diagnostics_text(idle_keys, i));
-	}
-	diagnostics_destroy(idle_keys);
-	fputc('\n', out);
-	fclose(out);
-	remove_note_marks(must(text));
-	return text;
+	add_unmet_note(runs, notes);
+	summary_idle_keys(runs->summary, NULL, notes);
 }
 
-char *sweep_notes(const struct sweep_runs *runs, const struct results_header *header)
+struct note_list sweep_notes(const struct sweep_runs *runs, const struct results_header *header)
 {
-	return note_lines(runs, header, true);
+	struct note_list notes = {0};
+	add_notes(runs, header, true, &notes);
+	return notes;
+}
+
+bool store_notes(struct journal *journal, const struct note_list *notes, struct results_error *error)
+{
+	char *texts = note_list_lines(notes, false), *records = note_list_lines(notes, true);
+	const bool is_stored = journal_add_notes(journal, texts, records, error);
+	free(texts);
+	free(records);
+	return is_stored;
 }
 
 /* Is each row a run of the scenario? A table of points may have changed since the file was written. */
@@ -89,9 +83,9 @@ static bool are_runs_of(const struct scenario_file *file, const struct table_sch
 	return good;
 }
 
-/* Prints the summary unless `out` is NULL, and returns the notes that are not printed. NULL: the runs do not fit. */
-static char *summarise(
-	const struct scenario_file *file, struct results_file *results, struct summary_request *request, FILE *out)
+/* Prints the summary unless `out` is NULL, and adds the notes that are not printed. False: the runs do not fit. */
+static bool summarise(const struct scenario_file *file, struct results_file *results, struct summary_request *request,
+	FILE *out, struct note_list *notes)
 {
 	struct results_error error;
 	const struct table_schema *schema;
@@ -99,7 +93,7 @@ static char *summarise(
 	int n_changed;
 	if (rows == NULL || !are_runs_of(file, schema, rows) ||
 		inputs_changed(results_header(results)->inputs, scenario_inputs(file), &n_changed) != NULL) {
-		return NULL;
+		return false;
 	}
 	char why[256];
 	struct run_schemas schemas;
@@ -116,23 +110,23 @@ static char *summarise(
 		summary_choose(summary, &columns);
 		summary_print(summary, request->form, out);
 	}
-	char *notes = note_lines(&(struct sweep_runs){file, summary, until}, results_header(results), out == NULL);
+	add_notes(&(struct sweep_runs){file, summary, until}, results_header(results), out == NULL, notes);
 	stopping_rule_destroy(until);
 	summary_destroy(summary);
 	run_schemas_finish(&schemas);
-	return notes;
+	return true;
 }
 
 bool print_summary_of_result(
 	const struct scenario_file *file, struct results_file *results, struct summary_request *request, FILE *out)
 {
-	char *notes = summarise(file, results, request, out);
-	if (notes == NULL) {
-		return false;
+	struct note_list notes = {0};
+	const bool fits = summarise(file, results, request, out, &notes);
+	if (request->error[0] == '\0') {
+		print_wrapped_notes(&notes, request->form == SUMMARY_LATEX ? stderr : out);
 	}
-	print_note_lines(request->error[0] == '\0' ? notes : "", request->form == SUMMARY_LATEX ? stderr : out);
-	free(notes);
-	return true;
+	note_list_finish(&notes);
+	return fits;
 }
 
 /* NULL: the scenario cannot be read, as when its data files are elsewhere. */
@@ -147,34 +141,36 @@ static struct scenario_file *read_scenario_again(const char *path, const struct 
 	return file;
 }
 
-char *notes_of_result(const char *path)
+bool notes_of_result(const char *path, struct note_list *notes)
 {
 	struct results_error error;
 	struct results_file *results = results_open(path, &error);
-	char *notes = NULL;
-	if (results != NULL && results_header(results)->notes != NULL) {
-		notes = memory_copy_text(results_header(results)->notes);
+	bool is_known = results != NULL && results_header(results)->notes != NULL;
+	if (is_known) {
+		note_list_read_lines(notes, results_header(results)->notes, results_header(results)->note_records);
 	} else if (results != NULL) {
 		struct scenario_file *file = read_scenario_again(path, results_header(results));
-		notes = file == NULL ? NULL : summarise(file, results, NULL, NULL);
+		is_known = file != NULL && summarise(file, results, NULL, NULL, notes);
 		scenario_close(file);
 	}
 	results_close(results);
-	return notes;
+	return is_known;
 }
 
 void print_comparison_notes(const struct compare_request *request, FILE *out)
 {
 	struct results_error error;
 	struct results_file *results = results_open(request->paths[0], &error);
+	struct note_list notes = {0};
 	if (results != NULL && results_header(results)->settings != NULL) {
-		comparison_notes_of_result(request, results, results_settings(results), out);
+		comparison_notes_of_result(request, results, results_settings(results), &notes);
 	} else if (results != NULL) {
 		struct scenario_file *file = read_scenario_again(request->paths[0], results_header(results));
 		struct point_settings *traits = file == NULL ? NULL : settings_of_scenario(file, SETTINGS_FOR_SUMMARY);
-		comparison_notes_of_result(request, results, traits, out);
+		comparison_notes_of_result(request, results, traits, &notes);
 		settings_destroy(traits);
 		scenario_close(file);
 	}
+	note_list_print(&notes, out);
 	results_close(results);
 }

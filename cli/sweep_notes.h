@@ -12,21 +12,22 @@ struct sweep_runs {
 	const struct stopping_rule *until;
 };
 
-/* All notes, beginning with those on the scenario in `header`. They depend on no option. The caller frees the text. */
-char *sweep_notes(const struct sweep_runs *runs, const struct results_header *header);
+/* All notes, beginning with those on the scenario in `header`. They depend on no option. The caller finishes the list. */
+struct note_list sweep_notes(const struct sweep_runs *runs, const struct results_header *header);
+bool store_notes(struct journal *journal, const struct note_list *notes, struct results_error *error);
 /* Prints the note on points that have not satisfied their stopping rule. */
 void print_unmet_note(const struct sweep_runs *runs, FILE *out);
-/* Prints lines as notes for a terminal. */
-void print_note_lines(const char *lines, FILE *out);
+/* Prints the notes for a terminal, and empties the list. */
+void print_wrapped_notes(struct note_list *notes, FILE *out);
 
 /* Prints the summary of `run` with all its notes, or sets the request's error. False: the runs do not fit the scenario,
  * or cannot be read. */
 bool print_summary_of_result(
 	const struct scenario_file *file, struct results_file *results, struct summary_request *request, FILE *out);
 
-/* The stored notes of a result, which the caller frees. An older or unfinished result has none, so they are derived from its
- * scenario; NULL if this fails. */
-char *notes_of_result(const char *path);
+/* Adds the stored notes of a result. An older or unfinished result has none, so they are derived from its scenario. False:
+ * this has failed. */
+bool notes_of_result(const char *path, struct note_list *notes);
 
 struct compare_request;
 /* Prints the notes on settings that decide a comparison in the request's first file. */

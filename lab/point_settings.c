@@ -2,6 +2,7 @@
 
 #include "attacks/attack.h"
 #include "attacks/choose.h"
+#include "base/param_kind.h"
 #include "lab/run.h"
 #include "lab/trace.h"
 #include "protocols/questions.h"
@@ -77,6 +78,33 @@ static const char *liar_leads(const struct scenario *scenario)
 		return "";
 	}
 	return first_lies ? "1" : "0";
+}
+
+/* Names the timeouts that the user has left to their defaults. */
+static void put_default_timeouts(struct target *target, const struct scenario_file *file)
+{
+	const struct scenario *scenario = scenario_point(file, target->point);
+	bool is_default = true;
+	for (const struct param *param = scenario->protocol.plugin->params; param != NULL && param->name != NULL; param++) {
+		const struct param_kind_info *kind = &param_kinds[param->kind];
+		if (param->kind == PARAM_DURATION || (kind->storage >= STORED_PAIR && kind->element == PARAM_DURATION)) {
+			is_default &= scenario_leaves_auto(file, target->point, PHRASE("protocol.%s", param->name));
+		}
+	}
+	const bool clients_have_default = scenario_leaves_auto(file, target->point, "workload.client_timeout");
+	put(target, "traits.default_timeouts",
+		PHRASE("%s%s", is_default ? "leader " : "", clients_have_default ? "client" : ""));
+}
+
+static bool compares_protocols(const struct scenario_file *file)
+{
+	for (size_t point = 1; point < scenario_n_points(file); point++) {
+		if (strcmp(trace_protocol_name(scenario_point(file, point)), trace_protocol_name(scenario_point(file, 0))) !=
+			0) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* The settings that decide a comparison of protocols, under the same keys for all protocols. */
@@ -212,10 +240,14 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 	kpi_meanings_store(target.settings, kpis.kpis, kpis.n);
 	put_number(&target, "summary.points", (double)scenario_n_points(file));
 	put_number(&target, "summary.replications", (double)scenario_point(file, 0)->replications);
+	const bool compares = compares_protocols(file);
 	for (target.point = 0; target.point < scenario_n_points(file); target.point++) {
 		const struct scenario *scenario = scenario_point(file, target.point);
 		const struct workload_common *workload = scenario->workload.settings;
 		put_traits(&target, scenario);
+		if (compares) {
+			put_default_timeouts(&target, file);
+		}
 		put_summary(&target, scenario, &kpis);
 		scenario_visit_labels(file, target.point, &visitor);
 		if (extent == SETTINGS_FOR_FILE) {

@@ -94,6 +94,7 @@ combinations >"$new/combinations.md"
 printf -- '- [Which parts work with which workload](combinations.md)\n' >>"$new/README.md"
 page kpis 'KPIs' 'KPIs are the metrics that synod measures in each run. This page explains these columns of the output.' kpis
 page tables 'Tables of a result file' 'This page explains the columns of each table in the output file.' tables
+page notes 'Codes of notes' 'This page lists all [notes](../topics/notes.md) about runs and sweeps. A name in braces stands for words that vary.' notes
 sh ../tools/gallery.sh "$synod" >"$new/gallery.md"
 printf -- '- [Gallery of figures](gallery.md)\n' >>"$new/README.md"
 printf '\nThese pages are written by hand. They specify the thresholds, formulas and corner cases of the rules that [the topics](../topics/README.md) explain.\n\n' >>"$new/README.md"

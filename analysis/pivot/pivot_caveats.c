@@ -167,16 +167,20 @@ static void say_verdicts(const struct caveats *caveats)
 	}
 }
 
+#define USUAL_OPEN .1 /* a larger share of items in progress means that the runs are too short */
+
 static void say_items(const struct caveats *caveats, bool undecided)
 {
 	const struct pivot *pivot = caveats->pivot;
 	const struct pivot_cell *worst = pivot->cells;
 	size_t n = 0;
+	bool is_healthy = true; /* only items in progress are unanswered, as at the end of any open load */
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+		is_healthy &= cell->unanswered == 0 && cell->open <= USUAL_OPEN && !cell_is_troubled(cell);
 		n += (undecided ? cell->undecided : cell->open) > 0;
 		worst = (undecided ? cell->undecided > worst->undecided : cell->open > worst->open) ? cell : worst;
 	}
-	if (n == 0 || (caveats->brief && !undecided && worst->open <= .02)) {
+	if (n == 0 || (!undecided && (is_healthy || (caveats->brief && worst->open <= .02)))) {
 		return;
 	}
 	const bool is_largest = n > 1 || pivot->combined != 0;

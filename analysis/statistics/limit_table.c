@@ -3,6 +3,7 @@
 
 #include "analysis/paper_table.h"
 #include "base/memory.h"
+#include "base/note_list.h"
 #include "base/text_wrap.h"
 #include "json_writer.h"
 #include "results/where.h"
@@ -115,39 +116,40 @@ static const char *written(const struct limits *limits, double value, char out[V
 	return out;
 }
 
-static void begin_note(const struct limits *limits, size_t part, size_t n, FILE *out)
+/* Adds a note on n replications of a part. */
+static void say(const struct limits *limits, size_t part, size_t n, struct note_record note, struct note_list *notes)
 {
 	const struct part_name name = grouping_part_name(&limits->grouping, part);
-	fprintf(out, "\nnote: %s%s", name.text, name.text[0] == '\0' ? "" : ": ");
-	if (n < limits->of_part[part].n) {
-		fprintf(out, "in %zu of %zu replications, ", n, limits->of_part[part].n);
-	}
+	const size_t n_all = limits->of_part[part].n;
+	note_list_add(notes, note.words,
+		PHRASE("%s%s%s%s", name.text, name.text[0] == '\0' ? "" : ": ",
+			n < n_all ? PHRASE("in %zu of %zu replications, ", n, n_all) : "", note.text));
 }
 
-static void print_doubts(const struct limits *limits, size_t part, FILE *out)
+static void add_doubts(const struct limits *limits, size_t part, struct note_list *notes)
 {
 	const struct limit *limit = &limits->of_part[part];
 	const bool largest = limits->search.largest;
 	char a[VALUE_MAX], b[VALUE_MAX];
 	if (limit->n_contradicting > 0) {
-		begin_note(limits, part, limit->n_contradicting, out);
-		fprintf(out,
-			"the runs contradict each other: the condition fails at %s (run %lld), but holds at %s (run %lld). The search "
-			"needs a condition that holds only %s the limit; `search: none` runs all values\n",
-			written(limits, limits->values[limit->failed_row], a), (long long)limits->frame->run[limit->failed_row],
-			written(limits, limits->values[limit->held_row], b), (long long)limits->frame->run[limit->held_row],
-			largest ? "below" : "above");
+		const int64_t *run = limits->frame->run;
+		say(limits, part, limit->n_contradicting,
+			NOTE("contradictory-search",
+				PHRASE("%s (run %lld)", written(limits, limits->values[limit->failed_row], a),
+					(long long)run[limit->failed_row]),
+				PHRASE("%s (run %lld)", written(limits, limits->values[limit->held_row], b),
+					(long long)run[limit->held_row]),
+				largest ? "below" : "above"),
+			notes);
 		return;
 	}
 	if (limit->n_never > 0) {
-		begin_note(limits, part, limit->n_never, out);
-		fprintf(out, "no run met the condition, not even at %s: extend the range, or relax the condition\n",
-			written(limits, largest ? limit->least : limit->most, a));
+		say(limits, part, limit->n_never, NOTE("never-holds", written(limits, largest ? limit->least : limit->most, a)),
+			notes);
 	}
 	if (limit->n_always > 0) {
-		begin_note(limits, part, limit->n_always, out);
-		fprintf(out, "the condition still holds at %s, the end of the range: extend the range\n",
-			written(limits, largest ? limit->most : limit->least, a));
+		say(limits, part, limit->n_always,
+			NOTE("always-holds", written(limits, largest ? limit->most : limit->least, a)), notes);
 	}
 }
 
@@ -162,32 +164,23 @@ static bool is_coarse(const struct limits *limits, const struct limit *limit)
 	return gap > .1 * fabs(limit->value.mean) && gap > finest;
 }
 
-static void print_notes(const struct limits *limits, FILE *out)
+static void add_notes(const struct limits *limits, struct note_list *notes)
 {
 	size_t n_doubtful = 0, n_coarse = 0;
 	for (size_t part = 0; part < limits->grouping.n_parts; part++) {
 		n_coarse += is_coarse(limits, &limits->of_part[part]);
 		if (strcmp(status_of(&limits->of_part[part]), "found") != 0 && n_doubtful++ < NOTES_MAX) {
-			print_doubts(limits, part, out);
+			add_doubts(limits, part, notes);
 		}
 	}
 	if (n_doubtful > NOTES_MAX) {
-		fprintf(out, "\nnote: %zu more settings have no clear limit; see `status` in `synod stats --csv`\n",
-			n_doubtful - NOTES_MAX);
+		note_list_put(notes, NOTE("further-doubts", PHRASE("%zu", n_doubtful - NOTES_MAX)));
 	}
 	if (n_coarse > 0) {
-		fputs(
-			"\nnote: the swept values are far apart: the true limit lies between `limit` and `fails at`. A range without "
-			"`step` and `factor` has values that are 2 % apart\n",
-			out);
+		note_list_put(notes, NOTE("coarse-search"));
 	}
-	const double hidden = limits->hidden_overload;
-	if (hidden > 0) {
-		fprintf(out,
-			"\nnote: runs this short can hide a growing queue: the load at a limit may be up to about %.0f %% too high, "
-			"which the interval does not cover. Let `stop.time` be over 50 times `latency_p99_s`, without "
-			"`stop.items`\n",
-			ceil(100 * hidden));
+	if (limits->hidden_overload > 0) {
+		note_list_put(notes, NOTE("hidden-overload", PHRASE("%.0f %%", ceil(100 * limits->hidden_overload))));
 	}
 }
 
@@ -248,7 +241,9 @@ int limits_print(
 	} else {
 		char verdicts[CAVEATS_BYTES] = "";
 		print_for_people(&limits, request->latex, out);
-		print_notes(&limits, out);
+		struct note_list notes = {0};
+		add_notes(&limits, &notes);
+		note_list_print(&notes, out);
 		pivot_caveats(&limits.grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, verdicts, sizeof(verdicts));
 		fprintf(out, verdicts[0] == '\0' ? "%s" : "\n%s\n", verdicts);
 		if (is_sampled && request->latex == NULL) {
@@ -318,12 +313,12 @@ void limit_table_print_paper(const struct frame *frame, const char *title, FILE 
 	limits_finish(&limits);
 }
 
-void limit_notes_print(const struct frame *frame, FILE *out)
+void limit_notes(const struct frame *frame, struct note_list *notes)
 {
 	struct limits limits;
 	struct results_error ignored;
 	if (limits_init(&limits, frame, NULL, 0, &ignored)) {
-		print_notes(&limits, out);
+		add_notes(&limits, notes);
 		limits_finish(&limits);
 	}
 }

@@ -123,23 +123,18 @@ static bool has_free_processors(
 }
 
 /* Notes runs whose throughput real processors may not allow. */
-static void print_free_processors(const struct summary *summary, FILE *out)
+static void note_free_processors(const struct summary *summary, struct note_list *notes)
 {
 	double most = 0;
 	for (size_t i = 0, n = summary_select(summary, has_free_processors, NULL); i < n; i++) {
 		most = fmax(most, summary->runs[summary->cells->noted[i]].limit.busy_on_server);
 	}
 	if (most >= MUCH) {
-		summary_begin_note(summary, has_free_processors, NULL, out);
-		fputs("messages take no CPU time", out);
-		summary_note_share(summary, " in ", "", out);
-		fputs(". On servers, they would ", out);
-		if (most < 1) {
-			fprintf(out, "keep the validators' CPUs up to %.0f %% busy on average", 100 * most);
-		} else {
-			fputs("overload the validators' CPUs", out);
-		}
-		fputs(": `node: {like: server}` sets measured costs\n", out);
+		summary_say(summary,
+			NOTE("free-processors", summary_note_share(summary, " in ", "").text,
+				most < 1 ? PHRASE("keep the validators' CPUs up to %.0f %% busy on average", 100 * most)
+						 : "overload the validators' CPUs"),
+			notes);
 	}
 }
 
@@ -149,12 +144,10 @@ static bool has_waiting_clients(
 	return run->limit.waits_for_clients && scenario_leaves_auto(summary->file, point, "workload.client_timeout");
 }
 
-static void print_waiting_clients(const struct summary *summary, FILE *out)
+static void note_waiting_clients(const struct summary *summary, struct note_list *notes)
 {
-	if (summary_begin_note(summary, has_waiting_clients, NULL, out) > 0) {
-		fputs("the default `workload.client_timeout` causes most of the outage", out);
-		summary_note_share(summary, " in ", "", out);
-		fputs(": clients wait this long before they ask another validator, and twice as long each further time\n", out);
+	if (summary_select(summary, has_waiting_clients, NULL) > 0) {
+		summary_say(summary, NOTE("default-client-timeout", summary_note_share(summary, " in ", "").text), notes);
 	}
 }
 
@@ -164,14 +157,12 @@ static bool has_congestion(
 	return run->limit.congestion == *(const enum congestion *)context;
 }
 
-static void print_congestions(const struct summary *summary, FILE *out)
+static void note_congestions(const struct summary *summary, struct note_list *notes)
 {
 	for (enum congestion cause = CONGESTION_NONE + 1; cause < CONGESTIONS; cause++) {
-		if (summary_begin_note(summary, has_congestion, &cause, out) > 0) {
-			summary_note_share(summary, "in ", ", ", out);
-			fprintf(out,
-				"congestion holds the throughput below half of the load, and perhaps far below the capacity. %s\n",
-				congestion_words[cause]);
+		if (summary_select(summary, has_congestion, &cause) > 0) {
+			summary_say(summary,
+				NOTE("congestion", summary_note_share(summary, "in ", ", ").text, congestion_words[cause]), notes);
 		}
 	}
 }
@@ -187,15 +178,10 @@ static bool has_backlog(const struct summary *summary, size_t point, const struc
 	return run->limit.serves_backlog;
 }
 
-static void print_backlog(const struct summary *summary, FILE *out)
+static void note_backlog(const struct summary *summary, struct note_list *notes)
 {
-	if (summary_begin_note(summary, has_backlog, NULL, out) > 0) {
-		fputs("the steady throughput exceeds the offered load", out);
-		summary_note_share(summary, " in ", "", out);
-		fputs(
-			", since it counts requests that were still waiting at the end of the warm-up. The run is too short for a "
-			"steady state: lengthen `warmup` and the run\n",
-			out);
+	if (summary_select(summary, has_backlog, NULL) > 0) {
+		summary_say(summary, NOTE("served-backlog", summary_note_share(summary, " in ", "").text), notes);
 	}
 }
 
@@ -207,10 +193,10 @@ static bool has_limit(const struct summary *summary, size_t point, const struct 
 		(limit->bottleneck != BOTTLENECK_DELAYS || run->limit.batch == limit->batch);
 }
 
-static void print_limit(const struct summary *summary, const struct run_limit *limit, FILE *out)
+static void note_limit(const struct summary *summary, const struct run_limit *limit, struct note_list *notes)
 {
 	const char *why = words[limit->bottleneck].why;
-	const size_t n = summary_begin_note(summary, has_limit, limit, out), *noted = summary->cells->noted;
+	const size_t n = summary_select(summary, has_limit, limit), *noted = summary->cells->noted;
 	if (n == 0) {
 		return;
 	}
@@ -223,35 +209,27 @@ static void print_limit(const struct summary *summary, const struct run_limit *l
 	if (n > 1) {
 		snprintf(in_run, sizeof(in_run), " in run %zu", busiest);
 	}
-	fprintf(out, "%s the throughput", words[limit->bottleneck].limit);
-	summary_note_share(summary, " of ", "", out);
-	if (why != NULL) {
-		fprintf(out, ": %s", why);
-	} else {
-		fprintf(out, ": that of validator %.0f is %.0f %% busy%s", most.validator, 100 * most.busy, in_run);
-	}
-	if (limit->bottleneck == BOTTLENECK_DELAYS) {
-		fprintf(out, " (`batch: %.0f`)", limit->batch);
-	} else {
-		fprintf(out, " (%s)", words[limit->bottleneck].keys);
-	}
-	if (why != NULL && most.busy >= BUSY_SHOWN) {
-		fprintf(out, ". The busiest validator (%.0f) is %.0f %% busy%s", most.validator, 100 * most.busy, in_run);
-	}
-	fputc('\n', out);
+	const struct note_phrase busy = note_phrase("%.0f %% busy%s", 100 * most.busy, in_run);
+	summary_say(summary,
+		NOTE("bottleneck", words[limit->bottleneck].limit, summary_note_share(summary, " of ", "").text,
+			why != NULL ? why : PHRASE("that of validator %.0f is %s", most.validator, busy.text),
+			limit->bottleneck == BOTTLENECK_DELAYS ? PHRASE("`batch: %.0f`", limit->batch)
+												   : words[limit->bottleneck].keys,
+			why != NULL && most.busy >= BUSY_SHOWN
+				? PHRASE(". The busiest validator (%.0f) is %s", most.validator, busy.text)
+				: ""),
+		notes);
 }
 
-void bottleneck_notes(const struct summary *summary, FILE *out)
+void bottleneck_notes(const struct summary *summary, struct note_list *notes)
 {
 	struct run_limit told[NOTES_MAX];
 	size_t n_told = 0;
-	print_free_processors(summary, out);
-	print_waiting_clients(summary, out);
-	print_congestions(summary, out);
-	print_backlog(summary, out);
-	if (summary_begin_note(summary, has_coarse_bundles, NULL, out) > 0) {
-		fputs(COARSE_BUNDLES_WORDS "\n", out);
-	}
+	note_free_processors(summary, notes);
+	note_waiting_clients(summary, notes);
+	note_congestions(summary, notes);
+	note_backlog(summary, notes);
+	summary_say_if(summary, has_coarse_bundles, NULL, NOTE("coarse-bundles"), notes);
 	for (size_t r = 0; r < summary->n_points * summary->n_replications && n_told < NOTES_MAX; r++) {
 		const struct run_values *run = &summary->runs[r];
 		size_t t = 0;
@@ -260,7 +238,7 @@ void bottleneck_notes(const struct summary *summary, FILE *out)
 		}
 		if (run->present && run->limit.bottleneck != BOTTLENECK_NONE && t == n_told) {
 			told[n_told++] = run->limit;
-			print_limit(summary, &run->limit, out);
+			note_limit(summary, &run->limit, notes);
 		}
 	}
 }

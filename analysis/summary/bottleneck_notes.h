@@ -4,6 +4,7 @@
 
 #include "lab/bottleneck.h"
 
+struct note_list;
 struct summary;
 
 /* The bottleneck of a run, with its busiest validator. */
@@ -19,8 +20,8 @@ struct run_limit {
 };
 
 struct run_limit run_limit(const struct scenario *scenario, const struct run_summary *run);
-/* Prints a sentence for each bottleneck that some run has, one if messages should take processor time, and one if
+/* Adds a note for each bottleneck that some run has, one if messages should take processor time, and one if
  * clients prolong an outage. */
-void bottleneck_notes(const struct summary *summary, FILE *out);
+void bottleneck_notes(const struct summary *summary, struct note_list *notes);
 
 #endif

@@ -14,20 +14,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Settings that most protocols have, and the KPIs that they affect. */
-static const struct common_setting {
-	const char *words, *unit, *affected;
-	enum kpi_trait trait; /* of these KPIs */
-	const char *key;      /* among the stored settings */
-	bool after_faults;    /* affects only runs with faults or attacks */
-} common_settings[] = {
-	{"the largest batch has", " transactions", "throughput", KPI_OF_SPEED, "traits.batch", false},
-	{"a leader without progress is replaced after at least", " s", "outages", KPI_OF_OUTAGES, "traits.leader_timeout_s",
-		true},
-	{"clients repeat a request (`workload.client_timeout`) after", " s", "outages", KPI_OF_OUTAGES,
-		"traits.client_timeout_s", true},
-};
-
 /* The points that the notes are about. */
 struct selection {
 	const struct point_settings *settings;
@@ -43,12 +29,9 @@ static double number_at(const struct selection *points, size_t point, const char
 	return points->has[point] && text[0] != '\0' ? strtod(text, NULL) : NAN;
 }
 
-static void begin_note(const struct selection *points, FILE *out)
+static void say(const struct selection *points, struct note_record note, struct note_list *notes)
 {
-	fputs("\nnote: ", out);
-	if (points->path != NULL) {
-		fprintf(out, "%s: ", points->path);
-	}
+	note_list_add(notes, note.words, points->path == NULL ? note.text : PHRASE("%s: %s", points->path, note.text));
 }
 
 struct found {
@@ -86,22 +69,41 @@ static size_t find_values(const struct selection *points, const char *key, struc
 }
 
 /* With a unit, each name follows its range. */
-static void print_names(const struct found *found, size_t n, const char *unit, FILE *out)
+static struct note_phrase names_of(const struct found *found, size_t n, const char *unit)
 {
+	struct note_phrase names = {""};
 	for (size_t i = 0; i < n; i++) {
-		if (i > 0) {
-			fputs(i + 1 < n ? ", " : " and ", out);
-		}
-		if (unit != NULL) {
-			note_range_print(found[i].range, unit, out);
-			fputs(" with ", out);
-		}
-		fputs(excerpt(found[i].protocol).text, out);
+		const char *before = i + 1 < n ? ", " : " and ";
+		names = note_phrase("%s%s%s%s", names.text, i == 0 ? "" : before,
+			unit == NULL ? "" : PHRASE("%s with ", note_range_words(found[i].range, unit).text),
+			excerpt(found[i].protocol).text);
 	}
+	return names;
+}
+
+/* Lists a setting's values if they differ between the protocols. */
+static bool differs(const struct selection *points, const char *key, const char *unit, struct note_phrase *values)
+{
+	struct found found[PLUGINS_MAX];
+	const size_t n = find_values(points, key, found);
+	*values = names_of(found, n, unit);
+	return n > 0 && by_range(&found[n - 1], found) > 0;
+}
+
+/* Has the user written this timeout at a selected point? A run itself accounts for a default. */
+static bool is_written(const struct selection *points, const char *key, const char *timeout)
+{
+	for (size_t p = 0; p < points->n; p++) {
+		if (!isnan(number_at(points, p, key)) &&
+			!words_have(settings_get(points->settings, p, "traits.default_timeouts"), timeout)) {
+			return true;
+		}
+	}
+	return false;
 }
 
 /* A protocol whose points have both ways is on neither side. */
-static void note_waits(const struct selection *points, FILE *out)
+static void note_waits(const struct selection *points, struct note_list *notes)
 {
 	struct found found[PLUGINS_MAX];
 	size_t n = find_values(points, "traits.waits_once", found), n_always = 0, n_once = 0;
@@ -110,12 +112,10 @@ static void note_waits(const struct selection *points, FILE *out)
 		n_once += found[i].range.least == 1;
 	}
 	if (n_always > 0 && n_once > 0) {
-		begin_note(points, out);
-		fputs("validators wait for a silent leader only once with ", out);
-		print_names(found + n - n_once, n_once, NULL, out);
-		fputs(", but in each of its turns with ", out);
-		print_names(found, n_always, NULL, out);
-		fputs(", which affects latency and outages: `" PROTOCOL_KEY_LEADER_WAIT ": always` makes this equal\n", out);
+		say(points,
+			NOTE("unequal-waits", names_of(found + n - n_once, n_once, NULL).text, names_of(found, n_always, NULL).text,
+				PROTOCOL_KEY_LEADER_WAIT),
+			notes);
 	}
 }
 
@@ -130,7 +130,7 @@ static bool keeps_first_leader(const struct summary *summary, const struct run_v
 
 /* Notes a comparison of liars that lead with others. The leader's own prediction reaches it without delay, and is never too
  * late. Points at which a run has another leader are removed from the selection. */
-static void note_lying_leader(const struct summary *summary, const struct selection *points, FILE *out)
+static void note_lying_leader(const struct summary *summary, const struct selection *points, struct note_list *notes)
 {
 	bool is_always = true;
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
@@ -146,17 +146,14 @@ static void note_lying_leader(const struct summary *summary, const struct select
 		n_never++;
 	}
 	if (n_never < n && found[0].range.least == 0) {
-		begin_note(points, out);
-		fprintf(out, "%svalidator 0 leads with ", is_always ? "" : "in some of the runs, ");
-		print_names(found + n_never, n - n_never, NULL, out);
-		fputs(
-			", and its own prediction is always in time. An attack at validator 0 can therefore have more effect than "
-			"the same attack at another validator\n",
-			out);
+		say(points,
+			NOTE("attacker-leads", is_always ? "" : "in some of the runs, ",
+				names_of(found + n_never, n - n_never, NULL).text),
+			notes);
 	}
 }
 
-static void note_long_windows(const struct selection *points, FILE *out)
+static void note_long_windows(const struct selection *points, struct note_list *notes)
 {
 	struct note_range windows_s = NOTE_RANGE_EMPTY, timeouts_s = NOTE_RANGE_EMPTY;
 	for (size_t p = 0; p < points->n; p++) {
@@ -170,57 +167,55 @@ static void note_long_windows(const struct selection *points, FILE *out)
 	if (isnan(windows_s.least)) {
 		return;
 	}
-	begin_note(points, out);
-	fputs("`availability` counts windows of ", out);
-	note_range_print(windows_s, " s", out);
-	fputs(" (`series.window`), which are too long to show that a leader is replaced after ", out);
-	note_range_print(timeouts_s, " s", out);
-	fprintf(
-		out, ": use windows below %.3g s, or compare `served_in_time`, which has no windows\n", timeouts_s.least / 4);
+	say(points,
+		NOTE("long-windows", note_range_words(windows_s, " s").text, note_range_words(timeouts_s, " s").text,
+			PHRASE("%.3g s", timeouts_s.least / 4)),
+		notes);
 }
 
-/* Prints the notes that concern a KPI. NULL: those that concern the table of `synod run`. */
-static void print_notes(const struct selection *points, const char *kpi, FILE *out)
+/* Adds the notes that concern a KPI. NULL: those that concern the table of `synod run`. */
+static void add_notes(const struct selection *points, const char *kpi, struct note_list *notes)
 {
-	struct found found[PLUGINS_MAX];
 	const unsigned traits = kpi == NULL ? 0 : kpi_meaning_read(points->settings, kpi).traits;
 	bool troubled = false;
 	for (size_t p = 0; p < points->n && !troubled; p++) {
 		troubled = number_at(points, p, "traits.leader_may_fail") == 1;
 	}
-	for (size_t i = 0; i < sizeof(common_settings) / sizeof(common_settings[0]); i++) {
-		const struct common_setting *setting = &common_settings[i];
-		bool concerned = kpi == NULL ? troubled || !setting->after_faults : (traits & setting->trait) != 0;
-		size_t n = concerned ? find_values(points, setting->key, found) : 0;
-		if (n > 0 && by_range(&found[n - 1], found) > 0) {
-			begin_note(points, out);
-			fprintf(out, "%s ", setting->words);
-			print_names(found, n, setting->unit, out);
-			fprintf(out, ", which affects %s\n", setting->affected);
-		}
+	struct note_phrase values;
+	if ((kpi == NULL || (traits & KPI_OF_SPEED) != 0) && differs(points, "traits.batch", " transactions", &values)) {
+		say(points, NOTE("unequal-batches", values.text), notes);
+	}
+	const bool shows_outages = kpi == NULL ? troubled : (traits & KPI_OF_OUTAGES) != 0;
+	if (shows_outages && is_written(points, "traits.leader_timeout_s", "leader") &&
+		differs(points, "traits.leader_timeout_s", " s", &values)) {
+		say(points, NOTE("unequal-leader-timeouts", values.text), notes);
+	}
+	if (shows_outages && is_written(points, "traits.client_timeout_s", "client") &&
+		differs(points, "traits.client_timeout_s", " s", &values)) {
+		say(points, NOTE("unequal-client-timeouts", values.text), notes);
 	}
 	if (troubled && (kpi == NULL || (traits & (KPI_OF_OUTAGES | KPI_OF_ANSWERS)) != 0)) {
-		note_waits(points, out);
+		note_waits(points, notes);
 	}
 	if (kpi != NULL && strcmp(kpi, "availability") == 0 && points->n > 1) {
-		note_long_windows(points, out);
+		note_long_windows(points, notes);
 	}
 }
 
-void comparison_notes(const struct summary *summary, FILE *out)
+void comparison_notes(const struct summary *summary, struct note_list *notes)
 {
 	const struct selection points = {
 		summary->settings, summary->n_points, memory_zeroed(summary->n_points, sizeof(bool)), NULL};
 	for (size_t p = 0; p < summary->n_points; p++) {
 		points.has[p] = summary_cell(summary, p)->counts.n_runs > 0;
 	}
-	print_notes(&points, NULL, out);
-	note_lying_leader(summary, &points, out);
+	add_notes(&points, NULL, notes);
+	note_lying_leader(summary, &points, notes);
 	free(points.has);
 }
 
 void comparison_notes_of_result(const struct compare_request *request, struct results_file *results,
-	const struct point_settings *settings, FILE *out)
+	const struct point_settings *settings, struct note_list *notes)
 {
 	struct results_error error = {0};
 	const struct table_schema *schema;
@@ -241,7 +236,7 @@ void comparison_notes_of_result(const struct compare_request *request, struct re
 			points.has[point] = true;
 		}
 	}
-	print_notes(&points, request->kpi, out);
+	add_notes(&points, request->kpi, notes);
 	free(points.has);
 	free(rows);
 }

@@ -233,8 +233,28 @@ static void print_down(const struct idle_note *note, FILE *out)
 	print_window(common->from_ns, common->until_ns, out);
 }
 
-/* Prints the rest of a note, after the part's name, for a cause that the runs have recorded. */
-static void print_recorded(const struct summary *summary, const struct idle_note *note, FILE *out)
+static struct note_phrase reason_of(const struct summary *summary, const struct idle_note *note)
+{
+	struct note_phrase reason = {""};
+	FILE *out = must(fmemopen(reason.text, sizeof(reason.text) - 1, "w"));
+	const struct assumptions *assumes = &scenario_point(summary->file, note->point)->assumes;
+	if (note->recorded.kind == IDLE_DOWN) {
+		print_down(note, out);
+	} else if (note->cause == CAUSE_NO_ITEMS) {
+		fputs("it was never called, because no item was closed", out);
+	} else {
+		print_own_reason(&note->part, out);
+		if (assumes->enforced && assumes->max_amnesia != INT64_MAX &&
+			plugin_declares(&note->part.value, "crashes validators")) {
+			fputs(", or `assumes.max_amnesia` forbade the crash", out);
+		}
+	}
+	fclose(out);
+	return reason;
+}
+
+/* The note on a cause that the runs have recorded. */
+static struct note_record recorded_note(const struct summary *summary, const struct idle_note *note, const char *part)
 {
 	const struct scenario *scenario = scenario_point(summary->file, note->point);
 	const struct workload_common *workload = scenario->workload.settings;
@@ -243,43 +263,23 @@ static void print_recorded(const struct summary *summary, const struct idle_note
 	const bool exchanges = plugin_declares(&scenario->protocol, "offers an exchange");
 	switch (note->recorded.kind) {
 	case IDLE_DOWN:
-		fputs(" had no effect: ", out);
-		print_down(note, out);
-		break;
+		return NOTE("idle-part", part, "", reason_of(summary, note).text);
 	case IDLE_UNHEARD:
-		fputs(" had no effect: no honest validator hears it. Change `heard_by`, or take fewer attackers", out);
-		break;
+		return NOTE("unheard-attack", part);
 	case IDLE_NO_ARRIVAL:
-		fputs(" had no effect: all items arrived before it began. Lower `from`, or run longer", out);
-		break;
+		return NOTE("attack-after-arrivals", part);
 	case IDLE_REPLACED:
-		fprintf(out,
-			" had no effect: attacks.%u overwrites all its false values. Give the two attacks different `nodes`, `heard_by` or times",
-			number);
-		break;
+		return NOTE("overwritten-attack", part, PHRASE("attacks.%u", number));
 	case IDLE_LATE:
-		fprintf(out, " had no effect on the decisions: its attackers' %s always came too late, or not at all%s",
-			reports,
+		return NOTE("slow-attackers", part, reports,
 			!exchanges && workload->quorum < scenario->n_validators ? ". `workload.quorum: n` waits for all" : "");
-		break;
 	case IDLE_FEW_REPORTS:
-		fprintf(out,
-			" could not reject any false value: among %u or fewer %s, no finite value gets a score below `scorer.threshold`. "
-			"Raise the threshold, or the number of %s that count",
-			number, reports, reports);
-		break;
+		return NOTE("too-few-to-reject", part, PHRASE("%u", number), reports, reports);
 	case IDLE_NO_TRUTH:
-		fputs(" learned nothing from audits: no true value, and so no loss, became known before the last decision. "
-			  "This needs an `audit.share` above 0, and an `audit.delay` that is shorter than the run",
-			out);
-		break;
-	case IDLE_NO_FAULTY:
-		fprintf(out,
-			" removed nothing and took the mean: each %s, so its f is 0. Set `aggregator.faulty: 1`, or choose another aggregator",
-			exchanges ? "validator has too few peers" : "item has fewer than four sources");
-		break;
-	case IDLE_UNKNOWN:
-		assert(false);
+		return NOTE("no-truth", part);
+	default:
+		assert(note->recorded.kind == IDLE_NO_FAULTY);
+		return NOTE("no-faulty", part, exchanges ? "validator has too few peers" : "item has fewer than four sources");
 	}
 }
 
@@ -346,8 +346,8 @@ static struct idle_note note_at(const struct summary *summary, const struct idle
 	return own;
 }
 
-static void write_note(
-	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
+static struct note_record write_note(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context)
 {
 	const struct idle_note own = note_at(summary, context, point), *note = &own;
 	const struct scenario_part *part = &note->part;
@@ -359,38 +359,19 @@ static void write_note(
 		n_idle += tally_of(summary, group->points[i], key.text).n_idle;
 	}
 	if (note->cause == CAUSE_LATE) {
-		fprintf(out, "%s (from %g s) never took effect: all runs with the same settings had ended by %g s%s\n",
-			key.text, from_s(part), longest_s, effect_from_start(summary, note->point, part));
-		return;
+		return NOTE("late-part", key.text, PHRASE("%g s", from_s(part)), PHRASE("%g s", longest_s),
+			effect_from_start(summary, note->point, part));
 	}
+	const struct note_phrase name = note_phrase("%s (%s)", key.text, part->value.plugin->name);
 	if (note->cause == CAUSE_LATE_ROUND) {
-		fprintf(out, "%s (%s) never took effect: `from_round` is after the end of the training%s\n", key.text,
-			part->value.plugin->name, effect_from_start(summary, note->point, part));
-		return;
+		return NOTE("late-round", name.text, effect_from_start(summary, note->point, part));
 	}
-	fprintf(out, "%s (%s)", key.text, part->value.plugin->name);
 	if (note->recorded.kind != IDLE_UNKNOWN) {
-		print_recorded(summary, note, out);
-		fputc('\n', out);
-		return;
+		return recorded_note(summary, note, name.text);
 	}
-	fputs(" had no effect", out);
 	size_t n = n_idle > 0 && fault_of(part) != NULL && fault_of(part)->is_scripted ? n_runs_with(summary, note) : 0;
-	if (n_idle < n) {
-		fprintf(out, " in %zu of %zu runs", n_idle, n);
-	}
-	fputs(": ", out);
-	if (note->cause == CAUSE_NO_ITEMS) {
-		fputs("it was never called, because no item was closed", out);
-	} else {
-		print_own_reason(part, out);
-		const struct assumptions *assumes = &scenario_point(summary->file, note->point)->assumes;
-		if (assumes->enforced && assumes->max_amnesia != INT64_MAX &&
-			plugin_declares(&part->value, "crashes validators")) {
-			fputs(", or `assumes.max_amnesia` forbade the crash", out);
-		}
-	}
-	fputc('\n', out);
+	return NOTE("idle-part", name.text, n_idle < n ? PHRASE(" in %zu of %zu runs", n_idle, n) : "",
+		reason_of(summary, note).text);
 }
 
 struct idle_notes {
@@ -445,7 +426,7 @@ static void add_point(struct idle_notes *notes, const struct summary *summary, s
 	}
 }
 
-void summary_idle_notes(const struct summary *summary, FILE *out)
+void summary_idle_notes(const struct summary *summary, struct note_list *list)
 {
 	struct idle_notes notes = {.n = 0};
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
@@ -457,12 +438,10 @@ void summary_idle_notes(const struct summary *summary, FILE *out)
 		}
 	}
 	for (size_t i = 0; i < notes.n; i++) {
-		summary_point_notes(summary, is_in_note, write_note, &notes.all[i], out);
+		summary_point_notes(summary, is_in_note, write_note, &notes.all[i], list);
 		free(notes.all[i].points);
 	}
 	if (notes.is_full) {
-		fputs(
-			"\nnote: further parts had no effect. The columns `idle_parts` and `idle_causes` of the table `runs` list them\n",
-			out);
+		note_list_put(list, NOTE("further-idle-parts"));
 	}
 }

@@ -4,6 +4,7 @@ summary_sources = files(
   'comparison_notes.c',
   'idle_notes.c',
   'point_names.c',
+  'run_notes.c',
   'summary.c',
   'summary_cells.c',
   'summary_columns.c',

@@ -186,6 +186,33 @@ static void name_points(struct naming *naming, const bool *set)
 	free(naming->level);
 }
 
+static void name_noted_points(const struct summary *summary)
+{
+	struct summary_cells *cells = summary->cells;
+	const size_t n_points = summary->n_points, n_keys = summary->n_keys;
+	bool *set = memory_zeroed(2 * n_points, sizeof(*set)), *present = set + n_points;
+	for (size_t point = 0; point < n_points; point++) {
+		present[point] = summary_cell(summary, point)->counts.n_runs > 0;
+	}
+	for (size_t i = 0; i < cells->n_noted; i++) {
+		set[cells->noted[i] / summary->n_replications] = true;
+	}
+	cells->n_named = cells->pivot.counts.n_runs;
+	size_t n_bytes;
+	free(cells->named);
+	FILE *out = must(open_memstream(&cells->named, &n_bytes));
+	if (n_keys <= KEYS_MAX && !summary->is_sampled && memcmp(set, present, n_points * sizeof(*set)) != 0) {
+		struct naming naming = {
+			.summary = summary, .n_points = n_points, .n_keys = n_keys, .present = present, .out = out};
+		for (size_t point = 0; point < n_points; point++) {
+			cells->n_named -= set[point] ? 0 : summary_cell(summary, point)->counts.n_runs;
+		}
+		name_points(&naming, set);
+	}
+	fclose(out);
+	free(set);
+}
+
 size_t summary_select(const struct summary *summary, run_test *concerns, const void *context)
 {
 	struct summary_cells *cells = summary->cells;
@@ -202,40 +229,36 @@ size_t summary_select(const struct summary *summary, run_test *concerns, const v
 		}
 	}
 	cells->n_noted = is_shown ? cells->n_noted : 0;
+	if (is_shown) {
+		name_noted_points(summary);
+	}
 	return cells->n_noted;
 }
 
-size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out)
+void summary_say(const struct summary *summary, struct note_record note, struct note_list *notes)
 {
-	const size_t n_points = summary->n_points, n_keys = summary->n_keys, n = summary_select(summary, concerns, context);
-	bool *set = memory_zeroed(2 * n_points, sizeof(*set)), *present = set + n_points;
-	for (size_t point = 0; point < n_points; point++) {
-		present[point] = summary_cell(summary, point)->counts.n_runs > 0;
-	}
-	for (size_t i = 0; i < n; i++) {
-		set[summary->cells->noted[i] / summary->n_replications] = true;
-	}
-	summary->cells->n_named = summary->cells->pivot.counts.n_runs;
-	if (n > 0) {
-		fputs("\nnote: ", out);
-	}
-	if (n > 0 && n_keys <= KEYS_MAX && !summary->is_sampled && memcmp(set, present, n_points * sizeof(*set)) != 0) {
-		struct naming naming = {
-			.summary = summary, .n_points = n_points, .n_keys = n_keys, .present = present, .out = out};
-		for (size_t point = 0; point < n_points; point++) {
-			summary->cells->n_named -= set[point] ? 0 : summary_cell(summary, point)->counts.n_runs;
-		}
-		name_points(&naming, set);
-	}
-	free(set);
-	return n;
+	assert(summary->cells->n_noted > 0);
+	const size_t size = strlen(summary->cells->named) + sizeof(note.text);
+	char *text = memory_zeroed(size, 1);
+	snprintf(text, size, "%s%s", summary->cells->named, note.text);
+	note_list_add(notes, note.words, text);
+	free(text);
 }
 
-void summary_note_share(const struct summary *summary, const char *before, const char *after, FILE *out)
+void summary_say_if(const struct summary *summary, run_test *concerns, const void *context, struct note_record note,
+	struct note_list *notes)
 {
-	if (summary->cells->n_noted < summary->cells->n_named) {
-		fprintf(out, "%s%zu of %zu runs%s", before, summary->cells->n_noted, summary->cells->n_named, after);
+	if (summary_select(summary, concerns, context) > 0) {
+		summary_say(summary, note, notes);
 	}
+}
+
+struct note_phrase summary_note_share(const struct summary *summary, const char *before, const char *after)
+{
+	if (summary->cells->n_noted == summary->cells->n_named) {
+		return (struct note_phrase){""};
+	}
+	return note_phrase("%s%zu of %zu runs%s", before, summary->cells->n_noted, summary->cells->n_named, after);
 }
 
 double summary_note_highest(const struct summary *summary, const char *kpi)
@@ -264,8 +287,8 @@ static bool has_variant(const struct summary *summary, size_t point, const struc
 /* Numbers the first `max` texts. The points with further ones get max + 1. */
 static void find_variants(const struct summary *summary, note_writer *write, size_t max, struct variant *variant)
 {
-	char *texts[TEXTS_MAX + 1];
-	size_t n = 0, n_bytes;
+	struct note_record texts[TEXTS_MAX + 1];
+	size_t n = 0;
 	assert(max <= TEXTS_MAX);
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
 		const size_t point = r / summary->n_replications;
@@ -273,27 +296,20 @@ static void find_variants(const struct summary *summary, note_writer *write, siz
 			!variant->concerns(summary, point, &summary->runs[r], variant->context)) {
 			continue;
 		}
-		FILE *text = must(open_memstream(&texts[n], &n_bytes));
-		write(summary, point, &(struct note_group){0}, variant->context, text);
-		fclose(text);
+		texts[n] = write(summary, point, &(struct note_group){0}, variant->context);
 		size_t i = 0;
-		while (i < n && strcmp(texts[i], texts[n]) != 0) {
+		while (i < n && strcmp(texts[i].text, texts[n].text) != 0) {
 			i++;
 		}
 		variant->of_point[point] = i + 1;
 		if (i == n && n < max) {
 			n++;
-		} else {
-			free(texts[n]);
 		}
-	}
-	while (n > 0) {
-		free(texts[--n]);
 	}
 }
 
 void summary_point_notes(
-	const struct summary *summary, run_test *concerns, note_writer *write, const void *context, FILE *out)
+	const struct summary *summary, run_test *concerns, note_writer *write, const void *context, struct note_list *notes)
 {
 	const bool is_sampled = summary->is_sampled;
 	const size_t max = is_sampled ? 1 : TEXTS_MAX;
@@ -302,19 +318,23 @@ void summary_point_notes(
 	find_variants(summary, write, max, &variant);
 	bool has_more = false;
 	for (variant.number = 1; variant.number <= max; variant.number++) {
-		struct note_group group = {points, 0, summary_begin_note(summary, has_variant, &variant, out)};
+		struct note_group group = {points, 0, summary_select(summary, has_variant, &variant)};
 		for (size_t p = 0; p < summary->n_points; p++) {
 			points[group.n_points] = p;
 			group.n_points += variant.of_point[p] == variant.number;
 			has_more |= variant.of_point[p] > max;
 		}
 		if (group.n_runs > 0) {
-			fputs(is_sampled && has_more ? "at some points, " : "", out); /* those of a sample have no names */
-			write(summary, points[0], &group, context, out);
+			const struct note_record note = write(summary, points[0], &group, context);
+			if (is_sampled && has_more) { /* the points of a sample have no names */
+				note_list_add(notes, note.words, PHRASE("at some points, %s", note.text));
+			} else {
+				summary_say(summary, note, notes);
+			}
 		}
 	}
-	if (has_more && summary_begin_note(summary, has_variant, &variant, out) > 0) {
-		fputs("the last note also applies to further points, with their own numbers and names\n", out);
+	if (has_more) {
+		summary_say_if(summary, has_variant, &variant, NOTE("further-points"), notes);
 	}
 	free(points);
 }
@@ -324,13 +344,13 @@ void note_range_add(struct note_range *range, double value)
 	*range = (struct note_range){fmin(range->least, value), fmax(range->most, value)}; /* both ignore NaN */
 }
 
-void note_range_print(struct note_range range, const char *unit, FILE *out)
+struct note_phrase note_range_words(struct note_range range, const char *unit)
 {
 	char least[32], most[32];
 	snprintf(least, sizeof(least), range.least < 999.5 ? "%.3g" : "%.0f", range.least);
 	snprintf(most, sizeof(most), range.most < 999.5 ? "%.3g" : "%.0f", range.most);
-	if (strcmp(least, most) != 0) {
-		fprintf(out, "%s%s to ", least, strlen(unit) <= 2 ? unit : ""); /* a word stands only once */
+	if (strcmp(least, most) == 0) {
+		return note_phrase("%s%s", most, unit);
 	}
-	fprintf(out, "%s%s", most, unit);
+	return note_phrase("%s%s to %s%s", least, strlen(unit) <= 2 ? unit : "", most, unit); /* a word stands only once */
 }

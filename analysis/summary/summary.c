@@ -25,6 +25,7 @@
 #define BESIDE_MANY_CLAIMS_MAX 23 /* points */
 #define FILE_WIDTH 100            /* in a file or a pipe */
 #define MAIN_KPIS 4               /* verdicts and headings become shorter to make room for so many */
+#define NOTES_MAX 12
 #define USUAL_KPIS 6              /* only claims and panels bring more */
 
 struct replication_counts summary_count_replications(const struct summary *summary)
@@ -601,9 +602,6 @@ static struct summary_columns print_table(const struct summary *summary, bool is
 		print_rest(summary, &plan, n_kpis, out);
 	}
 	summary_print_caveats(summary, &plan.columns, is_default, out);
-	if (summary->chosen.n == 0 && summary->stored_notes == NULL) {
-		summary_note_unseen(summary, &plan.columns, out);
-	}
 	text_wrap_end(&wrapping, 0);
 	return plan.columns;
 }
@@ -622,6 +620,27 @@ static bool *unclaimed_points(const struct summary *summary, const struct claims
 		return NULL;
 	}
 	return omitted;
+}
+
+/* The default table keeps the notes of the highest priorities. */
+static void print_notes(const struct summary *summary, bool has_table, bool is_default, FILE *out)
+{
+	struct note_list notes = {0};
+	if (summary->shown != NULL && summary->chosen.n == 0 && summary->stored == NULL) {
+		summary_note_unseen(summary, summary->shown, &notes);
+	}
+	if (has_table && summary->stored == NULL) {
+		limit_notes(summary->cells->frame, &notes);
+	}
+	summary_notes(summary, &notes);
+	if (is_default && !summary->is_for_paper && notes.n > NOTES_MAX + 1) {
+		const size_t n_dropped = notes.n - NOTES_MAX;
+		while (notes.n > NOTES_MAX) {
+			note_list_drop(&notes);
+		}
+		note_list_put(&notes, NOTE("dropped-notes", PHRASE("%zu", n_dropped)));
+	}
+	note_list_print(&notes, out);
 }
 
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out)
@@ -656,12 +675,9 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 	}
 	struct text_wrapping wrapping;
 	out = form >= SUMMARY_JSON ? stderr : out;
-	FILE *notes = text_wrap_begin(&wrapping, out);
-	if (has_table && summary->stored_notes == NULL) {
-		limit_notes_print(summary->cells->frame, notes);
-	}
-	print_reasons(summary, notes);
-	summary_notes(&view, notes);
+	FILE *wrapped = text_wrap_begin(&wrapping, out);
+	print_reasons(summary, wrapped);
+	print_notes(&view, has_table, is_default, wrapped);
 	text_wrap_end(&wrapping, 0);
 	claims_print(&claims, out);
 	claims_finish(&claims);

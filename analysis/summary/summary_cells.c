@@ -60,6 +60,7 @@ void summary_destroy(struct summary *summary)
 	block_finish(&summary->cells->rows);
 	free(summary->cells->row_end);
 	free(summary->cells->noted);
+	free(summary->cells->named);
 	free(summary->cells);
 	settings_destroy(summary->own_settings);
 	arena_finish(&summary->texts);
@@ -244,7 +245,7 @@ bool summary_print_stored(struct results_file *results, struct summary_request *
 	kpi_list_init(&known, NULL);
 	struct kpi kpis[KPIS_MAX];
 	struct summary *summary = summary_of(results_settings(results), schema, &list);
-	summary->stored_notes = results_header(results)->notes;
+	summary->stored = results_header(results);
 	summary->is_shard = results_header(results)->shard != NULL;
 	for (size_t i = (size_t)schema_find(schema, "verdict"); i < schema->n_columns && list.n < KPIS_MAX; i++) {
 		kpis[list.n] = kpi_of_settings(summary->settings, &schema->columns[i]);
@@ -353,10 +354,14 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 	}
 	char(*texts)[CAVEATS_BYTES] = memory_zeroed(columns->n, sizeof(*texts));
 	size_t n_partial = 0;
+	struct note_phrase of_model = {""};
 	for (size_t i = 0; i < columns->n; i++) {
 		pivot_read(pivot, summary->kpis->kpis[columns->kpis[i]]->name);
 		const bool is_listed = pivot->meaning.covers != COVERS_EVENTS && pivot->counts.n_partial > 0;
-		if (is_listed) {
+		if (is_listed && (pivot->meaning.traits & KPI_OF_MODEL) != 0) {
+			of_model = note_phrase("%s%s%s", of_model.text, of_model.text[0] == '\0' ? "" : ", ",
+				summary_kpi_words(summary, columns->kpis[i]));
+		} else if (is_listed) {
 			fprintf(out, "%s%s", n_partial++ > 0 ? ", " : "", summary_kpi_words(summary, columns->kpis[i]));
 		}
 		const bool is_short = pivot_is_too_short_for(pivot, summary->kpis->kpis[columns->kpis[i]]->name);
@@ -375,6 +380,9 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 	}
 	if (n_partial > 0) {
 		fputs(": The value can look too good where runs left work unfinished.\n", out);
+	}
+	if (of_model.text[0] != '\0') {
+		fprintf(out, "%s: The value includes trainings that diverged or ended early.\n", of_model.text);
 	}
 	for (size_t i = 0; i < columns->n; i++) {
 		if (texts[i][0] == '\0') {

@@ -246,26 +246,25 @@ static bool depends_on(const struct summary *summary, size_t kpi, size_t key)
 	return false;
 }
 
-void summary_note_unseen(const struct summary *summary, const struct summary_columns *columns, FILE *out)
+void summary_note_unseen(const struct summary *summary, const struct summary_columns *columns, struct note_list *notes)
 {
 	const struct kpi_list *kpis = summary->kpis;
 	for (size_t k = 0; k < summary->n_keys; k++) {
 		size_t n_same = 0, n = 0;
+		struct note_phrase names = {""};
 		while (n_same < columns->n && !depends_on(summary, columns->kpis[n_same], k)) {
 			n_same++;
 		}
 		for (size_t i = 0; i < kpis->n && n_same == columns->n && n <= NAMES_LISTED; i++) {
-			if (!depends_on(summary, i, k)) {
-				continue;
+			if (depends_on(summary, i, k)) {
+				names = note_phrase(
+					"%s%s%s", names.text, n > 0 ? ", " : "", n < NAMES_LISTED ? kpis->kpis[i]->name : "...");
+				n++;
 			}
-			if (n == 0) {
-				fprintf(out, "\nnote: `%s` changes none of the table's KPIs, but others, which `--kpi` shows: ",
-					key_spelled(summary->keys[k].name).text);
-			}
-			fputs(n > 0 ? ", " : "", out);
-			fputs(n++ < NAMES_LISTED ? kpis->kpis[i]->name : "...", out);
 		}
-		fputs(n > 0 ? "\n" : "", out);
+		if (n > 0) {
+			note_list_put(notes, NOTE("unseen-change", key_spelled(summary->keys[k].name).text, names.text));
+		}
 	}
 }
 
@@ -288,18 +287,18 @@ static bool is_idle(const struct summary *summary, size_t key)
 	return is;
 }
 
-void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics)
+void summary_idle_keys(const struct summary *summary, struct diagnostics *diagnostics, struct note_list *notes)
 {
 	for (size_t k = 0; k < summary->n_keys; k++) {
 		if (!is_idle(summary, k)) {
 			continue;
 		}
-		if (scenario_point(summary->file, 0)->record.n > 0) {
-			scenario_warning(summary->file, k, diagnostics,
-				"all values of the key gave the same runs and KPIs; the tables of `record` were not compared");
+		const bool records = scenario_point(summary->file, 0)->record.n > 0;
+		const struct note_record note = records ? NOTE("equal-runs") : NOTE("idle-key");
+		if (notes == NULL) {
+			scenario_warning(summary->file, k, diagnostics, note.text);
 		} else {
-			scenario_warning(summary->file, k, diagnostics,
-				"the key has no effect here: all its values gave the same runs and KPIs");
+			note_list_add(notes, note.words, PHRASE("%s: %s", key_spelled(summary->keys[k].name).text, note.text));
 		}
 	}
 }

@@ -65,14 +65,13 @@ static bool has_short_attack(
 }
 
 /* The errors and the corruption in the table are smaller than those under attack. */
-static void write_short_attack(
-	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
+static struct note_record write_short_attack(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context)
 {
 	const size_t attack = ((const size_t *)context)[point];
 	struct span span = {0};
 	struct note_range percent = NOTE_RANGE_EMPTY;
 	bool is_shared = group->n_points > 0;
-	fprintf(out, "attacks.%zu acted in ", attack);
 	for (size_t i = 0; i < group->n_runs; i++) {
 		const size_t r = summary->cells->noted[i];
 		const struct span own = span_of(
@@ -81,15 +80,9 @@ static void write_short_attack(
 		note_range_add(&percent, rint(100 * (own.until_s - own.from_s) / own.end_s));
 		is_shared &= own.from_s == span.from_s && own.until_s == span.until_s && own.end_s == span.end_s;
 	}
-	note_range_print(percent, " %", out);
-	fputs(" of the run", out);
-	if (is_shared) {
-		fprintf(out, " (from %.3g s to %.3g s of %.3g s)", span.from_s, span.until_s, span.end_s);
-	}
 	const bool has_series = scenario_records(scenario_point(summary->file, point), &result_tables[TABLE_SERIES]);
-	fprintf(out,
-		", but the table's errors and corruption are over all items. `synod plot FILE.h5 --kind series --kpi "
-		"corruption_rate` shows the share during the attack%s\n",
+	return NOTE("short-attack", PHRASE("attacks.%zu", attack), note_range_words(percent, " %").text,
+		is_shared ? PHRASE(" (from %.3g s to %.3g s of %.3g s)", span.from_s, span.until_s, span.end_s) : "",
 		has_series ? "" : " (needs `record: [series]`)");
 }
 
@@ -126,108 +119,49 @@ static bool is_unreached(const struct summary *summary, size_t point, const stru
 	return run->rare_reached < 1;
 }
 
-static void write_no_decision(
-	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
+static struct note_record write_no_decision(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context)
 {
 	struct note_range bound_s = NOTE_RANGE_EMPTY;
 	for (size_t i = 0; i < group->n_points; i++) {
 		note_range_add(&bound_s, sim_time_to_s(scenario_point(summary->file, group->points[i])->liveness_bound_ns));
 	}
-	fprintf(out,
-		"in %zu of %zu runs, nothing was decided before `stop.time`. The verdict is not `stalled`, "
-		"because that needs `liveness_bound` (",
-		group->n_runs, summary->cells->n_named);
-	note_range_print(bound_s, " s", out);
-	fputs(") without progress\n", out);
+	return NOTE("no-decision", PHRASE("%zu of %zu", group->n_runs, summary->cells->n_named),
+		note_range_words(bound_s, " s").text);
+}
+
+static struct note_phrase some_of_all(const struct summary *summary)
+{
+	return note_phrase("%zu of %zu", summary->cells->n_noted, summary->cells->n_named);
+}
+
+static struct note_phrase runs_have(const struct summary *summary)
+{
+	return note_phrase("%zu run%s", summary->cells->n_noted, summary->cells->n_noted == 1 ? " has" : "s have");
 }
 
 /* Notes KPIs that are undefined, or mean something else than they seem to. */
-static void print_counts(const struct summary *summary, FILE *out)
+static void note_counts(const struct summary *summary, struct note_list *notes)
 {
 	const int at_reach = kpi_find(summary->kpis, "at_reach");
-	if (at_reach >= 0 && summary_begin_note(summary, is_above_0, &at_reach, out) > 0) {
-		fprintf(out,
-			"for up to %.3g %% of a run's items, the false values of the attack `adaptive` are at its limit `reach`\n",
-			100 * summary_note_highest(summary, "at_reach"));
+	if (at_reach >= 0 && summary_select(summary, is_above_0, &at_reach) > 0) {
+		summary_say(
+			summary, NOTE("at-reach", PHRASE("%.3g %%", 100 * summary_note_highest(summary, "at_reach"))), notes);
 	}
-	summary_point_notes(summary, has_no_decision, write_no_decision, NULL, out);
-	size_t n = summary_begin_note(summary, is_unsettled, NULL, out);
-	if (n > 0) {
-		fprintf(out,
-			"%zu of %zu runs have no latencies: `warmup: auto` found no steady state. Either the load "
-			"exceeds the capacity, or the runs are too short\n",
-			n, summary->cells->n_named);
+	summary_point_notes(summary, has_no_decision, write_no_decision, NULL, notes);
+	if (summary_select(summary, is_unsettled, NULL) > 0) {
+		summary_say(summary, NOTE("no-steady-state", some_of_all(summary).text), notes);
 	}
-	n = summary_begin_note(summary, is_left_out, NULL, out);
-	if (n > 0) {
-		fprintf(out, "%zu run%s no latencies: all items arrived before the end of `warmup`\n", n,
-			n == 1 ? " has" : "s have");
+	if (summary_select(summary, is_left_out, NULL) > 0) {
+		summary_say(summary, NOTE("all-in-warmup", runs_have(summary).text), notes);
 	}
-	n = summary_begin_note(summary, is_behind, NULL, out);
-	if (n > 0) {
-		fprintf(out, "%zu run%s no latencies: only items that had arrived during `warmup` were answered by the end\n",
-			n, n == 1 ? " has" : "s have");
+	if (summary_select(summary, is_behind, NULL) > 0) {
+		summary_say(summary, NOTE("only-warmup-answered", runs_have(summary).text), notes);
 	}
-	n = summary_begin_note(summary, is_unreached, NULL, out);
-	if (n > 0) {
-		fprintf(out,
-			"in %zu of %zu replications, no run reached `rare.event` (the closest run came %.3g %% of the "
-			"way). These replications count as probability 0. If they are many, the mean is unreliable: raise "
-			"`rare.runs`\n",
-			n, summary->cells->n_named, 100 * summary_note_highest(summary, "rare_reached"));
-	}
-}
-
-/* Do the notes differ only in details, such as the number of a validator? */
-static bool notes_are_alike(const struct note_record *a, const struct note_record *b)
-{
-	const struct note_declaration *declared = note_declared(a->words);
-	if (declared == NULL || declared == note_declared("remark")) {
-		return strcmp(a->text, b->text) == 0;
-	}
-	const char *one = strstr(a->words, " variant="), *other = strstr(b->words, " variant=");
-	return declared == note_declared(b->words) && (one == NULL || other == NULL || strcmp(one, other) == 0);
-}
-
-static bool has_note(const struct summary *summary, size_t point, const struct run_values *run, const void *note)
-{
-	struct note_record own;
-	for (const char *texts = run->notes, *records = run->note_records; note_record_next(&texts, &records, &own);) {
-		if (notes_are_alike(note, &own)) {
-			return true;
-		}
-	}
-	return false;
-}
-
-/* Prints the notes that the runs have stored, equal ones once. */
-static void print_run_notes(const struct summary *summary, FILE *out)
-{
-	enum { TOLD_MAX = 12 };
-	struct note_record told[TOLD_MAX], note;
-	for (size_t r = 0, n_told = 0; r < summary->n_points * summary->n_replications; r++) {
-		const struct run_values *run = &summary->runs[r];
-		for (const char *texts = run->notes, *records = run->note_records;
-			 run->present && note_record_next(&texts, &records, &note);) {
-			size_t i = 0;
-			while (i < n_told && !notes_are_alike(&told[i], &note)) {
-				i++;
-			}
-			if (i < n_told || summary_omits(summary, r / summary->n_replications)) {
-				continue;
-			}
-			if (n_told++ == TOLD_MAX) {
-				fputs("\nnote: the column `notes` of the table `runs` has further notes\n", out);
-				return;
-			}
-			told[i] = note;
-			const size_t n = summary_begin_note(summary, has_note, &note, out);
-			fputs(note.text, out);
-			if (summary->cells->pivot.counts.n_runs > 1) {
-				fprintf(out, " (%zu of %zu runs)", n, summary->cells->n_named);
-			}
-			fputc('\n', out);
-		}
+	if (summary_select(summary, is_unreached, NULL) > 0) {
+		const double closest = summary_note_highest(summary, "rare_reached");
+		summary_say(
+			summary, NOTE("rare-unreached", some_of_all(summary).text, PHRASE("%.3g %%", 100 * closest)), notes);
 	}
 }
 
@@ -252,12 +186,12 @@ static bool shows_latency(const struct summary *summary)
 }
 
 /* Notes mean latencies that leave out many items. */
-static void print_unanswered(const struct summary *summary, FILE *out)
+static void note_unanswered(const struct summary *summary, struct note_list *notes)
 {
-	if (shows_latency(summary) && summary_begin_note(summary, has_unanswered, NULL, out) > 0) {
-		fprintf(out,
-			"mean latencies exclude unanswered items%s. The KPI `latency_p50_all_s` is a median that includes them\n",
-			summary_hides_latencies(summary) ? ", so the summary shows none where many are unanswered" : "");
+	if (shows_latency(summary)) {
+		const char *effect = summary_hides_latencies(summary) ? ", so the summary shows none where many are unanswered"
+															  : "";
+		summary_say_if(summary, has_unanswered, NULL, NOTE("unanswered-items", effect), notes);
 	}
 }
 
@@ -265,17 +199,6 @@ static bool has_undecided(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
 	return summary_cell(summary, point)->undecided > 0;
-}
-
-/* Notes rates and latencies that include items without a value. */
-static void print_undecided(const struct summary *summary, FILE *out)
-{
-	if (summary_begin_note(summary, has_undecided, NULL, out) > 0) {
-		fputs(
-			"items/s and latencies include items that were closed without a value. The column `decided` does not count "
-			"them\n",
-			out);
-	}
 }
 
 /* The number of validators that attack the protocol itself, and not only lie about predictions. Each run draws its own. */
@@ -317,8 +240,8 @@ static bool has_too_many_attackers(
 		n_attackers(summary, point, run) > n_tolerated(scenario);
 }
 
-static void write_attackers(
-	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out)
+static struct note_record write_attackers(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context)
 {
 	const struct scenario *scenario = scenario_point(summary->file, point);
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
@@ -327,28 +250,15 @@ static void write_attackers(
 		const size_t r = summary->cells->noted[i];
 		note_range_add(&n, n_attackers(summary, r / summary->n_replications, &summary->runs[r]));
 	}
-	if (group->n_runs > 0 && group->n_runs < summary->cells->n_named) {
-		fprintf(out, "in %zu completed run%s, ", group->n_runs, group->n_runs == 1 ? "" : "s");
-	}
+	const bool is_part = group->n_runs > 0 && group->n_runs < summary->cells->n_named;
 	char tolerated[20] = "crashes only";
 	if (protocol->byzantine) {
 		snprintf(tolerated, sizeof(tolerated), "%u", n_tolerated(scenario));
 	}
-	note_range_print(n, "", out);
-	fprintf(out, " validator%s %s, which tolerates %s: `completed` only says that this attack found no violation\n",
-		n.most == 1 ? " attacks" : "s attack", excerpt(trace_protocol_name(scenario)).text, tolerated);
-}
-
-/* Notes runs in which the topology did not apply to all messages. */
-static void print_unlinked(const struct summary *summary, FILE *out)
-{
-	int kpi = kpi_find(summary->kpis, "messages_unlinked");
-	assert(kpi >= 0);
-	if (summary_begin_note(summary, is_above_0, &kpi, out) > 0) {
-		fputs("messages for a single validator went directly to it, although `network.topology` has no such link. "
-			  "`network.unicast: routed` sends them along shortest paths\n",
-			out);
-	}
+	return NOTE("too-many-attackers",
+		is_part ? PHRASE("in %zu completed run%s, ", group->n_runs, group->n_runs == 1 ? "" : "s") : "",
+		PHRASE("%s validator%s", note_range_words(n, "").text, n.most == 1 ? " attacks" : "s attack"),
+		excerpt(trace_protocol_name(scenario)).text, tolerated);
 }
 
 /* A transport repairs only `network.loss`, and not the losses of a fault. */
@@ -373,15 +283,7 @@ static bool retransmits_in_own_way(
 		plugin_declares(&scenario->protocol, "adds retransmission");
 }
 
-static void print_own_retransmission(const struct summary *summary, FILE *out)
-{
-	if (summary_begin_note(summary, retransmits_in_own_way, NULL, out) > 0) {
-		fputs("messages were lost, although the protocol assumes reliable links, so the latency includes synod's own "
-			  "retransmission. To compare protocols under loss, use `network.loss` with `network.transport: tcp`\n",
-			out);
-	}
-}
-
+/* Do a script's validators exchange fewer bytes for an item than its request has? */
 static bool lacks_payload(const struct summary *summary, size_t point, const struct run_values *run, const void *kpi)
 {
 	const struct scenario *scenario = scenario_point(summary->file, point);
@@ -393,18 +295,6 @@ static bool lacks_payload(const struct summary *summary, size_t point, const str
 	double bytes = run->values[*(const int *)kpi];
 	return bytes > 0 &&
 		bytes < (double)*(const int64_t *)(const void *)((const char *)scenario->workload.settings + size->offset);
-}
-
-/* Notes scripts whose validators exchange fewer bytes for an item than its request has. */
-static void print_lost_payload(const struct summary *summary, FILE *out)
-{
-	int kpi = kpi_find(summary->kpis, "bytes_per_item");
-	assert(kpi >= 0);
-	if (summary_begin_note(summary, lacks_payload, &kpi, out) > 0) {
-		fputs("no message carries the payload of `workload.size`: call the script's field `transaction` or "
-			  "`transactions`, or state the message's `size`\n",
-			out);
-	}
 }
 
 static bool scales_file(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
@@ -421,22 +311,15 @@ static bool scales_file(const struct summary *summary, size_t point, const struc
 	return false;
 }
 
-static void print_scaling(const struct summary *summary, FILE *out)
-{
-	if (summary_begin_note(summary, scales_file, NULL, out) > 0) {
-		fputs("the file's features are scaled to mean 0 and deviation 1, unless `standardise` is off\n", out);
-	}
-}
-
 /* Explains the KPIs that the user has chosen, and that no run has a value of. Their help names what they need. */
-static void print_undefined_kpis(const struct summary *summary, FILE *out)
+static void note_undefined_kpis(const struct summary *summary, struct note_list *notes)
 {
 	for (size_t i = 0; i < summary->chosen.n; i++) {
 		const struct kpi *kpi = summary->kpis->kpis[summary->chosen.kpis[i]];
 		struct pivot *pivot = &summary->cells->pivot;
 		if (!pivot_has_values(pivot, kpi->name, false) &&
 			pivot->counts.n_runs > pivot->counts.n_ended[VERDICT_FAILED]) {
-			fprintf(out, "\nnote: no run has a value of `%s`, which means: %s\n", kpi->name, kpi->help);
+			note_list_put(notes, NOTE_ON(kpi->name, "undefined-kpi", kpi->name, kpi->help));
 		}
 	}
 }
@@ -454,63 +337,55 @@ const struct run_values *summary_first_behind(const struct summary *summary)
 }
 
 /* Notes validators that stay behind where this is no violation. The verdict's reason ends with their description. */
-static void print_behind(const struct summary *summary, FILE *out)
+static void note_behind(const struct summary *summary, struct note_list *notes)
 {
 	const struct run_values *first = summary_first_behind(summary);
 	if (first == NULL) {
 		return;
 	}
-	int kpi = kpi_find(summary->kpis, "validators_behind");
-	size_t n = summary_begin_note(summary, leaves_behind, &kpi, out);
-	if (summary->cells->pivot.counts.n_runs > 1) {
-		fprintf(out, "%zu of %zu runs leave%s validators behind. In run %zu, ", n, summary->cells->n_named,
-			n == 1 ? "s" : "", (size_t)(first - summary->runs));
-	}
-	fprintf(out, "%s. Further requests do not help, although it is honest and connected (KPI `validators_behind`)\n",
-		first->reason);
+	const char *verb = summary->cells->n_noted == 1 ? "leaves" : "leave";
+	const struct note_phrase runs = note_phrase(
+		"%s runs %s validators behind. In run %zu, ", some_of_all(summary).text, verb, (size_t)(first - summary->runs));
+	summary_say(summary,
+		NOTE("validators-behind", summary->cells->pivot.counts.n_runs > 1 ? runs.text : "", first->reason), notes);
 }
 
-void summary_print_note_lines(const char *lines, FILE *out)
+void summary_notes(const struct summary *summary, struct note_list *notes)
 {
-	for (; *lines != '\0'; lines += strspn(lines, "\n")) {
-		const size_t length = strcspn(lines, "\n");
-		fprintf(out, "\nnote: %.*s\n", (int)length, lines);
-		lines += length;
-	}
-}
-
-void summary_notes(const struct summary *summary, FILE *out)
-{
-	if (summary->stored_notes != NULL) {
-		summary_print_note_lines(summary->stored_notes, out);
+	if (summary->stored != NULL) {
+		note_list_read_lines(notes, summary->stored->notes, summary->stored->note_records);
 		return;
 	}
-	print_behind(summary, out);
-	print_run_notes(summary, out);
-	summary_idle_notes(summary, out);
+	note_behind(summary, notes);
+	stored_run_notes(summary, notes);
+	summary_idle_notes(summary, notes);
 	size_t *attacks = memory_zeroed(summary->n_points, sizeof(*attacks));
 	for (size_t p = 0; p < summary->n_points; p++) {
 		attacks[p] = first_short(summary, p);
 	}
-	summary_point_notes(summary, has_short_attack, write_short_attack, attacks, out);
+	summary_point_notes(summary, has_short_attack, write_short_attack, attacks, notes);
 	free(attacks);
-	print_undefined_kpis(summary, out);
-	print_counts(summary, out);
+	note_undefined_kpis(summary, notes);
+	note_counts(summary, notes);
 	if (!summary->is_search) { /* a search overloads the system on purpose */
-		print_unanswered(summary, out);
-		print_undecided(summary, out);
+		note_unanswered(summary, notes);
+		summary_say_if(summary, has_undecided, NULL, NOTE("undecided-items"), notes);
 	}
-	vote_notes(summary, out);
-	print_unlinked(summary, out);
-	print_own_retransmission(summary, out);
-	print_lost_payload(summary, out);
-	print_scaling(summary, out);
-	bottleneck_notes(summary, out);
-	summary_point_notes(summary, has_too_many_attackers, write_attackers, NULL, out);
-	comparison_notes(summary, out);
+	vote_notes(summary, notes);
+	const int unlinked = kpi_find(summary->kpis, "messages_unlinked"),
+			  bytes = kpi_find(summary->kpis, "bytes_per_item");
+	assert(unlinked >= 0);
+	assert(bytes >= 0);
+	summary_say_if(summary, is_above_0, &unlinked, NOTE("unlinked-messages"), notes);
+	summary_say_if(summary, retransmits_in_own_way, NULL, NOTE("own-retransmission"), notes);
+	summary_say_if(summary, lacks_payload, &bytes, NOTE("no-payload"), notes);
+	summary_say_if(summary, scales_file, NULL, NOTE("scaled-features"), notes);
+	bottleneck_notes(summary, notes);
+	summary_point_notes(summary, has_too_many_attackers, write_attackers, NULL, notes);
+	comparison_notes(summary, notes);
 }
 
-void summary_usual_notes(const struct summary *summary, FILE *out)
+void summary_usual_notes(const struct summary *summary, struct note_list *notes)
 {
 	summary_open_cells(summary, 0);
 	struct summary usual = *summary;
@@ -518,8 +393,8 @@ void summary_usual_notes(const struct summary *summary, FILE *out)
 	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
 		struct summary_columns columns;
 		summary_find_columns(&usual, &columns);
-		summary_note_unseen(&usual, &columns, out);
+		summary_note_unseen(&usual, &columns, notes);
 	}
-	limit_notes_print(usual.cells->frame, out);
-	summary_notes(&usual, out);
+	limit_notes(usual.cells->frame, notes);
+	summary_notes(&usual, notes);
 }

@@ -33,6 +33,7 @@ struct summary_cells {
 	struct pivot pivot;
 	size_t n_named;         /* runs of the points that the present note names; all runs if it names none */
 	size_t *noted, n_noted; /* the runs that the present note is about */
+	char *named;            /* the beginning of the present note, which names its points */
 	size_t *row_end;        /* by point: 1 + its last row; 0: it has no runs */
 };
 
@@ -44,7 +45,8 @@ struct summary {
 	size_t n_keys;
 	bool is_search, is_sampled, is_shard;
 	bool is_for_paper;        /* the table is for LaTeX, and calls keys and KPIs by their labels */
-	const char *stored_notes; /* of a result file, whose summary has no scenario, schemas and runs; otherwise NULL */
+	const struct results_header
+		*stored; /* of a result file, whose summary has no scenario, schemas and runs; or NULL */
 	const struct scenario_file *file;
 	const struct run_schemas *schemas;
 	struct point_settings *own_settings;
@@ -112,7 +114,7 @@ size_t summary_find_columns(const struct summary *summary, struct summary_column
 void summary_keep_main_columns(
 	const struct summary *summary, struct summary_columns *columns, size_t n_stated, size_t n);
 /* Notes swept keys that change only KPIs beside these. */
-void summary_note_unseen(const struct summary *summary, const struct summary_columns *columns, FILE *out);
+void summary_note_unseen(const struct summary *summary, const struct summary_columns *columns, struct note_list *notes);
 
 /* Prints the range of each KPI over the points of a sample. */
 void summary_print_spread(const struct summary *summary, FILE *out);
@@ -121,11 +123,14 @@ void summary_print_spread(const struct summary *summary, FILE *out);
 typedef bool run_test(const struct summary *summary, size_t point, const struct run_values *run, const void *context);
 /* Makes these runs of the cells the `noted` ones, and returns their number; 0 if the table omits all their points. */
 size_t summary_select(const struct summary *summary, run_test *concerns, const void *context);
-/* The same. Unless the number is 0, begins the note and names their points, if the sweep has others. */
-size_t summary_begin_note(const struct summary *summary, run_test *concerns, const void *context, FILE *out);
+/* Adds a note on the selected runs. It begins with the names of their points, if the sweep has others. */
+void summary_say(const struct summary *summary, struct note_record note, struct note_list *notes);
+/* Selects runs, and adds the note if there are any. */
+void summary_say_if(const struct summary *summary, run_test *concerns, const void *context, struct note_record note,
+	struct note_list *notes);
 
-/* Prints "3 of 10 runs" between two texts, unless the present note is about all runs of its points. */
-void summary_note_share(const struct summary *summary, const char *before, const char *after, FILE *out);
+/* "3 of 10 runs" between two texts; empty if the present note is about all runs of its points. */
+struct note_phrase summary_note_share(const struct summary *summary, const char *before, const char *after);
 /* The highest value of a KPI in the runs of the present note. */
 double summary_note_highest(const struct summary *summary, const char *kpi);
 
@@ -134,31 +139,33 @@ struct note_group {
 	const size_t *points;
 	size_t n_points, n_runs; /* these runs are `noted` */
 };
-/* Writes a note with the settings of one point. Its counts and ranges are over the group. */
-typedef void note_writer(
-	const struct summary *summary, size_t point, const struct note_group *group, const void *context, FILE *out);
-/* Prints a note whose words depend on the point. Points share it if their texts for an empty group are equal. Only the
- * first few texts are printed, and the other points are named. */
-void summary_point_notes(
-	const struct summary *summary, run_test *concerns, note_writer *write, const void *context, FILE *out);
+/* Makes a note with the settings of one point. Its counts and ranges are over the group. */
+typedef struct note_record note_writer(
+	const struct summary *summary, size_t point, const struct note_group *group, const void *context);
+/* Adds a note whose words depend on the point. Points share it if their texts for an empty group are equal. Only the
+ * first few texts are added, and the other points are named. */
+void summary_point_notes(const struct summary *summary, run_test *concerns, note_writer *write, const void *context,
+	struct note_list *notes);
 
 struct note_range {
 	double least, most;
 };
 #define NOTE_RANGE_EMPTY ((struct note_range){NAN, NAN})
 void note_range_add(struct note_range *range, double value);
-/* Prints "2 s to 4 s", or "2 s" if both ends look alike. */
-void note_range_print(struct note_range range, const char *unit, FILE *out);
+/* "2 s to 4 s", or "2 s" if both ends look alike. */
+struct note_phrase note_range_words(struct note_range range, const char *unit);
 
-/* Prints notes on ties, and on reports that a quorum leaves out. */
-void vote_notes(const struct summary *summary, FILE *out);
-/* Prints the notes on the parts of the scenario that have changed nothing. */
-void summary_idle_notes(const struct summary *summary, FILE *out);
+/* Adds the notes that the runs have stored. The variants of one note become one. */
+void stored_run_notes(const struct summary *summary, struct note_list *notes);
+/* Adds notes on ties, and on reports that a quorum leaves out. */
+void vote_notes(const struct summary *summary, struct note_list *notes);
+/* Adds the notes on the parts of the scenario that have changed nothing. */
+void summary_idle_notes(const struct summary *summary, struct note_list *notes);
 /* Is a key, such as "attacks.0", among a run's `idle_parts`? */
 bool lists_part(const char *idle_parts, const char *key);
 /* The first completed run that leaves a validator behind; NULL: there is none. */
 const struct run_values *summary_first_behind(const struct summary *summary);
-/* Prints all notes below the table. */
-void summary_notes(const struct summary *summary, FILE *out);
+/* Adds all notes below the table. */
+void summary_notes(const struct summary *summary, struct note_list *notes);
 
 #endif

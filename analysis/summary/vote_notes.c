@@ -15,17 +15,17 @@ static bool has_count(const struct summary *summary, size_t point, const struct 
 		(counted->concerns == NULL || counted->concerns(scenario_point(summary->file, point)));
 }
 
-/* Begins a note with the largest count in a run, such as "up to 3 items". False: no run has a count. */
-static bool begin_count(const struct summary *summary, const struct counted *counted, const char *noun, FILE *out)
+static bool select_count(const struct summary *summary, const struct counted *counted)
 {
-	if (counted->kpi < 0 || summary_begin_note(summary, has_count, counted, out) == 0) {
-		return false;
-	}
-	const double most = summary_note_highest(summary, summary->kpis->kpis[counted->kpi]->name);
+	return counted->kpi >= 0 && summary_select(summary, has_count, counted) > 0;
+}
+
+/* The largest count in a selected run, such as "up to 3 items". */
+static struct note_phrase most_of(const struct summary *summary, const char *kpi, const char *noun)
+{
+	const double most = summary_note_highest(summary, kpi);
 	const bool several = summary->cells->pivot.counts.n_runs > 1;
-	fputs(several ? "in a run, up to " : "", out);
-	fprintf(out, "%.0f %s%s", most, noun, most == 1 ? "" : "s");
-	return true;
+	return note_phrase("%s%.0f %s%s", several ? "in a run, up to " : "", most, noun, most == 1 ? "" : "s");
 }
 
 /* With a quorum of all validators, only a deadline or an attack leaves reports out. */
@@ -35,18 +35,14 @@ static bool has_partial_quorum(const struct scenario *scenario)
 	return workload->quorum < scenario->n_validators;
 }
 
-void vote_notes(const struct summary *summary, FILE *out)
+void vote_notes(const struct summary *summary, struct note_list *notes)
 {
 	const struct counted ties = {kpi_find(summary->kpis, "ties"), NULL};
 	const struct counted left_out = {kpi_find(summary->kpis, "reports_left_out"), has_partial_quorum};
-	if (begin_count(summary, &ties, "item", out)) {
-		fputs(" had a tie between values (KPI `ties`). `aggregator.ties` chooses the winner: with `random` or "
-			  "`undecided`, the order of the reports has no effect\n",
-			out);
+	if (select_count(summary, &ties)) {
+		summary_say(summary, NOTE("ties", most_of(summary, "ties", "item").text), notes);
 	}
-	if (begin_count(summary, &left_out, "report", out)) {
-		fputs(" of the table came after the quorum and did not count (KPI `reports_left_out`). The order of arrival "
-			  "selects them, and may favour the first sources. `workload.quorum: n` waits for all\n",
-			out);
+	if (select_count(summary, &left_out)) {
+		summary_say(summary, NOTE("reports-left-out", most_of(summary, "reports_left_out", "report").text), notes);
 	}
 }

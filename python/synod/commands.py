@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from .figure import Figure
-from .messages import reworded
+from .messages import RECORD, reworded
 from .program import RESULT_FOLDERS, Error, Text, keywords, note, options, quietly, scratch_name, shows_progress, start
 from .result import Result
 from .scenario import Scenario, arguments, explained
@@ -71,11 +71,13 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
         note(f"{path} is already complete, and your code and its values are unchanged. synod cannot tell whether files "
              "or environment variables that the code reads have changed: force=True runs it again")
     summary = []
-    for paragraph in reworded(re.sub(r"^results: .*\n", "", said, flags=re.MULTILINE)).split("\n\n"):
-        if paragraph.startswith("note: ") and "changes none of the table's KPIs" not in paragraph:
-            note(paragraph.removeprefix("note: ").strip())
+    for paragraph in re.sub(r"^results: .*\n", "", said, flags=re.MULTILINE).split("\n\n"):
+        record = RECORD.search(paragraph) if paragraph.startswith("note: ") else None
+        code, *kpis = record[1].split() if record else [""]
+        if record and code != "unseen-change":  # this note is about the printed table
+            note(reworded(paragraph).removeprefix("note: ").strip(), code, [kpi for kpi in kpis if "=" not in kpi])
         else:
-            summary.append(paragraph)
+            summary.append(reworded(paragraph))
     result = result_of(path, common, output is None, "\n\n".join(summary))
     assert result is not None
     result._permits = permits

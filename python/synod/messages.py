@@ -6,6 +6,7 @@ import itertools
 import re
 
 MARK = "\u2063"  # begins each cell of a table, if SYNOD_MARK_CELLS is set
+RECORD = re.compile(rf"(?<=note: ){MARK}(.*?){MARK}")  # the code and the KPIs of a note
 # Places in a scenario that Python wrote, and the lines that quote it.
 PLACE = re.compile(r"^standard input(?::\d+)*: (.*\n)(?: +\d+ \|.*\n +\|.*\n)?", re.MULTILINE)
 FRAME = re.compile(r"^(synod: |--set .*?: (?=error: |note: )|--set .*?: )?(error: |note: )?")
@@ -41,7 +42,7 @@ def keyword(found: re.Match[str]) -> str:
 
 def reworded(text: str) -> str:
     """Names Python's keywords and calls in place of the options and commands of the command line."""
-    text = re.sub(r"which `--kpi` shows", "which `.runs` has", text)
+    text = RECORD.sub("", text)
     text = re.sub(r"`synod show FILE.h5` prints all of them if the run was written with -o", "`.runs` has all", text)
     text = re.sub(r"(`--long` prints [^`]*)?`run --kpi` selects any KPI", "`.runs` has all points and KPIs", text)
     text = re.sub(r"`synod show` describes", "`.runs` describes", text)

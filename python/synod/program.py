@@ -42,7 +42,14 @@ class Error(Exception):
 
 
 class Note(UserWarning):
-    """A note of the program, about a scenario or its results."""
+    """A note of the program, about a scenario or its results.
+
+    A note about a run or a sweep has its `code` from `synod list notes`, and the `kpis` that it concerns.
+    """
+
+    def __init__(self, text: str, code: str = "", kpis: Sequence[str] = ()) -> None:
+        super().__init__(text)
+        self.code, self.kpis = code, list(kpis)
 
 
 class Text(str):
@@ -186,12 +193,12 @@ def environment(words: Sequence[str], marks: bool, reports: str) -> dict[str, st
     return {**os.environ, **more} if more else None
 
 
-def note(text: str) -> None:
+def note(text: str, code: str = "", kpis: Sequence[str] = ()) -> None:
     """Gives a warning about the user's own line."""
     level, frame = 2, sys._getframe(1)
     while frame.f_back is not None and frame.f_globals.get("__package__") == __package__:
         level, frame = level + 1, frame.f_back
-    warnings.warn(text, Note, level)
+    warnings.warn(Note(text, code, kpis), stacklevel=level)
 
 
 def take_reports(path: str) -> tuple[list[str], list[str]]:

@@ -158,6 +158,20 @@ def unpickled(content: bytes, common: Sequence[str], summary: str | None = None,
     return result
 
 
+class StoredNote(str):
+    """The text of a note. Files from before 0.8 have the code `remark` for each note."""
+
+    code: str
+    priority: str
+    kpis: list[str]
+
+    @classmethod
+    def of(cls, entry: dict[str, Any]) -> StoredNote:
+        note = cls(entry["text"])
+        note.code, note.priority, note.kpis = entry["code"], entry["priority"], entry["kpis"]
+        return note
+
+
 class Result:
     """A result file. Get one from `synod.run` or `synod.open`."""
 
@@ -228,9 +242,13 @@ class Result:
         return start(["show", os.fspath(self), "--scenario"]).text
 
     @property
-    def notes(self) -> list[str]:
-        """The notes of `synod.run`, which the file stores. The column `notes` of `runs` has those of single runs."""
-        return quietly(["show", os.fspath(self), "--notes", *self._common]).splitlines()
+    def notes(self) -> list[StoredNote]:
+        """The notes of `synod.run`, which the file stores: strings with a `code`, a `priority` and `kpis`.
+
+        The columns `notes` and `note_records` of `runs` have those of single runs.
+        """
+        said = quietly(["show", os.fspath(self), "--notes", "--json", *self._common])
+        return [StoredNote.of(entry) for entry in json.loads(said)]
 
     def model(self, run: Any = None, *, node: int | None = None, session: int = 0, into: Any = None,
               allow_external: bool = False) -> Any:

@@ -349,7 +349,7 @@ static void print_remarks(const struct fit *fit, FILE *out)
 				row->after->n_unfinished, row->after->n_runs, row->after->reason);
 		}
 	}
-	print_remark(fit, has_coarse_bundles, COARSE_BUNDLES_WORDS ".", out);
+	print_remark(fit, has_coarse_bundles, PHRASE("%s.", NOTE("coarse-bundles").text), out);
 	print_remark(fit, serves_more,
 		"synod serves more requests than arrive after `warmup`, since earlier ones were still waiting. "
 		"These KPIs describe no steady state: lengthen `warmup` and the runs.",

@@ -6,11 +6,6 @@
 
 static char texts[NOTE_LIST_BYTES], records[NOTE_LIST_BYTES / 2];
 
-static void add(struct note_list *list, struct note_record note)
-{
-	note_list_add(list, note.words, note.text);
-}
-
 TEST(only_a_placeholder_with_meaning_makes_a_variant)
 {
 	const struct note_record note = NOTE_ON("gas", "one-replica", "they differ", "3", "`gas`");
@@ -48,12 +43,12 @@ TEST(a_note_with_bars_stays_one_note_with_its_code)
 TEST(a_full_column_keeps_the_highest_priorities_and_says_so)
 {
 	struct note_list list = {0};
-	add(&list, NOTE("kept-all"));
+	note_list_put(&list, NOTE("kept-all"));
 	for (int i = 0; i < 200; i++) {
 		note_list_add(&list, "own", PHRASE("%300d", i));
 	}
 	assert_true(list.n < 30);
-	add(&list, NOTE("diverged"));
+	note_list_put(&list, NOTE("diverged"));
 	note_list_store(&list, texts, records);
 	note_list_finish(&list);
 	assert_null(strstr(records, "kept-all"));

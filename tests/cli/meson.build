@@ -7,6 +7,7 @@ names = [
   'cite',
   'claims',
   'commands',
+  'declared_notes',
   'defaults',
   'effect',
   'eval',

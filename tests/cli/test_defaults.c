@@ -256,7 +256,7 @@ TEST(a_missed_rare_class_is_shown)
 	expect(
 		NEW_TRAINING("y = i % 10 == 3") " && sed -i '/^replications/d' s.yaml", 0, "`0` has 540 rows, and `1` has 60");
 	expect_note("--set workload.rounds=20", " macro-F1 % ", true);
-	expect_note("--set workload.rounds=20", "unbalanced, with 60 to 540 of the 600 rows", true);
+	expect_note("--set workload.rounds=20", "the largest has 540 of the 600 rows, and the smallest 60", true);
 	expect(NEW_TRAINING("y = x > .9") " && sed -i '/attacks/d; /^replications/d; /^panels/d' s.yaml", 0, "unbalanced");
 	expect_note("", "unbalanced", false);
 }

@@ -374,7 +374,9 @@ TEST(tells_what_makes_protocols_incomparable)
 		"validators: 4\nstop: {items: 5}\nworkload: requests\nnetwork: {latency: 100 ms}\n"
 		"faults: [{kind: crash, nodes: [3]}]\nsweep: {protocol: [sailfish, jolteon, raft]}\n");
 	expect("$SYNOD run waits.yaml -q", 0, "only once with sailfish, but in each of its turns with jolteon, which");
-	expect("$SYNOD run waits.yaml -q", 0, "after 1 s with raft, 1.7 s with sailfish and 2 s with jolteon, which");
+	expect("$SYNOD run waits.yaml -q | grep -c 'which affects outages'", 1, "0\n");
+	expect("$SYNOD run waits.yaml -q --set 'sweep={protocol: [jolteon, raft], workload.client_timeout: [auto, 3 s]}'",
+		0, "after 1 s to 3 s with raft and 2 s to 3 s with jolteon, which");
 	expect(
 		"$SYNOD run waits.yaml -q --set workload.client_timeout=1s "
 		"--set 'sweep.protocol=[{kind: sailfish, leader_wait: always}, jolteon]' | grep -c 'silent\\|clients repeat'",
@@ -459,9 +461,10 @@ TEST(a_note_of_a_sweep_agrees_with_that_of_each_point_alone)
 {
 #define PBFT "validators: 7\nprotocol: pbft\nworkload: requests\n"
 #define LIAR "validators: 4\nprotocol: raft\nworkload: dimweight\nstop: {time: 2 s}\n"
-#define RIVALS \
-	"validators: 4\nworkload: requests\nstop: {items: 2}\nreplications: 2\nfaults: [{kind: crash, nodes: [3]}]\n" \
-	"sweep: {protocol: [tendermint, hotstuff]}\n"
+#define CRASH \
+	"validators: 4\nworkload: requests\nstop: {items: 2}\nreplications: 2\nfaults: [{kind: crash, nodes: [3]}]\n"
+#define RIVALS CRASH "sweep: {protocol: [tendermint, hotstuff]}\n"
+#define WRITTEN CRASH "sweep: {protocol: [{kind: pbft, view_timeout: 1.5 s}, hotstuff]}\n"
 	static const struct {
 		const char *scenario, *key, *values[3], *words, *kpi;
 	} cases[] = {
@@ -473,7 +476,7 @@ TEST(a_note_of_a_sweep_agrees_with_that_of_each_point_alone)
 		{PBFT "stop: {items: 2}\nattacks: [{kind: double-vote, count: 4}]\n", "validators", {"7", "10", "8"},
 			"tolerates"},
 		{PBFT "stop: {items: 2}\nattacks: [{kind: double-vote}]\n", "attacks.0.count", {"4", "3", "5"}, "tolerates"},
-		{RIVALS, "network.latency.value", {"150 ms", "100 ms", "300 ms"}, "replaced after at least", "outage_max_s"},
+		{WRITTEN, "network.latency.value", {"150 ms", "100 ms", "300 ms"}, "replaced after at least", "outage_max_s"},
 		{RIVALS, "series.window", {"2 s", "1 s", "3 s"}, "counts windows", "availability"},
 	};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
@@ -604,7 +607,7 @@ TEST(marks_latencies_without_the_unanswered)
 			"grep '^[a-z, ]*, [1-9][0-9]* %% un[a-z]*ed ' open.txt && grep 'note: mean latencies exclude' open.txt",
 			cases[i].set);
 		expect(command, cases[i].status, NULL);
-		expect("$SYNOD stats open.h5 --kpi latency_mean_s | grep 'Unanswered at the end'", 0, NULL);
+		expect("$SYNOD stats open.h5 --kpi latency_mean_s | grep 'Unanswered at the end'", cases[i].status, NULL);
 		expect("$SYNOD stats open.h5 --kpi latency_mean_s --words | grep 'latency of the answered items'",
 			cases[i].status, NULL);
 	}

@@ -115,7 +115,7 @@ TEST(a_key_that_changes_only_other_kpis_is_noted)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 5}\nsweep: {costs.block_gas: [off, 100000]}\n");
-	expect_run("", "`costs.block_gas` changes none of the table's KPIs, but others, which `--kpi` shows: gas", NULL);
+	expect_run("", "`costs.block_gas` changes none of the table's KPIs, but others: gas", NULL);
 }
 
 TEST(the_basic_experiment_has_one_short_table)

@@ -203,7 +203,9 @@ class Outputs:
         text = self.synod("stats", "r.h5", "--kpi", self.kpi, "--by", "protocol", "--words", *where)
         sentence, _, caveats = text.partition("\n")
         self.caption("--words", re.sub(r"\([^()]*\)", "", caveats), runs)
-        assert ("Unanswered at the end" in caveats) == (runs.unanswered > 0).any(), text
+        totals = runs.groupby("point")[["unanswered", "items"]].sum()
+        must, may = (totals.unanswered > .1 * totals["items"]).any(), (totals.unanswered > 0).any()
+        assert must <= ("Unanswered at the end" in caveats) <= may, text
         pairs = runs.pivot(index="replication", columns="protocol", values="value")[runs.protocol.unique()].dropna()
         if found := re.search(r"(\d+) pairs", sentence):
             agree("pairs in --words", [found[1]], [len(pairs)])

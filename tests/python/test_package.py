@@ -100,11 +100,14 @@ class Package(Case):
         Path("gone.csv").write_text("a,b,c,d\n1,2,3,4\n2,3,4,5\n")
         Path("gone.yaml").write_text("protocol: pbft\nworkload: {kind: readings, data: gone.csv, quorum: n}\n"
                                      "faults: [{kind: crash, nodes: [3], from: 1 h}]\n")
-        with self.assertWarnsRegex(synod.Note, "never took effect"):
+        with self.assertWarnsRegex(synod.Note, "never took effect") as caught:
             temporary = synod.run("gone.yaml")
         Path("gone.csv").unlink()
         opened = synod.open(temporary.path)
         self.assertTrue(opened.notes[-1].startswith("faults.0 (from 3600 s) never took effect"))
+        last = opened.notes[-1]
+        self.assertEqual([last.code, last.priority, last.kpis], ["late-part", "high", []])
+        self.assertIn("late-part", [warning.message.code for warning in caught.warnings])
         self.assertIn("never took effect", repr(opened))
 
     def test_claims(self):

@@ -40,6 +40,8 @@ def joined(tokens):
 def faults(table, sources):
     declared = {}
     for _, (code, _, kpis, text, *variant) in calls(table, ["ON_RUN", "ON_SWEEP"]):
+        if code == ["code_"]:
+            continue  # the definition of one macro by the other
         placeholders = re.findall(r"\{(\w*)\}", joined(text))
         if joined(code) in declared:
             yield f"{joined(code)} is declared twice"

@@ -78,7 +78,8 @@ static void judge(struct outside *outside, struct items_outside *items, const st
 	if (fabs(closing->outcome.value - real.truth) <= allowed && !own->hides_errors &&
 		!items_is_within_tolerance(items, closing->decision, real.features)) {
 		own->hides_errors = true;
-		outside_add_note(outside, NOTE("hidden-row-errors", "coordinates are far from the truth", "row_mae"));
+		outside_add_note(
+			outside, NOTE("hidden-row-errors", "coordinates are far from the truth", "row_mae", "coordinate"));
 	}
 }
 

@@ -5,12 +5,13 @@
 #include "base/json.h"
 
 struct frame;
+struct note_list;
 
 /* Prints the table of `synod stats` to `out` or, unless `json` is NULL, adds the member "limits" there. */
 void limit_table_print(const struct frame *frame, struct json *json, FILE *out);
 /* Prints the same for LaTeX. The caption begins with `title`. */
 void limit_table_print_paper(const struct frame *frame, const char *title, FILE *out);
-/* Prints only the notes below this table, and nothing without a search. */
-void limit_notes_print(const struct frame *frame, FILE *out);
+/* Adds the notes below this table; there are none without a search. */
+void limit_notes(const struct frame *frame, struct note_list *notes);
 
 #endif

@@ -63,6 +63,7 @@ struct note_list {
 /* Adds a note, unless the list has its text. Without a record, it gets the code `remark` and concerns the names that its
  * text has in backticks. Only the first few notes of modules and programs are taken, and a further note says so. */
 void note_list_add(struct note_list *list, const char *record, const char *text);
+void note_list_put(struct note_list *list, struct note_record note);
 /* Removes the last note of the lowest priority. */
 void note_list_drop(struct note_list *list);
 void note_list_finish(struct note_list *list);
@@ -72,8 +73,13 @@ void note_list_store(struct note_list *list, char texts[NOTE_LIST_BYTES], char r
 /* Copies the next note of these columns, and advances both. Older files have no records. False: there are no more. */
 bool note_record_next(const char **texts, const char **records, struct note_record *note);
 
-/* Prints each note as a paragraph. */
-void note_list_print(const struct note_list *list, FILE *out);
+/* The texts or the records of a sweep's notes as a result file stores them: a line for each. The caller frees them. */
+char *note_list_lines(const struct note_list *list, bool of_records);
+/* Adds the notes of such lines. Older files have no records: NULL. */
+void note_list_read_lines(struct note_list *list, const char *texts, const char *records);
+
+/* Prints each note as a paragraph, and empties the list. For the Python package, marks enclose a record before each text. */
+void note_list_print(struct note_list *list, FILE *out);
 
 bool note_concerns(const struct note_record *note, const char *kpi);
 /* Is `word` among the words, which blanks separate? `=` and a value may follow a word. */

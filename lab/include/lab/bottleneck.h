@@ -48,8 +48,5 @@ enum congestion run_congestion(const struct scenario *scenario, const struct run
 /* Do blocks, or the batches of a mempool, hold so few bundles (`workload.bundle`) that single requests would fill them in
  * another way? */
 bool run_has_coarse_bundles(const struct scenario *scenario, const struct run_summary *run);
-#define COARSE_BUNDLES_WORDS \
-	"batches hold fewer than three bundles on average. Single requests may form other batches, with other costs and latencies: " \
-	"lower `workload.bundle`"
 
 #endif

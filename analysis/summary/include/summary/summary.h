@@ -15,8 +15,8 @@ struct summary_columns {
 };
 /* Limits the table and the JSON to these KPIs, unless there are none. */
 void summary_choose(struct summary *summary, const struct summary_columns *columns);
-/* Prints the notes that summary_print has if the user chooses no KPIs. */
-void summary_usual_notes(const struct summary *summary, FILE *out);
+/* Adds the notes that summary_print has if the user chooses no KPIs. */
+void summary_usual_notes(const struct summary *summary, struct note_list *notes);
 /* Adds one finished run; runs may come in any order. */
 void summary_add(struct summary *summary, const struct run_summary *run);
 /* Adds rows of /runs from a journal or a result file. */
@@ -43,10 +43,8 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 /* Prints the table and the notes from a result file alone, or sets the request's error. False: the file is older,
  * unfinished or damaged. */
 bool summary_print_stored(struct results_file *results, struct summary_request *request, FILE *out);
-/* Prints each line as a note. */
-void summary_print_note_lines(const char *lines, FILE *out);
-/* Adds a remark for each swept key whose values have not affected any run. */
-void summary_remarks(const struct summary *summary, struct diagnostics *diagnostics);
+/* Notes each swept key whose values have not affected any run: in `notes` or, if that is NULL, at its place in the scenario. */
+void summary_idle_keys(const struct summary *summary, struct diagnostics *diagnostics, struct note_list *notes);
 /* Tests the claims against one blank run of each point, and tells of those that no results could support. */
 void summary_try_claims(const struct scenario_file *file, const struct run_schemas *schemas,
 	void (*tell)(void *context, size_t claim, const char *that, const char *misfit), void *context);
