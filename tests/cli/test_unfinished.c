@@ -73,6 +73,10 @@ TEST(a_halt_needs_a_silence_beyond_the_timeouts)
 		"3.7 s halted at 2 s");
 	claim("that: halted, where: [stop.time=3.3 s]", "undecided", NULL);
 	claim("that: halted, where: [stop.time=3.7 s]", "supported", NULL);
+	/* Chained HotStuff needs four honest leaders in a row, so one crash of four stops it for good. */
+	run(BASE "validators: 4\nprotocol: {kind: chained-hotstuff, view_timeout: 1 s}\nworkload: kv\nstop: {time: 8 s}\n"
+			 "faults: [{kind: crash, nodes: [2], from: 2 s}]\n",
+		"halted at");
 	run("validators: 3\nprotocol: raft\nworkload: {kind: jobs, arrivals: 0.2 /s, work: 1000 s, due: 9000}\nstop: {time: 30 s}\n",
 		"ended in a long wait");
 }
