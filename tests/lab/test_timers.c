@@ -123,3 +123,61 @@ TEST(keys_of_a_script)
 	assert_string_equal(protocol_timer(protocol, 1)->key, "protocol.timeout");
 	study_close(study);
 }
+
+/* Workloads as modules build them: `vector`, with an event 100 ms after each item's arrival. */
+#define PAUSE_NS (100 * SIM_MS)
+
+static unsigned n_events;
+
+static void count_event(struct outside *outside, void *state, uint64_t item)
+{
+	assert_int_equal(outside_now(outside), item_state(state, (uint32_t)item)->arrived + PAUSE_NS);
+	n_events++;
+}
+
+static void arrives_with_timer(struct outside *outside, void *state, uint32_t item)
+{
+	static const struct app_timer timer = {{"pause", NULL}, count_event};
+	items_arrives(outside, state, item);
+	outside_after(outside, &timer, PAUSE_NS, item);
+}
+
+static void arrives_with_number(struct outside *outside, void *state, uint32_t item)
+{
+	items_arrives(outside, state, item);
+	outside_at(outside, outside_now(outside) + PAUSE_NS, item);
+}
+
+/* A validator is down, so that each item closes at its deadline. */
+TEST(events_of_modules)
+{
+	static const struct {
+		void (*arrives)(struct outside *outside, void *state, uint32_t item);
+		void (*happens)(struct outside *outside, void *state, uint64_t what);
+		bool is_taken_for_deadline;
+	} cases[] = {
+		{arrives_with_timer, items_happens, false},
+		{arrives_with_number, count_event, false},
+		{arrives_with_number, items_happens, true},
+	};
+	struct study *study = study_open(
+		"validators: 4\nprotocol: none\nworkload: {kind: vector, quorum: n, deadline: 1 s}\n"
+		"stop: {items: 5}\nfaults: [{kind: crash, nodes: [3]}]\n");
+	struct plugin_value *workload = (void *)(uintptr_t)&scenario_point(study->file, 0)->workload;
+	const struct plugin *vector = workload->plugin;
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		struct items_app app = *items_of((const void *)vector);
+		app.app.arrives = cases[i].arrives;
+		app.app.happens = cases[i].happens;
+		workload->plugin = &app.app.plugin;
+		n_events = 0;
+		struct outcome *outcome = study_run(study, 0, 0);
+		assert_int_equal(n_events, cases[i].is_taken_for_deadline ? 0 : 5);
+		assert_near(kpi(outcome, "latency_mean_s"), cases[i].is_taken_for_deadline ? .1 : 1, 1e-9);
+		assert_int_equal(
+			strstr(outcome->summary.note_records, "unhandled-event") != NULL, cases[i].is_taken_for_deadline);
+		outcome_destroy(outcome);
+		workload->plugin = vector;
+	}
+	study_close(study);
+}
