@@ -91,9 +91,10 @@ struct chained_settings {
 	int leader;
 	int synchronizer;
 	int pending;
-	int speculative;       /* MonadBFT only */
-	sim_time vote_pace_ns; /* MonadBFT only */
-	sim_time base_ns;      /* the base timeout: what `view_timeout: auto` gives */
+	int speculative;                            /* MonadBFT only */
+	sim_time vote_pace_ns;                      /* MonadBFT only */
+	sim_time base_ns;                           /* the base timeout: what `view_timeout: auto` gives */
+	sim_time retransmit_ns, slow_retransmit_ns; /* the pauses before the first few repetitions, and before later ones */
 	struct number_list power;
 	struct weights weights;
 	bool weighs; /* the validators' power differs */
@@ -108,6 +109,12 @@ struct chained_settings {
 			.help = "time without progress after which a validator gives up a view; it grows with each view given " \
 					"up since the last final block"}, \
 		TIMEOUT_GROWTH_PARAM(type), POWER_PARAM(type, power, POWER_HELP), \
+		{PARAM(DURATION, "retransmit", type, retransmit_ns), .flags = PARAM_AUTO, .min = SIM_TIMER_MIN, .max = 1e18, \
+			.fallback = "auto", .unit = "s", \
+			.help = \
+				"time without progress after which a validator repeats its latest message, if the run can lose " \
+				"messages or it has given up a view; later repetitions wait four times as long; auto: a quarter of the " \
+				"automatic `view_timeout`"}, \
 	{ \
 		PARAM(CHOICE, "pending", type, pending), \
 			.choices = "queue|set", .fallback = "queue", \

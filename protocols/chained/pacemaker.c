@@ -18,7 +18,7 @@
  * a longer silence. An outage of any length therefore ends within one base timeout. */
 #include "chained.h"
 
-#define QUICK_REPEATS 2 /* of a message, after a quarter of the base timeout each */
+#define QUICK_REPEATS 2 /* of a message, after `retransmit` each */
 #define NEW_VIEW_BYTES (BLOCK_HEADER_BYTES + 16)
 
 /* Flags of a new-view. */
@@ -92,7 +92,7 @@ static void set_timer(struct node *node)
 	sim_time at = chained->give_up_at;
 	if (chained->may_miss || chained_has_given_up(node)) {
 		sim_time pause_ns = chained->n_repeats < QUICK_REPEATS ? chained->repeat_ns
-															   : chained_settings_of(node)->base_ns;
+															   : chained_settings_of(node)->slow_retransmit_ns;
 		if (chained->n_repeats == 0 && !chained_has_given_up(node)) {
 			pause_ns = sim_time_add(pause_ns, chained_settings_of(node)->vote_pace_ns);
 		}
@@ -140,7 +140,7 @@ void chained_heard_again(struct node *node, uint32_t from)
 	}
 	sim_time last = chained->heard_at[from] > chained->gave_up_at ? chained->heard_at[from] : chained->gave_up_at;
 	chained->heard_at[from] = now;
-	if (now - last > sim_time_add(chained_settings_of(node)->base_ns, chained->repeat_ns) &&
+	if (now - last > sim_time_add(chained_settings_of(node)->slow_retransmit_ns, chained->repeat_ns) &&
 		now - chained->repeated_at > chained->repeat_ns && node_timer_runs(node, CHAINED_TIMER_VIEW)) {
 		node_log(
 			node, "first message from a validator after a long silence -> repeat the message that gives up the view");

@@ -392,7 +392,7 @@ void chained_start(struct node *node, const struct chained_rules *rules)
 {
 	struct chained *chained = chained_of(node);
 	chained->rules = rules;
-	chained->repeat_ns = chained_settings_of(node)->base_ns / 4;
+	chained->repeat_ns = chained_settings_of(node)->retransmit_ns;
 	blocks_begin(node, &chained->blocks, 0, CHAINED_FETCH, chained->repeat_ns);
 	chained->blocks.skips_empty = true;
 	chained->blocks.queue = &chained->waiting;
