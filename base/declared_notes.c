@@ -84,8 +84,6 @@ const struct note_declaration declared_notes[] = {
 		"{decisions_left_the_range}. Overall, the attackers {are_below_the_bound}, but the aggregator's guarantee "
 		"depends on the reports that count for each decision. {cause}",
 		.variant = "are_below_the_bound cause"),
-	ON_RUN("default-deadline", NORMAL, "corruption_rate mae",
-		"the default `workload.deadline` closed items without some honest reports: compare with a longer one"),
 	ON_RUN("late-sealed-reports", NORMAL, "corruption_rate mae",
 		"`workload.deadline` passed while honest sealed reports were still under way, so `corruption_rate` and `mae` "
 		"may depend on this key: compare with a longer deadline"),
@@ -123,9 +121,6 @@ const struct note_declaration declared_notes[] = {
 	ON_RUN("slow-uploads", HIGH, "",
 		"rounds do not wait for their gradients: an upload takes {time} (`workload.store.bandwidth`), and "
 		"`workload.patience` is {patience}"),
-	ON_RUN("default-patience", NORMAL, NULL, "the default `workload.patience` {effect}: {advice}", .variant = "effect"),
-	ON_RUN("default-staleness", NORMAL, "accuracy loss",
-		"the default `workload.staleness` discarded honest gradients as too old: compare with a higher value"),
 	ON_RUN("short-lookahead", NORMAL, "",
 		"a validator fell more than `workload.lookahead` rounds behind and discarded messages of later rounds, which "
 		"can delay or stall it: compare with a higher value"),
@@ -194,6 +189,16 @@ const struct note_declaration declared_notes[] = {
 	/* Modules, scripts and programs. note_list_add gives the code `remark` to a sentence without one. */
 	ON_RUN("remark", NORMAL, NULL, "{sentence}"),
 	ON_RUN("no-room", HIGH, "", "the run has further notes, for which there is no room"),
+
+	/* Sweeps: defaults that decide a result. Their records also have the word `key=KEY`. */
+	ON_SWEEP("default-wait", HIGH, NULL,
+		"{share} of the latency waited for the default `{key}` ({value}): with {other}, the mean latency is "
+		"{after} instead of {before} in run {run}"),
+	ON_SWEEP("default-decides", HIGH, NULL,
+		"the default `{key}` ({value}) decides {kpis}: with {other}, {kpi} is {after} instead of {before} in run {run}"),
+	ON_SWEEP("default-suspected", NORMAL, NULL,
+		"the default `{key}` ({value}) may decide the results, since {share} {deed}. No run was repeated to confirm this, "
+		"but `synod effect SCENARIO --defaults` tests the conclusions"),
 
 	/* Sweeps: values that are missing, or mean something else than they seem to. */
 	ON_SWEEP("short-attack", NORMAL, "mae rmse corruption_rate",
@@ -280,9 +285,6 @@ const struct note_declaration declared_notes[] = {
 	ON_SWEEP("free-processors", NORMAL, "throughput_per_s",
 		"messages take no CPU time{in_some_runs}. On servers, they would {load_the_cpus}: `node: {like: server}` "
 		"sets measured costs"),
-	ON_SWEEP("default-client-timeout", NORMAL, "outage_max_s",
-		"the default `workload.client_timeout` causes most of the outage{in_some_runs}: clients wait this long "
-		"before they ask another validator, and twice as long each further time"),
 	ON_SWEEP("congestion", HIGH, "throughput_per_s",
 		"{in_some_runs}congestion holds the throughput below half of the load, and perhaps far below the capacity. "
 		"{cause}"),

@@ -4,6 +4,7 @@
 #include "base/system.h"
 
 #include <stdbool.h>
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -22,6 +23,15 @@ size_t text_screen_width(size_t otherwise)
 static bool begins_character(char c)
 {
 	return ((unsigned char)c & 0xc0) != 0x80;
+}
+
+void text_append(char *out, size_t size, const char *format, ...)
+{
+	size_t length = strlen(out);
+	va_list arguments;
+	va_start(arguments, format);
+	vsnprintf(out + length, size - length, format, arguments);
+	va_end(arguments);
 }
 
 size_t text_n_characters(const char *text)

@@ -14,6 +14,7 @@ lab_sources = files(
   'item_arrivals.c',
   'leader_discovery.c',
   'measure/accuracy.c',
+  'measure/acted_keys.c',
   'measure/consensus_kpis.c',
   'measure/backlog.c',
   'measure/bottleneck.c',

@@ -2,6 +2,7 @@
 #include "base/abort_guard.h"
 #include "base/memory.h"
 #include "attackers.h"
+#include "measure/acted_keys.h"
 #include "measure/backlog.h"
 #include "clients.h"
 #include "convergence.h"
@@ -220,6 +221,7 @@ static void build(struct lab *lab, const struct run_request *request)
 	watch_start(lab);
 	outages_start(lab);
 	transactions_start(lab);
+	lab->world.accounts.n_transactions = &lab->transactions->n;
 	lab->attacks.acted = arena_array(&lab->world.arena, bool, scenario->attacks.n + 1);
 	environment_start(lab, request->models);
 	report_versions_start(lab);
@@ -255,6 +257,7 @@ static void measure_run(struct lab *lab, struct run_summary *summary)
 	digest_text(&lab->world.digest, summary->digest);
 	idle_parts_write(lab, summary->idle_parts, sizeof(summary->idle_parts));
 	idle_causes_write(lab, summary->idle_causes, sizeof(summary->idle_causes));
+	acted_keys_write(lab, summary);
 }
 
 static void collect_notes(const struct lab *lab, struct run_summary *summary)
@@ -312,7 +315,8 @@ static bool wants_paths(const struct lab *lab, const struct run_request *request
 /* Sets up the run at time 0. False, with a sentence: it can't be set up. */
 static bool begin(struct lab *lab, const struct run_request *request, struct run_blocks *blocks, char error[256])
 {
-	const struct scenario *scenario = scenario_point(request->file, request->point);
+	const struct scenario *scenario = request->settings != NULL ? request->settings
+																: scenario_point(request->file, request->point);
 	lab->scenario = scenario;
 	lab->protocol = (const struct protocol *)scenario->protocol.plugin;
 	lab->macs = lab->protocol->macs != NULL && lab->protocol->macs(scenario->protocol.settings);
@@ -542,6 +546,7 @@ static void run_probe(const struct run_request *request, struct probe *probe, co
 		.replication = request->replication,
 		.memory = request->memory,
 		.models = request->models,
+		.settings = request->settings,
 		.trace = sink};
 	struct run_blocks rows = {0};
 	struct host_ops direct;

@@ -67,7 +67,7 @@ sim_sources = files(
   'engine/arrive.c',
   'engine/card.c',
   'engine/cores.c',
-  'engine/defaults.c',
+  'engine/key_accounts.c',
   'engine/digest.c',
   'engine/disk.c',
   'engine/executor.c',

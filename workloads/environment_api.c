@@ -122,6 +122,15 @@ void outside_add_note(struct outside *outside, struct note_record note)
 	outside_note(outside, note.words, note.text);
 }
 
+void outside_bound(struct outside *outside, const char *keys, const char *deed, double share)
+{
+	if (outside->findings != NULL) {
+		struct bound_key *bound = arena_new(outside->arena, struct bound_key);
+		*bound = (struct bound_key){keys, deed, share, outside->findings->bound};
+		outside->findings->bound = bound;
+	}
+}
+
 void outside_after(struct outside *outside, const struct app_timer *timer, sim_time delay_ns, uint64_t subject)
 {
 	outside_timer(outside, timer, sim_time_add(outside_now(outside), delay_ns), subject);

@@ -2,6 +2,7 @@
 #include "claim_test.h"
 
 #include "base/memory.h"
+#include "base/note_list.h"
 #include "base/text_wrap.h"
 #include "results/where.h"
 #include "runs/study_keys.h"
@@ -489,9 +490,10 @@ static void check_claim(
 	pivot_close(&trial.own);
 	pivot_close(&trial.other);
 	for (size_t row = 0; row < frame->n_rows && claim->n_settings > 0; row++) {
-		claims->is_selected[row] |= trial.selected[row] || trial.selected[frame->n_rows + row];
+		trial.selected[row] |= trial.selected[frame->n_rows + row];
+		claims->is_selected[row] |= trial.selected[row];
 	}
-	free(trial.selected);
+	claim->is_selected = trial.selected;
 }
 
 void claims_check(struct claims *claims, const struct frame *frame, const struct point_settings *settings)
@@ -509,6 +511,13 @@ void claims_check(struct claims *claims, const struct frame *frame, const struct
 	if (frame->file != NULL && results_header(frame->file)->shard != NULL) {
 		claims_withhold(claims);
 	}
+	const struct results_header *header = frame->file == NULL ? NULL : results_header(frame->file);
+	if (header != NULL && header->notes != NULL) {
+		struct note_list notes = {0};
+		note_list_read_lines(&notes, header->notes, header->note_records);
+		claims_name_defaults(claims, frame, &notes);
+		note_list_finish(&notes);
+	}
 }
 
 void claims_withhold(struct claims *claims)
@@ -523,6 +532,9 @@ void claims_withhold(struct claims *claims)
 
 void claims_finish(struct claims *claims)
 {
+	for (size_t i = 0; i < claims->n; i++) {
+		free(claims->list[i].is_selected);
+	}
 	free(claims->list);
 	free(claims->is_selected);
 	*claims = (struct claims){0};

@@ -150,6 +150,8 @@ bool frame_of_files(struct frame *frame, const char *const *paths, size_t n_path
 /* Writes a KPI's value in each row, or NaN. False: there is no such KPI. If the file has no `bytes_per_item`, this is
  * `bytes` / `items`. */
 bool frame_values(const struct frame *frame, const char *kpi, double *values);
+/* The column of results/acted_keys.h; "": the file lacks it. */
+const char *frame_acted_keys(const struct frame *frame, size_t row);
 /* What the KPI declares. The columns of a user's table declare nothing. */
 struct kpi_meaning frame_meaning(const struct frame *frame, const char *kpi);
 /* How long each run was observed for the event at the end of a time (recovered_s, detection_s): from the start of that

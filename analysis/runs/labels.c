@@ -661,15 +661,6 @@ void list_append(char *out, size_t size, const char *word, size_t i, size_t n)
 	text_append(out, size, "%s%s", i == 0 ? "" : i + 1 == n ? " and " : ", ", word);
 }
 
-void text_append(char *out, size_t size, const char *format, ...)
-{
-	size_t length = strlen(out);
-	va_list arguments;
-	va_start(arguments, format);
-	vsnprintf(out + length, size - length, format, arguments);
-	va_end(arguments);
-}
-
 void name_unknown(char *out, size_t size, const char *what, const char *name, const char *const *known, size_t n)
 {
 	char clean[200];

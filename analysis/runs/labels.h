@@ -83,9 +83,6 @@ const char *label_nearest(const char *name, const char *const *known, size_t n);
 /* Appends the i-th of n words to a list: "a", "a and b", "a, b and c". */
 void list_append(char *out, size_t size, const char *word, size_t i, size_t n);
 
-/* Appends to the text in `out`, which has `size` bytes. Omits what does not fit. */
-void text_append(char *out, size_t size, const char *format, ...) __attribute__((format(printf, 3, 4)));
-
 /* "unknown WHAT `NAME`; did you mean `NEAREST`?", or a list of the known names. */
 void name_unknown(char *out, size_t size, const char *what, const char *name, const char *const *known, size_t n);
 

@@ -60,24 +60,6 @@ static double server_message_s(void)
 	return sim_time_to_s(send_ns + receive_ns);
 }
 
-/* Did clients' timeouts cause most of the outage after one fault? Under some protocols, the leader change begins only after
- * a client's timeout. Under others, the new leader waits until a repeated request finds it. */
-static bool waits_for_clients(const struct scenario *scenario, const struct run_summary *run)
-{
-	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-	const struct workload_common *workload = scenario->workload.settings;
-	if (scenario->faults.n != 1 || scenario->attacks.n > 0 || kpi_of(run, "leader_changes") != 1) {
-		return false;
-	}
-	if (plugin_declares(&scenario->workload, "offers gradients")) {
-		return false; /* a round also waits for the updates of crashed validators */
-	}
-	double timeout_s = sim_time_to_s(workload->client_timeout_ns), outage_s = kpi_of(run, "outage_max_s");
-	bool before_change = protocol->client == CLIENT_TO_ALL && outage_s < 2 * timeout_s;
-	bool after_change = protocol->client == CLIENT_HINTED && outage_s > 2 * kpi_of(run, "election_mean_s");
-	return outage_s >= timeout_s && (before_change || after_change);
-}
-
 /* Does the throughput after the warm-up exceed the load by more than chance? Answers come in bursts, so a healthy run
  * can have a surplus as large as the requests that are under way. A smaller surplus counts only at a bottleneck, where
  * readers take the throughput for the capacity. */
@@ -107,7 +89,6 @@ struct run_limit run_limit(const struct scenario *scenario, const struct run_sum
 		.serves_backlog = serves_backlog(scenario, run, bottleneck),
 		.congestion = run_congestion(scenario, run),
 		.batch = batch == 0 ? INFINITY : (double)batch,
-		.waits_for_clients = waits_for_clients(scenario, run),
 		.has_coarse_bundles = run_has_coarse_bundles(scenario, run),
 		.validator = kpi_of(run, "busiest_validator"),
 		.busy = fmax(kpi_of(run, "processor_busy"), kpi_of(run, "card_busy")),
@@ -135,19 +116,6 @@ static void note_free_processors(const struct summary *summary, struct note_list
 				most < 1 ? PHRASE("keep the validators' CPUs up to %.0f %% busy on average", 100 * most)
 						 : "overload the validators' CPUs"),
 			notes);
-	}
-}
-
-static bool has_waiting_clients(
-	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
-{
-	return run->limit.waits_for_clients && scenario_leaves_auto(summary->file, point, "workload.client_timeout");
-}
-
-static void note_waiting_clients(const struct summary *summary, struct note_list *notes)
-{
-	if (summary_select(summary, has_waiting_clients, NULL) > 0) {
-		summary_say(summary, NOTE("default-client-timeout", summary_note_share(summary, " in ", "").text), notes);
 	}
 }
 
@@ -226,7 +194,6 @@ void bottleneck_notes(const struct summary *summary, struct note_list *notes)
 	struct run_limit told[NOTES_MAX];
 	size_t n_told = 0;
 	note_free_processors(summary, notes);
-	note_waiting_clients(summary, notes);
 	note_congestions(summary, notes);
 	note_backlog(summary, notes);
 	summary_say_if(summary, has_coarse_bundles, NULL, NOTE("coarse-bundles"), notes);

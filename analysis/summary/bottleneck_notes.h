@@ -13,8 +13,7 @@ struct run_limit {
 	enum congestion congestion;
 	double batch; /* the most transactions in a block */
 	double validator, busy;
-	double busy_on_server;  /* if messages take no processor time: the mean share that they would take on a server */
-	bool waits_for_clients; /* `client_timeout` causes most of the longest outage */
+	double busy_on_server; /* if messages take no processor time: the mean share that they would take on a server */
 	bool has_coarse_bundles;
 	bool serves_backlog; /* requests of the warm-up raise the steady throughput above the load */
 };

@@ -2,6 +2,8 @@
 summary_sources = files(
   'bottleneck_notes.c',
   'comparison_notes.c',
+  'deciding_defaults.c',
+  'default_notes.c',
   'idle_notes.c',
   'point_names.c',
   'run_notes.c',

@@ -26,7 +26,7 @@
 #define FILE_WIDTH 100            /* in a file or a pipe */
 #define MAIN_KPIS 4               /* verdicts and headings become shorter to make room for so many */
 #define NOTES_MAX 12
-#define USUAL_KPIS 6              /* only claims and panels bring more */
+#define USUAL_KPIS 6 /* only claims and panels bring more */
 
 struct replication_counts summary_count_replications(const struct summary *summary)
 {
@@ -649,6 +649,7 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 	const bool is_default = (form == SUMMARY_TABLE || is_latex) && summary->chosen.n == 0;
 	summary_open_cells(summary, has_table && summary_hides_latencies(summary) ? PIVOT_HIDE_OVERLOADED : 0);
 	struct claims claims = form == SUMMARY_JSON ? (struct claims){0} : summary_claims(summary);
+	default_caveats(summary, &claims);
 	struct summary view = *summary;
 	struct summary_columns shown;
 	bool *omitted = NULL;

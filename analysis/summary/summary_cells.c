@@ -61,6 +61,7 @@ void summary_destroy(struct summary *summary)
 	free(summary->cells->row_end);
 	free(summary->cells->noted);
 	free(summary->cells->named);
+	arena_finish(&summary->cells->arena);
 	free(summary->cells);
 	settings_destroy(summary->own_settings);
 	arena_finish(&summary->texts);
@@ -99,6 +100,7 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->evidence = run->left.evidence;
 	values->idle_parts = run->idle_parts[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_parts);
 	values->idle_causes = run->idle_causes[0] == '\0' ? "" : arena_strdup(&summary->texts, run->idle_causes);
+	values->acted_keys = run->acted_keys[0] == '\0' ? "" : arena_strdup(&summary->texts, run->acted_keys);
 	values->simulated_s = value_of(summary, run, "simulated_s");
 	values->warmup_s = value_of(summary, run, "warmup_s");
 	values->decided = value_of(summary, run, "decided");
@@ -147,6 +149,7 @@ void summary_read(struct summary *summary, const struct table_schema *schema, co
 		snprintf(run.idle_causes, sizeof(run.idle_causes), "%s", text_at(schema, runs, row, "idle_causes"));
 		snprintf(run.notes, sizeof(run.notes), "%s", text_at(schema, runs, row, "notes"));
 		snprintf(run.note_records, sizeof(run.note_records), "%s", text_at(schema, runs, row, "note_records"));
+		snprintf(run.acted_keys, sizeof(run.acted_keys), "%s", text_at(schema, runs, row, "acted_keys"));
 		snprintf(run.missing, sizeof(run.missing), "%s", text_at(schema, runs, row, "missing_events"));
 		run.left.cause = cause_named(text_at(schema, runs, row, "unfinished_cause"));
 		run.left.evidence = evidence_named(text_at(schema, runs, row, "unfinished_evidence"));
@@ -193,6 +196,7 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 		}
 	}
 	cells[at++].string = evidence_name(run->evidence);
+	cells[at++].string = run->acted_keys;
 	assert(at == summary->schemas->tables[TABLE_RUNS].n_columns);
 	block_append(rows, &summary->schemas->tables[TABLE_RUNS], cells);
 }

@@ -23,10 +23,8 @@ static bool has_values(const struct summary *summary, int kpi, bool not_zero)
 
 static void add(struct summary_columns *columns, size_t kpi)
 {
-	for (size_t i = 0; i < columns->n; i++) {
-		if (columns->kpis[i] == kpi) {
-			return;
-		}
+	if (summary_columns_have(columns, kpi)) {
+		return;
 	}
 	assert(columns->n < KPIS_MAX);
 	columns->kpis[columns->n++] = kpi;

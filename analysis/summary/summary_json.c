@@ -81,6 +81,7 @@ void summary_print_json(const struct summary *summary, FILE *out)
 		limit_table_print(summary->cells->frame, &json, out);
 	}
 	struct claims claims = summary_claims(summary);
+	default_caveats(summary, &claims);
 	if (claims.n > 0) {
 		claims_json(&claims, &json);
 	}

@@ -357,6 +357,7 @@ void summary_notes(const struct summary *summary, struct note_list *notes)
 		return;
 	}
 	note_behind(summary, notes);
+	default_notes(summary, notes);
 	stored_run_notes(summary, notes);
 	summary_idle_notes(summary, notes);
 	size_t *attacks = memory_zeroed(summary->n_points, sizeof(*attacks));

@@ -22,7 +22,7 @@ struct run_values {
 	struct run_limit limit;
 	char reason[256];
 	char digest[33];
-	const char *notes, *note_records, *missing;
+	const char *notes, *note_records, *missing, *acted_keys;
 	enum cause cause;
 	enum evidence evidence;
 };
@@ -35,6 +35,8 @@ struct summary_cells {
 	size_t *noted, n_noted; /* the runs that the present note is about */
 	char *named;            /* the beginning of the present note, which names its points */
 	size_t *row_end;        /* by point: 1 + its last row; 0: it has no runs */
+	struct rerun *reruns;   /* deciding_defaults.h */
+	struct arena arena;     /* of the reruns */
 };
 
 struct summary {
@@ -44,7 +46,7 @@ struct summary {
 	const struct column *keys; /* the swept ones */
 	size_t n_keys;
 	bool is_search, is_sampled, is_shard;
-	bool is_for_paper;        /* the table is for LaTeX, and calls keys and KPIs by their labels */
+	bool is_for_paper; /* the table is for LaTeX, and calls keys and KPIs by their labels */
 	const struct results_header
 		*stored; /* of a result file, whose summary has no scenario, schemas and runs; or NULL */
 	const struct scenario_file *file;
@@ -58,6 +60,16 @@ struct summary {
 	const bool *omitted; /* by point: the table leaves it out, since no claim is about it; NULL: no such point */
 	const struct summary_columns *shown; /* in the table above the notes; NULL: there is none */
 };
+
+static inline bool summary_columns_have(const struct summary_columns *columns, size_t kpi)
+{
+	for (size_t i = 0; i < columns->n; i++) {
+		if (columns->kpis[i] == kpi) {
+			return true;
+		}
+	}
+	return false;
+}
 
 static inline bool summary_omits(const struct summary *summary, size_t point)
 {
@@ -165,6 +177,10 @@ void summary_idle_notes(const struct summary *summary, struct note_list *notes);
 bool lists_part(const char *idle_parts, const char *key);
 /* The first completed run that leaves a validator behind; NULL: there is none. */
 const struct run_values *summary_first_behind(const struct summary *summary);
+/* Notes the defaults that decide a KPI of the table. */
+void default_notes(const struct summary *summary, struct note_list *notes);
+/* Calls claims_name_defaults with the notes that a result file of these runs has. */
+void default_caveats(const struct summary *summary, struct claims *claims);
 /* Adds all notes below the table. */
 void summary_notes(const struct summary *summary, struct note_list *notes);
 

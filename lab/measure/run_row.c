@@ -95,6 +95,7 @@ void run_row(const struct run_request *request, const struct run_summary *summar
 		}
 	}
 	cells[at++].string = evidence_name(summary->left.evidence);
+	cells[at++].string = summary->acted_keys;
 	assert(at == request->schemas->tables[TABLE_RUNS].n_columns);
 }
 

@@ -44,6 +44,9 @@ static const struct column runs_unfinished[] = {
 static const struct column runs_evidence = {YIELDED_PREFIX "unfinished_evidence", COLUMN_STRING, "",
 	"what shows a halt (stall, gave-up, silence) or an overload (saturation, backlog); none if the run only ended in a long "
 	"wait, so that a longer run may finish the work; empty for the other values of `unfinished_cause`"};
+static const struct column runs_acted = {YIELDED_PREFIX "acted_keys", COLUMN_STRING, "",
+	"the timers and limits that acted, each with an estimate in percent: `workload.deadline:waited=98` (of the latency), "
+	"`sent` (of the messages), `discarded` (of the honest work) or `limited` (of its occasions)"};
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -208,6 +211,7 @@ static void add_runs(
 		}
 	}
 	add_yielding(columns, runs_evidence, kpis);
+	add_yielding(columns, runs_acted, kpis);
 }
 
 static bool any_point_has_faults(const struct scenario_file *file)

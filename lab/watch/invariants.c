@@ -29,6 +29,7 @@
 #include "reachable_quorum.h"
 #include "replicas.h"
 #include "transaction_store.h"
+#include "measure/acted_keys.h"
 #include "measure/measure.h"
 #include "measure/outages.h"
 #include "members.h"
@@ -222,6 +223,7 @@ void watch_committed(struct node *node, uint64_t instance, uint64_t view, const 
 	}
 	if (is_wide) {
 		packed_add(&lab->measure->commits, lab->world.now - record->proposed_at);
+		acted_keys_see_wait(&lab->world, WAIT_OF_COMMIT, record->proposed_at);
 	}
 }
 

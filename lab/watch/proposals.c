@@ -1,6 +1,7 @@
 /* Proposals by transaction and by instance, in arrays of the run's arena. They grow with the run, as a script's log does. */
 #include "proposals.h"
 
+#include "measure/acted_keys.h"
 #include "measure/measure.h"
 #include "protocols/questions.h"
 #include "workloads/outside.h"
@@ -135,6 +136,7 @@ void proposals_measure(const struct node *node, uint64_t instance, const struct 
 		}
 		if (is_wide) {
 			packed_add(&lab->measure->commits, lab->world.now - proposal->at_ns);
+			acted_keys_see_wait(&lab->world, WAIT_OF_COMMIT, proposal->at_ns);
 		}
 	}
 }

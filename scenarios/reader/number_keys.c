@@ -15,7 +15,8 @@
 static bool take_number(const struct param *param, const void *at, struct number_key *key)
 {
 	const enum param_storage storage = param_kinds[param->kind].storage;
-	if (storage != STORED_INTEGER && storage != STORED_REAL) {
+	const bool is_range = param->kind == PARAM_DURATION_RANGE;
+	if (storage != STORED_INTEGER && storage != STORED_REAL && !is_range) {
 		return false;
 	}
 	const struct value_list *each = param_by_validator(param, at);
@@ -23,10 +24,11 @@ static bool take_number(const struct param *param, const void *at, struct number
 		.least = param->min,
 		.most = param_has_max(param) ? param->max : (double)INFINITY,
 		.is_by_validator = each != NULL && each->n > 0};
-	param_number(param->kind, at, &key->value);
+	param_number(is_range ? PARAM_DURATION : param->kind, at, &key->value);
 	if (key->value >= (double)INT64_MAX || (param->kind == PARAM_BANDWIDTH && key->value == 0)) {
 		key->value = INFINITY;
 	}
+	key->upper = is_range && isfinite(key->value) ? (double)((const sim_time *)at)[1] : key->value;
 	return true;
 }
 
@@ -77,9 +79,14 @@ static bool find_in_table(const struct param *table, const void *settings, const
 	return false;
 }
 
-bool scenario_number_key(const struct scenario *point, const char *path, struct number_key *key)
+bool scenario_number_or_range(const struct scenario *point, const char *path, struct number_key *key)
 {
 	return find_in_table(scenario_params, point, path, key);
+}
+
+bool scenario_number_key(const struct scenario *point, const char *path, struct number_key *key)
+{
+	return scenario_number_or_range(point, path, key) && key->param->kind != PARAM_DURATION_RANGE;
 }
 
 bool scenario_has_parameters(const struct scenario_file *file, const char *path)

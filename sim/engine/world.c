@@ -200,6 +200,9 @@ static void timer_event(struct world *world, uint32_t whom, unsigned timer)
 	} else {
 		world->ops->timer(node, timer);
 	}
+	if (world->accounts.open != NULL) {
+		key_accounts_close(world);
+	}
 }
 
 static uint32_t call_slot(struct world *world, world_call function, void *context, uint64_t argument)
@@ -244,6 +247,9 @@ static void call_event(struct world *world, uint32_t slot)
 	call_give_back(world, slot);
 	world->events++;
 	call.function(world, call.context, call.argument);
+	if (world->accounts.open != NULL) {
+		key_accounts_close(world);
+	}
 }
 
 static inline void dispatch(struct world *world, uint64_t handle)

@@ -160,6 +160,8 @@ static void fail(struct sweep *sweep, const char *why)
 static struct run_request request_of(const struct sweep *sweep, uint64_t run)
 {
 	const struct run_all_request *request = sweep->request;
+	const struct scenario_file *variant = request->variants == NULL ? NULL
+																	: request->variants[run / sweep->n_replications];
 	return (struct run_request){
 		.file = request->file,
 		.schemas = request->schemas,
@@ -168,6 +170,7 @@ static struct run_request request_of(const struct sweep *sweep, uint64_t run)
 		.verbose = request->verbose,
 		.memory = {sweep->memory, request->n_threads},
 		.models = sweep->models,
+		.settings = variant == NULL ? NULL : scenario_point(variant, 0),
 	};
 }
 

@@ -169,6 +169,8 @@ static bool answered(struct outside *outside, void *state, const struct command 
 		add(&clients->told, command->subject);
 		if (clients->told.n == clients->n_asked && !outside_wants_items(outside)) {
 			outside_after(outside, &timers[0], settings->settle_ns, 0);
+			outside_bound(outside, "workload.settle", DEED_LIMITED,
+				(double)settings->settle_ns / ((double)settings->settle_ns + (double)outside_now(outside)));
 		}
 		return true;
 	}

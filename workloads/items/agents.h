@@ -140,7 +140,6 @@ struct items_outside {
 	uint32_t n_audiences;            /* of the adversary */
 	struct range_watch *range;       /* workloads/honest_range.h */
 	struct deadlines *deadlines;     /* NULL: no item has been overdue */
-	bool has_used_deadline;          /* the automatic deadline has closed an item */
 	unsigned batch_kind;             /* of the commands whose body is a list of reports; 0: there are none */
 };
 

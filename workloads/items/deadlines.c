@@ -192,31 +192,6 @@ static void note_late_seals(struct outside *outside, const struct items_outside 
 	}
 }
 
-void deadline_executed(
-	struct outside *outside, struct items_outside *items, uint32_t node, const struct command *command)
-{
-	const struct workload_common *common = items->common;
-	if (!common->auto_deadline || common->reports == REPORTS_SEALED || common->validation != VALIDATION_OFF) {
-		return;
-	}
-	const uint32_t item = (uint32_t)command->subject;
-	const struct item_state *state = item_state(items, item);
-	bool has_discarded = false;
-	if (command->kind == ITEMS_CLOSE) {
-		const struct predictor_common *predictor = items->models == NULL ? NULL : outside_predictor(outside)->settings;
-		items->has_used_deadline = true;
-		has_discarded = (predictor != NULL && predictor->cost_ns > outside_now(outside) - state->arrived) ||
-			(state->details != NULL && common->client_timeout_ns != SIM_NEVER &&
-				find_senders(outside, items, &state->details->overdue) > 0);
-	} else if (!outside_lies(outside, command->sender) && scores_lied_from(items, command->identity) == SIM_NEVER) {
-		has_discarded = application_outcome(outside_replica(outside, node), item).n_predictions <
-			application_quorum(outside_shared(outside), item).n;
-	}
-	if (has_discarded) {
-		outside_add_note(outside, NOTE("default-deadline"));
-	}
-}
-
 sim_time deadline_of_commitments(struct outside *outside, struct items_outside *items, uint32_t item)
 {
 	const enum waiting waiting = find_waiting(outside, items, item);

@@ -20,8 +20,5 @@ void deadline_happens(struct outside *outside, struct items_outside *items, uint
 void deadlines_missed(struct outside *outside, struct items_outside *items, uint32_t gateway);
 /* For an open item whose commitments are overdue: the time of the next look, or the present if the wait is over. */
 sim_time deadline_of_commitments(struct outside *outside, struct items_outside *items, uint32_t item);
-/* Call it when requests have closed an item, and for each late report after that. It notes the loss of honest reports. */
-void deadline_executed(
-	struct outside *outside, struct items_outside *items, uint32_t node, const struct command *command);
 
 #endif

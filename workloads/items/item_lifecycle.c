@@ -492,10 +492,6 @@ static __attribute__((noinline)) void handle_effect(struct outside *outside, str
 		note_other_use(outside);
 		scores_refused(outside, items, command, (enum items_reject)effect->reject);
 	}
-	if (command->kind == ITEMS_CLOSE ? effect->detail != NULL
-									 : command->kind == ITEMS_PREDICTION && effect->reject == ITEMS_LATE) {
-		deadline_executed(outside, items, node, command);
-	}
 	if (effect->detail != NULL) {
 		handle_closing(outside, items, node, effect->detail, place);
 	}
@@ -507,8 +503,7 @@ static __attribute__((noinline)) void handle_effect(struct outside *outside, str
 void items_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect)
 {
-	if (effect->detail != NULL || effect->reject >= ITEMS_REFUSED || command->kind >= ITEMS_AUDIT ||
-		(effect->reject == ITEMS_LATE && ((const struct items_outside *)state)->has_used_deadline)) { /* rarely */
+	if (effect->detail != NULL || effect->reject >= ITEMS_REFUSED || command->kind >= ITEMS_AUDIT) { /* rarely */
 		handle_effect(outside, state, node, command, place, effect);
 	}
 }

@@ -18,6 +18,7 @@ struct claim {
 	struct interval mean, other, difference; /* the last two need `than` */
 	struct interval ratio;                   /* for a margin such as `2x`: mean / other, and for `lower` its inverse */
 	char numbers[CAVEATS_BYTES];             /* sentences with the numbers, the caveats, and why it is undecided */
+	bool *is_selected;                       /* by row of the frame: the claim is about this run */
 };
 
 struct claims {
@@ -33,6 +34,10 @@ struct claims {
 void claims_check(struct claims *claims, const struct frame *frame, const struct point_settings *settings);
 /* Leaves no claim supported, since the runs are only a part of their sweep. claims_check calls it for a frame of such a file. */
 void claims_withhold(struct claims *claims);
+/* Adds a sentence to each supported claim whose KPI a default decides according to these notes, if that default has acted in
+ * the claim's runs. claims_check calls it for a frame of a result file. */
+struct note_list;
+void claims_name_defaults(struct claims *claims, const struct frame *frame, const struct note_list *notes);
 void claims_finish(struct claims *claims);
 
 const char *claim_result_name(enum claim_result result);

@@ -9,6 +9,9 @@
 #define TEXT_WIDTH 80
 size_t text_screen_width(size_t otherwise);
 
+/* Appends to the text in `out`, which has `size` bytes. Omits what does not fit. */
+void text_append(char *out, size_t size, const char *format, ...) __attribute__((format(printf, 3, 4)));
+
 /* The number of characters of a UTF-8 text. */
 size_t text_n_characters(const char *text);
 

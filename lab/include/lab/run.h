@@ -6,6 +6,7 @@
 #include "base/note_list.h"
 #include "lab/kpi_list.h"
 #include "lab/memory_limit.h"
+#include "results/acted_keys.h"
 #include "results/results.h"
 #include "results/outcome.h"
 #include "scenarios/scenario.h"
@@ -42,13 +43,14 @@ struct run_summary {
 	char verdict_reason[256];
 	uint64_t range_findings; /* how the aggregator's guarantee failed: workloads/honest_range.h */
 	char digest[33];
-	char notes[NOTE_LIST_BYTES];   /* the column `notes` */
-	char idle_parts[256];          /* the keys of the parts that have changed nothing: "attacks.0 faults.2 scorer" */
-	char idle_causes[256];         /* lab/idle_causes.h: "attacks.0:late scorer:reports=7" */
-	double took_s;                 /* seconds on this machine; set by run_all */
+	char notes[NOTE_LIST_BYTES]; /* the column `notes` */
+	char idle_parts[256];        /* the keys of the parts that have changed nothing: "attacks.0 faults.2 scorer" */
+	char idle_causes[256];       /* lab/idle_causes.h: "attacks.0:late scorer:reports=7" */
+	double took_s;               /* seconds on this machine; set by run_all */
 	struct unfinished left;
 	char missing[MISSING_BYTES];            /* the column `missing_events` */
 	char note_records[NOTE_LIST_BYTES / 2]; /* base/note_list.h */
+	char acted_keys[ACTED_KEYS_BYTES];
 };
 
 /* The value of an existing KPI. */
@@ -83,6 +85,7 @@ struct run_request {
 	const struct violation_listener *listener; /* NULL: none */
 	bool skips_totality; /* a run that ends with a lagging validator is not repeated, and has no `validators_behind` */
 	const struct decision_listener *decisions; /* workloads/decision_listener.h; NULL: none */
+	const struct scenario *settings; /* replace those of the point, but must give the same columns; NULL: they do not */
 };
 
 /* Runs one replication of one point. Fills `blocks`, which must be zeroed, and `summary`. Thread-safe for

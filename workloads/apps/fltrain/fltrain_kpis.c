@@ -238,6 +238,39 @@ static double first_loss(const struct version *last)
 	return first->evaluation.loss;
 }
 
+static void account_for_limits(struct outside *outside, const struct fl_nodes *training)
+{
+	const struct fltrain_shared *shared = training->shared;
+	const double n_rounds = fmax(training->n_rounds, 1);
+	const double n_trainers = shared->n_seats - (shared->committee == NULL ? 0 : (double)shared->committee->size);
+	if (shared->quorum < n_trainers) {
+		outside_bound(outside, "workload.quorum", DEED_DISCARDED, 1 - shared->quorum / n_trainers);
+	}
+	if (training->n_honest_stale > 0) {
+		outside_bound(outside, "workload.staleness", DEED_DISCARDED, training->n_honest_stale / n_rounds / n_trainers);
+	}
+	/* A round waits for missing gradients, scores or attestations until its patience ends. Its first epoch may be short. */
+	const struct fltrain *settings = shared->settings;
+	const double patience_ns = fmax((double)settings->patience - 1, 0.5) * (double)settings->epoch_ns;
+	double waited_ns = 0;
+	sim_time begun = 0;
+	for (uint32_t i = 0; i < training->n_rounds && begun < outside_now(outside); i++) {
+		const sim_time closed = training->rounds[i].closed < outside_now(outside) ? training->rounds[i].closed
+																				  : outside_now(outside);
+		waited_ns += (double)(closed - begun) >= patience_ns ? (double)(closed - begun) : 0;
+		begun = closed;
+	}
+	if (waited_ns > 0) {
+		outside_bound(outside, "workload.patience workload.epoch", DEED_WAITED, waited_ns / (double)begun);
+	}
+	if (stranded_lacked_lookahead(training)) {
+		outside_bound(outside, "workload.lookahead", DEED_LIMITED, 0);
+	}
+	if (shared->committee != NULL) {
+		outside_bound(outside, "workload.committee.size workload.committee.keep", DEED_DISCARDED, 0);
+	}
+}
+
 static void remark(struct outside *outside, const struct fl_nodes *training, const struct version *last)
 {
 	const struct fltrain_shared *shared = training->shared;
@@ -251,13 +284,6 @@ static void remark(struct outside *outside, const struct fl_nodes *training, con
 				PHRASE("%lld epochs, %g s", (long long)settings->patience, patience_s)));
 	} else if (sim_time_to_s(settings->compute_ns) + upload_s > patience_s) {
 		outside_add_note(outside, NOTE("slow-uploads", PHRASE("%.3g s", upload_s), PHRASE("%g s", patience_s)));
-	} else if (training->has_honest_late && settings->common.auto_patience) {
-		outside_add_note(outside,
-			NOTE_ON("accuracy loss", "default-patience", "ended rounds without some honest gradients",
-				"compare with a higher value"));
-	}
-	if (training->has_honest_stale && settings->common.auto_staleness) {
-		outside_add_note(outside, NOTE("default-staleness"));
 	}
 	if (stranded_lacked_lookahead(training)) {
 		outside_add_note(outside, NOTE("short-lookahead"));
@@ -299,6 +325,7 @@ void fltrain_report(struct outside *outside, void *state)
 		outside_add_note(outside, NOTE("few-rows"));
 	}
 	remark(outside, training, last);
+	account_for_limits(outside, training);
 	judge_failure(outside, training->shared);
 	constant_model_remark(outside, training);
 	cohort_remark(outside, training);

@@ -87,7 +87,7 @@ void nodes_executed(struct outside *outside, void *state, uint32_t node, const s
 		!is_sent_again(command, effect)) {
 		training->n_refused++;
 		training->n_stale += effect->reject == FL_STALE;
-		training->has_honest_stale |= is_too_old(training, session_of(outside, node), node, effect->reject) &&
+		training->n_honest_stale += is_too_old(training, session_of(outside, node), node, effect->reject) &&
 			!trainer_attacks(outside, training, node) && !outside_lies(outside, node);
 		if (effect->reject == FL_NOT_FINITE || effect->reject == FL_DIGEST_MISMATCH) {
 			note_other_use(outside);
@@ -185,8 +185,7 @@ const struct app_timer nodes_timers[] = {
 	[NODES_TIMER_START] = {{"retry of the start", "workload.epoch"}, requests_start, requests_await_start},
 	[NODES_TIMER_GOVERN] = {{"the owner's order", "workload.pause_at workload.resume_at workload.stop_at"}, on_govern},
 	[NODES_TIMER_TRANSFER] = {{"transfers begin", NULL}, on_transfer}, /* expires at once */
-	[NODES_TIMER_UPLOAD] = {{"gradient computed", "workload.compute workload.store.availability"}, on_upload,
-		has_gradient},
+	[NODES_TIMER_UPLOAD] = {{"gradient computed", "workload.compute"}, on_upload, has_gradient},
 	[NODES_TIMER_STORED] = {{"gradient stored", "workload.store.availability workload.store.bandwidth"}, on_stored,
 		has_gradient},
 	[NODES_TIMER_FETCHED] = {{"gradients fetched",

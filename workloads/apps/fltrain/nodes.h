@@ -87,8 +87,9 @@ struct fl_nodes {
 	uint32_t *order; /* scratch: of the nodes */
 	/* Measured. */
 	int64_t n_refused, n_stale, n_withheld;
-	bool has_honest_stale, has_honest_late; /* gradients, because of `staleness` and `patience` */
-	struct evaluation evaluation;           /* of the last model */
+	uint32_t n_honest_stale;      /* gradients that were too old for `staleness` */
+	bool has_honest_late;         /* `patience` has ended a round without an honest gradient */
+	struct evaluation evaluation; /* of the last model */
 	double rounds_closed, weights_distance, n_captured;
 	double macro_f1;
 	struct side *sides;                 /* by session: parallel_sessions.c; NULL: there is one session */

@@ -92,7 +92,7 @@ static void count_dropped(const struct outside *outside, struct fl_nodes *traini
 	training->n_stale += session->dropped.n;
 	for (uint32_t i = 0; i < session->dropped.n; i++) {
 		const uint32_t node = session->dropped.entries[i].node;
-		training->has_honest_stale |= !is_in_committee(session->version, node) &&
+		training->n_honest_stale += !is_in_committee(session->version, node) &&
 			!trainer_attacks(outside, training, node) && !outside_lies(outside, node);
 	}
 }

@@ -103,6 +103,29 @@ static void worker_row(struct outside *outside, const struct jobs_replica *repli
 		});
 }
 
+static void account_for_limits(struct outside *outside, const struct market *market)
+{
+	const double n_jobs = (double)market->items.n_items * jobs_copies(market->settings);
+	if (market->n_by_state[JOB_EXPIRED] > 0) {
+		outside_bound(outside, "workload.due workload.epoch workload.grace", DEED_LIMITED,
+			(double)market->n_by_state[JOB_EXPIRED] / n_jobs);
+	}
+	if (market->n_by_state[JOB_CANCELLED] > 0) {
+		outside_bound(outside, "workload.patience workload.epoch", DEED_LIMITED,
+			(double)market->n_by_state[JOB_CANCELLED] / n_jobs);
+	}
+	if (market->observers.n_lags > 0) { /* an event waits half an interval for the next poll, and then for its answer */
+		const double lag_ns = 1e9 * market->observers.lag_sum_s / (double)market->observers.n_lags;
+		outside_bound(outside, "workload.poll", "observer_lag_mean_s", (double)market->settings->poll_ns / 2 / lag_ns);
+		outside_bound(
+			outside, "workload.request", "observer_lag_mean_s", (double)market->settings->request_ns / lag_ns);
+	}
+	if (market->settings->verify == VERIFY_CHALLENGE) {
+		outside_bound(
+			outside, "workload.window workload.epoch", DEED_WAITED, (double)market->n_by_state[JOB_COMPLETED] / n_jobs);
+	}
+}
+
 /* Computes the KPIs' values while the replicas exist. */
 static void report(struct outside *outside, void *state)
 {
@@ -133,12 +156,7 @@ static void report(struct outside *outside, void *state)
 			}
 		}
 	}
-	if (market->n_by_state[JOB_CANCELLED] > 0 && market->items.common->auto_patience) {
-		outside_add_note(outside,
-			NOTE_ON("jobs_completed jobs_cancelled", "default-patience",
-				"made requesters withdraw jobs that found no free and eligible worker",
-				"raise it together with `workload.due`, add `workload.workers`, or check `workload.minimum`"));
-	}
+	account_for_limits(outside, market);
 	verification_report(outside, market, replica);
 	profit_enter(outside, market, replica);
 }

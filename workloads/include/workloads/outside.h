@@ -6,6 +6,7 @@
 #define WORKLOADS_OUTSIDE_H
 
 #include "base/note_list.h"
+#include "results/acted_keys.h"
 #include "workloads/app.h"
 
 struct outside_ops {
@@ -112,7 +113,16 @@ struct outside {
 	struct run_findings *findings;
 };
 
+/* Records that the limit which these keys set has bound in the run. `deed` and `share` are as in results/acted_keys.h. The
+ * strings must be constants. */
+void outside_bound(struct outside *outside, const char *keys, const char *deed, double share);
+
 struct run_findings {
+	struct bound_key {
+		const char *keys, *deed;
+		double share;
+		const struct bound_key *next;
+	} * bound; /* in the run's arena */
 	struct note_list notes;
 	uint64_t n_abstentions; /* items without a value because of a tie, or because the aggregator declined */
 	const struct decision_listener *listener; /* NULL: none */

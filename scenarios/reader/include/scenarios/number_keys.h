@@ -9,10 +9,13 @@ struct number_key {
 	double value;         /* in the unit of storage, such as ns; infinite: a word such as `unlimited` */
 	double least, most;   /* of the parameter's range; `most` may be infinite */
 	bool is_by_validator; /* the validators have different values */
+	double upper;         /* the end of a range whose start is `value`; otherwise `value` itself */
 };
 
 /* Finds a key such as `network.transport.window`, also if it has its default. False: the point has no such number. */
 bool scenario_number_key(const struct scenario *point, const char *path, struct number_key *key);
+/* The same, which also finds a range of times. */
+bool scenario_number_or_range(const struct scenario *point, const char *path, struct number_key *key);
 
 /* Does the file give a plugin with parameters at this path? */
 bool scenario_has_parameters(const struct scenario_file *file, const char *path);

@@ -15,6 +15,7 @@
 #include "engine/digest.h"
 #include "engine/gossip.h"
 #include "engine/latency.h"
+#include "engine/key_accounts.h"
 #include "engine/queue.h"
 #include "engine/topology.h"
 #include "sim/node.h"
@@ -362,7 +363,8 @@ struct world {
 	uint32_t (*n_unknown)(struct node *receiver, const struct message *message); /* node_verify_only; may be NULL */
 
 	const struct timer_kind *timer_kinds[NODE_TIMERS]; /* the protocol's, set by the host; NULL: not declared */
-	sim_time (*timers_set_ns)[NODE_TIMERS];            /* by node and timer: when node_timer_set was last called */
+	struct key_accounts accounts;
+	sim_time (*timers_set_ns)[NODE_TIMERS]; /* by node and timer: when node_timer_set was last called */
 };
 
 void world_init(struct world *world, const struct world_settings *settings, const struct host_ops *ops, void *host);

@@ -1,0 +1,48 @@
+/* Tells the reader of a supported claim that a default may have decided it. */
+#include "analysis/claims.h"
+
+#include "base/note_list.h"
+#include "base/text_wrap.h"
+#include "results/acted_keys.h"
+#include "runs/frame.h"
+
+static bool has_acted(const struct claim *claim, const struct frame *frame, const char *key)
+{
+	struct acted_key acted;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		for (const char *list = claim->is_selected[row] ? frame_acted_keys(frame, row) : "";
+			 acted_key_next(&list, &acted);) {
+			if (acted.share >= ACTED_SUSPECT_SHARE && strcmp(acted.key, key) == 0) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
+static void name_defaults(struct claim *claim, const struct frame *frame, const struct note_list *notes)
+{
+	char kpi[64] = "", key[sizeof(((struct acted_key *)NULL)->key)];
+	size_t n_named = 0;
+	sscanf(claim->that, " %63[^ <>=!]", kpi);
+	for (const struct listed_note *note = notes->all; note != NULL && note < notes->all + notes->n; note++) {
+		const char *word = strstr(note->record, " key=");
+		const bool concerns = words_have(note->record, kpi) || words_have(note->record, "verdict");
+		if (word != NULL && concerns && sscanf(word, " key=%95s", key) == 1 && has_acted(claim, frame, key)) {
+			text_append(claim->numbers, sizeof(claim->numbers), "%s `%s`",
+				n_named++ == 0 ? " It may rest on the default" : " or", key);
+		}
+	}
+	if (n_named > 0) {
+		text_append(claim->numbers, sizeof(claim->numbers), ", which `synod effect SCENARIO --defaults` tests.");
+	}
+}
+
+void claims_name_defaults(struct claims *claims, const struct frame *frame, const struct note_list *notes)
+{
+	for (size_t i = 0; i < claims->n; i++) {
+		if (claims->list[i].result == CLAIM_SUPPORTED) {
+			name_defaults(&claims->list[i], frame, notes);
+		}
+	}
+}

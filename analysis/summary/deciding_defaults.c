@@ -1,0 +1,388 @@
+/* See deciding_defaults.h. docs/reference/default-rules.md states the thresholds for users. */
+#include "deciding_defaults.h"
+
+#include "summary_runs.h"
+
+#include "base/facts.h"
+#include "base/memory.h"
+#include "base/sort_order.h"
+#include "scenarios/population.h"
+#include "workloads/app.h"
+#include "workloads/models.h"
+#include "workloads/training_work.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#define UNCONFIRMED_SHARE 0.5 /* from this share on, it is named even if no run can be repeated */
+#define POINTS_TRIED 3        /* for each key */
+#define SUSPECTS_MAX 48
+#define LARGE_MOVE 0.125 /* of the larger of a KPI's two values */
+#define SMALL_SHARE 0.02 /* a share that moves by less has not moved, and one that moves by LARGE_SHARE has */
+#define LARGE_SHARE 0.08
+
+/* Costs are in events, of which a core executes about ten million in a second. */
+#define BUDGET_SHARE 0.16 /* of the sweep's cost */
+#define SMALL_BUDGET 1e7  /* up to this cost, a sweep with few replications may cost as much as one with ten */
+#define BUDGET_MAX 1e8
+#define RERUN_GROWTH_MAX 5 /* a rerun ends if it has so many times the events of its run */
+
+struct search {
+	const struct summary *summary;
+	struct summary_columns kpis;
+	struct suspect suspects[SUSPECTS_MAX];
+	size_t n_suspects;
+	double budget;
+	struct model_cache *models;
+	struct deciding_defaults *found;
+};
+
+static double events_of(const struct summary *summary, size_t run)
+{
+	return summary->runs[run].values[kpi_find(summary->kpis, "events")];
+}
+
+/* What a run of the point computes beside its events, by the rough times of slow_training.c. Infinite: it must not be
+ * repeated, since it calls a user's program, or consists of many trajectories. */
+static double cost_beside_events(const struct scenario *scenario, double n_items)
+{
+	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
+	const struct app *app = (const void *)scenario->workload.plugin;
+	if (scenario_command(scenario, 0) != NULL || scenario->rare.measure != RARE_NONE) {
+		return INFINITY;
+	}
+	const double n_numbers = app->numbers == NULL ? 0 : app->numbers(scenario->workload.settings);
+	const double n_rows = work == NULL ? 0 : 3 * work->n_trained_rows + work->n_tested_rows;
+	return n_items * n_numbers * (0.07 * scenario_n_reporters(scenario) + 8e-4 * n_rows);
+}
+
+static double cost_of(const struct summary *summary, size_t run)
+{
+	const struct scenario *scenario = scenario_point(summary->file, run / summary->n_replications);
+	return events_of(summary, run) + cost_beside_events(scenario, summary->runs[run].items);
+}
+
+/* A variant of the scenario reads the data files again. */
+static double cost_of_reading(const struct scenario_file *file)
+{
+	size_t n;
+	const char *const *paths = scenario_paths(file, &n);
+	double bytes = 0;
+	for (size_t i = 1; i < n; i++) {
+		struct stat status;
+		bytes += stat(paths[i], &status) == 0 ? (double)status.st_size : 0;
+	}
+	return bytes / 10;
+}
+
+static bool has_result(const struct summary *summary, size_t run)
+{
+	return summary->runs[run].present && summary->runs[run].verdict != VERDICT_FAILED;
+}
+
+static double budget_of(const struct summary *summary)
+{
+	double total = 0, n_runs = 0;
+	for (size_t run = 0; run < summary->n_points * summary->n_replications; run++) {
+		const double cost = has_result(summary, run) ? cost_of(summary, run) : (double)INFINITY;
+		total += isfinite(cost) ? cost : 0;
+		n_runs += summary->runs[run].present;
+	}
+	const double of_ten = total * 10 * (double)summary->cells->pivot.n / n_runs;
+	const double small = fmin(of_ten - total, SMALL_BUDGET) + 2 * cost_of_reading(summary->file);
+	return fmin(fmax(BUDGET_SHARE * total, of_ten > total ? fmin(small, SMALL_BUDGET) : 0), BUDGET_MAX);
+}
+
+/* Can this deed explain the KPI? Other moves are chance, or a trade-off that belongs to the key's meaning. */
+static bool can_explain(const char *deed, const struct kpi *kpi)
+{
+	if (strcmp(deed, DEED_DISCARDED) == 0) {
+		return kpi->importance == KPI_OUTCOME || kpi->sort == SORT_SHARE || (kpi->traits & KPI_OF_MODEL) != 0;
+	}
+	return strcmp(deed, DEED_WAITED) == 0 || strcmp(deed, DEED_SENT) == 0 || strcmp(deed, DEED_LIMITED) == 0 ||
+		strcmp(deed, kpi->name) == 0;
+}
+
+static bool can_explain_any(const struct search *search, const char *deed)
+{
+	bool can = false;
+	for (size_t i = 0; i < search->kpis.n && !can; i++) {
+		can = can_explain(deed, search->summary->kpis->kpis[search->kpis.kpis[i]]);
+	}
+	return can;
+}
+
+/* Keeps the POINTS_TRIED suspects of each key that have the largest shares. */
+static void consider(struct search *search, struct suspect *suspect)
+{
+	struct suspect *weakest = NULL;
+	size_t n_of_key = 0;
+	for (struct suspect *other = search->suspects; other < search->suspects + search->n_suspects; other++) {
+		if (strcmp(other->acted.key, suspect->acted.key) == 0) {
+			n_of_key++;
+			weakest = weakest == NULL || other->acted.share <= weakest->acted.share ? other : weakest;
+		}
+	}
+	const bool has_room = n_of_key < POINTS_TRIED && search->n_suspects < SUSPECTS_MAX;
+	if ((has_room || (weakest != NULL && suspect->acted.share > weakest->acted.share)) &&
+		suspect->acted.share >= ACTED_SUSPECT_SHARE &&
+		scenario_default_key(search->summary->file, suspect->point, suspect->acted.key, &suspect->values) ==
+			DEFAULT_NUMBER) {
+		*(has_room ? &search->suspects[search->n_suspects++] : weakest) = *suspect;
+	}
+}
+
+/* A run with a long latency has a large part in the waits of its point. */
+static double weight_of(const struct summary *summary, size_t run, const char *deed)
+{
+	const double latency_s = summary->runs[run].values[kpi_find(summary->kpis, "latency_mean_s")];
+	return strcmp(deed, DEED_WAITED) == 0 && latency_s > 0 ? latency_s : 1;
+}
+
+/* Among runs in which a default did the same, the one with the worst outcome can show its harm. */
+static bool is_worse(const struct search *search, size_t run, size_t other, const char *deed)
+{
+	const struct summary *summary = search->summary;
+	for (size_t i = 0; i < search->kpis.n; i++) {
+		const size_t at = search->kpis.kpis[i];
+		const double own = summary->runs[run].values[at], theirs = summary->runs[other].values[at];
+		if (can_explain(deed, summary->kpis->kpis[at]) && islessgreater(own, theirs)) {
+			return (own < theirs) == summary->kpis->kpis[at]->more_is_better;
+		}
+	}
+	return false;
+}
+
+/* Adds up what the key did in the point's runs, and chooses the run to repeat. */
+static void weigh(const struct search *search, struct suspect *suspect)
+{
+	const struct summary *summary = search->summary;
+	double sum = 0, most = -1, weights = 0, n_runs = 0;
+	for (size_t i = 0, run = suspect->point * summary->n_replications; i < summary->n_replications; i++, run++) {
+		if (has_result(summary, run)) {
+			const double weight = weight_of(summary, run, suspect->acted.deed);
+			const double done = weight * acted_key_share(summary->runs[run].acted_keys, &suspect->acted);
+			if (done > most || (done == most && is_worse(search, run, suspect->run, suspect->acted.deed))) {
+				most = done;
+				suspect->run = run;
+			}
+			sum += done;
+			weights += weight;
+			n_runs++;
+		}
+	}
+	suspect->acted.share = sum / weights;
+	suspect->scale = sum / n_runs / most;
+}
+
+static void find_suspects(struct search *search, size_t point)
+{
+	const struct summary *summary = search->summary;
+	struct acted_key seen[SUSPECTS_MAX], acted;
+	size_t n = 0;
+	for (size_t run = point * summary->n_replications; run < (point + 1) * summary->n_replications; run++) {
+		for (const char *list = has_result(summary, run) ? summary->runs[run].acted_keys : "";
+			 n < SUSPECTS_MAX && acted_key_next(&list, &acted);) {
+			size_t i = 0;
+			while (i < n && !acted_keys_match(&seen[i], &acted)) {
+				i++;
+			}
+			if (i == n && acted.share >= ACTED_SUSPECT_SHARE) {
+				seen[n++] = acted;
+			}
+		}
+	}
+	for (size_t i = 0; i < n; i++) {
+		struct suspect suspect = {seen[i], .point = point};
+		if (can_explain_any(search, suspect.acted.deed)) {
+			weigh(search, &suspect);
+			consider(search, &suspect);
+		}
+	}
+}
+
+static int by_rank_and_share(const void *first, const void *second)
+{
+	const struct suspect *a = first, *b = second;
+	return a->rank != b->rank ? ORDER(a->rank, b->rank) : ORDER(b->acted.share, a->acted.share);
+}
+
+/* The strongest suspect of each key comes before the second of any. */
+static void order_suspects(struct search *search)
+{
+	sort_stable(search->suspects, search->n_suspects, sizeof(*search->suspects), by_rank_and_share);
+	for (size_t i = 0; i < search->n_suspects; i++) {
+		for (size_t k = 0; k < i; k++) {
+			search->suspects[i].rank += strcmp(search->suspects[i].acted.key, search->suspects[k].acted.key) == 0;
+		}
+	}
+	sort_stable(search->suspects, search->n_suspects, sizeof(*search->suspects), by_rank_and_share);
+}
+
+static void execute(struct search *search, const struct suspect *suspect, struct rerun *rerun)
+{
+	const struct summary *summary = search->summary;
+	struct scenario_file *variant = scenario_off_default(
+		summary->file, suspect->point, rerun->key, suspect->values.others[rerun->side]);
+	if (variant == NULL) {
+		return;
+	}
+	const double n_events = events_of(summary, suspect->run), events_max = RERUN_GROWTH_MAX * n_events + 1000;
+	struct scenario settings = *scenario_point(variant, 0);
+	settings.stop.events = (int64_t)fmin((double)settings.stop.events, events_max);
+	settings.record.n = 0;
+	search->models = search->models != NULL ? search->models : model_cache_create(MODEL_CACHE_BYTES);
+	const struct run_request request = {summary->file, summary->schemas, suspect->point,
+		suspect->run % summary->n_replications, .models = search->models, .settings = &settings};
+	struct run_blocks blocks = {0};
+	struct run_summary result;
+	char ignored[256];
+	rerun->cost = cost_of(summary, suspect->run) + cost_of_reading(summary->file);
+	if (run_one(&request, &blocks, &result, ignored)) {
+		rerun->has_result = (double)result.events < events_max;
+		rerun->cost += (double)result.events - n_events;
+		rerun->verdict = result.verdict;
+		memcpy(rerun->kpis, result.kpis, sizeof(rerun->kpis));
+	}
+	run_blocks_finish(&blocks);
+	scenario_close(variant);
+}
+
+/* NULL: it would exceed the budget. */
+static const struct rerun *rerun_of(struct search *search, const struct suspect *suspect, enum default_side side)
+{
+	struct summary_cells *cells = search->summary->cells;
+	struct rerun *rerun = cells->reruns;
+	while (rerun != NULL &&
+		(rerun->run != suspect->run || rerun->side != side || strcmp(rerun->key, suspect->acted.key) != 0)) {
+		rerun = rerun->next;
+	}
+	if (rerun != NULL && rerun->is_paid) {
+		return rerun;
+	}
+	if (!(cost_of(search->summary, suspect->run) + cost_of_reading(search->summary->file) <= search->budget)) {
+		return NULL;
+	}
+	if (rerun == NULL) {
+		rerun = arena_new(&cells->arena, struct rerun);
+		*rerun = (struct rerun){cells->reruns, arena_strdup(&cells->arena, suspect->acted.key), suspect->run, side};
+		cells->reruns = rerun;
+		execute(search, suspect, rerun);
+	}
+	rerun->is_paid = true;
+	search->budget -= rerun->cost;
+	return rerun;
+}
+
+/* How far the rerun would move the point's mean, relative to the larger value; 0: not far. Its run has met the default more
+ * than the others, which would move by less. */
+static double move_of(
+	const struct summary *summary, const struct suspect *suspect, const struct rerun *rerun, size_t at)
+{
+	const struct kpi *kpi = summary->kpis->kpis[at];
+	const double before = summary->runs[suspect->run].values[at], after = rerun->kpis[at];
+	if (!isfinite(before) || !isfinite(after)) {
+		return isfinite(before) != isfinite(after) ? LARGE_MOVE : 0;
+	}
+	summary_measure(summary, at);
+	const double stored = summary_cell(summary, suspect->point)->estimate.mean,
+				 mean = isfinite(stored) ? stored : before;
+	double step = (after - before) * suspect->scale;
+	if (strcmp(suspect->acted.deed, DEED_DISCARDED) ==
+		0) { /* the worst run may improve by chance, but hardly beyond the mean */
+		step = step * (after - mean) > 0 ? copysign(fmin(fabs(step), fabs(after - mean)), step) : 0;
+	}
+	const double move = fabs(step) / fmax(fabs(mean), fabs(mean + step));
+	if (kpi->sort == SORT_SHARE && (fabs(step) < SMALL_SHARE || fabs(step) >= LARGE_SHARE)) {
+		return fabs(step) < SMALL_SHARE ? 0 : fmax(move, LARGE_MOVE);
+	}
+	return move >= LARGE_MOVE && (kpi->sort != SORT_COUNT || fabs(step) > 1) ? move : 0;
+}
+
+static struct deciding_default judge(
+	const struct search *search, const struct suspect *suspect, const struct rerun *rerun)
+{
+	const struct summary *summary = search->summary;
+	struct deciding_default result = {*suspect, rerun};
+	double moves[KPIS_MAX];
+	for (size_t i = 0; i < search->kpis.n; i++) {
+		const size_t kpi = search->kpis.kpis[i];
+		double move = can_explain(suspect->acted.deed, summary->kpis->kpis[kpi]) ? LARGE_MOVE : 0;
+		move = rerun != NULL && move > 0 ? move_of(summary, suspect, rerun, kpi) : move;
+		if (move > 0) {
+			size_t at = result.moved.n++;
+			for (; at > 0 && moves[at - 1] < move; at--) {
+				moves[at] = moves[at - 1];
+				result.moved.kpis[at] = result.moved.kpis[at - 1];
+			}
+			moves[at] = move;
+			result.moved.kpis[at] = kpi;
+		}
+	}
+	result.moves_verdict = rerun != NULL && rerun->verdict != summary->runs[suspect->run].verdict;
+	return result;
+}
+
+static bool is_found(const struct deciding_defaults *found, const char *key)
+{
+	bool is = found->n == DECIDING_DEFAULTS_MAX;
+	for (size_t i = 0; i < found->n && !is; i++) {
+		is = strcmp(found->list[i].suspect.acted.key, key) == 0;
+	}
+	return is;
+}
+
+/* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timer is also tried
+ * on its other side, as it may expire too early or too late. */
+static void confirm(struct search *search)
+{
+	struct deciding_defaults *found = search->found;
+	bool is_cleared[SUSPECTS_MAX] = {false};
+	for (size_t i = 0; i < 2 * search->n_suspects; i++) {
+		const struct suspect *suspect = &search->suspects[i % search->n_suspects];
+		const bool is_lower = (strcmp(suspect->acted.deed, DEED_WAITED) == 0) == (i < search->n_suspects);
+		const bool is_timer = strcmp(suspect->acted.deed, DEED_WAITED) == 0 ||
+			strcmp(suspect->acted.deed, DEED_SENT) == 0;
+		const struct rerun *rerun = is_found(found, suspect->acted.key) || (is_lower && !is_timer)
+			? NULL
+			: rerun_of(search, suspect, is_lower ? DEFAULT_LOWER : DEFAULT_HIGHER);
+		if (rerun != NULL && rerun->has_result) {
+			is_cleared[i % search->n_suspects] = true;
+			found->list[found->n] = judge(search, suspect, rerun);
+			found->n += found->list[found->n].moved.n > 0 || found->list[found->n].moves_verdict;
+		}
+	}
+	for (size_t i = 0; i < search->n_suspects; i++) {
+		const struct suspect *suspect = &search->suspects[i];
+		if (suspect->rank == 0 && !is_cleared[i] && suspect->acted.share >= UNCONFIRMED_SHARE &&
+			!is_found(found, suspect->acted.key)) {
+			found->list[found->n++] = judge(search, suspect, NULL);
+		}
+	}
+}
+
+void deciding_defaults_find(const struct summary *summary, struct deciding_defaults *found)
+{
+	assert(summary->file != NULL);
+	struct search *search = memory_zeroed(1, sizeof(*search));
+	search->summary = summary;
+	search->found = found;
+	found->n = 0;
+	summary_find_columns(summary, &search->kpis);
+	for (size_t point = 0; point < summary->n_points; point++) {
+		find_suspects(search, point);
+	}
+	if (search->n_suspects > 0) {
+		for (struct rerun *rerun = summary->cells->reruns; rerun != NULL; rerun = rerun->next) {
+			rerun->is_paid = false;
+		}
+		order_suspects(search);
+		search->budget = budget_of(summary);
+		confirm(search);
+	}
+	if (search->models != NULL) {
+		model_cache_destroy(search->models);
+	}
+	free(search);
+}

@@ -1,0 +1,156 @@
+/* Puts the defaults that decide a KPI into words, with one note for each. */
+#include "deciding_defaults.h"
+#include "summary_runs.h"
+
+#include "base/memory.h"
+#include "base/text_wrap.h"
+#include "scenarios/as_data.h"
+
+#define KPIS_NAMED 3
+
+static bool is_marked(const struct summary *summary, size_t point, const struct run_values *unused, const void *context)
+{
+	return ((const bool *)context)[point];
+}
+
+/* Marks the points that leave the key to synod, and at which it acts at least half as much as at the suspect's own. */
+static bool *points_like(const struct summary *summary, const struct suspect *suspect)
+{
+	bool *is_like = memory_zeroed(summary->n_points, sizeof(*is_like));
+	for (size_t point = 0; point < summary->n_points; point++) {
+		const struct run_values *runs = &summary->runs[point * summary->n_replications];
+		double excess = 0;
+		for (size_t i = 0; i < summary->n_replications; i++) {
+			excess += runs[i].present ? acted_key_share(runs[i].acted_keys, &suspect->acted) - suspect->acted.share / 2
+									  : 0;
+		}
+		is_like[point] = (excess > 0 || point == suspect->point) &&
+			scenario_leaves_auto(summary->file, point, suspect->acted.key);
+	}
+	return is_like;
+}
+
+static struct note_phrase value_words(const struct kpi *kpi, double value)
+{
+	if (isnan(value)) {
+		return note_phrase("undefined");
+	}
+	if (kpi->sort == SORT_SHARE) {
+		return note_phrase("%.3g %%", 100 * value);
+	}
+	const char *unit = kpi->sort == SORT_TIME ? " s" : "";
+	if (kpi->sort == SORT_TIME && value < 1) {
+		value *= 1e3;
+		unit = " ms";
+	} else if (kpi->unit != NULL && strcmp(kpi->unit, "bytes") == 0 && value >= 1e5) {
+		value /= 1e6;
+		unit = " MB";
+	}
+	return note_phrase(fabs(value) >= 100 && fabs(value) < 1e9 ? "%.0f%s" : "%.3g%s", value, unit);
+}
+
+/* The moved KPIs that the table shows. Without a table, all count. */
+static struct summary_columns shown_of(const struct summary *summary, const struct deciding_default *found)
+{
+	struct summary_columns shown = {0};
+	for (size_t i = 0; i < found->moved.n; i++) {
+		if (summary->shown == NULL || summary_columns_have(summary->shown, found->moved.kpis[i])) {
+			shown.kpis[shown.n++] = found->moved.kpis[i];
+		}
+	}
+	return shown;
+}
+
+/* The share of the latency that waited for the default, if a shorter one has lowered the latency; otherwise 0. It is the
+ * smaller of two estimates: the runs' account, and the line through the two values of the default. */
+static double waited_share(const struct summary *summary, const struct deciding_default *found, size_t latency)
+{
+	const struct suspect *suspect = &found->suspect;
+	if (strcmp(suspect->acted.deed, DEED_WAITED) != 0 || found->rerun->side != DEFAULT_LOWER ||
+		suspect->values.is_count) {
+		return 0;
+	}
+	const double saved = 1 - found->rerun->kpis[latency] / summary->runs[suspect->run].values[latency];
+	return fmin(suspect->acted.share, saved / (1 - 1. / DEFAULT_FACTOR));
+}
+
+static struct note_record note_of_unconfirmed(const struct deciding_default *found, const char *kpis)
+{
+	static const char *const deeds[][2] = {{DEED_WAITED, "of the latency may have waited for it"},
+		{DEED_SENT, "of the messages or transactions came from its timer"},
+		{DEED_DISCARDED, "of the honest work may have been lost to it"}};
+	const struct suspect *suspect = &found->suspect;
+	const char *words = "of the occasions reached this limit";
+	for (size_t i = 0; i < sizeof(deeds) / sizeof(*deeds); i++) {
+		words = strcmp(deeds[i][0], suspect->acted.deed) == 0 ? deeds[i][1] : words;
+	}
+	return NOTE_ON(kpis, "default-suspected", suspect->acted.key, suspect->values.value,
+		PHRASE("%.0f %%", 100 * suspect->acted.share), words);
+}
+
+static struct note_record note_of(
+	const struct summary *summary, const struct deciding_default *found, const struct summary_columns *shown)
+{
+	const struct suspect *suspect = &found->suspect;
+	char kpis[NOTE_BYTES / 2] = "", names[NOTE_BYTES / 2] = "";
+	for (size_t i = 0; i < shown->n; i++) {
+		const char *name = summary->kpis->kpis[shown->kpis[i]]->name;
+		text_append(kpis, sizeof(kpis), "%s%s", i > 0 ? " " : "", name);
+		if (i < KPIS_NAMED) {
+			const bool is_last = i + 1 == shown->n || i + 1 == KPIS_NAMED;
+			text_append(names, sizeof(names), "%s`%s`", i == 0 ? "" : is_last ? " and " : ", ", name);
+		}
+	}
+	if (found->rerun == NULL) {
+		return note_of_unconfirmed(found, kpis);
+	}
+	const struct run_values *run = &summary->runs[suspect->run];
+	const char *key = suspect->acted.key, *other = suspect->values.others[found->rerun->side];
+	if (found->moves_verdict) {
+		return NOTE_ON(kpis, "default-decides", key, suspect->values.value, "the verdict", other, "it",
+			verdict_name(found->rerun->verdict), verdict_name(run->verdict), PHRASE("%zu", suspect->run));
+	}
+	const size_t latency = (size_t)kpi_find(summary->kpis, "latency_mean_s");
+	const double waited = summary_columns_have(shown, latency) ? waited_share(summary, found, latency) : 0;
+	const size_t at = waited > 0 ? latency : shown->kpis[0];
+	const struct kpi *kpi = summary->kpis->kpis[at];
+	const struct note_phrase after = value_words(kpi, found->rerun->kpis[at]),
+							 before = value_words(kpi, run->values[at]);
+	if (waited > 0) {
+		return NOTE_ON(kpis, "default-wait", PHRASE("%.0f %%", 100 * waited), key, suspect->values.value, other,
+			after.text, before.text, PHRASE("%zu", suspect->run));
+	}
+	return NOTE_ON(kpis, "default-decides", key, suspect->values.value, PHRASE("much of %s", names), other,
+		shown->n == 1 ? "it" : PHRASE("`%s`", kpi->name), after.text, before.text, PHRASE("%zu", suspect->run));
+}
+
+void default_notes(const struct summary *summary, struct note_list *notes)
+{
+	struct deciding_defaults found;
+	deciding_defaults_find(summary, &found);
+	for (const struct deciding_default *one = found.list; one < found.list + found.n; one++) {
+		const struct summary_columns shown = shown_of(summary, one);
+		bool *is_like = points_like(summary, &one->suspect);
+		if ((shown.n > 0 || one->moves_verdict) && summary_select(summary, is_marked, is_like) > 0) {
+			struct note_record note = note_of(summary, one, &shown);
+			text_append(note.words, sizeof(note.words), "%s key=%s", one->moves_verdict ? " verdict" : "",
+				one->suspect.acted.key);
+			summary_say(summary, note, notes);
+		}
+		free(is_like);
+	}
+}
+
+void default_caveats(const struct summary *summary, struct claims *claims)
+{
+	struct note_list notes = {0};
+	struct summary usual = *summary;
+	usual.chosen.n = 0;
+	if (claims->n > 0 && summary->stored != NULL) {
+		note_list_read_lines(&notes, summary->stored->notes, summary->stored->note_records);
+	} else if (claims->n > 0) {
+		default_notes(&usual, &notes);
+	}
+	claims_name_defaults(claims, summary->cells->frame, &notes);
+	note_list_finish(&notes);
+}

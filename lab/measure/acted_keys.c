@@ -1,0 +1,151 @@
+/* See acted_keys.h. The shares are cheap estimates that choose suspects; only a run with another value proves an effect. */
+#include "acted_keys.h"
+
+#include "environment.h"
+#include "item_arrivals.h"
+#include "lab.h"
+#include "transaction_store.h"
+#include "measure.h"
+
+#include "protocols/questions.h"
+#include "results/acted_keys.h"
+#include "workloads/rules.h"
+
+#include <math.h>
+#include <stdio.h>
+#include <string.h>
+
+#define ENTRIES_MAX 32
+
+/* The largest share of each deed of each key. */
+struct ledger {
+	struct acted_key entries[ENTRIES_MAX];
+	size_t n;
+};
+
+void acted_keys_share_wait(struct world *world, enum wait_kind kind, sim_time begun)
+{
+	for (struct key_account *account = world->accounts.first; account != NULL; account = account->next) {
+		if (account->expired_at > begun) {
+			struct wait_sums *sums = &account->waits[kind];
+			sums->n++;
+			sums->lengths_ns += (double)(world->now - begun);
+			sums->overlaps_ns += fmin((double)account->waited_ns, (double)(account->expired_at - begun));
+		}
+	}
+}
+
+/* Each further key of a timer gets half of the share of the one before it. */
+static void enter(struct ledger *ledger, const char *keys, const char *deed, double share)
+{
+	struct acted_key acted = {.share = share > 0 ? fmin(share, 1) : 0};
+	snprintf(acted.deed, sizeof(acted.deed), "%s", deed);
+	for (; *keys != '\0'; keys += strspn(keys, " ")) {
+		const size_t length = strcspn(keys, " ");
+		snprintf(acted.key, sizeof(acted.key), "%.*s", (int)length, keys);
+		keys += length;
+		size_t i = 0;
+		while (i < ledger->n && !acted_keys_match(&ledger->entries[i], &acted)) {
+			i++;
+		}
+		if (i < ENTRIES_MAX && (i == ledger->n || acted.share > ledger->entries[i].share)) {
+			ledger->entries[i] = acted;
+			ledger->n += i == ledger->n;
+		}
+		acted.share /= 2;
+	}
+}
+
+/* A timer explains a wait at most while it ran, and at most its excess over the waits that met no such timer. */
+static double waited_share(const struct world *world, const struct key_account *account, enum wait_kind kind)
+{
+	const struct wait_sums *all = &world->accounts.waits[kind], *own = &account->waits[kind];
+	const double usual_ns = all->n > own->n ? (all->lengths_ns - own->lengths_ns) / (double)(all->n - own->n) : 0;
+	return own->n == 0 ? 0 : fmin(own->overlaps_ns, own->lengths_ns - (double)own->n * usual_ns) / all->lengths_ns;
+}
+
+static void enter_timers(struct lab *lab, struct ledger *ledger)
+{
+	double n_messages = 0;
+	for (size_t i = lab->items->first; i < lab->items->n; i++) {
+		const struct lab_item *item = item_of(lab, i);
+		if (!item->accepted && item->arrived < lab->world.now) {
+			acted_keys_see_wait(&lab->world, WAIT_OF_ITEM, item->arrived);
+		}
+	}
+	for (size_t i = 0; i < CLASS_N; i++) {
+		n_messages += (double)lab->world.messages[i];
+	}
+	for (const struct key_account *account = lab->world.accounts.first; account != NULL; account = account->next) {
+		enter(ledger, account->timer->key, DEED_WAITED, waited_share(&lab->world, account, WAIT_OF_ITEM));
+		const double of_commits = waited_share(&lab->world, account, WAIT_OF_COMMIT);
+		if (of_commits > waited_share(&lab->world, account, WAIT_OF_ITEM) + 0.01) { /* beside the items' paths */
+			enter(ledger, account->timer->key, "commit_mean_s", of_commits);
+		}
+		/* A transaction stands for the messages that order it. */
+		const double sent = fmax(
+			(double)account->n_messages / n_messages, (double)account->n_transactions / (double)lab->transactions->n);
+		if (sent > 0) {
+			enter(ledger, account->timer->key, DEED_SENT, sent);
+		}
+	}
+}
+
+/* The limits that belong to no workload. A key that only defines a KPI has this KPI as its deed. */
+static void enter_limits(const struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
+{
+	static const char *const definitions[][2] = {
+		{"series.window", "availability"}, {"kpi.within", "served_in_time"}, {"kpi.within", "within"}};
+	for (size_t i = 0; i < sizeof(definitions) / sizeof(*definitions); i++) {
+		const double value = kpi_of(summary, definitions[i][1]);
+		if (value < 1) {
+			enter(ledger, definitions[i][0], definitions[i][1], 1 - value);
+		}
+	}
+	const double room = (double)protocol_traits_of(&lab->scenario->protocol).batch * kpi_of(summary, "instances");
+	if (room > 0 && 2 * (double)lab->transactions->n >= room) {
+		enter(ledger, PROTOCOL_KEY_BATCH, DEED_LIMITED, (double)lab->transactions->n / room);
+	}
+}
+
+/* A quorum binds if it gives a minority of attackers half of an item's reports, and an aggregator's f if attackers succeed
+ * against it, or outnumber it in a training. */
+static void enter_defences(struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
+{
+	const struct aggregator *aggregator = (const void *)lab->scenario->aggregator.plugin;
+	if (aggregator == NULL) {
+		return;
+	}
+	int64_t n_attackers = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		n_attackers += outside_attacks(lab->environment, i);
+	}
+	const int64_t n = lab->world.n_validators, quorum = lab->common->quorum;
+	const double corrupted = n_attackers > 0 ? kpi_of(summary, "corruption_rate") : 0;
+	if (lab->app->predicted && quorum < n) {
+		enter(ledger, "workload.quorum", DEED_DISCARDED,
+			2 * n_attackers >= quorum && 2 * n_attackers < n ? corrupted : 0);
+	}
+	if (aggregator->uses_faulty) {
+		const struct aggregator_common *common = lab->scenario->aggregator.settings;
+		enter(
+			ledger, "aggregator.faulty", DEED_DISCARDED, isnan(corrupted) ? n_attackers > common->n_faulty : corrupted);
+	}
+}
+
+void acted_keys_write(struct lab *lab, struct run_summary *summary)
+{
+	struct ledger ledger;
+	ledger.n = 0;
+	if (lab->world.accounts.first != NULL) {
+		enter_timers(lab, &ledger);
+	}
+	for (const struct bound_key *bound = lab->measure->findings.bound; bound != NULL; bound = bound->next) {
+		enter(&ledger, bound->keys, bound->deed, bound->share);
+	}
+	enter_defences(lab, summary, &ledger);
+	enter_limits(lab, summary, &ledger);
+	for (size_t i = 0; i < ledger.n; i++) {
+		acted_key_append(summary->acted_keys, sizeof(summary->acted_keys), &ledger.entries[i]);
+	}
+}

@@ -1,0 +1,31 @@
+/* The keys that a point leaves at their defaults, and the point with other values for them. */
+#ifndef SCENARIOS_DEFAULT_KEYS_H
+#define SCENARIOS_DEFAULT_KEYS_H
+
+#include "scenarios/scenario.h"
+
+#define DEFAULT_FACTOR 4
+#define DEFAULT_VALUE_BYTES 80
+
+enum default_side { DEFAULT_LOWER, DEFAULT_HIGHER, DEFAULT_SIDES };
+
+/* The values are spelled as in a scenario. */
+struct default_key {
+	char value[DEFAULT_VALUE_BYTES];
+	/* The value divided and multiplied by DEFAULT_FACTOR, or the neighbours of a count; "": outside the key's range. */
+	char others[DEFAULT_SIDES][DEFAULT_VALUE_BYTES];
+	bool is_count;
+};
+
+enum default_kind {
+	DEFAULT_NONE,   /* the point states a value other than `auto`, lacks the key, or has it turned off */
+	DEFAULT_RULE,   /* `auto` is no single number */
+	DEFAULT_NUMBER, /* only then is `key` filled in */
+};
+enum default_kind scenario_default_key(
+	const struct scenario_file *file, size_t point, const char *path, struct default_key *key);
+/* The point with one of the key's other values, as a scenario of its own. NULL: that value does not fit its other settings. */
+struct scenario_file *scenario_off_default(
+	const struct scenario_file *file, size_t point, const char *path, const char *value);
+
+#endif

@@ -1,0 +1,54 @@
+/* See engine/key_accounts.h. A handler's messages are the growth of the world's counts while its account is open. */
+#include "engine/world.h"
+
+static uint64_t n_messages(const struct world *world)
+{
+	uint64_t n = 0;
+	for (size_t i = 0; i < CLASS_N; i++) {
+		n += world->messages[i];
+	}
+	return n;
+}
+
+static uint64_t n_transactions(const struct world *world)
+{
+	return world->accounts.n_transactions == NULL ? 0 : *world->accounts.n_transactions;
+}
+
+void key_accounts_close(struct world *world)
+{
+	struct key_account *account = world->accounts.open;
+	assert(account != NULL);
+	account->n_messages += n_messages(world);
+	account->n_transactions += n_transactions(world);
+	world->accounts.open = NULL;
+}
+
+static struct key_account *account_of(struct world *world, const struct timer_kind *timer)
+{
+	struct key_account **at = &world->accounts.first;
+	while (*at != NULL && (*at)->timer != timer) {
+		at = &(*at)->next;
+	}
+	if (*at == NULL) {
+		*at = arena_new(&world->arena, struct key_account);
+		(*at)->timer = timer;
+	}
+	return *at;
+}
+
+void world_timer_expires(struct world *world, const struct timer_kind *timer, sim_time waited_ns)
+{
+	if (world->accounts.open != NULL) {
+		key_accounts_close(world);
+	}
+	if (timer->key == NULL || waited_ns == 0) {
+		return;
+	}
+	struct key_account *account = account_of(world, timer);
+	account->expired_at = world->accounts.expired_at = world->now;
+	account->waited_ns = waited_ns;
+	account->n_messages -= n_messages(world);
+	account->n_transactions -= n_transactions(world);
+	world->accounts.open = account;
+}
