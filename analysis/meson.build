@@ -73,6 +73,7 @@ analysis_sources = files(
   'runs/theories.c',
   'runs/study_keys.c',
   'statistics/bootstrap.c',
+  'statistics/changed_orders.c',
   'statistics/compare.c',
   'statistics/comparison_rows.c',
   'statistics/comparison_sentences.c',

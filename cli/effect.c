@@ -1,7 +1,9 @@
-/* synod effect: the effect of one attack or fault. */
+/* synod effect: the effect of one attack or fault, or of the defaults. */
 #include "command.h"
 
 #include "attack_fault_effect.h"
+#include "effect_of_defaults.h"
+#include "mpi_sweep.h"
 #include "results/output.h"
 
 #include <stdlib.h>
@@ -14,10 +16,27 @@ static const struct option_spec options[] = {
 	{"--items", NULL, "FILE.csv",
 		"write each item's latency and decision, with and without the attack or fault, to this file"},
 	FORCE_OPTION,
+	{"--defaults", NULL, NULL,
+		"repeat the study with other values for each default that acted, and print the claims and rankings that change"},
+	{"--kpi", NULL, "KPI,...", "with --defaults: rank the points by these KPIs (default: those of `run --long`)"},
+	{"--jobs", "-j", "N", "with --defaults: number of threads (default: one per available core)"},
+	{"--strict", NULL, NULL, "with --defaults: exit with status 1 if a claim or a ranking changes"},
+	{"--quiet", "-q", NULL, "with --defaults: show no progress"},
 	{0},
 };
 
-enum { OPTION_WITHOUT, OPTION_POINT, OPTION_SET, OPTION_ITEMS, OPTION_FORCE };
+enum {
+	OPTION_WITHOUT,
+	OPTION_POINT,
+	OPTION_SET,
+	OPTION_ITEMS,
+	OPTION_FORCE,
+	OPTION_DEFAULTS,
+	OPTION_KPI,
+	OPTION_JOBS,
+	OPTION_STRICT,
+	OPTION_QUIET
+};
 
 /* Reads the scenario with and without the attack or fault. */
 static bool open_both(struct effect_request *request, const struct option_values *given, struct scenario_file *files[2])
@@ -78,13 +97,48 @@ static int answer_with_items(struct effect_request *request, const char *path, b
 	return output_close(&items, status == EXIT_DONE, &error) ? status : output_failed(&error);
 }
 
+/* Prints an error and returns false if one of these options is given. */
+static bool lacks_options(const struct option_values *values, const int *which, size_t n, const char *why)
+{
+	for (size_t i = 0; i < n; i++) {
+		if (values[which[i]].n > 0) {
+			complain("%s %s", options[which[i]].name, why);
+			return false;
+		}
+	}
+	return true;
+}
+
+static int test_defaults(const struct option_values *values, const char *name)
+{
+	long long n_threads = processors_allowed();
+	if (!lacks_options(values, (const int[]){OPTION_WITHOUT, OPTION_POINT, OPTION_ITEMS}, 3,
+			"concerns one attack or fault, but --defaults repeats the whole study: leave out one of them") ||
+		!option_number("-j", option_last(&values[OPTION_JOBS]), 1, 1024, &n_threads)) {
+		return EXIT_USAGE;
+	}
+	struct scenario_file *file = scenario_given(name, &values[OPTION_SET], false);
+	const struct defaults_request request = {
+		file, &values[OPTION_KPI], (unsigned)n_threads, values[OPTION_QUIET].n > 0, values[OPTION_STRICT].n > 0};
+	const int status = file == NULL ? EXIT_USAGE : effect_of_defaults(&request);
+	scenario_close(file);
+	return status;
+}
+
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
 	struct effect_request request = {.title = arguments[0], .name = option_last(&values[OPTION_WITHOUT])};
 	struct scenario_file *files[2] = {NULL, NULL};
 	long long point = 0;
+	if (values[OPTION_DEFAULTS].n > 0) {
+		return test_defaults(values, arguments[0]);
+	}
+	if (!lacks_options(values, (const int[]){OPTION_KPI, OPTION_JOBS, OPTION_STRICT}, 3, "needs --defaults")) {
+		return EXIT_USAGE;
+	}
 	if (request.name == NULL) {
-		complain("--without is missing: name the attack or fault to leave out, such as --without attacks.0");
+		complain(
+			"--without is missing: name the attack or fault to leave out, such as --without attacks.0, or use --defaults");
 		return EXIT_USAGE;
 	}
 	if (!option_number("--point", option_last(&values[OPTION_POINT]), 0, INT32_MAX, &point)) {
@@ -106,8 +160,12 @@ static int run(const struct option_values *values, const char *const *arguments,
 
 const struct command command_effect = {
 	COMMAND("effect", 1, 1),
-	.summary = "measure the effect of one attack or fault, from pairs of runs with and without it",
-	.usage = "SCENARIO --without attacks.N|faults.N [--point P] [--set KEY=VALUE]... [--items FILE.csv] [--force]",
+	.summary =
+		"measure the effect of one attack or fault, from pairs of runs with and without it, or that of the defaults",
+	.usage = "SCENARIO --without attacks.N|faults.N [--point P] [--set KEY=VALUE]... [--items FILE.csv] [--force]\n"
+			 "          | SCENARIO --defaults [--set KEY=VALUE]... [--kpi KPI,...] [-j N] [--strict] [--quiet]",
 	.example = "  synod effect crash.yaml --without faults.0 --point 2\n"
-			   "  synod effect compare-protocols.yaml --without attacks.0 --point 1 --set replications=20\n",
+			   "  synod effect compare-protocols.yaml --without attacks.0 --point 1 --set replications=20\n"
+			   "  synod effect crash.yaml --defaults\n"
+			   "      do the claims and rankings survive the settings that the scenario leaves to synod?\n",
 };

@@ -43,6 +43,7 @@ cli_sources = files(
   'cite.c',
   'diff.c',
   'effect.c',
+  'effect_of_defaults.c',
   'eval.c', 'file_versions.c',
   'explore.c',
   'explore_assumptions.c',

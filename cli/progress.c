@@ -37,7 +37,7 @@ void progress_add(struct progress *progress, const struct run_summary *run)
 	}
 }
 
-static void format_time(char text[32], double seconds)
+void progress_format_time(char text[32], double seconds)
 {
 	if (seconds < 60) {
 		snprintf(text, 32, "%.0f s", seconds);
@@ -71,7 +71,7 @@ void progress_show(struct progress *progress, const struct run_all_progress *now
 	char time[32] = "", text[100];
 	double left = time_left_s(progress->left, now);
 	if (!isnan(left)) {
-		format_time(time, left);
+		progress_format_time(time, left);
 	}
 	double done = fmin((double)now->n_done + now->running, (double)now->n_runs);
 	int n = now->n_runs == 1 ? snprintf(text, sizeof(text), "%.0f %% of the run", 100 * done)

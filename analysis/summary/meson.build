@@ -1,6 +1,7 @@
 # The table and the notes of a sweep. They explain runs by their settings, so they may also include lab/ and what is below it.
 summary_sources = files(
   'bottleneck_notes.c',
+  'changed_conclusions.c',
   'comparison_notes.c',
   'deciding_defaults.c',
   'default_notes.c',

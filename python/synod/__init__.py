@@ -19,6 +19,7 @@ It has these functions. `help(synod.run)` shows all keywords of one::
     Result.model(run)             returns the model that a run has trained
     study(data)                   asks what consensus buys on your table
     explore(scenario, worst=...)  searches for flaws, or the worst attack
+    effect(scenario, defaults)    tests the conclusions against the defaults
     trace(scenario)               shows the messages of one run
     calibrate(scenario, to, fit)  fits a scenario to your measurements
     aggregate(rule, rows)         applies one aggregator to an array
@@ -32,7 +33,7 @@ The manual's page docs/guide/python.md has more examples.
 """
 from .aggregation import aggregate
 from .calibration import Calibration, calibrate
-from .commands import Search, Trace, call, explore, open, run, trace
+from .commands import Effect, Search, Trace, call, effect, explore, open, run, trace
 from .figure import Figure
 from .models import predictor, torch_model
 from .program import Error, Note
@@ -41,8 +42,9 @@ from .rules import rule
 from .studies import Study, study
 
 __all__ = [
-    "Calibration", "Error", "Figure", "Note", "Result", "Search", "Statistics", "Study", "Trace",
-    "aggregate", "calibrate", "call", "explore", "open", "predictor", "rule", "run", "study", "torch_model", "trace",
+    "Calibration", "Effect", "Error", "Figure", "Note", "Result", "Search", "Statistics", "Study", "Trace",
+    "aggregate", "calibrate", "call", "effect", "explore", "open", "predictor", "rule", "run", "study", "torch_model",
+    "trace",
 ]
 
 

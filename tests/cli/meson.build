@@ -8,6 +8,7 @@ names = [
   'claims',
   'commands',
   'declared_notes',
+  'deciding_defaults',
   'defaults',
   'effect',
   'eval',

@@ -201,6 +201,15 @@ class Package(Case):
         self.assertFalse(search.passed)
         self.assertNotEqual(synod.run(search.scenarios[0]).runs["verdict"][0], "completed")
 
+    def test_effect(self):
+        waiting = {"validators": 4, "stop": {"items": 5}, "workload": {"kind": "dimweight", "quorum": "n"},
+                   "faults": [{"kind": "crash", "nodes": [3]}], "sweep": {"protocol": ["none", "pbft"]}}
+        effect = synod.effect(waiting, defaults=True, kpi="latency_mean_s")
+        self.assertFalse(effect.robust)
+        self.assertIn("`workload.deadline` at 500 ms instead of 2 s:", repr(effect))
+        self.assertTrue(synod.effect(waiting, {"workload.deadline": 2}, defaults=True).robust)
+        self.assertIn("latency_mean_s", synod.effect(waiting, without="faults.0").text)
+
     def test_the_program_reads_its_input(self):
         def status(*words):
             text = b"validators: 4\nprotocol: pbft\nworkload: requests\nnetwork: {latency: 0.5}\nstop: {items: 1}\n"

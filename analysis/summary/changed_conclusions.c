@@ -1,0 +1,86 @@
+/* What `synod effect --defaults` asks of summaries: which defaults acted, and which conclusions differ between two of them. */
+#include "summary/changed_conclusions.h"
+
+#include "summary_runs.h"
+
+#include "analysis/changed_orders.h"
+#include "scenarios/default_keys.h"
+
+#include <assert.h>
+
+static bool is_listed(const struct acted_defaults *defaults, const char *key)
+{
+	bool is = defaults->n == ACTED_DEFAULTS_MAX;
+	for (size_t i = 0; i < defaults->n && !is; i++) {
+		is = strcmp(defaults->list[i].key, key) == 0;
+	}
+	return is;
+}
+
+/* A key that only defines a KPI matters only if this KPI is compared. */
+static bool matters(const struct summary *summary, const struct summary_columns *columns, const char *deed)
+{
+	const int kpi = kpi_find(summary->kpis, deed);
+	return kpi < 0 || summary_columns_have(columns, (size_t)kpi);
+}
+
+void summary_acted_defaults(const struct summary *summary, struct acted_defaults *defaults)
+{
+	struct summary_columns columns;
+	struct acted_key acted;
+	struct default_key values;
+	summary_open_cells(summary, 0);
+	summary_find_columns(summary, &columns);
+	defaults->n = 0;
+	for (size_t run = 0; run < summary->n_points * summary->n_replications; run++) {
+		for (const char *list = summary->runs[run].acted_keys;
+			 summary->runs[run].present && acted_key_next(&list, &acted);) {
+			if (!is_listed(defaults, acted.key) && matters(summary, &columns, acted.deed) &&
+				scenario_default_key(summary->file, run / summary->n_replications, acted.key, &values) !=
+					DEFAULT_NONE) {
+				defaults->list[defaults->n++] = acted;
+			}
+		}
+	}
+}
+
+static size_t print_changed_claims(const struct summary *before, const struct summary *after, FILE *out)
+{
+	struct claims old = summary_claims(before), changed = summary_claims(after);
+	assert(old.n == changed.n);
+	size_t n = 0;
+	for (size_t i = 0; i < old.n; i++) {
+		if (old.list[i].result != changed.list[i].result) {
+			n++;
+			fprintf(out, "  %s instead of %s: %s\n    %s\n", claim_result_name(changed.list[i].result),
+				claim_result_name(old.list[i].result), old.list[i].says, changed.list[i].numbers);
+		}
+	}
+	claims_finish(&old);
+	claims_finish(&changed);
+	return n;
+}
+
+size_t summary_print_changes(const struct summary *before, const struct summary *after, FILE *out)
+{
+	struct summary_columns columns;
+	char text[CHANGED_ORDER_BYTES];
+	summary_open_cells(before, 0);
+	summary_open_cells(after, 0);
+	summary_find_columns(before, &columns);
+	size_t n = print_changed_claims(before, after, out);
+	const size_t n_failed = after->cells->pivot.counts.n_ended[VERDICT_FAILED];
+	if (n_failed > 0) {
+		n++;
+		fprintf(out, "  %zu of the runs could not be executed.\n", n_failed);
+	}
+	/* The points of a search differ from one version to the next, but their limits can be compared. */
+	for (size_t i = 0; i < (before->is_search ? 1 : columns.n); i++) {
+		const char *kpi = before->is_search ? NULL : before->kpis->kpis[columns.kpis[i]]->name;
+		if (changed_orders(before->cells->frame, after->cells->frame, kpi, text)) {
+			n++;
+			fprintf(out, "  %s.\n", text);
+		}
+	}
+	return n;
+}

@@ -1,0 +1,21 @@
+/* Compares the conclusions of a sweep with those of the same sweep under other defaults. */
+#ifndef SUMMARY_CHANGED_CONCLUSIONS_H
+#define SUMMARY_CHANGED_CONCLUSIONS_H
+
+#include "results/acted_keys.h"
+#include "summary/summary.h"
+
+#define ACTED_DEFAULTS_MAX 64
+
+struct acted_defaults {
+	struct acted_key list[ACTED_DEFAULTS_MAX];
+	size_t n;
+};
+
+/* The keys that acted in some run whose point leaves them to synod, each once. No run may be added afterwards. */
+void summary_acted_defaults(const struct summary *summary, struct acted_defaults *defaults);
+/* Prints indented lines on the claims whose results differ, and on the changed rankings by the KPIs of the long table.
+ * Returns their number. Both summaries are of the same scenario file. */
+size_t summary_print_changes(const struct summary *before, const struct summary *after, FILE *out);
+
+#endif

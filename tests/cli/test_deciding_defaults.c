@@ -1,0 +1,134 @@
+/* A run names the default that decides its result, and `synod effect --defaults` tests the conclusions against the defaults. */
+#include "program.h"
+
+/* Each item waits 2 s for the crashed validator, and PBFT then adds four delays of 10 ms. */
+static const char waiting[] =
+	"validators: 7\nreplications: 2\nstop: {items: 20}\nworkload: {kind: dimweight, quorum: n}\n"
+	"faults: [{kind: crash, nodes: [6]}]\nsweep: {protocol: [none, pbft]}\n"
+	"claims:\n"
+	"  - {says: Cheap., that: latency_mean_s equal, margin: 5 %, where: [protocol=pbft], than: [protocol=none]}\n"
+	"  - {says: Chatty., that: messages_per_item higher, where: [protocol=pbft], than: [protocol=none]}\n";
+
+/* Expects exactly these keys in the notes on defaults, in alphabetical order. */
+static void expect_named(const char *options, const char *keys)
+{
+	char command[600], wanted[200];
+	snprintf(command, sizeof(command),
+		"$SYNOD run s.yaml -q %s >said 2>&1 && echo \"<$(sed -n 's/^note: .*the default `\\([a-z_.]*\\)` (.*/\\1/p' said | sort | xargs)>\"",
+		options);
+	snprintf(wanted, sizeof(wanted), "<%s>", keys);
+	expect(command, 0, wanted);
+}
+
+TEST(a_run_accounts_for_its_timers)
+{
+	write_file("s.yaml", waiting);
+	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | tail -1", 0,
+		"workload.deadline:waited=98 ");
+	expect("cat said", 0,
+		"note: 100 % of the latency waited for the default `workload.deadline` (2 s): with 500 ms, the mean latency is "
+		"500 ms instead of 2 s in run 0\n");
+	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
+	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "98 % of the latency waited");
+}
+
+TEST(only_defaults_that_decide_a_shown_kpi_are_named)
+{
+	write_file("s.yaml", waiting);
+	expect_named("--kpi latency_mean_s", "workload.deadline");
+	expect_named("--kpi latency_mean_s --set workload.deadline=auto", "workload.deadline");
+	expect_named("--kpi latency_mean_s --set workload.deadline=2s", "");
+	expect_named("--kpi mae", "");
+	expect_named("--set 'faults=[]'", "");
+}
+
+TEST(limits_that_are_no_timers_are_named)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nstop: {items: 20}\n"
+		"workload: {kind: jobs, workers: 40, arrivals: 0.2 /s, work: 60 s, epoch: 1 s}\n");
+	expect_named("--kpi jobs_completed", "workload.due");
+	expect_named("--kpi jobs_completed --set workload.due=1000", "");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: requests, arrivals: 0.2 /s}\n"
+		"network: {latency: 1 s}\n");
+	expect_named("--kpi availability", "series.window");
+	expect_named("--kpi served_in_time --set network.latency=100ms", "");
+	expect_named("--kpi served_in_time --set network.latency=500ms", "kpi.within");
+	write_file("s.yaml",
+		"validators: 10\nprotocol: raft\nstop: {items: 20}\nworkload: vector\naggregator: median\nscorer: none\n"
+		"attacks: [{kind: targeted, nodes: [0, 1, 2, 3], offset: 50}]\n");
+	expect_named("--kpi corruption_rate", "workload.quorum");
+	expect_named("--kpi corruption_rate --set 'attacks.0.nodes=[0, 1, 2]'", "");
+}
+
+TEST(the_messages_of_a_timer_are_named)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: fltrain, data: synthetic, rows: 50, features: 4, rounds: 3, "
+		"quorum: n, compute: 20 s}\n");
+	expect_named("--kpi training_bytes", "workload.epoch");
+	expect_named("--kpi training_bytes --set workload.compute=1ms", "");
+}
+
+TEST(merged_shards_have_the_notes_of_the_whole_sweep)
+{
+	write_file("s.yaml", waiting);
+	expect(
+		"$SYNOD run s.yaml -q -o whole.h5 --force && for i in 0 1; do $SYNOD run s.yaml -q --shard $i/2 -o $i.h5 --force; "
+		"done && $SYNOD merge 0.h5 1.h5 -o merged.h5 --force && cmp whole.h5 merged.h5",
+		0, NULL);
+}
+
+TEST(a_run_with_a_program_is_not_repeated)
+{
+	write_file("s.yaml", waiting);
+	write_file("rule.sh", "echo started >>starts\nwhile read -r line; do echo '{\"result\": 1}'; done\n");
+	expect("$SYNOD run s.yaml -q --allow-external --set replications=1 --set protocol=none "
+		   "--set 'aggregator={kind: external, command: sh rule.sh}' 2>&1",
+		0, "the default `workload.deadline` (2 s) may decide");
+	expect("wc -l <starts", 0, "1");
+}
+
+TEST(a_supported_claim_names_the_default_of_its_own_kpi)
+{
+	write_file("s.yaml", waiting);
+	expect("$SYNOD run s.yaml -q --require-claims -o s.h5 --force >said && grep -A1 '^supported: Cheap' said", 0,
+		"It may rest on the default `workload.deadline`, which `synod effect SCENARIO --defaults` tests.");
+	expect("grep -c 'may rest' said", 0, "1");
+	expect("$SYNOD show s.h5 --claims | grep -c 'may rest'", 0, "1");
+	expect("$SYNOD show s.h5 --summary | grep -c 'may rest'", 0, "1");
+}
+
+TEST(effect_prints_only_changed_conclusions)
+{
+	write_file("s.yaml", waiting);
+	expect("$SYNOD effect s.yaml --defaults -q >said && grep -A3 '^`' said", 0,
+		"`workload.deadline` at 500 ms instead of 2 s:\n  contradicted instead of supported: Cheap.\n");
+	expect("grep -c '^`' said", 0, "1");
+	expect("grep -c Chatty said; true", 0, "0");
+	expect("cat said", 0, "lower (0.5 against 0.54 s) instead of not clearly different (2 against 2.04 s)");
+	expect("sed -n '/^No claim or ranking changes/,$p' said", 0, "`workload.deadline` at 8 s instead of 2 s");
+	expect("$SYNOD effect s.yaml --defaults -q --strict >/dev/null", 1, NULL);
+	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
+	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s", 0, "No claim or ranking changes");
+}
+
+TEST(effect_ranks_the_limits_of_a_search)
+{
+	write_file("s.yaml",
+		"validators: 4\nstop: {items: 5}\nworkload: {kind: dimweight, quorum: n}\nfaults: [{kind: crash, nodes: [3]}]\n"
+		"sweep: {protocol: [none, pbft], network.latency: [1 ms, 2 ms, 4 ms, 8 ms, 16 ms, 32 ms, 64 ms, 400 ms]}\n"
+		"search: {largest: network.latency, while: latency_mean_s < 2.05 s}\n");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`limit` of protocol none against pbft");
+}
+
+TEST(effect_refuses_what_has_no_answer)
+{
+	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: requests\n");
+	expect("$SYNOD effect s.yaml --defaults", 2, "no conclusion to test");
+	expect("$SYNOD effect s.yaml --defaults --without faults.0", 2, "--without concerns one attack or fault");
+	expect("$SYNOD effect s.yaml --without faults.0 --strict", 2, "--strict needs --defaults");
+	expect("$SYNOD effect s.yaml --defaults --kpi latenzy_mean_s", 2, "did you mean `latency_mean_s`");
+}
+ALL_TESTS_WITH(make_folder, remove_folder);
