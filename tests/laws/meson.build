@@ -19,6 +19,8 @@ foreach law, n_cases : {'buffer': '15', 'gradients': '30', 'endings': '60', 'tim
 endforeach
 test('laws/reuse', find_program('test_reuse.py'), args: '10', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
+test('laws/scale', find_program('test_scale.py'), args: '22', suite: 'laws', timeout: 120,
+  env: {'SYNOD': synod.full_path()}, depends: synod)
 test('laws/recovery', find_program('test_recovery.py'), args: '8', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
 # `./dev eventual` runs these two at their full size.
