@@ -20,14 +20,16 @@ static bool has_acted(const struct claim *claim, const struct frame *frame, cons
 	return false;
 }
 
-static void name_defaults(struct claim *claim, const struct frame *frame, const struct note_list *notes)
+static void name_defaults(struct claim *claim, const struct frame *frame, const char *records)
 {
 	char kpi[64] = "", key[sizeof(((struct acted_key *)NULL)->key)];
 	size_t n_named = 0;
 	sscanf(claim->that, " %63[^ <>=!]", kpi);
-	for (const struct listed_note *note = notes->all; note != NULL && note < notes->all + notes->n; note++) {
-		const char *word = strstr(note->record, " key=");
-		const bool concerns = words_have(note->record, kpi) || words_have(note->record, "verdict");
+	for (; *records != '\0'; records += strspn(records, "\n")) {
+		const struct note_phrase record = note_phrase("%.*s", (int)strcspn(records, "\n"), records);
+		records += strcspn(records, "\n");
+		const char *word = strstr(record.text, " key=");
+		const bool concerns = words_have(record.text, kpi) || words_have(record.text, "verdict");
 		if (word != NULL && concerns && sscanf(word, " key=%95s", key) == 1 && has_acted(claim, frame, key)) {
 			text_append(claim->numbers, sizeof(claim->numbers), "%s `%s`",
 				n_named++ == 0 ? " It may rest on the default" : " or", key);
@@ -38,11 +40,11 @@ static void name_defaults(struct claim *claim, const struct frame *frame, const 
 	}
 }
 
-void claims_name_defaults(struct claims *claims, const struct frame *frame, const struct note_list *notes)
+void claims_name_defaults(struct claims *claims, const struct frame *frame, const char *records)
 {
-	for (size_t i = 0; i < claims->n; i++) {
+	for (size_t i = 0; i < claims->n && records != NULL; i++) {
 		if (claims->list[i].result == CLAIM_SUPPORTED) {
-			name_defaults(&claims->list[i], frame, notes);
+			name_defaults(&claims->list[i], frame, records);
 		}
 	}
 }

@@ -2,7 +2,6 @@
 #include "claim_test.h"
 
 #include "base/memory.h"
-#include "base/note_list.h"
 #include "base/text_wrap.h"
 #include "results/where.h"
 #include "runs/study_keys.h"
@@ -511,12 +510,8 @@ void claims_check(struct claims *claims, const struct frame *frame, const struct
 	if (frame->file != NULL && results_header(frame->file)->shard != NULL) {
 		claims_withhold(claims);
 	}
-	const struct results_header *header = frame->file == NULL ? NULL : results_header(frame->file);
-	if (header != NULL && header->notes != NULL) {
-		struct note_list notes = {0};
-		note_list_read_lines(&notes, header->notes, header->note_records);
-		claims_name_defaults(claims, frame, &notes);
-		note_list_finish(&notes);
+	if (frame->file != NULL) {
+		claims_name_defaults(claims, frame, results_header(frame->file)->note_records);
 	}
 }
 

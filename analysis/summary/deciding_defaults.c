@@ -16,7 +16,9 @@
 #include <sys/stat.h>
 
 #define UNCONFIRMED_SHARE 0.5 /* from this share on, it is named even if no run can be repeated */
-#define POINTS_TRIED 3        /* for each key */
+#define STRONG_SHARE 0.15
+#define ATTEMPTS 3     /* for each suspect */
+#define POINTS_TRIED 3 /* for each key */
 #define SUSPECTS_MAX 48
 #define LARGE_MOVE 0.125 /* of the larger of a KPI's two values */
 #define SMALL_SHARE 0.02 /* a share that moves by less has not moved, and one that moves by LARGE_SHARE has */
@@ -94,11 +96,21 @@ static double budget_of(const struct summary *summary)
 	return fmin(fmax(BUDGET_SHARE * total, of_ten > total ? fmin(small, SMALL_BUDGET) : 0), BUDGET_MAX);
 }
 
+static bool is_timer(const struct suspect *suspect)
+{
+	return strcmp(suspect->acted.deed, DEED_WAITED) == 0 || strcmp(suspect->acted.deed, DEED_SENT) == 0;
+}
+
+static bool is_outcome(const struct kpi *kpi)
+{
+	return kpi->importance == KPI_OUTCOME || kpi->sort == SORT_SHARE || (kpi->traits & KPI_OF_MODEL) != 0;
+}
+
 /* Can this deed explain the KPI? Other moves are chance, or a trade-off that belongs to the key's meaning. */
 static bool can_explain(const char *deed, const struct kpi *kpi)
 {
 	if (strcmp(deed, DEED_DISCARDED) == 0) {
-		return kpi->importance == KPI_OUTCOME || kpi->sort == SORT_SHARE || (kpi->traits & KPI_OF_MODEL) != 0;
+		return is_outcome(kpi);
 	}
 	return strcmp(deed, DEED_WAITED) == 0 || strcmp(deed, DEED_SENT) == 0 || strcmp(deed, DEED_LIMITED) == 0 ||
 		strcmp(deed, kpi->name) == 0;
@@ -275,6 +287,15 @@ static const struct rerun *rerun_of(struct search *search, const struct suspect 
 	return rerun;
 }
 
+static double range_of(const struct pivot_cell *cell)
+{
+	struct note_range range = NOTE_RANGE_EMPTY;
+	for (size_t i = 0; i < cell->estimate.n; i++) {
+		note_range_add(&range, cell->values[i]);
+	}
+	return range.most - range.least;
+}
+
 /* How far the rerun would move the point's mean, relative to the larger value; 0: not far. Its run has met the default more
  * than the others, which would move by less. */
 static double move_of(
@@ -283,7 +304,7 @@ static double move_of(
 	const struct kpi *kpi = summary->kpis->kpis[at];
 	const double before = summary->runs[suspect->run].values[at], after = rerun->kpis[at];
 	if (!isfinite(before) || !isfinite(after)) {
-		return isfinite(before) != isfinite(after) ? LARGE_MOVE : 0;
+		return isfinite(before) != isfinite(after) && rerun->side != DEFAULT_FAR ? LARGE_MOVE : 0;
 	}
 	summary_measure(summary, at);
 	const double stored = summary_cell(summary, suspect->point)->estimate.mean,
@@ -292,6 +313,13 @@ static double move_of(
 	if (strcmp(suspect->acted.deed, DEED_DISCARDED) ==
 		0) { /* the worst run may improve by chance, but hardly beyond the mean */
 		step = step * (after - mean) > 0 ? copysign(fmin(fabs(step), fabs(after - mean)), step) : 0;
+	}
+	const bool is_speed = kpi->sort == SORT_TIME || kpi->importance == KPI_COST || kpi->importance == KPI_SERVICE;
+	if (is_timer(suspect) && !is_speed && fabs(after - before) <= range_of(summary_cell(summary, suspect->point))) {
+		return 0; /* another timer reorders events, which changes an outcome as another seed does */
+	}
+	if (rerun->side == DEFAULT_FAR && (step > 0 || kpi->sort == SORT_TIME || is_outcome(kpi))) {
+		return 0; /* so far a value only shows the saved traffic, and whatever else it does is its own fault */
 	}
 	const double move = fabs(step) / fmax(fabs(mean), fabs(mean + step));
 	if (kpi->sort == SORT_SHARE && (fabs(step) < SMALL_SHARE || fabs(step) >= LARGE_SHARE)) {
@@ -320,7 +348,8 @@ static struct deciding_default judge(
 			result.moved.kpis[at] = kpi;
 		}
 	}
-	result.moves_verdict = rerun != NULL && rerun->verdict != summary->runs[suspect->run].verdict;
+	result.moves_verdict = rerun != NULL && rerun->side != DEFAULT_FAR &&
+		rerun->verdict != summary->runs[suspect->run].verdict;
 	return result;
 }
 
@@ -333,20 +362,31 @@ static bool is_found(const struct deciding_defaults *found, const char *key)
 	return is;
 }
 
-/* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timer is also tried
- * on its other side, as it may expire too early or too late. */
+/* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timer may expire too
+ * early or too late, so it is then tried on its other side. At last a timer that sends much gets a far value,
+ * since it may be so short that it always finds something to send. NULL: there is no such rerun. */
+static const struct rerun *try_suspect(struct search *search, const struct suspect *suspect, size_t attempt)
+{
+	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
+	if (is_found(search->found, suspect->acted.key)) {
+		return NULL;
+	}
+	if (attempt == 0 || (attempt == 1 && is_timer(suspect))) {
+		return rerun_of(search, suspect, waits == (attempt == 0) ? DEFAULT_LOWER : DEFAULT_HIGHER);
+	}
+	if (attempt == 2 && suspect->acted.share >= STRONG_SHARE && strcmp(suspect->acted.deed, DEED_SENT) == 0) {
+		return rerun_of(search, suspect, DEFAULT_FAR);
+	}
+	return NULL;
+}
+
 static void confirm(struct search *search)
 {
 	struct deciding_defaults *found = search->found;
 	bool is_cleared[SUSPECTS_MAX] = {false};
-	for (size_t i = 0; i < 2 * search->n_suspects; i++) {
+	for (size_t i = 0; i < ATTEMPTS * search->n_suspects; i++) {
 		const struct suspect *suspect = &search->suspects[i % search->n_suspects];
-		const bool is_lower = (strcmp(suspect->acted.deed, DEED_WAITED) == 0) == (i < search->n_suspects);
-		const bool is_timer = strcmp(suspect->acted.deed, DEED_WAITED) == 0 ||
-			strcmp(suspect->acted.deed, DEED_SENT) == 0;
-		const struct rerun *rerun = is_found(found, suspect->acted.key) || (is_lower && !is_timer)
-			? NULL
-			: rerun_of(search, suspect, is_lower ? DEFAULT_LOWER : DEFAULT_HIGHER);
+		const struct rerun *rerun = try_suspect(search, suspect, i / search->n_suspects);
 		if (rerun != NULL && rerun->has_result) {
 			is_cleared[i % search->n_suspects] = true;
 			found->list[found->n] = judge(search, suspect, rerun);

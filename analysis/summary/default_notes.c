@@ -7,6 +7,7 @@
 #include "scenarios/as_data.h"
 
 #define KPIS_NAMED 3
+#define TOLD_SHARE 0.25 /* a smaller estimate of the wait would make the default look harmless */
 
 static bool is_marked(const struct summary *summary, size_t point, const struct run_values *unused, const void *context)
 {
@@ -112,11 +113,11 @@ static struct note_record note_of(
 	}
 	const size_t latency = (size_t)kpi_find(summary->kpis, "latency_mean_s");
 	const double waited = summary_columns_have(shown, latency) ? waited_share(summary, found, latency) : 0;
-	const size_t at = waited > 0 ? latency : shown->kpis[0];
+	const size_t at = waited >= TOLD_SHARE ? latency : shown->kpis[0];
 	const struct kpi *kpi = summary->kpis->kpis[at];
 	const struct note_phrase after = value_words(kpi, found->rerun->kpis[at]),
 							 before = value_words(kpi, run->values[at]);
-	if (waited > 0) {
+	if (waited >= TOLD_SHARE) {
 		return NOTE_ON(kpis, "default-wait", PHRASE("%.0f %%", 100 * waited), key, suspect->values.value, other,
 			after.text, before.text, PHRASE("%zu", suspect->run));
 	}
@@ -143,14 +144,16 @@ void default_notes(const struct summary *summary, struct note_list *notes)
 
 void default_caveats(const struct summary *summary, struct claims *claims)
 {
-	struct note_list notes = {0};
-	struct summary usual = *summary;
-	usual.chosen.n = 0;
-	if (claims->n > 0 && summary->stored != NULL) {
-		note_list_read_lines(&notes, summary->stored->notes, summary->stored->note_records);
+	if (summary->stored != NULL) {
+		claims_name_defaults(claims, summary->cells->frame, summary->stored->note_records);
 	} else if (claims->n > 0) {
+		struct note_list notes = {0};
+		struct summary usual = *summary;
+		usual.chosen.n = 0;
 		default_notes(&usual, &notes);
+		char *records = note_list_lines(&notes, true);
+		claims_name_defaults(claims, summary->cells->frame, records);
+		free(records);
+		note_list_finish(&notes);
 	}
-	claims_name_defaults(claims, summary->cells->frame, &notes);
-	note_list_finish(&notes);
 }

@@ -55,10 +55,11 @@ enum default_kind scenario_default_key(
 	const struct param *param = number.param;
 	key->is_count = param->kind == PARAM_INT && (number.value < SMALL_COUNT || (param->flags & PARAM_AUTO) != 0);
 	spell_changed(&number, 1, 0, key->value);
-	for (int side = 0; side < DEFAULT_SIDES; side++) {
-		const double factor = side == DEFAULT_LOWER ? 1. / DEFAULT_FACTOR : DEFAULT_FACTOR;
+	static const double factors[] = {1. / DEFAULT_FACTOR, DEFAULT_FACTOR, DEFAULT_FACTOR * DEFAULT_FACTOR};
+	for (int side = 0; side <= DEFAULT_FAR; side++) {
+		const double factor = factors[side];
 		if (key->is_count) {
-			spell_changed(&number, 1, side == DEFAULT_LOWER ? -1 : 1, key->others[side]);
+			spell_changed(&number, 1, side == DEFAULT_LOWER ? -1 : side, key->others[side]);
 		} else if (param->kind == PARAM_REAL && number.most == 1 && number.value > 0.5) {
 			spell_changed(&number, 1 / factor, 1 - 1 / factor, key->others[side]); /* what the share lacks of 1 */
 		} else {

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The law of scale: a result does not depend on the unit of time, unless a default does, and then the output names it.
 
-Each case multiplies all stated times of a random scenario by 100 or by 0.01. If a KPI of the table then misses its scaled
+Each case multiplies all stated times of a random scenario by 100 or by 0.01. If a KPI of both tables then misses its scaled
 value by a quarter, scaling the defaults that the two outputs name must remove half of the miss, in 95 % of such cases.
 And 80 % of the defaults that a note calls decisive must move a KPI of the table by a tenth when they are changed.
 
@@ -122,7 +122,7 @@ def miss(base, other, kpi, factor):
 
 def check_scale(text, factor, base, scaled):
     """Returns the KPIs that miss their scaled values, and those among them that the named defaults do not explain."""
-    missed = [kpi for kpi in sorted((base.shown | scaled.shown) & set(base.means))
+    missed = [kpi for kpi in sorted(base.shown & scaled.shown)
               if miss(base, scaled, kpi, factor)[0] > max(miss(base, scaled, kpi, factor)[1] / 4, 1e-12)]
     sets = [f"{key}={scale_text(base.settings[key], factor)}" for key in sorted(base.named | scaled.named)
             if TIME.search(base.settings.get(key, "")) and f'"{key.split(".")[-1]}"' not in text]

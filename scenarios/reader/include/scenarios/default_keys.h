@@ -7,13 +7,14 @@
 #define DEFAULT_FACTOR 4
 #define DEFAULT_VALUE_BYTES 80
 
-enum default_side { DEFAULT_LOWER, DEFAULT_HIGHER, DEFAULT_SIDES };
+/* DEFAULT_FAR applies DEFAULT_FACTOR twice. */
+enum default_side { DEFAULT_LOWER, DEFAULT_HIGHER, DEFAULT_SIDES, DEFAULT_FAR = DEFAULT_SIDES };
 
 /* The values are spelled as in a scenario. */
 struct default_key {
 	char value[DEFAULT_VALUE_BYTES];
 	/* The value divided and multiplied by DEFAULT_FACTOR, or the neighbours of a count; "": outside the key's range. */
-	char others[DEFAULT_SIDES][DEFAULT_VALUE_BYTES];
+	char others[DEFAULT_FAR + 1][DEFAULT_VALUE_BYTES];
 	bool is_count;
 };
 
