@@ -95,9 +95,9 @@ const struct note_declaration declared_notes[] = {
 		"the automatic `workload.max_error` exceeds the range of the table's values, so no decision within this "
 		"range counts as corrupted: state a smaller one"),
 	ON_RUN("hidden-row-errors", HIGH, "mae corruption_rate",
-		"single {parts_are_wrong} in items that do not count as corrupted, since `mae` and `corruption_rate` judge "
-		"an item as a whole. `{kpi}` judges each {part}",
-		.variant = "parts_are_wrong"),
+		"single rows {are_wrong} in items that do not count as corrupted, since `mae` and `corruption_rate` judge "
+		"an item as a whole. `{kpi}` judges each row",
+		.variant = "are_wrong"),
 	ON_RUN("tied-probabilities", LOW, "accuracy macro_f1",
 		"several classes had the largest probability in some decisions, and the first in the order of their names won"),
 

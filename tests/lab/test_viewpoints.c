@@ -130,7 +130,7 @@ TEST(a_note_names_the_honest_replica_of_a_trained_model)
 		noting("only validator 1 (such as `accuracy`", run_text(text, "none", "1")), "completed", "accuracy < .5");
 	assert_run(noting("only validator 1 ", run_text(text, "none", "2")), "completed", "accuracy > .5");
 	assert_run(noting(NULL, run_text(text, "pbft", "2")), "completed", "weights_apart = 0");
-	assert_run(noting("from the model of validator 1,", run_text(text, "exchange", "2")), "completed", "");
+	assert_run(noting(NULL, run_text(text, "exchange", "2")), "completed", "");
 }
 
 TEST(a_note_names_a_replica_that_is_cut_off_from_the_log)

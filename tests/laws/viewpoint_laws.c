@@ -107,7 +107,9 @@ static void put_layout(
 
 static bool names_replica(const struct attempt *attempt, const struct outcome *run, const char *name)
 {
-	if (strcmp(name, "weights_apart") == 0 && notes_say(run, "from the model of validator")) {
+	/* In an exchange, all models differ, and this KPI measures from the first honest one by its definition. */
+	const char *protocol = scenario_point(run->file, 0)->protocol.plugin->name;
+	if (strcmp(name, "weights_apart") == 0 && strcmp(protocol, "exchange") == 0) {
 		return true;
 	}
 	const unsigned views = kpi_views(name), one = 1U << VIEW_REPLICA;

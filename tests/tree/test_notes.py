@@ -10,8 +10,9 @@ import sys
 STRING = r'"(?:\\.|[^"\\\n])*"'
 TOKEN = re.compile(rf"{STRING}|'(?:\\.|[^'\\\n])*'|/\*.*?\*/|\w+|\S", re.S)
 FOLDERS = "analysis attacks base cli lab protocols results scenarios sim studies workloads".split()
-# These functions take a sentence without a declaration, which only modules and programs may give.
-UNDECLARED = {"outside_note": {"workloads/environment_api.c"},
+# These functions take a sentence without a declaration, which only modules and programs may give. The workload
+# `vector` is also installed as the example of a module.
+UNDECLARED = {"outside_note": {"workloads/environment_api.c", "workloads/apps/vector.c"},
               "outside_remark": {"workloads/environment_api.c", "lab/program_answer_store.c", "lab/run.c"}}
 
 

@@ -3,7 +3,6 @@
  * (Diakonikolas, Kane: Algorithmic High-Dimensional Robust Statistics, 2023, 1.2). */
 #include "item_params.h"
 #include "items/agents.h"
-#include "workloads/outside.h"
 
 #include <math.h>
 
@@ -78,8 +77,8 @@ static void judge(struct outside *outside, struct items_outside *items, const st
 	if (fabs(closing->outcome.value - real.truth) <= allowed && !own->hides_errors &&
 		!items_is_within_tolerance(items, closing->decision, real.features)) {
 		own->hides_errors = true;
-		outside_add_note(
-			outside, NOTE("hidden-row-errors", "coordinates are far from the truth", "row_mae", "coordinate"));
+		outside_note(outside, "hidden-row-errors mae corruption_rate",
+			"some points are far from the truth, but do not count as corrupted: `mae` and `corruption_rate` judge the mean of a point's coordinates. `row_mae` judges each coordinate");
 	}
 }
 

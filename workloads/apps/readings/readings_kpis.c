@@ -443,8 +443,8 @@ void tally_report(struct outside *outside, void *state)
 	if (feed->hides_errors && data->dims > 1 && !outside->has_notes) {
 		const bool has_classes = data->facts.n_classes > 0;
 		outside_add_note(outside,
-			NOTE("hidden-row-errors", has_classes ? "rows are wrong" : "rows are off by more than `max_error`",
-				has_classes ? "accuracy" : "row_mae", "row"));
+			NOTE("hidden-row-errors", has_classes ? "are wrong" : "are off by more than `max_error`",
+				has_classes ? "accuracy" : "row_mae"));
 	}
 	for (size_t i = 0; feed->records != NULL && i < feed->n_arrived * n_parts(feed); i++) {
 		const struct reading_record *row = &feed->records[i];
