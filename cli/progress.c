@@ -1,6 +1,9 @@
 #include "progress.h"
 
+#include "base/facts.h"
 #include "base/memory.h"
+#include "base/spelling.h"
+#include "base/text.h"
 #include "scenarios/as_data.h"
 #include "studies/time_left.h"
 
@@ -12,11 +15,15 @@
 #define LINE_EVERY_S 60.0
 #define TERMINAL_EVERY_S .5
 #define VIOLATION_AFTER_S 1.0 /* the summary of a shorter sweep comes soon enough */
-#define BAR_WIDTH 30
+#define LONG_S 120.0          /* a sweep with so much time left gets a line of advice */
+#define ADVICE_EVERY_S 5.0    /* between the looks for it */
+#define BAR_WIDTH 25
+#define SHORT_BAR_WIDTH 10 /* beside a round, so that the line has less than 80 characters */
 
 struct progress {
-	bool quiet, is_terminal, shown, told_violation;
-	double last_line_s;
+	bool quiet, is_terminal, shown, told_violation, told_advice;
+	double last_line_s, last_advice_s;
+	const struct scenario_file *file;
 	struct time_left *left;
 };
 
@@ -24,6 +31,7 @@ struct progress *progress_create(const struct scenario_file *file, bool quiet)
 {
 	struct progress *progress = memory_zeroed(1, sizeof(*progress));
 	progress->quiet = quiet;
+	progress->file = file;
 	progress->told_violation = scenario_expects_unsafe(file);
 	progress->is_terminal = isatty(STDERR_FILENO) != 0;
 	progress->left = quiet ? NULL : time_left_create(file);
@@ -39,6 +47,7 @@ void progress_add(struct progress *progress, const struct run_summary *run)
 
 void progress_format_time(char text[32], double seconds)
 {
+	seconds = floor(seconds + .5);
 	if (seconds < 60) {
 		snprintf(text, 32, "%.0f s", seconds);
 	} else if (seconds < 3600) {
@@ -59,35 +68,95 @@ static void tell_violation(struct progress *progress, const struct run_all_progr
 	}
 }
 
+/* The key that ends a run of this point. */
+static const char *length_key(const struct scenario *scenario)
+{
+	if (plugin_setting(&scenario->workload, "has the work of a training") != NULL) {
+		return "workload.rounds";
+	}
+	if (scenario->stop.items != INT64_MAX) {
+		return "stop.items";
+	}
+	return scenario->stop.arrivals_ns < scenario->stop.time_ns ? "stop.arrivals" : "stop.time";
+}
+
+/* The scenario's own note on a long sweep knows only the settings. This one is measured, also for scripts and programs. */
+static void tell_advice(struct progress *progress, const struct run_all_progress *now)
+{
+	if (progress->quiet || progress->told_advice || now->elapsed_s - progress->last_advice_s < ADVICE_EVERY_S) {
+		return;
+	}
+	progress->last_advice_s = now->elapsed_s;
+	const struct time_estimate estimate = time_left_estimate(progress->left, now);
+	if (!(estimate.left_s >= LONG_S)) {
+		return;
+	}
+	const struct scenario_file *file = progress->file;
+	const struct scenario *scenario = scenario_point(file, estimate.costliest);
+	char time[32];
+	progress_format_time(time, estimate.left_s);
+	fprintf(stderr, "%ssynod: the remaining runs take %s %s; ", progress->is_terminal ? "\r\033[K" : "",
+		estimate.is_lower_bound ? "at least" : "about", time);
+	for (size_t k = 0; k < scenario_n_swept(file); k++) {
+		fprintf(stderr, "%s%s %s%s", k == 0 ? "the costliest point so far is " : "",
+			key_spelled(scenario_swept_key(file, k)).text,
+			excerpt(scenario_swept_value(file, estimate.costliest, k).text).text,
+			k + 1 < scenario_n_swept(file) ? ", " : "; ");
+	}
+	fprintf(stderr, "a lower `%s`%s shortens them\n", length_key(scenario),
+		scenario->replications > 1 ? " or `replications`" : "");
+	progress->told_advice = true;
+}
+
+/* Writes "3 of 10 runs, round 7 of 30, about 5 s left". Returns the number of finished runs, with the parts of others. */
+static double describe(const struct run_all_progress *now, struct time_estimate estimate, char text[160])
+{
+	double done = (double)now->n_done;
+	const struct running_run *oldest = NULL;
+	for (const struct running_run *run = now->running; run < now->running + now->n_running; run++) {
+		done += run->now.done;
+		oldest = oldest == NULL || run->now.took_s > oldest->now.took_s ? run : oldest;
+	}
+	done = fmin(done, (double)now->n_runs);
+	char round[64] = "", time[32] = "", left[64] = "";
+	if (oldest != NULL && oldest->n_rounds > 0) {
+		snprintf(round, sizeof(round), ", round %.0f of %.0f",
+			fmin((double)oldest->n_ended + 1, (double)oldest->n_rounds), (double)oldest->n_rounds);
+	}
+	if (!isnan(estimate.left_s)) {
+		progress_format_time(time, fmax(estimate.left_s, 1));
+		snprintf(left, sizeof(left), ", %s %s left", estimate.is_lower_bound ? "at least" : "about", time);
+	}
+	if (now->n_runs == 1) {
+		snprintf(text, 160, "%.0f %% of the run%s%s", 100 * done, round, left);
+	} else {
+		snprintf(text, 160, "%.0f of %.0f runs%s%s", (double)now->n_done, (double)now->n_runs, round, left);
+	}
+	return done;
+}
+
 void progress_show(struct progress *progress, const struct run_all_progress *now)
 {
 	tell_violation(progress, now);
+	tell_advice(progress, now);
 	double every_s = progress->is_terminal ? TERMINAL_EVERY_S : LINE_EVERY_S;
 	if (progress->quiet || now->elapsed_s - progress->last_line_s < every_s || now->n_done == now->n_runs) {
 		return;
 	}
 	progress->last_line_s = now->elapsed_s;
 	progress->shown = true;
-	char time[32] = "", text[100];
-	double left = time_left_s(progress->left, now);
-	if (!isnan(left)) {
-		progress_format_time(time, left);
-	}
-	double done = fmin((double)now->n_done + now->running, (double)now->n_runs);
-	int n = now->n_runs == 1 ? snprintf(text, sizeof(text), "%.0f %% of the run", 100 * done)
-							 : snprintf(text, sizeof(text), "%llu of %llu runs", (unsigned long long)now->n_done,
-								   (unsigned long long)now->n_runs);
-	snprintf(
-		text + n, sizeof(text) - (size_t)n, "%s%s%s", isnan(left) ? "" : ", about ", time, isnan(left) ? "" : " left");
+	char text[160];
+	const double done = describe(now, time_left_estimate(progress->left, now), text);
 	if (!progress->is_terminal) {
 		fprintf(stderr, "synod: %s\n", text);
 		return;
 	}
 	char bar[BAR_WIDTH + 1];
-	size_t full = (size_t)(BAR_WIDTH * done / (double)now->n_runs);
+	const size_t width = strstr(text, "round") != NULL ? SHORT_BAR_WIDTH : BAR_WIDTH;
+	size_t full = (size_t)((double)width * done / (double)now->n_runs);
 	memset(bar, '#', full);
-	memset(bar + full, '.', BAR_WIDTH - full);
-	bar[BAR_WIDTH] = '\0';
+	memset(bar + full, '.', width - full);
+	bar[width] = '\0';
 	dprintf(STDERR_FILENO, "\r[%s] %s\033[K", bar, text);
 }
 

@@ -87,9 +87,9 @@ struct ending {
 	struct probe *probe;           /* the run goes on after its end: watch/totality.h. NULL: an ordinary run */
 	const struct violation_listener *listener; /* struct run_request; NULL once it has been told */
 	struct memory_allowance allowance;
-	_Atomic uint32_t *part_done; /* struct run_request */
-	uint64_t protocol_bytes;     /* what the protocol holds outside the arena, as last counted */
-	uint64_t recount_at;         /* the number of events from which it is counted again */
+	struct run_progress *progress; /* struct run_request */
+	uint64_t protocol_bytes;       /* what the protocol holds outside the arena, as last counted */
+	uint64_t recount_at;           /* the number of events from which it is counted again */
 };
 
 struct lab {
@@ -164,6 +164,7 @@ void check_completion(struct lab *lab);
 uint64_t memory_held(const struct lab *lab);
 /* Ends the run if it holds more than it may. Otherwise schedules the next check. */
 void memory_check(struct lab *lab);
+void progress_begin(struct lab *lab, struct run_progress *progress); /* these checks write to it, unless it is NULL */
 
 /* trace/trace.c: called where lab->trace is not NULL. */
 struct paths; /* trace/critical_path.h. NULL: not wanted. trace_finish frees them */

@@ -330,7 +330,7 @@ static bool begin(struct lab *lab, const struct run_request *request, struct run
 	lab->measure->findings.listener = request->decisions;
 	lab->verbose = request->verbose;
 	lab->ending.allowance = request->memory;
-	lab->ending.part_done = request->part_done;
+	progress_begin(lab, request->progress);
 	lab->ending.listener = request->listener;
 	build(lab, request);
 	if (!environment_open(lab, error)) {

@@ -1,6 +1,7 @@
 #include "lint.h"
 #include "cautions.h"
 #include "needs.h"
+#include "sweep_time.h"
 
 #include "base/memory.h"
 
@@ -32,6 +33,7 @@ struct finding {
 struct lint {
 	struct finding *all;
 	size_t n, capacity;
+	struct sweep_time time;
 };
 
 /* The check of one point. */
@@ -563,27 +565,6 @@ static void lint_attacks(const struct lint_run *run, const struct tree *root)
 	}
 }
 
-#define ITEM_MESSAGES_MAX 200000 /* an item with more takes a twentieth of a second to simulate */
-
-/* Each of an item's n predictions may get an instance of about 2 n^2 messages. */
-static void lint_instances(const struct lint_run *run, const struct tree *root)
-{
-	const struct scenario *scenario = run->scenario;
-	const struct app *app = (const void *)scenario->workload.plugin;
-	const char *param = protocol_traits_of(&scenario->protocol).collecting_param;
-	const struct node_costs *costs = &scenario->node;
-	bool is_free = scenario->network.bandwidth_bps == 0 &&
-		(costs->send_ns | costs->receive_ns | costs->sign_ns | costs->verify_ns) == 0;
-	double n = (double)scenario->n_validators, messages = 2 * n * n * n;
-	if (param != NULL && is_free && app != NULL && app->predicted && scenario->mempool.plugin == NULL &&
-		messages > ITEM_MESSAGES_MAX) {
-		note(run, param, tree_get(root, "protocol")->place,
-			"nearly every prediction gets an instance of its own, so that an item takes up to %.1f million messages; "
-			"`protocol.%s: 5 ms` collects predictions and is many times faster, but changes the latency",
-			messages / 1e6, param);
-	}
-}
-
 /* The words of `record` for tables that are empty without predictions; returns their number. */
 static size_t tables_of_predictions(const char *words[TABLE_N])
 {
@@ -771,7 +752,7 @@ void lint_point(struct lint *lint, const struct tree *root, const struct scenari
 	const struct lint_run run = {lint, scenario, point};
 	lint_params(&run, scenario_params, scenario, root, NULL, NULL, NULL);
 	lint_attacks(&run, root);
-	lint_instances(&run, root);
+	sweep_time_add(&lint->time, scenario, root, point);
 	exchange_find_ignored(scenario, root, note_ignored, &run);
 	lint_record(&run, root);
 	lint_needs(&run, root);
@@ -797,4 +778,5 @@ void lint_report(const struct lint *lint, const struct lint_context *context, st
 		diagnostics_warning(diagnostics, finding->place, "%s%s", finding->text, where.n ? where.bytes : "");
 		text_free(&where);
 	}
+	sweep_time_report(&lint->time, context, diagnostics);
 }

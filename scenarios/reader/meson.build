@@ -45,6 +45,7 @@ scenarios_sources = files(
   'normalise_spelling.c',
   'study_settings.c',
   'sweep.c',
+  'sweep_time.c',
   'swept_labels.c',
   'sweep_design.c',
   'ranges.c',

@@ -7,12 +7,17 @@
 #include "scenarios/study.h"
 #include "workloads/models.h"
 
+#include <math.h>
 #include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 struct thread {
-	_Atomic uint32_t part_done; /* of its run */
+	_Atomic uint64_t run; /* valid while `began_s` is above 0 */
+	_Atomic double began_s;
+	struct run_progress progress;
+	double watched_s; /* for show_progress: `first` is of the run that began then */
+	struct run_moment first;
 	struct kept_links links;
 };
 
@@ -210,21 +215,25 @@ static void execute(void *context, unsigned thread, uint64_t run)
 	struct sweep *sweep = context;
 	struct run_request request = request_of(sweep, run);
 	request.links = &sweep->threads[thread].links;
-	request.part_done = &sweep->threads[thread].part_done;
+	struct thread *own = &sweep->threads[thread];
+	request.progress = &own->progress;
 	const struct violation_listener listener = {note_violation, sweep};
 	request.listener = &listener;
 	struct run_blocks blocks = {0};
 	struct run_summary summary;
 	char why[256];
-	double started_s = clock_s(CLOCK_THREAD_CPUTIME_ID);
+	own->run = run;
+	own->began_s = clock_s(CLOCK_MONOTONIC);
 	bool ran = run_one(&request, &blocks, &summary, why);
 	crash_leave();
 	if (!ran) {
 		run_blocks_finish(&blocks);
 		run_failed(&request, why, &blocks, &summary);
 	}
-	summary.took_s = clock_s(CLOCK_THREAD_CPUTIME_ID) - started_s;
-	*request.part_done = 0;
+	summary.took_s = clock_s(CLOCK_MONOTONIC) - own->began_s;
+	own->began_s = 0;
+	own->progress.begun = own->progress.done = 0;
+	own->progress.n_ended = 0;
 	const struct run_source *source = sweep->request->source;
 	if (source != NULL) {
 		source->keep(source->context, run, &blocks, &summary);
@@ -256,14 +265,25 @@ static void record_crash(struct sweep *sweep)
 
 static void show_progress(const struct sweep *sweep)
 {
-	uint32_t parts = 0;
-	for (unsigned i = 0; i < sweep->request->n_threads; i++) {
-		parts += sweep->threads[i].part_done;
+	struct running_run *running = memory_zeroed(sweep->request->n_threads, sizeof(*running));
+	const double now_s = clock_s(CLOCK_MONOTONIC);
+	size_t n = 0;
+	for (struct thread *thread = sweep->threads; thread < sweep->threads + sweep->request->n_threads; thread++) {
+		const double began_s = thread->began_s;
+		const struct run_moment moment = {fmax(now_s - began_s, 0), thread->progress.begun, thread->progress.done};
+		if (began_s != thread->watched_s || thread->first.begun == 0) {
+			thread->watched_s = began_s;
+			thread->first = moment;
+		}
+		if (began_s > 0) {
+			running[n++] = (struct running_run){thread->run / sweep->n_replications, moment, thread->first,
+				thread->progress.n_rounds, thread->progress.n_ended};
+		}
 	}
 	const struct run_all_progress progress = {sweep->n_wanted, sweep->n_done, sweep->n_resumed, sweep->events,
-		clock_s(CLOCK_MONOTONIC) - sweep->started_s, parts / 1e4,
-		sweep->violation[0] == '\0' ? NULL : sweep->violation};
+		now_s - sweep->started_s, running, n, sweep->violation[0] == '\0' ? NULL : sweep->violation};
 	sweep->request->progress(sweep->request->context, &progress);
+	free(running);
 }
 
 /* Reports progress. Returns false after an interruption. */

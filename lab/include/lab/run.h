@@ -70,6 +70,12 @@ struct violation_listener {
 	void *context;
 };
 
+/* A run writes this from time to time, for other threads. */
+struct run_progress {
+	_Atomic double begun, done;         /* parts of the run, from 0 to 1; its work so far lies between them */
+	_Atomic uint64_t n_rounds, n_ended; /* of a training; 0 for other runs */
+};
+
 struct run_request {
 	const struct scenario_file *file;
 	const struct run_schemas *schemas;
@@ -80,8 +86,7 @@ struct run_request {
 	struct memory_allowance memory;    /* zeroed: only the scenario's own limit */
 	struct model_cache *models;        /* trained models shared by runs; NULL: each run trains its own */
 	struct kept_links *links;          /* of this thread's last run (engine/topology.h); NULL: not kept */
-	/* Gets the finished part of the run from time to time, in ten thousandths, for other threads; NULL: not wanted. */
-	_Atomic uint32_t *part_done;
+	struct run_progress *progress;     /* NULL: not wanted */
 	const struct violation_listener *listener; /* NULL: none */
 	bool skips_totality; /* a run that ends with a lagging validator is not repeated, and has no `validators_behind` */
 	const struct decision_listener *decisions; /* workloads/decision_listener.h; NULL: none */

@@ -9,11 +9,24 @@
 #include "lab/run.h"
 #include "studies/stopping_rule.h"
 
+/* As in struct run_progress, at a time since the run began. */
+struct run_moment {
+	double took_s, begun, done;
+};
+
+/* A run that a thread executes. */
+struct running_run {
+	uint64_t point;
+	struct run_moment now, first; /* the first one seen after its preparation; until then, `begun` is 0 */
+	uint64_t n_rounds, n_ended;   /* of a training; 0 for other runs */
+};
+
 struct run_all_progress {
 	uint64_t n_runs, n_done, n_resumed;
 	uint64_t events;
 	double elapsed_s;
-	double running;        /* the finished parts of the runs that are being executed, added up; 0: unknown */
+	const struct running_run *running; /* in this process */
+	size_t n_running;
 	const char *violation; /* the first of safety in this process, perhaps in a run that goes on; NULL: none */
 };
 

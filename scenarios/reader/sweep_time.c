@@ -1,0 +1,143 @@
+/* A run's time is that of executing its items, of the protocol's messages, and of training. The model leaves out scripts,
+ * programs, gossip and costly attacks, so it errs towards too little. Its constants are measured on one core of a server. */
+#include "sweep_time.h"
+
+#include "base/facts.h"
+#include "protocols/questions.h"
+#include "scenarios/bundles.h"
+#include "scenarios/number_keys.h"
+#include "scenarios/population.h"
+#include "workloads/app.h"
+#include "workloads/training_work.h"
+#include "workloads/workload.h"
+
+#include <math.h>
+#include <stdio.h>
+
+#define MESSAGE_S 5e-8
+#define PREDICTION_S 3e-7 /* at each validator that executes it */
+#define WEIGHT_S 8e-11    /* for each row and pass; training makes three passes, and a test one */
+#define NOTED_S 120
+#define ITEM_MESSAGES_MAX 200000 /* an item with more deserves a note in any sweep */
+
+/* Per second; 0: the clients wait for answers, or the rate is unknown. */
+static double arrival_rate(const struct scenario *scenario)
+{
+	struct number_key key;
+	const bool has_rate = scenario_number_key(scenario, "workload.arrivals.rate", &key) && isfinite(key.value);
+	return has_rate ? key.value : 0;
+}
+
+/* The key that collects predictions, if nearly each of them gets an instance of its own; otherwise NULL. */
+static const char *collecting_key(const struct scenario *scenario)
+{
+	const struct app *app = (const void *)scenario->workload.plugin;
+	const struct node_costs *costs = &scenario->node;
+	const bool is_free = scenario->network.bandwidth_bps == 0 &&
+		(costs->send_ns | costs->receive_ns | costs->sign_ns | costs->verify_ns) == 0;
+	return is_free && app->predicted && scenario->mempool.plugin == NULL
+		? protocol_traits_of(&scenario->protocol).collecting_param
+		: NULL;
+}
+
+/* An instance takes at least a message delay, or the protocol's planned wait, and contains all items that wait. */
+static double instances_per_item(const struct scenario *scenario)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	const struct workload_common *common = scenario->workload.settings;
+	if (collecting_key(scenario) != NULL) {
+		return (double)scenario->n_validators / 2;
+	}
+	if (common->arrivals.plugin == NULL) {
+		return 1 / fmax((double)common->clients * (double)common->outstanding, 1);
+	}
+	const sim_time wait_ns = protocol->planned_wait_ns ? protocol->planned_wait_ns(scenario->protocol.settings) : 0;
+	const double step_s = sim_time_to_s(scenario->shape.delay_p999_ns) + sim_time_to_s(wait_ns);
+	return arrival_rate(scenario) > 0 ? 1 / fmax(arrival_rate(scenario) * step_s, 1) : 0;
+}
+
+/* `key` gets the key that limits them. 0: their number is unknown. */
+static double count_items(const struct scenario *scenario, const struct training_work *work, const char **key)
+{
+	const struct stop_settings *stop = &scenario->stop;
+	const sim_time end_ns = stop->arrivals_ns < stop->time_ns ? stop->arrivals_ns : stop->time_ns;
+	const bool has_end = end_ns != SIM_NEVER && arrival_rate(scenario) > 0;
+	const double by_time = has_end ? arrival_rate(scenario) * sim_time_to_s(end_ns) : INFINITY;
+	const double by_items = stop->items == INT64_MAX ? INFINITY : (double)stop->items;
+	if (work != NULL && work->n_rounds <= by_items) {
+		*key = "workload.rounds";
+		return work->n_rounds;
+	}
+	*key = by_items <= by_time ? "stop.items" : end_ns == stop->time_ns ? "stop.time" : "stop.arrivals";
+	return isfinite(fmin(by_items, by_time)) ? fmin(by_items, by_time) : 0;
+}
+
+void sweep_time_add(struct sweep_time *time, const struct scenario *scenario, const struct tree *root, size_t point)
+{
+	const struct app *app = (const void *)scenario->workload.plugin;
+	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
+	const bool is_script = scenario->protocol.plugin->self != 0;
+	const double n = (double)scenario->n_validators;
+	const double n_messages = is_script ? 0
+										: instances_per_item(scenario) *
+			protocol_theory_of(&scenario->protocol, (uint32_t)n, (uint32_t)scenario->n_faulty).messages;
+	const char *length_key;
+	const double n_items = count_items(scenario, work, &length_key);
+	double run_s = fmin(n_items * n_messages, (double)scenario->stop.events) * MESSAGE_S;
+	if (work != NULL && app->numbers != NULL) {
+		run_s += n_items * app->numbers(scenario->workload.settings) *
+			(3 * work->n_trained_rows + work->n_tested_rows) * WEIGHT_S;
+	} else if (app->predicted) {
+		run_s += fmin(n_items * n * n, (double)scenario->stop.events) * PREDICTION_S;
+	} else {
+		run_s += requests_processor_s(scenario) / (double)scenario->replications / (double)bundle_size(scenario);
+	}
+	const double point_s = run_s *
+		(double)(scenario->until.n > 0 ? scenario->replications_min : scenario->replications);
+	time->total_s += point_s;
+	time->n_points++;
+	time->is_search = tree_at(root, "search.largest") != NULL || tree_at(root, "search.smallest") != NULL;
+	if (point_s <= time->most_s) {
+		return;
+	}
+	time->most_s = point_s;
+	time->point = point;
+	time->place = tree_get(root, "protocol")->place;
+	time->lacks_batches = collecting_key(scenario) != NULL && 2 * n * n * n > ITEM_MESSAGES_MAX;
+	if (time->lacks_batches) {
+		snprintf(time->advice, sizeof(time->advice),
+			"nearly every prediction gets an instance of its own, so that an item takes up to %.1f million messages; "
+			"`protocol.%s: 5 ms` collects predictions and is many times faster, but changes the latency",
+			2 * n * n * n / 1e6, collecting_key(scenario));
+	} else {
+		snprintf(time->advice, sizeof(time->advice), "the time is proportional to `%s`%s", length_key,
+			scenario->replications > 1 ? " and `replications`" : "");
+	}
+}
+
+void sweep_time_report(
+	const struct sweep_time *time, const struct lint_context *context, struct diagnostics *diagnostics)
+{
+	const double n_points = (double)time->n_points;
+	const double total_s = time->total_s * (time->is_search ? log2(1 + n_points) / n_points : 1);
+	if (total_s < NOTED_S && !time->lacks_batches) {
+		return;
+	}
+	const double unit_s = total_s < 90 ? 1 : total_s < 5400 ? 60 : 3600, number = fmax(total_s / unit_s, 1);
+	const double step = pow(10, floor(log10(number)));
+	char share[80] = "";
+	struct text where = {0};
+	context->name_point(context->context, time->point, &where);
+	if (time->is_search) {
+		snprintf(share, sizeof(share), ", depending on how near the search comes to the costliest point");
+	} else if (time->n_points > 1) {
+		snprintf(share, sizeof(share), ", %.0f %% of it at the costliest point", 100 * time->most_s / time->total_s);
+	}
+	diagnostics_warning(diagnostics, time->place, "the runs take roughly %.0f %s of CPU time or more%s%s: %s",
+		step * round(number / step),
+		unit_s == 1        ? "s"
+			: unit_s == 60 ? "min"
+						   : "h",
+		share, where.n > 0 ? where.bytes : "", time->advice);
+	text_free(&where);
+}
