@@ -19,7 +19,17 @@ static const char *const names[][2] = {{"validators", "n|node|replica|peer|numno
 	{"kpis", "metric|measure"}, {"accuracy", "acc|testaccuracy|testacc"}, {"loss", "error|testloss"}, {"mae", "error"},
 	{"rmse", "mse"}, {"backdoor_success", "asr|attacksuccessrate"}, {"corruption_rate", "corrupted|corruption"},
 	{"latency_mean_s", "latency"}, {"false_reject_rate", "fpr|frr|falsepositiverate"},
-	{"false_accept_rate", "fnr|far|falsenegativerate"}, {"leader_changes", "viewchange|election|leaderelection"}};
+	{"false_accept_rate", "fnr|far|falsenegativerate"}, {"leader_changes", "viewchange|election|leaderelection"},
+	{"lasts", "duration|length|downtime"}, {"data", "dataset|csv|datafile"}, {"bandwidth", "bitrate|linkspeed"},
+	/* Commands, and then options. */
+	{"show --csv", "export|dump|csv|convert"}, {"show", "view|print|inspect|info|summary"},
+	{"run", "simulate|sim|start|execute|sweep|resume"}, {"new", "init|create|template|generate"},
+	{"check", "validate|lint|dryrun"}, {"stats", "compare|analyse|analyze|statistics"},
+	{"plot", "draw|figure|graph|chart"}, {"list", "ls|describe"}, {"pack", "archive|bundle"},
+	{"verify", "reproduce|replay"}, {"explore", "fuzz"}, {"--output", "out|outfile|save"},
+	{"--jobs", "thread|worker|core|cpu|parallel"}, {"--kpi", "metric|measure|column"}, {"--latex", "tex"},
+	{"--where", "filter|select"}, {"--force", "overwrite"}, {"--quiet", "silent|noprogress"},
+	{"--by", "groupby|group|hue"}, {"--set", "override|param|parameter"}};
 
 bool is_term(const char *text, const char *terms)
 {

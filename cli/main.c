@@ -338,7 +338,7 @@ static int run_command(const struct command *command, int argc, char **argv)
 /* The command with this name. NULL, with a message: there is none. */
 static const struct command *find_command(const char *name)
 {
-	const char *names[sizeof(commands) / sizeof(commands[0])];
+	const char *names[sizeof(commands) / sizeof(commands[0])]; /* the last one is no command of its own */
 	size_t n = 0;
 	for (; commands[n] != NULL; n++) {
 		names[n] = commands[n]->name;
@@ -346,6 +346,7 @@ static const struct command *find_command(const char *name)
 			return commands[n];
 		}
 	}
+	names[n++] = "show --csv";
 	const char *nearest = nearest_name(name, names, n);
 	if (has_ending(name, ".yaml .yml .h5")) {
 		complain(

@@ -6,6 +6,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#define STEM_MIN 4    /* a shorter name may be part of another one by chance */
 #define LENGTH_MAX 48 /* no suggestions for longer words */
 
 /* Ignores case and the difference between hyphens and underscores. */
@@ -58,9 +59,17 @@ static bool begins(const char *text, size_t n, const char *name)
 	return true;
 }
 
+/* Does the text add words before or after the name, as `retransmit_timeout` and `max_batch` do? */
+static bool extends(const char *text, size_t n_text, const char *name, size_t n_name)
+{
+	return n_name >= STEM_MIN && n_text > n_name + 1 &&
+		((fold(text[n_name]) == '_' && begins(text, n_name, name)) ||
+			(fold(text[n_text - n_name - 1]) == '_' && begins(text + n_text - n_name, n_name, name)));
+}
+
 const char *nearest_name(const char *text, const char *const *names, size_t n)
 {
-	const char *nearest = NULL, *longer = NULL;
+	const char *nearest = NULL, *longer = NULL, *stem = NULL;
 	unsigned nearest_distance = 0;
 	size_t n_text = strlen(text);
 	if (n_text == 0 || n_text > LENGTH_MAX) {
@@ -86,8 +95,11 @@ const char *nearest_name(const char *text, const char *const *names, size_t n)
 		if (!longer && n_text >= 3 && begins(text, n_text, names[i])) {
 			longer = names[i];
 		}
+		if (extends(text, n_text, names[i], n_name) && (!stem || n_name > strlen(stem))) {
+			stem = names[i];
+		}
 	}
-	return nearest ? nearest : longer;
+	return nearest ? nearest : longer ? longer : stem;
 }
 
 void names_join(char *out, size_t size, const char *const *names, size_t n, const char *last)

@@ -157,6 +157,18 @@ static bool is_number(const char *word)
 	return *word && strspn(word, "0123456789.") == strlen(word);
 }
 
+/* For a change of an entry in a list that is absent or empty. `rest` is the path within the entry. */
+static void advise_whole_list(const struct change *change, int n_above, const char *rest)
+{
+	const bool has_key = *rest && !strchr(rest, '.') && strcmp(rest, "kind") != 0;
+	diagnostics_note(change->diagnostics,
+		"to add an entry, set the whole list, as in --set '%.*s=[{kind: KIND%s%s%s%s}]'", n_above, change->path,
+		has_key ? ", " : "", has_key ? excerpt(rest).text : "", has_key ? ": " : "",
+		!has_key                                 ? ""
+			: change->value->kind == TREE_SCALAR ? excerpt(change->value->text).text
+												 : "...");
+}
+
 /* Returns `old` (NULL: no value yet) with the change at `path`. The part of change->path before `path` has
  * been handled. */
 static struct tree *with(const struct change *change, const struct tree *old, const char *path)
@@ -193,6 +205,8 @@ static struct tree *with(const struct change *change, const struct tree *old, co
 				diagnostics_note(change->diagnostics,
 					"single entries cannot be added: set the whole list, as in --set %.*s=[...]", n_above,
 					change->path);
+			} else if (list_index(word, SIZE_MAX) == old->n) {
+				advise_whole_list(change, n_above, rest);
 			} else if (old->n > 0 && !is_number(word)) {
 				diagnostics_note(change->diagnostics, "its first entry has `%.*s.0.%s`", n_above, change->path, path);
 			} else if (old->n > 1) {
@@ -211,6 +225,9 @@ static struct tree *with(const struct change *change, const struct tree *old, co
 	if (is_number(word)) {
 		diagnostics_error(change->diagnostics, change->place, "`%s` does not exist: `%.*s` is not a list",
 			excerpt(change->path).text, n_above, change->path);
+		if (*rest && (!old || old->kind == TREE_SCALAR)) {
+			advise_whole_list(change, n_above, rest);
+		}
 		return NULL;
 	}
 	struct tree *value = with(change, tree_get(old, word), rest);

@@ -325,6 +325,26 @@ TEST(keeps_what_is_not_a_result)
 	assert_false(exists("mine.txt"));
 }
 
+TEST(usual_other_names_lead_to_the_right_one)
+{
+	static const char *const cases[][2] = {
+		{"export r.h5", "did you mean 'show --csv'?"},
+		{"validate small.yaml", "did you mean 'check'?"},
+		{"run small.yaml --threads 2", "did you mean '--jobs'?"},
+		{"run small.yaml --set 'faults=[{kind: pause, nodes: [0], duration: 1 s}]'", "it is called `lasts` here"},
+		{"run small.yaml --set 'workload={kind: fltrain, dataset: mnist}'", "it is called `data` here"},
+		{"run small.yaml --set 'protocol={kind: raft, retransmit_timeout: 1 s}'", "did you mean `retransmit`?"},
+		{"run small.yaml --set 'protocol={kind: raft, maximum_batch: 9}'", "did you mean `batch`?"},
+		{"run small.yaml --set attacks.0.count=2", "as in --set 'attacks=[{kind: KIND, count: 2}]'"},
+		{"run small.yaml --set 'faults=[]' --set faults.0.kind=crash", "as in --set 'faults=[{kind: KIND}]'"},
+	};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char command[200];
+		snprintf(command, sizeof(command), "$SYNOD %s", cases[i][0]);
+		expect(command, 2, cases[i][1]);
+	}
+}
+
 /* What was computed stays unless --force gives it up. */
 TEST(gives_no_work_up_silently)
 {

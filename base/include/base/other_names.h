@@ -1,5 +1,5 @@
-/* The names that papers and other tools have for synod's keys, plugins and KPIs. Messages about an unknown name ask here before
- * they look for a similar spelling. */
+/* The names that papers and other tools have for synod's keys, plugins, KPIs, commands and options. Messages about an
+ * unknown name ask here before they look for a similar spelling. */
 #ifndef BASE_OTHER_NAMES_H
 #define BASE_OTHER_NAMES_H
 
