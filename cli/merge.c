@@ -4,6 +4,7 @@
 
 #include "studies/extend.h"
 #include "studies/run_all.h"
+#include "results/other_scenario.h"
 #include "results/output.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
@@ -49,8 +50,9 @@ static bool fits(const struct merge *merge, const char *path, const struct resul
 	const struct results_header *first = &merge->header;
 	char program[PROGRAM_WORDS_BYTES];
 	const char *what = results_other_program(header, first, program);
+	char scenario[OTHER_SCENARIO_BYTES];
 	if (what == NULL && (!same(header->scenario, first->scenario) || header->seed != first->seed)) {
-		what = "another scenario or other settings";
+		what = results_other_scenario(header, first, scenario);
 	}
 	int n;
 	const char *changed = inputs_changed(first->inputs, header->inputs, &n);

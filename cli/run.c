@@ -74,6 +74,8 @@ enum {
 
 #define POSTPONED_RUNS_MAX 200 /* writing a result file takes as long as about a hundred tiny runs */
 
+#define LARGE_FILE_BYTES 3000000
+
 #define N_INTERRUPTS 3
 static const int interrupting[N_INTERRUPTS] = {SIGINT, SIGTERM, SIGHUP};
 static volatile sig_atomic_t interrupts;
@@ -350,6 +352,17 @@ static bool complete(const struct job *job, struct journal *journal, const struc
 	return true;
 }
 
+static void tell_of_size(const struct job *job)
+{
+	struct stat status;
+	if (!job->header->compress && !temporary_has(job->output) && stat(job->output, &status) == 0 &&
+		status.st_size >= LARGE_FILE_BYTES) {
+		fprintf(stderr,
+			"synod: %s has %.1f MB: `compress: on` in the scenario makes such a file several times smaller\n",
+			job->output, (double)status.st_size / 1e6);
+	}
+}
+
 /* Executes the remaining runs. Takes ownership of the journal. */
 static int sweep(const struct option_values *values, const struct job *job, struct journal *journal,
 	const struct run_all_crashed *dead, unsigned n_threads)
@@ -426,6 +439,7 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 		print_unmet_note(&(struct sweep_runs){job->file, summary, job->until}, notes_of(job));
 		if (output != NULL) {
 			fprintf(notes_of(job), "%sresults: %s\n", job->form <= SUMMARY_LONG ? "\n" : "", output);
+			tell_of_size(job);
 		}
 		status = conclude(summary, output, values);
 	}

@@ -1,6 +1,7 @@
 /* Examines existing files under the name of a new result. */
 #include "h5_errors.h"
 #include "atomic_file.h"
+#include "results/other_scenario.h"
 #include "seal.h"
 
 #include <fcntl.h>
@@ -111,7 +112,7 @@ static enum results_found compare(const char *path, const struct results_header 
 	enum results_found what = FOUND_FINISHED;
 	int n_changed;
 	const char *changed = inputs_changed(found->inputs, header->inputs, &n_changed);
-	char program[PROGRAM_WORDS_BYTES];
+	char program[PROGRAM_WORDS_BYTES], scenario[OTHER_SCENARIO_BYTES];
 	if (results_other_program(found, header, program) != NULL) {
 		what = FOUND_OTHER_VERSION;
 	} else if (changed) {
@@ -134,7 +135,7 @@ static enum results_found compare(const char *path, const struct results_header 
 			what == FOUND_OTHER_VERSION ? program
 				: same_text(found->scenario, header->scenario) && header->shard
 				? "another part of this sweep, or the whole sweep"
-				: "another scenario or other settings");
+				: results_other_scenario(found, header, scenario));
 	}
 	results_close(file);
 	return what;

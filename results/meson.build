@@ -6,6 +6,7 @@ results_sources = files(
   'h5_errors.c',
   'journal.c',
   'shorten_names.c',
+  'other_scenario.c',
   'output.c',
   'atomic_file.c',
   'cell_text.c',

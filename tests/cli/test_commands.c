@@ -325,34 +325,16 @@ TEST(keeps_what_is_not_a_result)
 	assert_false(exists("mine.txt"));
 }
 
-TEST(usual_other_names_lead_to_the_right_one)
-{
-	static const char *const cases[][2] = {
-		{"export r.h5", "did you mean 'show --csv'?"},
-		{"validate small.yaml", "did you mean 'check'?"},
-		{"run small.yaml --threads 2", "did you mean '--jobs'?"},
-		{"run small.yaml --set 'faults=[{kind: pause, nodes: [0], duration: 1 s}]'", "it is called `lasts` here"},
-		{"run small.yaml --set 'workload={kind: fltrain, dataset: mnist}'", "it is called `data` here"},
-		{"run small.yaml --set 'protocol={kind: raft, retransmit_timeout: 1 s}'", "did you mean `retransmit`?"},
-		{"run small.yaml --set 'protocol={kind: raft, maximum_batch: 9}'", "did you mean `batch`?"},
-		{"run small.yaml --set attacks.0.count=2", "as in --set 'attacks=[{kind: KIND, count: 2}]'"},
-		{"run small.yaml --set 'faults=[]' --set faults.0.kind=crash", "as in --set 'faults=[{kind: KIND}]'"},
-	};
-	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
-		char command[200];
-		snprintf(command, sizeof(command), "$SYNOD %s", cases[i][0]);
-		expect(command, 2, cases[i][1]);
-	}
-}
-
 /* What was computed stays unless --force gives it up. */
 TEST(gives_no_work_up_silently)
 {
 	expect("$SYNOD run small.yaml -q -o w.h5 && cp w.h5 w.copy", 0, "results: w.h5");
 	expect("$SYNOD run small.yaml -q -o w.h5", 0, "already complete");
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2", 2,
-		"w.h5: it is the finished result of another scenario or other settings; name another file, or "
+		"w.h5: it is the finished result of a scenario with another value of `seed`; name another file, or "
 		"replace it with --force");
+	expect("$SYNOD run small.yaml -q -o w.h5 --set 'record=[history]'", 2, "another value of `record`; ");
+	expect("$SYNOD run small.yaml -q -o w.h5 --set stop.events=999999", 2, "another value of `stop.events`; ");
 	expect("cmp w.h5 w.copy", 0, NULL);
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2 --force", 0, "results: w.h5");
 	expect("$SYNOD show w.h5 --scenario", 0, "seed: 2");

@@ -9,6 +9,35 @@ static int prepare(void **state)
 	return status;
 }
 
+TEST(usual_other_names_lead_to_the_right_one)
+{
+	write_file("small.yaml", "validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 5}\n");
+	static const char *const cases[][2] = {
+		{"export r.h5", "did you mean 'show --csv'?"},
+		{"validate small.yaml", "did you mean 'check'?"},
+		{"run small.yaml --threads 2", "did you mean '--jobs'?"},
+		{"run small.yaml --set 'faults=[{kind: pause, nodes: [0], duration: 1 s}]'", "it is called `lasts` here"},
+		{"run small.yaml --set 'workload={kind: fltrain, dataset: mnist}'", "it is called `data` here"},
+		{"run small.yaml --set 'protocol={kind: raft, retransmit_timeout: 1 s}'", "did you mean `retransmit`?"},
+		{"run small.yaml --set 'protocol={kind: raft, maximum_batch: 9}'", "did you mean `batch`?"},
+		{"run small.yaml --set attacks.0.count=2", "as in --set 'attacks=[{kind: KIND, count: 2}]'"},
+		{"run small.yaml --set 'faults=[]' --set faults.0.kind=crash", "as in --set 'faults=[{kind: KIND}]'"},
+	};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char command[200];
+		snprintf(command, sizeof(command), "$SYNOD %s", cases[i][0]);
+		expect(command, 2, cases[i][1]);
+	}
+}
+
+TEST(a_large_result_names_the_key_that_compresses_it)
+{
+	write_file("large.yaml",
+		"validators: 1\nprotocol: central\nworkload: requests\nstop: {items: 50000}\nrecord: [decisions]\n");
+	expect("$SYNOD run large.yaml -q -o large.h5", 0, " MB: `compress: on`");
+	expect("$SYNOD run large.yaml -q -o less.h5 --set stop.items=100 2>said && ! grep compress said", 0, NULL);
+}
+
 TEST(scenarios_get_hints)
 {
 	expect("(cat b.yaml; echo 'malicious: 1') >m.yaml; $SYNOD check m.yaml", 1, "and `faulty` is the number");

@@ -63,7 +63,7 @@ TEST(what_does_not_fit_is_refused)
 	expect("$SYNOD merge -o x.h5 0.h5 2.h5", 2, "no shard contains run 2-3, 7, 11-12 (5 of 15)");
 	expect("$SYNOD merge -o x.h5 0.h5 1.h5 0.h5", 2, "0.h5 contains run 0, and so does 0.h5");
 	expect("$SYNOD run small.yaml -q --set seed=2 --shard 2/3 -o s.h5; $SYNOD merge -o x.h5 0.h5 1.h5 s.h5", 2,
-		"s.h5 is from another scenario or other settings than 0.h5");
+		"s.h5 is from a scenario with another value of `seed` than 0.h5");
 	expect("$SYNOD run small.yaml --shard 3/3 -o x.h5", 2, "0 <= I < N");
 	expect("$SYNOD run small.yaml --shard 1/3", 2, "-o FILE.h5");
 	assert_false(exists("x.h5"));
