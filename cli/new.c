@@ -24,7 +24,7 @@
 static const struct option_spec options[] = {
 	{"--like", NULL, "SCENARIO",
 		"begin with this scenario; one that comes with synod is made small enough to run in a few seconds"},
-	{"--kind", NULL, "KIND", "write a script in Lua instead of a scenario: " NEW_SCRIPT_KINDS},
+	{"--kind", NULL, "KIND", "write a script in Lua, or an attack in C, instead of a scenario: " NEW_SCRIPT_KINDS},
 	{"--force", NULL, NULL, "replace an existing file"},
 	NEW_DATA_OPTIONS,
 	{0},
@@ -204,8 +204,10 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return new_script(
 			option_last(&values[OPTION_KIND]), n_arguments == 0 ? NULL : arguments[0], values[OPTION_FORCE].n > 0);
 	}
-	if (n_arguments > 0 && has_ending(arguments[0], ".lua")) {
-		complain("%s is the name of a script: add --kind with " NEW_SCRIPT_KINDS, arguments[0]);
+	if (n_arguments > 0 && has_ending(arguments[0], ".lua .c")) {
+		complain(has_ending(arguments[0], ".c") ? "%s is the name of a module: add --kind attack"
+												: "%s is the name of a script: add --kind with " NEW_SCRIPT_KINDS,
+			arguments[0]);
 		return EXIT_USAGE;
 	}
 	const char *name = n_arguments == 0 ? NEW_SCENARIO : arguments[0], *like = option_last(&values[OPTION_LIKE]);
@@ -281,6 +283,8 @@ const struct command command_new = {
 			   "  synod new training --data patients.csv --label diagnosis\n"
 			   "      compare aggregators in decentralized training\n"
 			   "  synod new mine.lua --kind protocol\n"
-			   "      write a protocol in Lua\n",
+			   "      write a protocol in Lua\n"
+			   "  synod new mine.c --kind attack\n"
+			   "      write an attack in C\n",
 	.rare = "--truth-file|--time-format|--missing|--unit|--columns|--form",
 };

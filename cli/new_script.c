@@ -1,4 +1,4 @@
-/* `synod new --kind`: writes a script in Lua with comments, from scenarios/new/. */
+/* `synod new --kind`: writes a script in Lua or an attack in C, with comments, from scenarios/new/. */
 #include "new_script.h"
 
 #include "argument_errors.h"
@@ -11,37 +11,73 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SCRIPT_NAME "mine.lua" /* how the files in scenarios/new/ call themselves */
+#define STEM "mine." /* how the files in scenarios/new/ call themselves, before the ending */
+
+/* Prints n bytes of a template, with the new file's name in place of the template's. */
+static void print_renamed(const char *text, size_t n, const char *path, FILE *out)
+{
+	const int n_stem = (int)(strrchr(path, '.') + 1 - path);
+	for (const char *next; (next = memmem(text, n, STEM, strlen(STEM))) != NULL;) {
+		fprintf(out, "%.*s%.*s", (int)(next - text), text, n_stem, path);
+		n -= (size_t)(next - text) + strlen(STEM);
+		text = next + strlen(STEM);
+	}
+	fprintf(out, "%.*s", (int)n, text);
+}
+
+static void print_command(const char *text, const char *begin, const char *path)
+{
+	const char *command = text == NULL ? NULL : strstr(text, begin);
+	if (command != NULL) {
+		print_renamed(command, strcspn(command, "\n"), path, stdout);
+	}
+}
+
+/* NULL, with a message: there is no such template. The caller frees the text. */
+static char *read_template(const char *kind, bool is_c)
+{
+	char template[80];
+	const bool is_attack = strcmp(kind, "attack") == 0;
+	snprintf(template, sizeof(template), is_c ? "new/%.40s.c.in" : "new/%.40s.lua", is_attack && !is_c ? "lie" : kind);
+	char *text = strchr(kind, '/') == NULL ? shipped_text(template) : NULL;
+	if (text == NULL && is_c) {
+		complain("only --kind attack has a template in C: the manual's folder docs/extending has a complete protocol, "
+				 "workload and aggregator, and a name such as mine.lua gives a script");
+	} else if (text == NULL) {
+		complain("--kind must be " NEW_SCRIPT_KINDS ", got %s", kind);
+	}
+	return text;
+}
 
 int new_script(const char *kind, const char *name, bool force)
 {
-	char template[80], *text, *path;
-	name = name == NULL ? SCRIPT_NAME : name;
-	snprintf(template, sizeof(template), "new/%.40s.lua", kind);
-	text = strchr(kind, '/') == NULL ? shipped_text(template) : NULL;
+	name = name == NULL ? "mine" : name;
+	const bool is_c = has_ending(name, ".c") || (strcmp(kind, "attack") == 0 && !has_ending(name, ".lua"));
+	const char *ending = is_c ? ".c" : ".lua";
+	char *text = read_template(kind, is_c);
 	if (text == NULL) {
-		complain("--kind must be " NEW_SCRIPT_KINDS ", got %s", kind);
 		return EXIT_USAGE;
 	}
-	if (asprintf(&path, "%s%s", name, has_ending(name, ".lua") ? "" : ".lua") < 0) {
-		path = memory_copy_text(name);
-	}
-	struct output_kind output_kind = {.endings = "lua", .begins = "--", .force = force, .always_new = true};
+	const size_t size = strlen(name) + strlen(ending) + 1;
+	char *path = memory_zeroed(size, 1);
+	snprintf(path, size, "%s%s", name, has_ending(name, ending) ? "" : ending);
+	struct output_kind output_kind = {
+		.endings = ending + 1, .begins = is_c ? "//" : "--", .force = force, .always_new = true};
 	struct output output;
 	struct results_error error;
 	if (output_open(&output, path, &output_kind, &error)) {
-		for (char *rest = text, *next; rest != NULL; rest = next == NULL ? NULL : next + strlen(SCRIPT_NAME)) {
-			next = strstr(rest, SCRIPT_NAME);
-			fprintf(output.file, "%.*s%s", next == NULL ? -1 : (int)(next - rest), rest, next == NULL ? "" : path);
-		}
+		print_renamed(text, strlen(text), path, output.file);
 		output_close(&output, true, &error);
 	}
 	int status = error.text[0] == '\0' ? EXIT_DONE : output_failed(&error);
-	const char *command = strstr(text, "synod ");
-	if (status == EXIT_DONE && command != NULL) {
-		const char *own = strstr(command, SCRIPT_NAME), *rest = own + strlen(SCRIPT_NAME);
-		printf("%s: edit this script, and run it with `%.*s%s%.*s`\n", path, (int)(own - command), command, path,
-			(int)strcspn(rest, "\n"), rest);
+	if (status == EXIT_DONE) {
+		printf("%s: edit this %s, and run it with `", path, is_c ? "attack" : "script");
+		if (is_c) {
+			print_command(text, "cc -O2", path);
+			fputs(" && ", stdout);
+		}
+		print_command(strstr(text, "     synod "), "synod ", path);
+		fputs("`\n", stdout);
 	}
 	free(path);
 	free(text);

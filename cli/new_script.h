@@ -3,7 +3,7 @@
 
 #include <stdbool.h>
 
-#define NEW_SCRIPT_KINDS "protocol, graph, aggregator, scorer, rewards, tariff or lie" /* scenarios/new/KIND.lua */
+#define NEW_SCRIPT_KINDS "protocol, graph, aggregator, scorer, attack, rewards, tariff or lie" /* in scenarios/new/ */
 
 /* Writes a script of this kind, with the new file's name in its commands, and prints the first of these commands. `name`
  * may be NULL. Returns an exit status. */

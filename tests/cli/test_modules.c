@@ -323,6 +323,17 @@ TEST(a_module_builds_from_a_checkout)
 		0, "my-fang: sends");
 }
 
+TEST(the_template_of_an_attack_builds_and_runs)
+{
+	expect(
+		"run=$($INSTALLED new high.c --kind attack | cut -d'`' -f2 | sed 's/&& synod/\\&\\& $INSTALLED/; s/^cc/cc -Wall -Werror/') && "
+		"eval \"$run -q --set replications=1 --set stop.items=10 --json --kpi mae\" | grep -o '\"mean\": [^,]*' | cut -c 9- >errors && "
+		"sort -guc errors && wc -l <errors && ls high.so",
+		0, "3\nhigh.so");
+	expect("$INSTALLED new high.c --kind protocol", 2, "docs/extending has a complete protocol");
+	expect("$INSTALLED new high.lua --kind attack && grep -c 'function lie' high.lua", 0, "edit this script");
+}
+
 /* Calls that modules for version 0.1 make and today's protocols do not. */
 TEST(calls_of_0_1)
 {
