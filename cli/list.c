@@ -358,7 +358,7 @@ static void refuse_name(const struct lists *lists, const char *name)
 	arena_finish(&words);
 }
 
-static void print_all_names(const struct lists *lists)
+static void print_all_names(const struct lists *lists, bool is_long)
 {
 	for (size_t i = 0; i < lists->n; i++) {
 		list_names(lists->registries[i]);
@@ -366,8 +366,14 @@ static void print_all_names(const struct lists *lists)
 	printf("%-12s ", "kpis");
 	struct kpi_list kpis;
 	kpi_list_init(&kpis, NULL);
+	size_t n_printed = 0;
 	for (size_t i = 0; i < kpis.n; i++) {
-		printf("%s%s", i == 0 ? "" : ", ", kpis.kpis[i]->name);
+		if (is_long || brief_is_usual("kpis", kpis.kpis[i]->name)) {
+			printf("%s%s", n_printed++ == 0 ? "" : ", ", kpis.kpis[i]->name);
+		}
+	}
+	if (n_printed < kpis.n) {
+		printf(",\n%-12s and %zu more, which `synod list kpis` describes", "", kpis.n - n_printed);
 	}
 	printf("\n%-12s ", "tables");
 	const struct table *tables[SCENARIO_TABLES_MAX];
@@ -381,11 +387,11 @@ static void print_all_names(const struct lists *lists)
 static void print_overview(const struct lists *lists, bool is_long)
 {
 	if (is_long || !isatty(STDOUT_FILENO)) {
-		print_all_names(lists);
+		print_all_names(lists, is_long);
 	} else {
 		struct text_wrapping lines;
 		system_set_stdout(text_wrap_begin(&lines, stdout));
-		print_all_names(lists);
+		print_all_names(lists, is_long);
 		system_set_stdout(text_cut_end(&lines, ""));
 		printf("\n`synod list --long` prints all names.\n");
 	}

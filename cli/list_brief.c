@@ -81,6 +81,22 @@ static void print_group(struct brief_list *list, const struct group *group)
 	printf("\n");
 }
 
+bool brief_is_usual(const char *list, const char *name)
+{
+	const struct group *group = groups, *end = groups + sizeof(groups) / sizeof(groups[0]);
+	while (group < end && strcmp(group->list, list) != 0) {
+		group++;
+	}
+	const size_t n = strlen(name);
+	for (const char *word = group < end ? group->names : ""; *word != '\0'; word += strspn(word, " ")) {
+		if (strcspn(word, " ") == n && strncmp(word, name, n) == 0) {
+			return true;
+		}
+		word += strcspn(word, " ");
+	}
+	return false;
+}
+
 /* Prints the entries that remain of the part to which entry `first` belongs. */
 static void print_part(struct brief_list *list, size_t first, bool follows_groups)
 {

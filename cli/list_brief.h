@@ -2,6 +2,7 @@
 #ifndef CLI_LIST_BRIEF_H
 #define CLI_LIST_BRIEF_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 /* An empty list is zeroed except for its name. It owns copies of all texts. */
@@ -19,5 +20,7 @@ void brief_add(struct brief_list *list, const char *name, const char *summary, c
 void brief_print(struct brief_list *list);
 /* Calls a function that prints a list in its own order, and cuts the indented lines to the terminal's width. */
 void brief_print_lines(const char *list, void (*print)(void));
+/* Is the name in the first group of the list? */
+bool brief_is_usual(const char *list, const char *name);
 
 #endif

@@ -621,6 +621,8 @@ TEST(says_what_is_no_consensus)
 TEST(lists_what_there_is)
 {
 	expect("$SYNOD list", 0, "protocols    none, central, raft, pbft");
+	expect("$SYNOD list | grep -A 1 '^kpis .* latency_p99_s' | grep -v latency_sd_s | grep -c .", 0, "2\n");
+	expect("$SYNOD list --long", 0, " latency_sd_s, ");
 	expect("$SYNOD list protocols", 0, "view_timeout");
 	expect("$SYNOD list keys", 0, "liveness_bound");
 	expect("$SYNOD list kpis", 0, "messages_per_instance");
