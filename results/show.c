@@ -1,5 +1,6 @@
 #include "results/show.h"
 
+#include "base/other_names.h"
 #include "base/json.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
@@ -121,6 +122,9 @@ static void print_cell(const struct runs *runs, size_t row, size_t column, FILE 
 	if (is_swept(runs, (int)column) && it->type != COLUMN_STRING && value_written(written, number, it->unit)) {
 		fputs(written, out);
 	} else {
+		if (it->type == COLUMN_STRING && cell.string != NULL) {
+			cell.string = value_shown(it->name, cell.string);
+		}
 		cell_print(out, it, cell, 6);
 	}
 }

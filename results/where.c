@@ -1,6 +1,7 @@
 #include "results/where.h"
 
 #include "base/memory.h"
+#include "base/other_names.h"
 #include "base/spelling.h"
 #include "results/outcome.h"
 #include "results/verdict.h"
@@ -144,7 +145,7 @@ static bool equal_without_blanks(const char *text, const char *value)
 bool text_reads(const char *text, const char *value)
 {
 	const bool has_spellings = isdigit((unsigned char)text[0]) || strchr(text, '{') != NULL;
-	return equal_without_blanks(text, value) ||
+	return equal_without_blanks(text, value) || equal_without_blanks(text, value_shown("case", value)) ||
 		(has_spellings && equal_without_blanks(value_spelled("", text).text, value_spelled("", value).text));
 }
 

@@ -4,7 +4,8 @@
 # The attack `gradient` (FGSM) shifts a prediction by about 19 standard deviations of the honest ones, and the scorer is
 # trained on such attacks. The adaptive attackers know the scorer and the median. In the case `two lies`, attackers
 # equivocate: the two halves of the honest validators get different predictions. In `lying leader`, the leader also sends
-# conflicting proposals, and the other attackers vote for both.
+# conflicting proposals, and the other attackers vote for both. Tables and figures call these cases "equivocation" and
+# "Byzantine leader", and `where` accepts both names.
 #
 # The scenario `consensus` has two more attacks, up to five attackers, and all aggregators and scorers in each case.
 title: What does consensus buy?

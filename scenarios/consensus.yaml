@@ -3,7 +3,8 @@
 #
 # In the case `one lie`, each attacker sends the same false prediction to everyone. In `two lies`, attackers equivocate: the
 # two halves of the honest validators get different predictions. In `lying leader`, attackers also violate the protocol: as
-# leaders they send conflicting proposals, and they vote for both. Validator 0 is the first leader.
+# leaders they send conflicting proposals, and they vote for both. Validator 0 is the first leader. Tables and figures call
+# these cases "no equivocation", "equivocation" and "Byzantine leader", and `where` accepts both names.
 #
 # Each decision waits for all ten predictions (`quorum: n`), so that all validators get the same honest ones. The attacks
 # are large, and the scorer is trained on such attacks. `consensus-demo` has adaptive attackers and the default quorum.

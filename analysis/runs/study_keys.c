@@ -1,6 +1,7 @@
 #include "study_keys.h"
 
 #include "results/where.h"
+#include "base/other_names.h"
 #include "base/memory.h"
 
 #include <math.h>
@@ -78,7 +79,7 @@ static char *shown_level(const struct factor *factor, const struct frame *frame,
 	const char *level = factor->levels[factor->of_row[row]], *caveat = frame_setting(frame, row, "protocol.caveat");
 	const char *label = settings_below(frame->settings, frame_point_number(frame, row), "label", factor->key);
 	const struct spelled spelled = value_spelled(
-		factor->key, strchr(level, '{') != NULL && label[0] != '\0' ? label : level);
+		factor->key, strchr(level, '{') != NULL && label[0] != '\0' ? label : value_shown(factor->key, level));
 	if (strcmp(factor->name, "protocol") != 0 || caveat[0] == '\0') {
 		return memory_copy_text(frame->settings == NULL ? level : spelled.text); /* a CSV file keeps its words */
 	}
