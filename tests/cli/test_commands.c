@@ -333,8 +333,6 @@ TEST(gives_no_work_up_silently)
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2", 2,
 		"w.h5: it is the finished result of a scenario with another value of `seed`; name another file, or "
 		"replace it with --force");
-	expect("$SYNOD run small.yaml -q -o w.h5 --set 'record=[history]'", 2, "another value of `record`; ");
-	expect("$SYNOD run small.yaml -q -o w.h5 --set stop.events=999999", 2, "another value of `stop.events`; ");
 	expect("cmp w.h5 w.copy", 0, NULL);
 	expect("$SYNOD run small.yaml -q -o w.h5 --set seed=2 --force", 0, "results: w.h5");
 	expect("$SYNOD show w.h5 --scenario", 0, "seed: 2");
@@ -621,8 +619,6 @@ TEST(says_what_is_no_consensus)
 TEST(lists_what_there_is)
 {
 	expect("$SYNOD list", 0, "protocols    none, central, raft, pbft");
-	expect("$SYNOD list | grep -A 1 '^kpis .* latency_p99_s' | grep -v latency_sd_s | grep -c .", 0, "2\n");
-	expect("$SYNOD list --long", 0, " latency_sd_s, ");
 	expect("$SYNOD list protocols", 0, "view_timeout");
 	expect("$SYNOD list keys", 0, "liveness_bound");
 	expect("$SYNOD list kpis", 0, "messages_per_instance");

@@ -30,6 +30,21 @@ TEST(usual_other_names_lead_to_the_right_one)
 	}
 }
 
+TEST(the_refusal_to_replace_a_result_names_the_key)
+{
+	write_file("small.yaml", "{validators: 4, protocol: raft, workload: kv, stop: {items: 5}}");
+	expect("$SYNOD run small.yaml -q -o w.h5", 0, NULL);
+	expect("$SYNOD run small.yaml -q -o w.h5 --set 'record=[history]'", 2, "another value of `record`; ");
+	expect("$SYNOD run small.yaml -q -o w.h5 --set stop.events=999999", 2, "another value of `stop.events`; ");
+	expect("$SYNOD run small.yaml -q -o w.h5 --set validators=7", 2, "another value of `validators`; ");
+}
+
+TEST(the_overview_names_the_usual_kpis)
+{
+	expect("$SYNOD list | grep -A 1 '^kpis .* latency_p99_s' | grep -v latency_sd_s | grep -c .", 0, "2\n");
+	expect("$SYNOD list --long", 0, " latency_sd_s, ");
+}
+
 TEST(a_large_result_names_the_key_that_compresses_it)
 {
 	write_file("large.yaml",
