@@ -36,8 +36,9 @@ bool pivot_is_too_short_for(const struct pivot *pivot, const char *kpi)
 		has_kpis = frame_values(frame, names[k], values + k * frame->n_rows);
 	}
 	for (size_t row = 0; has_kpis && row < frame->n_rows && !is_short; row++) {
+		const char *arrivals = frame_setting(frame, row, "workload.arrivals.kind"); /* only a file says `none` */
 		is_short = pivot->of_row[row] != SIZE_MAX && frame->outcomes[row].verdict == VERDICT_COMPLETED &&
-			share_lost(kpis, row) > LOSS_MAX && frame_setting(frame, row, "workload.arrivals.kind")[0] != '\0';
+			share_lost(kpis, row) > LOSS_MAX && arrivals[0] != '\0' && strcmp(arrivals, "none") != 0;
 	}
 	free(values);
 	return is_short;
