@@ -11,10 +11,12 @@
 
 #define SETTINGS_BYTES_MAX 200000 /* the comparison takes a time that grows with their square */
 
-/* Has the YAML text these n bytes as a key, or as a word of a dotted path? */
+/* Has the YAML text these n bytes as a key, or as a word of a dotted path? A stored scenario ends with all
+ * defaults, which do not count. */
 static bool states_word(const char *text, const char *word, size_t n)
 {
-	for (const char *at = text; (at = memmem(at, strlen(at), word, n)) != NULL; at += n) {
+	const char *defaults = strstr(text, "\ndefaults:"), *end = defaults != NULL ? defaults : text + strlen(text);
+	for (const char *at = text; (at = memmem(at, (size_t)(end - at), word, n)) != NULL; at += n) {
 		const bool begins = at == text || (!isalnum((unsigned char)at[-1]) && at[-1] != '_');
 		if (begins && at[n] != '\0' && strchr(":.\"", at[n]) != NULL) {
 			return true;

@@ -38,15 +38,15 @@ static void expect_none(const char *text)
 	free(notes);
 }
 
-/* PBFT sends 2 n (n - 1) messages for a request, and each takes 50 ns: 1000 s and 10 s here. */
+/* PBFT sends 2 n (n - 1) messages for a request, and each takes 50 ns: 300 s and 3 s here. */
 TEST(a_long_sweep_names_its_time_its_costliest_point_and_a_key)
 {
-#define LONG_SWEEP "protocol: pbft\nworkload: requests\nstop: {items: 10000}\nsweep: {validators: [100, 1000, 4]}\n"
+#define LONG_SWEEP "protocol: pbft\nworkload: requests\nstop: {items: 3000}\nsweep: {validators: [100, 1000, 4]}\n"
 	expect_note(LONG_SWEEP,
-		"roughly 20 min of CPU time or more, 99 % of it at the costliest point (point 1, validators 1000): "
+		"roughly 5 min of CPU time or more, 99 % of it at the costliest point (point 1, validators 1000): "
 		"the time is proportional to `stop.items`");
-	expect_note(LONG_SWEEP "replications: 10\n", "roughly 3 h of CPU time");
-	expect_none("protocol: pbft\nworkload: requests\nstop: {items: 10000}\nsweep: {validators: [100, 4]}\n");
+	expect_note(LONG_SWEEP "replications: 10\n", "roughly 50 min of CPU time");
+	expect_none("protocol: pbft\nworkload: requests\nstop: {items: 3000}\nsweep: {validators: [100, 4]}\n");
 	expect_note("workload: vector\nprotocol: pbft\nstop: {items: 2}\nsweep: {validators: [50, 100, 60]}\n",
 		"(point 1, validators 100): nearly every prediction gets an instance of its own");
 }

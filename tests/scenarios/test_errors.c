@@ -149,7 +149,8 @@ TEST(test_overrides)
 		"--set node.send=[: error: not valid YAML: did not find expected node content\n"
 		"--set attacks.0.fraction=0.5: error: `attacks.0.fraction` does not exist: `attacks` is "
 		"not "
-		"a list\n");
+		"a list\n"
+		"note: to add an entry, set the whole list, as in --set 'attacks=[{kind: KIND, fraction: 0.5}]'\n");
 	free(errors);
 }
 
