@@ -131,7 +131,8 @@ static void describe_part(
 	}
 	text_clean(name, sizeof(name), kind, LEVEL_NAMED);
 	text_append(name, sizeof(name), "%s%s", kind[0] != '\0' ? " " : "", noun);
-	text_append(out, size, " %s have %s %s%s.", part->in_all ? "The runs" : "Some runs",
+	const char *all = strstr(out, "The runs have a") != NULL ? "The runs also" : "The runs";
+	text_append(out, size, " %s have %s %s%s.", part->in_all ? all : "Some runs",
 		strchr("aeio", name[0]) != NULL ? "an" : "a", name, details);
 }
 

@@ -7,6 +7,7 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define STYLES ((size_t)2 * PLOT_COLOURS)
 #define SHARING_MAX 3
@@ -19,11 +20,11 @@ static const char *const protocols[PLOT_COLOURS][SHARING_MAX] = {
 	{"hotstuff", "exchange"},
 	{"tendermint", "approximate", "mahi-mahi"},
 	{"jolteon", "eventual", "sailfish"},
-	{"central", "simplex"},
+	{"central", "chained-hotstuff"},
 	{"qbft", "tusk", "gasper"},
-	{"bullshark", "authority", "monadbft"},
-	[PALETTE_GREY + 1] = {"mysticeti", "streamlet", "sampled"},
-	{"nakamoto", "chained-hotstuff"},
+	{"bullshark", "authority", "sampled"},
+	[PALETTE_GREY + 1] = {"mysticeti", "monadbft", "streamlet"},
+	{"nakamoto", "simplex"},
 };
 
 int palette_key(const struct frame *frame, const struct study_panel *panel)
@@ -50,8 +51,9 @@ static size_t take_free(bool taken[STYLES], size_t *next)
 	return (*next)++;
 }
 
-/* Gives a protocol its own colour if it is free, in the order of the table's columns, and otherwise the first free one. */
-static void place_protocols(const struct frame *frame, struct factor *factor, bool taken[STYLES])
+/* Gives a protocol its own colour if it is free, in the order of the table's columns, and otherwise the first free one.
+ * `setting` has its name. False: no value is a listed protocol, and nothing has changed. */
+static bool place_protocols(const struct frame *frame, struct factor *factor, const char *setting, bool taken[STYLES])
 {
 	size_t colours[STYLES], next = 0;
 	assert(factor->n_places <= STYLES);
@@ -62,11 +64,14 @@ static void place_protocols(const struct frame *frame, struct factor *factor, bo
 		const size_t colour = i % PLOT_COLOURS;
 		const char *owner = protocols[colour][i / PLOT_COLOURS];
 		for (size_t place = 0; place < factor->n_places && owner != NULL && !taken[colour]; place++) {
-			if (strcmp(settings_get(frame->settings, factor->place_points[place], "protocol.kind"), owner) == 0) {
+			if (strcasecmp(settings_get(frame->settings, factor->place_points[place], setting), owner) == 0) {
 				colours[place] = colour;
 				taken[colour] = true;
 			}
 		}
+	}
+	if (memchr(taken, true, STYLES) == NULL) {
+		return false;
 	}
 	for (size_t place = 0; place < factor->n_places; place++) {
 		colours[place] = colours[place] != SIZE_MAX ? colours[place] : take_free(taken, &next);
@@ -74,6 +79,7 @@ static void place_protocols(const struct frame *frame, struct factor *factor, bo
 	for (size_t level = 0; level < factor->n_levels; level++) {
 		factor->places[level] = colours[factor->places[level]];
 	}
+	return true;
 }
 
 /* Gives the key's values the next free colours. */
@@ -93,18 +99,19 @@ void palette_place(struct frame *frame, const char *first)
 {
 	struct study_panel *panels = memory_zeroed(STUDY_PANELS_MAX, sizeof(*panels));
 	const size_t n = first == NULL ? frame_panels(frame, panels) : 0;
-	bool placed[FACTORS_MAX] = {false}, taken[STYLES] = {false}, shares_figure = false;
+	bool placed[FACTORS_MAX] = {false}, taken[STYLES] = {false};
 	frame_place_levels(frame, first);
-	const int protocol = first == NULL ? frame_factor(frame, "protocol") : -1;
-	if (protocol >= 0 && frame->factors[protocol].n_places < STYLES) {
-		place_protocols(frame, &frame->factors[protocol], taken);
-		placed[protocol] = true;
-	}
-	for (size_t i = 0; i < n; i++) {
-		shares_figure |= palette_key(frame, &panels[i]) == protocol;
-	}
-	if (!shares_figure) {
-		memset(taken, 0, sizeof(taken));
+	static const char *const naming[][2] = {{"protocol", "protocol.kind"}, {"case", "label.case"}};
+	for (size_t k = 0; k < 2 && first == NULL; k++) {
+		const int f = frame_factor(frame, naming[k][0]);
+		bool own[STYLES] = {false};
+		if (f < 0 || frame->factors[f].n_places >= STYLES) {
+			continue;
+		}
+		placed[f] = place_protocols(frame, &frame->factors[f], naming[k][1], own);
+		for (size_t i = 0; i < n * STYLES; i++) { /* other panels must avoid these colours */
+			taken[i % STYLES] |= own[i % STYLES] && palette_key(frame, &panels[i / STYLES]) == f;
+		}
 	}
 	for (size_t next = 0;;) {
 		int f = -1; /* short lists get the first colours, which differ most */

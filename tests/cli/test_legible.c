@@ -14,6 +14,10 @@ TEST(a_protocol_has_its_colour_in_every_file)
 		"sweep: {protocol: [raft, pbft], network.latency.value: [1 ms, 2 ms, 3 ms]}\nnetwork: {latency: 1 ms}\n");
 	expect(RUN PLOT "--kind line" STYLES, 0, "2 1\n");
 	expect(PLOT "--kind line --colours raft" STYLES, 0, "1 2\n");
+	expect("$SYNOD run s.yaml -q -o c.h5 --set 'sweep={network.latency.value: [1 ms, 2 ms, 3 ms]}' "
+		   "--set 'zip={case: [mine, Raft, PBFT], protocol: [qbft, raft, pbft]}' >/dev/null && "
+		   "$SYNOD plot c.h5 -o f.svg --kind line --by case" STYLES,
+		0, "3 2 1\n");
 	/* Tusk yields its colour to QBFT, also where a condition leaves QBFT out. */
 	expect(
 		"sed -i 's/raft, pbft/tusk, hotstuff, qbft, raft/' s.yaml && " RUN PLOT "--kind line" STYLES, 0, "1 4 8 2\n");
