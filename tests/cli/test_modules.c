@@ -319,7 +319,7 @@ TEST(a_module_builds_from_a_checkout)
 	expect("export PKG_CONFIG_PATH=$BUILD/meson-uninstalled; flags=$(pkg-config --cflags synod); "
 		   "cat $(find $DESTDIR -name '*.h') | grep '^#include \"' | cc -E $flags -x c - >all.i && "
 		   "echo 'SYNOD_MODULE(.name = \"mine\", .attacks = {&attack_fang});' | cat example/fang.c - >mine.c && " CC
-		   "mine.c -o mine.so && $SYNOD list my-fang --module mine.so",
+		   "mine.c -o mine.so && $INSTALLED list my-fang --module mine.so",
 		0, "my-fang: sends");
 }
 
