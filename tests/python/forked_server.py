@@ -16,7 +16,7 @@ import synod.serve
 
 SCRIPT = """#!/bin/sh
 model=$(realpath "$2")
-cd "$(dirname "$0")" && mkfifo $$.in $$.out || exit 1
+cd "$(dirname "$0")" && rm -f $$.in $$.out && mkfifo $$.in $$.out || exit 1
 echo "$$ $SYNOD_REPORTS $model $OLDPWD" >requests
 cat $$.out &
 exec cat >$$.in
