@@ -90,11 +90,9 @@ static void judge(const struct model *model, struct tally *tally)
 
 static struct study *open_sweep(const char *sweep, size_t n_replications)
 {
-	char text[400];
-	snprintf(text, sizeof(text),
+	return study_open(
 		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 1}\nreplications: %zu\nsweep: %s\n",
 		n_replications, sweep);
-	return study_open(text);
 }
 
 #define SIZES "validators: [4, 16, 64, 128, 256]"
