@@ -25,6 +25,7 @@ zip:
     - {kind: regions, matrix: internet, jitter: {kind: exponential, mean: 5 ms}, place: [sa, ap, jp, au, na, eu]}
 sweep:
   protocol: [raft, pbft, tendermint, hotstuff]
+kpi: {within: 1 s}
 record: [decisions]
 claims:
   - says: Between cloud regions, Raft, PBFT and Tendermint answer at least 99 % of the requests within a second.

@@ -31,6 +31,7 @@ zip:
     - [{kind: partition, groups: [[0, 7]], from: 10 s, until: 20 s}]
     - [{kind: partition, groups: [[0, 1, 2]], from: 10 s, until: 20 s}]
     - [{kind: partition, groups: [[0, 1, 2, 3]], until: 25 s}]
+kpi: {within: 1 s}
 record: [series]
 claims:
   - says: Under `eventual`, both sides of a partition answer all requests of `kv` within a second.
