@@ -190,15 +190,15 @@ const struct note_declaration declared_notes[] = {
 	ON_RUN("remark", NORMAL, NULL, "{sentence}"),
 	ON_RUN("no-room", HIGH, "", "the run has further notes, for which there is no room"),
 
-	/* Sweeps: defaults that decide a result. Their records also have the word `key=KEY`. */
+	/* Sweeps: defaults that decide a result. Their records also have a word `key=KEY:KPI,KPI,` for each default. */
 	ON_SWEEP("default-wait", HIGH, NULL,
 		"{share} of the latency waited for the default `{key}` ({value}): with {other}, the mean latency is "
-		"{after} instead of {before} in run {run}"),
+		"{after} instead of {before} in run {run}{others}"),
 	ON_SWEEP("default-decides", HIGH, NULL,
-		"the default `{key}` ({value}) decides {kpis}: with {other}, {kpi} is {after} instead of {before} in run {run}"),
+		"the default `{key}` ({value}) decides {kpis}: with {other}, {kpi} is {after} instead of {before} in run {run}{others}"),
 	ON_SWEEP("default-suspected", NORMAL, NULL,
 		"the default `{key}` ({value}) may decide the results, since {share} {deed}. No run was repeated to confirm this, "
-		"but `synod effect SCENARIO --defaults` tests the conclusions"),
+		"but `synod effect SCENARIO --defaults` tests the conclusions{others}"),
 
 	/* Sweeps: values that are missing, or mean something else than they seem to. */
 	ON_SWEEP("short-attack", NORMAL, "mae rmse corruption_rate",

@@ -25,12 +25,11 @@ static void name_defaults(struct claim *claim, const struct frame *frame, const 
 	char kpi[64] = "", key[sizeof(((struct acted_key *)NULL)->key)];
 	size_t n_named = 0;
 	sscanf(claim->that, " %63[^ <>=!]", kpi);
-	for (; *records != '\0'; records += strspn(records, "\n")) {
-		const struct note_phrase record = note_phrase("%.*s", (int)strcspn(records, "\n"), records);
-		records += strcspn(records, "\n");
-		const char *word = strstr(record.text, " key=");
-		const bool concerns = words_have(record.text, kpi) || words_have(record.text, "verdict");
-		if (word != NULL && concerns && sscanf(word, " key=%95s", key) == 1 && has_acted(claim, frame, key)) {
+	for (const char *word = records; (word = strstr(word, " key=")) != NULL; word++) {
+		char kpis[NOTE_BYTES] = ",";
+		const bool concerns = sscanf(word, " key=%95[^:]:%1000s", key, kpis + 1) == 2 &&
+			(strstr(kpis, PHRASE(",%s,", kpi)) != NULL || strstr(kpis, ",verdict,") != NULL);
+		if (concerns && has_acted(claim, frame, key)) {
 			text_append(claim->numbers, sizeof(claim->numbers), "%s `%s`",
 				n_named++ == 0 ? " It may rest on the default" : " or", key);
 		}

@@ -296,30 +296,42 @@ static double range_of(const struct pivot_cell *cell)
 	return range.most - range.least;
 }
 
-/* How far the rerun would move the point's mean, relative to the larger value; 0: not far. Its run has met the default more
- * than the others, which would move by less. */
+/* Could chance or the rerun's own value have moved the KPI? */
+static bool is_artefact(
+	const struct summary *summary, const struct suspect *suspect, const struct rerun *rerun, size_t at)
+{
+	const struct kpi *kpi = summary->kpis->kpis[at];
+	if (rerun->side == DEFAULT_FAR) { /* it serves only to show the saved traffic */
+		return kpi->sort == SORT_TIME || is_outcome(kpi);
+	}
+	/* Another timer reorders events, which changes an outcome as another seed does. */
+	const bool is_speed = kpi->sort == SORT_TIME || kpi->importance == KPI_COST || kpi->importance == KPI_SERVICE;
+	return is_timer(suspect) && !is_speed &&
+		fabs(rerun->kpis[at] - summary->runs[suspect->run].values[at]) <=
+		range_of(summary_cell(summary, suspect->point));
+}
+
+/* How much the rerun would improve the point's mean, relative to the larger value; 0: not much. A worse value only shows that
+ * the other setting is bad, and not that the default explains the result. */
 static double move_of(
 	const struct summary *summary, const struct suspect *suspect, const struct rerun *rerun, size_t at)
 {
 	const struct kpi *kpi = summary->kpis->kpis[at];
 	const double before = summary->runs[suspect->run].values[at], after = rerun->kpis[at];
 	if (!isfinite(before) || !isfinite(after)) {
-		return isfinite(before) != isfinite(after) && rerun->side != DEFAULT_FAR ? LARGE_MOVE : 0;
+		return isfinite(after) && rerun->side != DEFAULT_FAR ? LARGE_MOVE : 0;
 	}
 	summary_measure(summary, at);
-	const double stored = summary_cell(summary, suspect->point)->estimate.mean,
-				 mean = isfinite(stored) ? stored : before;
+	if ((!kpi->neither_is_better && (after > before) != kpi->more_is_better) ||
+		is_artefact(summary, suspect, rerun, at)) {
+		return 0;
+	}
+	const double stored = summary_cell(summary, suspect->point)->estimate.mean;
+	const double mean = isfinite(stored) ? stored : before;
 	double step = (after - before) * suspect->scale;
-	if (strcmp(suspect->acted.deed, DEED_DISCARDED) ==
-		0) { /* the worst run may improve by chance, but hardly beyond the mean */
+	/* The worst run may improve by chance, but hardly beyond the mean. */
+	if (strcmp(suspect->acted.deed, DEED_DISCARDED) == 0) {
 		step = step * (after - mean) > 0 ? copysign(fmin(fabs(step), fabs(after - mean)), step) : 0;
-	}
-	const bool is_speed = kpi->sort == SORT_TIME || kpi->importance == KPI_COST || kpi->importance == KPI_SERVICE;
-	if (is_timer(suspect) && !is_speed && fabs(after - before) <= range_of(summary_cell(summary, suspect->point))) {
-		return 0; /* another timer reorders events, which changes an outcome as another seed does */
-	}
-	if (rerun->side == DEFAULT_FAR && (step > 0 || kpi->sort == SORT_TIME || is_outcome(kpi))) {
-		return 0; /* so far a value only shows the saved traffic, and whatever else it does is its own fault */
 	}
 	const double move = fabs(step) / fmax(fabs(mean), fabs(mean + step));
 	if (kpi->sort == SORT_SHARE && (fabs(step) < SMALL_SHARE || fabs(step) >= LARGE_SHARE)) {
@@ -348,8 +360,8 @@ static struct deciding_default judge(
 			result.moved.kpis[at] = kpi;
 		}
 	}
-	result.moves_verdict = rerun != NULL && rerun->side != DEFAULT_FAR &&
-		rerun->verdict != summary->runs[suspect->run].verdict;
+	result.moves_verdict = rerun != NULL && rerun->verdict == VERDICT_COMPLETED &&
+		summary->runs[suspect->run].verdict != VERDICT_COMPLETED;
 	return result;
 }
 
@@ -367,7 +379,9 @@ static bool is_found(const struct deciding_defaults *found, const char *key)
  * since it may be so short that it always finds something to send. NULL: there is no such rerun. */
 static const struct rerun *try_suspect(struct search *search, const struct suspect *suspect, size_t attempt)
 {
-	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
+	const struct kpi_list *kpis = search->summary->kpis;
+	const int own = kpi_find(kpis, suspect->acted.deed);
+	const bool waits = own >= 0 ? kpis->kpis[own]->sort == SORT_TIME : strcmp(suspect->acted.deed, DEED_WAITED) == 0;
 	if (is_found(search->found, suspect->acted.key)) {
 		return NULL;
 	}
@@ -410,6 +424,10 @@ void deciding_defaults_find(const struct summary *summary, struct deciding_defau
 	search->found = found;
 	found->n = 0;
 	summary_find_columns(summary, &search->kpis);
+	const size_t decided = (size_t)kpi_find(summary->kpis, "decided");
+	if (summary->chosen.n == 0 && !summary_columns_have(&search->kpis, decided)) {
+		search->kpis.kpis[search->kpis.n++] = decided; /* the verdict's column tells of items without a value */
+	}
 	for (size_t point = 0; point < summary->n_points; point++) {
 		find_suspects(search, point);
 	}

@@ -21,7 +21,7 @@ struct deciding_default {
 	struct suspect suspect;
 	const struct rerun *rerun;    /* NULL: no run could be repeated, but the suspect's share is large */
 	struct summary_columns moved; /* the KPIs that it decides, the one that moves most first */
-	bool moves_verdict;
+	bool moves_verdict;           /* the rerun completes, and its run did not */
 };
 
 struct rerun {

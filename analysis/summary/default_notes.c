@@ -1,4 +1,4 @@
-/* Puts the defaults that decide a KPI into words, with one note for each. */
+/* Puts the defaults that decide a KPI into words, in one note. */
 #include "deciding_defaults.h"
 #include "summary_runs.h"
 
@@ -14,10 +14,11 @@ static bool is_marked(const struct summary *summary, size_t point, const struct 
 	return ((const bool *)context)[point];
 }
 
-/* Marks the points that leave the key to synod, and at which it acts at least half as much as at the suspect's own. */
-static bool *points_like(const struct summary *summary, const struct suspect *suspect)
+/* Marks the points that leave the key to synod, and at which it acts at least half as much as at the suspect's own. False: the
+ * table has none of them. */
+static bool mark_points(const struct summary *summary, const struct suspect *suspect, bool *marks)
 {
-	bool *is_like = memory_zeroed(summary->n_points, sizeof(*is_like));
+	bool is_shown = false;
 	for (size_t point = 0; point < summary->n_points; point++) {
 		const struct run_values *runs = &summary->runs[point * summary->n_replications];
 		double excess = 0;
@@ -25,10 +26,12 @@ static bool *points_like(const struct summary *summary, const struct suspect *su
 			excess += runs[i].present ? acted_key_share(runs[i].acted_keys, &suspect->acted) - suspect->acted.share / 2
 									  : 0;
 		}
-		is_like[point] = (excess > 0 || point == suspect->point) &&
-			scenario_leaves_auto(summary->file, point, suspect->acted.key);
+		if ((excess > 0 || point == suspect->point) && !summary_omits(summary, point) &&
+			scenario_leaves_auto(summary->file, point, suspect->acted.key)) {
+			marks[point] = is_shown = true;
+		}
 	}
-	return is_like;
+	return is_shown;
 }
 
 static struct note_phrase value_words(const struct kpi *kpi, double value)
@@ -55,7 +58,9 @@ static struct summary_columns shown_of(const struct summary *summary, const stru
 {
 	struct summary_columns shown = {0};
 	for (size_t i = 0; i < found->moved.n; i++) {
-		if (summary->shown == NULL || summary_columns_have(summary->shown, found->moved.kpis[i])) {
+		const bool is_in_verdict = strcmp(summary->kpis->kpis[found->moved.kpis[i]]->name, "decided") == 0 &&
+			summary_cell(summary, found->suspect.point)->undecided > 0;
+		if (summary->shown == NULL || is_in_verdict || summary_columns_have(summary->shown, found->moved.kpis[i])) {
 			shown.kpis[shown.n++] = found->moved.kpis[i];
 		}
 	}
@@ -75,7 +80,8 @@ static double waited_share(const struct summary *summary, const struct deciding_
 	return fmin(suspect->acted.share, saved / (1 - 1. / DEFAULT_FACTOR));
 }
 
-static struct note_record note_of_unconfirmed(const struct deciding_default *found, const char *kpis)
+static struct note_record note_of_unconfirmed(
+	const struct deciding_default *found, const char *kpis, const char *others)
 {
 	static const char *const deeds[][2] = {{DEED_WAITED, "of the latency may have waited for it"},
 		{DEED_SENT, "of the messages or transactions came from its timer"},
@@ -86,60 +92,100 @@ static struct note_record note_of_unconfirmed(const struct deciding_default *fou
 		words = strcmp(deeds[i][0], suspect->acted.deed) == 0 ? deeds[i][1] : words;
 	}
 	return NOTE_ON(kpis, "default-suspected", suspect->acted.key, suspect->values.value,
-		PHRASE("%.0f %%", 100 * suspect->acted.share), words);
+		PHRASE("%.0f %%", 100 * suspect->acted.share), words, others);
 }
 
+/* "`a`", "`a` and `b`" or "`a`, `b` and `c`", for the first few KPIs. */
+static struct note_phrase names_of(const struct summary *summary, const struct summary_columns *shown)
+{
+	struct note_phrase names = {""};
+	for (size_t i = 0; i < shown->n && i < KPIS_NAMED; i++) {
+		const char *joint = i + 1 == shown->n || i + 1 == KPIS_NAMED ? " and " : ", ";
+		text_append(
+			names.text, sizeof(names.text), "%s`%s`", i == 0 ? "" : joint, summary->kpis->kpis[shown->kpis[i]]->name);
+	}
+	return names;
+}
+
+/* `kpis` are those of all defaults in the note, and `others` has a sentence on each further default. */
 static struct note_record note_of(
-	const struct summary *summary, const struct deciding_default *found, const struct summary_columns *shown)
+	const struct summary *summary, const struct deciding_default *found, const char *kpis, const char *others)
 {
 	const struct suspect *suspect = &found->suspect;
-	char kpis[NOTE_BYTES / 2] = "", names[NOTE_BYTES / 2] = "";
-	for (size_t i = 0; i < shown->n; i++) {
-		const char *name = summary->kpis->kpis[shown->kpis[i]]->name;
-		text_append(kpis, sizeof(kpis), "%s%s", i > 0 ? " " : "", name);
-		if (i < KPIS_NAMED) {
-			const bool is_last = i + 1 == shown->n || i + 1 == KPIS_NAMED;
-			text_append(names, sizeof(names), "%s`%s`", i == 0 ? "" : is_last ? " and " : ", ", name);
-		}
-	}
 	if (found->rerun == NULL) {
-		return note_of_unconfirmed(found, kpis);
+		return note_of_unconfirmed(found, kpis, others);
 	}
 	const struct run_values *run = &summary->runs[suspect->run];
 	const char *key = suspect->acted.key, *other = suspect->values.others[found->rerun->side];
+	const struct note_phrase number = note_phrase("%zu", suspect->run);
 	if (found->moves_verdict) {
 		return NOTE_ON(kpis, "default-decides", key, suspect->values.value, "the verdict", other, "it",
-			verdict_name(found->rerun->verdict), verdict_name(run->verdict), PHRASE("%zu", suspect->run));
+			verdict_name(found->rerun->verdict), verdict_name(run->verdict), number.text, others);
 	}
+	const struct summary_columns shown = shown_of(summary, found);
 	const size_t latency = (size_t)kpi_find(summary->kpis, "latency_mean_s");
-	const double waited = summary_columns_have(shown, latency) ? waited_share(summary, found, latency) : 0;
-	const size_t at = waited >= TOLD_SHARE ? latency : shown->kpis[0];
+	const double waited = summary_columns_have(&shown, latency) ? waited_share(summary, found, latency) : 0;
+	const size_t at = waited >= TOLD_SHARE ? latency : shown.kpis[0];
 	const struct kpi *kpi = summary->kpis->kpis[at];
-	const struct note_phrase after = value_words(kpi, found->rerun->kpis[at]),
-							 before = value_words(kpi, run->values[at]);
+	const struct note_phrase after = value_words(kpi, found->rerun->kpis[at]);
+	const struct note_phrase before = value_words(kpi, run->values[at]);
 	if (waited >= TOLD_SHARE) {
 		return NOTE_ON(kpis, "default-wait", PHRASE("%.0f %%", 100 * waited), key, suspect->values.value, other,
-			after.text, before.text, PHRASE("%zu", suspect->run));
+			after.text, before.text, number.text, others);
 	}
-	return NOTE_ON(kpis, "default-decides", key, suspect->values.value, PHRASE("much of %s", names), other,
-		shown->n == 1 ? "it" : PHRASE("`%s`", kpi->name), after.text, before.text, PHRASE("%zu", suspect->run));
+	return NOTE_ON(kpis, "default-decides", key, suspect->values.value,
+		PHRASE("much of %s", names_of(summary, &shown).text), other, shown.n == 1 ? "it" : PHRASE("`%s`", kpi->name),
+		after.text, before.text, number.text, others);
+}
+
+/* The parts of the note that all its defaults contribute to. */
+struct note_parts {
+	char kpis[NOTE_BYTES / 3], keys[NOTE_BYTES / 2], others[NOTE_BYTES / 2];
+};
+
+static void add_words(const struct summary *summary, const struct deciding_default *found,
+	const struct summary_columns *shown, struct note_parts *parts)
+{
+	text_append(parts->keys, sizeof(parts->keys), " key=%s:%s", found->suspect.acted.key,
+		found->moves_verdict ? "verdict," : "");
+	for (size_t i = 0; i < shown->n; i++) {
+		const char *name = summary->kpis->kpis[shown->kpis[i]]->name;
+		text_append(parts->keys, sizeof(parts->keys), "%s,", name);
+		if (!words_have(parts->kpis, name)) {
+			text_append(parts->kpis, sizeof(parts->kpis), "%s%s", parts->kpis[0] == '\0' ? "" : " ", name);
+		}
+	}
 }
 
 void default_notes(const struct summary *summary, struct note_list *notes)
 {
 	struct deciding_defaults found;
 	deciding_defaults_find(summary, &found);
+	const struct deciding_default *first = NULL;
+	struct note_parts parts = {"", "", ""};
+	bool *is_concerned = memory_zeroed(summary->n_points, sizeof(*is_concerned));
 	for (const struct deciding_default *one = found.list; one < found.list + found.n; one++) {
-		const struct summary_columns shown = shown_of(summary, one);
-		bool *is_like = points_like(summary, &one->suspect);
-		if ((shown.n > 0 || one->moves_verdict) && summary_select(summary, is_marked, is_like) > 0) {
-			struct note_record note = note_of(summary, one, &shown);
-			text_append(note.words, sizeof(note.words), "%s key=%s", one->moves_verdict ? " verdict" : "",
-				one->suspect.acted.key);
-			summary_say(summary, note, notes);
+		struct summary_columns shown = shown_of(summary, one);
+		if ((shown.n == 0 && !one->moves_verdict) || !mark_points(summary, &one->suspect, is_concerned)) {
+			continue;
 		}
-		free(is_like);
+		add_words(summary, one, &shown, &parts);
+		shown.n = shown.n > 0 ? 1 : 0;
+		if (first != NULL) {
+			text_append(parts.others, sizeof(parts.others), ". The default `%s` (%s) %s %s", one->suspect.acted.key,
+				one->suspect.values.value, one->rerun == NULL ? "may affect" : "affects",
+				one->moves_verdict       ? "the verdict"
+					: one->rerun == NULL ? "the results"
+										 : names_of(summary, &shown).text);
+		}
+		first = first != NULL ? first : one;
 	}
+	if (first != NULL && summary_select(summary, is_marked, is_concerned) > 0) {
+		struct note_record note = note_of(summary, first, parts.kpis, parts.others);
+		text_append(note.words, sizeof(note.words), "%s", parts.keys);
+		summary_say(summary, note, notes);
+	}
+	free(is_concerned);
 }
 
 void default_caveats(const struct summary *summary, struct claims *claims)

@@ -9,6 +9,7 @@
 
 #include "protocols/questions.h"
 #include "results/acted_keys.h"
+#include "workloads/honest_range.h"
 #include "workloads/rules.h"
 
 #include <math.h>
@@ -126,8 +127,8 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 		enter(ledger, "workload.quorum", DEED_DISCARDED,
 			2 * n_attackers >= quorum && 2 * n_attackers < n ? corrupted : 0);
 	}
-	if (aggregator->uses_faulty) {
-		const struct aggregator_common *common = lab->scenario->aggregator.settings;
+	const struct aggregator_common *common = lab->scenario->aggregator.settings;
+	if (range_rule_reads_faulty(&lab->scenario->aggregator) || (aggregator->uses_faulty && common->before != 0)) {
 		enter(
 			ledger, "aggregator.faulty", DEED_DISCARDED, isnan(corrupted) ? n_attackers > common->n_faulty : corrupted);
 	}

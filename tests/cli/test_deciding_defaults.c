@@ -14,7 +14,7 @@ static void expect_named(const char *options, const char *keys)
 {
 	char command[600], wanted[200];
 	snprintf(command, sizeof(command),
-		"$SYNOD run s.yaml -q %s >said 2>&1 && echo \"<$(sed -n 's/^note: .*the default `\\([a-z_.]*\\)` (.*/\\1/p' said | sort | xargs)>\"",
+		"$SYNOD run s.yaml -q %s >said 2>&1 && echo \"<$(grep -o 'he default `[a-z_.]*` (' said | cut -d '`' -f 2 | sort | xargs)>\"",
 		options);
 	snprintf(wanted, sizeof(wanted), "<%s>", keys);
 	expect(command, 0, wanted);
@@ -27,7 +27,7 @@ TEST(a_run_accounts_for_its_timers)
 		"workload.deadline:waited=98 ");
 	expect("cat said", 0,
 		"note: 100 % of the latency waited for the default `workload.deadline` (2 s): with 500 ms, the mean latency is "
-		"500 ms instead of 2 s in run 0\n");
+		"500 ms instead of 2 s in run 0");
 	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
 	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "98 % of the latency waited");
 }
