@@ -374,7 +374,7 @@ TEST(extends_a_finished_sweep)
 	expect("(ulimit -f 300; $SYNOD run some.yaml -q -o f.h5 " MORE ")", 3, "`ulimit -f`");
 	expect("$SYNOD run some.yaml -q -o f.h5 " MORE " && cmp f.h5 g.h5", 0, "synod: continuing f.h5");
 	/* What holds not all of it is another. */
-	expect("$SYNOD run some.yaml -q -o e.h5", 2, "the finished result of another scenario");
+	expect("$SYNOD run some.yaml -q -o e.h5", 2, "the finished result of a scenario with another");
 	expect("$SYNOD run some.yaml -q -o e.h5 --set replications=4 --set 'sweep={protocol: [none, pbft]}'", 2,
 		"another scenario");
 	expect("$SYNOD run some.yaml -q -o e.h5 " MORE " --set stop.items=31", 2, "another scenario");
@@ -730,7 +730,7 @@ static void goes_on_after(int signal)
 		0, "synod: continuing long.h5");
 	assert_false(exists("long.h5.journal"));
 	expect("cmp long.h5 whole.h5", 0, NULL);
-	expect("$SYNOD run small.yaml -q -o long.h5 --resume", 2, "the finished result of another scenario");
+	expect("$SYNOD run small.yaml -q -o long.h5 --resume", 2, "the finished result of a scenario with another");
 	expect("$SYNOD run long.yaml -q -o long.h5 --resume", 0, "already complete");
 	expect("cmp long.h5 whole.h5", 0, NULL);
 	assert_false(exists("long.h5.journal"));
