@@ -103,10 +103,8 @@ def try_case(case):
         return None, []
     kpis, claims, wrong = [], [], []
     columns = list(rows[0])
-    # The margin of a share is in percentage points, so it must be one that the missing items could exceed.
     shares = [kpi["name"] for kpi in json.loads(study.call("list", "kpis", "--json"))["kpis"] if kpi["unit"] == "share"]
-    missing = mean(runs["broken"], "unserved_rate")
-    points = f"{90 * missing if missing > 0 else 50:.3g} %"
+    missing = mean(runs["broken"], "unserved_rate") if mean(runs["broken"], "unserved_rate") > 0 else 1
     for kpi in columns[columns.index("verdict"):]:
         if not may_be_cut_short(runs, kpi, case[1]):
             continue
@@ -119,6 +117,9 @@ def try_case(case):
         if (broken < quick - .1 * abs(quick) and case[1] != "divergence") or broken <= healthy:
             continue  # the KPI shows the damage, or the finished work does not look good
         kpis.append(kpi)
+        # The margin of a share is in percentage points, so it must be one that the missing items could exceed.
+        at_worst = broken * (1 - missing) + min(sign, 0) * missing
+        points = f"{max(90 * (healthy - at_worst), 1):.3g} %"
         claims += [{"that": f"{kpi} {better}", **SIDES},
                    {"that": f"{kpi} equal", "margin": points if kpi in shares else "99 %", **SIDES},
                    {"that": f"{kpi} {'>' if sign > 0 else '<'} {sign * healthy}", "where": SIDES["where"]}]
