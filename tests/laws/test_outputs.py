@@ -144,7 +144,8 @@ class Outputs:
         if self.sweep.other == DELAY or self.sweep.shards:
             return
         text = self.synod("show", "r.h5", "--latex", "--kpi", self.kpi)
-        head, body = re.findall(r"toprule(.*)midrule\n(.*)\\bottomrule", text, re.DOTALL)[0]
+        parts = re.findall(r"toprule(.*?)midrule\n(.*?)\\bottomrule", text, re.DOTALL)  # a long table has several
+        head, body = parts[0][0], "".join(rows for _, rows in parts)
         points = list(self.runs[self.keys].drop_duplicates().itertuples(index=False))
         for point, row in zip(points, re.findall(r".* \\\\$", body, re.MULTILINE), strict=True):
             numbers = " ".join(re.findall(r"\$(.*?)\$", row)).replace("\\pm", "±")
