@@ -416,6 +416,22 @@ static void confirm(struct search *search)
 	}
 }
 
+static bool concerns_one_kpi(const struct suspect *suspect)
+{
+	const char *deed = suspect->acted.deed;
+	return !is_timer(suspect) && strcmp(deed, DEED_DISCARDED) != 0 && strcmp(deed, DEED_LIMITED) != 0;
+}
+
+/* Confirmed defaults come first, and among them those that change the run rather than one of its measures. */
+static int by_interest(const void *first, const void *second)
+{
+	const struct deciding_default *a = first, *b = second;
+	if ((a->rerun == NULL) != (b->rerun == NULL)) {
+		return a->rerun == NULL ? 1 : -1;
+	}
+	return ORDER(concerns_one_kpi(&a->suspect), concerns_one_kpi(&b->suspect));
+}
+
 void deciding_defaults_find(const struct summary *summary, struct deciding_defaults *found)
 {
 	assert(summary->file != NULL);
@@ -438,6 +454,7 @@ void deciding_defaults_find(const struct summary *summary, struct deciding_defau
 		order_suspects(search);
 		search->budget = budget_of(summary);
 		confirm(search);
+		sort_stable(found->list, found->n, sizeof(*found->list), by_interest);
 	}
 	if (search->models != NULL) {
 		model_cache_destroy(search->models);

@@ -158,8 +158,8 @@ TEST(a_short_lookahead_is_named)
 TEST(the_default_patience_of_requesters_is_named)
 {
 	static const char note[] = "default `workload.patience`";
-	write_file(
-		"s.yaml", "validators: 4\nprotocol: raft\nworkload: {kind: jobs, workers: 2, work: 20 s}\nstop: {items: 20}\n");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: jobs, workers: 2, work: 20 s, due: 999}\nstop: {items: 20}\n");
 	expect_note("", note, true);
 	expect_note("--set workload.patience=10", note, false);
 	expect_note("--set workload.workers=40 --set workload.work=1s", note, false);
