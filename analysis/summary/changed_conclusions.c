@@ -17,11 +17,11 @@ static bool is_listed(const struct acted_defaults *defaults, const char *key)
 	return is;
 }
 
-/* A key that only defines a KPI matters only if this KPI is compared. */
+/* A key that only defines a KPI matters only if this KPI is compared. A quorum and an f also change other KPIs. */
 static bool matters(const struct summary *summary, const struct summary_columns *columns, const char *deed)
 {
 	const int kpi = kpi_find(summary->kpis, deed);
-	return kpi < 0 || summary_columns_have(columns, (size_t)kpi);
+	return kpi < 0 || strcmp(deed, "corruption_rate") == 0 || summary_columns_have(columns, (size_t)kpi);
 }
 
 void summary_acted_defaults(const struct summary *summary, struct acted_defaults *defaults)

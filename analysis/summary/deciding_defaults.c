@@ -305,10 +305,14 @@ static bool is_artefact(
 		return kpi->sort == SORT_TIME || is_outcome(kpi);
 	}
 	/* Another timer reorders events, which changes an outcome as another seed does. */
-	const bool is_speed = kpi->sort == SORT_TIME || kpi->importance == KPI_COST || kpi->importance == KPI_SERVICE;
-	return is_timer(suspect) && !is_speed &&
-		fabs(rerun->kpis[at] - summary->runs[suspect->run].values[at]) <=
-		range_of(summary_cell(summary, suspect->point));
+	if (!is_timer(suspect) || kpi->sort == SORT_TIME || kpi->importance == KPI_COST || kpi->importance == KPI_SERVICE) {
+		return false;
+	}
+	const struct pivot_cell *cell = summary_cell(summary, suspect->point);
+	if (cell->estimate.n < 2 && !cell->identical && is_outcome(kpi)) {
+		return strcmp(suspect->acted.deed, DEED_WAITED) != 0 || suspect->acted.share < UNCONFIRMED_SHARE;
+	}
+	return fabs(rerun->kpis[at] - summary->runs[suspect->run].values[at]) <= range_of(cell);
 }
 
 /* How much the rerun would improve the point's mean, relative to the larger value; 0: not much. A worse value only shows that
@@ -330,7 +334,7 @@ static double move_of(
 	const double mean = isfinite(stored) ? stored : before;
 	double step = (after - before) * suspect->scale;
 	/* The worst run may improve by chance, but hardly beyond the mean. */
-	if (strcmp(suspect->acted.deed, DEED_DISCARDED) == 0) {
+	if (!is_timer(suspect) && is_outcome(kpi)) {
 		step = step * (after - mean) > 0 ? copysign(fmin(fabs(step), fabs(after - mean)), step) : 0;
 	}
 	const double move = fabs(step) / fmax(fabs(mean), fabs(mean + step));

@@ -124,13 +124,17 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 	const int64_t n = lab->world.n_validators, quorum = lab->common->quorum;
 	const double corrupted = n_attackers > 0 ? kpi_of(summary, "corruption_rate") : 0;
 	if (lab->app->predicted && quorum < n) {
-		enter(ledger, "workload.quorum", DEED_DISCARDED,
+		enter(ledger, "workload.quorum", "corruption_rate",
 			2 * n_attackers >= quorum && 2 * n_attackers < n ? corrupted : 0);
 	}
 	const struct aggregator_common *common = lab->scenario->aggregator.settings;
 	if (range_rule_reads_faulty(&lab->scenario->aggregator) || (aggregator->uses_faulty && common->before != 0)) {
-		enter(
-			ledger, "aggregator.faulty", DEED_DISCARDED, isnan(corrupted) ? n_attackers > common->n_faulty : corrupted);
+		if (lab->app->predicted) {
+			enter(ledger, "aggregator.faulty", "corruption_rate", corrupted);
+		} else {
+			enter(ledger, "aggregator.faulty", DEED_DISCARDED,
+				(double)(n_attackers > common->n_faulty ? n_attackers : 0) / (double)n);
+		}
 	}
 }
 
