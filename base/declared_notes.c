@@ -197,7 +197,7 @@ const struct note_declaration declared_notes[] = {
 	ON_SWEEP("default-decides", HIGH, NULL,
 		"the default `{key}` ({value}) decides {kpis}: with {other}, {kpi} is {after} instead of {before} in run {run}{others}"),
 	ON_SWEEP("default-suspected", NORMAL, NULL,
-		"the default `{key}` ({value}) may decide the results, since {share} {deed}. No run was repeated to confirm this, "
+		"the default `{key}` ({value}) may decide the results, since {share} {deed}. No repeated run confirms this, "
 		"but `synod effect SCENARIO --defaults` tests the conclusions{others}"),
 
 	/* Sweeps: values that are missing, or mean something else than they seem to. */

@@ -149,6 +149,15 @@ void note_list_put(struct note_list *list, struct note_record note)
 	note_list_add(list, note.words, note.text);
 }
 
+void note_list_remove(struct note_list *list, size_t at)
+{
+	assert(at < list->n);
+	free(list->all[at].record);
+	free(list->all[at].text);
+	memmove(list->all + at, list->all + at + 1, (list->n - at - 1) * sizeof(*list->all));
+	list->n--;
+}
+
 void note_list_drop(struct note_list *list)
 {
 	assert(list->n > 0);
@@ -156,10 +165,7 @@ void note_list_drop(struct note_list *list)
 	for (struct listed_note *note = list->all; note < end; note++) {
 		least = note_priority_of(note->record) <= note_priority_of(least->record) ? note : least;
 	}
-	free(least->record);
-	free(least->text);
-	memmove(least, least + 1, (size_t)(end - least - 1) * sizeof(*least));
-	list->n--;
+	note_list_remove(list, (size_t)(least - list->all));
 }
 
 void note_list_finish(struct note_list *list)

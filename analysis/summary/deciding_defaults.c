@@ -110,7 +110,7 @@ static bool is_outcome(const struct kpi *kpi)
 static bool can_explain(const char *deed, const struct kpi *kpi)
 {
 	if (strcmp(deed, DEED_DISCARDED) == 0) {
-		return is_outcome(kpi);
+		return is_outcome(kpi) || kpi->sort == SORT_COUNT;
 	}
 	return strcmp(deed, DEED_WAITED) == 0 || strcmp(deed, DEED_SENT) == 0 || strcmp(deed, DEED_LIMITED) == 0 ||
 		strcmp(deed, kpi->name) == 0;
@@ -413,7 +413,9 @@ static void confirm(struct search *search)
 	}
 	for (size_t i = 0; i < search->n_suspects; i++) {
 		const struct suspect *suspect = &search->suspects[i];
-		if (suspect->rank == 0 && !is_cleared[i] && suspect->acted.share >= UNCONFIRMED_SHARE &&
+		/* Work that a time limit has discarded is lost for certain, even if four times the limit is still too short. */
+		const bool is_certain = strcmp(suspect->acted.deed, DEED_DISCARDED) == 0 && !suspect->values.is_count;
+		if (suspect->rank == 0 && (is_certain || !is_cleared[i]) && suspect->acted.share >= UNCONFIRMED_SHARE &&
 			!is_found(found, suspect->acted.key)) {
 			found->list[found->n++] = judge(search, suspect, NULL);
 		}

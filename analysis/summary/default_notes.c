@@ -85,7 +85,7 @@ static struct note_record note_of_unconfirmed(
 {
 	static const char *const deeds[][2] = {{DEED_WAITED, "of the latency may have waited for it"},
 		{DEED_SENT, "of the messages or transactions came from its timer"},
-		{DEED_DISCARDED, "of the honest work may have been lost to it"}};
+		{DEED_DISCARDED, "of the honest work was lost to it"}};
 	const struct suspect *suspect = &found->suspect;
 	const char *words = "of the occasions reached this limit";
 	for (size_t i = 0; i < sizeof(deeds) / sizeof(*deeds); i++) {

@@ -623,6 +623,23 @@ static bool *unclaimed_points(const struct summary *summary, const struct claims
 }
 
 /* The default table keeps the notes of the highest priorities. */
+/* Does the note only explain a speed or a cost that the table lacks? */
+static bool is_beside_table(const struct summary *summary, const char *record)
+{
+	bool concerns_speed = false;
+	for (size_t i = 0; i < summary->kpis->n; i++) {
+		const struct kpi *kpi = summary->kpis->kpis[i];
+		if (words_have(record + strcspn(record, " "), kpi->name)) {
+			if (summary_columns_have(summary->shown, i) ||
+				(kpi->importance != KPI_COST && kpi->importance != KPI_SERVICE)) {
+				return false;
+			}
+			concerns_speed = true;
+		}
+	}
+	return concerns_speed && note_priority_of(record) < NOTE_HIGH;
+}
+
 static void print_notes(const struct summary *summary, bool has_table, bool is_default, FILE *out)
 {
 	struct note_list notes = {0};
@@ -633,6 +650,13 @@ static void print_notes(const struct summary *summary, bool has_table, bool is_d
 		limit_notes(summary->cells->frame, &notes);
 	}
 	summary_notes(summary, &notes);
+	/* Claims say what the author cares about, and their KPIs are in the table. */
+	const bool has_claims = settings_get(summary->settings, 0, "claims.0.that")[0] != '\0';
+	for (size_t i = notes.n; i-- > 0 && is_default && has_claims && summary->shown != NULL;) {
+		if (is_beside_table(summary, notes.all[i].record)) {
+			note_list_remove(&notes, i);
+		}
+	}
 	if (is_default && !summary->is_for_paper && notes.n > NOTES_MAX + 1) {
 		const size_t n_dropped = notes.n - NOTES_MAX;
 		while (notes.n > NOTES_MAX) {

@@ -64,6 +64,7 @@ struct note_list {
  * text has in backticks. Only the first few notes of modules and programs are taken, and a further note says so. */
 void note_list_add(struct note_list *list, const char *record, const char *text);
 void note_list_put(struct note_list *list, struct note_record note);
+void note_list_remove(struct note_list *list, size_t at);
 /* Removes the last note of the lowest priority. */
 void note_list_drop(struct note_list *list);
 void note_list_finish(struct note_list *list);

@@ -107,11 +107,11 @@ static void account_for_limits(struct outside *outside, const struct market *mar
 {
 	const double n_jobs = (double)market->items.n_items * jobs_copies(market->settings);
 	if (market->n_by_state[JOB_EXPIRED] > 0) {
-		outside_bound(outside, "workload.due workload.epoch workload.grace", DEED_LIMITED,
+		outside_bound(outside, "workload.due workload.epoch workload.grace", DEED_DISCARDED,
 			(double)market->n_by_state[JOB_EXPIRED] / n_jobs);
 	}
 	if (market->n_by_state[JOB_CANCELLED] > 0) {
-		outside_bound(outside, "workload.patience workload.epoch", DEED_LIMITED,
+		outside_bound(outside, "workload.patience workload.epoch", DEED_DISCARDED,
 			(double)market->n_by_state[JOB_CANCELLED] / n_jobs);
 	}
 	if (market->observers.n_lags > 0) { /* an event waits half an interval for the next poll, and then for its answer */
