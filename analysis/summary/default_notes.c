@@ -7,7 +7,8 @@
 #include "scenarios/as_data.h"
 
 #define KPIS_NAMED 3
-#define TOLD_SHARE 0.25 /* a smaller estimate of the wait would make the default look harmless */
+#define TYPICAL_SCALE 0.9 /* below it, the quoted run overstates the mean */
+#define TOLD_SHARE 0.25   /* a smaller estimate of the wait would make the default look harmless */
 
 static bool is_marked(const struct summary *summary, size_t point, const struct run_values *unused, const void *context)
 {
@@ -117,7 +118,8 @@ static struct note_record note_of(
 	}
 	const struct run_values *run = &summary->runs[suspect->run];
 	const char *key = suspect->acted.key, *other = suspect->values.others[found->rerun->side];
-	const struct note_phrase number = note_phrase("%zu", suspect->run);
+	const struct note_phrase number = note_phrase(
+		"%zu%s", suspect->run, suspect->scale < TYPICAL_SCALE ? ", in which it acted most" : "");
 	if (found->moves_verdict) {
 		return NOTE_ON(kpis, "default-decides", key, suspect->values.value, "the verdict", other, "it",
 			verdict_name(found->rerun->verdict), verdict_name(run->verdict), number.text, others);
@@ -163,10 +165,12 @@ void default_notes(const struct summary *summary, struct note_list *notes)
 	deciding_defaults_find(summary, &found);
 	const struct deciding_default *first = NULL;
 	struct note_parts parts = {"", "", ""};
-	bool *is_concerned = memory_zeroed(summary->n_points, sizeof(*is_concerned));
+	/* The note begins with the points of its first default. */
+	bool *is_concerned = memory_zeroed(2 * summary->n_points, sizeof(*is_concerned));
 	for (const struct deciding_default *one = found.list; one < found.list + found.n; one++) {
 		struct summary_columns shown = shown_of(summary, one);
-		if ((shown.n == 0 && !one->moves_verdict) || !mark_points(summary, &one->suspect, is_concerned)) {
+		if ((shown.n == 0 && !one->moves_verdict) ||
+			!mark_points(summary, &one->suspect, first == NULL ? is_concerned : is_concerned + summary->n_points)) {
 			continue;
 		}
 		add_words(summary, one, &shown, &parts);
@@ -177,6 +181,9 @@ void default_notes(const struct summary *summary, struct note_list *notes)
 				one->moves_verdict       ? "the verdict"
 					: one->rerun == NULL ? "the results"
 										 : names_of(summary, &shown).text);
+		}
+		if (first != NULL && summary->n_points > 1) {
+			text_append(parts.others, sizeof(parts.others), ", as in run %zu", one->suspect.run);
 		}
 		first = first != NULL ? first : one;
 	}

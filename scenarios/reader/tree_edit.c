@@ -169,6 +169,25 @@ static void advise_whole_list(const struct change *change, int n_above, const ch
 												 : "...");
 }
 
+/* `word` begins `path`, and names no entry of the list `old`. `rest` follows it. */
+static void refuse_entry(
+	const struct change *change, const struct tree *old, const char *path, const char *word, const char *rest)
+{
+	const int n_above = path > change->path ? (int)(path - change->path) - 1 : 0;
+	diagnostics_error(change->diagnostics, change->place, "`%s` does not exist: `%.*s` is a list of length %zu",
+		excerpt(change->path).text, n_above, change->path, old->n);
+	if (!*rest && list_index(word, SIZE_MAX) == old->n) {
+		diagnostics_note(change->diagnostics,
+			"single entries cannot be added: set the whole list, as in --set %.*s=[...]", n_above, change->path);
+	} else if (list_index(word, SIZE_MAX) == old->n) {
+		advise_whole_list(change, n_above, rest);
+	} else if (old->n > 0 && !is_number(word)) {
+		diagnostics_note(change->diagnostics, "its first entry has `%.*s.0.%s`", n_above, change->path, path);
+	} else if (old->n > 1) {
+		diagnostics_note(change->diagnostics, "its entries are numbered 0 to %zu", old->n - 1);
+	}
+}
+
 /* Returns `old` (NULL: no value yet) with the change at `path`. The part of change->path before `path` has
  * been handled. */
 static struct tree *with(const struct change *change, const struct tree *old, const char *path)
@@ -199,19 +218,7 @@ static struct tree *with(const struct change *change, const struct tree *old, co
 			rest = path;
 		}
 		if (i == SIZE_MAX) {
-			diagnostics_error(change->diagnostics, change->place, "`%s` does not exist: `%.*s` is a list of length %zu",
-				excerpt(change->path).text, n_above, change->path, old->n);
-			if (!*rest && list_index(word, SIZE_MAX) == old->n) {
-				diagnostics_note(change->diagnostics,
-					"single entries cannot be added: set the whole list, as in --set %.*s=[...]", n_above,
-					change->path);
-			} else if (list_index(word, SIZE_MAX) == old->n) {
-				advise_whole_list(change, n_above, rest);
-			} else if (old->n > 0 && !is_number(word)) {
-				diagnostics_note(change->diagnostics, "its first entry has `%.*s.0.%s`", n_above, change->path, path);
-			} else if (old->n > 1) {
-				diagnostics_note(change->diagnostics, "its entries are numbered 0 to %zu", old->n - 1);
-			}
+			refuse_entry(change, old, path, word, rest);
 			return NULL;
 		}
 		struct tree *value = with(change, old->values[i], rest);

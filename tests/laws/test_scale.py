@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """The law of scale: a result does not depend on the unit of time, unless a default does, and then the output names it.
 
-Each case multiplies all stated times of a random scenario by 100 or by 0.01. If a KPI of both tables then misses its scaled
-value by a quarter, scaling the defaults that the two outputs name must remove half of the miss, in 95 % of such cases.
+Each case multiplies all stated times of a random scenario by 100 or by 0.01. If a KPI of both tables then misses its
+scaled value by a quarter, scaling the defaults that the outputs name must remove half of the miss, in 95 % of the cases.
 And 80 % of the defaults that a note calls decisive must move a KPI of the table by a tenth when they are changed.
 
 Usage: test_scale.py [N [FIRST]]. $SYNOD is the program. With fewer than 200 cases, the bounds allow for chance."""
