@@ -9,8 +9,10 @@
 #include "base/text_wrap.h"
 #include "scenarios/as_data.h"
 #include "scenarios/default_keys.h"
+#include "scenarios/study.h"
 #include "summary/changed_conclusions.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -111,7 +113,8 @@ static struct trial prepare(const struct scenario_file *file, const char *key, e
 /* The key with "at 2 s instead of 500 ms", or with the rule if the points differ. */
 static void describe(const struct trial *trial, char out[LINE_BYTES])
 {
-	static const char *const rules[2][DEFAULT_SIDES] = {{"at a quarter of its default", "at four times its default"},
+	static const char *const rules[2][DEFAULT_SIDES] = {
+		{"at a quarter of its default", "at up to four times its default"},
 		{"one below its default", "one above its default"}};
 	if (trial->varies) {
 		snprintf(out, LINE_BYTES, "`%s` %s", trial->key, rules[trial->values.is_count][trial->side]);
@@ -185,6 +188,15 @@ static int examine(struct study *study)
 		complain(
 			"the scenario has one point and no claims, so it has no conclusion to test: add `sweep` or `claims`, or "
 			"read the notes of `synod run`, which name the defaults that decide its KPIs");
+		return EXIT_USAGE;
+	}
+	if (isinf(scenario_bytes_to_read(file))) {
+		complain(
+			"the scenario reads its data from a pipe, but the study must read them many times: save them in a file");
+		return EXIT_USAGE;
+	}
+	if (scenario_is_sampled(file) && !scenario_has_claims(file)) {
+		complain("the points of a sample differ in all keys at once, so they have no rankings to test: add `claims`");
 		return EXIT_USAGE;
 	}
 	puts("The study runs once to find the defaults that act, and then up to twice for each of them.");

@@ -99,6 +99,10 @@ static void say_gap(const struct comparison *comparison, size_t version, struct 
 	const struct gap gap = gap_of(pivot, comparison->a, comparison->b);
 	const char *order = gap.mean > 0 ? "lower" : "higher";
 	char a[32], b[32];
+	if (isnan(pivot->cells[comparison->a].estimate.mean + pivot->cells[comparison->b].estimate.mean)) {
+		text_append(out, CHANGED_ORDER_BYTES, "not comparable (one of them has no value)");
+		return;
+	}
 	text_append(out, CHANGED_ORDER_BYTES, "%s (%s against %s%s%s)", gap.is_clear ? order : "not clearly different",
 		digits_words(pivot->cells[comparison->a].estimate.mean * quantity.scale, a),
 		digits_words(pivot->cells[comparison->b].estimate.mean * quantity.scale, b),

@@ -4,6 +4,7 @@
 #include "summary_runs.h"
 
 #include "analysis/changed_orders.h"
+#include "attacks/attack.h"
 #include "scenarios/default_keys.h"
 
 #include <assert.h>
@@ -24,23 +25,50 @@ static bool matters(const struct summary *summary, const struct summary_columns 
 	return kpi < 0 || strcmp(deed, "corruption_rate") == 0 || summary_columns_have(columns, (size_t)kpi);
 }
 
+static void add(
+	const struct summary *summary, size_t point, const struct acted_key *acted, struct acted_defaults *defaults)
+{
+	struct default_key values;
+	if (!is_listed(defaults, acted->key) &&
+		scenario_default_key(summary->file, point, acted->key, &values) != DEFAULT_NONE) {
+		defaults->list[defaults->n++] = *acted;
+	}
+}
+
+/* The strength of an attack acts whenever the attack does, so no run accounts for it. */
+static void add_strengths(const struct summary *summary, size_t point, struct acted_defaults *defaults)
+{
+	const struct plugin_list *attacks = &scenario_point(summary->file, point)->attacks;
+	for (size_t i = 0; i < attacks->n; i++) {
+		for (const struct param *param = attacks->values[i].plugin->params; param != NULL && param->name != NULL;
+			 param++) {
+			struct acted_key acted = {.deed = DEED_LIMITED};
+			snprintf(acted.key, sizeof(acted.key), "attacks.%zu.%s", i, param->name);
+			const bool is_own = param->offset >= sizeof(struct attack_common) && param->when == NULL;
+			if (is_own && (param->kind == PARAM_REAL || param->kind == PARAM_DURATION)) {
+				add(summary, point, &acted, defaults);
+			}
+		}
+	}
+}
+
 void summary_acted_defaults(const struct summary *summary, struct acted_defaults *defaults)
 {
 	struct summary_columns columns;
 	struct acted_key acted;
-	struct default_key values;
 	summary_open_cells(summary, 0);
 	summary_find_columns(summary, &columns);
 	defaults->n = 0;
 	for (size_t run = 0; run < summary->n_points * summary->n_replications; run++) {
 		for (const char *list = summary->runs[run].acted_keys;
 			 summary->runs[run].present && acted_key_next(&list, &acted);) {
-			if (!is_listed(defaults, acted.key) && matters(summary, &columns, acted.deed) &&
-				scenario_default_key(summary->file, run / summary->n_replications, acted.key, &values) !=
-					DEFAULT_NONE) {
-				defaults->list[defaults->n++] = acted;
+			if (matters(summary, &columns, acted.deed)) {
+				add(summary, run / summary->n_replications, &acted, defaults);
 			}
 		}
+	}
+	for (size_t point = 0; point < summary->n_points; point++) {
+		add_strengths(summary, point, defaults);
 	}
 }
 
@@ -75,7 +103,7 @@ size_t summary_print_changes(const struct summary *before, const struct summary 
 		fprintf(out, "  %zu of the runs could not be executed.\n", n_failed);
 	}
 	/* The points of a search differ from one version to the next, but their limits can be compared. */
-	for (size_t i = 0; i < (before->is_search ? 1 : columns.n); i++) {
+	for (size_t i = 0; i < (before->is_search ? 1 : columns.n) && !before->is_sampled; i++) {
 		const char *kpi = before->is_search ? NULL : before->kpis->kpis[columns.kpis[i]]->name;
 		if (changed_orders(before->cells->frame, after->cells->frame, kpi, text)) {
 			n++;

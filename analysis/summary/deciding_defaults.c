@@ -5,7 +5,9 @@
 
 #include "base/facts.h"
 #include "base/memory.h"
+#include "base/notice.h"
 #include "base/sort_order.h"
+#include "scenarios/parts.h"
 #include "scenarios/population.h"
 #include "workloads/app.h"
 #include "workloads/models.h"
@@ -13,7 +15,6 @@
 
 #include <assert.h>
 #include <stdlib.h>
-#include <sys/stat.h>
 
 #define UNCONFIRMED_SHARE 0.5 /* from this share on, it is named even if no run can be repeated */
 #define STRONG_SHARE 0.15
@@ -25,17 +26,18 @@
 #define LARGE_SHARE 0.08
 
 /* Costs are in events, of which a core executes about ten million in a second. */
-#define BUDGET_SHARE 0.16 /* of the sweep's cost */
-#define SMALL_BUDGET 1e7  /* up to this cost, a sweep with few replications may cost as much as one with ten */
+#define BUDGET_SHARE 0.125 /* of the sweep's cost */
+#define SMALL_BUDGET 1e7   /* up to this cost, a sweep with few replications may cost as much as one with ten */
 #define BUDGET_MAX 1e8
-#define RERUN_GROWTH_MAX 5 /* a rerun ends if it has so many times the events of its run */
+#define RERUN_GROWTH_MAX 5    /* a rerun ends if it has so many times the events of its run */
+#define RERUN_GROWTH_MIN 1.25 /* or already here, if it has used a third of the budget */
 
 struct search {
 	const struct summary *summary;
 	struct summary_columns kpis;
 	struct suspect suspects[SUSPECTS_MAX];
 	size_t n_suspects;
-	double budget;
+	double whole_budget, budget; /* the second is what is left */
 	struct model_cache *models;
 	struct deciding_defaults *found;
 };
@@ -68,14 +70,17 @@ static double cost_of(const struct summary *summary, size_t run)
 /* A variant of the scenario reads the data files again. */
 static double cost_of_reading(const struct scenario_file *file)
 {
-	size_t n;
-	const char *const *paths = scenario_paths(file, &n);
-	double bytes = 0;
-	for (size_t i = 1; i < n; i++) {
-		struct stat status;
-		bytes += stat(paths[i], &status) == 0 ? (double)status.st_size : 0;
+	return scenario_bytes_to_read(file) / 10;
+}
+
+/* Events say little about the time that these parts take. */
+static bool has_unknown_cost(const struct scenario *scenario)
+{
+	bool has = false;
+	for (struct scenario_part part = {0}; !has && part_next(scenario, &part);) {
+		has = part.value.plugin->self != 0 || plugin_declares(&part.value, "tries hundreds of decisions");
 	}
-	return bytes / 10;
+	return has;
 }
 
 static bool has_result(const struct summary *summary, size_t run)
@@ -91,14 +96,23 @@ static double budget_of(const struct summary *summary)
 		total += isfinite(cost) ? cost : 0;
 		n_runs += summary->runs[run].present;
 	}
-	const double of_ten = total * 10 * (double)summary->cells->pivot.n / n_runs;
-	const double small = fmin(of_ten - total, SMALL_BUDGET) + 2 * cost_of_reading(summary->file);
-	return fmin(fmax(BUDGET_SHARE * total, of_ten > total ? fmin(small, SMALL_BUDGET) : 0), BUDGET_MAX);
+	double small = fmin(total * (10 * (double)summary->cells->pivot.n / n_runs - 1), SMALL_BUDGET);
+	for (size_t point = 0; point < summary->n_points && small > total; point++) {
+		small = has_unknown_cost(scenario_point(summary->file, point)) ? total : small;
+	}
+	small = small > 0 ? fmin(small + 2 * cost_of_reading(summary->file), SMALL_BUDGET) : 0;
+	return fmin(fmax(BUDGET_SHARE * total, small), BUDGET_MAX);
 }
 
 static bool is_timer(const struct suspect *suspect)
 {
 	return strcmp(suspect->acted.deed, DEED_WAITED) == 0 || strcmp(suspect->acted.deed, DEED_SENT) == 0;
+}
+
+static bool concerns_one_kpi(const struct suspect *suspect)
+{
+	const char *deed = suspect->acted.deed;
+	return !is_timer(suspect) && strcmp(deed, DEED_DISCARDED) != 0 && strcmp(deed, DEED_LIMITED) != 0;
 }
 
 static bool is_outcome(const struct kpi *kpi)
@@ -214,10 +228,16 @@ static void find_suspects(struct search *search, size_t point)
 	}
 }
 
+/* Traffic matters less than the waits and the work of the items. */
+static double urgency_of(const struct suspect *suspect)
+{
+	return strcmp(suspect->acted.deed, DEED_SENT) == 0 ? suspect->acted.share / 2 : suspect->acted.share;
+}
+
 static int by_rank_and_share(const void *first, const void *second)
 {
 	const struct suspect *a = first, *b = second;
-	return a->rank != b->rank ? ORDER(a->rank, b->rank) : ORDER(b->acted.share, a->acted.share);
+	return a->rank != b->rank ? ORDER(a->rank, b->rank) : ORDER(urgency_of(b), urgency_of(a));
 }
 
 /* The strongest suspect of each key comes before the second of any. */
@@ -240,7 +260,9 @@ static void execute(struct search *search, const struct suspect *suspect, struct
 	if (variant == NULL) {
 		return;
 	}
-	const double n_events = events_of(summary, suspect->run), events_max = RERUN_GROWTH_MAX * n_events + 1000;
+	const double n_events = events_of(summary, suspect->run);
+	const double events_max =
+		fmin(RERUN_GROWTH_MAX * n_events, fmax(RERUN_GROWTH_MIN * n_events, search->whole_budget / 3)) + 1000;
 	struct scenario settings = *scenario_point(variant, 0);
 	settings.stop.events = (int64_t)fmin((double)settings.stop.events, events_max);
 	settings.record.n = 0;
@@ -255,6 +277,10 @@ static void execute(struct search *search, const struct suspect *suspect, struct
 		rerun->has_result = (double)result.events < events_max;
 		rerun->cost += (double)result.events - n_events;
 		rerun->verdict = result.verdict;
+		const struct run_values *run = &summary->runs[suspect->run];
+		rerun->is_damaged = (result.verdict != VERDICT_COMPLETED && result.verdict != run->verdict) ||
+			(result.left.cause != CAUSE_NONE && result.left.cause != run->cause) ||
+			kpi_of(&result, "decided") < (1 - LARGE_MOVE) * run->decided;
 		memcpy(rerun->kpis, result.kpis, sizeof(rerun->kpis));
 	}
 	run_blocks_finish(&blocks);
@@ -301,18 +327,23 @@ static bool is_artefact(
 	const struct summary *summary, const struct suspect *suspect, const struct rerun *rerun, size_t at)
 {
 	const struct kpi *kpi = summary->kpis->kpis[at];
+	const struct run_values *run = &summary->runs[suspect->run];
 	if (rerun->side == DEFAULT_FAR) { /* it serves only to show the saved traffic */
 		return kpi->sort == SORT_TIME || is_outcome(kpi);
 	}
-	/* Another timer reorders events, which changes an outcome as another seed does. */
-	if (!is_timer(suspect) || kpi->sort == SORT_TIME || kpi->importance == KPI_COST || kpi->importance == KPI_SERVICE) {
+	/* Another timer reorders events, which changes a run as another seed does. Only the account's own KPIs need no further proof. */
+	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
+	if (!is_timer(suspect) || (waits ? strcmp(kpi->name, "latency_mean_s") == 0 : kpi->importance == KPI_COST)) {
 		return false;
 	}
 	const struct pivot_cell *cell = summary_cell(summary, suspect->point);
-	if (cell->estimate.n < 2 && !cell->identical && is_outcome(kpi)) {
-		return strcmp(suspect->acted.deed, DEED_WAITED) != 0 || suspect->acted.share < UNCONFIRMED_SHARE;
+	const double move = fabs(rerun->kpis[at] - run->values[at]);
+	if (kpi->sort == SORT_TIME || !is_outcome(kpi)) {
+		return move <= range_of(cell) / 2;
 	}
-	return fabs(rerun->kpis[at] - summary->runs[suspect->run].values[at]) <= range_of(cell);
+	const bool lacks_spread = cell->estimate.n < 2 && !cell->identical;
+	return run->cause == CAUSE_DIVERGED || move <= range_of(cell) ||
+		(lacks_spread && !(waits && suspect->acted.share >= UNCONFIRMED_SHARE));
 }
 
 /* How much the rerun would improve the point's mean, relative to the larger value; 0: not much. A worse value only shows that
@@ -322,6 +353,9 @@ static double move_of(
 {
 	const struct kpi *kpi = summary->kpis->kpis[at];
 	const double before = summary->runs[suspect->run].values[at], after = rerun->kpis[at];
+	if (rerun->is_damaged) {
+		return 0;
+	}
 	if (!isfinite(before) || !isfinite(after)) {
 		return isfinite(after) && rerun->side != DEFAULT_FAR ? LARGE_MOVE : 0;
 	}
@@ -364,7 +398,7 @@ static struct deciding_default judge(
 			result.moved.kpis[at] = kpi;
 		}
 	}
-	result.moves_verdict = rerun != NULL && rerun->verdict == VERDICT_COMPLETED &&
+	result.moves_verdict = rerun != NULL && !rerun->is_damaged && rerun->verdict == VERDICT_COMPLETED &&
 		summary->runs[suspect->run].verdict != VERDICT_COMPLETED;
 	return result;
 }
@@ -378,7 +412,7 @@ static bool is_found(const struct deciding_defaults *found, const char *key)
 	return is;
 }
 
-/* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timer may expire too
+/* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timeout may expire too
  * early or too late, so it is then tried on its other side. At last a timer that sends much gets a far value,
  * since it may be so short that it always finds something to send. NULL: there is no such rerun. */
 static const struct rerun *try_suspect(struct search *search, const struct suspect *suspect, size_t attempt)
@@ -389,7 +423,7 @@ static const struct rerun *try_suspect(struct search *search, const struct suspe
 	if (is_found(search->found, suspect->acted.key)) {
 		return NULL;
 	}
-	if (attempt == 0 || (attempt == 1 && is_timer(suspect))) {
+	if (attempt == 0 || (attempt == 1 && strcmp(suspect->acted.deed, DEED_WAITED) == 0)) {
 		return rerun_of(search, suspect, waits == (attempt == 0) ? DEFAULT_LOWER : DEFAULT_HIGHER);
 	}
 	if (attempt == 2 && suspect->acted.share >= STRONG_SHARE && strcmp(suspect->acted.deed, DEED_SENT) == 0) {
@@ -416,16 +450,10 @@ static void confirm(struct search *search)
 		/* Work that a time limit has discarded is lost for certain, even if four times the limit is still too short. */
 		const bool is_certain = strcmp(suspect->acted.deed, DEED_DISCARDED) == 0 && !suspect->values.is_count;
 		if (suspect->rank == 0 && (is_certain || !is_cleared[i]) && suspect->acted.share >= UNCONFIRMED_SHARE &&
-			!is_found(found, suspect->acted.key)) {
+			(!concerns_one_kpi(suspect) || search->summary->chosen.n > 0) && !is_found(found, suspect->acted.key)) {
 			found->list[found->n++] = judge(search, suspect, NULL);
 		}
 	}
-}
-
-static bool concerns_one_kpi(const struct suspect *suspect)
-{
-	const char *deed = suspect->acted.deed;
-	return !is_timer(suspect) && strcmp(deed, DEED_DISCARDED) != 0 && strcmp(deed, DEED_LIMITED) != 0;
 }
 
 /* Confirmed defaults come first, and among them those that change the run rather than one of its measures. */
@@ -438,13 +466,30 @@ static int by_interest(const void *first, const void *second)
 	return ORDER(concerns_one_kpi(&a->suspect), concerns_one_kpi(&b->suspect));
 }
 
+static bool has_large_share(const struct summary *summary)
+{
+	struct acted_key acted;
+	for (size_t run = 0; run < summary->n_points * summary->n_replications; run++) {
+		for (const char *list = has_result(summary, run) ? summary->runs[run].acted_keys : "";
+			 acted_key_next(&list, &acted);) {
+			if (acted.share >= ACTED_SUSPECT_SHARE) {
+				return true;
+			}
+		}
+	}
+	return false;
+}
+
 void deciding_defaults_find(const struct summary *summary, struct deciding_defaults *found)
 {
 	assert(summary->file != NULL);
+	found->n = 0;
+	if (!has_large_share(summary)) {
+		return;
+	}
 	struct search *search = memory_zeroed(1, sizeof(*search));
 	search->summary = summary;
 	search->found = found;
-	found->n = 0;
 	summary_find_columns(summary, &search->kpis);
 	const size_t decided = (size_t)kpi_find(summary->kpis, "decided");
 	if (summary->chosen.n == 0 && !summary_columns_have(&search->kpis, decided)) {
@@ -458,8 +503,10 @@ void deciding_defaults_find(const struct summary *summary, struct deciding_defau
 			rerun->is_paid = false;
 		}
 		order_suspects(search);
-		search->budget = budget_of(summary);
+		search->budget = search->whole_budget = budget_of(summary);
+		notice_mute_scripts(true);
 		confirm(search);
+		notice_mute_scripts(false);
 		sort_stable(found->list, found->n, sizeof(*found->list), by_interest);
 	}
 	if (search->models != NULL) {

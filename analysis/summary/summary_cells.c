@@ -369,6 +369,11 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 			fprintf(out, "%s%s", n_partial++ > 0 ? ", " : "", summary_kpi_words(summary, columns->kpis[i]));
 		}
 		const bool is_short = pivot_is_too_short_for(pivot, summary->kpis->kpis[columns->kpis[i]]->name);
+		const char *name = pivot->column->name;
+		if (pivot->counts.n_doubtful > 0 && (strcmp(name, "halted") == 0 || strcmp(name, "overloaded") == 0)) {
+			snprintf(texts[i], CAVEATS_BYTES, "This column also counts runs that only ended in a long wait.");
+			continue;
+		}
 		if (!has_doubtful_mean(pivot) && !is_short) {
 			continue;
 		}

@@ -9,6 +9,7 @@
 
 #include "protocols/questions.h"
 #include "results/acted_keys.h"
+#include "scenarios/number_keys.h"
 #include "workloads/honest_range.h"
 #include "workloads/rules.h"
 
@@ -92,6 +93,40 @@ static void enter_timers(struct lab *lab, struct ledger *ledger)
 	}
 }
 
+/* NaN: the scenario lacks the key. */
+static double number_at(const struct lab *lab, const char *path)
+{
+	struct number_key key;
+	return scenario_number_key(lab->scenario, path, &key) ? key.value : (double)NAN;
+}
+
+static void enter_protocol(const struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
+{
+	const double n_instances = kpi_of(summary, "instances");
+	const double room = (double)protocol_traits_of(&lab->scenario->protocol).batch * n_instances;
+	if (room > 0 && 2 * (double)lab->transactions->n >= room) {
+		enter(ledger, PROTOCOL_KEY_BATCH, DEED_LIMITED, (double)lab->transactions->n / room);
+	}
+	if (n_instances > number_at(lab, PROTOCOL_KEY_CHECKPOINTS)) {
+		enter(ledger, PROTOCOL_KEY_CHECKPOINTS, DEED_LIMITED, 0);
+	}
+	if (n_instances > 1 && !isnan(number_at(lab, PROTOCOL_KEY_WINDOW))) {
+		enter(ledger, PROTOCOL_KEY_WINDOW, DEED_LIMITED, 0);
+	}
+	/* A slow leader can stay just below its timeout, which then decides the latency without ever expiring. */
+	const double timeout_s = sim_time_to_s(
+		protocol_patience_of(lab->protocol, lab->scenario->protocol.settings).least_ns);
+	const double latency_s = kpi_of(summary, "latency_mean_s");
+	const struct timer_kind *timer = protocol_timer(lab->protocol, 0);
+	const bool is_disturbed = lab->scenario->attacks.n + lab->scenario->faults.n > 0;
+	if (is_disturbed && timer != NULL && timer->key != NULL && latency_s > timeout_s / 4 && latency_s < 2 * timeout_s) {
+		enter(ledger, timer->key, DEED_WAITED, fmin(latency_s / timeout_s, 1) / 4);
+	}
+	if (kpi_of(summary, "outage_max_s") > 3 * timeout_s && isfinite(number_at(lab, PROTOCOL_KEY_GROWTH))) {
+		enter(ledger, PROTOCOL_KEY_GROWTH, DEED_WAITED, 0.25); /* the outage has room for a second, longer timeout */
+	}
+}
+
 /* The limits that belong to no workload. A key that only defines a KPI has this KPI as its deed. */
 static void enter_limits(const struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
 {
@@ -103,9 +138,18 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 			enter(ledger, definitions[i][0], definitions[i][1], 1 - value);
 		}
 	}
-	const double room = (double)protocol_traits_of(&lab->scenario->protocol).batch * kpi_of(summary, "instances");
-	if (room > 0 && 2 * (double)lab->transactions->n >= room) {
-		enter(ledger, PROTOCOL_KEY_BATCH, DEED_LIMITED, (double)lab->transactions->n / room);
+	if (lab->app->has_clients && lab->common->clients == 1 && lab->scenario->attacks.n > 0 &&
+		summary->left.cause == CAUSE_HALTED) {
+		enter(ledger, "workload.clients", DEED_LIMITED, 0.25); /* an attack on the only client looks like a halt */
+	}
+	for (size_t i = 0; i < lab->scenario->faults.n; i++) {
+		char every[48], lasts[48];
+		snprintf(every, sizeof(every), "faults.%zu.every", i);
+		snprintf(lasts, sizeof(lasts), "faults.%zu.lasts", i);
+		const double up = number_at(lab, every), down = number_at(lab, lasts);
+		if (isfinite(up + down)) {
+			enter(ledger, lasts, DEED_WAITED, down / (up + down));
+		}
 	}
 }
 
@@ -148,6 +192,7 @@ void acted_keys_write(struct lab *lab, struct run_summary *summary)
 	for (const struct bound_key *bound = lab->measure->findings.bound; bound != NULL; bound = bound->next) {
 		enter(&ledger, bound->keys, bound->deed, bound->share);
 	}
+	enter_protocol(lab, summary, &ledger);
 	enter_defences(lab, summary, &ledger);
 	enter_limits(lab, summary, &ledger);
 	for (size_t i = 0; i < ledger.n; i++) {

@@ -6,7 +6,6 @@ This package calls the program `synod`, and reads its result files::
     result = synod.run({"validators": 7, "workload": "requests", "network": {"latency": delays}},
                        sweep={"protocol": ["pbft", "raft"]}, replications=8)
     result.runs  # a pandas DataFrame, with a row for each run
-    result.stats("latency_mean_s", by="protocol")
     result.plot("box", kpi="latency_mean_s").save("latency.pdf")
 
 It has these functions. `help(synod.run)` shows all keywords of one::

@@ -8,14 +8,20 @@
 #include <assert.h>
 #include <math.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
+#define BELOW_SHARE 0.75
 #define SMALL_COUNT 8 /* a quarter of a smaller count would be 0 or 1 */
 
+/* A time gets three digits, as a user would write it. */
 static void spell(const struct param *param, double number, char *out, size_t size)
 {
 	if (param->kind == PARAM_DURATION || param->kind == PARAM_DURATION_RANGE) {
-		duration_print((sim_time)number, out, size);
+		char digits[32];
+		snprintf(digits, sizeof(digits), "%.3g", number);
+		duration_print((sim_time)strtod(digits, NULL), out, size);
 	} else {
 		snprintf(out, size, "%.15g", param->kind == PARAM_REAL ? number : round(number));
 	}
@@ -39,6 +45,21 @@ static void spell_changed(const struct number_key *key, double factor, double st
 	}
 }
 
+/* The factor by which a time can grow while it stays well below its sibling, as a heartbeat must below its election timeout. */
+static double room_of(const struct scenario *point, const char *path, const struct number_key *number)
+{
+	const char *below = number->param->below, *dot = strrchr(path, '.');
+	char other[200];
+	struct number_key bound;
+	if (below == NULL || dot == NULL || number->param->kind != PARAM_DURATION) {
+		return INFINITY;
+	}
+	snprintf(other, sizeof(other), "%.*s.%s", (int)(dot - path), path, below);
+	const bool is_bound = scenario_number_or_range(point, other, &bound) && bound.param->kind != PARAM_INT;
+	return is_bound && number->value < bound.value * BELOW_SHARE ? bound.value * BELOW_SHARE / number->value
+																 : (double)INFINITY;
+}
+
 enum default_kind scenario_default_key(
 	const struct scenario_file *file, size_t point, const char *path, struct default_key *key)
 {
@@ -48,7 +69,7 @@ enum default_kind scenario_default_key(
 		!scenario_leaves_auto(file, point, path)) {
 		return DEFAULT_NONE;
 	}
-	if (number.value == (double)PARAM_AUTO_VALUE) {
+	if (number.value == (double)PARAM_AUTO_VALUE || number.value < -1) {
 		return DEFAULT_RULE;
 	}
 	/* An integer that `auto` derives from the number of validators counts validators. */
@@ -57,7 +78,11 @@ enum default_kind scenario_default_key(
 	spell_changed(&number, 1, 0, key->value);
 	static const double factors[] = {1. / DEFAULT_FACTOR, DEFAULT_FACTOR, DEFAULT_FACTOR * DEFAULT_FACTOR};
 	for (int side = 0; side <= DEFAULT_FAR; side++) {
-		const double factor = factors[side];
+		/* A real number stays in its range, so that a growth of 2 is tried at 1. */
+		const double least = param->kind == PARAM_REAL && number.least > 0 && number.least < number.value
+			? number.least / number.value
+			: 0;
+		const double factor = fmin(fmax(factors[side], least), room_of(scenario_point(file, point), path, &number));
 		if (key->is_count) {
 			spell_changed(&number, 1, side == DEFAULT_LOWER ? -1 : side, key->others[side]);
 		} else if (param->kind == PARAM_REAL && number.most == 1 && number.value > 0.5) {
@@ -79,4 +104,18 @@ struct scenario_file *scenario_off_default(
 	struct scenario_file *variant = scenario_variant(file, point, &(struct scenario_change){path, value}, 1, ignored);
 	diagnostics_destroy(ignored);
 	return variant;
+}
+
+double scenario_bytes_to_read(const struct scenario_file *file)
+{
+	size_t n;
+	const char *const *paths = scenario_paths(file, &n);
+	double bytes = 0;
+	for (size_t i = 1; i < n; i++) {
+		struct stat status;
+		if (stat(paths[i], &status) == 0) {
+			bytes += S_ISREG(status.st_mode) ? (double)status.st_size : (double)INFINITY;
+		}
+	}
+	return bytes;
 }

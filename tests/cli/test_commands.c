@@ -376,8 +376,8 @@ TEST(extends_a_finished_sweep)
 	/* What holds not all of it is another. */
 	expect("$SYNOD run some.yaml -q -o e.h5", 2, "the finished result of a scenario with another");
 	expect("$SYNOD run some.yaml -q -o e.h5 --set replications=4 --set 'sweep={protocol: [none, pbft]}'", 2,
-		"another scenario");
-	expect("$SYNOD run some.yaml -q -o e.h5 " MORE " --set stop.items=31", 2, "another scenario");
+		"a scenario with another");
+	expect("$SYNOD run some.yaml -q -o e.h5 " MORE " --set stop.items=31", 2, "another value of `stop.items`");
 	expect("cmp e.h5 g.h5", 0, NULL);
 }
 

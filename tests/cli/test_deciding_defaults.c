@@ -14,7 +14,7 @@ static void expect_named(const char *options, const char *keys)
 {
 	char command[600], wanted[200];
 	snprintf(command, sizeof(command),
-		"$SYNOD run s.yaml -q %s >said 2>&1 && echo \"<$(grep -o 'he default `[a-z_.]*` (' said | cut -d '`' -f 2 | sort | xargs)>\"",
+		"$SYNOD run s.yaml -q %s >said 2>&1 && echo \"<$(grep -o 'he default `[a-z0-9_.]*` (' said | cut -d '`' -f 2 | sort | xargs)>\"",
 		options);
 	snprintf(wanted, sizeof(wanted), "<%s>", keys);
 	expect(command, 0, wanted);
@@ -71,6 +71,48 @@ TEST(the_messages_of_a_timer_are_named)
 	expect_named("--kpi training_bytes --set workload.compute=1ms", "");
 }
 
+TEST(timers_that_never_expire_or_grow_are_named)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, client_timeout: 100 ms}\nstop: {items: 20}\n"
+		"attacks: [{kind: slow-primary, nodes: [0], delay: 800 ms}]\n");
+	expect_named("--kpi latency_mean_s", "protocol.view_timeout");
+	write_file("s.yaml",
+		"validators: 10\nprotocol: {kind: pbft, view_timeout: 1 s}\nworkload: {kind: requests, client_timeout: 100 ms}\n"
+		"stop: {items: 20}\nfaults: [{kind: crash, nodes: [0, 1, 2], from: 0.2 s}]\n");
+	expect_named("--kpi outage_max_s", "protocol.timeout_growth");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: central\nworkload: {kind: requests, arrivals: 5 /s, client_timeout: 100 ms}\n"
+		"stop: {time: 60 s}\nfaults: [{kind: crash, nodes: [0], every: 10 s}]\n");
+	expect_named("--kpi latency_mean_s", "faults.0.lasts");
+}
+
+TEST(a_repeated_run_that_halts_improves_nothing)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: none\nworkload: {kind: fltrain, rounds: 8}\nnetwork: {latency: 25 ms, loss: 0.05}\n");
+	expect_named("--kpi divergence", "");
+}
+
+TEST(data_from_a_pipe_are_read_once)
+{
+	write_file("d.csv", "truth,a,b,c,d\n1.5,1.4,1.6,1.5,1.7\n2.5,2.4,2.6,2.5,2.7\n3.5,3.4,3.6,3.5,3.7\n");
+	write_file("s.yaml",
+		"validators: 4\nworkload: {kind: readings, data: pipe.csv, quorum: n}\nfaults: [{kind: crash, nodes: [3]}]\n"
+		"sweep: {protocol: [raft, pbft]}\n");
+	expect("mkfifo pipe.csv; timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD run s.yaml -q", 0,
+		"the default `workload.deadline` (2 s) may decide");
+	expect("timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD effect s.yaml --defaults", 2, "from a pipe");
+}
+
+TEST(effect_tries_the_strength_of_an_attack)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: vector\nstop: {items: 10}\nattacks: [{kind: inner-product, count: 1}]\n"
+		"sweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`attacks.0.");
+}
+
 TEST(merged_shards_have_the_notes_of_the_whole_sweep)
 {
 	write_file("s.yaml", waiting);
@@ -105,7 +147,7 @@ TEST(effect_prints_only_changed_conclusions)
 	write_file("s.yaml", waiting);
 	expect("$SYNOD effect s.yaml --defaults -q >said && grep -A3 '^`' said", 0,
 		"`workload.deadline` at 500 ms instead of 2 s:\n  contradicted instead of supported: Cheap.\n");
-	expect("grep -c '^`' said", 0, "1");
+	expect("grep -c '^`workload\\|^`protocol.view_timeout' said", 0, "1");
 	expect("grep -c Chatty said; true", 0, "0");
 	expect("cat said", 0, "lower (0.5 against 0.54 s) instead of not clearly different (2 against 2.04 s)");
 	expect("sed -n '/^No claim or ranking changes/,$p' said", 0, "`workload.deadline` at 8 s instead of 2 s");

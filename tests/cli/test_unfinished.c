@@ -62,7 +62,7 @@ TEST(a_halt_needs_a_silence_beyond_the_timeouts)
 	run(BASE "validators: 3\nprotocol: {kind: raft, election_timeout: [3 s, 4 s]}\nworkload: kv\nstop: {time: 4 s}\n"
 			 "faults: [{kind: crash, nodes: [0], from: 2 s}]\n",
 		"completed, ended in a long wait");
-	expect("$SYNOD show s.h5 --csv | grep -c ',halted,.*,none$'", 0, "10");
+	expect("$SYNOD show s.h5 --csv | grep -c ',halted,.*,none,'", 0, "10");
 	expect("$SYNOD show s.h5", 0, "10 ended in a long wait");
 	claim("that: halted", "undecided", "longer runs may decide it");
 	claim("that: halted = 0", "undecided", NULL);
@@ -91,7 +91,7 @@ TEST(an_overload_needs_a_queue)
 	run(BASE "validators: 3\nprotocol: {kind: raft, batch: 1, window: 1}\nworkload: {kind: kv, arrivals: 100 /s}\n"
 			 "stop: {time: 2 s}\n",
 		"completed, overloaded");
-	expect("$SYNOD show s.h5 --csv | grep -c ',backlog$'", 0, "10");
+	expect("$SYNOD show s.h5 --csv | grep -c ',backlog,'", 0, "10");
 	claim("that: overloaded", "supported", NULL);
 	run(DEAD_SERVER "protocol: central\nsweep: {workload.arrivals: [20 /s]}\n", "halted at");
 	claim("that: overloaded", "undecided", "Runs halted, which is no evidence");

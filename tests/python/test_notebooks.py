@@ -32,7 +32,7 @@ def mistakes():
         (lambda: run(SMALL, validators=[4, 7]), "validators.*list.*sweep"),
         (lambda: run(SMALL, record={"series"}), "cannot contain a set: write a list"),
         (lambda: run(SOURCES), 'scenario is a dict, such as {"workload".*not a DataFrame'),
-        (lambda: run(SMALL, output="r.h5"), "r.h5.*another scenario.*force=True"),
+        (lambda: run(SMALL, output="r.h5"), "r.h5.*scenario with another value.*force=True"),
         (lambda: run(SMALL, protocol={"kind": "external", "command": "true"}), "program.*allow_external=True"),
         (lambda: run(PARCELS, predictor=Ridge), r"is a class: write `Ridge\(\)`"),
         (lambda: run(PARCELS, predictor=StandardScaler()), "lacks `fit` or `predict`: give a regressor"),

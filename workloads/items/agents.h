@@ -139,6 +139,7 @@ struct items_outside {
 	uint64_t n_ties;                 /* of the accepted closings */
 	uint32_t n_audiences;            /* of the adversary */
 	struct range_watch *range;       /* workloads/honest_range.h */
+	uint32_t n_overdue;              /* items that were open at their deadline */
 	struct deadlines *deadlines;     /* NULL: no item has been overdue */
 	unsigned batch_kind;             /* of the commands whose body is a list of reports; 0: there are none */
 };

@@ -256,6 +256,7 @@ void deadline_happens(struct outside *outside, struct items_outside *items, uint
 	if (item_state(items, item)->has_waited && outside_is_settled(outside, item)) {
 		return;
 	}
+	items->n_overdue += !item_state(items, item)->has_waited && !outside_is_settled(outside, item);
 	if (request_closings(outside, items, item, 0, items->n_validators) && items->common->reports == REPORTS_SEALED &&
 		!outside_is_settled(outside, item)) {
 		outside_after(outside, &items_timers[ITEMS_TIMER_DEADLINE], items->common->deadline_ns, item);

@@ -657,7 +657,12 @@ uint64_t items_bytes(const void *state)
 
 void items_report(struct outside *outside, void *state)
 {
-	scores_conclude(outside, ((struct items_outside *)state)->scores, ITEMS_ROC);
+	struct items_outside *items = state;
+	scores_conclude(outside, items->scores, ITEMS_ROC);
+	if (items->n_overdue > 0) { /* such an item may lack reports, but its wait is the stronger suspect */
+		outside_bound(
+			outside, "workload.deadline", DEED_LIMITED, fmin((double)items->n_overdue / items->n_items, 1) / 2.5);
+	}
 	if (outside->exchange != NULL) {
 		exchange_remark(outside->exchange->exchange);
 	}

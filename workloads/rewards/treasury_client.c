@@ -481,8 +481,8 @@ static void on_resume(struct outside *outside, void *state, uint64_t unused)
 
 const struct app_timer treasury_timers[] = {
 	[TIMER_BEGIN] = {{"first transactions", NULL}, on_begin, is_running}, /* expires at once */
-	[TIMER_EPOCH] = {{"epoch of rewards", "rewards.epoch"}, on_epoch, is_running},
-	[TIMER_RETRY] = {{"retry of a transaction", "submit.retry_delay"}, on_retry, is_running},
+	[TIMER_EPOCH] = {{"epoch of rewards", "rewards.epoch rewards.epochs rewards.claim_epochs"}, on_epoch, is_running},
+	[TIMER_RETRY] = {{"retry of a transaction", "submit.retry_delay submit.retries"}, on_retry, is_running},
 	[TIMER_CONFIRM] = {{"confirmation overdue", "submit.confirm_timeout"}, on_confirm, is_unconfirmed},
 	[TIMER_PAUSE] = {{"pause of rewards", "rewards.pause"}, on_pause, is_running},
 	[TIMER_RESUME] = {{"end of the pause", "rewards.pause"}, on_resume, is_running},

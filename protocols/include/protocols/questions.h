@@ -7,6 +7,9 @@
 
 /* Keys that mean the same in all protocols that have them, for messages and their places in the scenario. */
 #define PROTOCOL_KEY_BATCH "protocol.batch"
+#define PROTOCOL_KEY_CHECKPOINTS "protocol.checkpoint_interval"
+#define PROTOCOL_KEY_GROWTH "protocol.timeout_growth"
+#define PROTOCOL_KEY_WINDOW "protocol.window"
 #define PROTOCOL_KEY_LEADER_WAIT "protocol.leader_wait"
 #define PROTOCOL_KEY_SIGNATURES "protocol.signatures"
 #define PROTOCOL_KEY_TENTATIVE "protocol.tentative"

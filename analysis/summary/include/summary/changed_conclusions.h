@@ -12,7 +12,7 @@ struct acted_defaults {
 	size_t n;
 };
 
-/* The keys that acted in some run whose point leaves them to synod, each once. No run may be added afterwards. */
+/* The keys that acted in some run whose point leaves them to synod, and the numbers that set its attacks' strengths, each once. No run may be added afterwards. */
 void summary_acted_defaults(const struct summary *summary, struct acted_defaults *defaults);
 /* Prints indented lines on the claims whose results differ, and on the changed rankings by the KPIs of the long table.
  * Returns their number. Both summaries are of the same scenario file. */

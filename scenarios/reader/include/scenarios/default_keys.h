@@ -13,7 +13,7 @@ enum default_side { DEFAULT_LOWER, DEFAULT_HIGHER, DEFAULT_SIDES, DEFAULT_FAR = 
 /* The values are spelled as in a scenario. */
 struct default_key {
 	char value[DEFAULT_VALUE_BYTES];
-	/* The value divided and multiplied by DEFAULT_FACTOR, or the neighbours of a count; "": outside the key's range. */
+	/* The value divided and multiplied by DEFAULT_FACTOR, or the neighbours of a count; a time grows less if it must stay below another; "": outside the key's range. */
 	char others[DEFAULT_FAR + 1][DEFAULT_VALUE_BYTES];
 	bool is_count;
 };
@@ -28,5 +28,7 @@ enum default_kind scenario_default_key(
 /* The point with one of the key's other values, as a scenario of its own. NULL: that value does not fit its other settings. */
 struct scenario_file *scenario_off_default(
 	const struct scenario_file *file, size_t point, const char *path, const char *value);
+/* The size of the data files that each such scenario reads again. Infinite: one is a pipe, and can be read only once. */
+double scenario_bytes_to_read(const struct scenario_file *file);
 
 #endif
