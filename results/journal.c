@@ -4,6 +4,7 @@
  * When a journal is resumed, all data after the last complete record is dropped, such as a truncated record
  * or zeros after a power failure. Memory holds one offset for each run and the information that the writer
  * needs in advance (numbers of rows, widths of strings). */
+#include "results/other_scenario.h"
 #include "results/show.h"
 
 #include "base/memory.h"
@@ -277,11 +278,29 @@ static bool damaged(const struct journal *journal, struct results_error *error)
 		error, "cannot continue from %s: its header is damaged; start again with --force", journal->path_journal);
 }
 
+/* Says how the scenario differs from that of the description at `journal->end`, which may be missing or damaged. */
+static const char *other_scenario(const struct journal *journal, uint64_t file_bytes, char words[OTHER_SCENARIO_BYTES])
+{
+	uint64_t end = journal->end;
+	char *bytes = read_part(journal->fd, &end, file_bytes);
+	struct arena arena = {0};
+	struct results_header found = {0};
+	struct table_schema schemas[TABLES_MAX] = {0};
+	if (!bytes || !description_read(bytes, end - journal->end - sizeof(struct part_head), &arena, &found, schemas)) {
+		found.settings = NULL;
+	}
+	const char *what = results_other_scenario(&found, &journal->header, words);
+	arena_finish(&arena);
+	free(bytes);
+	return what;
+}
+
 /* Refuses the journal of another sweep. */
 static bool head_matches(const struct journal *journal, const struct journal_head *found,
-	const struct journal_head *wanted, struct results_error *error)
+	const struct journal_head *wanted, uint64_t file_bytes, struct results_error *error)
 {
 	const char *what = NULL;
+	char words[OTHER_SCENARIO_BYTES];
 	if (found->version == 0 || found->version > JOURNAL_WITH_INPUTS) {
 		what = "another version of the journal's format";
 	} else if (found->check != XXH3_64bits(found, offsetof(struct journal_head, check))) {
@@ -297,7 +316,7 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 		}
 		what = "another version of synod or of its modules";
 	} else if (found->hash_scenario != wanted->hash_scenario) {
-		what = "another scenario or other settings";
+		what = other_scenario(journal, file_bytes, words);
 	} else if (found->n_runs != wanted->n_runs) {
 		what = "a sweep with another number of runs";
 	} else if (found->hash_schemas != wanted->hash_schemas) {
@@ -361,7 +380,7 @@ static bool begin(struct journal *journal, bool resume, uint64_t file_bytes, str
 		return write_head(journal, &wanted, error);
 	}
 	/* The same sweep has the same description. Writing it again mends a damaged one. */
-	bool good = head_matches(journal, &found, &wanted, error) && (inputs || damaged(journal, error)) &&
+	bool good = head_matches(journal, &found, &wanted, file_bytes, error) && (inputs || damaged(journal, error)) &&
 		inputs_match(journal, inputs, error) && (write_description(journal) || cannot(journal, "write", error)) &&
 		scan(journal, file_bytes, error) && cut_end(journal, file_bytes, error);
 	free(inputs);

@@ -342,7 +342,8 @@ TEST(gives_no_work_up_silently)
 		"run the same command again to continue");
 	expect(
 		"(ulimit -f 80; $SYNOD run small.yaml -q -o u.h5 --set 'record=[transactions, validators]')", 3, "`ulimit -f`");
-	expect("$SYNOD run small.yaml -q -o u.h5 --set seed=2", 2, "unfinished work of another scenario");
+	expect("$SYNOD run small.yaml -q -o u.h5 --set seed=2", 2, "unfinished work of a scenario with another value of `");
+	expect("$SYNOD run small.yaml -q -o u.h5", 2, "unfinished work of a scenario with another value of `record`");
 	expect("$SYNOD run small.yaml -q -o u.h5 --set 'record=[transactions, validators]'", 0, "continuing u.h5");
 	expect("$SYNOD run small.yaml -q -o v.h5 --set 'record=[transactions, validators]' && cmp u.h5 v.h5", 0, NULL);
 	expect("(ulimit -n 4; $SYNOD run small.yaml -q -o n.h5)", 3, "`ulimit -n`");
@@ -723,8 +724,8 @@ static void goes_on_after(int signal)
 	output_free(&output);
 	assert_false(exists("long.h5"));
 	assert_true(exists("long.h5.journal"));
-	expect("$SYNOD run small.yaml -q -o long.h5 --resume", 2, "another scenario");
-	expect("$SYNOD run small.yaml -q -o long.h5", 2, "unfinished work of another scenario");
+	expect("$SYNOD run small.yaml -q -o long.h5 --resume", 2, "a scenario with another value");
+	expect("$SYNOD run small.yaml -q -o long.h5", 2, "unfinished work of a scenario with another value");
 	expect(signal == SIGINT ? "$SYNOD run long.yaml -q -j 2 -o long.h5"
 							: "$SYNOD run long.yaml -q -j 2 -o long.h5 --resume",
 		0, "synod: continuing long.h5");
