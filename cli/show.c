@@ -35,6 +35,7 @@ static const struct option_spec options[] = {
 	{"--long", NULL, NULL, "with --summary: print the tables of `synod run --long`"},
 	{"--kpi", NULL, "KPI,...", "print the summary with only these KPIs"},
 	{"--latex", NULL, NULL, "print the summary's table for a paper, with a caption, and notes to standard error"},
+	{"--names", NULL, "FILE", "with --latex: names for arms, swept keys and KPIs, as for `synod plot`"},
 	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
 	{"--claims-from", NULL, "FILE.yaml", "test the `claims` of this file instead, and mark them as stated afterwards"},
 	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
@@ -59,6 +60,7 @@ enum {
 	OPTION_LONG,
 	OPTION_KPI,
 	OPTION_LATEX,
+	OPTION_NAMES,
 	OPTION_CLAIMS,
 	OPTION_CLAIMS_FROM,
 	OPTION_REQUIRE_CLAIMS,
@@ -125,6 +127,10 @@ static int show(struct results_file *file, const struct option_values *where, st
 static int show_older_summary(
 	const char *path, struct results_file *results, struct summary_request *request, struct results_error *error)
 {
+	if (request->names != NULL) {
+		snprintf(error->text, sizeof(error->text), "--names needs a finished file of synod 0.6 or later");
+		return 1;
+	}
 	const char *const no_sets[1] = {0};
 	struct diagnostics *diagnostics = diagnostics_create();
 	struct scenario_file *file = scenario_of_result(path, no_sets, 0, diagnostics);
@@ -149,7 +155,7 @@ static int show_summary(
 	const char *path, struct results_file *results, const struct option_values *values, struct results_error *error)
 {
 	struct summary_request request = {values[OPTION_LONG].n > 0 ? SUMMARY_LONG : SUMMARY_TABLE,
-		values[OPTION_KPI].values, .n_kpis = values[OPTION_KPI].n};
+		values[OPTION_KPI].values, .n_kpis = values[OPTION_KPI].n, .names = option_last(&values[OPTION_NAMES])};
 	if (values[OPTION_LATEX].n > 0) {
 		request.form = SUMMARY_LATEX;
 	}
@@ -273,8 +279,12 @@ static int show_claims(const struct option_values *values, const char *path)
 static bool summary_options_fit(const struct option_values *values)
 {
 	const bool is_latex = values[OPTION_LATEX].n > 0;
+	if (values[OPTION_NAMES].n > 0 && !is_latex) {
+		complain("--names needs --latex");
+		return false;
+	}
 	for (size_t i = 0; options[i].name != NULL && (is_latex || values[OPTION_KPI].n > 0); i++) {
-		const bool fits = i == OPTION_SUMMARY || i == OPTION_KPI || i == OPTION_LATEX ||
+		const bool fits = i == OPTION_SUMMARY || i == OPTION_KPI || i == OPTION_LATEX || i == OPTION_NAMES ||
 			(i == OPTION_LONG && !is_latex);
 		if (values[i].n > 0 && !fits) {
 			complain("%s prints the table of `synod run`: leave out %s, or use `synod stats FILE.h5 --kpi KPI`",
@@ -361,10 +371,11 @@ static int run(const struct option_values *values, const char *const *arguments,
 const struct command command_show = {
 	COMMAND("show", 1, 1),
 	.summary = "print the contents of a result file: overview, violations, tables, or one transaction",
-	.usage = "FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]...\n"
-			 "          [--scenario | --summary [--long] | --notes | --settings] [--kpi KPI,...] [--latex]\n"
-			 "          [--claims | --claims-from FILE.yaml] [--require-claims]\n"
-			 "          [--transaction N [--run R]] [--history edn|json|porcupine [--key K] [--run R]]",
+	.usage =
+		"FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]...\n"
+		"          [--scenario | --summary [--long] | --notes | --settings] [--kpi KPI,...] [--latex [--names FILE]]\n"
+		"          [--claims | --claims-from FILE.yaml] [--require-claims]\n"
+		"          [--transaction N [--run R]] [--history edn|json|porcupine [--key K] [--run R]]",
 	.example = "  synod show results/demo.h5\n"
 			   "  synod show results/demo.h5 --csv > runs.csv\n"
 			   "  synod show results/demo.h5 --latex --kpi latency_mean_s,latency_p99_s > table.tex\n"

@@ -36,6 +36,7 @@ static const struct option_spec options[] = {
 	{"--bootstrap", NULL, NULL,
 		"bootstrap intervals (BCa), for values that are far from normal (default: Student's t)"},
 	{"--words", NULL, NULL, "print one sentence for each comparison, ready for a paper"},
+	{"--names", NULL, "FILE", "with --words: names for arms, swept keys and KPIs, as for `synod plot`"},
 	{"--csv", NULL, NULL, "print one line for each comparison, with 17 significant digits"},
 	{"--json", NULL, NULL, "print all numbers as JSON, with 17 significant digits"},
 	{"--latex", NULL, NULL,
@@ -61,6 +62,7 @@ enum {
 	OPTION_FULL,
 	OPTION_BOOTSTRAP,
 	OPTION_WORDS,
+	OPTION_NAMES,
 	OPTION_CSV,
 	OPTION_JSON,
 	OPTION_LATEX,
@@ -145,6 +147,9 @@ static const char *contradiction(const struct option_values *values, bool table,
 	if (values[OPTION_LATEX].n > 0 && n_formats > (values[OPTION_FULL].n > 0)) {
 		return "--latex cannot be used with --words, --csv or --json";
 	}
+	if (values[OPTION_NAMES].n > 0 && values[OPTION_WORDS].n == 0) {
+		return "--names needs --words; `synod show --latex` takes it for a table";
+	}
 	const char *wrong = contradiction_instead(values);
 	if (wrong != NULL) {
 		return wrong;
@@ -199,6 +204,7 @@ static int run(const struct option_values *values, const char *const *arguments,
 		.n_by = values[OPTION_BY].n,
 		.against = option_last(&values[OPTION_AGAINST]),
 		.pair = option_last(&values[OPTION_PAIR]),
+		.names = option_last(&values[OPTION_NAMES]),
 		.instead = instead_of(values),
 		.full = values[OPTION_FULL].n > 0,
 		.bootstrap = values[OPTION_BOOTSTRAP].n > 0,
@@ -267,5 +273,5 @@ const struct command command_stats = {
 			   "  synod stats measured.csv --kpi seconds --by system --words\n"
 			   "  synod stats search.h5 --latex\n",
 	.rare =
-		"--pair|--unpaired|--worst-over|--fit|--survival|--steady|--theory|--bootstrap|--influence|--columns|--form",
+		"--names|--pair|--unpaired|--worst-over|--fit|--survival|--steady|--theory|--bootstrap|--influence|--columns|--form",
 };

@@ -78,13 +78,25 @@ static struct interval share_at(double x, const struct answers *pooled, const st
 	return share;
 }
 
-/* At most MAX_POINTS values, in seconds. */
-static void make_points(struct cdf *cdf, struct curve *curve)
+/* As for `latency_p50_s`, a curve that is flat at 50 % has its median in the middle of that step. NaN: it ends below. */
+static double median_of(const struct answers *answers)
+{
+	for (size_t i = 0; i < answers->n; i++) {
+		if (answers->shares[i] >= .5) {
+			const bool is_flat = answers->shares[i] == .5 && i + 1 < answers->n;
+			return (answers->times[i] + answers->times[i + is_flat]) / 2;
+		}
+	}
+	return NAN;
+}
+
+/* Makes at most MAX_POINTS points, and returns the median. Both are in seconds. */
+static double make_points(struct cdf *cdf, struct curve *curve)
 {
 	const struct sample *samples = curve->samples;
 	size_t n = curve->n_samples, n_own = 0, capacity = 0;
 	if (n == 0) {
-		return;
+		return NAN;
 	}
 	double *numbers = memory_zeroed(4 * n, sizeof(*numbers)), *times = numbers + 2 * n, *shares = times + n;
 	struct answers pooled = answers_of(cdf->curves->job->frame, samples, n, numbers, numbers + n);
@@ -100,14 +112,7 @@ static void make_points(struct cdf *cdf, struct curve *curve)
 		cdf->largest = fmax(cdf->largest, gsl_stats_quantile_from_sorted_data(pooled.times, 1, pooled.n, 0.99));
 		cdf->slowest = fmax(cdf->slowest, pooled.times[pooled.n - 1]);
 	}
-	for (size_t i = 0; i < pooled.n && curve->note[0] == '\0'; i++) {
-		if (pooled.shares[i] >= .5) {
-			struct unit_scale unit = unit_scale_of("s", pooled.times[i], false);
-			char digits[32];
-			snprintf(curve->note, sizeof(curve->note), "%.20s %.4s", digits_words(pooled.times[i] * unit.scale, digits),
-				unit.unit);
-		}
-	}
+	const double median = median_of(&pooled);
 	curve_add(curve, pooled.n > 0 ? pooled.times[0] : -INFINITY, (struct interval){n_own, 0, 0, 0});
 	size_t n_points = pooled.n < MAX_POINTS ? pooled.n : MAX_POINTS;
 	for (size_t k = 1; k <= n_points; k++) {
@@ -118,6 +123,7 @@ static void make_points(struct cdf *cdf, struct curve *curve)
 	}
 	free(own);
 	free(numbers);
+	return median;
 }
 
 /* Once the axis is known: a curve below 100 % continues to the longest wait, or to the end of the axis. */
@@ -143,9 +149,19 @@ static void finish_curve(struct curve *curve, const struct cdf *cdf, double righ
 static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct results_error *error)
 {
 	struct curves *curves = cdf->curves;
+	double *medians = memory_zeroed(curves->n_curves, sizeof(*medians));
 	for (size_t c = 0; c < curves->n_curves; c++) {
-		make_points(cdf, &curves->all[c]);
+		medians[c] = make_points(cdf, &curves->all[c]);
 	}
+	const struct quantity quantity = frame_quantity(curves->job->frame, &latency_column, cdf->largest);
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		char digits[32];
+		if (!isnan(medians[c])) {
+			snprintf(curves->all[c].note, sizeof(curves->all[c].note), "%.20s %.4s",
+				digits_words(medians[c] * quantity.scale, digits), quantity.unit);
+		}
+	}
+	free(medians);
 	for (size_t i = 0; i < curves->n; i++) {
 		cdf->n_censored += curves->samples[i].values[0] != 0 && isfinite(curves->samples[i].x);
 	}
@@ -153,7 +169,6 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 		return job_refuse(error, "no item of the compared runs was answered");
 	}
 	curves_measure(curves);
-	struct quantity quantity = frame_quantity(curves->job->frame, &latency_column, cdf->largest);
 	double range = cdf->largest - cdf->least;
 	range = range > PLOT_EPSILON * cdf->largest ? range : fmax(cdf->largest, 1e-6) * 0.5;
 	double left = cdf->least < 0.3 * cdf->largest ? 0 : fmax(0, cdf->least - 0.08 * range);
@@ -166,7 +181,7 @@ static enum figure_outcome draw_curves(struct cdf *cdf, bool log_x, struct resul
 		finish_curve(&curves->all[i], cdf, right, quantity.scale);
 	}
 	curves_caption(curves, "Curves pool the items of", "the pointwise central 95 % of the single replications' curves");
-	curves_caption_add(curves, " The numbers are the medians.");
+	curves_caption_add(curves, " The numbers are the curves' medians.");
 	if (cdf->warmed_up) {
 		curves_caption_add(curves, " Items of the warm-up are left out.");
 	}

@@ -101,6 +101,8 @@ static void describe_nodes(const struct frame *frame, const struct part_rows *pa
 	const char *nodes = shared_setting(frame, part, "nodes");
 	if (strcmp(nodes, "[]") == 0) {
 		text_append(out, size, " without nodes");
+	} else if (strcmp(nodes, "leader") == 0) {
+		text_append(out, size, " %s the leader", part->name[0] == 'a' ? "by" : "at");
 	} else if (nodes[0] != '\0') {
 		/* This key gives "nodes 0–2", since "attackers 0–2" would read as a count. */
 		if (!level_nodes_words(words, "faults.nodes", nodes)) {

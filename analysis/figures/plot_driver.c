@@ -113,29 +113,56 @@ static int find_kind(const char *name, const struct figure_kind **kind, struct r
 	return refuse_name(error, "kind of figure", name, names, n);
 }
 
-/* A KPI is in the table of runs or in the series. */
-static int check_kpi(struct frame *frame, const char *kpi, struct results_error *error)
+/* Lists the columns that have a value in a table over time, and returns their number. */
+static size_t columns_over_time(const struct frame *frame, const char *table, const char **names, size_t max)
 {
-	const char *names[256];
-	size_t n = frame_kpis(frame, names, 200);
 	const struct table_schema *schema;
 	struct results_error ignored = {{0}};
-	if (results_table(frame->file, TABLE_SERIES, &schema, &ignored) != NULL) {
-		for (size_t i = 0; i < schema->n_columns && n < 256; i++) {
-			const char *name = schema->columns[i].name;
-			if (strcmp(name, "run") != 0 && strcmp(name, "time_s") != 0) {
-				names[n++] = name;
+	const enum table_id id = results_find_table(frame->file, table);
+	const struct block *block = id == TABLE_NONE ? NULL : results_table(frame->file, id, &schema, &ignored);
+	size_t n = 0;
+	for (size_t i = 0; block != NULL && i < schema->n_columns && n < max; i++) {
+		const struct column *column = &schema->columns[i];
+		const bool is_kpi = column->type != COLUMN_STRING && !cell_is_one_of(column->name, "run|time_s|round");
+		for (size_t row = 0; is_kpi && row < block->n_rows; row++) {
+			if (!isnan(block_number(block, schema, row, i))) {
+				names[n++] = column->name;
+				break;
 			}
 		}
 	}
+	return n;
+}
+
+/* The kinds `series` and `rounds` draw the columns of their tables, and the others those of the runs. */
+static int check_kpi(struct frame *frame, const struct figure_kind *only, const char *kpi, struct results_error *error)
+{
+	const char *names[256];
+	const bool is_over_time = only != NULL && cell_is_one_of(only->name, "series|rounds");
+	size_t n = is_over_time ? 0 : frame_kpis(frame, names, 200);
+	if (only == NULL || is_over_time) {
+		n += columns_over_time(frame, is_over_time ? only->name : "series", names + n, 256 - n);
+	}
+	if (is_over_time && n == 0) {
+		return DONE; /* the figure says how to record its table */
+	}
 	for (size_t i = 0; i < n; i++) {
-		if (strcmp(names[i], kpi) == 0 || frame_verdict(kpi) != NULL) {
+		if (strcmp(names[i], kpi) == 0 || (!is_over_time && frame_verdict(kpi) != NULL)) {
 			return DONE;
 		}
 	}
 	if (strchr(kpi, ',') != NULL) {
 		return REFUSAL(
 			error, "--kpi takes one KPI here: draw a figure for each, or list several under `panels` in the scenario");
+	}
+	if (is_over_time) {
+		char all[300] = "";
+		for (size_t i = 0; i < n; i++) {
+			list_append(all, sizeof(all), names[i], i, n);
+		}
+		const bool means_rate = strstr(kpi, "throughput") != NULL && strstr(all, "accepted_per_s") != NULL;
+		return REFUSAL(error, "`%s` cannot draw `%.60s` from this file, but only %s%s", only->name, kpi, all,
+			means_rate ? "; the throughput of a window is `accepted_per_s`" : "");
 	}
 	return refuse_name(error, "KPI", kpi, names, n);
 }
@@ -481,7 +508,7 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 	palette_place(&frame, full.colours);
 	frame_name_late_attacks(&frame);
 	if (status == DONE && full.kpi != NULL) {
-		status = check_kpi(&frame, full.kpi, error);
+		status = check_kpi(&frame, only, full.kpi, error);
 	}
 	if (status == DONE && full.by != NULL) {
 		status = check_key(&frame, full.by, &by, error);
@@ -489,7 +516,7 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 	if (status == DONE) {
 		status = draw_kinds(&full, &frame, by, only, error);
 	}
-	if (status == DONE && full.log != NULL && given_names_print_unused(&names, full.log)) {
+	if (status == DONE && full.log != NULL && given_names_print_unused(&names, "The figures do", full.log)) {
 		frame_print_unnamed(&frame, full.log);
 	}
 	given_names_finish(&names);

@@ -64,13 +64,17 @@ size_t frame_number(const struct frame *frame, const bool *selected, uint32_t bi
 static const char *shown(
 	const struct grouping *grouping, const struct factor *factor, size_t level, char buffer[LABEL_MAX])
 {
+	if (grouping->with_units && factor->given != NULL && factor->given[level] != NULL) {
+		return factor->given[level];
+	}
 	const char *text = grouping->with_units ? factor_written(factor, level, buffer) : factor->levels[level];
 	return text == buffer || grouping->as_written ? text : factor->shown[level];
 }
 
 static const char *key_of(const struct grouping *grouping, size_t f)
 {
-	return grouping->as_written ? grouping->frame->factors[f].key : grouping->frame->factors[f].name;
+	const struct factor *factor = &grouping->frame->factors[f];
+	return factor->renamed ? factor->bare : grouping->as_written ? factor->key : factor->name;
 }
 
 /* Names the key and its levels. Zipped keys are joined by commas: "protocol, aggregator" and "pbft, mean". */
@@ -275,7 +279,11 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 	}
 	const char *text = grouping->levels[level];
 	double number;
-	if ((grouping->key_bits & (grouping->key_bits - 1)) != 0) {
+	size_t own = 0;
+	while (own + 1 < factor->n_levels && strcmp(factor->levels[own], text) != 0) {
+		own++;
+	}
+	if ((grouping->key_bits & (grouping->key_bits - 1)) != 0 || (factor->given != NULL && factor->given[own] != NULL)) {
 		snprintf(out, LEVEL_WORDS_MAX, "%s", grouping->names[level]);
 	} else if (strcmp(text, "on") == 0 || strcmp(text, "off") == 0 || strcmp(text, "auto") == 0) {
 		snprintf(out, LEVEL_WORDS_MAX, "%s %s", factor->bare, text);
@@ -285,14 +293,12 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 		if (counted) { /* "no attackers", "1 attacker" */
 			snprintf(out, LEVEL_WORDS_MAX, "%s %.*s", number == 0 ? "no" : text, (int)(number == 1 ? n - 1 : n),
 				factor->bare);
+		} else if (factor->renamed) {
+			factor_level_label(out, factor, own);
 		} else {
 			level_label(out, factor->key, factor->unit, text);
 		}
 	} else if (!level_nodes_words(out, factor->key, text)) {
-		size_t own = 0;
-		while (own + 1 < factor->n_levels && strcmp(factor->levels[own], text) != 0) {
-			own++;
-		}
 		level_words(out, LEVEL_WORDS_MAX, factor->key, factor->shown, factor->n_levels, own);
 	}
 }

@@ -102,12 +102,13 @@ const char *given_name(struct given_names *names, const char *what)
 	return NULL;
 }
 
-bool given_names_print_unused(const struct given_names *names, FILE *out)
+bool given_names_print_unused(const struct given_names *names, const char *subject, FILE *out)
 {
 	size_t n = 0;
 	for (size_t i = 0; i < names->n; i++) {
 		if (!names->list[i].used) {
-			fprintf(out, "%s`%s`", n++ == 0 ? "The figures do not contain " : ", ", names->list[i].what);
+			fprintf(out, n++ == 0 ? "%s not contain " : "%.0s, ", subject);
+			fprintf(out, "`%s`", names->list[i].what);
 		}
 	}
 	fputs(n > 0 ? ", which --names renames.\n" : "", out);

@@ -1,4 +1,4 @@
-/* The names that a paper uses for arms, swept keys and KPIs, from the file of `synod plot --names`.
+/* The names that a paper uses for arms, swept keys and KPIs, from the file of `--names`.
  *
  * Each line is `WHAT = NAME`, and lines that begin with `#` are comments. WHAT is a KPI, a swept key, one of its values,
  * or KEY=VALUE. */
@@ -24,7 +24,8 @@ bool given_names_read(struct given_names *names, const char *path, struct result
 void given_names_finish(struct given_names *names);
 /* The name of a KPI or key; NULL: it has no other name, or `names` is NULL. */
 const char *given_name(struct given_names *names, const char *what);
-/* Prints the lines that have renamed nothing, since a word may be misspelt. False: there are none. */
-bool given_names_print_unused(const struct given_names *names, FILE *out);
+/* Prints the lines that have renamed nothing, since a word may be misspelt. `subject` is "The figures do".
+ * False: there are none. */
+bool given_names_print_unused(const struct given_names *names, const char *subject, FILE *out);
 
 #endif

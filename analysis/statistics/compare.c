@@ -298,13 +298,18 @@ static bool sweeps_one_point(const struct compare_request *request, const struct
 	return one;
 }
 
-static int print_request(const struct compare_request *request, FILE *out, struct results_error *error)
+static int print_request(
+	const struct compare_request *request, struct given_names *given, FILE *out, struct results_error *error)
 {
 	struct kpi_data data = {.kpi = request->kpi, .request = request};
 	struct frame *frame = &data.frame;
 	int status = open_frame(frame, request, error);
 	if (status != DONE) {
 		return status;
+	}
+	if (given != NULL && !frame_rename(frame, given, error)) {
+		frame_close(frame);
+		return WRONG_REQUEST;
 	}
 	if (request->instead == INSTEAD_STEADY || request->instead == INSTEAD_LIMITS) {
 		status = request->instead == INSTEAD_LIMITS
@@ -365,11 +370,21 @@ static int print_request(const struct compare_request *request, FILE *out, struc
 
 int compare_print(const struct compare_request *request, FILE *out, struct results_error *error)
 {
+	if (request->names != NULL) {
+		struct given_names names = {0};
+		const int status = given_names_read(&names, request->names, error) ? print_request(request, &names, out, error)
+																		   : WRONG_REQUEST;
+		if (status == DONE) {
+			given_names_print_unused(&names, "The output does", stderr);
+		}
+		given_names_finish(&names);
+		return status;
+	}
 	if (request->latex == NULL) {
-		return print_request(request, out, error);
+		return print_request(request, NULL, out, error);
 	}
 	FILE *comments = latex_comments_open(request->latex);
-	int status = print_request(request, comments, error);
+	int status = print_request(request, NULL, comments, error);
 	fclose(comments);
 	return status;
 }

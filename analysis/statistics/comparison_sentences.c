@@ -16,7 +16,7 @@ static struct quantity print_kpi_name(
 	const struct kpi_data *data, const struct comparison *comparison, double largest, FILE *out)
 {
 	const struct part_name name = grouping_part_name(&data->grouping, comparison->a->part);
-	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), largest);
+	struct quantity quantity = frame_quantity(&data->frame, frame_column(&data->frame, data->kpi), largest);
 	const bool is_partial = (data->grouping.pivot.meaning.traits & KPI_OF_ANSWERS) != 0 &&
 		comparison->a->cell->counts.n_partial + comparison->b->cell->counts.n_partial > 0;
 	fprintf(out, "%s%s%s%s", name.text, name.text[0] == '\0' ? "" : ": ", quantity.name,
@@ -49,7 +49,7 @@ static bool is_plural(const char *label)
 /* The content of a sentence about a comparison: an estimate and the p-value of one test. */
 struct finding {
 	const struct interval *difference;
-	bool median;        /* the difference is the median difference; else that of the means */
+	bool median;        /* the difference is that of Hodges and Lehmann; else that of the means */
 	const char *test;   /* with its statistic */
 	double raw_p, p;    /* p is adjusted for all comparisons */
 	const char *effect; /* its name; NULL: none */
@@ -77,6 +77,26 @@ static void end_line(
 	fprintf(out, "%s\n", shares);
 }
 
+/* A difference says little without its baseline. Both means have three digits, or as many as tell them apart. */
+static void print_means(const struct kpi_data *data, const struct comparison *comparison, FILE *out)
+{
+	const double means[] = {comparison->b->cell->estimate.mean, comparison->a->cell->estimate.mean};
+	const double largest = fmax(fabs(means[0]), fabs(means[1])), gap = fabs(means[0] - means[1]);
+	if (!isfinite(gap)) {
+		return;
+	}
+	const struct quantity quantity = frame_quantity(&data->frame, frame_column(&data->frame, data->kpi), largest);
+	const double first = floor(log10(largest * quantity.scale));
+	const double apart = gap > 1e-9 * largest ? first - floor(log10(gap * quantity.scale)) + 1 : 0;
+	const int digits = (int)fmax(fmax(3, apart), first < 15 ? first + 1 : 0);
+	const bool is_rate = strncmp(quantity.unit, "1/", 2) == 0;
+	for (size_t i = 0; i < 2; i++) {
+		fprintf(out, "%s%.*g%s%s", i == 0 ? " The means were " : " and ", digits, means[i] * quantity.scale,
+			quantity.unit[0] == '\0' || is_rate ? "" : " ", quantity.unit + is_rate);
+	}
+	fputs(", respectively.", out);
+}
+
 static bool excludes_0(const struct interval *interval)
 {
 	return interval->low > 0 || interval->high < 0;
@@ -89,7 +109,7 @@ static void print_finding(const struct comparisons *all, const struct comparison
 	const struct interval *difference = finding->difference;
 	struct quantity quantity = print_kpi_name(all->data, comparison, fabs(difference->mean), out);
 	bool supported = finding->p < .05 && excludes_0(difference), lower = difference->mean < 0;
-	const char *what = finding->median ? "median difference" : supported ? "" : "difference";
+	const char *what = finding->median ? "Hodges-Lehmann difference" : supported ? "" : "difference";
 	fprintf(out, " %s %s", is_plural(quantity.name) ? "were" : "was", supported ? "" : "not significantly ");
 	if (difference->mean == 0) {
 		fprintf(out, "different with %s and with %s", second, first);
@@ -129,6 +149,7 @@ static void print_finding(const struct comparisons *all, const struct comparison
 		fprintf(out, "; %s = %.2f", finding->effect, finding->size);
 	}
 	fputs(").", out);
+	print_means(all->data, comparison, out);
 	end_line(all->data, comparison, first, second, out);
 }
 
@@ -149,6 +170,7 @@ static void print_constant(
 	const bool identical = comparison->a->cell->identical && comparison->b->cell->identical;
 	fprintf(out, " (%s: n = 1, no test).",
 		identical ? "all replications are identical" : "each has the same value in all replications");
+	print_means(data, comparison, out);
 	end_line(data, comparison, first, second, out);
 }
 

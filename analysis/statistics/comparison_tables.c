@@ -33,7 +33,7 @@ static void add_comparison(struct stats_table *table, const struct comparison *c
 	table->any_doubt |= comparison_cells(&table->rows, table->comparisons, comparison, 0);
 	text[0] = '\0';
 	if (comparison->shift.mean * comparison->difference.mean < 0 && !table->full) {
-		text_append(text, sizeof(text), "median difference %.5g", comparison->shift.mean);
+		text_append(text, sizeof(text), "Hodges-Lehmann difference %.5g", comparison->shift.mean);
 	}
 	if (comparison->n_undefined > 0) {
 		text_append(text, sizeof(text), "%s%zu %s undefined", text[0] == '\0' ? "" : ", ", comparison->n_undefined,

@@ -105,7 +105,7 @@ static void print_words(const struct kpi_data *data, const struct line *line, st
 {
 	const struct fit *fit = &line->fit;
 	const struct part_name name = grouping_part_name(&data->grouping, line->part);
-	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), 1);
+	struct quantity quantity = frame_quantity(&data->frame, frame_column(&data->frame, data->kpi), 1);
 	fprintf(out, "%s%s%s ", name.text, name.text[0] == '\0' ? "" : ": ", quantity.name);
 	if (line->n < 3) {
 		fprintf(out,

@@ -291,3 +291,32 @@ void paper_key_value(const struct frame *frame, const char *key, size_t row, cha
 	assert(at >= 0);
 	factor_level(out, PAPER_WORDS_BYTES, &frame->factors[at], frame->factors[at].of_row[row], VALUE_CHARACTERS);
 }
+
+struct given_names *paper_names_open(struct frame *frame, const char *path, char error[256])
+{
+	struct given_names *names = memory_zeroed(1, sizeof(*names));
+	struct results_error why = {{0}};
+	if (given_names_read(names, path, &why) && frame_rename(frame, names, &why)) {
+		return names;
+	}
+	snprintf(error, 256, "%.255s", why.text);
+	paper_names_close(names, NULL);
+	return NULL;
+}
+
+void paper_names_close(struct given_names *names, FILE *log)
+{
+	if (names == NULL) {
+		return;
+	}
+	if (log != NULL) {
+		given_names_print_unused(names, "The output does", log);
+	}
+	given_names_finish(names);
+	free(names);
+}
+
+const char *paper_kpi_name(const struct frame *frame, const char *kpi)
+{
+	return given_name(frame->given, kpi);
+}

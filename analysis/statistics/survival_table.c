@@ -123,7 +123,7 @@ static void print_words(
 	const struct test *test = &all->log_rank;
 	char p[24], median[32];
 	const struct part_name name = grouping_part_name(&data->grouping, part);
-	struct quantity quantity = quantity_describe(frame_column(&data->frame, data->kpi), 1);
+	struct quantity quantity = frame_quantity(&data->frame, frame_column(&data->frame, data->kpi), 1);
 	fprintf(out, "%s%s%s: ", name.text, name.text[0] == '\0' ? "" : ": ", quantity.name);
 	for (size_t i = 0; i < all->n; i++) {
 		const struct curve *curve = &all->curves[i];

@@ -161,12 +161,27 @@ static bool has_limit(const struct summary *summary, size_t point, const struct 
 		(limit->bottleneck != BOTTLENECK_DELAYS || run->limit.batch == limit->batch);
 }
 
+/* Has one of these runs clients in several regions? */
+static bool has_distant_clients(const struct summary *summary, const size_t *runs, size_t n)
+{
+	bool has = false;
+	for (size_t i = 0; i < n && !has; i++) {
+		const struct scenario *scenario = scenario_point(summary->file, runs[i] / summary->n_replications);
+		const struct workload_common *workload = scenario->workload.settings;
+		has = plugin_declares(&scenario->network.latency, "places validators in regions") && workload->clients > 1;
+	}
+	return has;
+}
+
 static void note_limit(const struct summary *summary, const struct run_limit *limit, struct note_list *notes)
 {
 	const char *why = words[limit->bottleneck].why;
 	const size_t n = summary_select(summary, has_limit, limit), *noted = summary->cells->noted;
 	if (n == 0) {
 		return;
+	}
+	if (limit->bottleneck == BOTTLENECK_CLIENTS && has_distant_clients(summary, noted, n)) {
+		why = "each waits for its answer, so near clients send more, and weigh more in the latency";
 	}
 	size_t busiest = noted[0];
 	for (size_t i = 1; i < n; i++) {

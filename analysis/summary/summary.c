@@ -199,14 +199,17 @@ static int percent_decimals(double mean, double half, int decimals)
 	return decimals;
 }
 
-/* "1.234 ±0.012": the mean over replications and the half-width of its 95 % t interval. For shares: "0.80
- * [0.31, 0.97]". */
-static void format_cell(const struct pivot_cell *cell, const struct display *display, char text[64])
+/* Is the mean printed without an interval? A paper gives the bound of a share that is 0 or 1 in all runs. */
+static bool is_exact(const struct summary *summary, const struct pivot_cell *cell)
 {
-	const struct interval estimate = cell->shown;
-	double scale = display->scale, mean = estimate.mean * scale;
-	double low = estimate.low * scale, high = estimate.high * scale, half = (high - low) / 2;
-	bool exact = estimate.n < 2 || cell->constant || isnan(low);
+	const bool has_bound = summary->is_for_paper && cell->kind != INTERVAL_T;
+	return cell->shown.n < 2 || isnan(cell->shown.low) || (cell->constant && !has_bound);
+}
+
+static int cell_decimals(const struct pivot_cell *cell, const struct display *display, bool exact)
+{
+	const double scale = display->scale, mean = cell->shown.mean * scale;
+	const double half = (cell->shown.high * scale - cell->shown.low * scale) / 2;
 	bool whole = fabs(mean - round(mean)) <= 1e-12 * fabs(mean); /* except for the rounding errors of sums */
 	int decimals = exact && whole ? 0 : decimals_of(mean, display->decimals);
 	if (!exact && half > 0) {
@@ -215,9 +218,42 @@ static void format_cell(const struct pivot_cell *cell, const struct display *dis
 	if (display->is_percent && decimals >= 0) {
 		decimals = exact ? percent_decimals(mean, 1, decimals) : percent_decimals(mean, half, half < 10 ? 1 : 0);
 	}
-	if (fabs(mean) >= EXPONENT_FROM || half >= EXPONENT_FROM) {
-		decimals = -4;
+	return fabs(mean) >= EXPONENT_FROM || half >= EXPONENT_FROM ? -4 : decimals;
+}
+
+/* The decimals that a cell needs in a paper, where an exact value does without final zeros. */
+static int needed_decimals(const struct pivot_cell *cell, const struct display *display, bool exact)
+{
+	int decimals = cell_decimals(cell, display, exact);
+	double units = round(cell->shown.mean * display->scale * pow(10, decimals));
+	while (exact && decimals > 0 && fmod(units, 10) == 0) {
+		units /= 10;
+		decimals--;
 	}
+	return decimals;
+}
+
+/* A column of a paper has the `most` decimals that one of its cells needs. Against false precision, a mean with an
+ * interval gains at most one decimal, and an exact value is padded to at most six digits. */
+static int paper_decimals(const struct pivot_cell *cell, const struct display *display, bool exact, int most)
+{
+	const int own = needed_decimals(cell, display, exact);
+	const double limit = exact ? 5 - floor(log10(fabs(cell->shown.mean * display->scale))) : own + 1;
+	return own < 0 ? own : (int)fmax(own, fmin(most, limit));
+}
+
+/* "1.234 ±0.012": the mean over replications and the half-width of its 95 % t interval. For shares: "0.80
+ * [0.31, 0.97]". `most` is that of paper_decimals. */
+static void format_cell(
+	const struct summary *summary, size_t point, const struct display *display, int most, char text[64])
+{
+	const struct pivot_cell *cell = summary_cell(summary, point);
+	const struct interval estimate = cell->shown;
+	const double scale = display->scale, mean = estimate.mean * scale;
+	const double low = estimate.low * scale, high = estimate.high * scale, half = (high - low) / 2;
+	const bool exact = is_exact(summary, cell);
+	const int decimals = summary->is_for_paper ? paper_decimals(cell, display, exact, most)
+											   : cell_decimals(cell, display, exact);
 	const int digits = abs(decimals);
 	if (estimate.n == 0) {
 		snprintf(text, 64, "-");
@@ -455,8 +491,14 @@ static struct text_table table_of_points(const struct summary *summary, struct p
 		summary_measure(summary, columns->kpis[i]);
 		const struct display display = summary_display(summary, columns->kpis[i]);
 		text_table_column(&table, TEXT_NUMBER, display.heading);
+		int most = 0;
+		for (size_t row = 0; row < plan->n_rows && summary->is_for_paper; row++) {
+			const struct pivot_cell *cell = summary_cell(summary, plan->points[row]);
+			most = cell->shown.n == 0 ? most
+									  : (int)fmax(most, needed_decimals(cell, &display, is_exact(summary, cell)));
+		}
 		for (size_t row = 0; row < plan->n_rows; row++) {
-			format_cell(summary_cell(summary, plan->points[row]), &display, texts[row * columns->n + i]);
+			format_cell(summary, plan->points[row], &display, most, texts[row * columns->n + i]);
 		}
 	}
 	plan->any_share = false;

@@ -1,6 +1,7 @@
 /* Collects the runs of a summary for a pivot, from which the table and the JSON take their means, counts and caveats. */
 #include "summary_runs.h"
 
+#include "analysis/paper_table.h"
 #include "analysis/short_runs.h"
 #include "base/memory.h"
 #include "scenarios/as_data.h"
@@ -265,9 +266,14 @@ bool summary_print_stored(struct results_file *results, struct summary_request *
 	}
 	const bool fits = summary->n_points > 0 && summary->n_points <= STORED_POINTS_MAX &&
 		make_cells(summary, schema, rows);
-	if (fits && summary_columns_read(&summary->chosen, &list, request)) {
+	struct given_names *names = fits && request->names != NULL
+		? paper_names_open(summary->cells->frame, request->names, request->error)
+		: NULL;
+	const bool prints = fits && request->error[0] == '\0' && summary_columns_read(&summary->chosen, &list, request);
+	if (prints) {
 		summary_print(summary, request->form, out);
 	}
+	paper_names_close(names, prints ? stderr : NULL);
 	summary_destroy(summary);
 	return fits;
 }
@@ -288,6 +294,10 @@ static bool is_hyphenated(const char *label, const char *name)
 const char *summary_kpi_words(const struct summary *summary, size_t at)
 {
 	const char *name = summary->kpis->kpis[at]->name, *label = frame_column(summary->cells->frame, name)->label;
+	const char *given = paper_kpi_name(summary->cells->frame, name);
+	if (given != NULL) {
+		return given;
+	}
 	if (label == NULL || label[0] == '\0') {
 		return name;
 	}

@@ -3,6 +3,7 @@
 
 #include "analysis/paper_table.h"
 #include "base/memory.h"
+#include "workloads/workload.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -62,6 +63,34 @@ static void explain_cells(const struct summary *summary, const struct text_table
 	}
 }
 
+static double tolerance_at(const struct summary *summary, size_t point)
+{
+	if (summary->file == NULL) {
+		return strtod(settings_get(summary->settings, point, "workload.tolerance"), NULL);
+	}
+	const struct workload_common *workload = scenario_point(summary->file, point)->workload.settings;
+	return workload->tolerance;
+}
+
+/* Readers cannot guess the threshold of a corrupted decision. */
+static void define_corruption(const struct summary *summary, const struct summary_columns *columns, FILE *out)
+{
+	const int at = kpi_find(summary->kpis, "corruption_rate");
+	if (at < 0 || !summary_columns_have(columns, (size_t)at)) {
+		return;
+	}
+	double tolerance = tolerance_at(summary, 0);
+	for (size_t p = 1; p < summary->n_points; p++) {
+		tolerance = tolerance_at(summary, p) == tolerance ? tolerance : 0;
+	}
+	if (tolerance > 0) {
+		fprintf(out, "A decision counts as corrupted only if it is wrong by more than %g %% of the true value.\n",
+			100 * tolerance);
+	} else {
+		fputs("A corrupted decision is wrong by more than the workload tolerates.\n", out);
+	}
+}
+
 static void describe_replications(const struct summary *summary, FILE *out)
 {
 	const struct replication_counts counts = summary_count_replications(summary);
@@ -116,6 +145,7 @@ void summary_print_paper(const struct summary *summary, struct text_table *table
 	describe_replications(summary, words);
 	fclose(words);
 	words = must(open_memstream(&notes, &n_bytes));
+	define_corruption(summary, columns, words);
 	explain_cells(summary, table, words);
 	fputs(remarks, words);
 	summary_print_caveats(summary, columns, true, words);

@@ -340,7 +340,7 @@ TEST(test_sentences)
 	const struct sheet of_pairs = {20, 3, columns, texts};
 	/* wilcox.test(c(-(1:9), 100), conf.int = TRUE): the interval contains 0. */
 	expect(NULL, 0, BY("x", "arm", .sheet = &of_pairs, .pair = "seed", .format = COMPARE_WORDS),
-		"x was not significantly lower with new than with old (median difference -4.5, 95 % CI ",
+		"x was not significantly lower with new than with old (Hodges-Lehmann difference -4.5, 95 % CI ",
 		"; the mean is 5.5 higher; rank-biserial r = ");
 	/* The same of six pairs each among three arms: no p can come below .05, and no difference is claimed. */
 	static const char *const few[] = {"a", "0", "1", "a", "1", "2", "a", "2", "3", "a", "3", "4", "a", "4", "5", "b",
@@ -403,7 +403,7 @@ TEST(test_interval_is_not_corrected)
 	const struct sheet of_three = {24, 3, columns, texts};
 	/* psignrank(2, 8) * 2 * 3 = 0.070 */
 	expect(NULL, 0, BY(columns[2], "arm", .sheet = &of_three, .pair = "seed", .format = COMPARE_WORDS),
-		"time without faults was not significantly higher with b than with a (median difference 4.25, 95 % CI 1 to ",
+		"time without faults was not significantly higher with b than with a (Hodges-Lehmann difference 4.25, 95 % CI 1 to ",
 		"p = 0.070 after Holm's correction; the interval is not corrected; ");
 }
 

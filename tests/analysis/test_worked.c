@@ -36,7 +36,7 @@ static const char conclusions[] =
 	" never always partly beyond rises falls grew fell changed well rejects reject needs nothing cannot all any far hide short"
 	" queue condition verdict completed unsafe stalled unanswered answered exclude biased together zip depends detectable tell"
 	" random crash crashes others exponent slope factor intercept logarithms points point ms kg share percentage and or"
-	" Holm Welch Wilcoxon Mann McNemar Fisher Friedman Cochran Kruskal ANOVA Tukey Wilson BCa Newcombe logit Student NaN"
+	" Holm Hodges Welch Wilcoxon Mann McNemar Fisher Friedman Cochran Kruskal ANOVA Tukey Wilson BCa Newcombe logit Student NaN"
 	" averaged Points Dotted only Latencies Costs Runs With logscale protocol raft pbft paxos hotstuff honest lying case mae ";
 
 struct list {

@@ -111,6 +111,62 @@ TEST(a_table_for_a_paper_explains_its_marks_and_continues_on_further_pages)
 		0, "A stalled run stopped making progress.");
 }
 
+TEST(a_table_for_a_paper_bounds_shares_of_0_and_has_even_decimals)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: dimweight\nstop: {items: 3}\nreplications: 5\n"
+		"network: {latency: {kind: exponential, mean: 1 ms}}\n");
+	/* 1 - 0.05^(1/5) = 0.45, and Wilson's bound is 0.43. */
+	expect("$SYNOD run s.yaml -q --latex --kpi corruption_rate,unsafe -o c0.h5 >t.tex; cat t.tex", 0,
+		"$0$ & $\\;[0, 45]$ & $0$ & $\\;[0, 43]$");
+	expect("$SYNOD show c0.h5 --latex --kpi corruption_rate,unsafe | cmp - t.tex && cat t.tex", 0,
+		"corrupted only if it is wrong by more than 10 \\% of the true value");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 3}\nsweep: {network.latency: [2 ms, 2.5 ms]}\n");
+	expect("$SYNOD run s.yaml -q --latex --kpi latency_mean_s | grep -o '[$].*[$]' | xargs", 0, "$10.0$ $12.5$\n");
+}
+
+/* Two clients, of which one is far from the leader, so that half of the latencies are short. */
+#define TWO_REGIONS \
+	"validators: 3\nnetwork: {latency: {kind: regions, matrix: aws}}\nstop: {items: 20}\nprotocol: raft\n" \
+	"record: [decisions, series]\nseries: {window: 100 ms}\n"
+
+TEST(the_legend_of_the_latencies_has_the_median_of_the_table)
+{
+	write_file(
+		"s.yaml", TWO_REGIONS "workload: {kind: requests, clients: 2, arrivals: {kind: regular, rate: 10 /s}}\n");
+	expect("$SYNOD run s.yaml -q -o m.h5 --kpi latency_p50_s", 0, " 98\n"); /* between 66 and 130 ms */
+	expect("$SYNOD plot m.h5 --kind latency-cdf -o m.svg && cat m.svg", 0, ">98 ms<");
+	expect("$SYNOD plot m.h5 --kind series --kpi throughput_per_s -o m.svg", 2, "of a window is `accepted_per_s`");
+	expect("$SYNOD plot m.h5 --kind series --kpi mae -o m.svg 2>&1 | grep -c 'only.*mae'", 1, "0\n");
+	expect("$SYNOD plot m.h5 --kind box --kpi accepted_per_s -o m.svg", 2, "unknown KPI");
+}
+
+TEST(the_note_on_closed_loops_says_that_near_clients_weigh_more)
+{
+	write_file("s.yaml", TWO_REGIONS "workload: {kind: requests, clients: 2}\n");
+	expect_run("", "near clients send more", NULL);
+	expect_run("--set workload.clients=1", "the clients limit", "near clients");
+}
+
+TEST(tables_sentences_and_captions_use_the_words_of_a_paper)
+{
+	write_file("s.yaml",
+		"validators: 4\nworkload: requests\nstop: {items: 3}\nnetwork: {latency: 10 ms}\nreplications: 2\n"
+		"faults: [{kind: crash, nodes: leader, from: 9 s}]\nsweep: {protocol: [raft, pbft]}\n");
+	write_file("names.txt", "pbft = PBFT\nraft = Raft\nprotocol = system\nlatency_mean_s = delay\ntusk = Tusk\n");
+	expect("$SYNOD run s.yaml -q -o n.h5 && $SYNOD show n.h5 --latex --kpi latency_mean_s --names names.txt", 0,
+		"system & delay (ms) \\\\\n\\midrule\nRaft & $40$ \\\\\nPBFT & $50$");
+	expect("$SYNOD stats n.h5 --kpi latency_mean_s --words --names names.txt | xargs", 0,
+		"delay was higher with PBFT than with Raft, by 10 ms (all replications are identical: n = 1, no test). The means "
+		"were 50 ms and 40 ms, respectively.");
+	expect("$SYNOD show n.h5 --latex --names names.txt 2>&1 | grep -c 'does not contain `tusk`'", 0, "1\n");
+	expect("$SYNOD show n.h5 --latex --names absent.txt", 2, "absent.txt");
+	expect("$SYNOD show n.h5 --names names.txt", 2, "--names needs --latex");
+	expect("$SYNOD stats n.h5 --kpi messages --names names.txt", 2, "--names needs --words");
+	expect("$SYNOD plot n.h5 --kind cost --note none -o n.svg 2>&1 | tr '\\n' ' '", 0, "a crash fault at the leader");
+}
+
 TEST(cases_of_shipped_studies_have_the_terms_of_the_field_and_keep_their_stored_names)
 {
 	write_file("s.yaml",

@@ -136,7 +136,7 @@ class Outputs:
                 agree_in_counts("run", " ".join(row for _, row in rows), cell.counts)
 
     def summary_cell(self, output: str, text: str, cell: Cell, scale: float) -> None:
-        bare = self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
+        bare = output != "--latex" and self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
         agree_in_words(output, text, replace(cell, interval=means.NO_INTERVAL) if bare else cell, scale)
 
     def paper(self) -> None:
@@ -217,7 +217,7 @@ class Outputs:
         if found := re.search(rf"(?:, by|difference) ({NUMBER}) ?(ms|µs|percentage)?", sentence):
             by = np.diff(pairs)[:, 0] if len(pairs) else np.diff(runs.groupby("protocol", sort=False).value.mean())
             middle = np.median(np.add.outer(by, by)[np.triu_indices(len(by))]) / 2
-            size = (middle if "median difference" in sentence else by.mean()) * SCALES.get(found[2], 1)
+            size = (middle if "Hodges-Lehmann" in sentence else by.mean()) * SCALES.get(found[2], 1)
             sign = -1 if re.search("lower with .*, by", sentence) else 1
             agree_rounded("--words", [found[1]], [sign * size])
             if "too few for a test" in sentence and self.kpi not in SHARES:

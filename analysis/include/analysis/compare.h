@@ -54,8 +54,9 @@ struct compare_request {
 	const char *const *where; /* n_where conditions KEY=VALUE that select runs */
 	size_t n_where;
 	enum compare_format format;
-	bool full;      /* tables: every test and quantile */
-	bool bootstrap; /* intervals of means and of paired differences by BCa instead of Student's t */
+	const char *names; /* the file of --names, for COMPARE_WORDS; or NULL */
+	bool full;         /* tables: every test and quantile */
+	bool bootstrap;    /* intervals of means and of paired differences by BCa instead of Student's t */
 	/* Other outputs instead of comparisons: */
 	enum compare_instead {
 		INSTEAD_NOTHING,

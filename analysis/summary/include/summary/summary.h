@@ -34,7 +34,8 @@ struct summary_request {
 	enum summary_form form;
 	const char *const *kpis; /* the values of --kpi, each a list with commas */
 	size_t n_kpis;
-	char error[256]; /* names a KPI that the runs lack; otherwise "" */
+	const char *names; /* the file of --names, for summary_print_stored; or NULL */
+	char error[256];   /* names a KPI that the runs lack, or a mistake in `names`; otherwise "" */
 };
 /* Finds the requested KPIs. False: see the request's error. */
 bool summary_columns_read(
