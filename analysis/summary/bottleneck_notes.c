@@ -181,7 +181,7 @@ static void note_limit(const struct summary *summary, const struct run_limit *li
 		return;
 	}
 	if (limit->bottleneck == BOTTLENECK_CLIENTS && has_distant_clients(summary, noted, n)) {
-		why = "each waits for its answer, so near clients send more, and weigh more in the latency";
+		why = "each waits for its answer, so near ones weigh more in the latency";
 	}
 	size_t busiest = noted[0];
 	for (size_t i = 1; i < n; i++) {

@@ -234,11 +234,11 @@ static int needed_decimals(const struct pivot_cell *cell, const struct display *
 }
 
 /* A column of a paper has the `most` decimals that one of its cells needs. Against false precision, a mean with an
- * interval gains at most one decimal, and an exact value is padded to at most six digits. */
+ * interval gains at most one decimal, and an exact value is padded to at most eight digits. */
 static int paper_decimals(const struct pivot_cell *cell, const struct display *display, bool exact, int most)
 {
 	const int own = needed_decimals(cell, display, exact);
-	const double limit = exact ? 5 - floor(log10(fabs(cell->shown.mean * display->scale))) : own + 1;
+	const double limit = exact ? 7 - floor(log10(fabs(cell->shown.mean * display->scale))) : own + 1;
 	return own < 0 ? own : (int)fmax(own, fmin(most, limit));
 }
 

@@ -145,8 +145,8 @@ TEST(the_legend_of_the_latencies_has_the_median_of_the_table)
 TEST(the_note_on_closed_loops_says_that_near_clients_weigh_more)
 {
 	write_file("s.yaml", TWO_REGIONS "workload: {kind: requests, clients: 2}\n");
-	expect_run("", "near clients send more", NULL);
-	expect_run("--set workload.clients=1", "the clients limit", "near clients");
+	expect_run("", "near ones weigh more", NULL);
+	expect_run("--set workload.clients=1", "the clients limit", "near ones");
 }
 
 TEST(tables_sentences_and_captions_use_the_words_of_a_paper)

@@ -136,7 +136,8 @@ class Outputs:
                 agree_in_counts("run", " ".join(row for _, row in rows), cell.counts)
 
     def summary_cell(self, output: str, text: str, cell: Cell, scale: float) -> None:
-        bare = output != "--latex" and self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
+        may_omit = output != "--latex" or len(cell.observations) < 2
+        bare = may_omit and self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
         agree_in_words(output, text, replace(cell, interval=means.NO_INTERVAL) if bare else cell, scale)
 
     def paper(self) -> None:
