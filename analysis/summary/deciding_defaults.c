@@ -28,6 +28,7 @@
 /* Costs are in events, of which a core executes about ten million in a second. */
 #define BUDGET_SHARE 0.125 /* of the sweep's cost */
 #define SMALL_BUDGET 1e7   /* up to this cost, a sweep with few replications may cost as much as one with ten */
+#define TINY_BUDGET 1e5    /* and it may always spend this, which nobody notices */
 #define BUDGET_MAX 1e8
 #define RERUN_GROWTH_MAX 5    /* a rerun ends if it has so many times the events of its run */
 #define RERUN_GROWTH_MIN 1.25 /* or already here, if it has used a third of the budget */
@@ -97,6 +98,7 @@ static double budget_of(const struct summary *summary)
 		n_runs += summary->runs[run].present;
 	}
 	double small = fmin(total * (10 * (double)summary->cells->pivot.n / n_runs - 1), SMALL_BUDGET);
+	small = small > 0 ? fmax(small, TINY_BUDGET) : 0;
 	for (size_t point = 0; point < summary->n_points && small > total; point++) {
 		small = has_unknown_cost(scenario_point(summary->file, point)) ? total : small;
 	}
@@ -432,6 +434,26 @@ static const struct rerun *try_suspect(struct search *search, const struct suspe
 	return NULL;
 }
 
+static void note_related(const struct search *search, const struct suspect *suspect, const struct rerun *rerun)
+{
+	const struct summary *summary = search->summary;
+	struct deciding_defaults *found = search->found;
+	bool moves = false;
+	for (size_t i = 0; i < search->kpis.n && is_timer(suspect) && rerun->side != DEFAULT_FAR; i++) {
+		const size_t at = search->kpis.kpis[i];
+		const struct kpi *kpi = summary->kpis->kpis[at];
+		const double before = summary->runs[suspect->run].values[at], after = rerun->kpis[at];
+		moves |= (kpi->sort == SORT_TIME || !is_outcome(kpi)) && kpi->sort != SORT_COUNT &&
+			fabs(after - before) * suspect->scale > LARGE_MOVE * fmax(fabs(before), fabs(after));
+	}
+	for (size_t i = 0; i < found->n_related; i++) {
+		moves &= strcmp(found->related[i], rerun->key) != 0;
+	}
+	if (moves && found->n_related < DECIDING_DEFAULTS_MAX) {
+		found->related[found->n_related++] = rerun->key;
+	}
+}
+
 static void confirm(struct search *search)
 {
 	struct deciding_defaults *found = search->found;
@@ -443,6 +465,7 @@ static void confirm(struct search *search)
 			is_cleared[i % search->n_suspects] = true;
 			found->list[found->n] = judge(search, suspect, rerun);
 			found->n += found->list[found->n].moved.n > 0 || found->list[found->n].moves_verdict;
+			note_related(search, suspect, rerun);
 		}
 	}
 	for (size_t i = 0; i < search->n_suspects; i++) {
@@ -483,7 +506,7 @@ static bool has_large_share(const struct summary *summary)
 void deciding_defaults_find(const struct summary *summary, struct deciding_defaults *found)
 {
 	assert(summary->file != NULL);
-	found->n = 0;
+	found->n = found->n_related = 0;
 	if (!has_large_share(summary)) {
 		return;
 	}

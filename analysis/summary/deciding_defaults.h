@@ -42,6 +42,10 @@ struct rerun {
 struct deciding_defaults {
 	struct deciding_default list[DECIDING_DEFAULTS_MAX];
 	size_t n;
+	/* Further timers whose other values have moved a speed or a cost, though not for the better. Timers act together, so one
+	 * of these may decide as soon as the listed defaults are changed. The summary owns the keys. */
+	const char *related[DECIDING_DEFAULTS_MAX];
+	size_t n_related;
 };
 
 /* Examines the KPIs of the summary's long table, or the chosen ones. The summary keeps the reruns for further calls. */

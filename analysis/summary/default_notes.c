@@ -54,6 +54,13 @@ static struct note_phrase value_words(const struct kpi *kpi, double value)
 	return note_phrase(fabs(value) >= 100 && fabs(value) < 1e9 ? "%.0f%s" : "%.3g%s", value, unit);
 }
 
+static struct note_phrase default_words(const struct suspect *suspect)
+{
+	const struct default_key *values = &suspect->values;
+	return values->above[0] == '\0' ? note_phrase("%s", values->value)
+									: note_phrase("%s, below `%s`", values->value, values->above);
+}
+
 /* The moved KPIs that the table shows. Without a table, all count. */
 static struct summary_columns shown_of(const struct summary *summary, const struct deciding_default *found)
 {
@@ -92,7 +99,7 @@ static struct note_record note_of_unconfirmed(
 	for (size_t i = 0; i < sizeof(deeds) / sizeof(*deeds); i++) {
 		words = strcmp(deeds[i][0], suspect->acted.deed) == 0 ? deeds[i][1] : words;
 	}
-	return NOTE_ON(kpis, "default-suspected", suspect->acted.key, suspect->values.value,
+	return NOTE_ON(kpis, "default-suspected", suspect->acted.key, default_words(suspect).text,
 		PHRASE("%.0f %%", 100 * suspect->acted.share), words, others);
 }
 
@@ -121,7 +128,7 @@ static struct note_record note_of(
 	const struct note_phrase number = note_phrase(
 		"%zu%s", suspect->run, suspect->scale < TYPICAL_SCALE ? ", in which it acted most" : "");
 	if (found->moves_verdict) {
-		return NOTE_ON(kpis, "default-decides", key, suspect->values.value, "the verdict", other, "it",
+		return NOTE_ON(kpis, "default-decides", key, default_words(suspect).text, "the verdict", other, "it",
 			verdict_name(found->rerun->verdict), verdict_name(run->verdict), number.text, others);
 	}
 	const struct summary_columns shown = shown_of(summary, found);
@@ -132,10 +139,10 @@ static struct note_record note_of(
 	const struct note_phrase after = value_words(kpi, found->rerun->kpis[at]);
 	const struct note_phrase before = value_words(kpi, run->values[at]);
 	if (waited >= TOLD_SHARE) {
-		return NOTE_ON(kpis, "default-wait", PHRASE("%.0f %%", 100 * waited), key, suspect->values.value, other,
+		return NOTE_ON(kpis, "default-wait", PHRASE("%.0f %%", 100 * waited), key, default_words(suspect).text, other,
 			after.text, before.text, number.text, others);
 	}
-	return NOTE_ON(kpis, "default-decides", key, suspect->values.value,
+	return NOTE_ON(kpis, "default-decides", key, default_words(suspect).text,
 		PHRASE("much of %s", names_of(summary, &shown).text), other, shown.n == 1 ? "it" : PHRASE("`%s`", kpi->name),
 		after.text, before.text, number.text, others);
 }
@@ -144,6 +151,14 @@ static struct note_record note_of(
 struct note_parts {
 	char kpis[NOTE_BYTES / 3], keys[NOTE_BYTES / 2], others[NOTE_BYTES / 2];
 };
+
+/* A phrase that does not fit is left out whole. */
+static void add_other(struct note_parts *parts, const char *phrase)
+{
+	if (strlen(parts->others) + strlen(phrase) < sizeof(parts->others)) {
+		text_append(parts->others, sizeof(parts->others), "%s", phrase);
+	}
+}
 
 static void add_words(const struct summary *summary, const struct deciding_default *found,
 	const struct summary_columns *shown, struct note_parts *parts)
@@ -155,6 +170,20 @@ static void add_words(const struct summary *summary, const struct deciding_defau
 		text_append(parts->keys, sizeof(parts->keys), "%s,", name);
 		if (!words_have(parts->kpis, name)) {
 			text_append(parts->kpis, sizeof(parts->kpis), "%s%s", parts->kpis[0] == '\0' ? "" : " ", name);
+		}
+	}
+}
+
+static void add_related(const struct deciding_defaults *found, struct note_parts *parts)
+{
+	for (size_t i = 0, n = 0; i < found->n_related; i++) {
+		bool is_new = true;
+		for (size_t k = 0; k < found->n; k++) {
+			is_new &= strcmp(found->list[k].suspect.acted.key, found->related[i]) != 0;
+		}
+		if (is_new) {
+			add_other(parts,
+				PHRASE("%s the default `%s`", n++ == 0 ? ". The results also change with" : " and", found->related[i]));
 		}
 	}
 }
@@ -176,18 +205,16 @@ void default_notes(const struct summary *summary, struct note_list *notes)
 		add_words(summary, one, &shown, &parts);
 		shown.n = shown.n > 0 ? 1 : 0;
 		if (first != NULL) {
-			text_append(parts.others, sizeof(parts.others), ". The default `%s` (%s) %s %s", one->suspect.acted.key,
-				one->suspect.values.value, one->rerun == NULL ? "may affect" : "affects",
-				one->moves_verdict       ? "the verdict"
-					: one->rerun == NULL ? "the results"
-										 : names_of(summary, &shown).text);
-		}
-		if (first != NULL && summary->n_points > 1) {
-			text_append(parts.others, sizeof(parts.others), ", as in run %zu", one->suspect.run);
+			const struct note_phrase what = one->moves_verdict ? note_phrase("the verdict") : names_of(summary, &shown);
+			add_other(&parts,
+				PHRASE(". The default `%s` (%s) %s %s%s", one->suspect.acted.key, default_words(&one->suspect).text,
+					one->rerun == NULL ? "may affect" : "affects", one->rerun == NULL ? "the results" : what.text,
+					summary->n_points > 1 ? PHRASE(", as in run %zu", one->suspect.run) : ""));
 		}
 		first = first != NULL ? first : one;
 	}
 	if (first != NULL && summary_select(summary, is_marked, is_concerned) > 0) {
+		add_related(&found, &parts);
 		struct note_record note = note_of(summary, first, parts.kpis, parts.others);
 		text_append(note.words, sizeof(note.words), "%s", parts.keys);
 		summary_say(summary, note, notes);

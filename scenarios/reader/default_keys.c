@@ -46,15 +46,15 @@ static void spell_changed(const struct number_key *key, double factor, double st
 }
 
 /* The factor by which a time can grow while it stays well below its sibling, as a heartbeat must below its election timeout. */
-static double room_of(const struct scenario *point, const char *path, const struct number_key *number)
+static double room_of(
+	const struct scenario *point, const char *path, const struct number_key *number, char other[DEFAULT_VALUE_BYTES])
 {
 	const char *below = number->param->below, *dot = strrchr(path, '.');
-	char other[200];
 	struct number_key bound;
 	if (below == NULL || dot == NULL || number->param->kind != PARAM_DURATION) {
 		return INFINITY;
 	}
-	snprintf(other, sizeof(other), "%.*s.%s", (int)(dot - path), path, below);
+	snprintf(other, DEFAULT_VALUE_BYTES, "%.*s.%s", (int)(dot - path), path, below);
 	const bool is_bound = scenario_number_or_range(point, other, &bound) && bound.param->kind != PARAM_INT;
 	return is_bound && number->value < bound.value * BELOW_SHARE ? bound.value * BELOW_SHARE / number->value
 																 : (double)INFINITY;
@@ -76,13 +76,17 @@ enum default_kind scenario_default_key(
 	const struct param *param = number.param;
 	key->is_count = param->kind == PARAM_INT && (number.value < SMALL_COUNT || (param->flags & PARAM_AUTO) != 0);
 	spell_changed(&number, 1, 0, key->value);
+	const double room = room_of(scenario_point(file, point), path, &number, key->above);
+	if (room >= DEFAULT_FACTOR) {
+		key->above[0] = '\0';
+	}
 	static const double factors[] = {1. / DEFAULT_FACTOR, DEFAULT_FACTOR, DEFAULT_FACTOR * DEFAULT_FACTOR};
 	for (int side = 0; side <= DEFAULT_FAR; side++) {
 		/* A real number stays in its range, so that a growth of 2 is tried at 1. */
 		const double least = param->kind == PARAM_REAL && number.least > 0 && number.least < number.value
 			? number.least / number.value
 			: 0;
-		const double factor = fmin(fmax(factors[side], least), room_of(scenario_point(file, point), path, &number));
+		const double factor = fmin(fmax(factors[side], least), room);
 		if (key->is_count) {
 			spell_changed(&number, 1, side == DEFAULT_LOWER ? -1 : side, key->others[side]);
 		} else if (param->kind == PARAM_REAL && number.most == 1 && number.value > 0.5) {

@@ -153,7 +153,8 @@ TEST(effect_prints_only_changed_conclusions)
 	expect("sed -n '/^No claim or ranking changes/,$p' said", 0, "`workload.deadline` at 8 s instead of 2 s");
 	expect("$SYNOD effect s.yaml --defaults -q --strict >/dev/null", 1, NULL);
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
-	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s", 0, "No claim or ranking changes");
+	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s --set stop.items=3", 0,
+		"No claim or ranking changes");
 }
 
 TEST(effect_ranks_the_limits_of_a_search)

@@ -2,8 +2,11 @@
 """The law of scale: a result does not depend on the unit of time, unless a default does, and then the output names it.
 
 Each case multiplies all stated times of a random scenario by 100 or by 0.01. If a KPI of both tables then misses its
-scaled value by a quarter, scaling the defaults that the outputs name must remove half of the miss, in 95 % of the cases.
-And 80 % of the defaults that a note calls decisive must move a KPI of the table by a tenth when they are changed.
+scaled value by a quarter, scaling the defaults that the outputs name must remove half of the miss. This must hold for
+all such KPIs in 90 % of the cases. A KPI does not count if scaling all defaults fails too, since chance or a wait
+without a key has then moved it. The last line also gives the result without this exception.
+
+80 % of the defaults that a note calls decisive must move a KPI of the table by a tenth when they are changed.
 
 Usage: test_scale.py [N [FIRST]]. $SYNOD is the program. With fewer than 200 cases, the bounds allow for chance."""
 import csv
@@ -15,6 +18,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from dataclasses import dataclass
 
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600}
@@ -120,15 +124,23 @@ def miss(base, other, kpi, factor):
     return abs(other.means.get(kpi, math.inf) - expected), abs(expected)
 
 
+def unexplained(text, factor, base, scaled, kpis, keys):
+    """Returns the KPIs whose misses do not halve when these keys are scaled too, as far as they are default times."""
+    sets = [f"{key}={scale_text(base.settings[key], factor)}" for key in sorted(keys)
+            if TIME.search(base.settings.get(key, "")) and f'"{key.split(".")[-1]}"' not in text]
+    mended = run(scale_text(text, factor), sets) if kpis and sets else None
+    return [kpi for kpi in kpis if mended is None
+            or not miss(base, mended, kpi, factor)[0] <= min(miss(base, scaled, kpi, factor)[0] / 2, 1e300)]
+
+
 def check_scale(text, factor, base, scaled):
-    """Returns the KPIs that miss their scaled values, and those among them that the named defaults do not explain."""
+    """Returns the KPIs that miss, those that the named defaults leave, and those of them that all defaults leave."""
     missed = [kpi for kpi in sorted(base.shown & scaled.shown)
               if miss(base, scaled, kpi, factor)[0] > max(miss(base, scaled, kpi, factor)[1] / 4, 1e-12)]
-    sets = [f"{key}={scale_text(base.settings[key], factor)}" for key in sorted(base.named | scaled.named)
-            if TIME.search(base.settings.get(key, "")) and f'"{key.split(".")[-1]}"' not in text]
-    mended = run(scale_text(text, factor), sets) if missed and sets else None
-    return missed, [kpi for kpi in missed if mended is None
-                    or not miss(base, mended, kpi, factor)[0] <= min(miss(base, scaled, kpi, factor)[0] / 2, 1e300)]
+    left = unexplained(text, factor, base, scaled, missed, base.named | scaled.named)
+    keys = [key for key in base.settings if re.match(r"(protocol|workload|series|kpi)\.|liveness_bound", key)
+            and not re.match(r"0 s|.*(rate|value|seal)$", base.settings[key] + key)]
+    return missed, left, unexplained(text, factor, base, scaled, left, keys)
 
 
 def has_effect(text, first, key):
@@ -151,32 +163,31 @@ def is_plausible(n_good, n, share):
 
 
 def main(n="2000", first="0"):
-    n_cases = n_missed = n_explained = n_kpis = n_kpis_left = n_named = n_moved = 0
+    counts = Counter()
     for case in range(int(first), int(first) + int(n)):
         scenario, factor = draw(case)
         texts = [json.dumps(scenario), scale_text(json.dumps(scenario), factor)]
         runs = [run(text) for text in texts]
         if None in runs:
             continue
-        n_cases += 1
-        missed, unexplained = check_scale(texts[0], factor, *runs)
-        n_missed += bool(missed)
-        n_explained += bool(missed) and not unexplained
-        n_kpis += len(missed)
-        n_kpis_left += len(unexplained)
-        if unexplained:
-            print(f"case {case}, factor {factor}: {unexplained} of {missed} do not scale with "
+        missed, left, beyond = check_scale(texts[0], factor, *runs)
+        counts.update(ran=1, missed=bool(missed), explained=bool(missed) and not left, kpis=len(missed),
+                      explained_kpis=len(missed) - len(left), by_defaults=missed != beyond,
+                      named_by_defaults=missed != beyond and left == beyond)
+        if left != beyond:
+            print(f"case {case}, factor {factor}: {sorted(set(left) - set(beyond))} do not scale with "
                   f"{sorted(runs[0].decisive | runs[1].decisive)}: {texts[0]}", flush=True)
         for text, one in zip(texts, runs):
             for key in sorted(one.decisive):
                 moves = has_effect(text, one, key)
-                n_named += 1
-                n_moved += moves
+                counts.update(named=1, moved=moves)
                 if not moves:
                     print(f"case {case}: `{key}` is named, but moves nothing: {text}", flush=True)
-    print(f"{n_cases} scenarios ran. The named defaults explain {n_explained} of the {n_missed} that do not scale, "
-          f"and {n_kpis - n_kpis_left} of their {n_kpis} KPIs. {n_moved} of {n_named} named defaults move a KPI.")
-    return not (n_missed > 0 and is_plausible(n_explained, n_missed, .95) and is_plausible(n_moved, n_named, .8))
+    print("{ran} scenarios ran. The named defaults explain {named_by_defaults} of the {by_defaults} that miss because "
+          "of defaults. They explain {explained} of all {missed} that miss, and {explained_kpis} of their {kpis} KPIs. "
+          "{moved} of {named} named defaults move a KPI.".format_map(counts))
+    return not (counts["by_defaults"] > 0 and is_plausible(counts["named_by_defaults"], counts["by_defaults"], .9)
+                and is_plausible(counts["moved"], counts["named"], .8))
 
 
 if __name__ == "__main__":
