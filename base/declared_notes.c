@@ -15,7 +15,7 @@ const struct note_declaration declared_notes[] = {
 	/* How the run ended, and what was not checked. */
 	ON_RUN("starved-clients", HIGH, RATES,
 		"some clients never got an answer, so rates and costs describe only the time in which the load was offered. "
-		"For example, {client} was cut off, ignored or left behind"),
+		"For example, {client} was cut off, ignored, too slow or left behind"),
 	ON_RUN("depends-on-guard", HIGH, "outage_max_s " RATES " " COSTS,
 		"the final outage lasts {until}, so {kpis} depend on this key. {advice}", .variant = "until"),
 	ON_RUN("arrivals-end-in-fault", NORMAL, RATES,

@@ -36,6 +36,7 @@ struct trial {
 	struct scenario_file **variants; /* by point; NULL: the point stays as it is */
 	size_t n_changed, n_unfit;       /* points */
 	struct default_key values;       /* of the first changed point */
+	bool is_void;                    /* the key has no value on this side */
 	bool varies;                     /* other points have other values */
 };
 
@@ -98,6 +99,10 @@ static struct trial prepare(const struct scenario_file *file, const char *key, e
 		if (scenario_default_key(file, point, key, &values) != DEFAULT_NUMBER) {
 			continue;
 		}
+		if (values.is_choice && side == DEFAULT_LOWER) {
+			trial.is_void = true;
+			continue;
+		}
 		trial.variants[point] = scenario_off_default(file, point, key, values.others[side]);
 		if (trial.variants[point] == NULL) {
 			trial.n_unfit++;
@@ -116,7 +121,7 @@ static void describe(const struct trial *trial, char out[LINE_BYTES])
 	static const char *const rules[2][DEFAULT_SIDES] = {
 		{"at a quarter of its default", "at up to four times its default"},
 		{"one below its default", "one above its default"}};
-	if (trial->varies) {
+	if (trial->varies && !trial->values.is_choice) {
 		snprintf(out, LINE_BYTES, "`%s` %s", trial->key, rules[trial->values.is_count][trial->side]);
 	} else {
 		snprintf(out, LINE_BYTES, "`%s` at %s instead of %s", trial->key, trial->values.others[trial->side],
@@ -160,7 +165,7 @@ static int try_all(struct study *study, const struct summary *base, const struct
 		} else if (trial.n_unfit > 0) {
 			text_append(study->untried, sizeof(study->untried), "  `%s`: the scenario does not allow a %s value\n",
 				trial.key, trial.side == DEFAULT_LOWER ? "lower" : "higher");
-		} else if (trial.side == DEFAULT_LOWER) {
+		} else if (trial.side == DEFAULT_LOWER && !trial.is_void) {
 			text_append(study->untried, sizeof(study->untried),
 				"  `%s`: `auto` is a rule and not a number, so sweep values of your own\n", trial.key);
 		}

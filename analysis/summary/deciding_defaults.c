@@ -276,12 +276,15 @@ static void execute(struct search *search, const struct suspect *suspect, struct
 	char ignored[256];
 	rerun->cost = cost_of(summary, suspect->run) + cost_of_reading(summary->file);
 	if (run_one(&request, &blocks, &result, ignored)) {
-		rerun->has_result = (double)result.events < events_max;
+		const struct run_values *run = &summary->runs[suspect->run];
+		/* A closed loop can become so much faster that its events end it early, which is an answer as well. */
+		rerun->is_cut = result.events >= (uint64_t)events_max;
+		rerun->has_result = !rerun->is_cut || kpi_of(&result, "decided") > RERUN_GROWTH_MIN * run->decided;
 		rerun->cost += (double)result.events - n_events;
 		rerun->verdict = result.verdict;
-		const struct run_values *run = &summary->runs[suspect->run];
-		rerun->is_damaged = (result.verdict != VERDICT_COMPLETED && result.verdict != run->verdict) ||
-			(result.left.cause != CAUSE_NONE && result.left.cause != run->cause) ||
+		const bool ends_worse = (result.verdict != VERDICT_COMPLETED && result.verdict != run->verdict) ||
+			(result.left.cause != CAUSE_NONE && result.left.cause != run->cause && run->cause != CAUSE_HALTED);
+		rerun->is_damaged = (ends_worse && !rerun->is_cut) ||
 			kpi_of(&result, "decided") < (1 - LARGE_MOVE) * run->decided;
 		memcpy(rerun->kpis, result.kpis, sizeof(rerun->kpis));
 	}
@@ -355,7 +358,7 @@ static double move_of(
 {
 	const struct kpi *kpi = summary->kpis->kpis[at];
 	const double before = summary->runs[suspect->run].values[at], after = rerun->kpis[at];
-	if (rerun->is_damaged) {
+	if (rerun->is_damaged || (rerun->is_cut && (kpi->traits & KPI_OF_ANSWERS) == 0)) {
 		return 0;
 	}
 	if (!isfinite(before) || !isfinite(after)) {

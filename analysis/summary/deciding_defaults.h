@@ -31,6 +31,7 @@ struct rerun {
 	enum default_side side;
 	bool has_result; /* false: the value does not fit the scenario, or the run failed or took too long */
 	bool is_damaged; /* it has done less of its work than its run, so its values may flatter it */
+	bool is_cut;     /* it has reached its limit of events, so only its latencies count */
 	bool is_paid;    /* from the budget of the present search */
 	double cost;
 	enum verdict verdict;

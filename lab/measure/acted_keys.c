@@ -171,6 +171,10 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 		enter(ledger, "workload.quorum", "corruption_rate",
 			2 * n_attackers >= quorum && 2 * n_attackers < n ? corrupted : 0);
 	}
+	const double rejected = kpi_of(summary, "false_reject_rate");
+	if (rejected > 0) {
+		enter(ledger, "scorer", DEED_DISCARDED, rejected);
+	}
 	const struct aggregator_common *common = lab->scenario->aggregator.settings;
 	if (range_rule_reads_faulty(&lab->scenario->aggregator) || (aggregator->uses_faulty && common->before != 0)) {
 		if (lab->app->predicted) {

@@ -64,6 +64,14 @@ enum default_kind scenario_default_key(
 	const struct scenario_file *file, size_t point, const char *path, struct default_key *key)
 {
 	assert(point < scenario_n_points(file));
+	if (strcmp(path, "scorer") == 0) { /* the alternative to a workload's own scorer is to reject nothing */
+		const struct plugin *scorer = scenario_point(file, point)->scorer.plugin;
+		*key = (struct default_key){.others = {[DEFAULT_HIGHER] = "none"}, .is_count = true, .is_choice = true};
+		snprintf(key->value, sizeof(key->value), "%s", scorer == NULL ? "none" : scorer->name);
+		return strcmp(key->value, "none") != 0 && scenario_leaves_auto(file, point, path) ? DEFAULT_NUMBER
+																						  : DEFAULT_NONE;
+	}
+	key->is_choice = false;
 	struct number_key number;
 	if (!scenario_number_or_range(scenario_point(file, point), path, &number) || !isfinite(number.upper) ||
 		!scenario_leaves_auto(file, point, path)) {

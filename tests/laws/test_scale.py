@@ -145,8 +145,10 @@ def check_scale(text, factor, base, scaled):
 
 def has_effect(text, first, key):
     """Does the key move a KPI of the table by a tenth, at a quarter, four times, or a neighbour of its value?"""
-    value = first.settings[key]
-    if TIME.search(value):
+    value = first.settings.get(key, "")
+    if key == "scorer":
+        others = ["none"]
+    elif TIME.search(value):
         others = [scale_text(value, .25), scale_text(value, 4)]
     else:
         number = int(value)
