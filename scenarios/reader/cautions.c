@@ -407,6 +407,19 @@ static void warn_of_flat_gradient(
 	}
 }
 
+static void warn_of_empty_requests(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct app *app = (const void *)scenario->workload.plugin;
+	const struct workload_common *common = scenario->workload.settings;
+	const struct tree *bandwidth = tree_at(root, "network.bandwidth");
+	if (app->has_clients && common->size_bytes == 0 && tree_at(root, "workload.size") == NULL && bandwidth != NULL &&
+		scenario->network.bandwidth_bps > 0 && param_find(app->plugin.params, "size") != NULL) {
+		take(context, "workload.size", bandwidth->place,
+			"is not stated, so requests have no payload, and `network.bandwidth` limits only their headers");
+	}
+}
+
 void cautions_find(const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
 	if (part_has(&workload_registry, &scenario->workload, "offers gradients")) {
@@ -420,6 +433,7 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 	warn_of_dropped_arrivals(scenario, root, take, context);
 	warn_of_late_healing(scenario, root, take, context);
 	warn_of_default_length(scenario, root, take, context);
+	warn_of_empty_requests(scenario, root, take, context);
 	warn_of_flat_gradient(scenario, root, take, context);
 	warn_of_small_sessions(scenario, root, take, context);
 	exchange_caution(scenario, root, take, context);

@@ -87,6 +87,30 @@ TEST(timers_that_never_expire_or_grow_are_named)
 	expect_named("--kpi latency_mean_s", "faults.0.lasts");
 }
 
+TEST(a_closed_loop_that_speeds_up_counts)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, clients: 8, client_timeout: 100 ms}\nstop: {time: 20 s}\n"
+		"network: {latency: 2 ms}\nattacks: [{kind: slow-primary, nodes: [0], delay: 800 ms}]\n");
+	expect_named("--kpi latency_mean_s", "protocol.view_timeout");
+}
+
+TEST(defaults_that_describe_the_workload_are_named)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: requests, arrivals: 50 /s, client_timeout: 1 s}\nstop: {time: 10 s}\n"
+		"attacks: [{kind: censor, nodes: [0], of: [client 0]}]\n");
+	expect_named("--kpi latency_mean_s", "workload.clients");
+	expect("$SYNOD check s.yaml --set 'network.bandwidth=1 Gbit/s'", 0, "requests have no payload");
+	expect("$SYNOD check s.yaml --set 'network.bandwidth=1 Gbit/s' --set workload.size=0B 2>&1 | grep -c 'no payload'",
+		1, "0");
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: {kind: uptime, websites: 5, quorum: 5}\nstop: {items: 100}\n"
+		"network: {latency: {kind: regions, matrix: aws}}\nattacks: [{kind: random, nodes: [0, 3]}]\n");
+	expect_named("--kpi corruption_rate", "scorer");
+	expect_named("--kpi corruption_rate --set scorer=latency", "");
+}
+
 TEST(a_repeated_run_that_halts_improves_nothing)
 {
 	write_file("s.yaml",
