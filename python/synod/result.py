@@ -74,6 +74,13 @@ def with_nan(members: list[tuple[str, Any]]) -> dict[str, Any]:
     return {name: math.nan if value is None else value for name, value in members}
 
 
+def names_file(names: Mapping[str, str] | str | os.PathLike[str] | None) -> str | os.PathLike[str] | None:
+    """The value of the option `--names`, for which a dict is written to a file."""
+    if not isinstance(names, Mapping):
+        return names
+    return Writer(None).file("names", ".txt", "".join(f"{old} = {new}\n" for old, new in names.items()).encode())
+
+
 class Statistics:
     """What `synod stats` says. It prints as the program's table, and a notebook shows it as one."""
 
@@ -297,11 +304,12 @@ class Result:
               where: Where = None, worst_over: str | None = None, fit: str | None = None,
               unpaired: bool = False, survival: bool = False, steady: bool = False, theory: bool = False,
               influence: bool = False, bootstrap: bool = False, full: bool = False, words: bool = False,
-              **more: Any) -> Statistics:
+              names: Mapping[str, str] | str | os.PathLike[str] | None = None, **more: Any) -> Statistics:
         """Compares a KPI: `by="protocol"`, `where={"validators": 7}` or `where=["validators<=7"]`.
 
         `synod.call("help", "stats")` has more."""
-        return Statistics(["stats", os.fspath(self), *self._common, *options(keywords(locals()))], self)
+        given = keywords(locals()) | {"names": names_file(names)}
+        return Statistics(["stats", os.fspath(self), *self._common, *options(given)], self)
 
     def plot(self, kind: str | None = None, *, kpi: str | None = None, by: str | None = None, x: str | None = None,
              y: str | None = None, where: Where = None, theory: bool = False, log: str | None = None,
@@ -319,9 +327,7 @@ class Result:
         if "ax" in given:
             raise Error("synod draws its figures itself, and takes no `ax`: draw the DataFrame `result.plot(...).data` "
                         "with matplotlib")
-        if isinstance(names, Mapping):
-            lines = "".join(f"{old} = {new}\n" for old, new in names.items())
-            given["names"] = Writer(None).file("names", ".txt", lines.encode())
+        given["names"] = names_file(names)
         given.update({key: ",".join(given[key]) for key in ("colours", "without") if isinstance(given[key], list)})
         words = ["plot", os.fspath(self), *self._common]
         for usual in USUAL_KINDS[:-1] if kind is None else ():
