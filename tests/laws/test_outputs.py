@@ -423,7 +423,8 @@ def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, number: int) ->
 
 
 def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
-    """The report contains all kinds of figures. It also quotes the scenario, which is not compared."""
+    """The report contains all kinds of figures. It also quotes the scenario, which is not compared.
+    Neither is the note on defaults, since a default that is written out is meant to lose it."""
     if rng.random() < .5:
         del sweep.scenario["panels"]
     if rng.random() < .3:  # the kinds do not tell the values apart
@@ -435,6 +436,8 @@ def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, number: int)
         synod("report", "r.h5", "-o", "r.html")
         texts.append({"run": summary, "stats": synod("stats", "r.h5", "--kpi", sweep.kpi, *form, may_refuse=True),
                       "report": re.sub("<pre.*?</pre>|[0-9a-f]{32}", "", synod.read("r.html"), flags=re.S)})
+    texts = [{output: re.sub(r"\n+(note: |<p>).*he default (`|<code>).*", "", text) for output, text in each.items()}
+             for each in texts]
     seen.update(texts[0].keys())
     return [f"{output}: " + "\n".join(line[:300] for line in list(difflib.unified_diff(
         texts[0][output].splitlines(), texts[1][output].splitlines(), n=0))[3:9])
