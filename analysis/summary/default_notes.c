@@ -8,7 +8,8 @@
 
 #define KPIS_NAMED 3
 #define TYPICAL_SCALE 0.9 /* below it, the quoted run overstates the mean */
-#define TOLD_SHARE 0.25   /* a smaller estimate of the wait would make the default look harmless */
+/* A smaller share of the wait is not quoted. It may be a nominal one, or make the default look harmless. */
+#define TOLD_SHARE 0.3
 
 static bool is_marked(const struct summary *summary, size_t point, const struct run_values *unused, const void *context)
 {

@@ -81,6 +81,8 @@ TEST(timers_that_never_expire_or_grow_are_named)
 		"validators: 10\nprotocol: {kind: pbft, view_timeout: 1 s}\nworkload: {kind: requests, client_timeout: 100 ms}\n"
 		"stop: {items: 20}\nfaults: [{kind: crash, nodes: [0, 1, 2], from: 0.2 s}]\n");
 	expect_named("--kpi outage_max_s", "protocol.timeout_growth");
+	expect_named("--kpi latency_mean_s", "protocol.timeout_growth");
+	expect("grep -c '% of the latency' said", 1, "0"); /* its share is nominal */
 	write_file("s.yaml",
 		"validators: 4\nprotocol: central\nworkload: {kind: requests, arrivals: 5 /s, client_timeout: 100 ms}\n"
 		"stop: {time: 60 s}\nfaults: [{kind: crash, nodes: [0], every: 10 s}]\n");
