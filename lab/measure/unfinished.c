@@ -128,30 +128,32 @@ static double seconds_if_set(sim_time timeout_ns)
 }
 
 /* Each faulty validator may be the next leader, and one more election may fail. With more faults than the protocol
- * tolerates, further leaders would not help. */
-static double leader_waits_s(const struct lab *lab)
+ * tolerates, further leaders would not help, and the wait for one leader overlaps the protocol's own pauses. */
+static double protocol_waits_s(const struct lab *lab)
 {
-	const struct protocol_patience patience = protocol_patience_of(lab->protocol, lab->scenario->protocol.settings);
+	const void *settings = lab->scenario->protocol.settings;
+	const double planned_s = seconds_if_set(
+		lab->protocol->planned_wait_ns != NULL ? lab->protocol->planned_wait_ns(settings) : 0);
+	const struct protocol_patience patience = protocol_patience_of(lab->protocol, settings);
 	const double least_s = seconds_if_set(patience.least_ns), most_s = seconds_if_set(patience.most_ns);
 	int n_faulty = 0;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
 		n_faulty += !lab->world.nodes[i].alive || lab->world.nodes[i].byzantine;
 	}
 	if (n_faulty == 0 || n_faulty > lab->scenario->n_faulty) {
-		return most_s;
+		return n_faulty == 0 ? planned_s + most_s : fmax(planned_s, most_s);
 	}
-	return patience.doubles ? fmax(ldexp(least_s, n_faulty + 1) - least_s, n_faulty * most_s) : (n_faulty + 1) * most_s;
+	return planned_s +
+		(patience.doubles ? fmax(ldexp(least_s, n_faulty + 1) - least_s, n_faulty * most_s) : (n_faulty + 1) * most_s);
 }
 
 /* The longest silence that the timers of a live service explain: an item waits for the workload, its client turns to
  * another validator, and the validators replace their leader. */
 static double timeouts_s(const struct lab *lab)
 {
-	const void *settings = lab->scenario->protocol.settings;
-	return leader_waits_s(lab) + seconds_if_set(lab->common->client_timeout_ns) +
+	return protocol_waits_s(lab) + seconds_if_set(lab->common->client_timeout_ns) +
 		seconds_if_set(lab->app->predicted ? lab->common->deadline_ns : 0) +
-		seconds_if_set(lab->app->planned_wait_ns != NULL ? lab->app->planned_wait_ns(lab->common) : 0) +
-		seconds_if_set(lab->protocol->planned_wait_ns != NULL ? lab->protocol->planned_wait_ns(settings) : 0);
+		seconds_if_set(lab->app->planned_wait_ns != NULL ? lab->app->planned_wait_ns(lab->common) : 0);
 }
 
 static enum evidence evidence_of_halt(const struct lab *lab)

@@ -56,6 +56,16 @@ TEST(a_healed_outage_hides_no_later_halt)
 	expect("$SYNOD run s.yaml -q --set stop.time=38s --kpi unfinished" ONE_LINE, 0, "completed 0 ");
 }
 
+/* The timeouts are 2 s for the client, 5 s for the deadline, and 0.8 s for four confirmations. */
+TEST(the_confirmations_of_a_dead_chain_count_once)
+{
+	write_file("s.yaml",
+		"validators: 7\nworkload: {kind: vector, arrivals: 20 /s, deadline: 5 s, client_timeout: 2 s}\n"
+		"protocol: {kind: authority, interval: 200 ms}\nstop: {time: 14 s}\n"
+		"faults: [{kind: crash, nodes: [2, 3, 5, 6], from: 5 s}]\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv", 0, ",silence,");
+}
+
 /* Raft elects a new leader after 3 s at the earliest. The two silent validators of PBFT leave no quorum. */
 TEST(a_halt_needs_a_silence_beyond_the_timeouts)
 {
