@@ -284,6 +284,9 @@ static char *verdict_text(const struct summary *summary, size_t point, bool brie
 	FILE *out = must(open_memstream(&text, &n_bytes));
 	for (enum verdict i = 0; i < VERDICTS; i++) {
 		size_t count = counts_told(counts, i);
+		if (i == VERDICT_COMPLETED && count < counts->n_runs && count == counts->n_doubtful) {
+			continue; /* they are counted as long waits below */
+		}
 		if ((brief || summary->is_for_paper) && i == VERDICT_COMPLETED && caveat[0] == '\0' &&
 			counts->n_runs == summary->n_replications) {
 			continue;
