@@ -17,11 +17,14 @@
 #include <stdlib.h>
 
 #define UNCONFIRMED_SHARE 0.5 /* from this share on, it is named even if no run can be repeated */
+#define RELATED_SHARE 0.3
 #define STRONG_SHARE 0.15
 #define ATTEMPTS 3     /* for each suspect */
 #define POINTS_TRIED 3 /* for each key */
 #define SUSPECTS_MAX 48
 #define LARGE_MOVE 0.125 /* of the larger of a KPI's two values */
+#define SMALL_MOVE 0.03  /* suffices for a timer that is listed beside the deciding ones */
+#define LARGE_GROWTH 0.5 /* four times the timer adds this much if a sixth of the time has waited for it */
 #define SMALL_SHARE 0.02 /* a share that moves by less has not moved, and one that moves by LARGE_SHARE has */
 #define LARGE_SHARE 0.08
 
@@ -74,12 +77,14 @@ static double cost_of_reading(const struct scenario_file *file)
 	return scenario_bytes_to_read(file) / 10;
 }
 
-/* Events say little about the time that these parts take. */
+/* Events say little about the time that scripts and searching attacks take. A workload is no script, even if a file
+ * completes it. */
 static bool has_unknown_cost(const struct scenario *scenario)
 {
 	bool has = false;
 	for (struct scenario_part part = {0}; !has && part_next(scenario, &part);) {
-		has = part.value.plugin->self != 0 || plugin_declares(&part.value, "tries hundreds of decisions");
+		const bool is_script = part.value.plugin->self != 0 && part.value.settings != scenario->workload.settings;
+		has = is_script || plugin_declares(&part.value, "tries hundreds of decisions");
 	}
 	return has;
 }
@@ -230,9 +235,12 @@ static void find_suspects(struct search *search, size_t point)
 	}
 }
 
-/* Traffic matters less than the waits and the work of the items. */
+/* Traffic matters less than the waits and the work of the items, and a time that concerns a single KPI matters least. */
 static double urgency_of(const struct suspect *suspect)
 {
+	if (concerns_one_kpi(suspect) && suspect->values.is_time) {
+		return suspect->acted.share / 4;
+	}
 	return strcmp(suspect->acted.deed, DEED_SENT) == 0 ? suspect->acted.share / 2 : suspect->acted.share;
 }
 
@@ -242,13 +250,16 @@ static int by_rank_and_share(const void *first, const void *second)
 	return a->rank != b->rank ? ORDER(a->rank, b->rank) : ORDER(urgency_of(b), urgency_of(a));
 }
 
-/* The strongest suspect of each key comes before the second of any. */
+/* The strongest suspect of each key comes before the second of any. Within a key, a deed that concerns a single KPI comes
+ * last, since its confirmation would hide the others. */
 static void order_suspects(struct search *search)
 {
 	sort_stable(search->suspects, search->n_suspects, sizeof(*search->suspects), by_rank_and_share);
 	for (size_t i = 0; i < search->n_suspects; i++) {
-		for (size_t k = 0; k < i; k++) {
-			search->suspects[i].rank += strcmp(search->suspects[i].acted.key, search->suspects[k].acted.key) == 0;
+		struct suspect *own = &search->suspects[i];
+		for (const struct suspect *other = search->suspects; other < search->suspects + search->n_suspects; other++) {
+			const int order = ORDER(concerns_one_kpi(other), concerns_one_kpi(own));
+			own->rank += strcmp(own->acted.key, other->acted.key) == 0 && (order < 0 || (order == 0 && other < own));
 		}
 	}
 	sort_stable(search->suspects, search->n_suspects, sizeof(*search->suspects), by_rank_and_share);
@@ -351,8 +362,9 @@ static bool is_artefact(
 		(lacks_spread && !(waits && suspect->acted.share >= UNCONFIRMED_SHARE));
 }
 
-/* How much the rerun would improve the point's mean, relative to the larger value; 0: not much. A worse value only shows that
- * the other setting is bad, and not that the default explains the result. */
+/* How much the rerun would change the point's mean, relative to the larger value; 0: not much. A worse value mostly shows
+ * that the other setting is bad, and not that the default explains the result. But a time that grows much with a timer
+ * has waited for it. */
 static double move_of(
 	const struct summary *summary, const struct suspect *suspect, const struct rerun *rerun, size_t at)
 {
@@ -365,8 +377,10 @@ static double move_of(
 		return isfinite(after) && rerun->side != DEFAULT_FAR ? LARGE_MOVE : 0;
 	}
 	summary_measure(summary, at);
-	if ((!kpi->neither_is_better && (after > before) != kpi->more_is_better) ||
-		is_artefact(summary, suspect, rerun, at)) {
+	const bool is_better = kpi->neither_is_better || (after > before) == kpi->more_is_better;
+	const bool has_grown = is_timer(suspect) && rerun->side == DEFAULT_HIGHER && kpi->sort == SORT_TIME &&
+		(after - before) * suspect->scale > LARGE_GROWTH * summary_cell(summary, suspect->point)->estimate.mean;
+	if (!(is_better || has_grown) || is_artefact(summary, suspect, rerun, at)) {
 		return 0;
 	}
 	const double stored = summary_cell(summary, suspect->point)->estimate.mean;
@@ -408,11 +422,27 @@ static struct deciding_default judge(
 	return result;
 }
 
-static bool is_found(const struct deciding_defaults *found, const char *key)
+struct summary_columns deciding_default_shown(const struct summary *summary, const struct deciding_default *found)
 {
+	struct summary_columns shown = {0};
+	for (size_t i = 0; i < found->moved.n; i++) {
+		const bool is_in_verdict = strcmp(summary->kpis->kpis[found->moved.kpis[i]]->name, "decided") == 0 &&
+			summary_cell(summary, found->suspect.point)->undecided > 0;
+		if (summary->shown == NULL || is_in_verdict || summary_columns_have(summary->shown, found->moved.kpis[i])) {
+			shown.kpis[shown.n++] = found->moved.kpis[i];
+		}
+	}
+	return shown;
+}
+
+/* Is there nothing more to learn about the key? A move that the table does not show leaves it open. */
+static bool is_found(const struct search *search, const char *key)
+{
+	const struct deciding_defaults *found = search->found;
 	bool is = found->n == DECIDING_DEFAULTS_MAX;
-	for (size_t i = 0; i < found->n && !is; i++) {
-		is = strcmp(found->list[i].suspect.acted.key, key) == 0;
+	for (const struct deciding_default *one = found->list; one < found->list + found->n && !is; one++) {
+		is = strcmp(one->suspect.acted.key, key) == 0 &&
+			(one->moves_verdict || deciding_default_shown(search->summary, one).n > 0);
 	}
 	return is;
 }
@@ -425,7 +455,7 @@ static const struct rerun *try_suspect(struct search *search, const struct suspe
 	const struct kpi_list *kpis = search->summary->kpis;
 	const int own = kpi_find(kpis, suspect->acted.deed);
 	const bool waits = own >= 0 ? kpis->kpis[own]->sort == SORT_TIME : strcmp(suspect->acted.deed, DEED_WAITED) == 0;
-	if (is_found(search->found, suspect->acted.key)) {
+	if (is_found(search, suspect->acted.key)) {
 		return NULL;
 	}
 	if (attempt == 0 || (attempt == 1 && strcmp(suspect->acted.deed, DEED_WAITED) == 0)) {
@@ -447,8 +477,10 @@ static void note_related(const struct search *search, const struct suspect *susp
 		const struct kpi *kpi = summary->kpis->kpis[at];
 		const double before = summary->runs[suspect->run].values[at], after = rerun->kpis[at];
 		moves |= (kpi->sort == SORT_TIME || !is_outcome(kpi)) && kpi->sort != SORT_COUNT &&
-			fabs(after - before) * suspect->scale > LARGE_MOVE * fmax(fabs(before), fabs(after));
+			fabs(after - before) * suspect->scale > SMALL_MOVE * fmax(fabs(before), fabs(after));
 	}
+	/* A time with a large share may be hidden behind another one, and matter as soon as that one changes. */
+	moves |= suspect->acted.share >= RELATED_SHARE && !concerns_one_kpi(suspect) && suspect->values.is_time;
 	for (size_t i = 0; i < found->n_related; i++) {
 		moves &= strcmp(found->related[i], rerun->key) != 0;
 	}
@@ -476,7 +508,7 @@ static void confirm(struct search *search)
 		/* Work that a time limit has discarded is lost for certain, even if four times the limit is still too short. */
 		const bool is_certain = strcmp(suspect->acted.deed, DEED_DISCARDED) == 0 && !suspect->values.is_count;
 		if (suspect->rank == 0 && (is_certain || !is_cleared[i]) && suspect->acted.share >= UNCONFIRMED_SHARE &&
-			(!concerns_one_kpi(suspect) || search->summary->chosen.n > 0) && !is_found(found, suspect->acted.key)) {
+			(!concerns_one_kpi(suspect) || search->summary->chosen.n > 0) && !is_found(search, suspect->acted.key)) {
 			found->list[found->n++] = judge(search, suspect, NULL);
 		}
 	}

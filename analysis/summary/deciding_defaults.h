@@ -43,7 +43,7 @@ struct rerun {
 struct deciding_defaults {
 	struct deciding_default list[DECIDING_DEFAULTS_MAX];
 	size_t n;
-	/* Further timers whose other values have moved a speed or a cost, though not for the better. Timers act together, so one
+	/* Further timers that have a large share, or whose other values have moved a speed or a cost a little. Timers act together, so one
 	 * of these may decide as soon as the listed defaults are changed. The summary owns the keys. */
 	const char *related[DECIDING_DEFAULTS_MAX];
 	size_t n_related;
@@ -51,5 +51,7 @@ struct deciding_defaults {
 
 /* Examines the KPIs of the summary's long table, or the chosen ones. The summary keeps the reruns for further calls. */
 void deciding_defaults_find(const struct summary *summary, struct deciding_defaults *found);
+/* The moved KPIs that the summary's table shows. Without a table, all count. */
+struct summary_columns deciding_default_shown(const struct summary *summary, const struct deciding_default *found);
 
 #endif

@@ -62,20 +62,6 @@ static struct note_phrase default_words(const struct suspect *suspect)
 									: note_phrase("%s, below `%s`", values->value, values->above);
 }
 
-/* The moved KPIs that the table shows. Without a table, all count. */
-static struct summary_columns shown_of(const struct summary *summary, const struct deciding_default *found)
-{
-	struct summary_columns shown = {0};
-	for (size_t i = 0; i < found->moved.n; i++) {
-		const bool is_in_verdict = strcmp(summary->kpis->kpis[found->moved.kpis[i]]->name, "decided") == 0 &&
-			summary_cell(summary, found->suspect.point)->undecided > 0;
-		if (summary->shown == NULL || is_in_verdict || summary_columns_have(summary->shown, found->moved.kpis[i])) {
-			shown.kpis[shown.n++] = found->moved.kpis[i];
-		}
-	}
-	return shown;
-}
-
 /* The share of the latency that waited for the default, if a shorter one has lowered the latency; otherwise 0. It is the
  * smaller of two estimates: the runs' account, and the line through the two values of the default. */
 static double waited_share(const struct summary *summary, const struct deciding_default *found, size_t latency)
@@ -132,7 +118,7 @@ static struct note_record note_of(
 		return NOTE_ON(kpis, "default-decides", key, default_words(suspect).text, "the verdict", other, "it",
 			verdict_name(found->rerun->verdict), verdict_name(run->verdict), number.text, others);
 	}
-	const struct summary_columns shown = shown_of(summary, found);
+	const struct summary_columns shown = deciding_default_shown(summary, found);
 	const size_t latency = (size_t)kpi_find(summary->kpis, "latency_mean_s");
 	const double waited = summary_columns_have(&shown, latency) ? waited_share(summary, found, latency) : 0;
 	const size_t at = waited >= TOLD_SHARE ? latency : shown.kpis[0];
@@ -177,15 +163,16 @@ static void add_words(const struct summary *summary, const struct deciding_defau
 
 static void add_related(const struct deciding_defaults *found, struct note_parts *parts)
 {
-	for (size_t i = 0, n = 0; i < found->n_related; i++) {
-		bool is_new = true;
-		for (size_t k = 0; k < found->n; k++) {
-			is_new &= strcmp(found->list[k].suspect.acted.key, found->related[i]) != 0;
-		}
-		if (is_new) {
-			add_other(parts,
-				PHRASE("%s the default `%s`", n++ == 0 ? ". The results also change with" : " and", found->related[i]));
-		}
+	const char *keys[DECIDING_DEFAULTS_MAX];
+	size_t n = 0;
+	for (size_t i = 0; i < found->n_related; i++) {
+		keys[n] = found->related[i];
+		n += strstr(parts->keys, PHRASE(" key=%s:", found->related[i])) == NULL;
+	}
+	for (size_t i = 0; i < n; i++) {
+		const char *first = n == 1 ? ". The results can also change with the default"
+								   : ". The results can also change with the defaults";
+		add_other(parts, PHRASE("%s `%s`", i == 0 ? first : i + 1 == n ? " and" : ",", keys[i]));
 	}
 }
 
@@ -198,7 +185,7 @@ void default_notes(const struct summary *summary, struct note_list *notes)
 	/* The note begins with the points of its first default. */
 	bool *is_concerned = memory_zeroed(2 * summary->n_points, sizeof(*is_concerned));
 	for (const struct deciding_default *one = found.list; one < found.list + found.n; one++) {
-		struct summary_columns shown = shown_of(summary, one);
+		struct summary_columns shown = deciding_default_shown(summary, one);
 		if ((shown.n == 0 && !one->moves_verdict) ||
 			!mark_points(summary, &one->suspect, first == NULL ? is_concerned : is_concerned + summary->n_points)) {
 			continue;

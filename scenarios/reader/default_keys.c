@@ -83,6 +83,7 @@ enum default_kind scenario_default_key(
 	/* An integer that `auto` derives from the number of validators counts validators. */
 	const struct param *param = number.param;
 	key->is_count = param->kind == PARAM_INT && (number.value < SMALL_COUNT || (param->flags & PARAM_AUTO) != 0);
+	key->is_time = param->kind == PARAM_DURATION || param->kind == PARAM_DURATION_RANGE;
 	spell_changed(&number, 1, 0, key->value);
 	const double room = room_of(scenario_point(file, point), path, &number, key->above);
 	if (room >= DEFAULT_FACTOR) {

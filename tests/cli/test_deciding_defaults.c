@@ -42,6 +42,34 @@ TEST(only_defaults_that_decide_a_shown_kpi_are_named)
 	expect_named("--set 'faults=[]'", "");
 }
 
+/* The follower's commits wait for the fetch even more than the items do, but the table does not show them. */
+TEST(a_kpi_outside_the_table_does_not_hide_a_default)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 8, compute: 500 us}\nnetwork: {latency: 20 us}\n"
+		"faults: [{kind: partition, groups: [[3]], from: 1.2 ms, until: 2.4 ms}]\nseed: 725\nreplications: 3\n");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "of the latency waited for the default `protocol.fetch_delay`");
+}
+
+/* With the shorter timeout, the repeated run happens to need a second election. */
+TEST(a_time_that_grows_with_a_timer_has_waited_for_it)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, arrivals: 50 /s}\nnetwork: {latency: 25 ms}\n"
+		"faults: [{kind: crash, nodes: [0], from: 0.36 s}]\nstop: {items: 60}\nseed: 93\nreplications: 2\n");
+	expect(
+		"COLUMNS=999 $SYNOD run s.yaml -q", 0, "the default `protocol.election_timeout` ([1 s, 2 s]) decides much of");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "with [4 s, 8 s]");
+}
+
+TEST(readings_get_as_many_repeated_runs_as_other_workloads)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: jolteon\nworkload: {kind: readings, data: {kind: walk, every: 20 ms}}\n"
+		"network: {latency: 2 ms}\nfaults: [{kind: crash, nodes: [0], from: 0.36 s}]\nstop: {items: 60}\n");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "default `protocol.view_timeout` (1 s)");
+}
+
 TEST(limits_that_are_no_timers_are_named)
 {
 	write_file("s.yaml",
@@ -137,6 +165,10 @@ TEST(effect_tries_the_strength_of_an_attack)
 		"validators: 4\nprotocol: raft\nworkload: vector\nstop: {items: 10}\nattacks: [{kind: inner-product, count: 1}]\n"
 		"sweep: {aggregator: [mean, median]}\n");
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`attacks.0.");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: backdoor, count: 1}]\n"
+		"sweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`attacks.0.scale`");
 }
 
 TEST(merged_shards_have_the_notes_of_the_whole_sweep)

@@ -3,8 +3,11 @@
 
 Each case multiplies all stated times of a random scenario by 100 or by 0.01. If a KPI of both tables then misses its
 scaled value by a quarter, scaling the defaults that the outputs name must remove half of the miss. This must hold for
-all such KPIs in 90 % of the cases. A KPI does not count if scaling all defaults fails too, since chance or a wait
-without a key has then moved it. The last line also gives the result without this exception.
+all such KPIs in 95 % of the cases.
+
+The order of simultaneous reports is drawn from the clock, so any factor gives another sample of a run with predictions.
+A KPI therefore does not count if a factor within a thousandth of 1 already moves it by half of its miss. The last line
+also gives the result without this exception.
 
 80 % of the defaults that a note calls decisive must move a KPI of the table by a tenth when they are changed.
 
@@ -65,8 +68,6 @@ def draw(case):
     scenario = {"seed": case, "validators": n, "protocol": rng.choice(PROTOCOLS), "workload": workload,
                 "network": {"latency": rng.choice([delay, {"kind": "lognormal", "median": delay, "sigma": .3}])},
                 "replications": rng.choice([1, 2, 3]), "stop": {"items": n_items, "time": "600 s", "events": 2000000}}
-    if kind == "uptime":
-        scenario["scorer"] = "none"  # its default compares times with those of the websites, which no key scales
     if rng.random() < .6:
         scenario["faults"] = [draw_fault(rng, n, length_s)]
     return scenario, rng.choice([100, .01])
@@ -114,13 +115,17 @@ def run(text, sets=()):
                {name for name, heading in HEADINGS.items() if heading in headings and values[name]},
                dict(line.split("\t")[:2] for line in synod("show", "s.h5", "--settings").stdout.splitlines()),
                set(re.findall(r"[a-z]+\.[a-z_.]*[a-z]|liveness_bound", said.stdout + said.stderr)),
-               set(re.findall(r"default `([\w.]+)`", said.stdout)))
+               {key for keys in re.findall(r"defaults? ((?:`[\w.]+`(?:, | and )?)+)", said.stdout)
+                for key in keys.split("`")[1::2]})
+
+
+def unit_factor(kpi, factor):
+    return factor ** (-1 if kpi.endswith("_per_s") else 1 if kpi.endswith("_s") else 0)
 
 
 def miss(base, other, kpi, factor):
     """Returns the distance from the scaled value, and that value."""
-    power = -1 if kpi.endswith("_per_s") else 1 if kpi.endswith("_s") else 0
-    expected = base.means[kpi] * factor ** power
+    expected = base.means[kpi] * unit_factor(kpi, factor)
     return abs(other.means.get(kpi, math.inf) - expected), abs(expected)
 
 
@@ -134,13 +139,16 @@ def unexplained(text, factor, base, scaled, kpis, keys):
 
 
 def check_scale(text, factor, base, scaled):
-    """Returns the KPIs that miss, those that the named defaults leave, and those of them that all defaults leave."""
-    missed = [kpi for kpi in sorted(base.shown & scaled.shown)
-              if miss(base, scaled, kpi, factor)[0] > max(miss(base, scaled, kpi, factor)[1] / 4, 1e-12)]
-    left = unexplained(text, factor, base, scaled, missed, base.named | scaled.named)
-    keys = [key for key in base.settings if re.match(r"(protocol|workload|series|kpi)\.|liveness_bound", key)
-            and not re.match(r"0 s|.*(rate|value|seal)$", base.settings[key] + key)]
-    return missed, left, unexplained(text, factor, base, scaled, left, keys)
+    """Returns the KPIs that miss, those that the named defaults leave, and those of them that chance explains."""
+    misses = {kpi: miss(base, scaled, kpi, factor) for kpi in sorted(base.shown & scaled.shown)}
+    missed = [kpi for kpi, (distance, expected) in misses.items() if distance > max(expected / 4, 1e-12)]
+    left, by_chance = unexplained(text, factor, base, scaled, missed, base.named | scaled.named), set()
+    for near in (1 + i / 10000 for i in range(1, 11)):
+        if len(by_chance) < len(left):
+            twin = run(scale_text(text, near))
+            by_chance |= {kpi for kpi in left
+                          if miss(base, twin, kpi, near)[0] * unit_factor(kpi, factor) >= misses[kpi][0] / 2}
+    return missed, left, sorted(by_chance)
 
 
 def has_effect(text, first, key):
@@ -172,12 +180,12 @@ def main(n="2000", first="0"):
         runs = [run(text) for text in texts]
         if None in runs:
             continue
-        missed, left, beyond = check_scale(texts[0], factor, *runs)
+        missed, left, by_chance = check_scale(texts[0], factor, *runs)
         counts.update(ran=1, missed=bool(missed), explained=bool(missed) and not left, kpis=len(missed),
-                      explained_kpis=len(missed) - len(left), by_defaults=missed != beyond,
-                      named_by_defaults=missed != beyond and left == beyond)
-        if left != beyond:
-            print(f"case {case}, factor {factor}: {sorted(set(left) - set(beyond))} do not scale with "
+                      explained_kpis=len(missed) - len(left), real=missed != by_chance,
+                      explained_real=missed != by_chance and left == by_chance)
+        if left != by_chance:
+            print(f"case {case}, factor {factor}: {sorted(set(left) - set(by_chance))} do not scale with "
                   f"{sorted(runs[0].decisive | runs[1].decisive)}: {texts[0]}", flush=True)
         for text, one in zip(texts, runs):
             for key in sorted(one.decisive):
@@ -185,10 +193,10 @@ def main(n="2000", first="0"):
                 counts.update(named=1, moved=moves)
                 if not moves:
                     print(f"case {case}: `{key}` is named, but moves nothing: {text}", flush=True)
-    print("{ran} scenarios ran. The named defaults explain {named_by_defaults} of the {by_defaults} that miss because "
-          "of defaults. They explain {explained} of all {missed} that miss, and {explained_kpis} of their {kpis} KPIs. "
+    print("{ran} scenarios ran. The named defaults explain {explained_real} of the {real} that miss beyond "
+          "chance. They explain {explained} of all {missed} that miss, and {explained_kpis} of their {kpis} KPIs. "
           "{moved} of {named} named defaults move a KPI.".format_map(counts))
-    return not (counts["by_defaults"] > 0 and is_plausible(counts["named_by_defaults"], counts["by_defaults"], .9)
+    return not (counts["real"] > 0 and is_plausible(counts["explained_real"], counts["real"], .95)
                 and is_plausible(counts["moved"], counts["named"], .8))
 
 

@@ -15,7 +15,7 @@ struct default_key {
 	char value[DEFAULT_VALUE_BYTES];
 	/* The value divided and multiplied by DEFAULT_FACTOR, or the neighbours of a count; a time grows less if it must stay below another; "": outside the key's range. */
 	char others[DEFAULT_FAR + 1][DEFAULT_VALUE_BYTES];
-	bool is_count;
+	bool is_count, is_time;
 	bool is_choice;                  /* it has only one other value, at DEFAULT_HIGHER */
 	char above[DEFAULT_VALUE_BYTES]; /* a key that must grow if this one is to grow fourfold; "": there is none */
 };
