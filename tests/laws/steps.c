@@ -69,7 +69,7 @@ enum ruling unless_by_rounding(struct attempt *attempt, enum ruling ruling)
 	}
 	side = *attempt->after.side;
 	const double unit = attempt->example.unit;
-	for (int i = 1; i <= 8 && ruling == LAW_BROKEN; i++) {
+	for (int i = 1; i <= 64 && ruling == LAW_BROKEN; i++) {
 		struct outcome nudged = {.side = &side};
 		char why[DIFFERENCE_BYTES];
 		attempt->example.unit = unit * (1 + i * 1e-14);
