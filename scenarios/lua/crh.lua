@@ -19,24 +19,27 @@ local function vote(column, reports, weights)
   return column[best]
 end
 
--- Returns the first estimate of an item, and the loss of a report.
+-- Returns the first estimate of an item, and the loss of a report. The mean of equal reports may differ from them by rounding,
+-- which is no loss.
 local function begin(column, reports, votes)
   if votes then return vote(column, reports), function(x, estimate) return x == estimate and 0 or 1 end end
   local mean, squares = builtin("mean", column), 0
   for _, x in ipairs(column) do squares = squares + (x - mean) ^ 2 end
   local s = math.sqrt(squares / #column)
-  return builtin("median", column), function(x, estimate) return s > 0 and (x - estimate) ^ 2 / s or 0 end
+  return builtin("median", column), function(x, estimate)
+    return s > 0 and math.abs(x - estimate) > 1e-14 * math.abs(x) and (x - estimate) ^ 2 / s or 0
+  end
 end
 
 -- The weights of the sources at these places, and whether any is above 0. A source without any loss has an infinite
--- weight, so that only such sources count.
+-- weight, so that only such sources count. Losses that differ only by rounding are equal, as those of two reports are.
 local function weights_of(d, scale, places)
   local least, weights = math.huge, {}
   for _, i in ipairs(places) do least = math.min(least, d[i]) end
   for at, i in ipairs(places) do
     weights[at] = least == 0 and (d[i] == 0 and 1 or 0) or math.log(scale) - math.log(d[i])
   end
-  return weights, least < scale or least == 0
+  return weights, least < scale * (1 - 1e-9) or least == 0
 end
 
 -- Returns the values of one of the paper's items, their reports, and the places of these among all reports.

@@ -163,6 +163,8 @@ TEST(crh_weighs_the_sources_of_a_vector)
 {
 	prints(EVAL(SOURCES, "crh") "--set passes=1 | head -1", "10.154122 20.076464 30.538829");
 	prints(EVAL(SOURCES, "crh") "--set divisor=sum | head -1", "10.027186 20.225179 30.298517");
+	prints(EVAL("0.1\\n0.7\\n", "crh") "| head -1", "0.4");
+	prints(EVAL("20.1\\n19.8\\n", "crh") "| head -1", "19.95");
 	prints(EVAL("1,5\\n1,5\\n", "crh") "| head -1", "1 5");
 	prints(RUN("a,b,c,d\\n10,11,9,20\\n20,19,22,10\\n30,32,29,45\\n", "vector: all", "aggregator: crh", "readings",
 			   DECISIONS),
