@@ -107,13 +107,16 @@ bool has_ties(const struct attempt *attempt)
 
 bool counts_all_in_order(const struct outcome *outcome)
 {
-	double previous = -INFINITY;
+	double previous = -INFINITY, previous_s = 0;
 	for (size_t row = 0; row < outcome_n_rows(outcome, "decisions"); row++) {
 		const double instance = outcome_cell(outcome, "decisions", row, "instance");
-		if (outcome_cell(outcome, "decisions", row, "late") > 0 || (instance <= previous && instance >= 0)) {
+		const double decided_s = outcome_cell(outcome, "decisions", row, "decided_s");
+		if (outcome_cell(outcome, "decisions", row, "late") > 0 || (instance <= previous && instance >= 0) ||
+			decided_s < previous_s) {
 			return false;
 		}
 		previous = instance;
+		previous_s = decided_s;
 	}
 	return outcome->summary.verdict == VERDICT_COMPLETED;
 }

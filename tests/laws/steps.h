@@ -24,7 +24,7 @@ bool depends_on_order(const struct attempt *attempt);
 bool scorer_remembers(const struct attempt *attempt);
 double kpi(const struct outcome *outcome, const char *name);
 bool has_ties(const struct attempt *attempt);
-/* Did each item close with all its reports, and in an instance after that of the item before it? */
+/* Did each item close with all its reports, and after the item before it, both in the log and in time? */
 bool counts_all_in_order(const struct outcome *outcome);
 /* Lets items arrive one after the other, and wait for all reports. */
 void wait_for_all(struct example *example);
