@@ -19,7 +19,7 @@
 #define UNCONFIRMED_SHARE 0.5 /* from this share on, it is named even if no run can be repeated */
 #define RELATED_SHARE 0.3
 #define STRONG_SHARE 0.15
-#define ATTEMPTS 3     /* for each suspect */
+#define ATTEMPTS 4     /* for each suspect */
 #define POINTS_TRIED 3 /* for each key */
 #define SUSPECTS_MAX 48
 #define LARGE_MOVE 0.125 /* of the larger of a KPI's two values */
@@ -191,12 +191,18 @@ static bool is_worse(const struct search *search, size_t run, size_t other, cons
 static void weigh(const struct search *search, struct suspect *suspect)
 {
 	const struct summary *summary = search->summary;
-	double sum = 0, most = -1, weights = 0, n_runs = 0;
+	double sum = 0, most = -1, next = -1, weights = 0, n_runs = 0;
 	for (size_t i = 0, run = suspect->point * summary->n_replications; i < summary->n_replications; i++, run++) {
 		if (has_result(summary, run)) {
 			const double weight = weight_of(summary, run, suspect->acted.deed);
 			const double done = weight * acted_key_share(summary->runs[run].acted_keys, &suspect->acted);
-			if (done > most || (done == most && is_worse(search, run, suspect->run, suspect->acted.deed))) {
+			const bool leads = done > most ||
+				(done == most && is_worse(search, run, suspect->run, suspect->acted.deed));
+			if (leads || done > next) {
+				next = leads ? most : done;
+				suspect->other_run = leads ? suspect->run : run;
+			}
+			if (leads) {
 				most = done;
 				suspect->run = run;
 			}
@@ -207,6 +213,8 @@ static void weigh(const struct search *search, struct suspect *suspect)
 	}
 	suspect->acted.share = sum / weights;
 	suspect->scale = sum / n_runs / most;
+	suspect->other_run = next > 0 ? suspect->other_run : suspect->run;
+	suspect->other_scale = next > 0 ? fmin(sum / n_runs / next, 1) : suspect->scale;
 }
 
 static void find_suspects(struct search *search, size_t point)
@@ -338,6 +346,13 @@ static double range_of(const struct pivot_cell *cell)
 	return range.most - range.least;
 }
 
+/* Does the timer's account measure this KPI? */
+static bool is_accounted(const struct suspect *suspect, const struct kpi *kpi)
+{
+	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
+	return is_timer(suspect) && (waits ? strcmp(kpi->name, "latency_mean_s") == 0 : kpi->importance == KPI_COST);
+}
+
 /* Could chance or the rerun's own value have moved the KPI? */
 static bool is_artefact(
 	const struct summary *summary, const struct suspect *suspect, const struct rerun *rerun, size_t at)
@@ -348,10 +363,10 @@ static bool is_artefact(
 		return kpi->sort == SORT_TIME || is_outcome(kpi);
 	}
 	/* Another timer reorders events, which changes a run as another seed does. Only the account's own KPIs need no further proof. */
-	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
-	if (!is_timer(suspect) || (waits ? strcmp(kpi->name, "latency_mean_s") == 0 : kpi->importance == KPI_COST)) {
+	if (!is_timer(suspect) || is_accounted(suspect, kpi)) {
 		return false;
 	}
+	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
 	const struct pivot_cell *cell = summary_cell(summary, suspect->point);
 	const double move = fabs(rerun->kpis[at] - run->values[at]);
 	if (kpi->sort == SORT_TIME || !is_outcome(kpi)) {
@@ -387,7 +402,7 @@ static double move_of(
 	const double mean = isfinite(stored) ? stored : before;
 	double step = (after - before) * suspect->scale;
 	/* The worst run may improve by chance, but hardly beyond the mean. */
-	if (!is_timer(suspect) && is_outcome(kpi)) {
+	if (!is_accounted(suspect, kpi) && (is_timer(suspect) || is_outcome(kpi))) {
 		step = step * (after - mean) > 0 ? copysign(fmin(fabs(step), fabs(after - mean)), step) : 0;
 	}
 	const double move = fabs(step) / fmax(fabs(mean), fabs(mean + step));
@@ -416,6 +431,10 @@ static struct deciding_default judge(
 			moves[at] = move;
 			result.moved.kpis[at] = kpi;
 		}
+	}
+	for (size_t i = result.moved.n; i-- > 0;) { /* what a timer does to an outcome is most likely to be chance */
+		const bool is_doubtful = is_timer(suspect) && is_outcome(summary->kpis->kpis[result.moved.kpis[i]]);
+		result.move = is_doubtful ? result.move : moves[i];
 	}
 	result.moves_verdict = rerun != NULL && !rerun->is_damaged && rerun->verdict == VERDICT_COMPLETED &&
 		summary->runs[suspect->run].verdict != VERDICT_COMPLETED;
@@ -448,9 +467,10 @@ static bool is_found(const struct search *search, const char *key)
 }
 
 /* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timeout may expire too
- * early or too late, so it is then tried on its other side. At last a timer that sends much gets a far value,
- * since it may be so short that it always finds something to send. NULL: there is no such rerun. */
-static const struct rerun *try_suspect(struct search *search, const struct suspect *suspect, size_t attempt)
+ * early or too late, so it is then tried on its other side. A timer that sends much then gets a far value,
+ * since it may be so short that it always finds something to send. At last the suspect of a wait moves to its other run, since
+ * the first may have had bad luck. NULL: there is no such rerun. */
+static const struct rerun *try_suspect(struct search *search, struct suspect *suspect, size_t attempt)
 {
 	const struct kpi_list *kpis = search->summary->kpis;
 	const int own = kpi_find(kpis, suspect->acted.deed);
@@ -463,6 +483,12 @@ static const struct rerun *try_suspect(struct search *search, const struct suspe
 	}
 	if (attempt == 2 && suspect->acted.share >= STRONG_SHARE && strcmp(suspect->acted.deed, DEED_SENT) == 0) {
 		return rerun_of(search, suspect, DEFAULT_FAR);
+	}
+	if (attempt == 3 && strcmp(suspect->acted.deed, DEED_WAITED) == 0 && suspect->other_run != suspect->run &&
+		!summary_cell(search->summary, suspect->point)->identical) {
+		suspect->run = suspect->other_run;
+		suspect->scale = suspect->other_scale;
+		return rerun_of(search, suspect, DEFAULT_LOWER);
 	}
 	return NULL;
 }
@@ -494,7 +520,7 @@ static void confirm(struct search *search)
 	struct deciding_defaults *found = search->found;
 	bool is_cleared[SUSPECTS_MAX] = {false};
 	for (size_t i = 0; i < ATTEMPTS * search->n_suspects; i++) {
-		const struct suspect *suspect = &search->suspects[i % search->n_suspects];
+		struct suspect *suspect = &search->suspects[i % search->n_suspects];
 		const struct rerun *rerun = try_suspect(search, suspect, i / search->n_suspects);
 		if (rerun != NULL && rerun->has_result) {
 			is_cleared[i % search->n_suspects] = true;
@@ -514,14 +540,15 @@ static void confirm(struct search *search)
 	}
 }
 
-/* Confirmed defaults come first, and among them those that change the run rather than one of its measures. */
+/* Confirmed defaults come first, and among them those that change the run rather than one of its measures, by their moves. */
 static int by_interest(const void *first, const void *second)
 {
 	const struct deciding_default *a = first, *b = second;
 	if ((a->rerun == NULL) != (b->rerun == NULL)) {
 		return a->rerun == NULL ? 1 : -1;
 	}
-	return ORDER(concerns_one_kpi(&a->suspect), concerns_one_kpi(&b->suspect));
+	const int order = ORDER(concerns_one_kpi(&a->suspect), concerns_one_kpi(&b->suspect));
+	return order != 0 ? order : ORDER(b->moves_verdict ? 1 : b->move, a->moves_verdict ? 1 : a->move);
 }
 
 static bool has_large_share(const struct summary *summary)

@@ -12,15 +12,18 @@ struct suspect {
 	struct acted_key acted; /* with the share in all runs of the point together */
 	struct default_key values;
 	size_t point;
-	size_t run;   /* in which it acted most */
-	double scale; /* the mean of what it did in the runs, divided by what it did in that one */
-	size_t rank;  /* among the suspects with the same key */
+	size_t run;         /* in which it acted most */
+	double scale;       /* the mean of what it did in the runs, divided by what it did in that one */
+	size_t other_run;   /* in which it acted most apart from `run`; the same if there is none */
+	double other_scale; /* as `scale` */
+	size_t rank;        /* among the suspects with the same key */
 };
 
 struct deciding_default {
 	struct suspect suspect;
 	const struct rerun *rerun;    /* NULL: no run could be repeated, but the suspect's share is large */
 	struct summary_columns moved; /* the KPIs that it decides, the one that moves most first */
+	double move;                  /* the largest relative one, apart from those of outcomes by a timer */
 	bool moves_verdict;           /* the rerun completes, and its run did not */
 };
 

@@ -113,7 +113,7 @@ static struct note_record note_of(
 	const struct run_values *run = &summary->runs[suspect->run];
 	const char *key = suspect->acted.key, *other = suspect->values.others[found->rerun->side];
 	const struct note_phrase number = note_phrase(
-		"%zu%s", suspect->run, suspect->scale < TYPICAL_SCALE ? ", in which it acted most" : "");
+		"%zu%s", suspect->run, suspect->scale < TYPICAL_SCALE ? ", in which it acted more than usual" : "");
 	if (found->moves_verdict) {
 		return NOTE_ON(kpis, "default-decides", key, default_words(suspect).text, "the verdict", other, "it",
 			verdict_name(found->rerun->verdict), verdict_name(run->verdict), number.text, others);
@@ -161,6 +161,17 @@ static void add_words(const struct summary *summary, const struct deciding_defau
 	}
 }
 
+/* The note begins with the points of its first default, so a further one names its own protocol. */
+static struct note_phrase place_words(const struct summary *summary, const struct suspect *suspect)
+{
+	if (summary->n_points == 1) {
+		return (struct note_phrase){""};
+	}
+	const bool has_one_protocol = summary_common(summary, "traits.name")[0] != '\0';
+	return note_phrase(", as in run %zu%s", suspect->run,
+		has_one_protocol ? "" : PHRASE(" of %s", settings_get(summary->settings, suspect->point, "traits.name")));
+}
+
 static void add_related(const struct deciding_defaults *found, struct note_parts *parts)
 {
 	const char *keys[DECIDING_DEFAULTS_MAX];
@@ -197,7 +208,7 @@ void default_notes(const struct summary *summary, struct note_list *notes)
 			add_other(&parts,
 				PHRASE(". The default `%s` (%s) %s %s%s", one->suspect.acted.key, default_words(&one->suspect).text,
 					one->rerun == NULL ? "may affect" : "affects", one->rerun == NULL ? "the results" : what.text,
-					summary->n_points > 1 ? PHRASE(", as in run %zu", one->suspect.run) : ""));
+					place_words(summary, &one->suspect).text));
 		}
 		first = first != NULL ? first : one;
 	}
