@@ -15,7 +15,7 @@ seed: 23
 replications: 5
 stop: {items: 200}
 validators: 60
-protocol: gasper
+protocol: {kind: gasper, interval: 12 s}
 network:
   latency: {kind: lognormal, median: 200 ms, sigma: 0.5}
 workload: {kind: requests, clients: 4, arrivals: {kind: poisson, rate: 0.05 /s}}

@@ -13,7 +13,7 @@ stop: {items: 200}
 validators: 4
 protocol: pbft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: jobs, workers: 12, arrivals: {kind: poisson, rate: 2.5 /s}}
+workload: {kind: jobs, work: 4 s, epoch: 1 s, workers: 12, arrivals: {kind: poisson, rate: 2.5 /s}}
 attacks:
   - {kind: re-rate, count: 1, from: 0 s}
 sweep:

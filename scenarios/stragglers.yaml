@@ -17,6 +17,7 @@ workload:
   optimiser: sgd
   rate: 0.5
   rounds: 1000
+  epoch: 1 s
   evaluate_every: 1000
   shards: {kind: dirichlet, alpha: 0.3}
   store: {availability: 1}

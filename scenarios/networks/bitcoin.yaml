@@ -28,6 +28,7 @@ stop: {time: 60000 s}
 validators: 20000   # `synod new` writes 2000
 protocol:
   kind: nakamoto
+  interval: 10 min
   power: {kind: zipf, exponent: 1.35}
 network:
   topology: {kind: random-regular, degree: 16}

@@ -22,7 +22,7 @@ network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
 workload: {kind: readings, data: {kind: walk, every: 200 ms, sd: 1, noise: 0.5}, reports: sealed, quorum: n}
 scorer: mad
 aggregator: median
-rewards: {kind: proportional, epochs: 26}
+rewards: {kind: proportional, epoch: 1 s, epochs: 26}
 submit: {batch: 7}
 costs: {prediction: 0.00002 ether, gas_price: 0}
 attacks: [{kind: free-rider, count: 1, copies: decision}]

@@ -11,7 +11,7 @@ replications: 5
 stop: {items: 200}
 validators: 4
 protocol: tendermint
-workload: {kind: jobs, observers: 1, poll: 10 s}
+workload: {kind: jobs, work: 4 s, epoch: 1 s, observers: 1, poll: 10 s}
 sweep:
   workload.outage: [off, [60 s, 120 s]]
   workload.poll: [5 s, 10 s, 20 s]
