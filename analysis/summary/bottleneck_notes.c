@@ -19,7 +19,7 @@
 static const struct {
 	const char *limit, *why, *keys;
 } words[BOTTLENECKS] = {
-	[BOTTLENECK_PROCESSOR] = {"the CPUs limit", NULL, "the costs in `node`"},
+	[BOTTLENECK_PROCESSOR] = {"the CPUs limit", NULL, "the costs in `node`, and slow nodes"},
 	[BOTTLENECK_CARD] = {"the network interfaces limit", NULL, "`network.bandwidth`"},
 	[BOTTLENECK_DELAYS] = {"the size of blocks limits", "blocks are full, and each waits for votes on earlier ones",
 		NULL},

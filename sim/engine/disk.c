@@ -366,7 +366,8 @@ const struct fault fault_slow_disk = {
 		.facts = "needs simulated writes, makes validators late"},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
-	.idle_reason = "no write of its validators took longer",
+	.idle_reason =
+		"no write of its validators took longer. A `factor` multiplies `protocol.write_delay`, which is 0 by default",
 };
 
 /* Neither `wipe` nor `cache`: protocols rely on disks that keep what they have confirmed. */
