@@ -24,7 +24,8 @@ static const struct param params[] = {
 const struct attack attack_sign_flip = {
 	.plugin = {PLUGIN("sign-flip", params, struct attack_sign_flip),
 		.summary = "sends its prediction with the opposite sign",
-		.facts = "takes slices, depends on the order of classes", .finish = attack_finish},
+		.facts = "takes slices, depends on the order of classes, only reverses gradients by default",
+		.finish = attack_finish},
 	.knows = "its own prediction; not those of others. The attack inverts the results of attacks listed before it",
 	.is_candidate = true,
 	.rewrite = sign_flip_rewrite,

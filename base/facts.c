@@ -184,6 +184,8 @@ const struct fact_trait fact_traits[] = {
 	{"removes nothing", "An aggregator that is meant to leave out predictions takes the mean of all."},
 	{"lengthens gradients by default", "In training, the default settings of an attack only raise the learning rate."},
 	{"barely moves rows by default", "In training, the default settings of an attack change the rows only a little."},
+	{"only reverses gradients by default",
+		"In training, the default settings of an attack keep the gradients' lengths."},
 	{"follows the gradient", "An attack uses the gradient of its predictor."},
 	{"is a step function", "A predictor's gradient is nearly always zero."},
 	{"assumes a steady level", "A monitor takes small, lasting shifts of the level for a change."},

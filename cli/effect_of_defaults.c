@@ -180,9 +180,8 @@ static int try_all(struct study *study, const struct summary *base, const struct
 	if (study->harmless[0] != '\0') {
 		printf("\nNo claim or ranking changes with:\n%s", study->harmless);
 	}
-	if (study->untried[0] != '\0') {
-		printf("\nNot tried:\n%s", study->untried);
-	}
+	printf("\nNot tried:\n%s  switches such as `protocol.pre_vote`, most choices, and numbers whose default is 0\n",
+		study->untried);
 	return study->has_changed && study->request->strict ? EXIT_NO : EXIT_DONE;
 }
 

@@ -44,8 +44,7 @@ static void add_strengths(const struct summary *summary, size_t point, struct ac
 			 param++) {
 			struct acted_key acted = {.deed = DEED_LIMITED};
 			snprintf(acted.key, sizeof(acted.key), "attacks.%zu.%s", i, param->name);
-			const bool is_own = param->offset >= sizeof(struct attack_common);
-			if (is_own && (param->kind == PARAM_REAL || param->kind == PARAM_DURATION)) {
+			if (scenario_is_strength(scenario_point(summary->file, point), i, param)) {
 				add(summary, point, &acted, defaults);
 			}
 		}

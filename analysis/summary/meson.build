@@ -4,6 +4,7 @@ summary_sources = files(
   'changed_conclusions.c',
   'comparison_notes.c',
   'deciding_defaults.c',
+  'default_conditions.c',
   'default_notes.c',
   'idle_notes.c',
   'point_names.c',

@@ -235,7 +235,8 @@ static bool has_too_many_attackers(
 {
 	const struct scenario *scenario = scenario_point(summary->file, point);
 	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
-	return run->verdict == VERDICT_COMPLETED && scenario->attacks.n > 0 &&
+	const bool has_halted = run->cause == CAUSE_HALTED && run->evidence != EVIDENCE_NONE;
+	return run->verdict == VERDICT_COMPLETED && !has_halted && scenario->attacks.n > 0 &&
 		!protocol->solo && /* solo: f has no meaning */
 		n_attackers(summary, point, run) > n_tolerated(scenario);
 }
@@ -358,6 +359,7 @@ void summary_notes(const struct summary *summary, struct note_list *notes)
 	}
 	note_behind(summary, notes);
 	default_notes(summary, notes);
+	default_condition_notes(summary, notes);
 	stored_run_notes(summary, notes);
 	summary_idle_notes(summary, notes);
 	size_t *attacks = memory_zeroed(summary->n_points, sizeof(*attacks));

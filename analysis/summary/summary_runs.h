@@ -179,6 +179,8 @@ bool lists_part(const char *idle_parts, const char *key);
 const struct run_values *summary_first_behind(const struct summary *summary);
 /* Notes the defaults that decide a KPI of the table. */
 void default_notes(const struct summary *summary, struct note_list *notes);
+/* Notes the defaults of attacks, faults and sources that may mislead. */
+void default_condition_notes(const struct summary *summary, struct note_list *notes);
 /* Calls claims_name_defaults with the notes that a result file of these runs has. */
 void default_caveats(const struct summary *summary, struct claims *claims);
 /* Adds all notes below the table. */

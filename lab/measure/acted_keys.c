@@ -149,6 +149,7 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 		const double up = number_at(lab, every), down = number_at(lab, lasts);
 		if (isfinite(up + down)) {
 			enter(ledger, lasts, DEED_WAITED, down / (up + down));
+			enter(ledger, PHRASE("faults.%zu.at_once", i), DEED_LIMITED, 0);
 		}
 	}
 }

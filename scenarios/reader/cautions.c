@@ -31,6 +31,8 @@ static const struct {
 } cautions_in_training[] = {
 	{"barely moves rows by default",
 		"is weak in training with its defaults, which barely change the rows; `epsilon: 1` does harm"},
+	{"only reverses gradients by default",
+		"is weak in training with its default `factor: 1`, since a minority then only slows the mean down; `factor: 4` does harm"},
 	{"assumes a steady level",
 		"also accuses honest nodes in training, whose gradients do not keep the distance from the aggregate that they had at first; "
 		"compare `false_alarms_per_1000` with a run without attackers"},

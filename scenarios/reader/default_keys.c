@@ -1,6 +1,9 @@
 /* See scenarios/default_keys.h. A default's value is that of the checked settings, in which `auto` is resolved. */
 #include "scenarios/default_keys.h"
 
+#include "lint.h"
+
+#include "attacks/attack.h"
 #include "base/param_kind.h"
 #include "scenarios/as_data.h"
 #include "scenarios/number_keys.h"
@@ -105,6 +108,14 @@ enum default_kind scenario_default_key(
 		}
 	}
 	return number.value > 0 || (key->is_count && number.value == 0) ? DEFAULT_NUMBER : DEFAULT_NONE;
+}
+
+bool scenario_is_strength(const struct scenario *point, size_t attack, const struct param *param)
+{
+	assert(attack < point->attacks.n);
+	return param->offset >= sizeof(struct attack_common) &&
+		(param->kind == PARAM_REAL || param->kind == PARAM_DURATION) &&
+		lint_has_effect(point, &point->attacks.values[attack], param);
 }
 
 struct scenario_file *scenario_off_default(

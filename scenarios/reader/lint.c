@@ -297,6 +297,15 @@ static bool any_holds(const struct lint_run *run, const struct param *table, con
 	return any;
 }
 
+bool lint_has_effect(const struct scenario *scenario, const struct plugin_value *part, const struct param *param)
+{
+	char words[400];
+	const struct lint_run run = {.scenario = scenario};
+	const struct key_path path = {NULL, part->plugin->name, 0};
+	return param->when == NULL ||
+		any_holds(&run, part->plugin->params, part->settings, &path, param->when, words, sizeof(words));
+}
+
 /* Adds a note about a key without effect; `applies`: it has one at this point. */
 __attribute__((format(printf, 7, 8))) static void note_unused(const struct lint_run *run, const struct key_path *path,
 	struct place place, const char *fallback, const char *when, bool applies, const char *format, ...)

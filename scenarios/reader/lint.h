@@ -27,5 +27,7 @@ struct lint_context {
 
 /* Adds all notes. */
 void lint_report(const struct lint *lint, const struct lint_context *context, struct diagnostics *diagnostics);
+/* Does the condition `when` of a part's parameter hold? */
+bool lint_has_effect(const struct scenario *scenario, const struct plugin_value *part, const struct param *param);
 
 #endif

@@ -171,6 +171,43 @@ TEST(effect_tries_the_strength_of_an_attack)
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`attacks.0.scale`");
 }
 
+/* Runs s.yaml with both sets of options, and expects the words only with the first. */
+static void only_first_says(const char *first, const char *second, const char *words)
+{
+	char command[600];
+	snprintf(command, sizeof(command), "COLUMNS=999 $SYNOD run s.yaml -q %s 2>&1", first);
+	expect(command, 0, words);
+	snprintf(command, sizeof(command), "COLUMNS=999 $SYNOD run s.yaml -q %s >said 2>&1 && ! grep -F '%s' said", second,
+		words);
+	expect(command, 0, NULL);
+}
+
+TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 20}\nattacks: [{kind: targeted, count: 2}]\n");
+	only_first_says("--set aggregator=median", "--set aggregator=mean", "default `attacks.0.factor` (1.5)");
+	only_first_says("--set aggregator=median", "--set aggregator=median --set attacks.0.factor=1.5", "its strength");
+	only_first_says("--set aggregator=median", "--set attacks.0.count=0", "its strength");
+	only_first_says("--set 'workload={kind: readings, data: walk}'",
+		"--set 'workload={kind: readings, data: {kind: walk, noise: 0}}'", "the default `workload.data.noise` is 0");
+	write_file("s.yaml",
+		"validators: 7\nworkload: requests\nstop: {time: 2 s}\nfaults: [{kind: crash, nodes: [1, 2, 3], every: 1 s}]\n"
+		"sweep: {protocol: [raft, pbft]}\n");
+	only_first_says("", "--set faults.0.at_once=2", "`faults.0.at_once` is 3 with raft and 2 with pbft");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`faults.0.at_once`");
+}
+
+/* In the run that waited most, the shorter timeout happens to save little. */
+TEST(a_second_run_confirms_a_wait_if_the_budget_allows)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
+		"workload: {kind: requests, clients: 4}\nattacks: [{kind: twins, count: 2}]\nstop: {time: 10 s}\nreplications: 5\n"
+		"faults: [{kind: partition, groups: [[0, 1, 2]], from: 2 s, until: 6 s}]\n");
+	expect_named("", "protocol.election_timeout");
+}
+
 TEST(merged_shards_have_the_notes_of_the_whole_sweep)
 {
 	write_file("s.yaml", waiting);

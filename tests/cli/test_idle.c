@@ -201,6 +201,8 @@ TEST(parts_that_mislead_in_training)
 		"-2", "multiplying gradients by 1.2 ");
 	only_first_is_noted("validators: 4\nworkload: @\nattacks: [{kind: gradient, count: 1, norm: l2}]", "fltrain",
 		"dimweight", "`epsilon: 1` does harm");
+	only_first_is_noted("validators: 4\nworkload: fltrain\nattacks: [{kind: sign-flip, @}]", "count: 1",
+		"count: 1, factor: 1", "with its default `factor: 1`");
 	only_first_is_noted("validators: 4\nworkload: fltrain\nmonitor: @", "page-hinkley", "adwin",
 		"monitor: `page-hinkley` also accuses honest nodes in training");
 }

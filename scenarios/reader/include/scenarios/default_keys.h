@@ -32,5 +32,7 @@ struct scenario_file *scenario_off_default(
 	const struct scenario_file *file, size_t point, const char *path, const char *value);
 /* The size of the data files that each such scenario reads again. Infinite: one is a pipe, and can be read only once. */
 double scenario_bytes_to_read(const struct scenario_file *file);
+/* Is this parameter of the point's attack a number that only this kind of attack has, and that has an effect here? */
+bool scenario_is_strength(const struct scenario *point, size_t attack, const struct param *param);
 
 #endif
