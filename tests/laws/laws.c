@@ -294,6 +294,9 @@ static enum ruling stays_in_range(struct attempt *attempt, bool only_below_bound
 			continue;
 		}
 		if (!(value >= tally.honest_low - 1e-9 && value <= tally.honest_high + 1e-9)) {
+			if (notes_say(run, "Honest values were lost or late")) {
+				return discard(attempt, "a note says that honest values missed the deadline of an exchange");
+			}
 			snprintf(attempt->why, DIFFERENCE_BYTES, "decision %zu is %.12g, but honest reports are %.12g to %.12g",
 				row, value, tally.honest_low, tally.honest_high);
 			return LAW_BROKEN;
