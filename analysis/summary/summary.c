@@ -180,9 +180,9 @@ static int decimals_of(double value, int decimals)
 /* The decimals of a mean with an interval: those of its column, but they show one or two digits of the half-width. */
 static int interval_decimals(double mean, double half, int decimals)
 {
-	const double first = -floor(log10(half)); /* the decimal of its first digit */
-	if (!isfinite(first) || first + (decimals < 0) > DECIMALS_MAX) {
-		return decimals;
+	const double first = -floor(log10(half));                        /* the decimal of its first digit */
+	if (!isfinite(first) || first + (decimals < 0) > DECIMALS_MAX) { /* the mean then has three digits or more */
+		return decimals < 0 ? decimals : (int)fmax(decimals, fmin(2 - floor(log10(fabs(mean))), DECIMALS_MAX));
 	}
 	const double own = decimals >= 0 ? decimals : -decimals - 1 - floor(log10(fmax(fabs(mean), half)));
 	const double least = half * pow(10, own) < .5 ? first : 0;
