@@ -21,13 +21,13 @@ sweep:
 zip:
   case: [Raft, PBFT, Tendermint, HotStuff, PBFT batch 1, PBFT window 1, PBFT window 200]
   protocol:
-    - raft
-    - pbft
-    - tendermint
-    - hotstuff
+    - {kind: raft, batch: 400}
+    - {kind: pbft, batch: 400}
+    - {kind: tendermint, batch: 400}
+    - {kind: hotstuff, batch: 400}
     - {kind: pbft, batch: 1}
-    - {kind: pbft, window: 1}
-    - {kind: pbft, window: 200}     # the most that the watermarks allow
+    - {kind: pbft, batch: 400, window: 1}
+    - {kind: pbft, batch: 400, window: 200}     # the most that the watermarks allow
 claims:
   - says: Under Raft and PBFT, the p99 latency changes by less than a fifth from 1000 to 4000 requests a second.
     that: latency_p99_s equal

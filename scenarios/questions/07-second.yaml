@@ -7,6 +7,7 @@ title: Finality within a second
 seed: 27
 replications: 10
 stop: {items: 100}
+kpi: {within: 1 s}
 validators: 10
 protocol: pbft
 network: {latency: {kind: regions, matrix: aws}}
