@@ -337,13 +337,13 @@ static const struct rerun *rerun_of(struct search *search, const struct suspect 
 	return rerun;
 }
 
-static double range_of(const struct pivot_cell *cell)
+static struct note_range range_of(const struct pivot_cell *cell)
 {
 	struct note_range range = NOTE_RANGE_EMPTY;
 	for (size_t i = 0; i < cell->estimate.n; i++) {
 		note_range_add(&range, cell->values[i]);
 	}
-	return range.most - range.least;
+	return range;
 }
 
 /* Does the timer's account measure this KPI? */
@@ -362,18 +362,25 @@ static bool is_artefact(
 	if (rerun->side == DEFAULT_FAR) { /* it serves only to show the saved traffic */
 		return kpi->sort == SORT_TIME || is_outcome(kpi);
 	}
+	/* An outcome that one of the replications clearly beats is only another draw. */
+	const struct pivot_cell *cell = summary_cell(summary, suspect->point);
+	const struct note_range range = range_of(cell);
+	const double width = range.most - range.least;
+	const double lag = kpi->more_is_better ? range.most - rerun->kpis[at] : rerun->kpis[at] - range.least;
+	if (is_outcome(kpi) && kpi->sort != SORT_TIME && !kpi->neither_is_better && lag > LARGE_MOVE * width) {
+		return true;
+	}
 	/* Another timer reorders events, which changes a run as another seed does. Only the account's own KPIs need no further proof. */
 	if (!is_timer(suspect) || is_accounted(suspect, kpi)) {
 		return false;
 	}
 	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
-	const struct pivot_cell *cell = summary_cell(summary, suspect->point);
 	const double move = fabs(rerun->kpis[at] - run->values[at]);
 	if (kpi->sort == SORT_TIME || !is_outcome(kpi)) {
-		return move <= range_of(cell) / 2;
+		return move <= width / 2;
 	}
 	const bool lacks_spread = cell->estimate.n < 2 && !cell->identical;
-	return run->cause == CAUSE_DIVERGED || move <= range_of(cell) ||
+	return run->cause == CAUSE_DIVERGED || move <= width ||
 		(lacks_spread && !(waits && suspect->acted.share >= UNCONFIRMED_SHARE));
 }
 
@@ -466,8 +473,8 @@ static bool is_found(const struct search *search, const char *key)
 	return is;
 }
 
-/* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timeout may expire too
- * early or too late, so it is then tried on its other side. A timer that sends much then gets a far value,
+/* A wait is first tried shorter, and everything else larger, since that removes what the default did. A timeout or a
+ * threshold can err both ways, so it is then tried on its other side. A timer that sends much then gets a far value,
  * since it may be so short that it always finds something to send. At last the suspect of a wait moves to its other run, since
  * the first may have had bad luck. NULL: there is no such rerun. */
 static const struct rerun *try_suspect(struct search *search, struct suspect *suspect, size_t attempt)
@@ -478,7 +485,9 @@ static const struct rerun *try_suspect(struct search *search, struct suspect *su
 	if (is_found(search, suspect->acted.key)) {
 		return NULL;
 	}
-	if (attempt == 0 || (attempt == 1 && strcmp(suspect->acted.deed, DEED_WAITED) == 0)) {
+	const bool has_two_sides = strcmp(suspect->acted.deed, DEED_WAITED) == 0 ||
+		(!suspect->values.is_time && !suspect->values.is_count);
+	if (attempt == 0 || (attempt == 1 && has_two_sides)) {
 		return rerun_of(search, suspect, waits == (attempt == 0) ? DEFAULT_LOWER : DEFAULT_HIGHER);
 	}
 	if (attempt == 2 && suspect->acted.share >= STRONG_SHARE && strcmp(suspect->acted.deed, DEED_SENT) == 0) {

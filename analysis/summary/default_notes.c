@@ -181,8 +181,8 @@ static void add_related(const struct deciding_defaults *found, struct note_parts
 		n += strstr(parts->keys, PHRASE(" key=%s:", found->related[i])) == NULL;
 	}
 	for (size_t i = 0; i < n; i++) {
-		const char *first = n == 1 ? ". The results can also change with the default"
-								   : ". The results can also change with the defaults";
+		const char *first = n == 1 ? ". The study's results can also change with the default"
+								   : ". The study's results can also change with the defaults";
 		add_other(parts, PHRASE("%s `%s`", i == 0 ? first : i + 1 == n ? " and" : ",", keys[i]));
 	}
 }

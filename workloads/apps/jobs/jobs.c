@@ -114,6 +114,10 @@ static void account_for_limits(struct outside *outside, const struct market *mar
 		outside_bound(outside, "workload.patience workload.epoch", DEED_DISCARDED,
 			(double)market->n_by_state[JOB_CANCELLED] / n_jobs);
 	}
+	if (market->verification.n_wrong > 0) {
+		outside_bound(outside, "workload.plausible", "wrong_accepted",
+			(double)market->verification.n_wrong / (double)market->verification.n_accepted);
+	}
 	if (market->observers.n_lags > 0) { /* an event waits half an interval for the next poll, and then for its answer */
 		const double lag_ns = 1e9 * market->observers.lag_sum_s / (double)market->observers.n_lags;
 		outside_bound(outside, "workload.poll", "observer_lag_mean_s", (double)market->settings->poll_ns / 2 / lag_ns);
@@ -156,8 +160,8 @@ static void report(struct outside *outside, void *state)
 			}
 		}
 	}
-	account_for_limits(outside, market);
 	verification_report(outside, market, replica);
+	account_for_limits(outside, market);
 	profit_enter(outside, market, replica);
 }
 
