@@ -200,13 +200,13 @@ const struct note_declaration declared_notes[] = {
 		"the default `{key}` ({value}) may decide the results, since {share} {deed}. No repeated run confirms this, "
 		"but `synod effect SCENARIO --defaults` tests the conclusions{others}"),
 	ON_SWEEP("default-strength", NORMAL, "corruption_rate",
-		"the attack corrupts hardly any decisions with the default {keys}. A stronger one may do harm, so state its strength"),
+		"the attack corrupts hardly any decisions, which may be due to the default {keys}"),
 	ON_SWEEP("exact-sources", HIGH, "mae rmse corruption_rate divergence",
 		"all honest sources report the exact truth, since the default `{key}` is 0. This flatters robust aggregators, and "
 		"hides what filters and consensus add"),
 	ON_SWEEP("unequal-faults", HIGH, "",
-		"the protocols get different faults, since the default `{key}` is {count} with {protocol} and {other_count} with "
-		"{other_protocol}. State it to compare them"),
+		"with {n} validators, the protocols get different faults, since the default `{key}` is {count} with {protocol} and "
+		"{other_count} with {other_protocol}. State it to compare them"),
 
 	/* Sweeps: values that are missing, or mean something else than they seem to. */
 	ON_SWEEP("short-attack", NORMAL, "mae rmse corruption_rate",

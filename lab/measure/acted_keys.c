@@ -7,6 +7,7 @@
 #include "transaction_store.h"
 #include "measure.h"
 
+#include "base/param_kind.h"
 #include "protocols/questions.h"
 #include "results/acted_keys.h"
 #include "scenarios/number_keys.h"
@@ -113,18 +114,31 @@ static void enter_protocol(const struct lab *lab, const struct run_summary *summ
 	if (n_instances > 1 && !isnan(number_at(lab, PROTOCOL_KEY_WINDOW))) {
 		enter(ledger, PROTOCOL_KEY_WINDOW, DEED_LIMITED, 0);
 	}
-	/* A slow leader can stay just below its timeout, which then decides the latency without ever expiring. */
+	/* A slow leader or a short outage can stay just below the timeout, which then decides without ever expiring. */
 	const double timeout_s = sim_time_to_s(
 		protocol_patience_of(lab->protocol, lab->scenario->protocol.settings).least_ns);
-	const double latency_s = kpi_of(summary, "latency_mean_s");
+	const double waits_s[] = {kpi_of(summary, "latency_mean_s"), kpi_of(summary, "outage_max_s")};
 	const struct timer_kind *timer = protocol_timer(lab->protocol, 0);
 	const bool is_disturbed = lab->scenario->attacks.n + lab->scenario->faults.n > 0;
-	if (is_disturbed && timer != NULL && timer->key != NULL && latency_s > timeout_s / 4 && latency_s < 2 * timeout_s) {
-		enter(ledger, timer->key, DEED_WAITED, fmin(latency_s / timeout_s, 1) / 4);
+	for (size_t i = 0; i < 2 && is_disturbed && timer != NULL && timer->key != NULL; i++) {
+		if (waits_s[i] > timeout_s / 4 && waits_s[i] < 2 * timeout_s) {
+			enter(ledger, timer->key, DEED_WAITED, fmin(waits_s[i] / timeout_s, 1) / 4);
+		}
 	}
 	if (kpi_of(summary, "outage_max_s") > 3 * timeout_s && isfinite(number_at(lab, PROTOCOL_KEY_GROWTH))) {
 		enter(ledger, PROTOCOL_KEY_GROWTH, DEED_WAITED, 0.25); /* the outage has room for a second, longer timeout */
 	}
+}
+
+/* The number of validators that a fault lists. */
+static double n_nodes_of(const struct lab *lab, const struct plugin_value *fault)
+{
+	const struct param *param = param_find(fault->plugin->params, "nodes");
+	if (param == NULL || param->kind != PARAM_NODES) {
+		return 0;
+	}
+	const struct node_list *nodes = (const void *)((const char *)fault->settings + param->offset);
+	return (double)(nodes->word == NODES_LISTED ? nodes->n : lab->world.n_validators);
 }
 
 /* The limits that belong to no workload. A key that only defines a KPI has this KPI as its deed. */
@@ -143,13 +157,16 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 		enter(ledger, "workload.clients", DEED_LIMITED, 0.25); /* an attack on the only client looks like a halt */
 	}
 	for (size_t i = 0; i < lab->scenario->faults.n; i++) {
-		char every[48], lasts[48];
+		char every[48], lasts[48], at_once[48];
 		snprintf(every, sizeof(every), "faults.%zu.every", i);
 		snprintf(lasts, sizeof(lasts), "faults.%zu.lasts", i);
+		snprintf(at_once, sizeof(at_once), "faults.%zu.at_once", i);
 		const double up = number_at(lab, every), down = number_at(lab, lasts);
 		if (isfinite(up + down)) {
 			enter(ledger, lasts, DEED_WAITED, down / (up + down));
-			enter(ledger, PHRASE("faults.%zu.at_once", i), DEED_LIMITED, 0);
+		}
+		if (isfinite(up) && n_nodes_of(lab, &lab->scenario->faults.values[i]) > number_at(lab, at_once)) {
+			enter(ledger, at_once, DEED_LIMITED, 0);
 		}
 	}
 }
@@ -174,7 +191,7 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 	}
 	const double rejected = kpi_of(summary, "false_reject_rate");
 	if (rejected > 0) {
-		enter(ledger, "scorer", DEED_DISCARDED, rejected);
+		enter(ledger, "scorer scorer.threshold", DEED_DISCARDED, rejected);
 	}
 	const struct aggregator_common *common = lab->scenario->aggregator.settings;
 	if (range_rule_reads_faulty(&lab->scenario->aggregator) || (aggregator->uses_faulty && common->before != 0)) {

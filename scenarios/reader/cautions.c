@@ -31,8 +31,6 @@ static const struct {
 } cautions_in_training[] = {
 	{"barely moves rows by default",
 		"is weak in training with its defaults, which barely change the rows; `epsilon: 1` does harm"},
-	{"only reverses gradients by default",
-		"is weak in training with its default `factor: 1`, since a minority then only slows the mean down; `factor: 4` does harm"},
 	{"assumes a steady level",
 		"also accuses honest nodes in training, whose gradients do not keep the distance from the aggregate that they had at first; "
 		"compare `false_alarms_per_1000` with a run without attackers"},
@@ -78,6 +76,18 @@ static double gradient_factor(const struct plugin_value *value)
 	return factor;
 }
 
+/* Do fewer than a third of the nodes merely reverse their gradients? More of them can outweigh the rest of a quorum. */
+static bool only_slows_the_mean(const struct scenario *scenario, size_t i)
+{
+	const struct plugin_value *attack = &scenario->attacks.values[i];
+	const struct attack_common *common = attack->settings;
+	const uint32_t n = attack_n_candidates(scenario, i);
+	const char *facts = attack->plugin->facts; /* not those of the strategies of `choose` */
+	struct fact fact;
+	return fact_next(&facts, "only reverses gradients by default", &fact) && common->about == LIE_ABOUT_STEP &&
+		3 * attack_number(common, n) < n;
+}
+
 static void warn_of_training(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
@@ -106,6 +116,11 @@ static void warn_of_training(
 		}
 		if (is_attack && sets_strength(part.value.plugin, tree)) {
 			continue;
+		}
+		if (is_attack && only_slows_the_mean(scenario, part.index)) {
+			take(context, subject, tree->place,
+				"is weak in training with its default `factor: 1`, since a minority then only slows the mean down; "
+				"`factor: 4` does harm");
 		}
 		for (size_t i = 0; i < sizeof(cautions_in_training) / sizeof(cautions_in_training[0]); i++) {
 			const char *facts = part.value.plugin->facts; /* not those of the strategies of `choose` */

@@ -114,7 +114,7 @@ bool scenario_is_strength(const struct scenario *point, size_t attack, const str
 {
 	assert(attack < point->attacks.n);
 	return param->offset >= sizeof(struct attack_common) &&
-		(param->kind == PARAM_REAL || param->kind == PARAM_DURATION) &&
+		(param->kind == PARAM_REAL || param->kind == PARAM_DURATION || param->kind == PARAM_INT) &&
 		lint_has_effect(point, &point->attacks.values[attack], param);
 }
 

@@ -366,8 +366,7 @@ const struct fault fault_slow_disk = {
 		.facts = "needs simulated writes, makes validators late"},
 	.schedule = slow_schedule,
 	.draw = slow_draw,
-	.idle_reason =
-		"no write of its validators took longer. A `factor` multiplies `protocol.write_delay`, which is 0 by default",
+	.idle_reason = "no write of its validators (`protocol.write_delay`, by default 0, times `factor`) took longer",
 };
 
 /* Neither `wipe` nor `cache`: protocols rely on disks that keep what they have confirmed. */

@@ -187,15 +187,40 @@ TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 20}\nattacks: [{kind: targeted, count: 2}]\n");
 	only_first_says("--set aggregator=median", "--set aggregator=mean", "default `attacks.0.factor` (1.5)");
-	only_first_says("--set aggregator=median", "--set aggregator=median --set attacks.0.factor=1.5", "its strength");
-	only_first_says("--set aggregator=median", "--set attacks.0.count=0", "its strength");
+	only_first_says("", "--set aggregator=median", "`aggregator` (median)");
+	only_first_says("", "--set attacks.0.within=0.001", "hardly any");
+	only_first_says(
+		"", "--set 'sweep={attacks.0: [{kind: targeted, count: 2}, {kind: random, count: 2, sd: 9}]}'", "hardly any");
+	only_first_says("--set aggregator=median", "--set aggregator=median --set attacks.0.factor=1.5", "hardly any");
+	only_first_says("--set aggregator=median", "--set attacks.0.count=0", "hardly any");
 	only_first_says("--set 'workload={kind: readings, data: walk}'",
 		"--set 'workload={kind: readings, data: {kind: walk, noise: 0}}'", "the default `workload.data.noise` is 0");
+	only_first_says("--set 'workload={kind: readings, data: walk}'",
+		"--set 'workload={kind: readings, data: walk, noise: 5}'", "the exact truth");
 	write_file("s.yaml",
 		"validators: 7\nworkload: requests\nstop: {time: 2 s}\nfaults: [{kind: crash, nodes: [1, 2, 3], every: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
-	only_first_says("", "--set faults.0.at_once=2", "`faults.0.at_once` is 3 with raft and 2 with pbft");
+	only_first_says("", "--set faults.0.at_once=2", "`faults.0.at_once` is 2 with pbft and 3 with raft");
+	only_first_says("--set 'sweep={validators: [4, 7], protocol: [raft, pbft]}'", "--set 'faults.0.nodes=[1, 2]'",
+		"with 7 validators, the protocols get different faults");
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`faults.0.at_once`");
+}
+
+TEST(a_timeout_that_outlasts_short_outages_is_named)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nnetwork: {latency: 250 us}\nworkload: {kind: requests, arrivals: 50 /s}\n"
+		"faults: [{kind: flap, nodes: [0], down: 600 ms, up: 1 s}]\nstop: {time: 10 s}\n");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "default `protocol.election_timeout` ([1 s, 2 s])");
+}
+
+TEST(thresholds_are_tried_on_both_sides)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: jobs\nattacks: [{kind: lazy, count: 2}]\nstop: {items: 40}\nreplications: 4\n");
+	expect_named("--kpi wrong_accepted", "workload.plausible");
+	write_file("s.yaml", "validators: 7\nprotocol: raft\nworkload: uptime\nscorer: latency\nstop: {items: 40}\n");
+	expect_named("--kpi false_reject_rate", "scorer.threshold");
 }
 
 /* In the run that waited most, the shorter timeout happens to save little. */

@@ -70,7 +70,7 @@ TEST(faults)
 	only_first_is_idle("protocol: raft\nfaults: [{kind: disk, nodes: [1], wipe: on}@]", "",
 		", {kind: crash, nodes: [1], from: 200 ms, lasts: 10 ms}", "none of them crashed");
 	only_first_is_idle("protocol: raft\nfaults: [{kind: slow-disk, nodes: [1], @}]", "factor: 2", "delay: 1 ms",
-		"no write of its validators took longer");
+		"no write of its validators (`protocol.write_delay`, by default 0, times `factor`) took longer");
 }
 
 TEST(rules)
