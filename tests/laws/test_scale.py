@@ -158,6 +158,8 @@ def has_effect(text, first, key):
         others = ["none"]
     elif TIME.search(value):
         others = [scale_text(value, .25), scale_text(value, 4)]
+    elif "." in value:
+        others = [float(value) / 4, float(value) * 4]
     else:
         number = int(value)
         is_count = number < 8 or key.endswith(("quorum", "faulty"))
