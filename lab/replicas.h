@@ -92,13 +92,21 @@ static inline struct reply *reply_at(const struct replica *replica, transaction_
 }
 
 /* The result; zero where the validator has not executed it or has discarded it. Only where replies are kept. */
-static inline struct reply replica_reply_of(const struct lab *lab, uint32_t validator, transaction_id transaction)
+static inline struct reply replica_kept_reply(
+	const struct lab *lab, const struct replica *replica, transaction_id transaction)
 {
-	const struct replica *replica = replica_of(lab, validator);
 	uint64_t first = lab->transactions->first;
 	bool kept = transaction >= first && transaction - first < replica->replies_capacity;
 	return kept ? *reply_at(replica, transaction) : (struct reply){0};
 }
+
+static inline struct reply replica_reply_of(const struct lab *lab, uint32_t validator, transaction_id transaction)
+{
+	return replica_kept_reply(lab, replica_of(lab, validator), transaction);
+}
+
+/* twins.c: the replica of the validator's other twin. NULL: it has none. */
+const struct replica *twins_other_replica(const struct lab *lab, uint32_t validator);
 
 void replicas_start(struct lab *lab);
 /* Discards the results of the transactions from .. to - 1. */

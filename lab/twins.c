@@ -274,6 +274,12 @@ void twins_start(struct lab *lab)
 	}
 }
 
+const struct replica *twins_other_replica(const struct lab *lab, uint32_t validator)
+{
+	assert(validator < lab->world.n_validators);
+	return lab->twins != NULL && lab->twins[validator].is_twin ? &lab->twins[validator].second.replica : NULL;
+}
+
 void twins_finish(struct lab *lab)
 {
 	for (uint32_t i = 0; lab->twins != NULL && i < lab->world.n_validators; i++) {

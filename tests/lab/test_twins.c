@@ -94,3 +94,17 @@ TEST(test_twins_of_a_leader_under_loss)
 		study_close(study);
 	}
 }
+
+/* Only one twin has a majority, and it answers before its followers have executed anything. Its number must not matter. */
+TEST(test_either_twin_may_answer_first)
+{
+	static const char *const groups[] = {"[[1], [2, 3]]", "[[2, 3], [1]]"};
+	for (size_t i = 0; i < 2; i++) {
+		char text[300];
+		snprintf(text, sizeof(text),
+			"validators: 4\nprotocol: raft\nworkload: ledger\nstop: {items: 5}\n"
+			"attacks: [{kind: twins, nodes: [0], groups: %s}]\n",
+			groups[i]);
+		assert_run(run_text(text), "completed", "decided = 5");
+	}
+}
