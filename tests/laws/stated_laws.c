@@ -452,7 +452,11 @@ enum ruling law_of_money(struct attempt *attempt)
 		(claims && has_unclaimed_money(&attempt->before))) {
 		return LAW_IRRELEVANT;
 	}
-	return holds_if(shares_agree(attempt, earned));
+	const bool agree = shares_agree(attempt, earned);
+	if (!agree && notes_say(&attempt->before, "honest replicas differ at the end")) {
+		return discard(attempt, "a note says that the run ends before all replicas have the last payments");
+	}
+	return holds_if(agree);
 }
 
 /* Draws a rule with a guarantee, and removes all that could break it. Some liars have two faces. */
