@@ -201,6 +201,8 @@ const struct note_declaration declared_notes[] = {
 		"but `synod effect SCENARIO --defaults` tests the conclusions{others}"),
 	ON_SWEEP("default-strength", NORMAL, "corruption_rate",
 		"the attack corrupts hardly any decisions, which may be due to the default {keys}"),
+	ON_SWEEP("strength-in-training", NORMAL, "accuracy loss backdoor_success",
+		"the aggregators face the attack only with the default {keys}, and another strength can change their order"),
 	ON_SWEEP("exact-sources", HIGH, "mae rmse corruption_rate divergence",
 		"all honest sources report the exact truth, since the default `{key}` is 0. This flatters robust aggregators, and "
 		"hides what filters and consensus add"),

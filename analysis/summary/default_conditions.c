@@ -3,6 +3,7 @@
 #include "summary_runs.h"
 
 #include "attacks/attack.h"
+#include "base/facts.h"
 #include "base/text_wrap.h"
 #include "lab/trace.h"
 #include "results/acted_keys.h"
@@ -34,7 +35,7 @@ static bool has_lied(const struct scenario *scenario, size_t i, const struct run
 static void add_default(struct note_phrase *list, const char *key, const char *value)
 {
 	if (strstr(list->text, PHRASE("`%s`", key)) == NULL) {
-		text_append(list->text, sizeof(list->text), "%s`%s` (%s)", list->text[0] == '\0' ? "" : " and ", key, value);
+		text_append(list->text, sizeof(list->text), "%s`%s` (%s)", list->text[0] == '\0' ? "" : ", ", key, value);
 	}
 }
 
@@ -54,7 +55,7 @@ static bool add_strengths(const struct summary *summary, size_t point, size_t i,
 			const enum default_kind kind = scenario_default_key(summary->file, point, key.text, &values);
 			if (kind == DEFAULT_NUMBER && strcmp(values.value, values.others[DEFAULT_HIGHER]) != 0) {
 				add_default(list, key.text, values.value);
-			} else if (kind != DEFAULT_NUMBER && (param->flags & PARAM_AUTO) != 0) {
+			} else if (kind == DEFAULT_RULE) {
 				add_default(list, key.text, "auto");
 			}
 		}
@@ -78,25 +79,35 @@ static double corrupted_share(const struct summary *summary, size_t point)
 	return n > 0 ? sum / n : (double)NAN;
 }
 
-static void note_harmless_attacks(const struct summary *summary, struct note_list *notes)
+/* A training has no such share to show that an attack is weak, but its strength often decides the order of the defences. */
+static void note_weak_attacks(const struct summary *summary, struct note_list *notes)
 {
 	struct note_phrase defaults = {""};
+	bool is_training = false, compares = false;
+	for (size_t point = 1; point < summary->n_points; point++) {
+		compares |= scenario_point(summary->file, point)->aggregator.plugin !=
+			scenario_point(summary->file, 0)->aggregator.plugin;
+	}
 	for (size_t point = 0; point < summary->n_points; point++) {
 		const struct scenario *scenario = scenario_point(summary->file, point);
 		for (size_t i = 0; i < scenario->attacks.n; i++) {
 			if (!has_lied(scenario, i, &summary->runs[point * summary->n_replications])) {
 				continue;
 			}
-			if (!(corrupted_share(summary, point) < HARMLESS) || !add_strengths(summary, point, i, &defaults)) {
+			is_training = plugin_setting(&scenario->workload, "has the work of a training") != NULL;
+			const bool may_mislead = is_training ? compares : corrupted_share(summary, point) < HARMLESS;
+			if (!may_mislead || !add_strengths(summary, point, i, &defaults)) {
 				return;
 			}
-			if (scenario->aggregator.plugin != NULL && scenario_leaves_auto(summary->file, point, "aggregator")) {
+			if (!is_training && scenario->aggregator.plugin != NULL &&
+				scenario_leaves_auto(summary->file, point, "aggregator")) {
 				add_default(&defaults, "aggregator", scenario->aggregator.plugin->name);
 			}
 		}
 	}
 	if (defaults.text[0] != '\0') {
-		summary_say_if(summary, is_any, NULL, NOTE("default-strength", defaults.text), notes);
+		summary_say_if(summary, is_any, NULL,
+			is_training ? NOTE("strength-in-training", defaults.text) : NOTE("default-strength", defaults.text), notes);
 	}
 }
 
@@ -179,7 +190,7 @@ void default_condition_notes(const struct summary *summary, struct note_list *no
 {
 	assert(summary->file != NULL);
 	if (!summary->is_shard) { /* another shard may have the point at which the attack does harm */
-		note_harmless_attacks(summary, notes);
+		note_weak_attacks(summary, notes);
 	}
 	summary_say_if(summary, has_exact_sources, NULL, NOTE("exact-sources", KEY_NOISE), notes);
 	note_unequal_faults(summary, notes);

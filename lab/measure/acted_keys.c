@@ -171,8 +171,8 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 	}
 }
 
-/* A quorum binds if it gives a minority of attackers half of an item's reports, and an aggregator's f if attackers succeed
- * against it, or outnumber it in a training. */
+/* A quorum binds if it gives a minority of attackers half of an item's reports, and an aggregator's numbers if attackers
+ * succeed against it. In a training, its f binds if they outnumber it. */
 static void enter_defences(struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
 {
 	const struct aggregator *aggregator = (const void *)lab->scenario->aggregator.plugin;
@@ -192,6 +192,11 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 	const double rejected = kpi_of(summary, "false_reject_rate");
 	if (rejected > 0) {
 		enter(ledger, "scorer scorer.threshold", DEED_DISCARDED, rejected);
+	}
+	for (const struct param *param = aggregator->plugin.params; param != NULL && param->name != NULL; param++) {
+		if (param->offset >= sizeof(struct aggregator_common) && param->kind == PARAM_REAL && n_attackers > 0) {
+			enter(ledger, PHRASE("aggregator.%s", param->name), "corruption_rate", corrupted);
+		}
 	}
 	const struct aggregator_common *common = lab->scenario->aggregator.settings;
 	if (range_rule_reads_faulty(&lab->scenario->aggregator) || (aggregator->uses_faulty && common->before != 0)) {

@@ -198,6 +198,12 @@ TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 	only_first_says("--set 'workload={kind: readings, data: walk}'",
 		"--set 'workload={kind: readings, data: walk, noise: 5}'", "the exact truth");
 	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: backdoor, count: 2}]\n"
+		"sweep: {aggregator: [mean, median]}\n");
+	only_first_says("", "--set attacks.0.share=0.5", "`attacks.0.share` (0.1)");
+	only_first_says("", "--set aggregator=mean", "can change their order");
+	only_first_says("--set 'attacks=[{kind: alie, count: 2}]'", "", "`attacks.0.z` (auto)");
+	write_file("s.yaml",
 		"validators: 7\nworkload: requests\nstop: {time: 2 s}\nfaults: [{kind: crash, nodes: [1, 2, 3], every: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
 	only_first_says("", "--set faults.0.at_once=2", "`faults.0.at_once` is 2 with pbft and 3 with raft");
@@ -221,6 +227,10 @@ TEST(thresholds_are_tried_on_both_sides)
 	expect_named("--kpi wrong_accepted", "workload.plausible");
 	write_file("s.yaml", "validators: 7\nprotocol: raft\nworkload: uptime\nscorer: latency\nstop: {items: 40}\n");
 	expect_named("--kpi false_reject_rate", "scorer.threshold");
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n}\naggregator: centered-clipping\n"
+		"attacks: [{kind: sign-flip, count: 2}]\nstop: {items: 40}\nreplications: 3\n");
+	expect_named("--kpi corruption_rate", "aggregator.tau");
 }
 
 /* In the run that waited most, the shorter timeout happens to save little. */
