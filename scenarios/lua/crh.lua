@@ -19,8 +19,8 @@ local function vote(column, reports, weights)
   return column[best]
 end
 
--- Returns the first estimate of an item, and the loss of a report. The mean of equal reports may differ from them by rounding,
--- which is no loss.
+-- Returns the first estimate of an item, and the loss of a report. The mean of equal reports may differ from them by
+-- rounding, which is no loss.
 local function begin(column, reports, votes)
   if votes then return vote(column, reports), function(x, estimate) return x == estimate and 0 or 1 end end
   local mean, squares = builtin("mean", column), 0
