@@ -71,7 +71,7 @@ bool raft_is_overdue(struct node *node, sim_time at, sim_time ahead_ns)
 	return true;
 }
 
-static struct raft_link *link_to(const struct node *node, uint32_t to)
+static inline struct raft_link *link_to(const struct node *node, uint32_t to)
 {
 	assert(to < node->n_validators);
 	assert(raft_of(node)->retransmit->links != NULL);
@@ -79,7 +79,7 @@ static struct raft_link *link_to(const struct node *node, uint32_t to)
 }
 
 /* The time at which the leader repeats its oldest unanswered AppendEntries to a server. */
-static sim_time append_due(const struct node *node, uint32_t to)
+static inline sim_time append_due(const struct node *node, uint32_t to)
 {
 	const struct raft *raft = raft_of(node);
 	const struct raft_peer *peer = &raft->peers[to];
@@ -96,11 +96,11 @@ static sim_time append_due(const struct node *node, uint32_t to)
 	} else if (link->told != 0 && link->told_last == raft->last) { /* a later entry would have carried the notice */
 		since = later(link->told_at, link->resent_at);
 	}
-	return raft_repeat_at(node, &link->wait, since, link->n_repeats);
+	return since == SIM_NEVER ? SIM_NEVER : raft_repeat_at(node, &link->wait, since, link->n_repeats);
 }
 
 /* The time at which the leader asks a server again to confirm its leadership. A majority's answers are enough. */
-static sim_time confirm_due(const struct node *node, uint32_t to)
+static inline sim_time confirm_due(const struct node *node, uint32_t to)
 {
 	const struct raft *raft = raft_of(node);
 	const struct raft_link *link = link_to(node, to);
