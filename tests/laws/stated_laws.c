@@ -390,6 +390,15 @@ static bool has_unclaimed_money(const struct outcome *run)
 	return has;
 }
 
+static bool have_committed_alike(const struct outcome *run)
+{
+	bool are_alike = true;
+	for (size_t i = 1; i < outcome_n_rows(run, "validators"); i++) {
+		are_alike &= outcome_cell(run, "validators", i, "committed") == outcome_cell(run, "validators", 0, "committed");
+	}
+	return are_alike;
+}
+
 static bool shares_agree(struct attempt *attempt, const double earned[HOLDERS_MAX])
 {
 	const struct outcome *run = &attempt->before;
@@ -453,8 +462,8 @@ enum ruling law_of_money(struct attempt *attempt)
 		return LAW_IRRELEVANT;
 	}
 	const bool agree = shares_agree(attempt, earned);
-	if (!agree && notes_say(&attempt->before, "honest replicas differ at the end")) {
-		return discard(attempt, "a note says that the run ends before all replicas have the last payments");
+	if (!agree && !have_committed_alike(&attempt->before)) {
+		return discard(attempt, "the run ends before all validators have the last payments");
 	}
 	return holds_if(agree);
 }
