@@ -100,11 +100,9 @@ TEST(test_either_twin_may_answer_first)
 {
 	static const char *const groups[] = {"[[1], [2, 3]]", "[[2, 3], [1]]"};
 	for (size_t i = 0; i < 2; i++) {
-		char text[300];
-		snprintf(text, sizeof(text),
-			"validators: 4\nprotocol: raft\nworkload: ledger\nstop: {items: 5}\n"
-			"attacks: [{kind: twins, nodes: [0], groups: %s}]\n",
-			groups[i]);
-		assert_run(run_text(text), "completed", "decided = 5");
+		assert_run(run_text("validators: 4\nprotocol: raft\nworkload: ledger\nstop: {items: 5}\n"
+							"attacks: [{kind: twins, nodes: [0], groups: %s}]\n",
+					   groups[i]),
+			"completed", "decided = 5");
 	}
 }
