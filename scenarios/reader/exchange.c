@@ -249,7 +249,8 @@ static void warn_of_graph(
 	const struct graph_traits traits = graph_traits_of(scenario);
 	const struct plugin_value *rule = &scenario->aggregator;
 	if (traits.has_weights && !plugin_declares(rule, "is a mean") && !plugin_declares(rule, "reads scores") &&
-		!plugin_declares(rule, "needs an exchange") && param_find(rule->plugin->params, "file") == NULL) {
+		!plugin_declares(rule, "weighs by stake") && !plugin_declares(rule, "needs an exchange") &&
+		param_find(rule->plugin->params, "file") == NULL) {
 		take(context, "network.topology:", tree_place(root, "network.topology"),
 			"the aggregator ignores the weights of the links; `mean` and `clipped-gossip` use them");
 	} else if (traits.changes_mean) {

@@ -138,3 +138,15 @@ TEST(a_decimal_comma_in_a_swept_attack_is_named)
 }
 
 ALL_TESTS_WITH(prepare, NULL);
+
+/* Validator 0 has more stake than the attacker, but gives it twice its own weight. */
+TEST(the_weighted_median_is_said_to_use_the_weights_of_links)
+{
+	write_file("links.csv", "0.3,0.7,0\n0.3,0.4,0.3\n0,0.1,0.9\n");
+	write_file("s.yaml",
+		"validators: 3\nstakes: [4, 3, 4]\nworkload: dimweight\nstop: {items: 3}\nprotocol: exchange\n"
+		"network: {topology: {kind: matrix, file: links.csv}}\naggregator: {kind: weighted-median, faulty: 1}\n"
+		"attacks: [{kind: targeted, nodes: [1], offset: 500}]\n");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q >said 2>&1 && ! grep 'ignores the weights' said && cat said", 0,
+		"The weights of the links favour the attackers");
+}

@@ -68,7 +68,7 @@ void guarantee_check(struct exchange *exchange, const struct exchange_series *se
 	assert(!exchange->attacks[node]);
 	watch->n_faulty = mixing_faulty(exchange, n, size);
 	if (range_tolerates(watch, size, RANGE_QUORUM)) {
-		if (watch->bound != NULL && n > 2 * watch->n_faulty) {
+		if (watch->bound != NULL && (n > 2 * watch->n_faulty || !range_rule_reads_faulty(&exchange->rule))) {
 			range_judge(watch, series->rows + (size_t)node * exchange->user.dims, exchange->user.dims, size);
 		}
 		for (enum range_part part = RANGE_VALIDATORS; watch->findings != 0 && part < RANGE_PARTS; part++) {
