@@ -161,8 +161,8 @@ static bool place_in_time(struct series *series)
 static bool splits_a_window(const struct series *series)
 {
 	const struct fault_windows *faults = &series->windows;
-	for (const struct fault_window *fault = faults->windows; fault < faults->windows + faults->n; fault++) {
-		if (fabs(remainder(fault->from_s, series->longest_s)) > 1e-6 * series->longest_s) {
+	for (size_t i = 0; i < faults->n; i++) {
+		if (fabs(remainder(faults->windows[i].from_s, series->longest_s)) > 1e-6 * series->longest_s) {
 			return true;
 		}
 	}

@@ -115,7 +115,8 @@ static size_t measure(struct time_left *left, const struct run_all_progress *now
 		point->cost_s = point->n_done > 0 ? fmax(point->took_s / (double)point->n_done, 1e-6) : 0;
 		point->n_running = 0;
 	}
-	for (const struct running_run *run = now->running; run < now->running + now->n_running; run++) {
+	for (size_t i = 0; i < now->n_running; i++) {
+		const struct running_run *run = &now->running[i];
 		assert(run->point < left->n_points);
 		struct point *point = &left->points[run->point];
 		point->n_running++;
@@ -180,7 +181,8 @@ static uint64_t costliest(const struct time_left *left, const struct run_all_pro
 		point = left->points[p].cost_s > left->points[point].cost_s ? p : point;
 	}
 	double most_s = left->points[point].cost_s;
-	for (const struct running_run *run = now->running; run < now->running + now->n_running; run++) {
+	for (size_t i = 0; i < now->n_running; i++) {
+		const struct running_run *run = &now->running[i];
 		point = run->now.took_s > most_s ? run->point : point;
 		most_s = fmax(most_s, run->now.took_s);
 	}
@@ -194,7 +196,8 @@ static struct time_estimate estimate_once(struct time_left *left, const struct r
 	struct guess guess = guess_costs(left, measure(left, now));
 	double busy_s = left->took_s, running_s = 0, longest_s = 0, waiting_s = 0, n_waiting = 0;
 	bool is_overdue = false;
-	for (const struct running_run *run = now->running; run < now->running + now->n_running; run++) {
+	for (size_t i = 0; i < now->n_running; i++) {
+		const struct running_run *run = &now->running[i];
 		const double cost_s = cost_of(left, &guess, run->point);
 		const double rest_s = isnan(rest_of(left, run)) ? fmax(cost_s - run->now.took_s, 0) : rest_of(left, run);
 		is_overdue |= isnan(rest_of(left, run)) && run->now.took_s > OVERDUE * cost_s &&
