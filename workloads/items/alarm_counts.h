@@ -19,12 +19,16 @@ void alarm_count(struct outside *outside, struct alarm_counts *counts, uint64_t 
 extern const struct kpi_event first_alarm;
 
 /* The KPIs of alarms, with the application's functions for their values. */
-#define ALARM_KPIS(delay, change_from, false_alarms) \
+#define ALARM_KPIS(delay, change_from, false_alarms, noticed) \
 	{KPI(TIME, "alarm_delay_s", "time to the alarm", delay), .covers = COVERS_EVENTS, .event = &first_alarm, \
 		.shown = {.heading = "alarm s", .decimals = 3}, \
 		.help = \
 			"mean time from a validator's first false report, or from the beginning of a drift, to the monitor's first alarm " \
 			"about it; undefined without an alarm"}, \
+		{KPI(SHARE, "noticed", "runs with a noticed change", noticed), .since = 8, .share_of = SHARE_OF_RUNS, \
+			.more_is_better = true, .traits = KPI_OF_SYSTEM, .shown = {.heading = "noticed", .decimals = 2}, \
+			.help = \
+				"1 if the monitor raised an alarm about a false report or a drift, and 0 if it missed the change until the end of the run; undefined without a change"}, \
 		{KPI(TIME, "change_from_s", "beginning of the change", change_from), .covers = COVERS_ALL, \
 			.neither_is_better = true, .help = "time of the first false report or drift that a monitor can detect"}, \
 	{ \

@@ -172,6 +172,11 @@ static double change_from(const struct measured *run)
 	return from == SIM_NEVER ? real_nan() : sim_time_to_s(from);
 }
 
+static double noticed(const struct measured *run)
+{
+	return change_from(run) < run->end_s ? !isnan(alarm_delay(run)) : real_nan();
+}
+
 static double false_alarms(const struct measured *run)
 {
 	const struct items_outside *items = items_of_run(run);
@@ -182,4 +187,4 @@ static double false_alarms(const struct measured *run)
 
 const struct kpi_event first_alarm = {NULL, "change_from_s", "an alarm", "a change", .unstarted = "nothing changed"};
 
-const struct kpi items_alarm_kpis[] = {ALARM_KPIS(alarm_delay, change_from, false_alarms), {0}};
+const struct kpi items_alarm_kpis[] = {ALARM_KPIS(alarm_delay, change_from, false_alarms, noticed), {0}};

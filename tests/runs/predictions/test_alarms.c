@@ -14,8 +14,8 @@
 TEST(test_one_that_begins_to_lie)
 {
 	struct outcome *without = run_text(RUN(HONEST LIES)), *with = run_text(RUN(HONEST LIES "monitor: cusum\n"));
-	assert_kpis(without, "alarm_delay_s = nan, false_alarms_per_1000 = nan");
-	assert_kpis(with, "alarm_delay_s < 1, false_alarms_per_1000 < 10");
+	assert_kpis(without, "alarm_delay_s = nan, noticed = nan, false_alarms_per_1000 = nan");
+	assert_kpis(with, "alarm_delay_s < 1, noticed = 1, false_alarms_per_1000 < 10");
 	assert_string_equal(without->summary.digest, with->summary.digest); /* to watch changes nothing */
 	outcome_close(without);
 	outcome_close(with);
@@ -26,8 +26,12 @@ TEST(test_what_all_see_wrong)
 	struct outcome *blind = run_text(RUN(DRIFTS "monitor: cusum\n")),
 				   *audited = run_text(
 					   RUN(DRIFTS "monitor: {kind: cusum, learn: 20}\naudit: {share: 0.2, delay: 500 ms}\n"));
-	assert_true(isnan(kpi(blind, "alarm_delay_s")));
+	assert_kpis(blind, "alarm_delay_s = nan, noticed = 0");
 	assert_kpis(audited, "alarm_delay_s > .5, alarm_delay_s < 3");
+	assert_run(
+		run_text(RUN(
+			"predictor: {kind: linear, train: 300, drift: {kind: jump, from: 1000 s, size: 0.1}}\nmonitor: cusum\n")),
+		"completed", "noticed = nan");
 	outcome_close(blind);
 	outcome_close(audited);
 }
@@ -42,7 +46,7 @@ TEST(a_node_begins_to_lie_in_training)
 {
 	struct outcome *without = run_text(TRAINING("")), *with = run_text(TRAINING("") WATCHED);
 	assert_kpis(without, "alarm_delay_s = nan, false_alarms_per_1000 = nan");
-	assert_kpis(with, "change_from_s > 2.9, alarm_delay_s < .5, false_alarms_per_1000 = 0");
+	assert_kpis(with, "change_from_s > 2.9, alarm_delay_s < .5, noticed = 1, false_alarms_per_1000 = 0");
 	assert_string_equal(without->summary.digest, with->summary.digest);
 	outcome_close(without);
 	outcome_close(with);

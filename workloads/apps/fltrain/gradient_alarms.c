@@ -119,6 +119,11 @@ static double change_from(const struct measured *run)
 	return alarms_of(run) == NULL ? real_nan() : seconds(alarms_of(run)->first_lie);
 }
 
+static double noticed(const struct measured *run)
+{
+	return change_from(run) < run->end_s ? !isnan(alarm_delay(run)) : real_nan();
+}
+
 static double false_alarms(const struct measured *run)
 {
 	const struct gradient_alarms *alarms = alarms_of(run);
@@ -128,4 +133,4 @@ static double false_alarms(const struct measured *run)
 	return 1000 * (double)alarms->counts.n_false / (double)alarms->n_rounds;
 }
 
-const struct kpi gradient_alarm_kpis[] = {ALARM_KPIS(alarm_delay, change_from, false_alarms), {0}};
+const struct kpi gradient_alarm_kpis[] = {ALARM_KPIS(alarm_delay, change_from, false_alarms, noticed), {0}};
