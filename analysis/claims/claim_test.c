@@ -272,6 +272,8 @@ static struct claim_finding test_side(const struct side *side)
 	}
 	if (test->form->factor > 0 && gsl_stats_mean(side->other, 1, side->n) > 0 && isfinite(finding.strength)) {
 		finding.strength /= gsl_stats_mean(side->other, 1, side->n); /* so the worst setting has the worst ratio */
+		const double ratio = gsl_stats_mean(side->own, 1, side->n) / gsl_stats_mean(side->other, 1, side->n);
+		finding.strength = test->form->direction == 0 && ratio > 0 ? -fabs(log(ratio)) : finding.strength;
 	}
 	return finding;
 }
