@@ -28,7 +28,7 @@ claims:
     margin: 200x
     where: [protocol=pbft, node.crypto=none, validators=61]
     than: [validators=4]
-  - says: If signatures take no time, 15 times as many validators do not even double the latency.
+  - says: If signatures take no time, 15 times as many validators do not even double the latency of Raft and PBFT.
     that: latency_mean_s equal
     margin: 2x
     where: [protocol=raft, protocol=pbft, node.crypto=none, validators=61]

@@ -34,12 +34,12 @@ claims:
     margin: 20 %
     where: [case=Raft, case=PBFT, workload.arrivals.rate=4000/s]
     than: [workload.arrivals.rate=1000/s]
-  - says: At 16000 requests a second, PBFT is overloaded, and its p99 latency is more than three times as high.
+  - says: At 16000 requests a second, the p99 latency of PBFT is more than three times as high.
     that: latency_p99_s higher
     margin: 3x
     where: [case=PBFT, workload.arrivals.rate=16000/s]
     than: [workload.arrivals.rate=1000/s]
-  - says: No protocol answers more than 11000 requests a second, because each request needs a verification.
+  - says: Of 16000 requests a second, no protocol answers more than 11000.
     that: throughput_per_s < 11000 /s
     where: [workload.arrivals.rate=16000/s]
   - says: At a low load, Raft is faster than PBFT.

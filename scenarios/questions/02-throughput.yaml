@@ -25,7 +25,7 @@ claims:
     margin: 20 %
     where: [protocol=pbft, workload.arrivals.rate=4000/s]
     than: [workload.arrivals.rate=1000/s]
-  - says: At 16000 requests a second, PBFT is overloaded, and its p99 latency is more than three times as high.
+  - says: At 16000 requests a second, the p99 latency of PBFT is more than three times as high.
     that: latency_p99_s higher
     margin: 3x
     where: [protocol=pbft, workload.arrivals.rate=16000/s]

@@ -39,6 +39,6 @@ claims:
     margin: 5 %
     where: [protocol.fast_path=on, workload.concurrency=off, workload.conflict=1]
     than: [protocol.fast_path=off]
-  - says: With optimistic concurrency and half of the updates in conflict, most attempts fail.
+  - says: With optimistic concurrency and half of the updates in conflict, the 200 updates need over 200 further attempts.
     that: aborts > 200
     where: [workload.concurrency=optimistic, workload.conflict=0.5]

@@ -19,4 +19,5 @@ claims:
     where: ["attacks.0.nodes=[0]"]
   - says: An honest single party corrupts less than a quarter.
     that: corruption_rate < 0.25
+    in: every run
     where: ["attacks.0.nodes=[]"]

@@ -36,7 +36,7 @@ claims:
   - says: Four attackers make the replicas of PBFT diverge.
     that: unsafe = 1
     where: [protocol=pbft, aggregator=median, "attacks.0.nodes=[0, 1, 2, 3]"]
-  - says: Under Raft, one attacker makes them diverge if it is the leader.
+  - says: Under Raft, an attacking leader alone makes them diverge.
     that: unsafe = 1
     where: [protocol=raft, aggregator=median, "attacks.0.nodes=[0]"]
   - says: Although the replicas of PBFT agree, three attackers corrupt most decisions by the mean.

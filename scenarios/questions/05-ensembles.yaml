@@ -48,7 +48,7 @@ claims:
     margin: 2x
     where: [aggregator=median, case=attacked]
     than: [aggregator=mean]
-  - says: "Ensembles do not help against attackers: with the mean, most decisions are still wrong."
+  - says: "Ensembles are no defence: with the mean, most decisions are still wrong."
     that: corruption_rate > 0.5
     where: [aggregator=mean, case=attacked ensembles]
   - says: With the median, ensembles change the share of wrong decisions by less than 15 percentage points.

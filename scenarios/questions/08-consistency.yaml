@@ -10,7 +10,7 @@
 #   at 100 requests a second: --set 'sweep={workload: [{kind: kv, clients: 8, conflict: 0.2, arrivals: 100 /s}], protocol: [eventual, raft, pbft]}'
 title: Availability and consistency in a partition
 seed: 28
-replications: 10
+replications: 30
 stop: {time: 30 s}
 validators: 8
 protocol: pbft
@@ -19,10 +19,10 @@ workload: kv
 sweep:
   workload:
     - {kind: kv, clients: 8, conflict: 0.2, arrivals: 20 /s}
-    - {kind: dimweight, arrivals: 3 /s}
+    - {kind: dimweight, arrivals: {kind: regular, rate: 3.2 /s}, deadline: 2 s}
   protocol: [eventual, raft, pbft]
 zip:
-  case: [none, 4+4 of 8, 2+6 of 8, 3+4 of 7, 4+4 always]
+  case: [intact, 4+4 of 8, 2+6 of 8, 3+4 of 7, 4+4 always]
   validators: [8, 8, 8, 7, 8]
   stop: [{time: 30 s}, {time: 30 s}, {time: 30 s}, {time: 30 s}, {arrivals: 15 s}]
   faults:
@@ -40,7 +40,7 @@ claims:
   - says: Raft and PBFT stop without a quorum. After a split into halves, over a fifth of all requests are late.
     that: within < 0.8
     where: [workload=kv, case=4+4 of 8, protocol=raft, protocol=pbft]
-  - says: Four of seven validators are a quorum for Raft, but not for PBFT.
+  - says: With four of seven validators on one side, Raft answers more requests in time than PBFT.
     that: within higher
     margin: 5 %
     where: [workload=kv, case=3+4 of 7, protocol=raft]
@@ -52,17 +52,17 @@ claims:
     that: changed_rate higher
     margin: 1.5x
     where: [workload=kv, protocol=eventual, case=4+4 of 8, case=2+6 of 8]
-    than: [case=none]
+    than: [case=intact]
   - says: Of the answers of `kv` that `eventual` gives during a split into halves, over a tenth change later.
     that: changed_rate > 0.1
     where: [workload=kv, protocol=eventual, case=4+4 always]
-  - says: Parcels need a quorum of predictions or their deadline, so after a split into halves, many are late under every protocol.
+  - says: After a split into halves, over a fifth of the parcels are late under every protocol.
     that: within < 0.8
     where: [workload=dimweight, case=4+4 of 8]
   - says: Under `eventual`, over a quarter of the weights change later, even without a partition.
     that: changed_rate > 0.25
     where: [workload=dimweight, protocol=eventual]
-  - says: "These changes are small: even during a partition, the first weights have less than twice the error of those of Raft."
+  - says: But even during a partition, the first weights have less than twice the error of those of Raft.
     that: mae equal
     margin: 2x
     where: [workload=dimweight, protocol=eventual]
@@ -70,6 +70,6 @@ claims:
   - says: The replicas of `eventual` agree within three seconds of the healing.
     that: convergence_s < 3 s
     where: [protocol=eventual, case=4+4 of 8, case=2+6 of 8, case=3+4 of 7]
-  - says: Raft and PBFT have nothing to undo, and answer again within three seconds of the healing.
+  - says: Raft and PBFT answer again within three seconds of the healing.
     that: recovery_s < 3 s
     where: [protocol=raft, protocol=pbft, case=4+4 of 8]

@@ -27,6 +27,6 @@ claims:
   - says: A split into halves stops Raft and PBFT.
     that: availability < 0.75
     where: ["faults=[{kind: partition, groups: [[0, 1, 2, 3]], from: 10 s, until: 20 s}]", protocol=raft, protocol=pbft]
-  - says: Without a protocol nothing stops, but replicas differ at over 40 % of the log, even without a partition.
+  - says: Without a protocol, replicas differ at over 40 % of the log, even without a partition.
     that: divergence > 0.4
     where: [protocol=none]

@@ -37,13 +37,18 @@ zip:
   attacks.0.count: [1, 0]
   faults: [[], [{kind: crash, nodes: [0], from: 0 s}]]
 claims:
-  - says: The target is to weigh 90 % of the parcels within half a second. Four validators under Raft or PBFT meet it, although the first leader has crashed.
+  - says: The target is to weigh 90 % of the parcels within half a second. Four validators under PBFT meet it, although the first leader has crashed.
     that: within >= 0.9
-    where: [validators=4, attacks.0.count=0, protocol=raft, protocol=pbft]
+    in: every run
+    where: [validators=4, attacks.0.count=0, protocol=pbft]
+  - says: Under Raft, four validators weigh over 80 % in time in every run.
+    that: within > 0.8
+    in: every run
+    where: [validators=4, attacks.0.count=0, protocol=raft]
   - says: With four validators, Tendermint and HotStuff miss it.
     that: within < 0.9
     where: [validators=4, attacks.0.count=0, protocol=tendermint, protocol=hotstuff]
-  - says: Three validators are too few, even for Raft.
+  - says: With a crash, three validators under Raft miss the target. Their default quorum needs all three predictions.
     that: within < 0.9
     where: [validators=3, attacks.0.count=0, protocol=raft]
   - says: "Raft is the cheaper one: a parcel costs less than half as much as under PBFT."

@@ -10,7 +10,7 @@
 #   with random errors of 20 %: --set predictor.sd=0.2
 title: What agreement does to accuracy
 seed: 30
-replications: 20
+replications: 40
 stop: {items: 60}
 validators: 9
 protocol: {kind: pbft, batch: 1}
@@ -35,7 +35,7 @@ claims:
     margin: 2x
     where: [case=quorum, aggregator=mean, predictor.bias=0]
     than: [case=first prediction]
-  - says: An error that all validators make remains.
+  - says: An error that all validators make still raises the error of the combination.
     that: mae higher
     margin: 10 %
     where: [case=quorum, aggregator=mean, predictor.bias=0.05]

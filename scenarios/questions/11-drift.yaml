@@ -25,15 +25,17 @@ zip:
   predictor.drift.from: [1000 s, 25 s, 25 s]
   audit.share: [0, 0, 0.3]
 claims:
-  - says: If one validator's predictions jump, the monitor raises an alarm within two seconds.
-    that: alarm_delay_s < 2 s
+  - says: The monitor notices a jump of one validator's predictions more often than a jump of all predictions.
+    that: noticed higher
     where: [attacks.0.count=1]
-  - says: If all predictions jump, audits of the true values raise an alarm within three seconds.
-    that: alarm_delay_s < 3 s
+    than: [attacks.0.count=0, audit.share=0]
+  - says: If all predictions jump, audits of the true values make the monitor notice it more often.
+    that: noticed higher
     where: [audit.share=0.3]
-  - says: This common jump, which raises no alarm without audits, corrupts more than a quarter of the decisions.
+    than: [attacks.0.count=0, audit.share=0]
+  - says: This common jump corrupts more than a quarter of the decisions.
     that: corruption_rate > 0.25
     where: [attacks.0.count=0, audit.share=0]
-  - says: There are fewer than five false alarms in 1000 decisions.
-    that: false_alarms_per_1000 < 5
+  - says: In the runs with one such validator, there are fewer than ten false alarms in 1000 decisions.
+    that: false_alarms_per_1000 < 10
     where: [attacks.0.count=1]

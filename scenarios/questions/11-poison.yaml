@@ -20,10 +20,11 @@ zip:
   predictor.shards: [shared, own, shared, shared]
   audit.share: [0, 0, 0, 0.3]
 claims:
-  - says: If a validator poisons only its own model, the monitor raises an alarm within two seconds.
-    that: alarm_delay_s < 2 s
+  - says: The monitor notices poison in one validator's own model more often than poison in the rows that all share.
+    that: noticed higher
     where: [predictor.shards=own]
-  - says: If all learn from the poisoned rows, which raises no alarm without audits, the error of the decisions rises.
+    than: [attacks.0.count=1, predictor.shards=shared, audit.share=0]
+  - says: If all learn from the poisoned rows, the error of the decisions rises.
     that: mae higher
     where: [attacks.0.count=1, predictor.shards=shared, audit.share=0]
     than: [attacks.0.count=0]

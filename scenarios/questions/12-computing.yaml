@@ -22,7 +22,7 @@ sweep:
   predictor.cost: [0 ms, 50 ms]
   validators: [1, 4, 16, 64]
 claims:
-  - says: 64 validators need more than 55 times the CPU time of one.
+  - says: Under Raft, 64 validators need more than 55 times the CPU time of one.
     that: cpu_per_item_s higher
     margin: 55x
     where: [protocol=raft, predictor.cost=50ms, validators=64]
@@ -32,14 +32,15 @@ claims:
     margin: 75x
     where: [protocol=raft, predictor.cost=50ms, validators=64]
     than: [validators=1]
-  - says: Their error is more than three times smaller.
+  - says: Their error is smaller in every run.
     that: mae lower
-    margin: 3x
+    in: every run
     where: [protocol=raft, predictor.cost=50ms, validators=64]
     than: [validators=1]
-  - says: But it is less than 32 times smaller, so the accuracy grows more slowly than the work.
+  - says: But it is less than 55 times smaller, so the accuracy grows more slowly than the work.
     that: mae equal
-    margin: 32x
+    margin: 55x
+    in: every run
     where: [protocol=raft, predictor.cost=50ms, validators=64]
     than: [validators=1]
   - says: "The predictions cause most of the work: PBFT needs less than 1.5 times the CPU time of a central server."

@@ -94,7 +94,7 @@ Consensus stops on each side without a quorum, while [\`eventual\`](protocols/ev
 | parcels: mean latency | $(split latency_mean_s s eventual dimweight) | $(split latency_mean_s s raft dimweight) | $(split latency_mean_s s pbft dimweight) |
 | parcels: mean error of the first answer | $(split mae g eventual dimweight) | $(split mae g raft dimweight) | $(split mae g pbft dimweight) |
 
-The first answers of \`kv\` are not linearizable. Parcels need a quorum of predictions, so under \`eventual\` both halves answer only at the deadline. Of these weights, $(split changed_rate % eventual dimweight) change later, and $(of changed_rate % eventual dimweight none) even without a partition, because the stamps select other predictions. These changes are small, as the errors show.
+The first answers of \`kv\` are not linearizable. Parcels need a quorum of predictions, so under \`eventual\` both halves answer only at the deadline. Of these weights, $(split changed_rate % eventual dimweight) change later, and $(of changed_rate % eventual dimweight intact) even without a partition, because the stamps select other predictions. These changes are small, as the errors show.
 
 If a partition lasts for 10 s of a 30 s run, four of seven validators suffice for Raft ($(of within % raft kv "3+4 of 7") in time), but not for PBFT ($(of within % pbft kv "3+4 of 7")). After a split into two and six heals, all replicas of \`kv\` agree within $(of convergence_s ms eventual kv "2+6 of 8") under \`eventual\`, $(of convergence_s ms raft kv "2+6 of 8") under Raft and $(of convergence_s ms pbft kv "2+6 of 8") under PBFT.
 
@@ -103,6 +103,7 @@ END
 }
 
 holds_09() {
+	check "Raft meets the target on average" "$(value 09-architecture within protocol raft validators=4 attacks.0.count=0) >= 0.9"
 	check_worst "a liar makes PBFT miss the target" "one attacker" within "< 0.9"
 }
 
