@@ -12,6 +12,7 @@
 
 #define CLEAR_GAP 0.05   /* of the larger mean */
 #define CLEAR_SHARE 0.01 /* shares must also differ by so much */
+#define ROUNDING 1e-12   /* and all other values by this, since an error of 0 can be computed as 1e-15 */
 
 enum { BEFORE, AFTER, VERSIONS };
 
@@ -41,7 +42,7 @@ static struct gap gap_of(const struct pivot *pivot, size_t first, size_t second)
 	if (isnan(gap.low)) {
 		gap.low = gap.high = gap.mean;
 	}
-	const bool is_tiny = pivot->column->sort == SORT_SHARE && fabs(difference.mean) < CLEAR_SHARE;
+	const bool is_tiny = fabs(difference.mean) < (pivot->column->sort == SORT_SHARE ? CLEAR_SHARE : ROUNDING);
 	const bool flatters = gaps_flatter(pivot, a->gaps, gap.mean > 0) || gaps_flatter(pivot, b->gaps, gap.mean < 0);
 	gap.is_clear = fabs(gap.mean) >= CLEAR_GAP && gap.low * gap.high > 0 && !is_tiny && !flatters;
 	return gap;

@@ -19,8 +19,9 @@
 #define UNCONFIRMED_SHARE 0.5 /* from this share on, it is named even if no run can be repeated */
 #define RELATED_SHARE 0.3
 #define STRONG_SHARE 0.15
-#define ATTEMPTS 4     /* for each suspect */
-#define POINTS_TRIED 3 /* for each key */
+#define ATTEMPTS 4       /* for each suspect */
+#define POINTS_TRIED 3   /* for each key */
+#define RANGE_RUNS_MIN 4 /* another draw often leaves the range of fewer replications */
 #define SUSPECTS_MAX 48
 #define LARGE_MOVE 0.125 /* of the larger of a KPI's two values */
 #define SMALL_MOVE 0.03  /* suffices for a timer that is listed beside the deciding ones */
@@ -191,7 +192,8 @@ static bool is_worse(const struct search *search, size_t run, size_t other, cons
 static void weigh(const struct search *search, struct suspect *suspect)
 {
 	const struct summary *summary = search->summary;
-	double sum = 0, most = -1, next = -1, weights = 0, n_runs = 0;
+	double sum = 0, most = -1, next = -1, least = INFINITY, weights = 0, n_runs = 0;
+	suspect->acts_always = true;
 	for (size_t i = 0, run = suspect->point * summary->n_replications; i < summary->n_replications; i++, run++) {
 		if (has_result(summary, run)) {
 			const double weight = weight_of(summary, run, suspect->acted.deed);
@@ -206,6 +208,12 @@ static void weigh(const struct search *search, struct suspect *suspect)
 				most = done;
 				suspect->run = run;
 			}
+			const bool acts = done >= weight * ACTED_SUSPECT_SHARE;
+			if (acts && done < least) {
+				least = done;
+				suspect->least_run = run;
+			}
+			suspect->acts_always &= acts;
 			sum += done;
 			weights += weight;
 			n_runs++;
@@ -377,10 +385,11 @@ static bool is_artefact(
 	const bool waits = strcmp(suspect->acted.deed, DEED_WAITED) == 0;
 	const double move = fabs(rerun->kpis[at] - run->values[at]);
 	if (kpi->sort == SORT_TIME || !is_outcome(kpi)) {
-		return move <= width / 2;
+		const bool is_error = kpi->sort == SORT_VALUE && kpi->importance != KPI_COST;
+		return move <= width / 2 || (is_error && suspect->acted.share < STRONG_SHARE);
 	}
-	const bool lacks_spread = cell->estimate.n < 2 && !cell->identical;
-	return run->cause == CAUSE_DIVERGED || move <= width ||
+	const bool lacks_spread = cell->estimate.n < RANGE_RUNS_MIN && !cell->identical;
+	return run->cause == CAUSE_DIVERGED || move <= width || suspect->acted.share < STRONG_SHARE ||
 		(lacks_spread && !(waits && suspect->acted.share >= UNCONFIRMED_SHARE));
 }
 
@@ -419,8 +428,32 @@ static double move_of(
 	return move >= LARGE_MOVE && (kpi->sort != SORT_COUNT || fabs(step) > 1) ? move : 0;
 }
 
-static struct deciding_default judge(
-	const struct search *search, const struct suspect *suspect, const struct rerun *rerun)
+/* With another timer, the worst run usually improves, as it would with another seed. A value near those of the replications
+ * therefore needs a second witness: the run in which the timer acted least, which chance would move the other way. Without
+ * one, a timer with a small share in all runs must have left their range. */
+static bool is_luck(struct search *search, const struct suspect *suspect, const struct rerun *rerun, size_t at)
+{
+	const struct summary *summary = search->summary;
+	summary_measure(summary, at);
+	const struct note_range range = range_of(summary_cell(summary, suspect->point));
+	const double width = range.most - range.least, after = rerun->kpis[at];
+	const double outside = fmax(range.least - after, after - range.most);
+	if (!is_timer(suspect) || !(outside < width / 2)) {
+		return false;
+	}
+	struct suspect least = *suspect;
+	least.run = suspect->least_run;
+	const struct rerun *second = least.run == suspect->run ? NULL : rerun_of(search, &least, rerun->side);
+	if (second == NULL || !second->has_result || second->is_cut) {
+		return suspect->acts_always && suspect->acted.share < UNCONFIRMED_SHARE && outside <= LARGE_MOVE * width;
+	}
+	const double before = summary->runs[least.run].values[at];
+	const double step = copysign(1, after - summary->runs[suspect->run].values[at]) * (second->kpis[at] - before);
+	const bool is_share = summary->kpis->kpis[at]->sort == SORT_SHARE;
+	return second->is_damaged || !(step > (is_share ? SMALL_SHARE : LARGE_MOVE * fabs(before)) / 2);
+}
+
+static struct deciding_default judge(struct search *search, const struct suspect *suspect, const struct rerun *rerun)
 {
 	const struct summary *summary = search->summary;
 	struct deciding_default result = {*suspect, rerun};
@@ -429,7 +462,7 @@ static struct deciding_default judge(
 		const size_t kpi = search->kpis.kpis[i];
 		double move = can_explain(suspect->acted.deed, summary->kpis->kpis[kpi]) ? LARGE_MOVE : 0;
 		move = rerun != NULL && move > 0 ? move_of(summary, suspect, rerun, kpi) : move;
-		if (move > 0) {
+		if (move > 0 && (rerun == NULL || !is_luck(search, suspect, rerun, kpi))) {
 			size_t at = result.moved.n++;
 			for (; at > 0 && moves[at - 1] < move; at--) {
 				moves[at] = moves[at - 1];
@@ -443,8 +476,9 @@ static struct deciding_default judge(
 		const bool is_doubtful = is_timer(suspect) && is_outcome(summary->kpis->kpis[result.moved.kpis[i]]);
 		result.move = is_doubtful ? result.move : moves[i];
 	}
+	/* If replications complete with the default too, so can any other draw. */
 	result.moves_verdict = rerun != NULL && !rerun->is_damaged && rerun->verdict == VERDICT_COMPLETED &&
-		summary->runs[suspect->run].verdict != VERDICT_COMPLETED;
+		summary_cell(summary, suspect->point)->counts.n_ended[VERDICT_COMPLETED] == 0;
 	return result;
 }
 

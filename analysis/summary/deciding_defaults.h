@@ -16,6 +16,8 @@ struct suspect {
 	double scale;       /* the mean of what it did in the runs, divided by what it did in that one */
 	size_t other_run;   /* in which it acted most apart from `run`; the same if there is none */
 	double other_scale; /* as `scale` */
+	size_t least_run;   /* in which it acted least, but enough for a suspect */
+	bool acts_always;   /* that much in each of the point's runs */
 	size_t rank;        /* among the suspects with the same key */
 };
 

@@ -171,8 +171,8 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 	}
 }
 
-/* A quorum binds if it gives a minority of attackers half of an item's reports, and an aggregator's numbers if attackers
- * succeed against it. In a training, its f binds if they outnumber it. */
+/* A quorum binds if it gives a minority of attackers half of an item's reports, or enough of them to pass a scorer. An
+ * aggregator's numbers bind if attackers succeed against it. In a training, its f binds if they outnumber it. */
 static void enter_defences(struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
 {
 	const struct aggregator *aggregator = (const void *)lab->scenario->aggregator.plugin;
@@ -186,8 +186,9 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 	const int64_t n = lab->world.n_validators, quorum = lab->common->quorum;
 	const double corrupted = n_attackers > 0 ? kpi_of(summary, "corruption_rate") : 0;
 	if (lab->app->predicted && quorum < n) {
-		enter(ledger, "workload.quorum", "corruption_rate",
-			2 * n_attackers >= quorum && 2 * n_attackers < n ? corrupted : 0);
+		const struct scorer *scorer = (const void *)lab->scenario->scorer.plugin;
+		const bool may_bind = 2 * n_attackers >= quorum || (scorer != NULL && !scorer->accepts_all);
+		enter(ledger, "workload.quorum", "corruption_rate", may_bind && 2 * n_attackers < n ? corrupted : 0);
 	}
 	const double rejected = kpi_of(summary, "false_reject_rate");
 	if (rejected > 0) {
@@ -196,6 +197,7 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 	for (const struct param *param = aggregator->plugin.params; param != NULL && param->name != NULL; param++) {
 		if (param->offset >= sizeof(struct aggregator_common) && param->kind == PARAM_REAL && n_attackers > 0) {
 			enter(ledger, PHRASE("aggregator.%s", param->name), "corruption_rate", corrupted);
+			enter(ledger, PHRASE("aggregator.%s", param->name), DEED_DISCARDED, 0.05); /* it also shapes small errors */
 		}
 	}
 	const struct aggregator_common *common = lab->scenario->aggregator.settings;

@@ -231,6 +231,8 @@ TEST(thresholds_are_tried_on_both_sides)
 		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n}\naggregator: centered-clipping\n"
 		"attacks: [{kind: sign-flip, count: 2}]\nstop: {items: 40}\nreplications: 3\n");
 	expect_named("--kpi corruption_rate", "aggregator.tau");
+	expect_named(
+		"--kpi row_mae --set validators=13 --set 'attacks=[{kind: inner-product, count: 3}]'", "aggregator.tau");
 }
 
 /* In the run that waited most, the shorter timeout happens to save little. */
@@ -241,6 +243,45 @@ TEST(a_second_run_confirms_a_wait_if_the_budget_allows)
 		"workload: {kind: requests, clients: 4}\nattacks: [{kind: twins, count: 2}]\nstop: {time: 10 s}\nreplications: 5\n"
 		"faults: [{kind: partition, groups: [[0, 1, 2]], from: 2 s, until: 6 s}]\n");
 	expect_named("", "protocol.election_timeout");
+}
+
+/* Whether the new leader is near or far decides these latencies, and another heartbeat only elects another one. */
+TEST(a_repeated_run_within_the_range_of_the_replications_confirms_nothing)
+{
+	expect("$SYNOD run crash -q >said && grep -c heartbeat said; true", 0, "0");
+}
+
+/* All runs gain much from the shorter timeout, but the worst one stays within the range of the twenty. */
+TEST(the_run_that_waited_least_can_confirm_such_a_value)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nfaults: [{kind: loss, probability: 0.15, among: all}]\n"
+		"stop: {items: 50}\nreplications: 20\nseed: 2\n");
+	expect_named("--kpi latency_mean_s", "workload.client_timeout");
+}
+
+TEST(a_timer_explains_no_lucky_error_or_verdict)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: pbft\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\naggregator: mean\n"
+		"workload: {kind: readings, data: {kind: walk, noise: 0.5}}\nfaults: [{kind: loss, probability: 0.05}]\n"
+		"attacks: [{kind: targeted, count: 2, offset: 10, heard_by: half}]\nstop: {items: 100}\nreplications: 5\n");
+	expect_named("--kpi mae", "");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\nworkload: kv\n"
+		"attacks: [{kind: false-reply, count: 1}]\nfaults: [{kind: crash, nodes: leader, from: 2 s, lasts: 2 s}]\n"
+		"stop: {time: 10 s}\nreplications: 5\n");
+	expect("COLUMNS=999 $SYNOD run s.yaml -q >said; grep unsafe said && ! grep 'the verdict' said", 0, NULL);
+}
+
+TEST(a_quorum_that_lets_attackers_pass_a_scorer_is_named)
+{
+	write_file("s.yaml",
+		"validators: 10\nprotocol: raft\naggregator: mean\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
+		"workload: {kind: readings, data: {kind: walk, noise: 0.2}}\nattacks: [{kind: inflation, nodes: [0, 1]}]\n"
+		"stop: {items: 50}\nreplications: 2\n");
+	expect_named("--kpi corruption_rate --set scorer=iqr", "workload.quorum");
+	expect_named("--kpi corruption_rate", "");
 }
 
 TEST(merged_shards_have_the_notes_of_the_whole_sweep)
@@ -285,6 +326,14 @@ TEST(effect_prints_only_changed_conclusions)
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s --set stop.items=3", 0,
 		"No claim or ranking changes");
+}
+
+TEST(effect_does_not_rank_rounding_errors)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: readings\nattacks: [{kind: alie, count: 2}]\nstop: {items: 30}\n"
+		"replications: 3\nsweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD effect s.yaml --defaults -q >said && grep -c 'e-1[0-9]' said; true", 0, "0");
 }
 
 TEST(effect_ranks_the_limits_of_a_search)
