@@ -155,9 +155,10 @@ static void backdoor_trains(const void *settings, struct local_attack *local)
 
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_backdoor),
-	{PARAM(STRING, "feature", struct attack_backdoor, mark.feature), .flags = PARAM_NONE, .fallback = "none",
-		.help = "feature that carries the mark, such as ln_density"},
-	{PARAM(REAL, "trigger", struct attack_backdoor, mark.trigger), RANGE(-1e9, 1e9), .fallback = "1",
+	{PARAM(STRING, "feature", struct attack_backdoor, mark.feature), .flags = PARAM_NONE | PARAM_AIM,
+		.fallback = "none", .help = "feature that carries the mark, such as ln_density"},
+	{PARAM(REAL, "trigger", struct attack_backdoor, mark.trigger), .flags = PARAM_AIM, RANGE(-1e9, 1e9),
+		.fallback = "1",
 		.help =
 			"value of this feature that serves as the mark, in the feature's unit (dimweight: natural logs; digits: from 0 to 1)"},
 	{PARAM(REAL, "shift", struct attack_backdoor, shift), RANGE(-1e9, 1e9), .fallback = "0.4", ON_ITEMS,
@@ -167,11 +168,11 @@ static const struct param params[] = {
 		.help = "share of the attacker's training rows that are marked, chosen at random"},
 	{PARAM(REAL, "trigger_rate", struct attack_backdoor, trigger_rate), .max = 1, .fallback = "0.1", ON_ITEMS,
 		.help = "share of the items that carry the mark during the attack, chosen at random"},
-	{PARAM(STRING, "target", struct attack_backdoor, mark.target), .flags = PARAM_NONE, .fallback = "none",
+	{PARAM(STRING, "target", struct attack_backdoor, mark.target), .flags = PARAM_NONE | PARAM_AIM, .fallback = "none",
 		.help =
 			"class that marked rows get, as the data name it, or in training their label; none: the first class, or 0"},
-	{PARAM(NAMES, "features", struct attack_backdoor, mark.features), .flags = PARAM_NONE, .fallback = "none",
-		IN_TRAINING,
+	{PARAM(NAMES, "features", struct attack_backdoor, mark.features), .flags = PARAM_NONE | PARAM_AIM,
+		.fallback = "none", IN_TRAINING,
 		.help =
 			"features that carry the mark, by heading or by number from 0; none: `feature`, or the pixels 0, 8, 16 and 24 "
 			"of the digits"},

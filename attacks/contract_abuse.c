@@ -3,33 +3,35 @@
  * (workloads/apps/jobs/market_participants.c). */
 #include "on_nodes.h"
 
-#define MISCONDUCT(symbol_, name_, summary_, knows_) MISCONDUCT_WITH(symbol_, name_, NULL, summary_, knows_)
-#define MISCONDUCT_WITH(symbol_, name_, facts_, summary_, knows_) \
+#define MISCONDUCT(symbol_, name_, summary_, knows_) MISCONDUCT_WITH(symbol_, name_, NULL, NULL, summary_, knows_)
+#define PREVENTED_MISCONDUCT(symbol_, name_, key_, summary_, knows_) \
+	MISCONDUCT_WITH(symbol_, name_, NULL, "workload." key_, summary_, knows_ ". `" key_ "` prevents this")
+#define MISCONDUCT_WITH(symbol_, name_, facts_, prevented_by_, summary_, knows_) \
 	const struct attack attack_##symbol_ = { \
 		.plugin = {PLUGIN(name_, attack_who_params, struct attack_who), .summary = summary_, .facts = facts_, \
 			.finish = attack_finish}, \
 		.knows = knows_, \
 		.misconduct = true, \
+		.prevented_by = prevented_by_, \
 	}
 
-MISCONDUCT(re_rate, "re-rate", "rates its own workers' finished jobs repeatedly (jobs)",
-	"which jobs its workers have finished. The attacker gives each of these jobs five more ratings of 100. `rate_once` "
-	"prevents this");
-MISCONDUCT(pay_regardless, "pay-regardless",
+PREVENTED_MISCONDUCT(re_rate, "re-rate", "rate_once", "rates its own workers' finished jobs repeatedly (jobs)",
+	"which jobs its workers have finished. The attacker gives each of these jobs five more ratings of 100");
+PREVENTED_MISCONDUCT(pay_regardless, "pay-regardless", "pay_by_quality",
 	"the attacker's workers submit worthless results in a tenth of the time (jobs)",
-	"that results are paid without a check. `pay_by_quality` prevents this");
-MISCONDUCT(late_submit, "late-submit", "the attacker's workers claim up to five jobs at once and finish late (jobs)",
-	"that deadlines are not enforced. `hold_deadlines` prevents this");
-MISCONDUCT(no_refund, "no-refund",
+	"that results are paid without a check");
+PREVENTED_MISCONDUCT(late_submit, "late-submit", "hold_deadlines",
+	"the attacker's workers claim up to five jobs at once and finish late (jobs)", "that deadlines are not enforced");
+PREVENTED_MISCONDUCT(no_refund, "no-refund", "refunds",
 	"the attacker's workers claim jobs, do nothing, and request the escrow after the deadline (jobs)",
-	"that requesters get no refund. `refunds` prevents this");
-MISCONDUCT(self_rate, "self-rate", "gives its own workers' results a rating of 100 (jobs)",
-	"which worker produced a result. `rate_others` prevents this");
-MISCONDUCT(whitewash, "whitewash",
+	"that requesters get no refund");
+PREVENTED_MISCONDUCT(self_rate, "self-rate", "rate_others", "gives its own workers' results a rating of 100 (jobs)",
+	"which worker produced a result");
+PREVENTED_MISCONDUCT(whitewash, "whitewash", "registration_fee",
 	"the attacker's workers do the least work that is accepted, and register under a new name once their "
 	"reputation is too low (jobs)",
-	"its workers' reputation. A `registration_fee` prevents this");
-MISCONDUCT_WITH(lazy, "lazy", "skips the work",
+	"its workers' reputation");
+MISCONDUCT_WITH(lazy, "lazy", "skips the work", NULL,
 	"the attacker's workers do not compute their results, and save the effort (jobs)",
 	"nothing of the right result. `lazy_by` says what the workers submit");
 MISCONDUCT(skip_check, "skip-check", "confirms results without recomputing them, and saves the effort (jobs)",

@@ -150,7 +150,7 @@ const struct note_declaration declared_notes[] = {
 
 	/* Exchanges with peers. */
 	ON_RUN("mixed-outside-honest", NORMAL, "",
-		"{finding_and_cause}. For example, validator {number} had {some} attackers among {all} peers",
+		"{finding_and_cause}. For example, validator {number} had {some_attackers} among {its_peers}",
 		.variant = "finding_and_cause"),
 	ON_RUN("no-deadline", HIGH, "",
 		"some validators did not finish, since a round waits for ever for lost values and for silent peers: set "
@@ -204,8 +204,22 @@ const struct note_declaration declared_notes[] = {
 	ON_SWEEP("strength-in-training", NORMAL, "accuracy loss backdoor_success",
 		"the aggregators face the attack only with the default {keys}, and another strength can change their order"),
 	ON_SWEEP("exact-sources", HIGH, "mae rmse corruption_rate divergence",
-		"all honest sources report the exact truth, since the default `{key}` is 0. This flatters robust aggregators, and "
-		"hides what filters and consensus add"),
+		"all honest sources report the exact truth, since the default `{key}` is 0. This flatters robust aggregators, "
+		"disarms attacks that hide in the noise, and hides what filters and consensus add"),
+	ON_SWEEP("default-defence", HIGH, "",
+		"the attack `{attack}` meets a contract that defends itself against it, because of the default `{key}`"),
+	ON_SWEEP("lenient-scorer", HIGH, "mae rmse corruption_rate false_accept_rate",
+		"the scorer accepts most of the attackers' values, which may be due to the default `scorer.threshold`"),
+	ON_SWEEP("spared-clients", NORMAL, "",
+		"the fault spares the messages from and to clients, since the default `{key}` is `validators`. With `all`, the order of the "
+		"protocols can change"),
+	ON_SWEEP("default-rule", NORMAL, "latency_mean_s latency_p99_s",
+		"after a loss, items wait for the default `{key}` (auto). A stated time can change the order of the protocols"),
+	ON_SWEEP("default-window", NORMAL, "throughput_per_s latency_mean_s",
+		"the default `protocol.window` (auto) allows many open proposals, which can hide the effect of `protocol.batch`"),
+	ON_SWEEP("default-groups", NORMAL, "",
+		"the default `{key}` splits the validators into halves. Whether a half has a quorum depends on their number, so "
+		"other groups can change the effect of the size"),
 	ON_SWEEP("unequal-faults", HIGH, "",
 		"with {n} validators, the protocols get different faults, since the default `{key}` is {count} with {protocol} and "
 		"{other_count} with {other_protocol}. State it to compare them"),

@@ -128,6 +128,7 @@ const struct fact_trait fact_traits[] = {
 	{"delays messages", "A fault can delay messages by any time."},
 	{"only slows links", "A fault delays messages, and loses none."},
 	{"loses messages", "A fault can keep messages from a validator for as long as it lasts."},
+	{"may spare clients", "A fault affects the messages of clients only if its key `among` says so."},
 	{"loses messages at random",
 		"A fault decides at a message's arrival to lose it, so it cannot hold it back instead."},
 	{"replaces links", "A fault changes which validators the topology links."},

@@ -173,6 +173,16 @@ static bool has_distant_clients(const struct summary *summary, const size_t *run
 	return has;
 }
 
+static bool has_slow_nodes(const struct summary *summary, size_t point)
+{
+	const struct plugin_list *faults = &scenario_point(summary->file, point)->faults;
+	bool has = false;
+	for (size_t i = 0; i < faults->n && !has; i++) {
+		has = plugin_declares(&faults->values[i], "makes validators late");
+	}
+	return has;
+}
+
 static void note_limit(const struct summary *summary, const struct run_limit *limit, struct note_list *notes)
 {
 	const char *why = words[limit->bottleneck].why;
@@ -193,14 +203,24 @@ static void note_limit(const struct summary *summary, const struct run_limit *li
 		snprintf(in_run, sizeof(in_run), " in run %zu", busiest);
 	}
 	const struct note_phrase busy = note_phrase("%.0f %% busy%s", 100 * most.busy, in_run);
+	struct note_phrase remark = {""};
+	if (why != NULL && most.busy >= BUSY_SHOWN) {
+		remark = note_phrase(". The busiest validator (%.0f) is %s", most.validator, busy.text);
+	} else if (limit->bottleneck == BOTTLENECK_PROCESSOR) {
+		const size_t point = busiest / summary->n_replications;
+		remark = note_phrase("%s%s",
+			has_automatic_window(summary, point)
+				? ". The default `protocol.window` (auto) may allow many small batches, which cost more"
+				: "",
+			has_slow_nodes(summary, point) ? ". A protocol may not wait for a slow validator, so try a higher load"
+										   : "");
+	}
 	summary_say(summary,
 		NOTE("bottleneck", words[limit->bottleneck].limit, summary_note_share(summary, " of ", "").text,
 			why != NULL ? why : PHRASE("that of validator %.0f is %s", most.validator, busy.text),
 			limit->bottleneck == BOTTLENECK_DELAYS ? PHRASE("`batch: %.0f`", limit->batch)
 												   : words[limit->bottleneck].keys,
-			why != NULL && most.busy >= BUSY_SHOWN
-				? PHRASE(". The busiest validator (%.0f) is %s", most.validator, busy.text)
-				: ""),
+			remark.text),
 		notes);
 }
 

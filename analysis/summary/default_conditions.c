@@ -1,21 +1,29 @@
-/* Notes on defaults that set the conditions of an experiment: its attacks, its faults and its sources. Such a default acts in
+/* Notes on defaults that set the conditions of an experiment: its attacks, defences, faults and sources. Such a default acts in
  * every run, so the notes repeat no run, and look only for signs that it misleads. */
 #include "summary_runs.h"
 
 #include "attacks/attack.h"
 #include "base/facts.h"
+#include "base/memory.h"
 #include "base/text_wrap.h"
+#include "lab/idle_causes.h"
 #include "lab/trace.h"
+#include "protocols/questions.h"
 #include "results/acted_keys.h"
 #include "scenarios/as_data.h"
 #include "scenarios/default_keys.h"
 #include "scenarios/number_keys.h"
 #include "scenarios/population.h"
+#include "workloads/app.h"
+#include "workloads/rules.h"
 
 #include <assert.h>
 
 #define HARMLESS 0.05   /* an attack that corrupts a smaller share of the decisions at all points looks harmless */
-#define COMPARED_MAX 32 /* pairs of a size and an f at which the faults are compared */
+#define LENIENT 0.5     /* a scorer that accepts more of the false values looks useless, */
+#define STRICT 0.1      /* and has room for a higher threshold if it rejects less of the honest ones */
+#define RULE_SHARE 0.1  /* of the latency */
+#define COMPARED_MAX 32 /* kinds of scorers and of attacks, and pairs of a size and an f at which faults are compared */
 #define KEY_NOISE "workload.data.noise"
 
 static bool is_any(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
@@ -23,13 +31,20 @@ static bool is_any(const struct summary *summary, size_t point, const struct run
 	return true;
 }
 
+static bool has_attackers(const struct scenario *scenario, size_t i)
+{
+	return attack_number(scenario->attacks.values[i].settings, attack_n_candidates(scenario, i)) > 0;
+}
+
+static bool has_liars(const struct scenario *scenario, size_t i)
+{
+	return attack_on_predictions((const void *)scenario->attacks.values[i].plugin) && has_attackers(scenario, i);
+}
+
 /* Has this attack of the point changed predictions in the run? */
 static bool has_lied(const struct scenario *scenario, size_t i, const struct run_values *run)
 {
-	const struct plugin_value *attack = &scenario->attacks.values[i];
-	return run->present && attack_on_predictions((const void *)attack->plugin) &&
-		attack_number(attack->settings, attack_n_candidates(scenario, i)) > 0 &&
-		!lists_part(run->idle_parts, PHRASE("attacks.%zu", i));
+	return run->present && has_liars(scenario, i) && !lists_part(run->idle_parts, PHRASE("attacks.%zu", i));
 }
 
 static void add_default(struct note_phrase *list, const char *key, const char *value)
@@ -39,13 +54,16 @@ static void add_default(struct note_phrase *list, const char *key, const char *v
 	}
 }
 
-/* Adds the attack's strengths that could be larger. False: the point states more than who attacks, so the user has chosen. */
+/* Adds the attack's strengths that could be larger. False: the point states more than who attacks what, so the user has chosen. */
 static bool add_strengths(const struct summary *summary, size_t point, size_t i, struct note_phrase *list)
 {
 	const struct scenario *scenario = scenario_point(summary->file, point);
 	for (const struct param *param = scenario->attacks.values[i].plugin->params; param != NULL && param->name != NULL;
 		 param++) {
 		const struct note_phrase key = note_phrase("attacks.%zu.%s", i, param->name);
+		if ((param->flags & PARAM_AIM) != 0) {
+			continue;
+		}
 		if (param->offset > offsetof(struct attack_common, nodes) &&
 			!scenario_leaves_auto(summary->file, point, key.text)) {
 			return false;
@@ -63,27 +81,42 @@ static bool add_strengths(const struct summary *summary, size_t point, size_t i,
 	return true;
 }
 
-/* The mean share of corrupted decisions at a point; NaN: it has none. */
-static double corrupted_share(const struct summary *summary, size_t point)
+/* The mean of a KPI at a point; NaN: it has none. */
+static double mean_at(const struct summary *summary, size_t point, const char *name)
 {
-	const int corrupted = kpi_find(summary->kpis, "corruption_rate");
-	assert(corrupted >= 0);
+	const int kpi = kpi_find(summary->kpis, name);
+	assert(kpi >= 0);
 	double sum = 0, n = 0;
 	for (size_t i = 0; i < summary->n_replications; i++) {
 		const struct run_values *run = &summary->runs[point * summary->n_replications + i];
-		if (run->present && !isnan(run->values[corrupted])) {
-			sum += run->values[corrupted];
+		if (run->present && !isnan(run->values[kpi])) {
+			sum += run->values[kpi];
 			n++;
 		}
 	}
 	return n > 0 ? sum / n : (double)NAN;
 }
 
+static bool has_chosen_scorer(const struct summary *summary, size_t point)
+{
+	const struct scorer *scorer = (const void *)scenario_point(summary->file, point)->scorer.plugin;
+	return scorer != NULL && !scorer->accepts_all && !scenario_leaves_auto(summary->file, point, "scorer");
+}
+
+/* Has the user chosen a defence that is meant to make the attack harmless? */
+static bool has_chosen_defence(const struct summary *summary, size_t point)
+{
+	const struct plugin_value *aggregator = &scenario_point(summary->file, point)->aggregator;
+	return has_chosen_scorer(summary, point) ||
+		(aggregator->plugin != NULL && !plugin_declares(aggregator, "is a mean") &&
+			!scenario_leaves_auto(summary->file, point, "aggregator"));
+}
+
 /* A training has no such share to show that an attack is weak, but its strength often decides the order of the defences. */
 static void note_weak_attacks(const struct summary *summary, struct note_list *notes)
 {
 	struct note_phrase defaults = {""};
-	bool is_training = false, compares = false;
+	bool is_training = false, compares = false, is_surprising = false;
 	for (size_t point = 1; point < summary->n_points; point++) {
 		compares |= scenario_point(summary->file, point)->aggregator.plugin !=
 			scenario_point(summary->file, 0)->aggregator.plugin;
@@ -95,17 +128,18 @@ static void note_weak_attacks(const struct summary *summary, struct note_list *n
 				continue;
 			}
 			is_training = plugin_setting(&scenario->workload, "has the work of a training") != NULL;
-			const bool may_mislead = is_training ? compares : corrupted_share(summary, point) < HARMLESS;
+			const bool may_mislead = is_training ? compares : mean_at(summary, point, "corruption_rate") < HARMLESS;
 			if (!may_mislead || !add_strengths(summary, point, i, &defaults)) {
 				return;
 			}
+			is_surprising |= compares || !has_chosen_defence(summary, point);
 			if (!is_training && scenario->aggregator.plugin != NULL &&
 				scenario_leaves_auto(summary->file, point, "aggregator")) {
 				add_default(&defaults, "aggregator", scenario->aggregator.plugin->name);
 			}
 		}
 	}
-	if (defaults.text[0] != '\0') {
+	if (is_surprising && defaults.text[0] != '\0') {
 		summary_say_if(summary, is_any, NULL,
 			is_training ? NOTE("strength-in-training", defaults.text) : NOTE("default-strength", defaults.text), notes);
 	}
@@ -123,9 +157,174 @@ static bool has_exact_sources(
 			scenario_leaves_auto(summary->file, point, keys[i]);
 	}
 	for (size_t i = 0; i < scenario->attacks.n && is_exact; i++) {
-		is_attacked |= has_lied(scenario, i, run);
+		is_attacked |= has_liars(scenario, i); /* even an idle one, since it may need the noise to hide in */
 	}
 	return is_attacked;
+}
+
+/* A scorer with too few reports has a note of its own. */
+static bool has_lenient_scorer(
+	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+{
+	return ((const bool *)context)[point] && idle_cause_read(run->idle_causes, "scorer").kind != IDLE_FEW_REPORTS;
+}
+
+/* A point at which the scorer works shows that the attack decides, and not the threshold. An attack that tries its values
+ * against the defence, or derives them from the honest ones, is made to pass. */
+static void note_lenient_scorers(const struct summary *summary, struct note_list *notes)
+{
+	bool *is_lenient = memory_zeroed(summary->n_points, sizeof(*is_lenient));
+	const struct plugin *working[COMPARED_MAX];
+	size_t n_working = 0;
+	for (size_t i = 0; i < 2 * summary->n_points; i++) { /* the first pass finds the scorers that work */
+		const size_t point = i % summary->n_points;
+		const struct scenario *scenario = scenario_point(summary->file, point);
+		bool is_open = has_chosen_scorer(summary, point) && n_working < COMPARED_MAX;
+		for (size_t j = 0; j < n_working; j++) {
+			is_open &= working[j] != scenario->scorer.plugin;
+		}
+		const double accepted = is_open ? mean_at(summary, point, "false_accept_rate") : (double)NAN;
+		if (accepted <= LENIENT) {
+			working[n_working++] = scenario->scorer.plugin;
+		}
+		is_lenient[point] = accepted > LENIENT && scenario_leaves_auto(summary->file, point, "scorer.threshold") &&
+			mean_at(summary, point, "false_reject_rate") < STRICT;
+		for (size_t j = 0; j < scenario->attacks.n; j++) {
+			const struct attack *attack = (const void *)scenario->attacks.values[j].plugin;
+			is_lenient[point] &= !attack->chooses &&
+				!(has_liars(scenario, j) && (attack->uses_defence || attack->effortless));
+		}
+	}
+	summary_say_if(summary, has_lenient_scorer, is_lenient, NOTE("lenient-scorer"), notes);
+	free(is_lenient);
+}
+
+/* The context is the attack. */
+static bool has_default_defence(
+	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+{
+	const struct attack *attack = context;
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	bool has = false;
+	for (size_t i = 0; i < scenario->attacks.n && !has; i++) {
+		has = scenario->attacks.values[i].plugin == &attack->plugin && has_attackers(scenario, i) &&
+			!lists_part(run->idle_parts, PHRASE("attacks.%zu", i)) &&
+			scenario_leaves_auto(summary->file, point, attack->prevented_by);
+	}
+	return has;
+}
+
+static void note_default_defences(const struct summary *summary, struct note_list *notes)
+{
+	const struct attack *seen[COMPARED_MAX];
+	size_t n_seen = 0;
+	for (size_t point = 0; point < summary->n_points; point++) {
+		const struct plugin_list *attacks = &scenario_point(summary->file, point)->attacks;
+		for (size_t i = 0; i < attacks->n && n_seen < COMPARED_MAX; i++) {
+			const struct attack *attack = (const void *)attacks->values[i].plugin;
+			bool is_new = attack->prevented_by != NULL;
+			for (size_t j = 0; j < n_seen; j++) {
+				is_new &= seen[j] != attack;
+			}
+			if (is_new) {
+				seen[n_seen++] = attack;
+				summary_say_if(summary, has_default_defence, attack,
+					NOTE("default-defence", attack->plugin.name, attack->prevented_by), notes);
+			}
+		}
+	}
+}
+
+/* The key `among` of a fault that has lost messages at the point, if the point states no such key, and has no other loss. */
+static struct note_phrase sparing_key(const struct summary *summary, size_t point)
+{
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	const struct run_values *run = &summary->runs[point * summary->n_replications];
+	struct note_phrase found = {""};
+	struct number_key loss;
+	bool spares = run->present && ((const struct app *)(const void *)scenario->workload.plugin)->has_clients &&
+		!(scenario_number_key(scenario, "network.loss", &loss) && loss.value > 0);
+	for (size_t i = 0; i < scenario->faults.n && spares; i++) {
+		const struct plugin_value *fault = &scenario->faults.values[i];
+		const struct note_phrase key = note_phrase("faults.%zu.among", i);
+		if (plugin_declares(fault, "may spare clients")) {
+			spares = scenario_leaves_auto(summary->file, point, key.text);
+			found = lists_part(run->idle_parts, PHRASE("faults.%zu", i)) ? found : key;
+		}
+	}
+	return spares ? found : (struct note_phrase){""};
+}
+
+/* Names a default for which the point's first run has waited much, but which is a rule, so that no repeated run scales it. */
+static struct note_phrase waited_rule(const struct summary *summary, size_t point)
+{
+	const struct run_values *run = &summary->runs[point * summary->n_replications];
+	struct acted_key acted;
+	struct default_key values;
+	for (const char *list = run->present ? run->acted_keys : ""; acted_key_next(&list, &acted);) {
+		if (strcmp(acted.deed, DEED_WAITED) == 0 && acted.share >= RULE_SHARE &&
+			scenario_default_key(summary->file, point, acted.key, &values) == DEFAULT_RULE) {
+			return note_phrase("%s", acted.key);
+		}
+	}
+	return (struct note_phrase){""};
+}
+
+/* The defaults that can decide which protocol suffers more from lost messages. */
+static void note_compared_losses(const struct summary *summary, struct note_list *notes)
+{
+	struct note_phrase among = {""}, rule = {""};
+	bool compares = false;
+	for (size_t point = 1; point < summary->n_points; point++) {
+		compares |= scenario_point(summary->file, point)->protocol.plugin !=
+			scenario_point(summary->file, 0)->protocol.plugin;
+	}
+	for (size_t point = 0; point < summary->n_points && compares; point++) {
+		if (loses_at_random(scenario_point(summary->file, point))) {
+			among = among.text[0] == '\0' ? sparing_key(summary, point) : among;
+			rule = rule.text[0] == '\0' ? waited_rule(summary, point) : rule;
+		}
+	}
+	if (among.text[0] != '\0') {
+		summary_say_if(summary, is_any, NULL, NOTE("spared-clients", among.text), notes);
+	}
+	if (rule.text[0] != '\0') {
+		summary_say_if(summary, is_any, NULL, NOTE("default-rule", rule.text), notes);
+	}
+}
+
+bool has_automatic_window(const struct summary *summary, size_t point)
+{
+	struct default_key values;
+	return scenario_default_key(summary->file, point, PROTOCOL_KEY_WINDOW, &values) == DEFAULT_RULE;
+}
+
+/* Some defaults shape the effect of the very key that a sweep varies. */
+static void note_shaped_sweeps(const struct summary *summary, struct note_list *notes)
+{
+	const struct scenario *first = scenario_point(summary->file, 0);
+	struct note_phrase groups = {""};
+	bool has_batches = false;
+	for (size_t i = 0; i < summary->n_keys; i++) {
+		has_batches |= strcmp(summary->keys[i].name, PROTOCOL_KEY_BATCH) == 0;
+	}
+	for (size_t point = 1; point < summary->n_points; point++) {
+		const struct scenario *scenario = scenario_point(summary->file, point);
+		for (size_t i = 0; i < scenario->attacks.n && scenario->n_validators != first->n_validators; i++) {
+			const struct attack *attack = (const void *)scenario->attacks.values[i].plugin;
+			const struct note_phrase key = note_phrase("attacks.%zu.groups", i);
+			if (attack->groups != NULL && attack->groups_default == GROUPS_HALVES && has_attackers(scenario, i) &&
+				scenario_leaves_auto(summary->file, point, key.text)) {
+				groups = key;
+			}
+		}
+	}
+	if (has_batches && summary->n_points > 1 && has_automatic_window(summary, 0)) {
+		summary_say_if(summary, is_any, NULL, NOTE("default-window"), notes);
+	}
+	if (groups.text[0] != '\0') {
+		summary_say_if(summary, is_any, NULL, NOTE("default-groups", groups.text), notes);
+	}
 }
 
 /* The value of a count at a point, if the scenario leaves it to synod; otherwise NaN. */
@@ -189,9 +388,13 @@ static void note_unequal_faults(const struct summary *summary, struct note_list 
 void default_condition_notes(const struct summary *summary, struct note_list *notes)
 {
 	assert(summary->file != NULL);
-	if (!summary->is_shard) { /* another shard may have the point at which the attack does harm */
+	if (!summary->is_shard) { /* another shard may have the point at which the attack does harm, or the scorer works */
 		note_weak_attacks(summary, notes);
+		note_lenient_scorers(summary, notes);
 	}
 	summary_say_if(summary, has_exact_sources, NULL, NOTE("exact-sources", KEY_NOISE), notes);
+	note_default_defences(summary, notes);
+	note_compared_losses(summary, notes);
+	note_shaped_sweeps(summary, notes);
 	note_unequal_faults(summary, notes);
 }

@@ -262,8 +262,7 @@ static struct note_record write_attackers(
 		excerpt(trace_protocol_name(scenario)).text, tolerated);
 }
 
-/* A transport repairs only `network.loss`, and not the losses of a fault. */
-static bool loses_at_random(const struct scenario *scenario)
+bool loses_at_random(const struct scenario *scenario)
 {
 	bool loses = scenario->network.loss > 0 && scenario->network.transport.plugin == NULL;
 	for (size_t i = 0; i < scenario->faults.n; i++) {

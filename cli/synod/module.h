@@ -24,7 +24,7 @@
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
-#define SYNOD_ABI 52 /* headers c6db95d3df8fc3f3 */
+#define SYNOD_ABI 53 /* headers f893bbbd2d4b58f4 */
 
 /* The aggregators of `synod eval` had a registry of their own up to version 0.3. */
 #define eval_aggregator_registry aggregator_registry

@@ -77,7 +77,8 @@ static void corrupt_schedule(struct world *world, const void *settings, uint32_t
 
 const struct fault fault_loss = {
 	.plugin = {PLUGIN("loss", loss_params, struct fault_loss), .summary = "each copy of a message may be lost",
-		.finish = fault_finish_window, .facts = "loses messages, loses messages at random, works in meshes"},
+		.finish = fault_finish_window,
+		.facts = "loses messages, loses messages at random, may spare clients, works in meshes"},
 	.schedule = loss_schedule,
 	.idle_reason = "it drew no message to lose",
 };
@@ -85,7 +86,7 @@ const struct fault fault_loss = {
 const struct fault fault_corrupt = {
 	.plugin = {PLUGIN("corrupt", corrupt_params, struct fault_loss),
 		.summary = "messages arrive damaged; receivers pay the usual processing cost and discard them",
-		.finish = fault_finish_window, .facts = "loses messages, loses messages at random"},
+		.finish = fault_finish_window, .facts = "loses messages, loses messages at random, may spare clients"},
 	.schedule = corrupt_schedule,
 	.idle_reason = "it drew no message to corrupt",
 };

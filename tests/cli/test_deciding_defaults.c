@@ -186,17 +186,23 @@ TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 {
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 20}\nattacks: [{kind: targeted, count: 2}]\n");
-	only_first_says("--set aggregator=median", "--set aggregator=mean", "default `attacks.0.factor` (1.5)");
+	only_first_says("", "--set aggregator=mean", "default `attacks.0.factor` (1.5)");
 	only_first_says("", "--set aggregator=median", "`aggregator` (median)");
+	only_first_says("--set 'sweep={aggregator: [median, trimmed-mean]}'", "--set aggregator=median", "hardly any");
 	only_first_says("", "--set attacks.0.within=0.001", "hardly any");
 	only_first_says(
 		"", "--set 'sweep={attacks.0: [{kind: targeted, count: 2}, {kind: random, count: 2, sd: 9}]}'", "hardly any");
-	only_first_says("--set aggregator=median", "--set aggregator=median --set attacks.0.factor=1.5", "hardly any");
-	only_first_says("--set aggregator=median", "--set attacks.0.count=0", "hardly any");
+	only_first_says("", "--set attacks.0.factor=1.5", "hardly any");
+	only_first_says("", "--set attacks.0.count=0", "hardly any");
 	only_first_says("--set 'workload={kind: readings, data: walk}'",
 		"--set 'workload={kind: readings, data: {kind: walk, noise: 0}}'", "the default `workload.data.noise` is 0");
 	only_first_says("--set 'workload={kind: readings, data: walk}'",
 		"--set 'workload={kind: readings, data: walk, noise: 5}'", "the exact truth");
+	only_first_says("--set 'workload={kind: readings, data: walk}' --set 'attacks=[{kind: alie, count: 2}]'",
+		"--set 'workload={kind: readings, data: walk}' --set attacks.0.count=0", "the exact truth");
+	only_first_says("--set 'attacks=[{kind: backdoor, count: 2, feature: ln_length, trigger: 5}]'",
+		"--set 'attacks=[{kind: backdoor, count: 2, feature: ln_length, shift: 0.4}]'",
+		"`attacks.0.trigger_rate` (0.1)");
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: backdoor, count: 2}]\n"
 		"sweep: {aggregator: [mean, median]}\n");
@@ -210,6 +216,49 @@ TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 	only_first_says("--set 'sweep={validators: [4, 7], protocol: [raft, pbft]}'", "--set 'faults.0.nodes=[1, 2]'",
 		"with 7 validators, the protocols get different faults");
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`faults.0.at_once`");
+}
+
+TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 40}\nattacks: [{kind: self-rate, count: 3}]\n");
+	only_first_says("", "--set workload.rate_others=on", "the default `workload.rate_others`");
+	only_first_says("--set 'sweep={attacks.0.kind: [self-rate, re-rate]}'",
+		"--set attacks.0.kind=re-rate --set attacks.0.count=0", "`workload.rate_once`");
+	only_first_says("--set attacks.0.kind=whitewash", "--set attacks.0.kind=lazy", "defends itself");
+	write_file("s.yaml",
+		"validators: 10\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk, noise: 0.5}}\naggregator: mean\n"
+		"attacks: [{kind: targeted, count: 3, offset: 2}]\nstop: {items: 40}\nscorer: reputation\n");
+	only_first_says("", "--set scorer.threshold=0.3", "accepts most");
+	only_first_says("", "--set scorer=mad --set attacks.0.offset=50", "accepts most");
+	only_first_says("", "--set scorer=z-score", "accepts most");
+	write_file("s.yaml",
+		"validators: 4\nworkload: requests\nstop: {items: 20}\nfaults: [{kind: loss, probability: 0.1}]\n"
+		"sweep: {protocol: [raft, pbft]}\n");
+	only_first_says("", "--set faults.0.among=validators", "the default `faults.0.among`");
+	only_first_says("", "--set protocol=raft", "the default `faults.0.among`");
+	only_first_says("", "--set faults.0.probability=0", "the default `faults.0.among`");
+	only_first_says("", "--set network.loss=0.1", "the default `faults.0.among`");
+	only_first_says("", "--set workload=dimweight", "the default `faults.0.among`");
+	only_first_says("", "--set protocol.retransmit=50ms", "`protocol.retransmit` (auto)");
+	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "`protocol.retransmit` (auto)");
+}
+
+TEST(defaults_that_shape_the_effect_of_a_swept_key_are_named)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 20}\nsweep: {protocol.batch: [1, 10]}\n");
+	only_first_says("", "--set protocol.window=8", "hide the effect");
+	only_first_says("", "--set protocol.batch=10", "hide the effect");
+	write_file("s.yaml",
+		"protocol: pbft\nworkload: requests\nstop: {items: 20}\nattacks: [{kind: equivocate, nodes: [0]}]\nsweep: {validators: [4, 7]}\n");
+	only_first_says("", "--set 'attacks.0.groups=[[1], [2]]'", "into halves");
+	only_first_says("", "--set validators=7", "into halves");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: requests, clients: 2000}\nnode: {receive: 200 us}\nstop: {time: 2 s}\n");
+	only_first_says("", "--set protocol.window=8", "many small batches");
+	only_first_says(
+		"--set 'faults=[{kind: slow-node, nodes: [3], factor: 9}]'", "", "may not wait for a slow validator");
 }
 
 TEST(a_timeout_that_outlasts_short_outages_is_named)

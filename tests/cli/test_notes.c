@@ -422,6 +422,9 @@ TEST(tells_what_makes_protocols_incomparable)
 		"0\n");
 	expect("$SYNOD run unequal.yaml -q --set protocol=raft --set 'attacks=[{kind: silent, nodes: [1]}]'", 0,
 		"note: 1 validator attacks raft, which tolerates crashes only: ");
+	write_file("halt.yaml",
+		"validators: 4\nworkload: kv\nstop: {time: 20 s}\nattacks: [{kind: silent, nodes: [1, 2], from: 1 s}]\n");
+	expect("$SYNOD run halt.yaml -q --set protocol=pbft >said && grep halted said && ! grep tolerates said", 0, NULL);
 }
 
 /* Are both lines equal, except for ranges in the first ("2 s to 4 s") that contain the second's number? */

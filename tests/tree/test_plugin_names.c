@@ -75,6 +75,7 @@ static void collect_by_macros(struct names *names, const char *text)
 {
 	collect(names, text, "MISCONDUCT(");
 	collect(names, text, "MISCONDUCT_WITH(");
+	collect(names, text, "PREVENTED_MISCONDUCT(");
 	collect(names, text, "STRATEGY(");
 	for (const char *at = text; (at = strstr(at, "\nSHIPPED(")) != NULL;) {
 		at += strlen("\nSHIPPED(");

@@ -131,8 +131,9 @@ void guarantee_remark(const struct exchange *exchange)
 		const struct failed_guarantee *failed = &exchange->failed[part];
 		if (notes[part] != NULL && failed->n_peers > 0) {
 			outside_add_note(exchange->outside,
-				NOTE("mixed-outside-honest", notes[part], PHRASE("%u", failed->node), PHRASE("%u", failed->n_liars),
-					PHRASE("%u", failed->n_peers)));
+				NOTE("mixed-outside-honest", notes[part], PHRASE("%u", failed->node),
+					PHRASE("%u attacker%s", failed->n_liars, failed->n_liars == 1 ? "" : "s"),
+					PHRASE("%u peer%s", failed->n_peers, failed->n_peers == 1 ? "" : "s")));
 		}
 	}
 }

@@ -343,6 +343,7 @@ struct attack {
 	bool uses_truth; /* `craft` needs the item's true value */
 	/* `rewrite` for a row of class probabilities. The view's values are the likeliest classes. NULL: `rewrite` gets each entry. */
 	void (*rewrite_probabilities)(const void *settings, const struct attack_view *view, double *row);
+	const char *prevented_by; /* the key whose default defends against it; NULL: there is none */
 };
 
 extern const struct registry attack_registry;

@@ -48,7 +48,9 @@ enum param_flags {
 	PARAM_HEADING = 1 << 12,    /* PARAM_STRING: the heading of the last of the `columns` of the table before it */
 	PARAM_COMMAND = 1 << 13,    /* PARAM_STRING: a shell command that runs start; needs --allow-external */
 	PARAM_ESSENTIAL = 1 << 14,  /* PARAM_PLUGIN: a run needs this plugin, so `none` cannot remove it */
-	PARAM_SHORT = 1 << 10,      /* the value may replace its whole section: `replications: 5` for `replications.max` */
+	PARAM_AIM =
+		1 << 17, /* it chooses what an attack aims at, so a scenario that states it has not chosen the strength */
+	PARAM_SHORT = 1 << 10, /* the value may replace its whole section: `replications: 5` for `replications.max` */
 	/* PARAM_CHOICE: also a list of at most PARAM_CHAIN_MAX choices, applied in that order. Each takes
 	 * PARAM_CHAIN_BITS bits, the first the lowest. The first of `choices` means "nothing" and is 0. */
 	PARAM_CHAIN = 1 << 8,
