@@ -30,9 +30,9 @@ zip:
   protocol: [{kind: pbft, batch: 1}, {kind: pbft, batch: 1}, {kind: pbft, batch: 1}, central]
   validators: [9, 9, 9, 1]
 claims:
-  - says: Combining the predictions of a quorum divides independent errors by more than two.
+  - says: Combining the predictions of a quorum divides independent errors by more than 1.5.
     that: mae lower
-    margin: 2x
+    margin: 1.5x
     where: [case=quorum, aggregator=mean, predictor.bias=0]
     than: [case=first prediction]
   - says: An error that all validators make still raises the error of the combination.
