@@ -24,9 +24,11 @@ static inline void *recent_grow(
 	}
 	size_t n = *capacity == 0 ? RECENT_MIN : *capacity * 2;
 	char *grown = arena_alloc(arena, n * element_size);
-	for (uint64_t i = first; i <= last; i++) {
-		memcpy(
-			grown + recent_at(i, n) * element_size, (char *)old + recent_at(i, *capacity) * element_size, element_size);
+	for (uint64_t i = first; i <= last;) {
+		size_t at = recent_at(i, *capacity);
+		size_t n_adjacent = last + 1 - i < *capacity - at ? (size_t)(last + 1 - i) : *capacity - at;
+		memcpy(grown + recent_at(i, n) * element_size, (char *)old + at * element_size, n_adjacent * element_size);
+		i += n_adjacent;
 	}
 	*capacity = n;
 	return grown;

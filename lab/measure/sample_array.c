@@ -1,7 +1,6 @@
 #include "sample_array.h"
 
 #include "base/memory.h"
-#include "base/sort_order.h"
 #include "sim/real.h"
 
 #include <stdlib.h>
@@ -37,6 +36,22 @@ static void sort_digit(const int64_t *from, int64_t *to, size_t n, int64_t min, 
 	}
 }
 
+/* Shell's sort, which needs no memory, and is faster for a few hundred values. */
+static void sort_in_place(int64_t *values, size_t n)
+{
+	for (size_t gap = n; gap > 1;) {
+		gap = gap / 4 | 1;
+		for (size_t i = gap; i < n; i++) {
+			const int64_t value = values[i];
+			size_t at = i;
+			for (; at >= gap && values[at - gap] > value; at -= gap) {
+				values[at] = values[at - gap];
+			}
+			values[at] = value;
+		}
+	}
+}
+
 /* Radix sort, beginning with the lowest digit. Latencies differ in few digits. */
 void samples_sort(struct samples *samples)
 {
@@ -44,9 +59,7 @@ void samples_sort(struct samples *samples)
 	int64_t *values = samples->values;
 	int64_t *other = n < DIGITS / 4 ? NULL : malloc(n * sizeof(*other));
 	if (other == NULL) {
-		if (n > 0) {
-			sort_stable(values, n, sizeof(*values), order_integers);
-		}
+		sort_in_place(values, n);
 		return;
 	}
 	int64_t min = values[0], max = values[0];

@@ -64,6 +64,7 @@ void watch_finish(struct lab *lab)
 	terms_finish(&watch->terms);
 	ring_free(watch->log_nodes, sizeof(*watch->log_nodes), watch->log_nodes_capacity);
 	free(watch->committed_by);
+	free(watch->violations);
 	free(watch);
 }
 
@@ -150,6 +151,9 @@ void watch_violated(struct lab *lab, const char *invariant, uint32_t a, uint32_t
 			strcmp(told->invariant, invariant) == 0) {
 			return;
 		}
+	}
+	if (lab->watch->violations == NULL) {
+		lab->watch->violations = memory_zeroed(VIOLATIONS_MAX, sizeof(*lab->watch->violations));
 	}
 	if (lab->watch->n_violations < VIOLATIONS_MAX) {
 		const uint64_t highest = n_kept == 0 ? 0 : lab->watch->violations[n_kept - 1].highest_instance;

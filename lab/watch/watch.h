@@ -100,7 +100,7 @@ struct watch {
 	uint64_t *committed_by; /* by instance: the validators that have committed it. NULL: quorums are not weighted */
 	size_t committed_by_capacity;
 
-	struct violation violations[VIOLATIONS_MAX];
+	struct violation *violations; /* room for VIOLATIONS_MAX from the first one on */
 	uint64_t n_violations;
 };
 

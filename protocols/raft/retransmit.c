@@ -4,39 +4,40 @@
  * can therefore not ask for repetitions: it receives at most 20 of them for each new message. */
 #include "raft.h"
 
+static sim_time later(sim_time a, sim_time b)
+{
+	return a > b ? a : b;
+}
+
+static sim_time with_margin(sim_time round_trip_ns)
+{
+	return sim_time_add(round_trip_ns, later(round_trip_ns / 8, SIM_TIMER_MIN));
+}
+
 void raft_wait_start(struct raft_wait *wait, sim_time round_trip_ns)
 {
-	*wait = (struct raft_wait){.longest_before_ns = round_trip_ns};
+	*wait = (struct raft_wait){.first_ns = with_margin(round_trip_ns)};
 }
 
 void raft_wait_add(struct raft_wait *wait, sim_time round_trip_ns)
 {
 	if (round_trip_ns > wait->longest_ns) {
 		wait->longest_ns = round_trip_ns;
+		wait->first_ns = later(wait->first_ns, with_margin(round_trip_ns));
 	}
 	if (++wait->n_samples == RAFT_WAIT_SAMPLES) {
 		raft_wait_start(wait, wait->longest_ns);
 	}
 }
 
-static sim_time later(sim_time a, sim_time b)
-{
-	return a > b ? a : b;
-}
-
-static sim_time first_wait_ns(const struct raft_wait *wait)
-{
-	sim_time longest_ns = later(wait->longest_ns, wait->longest_before_ns);
-	return sim_time_add(longest_ns, later(longest_ns / 8, SIM_TIMER_MIN));
-}
-
-sim_time raft_repeat_at(const struct node *node, const struct raft_wait *wait, sim_time since, uint32_t n_repeats)
+static inline sim_time repeat_at(
+	const struct node *node, const struct raft_wait *wait, sim_time since, uint32_t n_repeats)
 {
 	sim_time period_ns = raft_settings_of(node)->retransmit_ns;
 	if (period_ns != PARAM_AUTO_VALUE) {
 		return sim_time_add(since, period_ns);
 	}
-	sim_time wait_ns = first_wait_ns(wait);
+	sim_time wait_ns = wait->first_ns;
 	for (uint32_t i = 1; i <= n_repeats; i++) {
 		wait_ns = sim_time_add(wait_ns, wait_ns);
 		if (i >= RAFT_REPEATS_LEAST && wait_ns > RAFT_WAIT_MAX_NS) {
@@ -46,29 +47,52 @@ sim_time raft_repeat_at(const struct node *node, const struct raft_wait *wait, s
 	return sim_time_add(since, wait_ns);
 }
 
+sim_time raft_repeat_at(const struct node *node, const struct raft_wait *wait, sim_time since, uint32_t n_repeats)
+{
+	return repeat_at(node, wait, since, n_repeats);
+}
+
 sim_time raft_departure(const struct node *node)
 {
 	return sim_time_add(node_now(node), node_ahead_ns(node));
 }
 
-void raft_wake_at(struct node *node, sim_time at)
+static __attribute__((noinline)) void move_timer(struct node *node, sim_time at)
 {
 	struct raft_retransmit *retransmit = raft_of(node)->retransmit;
-	if (at == SIM_NEVER || (node_timer_runs(node, RAFT_TIMER_RETRANSMIT) && retransmit->timer_at <= at)) {
-		return;
-	}
 	retransmit->timer_at = later(at, node_now(node));
 	node_timer_set(node, RAFT_TIMER_RETRANSMIT, retransmit->timer_at);
 }
 
-bool raft_is_overdue(struct node *node, sim_time at, sim_time ahead_ns)
+static inline void wake_at(struct node *node, sim_time at)
 {
+	if (at != SIM_NEVER &&
+		(raft_of(node)->retransmit->timer_at > at || !node_timer_runs(node, RAFT_TIMER_RETRANSMIT))) {
+		move_timer(node, at);
+	}
+}
+
+void raft_wake_at(struct node *node, sim_time at)
+{
+	wake_at(node, at);
+}
+
+static inline bool is_overdue(struct node *node, sim_time at, sim_time ahead_ns, sim_time now)
+{
+	if (at == SIM_NEVER) {
+		return false;
+	}
 	at = sim_time_add(at, ahead_ns);
-	if (at > node_now(node)) {
-		raft_wake_at(node, at);
+	if (at > now) {
+		wake_at(node, at);
 		return false;
 	}
 	return true;
+}
+
+bool raft_is_overdue(struct node *node, sim_time at, sim_time ahead_ns)
+{
+	return is_overdue(node, at, ahead_ns, node_now(node));
 }
 
 static inline struct raft_link *link_to(const struct node *node, uint32_t to)
@@ -79,7 +103,7 @@ static inline struct raft_link *link_to(const struct node *node, uint32_t to)
 }
 
 /* The time at which the leader repeats its oldest unanswered AppendEntries to a server. */
-static inline sim_time append_due(const struct node *node, uint32_t to)
+static inline __attribute__((always_inline)) sim_time append_due(const struct node *node, uint32_t to)
 {
 	const struct raft *raft = raft_of(node);
 	const struct raft_peer *peer = &raft->peers[to];
@@ -96,7 +120,7 @@ static inline sim_time append_due(const struct node *node, uint32_t to)
 	} else if (link->told != 0 && link->told_last == raft->last) { /* a later entry would have carried the notice */
 		since = later(link->told_at, link->resent_at);
 	}
-	return since == SIM_NEVER ? SIM_NEVER : raft_repeat_at(node, &link->wait, since, link->n_repeats);
+	return since == SIM_NEVER ? SIM_NEVER : repeat_at(node, &link->wait, since, link->n_repeats);
 }
 
 /* The time at which the leader asks a server again to confirm its leadership. A majority's answers are enough. */
@@ -132,7 +156,7 @@ void raft_entry_sent(struct node *node)
 	retransmit->sent_at[raft->last] = raft_departure(node);
 	for (uint32_t i = 0; i < node->n_validators; i++) {
 		if (raft->peers[i].match + 1 == raft->last) { /* the timer already runs for the other servers */
-			raft_wake_at(node, append_due(node, i));
+			wake_at(node, append_due(node, i));
 		}
 	}
 }
@@ -142,7 +166,7 @@ void raft_lagging_sent(struct node *node, uint32_t to)
 	struct raft_link *link = link_to(node, to);
 	link->probed_at = link->resent_at = raft_departure(node);
 	link->resent_to = raft_of(node)->last;
-	raft_wake_at(node, append_due(node, to));
+	wake_at(node, append_due(node, to));
 }
 
 void raft_commit_sent(struct node *node, uint32_t to)
@@ -151,13 +175,13 @@ void raft_commit_sent(struct node *node, uint32_t to)
 	link->told = raft_of(node)->commit;
 	link->told_last = raft_of(node)->last;
 	link->told_at = raft_departure(node);
-	raft_wake_at(node, append_due(node, to));
+	wake_at(node, append_due(node, to));
 }
 
 void raft_round_sent(struct node *node)
 {
 	for (uint32_t i = 0; i < node->n_validators; i++) {
-		raft_wake_at(node, confirm_due(node, i));
+		wake_at(node, confirm_due(node, i));
 	}
 }
 
@@ -192,7 +216,7 @@ void raft_append_answered(struct node *node, const struct message *answer, uint6
 	if (has_advanced && peer->in_step && peer->match >= link->resent_to) {
 		link->n_repeats = 0;
 	}
-	raft_wake_at(node, append_due(node, answer->from));
+	wake_at(node, append_due(node, answer->from));
 }
 
 void raft_round_answered(struct node *node, const struct message *answer)
@@ -212,7 +236,7 @@ void raft_round_answered(struct node *node, const struct message *answer)
 static uint64_t last_to_repeat(const struct node *node, const struct raft_link *link, uint64_t prev)
 {
 	const struct raft *raft = raft_of(node);
-	double spare_ns = (double)(first_wait_ns(&link->wait) - node_ahead_ns(node)) / (2.0 * (node->n_validators - 1));
+	double spare_ns = (double)(link->wait.first_ns - node_ahead_ns(node)) / (2.0 * (node->n_validators - 1));
 	double receive_ns_per_byte = (double)node_costs(node).receive_mb_ns / 1e6;
 	uint64_t last = prev;
 	for (uint64_t bytes = 0; last < raft->last; last++) {
@@ -253,7 +277,7 @@ static void repeat_append(struct node *node, uint32_t to)
 		link->resent_to = last;
 	}
 	link->resent_at = raft_departure(node);
-	raft_wake_at(node, append_due(node, to));
+	wake_at(node, append_due(node, to));
 }
 
 static void repeat_confirm(struct node *node, uint32_t to)
@@ -263,18 +287,18 @@ static void repeat_confirm(struct node *node, uint32_t to)
 	node_send(node, to, raft_confirm_message(node));
 	link->n_confirm_repeats++;
 	link->confirm_at = raft_departure(node);
-	raft_wake_at(node, confirm_due(node, to));
+	wake_at(node, confirm_due(node, to));
 }
 
 void raft_repeat_overdue(struct node *node)
 {
 	assert(raft_of(node)->role == RAFT_LEADER);
-	sim_time ahead_ns = node_ahead_ns(node);
+	const sim_time ahead_ns = node_ahead_ns(node), now = node_now(node);
 	for (uint32_t i = 0; i < node->n_validators; i++) {
-		if (raft_is_overdue(node, append_due(node, i), ahead_ns)) {
+		if (is_overdue(node, append_due(node, i), ahead_ns, now)) {
 			repeat_append(node, i);
 		}
-		if (raft_is_overdue(node, confirm_due(node, i), ahead_ns)) {
+		if (is_overdue(node, confirm_due(node, i), ahead_ns, now)) {
 			repeat_confirm(node, i);
 		}
 	}

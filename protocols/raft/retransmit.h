@@ -18,7 +18,8 @@
 #define RAFT_WAIT_MAX_NS SIM_SECOND
 
 struct raft_wait {
-	sim_time longest_ns, longest_before_ns; /* among the latest n_samples round trips, and among those before them */
+	sim_time longest_ns; /* among the latest n_samples round trips */
+	sim_time first_ns;   /* the first wait: the longest of these and of those before them, with a margin */
 	uint32_t n_samples;
 };
 
