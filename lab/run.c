@@ -260,6 +260,19 @@ static void measure_run(struct lab *lab, struct run_summary *summary)
 	acted_keys_write(lab, summary);
 }
 
+static enum range_shortage shortage_of(const struct lab *lab)
+{
+	const struct workload_common *workload = lab->scenario->workload.settings;
+	const struct range_watch *range = lab->environment->range;
+	if (workload_population(&lab->scenario->workload) > 0) {
+		return SHORT_BY_SHARE;
+	}
+	if (range->n_overdue > range->n_early) {
+		return SHORT_BY_DEADLINE;
+	}
+	return workload->quorum >= lab->scenario->n_validators ? SHORT_OF_ALL : SHORT_BY_QUORUM;
+}
+
 static void collect_notes(const struct lab *lab, struct run_summary *summary)
 {
 	summary->range_findings = lab->environment->range == NULL ? 0 : lab->environment->range->findings;
@@ -267,10 +280,7 @@ static void collect_notes(const struct lab *lab, struct run_summary *summary)
 	final_wait_notes(lab);
 	for (unsigned bit = 0; bit < 64 && summary->range_findings >> bit != 0; bit++) {
 		if (summary->range_findings >> bit & 1) {
-			const struct workload_common *workload = lab->scenario->workload.settings;
-			const bool of_clients = workload_population(&lab->scenario->workload) > 0;
-			outside_add_note(
-				lab->environment, range_note(bit, of_clients, workload->quorum >= lab->scenario->n_validators));
+			outside_add_note(lab->environment, range_note(bit, shortage_of(lab)));
 		}
 	}
 	note_list_store(&lab->measure->findings.notes, summary->notes, summary->note_records);

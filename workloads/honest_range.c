@@ -39,8 +39,6 @@ static const char *const causes[RANGE_PARTS] = {
 	[RANGE_CRASHES] = "Crashes are the cause: honest validators were down, and no quorum can replace their reports",
 	[RANGE_IDENTITIES] = "Invented identities are the cause: the aggregator counts these like validators. Set "
 						 "`workload.identities: validators`",
-	[RANGE_QUORUM] = "The quorum is the cause: these decisions did not wait for enough honest reports. Raise "
-					 "`workload.quorum`, unless these reports were lost or missed a deadline",
 	[RANGE_STORE] =
 		"Missing attestations are the cause: too few validators had downloaded an honest gradient. Either the "
 		"blob store was too slow, or validators without a common log gathered different quorums",
@@ -55,17 +53,23 @@ static const char *const causes[RANGE_PARTS] = {
 					"among the remaining nodes",
 };
 
-static const char quorum_of_clients[] =
-	"The quorum is the cause: these decisions did not wait for enough honest reports. "
-	"Raise `workload.quorum_share`, unless these reports were lost or missed a deadline";
+/* The causes for RANGE_QUORUM. */
+static const char *const shortages[] = {
+	[SHORT_BY_QUORUM] = "The quorum is the cause: these decisions did not wait for enough honest reports. Raise "
+						"`workload.quorum`, unless these reports were lost or missed a deadline",
+	[SHORT_BY_SHARE] = "The quorum is the cause: these decisions did not wait for enough honest reports. "
+					   "Raise `workload.quorum_share`, unless these reports were lost or missed a deadline",
+	[SHORT_BY_DEADLINE] = "The deadline is the cause: most of these decisions did not reach their quorum, since honest "
+						  "reports were lost or missed `workload.deadline`",
+	[SHORT_OF_ALL] =
+		"Missing reports are the cause: the quorum is all validators, but honest reports were lost or missed a deadline",
+};
 
-static const char full_quorum[] =
-	"Missing reports are the cause: the quorum is all validators, but honest reports were lost or missed a deadline";
-
-struct note_record range_note(unsigned bit, bool of_clients, bool waits_for_all)
+struct note_record range_note(unsigned bit, enum range_shortage shortage)
 {
+	const char *cause = bit % RANGE_PARTS == RANGE_QUORUM ? shortages[shortage] : causes[bit % RANGE_PARTS];
 	assert(bit / RANGE_PARTS < BOUNDS);
-	assert(causes[bit % RANGE_PARTS] != NULL);
+	assert(cause != NULL);
 	const char *finding = bit % RANGE_PARTS == RANGE_ONLY_LIARS
 		? "some decisions rest on false reports alone; they have no honest range, so the KPI `outside_honest` leaves them out"
 		: "decisions left the range of the honest reports (KPI `outside_honest`)";
@@ -73,11 +77,7 @@ struct note_record range_note(unsigned bit, bool of_clients, bool waits_for_all)
 		finding = "decisions left the range of the honest reports (KPI `outside_honest`), or had no honest report";
 	}
 	const struct range_bound *bound = &bounds[bit / RANGE_PARTS];
-	const char *senders = of_clients ? " of the round's clients" : " of the senders";
-	const char *cause = causes[bit % RANGE_PARTS];
-	if (bit % RANGE_PARTS == RANGE_QUORUM && (of_clients || waits_for_all)) {
-		cause = of_clients ? quorum_of_clients : full_quorum;
-	}
+	const char *senders = shortage == SHORT_BY_SHARE ? " of the round's clients" : " of the senders";
 	return NOTE("outside-honest", finding,
 		PHRASE("%s%s", bound->words, bound->share > 0 && !bound->by_stake ? senders : ""), cause);
 }
@@ -388,6 +388,9 @@ void range_judge(struct range_watch *watch, const double *decision, uint32_t dim
 		}
 		if (cause != RANGE_VALIDATORS) {
 			watch->findings |= UINT64_C(1) << ((watch->bound - bounds) * RANGE_PARTS + cause);
+		}
+		if (cause == RANGE_QUORUM) {
+			++*(watch->lacks_quorum ? &watch->n_overdue : &watch->n_early);
 		}
 		is_explained = !has_gaps; /* all numbers then have the same senders */
 	}

@@ -337,6 +337,9 @@ static const char *cause_of(const struct telling *telling)
 		common->quorum + telling->n_members >= telling->run->n_validators) {
 		return "Missing reports. The quorum asks for all senders already, but the item closed without honest ones that were lost or missed a deadline.";
 	}
+	if (part == RANGE_QUORUM && told->watch->lacks_quorum) {
+		return "The deadline. The item did not reach its quorum, since honest reports were lost or missed `workload.deadline`.";
+	}
 	return causes[part];
 }
 

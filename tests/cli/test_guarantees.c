@@ -27,6 +27,18 @@ TEST(a_quorum_lets_liars_in_whatever_the_application_is)
 	prints(KPI_OF("outside_honest", "--set workload.quorum=n --set workload.clip=0.001"), "0");
 }
 
+TEST(a_deadline_that_ends_the_wait_is_not_blamed_on_the_quorum)
+{
+	write_file("t.yaml",
+		"validators: 7\nprotocol: none\naggregator: median\nscorer: none\nstop: {items: 7}\n"
+		"workload: {kind: readings, data: {kind: walk, noise: 0.1}}\n"
+		"faults: [{kind: partition, groups: [[0, 1, 2]]}]\nattacks: [{kind: targeted, nodes: [1, 2], offset: 90}]\n");
+	prints(CAUSES(""), "The deadline");
+	prints(CAUSES("--set workload.quorum=3"), "The quorum");
+	expect("$SYNOD why t.yaml --worst", 0, "The deadline.");
+	expect("$SYNOD why t.yaml --worst --set workload.quorum=3", 0, "The quorum.");
+}
+
 TEST(the_advice_for_sampled_clients_names_their_key)
 {
 	write_file("t.yaml",

@@ -92,6 +92,7 @@ static bool lacks_reports(const struct range_watch *watch, const struct closing_
 static void describe_reports(const struct items_outside *items, const struct closing_view *closing)
 {
 	struct range_watch *watch = items->range;
+	watch->lacks_quorum = closing->n < application_quorum(outside_shared(watch->outside), closing->item).n;
 	for (uint32_t i = 0; i < items->n_identities; i++) {
 		watch->reports[i] = report_of(items, closing->item, i);
 	}

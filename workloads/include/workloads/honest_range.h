@@ -49,6 +49,7 @@ struct range_watch {
 	bool gaps_mislead;           /* a gap can do as much harm as a lie */
 	bool gaps_are_seats;         /* only a committee's members have no report */
 	bool repeats_old_value;      /* the rule has too few reports for this decision, and so promises nothing */
+	bool lacks_quorum;           /* this decision has fewer reports than its quorum, since its deadline has passed */
 	bool is_single;              /* decisions have the rounding errors of floats */
 	bool of_clients;             /* the senders are no validators, and only `lies` makes a liar */
 	enum range_part other_cause; /* for a decision that is outside although the counted liars are below the bound */
@@ -64,6 +65,7 @@ struct range_watch {
 	uint32_t n_faulty;
 	bool weighs_by_score;
 	uint64_t n_compared, n_outside; /* numbers of decisions */
+	uint64_t n_early, n_overdue;    /* decisions for which RANGE_QUORUM is the cause, without and with `lacks_quorum` */
 	uint64_t findings;              /* a bit for each note, as range_note takes them */
 };
 
@@ -107,9 +109,16 @@ double range_outside_share(const struct range_watch *watch);
 					"validator reported; each number of a vector or gradient counts as a decision" \
 	}
 
-/* The note for one bit of `findings`. `of_clients`: the reports come from sampled clients. `waits_for_all`: the quorum
- * of validators cannot be raised. */
-struct note_record range_note(unsigned bit, bool of_clients, bool waits_for_all);
+/* Why decisions lacked honest reports that had been sent. */
+enum range_shortage {
+	SHORT_BY_QUORUM,
+	SHORT_BY_SHARE,    /* the quorum of sampled clients */
+	SHORT_BY_DEADLINE, /* most of them did not reach their quorum */
+	SHORT_OF_ALL,      /* the quorum of validators cannot be raised */
+};
+
+/* The note for one bit of `findings`. */
+struct note_record range_note(unsigned bit, enum range_shortage shortage);
 
 struct closing_view;
 struct items_outside;
