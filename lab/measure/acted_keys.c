@@ -171,8 +171,22 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 	}
 }
 
-/* A quorum binds if it gives a minority of attackers half of an item's reports, or enough of them to pass a scorer. An
- * aggregator's numbers bind if attackers succeed against it. In a training, its f binds if they outnumber it. */
+/* The numbers of a defence that follow those of all its kind, which take `common_bytes`. */
+static void enter_numbers(
+	struct ledger *ledger, const char *section, const struct plugin *rule, size_t common_bytes, double corrupted)
+{
+	for (const struct param *param = rule == NULL ? NULL : rule->params; param != NULL && param->name != NULL;
+		 param++) {
+		if (param->offset >= common_bytes && param->kind == PARAM_REAL) {
+			const struct note_phrase key = note_phrase("%s.%s", section, param->name);
+			enter(ledger, key.text, "corruption_rate", corrupted);
+			enter(ledger, key.text, DEED_DISCARDED, 0.05); /* it also shapes small errors */
+		}
+	}
+}
+
+/* A quorum binds if it gives a minority of attackers half of an item's reports, or enough of them to pass a scorer. A
+ * defence's numbers bind if attackers succeed against it. In a training, the aggregator's f binds if they outnumber it. */
 static void enter_defences(struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
 {
 	const struct aggregator *aggregator = (const void *)lab->scenario->aggregator.plugin;
@@ -194,11 +208,9 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 	if (rejected > 0) {
 		enter(ledger, "scorer scorer.threshold", DEED_DISCARDED, rejected);
 	}
-	for (const struct param *param = aggregator->plugin.params; param != NULL && param->name != NULL; param++) {
-		if (param->offset >= sizeof(struct aggregator_common) && param->kind == PARAM_REAL && n_attackers > 0) {
-			enter(ledger, PHRASE("aggregator.%s", param->name), "corruption_rate", corrupted);
-			enter(ledger, PHRASE("aggregator.%s", param->name), DEED_DISCARDED, 0.05); /* it also shapes small errors */
-		}
+	if (n_attackers > 0) {
+		enter_numbers(ledger, "aggregator", &aggregator->plugin, sizeof(struct aggregator_common), corrupted);
+		enter_numbers(ledger, "scorer", lab->scenario->scorer.plugin, sizeof(struct scorer_common), corrupted);
 	}
 	const struct aggregator_common *common = lab->scenario->aggregator.settings;
 	if (range_rule_reads_faulty(&lab->scenario->aggregator) || (aggregator->uses_faulty && common->before != 0)) {

@@ -284,6 +284,19 @@ TEST(thresholds_are_tried_on_both_sides)
 		"--kpi row_mae --set validators=13 --set 'attacks=[{kind: inner-product, count: 3}]'", "aggregator.tau");
 }
 
+TEST(the_numbers_of_scorers_and_of_the_job_market_are_named)
+{
+	write_file("s.yaml",
+		"validators: 8\nprotocol: raft\naggregator: mean\nscorer: reputation\nattacks: [{kind: sign-flip, count: 2}]\n"
+		"workload: {kind: readings, quorum: n, data: {kind: walk, noise: 0.1}}\nstop: {items: 30}\nreplications: 2\n");
+	expect_named("--kpi corruption_rate", "scorer.half_life");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: jobs, verify: spot-check}\nattacks: [{kind: lazy, count: 2}]\n"
+		"stop: {items: 60}\nreplications: 4\n");
+	expect_named("--kpi wrong_accepted", "workload.checks");
+	expect_named("--kpi decided --set workload.verify=copies", "workload.epoch workload.work workload.workers");
+}
+
 /* In the run that waited most, the shorter timeout happens to save little. */
 TEST(a_second_run_confirms_a_wait_if_the_budget_allows)
 {

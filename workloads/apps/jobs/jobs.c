@@ -111,12 +111,13 @@ static void account_for_limits(struct outside *outside, const struct market *mar
 			(double)market->n_by_state[JOB_EXPIRED] / n_jobs);
 	}
 	if (market->n_by_state[JOB_CANCELLED] > 0) {
-		outside_bound(outside, "workload.patience workload.epoch", DEED_DISCARDED,
-			(double)market->n_by_state[JOB_CANCELLED] / n_jobs);
+		const double withdrawn = (double)market->n_by_state[JOB_CANCELLED] / n_jobs;
+		outside_bound(outside, "workload.patience workload.epoch", DEED_DISCARDED, withdrawn);
+		outside_bound(outside, "workload.workers", DEED_DISCARDED, withdrawn);
 	}
 	if (market->verification.n_wrong > 0) {
-		outside_bound(outside, "workload.plausible", "wrong_accepted",
-			(double)market->verification.n_wrong / (double)market->verification.n_accepted);
+		outside_bound(outside, market->settings->verify == VERIFY_RATING ? "workload.plausible" : "workload.checks",
+			"wrong_accepted", (double)market->verification.n_wrong / (double)market->verification.n_accepted);
 	}
 	if (market->observers.n_lags > 0) { /* an event waits half an interval for the next poll, and then for its answer */
 		const double lag_ns = 1e9 * market->observers.lag_sum_s / (double)market->observers.n_lags;
