@@ -222,6 +222,14 @@ TEST(a_share_is_not_rounded_to_100_per_cent)
 		NULL);
 }
 
+TEST(a_mean_with_a_tiny_interval_has_three_digits)
+{
+	write_file("s.yaml",
+		"validators: 3\nprotocol: none\nreplications: 5\nstop: {items: 200}\nworkload: {kind: readings, quorum: n}\n"
+		"network: {latency: {kind: lognormal, median: 1 ms, sigma: 0.0001}}\nsweep: {network.latency.median: [11.1 us, 500 ms]}\n");
+	expect("$SYNOD run s.yaml -q --kpi latency_mean_s", 0, " 0.0111 ±");
+}
+
 TEST(pools_are_paid_exactly_or_refused)
 {
 	write_file("s.yaml",

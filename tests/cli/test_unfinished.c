@@ -66,6 +66,14 @@ TEST(the_confirmations_of_a_dead_chain_count_once)
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv", 0, ",silence,");
 }
 
+TEST(each_run_is_counted_once_in_the_verdict)
+{
+	write_file("s.yaml",
+		"replications: 10\nvalidators: 4\nprotocol: pbft\nworkload: {kind: requests, arrivals: 2 /s}\n"
+		"attacks: [{kind: silent, nodes: [2, 3], from: 2 s}]\nsweep: {stop.time: [4 s, 5 s]}\n");
+	expect("COLUMNS=200 $SYNOD run s.yaml -q" ONE_LINE, 0, "4 s 5 halted at 2 to 2.5 s, 5 ended in a long wait");
+}
+
 /* Raft elects a new leader after 3 s at the earliest. The two silent validators of PBFT leave no quorum. */
 TEST(a_halt_needs_a_silence_beyond_the_timeouts)
 {
