@@ -37,6 +37,13 @@ TEST(a_deadline_that_ends_the_wait_is_not_blamed_on_the_quorum)
 	prints(CAUSES("--set workload.quorum=3"), "The quorum");
 	expect("$SYNOD why t.yaml --worst", 0, "The deadline.");
 	expect("$SYNOD why t.yaml --worst --set workload.quorum=3", 0, "The quorum.");
+	prints(CAUSES("--set 'faults.0.groups=[[6]]' --set aggregator=weighted-median --set 'stakes=[1, 1, 1, 1, 1, 1, 4]' "
+				  "--set 'attacks.0.nodes=[0, 1, 2, 3]' --set protocol=raft"),
+		"The deadline");
+	write_file("t.yaml",
+		SEVEN "stop: {items: 4}\nworkload: {kind: readings, data: {kind: walk, noise: 0.1}, reports: sealed}\n");
+	prints(CAUSES("--set 'attacks=[{kind: targeted, nodes: [0, 1], offset: 90}, {kind: no-reveal, nodes: [2]}]'"),
+		"The quorum");
 }
 
 TEST(the_advice_for_sampled_clients_names_their_key)

@@ -89,10 +89,22 @@ static bool lacks_reports(const struct range_watch *watch, const struct closing_
 		(closing->n <= 2 * watch->n_faulty || n_accepted <= watch->n_faulty);
 }
 
+/* With seals, the quorum counts commitments, so a closing with few reports may have reached it. */
+static bool lacks_quorum(const struct items_outside *items, const struct closing_view *closing)
+{
+	const struct application *application = outside_shared(items->range->outside);
+	double stake = 0;
+	for (uint32_t i = 0; i < closing->n; i++) {
+		stake += stake_of(&application->settings.stakes, closing->nodes[i]);
+	}
+	return items->common->reports != REPORTS_SEALED &&
+		!quorum_is_met(application_quorum(application, closing->item), closing->n, stake);
+}
+
 static void describe_reports(const struct items_outside *items, const struct closing_view *closing)
 {
 	struct range_watch *watch = items->range;
-	watch->lacks_quorum = closing->n < application_quorum(outside_shared(watch->outside), closing->item).n;
+	watch->lacks_quorum = lacks_quorum(items, closing);
 	for (uint32_t i = 0; i < items->n_identities; i++) {
 		watch->reports[i] = report_of(items, closing->item, i);
 	}
