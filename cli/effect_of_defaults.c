@@ -163,8 +163,9 @@ static int try_all(struct study *study, const struct summary *base, const struct
 		if (trial.n_changed > 0) {
 			good = try_one(study, base, &trial);
 		} else if (trial.n_unfit > 0) {
-			text_append(study->untried, sizeof(study->untried), "  `%s`: the scenario does not allow a %s value\n",
-				trial.key, trial.side == DEFAULT_LOWER ? "lower" : "higher");
+			text_append(study->untried, sizeof(study->untried),
+				"  `%s`: the scenario does not allow the %s value that synod tries\n", trial.key,
+				trial.side == DEFAULT_LOWER ? "lower" : "higher");
 		} else if (trial.side == DEFAULT_LOWER && !trial.is_void) {
 			text_append(study->untried, sizeof(study->untried),
 				"  `%s`: `auto` is a rule and not a number, so sweep values of your own\n", trial.key);

@@ -77,7 +77,8 @@ enum default_kind scenario_default_key(
 	key->is_choice = false;
 	struct number_key number;
 	if (!scenario_number_or_range(scenario_point(file, point), path, &number) || !isfinite(number.upper) ||
-		!scenario_leaves_auto(file, point, path)) {
+		!scenario_leaves_auto(file, point, path) ||
+		(number.owner != NULL && !lint_has_effect(scenario_point(file, point), number.owner, number.param))) {
 		return DEFAULT_NONE;
 	}
 	if (number.value == (double)PARAM_AUTO_VALUE || number.value < -1) {
@@ -101,7 +102,8 @@ enum default_kind scenario_default_key(
 		const double factor = fmin(fmax(factors[side], least), room);
 		if (key->is_count) {
 			spell_changed(&number, 1, side == DEFAULT_LOWER ? -1 : side, key->others[side]);
-		} else if (param->kind == PARAM_REAL && number.most == 1 && number.value > 0.5) {
+		} else if (param->kind == PARAM_REAL && number.most == 1 &&
+			(number.value > 0.5 || (number.value == 0.5 && factor > 1))) {
 			spell_changed(&number, 1 / factor, 1 - 1 / factor, key->others[side]); /* what the share lacks of 1 */
 		} else {
 			spell_changed(&number, factor, 0, key->others[side]);

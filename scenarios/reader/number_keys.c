@@ -42,7 +42,11 @@ static bool find_in_plugin(
 		return false;
 	}
 	if (*rest == '.') {
-		return find_in_table(value->plugin->params, value->settings, rest + 1, key);
+		const bool is_found = find_in_table(value->plugin->params, value->settings, rest + 1, key);
+		if (is_found && key->owner == NULL && param_find(value->plugin->params, rest + 1) == key->param) {
+			key->owner = value;
+		}
+		return is_found;
 	}
 	const struct plugin *plain;
 	const struct param *own = plain_param(param->registry, &plain);

@@ -6,10 +6,11 @@
 
 struct number_key {
 	const struct param *param;
-	double value;         /* in the unit of storage, such as ns; infinite: a word such as `unlimited` */
-	double least, most;   /* of the parameter's range; `most` may be infinite */
-	bool is_by_validator; /* the validators have different values */
-	double upper;         /* the end of a range whose start is `value`; otherwise `value` itself */
+	double value;                     /* in the unit of storage, such as ns; infinite: a word such as `unlimited` */
+	double least, most;               /* of the parameter's range; `most` may be infinite */
+	bool is_by_validator;             /* the validators have different values */
+	double upper;                     /* the end of a range whose start is `value`; otherwise `value` itself */
+	const struct plugin_value *owner; /* the part that has this parameter; NULL: there is none */
 };
 
 /* Finds a key such as `network.transport.window`, also if it has its default. False: the point has no such number. */
