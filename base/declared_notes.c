@@ -208,6 +208,8 @@ const struct note_declaration declared_notes[] = {
 		"disarms attacks that hide in the noise, and hides what filters and consensus add"),
 	ON_SWEEP("default-defence", HIGH, "",
 		"the attack `{attack}` meets a contract that defends itself against it, because of the default `{key}`"),
+	ON_SWEEP("default-choice", HIGH, "",
+		"the results rest on the default `{key}`, and another choice can change the comparison"),
 	ON_SWEEP("lenient-scorer", HIGH, "mae rmse corruption_rate false_accept_rate",
 		"the scorer accepts most of the attackers' values, which may be due to the default `scorer.threshold`"),
 	ON_SWEEP("spared-clients", NORMAL, "",

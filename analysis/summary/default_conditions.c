@@ -22,7 +22,7 @@
 #define HARMLESS 0.05   /* an attack that corrupts a smaller share of the decisions at all points looks harmless */
 #define LENIENT 0.5     /* a scorer that accepts more of the false values looks useless, */
 #define STRICT 0.1      /* and has room for a higher threshold if it rejects less of the honest ones */
-#define RULE_SHARE 0.1  /* of the latency */
+#define RULE_SHARE 0.1  /* of the latency for a rule, and of the participants or reports for a choice */
 #define COMPARED_MAX 32 /* kinds of scorers and of attacks, and pairs of a size and an f at which faults are compared */
 #define KEY_NOISE "workload.data.noise"
 
@@ -116,6 +116,7 @@ static bool has_chosen_defence(const struct summary *summary, size_t point)
 static void note_weak_attacks(const struct summary *summary, struct note_list *notes)
 {
 	struct note_phrase defaults = {""};
+	const struct plugin *first = NULL; /* a comparison of attacks compares their strengths */
 	bool is_training = false, compares = false, is_surprising = false;
 	for (size_t point = 1; point < summary->n_points; point++) {
 		compares |= scenario_point(summary->file, point)->aggregator.plugin !=
@@ -132,13 +133,16 @@ static void note_weak_attacks(const struct summary *summary, struct note_list *n
 			if (!may_mislead || !add_strengths(summary, point, i, &defaults)) {
 				return;
 			}
-			is_surprising |= compares || !has_chosen_defence(summary, point);
+			first = first == NULL ? scenario->attacks.values[i].plugin : first;
+			is_surprising |= compares || !has_chosen_defence(summary, point) ||
+				(point > 0 && i == 0 && scenario->attacks.values[i].plugin != first);
 			if (!is_training && scenario->aggregator.plugin != NULL &&
 				scenario_leaves_auto(summary->file, point, "aggregator")) {
 				add_default(&defaults, "aggregator", scenario->aggregator.plugin->name);
 			}
 		}
 	}
+	is_surprising |= strstr(defaults.text, "(auto)") != NULL; /* the z of `alie` is 0 for 2 attackers among 10 */
 	if (is_surprising && defaults.text[0] != '\0') {
 		summary_say_if(summary, is_any, NULL,
 			is_training ? NOTE("strength-in-training", defaults.text) : NOTE("default-strength", defaults.text), notes);
@@ -230,6 +234,30 @@ static void note_default_defences(const struct summary *summary, struct note_lis
 				seen[n_seen++] = attack;
 				summary_say_if(summary, has_default_defence, attack,
 					NOTE("default-defence", attack->plugin.name, attack->prevented_by), notes);
+			}
+		}
+	}
+}
+
+/* The context is the key and its deed. */
+static bool has_default_choice(
+	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
+{
+	const struct acted_key *acted = context;
+	return acted_key_share(run->acted_keys, acted) >= RULE_SHARE &&
+		scenario_leaves_auto(summary->file, point, acted->key);
+}
+
+/* A choice has no quarter that a repeated run could try, so its plugin says when it decides. */
+static void note_default_choice(const struct summary *summary, struct note_list *notes)
+{
+	for (size_t point = 0; point < summary->n_points && summary->n_points > 1; point++) {
+		const struct run_values *run = &summary->runs[point * summary->n_replications];
+		struct acted_key acted;
+		for (const char *list = run->present ? run->acted_keys : ""; acted_key_next(&list, &acted);) {
+			if (strcmp(acted.deed, DEED_CHOSEN) == 0 && has_default_choice(summary, point, run, &acted)) {
+				summary_say_if(summary, has_default_choice, &acted, NOTE("default-choice", acted.key), notes);
+				return;
 			}
 		}
 	}
@@ -394,6 +422,7 @@ void default_condition_notes(const struct summary *summary, struct note_list *no
 	}
 	summary_say_if(summary, has_exact_sources, NULL, NOTE("exact-sources", KEY_NOISE), notes);
 	note_default_defences(summary, notes);
+	note_default_choice(summary, notes);
 	note_compared_losses(summary, notes);
 	note_shaped_sweeps(summary, notes);
 	note_unequal_faults(summary, notes);

@@ -16,6 +16,15 @@ static bool is_marked(const struct summary *summary, size_t point, const struct 
 	return ((const bool *)context)[point];
 }
 
+/* The share of corrupted decisions does not show that the key would also lower it under another defence. */
+static bool is_comparable(const struct summary *summary, const struct suspect *suspect, size_t point)
+{
+	const struct scenario *own = scenario_point(summary->file, suspect->point),
+						  *other = scenario_point(summary->file, point);
+	return strcmp(suspect->acted.deed, "corruption_rate") != 0 ||
+		(own->scorer.plugin == other->scorer.plugin && own->aggregator.plugin == other->aggregator.plugin);
+}
+
 /* Marks the points that leave the key to synod, and at which it acts at least half as much as at the suspect's own. False: the
  * table has none of them. */
 static bool mark_points(const struct summary *summary, const struct suspect *suspect, bool *marks)
@@ -29,7 +38,7 @@ static bool mark_points(const struct summary *summary, const struct suspect *sus
 									  : 0;
 		}
 		if ((excess > 0 || point == suspect->point) && !summary_omits(summary, point) &&
-			scenario_leaves_auto(summary->file, point, suspect->acted.key)) {
+			is_comparable(summary, suspect, point) && scenario_leaves_auto(summary->file, point, suspect->acted.key)) {
 			marks[point] = is_shown = true;
 		}
 	}

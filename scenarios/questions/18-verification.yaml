@@ -20,7 +20,7 @@ stop: {items: 600}
 validators: 4
 protocol: pbft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: jobs, workers: 30, lazy: 0.3, work: 1 s, arrivals: {kind: poisson, rate: 4 /s}, copies: 2, restake: on}
+workload: {kind: jobs, workers: 30, lazy: 0.3, lazy_by: guess, work: 1 s, arrivals: {kind: poisson, rate: 4 /s}, copies: 2, restake: on}
 costs: {job: 0.005 ether}
 zip:
   workload.verify: [rating, copies, spot-check, spot-check, spot-check, spot-check]

@@ -244,6 +244,36 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "`protocol.retransmit` (auto)");
 }
 
+TEST(choices_and_strengths_that_decide_a_comparison_are_named)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 20}\nattacks: [{kind: lazy, count: 2}]\n"
+		"sweep: {workload.verify: [rating, copies]}\n");
+	only_first_says("", "--set workload.lazy_by=guess", "the default `workload.lazy_by`");
+	only_first_says("", "--set attacks.0.count=0", "`workload.lazy_by`");
+	write_file("s.yaml",
+		"validators: 6\nprotocol: raft\nworkload: uptime\nstop: {items: 20}\nsweep: {scorer: [none, latency]}\n");
+	only_first_says("", "--set 'workload.profiles=[good, ok, noisy]'", "the default `workload.profiles`");
+	write_file("s.yaml",
+		"validators: 10\nprotocol: raft\nworkload: vector\naggregator: median\nstop: {items: 10}\n"
+		"attacks: [{kind: sign-flip, count: 2}]\n");
+	only_first_says("--set 'sweep={attacks.0.kind: [sign-flip, inner-product]}'", "", "hardly any");
+	only_first_says("--set attacks.0.kind=alie", "", "`attacks.0.z` (auto)");
+}
+
+TEST(effect_tries_a_half_upwards_and_leaves_out_keys_without_effect)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: uptime\nscorer: reputation\nstop: {items: 10}\n"
+		"attacks: [{kind: random, count: 2}]\nsweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`scorer.initial` at 0.875 instead of 0.5");
+	expect("$SYNOD effect s.yaml --defaults -q --set scorer=forest", 0, "`scorer.claimed`");
+	expect(
+		"(echo status,latency,honest; for i in $(seq 20); do echo 1,$i,0; echo 1,20$i,1; done) >t.csv && "
+		"$SYNOD effect s.yaml --defaults -q --set 'scorer={kind: forest, data: t.csv}' >said && grep -c scorer.claimed said",
+		1, "0\n");
+}
+
 TEST(defaults_that_shape_the_effect_of_a_swept_key_are_named)
 {
 	write_file("s.yaml",

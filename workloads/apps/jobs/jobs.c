@@ -116,8 +116,16 @@ static void account_for_limits(struct outside *outside, const struct market *mar
 		outside_bound(outside, "workload.workers", DEED_DISCARDED, withdrawn);
 	}
 	if (market->verification.n_wrong > 0) {
-		outside_bound(outside, market->settings->verify == VERIFY_RATING ? "workload.plausible" : "workload.checks",
-			"wrong_accepted", (double)market->verification.n_wrong / (double)market->verification.n_accepted);
+		static const char *const keys[] = {[VERIFY_RATING] = "workload.plausible",
+			[VERIFY_COPIES] = "workload.copies",
+			[VERIFY_SPOT_CHECK] = "workload.checks",
+			[VERIFY_CHALLENGE] = "workload.checks"};
+		outside_bound(outside, keys[market->settings->verify], "wrong_accepted",
+			(double)market->verification.n_wrong / (double)market->verification.n_accepted);
+	}
+	/* Lazy workers that guess are outvoted, and soon get no more jobs. Those that agree can win. */
+	if (market->settings->verify == VERIFY_COPIES && market->verification.has_met_lazy) {
+		outside_bound(outside, "workload.lazy_by", DEED_CHOSEN, 1);
 	}
 	if (market->observers.n_lags > 0) { /* an event waits half an interval for the next poll, and then for its answer */
 		const double lag_ns = 1e9 * market->observers.lag_sum_s / (double)market->observers.n_lags;

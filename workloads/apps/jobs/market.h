@@ -87,6 +87,7 @@ struct market {
 	double paid, spoils; /* ether */
 	struct verification {
 		uint64_t n_accepted, n_wrong, n_timed; /* items */
+		bool has_met_lazy;                     /* a worker has begun a job without computing it */
 		double cost, time_s;                   /* ether; sum */
 	} verification;
 	struct job_profits {

@@ -265,6 +265,7 @@ static void begin_work(struct outside *outside, struct market *market, uint32_t 
 	progress->started = true;
 	progress->cheats = false;
 	progress->lazy = profit_is_lazy(outside, market, job);
+	market->verification.has_met_lazy |= progress->lazy;
 	ns = verification_begin(outside, market, job, bad, ns);
 	result = progress->answer == 0 || bad ? result : settings->plausible;
 	progress->no_result = misbehaves(outside, progress->worker, "no-refund");

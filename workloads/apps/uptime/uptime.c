@@ -6,6 +6,7 @@
 #include "scorers/forest_table.h"
 
 #include "sim/real.h"
+#include "workloads/outside.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -65,11 +66,19 @@ static void report(struct outside *outside, void *state)
 	for (uint32_t i = 0; i < settings->websites; i++) {
 		own->n_wrong += (uint64_t)own->counts[i].wrong;
 	}
+	int64_t n_honest_reports = 0, n_honest_rejected = 0;
 	for (uint32_t i = 0; i < n; i++) {
 		struct app_standing of = {0};
 		items_standing(outside, state, i, &of);
 		own->n_accepted += (uint64_t)of.accepted;
 		own->n_rejected += (uint64_t)of.rejected;
+		if (!outside_attacks(outside, i)) {
+			n_honest_reports += of.accepted + of.rejected;
+			n_honest_rejected += of.rejected;
+		}
+	}
+	if (settings->data == NULL && n_honest_rejected > 0) { /* scorers judge the latencies that the profiles give */
+		outside_bound(outside, "workload.profiles", DEED_CHOSEN, (double)n_honest_rejected / (double)n_honest_reports);
 	}
 	if (outside_records(outside, UPTIME_FOREST)) {
 		const struct application *rules = &((const struct uptime_shared *)outside_shared(outside))->items;
