@@ -5,14 +5,14 @@
 #
 # The leader crashes within its heartbeat interval of 75 ms, here in the middle. A broadcast took 15 ms, but the paper does not say
 # how much of it the network and the disks took. The scenario has both extremes. Its logs are equal; in the measurement, some
-# servers had shorter logs and could not win.
+# servers had shorter logs and could not win. The latency of the one request also includes the timeout of its client.
 title: Raft's time without a leader
 replications: 1000
 stop: {items: 1}
 validators: 5
 protocol: {kind: raft, election_timeout: [150 ms, 155 ms], heartbeat: 75 ms, pre_vote: off, check_quorum: off, write_delay: 0 s}
 network: {latency: 7.5 ms}
-workload: {kind: requests, arrivals: {kind: regular, rate: 1 /s}}
+workload: {kind: requests, arrivals: {kind: regular, rate: 1 /s}, client_timeout: 500 ms}
 faults: [{kind: crash, nodes: leader, from: 787.5 ms}]
 sweep:
   zip:
