@@ -132,7 +132,8 @@ TEST(a_full_quorum_cannot_be_raised)
 		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 1}}\n"
 		"workload: {kind: readings, quorum: n, deadline: 10 ms}\nattacks: [{kind: targeted, offset: 99, count: 2}]\n");
 	expect("$SYNOD run lost.yaml", 0, "the quorum is all validators");
-	expect("$SYNOD run lost.yaml --set workload.quorum=4", 0, "Raise `workload.quorum`");
+	expect("$SYNOD run lost.yaml --set workload.quorum=4", 0, "The deadline is the cause");
+	expect("$SYNOD run lost.yaml --set workload.quorum=4 --set workload.deadline=10s", 0, "Raise `workload.quorum`");
 }
 
 TEST(the_study_of_consensus_fits_each_kind_of_table)
