@@ -4,7 +4,7 @@
     columns.py SYNOD          prints a line for each table and each object of JSON, with its columns or members
     columns.py SYNOD FILE     checks that each line of FILE is the beginning of the program's line
 
-earlier/columns is the output for the latest release.
+earlier/columns is the output for the latest release, which `./dev kept release` writes.
 """
 import json
 import os
@@ -16,7 +16,7 @@ TABLES = ("decisions, predictions, transactions, validators, series, roc, models
           "leaders, history, path, miners, accounts, anomalies, disputes, sites, ticks, forest, workers, reputation, "
           "jobs, rounds, gradients, contributions, rewards")
 PROTOCOLS = ("none, central, raft, pbft, streamlet, tendermint, qbft, hotstuff, chained-hotstuff, jolteon, monadbft, "
-             "mysticeti, bullshark, tusk, nakamoto, authority, gasper, sampled")
+             "mysticeti, bullshark, tusk, nakamoto, authority, gasper, sampled, eventual")
 WORKLOADS = "requests kv ledger transactions broadcast dimweight vector uptime jobs fltrain".split()
 SCENARIO = "validators: 4\nprotocol: pbft\nworkload: requests\nnetwork: {latency: 5 ms}\nstop: {items: 2, time: 2 s}\n"
 RECORD = f"record=[{TABLES}]"
@@ -73,6 +73,10 @@ def all_lines():
             add_members(lines, command + " ", json.loads(text))
         else:
             lines[command] = text.splitlines()[0].split(",")
+    # These lists also have the KPIs and tables of the parts that no result above uses.
+    lines["list kpis"] = json.loads(synod("list", "--json"))["kpis"]
+    for table in json.loads(synod("list", "tables", "--json"))["tables"]:
+        lines["list tables " + table["name"]] = [column["name"] for column in table["columns"]]
     return lines
 
 
@@ -98,7 +102,7 @@ def count_faults(lines, released):
 
 
 PROGRAM = os.path.abspath(sys.argv[1])
-RELEASED = open(sys.argv[2]).read().splitlines() if len(sys.argv) > 2 else None
+RELEASED = open(sys.argv[2]).read().splitlines()[1:] if len(sys.argv) > 2 else None
 with tempfile.TemporaryDirectory() as folder:
     os.chdir(folder)
     if RELEASED is None:

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints all names that the program $1 offers, a line for each thing that has names: keys, kinds with their parameters and
 # choices, messages, KPIs, tables with their columns, and commands with their options. earlier/names is the output for the
-# latest release, and has what earlier ones had besides.
+# latest release, which `./dev kept release` writes.
 for list in $("$1" list | sed -n 's/^\([a-z]*\) .*/\1/p') keys; do
 	"$1" list --long "$list" | awk -v list="$list" '
 	function add(word) { if (!((thing, word) in seen)) { seen[thing, word]; names = names " " word } }

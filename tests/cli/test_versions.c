@@ -75,6 +75,7 @@ TEST(names_of_releases_are_known)
 {
 	write_file("missing.awk",
 		"NR == FNR {for (i = 2; i <= NF; i++) has[$1, $i]; if (NF > 1) here[$1]; next}\n"
+		"/^#/ {next}\n"
 		"all || $1 in here {for (i = 2; i <= NF; i++) if (!(($1, $i) in has)) print $1, $i}\n");
 	expect(
 		"sh $SOURCE/tests/cli/names.sh $SYNOD >now; awk -v all=1 -f missing.awk now $SOURCE/tests/cli/earlier/names >gone; "

@@ -1,8 +1,8 @@
 /* The stored scenarios keep their results.
  *
- *     test_kept numbers            compares the results, as a test
- *     test_kept numbers --accept   stores today's values in place of those that differ, and all of new scenarios
- *     test_kept numbers --release  also stores new columns for the old scenarios
+ *     test_kept numbers                  compares the results, as a test
+ *     test_kept numbers --accept         stores today's values in place of those that differ, and all of new scenarios
+ *     test_kept numbers --release STAMP  also stores new columns for the old scenarios; the file begins with the stamp
  *
  * numbers.tsv has a row for each scenario, and a column for each column of `runs` and for each other table, such as
  * `/decisions`. A table's cell has its number of columns, its number of rows and a digest. Only so many columns enter
@@ -29,6 +29,7 @@ enum mode { COMPARE, ACCEPT, RELEASE };
 struct store {
 	enum mode mode;
 	size_t n_cases, n_columns, n_changed, n_failed, n_without_lua, n_new, n_removed;
+	char stamp[NAME_BYTES]; /* names the release whose columns all scenarios have */
 	char names[CASES_MAX][NAME_BYTES];
 	bool has_row[CASES_MAX];
 	char columns[COLUMNS_MAX][NAME_BYTES];
@@ -69,7 +70,8 @@ static void read_row(struct store *store, char *rest)
 
 static void read_headings(struct store *store, char *rest)
 {
-	strsep(&rest, "\t");
+	const char *stamp = strsep(&rest, "\t");
+	copy_name(store->stamp, stamp, strlen(stamp));
 	while (rest != NULL) {
 		const char *heading = strsep(&rest, "\t");
 		assert(store->n_columns < COLUMNS_MAX);
@@ -99,7 +101,7 @@ static void write_numbers(const struct store *store)
 {
 	FILE *out = fopen(NUMBERS_PATH, "w");
 	assert(out != NULL);
-	fputs("scenario", out);
+	fputs(store->stamp, out);
 	for (size_t k = 0; k < store->n_columns; k++) {
 		fprintf(out, "\t%s", store->columns[k]);
 	}
@@ -325,7 +327,7 @@ static void run_case(void *context, size_t i)
 	outcome_close(&trial.outcome);
 }
 
-static const struct store *run_all(enum mode mode)
+static struct store *run_all(enum mode mode)
 {
 	struct store *store = isolated_share(sizeof(*store));
 	store->mode = mode;
@@ -358,11 +360,15 @@ TESTS_MAIN(argc, argv)
 	if (argc == 1) {
 		return tests_run();
 	}
-	if (strcmp(argv[1], "--accept") != 0 && strcmp(argv[1], "--release") != 0) {
-		fprintf(stderr, "the option is --accept or --release, not %s\n", argv[1]);
+	const bool is_release = argc == 3 && strcmp(argv[1], "--release") == 0;
+	if (strcmp(argv[1], "--accept") != 0 && !is_release) {
+		fprintf(stderr, "the option is --accept or --release STAMP, not %s\n", argv[1]);
 		return 2;
 	}
-	const struct store *store = run_all(strcmp(argv[1], "--accept") == 0 ? ACCEPT : RELEASE);
+	struct store *store = run_all(is_release ? RELEASE : ACCEPT);
+	if (is_release) {
+		copy_name(store->stamp, argv[2], strlen(argv[2]));
+	}
 	if (store->n_failed == 0) {
 		write_numbers(store);
 	}
