@@ -5,7 +5,7 @@ context:
 
 package:
   name: synod
-  version: 0.8.0
+  version: 0.9.0
 
 source:
   - path: ..

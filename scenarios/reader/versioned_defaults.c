@@ -10,6 +10,9 @@
 /* Keys that came after 0.3, with the values that keep the results of earlier versions. Their stored maps lack these keys. */
 #define LATER_KEYS "protocol external: {give_up: never}\n"
 
+/* The defaults that 0.9 has changed. */
+#define UNTIL_0_8 "workload fltrain: {staleness: 2}\n"
+
 /* The defaults of earlier versions where they differ from today's. */
 static const struct {
 	const char *version, *text;
@@ -31,14 +34,15 @@ static const struct {
 		"protocol gasper: {batch: 64}\n"
 		"protocol mysticeti: {ask_after.auto: [0.1, 1 us]}\n"
 		"protocol bullshark: {ask_after.auto: [0.1, 1 us]}\n"
-		"workload: {client_timeout.auto: [40, 2 s]}\n" LATER_KEYS},
-	{"0.2", LATER_KEYS},
-	{"0.3", LATER_KEYS},
-	{"0.4", "{}"},
-	{"0.5", "{}"},
-	{"0.6", "{}"},
-	{"0.7", "{}"},
-	{"0.8", "{}"},
+		"workload: {client_timeout.auto: [40, 2 s]}\n" LATER_KEYS UNTIL_0_8},
+	{"0.2", LATER_KEYS UNTIL_0_8},
+	{"0.3", LATER_KEYS UNTIL_0_8},
+	{"0.4", UNTIL_0_8},
+	{"0.5", UNTIL_0_8},
+	{"0.6", UNTIL_0_8},
+	{"0.7", UNTIL_0_8},
+	{"0.8", UNTIL_0_8},
+	{"0.9", "{}"},
 };
 #define N_VERSIONS (sizeof(versions) / sizeof(versions[0]))
 
@@ -170,7 +174,7 @@ void defaults_use(struct reader *reader, const struct tree *value)
 	}
 	if (map->kind != TREE_MAP) {
 		diagnostics_error(reader->diagnostics, value->place,
-			"defaults must be 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8 or a map, got %s",
+			"defaults must be 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9 or a map, got %s",
 			value->kind == TREE_SCALAR ? excerpt(value->text).text : "a list");
 		return;
 	}
