@@ -195,9 +195,11 @@ static void append_run(const struct summary *summary, size_t index, union cell *
 			cells[at++].string = run->missing;
 			cells[at++].string = run->note_records;
 		}
+		if (i + 1 == kpis->n_before_evidence) {
+			cells[at++].string = evidence_name(run->evidence);
+			cells[at++].string = run->acted_keys;
+		}
 	}
-	cells[at++].string = evidence_name(run->evidence);
-	cells[at++].string = run->acted_keys;
 	assert(at == summary->schemas->tables[TABLE_RUNS].n_columns);
 	block_append(rows, &summary->schemas->tables[TABLE_RUNS], cells);
 }

@@ -244,6 +244,7 @@ void kpi_list_init(struct kpi_list *list, const struct scenario_file *file)
 		list->n_before_idle = release == 4 ? list->n : list->n_before_idle;
 		list->n_before_notes = release == 6 ? list->n : list->n_before_notes;
 		list->n_before_cause = release == 7 ? list->n : list->n_before_cause;
+		list->n_before_evidence = release == 8 ? list->n : list->n_before_evidence;
 	}
 }
 

@@ -93,9 +93,11 @@ void run_row(const struct run_request *request, const struct run_summary *summar
 			cells[at++].string = summary->missing;
 			cells[at++].string = summary->note_records;
 		}
+		if (i + 1 == list->n_before_evidence) {
+			cells[at++].string = evidence_name(summary->left.evidence);
+			cells[at++].string = summary->acted_keys;
+		}
 	}
-	cells[at++].string = evidence_name(summary->left.evidence);
-	cells[at++].string = summary->acted_keys;
 	assert(at == request->schemas->tables[TABLE_RUNS].n_columns);
 }
 

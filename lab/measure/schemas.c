@@ -209,9 +209,11 @@ static void add_runs(
 		for (size_t k = 0; i + 1 == kpis->n_before_cause && k < COUNT(runs_unfinished); k++) {
 			add_yielding(columns, runs_unfinished[k], kpis);
 		}
+		if (i + 1 == kpis->n_before_evidence) {
+			add_yielding(columns, runs_evidence, kpis);
+			add_yielding(columns, runs_acted, kpis);
+		}
 	}
-	add_yielding(columns, runs_evidence, kpis);
-	add_yielding(columns, runs_acted, kpis);
 }
 
 static bool any_point_has_faults(const struct scenario_file *file)

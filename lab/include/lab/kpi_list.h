@@ -15,11 +15,12 @@ struct scenario_file;
 struct kpi_list {
 	size_t n;
 	const struct kpi *kpis[KPIS_MAX];
-	bool ours[KPIS_MAX];    /* belongs to the laboratory */
-	size_t n_before_digest; /* /runs has the column `digest` after so many KPIs */
-	size_t n_before_idle;   /* the same for `idle_parts` */
-	size_t n_before_notes;  /* the same for `notes` */
-	size_t n_before_cause;  /* the same for `unfinished_cause` */
+	bool ours[KPIS_MAX];      /* belongs to the laboratory */
+	size_t n_before_digest;   /* /runs has the column `digest` after so many KPIs */
+	size_t n_before_idle;     /* the same for `idle_parts` */
+	size_t n_before_notes;    /* the same for `notes` */
+	size_t n_before_cause;    /* the same for `unfinished_cause` */
+	size_t n_before_evidence; /* the same for `unfinished_evidence` */
 };
 
 /* `file`: NULL: all KPIs. */
