@@ -113,7 +113,11 @@ static bool examine(struct scan *scan, const char *text, size_t n, size_t column
 			return true;
 		}
 	}
-	if (*text == '-' && n > 1 && !strchr(" -.0123456789", text[1])) {
+	if (*text == '-' && n == 1) { /* the entry begins in the next line */
+		scan->has_value = false;
+		return false;
+	}
+	if (*text == '-' && !strchr(" -.0123456789", text[1])) {
 		snprintf(out, 300, "a blank is missing after the dash");
 		return true;
 	}

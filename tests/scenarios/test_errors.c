@@ -359,6 +359,8 @@ static const struct mistake mistakes[] = {
 	{PARCELS "attacks:\n  * {kind: silent, nodes: [1]}", "5:3", "an entry of a list begins with `- `"},
 	{"title: 'it's four'\n" REQUESTS, "1:1",
 		"the text continues after its closing quote: write it with the other kind of quotes"},
+	{PARCELS "attacks:\n  -\n    kind: silent\n    nodes: [1]\nn: 4", "8:1",
+		"unknown key `n`: it is called `validators` here"},
 	{"// four\n" REQUESTS, "1:1", "a comment begins with `#`"},
 	/* lists of numbers */
 	{STAKE("[1, -2]"), "3:35", "protocol.stake.1 must be a number of at least 0, got -2"},
