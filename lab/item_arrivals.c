@@ -7,6 +7,7 @@
 #include "measure/outages.h"
 #include "engine/ring.h"
 #include "environment.h"
+#include "progress.h"
 #include "viewpoints.h"
 
 #include <string.h>
@@ -240,6 +241,7 @@ void items_accepted(struct lab *lab, uint32_t index)
 	lab->items->n_decided += item->decided_value;
 	measure_accepted(lab, item);
 	outages_accepted(lab, item);
+	progress_accepted(lab);
 	lab->items->last_acceptance = lab->items->waiting_since = lab->world.now;
 	if (lab->trace != NULL) {
 		trace_accepted(lab, index);

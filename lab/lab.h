@@ -164,7 +164,6 @@ void check_completion(struct lab *lab);
 uint64_t memory_held(const struct lab *lab);
 /* Ends the run if it holds more than it may. Otherwise schedules the next check. */
 void memory_check(struct lab *lab);
-void progress_begin(struct lab *lab, struct run_progress *progress); /* these checks write to it, unless it is NULL */
 
 /* trace/trace.c: called where lab->trace is not NULL. */
 struct paths; /* trace/critical_path.h. NULL: not wanted. trace_finish frees them */

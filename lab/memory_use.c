@@ -7,14 +7,10 @@
 #include "environment.h"
 #include "measure/measure.h"
 #include "measure/outages.h"
+#include "progress.h"
 #include "retention.h"
 #include "base/poison.h"
-#include "base/facts.h"
 #include "watch/watch.h"
-#include "workloads/training_work.h"
-
-#include <math.h>
-#include <stdatomic.h>
 
 #define MIB 1048576.0
 
@@ -81,40 +77,9 @@ static uint64_t events_between_checks(const struct lab *lab)
 	return n < 16 ? 16 : n > most ? most : n;
 }
 
-void progress_begin(struct lab *lab, struct run_progress *progress)
-{
-	const struct scenario *scenario = lab->scenario;
-	const struct training_work *work = plugin_setting(&scenario->workload, "has the work of a training");
-	lab->ending.progress = progress;
-	if (progress != NULL) {
-		progress->n_rounds = work == NULL ? 0 : (uint64_t)fmin(work->n_rounds, (double)scenario->stop.items);
-	}
-}
-
-/* Tells other threads how near the run is to its end, which comes with the time, the items or the events. The items of a
- * training are its rounds. */
-static void tell_progress(const struct lab *lab)
-{
-	struct run_progress *progress = lab->ending.progress;
-	if (progress == NULL || lab->items == NULL) {
-		return;
-	}
-	const struct stop_settings *stop = &lab->scenario->stop;
-	const double n_items = progress->n_rounds > 0 ? (double)progress->n_rounds : (double)stop->items;
-	const double now = (double)lab->world.now;
-	const double of_limits = fmax(now / (double)stop->time_ns, (double)lab->world.events / (double)stop->events);
-	const double arrived = fmin(
-		fmax((double)real_count(lab, lab->items->n) / n_items, now / (double)stop->arrivals_ns), 1);
-	const double accepted = arrived * (double)lab->items->n_accepted / fmax((double)lab->items->n, 1);
-	atomic_store_explicit(&progress->begun, fmin(fmax(of_limits, arrived), 1), memory_order_relaxed);
-	atomic_store_explicit(&progress->done, fmin(fmax(of_limits, accepted), 1), memory_order_relaxed);
-	atomic_store_explicit(
-		&progress->n_ended, progress->n_rounds > 0 ? lab->items->n_accepted : 0, memory_order_relaxed);
-}
-
 void memory_check(struct lab *lab)
 {
-	tell_progress(lab);
+	progress_tell(lab);
 	struct world *world = &lab->world;
 	int64_t bound = lab->scenario->stop.memory_bytes;
 	uint64_t events_max = (uint64_t)lab->scenario->stop.events;

@@ -7,6 +7,7 @@ lab_sources = files(
   'environment.c',
   'external_node_requests.c',
   'failover.c',
+  'progress.c',
   'protocol_faults.c',
   'selfish_validators.c',
   'idle_causes.c',

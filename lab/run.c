@@ -16,6 +16,7 @@
 #include "measure/measure.h"
 #include "mempool/mempool.h"
 #include "environment.h"
+#include "progress.h"
 #include "protocol_faults.h"
 #include "watch/assumptions.h"
 #include "watch/members.h"

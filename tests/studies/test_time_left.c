@@ -155,7 +155,7 @@ TEST(random_sweeps_get_honest_times)
 	assert_true(3 * tally.n_about >= 2 * tally.n_looks);
 }
 
-/* The default of `stop.items` is far above these rounds. A run writes its progress only from time to time. */
+/* The default of `stop.items` is far above these rounds. Each round is told, since a rule may take long. */
 TEST(the_progress_of_a_training_follows_its_rounds)
 {
 	struct study *study = study_open("validators: 7\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 30}\n");
@@ -166,7 +166,7 @@ TEST(the_progress_of_a_training_follows_its_rounds)
 	assert_true(
 		run_one(&(struct run_request){study->file, &study->schemas, .progress = &progress}, &blocks, &summary, error));
 	assert_int_equal(progress.n_rounds, 30);
-	assert_in_range(progress.n_ended, 20, 30);
+	assert_int_equal(progress.n_ended, 30);
 	assert_true(fabs(progress.done - (double)progress.n_ended / 30) < 1e-12);
 	run_blocks_finish(&blocks);
 	study_close(study);
