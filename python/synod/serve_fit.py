@@ -171,13 +171,16 @@ class Clients(Network):
         self.set_training()
         seed_generators(seed)
         try:
-            self.function(*arguments[:3 if self.takes_context else 2])
+            returned = self.function(*arguments[:3 if self.takes_context else 2])
         except Exception as error:
             whose = "the trusted rows" if client is None else f"client {client}"
             setattr(error, "synod_place", f" (in `fit` for {whose} in round {round_})")  # `report` adds it
             raise
         update = before - self.trained_weights()
         self.note_others()
+        if update.any() and are_other_weights(arrays_in(returned), self.module):
+            self.note_once("`fit` returns other weights than its module has, but synod ignores what `fit` returns: "
+                           "write them into the module, for example with `load_state_dict`")
         self.restore()
         if not self.has_trained and not update.any():
             self.note_once("`fit` has changed no weight of the first client: train the module that it gets, in place, "
@@ -187,6 +190,31 @@ class Clients(Network):
                            "effect: take the rows from the second parameter of `fit`, by index or with a DataLoader")
         self.growth.watch()
         return {"altered": True, "doubles": update, **self.first_remarks()}
+
+
+def arrays_in(value: Any) -> list[Any]:
+    """The tensors in a module, a state dict, a list of NumPy arrays, or a tuple such as Flower's clients return."""
+    if isinstance(value, torch.nn.Module):
+        return list(value.parameters())
+    if isinstance(value, (dict, list, tuple)):
+        return [array for part in (value.values() if isinstance(value, dict) else value) for array in arrays_in(part)]
+    if isinstance(value, numpy.ndarray) and value.dtype.kind == "f":
+        return [torch.from_numpy(value.copy())]
+    return [value] if torch.is_tensor(value) else []
+
+
+def are_other_weights(arrays: list[Any], module: Any) -> bool:
+    """Is there an array in the shape of each trained parameter, or one vector for all, but with other numbers?"""
+    parts = [part for part in module.parameters() if part.requires_grad]
+    if not arrays or not parts:
+        return False
+    whole = torch.cat([part.detach().reshape(-1) for part in parts])
+    for wanted in parts, [whole]:
+        alike = [[one.detach().to(part.dtype) for one in arrays if one.shape == part.shape] for part in wanted]
+        if all(alike):
+            return not all(any(numpy.array_equal(one.double(), part.detach().double(), True) for one in candidates)
+                           for part, candidates in zip(wanted, alike))
+    return False
 
 
 def takes(function: Callable[..., Any], n_arguments: int) -> bool:

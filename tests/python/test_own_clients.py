@@ -278,6 +278,16 @@ class Clients(Case):
             notes = said(train, own(fit, net), attacks=[{"kind": "label-flip", "nodes": [0]}])[1]
             self.assertEqual([one for one in cases if one in notes], [wanted] if wanted else [])
 
+    def test_other_weights_that_fit_returns_get_a_note(self):
+        forms = [lambda weights: ([part.numpy() for part in weights.values()], 40, {"loss": .5}), dict,
+                 lambda weights: torch.cat([part.flatten() for part in weights.values()])]
+        for form in forms:
+            for noise in 0, .01:
+                def fit(module, data):
+                    descend(module, data)
+                    return form({name: part + noise for name, part in module.state_dict().items()})
+                self.assertEqual("returns other weights" in said(train, own(fit))[1], noise > 0)
+
     def test_bad_input_is_refused_with_its_cause(self):
         net, whole = nn.Linear(5, 2), TensorDataset(X, Y)
         weighted = [DataLoader(whole, 10, sampler=WeightedRandomSampler([1] * 200, 20))] * 4
