@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import importlib
 import json
 import math
 import os
@@ -179,6 +180,15 @@ class StoredNote(str):
         return note
 
 
+@functools.cache
+def let_yaml_write_notes() -> None:
+    """PyYAML, unlike `json`, takes a subclass of `str` for a string only if it is told so."""
+    with contextlib.suppress(ImportError):
+        yaml = importlib.import_module("yaml")
+        for dumper in yaml.SafeDumper, yaml.Dumper:
+            dumper.add_representer(StoredNote, lambda writer, note: writer.represent_str(str(note)))
+
+
 class Result:
     """A result file. Get one from `synod.run` or `synod.open`."""
 
@@ -255,6 +265,7 @@ class Result:
         The columns `notes` and `note_records` of `runs` have those of single runs.
         """
         said = quietly(["show", os.fspath(self), "--notes", "--json", *self._common])
+        let_yaml_write_notes()
         return [StoredNote.of(entry) for entry in json.loads(said)]
 
     def model(self, run: Any = None, *, node: int | None = None, session: int = 0, into: Any = None,

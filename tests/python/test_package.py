@@ -14,6 +14,7 @@ from common import DOCS, SMALL, Case, main, synod
 
 import numpy
 import pandas
+import yaml
 
 
 class Package(Case):
@@ -107,6 +108,8 @@ class Package(Case):
         self.assertTrue(opened.notes[-1].startswith("faults.0 (from 3600 s) never took effect"))
         last = opened.notes[-1]
         self.assertEqual([last.code, last.priority, last.kpis], ["late-part", "high", []])
+        for dump in yaml.safe_dump, yaml.dump:
+            self.assertEqual(yaml.safe_load(dump(opened.notes)), opened.notes)
         self.assertIn("late-part", [warning.message.code for warning in caught.warnings])
         self.assertIn("never took effect", repr(opened))
 
