@@ -108,6 +108,10 @@ const struct note_declaration declared_notes[] = {
 		"the training gave up early, because three rounds in a row had no usable updates within `workload.patience`"),
 	ON_RUN("below-constant", HIGH, NULL,
 		"without any attacker, the model {is_worse} than a constant, {constant}: {advice}", .variant = "constant"),
+	ON_RUN("loss-rose", HIGH, "accuracy loss",
+		"without any attacker, the final `loss` is above that of the untrained model: {advice}", .variant = "advice"),
+	ON_RUN("wait-after-training", LOW, "simulated_s",
+		"the run went on after the last round, so `simulated_s` is not the duration of the training: `training_s` is"),
 	ON_RUN("unbalanced-classes", HIGH, "accuracy",
 		"`accuracy` hides that the model gets most rows of one class wrong, because the classes are unbalanced: the "
 		"largest has {most} of the {all} rows, and the smallest {fewest}. Compare `macro_f1` and `accuracy_worst`"),
@@ -126,7 +130,8 @@ const struct note_declaration declared_notes[] = {
 		"can delay or stall it: compare with a higher value"),
 	ON_RUN("rare-nodes", NORMAL, "accuracy accuracy_worst loss",
 		"the gradients of honest {nodes} counted far less often than those of the others, so the model may neglect "
-		"their data: compare with a higher `{key}` or `workload.staleness`"),
+		"their data: compare with a higher `{key}`. A high `workload.staleness` also keeps their gradients, but old "
+		"gradients need a lower `workload.rate` or `workload.optimiser: sgd`"),
 	ON_RUN("stale-picks", NORMAL, "",
 		"gradients that `pick-reports` puts aside count in the next round, which weakens the attack: set "
 		"`workload.staleness: 0`"),

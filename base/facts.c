@@ -83,6 +83,7 @@ const struct fact_trait fact_traits[] = {
 	{"takes gaps in vectors", "An aggregator uses the numbers that a vector has, and gets NaN for the others."},
 	{"weighs by score", "A report counts in proportion to its score."},
 	{"weighs by confidence", "The weight of a report follows from the standard deviation that it claims."},
+	{"clips to a radius", "An aggregator's parameter `tau` limits the effect of each value, also of an honest one."},
 	{"is a mean",
 		"An aggregator averages all reports. A workload's weights become its scores if it weighs by score, and otherwise "
 		"`weighted-mean` takes its place."},

@@ -36,6 +36,25 @@ TEST(results_are_repeated_with_their_defaults)
 	expect("$SYNOD verify then.h5", 0, "then.h5: reproduced");
 }
 
+/* The steps of docs/upgrading.md. */
+TEST(a_training_of_0_8_keeps_its_defaults_until_the_user_changes_them)
+{
+	expect("cp $SOURCE/tests/cli/earlier/training-0.8.h5 trained.h5 && $SYNOD verify trained.h5", 0, "reproduced");
+	expect("$SYNOD check trained.h5", 0, "  staleness: 2\n");
+	expect("$SYNOD run trained.h5 --set defaults=0.9 -q -o retrained.h5 && $SYNOD check retrained.h5", 0,
+		"  staleness: auto\n");
+	expect("$SYNOD diff trained.h5 retrained.h5", 1, "throughput_per_s");
+}
+
+TEST(the_quick_repair_is_turned_off_in_a_sweep_of_protocols)
+{
+	write_file("lossy.yaml",
+		"validators: 4\nworkload: requests\nstop: {items: 5}\nnetwork: {loss: 0.05}\nsweep: {protocol: [none, raft, pbft]}\n");
+	expect("$SYNOD run lossy.yaml --set defaults.protocol.retransmit=off -q -o lossy.h5 && "
+		   "$SYNOD show lossy.h5 --scenario | grep -c 'retransmit: off'",
+		0, "2\n");
+}
+
 TEST(other_versions_are_named)
 {
 	expect("cp $SOURCE/tests/cli/earlier/format-2.h5 old.h5 && $SYNOD run old.h5 -q -o new.h5 && cp new.h5 copy.h5", 0,

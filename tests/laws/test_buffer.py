@@ -34,6 +34,8 @@ def schedule(case, order_s, settle_s, deliver_s):
     """Returns the gradients of each round: the node, and the versions that it has trained on up to this gradient."""
     n, events, rounds, waiting = len(case["compute"]), [(0, "model", 0, 0)], [], {}
     number, known, is_settling, begun, is_busy = 0, 0, False, [[] for _ in range(n)], [False] * n
+    awaits_fresh = case["staleness"] == "auto"
+    age_max = 2 if awaits_fresh else case["staleness"]
     while number < case["rounds"]:
         now, kind, node, version = heapq.heappop(events)
         if kind == "model":
@@ -42,19 +44,20 @@ def schedule(case, order_s, settle_s, deliver_s):
             is_busy[node] = False
             heapq.heappush(events, (now + order_s, "ordered", node, version))
         elif kind == "ordered":
-            if number + is_settling - version <= case["staleness"]:
+            if number + is_settling - version <= age_max:
                 waiting[node] = version
         else:
             number, is_settling = number + 1, False
             heapq.heappush(events, (now + deliver_s, "model", 0, number))
-            waiting = {k: v for k, v in waiting.items() if number - v <= case["staleness"]}
+            waiting = {k: v for k, v in waiting.items() if number - v <= age_max}
         for k in range(n):
             if not is_busy[k] and known not in begun[k]:
                 is_busy[k] = True
                 begun[k].append(known)
                 heapq.heappush(events, (now + case["compute"][k], "computed", k, known))
-        if not is_settling and len(waiting) >= case["quorum"] and number < case["rounds"]:
-            taken = {k: waiting.pop(k) for k in list(waiting)[:case["quorum"]]}
+        n_counting = sum(v == number or not awaits_fresh for v in waiting.values())
+        if not is_settling and n_counting >= case["quorum"] and number < case["rounds"]:
+            taken = {k: waiting.pop(k) for k in list(waiting)[:None if awaits_fresh else case["quorum"]]}
             rounds.append({k: begun[k][:begun[k].index(version) + 1] for k, version in taken.items()})
             is_settling = True
             heapq.heappush(events, (now + settle_s, "closed", 0, 0))
@@ -123,7 +126,8 @@ def draw(rng):
     """Nodes of nearly equal speed finish while a round is being settled."""
     n, speeds = rng.randint(5, 13), [round(rng.uniform(1, 5), 2) for _ in range(rng.randint(1, 4))]
     return {"compute": [1e6] + [round(rng.choice(speeds) + k / 1000, 3) for k in rng.sample(range(n), n - 1)],
-            "quorum": rng.randint(1, n - 2), "staleness": rng.choice([0, 1, 2, 3, 1000]), "rounds": rng.randint(4, 10),
+            "quorum": rng.randint(1, n - 2), "staleness": rng.choice([0, 1, 2, 3, 1000, "auto", "auto", "auto"]),
+            "rounds": rng.randint(4, 10),
             "power": rng.choice([0, .5, 2]), "aggregator": rng.choice(["mean", "median"]), "delay": rng.randint(5, 10),
             "attackers": rng.sample(range(1, n), rng.choice([0, 1])), "seed": rng.randrange(10**6),
             "momentum": rng.choice([0, 0, .5]), "clip": rng.choice([1e9, 1e9, 2])}

@@ -17,7 +17,7 @@ PROTOCOLS = ["none"] * 6 + ["pbft", "raft", "central", "hotstuff", "tendermint",
 
 def draw(rng):
     n = rng.choice([3, 4, 4, 5, 7])
-    options = {"staleness": rng.choice([0, 0, 1, 20]), "patience": rng.choice([1, 1, 3]), "quorum": rng.randint(1, n),
+    options = {"staleness": rng.choice([0, 0, 2, 20]), "patience": rng.choice([1, 1, 3]), "quorum": rng.randint(1, n),
                "lookahead": rng.choice([0, 8, 100]), "store": {"availability": .8}}
     workload = {key: value for key, value in options.items() if rng.random() < .4}
     other = rng.choice([{}] * 5 + [{"sessions": 2}, {"pause_at": "2 s", "resume_at": "5 s"},

@@ -8,6 +8,7 @@ has one transaction, so that the table shows the whole order.
 import collections
 import csv
 import json
+import math
 import os
 import random
 import subprocess
@@ -20,7 +21,7 @@ OTHER_CAUSES = {"paused": "paused", "wrong-state": "after the end", "stranger": 
 def draw(rng):
     n = rng.choice([4, 5, 7, 10])
     workload = {"kind": "fltrain", "data": "synthetic", "rows": 40, "features": 1, "classes": 2, "rounds": 12,
-                "quorum": rng.randint(1, n), "staleness": rng.choice([0, 1, 2, 2, 5, 1000]),
+                "quorum": rng.randint(1, n), "staleness": rng.choice([0, 1, 2, 5, 1000, "auto", "auto", "auto"]),
                 "compute": f"{rng.choice([0, 0, 30, 200])} ms"}
     workload.update(rng.choice([{}, {}, {}, {"epoch": "300 ms", "patience": 1}, {"store": {"availability": .7}},
                                 {"pause_at": "0.7 s", "resume_at": "1.5 s"}]))
@@ -42,10 +43,16 @@ class Rounds:
         self.workload, self.aggregated = workload, aggregated
         self.number, self.taken = 0, None
         self.waiting, self.newest = {}, {}  # by node: the version of its gradient
+        self.ages, self.taken_ages = [], []
         self.fates = collections.Counter()
 
     def is_too_old(self, version, number):
-        return number - version > self.workload["staleness"]
+        return number - version > (2 if self.workload["staleness"] == "auto" else self.workload["staleness"])
+
+    def n_towards_quorum(self):
+        if self.workload["staleness"] == "auto":
+            return list(self.waiting.values()).count(self.number)
+        return len(self.waiting)
 
     def submit(self, node, version, reject):
         if reject in OTHER_CAUSES:
@@ -67,14 +74,15 @@ class Rounds:
             self.waiting[node] = self.newest[node] = version
 
     def gather(self, is_impatient):
-        self.taken = list(self.waiting)[:self.workload["quorum"]]
-        assert is_impatient or len(self.taken) == self.workload["quorum"], f"round {self.number} has too few"
-        for node in self.taken:
-            self.fates["counted" if self.waiting.pop(node) == self.number else "counted later"] += 1
+        assert is_impatient or self.n_towards_quorum() >= self.workload["quorum"], f"round {self.number} has too few"
+        self.taken = list(self.waiting)[:None if self.workload["staleness"] == "auto" else self.workload["quorum"]]
+        self.taken_ages = [self.number - self.waiting.pop(node) for node in self.taken]
+        self.fates.update("counted later" if age > 0 else "counted" for age in self.taken_ages)
 
     def close(self):
         assert set(self.taken or []) == self.aggregated.get(self.number, set()), f"round {self.number} has other nodes"
-        self.number, self.taken = self.number + 1, None
+        self.ages += self.taken_ages
+        self.number, self.taken, self.taken_ages = self.number + 1, None, []
         for node, version in list(self.waiting.items()):
             if self.number == self.workload["rounds"] or self.is_too_old(version, self.number):
                 self.fates["after the end" if self.number == self.workload["rounds"] else "dropped"] += 1
@@ -110,9 +118,11 @@ def follow(drawn):
                 rounds.close()
         if "session-over" in events[row["transaction"]] or rounds.number == float(run["rounds"]):
             break
-        assert rounds.taken is not None or len(rounds.waiting) < drawn["workload"]["quorum"], "a full round waits"
+        assert rounds.taken is not None or rounds.n_towards_quorum() < drawn["workload"]["quorum"], "a full round waits"
     if not drawn["faults"]:
         assert float(run["gradients_stale"]) == rounds.fates["stale"] + rounds.fates["dropped"]
+    if rounds.ages:
+        assert math.isclose(float(run["gradient_age_mean"]), sum(rounds.ages) / len(rounds.ages)), "another mean age"
     return rounds.fates
 
 

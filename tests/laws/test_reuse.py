@@ -32,7 +32,7 @@ def scenario(n, sigma, workload, **keys):
 
 def draw(rng):
     n = rng.choice([4, 4, 5, 7, 10])
-    options = {"staleness": rng.choice([0, 3, 20]), "patience": rng.choice([1, 2]), "epoch": "100 ms",
+    options = {"staleness": rng.choice([0, 2, 3, 20]), "patience": rng.choice([1, 2]), "epoch": "100 ms",
                "precision": "single", "reputation": True, "lookahead": rng.choice([0, 1, 8, 100]),
                "stale_power": 1, "compute": [f"{rng.choice([0, 10, 60, 400])} ms" for _ in range(n)]}
     workload = {key: value for key, value in options.items() if rng.random() < 0.4}
@@ -67,7 +67,8 @@ if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)
         # A gradient arrives before its round, and counts only in the round after that.
-        check(scenario(7, 1, {"rounds": 60, "features": 4}, replications=30))
+        for staleness in 2, "auto":
+            check(scenario(7, 1, {"rounds": 60, "features": 4, "staleness": staleness}, replications=30))
         # A restarted validator answers no client. It lags far behind, and catches up when its messages arrive.
         check(scenario(4, 0.1, {}, faults=[{"kind": "crash", "nodes": [3], "from": "1 ms", "lasts": "1 ms"},
                                            {"kind": "pause", "nodes": [3], "from": "200 ms", "lasts": "1 s"}]))

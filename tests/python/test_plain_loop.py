@@ -249,6 +249,27 @@ class Law(Case):
                 numpy.testing.assert_allclose(plain.accuracy(returned), result.runs["accuracy"][0], 1e-12)
         print(f"The largest relative distance of {len(distances) - 1} models is {max(distances):.2g}.")
 
+    def test_a_late_update_joins_the_round_that_is_open(self):
+        """By default, a round waits for three nodes. The fourth ends its work after 1.7 s and after 3.4 s."""
+        torch.manual_seed(0)
+        net, x = nn.Linear(N_FEATURES, 3).double(), torch.randn(N_ROWS, N_FEATURES, dtype=torch.float64)
+        y, lists = x[:, :3].argmax(1), [list(range(first, first + 20)) for first in range(0, N_TRAINING, 20)]
+        result = synod.run({
+            "validators": 4, "protocol": "pbft", "aggregator": "mean", "network": {"latency": "1 ms"},
+            "workload": {"kind": "fltrain", "rounds": 4, "model": synod.torch_model(net, x, y), "shards": lists,
+                         "test": "last", "data": "program", "optimiser": "sgd", "rate": RATE, "minibatch": 0,
+                         "compute": ["1 s", "1 s", "1 s", "1.7 s"], "store": {"availability": 1}}}, jobs=1)
+        gradients = []
+        for number, late in enumerate([[], [0], [], [1]]):
+            losses = [F.cross_entropy(net(x[rows]), y[rows]) for rows in lists]
+            gradients.append([torch.autograd.grad(loss, list(net.parameters())) for loss in losses])
+            taken = gradients[number][:3] + [gradients[version][3] for version in late]
+            with torch.no_grad():
+                for part, own in zip(net.parameters(), zip(*taken)):
+                    part -= RATE * torch.stack(own).mean(0)
+        self.assertLess(distance(result.model(), net), TOLERANCE)
+        self.assertAlmostEqual(result.runs["gradient_age_mean"][0], (1 + 2) / 14)
+
     def test_synod_s_own_partition_equals_a_central_training(self):
         """Four equal shards and one full batch for each make a step on all rows, whatever the partition is."""
         for number in range(len(LABELS) * int(os.environ.get("EXAMPLES", 1))):

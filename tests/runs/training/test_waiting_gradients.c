@@ -26,6 +26,62 @@ TEST(distant_nodes_count_in_later_rounds)
 	assert_run(outcome, "completed", "accuracy < .8");
 }
 
+/* Nodes of equal speed all compute for each model, so late gradients would soon fill each round alone. */
+TEST(late_gradients_fill_a_round_only_with_a_stated_staleness)
+{
+	static const char text[] = "validators: 7\nprotocol: raft\naggregator: mean\nnetwork: {latency: 10 ms}\n"
+							   "workload: {kind: fltrain, model: linear, data: synthetic, rows: 200, rounds: 100%s}\n";
+	struct outcome *outcome = run_text(text, "");
+	assert_false(has_note(outcome, "above that of the untrained model"));
+	assert_run(outcome, "completed", "loss < .05, gradient_age_mean < .3");
+	outcome = run_text(text, ", staleness: 2");
+	assert_true(has_note(outcome, "above that of the untrained model: its gradients were old"));
+	assert_run(outcome, "completed", "loss > 100, gradient_age_mean > 1");
+}
+
+TEST(a_crashed_follower_hardly_slows_the_default_training)
+{
+	static const char text[] = "validators: 4\nprotocol: %s\naggregator: mean\nnetwork: {latency: 10 ms}\n"
+							   "workload: {" TINY ", rounds: 20, compute: 50 ms}\nfaults: [%s]\n";
+	static const char *const protocols[] = {"raft", "pbft"};
+	for (size_t i = 0; i < 2; i++) {
+		struct outcome *healthy = run_text(text, protocols[i], "");
+		struct outcome *crashed = run_text(text, protocols[i], "{kind: crash, nodes: [2], from: 0.5 s}");
+		assert_true(kpi(crashed, "training_s") < 1.5 * kpi(healthy, "training_s"));
+		assert_run(healthy, "completed", "rounds = 20");
+		assert_run(crashed, "completed", "rounds = 20");
+	}
+}
+
+TEST(the_advice_on_a_rising_loss_follows_its_cause)
+{
+	static const char text[] = "validators: 4\nprotocol: %s\naggregator: %s\nattacks: [%s]\nworkload: {kind: fltrain, "
+							   "model: linear, data: synthetic, rows: 80, rounds: 10, rate: 5, quorum: n}\n";
+	struct outcome *outcome = run_text(text, "raft", "mean", "");
+	assert_true(has_note(outcome, "untrained model: lower `workload.rate`"));
+	assert_run(outcome, "completed", "gradient_age_mean = 0");
+	outcome = run_text(text, "raft", "{kind: centered-clipping, tau: 100}", "");
+	assert_true(has_note(outcome, "untrained model: a small `aggregator.tau`"));
+	assert_run(outcome, "completed", "rounds = 10");
+	outcome = run_text(text, "raft", "mean", "{kind: sign-flip, count: 1}");
+	assert_false(has_note(outcome, "without any attacker"));
+	assert_run(outcome, "completed", "rounds = 10");
+}
+
+/* Five rounds of 1 s each end long before the paused validator has caught up. */
+TEST(the_duration_of_a_training_ends_with_its_last_round)
+{
+	static const char text[] = "validators: 4\nprotocol: raft\naggregator: mean\nnetwork: {latency: 1 ms}\n"
+							   "workload: {" TINY ", rounds: 5, compute: 1 s, %s}\nfaults: [%s]\n";
+	static const char note[] = "`simulated_s` is not the duration";
+	struct outcome *outcome = run_text(text, "sessions: 1", "{kind: pause, nodes: [3], from: 4.5 s, until: 12 s}");
+	assert_true(has_note(outcome, note));
+	assert_run(outcome, "completed", "training_s = 5.05 +- .05, simulated_s >= 12");
+	outcome = run_text(text, "sessions: 2, plan: {begins: [0, 3]}", "");
+	assert_false(has_note(outcome, note));
+	assert_run(outcome, "completed", "training_s = 8.05 +- .05");
+}
+
 TEST(a_note_names_the_honest_nodes_that_seldom_count)
 {
 	static const char text[] = "validators: 5\nprotocol: pbft\naggregator: mean\n%s\n"
@@ -46,10 +102,10 @@ TEST(the_note_on_rare_nodes_names_the_key_that_ended_the_rounds)
 							   "workload: {" TINY
 							   ", rounds: 8, quorum: %s, patience: 3, compute: [1 s, 1 s, 1 s, 90 s]}\n";
 	struct outcome *outcome = run_text(text, "n");
-	assert_true(has_note(outcome, "a higher `workload.patience` or"));
+	assert_true(has_note(outcome, "a higher `workload.patience`."));
 	assert_run(outcome, "completed", "rounds = 8");
 	outcome = run_text(text, "3");
-	assert_true(has_note(outcome, "a higher `workload.quorum` or"));
+	assert_true(has_note(outcome, "a higher `workload.quorum`."));
 	assert_run(outcome, "completed", "rounds = 8");
 }
 
@@ -65,7 +121,7 @@ TEST(peers_of_an_exchange_have_their_own_speeds)
 {
 	assert_run(run_text("validators: 4\nprotocol: exchange\naggregator: mean\nnetwork: {latency: 1 ms}\n"
 						"workload: {" TINY ", rounds: 3, compute: [1 s, 1 s, 500 s, 1 s]}\n"),
-		"completed", "rounds = 3, simulated_s = 1500 +- .1");
+		"completed", "rounds = 3, simulated_s = 1500 +- .1, training_s = 1500 +- .1");
 }
 
 TEST(times_must_fit_the_nodes)

@@ -1,15 +1,18 @@
 /* See constant_model.h. */
 #include "constant_model.h"
 
+#include "base/facts.h"
 #include "base/memory.h"
 #include "workloads/adversary.h"
 #include "workloads/outside.h"
 #include "workloads/training_tables.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
 
 #define ROUNDING 1e-6
+#define OLD_MEAN 0.5       /* rounds: the mean age from which old gradients are the likely cause */
 #define NEAR_CONSTANT 0.05 /* a model that is less accurate by more has another fault than unbalanced classes */
 
 double constant_model_label(const struct data *data)
@@ -62,6 +65,19 @@ static bool remark_imbalance(struct outside *outside, const struct data *data, c
 	return true;
 }
 
+/* The step that most likely mends a training without attackers. `usual`: that for a training without a special cause. */
+static const char *advice_for(const struct fl_nodes *training, const char *usual)
+{
+	if (training->age_sum > OLD_MEAN * training->n_counted) {
+		return "its gradients were old (`gradient_age_mean`), so raise `workload.quorum`, lower `workload.rate`, or set "
+			   "`workload.optimiser: sgd`";
+	}
+	if (plugin_declares(&training->shared->aggregator, "clips to a radius")) {
+		return "a small `aggregator.tau` also clips the honest updates, so raise it, or check `workload.rate`";
+	}
+	return usual;
+}
+
 void constant_model_remark(struct outside *outside, const struct fl_nodes *training)
 {
 	const struct data *data = &training->shared->data;
@@ -76,18 +92,27 @@ void constant_model_remark(struct outside *outside, const struct fl_nodes *train
 		accuracy += error == 0 ? 1. / data->test.n : 0;
 	}
 	const bool looks_good = training->evaluation.accuracy >= accuracy - NEAR_CONSTANT;
-	if ((looks_good && remark_imbalance(outside, data, &training->evaluation)) || has_attackers(outside, training)) {
+	const bool is_unbalanced = looks_good && remark_imbalance(outside, data, &training->evaluation);
+	if (has_attackers(outside, training)) {
+		return;
+	}
+	const double first_loss = training->shared->first->version->evaluation.loss;
+	if (isfinite(first_loss) && !(training->evaluation.loss <= first_loss + ROUNDING * fabs(first_loss))) {
+		outside_add_note(outside, NOTE("loss-rose", advice_for(training, "lower `workload.rate`")));
+		return;
+	}
+	if (is_unbalanced) {
 		return;
 	}
 	if (data->n_classes > 0 && training->evaluation.accuracy < accuracy - ROUNDING) {
 		outside_add_note(outside,
 			NOTE_ON("accuracy", "below-constant", "is less accurate", "the commonest class",
-				"raise `workload.rounds`, or change `workload.rate`"));
+				advice_for(training, "raise `workload.rounds`, or change `workload.rate`")));
 	}
 	/* An external model may define its loss in another way. */
 	if (training->shared->shape.kind == MODEL_LINEAR && training->evaluation.loss > loss * (1 + ROUNDING)) {
 		outside_add_note(outside,
 			NOTE_ON("loss", "below-constant", "has a higher `loss`", "the mean label",
-				"check `workload.intercept`, `workload.rounds` and `workload.rate`"));
+				advice_for(training, "check `workload.intercept`, `workload.rounds` and `workload.rate`")));
 	}
 }

@@ -6,8 +6,8 @@
 
 /* Its prediction. O(rows). */
 double constant_model_label(const struct data *data);
-/* Notes a finished training without attackers whose model does worse on the test rows, and any model whose accuracy hides a
- * neglected class. */
+/* Notes a finished training without attackers whose model does worse on the test rows than this model or the untrained one,
+ * and any model whose accuracy hides a neglected class. */
 void constant_model_remark(struct outside *outside, const struct fl_nodes *training);
 
 #endif

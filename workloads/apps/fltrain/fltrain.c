@@ -143,6 +143,20 @@ static bool finish_quorum(struct fltrain *fltrain, int64_t n, const char **param
 	return fltrain->committee.plugin == NULL || committee_finish(fltrain, (uint32_t)n, param, error);
 }
 
+#define AUTO_AGE_MAX 2 /* rounds; a convention */
+
+static void finish_staleness(struct fltrain *fltrain, int64_t n_seats)
+{
+	const struct committee_settings *committee = fltrain->committee.settings;
+	if (fltrain_awaits_fresh(fltrain)) {
+		fltrain->age_max = AUTO_AGE_MAX;
+		fltrain->n_rows_max = n_seats - (fltrain->committee.plugin == NULL ? 0 : committee->size);
+	} else {
+		fltrain->age_max = fltrain->staleness;
+		fltrain->n_rows_max = fltrain->common.quorum;
+	}
+}
+
 /* A round waits for the fastest nodes that make up its quorum, so their time is the planned one. */
 static bool finish_compute(struct fltrain *fltrain, uint32_t n_validators, const char **param, char error[256])
 {
@@ -183,6 +197,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 		!finish_store(fltrain, param, error) || !check_inputs(fltrain, param, error)) {
 		return false;
 	}
+	finish_staleness(fltrain, n);
 	if (fltrain->stake < fltrain->stake_min) {
 		*param = "stake";
 		snprintf(error, 256, "must be at least stake_min (%" PRId64 "), got %" PRId64 ": otherwise, nobody can join",
@@ -411,18 +426,21 @@ static const struct param params[] = {
 		.help = "quorum as a share of the validators or of the cohort, rounded up, such as 0.8"},
 	INT("patience", patience, 1, 1e9, "30",
 		"number of epochs of replicated time after which a round continues with the gradients it has"),
-	{PARAM(INT, "staleness", struct fltrain, staleness), RANGE(0, 1e6), .fallback = "2", .when = "population = none",
+	{PARAM(INT, "staleness", struct fltrain, staleness), .flags = PARAM_AUTO, RANGE(0, 1e6), .fallback = "auto",
+		.when = "population = none",
 		.help =
-			"maximum age of a gradient's model, in versions. A gradient that misses its round waits for a later one, up to this age; 0: it is refused"},
+			"auto: a round waits for a quorum of gradients for the current model, and late gradients of up to 2 rounds' age join them. "
+			"A number: late gradients of up to this age also count towards the quorum, as in FedBuff, which needs a lower `rate` or `optimiser: sgd`; 0: they are refused"},
 	{PARAM(REAL, "stale_power", struct fltrain, stale_power), .max = 100, .fallback = "0", .when = "population = none",
 		.help =
 			"a gradient of age s is multiplied by (1 + s)^-stale_power before clipping, scorers, committees and the aggregator; 0.5 gives the weights of FedBuff"},
 	INT("lookahead", lookahead, 0, 100, "2",
 		"number of future rounds whose messages a validator keeps if messages overtake each other, as under `none` or after a fork; it discards later ones. A higher value can need more memory after a crash"),
 	EPOCH_PARAM(struct fltrain, epoch_ns),
-	CHOICE("optimiser", optimiser, "sgd|momentum|adam", "momentum", "method that updates the model with the aggregate"),
+	CHOICE("optimiser", optimiser, "sgd|momentum|adam", "momentum",
+		"method that updates the model with the aggregate; `adam` needs a lower `rate`, such as 0.01"),
 	{PARAM(REAL, "rate", struct fltrain, rate), .flags = PARAM_EXCLUDE_MIN, .max = 1e6, .fallback = "0.2",
-		.help = "learning rate"},
+		.help = "learning rate; the default suits `sgd` and `momentum`, and `adam` needs about 0.01"},
 	CHOICE("schedule", schedule, "constant|steps|cosine|inverse-sqrt", "constant",
 		"factor of `rate` in round t, from 0. steps: `decay` for each of the `milestones` up to t; cosine: (1 + cos(pi t / `rounds`)) / 2; inverse-sqrt: 1 / sqrt(t + 1)"),
 	{PARAM(NUMBERS, "milestones", struct fltrain, milestones), RANGE(0, 1e6), .flags = PARAM_NONE, .fallback = "none",
@@ -492,7 +510,7 @@ static sim_time planned_wait(const void *settings)
 {
 	const struct fltrain *own = settings;
 	const struct committee_settings *committee = own->committee.settings;
-	const sim_time scoring_ns = own->committee.plugin == NULL ? 0 : own->common.quorum * committee->compute_ns;
+	const sim_time scoring_ns = own->committee.plugin == NULL ? 0 : own->n_rows_max * committee->compute_ns;
 	return sim_time_add(sim_time_add(own->compute_ns + scoring_ns, own->store.wait_ns), own->epoch_ns);
 }
 
@@ -533,5 +551,6 @@ const struct app app_fltrain = {
 	.series_columns = fltrain_series,
 	.series_cells = sessions_series_cells,
 	.planned_wait_ns = planned_wait,
-	.shown_kpis = "decided,throughput_per_s,latency_mean_s,commit_mean_s,accuracy,loss,training_bytes,served_in_time",
+	.shown_kpis =
+		"decided,throughput_per_s,latency_mean_s,commit_mean_s,accuracy,loss,gradient_age_mean,training_bytes,served_in_time",
 };

@@ -244,7 +244,11 @@ static void account_for_limits(struct outside *outside, const struct fl_nodes *t
 	const double n_rounds = fmax(training->n_rounds, 1);
 	const double n_trainers = shared->n_seats - (shared->committee == NULL ? 0 : (double)shared->committee->size);
 	if (shared->quorum < n_trainers) {
-		outside_bound(outside, "workload.quorum", DEED_DISCARDED, 1 - shared->quorum / n_trainers);
+		double n_in_round = shared->quorum;
+		if (fltrain_awaits_fresh(shared->settings) && training->n_counted > 0) {
+			n_in_round = training->n_counted / training->rounds_closed;
+		}
+		outside_bound(outside, "workload.quorum", DEED_DISCARDED, 1 - n_in_round / n_trainers);
 	}
 	if (training->n_honest_stale > 0) {
 		outside_bound(outside, "workload.staleness", DEED_DISCARDED, training->n_honest_stale / n_rounds / n_trainers);
@@ -305,6 +309,29 @@ static void judge_failure(struct outside *outside, const struct fltrain_shared *
 	}
 }
 
+static void sum_ages(struct fl_nodes *training, const struct version *last)
+{
+	const struct fltrain_shared *shared = training->shared;
+	for (const struct version *version = last; version->number > 0; version = version->before) {
+		for (uint32_t seat = 0; seat < shared->n_seats; seat++) {
+			if (version->rows[seat] != NULL) {
+				training->n_counted++;
+				training->age_sum += fltrain_samples(shared) ? 0 : version->number - version->origins[seat];
+			}
+		}
+	}
+}
+
+/* A run may stop before it has opened the rounds that a replica has closed. */
+static sim_time closing_time(const struct fl_nodes *training, uint32_t n_closed)
+{
+	size_t n = n_closed < training->n_rounds ? n_closed : training->n_rounds;
+	while (n > 0 && training->rounds[n - 1].closed == SIM_NEVER) {
+		n--;
+	}
+	return n > 0 ? training->rounds[n - 1].closed : 0;
+}
+
 void fltrain_report(struct outside *outside, void *state)
 {
 	struct fl_nodes *training = state;
@@ -318,7 +345,9 @@ void fltrain_report(struct outside *outside, void *state)
 	training->evaluation = last->evaluation;
 	training->rounds_closed = last->number;
 	training->weights_distance = weights_distance(outside, training, last);
-	if (training->ranked != NULL && training->shared->settings->staleness > 0) {
+	training->trained_ns = closing_time(training, last->number);
+	sum_ages(training, last);
+	if (training->ranked != NULL && training->shared->settings->age_max > 0) {
 		outside_add_note(outside, NOTE("stale-picks"));
 	}
 	if (training->shared->n_trainers > training->shared->data.training.n) {
@@ -392,6 +421,18 @@ KPI_VALUE(refused, (double)((const struct fl_nodes *)run->application)->n_refuse
 KPI_VALUE(stale, (double)((const struct fl_nodes *)run->application)->n_stale);
 KPI_VALUE(withheld, (double)((const struct fl_nodes *)run->application)->n_withheld);
 KPI_VALUE(weights_apart, ((const struct fl_nodes *)run->application)->weights_distance);
+
+static double age_mean(const struct measured *run)
+{
+	const struct fl_nodes *training = run->application;
+	return training->n_counted > 0 ? training->age_sum / training->n_counted : real_nan();
+}
+
+static double training_time(const struct measured *run)
+{
+	const struct fl_nodes *training = run->application;
+	return training->rounds_closed > 0 ? sim_time_to_s(training->trained_ns) : real_nan();
+}
 
 static double training_bytes(const struct measured *run)
 {
@@ -486,6 +527,14 @@ const struct kpi_table fltrain_kpis[] = {
 					.shown_with = "rounds",
 					.help =
 						"`fltrain`: all bytes that validators send, and that they upload to the blob store or download from it; with `server: plain`, the models and the gradients alone"},
+				{KPI(VALUE, "gradient_age_mean", "mean age of the gradients", age_mean), .unit = "rounds", .since = 9,
+					.traits = KPI_OF_SYSTEM, .shown = {.heading = "age", .decimals = 2, .not_zero = true},
+					.help =
+						"`fltrain`: mean number of rounds by which a gradient's model was older than the current one, over the gradients that reached the defences; NaN under `exchange`"},
+				{KPI(TIME, "training_s", "duration of the training", training_time), .view = VIEW_RUN, .since = 9,
+					.shown = {.heading = "training s", .decimals = -4},
+					.help =
+						"`fltrain`: time at which the last round closed; `simulated_s` also includes the wait for lagging replicas after it"},
 				{0}},
 		.view = VIEW_REPLICA},
 	{.kpis = model_spread_kpis, .view = VIEW_HONEST},

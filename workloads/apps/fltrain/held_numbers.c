@@ -94,7 +94,7 @@ static bool is_needed(const struct fl_nodes *training, const struct held_gradien
 	if (training->nodes[held->seat].gradient == &held->sent.gradient) {
 		return true; /* it is not submitted yet */
 	}
-	const int64_t last = held->version + (training->clients != NULL ? 0 : training->shared->settings->staleness);
+	const int64_t last = held->version + (training->clients != NULL ? 0 : training->shared->settings->age_max);
 	if (stranded_may_reach(training, held->version, (uint64_t)last)) {
 		return true;
 	}

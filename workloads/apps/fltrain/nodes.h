@@ -92,6 +92,8 @@ struct fl_nodes {
 	struct evaluation evaluation; /* of the last model */
 	double rounds_closed, weights_distance, n_captured;
 	double macro_f1;
+	double n_counted, age_sum;          /* of the gradients that have reached the defences; ages are in rounds */
+	sim_time trained_ns;                /* when the last of the `rounds_closed` ended */
 	struct side *sides;                 /* by session: parallel_sessions.c; NULL: there is one session */
 	struct gradient_versions *versions; /* gradient_versions.h; NULL: all validators hear the same */
 	struct own_models *own_models;      /* own_models.h; NULL: the replicas have the models */

@@ -307,6 +307,19 @@ void sessions_changed(struct outside *outside, void *state, uint32_t node)
 
 /* KPIs of several sessions: sums of counts, and means over the sessions that have closed a round. If none has, the initial
  * model counts, which all have in common. */
+#define LONG_END 0.1 /* of the training's duration */
+
+/* Notes a run that has gone on after its last round, for more than an epoch and a part of the training's duration. */
+static void remark_long_end(struct outside *outside, const struct fl_nodes *first, size_t n_opened)
+{
+	const bool is_finished = n_opened > 0 && first->rounds_closed >= (double)n_opened;
+	const sim_time after_ns = outside_now(outside) - first->trained_ns;
+	if (is_finished && after_ns > first->shared->settings->epoch_ns &&
+		(double)after_ns > LONG_END * (double)first->trained_ns) {
+		outside_add_note(outside, NOTE("wait-after-training"));
+	}
+}
+
 void sessions_report(struct outside *outside, void *state)
 {
 	struct fl_nodes *first = state;
@@ -332,11 +345,13 @@ void sessions_report(struct outside *outside, void *state)
 	}
 	if (first->sides == NULL) {
 		fltrain_report(outside, state);
+		remark_long_end(outside, first, first->n_rounds);
 		return;
 	}
 	uint32_t n = n_sessions(first->shared);
 	struct evaluation sum = {0};
 	double n_trained = 0, n_rounds = 0, distance = 0;
+	size_t n_opened = 0;
 	for (uint32_t i = 0; i < n; i++) {
 		struct fl_nodes *training = first->sides[i].outside.state;
 		fltrain_report(&first->sides[i].outside, training);
@@ -349,11 +364,15 @@ void sessions_report(struct outside *outside, void *state)
 			n_trained++;
 		}
 		n_rounds += training->rounds_closed;
+		n_opened += training->n_rounds;
 		distance = fmax(distance, training->weights_distance);
 		if (i > 0) {
 			first->n_refused += training->n_refused;
 			first->n_stale += training->n_stale;
 			first->n_withheld += training->n_withheld;
+			first->n_counted += training->n_counted;
+			first->age_sum += training->age_sum;
+			first->trained_ns = training->trained_ns > first->trained_ns ? training->trained_ns : first->trained_ns;
 			first->store.bytes_stored += training->store.bytes_stored;
 			first->store.bytes_fetched += training->store.bytes_fetched;
 		}
@@ -366,6 +385,7 @@ void sessions_report(struct outside *outside, void *state)
 	}
 	first->rounds_closed = n_rounds;
 	first->weights_distance = distance;
+	remark_long_end(outside, first, n_opened);
 }
 
 void sessions_series_cells(struct outside *outside, const void *state, sim_time until, union cell *cells)

@@ -35,8 +35,17 @@ static uint32_t n_wanted(const struct fltrain_shared *shared, const struct sessi
 	return share > 0 ? quorum_of_share(share, n) : shared->quorum;
 }
 
-/* Do the round's gradients have what the rules wait for beside their number? */
-static bool satisfies_rules(const struct fltrain_shared *shared, const struct session *session)
+/* Does the collecting round have a gradient of this node that counts towards its quorum? */
+static bool fills_quorum(const struct fltrain_shared *shared, const struct session *session, uint32_t node)
+{
+	if (fltrain_awaits_fresh(shared->settings)) {
+		return session->latest[node] == session->version->number + 1;
+	}
+	return session->rows[node] != NULL;
+}
+
+/* Do these n gradients of the round have what the rules wait for beside their number? */
+static bool satisfies_rules(const struct fltrain_shared *shared, const struct session *session, uint32_t n)
 {
 	double total = 0, stake = 0;
 	uint32_t n_members = 0;
@@ -44,16 +53,16 @@ static bool satisfies_rules(const struct fltrain_shared *shared, const struct se
 		if (fltrain_expects(shared, session->version, i)) {
 			n_members++;
 			total += stake_of(&shared->stakes, i);
-			stake += session->rows[i] == NULL ? 0 : stake_of(&shared->stakes, i);
+			stake += fills_quorum(shared, session, i) ? stake_of(&shared->stakes, i) : 0;
 		}
 	}
-	return (shared->awaits & AWAITS_ALL) != 0 ? session->n_rows == n_members
-											  : stake >= quorum_stake(shared->awaits, total);
+	return (shared->awaits & AWAITS_ALL) != 0 ? n == n_members : stake >= quorum_stake(shared->awaits, total);
 }
 
 static bool has_enough(const struct fltrain_shared *shared, const struct session *session)
 {
-	return session->n_rows > 0 && session->n_rows >= n_wanted(shared, session) && satisfies_rules(shared, session);
+	const uint32_t n = fltrain_awaits_fresh(shared->settings) ? session->n_fresh : session->n_rows;
+	return n > 0 && n >= n_wanted(shared, session) && satisfies_rules(shared, session, n);
 }
 
 static void update_digest(struct session *session)
@@ -78,7 +87,7 @@ static void open_round(struct fltrain_shared *shared, struct session *next, uint
 	next->holders = shared->first->holders;
 	next->attested = shared->first->attested;
 	next->ballots = NULL;
-	next->n_rows = next->n_attested = 0;
+	next->n_rows = next->n_fresh = next->n_attested = 0;
 	next->settling = false;
 	next->since = epoch;
 }
@@ -141,6 +150,7 @@ static uint32_t collect(
 		}
 		next->digest_sum += part_digest(2, entry->node, entry->gradient->digest);
 		rows[entry->node] = entry->gradient;
+		next->n_fresh += entry->version == next->version->number;
 	} while (n_taken < n && !has_enough(shared, next));
 	return n_taken;
 }

@@ -14,7 +14,8 @@
  * server needs no attestations, and aggregates at once.
  *
  * Gradients that are ordered while a round waits for attestations join a queue, from which the next round begins its
- * collection. A round that still collects has therefore emptied the queue. */
+ * collection. A round that still collects has therefore emptied the queue. With `staleness: auto`, only gradients for the
+ * current model count towards the quorum, so a round takes the whole queue in addition. */
 #ifndef FLTRAIN_SESSION_STATE_H
 #define FLTRAIN_SESSION_STATE_H
 
@@ -50,7 +51,10 @@ struct fltrain {
 	struct data_settings data; /* its n_nodes and seed are the run's */
 	struct plugin_value model; /* a struct training_model */
 	int optimiser, compression, test;
-	int64_t hidden, rounds, local_steps, patience, staleness, lookahead;
+	int64_t hidden, rounds, local_steps, patience, lookahead;
+	int64_t staleness;  /* as stated, since `auto` is a rule and no number */
+	int64_t age_max;    /* of a gradient that counts, in rounds */
+	int64_t n_rows_max; /* the most gradients that a round takes */
 	struct training_work work;
 	int64_t stake, stake_min;
 	double rate, clip, worker_momentum, top, stale_power;
@@ -120,7 +124,7 @@ enum fltrain_command {
 
 enum fltrain_reject {
 	FL_FINE,
-	FL_STALE,     /* computed on a model more than `staleness` versions old */
+	FL_STALE,     /* computed on a model more than `age_max` versions old */
 	FL_LATE,      /* the open round cannot take it, and no later one may */
 	FL_EARLY,     /* for a version that the replica does not have yet */
 	FL_DUPLICATE, /* the node has submitted one for this version or a newer one */
@@ -210,6 +214,7 @@ struct session {
 	uint32_t n_seats;
 	uint32_t owner;                                         /* NODE_NONE: not started */
 	uint32_t n_registered, n_rows, n_attested, n_fruitless; /* n_fruitless: consecutive rounds without a step */
+	uint32_t n_fresh;                                       /* of the rows: those for the current model */
 	uint64_t since;                                         /* epoch in which the round, or its settling, began */
 	uint64_t digest_sum;                                    /* sum of the digests of all array elements */
 	uint64_t digest;
@@ -320,7 +325,13 @@ static inline bool fltrain_expects(const struct fltrain_shared *shared, const st
 /* The oldest version whose gradients may count in the round after the version with this number. */
 static inline uint32_t fltrain_oldest_counted(const struct fltrain *settings, uint32_t number)
 {
-	return number > settings->staleness ? number - (uint32_t)settings->staleness : 0;
+	return number > settings->age_max ? number - (uint32_t)settings->age_max : 0;
+}
+
+/* Do late gradients join a round without counting towards its quorum? */
+static inline bool fltrain_awaits_fresh(const struct fltrain *settings)
+{
+	return settings->staleness == PARAM_AUTO_VALUE;
 }
 
 /* Does a scorer or a committee judge the gradients? */
