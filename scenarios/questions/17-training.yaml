@@ -23,7 +23,7 @@ stop: {items: 60}
 validators: 10
 protocol: raft
 network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
-workload: {kind: fltrain, staleness: 0} # the aggregators are designed for synchronous rounds
+workload: {kind: fltrain}
 aggregator: {kind: median, faulty: 0}
 attacks:
   - {kind: inner-product, count: 0, epsilon: 10}
