@@ -19,6 +19,9 @@
  * ones it prefers the one nearest to the honest mean, then the first one, upward before downward. If no
  * candidate changes the decision, the colluders send their own rows.
  *
+ * A scorer with memory judges the rows later, with a memory that the attackers can only estimate. They therefore skip
+ * candidates that it accepts narrowly (workloads/items/expected_memory.h).
+ *
  * The search assumes that the decision uses the rows of all senders. With a quorum below n, the defence may
  * use fewer. Cost: about 250 decisions with the default settings, 3 for each honest row, and 40 to 120 for
  * each cut and local maximum.
@@ -105,6 +108,17 @@ static uint64_t regime_of(const struct search *search)
 	return hash;
 }
 
+/* Has the latest decision accepted a faulty row only narrowly? */
+static bool is_narrow(const struct craft_view *view)
+{
+	for (uint32_t i = 0; i < view->n_faulty && view->narrow != NULL; i++) {
+		if (view->narrow[view->n_honest + i]) {
+			return true;
+		}
+	}
+	return false;
+}
+
 /* Evaluates the current faulty rows. `shift` is NaN if they are not a shift. */
 static struct point attempt(struct search *search, double shift)
 {
@@ -113,6 +127,9 @@ static struct point attempt(struct search *search, double shift)
 	struct point point = {.shift = shift};
 	if (!decide(search, search->decision)) {
 		return point; /* an undecided item counts as no displacement */
+	}
+	if (is_narrow(view)) {
+		return point;
 	}
 	point.displacement = sqrt(craft_distance2(search->decision, search->baseline, view->dims));
 	point.regime = regime_of(search);

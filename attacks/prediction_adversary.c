@@ -13,8 +13,8 @@
  * random numbers for all audiences, and has a memory for each.
  *
  * The result depends only on the item, the seed and the set of live validators, so every protocol meets the same
- * attacks. Exceptions are `free-rider` on decisions, `adaptive` against a stateful scorer, and these two cases, since
- * protocols decide at different times. */
+ * attacks. Exceptions are `free-rider` on decisions, `adaptive` against a defence with memory, and these two cases,
+ * since protocols decide at different times and in different orders. */
 #include "prediction_adversary.h"
 
 #include "attacks/choose.h"
@@ -301,6 +301,7 @@ static bool apply_craft(struct predictions_adversary *self, size_t a)
 										  : &self->memories[a * self->audiences.n + speech->audience],
 		.works = &works,
 		.item = &item,
+		.narrow = speech->narrow,
 	};
 	split_honest(self, a, &view);
 	self->n_speakers = view.n_honest + view.n_faulty;
@@ -713,6 +714,7 @@ struct adversary *predictions_adversary(const struct predictions_settings *setti
 	for (size_t a = 0; a < n_attacks; a++) {
 		self->attackers[a] = arena_array(arena, bool, n);
 		self->attacking[a] = arena_array(arena, bool, n);
+		self->adversary.tries_defence |= attack_at(self, a)->uses_defence;
 		if (attack_at(self, a)->uses_truth && self->truths == NULL) {
 			self->truths = arena_new(arena, struct item_truths);
 		}

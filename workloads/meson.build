@@ -140,6 +140,7 @@ workloads_sources = files(
   'items/deadlines.c',
   'items/detection_statistics.c',
   'items/item_table.c',
+  'items/expected_memory.c',
   'items/observation.c',
   'items/probabilities.c',
   'items/quorums.c',

@@ -1,6 +1,7 @@
 names = [
   'answers',
   'assumptions',
+  'attack_memory',
   'awkward_names',
   'bits',
   'calibrate',

@@ -134,14 +134,15 @@ struct items_outside {
 	double effort;          /* of a prediction, in ether */
 	struct details *ahead;  /* of items_look_ahead; NULL: none */
 	uint64_t n_passed_over; /* added to an item's number for its random numbers, so that each look has new ones */
-	const char *const *source_names; /* by validator; NULL: they have none */
-	uint32_t after_complete;         /* 1 + the latest item with enough reports for its rule; 0: none */
-	uint64_t n_ties;                 /* of the accepted closings */
-	uint32_t n_audiences;            /* of the adversary */
-	struct range_watch *range;       /* workloads/honest_range.h */
-	uint32_t n_overdue;              /* items that were open at their deadline */
-	struct deadlines *deadlines;     /* NULL: no item has been overdue */
-	unsigned batch_kind;             /* of the commands whose body is a list of reports; 0: there are none */
+	const char *const *source_names;  /* by validator; NULL: they have none */
+	uint32_t after_complete;          /* 1 + the latest item with enough reports for its rule; 0: none */
+	uint64_t n_ties;                  /* of the accepted closings */
+	uint32_t n_audiences;             /* of the adversary */
+	struct range_watch *range;        /* workloads/honest_range.h */
+	uint32_t n_overdue;               /* items that were open at their deadline */
+	struct deadlines *deadlines;      /* NULL: no item has been overdue */
+	unsigned batch_kind;              /* of the commands whose body is a list of reports; 0: there are none */
+	struct expected_memory *expected; /* expected_memory.h; NULL: no attack needs it */
 };
 
 /* Applications without a model may use this many features of an item. */

@@ -243,20 +243,24 @@ static void update_monitors(const struct application *application, struct hearin
 	}
 }
 
+void closing_learn(const struct application *application, const struct scoring *given,
+	const struct item_outcome *outcome, const struct closing_room *room, double *state)
+{
+	const struct application_settings *settings = &application->settings;
+	const struct scorer *scorer = (const void *)settings->scorer.plugin;
+	scorer->learn(settings->scorer.settings, given,
+		&(struct scoring_outcome){outcome->decided, outcome->value, settings->tolerance, settings->absolute_row,
+			.row = room->decision, .by_class = settings->probabilities},
+		state, room->scratch);
+}
+
 /* Step 5: scorer and monitors update their state, in state_after. */
 static void update_state(const struct application *application, struct hearing *hearing)
 {
-	const struct plugin_value *rule = &application->settings.scorer;
-	const struct scorer *scorer = (const void *)rule->plugin;
-	const struct item_outcome *outcome = &hearing->view.outcome;
 	const struct scoring given = scoring_of(application, hearing);
 	memcpy(hearing->state_after, hearing->state_before, application->n_state * sizeof(*hearing->state_after));
 	if (application->n_scorer > 0) {
-		scorer->learn(rule->settings, &given,
-			&(struct scoring_outcome){outcome->decided, outcome->value, application->settings.tolerance,
-				application->settings.absolute_row, .row = hearing->view.decision,
-				.by_class = application->settings.probabilities},
-			hearing->state_after, hearing->room.scratch);
+		closing_learn(application, &given, &hearing->view.outcome, &hearing->room, hearing->state_after);
 	}
 	if (application->n_series > 0) {
 		update_monitors(application, hearing);

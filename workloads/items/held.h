@@ -242,6 +242,9 @@ struct hearing *closing_of(const struct application_replica *replica, struct hea
 /* Like closing_decide, if the given predictions are all that exist. `faulty` is lowered until they suffice. */
 struct item_outcome closing_decide_alone(
 	const struct application *application, const struct scoring *given, struct closing_room *room);
+/* Lets a scorer with a state learn from the decision in `room`. `state` begins as a copy of the given one. */
+void closing_learn(const struct application *application, const struct scoring *given,
+	const struct item_outcome *outcome, const struct closing_room *room, double *state);
 /* Digest of the state of scorer and monitors. */
 uint64_t items_state_digest(const double *state, size_t n);
 

@@ -3,6 +3,7 @@
 #include "agents.h"
 #include "deadlines.h"
 #include "exchanged_items.h"
+#include "expected_memory.h"
 #include "item_digest.h"
 #include "kpi_value.h"
 #include "row_kernels.h"
@@ -328,6 +329,9 @@ void items_show(struct outside *outside, void *state, uint32_t index)
 	}
 	item->optimal_error = items->app->measure == NULL ? real_nan() : items_optimal_error(items, &real, item->details);
 	scores_said(outside, items, item->details);
+	if (items->expected != NULL) {
+		expected_memory_keep(items->expected, items, index, item->details);
+	}
 	if (items->alarms != NULL) {
 		alarms_arrived(outside, items, index, real.truth);
 	}
@@ -640,6 +644,7 @@ bool items_open(struct outside *outside, void *state, char error[256])
 	}
 	items->room = closing_room_make(items->n_identities, items->dims, arena);
 	items->room.order = kept_order_create(items->n_identities, arena);
+	items->expected = expected_memory_create(outside, items);
 	scores_start(outside, items);
 	alarms_start(outside, items);
 	range_watch_items(outside, items);

@@ -1,5 +1,6 @@
 /* Validators' observations of an item, their predictions, and the predictions that they send under attack. */
 #include "agents.h"
+#include "expected_memory.h"
 
 #include "base/memory.h"
 #include "sim/real.h"
@@ -134,18 +135,25 @@ static bool decide(const void *context, uint32_t by, const uint32_t *speakers, c
 	const double *rows, uint32_t n, double *out, bool *accepted)
 {
 	const struct decision_context *decision_context = context;
-	struct closing_room *room = &decision_context->items->room;
-	struct scoring given = application_scoring(outside_replica(decision_context->outside, by), decision_context->item);
+	struct items_outside *items = decision_context->items;
+	struct closing_room *room = &items->room;
+	const struct application_replica *replica = outside_replica(decision_context->outside, by);
+	struct scoring given = items->expected == NULL
+		? application_scoring(replica, decision_context->item)
+		: expected_memory_scoring(items->expected, items, replica, decision_context->item);
 	given.n = n;
 	given.predictions = rows;
 	given.nodes = speakers;
 	given.confidence = confidence;
 	struct item_outcome outcome = closing_decide(outside_shared(decision_context->outside), &given, confidence, room);
 	memcpy(accepted, room->accepted, n * sizeof(*accepted));
-	if (decision_context->items->dims == 1) {
+	if (items->expected != NULL) {
+		expected_memory_mark_narrow(items->expected, items, &given);
+	}
+	if (items->dims == 1) {
 		*out = outcome.value;
 	} else if (outcome.decided) {
-		memcpy(out, room->decision, decision_context->items->dims * sizeof(*out));
+		memcpy(out, room->decision, items->dims * sizeof(*out));
 	}
 	return outcome.decided;
 }
@@ -177,6 +185,7 @@ static void tell(struct outside *outside, struct items_outside *items, uint32_t 
 		.seen_stride = items->seen_stride,
 		.withheld = details->sealed == NULL ? NULL : said->withheld,
 		.audience = audience,
+		.narrow = items->expected == NULL ? NULL : expected_memory_narrow(items->expected),
 	};
 	items->adversary->speak(items->adversary, &speech);
 	const bool has_votes = items_n_classes(items->app) > 0 && !items_have_probabilities(items->app);
@@ -238,6 +247,9 @@ struct details *items_look(struct outside *outside, struct items_outside *items,
 	struct details *details = allocate_details(outside, items);
 	details->version = items->models == NULL ? 0 : items->models->version;
 	observe(outside, items, index, real, again, noise, details);
+	if (items->expected != NULL) {
+		expected_memory_reset(items->expected);
+	}
 	apply_attacks(outside, items, index, details);
 	return details;
 }

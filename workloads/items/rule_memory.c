@@ -220,6 +220,13 @@ void rules_reject(const struct application *application, uint32_t sender)
 	}
 }
 
+void rules_want_memories(struct rules *rules)
+{
+	for (size_t i = 0; i < RULES; i++) {
+		rules->contexts[i].room = &rules->rooms[i];
+	}
+}
+
 void rules_begin_closing(const struct application_replica *replica, struct hearing *closed)
 {
 	const struct application *application = replica->application;
@@ -233,9 +240,7 @@ void rules_begin_closing(const struct application_replica *replica, struct heari
 		note_known_truth(application->settings.outside);
 	}
 	rules_recall(application, &replica->recall, closed->item);
-	for (size_t i = 0; i < RULES; i++) {
-		rules->contexts[i].room = &rules->rooms[i];
-	}
+	rules_want_memories(rules);
 	rules->contexts[AGGREGATOR].weights = rules->weights;
 }
 
@@ -403,6 +408,20 @@ const struct recall *rules_recall_for(const struct application_replica *replica,
 		return replica->application->rules->kept;
 	}
 	return last->item == item && last->closed ? &last->recall_before : &replica->recall;
+}
+
+void rules_copy(struct rules *rules, const struct recall *recall, struct recall *copy)
+{
+	hold(recall->remembered);
+	let_go(rules, copy->remembered);
+	*copy = *recall;
+}
+
+void rules_advance(const struct application *application, struct recall *copy)
+{
+	struct remembered *after = remember(application);
+	let_go(application->rules, copy->remembered);
+	copy->remembered = after;
 }
 
 bool rules_declined(const struct outside *outside, const struct item_outcome *outcome)

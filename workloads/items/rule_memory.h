@@ -53,6 +53,11 @@ void rules_accept_kept(struct rules *rules, const struct recall *kept);
 void rules_forget(struct rules *rules, const struct recall *kept);
 /* What a decision of the item knows that is only tried: the same as its closing, if a client is just accepting one. */
 const struct recall *rules_recall_for(const struct application_replica *replica, uint64_t item);
+/* A private copy of the memories, which holds a reference. rules_copy replaces it. To advance it by an item, call rules_recall
+ * with it, rules_want_memories, closing_decide and rules_advance. */
+void rules_copy(struct rules *rules, const struct recall *recall, struct recall *copy);
+void rules_want_memories(struct rules *rules);
+void rules_advance(const struct application *application, struct recall *copy);
 /* A client has accepted the closing. */
 void rules_accepted(struct outside *outside, const struct closing_view *closing);
 /* Has the aggregator declined to decide, although it had accepted reports? */

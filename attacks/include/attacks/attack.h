@@ -134,6 +134,9 @@ struct craft_view {
 	bool *works;                   /* output: set if the result needs `own`; NULL: not wanted */
 	const struct craft_item *item; /* NULL: there is no run */
 	uint32_t first;                /* the place of a row's first number in the whole vector */
+	/* By row of the defence's latest decision: it was accepted so narrowly that the real decision may reject it. NULL: the
+	 * real decision is the same. */
+	const bool *narrow;
 };
 
 /* The knowledge of an attacker about a training: the rows that it contributes. */

@@ -35,6 +35,9 @@ struct speech {
 	float *singles; /* unless NULL: the honest rows, which `speak` changes in place; it then marks them in `attacked` */
 	uint32_t round; /* of an exchange about one item; `item` includes it, shifted by SPEECH_ROUND_SHIFT */
 	const struct training_view *training; /* NULL: the rows are no gradients */
+	/* Output of `decide`, by row: the scorer accepts it so narrowly that another order of the items could change this. NULL:
+	 * the order does not matter. */
+	const bool *narrow;
 };
 
 #define SPEECH_ROUND_SHIFT 21
@@ -109,6 +112,7 @@ struct adversary {
 	bool takes_slices;
 	bool takes_singles; /* a speech may have `singles` */
 	bool reads_peers;   /* `speak_to` needs the honest rows; otherwise `among` may list only the attackers */
+	bool tries_defence; /* some attack calls the speech's `decide` */
 };
 
 #endif
