@@ -54,6 +54,7 @@ enum planted {
 	PLANTED_VOTES_REPEATED,     /* a vote counts again in each block that contains it (Gasper) */
 	PLANTED_SLASHED_COUNTED,    /* contradictory votes of a validator still count in the fork choice (Gasper) */
 	PLANTED_REFUSALS_SHORT,     /* one refusal to endorse a tip is enough to leave it out (MonadBFT) */
+	PLANTED_WITHHELD_REPEATED,  /* a replica that has refused a batch sends its vote when asked to repeat it (PBFT) */
 };
 
 #define PLANTED_NAMES \
@@ -64,7 +65,7 @@ enum planted {
 	"change-unproved|ibft-quorum|ibft-lock|lock-released|orphan-executed|prevotes-kept|not-proposed-again|" \
 	"surround-unnoticed|anchor-early|both-counted|any-prepared|certificate-short|both-voted|epochs-from-0|" \
 	"timeouts-short|never-joins|old-votes-counted|late-valid-ignored|first-seen-kept|latest-first|" \
-	"votes-repeated|slashed-counted|refusals-short"
+	"votes-repeated|slashed-counted|refusals-short|withheld-repeated"
 
 #ifdef SYNOD_PLANTED
 #define PLANTED_MEMBER int planted;

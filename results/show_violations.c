@@ -24,6 +24,8 @@ static const struct {
 		"the second", true},
 	{"validity", "a committed transaction was not submitted by any client", "its number is",
 		"transactions submitted so far:", false},
+	{"external-validity", "a value was committed that too many validators had refused", "approved by",
+		"needed:", false},
 	{"integrity", "", NULL, "digest of the batch:", true, "no honest validator had committed"},
 	{"integrity", "an instance is executed twice", "already executed up to instance", "executed now:", false},
 	{"slashing", "an honest validator has signed two votes for which it can be slashed",

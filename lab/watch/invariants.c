@@ -4,6 +4,7 @@
  * - agreement: no two honest validators commit or execute different batches in one instance (Raft 5.4.3:
  *   state machine safety).
  * - validity: every committed transaction was submitted by a client.
+ * - external-validity: a value that validators vote on is committed only if a quorum minus f of them approve it.
  * - availability: an honest validator has stored each committed batch of a mempool (mempool/digests.c).
  * - integrity: a validator executes each instance and each transaction once.
  * - total-order: instances are executed in order, without gaps.
@@ -26,6 +27,7 @@
  * Validators that crash are checked, since a protocol must keep its guarantees across crashes. (KPIs exclude
  * them: is_correct.) */
 #include "base/memory.h"
+#include "environment.h"
 #include "reachable_quorum.h"
 #include "replicas.h"
 #include "transaction_store.h"
@@ -38,6 +40,8 @@
 #include "proposals.h"
 #include "totality.h"
 #include "watch.h"
+
+#include <stdlib.h>
 
 /* Counts the honest validators that are up. */
 static void count_up(struct lab *lab)
@@ -99,12 +103,41 @@ void watch_placed(struct node *node, uint64_t instance, uint64_t view, uint32_t 
 	}
 }
 
+/* Validators that have not refused a value count as approving it, and so do attackers of the protocol. The threshold is below a
+ * quorum, since a view change may propose a batch again that only f + 1 validators report. */
+static void check_approval(struct lab *lab, struct node *node, uint64_t instance, const struct transaction *own)
+{
+	const size_t n_words = set_words(lab);
+	const uint64_t *supporters = &lab->transactions->supporters[(own->replies - 1) * n_words];
+	uint64_t *approving = memory_zeroed(n_words, sizeof(*approving));
+	uint32_t n_supporters = 0;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		/* A workload may let a validator change its mind. */
+		const bool supports = (supporters[i >> 6] >> (i & 63) & 1) != 0 ||
+			lab->app->valid(lab->environment, lab->environment->state, i, &own->command);
+		n_supporters += supports;
+		approving[i >> 6] |= (uint64_t)(supports || lab->world.nodes[i].byzantine) << (i & 63);
+	}
+	const uint32_t f = (uint32_t)lab->scenario->n_faulty;
+	const uint32_t quorum = lab->protocol->quorum(lab->scenario->protocol.settings, lab->world.n_validators, f);
+	if (n_supporters + f < quorum && !is_quorum(lab, node, approving)) {
+		watch_violated(lab, "external-validity", node->id, node->id, instance, n_supporters, quorum - f,
+			"committed a value that fewer validators (value_a) approve than a quorum minus f (value_b)");
+	}
+	free(approving);
+}
+
 static void check_validity(struct lab *lab, struct node *node, uint64_t instance, const struct batch *batch)
 {
 	for (uint32_t i = 0; i < batch->n; i++) {
 		if (batch->transactions[i] >= lab->transactions->n) {
 			watch_violated(lab, "validity", node->id, node->id, instance, batch->transactions[i], lab->transactions->n,
 				"committed a transaction (value_a) that no client has submitted");
+		} else if (lab->transactions->n_contested > 0 && batch->transactions[i] >= lab->transactions->first) {
+			const struct transaction *transaction = transaction_of(lab, batch->transactions[i]);
+			if ((transaction->flags & COMMAND_OWN) != 0 && transaction->replies > 0) {
+				check_approval(lab, node, instance, transaction);
+			}
 		}
 	}
 }

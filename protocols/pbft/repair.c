@@ -537,7 +537,8 @@ static void answer(struct node *node, uint32_t to, uint64_t instance, bool first
 		if (first_vote && has_arrived && !slot->from_new_view && may_repeat(node, to, pre_prepare_cost(node, slot))) {
 			pbft_resend(node, to, slot, PBFT_PRE_PREPARE);
 		}
-	} else if (first_vote && !slot->withheld && may_repeat(node, to, 1)) {
+	} else if (first_vote && (!slot->withheld || PLANTED(pbft_settings_of(node), WITHHELD_REPEATED)) &&
+		may_repeat(node, to, 1)) {
 		pbft_resend(node, to, slot, PBFT_PREPARE);
 	}
 	if (commit && slot->prepared && may_repeat(node, to, 1)) {

@@ -35,6 +35,10 @@ static struct found run(const struct bug *bug, const char *text, bool planted)
 
 static struct study *open_frame(const struct bug *bug)
 {
+	if (bug->frame != NULL) {
+		return study_open(
+			"protocol: {kind: %s%s, planted: %s}\n%s", bug->protocol, bug->settings, bug->name, bug->frame);
+	}
 	return study_open("validators: 7\nprotocol: {kind: %s%s%s, planted: %s}\nnetwork: {latency: 10 ms}\n"
 					  "workload: {kind: kv, clients: 4, conflict: 1%s}\nstop: {items: 60}\n",
 		bug->protocol, strcmp(bug->protocol, "gasper") == 0 ? ", interval: 1 s, slots: 4" : "",

@@ -21,6 +21,7 @@ struct bug {
 	uint64_t run;         /* search: the number of a run that finds the bug */
 	const char *settings; /* further keys of the protocol for searches, ", batch: 1"; NULL: none */
 	const char *workload; /* the same for the workload */
+	const char *frame;    /* the scenario of a search without its protocol; NULL: clients of `kv` */
 };
 
 /* Fails if any of the bugs is not found. `test_planted PROTOCOL [BUG]` leaves out the others; `all` stands for any.

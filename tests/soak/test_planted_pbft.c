@@ -21,6 +21,11 @@ static const char false_state[] =
 	"  - {kind: rule, message: [state-digests, state], from_nodes: [2], to_nodes: [3], action: replace}\n"
 	"  - {kind: cut, from_nodes: [0, 1], to_nodes: [3], until: 2 s}\n";
 
+/* The first primary proposes false values, which the others refuse. A search adds the loss that makes it ask for their votes. */
+static const char false_values[] =
+	"validators: 4\nnetwork: {latency: 10 ms}\nworkload: {kind: dimweight, validation: tolerance}\n"
+	"predictor: oracle\nstop: {items: 30}\nattacks: [{kind: targeted, nodes: [0]}]\n";
+
 TEST(pbft)
 {
 	static const struct bug bugs[] = {
@@ -31,6 +36,7 @@ TEST(pbft)
 		{"reply-cache-dropped", "pbft", "exactly-once", .run = 5},
 		{"checkpoint-f", "pbft", "agreement", false_checkpoint, .settings = ", checkpoint_interval: 4"},
 		{"state-on-f", "pbft", "agreement", false_state, .settings = ", checkpoint_interval: 4"},
+		{"withheld-repeated", "pbft", "external-validity", .run = 0, .settings = ", batch: 1", .frame = false_values},
 	};
 	find_bugs(bugs, sizeof(bugs) / sizeof(bugs[0]));
 }
