@@ -338,10 +338,10 @@ TEST(gives_no_work_up_silently)
 	expect("$SYNOD show w.h5 --scenario", 0, "seed: 2");
 	expect("$SYNOD run small.yaml -q -o w.h5 --resume --force", 2, "use only one of them");
 	/* A limit on files, as a full disk would, leaves what is finished. */
-	expect("(ulimit -f 80; $SYNOD run small.yaml -q -o u.h5 --set 'record=[transactions, validators]')", 3,
+	expect("(ulimit -f 140; $SYNOD run small.yaml -q -o u.h5 --set 'record=[transactions, validators]')", 3,
 		"run the same command again to continue");
-	expect(
-		"(ulimit -f 80; $SYNOD run small.yaml -q -o u.h5 --set 'record=[transactions, validators]')", 3, "`ulimit -f`");
+	expect("(ulimit -f 140; $SYNOD run small.yaml -q -o u.h5 --set 'record=[transactions, validators]')", 3,
+		"`ulimit -f`");
 	expect("$SYNOD run small.yaml -q -o u.h5 --set seed=2", 2, "unfinished work of a scenario with another value of `");
 	expect("$SYNOD run small.yaml -q -o u.h5", 2, "unfinished work of a scenario with another value of `record`");
 	expect("$SYNOD run small.yaml -q -o u.h5 --set 'record=[transactions, validators]'", 0, "continuing u.h5");

@@ -9,6 +9,7 @@
 #include "workloads/outside.h"
 #include "workloads/probabilities.h"
 
+#include <float.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -33,6 +34,8 @@ struct scores {
 	uint64_t attacked_scored, attacked_accepted, honest_scored, honest_rejected;
 	struct score_sample attacked, honest; /* scores; where there is an adversary */
 	uint64_t n_outsiders;
+	double attack_size; /* the mean of n_sizes false predictions */
+	uint64_t n_sizes;
 	uint32_t *positions; /* scratch, by identity */
 };
 
@@ -100,11 +103,39 @@ uint64_t scores_bytes(const struct items_outside *items)
 	return (items->scores->attacked.capacity + items->scores->honest.capacity) * sizeof(double);
 }
 
+/* Adds the distance of a false row from the honest one, relative to the length of the honest one. */
+static void add_size(struct scores *scores, const double *sent, const double *honest, uint32_t dims)
+{
+	bool is_zero = true;
+	for (uint32_t j = 0; j < dims; j++) {
+		is_zero = is_zero && honest[j] == 0;
+	}
+	if (is_zero || !all_finite(sent, dims) || !all_finite(honest, dims)) {
+		return;
+	}
+	const double size = fmin(fabs(deviation_from(sent, honest, dims)), DBL_MAX);
+	if (size > 0) { /* a poisoned model's prediction has no honest counterpart */
+		scores->attack_size += (size - scores->attack_size) / (double)++scores->n_sizes;
+	}
+}
+
+/* Each version of an identity's prediction counts. A Sybil identity is compared with its owner. */
+static void add_sizes(const struct items_outside *items, const struct details *details, uint32_t identity)
+{
+	const size_t n = items->n_validators, dims = items->dims;
+	const double *honest = details->honest + (identity < n ? identity : items->adversary->owners[identity - n]) * dims;
+	for (uint32_t k = 0; k < items->n_audiences; k++) {
+		const double *sent = details->versions == NULL ? details->sent : details->versions[k].sent;
+		add_size(items->scores, sent + identity * dims, honest, items->dims);
+	}
+}
+
 void scores_said(const struct outside *outside, struct items_outside *items, const struct details *details)
 {
 	for (uint32_t i = 0; i < items->n_identities; i++) {
 		if (details->attacked[i]) {
 			scores_lied(items->scores, i, outside_now(outside));
+			add_sizes(items, details, i);
 		}
 	}
 }
@@ -330,6 +361,17 @@ static double lies_from(const struct measured *run)
 	return first == SIM_NEVER ? real_nan() : sim_time_to_s(first);
 }
 
+static double attack_size(const struct measured *run)
+{
+	const struct scores *scores = scores_of(run);
+	if (scores->n_sizes == 0) {
+		return real_nan();
+	}
+	const struct items_app *app = scores->items->app;
+	const bool has_labels = app->statuses != NULL || (items_n_classes(app) > 0 && !items_have_probabilities(app));
+	return has_labels ? real_nan() : scores->attack_size;
+}
+
 static double detection_items(const struct measured *run)
 {
 	const struct scores *scores = scores_of(run);
@@ -465,5 +507,11 @@ const struct kpi items_scoring_kpis[] = {
 	{KPI(COUNT, "ties", "tied votes", ties), .covers = COVERS_ALL, .since = 4,
 		.help =
 			"items in which several values had the most votes of `majority` or `weighted-majority`, so that `aggregator.ties` decided"},
+	{KPI(VALUE, "attack_size", "relative size of false predictions", attack_size), .covers = COVERS_ALL, .since = 9,
+		.neither_is_better = true, .view = VIEW_RUN,
+		.help =
+			"mean of |false - honest| / |honest| over all false predictions sent, where honest is the attacker's own "
+			"prediction: 0.1 is 10 % off. It omits class labels, gradients, poisoned models, values that are not "
+			"finite, and honest predictions of 0"},
 	{0},
 };
