@@ -69,6 +69,7 @@ analysis_sources = files(
   'runs/user_labels.c',
   'runs/grouping.c',
   'runs/labels.c',
+  'runs/attacker_counts.c',
   'runs/csv_and_joined_frames.c',
   'runs/theories.c',
   'runs/study_keys.c',

@@ -38,7 +38,7 @@ struct curve {
 	const struct shown_kpi *kpi; /* of curves_fill */
 	size_t every, first; /* a dense curve has no markers, and error bars at this distance; every = 0: it is not dense */
 	double step;         /* the width of a step, which is a pair of points; 0: the curve has no steps */
-	char note[32];       /* its result as a number, for the legend; "": none */
+	char note[48];       /* its result as a number, for the legend; "": none */
 	struct troubles troubles; /* of a dense curve, whose points all have the same runs */
 	size_t ring;              /* in `pareto`: the point at its knee; SIZE_MAX: none */
 	struct fit fit;           /* in `scaling`; slope.n = 0: fewer than three points above 0 */

@@ -3,6 +3,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "point_estimate.h"
+#include "runs/attacker_counts.h"
 #include "runs/study_keys.h"
 
 #include <assert.h>
@@ -275,6 +276,22 @@ static void axis_number(struct axis *axis, const struct pivot *places, bool plai
 	axis_colour(axis, frame);
 }
 
+/* No defence is meant for a majority of attackers. Clears the counts of such levels, unless no other level has values. */
+static void skip_majorities(const struct layout *layout, const struct factor *factor, size_t *n_valued)
+{
+	bool *prevail = memory_zeroed(factor->n_levels, sizeof(*prevail)), has_minority = false;
+	frame_find_majorities(layout->frame, factor, layout->selected, prevail);
+	for (size_t i = 0; i < factor->n_levels; i++) {
+		has_minority |= !prevail[i] && n_valued[i] > 0;
+	}
+	for (size_t i = 0; i < factor->n_levels && has_minority; i++) {
+		if (prevail[i]) {
+			n_valued[i] = 0;
+		}
+	}
+	free(prevail);
+}
+
 /* The largest number for which the most runs have values; SIZE_MAX: some level is not a number. */
 static size_t level_to_fix(const struct layout *layout, const struct factor *factor)
 {
@@ -290,6 +307,9 @@ static size_t level_to_fix(const struct layout *layout, const struct factor *fac
 		n_valued[factor->of_row[row]] += layout->selected[row] && valued && !hidden;
 	}
 	pivot_close(&points);
+	if (factor_counts_attackers(factor)) {
+		skip_majorities(layout, factor, n_valued);
+	}
 	double largest = -INFINITY, number;
 	for (size_t i = 0; i < factor->n_levels && best != SIZE_MAX; i++) {
 		if (!level_number(factor->levels[i], &number)) {

@@ -1,7 +1,9 @@
-/* severity: corrupted decisions and unsafe runs against the number of attackers, with the f of each protocol. */
+/* severity: corrupted decisions and unsafe runs against the number of attackers, with the f of each protocol if it
+ * bounds these attackers. */
 #include "curves.h"
 #include "base/sort_order.h"
 #include "fault_bounds.h"
+#include "runs/attacker_counts.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
@@ -9,8 +11,11 @@
 
 struct severity {
 	struct shown_kpi *attackers;
-	size_t n_kpis; /* a row of panels each */
-	bool merged;   /* several attacks have the same number of attackers */
+	size_t n_kpis;             /* a row of panels each */
+	bool merged;               /* several attacks have the same number of attackers */
+	bool varies;               /* the replications of a point differ in their number of attackers */
+	bool along_key;            /* x is the swept number of one attack, and not that of all attackers */
+	struct attack_sorts sorts; /* of all runs */
 	struct curves *curves;
 };
 
@@ -38,7 +43,7 @@ static void make_points(struct severity *severity)
 {
 	struct curves *curves = severity->curves;
 	layout_measure(&curves->layout, severity->attackers);
-	curves_fill(curves, severity->attackers);
+	curves_fill(curves, severity->along_key ? NULL : severity->attackers);
 	curves->theory->quantity.scale = 1; /* a number of liars */
 	for (struct curve *curve = curves->all; curve < curves->all + severity->n_kpis * curves->n_curves; curve++) {
 		size_t n = 0;
@@ -70,6 +75,12 @@ static double borne(const struct severity *severity, const struct curve *curve)
 	return most;
 }
 
+/* Does x show attackers of which the protocol tolerates f? Files without settings do not tell, and get the mark. */
+static bool marks_f(const struct severity *severity)
+{
+	return !severity->along_key && (severity->sorts.within_f || !severity->sorts.beyond_f);
+}
+
 /* Marks f, and in panels with decisions the number that the aggregator tolerates. */
 static void draw_f(const void *of, size_t p, struct plot *plot, const struct panel *panel)
 {
@@ -79,9 +90,11 @@ static void draw_f(const void *of, size_t p, struct plot *plot, const struct pan
 	const struct axis *colours = &severity->curves->layout.axes[AXIS_COLOUR];
 	size_t n_colours = colours->n;
 	struct bounds bounds;
-	bounds_of_f(&bounds, &severity->curves->layout, p, panel->x_max, true);
-	bounds_draw(&bounds, plot, panel);
-	for (size_t c = 0; c < n_colours; c++) {
+	if (marks_f(severity)) {
+		bounds_of_f(&bounds, &severity->curves->layout, p, panel->x_max, true);
+		bounds_draw(&bounds, plot, panel);
+	}
+	for (size_t c = 0; c < n_colours && !severity->along_key; c++) {
 		double most = borne(severity, &severity->curves->all[p * n_colours + c]);
 		if (decisions && !isnan(most)) {
 			fprintf(plot->script,
@@ -112,7 +125,7 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 	}
 	size_t n_label_rows = 0;
 	bool crashes = false;
-	for (size_t p = 0; p < curves->layout.axes[AXIS_PANEL].n; p++) {
+	for (size_t p = 0; p < curves->layout.axes[AXIS_PANEL].n && marks_f(severity); p++) {
 		struct bounds bounds;
 		bounds_of_f(&bounds, &curves->layout, p, most, true);
 		crashes |= bounds.counts_crashes;
@@ -120,6 +133,14 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 	}
 	curves_caption(curves, "Curves are means over", NULL);
 	curves_caption_add(curves, "%s%s", n_label_rows > 0 ? BOUND_OF_F : "", crashes ? BOUND_OF_CRASHES : "");
+	if (n_label_rows > 0 && severity->sorts.beyond_f) {
+		curves_caption_add(curves, " This bound does not concern false predictions.");
+	}
+	if (severity->varies) {
+		curves_caption_add(curves,
+			" The attacks share validators in some runs, so the total number of attackers varies%s.",
+			severity->along_key ? "" : ", and the axis shows its mean");
+	}
 	if (severity->merged) {
 		curves_caption_add(
 			curves, " Of several attacks with the same number of attackers, the highest value is shown.");
@@ -134,6 +155,10 @@ static enum figure_outcome draw_curves(struct severity *severity, struct results
 	for (size_t row = 0; row < severity->n_kpis; row++) {
 		drawing.panels[row] = (struct panel){
 			.x_label = "attackers", .x_min = -.02 * most, .x_max = most * 1.02, .x_whole = true};
+		if (severity->along_key) {
+			drawing.panels[row].x_label = layout_x_label(&curves->layout);
+			drawing.panels[row].x_whole = factor_counts_nodes(&curves->job->frame->factors[curves->x]);
+		}
 		curves_along_y(curves, row, &severity->curves->kpis[row]->quantity, &drawing.panels[row]);
 	}
 	return curves_draw(curves, &drawing, severity, error);
@@ -159,6 +184,19 @@ static bool choose_attack(struct curves *curves, struct results_error *error)
 	return curves->x >= 0 || curves_choose_x(curves, error);
 }
 
+static void read_attacks(struct severity *severity, const struct frame *frame)
+{
+	const double *n_attackers = severity->attackers->values;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (frame->point[row] == row) {
+			const struct attack_sorts sorts = frame_attack_sorts(frame, row);
+			severity->sorts.within_f |= sorts.within_f;
+			severity->sorts.beyond_f |= sorts.beyond_f;
+		}
+		severity->varies |= fabs(n_attackers[row] - n_attackers[frame->point[row]]) > 0;
+	}
+}
+
 /* Reads the KPI of --kpi, or the share of corrupted decisions and, if there are any, that of unsafe runs. */
 static bool read_kpis(struct severity *severity, const struct figure_job *job)
 {
@@ -172,7 +210,9 @@ static bool read_kpis(struct severity *severity, const struct figure_job *job)
 	}
 	severity->n_kpis = curves->kpis[1] != NULL ? 2 : 1;
 	curves->looks = job_quantity(job, curves->kpis[0]->column); /* a key that changes f has an effect */
-	const struct shown_kpi *f = frame_samples_clients(job->frame) ? NULL : job_kpi(job, "tolerated");
+	read_attacks(severity, job->frame);
+	const struct shown_kpi *f = frame_samples_clients(job->frame) || !marks_f(severity) ? NULL
+																						: job_kpi(job, "tolerated");
 	for (size_t row = 0; row < job->frame->n_rows; row++) {
 		const double bound = f != NULL && isfinite(f->values[row])
 			? 4 * f->values[row] + 2 * f_counts_crashes(job->frame, row)
@@ -193,7 +233,9 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	if (!choose_attack(job->curves, error)) {
 		return FIGURE_NOTHING;
 	}
-	theories_init(&job->curves->theories, job->frame, job->request->theory, "breakdown");
+	const struct factor *key = &job->frame->factors[job->curves->x];
+	severity.along_key = severity.varies && factor_counts_attackers(key) && factor_is_number(key);
+	theories_init(&job->curves->theories, job->frame, severity.along_key ? NULL : job->request->theory, "breakdown");
 	return curves_place(job->curves, severity.n_kpis, error) ? draw_curves(&severity, error) : FIGURE_NOTHING;
 }
 
@@ -201,7 +243,7 @@ const struct figure_kind figure_severity = {
 	FIGURE("severity", true),
 	.summary =
 		"corrupted decisions and unsafe runs (or the KPI of --kpi) against the number of attackers; a dotted line "
-		"marks f",
+		"marks f if attackers violate the protocol",
 	.needs = "a sweep of at least three numbers of attackers (`nodes`, `count` or `fraction` of an attack)",
 	.theory = true,
 };

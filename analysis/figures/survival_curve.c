@@ -94,6 +94,37 @@ static const char *name_absent(const struct curves *curves, const struct kpi_eve
 	return out;
 }
 
+/* Any rejection counts as a detection, so a scorer that rejects at random detects attackers too. Adds the false alarms to the
+ * notes, and names the curves whose interval of rejected false predictions is not above that of honest ones. */
+static void show_false_alarms(struct curves *curves)
+{
+	struct shown_kpi *missed = job_kpi(curves->job, "false_accept_rate");
+	struct shown_kpi *alarms = job_kpi(curves->job, "false_reject_rate");
+	if (missed == NULL || alarms == NULL) {
+		return;
+	}
+	layout_measure(&curves->layout, missed);
+	layout_measure(&curves->layout, alarms);
+	curves_caption_add(curves,
+		" Any rejection of a false prediction is a detection, and false alarms are the rejected honest predictions.");
+	size_t n_by_chance = 0;
+	for (size_t c = 0; c < curves->n_curves; c++) {
+		struct curve *curve = &curves->all[c];
+		const struct interval miss = curve_estimate(curve, missed, 0).y, alarm = curve_estimate(curve, alarms, 0).y;
+		if (miss.n == 0 || alarm.n == 0 || miss.mean == 100) {
+			continue;
+		}
+		text_append(curve->note, sizeof(curve->note), "%s%.*f %% false alarms", curve->note[0] != '\0' ? ", " : "",
+			alarm.mean > 0 && alarm.mean < 10, alarm.mean);
+		if (100 - fmax(miss.mean, miss.high) <= fmax(alarm.mean, alarm.high)) {
+			curves_caption_add(curves, "%s", n_by_chance == 0 ? " The scorer is not clearly better than chance: " : "");
+			curves_caption_item(curves, c, n_by_chance++ == 0);
+			curves_caption_add(curves, "%.3g %% of false predictions rejected", 100 - miss.mean);
+		}
+	}
+	curves_caption_add(curves, "%s", n_by_chance > 0 ? "." : "");
+}
+
 static enum figure_outcome draw_curves(struct waiting *waiting, struct results_error *error)
 {
 	struct curves *curves = waiting->curves;
@@ -105,7 +136,13 @@ static enum figure_outcome draw_curves(struct waiting *waiting, struct results_e
 	char y_label[64], absent[LABEL_MAX];
 	snprintf(y_label, sizeof(y_label), "runs without %s (%%)", words->name);
 	curves_caption(curves, "Curves are Kaplan-Meier estimates over", "95 % intervals (Greenwood, log-log)");
-	curves_caption_add(curves, "%s", waiting->has_medians ? " The numbers are the medians." : "");
+	const bool is_detection = strcmp(waiting->kpi, "detection_s") == 0 || strcmp(waiting->kpi, "detection_items") == 0;
+	if (waiting->has_medians) {
+		curves_caption_add(curves, " The %snumbers are the medians.", is_detection ? "first " : "");
+	}
+	if (is_detection) {
+		show_false_alarms(curves);
+	}
 	if (waiting->n_never > 0) {
 		curves_caption_add(curves, " %zu run%s without %s %s censored at %s end.", waiting->n_never,
 			waiting->n_never == 1 ? "" : "s", words->name, waiting->n_never == 1 ? "is" : "are",

@@ -1,5 +1,6 @@
 #include "frame.h"
 
+#include "attacker_counts.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "results/verdict.h"
@@ -160,7 +161,7 @@ void factor_level(char *out, size_t size, const struct factor *factor, size_t le
 	} else if (factor->scale != 1) {
 		snprintf(out, size, "%.6g", strtod(factor->levels[level], NULL) * factor->scale);
 	} else {
-		level_short(out, size, factor->key, factor->shown, factor->n_levels, level, max_characters);
+		level_short(out, size, factor_words_key(factor), factor->shown, factor->n_levels, level, max_characters);
 	}
 }
 
@@ -213,15 +214,18 @@ void factor_level_label(char out[LABEL_MAX], const struct factor *factor, size_t
 {
 	char words[4 * LABEL_MAX], written[LABEL_MAX];
 	double number;
-	level_short(words, sizeof(words), factor->key, factor->shown, factor->n_levels, level, LEVEL_NAMED);
+	level_short(words, sizeof(words), factor_words_key(factor), factor->shown, factor->n_levels, level, LEVEL_NAMED);
 	if (factor->given != NULL && factor->given[level] != NULL) {
 		snprintf(out, LABEL_MAX, "%s", factor->given[level]);
 	} else if (factor->renamed && level_number(words, &number)) {
 		bool list = factor->levels[level][0] == '[';
 		snprintf(out, LABEL_MAX, "%.80s %.12s", factor->bare, list ? words : factor_written(factor, level, written));
-	} else if (!nodes_label(out, factor, level)) {
-		level_label(out, factor->key, factor->unit, words);
-		name_beside_none(out, factor);
+	} else {
+		if (!nodes_label(out, factor, level)) {
+			level_label(out, factor->key, factor->unit, words);
+			name_beside_none(out, factor);
+		}
+		factor_add_whose(factor, out);
 	}
 }
 
@@ -260,9 +264,11 @@ static bool means_level(const char *what, const struct factor *factor, size_t le
 	char shown[LABEL_MAX], plain[LABEL_MAX], spelt[4 * LABEL_MAX];
 	double number;
 	factor_level_label(shown, factor, level);
-	level_short(spelt, sizeof(spelt), "", factor->levels, factor->n_levels, level, LEVEL_NAMED);
+	level_short(spelt, sizeof(spelt), factor->key, factor->levels, factor->n_levels, level, LEVEL_NAMED);
 	level_label(plain, factor->key, factor->unit, spelt); /* "2 nodes" for "2 affected nodes" */
-	return strcmp(what, shown) == 0 || (strstr(shown, " affected node") != NULL && strcmp(what, plain) == 0) ||
+	level_short(spelt, sizeof(spelt), "", factor->levels, factor->n_levels, level, LEVEL_NAMED);
+	const bool has_longer_name = strstr(shown, " affected node") != NULL || factor->whose[0] != '\0';
+	return strcmp(what, shown) == 0 || (has_longer_name && strcmp(what, plain) == 0) ||
 		(!level_number(factor->levels[level], &number) &&
 			(factor_reads(factor, level, what) || strcmp(what, spelt) == 0));
 }
@@ -589,6 +595,7 @@ void frame_fill(struct frame *frame)
 	frame->by_run = sort_rows(frame, run);
 	find_repeated(frame);
 	frame_read_outcomes(frame);
+	frame_name_attackers(frame);
 }
 
 struct frame *frame_create(

@@ -28,6 +28,7 @@ struct factor {
 	const char *unit;
 	char label[LABEL_MAX]; /* with the unit in which numbers are shown along an axis */
 	char bare[LABEL_MAX];  /* without it */
+	char whose[LABEL_MAX]; /* names the key's attack if other attacks have further attackers; otherwise "" */
 	double scale;          /* shown = level * scale */
 	bool mixed;            /* levels need different prefixes, such as 64 bytes and 64 KiB */
 	bool ascends;          /* all levels are numbers, in ascending order */

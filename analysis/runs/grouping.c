@@ -1,5 +1,6 @@
 #include "grouping.h"
 
+#include "attacker_counts.h"
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "results/where.h"
@@ -293,12 +294,14 @@ void grouping_level_words(const struct grouping *grouping, size_t level, char ou
 		if (counted) { /* "no attackers", "1 attacker" */
 			snprintf(out, LEVEL_WORDS_MAX, "%s %.*s", number == 0 ? "no" : text, (int)(number == 1 ? n - 1 : n),
 				factor->bare);
-		} else if (factor->renamed) {
+		} else if (factor->renamed || factor->whose[0] != '\0') {
 			factor_level_label(out, factor, own);
 		} else {
 			level_label(out, factor->key, factor->unit, text);
 		}
-	} else if (!level_nodes_words(out, factor->key, text)) {
-		level_words(out, LEVEL_WORDS_MAX, factor->key, factor->shown, factor->n_levels, own);
+	} else if (level_nodes_words(out, factor->key, text)) {
+		factor_add_whose(factor, out);
+	} else {
+		level_words(out, LEVEL_WORDS_MAX, factor_words_key(factor), factor->shown, factor->n_levels, own);
 	}
 }

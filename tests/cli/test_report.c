@@ -167,7 +167,8 @@ TEST(lists_of_nodes_are_not_read_as_numbers)
 TEST(captions_state_bounds_and_rounding)
 {
 	write_file("bounds.yaml",
-		"validators: 5\nprotocol: pbft\nworkload: dimweight\nstop: {items: 3}\nattacks: [{kind: random, fraction: 0.2}]\n");
+		"validators: 5\nprotocol: pbft\nworkload: dimweight\nstop: {items: 3}\n"
+		"attacks: [{kind: random, fraction: 0.2}, {kind: silent, nodes: same, from: 100 s}]\n");
 	expect("$SYNOD run bounds.yaml -q -o b.h5 --set 'sweep={protocol: [{kind: raft, batch: 2}, pbft, hotstuff], "
 		   "attacks.0.fraction: [0, 0.2, 0.6]}' && $SYNOD plot b.h5 --kind severity -o b.svg && cat b.gp",
 		0, "'raft: f = 2 crashes'");
