@@ -424,6 +424,22 @@ static void warn_of_flat_gradient(
 	}
 }
 
+/* Models are trained at time 0, on data with the drift of that time. */
+static void warn_of_learned_drift(
+	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
+{
+	const struct tree *tree = tree_at(root, "predictor.drift");
+	const struct predictor_common *common = scenario->predictor.settings;
+	if (tree == NULL || common == NULL || tree_at(root, "predictor.drift.from") != NULL) {
+		return;
+	}
+	const struct drift *drift = (const void *)common->drift.plugin;
+	if (drift != NULL && drift->shift != NULL && drift->shift(common->drift.settings, 0) != 0) {
+		take(context, "predictor.drift.from", tree->place,
+			"is by default 0 s, so the models learn the shift in their training: set `from: 1 us` to shift only the items");
+	}
+}
+
 static void warn_of_empty_requests(
 	const struct scenario *scenario, const struct tree *root, caution_taker take, const void *context)
 {
@@ -452,6 +468,7 @@ void cautions_find(const struct scenario *scenario, const struct tree *root, cau
 	warn_of_default_length(scenario, root, take, context);
 	warn_of_empty_requests(scenario, root, take, context);
 	warn_of_flat_gradient(scenario, root, take, context);
+	warn_of_learned_drift(scenario, root, take, context);
 	warn_of_small_sessions(scenario, root, take, context);
 	exchange_caution(scenario, root, take, context);
 	warn_of_kept_rounds(scenario, root, take, context); /* its sentence replaces the next one's about memory */

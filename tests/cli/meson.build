@@ -2,6 +2,7 @@ names = [
   'answers',
   'assumptions',
   'attack_memory',
+  'attacker_counts',
   'awkward_names',
   'bits',
   'calibrate',

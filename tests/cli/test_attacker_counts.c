@@ -1,0 +1,93 @@
+/* Outputs state the size of an attack, and the number of its attackers. */
+#include "rule_outputs.h"
+
+ALL_TESTS_WITH(make_folder, remove_folder);
+
+#define READINGS "validators: 4\nprotocol: none\nscorer: none\nworkload: {kind: readings, data: t.csv, quorum: n}\n"
+#define SIZE(attacks) KPI_OF("attack_size", "--set 'attacks=[" attacks "]'")
+
+TEST(the_size_of_an_attack_is_relative_to_the_attackers_own_prediction)
+{
+	write_file("t.csv", "a,b,c,d\n1,2,-10,40\n1,2,20,0\n");
+	write_file("t.yaml", READINGS);
+	prints(SIZE("{kind: targeted, nodes: [2], offset: 5}"), "0.375");           /* 5/10 and 5/20 */
+	prints(SIZE("{kind: targeted, nodes: [2, 3], offset: 5}"), "0.291667");     /* and 5/40, but not 5/0 */
+	prints(SIZE("{kind: targeted, nodes: [2], factor: 3, threshold: 0}"), "2"); /* -10 stays honest */
+	prints(SIZE("{kind: targeted, nodes: [2], offset: 5, heard_by: [0]}, "
+				"{kind: targeted, nodes: [2], offset: -15, heard_by: [1]}"),
+		"0.75");
+	prints(SIZE("{kind: not-a-number, nodes: [3]}, {kind: sign-flip, nodes: [0]}"), "2");
+}
+
+TEST(a_jump_that_the_training_sees_is_named)
+{
+	write_file("t.yaml", "validators: 4\nprotocol: none\nworkload: dimweight\npredictor: {kind: ridge, drift: jump}\n");
+	expect("$SYNOD check t.yaml", 0, "learn the shift");
+	expect(
+		"$SYNOD check t.yaml --set 'predictor.drift={kind: jump, from: 0 s}' 2>&1 | grep 'learn the shift'", 1, NULL);
+	expect("$SYNOD check t.yaml --set predictor.drift=linear 2>&1 | grep 'learn the shift'", 1, NULL);
+}
+
+#define SEVEN \
+	"validators: 7\nprotocol: pbft\nnetwork: {latency: {kind: lognormal, median: 5 ms, sigma: 0.3}}\nreplications: 8\n" \
+	"stop: {items: 10}\nworkload: {kind: dimweight, quorum: n}\npredictor: {kind: linear, train: 50}\naggregator: mean\n"
+#define RUN_IT(options) "$SYNOD run t.yaml -q --no-table -o t.h5 --force " options " && "
+/* The figure's script has its labels and its caption. */
+#define FIGURE(options) "$SYNOD plot t.h5 -o f.svg " options " >&2 && cut -s -d \"'\" -f 2 f.gp | paste -s -d ' '"
+
+TEST(the_attackers_of_one_attack_are_not_called_all_attackers)
+{
+	write_file("t.yaml",
+		SEVEN "attacks: [{kind: sign-flip, nodes: [6]}, {kind: inflation, nodes: []}]\n"
+			  "sweep: {attacks.1.nodes: [[], [1], [1, 2]]}\n");
+	expect(RUN_IT("") FIGURE("--kind line --kpi mae"), 0, "inflation attackers");
+	expect(
+		RUN_IT(
+			"--set attacks.1={kind:\\ inflation} --set 'sweep={attacks.1.count: [0, 2]}'") "$SYNOD stats t.h5 --kpi mae --words | tr '\\n' ' '",
+		0, "no inflation attackers");
+	expect("$SYNOD show t.h5 --latex --kpi mae", 0, "inflation attackers");
+	write_file("names.txt", "2 attackers = both\n");
+	expect("$SYNOD show t.h5 --kpi mae --latex --names names.txt", 0, "both");
+	/* The second attack only repeats attackers of the swept one. */
+	expect(RUN_IT("--set 'attacks.0.nodes=[1]' --set 'sweep={attacks.1.nodes: [[1], [1, 2], [1, 2, 3]]}'")
+			   FIGURE("--kind line --kpi mae") " | grep 'inflation attackers'",
+		1, NULL);
+}
+
+TEST(severity_marks_f_only_for_attackers_that_it_bounds)
+{
+	write_file("t.yaml", SEVEN "attacks: [inflation]\nsweep: {attacks.0.count: [0, 1, 2, 3]}\n");
+	expect(RUN_IT("") FIGURE("--kind severity") " >words; grep -q attackers words && ! grep 'f = 2' words", 0, NULL);
+	expect(
+		RUN_IT(
+			"--set 'attacks=[inflation, {kind: equivocate, nodes: same}]' --set 'sweep={attacks.0.count: [0, 1, 2]}' --set replications=2")
+			FIGURE("--kind severity") " >words; grep 'f = 2' words",
+		0, "does not concern false predictions");
+}
+
+TEST(severity_draws_no_fractions_of_attackers)
+{
+	write_file("t.yaml",
+		SEVEN "attacks: [{kind: sign-flip, nodes: [0, 1]}, inflation]\nsweep: {attacks.1.count: [0, 2, 4]}\n");
+	expect(RUN_IT("") FIGURE("--kind severity"), 0, "inflation attackers");
+	prints("cat f.dat | awk '/^[0-9]/ {print $1}'", "0 2 4");
+}
+
+TEST(a_figure_of_one_number_of_attackers_chooses_a_minority)
+{
+	write_file("t.yaml",
+		SEVEN "attacks: [inflation]\nrecord: [roc]\n"
+			  "sweep: {scorer: [mad, iqr], attacks.0.count: [0, 1, 2, 3, 4, 5, 6]}\n");
+	expect(RUN_IT("--set replications=2 --set protocol=none") FIGURE("--kind roc --by scorer"), 0,
+		"only runs with 3 attackers");
+}
+
+TEST(survival_shows_false_alarms)
+{
+	write_file("t.yaml",
+		SEVEN "scorer: {kind: mad, threshold: 0.6}\nattacks: [{kind: targeted, count: 2, threshold: 0}]\n"
+			  "sweep: {attacks.0.factor: [1.0001, 2]}\n");
+	expect(RUN_IT("--set protocol=none --set stop.items=40") FIGURE("--kind survival") " >words; cat words", 0,
+		"% false alarms");
+	prints("sed 's/.*better than chance: \\([^%]*\\)%.*/\\1/' words | cut -d' ' -f1,2", "factor 1.0001");
+}
