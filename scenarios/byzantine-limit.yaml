@@ -38,3 +38,8 @@ sweep:
     - {kind: adaptive, fraction: 0.3}
   protocol: [none, raft, pbft]
   attacks.0.fraction: [0, 0.1, 0.2, 0.3, 0.4, 0.5]
+claims:
+  - says: The false predictions of `targeted` are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: [attacks.0=targeted, attacks.0.fraction=0.3]

@@ -30,3 +30,7 @@ sweep:
   aggregator: [mean, median]
   attacks.0.count: [1, 2, 3, 4]
 record: [disputes]
+claims:
+  - says: The attackers' predictions are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %

@@ -1,7 +1,7 @@
 # What does consensus buy, in brief? Ten validators predict the weight of each parcel, and up to four of them are Byzantine.
 # They decide alone (`none`), or first agree on the predictions by Raft or PBFT.
 #
-# The attack `gradient` (FGSM) shifts a prediction by about 19 standard deviations of the honest ones, and the scorer is
+# The attack `gradient` (FGSM) raises a prediction by about 37 %, far beyond the honest ones, and the scorer is
 # trained on such attacks. The adaptive attackers know the scorer and the median. In the case `two lies`, attackers
 # equivocate: the two halves of the honest validators get different predictions. In `lying leader`, the leader also sends
 # conflicting proposals, and the other attackers vote for both. Tables and figures call these cases "equivocation" and
@@ -40,7 +40,7 @@ zip:
 caption: >-
   Consensus buys agreement, not accuracy. n = {validators} simulated validators predict the weights of {stop.items} parcels
   (items), with a median delay of {network.latency.median}, and decide alone (none) or by consensus (Raft in a, b). Unless
-  stated, they take the median of all predictions. Attackers add about 35 % by FGSM (“gradient”); one of them leads, but obeys
+  stated, they take the median of all predictions. Attackers add about 37 % by FGSM (“gradient”); one of them leads, but obeys
   the protocol except in (d). A scorer, trained on large attacks, filters predictions in (a, b, d, e); adaptive attackers
   know it. (c) Range of honest decisions if attackers equivocate. (d) The leader sends conflicting proposals; unsafe: honest
   logs differ; f: tolerated attackers. (e) Errors over 10 % with 4 attackers, if a decision takes all predictions or only the
@@ -100,3 +100,7 @@ claims:
     margin: 200 %
     where: [case=median, protocol=raft, protocol=pbft, "attacks.0.nodes=[]"]
     than: [protocol=none]
+  - says: FGSM makes a prediction about 37 % too high.
+    that: attack_size = 0.37
+    margin: 5 %
+    where: [case=mean, protocol=raft, "attacks.0.nodes=[0, 1, 2]"]

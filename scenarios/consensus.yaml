@@ -89,3 +89,7 @@ claims:
   - says: PBFT withstands up to three Byzantine validators, including its leader.
     that: unsafe = 0
     where: [case=lying leader, protocol=pbft, "attacks.0.nodes=[0]", "attacks.0.nodes=[0, 1]", "attacks.0.nodes=[0, 1, 2]"]
+  - says: The false predictions of `targeted` are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: [case=one lie, attacks.0.kind=targeted, "attacks.0.nodes=[0, 1, 2]"]

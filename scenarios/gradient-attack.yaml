@@ -2,8 +2,8 @@
 # Does a scorer help?
 #
 # Three of ten validators shift each feature that their predictor uses by epsilon, in the direction that raises the
-# prediction. Epsilon is in natural logarithms: 0.1 is about 10 %. The attack lasts from 4 s to 8 s, so that the table
-# /series shows how decisions become wrong and right again.
+# prediction. Epsilon is in natural logarithms: 0.1 shifts each feature by about 10 %, and the prediction by 37 %. The attack
+# lasts from 4 s to 8 s, so that the table /series shows how decisions become wrong and right again.
 title: A gradient attack of growing strength
 seed: 7
 replications: 10
@@ -27,3 +27,8 @@ sweep:
   aggregator: [mean, median, trimmed-mean]
   attacks.0.epsilon: [0, 0.02, 0.05, 0.1, 0.2]
 record: [series]
+claims:
+  - says: With an epsilon of 0.1, false predictions are about 37 % off.
+    that: attack_size = 0.37
+    margin: 5 %
+    where: [attacks.0.epsilon=0.1]

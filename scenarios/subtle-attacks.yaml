@@ -1,9 +1,9 @@
 # How small an attack can scorers detect, and how much harm do undetected attacks do?
 #
 # Three of ten validators deceive their own predictors: they shift each feature by epsilon, in the direction that raises the
-# prediction. Epsilon is in natural logarithms: 0.1 is about 10 %. The sweep varies epsilon, the scorer, and whether a
-# decision is the mean or the median of the accepted predictions. With the scorer `none`, all predictions are accepted. The
-# attack begins at 5 s, when validators already have reputations.
+# prediction. Epsilon is in natural logarithms: 0.1 shifts each feature by about 10 %, and the prediction by 37 %. The sweep
+# varies epsilon, the scorer, and whether a decision is the mean or the median of the accepted predictions. With the scorer
+# `none`, all predictions are accepted. The attack begins at 5 s, when validators already have reputations.
 #
 #     synod run subtle-attacks.yaml -j 2 -o subtle.h5
 #     synod plot subtle.h5 --kind line --kpi auc --by scorer --x attacks.0.epsilon
@@ -38,3 +38,12 @@ sweep:
     - {kind: reputation, of: mad, half_life: 5}
   attacks.0.epsilon: [0.01, 0.02, 0.03, 0.05, 0.1, 0.2]
 record: [roc]
+claims:
+  - says: With an epsilon of 0.1, false predictions are about 37 % off.
+    that: attack_size = 0.37
+    margin: 5 %
+    where: [attacks.0.epsilon=0.1]
+  - says: With 0.01, they are about 3 % off.
+    that: attack_size = 0.03
+    margin: 10 %
+    where: [attacks.0.epsilon=0.01]

@@ -45,3 +45,7 @@ claims:
   - says: They corrupt less than a tenth of the decisions by the median.
     that: corruption_rate < 0.1
     where: [protocol=pbft, aggregator=median, "attacks.0.nodes=[0, 1, 2]"]
+  - says: The attackers' predictions are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: [protocol=pbft, "attacks.0.nodes=[0, 1, 2]"]

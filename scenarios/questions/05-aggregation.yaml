@@ -38,3 +38,7 @@ claims:
     margin: 2x
     where: [aggregator=median, "attacks.0={kind: targeted, count: 3, threshold: 0}"]
     than: [aggregator=mean]
+  - says: The attackers' predictions are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: ["attacks.0={kind: targeted, count: 3, threshold: 0}"]

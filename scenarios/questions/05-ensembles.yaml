@@ -51,8 +51,12 @@ claims:
   - says: "Ensembles are no defence: with the mean, most decisions are still wrong."
     that: corruption_rate > 0.5
     where: [aggregator=mean, case=attacked ensembles]
-  - says: With the median, ensembles change the share of wrong decisions by less than 15 percentage points.
+  - says: With the median, ensembles instead of linear models change the share of wrong decisions by less than 15 percentage points.
     that: corruption_rate equal
     margin: 15 %
     where: [aggregator=median, case=attacked ensembles]
     than: [case=attacked]
+  - says: The attackers' predictions are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: [case=attacked, case=attacked ensembles]

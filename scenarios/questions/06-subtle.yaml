@@ -1,12 +1,12 @@
 # After how many false predictions is an attacker detected?
 #
 # Three of ten validators deceive their own predictors, so that they predict too much. Epsilon is the shift of each feature in
-# natural logarithms: 0.1 is about 10 %.
+# natural logarithms. The values 0.003, 0.01, 0.03 and 0.1 raise a prediction by about 1, 3, 10 and 37 %.
 #
 # Neighbours, also in pairs:
-#   with one attacker: --set attacks.0.count=1 --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.1]}'
-#   with all ten predictions: --set workload.quorum=n --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.1]}'
-#   with one attacker among 31 validators: --set validators=31 --set attacks.0.count=1 --set replications=10 --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.1]}'
+#   with one attacker: --set attacks.0.count=1 --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.03, 0.1]}'
+#   with all ten predictions: --set workload.quorum=n --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.03, 0.1]}'
+#   with one attacker among 31 validators: --set validators=31 --set attacks.0.count=1 --set replications=10 --set 'sweep={scorer: [mad, z-score], attacks.0.epsilon: [0.003, 0.03, 0.1]}'
 #
 # Searches, with the options of `synod explore`:
 #   three attackers: --worst mae --liars 3 --runs 400 --set protocol=none --set 'sweep={scorer: [mad]}'
@@ -27,7 +27,7 @@ sweep:
   attacks.0.epsilon: [0.003, 0.01, 0.03, 0.1]
 record: [roc]
 claims:
-  - says: The scorer `mad` rejects an attacker after fewer than three predictions that are 10 % off.
+  - says: The scorer `mad` rejects an attacker after fewer than three predictions that are 37 % off.
     that: detection_items < 3
     where: [scorer=mad, attacks.0.epsilon=0.1]
   - says: This takes less than half a second.
@@ -36,6 +36,27 @@ claims:
   - says: Its scores then separate the attackers almost perfectly.
     that: auc > 0.95
     where: [scorer=mad, attacks.0.epsilon=0.1]
-  - says: If predictions are only 0.3 % off, its scores are hardly better than chance.
+  - says: If predictions are 10 % off, its scores separate them clearly less well.
+    that: auc lower
+    margin: 0.02
+    where: [scorer=mad, attacks.0.epsilon=0.03]
+    than: [attacks.0.epsilon=0.1]
+  - says: If predictions are only 1 % off, its scores are hardly better than chance.
     that: auc < 0.6
+    where: [scorer=mad, attacks.0.epsilon=0.003]
+  - says: An epsilon of 0.1 makes predictions about 37 % too high.
+    that: attack_size = 0.37
+    margin: 10 %
+    where: [scorer=mad, attacks.0.epsilon=0.1]
+  - says: An epsilon of 0.03 makes predictions about 10 % too high.
+    that: attack_size = 0.1
+    margin: 10 %
+    where: [scorer=mad, attacks.0.epsilon=0.03]
+  - says: An epsilon of 0.01 makes predictions about 3 % too high.
+    that: attack_size = 0.03
+    margin: 10 %
+    where: [scorer=mad, attacks.0.epsilon=0.01]
+  - says: An epsilon of 0.003 makes predictions about 1 % too high.
+    that: attack_size = 0.01
+    margin: 10 %
     where: [scorer=mad, attacks.0.epsilon=0.003]

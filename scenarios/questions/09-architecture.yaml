@@ -56,3 +56,7 @@ claims:
     margin: 2x
     where: [validators=4, attacks.0.count=1, protocol=raft]
     than: [protocol=pbft]
+  - says: The attacker's predictions are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: [attacks.0.count=1, validators=4]

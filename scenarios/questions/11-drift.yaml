@@ -1,7 +1,7 @@
 # Is it noticed if a model becomes worse?
 #
-# After 25 s, one of ten validators predicts 5 % too much, or all of them do. Each replica compares the predictions with the
-# decisions. If items are audited, it also compares the decisions with the true values.
+# After 25 s, each feature jumps by 5 % at one of ten validators, or at all of them. This raises a prediction by 17 %. Each
+# replica compares the predictions with the decisions. If items are audited, it also compares the decisions with the true values.
 #
 # Neighbours, also in pairs:
 #   with four validators: --set validators=4 --set replications=20
@@ -38,4 +38,8 @@ claims:
     where: [attacks.0.count=0, audit.share=0]
   - says: In the runs with one such validator, there are fewer than ten false alarms in 1000 decisions.
     that: false_alarms_per_1000 < 10
+    where: [attacks.0.count=1]
+  - says: The jump of one validator's predictions is about 17 %.
+    that: attack_size = 0.17
+    margin: 5 %
     where: [attacks.0.count=1]

@@ -37,3 +37,8 @@ sweep:
     - [{kind: targeted, count: 3, threshold: 0, from: 4.5 s}]
     - [{kind: alie, count: 3, z: 1}]
     - [{kind: free-rider, count: 3}]
+claims:
+  - says: The attackers that inflate the weight are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: ["attacks=[{kind: targeted, count: 3, threshold: 0}]"]

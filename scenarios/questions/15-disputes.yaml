@@ -26,3 +26,8 @@ costs: {block_gas: 30000000}
 sweep:
   workload.disputes: [off, on]
   attacks.0.count: [0, 3]
+claims:
+  - says: The attackers' predictions are 50 % off.
+    that: attack_size = 0.5
+    margin: 1 %
+    where: [attacks.0.count=3]

@@ -14,9 +14,24 @@ static int find(void **state)
 	return make_folder(state) != 0 || glob(pattern, 0, NULL, &questions) != 0;
 }
 
+/* Only `05-trees` needs XGBoost, which is optional. */
+static bool lacks_library(const char *path)
+{
+	if (strstr(path, "05-trees") == NULL) {
+		return false;
+	}
+	struct output output = finish(start("$SYNOD run questions/05-trees -q --set replications=1 --set stop.items=1"));
+	const bool lacks = output.status != 0 && strstr(output.err, "libxgboost") != NULL;
+	output_free(&output);
+	return lacks;
+}
+
 TEST(each_runs)
 {
 	for (size_t i = 0; i < questions.gl_pathc; i++) {
+		if (lacks_library(questions.gl_pathv[i])) {
+			continue;
+		}
 		char command[600];
 		snprintf(command, sizeof(command), "$SYNOD run %s -q --set replications=1 --set 'stop={items: 2}'",
 			questions.gl_pathv[i]);
@@ -27,8 +42,9 @@ TEST(each_runs)
 
 TEST(those_of_blockchaindt_have_claims_that_fit)
 {
-	expect("cd $SOURCE/scenarios/questions && for f in 0* 1[012]*; do "
-		   "grep -q ^claims: $f && $SYNOD check $f -q || { echo $f; exit 1; }; done",
+	expect(
+		"cd $SOURCE/scenarios/questions && for f in 0* 1[012]*; do "
+		"grep -q ^claims: $f && { $SYNOD check $f -q 2>&1 | grep -q libxgboost || $SYNOD check $f -q; } || { echo $f; exit 1; }; done",
 		0, NULL);
 }
 

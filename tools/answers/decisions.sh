@@ -32,22 +32,31 @@ END
 
 holds_05() {
 	check_worst "no lie does much more harm to the median" "three attackers" corruption_rate "< 0.5"
+	if [ -z "$options" ]; then
+		claimed 05-trees
+	fi
 }
 
 answer_05() {
 	wrong() {
 		mean 05-ensembles corruption_rate % aggregator "$1" "case=$2"
 	}
+	runs 05-trees
+	trees() {
+		mean 05-trees corruption_rate % case "$1" "attacks.0.count=$2"
+	}
 	cat <<END
-Robust aggregators help, ensembles do not. If three of ten validators report 1.5 times the weight of each parcel, $(wrong mean attacked) of the decisions are wrong by more than 2 % with the mean, and $(wrong median attacked) with the median. With ensembles of three models, these shares are $(wrong mean "attacked ensembles") and $(wrong median "attacked ensembles").
+Robust aggregators help. Ensembles are no defence, but can be more accurate than one model. If three of ten validators with linear models report 1.5 times the weight of each parcel, $(wrong mean attacked) of the decisions are wrong by more than 2 % with the mean, and $(wrong median attacked) with the median. With ensembles of three models, these shares are $(wrong mean "attacked ensembles") and $(wrong median "attacked ensembles").
 
 Without attackers, $(wrong mean honest) are wrong with the mean, $(wrong median honest) with the median, and $(wrong mean "honest ensembles") with the mean of ensembles. The attack \`alie\` does little harm: $(wrong mean alie) with the mean. The worst attack found against the median, $(at "three attackers" attack), makes $(at "three attackers" worst corruption_rate %) wrong.
 
+*Boosted trees* (\`05-trees\`), which BlockchainDT uses, fit these data less well. Under attack, $(trees "trees, trees" 3) of their medians are wrong, and $(trees "ensembles, ensemble" 3) with an ensemble of trees and two other models. This gain is one of accuracy, since it also appears without attackers: $(trees "ensembles, ensemble" 0) instead of $(trees "trees, trees" 0).
+
 *A centralised service* is wrong in $(wrong mean "honest party") of its decisions if it is honest, and in $(wrong mean "malicious party") if it is malicious.
 
-*Theory:* three attackers push the median of seven predictions to the edge of the honest ones. An ensemble helps only if its models are equally good.
+*Theory:* three attackers push the median of seven predictions to the edge of the honest ones.
 
-*Limits:* a linear model is best for these data ([predictors](predictors.md)).
+*Limits:* a linear model is best for these data ([predictors](predictors.md)), so no ensemble improves on it.
 END
 }
 
@@ -67,9 +76,9 @@ answer_06() {
 		mean 06-subtle auc "" scorer mad "attacks.0.epsilon=$1"
 	}
 	cat <<END
-After a few, if they are far off. If attackers shift their predictions by 10 %, the scorer \`mad\` first rejects an attacker after $(lies mad 0.1) predictions, and \`reputation\`, which averages past scores, after $(lies reputation 0.1). If the shift is 0.3 %, \`mad\` needs $(lies mad 0.003), and its rejections are no better than chance. The area under its ROC curve is then $(auc 0.003), compared with $(auc 0.1) at 10 %. Under the scorer \`z-score\`, the share of the runs without any detection is $(never 06-subtle detection_s scorer z-score attacks.0.epsilon=0.1).
+After a few, if they are far off. Attackers shift the features of their models, which raises their predictions by 37 %, 10 % or 1 %. At 37 %, the scorer \`mad\` first rejects an attacker after $(lies mad 0.1) predictions, and \`reputation\`, which averages past scores, after $(lies reputation 0.1). At 10 %, \`mad\` needs $(lies mad 0.03), and under \`reputation\` the share of the runs without any detection is $(never 06-subtle detection_s scorer reputation attacks.0.epsilon=0.03). At 1 %, \`mad\` needs $(lies mad 0.003), and its rejections are hardly better than chance. The area under its ROC curve is $(auc 0.1), $(auc 0.03) and $(auc 0.003) for the three sizes. Under the scorer \`z-score\`, the share of the runs without any detection is $(never 06-subtle detection_s scorer z-score attacks.0.epsilon=0.1) even at 37 %.
 
-With 20 parcels a second, detection takes $(seconds mad 0.1) under \`mad\` and $(seconds reputation 0.1) under \`reputation\`. For the small shift, \`mad\` takes $(seconds mad 0.003). These times include the agreement.
+With 20 parcels a second, detection at 37 % takes $(seconds mad 0.1) under \`mad\` and $(seconds reputation 0.1) under \`reputation\`. At 1 %, \`mad\` takes $(seconds mad 0.003). These times include the agreement.
 
 The worst attack found against \`mad\` is $(at "three attackers" attack). It raises the error from $(at "three attackers" mean 06-subtle mae g attacks "mad, none") to $(at "three attackers" worst mae g), and the area under the curve falls to $(at "three attackers" worst auc "").
 
@@ -124,7 +133,7 @@ answer_11() {
 		never 11-poison alarm_delay_s attacks.0.count "$1"
 	}
 	cat <<END
-Yes, if other models stay accurate. If the predictions of one validator jump by 5 %, a CUSUM drift monitor raises an alarm after $(mean 11-drift alarm_delay_s ms attacks.0.count "$alone"), with $(mean 11-drift false_alarms_per_1000 "" attacks.0.count "$alone") false alarms per 1000 decisions.
+Yes, if other models stay accurate. If the predictions of one validator jump by 17 %, a CUSUM drift monitor raises an alarm after $(mean 11-drift alarm_delay_s ms attacks.0.count "$alone"), with $(mean 11-drift false_alarms_per_1000 "" attacks.0.count "$alone") false alarms per 1000 decisions.
 
 If the predictions of *all* validators jump, the monitor misses it: the share of the runs without any alarm is $(never 11-drift alarm_delay_s attacks.0.count "$all"). The monitor then needs true values. If it learns the true value of three parcels in ten, each with a delay of one second, the alarm comes after $(mean 11-drift alarm_delay_s ms attacks.0.count "$audited").
 
