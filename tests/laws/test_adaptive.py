@@ -64,7 +64,7 @@ def main(n=200, first=0):
     n_failed = sum(ratio < LEAST_RATIO for ratio in ratios)
     print(f"Of {n} scenarios, {n - len(ratios)} were discarded, and {n_failed} failed.")
     if ratios:
-        print(f"The ratios range from {ratios[0]:.2f} to {ratios[-1]:.2f}; the median is {ratios[len(ratios) // 2]:.2f}.")
+        print(f"The ratios range from {ratios[0]:.2f} to {ratios[-1]:.2f}, with median {ratios[len(ratios) // 2]:.2f}.")
     return n_failed > 0 or not ratios
 
 
