@@ -87,6 +87,8 @@ const struct fact_trait fact_traits[] = {
 	{"is a mean",
 		"An aggregator averages all reports. A workload's weights become its scores if it weighs by score, and otherwise "
 		"`weighted-mean` takes its place."},
+	{"is monotone",
+		"An aggregator's result never falls if a report rises, and it always decides. Without a scorer, `kpi.worst` is then exact."},
 	{"has breakdown point 0", "A single attacker can move the result arbitrarily far."},
 	{"has breakdown point 1/2", "Attackers need half of the reports to move the result arbitrarily far."},
 	{"has breakdown point faulty", "The aggregator is designed for as many attackers as its parameter `faulty` says."},

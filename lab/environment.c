@@ -16,6 +16,7 @@
 #include "trace/critical_path.h"
 
 #include "attacks/on_predictions.h"
+#include "workloads/worst_case.h"
 #include "measure/kpis.h"
 #include "measure/measure.h"
 #include "measure/source_column.h"
@@ -741,6 +742,9 @@ void environment_start(struct lab *lab, struct model_cache *models)
 	script_report_to((struct script_listener){rule_failed, lab});
 	const struct plugin_value *rewards = &lab->scenario->rewards;
 	lab->environment = make(lab, lab->app, lab->scenario->workload.settings, adversary(lab), models);
+	if (lab->scenario->worst) {
+		lab->environment->worst = worst_case_create(lab->environment);
+	}
 	if (rewards->plugin != NULL) {
 		const struct app *treasury = ((const struct reward_strategy *)(const void *)rewards->plugin)->treasury;
 		lab->treasury = make(lab, treasury, rewards->settings, NULL, NULL);
@@ -772,6 +776,7 @@ void environment_close(struct lab *lab)
 			all[i]->app->close(all[i], all[i]->state);
 		}
 		program_destroy(all[i] == NULL ? NULL : all[i]->program);
+		worst_case_destroy(all[i] == NULL ? NULL : all[i]->worst);
 	}
 }
 

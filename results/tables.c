@@ -28,6 +28,9 @@ static const struct column decisions[] = {
 	{"rejected", COLUMN_INT, "", "counted predictions that the scorer rejected"},
 	{"late", COLUMN_INT, "", "predictions ordered after the item closed"},
 	{"disputed", COLUMN_INT, "", "accepted predictions further than the tolerance from the decision"},
+	{"worst_error", COLUMN_REAL, UNIT_OF_VALUES,
+		"only with `kpi.worst`: the largest error that attackers could have caused, or at least this unless `worst_exact` is 1; "
+		"with classes, 1 if they could have caused a wrong one, and otherwise 0"},
 	{.name = NULL},
 };
 

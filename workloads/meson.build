@@ -150,6 +150,8 @@ workloads_sources = files(
   'items/sealed_reports.c',
   'items/training_report.c',
   'items/vector_gaps.c',
+  'items/worst_case.c',
+  'items/worst_search.c',
   'environment_api.c',
   'honest_range.c',
   'predictors/builtin_predictors.c',

@@ -12,6 +12,7 @@
 #include "workloads/app.h"
 #include "workloads/models.h"
 #include "workloads/training_work.h"
+#include "workloads/worst_case.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -34,6 +35,7 @@
 #define SMALL_BUDGET 1e7   /* up to this cost, a sweep with few replications may cost as much as one with ten */
 #define TINY_BUDGET 1e5    /* and it may always spend this, which nobody notices */
 #define BUDGET_MAX 1e8
+#define WORST_CASE_EVENTS 3e4 /* the search for an item's worst error, for each report */
 #define RERUN_GROWTH_MAX 5    /* a rerun ends if it has so many times the events of its run */
 #define RERUN_GROWTH_MIN 1.25 /* or already here, if it has used a third of the budget */
 
@@ -60,6 +62,9 @@ static double cost_beside_events(const struct scenario *scenario, double n_items
 	const struct app *app = (const void *)scenario->workload.plugin;
 	if (scenario_command(scenario, 0) != NULL || scenario->rare.measure != RARE_NONE) {
 		return INFINITY;
+	}
+	if (scenario->worst && !worst_case_is_monotone(items_of(app), &scenario->scorer, &scenario->aggregator)) {
+		return n_items * WORST_CASE_EVENTS * scenario_n_reporters(scenario);
 	}
 	const double n_numbers = app->numbers == NULL ? 0 : app->numbers(scenario->workload.settings);
 	const double n_rows = work == NULL ? 0 : 3 * work->n_trained_rows + work->n_tested_rows;

@@ -1,12 +1,18 @@
 /* The accuracy of decided values. */
 
+#include "environment.h"
 #include "item_arrivals.h"
 #include "kpis.h"
-#include "workloads/items.h"
+#include "workloads/worst_case.h"
+
+static double tolerated_error(const struct workload_common *common, double from)
+{
+	return fmax(common->tolerance * fabs(from), common->absolute);
+}
 
 bool exceeds_tolerance(const struct workload_common *common, double value, double from)
 {
-	return fabs(value - from) > fmax(common->tolerance * fabs(from), common->absolute);
+	return fabs(value - from) > tolerated_error(common, from);
 }
 
 /* The mean of `of` over all items with a value and a truth. */
@@ -56,5 +62,60 @@ const struct kpi_table accuracy_kpis = {
 				"exceed three standard deviations of a validator's noise, and in `readings` `max_error`. A vector is judged by "
 				"the mean of its numbers, in which their errors can cancel"},
 		{0}},
+	.view = VIEW_CLIENTS,
+};
+
+/* The mean over the same items of their worst errors, or of whether these exceed the tolerance. */
+static double mean_worst(const struct lab *lab, bool counts_corrupted)
+{
+	const struct worst_case *worst = lab->environment->worst;
+	double sum = 0, n = 0;
+	for (size_t i = 0; worst != NULL && i < lab->items->n; i++) {
+		const double error = worst_case_error(worst, i);
+		if (!isnan(error)) {
+			sum += counts_corrupted ? error > tolerated_error(lab->common, item_of(lab, i)->truth) : error;
+			n++;
+		}
+	}
+	return ratio(sum, n);
+}
+
+static double mae_worst(const struct measured *run)
+{
+	return items_n_classes(items_of(run->lab->app)) > 0 ? real_nan() : mean_worst(run->lab, false);
+}
+
+static double worst_exact(const struct measured *run)
+{
+	const struct worst_case *worst = run->lab->environment->worst;
+	return worst == NULL ? real_nan() : worst_case_is_exact(worst);
+}
+
+static double worst_unbounded(const struct measured *run)
+{
+	return run->lab->environment->worst == NULL ? real_nan() : mae_worst(run) == INFINITY;
+}
+
+KPI_IS(corruption_rate_worst, mean_worst(run->lab, true))
+
+const struct kpi_table worst_kpis = {
+	.kpis =
+		(const struct kpi[]){
+			{KPI(VALUE, "mae_worst", "mean worst error", mae_worst), .importance = KPI_OUTCOME, .since = 9,
+				.unit = UNIT_OF_VALUES, .shown = {.heading = "mae_worst", .decimals = 4}, .shown_with = "worst_exact",
+				.help =
+					"with `kpi.worst`: mean over the decided items of the largest error that the attackers could have caused with any values; infinite if one is unbounded. Unless `worst_exact` is 1, the error is at least this"},
+			{KPI(SHARE, "corruption_rate_worst", "corruptible decisions", corruption_rate_worst),
+				.importance = KPI_OUTCOME, .since = 9, .share_of = "decided",
+				.shown = {.heading = "corruptible", .decimals = 4}, .shown_with = "worst_exact",
+				.help =
+					"with `kpi.worst`: share of the decisions that the attackers could have corrupted, as in `corruption_rate`. Unless `worst_exact` is 1, the share is at least this"},
+			{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .since = 9,
+				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+				.help = "with `kpi.worst`: 1 if the run's worst errors are exact; 0 if a search has found them, so that other values may cause more"},
+			{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .since = 9,
+				.share_of = SHARE_OF_RUNS,
+				.help = "with `kpi.worst`: 1 if attackers could have made some error arbitrarily large, so that `mae_worst` is infinite (`null` in JSON); otherwise 0"},
+			{0}},
 	.view = VIEW_CLIENTS,
 };

@@ -3,10 +3,12 @@
 #include "lab.h"
 #include "measure.h"
 #include "environment.h"
+#include "workloads/worst_case.h"
 
 void decisions_table(struct lab *lab)
 {
 	const struct app *app = lab->app;
+	const struct worst_case *worst = lab->environment->worst;
 	for (size_t i = 0; i < lab->items->n; i++) {
 		const struct lab_item *item = item_of(lab, i);
 		struct app_counts counts = {0};
@@ -21,7 +23,8 @@ void decisions_table(struct lab *lab)
 			{.real = sim_time_to_s(item->arrived)},
 			{.real = item->accepted ? sim_time_to_s(item->decided) : real_nan()}, {.real = item->truth},
 			{.real = item->value}, {.integer = counts.predictions}, {.integer = counts.rejected},
-			{.integer = counts.late}, {.integer = counts.disputed}};
+			{.integer = counts.late}, {.integer = counts.disputed},
+			{.real = worst == NULL ? real_nan() : worst_case_error(worst, i)}};
 		measure_row(lab, TABLE_DECISIONS, cells);
 	}
 }

@@ -31,6 +31,7 @@ static const struct kpi_table *const laboratory[] = {
 	&disagreement_kpis,
 	&unfinished_kpis,
 	&convergence_kpis,
+	&worst_kpis,
 	NULL,
 };
 
@@ -124,6 +125,15 @@ bool any_point_converges(const struct scenario_file *file)
 	return any;
 }
 
+bool any_point_seeks_worst(const struct scenario_file *file)
+{
+	bool any = file == NULL;
+	for (size_t i = 0; !any && i < scenario_n_points(file); i++) {
+		any = scenario_point(file, i)->worst;
+	}
+	return any;
+}
+
 /* Does the file have this table of the laboratory? NULL: any file. */
 static bool has_table(const struct scenario_file *file, const struct kpi_table *table)
 {
@@ -132,6 +142,9 @@ static bool has_table(const struct scenario_file *file, const struct kpi_table *
 	}
 	if (table == &convergence_kpis) {
 		return any_point_converges(file);
+	}
+	if (table == &worst_kpis) {
+		return any_point_seeks_worst(file);
 	}
 	if (table == &rarity_kpis) {
 		return is_rare(file);

@@ -156,6 +156,10 @@ static struct columns columns_of(const struct table *table, const struct scenari
 	const char *unit = scenario_value_unit(scenario_point(file, 0));
 	struct columns columns = {0};
 	add_all(&columns, table->columns, unit);
+	if (table == &result_tables[TABLE_DECISIONS] && !any_point_seeks_worst(file)) {
+		assert(strcmp(columns.all[columns.n - 1].name, "worst_error") == 0);
+		columns.n--;
+	}
 	if (table->features) {
 		add_features(&columns, app);
 	}

@@ -271,6 +271,9 @@ const struct param scenario_params[] = {
 	{KEY(BOOL, "kpi.first_commit", first_commit), .fallback = "off",
 		.help =
 			"measure `first_commit_latency_s` and the two KPIs after it; they are always measured with a `mempool`"},
+	{KEY(BOOL, "kpi.worst", worst), .fallback = "off",
+		.help =
+			"measure `mae_worst` and `corruption_rate_worst`: what the attackers could have caused with any values"},
 	{KEY(DURATION, "warmup", warmup_ns), .flags = PARAM_AUTO, .max = 9e18, .fallback = "0 s", .unit = "s",
 		.below = "stop.time",
 		.help = "length of the warm-up; latencies exclude items that arrive during it; auto: determined by "

@@ -64,6 +64,7 @@ scenarios_sources = files(
   'value_errors.c',
   'values.c',
   'variant.c',
+  'worst_case.c',
 )
 libscenarios = static_library('scenarios', scenarios_sources,
   include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios],

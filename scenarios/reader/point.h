@@ -76,6 +76,8 @@ bool check_exchange_graph(struct reader *reader, const struct tree *root, const 
 /* Do validators train, and apply the aggregator to whole models? */
 bool mixes_models(const struct scenario *scenario);
 bool check_exchange(struct reader *reader, const struct tree *root, const struct scenario *scenario);
+/* worst_case.c: call it if a valid and complete point has `kpi.worst`. */
+bool check_worst_case(struct reader *reader, const struct tree *root, const struct scenario *scenario);
 /* one_replica.c */
 bool check_one_replica(struct reader *reader, const struct tree *root, const struct scenario *scenario);
 

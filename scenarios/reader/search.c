@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "workloads/worst_case.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -132,6 +133,18 @@ static void find_lines(struct scenario_file *file, size_t key, bool largest, str
 	free(placed);
 }
 
+/* An error that attackers reach at least cannot show that they stay below a number. */
+static bool rests_on_found_errors(const struct scenario_file *file, const struct condition *condition)
+{
+	bool rests = false;
+	for (size_t i = 0; i < file->n_points && is_one_of(condition->name, "mae_worst|corruption_rate_worst"); i++) {
+		const struct scenario *point = &file->points[i];
+		rests |= point->worst &&
+			!worst_case_is_monotone(items_of((const void *)point->workload.plugin), &point->scorer, &point->aggregator);
+	}
+	return rests;
+}
+
 void search_read(struct scenario_file *file, struct diagnostics *diagnostics)
 {
 	const struct tree *map = tree_get(file->root, "search");
@@ -147,6 +160,13 @@ void search_read(struct scenario_file *file, struct diagnostics *diagnostics)
 	if (file->points[0].until.n > 0) {
 		diagnostics_error(diagnostics, map->place,
 			"a search needs a fixed number of replications: write `replications: 5` instead of `replications.until`");
+		return;
+	}
+	if (rests_on_found_errors(file, &search->condition)) {
+		diagnostics_error(diagnostics, tree_get(map, "while")->place,
+			"search.while: with this defence, attackers cause at least `%s` and perhaps more, so no run can show a limit: "
+			"sweep the key instead",
+			search->condition.name);
 		return;
 	}
 	size_t key = find_key(file, searched_key(file->root), diagnostics);

@@ -239,6 +239,28 @@ static void try_with_memory(struct kept *rule, const struct script_request *done
 	free(call.out);
 }
 
+static void note_steps(struct script_trial *trial, const struct script *script)
+{
+	if (script_steps(script) > trial->most_steps) {
+		trial->most_steps = script_steps(script);
+	}
+}
+
+static bool call_on_trial(
+	struct script *script, struct script_request *call, struct script_trial *trial, char why[SCRIPT_WHY])
+{
+	script->quiet = true;
+	script->work_withheld = trial->steps_max < SCRIPT_STEPS_MAX ? (SCRIPT_STEPS_MAX - trial->steps_max) * STEP_WORK : 0;
+	bool good = script_begin(script, why);
+	note_steps(trial, script);
+	good = good && call_in(script, call, why);
+	note_steps(trial, script);
+	script->work_withheld = 0;
+	script->quiet = false;
+	script->random = NULL;
+	return good;
+}
+
 bool script_run(
 	const struct script_file *file, const void *settings, const struct script_request *request, char why[SCRIPT_WHY])
 {
@@ -251,6 +273,9 @@ bool script_run(
 	}
 	struct script_request call = *request;
 	script->random = call.random;
+	if (script_present_trial() != NULL) {
+		return call_on_trial(script, &call, script_present_trial(), why);
+	}
 	struct random_stream before = call.random == NULL ? (struct random_stream){0} : *call.random;
 	bool good = script_begin(script, why) && call_in(script, &call, why);
 	script->random = NULL;

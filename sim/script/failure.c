@@ -4,6 +4,7 @@
 #include <stddef.h>
 
 static _Thread_local struct script_listener listener;
+static _Thread_local struct script_trial *trial;
 
 struct script_listener script_report_to(struct script_listener next)
 {
@@ -12,9 +13,21 @@ struct script_listener script_report_to(struct script_listener next)
 	return before;
 }
 
+void script_try(struct script_trial *next)
+{
+	trial = next;
+}
+
+struct script_trial *script_present_trial(void)
+{
+	return trial;
+}
+
 void script_fail(const char *why)
 {
-	if (listener.failed != NULL) {
+	if (trial != NULL) {
+		trial->has_failed = true;
+	} else if (listener.failed != NULL) {
 		listener.failed(listener.context, why);
 	}
 }

@@ -138,7 +138,7 @@ static void explain(struct script *script, int status, char why[SCRIPT_WHY])
 
 bool script_call(struct script *script, int n_arguments, int n_results, char why[SCRIPT_WHY])
 {
-	script->work_left = CALL_WORK;
+	script->work_left = CALL_WORK - script->work_withheld;
 	script->n_seconds = script->late = 0;
 	script->where[0] = '\0';
 	int handler = lua_gettop(script->lua) - n_arguments;
@@ -287,7 +287,7 @@ void script_spend(struct lua_State *lua, int64_t n_steps, size_t bytes_copied)
 
 int64_t script_steps(const struct script *script)
 {
-	return (CALL_WORK - script->work_left) / STEP_WORK;
+	return (CALL_WORK - script->work_withheld - script->work_left) / STEP_WORK;
 }
 
 size_t script_bytes(const struct script *script)

@@ -51,6 +51,7 @@ struct script {
 	struct random_stream *random;
 	struct declared declared;
 	int64_t work_left;                     /* in this call */
+	int64_t work_withheld;                 /* from each call of a trial */
 	volatile sig_atomic_t n_seconds, late; /* time_limit.c */
 	bool is_watched;                       /* lines.c */
 	size_t bytes;
@@ -118,6 +119,8 @@ const char *script_dump(lua_State *lua, struct arena *arena, size_t *n_bytes);
 int script_require(lua_State *lua);
 void script_load_libraries(lua_State *lua);
 void script_begin_libraries(lua_State *lua, int environment);
+/* failure.c: the argument of script_try. */
+struct script_trial *script_present_trial(void);
 /* failure.c: tells the script_reader of this thread. */
 void script_tell_libraries(const struct script_file *file);
 /* parameters.c: the functions `parameter` and `declare`. */

@@ -23,3 +23,6 @@ test('python/halts', find_program('../laws/halts.py'), args: '27', suite: 'pytho
   env: python_environment, depends: synod)
 test('python/continued_runs', find_program('../laws/continued_runs.py'), args: '16', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
+# `./dev worst` tries 1,000 scenarios.
+test('python/worst_case', find_program('../laws/test_worst_case.py'), args: '24', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)

@@ -29,7 +29,8 @@ static const struct param mean_params[] = {
 const struct aggregator aggregator_mean = {
 	.plugin = {PLUGIN("mean", mean_params, struct aggregator_common),
 		.summary = "arithmetic mean; a single attacker can move it anywhere",
-		.facts = "is a mean, has breakdown point 0, treats each number alone if before = none",
+		.facts =
+			"is a mean, has breakdown point 0, treats each number alone if before = none, is monotone if before = none",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
@@ -84,7 +85,8 @@ const struct aggregator aggregator_median = {
 		.summary = "median; the mean of the middle two for an even number of predictions",
 		.facts =
 			"tolerates less than half of the reports if before = none, "
-			"has breakdown point 1/2, treats each number alone if before = none, stays within the honest range if before = none",
+			"has breakdown point 1/2, treats each number alone if before = none, stays within the honest range if before = none, "
+			"is monotone if before = none",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_one,
@@ -116,7 +118,8 @@ const struct aggregator aggregator_trimmed_mean = {
 	.plugin = {PLUGIN("trimmed-mean", trimmed_mean_params, struct aggregator_common),
 		.summary = "mean without the f smallest and the f largest predictions (f: `faulty`; Yin and others 2018)",
 		.facts = "tolerates as many liars as faulty if before = none, removes nothing if faulty = 0, "
-				 "treats each number alone if before = none, stays within the honest range if before = none",
+				 "treats each number alone if before = none, stays within the honest range if before = none, "
+				 "is monotone if before = none",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,

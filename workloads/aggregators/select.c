@@ -63,7 +63,7 @@ static const struct param midpoint_params[] = {AGGREGATOR_PARAMS(NULL, FAULTY_HE
 const struct aggregator aggregator_midpoint = {
 	.plugin = {PLUGIN("midpoint", midpoint_params, struct aggregator_common),
 		.summary = "middle between the smallest and the largest prediction that remain without f at each end",
-		.facts = FACTS, .finish = aggregator_finish},
+		.facts = FACTS ", is monotone if before = none", .finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,
 	.aggregate_rows = midpoint_rows,

@@ -74,7 +74,8 @@ const struct aggregator aggregator_weighted_median = {
 			"all these weights are 0",
 		.facts =
 			"tolerates less than half of the stake if before = none, "
-			"treats each number alone if before = none, weighs by stake, stays within the honest range if before = none",
+			"treats each number alone if before = none, weighs by stake, stays within the honest range if before = none, "
+			"is monotone if before = none",
 		.finish = aggregator_finish_by_sender},
 	.uses_faulty = true,
 	.n_min = n_min_one,

@@ -14,6 +14,7 @@
 #include "workloads/outside.h"
 #include "workloads/recycling.h"
 #include "workloads/rule_calls.h"
+#include "workloads/worst_case.h"
 
 #include "base/memory.h"
 #include "sim/real.h"
@@ -319,6 +320,9 @@ void items_show(struct outside *outside, void *state, uint32_t index)
 		return;
 	}
 	outside_truth(outside, index, real.truth);
+	if (outside->worst != NULL) {
+		worst_case_arrived(outside->worst, index, real.truth);
+	}
 	item->details = items->ahead != NULL ? items->ahead : items_look(outside, items, index, &real, false, 1);
 	items->ahead = NULL;
 	if (outside->exchange != NULL) {
@@ -428,6 +432,9 @@ static void accept_closing(
 	}
 	if (items->accepted != NULL) {
 		items->accepted(outside, items, closing);
+	}
+	if (outside->worst != NULL) {
+		worst_case_judge(outside->worst, closing);
 	}
 	forget_closings(items, item);
 	item->details->overdue.is_put_off = false;

@@ -193,6 +193,15 @@ struct script_listener {
 /* Sets who hears of failures in this thread. Returns the former one. */
 struct script_listener script_report_to(struct script_listener next);
 
+/* Calls that only try what a rule would decide. They print nothing, and their failures do not end the run. */
+struct script_trial {
+	int64_t steps_max;  /* a longer call fails */
+	int64_t most_steps; /* of a call so far */
+	bool has_failed;
+};
+/* The calls of rules in this thread are such trials, until it passes NULL. */
+void script_try(struct script_trial *trial);
+
 /* --- Protocols --- */
 
 /* A Lua state for one node of a run. `settings` are those of the scenario; NULL: the defaults. `host` may be NULL. */

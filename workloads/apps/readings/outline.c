@@ -3,6 +3,7 @@
 #include "readings.h"
 
 #include <math.h>
+#include <string.h>
 
 struct readings_outline readings_outline(const void *settings)
 {
@@ -36,6 +37,12 @@ struct readings_outline readings_outline(const void *settings)
 	}
 	outline.has_truth = outline.n_truths > 0;
 	return outline;
+}
+
+bool readings_lack_truth(const struct plugin_value *workload)
+{
+	return strcmp(workload->plugin->name, "readings") == 0 && data_of(workload->settings)->walk == NULL &&
+		!readings_outline(workload->settings).has_truth;
 }
 
 void readings_count_shared(const void *settings, size_t *n_shared)

@@ -111,6 +111,7 @@ struct outside {
 	struct exchange_port *exchange;
 	/* What all applications of a run tell the laboratory; NULL: it is not recorded. */
 	struct run_findings *findings;
+	struct worst_case *worst; /* workloads/worst_case.h; NULL: the worst errors are not measured */
 };
 
 /* Records that the limit which these keys set has bound in the run. `deed` and `share` are as in results/acted_keys.h. The

@@ -8,6 +8,7 @@
 
 struct column_use;
 struct csv_table;
+struct plugin_value;
 
 /* The pointers are valid as long as the scenario. */
 struct readings_outline {
@@ -32,6 +33,8 @@ struct readings_outline {
 
 /* `settings` are the checked ones of `readings` with a table. */
 struct readings_outline readings_outline(const void *settings);
+/* Is the workload `readings`, with a table in which no item has a true value? */
+bool readings_lack_truth(const struct plugin_value *workload);
 /* Adds to n_shared, by source, the number of its items that another source reports too. The table must have sources. */
 void readings_count_shared(const void *settings, size_t *n_shared);
 

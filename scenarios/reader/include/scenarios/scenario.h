@@ -168,6 +168,7 @@ struct scenario {
 	struct plugin_value mempool; /* settings of type struct mempool_settings; no plugin: no mempool */
 	int replies;                 /* enum repliers */
 	bool first_commit;           /* the KPIs of first commits are measured */
+	bool worst;                  /* the worst error of each item is measured */
 	struct assumptions assumes;
 	struct promises promises;
 	int proposals;          /* enum proposals */

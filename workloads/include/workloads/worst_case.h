@@ -1,0 +1,29 @@
+/* The worst error of each item (`kpi.worst`): the largest that the attackers among its counted reports could have caused with
+ * other values. docs/reference/worst-case-rules.md has the definitions. The laboratory creates it as `outside->worst`, and
+ * workloads/items fills it in. */
+#ifndef WORKLOADS_WORST_CASE_H
+#define WORKLOADS_WORST_CASE_H
+
+#include "workloads/items.h"
+
+struct closing_view;
+struct worst_case;
+
+/* Its memory is not the run's, so that it does not count for `stop.memory`. */
+struct worst_case *worst_case_create(const struct outside *outside);
+void worst_case_destroy(struct worst_case *worst); /* accepts NULL */
+
+/* Do two decisions give the worst error with this defence? Otherwise a search finds an error that attackers reach. */
+bool worst_case_is_monotone(
+	const struct items_app *app, const struct plugin_value *scorer, const struct plugin_value *aggregator);
+
+void worst_case_arrived(struct worst_case *worst, uint32_t item, double truth);
+/* The item's client accepts this closing. Changes nothing but `worst`, and the contexts of tried decisions. */
+void worst_case_judge(struct worst_case *worst, const struct closing_view *closing);
+
+/* NaN: the item has no decision or no truth. With classes it is 1 if attackers can cause a wrong class, and otherwise 0. */
+double worst_case_error(const struct worst_case *worst, uint64_t item);
+/* Has no item needed a search? */
+bool worst_case_is_exact(const struct worst_case *worst);
+
+#endif

@@ -1,0 +1,216 @@
+/* See workloads/worst_case.h. A tried decision repeats the accepted closing with other values of the attackers. It has the same
+ * senders, order and confidences, and the memories of the rules from before the item. */
+#include "workloads/worst_case.h"
+
+#include "agents.h"
+#include "worst_search.h"
+
+#include "base/facts.h"
+#include "base/memory.h"
+#include "sim/script.h"
+#include "workloads/outside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Attackers send these values to a monotone aggregator. A decision beyond UNLIMITED contains a share of one of them. */
+#define EXTREME 1e300
+#define UNLIMITED 1e290
+
+/* A script may loop for ever on a tried value, so it gets only a multiple of the steps that the sent values take. */
+#define STEPS_FACTOR 30
+#define STEPS_MORE 10000
+
+struct worst_item {
+	double truth, error;
+};
+
+struct worst_case {
+	const struct outside *outside;
+	const struct application *application;
+	const struct items_app *app;
+	struct arena arena;
+	struct worst_item *items;
+	size_t n_items, capacity;
+	bool is_monotone, has_searched;
+
+	/* The present item. */
+	const struct application_replica *replica;
+	struct scoring given;
+	double *values, *honest, *sent; /* `values` is the scorer's input */
+	uint32_t *places;               /* of the attackers in it */
+	uint32_t n_honest, n_attackers;
+	struct closing_room room;
+	struct script_trial trial;
+};
+
+bool worst_case_is_monotone(
+	const struct items_app *app, const struct plugin_value *scorer, const struct plugin_value *aggregator)
+{
+	const bool knows_extremes = items_n_classes(app) == 0 && (app->legal == NULL || app->statuses != NULL);
+	return knows_extremes && ((const struct scorer *)(const void *)scorer->plugin)->accepts_all &&
+		plugin_declares(aggregator, "is monotone");
+}
+
+struct worst_case *worst_case_create(const struct outside *outside)
+{
+	struct worst_case *worst = memory_zeroed(1, sizeof(*worst));
+	const uint32_t n = outside->n_participants;
+	worst->outside = outside;
+	worst->application = outside_shared(outside);
+	worst->app = items_of(outside->app);
+	const struct application_settings *settings = &worst->application->settings;
+	assert(settings->dims == 1);
+	worst->is_monotone = worst_case_is_monotone(worst->app, &settings->scorer, &settings->aggregator);
+	worst->values = arena_array(&worst->arena, double, n);
+	worst->honest = arena_array(&worst->arena, double, n);
+	worst->sent = arena_array(&worst->arena, double, n);
+	worst->places = arena_array(&worst->arena, uint32_t, n);
+	worst->room = closing_room_make(n, 1, &worst->arena);
+	return worst;
+}
+
+void worst_case_destroy(struct worst_case *worst)
+{
+	if (worst != NULL) {
+		arena_finish(&worst->arena);
+		free(worst->items);
+		free(worst);
+	}
+}
+
+void worst_case_arrived(struct worst_case *worst, uint32_t item, double truth)
+{
+	worst->items = memory_grow(worst->items, sizeof(*worst->items), (size_t)item + 1, &worst->capacity);
+	while (worst->n_items <= item) {
+		worst->items[worst->n_items++] = (struct worst_item){NAN, NAN};
+	}
+	worst->items[item].truth = truth;
+}
+
+double worst_case_error(const struct worst_case *worst, uint64_t item)
+{
+	return item < worst->n_items ? worst->items[item].error : real_nan();
+}
+
+bool worst_case_is_exact(const struct worst_case *worst)
+{
+	return !worst->has_searched;
+}
+
+/* Divides the reports of the closing. Identities that are no validators belong to attackers. */
+static void take_reports(struct worst_case *worst, const struct closing_view *closing)
+{
+	const struct outside *outside = worst->outside;
+	assert(closing->n <= outside->n_participants);
+	worst->n_honest = worst->n_attackers = 0;
+	for (uint32_t i = 0; i < closing->n; i++) {
+		worst->values[i] = closing->values[i];
+		if (closing->nodes[i] >= outside->n_validators || outside_attacks(outside, closing->nodes[i])) {
+			worst->sent[worst->n_attackers] = closing->values[i];
+			worst->places[worst->n_attackers++] = i;
+		} else {
+			worst->honest[worst->n_honest++] = closing->values[i];
+		}
+	}
+	worst->replica = outside_replica(outside, outside_client(outside, (uint32_t)closing->item));
+	worst->given = application_scoring(worst->replica, closing->item);
+	worst->given.n = closing->n;
+	worst->given.predictions = worst->values;
+	worst->given.confidence = closing->confidence;
+	worst->given.nodes = closing->nodes;
+	worst->given.state = closing->learned;
+}
+
+/* The decision if the attackers send these values; NaN: there is none, or a script has failed. */
+static double decide(void *context, const double *values)
+{
+	struct worst_case *worst = context;
+	for (uint32_t i = 0; i < worst->n_attackers; i++) {
+		double *value = &worst->values[worst->places[i]];
+		*value = values[i];
+		if (worst->app->legal != NULL) {
+			worst->app->legal(worst->outside->settings, value);
+		}
+	}
+	if (worst->application->rules != NULL) {
+		application_scoring(worst->replica, worst->given.item); /* resets the contexts */
+	}
+	worst->trial.has_failed = false;
+	const struct item_outcome outcome = closing_decide(
+		worst->application, &worst->given, worst->given.confidence, &worst->room);
+	return outcome.decided && !worst->trial.has_failed ? outcome.value : real_nan();
+}
+
+static double decide_alike(struct worst_case *worst, double value)
+{
+	for (uint32_t i = 0; i < worst->n_attackers; i++) {
+		worst->sent[i] = value;
+	}
+	return decide(worst, worst->sent);
+}
+
+/* NaN: an extreme value leaves the item undecided, which only a user's rule does. */
+static double monotone_error(struct worst_case *worst, double truth)
+{
+	double error = 0;
+	for (int sign = -1; sign <= 1; sign += 2) {
+		const double decision = decide_alike(worst, sign * EXTREME);
+		if (!(fabs(decision) <= UNLIMITED)) {
+			return fabs(decision) * INFINITY;
+		}
+		error = fmax(error, fabs(decision - truth));
+	}
+	return error;
+}
+
+/* All attackers try each label together. The statuses 0 and 1 count as numbers, as in `mae`. */
+static double label_error(struct worst_case *worst, double truth)
+{
+	const uint32_t n_classes = items_n_classes(worst->app);
+	if (n_classes == 0) {
+		return fmax(fabs(decide_alike(worst, 0) - truth), fabs(decide_alike(worst, 1) - truth));
+	}
+	for (uint32_t label = 0; label < n_classes; label++) {
+		if (fabs(decide_alike(worst, label) - truth) > 0) {
+			return 1;
+		}
+	}
+	return 0;
+}
+
+static double searched_error(struct worst_case *worst, double truth)
+{
+	worst->has_searched = true;
+	decide(worst, worst->sent);
+	worst->trial.steps_max = STEPS_FACTOR * worst->trial.most_steps + STEPS_MORE;
+	if (items_n_classes(worst->app) > 0 || worst->app->statuses != NULL) {
+		return label_error(worst, truth);
+	}
+	return worst_search(&(struct worst_problem){decide, worst, worst->honest, worst->sent, worst->n_honest,
+		worst->n_attackers, truth, random_stream_make(worst->outside->seed, RANDOM_ANALYSIS, worst->given.item)});
+}
+
+void worst_case_judge(struct worst_case *worst, const struct closing_view *closing)
+{
+	assert(closing->item < worst->n_items);
+	struct worst_item *item = &worst->items[closing->item];
+	const double measured = fabs(closing->outcome.value - item->truth);
+	if (!closing->outcome.decided || isnan(measured)) {
+		return;
+	}
+	item->error = items_n_classes(worst->app) > 0 ? measured > 0 : measured;
+	take_reports(worst, closing);
+	if (worst->n_attackers == 0) {
+		return;
+	}
+	worst->trial = (struct script_trial){.steps_max = SCRIPT_STEPS_MAX};
+	script_try(&worst->trial);
+	double error = worst->is_monotone ? monotone_error(worst, item->truth) : real_nan();
+	if (isnan(error)) {
+		take_reports(worst, closing);
+		error = searched_error(worst, item->truth);
+	}
+	script_try(NULL);
+	item->error = fmax(item->error, error);
+}

@@ -1,0 +1,23 @@
+/* Searches for the values with which attackers move a decision on single numbers furthest from the truth. The defence is only
+ * called, so the result is an error that attackers reach, and other values may cause more. docs/reference/worst-case-rules.md
+ * describes the steps. */
+#ifndef WORKLOADS_ITEMS_WORST_SEARCH_H
+#define WORKLOADS_ITEMS_WORST_SEARCH_H
+
+#include "sim/random.h"
+
+struct worst_problem {
+	/* The decision if the attackers send these finite values; NaN: the item stays undecided. */
+	double (*decide)(void *context, const double *values);
+	void *context;
+	const double *honest, *sent; /* the values of the other senders, and those of the attackers */
+	uint32_t n_honest, n_attackers;
+	double truth;
+	struct random_stream random;
+};
+
+/* The largest error found, which is infinite if it has no limit; 0: no value gives a decision. There must be an attacker.
+ * Three attackers take fewer than 10,000 decisions, and each further one up to the 32nd fewer than 3,200 more. */
+double worst_search(const struct worst_problem *problem);
+
+#endif
