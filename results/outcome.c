@@ -49,7 +49,7 @@ struct outcome_columns outcome_columns_of(const struct table_schema *schema)
 	static const char *const names[OUTCOME_NUMBERS] = {"items", "unanswered", "undecided", "overdue",
 		"throughput_per_s", "latency_mean_s", "warmup_s", "latency_max_s", "outage_max_s", "outage_from_s",
 		"recovered_s", "ties", "rounds", "unfinished", "surely_unfinished", "training_diverged", "unfinished_from_s",
-		"unserved_rate", "closed_empty", "drawn_attacker_led"};
+		"unserved_rate", "closed_empty", "drawn_attacker_led", "worst_exact"};
 	const int verdict = schema_find(schema, "verdict");
 	struct outcome_columns columns = {.schema = schema,
 		.cause = if_result(schema_find_text(schema, "unfinished_cause"), verdict),
@@ -103,6 +103,9 @@ struct run_outcome outcome_of_row(const struct outcome_columns *columns, const s
 			run.unanswered < run.items;
 	}
 	run.attacker_led = numbers[OUTCOME_LED];
+	if (!isnan(numbers[OUTCOME_WORST_EXACT])) {
+		run.worst = numbers[OUTCOME_WORST_EXACT] == 1 ? WORST_EXACT : WORST_AT_LEAST;
+	}
 	/* The summary of older shards has the new columns, but no values in them. */
 	if (columns->cause < 0 || (columns->numbers[OUTCOME_UNFINISHED] >= 0 && isnan(numbers[OUTCOME_UNFINISHED]))) {
 		older_outcome(&run, numbers);
@@ -171,6 +174,14 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 		gaps |= 1U << GAP_OF_VALUES;
 	}
 	return gaps;
+}
+
+enum worst_case_kind outcome_worst(const struct run_outcome *run, const char *kpi, double value)
+{
+	if (run->worst == WORST_NONE || isnan(value) || !words_have("mae_worst corruption_rate_worst", kpi)) {
+		return WORST_NONE;
+	}
+	return isinf(value) ? WORST_UNBOUNDED : run->worst;
 }
 
 bool kpi_lacks_evidence(const char *kpi)

@@ -110,6 +110,9 @@ static void examine(
 	if (flatters && (gaps & -gaps) == 1U << GAP_OF_DIVERGENCE) {
 		snprintf(out, size, "Runs%s diverged, so their `%s` can only count as worse than that of a sound training.",
 			whose, column->name);
+	} else if (flatters && (gaps & 1U << GAP_OF_SEARCH) != 0) {
+		snprintf(out, size, "The search shows that `%s`%s is at least this large, and never that it is small.",
+			column->name, whose);
 	} else if (flatters && (gaps & cell->doubts) != 0) {
 		snprintf(out, size,
 			kpi_lacks_evidence(column->name) ? "Runs%s %s, which is no evidence for `%s`%s."

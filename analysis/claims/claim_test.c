@@ -118,12 +118,15 @@ static bool differ_alike(const struct side *side)
 	return alike || (test->cell->constant && (test->other == NULL || test->other->constant));
 }
 
-/* Diverged losses are too far apart for a t-test. An infinite mean exceeds any bound, and otherwise a sign test decides. */
+/* Diverged losses and unbounded errors are too far apart for a t-test. An infinite mean exceeds any bound, and otherwise a sign test decides. */
 static bool divergence_shows(const struct side *side, double direction, double alpha)
 {
 	const struct claim_test *test = side->test;
 	const unsigned gaps = test->cell->gaps | (test->other != NULL ? test->other->gaps : 0);
-	if ((gaps & 1U << GAP_OF_DIVERGENCE) == 0 || (test->pivot->meaning.traits & KPI_OVERFLOWS) == 0) {
+	const bool has_diverged = (gaps & 1U << GAP_OF_DIVERGENCE) != 0 &&
+		(test->pivot->meaning.traits & KPI_OVERFLOWS) != 0;
+	if (!has_diverged && test->cell->worst != WORST_UNBOUNDED &&
+		(test->other == NULL || test->other->worst != WORST_UNBOUNDED)) {
 		return false;
 	}
 	double sum = 0;

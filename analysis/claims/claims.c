@@ -31,6 +31,7 @@ struct trial {
 	struct claim_finding worst;
 	char shares[200];                    /* sentences on the answered and decided items of the worst setting */
 	size_t n_runs, n_breaking, n_fewest; /* runs or pairs: of all settings, and of the random setting with the fewest */
+	enum worst_case_kind kinds[2];       /* of the two means of the worst setting */
 	size_t n_direct;                     /* settings that needed no test */
 };
 
@@ -216,6 +217,7 @@ static void keep_numbers(struct trial *trial, const struct claim_test *test)
 	struct claim *claim = trial->claim;
 	claim->result = trial->worst.result;
 	claim->mean = test->cell->shown;
+	trial->kinds[0] = test->cell->worst;
 	pivot_name(&trial->own, varying_keys(&trial->own), test->cell->row, claim->setting, sizeof(claim->setting));
 	const bool has_other = test->other != NULL && test->other->row != SIZE_MAX;
 	cells_say_shares(&trial->own, test->cell, has_other ? test->other : NULL, trial->form.over_answered, trial->shares,
@@ -224,6 +226,7 @@ static void keep_numbers(struct trial *trial, const struct claim_test *test)
 		return;
 	}
 	claim->other = test->other->shown;
+	trial->kinds[1] = test->other->worst;
 	claim->ratio = trial->worst.ratio.n > 0 ? trial->worst.ratio : NO_ESTIMATE;
 	claim->difference = cell_difference(test->other, test->cell);
 	if (trial->worst.trials.n > 0) {
@@ -270,18 +273,36 @@ static void test_settings(struct trial *trial, size_t n_claims)
 	free(tests);
 }
 
+/* Says the mean of the claim's own side (0) or of the other one (1). The last number has the unit. */
+static void say_mean(const struct trial *trial, size_t side, const struct quantity *quantity)
+{
+	struct claim *claim = trial->claim;
+	char digits[32];
+	if (trial->kinds[side] == WORST_UNBOUNDED) {
+		SAY(claim, UNBOUNDED_WORD);
+		return;
+	}
+	SAY(claim, "%s%s", trial->kinds[side] == WORST_AT_LEAST ? "at least " : "",
+		digits_words((side == 0 ? claim->mean.mean : claim->other.mean) * quantity->scale, digits));
+	if (quantity->unit[0] != '\0' && (side == 1 || trial->than.n == 0 || trial->kinds[1] == WORST_UNBOUNDED)) {
+		SAY(claim, " %s", quantity->unit);
+	}
+}
+
 static void say_means(const struct trial *trial, const char *counted)
 {
 	struct claim *claim = trial->claim;
-	const struct quantity quantity = quantity_describe(
-		trial->own.column, fmax(fabs(claim->mean.mean), fabs(claim->other.mean)));
+	const struct quantity quantity = quantity_describe(trial->own.column,
+		fmax(trial->kinds[0] == WORST_UNBOUNDED ? 0 : fabs(claim->mean.mean),
+			trial->kinds[1] == WORST_UNBOUNDED ? 0 : fabs(claim->other.mean)));
 	const struct interval *interval = trial->than.n > 0 ? &claim->difference : &claim->mean;
 	char a[32], b[32];
-	SAY(claim, "%s %s", quantity.name, digits_words(claim->mean.mean * quantity.scale, a));
+	SAY(claim, "%s ", quantity.name);
+	say_mean(trial, 0, &quantity);
 	if (trial->than.n > 0) {
-		SAY(claim, " against %s", digits_words(claim->other.mean * quantity.scale, a));
+		SAY(claim, " against ");
+		say_mean(trial, 1, &quantity);
 	}
-	SAY(claim, "%s%s", quantity.unit[0] != '\0' ? " " : "", quantity.unit);
 	const bool is_reversed = claim->ratio.mean > 0 && claim->ratio.mean < 1;
 	const struct interval ratio = is_reversed
 		? (struct interval){claim->ratio.n, 1 / claim->ratio.mean, 1 / claim->ratio.high,
@@ -413,7 +434,8 @@ static void say_caveats(const struct trial *trial)
 	struct pivot pivot;
 	pivot_open(&pivot, &(struct pivot_request){trial->frame, both, ALL_KEYS, .kpi = trial->form.that.name});
 	const unsigned said = trial->worst.objection[0] != '\0' ? CAVEATS_WITHOUT_GAPS : 0;
-	pivot_caveats(&pivot, said | CAVEATS_BRIEF | CAVEATS_OF_VALUES | CAVEATS_OF_RUNS | CAVEATS_IN_PRINT,
+	pivot_caveats(&pivot,
+		said | CAVEATS_UNMARKED | CAVEATS_BRIEF | CAVEATS_OF_VALUES | CAVEATS_OF_RUNS | CAVEATS_IN_PRINT,
 		trial->claim->numbers, sizeof(trial->claim->numbers));
 	pivot_close(&pivot);
 	if (study_setting(trial->frame, "skipped_points")[0] != '\0' && trial->claim->result == CLAIM_SUPPORTED) {

@@ -308,6 +308,9 @@ static void print_kpis(const struct effect *effect)
 		n_shown += differs && kpis->kpis[i]->shown.heading != NULL;
 		n_all += differs;
 	}
+	if (kpi_find(kpis, "worst_exact") >= 0 && strncmp(effect->name, "attacks.", 8) == 0) {
+		fprintf(effect->out, "For the worst errors, the validators of %s remain attackers without it.\n", effect->name);
+	}
 	if (n_all == 0) {
 		fprintf(effect->out, "no effect: every KPI is identical in every pair\n");
 		return;
@@ -334,7 +337,7 @@ static void print_kpis(const struct effect *effect)
 	text_table_print(&table, text_screen_width(TEXT_WIDTH), effect->out);
 	for (size_t i = 0; i < kpis->n; i++) {
 		if ((kpis->kpis[i]->shown.heading != NULL || n_shown == 0) && measure(effect, kpis->kpis[i])) {
-			print_caveats(effect, kpis->kpis[i]->name, CAVEATS_OF_VALUES);
+			print_caveats(effect, kpis->kpis[i]->name, CAVEATS_OF_VALUES | CAVEATS_UNMARKED);
 		}
 	}
 	print_names(effect, "identical in every pair:", true, false);

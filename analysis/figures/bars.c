@@ -131,12 +131,13 @@ void bars_measure(struct bars *bars)
 	for (size_t x = 0; x < axes[AXIS_X].n; x++) {
 		for (size_t colour = 0; colour < axes[AXIS_COLOUR].n; colour++) {
 			for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
-				const struct interval interval = drawn_ends(bar_at(bars, x, colour, tint));
+				const struct estimate bar = bar_at(bars, x, colour, tint);
+				const struct interval interval = drawn_ends(bar);
 				if (interval.n == 0) {
 					continue;
 				}
 				bars->n_bars++;
-				size_t written = number_length(interval.mean);
+				size_t written = number_length(interval.mean) + (bar.troubles.worst == WORST_AT_LEAST);
 				bars->widest = written > bars->widest ? written : bars->widest;
 				bars->largest = fmax(bars->largest, fmax(interval.mean, interval.high));
 				/* If no mean is below 0, intervals are cut at 0. */
@@ -146,20 +147,70 @@ void bars_measure(struct bars *bars)
 	}
 }
 
-static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size_t colour, size_t tint, size_t *n)
+static double middle_of(const struct bars *bars, size_t x, size_t colour, size_t tint)
+{
+	const double width = GROUP_WIDTH / (double)n_in_group(bars);
+	return (double)x - GROUP_WIDTH / 2 + width * ((double)(colour * bars->layout->axes[AXIS_TINT].n + tint) + 0.5);
+}
+
+/* An unbounded error has an arrow in place of its bar. */
+static void mark_worst_cases(struct plot *plot, const struct bars *bars, bool lying)
 {
 	const struct axis *axes = bars->layout->axes;
+	for (size_t i = 0; i < axes[AXIS_X].n * n_in_group(bars); i++) {
+		const size_t x = i / n_in_group(bars), colour = i % n_in_group(bars) / axes[AXIS_TINT].n,
+					 tint = i % axes[AXIS_TINT].n;
+		if (bar_at(bars, x, colour, tint).troubles.worst != WORST_UNBOUNDED) {
+			continue;
+		}
+		const double at = middle_of(bars, x, colour, tint),
+					 end = 1 - 11 / (lying ? plot->panel_width : plot->page.panel_pt);
+		const size_t style = plot_style(
+			axes[AXIS_COLOUR].n_factors == 0 ? layout_x_colour(bars->layout, x) : axes[AXIS_COLOUR].styles[colour]);
+		fprintf(plot->script,
+			lying ? "at = row(%.10g)\nset arrow from graph 0, first at to graph %.4f, first at"
+				  : "at = %.10g\nset arrow from first at, graph 0 to first at, graph %.4f",
+			at, end);
+		fprintf(
+			plot->script, " head filled size screen %.5f, 25 fixed lw 2 lc rgb colour(%zu)\n", 5 / plot->width, style);
+		fprintf(plot->script,
+			lying ? "set label '" UNBOUNDED_MARK "' at graph %.4f, first at center tc rgb grey_dark font font_text\n"
+				  : "set label '" UNBOUNDED_MARK "' at first at, graph %.4f center tc rgb grey_dark font font_text\n",
+			(end + 1) / 2);
+	}
+}
+
+static bool has_found_errors(const struct bars *bars)
+{
+	bool has = false;
+	for (size_t i = 0; i < bars->kpi->pivot.n; i++) {
+		has |= bars->kpi->pivot.cells[i].worst == WORST_AT_LEAST;
+	}
+	return has;
+}
+
+/* The part of gnuplot's expression that precedes the number of a bar. */
+static const char *number_prefix(const struct bars *bars)
+{
+	return has_found_errors(bars) ? "($12 > 0 ? '" AT_LEAST_MARK "' : '')." : "";
+}
+
+static void write_bar(struct plot *plot, const struct bars *bars, size_t x, size_t colour, size_t tint, size_t *n)
+{
 	const struct estimate bar = bar_at(bars, x, colour, tint);
 	if (bar.y.n == 0) {
 		return;
 	}
-	size_t n_within = axes[AXIS_COLOUR].n * axes[AXIS_TINT].n;
-	double width = GROUP_WIDTH / (double)n_within;
-	double middle = (double)x - GROUP_WIDTH / 2 + width * ((double)(colour * axes[AXIS_TINT].n + tint) + 0.5);
-	fprintf(plot->data, "%.10g", middle);
+	fprintf(plot->data, "%.10g", middle_of(bars, x, colour, tint));
 	interval_write(&bar.y, plot->data);
 	fprintf(plot->data, " %.10g %.10g", drawn_ends(bar).low, drawn_ends(bar).high);
-	troubles_write(&bar.troubles, plot->data);
+	if (has_found_errors(bars)) {
+		const struct troubles *troubles = &bar.troubles;
+		fprintf(plot->data, " %zu %zu %zu %zu %d\n", troubles->n_unsafe, troubles->n_stalled, troubles->n_overloaded,
+			troubles->n_unfinished, troubles->worst == WORST_AT_LEAST);
+	} else {
+		troubles_write(&bar.troubles, plot->data);
+	}
 	(*n)++;
 }
 
@@ -195,14 +246,14 @@ static void draw_standing(struct plot *plot, const struct bars *bars, const stru
 	}
 	if (!own->empty) { /* gnuplot 5.4 crashes if no label has a place */
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using 1:(end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(%stroubled($8+$9+$10+$11)) with labels %s tc rgb grey_dark font font_note",
-			block, step_pt(bars, plot) >= NOTE_HEIGHT_PT ? "shown($2)." : "",
+			", \\\n\t'' index %zu using 1:(end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(%s%stroubled($8+$9+$10+$11)) with labels %s tc rgb grey_dark font font_note",
+			block, number_prefix(bars), step_pt(bars, plot) >= NOTE_HEIGHT_PT ? "shown($2)." : "",
 			numbers_touch(bars, plot) ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
 	}
 }
 
 /* The names tell the bars apart, so that they need no hatching. */
-static void draw_lying(struct plot *plot, const struct bar_block *own)
+static void draw_lying(struct plot *plot, const struct bars *bars, const struct bar_block *own)
 {
 	const size_t block = own->block;
 	fprintf(plot->script,
@@ -217,9 +268,9 @@ static void draw_lying(struct plot *plot, const struct bar_block *own)
 	}
 	if (!own->empty) {
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using (end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(row($1)):(shown($2).troubled($8+$9+$10+$11)) "
+			", \\\n\t'' index %zu using (end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(row($1)):(%sshown($2).troubled($8+$9+$10+$11)) "
 			"with labels left offset 0.5, 0 tc rgb grey_dark font font_note",
-			block);
+			block, number_prefix(bars));
 	}
 }
 
@@ -272,14 +323,16 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 	const bool by_x = axes[AXIS_COLOUR].n_factors == 0, lying = plot->page.x == NULL;
 	size_t n_colours = by_x ? axes[AXIS_X].n : axes[AXIS_COLOUR].n;
 	(lying ? begin_lying : begin_standing)(plot, bars, &panel);
+	mark_worst_cases(plot, bars, lying);
 	const char *comma = "plot ";
 	for (size_t c = 0; c < n_colours; c++) {
 		for (size_t tint = 0; tint < axes[AXIS_TINT].n; tint++) {
 			char comment[512];
 			snprintf(comment, sizeof(comment),
-				"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS,
+				"%s: %s %s %s: x, mean, low, high, replications, drawn low, drawn high, " TROUBLES_COLUMNS "%s",
 				bars->kpi->quantity.axis, axes[AXIS_PANEL].names[bars->panel],
-				by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint]);
+				by_x ? axes[AXIS_X].names[c] : axes[AXIS_COLOUR].names[c], axes[AXIS_TINT].names[tint],
+				has_found_errors(bars) ? ", at least" : "");
 			size_t block = plot_block(plot, comment), n = 0;
 			for (size_t x = by_x ? c : 0; x < (by_x ? c + 1 : axes[AXIS_X].n); x++) {
 				write_bar(plot, bars, x, by_x ? 0 : c, tint, &n);
@@ -296,7 +349,7 @@ void bars_draw(struct plot *plot, const struct bars *bars, struct panel panel)
 			fputs(comma, plot->script);
 			comma = ", \\\n\t";
 			if (lying) {
-				draw_lying(plot, &own);
+				draw_lying(plot, bars, &own);
 			} else {
 				draw_standing(plot, bars, &own);
 			}

@@ -322,6 +322,7 @@ static void fill_legend(const struct boxes *boxes, struct page *page, char *capt
 		size_t n_values = 0;
 		for (size_t k = 0; k < axes[AXIS_PANEL].n * axes[AXIS_X].n; k++) {
 			n_values += box_values(boxes->kpi, k / axes[AXIS_X].n, i, k % axes[AXIS_X].n, scratch);
+			n_values += box_cell(boxes->kpi, k / axes[AXIS_X].n, i, k % axes[AXIS_X].n)->worst == WORST_UNBOUNDED;
 		}
 		if (n_values == 0) {
 			const char *lead = boxes->honest != NULL ? " There is only a line for " : " There is no value for ";
@@ -353,6 +354,13 @@ static enum figure_outcome boxes_draw(
 	struct boxes *boxes, struct figure_job *job, double *scratch, struct results_error *error)
 {
 	const struct axis *axes = boxes->layout.axes, *x = &axes[AXIS_X], *panels = &axes[AXIS_PANEL];
+	for (size_t i = 0; i < boxes->kpi->pivot.n && boxes->least > boxes->largest; i++) {
+		if (boxes->kpi->pivot.cells[i].worst == WORST_UNBOUNDED) { /* no other value needs the axis */
+			boxes->least = 0;
+			boxes->largest = 1;
+			boxes->log_y = false;
+		}
+	}
 	if (boxes->least > boxes->largest) {
 		return job_refuse(error, "no replication has a value in all averaged settings: select one with --where");
 	}

@@ -289,6 +289,9 @@ static void find_range(struct curves *curves, struct reach *reach, const struct 
 	for (size_t i = 0; i < curve->n; i++) {
 		const struct interval *y = &curve->points[i].y;
 		if (y->n == 0) {
+			if (curve->points[i].troubles.worst == WORST_UNBOUNDED) {
+				replications_add(&curves->replications, curves->layout.replications.most);
+			}
 			continue;
 		}
 		double expected = curve->points[i].expected;

@@ -91,6 +91,9 @@ struct shown_kpi *job_kpi(const struct figure_job *job, const char *name)
 	for (size_t row = 0; row < job->frame->n_rows; row++) {
 		largest = isfinite(kpi->values[row]) ? fmax(largest, fabs(kpi->values[row])) : largest;
 	}
+	for (size_t row = 0; row < job->frame->n_rows && largest < 0; row++) {
+		largest = outcome_worst(&job->frame->outcomes[row], name, kpi->values[row]) == WORST_UNBOUNDED ? 1 : -1;
+	}
 	if (largest < 0) {
 		return NULL;
 	}

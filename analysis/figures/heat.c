@@ -22,7 +22,7 @@ static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubl
 	for (size_t group = 0; group < heat->layout.axes[AXIS_PANEL].n; group++) {
 		const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_PANEL] = group};
 		const struct pivot_cell *own = layout_cell(&heat->layout, &heat->kpi->pivot, place);
-		if ((isfinite(own->shown.mean) || own->gaps != 0) &&
+		if ((isfinite(own->shown.mean) || own->gaps != 0 || own->worst == WORST_UNBOUNDED) &&
 			(worst == NULL || cell_order_harm(heat->kpi->column, own, worst) > 0)) {
 			worst = own;
 		}
@@ -30,6 +30,18 @@ static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubl
 	}
 	*is_partial = worst != NULL && worst->gaps != 0;
 	return worst == NULL || isinf(worst->shown.mean) ? NAN : worst->shown.mean * heat->kpi->quantity.scale;
+}
+
+/* The worst of several groups is exact only if all are. */
+static enum worst_case_kind kind_at(const struct heat *heat, size_t x, size_t y)
+{
+	enum worst_case_kind kind = WORST_NONE;
+	for (size_t group = 0; group < heat->layout.axes[AXIS_PANEL].n; group++) {
+		const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_PANEL] = group};
+		const enum worst_case_kind own = layout_cell(&heat->layout, &heat->kpi->pivot, place)->worst;
+		kind = own > kind ? own : kind;
+	}
+	return kind;
 }
 
 /* The key with the most values among those without an axis. */
@@ -102,7 +114,7 @@ static void draw_grey(struct plot *plot, const struct heat *heat, size_t x, size
 		"set object rectangle center first %zu, %zu size first 0.97, 0.93 front fc rgb '#d0d0d0' fs solid 1 noborder\n",
 		x, y);
 	if (!isnan(value)) {
-		fputs("set label '", plot->script);
+		fprintf(plot->script, "set label '%s", kind_at(heat, x, y) == WORST_AT_LEAST ? AT_LEAST_MARK : "");
 		write_number(heat, value, plot->script);
 		fprintf(plot->script, TROUBLE_MARK "' at first %zu, first %zu center front font font_text\n", x, y);
 	}
@@ -116,14 +128,21 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 	snprintf(
 		comment, sizeof(comment), "%s: x, y, worst mean, colour of its number, the number", heat->kpi->quantity.axis);
 	size_t block = plot_block(plot, comment);
+	const double top = heat->high > heat->low ? heat->high : heat->low + 1;
 	for (size_t j = 0; j < y->n; j++) {
 		for (size_t i = 0; i < x->n; i++) {
 			bool troubled, is_partial;
 			double value = worst_at(heat, i, j, &troubled, &is_partial);
 			double part = heat->high > heat->low ? (value - heat->low) / (heat->high - heat->low) : 0;
 			bool dark = !is_partial && (heat->low_is_worse ? part : 1 - part) < .55;
+			if (kind_at(heat, i, j) == WORST_UNBOUNDED) {
+				fprintf(plot->data, "%zu %zu %.10g %d " UNBOUNDED_MARK "%s\n", i, j, top, 0xffffff,
+					troubled ? TROUBLE_MARK : "");
+				continue;
+			}
 			if (!isnan(value)) {
-				fprintf(plot->data, "%zu %zu %.10g %d ", i, j, value, dark ? 0xffffff : 0x202020);
+				fprintf(plot->data, "%zu %zu %.10g %d %s", i, j, value, dark ? 0xffffff : 0x202020,
+					kind_at(heat, i, j) == WORST_AT_LEAST ? AT_LEAST_MARK : "");
 				write_number(heat, value, plot->data);
 				fprintf(plot->data, "%s\n", troubled ? TROUBLE_MARK : "");
 			} else if (troubled) {
@@ -135,7 +154,6 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 			}
 		}
 	}
-	const double top = heat->high > heat->low ? heat->high : heat->low + 1;
 	fprintf(plot->script, "unset grid\nset border 0\nset xtics scale 0\nset cbrange [%.10g:%.10g]\nset palette %s\n",
 		heat->low, top, heat->low_is_worse ? "positive" : "negative");
 	fprintf(plot->script,
@@ -159,6 +177,7 @@ static void find_range(struct heat *heat)
 {
 	heat->low = heat->least = INFINITY;
 	heat->high = -INFINITY;
+	bool has_unbounded = false;
 	for (size_t j = 0; j < heat->layout.axes[AXIS_COLOUR].n; j++) {
 		for (size_t i = 0; i < heat->layout.axes[AXIS_X].n; i++) {
 			bool troubled, is_partial;
@@ -166,7 +185,11 @@ static void find_range(struct heat *heat)
 			heat->least = value != 0 ? fmin(heat->least, fabs(value)) : heat->least;
 			heat->low = fmin(heat->low, value);
 			heat->high = fmax(heat->high, value);
+			has_unbounded |= kind_at(heat, i, j) == WORST_UNBOUNDED;
 		}
+	}
+	if (has_unbounded && isinf(heat->low)) {
+		heat->low = heat->high = 0;
 	}
 }
 

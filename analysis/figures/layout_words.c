@@ -135,7 +135,7 @@ static void describe_part(
 	text_append(name, sizeof(name), "%s%s", kind[0] != '\0' ? " " : "", noun);
 	const char *all = strstr(out, "The runs have a") != NULL ? "The runs also" : "The runs";
 	text_append(out, size, " %s have %s %s%s.", part->in_all ? all : "Some runs",
-		strchr("aeio", name[0]) != NULL ? "an" : "a", name, details);
+		strchr("aeio", name[0]) != NULL || strncmp(name, "honest", 6) == 0 ? "an" : "a", name, details);
 }
 
 static void describe_parts(const struct layout *layout, const char *noun, char *out, size_t size)

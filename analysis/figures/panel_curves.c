@@ -311,7 +311,7 @@ static void write_curve(const struct own_panel *panel, size_t curve_i, struct pl
 		interval_write(&spot->y, plot->data);
 		fprintf(plot->data, " %.10g %.10g %.10g %g", spot->x.low, spot->x.high, x, .6 + growth * (double)n_markers);
 		troubles_write(&spot->troubles, plot->data);
-		if (spot->y.n > 0 && !layout_shows_troubles(&panel->layout)) {
+		if ((spot->y.n > 0 && !layout_shows_troubles(&panel->layout)) || spot->troubles.worst == WORST_UNBOUNDED) {
 			troubles_mark(&spot->troubles, x, spot->y.mean, curve->style, plot, &panel->axes);
 		}
 	}

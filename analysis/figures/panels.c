@@ -225,7 +225,8 @@ static struct estimate difference_at(const struct own_panel *panel, const size_t
 		layout_cell(&panel->layout, pivot, base), layout_cell(&panel->layout, pivot, place));
 	const struct troubles a = estimate_at(kpi, base).troubles, b = estimate_at(kpi, place).troubles;
 	const double scale = kpi->quantity.scale;
-	return (struct estimate){{y.n, y.mean * scale, y.low * scale, y.high * scale},
+	const bool is_finite = a.worst != WORST_UNBOUNDED && b.worst != WORST_UNBOUNDED;
+	return (struct estimate){{is_finite ? y.n : 0, y.mean * scale, y.low * scale, y.high * scale},
 		.troubles = {a.n_unsafe + b.n_unsafe, a.n_stalled + b.n_stalled, a.n_overloaded + b.n_overloaded,
 			a.n_unfinished + b.n_unfinished}};
 }
@@ -264,7 +265,7 @@ static bool needs_logarithm(const struct own_panel *panel)
 	const struct pivot *pivot = &panel->kpis[0]->pivot;
 	for (size_t i = 0; i < pivot->n; i++) {
 		low = fmin(low, pivot->cells[i].shown.mean);
-		high = fmax(high, pivot->cells[i].shown.mean);
+		high = pivot->cells[i].worst == WORST_UNBOUNDED ? high : fmax(high, pivot->cells[i].shown.mean);
 	}
 	return !panel->kpis[0]->quantity.share && low > ROUNDING_ERROR && high > LINEAR_RATIO_MAX * low;
 }
@@ -350,12 +351,17 @@ static bool set_axes(struct own_panel *panel, struct results_error *error)
 			widen(&x, &spot->x, log_x);
 			widen(&y, &spot->y, log_y);
 			whole = whole && floor(spot->x.mean) == spot->x.mean;
+		} else if (spot->troubles.worst == WORST_UNBOUNDED && spot->x.n > 0) {
+			widen(&x, &spot->x, log_x);
 		}
 	}
 	if (!(x.low <= x.high)) {
 		job_refuse(error,
 			panel->hides_zeros ? "a logarithmic axis needs values above 0" : "no point has a value of both x and y");
 		return false;
+	}
+	if (y.low > y.high) { /* all errors are unbounded */
+		y = (struct figure_range){log_y ? .1 : 0, 1, ""};
 	}
 	panel->unbound = panel->stated->bound[0] != '\0' ? read_bound(panel, &x, &y) : NULL;
 	x.low = panel->x_is_kpi && !log_x ? fmin(0, x.low) : x.low;

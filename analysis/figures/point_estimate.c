@@ -23,8 +23,10 @@ void layout_show(struct layout *layout, struct shown_kpi *kpi)
 		layout->unassigned[f] &= (kpi->pivot.combined >> f & 1) != 0;
 	}
 	for (size_t i = 0; i < kpi->pivot.n; i++) {
-		replications_add(&layout->replications, estimate_of(&kpi->pivot.cells[i], 1).y.n);
-		layout->replications.uneven |= kpi->pivot.cells[i].uneven;
+		const struct pivot_cell *cell = &kpi->pivot.cells[i];
+		replications_add(
+			&layout->replications, cell->worst == WORST_UNBOUNDED ? cell->shown.n : estimate_of(cell, 1).y.n);
+		layout->replications.uneven |= cell->uneven;
 	}
 }
 
@@ -83,7 +85,7 @@ struct estimate estimate_of(const struct pivot_cell *cell, double scale)
 	const struct run_counts *counts = &cell->counts;
 	struct estimate estimate = {.y = NO_ESTIMATE,
 		.troubles = {counts->n_ended[VERDICT_UNSAFE], counts->n_ended[VERDICT_STALLED], counts->n_overloaded,
-			counts->n_marked},
+			counts->n_marked, cell->worst},
 		.cut_short = cell->gaps != 0};
 	if (!isfinite(y->mean)) {
 		return estimate;
@@ -122,8 +124,21 @@ void troubles_write(const struct troubles *troubles, FILE *out)
 void troubles_mark(
 	const struct troubles *troubles, double x, double y, size_t style, struct plot *plot, const struct panel *panel)
 {
-	const bool inside = (plot->page.x != NULL || (x >= panel->x_min && x <= panel->x_max)) && y >= panel->y_min &&
-		y <= panel->y_max;
+	const bool has_x = plot->page.x != NULL || (x >= panel->x_min && x <= panel->x_max);
+	const bool inside = has_x && y >= panel->y_min && y <= panel->y_max;
+	if (has_x && troubles->worst == WORST_UNBOUNDED) {
+		/* Along numbers, all curves have the same x. */
+		const double lower_pt = plot->page.x != NULL ? 0 : 5 * (double)((style + 3) % 4);
+		fprintf(plot->script,
+			"set label '" UNBOUNDED_MARK
+			"' at first %.10g, graph 1 center offset screen 0, screen %.5f front tc rgb colour(%zu) font font_text\n",
+			x, -lower_pt / plot->height, style);
+	} else if (inside && troubles->worst == WORST_AT_LEAST) {
+		fprintf(plot->script,
+			"set label '" AT_LEAST_MARK
+			"' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",
+			x, y, -4.5 / plot->width, 4 / plot->height, style);
+	}
 	if (inside && troubles->n_unsafe + troubles->n_stalled + troubles->n_overloaded + troubles->n_unfinished > 0) {
 		fprintf(plot->script,
 			"set label '" TROUBLE_MARK

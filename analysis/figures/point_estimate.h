@@ -8,6 +8,7 @@
 #define FEW_RUNS 4 /* so many replications can be drawn one by one */
 #define TROUBLES_COLUMNS "unsafe runs, stalled runs, overloaded runs, unfinished runs"
 #define TROUBLE_MARK "†"
+#define UNBOUNDED_MARK "∞"
 
 /* The job that made it owns it (figure_job.h). */
 struct shown_kpi {
@@ -22,6 +23,7 @@ struct shown_kpi {
 
 struct troubles {
 	size_t n_unsafe, n_stalled, n_overloaded, n_unfinished;
+	enum worst_case_kind worst; /* it is marked in the same places */
 };
 
 /* A cell in the unit of its axis. */
@@ -52,7 +54,8 @@ struct estimate estimate_at(const struct shown_kpi *kpi, const size_t place[AXIS
 void interval_write(const struct interval *y, FILE *out);
 /* Ends the row with TROUBLES_COLUMNS. */
 void troubles_write(const struct troubles *troubles, FILE *out);
-/* Marks a point of the panel if it has such runs, in the colour of a line style. Call it before the command `plot` begins. */
+/* Marks a point of the panel if it has such runs, or a worst error that is not exact, in the colour of a line
+ * style. An unbounded one is marked at the top, whatever y is. Call it before the command `plot` begins. */
 void troubles_mark(
 	const struct troubles *troubles, double x, double y, size_t style, struct plot *plot, const struct panel *panel);
 

@@ -65,10 +65,13 @@ static size_t set_y(const struct scatter *scatter, unsigned asked, struct panel 
 	size_t n = 0;
 	for (size_t i = 0; i < scatter->grouping.n; i++) {
 		double y = scatter->grouping.groups[i].cell->estimate.mean;
-		low = fmin(low, y * scatter->quantity.scale);
-		high = fmax(high, y * scatter->quantity.scale);
+		if (scatter->grouping.groups[i].cell->worst != WORST_UNBOUNDED) {
+			low = fmin(low, y * scatter->quantity.scale);
+			high = fmax(high, y * scatter->quantity.scale);
+		}
 		n += !isnan(y);
 	}
+	low = low > high ? 0 : low;
 	panel->log_y = low > 0 && (asked == 0 ? high > LOGARITHMIC_FROM * low : (asked & FIGURE_Y) != 0);
 	panel->y_min = panel->log_y ? low : fmin(0, 1.05 * low);
 	panel->y_max = high > panel->y_min ? high + .05 * fabs(high) : panel->y_min + 1;

@@ -52,10 +52,21 @@ int cell_order_harm(const struct column *column, const struct pivot_cell *a, con
 	return column->more_is_better ? -order : order;
 }
 
+const char *worst_marked(enum worst_case_kind worst, const char *number, char *out, size_t size)
+{
+	const size_t n_mark = worst == WORST_AT_LEAST ? strlen(AT_LEAST_MARK) : 0;
+	number = worst == WORST_UNBOUNDED ? UNBOUNDED_WORD : number;
+	assert(n_mark + strlen(number) < size);
+	memmove(out + n_mark, number, strlen(number) + 1);
+	memcpy(out, AT_LEAST_MARK, n_mark);
+	return out;
+}
+
 const char *gap_words(unsigned gaps)
 {
 	static const char *const words[GAPS] = {"halted", "starved some clients", "were overloaded", "ended in a long wait",
-		"diverged", "reached a limit", "ended before an awaited event", "closed items without a value"};
+		"diverged", "reached a limit", "ended before an awaited event", "closed items without a value",
+		"may have larger errors than the search found"};
 	assert(gaps != 0);
 	assert(gaps < 1U << GAPS);
 	return words[__builtin_ctz(gaps)];

@@ -391,6 +391,16 @@ static struct judged_run judge_run(const struct pivot *pivot, const struct point
 	return judged;
 }
 
+/* A search may have missed a larger error, unless the value is the largest possible one. */
+static void judge_worst(const struct pivot *pivot, double value, struct judged_run *judged, struct pivot_cell *cell)
+{
+	const enum worst_case_kind worst = outcome_worst(judged->outcome, pivot_kpi(pivot), value);
+	if (worst == WORST_AT_LEAST && !(pivot->column->sort == SORT_SHARE && value == 1)) {
+		judged->doubts |= 1U << GAP_OF_SEARCH;
+	}
+	cell->worst = worst > cell->worst ? worst : cell->worst;
+}
+
 /* A share of the items can move by the share of the planned items that have no value. Other shares can be anything. */
 static double reach_of(const struct pivot *pivot, const struct run_outcome *run, unsigned gaps)
 {
@@ -444,7 +454,10 @@ static void add_point(struct pivot *pivot, const struct point *point, const doub
 	size_t n = 0;
 	for (size_t i = point->first; i < point->end; i++) {
 		const struct sorted_run *run = &pivot->runs->sorted[i];
-		const struct judged_run judged = judge_run(pivot, point, run);
+		struct judged_run judged = judge_run(pivot, point, run);
+		if (values != NULL && pivot->counted[run->row]) {
+			judge_worst(pivot, values[run->row], &judged, cell);
+		}
 		count_run(&cell->counts, point, &judged);
 		count_run(&pivot->counts, point, &judged);
 		cell->stops_sending |= (judged.gaps & GAPS_OF_SERVICE) != 0 && isnan(judged.outcome->left.unserved);

@@ -422,6 +422,38 @@ static void say_gaps(const struct caveats *caveats)
 	}
 }
 
+static size_t count_searched(const struct pivot *pivot, size_t cell, size_t unused)
+{
+	return pivot->cells[cell].worst == WORST_AT_LEAST;
+}
+
+/* Explains the marks of worst_marked or of a figure, or else names the cells that would have them. */
+static void say_worst(const struct caveats *caveats, bool has_marks)
+{
+	const struct pivot *pivot = caveats->pivot;
+	size_t n[WORST_UNBOUNDED + 1] = {0};
+	for (size_t i = 0; i < pivot->n; i++) {
+		n[pivot->cells[i].worst]++;
+	}
+	if (n[WORST_AT_LEAST] > 0 && has_marks) {
+		SAY(caveats, AT_LEAST_MARK " means at least, since the search may have missed worse attacks.");
+	} else if (n[WORST_AT_LEAST] > 0) {
+		SAY(caveats, "Attackers can do at least the harm that the search has found");
+		if (n[WORST_AT_LEAST] < pivot->n) {
+			add_places(caveats, count_searched, 0, false);
+		}
+		ADD(caveats, ".");
+	}
+	if (n[WORST_UNBOUNDED] > 0 && has_marks) {
+		SAY(caveats, "%s means that attackers can cause any error.",
+			caveats->in_figure ? "∞ (unbounded)" : "Unbounded");
+	}
+	if (n[WORST_EXACT] > 0) {
+		SAY(caveats, "The %sworst cases are exact for the simulated items.",
+			n[WORST_AT_LEAST] + n[WORST_UNBOUNDED] > 0 ? "other " : "");
+	}
+}
+
 static void say_followers(const struct caveats *caveats)
 {
 	size_t n = 0;
@@ -455,7 +487,7 @@ static void say_spread(const struct caveats *caveats)
 	const struct pivot *pivot = caveats->pivot;
 	size_t n_constant = 0, n_uneven = 0;
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
-		n_constant += cell->constant && !cell->identical && isnan(cell->shown.low);
+		n_constant += cell->constant && !cell->identical && isnan(cell->shown.low) && cell->worst != WORST_UNBOUNDED;
 		n_uneven += cell->uneven;
 	}
 	const bool is_sheet = frame_is_sheet(pivot->request.frame);
@@ -585,6 +617,9 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 		if (caveats.in_figure) { /* a figure may draw latencies from any table */
 			say_changed_answers(&caveats);
 		}
+	}
+	if ((parts & (CAVEATS_OF_VALUES | CAVEATS_OF_WORST)) != 0) {
+		say_worst(&caveats, (parts & CAVEATS_UNMARKED) == 0);
 	}
 	if ((parts & CAVEATS_OF_VALUES) != 0) {
 		if ((parts & CAVEATS_WITHOUT_GAPS) == 0) {

@@ -254,6 +254,15 @@ static void add_number(struct text_table *table, double value)
 	text_table_cell(table, text);
 }
 
+static void add_mean(struct text_table *table, const struct pivot_cell *cell)
+{
+	char text[32] = "-";
+	if (!isnan(cell->shown.mean)) {
+		snprintf(text, sizeof(text), "%.4g", cell->shown.mean);
+	}
+	text_table_cell(table, worst_marked(cell->worst, text, text, sizeof(text)));
+}
+
 /* An attack without the words and limits that all of them have: `adaptive, count: 2, reach: 12`. */
 static void add_attacks(struct text_table *table, const char *attacks)
 {
@@ -308,7 +317,7 @@ static void print_ranking(const struct worst *worst, const struct line *lines, s
 		} else {
 			add_attacks(&table, lines[i].attacks);
 		}
-		add_number(&table, lines[i].found.cell.shown.mean);
+		add_mean(&table, &lines[i].found.cell);
 		add_number(&table, lines[i].found.cell.shown.low);
 		add_number(&table, lines[i].found.cell.shown.high);
 		if (any_incomplete) {

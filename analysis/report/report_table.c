@@ -30,7 +30,8 @@ static bool read_column(
 	column->cells = memory_zeroed(points->n, sizeof(*column->cells));
 	for (size_t i = 0; i < points->n; i++) {
 		const struct pivot_cell *cell = &points->cells[i];
-		column->cells[i] = (struct pivot_cell){.counts = cell->counts, .shown = cell->shown, .kind = cell->kind};
+		column->cells[i] = (struct pivot_cell){
+			.counts = cell->counts, .shown = cell->shown, .kind = cell->kind, .worst = cell->worst};
 		largest = isfinite(cell->shown.mean) ? fmax(largest, fabs(cell->shown.mean)) : largest;
 	}
 	column->quantity = frame_quantity(points->request.frame, points->column, largest);
@@ -43,8 +44,11 @@ static void print_mean(FILE *out, const struct pivot_cell *cell, double scale)
 	const double mean = cell->shown.mean * scale, low = cell->shown.low * scale, high = cell->shown.high * scale;
 	const double half = (high - low) / 2;
 	const int decimals = half > 0 ? (int)fmax(0, 1 - floor(log10(half))) : 0; /* for two digits of the half-width */
+	fputs(cell->worst == WORST_AT_LEAST ? AT_LEAST_MARK : "", out);
 	if (cell->shown.n == 0) {
 		fputs("–", out);
+	} else if (cell->worst == WORST_UNBOUNDED) {
+		fputs(UNBOUNDED_WORD, out);
 	} else if (!(half > 0)) {
 		fprintf(out, "%.5g", mean);
 	} else if (cell->kind != INTERVAL_T) { /* the interval is not symmetric */

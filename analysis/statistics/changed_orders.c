@@ -43,7 +43,8 @@ static struct gap gap_of(const struct pivot *pivot, size_t first, size_t second)
 		gap.low = gap.high = gap.mean;
 	}
 	const bool is_tiny = fabs(difference.mean) < (pivot->column->sort == SORT_SHARE ? CLEAR_SHARE : ROUNDING);
-	const bool flatters = gaps_flatter(pivot, a->gaps, gap.mean > 0) || gaps_flatter(pivot, b->gaps, gap.mean < 0);
+	const bool flatters = gaps_flatter(pivot, a->gaps, gap.mean > 0) || gaps_flatter(pivot, b->gaps, gap.mean < 0) ||
+		(gap.mean > 0 ? a : b)->worst == WORST_AT_LEAST;
 	gap.is_clear = fabs(gap.mean) >= CLEAR_GAP && gap.low * gap.high > 0 && !is_tiny && !flatters;
 	return gap;
 }

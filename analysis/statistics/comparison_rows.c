@@ -163,7 +163,7 @@ void group_cells(struct grid *rows, const struct kpi_data *data, const struct gr
 	bool json = data->request->format == COMPARE_JSON;
 	grid_number(rows, CELL_COUNT, NAMED(data->request->full ? "runs" : "n", "n"), (double)n);
 	rows->blank = n == 0 && !json;
-	grid_interval(rows, data->binary ? "share" : "mean", &mean);
+	grid_mean(rows, data->binary ? "share" : "mean", &mean, group->cell->worst);
 	rows->blank = n == 0;
 	if (data->binary) {
 		grid_number(rows, CELL_COUNT, in_full(data, "of them", "count"), (double)spread.n_ones);

@@ -61,6 +61,9 @@ static const char *by_words(const struct kpi_data *data, const struct comparison
 {
 	const bool is_bound = data->column.sort == SORT_TIME &&
 		(comparison->a->cell->gaps | comparison->b->cell->gaps) != 0;
+	if (comparison->a->cell->worst == WORST_AT_LEAST || comparison->b->cell->worst == WORST_AT_LEAST) {
+		return ", by at least ";
+	}
 	return is_bound && (data->grouping.pivot.meaning.traits & KPI_OF_ANSWERS) == 0 ? ", by at least " : ", by ";
 }
 
@@ -91,8 +94,9 @@ static void print_means(const struct kpi_data *data, const struct comparison *co
 	const int digits = (int)fmax(fmax(3, apart), first < 15 ? first + 1 : 0);
 	const bool is_rate = strncmp(quantity.unit, "1/", 2) == 0;
 	for (size_t i = 0; i < 2; i++) {
-		fprintf(out, "%s%.*g%s%s", i == 0 ? " The means were " : " and ", digits, means[i] * quantity.scale,
-			quantity.unit[0] == '\0' || is_rate ? "" : " ", quantity.unit + is_rate);
+		const bool is_found = (i == 0 ? comparison->b : comparison->a)->cell->worst == WORST_AT_LEAST;
+		fprintf(out, "%s%s%.*g%s%s", i == 0 ? " The means were " : " and ", is_found ? "at least " : "", digits,
+			means[i] * quantity.scale, quantity.unit[0] == '\0' || is_rate ? "" : " ", quantity.unit + is_rate);
 	}
 	fputs(", respectively.", out);
 }
@@ -240,6 +244,23 @@ static void print_cut_short(
 	}
 }
 
+/* No test suits an infinite mean. A search cannot show that the other one is finite. */
+static void print_unbounded(
+	const struct kpi_data *data, const struct comparison *comparison, const char *first, const char *second, FILE *out)
+{
+	const struct pivot_cell *a = comparison->a->cell, *b = comparison->b->cell, *other = a->worst < b->worst ? a : b;
+	const struct quantity quantity = print_kpi_name(
+		data, comparison, isinf(other->shown.mean) ? 0 : other->shown.mean, out);
+	fprintf(out, " was unbounded with %s and ", other == b ? first : second);
+	if (other->worst != WORST_UNBOUNDED) {
+		fputs(other->worst == WORST_AT_LEAST ? "at least " : "", out);
+		print_difference(out, other->shown.mean, &quantity);
+		fputc(' ', out);
+	}
+	fprintf(out, "with %s.", other == b ? second : first);
+	end_line(data, comparison, first, second, out);
+}
+
 /* " (3 more without a value)", or "". */
 static const char *left_out(const struct comparison *comparison, char out[48])
 {
@@ -318,6 +339,8 @@ void comparisons_print_sentences(const struct comparisons *all, FILE *out)
 		grouping_level_words(&all->data->grouping, comparison->b->level, second);
 		if (group_has_survivors(all->data, comparison->a) || group_has_survivors(all->data, comparison->b)) {
 			print_never_reached(all->data, comparison, first, second, out);
+		} else if (comparison->a->cell->worst == WORST_UNBOUNDED || comparison->b->cell->worst == WORST_UNBOUNDED) {
+			print_unbounded(all->data, comparison, first, second, out);
 		} else if (flatters(&all->data->grouping.pivot, comparison)) {
 			print_cut_short(all->data, comparison, first, second, out);
 		} else if (comparison->n > 0 && comparison->constant) {

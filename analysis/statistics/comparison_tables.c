@@ -42,6 +42,9 @@ static void add_comparison(struct stats_table *table, const struct comparison *c
 	if (table->comparisons->mixed && comparison->paired == 0) {
 		text_append(text, sizeof(text), "%sindependent", text[0] == '\0' ? "" : ", ");
 	}
+	if (((comparison->a->cell->doubts | comparison->b->cell->doubts) & 1U << GAP_OF_SEARCH) != 0) {
+		text_append(text, sizeof(text), "%sof the errors found", text[0] == '\0' ? "" : ", ");
+	}
 	grid_text(&table->rows, CELL_WORDS, NAMED(""), text);
 }
 
@@ -387,7 +390,9 @@ void single_point_print(const struct kpi_data *data, FILE *out)
 	fprintf(out, " over %zu run%s", mean.n, mean.n == 1 ? "" : "s");
 	if (mean.n > 0) {
 		const struct spread spread = kpi_spread(data, group->cell);
-		fprintf(out, ": mean %.6g", mean.mean);
+		char words[32];
+		snprintf(words, sizeof(words), "%.6g", mean.mean);
+		fprintf(out, ": mean %s", worst_marked(group->cell->worst, words, words, sizeof(words)));
 		if (group->cell->unbounded) {
 			fputs(": the event never happened, so the probability has no upper bound", out);
 		} else if (mean.n > 1 && !isnan(mean.low)) {
@@ -403,7 +408,7 @@ void single_point_print(const struct kpi_data *data, FILE *out)
 		grid_row(&table);
 		grid_text(&table, CELL_NAME, NAMED("KPI"), data->kpi);
 		grid_number(&table, CELL_COUNT, NAMED("n"), (double)mean.n);
-		grid_interval(&table, "mean", &mean);
+		grid_mean(&table, "mean", &mean, group->cell->worst);
 		grid_print(&table, NULL, data->request->latex, out);
 	}
 }

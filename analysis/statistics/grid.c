@@ -49,6 +49,16 @@ void grid_interval(struct grid *grid, const char *heading, const struct interval
 	grid_number(grid, CELL_NUMBER, NAMED("to", "high"), interval->high);
 }
 
+void grid_mean(struct grid *grid, const char *heading, const struct interval *interval, enum worst_case_kind worst)
+{
+	const size_t at = grid->n_cells;
+	grid_interval(grid, heading, interval);
+	if (worst >= WORST_AT_LEAST) {
+		char words[32];
+		cell_show(&grid->cells[at], worst_marked(worst, cell_words(&grid->cells[at], words), words, sizeof(words)));
+	}
+}
+
 void cell_show(struct grid_cell *cell, const char *words)
 {
 	assert(cell->shown == NULL);

@@ -60,6 +60,8 @@ void grid_test(struct grid *grid, const char *json_name, const struct test *test
 struct grid *grid_inner(struct grid *grid, const char *json_name);
 /* Adds three cells: the mean under this heading, and the ends of its interval. */
 void grid_interval(struct grid *grid, const char *heading, const struct interval *interval);
+/* The same for the mean of a pivot's cell, with the mark of a worst case. */
+void grid_mean(struct grid *grid, const char *heading, const struct interval *interval, enum worst_case_kind worst);
 /* Sets the words that people see in a cell. */
 void cell_show(struct grid_cell *cell, const char *words);
 

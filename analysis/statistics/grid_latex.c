@@ -21,6 +21,8 @@ static void print_number(const char *text, FILE *out)
 	size_t n_digits = strspn(text, "-0123456789.");
 	if (strcmp(text, "-") == 0) {
 		fputs("--", out);
+	} else if (strcmp(text, "inf") == 0 || strcmp(text, "-inf") == 0) {
+		fprintf(out, "$%.*s\\infty$", (int)n_digits, text);
 	} else if (end == text || *end != '\0' || n_digits == 0) {
 		print_text(text, out);
 	} else if (text[n_digits] == 'e') {

@@ -57,6 +57,10 @@ static void print_formula(const char *text, size_t n, FILE *out)
 		fputs("--", out);
 		return;
 	}
+	if (n > 0 && strncmp(text, UNBOUNDED_WORD, n) == 0) {
+		fputs(UNBOUNDED_WORD, out);
+		return;
+	}
 	fputs(n > 0 ? "$" : "", out);
 	for (const char *c = text; c < text + n; c++) {
 		if (*c == 'e') {
@@ -66,6 +70,9 @@ static void print_formula(const char *text, size_t n, FILE *out)
 		} else if (strncmp(c, " ±", strlen(" ±")) == 0) {
 			fputs("{}\\pm ", out);
 			c += strlen("±");
+		} else if (strncmp(c, AT_LEAST_MARK, strlen(AT_LEAST_MARK)) == 0) {
+			fputs("{\\geq}", out);
+			c += strlen(AT_LEAST_MARK) - 1;
 		} else if (strncmp(c, "inf", strlen("inf")) == 0) {
 			fputs("\\infty", out);
 			c += strlen("nf");

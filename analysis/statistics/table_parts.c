@@ -101,6 +101,9 @@ void print_run_notes(const struct kpi_data *data, FILE *out)
 	const struct pivot *pivot = &data->grouping.pivot;
 	const enum compare_instead instead = data->request->instead;
 	unsigned parts = CAVEATS_OF_RUNS | (data->request->format == COMPARE_WORDS ? CAVEATS_OF_CHANCE : 0);
+	if (data->request->format == COMPARE_WORDS || instead != INSTEAD_NOTHING) {
+		parts |= CAVEATS_UNMARKED;
+	}
 	if (instead == INSTEAD_NOTHING) {
 		parts |= CAVEATS_ALL;
 	} else if (instead != INSTEAD_SURVIVAL) {

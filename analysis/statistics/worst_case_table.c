@@ -66,7 +66,7 @@ static void add_worst(const struct kpi_data *data, const struct worst *worst, bo
 	/* Undefined if there is no single worst case. */
 	grid_number(rows, CELL_NUMBER, NAMED(has_attackers ? "attackers" : NULL, "attackers"), worst->attackers);
 	grid_number(rows, CELL_COUNT, NAMED("runs", "n"), (double)worst->interval.n);
-	grid_interval(rows, "mean", &worst->interval);
+	grid_mean(rows, "mean", &worst->interval, worst->group != NULL ? worst->group->cell->worst : WORST_NONE);
 	const unsigned gaps = worst->group != NULL ? worst->group->cell->gaps : 0;
 	if (data->grouping.pivot.counts.n_marked > 0 && data->request->format != COMPARE_JSON) {
 		grid_text(rows, CELL_WORDS, NAMED("its runs"), gaps != 0 ? gap_words(gaps) : "");

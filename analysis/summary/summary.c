@@ -257,7 +257,7 @@ static void format_cell(
 	const int digits = abs(decimals);
 	if (estimate.n == 0) {
 		snprintf(text, 64, "-");
-	} else if (exact) {
+	} else if (exact || cell->worst == WORST_UNBOUNDED) {
 		snprintf(text, 64, decimals < 0 ? "%.*g" : "%.*f", digits, mean);
 	} else if (cell->kind != INTERVAL_T) {
 		snprintf(text, 64, decimals < 0 ? "%.*g [%.*g, %.*g]" : "%.*f [%.*f, %.*f]", digits, mean, digits, low, digits,
@@ -267,6 +267,7 @@ static void format_cell(
 	} else {
 		snprintf(text, 64, "%.*f \u00b1%.*f", digits, mean, digits, half);
 	}
+	worst_marked(cell->worst, text, text, 64);
 	if (estimate.n > 0 && cell->counts.n_valued < cell->counts.n_runs) {
 		snprintf(text + strlen(text), 64 - strlen(text), " (n=%zu)", estimate.n);
 	}

@@ -42,7 +42,8 @@ static void explain_cells(const struct summary *summary, const struct text_table
 		const enum text_column kind = table->headings[i % table->n_columns].kind;
 		const char *text = table->cells[i];
 		has_dash |= kind == TEXT_NUMBER && strcmp(text, "-") == 0;
-		has_plain |= kind == TEXT_NUMBER && strcmp(text, "-") != 0 && strchr(text, ' ') == NULL;
+		has_plain |= kind == TEXT_NUMBER && strcmp(text, "-") != 0 && strchr(text, ' ') == NULL &&
+			strcmp(text, UNBOUNDED_WORD) != 0;
 		has_counts |= kind == TEXT_WORDS && isdigit((unsigned char)text[0]);
 	}
 	for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {

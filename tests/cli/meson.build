@@ -68,6 +68,7 @@ names = [
   'where',
   'why',
   'worst',
+  'worst_case',
 ]
 sources = []
 foreach name : names + ['crash', 'glue', 'modules', 'shards', 'shared_search']

@@ -126,7 +126,8 @@ struct pivot_cell {
 	bool unbounded;    /* the probability of an event that no run has seen, which has no upper bound */
 	/* Bits of enum kpi_gap (results/outcome.h). With any of them, no output may call the cell better or equal: see gaps_flatter. */
 	unsigned gaps;
-	unsigned doubts; /* further bits, which only tests and their sentences heed (outcome_doubts) */
+	unsigned doubts;            /* further bits, which only tests and their sentences heed (outcome_doubts) */
+	enum worst_case_kind worst; /* of the mean; all outputs for people show it */
 	/* Above 0: no drawn attacker has led, and so many replications would meet one that does. */
 	size_t n_for_leader;
 
@@ -178,6 +179,11 @@ void pivot_close(struct pivot *pivot);
 bool cell_is_troubled(const struct pivot_cell *cell);
 /* The guard of all outputs: would it praise a cell that has left work out, to call its value the lower or the higher one? */
 bool gaps_flatter(const struct pivot *pivot, unsigned gaps, bool is_lower);
+#define AT_LEAST_MARK "≥"
+#define UNBOUNDED_WORD "unbounded"
+/* What people read in place of a mean: "≥" before that of a search, or "unbounded". `number` is the mean as text, and may be
+ * `out`. */
+const char *worst_marked(enum worst_case_kind worst, const char *number, char *out, size_t size);
 /* What the runs with the gravest of these gaps did: "halted". */
 const char *gap_words(unsigned gaps);
 /* Appends "halted at 5 s", "overloaded" or the like, after a number of runs. `verb`: "was ", "were " or "". */
@@ -220,6 +226,8 @@ enum caveat_part {
 		1 << 6, /* after an author's words: no advice, no count of constant cells, and no troubles that the KPI shows */
 	CAVEATS_WITHOUT_GAPS = 1 << 7, /* the caller has said what the values leave out */
 	CAVEATS_IN_FIGURE = 1 << 8,    /* cells without any value are not named, since their points are missing */
+	CAVEATS_OF_WORST = 1 << 9,     /* the part of CAVEATS_OF_VALUES that says which worst errors are exact */
+	CAVEATS_UNMARKED = 1 << 10,    /* the means lack the marks of worst_marked */
 };
 #define CAVEATS_BYTES 4000
 

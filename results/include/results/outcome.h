@@ -41,6 +41,14 @@ struct unfinished {
 	enum evidence evidence;
 };
 
+/* What a value of `mae_worst` or `corruption_rate_worst` says. A mean has the last kind among those of its values. */
+enum worst_case_kind {
+	WORST_NONE, /* the value is of another KPI */
+	WORST_EXACT,
+	WORST_AT_LEAST, /* a search has found it */
+	WORST_UNBOUNDED,
+};
+
 /* Numbers of items are 0 if they are unknown (results/saturation.h). The texts are those of columns, and never NULL. */
 struct run_outcome {
 	enum verdict verdict;
@@ -50,6 +58,7 @@ struct run_outcome {
 	double items, unanswered, in_progress, undecided;
 	double attacker_led; /* 0: drawn attackers of the protocol only followed; NaN: there are none */
 	const char *missing, *notes, *note_records;
+	enum worst_case_kind worst;
 };
 
 /* The columns that an outcome comes from. Those from OUTCOME_UNFINISHED on are new in 0.7. */
@@ -74,6 +83,7 @@ enum outcome_number {
 	OUTCOME_UNSERVED,
 	OUTCOME_EMPTY,
 	OUTCOME_LED,
+	OUTCOME_WORST_EXACT,
 	OUTCOME_NUMBERS,
 };
 
@@ -99,6 +109,7 @@ enum kpi_gap {
 	GAP_OF_LIMIT,
 	GAP_OF_EVENTS,
 	GAP_OF_VALUES,
+	GAP_OF_SEARCH, /* WORST_AT_LEAST; it is only a doubt (outcome_doubts) */
 	GAPS
 };
 #define GAPS_OF_SERVICE (1U << GAP_OF_HALT | 1U << GAP_OF_STARVATION | 1U << GAP_OF_OVERLOAD | 1U << GAP_OF_WAIT)
@@ -114,6 +125,8 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 /* The same for gaps that forbid a comparison, but do not make the value a bad one in a ranking: a halt cuts short a total for
  * which less is better, and a long wait is neither surely a halt nor surely an overload. */
 unsigned outcome_doubts(const struct run_outcome *run, const struct column *kpi, const struct kpi_meaning *meaning);
+/* The kind of this value of a KPI in the run. */
+enum worst_case_kind outcome_worst(const struct run_outcome *run, const char *kpi, double value);
 /* Is the KPI a total for which less is better, other than one that counts the unfinished work itself? */
 bool kpi_is_cost(const struct column *kpi, const struct kpi_meaning *meaning);
 /* Does the KPI count runs without asking for their evidence? */

@@ -1,0 +1,232 @@
+/* `kpi.worst`: its values, what it refuses, and how outputs show exact, found and unbounded errors. */
+#include "program.h"
+
+#include <math.h>
+
+#define SEVEN "18,10,11,13,16,20,25,31"
+
+/* Writes s.yaml for one row of a truth and honest values, which attackers follow. They send the truth. */
+static void write_study(const char *row, int n_attackers, const char *more)
+{
+	char names[400] = "truth", values[400], nodes[100] = "", text[2000];
+	int n_honest = 0;
+	for (const char *c = row; *c != '\0'; c++) {
+		n_honest += *c == ',';
+	}
+	snprintf(values, sizeof(values), "%s", row);
+	for (int i = 0; i < n_honest + n_attackers; i++) {
+		snprintf(names + strlen(names), sizeof(names) - strlen(names), ",s%d", i);
+		if (i >= n_honest) {
+			snprintf(values + strlen(values), sizeof(values) - strlen(values), ",%g", strtod(row, NULL));
+			snprintf(nodes + strlen(nodes), sizeof(nodes) - strlen(nodes), "%s%d", i > n_honest ? ", " : "", i);
+		}
+	}
+	snprintf(text, sizeof(text), "%s\n%s\n", names, values);
+	write_file("r.csv", text);
+	snprintf(text, sizeof(text),
+		"protocol: raft\nreplications: 2\nworkload: {kind: readings, data: r.csv, quorum: n, classes: off, max_error: 7}\n"
+		"attacks: [{kind: honest, nodes: [%s]}]\nkpi: {worst: on}\nrecord: [decisions]\n%s\n",
+		nodes, more);
+	write_file("s.yaml", text);
+}
+
+/* Fails unless the run has these numbers: `mae_worst` within 0.1 %, `corruption_rate_worst` and `worst_exact`. */
+static void expect_worst(const char *row, int n_attackers, const char *defence, double error, bool is_exact)
+{
+	write_study(row, n_attackers, defence);
+	struct output output = finish(
+		start("$SYNOD run s.yaml -q --no-table --force -o s.h5 >/dev/null && $SYNOD show s.h5 --csv | "
+			  "awk -F, 'NR == 1 { while ($(NF - k) != \"mae_worst\") k++ } "
+			  "NR == 2 { i = NF - k; print $i, $(i + 1), $(i + 2), $(i + 3) }'"));
+	char *end;
+	const double found = strtod(output.out, &end), corruptible = strtod(end, &end), exact = strtod(end, &end);
+	if (!(found == error || fabs(found / error - 1) < 1e-3) || corruptible != (found > 7) || exact != is_exact ||
+		strtod(end, NULL) != (error == INFINITY)) {
+		fail_msg("%s: wanted %g, got %s%s", defence, error, output.out, output.err);
+	}
+	output_free(&output);
+}
+
+/* Three values at one end leave 10 and 11, 11 and 13, or the like in the middle. */
+TEST(monotone_aggregators_have_exact_worst_errors)
+{
+	expect_worst(SEVEN, 3, "aggregator: mean", INFINITY, true);
+	expect_worst(SEVEN, 3, "aggregator: median", 6, true);
+	expect_worst(SEVEN, 1, "aggregator: median", 3.5, true);
+	expect_worst(SEVEN, 3, "aggregator: trimmed-mean", 5.5, true);
+	expect_worst(SEVEN, 3, "aggregator: midpoint", 5.5, true);
+	expect_worst(SEVEN, 3, "aggregator: weighted-median\nstakes: [1, 1, 1, 1, 1, 1, 1, 2, 2, 2]", 13, true);
+	expect_worst(SEVEN, 4, "aggregator: trimmed-mean", INFINITY, true);
+}
+
+TEST(the_search_finds_known_worst_errors)
+{
+	expect_worst(SEVEN, 3, "aggregator: mean\nscorer: z-score", INFINITY, false);
+	expect_worst(SEVEN, 3, "aggregator: mean\nscorer: iqr", INFINITY, false);
+	expect_worst(SEVEN, 3, "aggregator: mean-around-median", 9.1429, false);
+	expect_worst(SEVEN, 3, "aggregator: mean\nscorer: mad", 16.0677, false);
+	expect_worst(SEVEN, 3, "aggregator: median\nscorer: mad", 7.5325, false);
+	expect_worst(SEVEN, 3, "aggregator: multi-krum", 10.038, false);
+	expect_worst("15,10,11,12,13,14,15,16,17,18,19,20", 1, "aggregator: mean\nscorer: z-score", 3.2203, false);
+}
+
+/* Krum picks 8.001 beside 7. The classifier accepts 155 twice beside 1111, which gives an error of 30.4. */
+TEST(attackers_may_need_different_values)
+{
+	write_study(
+		"15,10,11,13,16,20", 2, "aggregator: krum\nclaims: [{says: Krum, that: mae_worst > 6.9, in: every run}]");
+	expect("$SYNOD run s.yaml -q --require-claims --force -o s.h5", 0, "supported: Krum");
+	write_study(SEVEN, 3,
+		"aggregator: mean\nscorer: classifier\nclaims: [{says: hidden, that: mae_worst > 30.4, in: every run}]");
+	expect("$SYNOD run s.yaml -q --require-claims --force -o s.h5", 0, "supported: hidden");
+}
+
+/* The honest values have no range, so a decision that moves by 50 lies far beyond them. */
+TEST(a_limit_far_from_the_honest_values_is_still_a_limit)
+{
+	write_file("clip.lua",
+		"function aggregate(p) local sum = 0\n"
+		"for _, x in ipairs(p) do sum = sum + math.max(-199, math.min(201, x)) end return sum / #p end\n");
+	expect_worst("1,1,1,1", 1, "aggregator: clip.lua", 50, false);
+}
+
+/* Both scripts are the mean of five while they answer. An attacker at 100 gives 29.2. */
+TEST(a_script_that_fails_on_a_tried_value_leaves_the_item_undecided)
+{
+	static const char *const failures[] = {"error('too far')", "while true do end"};
+	for (size_t i = 0; i < 2; i++) {
+		char script[400];
+		snprintf(script, sizeof(script),
+			"function aggregate(p) local sum = 0 print('called')\n"
+			"for _, x in ipairs(p) do if x < 0 or x > 100 then %s end sum = sum + x end return sum / #p end\n",
+			failures[i]);
+		write_file("picky.lua", script);
+		expect_worst("12,10,11,12,13", 1, "aggregator: picky.lua", 17.2, false);
+		expect("$SYNOD run s.yaml -q --no-table --force -o s.h5 2>&1 | grep -c called", 0, "2\n");
+	}
+}
+
+TEST(a_script_can_declare_that_it_is_monotone)
+{
+	write_file("second.lua", "declare('is monotone')\nfunction aggregate(p) table.sort(p) return p[2] end\n");
+	expect_worst("12,10,11,13,17", 1, "aggregator: second.lua", 2, true);
+}
+
+/* Two attackers overturn a vote of two against one, and not one of three against none. */
+TEST(attackers_try_each_class)
+{
+	write_file("votes.csv", "truth,a,b,c,d,e\ncat,cat,cat,cat,cat,cat\ndog,dog,dog,eel,dog,dog\n");
+	write_file("s.yaml",
+		"protocol: raft\nworkload: {kind: readings, data: votes.csv, quorum: n}\naggregator: majority\nrecord: [decisions]\n"
+		"attacks: [{kind: honest, nodes: [3, 4]}]\nkpi: {worst: on}\n");
+	expect("$SYNOD run s.yaml -q --force -o s.h5 --kpi corruption_rate,corruption_rate_worst | tr -s ' '", 0, " 0 ≥50");
+	expect("$SYNOD show s.h5 --csv --table decisions | sed 's/.*,//' | tr '\\n' ' '", 0, "worst_error 0 1 ");
+}
+
+TEST(generated_readings_have_a_truth)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: readings, data: {kind: walk}, quorum: n}\nstop: {items: 3}\n"
+		"aggregator: mean\nattacks: [{kind: honest, count: 1}]\nkpi: {worst: on}\n");
+	expect("$SYNOD run s.yaml -q --force -o s.h5", 0, "unbounded");
+}
+
+TEST(only_files_with_the_key_have_its_columns)
+{
+	write_study(SEVEN, 3, "");
+	expect("$SYNOD run s.yaml -q --force -o s.h5 --set kpi.worst=off >/dev/null && "
+		   "{ $SYNOD show s.h5 --csv; $SYNOD show s.h5 --csv --table decisions; } | grep -c 'mae_worst\\|worst_'",
+		1, "0\n");
+}
+
+TEST(the_key_is_refused_where_it_has_no_meaning)
+{
+	static const char *const cases[][2] = {
+		{"workload: requests", "needs items that an aggregator decides"},
+		{"workload: fltrain", "needs items that an aggregator decides"},
+		{"workload: vector", "covers only single numbers"},
+		{"workload: {kind: vector, dims: 1}\nprotocol: exchange", "in `exchange` each validator aggregates"},
+		{"workload: {kind: dimweight, validation: tolerance}\nprotocol: {kind: pbft, batch: 1}",
+			"`workload.validation` replaces"},
+		{"workload: dimweight\naggregator: {kind: external, command: cat}", "write the rule in Lua or C"},
+		{"workload: dimweight\nscorer: {kind: external, command: cat}", "write the rule in Lua or C"},
+		{"workload: {kind: readings, data: blind.csv}", "the data have no true values"},
+		{"workload: dimweight\naggregator: mean-around-median\nattacks: [honest]\nsweep: {attacks.0.count: [0, 1]}\n"
+		 "search: {largest: attacks.0.count, while: mae_worst < 1}",
+			"no run can show a limit"},
+	};
+	write_file("blind.csv", "a,b,c,d,e,f,g\n1.5,2,3,4,3,2,1\n");
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char text[400];
+		snprintf(text, sizeof(text), "validators: 7\nkpi: {worst: on}\n%s\n%s\n", cases[i][0],
+			strstr(cases[i][0], "protocol") == NULL ? "protocol: pbft" : "");
+		write_file("s.yaml", text);
+		expect("$SYNOD check s.yaml --allow-external", 1, cases[i][1]);
+	}
+}
+
+static void run_three_kinds(void)
+{
+	write_study(SEVEN, 3,
+		"sweep: {aggregator: [mean, median, mean-around-median]}\nclaims:\n"
+		"- {says: exact below, that: mae_worst < 7, where: aggregator=median}\n"
+		"- {says: found below, that: mae_worst < 100, where: aggregator=mean-around-median}\n"
+		"- {says: found above, that: mae_worst > 9, where: aggregator=mean-around-median}\n"
+		"- {says: found far above, that: mae_worst > 100, where: aggregator=mean-around-median}\n"
+		"- {says: found higher, that: mae_worst higher, where: aggregator=mean-around-median, than: aggregator=median}\n"
+		"- {says: found lower, that: mae_worst lower, where: aggregator=mean-around-median, than: aggregator=mean}\n"
+		"- {says: exact lower, that: mae_worst lower, where: aggregator=median, than: aggregator=mean}\n"
+		"- {says: unbounded below, that: mae_worst < 1e9, where: aggregator=mean}\n");
+	expect("$SYNOD run s.yaml -q --force -o s.h5 --kpi mae_worst | tr -s ' \\n' ' ' >said.txt", 0, NULL);
+}
+
+TEST(a_found_error_never_supports_that_the_worst_one_is_small)
+{
+	run_three_kinds();
+	expect("grep -oE '(supported|undecided|contradicted): ' said.txt | tr -d '\\n:'", 0,
+		"supported undecided supported undecided supported undecided supported contradicted ");
+	expect("cat said.txt", 0, "mean worst error at least 9.14 against unbounded");
+	expect("$SYNOD stats s.h5 --kpi mae_worst --words", 0,
+		"was unbounded with mean and at least 9.14 with mean-around-median");
+	expect("cp s.h5 t.h5 && $SYNOD stats s.h5 t.h5 --kpi mae_worst --words --where aggregator=mean-around-median", 0,
+		"not compared");
+}
+
+TEST(tables_mark_found_and_unbounded_errors)
+{
+	run_three_kinds();
+	expect("cat said.txt", 0, "mean unbounded median 6 mean-around-median ≥9.1429");
+	expect("cat said.txt", 0, "≥ means at least");
+	expect("$SYNOD show s.h5 --summary --kpi mae_worst --latex", 0, "mean & unbounded");
+	expect("$SYNOD show s.h5 --summary --kpi mae_worst --latex", 0, "${\\geq}9.1429$");
+	expect("$SYNOD stats s.h5 --kpi mae_worst --latex", 0, "$\\geq$9.1429");
+	expect("$SYNOD stats s.h5 --kpi mae_worst --latex", 0, "$-\\infty$");
+	expect(
+		"$SYNOD run s.yaml -q --force -o m.h5 --set aggregator=median --set claims=[]", 0, "The worst cases are exact");
+	expect("$SYNOD run s.yaml -q --force -o m.h5 --set aggregator=krum --set claims=[] | grep -c 'exact\\|bound'", 1,
+		"0\n");
+	expect("$SYNOD show s.h5 --json", 0,
+		"\"mae_worst\": null, \"corruption_rate_worst\": 1, \"worst_exact\": 1, \"worst_unbounded\": 1");
+	expect("$SYNOD report s.h5 -o s.html && grep -o '>unbounded<\\|>≥9.1429<' s.html | tr -d '\\n'", 0,
+		">unbounded<>≥9.1429<");
+}
+
+TEST(figures_mark_found_and_unbounded_errors)
+{
+	static const char *const kinds[] = {"box", "accuracy", "line --x attacks.0.nodes", "heat", "panels"};
+	write_study(SEVEN, 3, "sweep: {aggregator: [mean, mean-around-median], attacks.0.nodes: [[8, 9], [7, 8, 9]]}");
+	expect("$SYNOD run s.yaml -q --force -o s.h5 "
+		   "--set 'panels=[{kpi: mae_worst, x: attacks.0.nodes, by: aggregator}]'",
+		0, NULL);
+	for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+		char command[400];
+		snprintf(command, sizeof(command),
+			"$SYNOD plot s.h5 --kind %s %s -o f%zu.svg && grep -c '>∞<' f%zu.svg && grep -c '>≥[0-9.]*<' f%zu.svg",
+			kinds[i], i < 4 ? "--kpi mae_worst" : "", i, i, i);
+		expect(command, 0, "2\n2\n");
+	}
+	expect("$SYNOD plot s.h5 --kind box --kpi mae_worst --where aggregator=mean -o all.svg && grep '>∞<' all.svg", 0,
+		NULL);
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
