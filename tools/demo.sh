@@ -1,6 +1,6 @@
 #!/bin/sh
-# The demo: runs the basic experiment twice with the program $1, and then the study of what consensus buys. The experiment's
-# result is $2.h5, which the examples of `synod help` use. All other files are in the folder $2.
+# The demo: runs the basic experiment twice with the program $1, and then the studies of defences and of consensus. The
+# experiment's result is $2.h5, which the examples of `synod help` use. All other files are in the folder $2.
 set -eu
 synod=$1
 folder=$2
@@ -25,6 +25,10 @@ sed '/^$/d; /^means over/q' "$folder/three-attacks.txt"
 printf '\nAfter a second run:\n$ synod diff %s.h5 %s/again.h5\n' "$folder" "$folder"
 run three-attacks "$folder/again.h5"
 "$synod" diff "$folder.h5" "$folder/again.h5"
+
+printf '\nThe scenario three-defences adds stronger attacks, and the worst error that any values can cause (≥: at least):\n'
+run three-defences "$folder/defences.h5"
+"$synod" show "$folder/defences.h5" --csv | awk -f "$(dirname "$0")/defences.awk"
 
 printf '\nWhat does consensus buy? The scenario consensus-demo tests these claims:\n'
 run consensus-demo "$folder/consensus.h5"
