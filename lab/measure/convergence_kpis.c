@@ -42,6 +42,8 @@ struct repairs {
 	struct outcome_of_answer *uncounted; /* `warmup: auto` is known only at the end */
 	size_t n_uncounted, uncounted_capacity;
 	bool is_weaker;
+	bool is_over;      /* the run has ended */
+	bool all_are_down; /* at its end, so that even final answers are lost */
 };
 
 static bool has_final_log(const struct lab *lab)
@@ -182,19 +184,19 @@ static void receive_reply(struct node *node, const struct message *message)
 	lab->replicas->repairs->inner.client_receive(node, message);
 }
 
-/* The k-th of 2n validators whose replica may tell what has become of an answer: first those that are up, from the one that has
- * answered on, and then the others. NODE_NONE: this place is empty. */
+/* The k-th validator from the one that has answered on, if its replica may tell what has become of the answer. NODE_NONE: it is
+ * down. An answer that is judged during the run is final at all replicas, so any of them can tell. */
 static uint32_t nth_judge(const struct lab *lab, uint32_t answerer, uint32_t k)
 {
-	const uint32_t n = lab->world.n_validators, validator = (answerer + k) % n;
-	return lab->world.nodes[validator].alive == (k < n) ? validator : NODE_NONE;
+	const uint32_t validator = (answerer + k) % lab->world.n_validators;
+	return lab->world.nodes[validator].alive || !lab->replicas->repairs->is_over ? validator : NODE_NONE;
 }
 
-/* An answer that no replica knows any more has changed, too. */
+/* An answer that no live replica knows has changed, too. */
 static bool has_answer_changed(const struct lab *lab, transaction_id id)
 {
 	const struct repairs *repairs = lab->replicas->repairs;
-	for (uint32_t k = 0; k < 2 * lab->world.n_validators; k++) {
+	for (uint32_t k = 0; k < lab->world.n_validators; k++) {
 		const uint32_t judge = nth_judge(lab, transaction_of(lab, id)->sent_to, k);
 		if (judge != NODE_NONE && replica_has_executed(replica_of(lab, judge), id)) {
 			return replica_reply_of(lab, judge, id).result != repairs->answers[id & (repairs->capacity - 1)].result;
@@ -203,20 +205,26 @@ static bool has_answer_changed(const struct lab *lab, transaction_id id)
 	return true;
 }
 
-static bool has_decision_changed(const struct lab *lab, uint64_t index)
+/* The item's value at the end. NaN: it is undecided, or no live replica has closed it. */
+static double final_value(const struct lab *lab, uint64_t index)
 {
-	const struct lab_item *item = item_of(lab, index);
-	for (uint32_t k = 0; k < 2 * lab->world.n_validators; k++) {
-		const uint32_t judge = nth_judge(lab, item->client, k);
+	for (uint32_t k = 0; k < lab->world.n_validators; k++) {
+		const uint32_t judge = nth_judge(lab, item_of(lab, index)->client, k);
 		if (judge == NODE_NONE) {
 			continue;
 		}
 		const struct item_outcome outcome = application_outcome(replica_of(lab, judge)->state, index);
 		if (outcome.closed) {
-			return outcome.decided ? outcome.value != item->value : item->decided_value;
+			return outcome.decided ? outcome.value : real_nan();
 		}
 	}
-	return item->decided_value;
+	return real_nan();
+}
+
+static bool has_decision_changed(const struct lab *lab, uint64_t index)
+{
+	const double value = final_value(lab, index);
+	return isnan(value) ? item_of(lab, index)->decided_value : value != item_of(lab, index)->value;
 }
 
 static void count_answer(struct lab *lab, sim_time arrived_at, bool has_changed)
@@ -252,6 +260,10 @@ void repairs_note_weaker(struct lab *lab, const char *invariant)
 void repairs_conclude(struct lab *lab)
 {
 	struct repairs *repairs = lab->replicas->repairs;
+	repairs->is_over = repairs->all_are_down = true;
+	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
+		repairs->all_are_down &= !lab->world.nodes[i].alive;
+	}
 	repairs_count_answers(lab, lab->transactions->first, lab->transactions->n);
 	for (uint64_t i = 0; i < lab->items->n && items_of(lab->app) != NULL; i++) {
 		if (item_of(lab, i)->accepted) {
@@ -302,7 +314,32 @@ static double changed_rate(const struct measured *run)
 			n_changed += repairs->uncounted[i].has_changed;
 		}
 	}
+	if (repairs->all_are_down && lab->app->has_clients) {
+		n_changed = n_answers;
+	}
 	return ratio((double)n_changed, (double)n_answers);
+}
+
+static double change_mean(const struct measured *run)
+{
+	const struct lab *lab = run->lab;
+	const struct items_app *items = items_of(lab->app);
+	if (items == NULL || items_n_classes(items) > 0 || isnan(changed_rate(run))) {
+		return real_nan();
+	}
+	double sum = 0, n = 0;
+	for (uint64_t i = 0; i < lab->items->n; i++) {
+		const struct lab_item *item = item_of(lab, i);
+		if (!item->accepted || item->arrived < lab->measure->warmup.until_ns) {
+			continue;
+		}
+		const double last = lab->replicas->converges ? final_value(lab, i) : item->value;
+		if (!isnan(last - item->value)) {
+			sum += fabs(last - item->value);
+			n++;
+		}
+	}
+	return ratio(sum, n);
 }
 
 static double convergence(const struct measured *run)
@@ -335,7 +372,7 @@ static const struct kpi kpis[] = {
 		.traits = KPI_OF_SYSTEM, .view = VIEW_CLIENTS, .shown = {.heading = "changed", .decimals = 4},
 		.help =
 			"share of the accepted answers or decisions whose value at the end of the run is another one, or which "
-			"are lost, for the items after `warmup`; the value is that of the validator that answered, or else of the next one that is up and has "
+			"no validator that is up knows, for the items after `warmup`; the value is that of the validator that answered, or else of the next one that is up and has "
 			"it. For `requests` it is the position in the log, for `kv` the key's version and value, for `ledger` the "
 			"balance, and for a vector its summary. 0 for a safe run of a protocol with certain finality; no value "
 			"for other protocols"},
@@ -350,6 +387,12 @@ static const struct kpi kpis[] = {
 		.share_of = SHARE_OF_RUNS, .covers = COVERS_ALL, .view = VIEW_CLIENTS,
 		.help = "1 if the first answers break an invariant of the workload that `eventual` does not promise, such as "
 				"`linearizability`; 0 if its checker accepts them"},
+	{KPI(VALUE, "change_mean", "mean change of a decision", change_mean), .since = 9, .unit = UNIT_OF_VALUES,
+		.traits = KPI_OF_SYSTEM, .view = VIEW_CLIENTS,
+		.shown = {.heading = "changed by", .decimals = 4, .not_zero = true},
+		.help = "mean absolute difference between a decision that was accepted and its value at the end of the run, as "
+				"in `changed_rate`; an unchanged decision counts as 0, and a lost one is left out. Only for "
+				"predictions of numbers; a vector is judged by its summary"},
 	{0},
 };
 

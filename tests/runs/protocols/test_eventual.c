@@ -5,6 +5,7 @@
 #include "protocols/protocol.h"
 #include "sim/registry.h"
 
+#include <math.h>
 #include <string.h>
 
 #define FOUR "validators: 4\nprotocol: eventual\nnetwork: {latency: 10 ms}\n"
@@ -75,6 +76,37 @@ TEST(the_warm_up_does_not_count)
 	assert_run(run_text(text, 4, "150 ms"), "completed", "changed_rate = 1");
 	assert_run(run_text(text, 200, "9 s"), "completed", "changed_rate = 0, reversed > 10");
 	assert_run(run_text(text, 200, "auto"), "completed", "warmup_s = 0, changed_rate > .09");
+}
+
+/* Validator 0 answers the requests 0 and 2 of four alone, and takes them with it. */
+TEST(answers_that_only_a_dead_validator_knows_have_changed)
+{
+	static const char text[] = "validators: 2\nprotocol: eventual\nstop: {arrivals: 450 ms, time: 3 s}\n"
+							   "workload: {kind: %s, arrivals: {kind: regular, rate: 10 /s}}\n"
+							   "faults: [{kind: partition, groups: [[0]]}, {kind: crash, nodes: %s, from: 1 s}]\n";
+	assert_run(run_text(text, "requests, clients: 2", "[0]"), "", "decided = 4, changed_rate = .5, change_mean = nan");
+	assert_run(run_text(text, "requests, clients: 2", "[0, 1]"), "", "decided = 4, changed_rate = 1");
+}
+
+/* In the partition, each validator decides its own report. Afterwards all have the report with the first stamp, which is
+ * validator 0's. So validator 1's answers change by the distance between the sources, and the others do not. */
+TEST(the_size_of_a_change)
+{
+	static const char text[] = "validators: 2\nprotocol: %s\nstop: {items: 4}\n"
+							   "workload: {kind: vector, dims: 1, quorum: 1, arrivals: {kind: regular, rate: 10 /s}}\n"
+							   "faults: [{kind: partition, groups: [[0]], until: 2 s}]\nrecord: [decisions]\n";
+	struct outcome *split = run_text(text, "eventual");
+	struct outcome *first = run_text(
+		"validators: 2\nprotocol: central\nstop: {items: 4}\nrecord: [decisions]\n"
+		"workload: {kind: vector, dims: 1, quorum: 1, arrivals: {kind: regular, rate: 10 /s}}\n");
+	double sum = 0;
+	for (size_t item = 0; item < 4; item++) {
+		sum += fabs(real_at(split, TABLE_DECISIONS, item, "value") - real_at(first, TABLE_DECISIONS, item, "value"));
+	}
+	assert_true(sum > 0);
+	assert_near(kpi(split, "change_mean"), sum / 4, 1e-12);
+	outcome_close(first);
+	assert_run(split, "completed", "changed_rate = .5");
 }
 
 /* As under chains, observers have no final log that they could be compared with. */
