@@ -1,6 +1,7 @@
 #include "pace.h"
 
 #include "sim/bundle.h"
+#include "sim/late_devices.h"
 
 #define PACE_INSTANCES 8 /* instances between two measurements */
 #define PACE_FOLLOWERS_MAX 1000
@@ -9,7 +10,7 @@ void pace_start(struct node *node, struct pace *pace)
 {
 	pace->on = node_costs_something(node);
 	pace->bundle = node_requests_per_transaction(node);
-	if (pace->on) {
+	if (pace->on || node_flag_costs(node, &pace->on)) {
 		pace->gaps_ns = arena_array(node_arena(node), sim_time, node->n_validators);
 	}
 }

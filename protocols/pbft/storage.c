@@ -18,18 +18,7 @@
  * If writes take no time, pbft->disk is NULL and this file is unused. */
 #include "pbft.h"
 
-void pbft_storage_start(struct node *node)
-{
-	if (!node_stores(node, &pbft_settings_of(node)->write_delay)) {
-		return;
-	}
-	uint64_t window = (uint64_t)pbft_settings_of(node)->watermark_window;
-	struct pbft_disk *disk = arena_new(node_arena(node), struct pbft_disk);
-	disk->slots = arena_array(node_arena(node), struct pbft_stored_slot, window);
-	disk->state.next_instance = 1;
-	disk->waiting_end = &disk->waiting;
-	pbft_of(node)->disk = disk;
-}
+#include "sim/late_devices.h"
 
 void pbft_changed(struct node *node, struct pbft_slot *slot)
 {
@@ -77,6 +66,27 @@ static struct pbft_stored_slot stored_slot(struct node *node, struct pbft_slot *
 		.prepared_batch = slot->prepared_batch,
 		.prepared_proof = slot->prepared_proof,
 	};
+}
+
+static void begin_storage(struct node *node)
+{
+	struct pbft *pbft = pbft_of(node);
+	uint64_t window = (uint64_t)pbft_settings_of(node)->watermark_window;
+	struct pbft_disk *disk = arena_new(node_arena(node), struct pbft_disk);
+	disk->slots = arena_array(node_arena(node), struct pbft_stored_slot, window);
+	disk->state = state_of(pbft, node->id);
+	for (uint64_t i = 0; i < window; i++) {
+		if (pbft->slots[i].instance > pbft->stable) {
+			disk->slots[i] = stored_slot(node, &pbft->slots[i]);
+		}
+	}
+	disk->waiting_end = &disk->waiting;
+	pbft->disk = disk;
+}
+
+void pbft_storage_start(struct node *node)
+{
+	node_begin_storage(node, &pbft_settings_of(node)->write_delay, begin_storage);
 }
 
 static void begin_write(struct node *node)

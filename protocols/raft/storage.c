@@ -10,24 +10,46 @@
  * If writes take no time, raft->disk is NULL and this file is unused. */
 #include "raft.h"
 
-void raft_storage_start(struct node *node)
+#include "sim/late_devices.h"
+
+static struct raft_image present_image(struct node *node)
+{
+	const struct raft *raft = raft_of(node);
+	struct raft_image image = {.term = raft->term,
+		.voted_for = raft->voted_for,
+		.base = raft->base,
+		.snapshot = raft->snapshot,
+		.last = raft->last};
+	if (raft->last > 0) {
+		assert(raft->log_first <= 1);
+		image.log = arena_grow(node_arena(node), NULL, sizeof(*image.log), 0, raft->last, &image.log_capacity);
+		memcpy(image.log, raft->log, raft->last * sizeof(*image.log));
+	}
+	return image;
+}
+
+static void begin_storage(struct node *node)
 {
 	struct raft *raft = raft_of(node);
-	if (!node_stores(node, &raft_settings_of(node)->write_delay)) {
-		return;
-	}
 	struct raft_disk *disk = arena_new(node_arena(node), struct raft_disk);
-	disk->confirmed.term = raft->term;
-	disk->confirmed.voted_for = raft->voted_for;
+	disk->confirmed = present_image(node);
 	disk->durable = &disk->confirmed;
 	if (node_caches(node)) {
 		disk->durable = arena_new(node_arena(node), struct raft_image);
-		*disk->durable = disk->confirmed;
+		*disk->durable = present_image(node);
 	}
 	disk->dirty_from = UINT64_MAX;
 	disk->waiting_end = &disk->waiting;
 	raft->disk = disk;
 	raft->counts_entries = false;
+	if (raft->role == RAFT_LEADER) {
+		raft_recount_members(node);
+	}
+}
+
+void raft_storage_start(struct node *node)
+{
+	node_begin_storage(node, &raft_settings_of(node)->write_delay, begin_storage);
 }
 
 void raft_storage_changed(struct node *node, uint64_t from)

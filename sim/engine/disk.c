@@ -3,9 +3,19 @@
 #include "fault_common.h"
 
 #include "engine/latency.h"
+#include "sim/late_devices.h"
 #include "sim/services.h"
 
 #include <string.h>
+
+/* A node, or one of its twins, that begins to write with the first fault of its disk. */
+struct late_writer {
+	struct node *node;
+	void *state;
+	uint8_t twin;
+	void (*begin)(struct node *node); /* NULL: it has begun */
+	struct late_writer *next;
+};
 
 /* One of the two disk faults of a run. All are kept in a list. */
 struct disk_fault {
@@ -16,6 +26,7 @@ struct disk_fault {
 	struct random_key key;
 	uint8_t *marks;
 	bool open, *acted;
+	struct late_writer *late_writers; /* of the run; only the first fault has them */
 };
 
 struct disk {
@@ -54,7 +65,7 @@ void node_use_disk(struct node *node)
 	disk_of(node);
 }
 
-bool node_stores(const struct node *node, const struct plugin_value *delay)
+static bool writes_take_time(const struct node *node, const struct plugin_value *delay)
 {
 	const struct latency_model *model = (const struct latency_model *)delay->plugin;
 	sim_time delay_ns = 0;
@@ -62,12 +73,54 @@ bool node_stores(const struct node *node, const struct plugin_value *delay)
 		model->draw(
 			delay->settings, (struct random_key){{0, 0}}, 0, node->id, &node->id, 1, node->n_validators, &delay_ns);
 	}
+	return model != NULL && !adds_nothing(delay) && (!model->constant || delay_ns > 0);
+}
+
+/* May a fault that begins by that time concern the node's disk? */
+static bool has_disk_fault(const struct node *node, sim_time by_ns)
+{
 	for (const struct disk_fault *fault = node->world->disk_faults; fault != NULL; fault = fault->next) {
-		if (fault->marks[node->id] != 0) {
+		if (fault->marks[node->id] != 0 && fault->common->from_ns <= by_ns) {
 			return true;
 		}
 	}
-	return model != NULL && !adds_nothing(delay) && (!model->constant || delay_ns > 0);
+	return false;
+}
+
+bool node_stores(const struct node *node, const struct plugin_value *delay)
+{
+	return has_disk_fault(node, SIM_NEVER) || writes_take_time(node, delay);
+}
+
+void node_begin_storage(struct node *node, const struct plugin_value *delay, void (*begin)(struct node *node))
+{
+	if (has_disk_fault(node, 0) || writes_take_time(node, delay)) {
+		begin(node);
+	} else if (has_disk_fault(node, SIM_NEVER)) {
+		struct disk_fault *first = node->world->disk_faults;
+		struct late_writer *writer = arena_new(&node->world->arena, struct late_writer);
+		*writer = (struct late_writer){node, node->state, node->twin, begin, first->late_writers};
+		first->late_writers = writer;
+		disk_of(node); /* so that the run keeps all that a wiped node may ask for */
+	}
+}
+
+static void begin_late_writers(struct world *world, const struct disk_fault *fault)
+{
+	for (struct late_writer *writer = world->disk_faults->late_writers; writer != NULL; writer = writer->next) {
+		struct node *node = writer->node;
+		if (writer->begin == NULL || fault->marks[node->id] == 0) {
+			continue;
+		}
+		assert(node->twin == 0);
+		void *first_state = node->state;
+		node->state = writer->state;
+		node->twin = writer->twin;
+		writer->begin(node);
+		writer->begin = NULL;
+		node->state = first_state;
+		node->twin = 0;
+	}
 }
 
 bool node_caches(const struct node *node)
@@ -305,6 +358,9 @@ static void change(struct world *world, void *context, bool begins)
 	if (begins && nodes_of(fault)->leader) {
 		memset(fault->marks, 0, world->n_validators);
 		fault_mark(world, nodes_of(fault), fault->marks, 1);
+	}
+	if (begins) {
+		begin_late_writers(world, fault);
 	}
 	fault->open = begins;
 }

@@ -1,6 +1,8 @@
 /* Slow nodes: all work of their processors takes longer. */
 #include "fault_common.h"
 
+#include "sim/late_devices.h"
+
 static const struct param params[] = {
 	FAULT_NODES(struct fault_slow_node, nodes, "nodes", PARAM_REQUIRED,
 		"slow validators, or leader: the leader at the beginning of the fault"),
@@ -32,7 +34,33 @@ struct slow_node {
 	uint8_t *marks;
 	struct node_costs *costs; /* by validator: its costs since the last change */
 	bool open, *acted;
+	struct cost_flag {
+		bool *flag;
+		struct cost_flag *next;
+	} * flags; /* of node_flag_costs; only the first fault of the list has them */
 };
+
+bool node_flag_costs(struct node *node, bool *flag)
+{
+	struct slow_node *first = node->world->slow_nodes;
+	if (first == NULL) {
+		return false;
+	}
+	struct cost_flag *entry = arena_new(&node->world->arena, struct cost_flag);
+	entry->flag = flag;
+	entry->next = first->flags;
+	first->flags = entry;
+	return true;
+}
+
+/* Messages pass processors from now on. */
+static void begin_costs(struct world *world)
+{
+	world->queued = true;
+	for (const struct cost_flag *entry = world->slow_nodes->flags; entry != NULL; entry = entry->next) {
+		*entry->flag = true;
+	}
+}
 
 static sim_time times(sim_time cost_ns, double factor)
 {
@@ -71,6 +99,7 @@ static void change(struct world *world, void *context, bool begins)
 {
 	struct slow_node *slow = context;
 	if (begins) {
+		begin_costs(world);
 		fault_mark(world, &slow->settings->nodes, slow->marks, 1);
 	}
 	slow->open = begins;
@@ -91,10 +120,10 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 {
 	struct slow_node *slow = arena_new(&world->arena, struct slow_node);
 	*slow = (struct slow_node){world->slow_nodes, settings, arena_array(&world->arena, uint8_t, world->n_nodes),
-		arena_array(&world->arena, struct node_costs, world->n_validators), false, &world->faults_acted[index]};
+		arena_array(&world->arena, struct node_costs, world->n_validators), false, &world->faults_acted[index], NULL};
 	world->slow_nodes = slow;
-	world->queued = true; /* from the start, since messages must pass processors */
 	const struct fault_slow_node *fault = settings;
+	world->queued |= fault->common.from_ns == 0;
 	fault_window_schedule(world,
 		&(struct fault_window){.common = &fault->common,
 			.begins = "slow-node begins",
