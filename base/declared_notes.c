@@ -286,6 +286,12 @@ const struct note_declaration declared_notes[] = {
 	ON_SWEEP(
 		"late-round", HIGH, "", "{part} never took effect: `from_round` is after the end of the training{side_effect}"),
 	ON_SWEEP("idle-part", HIGH, "", "{part} had no effect{in_some_runs}: {reason}"),
+	ON_SWEEP("only-repetitions", HIGH, "",
+		"{part} did not act{in_some_runs}, but it turns on the repetition of messages, which can change the results: "
+		"{reason}"),
+	ON_SWEEP("mixed-repetitions", NORMAL, "",
+		"only some points repeat unanswered messages, because they have faults, losses or attacks. This alone can change "
+		"latencies and costs: `network.repetitions: always` treats all points alike"),
 	ON_SWEEP("unheard-attack", HIGH, "",
 		"{attack} had no effect: no honest validator hears it. Change `heard_by`, or take fewer attackers"),
 	ON_SWEEP("attack-after-arrivals", HIGH, "",

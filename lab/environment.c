@@ -2,6 +2,7 @@
 #include "environment.h"
 #include "attackers.h"
 #include "clients.h"
+#include "conduct.h"
 #include "convergence.h"
 #include "item_arrivals.h"
 #include "program_answer_store.h"
@@ -125,12 +126,17 @@ static bool host_honest(const struct outside *outside, uint32_t validator)
 
 static bool host_lies(const struct outside *outside, uint32_t validator)
 {
+	return conduct_lies(lab_in(outside), validator);
+}
+
+static bool host_ever_lies(const struct outside *outside, uint32_t validator)
+{
 	return lab_in(outside)->world.nodes[validator].byzantine;
 }
 
 static bool host_attacks(const struct outside *outside, uint32_t validator)
 {
-	return host_lies(outside, validator) || is_attacker(lab_in(outside), validator);
+	return host_ever_lies(outside, validator) || is_attacker(lab_in(outside), validator);
 }
 
 static bool host_clients_move(const struct outside *outside)
@@ -602,6 +608,7 @@ static const struct outside_ops ops = {
 	.serves = host_serves,
 	.honest = host_honest,
 	.lies = host_lies,
+	.ever_lies = host_ever_lies,
 	.attacks = host_attacks,
 	.misbehaves = host_misbehaves,
 	.awaits = host_awaits,

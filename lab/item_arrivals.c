@@ -1,5 +1,6 @@
 /* Items: when each arrives, at which client, and when the client accepts it. */
 #include "item_arrivals.h"
+#include "conduct.h"
 #include "lab.h"
 #include "measure/kpis.h"
 #include "measure/measure.h"
@@ -17,6 +18,7 @@ void items_create(struct lab *lab)
 	lab->items = arena_new(&lab->world.arena, struct items);
 	lab->items->turns.honest = arena_array(&lab->world.arena, uint32_t, lab->world.n_validators);
 	lab->items->turns.correct = arena_array(&lab->world.arena, uint32_t, lab->world.n_validators);
+	lab->items->ready_at = arena_array(&lab->world.arena, uint64_t, lab->world.n_validators);
 }
 
 void items_destroy(struct lab *lab)
@@ -61,12 +63,11 @@ uint32_t items_gateway(const struct lab *lab, uint32_t from)
 {
 	uint32_t n = lab->world.n_validators;
 	for (uint32_t i = 0; i < n; i++) {
-		const struct node *node = &lab->world.nodes[(from + i) % n];
-		if (is_live_member(lab, node->id) && is_correct(node)) {
-			return node->id;
+		if (conduct_is_ready(lab, (from + i) % n)) {
+			return (from + i) % n;
 		}
 	}
-	for (uint32_t i = 0; i < n; i++) { /* all have crashed at some time: takes any that is up */
+	for (uint32_t i = 0; i < n; i++) { /* none is ready: takes any that is up */
 		if (is_live_member(lab, (from + i) % n)) {
 			return (from + i) % n;
 		}

@@ -48,6 +48,7 @@ struct items {
 	uint64_t n_redrawn; /* how often the next arrival has been redrawn */
 	struct arrivals_so_far so_far;
 	struct turns turns;
+	uint64_t *ready_at; /* by validator: the instance that it must have executed to take items again (conduct.h) */
 };
 
 static inline struct lab_item *item_of(const struct lab *lab, uint64_t item)
@@ -78,7 +79,7 @@ uint32_t item_new(struct lab *lab, uint32_t client);
 void items_add_one(struct lab *lab);
 /* The item's client has accepted the answer. */
 void items_accepted(struct lab *lab, uint32_t item);
-/* The gateway of that validator, or of the next live honest member. */
+/* The gateway of that validator, or of the next one that is ready (conduct.h). */
 uint32_t items_gateway(const struct lab *lab, uint32_t from);
 
 /* The number of real requests for which so many items or transactions stand (`workload.bundle`). */

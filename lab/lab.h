@@ -7,6 +7,7 @@
  *   requests.c                outstanding requests of a client, and when it repeats them
  *   leader_discovery.c        how a client finds the leader
  *   failover.c                where a client turns if its own validator does not answer
+ *   conduct.c                 what a validator is doing at present, as clients may know it
  *   viewpoints.c              whose replica answers an item, or stands for all in KPIs
  *   reply_quorums.c           counts matching replies
  *   proposer_replies.c        only the proposer answers
@@ -129,14 +130,13 @@ static inline struct lab *lab_of(const struct node *node)
 	return node->world->host;
 }
 
-/* Correct validators neither crash nor attack the protocol. Only they count for commits, and serve clients. A crash
- * that is planned for a validator counts from the start, unless replicas may differ (viewpoints.h). */
+/* It has not crashed, and never attacks the protocol. Only measurements may know this, and behaviour asks conduct.h. */
 static inline bool is_correct(const struct node *node)
 {
 	return !node->byzantine && !node->crashes;
 }
 
-/* A validator's decisions count until it crashes, so that no later crash hides them. */
+/* The same, except before the first event: a validator that crashes at time 0 is still correct then. */
 static inline bool is_correct_so_far(const struct node *node)
 {
 	return !node->byzantine && (!node->crashes || node->world->ports[node->id].n_downs == 0);

@@ -2,6 +2,7 @@
 #include "base/memory.h"
 #include "watch/reachable_quorum.h"
 #include "clients.h"
+#include "conduct.h"
 #include "environment.h"
 #include "replicas.h"
 #include "retention.h"
@@ -431,6 +432,12 @@ static __attribute__((noinline)) void keep_position(
 	}
 }
 
+/* A liar's position is no answer. Gateways wait for reports that have no position, so they trust a later liar. */
+static inline bool is_doubted(const struct lab *lab, const struct node *node)
+{
+	return node->byzantine && (lab->app->has_clients || conduct_has_lied(lab, node->id));
+}
+
 static inline bool mark_executed(struct lab *lab, struct node *node, uint64_t instance, transaction_id id)
 {
 	if (!add_executed(replica_of(lab, node->id), id)) {
@@ -438,7 +445,7 @@ static inline bool mark_executed(struct lab *lab, struct node *node, uint64_t in
 		return false;
 	}
 	struct transaction *transaction = transaction_of(lab, id);
-	if (!transaction->answered && !node->byzantine) { /* a liar's position is no answer */
+	if (!transaction->answered && !is_doubted(lab, node)) {
 		transaction->instance = instance;
 	} else if (!transaction->answered && transaction->instance == 0) {
 		keep_position(lab, node, instance, id);

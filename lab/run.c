@@ -5,6 +5,7 @@
 #include "measure/acted_keys.h"
 #include "measure/backlog.h"
 #include "clients.h"
+#include "conduct.h"
 #include "convergence.h"
 #include "replicas.h"
 #include "transaction_store.h"
@@ -47,10 +48,11 @@ static void node_changed(struct world *world, struct node *node)
 	struct lab *lab = world->host;
 	lab->items->turns.is_current = false;
 	if (node->alive) {
+		conduct_returned(lab, node->id);
 		clients_restart(lab, node);
 		watch_restarted(lab, node);
 	} else {
-		node->crashes = true; /* with `nodes: leader` it is known only now which validator crashes */
+		node->crashes = true;
 		watch_crashed(lab, node);
 	}
 	environment_node_changed(lab, node->id);
@@ -165,18 +167,7 @@ static void schedule_faults(struct lab *lab)
 			within.values[i] = all->values[i];
 		}
 	}
-	/* If replicas differ, avoiding one before a fault crashes it would change the results. Attackers that crash stay
-	 * faulty from the start. */
-	const uint32_t n_kept = all->n > 0 && replicas_may_differ(lab) ? lab->world.n_validators : 0;
-	bool *crashes = memory_zeroed(n_kept, sizeof(*crashes));
-	for (uint32_t i = 0; i < n_kept; i++) {
-		crashes[i] = lab->world.nodes[i].crashes;
-	}
 	world_faults(&lab->world, &within);
-	for (uint32_t i = 0; i < n_kept; i++) {
-		lab->world.nodes[i].crashes = crashes[i];
-	}
-	free(crashes);
 }
 
 static void build(struct lab *lab, const struct run_request *request)
@@ -206,6 +197,7 @@ static void build(struct lab *lab, const struct run_request *request)
 		.transport = assumptions_transport(scenario),
 		.clients = scenario->network.clients.settings,
 		.bundle = (uint32_t)lab->common->bundle,
+		.always_repeats = scenario->network.repetitions == REPETITIONS_ALWAYS,
 	};
 	if (!lab->macs) {
 		settings.costs.mac_ns = 0; /* else every node would count as having processing costs */
@@ -230,6 +222,7 @@ static void build(struct lab *lab, const struct run_request *request)
 	clients_start(lab);
 	verdict_start(lab);
 	attackers_start(lab); /* before the faults, which do not apply to messages that an attacker withholds */
+	conduct_start(lab);
 	schedule_faults(lab);
 	assert(!lab->items->turns.is_current); /* faults may have marked validators */
 	assumptions_start(lab);

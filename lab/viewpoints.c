@@ -1,5 +1,6 @@
 #include "viewpoints.h"
 
+#include "conduct.h"
 #include "environment.h"
 #include "item_arrivals.h"
 #include "watch/members.h"
@@ -16,6 +17,7 @@
 /* How well a validator stands for the honest ones, from the worst to the best. */
 enum standing { UNFIT, RESTARTED, CORRECT };
 
+/* For measurements, which leave out attackers at all times. */
 static enum standing standing_of(const struct lab *lab, uint32_t validator)
 {
 	const struct node *node = &lab->world.nodes[validator];
@@ -30,25 +32,27 @@ static bool has_audiences(const struct lab *lab)
 	return lab->environment->adversary != NULL && lab->environment->adversary->n_audiences > 1;
 }
 
-/* Lists the validators anew if one has changed. Members of a changing cluster are listed at each call. */
+/* Lists the validators anew if one has changed. They are listed at each call if no event tells of a change: in a
+ * changing cluster, and with clients of their own. */
 static const struct turns *turns_of(const struct lab *lab)
 {
 	struct turns *turns = &lab->items->turns;
 	if (turns->is_current) {
 		return turns;
 	}
-	*turns = (struct turns){.honest = turns->honest, .correct = turns->correct, .is_current = !lab->members};
+	*turns = (struct turns){.honest = turns->honest, .correct = turns->correct};
+	turns->is_current = !lab->members && !lab->app->has_clients;
 	int64_t n_byzantine = 0;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		const enum standing standing = standing_of(lab, i);
-		if (standing != UNFIT) {
+		const bool attacks = conduct_attacks(lab, i), serves = is_live_member(lab, i) && !attacks;
+		if (serves) {
 			turns->honest[turns->n_honest++] = i;
 		}
-		if (standing == CORRECT) {
+		if (serves && lab->world.ports[i].n_downs == 0) {
 			turns->correct[turns->n_correct++] = i;
 		}
-		n_byzantine += lab->world.nodes[i].byzantine;
-		turns->has_attackers |= is_attacker(lab, i);
+		n_byzantine += conduct_has_lied(lab, i);
+		turns->has_attackers |= attacks && is_attacker(lab, i);
 	}
 	turns->is_beyond_bound = n_byzantine > (lab->protocol->byzantine ? lab->scenario->n_faulty : 0);
 	if (turns->has_attackers) {
@@ -61,13 +65,14 @@ static const struct turns *turns_of(const struct lab *lab)
 /* More liars than the protocol tolerates can give each audience a log of its own. */
 static bool honest_take_turns(const struct lab *lab)
 {
-	return replicas_may_differ(lab) || (has_audiences(lab) && turns_of(lab)->is_beyond_bound);
+	return replicas_may_differ(lab) ||
+		(has_audiences(lab) && turns_of(lab)->is_beyond_bound && conduct_has_equivocated(lab));
 }
 
 /* In a common log, a validator that lies only in its reports still has the replica of the honest ones. */
 static bool may_mislead(const struct lab *lab, uint32_t validator)
 {
-	return lab->world.nodes[validator].byzantine || (honest_take_turns(lab) && is_attacker(lab, validator));
+	return conduct_lies(lab, validator) || (honest_take_turns(lab) && conduct_attacks(lab, validator));
 }
 
 static bool is_honest_member(const struct lab *lab, uint32_t validator)
@@ -129,11 +134,24 @@ uint32_t viewpoint_next_client(const struct lab *lab)
 	return checked(lab, takers[((size_t)(turns->first * n) + item) % n]);
 }
 
+void viewpoint_leave_attackers(struct lab *lab)
+{
+	const bool can_move = lab->app->changed != NULL;
+	for (uint64_t index = lab->items->first; can_move && index < lab->items->n; index++) {
+		struct lab_item *item = item_of(lab, index);
+		if (!item->accepted && may_mislead(lab, item->client)) {
+			item->client = viewpoint_answerer(lab, item->client);
+		}
+	}
+}
+
 uint32_t viewpoint_witness(const struct lab *lab)
 {
-	for (uint32_t i = 0; i < lab->world.n_validators; i++) { /* callers ask for each account, so this ends early */
-		if (standing_of(lab, i) == CORRECT) {
-			return checked(lab, i);
+	for (enum standing wanted = CORRECT; wanted != UNFIT; wanted--) {
+		for (uint32_t i = 0; i < lab->world.n_validators; i++) { /* callers ask for each account, so this ends early */
+			if (standing_of(lab, i) == wanted) {
+				return checked(lab, i);
+			}
 		}
 	}
 	return checked(lab, best_in_turn(lab, 0));
@@ -201,7 +219,7 @@ static void remark_turns(const struct lab *lab)
 	}
 	bool some_were_down = false;
 	for (uint32_t i = 0; i < lab->world.n_validators; i++) {
-		if (standing_of(lab, i) != UNFIT || (n_turns[i] > 0 && !may_mislead(lab, i))) {
+		if (standing_of(lab, i) != UNFIT || (n_turns[i] > 0 && !outside_attacks(lab->environment, i))) {
 			fewest = n_turns[i] < fewest ? n_turns[i] : fewest;
 			most = n_turns[i] > most ? n_turns[i] : most;
 			some_were_down |= lab->world.nodes[i].crashes;

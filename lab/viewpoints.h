@@ -23,6 +23,9 @@ static inline bool decides_honestly(const struct lab *lab, uint32_t validator)
  * turn is drawn, so that no number is favoured. A validator that has restarted is left out if it may lack a contract's state. */
 uint32_t viewpoint_next_client(const struct lab *lab);
 
+/* An attack has begun: the open items of its validators move to honest ones. The workload's `changed` must follow. */
+void viewpoint_leave_attackers(struct lab *lab);
+
 /* These implement outside_answerer and outside_witness (workloads/app.h). They avoid validators that have restarted. */
 uint32_t viewpoint_answerer(const struct lab *lab, uint32_t item);
 uint32_t viewpoint_witness(const struct lab *lab);

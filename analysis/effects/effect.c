@@ -6,6 +6,7 @@
 #include "base/text_wrap.h"
 
 #include "analysis/pivot.h"
+#include "lab/repetitions.h"
 #include "lab/run.h"
 #include "scenarios/bundles.h"
 #include "scenarios/scenario.h"
@@ -417,6 +418,16 @@ static void print_validators(const struct effect *effect)
 	free(all);
 }
 
+static void print_repetitions(const struct effect *effect)
+{
+	if (scenario_repeating(scenario_point(effect->arms[0].file, effect->point)) !=
+		scenario_repeating(scenario_point(effect->arms[1].file, effect->point))) {
+		fprintf(effect->out,
+			"\nnote: %s also turns on the repetition of messages; with `network.repetitions: always`, both runs have it\n",
+			effect->name);
+	}
+}
+
 static bool answer(struct effect *effect, const char *scenario)
 {
 	const struct scenario_file *file = effect->arms[0].file;
@@ -446,6 +457,7 @@ static bool answer(struct effect *effect, const char *scenario)
 		print_kpis(effect);
 		print_items(effect);
 		print_validators(effect);
+		print_repetitions(effect);
 		text_wrap_end(&wrapping, 0);
 	}
 	for (int i = 0; i < 2; i++) {

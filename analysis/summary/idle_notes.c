@@ -7,6 +7,7 @@
 #include "base/memory.h"
 #include "engine/fault.h"
 #include "lab/idle_causes.h"
+#include "lab/repetitions.h"
 #include "protocols/protocol.h"
 #include "scenarios/parts.h"
 #include "workloads/local_attack.h"
@@ -90,6 +91,7 @@ struct idle_note {
 	struct scenario_part part; /* at `point`: the first of them */
 	enum idle_reason cause;
 	struct idle_cause recorded; /* explains CAUSE_OWN */
+	bool repeats;               /* the part turns on repetitions that other points lack */
 	size_t point;
 	bool *points;
 };
@@ -253,6 +255,15 @@ static struct note_phrase reason_of(const struct summary *summary, const struct 
 	return reason;
 }
 
+static struct note_record plain_note(
+	const struct summary *summary, const struct idle_note *note, const char *part, const char *in_some_runs)
+{
+	if (note->repeats) {
+		return NOTE("only-repetitions", part, in_some_runs, reason_of(summary, note).text);
+	}
+	return NOTE("idle-part", part, in_some_runs, reason_of(summary, note).text);
+}
+
 /* The note on a cause that the runs have recorded. */
 static struct note_record recorded_note(const struct summary *summary, const struct idle_note *note, const char *part)
 {
@@ -263,7 +274,7 @@ static struct note_record recorded_note(const struct summary *summary, const str
 	const bool exchanges = plugin_declares(&scenario->protocol, "offers an exchange");
 	switch (note->recorded.kind) {
 	case IDLE_DOWN:
-		return NOTE("idle-part", part, "", reason_of(summary, note).text);
+		return plain_note(summary, note, part, "");
 	case IDLE_UNHEARD:
 		return NOTE("unheard-attack", part);
 	case IDLE_NO_ARRIVAL:
@@ -325,12 +336,10 @@ static const char *effect_from_start(const struct summary *summary, size_t point
 	if (plugin_declares(&part->value, "makes senders attackers")) {
 		return ". But its senders count as attackers from the start, so KPIs may differ, and invariants do not cover them";
 	}
-	const bool is_planned = plugin_declares(&part->value, "has a planned outage") &&
-		!part_has(&fault_registry, &part->value, "needs a leader");
-	return is_planned && ((const struct protocol *)(const void *)scenario->protocol.plugin)->ordered
-		? ". But clients avoid its validators from the start, and some KPIs leave them out, so results may differ from "
-		  "those without it"
-		: ". But validators prepare for faults from the start, as by repeating messages, so results may differ without it";
+	if (scenario_repeating(scenario) == REPEATING_UNUSED || scenario->network.repetitions == REPETITIONS_ALWAYS) {
+		return "";
+	}
+	return ". But it makes nodes repeat messages from the start, as `network.repetitions: always` does";
 }
 
 /* The note with the settings that its part has at one of its points. */
@@ -370,14 +379,14 @@ static struct note_record write_note(
 		return recorded_note(summary, note, name.text);
 	}
 	size_t n = n_idle > 0 && fault_of(part) != NULL && fault_of(part)->is_scripted ? n_runs_with(summary, note) : 0;
-	return NOTE("idle-part", name.text, n_idle < n ? PHRASE(" in %zu of %zu runs", n_idle, n) : "",
-		reason_of(summary, note).text);
+	return plain_note(summary, note, name.text, n_idle < n ? PHRASE(" in %zu of %zu runs", n_idle, n) : "");
 }
 
 struct idle_notes {
 	struct idle_note all[NOTES_MAX];
 	size_t n;
-	bool is_full; /* further notes are left out */
+	bool is_full;       /* further notes are left out */
+	bool *repeats_more; /* summary_repeating_points */
 };
 
 static void add_to_note(struct idle_notes *notes, const struct summary *summary, size_t point,
@@ -385,10 +394,14 @@ static void add_to_note(struct idle_notes *notes, const struct summary *summary,
 {
 	const enum idle_reason cause = tally->n_idle > 0 ? cause_of(summary, point, part, tally) : CAUSE_OWN;
 	const struct idle_cause recorded = cause == CAUSE_OWN ? tally->cause : (struct idle_cause){IDLE_UNKNOWN, 0};
+	const bool is_on_nodes = part->kind->registry == &attack_registry &&
+		attack_on_nodes((const void *)part->value.plugin);
+	const bool repeats = cause == CAUSE_OWN && notes->repeats_more[point] && (fault_of(part) != NULL || is_on_nodes);
 	struct idle_note *note = notes->all;
 	while (note < notes->all + notes->n &&
 		(note->part.kind != part->kind || note->part.index != part->index || note->cause != cause ||
-			idle_cause_shared(note->recorded, recorded).kind != recorded.kind || note->recorded.kind != recorded.kind ||
+			note->repeats != repeats || idle_cause_shared(note->recorded, recorded).kind != recorded.kind ||
+			note->recorded.kind != recorded.kind ||
 			(cause == CAUSE_LATE &&
 				strcmp(effect_from_start(summary, note->point, &note->part), effect_from_start(summary, point, part)) !=
 					0) ||
@@ -401,7 +414,8 @@ static void add_to_note(struct idle_notes *notes, const struct summary *summary,
 	}
 	if (note == notes->all + notes->n) {
 		notes->n++;
-		*note = (struct idle_note){*part, cause, recorded, point, memory_zeroed(summary->n_points, sizeof(bool))};
+		*note = (struct idle_note){
+			*part, cause, recorded, repeats, point, memory_zeroed(summary->n_points, sizeof(bool))};
 	}
 	note->points[point] = true;
 	note->recorded = idle_cause_shared(note->recorded, recorded);
@@ -428,7 +442,7 @@ static void add_point(struct idle_notes *notes, const struct summary *summary, s
 
 void summary_idle_notes(const struct summary *summary, struct note_list *list)
 {
-	struct idle_notes notes = {.n = 0};
+	struct idle_notes notes = {.repeats_more = summary_repeating_points(summary)};
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
 		const struct run_values *run = &summary->runs[r];
 		if (run->present && (run->idle_parts[0] != '\0' || run->idle_causes[0] != '\0')) {
@@ -441,6 +455,7 @@ void summary_idle_notes(const struct summary *summary, struct note_list *list)
 		summary_point_notes(summary, is_in_note, write_note, &notes.all[i], list);
 		free(notes.all[i].points);
 	}
+	free(notes.repeats_more);
 	if (notes.is_full) {
 		note_list_put(list, NOTE("further-idle-parts"));
 	}

@@ -8,6 +8,7 @@ summary_sources = files(
   'default_notes.c',
   'idle_notes.c',
   'point_names.c',
+  'repetition_notes.c',
   'run_notes.c',
   'summary.c',
   'summary_cells.c',

@@ -361,6 +361,7 @@ void summary_notes(const struct summary *summary, struct note_list *notes)
 	default_condition_notes(summary, notes);
 	stored_run_notes(summary, notes);
 	summary_idle_notes(summary, notes);
+	repetition_notes(summary, notes);
 	size_t *attacks = memory_zeroed(summary->n_points, sizeof(*attacks));
 	for (size_t p = 0; p < summary->n_points; p++) {
 		attacks[p] = first_short(summary, p);

@@ -173,6 +173,10 @@ void stored_run_notes(const struct summary *summary, struct note_list *notes);
 void vote_notes(const struct summary *summary, struct note_list *notes);
 /* Adds the notes on the parts of the scenario that have changed nothing. */
 void summary_idle_notes(const struct summary *summary, struct note_list *notes);
+/* By point: do its nodes repeat messages that those of another point with the same protocol do not? The caller frees it. */
+bool *summary_repeating_points(const struct summary *summary);
+/* Names the key that turns repetitions on, if there is such a point. */
+void repetition_notes(const struct summary *summary, struct note_list *notes);
 /* Is a key, such as "attacks.0", among a run's `idle_parts`? */
 bool lists_part(const char *idle_parts, const char *key);
 /* Must the protocol repair random losses? A transport repairs only `network.loss`, and not the losses of a fault. */

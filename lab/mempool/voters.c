@@ -3,6 +3,7 @@
  *
  * The validator fetches missing batches from the message's sender at once, as the programs do, and from others after
  * `retry`. If that fails too, or if the validator crashes, the message is lost. Liars do not wait. */
+#include "conduct.h"
 #include "mempool_inner.h"
 
 #define N_ATTEMPTS_MAX (DOUBLINGS_MAX + 1)
@@ -148,7 +149,7 @@ static void fetch_from_sender(struct node *node, const struct held_message *held
 bool voter_holds_back(struct lab *lab, struct node *node, const struct message *message)
 {
 	struct voters *voters = lab->mempool->voters;
-	if (node->byzantine) {
+	if (conduct_lies(lab, node->id)) {
 		return false;
 	}
 	if (voters->free == NULL) {

@@ -107,6 +107,11 @@ const struct param scenario_params[] = {
 				"`network.latency`; routed: from peer to peer, along a shortest path"},
 	{KEY(REAL, "network.loss", network.loss), .max = 1, .fallback = "0", .unit = "probability",
 		.help = "probability that a message is lost"},
+	{KEY(CHOICE, "network.repetitions", network.repetitions), .choices = "with-faults|always",
+		.fallback = "with-faults",
+		.help =
+			"when nodes retransmit unanswered messages; with-faults: only if the scenario has losses, faults or attacks "
+			"on the protocol; always: in every run, as real nodes do"},
 	{KEY(PLUGIN, "network.transport", network.transport), .registry = &transport_registry,
 		.help = "connections between the nodes, such as tcp; unset: each message travels on its own"},
 	{KEY(PLUGIN, "network.clients", network.clients), .registry = &client_places_registry,

@@ -34,23 +34,25 @@ static void work_begin(const struct world *world, struct port *port)
 	}
 }
 
-static bool gossip_leaves_out(const struct world *world)
+/* Do nodes expect losses without any fault or attack? lab/repetitions.c tells the same from a scenario. */
+static bool expects_losses(const struct world *world)
 {
 	const struct gossip_settings *gossip = world->settings.gossip;
-	return gossip != NULL && gossip->fanout < world->n_validators;
+	const bool gossip_leaves_out = gossip != NULL && gossip->fanout < world->n_validators;
+	return world->settings.always_repeats || world->settings.loss > 0 || gossip_leaves_out;
 }
 
 bool node_may_miss(const struct node *node)
 {
 	const struct world *world = node->world;
-	return world->settings.loss > 0 || world->has_faults || world->shapers != NULL || gossip_leaves_out(world);
+	return expects_losses(world) || world->has_faults || world->shapers != NULL;
 }
 
 bool node_may_lose(const struct node *node)
 {
 	const struct world *world = node->world;
 	bool has_attackers = world->n_shapers > world->n_shapers_windowed; /* the shapers of faults have windows */
-	return world->settings.loss > 0 || world->may_lose || has_attackers || gossip_leaves_out(world);
+	return expects_losses(world) || world->may_lose || has_attackers;
 }
 
 uint64_t node_executed_by_all(const struct node *node)

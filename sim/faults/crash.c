@@ -162,8 +162,8 @@ static void schedule_once(struct world *world, const struct fault_crash *setting
 	for (size_t i = 0; i < n; i++) {
 		uint32_t node = nodes->leader ? NODE_NONE : nodes->nodes[i];
 		state->outages[i] = (struct outage){pause, node, 0, &world->faults_acted[index]};
-		if (!pause && node != NODE_NONE) {
-			world->nodes[node].crashes = true; /* set from the start of the run */
+		if (!pause && node != NODE_NONE && settings->common.from_ns == 0) {
+			world->nodes[node].crashes = true; /* for the code that runs before the first event */
 		}
 	}
 	world->n_changes_pending++;

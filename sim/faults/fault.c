@@ -201,8 +201,13 @@ static void watch_shaper(struct world *world, struct shaper *shaper, size_t inde
 	shaper->context = watch;
 }
 
+bool fault_forges(const struct plugin_value *fault)
+{
+	return fault->plugin == &fault_rule.plugin && ((const struct fault_rule *)fault->settings)->action == RULE_REPLACE;
+}
+
 /* A validator that restarts has missed the messages of its outage. A stalled disk only holds messages back. */
-static bool loses_messages(const struct plugin_value *fault)
+bool fault_loses_messages(const struct plugin_value *fault)
 {
 	const struct fault_common *common = fault->settings;
 	if (fault->plugin == &fault_crash.plugin && common->until_ns != SIM_NEVER) {
@@ -218,7 +223,7 @@ static bool loses_messages(const struct plugin_value *fault)
 		return ((const struct fault_step *)fault->settings)->action == STEP_RESTART;
 	}
 	return plugin_declares(fault, "loses messages") || plugin_declares(fault, "loses messages at random") ||
-		plugin_declares(fault, "makes senders attackers");
+		fault_forges(fault);
 }
 
 /* An entry without a plugin only keeps the numbers of the others. */
@@ -238,7 +243,7 @@ void world_faults(struct world *world, const struct plugin_list *list)
 			continue;
 		}
 		world->has_faults = true;
-		world->may_lose |= loses_messages(&list->values[i]);
+		world->may_lose |= fault_loses_messages(&list->values[i]);
 		fault->schedule(world, list->values[i].settings, (uint32_t)i);
 		for (; *end != NULL; end = &(*end)->next) {
 			watch_shaper(world, *end, i);

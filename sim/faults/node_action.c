@@ -121,9 +121,6 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 	const struct fault_step *step = settings;
 	if (step->action == STEP_RESTART) {
 		world->may_crash = true;
-		if (step->node.n == 1) {
-			world->nodes[step->node.nodes[0]].crashes = true;
-		}
 	}
 	world_call_at(world, step->common.from_ns, step_now, (void *)(uintptr_t)settings, index);
 }

@@ -168,7 +168,8 @@ void mesh_link(struct mesh *mesh)
 	for (uint32_t i = 0; i < mesh->n_members; i++) {
 		draw_delays(mesh, mesh->nodes[i], links_of(mesh, i), mesh->n_links[i]);
 	}
-	mesh->link_at_ns = world->has_faults ? sim_time_add(world->now, settings->heartbeat_ns) : SIM_NEVER;
+	const bool repairs = world->has_faults || world->settings.always_repeats;
+	mesh->link_at_ns = repairs ? sim_time_add(world->now, settings->heartbeat_ns) : SIM_NEVER;
 }
 
 /* gossipsub's fanout. */

@@ -437,7 +437,7 @@ TEST(says_what_came_too_late)
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: crash, nodes: [1], from: 900 s}]'", 0,
 		"faults.0 (from 900 s) never took effect");
 	expect("$SYNOD run small.yaml -q --set 'faults=[{kind: crash, nodes: [1], from: 900 s}]'", 0,
-		"clients avoid its validators from the start");
+		"it makes nodes repeat messages from the start");
 	expect("$SYNOD run small.yaml -q --set 'attacks=[{kind: equivocate, nodes: [1], from: 900 s}]'", 0,
 		"invariants do not cover them");
 	/* What ends the run has taken effect. */

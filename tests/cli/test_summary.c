@@ -341,6 +341,22 @@ TEST(messages_beside_the_topology_are_noted)
 	expect_run("", "note: network.unicast direct: messages for a single validator went directly", NULL);
 }
 
+TEST(a_sweep_with_and_without_repetitions_is_noted)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: tendermint\nworkload: requests\nstop: {items: 5}\n"
+		"sweep: {faults: [[], [{kind: duplicate, probability: 1e-9}]]}\n");
+	expect_run("", "`network.repetitions: always` treats all points alike", "had no effect");
+	expect_run("", "faults.0 (duplicate) did not act, but it turns on the repetition of messages", NULL);
+	expect_run("--set network.repetitions=always", "faults.0 (duplicate) had no effect", "treats all points alike");
+	expect_run("--set protocol=eventual", "faults.0 (duplicate) had no effect", "treats all points alike");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 5}\n"
+		"sweep: {faults: [[{kind: crash, nodes: [3]}], [{kind: loss, probability: 0.1}]]}\n");
+	expect_run("", "treats all points alike", NULL);
+	expect_run("--set protocol=tendermint", "completed", "treats all points alike");
+}
+
 /* An answer takes 200 ms, so 20 requests at 100/s take 0.39 s instead of 0.19 s, and 1,000 lose only 2 %. */
 TEST(a_short_run_shows_no_throughput)
 {

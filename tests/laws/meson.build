@@ -29,3 +29,5 @@ test('laws/eventual', find_program('test_eventual.py'), args: '40', suite: 'laws
   env: {'SYNOD': synod.full_path()}, depends: synod)
 test('laws/anti_entropy', find_program('test_anti_entropy.py'), args: '1', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
+test('laws/causality', find_program('test_causality.py'), args: '70', suite: 'laws', timeout: 120,
+  env: {'SYNOD': synod.full_path()}, depends: synod)

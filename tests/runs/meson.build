@@ -36,6 +36,7 @@ names = [
   'faults/disks',
   'faults/fault_errors',
   'faults/fault_kinds',
+  'faults/future',
   'faults/partitions',
   'faults/slow_links',
   'faults/stragglers',

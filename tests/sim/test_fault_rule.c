@@ -287,7 +287,7 @@ TEST(test_steps)
 	told_listen(&told, host);
 	const struct fault_entry entries[] = {{"step", &list[0]}, {"step", &list[1]}, {"step", &list[2]}};
 	faults_add(host, entries, 3);
-	assert_true(host->world.may_crash && host->world.nodes[1].crashes);
+	assert_true(host->world.may_crash && !host->world.nodes[1].crashes);
 	node_timer_set(&host->world.nodes[1], 0, 40); /* is off after a restart */
 	host_send_at(host, 20, 0, 1, KIND, 1, 5);     /* on its way meanwhile: comes */
 	world_run(&host->world);

@@ -143,7 +143,7 @@ static void read_sets(struct outside *outside, void *state, uint64_t unused)
 		submit(outside, outside_item(outside, n + i), n + i, READ, i % n);
 	}
 	for (uint32_t i = n_clients; i < n && outside_asks_one(outside); i++) {
-		if (outside_serves(outside, i) && !outside_lies(outside, i)) {
+		if (outside_serves(outside, i) && !outside->ops->ever_lies(outside, i)) {
 			uint32_t client = n + i % n_clients;
 			clients->n_reads++;
 			submit(outside, outside_item(outside, client), client, READ_AT, i);

@@ -372,7 +372,7 @@ uint32_t outside_n_validators(const struct outside *outside);
 bool outside_alive(const struct outside *outside, uint32_t validator);
 bool outside_serves(const struct outside *outside, uint32_t validator);
 bool outside_honest(const struct outside *outside, uint32_t validator);
-/* Does the validator attack the protocol? */
+/* Is the validator attacking the protocol at present? */
 bool outside_lies(const struct outside *outside, uint32_t validator);
 /* Does the validator carry out this attack now? `attack` is one of the application's misconducts; NULL: any attack. */
 bool outside_misbehaves(const struct outside *outside, uint32_t validator, const char *attack);
@@ -399,7 +399,7 @@ void outside_note(struct outside *outside, const char *record, const char *text)
 bool outside_is_over(const struct outside *outside);
 /* Ends the run with the verdict `limit`: `why` in a few words, and a sentence for the user. */
 void outside_fail(struct outside *outside, const char *why, const char error[256]);
-/* The gateway of validator `from`, or else of the next honest member that is up. */
+/* The gateway of validator `from`, or else of the next member that is up, has caught up, and is not attacking. */
 uint32_t outside_gateway(const struct outside *outside, uint32_t from);
 /* A gateway for an item that needs earlier state. If replicas may differ, honest validators without a crash take turns. */
 uint32_t outside_answerer(const struct outside *outside, uint32_t item);

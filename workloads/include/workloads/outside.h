@@ -58,6 +58,8 @@ struct outside_ops {
 	/* Do faults keep the validators from forming the quorum that the log needs? */
 	bool (*lacks_quorum)(const struct outside *outside);
 	sim_time (*longest_timeout)(const struct outside *outside); /* of a client that backs off */
+	/* Does the validator attack the protocol at any time of the run? Only checks and measurements may ask. */
+	bool (*ever_lies)(const struct outside *outside, uint32_t validator);
 };
 
 /* For a workload that reuses large data before the run discards their commands (lab/retention.h). */

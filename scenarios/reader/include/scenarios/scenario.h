@@ -31,6 +31,7 @@ struct stop_settings {
 };
 
 enum unicast { UNICAST_DIRECT, UNICAST_ROUTED };
+enum repetitions { REPETITIONS_AUTO, REPETITIONS_ALWAYS };
 
 struct network_settings {
 	struct plugin_value latency, topology;
@@ -40,6 +41,7 @@ struct network_settings {
 	int unicast;                   /* enum unicast */
 	struct plugin_value transport; /* settings of type struct transport_settings; no plugin: no connections */
 	struct plugin_value clients;   /* settings of type struct client_places; no plugin: the latency places them */
+	int repetitions;               /* enum repetitions */
 };
 
 enum mempool_propose { PROPOSE_CERTIFIED, PROPOSE_RECEIVED, PROPOSE_AT_ONCE };

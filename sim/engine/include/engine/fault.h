@@ -181,6 +181,10 @@ struct fault {
 
 /* Is it a step that changes the membership? Its settings are then a struct fault_step. */
 bool fault_changes_members(const struct plugin_value *fault);
+/* Does the fault forge messages? Its settings are then a struct fault_rule. */
+bool fault_forges(const struct plugin_value *fault);
+/* Can it keep a message from a validator that runs, or will run again (node_may_lose)? */
+bool fault_loses_messages(const struct plugin_value *fault);
 /* The time at which a rule releases the messages that it holds, which may be after its end. 0 for other faults. */
 sim_time fault_release_ns(const struct plugin_value *fault);
 

@@ -265,6 +265,7 @@ struct world_settings {
 	const struct transport_settings *transport; /* NULL: no connections */
 	const struct client_places *clients;        /* NULL: the latency model places the clients */
 	uint32_t bundle;                            /* a message about one request stands for so many messages; 0 is 1 */
+	bool always_repeats;                        /* nodes expect losses, even if nothing can cause one */
 };
 
 #define BATCHES_KEPT 65 /* batches of up to 64 transactions are recycled */

@@ -1,0 +1,68 @@
+#include "lab/repetitions.h"
+
+#include "lab.h"
+
+#include "base/facts.h"
+#include "engine/fault.h"
+#include "engine/gossip.h"
+#include "protocols/questions.h"
+#include "scenarios/population.h"
+
+static bool has_repetitions(const struct scenario *scenario)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	if (scenario->mempool.plugin != NULL || scenario->network.gossip.plugin != NULL) {
+		return true;
+	}
+	if (protocol_is_script(protocol)) {
+		return protocol_is_script_on_graph(protocol);
+	}
+	return (protocol->ordered && !protocol->external) || plugin_declares(&scenario->protocol, "offers an exchange");
+}
+
+static bool network_loses(const struct scenario *scenario)
+{
+	const struct network_settings *network = &scenario->network;
+	const struct gossip_settings *gossip = network->gossip.settings;
+	return (network->loss > 0 && network->transport.plugin == NULL) ||
+		(gossip != NULL && gossip->fanout < scenario->n_validators);
+}
+
+/* A pool of miners withholds its blocks within the protocol. */
+static bool attackers_shape_messages(const struct scenario *scenario)
+{
+	for (size_t a = 0; a < scenario->attacks.n; a++) {
+		const struct attack *attack = (const void *)scenario->attacks.values[a].plugin;
+		const struct attack_common *common = scenario->attacks.values[a].settings;
+		if (attack_on_nodes(attack) && attack->mine == NULL &&
+			(common->nodes.leader || attack_number(common, attack_n_candidates(scenario, a)) > 0)) {
+			return true;
+		}
+	}
+	return false;
+}
+
+enum repeating scenario_repeating(const struct scenario *scenario)
+{
+	if (!has_repetitions(scenario)) {
+		return REPEATING_UNUSED;
+	}
+	if (scenario->network.repetitions == REPETITIONS_ALWAYS || network_loses(scenario) ||
+		attackers_shape_messages(scenario)) {
+		return REPEATING_ON;
+	}
+	const bool has_quick_repair = ((const struct protocol *)(const void *)scenario->protocol.plugin)->ordered &&
+		!plugin_declares(&scenario->protocol, "adds retransmission");
+	enum repeating repeating = REPEATING_OFF;
+	for (size_t i = 0; i < scenario->faults.n; i++) {
+		const struct plugin_value *fault = &scenario->faults.values[i];
+		if (((const struct fault_common *)fault->settings)->from_ns > scenario->stop.time_ns) {
+			continue; /* the run leaves it out */
+		}
+		if (fault_loses_messages(fault) || !has_quick_repair) {
+			return REPEATING_ON;
+		}
+		repeating = REPEATING_SLOW;
+	}
+	return repeating;
+}
