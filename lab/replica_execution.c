@@ -355,6 +355,9 @@ void replica_publish(
 {
 	struct outside *outside = environment_of(lab, id);
 	const struct app *app = outside->app;
+	if (node->twin != 0 && !conduct_has_lied(lab, node->id)) {
+		return; /* until the attack, the gateway hears only the first twin */
+	}
 	if (lab->transactions->tracked && !effect->waits) {
 		transaction_executed(lab, node, id, place, app->rejects == NULL ? "" : app->rejects[effect->reject]);
 	}

@@ -37,6 +37,9 @@ struct twins {
 	struct view_groups *by_view;
 	struct twin second;
 	sim_time wanted_at[NODE_TIMER_CLIENT]; /* the first one's timers */
+	struct {
+		sim_time depart, egress_until, busy_ns;
+	} before; /* the processor and the interface when the running twin began its step */
 };
 
 static void swap_twins(struct lab *lab, struct node *node, struct twin *twin)
@@ -67,6 +70,9 @@ static void begin_twin(struct lab *lab, struct node *node, struct twins *twins, 
 	}
 	if (which == 1) {
 		swap_twins(lab, node, &twins->second);
+		twins->before.depart = lab->world.ports[node->id].depart;
+		twins->before.egress_until = node->egress_until;
+		twins->before.busy_ns = node->busy_ns;
 	}
 }
 
@@ -74,6 +80,11 @@ static void end_twin(struct lab *lab, struct node *node, struct twins *twins)
 {
 	if (twins->current == 1) {
 		swap_twins(lab, node, &twins->second);
+	}
+	if (twins->current == 1 && lab->world.now < twins->common->from_ns) { /* until the attack, it only keeps up */
+		lab->world.ports[node->id].depart = twins->before.depart;
+		node->egress_until = twins->before.egress_until;
+		node->busy_ns = twins->before.busy_ns;
 	}
 	sim_time *wanted = twins->current == 1 ? twins->second.wanted_at : twins->wanted_at;
 	for (unsigned t = 0; t < NODE_TIMER_CLIENT; t++) {

@@ -134,6 +134,8 @@ def exception_of(scenario: Part, part: Part) -> str:
         return "decentralized learning"
     if protocol == "gasper" and part["kind"] in ON_PROTOCOL:
         return "Gasper"
+    if part["kind"] == "twins" and "mempool" in scenario:
+        return "twins with a mempool"
     return ""
 
 

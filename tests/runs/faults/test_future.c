@@ -24,8 +24,8 @@ TEST(a_validator_serves_before_and_after_its_absence)
 		"protocol: raft\nfaults: [{kind: crash, nodes: [3], from: 1.25 s, until: 2.05 s}]\n",
 		"protocol: tendermint\nfaults: [{kind: crash, nodes: [3], from: 1.29 s, until: 2.05 s}]\n",
 		"protocol: pbft\nattacks: [{kind: silent, nodes: [3], from: 1.29 s, until: 2.05 s}]\n",
-		"protocol: pbft\nfaults: [{kind: rule, from_nodes: [3], message: prepare, action: replace, with: [view = next], "
-		"from: 1.29 s, until: 2.05 s}]\n",
+		("protocol: pbft\nfaults: [{kind: rule, from_nodes: [3], message: prepare, action: replace, with: [view = next], "
+		 "from: 1.29 s, until: 2.05 s}]\n"),
 		"protocol: none\nattacks: [{kind: random, nodes: [3], from: 1.25 s, until: 2.05 s}]\n",
 		"protocol: eventual\nattacks: [{kind: random, nodes: [3], from: 1.25 s, until: 2.05 s}]\n"};
 	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
