@@ -30,6 +30,9 @@ const struct note_declaration declared_notes[] = {
 		"`durability` was not checked for some accepted answers, because only attackers have executed their requests"),
 	ON_RUN("unchecked-totality", HIGH, "validators_behind",
 		"a validator lags at the end, but `totality` was not checked, because {reason}", .variant = "reason"),
+	ON_RUN("far-behind", NORMAL, "",
+		"validator {number} is up and honest, but ends {lag} behind the others: it has executed {some_of_all} "
+		"instances{others}. The system may tolerate fewer further faults than it seems to"),
 	ON_RUN("unchecked-delivery", HIGH, "undelivered",
 		"`delivery` was not checked, because the run ended before the final reads: they follow the last number of "
 		"`stop.items` or `stop.arrivals`"),

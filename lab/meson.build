@@ -89,6 +89,7 @@ lab_sources = files(
   'viewpoints.c',
   'watch/assumptions.c',
   'watch/client_promises.c',
+  'watch/far_behind.c',
   'watch/totality.c',
   'watch/invariants.c',
   'watch/leases.c',

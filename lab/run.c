@@ -243,6 +243,7 @@ static void measure_run(struct lab *lab, struct run_summary *summary)
 {
 	lab->items->n_never_arrived = items_never_arrived(lab);
 	measure_sort(lab);
+	totality_note_far_behind(lab);
 	summary->left = lab->measure->left;
 	kpis_measure(lab, &lab->measure->schemas->kpis, summary->kpis, summary->missing);
 	viewpoint_remark(lab, &lab->measure->schemas->kpis, summary->kpis);

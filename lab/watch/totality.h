@@ -24,4 +24,7 @@ bool totality_is_probing(const struct lab *lab);
 bool totality_waits(const struct lab *lab);
 void totality_conclude_probe(struct lab *lab);
 
+/* In far_behind.c: adds a note if an honest validator is up, but lacks much of the others' log. It follows measure_sort. */
+void totality_note_far_behind(struct lab *lab);
+
 #endif
