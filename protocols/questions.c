@@ -3,6 +3,7 @@
 #include "base/facts.h"
 #include "base/param_kind.h"
 #include "lua/node.h"
+#include "part_size.h"
 #include "power.h"
 #include "signatures.h"
 
@@ -45,12 +46,13 @@ static struct protocol_traits traits_by_names(const struct plugin_value *protoco
 	const int *signatures = setting(protocol, "signatures", PARAM_CHOICE);
 	struct protocol_traits traits = {.batch = whole_number(protocol, "batch"),
 		.window = whole_number(protocol, "window"),
-		.chunk_bytes = whole_number(protocol, "state_chunk"),
+		.chunk_bytes = part_bytes_for_timeouts(whole_number(protocol, "state_chunk")),
 		.aggregates = signatures != NULL && *signatures != SIGNATURES_LIST,
 		.leases = chooses_lease(protocol),
 		.needs_detour = param_find(protocol->plugin->params, "ask_after") != NULL,
 		.power = setting(protocol, "power", PARAM_NUMBERS)};
-	int64_t every = whole_number(protocol, "snapshot_every"), chunk_bytes = whole_number(protocol, "snapshot_chunk");
+	int64_t every = whole_number(protocol, "snapshot_every");
+	int64_t chunk_bytes = part_bytes_for_timeouts(whole_number(protocol, "snapshot_chunk"));
 	if (every != 0 && every != SIM_NEVER && chunk_bytes > traits.chunk_bytes) {
 		traits.chunk_bytes = chunk_bytes;
 	}

@@ -55,12 +55,16 @@ static void claim_checkpoint(struct node *node, uint64_t instance, uint64_t dige
 	if (instance < lowest->instance) {
 		return;
 	}
+	bool is_stuck = lowest->instance != 0 && pbft->fetch_target == 0; /* earlier claims have found no quorum */
 	*lowest = (struct pbft_claim){instance, digest};
 	uint32_t n = 0;
 	for (size_t i = 0; i < (size_t)PBFT_CLAIMS * node->n_validators; i++) {
 		n += pbft->claims[i].instance == instance && pbft->claims[i].digest == digest;
 	}
 	if (n < pbft_stable_quorum(node)) {
+		if (is_stuck && n > node->n_faulty) {
+			pbft_note_instance(node, instance); /* the answers to a status message bring the proof */
+		}
 		return;
 	}
 	uint64_t *signers = arena_array(node_arena(node), uint64_t, bits_words(node->n_validators));
@@ -178,7 +182,13 @@ void pbft_recount_checkpoint(struct node *node)
 void pbft_on_checkpoint(struct node *node, const struct message *message)
 {
 	pbft_note_view(node, message);
-	count_checkpoint(node, message->instance, message->digest, message->from);
+	if (message->body == NULL) {
+		count_checkpoint(node, message->instance, message->digest, message->from);
+	} else if (!pbft_is_stable(node, message->instance, message->digest, message->body)) {
+		node_refuse(node, "stable checkpoint that no quorum has signed -> refuse");
+	} else if (pbft_stable(node, message->instance, message->digest, message->body, message->from)) {
+		pbft_advanced(node);
+	}
 }
 
 sim_time pbft_patience_ns(const struct node *node)
@@ -204,6 +214,19 @@ static void wait_to_fetch(struct node *node)
 		node, PBFT_TIMER_FETCH, sim_time_add(node_now(node), pbft->catching_up ? 0 : fetch_patience_ns(node)));
 }
 
+/* The first replica to ask for the state of a stable checkpoint, of which `from` has told. Another signer stands in for the
+ * primary, whose link has the least to spare. */
+static uint32_t first_to_ask(const struct node *node, const struct pbft_proof *proof, uint32_t from)
+{
+	uint32_t primary = pbft_working_primary(node);
+	for (uint32_t i = 0; i < node->n_validators && from == primary; i++) {
+		if (i != node->id && bits_test(proof->signers, i)) {
+			from = i;
+		}
+	}
+	return from;
+}
+
 bool pbft_stable(struct node *node, uint64_t instance, uint64_t digest, const struct pbft_proof *proof, uint32_t from)
 {
 	struct pbft *pbft = pbft_of(node);
@@ -219,7 +242,9 @@ bool pbft_stable(struct node *node, uint64_t instance, uint64_t digest, const st
 			pbft->fetch_target = instance;
 			pbft->fetch_digest = digest;
 			pbft->fetch_proof = proof;
-			pbft->fetch_from = from;
+			if (pbft->n_fetches == 0) { /* otherwise, an attacker could always be the last to tell, and never answer */
+				pbft->fetch_from = first_to_ask(node, proof, from);
+			}
 			if (!node_timer_runs(node, PBFT_TIMER_FETCH)) {
 				wait_to_fetch(node);
 			}
@@ -278,6 +303,14 @@ void pbft_send_fetch(struct node *node, uint32_t to, uint64_t last)
 	message->view = pbft->view;
 	message->instance = last == 0 ? pbft->executed + 1 : next_to_fetch(pbft);
 	message->extra = last;
+	pbft->part_first = message->instance;
+	if (last != 0 && pbft_settings_of(node)->state_chunk == PARAM_AUTO_VALUE) {
+		if (pbft->part_asked_at != SIM_NEVER) { /* the previous part is lost or late */
+			pbft->part_limit = part_next_limit(&pbft_settings_of(node)->part_times, pbft->part_limit, 0, SIM_NEVER);
+		}
+		pbft->part_asked_at = node_now(node);
+		message->digest = pbft->part_limit > PART_BYTES_MIN ? pbft->part_limit : 0;
+	}
 	pbft_send(node, to, message);
 }
 
@@ -308,6 +341,7 @@ void pbft_fetch(struct node *node)
 	pbft->asked_digest = pbft->fetch_digest;
 	pbft->asked_proof = pbft->fetch_proof;
 	pbft->asked_from = pbft->fetch_from;
+	pbft->fetch_began_at = node_now(node);
 	pbft_send_fetch(node, pbft->asked_from, pbft->asked);
 	/* If no answer comes, the next replica is asked. */
 	do {
@@ -315,6 +349,23 @@ void pbft_fetch(struct node *node)
 	} while (pbft->fetch_from == node->id);
 	wait_for_state(node);
 	pbft->n_fetches++;
+}
+
+/* Reports the stable checkpoint to a replica whose own one is `stable`. Above its high watermark, that replica cannot add its
+ * own vote, so f silent replicas would keep it from a quorum. The report then contains the proof.
+ *
+ * Departs from libbyz, where f+1 reports suffice. A view change needs the proof here (proof.c). */
+static void report_stable(struct node *node, uint32_t to, uint64_t stable)
+{
+	const struct pbft *pbft = pbft_of(node);
+	assert(pbft->stable > stable);
+	struct message *message = checkpoint_message(node, pbft->stable, pbft->stable_digest);
+	if (pbft->stable - stable > (uint64_t)pbft_settings_of(node)->watermark_window && node_may_miss(node)) {
+		message->body = pbft->stable_proof;
+		message->size_bytes += PBFT_HEADER_BYTES * pbft->stable_proof->n;
+		message_shows(message, pbft->stable_proof->n);
+	}
+	pbft_send(node, to, message);
 }
 
 void pbft_inform(struct node *node, uint32_t to, bool lacks_view, uint64_t stable)
@@ -325,7 +376,7 @@ void pbft_inform(struct node *node, uint32_t to, bool lacks_view, uint64_t stabl
 		pbft_send_new_view(node, to);
 	}
 	if (pbft->stable > stable) {
-		pbft_send(node, to, checkpoint_message(node, pbft->stable, pbft->stable_digest));
+		report_stable(node, to, stable);
 	}
 }
 
@@ -345,6 +396,9 @@ void pbft_on_fetch(struct node *node, const struct message *message)
 		return;
 	}
 	uint64_t max = (uint64_t)pbft_settings_of(node)->state_chunk;
+	if (pbft_settings_of(node)->state_chunk == PARAM_AUTO_VALUE) {
+		max = part_bytes(node, &pbft_settings_of(node)->part_times, message->digest);
+	}
 	struct pbft_state_transfer *state = arena_new(node_arena(node), struct pbft_state_transfer);
 	state->first = message->instance;
 	uint64_t bytes = 0, n_wanted = message->extra - message->instance + 1;
@@ -362,15 +416,19 @@ void pbft_on_fetch(struct node *node, const struct message *message)
 	pbft_send(node, message->from, answer);
 }
 
-/* Stores a part of a state. Returns whether it is the next part. */
+/* Stores a part of a state. Returns whether the transfer has advanced. */
 static bool keep_fetched(struct node *node, const struct pbft_state_transfer *state, uint64_t last)
 {
 	struct pbft *pbft = pbft_of(node);
 	uint64_t next = next_to_fetch(pbft);
 	uint64_t end = state->n > last || state->first > last ? last + 1 : state->first + state->n;
 	end = end > last + 1 ? last + 1 : end;
-	if (state->first == 0 || state->first > next || end <= next) {
-		return false; /* another answer came first, or the message is invalid */
+	if (state->first == 0 || state->first > next) {
+		return false;
+	}
+	if (end <= next) {
+		/* Another answer came first, or the replica has executed the requested part meanwhile. */
+		return state->first == pbft->part_first && next > pbft->part_first;
 	}
 	uint64_t n = pbft->fetched_n + end - next;
 	pbft->fetched = arena_grow(
@@ -391,6 +449,10 @@ static void fetch_on(struct node *node)
 	pbft_execute(node);
 	if (pbft->fetch_target > pbft->executed) {
 		wait_to_fetch(node);
+	} else if (pbft->last_mentioned > pbft->executed + PBFT_DIGESTS) {
+		/* Nacks would repair such a gap slowly, and their progress would put off the status message. */
+		node_log(node, "many instances are missing after the state -> send a status message");
+		pbft_send_status(node);
 	}
 	/* The replica could not execute its waiting requests during the transfer, whoever was primary. Its timer starts
 	 * again, since it would otherwise leave the view alone. (The library of Castro and Liskov also delays a view
@@ -400,12 +462,13 @@ static void fetch_on(struct node *node)
 	}
 }
 
-/* Whether the fetch that has just ended restarts the view timer. A quick one does not, or a primary that ignores a request
+/* Whether a fetched state, or a part of it, restarts the view timer. A quick one does not, or a primary that ignores a request
  * could keep its view by withholding a pre-prepare from each backup in turn. */
 static bool is_excused(const struct node *node)
 {
 	const struct pbft *pbft = pbft_of(node);
-	bool was_stuck = node_now(node) - pbft->executed_at >= pbft_patience_ns(node) / 2;
+	sim_time since = pbft->executed_at < pbft->fetch_began_at ? pbft->executed_at : pbft->fetch_began_at;
+	bool was_stuck = node_now(node) - since >= pbft_patience_ns(node) / 2;
 	return !pbft->repairs || was_stuck || (pbft->catching_up && pbft->is_excused);
 }
 
@@ -418,6 +481,11 @@ void pbft_on_state(struct node *node, const struct message *message)
 	if ((!is_checkpoint && !is_reported) || pbft->executed >= last || !keep_fetched(node, message->body, last)) {
 		return; /* or this replica has not asked for it */
 	}
+	if (pbft->part_asked_at != SIM_NEVER) {
+		pbft->part_limit = part_next_limit(&pbft_settings_of(node)->part_times, pbft->part_limit, message->size_bytes,
+			node_now(node) - pbft->part_asked_at);
+		pbft->part_asked_at = SIM_NEVER;
+	}
 	if (next_to_fetch(pbft) <= last) {
 		/* The parts are requested one by one, so that other messages can pass between them. */
 		node_log(node, "a part of the state has arrived -> ask for the next part");
@@ -427,7 +495,11 @@ void pbft_on_state(struct node *node, const struct message *message)
 		} else {
 			pbft->reported_until = sim_time_add(node_now(node), pbft_settings_of(node)->view_timeout_ns);
 		}
-		pbft_restart_status(node);
+		if (is_excused(node)) {
+			pbft_restart_timer(node); /* or a long transfer would make the replica leave the view alone */
+		} else {
+			pbft_restart_status(node);
+		}
 		return;
 	}
 	/* The hash chain over the received batches must end in the digest that a quorum has signed, or that f+1 replicas
@@ -455,6 +527,9 @@ void pbft_on_state(struct node *node, const struct message *message)
 	}
 	node_log(node, "state matches the checkpoint -> adopt it");
 	pbft->asked = 0;
+	if (message->from != pbft_working_primary(node)) {
+		pbft->fetch_from = message->from;
+	}
 	node_timer_cancel(node, PBFT_TIMER_FETCH);
 	pbft_execute_transferred(node, &state);
 	if (pbft_stable(node, last, digest, pbft->asked_proof, message->from)) {

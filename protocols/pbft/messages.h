@@ -8,11 +8,11 @@ enum pbft_kind {
 	PBFT_PRE_PREPARE = MESSAGE_PROTOCOL,
 	PBFT_PREPARE,
 	PBFT_COMMIT,
-	PBFT_CHECKPOINT,
+	PBFT_CHECKPOINT, /* body: NULL, or the struct pbft_proof that the checkpoint is stable */
 	PBFT_VIEW_CHANGE,
 	PBFT_NEW_VIEW,
 	/* instance: the first missing instance; extra: the last one wanted, or 0 to ask for the view and the stable
-	 * checkpoint. */
+	 * checkpoint; digest: with `state_chunk: auto`, the most bytes wanted in one part, or 0 for PART_BYTES_MIN. */
 	PBFT_FETCH,
 	PBFT_STATE,
 	/* instance: the first instance that the sender has not executed; flags: a bit for each one from there on that it

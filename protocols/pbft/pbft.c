@@ -31,11 +31,11 @@ static const struct param params[] = {
 	{PARAM(INT, "watermark_window", struct pbft_settings, watermark_window), .flags = PARAM_AUTO, RANGE(1, 2e6),
 		.fallback = "auto", .unit = "instances",
 		.help = "L, the maximum number of instances after the stable checkpoint; auto: twice `checkpoint_interval`"},
-	{PARAM(BYTES, "state_chunk", struct pbft_settings, state_chunk), .no_limit = {"off|unlimited", INT64_MAX},
-		RANGE(1, 4e9), .fallback = "64 KiB", .unit = "bytes",
+	{PARAM(BYTES, "state_chunk", struct pbft_settings, state_chunk), .flags = PARAM_AUTO,
+		.no_limit = {"off|unlimited", INT64_MAX}, RANGE(1, 4e9), .fallback = "auto", .unit = "bytes",
 		.help =
 			"maximum size of the parts in which the state is sent to a replica that is behind; a part has at least one "
-			"batch; off: one message for the whole state"},
+			"batch; auto: from 64 KiB up to what the link carries in two round trips; off: one message for the whole state"},
 	{PARAM(CHOICE, "tentative", struct pbft_settings, tentative), .choices = "off|on", .fallback = "off",
 		.help = "on: execute prepared batches before they are committed; clients then need a quorum of equal replies"},
 	{PARAM(CHOICE, "read_only", struct pbft_settings, read_only), .choices = "off|on", .fallback = "off",
@@ -94,6 +94,7 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	pbft->delay_ns = usual_delay_ns(pbft, shape);
 	sim_time round_trip_ns = sim_time_add(pbft->delay_ns, pbft->delay_ns);
 	pbft->longest_pause_ns = backoff_base_ns(sim_time_add(round_trip_ns, round_trip_ns), shape);
+	pbft->part_times = part_times_of(round_trip_ns, pbft->view_timeout_ns);
 	pbft->paced = pbft->window == PARAM_AUTO_VALUE && pbft->batch_delay_ns == 0;
 	bool all = pbft->window == PARAM_AUTO_VALUE || pbft->window > pbft->watermark_window;
 	pbft->n_in_flight = all ? pbft->watermark_window : pbft->window;
@@ -214,6 +215,8 @@ static void start(struct node *node)
 	uint64_t window = (uint64_t)settings->watermark_window;
 	pbft->quorum = (uint32_t)settings->quorum - PLANTED(settings, QUORUM_ONE_LESS);
 	pbft->next_instance = 1;
+	pbft->part_limit = PART_BYTES_MIN;
+	pbft->part_asked_at = SIM_NEVER;
 	if (settings->paced) {
 		pace_start(node, &pbft->pace);
 	}
@@ -376,7 +379,7 @@ static struct protocol_traits traits(const void *settings)
 	const struct pbft_settings *pbft = settings;
 	return (struct protocol_traits){.batch = pbft->batch,
 		.window = pbft->window,
-		.chunk_bytes = pbft->state_chunk,
+		.chunk_bytes = part_bytes_for_timeouts(pbft->state_chunk),
 		.collecting_param = pbft->paced && pbft->batch > 1 ? "batch_delay" : NULL};
 }
 

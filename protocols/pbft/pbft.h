@@ -26,6 +26,7 @@
 #include "backoff.h"
 #include "bits.h"
 #include "pace.h"
+#include "part_size.h"
 #include "planted.h"
 #include "numbered_ring.h"
 #include "requests.h"
@@ -50,7 +51,7 @@ struct pbft_settings {
 	int64_t reply_quorum;
 	int64_t checkpoint_interval;         /* K */
 	int64_t watermark_window;            /* L */
-	int64_t state_chunk;                 /* maximum number of bytes of a state in one message; SIM_NEVER: no limit */
+	int64_t state_chunk;                 /* bytes of a state in one message, or PARAM_AUTO_VALUE; SIM_NEVER: no limit */
 	int tentative, read_only, fast_path; /* 0: off, 1: on */
 	int authentication;                  /* enum pbft_authentication */
 	struct plugin_value write_delay;     /* a struct latency_model */
@@ -58,6 +59,7 @@ struct pbft_settings {
 	sim_time retransmit_ns;    /* as in the scenario, including PARAM_AUTO_VALUE; SIM_NEVER: off */
 	sim_time delay_ns;         /* almost every message arrives and is handled within this time */
 	sim_time longest_pause_ns; /* between two nacks for one message */
+	struct part_times part_times;
 };
 
 /* A vote for another digest than the one that its set counts. It comes from a liar, or arrived before the proposal. */
@@ -142,7 +144,7 @@ struct pbft_state_transfer {
 /* The body of an executed message: the state digests after the instances first to first + n - 1. */
 struct pbft_executed {
 	uint64_t first;
-	uint64_t n;              /* from 1 to PBFT_DIGESTS */
+	uint64_t n;              /* from 1 to K, or to PBFT_DIGESTS if that is more */
 	const uint64_t *digests; /* in the sender's array, which keeps all digests that any replica may still need */
 };
 
@@ -269,6 +271,7 @@ struct pbft {
 	bool catching_up;             /* has fetched a state and still lags: further fetches start without delay */
 	unsigned n_fetches;           /* since the latest stable checkpoint */
 	sim_time executed_at;         /* with `repairs`: the latest time at which it executed an instance without a fetch */
+	sim_time fetch_began_at;      /* of the latest fetch, which may have many parts */
 	bool is_excused;              /* its fetches restart the view timer */
 	uint64_t asked, asked_digest; /* the target of the latest fetch */
 	uint32_t asked_from;          /* the replica that was asked; only its answer counts */
@@ -277,6 +280,9 @@ struct pbft {
 	const struct batch **fetched;
 	size_t fetched_capacity;
 	const struct pbft_proof *asked_proof;
+	uint32_t part_limit;          /* in bytes: see part_size.h */
+	uint64_t part_first;          /* the first instance of the latest request */
+	sim_time part_asked_at;       /* the time of the latest request for a part; SIM_NEVER: it is answered */
 	const struct batch **history; /* executed batches by instance; see numbered_ring.h */
 	uint64_t *digests;            /* the state digest after each of them */
 	size_t history_capacity;
@@ -347,6 +353,13 @@ static inline uint32_t pbft_primary(const struct node *node, uint64_t view)
 static inline bool pbft_is_primary(const struct node *node)
 {
 	return pbft_primary(node, pbft_of(node)->view) == node->id;
+}
+
+/* The primary under which the others work, as far as this replica knows. It may have left their view alone. */
+static inline uint32_t pbft_working_primary(const struct node *node)
+{
+	const struct pbft *pbft = pbft_of(node);
+	return pbft_primary(node, pbft->changing ? pbft->others_view : pbft->view);
 }
 
 /* Returns n elements of the history from instance `first` on as one array. It is a copy if they wrap around in the
@@ -575,6 +588,8 @@ const struct pbft_proof *pbft_prove(
 	struct node *node, uint64_t statement, const uint64_t *signers, uint32_t first, uint32_t n);
 /* The proof of the slot's prepared certificate of the highest view. prepared_batch must be set. */
 const struct pbft_proof *pbft_prove_prepared(struct node *node, const struct pbft_slot *slot);
+/* Whether the proof, which may be NULL, shows that a quorum has signed the checkpoint. */
+bool pbft_is_stable(const struct node *node, uint64_t instance, uint64_t digest, const struct pbft_proof *proof);
 /* The statements that replicas sign. A pre-prepare or prepare states the digest of the batch for (view, instance). A
  * checkpoint states the digest of the state after an instance. */
 uint64_t pbft_statement_prepare(uint64_t view, uint64_t instance, uint64_t digest);
@@ -618,6 +633,11 @@ static inline void pbft_note_instance(struct node *node, uint64_t instance)
 static inline bool pbft_is_busy(const struct node *node)
 {
 	return node_ahead_ns(node) > pbft_settings_of(node)->view_timeout_ns / 4;
+}
+/* Whether the primary can repeat a pre-prepare. A returning backup lacks many, and new ones would wait behind them all. */
+static inline bool pbft_has_room(const struct node *node)
+{
+	return node_ahead_ns(node) <= pbft_patience_ns(node) / 8;
 }
 /* Repeats this replica's pre-prepare, prepare or commit. */
 void pbft_resend(struct node *node, uint32_t to, const struct pbft_slot *slot, enum pbft_kind kind);

@@ -105,6 +105,11 @@ static bool is_proved(const struct node *node, const struct pbft_proof *proof, u
 	return true;
 }
 
+bool pbft_is_stable(const struct node *node, uint64_t instance, uint64_t digest, const struct pbft_proof *proof)
+{
+	return is_proved(node, proof, pbft_statement_checkpoint(instance, digest), pbft_stable_quorum(node));
+}
+
 /* Returns at most UINT32_MAX. */
 static uint32_t narrow(uint64_t n_signatures)
 {
@@ -174,8 +179,7 @@ const char *pbft_view_change_fault(const struct node *node, const struct pbft_vi
 		return "view change not signed by its sender -> refuse";
 	}
 	if (view_change->stable > 0 &&
-		!is_proved(node, view_change->stable_proof,
-			pbft_statement_checkpoint(view_change->stable, view_change->stable_digest), pbft_stable_quorum(node))) {
+		!pbft_is_stable(node, view_change->stable, view_change->stable_digest, view_change->stable_proof)) {
 		return "view change from a checkpoint that no quorum has signed -> refuse";
 	}
 	for (uint32_t i = 0; i < view_change->n_prepared; i++) {

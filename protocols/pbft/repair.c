@@ -534,7 +534,8 @@ static void answer(struct node *node, uint32_t to, uint64_t instance, bool first
 	if (pbft_is_primary(node)) {
 		/* The first copy may still be on its way. The new view contains its own proposals. */
 		bool has_arrived = node_now(node) >= due_at(node, &(struct wait){.since = wait_of(node, instance)->since}, 1);
-		if (first_vote && has_arrived && !slot->from_new_view && may_repeat(node, to, pre_prepare_cost(node, slot))) {
+		if (first_vote && has_arrived && !slot->from_new_view && pbft_has_room(node) &&
+			may_repeat(node, to, pre_prepare_cost(node, slot))) {
 			pbft_resend(node, to, slot, PBFT_PRE_PREPARE);
 		}
 	} else if (first_vote && (!slot->withheld || PLANTED(pbft_settings_of(node), WITHHELD_REPEATED)) &&

@@ -208,12 +208,20 @@ static void resend_votes(struct node *node, uint32_t to, uint64_t instance)
 	}
 	bool is_primary = pbft_is_primary(node);
 	/* The new-view message contains its own proposals. Others may still be in the primary's network card. */
-	if ((!is_primary || (!slot->from_new_view && !pbft_is_busy(node))) && !slot->withheld) {
+	bool has_room = node_may_miss(node) ? pbft_has_room(node) : !pbft_is_busy(node);
+	if ((!is_primary || (!slot->from_new_view && has_room)) && !slot->withheld) {
 		pbft_resend(node, to, slot, is_primary ? PBFT_PRE_PREPARE : PBFT_PREPARE);
 	}
 	if (slot->prepared) {
 		pbft_resend(node, to, slot, PBFT_COMMIT);
 	}
+}
+
+/* The most digests in one message. They reach the next checkpoint, which may be long in coming. */
+static uint64_t most_digests(const struct node *node)
+{
+	uint64_t interval = (uint64_t)pbft_settings_of(node)->checkpoint_interval;
+	return interval > PBFT_DIGESTS ? interval : PBFT_DIGESTS;
 }
 
 /* Sends the state digests after the executed instances from `first` on. */
@@ -223,7 +231,7 @@ static void send_executed(struct node *node, uint32_t to, uint64_t first)
 	struct pbft_executed *body = arena_new(node_arena(node), struct pbft_executed);
 	uint64_t n = pbft->executed - first + 1;
 	body->first = first;
-	body->n = n < PBFT_DIGESTS ? n : PBFT_DIGESTS;
+	body->n = n < most_digests(node) ? n : most_digests(node);
 	body->digests = pbft_stretch(node, pbft->digests, sizeof(*pbft->digests), pbft->history_capacity, first, body->n);
 	struct message *message = node_message(
 		node, PBFT_EXECUTED, CLASS_CONTROL, PBFT_HEADER_BYTES + 32 * (uint32_t)body->n);
@@ -337,7 +345,7 @@ void pbft_on_executed(struct node *node, const struct message *message)
 	const struct pbft_executed *body = message->body;
 	pbft_note_view(node, message);
 	/* A liar may send any number. */
-	if (body->first == 0 || body->first > pbft->executed + 1 || body->n == 0 || body->n > PBFT_DIGESTS) {
+	if (body->first == 0 || body->first > pbft->executed + 1 || body->n == 0 || body->n > most_digests(node)) {
 		return;
 	}
 	if (pbft->claims_executed == NULL) {
@@ -363,8 +371,11 @@ void pbft_on_executed(struct node *node, const struct message *message)
 		for (uint32_t i = 1; i <= node->n_validators; i++) {
 			uint32_t at = (pbft->reported_from + i) % node->n_validators;
 			if (claimed(pbft->claims_executed[at], instance, &other) && other == digest) {
-				/* Another replica is asked each time, since the previous one may have lied. */
-				from = n == 0 ? at : from;
+				/* Another replica is asked each time, since the previous one may have lied. The primary's link has the
+				 * least to spare, so it is asked only after a failure. */
+				if (n == 0 || (from == pbft_working_primary(node) && pbft->n_late_states == 0)) {
+					from = at;
+				}
 				n++;
 			}
 		}
@@ -373,6 +384,7 @@ void pbft_on_executed(struct node *node, const struct message *message)
 			pbft->reported = instance;
 			pbft->reported_digest = digest;
 			pbft->reported_from = from;
+			pbft->fetch_began_at = node_now(node);
 			pbft->reported_until = patient_until(node);
 			pbft_send_fetch(node, from, instance);
 			return;

@@ -187,6 +187,7 @@ void raft_recount_members(struct node *node)
 			/* Thesis 4.2.1: a new server begins with an empty log. */
 			*peer = (struct raft_peer){.next = raft->last + 1,
 				.resend_bytes = RAFT_RESEND_BYTES_MIN,
+				.part_limit = PART_BYTES_MIN,
 				.answered_at = node_now(node),
 				.confirmed_at = -1};
 		}

@@ -95,6 +95,7 @@ void raft_lead(struct node *node, bool first)
 			.in_step = first,
 			.member = true,
 			.resend_bytes = RAFT_RESEND_BYTES_MIN,
+			.part_limit = PART_BYTES_MIN,
 			.answered_at = node_now(node),
 			.confirmed_at = -1};
 	}

@@ -269,11 +269,11 @@ void raft_forward_read(struct node *node, const struct message *message)
 void raft_on_read_index_answer(struct node *node, const struct message *message)
 {
 	struct raft_forwarding *forwarding = raft_of(node)->forwarding;
-	if (raft_of(node)->retransmit != NULL && message->digest <= (uint64_t)node_now(node)) {
-		raft_wait_add(&forwarding->read_wait, node_now(node) - (sim_time)message->digest);
-	}
 	if (forwarding->n_asked > 0 && message->instance == forwarding->request &&
 		forwarding->read_index == INDEX_UNKNOWN) {
+		if (raft_of(node)->retransmit != NULL && message->digest <= (uint64_t)node_now(node)) {
+			raft_wait_add(&forwarding->read_wait, node_now(node) - (sim_time)message->digest);
+		}
 		node_timer_cancel(node, RAFT_TIMER_READ_INDEX);
 		forwarding->read_index = message->extra < INDEX_UNKNOWN ? message->extra : INDEX_UNKNOWN - 1;
 		continue_reads(node);

@@ -1,6 +1,10 @@
 /* Replication and commitment at the leader. Raft 5.3, 5.4.2. */
 #include "raft.h"
 
+#include "sim/interface.h"
+
+#define BACKLOG_REQUESTS 128 /* see is_backlogged */
+
 static const struct raft_entries *make_entries(struct node *node, uint64_t first, uint64_t last)
 {
 	const struct raft *raft = raft_of(node);
@@ -34,13 +38,20 @@ static struct message *make_append(
 }
 
 /* The last entry that fits into one message to a lagging server. Where messages can be lost, the server may lack the
- * entries of a long outage. As in etcd, only their size then counts, unless they occupy the link for more than a delay. */
+ * entries of a long outage. As in etcd, only their size then counts, unless they occupy the link for more than a delay.
+ * A server that still lags when these limits have stopped growing gets as much as the link allows. */
 static uint64_t last_to_resend(const struct node *node, const struct raft_peer *peer)
 {
 	const struct raft *raft = raft_of(node);
-	uint64_t last = peer->next - 1;
+	uint64_t last = peer->next - 1, link_bytes = 0;
+	if (peer->resend_bytes == RAFT_RESEND_BYTES_MAX) {
+		link_bytes = part_bytes(node, &raft_settings_of(node)->part_times, peer->part_limit);
+	}
 	for (uint64_t bytes = 0; last < raft->last; last++) {
 		bytes += RAFT_ENTRY_BYTES + raft_entry_at(raft, last + 1)->batch->size_bytes;
+		if (bytes <= link_bytes) {
+			continue;
+		}
 		if (last >= peer->next && bytes > peer->resend_bytes) {
 			break;
 		}
@@ -109,6 +120,7 @@ void raft_probe(struct node *node, uint32_t to)
 	} else {
 		struct message *message = make_append_again(node, peer, last_to_resend(node, peer));
 		message->flags = probe_flags(peer);
+		peer->probe_bytes = message->size_bytes - RAFT_HEADER_BYTES;
 		node_send(node, to, message);
 	}
 	if (raft->retransmit != NULL) {
@@ -140,6 +152,7 @@ static void set_out_of_step(struct raft *raft, struct raft_peer *peer)
 	peer->probing = false;
 	peer->heard = false;
 	peer->resend_bytes = RAFT_RESEND_BYTES_MIN;
+	peer->part_limit = PART_BYTES_MIN;
 	raft->n_out_of_step++;
 }
 
@@ -315,6 +328,28 @@ static bool is_early(struct node *node)
 	return true;
 }
 
+/* Whether the leader has to wait for its network interface. Replies share one queue with appends here, and under overload
+ * they would wait longer and longer. A real leader is held back by its sockets' buffers. The limit is far above the queues
+ * that arise by chance below the capacity. */
+static bool is_backlogged(struct node *node)
+{
+	const struct raft *raft = raft_of(node);
+	sim_time sending_ns = node_sending_ns(node), limit_ns = raft_settings_of(node)->backlog_ns;
+	if (sending_ns <= limit_ns) {
+		return false;
+	}
+	uint32_t n_requests = 0;
+	for (uint64_t index = raft->last; index > raft->commit && n_requests < BACKLOG_REQUESTS; index--) {
+		n_requests += raft_entry_at(raft, index)->batch->n;
+	}
+	if (n_requests < BACKLOG_REQUESTS) {
+		return false;
+	}
+	node_log(node, "network interface has a long queue -> collect requests");
+	node_timer_set(node, RAFT_TIMER_BATCH, sim_time_add(node_now(node), sending_ns - limit_ns));
+	return true;
+}
+
 void raft_propose(struct node *node)
 {
 	struct raft *raft = raft_of(node);
@@ -334,6 +369,9 @@ void raft_propose(struct node *node)
 			return;
 		}
 		if (raft->pace.on && raft->requests.n < (uint32_t)settings->batch && is_early(node)) {
+			return;
+		}
+		if (is_backlogged(node)) {
 			return;
 		}
 		transaction_id transactions[BATCH_MAX];
@@ -504,6 +542,7 @@ static void catch_up(struct node *node, uint32_t to)
 	}
 	peer->next = raft->last + 1;
 	peer->in_step = true;
+	peer->follows_snapshot = false;
 	raft->n_out_of_step--;
 	if (raft->retransmit != NULL) {
 		raft_lagging_sent(node, to);
@@ -523,6 +562,8 @@ static bool take_probe_answer(struct node *node, struct raft_peer *peer, const s
 	if (raft_of(node)->retransmit != NULL) {
 		raft_probe_answered(node, message);
 	}
+	peer->part_limit = part_next_limit(
+		&raft_settings_of(node)->part_times, peer->part_limit, peer->probe_bytes, node_now(node) - peer->probed_at);
 	/* With finite bandwidth, a large message to one server delays the entries of the others. The size therefore
 	 * grows only while an answer takes less than half an election timeout. */
 	sim_time timeout = raft_settings_of(node)->election_timeout_ns[0];
@@ -617,6 +658,7 @@ void raft_on_append_answer(struct node *node, const struct message *message)
 		}
 		if (!peer->in_step && peer->member && take_probe_answer(node, peer, message)) {
 			peer->next = peer->match + 1;
+			peer->follows_snapshot |= peer->snapshot != NULL;
 			catch_up(node, message->from);
 			if (peer->next > raft->base) {
 				peer->snapshot = NULL;

@@ -325,7 +325,7 @@ static struct protocol_traits traits(const void *settings)
 	const struct raft_settings *raft = settings;
 	return (struct protocol_traits){.batch = raft->batch,
 		.window = raft->window,
-		.chunk_bytes = raft->snapshot_every == SIM_NEVER ? 0 : raft->snapshot_chunk_bytes,
+		.chunk_bytes = raft->snapshot_every == SIM_NEVER ? 0 : part_bytes_for_timeouts(raft->snapshot_chunk_bytes),
 		.leases = raft->reads == RAFT_READS_LEASE,
 		.forwards = raft->forward};
 }

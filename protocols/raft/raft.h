@@ -26,6 +26,7 @@
 
 #include "bits.h"
 #include "pace.h"
+#include "part_size.h"
 #include "planted.h"
 #include "numbered_ring.h"
 #include "requests.h"
@@ -89,8 +90,9 @@ enum raft_timer {
 #define RAFT_ENTRY_BYTES 16
 #define RAFT_MEMBER_BYTES 8 /* for each member of a configuration */
 
-/* The limits of one message to a lagging server. RAFT_RESEND_MAX is the usual number of entries. The number of bytes
- * starts at the smaller limit and may grow to the larger one. A message has at least one entry. */
+/* The limits of the first messages to a lagging server. RAFT_RESEND_MAX is the usual number of entries. The number of bytes
+ * starts at the smaller limit and may grow to the larger one. From there on, part_size.h may allow more. A message has at
+ * least one entry. */
 #define RAFT_RESEND_MAX 256
 #define RAFT_RESEND_BYTES_MIN (1 << 16)
 #define RAFT_RESEND_BYTES_MAX (1 << 20)
@@ -118,7 +120,10 @@ struct raft_settings {
 	int initial_leader;
 	struct plugin_value write_delay; /* a struct latency_model */
 	int64_t snapshot_every;          /* SIM_NEVER: off */
-	int64_t snapshot_bytes, snapshot_chunk_bytes;
+	int64_t snapshot_bytes;
+	int64_t snapshot_chunk_bytes; /* as in the scenario, including PARAM_AUTO_VALUE */
+	struct part_times part_times;
+	sim_time backlog_ns; /* a longer queue at the leader's interface may hold new entries back */
 	bool pre_vote, check_quorum;
 	struct node_list members, learners;
 	int reads; /* enum raft_reads */
@@ -173,6 +178,9 @@ struct raft_peer {
 	bool member;           /* receives entries: a voter, a learner, or a server that becomes one */
 	uint16_t probe;        /* the number of the latest probe */
 	uint32_t resend_bytes; /* the current limit for one message */
+	uint32_t part_limit;   /* in bytes: see part_size.h */
+	uint32_t probe_bytes;  /* of the latest probe's entries or chunk */
+	bool follows_snapshot; /* has installed a snapshot, and is not in step yet */
 	sim_time probed_at;
 	const struct raft_snapshot *snapshot; /* the snapshot being sent; NULL: none */
 	uint64_t offset;                      /* of the next chunk */

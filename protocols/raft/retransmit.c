@@ -208,7 +208,7 @@ void raft_append_answered(struct node *node, const struct message *answer, uint6
 			link->told = 0;
 			has_advanced = true;
 		}
-	} else if ((answer->flags & RAFT_FLAG_UNTIMED) == 0 && answer->instance >= raft->own_first &&
+	} else if (has_advanced && (answer->flags & RAFT_FLAG_UNTIMED) == 0 && answer->instance >= raft->own_first &&
 		answer->instance <= raft->last && answer->instance < raft->retransmit->sent_capacity) {
 		/* An answer that arrives after a repetition counts as well, and shows that the wait was too short. */
 		raft_wait_add(&link->wait, node_now(node) - raft->retransmit->sent_at[answer->instance]);
@@ -222,9 +222,10 @@ void raft_append_answered(struct node *node, const struct message *answer, uint6
 void raft_round_answered(struct node *node, const struct message *answer)
 {
 	struct raft_link *link = link_to(node, answer->from);
-	if (answer->instance > raft_of(node)->peers[answer->from].confirmed_round) {
-		link->n_confirm_repeats = 0;
+	if (answer->instance <= raft_of(node)->peers[answer->from].confirmed_round) {
+		return;
 	}
+	link->n_confirm_repeats = 0;
 	if (answer->extra <= (uint64_t)node_now(node)) {
 		raft_wait_add(&link->wait, node_now(node) - (sim_time)answer->extra);
 	}

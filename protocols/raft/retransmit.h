@@ -4,6 +4,7 @@
  * server waits an eighth longer than the longest of its latest round trips, of which it remembers between one and two times
  * RAFT_WAIT_SAMPLES. Whatever the distribution of the delays is, a round trip is longer than all of 128 others with a
  * probability of at most 1/129, so that hardly any repetition is needless. The first value comes from the network's delay.
+ * Only an answer that brings news is measured, since a late duplicate says nothing about the time to wait for one.
  * The wait doubles with each repetition. The receiver is left to the heartbeats after RAFT_REPEATS_LEAST of them, if the
  * wait exceeds RAFT_WAIT_MAX_NS. In a local network, a number alone would not outlast a short burst of losses.
  *
@@ -46,6 +47,8 @@ struct raft_retransmit {
 };
 
 void raft_wait_start(struct raft_wait *wait, sim_time round_trip_ns);
+/* A round trip counts from the departure of the handler's last message (raft_departure), and so does the wait. It is negative
+ * if an earlier copy was answered before that time, and then counts as 0. */
 void raft_wait_add(struct raft_wait *wait, sim_time round_trip_ns);
 /* The time of the next repetition of a message that left at `since`, after `n_repeats` others. SIM_NEVER: there is none. */
 sim_time raft_repeat_at(const struct node *node, const struct raft_wait *wait, sim_time since, uint32_t n_repeats);

@@ -1,4 +1,5 @@
 /* The parameters of Raft. */
+#include "backoff.h"
 #include "raft.h"
 
 #include "sim/delay.h"
@@ -41,9 +42,10 @@ const struct param raft_params[] = {
 		.help = "number of entries between snapshots; entries before the second-latest snapshot are discarded"},
 	{PARAM(BYTES, "snapshot_size", struct raft_settings, snapshot_bytes), RANGE(0, 4e9), .fallback = "1 MiB",
 		.unit = "bytes", .when = "snapshot_every != off", .help = "size of a snapshot in messages"},
-	{PARAM(BYTES, "snapshot_chunk", struct raft_settings, snapshot_chunk_bytes), RANGE(1, 4e9), .fallback = "64 KiB",
-		.unit = "bytes", .when = "snapshot_every != off",
-		.help = "size of the chunks in which a snapshot is sent, one at a time"},
+	{PARAM(BYTES, "snapshot_chunk", struct raft_settings, snapshot_chunk_bytes), .flags = PARAM_AUTO, RANGE(1, 4e9),
+		.fallback = "auto", .unit = "bytes", .when = "snapshot_every != off",
+		.help = "size of the chunks in which a snapshot is sent, one at a time; auto: from 64 KiB up to what the link "
+				"carries in two round trips"},
 	{PARAM(BOOL, "pre_vote", struct raft_settings, pre_vote), .fallback = "on", .when = "election_timeout != off",
 		.help =
 			"a candidate first asks whether it would win, without a new term; servers that still hear from a leader "
@@ -136,6 +138,8 @@ bool raft_finish(void *settings, const struct shape *shape, const char **param, 
 	raft->round_trip_ns = sim_time_add(way_ns, way_ns);
 	sim_time write_ns = delay_p999_ns(&raft->write_delay); /* a write may wait for the previous one */
 	raft->answer_ns = sim_time_add(raft->round_trip_ns, sim_time_add(write_ns, write_ns));
+	raft->part_times = part_times_of(raft->answer_ns, raft->election_timeout_ns[0]);
+	raft->backlog_ns = backoff_base_ns(0, shape) / 8;
 	if (raft->election_timeout_ns[1] < raft->election_timeout_ns[0]) {
 		*param = "election_timeout";
 		snprintf(error, 256, "must be [smallest, largest]");

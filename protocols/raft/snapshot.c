@@ -1,20 +1,33 @@
 /* Log compaction and snapshots. Raft 7; thesis 5. */
 #include "raft.h"
 
+/* The last entry up to `base` that the leader can discard. A server that receives a snapshot needs the entries after it until
+ * it is in step or stops answering. It would otherwise need one snapshot after another. */
+static uint64_t last_unneeded(const struct node *node, uint64_t base)
+{
+	const struct raft *raft = raft_of(node);
+	for (uint32_t i = 0; i < node->n_validators; i++) {
+		const struct raft_peer *peer = &raft->peers[i];
+		uint64_t held = UINT64_MAX;
+		if (i == raft->snapshot_to && peer->snapshot != NULL) {
+			held = peer->snapshot->index;
+		} else if (peer->follows_snapshot && node_now(node) - peer->answered_at < raft_patience_ns(node)) {
+			held = peer->match;
+		}
+		base = held < base ? held : base;
+	}
+	return base;
+}
+
 /* Raft 7: each server takes snapshots of its applied entries independently.
  *
  * Departs from Raft 7, which discards all entries that the snapshot covers. A server keeps the entries since the
- * previous snapshot, so that a slightly late server can be sent entries. It also keeps those after a snapshot that
- * it is sending; the receiver would otherwise need another snapshot at once. Taking a snapshot costs no time. */
+ * previous snapshot, so that a slightly late server can be sent entries. Taking a snapshot costs no time. */
 void raft_take_snapshot(struct node *node)
 {
 	struct raft *raft = raft_of(node);
 	node_log(node, "enough applied -> take a snapshot");
-	uint64_t base = raft->snapshot;
-	if (raft->role == RAFT_LEADER && raft->snapshot_to != NODE_NONE) {
-		const struct raft_snapshot *sent = raft->peers[raft->snapshot_to].snapshot;
-		base = sent != NULL && sent->index < base ? sent->index : base;
-	}
+	uint64_t base = raft->role == RAFT_LEADER ? last_unneeded(node, raft->snapshot) : raft->snapshot;
 	raft->base = base > raft->base ? base : raft->base;
 	raft->snapshot = raft->applied;
 	raft->snapshot_due = raft->applied + (uint64_t)raft_settings_of(node)->snapshot_every;
@@ -41,9 +54,12 @@ void raft_send_snapshot(struct node *node, uint32_t to, uint16_t flags)
 	const struct raft_settings *settings = raft_settings_of(node);
 	uint64_t left = (uint64_t)settings->snapshot_bytes - peer->offset;
 	uint64_t chunk = (uint64_t)settings->snapshot_chunk_bytes;
+	if (settings->snapshot_chunk_bytes == PARAM_AUTO_VALUE) {
+		chunk = part_bytes(node, &settings->part_times, peer->part_limit);
+	}
 	bool done = left <= chunk;
-	struct message *message = node_message(
-		node, RAFT_SNAPSHOT, CLASS_CONTROL, (uint32_t)(RAFT_HEADER_BYTES + (done ? left : chunk)));
+	peer->probe_bytes = (uint32_t)(done ? left : chunk);
+	struct message *message = node_message(node, RAFT_SNAPSHOT, CLASS_CONTROL, RAFT_HEADER_BYTES + peer->probe_bytes);
 	message->view = raft->term;
 	message->instance = peer->snapshot->index;
 	message->digest = raft_term_at(raft, peer->snapshot->index);

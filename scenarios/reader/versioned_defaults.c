@@ -10,8 +10,9 @@
 /* Keys that came after 0.3, with the values that keep the results of earlier versions. Their stored maps lack these keys. */
 #define LATER_KEYS "protocol external: {give_up: never}\n"
 
-/* The defaults that 0.9 has changed. */
-#define UNTIL_0_8 "workload fltrain: {staleness: 2}\n"
+/* The defaults that 0.9 has changed. A plugin has only one line, so 0.1 has the chunks in its own lines. */
+#define STALENESS_0_8 "workload fltrain: {staleness: 2}\n"
+#define UNTIL_0_8 STALENESS_0_8 "protocol raft: {snapshot_chunk: 64 KiB}\nprotocol pbft: {state_chunk: 64 KiB}\n"
 
 /* The defaults of earlier versions where they differ from today's. */
 static const struct {
@@ -20,8 +21,9 @@ static const struct {
 	{"0.1",
 		PLAIN_TIMEOUTS
 		": on\n"
-		"protocol raft: {batch: 64, election_timeout.auto: [10, 150 ms, 20, 300 ms], pre_vote: off, check_quorum: off}\n"
-		"protocol pbft: {batch: 64}\n"
+		"protocol raft: {batch: 64, election_timeout.auto: [10, 150 ms, 20, 300 ms], pre_vote: off, check_quorum: off,\n"
+		"  snapshot_chunk: 64 KiB}\n"
+		"protocol pbft: {batch: 64, state_chunk: 64 KiB}\n"
 		"protocol streamlet: {batch: 64}\n"
 		"protocol tendermint: {batch: 64, timeout_propose.auto: [20, 1 s], timeout_propose_delta.auto: [10, 500 ms],\n"
 		"  timeout_prevote.auto: [10, 500 ms], timeout_prevote_delta.auto: [10, 500 ms],\n"
@@ -34,7 +36,7 @@ static const struct {
 		"protocol gasper: {batch: 64}\n"
 		"protocol mysticeti: {ask_after.auto: [0.1, 1 us]}\n"
 		"protocol bullshark: {ask_after.auto: [0.1, 1 us]}\n"
-		"workload: {client_timeout.auto: [40, 2 s]}\n" LATER_KEYS UNTIL_0_8},
+		"workload: {client_timeout.auto: [40, 2 s]}\n" LATER_KEYS STALENESS_0_8},
 	{"0.2", LATER_KEYS UNTIL_0_8},
 	{"0.3", LATER_KEYS UNTIL_0_8},
 	{"0.4", UNTIL_0_8},

@@ -1,6 +1,7 @@
 #include "world_inner.h"
 
 #include "base/memory.h"
+#include "sim/interface.h"
 
 #include <stdlib.h>
 
@@ -613,6 +614,12 @@ bool node_understand(
 const struct node *node_other(const struct node *node, uint32_t validator)
 {
 	return &node->world->nodes[validator];
+}
+
+sim_time node_sending_ns(const struct node *node)
+{
+	const struct world *world = node->world;
+	return world->ns_per_byte > 0 && node->egress_until > world->now ? node->egress_until - world->now : 0;
 }
 
 bool node_tells_links(const struct node *node)

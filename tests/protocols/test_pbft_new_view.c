@@ -207,14 +207,14 @@ TEST(test_state_while_changing)
 	cluster_submit_many(cluster, 0, ms(40), 0, 0, 8);
 	cluster_submit(cluster, 0, 3, 7);
 	cluster_crash(cluster, ms(500), 0);
-	cluster_rule(cluster, .kind = PBFT_STATE, .to = NODE(3), .do_hold = true);
+	cluster_rule(cluster, .kind = PBFT_STATE, .to = NODE(3), .until_ns = seconds(5), .do_hold = true);
 	cluster_rule(cluster, .kind = PBFT_VIEW_CHANGE, .view_from = 2, .view_until = 3, .do_drop = true);
 	size_t prepares = cluster_rule(cluster, .kind = PBFT_PREPARE, .from = NODE(3), .view_from = 2, .view_until = 3);
 	cluster_run(cluster, seconds(5));
 	assert_int_equal(cluster_view(cluster, 3), 2);
 	assert_int_equal(cluster_leader(cluster, 3), NODE_NONE);
 	assert_true(cluster_release(cluster) > 0);
-	cluster_run(cluster, seconds(6));
+	cluster_run(cluster, seconds(7)); /* the replica that it has asked last may be the crashed one */
 	assert_int_equal(cluster->nodes[3].n_executed, 6);
 	assert_int_equal(cluster_struck(cluster, prepares), 0);
 	cluster_destroy(cluster);

@@ -168,6 +168,52 @@ TEST(test_parts_lost_and_false)
 	}
 }
 
+/* Replica 3 misses six checkpoints, and then hears nothing from replica 0. Two checkpoint messages are no quorum. */
+static struct cluster *ignored_cluster(void)
+{
+	struct cluster *cluster = cluster_make(.protocol = LAGGING, .n = 4, .loss = 1e-12);
+	cluster_isolate(cluster, NODE(3), seconds(1));
+	cluster_rule(cluster, .from = NODE(0), .to = NODE(3), .do_drop = true);
+	cluster_submit_many(cluster, 0, 0, 0, 0, 30);
+	cluster_submit_many(cluster, seconds(1), ms(500), 0, 30, 100);
+	return cluster;
+}
+
+TEST(test_a_proof_moves_the_watermarks)
+{
+	struct cluster *cluster = ignored_cluster();
+	cluster_run(cluster, seconds(45)); /* the others are still busy, and so send no status messages */
+	assert_true(pbft_at(cluster, 3)->stable >= 60);
+	cluster_run(cluster, seconds(100));
+	assert_true(cluster_same_logs(cluster, NODES_ALL));
+	cluster_end(cluster);
+}
+
+static bool has_proof(struct cluster *cluster, uint32_t to, const struct message *message, void *context)
+{
+	if (message->body != NULL) {
+		assert_int_equal(message->size_bytes, (1 + 3) * PBFT_HEADER_BYTES);
+		assert_int_equal(message_n_signatures(message), 3);
+	}
+	return message->body != NULL;
+}
+
+static void claim_later(struct cluster *cluster, uint32_t to, struct message *message, void *context)
+{
+	message->instance += 5;
+}
+
+TEST(test_a_proof_of_another_checkpoint_is_refused)
+{
+	struct cluster *cluster = ignored_cluster();
+	cluster_rule(
+		cluster, .kind = PBFT_CHECKPOINT, .from = NODE(1) | NODE(2), .when = has_proof, .replace = claim_later);
+	cluster_run(cluster, seconds(45));
+	cluster_assert_story(cluster, "n3 stable checkpoint that no quorum has signed -> refuse");
+	assert_int_equal(cluster_told(cluster, 3, "behind a stable checkpoint"), 0);
+	cluster_end(cluster);
+}
+
 /* A state that nobody asked for changes nothing. */
 TEST(test_state_unasked_for)
 {

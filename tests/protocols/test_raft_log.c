@@ -301,3 +301,24 @@ TEST(twice_in_the_log)
 	assert_int_equal(cluster->nodes[1].n_replies, 2);
 	cluster_end(cluster);
 }
+
+/* Raft fig. 2: matchIndex is reinitialized after each election. Server 1 has acknowledged three entries of term 1, which the
+ * leader then loses. When it leads again, they must not count for its new entry at index 2, which only server 2 receives. */
+TEST(match_index_ends_with_the_term)
+{
+	struct cluster *cluster = create(PLAIN " election_timeout=off batch=1 members=[0,1,2,3,4]", 5);
+	cluster_rule(cluster, .kind = RAFT_APPEND, .to = NODE(2) | NODE(3) | NODE(4), .view_until = 2, .do_drop = true);
+	cluster_submit_many(cluster, 0, MS, 0, 0, 3);
+	cluster_run(cluster, 40 * MS);
+	assert_int_equal(raft(cluster, 0)->peers[1].match, 3);
+	cluster_isolate(cluster, NODE(1), 0);
+	assert_true(step_campaign(cluster, 2));
+	cluster_run(cluster, 300 * MS);
+	assert_terms(cluster, 0, "2");
+	cluster_rule(cluster, .kind = RAFT_APPEND, .to = NODE(3) | NODE(4), .view_from = 3, .do_drop = true);
+	assert_true(step_campaign(cluster, 0));
+	cluster_run(cluster, 600 * MS);
+	assert_terms(cluster, 2, "2 3");
+	assert_int_equal(raft(cluster, 0)->commit, 1);
+	cluster_end(cluster);
+}

@@ -95,8 +95,9 @@ static bool many_bytes(struct cluster *cluster, uint32_t to, const struct messag
 	return false;
 }
 
-/* What a server that lags is sent at once is bounded by bytes too: more each time, but one entry at least. */
-static void resend_bytes(uint32_t transaction_bytes, uint32_t max_bytes, uint64_t max_messages)
+/* What a server that lags is sent at once is bounded by bytes too: more each time, but one entry at least. The
+ * largest message has `n_least` to `n_most` entries. */
+static void resend_bytes(uint32_t transaction_bytes, uint32_t n_least, uint32_t n_most, uint64_t max_messages)
 {
 	struct cluster *cluster = cluster_make(.protocol = "raft batch=1 election_timeout=off heartbeat=50ms", .n = 3,
 		.seed = 1, .transaction_bytes = transaction_bytes);
@@ -111,17 +112,17 @@ static void resend_bytes(uint32_t transaction_bytes, uint32_t max_bytes, uint64_
 	messages = cluster->world.messages[CLASS_CONTROL] - messages;
 	assert_int_equal(cluster->nodes[2].n_executed, 400);
 	assert_true(cluster_same_logs(cluster, NODES_ALL));
-	assert_int_equal(max, max_bytes);
+	assert_in_range((max - RAFT_HEADER_BYTES) / (RAFT_ENTRY_BYTES + transaction_bytes), n_least, n_most);
 	assert_in_range(messages, 2, max_messages);
 	cluster_destroy(cluster);
 }
 
 TEST(resend_bounded)
 {
-	resend_bytes(100, RAFT_HEADER_BYTES + RAFT_RESEND_MAX * (RAFT_ENTRY_BYTES + 100), 2 * 4);
-	uint32_t entry_bytes = RAFT_ENTRY_BYTES + 20000;
-	resend_bytes(20000, RAFT_HEADER_BYTES + RAFT_RESEND_BYTES_MAX / entry_bytes * entry_bytes, 2 * 15);
-	resend_bytes(3000000, RAFT_HEADER_BYTES + RAFT_ENTRY_BYTES + 3000000, 2 * 401);
+	resend_bytes(100, RAFT_RESEND_MAX, RAFT_RESEND_MAX, 2 * 4);
+	/* The parts double, so the largest one has between a third and two thirds of the 400 entries. */
+	resend_bytes(20000, 133, 267, 2 * 10);
+	resend_bytes(3000000, 133, 267, 2 * 18);
 }
 
 /* An answer to an earlier probe is no reason to send more: where answers take longer than the leader's

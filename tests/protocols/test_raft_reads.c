@@ -22,9 +22,8 @@ static void on_read(struct node *node, transaction_id transaction, uint64_t view
 		cluster->world.now, node->id, cluster->nodes[node->id].n_transactions};
 }
 
-static struct cluster *create_read(const char *protocol, uint32_t n)
+static struct cluster *with_readers(struct cluster *cluster)
 {
-	struct cluster *cluster = create(protocol, n);
 	struct readers *readers = cluster_alloc(cluster, sizeof(*readers));
 	readers->ops = *cluster->world.ops;
 	readers->ops.read = on_read;
@@ -34,6 +33,11 @@ static struct cluster *create_read(const char *protocol, uint32_t n)
 		readers->answers[i].from = NODE_NONE;
 	}
 	return cluster;
+}
+
+static struct cluster *create_read(const char *protocol, uint32_t n)
+{
+	return with_readers(create(protocol, n));
 }
 
 /* At a time, `to` is asked for read `i`. */
@@ -81,6 +85,26 @@ TEST(round_lost)
 	cluster_run(cluster, 400 * MS);
 	assert_int_equal(cluster_struck(cluster, lost), 2);
 	assert_in_range(answer(cluster, 0)->at_ns, 130 * MS, 200 * MS);
+	cluster_destroy(cluster);
+}
+
+/* A repetition confirms its own round and no later one, so each further read needs a round trip of its own. */
+TEST(repetition_confirms_no_later_round)
+{
+	struct cluster *cluster = with_readers(
+		cluster_make(.protocol = "raft reads=index election_timeout=off heartbeat=10s", .n = 3, .loss = 1e-12));
+	cluster_rule(cluster, .kind = RAFT_CONFIRM, .max = 2, .do_drop = true);
+	ask(cluster, 100 * MS, 0, 0);
+	cluster_run(cluster, 200 * MS);
+	cluster_assert_story(cluster, "n0 leadership is not confirmed -> ask again");
+	assert_int_equal(answer(cluster, 0)->from, 0);
+	ask(cluster, 300 * MS, 0, 1);
+	cluster_run(cluster, 400 * MS);
+	assert_int_equal(answer(cluster, 1)->at_ns, 320 * MS);
+	cluster_isolate(cluster, NODE(0), 0);
+	ask(cluster, 500 * MS, 0, 2);
+	cluster_run(cluster, 1000 * MS);
+	assert_int_equal(answer(cluster, 2)->from, NODE_NONE);
 	cluster_destroy(cluster);
 }
 

@@ -38,6 +38,7 @@ names = [
   'faults/fault_kinds',
   'faults/future',
   'faults/partitions',
+  'faults/returns',
   'faults/slow_links',
   'faults/stragglers',
   'network/crypto',

@@ -139,7 +139,7 @@ TEST(raft)
 		{"vote-forgotten", "raft", "election-safety", vote_twice},
 		{"old-term-counted", "raft", "leader-completeness", figure_8, .settings = ", batch: 1",
 			.workload = ", size: 64 kB"},
-		{"reply-cache-dropped", "raft", "exactly-once", .run = 2},
+		{"reply-cache-dropped", "raft", "exactly-once", .run = 5},
 		{"lock-dropped", "raft", "leader-completeness", .run = 24},
 		{"lease-skew", "raft", "linearizability", slow_leader, .settings = ", reads: lease"},
 		{"lease-receipt", "raft", "linearizability", slow_answers, .settings = ", reads: lease"},

@@ -1,0 +1,11 @@
+/* What a node knows about the queue of its network interface. */
+#ifndef SIM_INTERFACE_H
+#define SIM_INTERFACE_H
+
+#include "sim/node.h"
+
+/* The time until the interface has sent all waiting messages; 0 if bandwidth is unlimited. Unlike node_ahead_ns, it leaves
+ * out the received messages that wait for the processor. */
+sim_time node_sending_ns(const struct node *node);
+
+#endif
