@@ -2,7 +2,7 @@
 # Prints the table of docs/topics/adversaries.md: how each protocol fares under each attack. Attacks that have the same
 # effect on all protocols are not in the table, but in a line below it.
 #
-#   sh tools/attacks.sh [SYNOD]      some seconds
+#   sh tools/attacks.sh [SYNOD]      some minutes
 set -eu
 synod=${1:-build/synod}
 dir=$(mktemp -d)
@@ -14,7 +14,7 @@ validators: 4
 protocol: pbft
 network: {latency: {kind: uniform, min: 5 ms, max: 15 ms}}
 workload: {kind: requests, clients: 4, arrivals: {kind: poisson, rate: 100 /s}}
-stop: {items: 200}
+stop: {items: 600} # six checkpoints of PBFT
 skip_unfit: on
 sweep:
   protocol: [pbft, raft, streamlet, tendermint, qbft, hotstuff, chained-hotstuff, jolteon, monadbft, mysticeti, bullshark, tusk, sailfish, mahi-mahi, simplex, kudzu]
@@ -25,6 +25,7 @@ sweep:
     - [{kind: slow-primary, nodes: [0]}]
     - [{kind: withhold, nodes: [3]}]
     - [{kind: selective, nodes: [0], to: [1]}]
+    - [{kind: selective, nodes: [0], to: [1, 2]}]
     - [{kind: censor, nodes: [0], of: [client 0]}]
     - [{kind: equivocate, nodes: [0]}]
     - [{kind: double-vote, nodes: [0]}]
@@ -84,6 +85,9 @@ END {
 		sub(/^\[/, "", label)
 		if (n == 1 && attacks[r] ~ /nodes: \[[0-9], 3\]/) {
 			label = label " by two"
+		}
+		if (attacks[r] ~ /to: \[1, 2\]/) {
+			label = label " to two"
 		}
 		line = "| " label " |"
 		first = ""
