@@ -24,7 +24,8 @@ test('laws/scale', find_program('test_scale.py'), args: '22', suite: 'laws', tim
   env: {'SYNOD': synod.full_path()}, depends: synod)
 test('laws/recovery', find_program('test_recovery.py'), args: '8', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
-test('laws/tolerance', find_program('test_tolerance.py'), args: ['8', '1'], suite: 'laws', timeout: 120,
+# These cases are cheap, and 0.8 fails the first one.
+test('laws/tolerance', find_program('test_tolerance.py'), args: ['7', '115'], suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
 # `./dev eventual` runs these two at their full size.
 test('laws/eventual', find_program('test_eventual.py'), args: '40', suite: 'laws', timeout: 120,
