@@ -24,7 +24,7 @@
 #include "workloads/rules.h"
 #include "workloads/workload.h"
 
-#define SYNOD_ABI 53 /* headers f893bbbd2d4b58f4 */
+#define SYNOD_ABI 54 /* headers e3e9e01274de8f4e */
 
 /* The aggregators of `synod eval` had a registry of their own up to version 0.3. */
 #define eval_aggregator_registry aggregator_registry
