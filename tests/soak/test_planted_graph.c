@@ -78,7 +78,8 @@ static const char skipped_leaders[] =
 	"  - {kind: rule, message: all, from_nodes: [3, 0], to_nodes: [0, 3], view: 3, action: drop, from: 41 ms, until: 1506 ms}\n"
 	"  - {kind: reorder, probability: 0.6, delay: 147 ms, from: 285 ms, until: 2220 ms}\n"
 	"  - {kind: reorder, probability: 0.4, delay: 627 ms, from: 569 ms, until: 1132 ms}\n"
-	"  - {kind: duplicate, probability: 0.1, from: 1705 ms, until: 2197 ms}\n";
+	"  - {kind: duplicate, probability: 0.1, from: 1705 ms, until: 2197 ms}\n"
+	"  - {kind: slow-node, delay: 1 ns, nodes: [0], until: 1 ns}\n"; /* messages pass processors from the start */
 
 TEST(graph)
 {
