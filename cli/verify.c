@@ -166,6 +166,11 @@ static int compare(const char *path, const char *again, const char *needs, struc
 		status = EXIT_ENVIRONMENT;
 	} else if (difference == 0) {
 		printf("%s%s: reproduced\n", details, path);
+		if (release_of(results_header(results)->synod_version) < release_of(SYNOD_VERSION)) {
+			fprintf(stderr,
+				"synod: note: this repeats the defaults of synod %s, and docs/upgrading.md lists those that were wrong\n",
+				results_header(results)->synod_version);
+		}
 	} else {
 		tell_difference(path, again, needs, results, details);
 		status = EXIT_NO;

@@ -185,8 +185,8 @@ def let_yaml_write_notes() -> None:
     """PyYAML, unlike `json`, takes a subclass of `str` for a string only if it is told so."""
     with contextlib.suppress(ImportError):
         yaml = importlib.import_module("yaml")
-        for dumper in yaml.SafeDumper, yaml.Dumper:
-            dumper.add_representer(StoredNote, lambda writer, note: writer.represent_str(str(note)))
+        for name in {"SafeDumper", "Dumper", "CSafeDumper", "CDumper"} & set(dir(yaml)):
+            getattr(yaml, name).add_representer(StoredNote, lambda writer, note: writer.represent_str(str(note)))
 
 
 class Result:

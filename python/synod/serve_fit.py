@@ -178,9 +178,10 @@ class Clients(Network):
             raise
         update = before - self.trained_weights()
         self.note_others()
-        if update.any() and are_other_weights(arrays_in(returned), self.module):
-            self.note_once("`fit` returns other weights than its module has, but synod ignores what `fit` returns: "
-                           "write them into the module, for example with `load_state_dict`")
+        with contextlib.suppress(RuntimeError, TypeError):  # `fit` may return anything, such as a cyclic list
+            if update.any() and are_other_weights(arrays_in(returned), self.module):
+                self.note_once("`fit` returns other weights than its module has, but synod ignores what `fit` "
+                               "returns: write them into the module, for example with `load_state_dict`")
         self.restore()
         if not self.has_trained and not update.any():
             self.note_once("`fit` has changed no weight of the first client: train the module that it gets, in place, "
@@ -200,7 +201,7 @@ def arrays_in(value: Any) -> list[Any]:
         return [array for part in (value.values() if isinstance(value, dict) else value) for array in arrays_in(part)]
     if isinstance(value, numpy.ndarray) and value.dtype.kind == "f":
         return [torch.from_numpy(value.copy())]
-    return [value] if torch.is_tensor(value) else []
+    return [value.to_dense()] if torch.is_tensor(value) else []
 
 
 def are_other_weights(arrays: list[Any], module: Any) -> bool:

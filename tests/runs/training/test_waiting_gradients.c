@@ -39,6 +39,17 @@ TEST(late_gradients_fill_a_round_only_with_a_stated_staleness)
 	assert_run(outcome, "completed", "loss > 100, gradient_age_mean > 1");
 }
 
+/* The network ends as a constant, whose loss is below that of its random first weights. */
+TEST(a_network_that_old_gradients_have_ruined_gets_a_note)
+{
+	struct outcome *outcome = run_text(
+		"validators: 10\nprotocol: central\naggregator: mean\nseed: 2\n"
+		"workload: {kind: fltrain, model: mlp, quorum: 2, staleness: 100, rounds: 100}\n");
+	assert_true(
+		has_note(outcome, "is hardly more accurate than a constant, the commonest class: its gradients were old"));
+	assert_run(outcome, "completed", "accuracy < .2");
+}
+
 TEST(a_crashed_follower_hardly_slows_the_default_training)
 {
 	static const char text[] = "validators: 4\nprotocol: %s\naggregator: mean\nnetwork: {latency: 10 ms}\n"
@@ -61,7 +72,7 @@ TEST(the_advice_on_a_rising_loss_follows_its_cause)
 	assert_true(has_note(outcome, "untrained model: lower `workload.rate`"));
 	assert_run(outcome, "completed", "gradient_age_mean = 0");
 	outcome = run_text(text, "raft", "{kind: centered-clipping, tau: 100}", "");
-	assert_true(has_note(outcome, "untrained model: a small `aggregator.tau`"));
+	assert_true(has_note(outcome, "or raise `aggregator.tau`"));
 	assert_run(outcome, "completed", "rounds = 10");
 	outcome = run_text(text, "raft", "mean", "{kind: sign-flip, count: 1}");
 	assert_false(has_note(outcome, "without any attacker"));

@@ -65,15 +65,24 @@ static bool remark_imbalance(struct outside *outside, const struct data *data, c
 	return true;
 }
 
+static bool has_old_gradients(const struct fl_nodes *training)
+{
+	return training->age_sum > OLD_MEAN * training->n_counted;
+}
+
 /* The step that most likely mends a training without attackers. `usual`: that for a training without a special cause. */
 static const char *advice_for(const struct fl_nodes *training, const char *usual)
 {
-	if (training->age_sum > OLD_MEAN * training->n_counted) {
-		return "its gradients were old (`gradient_age_mean`), so raise `workload.quorum`, lower `workload.rate`, or set "
-			   "`workload.optimiser: sgd`";
+	if (has_old_gradients(training) && training->shared->settings->optimiser != OPTIMISER_SGD) {
+		return "its gradients were old (`gradient_age_mean`), so set `workload.optimiser: sgd`, or a much lower "
+			   "`workload.rate`";
+	}
+	if (has_old_gradients(training)) {
+		return "its gradients were old (`gradient_age_mean`), so lower `workload.rate`, or raise `workload.stale_power` "
+			   "or `workload.quorum`";
 	}
 	if (plugin_declares(&training->shared->aggregator, "clips to a radius")) {
-		return "a small `aggregator.tau` also clips the honest updates, so raise it, or check `workload.rate`";
+		return "check `workload.rate`, or raise `aggregator.tau`, which also clips the honest updates";
 	}
 	return usual;
 }
@@ -98,7 +107,9 @@ void constant_model_remark(struct outside *outside, const struct fl_nodes *train
 	}
 	const double first_loss = training->shared->first->version->evaluation.loss;
 	if (isfinite(first_loss) && !(training->evaluation.loss <= first_loss + ROUNDING * fabs(first_loss))) {
-		outside_add_note(outside, NOTE("loss-rose", advice_for(training, "lower `workload.rate`")));
+		const bool lacks_nodes = training->n_honest_stale > 0;
+		const char *usual = lacks_nodes ? "raise `workload.quorum`, or lower `workload.rate`" : "lower `workload.rate`";
+		outside_add_note(outside, NOTE("loss-rose", advice_for(training, usual)));
 		return;
 	}
 	if (is_unbalanced) {
@@ -108,6 +119,12 @@ void constant_model_remark(struct outside *outside, const struct fl_nodes *train
 		outside_add_note(outside,
 			NOTE_ON("accuracy", "below-constant", "is less accurate", "the commonest class",
 				advice_for(training, "raise `workload.rounds`, or change `workload.rate`")));
+	} else if (data->n_classes > 0 && has_old_gradients(training) &&
+		training->evaluation.accuracy < accuracy + NEAR_CONSTANT) {
+		/* A network that has collapsed to one class may have a lower loss than its random first weights. */
+		outside_add_note(outside,
+			NOTE_ON("accuracy", "below-constant", "is hardly more accurate", "the commonest class",
+				advice_for(training, "")));
 	}
 	/* An external model may define its loss in another way. */
 	if (training->shared->shape.kind == MODEL_LINEAR && training->evaluation.loss > loss * (1 + ROUNDING)) {

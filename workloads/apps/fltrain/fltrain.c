@@ -552,5 +552,5 @@ const struct app app_fltrain = {
 	.series_cells = sessions_series_cells,
 	.planned_wait_ns = planned_wait,
 	.shown_kpis =
-		"decided,throughput_per_s,latency_mean_s,commit_mean_s,accuracy,loss,gradient_age_mean,training_bytes,served_in_time",
+		"decided,throughput_per_s,latency_mean_s,commit_mean_s,accuracy,loss,gradient_age_mean,training_s,training_bytes,served_in_time",
 };

@@ -528,7 +528,7 @@ const struct kpi_table fltrain_kpis[] = {
 					.help =
 						"`fltrain`: all bytes that validators send, and that they upload to the blob store or download from it; with `server: plain`, the models and the gradients alone"},
 				{KPI(VALUE, "gradient_age_mean", "mean age of the gradients", age_mean), .unit = "rounds", .since = 9,
-					.traits = KPI_OF_SYSTEM, .shown = {.heading = "age", .decimals = 2, .not_zero = true},
+					.traits = KPI_OF_SYSTEM, .shown = {.heading = "gradient age", .decimals = 2, .not_zero = true},
 					.help =
 						"`fltrain`: mean number of rounds by which a gradient's model was older than the current one, over the gradients that reached the defences; NaN under `exchange`"},
 				{KPI(TIME, "training_s", "duration of the training", training_time), .view = VIEW_RUN, .since = 9,
