@@ -101,6 +101,9 @@ const struct note_declaration declared_notes[] = {
 		"single rows {are_wrong} in items that do not count as corrupted, since `mae` and `corruption_rate` judge "
 		"an item as a whole. `{kpi}` judges each row",
 		.variant = "are_wrong"),
+	ON_RUN("worst-without-attackers", HIGH, "mae_worst corruption_rate_worst worst_unbounded",
+		"no decision counted a report of an attacker, so the worst errors are only the measured ones: use the attack "
+		"`honest`, and `workload.quorum: n`"),
 	ON_RUN("tied-probabilities", LOW, "accuracy macro_f1",
 		"several classes had the largest probability in some decisions, and the first in the order of their names won"),
 

@@ -176,9 +176,14 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 	return gaps;
 }
 
+bool kpi_is_worst_case(const char *kpi)
+{
+	return words_have("mae_worst corruption_rate_worst worst_unbounded", kpi);
+}
+
 enum worst_case_kind outcome_worst(const struct run_outcome *run, const char *kpi, double value)
 {
-	if (run->worst == WORST_NONE || isnan(value) || !words_have("mae_worst corruption_rate_worst", kpi)) {
+	if (run->worst == WORST_NONE || isnan(value) || !kpi_is_worst_case(kpi)) {
 		return WORST_NONE;
 	}
 	return isinf(value) ? WORST_UNBOUNDED : run->worst;

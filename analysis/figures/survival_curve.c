@@ -191,6 +191,9 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 {
 	struct waiting waiting = {.kpi = job->request->kpi, .curves = job->curves};
 	const char *asked = job->request->kpi;
+	if (asked != NULL && kpi_is_worst_case(asked)) {
+		return job_refuse(error, "a worst error is no time until an event; --kpi chooses another KPI");
+	}
 	waiting.curves->pools = true;
 	const struct shown_kpi *times = asked != NULL ? job_kpi(job, asked) : NULL, *ends = job_kpi(job, "simulated_s");
 	for (size_t i = 0; asked == NULL && i < sizeof(kpis) / sizeof(kpis[0]) && times == NULL; i++) {

@@ -394,8 +394,11 @@ static struct judged_run judge_run(const struct pivot *pivot, const struct point
 /* A search may have missed a larger error, unless the value is the largest possible one. */
 static void judge_worst(const struct pivot *pivot, double value, struct judged_run *judged, struct pivot_cell *cell)
 {
-	const enum worst_case_kind worst = outcome_worst(judged->outcome, pivot_kpi(pivot), value);
-	if (worst == WORST_AT_LEAST && !(pivot->column->sort == SORT_SHARE && value == 1)) {
+	enum worst_case_kind worst = outcome_worst(judged->outcome, pivot_kpi(pivot), value);
+	if (worst == WORST_AT_LEAST && pivot->column->sort == SORT_SHARE && value == 1) {
+		worst = WORST_NONE;
+	}
+	if (worst == WORST_AT_LEAST) {
 		judged->doubts |= 1U << GAP_OF_SEARCH;
 	}
 	cell->worst = worst > cell->worst ? worst : cell->worst;

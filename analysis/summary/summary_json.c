@@ -39,10 +39,12 @@ void summary_print_json(const struct summary *summary, FILE *out)
 	struct summary_columns members;
 	find_members(summary, &members);
 	struct interval *estimates = memory_zeroed(summary->n_points * members.n, sizeof(*estimates));
+	enum worst_case_kind *kinds = memory_zeroed(summary->n_points * members.n, sizeof(*kinds));
 	for (size_t i = 0; i < members.n; i++) {
 		summary_measure(summary, members.kpis[i]);
 		for (size_t p = 0; p < summary->n_points; p++) {
 			estimates[p * members.n + i] = summary_cell(summary, p)->estimate;
+			kinds[p * members.n + i] = summary_cell(summary, p)->worst;
 		}
 	}
 	json_begin(&json, NULL, '{');
@@ -70,12 +72,18 @@ void summary_print_json(const struct summary *summary, FILE *out)
 			json_begin(&json, summary->kpis->kpis[members.kpis[i]]->name, '{');
 			json_numbers(&json, {"n", (double)estimate.n}, {"mean", estimate.mean}, {"low", estimate.low},
 				{"high", estimate.high});
+			if (kinds[p * members.n + i] != WORST_NONE) {
+				static const char *const words[] = {
+					[WORST_EXACT] = "exact", [WORST_AT_LEAST] = "at least", [WORST_UNBOUNDED] = "unbounded"};
+				json_text(&json, "worst", words[kinds[p * members.n + i]]);
+			}
 			json_end(&json, '}');
 		}
 		json_end(&json, '}');
 	}
 	fputc('\n', out);
 	json_end(&json, ']');
+	free(kinds);
 	free(estimates);
 	if (is_search) {
 		limit_table_print(summary->cells->frame, &json, out);

@@ -137,7 +137,8 @@ static void find_lines(struct scenario_file *file, size_t key, bool largest, str
 static bool rests_on_found_errors(const struct scenario_file *file, const struct condition *condition)
 {
 	bool rests = false;
-	for (size_t i = 0; i < file->n_points && is_one_of(condition->name, "mae_worst|corruption_rate_worst"); i++) {
+	for (size_t i = 0;
+		 i < file->n_points && is_one_of(condition->name, "mae_worst|corruption_rate_worst|worst_unbounded"); i++) {
 		const struct scenario *point = &file->points[i];
 		rests |= point->worst &&
 			!worst_case_is_monotone(items_of((const void *)point->workload.plugin), &point->scorer, &point->aggregator);

@@ -112,6 +112,45 @@ TEST(a_script_can_declare_that_it_is_monotone)
 	expect_worst("12,10,11,13,17", 1, "aggregator: second.lua", 2, true);
 }
 
+/* Mixing makes no rule monotone: three attackers at 4 give the median after `nnm` the error 8. */
+TEST(a_monotone_script_after_mixing_needs_the_search)
+{
+	write_file(
+		"middle.lua", "declare('is monotone')\nfunction aggregate(p) table.sort(p) return (p[5] + p[6]) / 2 end\n");
+	write_study(SEVEN, 3,
+		"aggregator: {kind: middle.lua, before: nnm}\nclaims: [{says: mixed, that: mae_worst > 7.99, in: every run}]");
+	expect("$SYNOD run s.yaml -q --require-claims --force -o s.h5", 0, "supported: mixed");
+	expect("$SYNOD run s.yaml -q --kpi mae_worst --json", 0, "\"worst\": \"at least\"");
+}
+
+TEST(an_error_that_grows_slowly_is_unbounded_too)
+{
+	static const char geometric[] = "function aggregate(p) local sum = 0\n"
+									"for _, x in ipairs(p) do sum = sum + math.log(math.max(x, 1)) end\n"
+									"return math.exp(sum / #p) end\n";
+	char declared[300];
+	snprintf(declared, sizeof(declared), "declare('is monotone')\n%s", geometric);
+	write_file("geometric.lua", geometric);
+	write_file("declared.lua", declared);
+	expect_worst(SEVEN, 3, "aggregator: geometric.lua", INFINITY, false);
+	expect_worst(SEVEN, 3, "aggregator: declared.lua", INFINITY, true);
+}
+
+TEST(a_search_never_shows_that_an_error_is_bounded)
+{
+	write_study(SEVEN, 3, "aggregator: krum\nclaims: [{says: bounded, that: worst_unbounded = 0}]");
+	expect("$SYNOD run s.yaml -q --force -o s.h5", 0, "undecided: bounded");
+	expect("$SYNOD run s.yaml -q --force -o s.h5 --set aggregator=median", 0, "supported: bounded");
+	expect("$SYNOD plot s.h5 --kind survival --kpi mae_worst 2>&1 | grep 'no time until'", 0, NULL);
+}
+
+TEST(attackers_whose_reports_never_count_get_a_note)
+{
+	write_study(SEVEN, 3, "aggregator: mean");
+	expect("$SYNOD run s.yaml -q --set attacks.0.kind=not-a-number", 0, "no decision counted a report of an attacker");
+	expect("! $SYNOD run s.yaml -q | grep 'no decision counted'", 0, NULL);
+}
+
 /* Two attackers overturn a vote of two against one, and not one of three against none. */
 TEST(attackers_try_each_class)
 {

@@ -13,9 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Attackers send these values to a monotone aggregator. A decision beyond UNLIMITED contains a share of one of them. */
+/* Attackers send these values to a monotone aggregator. An error that still grows from the one to the other has no limit. */
 #define EXTREME 1e300
-#define UNLIMITED 1e290
+#define LESS_EXTREME 1e150
+#define GROWTH_MIN 1.01
 
 /* A script may loop for ever on a tried value, so it gets only a multiple of the steps that the sent values take. */
 #define STEPS_FACTOR 30
@@ -33,6 +34,7 @@ struct worst_case {
 	struct worst_item *items;
 	size_t n_items, capacity;
 	bool is_monotone, has_searched;
+	bool has_judged, has_met_attackers;
 
 	/* The present item. */
 	const struct application_replica *replica;
@@ -48,7 +50,9 @@ bool worst_case_is_monotone(
 	const struct items_app *app, const struct plugin_value *scorer, const struct plugin_value *aggregator)
 {
 	const bool knows_extremes = items_n_classes(app) == 0 && (app->legal == NULL || app->statuses != NULL);
-	return knows_extremes && ((const struct scorer *)(const void *)scorer->plugin)->accepts_all &&
+	const struct aggregator_common *common = aggregator->settings;
+	return knows_extremes && common->before == MIXING_NONE &&
+		((const struct scorer *)(const void *)scorer->plugin)->accepts_all &&
 		plugin_declares(aggregator, "is monotone");
 }
 
@@ -96,6 +100,17 @@ double worst_case_error(const struct worst_case *worst, uint64_t item)
 bool worst_case_is_exact(const struct worst_case *worst)
 {
 	return !worst->has_searched;
+}
+
+void worst_case_remark(const struct worst_case *worst, struct outside *outside)
+{
+	bool has_attackers = false;
+	for (uint32_t i = 0; i < outside->n_validators; i++) {
+		has_attackers |= outside_attacks(outside, i);
+	}
+	if (has_attackers && worst->has_judged && !worst->has_met_attackers) {
+		outside_add_note(outside, NOTE("worst-without-attackers"));
+	}
 }
 
 /* Divides the reports of the closing. Identities that are no validators belong to attackers. */
@@ -150,14 +165,28 @@ static double decide_alike(struct worst_case *worst, double value)
 	return decide(worst, worst->sent);
 }
 
+static bool is_among_honest(const struct worst_case *worst, double decision)
+{
+	bool has_lower = false, has_higher = false;
+	for (uint32_t i = 0; i < worst->n_honest; i++) {
+		has_lower |= worst->honest[i] <= decision;
+		has_higher |= worst->honest[i] >= decision;
+	}
+	return has_lower && has_higher;
+}
+
 /* NaN: an extreme value leaves the item undecided, which only a user's rule does. */
 static double monotone_error(struct worst_case *worst, double truth)
 {
 	double error = 0;
 	for (int sign = -1; sign <= 1; sign += 2) {
 		const double decision = decide_alike(worst, sign * EXTREME);
-		if (!(fabs(decision) <= UNLIMITED)) {
-			return fabs(decision) * INFINITY;
+		if (!isfinite(decision)) {
+			return fabs(decision);
+		}
+		if (!is_among_honest(worst, decision) &&
+			fabs(decision - truth) > GROWTH_MIN * fabs(decide_alike(worst, sign * LESS_EXTREME) - truth)) {
+			return INFINITY;
 		}
 		error = fmax(error, fabs(decision - truth));
 	}
@@ -201,9 +230,11 @@ void worst_case_judge(struct worst_case *worst, const struct closing_view *closi
 	}
 	item->error = items_n_classes(worst->app) > 0 ? measured > 0 : measured;
 	take_reports(worst, closing);
+	worst->has_judged = true;
 	if (worst->n_attackers == 0) {
 		return;
 	}
+	worst->has_met_attackers = true;
 	worst->trial = (struct script_trial){.steps_max = SCRIPT_STEPS_MAX};
 	script_try(&worst->trial);
 	double error = worst->is_monotone ? monotone_error(worst, item->truth) : real_nan();

@@ -294,7 +294,7 @@ static bool has_no_limit(struct search *search)
 		const double value = search->best.values[i], distance = value - search->centre;
 		search->tried[i] = fabs(distance) > OUTLYING * search->range ? clamped(distance * 0x1p64) : value;
 	}
-	return try_values(search) >= search->best.gain * 0x1p32;
+	return try_values(search) >= 2 * search->best.gain;
 }
 
 /* Improves the present candidate, and keeps it if it is the best one. */

@@ -41,7 +41,7 @@ struct unfinished {
 	enum evidence evidence;
 };
 
-/* What a value of `mae_worst` or `corruption_rate_worst` says. A mean has the last kind among those of its values. */
+/* What a value of a KPI of `kpi.worst` says. A mean has the last kind among those of its values. */
 enum worst_case_kind {
 	WORST_NONE, /* the value is of another KPI */
 	WORST_EXACT,
@@ -125,6 +125,8 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 /* The same for gaps that forbid a comparison, but do not make the value a bad one in a ranking: a halt cuts short a total for
  * which less is better, and a long wait is neither surely a halt nor surely an overload. */
 unsigned outcome_doubts(const struct run_outcome *run, const struct column *kpi, const struct kpi_meaning *meaning);
+/* May attackers reach more than the KPI says, if a search has found it? */
+bool kpi_is_worst_case(const char *kpi);
 /* The kind of this value of a KPI in the run. */
 enum worst_case_kind outcome_worst(const struct run_outcome *run, const char *kpi, double value);
 /* Is the KPI a total for which less is better, other than one that counts the unfinished work itself? */
