@@ -101,9 +101,6 @@ const struct note_declaration declared_notes[] = {
 		"single rows {are_wrong} in items that do not count as corrupted, since `mae` and `corruption_rate` judge "
 		"an item as a whole. `{kpi}` judges each row",
 		.variant = "are_wrong"),
-	ON_RUN("worst-without-attackers", HIGH, "mae_worst corruption_rate_worst worst_unbounded",
-		"no decision counted a report of an attacker, so the worst errors are only the measured ones: use the attack "
-		"`honest`, and `workload.quorum: n`"),
 	ON_RUN("tied-probabilities", LOW, "accuracy macro_f1",
 		"several classes had the largest probability in some decisions, and the first in the order of their names won"),
 
@@ -292,6 +289,9 @@ const struct note_declaration declared_notes[] = {
 	ON_SWEEP(
 		"late-round", HIGH, "", "{part} never took effect: `from_round` is after the end of the training{side_effect}"),
 	ON_SWEEP("idle-part", HIGH, "", "{part} had no effect{in_some_runs}: {reason}"),
+	ON_SWEEP("worst-as-measured", HIGH, "mae_worst corruption_rate_worst worst_unbounded",
+		"the worst errors equal the measured ones, perhaps because no decision counted a report of an attacker: compare "
+		"with the attack `honest` and `workload.quorum: n`"),
 	ON_SWEEP("only-repetitions", HIGH, "",
 		"{part} did not act{in_some_runs}, but it turns on the repetition of messages, which can change the results: "
 		"{reason}"),

@@ -702,9 +702,6 @@ void environment_report(struct lab *lab)
 			all[i]->app->report(all[i], all[i]->state);
 		}
 	}
-	if (lab->environment->worst != NULL) {
-		worst_case_remark(lab->environment->worst, lab->environment);
-	}
 	profit_report(lab);
 }
 

@@ -113,11 +113,7 @@ static bool examine(struct scan *scan, const char *text, size_t n, size_t column
 			return true;
 		}
 	}
-	if (*text == '-' && n == 1) { /* the entry begins in the next line */
-		scan->has_value = false;
-		return false;
-	}
-	if (*text == '-' && !strchr(" -.0123456789", text[1])) {
+	if (*text == '-' && n > 1 && !strchr(" -.0123456789", text[1])) {
 		snprintf(out, 300, "a blank is missing after the dash");
 		return true;
 	}
@@ -200,7 +196,9 @@ bool report_slip(const struct source *source, uint32_t last_line, struct diagnos
 				column += 1 + strspn(line + column + 1, " ");
 			}
 			bool tab = line[column] == '\t';
-			if (tab || examine(&scan, line + column, n - column, column, is_item, message)) {
+			if (column + 1 == n && line[column] == '-') { /* the entry begins in the next line */
+				scan.has_value = false;
+			} else if (tab || examine(&scan, line + column, n - column, column, is_item, message)) {
 				diagnostics_error(diagnostics, (struct place){source, number, (uint32_t)column}, "%s",
 					tab ? "a tab indents this line: indent it with blanks" : message);
 				return true;

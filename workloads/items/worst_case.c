@@ -34,7 +34,6 @@ struct worst_case {
 	struct worst_item *items;
 	size_t n_items, capacity;
 	bool is_monotone, has_searched;
-	bool has_judged, has_met_attackers;
 
 	/* The present item. */
 	const struct application_replica *replica;
@@ -100,17 +99,6 @@ double worst_case_error(const struct worst_case *worst, uint64_t item)
 bool worst_case_is_exact(const struct worst_case *worst)
 {
 	return !worst->has_searched;
-}
-
-void worst_case_remark(const struct worst_case *worst, struct outside *outside)
-{
-	bool has_attackers = false;
-	for (uint32_t i = 0; i < outside->n_validators; i++) {
-		has_attackers |= outside_attacks(outside, i);
-	}
-	if (has_attackers && worst->has_judged && !worst->has_met_attackers) {
-		outside_add_note(outside, NOTE("worst-without-attackers"));
-	}
 }
 
 /* Divides the reports of the closing. Identities that are no validators belong to attackers. */
@@ -230,11 +218,9 @@ void worst_case_judge(struct worst_case *worst, const struct closing_view *closi
 	}
 	item->error = items_n_classes(worst->app) > 0 ? measured > 0 : measured;
 	take_reports(worst, closing);
-	worst->has_judged = true;
 	if (worst->n_attackers == 0) {
 		return;
 	}
-	worst->has_met_attackers = true;
 	worst->trial = (struct script_trial){.steps_max = SCRIPT_STEPS_MAX};
 	script_try(&worst->trial);
 	double error = worst->is_monotone ? monotone_error(worst, item->truth) : real_nan();

@@ -25,7 +25,5 @@ void worst_case_judge(struct worst_case *worst, const struct closing_view *closi
 double worst_case_error(const struct worst_case *worst, uint64_t item);
 /* Has no item needed a search? */
 bool worst_case_is_exact(const struct worst_case *worst);
-/* Adds a note if the run has attackers, but no decision has counted a report of theirs. */
-void worst_case_remark(const struct worst_case *worst, struct outside *outside);
 
 #endif
