@@ -12,3 +12,4 @@ test('tree/release', find_program('test_release.py'), args: meson.project_source
 test('tree/frozen', find_program('test_frozen.py'), args: meson.project_source_root(), suite: 'tree')
 test('tree/gate', find_program('test_gate.py'), args: meson.project_source_root(), suite: 'tree')
 test('tree/without_root', find_program('test_without_root.py'), args: meson.project_source_root(), suite: 'tree')
+test('tree/dev', find_program('test_dev.py'), args: meson.project_source_root(), suite: 'tree')

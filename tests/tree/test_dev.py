@@ -1,0 +1,38 @@
+#!/usr/bin/env python3
+"""./dev finds each command of its groups, and the laws that concern a folder.
+
+    test_dev.py SOURCE
+"""
+import re
+import subprocess
+import sys
+from pathlib import Path
+
+root = Path(sys.argv[1])
+
+
+def dev(*words):
+    return subprocess.run([root / "dev", *words], capture_output=True, text=True, check=False)
+
+
+def laws_for(*paths):
+    function = re.search(r"^laws_for\(\) \{.*?^\}", (root / "tools/dev/law.sh").read_text(), re.S | re.M)[0]
+    return subprocess.check_output(["sh", "-c", f'{function}; laws_for "$@"', "sh", *paths], cwd=root, text=True).split()
+
+
+assert 10 < len(dev("help").stdout.splitlines()) <= 24
+assert dev("nothing").returncode == dev("law", "nothing").returncode == dev("write", "pairs").returncode == 2
+seen = set()
+for group in ["law", "measure", "compare", "write", "package"]:
+    script = (root / f"tools/dev/{group}.sh").read_text()
+    names = set(re.findall(r"^  ([a-z-]+) ", dev(group).stdout, re.M))
+    assert names and not names & seen, group
+    seen |= names
+    for name in names:
+        assert re.search(rf"^\t?{name}\)", script, re.M) or (root / f"tests/laws/test_{name}.py").exists(), name
+    assert set(re.findall(r"^([a-z][a-z-]*)\)$", script, re.M)) <= names, group
+for line in (root / "tests/laws/laws.txt").read_text().splitlines():
+    assert line.startswith("#") or all((root / path).exists() for path in line.split("|")[1].split()), line
+assert laws_for("protocols/raft/election.c") == ["pairs", "invariance", "soak", "recovery", "tolerance"]
+assert laws_for("./tables/", "docs") == ["forms"]
+assert "tolerance" in laws_for("protocols") and laws_for("protocols_of_mine") == []

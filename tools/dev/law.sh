@@ -1,0 +1,146 @@
+# ./dev law NAME [N [FIRST]] tries N cases of a law, a seeded property-based test. The gate tries only a few.
+# ./dev law --for PATH ... tries all laws that concern these files or folders, and --changed those of the uncommitted changes.
+# SYNOD names another program for the laws in Python. These are the laws, with their usual numbers of cases:
+#
+
+# shellcheck shell=sh disable=SC2154 # ./dev sets the lists of packages, and defines the other functions
+
+# The names that `synod list SORT` prints.
+names() {
+	./build/synod list "$1" | sed -n 's/^  \([a-z-]*\): .*/\1/p'
+}
+
+# soak N: searches N schedules of each protocol, and N/10 with each application.
+soak() {
+	# shellcheck disable=SC2086 # the names of several tests
+	run_tests build $searches
+	status=$((n_failed != 0))
+	for protocol in $(names protocols); do
+		usual='' workloads=$(names workloads)
+		case $protocol in # with the defaults, runs take hours
+		external) continue ;;
+		gasper) settings=", interval: 1 s, slots: 4" ;;
+		nakamoto) settings=", interval: 1 s" ;;
+		authority) settings=", interval: 200 ms" ;;
+		exchange) settings=", deadline: 100 ms" usual=--set=workload=vector workloads="dimweight readings fltrain" ;;
+		approximate) settings=", rounds: 3" usual=--set=workload=vector workloads="dimweight readings" ;;
+		*) settings= ;;
+		esac
+		search="./build/synod explore tests/soak/frame.yaml -o build/soak-$protocol"
+		$search --runs "$1" --set "protocol={kind: $protocol$settings}" $usual || status=1
+		for workload in $workloads; do
+			say "$protocol with $workload"
+			$search --runs "$(($1 / 10 + 1))" --set "protocol={kind: $protocol$settings}" --set "workload=$workload" || status=1
+		done
+	done
+	for protocol in raft pbft; do
+		say "$protocol with other options"
+		./build/synod explore "tests/soak/options-$protocol.yaml" -o "build/soak-$protocol" --runs "$1" || status=1
+	done
+	return $status
+}
+
+# Prints the names of the laws that concern one of these paths.
+laws_for() {
+	printf '%s\n' "$@" | sed 's|^\./||; s|/$||' | awk -F ' *[|] *' '
+		NR == FNR { paths[$0]; next }
+		/^#/ { next }
+		{
+			n = split($2, folders, " ")
+			for (path in paths)
+				for (i = 1; i <= n; i++)
+					if ((index(path "/", folders[i] "/") == 1 || index(folders[i], path "/") == 1) && !seen[$1]++)
+						print $1
+		}' - tests/laws/laws.txt
+}
+
+try_laws_for() {
+	chosen=$(laws_for "$@")
+	say "the laws that concern these paths: $(echo "${chosen:-none}" | xargs)"
+	for law in $chosen; do
+		say "$law"
+		count_one ./dev law "$law"
+	done
+	counts
+}
+
+in_python() {
+	build
+	need_listed "$packages_python"
+	PATH=/usr/bin:$PATH SYNOD=${SYNOD:-$PWD/build/synod} python3 -B "$@"
+}
+
+case $1 in
+--for)
+	shift
+	try_laws_for "$@"
+	;;
+--changed)
+	set -f
+	# shellcheck disable=SC2046 # no path of the project has a blank
+	try_laws_for $(git diff --name-only HEAD && git ls-files --others --exclude-standard)
+	;;
+pairs)
+	build
+	compile build tests/pairs/test_pairs
+	shift
+	[ $# != 0 ] || set -- 1
+	exec build/tests/pairs/test_pairs "$@"
+	;;
+invariance)
+	build
+	compile build tests/laws/test_laws
+	shift
+	[ $# != 0 ] || set -- 10000
+	exec build/tests/laws/test_laws "$@"
+	;;
+forms)
+	build
+	need_listed "$packages_python"
+	compile build tests/tables/test_tables
+	build/tests/tables/test_tables generated "${2:-100000}"
+	build/tests/tables/test_tables ways "${2:-100000}" build/forms.txt
+	exec env PATH="/usr/bin:$PATH" PYTHONPATH=python SYNOD=build/synod python3 tests/tables/frames.py build/forms.txt
+	;;
+failures)
+	shift
+	in_python tests/laws/broken_twins.py "$@"
+	in_python tests/laws/continued_runs.py "$@"
+	;;
+eventual)
+	shift
+	in_python tests/laws/test_eventual.py "$@"
+	in_python tests/laws/test_anti_entropy.py
+	;;
+guards)
+	shift
+	in_python tests/laws/test_guards.py "$@"
+	in_python tests/laws/test_healed.py "$@"
+	;;
+soak)
+	need_listed "$packages"
+	build
+	soak "${2:-10000}"
+	;;
+exchange)
+	build
+	shift
+	exec sh tests/soak/exchange.sh build/synod "$@"
+	;;
+latex)
+	need texlive-latex-base texlive-latex-recommended
+	build
+	shift
+	exec sh tools/latex_tables.sh build/synod build/latex "$@"
+	;;
+*)
+	case $1 in
+	claims) script=claim_rates ;;
+	halts) script=halts ;;
+	worst) script=test_worst_case ;;
+	*) script=test_$1 ;;
+	esac
+	shift
+	in_python "tests/laws/$script.py" "$@"
+	;;
+esac
