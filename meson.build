@@ -104,7 +104,7 @@ inc_studies = include_directories('studies/include')
 inc_results = include_directories('results/include', 'results/plain', 'base/include') # plain: columns and KPIs, which protocols and workloads bring too
 inc_archive = include_directories('results/archive/include')
 inc_analysis = include_directories('analysis/include')
-inc_summary = include_directories('analysis/summary/include')
+inc_summary = include_directories('analysis/summary/include', 'analysis/advice/include')
 
 subdir('base')
 subdir('tables')
@@ -179,7 +179,7 @@ synod = executable('synod', cli_sources, 'sim/random/hypot.c',
     inc_lab, inc_studies, inc_results, inc_archive, inc_analysis, inc_summary, inc_experiments, include_directories('cli')],
   implicit_include_directories: false,
   c_args: ['-DSYNOD_VERSION="@0@"'.format(meson.project_version()), gsl_fuses ? '-DSYNOD_FUSED' : []],
-  link_with: [libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
+  link_with: [libbuiltin, libarchives, libadvice, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
     libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm],
   link_whole: libglue,

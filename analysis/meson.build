@@ -119,6 +119,7 @@ libanalysis = static_library('analysis', analysis_sources, report_css,
   link_with: libuser_tables,
   dependencies: [gsl])
 subdir('summary')
+subdir('advice')
 
 # These folders start runs or watch them, so they may also include lab/ and what is below it.
 experiments_sources = files(

@@ -58,8 +58,9 @@ void PRECISE(alie_craft)(const void *settings, const struct craft_view *view, sc
 #ifndef SINGLE_PRECISION
 static const struct param params[] = {
 	ATTACK_COMMON_PARAMS(struct attack_alie),
-	{PARAM(REAL, "z", struct attack_alie, z), RANGE(Z_UNSET, 1e9), .fallback = "-1e9",
-		.help = "distance from the honest mean in standard deviations; -1e9: computed from n and the number of "
+	{PARAM(REAL, "z", struct attack_alie, z), RANGE(Z_UNSET, 1e9), .no_limit = {"auto", (int64_t)Z_UNSET},
+		.fallback = "-1e9",
+		.help = "distance from the honest mean in standard deviations; auto or -1e9: computed from n and the number of "
 				"colluders as in the paper"},
 	{PARAM(CHOICE, "direction", struct attack_alie, direction), .choices = "up|down", .fallback = "up",
 		.help = "up: mean + z sd; down: mean - z sd"},

@@ -2,6 +2,7 @@
  * node's question does not depend on the number of nodes. The memory is the caller's arena's, or the run's. */
 #include "prediction_adversary.h"
 
+#include "attacks/own_params.h"
 #include "base/facts.h"
 #include "base/kernels.h"
 #include "precise_craft.h"
@@ -37,11 +38,6 @@ static const struct poisoning *training(
 }
 
 /* The attackers at the training's time are part of the key; the settings that choose them are not. */
-static bool attack_counts(const struct param *param)
-{
-	return param->offset >= sizeof(struct attack_common);
-}
-
 static void poison_key(const struct poisoning *poisoning, uint32_t node, uint64_t key[2])
 {
 	const struct predictions_adversary *self = poisoning->self;
@@ -56,7 +52,7 @@ static void poison_key(const struct poisoning *poisoning, uint32_t node, uint64_
 		}
 		if (any) {
 			key_add(key, &a, sizeof(a)); /* its random streams depend on its position */
-			key_add_plugin(key, value_at(self, a), attack_counts);
+			key_add_plugin(key, value_at(self, a), attack_param_is_own);
 			key_add(key, marks, n);
 		}
 	}

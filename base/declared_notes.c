@@ -7,6 +7,8 @@
 		.code = (code_), .priority = NOTE_##priority_, .kpis = (kpis_), .text = __VA_ARGS__ \
 	}
 #define ON_SWEEP(code_, priority_, kpis_, text_) ON_RUN(code_, priority_, kpis_, text_, .is_on_sweep = true)
+#define RETIRED(code_, priority_, kpis_, text_) \
+	ON_SWEEP(code_, priority_, kpis_, "(only in files of earlier releases) " text_)
 
 #define RATES "throughput_per_s steady_throughput_per_s availability served_in_time"
 #define COSTS "messages bytes messages_per_item bytes_per_item cpu_per_item_s cost_per_item"
@@ -198,19 +200,10 @@ const struct note_declaration declared_notes[] = {
 	ON_RUN("remark", NORMAL, NULL, "{sentence}"),
 	ON_RUN("no-room", HIGH, "", "the run has further notes, for which there is no room"),
 
-	/* Sweeps: defaults that decide a result. Their records also have a word `key=KEY:KPI,KPI,` for each default. */
-	ON_SWEEP("default-wait", HIGH, NULL,
-		"{share} of the latency waited for the default `{key}` ({value}): with {other}, the mean latency is "
-		"{after} instead of {before} in run {run}{others}"),
-	ON_SWEEP("default-decides", HIGH, NULL,
-		"the default `{key}` ({value}) decides {kpis}: with {other}, {kpi} is {after} instead of {before} in run {run}{others}"),
-	ON_SWEEP("default-suspected", NORMAL, NULL,
-		"the default `{key}` ({value}) may decide the results, since {share} {deed}. No repeated run confirms this, "
-		"but `synod effect SCENARIO --defaults` tests the conclusions{others}"),
-	ON_SWEEP("default-strength", NORMAL, "corruption_rate",
-		"the attack corrupts hardly any decisions, which may be due to the default {keys}"),
-	ON_SWEEP("strength-in-training", NORMAL, "accuracy loss backdoor_success",
-		"the aggregators face the attack only with the default {keys}, and another strength can change their order"),
+	/* Sweeps: defaults that decide a result. The records of the first two also have a word `key=KEY:KPI,KPI,`. */
+	ON_SWEEP("default-wait", HIGH, NULL, "{share} of the latency waited for the default `{key}` ({value})"),
+	ON_SWEEP("default-suspected", NORMAL, NULL, "{share} {deed} the default `{key}` ({value})"),
+	ON_SWEEP("try-defaults", LOW, NULL, "`synod effect SCENARIO --defaults` shows what other values would change"),
 	ON_SWEEP("exact-sources", HIGH, "mae rmse corruption_rate divergence",
 		"all honest sources report the exact truth, since the default `{key}` is 0. This flatters robust aggregators, "
 		"disarms attacks that hide in the noise, and hides what filters and consensus add"),
@@ -380,5 +373,13 @@ const struct note_declaration declared_notes[] = {
 		"further-points", NORMAL, "", "the last note also applies to further points, with their own numbers and names"),
 	ON_SWEEP("further-remarks", NORMAL, "", "the column `notes` of the table `runs` has further notes"),
 	ON_SWEEP("dropped-notes", HIGH, "", "`--long` prints {number} further notes of lower priority"),
+
+	/* Only older result files have these notes. */
+	RETIRED("default-decides", HIGH, NULL,
+		"the default `{key}` ({value}) decides {kpis}: with {other}, {kpi} is {after} instead of {before} in run {run}{others}"),
+	RETIRED("default-strength", NORMAL, "corruption_rate",
+		"the attack corrupts hardly any decisions, which may be due to the default {keys}"),
+	RETIRED("strength-in-training", NORMAL, "accuracy loss backdoor_success",
+		"the aggregators face the attack only with the default {keys}, and another strength can change their order"),
 	{0},
 };

@@ -16,18 +16,9 @@ void notice_note(const char *format, ...)
 	fprintf(stderr, "synod: note: %s\n", sentence);
 }
 
-static _Thread_local bool is_muted;
-
-void notice_mute_scripts(bool is_on)
-{
-	is_muted = is_on;
-}
-
 void notice_relay(const char *name, const char *line)
 {
-	if (!is_muted) {
-		fprintf(stderr, "%s: %s", name, line);
-	}
+	fprintf(stderr, "%s: %s", name, line);
 }
 
 _Noreturn void notice_abort(const char *why)

@@ -1,7 +1,11 @@
 /* Repeats a study with other values for each default that acted in it. Each point gets its own values, since `auto` differs
- * between points. The runs keep their seeds, and are summarised as those of the scenario itself. */
+ * between points. The runs keep their seeds, and are summarised as those of the scenario itself.
+ *
+ * A run that crashes replaces the process, as in a sweep. The new process repeats the study itself, and continues after
+ * the trial that crashed. */
 #include "effect_of_defaults.h"
 
+#include "crash_restart.h"
 #include "progress.h"
 
 #include "base/clock.h"
@@ -10,6 +14,7 @@
 #include "scenarios/as_data.h"
 #include "scenarios/default_keys.h"
 #include "scenarios/study.h"
+#include "studies/crash.h"
 #include "summary/changed_conclusions.h"
 
 #include <math.h>
@@ -17,6 +22,14 @@
 #include <string.h>
 
 #define LINE_BYTES 400
+#define RISK 0.1 /* of one or more changes by chance, in all trials together */
+#define PLACE_VARIABLE "SYNOD_TRIAL"
+
+/* What a new process needs to continue. */
+struct position {
+	size_t n_begun; /* trials */
+	size_t n_doubtful;
+};
 
 struct study {
 	const struct defaults_request *request;
@@ -24,9 +37,9 @@ struct study {
 	struct summary_columns columns;
 	struct summary *summary;   /* of the sweep that is running */
 	struct progress *progress; /* the same */
-	bool has_changed;
-	char harmless[DEFAULT_SIDES * ACTED_DEFAULTS_MAX * LINE_BYTES],
-		untried[DEFAULT_SIDES * ACTED_DEFAULTS_MAX * LINE_BYTES]; /* lines */
+	struct position place;
+	bool has_changed, has_printed;
+	char untried[ACTED_DEFAULTS_MAX * LINE_BYTES]; /* keys */
 };
 
 /* One default at one of its other values. */
@@ -36,7 +49,7 @@ struct trial {
 	struct scenario_file **variants; /* by point; NULL: the point stays as it is */
 	size_t n_changed, n_unfit;       /* points */
 	struct default_key values;       /* of the first changed point */
-	bool is_void;                    /* the key has no value on this side */
+	bool is_rule;                    /* the default is no number */
 	bool varies;                     /* other points have other values */
 };
 
@@ -76,6 +89,9 @@ static struct summary *sweep(struct study *study, struct scenario_file *const *v
 		.progress = tell,
 		.interrupted = is_interrupted,
 		.context = study};
+	setenv(PLACE_VARIABLE, PHRASE("%zu %zu", study->place.n_begun, study->place.n_doubtful), 1);
+	restart_arm(-1);
+	crash_watch(restart_now);
 	const bool ran = why[0] == '\0' && run_all(&request, why) == RUN_ALL_DONE;
 	progress_destroy(study->progress);
 	for (uint64_t run = 0; run < scenario_n_points(file) * (uint64_t)scenario_point(file, 0)->replications; run++) {
@@ -96,11 +112,8 @@ static struct trial prepare(const struct scenario_file *file, const char *key, e
 	struct trial trial = {key, side, memory_zeroed(scenario_n_points(file), sizeof(struct scenario_file *))};
 	for (size_t point = 0; point < scenario_n_points(file); point++) {
 		struct default_key values;
-		if (scenario_default_key(file, point, key, &values) != DEFAULT_NUMBER) {
-			continue;
-		}
-		if (values.is_choice && side == DEFAULT_LOWER) {
-			trial.is_void = true;
+		const enum default_kind kind = scenario_default_key(file, point, key, &values);
+		if (kind == DEFAULT_NONE) {
 			continue;
 		}
 		trial.variants[point] = scenario_off_default(file, point, key, values.others[side]);
@@ -108,8 +121,9 @@ static struct trial prepare(const struct scenario_file *file, const char *key, e
 			trial.n_unfit++;
 		} else if (trial.n_changed++ == 0) {
 			trial.values = values;
+			trial.is_rule = kind == DEFAULT_RULE;
 		} else {
-			trial.varies |= strcmp(values.value, trial.values.value) != 0;
+			trial.varies |= strcmp(values.others[side], trial.values.others[side]) != 0;
 		}
 	}
 	return trial;
@@ -118,11 +132,12 @@ static struct trial prepare(const struct scenario_file *file, const char *key, e
 /* The key with "at 2 s instead of 500 ms", or with the rule if the points differ. */
 static void describe(const struct trial *trial, char out[LINE_BYTES])
 {
-	static const char *const rules[2][DEFAULT_SIDES] = {
+	static const char *const rules[][DEFAULT_SIDES] = {
 		{"at a quarter of its default", "at up to four times its default"},
-		{"one below its default", "one above its default"}};
+		{"one below its default", "one above its default"}, {"at a round trip", "at four round trips"}};
 	if (trial->varies && !trial->values.is_choice) {
-		snprintf(out, LINE_BYTES, "`%s` %s", trial->key, rules[trial->values.is_count][trial->side]);
+		snprintf(
+			out, LINE_BYTES, "`%s` %s", trial->key, rules[trial->is_rule ? 2 : trial->values.is_count][trial->side]);
 	} else {
 		snprintf(out, LINE_BYTES, "`%s` at %s instead of %s", trial->key, trial->values.others[trial->side],
 			trial->values.value);
@@ -132,8 +147,8 @@ static void describe(const struct trial *trial, char out[LINE_BYTES])
 	}
 }
 
-/* Prints the changes, or else adds the trial to the study's harmless ones. False after an error. */
-static bool try_one(struct study *study, const struct summary *base, const struct trial *trial)
+/* Prints the changes. False after an error. */
+static bool try_one(struct study *study, const struct summary *base, const struct trial *trial, double risk)
 {
 	struct summary *summary = sweep(study, trial->variants);
 	if (summary == NULL) {
@@ -142,33 +157,64 @@ static bool try_one(struct study *study, const struct summary *base, const struc
 	char heading[LINE_BYTES];
 	describe(trial, heading);
 	struct text_wrapping wrapping;
-	if (summary_print_changes(base, summary, text_wrap_begin(&wrapping, stdout)) > 0) {
+	const struct changes changes = summary_print_changes(base, summary, risk, text_wrap_begin(&wrapping, stdout));
+	if (changes.n_lines > 0) {
 		printf("\n%s:\n", heading);
-		study->has_changed = true;
-	} else {
-		text_append(study->harmless, sizeof(study->harmless), "  %s\n", heading);
 	}
 	text_wrap_end(&wrapping, 0);
 	fflush(stdout);
+	study->has_printed |= changes.n_lines > 0;
+	study->has_changed |= changes.n_conclusions > 0;
+	study->place.n_doubtful += changes.n_doubtful;
 	summary_destroy(summary);
 	return true;
 }
 
-static int try_all(struct study *study, const struct summary *base, const struct acted_defaults *defaults)
+static void tell_of_crash(struct study *study, const struct trial *trial, const struct restart *crash)
+{
+	char heading[LINE_BYTES];
+	describe(trial, heading);
+	printf("\n%s:\n  run %llu crashed: %s\n", heading, (unsigned long long)crash->run, crash->reason);
+	fflush(stdout);
+	study->has_printed = study->has_changed = true;
+}
+
+static void conclude(const struct study *study)
 {
 	const struct scenario_file *file = study->request->file;
-	bool good = true;
-	for (size_t i = 0; i < DEFAULT_SIDES * defaults->n && good; i++) {
+	struct text_wrapping wrapping;
+	FILE *out = text_wrap_begin(&wrapping, stdout);
+	fprintf(out, "\nNo %s%s changes by more than chance.", study->has_printed ? "other " : "",
+		scenario_n_points(file) == 1 ? "claim or KPI" : "claim or ranking");
+	if (study->place.n_doubtful > 0) {
+		fputs(" Some differences are too uncertain to tell, and more replications may show them.", out);
+	}
+	if (study->has_printed && scenario_point(file, 0)->replications == 1) {
+		fputs(" With one replication, the changes above can be chance too.", out);
+	}
+	fprintf(out, "\nNot tried: %sswitches such as `protocol.pre_vote`, most choices, and numbers whose default is 0.\n",
+		study->untried);
+	text_wrap_end(&wrapping, 0);
+}
+
+/* `crash` is that of an earlier process, if this has begun a trial. */
+static int try_all(
+	struct study *study, const struct summary *base, const struct acted_defaults *defaults, const struct restart *crash)
+{
+	const struct scenario_file *file = study->request->file;
+	const size_t n_trials = DEFAULT_SIDES * defaults->n, n_earlier = study->place.n_begun;
+	bool good = true, is_tried = false;
+	for (size_t i = 0; i < n_trials && good; i++) {
 		const struct trial trial = prepare(file, defaults->list[i / DEFAULT_SIDES].key, i % DEFAULT_SIDES);
-		if (trial.n_changed > 0) {
-			good = try_one(study, base, &trial);
-		} else if (trial.n_unfit > 0) {
-			text_append(study->untried, sizeof(study->untried),
-				"  `%s`: the scenario does not allow the %s value that synod tries\n", trial.key,
-				trial.side == DEFAULT_LOWER ? "lower" : "higher");
-		} else if (trial.side == DEFAULT_LOWER && !trial.is_void) {
-			text_append(study->untried, sizeof(study->untried),
-				"  `%s`: `auto` is a rule and not a number, so sweep values of your own\n", trial.key);
+		study->place.n_begun = i + 1;
+		if (i + 1 == n_earlier) {
+			tell_of_crash(study, &trial, crash);
+		} else if (i >= n_earlier && trial.n_changed > 0) {
+			good = try_one(study, base, &trial, RISK / (double)n_trials);
+		}
+		is_tried = trial.n_changed > 0 || (is_tried && trial.side == DEFAULT_HIGHER);
+		if (!is_tried && trial.side == DEFAULT_HIGHER) {
+			text_append(study->untried, sizeof(study->untried), "`%s`, ", trial.key);
 		}
 		for (size_t point = 0; point < scenario_n_points(file); point++) {
 			scenario_close(trial.variants[point]);
@@ -178,24 +224,31 @@ static int try_all(struct study *study, const struct summary *base, const struct
 	if (!good) {
 		return EXIT_ENVIRONMENT;
 	}
-	if (study->harmless[0] != '\0') {
-		printf("\nNo claim or ranking changes with:\n%s", study->harmless);
-	}
-	printf("\nNot tried:\n%s  switches such as `protocol.pre_vote`, most choices, and numbers whose default is 0\n",
-		study->untried);
+	conclude(study);
 	return study->has_changed && study->request->strict ? EXIT_NO : EXIT_DONE;
+}
+
+static void announce(const struct acted_defaults *defaults, double sweep_s)
+{
+	struct text_wrapping wrapping;
+	FILE *out = text_wrap_begin(&wrapping, stdout);
+	fputs(defaults->n == 0 ? "No default has acted" : "The study is repeated with up to two other values of", out);
+	for (size_t i = 0; i < defaults->n; i++) {
+		const char *joint = i + 1 == defaults->n ? " and" : ",";
+		fprintf(out, "%s `%s`", i == 0 ? "" : joint, defaults->list[i].key);
+	}
+	const double needed_s = (double)(DEFAULT_SIDES * defaults->n) * sweep_s;
+	char words[32];
+	progress_format_time(words, needed_s);
+	fprintf(out, needed_s < 10 ? ".\n" : ", which takes about %s.\n", words);
+	text_wrap_end(&wrapping, 0);
+	fflush(stdout);
 }
 
 static int examine(struct study *study)
 {
 	const struct scenario_file *file = study->request->file;
-	if (scenario_n_points(file) == 1 && !scenario_has_claims(file)) {
-		complain(
-			"the scenario has one point and no claims, so it has no conclusion to test: add `sweep` or `claims`, or "
-			"read the notes of `synod run`, which name the defaults that decide its KPIs");
-		return EXIT_USAGE;
-	}
-	if (isinf(scenario_bytes_to_read(file))) {
+	if (scenario_reads_pipe(file)) {
 		complain(
 			"the scenario reads its data from a pipe, but the study must read them many times: save them in a file");
 		return EXIT_USAGE;
@@ -204,8 +257,19 @@ static int examine(struct study *study)
 		complain("the points of a sample differ in all keys at once, so they have no rankings to test: add `claims`");
 		return EXIT_USAGE;
 	}
-	puts("The study runs once to find the defaults that act, and then up to twice for each of them.");
-	fflush(stdout);
+	struct restart crash;
+	struct position earlier = {0};
+	const char *place = getenv(PLACE_VARIABLE);
+	if (restart_found(&crash) && place != NULL) {
+		char *rest;
+		earlier.n_begun = strtoul(place, &rest, 10);
+		earlier.n_doubtful = strtoul(rest, NULL, 10);
+		if (earlier.n_begun == 0) {
+			complain(
+				"run %llu crashed with the scenario's own values: %s", (unsigned long long)crash.run, crash.reason);
+			return EXIT_NO;
+		}
+	}
 	const double started_s = clock_s(CLOCK_MONOTONIC);
 	struct summary *base = sweep(study, NULL);
 	if (base == NULL) {
@@ -213,19 +277,13 @@ static int examine(struct study *study)
 	}
 	struct acted_defaults defaults;
 	summary_acted_defaults(base, &defaults);
-	const size_t n_sweeps = DEFAULT_SIDES * defaults.n;
-	const double needed_s = (double)n_sweeps * (clock_s(CLOCK_MONOTONIC) - started_s);
-	if (defaults.n == 0) {
-		puts("No default has acted.");
-	} else {
-		printf("%zu default%s acted, so up to %zu repetitions follow", defaults.n, defaults.n == 1 ? " has" : "s have",
-			n_sweeps);
-		char words[32];
-		progress_format_time(words, needed_s);
-		printf(needed_s < 10 ? ".\n" : ", which take about %s.\n", words);
+	study->place = earlier;
+	bool has_failed = false;
+	if (earlier.n_begun == 0) {
+		announce(&defaults, clock_s(CLOCK_MONOTONIC) - started_s);
+		has_failed = summary_alarm(base, stderr) == SUMMARY_FAILED;
 	}
-	fflush(stdout);
-	const int status = summary_alarm(base, stderr) == SUMMARY_FAILED ? EXIT_NO : try_all(study, base, &defaults);
+	const int status = has_failed ? EXIT_NO : try_all(study, base, &defaults, &crash);
 	summary_destroy(base);
 	return status;
 }

@@ -4,6 +4,7 @@
 #include "list_facts.h"
 #include "references.h"
 
+#include "attacks/own_params.h"
 #include "attacks/choose.h"
 #include "protocols/protocol.h"
 #include "base/param_kind.h"
@@ -71,12 +72,6 @@ static void print_range(const struct param *param)
 
 enum keys { KEYS_ALL, KEYS_COMMON, KEYS_OWN };
 
-/* Does the parameter belong to the struct that all attacks share? */
-static bool is_common(const struct param *param)
-{
-	return param->offset < sizeof(struct attack_common);
-}
-
 struct built_in {
 	const struct param *param;
 	const char *const *entry, *indent;
@@ -100,7 +95,7 @@ static void print_params(const struct param *params, enum keys which, const stru
 {
 	for (; params != NULL && params->name != NULL; params++) {
 		if ((known != NULL && param_find(known, params->name) != NULL) ||
-			(which != KEYS_ALL && is_common(params) != (which == KEYS_COMMON))) {
+			(which != KEYS_ALL && attack_param_is_own(params) != (which == KEYS_OWN))) {
 			continue;
 		}
 		printf("%s%-20s %s%s\n", indent, params->name, strlen(params->name) < 20 ? "" : " ", params->help);

@@ -1,3 +1,4 @@
+#include "advice/advice.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -147,7 +148,7 @@ static void read_back(void *context, const struct table_schema *schema, const st
 static int conclude(const struct summary *summary, const char *output, const struct option_values *values)
 {
 	struct diagnostics *diagnostics = diagnostics_create();
-	summary_idle_keys(summary, diagnostics, NULL);
+	advice_on_idle_keys(summary, diagnostics, NULL);
 	diagnostics_print(diagnostics, stderr);
 	diagnostics_destroy(diagnostics);
 	if (fflush(stdout) != 0) {

@@ -1,11 +1,11 @@
 #include "sweep_notes.h"
 
+#include "advice/advice.h"
 #include "analysis/compare.h"
 #include "base/memory.h"
 #include "base/text_wrap.h"
 #include "lab/point_settings.h"
 #include "scenarios/as_data.h"
-#include "summary/comparison_notes.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -50,7 +50,7 @@ static void add_notes(
 		summary_usual_notes(runs->summary, notes);
 	}
 	add_unmet_note(runs, notes);
-	summary_idle_keys(runs->summary, NULL, notes);
+	advice_on_idle_keys(runs->summary, NULL, notes);
 }
 
 struct note_list sweep_notes(const struct sweep_runs *runs, const struct results_header *header)
@@ -163,11 +163,11 @@ void print_comparison_notes(const struct compare_request *request, FILE *out)
 	struct results_file *results = results_open(request->paths[0], &error);
 	struct note_list notes = {0};
 	if (results != NULL && results_header(results)->settings != NULL) {
-		comparison_notes_of_result(request, results, results_settings(results), &notes);
+		advice_on_comparison(request, results, results_settings(results), &notes);
 	} else if (results != NULL) {
 		struct scenario_file *file = read_scenario_again(request->paths[0], results_header(results));
 		struct point_settings *traits = file == NULL ? NULL : settings_of_scenario(file, SETTINGS_FOR_SUMMARY);
-		comparison_notes_of_result(request, results, traits, &notes);
+		advice_on_comparison(request, results, traits, &notes);
 		settings_destroy(traits);
 		scenario_close(file);
 	}

@@ -158,7 +158,8 @@ static bool has_sentences(const struct column *column)
 /* Whether a column only feeds notes, which another version may have corrected. */
 static bool feeds_notes(const struct column *column)
 {
-	return is_text(column, "idle_parts") || is_text(column, "idle_causes") || is_text(column, "note_records");
+	return is_text(column, "idle_parts") || is_text(column, "idle_causes") || is_text(column, "note_records") ||
+		is_text(column, "acted_keys");
 }
 
 bool diff_column_counts(const struct column *column, bool versions_differ)

@@ -35,7 +35,7 @@ static void name_defaults(struct claim *claim, const struct frame *frame, const 
 		}
 	}
 	if (n_named > 0) {
-		text_append(claim->numbers, sizeof(claim->numbers), ", which `synod effect SCENARIO --defaults` tests.");
+		text_append(claim->numbers, sizeof(claim->numbers), ".");
 	}
 }
 

@@ -5,6 +5,7 @@
 #include "limit_frame.h"
 
 #include "base/memory.h"
+#include "base/note_list.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -24,11 +25,19 @@ struct gap {
 
 struct comparison {
 	struct pivot pivots[VERSIONS];
-	size_t n_changed;
+	double risk;
+	size_t n_pairs, n_changed, n_doubtful;
 	double largest;
 	size_t a, b;   /* the cells of the largest change */
 	uint32_t keys; /* in which these differ */
 };
+
+/* `size` is the larger of the two means. */
+static bool is_large(const struct pivot *pivot, double difference, double size)
+{
+	const double least = pivot->column->sort == SORT_SHARE ? CLEAR_SHARE : ROUNDING;
+	return fabs(difference) >= fmax(least, CLEAR_GAP * size);
+}
 
 static struct gap gap_of(const struct pivot *pivot, size_t first, size_t second)
 {
@@ -42,20 +51,61 @@ static struct gap gap_of(const struct pivot *pivot, size_t first, size_t second)
 	if (isnan(gap.low)) {
 		gap.low = gap.high = gap.mean;
 	}
-	const bool is_tiny = fabs(difference.mean) < (pivot->column->sort == SORT_SHARE ? CLEAR_SHARE : ROUNDING);
 	const bool flatters = gaps_flatter(pivot, a->gaps, gap.mean > 0) || gaps_flatter(pivot, b->gaps, gap.mean < 0) ||
 		(gap.mean > 0 ? a : b)->worst == WORST_AT_LEAST;
-	gap.is_clear = fabs(gap.mean) >= CLEAR_GAP && gap.low * gap.high > 0 && !is_tiny && !flatters;
+	gap.is_clear = is_large(pivot, difference.mean, size) && gap.low * gap.high > 0 && !flatters;
 	return gap;
 }
 
-/* Is one gap clear, while the other is reversed or has vanished, and is that more than chance? */
+/* Is one gap clear, while the other is reversed or has vanished? */
 static bool undoes(struct gap clear, struct gap other)
 {
 	const bool is_alike = other.mean / clear.mean >= 0.5 || (other.is_clear && other.mean / clear.mean > 0);
-	const bool is_chance = (other.mean >= clear.low && other.mean <= clear.high) ||
-		(clear.mean >= other.low && clear.mean <= other.high);
-	return clear.is_clear && !is_alike && !is_chance;
+	return clear.is_clear && !is_alike;
+}
+
+/* The value of `b`, less that of `a` unless this is NULL, in units of `size`. */
+struct contrast {
+	const struct pivot_cell *a, *b;
+	double size;
+};
+
+/* A missing value gives 0, so that a value which appears or vanishes in all replications is a change. */
+static double contrast_at(const struct contrast *contrast, size_t i)
+{
+	const double of_a = contrast->a == NULL ? 0 : contrast->a->replications[i].value;
+	const double value = (contrast->b->replications[i].value - of_a) / contrast->size;
+	return isfinite(value) ? value : 0;
+}
+
+/* The paired t test of a contrast in both versions. It passes if there is no spread, as with a single replication. */
+static bool exceeds_chance(const struct contrast contrasts[VERSIONS], double risk)
+{
+	size_t n = SIZE_MAX;
+	for (const struct contrast *one = contrasts; one < contrasts + VERSIONS; one++) {
+		n = one->b->n_replications < n ? one->b->n_replications : n;
+		n = one->a != NULL && one->a->n_replications < n ? one->a->n_replications : n;
+	}
+	double *steps = memory_zeroed(n, sizeof(*steps)), mean = 0;
+	for (size_t i = 0; i < n; i++) {
+		steps[i] = contrast_at(&contrasts[AFTER], i) - contrast_at(&contrasts[BEFORE], i);
+		mean += steps[i] / (double)n;
+	}
+	const struct pivot_cell cell = cell_of_values(NULL, steps, n);
+	const struct interval step = cell_interval(&cell, 1 - risk);
+	free(steps);
+	return mean != 0 && !(step.low <= 0 && step.high >= 0);
+}
+
+static struct contrast contrast_of(const struct pivot *pivot, size_t first, size_t second)
+{
+	const struct pivot_cell *a = &pivot->cells[first], *b = &pivot->cells[second];
+	return (struct contrast){a, b, fmax(fabs(a->estimate.mean), fabs(b->estimate.mean))};
+}
+
+static void count_pair(struct comparison *comparison, size_t a, size_t b, uint32_t keys)
+{
+	comparison->n_pairs++;
 }
 
 static void compare_pair(struct comparison *comparison, size_t a, size_t b, uint32_t keys)
@@ -63,6 +113,12 @@ static void compare_pair(struct comparison *comparison, size_t a, size_t b, uint
 	const struct gap before = gap_of(&comparison->pivots[BEFORE], a, b);
 	const struct gap after = gap_of(&comparison->pivots[AFTER], a, b);
 	if (!undoes(before, after) && !undoes(after, before)) {
+		return;
+	}
+	const struct contrast contrasts[] = {
+		contrast_of(&comparison->pivots[BEFORE], a, b), contrast_of(&comparison->pivots[AFTER], a, b)};
+	if (!exceeds_chance(contrasts, comparison->risk / (double)comparison->n_pairs)) {
+		comparison->n_doubtful++;
 		return;
 	}
 	comparison->n_changed++;
@@ -74,8 +130,10 @@ static void compare_pair(struct comparison *comparison, size_t a, size_t b, uint
 	}
 }
 
-/* Compares the cells that differ only in these keys. */
-static void compare_along(struct comparison *comparison, uint32_t keys)
+typedef void pair_visitor(struct comparison *comparison, size_t a, size_t b, uint32_t keys);
+
+/* Visits the cells that differ only in these keys. */
+static void visit_along(struct comparison *comparison, uint32_t keys, pair_visitor *visit)
 {
 	const struct pivot *pivot = &comparison->pivots[BEFORE];
 	const struct frame *frame = pivot->request.frame;
@@ -88,11 +146,18 @@ static void compare_along(struct comparison *comparison, uint32_t keys)
 		earlier[b] = *own;
 		*own = b + 1;
 		for (size_t a = earlier[b]; a > 0; a = earlier[a - 1]) {
-			compare_pair(comparison, a - 1, b, keys);
+			visit(comparison, a - 1, b, keys);
 		}
 	}
 	free(last);
 	free(group);
+}
+
+/* With a blank before it. */
+static struct note_phrase unit_words(struct quantity quantity)
+{
+	const char *unit = strcmp(quantity.unit, "1/s") == 0 ? "/s" : quantity.unit;
+	return note_phrase("%s%s", unit[0] != '\0' ? " " : "", unit);
 }
 
 static void say_gap(const struct comparison *comparison, size_t version, struct quantity quantity, char *out)
@@ -105,10 +170,9 @@ static void say_gap(const struct comparison *comparison, size_t version, struct 
 		text_append(out, CHANGED_ORDER_BYTES, "not comparable (one of them has no value)");
 		return;
 	}
-	text_append(out, CHANGED_ORDER_BYTES, "%s (%s against %s%s%s)", gap.is_clear ? order : "not clearly different",
+	text_append(out, CHANGED_ORDER_BYTES, "%s (%s against %s%s)", gap.is_clear ? order : "not clearly different",
 		digits_words(pivot->cells[comparison->a].estimate.mean * quantity.scale, a),
-		digits_words(pivot->cells[comparison->b].estimate.mean * quantity.scale, b),
-		quantity.unit[0] != '\0' ? " " : "", strcmp(quantity.unit, "1/s") == 0 ? "/s" : quantity.unit);
+		digits_words(pivot->cells[comparison->b].estimate.mean * quantity.scale, b), unit_words(quantity).text);
 }
 
 static void describe(const struct comparison *comparison, char *out)
@@ -131,50 +195,127 @@ static void describe(const struct comparison *comparison, char *out)
 	}
 }
 
-static bool compare_frames(const struct frame *const frames[VERSIONS], const char *kpi, char *out)
+static void visit_pairs(struct comparison *comparison, pair_visitor *visit)
 {
-	struct comparison comparison = {0};
-	bool fits = true;
-	for (size_t i = 0; i < VERSIONS; i++) {
-		fits &= pivot_open(
-			&comparison.pivots[i], &(struct pivot_request){frames[i], .keys = ALL_KEYS, .apart = ALL_KEYS, .kpi = kpi});
-	}
-	assert(!fits || comparison.pivots[BEFORE].n == comparison.pivots[AFTER].n);
+	const struct frame *frame = comparison->pivots[BEFORE].request.frame;
 	uint32_t zipped = 0;
-	for (size_t f = 0; fits && f < frames[BEFORE]->n_factors; f++) {
-		if (frames[BEFORE]->factors[f].zipped) {
+	for (size_t f = 0; f < frame->n_factors; f++) {
+		if (frame->factors[f].zipped) {
 			zipped |= UINT32_C(1) << f;
 		} else {
-			compare_along(&comparison, UINT32_C(1) << f);
+			visit_along(comparison, UINT32_C(1) << f, visit);
 		}
 	}
 	if (zipped != 0) {
-		compare_along(&comparison, zipped);
+		visit_along(comparison, zipped, visit);
 	}
-	if (comparison.n_changed > 0) {
-		describe(&comparison, out);
-	}
-	for (size_t i = 0; i < VERSIONS; i++) {
-		pivot_close(&comparison.pivots[i]);
-	}
-	return comparison.n_changed > 0;
 }
 
-bool changed_orders(
-	const struct frame *before, const struct frame *after, const char *kpi, char out[CHANGED_ORDER_BYTES])
+/* False: the runs lack the KPI. Close the pivots in both cases. */
+static bool open_pivots(const struct change_test *test, struct pivot pivots[VERSIONS])
 {
-	if (kpi != NULL) {
-		return compare_frames((const struct frame *[]){before, after}, kpi, out);
+	const struct frame *frames[] = {test->before, test->after};
+	bool fits = true;
+	for (size_t i = 0; i < VERSIONS; i++) {
+		fits &= pivot_open(
+			&pivots[i], &(struct pivot_request){frames[i], .keys = ALL_KEYS, .apart = ALL_KEYS, .kpi = test->kpi});
+	}
+	assert(!fits || pivots[BEFORE].n == pivots[AFTER].n);
+	return fits;
+}
+
+static void close_pivots(struct pivot pivots[VERSIONS])
+{
+	pivot_close(&pivots[BEFORE]);
+	pivot_close(&pivots[AFTER]);
+}
+
+static enum change compare_frames(const struct change_test *test, char *out)
+{
+	struct comparison comparison = {.risk = test->risk};
+	if (open_pivots(test, comparison.pivots)) {
+		visit_pairs(&comparison, count_pair);
+		visit_pairs(&comparison, compare_pair);
+	}
+	enum change change = comparison.n_doubtful > 0 ? CHANGE_DOUBTFUL : CHANGE_NONE;
+	if (comparison.n_changed > 0) {
+		describe(&comparison, out);
+		change = CHANGE_SHOWN;
+	}
+	close_pivots(comparison.pivots);
+	return change;
+}
+
+enum change changed_orders(const struct change_test *test, char out[CHANGED_ORDER_BYTES])
+{
+	if (test->kpi != NULL) {
+		return compare_frames(test, out);
 	}
 	struct frame limits[VERSIONS];
 	struct results_error ignored;
-	bool has_changed = false;
-	if (limit_frame_open(&limits[BEFORE], before, NULL, 0, &ignored)) {
-		if (limit_frame_open(&limits[AFTER], after, NULL, 0, &ignored)) {
-			has_changed = compare_frames((const struct frame *[]){&limits[BEFORE], &limits[AFTER]}, LIMIT_KPI, out);
+	enum change change = CHANGE_NONE;
+	if (limit_frame_open(&limits[BEFORE], test->before, NULL, 0, &ignored)) {
+		if (limit_frame_open(&limits[AFTER], test->after, NULL, 0, &ignored)) {
+			change = compare_frames(&(struct change_test){&limits[BEFORE], &limits[AFTER], LIMIT_KPI, test->risk}, out);
 			limit_frame_close(&limits[AFTER]);
 		}
 		limit_frame_close(&limits[BEFORE]);
 	}
+	return change;
+}
+
+static bool has_moved(const struct pivot pivots[VERSIONS], size_t cell, double risk)
+{
+	return exceeds_chance(
+		(struct contrast[]){{NULL, &pivots[BEFORE].cells[cell], 1}, {NULL, &pivots[AFTER].cells[cell], 1}}, risk);
+}
+
+static void say_mean(const struct pivot_cell *cell, struct quantity quantity, char *out)
+{
+	char digits[32], marked[64];
+	if (isnan(cell->estimate.mean)) {
+		text_append(out, CHANGED_ORDER_BYTES, "no value");
+		return;
+	}
+	worst_marked(cell->worst, digits_words(cell->estimate.mean * quantity.scale, digits), marked, sizeof(marked));
+	text_append(out, CHANGED_ORDER_BYTES, "%s%s", marked, unit_words(quantity).text);
+	if (cell->gaps != 0) {
+		text_append(out, CHANGED_ORDER_BYTES, " (runs %s)", gap_words(cell->gaps));
+	}
+}
+
+enum change changed_mean(const struct change_test *test, char out[CHANGED_ORDER_BYTES])
+{
+	struct pivot pivots[VERSIONS];
+	enum change change = CHANGE_NONE;
+	if (open_pivots(test, pivots)) {
+		assert(pivots[BEFORE].n == 1);
+		const double before = pivots[BEFORE].cells->estimate.mean, after = pivots[AFTER].cells->estimate.mean;
+		const double size = fmax(fabs(before), fabs(after));
+		if (isnan(before) != isnan(after) || is_large(&pivots[BEFORE], after - before, size)) {
+			change = has_moved(pivots, 0, test->risk) ? CHANGE_SHOWN : CHANGE_DOUBTFUL;
+		}
+		const struct quantity quantity = quantity_describe(pivots[BEFORE].column, size);
+		snprintf(out, CHANGED_ORDER_BYTES, "`%s`: ", test->kpi);
+		say_mean(pivots[AFTER].cells, quantity, out);
+		text_append(out, CHANGED_ORDER_BYTES, " instead of ");
+		say_mean(pivots[BEFORE].cells, quantity, out);
+	}
+	close_pivots(pivots);
+	return change;
+}
+
+bool changed_values(const struct change_test *test, const bool *selected)
+{
+	struct pivot pivots[VERSIONS];
+	bool has_changed = !open_pivots(test, pivots);
+	size_t n_selected = 0;
+	for (size_t i = 0; i < pivots[BEFORE].n; i++) {
+		n_selected += selected[pivots[BEFORE].cells[i].row];
+	}
+	for (size_t i = 0; i < pivots[BEFORE].n && !has_changed; i++) {
+		has_changed = selected[pivots[BEFORE].cells[i].row] && has_moved(pivots, i, test->risk / (double)n_selected);
+	}
+	close_pivots(pivots);
 	return has_changed;
 }

@@ -1,7 +1,7 @@
 /* What `synod effect --defaults` asks of summaries: which defaults acted, and which conclusions differ between two of them. */
 #include "summary/changed_conclusions.h"
 
-#include "summary_runs.h"
+#include "summary/summary_runs.h"
 
 #include "analysis/changed_orders.h"
 #include "attacks/attack.h"
@@ -71,43 +71,63 @@ void summary_acted_defaults(const struct summary *summary, struct acted_defaults
 	}
 }
 
-static size_t print_changed_claims(const struct summary *before, const struct summary *after, FILE *out)
+/* A claim near its bound changes with any other draw, so its KPI must have moved. Two searches have no pairs of runs to show this. */
+static void print_changed_claims(const struct claims *old, const struct claims *changed, struct change_test test,
+	bool is_search, struct changes *changes, FILE *out)
 {
-	struct claims old = summary_claims(before), changed = summary_claims(after);
-	assert(old.n == changed.n);
-	size_t n = 0;
-	for (size_t i = 0; i < old.n; i++) {
-		if (old.list[i].result != changed.list[i].result) {
-			n++;
-			fprintf(out, "  %s instead of %s: %s\n    %s\n", claim_result_name(changed.list[i].result),
-				claim_result_name(old.list[i].result), old.list[i].says, changed.list[i].numbers);
+	assert(old->n == changed->n);
+	for (size_t i = 0; i < old->n; i++) {
+		const struct claim *claim = &old->list[i];
+		char kpi[64] = "";
+		sscanf(claim->that, " %63[^ <>=!]", kpi);
+		test.kpi = kpi_called(kpi);
+		if (claim->result == changed->list[i].result) {
+			continue;
 		}
+		if (!is_search && !changed_values(&test, claim->is_selected)) {
+			changes->n_doubtful++;
+			continue;
+		}
+		changes->n_conclusions++;
+		fprintf(out, "  %s instead of %s: %s\n    %s\n", claim_result_name(changed->list[i].result),
+			claim_result_name(claim->result), claim->says, changed->list[i].numbers);
 	}
-	claims_finish(&old);
-	claims_finish(&changed);
-	return n;
 }
 
-size_t summary_print_changes(const struct summary *before, const struct summary *after, FILE *out)
+struct changes summary_print_changes(const struct summary *before, const struct summary *after, double risk, FILE *out)
 {
 	struct summary_columns columns;
-	char text[CHANGED_ORDER_BYTES];
 	summary_open_cells(before, 0);
 	summary_open_cells(after, 0);
 	summary_find_columns(before, &columns);
-	size_t n = print_changed_claims(before, after, out);
+	if (before->is_search ||
+		before->is_sampled) { /* the points of a search differ between the versions, but not its limits */
+		columns.n = before->is_sampled ? 0 : 1;
+	}
+	struct claims old = summary_claims(before), changed = summary_claims(after);
+	struct change_test test = {
+		before->cells->frame, after->cells->frame, .risk = risk / fmax((double)(old.n + columns.n), 1)};
+	struct changes changes = {0};
+	print_changed_claims(&old, &changed, test, before->is_search, &changes, out);
+	claims_finish(&old);
+	claims_finish(&changed);
 	const size_t n_failed = after->cells->pivot.counts.n_ended[VERDICT_FAILED];
 	if (n_failed > 0) {
-		n++;
+		changes.n_conclusions++;
 		fprintf(out, "  %zu of the runs could not be executed.\n", n_failed);
 	}
-	/* The points of a search differ from one version to the next, but their limits can be compared. */
-	for (size_t i = 0; i < (before->is_search ? 1 : columns.n) && !before->is_sampled; i++) {
-		const char *kpi = before->is_search ? NULL : before->kpis->kpis[columns.kpis[i]]->name;
-		if (changed_orders(before->cells->frame, after->cells->frame, kpi, text)) {
-			n++;
+	changes.n_lines = changes.n_conclusions;
+	const bool has_pairs = before->n_points > 1 || before->is_search;
+	for (size_t i = 0; i < columns.n; i++) {
+		char text[CHANGED_ORDER_BYTES];
+		test.kpi = before->is_search ? NULL : before->kpis->kpis[columns.kpis[i]]->name;
+		const enum change change = has_pairs ? changed_orders(&test, text) : changed_mean(&test, text);
+		changes.n_doubtful += change == CHANGE_DOUBTFUL;
+		if (change == CHANGE_SHOWN) {
+			changes.n_lines++;
+			changes.n_conclusions += has_pairs;
 			fprintf(out, "  %s.\n", text);
 		}
 	}
-	return n;
+	return changes;
 }

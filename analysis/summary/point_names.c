@@ -2,7 +2,7 @@
  *
  * A set of points is named by the values of as few swept keys as possible. A set that is no product of such values is
  * divided by the values of one key, and its parts are named in turn. */
-#include "summary_runs.h"
+#include "summary/summary_runs.h"
 
 #include "base/memory.h"
 #include "base/spelling.h"

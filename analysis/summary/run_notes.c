@@ -1,7 +1,10 @@
-/* Gathers the notes that the runs have stored. Each code takes one place, in which its variants follow each other. */
-#include "summary_runs.h"
+/* Gathers the notes that a result file stores, and among them those of the runs. Each code takes one place, in which its variants follow each other. */
+#include "summary/summary_runs.h"
 
+#include "advice/advice.h"
+#include "analysis/limit_table.h"
 #include "base/memory.h"
+#include "scenarios/study.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -165,4 +168,34 @@ void stored_run_notes(const struct summary *summary, struct note_list *notes)
 		note_list_put(notes, NOTE("further-remarks"));
 	}
 	free(places);
+}
+
+void summary_usual_notes(const struct summary *summary, struct note_list *notes)
+{
+	summary_open_cells(summary, 0);
+	struct summary usual = *summary;
+	usual.chosen.n = 0;
+	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
+		struct summary_columns columns;
+		summary_find_columns(&usual, &columns);
+		advice_on_unseen_keys(&usual, &columns, notes);
+	}
+	limit_notes(usual.cells->frame, notes);
+	advice_on_sweep(&usual, notes);
+}
+
+void summary_name_defaults(const struct summary *summary, struct claims *claims)
+{
+	if (summary->stored != NULL) {
+		claims_name_defaults(claims, summary->cells->frame, summary->stored->note_records);
+	} else if (claims->n > 0) {
+		struct note_list notes = {0};
+		struct summary usual = *summary;
+		usual.chosen.n = 0;
+		advice_on_defaults(&usual, &notes);
+		char *records = note_list_lines(&notes, true);
+		claims_name_defaults(claims, summary->cells->frame, records);
+		free(records);
+		note_list_finish(&notes);
+	}
 }

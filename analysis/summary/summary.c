@@ -1,6 +1,7 @@
 /* Prints the table of `run`, from the cells and the settings. */
-#include "summary_runs.h"
+#include "summary/summary_runs.h"
 
+#include "advice/advice.h"
 #include "analysis/limit_table.h"
 #include "analysis/paper_table.h"
 #include "base/memory.h"
@@ -27,6 +28,11 @@
 #define MAIN_KPIS 4               /* verdicts and headings become shorter to make room for so many */
 #define NOTES_MAX 12
 #define USUAL_KPIS 6 /* only claims and panels bring more */
+
+bool summary_hides_latencies(const struct summary *summary)
+{
+	return summary->n_points > 1 && summary->chosen.n == 0 && !summary->is_sampled;
+}
 
 struct replication_counts summary_count_replications(const struct summary *summary)
 {
@@ -333,6 +339,12 @@ static char *verdict_text(const struct summary *summary, size_t point, bool brie
 	return text;
 }
 
+/* The Python package has other means to show what the table omits. */
+static bool is_for_python(void)
+{
+	return getenv(TEXT_MARKS_VARIABLE) != NULL;
+}
+
 /* Reasons with one cause differ only from their first number on. */
 static bool end_alike(const struct run_ending *a, const struct run_ending *b)
 {
@@ -373,8 +385,20 @@ static void print_reasons(const struct summary *summary, FILE *out)
 		fputc('\n', out);
 	}
 	if (n_runs[TOLD_MAX] > 0) {
-		fprintf(out, "(`synod show` describes every run)\n");
+		fprintf(out, "(`%s` describes every run)\n", is_for_python() ? ".runs" : "synod show");
 	}
+}
+
+static bool leaves_behind(const struct summary *summary, size_t point, const struct run_values *run, const void *kpi)
+{
+	return run->verdict == VERDICT_COMPLETED && run->values[*(const int *)kpi] > 0;
+}
+
+const struct run_values *summary_first_behind(const struct summary *summary)
+{
+	int kpi = kpi_find(summary->kpis, "validators_behind");
+	assert(kpi >= 0);
+	return summary_select(summary, leaves_behind, &kpi) > 0 ? &summary->runs[summary->cells->noted[0]] : NULL;
 }
 
 enum summary_alarm summary_alarm(const struct summary *summary, FILE *out)
@@ -590,6 +614,10 @@ static void print_rest(const struct summary *summary, const struct plan *plan, s
 	if (plan->all_completed) {
 		fputs(n_troubled > 0 ? "the table's runs completed; " : "all these runs completed; ", out);
 	}
+	if (is_for_python()) {
+		fputs("`.runs` has all points and KPIs\n", out);
+		return;
+	}
 	if (plan->n_rows < summary->n_points) {
 		fputs("`--long` prints more points, KPIs and notes, and ", out);
 	} else if (plan->columns.n < n_kpis || plan->squeeze > ROOMY) {
@@ -638,9 +666,9 @@ static struct summary_columns print_table(const struct summary *summary, bool is
 	struct text_wrapping wrapping;
 	out = text_wrap_begin(&wrapping, out);
 	if (plan.n_rows == ROWS_MAX && count_listed(summary) > ROWS_MAX) {
-		fprintf(out,
-			"... and %zu more points: `synod show FILE.h5` prints all of them if the run was written with -o\n",
-			count_listed(summary) - ROWS_MAX);
+		fprintf(out, "... and %zu more points: %s\n", count_listed(summary) - ROWS_MAX,
+			is_for_python() ? "`.runs` has all"
+							: "`synod show FILE.h5` prints all of them if the run was written with -o");
 	}
 	print_replications(summary, plan.any_share, out);
 	if (is_default) {
@@ -669,40 +697,21 @@ static bool *unclaimed_points(const struct summary *summary, const struct claims
 }
 
 /* The default table keeps the notes of the highest priorities. */
-/* Does the note only explain a speed or a cost that the table lacks? */
-static bool is_beside_table(const struct summary *summary, const char *record)
-{
-	bool concerns_speed = false;
-	for (size_t i = 0; i < summary->kpis->n; i++) {
-		const struct kpi *kpi = summary->kpis->kpis[i];
-		if (words_have(record + strcspn(record, " "), kpi->name)) {
-			if (summary_columns_have(summary->shown, i) ||
-				(kpi->importance != KPI_COST && kpi->importance != KPI_SERVICE)) {
-				return false;
-			}
-			concerns_speed = true;
-		}
-	}
-	return concerns_speed && note_priority_of(record) < NOTE_HIGH;
-}
-
 static void print_notes(const struct summary *summary, bool has_table, bool is_default, FILE *out)
 {
 	struct note_list notes = {0};
-	if (summary->shown != NULL && summary->chosen.n == 0 && summary->stored == NULL) {
-		summary_note_unseen(summary, summary->shown, &notes);
-	}
-	if (has_table && summary->stored == NULL) {
-		limit_notes(summary->cells->frame, &notes);
-	}
-	summary_notes(summary, &notes);
-	/* Claims say what the author cares about, and their KPIs are in the table. */
-	const bool has_claims = settings_get(summary->settings, 0, "claims.0.that")[0] != '\0';
-	for (size_t i = notes.n; i-- > 0 && is_default && has_claims && summary->shown != NULL;) {
-		if (is_beside_table(summary, notes.all[i].record)) {
-			note_list_remove(&notes, i);
+	if (summary->stored != NULL) {
+		note_list_read_lines(&notes, summary->stored->notes, summary->stored->note_records);
+	} else {
+		if (summary->shown != NULL && summary->chosen.n == 0) {
+			advice_on_unseen_keys(summary, summary->shown, &notes);
 		}
+		if (has_table) {
+			limit_notes(summary->cells->frame, &notes);
+		}
+		advice_on_sweep(summary, &notes);
 	}
+	advice_fit_to_table(summary, is_default, &notes);
 	if (is_default && !summary->is_for_paper && notes.n > NOTES_MAX + 1) {
 		const size_t n_dropped = notes.n - NOTES_MAX;
 		while (notes.n > NOTES_MAX) {
@@ -719,7 +728,7 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 	const bool is_default = (form == SUMMARY_TABLE || is_latex) && summary->chosen.n == 0;
 	summary_open_cells(summary, has_table && summary_hides_latencies(summary) ? PIVOT_HIDE_OVERLOADED : 0);
 	struct claims claims = form == SUMMARY_JSON ? (struct claims){0} : summary_claims(summary);
-	default_caveats(summary, &claims);
+	summary_name_defaults(summary, &claims);
 	struct summary view = *summary;
 	struct summary_columns shown;
 	bool *omitted = NULL;

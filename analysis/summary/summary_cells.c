@@ -1,5 +1,5 @@
 /* Collects the runs of a summary for a pivot, from which the table and the JSON take their means, counts and caveats. */
-#include "summary_runs.h"
+#include "summary/summary_runs.h"
 
 #include "analysis/paper_table.h"
 #include "analysis/short_runs.h"
@@ -62,7 +62,6 @@ void summary_destroy(struct summary *summary)
 	free(summary->cells->row_end);
 	free(summary->cells->noted);
 	free(summary->cells->named);
-	arena_finish(&summary->cells->arena);
 	free(summary->cells);
 	settings_destroy(summary->own_settings);
 	arena_finish(&summary->texts);
@@ -85,7 +84,6 @@ static double value_of(const struct summary *summary, const struct run_summary *
 
 void summary_add(struct summary *summary, const struct run_summary *run)
 {
-	const struct scenario *scenario = scenario_point(summary->file, run->point);
 	const struct kpi_list *kpis = summary->kpis;
 	size_t index = run->point * summary->n_replications + run->replication;
 	struct run_values *values = &summary->runs[index];
@@ -110,7 +108,6 @@ void summary_add(struct summary *summary, const struct run_summary *run)
 	values->rare_reached = value_of(summary, run, "rare_reached");
 	values->items = value_of(summary, run, "items");
 	values->unanswered = value_of(summary, run, "unanswered");
-	values->limit = run_limit(scenario, run);
 	values->values = summary->values + index * kpis->n;
 	for (size_t i = 0; i < kpis->n; i++) { /* equal runs get equal bits, also if one is from a file */
 		values->values[i] = isnan(run->kpis[i]) || !kpi_is_stored(kpis->kpis[i]) ? (double)NAN : run->kpis[i];

@@ -1,4 +1,4 @@
-#include "summary_runs.h"
+#include "summary/summary_runs.h"
 
 #include "analysis/limit_table.h"
 #include "base/memory.h"
@@ -89,7 +89,7 @@ void summary_print_json(const struct summary *summary, FILE *out)
 		limit_table_print(summary->cells->frame, &json, out);
 	}
 	struct claims claims = summary_claims(summary);
-	default_caveats(summary, &claims);
+	summary_name_defaults(summary, &claims);
 	if (claims.n > 0) {
 		claims_json(&claims, &json);
 	}

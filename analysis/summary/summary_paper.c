@@ -1,5 +1,5 @@
 /* The caption and the notes of the summary as a table for a paper. */
-#include "summary_runs.h"
+#include "summary/summary_runs.h"
 
 #include "analysis/paper_table.h"
 #include "base/memory.h"

@@ -1,5 +1,5 @@
 /* What `synod run` prints instead of a line for each point: the spread of the KPIs in a sample. */
-#include "summary_runs.h"
+#include "summary/summary_runs.h"
 
 #include "analysis/paper_table.h"
 #include "base/memory.h"

@@ -1,4 +1,4 @@
-/* See acted_keys.h. The shares are cheap estimates that choose suspects; only a run with another value proves an effect. */
+/* See acted_keys.h. Notes quote the shares, so a key that may have acted, but whose share is not measured, gets 0. */
 #include "acted_keys.h"
 
 #include "environment.h"
@@ -38,7 +38,7 @@ void acted_keys_share_wait(struct world *world, enum wait_kind kind, sim_time be
 	}
 }
 
-/* Each further key of a timer gets half of the share of the one before it. */
+/* The share belongs to the first of several keys. */
 static void enter(struct ledger *ledger, const char *keys, const char *deed, double share)
 {
 	struct acted_key acted = {.share = share > 0 ? fmin(share, 1) : 0};
@@ -55,7 +55,7 @@ static void enter(struct ledger *ledger, const char *keys, const char *deed, dou
 			ledger->entries[i] = acted;
 			ledger->n += i == ledger->n;
 		}
-		acted.share /= 2;
+		acted.share = 0;
 	}
 }
 
@@ -122,11 +122,11 @@ static void enter_protocol(const struct lab *lab, const struct run_summary *summ
 	const bool is_disturbed = lab->scenario->attacks.n + lab->scenario->faults.n > 0;
 	for (size_t i = 0; i < 2 && is_disturbed && timer != NULL && timer->key != NULL; i++) {
 		if (waits_s[i] > timeout_s / 4 && waits_s[i] < 2 * timeout_s) {
-			enter(ledger, timer->key, DEED_WAITED, fmin(waits_s[i] / timeout_s, 1) / 4);
+			enter(ledger, timer->key, DEED_WAITED, 0);
 		}
 	}
 	if (kpi_of(summary, "outage_max_s") > 3 * timeout_s && isfinite(number_at(lab, PROTOCOL_KEY_GROWTH))) {
-		enter(ledger, PROTOCOL_KEY_GROWTH, DEED_WAITED, 0.25); /* the outage has room for a second, longer timeout */
+		enter(ledger, PROTOCOL_KEY_GROWTH, DEED_WAITED, 0); /* the outage has room for a second, longer timeout */
 	}
 }
 
@@ -154,7 +154,7 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 	}
 	if (lab->app->has_clients && lab->common->clients == 1 && lab->scenario->attacks.n > 0 &&
 		summary->left.cause == CAUSE_HALTED) {
-		enter(ledger, "workload.clients", DEED_LIMITED, 0.25); /* an attack on the only client looks like a halt */
+		enter(ledger, "workload.clients", DEED_LIMITED, 0); /* an attack on the only client looks like a halt */
 	}
 	for (size_t i = 0; i < lab->scenario->faults.n; i++) {
 		char every[48], lasts[48], at_once[48];
@@ -163,7 +163,7 @@ static void enter_limits(const struct lab *lab, const struct run_summary *summar
 		snprintf(at_once, sizeof(at_once), "faults.%zu.at_once", i);
 		const double up = number_at(lab, every), down = number_at(lab, lasts);
 		if (isfinite(up + down)) {
-			enter(ledger, lasts, DEED_WAITED, down / (up + down));
+			enter(ledger, lasts, DEED_WAITED, 0);
 		}
 		if (isfinite(up) && n_nodes_of(lab, &lab->scenario->faults.values[i]) > number_at(lab, at_once)) {
 			enter(ledger, at_once, DEED_LIMITED, 0);
@@ -180,13 +180,13 @@ static void enter_numbers(
 		if (param->offset >= common_bytes && param->kind == PARAM_REAL) {
 			const struct note_phrase key = note_phrase("%s.%s", section, param->name);
 			enter(ledger, key.text, "corruption_rate", corrupted);
-			enter(ledger, key.text, DEED_DISCARDED, 0.05); /* it also shapes small errors */
+			enter(ledger, key.text, DEED_DISCARDED, 0); /* it also shapes small errors */
 		}
 	}
 }
 
 /* A quorum binds if it gives a minority of attackers half of an item's reports, or enough of them to pass a scorer. A
- * defence's numbers bind if attackers succeed against it. In a training, the aggregator's f binds if they outnumber it. */
+ * defence's numbers bind if attackers succeed against it. */
 static void enter_defences(struct lab *lab, const struct run_summary *summary, struct ledger *ledger)
 {
 	const struct aggregator *aggregator = (const void *)lab->scenario->aggregator.plugin;
@@ -206,7 +206,8 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 	}
 	const double rejected = kpi_of(summary, "false_reject_rate");
 	if (rejected > 0) {
-		enter(ledger, "scorer scorer.threshold", DEED_DISCARDED, rejected);
+		enter(ledger, "scorer", DEED_DISCARDED, rejected);
+		enter(ledger, "scorer.threshold", DEED_DISCARDED, rejected);
 	}
 	if (n_attackers > 0) {
 		enter_numbers(ledger, "aggregator", &aggregator->plugin, sizeof(struct aggregator_common), corrupted);
@@ -217,8 +218,7 @@ static void enter_defences(struct lab *lab, const struct run_summary *summary, s
 		if (lab->app->predicted) {
 			enter(ledger, "aggregator.faulty", "corruption_rate", corrupted);
 		} else {
-			enter(ledger, "aggregator.faulty", DEED_DISCARDED,
-				(double)(n_attackers > common->n_faulty ? n_attackers : 0) / (double)n);
+			enter(ledger, "aggregator.faulty", DEED_DISCARDED, 0);
 		}
 	}
 }

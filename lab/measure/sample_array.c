@@ -1,6 +1,7 @@
 #include "sample_array.h"
 
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "sim/real.h"
 
 #include <stdlib.h>
@@ -36,32 +37,22 @@ static void sort_digit(const int64_t *from, int64_t *to, size_t n, int64_t min, 
 	}
 }
 
-/* Shell's sort, which needs no memory, and is faster for a few hundred values. */
-static void sort_in_place(int64_t *values, size_t n)
+static int compare_samples(const void *a, const void *b)
 {
-	for (size_t gap = n; gap > 1;) {
-		gap = gap / 4 | 1;
-		for (size_t i = gap; i < n; i++) {
-			const int64_t value = values[i];
-			size_t at = i;
-			for (; at >= gap && values[at - gap] > value; at -= gap) {
-				values[at] = values[at - gap];
-			}
-			values[at] = value;
-		}
-	}
+	return ORDER(*(const int64_t *)a, *(const int64_t *)b);
 }
 
-/* Radix sort, beginning with the lowest digit. Latencies differ in few digits. */
+/* Many samples get a radix sort, beginning with the lowest digit, since latencies differ in few digits. A sort that compares
+ * them would take a large part of a simple run's time. */
 void samples_sort(struct samples *samples)
 {
 	size_t n = samples->n;
 	int64_t *values = samples->values;
-	int64_t *other = n < DIGITS / 4 ? NULL : malloc(n * sizeof(*other));
-	if (other == NULL) {
-		sort_in_place(values, n);
+	if (n < DIGITS / 4) {
+		sort_stable(values, n, sizeof(*values), compare_samples);
 		return;
 	}
+	int64_t *other = must(malloc(n * sizeof(*other)));
 	int64_t min = values[0], max = values[0];
 	for (size_t i = 1; i < n; i++) {
 		min = values[i] < min ? values[i] : min;

@@ -46,7 +46,7 @@ static const struct column runs_evidence = {YIELDED_PREFIX "unfinished_evidence"
 	"wait, so that a longer run may finish the work; empty for the other values of `unfinished_cause`"};
 static const struct column runs_acted = {YIELDED_PREFIX "acted_keys", COLUMN_STRING, "",
 	"the timers and limits that acted, each with an estimate in percent: `workload.deadline:waited=98` (of the latency), "
-	"`sent` (of the messages), `discarded` (of the honest work) or `limited` (of its occasions)"};
+	"`sent` (of the messages), `discarded` (of the honest work) or `limited` (of its occasions); 0: not measured"};
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 

@@ -43,10 +43,6 @@ def keyword(found: re.Match[str]) -> str:
 def reworded(text: str) -> str:
     """Names Python's keywords and calls in place of the options and commands of the command line."""
     text = RECORD.sub("", text)
-    text = re.sub(r"`synod show FILE.h5` prints all of them if the run was written with -o", "`.runs` has all", text)
-    text = re.sub(r"(`--long` prints [^`]*)?`run --kpi` selects any KPI", "`.runs` has all points and KPIs", text)
-    text = re.sub(r"`synod show` describes", "`.runs` describes", text)
-    text = re.sub(r"`synod plot --list`", '`synod.call("plot", list=True)`', text)
     text = LIST.sub(lambda found: '`synod.call("' + '", "'.join([found[1], *found[2].split()]) + '")`', text)
     parts = VERBATIM.split(text)
     return "".join(part if at % 2 else OPTION.sub(keyword, part) for at, part in enumerate(parts))

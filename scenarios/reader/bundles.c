@@ -1,5 +1,7 @@
 /* Checks `workload.bundle` against the other keys, and suggests a value. */
 #include "scenarios/bundles.h"
+
+#include "machine_times.h"
 #include "point.h"
 
 #include "base/facts.h"
@@ -154,7 +156,6 @@ static double rate_of(const struct scenario *scenario)
 	return key.value / param_kinds[key.param->kind].per_unit;
 }
 
-/* A request takes about a microsecond, and longer if each validator answers it. */
 double requests_processor_s(const struct scenario *scenario)
 {
 	const struct stop_settings *stop = &scenario->stop;
@@ -164,7 +165,7 @@ double requests_processor_s(const struct scenario *scenario)
 		n_requests = fmin(n_requests, rate_of(scenario) * sim_time_to_s(arrivals_ns));
 	}
 	const bool all_answer = scenario->mempool.plugin == NULL && scenario->replies != REPLIERS_PROPOSER;
-	const double each_s = 1e-6 + (all_answer ? 1e-7 : 1e-8) * (double)scenario->n_validators;
+	const double each_s = REQUEST_S + (all_answer ? ANSWER_S : EXECUTION_S) * (double)scenario->n_validators;
 	return isfinite(n_requests) ? n_requests * each_s * (double)scenario->replications : 0;
 }
 

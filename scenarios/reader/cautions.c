@@ -4,6 +4,7 @@
 #include "point.h"
 
 #include "attacks/attack.h"
+#include "attacks/own_params.h"
 #include "scenarios/population.h"
 #include "scenarios/parts.h"
 #include "base/facts.h"
@@ -45,7 +46,7 @@ static bool has_attackers(const struct scenario *scenario, size_t i)
 static bool sets_strength(const struct plugin *attack, const struct tree *tree)
 {
 	for (const struct param *param = attack->params; param != NULL && param->name != NULL; param++) {
-		if (param->offset >= sizeof(struct attack_common) && param->kind == PARAM_REAL && param_tree(tree, param)) {
+		if (attack_param_is_own(param) && param->kind == PARAM_REAL && param_tree(tree, param)) {
 			return true;
 		}
 	}

@@ -4,6 +4,7 @@
 #include "lint.h"
 
 #include "attacks/attack.h"
+#include "attacks/own_params.h"
 #include "base/param_kind.h"
 #include "scenarios/as_data.h"
 #include "scenarios/number_keys.h"
@@ -49,9 +50,9 @@ static void spell_changed(const struct number_key *key, double factor, double st
 }
 
 /* The factor by which a time can grow while it stays well below its sibling, as a heartbeat must below its election timeout. */
-static double room_of(
-	const struct scenario *point, const char *path, const struct number_key *number, char other[DEFAULT_VALUE_BYTES])
+static double room_of(const struct scenario *point, const char *path, const struct number_key *number)
 {
+	char other[DEFAULT_VALUE_BYTES];
 	const char *below = number->param->below, *dot = strrchr(path, '.');
 	struct number_key bound;
 	if (below == NULL || dot == NULL || number->param->kind != PARAM_DURATION) {
@@ -61,6 +62,16 @@ static double room_of(
 	const bool is_bound = scenario_number_or_range(point, other, &bound) && bound.param->kind != PARAM_INT;
 	return is_bound && number->value < bound.value * BELOW_SHARE ? bound.value * BELOW_SHARE / number->value
 																 : (double)INFINITY;
+}
+
+/* Stated times that someone might choose in place of a rule: the longest usual round trip, and a multiple of it. */
+static void spell_times_of_rule(const struct scenario *point, const struct number_key *number, struct default_key *key)
+{
+	const double round_trip_ns = 2 * (double)point->shape.delay_p999_ns;
+	if (number->param->kind == PARAM_DURATION && round_trip_ns > 0) {
+		spell_changed(number, 0, round_trip_ns, key->others[DEFAULT_LOWER]);
+		spell_changed(number, 0, DEFAULT_FACTOR * round_trip_ns, key->others[DEFAULT_HIGHER]);
+	}
 }
 
 enum default_kind scenario_default_key(
@@ -74,7 +85,7 @@ enum default_kind scenario_default_key(
 		return strcmp(key->value, "none") != 0 && scenario_leaves_auto(file, point, path) ? DEFAULT_NUMBER
 																						  : DEFAULT_NONE;
 	}
-	key->is_choice = false;
+	*key = (struct default_key){"auto"};
 	struct number_key number;
 	if (!scenario_number_or_range(scenario_point(file, point), path, &number) || !isfinite(number.upper) ||
 		!scenario_leaves_auto(file, point, path) ||
@@ -82,26 +93,23 @@ enum default_kind scenario_default_key(
 		return DEFAULT_NONE;
 	}
 	if (number.value == (double)PARAM_AUTO_VALUE || number.value < -1) {
+		spell_times_of_rule(scenario_point(file, point), &number, key);
 		return DEFAULT_RULE;
 	}
 	/* An integer that `auto` derives from the number of validators counts validators. */
 	const struct param *param = number.param;
 	key->is_count = param->kind == PARAM_INT && (number.value < SMALL_COUNT || (param->flags & PARAM_AUTO) != 0);
-	key->is_time = param->kind == PARAM_DURATION || param->kind == PARAM_DURATION_RANGE;
 	spell_changed(&number, 1, 0, key->value);
-	const double room = room_of(scenario_point(file, point), path, &number, key->above);
-	if (room >= DEFAULT_FACTOR) {
-		key->above[0] = '\0';
-	}
-	static const double factors[] = {1. / DEFAULT_FACTOR, DEFAULT_FACTOR, DEFAULT_FACTOR * DEFAULT_FACTOR};
-	for (int side = 0; side <= DEFAULT_FAR; side++) {
+	const double room = room_of(scenario_point(file, point), path, &number);
+	static const double factors[] = {1. / DEFAULT_FACTOR, DEFAULT_FACTOR};
+	for (int side = 0; side < DEFAULT_SIDES; side++) {
 		/* A real number stays in its range, so that a growth of 2 is tried at 1. */
 		const double least = param->kind == PARAM_REAL && number.least > 0 && number.least < number.value
 			? number.least / number.value
 			: 0;
 		const double factor = fmin(fmax(factors[side], least), room);
 		if (key->is_count) {
-			spell_changed(&number, 1, side == DEFAULT_LOWER ? -1 : side, key->others[side]);
+			spell_changed(&number, 1, side == DEFAULT_LOWER ? -1 : 1, key->others[side]);
 		} else if (param->kind == PARAM_REAL && number.most == 1 &&
 			(number.value > 0.5 || (number.value == 0.5 && factor > 1))) {
 			spell_changed(&number, 1 / factor, 1 - 1 / factor, key->others[side]); /* what the share lacks of 1 */
@@ -115,7 +123,7 @@ enum default_kind scenario_default_key(
 bool scenario_is_strength(const struct scenario *point, size_t attack, const struct param *param)
 {
 	assert(attack < point->attacks.n);
-	return param->offset >= sizeof(struct attack_common) &&
+	return attack_param_is_own(param) &&
 		(param->kind == PARAM_REAL || param->kind == PARAM_DURATION || param->kind == PARAM_INT) &&
 		lint_has_effect(point, &point->attacks.values[attack], param);
 }
@@ -132,16 +140,14 @@ struct scenario_file *scenario_off_default(
 	return variant;
 }
 
-double scenario_bytes_to_read(const struct scenario_file *file)
+bool scenario_reads_pipe(const struct scenario_file *file)
 {
 	size_t n;
 	const char *const *paths = scenario_paths(file, &n);
-	double bytes = 0;
+	bool reads = false;
 	for (size_t i = 1; i < n; i++) {
 		struct stat status;
-		if (stat(paths[i], &status) == 0) {
-			bytes += S_ISREG(status.st_mode) ? (double)status.st_size : (double)INFINITY;
-		}
+		reads |= stat(paths[i], &status) == 0 && !S_ISREG(status.st_mode);
 	}
-	return bytes;
+	return reads;
 }

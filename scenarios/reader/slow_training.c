@@ -1,5 +1,6 @@
-/* Warns of parts that make a training slow. The times are rough: `./dev costs` and `./dev training` measure them. */
+/* Warns of parts that make a training slow. */
 #include "cautions.h"
+#include "machine_times.h"
 
 #include "attacks/attack.h"
 #include "base/facts.h"
@@ -15,11 +16,7 @@
 #include <math.h>
 #include <stdio.h>
 
-#define RULE_S 7e-9     /* of a robust rule, for each number of each gradient */
-#define TEST_S 8e-11    /* for each weight and row */
-#define SLOW_SEARCH_S 3 /* of a round in which an attack seeks the rows for which its rule converges slowly */
-#define NOTED_S 2.5     /* a part that takes less in a whole run gets no warning */
-#define BINARY_FACTOR 3 /* of RULE_S, for a program that gets the gradients in binary */
+#define NOTED_S 2.5 /* a part that takes less in a whole run gets no warning */
 
 struct cost {
 	double round_s;
@@ -99,7 +96,7 @@ void slow_training_caution(
 	}
 	const double n_tested = work->n_tested_rows *
 		(plugin_declares(&scenario->protocol, "offers an exchange") ? n_gradients : 1);
-	const struct cost of_tests = {TEST_S * n_weights * n_tested,
+	const struct cost of_tests = {WEIGHT_S * n_weights * n_tested,
 		"a larger `workload.evaluate_every` makes fewer tests, and trains the same model"};
 	if (n_tested > 4 * work->n_trained_rows && of_tests.round_s * n_rounds > NOTED_S) {
 		describe(of_tests, n_rounds, predicate, sizeof(predicate));

@@ -2,6 +2,8 @@
  * programs, gossip and costly attacks, so it errs towards too little. Its constants are measured on one core of a server. */
 #include "sweep_time.h"
 
+#include "machine_times.h"
+
 #include "base/facts.h"
 #include "protocols/questions.h"
 #include "scenarios/bundles.h"
@@ -14,9 +16,6 @@
 #include <math.h>
 #include <stdio.h>
 
-#define MESSAGE_S 5e-8
-#define PREDICTION_S 3e-7 /* at each validator that executes it */
-#define WEIGHT_S 8e-11    /* for each row and pass; training makes three passes, and a test one */
 #define NOTED_S 120
 #define ITEM_MESSAGES_MAX 200000 /* an item with more deserves a note in any sweep */
 

@@ -1,6 +1,7 @@
 /* The attacks among which a search chooses: from numbers in [0, 1] to the text of a scenario. */
 #include "attack_space.h"
 
+#include "attacks/own_params.h"
 #include "base/memory.h"
 #include "base/param_kind.h"
 #include "base/sort_order.h"
@@ -47,7 +48,7 @@ struct attack_kind attack_kind_make(const struct attack *attack, const struct pl
 		kind.n_features = training_n_features(workload->settings);
 	}
 	for (const struct param *param = attack->plugin.params; param->name != NULL && kind.n_params < GENES_MAX; param++) {
-		if (param->offset >= sizeof(struct attack_common) && !is_idle_in(param, workload)) {
+		if (attack_param_is_own(param) && !is_idle_in(param, workload)) {
 			kind.params[kind.n_params++] = param;
 		}
 	}

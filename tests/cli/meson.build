@@ -96,8 +96,18 @@ planted = executable('synod_planted', 'planted.c', objects: synod.extract_all_ob
   include_directories: [inc_sim, inc_engine, inc_protocols, inc_workloads, inc_attacks, inc_scenarios, inc_lab, inc_studies, inc_results],
   implicit_include_directories: false,
   link_args: '-Wl,--wrap=run_one',
-  link_with: [libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
+  link_with: [libbuiltin, libarchives, libadvice, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis,
     libresults],
+  dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm])
+# The program with other words in all notes, and without any advice: tests/python/test_wording.py.
+below_advice = [libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libprotocols, libsim, libanalysis, libresults]
+reworded_notes = custom_target(input: '../../base/declared_notes.c', output: 'reworded_notes.c', capture: true,
+  command: [find_program('reword_notes.py'), '@INPUT@'])
+reworded = executable('synod_reworded', reworded_notes, objects: synod.extract_all_objects(recursive: false),
+  include_directories: inc_results, link_with: [libbuiltin, libarchives, libadvice] + below_advice,
+  dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm])
+without_advice = executable('synod_without_advice', 'no_advice.c', objects: synod.extract_all_objects(recursive: false),
+  include_directories: [inc_results, inc_summary], link_with: [libbuiltin, libarchives] + below_advice,
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, libm])
 mpi_environment = mpi.found() ? {'MODULE': mpi_module[0].full_path()} : {}
 foreach name : ['crash', 'shards', 'shared_search']

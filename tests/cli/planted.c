@@ -1,5 +1,5 @@
 /* The program with runs that die: linked before the laboratory's run_one (--wrap). PLANT is a list of
- * run=way, such as "3=assert,5=segv". */
+ * run=way, such as "3=assert,5=segv". PLANT_IN_VARIANTS is that for runs with other settings than their points. */
 #include "lab/run.h"
 
 #include <assert.h>
@@ -23,7 +23,7 @@ static int overrun(volatile int depth)
 bool __wrap_run_one(
 	const struct run_request *request, struct run_blocks *blocks, struct run_summary *summary, char error[256])
 {
-	const char *plant = getenv("PLANT");
+	const char *plant = getenv(request->settings == NULL ? "PLANT" : "PLANT_IN_VARIANTS");
 	char key[32];
 	snprintf(key, sizeof(key), "%llu=", (unsigned long long)run_index(request));
 	for (; plant != NULL && plant[0] != '\0'; plant = strchr(plant, ',') ? strchr(plant, ',') + 1 : NULL) {

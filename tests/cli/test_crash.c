@@ -41,6 +41,18 @@ TEST(the_others_go_on)
 	expect("$PLANTED run small.yaml -q -o b.h5 --set replications=5 && cmp b.h5 more.h5", 0, "8 of 15 runs are reused");
 }
 
+TEST(a_run_with_another_default_ends_neither_a_sweep_nor_the_other_trials)
+{
+	write_file("wait.yaml",
+		"validators: 4\nprotocol: pbft\nstop: {items: 5}\nworkload: {kind: dimweight, quorum: n}\n"
+		"faults: [{kind: crash, nodes: [3]}]\n");
+	expect("PLANT_IN_VARIANTS=0=assert $PLANTED run wait.yaml -q", 0, "the default `workload.deadline`");
+	expect("PLANT_IN_VARIANTS=0=assert $PLANTED effect wait.yaml --defaults -q --strict >said", 1, NULL);
+	expect("cat said", 0, "`workload.deadline` at 500 ms instead of 2 s:\n  run 0 crashed: assertion n_planted > 0");
+	expect("grep -c '^`workload.deadline` at\\|^The study\\|^Not tried' said", 0, "4");
+	expect("PLANT=0=assert $PLANTED effect wait.yaml --defaults -q", 1, "run 0 crashed with the scenario's own values");
+}
+
 TEST(without_a_result_file_as_well)
 {
 	expect(DEATHS "$PLANTED run small.yaml -q -j 2", 1, "run 2 failed: assertion n_planted > 0 (tests/cli/planted.c:");

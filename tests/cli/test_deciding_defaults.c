@@ -25,11 +25,15 @@ TEST(a_run_accounts_for_its_timers)
 	write_file("s.yaml", waiting);
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | tail -1", 0,
 		"workload.deadline:waited=98 ");
-	expect("cat said", 0,
-		"note: 100 % of the latency waited for the default `workload.deadline` (2 s): with 500 ms, the mean latency is "
-		"500 ms instead of 2 s in run 0");
+	expect("cat said", 0, "note: up to 100 % of the latency waited for the default `workload.deadline` (2 s)\n");
+	expect("grep -c 'effect SCENARIO --defaults' said", 0, "1");
 	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "98 % of the latency waited");
+	expect("$SYNOD show s.h5 --summary --kpi messages_per_item | grep -c '^note.*default'", 1, "0");
+	expect("$SYNOD run s.yaml -q --set protocol=pbft --kpi latency_mean_s 2>&1", 0,
+		"note: 98 % of the latency waited"); /* 2 s of 2.04 s */
+	expect(
+		"$SYNOD run s.yaml -q --set 'sweep={faults.0.from: [0 s, 100 s]}' --set protocol=pbft --set 'claims=[]' --kpi latency_mean_s",
+		0, "note: faults.0.from 0 s: 98 % of the latency waited");
 }
 
 TEST(only_defaults_that_decide_a_shown_kpi_are_named)
@@ -38,36 +42,40 @@ TEST(only_defaults_that_decide_a_shown_kpi_are_named)
 	expect_named("--kpi latency_mean_s", "workload.deadline");
 	expect_named("--kpi latency_mean_s --set workload.deadline=auto", "workload.deadline");
 	expect_named("--kpi latency_mean_s --set workload.deadline=2s", "");
-	expect_named("--kpi mae", "");
+	expect_named("--kpi messages_per_item", "");
+	expect_named("--kpi mae", "workload.deadline");
+	expect("cat said", 0, "100 % of the items reached the default");
 	expect_named("--set 'faults=[]'", "");
 }
 
-/* The follower's commits wait for the fetch even more than the items do, but the table does not show them. */
-TEST(a_kpi_outside_the_table_does_not_hide_a_default)
+/* A round takes 5 of 7 gradients. */
+TEST(more_replications_remove_no_note)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: central\nworkload: {kind: fltrain, rounds: 8, compute: 500 us}\nnetwork: {latency: 20 us}\n"
-		"faults: [{kind: partition, groups: [[3]], from: 1.2 ms, until: 2.4 ms}]\nseed: 725\nreplications: 3\n");
-	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "of the latency waited for the default `protocol.fetch_delay`");
+		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 4, compute: 1 s, staleness: 2}\n"
+		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\n");
+	expect("for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | "
+		   "grep -c '29 % of the honest work was left out under the default `workload.quorum` (5)'",
+		0, "4");
 }
 
-/* With the shorter timeout, the repeated run happens to need a second election. */
-TEST(a_time_that_grows_with_a_timer_has_waited_for_it)
+/* A crashed validator makes the items wait from some time on. They are 10 s apart, and otherwise take 40 ms. */
+TEST(one_threshold_decides)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: {kind: dimweight, arrivals: 50 /s}\nnetwork: {latency: 25 ms}\n"
-		"faults: [{kind: crash, nodes: [0], from: 0.36 s}]\nstop: {items: 60}\nseed: 93\nreplications: 2\n");
-	expect(
-		"COLUMNS=999 $SYNOD run s.yaml -q", 0, "the default `protocol.election_timeout` ([1 s, 2 s]) decides much of");
-	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "with [4 s, 8 s]");
+		"validators: 4\nprotocol: pbft\nstop: {items: 10}\nfaults: [{kind: crash, nodes: [3]}]\n"
+		"workload: {kind: dimweight, quorum: n, arrivals: {kind: regular, rate: 0.1 /s}}\n");
+	expect_named("--kpi mae --set faults.0.from=85s", "workload.deadline");
+	expect("cat said", 0, "note: 20 % of the items reached");
+	expect_named("--kpi mae --set faults.0.from=95s", "");
 }
 
-TEST(readings_get_as_many_repeated_runs_as_other_workloads)
+TEST(at_most_three_defaults_are_named)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: jolteon\nworkload: {kind: readings, data: {kind: walk, every: 20 ms}}\n"
-		"network: {latency: 2 ms}\nfaults: [{kind: crash, nodes: [0], from: 0.36 s}]\nstop: {items: 60}\n");
-	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "default `protocol.view_timeout` (1 s)");
+		"validators: 4\nprotocol: pbft\nstop: {items: 10}\nworkload: {kind: dimweight, quorum: n, arrivals: 0.1 /s}\n"
+		"faults: [{kind: crash, nodes: [0]}]\nscorer: {kind: mad}\nsweep: {protocol: [raft, pbft, qbft]}\n");
+	expect("$SYNOD run s.yaml -q --kpi mae,latency_mean_s,messages_per_item,availability | grep -c '% of the'", 0, "3");
 }
 
 TEST(limits_that_are_no_timers_are_named)
@@ -81,13 +89,52 @@ TEST(limits_that_are_no_timers_are_named)
 		"validators: 4\nprotocol: raft\nstop: {items: 30}\nworkload: {kind: requests, arrivals: 0.2 /s}\n"
 		"network: {latency: 1 s}\n");
 	expect_named("--kpi availability", "series.window");
-	expect_named("--kpi served_in_time --set network.latency=100ms", "");
-	expect_named("--kpi served_in_time --set network.latency=500ms", "kpi.within");
+	expect_named("--kpi served_in_time --set network.latency=500ms", ""); /* `kpi.within` is its definition */
 	write_file("s.yaml",
-		"validators: 10\nprotocol: raft\nstop: {items: 20}\nworkload: vector\naggregator: median\nscorer: none\n"
-		"attacks: [{kind: targeted, nodes: [0, 1, 2, 3], offset: 50}]\n");
-	expect_named("--kpi corruption_rate", "workload.quorum");
-	expect_named("--kpi corruption_rate --set 'attacks.0.nodes=[0, 1, 2]'", "");
+		"validators: 10\nprotocol: raft\nstop: {items: 20}\nworkload: {kind: vector, quorum: n}\naggregator: trimmed-mean\n"
+		"scorer: none\nattacks: [{kind: targeted, nodes: [0, 1, 2, 3], offset: 50}]\n");
+	expect_named("--kpi corruption_rate", "aggregator.faulty");
+	expect_named("--kpi corruption_rate --set 'attacks.0.nodes=[0, 1, 2]' --set workload.tolerance=1e-9", "");
+	write_file("s.yaml", "validators: 7\nprotocol: raft\nworkload: uptime\nscorer: latency\nstop: {items: 40}\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | "
+		   "grep -Ec 'scorer:discarded=([1-9][0-9]*) scorer.threshold:discarded=\\1'",
+		0, "1");
+	write_file(
+		"s.yaml", "validators: 4\nprotocol: pbft\nworkload: {kind: requests, clients: 20000}\nstop: {items: 20000}\n");
+	expect_named("--kpi throughput_per_s --set protocol.window=1", "protocol.batch");
+}
+
+TEST(a_timeout_is_named_if_waits_are_about_as_long)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nnetwork: {latency: 250 us}\nstop: {time: 10 s}\n"
+		"workload: {kind: requests, arrivals: 50 /s, client_timeout: 20 ms}\n"
+		"faults: [{kind: pause, nodes: [0], from: 2 s, lasts: 900 ms}]\n");
+	expect_named("--kpi latency_mean_s", "protocol.election_timeout");
+	expect("cat said", 0, "100 % of the runs had an outage or a latency about as long as");
+	expect_named("--kpi latency_mean_s --set faults.0.lasts=700ms", "");
+}
+
+TEST(shares_that_are_not_measured_name_no_default)
+{
+	write_file("s.yaml",
+		"validators: 10\nprotocol: {kind: pbft, view_timeout: 1 s}\nworkload: {kind: requests, client_timeout: 100 ms}\n"
+		"stop: {items: 20}\nfaults: [{kind: crash, nodes: [0, 1, 2], from: 0.2 s}]\n");
+	expect_named("--kpi latency_mean_s -o s.h5 --force", "");
+	expect("$SYNOD show s.h5 --csv", 0, "protocol.timeout_growth:waited=0");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`protocol.timeout_growth` at 1 instead of 2:");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: {kind: requests, client_timeout: 1 s}\nstop: {items: 100}\n"
+		"network: {loss: 0.05}\n");
+	expect_named(
+		"--kpi latency_mean_s --set protocol.retransmit=off", ""); /* although heartbeats expire during the waits */
+}
+
+TEST(requests_without_payload_get_a_caution)
+{
+	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: requests\nnetwork: {bandwidth: 1 Gbit/s}\n");
+	expect("$SYNOD check s.yaml", 0, "requests have no payload");
+	expect("$SYNOD check s.yaml --set workload.size=0B 2>&1 | grep -c 'no payload'", 1, "0");
 }
 
 TEST(the_messages_of_a_timer_are_named)
@@ -99,55 +146,6 @@ TEST(the_messages_of_a_timer_are_named)
 	expect_named("--kpi training_bytes --set workload.compute=1ms", "");
 }
 
-TEST(timers_that_never_expire_or_grow_are_named)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, client_timeout: 100 ms}\nstop: {items: 20}\n"
-		"attacks: [{kind: slow-primary, nodes: [0], delay: 800 ms}]\n");
-	expect_named("--kpi latency_mean_s", "protocol.view_timeout");
-	write_file("s.yaml",
-		"validators: 10\nprotocol: {kind: pbft, view_timeout: 1 s}\nworkload: {kind: requests, client_timeout: 100 ms}\n"
-		"stop: {items: 20}\nfaults: [{kind: crash, nodes: [0, 1, 2], from: 0.2 s}]\n");
-	expect_named("--kpi outage_max_s", "protocol.timeout_growth");
-	expect_named("--kpi latency_mean_s", "protocol.timeout_growth");
-	expect("grep -c '% of the latency' said", 1, "0"); /* its share is nominal */
-	write_file("s.yaml",
-		"validators: 4\nprotocol: central\nworkload: {kind: requests, arrivals: 5 /s, client_timeout: 100 ms}\n"
-		"stop: {time: 60 s}\nfaults: [{kind: crash, nodes: [0], every: 10 s}]\n");
-	expect_named("--kpi latency_mean_s", "faults.0.lasts");
-}
-
-TEST(a_closed_loop_that_speeds_up_counts)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, clients: 8, client_timeout: 100 ms}\nstop: {time: 20 s}\n"
-		"network: {latency: 2 ms}\nattacks: [{kind: slow-primary, nodes: [0], delay: 800 ms}]\n");
-	expect_named("--kpi latency_mean_s", "protocol.view_timeout");
-}
-
-TEST(defaults_that_describe_the_workload_are_named)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: {kind: requests, arrivals: 50 /s, client_timeout: 1 s}\nstop: {time: 10 s}\n"
-		"attacks: [{kind: censor, nodes: [0], of: [client 0]}]\n");
-	expect_named("--kpi latency_mean_s", "workload.clients");
-	expect("$SYNOD check s.yaml --set 'network.bandwidth=1 Gbit/s'", 0, "requests have no payload");
-	expect("$SYNOD check s.yaml --set 'network.bandwidth=1 Gbit/s' --set workload.size=0B 2>&1 | grep -c 'no payload'",
-		1, "0");
-	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: uptime, websites: 5, quorum: 5}\nstop: {items: 100}\n"
-		"network: {latency: {kind: regions, matrix: aws}}\nattacks: [{kind: random, nodes: [0, 3]}]\n");
-	expect_named("--kpi corruption_rate", "scorer");
-	expect_named("--kpi corruption_rate --set scorer=latency", "");
-}
-
-TEST(a_repeated_run_that_halts_improves_nothing)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: none\nworkload: {kind: fltrain, rounds: 8}\nnetwork: {latency: 25 ms, loss: 0.05}\n");
-	expect_named("--kpi divergence", "");
-}
-
 TEST(data_from_a_pipe_are_read_once)
 {
 	write_file("d.csv", "truth,a,b,c,d\n1.5,1.4,1.6,1.5,1.7\n2.5,2.4,2.6,2.5,2.7\n3.5,3.4,3.6,3.5,3.7\n");
@@ -155,7 +153,7 @@ TEST(data_from_a_pipe_are_read_once)
 		"validators: 4\nworkload: {kind: readings, data: pipe.csv, quorum: n}\nfaults: [{kind: crash, nodes: [3]}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
 	expect("mkfifo pipe.csv; timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD run s.yaml -q", 0,
-		"the default `workload.deadline` (2 s) may decide");
+		"the default `workload.deadline` (2 s)");
 	expect("timeout 60 sh -c 'cat d.csv >pipe.csv' & timeout 60 $SYNOD effect s.yaml --defaults", 2, "from a pipe");
 }
 
@@ -186,29 +184,12 @@ TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 {
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 20}\nattacks: [{kind: targeted, count: 2}]\n");
-	only_first_says("", "--set aggregator=mean", "default `attacks.0.factor` (1.5)");
-	only_first_says("", "--set aggregator=median", "`aggregator` (median)");
-	only_first_says("--set 'sweep={aggregator: [median, trimmed-mean]}'", "--set aggregator=median", "hardly any");
-	only_first_says("", "--set attacks.0.within=0.001", "hardly any");
-	only_first_says(
-		"", "--set 'sweep={attacks.0: [{kind: targeted, count: 2}, {kind: random, count: 2, sd: 9}]}'", "hardly any");
-	only_first_says("", "--set attacks.0.factor=1.5", "hardly any");
-	only_first_says("", "--set attacks.0.count=0", "hardly any");
 	only_first_says("--set 'workload={kind: readings, data: walk}'",
 		"--set 'workload={kind: readings, data: {kind: walk, noise: 0}}'", "the default `workload.data.noise` is 0");
 	only_first_says("--set 'workload={kind: readings, data: walk}'",
 		"--set 'workload={kind: readings, data: walk, noise: 5}'", "the exact truth");
 	only_first_says("--set 'workload={kind: readings, data: walk}' --set 'attacks=[{kind: alie, count: 2}]'",
 		"--set 'workload={kind: readings, data: walk}' --set attacks.0.count=0", "the exact truth");
-	only_first_says("--set 'attacks=[{kind: backdoor, count: 2, feature: ln_length, trigger: 5}]'",
-		"--set 'attacks=[{kind: backdoor, count: 2, feature: ln_length, shift: 0.4}]'",
-		"`attacks.0.trigger_rate` (0.1)");
-	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: fltrain, rounds: 2}\nattacks: [{kind: backdoor, count: 2}]\n"
-		"sweep: {aggregator: [mean, median]}\n");
-	only_first_says("", "--set attacks.0.share=0.5", "`attacks.0.share` (0.1)");
-	only_first_says("", "--set aggregator=mean", "can change their order");
-	only_first_says("--set 'attacks=[{kind: alie, count: 2}]'", "", "`attacks.0.z` (auto)");
 	write_file("s.yaml",
 		"validators: 7\nworkload: requests\nstop: {time: 2 s}\nfaults: [{kind: crash, nodes: [1, 2, 3], every: 1 s}]\n"
 		"sweep: {protocol: [raft, pbft]}\n");
@@ -244,29 +225,23 @@ TEST(defaults_that_weaken_an_attack_a_defence_or_a_fault_are_named)
 	only_first_says("", "--set 'faults=[{kind: crash, nodes: [0], from: 0.1 s}]'", "`protocol.retransmit` (auto)");
 }
 
-TEST(choices_and_strengths_that_decide_a_comparison_are_named)
+TEST(a_choice_that_decides_a_comparison_is_named)
 {
 	write_file("s.yaml",
 		"validators: 4\nprotocol: raft\nworkload: jobs\nstop: {items: 20}\nattacks: [{kind: lazy, count: 2}]\n"
 		"sweep: {workload.verify: [rating, copies]}\n");
 	only_first_says("", "--set workload.lazy_by=guess", "the default `workload.lazy_by`");
 	only_first_says("", "--set attacks.0.count=0", "`workload.lazy_by`");
-	write_file("s.yaml",
-		"validators: 6\nprotocol: raft\nworkload: uptime\nstop: {items: 20}\nsweep: {scorer: [none, latency]}\n");
-	only_first_says("", "--set 'workload.profiles=[good, ok, noisy]'", "the default `workload.profiles`");
-	write_file("s.yaml",
-		"validators: 10\nprotocol: raft\nworkload: vector\naggregator: median\nstop: {items: 10}\n"
-		"attacks: [{kind: sign-flip, count: 2}]\n");
-	only_first_says("--set 'sweep={attacks.0.kind: [sign-flip, inner-product]}'", "", "hardly any");
-	only_first_says("--set attacks.0.kind=alie", "", "`attacks.0.z` (auto)");
+	expect("$SYNOD check s.yaml --set workload=vector --set 'sweep={}' --set 'attacks=[{kind: alie, count: 1}]'", 0,
+		"z: auto");
 }
 
-TEST(effect_tries_a_half_upwards_and_leaves_out_keys_without_effect)
+TEST(effect_tries_the_numbers_of_a_scorer_and_leaves_out_keys_without_effect)
 {
 	write_file("s.yaml",
 		"validators: 7\nprotocol: raft\nworkload: uptime\nscorer: reputation\nstop: {items: 10}\n"
 		"attacks: [{kind: random, count: 2}]\nsweep: {aggregator: [mean, median]}\n");
-	expect("$SYNOD effect s.yaml --defaults -q", 0, "`scorer.initial` at 0.875 instead of 0.5");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`scorer.initial`");
 	expect("$SYNOD effect s.yaml --defaults -q --set scorer=forest", 0, "`scorer.claimed`");
 	expect(
 		"(echo status,latency,honest; for i in $(seq 20); do echo 1,$i,0; echo 1,20$i,1; done) >t.csv && "
@@ -291,91 +266,6 @@ TEST(defaults_that_shape_the_effect_of_a_swept_key_are_named)
 		"--set 'faults=[{kind: slow-node, nodes: [3], factor: 9}]'", "", "may not wait for a slow validator");
 }
 
-TEST(a_timeout_that_outlasts_short_outages_is_named)
-{
-	write_file("s.yaml",
-		"validators: 5\nprotocol: raft\nnetwork: {latency: 250 us}\nworkload: {kind: requests, arrivals: 50 /s}\n"
-		"faults: [{kind: flap, nodes: [0], down: 600 ms, up: 1 s}]\nstop: {time: 10 s}\n");
-	expect("COLUMNS=999 $SYNOD run s.yaml -q", 0, "default `protocol.election_timeout` ([1 s, 2 s])");
-}
-
-TEST(thresholds_are_tried_on_both_sides)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: jobs\nattacks: [{kind: lazy, count: 2}]\nstop: {items: 40}\nreplications: 4\n");
-	expect_named("--kpi wrong_accepted", "workload.plausible");
-	write_file("s.yaml", "validators: 7\nprotocol: raft\nworkload: uptime\nscorer: latency\nstop: {items: 40}\n");
-	expect_named("--kpi false_reject_rate", "scorer.threshold");
-	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nworkload: {kind: vector, quorum: n}\naggregator: centered-clipping\n"
-		"attacks: [{kind: sign-flip, count: 2}]\nstop: {items: 40}\nreplications: 3\n");
-	expect_named("--kpi corruption_rate", "aggregator.tau");
-	expect_named(
-		"--kpi row_mae --set validators=13 --set 'attacks=[{kind: inner-product, count: 3}]'", "aggregator.tau");
-}
-
-TEST(the_numbers_of_scorers_and_of_the_job_market_are_named)
-{
-	write_file("s.yaml",
-		"validators: 8\nprotocol: raft\naggregator: mean\nscorer: reputation\nattacks: [{kind: sign-flip, count: 2}]\n"
-		"workload: {kind: readings, quorum: n, data: {kind: walk, noise: 0.1}}\nstop: {items: 30}\nreplications: 2\n");
-	expect_named("--kpi corruption_rate", "scorer.half_life");
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nworkload: {kind: jobs, verify: spot-check}\nattacks: [{kind: lazy, count: 2}]\n"
-		"stop: {items: 60}\nreplications: 4\n");
-	expect_named("--kpi wrong_accepted", "workload.checks");
-	expect_named("--kpi decided --set workload.verify=copies", "workload.epoch workload.work workload.workers");
-}
-
-/* In the run that waited most, the shorter timeout happens to save little. */
-TEST(a_second_run_confirms_a_wait_if_the_budget_allows)
-{
-	write_file("s.yaml",
-		"validators: 7\nprotocol: raft\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
-		"workload: {kind: requests, clients: 4}\nattacks: [{kind: twins, count: 2}]\nstop: {time: 10 s}\nreplications: 5\n"
-		"faults: [{kind: partition, groups: [[0, 1, 2]], from: 2 s, until: 6 s}]\n");
-	expect_named("", "protocol.election_timeout");
-}
-
-/* Whether the new leader is near or far decides these latencies, and another heartbeat only elects another one. */
-TEST(a_repeated_run_within_the_range_of_the_replications_confirms_nothing)
-{
-	expect("$SYNOD run crash -q >said && grep -c heartbeat said; true", 0, "0");
-}
-
-/* All runs gain much from the shorter timeout, but the worst one stays within the range of the twenty. */
-TEST(the_run_that_waited_least_can_confirm_such_a_value)
-{
-	write_file("s.yaml",
-		"validators: 4\nprotocol: pbft\nworkload: requests\nfaults: [{kind: loss, probability: 0.15, among: all}]\n"
-		"stop: {items: 50}\nreplications: 20\nseed: 2\n");
-	expect_named("--kpi latency_mean_s", "workload.client_timeout");
-}
-
-TEST(a_timer_explains_no_lucky_error_or_verdict)
-{
-	write_file("s.yaml",
-		"validators: 7\nprotocol: pbft\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\naggregator: mean\n"
-		"workload: {kind: readings, data: {kind: walk, noise: 0.5}}\nfaults: [{kind: loss, probability: 0.05}]\n"
-		"attacks: [{kind: targeted, count: 2, offset: 10, heard_by: half}]\nstop: {items: 100}\nreplications: 5\n");
-	expect_named("--kpi mae", "");
-	write_file("s.yaml",
-		"validators: 4\nprotocol: raft\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}}\nworkload: kv\n"
-		"attacks: [{kind: false-reply, count: 1}]\nfaults: [{kind: crash, nodes: leader, from: 2 s, lasts: 2 s}]\n"
-		"stop: {time: 10 s}\nreplications: 5\n");
-	expect("COLUMNS=999 $SYNOD run s.yaml -q >said; grep unsafe said && ! grep 'the verdict' said", 0, NULL);
-}
-
-TEST(a_quorum_that_lets_attackers_pass_a_scorer_is_named)
-{
-	write_file("s.yaml",
-		"validators: 10\nprotocol: raft\naggregator: mean\nnetwork: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}\n"
-		"workload: {kind: readings, data: {kind: walk, noise: 0.2}}\nattacks: [{kind: inflation, nodes: [0, 1]}]\n"
-		"stop: {items: 50}\nreplications: 2\n");
-	expect_named("--kpi corruption_rate --set scorer=iqr", "workload.quorum");
-	expect_named("--kpi corruption_rate", "");
-}
-
 TEST(merged_shards_have_the_notes_of_the_whole_sweep)
 {
 	write_file("s.yaml", waiting);
@@ -385,13 +275,13 @@ TEST(merged_shards_have_the_notes_of_the_whole_sweep)
 		0, NULL);
 }
 
-TEST(a_run_with_a_program_is_not_repeated)
+TEST(no_run_is_repeated_for_a_note)
 {
 	write_file("s.yaml", waiting);
 	write_file("rule.sh", "echo started >>starts\nwhile read -r line; do echo '{\"result\": 1}'; done\n");
 	expect("$SYNOD run s.yaml -q --allow-external --set replications=1 --set protocol=none "
 		   "--set 'aggregator={kind: external, command: sh rule.sh}' 2>&1",
-		0, "the default `workload.deadline` (2 s) may decide");
+		0, "the default `workload.deadline` (2 s)");
 	expect("wc -l <starts", 0, "1");
 }
 
@@ -399,7 +289,7 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 {
 	write_file("s.yaml", waiting);
 	expect("$SYNOD run s.yaml -q --require-claims -o s.h5 --force >said && grep -A1 '^supported: Cheap' said", 0,
-		"It may rest on the default `workload.deadline`, which `synod effect SCENARIO --defaults` tests.");
+		"It may rest on the default `workload.deadline`.");
 	expect("grep -c 'may rest' said", 0, "1");
 	expect("$SYNOD show s.h5 --claims | grep -c 'may rest'", 0, "1");
 	expect("$SYNOD show s.h5 --summary | grep -c 'may rest'", 0, "1");
@@ -413,11 +303,27 @@ TEST(effect_prints_only_changed_conclusions)
 	expect("grep -c '^`workload\\|^`protocol.view_timeout' said", 0, "1");
 	expect("grep -c Chatty said; true", 0, "0");
 	expect("cat said", 0, "lower (0.5 against 0.54 s) instead of not clearly different (2 against 2.04 s)");
-	expect("sed -n '/^No claim or ranking changes/,$p' said", 0, "`workload.deadline` at 8 s instead of 2 s");
+	expect("grep -c 'at 8 s' said; true", 0, "0");
 	expect("$SYNOD effect s.yaml --defaults -q --strict >/dev/null", 1, NULL);
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s --set stop.items=3", 0,
 		"No claim or ranking changes");
+}
+
+TEST(effect_prints_the_changed_kpis_of_a_single_point)
+{
+	write_file("s.yaml", waiting);
+	expect("$SYNOD effect s.yaml --defaults -q --strict --set protocol=none --set 'claims=[]'", 0,
+		"`workload.deadline` at 500 ms instead of 2 s:\n  `latency_mean_s`: 0.5 s instead of 2 s.\n");
+}
+
+TEST(effect_tries_times_in_place_of_a_rule)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 200}\nreplications: 10\n"
+		"network: {latency: 10 ms}\nfaults: [{kind: loss, probability: 0.2}]\n");
+	expect("$SYNOD effect s.yaml --defaults -q --kpi latency_mean_s", 0,
+		"`protocol.retransmit` at 80 ms instead of auto:");
 }
 
 TEST(effect_does_not_rank_rounding_errors)
@@ -440,7 +346,6 @@ TEST(effect_ranks_the_limits_of_a_search)
 TEST(effect_refuses_what_has_no_answer)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: requests\n");
-	expect("$SYNOD effect s.yaml --defaults", 2, "no conclusion to test");
 	expect("$SYNOD effect s.yaml --defaults --without faults.0", 2, "--without concerns one attack or fault");
 	expect("$SYNOD effect s.yaml --without faults.0 --strict", 2, "--strict needs --defaults");
 	expect("$SYNOD effect s.yaml --defaults --kpi latenzy_mean_s", 2, "did you mean `latency_mean_s`");

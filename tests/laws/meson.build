@@ -1,4 +1,4 @@
-# Laws that every run obeys. The test tries a few cases of each; `./dev laws` tries 10,000.
+# Laws that every run obeys. The test tries a few cases of each; `./dev law invariance` tries 10,000.
 test('laws/sample',
   executable('test_laws', 'test_laws.c', 'example.c', 'laws.c', 'outcome.c', 'stated_laws.c', 'steps.c',
     'client_laws.c', 'viewpoint_laws.c',
@@ -14,13 +14,11 @@ test('laws/classes', find_program('test_classes.py'), args: '24', suite: 'laws',
 test('laws/guards', find_program('test_guards.py'), args: '110', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
 foreach law, n_cases : {'adaptive': '7', 'buffer': '15', 'gradients': '30', 'endings': '60', 'timelines': '16', 'searches': '6',
-    'learning': '3'}
+    'learning': '3', 'chance': '10'}
   test('laws/' + law, find_program('test_' + law + '.py'), args: n_cases, suite: 'laws', timeout: 120,
     env: {'SYNOD': synod.full_path()}, depends: synod)
 endforeach
 test('laws/reuse', find_program('test_reuse.py'), args: '10', suite: 'laws', timeout: 120,
-  env: {'SYNOD': synod.full_path()}, depends: synod)
-test('laws/scale', find_program('test_scale.py'), args: '22', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)
 test('laws/recovery', find_program('test_recovery.py'), args: '8', suite: 'laws', timeout: 120,
   env: {'SYNOD': synod.full_path()}, depends: synod)

@@ -12,6 +12,11 @@ foreach name : ['calibration', 'classes', 'committees', 'estimators', 'frames', 
   test('python/' + name, find_program('test_' + name + '.py'), suite: 'python', timeout: 300, env: python_environment,
     depends: synod)
 endforeach
+wording_environment = python_environment
+wording_environment.set('REWORDED', reworded.full_path())
+wording_environment.set('WITHOUT_ADVICE', without_advice.full_path())
+test('python/wording', find_program('test_wording.py'), suite: 'python', timeout: 120, env: wording_environment,
+  depends: [synod, reworded, without_advice])
 # `./dev outputs` tries 2,000 sweeps.
 test('python/outputs', find_program('../laws/test_outputs.py'), args: '16', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)

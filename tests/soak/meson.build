@@ -28,6 +28,6 @@ test('soak/planted',
   suite: 'soak', timeout: 600, priority: 20)
 # The program with planted bugs: `synod_planted explore SCENARIO --set protocol.planted=quorum-one-less`.
 executable('synod_planted', objects: synod.extract_all_objects(recursive: false),
-  link_with: [libprotocols_planted, libsim_planted, libbuiltin, libarchives, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libsim,
+  link_with: [libprotocols_planted, libsim_planted, libbuiltin, libarchives, libadvice, libsummary, libexperiments, libstudies, liblab, libscenarios, libattacks, libworkloads, libsim,
     libanalysis, libresults],
   dependencies: [gsl, threads, hdf5, xxhash, sleef, yaml, jansson, lua, libm], export_dynamic: true, build_by_default: false)

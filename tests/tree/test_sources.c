@@ -28,13 +28,14 @@ static const struct {
 	{"examples", "protocols"},
 	{"lab", "base tables sim engine protocols workloads attacks scenarios results plain"},
 	{"studies", "base tables sim engine protocols workloads attacks scenarios lab results plain"},
-	{"analysis/summary", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},
+	{"analysis/summary", "base sim engine protocols workloads attacks scenarios lab results plain analysis advice"},
+	{"analysis/advice", "base sim engine protocols workloads attacks scenarios lab results plain analysis summary"},
 	{"analysis/effects", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},
 	{"analysis/rankings", "base sim engine protocols workloads attacks scenarios lab studies results plain analysis"},
 	{"analysis/traces", "base sim engine protocols workloads attacks scenarios lab results plain analysis"},
 	{"analysis", "base tables results plain"},
 	{"cli",
-		"base tables sim engine protocols workloads attacks scenarios lab studies results plain archive analysis summary experiments"},
+		"base tables sim engine protocols workloads attacks scenarios lab studies results plain archive analysis summary advice experiments"},
 };
 
 /* Where public headers lie. */
@@ -56,6 +57,7 @@ static const struct {
 	{"results/plain", "plain"},
 	{"analysis/include", "analysis"},
 	{"analysis/summary/include", "summary"},
+	{"analysis/advice/include", "advice"},
 	{"analysis/effects", "experiments"},
 	{"analysis/rankings", "experiments"},
 	{"analysis/traces", "experiments"},
@@ -341,6 +343,22 @@ TEST(the_engine_does_not_print)
 		for (size_t k = 0; k < COUNT(forbidden); k++) {
 			if (source_in(tree.all[i].path, "sim") && strstr(tree.all[i].code, forbidden[k]) != NULL) {
 				complain("print", tree.all[i].path, forbidden[k]);
+			}
+		}
+	}
+	expect_none();
+}
+
+/* `synod run` simulates only what the user has asked for. The layers keep these folders from the sweeps of studies/. */
+TEST(the_summary_and_the_advice_start_no_run)
+{
+	static const char *const forbidden[] = {"run_one", "world_", "scenario_variant", "scenario_off_default"};
+	for (size_t i = 0; i < tree.n; i++) {
+		const char *path = tree.all[i].path;
+		const bool only_reads = source_in(path, "analysis/advice") || source_in(path, "analysis/summary");
+		for (size_t k = 0; k < COUNT(forbidden) && only_reads; k++) {
+			if (strstr(tree.all[i].code, forbidden[k]) != NULL) {
+				complain("run", path, forbidden[k]);
 			}
 		}
 	}

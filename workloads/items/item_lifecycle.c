@@ -671,9 +671,8 @@ void items_report(struct outside *outside, void *state)
 {
 	struct items_outside *items = state;
 	scores_conclude(outside, items->scores, ITEMS_ROC);
-	if (items->n_overdue > 0) { /* such an item may lack reports, but its wait is the stronger suspect */
-		outside_bound(
-			outside, "workload.deadline", DEED_LIMITED, fmin((double)items->n_overdue / items->n_items, 1) / 2.5);
+	if (items->n_overdue > 0) { /* such an item may lack reports */
+		outside_bound(outside, "workload.deadline", DEED_LIMITED, fmin((double)items->n_overdue / items->n_items, 1));
 	}
 	if (outside->exchange != NULL) {
 		exchange_remark(outside->exchange->exchange);

@@ -1,4 +1,4 @@
-/* Compares the rankings of two versions of one sweep. docs/reference/default-rules.md states the rule. */
+/* Compares two versions of one sweep, whose runs have the same seeds. docs/reference/default-rules.md states the rule. */
 #ifndef ANALYSIS_CHANGED_ORDERS_H
 #define ANALYSIS_CHANGED_ORDERS_H
 
@@ -9,9 +9,21 @@ struct frame;
 
 #define CHANGED_ORDER_BYTES 1200
 
-/* Looks at all pairs of points that differ in one key. Describes the pair whose order by the KPI changes most, and counts
- * the others. `kpi` NULL: the limits of a search. False: no order changes. */
-bool changed_orders(
-	const struct frame *before, const struct frame *after, const char *kpi, char out[CHANGED_ORDER_BYTES]);
+struct change_test {
+	const struct frame *before, *after;
+	const char *kpi; /* NULL: the limits of a search */
+	double
+		risk; /* the probability with which chance alone may give a change; it is divided among the pairs or points */
+};
+
+enum change { CHANGE_NONE, CHANGE_DOUBTFUL /* chance could explain it */, CHANGE_SHOWN };
+
+/* Looks at all pairs of points that differ in one key. After CHANGE_SHOWN, `out` describes the pair whose order changes
+ * most, and counts the others. */
+enum change changed_orders(const struct change_test *test, char out[CHANGED_ORDER_BYTES]);
+/* The same for the mean of a sweep with one point. */
+enum change changed_mean(const struct change_test *test, char out[CHANGED_ORDER_BYTES]);
+/* Has the KPI moved by more than chance at a point with a selected row of `before`? True also if the runs have no such KPI. */
+bool changed_values(const struct change_test *test, const bool *selected);
 
 #endif

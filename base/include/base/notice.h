@@ -3,15 +3,11 @@
 #ifndef BASE_NOTICE_H
 #define BASE_NOTICE_H
 
-#include <stdbool.h>
-
 /* Writes "synod: note: ", the sentence and a newline. */
 void notice_note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* Writes a line that a user's script has printed, after the script's name. `line` ends with its newline. */
 void notice_relay(const char *name, const char *line);
-/* While it is on, this thread relays nothing, since it repeats a run whose lines the user has seen. */
-void notice_mute_scripts(bool is_on);
 
 /* Reports a programming error, and aborts. */
 _Noreturn void notice_abort(const char *why);

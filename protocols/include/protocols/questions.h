@@ -9,6 +9,7 @@
 #define PROTOCOL_KEY_BATCH "protocol.batch"
 #define PROTOCOL_KEY_CHECKPOINTS "protocol.checkpoint_interval"
 #define PROTOCOL_KEY_GROWTH "protocol.timeout_growth"
+#define PROTOCOL_KEY_HEARTBEAT "protocol.heartbeat"
 #define PROTOCOL_KEY_WINDOW "protocol.window"
 #define PROTOCOL_KEY_LEADER_WAIT "protocol.leader_wait"
 #define PROTOCOL_KEY_SIGNATURES "protocol.signatures"

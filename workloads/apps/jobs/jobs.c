@@ -134,8 +134,7 @@ static void account_for_limits(struct outside *outside, const struct market *mar
 			outside, "workload.request", "observer_lag_mean_s", (double)market->settings->request_ns / lag_ns);
 	}
 	if (market->settings->verify == VERIFY_CHALLENGE) {
-		outside_bound(
-			outside, "workload.window workload.epoch", DEED_WAITED, (double)market->n_by_state[JOB_COMPLETED] / n_jobs);
+		outside_bound(outside, "workload.window workload.epoch", DEED_WAITED, 0);
 	}
 }
 

@@ -44,8 +44,6 @@ void summary_print(const struct summary *summary, enum summary_form form, FILE *
 /* Prints the table and the notes from a result file alone, or sets the request's error. False: the file is older,
  * unfinished or damaged. */
 bool summary_print_stored(struct results_file *results, struct summary_request *request, FILE *out);
-/* Notes each swept key whose values have not affected any run: in `notes` or, if that is NULL, at its place in the scenario. */
-void summary_idle_keys(const struct summary *summary, struct diagnostics *diagnostics, struct note_list *notes);
 /* Tests the claims against one blank run of each point, and tells of those that no results could support. */
 void summary_try_claims(const struct scenario_file *file, const struct run_schemas *schemas,
 	void (*tell)(void *context, size_t claim, const char *that, const char *misfit), void *context);

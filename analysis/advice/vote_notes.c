@@ -1,5 +1,5 @@
 /* Notes on decisions that depend on the order in which reports arrive: ties, and reports that come after the quorum. */
-#include "summary_runs.h"
+#include "rules.h"
 
 #include "workloads/workload.h"
 

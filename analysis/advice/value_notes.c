@@ -1,7 +1,6 @@
-#include "summary/comparison_notes.h"
-#include "summary_runs.h"
+/* Notes on KPIs that are missing or mean something else than they seem to, and on verdicts that promise too much. */
+#include "rules.h"
 
-#include "analysis/limit_table.h"
 #include "attacks/attack.h"
 #include "scenarios/population.h"
 #include "base/memory.h"
@@ -39,7 +38,7 @@ static bool is_short(const struct scenario *scenario, size_t i, const struct run
 	char key[32];
 	snprintf(key, sizeof(key), "attacks.%zu", i);
 	return attack_on_predictions(attack) && attack->poison == NULL && span.from_s < span.until_s &&
-		span.until_s - span.from_s <= .9 * span.end_s && !lists_part(run->idle_parts, key) &&
+		span.until_s - span.from_s <= SHORT_ATTACK * span.end_s && !lists_part(run->idle_parts, key) &&
 		attack_number(scenario->attacks.values[i].settings, attack_n_candidates(scenario, i)) > 0;
 }
 
@@ -100,7 +99,7 @@ static bool is_worst_as_measured(
 {
 	const struct worst_places *at = context;
 	const double measured = run->values[at->mae];
-	return run->values[at->attackers] > 0 && run->values[at->mae_worst] <= measured * (1 + 1e-12);
+	return run->values[at->attackers] > 0 && run->values[at->mae_worst] <= measured * (1 + WORST_ROUNDING);
 }
 
 static void note_worst_as_measured(const struct summary *summary, struct note_list *notes)
@@ -184,11 +183,6 @@ static void note_counts(const struct summary *summary, struct note_list *notes)
 		summary_say(
 			summary, NOTE("rare-unreached", some_of_all(summary).text, PHRASE("%.3g %%", 100 * closest)), notes);
 	}
-}
-
-bool summary_hides_latencies(const struct summary *summary)
-{
-	return summary->n_points > 1 && summary->chosen.n == 0 && !summary->is_sampled;
 }
 
 static bool has_unanswered(
@@ -345,20 +339,8 @@ static void note_undefined_kpis(const struct summary *summary, struct note_list 
 	}
 }
 
-static bool leaves_behind(const struct summary *summary, size_t point, const struct run_values *run, const void *kpi)
-{
-	return run->verdict == VERDICT_COMPLETED && run->values[*(const int *)kpi] > 0;
-}
-
-const struct run_values *summary_first_behind(const struct summary *summary)
-{
-	int kpi = kpi_find(summary->kpis, "validators_behind");
-	assert(kpi >= 0);
-	return summary_select(summary, leaves_behind, &kpi) > 0 ? &summary->runs[summary->cells->noted[0]] : NULL;
-}
-
 /* Notes validators that stay behind where this is no violation. The verdict's reason ends with their description. */
-static void note_behind(const struct summary *summary, struct note_list *notes)
+void behind_notes(const struct summary *summary, struct note_list *notes)
 {
 	const struct run_values *first = summary_first_behind(summary);
 	if (first == NULL) {
@@ -371,18 +353,8 @@ static void note_behind(const struct summary *summary, struct note_list *notes)
 		NOTE("validators-behind", summary->cells->pivot.counts.n_runs > 1 ? runs.text : "", first->reason), notes);
 }
 
-void summary_notes(const struct summary *summary, struct note_list *notes)
+void value_notes(const struct summary *summary, struct note_list *notes)
 {
-	if (summary->stored != NULL) {
-		note_list_read_lines(notes, summary->stored->notes, summary->stored->note_records);
-		return;
-	}
-	note_behind(summary, notes);
-	default_notes(summary, notes);
-	default_condition_notes(summary, notes);
-	stored_run_notes(summary, notes);
-	summary_idle_notes(summary, notes);
-	repetition_notes(summary, notes);
 	size_t *attacks = memory_zeroed(summary->n_points, sizeof(*attacks));
 	for (size_t p = 0; p < summary->n_points; p++) {
 		attacks[p] = first_short(summary, p);
@@ -405,21 +377,9 @@ void summary_notes(const struct summary *summary, struct note_list *notes)
 	summary_say_if(summary, retransmits_in_own_way, NULL, NOTE("own-retransmission"), notes);
 	summary_say_if(summary, lacks_payload, &bytes, NOTE("no-payload"), notes);
 	summary_say_if(summary, scales_file, NULL, NOTE("scaled-features"), notes);
-	bottleneck_notes(summary, notes);
-	summary_point_notes(summary, has_too_many_attackers, write_attackers, NULL, notes);
-	comparison_notes(summary, notes);
 }
 
-void summary_usual_notes(const struct summary *summary, struct note_list *notes)
+void attacker_notes(const struct summary *summary, struct note_list *notes)
 {
-	summary_open_cells(summary, 0);
-	struct summary usual = *summary;
-	usual.chosen.n = 0;
-	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
-		struct summary_columns columns;
-		summary_find_columns(&usual, &columns);
-		summary_note_unseen(&usual, &columns, notes);
-	}
-	limit_notes(usual.cells->frame, notes);
-	summary_notes(&usual, notes);
+	summary_point_notes(summary, has_too_many_attackers, write_attackers, NULL, notes);
 }

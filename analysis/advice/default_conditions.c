@@ -1,6 +1,6 @@
 /* Notes on defaults that set the conditions of an experiment: its attacks, defences, faults and sources. Such a default acts in
- * every run, so the notes repeat no run, and look only for signs that it misleads. */
-#include "summary_runs.h"
+ * every run, so it has no share, and the notes look for signs that it misleads. */
+#include "rules.h"
 
 #include "attacks/attack.h"
 #include "base/facts.h"
@@ -19,12 +19,9 @@
 
 #include <assert.h>
 
-#define HARMLESS 0.05   /* an attack that corrupts a smaller share of the decisions at all points looks harmless */
-#define LENIENT 0.5     /* a scorer that accepts more of the false values looks useless, */
-#define STRICT 0.1      /* and has room for a higher threshold if it rejects less of the honest ones */
-#define RULE_SHARE 0.1  /* of the latency for a rule, and of the participants or reports for a choice */
 #define COMPARED_MAX 32 /* kinds of scorers and of attacks, and pairs of a size and an f at which faults are compared */
 #define KEY_NOISE "workload.data.noise"
+#define KEY_LAZY_BY "workload.lazy_by"
 
 static bool is_any(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
@@ -39,46 +36,6 @@ static bool has_attackers(const struct scenario *scenario, size_t i)
 static bool has_liars(const struct scenario *scenario, size_t i)
 {
 	return attack_on_predictions((const void *)scenario->attacks.values[i].plugin) && has_attackers(scenario, i);
-}
-
-/* Has this attack of the point changed predictions in the run? */
-static bool has_lied(const struct scenario *scenario, size_t i, const struct run_values *run)
-{
-	return run->present && has_liars(scenario, i) && !lists_part(run->idle_parts, PHRASE("attacks.%zu", i));
-}
-
-static void add_default(struct note_phrase *list, const char *key, const char *value)
-{
-	if (strstr(list->text, PHRASE("`%s`", key)) == NULL) {
-		text_append(list->text, sizeof(list->text), "%s`%s` (%s)", list->text[0] == '\0' ? "" : ", ", key, value);
-	}
-}
-
-/* Adds the attack's strengths that could be larger. False: the point states more than who attacks what, so the user has chosen. */
-static bool add_strengths(const struct summary *summary, size_t point, size_t i, struct note_phrase *list)
-{
-	const struct scenario *scenario = scenario_point(summary->file, point);
-	for (const struct param *param = scenario->attacks.values[i].plugin->params; param != NULL && param->name != NULL;
-		 param++) {
-		const struct note_phrase key = note_phrase("attacks.%zu.%s", i, param->name);
-		if ((param->flags & PARAM_AIM) != 0) {
-			continue;
-		}
-		if (param->offset > offsetof(struct attack_common, nodes) &&
-			!scenario_leaves_auto(summary->file, point, key.text)) {
-			return false;
-		}
-		struct default_key values;
-		if (param->kind == PARAM_REAL && scenario_is_strength(scenario, i, param)) {
-			const enum default_kind kind = scenario_default_key(summary->file, point, key.text, &values);
-			if (kind == DEFAULT_NUMBER && strcmp(values.value, values.others[DEFAULT_HIGHER]) != 0) {
-				add_default(list, key.text, values.value);
-			} else if (kind == DEFAULT_RULE) {
-				add_default(list, key.text, "auto");
-			}
-		}
-	}
-	return true;
 }
 
 /* The mean of a KPI at a point; NaN: it has none. */
@@ -101,52 +58,6 @@ static bool has_chosen_scorer(const struct summary *summary, size_t point)
 {
 	const struct scorer *scorer = (const void *)scenario_point(summary->file, point)->scorer.plugin;
 	return scorer != NULL && !scorer->accepts_all && !scenario_leaves_auto(summary->file, point, "scorer");
-}
-
-/* Has the user chosen a defence that is meant to make the attack harmless? */
-static bool has_chosen_defence(const struct summary *summary, size_t point)
-{
-	const struct plugin_value *aggregator = &scenario_point(summary->file, point)->aggregator;
-	return has_chosen_scorer(summary, point) ||
-		(aggregator->plugin != NULL && !plugin_declares(aggregator, "is a mean") &&
-			!scenario_leaves_auto(summary->file, point, "aggregator"));
-}
-
-/* A training has no such share to show that an attack is weak, but its strength often decides the order of the defences. */
-static void note_weak_attacks(const struct summary *summary, struct note_list *notes)
-{
-	struct note_phrase defaults = {""};
-	const struct plugin *first = NULL; /* a comparison of attacks compares their strengths */
-	bool is_training = false, compares = false, is_surprising = false;
-	for (size_t point = 1; point < summary->n_points; point++) {
-		compares |= scenario_point(summary->file, point)->aggregator.plugin !=
-			scenario_point(summary->file, 0)->aggregator.plugin;
-	}
-	for (size_t point = 0; point < summary->n_points; point++) {
-		const struct scenario *scenario = scenario_point(summary->file, point);
-		for (size_t i = 0; i < scenario->attacks.n; i++) {
-			if (!has_lied(scenario, i, &summary->runs[point * summary->n_replications])) {
-				continue;
-			}
-			is_training = plugin_setting(&scenario->workload, "has the work of a training") != NULL;
-			const bool may_mislead = is_training ? compares : mean_at(summary, point, "corruption_rate") < HARMLESS;
-			if (!may_mislead || !add_strengths(summary, point, i, &defaults)) {
-				return;
-			}
-			first = first == NULL ? scenario->attacks.values[i].plugin : first;
-			is_surprising |= compares || !has_chosen_defence(summary, point) ||
-				(point > 0 && i == 0 && scenario->attacks.values[i].plugin != first);
-			if (!is_training && scenario->aggregator.plugin != NULL &&
-				scenario_leaves_auto(summary->file, point, "aggregator")) {
-				add_default(&defaults, "aggregator", scenario->aggregator.plugin->name);
-			}
-		}
-	}
-	is_surprising |= strstr(defaults.text, "(auto)") != NULL; /* the z of `alie` is 0 for 2 attackers among 10 */
-	if (is_surprising && defaults.text[0] != '\0') {
-		summary_say_if(summary, is_any, NULL,
-			is_training ? NOTE("strength-in-training", defaults.text) : NOTE("default-strength", defaults.text), notes);
-	}
 }
 
 static bool has_exact_sources(
@@ -239,28 +150,12 @@ static void note_default_defences(const struct summary *summary, struct note_lis
 	}
 }
 
-/* The context is the key and its deed. */
-static bool has_default_choice(
+/* Lazy workers that guess are outvoted, but those that agree can win. */
+static bool has_default_laziness(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	const struct acted_key *acted = context;
-	return acted_key_share(run->acted_keys, acted) >= RULE_SHARE &&
-		scenario_leaves_auto(summary->file, point, acted->key);
-}
-
-/* A choice has no quarter that a repeated run could try, so its plugin says when it decides. */
-static void note_default_choice(const struct summary *summary, struct note_list *notes)
-{
-	for (size_t point = 0; point < summary->n_points && summary->n_points > 1; point++) {
-		const struct run_values *run = &summary->runs[point * summary->n_replications];
-		struct acted_key acted;
-		for (const char *list = run->present ? run->acted_keys : ""; acted_key_next(&list, &acted);) {
-			if (strcmp(acted.deed, DEED_CHOSEN) == 0 && has_default_choice(summary, point, run, &acted)) {
-				summary_say_if(summary, has_default_choice, &acted, NOTE("default-choice", acted.key), notes);
-				return;
-			}
-		}
-	}
+	return acted_key_share(run->acted_keys, &(struct acted_key){KEY_LAZY_BY, DEED_CHOSEN}) > 0 &&
+		scenario_leaves_auto(summary->file, point, KEY_LAZY_BY);
 }
 
 /* The key `among` of a fault that has lost messages at the point, if the point states no such key, and has no other loss. */
@@ -283,7 +178,7 @@ static struct note_phrase sparing_key(const struct summary *summary, size_t poin
 	return spares ? found : (struct note_phrase){""};
 }
 
-/* Names a default for which the point's first run has waited much, but which is a rule, so that no repeated run scales it. */
+/* Names a default for which the point's first run has waited much, but which is a rule and not a number. */
 static struct note_phrase waited_rule(const struct summary *summary, size_t point)
 {
 	const struct run_values *run = &summary->runs[point * summary->n_replications];
@@ -416,13 +311,14 @@ static void note_unequal_faults(const struct summary *summary, struct note_list 
 void default_condition_notes(const struct summary *summary, struct note_list *notes)
 {
 	assert(summary->file != NULL);
-	if (!summary->is_shard) { /* another shard may have the point at which the attack does harm, or the scorer works */
-		note_weak_attacks(summary, notes);
+	if (!summary->is_shard) { /* another shard may have the point at which the scorer works */
 		note_lenient_scorers(summary, notes);
 	}
 	summary_say_if(summary, has_exact_sources, NULL, NOTE("exact-sources", KEY_NOISE), notes);
 	note_default_defences(summary, notes);
-	note_default_choice(summary, notes);
+	if (summary->n_points > 1) {
+		summary_say_if(summary, has_default_laziness, NULL, NOTE("default-choice", KEY_LAZY_BY), notes);
+	}
 	note_compared_losses(summary, notes);
 	note_shaped_sweeps(summary, notes);
 	note_unequal_faults(summary, notes);

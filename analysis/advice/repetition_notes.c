@@ -1,5 +1,5 @@
 /* The note on a sweep in which nodes repeat messages only at some points. */
-#include "summary_runs.h"
+#include "rules.h"
 
 #include "base/memory.h"
 #include "lab/repetitions.h"
@@ -26,7 +26,7 @@ static struct least *least_of(struct least *list, const struct scenario *scenari
 	return list;
 }
 
-bool *summary_repeating_points(const struct summary *summary)
+bool *repeating_points(const struct summary *summary)
 {
 	struct least *list = memory_zeroed(summary->n_points, sizeof(*list));
 	for (size_t p = 0; p < summary->n_points; p++) {
@@ -47,14 +47,9 @@ bool *summary_repeating_points(const struct summary *summary)
 	return repeats_more;
 }
 
-static bool is_marked(const struct summary *summary, size_t point, const struct run_values *run, const void *marks)
-{
-	return ((const bool *)marks)[point];
-}
-
 void repetition_notes(const struct summary *summary, struct note_list *notes)
 {
-	bool *repeats_more = summary_repeating_points(summary);
+	bool *repeats_more = repeating_points(summary);
 	if (summary_select(summary, is_marked, repeats_more) > 0) {
 		note_list_put(notes, NOTE("mixed-repetitions"));
 	}

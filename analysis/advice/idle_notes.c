@@ -1,9 +1,10 @@
 /* Notes on the parts that have changed nothing in any run of a point, with the likely reason. They follow from the
  * scenario and the columns `idle_parts` and `idle_causes`, so that they are the same for runs from threads, processes and
  * files. */
-#include "summary_runs.h"
+#include "rules.h"
 
 #include "attacks/attack.h"
+#include "attacks/own_params.h"
 #include "base/memory.h"
 #include "engine/fault.h"
 #include "lab/idle_causes.h"
@@ -171,7 +172,7 @@ static void print_own_params(const struct attack *attack, FILE *out)
 	const char *names[8];
 	size_t n = 0;
 	for (const struct param *param = attack->plugin.params; param != NULL && param->name != NULL && n < 8; param++) {
-		if (param->offset >= sizeof(struct attack_common)) {
+		if (attack_param_is_own(param)) {
 			names[n++] = param->name;
 		}
 	}
@@ -386,7 +387,7 @@ struct idle_notes {
 	struct idle_note all[NOTES_MAX];
 	size_t n;
 	bool is_full;       /* further notes are left out */
-	bool *repeats_more; /* summary_repeating_points */
+	bool *repeats_more; /* repeating_points */
 };
 
 static void add_to_note(struct idle_notes *notes, const struct summary *summary, size_t point,
@@ -440,9 +441,9 @@ static void add_point(struct idle_notes *notes, const struct summary *summary, s
 	}
 }
 
-void summary_idle_notes(const struct summary *summary, struct note_list *list)
+void idle_notes(const struct summary *summary, struct note_list *list)
 {
-	struct idle_notes notes = {.repeats_more = summary_repeating_points(summary)};
+	struct idle_notes notes = {.repeats_more = repeating_points(summary)};
 	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
 		const struct run_values *run = &summary->runs[r];
 		if (run->present && (run->idle_parts[0] != '\0' || run->idle_causes[0] != '\0')) {

@@ -1,6 +1,5 @@
-#include "summary/comparison_notes.h"
-
-#include "summary_runs.h"
+/* Notes on settings that decide a comparison between protocols. */
+#include "rules.h"
 
 #include "analysis/compare.h"
 #include "base/memory.h"
@@ -159,7 +158,7 @@ static void note_long_windows(const struct selection *points, struct note_list *
 	for (size_t p = 0; p < points->n; p++) {
 		const double window_s = number_at(points, p, "traits.window_s");
 		const double timeout_s = number_at(points, p, "traits.leader_timeout_s");
-		if (window_s > timeout_s / 4) {
+		if (window_s > WINDOW_PER_TIMEOUT * timeout_s) {
 			note_range_add(&windows_s, window_s);
 			note_range_add(&timeouts_s, timeout_s);
 		}
@@ -169,7 +168,7 @@ static void note_long_windows(const struct selection *points, struct note_list *
 	}
 	say(points,
 		NOTE("long-windows", note_range_words(windows_s, " s").text, note_range_words(timeouts_s, " s").text,
-			PHRASE("%.3g s", timeouts_s.least / 4)),
+			PHRASE("%.3g s", WINDOW_PER_TIMEOUT * timeouts_s.least)),
 		notes);
 }
 
@@ -214,7 +213,7 @@ void comparison_notes(const struct summary *summary, struct note_list *notes)
 	free(points.has);
 }
 
-void comparison_notes_of_result(const struct compare_request *request, struct results_file *results,
+void advice_on_comparison(const struct compare_request *request, struct results_file *results,
 	const struct point_settings *settings, struct note_list *notes)
 {
 	struct results_error error = {0};

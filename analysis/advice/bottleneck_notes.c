@@ -1,6 +1,5 @@
-#include "bottleneck_notes.h"
-
-#include "summary_runs.h"
+/* Notes on what limits the throughput of runs (lab/bottleneck.h). */
+#include "rules.h"
 
 #include "base/param_kind.h"
 #include "protocols/questions.h"
@@ -8,13 +7,36 @@
 #include "scenarios/as_data.h"
 #include "workloads/workload.h"
 #include "base/facts.h"
+#include "base/memory.h"
+#include "lab/bottleneck.h"
 
 #include <math.h>
+#include <stdlib.h>
+#include <string.h>
 
 #define NOTES_MAX 8
-#define BUSY_SHOWN .005 /* less would be 0 % */
-#define MUCH 0.1        /* the share of processor time from which on a throughput is noted if messages cost nothing */
-#define EXCESS 0.02     /* a throughput that exceeds the load by a smaller share misleads nobody */
+
+/* The bottleneck of a run, with its busiest validator. */
+struct run_limit {
+	enum bottleneck bottleneck;
+	enum congestion congestion;
+	double batch; /* the most transactions in a block */
+	double validator, busy;
+	double busy_on_server; /* if messages take no processor time: the mean share that they would take on a server */
+	bool has_coarse_bundles;
+	bool serves_backlog; /* requests of the warm-up raise the steady throughput above the load */
+};
+
+/* The context of this file's tests. */
+struct wanted_limit {
+	const struct run_limit *of_run;
+	struct run_limit like;
+};
+
+static const struct run_limit *limit_of(const struct summary *summary, const struct run_values *run, const void *wanted)
+{
+	return &((const struct wanted_limit *)wanted)->of_run[run - summary->runs];
+}
 
 static const struct {
 	const char *limit, *why, *keys;
@@ -60,9 +82,8 @@ static double server_message_s(void)
 	return sim_time_to_s(send_ns + receive_ns);
 }
 
-/* Does the throughput after the warm-up exceed the load by more than chance? Answers come in bursts, so a healthy run
- * can have a surplus as large as the requests that are under way. A smaller surplus counts only at a bottleneck, where
- * readers take the throughput for the capacity. */
+/* Does the throughput after the warm-up exceed the load by more than chance? A surplus that bursts can explain counts
+ * only at a bottleneck, where readers take the throughput for the capacity. */
 static bool serves_backlog(const struct scenario *scenario, const struct run_summary *run, enum bottleneck bottleneck)
 {
 	const struct workload_common *workload = scenario->workload.settings;
@@ -72,12 +93,12 @@ static bool serves_backlog(const struct scenario *scenario, const struct run_sum
 	}
 	const double until_s = fmin(kpi_of(run, "simulated_s"), sim_time_to_s(scenario->stop.arrivals_ns));
 	const double steady_s = until_s - kpi_of(run, "warmup_s");
-	const double by_chance = 3 * sqrt(load * steady_s * (double)workload->bundle);
-	const double by_bursts = bottleneck == BOTTLENECK_NONE ? 2 * load * kpi_of(run, "latency_mean_s") : 0;
+	const double by_chance = EXCESS_DEVIATIONS * sqrt(load * steady_s * (double)workload->bundle);
+	const double by_bursts = bottleneck == BOTTLENECK_NONE ? EXCESS_BURSTS * load * kpi_of(run, "latency_mean_s") : 0;
 	return excess * steady_s > by_chance + by_bursts;
 }
 
-struct run_limit run_limit(const struct scenario *scenario, const struct run_summary *run)
+static struct run_limit run_limit(const struct scenario *scenario, const struct run_summary *run)
 {
 	double messages = kpi_of(run, "messages") +
 		kpi_of(run, "client_messages") / 2; /* clients have their own computers */
@@ -100,17 +121,17 @@ struct run_limit run_limit(const struct scenario *scenario, const struct run_sum
 static bool has_free_processors(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run->limit.busy_on_server > 0;
+	return limit_of(summary, run, context)->busy_on_server > 0;
 }
 
 /* Notes runs whose throughput real processors may not allow. */
-static void note_free_processors(const struct summary *summary, struct note_list *notes)
+static void note_free_processors(const struct summary *summary, const struct run_limit *limits, struct note_list *notes)
 {
 	double most = 0;
-	for (size_t i = 0, n = summary_select(summary, has_free_processors, NULL); i < n; i++) {
-		most = fmax(most, summary->runs[summary->cells->noted[i]].limit.busy_on_server);
+	for (size_t i = 0, n = summary_select(summary, has_free_processors, &(struct wanted_limit){limits}); i < n; i++) {
+		most = fmax(most, limits[summary->cells->noted[i]].busy_on_server);
 	}
-	if (most >= MUCH) {
+	if (most >= FREE_CPU_SHARE) {
 		summary_say(summary,
 			NOTE("free-processors", summary_note_share(summary, " in ", "").text,
 				most < 1 ? PHRASE("keep the validators' CPUs up to %.0f %% busy on average", 100 * most)
@@ -122,13 +143,13 @@ static void note_free_processors(const struct summary *summary, struct note_list
 static bool has_congestion(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run->limit.congestion == *(const enum congestion *)context;
+	return limit_of(summary, run, context)->congestion == ((const struct wanted_limit *)context)->like.congestion;
 }
 
-static void note_congestions(const struct summary *summary, struct note_list *notes)
+static void note_congestions(const struct summary *summary, const struct run_limit *limits, struct note_list *notes)
 {
 	for (enum congestion cause = CONGESTION_NONE + 1; cause < CONGESTIONS; cause++) {
-		if (summary_select(summary, has_congestion, &cause) > 0) {
+		if (summary_select(summary, has_congestion, &(struct wanted_limit){limits, {.congestion = cause}}) > 0) {
 			summary_say(summary,
 				NOTE("congestion", summary_note_share(summary, "in ", ", ").text, congestion_words[cause]), notes);
 		}
@@ -138,17 +159,17 @@ static void note_congestions(const struct summary *summary, struct note_list *no
 static bool has_coarse_bundles(
 	const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run->limit.has_coarse_bundles;
+	return limit_of(summary, run, context)->has_coarse_bundles;
 }
 
 static bool has_backlog(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	return run->limit.serves_backlog;
+	return limit_of(summary, run, context)->serves_backlog;
 }
 
-static void note_backlog(const struct summary *summary, struct note_list *notes)
+static void note_backlog(const struct summary *summary, const struct run_limit *limits, struct note_list *notes)
 {
-	if (summary_select(summary, has_backlog, NULL) > 0) {
+	if (summary_select(summary, has_backlog, &(struct wanted_limit){limits}) > 0) {
 		summary_say(summary, NOTE("served-backlog", summary_note_share(summary, " in ", "").text), notes);
 	}
 }
@@ -156,9 +177,9 @@ static void note_backlog(const struct summary *summary, struct note_list *notes)
 /* Runs with full blocks have one note for each size of blocks. */
 static bool has_limit(const struct summary *summary, size_t point, const struct run_values *run, const void *context)
 {
-	const struct run_limit *limit = context;
-	return run->limit.bottleneck == limit->bottleneck &&
-		(limit->bottleneck != BOTTLENECK_DELAYS || run->limit.batch == limit->batch);
+	const struct run_limit *limit = &((const struct wanted_limit *)context)->like;
+	return limit_of(summary, run, context)->bottleneck == limit->bottleneck &&
+		(limit->bottleneck != BOTTLENECK_DELAYS || limit_of(summary, run, context)->batch == limit->batch);
 }
 
 /* Has one of these runs clients in several regions? */
@@ -183,10 +204,11 @@ static bool has_slow_nodes(const struct summary *summary, size_t point)
 	return has;
 }
 
-static void note_limit(const struct summary *summary, const struct run_limit *limit, struct note_list *notes)
+static void note_limit(const struct summary *summary, const struct wanted_limit *wanted, struct note_list *notes)
 {
+	const struct run_limit *limits = wanted->of_run, *limit = &wanted->like;
 	const char *why = words[limit->bottleneck].why;
-	const size_t n = summary_select(summary, has_limit, limit), *noted = summary->cells->noted;
+	const size_t n = summary_select(summary, has_limit, wanted), *noted = summary->cells->noted;
 	if (n == 0) {
 		return;
 	}
@@ -195,9 +217,9 @@ static void note_limit(const struct summary *summary, const struct run_limit *li
 	}
 	size_t busiest = noted[0];
 	for (size_t i = 1; i < n; i++) {
-		busiest = summary->runs[noted[i]].limit.busy > summary->runs[busiest].limit.busy ? noted[i] : busiest;
+		busiest = limits[noted[i]].busy > limits[busiest].busy ? noted[i] : busiest;
 	}
-	const struct run_limit most = summary->runs[busiest].limit;
+	const struct run_limit most = limits[busiest];
 	char in_run[32] = "";
 	if (n > 1) {
 		snprintf(in_run, sizeof(in_run), " in run %zu", busiest);
@@ -224,23 +246,39 @@ static void note_limit(const struct summary *summary, const struct run_limit *li
 		notes);
 }
 
-void bottleneck_notes(const struct summary *summary, struct note_list *notes)
+/* By run. The caller frees them. */
+static struct run_limit *find_limits(const struct summary *summary)
 {
-	struct run_limit told[NOTES_MAX];
-	size_t n_told = 0;
-	note_free_processors(summary, notes);
-	note_congestions(summary, notes);
-	note_backlog(summary, notes);
-	summary_say_if(summary, has_coarse_bundles, NULL, NOTE("coarse-bundles"), notes);
-	for (size_t r = 0; r < summary->n_points * summary->n_replications && n_told < NOTES_MAX; r++) {
-		const struct run_values *run = &summary->runs[r];
-		size_t t = 0;
-		while (t < n_told && !has_limit(summary, r / summary->n_replications, run, &told[t])) {
-			t++;
-		}
-		if (run->present && run->limit.bottleneck != BOTTLENECK_NONE && t == n_told) {
-			told[n_told++] = run->limit;
-			note_limit(summary, &run->limit, notes);
+	struct run_limit *limits = memory_zeroed(summary->n_points * summary->n_replications, sizeof(*limits));
+	struct run_summary run = {.schemas = summary->schemas};
+	for (size_t r = 0; r < summary->n_points * summary->n_replications; r++) {
+		if (summary->runs[r].present) {
+			run.verdict = summary->runs[r].verdict;
+			memcpy(run.kpis, summary->runs[r].values, summary->kpis->n * sizeof(*run.kpis));
+			limits[r] = run_limit(scenario_point(summary->file, r / summary->n_replications), &run);
 		}
 	}
+	return limits;
+}
+
+void bottleneck_notes(const struct summary *summary, struct note_list *notes)
+{
+	struct run_limit *limits = find_limits(summary);
+	struct wanted_limit told[NOTES_MAX];
+	size_t n_told = 0;
+	note_free_processors(summary, limits, notes);
+	note_congestions(summary, limits, notes);
+	note_backlog(summary, limits, notes);
+	summary_say_if(summary, has_coarse_bundles, &(struct wanted_limit){limits}, NOTE("coarse-bundles"), notes);
+	for (size_t r = 0; r < summary->n_points * summary->n_replications && n_told < NOTES_MAX; r++) {
+		size_t t = 0;
+		while (t < n_told && !has_limit(summary, r / summary->n_replications, &summary->runs[r], &told[t])) {
+			t++;
+		}
+		if (limits[r].bottleneck != BOTTLENECK_NONE && t == n_told) {
+			told[n_told] = (struct wanted_limit){limits, limits[r]};
+			note_limit(summary, &told[n_told++], notes);
+		}
+	}
+	free(limits);
 }

@@ -1,10 +1,9 @@
-/* Data shared by summary_cells.c, which collects it, and the other files of this folder. */
+/* The runs of a summary, which summary_cells.c collects for the table and for the rules of analysis/advice/. */
 #ifndef CLI_SUMMARY_RUNS_H
 #define CLI_SUMMARY_RUNS_H
 
 #include "analysis/claims.h"
 #include "base/text_table.h"
-#include "bottleneck_notes.h"
 #include "lab/point_settings.h"
 #include "sim/arena.h"
 #include "summary/summary.h"
@@ -19,7 +18,6 @@ struct run_values {
 	double decided, undecided, items, unanswered;
 	bool left_out;                        /* clients got answers, but only for items of the warm-up */
 	const char *idle_parts, *idle_causes; /* as in struct run_summary */
-	struct run_limit limit;
 	char reason[256];
 	char digest[33];
 	const char *notes, *note_records, *missing, *acted_keys;
@@ -35,8 +33,6 @@ struct summary_cells {
 	size_t *noted, n_noted; /* the runs that the present note is about */
 	char *named;            /* the beginning of the present note, which names its points */
 	size_t *row_end;        /* by point: 1 + its last row; 0: it has no runs */
-	struct rerun *reruns;   /* deciding_defaults.h */
-	struct arena arena;     /* of the reruns */
 };
 
 struct summary {
@@ -125,8 +121,6 @@ size_t summary_find_columns(const struct summary *summary, struct summary_column
 /* Keeps the `n` most important of these KPIs. The outcomes move to the front, behind the first `n_stated`. */
 void summary_keep_main_columns(
 	const struct summary *summary, struct summary_columns *columns, size_t n_stated, size_t n);
-/* Notes swept keys that change only KPIs beside these. */
-void summary_note_unseen(const struct summary *summary, const struct summary_columns *columns, struct note_list *notes);
 
 /* Prints the range of each KPI over the points of a sample. */
 void summary_print_spread(const struct summary *summary, FILE *out);
@@ -169,29 +163,9 @@ struct note_phrase note_range_words(struct note_range range, const char *unit);
 
 /* Adds the notes that the runs have stored. The variants of one note become one. */
 void stored_run_notes(const struct summary *summary, struct note_list *notes);
-/* Adds notes on ties, and on reports that a quorum leaves out. */
-void vote_notes(const struct summary *summary, struct note_list *notes);
-/* Adds the notes on the parts of the scenario that have changed nothing. */
-void summary_idle_notes(const struct summary *summary, struct note_list *notes);
-/* By point: do its nodes repeat messages that those of another point with the same protocol do not? The caller frees it. */
-bool *summary_repeating_points(const struct summary *summary);
-/* Names the key that turns repetitions on, if there is such a point. */
-void repetition_notes(const struct summary *summary, struct note_list *notes);
-/* Is a key, such as "attacks.0", among a run's `idle_parts`? */
-bool lists_part(const char *idle_parts, const char *key);
-/* Must the protocol repair random losses? A transport repairs only `network.loss`, and not the losses of a fault. */
-bool loses_at_random(const struct scenario *scenario);
-/* Does the point leave it to a rule how many proposals may be open, and so how large its batches become? */
-bool has_automatic_window(const struct summary *summary, size_t point);
 /* The first completed run that leaves a validator behind; NULL: there is none. */
 const struct run_values *summary_first_behind(const struct summary *summary);
-/* Notes the defaults that decide a KPI of the table. */
-void default_notes(const struct summary *summary, struct note_list *notes);
-/* Notes the defaults of attacks, faults and sources that may mislead. */
-void default_condition_notes(const struct summary *summary, struct note_list *notes);
 /* Calls claims_name_defaults with the notes that a result file of these runs has. */
-void default_caveats(const struct summary *summary, struct claims *claims);
-/* Adds all notes below the table. */
-void summary_notes(const struct summary *summary, struct note_list *notes);
+void summary_name_defaults(const struct summary *summary, struct claims *claims);
 
 #endif

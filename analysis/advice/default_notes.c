@@ -1,0 +1,300 @@
+/* Names the defaults with the largest measured shares. docs/reference/default-rules.md states the rule for users. */
+#include "rules.h"
+
+#include "base/memory.h"
+#include "base/sort_order.h"
+#include "base/text_wrap.h"
+#include "protocols/questions.h"
+#include "results/acted_keys.h"
+#include "scenarios/default_keys.h"
+#include "scenarios/number_keys.h"
+#include "scenarios/population.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#define SHARES_MAX 64        /* of one point, and of a sweep */
+#define POINT_NAMES_BYTES 48 /* points with a longer description are only counted */
+#define DEED_NEAR "near"     /* no run stores it, since it follows from the KPIs */
+
+static bool is_speed(const struct kpi *kpi)
+{
+	return (kpi->traits & (KPI_OF_SPEED | KPI_OF_ANSWERS)) != 0;
+}
+
+static bool is_speed_or_outage(const struct kpi *kpi)
+{
+	return is_speed(kpi) || (kpi->traits & KPI_OF_OUTAGES) != 0;
+}
+
+static bool is_duration(const struct kpi *kpi)
+{
+	return kpi->sort == SORT_TIME;
+}
+
+static bool is_traffic(const struct kpi *kpi)
+{
+	return strstr(kpi->name, "messages") != NULL || strstr(kpi->name, "bytes") != NULL;
+}
+
+static bool is_error(const struct kpi *kpi)
+{
+	const bool has_unit_of_values = kpi->unit != NULL && strcmp(kpi->unit, UNIT_OF_VALUES) == 0;
+	return kpi->importance == KPI_OUTCOME || (kpi->traits & KPI_OF_MODEL) != 0 || has_unit_of_values;
+}
+
+static bool is_error_or_yield(const struct kpi *kpi)
+{
+	return is_error(kpi) || (kpi->sort == SORT_COUNT && kpi->more_is_better);
+}
+
+static bool is_availability(const struct kpi *kpi)
+{
+	return strcmp(kpi->name, "availability") == 0;
+}
+
+/* The first row that fits a word of `acted_keys` applies. */
+static const struct meaning {
+	const char *deed, *key; /* key NULL: any */
+	const char *words;      /* NULL: the default is not named for this */
+	bool (*concerns)(const struct kpi *kpi);
+} meanings[] = {
+	{DEED_WAITED, PROTOCOL_KEY_HEARTBEAT, NULL}, /* these two timers only run during a wait for something else */
+	{DEED_WAITED, "workload.poll", NULL},
+	{DEED_WAITED, "workload.patience", "of the training's time went to rounds that reached", is_duration},
+	{DEED_WAITED, NULL, "of the latency waited for", is_speed_or_outage},
+	{DEED_SENT, NULL, "of the messages or transactions came from the timer of", is_traffic},
+	{DEED_DISCARDED, NULL, "of the honest work was left out under", is_error_or_yield},
+	{DEED_LIMITED, "workload.deadline", "of the items reached", is_error},
+	{DEED_LIMITED, PROTOCOL_KEY_BATCH, "of the room in the batches was used under", is_speed},
+	{"corruption_rate", "aggregator.faulty", "of the decisions were corrupted, and the attackers outnumber", is_error},
+	{"availability", "series.window", "of the windows had no answer under", is_availability},
+	{DEED_NEAR, NULL, "of the runs had an outage or a latency about as long as", is_speed_or_outage},
+};
+
+static const struct meaning *meaning_of(const struct acted_key *acted)
+{
+	for (const struct meaning *row = meanings; row < meanings + sizeof(meanings) / sizeof(*meanings); row++) {
+		if (strcmp(row->deed, acted->deed) == 0 && (row->key == NULL || strcmp(row->key, acted->key) == 0)) {
+			return row->words == NULL ? NULL : row;
+		}
+	}
+	return NULL;
+}
+
+/* The mean shares of a point, or the largest ones of a sweep. */
+struct shares {
+	size_t n;
+	struct share {
+		struct acted_key acted;
+		double least; /* of the points that reach the threshold */
+		char value[DEFAULT_VALUE_BYTES];
+		bool *points; /* that reach the threshold */
+	} list[SHARES_MAX];
+};
+
+/* Finds the entry, or adds one without a share. NULL: there is no room. */
+static struct share *share_of(struct shares *shares, const struct acted_key *acted)
+{
+	size_t i = 0;
+	while (i < shares->n && !acted_keys_match(&shares->list[i].acted, acted)) {
+		i++;
+	}
+	if (i == shares->n && i < SHARES_MAX) {
+		shares->list[shares->n++] = (struct share){*acted, .least = 1};
+		shares->list[i].acted.share = 0;
+	}
+	return i < SHARES_MAX ? &shares->list[i] : NULL;
+}
+
+static void add_share(struct shares *shares, const struct acted_key *acted, double weight)
+{
+	struct share *share = share_of(shares, acted);
+	if (share != NULL) {
+		share->acted.share += weight * acted->share;
+	}
+}
+
+static double value_of(const struct summary *summary, const struct run_values *run, const char *kpi)
+{
+	const int at = kpi_find(summary->kpis, kpi);
+	return at < 0 ? (double)NAN : run->values[at];
+}
+
+/* Has a disturbed run an outage or a latency about as long as the leader's timeout? `acted` then gets its key. */
+static bool is_near_timeout(const struct summary *summary, const struct scenario *scenario,
+	const struct run_values *run, struct acted_key *acted)
+{
+	const struct protocol *protocol = (const void *)scenario->protocol.plugin;
+	const struct timer_kind *timer = protocol_timer(protocol, 0);
+	if (scenario->attacks.n + scenario->faults.n == 0 || timer == NULL || timer->key == NULL) {
+		return false;
+	}
+	*acted = (struct acted_key){.deed = DEED_NEAR, .share = 1};
+	snprintf(acted->key, sizeof(acted->key), "%.*s", (int)strcspn(timer->key, " "), timer->key);
+	const double timeout_s = sim_time_to_s(protocol_patience_of(protocol, scenario->protocol.settings).least_ns);
+	const double waits_s[] = {value_of(summary, run, "latency_mean_s"), value_of(summary, run, "outage_max_s")};
+	bool is_near = false;
+	for (size_t i = 0; i < sizeof(waits_s) / sizeof(*waits_s); i++) {
+		is_near |= waits_s[i] >= NEAR_TIMEOUT_FROM * timeout_s && waits_s[i] < NEAR_TIMEOUT_UNTIL * timeout_s;
+	}
+	return is_near;
+}
+
+/* A run with a long latency has a large part in the waits of its point. */
+static void measure_point(const struct summary *summary, size_t point, struct shares *means)
+{
+	const struct run_values *runs = &summary->runs[point * summary->n_replications];
+	double n_runs = 0, latencies_s = 0;
+	means->n = 0;
+	for (const struct run_values *run = runs; run < runs + summary->n_replications; run++) {
+		if (!run->present || run->verdict == VERDICT_FAILED) {
+			continue;
+		}
+		const double latency_s = value_of(summary, run, "latency_mean_s"), weight = latency_s > 0 ? latency_s : 1;
+		struct acted_key acted;
+		for (const char *list = run->acted_keys; acted_key_next(&list, &acted);) {
+			add_share(means, &acted, strcmp(acted.deed, DEED_WAITED) == 0 ? weight : 1);
+		}
+		if (is_near_timeout(summary, scenario_point(summary->file, point), run, &acted)) {
+			add_share(means, &acted, 1);
+		}
+		latencies_s += weight;
+		n_runs++;
+	}
+	for (struct share *mean = means->list; mean < means->list + means->n; mean++) {
+		mean->acted.share /= strcmp(mean->acted.deed, DEED_WAITED) == 0 ? latencies_s : n_runs;
+	}
+}
+
+/* Corrupted decisions are due to the aggregator's f only if it is too small. */
+static bool is_true_of(const struct summary *summary, size_t point, const struct acted_key *acted)
+{
+	struct number_key faulty;
+	if (strcmp(acted->key, "aggregator.faulty") != 0) {
+		return true;
+	}
+	const struct scenario *scenario = scenario_point(summary->file, point);
+	return scenario_number_key(scenario, acted->key, &faulty) && scenario_n_false_reporters(scenario) > faulty.value;
+}
+
+static void add_point(
+	const struct summary *summary, size_t point, const struct acted_key *acted, struct shares *largest)
+{
+	struct default_key values;
+	const bool is_large = round(100 * acted->share) >= round(100 * NAMED_SHARE); /* as the note prints it */
+	if (!is_large || meaning_of(acted) == NULL || !is_true_of(summary, point, acted) ||
+		scenario_default_key(summary->file, point, acted->key, &values) != DEFAULT_NUMBER || values.is_choice) {
+		return;
+	}
+	struct share *share = share_of(largest, acted);
+	if (share == NULL) {
+		return;
+	}
+	if (share->points == NULL) {
+		share->points = memory_zeroed(summary->n_points, sizeof(*share->points));
+	}
+	share->points[point] = true;
+	share->least = fmin(share->least, acted->share);
+	if (acted->share > share->acted.share) {
+		share->acted.share = acted->share;
+		memcpy(share->value, values.value, sizeof(share->value));
+	}
+}
+
+/* A wait that only resembles a timeout is the weakest evidence. */
+static int by_rank(const void *first, const void *second)
+{
+	const struct acted_key *a = &((const struct share *)first)->acted, *b = &((const struct share *)second)->acted;
+	const int order = ORDER(strcmp(a->deed, DEED_NEAR) == 0, strcmp(b->deed, DEED_NEAR) == 0);
+	return order != 0 ? order : ORDER(b->share, a->share);
+}
+
+/* Appends the names of the KPIs that the share concerns, each once and with a blank before it. */
+static void add_kpis(const struct summary *summary, const struct summary_columns *columns, const struct share *share,
+	struct note_phrase *names)
+{
+	for (size_t i = 0; i < columns->n; i++) {
+		const struct kpi *kpi = summary->kpis->kpis[columns->kpis[i]];
+		if (meaning_of(&share->acted)->concerns(kpi) && !words_have(names->text, kpi->name)) {
+			text_append(names->text, sizeof(names->text), " %s", kpi->name);
+		}
+	}
+}
+
+/* The word `key=KEY:KPI,KPI,` of a record, which claims read. It has the KPIs of all large shares of the key. */
+static struct note_phrase word_for_claims(
+	const struct summary *summary, const struct summary_columns *columns, const struct shares *largest, const char *key)
+{
+	struct note_phrase kpis = {""};
+	for (const struct share *share = largest->list; share < largest->list + largest->n; share++) {
+		if (strcmp(share->acted.key, key) == 0) {
+			add_kpis(summary, columns, share, &kpis);
+		}
+	}
+	for (char *blank = kpis.text; (blank = strchr(blank, ' ')) != NULL;) {
+		*blank = ',';
+	}
+	return note_phrase("key=%s:%s,", key, kpis.text + 1);
+}
+
+static void say(const struct summary *summary, const struct share *share, const char *kpis, const char *word,
+	struct note_list *notes)
+{
+	const struct meaning *meaning = meaning_of(&share->acted);
+	const bool varies = round(100 * share->least) < round(100 * share->acted.share);
+	const struct note_phrase percent = note_phrase("%s%.0f %%", varies ? "up to " : "", 100 * share->acted.share);
+	struct note_record note = strcmp(meaning->deed, DEED_WAITED) == 0 && meaning->key == NULL
+		? NOTE_ON(kpis, "default-wait", percent.text, share->acted.key, share->value)
+		: NOTE_ON(kpis, "default-suspected", percent.text, meaning->words, share->acted.key, share->value);
+	text_append(note.words, sizeof(note.words), " %s", word);
+	size_t n_points = 0;
+	for (size_t point = 0; point < summary->n_points; point++) {
+		n_points += share->points[point];
+	}
+	summary_select(summary, is_marked, share->points);
+	const bool has_no_names = summary->is_sampled && n_points < summary->cells->pivot.n;
+	if (has_no_names || strlen(summary->cells->named) > POINT_NAMES_BYTES) {
+		note_list_add(
+			notes, note.words, PHRASE("at %zu of %zu points, %s", n_points, summary->cells->pivot.n, note.text));
+	} else {
+		summary_say(summary, note, notes);
+	}
+}
+
+void advice_on_defaults(const struct summary *summary, struct note_list *notes)
+{
+	assert(summary->file != NULL);
+	struct shares means, largest;
+	largest.n = 0;
+	for (size_t point = 0; point < summary->n_points; point++) {
+		measure_point(summary, point, &means);
+		for (size_t i = 0; i < means.n && !summary_omits(summary, point); i++) {
+			add_point(summary, point, &means.list[i].acted, &largest);
+		}
+	}
+	sort_stable(largest.list, largest.n, sizeof(*largest.list), by_rank);
+	struct summary_columns columns = {0};
+	if (summary->shown != NULL) {
+		columns = *summary->shown;
+	} else if (largest.n > 0) {
+		summary_find_columns(summary, &columns);
+	}
+	struct note_phrase named = {""}, all_kpis = {""};
+	size_t n_named = 0;
+	for (const struct share *share = largest.list; share < largest.list + largest.n; share++) {
+		struct note_phrase kpis = {""};
+		add_kpis(summary, &columns, share, &kpis);
+		if (kpis.text[0] != '\0' && n_named < NAMED_DEFAULTS_MAX && !words_have(named.text, share->acted.key)) {
+			say(summary, share, kpis.text + 1, word_for_claims(summary, &columns, &largest, share->acted.key).text,
+				notes);
+			add_kpis(summary, &columns, share, &all_kpis);
+			text_append(named.text, sizeof(named.text), " %s", share->acted.key);
+			n_named++;
+		}
+		free(share->points);
+	}
+	if (n_named > 0) {
+		note_list_put(notes, NOTE_ON(all_kpis.text + 1, "try-defaults"));
+	}
+}

@@ -1,0 +1,44 @@
+/* The rules of advice/advice.h, by subject, and what they share. */
+#ifndef ADVICE_RULES_H
+#define ADVICE_RULES_H
+
+#include "advice/advice.h"
+#include "summary/summary_runs.h"
+#include "thresholds.h"
+
+/* The defaults of attacks, faults and sources that may mislead. */
+void default_condition_notes(const struct summary *summary, struct note_list *notes);
+/* The parts of the scenario that have changed nothing. */
+void idle_notes(const struct summary *summary, struct note_list *notes);
+/* A sweep in which only some points repeat messages. */
+void repetition_notes(const struct summary *summary, struct note_list *notes);
+/* Validators that stay behind. */
+void behind_notes(const struct summary *summary, struct note_list *notes);
+/* KPIs that are missing, or mean something else than they seem to. */
+void value_notes(const struct summary *summary, struct note_list *notes);
+/* Ties, and reports that a quorum leaves out. */
+void vote_notes(const struct summary *summary, struct note_list *notes);
+/* What limits the throughput. */
+void bottleneck_notes(const struct summary *summary, struct note_list *notes);
+/* Completed runs with more attackers than the protocol tolerates. */
+void attacker_notes(const struct summary *summary, struct note_list *notes);
+/* Settings that decide a comparison between protocols. */
+void comparison_notes(const struct summary *summary, struct note_list *notes);
+
+/* By point: do its nodes repeat messages that those of another point with the same protocol do not? The caller frees it. */
+bool *repeating_points(const struct summary *summary);
+/* Is a key, such as "attacks.0", among a run's `idle_parts`? */
+bool lists_part(const char *idle_parts, const char *key);
+/* Must the protocol repair random losses? A transport repairs only `network.loss`, and not the losses of a fault. */
+bool loses_at_random(const struct scenario *scenario);
+/* Does the point leave it to a rule how many proposals may be open, and so how large its batches become? */
+bool has_automatic_window(const struct summary *summary, size_t point);
+
+/* A run_test whose context has a bool for each point. */
+static inline bool is_marked(
+	const struct summary *summary, size_t point, const struct run_values *run, const void *marks)
+{
+	return ((const bool *)marks)[point];
+}
+
+#endif

@@ -1,0 +1,39 @@
+/* All thresholds from which a note appears, each with its reason. They were chosen by hand. */
+#ifndef ADVICE_THRESHOLDS_H
+#define ADVICE_THRESHOLDS_H
+
+/* A default is named from this share on, since a smaller one seldom alters a conclusion. */
+#define NAMED_SHARE 0.2
+/* Readers skip a longer list of defaults. */
+#define NAMED_DEFAULTS_MAX 3
+/* An outage or a slow leader can stay just below a timeout, which then decides without expiring. */
+#define NEAR_TIMEOUT_FROM 0.8
+/* A randomised timeout lasts up to twice its lower end, so a longer outage has other causes. */
+#define NEAR_TIMEOUT_UNTIL 2
+/* A default that is a rule gets a note from this share of the latency on. It is lower than NAMED_SHARE, since the note
+ * appears only if protocols are compared under losses, where such a wait can change their order. */
+#define RULE_SHARE 0.1
+
+/* A scorer that accepts more of the false values looks useless. */
+#define LENIENT 0.5
+/* A scorer that rejects less of the honest values has room for a higher threshold. */
+#define STRICT 0.1
+/* An attack that acts in a smaller share of the run has diluted errors. */
+#define SHORT_ATTACK 0.9
+/* A worst error that exceeds the measured one by less differs only by rounding. */
+#define WORST_ROUNDING 1e-12
+/* A window of `availability` that is longer than this share of a leader's timeout can hide the outage. */
+#define WINDOW_PER_TIMEOUT 0.25
+
+/* If messages would keep real CPUs busy for this share of the time, their queues would begin to matter. */
+#define FREE_CPU_SHARE 0.1
+/* A smaller share of CPU time would be printed as 0 %. */
+#define BUSY_SHOWN 0.005
+/* A throughput that exceeds the load by a smaller share misleads nobody. */
+#define EXCESS 0.02
+/* Poisson arrivals exceed their mean by so many standard deviations in about one run of a thousand. */
+#define EXCESS_DEVIATIONS 3
+/* Answers come in bursts, so a healthy run can have a surplus of so many times the requests that are under way. */
+#define EXCESS_BURSTS 2
+
+#endif
