@@ -1,6 +1,6 @@
 /* The choice of attackers, and the times of attacks. */
 #include "on_nodes.h"
-#include "client_ranks.h"
+#include "attacks/client_ranks.h"
 #include "craft.h"
 
 #include <inttypes.h>

@@ -6,7 +6,7 @@
 #include "attacks/on_predictions.h"
 
 #include "audiences.h"
-#include "client_ranks.h"
+#include "attacks/client_ranks.h"
 
 #define NO_STRATEGY UINT32_MAX
 

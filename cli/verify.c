@@ -58,9 +58,10 @@ static void name_causes(const char *path, const struct results_header *header)
 	size_t n = commit_length(header->source), n_own = commit_length(SYNOD_SOURCE);
 	bool file_fuses = n != strlen(header->source), this_fuses = n_own != strlen(SYNOD_SOURCE);
 	if (release_of(header->synod_version) < release_of(SYNOD_VERSION)) {
+		const char *version = SYNOD_VERSION;
 		printf("A correction may explain the difference: docs/upgrading.md lists those since synod %s. "
-			   "`synod run %s -o NEW.h5` gives this version's numbers.\n",
-			header->synod_version, path);
+			   "`synod run %s --set defaults=%.*s -o NEW.h5` gives this version's numbers, with its defaults.\n",
+			header->synod_version, path, (int)(strrchr(version, '.') - version), version);
 	}
 	if (n != n_own || strncmp(header->source, SYNOD_SOURCE, n) != 0) {
 		printf("%s was written by synod %s (%s): verify it with that version to check only that it is unaltered.\n",

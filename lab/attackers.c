@@ -507,7 +507,6 @@ static void add_attacker(struct lab *lab, size_t a, uint32_t i)
 	lab->items->turns.is_current = false;
 	if (attack->pauses != NULL) {
 		/* It crashes, but follows the protocol. */
-		node->crashes |= lab->node_attacks->attacks[a].common->from_ns == 0;
 		lab->items->clients_move = true;
 		schedule_crash(lab, attacker);
 		return;

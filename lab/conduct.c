@@ -6,7 +6,9 @@
 #include "watch/members.h"
 
 #include "attacks/choose.h"
+#include "attacks/client_ranks.h"
 #include "engine/fault.h"
+#include "scenarios/population.h"
 
 enum span { AT_PRESENT, SO_FAR };
 
@@ -17,15 +19,23 @@ static bool is_within(const struct lab *lab, sim_time from_ns, sim_time until_ns
 	return lab->world.now >= from_ns && (span == SO_FAR || lab->world.now < until_ns);
 }
 
-static bool is_any(const struct attack *attack)
+/* An attacker that only crashes follows the protocol, and serves clients while it is up. */
+static bool misbehaves(const struct attack *attack)
 {
-	return true;
+	return attack->pauses == NULL;
 }
 
-/* An attacker that only crashes follows the protocol. */
 static bool breaks_protocol(const struct attack *attack)
 {
-	return attack_on_nodes(attack) && attack->pauses == NULL;
+	return attack_on_nodes(attack) && misbehaves(attack);
+}
+
+/* During a ramp, the attackers begin one after another. */
+static bool awaits_turn(const struct lab *lab, size_t a, uint32_t validator)
+{
+	const struct attack_common *common = lab->scenario->attacks.values[a].settings;
+	const uint32_t *ranks = lab->items->ranks == NULL ? NULL : lab->items->ranks[a];
+	return ranks != NULL && ranks[validator] >= attack_number_at(common, lab->world.n_validators, lab->world.now);
 }
 
 static bool carries_out(const struct lab *lab, uint32_t validator, attack_filter *counts, enum span span)
@@ -35,7 +45,7 @@ static bool carries_out(const struct lab *lab, uint32_t validator, attack_filter
 	for (size_t a = 0; a < attacks->n; a++) {
 		const struct attack_common *common = attacks->values[a].settings;
 		if (lab->attacks.attackers[a][validator] && is_within(lab, common->from_ns, common->until_ns, span) &&
-			counts((const void *)attacks->values[a].plugin)) {
+			counts((const void *)attacks->values[a].plugin) && !awaits_turn(lab, a, validator)) {
 			return true;
 		}
 	}
@@ -79,7 +89,7 @@ bool conduct_has_lied(const struct lab *lab, uint32_t validator)
 
 bool conduct_attacks(const struct lab *lab, uint32_t validator)
 {
-	return carries_out(lab, validator, is_any, AT_PRESENT) || conduct_lies(lab, validator);
+	return carries_out(lab, validator, misbehaves, AT_PRESENT) || conduct_lies(lab, validator);
 }
 
 bool conduct_has_equivocated(const struct lab *lab)
@@ -106,7 +116,7 @@ bool conduct_is_ready(const struct lab *lab, uint32_t validator)
 	if (!is_live_member(lab, validator) || is_crashing(lab, validator)) {
 		return false;
 	}
-	if (carries_out(lab, validator, attack_on_nodes, AT_PRESENT) || conduct_lies(lab, validator)) {
+	if (carries_out(lab, validator, breaks_protocol, AT_PRESENT) || conduct_lies(lab, validator)) {
 		return false;
 	}
 	return replica_of(lab, validator)->applied >= lab->items->ready_at[validator];
@@ -134,7 +144,7 @@ static void on_beginning(struct world *world, void *context, uint64_t unused)
 static void on_attack_end(struct world *world, void *context, uint64_t a)
 {
 	struct lab *lab = world->host;
-	const bool is_on_nodes = attack_on_nodes((const void *)lab->scenario->attacks.values[a].plugin);
+	const bool is_on_nodes = breaks_protocol((const void *)lab->scenario->attacks.values[a].plugin);
 	lab->items->turns.is_current = false;
 	for (uint32_t i = 0; i < world->n_validators && is_on_nodes; i++) {
 		if (lab->attacks.attackers[a][i]) {
@@ -160,8 +170,38 @@ static void schedule(struct lab *lab, sim_time from_ns, sim_time until_ns, world
 		lab->items->clients_move = true;
 		world_call_at(&lab->world, from_ns, on_beginning, NULL, 0);
 	}
-	if (until_ns <= end_ns) {
+	if (on_end != NULL && until_ns <= end_ns) {
 		world_call_at(&lab->world, until_ns, on_end, NULL, index);
+	}
+}
+
+/* The first time at which a ramp has so many attackers, or else the end of the ramp or of the attack. */
+static sim_time time_of_number(const struct attack_common *common, uint32_t n_validators, uint32_t number)
+{
+	sim_time early = common->from_ns, late = sim_time_add(common->from_ns, common->ramp_ns);
+	late = late < common->until_ns ? late : common->until_ns;
+	while (early < late) {
+		const sim_time middle = early + (late - early) / 2;
+		if (attack_number_at(common, n_validators, middle) >= number) {
+			late = middle;
+		} else {
+			early = middle + 1;
+		}
+	}
+	return late;
+}
+
+static void schedule_ramp(struct lab *lab, size_t a)
+{
+	const struct attack_common *common = lab->scenario->attacks.values[a].settings;
+	const uint32_t n = lab->world.n_validators;
+	if (lab->items->ranks == NULL) {
+		lab->items->ranks = arena_array(&lab->world.arena, const uint32_t *, lab->scenario->attacks.n);
+	}
+	lab->items->ranks[a] = attack_ranks(common, lab->seed, n, &lab->world.arena);
+	lab->items->turns.is_current = false;
+	for (uint32_t number = 1; number <= attack_number(common, n); number++) {
+		schedule(lab, time_of_number(common, n, number), SIM_NEVER, NULL, a);
 	}
 }
 
@@ -173,10 +213,15 @@ void conduct_start(struct lab *lab)
 	}
 	/* False predictions matter for the choice of a gateway only if honest validators may take turns. */
 	const bool may_take_turns = replicas_may_differ(lab) || lab->attacks.versions != NULL;
+	/* In a common log, they take turns only beside attackers of the protocol. */
+	const bool ramps_matter = replicas_may_differ(lab) || (may_take_turns && lab->node_attacks != NULL);
 	for (size_t a = 0; a < scenario->attacks.n; a++) {
 		const struct attack_common *common = scenario->attacks.values[a].settings;
 		if (may_take_turns || attack_on_nodes((const void *)scenario->attacks.values[a].plugin)) {
 			schedule(lab, common->from_ns, common->until_ns, on_attack_end, a);
+		}
+		if (ramps_matter && common->ramp_ns > 0 && !attack_is_by_clients(scenario, a)) {
+			schedule_ramp(lab, a);
 		}
 	}
 	for (size_t i = 0; i < scenario->faults.n; i++) {

@@ -209,7 +209,8 @@ static void print_own_reason(const struct scenario_part *part, FILE *out)
 		const struct attack_common *common = settings;
 		fputs(why_attack((const void *)part->value.plugin), out);
 		print_window(common->from_ns, common->until_ns, out);
-		if (attack_on_nodes((const void *)part->value.plugin)) {
+		const struct attack *attack = (const void *)part->value.plugin;
+		if (attack_on_nodes(attack) && attack->pauses == NULL) {
 			fputs(". They still count as faulty, and clients may avoid them", out);
 		}
 		print_own_params((const void *)part->value.plugin, out);

@@ -30,6 +30,7 @@ struct arm {
 };
 
 struct changes {
+	bool has_moves; /* some item has another client in the two runs */
 	uint64_t n_items, n_values, n_latencies, n_only_with, n_only_without;
 	long long first_replication, first_item; /* the first with another value; -1: none */
 	double *later; /* index: replication * n_validators + validator. The mean change in latency of its items, s; NaN:
@@ -203,7 +204,8 @@ static void compare_items(struct effect *effect, uint64_t replication)
 		struct fate fate = fate_of(effect, row);
 		const double *latency = fate.latency_s;
 		long long item = decision(with, row, "item").integer;
-		uint32_t validator = (uint32_t)(decision(with, row, "client").integer % changes->n_validators);
+		uint32_t validator = (uint32_t)(decision(without, row, "client").integer % changes->n_validators);
+		changes->has_moves |= decision(with, row, "client").integer != decision(without, row, "client").integer;
 		changes->n_items += n_each;
 		changes->n_only_with += n_each * (!isnan(latency[0]) && isnan(latency[1]));
 		changes->n_only_without += n_each * (isnan(latency[0]) && !isnan(latency[1]));
@@ -411,8 +413,10 @@ static void print_validators(const struct effect *effect)
 		add_number(&table, "%+.1f", 1e3 * all[i].high);
 	}
 	if (table.n_cells > 0) {
-		fprintf(effect->out, "\nmean latency of the items submitted at each validator, in ms%s\n\n",
-			n > VALIDATORS_SHOWN ? " (largest changes)" : "");
+		fprintf(effect->out, "\nmean latency of the items submitted at each validator, in ms%s\n%s\n",
+			n > VALIDATORS_SHOWN ? " (largest changes)" : "",
+			effect->changes.has_moves ? "some items moved to another validator, and count for the one that they left\n"
+									  : "");
 	}
 	text_table_print(&table, text_screen_width(TEXT_WIDTH), effect->out);
 	free(all);

@@ -5,6 +5,8 @@
  * too: a read must see all instances that the protocol had executed before it. The queue survives a crash, as the
  * protocol's log does. */
 #include "mempool_inner.h"
+
+#include "conduct.h"
 #include "replicas.h"
 #include "watch/client_promises.h"
 
@@ -217,13 +219,13 @@ static void enqueue(struct node *node, struct executor *executor, const struct s
 	executor->steps[executor->n_steps++] = *step;
 }
 
-/* Twins never wait, since only the twin that is running can execute. */
+/* Twins never wait, since only the twin that is running can execute. Until the attack, the first is an honest validator. */
 static void take_step(struct node *node, struct step step)
 {
 	struct lab *lab = lab_of(node);
 	struct executor *executor = executor_of(node);
 	uint32_t i = 0;
-	bool is_twin = lab->twins != NULL && node->byzantine;
+	bool is_twin = lab->twins != NULL && (node->twin != 0 || conduct_has_lied(lab, node->id));
 	if (executor->first == executor->n_steps && (is_twin || next_missing(node, &step, &i) == NULL)) {
 		perform(lab, node, &step);
 		return;

@@ -15,6 +15,8 @@
 #define LATENCIES_MIN 10
 #define LAG_MIN_S 5
 #define SHARE_MIN .25
+/* Chains have long latencies, so it is also far behind if it has long lacked most of a log that is not tiny. */
+#define INSTANCES_MIN 10
 
 static bool is_judged(const struct lab *lab, uint32_t validator)
 {
@@ -41,7 +43,8 @@ static double far_lag_s(struct lab *lab, uint32_t validator, uint64_t last)
 	const sim_time first_ns = watch_instance(lab, reached + 1)->committed_at;
 	const double lag_s = sim_time_to_s(watch_instance(lab, last)->committed_at - first_ns);
 	const bool is_much = lag_s > LAG_MIN_S || (double)(last - reached) > SHARE_MIN * (double)last;
-	return is_much && lag_s > LATENCIES_MIN * lab->measure->latency_p50_s ? lag_s : 0;
+	const bool lacks_most = lag_s > LAG_MIN_S && last - reached > reached && last - reached >= INSTANCES_MIN;
+	return lacks_most || (is_much && lag_s > LATENCIES_MIN * lab->measure->latency_p50_s) ? lag_s : 0;
 }
 
 void totality_note_far_behind(struct lab *lab)

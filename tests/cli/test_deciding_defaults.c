@@ -99,8 +99,8 @@ TEST(limits_that_are_no_timers_are_named)
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD show s.h5 --csv | "
 		   "grep -Ec 'scorer:discarded=([1-9][0-9]*) scorer.threshold:discarded=\\1'",
 		0, "1");
-	write_file(
-		"s.yaml", "validators: 4\nprotocol: pbft\nworkload: {kind: requests, clients: 20000}\nstop: {items: 20000}\n");
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: requests, clients: 20000, client_timeout: 9 s}\nstop: {items: 20000}\n");
 	expect_named("--kpi throughput_per_s --set protocol.window=1", "protocol.batch");
 }
 

@@ -215,4 +215,7 @@ TEST(a_validator_far_behind_gets_a_note)
 	expect("$SYNOD run far.yaml --set protocol=raft", 0, "it has executed 78 of 199 instances");
 	expect("$SYNOD run far.yaml --set protocol=raft --set faults.0.from=19.7s | grep -c 'up and honest'", 1, "0\n");
 	expect("$SYNOD run far.yaml --set protocol=raft --set faults.0.kind=crash | grep -c 'up and honest'", 1, "0\n");
+	expect("$SYNOD run far.yaml --set protocol=authority --set validators=6 --set stop.time=200s "
+		   "--set workload.arrivals.rate=0.2/s",
+		0, "validator 2 is up and honest"); /* its lag is less than ten of these long latencies */
 }

@@ -92,6 +92,10 @@ def draw_part(rng: random.Random, n: int, is_fault: bool, from_ms: int) -> tuple
     part["at" if part["kind"] == "step" else "from"] = f"{from_ms} ms"
     if part["kind"] != "step" and rng.random() < .5:
         part["lasts"] = "400 ms"
+    elif part["kind"] in ON_WORKLOAD and from_ms > 600 and rng.random() < .3:
+        part |= {"from": "0 s", "ramp": "1000 s"}  # its first attacker begins after the run
+    elif part["kind"] == "crash-prone" and from_ms > 600:
+        part |= {"from": "0 s", "up": "10000000 s"}  # and so does its first crash
     return "faults" if is_fault else "attacks", part
 
 
@@ -134,8 +138,8 @@ def exception_of(scenario: Part, part: Part) -> str:
         return "decentralized learning"
     if protocol == "gasper" and part["kind"] in ON_PROTOCOL:
         return "Gasper"
-    if part["kind"] == "twins" and "mempool" in scenario:
-        return "twins with a mempool"
+    if any(fault["kind"] == "chaos" for fault in scenario["faults"]):
+        return "chaos"
     return ""
 
 

@@ -37,6 +37,31 @@ TEST(a_validator_serves_before_and_after_its_absence)
 	}
 }
 
+/* The number of attackers is rounded, so the first begins after a quarter of the ramp, and the second after three quarters. */
+TEST(the_attackers_of_a_ramp_serve_until_their_turn)
+{
+	struct outcome *outcome = run_text(FORTY "protocol: none\nattacks: [{kind: random, nodes: [2, 3], ramp: 4.2 s}]\n");
+	assert_int_equal(n_served(outcome, 2, 0, 1.05), 2);
+	assert_int_equal(n_served(outcome, 2, 1.05, 5), 0);
+	assert_int_equal(n_served(outcome, 3, 1.05, 3.15), 7);
+	assert_int_equal(n_served(outcome, 3, 3.15, 5), 0);
+}
+
+TEST(a_validator_that_may_crash_serves_while_it_is_up)
+{
+	struct outcome *outcome = run_text(FORTY "protocol: raft\nattacks: [{kind: crash-prone, nodes: [3], up: 100 h}]\n");
+	assert_int_equal(n_served(outcome, 3, 0, 5), 10);
+}
+
+TEST(a_restarted_replica_of_eventual_serves_a_contract_again)
+{
+	struct outcome *outcome = run_text(
+		"validators: 4\nprotocol: eventual\nstop: {items: 40}\nrecord: [decisions]\n"
+		"workload: {kind: dimweight, per_kg: 1, arrivals: {kind: regular, rate: 10 /s}}\n"
+		"faults: [{kind: crash, nodes: [3], from: 1.05 s, until: 2.05 s}]\n");
+	assert_int_equal(n_served(outcome, 3, 2.05, 4.05), 5);
+}
+
 /* Item 11 arrives at validator 3 at 1.2 s, and no protocol decides it within 5 ms. */
 TEST(an_open_item_leaves_a_validator_that_begins_to_attack)
 {
