@@ -200,7 +200,7 @@ const struct note_declaration declared_notes[] = {
 	ON_RUN("remark", NORMAL, NULL, "{sentence}"),
 	ON_RUN("no-room", HIGH, "", "the run has further notes, for which there is no room"),
 
-	/* Sweeps: defaults that decide a result. The records of the first two also have a word `key=KEY:KPI,KPI,`. */
+	/* Sweeps: defaults that decide a result. The records of the first two also have the words `key=KEY:KPI,KPI, least=SHARE`. */
 	ON_SWEEP("default-wait", HIGH, NULL, "{share} of the latency waited for the default `{key}` ({value})"),
 	ON_SWEEP("default-suspected", NORMAL, NULL, "{share} {deed} the default `{key}` ({value})"),
 	ON_SWEEP("try-defaults", LOW, NULL, "`synod effect SCENARIO --defaults` shows what other values would change"),

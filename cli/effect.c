@@ -17,10 +17,11 @@ static const struct option_spec options[] = {
 		"write each item's latency and decision, with and without the attack or fault, to this file"},
 	FORCE_OPTION,
 	{"--defaults", NULL, NULL,
-		"repeat the study with other values for each default that acted, and print the claims and rankings that change, or the KPIs of a single point"},
+		"repeat the study with other values for each default that acted, and print the claims, rankings and means that change"},
 	{"--kpi", NULL, "KPI,...", "with --defaults: rank the points by these KPIs (default: those of `run --long`)"},
 	{"--jobs", "-j", "N", "with --defaults: number of threads (default: one per available core)"},
-	{"--strict", NULL, NULL, "with --defaults: exit with status 1 if a claim or a ranking changes"},
+	{"--strict", NULL, NULL,
+		"with --defaults: exit with status 1 if a claim or a ranking changes, or without either a mean"},
 	{"--quiet", "-q", NULL, "with --defaults: show no progress"},
 	{0},
 };

@@ -22,14 +22,8 @@
 #include <string.h>
 
 #define LINE_BYTES 400
-#define RISK 0.1 /* of one or more changes by chance, in all trials together */
-#define PLACE_VARIABLE "SYNOD_TRIAL"
-
-/* What a new process needs to continue. */
-struct position {
-	size_t n_begun; /* trials */
-	size_t n_doubtful;
-};
+#define RISK 0.1                     /* of one or more changes by chance, in all trials together */
+#define PLACE_VARIABLE "SYNOD_TRIAL" /* tells a new process the trials that were begun, and the doubtful keys */
 
 struct study {
 	const struct defaults_request *request;
@@ -37,9 +31,9 @@ struct study {
 	struct summary_columns columns;
 	struct summary *summary;   /* of the sweep that is running */
 	struct progress *progress; /* the same */
-	struct position place;
+	size_t n_begun;            /* trials */
 	bool has_changed, has_printed;
-	char untried[ACTED_DEFAULTS_MAX * LINE_BYTES]; /* keys */
+	struct note_phrase untried, doubtful; /* lists of keys */
 };
 
 /* One default at one of its other values. */
@@ -89,7 +83,7 @@ static struct summary *sweep(struct study *study, struct scenario_file *const *v
 		.progress = tell,
 		.interrupted = is_interrupted,
 		.context = study};
-	setenv(PLACE_VARIABLE, PHRASE("%zu %zu", study->place.n_begun, study->place.n_doubtful), 1);
+	setenv(PLACE_VARIABLE, PHRASE("%zu%s", study->n_begun, study->doubtful.text), 1);
 	restart_arm(-1);
 	crash_watch(restart_now);
 	const bool ran = why[0] == '\0' && run_all(&request, why) == RUN_ALL_DONE;
@@ -147,6 +141,13 @@ static void describe(const struct trial *trial, char out[LINE_BYTES])
 	}
 }
 
+static void add_key(struct note_phrase *keys, const char *key)
+{
+	if (strstr(keys->text, PHRASE("`%s`", key)) == NULL) {
+		text_append(keys->text, sizeof(keys->text), "%s `%s`", keys->text[0] == '\0' ? "" : ",", key);
+	}
+}
+
 /* Prints the changes. False after an error. */
 static bool try_one(struct study *study, const struct summary *base, const struct trial *trial, double risk)
 {
@@ -165,7 +166,9 @@ static bool try_one(struct study *study, const struct summary *base, const struc
 	fflush(stdout);
 	study->has_printed |= changes.n_lines > 0;
 	study->has_changed |= changes.n_conclusions > 0;
-	study->place.n_doubtful += changes.n_doubtful;
+	if (changes.n_doubtful > 0 && changes.n_lines == 0) {
+		add_key(&study->doubtful, trial->key);
+	}
 	summary_destroy(summary);
 	return true;
 }
@@ -184,16 +187,16 @@ static void conclude(const struct study *study)
 	const struct scenario_file *file = study->request->file;
 	struct text_wrapping wrapping;
 	FILE *out = text_wrap_begin(&wrapping, stdout);
-	fprintf(out, "\nNo %s%s changes by more than chance.", study->has_printed ? "other " : "",
-		scenario_n_points(file) == 1 ? "claim or KPI" : "claim or ranking");
-	if (study->place.n_doubtful > 0) {
-		fputs(" Some differences are too uncertain to tell, and more replications may show them.", out);
+	fprintf(out, "\nNothing %schanges by more than chance.", study->has_printed ? "else " : "");
+	if (study->doubtful.text[0] != '\0') {
+		fprintf(out, " More replications may show an effect of%s.", study->doubtful.text);
 	}
 	if (study->has_printed && scenario_point(file, 0)->replications == 1) {
 		fputs(" With one replication, the changes above can be chance too.", out);
 	}
-	fprintf(out, "\nNot tried: %sswitches such as `protocol.pre_vote`, most choices, and numbers whose default is 0.\n",
-		study->untried);
+	fprintf(out,
+		"\nNot tried:%s%s switches, most choices, the load, the learning rate, and numbers whose default is 0.\n",
+		study->untried.text, study->untried.text[0] != '\0' ? "," : "");
 	text_wrap_end(&wrapping, 0);
 }
 
@@ -202,11 +205,11 @@ static int try_all(
 	struct study *study, const struct summary *base, const struct acted_defaults *defaults, const struct restart *crash)
 {
 	const struct scenario_file *file = study->request->file;
-	const size_t n_trials = DEFAULT_SIDES * defaults->n, n_earlier = study->place.n_begun;
+	const size_t n_trials = DEFAULT_SIDES * defaults->n, n_earlier = study->n_begun;
 	bool good = true, is_tried = false;
 	for (size_t i = 0; i < n_trials && good; i++) {
 		const struct trial trial = prepare(file, defaults->list[i / DEFAULT_SIDES].key, i % DEFAULT_SIDES);
-		study->place.n_begun = i + 1;
+		study->n_begun = i + 1;
 		if (i + 1 == n_earlier) {
 			tell_of_crash(study, &trial, crash);
 		} else if (i >= n_earlier && trial.n_changed > 0) {
@@ -214,7 +217,7 @@ static int try_all(
 		}
 		is_tried = trial.n_changed > 0 || (is_tried && trial.side == DEFAULT_HIGHER);
 		if (!is_tried && trial.side == DEFAULT_HIGHER) {
-			text_append(study->untried, sizeof(study->untried), "`%s`, ", trial.key);
+			add_key(&study->untried, trial.key);
 		}
 		for (size_t point = 0; point < scenario_n_points(file); point++) {
 			scenario_close(trial.variants[point]);
@@ -228,11 +231,34 @@ static int try_all(
 	return study->has_changed && study->request->strict ? EXIT_NO : EXIT_DONE;
 }
 
+/* Leaves out the defaults that are rules without other values. */
+static void keep_numbers(struct study *study, struct acted_defaults *defaults)
+{
+	const struct scenario_file *file = study->request->file;
+	size_t n = 0;
+	for (size_t i = 0; i < defaults->n; i++) {
+		bool has_other = false;
+		for (size_t point = 0; point < scenario_n_points(file) && !has_other; point++) {
+			struct default_key values;
+			has_other = scenario_default_key(file, point, defaults->list[i].key, &values) != DEFAULT_NONE &&
+				(values.others[DEFAULT_LOWER][0] != '\0' || values.others[DEFAULT_HIGHER][0] != '\0');
+		}
+		if (has_other) {
+			defaults->list[n++] = defaults->list[i];
+		} else {
+			add_key(&study->untried, defaults->list[i].key);
+		}
+	}
+	defaults->n = n;
+}
+
 static void announce(const struct acted_defaults *defaults, double sweep_s)
 {
 	struct text_wrapping wrapping;
 	FILE *out = text_wrap_begin(&wrapping, stdout);
-	fputs(defaults->n == 0 ? "No default has acted" : "The study is repeated with up to two other values of", out);
+	fputs(defaults->n == 0 ? "No timer or limit with a number as its default has acted"
+						   : "The study is repeated with up to two other values of",
+		out);
 	for (size_t i = 0; i < defaults->n; i++) {
 		const char *joint = i + 1 == defaults->n ? " and" : ",";
 		fprintf(out, "%s `%s`", i == 0 ? "" : joint, defaults->list[i].key);
@@ -258,13 +284,13 @@ static int examine(struct study *study)
 		return EXIT_USAGE;
 	}
 	struct restart crash;
-	struct position earlier = {0};
+	size_t n_earlier = 0;
 	const char *place = getenv(PLACE_VARIABLE);
 	if (restart_found(&crash) && place != NULL) {
 		char *rest;
-		earlier.n_begun = strtoul(place, &rest, 10);
-		earlier.n_doubtful = strtoul(rest, NULL, 10);
-		if (earlier.n_begun == 0) {
+		n_earlier = strtoul(place, &rest, 10);
+		study->doubtful = note_phrase("%s", rest);
+		if (n_earlier == 0) {
 			complain(
 				"run %llu crashed with the scenario's own values: %s", (unsigned long long)crash.run, crash.reason);
 			return EXIT_NO;
@@ -277,9 +303,10 @@ static int examine(struct study *study)
 	}
 	struct acted_defaults defaults;
 	summary_acted_defaults(base, &defaults);
-	study->place = earlier;
+	keep_numbers(study, &defaults);
+	study->n_begun = n_earlier;
 	bool has_failed = false;
-	if (earlier.n_begun == 0) {
+	if (n_earlier == 0) {
 		announce(&defaults, clock_s(CLOCK_MONOTONIC) - started_s);
 		has_failed = summary_alarm(base, stderr) == SUMMARY_FAILED;
 	}

@@ -15,6 +15,7 @@
 
 #define SHARES_MAX 64        /* of one point, and of a sweep */
 #define POINT_NAMES_BYTES 48 /* points with a longer description are only counted */
+#define KPI_NAMES_BYTES 600  /* of a record */
 #define DEED_NEAR "near"     /* no run stores it, since it follows from the KPIs */
 
 static bool is_speed(const struct kpi *kpi)
@@ -34,7 +35,8 @@ static bool is_duration(const struct kpi *kpi)
 
 static bool is_traffic(const struct kpi *kpi)
 {
-	return strstr(kpi->name, "messages") != NULL || strstr(kpi->name, "bytes") != NULL;
+	const bool counts = strstr(kpi->name, "messages") != NULL || strstr(kpi->name, "bytes") != NULL;
+	return counts && strstr(kpi->name, "_per_instance") == NULL; /* these leave out what timers send */
 }
 
 static bool is_error(const struct kpi *kpi)
@@ -216,13 +218,14 @@ static void add_kpis(const struct summary *summary, const struct summary_columns
 {
 	for (size_t i = 0; i < columns->n; i++) {
 		const struct kpi *kpi = summary->kpis->kpis[columns->kpis[i]];
-		if (meaning_of(&share->acted)->concerns(kpi) && !words_have(names->text, kpi->name)) {
+		if (meaning_of(&share->acted)->concerns(kpi) && !words_have(names->text, kpi->name) &&
+			strlen(names->text) < KPI_NAMES_BYTES) {
 			text_append(names->text, sizeof(names->text), " %s", kpi->name);
 		}
 	}
 }
 
-/* The word `key=KEY:KPI,KPI,` of a record, which claims read. It has the KPIs of all large shares of the key. */
+/* The words of a record that claims read. They have the KPIs of all large shares of the key, and the threshold. */
 static struct note_phrase word_for_claims(
 	const struct summary *summary, const struct summary_columns *columns, const struct shares *largest, const char *key)
 {
@@ -235,7 +238,7 @@ static struct note_phrase word_for_claims(
 	for (char *blank = kpis.text; (blank = strchr(blank, ' ')) != NULL;) {
 		*blank = ',';
 	}
-	return note_phrase("key=%s:%s,", key, kpis.text + 1);
+	return note_phrase("key=%s:%s, least=%g", key, kpis.text + 1, NAMED_SHARE);
 }
 
 static void say(const struct summary *summary, const struct share *share, const char *kpis, const char *word,
@@ -262,6 +265,60 @@ static void say(const struct summary *summary, const struct share *share, const 
 	}
 }
 
+static bool concerns_any(
+	const struct summary *summary, const struct summary_columns *columns, const struct share *share)
+{
+	struct note_phrase kpis = {""};
+	add_kpis(summary, columns, share, &kpis);
+	return kpis.text[0] != '\0';
+}
+
+/* Of the large shares of one key, the note states that whose meaning comes first, so a wait goes before a count. */
+static const struct share *plainest_share(const struct summary *summary, const struct summary_columns *columns,
+	const struct shares *largest, const struct share *own)
+{
+	for (const struct share *other = largest->list; other < largest->list + largest->n; other++) {
+		if (strcmp(other->acted.key, own->acted.key) == 0 && meaning_of(&other->acted) < meaning_of(&own->acted) &&
+			concerns_any(summary, columns, other)) {
+			own = other;
+		}
+	}
+	return own;
+}
+
+/* A record has the table's KPIs first, and then the others that a later table of the same runs may show. */
+static void name_largest(const struct summary *summary, const struct shares *largest, struct note_list *notes)
+{
+	struct summary_columns columns, all = {0};
+	if (summary->shown != NULL) {
+		columns = *summary->shown;
+	} else {
+		summary_find_columns(summary, &columns);
+	}
+	for (size_t i = 0; i < summary->kpis->n; i++) {
+		all.kpis[all.n] = i;
+		all.n += !isnan(frame_highest(summary->cells->frame, summary->kpis->kpis[i]->name));
+	}
+	struct note_phrase named = {""}, all_kpis = {""};
+	for (size_t i = 0, n_named = 0; i < largest->n && n_named < NAMED_DEFAULTS_MAX; i++) {
+		if (!concerns_any(summary, &columns, &largest->list[i]) || words_have(named.text, largest->list[i].acted.key)) {
+			continue;
+		}
+		const struct share *share = plainest_share(summary, &columns, largest, &largest->list[i]);
+		struct note_phrase kpis = {""};
+		for (size_t pass = 0; pass < 2; pass++) {
+			add_kpis(summary, pass == 0 ? &columns : &all, share, &kpis);
+			add_kpis(summary, pass == 0 ? &columns : &all, share, &all_kpis);
+		}
+		say(summary, share, kpis.text + 1, word_for_claims(summary, &columns, largest, share->acted.key).text, notes);
+		text_append(named.text, sizeof(named.text), " %s", share->acted.key);
+		n_named++;
+	}
+	if (named.text[0] != '\0') {
+		note_list_put(notes, NOTE_ON(all_kpis.text + 1, "try-defaults"));
+	}
+}
+
 void advice_on_defaults(const struct summary *summary, struct note_list *notes)
 {
 	assert(summary->file != NULL);
@@ -273,28 +330,11 @@ void advice_on_defaults(const struct summary *summary, struct note_list *notes)
 			add_point(summary, point, &means.list[i].acted, &largest);
 		}
 	}
-	sort_stable(largest.list, largest.n, sizeof(*largest.list), by_rank);
-	struct summary_columns columns = {0};
-	if (summary->shown != NULL) {
-		columns = *summary->shown;
-	} else if (largest.n > 0) {
-		summary_find_columns(summary, &columns);
+	if (largest.n > 0) {
+		sort_stable(largest.list, largest.n, sizeof(*largest.list), by_rank);
+		name_largest(summary, &largest, notes);
 	}
-	struct note_phrase named = {""}, all_kpis = {""};
-	size_t n_named = 0;
-	for (const struct share *share = largest.list; share < largest.list + largest.n; share++) {
-		struct note_phrase kpis = {""};
-		add_kpis(summary, &columns, share, &kpis);
-		if (kpis.text[0] != '\0' && n_named < NAMED_DEFAULTS_MAX && !words_have(named.text, share->acted.key)) {
-			say(summary, share, kpis.text + 1, word_for_claims(summary, &columns, &largest, share->acted.key).text,
-				notes);
-			add_kpis(summary, &columns, share, &all_kpis);
-			text_append(named.text, sizeof(named.text), " %s", share->acted.key);
-			n_named++;
-		}
-		free(share->points);
-	}
-	if (n_named > 0) {
-		note_list_put(notes, NOTE_ON(all_kpis.text + 1, "try-defaults"));
+	for (size_t i = 0; i < largest.n; i++) {
+		free(largest.list[i].points);
 	}
 }

@@ -6,13 +6,13 @@
 #include "results/acted_keys.h"
 #include "runs/frame.h"
 
-static bool has_acted(const struct claim *claim, const struct frame *frame, const char *key)
+static bool has_acted(const struct claim *claim, const struct frame *frame, const char *key, double least)
 {
 	struct acted_key acted;
 	for (size_t row = 0; row < frame->n_rows; row++) {
 		for (const char *list = claim->is_selected[row] ? frame_acted_keys(frame, row) : "";
 			 acted_key_next(&list, &acted);) {
-			if (acted.share >= ACTED_SUSPECT_SHARE && strcmp(acted.key, key) == 0) {
+			if (acted.share >= least && strcmp(acted.key, key) == 0) {
 				return true;
 			}
 		}
@@ -29,7 +29,10 @@ static void name_defaults(struct claim *claim, const struct frame *frame, const 
 		char kpis[NOTE_BYTES] = ",";
 		const bool concerns = sscanf(word, " key=%95[^:]:%1000s", key, kpis + 1) == 2 &&
 			(strstr(kpis, PHRASE(",%s,", kpi)) != NULL || strstr(kpis, ",verdict,") != NULL);
-		if (concerns && has_acted(claim, frame, key)) {
+		const char *share = word + 1 + strcspn(word + 1, " \n"); /* the files of 0.8 have none */
+		const double least = strncmp(share, " least=", strlen(" least=")) == 0 ? strtod(share + strlen(" least="), NULL)
+																			   : 0;
+		if (concerns && has_acted(claim, frame, key, least)) {
 			text_append(claim->numbers, sizeof(claim->numbers), "%s `%s`",
 				n_named++ == 0 ? " It may rest on the default" : " or", key);
 		}

@@ -65,8 +65,8 @@ const char *worst_marked(enum worst_case_kind worst, const char *number, char *o
 const char *gap_words(unsigned gaps)
 {
 	static const char *const words[GAPS] = {"halted", "starved some clients", "were overloaded", "ended in a long wait",
-		"diverged", "reached a limit", "ended before an awaited event", "closed items without a value",
-		"may have larger errors than the search found"};
+		"diverged", "reached a limit", "ended before an awaited event", "ended before the replicas had converged",
+		"closed items without a value", "may have larger errors than the search found"};
 	assert(gaps != 0);
 	assert(gaps < 1U << GAPS);
 	return words[__builtin_ctz(gaps)];

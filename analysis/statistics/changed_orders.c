@@ -170,9 +170,19 @@ static void say_gap(const struct comparison *comparison, size_t version, struct 
 		text_append(out, CHANGED_ORDER_BYTES, "not comparable (one of them has no value)");
 		return;
 	}
-	text_append(out, CHANGED_ORDER_BYTES, "%s (%s against %s%s)", gap.is_clear ? order : "not clearly different",
-		digits_words(pivot->cells[comparison->a].estimate.mean * quantity.scale, a),
-		digits_words(pivot->cells[comparison->b].estimate.mean * quantity.scale, b), unit_words(quantity).text);
+	const struct pivot_cell *first = &pivot->cells[comparison->a], *second = &pivot->cells[comparison->b];
+	double *of_a = memory_zeroed(2 * first->n_replications, sizeof(*of_a)), *of_b = of_a + first->n_replications;
+	double means[] = {first->estimate.mean, second->estimate.mean};
+	const size_t n = cell_pairs(first, second, of_a, of_b, NULL);
+	if (n > 0) { /* the order is that of the replications that both have */
+		means[0] = cell_of_values(NULL, of_a, n).estimate.mean;
+		means[1] = cell_of_values(NULL, of_b, n).estimate.mean;
+	}
+	free(of_a);
+	text_append(out, CHANGED_ORDER_BYTES, "%s (%s against %s%s%s)", gap.is_clear ? order : "not clearly different",
+		digits_words(means[0] * quantity.scale, a), digits_words(means[1] * quantity.scale, b),
+		unit_words(quantity).text,
+		(first->gaps | second->gaps) != 0 ? PHRASE("; runs %s", gap_words(first->gaps | second->gaps)) : "");
 }
 
 static void describe(const struct comparison *comparison, char *out)
@@ -246,22 +256,29 @@ static enum change compare_frames(const struct change_test *test, char *out)
 	return change;
 }
 
-enum change changed_orders(const struct change_test *test, char out[CHANGED_ORDER_BYTES])
+/* Compares the runs, or the limits of a search. */
+static enum change compare_with(
+	enum change (*compare)(const struct change_test *test, char *out), const struct change_test *test, char *out)
 {
 	if (test->kpi != NULL) {
-		return compare_frames(test, out);
+		return compare(test, out);
 	}
 	struct frame limits[VERSIONS];
 	struct results_error ignored;
 	enum change change = CHANGE_NONE;
 	if (limit_frame_open(&limits[BEFORE], test->before, NULL, 0, &ignored)) {
 		if (limit_frame_open(&limits[AFTER], test->after, NULL, 0, &ignored)) {
-			change = compare_frames(&(struct change_test){&limits[BEFORE], &limits[AFTER], LIMIT_KPI, test->risk}, out);
+			change = compare(&(struct change_test){&limits[BEFORE], &limits[AFTER], LIMIT_KPI, test->risk}, out);
 			limit_frame_close(&limits[AFTER]);
 		}
 		limit_frame_close(&limits[BEFORE]);
 	}
 	return change;
+}
+
+enum change changed_orders(const struct change_test *test, char out[CHANGED_ORDER_BYTES])
+{
+	return compare_with(compare_frames, test, out);
 }
 
 static bool has_moved(const struct pivot pivots[VERSIONS], size_t cell, double risk)
@@ -284,25 +301,46 @@ static void say_mean(const struct pivot_cell *cell, struct quantity quantity, ch
 	}
 }
 
-enum change changed_mean(const struct change_test *test, char out[CHANGED_ORDER_BYTES])
+static void describe_move(const struct pivot pivots[VERSIONS], size_t at, char *out)
+{
+	const struct pivot_cell *before = &pivots[BEFORE].cells[at], *after = &pivots[AFTER].cells[at];
+	const struct quantity quantity = quantity_describe(
+		pivots[BEFORE].column, fmax(fabs(before->estimate.mean), fabs(after->estimate.mean)));
+	char name[300] = "";
+	pivot_name(&pivots[BEFORE], ALL_KEYS, before->row, name, sizeof(name));
+	snprintf(out, CHANGED_ORDER_BYTES, "`%s`%s%s: ", pivots[BEFORE].column->name, name[0] != '\0' ? " of " : "", name);
+	say_mean(after, quantity, out);
+	text_append(out, CHANGED_ORDER_BYTES, " instead of ");
+	say_mean(before, quantity, out);
+}
+
+static enum change compare_means(const struct change_test *test, char *out)
 {
 	struct pivot pivots[VERSIONS];
 	enum change change = CHANGE_NONE;
-	if (open_pivots(test, pivots)) {
-		assert(pivots[BEFORE].n == 1);
-		const double before = pivots[BEFORE].cells->estimate.mean, after = pivots[AFTER].cells->estimate.mean;
+	double largest = 0;
+	for (size_t i = 0, n = open_pivots(test, pivots) ? pivots[BEFORE].n : 0; i < n; i++) {
+		const double before = pivots[BEFORE].cells[i].estimate.mean, after = pivots[AFTER].cells[i].estimate.mean;
 		const double size = fmax(fabs(before), fabs(after));
-		if (isnan(before) != isnan(after) || is_large(&pivots[BEFORE], after - before, size)) {
-			change = has_moved(pivots, 0, test->risk) ? CHANGE_SHOWN : CHANGE_DOUBTFUL;
+		const double move = fmin(fabs(after - before) / size, 1); /* 1 if a value appears or vanishes */
+		if ((isnan(before) == isnan(after) && !is_large(&pivots[BEFORE], after - before, size)) || move <= largest) {
+			continue;
 		}
-		const struct quantity quantity = quantity_describe(pivots[BEFORE].column, size);
-		snprintf(out, CHANGED_ORDER_BYTES, "`%s`: ", test->kpi);
-		say_mean(pivots[AFTER].cells, quantity, out);
-		text_append(out, CHANGED_ORDER_BYTES, " instead of ");
-		say_mean(pivots[BEFORE].cells, quantity, out);
+		if (has_moved(pivots, i, test->risk / (double)n)) {
+			largest = move;
+			change = CHANGE_SHOWN;
+			describe_move(pivots, i, out);
+		} else if (change == CHANGE_NONE) {
+			change = CHANGE_DOUBTFUL;
+		}
 	}
 	close_pivots(pivots);
 	return change;
+}
+
+enum change changed_means(const struct change_test *test, char out[CHANGED_ORDER_BYTES])
+{
+	return compare_with(compare_means, test, out);
 }
 
 bool changed_values(const struct change_test *test, const bool *selected)

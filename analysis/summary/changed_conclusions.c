@@ -71,63 +71,80 @@ void summary_acted_defaults(const struct summary *summary, struct acted_defaults
 	}
 }
 
-/* A claim near its bound changes with any other draw, so its KPI must have moved. Two searches have no pairs of runs to show this. */
-static void print_changed_claims(const struct claims *old, const struct claims *changed, struct change_test test,
-	bool is_search, struct changes *changes, FILE *out)
+/* A claim near its bound becomes undecided or decided with any other draw, so its KPI must have moved. Opposite results have
+ * passed the claim's own tests, and two searches have no pairs of runs. */
+static void print_changed_claims(
+	const struct summary *before, const struct summary *after, double risk, struct changes *changes, FILE *out)
 {
-	assert(old->n == changed->n);
-	for (size_t i = 0; i < old->n; i++) {
-		const struct claim *claim = &old->list[i];
+	struct claims old = summary_claims(before), changed = summary_claims(after);
+	assert(old.n == changed.n);
+	for (size_t i = 0; i < old.n; i++) {
+		const struct claim *claim = &old.list[i], *other = &changed.list[i];
+		if (claim->result == other->result) {
+			continue;
+		}
 		char kpi[64] = "";
 		sscanf(claim->that, " %63[^ <>=!]", kpi);
-		test.kpi = kpi_called(kpi);
-		if (claim->result == changed->list[i].result) {
-			continue;
-		}
-		if (!is_search && !changed_values(&test, claim->is_selected)) {
+		const struct change_test test = {
+			before->cells->frame, after->cells->frame, kpi_called(kpi), risk / (double)old.n};
+		const bool is_reversed = claim->result != CLAIM_UNDECIDED && other->result != CLAIM_UNDECIDED;
+		if (is_reversed || before->is_search || changed_values(&test, claim->is_selected)) {
+			changes->n_conclusions++;
+			fprintf(out, "  %s instead of %s: %s\n    %s\n", claim_result_name(other->result),
+				claim_result_name(claim->result), claim->says, other->numbers);
+		} else {
 			changes->n_doubtful++;
-			continue;
 		}
-		changes->n_conclusions++;
-		fprintf(out, "  %s instead of %s: %s\n    %s\n", claim_result_name(changed->list[i].result),
-			claim_result_name(claim->result), claim->says, changed->list[i].numbers);
 	}
+	claims_finish(&old);
+	claims_finish(&changed);
+}
+
+/* Prints the changes of one kind, but at most `n_max`, and returns their number. */
+static size_t print_changed_kpis(const struct summary *before, const struct summary *after, double risk,
+	enum change (*find)(const struct change_test *test, char *out), size_t n_max, struct changes *changes, FILE *out)
+{
+	struct summary_columns columns = {.n = 1}; /* the points of two searches differ, but their limits can be compared */
+	if (!before->is_search) {
+		summary_find_columns(before, &columns);
+	}
+	size_t n = 0;
+	for (size_t i = 0; i < columns.n && n < n_max && !before->is_sampled; i++) {
+		char text[CHANGED_ORDER_BYTES];
+		const char *kpi = before->is_search ? NULL : before->kpis->kpis[columns.kpis[i]]->name;
+		const enum change change = find(
+			&(struct change_test){before->cells->frame, after->cells->frame, kpi, risk / (double)columns.n}, text);
+		changes->n_doubtful += change == CHANGE_DOUBTFUL;
+		if (change == CHANGE_SHOWN) {
+			n++;
+			fprintf(out, "  %s.\n", text);
+		}
+	}
+	return n;
 }
 
 struct changes summary_print_changes(const struct summary *before, const struct summary *after, double risk, FILE *out)
 {
-	struct summary_columns columns;
 	summary_open_cells(before, 0);
 	summary_open_cells(after, 0);
-	summary_find_columns(before, &columns);
-	if (before->is_search ||
-		before->is_sampled) { /* the points of a search differ between the versions, but not its limits */
-		columns.n = before->is_sampled ? 0 : 1;
-	}
-	struct claims old = summary_claims(before), changed = summary_claims(after);
-	struct change_test test = {
-		before->cells->frame, after->cells->frame, .risk = risk / fmax((double)(old.n + columns.n), 1)};
+	const bool has_claims = settings_get(before->settings, 0, "claims.0.that")[0] != '\0';
+	const bool has_pairs = before->n_points > 1;
+	const double each = risk / (1 + has_claims + has_pairs);
 	struct changes changes = {0};
-	print_changed_claims(&old, &changed, test, before->is_search, &changes, out);
-	claims_finish(&old);
-	claims_finish(&changed);
+	print_changed_claims(before, after, each, &changes, out);
 	const size_t n_failed = after->cells->pivot.counts.n_ended[VERDICT_FAILED];
 	if (n_failed > 0) {
 		changes.n_conclusions++;
 		fprintf(out, "  %zu of the runs could not be executed.\n", n_failed);
 	}
+	const size_t n_orders = has_pairs ? print_changed_kpis(before, after, each, changed_orders, SIZE_MAX, &changes, out)
+									  : 0;
+	changes.n_conclusions += n_orders;
 	changes.n_lines = changes.n_conclusions;
-	const bool has_pairs = before->n_points > 1 || before->is_search;
-	for (size_t i = 0; i < columns.n; i++) {
-		char text[CHANGED_ORDER_BYTES];
-		test.kpi = before->is_search ? NULL : before->kpis->kpis[columns.kpis[i]]->name;
-		const enum change change = has_pairs ? changed_orders(&test, text) : changed_mean(&test, text);
-		changes.n_doubtful += change == CHANGE_DOUBTFUL;
-		if (change == CHANGE_SHOWN) {
-			changes.n_lines++;
-			changes.n_conclusions += has_pairs;
-			fprintf(out, "  %s.\n", text);
-		}
+	if (!has_pairs || changes.n_lines == 0) {
+		changes.n_lines += print_changed_kpis(
+			before, after, each, changed_means, has_pairs ? 1 : SIZE_MAX, &changes, out);
 	}
+	changes.n_conclusions = has_claims || has_pairs ? changes.n_conclusions : changes.n_lines;
 	return changes;
 }

@@ -28,9 +28,9 @@ TEST(a_run_accounts_for_its_timers)
 	expect("cat said", 0, "note: up to 100 % of the latency waited for the default `workload.deadline` (2 s)\n");
 	expect("grep -c 'effect SCENARIO --defaults' said", 0, "1");
 	expect("$SYNOD show s.h5 --summary", 0, "the default `workload.deadline` (2 s)");
+	expect("$SYNOD show s.h5 --summary --kpi latency_p99_s", 0, "the default `workload.deadline` (2 s)");
 	expect("$SYNOD show s.h5 --summary --kpi messages_per_item | grep -c '^note.*default'", 1, "0");
-	expect("$SYNOD run s.yaml -q --set protocol=pbft --kpi latency_mean_s 2>&1", 0,
-		"note: 98 % of the latency waited"); /* 2 s of 2.04 s */
+	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "note: 98 % of the latency waited"); /* 2 s of 2.04 s */
 	expect(
 		"$SYNOD run s.yaml -q --set 'sweep={faults.0.from: [0 s, 100 s]}' --set protocol=pbft --set 'claims=[]' --kpi latency_mean_s",
 		0, "note: faults.0.from 0 s: 98 % of the latency waited");
@@ -57,6 +57,7 @@ TEST(more_replications_remove_no_note)
 	expect("for n in 1 5 10 20; do $SYNOD run s.yaml -q --kpi accuracy --set replications=$n; done | "
 		   "grep -c '29 % of the honest work was left out under the default `workload.quorum` (5)'",
 		0, "4");
+	expect_named("--kpi accuracy --set 'faults=[{kind: crash, nodes: [5, 6]}]'", ""); /* all of the others count */
 }
 
 /* A crashed validator makes the items wait from some time on. They are 10 s apart, and otherwise take 40 ms. */
@@ -300,21 +301,33 @@ TEST(effect_prints_only_changed_conclusions)
 	write_file("s.yaml", waiting);
 	expect("$SYNOD effect s.yaml --defaults -q >said && grep -A3 '^`' said", 0,
 		"`workload.deadline` at 500 ms instead of 2 s:\n  contradicted instead of supported: Cheap.\n");
-	expect("grep -c '^`workload\\|^`protocol.view_timeout' said", 0, "1");
+	expect("grep -c '^`protocol.view_timeout' said", 1, "0");
 	expect("grep -c Chatty said; true", 0, "0");
 	expect("cat said", 0, "lower (0.5 against 0.54 s) instead of not clearly different (2 against 2.04 s)");
-	expect("grep -c 'at 8 s' said; true", 0, "0");
+	expect("cat said", 0, "at 8 s instead of 2 s:\n  `latency_mean_s` of protocol none: 8 s instead of 2 s.\n\n");
+	expect("grep -c 'protocol.window' said", 0, "1");
 	expect("$SYNOD effect s.yaml --defaults -q --strict >/dev/null", 1, NULL);
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s | grep -c deadline; true", 0, "0");
 	expect("$SYNOD effect s.yaml --defaults -q --strict --set workload.deadline=2s --set stop.items=3", 0,
-		"No claim or ranking changes");
+		"changes by more than chance");
 }
 
 TEST(effect_prints_the_changed_kpis_of_a_single_point)
 {
 	write_file("s.yaml", waiting);
-	expect("$SYNOD effect s.yaml --defaults -q --strict --set protocol=none --set 'claims=[]'", 0,
+	expect("$SYNOD effect s.yaml --defaults -q --strict --set protocol=none --set 'claims=[]'", 1,
 		"`workload.deadline` at 500 ms instead of 2 s:\n  `latency_mean_s`: 0.5 s instead of 2 s.\n");
+}
+
+/* Half of the runs get an election, which no test of the mean would show. */
+TEST(effect_prints_a_counterexample)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nreplications: 10\nstop: {time: 20 s}\nworkload: {kind: requests, arrivals: 1 /s}\n"
+		"network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.3}, loss: 0.2}\n"
+		"claims: [{says: Stable., that: leader_changes = 0}]\n");
+	expect("$SYNOD effect s.yaml --defaults -q --strict --kpi leader_changes", 1,
+		"contradicted instead of supported: Stable.");
 }
 
 TEST(effect_tries_times_in_place_of_a_rule)
@@ -341,6 +354,7 @@ TEST(effect_ranks_the_limits_of_a_search)
 		"sweep: {protocol: [none, pbft], network.latency: [1 ms, 2 ms, 4 ms, 8 ms, 16 ms, 32 ms, 64 ms, 400 ms]}\n"
 		"search: {largest: network.latency, while: latency_mean_s < 2.05 s}\n");
 	expect("$SYNOD effect s.yaml --defaults -q", 0, "`limit` of protocol none against pbft");
+	expect("$SYNOD effect s.yaml --defaults -q --set protocol=pbft", 0, "`limit`: 64 ms instead of 8 ms.");
 }
 
 TEST(effect_refuses_what_has_no_answer)

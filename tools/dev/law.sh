@@ -42,14 +42,14 @@ soak() {
 
 # Prints the names of the laws that concern one of these paths.
 laws_for() {
-	printf '%s\n' "$@" | sed 's|^\./||; s|/$||' | awk -F ' *[|] *' '
+	printf '%s\n' "$@" | sed "s|^$PWD/*||; s|^\./||; s|/\$||" | awk -F ' *[|] *' '
 		NR == FNR { paths[$0]; next }
 		/^#/ { next }
 		{
 			n = split($2, folders, " ")
 			for (path in paths)
 				for (i = 1; i <= n; i++)
-					if ((index(path "/", folders[i] "/") == 1 || index(folders[i], path "/") == 1) && !seen[$1]++)
+					if ((index(path "/", folders[i] "/") == 1 || index(folders[i], path "/") == 1 || path ~ /^[.]?$/) && !seen[$1]++)
 						print $1
 		}' - tests/laws/laws.txt
 }

@@ -21,8 +21,8 @@ enum change { CHANGE_NONE, CHANGE_DOUBTFUL /* chance could explain it */, CHANGE
 /* Looks at all pairs of points that differ in one key. After CHANGE_SHOWN, `out` describes the pair whose order changes
  * most, and counts the others. */
 enum change changed_orders(const struct change_test *test, char out[CHANGED_ORDER_BYTES]);
-/* The same for the mean of a sweep with one point. */
-enum change changed_mean(const struct change_test *test, char out[CHANGED_ORDER_BYTES]);
+/* The same for the means of the points. `out` describes the one that moves most. */
+enum change changed_means(const struct change_test *test, char out[CHANGED_ORDER_BYTES]);
 /* Has the KPI moved by more than chance at a point with a selected row of `before`? True also if the runs have no such KPI. */
 bool changed_values(const struct change_test *test, const bool *selected);
 

@@ -108,6 +108,7 @@ enum kpi_gap {
 	GAP_OF_DIVERGENCE,
 	GAP_OF_LIMIT,
 	GAP_OF_EVENTS,
+	GAP_OF_CONVERGENCE, /* replicas still differed, so further answers could have changed */
 	GAP_OF_VALUES,
 	GAP_OF_SEARCH, /* WORST_AT_LEAST; it is only a doubt (outcome_doubts) */
 	GAPS

@@ -1,5 +1,5 @@
 /* The column `acted_keys` of a run: words such as `workload.deadline:waited=98`, each with a key, what it did, and the
- * percentage that this concerned. docs/reference/default-rules.md defines the percentages. */
+ * percentage that this concerned, or 0 if that is not measured. docs/reference/default-rules.md defines the percentages. */
 #ifndef RESULTS_ACTED_KEYS_H
 #define RESULTS_ACTED_KEYS_H
 
@@ -9,7 +9,6 @@
 #include <string.h>
 
 #define ACTED_KEYS_BYTES 1024
-#define ACTED_SUSPECT_SHARE 0.04 /* a default with a smaller share is not examined */
 
 /* The name of a KPI is a deed as well, if the key concerns this KPI alone. */
 #define DEED_WAITED "waited"       /* of the items' latency */

@@ -238,6 +238,15 @@ static double first_loss(const struct version *last)
 	return first->evaluation.loss;
 }
 
+/* The trainers whose gradients a round could have counted. Those that are down or attack the protocol may send none. */
+static double n_able(struct outside *outside, const struct fl_nodes *training, double n_trainers)
+{
+	for (uint32_t i = 0; training->clients == NULL && i < training->shared->n_seats; i++) {
+		n_trainers -= !outside_alive(outside, i) || outside_lies(outside, i);
+	}
+	return fmax(n_trainers, 1);
+}
+
 static void account_for_limits(struct outside *outside, const struct fl_nodes *training)
 {
 	const struct fltrain_shared *shared = training->shared;
@@ -248,10 +257,12 @@ static void account_for_limits(struct outside *outside, const struct fl_nodes *t
 		if (fltrain_awaits_fresh(shared->settings) && training->n_counted > 0) {
 			n_in_round = training->n_counted / training->rounds_closed;
 		}
-		outside_bound(outside, "workload.quorum", DEED_DISCARDED, 1 - n_in_round / n_trainers);
+		outside_bound(
+			outside, "workload.quorum", DEED_DISCARDED, 1 - n_in_round / n_able(outside, training, n_trainers));
 	}
 	if (training->n_honest_stale > 0) {
-		outside_bound(outside, "workload.staleness", DEED_DISCARDED, training->n_honest_stale / n_rounds / n_trainers);
+		outside_bound(outside, "workload.staleness", DEED_DISCARDED,
+			training->n_honest_stale / n_rounds / n_able(outside, training, n_trainers));
 	}
 	/* A round waits for missing gradients, scores or attestations until its patience ends. Its first epoch may be short. */
 	const struct fltrain *settings = shared->settings;

@@ -15,12 +15,12 @@ struct acted_defaults {
 /* The keys that acted in some run whose point leaves them to synod, and the numbers that set its attacks' strengths, each once. No run may be added afterwards. */
 void summary_acted_defaults(const struct summary *summary, struct acted_defaults *defaults);
 struct changes {
-	size_t n_lines, n_conclusions; /* that were printed; the KPIs of a single point are no conclusions */
+	size_t n_lines, n_conclusions; /* that were printed; a mean is a conclusion only without claims and rankings */
 	size_t n_doubtful;             /* further ones, which chance could explain */
 };
 
-/* Prints indented lines on the claims whose results differ, and on the changed rankings by the KPIs of the long table, or
- * on the changed KPIs of a single point. Chance alone gives a line with at most the probability `risk`. Both summaries are of
+/* Prints indented lines on the claims whose results differ, and on the changed rankings by the KPIs of the long table. A
+ * single point gets its changed means, and a sweep without other changes the first of them. Chance alone gives a line with at most the probability `risk`. Both summaries are of
  * the same scenario file. */
 struct changes summary_print_changes(const struct summary *before, const struct summary *after, double risk, FILE *out);
 
