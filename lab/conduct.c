@@ -34,7 +34,7 @@ static bool breaks_protocol(const struct attack *attack)
 static bool awaits_turn(const struct lab *lab, size_t a, uint32_t validator)
 {
 	const struct attack_common *common = lab->scenario->attacks.values[a].settings;
-	const uint32_t *ranks = lab->items->ranks == NULL ? NULL : lab->items->ranks[a];
+	const uint32_t *ranks = lab->attacks.ranks == NULL ? NULL : lab->attacks.ranks[a];
 	return ranks != NULL && ranks[validator] >= attack_number_at(common, lab->world.n_validators, lab->world.now);
 }
 
@@ -195,10 +195,10 @@ static void schedule_ramp(struct lab *lab, size_t a)
 {
 	const struct attack_common *common = lab->scenario->attacks.values[a].settings;
 	const uint32_t n = lab->world.n_validators;
-	if (lab->items->ranks == NULL) {
-		lab->items->ranks = arena_array(&lab->world.arena, const uint32_t *, lab->scenario->attacks.n);
+	if (lab->attacks.ranks == NULL) {
+		lab->attacks.ranks = arena_array(&lab->world.arena, const uint32_t *, lab->scenario->attacks.n);
 	}
-	lab->items->ranks[a] = attack_ranks(common, lab->seed, n, &lab->world.arena);
+	lab->attacks.ranks[a] = attack_ranks(common, lab->seed, n, &lab->world.arena);
 	lab->items->turns.is_current = false;
 	for (uint32_t number = 1; number <= attack_number(common, n); number++) {
 		schedule(lab, time_of_number(common, n, number), SIM_NEVER, NULL, a);

@@ -48,8 +48,7 @@ struct items {
 	uint64_t n_redrawn; /* how often the next arrival has been redrawn */
 	struct arrivals_so_far so_far;
 	struct turns turns;
-	uint64_t *ready_at;     /* by validator: the instance that it must have executed to take items again (conduct.h) */
-	const uint32_t **ranks; /* by attack and validator, as in attacks/client_ranks.h; NULL: it has no ramp */
+	uint64_t *ready_at; /* by validator: the instance that it must have executed to take items again (conduct.h) */
 };
 
 static inline struct lab_item *item_of(const struct lab *lab, uint64_t item)

@@ -60,6 +60,7 @@ struct run_number {
 /* Which validators attack, and what the laboratory does for them: attackers.h. */
 struct attack_state {
 	bool **attackers;                 /* by attack, by validator */
+	const uint32_t **ranks;           /* by attack and validator: attacks/client_ranks.h; NULL: it has no ramp */
 	bool *acted;                      /* by attack: it has changed something */
 	bool alter_commands;              /* some attack changes commands */
 	bool waits_for_leader;            /* some attack is on the leader, whichever validator that is */
