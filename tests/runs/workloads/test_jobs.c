@@ -58,6 +58,15 @@ TEST(nobody_is_up)
 		"completed", "jobs_expired = 0");
 }
 
+/* At 100 jobs a second, the crash falls between a job's rating and its payment. */
+TEST(a_requester_leaves_a_crashed_gateway)
+{
+	assert_run(run_text("validators: 4\nprotocol: pbft\nstop: {items: 400}\nnetwork: {latency: 30 ms}\n"
+						"workload: {kind: jobs, arrivals: 100 /s, workers: 100, work: 10 ms}\n"
+						"faults: [{kind: crash, nodes: [1], from: 3 s}]\n"),
+		"completed", "jobs_expired = 0");
+}
+
 /* Half of the workers guess one of two answers. Recomputing all results finds each wrong one, and so does a dispute. */
 TEST(verification)
 {

@@ -82,12 +82,19 @@ static uint32_t requester_of(const struct market *market, uint32_t job)
 	return (uint32_t)(market->settings->workers + market_item(market, job) % market->settings->requesters);
 }
 
+/* The gateway of a job's requester. An open item moves away from a gateway that is down, but a job outlasts its item. */
+static uint32_t gateway_of(const struct outside *outside, const struct market *market, uint32_t job)
+{
+	const uint32_t client = outside_client(outside, market_item(market, job));
+	const bool moves = !outside_serves(outside, client) && outside_is_settled(outside, market_item(market, job));
+	return moves ? outside_answerer(outside, client) : client;
+}
+
 void market_request(
 	struct outside *outside, struct market *market, uint32_t job, enum jobs_command kind, int64_t argument)
 {
 	if (market_may_request(outside, &progress_of(market, job)->last_request, kind)) {
-		market_submit(
-			outside, outside_client(outside, market_item(market, job)), requester_of(market, job), kind, job, argument);
+		market_submit(outside, gateway_of(outside, market, job), requester_of(market, job), kind, job, argument);
 	}
 }
 
@@ -242,8 +249,8 @@ static void assign_job(struct outside *outside, struct market *market, const str
 	uint32_t worker = settings->market == MARKET_ASSIGN ? choose_worker(outside, market, seen, job) : NODE_NONE;
 	if (worker != NODE_NONE && progress->offers.n == 0) {
 		count_offer(outside, &market->workers[worker], progress);
-		market_submit(outside, outside_client(outside, market_item(market, job)), requester_of(market, job),
-			JOBS_ASSIGN, job, market->workers[worker].account);
+		market_submit(outside, gateway_of(outside, market, job), requester_of(market, job), JOBS_ASSIGN, job,
+			market->workers[worker].account);
 	}
 }
 
@@ -331,7 +338,7 @@ static void create(struct outside *outside, struct market *market, const struct 
 	progress->terms.deadline = seen->epochs.now + (uint64_t)market->settings->due;
 	*terms = progress->terms;
 	const struct command command = {
-		.sender = outside_client(outside, market_item(market, job)),
+		.sender = gateway_of(outside, market, job),
 		.identity = requester_of(market, job),
 		.bytes = COMMAND_BYTES + TERMS_BYTES,
 		.subject = job,
@@ -377,11 +384,10 @@ static void deliver(struct outside *outside, struct market *market, uint32_t job
 static void advance_job(struct outside *outside, struct market *market, uint32_t number)
 {
 	struct progress *progress = progress_of(market, number);
-	if (progress->over || progress->spare ||
-		!outside_alive(outside, outside_client(outside, market_item(market, number)))) {
+	if (progress->over || progress->spare || !outside_alive(outside, gateway_of(outside, market, number))) {
 		return;
 	}
-	const struct jobs_replica *seen = known_state(outside, outside_client(outside, market_item(market, number)));
+	const struct jobs_replica *seen = known_state(outside, gateway_of(outside, market, number));
 	const money *job = jobs_job(seen, number);
 	if (job == NULL) {
 		create(outside, market, seen, number);
@@ -549,7 +555,7 @@ static void react(struct outside *outside, struct market *market, uint32_t node,
 		progress_of(market, job)->last_request = (struct last_request){
 			0}; /* may be submitted again at the next check */
 	}
-	if (of_job && node == outside_client(outside, market_item(market, job)) && effect->n_events > 0) {
+	if (of_job && node == gateway_of(outside, market, job) && effect->n_events > 0) {
 		uint32_t n = jobs_copies(market->settings), first = job / n * n;
 		for (uint32_t i = first; i < first + n; i++) {
 			advance_job(outside, market, i);
