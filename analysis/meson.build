@@ -18,6 +18,7 @@ analysis_sources = files(
   'figures/curves.c',
   'figures/default_panels.c',
   'figures/curve_marks.c',
+  'figures/edited_files.c',
   'figures/layout_words.c',
   'figures/legend.c',
   'figures/fault_windows.c',

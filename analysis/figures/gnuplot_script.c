@@ -1,5 +1,6 @@
 #include "gnuplot_script.h"
 
+#include "edited_files.h"
 #include "factor_layout.h"
 #include "missing_glyphs.h"
 #include "run_gnuplot.h"
@@ -198,8 +199,6 @@ static void set_sizes(struct plot *plot, size_t n_legend_rows, size_t n_title_li
 	plot->height = ceil(plot->top + panels + 4 + 9 * (double)n_caption_lines + PAD_PT);
 }
 
-static const char script_begins[] = "# Draws this figure again: gnuplot ";
-
 /* Writes a line that names one of the figure's files. */
 static void write_file_line(const struct plot *plot, const char *before, const char *suffix, const char *after)
 {
@@ -230,7 +229,7 @@ static void write_origin(const struct plot *plot)
 static void write_head(struct plot *plot)
 {
 	const struct figures_request *request = plot->request;
-	write_file_line(plot, script_begins, ".gp", "");
+	write_file_line(plot, "# Draws this figure again: gnuplot ", ".gp", "");
 	if (request->options != NULL) {
 		write_origin(plot);
 	}
@@ -284,7 +283,6 @@ static void set_place(const struct plot *plot, const struct panel *panel, size_t
 
 /* The names of the figure in one of the requested formats. */
 struct figure_names {
-	unsigned format; /* its place in figure_suffixes */
 	const char *suffix;
 	char path[4200], partial[4220]; /* the complete figure, and gnuplot's output until then */
 };
@@ -298,7 +296,6 @@ static bool next_format(const struct plot *plot, unsigned *i, struct figure_name
 	if (*i == 3) {
 		return false;
 	}
-	names->format = *i;
 	names->suffix = figure_suffixes[(*i)++];
 	snprintf(names->path, sizeof(names->path), "%.3900s/%.250s%s", plot->request->directory, plot->name, names->suffix);
 	snprintf(names->partial, sizeof(names->partial), "%s" FIGURE_PARTIAL, names->path);
@@ -316,25 +313,7 @@ static bool has_at(const char *path, off_t offset, const char *text)
 	return n == (ssize_t)strlen(text) && memcmp(bytes, text, (size_t)n) == 0;
 }
 
-/* gnuplot does not sign its figures. An existing figure is synod's if it has the form that gnuplot writes, and its script
- * is beside it. In PNG, cairo writes the background first, and in PDF a certain comment below the version. */
-static bool is_own_figure(const struct plot *plot, const struct figure_names *names)
-{
-	static const struct {
-		off_t offset;
-		const char *text;
-	} forms[] = {
-		{20, "encoding=\"utf-8\"  standalone"},
-		{37, "bKGD"},
-		{9, "%\xb5\xed\xae\xfb\n"},
-	};
-	char script[4200];
-	snprintf(script, sizeof(script), "%.3900s/%.250s.gp", plot->request->directory, plot->name);
-	return has_at(names->path, forms[names->format].offset, forms[names->format].text) &&
-		has_at(script, 0, script_begins);
-}
-
-/* Checks the names before any file is replaced, and removes what an interrupted gnuplot has left. */
+/* Checks the names and saves the author's edits before any file is replaced, and removes what an interrupted gnuplot has left. */
 static bool check_names(const struct plot *plot, struct results_error *error)
 {
 	struct figure_names names;
@@ -345,15 +324,15 @@ static bool check_names(const struct plot *plot, struct results_error *error)
 	}
 	for (unsigned i = 0; next_format(plot, &i, &names);) {
 		const struct output_kind kind = figure_kind_of(plot->request, names.suffix);
-		if (!output_check(names.path, &kind, error)) {
+		if (!output_check(names.path, &kind, error) ||
+			!figure_save_edits(plot->request, plot->name, names.suffix, error)) {
 			return false;
-		}
-		if (!kind.force && has_at(names.path, 0, kind.begins) && !is_own_figure(plot, &names)) {
-			output_note_replaced(names.path);
 		}
 		unlink(names.partial);
 	}
-	return true;
+	return figure_save_edits(plot->request, plot->name, ".gp", error) &&
+		figure_save_edits(plot->request, plot->name, ".dat", error) &&
+		figure_save_edits(plot->request, "style", ".gp", error);
 }
 
 bool plot_measure(struct plot *plot, const struct figures_request *request, const struct page *page)
@@ -746,6 +725,7 @@ static bool draw(const struct plot *plot, const char *script, struct results_err
 		good = good && output_move(names.partial, names.path, &kind, error);
 		if (good) {
 			temporary_keep(names.partial);
+			figure_record(plot->request, plot->name, names.suffix);
 		} else {
 			temporary_remove(names.partial);
 		}
@@ -785,6 +765,10 @@ bool plot_end(struct plot *plot, struct results_error *error)
 	int lock = output_keep_lock(&plot->script_file); /* until gnuplot has drawn the figure */
 	bool whole = output_close(&plot->script_file, true, error);
 	whole = output_close(&plot->data_file, whole, error) && whole;
+	if (whole) {
+		figure_record(plot->request, plot->name, ".gp");
+		figure_record(plot->request, plot->name, ".dat");
+	}
 	char script[256];
 	snprintf(script, sizeof(script), "%.250s.gp", plot->name);
 	if (whole && plot->height > HEIGHT_MAX_PT && plot->request->log != NULL) {

@@ -1,5 +1,7 @@
 #include "run_gnuplot.h"
 
+#include "edited_files.h"
+
 #include "base/child.h"
 #include "base/cleanup.h"
 #include "base/clock.h"
@@ -214,7 +216,9 @@ bool figure_style(const struct figures_request *request, const char *name, struc
 	snprintf(own, sizeof(own), "%.3700s/%s.gp", request->directory, own_name);
 	snprintf(path, sizeof(path), "%.4000s/style.gp", request->directory);
 	good = output_move(own, path, &kind, error);
-	if (!good) {
+	if (good) {
+		figure_record(request, "style", ".gp");
+	} else {
 		unlink(own);
 	}
 	return good;

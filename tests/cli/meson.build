@@ -12,6 +12,7 @@ names = [
   'declared_notes',
   'deciding_defaults',
   'defaults',
+  'edits',
   'effect',
   'eval',
   'explore',
