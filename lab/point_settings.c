@@ -3,6 +3,7 @@
 #include "attacks/attack.h"
 #include "attacks/choose.h"
 #include "base/param_kind.h"
+#include "engine/fault.h"
 #include "lab/run.h"
 #include "lab/trace.h"
 #include "protocols/questions.h"
@@ -226,6 +227,18 @@ struct kpi kpi_of_settings(const struct point_settings *settings, const struct c
 	return kpi;
 }
 
+/* Outputs say which attacks and faults never began. Not all of them begin with the key `from`. */
+static void put_start(struct target *target, enum settings_extent extent, const char *list, size_t i,
+	const struct plugin_value *part, sim_time from_ns)
+{
+	char time[40];
+	duration_print(from_ns, time, sizeof(time));
+	if (extent == SETTINGS_FOR_SUMMARY) {
+		put(target, PHRASE("%s.%zu.kind", list, i), part->plugin->name);
+	}
+	put(target, PHRASE("traits.start.%s.%zu", list, i), from_ns > 0 ? time : "");
+}
+
 struct point_settings *settings_of_scenario(const struct scenario_file *file, enum settings_extent extent)
 {
 	struct target target = {settings_create(), ALL_POINTS};
@@ -257,6 +270,14 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 			}
 		} else if (workload != NULL && workload->arrivals.plugin != NULL) { /* short runs matter under an open load */
 			settings_put(target.settings, target.point, "workload.arrivals.kind", workload->arrivals.plugin->name);
+		}
+		for (size_t i = 0; i < scenario->attacks.n; i++) {
+			const struct plugin_value *attack = &scenario->attacks.values[i];
+			put_start(&target, extent, "attacks", i, attack, ((const struct attack_common *)attack->settings)->from_ns);
+		}
+		for (size_t i = 0; i < scenario->faults.n; i++) {
+			const struct plugin_value *fault = &scenario->faults.values[i];
+			put_start(&target, extent, "faults", i, fault, ((const struct fault_common *)fault->settings)->from_ns);
 		}
 	}
 	return target.settings;

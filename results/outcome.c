@@ -118,6 +118,12 @@ struct run_outcome outcome_of_row(const struct outcome_columns *columns, const s
 	if (run.left.evidence == EVIDENCE_UNSTATED) {
 		run.left.evidence = older_evidence(&run, numbers);
 	}
+	/* As for a halt, the oldest item must have waited clearly longer than any answered one, and than any outage. */
+	if (cause == CAUSE_STARVED && !run.left.is_sure) {
+		const double wait_s = number_at(schema, runs, row, schema_find(schema, "simulated_s")) - run.left.from_s;
+		const bool is_usual = wait_s <= 2 * fmax(numbers[OUTCOME_LATENCY_MAX], numbers[OUTCOME_OUTAGE_MAX]);
+		run.left.evidence = is_usual ? EVIDENCE_NONE : run.left.evidence;
+	}
 	return run;
 }
 
@@ -169,6 +175,9 @@ unsigned outcome_gaps(const struct run_outcome *run, const char *kpi, const stru
 	}
 	if (run->missing[0] != '\0' && words_have(run->missing, kpi)) {
 		gaps |= 1U << GAP_OF_EVENTS;
+	}
+	if (words_have("changed_rate reversed", kpi) && words_have(run->note_records, "not-converged")) {
+		gaps |= 1U << GAP_OF_CONVERGENCE;
 	}
 	if (kpi_is_error(meaning) && leaves_empty(run->left.n_empty, run->items)) {
 		gaps |= 1U << GAP_OF_VALUES;

@@ -68,6 +68,9 @@ static bool has_counterexample(const struct side *side)
 static const char *advice_for(const struct claim_test *test, unsigned gaps)
 {
 	const struct kpi_meaning *meaning = &test->pivot->meaning;
+	if (gaps == (1U << GAP_OF_WAIT | 1U << GAP_OF_LIMIT)) {
+		return "; raise the limit, or stop only by time";
+	}
 	if ((gaps & -gaps) == 1U << GAP_OF_WAIT) {
 		return meaning->covers == COVERS_FINISHED
 			? "; longer runs may decide it, and `over: answered items` limits the claim to the rest"
@@ -123,6 +126,9 @@ static void examine(
 		snprintf(out, size, "Runs%s ended before %s, which `%s` therefore leaves out; longer runs may decide it.",
 			whose, test->pivot->meaning.event.name != NULL ? test->pivot->meaning.event.name : "an awaited event",
 			column->name);
+	} else if (flatters && (gaps & 1U << GAP_OF_CONVERGENCE) != 0) {
+		snprintf(out, size, "Runs%s %s, so their `%s` is only a lower bound.", whose,
+			gap_words(1U << GAP_OF_CONVERGENCE), column->name);
 	} else if (flatters && gaps != 1U << GAP_OF_LIMIT) {
 		snprintf(out, size, "Runs%s %s, and `%s` leaves out their unfinished work%s.", whose, gap_words(gaps),
 			column->name, advice_for(test, gaps));

@@ -421,7 +421,7 @@ static void count_cause(struct run_counts *counts, const struct point *point, co
 	const enum cause cause = run->left.cause;
 	counts->n_causes[CAUSE_DIVERGED] += run->left.has_diverged && cause != CAUSE_DIVERGED;
 	if (is_of_service(cause) && (!point->has_failed || run->left.evidence == EVIDENCE_NONE)) {
-		counts->n_doubtful++;
+		counts->n_doubtful += run->verdict != VERDICT_LIMIT; /* the limit has caused the wait */
 	} else if (cause != CAUSE_HALTED) {
 		counts->n_causes[cause]++;
 	} else if (run->verdict != VERDICT_STALLED) {

@@ -4,6 +4,7 @@
 #include "analysis/short_runs.h"
 #include "base/memory.h"
 #include "base/note_list.h"
+#include "runs/late_parts.h"
 #include "runs/study_keys.h"
 
 #include <stdlib.h>
@@ -16,6 +17,7 @@
 struct caveats {
 	const struct pivot *pivot;
 	bool brief, in_print, in_figure;
+	bool in_caption; /* it has no numbers of runs */
 	char *out;
 	size_t size;
 };
@@ -167,6 +169,47 @@ static void say_verdicts(const struct caveats *caveats)
 	}
 }
 
+static const char *shared_text(const char *so_far, const char *text)
+{
+	return so_far == NULL || strcmp(so_far, text) == 0 ? text : "";
+}
+
+/* False: no run has this part. A sweep may have a late start as its control, so the sentence gives the time. */
+static bool say_if_late(const struct caveats *caveats, const char *noun, size_t index)
+{
+	const struct pivot *pivot = caveats->pivot;
+	const struct frame *frame = pivot->request.frame;
+	const struct note_phrase part = note_phrase("%ss.%zu", noun, index);
+	const char *kind = NULL, *start = NULL; /* of the late runs; "": they differ */
+	bool exists = false, has_begun = false;
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		const char *own = pivot->of_row[row] == SIZE_MAX ? "" : frame_part_setting(frame, row, part.text, "kind");
+		exists |= own[0] != '\0';
+		if (own[0] != '\0' && frame_never_began(frame, row, part.text)) {
+			kind = shared_text(kind, own);
+			start = shared_text(start, frame_part_start(frame, row, part.text));
+		}
+	}
+	for (size_t row = 0; row < frame->n_rows && start != NULL; row++) {
+		has_begun |= pivot->of_row[row] != SIZE_MAX && frame_part_setting(frame, row, part.text, "kind")[0] != '\0' &&
+			!frame_never_began(frame, row, part.text) &&
+			(start[0] == '\0' || strcmp(start, frame_part_start(frame, row, part.text)) == 0);
+	}
+	if (start != NULL) {
+		SAY(caveats, "%s %.40s%s%s%s%s never began.", has_begun ? "In some runs, the" : "The", kind,
+			kind[0] != '\0' ? " " : "", noun, start[0] != '\0' ? " planned for " : "", start);
+	}
+	return exists;
+}
+
+static void say_late_parts(const struct caveats *caveats)
+{
+	for (size_t i = 0; say_if_late(caveats, "attack", i); i++) {
+	}
+	for (size_t i = 0; say_if_late(caveats, "fault", i); i++) {
+	}
+}
+
 #define USUAL_OPEN .1 /* a larger share of items in progress means that the runs are too short */
 
 static void say_items(const struct caveats *caveats, bool undecided)
@@ -239,6 +282,12 @@ static void say_lacks(const struct caveats *caveats)
 		if (n == 0 || pivot_lack_words(pivot, lack) == NULL) {
 			continue;
 		}
+		if (caveats->in_caption) {
+			SAY(caveats, "Runs are left out where %s", pivot_lack_words(pivot, lack));
+			add_places(caveats, count_lacking, lack, false);
+			ADD(caveats, ".");
+			continue;
+		}
 		SAY(caveats, "%zu of %zu %s %s left out, because %s", n, pivot->counts.n_runs,
 			frame_is_sheet(pivot->request.frame) ? "rows" : "runs", n == 1 ? "is" : "are",
 			pivot_lack_words(pivot, lack));
@@ -299,7 +348,8 @@ static void say_omissions(const struct caveats *caveats)
 			name_omitting(caveats, i);
 			ADD(caveats, ")");
 		}
-	} while (++i < pivot->n_omissions && i < OMISSIONS_MAX && strlen(caveats->out) + LIST_BYTES < caveats->size);
+	} while (++i < pivot->n_omissions && i < (caveats->in_caption ? NAMED_BRIEFLY : OMISSIONS_MAX) &&
+		strlen(caveats->out) + LIST_BYTES < caveats->size);
 	if (i < pivot->n_omissions) {
 		ADD(caveats, " and %zu more settings", pivot->n_omissions - i);
 	}
@@ -356,13 +406,15 @@ static void say_changed_answers(const struct caveats *caveats)
 	pivot_open(&points, &(struct pivot_request){frame, selected, ALL_KEYS, ALL_KEYS, .kpi = NULL});
 	measure_changed_rates(&points);
 	double low = NAN, high = NAN;
+	bool is_bound = false;
 	for (const struct pivot_cell *cell = points.cells; cell < points.cells + points.n; cell++) {
+		is_bound |= (cell->gaps & 1U << GAP_OF_CONVERGENCE) != 0;
 		low = fmin(low, 100 * cell->estimate.mean);
 		high = fmax(high, 100 * cell->estimate.mean);
 	}
 	if (!isnan(low)) {
-		SAY(caveats, "Protocol %s answers before its replicas agree, and %.3g",
-			frame_setting(frame, points.cells[0].row, "traits.name"), low);
+		SAY(caveats, "Protocol %s answers before its replicas agree, and %s%.3g",
+			frame_setting(frame, points.cells[0].row, "traits.name"), is_bound ? "at least " : "", low);
 		if (high > low) {
 			ADD(caveats, " to %.3g", high);
 		}
@@ -395,23 +447,27 @@ static void say_gaps(const struct caveats *caveats)
 	if (n == 0) {
 		return;
 	}
+	const bool still_differ = (gaps & 1U << GAP_OF_CONVERGENCE) != 0;
+	const char *event = still_differ ? "the replicas had converged" : pivot->meaning.event.name;
 	if (is_latency) {
 		SAY(caveats, "The latency describes only the answered items");
 		add_share_of_points(caveats, n);
 		const bool has_median = (gaps & ~(1U << GAP_OF_OVERLOAD | 1U << GAP_OF_WAIT)) == 0;
 		ADD(caveats, "%s.",
 			caveats->brief || !has_median ? "" : "; the median `latency_p50_all_s` includes the others");
-	} else if ((pivot->meaning.covers == COVERS_EVENTS && gaps != 1U << GAP_OF_LIMIT) || gaps == 1U << GAP_OF_EVENTS) {
+	} else if ((pivot->meaning.covers == COVERS_EVENTS && gaps != 1U << GAP_OF_LIMIT) || gaps == 1U << GAP_OF_EVENTS ||
+		still_differ) {
 		SAY(caveats, "The value is only a lower bound, because ");
 		if (pivot->counts.n_runs == 1) {
 			ADD(caveats, "the run");
+		} else if (caveats->in_caption) {
+			ADD(caveats, "runs");
 		} else {
 			ADD(caveats, "%zu of %zu runs", pivot->counts.n_partial, pivot->counts.n_runs);
 		}
-		ADD(caveats, " ended before %s",
-			pivot->meaning.event.name != NULL ? pivot->meaning.event.name : "an awaited event");
+		ADD(caveats, " ended before %s", event != NULL ? event : "an awaited event");
 		if (pivot->counts.n_partial < pivot->counts.n_runs) {
-			add_places(caveats, count_partial, 0, true);
+			add_places(caveats, count_partial, 0, !caveats->in_caption);
 		}
 		ADD(caveats, ".");
 	} else {
@@ -491,7 +547,7 @@ static void say_spread(const struct caveats *caveats)
 		n_uneven += cell->uneven;
 	}
 	const bool is_sheet = frame_is_sheet(pivot->request.frame);
-	if (n_constant > 0 && !caveats->in_print) {
+	if (n_constant > 0 && (!caveats->in_print || caveats->in_caption)) {
 		SAY(caveats, "The value is equal in all %s", is_sheet ? "rows" : "replications");
 		add_share_of_points(caveats, n_constant);
 		ADD(caveats, "%s.", caveats->brief ? "" : ", and is one observation without an interval");
@@ -592,6 +648,59 @@ static void say_chance(const struct caveats *caveats)
 	pivot_close(&points);
 }
 
+static void say_short(const struct caveats *caveats)
+{
+	if (pivot_is_too_short_for(caveats->pivot, pivot_kpi(caveats->pivot))) {
+		SAY(caveats, "In runs this short, the latency lowers the throughput by more than 5 %%%s.",
+			caveats->in_print ? "" : ": use longer runs");
+	}
+}
+
+static void say_troubles(const struct caveats *caveats)
+{
+	const struct pivot *pivot = caveats->pivot;
+	unsigned gaps = 0;
+	for (size_t i = 0; i < pivot->n; i++) {
+		gaps |= cell_troubles(&pivot->cells[i]);
+	}
+	const bool has_unsafe = pivot->counts.n_ended[VERDICT_UNSAFE] > 0;
+	if (has_unsafe || gaps != 0) {
+		SAY(caveats, "Some runs %s%s", has_unsafe ? "were unsafe" : "", has_unsafe && gaps != 0 ? ", and some " : "");
+		gaps_list(gaps, caveats->out, caveats->size);
+		ADD(caveats, ".");
+	}
+}
+
+static void say_failed(const struct caveats *caveats)
+{
+	if (caveats->pivot->counts.n_ended[VERDICT_FAILED] > 0) {
+		SAY(caveats, "Runs that could not be executed are left out.");
+	}
+}
+
+size_t pivot_main_caveat(const struct pivot *pivot, unsigned parts, char out[CAVEATS_BYTES])
+{
+	/* First comes what a figure does not show, then what flatters a value, and at last what concerns its interval. */
+	static const struct {
+		void (*say)(const struct caveats *caveats);
+		unsigned needs;
+	} ranked[] = {{say_troubles, CAVEATS_UNMARKED}, {say_omissions}, {say_lacks}, {say_source}, {say_gaps},
+		{say_changed_answers}, {say_no_agreement}, {say_failed}, {say_followers}, {say_short}, {say_identical},
+		{say_skew, CAVEATS_OF_SKEW}, {say_spread, CAVEATS_OF_SPREAD}};
+	struct caveats caveats = {pivot, true, true, true, true, .size = CAVEATS_BYTES};
+	caveats.out = out;
+	out[0] = '\0';
+	for (size_t rank = 0; rank < sizeof(ranked) / sizeof(*ranked) && pivot->n > 0; rank++) {
+		if ((parts & ranked[rank].needs) == ranked[rank].needs) {
+			ranked[rank].say(&caveats);
+		}
+		if (out[0] != '\0') {
+			return rank;
+		}
+	}
+	return SIZE_MAX;
+}
+
 bool pivot_shows_troubles(const struct pivot *pivot)
 {
 	const struct run_counts *counts = &pivot->counts;
@@ -605,6 +714,9 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 	struct caveats caveats = {pivot, (parts & CAVEATS_BRIEF) != 0, (parts & CAVEATS_IN_PRINT) != 0, .size = size};
 	caveats.out = out;
 	caveats.in_figure = (parts & CAVEATS_IN_FIGURE) != 0;
+	if ((parts & (CAVEATS_OF_RUNS | CAVEATS_OF_PARTS)) != 0) {
+		say_late_parts(&caveats);
+	}
 	if ((parts & CAVEATS_OF_RUNS) != 0 && pivot->n > 0) {
 		say_identical(&caveats);
 		if (!caveats.in_print || !pivot_shows_troubles(pivot)) {
@@ -629,10 +741,7 @@ void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t 
 		if (!caveats.in_figure && strstr(pivot_kpi(pivot), "latency") != NULL) {
 			say_changed_answers(&caveats);
 		}
-		if (pivot_is_too_short_for(pivot, pivot_kpi(pivot))) {
-			SAY(&caveats, "In runs this short, the latency lowers the throughput by more than 5 %%%s.",
-				caveats.in_print ? "" : ": use longer runs");
-		}
+		say_short(&caveats);
 		say_lacks(&caveats);
 		say_omissions(&caveats);
 		say_notes(&caveats);

@@ -4,6 +4,7 @@
 #include "base/memory.h"
 #include "base/sort_order.h"
 #include "results/verdict.h"
+#include "late_parts.h"
 #include "study_keys.h"
 
 #include <stdlib.h>
@@ -136,6 +137,7 @@ static struct point_settings *join_settings(const struct frame *frames, size_t n
 			for (size_t k = 0; k < sizeof(keys) / sizeof(*keys); k++) {
 				settings_put(joined, first + row, keys[k], frame_setting(&frames[i], row, keys[k]));
 			}
+			frame_copy_part_times(&frames[i], row, joined, first + row);
 		}
 		join_changed_rates(joined, first, &frames[i]);
 	}

@@ -573,7 +573,7 @@ bool frame_open_beside(struct frame *frame, const struct frame *other, const cha
 		return frame_open(frame, path, where, n_where, error);
 	}
 	error->text[0] = '\0';
-	*frame = (struct frame){.file = other->file, .borrows_file = true};
+	*frame = (struct frame){.file = other->file, .further = other->further, .borrows_file = true};
 	return read_rows(frame, path, where, n_where, error);
 }
 

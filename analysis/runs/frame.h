@@ -92,6 +92,7 @@ struct frame {
 	size_t *by_run;       /* rows in ascending order of run */
 	struct run_outcome *outcomes; /* of each row */
 	char by_results[200];         /* the conditions that select runs by their verdicts or KPIs */
+	char *further; /* CAVEATS_BYTES, which figures fill with a line for each caveat that their captions lack; or NULL */
 	bool wrong_where;
 	bool borrows_file;
 };

@@ -325,10 +325,20 @@ const struct pivot_cell *summary_cell(const struct summary *summary, size_t poin
 	return cells->row_end[point] == 0 ? &empty : &cells->pivot.cells[cells->pivot.of_row[cells->row_end[point] - 1]];
 }
 
+/* Is the value of some point only a lower bound? */
+static bool has_lower_bound(const struct pivot *pivot)
+{
+	bool has = pivot->meaning.covers == COVERS_EVENTS && pivot->counts.n_partial > 0;
+	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
+		has |= (cell->gaps & 1U << GAP_OF_CONVERGENCE) != 0;
+	}
+	return has;
+}
+
 /* A point without any value shows `-`, which needs no sentence.  */
 static bool has_doubtful_mean(const struct pivot *pivot)
 {
-	bool has = pivot->meaning.covers == COVERS_EVENTS && pivot->counts.n_partial > 0;
+	bool has = has_lower_bound(pivot);
 	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
 		has |= cell->counts.n_valued > 0 &&
 			cell->counts.n_lacking[LACK_NEVER] + cell->counts.n_lacking[LACK_UNDEFINED] > 0;
@@ -370,7 +380,7 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 	struct note_phrase of_model = {""};
 	for (size_t i = 0; i < columns->n; i++) {
 		pivot_read(pivot, summary->kpis->kpis[columns->kpis[i]]->name);
-		const bool is_listed = pivot->meaning.covers != COVERS_EVENTS && pivot->counts.n_partial > 0;
+		const bool is_listed = !has_lower_bound(pivot) && pivot->counts.n_partial > 0;
 		if (is_listed && (pivot->meaning.traits & KPI_OF_MODEL) != 0) {
 			of_model = note_phrase("%s%s%s", of_model.text, of_model.text[0] == '\0' ? "" : ", ",
 				summary_kpi_words(summary, columns->kpis[i]));

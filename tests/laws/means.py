@@ -36,20 +36,24 @@ def leaves_many(sums: pd.DataFrame) -> pd.Series:
 
 
 def with_values(runs: pd.DataFrame, kpi: str) -> pd.DataFrame:
-    """Adds the columns `value`, `overloaded`, and `hidden` for the latencies that a panel hides."""
+    """Adds the columns `value`, `overloaded`, and `hidden` for the latencies that a table or a figure hides."""
     p = np.fmax(np.fmax(runs.throughput_per_s * runs.latency_mean_s, runs.unanswered - runs.overdue), 0)
     ran = runs.verdict != "failed"
     items = runs[["unanswered", "items"]].assign(p=p).where(ran & (runs["items"] > 0), 0)
     absent = ((runs["items"] - runs.unanswered) / (1 - runs.unserved_rate) - runs["items"]).round().fillna(0)
     planned = items.assign(unanswered=items.unanswered + absent, items=items["items"] + absent)
     of_answers = kpi.startswith("latency_") and kpi != "latency_p50_all_s"
+    waited = runs.simulated_s - runs.unfinished_from_s
+    is_usual = waited <= 2 * np.fmax(runs.latency_max_s, runs.outage_max_s)
+    lacks_evidence = (runs.unfinished_evidence == "none") | (
+        (runs.unfinished_cause == "starved") & (runs.surely_unfinished == 0) & is_usual)
     return runs.assign(
         value=(runs.verdict == kpi if kpi in VERDICTS else runs[kpi]).astype(float).where(ran),
         overloaded=leaves_many(items) & ~runs.verdict.isin(["stalled", "unsafe"]),
         marked=runs.verdict.isin(["stalled", "unsafe"]) | runs.unfinished_cause.isin(["halted", "starved", "overload"])
         | (runs.verdict == "limit") & (kpi not in (*VERDICTS, "items"))
         | runs.missing_events.astype(str).str.contains(kpi + "="),
-        unfinished_cause=runs.unfinished_cause.astype(str).where(runs.unfinished_evidence != "none", "long wait"),
+        unfinished_cause=runs.unfinished_cause.astype(str).where(~lacks_evidence, "long wait"),
         hidden=leaves_many(planned.groupby(runs.point).transform("sum")) & of_answers)
 
 

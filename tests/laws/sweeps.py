@@ -19,6 +19,8 @@ CASES = {
     "choked": ("300 kbit/s", [], "2 s"),
     "halved": ("1 Gbit/s", [{"kind": "crash", "nodes": [2, 3], "from": "150 ms"}], "100 s"),
     "headless": ("1 Gbit/s", [{"kind": "crash", "nodes": [0], "from": "200 ms"}], "2 s"),
+    "late": ("1 Gbit/s", [{"kind": "crash", "nodes": [2, 3], "from": "50 s"}], "100 s"),
+    "split": ("1 Gbit/s", [{"kind": "partition", "groups": [[0, 1]], "from": "150 ms", "until": "9 s"}], "2 s"),
 }
 
 # gnuplot takes most of the time, and computes no number. Its stand-in copies the commands and data into the figure.

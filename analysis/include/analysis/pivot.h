@@ -177,6 +177,10 @@ void pivot_close(struct pivot *pivot);
 
 /* Are some of the cell's runs unsafe or unfinished? A figure marks such a point. */
 bool cell_is_troubled(const struct pivot_cell *cell);
+/* Bits of enum kpi_gap for what such runs did, apart from being unsafe. */
+unsigned cell_troubles(const struct pivot_cell *cell);
+/* Appends "halted or were overloaded" for the gravest of these gaps. */
+void gaps_list(unsigned gaps, char *out, size_t size);
 /* The guard of all outputs: would it praise a cell that has left work out, to call its value the lower or the higher one? */
 bool gaps_flatter(const struct pivot *pivot, unsigned gaps, bool is_lower);
 #define AT_LEAST_MARK "≥"
@@ -228,6 +232,7 @@ enum caveat_part {
 	CAVEATS_IN_FIGURE = 1 << 8,    /* cells without any value are not named, since their points are missing */
 	CAVEATS_OF_WORST = 1 << 9,     /* the part of CAVEATS_OF_VALUES that says which worst errors are exact */
 	CAVEATS_UNMARKED = 1 << 10,    /* the means lack the marks of worst_marked */
+	CAVEATS_OF_PARTS = 1 << 11,    /* the part of CAVEATS_OF_RUNS that names the faults and attacks which never began */
 };
 #define CAVEATS_BYTES 4000
 
@@ -235,7 +240,10 @@ enum caveat_part {
 bool pivot_shows_troubles(const struct pivot *pivot);
 /* Appends what a reader must know about the cells. A blank separates each sentence from the text before it. */
 void pivot_caveats(const struct pivot *pivot, unsigned parts, char *out, size_t size);
-/* Prints the same as a line, unless it is empty. */
+/* For a caption: writes only the gravest caveat, without numbers of runs, and returns its rank from 0 on; SIZE_MAX: there is
+ * none. It leaves out CAVEATS_OF_PARTS, CAVEATS_OF_WORST and, unless `parts` has CAVEATS_UNMARKED, the troubles of the runs. */
+size_t pivot_main_caveat(const struct pivot *pivot, unsigned parts, char out[CAVEATS_BYTES]);
+/* Prints the sentences of pivot_caveats as a line, unless it is empty. */
 void pivot_print_caveats(const struct pivot *pivot, unsigned parts, FILE *out);
 /* Appends the values of some keys in a row, "pbft, 2 attackers". Leaves out keys with only one value, and those that
  * the first key of a `zip` implies. O(rows). */

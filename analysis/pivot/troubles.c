@@ -1,0 +1,30 @@
+/* What the troubled runs of a cell did, in words without numbers. */
+#include "cell.h"
+
+#include "runs/labels.h"
+
+#define GAPS_NAMED 3
+
+unsigned cell_troubles(const struct pivot_cell *cell)
+{
+	const struct run_counts *counts = &cell->counts;
+	unsigned gaps = cell->gaps;
+	gaps |= counts->n_ended[VERDICT_STALLED] + counts->n_causes[CAUSE_HALTED] > 0 ? 1U << GAP_OF_HALT : 0;
+	gaps |= counts->n_causes[CAUSE_STARVED] > 0 ? 1U << GAP_OF_STARVATION : 0;
+	gaps |= counts->n_causes[CAUSE_OVERLOAD] > 0 ? 1U << GAP_OF_OVERLOAD : 0;
+	if (gaps == 0 && counts->n_overloaded + counts->n_marked > 0) {
+		gaps = 1U << GAP_OF_WAIT; /* many items are open, and nothing shows the cause */
+	}
+	return gaps;
+}
+
+void gaps_list(unsigned gaps, char *out, size_t size)
+{
+	for (size_t n = 0; gaps != 0 && n < GAPS_NAMED; n++) {
+		const unsigned rest = gaps & (gaps - 1);
+		const char *joint = rest == 0 ? " or " : ", ";
+		text_append(out, size, "%s%s", n == 0 ? "" : joint, gap_words(gaps ^ rest));
+		gaps = rest;
+	}
+	text_append(out, size, "%s", gaps != 0 ? " or left other work unfinished" : "");
+}
