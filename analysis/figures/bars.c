@@ -246,7 +246,7 @@ static void draw_standing(struct plot *plot, const struct bars *bars, const stru
 	}
 	if (!own->empty) { /* gnuplot 5.4 crashes if no label has a place */
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using 1:(end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(%s%stroubled($8+$9+$10+$11)) with labels %s tc rgb grey_dark font font_note",
+			", \\\n\t'' index %zu using 1:(end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(%s%strouble_sign($8, $9+$10+$11)) with labels %s tc rgb grey_dark font font_note",
 			block, number_prefix(bars), step_pt(bars, plot) >= NOTE_HEIGHT_PT ? "shown($2)." : "",
 			numbers_touch(bars, plot) ? "left rotate by 90 offset 0, 0.3" : "offset 0, 0.6");
 	}
@@ -268,7 +268,7 @@ static void draw_lying(struct plot *plot, const struct bars *bars, const struct 
 	}
 	if (!own->empty) {
 		fprintf(plot->script,
-			", \\\n\t'' index %zu using (end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(row($1)):(%sshown($2).troubled($8+$9+$10+$11)) "
+			", \\\n\t'' index %zu using (end = valid(7) ? $7 : $2, end < 0 ? 0 : end):(row($1)):(%sshown($2).trouble_sign($8, $9+$10+$11)) "
 			"with labels left offset 0.5, 0 tc rgb grey_dark font font_note",
 			block, number_prefix(bars));
 	}

@@ -442,7 +442,7 @@ static const char *default_kpi(const struct figure_job *job)
 			return errors[i];
 		}
 	}
-	return "latency_mean_s";
+	return job_speed_kpi(job);
 }
 
 static enum figure_outcome draw(struct figure_job *job, struct results_error *error)
@@ -459,6 +459,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	boxes.honest = strcmp(kpi, "profit_of_attackers") == 0 ? job_kpi(job, "profit_of_honest") : NULL;
 	const double *sets[] = {boxes.kpi->values, boxes.honest != NULL ? boxes.honest->values : NULL};
 	layout_init(&boxes.layout, job->frame, sets, boxes.honest == NULL ? 1 : 2, job_kept_keys(job));
+	layout_hide_latencies(&boxes.layout, boxes.kpi->column);
 	assign_keys(&boxes.layout, job);
 	double *scratch = memory_zeroed(job->frame->n_rows, sizeof(*scratch));
 	theories_init(&boxes.theories, job->frame, job->request->theory, kpi);

@@ -95,10 +95,10 @@ static void read_cells(struct matrices *all, const struct figure_job *job)
 static void draw_matrix(const struct matrices *all, struct plot *plot, size_t group)
 {
 	const size_t n = all->classes.n, place[AXIS_N] = {[AXIS_PANEL] = group}, columns = plot->page.columns;
-	const struct pivot_cell *whole = layout_cell(&all->layout, &all->macro_f1->pivot, place);
+	const struct estimate estimate = estimate_at(all->macro_f1, place);
 	char title[2 * LABEL_MAX];
-	snprintf(title, sizeof(title), "%s%s", all->layout.axes[AXIS_PANEL].names[group],
-		cell_is_troubled(whole) ? TROUBLE_MARK : "");
+	snprintf(
+		title, sizeof(title), "%s%s", all->layout.axes[AXIS_PANEL].names[group], troubles_sign(&estimate.troubles));
 	plot_panel(plot,
 		&(struct panel){.column = group % columns,
 			.row = group / columns,

@@ -49,6 +49,9 @@ static void find_keys(struct cost *cost, const struct figure_job *job)
 	}
 	layout_free(&cost->layout);
 	layout_init(&cost->layout, job->frame, sets, cost->n, job_kept_keys(job));
+	for (size_t i = 0; i < cost->n; i++) {
+		layout_hide_latencies(&cost->layout, cost->kpis[i]->column);
+	}
 }
 
 /* Adds the corrupted decisions to the usual costs, if there are any and they depend on no further key. */

@@ -47,14 +47,12 @@ static bool write_points(const struct curves *curves, const struct curve *curve,
 	return band;
 }
 
-/* A dense curve has the mark at three of its points. */
+/* A mark on a dense curve would read as an event, so its note has the mark instead. */
 static void mark_points(const struct curve *curve, size_t style, struct plot *plot, const struct panel *panel)
 {
-	const size_t step = curve->every > 0 ? curve->n / 3 + 1 : 1;
-	for (size_t i = curve->first % step; i < curve->n; i += step) {
+	for (size_t i = 0; i < curve->n && curve->every == 0; i++) {
 		const struct point *point = &curve->points[i];
-		troubles_mark(curve->every > 0 ? &curve->troubles : &point->troubles, point->x,
-			point->y.n > 0 ? point->y.mean : NAN, style, plot, panel);
+		troubles_mark(&point->troubles, point->x, point->y.n > 0 ? point->y.mean : NAN, style, plot, panel);
 	}
 }
 
@@ -115,7 +113,7 @@ static void draw_gaps(const struct curve *curve, size_t style, struct plot *plot
 	}
 }
 
-/* `low` is gnuplot's expression for the lower end. A band narrows to the curve at a point without an interval. */
+/* `low` is gnuplot's expression for the lower end. A band narrows to the curve at a point whose runs agree. */
 static void draw_interval(
 	enum spread spread, const struct curve *curve, size_t block, const char *low, size_t style, FILE *out)
 {

@@ -108,6 +108,10 @@ static void assign_keys(struct curves *curves)
 		layout->selected[row] &= !curves->left_out[row];
 	}
 	layout->pools = curves->pools;
+	layout->marks_all = curves->samples != NULL;
+	for (size_t k = 0; k < 2 && curves->kpis[k] != NULL && curves->samples == NULL; k++) {
+		layout_hide_latencies(layout, curves->kpis[k]->column);
+	}
 	if (curves->x >= 0) {
 		layout_assign(layout, AXIS_X, (size_t)curves->x);
 		curves->counts_attackers |= factor_counts_nodes(&job->frame->factors[curves->x]);
@@ -362,7 +366,11 @@ void curves_measure(struct curves *curves)
 			}
 		}
 	}
-	curves->spread = curves->skips_counts || curves->layout.axes[AXIS_COLOUR].n > BANDS_MAX ? SPREAD_BARS : SPREAD_BAND;
+	struct marks marks = {0};
+	layout_find_marks(&curves->layout, curves->samples == NULL, &marks);
+	/* A band would narrow to nothing at a point without an interval, which would then look the most certain. */
+	const bool has_bars = curves->skips_counts || marks.omits || curves->layout.axes[AXIS_COLOUR].n > BANDS_MAX;
+	curves->spread = has_bars ? SPREAD_BARS : SPREAD_BAND;
 	curves->spread = intervals_say_nothing(curves, curves->n_rows) ? SPREAD_RUNS : curves->spread;
 	for (size_t row = 0; row < curves->n_rows && curves->spread == SPREAD_RUNS; row++) {
 		span_runs(curves, row);
@@ -491,7 +499,8 @@ static void fill_legend(
 		if (colours->n == 1 && note[0] == '\0') {
 			break;
 		}
-		bool both = note[0] != '\0' && colours->names[c][0] != '\0';
+		const bool has_number = note[0] != '\0' && strcmp(note, troubles_sign(&curve->troubles)) != 0;
+		bool both = has_number && colours->names[c][0] != '\0';
 		snprintf(texts[c], sizeof(texts[c]), "%.200s%s%s", colours->names[c], both ? ": " : "", note);
 		struct legend_item item = {LEGEND_LINE, colours->styles[c], texts[c]};
 		if (curve->every > 0) {
@@ -558,6 +567,9 @@ enum figure_outcome curves_draw(
 	struct layout named = curves->layout;
 	named.axes[AXIS_X].n_factors = 0; /* the axis names its key */
 	layout_title(&named, drawing->title, title, sizeof(title));
+	for (struct curve *curve = curves->all; curve < curves->all + curves->n_rows * curves->n_curves; curve++) {
+		text_append(curve->note, sizeof(curve->note), "%s", curve->every > 0 ? troubles_sign(&curve->troubles) : "");
+	}
 	say_coinciding(curves, drawing, grid ? 1 : drawing->n_rows);
 	layout_describe_runs(&curves->layout, curves->samples == NULL && curves->spread != SPREAD_RUNS, curves->caption,
 		sizeof(curves->caption));

@@ -84,7 +84,8 @@ size_t default_panels(
 	const struct frame *frame, const struct figures_request *request, struct study_panel out[STUDY_PANELS_MAX])
 {
 	struct pivot points;
-	pivot_open(&points, &(struct pivot_request){frame, .keys = ALL_KEYS});
+	pivot_open(&points,
+		&(struct pivot_request){frame, .keys = ALL_KEYS, .options = frame->n_factors > 0 ? PIVOT_HIDE_OVERLOADED : 0});
 	const char *names[PANELS];
 	size_t n = 0;
 	for (enum verdict verdict = VERDICT_UNSAFE; verdict >= VERDICT_STALLED; verdict--) {

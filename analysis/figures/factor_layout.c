@@ -107,6 +107,16 @@ void layout_init(
 	}
 }
 
+void layout_hide_latencies(struct layout *layout, const struct column *kpi)
+{
+	const struct frame *frame = layout->frame;
+	const bool is_latency = kpi->name != NULL && (frame_meaning(frame, kpi->name).traits & KPI_OF_ANSWERS) != 0;
+	if (is_latency && strcmp(study_setting(frame, "summary.points"), "1") != 0) {
+		layout->hides = true;
+		layout->request.options |= PIVOT_HIDE_OVERLOADED;
+	}
+}
+
 void layout_assign(struct layout *layout, enum axis_id axis, size_t factor)
 {
 	assert(layout->unassigned[factor] || layout->frame->factors[factor].n_levels == 1);

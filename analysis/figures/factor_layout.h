@@ -53,7 +53,8 @@ struct layout {
 	const struct shown_kpi *shown[SETS_MAX]; /* of layout_show */
 	size_t n_shown;
 	struct replications replications; /* of their cells */
-	bool hides;                       /* set it: points with many unanswered items have no value */
+	bool hides;                       /* layout_hide_latencies */
+	bool marks_all;                   /* set it: troubled points are marked even if they have no mean */
 	bool pools;                       /* set it: the figure pools the items or runs of averaged keys */
 	bool subtracts;                   /* set it: the figure shows differences of cells */
 	bool has_own_caption;             /* set it: the caveats follow an author's text, and are for a paper's readers */
@@ -69,6 +70,8 @@ struct layout {
  * as inert. The arrays must live as long as the layout. Assign the factors to axes afterwards, and call layout_finish. O(factors * rows log rows). */
 void layout_init(
 	struct layout *layout, const struct frame *frame, const double *const *sets, size_t n_sets, uint32_t keep);
+/* If the KPI is a latency, points with many unanswered items get no value, as in the table of `run`. Call it before layout_finish. */
+void layout_hide_latencies(struct layout *layout, const struct column *kpi);
 void layout_assign(struct layout *layout, enum axis_id axis, size_t factor);
 /* The same, unless the factor is -1. */
 void layout_offer(struct layout *layout, enum axis_id axis, int factor);
@@ -108,12 +111,24 @@ double layout_x_number(const struct layout *layout, size_t x);
 /* Appends sentences about the attacks and faults, and about inert, aliased and averaged keys. */
 void layout_describe(const struct layout *layout, char *out, size_t size);
 
-/* Appends the caveats of the KPIs that are shown, with those of their intervals if the figure draws any. */
+/* Appends the facts, the marks and the main caveat, and tells the further ones. `intervals`: the figure draws some. */
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size);
+/* Appends the facts that no caption may lack: rounded shares of attackers, parts that never began, and inexact worst cases. */
+void layout_describe_facts(const struct layout *layout, char *out, size_t size);
+
+struct marks {
+	bool has_unsafe, omits; /* the latter: an interval is not drawn */
+	unsigned gaps;          /* of the points with TROUBLE_MARK */
+};
+/* Adds the marks of the layout's points to `marks`. */
+void layout_find_marks(const struct layout *layout, bool intervals, struct marks *marks);
+void marks_describe(const struct marks *marks, char *out, size_t size);
+/* Writes the gravest caveat of the shown KPIs, with a blank before it, and returns its rank (pivot_main_caveat). */
+size_t layout_main_caveat(const struct layout *layout, bool intervals, char out[CAVEATS_BYTES]);
+/* Gives the frame the caveats that the caption lacks. */
+void layout_tell_further(const struct layout *layout, bool intervals, const char *caption);
 /* Does the KPI itself show all troubled runs, so that a paper's figure needs no marks for them? */
 bool layout_shows_troubles(const struct layout *layout);
-/* Appends what the marks of such points mean, and which intervals are not drawn, unless the text has these sentences. */
-void layout_describe_marks(const struct layout *layout, bool intervals, char *out, size_t size);
 /* The kinds of their intervals: "Student's t; Wilson". */
 const char *layout_interval_words(const struct layout *layout, char out[64]);
 

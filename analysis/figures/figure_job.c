@@ -133,15 +133,33 @@ bool job_is_costless(const struct figure_job *job)
 		frame_highest(job->frame, "latency_mean_s") <= 0 && frame_highest(job->frame, "messages_per_item") <= 0;
 }
 
+const char *job_speed_kpi(const struct figure_job *job)
+{
+	struct pivot points;
+	pivot_open(&points,
+		&(struct pivot_request){
+			job->frame, .keys = ALL_KEYS, .options = PIVOT_HIDE_OVERLOADED, .kpi = "latency_mean_s"});
+	const bool is_hidden = points.n > 1 && points.counts.n_valued == 0 && points.counts.n_lacking[LACK_HIDDEN] > 0;
+	pivot_close(&points);
+	return is_hidden ? "throughput_per_s" : "latency_mean_s";
+}
+
+/* Without attackers, a decision is corrupted only by chance. */
 const char *job_main_kpi(const struct figure_job *job)
 {
-	static const char *const qualities[] = {"corruption_rate", "accuracy", "loss"};
-	for (size_t i = 0; i < sizeof(qualities) / sizeof(qualities[0]) && job->request->kpi == NULL; i++) {
-		if (!isnan(frame_highest(job->frame, qualities[i]))) {
-			return qualities[i];
-		}
+	const char *const names[] = {"corruption_rate", "accuracy", "loss", job_speed_kpi(job)};
+	const size_t first = frame_highest(job->frame, "attackers") == 0 ? 1 : 0, n = sizeof(names) / sizeof(*names);
+	const char *chosen = job->request->kpi;
+	struct pivot points;
+	pivot_open(&points, &(struct pivot_request){job->frame, .keys = ALL_KEYS});
+	for (size_t i = first; i < n && chosen == NULL; i++) {
+		chosen = pivot_has_values(&points, names[i], false) && pivot_means_differ(&points) ? names[i] : NULL;
 	}
-	return job->request->kpi != NULL ? job->request->kpi : "latency_mean_s";
+	for (size_t i = first; i < n && chosen == NULL; i++) {
+		chosen = pivot_has_values(&points, names[i], false) || i + 1 == n ? names[i] : NULL;
+	}
+	pivot_close(&points);
+	return chosen;
 }
 
 const char *job_sampled_kpi(const struct figure_job *job)

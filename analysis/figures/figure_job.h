@@ -71,5 +71,7 @@ size_t grid_columns(size_t n_panels);
 
 /* The KPI of --kpi, or else the quality of the decisions or of the trained model, or else the latency. */
 const char *job_main_kpi(const struct figure_job *job);
+/* The mean latency, or the throughput if the table hides all latencies. */
+const char *job_speed_kpi(const struct figure_job *job);
 
 #endif

@@ -13,12 +13,12 @@ struct heat {
 	double least; /* the smallest size of a cell that is not 0 */
 };
 
-/* The mean of the worst group, as shown; NaN: undefined. It is `troubled` if any group is. As in
+/* The mean of the worst group, as shown; NaN: undefined. It gets the `sign` of any troubled group. As in
  * `stats --worst-over`, a setting that leaves work out is worse than any other, even without a value. */
-static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubled, bool *is_partial)
+static double worst_at(const struct heat *heat, size_t x, size_t y, const char **sign, bool *is_partial)
 {
 	const struct pivot_cell *worst = NULL;
-	*troubled = false;
+	*sign = "";
 	for (size_t group = 0; group < heat->layout.axes[AXIS_PANEL].n; group++) {
 		const size_t place[AXIS_N] = {[AXIS_X] = x, [AXIS_COLOUR] = y, [AXIS_PANEL] = group};
 		const struct pivot_cell *own = layout_cell(&heat->layout, &heat->kpi->pivot, place);
@@ -26,7 +26,10 @@ static double worst_at(const struct heat *heat, size_t x, size_t y, bool *troubl
 			(worst == NULL || cell_order_harm(heat->kpi->column, own, worst) > 0)) {
 			worst = own;
 		}
-		*troubled |= cell_is_troubled(own);
+		const struct estimate estimate = estimate_of(own, 1);
+		if (cell_is_troubled(own) && strcmp(*sign, UNSAFE_MARK) != 0) {
+			*sign = troubles_sign(&estimate.troubles);
+		}
 	}
 	*is_partial = worst != NULL && worst->gaps != 0;
 	return worst == NULL || isinf(worst->shown.mean) ? NAN : worst->shown.mean * heat->kpi->quantity.scale;
@@ -74,6 +77,8 @@ static bool assign_keys(struct heat *heat, const struct figure_job *job, struct 
 	layout_assign(layout, AXIS_X, (size_t)x);
 	layout_assign(layout, AXIS_COLOUR, (size_t)y);
 	layout_fill(layout, AXIS_PANEL, SIZE_MAX);
+	layout->marks_all = true;
+	layout_hide_latencies(layout, heat->kpi->column);
 	layout_finish(layout);
 	layout_show(layout, heat->kpi);
 	if (layout->axes[AXIS_X].n * layout->axes[AXIS_COLOUR].n > CELLS_MAX) {
@@ -108,7 +113,7 @@ static void write_number(const struct heat *heat, double value, FILE *out)
 }
 
 /* Covers a cell whose value leaves work out, since its colour could be the best one. */
-static void draw_grey(struct plot *plot, const struct heat *heat, size_t x, size_t y, double value)
+static void draw_grey(struct plot *plot, const struct heat *heat, size_t x, size_t y, double value, const char *sign)
 {
 	fprintf(plot->script,
 		"set object rectangle center first %zu, %zu size first 0.97, 0.93 front fc rgb '#d0d0d0' fs solid 1 noborder\n",
@@ -116,7 +121,7 @@ static void draw_grey(struct plot *plot, const struct heat *heat, size_t x, size
 	if (!isnan(value)) {
 		fprintf(plot->script, "set label '%s", kind_at(heat, x, y) == WORST_AT_LEAST ? AT_LEAST_MARK : "");
 		write_number(heat, value, plot->script);
-		fprintf(plot->script, TROUBLE_MARK "' at first %zu, first %zu center front font font_text\n", x, y);
+		fprintf(plot->script, "%s' at first %zu, first %zu center front font font_text\n", sign, x, y);
 	}
 }
 
@@ -131,26 +136,27 @@ static void draw_cells(struct plot *plot, struct heat *heat)
 	const double top = heat->high > heat->low ? heat->high : heat->low + 1;
 	for (size_t j = 0; j < y->n; j++) {
 		for (size_t i = 0; i < x->n; i++) {
-			bool troubled, is_partial;
-			double value = worst_at(heat, i, j, &troubled, &is_partial);
+			const char *sign;
+			bool is_partial;
+			double value = worst_at(heat, i, j, &sign, &is_partial);
 			double part = heat->high > heat->low ? (value - heat->low) / (heat->high - heat->low) : 0;
 			bool dark = !is_partial && (heat->low_is_worse ? part : 1 - part) < .55;
 			if (kind_at(heat, i, j) == WORST_UNBOUNDED) {
-				fprintf(plot->data, "%zu %zu %.10g %d " UNBOUNDED_MARK "%s\n", i, j, top, 0xffffff,
-					troubled ? TROUBLE_MARK : "");
+				fprintf(plot->data, "%zu %zu %.10g %d " UNBOUNDED_MARK "%s\n", i, j, top, 0xffffff, sign);
 				continue;
 			}
 			if (!isnan(value)) {
 				fprintf(plot->data, "%zu %zu %.10g %d %s", i, j, value, dark ? 0xffffff : 0x202020,
 					kind_at(heat, i, j) == WORST_AT_LEAST ? AT_LEAST_MARK : "");
 				write_number(heat, value, plot->data);
-				fprintf(plot->data, "%s\n", troubled ? TROUBLE_MARK : "");
-			} else if (troubled) {
-				fprintf(plot->script,
-					"set label 'failed" TROUBLE_MARK "' at first %zu, first %zu center front font font_note\n", i, j);
+				fprintf(plot->data, "%s\n", sign);
+			} else if (sign[0] != '\0') {
+				fprintf(plot->data, "%zu %zu NaN 0 -\n", i, j);
+				fprintf(plot->script, "set label 'failed%s' at first %zu, first %zu center front font font_note\n",
+					sign, i, j);
 			}
 			if (is_partial) {
-				draw_grey(plot, heat, i, j, value);
+				draw_grey(plot, heat, i, j, value, sign);
 			}
 		}
 	}
@@ -177,18 +183,19 @@ static void find_range(struct heat *heat)
 {
 	heat->low = heat->least = INFINITY;
 	heat->high = -INFINITY;
-	bool has_unbounded = false;
+	bool has_marks = false;
 	for (size_t j = 0; j < heat->layout.axes[AXIS_COLOUR].n; j++) {
 		for (size_t i = 0; i < heat->layout.axes[AXIS_X].n; i++) {
-			bool troubled, is_partial;
-			double value = worst_at(heat, i, j, &troubled, &is_partial);
+			const char *sign;
+			bool is_partial;
+			double value = worst_at(heat, i, j, &sign, &is_partial);
 			heat->least = value != 0 ? fmin(heat->least, fabs(value)) : heat->least;
 			heat->low = fmin(heat->low, value);
 			heat->high = fmax(heat->high, value);
-			has_unbounded |= kind_at(heat, i, j) == WORST_UNBOUNDED;
+			has_marks |= kind_at(heat, i, j) == WORST_UNBOUNDED || (isnan(value) && sign[0] != '\0');
 		}
 	}
-	if (has_unbounded && isinf(heat->low)) {
+	if (has_marks && isinf(heat->low)) {
 		heat->low = heat->high = 0;
 	}
 }

@@ -140,7 +140,8 @@ static enum figure_outcome draw_bars(struct parts *parts, struct figure_job *job
 		snprintf(comment, sizeof(comment), "%s: x, from, to", parts->names[p]);
 		block = plot_block(&plot, comment);
 		for (size_t i = 0; i < x->n; i++) {
-			double mean = mean_of(parts->values[p], i) * latency.scale;
+			const double mean = isnan(mean_of(parts->latencies, i)) ? NAN
+																	: mean_of(parts->values[p], i) * latency.scale;
 			fprintf(plot.data, "%zu %.10g %.10g\n", i, below[i], below[i] + mean);
 			below[i] += mean;
 		}
@@ -172,6 +173,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	}
 	const double *set = parts.latencies->values;
 	layout_init(&parts.layout, job->frame, &set, 1, job_kept_keys(job));
+	layout_hide_latencies(&parts.layout, &latency_column);
 	assign_keys(&parts, job);
 	const enum figure_outcome outcome = job_fits(job, &parts.layout, false, error) ? draw_bars(&parts, job, error)
 																				   : FIGURE_NOTHING;

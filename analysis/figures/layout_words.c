@@ -3,6 +3,7 @@
 
 #include "base/memory.h"
 #include "point_estimate.h"
+#include "runs/late_parts.h"
 #include "runs/study_keys.h"
 #include "tables/headings.h"
 
@@ -10,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PARTS_NAMED 3 /* attacks in a caption, and as many faults */
+#define PARTS_NAMED 2 /* attacks in a caption, and as many faults */
 
 void key_prose(char out[LABEL_MAX], const struct factor *factor)
 {
@@ -42,29 +43,35 @@ const char *rate_words(double per_s, char out[LABEL_MAX])
 	return out;
 }
 
-/* The selected runs that have a part such as "attacks.0", by one row for each of their points. */
+/* The selected runs in which a part such as "attacks.0" has begun, by one row for each of their points. */
 struct part_rows {
-	char name[32];
+	const char *name;
 	size_t *rows, n;
-	bool in_all;
+	bool exists, in_all;
+	bool has_ended, has_lasted; /* in some of these runs */
 };
 
 static void find_part(const struct layout *layout, struct part_rows *part)
 {
 	const struct frame *frame = layout->frame;
-	char key[64];
-	snprintf(key, sizeof(key), "%s.kind", part->name);
-	part->n = 0;
-	part->in_all = true;
+	*part = (struct part_rows){.name = part->name, .rows = part->rows, .in_all = true};
 	for (size_t row = 0, last = SIZE_MAX; row < frame->n_rows; row++) {
-		if (!layout->selected[row] || frame->point[row] == last) {
+		if (!layout->selected[row]) {
 			continue;
 		}
-		last = frame->point[row];
-		const bool has = frame_setting(frame, row, key)[0] != '\0';
-		part->in_all &= has;
-		part->rows[part->n] = row;
-		part->n += has;
+		const bool has = frame_part_setting(frame, row, part->name, "kind")[0] != '\0';
+		part->exists |= has;
+		if (!has || frame_never_began(frame, row, part->name)) {
+			part->in_all = false;
+			continue;
+		}
+		const bool lasts = frame_ends_before(frame, row, frame_part_setting(frame, row, part->name, "until"));
+		part->has_lasted |= lasts;
+		part->has_ended |= !lasts;
+		if (frame->point[row] != last) {
+			last = frame->point[row];
+			part->rows[part->n++] = row;
+		}
 	}
 }
 
@@ -83,6 +90,16 @@ static const char *shared_setting(const struct frame *frame, const struct part_r
 		}
 	}
 	return shared;
+}
+
+static bool has_swept_end(const struct frame *frame, const struct part_rows *part)
+{
+	bool has = false;
+	for (size_t i = 0; i < part->n; i++) {
+		const char *until = frame_part_setting(frame, part->rows[i], part->name, "until");
+		has |= until[0] != '\0' && strcmp(until, "off") != 0;
+	}
+	return has;
 }
 
 /* Appends " with 2 attackers" or " at node 0". */
@@ -118,12 +135,14 @@ static void describe_part(
 	const struct layout *layout, const struct part_rows *part, const char *noun, char *out, size_t size)
 {
 	const char *kind = shared_setting(layout->frame, part, "kind"), *from = shared_setting(layout->frame, part, "from");
-	const char *until = shared_setting(layout->frame, part, "until");
+	const char *until = part->has_lasted ? "" : shared_setting(layout->frame, part, "until");
+	const bool never_ends = part->has_lasted ? !part->has_ended
+											 : until[0] == '\0' && !has_swept_end(layout->frame, part);
 	const bool is_shaded = kind[0] != '\0' && layout->shades != NULL && strstr(layout->shades, kind) != NULL;
 	char name[LABEL_MAX], details[4 * LABEL_MAX] = "";
 	describe_nodes(layout->frame, part, details, sizeof(details));
 	if (!is_shaded && from[0] != '\0') {
-		text_append(details, sizeof(details), until[0] != '\0' ? " from %s" : " from %s on", from);
+		text_append(details, sizeof(details), never_ends ? " from %s on" : " from %s", from);
 	}
 	if (!is_shaded && until[0] != '\0') {
 		text_append(details, sizeof(details), " until %s", until);
@@ -140,16 +159,14 @@ static void describe_part(
 
 static void describe_parts(const struct layout *layout, const char *noun, char *out, size_t size)
 {
-	struct part_rows part = {.rows = memory_zeroed(layout->frame->n_rows, sizeof(*part.rows))};
-	for (int i = 0; i <= PARTS_NAMED; i++) {
-		snprintf(part.name, sizeof(part.name), "%ss.%d", noun, i);
+	char name[32];
+	struct part_rows part = {name, memory_zeroed(layout->frame->n_rows, sizeof(*part.rows)), .exists = true};
+	for (int i = 0, n_named = 0; part.exists && n_named <= PARTS_NAMED; i++) {
+		snprintf(name, sizeof(name), "%ss.%d", noun, i);
 		find_part(layout, &part);
-		if (part.n == 0) {
-			break;
-		}
-		if (i == PARTS_NAMED) {
+		if (part.n > 0 && n_named++ == PARTS_NAMED) {
 			text_append(out, size, " The scenario has further %ss.", noun);
-		} else {
+		} else if (part.n > 0) {
 			describe_part(layout, &part, noun, out, size);
 		}
 	}
@@ -272,43 +289,99 @@ bool layout_shows_troubles(const struct layout *layout)
 		pivot_shows_troubles(&layout->shown[0]->pivot);
 }
 
-void layout_describe_marks(const struct layout *layout, bool intervals, char *out, size_t size)
+void layout_find_marks(const struct layout *layout, bool intervals, struct marks *marks)
 {
-	bool troubled = false, omits = false;
 	for (size_t k = 0; k < layout->n_shown; k++) {
 		const struct pivot *pivot = &layout->shown[k]->pivot;
 		for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
-			troubled |= cell_is_troubled(cell) && estimate_of(cell, 1).y.n > 0;
-			omits |= intervals && !layout->subtracts && cell_omits_interval(cell);
+			const bool is_marked = (estimate_of(cell, 1).y.n > 0 || layout->marks_all) &&
+				!layout_shows_troubles(layout);
+			const bool is_unsafe = cell->counts.n_ended[VERDICT_UNSAFE] > 0;
+			marks->has_unsafe |= is_marked && is_unsafe;
+			marks->gaps |= is_marked && !is_unsafe ? cell_troubles(cell) : 0;
+			marks->omits |= intervals && !layout->subtracts && cell_omits_interval(cell);
 		}
 	}
-	append_once(omits ? "A share of items that is always 0 % or 100 % is drawn without its interval." : "", out, size);
-	troubled &= !layout_shows_troubles(layout);
-	append_once(troubled ? "A " TROUBLE_MARK " marks runs that were unsafe or left work unfinished." : "", out, size);
+}
+
+void marks_describe(const struct marks *marks, char *out, size_t size)
+{
+	text_append(out, size, "%s", marks->omits ? " Shares of 0 % or 100 % are drawn without an interval." : "");
+	text_append(out, size, "%s", marks->has_unsafe ? " " UNSAFE_MARK ": some runs were unsafe." : "");
+	if (marks->gaps != 0) {
+		text_append(out, size, " " TROUBLE_MARK ": some runs ");
+		gaps_list(marks->gaps, out, size);
+		text_append(out, size, ".");
+	}
+}
+
+static void tell_further(const struct pivot *pivot, unsigned parts, const char *name, const char *caption)
+{
+	char *further = pivot->request.frame->further, sentences[CAVEATS_BYTES] = "";
+	if (further == NULL) {
+		return;
+	}
+	pivot_caveats(pivot, parts | CAVEATS_BRIEF | CAVEATS_IN_FIGURE, sentences, sizeof(sentences));
+	if (strstr(caption, sentences) == NULL && strstr(further, sentences) == NULL &&
+		strlen(further) + strlen(name) + strlen(sentences) + strlen("  : \n") < CAVEATS_BYTES) {
+		text_append(further, CAVEATS_BYTES, "  %s%s%s\n", name, name[0] != '\0' ? ": " : "", sentences);
+	}
+}
+
+void layout_tell_further(const struct layout *layout, bool intervals, const char *caption)
+{
+	tell_further(&layout->shown[0]->pivot, CAVEATS_OF_RUNS, "", caption);
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		tell_further(&layout->shown[k]->pivot, CAVEATS_OF_VALUES | (intervals ? CAVEATS_OF_INTERVALS : 0),
+			layout->shown[k]->quantity.name, caption);
+	}
+}
+
+void layout_describe_facts(const struct layout *layout, char *out, size_t size)
+{
+	char sentences[CAVEATS_BYTES];
+	frame_rounded_shares(layout->frame, layout->selected, sentences, sizeof(sentences));
+	append_once(sentences, out, size);
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		sentences[0] = '\0';
+		pivot_caveats(&layout->shown[k]->pivot, CAVEATS_OF_WORST | CAVEATS_IN_FIGURE | (k == 0 ? CAVEATS_OF_PARTS : 0),
+			sentences, sizeof(sentences));
+		append_once(sentences, out, size);
+	}
+}
+
+size_t layout_main_caveat(const struct layout *layout, bool intervals, char out[CAVEATS_BYTES])
+{
+	size_t best = SIZE_MAX, n_alike = 0;
+	char sentence[CAVEATS_BYTES], gravest[CAVEATS_BYTES] = "";
+	const char *name = "";
+	for (size_t k = 0; k < layout->n_shown; k++) {
+		const size_t rank = pivot_main_caveat(&layout->shown[k]->pivot, intervals ? CAVEATS_OF_INTERVALS : 0, sentence);
+		if (rank < best) {
+			best = rank;
+			n_alike = 0;
+			name = layout->shown[k]->quantity.name;
+			memcpy(gravest, sentence, sizeof(gravest));
+		}
+		n_alike += strcmp(gravest, sentence) == 0;
+	}
+	out[0] = '\0';
+	if (best != SIZE_MAX) {
+		text_append(out, CAVEATS_BYTES, n_alike < layout->n_shown ? " For %s: %s" : " %.0s%s", name, gravest);
+	}
+	return best;
 }
 
 void layout_describe_runs(const struct layout *layout, bool intervals, char *out, size_t size)
 {
-	char sentences[CAVEATS_BYTES], of_runs[CAVEATS_BYTES] = "";
-	layout_describe_marks(layout, intervals, out, size);
-	frame_rounded_shares(layout->frame, layout->selected, sentences, sizeof(sentences));
-	append_once(sentences, out, size);
-	pivot_caveats(&layout->shown[0]->pivot,
-		CAVEATS_OF_RUNS | CAVEATS_BRIEF | CAVEATS_IN_FIGURE | (layout_shows_troubles(layout) ? CAVEATS_IN_PRINT : 0),
-		of_runs, sizeof(of_runs));
-	text_append(
-		out, size, "%s%s", of_runs[0] != '\0' ? " " : "", of_runs); /* panels compare sentences with their blanks */
-	for (size_t k = 0; k < layout->n_shown; k++) {
-		sentences[0] = '\0';
-		pivot_caveats(&layout->shown[k]->pivot,
-			CAVEATS_OF_VALUES | CAVEATS_BRIEF | CAVEATS_IN_FIGURE | (layout->has_own_caption ? CAVEATS_IN_PRINT : 0) |
-				(intervals ? CAVEATS_OF_INTERVALS : 0),
-			sentences, sizeof(sentences));
-		if (sentences[0] != '\0') {
-			text_append(
-				out, size, layout->n_shown > 1 ? " For %s: %s" : " %.0s%s", layout->shown[k]->quantity.name, sentences);
-		}
-	}
+	struct marks marks = {0};
+	char caveat[CAVEATS_BYTES];
+	layout_describe_facts(layout, out, size);
+	layout_find_marks(layout, intervals, &marks);
+	marks_describe(&marks, out, size);
+	layout_main_caveat(layout, intervals, caveat);
+	text_append(out, size, "%s", caveat);
+	layout_tell_further(layout, intervals, out);
 }
 
 const char *layout_interval_words(const struct layout *layout, char out[64])

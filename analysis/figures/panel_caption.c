@@ -1,4 +1,4 @@
-/* The caption of `panels`: the author's text or sentences about the setting, and then the caveats of each panel (panels.h). */
+/* The caption of `panels`: the author's text or sentences about the setting, and then the main caveat (panels.h). */
 #include "panels.h"
 
 #include "analysis/caption_keys.h"
@@ -93,17 +93,9 @@ static void describe_selection(
 	text_append(out, size, "%s", n > 0 ? "." : "");
 }
 
-static bool has_constant_point(const struct pivot *pivot)
-{
-	bool has = false;
-	for (const struct pivot_cell *cell = pivot->cells; cell < pivot->cells + pivot->n; cell++) {
-		has |= cell->constant && !cell->identical && isnan(cell->shown.low);
-	}
-	return has;
-}
-
-static void describe_panel(
-	const struct own_panel *panel, const struct figures_request *request, bool only_caveats, char *out, size_t size)
+/* `caveat` is the main one of all panels. */
+static void describe_panel(const struct own_panel *panel, const struct figures_request *request, bool only_caveats,
+	const char *caveat, char *out, size_t size)
 {
 	describe_selection(panel, only_caveats ? 0 : panel->stated->where.n, request, out, size);
 	struct layout layout = panel->layout;
@@ -120,10 +112,10 @@ static void describe_panel(
 			out, size, " Δ is the paired difference, %s minus %s.", names[1 - panel->baseline], names[panel->baseline]);
 	}
 	layout_describe(&layout, out, size);
-	if (only_caveats && has_constant_point(&panel->kpis[0]->pivot)) {
-		text_append(out, size, " Constant values have no interval.");
-	}
-	layout_describe_runs(&layout, true, out, size);
+	layout_describe_facts(&layout, out, size);
+	char own[CAVEATS_BYTES];
+	layout_main_caveat(&layout, true, own);
+	text_append(out, size, "%s", strcmp(own, caveat) == 0 ? caveat : "");
 	text_append(out, size, "%s", panel->hides_zeros ? " A logarithmic axis does not show 0." : "");
 	text_append(out, size, "%s", panel->chooses_scale && panel->axes.log_y ? " The y axis is logarithmic." : "");
 	text_append(out, size, "%s", panel->skips_counts ? SKIPPED_COUNTS : "");
@@ -211,18 +203,33 @@ void panels_caption(const struct panels *panels, const struct figure_job *job, c
 	} else if (study_setting(job->frame, "changes")[0] != '\0') {
 		text_append(out, size, " %s", study_setting(job->frame, "changes"));
 	}
+	struct marks marks = {0};
+	char caveat[CAVEATS_BYTES] = "", other[CAVEATS_BYTES];
+	size_t best = SIZE_MAX;
 	for (const struct own_panel *panel = panels->list; panel < panels->list + panels->n; panel++) {
 		if (own[0] == '\0' && panel->bounds.n > 0 && strcmp(panel->stated->bound, "f") == 0 &&
 			strstr(out, BOUND_OF_F) == NULL) {
 			text_append(out, size, BOUND_OF_F);
 		}
-		layout_describe_marks(&panel->layout, true, out, size);
+		layout_find_marks(&panel->layout, true, &marks);
+		const size_t rank = layout_main_caveat(&panel->layout, true, other);
+		if (rank < best) {
+			best = rank;
+			memcpy(caveat, other, sizeof(caveat));
+		}
 	}
+	marks_describe(&marks, out, size);
 	char texts[STUDY_PANELS_MAX][CAPTION_MAX] = {""};
 	for (size_t i = 0; i < panels->n; i++) {
-		describe_panel(&panels->list[i], job->request, own[0] != '\0', texts[i], CAPTION_MAX);
+		describe_panel(&panels->list[i], job->request, own[0] != '\0', caveat, texts[i], CAPTION_MAX);
 	}
 	append_sentences(panels, texts, true, out, size);
 	append_sentences(panels, texts, false, out, size);
-	text_append(out, size, "%s", panels->left_out);
+	for (const char *at = panels->left_out; (at = strstr(at, " Panel (")) != NULL;
+		 at++) { /* the terminal has the reasons */
+		text_append(out, size, "%.*s.", (int)strcspn(at, ":"), at);
+	}
+	for (size_t i = 0; i < panels->n; i++) {
+		layout_tell_further(&panels->list[i].layout, true, out);
+	}
 }

@@ -154,12 +154,11 @@ static bool assign_keys(struct own_panel *panel, const struct figure_job *job, s
 		layout_assign(layout, keys.axes[i], keys.factors[i]);
 	}
 	for (size_t k = 0; k < panel->n_kpis; k++) {
-		layout->hides |= (frame_meaning(frame, panel->kpis[k]->column->name).traits & KPI_OF_ANSWERS) != 0;
+		layout_hide_latencies(layout, panel->kpis[k]->column);
 	}
 	layout_finish(layout);
 	layout->subtracts = stated->than[0] != '\0';
 	layout->has_own_caption = study_setting(frame, "caption")[0] != '\0';
-	layout->request.options = PIVOT_HIDE_OVERLOADED;
 	for (size_t k = 0; k < panel->n_kpis; k++) {
 		layout_show(layout, panel->kpis[k]);
 	}
@@ -482,7 +481,8 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	const bool chooses_scale = n == 0 && (request->logarithmic & FIGURE_LINEAR) == 0;
 	const char *none = "the scenario has no `panels`";
 	struct search_keys search;
-	if (n == 0 && request->n_kpis > 0 && request->kind != NULL && !frame_is_scattered(job->frame) &&
+	const bool is_plain = request->name != NULL && job->frame->n_factors > 0; /* a single figure of a sweep */
+	if (n == 0 && request->n_kpis > 0 && (request->kind != NULL || is_plain) && !frame_is_scattered(job->frame) &&
 		!frame_searches(job->frame, &search)) {
 		n = default_panels(job->frame, request, panels->stated);
 		none = "no run has values for a figure";
@@ -516,5 +516,5 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 const struct figure_kind figure_panels = {
 	FIGURE("panels", false),
 	.summary = "the scenario's own figure: several panels, each with its own runs and KPIs",
-	.needs = "the key `panels` in the scenario, or --kind panels for default ones",
+	.needs = "the key `panels` in the scenario, or else --kind panels or a single output file for default ones",
 };

@@ -502,6 +502,8 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 		return frame.wrong_where ? WRONG_REQUEST : WRONG_ENVIRONMENT;
 	}
 	int by = -1, status = DONE;
+	char further[CAVEATS_BYTES] = "";
+	frame.further = full.log != NULL ? further : NULL;
 	if (full.names != NULL && !frame_rename(&frame, &names, error)) {
 		status = WRONG_REQUEST;
 	}
@@ -515,6 +517,9 @@ int figures_plot(const struct figures_request *request, struct results_error *er
 	}
 	if (status == DONE) {
 		status = draw_kinds(&full, &frame, by, only, error);
+	}
+	if (status == DONE && further[0] != '\0') {
+		fprintf(full.log, "A caption has only its main caveat. These are all:\n%s", further);
 	}
 	if (status == DONE && full.log != NULL && given_names_print_unused(&names, "The figures do", full.log)) {
 		frame_print_unnamed(&frame, full.log);

@@ -121,6 +121,14 @@ void troubles_write(const struct troubles *troubles, FILE *out)
 		troubles->n_unfinished);
 }
 
+const char *troubles_sign(const struct troubles *troubles)
+{
+	if (troubles->n_unsafe > 0) {
+		return UNSAFE_MARK;
+	}
+	return troubles->n_stalled + troubles->n_overloaded + troubles->n_unfinished > 0 ? TROUBLE_MARK : "";
+}
+
 void troubles_mark(
 	const struct troubles *troubles, double x, double y, size_t style, struct plot *plot, const struct panel *panel)
 {
@@ -139,10 +147,9 @@ void troubles_mark(
 			"' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",
 			x, y, -4.5 / plot->width, 4 / plot->height, style);
 	}
-	if (inside && troubles->n_unsafe + troubles->n_stalled + troubles->n_overloaded + troubles->n_unfinished > 0) {
+	if (inside && troubles_sign(troubles)[0] != '\0') {
 		fprintf(plot->script,
-			"set label '" TROUBLE_MARK
-			"' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",
-			x, y, 3.5 / plot->width, 4 / plot->height, style);
+			"set label '%s' at first %.10g, first %.10g center offset screen %.5f, screen %.5f front tc rgb colour(%zu) font font_note\n",
+			troubles_sign(troubles), x, y, 3.5 / plot->width, 4 / plot->height, style);
 	}
 }

@@ -8,6 +8,7 @@
 #define FEW_RUNS 4 /* so many replications can be drawn one by one */
 #define TROUBLES_COLUMNS "unsafe runs, stalled runs, overloaded runs, unfinished runs"
 #define TROUBLE_MARK "†"
+#define UNSAFE_MARK "‡"
 #define UNBOUNDED_MARK "∞"
 
 /* The job that made it owns it (figure_job.h). */
@@ -54,6 +55,8 @@ struct estimate estimate_at(const struct shown_kpi *kpi, const size_t place[AXIS
 void interval_write(const struct interval *y, FILE *out);
 /* Ends the row with TROUBLES_COLUMNS. */
 void troubles_write(const struct troubles *troubles, FILE *out);
+/* UNSAFE_MARK, TROUBLE_MARK or "". */
+const char *troubles_sign(const struct troubles *troubles);
 /* Marks a point of the panel if it has such runs, or a worst error that is not exact, in the colour of a line
  * style. An unbounded one is marked at the top, whatever y is. Call it before the command `plot` begins. */
 void troubles_mark(

@@ -246,7 +246,11 @@ static void write_caption(const struct limit_figure *figure, char *out, size_t s
 		text_append(out, size, " The figure omits %zu run%s %swithout a value.", n_hidden, n_hidden == 1 ? "" : "s",
 			figure->n_collapsed > 0 ? "with collapsed throughput or " : "");
 	}
-	pivot_caveats(&limits->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, out, size);
+	char caveat[CAVEATS_BYTES];
+	pivot_caveats(&limits->grouping.pivot, CAVEATS_OF_PARTS, out, size);
+	if (pivot_main_caveat(&limits->grouping.pivot, CAVEATS_UNMARKED, caveat) != SIZE_MAX) {
+		text_append(out, size, " %s", caveat);
+	}
 	const double hidden = limits->hidden_overload;
 	if (hidden > 0) {
 		text_append(out, size, " The runs are short, so the load at a limit may be about %.0f %% too high.",

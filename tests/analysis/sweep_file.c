@@ -140,7 +140,7 @@ static void append_run(struct run_blocks *blocks, const struct table_schema *sch
 			{.string = sweep->verdict != NULL && run == 0 ? sweep->verdict : "completed"}, {.string = ""},
 			{.real = sweep_latency_s(protocol, replication) + undefined}, {.real = 9 * pow(2, protocol) + undefined},
 			{.integer = 100000 * (protocol + 1)}, {.integer = sweep->undefined ? 0 : N_ITEMS},
-			{.integer = protocol == 0 && replication == 0},
+			{.integer = sweep->counts_open_item && protocol == 0 && replication == 0},
 			{.real = sweep_corruption(scorer, attack, replication) + undefined}, {.real = (double)NAN}});
 	if (!sweep->no_tables) {
 		append_tables(blocks, schemas, run, protocol, scorer, replication);

@@ -27,7 +27,9 @@ struct sweep {
 	unsigned n_replications;  /* 0: 4 */
 	bool no_tables;           /* runs alone: no decisions, no series */
 	bool undefined;           /* every KPI is NaN */
-	const char *verdict;      /* NULL: completed */
+	bool
+		counts_open_item; /* the table of runs has the unanswered item of the first protocol, which hides its latency */
+	const char *verdict;  /* NULL: completed */
 };
 
 /* KPIs of one run. Latency depends on protocol and replication alone. */

@@ -52,7 +52,7 @@ static void check_row(const char *data, const char *start, size_t row, const dou
 static char *drawn(void **state, const char *kind, const char *suffix)
 {
 	const char *path = in_folder(state, "sweep.h5"), *figures = in_folder(state, "figures/deep");
-	sweep_write(path, &(struct sweep){0});
+	sweep_write(path, &(struct sweep){.counts_open_item = strcmp(kind, "latency-cdf") == 0});
 	expect_figures(FIGURES(path, figures, .kind = kind), 0);
 	char name[64];
 	snprintf(name, sizeof(name), "%s.%s", kind, suffix);
@@ -110,8 +110,7 @@ TEST_WITH(test_cdf_numbers, folder_setup, folder_teardown)
 	data_row(data, "# items answered (%):  none:", 20, row);
 	assert_true(row[0] > 334);
 	free(data);
-	expect_text(caption_of(in_folder(state, "figures/deep"), "latency-cdf.gp"),
-		"Unanswered at the end: up to 5 % of the items (protocol none)");
+	expect_text(caption_of(in_folder(state, "figures/deep"), "latency-cdf.gp"), "†: some runs were overloaded.");
 }
 
 TEST_WITH(test_box_numbers, folder_setup, folder_teardown)
@@ -127,6 +126,15 @@ TEST_WITH(test_box_numbers, folder_setup, folder_teardown)
 	data = file_text(figures, "box.dat");
 	expect_row(data, "# mean latency (ms):  none: x, low", 0, ANY, 100, 100, 110, 120, 130);
 	free(data);
+}
+
+TEST_WITH(a_latency_that_the_table_hides_is_not_drawn, folder_setup, folder_teardown)
+{
+	const char *path = in_folder(state, "open.h5"), *figures = in_folder(state, "figures");
+	sweep_write(path, &(struct sweep){.counts_open_item = true});
+	expect_figures(FIGURES(path, figures, .kind = "box"), 0);
+	expect_text(file_text(figures, "box.dat"), " 200\n", NOT " 100\n");
+	expect_text(caption_of(figures, "box.gp"), "many items of the point had no answer (protocol none).");
 }
 
 TEST_WITH(test_series_numbers, folder_setup, folder_teardown)
@@ -395,8 +403,8 @@ TEST_WITH(test_unsafe_costs, folder_setup, folder_teardown)
 	char *data = file_text(figures, "cost-by-protocol.dat");
 	expect_row(data, "# mean latency (ms):  none", 0, ANY, 115, ANY, ANY, 4);
 	free(data);
-	expect_text(caption_of(figures, "cost-by-protocol.gp"), "Of 12 runs, 1 was unsafe");
-	expect_text(file_text(figures, "cost-by-protocol.svg"), ">115†<", ">215<");
+	expect_text(caption_of(figures, "cost-by-protocol.gp"), "‡: some runs were unsafe.");
+	expect_text(file_text(figures, "cost-by-protocol.svg"), ">115‡<", ">215<");
 }
 
 /* Two protocols, 4 or 64 validators, and batches of 1 or 8, which take 1 or 8 ms longer: a mean over batches is no bar. */

@@ -110,7 +110,8 @@ TEST_WITH(test_the_knee, folder_setup, folder_teardown)
 	const double unknown[] = {100, 100, .010, 200, 199, .011, 400, 390, (double)NAN};
 	write_runs(in_folder(state, "unknown.h5"), "workload.arrivals.rate", kpis, 2, unknown, 3);
 	expect_figures(FIGURES(in_folder(state, "unknown.h5"), lines, .kind = "pareto"), 0);
-	expect_text(caption_of(lines, "pareto.gp"), "1 of 3 runs is left out", NOT "Rings");
+	expect_text(caption_of(lines, "pareto.gp"), "left out where no measured item had an answer (arrival rate 400)",
+		NOT "Rings");
 	/* Flat curves end before their knee. */
 	const double flat[] = {100, 100, .010, 200, 199, .011, 400, 399, .010};
 	write_runs(path, "workload.arrivals.rate", kpis, 2, flat, 3);
@@ -239,7 +240,8 @@ TEST_WITH(test_long_names, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "sweep.h5");
 	sweep_write(path,
 		&(struct sweep){.protocols = {"{kind: partition, groups: [[0, 1, 2, 3]]}",
-							"{kind: partition, groups: [[0, 1, 2]]}", "{kind: partition, groups: [[0, 7]]}"}});
+							"{kind: partition, groups: [[0, 1, 2]]}", "{kind: partition, groups: [[0, 7]]}"},
+			.counts_open_item = true});
 	static const char *const shown[] = {"('partition, groups 0–3' 0, ", "('partition, '.\"\\n\".'groups 0–3' 0, "};
 	for (int i = 0; i < 2; i++) {
 		struct figures_request request = *FIGURES(
@@ -250,8 +252,7 @@ TEST_WITH(test_long_names, folder_setup, folder_teardown)
 			fail_msg("'%s' is not in: %s", shown[i], strstr(script, "set xtics"));
 		}
 		free(script);
-		expect_text(
-			caption_of(request.directory, "box.gp"), "at the end: up to 5 % of the items (partition, groups 0–3)");
+		expect_text(caption_of(request.directory, "box.gp"), "had no answer (partition, groups 0–3)");
 	}
 }
 
@@ -324,7 +325,7 @@ TEST_WITH(test_what_stopped, folder_setup, folder_teardown)
 		in_folder(state, "unsafe.h5"), "validators", kpis, 2, (const double[]){4, 1, .1, 7, 1, .2, 10, .5, 9}, 3);
 	unsafe_from = SIZE_MAX;
 	expect_figures(FIGURES(in_folder(state, "unsafe.h5"), figures, .kind = "availability"), 0);
-	expect_text(file_text(figures, "availability.svg"), ">50†<");
+	expect_text(file_text(figures, "availability.svg"), ">50‡<");
 }
 
 /* Panels side by side stand below each other in one column: the page is half as wide. */

@@ -59,7 +59,7 @@ TEST_WITH(test_verdicts_are_said, folder_setup, folder_teardown)
 	const char *path = in_folder(state, "sweep.h5"), *figures = in_folder(state, "figures");
 	sweep_write(path, &(struct sweep){.verdict = "stalled"});
 	expect_figures(FIGURES(path, figures, .kind = "accuracy"), 0);
-	expect_text(caption_of(figures, "accuracy.gp"), "Of 48 runs, 1 stalled");
+	expect_text(caption_of(figures, "accuracy.gp"), "†: some runs halted.");
 }
 
 TEST_WITH(test_unknown_names, folder_setup, folder_teardown)

@@ -69,7 +69,7 @@ static bool is_drawn(const struct layout *layout, unsigned keys, size_t a, unsig
 	return drawn;
 }
 
-TEST(each_run_is_represented_or_the_caption_names_it)
+TEST(each_run_is_represented_or_a_caveat_names_it)
 {
 	const char *path = in_folder(state, "r.h5");
 	uint64_t seed = 1;
@@ -91,12 +91,15 @@ TEST(each_run_is_represented_or_the_caption_names_it)
 			layout_assign(&layout, axis, (size_t)layout_next(&layout, 3));
 		}
 		layout_finish(&layout);
-		char caption[CAPTION_MAX] = "";
+		char caption[CAPTION_MAX] = "", further[CAVEATS_BYTES] = "";
+		frame.further = further;
 		struct shown_kpi kpi = {.column = &(struct column){.name = "value", .unit = ""}, .values = values};
 		layout_show(&layout, &kpi);
 		layout_describe_runs(&layout, false, caption, sizeof(caption));
 		const unsigned averaged = unassigned_keys(&layout);
-		const char *left_out = strstr(caption, "The means omit ");
+		const char *left_out = strstr(
+			strstr(further, "The means omit ") != NULL ? further : caption, "The means omit ");
+		assert_true((left_out != NULL) == (strstr(caption, "The means omit ") != NULL));
 		bool comparable = true;
 		for (size_t a = 0; a < frame.n_rows; a++) {
 			if (!is_drawn(&layout, keys, a, 0, a)) {

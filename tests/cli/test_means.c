@@ -113,8 +113,9 @@ TEST(a_report_names_the_overload_once_for_all_panels)
 		   "{kpi: latency_mean_s, x: workload.arrivals.rate}]'",
 		0, "80 /s: congestion holds the throughput below half");
 	expect(
-		"$SYNOD plot once.h5 -o once.svg >said && sed 's/<[^>]*>//g' once.svg | tr -s '\\n\\t' ' ' | grep -o '..Of 6 runs' | tr '\\n' '|' | sed 's/.*/<&>/'",
-		0, "<. Of 6 runs|>");
+		"$SYNOD plot once.h5 -o once.svg >said && sed 's/<[^>]*>//g' once.svg | tr -s '\\n\\t' ' ' | grep -o 'some runs were overloaded' | tr '\\n' '|' | sed 's/.*/<&>/'",
+		0, "<some runs were overloaded|>");
+	expect("grep -c 'Of 6 runs, 2 were overloaded' said", 0, "1\n");
 	expect("$SYNOD report once.h5 -o once.html && grep -c 'since further runs could differ' once.html", 0, NULL);
 }
 

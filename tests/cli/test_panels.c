@@ -108,8 +108,9 @@ TEST(a_heat_map_takes_a_stall_for_the_worst_case)
 		"faults: [{kind: crash, nodes: [], from: 0.5 s}]\n"
 		"sweep: {protocol: [raft, pbft], network.latency.value: [1 ms, 2 ms], faults.0.nodes: [[0], [1, 2]]}\n",
 		"where='--kind heat --kpi latency_mean_s --x protocol --by network.latency.value'; " RUN DRAW
-		"grep '^[0-9]' f.dat | cut -d ' ' -f 3 | tr -d 0. | paste -s -d ,",
-		0, "4,5,8,1\n");
+		"grep '^[0-9]' f.dat | cut -d ' ' -f 3 | paste -s -d ,",
+		0, "NaN,NaN,NaN,NaN\n");
+	expect("grep -c '>failed†<' f.svg", 0, "4\n");
 }
 
 /* More decisions are better, and more messages are worse. PBFT needs 2 n (n - 1) of them for a request. */
@@ -133,7 +134,8 @@ TEST(a_panel_shows_paired_differences)
 		"awk '/^1 / {printf \"%.3f %d\", $2, $5; print $3 == \"NaN\" || $4 - $3 < 1e-6 ? \" narrow\" : \" wide\"}' f.dat",
 		0, "-2.000 3 narrow");
 	expect(CAPTION, 0, "small minus large");
-	expect(CAPTION, 0, "Panel (b) is left out: `than` needs");
+	expect(CAPTION, 0, "Panel (b) is left out.");
+	expect("$SYNOD plot r.h5 -o f.svg", 0, "Panel (b) is left out: `than` needs");
 }
 
 /* Wilson's intervals of 0 and of 4 in 4 are 49 % wide, and Newcombe's method adds their squares. */
@@ -210,7 +212,7 @@ TEST(a_default_figure_names_its_setting_and_shows_small_errors)
 			  "attacks: [{kind: targeted, count: 2}]\nfaults: [{kind: crash, from: 2 s}]\n"
 			  "sweep: {attacks.0.offset: [5, 6, 1e12], workload.quorum: [n, auto], faults.0.nodes: [[], [3]]}\n",
 		"where='--kind panels'; " RUN DRAW CAPTION, 0,
-		"The runs have a targeted attack with 2 attackers. Some runs have a crash fault at node 3 from 2 s on.");
+		"The runs have a targeted attack with 2 attackers. The crash fault planned for 2 s never began.");
 	expect("grep -c '^set logscale y' f.gp", 0, "1\n");
 	expect("where='--kind panels -w attacks.0.offset=5'; " DRAW "grep -c '^set logscale y' f.gp", 1, "0");
 	expect("where='--kind line --kpi mae'; " DRAW "grep ytics f.gp", 0, "'2e11' 2e+11");
@@ -265,10 +267,9 @@ TEST(the_caption_of_an_author_gets_only_the_caveats)
 		"caption: 'Raft, {lying}: 100 % `false`.'\nvalidators: 4\nprotocol: raft\nworkload: requests\nstop: {items: 3}\n"
 		"attacks: [{kind: equivocate, nodes: []}]\nsweep: {attacks.0.nodes: [[], [0]], kpi.within: [1 s, 2 s]}\n"
 		"panels: [{kpi: messages, x: attacks.0.nodes, where: kpi.within=1 s}]\n",
-		RUN DRAW "printf '<'; " CAPTION, 0,
-		"<Raft, {lying}: 100 % `false`. A † marks runs that were unsafe or left work unfinished. Of 2 runs, 1 was unsafe.");
-	expect("grep -c \"^set label '†' at first 1,\" f.gp", 0, "1");
-	expect("sed -i 's/kpi: messages/kpi: unsafe/' s.yaml && " RUN DRAW "grep -c '†\\|was unsafe' f.gp", 1, "0");
+		RUN DRAW "printf '<'; " CAPTION, 0, "<Raft, {lying}: 100 % `false`. ‡: some runs were unsafe.");
+	expect("grep -c \"^set label '‡' at first 1,\" f.gp", 0, "1");
+	expect("sed -i 's/kpi: messages/kpi: unsafe/' s.yaml && " RUN DRAW "grep -c '‡\\|were unsafe' f.gp", 1, "0");
 	expect_of(STUDY "caption: [a, b]\n", "$SYNOD check s.yaml", 1, "`caption` must be one text");
 }
 
@@ -287,7 +288,7 @@ TEST(an_overloaded_point_has_no_latency)
 		"sweep: {workload.arrivals.rate: [10 /s, 500 /s]}\n"
 		"panels: [{kpi: latency_p99_s, x: workload.arrivals.rate}, {kpi: items, x: workload.arrivals.rate}]\n",
 		RUN POINTS " | sed 's/ [0-9.]*[0-9]/ y/g'", 0, "10 y,500 NaN,10 y,500 y\n");
-	expect(CAPTION, 0, "1 of 2 runs is left out");
+	expect(CAPTION, 0, "Runs are left out where");
 }
 
 TEST(the_demo_has_one_liar_and_all_its_panels)

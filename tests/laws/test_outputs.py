@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""Four laws of the outputs about many runs: test_outputs.py [N [LAW [FIRST]]] tries N random sweeps of each.
+"""Five laws of the outputs about many runs: test_outputs.py [N [LAW [FIRST]]] tries N random sweeps of each.
 
 means: each output has the means, intervals and counts that means.py computes from the single runs.
 spelling: scenarios that differ only in spelling or in written defaults have the same tables, figures and report.
 diverged: `stats` has the same p-values in every unit, and prints no `nan` for extreme values.
+happened: no output states what did not happen, or draws what the table hides (happened.py).
 table: by default, `run` prints one table that fits the width, has each point once, and shows the means of the CSV.
 
 The variable SYNOD names the program, and JOBS limits the processes. gnuplot draws every 50th sweep."""
@@ -34,6 +35,7 @@ except ModuleNotFoundError:
     print("NOT TRIED, for want of pandas or SciPy")
     sys.exit(77)
 from diverged import law_of_diverged
+from happened import law_of_happened
 from sweeps import CASES, COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
 
 TROUBLES = ("unsafe", "stalled", "overloaded")
@@ -318,14 +320,17 @@ class Outputs:
 
     def figure(self, kind: str, *options: str,
                synod: Program | None = None) -> tuple[str, list[tuple[str, list[list[float]]]]]:
-        """The caption, and the heading and rows of each block of data. Both are empty if the figure is refused."""
+        """The caption and the terminal's caveats, and the heading and rows of each block of data. Both are empty if the
+        figure is refused."""
         synod = synod or self.synod
-        if not synod("plot", "r.h5", "--kind", kind, "-o", f"{kind}.svg", *options, may_refuse=True):
+        if not (said := synod("plot", "r.h5", "--kind", kind, "-o", f"{kind}.svg", *options, may_refuse=True)):
             return "", []
         lines = re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", synod.read(f"{kind}.gp"), re.M)
         blocks = [block.split("\n") for block in synod.read(f"{kind}.dat").split("# ")[1:]]
-        return " ".join(lines), [(head, [[float(it) for it in row.split()] for row in rows if row])
-                                 for head, *rows in blocks]
+        caption = " ".join(lines)
+        assert len(caption.replace(" %", "%").split()) <= 100 and not re.search(r"\d of \d+ runs|Of \d", caption), caption
+        return f"{caption}\n{said}", [(head, [[float(it) for it in row.split()] for row in rows if row])
+                                      for head, *rows in blocks]
 
     def drawn(self, kind: str, row: list[float], cell: Cell, scale: float) -> None:
         """A row of data, by the rules of docs/topics/figures.md."""
@@ -361,10 +366,10 @@ class Outputs:
         if valued:
             self.caption("panels", caption, runs)
             n_omitted = runs[other].nunique() - max(it.n_settings for it in valued.values())
-            agree("omitted settings", [caption.count("(no value ")], [n_omitted])
+            agree("omitted settings", [max(line.count("(no value ") for line in caption.splitlines())], [n_omitted])
             seen["sweeps with omitted settings"] += n_omitted > 0
             n_troubled = sum(cell.counts["marked"] > 0 for cell in valued.values())
-            agree("daggers", [self.synod.read("panels.gp").count("set label '†' at first")], [n_troubled])
+            agree("daggers", [len(re.findall("set label '[†‡]' at first", self.synod.read("panels.gp")))], [n_troubled])
 
     def own_caption(self) -> None:
         """An author's caption above differences keeps the counts of troubled runs, and names both sides."""
@@ -395,14 +400,17 @@ class Outputs:
         options = ["--x", COUNT] if kind == "line" else ["-w", f"{COUNT}={count}"]
         options += ["--kpi", self.kpi] if kind != "latency-cdf" else []
         caption, blocks = self.figure(kind, "--by", "protocol", "-w", f"{self.sweep.other}={other}", *options)
-        assert blocks or runs["latency_mean_s" if kind == "latency-cdf" else "value"].isna().all(), f"{kind} is refused"
+        shown = self.runs.assign(value=self.runs.value.mask(self.runs.hidden))
+        values = runs.latency_mean_s if kind == "latency-cdf" else shown.value[runs.index]
+        assert blocks or values.isna().all(), f"{kind} is refused"
+        points = self.cells(shown, self.keys)
         for head, rows in blocks:
             for protocol in set(runs.protocol) & set(re.findall(r"\w+", head)):
                 if kind == "box" and head.endswith("x, value"):
                     agree(kind, [row[1] / scale_of(head) for row in rows if not np.isnan(row[1])],
-                          sorted(self.points[protocol, count, other].observations))
+                          sorted(points[protocol, count, other].observations))
                 for row in rows if kind in ("line", "cost") else []:
-                    cell = self.points.get((protocol, row[0] if kind == "line" else count, other))
+                    cell = points.get((protocol, row[0] if kind == "line" else count, other))
                     if row[4] > 0 or (cell and cell.n_settings > 0):
                         self.drawn(kind, row, cell, scale_of(head))
         if blocks:
@@ -436,7 +444,7 @@ def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, number: int)
         synod("report", "r.h5", "-o", "r.html")
         texts.append({"run": summary, "stats": synod("stats", "r.h5", "--kpi", sweep.kpi, *form, may_refuse=True),
                       "report": re.sub("<pre.*?</pre>|[0-9a-f]{32}", "", synod.read("r.html"), flags=re.S)})
-    texts = [{output: re.sub(r"\n+(note: |<p>).*he default (`|<code>).*", "", text) for output, text in each.items()}
+    texts = [{output: re.sub(r"\n+(note: |<p>).*(he default (`|<code>)|--defaults).*", "", text) for output, text in each.items()}
              for each in texts]
     seen.update(texts[0].keys())
     return [f"{output}: " + "\n".join(line[:300] for line in list(difflib.unified_diff(
@@ -495,6 +503,10 @@ def law_of_extremes(sweep: Sweep, rng: random.Random, folder: Path, number: int)
     return failures
 
 
+def law_of_events(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
+    return law_of_happened(rng, Program(folder / "a", False), seen)
+
+
 def try_sweep(name: str, verbose: bool, number: int) -> tuple[list[str], Counter]:
     rng = random.Random(number)
     seen.clear()
@@ -521,7 +533,8 @@ def try_law(name: str, first: int, n: int) -> bool:
     return n_failed == 0
 
 
-LAWS = {"means": law_of_means, "spelling": law_of_spelling, "diverged": law_of_extremes, "table": law_of_table}
+LAWS = {"means": law_of_means, "spelling": law_of_spelling, "diverged": law_of_extremes, "table": law_of_table,
+        "happened": law_of_events}
 
 if __name__ == "__main__":
     size, start = int((sys.argv[1:] or ["2000"])[0]), int((sys.argv[3:] or ["0"])[0])

@@ -73,8 +73,9 @@ marker(i) = int(word("7 4 9 6 11 13 5 8 12 10 2 15 14 3", (i - 1) % 14 + 1))
 
 # A number above a bar: three digits, with halves rounded up.
 shown(x) = sprintf(abs(x) >= 100 ? "%.0f" : "%.3g", x * (1 + 1e-9))
-# The mark of a bar with n unsafe or unfinished runs.
+# The mark of a bar with n unfinished runs, and that of a bar which may also have unsafe ones.
 troubled(n) = n > 0 ? "†" : ""
+trouble_sign(unsafe, n) = unsafe > 0 ? "‡" : troubled(n)
 
 # Error bars; the grid; lines for orientation; the rings of knees; the points of a Pareto front; bounds.
 set style line 21 lc rgb "#000000" lw 1 dt 1
