@@ -31,7 +31,11 @@ static void print_rows(const struct csv_table *table, const struct table_use *us
 	static const char *const fates[ROW_FATES] = {
 		"above the header", "of the header", "with a comment", "empty", "with totals"};
 	const struct table_types *types = table->types;
-	size_t n_used = table->n_rows, n_all = table->n_rows;
+	size_t n_used = table->n_rows;
+	while (table->row_names != NULL && n_used > 0 && table->lines[n_used - 1] == 0) {
+		n_used--; /* a region that lacks a row or a column */
+	}
+	size_t n_all = n_used;
 	for (size_t i = 0; i < ROW_REASONS_MAX; i++) {
 		assert(use->left_out[i].n <= n_used);
 		n_used -= use->left_out[i].n;
@@ -49,7 +53,11 @@ static void print_rows(const struct csv_table *table, const struct table_use *us
 		}
 		n_all += types->n_rows[fate];
 	}
-	assert(n_all == types->n_file_rows);
+	if (n_all < types->n_file_rows) {
+		assert(table->row_names != NULL);
+		fprintf(out, ", %zu without a column", types->n_file_rows - n_all);
+	}
+	assert(n_all <= types->n_file_rows);
 	fputc('\n', out);
 }
 

@@ -132,6 +132,8 @@ static bool take_names(struct csv *csv, const struct csv_row *header, uint32_t f
 
 /* --- Matrices --- */
 
+#define INCOMPLETE_REGIONS_MAX 1000 /* limits the memory, which grows with the square of the regions */
+
 /* Refuses a matrix if the text above its header states the unit or direction of the delays, and the corner does not. */
 static bool title_check(struct csv *csv, const struct csv_row *header)
 {
@@ -163,6 +165,26 @@ static const struct csv_row *find_row(const struct csv *csv, const struct csv_ro
 	return alike;
 }
 
+/* Rows that no column has claimed are comments, or regions that lack a column. */
+static bool take_other_rows(struct csv *csv, const struct csv_row *header, uint32_t name_cell, const bool *used)
+{
+	for (const struct csv_row *row = csv->first; row < csv->rows.rows + csv->rows.n; row++) {
+		if (used[row - csv->first]) {
+			continue;
+		}
+		const char *name = text_of_cell(csv_cell(row, name_cell < row->n ? name_cell : 0));
+		if (row->hash) {
+			text_add_note(csv->notes->note, "left out: the comment in line %u", (unsigned)row->line);
+			csv->types->n_rows[ROWS_COMMENT]++;
+		} else if (*name == '\0' || is_in_row(header, name)) {
+			return csv_fail(csv, row, "row `%s` has no column of its own", excerpt(name).text);
+		} else {
+			name_index_add(&csv->incomplete, name, csv->arena);
+		}
+	}
+	return true;
+}
+
 /* Brings the rows into the order of the columns, and leaves out columns of text that belong to no row. */
 static bool order_rows(struct csv *csv, const struct csv_row *header, uint32_t name_cell)
 {
@@ -184,28 +206,28 @@ static bool order_rows(struct csv *csv, const struct csv_row *header, uint32_t n
 			csv->columns[n_columns++] = column;
 		} else if (n > 0 && column.cell < csv->first->n && !csv_is_value(csv_cell(csv->first, column.cell), true)) {
 			text_add_note(csv->notes->note, "left out: column %s", excerpt(csv->names[i]).text);
+		} else if (row < end) {
+			return csv_fail(csv, header, "there is no row below for the column `%s`", excerpt(csv->names[i]).text);
 		} else {
-			return csv_fail(csv, header, "there is no row below for the column `%s`%s", excerpt(csv->names[i]).text,
-				csv_looks_like_values(csv->first) ? ": begin each row with the name of its region" : "");
+			name_index_add(&csv->incomplete, csv->names[i], csv->arena);
 		}
 	}
-	for (size_t i = 0; i < n; i++) {
-		if (!used[i] && csv->first[i].hash) {
-			text_add_note(csv->notes->note, "left out: the comment in line %u", (unsigned)csv->first[i].line);
-		} else if (!used[i]) {
-			return csv_fail(csv, &csv->first[i], "row `%s` has no column of its own",
-				excerpt(csv_cell(&csv->first[i], name_cell < csv->first[i].n ? name_cell : 0)).text);
-		}
+	if (n_columns > 0 && !take_other_rows(csv, header, name_cell, used)) {
+		return false;
+	}
+	if (n_columns == 0 || csv->incomplete.n > INCOMPLETE_REGIONS_MAX) {
+		return csv_fail(csv, header,
+			"the delays must form a square table, and not a list such as `from,to,latency`: give each region a column, "
+			"and a row that begins with the same name");
 	}
 	memcpy(csv->first, ordered, n_columns * sizeof(*ordered));
 	csv->rows.n -= n - n_columns;
-	csv->types->n_rows[ROWS_COMMENT] += n - n_columns;
 	csv->table->n_columns = n_columns;
 	csv->table->row_names = csv->names;
 	return true;
 }
 
-/* Delays within regions may be missing, others not. */
+/* Missing delays within regions are 0. Other gaps stay NaN, and matter only if a scenario uses both regions. */
 static bool fill_diagonal(struct csv *csv, double *cells)
 {
 	size_t n = csv->table->n_columns;
@@ -215,11 +237,10 @@ static bool fill_diagonal(struct csv *csv, double *cells)
 			snprintf(csv->notes->error, 256, "%s", csv->table->unreadable[i % n]);
 			return false;
 		}
-		if (isnan(cells[i]) && i / n != i % n) {
-			return csv_fail(csv, &csv->first[i / n], "column `%s` has no value", excerpt(csv->names[i % n]).text);
+		if (isnan(cells[i]) && i / n == i % n) {
+			missing = true;
+			cells[i] = 0;
 		}
-		missing |= isnan(cells[i]);
-		cells[i] = isnan(cells[i]) ? 0 : cells[i];
 	}
 	for (size_t i = 0; i < n; i++) {
 		if (csv->typed[i].doubt != NULL) {
@@ -233,6 +254,33 @@ static bool fill_diagonal(struct csv *csv, double *cells)
 	csv->table->unreadable = NULL;
 	csv->table->texts = NULL;
 	return true;
+}
+
+/* Appends the regions that lack a row or a column. All their delays are NaN, also the one within the region. */
+static void add_incomplete_regions(struct csv *csv)
+{
+	struct csv_table *table = csv->table;
+	const size_t n_complete = table->n_rows, n = n_complete + csv->incomplete.n;
+	assert(table->n_columns == n_complete);
+	double *cells = arena_array(csv->arena, double, n *n);
+	const char **names = arena_array(csv->arena, const char *, n);
+	uint32_t *lines = arena_array(csv->arena, uint32_t, n);
+	struct table_column *typed = arena_array(csv->arena, struct table_column, n);
+	for (size_t i = 0; i < n * n; i++) {
+		cells[i] = NAN;
+	}
+	for (size_t i = 0; i < n_complete; i++) {
+		memcpy(cells + i * n, table->cells + i * n_complete, n_complete * sizeof(*cells));
+		names[i] = table->column_names[i];
+		lines[i] = table->lines[i];
+		typed[i] = csv->typed[i];
+	}
+	for (size_t i = n_complete; i < n; i++) {
+		names[i] = csv->incomplete.names[i - n_complete];
+		typed[i] = (struct table_column){.written = names[i], .name = names[i], .stem = names[i], .unit_text = ""};
+	}
+	csv->types->columns = typed;
+	*table = (struct csv_table){n, n, names, names, cells, table->corner, .lines = lines, .types = csv->types};
 }
 
 /* --- The rows --- */
@@ -547,7 +595,13 @@ static bool read_table(struct csv *csv, char *text)
 	}
 	csv->types->separator = csv->rows.separator;
 	csv->types->matched = statement->matched;
-	return csv_decide_types(csv) && (csv->request->form != CSV_MATRIX || fill_diagonal(csv, csv->cells));
+	if (!csv_decide_types(csv) || (csv->request->form == CSV_MATRIX && !fill_diagonal(csv, csv->cells))) {
+		return false;
+	}
+	if (csv->incomplete.n > 0) {
+		add_incomplete_regions(csv);
+	}
+	return true;
 }
 
 const struct csv_table *csv_read(

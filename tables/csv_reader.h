@@ -48,6 +48,8 @@ struct csv {
 	bool any_columns;          /* the caller takes the file's own columns, and allows gaps in all of them */
 	size_t header;             /* its first row */
 	const struct csv_row *top; /* the names without their row of units; NULL: there is no such row */
+	/* The regions of a matrix that lack a row or a column. */
+	struct name_index incomplete;
 	/* The parts of the table, while they are written. */
 	struct table_types *types;
 	struct table_column *typed;

@@ -2,6 +2,7 @@
 
 #include "tables/take_columns.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <math.h>
 #include <stdio.h>
@@ -48,13 +49,40 @@ bool regions_matrix_check(const struct csv_table *matrix, char error[256])
 		}
 		for (size_t j = 0; j < matrix->n_columns; j++) {
 			double cell_ms = matrix->cells[i * matrix->n_columns + j];
-			if (!isfinite(cell_ms) || cell_ms < 0) {
+			if (isinf(cell_ms) || cell_ms < 0) {
 				snprintf(error, 256,
 					"a round-trip time must be 0 ms or more, got %g from \"%.30s\" "
 					"to \"%.30s\"",
 					cell_ms, matrix->row_names[i], matrix->column_names[j]);
 				return false;
 			}
+		}
+	}
+	return true;
+}
+
+bool regions_pair_check(const struct csv_table *matrix, size_t one, size_t other, char error[256])
+{
+	const size_t n = matrix->n_rows, rows[2] = {one, other};
+	assert(one < n);
+	assert(other < n);
+	for (size_t i = 0; i < 2; i++) {
+		if (isnan(matrix->cells[rows[i] * n + rows[i]])) {
+			snprintf(error, 256,
+				"includes \"%.60s\", which needs both a row and a column in the matrix: add the missing "
+				"one, or name only other regions",
+				matrix->row_names[rows[i]]);
+			return false;
+		}
+	}
+	for (size_t i = 0; i < 2; i++) {
+		const size_t from = rows[i], to = rows[1 - i];
+		if (isnan(matrix->cells[from * n + to])) {
+			snprintf(error, 256,
+				"needs the round-trip time from \"%.60s\" to \"%.60s\", which the matrix lacks: add it, "
+				"or name only other regions",
+				matrix->row_names[from], matrix->row_names[to]);
+			return false;
 		}
 	}
 	return true;

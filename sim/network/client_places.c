@@ -73,10 +73,16 @@ bool client_places_fit(const struct client_places *places, const struct plugin_v
 		return false;
 	}
 	for (size_t i = 0; i < places->regions.n; i++) {
-		const struct csv_table *matrix = ((const struct latency_regions *)latency->settings)->matrix;
-		if (region_row(matrix, places->regions.names[i]) == matrix->n_rows) {
-			region_refuse(matrix, places->regions.names[i], error);
+		const struct latency_regions *regions = latency->settings;
+		const size_t row = region_row(regions->matrix, places->regions.names[i]);
+		if (row == regions->matrix->n_rows) {
+			region_refuse(regions->matrix, places->regions.names[i], error);
 			return false;
+		}
+		for (size_t k = 0; k < regions->place.n; k++) {
+			if (!regions_pair_check(regions->matrix, row, regions->rows[k], error)) {
+				return false;
+			}
 		}
 	}
 	return true;

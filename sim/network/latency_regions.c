@@ -46,6 +46,11 @@ static bool regions_finish(void *settings, const struct shape *shape, const char
 			return false;
 		}
 		regions->rows[i] = (uint16_t)row;
+		for (size_t k = 0; k <= i; k++) {
+			if (!regions_pair_check(matrix, regions->rows[k], row, error)) {
+				return false;
+			}
+		}
 	}
 	return true;
 }

@@ -177,6 +177,30 @@ TEST(all_commands_read_marks_and_units)
 	expect("$SYNOD run m.yaml --set zip=m.csv", 0, "3.0005 ms");
 }
 
+#define IN_REGIONS(file, keys) "$SYNOD run wan.yaml --set 'network.latency={kind: regions, matrix: " file keys "}'"
+
+/* Lima has a gap, Rome lacks a row, and Pune lacks a column. */
+TEST(gaps_in_a_matrix_matter_only_between_used_regions)
+{
+	write_file("gaps.csv",
+		"rtt,rome,oslo,lima,kiev,bern\npune,1,2,3,4,5\nbern,9,20,70,40,0\noslo,9,0,80,60,20\nlima,9,N/A,0,90,70\n"
+		"kiev,9,60,90,0,40\n");
+	write_file("wan.yaml", "validators: 3\nprotocol: raft\nworkload: {kind: requests, clients: 1}\nstop: {items: 2}\n");
+	/* The leader in Oslo commits after a round trip to Bern. */
+	expect(
+		IN_REGIONS("gaps.csv", ", place: [oslo, kiev, bern]") " --kpi latency_mean_s | tr -s ' '", 0, "completed 20\n");
+	expect(IN_REGIONS("gaps.csv", ", place: [oslo, bern]") " --set 'network.clients={regions: [lima]}'", 2,
+		"regions needs the round-trip time from \"lima\" to \"oslo\"");
+	expect(IN_REGIONS("gaps.csv", ", place: [oslo, lima]"), 2, "from \"lima\" to \"oslo\", which the matrix lacks");
+	expect(IN_REGIONS("gaps.csv", ", place: [rome]"), 2, "\"rome\", which needs both a row and a column");
+	expect(IN_REGIONS("gaps.csv", ", place: [oslo, pune]"), 2, "\"pune\", which needs both a row and a column");
+	expect(IN_REGIONS("gaps.csv", ""), 2, "name only other regions");
+	expect("$SYNOD check wan.yaml --set 'network.latency={kind: regions, matrix: gaps.csv, place: [bern, lima]}'", 0,
+		"6 rows: 4 used, 1 of the header, 1 without a column");
+	write_file("list.csv", "src,dst,rtt\noslo,bern,20\nbern,oslo,20\n");
+	expect(IN_REGIONS("list.csv", ""), 2, "must form a square table");
+}
+
 TEST(stats_converts_by_a_column_of_units)
 {
 	write_file("u.csv", "disk,size,unit\nold,2,GB\nold,4,GB\nnew,500,MB\nnew,700,MB\n");

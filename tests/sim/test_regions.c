@@ -167,7 +167,7 @@ TEST(test_regions_of_a_file_are_checked)
 	cells[1] = -2;
 	assert_refused(&setup, "matrix", "got -2 from \"here\" to \"there\"");
 	cells[1] = real_nan();
-	assert_refused(&setup, "matrix", "got nan");
+	assert_refused(&setup, "place", "from \"here\" to \"there\", which the matrix lacks");
 	matrix.n_rows = 3;
 	assert_refused(&setup, "matrix", "3 rows and 2 columns");
 }

@@ -181,7 +181,7 @@ TEST(network_tables_at_their_limits)
 	static const double delays[] = {0, 1, -0.1, INFINITY, NAN};
 	for (size_t i = 0; i < N_OF(delays); i++) {
 		const double cells[] = {0, 1, 1, delays[i]};
-		assert_int_equal(regions_matrix_check(&(struct csv_table){2, 2, names, names, cells}, error), i < 2);
+		assert_int_equal(regions_matrix_check(&(struct csv_table){2, 2, names, names, cells}, error), i < 2 || i == 4);
 		assert_int_equal(delay_samples_check(&(struct csv_table){4, 1, .cells = cells}, error), i < 2);
 	}
 	const struct csv_table matrix = {2, 2, names, swapped, (double[]){0, 1, 1, 0}};

@@ -8,8 +8,11 @@
 /* Does the only column have a delay, and are all finite and at least 0? */
 bool delay_samples_check(const struct csv_table *samples, char error[256]);
 
-/* Is the matrix square, with the same names for rows and columns, at most UINT16_MAX, and finite times of at least 0? */
+/* Is the matrix square, with the same names for rows and columns, at most UINT16_MAX, and finite times of at least 0?
+ * NaN is a gap, and on the diagonal marks a region whose row or column the file lacks. */
 bool regions_matrix_check(const struct csv_table *matrix, char error[256]);
+/* Has the matrix the times between the regions of these rows, in both directions? The sentence lacks its subject, a key. */
+bool regions_pair_check(const struct csv_table *matrix, size_t one, size_t other, char error[256]);
 /* The row of a region, by its name in the matrix or by its provider's name. Returns n_rows if there is none. */
 size_t region_row(const struct csv_table *matrix, const char *name);
 /* Says that the matrix lacks the region, and lists as many whole names of regions as the message can hold. */
