@@ -66,6 +66,13 @@ bool csv_cell_is_missing(const struct csv *csv, size_t column, const char *text)
 	return csv_is_missing(text);
 }
 
+/* Does a sign follow a number, as in `3+` or `10-20`? No mark between thousands makes such a cell a number. */
+static bool is_range(const char *text)
+{
+	const size_t n = strspn(text, "0123456789., ");
+	return n > 0 && (text[n] == '+' || text[n] == '-');
+}
+
 const char *csv_describe(struct csv *csv, size_t column, const struct csv_row *row)
 {
 	const uint32_t cell = csv->columns[column].cell;
@@ -85,6 +92,12 @@ const char *csv_describe(struct csv *csv, size_t column, const struct csv_row *r
 		snprintf(problem, sizeof(problem),
 			"is ambiguous: write %.*s%s or %.*s%c%s0, or set `thousands` or `decimal` in `form`", n - 4, text,
 			text + n - 3, n - 4, text, mark, text + n - 3);
+	} else if (is_range(text)) {
+		if (csv->any_columns && csv->names != NULL && csv->typed[column].stated == NULL) {
+			snprintf(problem, sizeof(problem),
+				"is not a number: if the column has classes, write `{%.50s: class}` in `columns` or --columns",
+				cell_as_yaml(csv->names[column]).text);
+		}
 	} else if (strpbrk(text, "0123456789") && text[strspn(text, "0123456789.,'-+ \xc2\xa0\xe2\x80\xaf\x99")] == '\0' &&
 		(csv->columns[column].strict || !csv_number(text, mark, &number))) {
 		snprintf(problem, sizeof(problem), "is not a number: write it like 1234%c5%s", mark,

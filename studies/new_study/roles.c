@@ -20,6 +20,13 @@
 #define WORDS_PROBABILITY_ITEM "id|index|idx|row"
 #define WORDS_PROBABILITY_SOURCE "model|classifier|estimator|learner|member|expert"
 #define WORDS_PROBABILITY_TRUTH WORDS_ROLE_TARGET "|y"
+/* A heading with a word of the first list marks predictions, unless it ends with one of the second, as `pred_error` does. */
+#define WORDS_PREDICTION "pred|predict|predicted|prediction|ypred|yhat|forecast|oof"
+#define WORDS_ABOUT_PREDICTION \
+	"error|err|residual|diff|var|variance|lower|upper|confidence|id|time|date|year|day|hour|step|horizon|lead|" WORDS_SD_END
+/* Whole numbers under a word of the first list, with none but those of the second, number the parts of a cross-validation. */
+#define WORDS_FOLD "fold|kfold|cv|split|repeat"
+#define WORDS_BESIDE_FOLD "k|test|train|id|index|no|number"
 
 const struct study_role study_roles[DATA_OPTIONS] = {
 	[DATA_SOURCES] = {"workload.sources", "each validator reports one"},
@@ -474,6 +481,90 @@ static size_t keep_one_quantity(struct study *study, struct column_profile *prof
 	return n_kept;
 }
 
+static bool marks_predictions(struct study *study, size_t column)
+{
+	const struct heading heading = table_heading(study->table, column);
+	if (heading_has_word(&heading, WORDS_ABOUT_PREDICTION) &&
+		heading_has_only(&heading, WORDS_PREDICTION "|" WORDS_ABOUT_PREDICTION)) {
+		return false; /* the `hour` of `forecast_hour` is read as a unit, and not as the last word */
+	}
+	return heading_has_word(&heading, WORDS_PREDICTION) && !heading_ends_with(&heading, WORDS_ABOUT_PREDICTION) &&
+		!is_companion(study, column);
+}
+
+static bool numbers_folds(struct study *study, size_t column)
+{
+	const struct heading heading = table_heading(study->table, column);
+	return heading_has_word(&heading, WORDS_FOLD) && heading_has_only(&heading, WORDS_FOLD "|" WORDS_BESIDE_FOLD) &&
+		profile_of(study, column).whole;
+}
+
+/* Proposes the columns whose headings mark predictions, if there are any. Sources are all numbers or all classes. */
+static bool propose_predictions(struct study *study)
+{
+	const struct csv_table *table = study->table;
+	struct name_index numbers = {0}, classes = {0};
+	for (size_t i = 0; i < table->n_columns; i++) {
+		if (study->used[i] || !marks_predictions(study, i)) {
+			continue;
+		}
+		const enum column_content content = profile_of(study, i).content;
+		if (content != CONTENT_EMPTY) {
+			name_index_add(content == CONTENT_NAMES ? &classes : &numbers, table->column_names[i], &study->draft.arena);
+		}
+	}
+	const struct name_index *marked = classes.n >= numbers.n ? &classes : &numbers;
+	if (marked->n == 1) {
+		study_refuse(study,
+			"%s: only `%s` seems to hold predictions, and aggregators need several sources. Name them with --sources, "
+			"or name a column to predict with --target",
+			study->data, excerpt(marked->names[0]).text);
+		return false;
+	}
+	if (marked->n > 1) {
+		study_propose(study, DATA_SOURCES, draft_names(&study->draft, marked->names, marked->n));
+		if (!study_has(study, DATA_TRUTH) && !study_has(study, DATA_TRUTH_FILE)) {
+			guess_also(study, DATA_TRUTH, WORDS_PROBABILITY_TRUTH);
+		}
+	}
+	return true;
+}
+
+/* A heading such as `actual_price` may name the truth or a feature, so the user decides. The sources have been guessed. */
+static bool ask_about_truth(struct study *study)
+{
+	if (study_has(study, DATA_TRUTH) || study_has(study, DATA_TRUTH_FILE) ||
+		draft_setting(&study->draft, study_roles[DATA_TRUTH].key)->by_user) {
+		return true;
+	}
+	const struct name_list sources = names_of(study, study_roles[DATA_SOURCES].key);
+	const char *source = NULL, *other = NULL;
+	size_t n_sources = 0;
+	for (size_t i = 0; i < study->table->n_columns; i++) {
+		const struct heading heading = table_heading(study->table, i);
+		if (!heading_has_word(&heading, WORDS_ROLE_TRUTH) || heading_ends_with(&heading, WORDS_ABOUT_PREDICTION) ||
+			marks_predictions(study, i)) {
+			continue;
+		}
+		if (study->used[i]) {
+			source = study->table->column_names[i];
+			n_sources++;
+		} else {
+			other = study->table->column_names[i];
+		}
+	}
+	if (n_sources > 0 && n_sources < sources.n) {
+		study_refuse(study,
+			"%s: `%s` may hold the true values. Name it with --truth, or name the sources with --sources", study->data,
+			excerpt(source).text);
+		return false;
+	}
+	if (other != NULL) {
+		fprintf(study->account, "If `%s` holds the true values, name it with --truth.\n", excerpt(other).text);
+	}
+	return true;
+}
+
 /* `names` are the chosen ones of the candidates, in the same order. */
 static void tell_other_scales(
 	struct study *study, const char **candidates, size_t n_columns, const char **names, size_t n)
@@ -509,9 +600,10 @@ static bool choose_sources(struct study *study)
 		}
 		profiles[column] = profile_of(study, column);
 		columns[n_columns] = column;
-		n_columns += !is_companion(study, column);
+		n_columns += !is_companion(study, column) && !numbers_folds(study, column);
 	}
-	for (size_t i = 0; i < study->table->n_columns; i++) { /* with decimals, `NO` numbers no rows */
+	const bool are_marked = study_has(study, DATA_SOURCES);
+	for (size_t i = 0; i < study->table->n_columns && !are_marked; i++) { /* with decimals, `NO` numbers no rows */
 		const struct heading heading = table_heading(study->table, i);
 		if (!study->used[i] && profiles[i].n_values == 0 && heading_identifies(&heading) &&
 			!column_is_time(study->table, i)) {
@@ -543,7 +635,8 @@ static bool choose_sources(struct study *study)
 	}
 	tell_other_scales(study, candidates, n_columns, names, n);
 	study_propose(study, DATA_SOURCES, draft_names(&study->draft, names, n));
-	return true;
+	mark_key(study, study_roles[DATA_SOURCES].key);
+	return ask_about_truth(study);
 }
 
 /* A few whole numbers that recur in many rows code a category, even under a heading such as `date` or `region`. */
@@ -662,11 +755,15 @@ bool study_choose_roles(struct study *study)
 	if (study_has(study, DATA_TARGET) && !study_has(study, DATA_FEATURES)) {
 		study_propose(study, DATA_FEATURES, choose_features(study));
 	}
-	bool has_sources = study_has(study, DATA_SOURCES) || study_has(study, DATA_SOURCE);
-	if (!read_with_times(study) || (!study_has(study, DATA_TARGET) && !has_sources && !choose_sources(study))) {
+	const bool guesses_sources = !study_has(study, DATA_TARGET) && !study_has(study, DATA_SOURCES) &&
+		!study_has(study, DATA_SOURCE);
+	if (guesses_sources && !study_has(study, DATA_VALUE) && !study_has(study, DATA_FEATURES) &&
+		!propose_predictions(study)) {
 		return false;
 	}
-	mark_key(study, study_roles[DATA_SOURCES].key);
+	if (!read_with_times(study) || (guesses_sources && !choose_sources(study))) {
+		return false;
+	}
 	mark_key(study, study_roles[DATA_FEATURES].key);
 	study_choose_companions(study);
 	return study_accepted(study, TELL_ERRORS);

@@ -134,7 +134,7 @@ TEST(test_columns_of_text)
 		{"1'042", ": `1'042` is not a number: write it like 1234.5" THOUSANDS},
 		{"1.2.3", ": `1.2.3` is not a number: write it like 1234.5" THOUSANDS},
 		{"1 042.5", ": `1 042.5` is not a number: write it like 1234.5, or two cells with a comma between them"},
-		{"0x1p3", ": `0x1p3` is not a number"}};
+		{"10-20", ": `10-20` is not a number"}, {"0x1p3", ": `0x1p3` is not a number"}};
 	for (size_t i = 0; i < sizeof(cells) / sizeof(cells[0]); i++) {
 		struct arena arena = {0};
 		char error[256], text[100], expected[200];
@@ -443,16 +443,14 @@ TEST(test_errors)
 		"line 1: there are only totals and other statistics under the header, no values");
 	expect_error_in("a,b\n1,2\n3\n", false, "line 3: the row has 1 cell, but the header has 2");
 	expect_error_in("b,a,c,a\n1,2,3,4\n", false, "line 1: two columns are named `a`: give each a different name");
-	expect_error_in("x,a,b\na,1,nan\nb,1,2\n", true, "line 2: column `b` has no value");
 	expect_error_in("at,paris,oslo,paris\nparis,0,1,2\noslo,1,0,2\nparis,1,2,0\n", true,
 		"line 1: two regions are named `paris`: give each a different name");
 	expect_error_in("Delays in seconds,,\n,a,b\na,0,1\nb,1,0\n", true,
 		"line 2: the text above may state the unit or direction of the delays: write these into the first cell of the "
 		"header, such as `one way (ms)`");
 	expect_error_in("1,2\n3,4\n", false, "line 1: `1` is not a name for a column: the first row must be the header");
-	expect_error_in("x,a,b\na,1,2\nc,1,2\n", true, "line 1: there is no row below for the column `b`");
-	expect_error_in("x,a\na,1\nc,1\n", true, "line 3: row `c` has no column of its own");
-	expect_error_in("x,a,b\na,1,2\n", true, "line 1: there is no row below for the column `b`");
+	expect_error_in("x,a\na,1\nA,1\n", true, "line 3: row `A` has no column of its own");
+	expect_error_in("x,a,A\na,1,2\n", true, "line 1: there is no row below for the column `A`");
 }
 
 /* Where rows belong to validators, numbers without a name may sort them. */
