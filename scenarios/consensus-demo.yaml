@@ -2,10 +2,9 @@
 # They decide alone (`none`), or first agree on the predictions by Raft or PBFT.
 #
 # The attack `gradient` (FGSM) raises a prediction by about 37 %, far beyond the honest ones, and the scorer is
-# trained on such attacks. The adaptive attackers know the scorer and the median. In the case `two lies`, attackers
-# equivocate: the two halves of the honest validators get different predictions. In `lying leader`, the leader also sends
-# conflicting proposals, and the other attackers vote for both. Tables and figures call these cases "equivocation" and
-# "Byzantine leader", and `where` accepts both names.
+# trained on such attacks. The adaptive attackers know the scorer and the median. In the case "equivocation", the two
+# halves of the honest validators get different predictions. In "Byzantine leader", the leader also sends conflicting
+# proposals, and the other attackers vote for both.
 #
 # The scenario `consensus` has two more attacks, up to five attackers, and all aggregators and scorers in each case.
 title: What does consensus buy?
@@ -20,6 +19,7 @@ sweep:
   protocol: [none, raft, pbft]
   attacks.0.nodes: [[], [0], [0, 1], [0, 1, 2], [0, 1, 2, 3]]   # validator 0 is the first leader
 zip:
+  # The last two cases are shown as "equivocation" and "Byzantine leader", and `where` accepts both names.
   case:            [mean, scored mean, median, scored median, auto quorum, adaptive, scored adaptive, two lies, lying leader]
   aggregator:      [mean, mean,        median, median,        median,      median,   median,          median,   median]
   scorer:          [none, classifier,  none,   classifier,    classifier,  none,     classifier,      none,     classifier]
@@ -50,9 +50,9 @@ panels:
      where: [protocol=raft, case=mean, case=scored mean, case=median, case=scored median]}
   - {title: The scorer helps or harms, kpi: mae, than: scorer=none, x: attacks.0.nodes, by: [aggregator, attacks],
      where: [protocol=raft, case=median, case=scored median, case=adaptive, case=scored adaptive]}
-  - {title: Consensus gives agreement, kpi: disagreement, x: attacks.0.nodes, by: protocol, where: case=two lies}
+  - {title: Consensus gives agreement, kpi: disagreement, x: attacks.0.nodes, by: protocol, where: case=equivocation}
   - {title: A Byzantine leader, kpi: unsafe, x: attacks.0.nodes, by: protocol, bound: f,
-     where: [case=lying leader, protocol=raft, protocol=pbft]}
+     where: [case=Byzantine leader, protocol=raft, protocol=pbft]}
   - {title: A smaller quorum is riskier, kpi: corruption_rate, x: workload.quorum, by: protocol,
      where: [case=auto quorum, case=scored median, "attacks.0.nodes=[0, 1, 2, 3]"]}
   - {title: Cost without attackers, kpi: latency_mean_s, x: messages_per_item, by: protocol, log: x,
@@ -82,19 +82,19 @@ claims:
   - says: Without consensus, one equivocating attacker makes honest validators disagree.
     that: disagreement > 0
     in: every run
-    where: [case=two lies, protocol=none, "attacks.0.nodes=[0]"]
+    where: [case=equivocation, protocol=none, "attacks.0.nodes=[0]"]
   - says: "Raft suffices while attackers only falsify predictions: all validators agree."
     that: disagreement = 0
-    where: [case=two lies, protocol=raft]
+    where: [case=equivocation, protocol=raft]
   - says: One attacker breaks Raft if it leads and sends conflicting proposals.
     that: unsafe = 1
-    where: [case=lying leader, protocol=raft, "attacks.0.nodes=[0]"]
+    where: [case=Byzantine leader, protocol=raft, "attacks.0.nodes=[0]"]
   - says: PBFT withstands up to three Byzantine validators, including its leader.
     that: unsafe = 0
-    where: [case=lying leader, protocol=pbft, "attacks.0.nodes=[0]", "attacks.0.nodes=[0, 1]", "attacks.0.nodes=[0, 1, 2]"]
+    where: [case=Byzantine leader, protocol=pbft, "attacks.0.nodes=[0]", "attacks.0.nodes=[0, 1]", "attacks.0.nodes=[0, 1, 2]"]
   - says: Four colluding attackers exceed PBFT's bound, and break its safety.
     that: unsafe = 1
-    where: [case=lying leader, protocol=pbft, "attacks.0.nodes=[0, 1, 2, 3]"]
+    where: [case=Byzantine leader, protocol=pbft, "attacks.0.nodes=[0, 1, 2, 3]"]
   - says: On this network, consensus makes a decision more than three times as slow.
     that: latency_mean_s higher
     margin: 200 %

@@ -1,10 +1,9 @@
 # What does consensus buy? Validators predict a number for each item, by default the billable weight of a parcel, and some
 # of them are Byzantine. They decide alone (`none`), or first agree on the predictions by Raft or PBFT.
 #
-# In the case `one lie`, each attacker sends the same false prediction to everyone. In `two lies`, attackers equivocate: the
-# two halves of the honest validators get different predictions. In `lying leader`, attackers also violate the protocol: as
-# leaders they send conflicting proposals, and they vote for both. Validator 0 is the first leader. Tables and figures call
-# these cases "no equivocation", "equivocation" and "Byzantine leader", and `where` accepts both names.
+# In the case "no equivocation", each attacker sends the same false prediction to everyone. In "equivocation", the two
+# halves of the honest validators get different predictions. In "Byzantine leader", attackers also violate the protocol: as
+# leaders they send conflicting proposals, and they vote for both. Validator 0 is the first leader.
 #
 # Each decision waits for all ten predictions (`quorum: n`), so that all validators get the same honest ones. The attacks
 # are large, and the scorer is trained on such attacks. `consensus-demo` has adaptive attackers and the default quorum.
@@ -26,6 +25,7 @@ sweep:
   attacks.0.kind: [random, targeted, gradient]
   attacks.0.nodes: [[], [0], [0, 1], [0, 1, 2], [0, 1, 2, 3], [0, 1, 2, 3, 4]]
 zip:
+  # These are shown as "no equivocation", "equivocation" and "Byzantine leader", and `where` accepts both names.
   case: [one lie, two lies, lying leader]
   attacks:
     - - {heard_by: all}
@@ -43,53 +43,53 @@ panels:
     kpi: mae
     x: attacks.0.nodes
     by: [aggregator, scorer]
-    where: [case=one lie, protocol=raft]
+    where: [case=no equivocation, protocol=raft]
     log: y
   - title: Equivocation
     kpi: disagreement
     x: attacks.0.nodes
     by: [protocol]
-    where: [case=two lies, aggregator=mean, scorer=none, attacks.0.kind=gradient]
+    where: [case=equivocation, aggregator=mean, scorer=none, attacks.0.kind=gradient]
   - title: "Byzantine leader: safety"
     kpi: unsafe
     x: attacks.0.nodes
     by: [protocol]
     bound: f
-    where: [case=lying leader, protocol=raft, protocol=pbft, aggregator=mean, scorer=none, attacks.0.kind=gradient]
+    where: [case=Byzantine leader, protocol=raft, protocol=pbft, aggregator=mean, scorer=none, attacks.0.kind=gradient]
   - title: "Byzantine leader: liveness"
     kpi: undecided
     x: attacks.0.nodes
     by: [protocol]
-    where: [case=lying leader, protocol=raft, protocol=pbft, aggregator=mean, scorer=none, attacks.0.kind=gradient]
+    where: [case=Byzantine leader, protocol=raft, protocol=pbft, aggregator=mean, scorer=none, attacks.0.kind=gradient]
   - title: Cost without attackers
     kpi: latency_mean_s
     x: messages_per_item
     by: [protocol]
-    where: [case=one lie, "attacks.0.nodes=[]"]
+    where: [case=no equivocation, "attacks.0.nodes=[]"]
 claims:
   - says: "Consensus does not correct false predictions: the mean has the same error without it."
     that: mae equal
     margin: 1 %
-    where: [case=one lie, aggregator=mean, scorer=none, protocol=raft, protocol=pbft]
+    where: [case=no equivocation, aggregator=mean, scorer=none, protocol=raft, protocol=pbft]
     than: [protocol=none]
   - says: The median withstands three attackers better than the mean, for each of the three attacks.
     that: corruption_rate lower
-    where: [case=one lie, aggregator=median, scorer=none, protocol=raft, "attacks.0.nodes=[0, 1, 2]"]
+    where: [case=no equivocation, aggregator=median, scorer=none, protocol=raft, "attacks.0.nodes=[0, 1, 2]"]
     than: [aggregator=mean]
   - says: Without consensus, one equivocating attacker makes honest validators disagree.
     that: disagreement > 0
     in: every run
-    where: [case=two lies, protocol=none, scorer=none, "attacks.0.nodes=[0]"]
+    where: [case=equivocation, protocol=none, scorer=none, "attacks.0.nodes=[0]"]
   - says: "Raft suffices while attackers only falsify predictions: all validators agree."
     that: disagreement = 0
-    where: [case=two lies, protocol=raft]
+    where: [case=equivocation, protocol=raft]
   - says: One attacker breaks Raft if it leads and sends conflicting proposals.
     that: unsafe = 1
-    where: [case=lying leader, protocol=raft, "attacks.0.nodes=[0]"]
+    where: [case=Byzantine leader, protocol=raft, "attacks.0.nodes=[0]"]
   - says: PBFT withstands up to three Byzantine validators, including its leader.
     that: unsafe = 0
-    where: [case=lying leader, protocol=pbft, "attacks.0.nodes=[0]", "attacks.0.nodes=[0, 1]", "attacks.0.nodes=[0, 1, 2]"]
+    where: [case=Byzantine leader, protocol=pbft, "attacks.0.nodes=[0]", "attacks.0.nodes=[0, 1]", "attacks.0.nodes=[0, 1, 2]"]
   - says: The false predictions of `targeted` are 50 % off.
     that: attack_size = 0.5
     margin: 1 %
-    where: [case=one lie, attacks.0.kind=targeted, "attacks.0.nodes=[0, 1, 2]"]
+    where: [case=no equivocation, attacks.0.kind=targeted, "attacks.0.nodes=[0, 1, 2]"]

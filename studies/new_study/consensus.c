@@ -271,6 +271,7 @@ static void propose_cases(struct study *study, const struct rules *rules, uint32
 		"each replication draws its attackers");
 	draft_propose(draft, "zip",
 		draft_format(draft,
+			"\n  # `split lie` is shown as equivocation, and `lying leader` as Byzantine leader."
 			"\n  case: [%s]\n  aggregator: [%s]%s\n  scorer: [%s]\n  attacks.0.heard_by: [%s]\n  attacks.1.nodes: [%s]",
 			rules->cases, rules->aggregators, rules->ties != NULL ? rules->ties : "", rules->scorers, rules->heard_by,
 			rules->equivocators),
@@ -309,9 +310,9 @@ static void propose_figure(struct study *study, const struct rules *rules, const
 	draft_propose(draft, "panels",
 		draft_format(draft,
 			"\n  - {title: False reports under Raft, kpi: %s, x: attacks.0.count, by: case, where: [protocol=raft, %s]}"
-			"\n  - {title: Equivocation, kpi: %s, x: attacks.0.count, by: protocol, where: case=split lie}"
+			"\n  - {title: Equivocation, kpi: %s, x: attacks.0.count, by: protocol, where: case=equivocation}"
 			"\n  - {title: A Byzantine leader, kpi: unsafe, x: case, by: protocol, "
-			"where: [case=lying leader, protocol=raft, protocol=pbft, attacks.0.count=0]}"
+			"where: [case=Byzantine leader, protocol=raft, protocol=pbft, attacks.0.count=0]}"
 			"\n  - {title: Cost without attackers, kpi: latency_mean_s, x: messages_per_item, by: protocol, "
 			"where: [case=%s, attacks.0.count=0]}",
 			quality_kpi(&study->outline), rules->one_lie, rules->disagreement, rules->split_rule),
@@ -334,11 +335,11 @@ static void propose_claims(struct study *study, const struct rules *rules, uint3
 			"The %s withstands %s better than the %s., that: %s %s, where: [case=%s, protocol=raft, %s], than: [case=%s]",
 			rules->robust, liars, rules->plain, kpi, better, rules->robust, count, rules->plain),
 		draft_format(draft,
-			"Equivocation makes validators disagree without consensus., that: %s > 0, where: [case=split lie, protocol=none, %s]",
+			"Equivocation makes validators disagree without consensus., that: %s > 0, where: [case=equivocation, protocol=none, %s]",
 			rules->disagreement, count),
-		draft_format(
-			draft, "Raft makes them agree., that: %s = 0, where: [case=split lie, protocol=raft]", rules->disagreement),
-		"A Byzantine leader breaks Raft., that: unsafe = 1, where: [case=lying leader, protocol=raft, attacks.0.count=0]",
+		draft_format(draft, "Raft makes them agree., that: %s = 0, where: [case=equivocation, protocol=raft]",
+			rules->disagreement),
+		"A Byzantine leader breaks Raft., that: unsafe = 1, where: [case=Byzantine leader, protocol=raft, attacks.0.count=0]",
 	};
 	const char *list = "";
 	for (size_t i = 0; i < sizeof(claims) / sizeof(claims[0]); i++) {
@@ -347,7 +348,7 @@ static void propose_claims(struct study *study, const struct rules *rules, uint3
 	if (f > 0) {
 		list = draft_format(draft,
 			"%s\n  - {says: PBFT withstands this leader., that: unsafe = 0, "
-			"where: [case=lying leader, protocol=pbft, attacks.0.count=0]}",
+			"where: [case=Byzantine leader, protocol=pbft, attacks.0.count=0]}",
 			list);
 	} else {
 		fputs("PBFT needs four validators to tolerate a Byzantine one, so no claim says that it is safe.\n",

@@ -339,3 +339,49 @@ TEST(codes_under_the_heading_of_an_identifier_are_a_feature)
 	table("crops.csv", "sample,region,x,y", 60, "i * 7 % 61, i % 4, cos(i), i % 2");
 	expect("$SYNOD new crops --data crops.csv --label y && cat crops.yaml", 0, "inputs: [region, x] ");
 }
+
+#define SOURCES_OF(name) "$SYNOD new " name " --force --data " name ".csv && sed 's/ *#.*//' " name ".yaml"
+
+/* All columns have the same scale, so only the headings tell them apart. */
+TEST(only_marked_predictions_are_sources)
+{
+	table("oof.csv", "depth,rf_pred,width,PredictedKnn,pred_error,rf_pred_sd,y", 20,
+		"i + .1, i + .5, i + .2, i + .25, i + .3, i + .4, i + .75");
+	expect(SOURCES_OF("oof"), 0, "  sources: [rf_pred, PredictedKnn]\n  truth: y\n");
+	expect("$SYNOD new named --force --data oof.csv --sources depth,rf_pred,width", 0, "60 reports of 3 sources");
+	table("pets.csv", "mass,age,pred_a,pred_b,pred_a_score,Actual_Pet", 20,
+		"i + .5, i + .25, (i % 2 ? \"cat,dog\" : \"dog,dog\"), i / 20, (i % 3 ? \"cat\" : \"dog\")");
+	expect(SOURCES_OF("pets"), 0, "  sources: [pred_a, pred_b]\n");
+	expect(SOURCES_OF("pets"), 0, "If `Actual_Pet` holds the true values, name it with --truth.");
+	table("lone.csv", "actual,forecast,wind", 20, "i + .5, i + .25, i + .75");
+	expect(SOURCES_OF("lone"), 2, "only `forecast` seems to hold predictions");
+	table("lead.csv", "gfs,icon,forecast_hour,observed", 20, "i + 500.5, i + 500.25, i % 4, i + 500.75");
+	expect(SOURCES_OF("lead"), 0, "  sources: [gfs, icon]\n");
+}
+
+TEST(folds_and_truths_are_no_sources_beside_unmarked_models)
+{
+	table("cv.csv", "svm,cv_fold,knn,truth", 20, "i % 5 + .5, i % 5, i % 5 + .25, i % 5 + .75");
+	expect(SOURCES_OF("cv"), 0, "  sources: [svm, knn]\n");
+	table("churn.csv", "svm,knn,true_churn", 20, "i % 2, i % 3 % 2, i % 5 % 2");
+	expect(SOURCES_OF("churn"), 2, "`true_churn` may hold the true values. Name it with --truth, or");
+	expect("$SYNOD new churn --data churn.csv --truth true_churn", 0, "40 reports of 2 sources");
+	table("seen.csv", "observation_1,observation_2", 20, "i + .5, i + .25");
+	expect(SOURCES_OF("seen"), 0, "  sources: [observation_1, observation_2]\n");
+}
+
+TEST(a_range_among_numbers_leads_to_the_option_columns)
+{
+	table("flats.csv", "area,rooms,target", 60, "i + .5, (i % 4 == 3 ? \"4-6\" : 1 + i % 4), i % 7 + .5");
+	expect("$SYNOD new flats --data flats.csv", 2, "write `{rooms: class}` in `columns` or --columns");
+	expect("$SYNOD new flats --data flats.csv --label target", 2, "write `{rooms: class}` in `columns` or --columns");
+	expect("$SYNOD new flats --data flats.csv --columns '{rooms: class}'", 0, "class, 4 different");
+}
+
+TEST(panels_and_claims_select_cases_by_the_names_that_tables_show)
+{
+	table("four.csv", "a,b,c,d,truth", 9, "i + .5, i + .25, i + .75, i + .5, i + .25");
+	expect("$SYNOD new four --like consensus --data four.csv 2>&1 | grep -c 'selects no run'", 1, "0");
+	expect("grep -c 'case=Byzantine leader' four.yaml", 0, "3");
+	expect("$SYNOD check consensus-demo 2>&1 | grep -c 'selects no run'", 1, "0");
+}
