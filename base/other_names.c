@@ -21,6 +21,9 @@ static const char *const names[][2] = {{"validators", "n|node|replica|peer|numno
 	{"latency_mean_s", "latency"}, {"false_reject_rate", "fpr|frr|falsepositiverate"},
 	{"false_accept_rate", "fnr|far|falsenegativerate"}, {"leader_changes", "viewchange|election|leaderelection"},
 	{"lasts", "duration|length|downtime"}, {"data", "dataset|csv|datafile"}, {"bandwidth", "bitrate|linkspeed"},
+	{"view_timeout", "timeout"}, {"election_timeout", "timeout"}, {"round_timeout", "timeout"},
+	{"leader_timeout", "timeout"}, {"timeout_propose", "timeout"}, {"client_timeout", "timeout"},
+	{"arrivals", "rate|arrivalrate|requestrate|load"},
 	/* Commands, and then options. */
 	{"show --csv", "export|dump|csv|convert"}, {"show", "view|print|inspect|info|summary"},
 	{"run", "simulate|sim|start|execute|sweep|resume"}, {"new", "init|create|template|generate"},

@@ -20,6 +20,9 @@ TEST(usual_other_names_lead_to_the_right_one)
 		{"run small.yaml --set 'workload={kind: fltrain, dataset: mnist}'", "it is called `data` here"},
 		{"run small.yaml --set 'protocol={kind: raft, retransmit_timeout: 1 s}'", "did you mean `retransmit`?"},
 		{"run small.yaml --set 'protocol={kind: raft, maximum_batch: 9}'", "did you mean `batch`?"},
+		{"run small.yaml --set protocol.timeout=200ms", "it is called `election_timeout` here"},
+		{"run small.yaml --set protocol=pbft --set protocol.timeout=200ms", "it is called `view_timeout` here"},
+		{"run small.yaml --set workload.rate=10/s", "it is called `arrivals` here"},
 		{"run small.yaml --set attacks.0.count=2", "as in --set 'attacks=[{kind: KIND, count: 2}]'"},
 		{"run small.yaml --set 'faults=[]' --set faults.0.kind=crash", "as in --set 'faults=[{kind: KIND}]'"},
 	};
