@@ -5,17 +5,20 @@
 #include "base/text.h"
 #include "base/text_table.h"
 #include "base/text_wrap.h"
+#include "sim/arena.h"
 #include "workloads/honest_range.h"
 #include "workloads/items.h"
 #include "workloads/outside.h"
 #include "workloads/workload.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define WIDTH 100
+#define NUMBER_BYTES 24
 
 struct telling {
 	const struct told_decision *told;
@@ -27,6 +30,7 @@ struct telling {
 	double truth;
 	bool has_scorer;
 	uint32_t n_members, n_attacking_members; /* of the committee */
+	struct arena *texts;
 	FILE *out;
 };
 
@@ -82,30 +86,29 @@ static double value_of(const struct telling *telling, const double *row)
 																	: row[0];
 }
 
-static struct excerpt words_of(const struct telling *telling, double value)
+/* A class has its whole name, since two names may differ anywhere. The text has room for a number after it. */
+static char *words_of(const struct telling *telling, double value)
 {
-	if (value >= 0 && value < items_n_classes(telling->app) && value == floor(value)) {
-		return excerpt(telling->app->data->class_names[(size_t)value]);
+	const bool is_class = value >= 0 && value < items_n_classes(telling->app) && value == floor(value);
+	const char *name = is_class ? telling->app->data->class_names[(size_t)value] : "";
+	char *words = arena_alloc(telling->texts, strlen(name) + 2 * (size_t)NUMBER_BYTES);
+	for (size_t i = 0; name[i] != '\0'; i++) {
+		words[i] = iscntrl((unsigned char)name[i]) ? (char)' ' : name[i];
 	}
-	struct excerpt words;
-	snprintf(words.text, sizeof(words.text), isnan(value) ? "-" : "%.7g", value);
+	if (!is_class) {
+		snprintf(words, NUMBER_BYTES, isnan(value) ? "-" : "%.7g", value);
+	}
 	return words;
 }
 
-struct row_words {
-	char text[sizeof(struct excerpt) + 16];
-};
-
 /* The value of a report or an aggregate. The likeliest class comes with its probability. */
-static struct row_words words_of_row(const struct telling *telling, const double *row)
+static const char *words_of_row(const struct telling *telling, const double *row)
 {
 	const double value = value_of(telling, row);
-	struct row_words words;
+	char *words = words_of(telling, value);
 	if (items_have_probabilities(telling->app) && !isnan(value)) {
 		assert(value < telling->told->dims);
-		snprintf(words.text, sizeof(words.text), "%s (%.3g)", words_of(telling, value).text, row[(size_t)value]);
-	} else {
-		snprintf(words.text, sizeof(words.text), "%s", words_of(telling, value).text);
+		snprintf(words + strlen(words), NUMBER_BYTES, " (%.3g)", row[(size_t)value]);
 	}
 	return words;
 }
@@ -178,7 +181,7 @@ static void add_report(const struct telling *telling, uint32_t i, struct text_ta
 	}
 	const double *row = row_of(telling, report);
 	add_cell(table, i, TEXT_NUMBER, telling->app == NULL ? "norm" : "report",
-		is_sent(report) ? words_of_row(telling, row).text : "-");
+		is_sent(report) ? words_of_row(telling, row) : "-");
 	if (told->dims > 1) {
 		const double apart = distance(telling, row, telling->centre);
 		snprintf(text, sizeof(text), isnan(apart) ? "-" : "%.4g", apart);
@@ -190,7 +193,7 @@ static void add_report(const struct telling *telling, uint32_t i, struct text_ta
 	if (told->honest != NULL) {
 		const double *honest = told->honest + (size_t)i * told->dims;
 		add_cell(table, i, TEXT_NUMBER, "before attack",
-			is_honest(report) || isnan(*honest) ? "-" : words_of_row(telling, honest).text);
+			is_honest(report) || isnan(*honest) ? "-" : words_of_row(telling, honest));
 	}
 	snprintf(text, sizeof(text), telling->has_scorer && report->ends_at >= RANGE_SCORER ? "%.4f" : "-", report->score);
 	add_cell(table, i, TEXT_NUMBER, "score", text);
@@ -406,13 +409,13 @@ static void print_outcome(const struct telling *telling)
 	}
 	const double value = value_of(telling, told->aggregate);
 	const bool is_right = !isnan(telling->truth) && !trace_is_corrupted(telling->run, told->item, value);
-	fprintf(out, "aggregate:  %s%s, by %s", telling->app == NULL ? "norm " : "",
-		words_of_row(telling, told->aggregate).text, makers[told->by]);
+	fprintf(out, "aggregate:  %s%s, by %s", telling->app == NULL ? "norm " : "", words_of_row(telling, told->aggregate),
+		makers[told->by]);
 	fputs(told->watch->common->before != MIXING_NONE ? " after the steps of `aggregator.before`" : "", out);
 	const double apart = distance(telling, told->aggregate, telling->centre);
 	fprintf(out, told->dims > 1 && !isnan(apart) ? "; distance %.4g\n" : "\n", apart);
 	if (!isnan(telling->truth)) {
-		fprintf(out, "truth:      %s, so the decision is %s\n", words_of(telling, telling->truth).text,
+		fprintf(out, "truth:      %s, so the decision is %s\n", words_of(telling, telling->truth),
 			is_right ? "within the tolerance" : "corrupted");
 		const struct workload_common *common = telling->run->scenario->workload.settings;
 		if (items_n_classes(telling->app) == 0) {
@@ -523,7 +526,10 @@ void value_story_hear(void *context, const struct told_decision *told)
 		size_t size;
 		free(story->text);
 		telling.out = must(open_memstream(&story->text, &size));
+		struct arena texts = {0};
+		telling.texts = &texts;
 		print_story(&telling);
+		arena_finish(&texts);
 		fclose(telling.out);
 	}
 	free(rows);

@@ -114,6 +114,17 @@ TEST(an_answered_item_stays_answered)
 		0, "has no answer");
 }
 
+#define STEM "a respiratory infection of the lower airways that the laboratory has confirmed as "
+
+TEST(long_names_of_classes_stay_distinct)
+{
+	write_file("long.csv", "a,b,c,truth\n" STEM "viral," STEM "viral," STEM "bacterial," STEM "bacterial\n");
+	write_file("long.yaml",
+		"validators: 3\nprotocol: raft\naggregator: majority\nworkload: {kind: readings, data: long.csv, quorum: n}\n");
+	expect("$SYNOD why long.yaml --worst | tr -s ' \\n' ' '", 0,
+		"aggregate: " STEM "viral, by majority truth: " STEM "bacterial, so");
+}
+
 ALL_TESTS_WITH(prepare, remove_folder);
 
 #define CRASH "$SYNOD why waits.yaml --item 0 "
