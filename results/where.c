@@ -324,6 +324,22 @@ static char *respell(const struct block *runs, const struct table_schema *schema
 	return copy;
 }
 
+/* The table of `run` shows further words beside the verdicts. Returns the column and the value that select such runs, or NULL. */
+static const char *const *stored_remark(const struct table_schema *schema, const struct clause *clause)
+{
+	static const char *const remarks[][3] = {{"overloaded", "unfinished_cause", "overload"},
+		{"overloaded", "overloaded", "1"}, {"halted", "unfinished_cause", "halted"},
+		{"starved", "unfinished_cause", "starved"}, {"starved some clients", "unfinished_cause", "starved"},
+		{"diverged", "training_diverged", "1"}, {"ended in a long wait", "unfinished_evidence", "none"}};
+	for (size_t i = 0; i < sizeof(remarks) / sizeof(remarks[0]) && clause->column == schema_find(schema, "verdict");
+		 i++) {
+		if (strcmp(clause->selector.value, remarks[i][0]) == 0 && schema_find(schema, remarks[i][1]) >= 0) {
+			return remarks[i] + 1;
+		}
+	}
+	return NULL;
+}
+
 /* Returns -1 if the condition cannot be tested on each row. */
 static int64_t check_condition(
 	const struct block *block, const struct table_schema *schema, const char *condition, struct results_error *error)
@@ -341,6 +357,12 @@ static int64_t check_condition(
 		list_swept(schema, swept, sizeof(swept));
 		return refuse(error, "the runs have no `%.*s`; swept: %s; `synod show` lists all columns",
 			clause.selector.n_key < 100 ? clause.selector.n_key : 100, condition, swept[0] != '\0' ? swept : "nothing");
+	}
+	const char *const *remark = stored_remark(schema, &clause);
+	if (remark != NULL) {
+		return refuse(error,
+			"the table shows `%s` beside the verdict, but the runs store it in another column: use %s%s%s",
+			clause.selector.value, remark[0], clause.selector.sign, remark[1]);
 	}
 	const struct column *column = &schema->columns[clause.column];
 	for (size_t row = 0; row < block->n_rows && clause.selector.sign[0] != '='; row++) {

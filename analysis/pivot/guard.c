@@ -69,6 +69,9 @@ const char *gap_words(unsigned gaps)
 		"closed items without a value", "may have larger errors than the search found"};
 	assert(gaps != 0);
 	assert(gaps < 1U << GAPS);
+	if ((gaps & 1U << GAP_OF_LIMIT) != 0) { /* the limit has cut the wait short */
+		gaps &= ~(1U << GAP_OF_WAIT);
+	}
 	return words[__builtin_ctz(gaps)];
 }
 

@@ -1,9 +1,11 @@
 #include "table_parts.h"
 #include "tables.h"
 
+#include "base/memory.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 static void print_probability(FILE *out, double p)
@@ -56,6 +58,18 @@ struct finding {
 	double size;
 };
 
+static unsigned gaps_of(const struct group *group)
+{
+	return group->cell->gaps | group->cell->doubts;
+}
+
+/* Would the difference praise a cell that has left work out? */
+static bool favours_gaps(const struct pivot *pivot, const struct comparison *comparison)
+{
+	const double by = comparison->difference.mean;
+	return gaps_flatter(pivot, gaps_of(comparison->a), by > 0) || gaps_flatter(pivot, gaps_of(comparison->b), by < 0);
+}
+
 /* The time that a run has not waited to its end is longer than measured. */
 static const char *by_words(const struct kpi_data *data, const struct comparison *comparison)
 {
@@ -74,7 +88,7 @@ static void end_line(
 	const struct pivot_cell *a = comparison->a->cell, *b = comparison->b->cell;
 	char shares[200] = "";
 	if ((a->gaps | b->gaps) != 0) {
-		fprintf(out, " Runs with %s %s.", a->gaps != 0 ? first : second, gap_words(a->gaps | b->gaps));
+		fprintf(out, " Runs with %s %s.", a->gaps != 0 ? first : second, gap_words(a->gaps != 0 ? a->gaps : b->gaps));
 	}
 	cells_say_shares(&data->grouping.pivot, b, a, false, shares, sizeof(shares));
 	fprintf(out, "%s\n", shares);
@@ -154,6 +168,9 @@ static void print_finding(const struct comparisons *all, const struct comparison
 	}
 	fputs(").", out);
 	print_means(all->data, comparison, out);
+	if (favours_gaps(&all->data->grouping.pivot, comparison)) {
+		fputs(" The order holds even with the least favourable values for unfinished runs.", out);
+	}
 	end_line(all->data, comparison, first, second, out);
 }
 
@@ -214,19 +231,52 @@ static void print_never_reached(
 		pivot_instead(pivot));
 }
 
-static unsigned gaps_of(const struct group *group)
+/* A copy of a cell of shares, in which each run whose gaps could flatter it has its least favourable value. The caller
+ * frees the replications. */
+static struct pivot_cell at_worst(const struct pivot *pivot, const struct pivot_cell *cell, bool is_lower)
 {
-	return group->cell->gaps | group->cell->doubts;
+	struct pivot_cell worst = *cell;
+	worst.replications = memory_zeroed(cell->n_replications, sizeof(*worst.replications));
+	for (size_t i = 0; i < cell->n_replications; i++) {
+		struct replicate run = cell->replications[i];
+		if (gaps_flatter(pivot, run.gaps, is_lower)) { /* NaN becomes the end */
+			run.value = is_lower ? fmin(run.value + run.reach, 1) : fmax(run.value - run.reach, 0);
+		}
+		worst.replications[i] = run;
+	}
+	return worst;
 }
 
-/* A cell that has left work out can only be called clearly worse than a complete one. */
-static bool flatters(const struct pivot *pivot, const struct comparison *comparison)
+/* A share has a worst value, so its pairs get a second test, as those of a claim do. Bonferroni's correction bounds Holm's. */
+static bool holds_at_worst(const struct comparisons *all, const struct comparison *comparison)
 {
+	const struct kpi_data *data = all->data;
+	if (!data->share || data->binary || comparison->paired != 1 || comparison->n == 0 || comparison->constant) {
+		return false;
+	}
+	const double by = comparison->difference.mean;
+	const struct pivot_cell a = at_worst(&data->grouping.pivot, comparison->a->cell, by > 0);
+	const struct pivot_cell b = at_worst(&data->grouping.pivot, comparison->b->cell, by < 0);
+	const size_t n = cell_pairs(&a, &b, data->scratch[0], data->scratch[1], NULL);
+	free(a.replications);
+	free(b.replications);
+	const struct paired again = paired_compare(data->scratch[0], data->scratch[1], n);
+	return by * again.difference.mean > 0 && by * again.shift.mean > 0 &&
+		again.signed_rank_p * (double)all->n_tests < .05;
+}
+
+/* A cell that has left work out can only be called clearly worse than a complete one, unless it is better even at worst. */
+static bool flatters(const struct comparisons *all, const struct comparison *comparison)
+{
+	const struct pivot *pivot = &all->data->grouping.pivot;
 	const unsigned a = gaps_of(comparison->a), b = gaps_of(comparison->b);
 	const double by = comparison->difference.mean;
 	const bool is_clear = fabs(by) > 0 && !(by * comparison->shift.mean <= 0) &&
 		(comparison->constant || fmax(comparison->holm_p, comparison->rank_holm_p) < .05);
-	return (a | b) != 0 && (!is_clear || gaps_flatter(pivot, a, by > 0) || gaps_flatter(pivot, b, by < 0));
+	if ((a | b) == 0 || !is_clear) {
+		return (a | b) != 0;
+	}
+	return favours_gaps(pivot, comparison) && !holds_at_worst(all, comparison);
 }
 
 static void print_cut_short(
@@ -341,7 +391,7 @@ void comparisons_print_sentences(const struct comparisons *all, FILE *out)
 			print_never_reached(all->data, comparison, first, second, out);
 		} else if (comparison->a->cell->worst == WORST_UNBOUNDED || comparison->b->cell->worst == WORST_UNBOUNDED) {
 			print_unbounded(all->data, comparison, first, second, out);
-		} else if (flatters(&all->data->grouping.pivot, comparison)) {
+		} else if (flatters(all, comparison)) {
 			print_cut_short(all->data, comparison, first, second, out);
 		} else if (comparison->n > 0 && comparison->constant) {
 			print_constant(all->data, comparison, first, second, out);

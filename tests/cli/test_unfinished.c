@@ -347,4 +347,36 @@ TEST(the_latency_of_eventual_comes_with_its_changed_answers)
 	expect("$SYNOD stats raft.h5 --kpi latency_mean_s | grep 'changed later'", 1, NULL);
 }
 
+TEST(a_sentence_blames_the_limit_that_has_cut_a_wait_short)
+{
+	run("validators: 13\nreplications: 10\nnetwork: {latency: {kind: lognormal, median: 25 ms, sigma: 0.3}}\n"
+		"workload: dimweight\nstop: {items: 30, events: 40000}\nsweep: {protocol: [central, pbft]}\n",
+		"limit");
+	expect("$SYNOD stats s.h5 --kpi mae --words" ONE_LINE, 0, "because runs with pbft reached a limit.");
+}
+
+/* The single attacker is rarely among the first two senders. If all attack mildly, the model learns the wrong classes. */
+TEST(a_rare_divergence_allows_a_sentence_that_holds_at_worst)
+{
+	expect("awk 'BEGIN {print \"x,y\"; for (i = 0; i < 200; i++) print i % 2 * 4 + sin(i) \",c\" i % 2}' >two.csv", 0,
+		NULL);
+	run("validators: 30\nprotocol: central\nreplications: 30\nnetwork: {latency: {kind: lognormal, median: 10 ms, sigma: 0.3}}\n"
+		"workload: {kind: fltrain, data: two.csv, rounds: 1, quorum: 2}\naggregator: mean\nattacks: [{kind: sign-flip}]\n"
+		"zip: {case: [rare, mild], attacks.0.count: [1, 29], attacks.0.factor: [1e8, 1]}\n",
+		"diverged");
+	claim("that: accuracy higher, where: [case=rare], than: [case=mild]", "supported", "least favourable");
+	expect("$SYNOD stats s.h5 --kpi accuracy --words" ONE_LINE, 0,
+		"The order holds even with the least favourable values");
+	expect("$SYNOD stats s.h5 --kpi loss --words" ONE_LINE, 0, "not compared");
+}
+
+TEST(a_condition_on_a_remark_of_the_table_names_its_column)
+{
+	run(DEAD_SERVER "sweep: {protocol: [central, raft]}\n", "central halted");
+	expect("$SYNOD show s.h5 --where verdict=halted", 2, "use unfinished_cause=halted");
+	expect("$SYNOD show s.h5 --csv --where unfinished_cause=halted | grep -c ',central,'", 0, "10\n");
+	expect("$SYNOD show s.h5 --where 'verdict!=overloaded'", 2, "use unfinished_cause!=overload");
+	expect("$SYNOD stats s.h5 --kpi messages --where verdict=diverged", 2, "use training_diverged=1");
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);
