@@ -188,7 +188,8 @@ static void name_beside_none(char level[LABEL_MAX], const struct factor *factor)
 	for (size_t i = 0; i < factor->n_levels; i++) {
 		none |= strcmp(factor->levels[i], "none") == 0 && (factor->given == NULL || factor->given[i] == NULL);
 	}
-	if (none && strcmp(factor->label, "protocol") != 0 && strstr(level, factor->label) == NULL) {
+	if (none && !key_is_case(factor->key) && strcmp(factor->label, "protocol") != 0 &&
+		strstr(level, factor->label) == NULL) {
 		text_append(level, LABEL_MAX, " %s", factor->label);
 	}
 }

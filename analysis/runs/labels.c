@@ -152,6 +152,11 @@ static bool is_key(const char *key, const char *without_numbers)
 	return strcmp(words, without_numbers) == 0;
 }
 
+bool key_is_case(const char *key)
+{
+	return strcmp(key, "case") == 0;
+}
+
 /* Does the last word of a key say too little alone? */
 static bool needs_parent(const char *word)
 {
@@ -223,7 +228,7 @@ void level_label(char out[LABEL_MAX], const char *key, const char *unit, const c
 	if (!numeric && (strcmp(clean, "on") == 0 || strcmp(clean, "off") == 0 || strcmp(clean, "auto") == 0)) {
 		snprintf(out, LABEL_MAX, "%.60s %.8s", label, clean);
 	} else if (!numeric) {
-		bool absent = strcmp(clean, "none") == 0 && strcmp(label, "protocol") != 0;
+		bool absent = strcmp(clean, "none") == 0 && strcmp(label, "protocol") != 0 && !key_is_case(key);
 		snprintf(out, LABEL_MAX, "%s%.60s", absent ? "no " : "", absent ? label : clean);
 	} else if (share != NULL && number == 0) {
 		snprintf(out, LABEL_MAX, "no %.60s", label);
@@ -254,6 +259,17 @@ static const char *next_part(const char *text, size_t *length)
 		}
 	}
 	return *length == 0 ? NULL : text;
+}
+
+/* Is the whole level one list? A name such as "[3] PBFT" is not. */
+static bool is_list(const char *level)
+{
+	size_t n = 0;
+	const char *end = level + 1;
+	while (level[0] == '[' && next_part(end, &n) != NULL) {
+		end = next_part(end, &n) + n;
+	}
+	return level[0] == '[' && strcmp(end + strspn(end, " ,"), "]") == 0;
 }
 
 #define LENGTHS_MAX 64
@@ -325,13 +341,18 @@ static size_t list_words(char *out, const char *list)
 	return length;
 }
 
-/* Replaces complete lists without maps by their elements, as a reader would write them. */
+/* Replaces complete lists without maps by their elements, as a reader would write them. Quantities keep their
+ * brackets, which suit both the range `[20 ms, 40 ms]` and a list of times. */
 static void lists_in_words(char *text, size_t size)
 {
 	for (char *list = text; (list = strchr(list, '[')) != NULL;) {
 		size_t n;
 		if (next_part(list, &n) != list || list[n - 1] != ']' || n == 2 || memchr(list, '{', n) != NULL) {
 			list++;
+			continue;
+		}
+		if (strchr("-0123456789", list[1]) != NULL && strspn(list, "[0123456789, ") < n - 1) {
+			list += n;
 			continue;
 		}
 		char *words = memory_zeroed(3 * n + strlen(list + n) + 1, 1);
@@ -430,11 +451,17 @@ static void spell(
 	char *out, size_t size, size_t baseline, char *const *levels, size_t n_levels, size_t level, bool keys)
 {
 	spell_parts(out, size, baseline, levels, n_levels, level, keys);
-	lists_in_words(out, size);
+	if (levels[level][0] == '{' || is_list(levels[level])) {
+		lists_in_words(out, size);
+	}
 }
 
 void level_words(char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level)
 {
+	if (key_is_case(key)) {
+		snprintf(out, size, "%s", levels[level]);
+		return;
+	}
 	spell(out, size, baseline_of(key, levels, n_levels), levels, n_levels, level, true);
 }
 
@@ -499,7 +526,7 @@ bool levels_differ_in_length(char *const *levels, size_t n_levels)
 {
 	double lengths[LENGTHS_MAX];
 	for (size_t i = 0; i < n_levels; i++) {
-		if (n_levels > LENGTHS_MAX || levels[i][0] != '[' || strpbrk(levels[i] + 1, "[{") != NULL) {
+		if (n_levels > LENGTHS_MAX || !is_list(levels[i]) || strpbrk(levels[i] + 1, "[{") != NULL) {
 			return false;
 		}
 		level_number(levels[i], &lengths[i]);
@@ -517,6 +544,10 @@ bool levels_differ_in_length(char *const *levels, size_t n_levels)
 void level_short(
 	char *out, size_t size, const char *key, char *const *levels, size_t n_levels, size_t level, size_t max_characters)
 {
+	if (key_is_case(key)) {
+		name_cut(out, size, (const char *const *)levels, n_levels, level, max_characters);
+		return;
+	}
 	if (levels_differ_in_length(levels, n_levels)) {
 		double n;
 		level_number(levels[level], &n);
@@ -579,7 +610,7 @@ bool names_hold_commas(char *const *names, size_t n)
 bool level_number(const char *level, double *number)
 {
 	char *end;
-	if (level[0] == '[') {
+	if (is_list(level)) {
 		size_t n, count = 0;
 		for (const char *part = level + 1; (part = next_part(part, &n)) != NULL; part += n) {
 			count++;

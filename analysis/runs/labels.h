@@ -32,6 +32,9 @@ struct quantity quantity_describe(const struct column *column, double largest);
 /* The label of a scenario key: "attackers (share)" for attacks.0.fraction, or the last word of the path with its unit. */
 void key_label(char out[LABEL_MAX], const char *key, const char *unit);
 
+/* The values of `case` are the user's own text, and no lists or maps. */
+bool key_is_case(const char *key);
+
 /* A number with three digits for a sentence, without an exponent up to 10^15. */
 const char *digits_words(double number, char out[32]);
 

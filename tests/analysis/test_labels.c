@@ -209,6 +209,19 @@ TEST(test_lists_of_validators_are_no_counts)
 	assert_words(attacks, 2, 1, "alie, heard by validator 5");
 }
 
+TEST(test_ranges_and_names_keep_their_brackets)
+{
+	static char *levels[] = {"[20 ms, 40 ms]", "PBFT [3]", "[3] PBFT", "[0.5, 0.25]"}, *cases[] = {"[3]", "[4, 5]"};
+	for (size_t i = 0; i < 4; i++) {
+		assert_words(levels, 4, i, levels[i]);
+	}
+	char shown[LABEL_MAX];
+	level_short(shown, sizeof(shown), "case", cases, 2, 1, 24);
+	assert_string_equal(shown, "[4, 5]");
+	level_label(shown, "case", "", "none");
+	assert_string_equal(shown, "none");
+}
+
 TEST(test_lists_in_words)
 {
 	static char *nodes[] = {"[0]", "[0, 1, 2, 3]", "[]"}, *alike[] = {"[0, 1]", "[2, 3]"};
