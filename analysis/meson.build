@@ -101,6 +101,7 @@ analysis_sources = files(
   'statistics/normality.c',
   'statistics/paired.c',
   'statistics/paper_table.c',
+  'statistics/power_law.c',
   'statistics/repeated_measures.c',
   'statistics/search_limits.c',
   'statistics/shares.c',

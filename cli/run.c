@@ -1,4 +1,5 @@
 #include "advice/advice.h"
+#include "analysis/paper_table.h"
 #include "base/cleanup.h"
 #include "base/memory.h"
 #include "base/text.h"
@@ -45,6 +46,7 @@ static const struct option_spec options[] = {
 	{"--json", NULL, NULL, "print all KPIs as JSON, with 17 significant digits, and notes to standard error"},
 	{"--latex", NULL, NULL, "print the table for a paper, with a caption, and notes to standard error"},
 	{"--kpi", NULL, "KPI,...", "print only these KPIs, such as latency_p99_s,outage_max_s (`synod list kpis`)"},
+	{"--names", NULL, "FILE", "with --latex: names for arms, swept keys and KPIs, as for `synod plot`"},
 	{"--verbose", "-v", NULL,
 		"print the error of each validator's model in each run, and the importance of its "
 		"features"},
@@ -69,6 +71,7 @@ enum {
 	OPTION_JSON,
 	OPTION_LATEX,
 	OPTION_KPI,
+	OPTION_NAMES,
 	OPTION_VERBOSE,
 	OPTION_POSTPONE,
 };
@@ -99,6 +102,7 @@ struct job {
 	struct stopping_rule *until; /* NULL: every point has all its replications */
 	enum summary_form form;
 	struct summary_columns columns; /* of --kpi */
+	struct given_names *names;      /* NULL: none */
 };
 
 /* Where notes go: standard output, if it is for people. */
@@ -167,6 +171,19 @@ static int conclude(const struct summary *summary, const char *output, const str
 	return values[OPTION_REQUIRE_CLAIMS].n > 0 ? status_of_claims(summary_claims_hold(summary)) : EXIT_DONE;
 }
 
+/* Prints the table and its notes. False: the file of --names does not fit the sweep. */
+static bool print_summary(const struct job *job, const struct summary *summary)
+{
+	char error[256];
+	if (job->names != NULL && !summary_rename(summary, job->names, error)) {
+		complain("%s", error);
+		return false;
+	}
+	summary_print(summary, job->form, stdout);
+	print_unmet_note(&(struct sweep_runs){job->file, summary, job->until}, notes_of(job));
+	return true;
+}
+
 /* Reports a finished result file without running anything. Returns the exit status. */
 static int tell_of_finished(const struct job *job, const struct option_values *values)
 {
@@ -187,10 +204,9 @@ static int tell_of_finished(const struct job *job, const struct option_values *v
 		stopping_rule_read(job->until, schema, runs);
 	}
 	results_close(results);
-	summary_print(summary, job->form, stdout);
-	print_unmet_note(&(struct sweep_runs){job->file, summary, job->until}, notes_of(job));
+	const bool printed = print_summary(job, summary);
 	fprintf(notes_of(job), "%sresults: %s, already complete\n", job->form <= SUMMARY_LONG ? "\n" : "", output);
-	int status = conclude(summary, output, values);
+	int status = printed ? conclude(summary, output, values) : EXIT_USAGE;
 	summary_destroy(summary);
 	return status;
 }
@@ -436,13 +452,12 @@ static int sweep(const struct option_values *values, const struct job *job, stru
 		status = EXIT_ENVIRONMENT;
 	}
 	if (status == EXIT_DONE) {
-		summary_print(summary, job->form, stdout);
-		print_unmet_note(&(struct sweep_runs){job->file, summary, job->until}, notes_of(job));
+		const bool printed = print_summary(job, summary);
 		if (output != NULL) {
 			fprintf(notes_of(job), "%sresults: %s\n", job->form <= SUMMARY_LONG ? "\n" : "", output);
 			tell_of_size(job);
 		}
-		status = conclude(summary, output, values);
+		status = printed ? conclude(summary, output, values) : EXIT_USAGE;
 	}
 	summary_destroy(summary);
 	return status;
@@ -512,15 +527,15 @@ static int execute(const struct option_values *values, const struct scenario_fil
 		.n_runs = scenario_n_points(file) * (uint64_t)scenario_point(file, 0)->replications,
 	};
 	struct summary_request request = {.kpis = values[OPTION_KPI].values, .n_kpis = values[OPTION_KPI].n};
-	if (!summary_columns_read(&job.columns, &schemas.kpis, &request)) {
-		complain("%s", request.error);
-		run_schemas_finish(&schemas);
-		return EXIT_USAGE;
+	if (summary_columns_read(&job.columns, &schemas.kpis, &request)) {
+		job.until = stopping_rule_create(file, &schemas, request.error);
 	}
-	char why[256];
-	job.until = stopping_rule_create(file, &schemas, why);
-	if (why[0] != '\0') {
-		complain("%s", why);
+	if (request.error[0] == '\0' && values[OPTION_NAMES].n > 0) {
+		job.names = paper_names_open(option_last(&values[OPTION_NAMES]), request.error);
+	}
+	if (request.error[0] != '\0') {
+		complain("%s", request.error);
+		stopping_rule_destroy(job.until);
 		run_schemas_finish(&schemas);
 		return EXIT_USAGE;
 	}
@@ -540,6 +555,7 @@ static int execute(const struct option_values *values, const struct scenario_fil
 	if (status < 0) {
 		status = sweep(values, &job, journal, restarted ? &dead : NULL, n_threads);
 	}
+	paper_names_close(job.names, status == EXIT_DONE ? stderr : NULL);
 	free(settings);
 	stopping_rule_destroy(job.until);
 	run_schemas_finish(&schemas);
@@ -598,6 +614,10 @@ static int run_ranked(const struct option_values *values, const char *const *arg
 		complain("--latex prints one table, whose columns --kpi selects: leave out --long, --no-table and --json");
 		return EXIT_USAGE;
 	}
+	if (values[OPTION_NAMES].n > 0 && values[OPTION_LATEX].n == 0) {
+		complain("--names needs --latex");
+		return EXIT_USAGE;
+	}
 	struct shard shard;
 	if (!read_shard(option_last(&values[OPTION_SHARD]), &shard)) {
 		return EXIT_USAGE;
@@ -640,7 +660,7 @@ const struct command command_run = {
 	COMMAND("run", 1, 1),
 	.summary = "run all points and replications of a scenario",
 	.usage = "SCENARIO [--set KEY=VALUE]... [-j N] [-o FILE.h5 [--shard I/N]] [--resume | --force]\n"
-			 "          [--skip-unfit] [--strict] [--quiet] [--long | --no-table | --json | --latex]\n"
+			 "          [--skip-unfit] [--strict] [--quiet] [--long | --no-table | --json | --latex [--names FILE]]\n"
 			 "          [--kpi KPI,...] [--verbose] [--require-claims]",
 	.example = "  synod run textbook-pbft.yaml\n"
 			   "      run the shipped scenario of that name and print a summary\n"
@@ -648,5 +668,5 @@ const struct command command_run = {
 			   "      write a result file as well\n"
 			   "  synod run - <mine.yaml\n"
 			   "      read the scenario from standard input\n",
-	.rare = "--shard|--skip-unfit|--resume|--strict|--no-table|--verbose|--postpone",
+	.rare = "--shard|--skip-unfit|--resume|--strict|--no-table|--names|--verbose|--postpone",
 };

@@ -1,7 +1,8 @@
 #!/bin/sh
 # usage: latex_tables.sh SYNOD FOLDER [SCENARIO ...]
-# Compiles the tables of `synod run --latex` with pdfLaTeX, on a page with one column and on a page with two. Fails if a
-# table does not compile, or exceeds the page. FOLDER then has the pages in onecolumn.pdf and twocolumn.pdf.
+# Compiles the tables of `synod run --latex`, and some tables with awkward names, in one document with a list of tables.
+# Fails if a table does not compile, exceeds a page of one or two columns, shares its label, or alters a name. FOLDER then
+# has the pages in onecolumn.pdf and twocolumn.pdf, and with Cyrillic fonts in cyrillic.pdf.
 set -eu
 synod=$(realpath "$1")
 folder=$2
@@ -44,12 +45,59 @@ for name in "$@"; do
 	printf '\\clearpage\n'
 done >"$folder/tables.tex"
 cd "$folder"
-for columns in onecolumn twocolumn; do
-	printf '\\documentclass[%s]{article}\\usepackage{booktabs,graphicx}\\begin{document}\\input{tables}\\end{document}\n' \
-		$columns >$columns.tex
-	pdflatex -interaction=nonstopmode $columns.tex >/dev/null || echo "! pdflatex has failed" >>$columns.log
-	if grep -A 2 -E '^!|^Overfull|too large' $columns.log; then
+folder=.
+
+scenario names <<'END'
+title: Задержка
+zip: {case: ["PBFT [3]", "PBFT 3", " [x] y", "[7]", none], validators: [4, 5, 6, 7, 8]}
+END
+echo '{validators: 3, protocol: raft, workload: requests, stop: {items: 5},
+  sweep: {protocol.election_timeout: [[200 ms, 400 ms], [300 ms, 600 ms]]}}' >ranges.yaml
+printf 'latency_mean_s = time to commit\nPBFT 3 = Castro & Liskov\n' >names.txt
+echo 'sweep: {validators: [4, 7, 10]}' | scenario sizes
+# `stats` prints a bare tabular, which the author fits to the page.
+shrink() {
+	sed 's/^.begin{tabular}/\\noindent\\resizebox{\\linewidth}{!}{&/; s/^.end{tabular}/&}/'
+}
+trap 'cat notes.txt >&2' EXIT
+{
+	"$synod" run names.yaml -q --set replications=3 --latex -o names.h5 --force
+	"$synod" run names.yaml -q --set replications=3 --latex --kpi latency_mean_s --names names.txt
+	"$synod" run ranges.yaml -q --set replications=3 --latex --kpi latency_mean_s
+	printf '\\clearpage\n'
+	"$synod" stats names.h5 --kpi latency_mean_s --against 'PBFT 3' --latex | shrink
+	"$synod" run sizes.yaml -q --set replications=3 -o sizes.h5 --force >&2
+	"$synod" stats sizes.h5 --kpi messages_per_instance --fit power --latex | shrink
+} >names.tex 2>notes.txt
+trap - EXIT
+
+# usage: compile NAME OPTION PREAMBLE TABLES. Only the second pass reads the labels and the list of tables.
+compile() {
+	printf '\\documentclass[%s]{article}%s\\usepackage{booktabs,graphicx}\n' "$2" "$3" >"$1.tex"
+	printf '\\begin{document}{\\sloppy\\listoftables}%s\\end{document}\n' "$4" >>"$1.tex"
+	rm -f "$1.aux" "$1.lot"
+	for pass in first second; do
+		pdflatex -interaction=nonstopmode "$1.tex" >/dev/null 2>&1 || echo "! the $pass pass has failed" >>"$1.log"
+		if grep -a -A 2 -E '^!|^Overfull|too large|multiply.defined' "$1.log"; then
+			exit 1
+		fi
+	done
+}
+compile onecolumn onecolumn '' '\input{tables}\input{names}'
+compile twocolumn twocolumn '' '\input{tables}\input{names}'
+compile cyrillic onecolumn '\usepackage[T2A]{fontenc}' '\input{names}'
+
+shows() {
+	if [ "$(pdftotext -layout "$1.pdf" - | grep -c -F -e "$3")" -lt "$2" ]; then
+		echo "$PWD/$1.pdf should show \`$3\` in at least $2 lines" >&2
 		exit 1
 	fi
+}
+shows cyrillic 4 Задержка
+for name in 'PBFT [3]' '[x] y' '[7]'; do
+	shows onecolumn 3 "$name"
 done
-echo "The tables of $# scenarios compile, and fit both pages: see $PWD/onecolumn.pdf"
+for text in 'Castro & Liskov' 'time to commit' '[200 ms, 400 ms]' 'mean latency (s)' 'no power law'; do
+	shows onecolumn 1 "$text"
+done
+echo "The tables of $# scenarios compile, fit both pages and show their names: see $PWD/onecolumn.pdf"

@@ -3,18 +3,24 @@
 #include "curves.h"
 #include "base/memory.h"
 #include "statistics/estimates.h"
+#include "statistics/power_law.h"
 
 #include <math.h>
 #include <stdlib.h>
 
-static void fit_curve(struct curves *curves, struct curve *curve)
+static enum power_law fit_curve(struct curves *curves, struct curve *curve)
 {
 	size_t n_places = curves->layout.axes[AXIS_X].n, n = 0;
 	double *x = memory_zeroed(2 * n_places, sizeof(*x)), *y = x + n_places;
+	struct power_point *points = memory_zeroed(n_places, sizeof(*points));
+	const struct pivot *pivot = curve->kpi->narrowed.n > 0 ? &curve->kpi->narrowed : &curve->kpi->pivot;
+	enum power_law law = POWER_LAW_FITS;
 	for (size_t i = 0; i < n_places; i++) {
 		const double number = curve->points[i].x;
 		const struct interval mean = curve->points[i].y;
 		if (mean.n > 0 && mean.mean > 0 && number > 0) {
+			const size_t place[AXIS_N] = {[AXIS_X] = i, [AXIS_COLOUR] = curve->colour, [AXIS_PANEL] = curve->panel};
+			points[n] = (struct power_point){number, layout_cell(curve->kpi->layout, pivot, place)};
 			x[n] = number;
 			y[n++] = mean.mean;
 		}
@@ -22,8 +28,11 @@ static void fit_curve(struct curves *curves, struct curve *curve)
 	if (n > 2) {
 		curve->fit = stats_fit(x, y, n, true);
 		snprintf(curve->note, sizeof(curve->note), "%.2f", curve->fit.slope.mean);
+		law = power_law_test(points, n);
 	}
+	free(points);
 	free(x);
+	return law;
 }
 
 /* The fitted lines of a panel, behind its curves. */
@@ -45,8 +54,9 @@ static void fitted(const void *of, size_t p, struct plot *plot, const struct pan
 
 #define INTERVALS_MAX 3 /* more of them would fill ten lines */
 
-/* " Lines are fitted power laws, and numbers are their exponents; with 95 % intervals: pbft 2.093 [2.021, 2.166]." */
-static void say_exponents(struct curves *curves)
+/* " Lines are fitted power laws, and numbers are their exponents; with 95 % intervals: pbft 2.093 [2.021, 2.166]."
+ * `law` is the gravest result of a curve. Without a power law, an interval would treat curvature as noise. */
+static void say_exponents(struct curves *curves, enum power_law law)
 {
 	size_t n = 0;
 	for (size_t i = 0; i < curves->n_curves; i++) {
@@ -54,28 +64,36 @@ static void say_exponents(struct curves *curves)
 		if (slope->n > 0 && n++ == 0) {
 			curves_caption_add(curves, " Lines are fitted power laws, and numbers are their exponents");
 		}
-		if (slope->n > 0 && curves->n_curves <= INTERVALS_MAX) {
+		if (slope->n > 0 && curves->n_curves <= INTERVALS_MAX && law == POWER_LAW_FITS) {
 			curves_caption_add(curves, "%s", n == 1 ? ", here with 95 % intervals: " : "");
 			curves_caption_item(curves, i, n == 1);
 			curves_caption_add(curves, "%.4g [%.4g, %.4g]", slope->mean, slope->low, slope->high);
 		}
 	}
 	curves_caption_add(curves, "%s", n > 0 ? "." : "");
+	if (law == POWER_LAW_UNTESTED) {
+		curves_caption_add(curves, " The exponents hold only in this range.");
+	} else if (law == POWER_LAW_REJECTED) {
+		curves_caption_add(curves, " %s no power law, so the exponents hold only in this range.",
+			n > 1 ? "At least one curve follows" : "The data follow");
+	}
 }
 
 static enum figure_outcome draw_curves(struct curves *curves, struct results_error *error)
 {
 	curves_fill(curves, NULL);
 	curves_measure(curves);
+	enum power_law law = POWER_LAW_FITS;
 	for (size_t c = 0; c < curves->n_curves; c++) {
-		fit_curve(curves, &curves->all[c]);
+		const enum power_law own = fit_curve(curves, &curves->all[c]);
+		law = own > law ? own : law;
 	}
 	const double low = curves->all->points[0].x, high = curves->all->points[curves->all->n - 1].x;
 	if (low <= 0 || !isfinite(curves->reach[0].positive)) {
 		return job_refuse(error, "logarithmic axes cannot show values of 0 or less: exclude them (--where)");
 	}
 	curves_caption(curves, "Curves are means over", NULL);
-	say_exponents(curves);
+	say_exponents(curves, law);
 	struct curves_drawing drawing = {.title = curves->kpis[0]->quantity.name,
 		.style = "points",
 		.cut = true,

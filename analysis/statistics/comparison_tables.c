@@ -196,7 +196,7 @@ static void print_part(struct stats_table *table, size_t first, size_t n)
 		add_group(table, &grouping->groups[i]);
 	}
 	if (table->full) {
-		grid_print(&table->rows, name.text, table->data->request->latex, table->out);
+		grid_print_kpi(&table->rows, table->data, name.text, table->out);
 		print_overall_fully(table, part);
 		if (from < table->next) {
 			fputc('\n', table->out);
@@ -205,7 +205,7 @@ static void print_part(struct stats_table *table, size_t first, size_t n)
 	for (size_t i = from; i < table->next; i++) {
 		add_comparison(table, &all->list[i]);
 	}
-	grid_print(&table->rows, name.text, table->data->request->latex, table->out);
+	grid_print_kpi(&table->rows, table->data, name.text, table->out);
 	if (!table->full) {
 		print_overall_briefly(table, &all->overall[part]);
 	}
@@ -401,14 +401,14 @@ void single_point_print(const struct kpi_data *data, FILE *out)
 		}
 	}
 	fputc('\n', out);
-	pivot_print_caveats(&data->grouping.pivot, CAVEATS_ALL, out);
-	fputs("Nothing is swept, so that there is nothing to compare.\n", out);
 	if (data->request->latex != NULL && mean.n > 0) {
 		struct grid table = {0};
 		grid_row(&table);
 		grid_text(&table, CELL_NAME, NAMED("KPI"), data->kpi);
 		grid_number(&table, CELL_COUNT, NAMED("n"), (double)mean.n);
 		grid_mean(&table, "mean", &mean, group->cell->worst);
-		grid_print(&table, NULL, data->request->latex, out);
+		grid_print_kpi(&table, data, "", out);
 	}
+	print_caveats(data, &data->grouping.pivot, CAVEATS_ALL, out);
+	fputs("Nothing is swept, so that there is nothing to compare.\n", out);
 }

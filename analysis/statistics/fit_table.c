@@ -2,6 +2,8 @@
 
 #include "base/memory.h"
 #include "json_writer.h"
+#include "latex_text.h"
+#include "power_law.h"
 #include "table_parts.h"
 #include "estimates.h"
 #include "results/where.h"
@@ -12,6 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define RANGE_BYTES 500
+
 /* The means of a part by the key's numbers, and the line through at least three of them. */
 struct line {
 	size_t part, n;
@@ -19,6 +23,8 @@ struct line {
 	double unanswered;  /* the largest share of items at one of them */
 	bool logarithmic;
 	struct fit fit;
+	enum power_law law;
+	double least_x, most_x;
 };
 
 /* The test of a slope, with Holm's correction for the lines of all parts. */
@@ -42,6 +48,22 @@ static bool is_beyond_doubles(const struct fit *fit)
 static bool fits_badly(const struct fit *fit)
 {
 	return has_tested_residuals(fit) && (fit->normal_p < .05 || fit->runs_p < .05);
+}
+
+/* Appends a sentence on the limits of an exponent, unless the data fit a power law. */
+static void say_range(const struct kpi_data *data, const struct line *line, char *out, size_t size)
+{
+	if (line->law == POWER_LAW_FITS) {
+		return;
+	}
+	const struct factor *factor = &data->frame.factors[frame_factor(&data->frame, data->grouping.key)];
+	char least[LABEL_MAX], most[LABEL_MAX];
+	const char *unit = factor->unit != NULL && strcmp(factor->unit, "nodes") != 0 ? factor->unit : "";
+	number_words(least, line->least_x, unit);
+	number_words(most, line->most_x, unit);
+	text_append(out, size, "%s, so the exponent holds only for %s from %s to %s, and its interval %s curvature.",
+		line->law == POWER_LAW_REJECTED ? "The data follow no power law" : "Single runs cannot test the power law",
+		data->grouping.key, least, most, line->law == POWER_LAW_REJECTED ? "reflects" : "may reflect");
 }
 
 static void print_doubt(FILE *out, const struct fit *fit)
@@ -76,6 +98,9 @@ static void print_table(const struct kpi_data *data, const struct line *line, FI
 		line->logarithmic ? "factor" : "intercept", line->logarithmic ? exp(fit->intercept.mean) : fit->intercept.mean,
 		explained, line->n, data->grouping.key);
 	print_doubt(out, fit);
+	char range[RANGE_BYTES] = "";
+	say_range(data, line, range, sizeof(range));
+	fprintf(out, range[0] == '\0' ? "%s" : "    %s\n", range);
 }
 
 static void add_line(const struct kpi_data *data, const struct line *line, struct grid *parts)
@@ -98,6 +123,10 @@ static void add_line(const struct kpi_data *data, const struct line *line, struc
 	parts->blank = line->n < 3;
 	for (size_t i = 0; i < sizeof(members) / sizeof(*members); i++) {
 		grid_number(parts, CELL_NUMBER, NAMED(headings[i], members[i].name), members[i].value);
+	}
+	if (line->logarithmic) {
+		static const char *const laws[] = {"fits", "untested", "rejected"};
+		grid_text(parts, CELL_WORDS, NAMED("power law", "power_law"), laws[line->law]);
 	}
 }
 
@@ -148,6 +177,9 @@ static void print_words(const struct kpi_data *data, const struct line *line, st
 		digits_words(fit->slope.low * scale, low), digits_words(fit->slope.high * scale, high),
 		line->logarithmic ? "" : per, data->grouping.key, line->logarithmic ? "the logarithms of " : "", line->n,
 		corrected, fits_badly(fit) ? "; the residuals show that this line does not fit well" : "");
+	char range[RANGE_BYTES] = "";
+	say_range(data, line, range, sizeof(range));
+	fprintf(out, range[0] == '\0' ? "%s" : " %s", range);
 	if (line->n_cut_short > 0) {
 		fprintf(out, " At %zu of the values, the mean lacks answers or events that never came", line->n_cut_short);
 		if (line->unanswered > 0) {
@@ -196,12 +228,14 @@ static struct line fit_part(const struct kpi_data *data, const double *numbers, 
 	const struct grouping *grouping = &data->grouping;
 	struct line line = {.part = grouping->groups[*at].part, .logarithmic = logarithmic};
 	double *x = memory_zeroed(2 * grouping->n_levels, sizeof(*x)), *y = x + grouping->n_levels;
+	struct power_point *points = memory_zeroed(grouping->n_levels, sizeof(*points));
 	for (; *at < grouping->n && grouping->groups[*at].part == line.part; ++*at) {
 		struct interval mean = grouping->groups[*at].cell->estimate;
 		line.n_cut_short += grouping->groups[*at].cell->gaps != 0;
 		line.unanswered = fmax(line.unanswered, grouping->groups[*at].cell->unanswered);
 		if (mean.n > 0) {
 			x[line.n] = numbers[grouping->groups[*at].level];
+			points[line.n] = (struct power_point){x[line.n], grouping->groups[*at].cell};
 			y[line.n++] = mean.mean;
 		}
 	}
@@ -209,7 +243,11 @@ static struct line fit_part(const struct kpi_data *data, const double *numbers, 
 	line.n = line.n > 0 && x[0] == x[line.n - 1] ? 1 : line.n;
 	if (line.n >= 3) {
 		line.fit = stats_fit(x, y, line.n, logarithmic);
+		line.law = logarithmic ? power_law_test(points, line.n) : POWER_LAW_FITS;
+		line.least_x = x[0];
+		line.most_x = x[line.n - 1];
 	}
+	free(points);
 	free(x);
 	return line;
 }
@@ -223,6 +261,21 @@ static double slope_p(const struct line *line)
 		return slope->mean == 0 ? 1 : 0;
 	}
 	return 2 * gsl_cdf_tdist_Q(fabs(slope->mean) / error, df);
+}
+
+/* The note below a table for LaTeX. */
+static void print_ranges(const struct kpi_data *data, const struct line *lines, size_t n)
+{
+	char note[CAVEATS_BYTES] = "";
+	for (size_t i = 0; i < n && strlen(note) + 2 * (size_t)RANGE_BYTES < sizeof(note); i++) {
+		const struct part_name name = grouping_part_name(&data->grouping, lines[i].part);
+		if (lines[i].law != POWER_LAW_FITS) {
+			text_append(note, sizeof(note), "%s%.400s%s", note[0] != '\0' ? " " : "", name.text,
+				name.text[0] != '\0' ? ": " : "");
+			say_range(data, &lines[i], note, sizeof(note));
+		}
+	}
+	latex_print_note(note, data->request->latex);
 }
 
 static void print_lines(
@@ -245,6 +298,10 @@ static void print_lines(
 		} else {
 			print_table(data, &lines[i], out);
 		}
+	}
+	if (data->request->latex != NULL) {
+		grid_print_kpi(parts, data, "", out);
+		print_ranges(data, lines, n);
 	}
 	free(p);
 	free(lines);
@@ -288,7 +345,6 @@ int fit_print(const struct kpi_data *data, bool logarithmic, FILE *out, struct r
 	if (format == COMPARE_JSON) {
 		json_print_parts(data, &parts, out);
 	} else if (format == COMPARE_TABLES) {
-		grid_print(&parts, NULL, data->request->latex, out);
 		fputs("\nLeast squares through the means over runs. Intervals: 95 %, Student's t with n - 2 degrees of freedom "
 			  "for n values.\n",
 			out);

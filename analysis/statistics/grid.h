@@ -73,6 +73,8 @@ struct text_table grid_as_text(struct grid *grid);
 void grid_print_text(struct grid *grid, FILE *out);
 /* The same or, unless `latex` is NULL, a `tabular` there, with the title unless this is NULL. */
 void grid_print(struct grid *grid, const char *title, FILE *latex, FILE *out);
+/* A line of text or, unless `latex` is NULL, a note below the last table there. Prints nothing if the text is empty. */
+void grid_print_note(const char *text, FILE *latex, FILE *out);
 /* A stream whose lines become comments in `latex`. The caller closes it. */
 FILE *latex_comments_open(FILE *latex);
 void grid_print_csv(struct grid *grid, FILE *out);

@@ -87,6 +87,16 @@ void grid_print(struct grid *grid, const char *title, FILE *latex, FILE *out)
 	print_latex(grid, title, latex);
 }
 
+void grid_print_note(const char *text, FILE *latex, FILE *out)
+{
+	if (latex != NULL) {
+		fflush(out);
+		latex_print_note(text, latex);
+	} else if (text[0] != '\0') {
+		fprintf(out, "%s\n", text);
+	}
+}
+
 struct comments {
 	FILE *latex;
 	bool in_line;

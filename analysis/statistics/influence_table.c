@@ -5,6 +5,7 @@
 #include "json_writer.h"
 #include "limit_frame.h"
 #include "study_sentences.h"
+#include "table_parts.h"
 
 static void add_share(struct grid *rows, struct cell_names names, double share)
 {
@@ -49,7 +50,9 @@ static void print_for_people(const struct kpi_data *data, const struct influence
 			continue;
 		}
 		add_keys(influence, part, name.text, &rows);
-		grid_print(&rows, name.text, data->request->latex, out);
+		char title[sizeof(name.text) + 40];
+		snprintf(title, sizeof(title), "shares of its variance%s%s", name.text[0] == '\0' ? "" : "; ", name.text);
+		grid_print_kpi(&rows, data, title, out);
 		fprintf(out, "%zu points; unexplained: %.1f %%\n", ranking->n_points, 100 * ranking->indices.unexplained);
 	}
 	influence_doubts(influence, doubts, sizeof(doubts));
@@ -57,7 +60,7 @@ static void print_for_people(const struct kpi_data *data, const struct influence
 		"\nSobol indices of a fitted polynomial, for the sampled ranges. total: alone and together with another key. "
 		"trend: of the KPI as the key grows. Intervals: bootstrap, plus the unexplained share at the upper end.%s\n",
 		doubts);
-	pivot_print_caveats(&influence->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, out);
+	print_caveats(data, &influence->grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, out);
 }
 
 /* `within`: an open object that takes the ranking; NULL: the ranking is the whole output. */

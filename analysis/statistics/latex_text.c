@@ -25,6 +25,10 @@ static size_t find_command(const char *text)
 
 void latex_print_text(const char *text, size_t n, FILE *out)
 {
+	const char *first = text; /* LaTeX skips blanks when it looks for an optional argument */
+	while (first < text + n && (unsigned char)*first <= ' ') {
+		first++;
+	}
 	for (const char *c = text; c < text + n;) {
 		const size_t command = find_command(c);
 		size_t length = text_character(c, (size_t)(text + n - c));
@@ -36,7 +40,7 @@ void latex_print_text(const char *text, size_t n, FILE *out)
 			length = 1;
 		} else if (strchr("#$%&_{}", *c) != NULL) {
 			fprintf(out, "\\%c", *c);
-		} else if (c == text && strchr("[(*", *c) != NULL) {
+		} else if (c == first && strchr("[(*", *c) != NULL) {
 			fprintf(out, "{%c}", *c);
 		} else if ((*c == '-' || *c == ',') && c[1] == *c) {
 			fprintf(out, "%c{}", *c);
@@ -44,5 +48,14 @@ void latex_print_text(const char *text, size_t n, FILE *out)
 			fwrite(c, 1, length, out);
 		}
 		c += length;
+	}
+}
+
+void latex_print_note(const char *text, FILE *out)
+{
+	if (text[0] != '\0') {
+		fputs("\\par\\smallskip\\noindent\\parbox{\\linewidth}{\\footnotesize ", out);
+		latex_print_text(text, strlen(text), out);
+		fputs("}\n", out);
 	}
 }

@@ -8,5 +8,7 @@
 /* Prints n bytes. No character becomes a command, a ligature or an optional argument of the line's end. Greek letters and
  * the usual signs become formulas, since pdfLaTeX lacks them in text. */
 void latex_print_text(const char *text, size_t n, FILE *out);
+/* Prints a paragraph in small letters below a table, unless the text is empty. */
+void latex_print_note(const char *text, FILE *out);
 
 #endif

@@ -189,11 +189,13 @@ static void print_for_people(const struct limits *limits, FILE *latex, FILE *out
 	const struct search_keys *search = &limits->search;
 	struct grid rows = {0};
 	add_limits(&rows, limits, true);
-	fputs(search->largest ? "largest " : "smallest ", out);
-	print_kpi(out, search->key, limits->factor->unit);
-	fprintf(out, " while %s%s%s\n\n", search->condition.sign[0] == '\0' ? "the run's verdict is " : "", search->written,
-		limits->watches_queue ? " and the queue does not grow" : "");
-	grid_print(&rows, NULL, latex, out);
+	char title[1024];
+	snprintf(title, sizeof(title), limits->factor->unit[0] != '\0' ? "%s %s (%s)" : "%s %s",
+		search->largest ? "largest" : "smallest", search->key, limits->factor->unit);
+	text_append(title, sizeof(title), " while %s%s%s", search->condition.sign[0] == '\0' ? "the run's verdict is " : "",
+		search->written, limits->watches_queue ? " and the queue does not grow" : "");
+	fprintf(out, "%s\n\n", title);
+	grid_print(&rows, title, latex, out);
 	fputs(
 		"\nlimit: mean over n replications, with Student's t interval. fails at: mean of the next values that were run. cause: why "
 		"they failed most often.\n",
@@ -245,7 +247,8 @@ int limits_print(
 		add_notes(&limits, &notes);
 		note_list_print(&notes, out);
 		pivot_caveats(&limits.grouping.pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, verdicts, sizeof(verdicts));
-		fprintf(out, verdicts[0] == '\0' ? "%s" : "\n%s\n", verdicts);
+		fputs(verdicts[0] == '\0' ? "" : "\n", out);
+		grid_print_note(verdicts, request->latex, out);
 		if (is_sampled && request->latex == NULL) {
 			fputc('\n', out);
 			if (limit_influence_print(frame, request, NULL, out, &unranked) != 0) {
@@ -309,7 +312,7 @@ void limit_table_print_paper(const struct frame *frame, const char *title, FILE 
 	add_limits(&rows, &limits, true);
 	struct text_table table = grid_as_text(&rows);
 	add_units(&table, strcmp(limits.factor->unit, "1") == 0 ? "" : limits.factor->unit);
-	paper_table_print(&table, caption, notes, out);
+	paper_table_print(&table, caption, caption, notes, out);
 	limits_finish(&limits);
 }
 

@@ -31,6 +31,7 @@ struct paper {
 	struct paper_column *columns;
 	size_t n_rows, n_heading_lines;
 	bool has_groups; /* a gap precedes each new value of the first column */
+	const char *subject;
 	FILE *out;
 };
 
@@ -186,9 +187,13 @@ static void print_tabular(const struct paper *paper, size_t first, size_t end)
 	fputs("\\bottomrule\n\\end{tabular}}\n", paper->out);
 }
 
-/* The label consists of the caption's first words. */
-static void print_caption(const char *caption, FILE *out)
+/* The label consists of the caption's first words, and of a checksum of the table's subject (FNV-1a). */
+static void print_caption(const char *caption, const char *subject, FILE *out)
 {
+	if (text_n_characters(caption) < strlen(caption)) { /* the list of tables is outside the group of this table */
+		fputs("\\addtocontents{lot}{\\string\\@namedef{UTFviii@undefined@err}{\\string\\fbox{?}\\string\\@gobble}}\n",
+			out);
+	}
 	fputs("\\caption{", out);
 	print_text(caption, out);
 	fputs("}\n\\label{tab:", out);
@@ -197,17 +202,21 @@ static void print_caption(const char *caption, FILE *out)
 		const bool begins_word = isalnum((unsigned char)*c) && (c == caption || !isalnum((unsigned char)c[-1]));
 		n_words += begins_word;
 		if (isalnum((unsigned char)*c) && n_words <= 5) {
-			fprintf(out, "%s%c", begins_word && n_words > 1 ? "-" : "", tolower((unsigned char)*c));
+			fprintf(out, "%c%s", tolower((unsigned char)*c), isalnum((unsigned char)c[1]) ? "" : "-");
 		}
 	}
-	fputs("}\n", out);
+	uint64_t sum = 2166136261;
+	for (const char *c = subject; *c != '\0'; c++) {
+		sum = (sum ^ (unsigned char)*c) * 16777619 & UINT32_MAX;
+	}
+	fprintf(out, "%06x}\n", (unsigned)((sum >> 24 ^ sum) & 0xffffff));
 }
 
 static void print_part(const struct paper *paper, size_t first, size_t end, const char *caption, const char *notes)
 {
 	fputs("\\begin{table}[tbp]\n\\centering\n", paper->out);
 	if (first == 0) {
-		print_caption(caption, paper->out);
+		print_caption(caption, paper->subject, paper->out);
 	} else {
 		fputs("\\addtocounter{table}{-1}\\def\\theHtable{\\thetable.\\the\\inputlineno}\n"
 			  "\\caption[Continued.]{Continued.}\n",
@@ -215,11 +224,7 @@ static void print_part(const struct paper *paper, size_t first, size_t end, cons
 	}
 	fputs("\\smallskip\\small\\setlength{\\tabcolsep}{4pt}\n", paper->out);
 	print_tabular(paper, first, end);
-	if (notes[0] != '\0') {
-		fputs("\\par\\smallskip\\parbox{\\linewidth}{\\footnotesize ", paper->out);
-		print_text(notes, paper->out);
-		fputs("}\n", paper->out);
-	}
+	latex_print_note(notes, paper->out);
 	fputs("\\end{table}\n", paper->out);
 }
 
@@ -247,13 +252,13 @@ static void print_parts(const struct paper *paper, const char *caption, const ch
 	} while (first < paper->n_rows);
 }
 
-void paper_table_print(struct text_table *table, const char *caption, const char *notes, FILE *out)
+void paper_table_print(struct text_table *table, const char *caption, const char *subject, const char *notes, FILE *out)
 {
 	assert(table->n_columns > 0);
 	char *text;
 	size_t n_bytes, n_groups = 1;
 	struct paper paper = {table, memory_zeroed(table->n_columns, sizeof(*paper.columns)),
-		.n_rows = table->n_cells / table->n_columns, .out = must(open_memstream(&text, &n_bytes))};
+		.n_rows = table->n_cells / table->n_columns, .subject = subject, .out = must(open_memstream(&text, &n_bytes))};
 	for (size_t c = 0; c < table->n_columns; c++) {
 		paper.columns[c] = plan_column(&paper, c);
 		if (paper.columns[c].n_lines > paper.n_heading_lines) {
@@ -269,8 +274,8 @@ void paper_table_print(struct text_table *table, const char *caption, const char
 	fputs("% needs \\usepackage{booktabs,graphicx}\n", out);
 	if (text_n_characters(text) < n_bytes) {
 		fprintf(out,
-			"%% Some letters need \\usepackage[T1]{fontenc}, or LuaLaTeX with a font that has them. pdfLaTeX prints a\n"
-			"%% framed question mark for a letter that it does not know.\n"
+			"%% Some letters need \\usepackage[T1]{fontenc} (T2A for Cyrillic), or LuaLaTeX with a font that has them.\n"
+			"%% pdfLaTeX prints a framed question mark for a letter that it does not know.\n"
 			"\\begingroup\\expandafter\\def\\csname UTFviii@undefined@err\\endcsname#1{\\fbox{?}}\n%s\\endgroup\n",
 			text);
 	} else {
@@ -299,16 +304,24 @@ void paper_key_value(const struct frame *frame, const char *key, size_t row, cha
 	factor_level(out, PAPER_WORDS_BYTES, &frame->factors[at], frame->factors[at].of_row[row], VALUE_CHARACTERS);
 }
 
-struct given_names *paper_names_open(struct frame *frame, const char *path, char error[256])
+struct given_names *paper_names_open(const char *path, char error[256])
 {
 	struct given_names *names = memory_zeroed(1, sizeof(*names));
 	struct results_error why = {{0}};
-	if (given_names_read(names, path, &why) && frame_rename(frame, names, &why)) {
+	if (given_names_read(names, path, &why)) {
 		return names;
 	}
 	snprintf(error, 256, "%.255s", why.text);
 	paper_names_close(names, NULL);
 	return NULL;
+}
+
+bool paper_names_apply(struct frame *frame, struct given_names *names, char error[256])
+{
+	struct results_error why = {{0}};
+	const bool good = frame_rename(frame, names, &why);
+	snprintf(error, 256, "%.255s", why.text);
+	return good;
 }
 
 void paper_names_close(struct given_names *names, FILE *log)

@@ -108,7 +108,7 @@ int steady_state_print(const struct frame *frame, bool json, FILE *latex, FILE *
 		return 0;
 	}
 	fputs("mean latency (s) of each run after its warm-up\n\n", out);
-	grid_print(&rows, NULL, latex, out);
+	grid_print(&rows, "mean latency (s) after the warm-up", latex, out);
 	fprintf(out,
 		"\nleft out: items of the warm-up, found by MSER-5. Intervals: Student's t over %d batches of items. lag 1: correlation "
 		"of successive batches; p: von Neumann's test of their independence.\n",

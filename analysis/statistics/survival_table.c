@@ -102,7 +102,7 @@ static void print_table(const struct kpi_data *data, size_t part, const struct c
 		add_curve(data->grouping.key, &all->curves[i], &rows);
 	}
 	fputc('\n', out);
-	grid_print(&rows, grouping_part_name(&data->grouping, part).text, data->request->latex, out);
+	grid_print_kpi(&rows, data, grouping_part_name(&data->grouping, part).text, out);
 	if (all->n == 1) {
 		return;
 	}

@@ -53,6 +53,24 @@ void print_title(const struct kpi_data *data, const char *what, FILE *out)
 	fprintf(out, "%s%s; %s\n", data->frame.n_factors > 0 ? " by " : "", data->grouping.key, what);
 }
 
+void grid_print_kpi(struct grid *grid, const struct kpi_data *data, const char *rest, FILE *out)
+{
+	const struct column *column = frame_column(&data->frame, data->kpi);
+	const char *unit = data->share || column->sort == SORT_SHARE ? "share" : column->unit;
+	const struct quantity quantity = frame_quantity(&data->frame, column, 1);
+	char title[2 * sizeof(struct part_name)];
+	snprintf(title, sizeof(title), unit[0] == '\0' || strcmp(unit, "1") == 0 ? "%s" : "%s (%s)", quantity.name, unit);
+	text_append(title, sizeof(title), "%s%s", rest[0] != '\0' ? "; " : "", rest);
+	grid_print(grid, title, data->request->latex, out);
+}
+
+void print_caveats(const struct kpi_data *data, const struct pivot *pivot, unsigned parts, FILE *out)
+{
+	char text[CAVEATS_BYTES] = "";
+	pivot_caveats(pivot, parts, text, sizeof(text));
+	grid_print_note(text, data->request->latex, out);
+}
+
 void print_part_name(const struct kpi_data *data, size_t part, FILE *out)
 {
 	const struct part_name name = grouping_part_name(&data->grouping, part);
@@ -109,7 +127,7 @@ void print_run_notes(const struct kpi_data *data, FILE *out)
 	} else if (instead != INSTEAD_SURVIVAL) {
 		parts |= CAVEATS_OF_VALUES;
 	}
-	pivot_print_caveats(pivot, parts, out);
+	print_caveats(data, pivot, parts, out);
 	if (instead == INSTEAD_NOTHING && data->request->format == COMPARE_TABLES &&
 		pivot->counts.n_lacking[LACK_NEVER] > 0) {
 		fprintf(out, "Groups that lack values are not tested.%s\n", pivot_instead(pivot));

@@ -17,6 +17,10 @@ void print_difference(FILE *out, double size, const struct quantity *quantity);
 void print_kpi(FILE *out, const char *kpi, const char *unit);
 /* "latency_mean_s (s) by protocol; " and `what`. */
 void print_title(const struct kpi_data *data, const char *what, FILE *out);
+/* Calls grid_print with the KPI and its unit as the title, and then `rest` unless this is empty. */
+void grid_print_kpi(struct grid *grid, const struct kpi_data *data, const char *rest, FILE *out);
+/* Prints these parts of the pivot's caveats. Readers of a paper see them below the table. */
+void print_caveats(const struct kpi_data *data, const struct pivot *pivot, unsigned parts, FILE *out);
 /* The settings that a part has in common, as a heading; nothing if there is one part. */
 void print_part_name(const struct kpi_data *data, size_t part, FILE *out);
 /* A note about the kinds of intervals. */

@@ -120,9 +120,9 @@ void theory_print(const struct kpi_data *data, FILE *out)
 		const struct column *column = frame_column(frame, request->kpi);
 		print_kpi(out, request->kpi, column->sort == SORT_SHARE ? "share" : column->unit);
 		fputs(" compared with theory\n\n", out);
-		grid_print(&beside.rows, NULL, request->latex, out);
+		grid_print_kpi(&beside.rows, data, "", out);
 		print_end(&beside, out);
-		pivot_print_caveats(pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, out);
+		print_caveats(data, pivot, CAVEATS_OF_RUNS | CAVEATS_OF_VALUES, out);
 	}
 	theories_finish(&theories);
 }

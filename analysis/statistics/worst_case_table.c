@@ -112,7 +112,7 @@ void worst_case_print(const struct kpi_data *data, FILE *out)
 	print_kpi(out, data->kpi, data->share ? "" : frame_column(&data->frame, data->kpi)->unit);
 	fprintf(
 		out, ": the worst (%s) mean among the values of %s\n\n", low_is_worse ? "lowest" : "highest", grouping->key);
-	grid_print(&rows, NULL, data->request->latex, out);
+	grid_print_kpi(&rows, data, "", out);
 	print_notes(data, any, has_attackers, out);
 	if (is_cut_short) {
 		fputs("A value at which runs left work unfinished is worse than the others, whatever its mean is.\n", out);

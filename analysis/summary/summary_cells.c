@@ -237,6 +237,12 @@ const struct run_counts *summary_open_cells(const struct summary *summary, unsig
 	return &cells->pivot.counts;
 }
 
+bool summary_rename(const struct summary *summary, struct given_names *names, char error[256])
+{
+	summary_open_cells(summary, 0);
+	return paper_names_apply(summary->cells->frame, names, error);
+}
+
 bool summary_print_stored(struct results_file *results, struct summary_request *request, FILE *out)
 {
 	struct results_error ignored;
@@ -265,9 +271,11 @@ bool summary_print_stored(struct results_file *results, struct summary_request *
 	}
 	const bool fits = summary->n_points > 0 && summary->n_points <= STORED_POINTS_MAX &&
 		make_cells(summary, schema, rows);
-	struct given_names *names = fits && request->names != NULL
-		? paper_names_open(summary->cells->frame, request->names, request->error)
-		: NULL;
+	struct given_names *names = fits && request->names != NULL ? paper_names_open(request->names, request->error)
+															   : NULL;
+	if (names != NULL) {
+		paper_names_apply(summary->cells->frame, names, request->error);
+	}
 	const bool prints = fits && request->error[0] == '\0' && summary_columns_read(&summary->chosen, &list, request);
 	if (prints) {
 		summary_print(summary, request->form, out);
@@ -374,6 +382,9 @@ void summary_print_caveats(const struct summary *summary, const struct summary_c
 			&(struct pivot_request){summary->cells->frame, selected, ALL_KEYS,
 				.options = pivot->request.options & ~(unsigned)PIVOT_EACH_POINT});
 		pivot = &part;
+	}
+	if (summary->is_for_paper) {
+		pivot_print_caveats(pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, out);
 	}
 	char(*texts)[CAVEATS_BYTES] = memory_zeroed(columns->n, sizeof(*texts));
 	size_t n_partial = 0;

@@ -3,6 +3,7 @@
 
 #include "analysis/paper_table.h"
 #include "base/memory.h"
+#include "base/text_wrap.h"
 #include "workloads/workload.h"
 
 #include <ctype.h>
@@ -98,7 +99,7 @@ static void describe_replications(const struct summary *summary, FILE *out)
 	if (counts.most < 2) {
 		fputs("Each value is from one run.", out);
 	} else if (counts.n_identical == summary->n_points) {
-		fputs("All replications are identical, since nothing is random.", out);
+		fputs("Nothing in the runs is random.", out);
 	} else if (counts.least < counts.most) {
 		fprintf(out, "Means over %zu to %zu replications.", counts.least, counts.most);
 	} else {
@@ -116,6 +117,19 @@ struct paper_title summary_title(const struct summary *summary)
 			strchr(".?!", text[strlen(text) - 1]) != NULL ? " " : ". ");
 	}
 	return title;
+}
+
+struct paper_subject summary_subject(const struct summary *summary)
+{
+	struct paper_subject subject = {""};
+	text_append(subject.text, sizeof(subject.text), "%s", summary_title(summary).text);
+	for (size_t k = 0; k < summary->n_keys; k++) {
+		text_append(subject.text, sizeof(subject.text), "%s ", summary->keys[k].name);
+	}
+	for (size_t i = 0; i < summary->chosen.n; i++) {
+		text_append(subject.text, sizeof(subject.text), "%s ", summary->kpis->kpis[summary->chosen.kpis[i]]->name);
+	}
+	return subject;
 }
 
 /* "Results by protocol and validators." The headings lose their units. */
@@ -155,7 +169,7 @@ void summary_print_paper(const struct summary *summary, struct text_table *table
 		line[1] = (char)toupper((unsigned char)line[1]);
 	}
 	notes[0] = (char)toupper((unsigned char)notes[0]);
-	paper_table_print(table, caption, notes, out);
+	paper_table_print(table, caption, summary_subject(summary).text, notes, out);
 	free(caption);
 	free(notes);
 }

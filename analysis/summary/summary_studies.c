@@ -21,7 +21,7 @@ static void print_for_paper(const struct summary *summary, struct text_table *ta
 	snprintf(caption, sizeof(caption), "%sThe range of the means over a sample of %zu points of %zu keys.",
 		summary_title(summary).text, summary->n_points, summary->n_keys);
 	pivot_caveats(&summary->cells->pivot, CAVEATS_OF_RUNS | CAVEATS_BRIEF, notes, sizeof(notes));
-	paper_table_print(table, caption, notes, out);
+	paper_table_print(table, caption, summary_subject(summary).text, notes, out);
 }
 
 void summary_print_spread(const struct summary *summary, FILE *out)

@@ -49,11 +49,12 @@ TEST_WITH(test_the_exponent, folder_setup, folder_teardown)
 {
 	const char *path = in_folder(state, "r.h5"), *figures = in_folder(state, "figures");
 	const struct column kpi = {"messages_per_instance", COLUMN_REAL, "", "", "messages", SORT_VALUE};
-	/* 2 n (n - 1): R's lm(log(m) ~ log(n)) gives 2.0931476 [2.0207685, 2.1655267]. */
+	/* 2 n (n - 1): R's lm(log(m) ~ log(n)) gives 2.0931476. Single runs cannot test the power law. */
 	const double rows[] = {4, 24, 8, 112, 16, 480, 32, 1984, 64, 8064};
 	write_runs(path, "validators", &kpi, 1, rows, 5);
 	expect_figures(FIGURES(path, figures, .kind = "scaling"), 0);
-	expect_text(caption_of(figures, "scaling.gp"), "2.093 [2.021, 2.166]");
+	expect_text(caption_of(figures, "scaling.gp"), "The exponents hold only in this range.");
+	expect_text(file_text(figures, "scaling.gp"), "2.09");
 	/* Between 4 and 7 lies one of 1, 2, 5 times a power of ten: no axis to read anything from. */
 	const double near[] = {4, 24, 5, 40, 7, 84};
 	write_runs(in_folder(state, "near.h5"), "validators", &kpi, 1, near, 3);

@@ -227,7 +227,7 @@ TEST(latex_keeps_text_as_text)
 	write_file("t.csv", "s,x\n\\input{a}_1 & 5%,1e-7\n\\input{a}_1 & 5%,3e-7\n[b,4\n[b,5\n");
 	expect("$SYNOD stats t.csv --kpi x --by s --latex > t.tex; cat t.tex", 0,
 		"\\textbackslash{}input\\{a\\}\\_1 \\& 5\\% & 2 & $2 \\times 10^{-7}$");
-	expect("grep -v -e '^%' -e ' & ' -e '^$' t.tex | cut -c 1-6 | xargs", 0, "begin topru midru botto end{t");
+	expect("grep -v -e '^%' -e ' & ' -e '^$' t.tex | cut -c 1-6 | xargs", 0, "begin topru multi midru botto end{t");
 	expect("cat t.tex", 0, "\n{[}b & 2 & 4.5");
 }
 

@@ -372,4 +372,74 @@ TEST(a_short_run_shows_no_throughput)
 	expect_run("--set 'node={execute: 500 ms}' --set network.latency=1ms --set stop.items=60", "items/s", "lowers");
 }
 
+TEST(latex_shows_names_as_they_are_written)
+{
+	write_file("s.yaml",
+		"title: Задержка\nworkload: requests\nprotocol: raft\nstop: {items: 5}\n"
+		"zip: {case: ['Raft [3]', 'Raft 3', ' [x] y', '[7]'], validators: [4, 5, 6, 7]}\n");
+	expect("$SYNOD run s.yaml -q --latex -o w.h5 >a.tex; sed -n '/midrule/,/bottomrule/p' a.tex | cut -d '&' -f 1", 0,
+		"\nRaft [3] \nRaft 3 \n {[}x] y \n{[}7] \n");
+	expect("sed -n '/begin{table}/,/caption/p' a.tex", 0, "\\addtocontents{lot}{");
+	expect("$SYNOD stats w.h5 --kpi latency_mean_s --latex | grep -v '^%'", 0, "{l}{mean latency (s)}");
+	write_file("names.txt", "Raft 3 = small\nlatency_mean_s = delay\n");
+	expect("$SYNOD run s.yaml -q --latex --kpi latency_mean_s --names names.txt >b.tex; cat b.tex", 0, "\nsmall & ");
+	expect("$SYNOD run s.yaml -q --latex --kpi latency_mean_s --names names.txt -o w.h5 | cmp - b.tex", 0, NULL);
+	expect(
+		"$SYNOD run s.yaml -q --latex --set title=Отказ >c.tex; $SYNOD run s.yaml -q --latex --set replications=2 >d.tex; "
+		"grep -h label a.tex b.tex c.tex | sort -u | wc -l; grep -h label a.tex d.tex | sort -u | wc -l",
+		0, "3\n1\n");
+	expect("$SYNOD run s.yaml --names names.txt", 2, "--names needs --latex");
+	expect("$SYNOD run s.yaml --latex --names absent.txt -o never.h5; test ! -e never.h5", 0, NULL);
+	write_file("names.txt", "Raft 3 = Raft [3]\n");
+	expect("$SYNOD run s.yaml -q --latex --names names.txt", 2, "get the same name");
+}
+
+TEST(readers_of_a_paper_see_the_caveats_of_the_runs)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: requests\nstop: {items: 5}\nfaults: [{kind: crash, nodes: [1]}]\n"
+		"sweep: {faults.0.nodes: [[1], [1, 2]]}\n");
+	expect("$SYNOD run s.yaml -q --latex -o v.h5 | grep footnotesize", 0, "Of 2 runs, 1 stalled");
+	expect("$SYNOD stats v.h5 --kpi messages --latex | grep footnotesize", 0, "Of 2 runs, 1 stalled");
+}
+
+/* Raft sends 2(n - 1) messages per instance, and its latency is four equal delays. */
+TEST(a_fit_says_if_the_data_follow_no_power_law)
+{
+	write_file("s.yaml",
+		"protocol: raft\nworkload: requests\nstop: {items: 5}\nreplications: 3\n"
+		"sweep: {validators: [3, 5, 9], network.latency: [1 ms, 3 ms, 8 ms]}\n");
+	expect("$SYNOD run s.yaml -q -o f.h5", 0, NULL);
+	static const char *const forms[] = {"", "--words", "--latex | grep -v '^%'"};
+	for (size_t i = 0; i < sizeof(forms) / sizeof(forms[0]); i++) {
+		char command[200];
+		snprintf(command, sizeof(command),
+			"$SYNOD stats f.h5 --kpi messages_per_instance --by validators --fit power %s | tr -s ' \\n' ' '",
+			forms[i]);
+		expect(command, 0, "follow no power law, so the exponent holds only for validators from 3 to 9");
+	}
+	expect(
+		"$SYNOD stats f.h5 --kpi latency_mean_s --by network.latency --fit power --json | grep -o '\"fits\"' | wc -l",
+		0, "3\n");
+	expect("$SYNOD plot f.h5 --kind scaling --x validators -o f.svg && sed 's/<[^>]*>//g' f.svg | tr -s ' \\t\\n' ' '",
+		0, "no power law");
+	expect("$SYNOD plot f.h5 --kind scaling --x network.latency --kpi latency_mean_s -o g.svg && "
+		   "sed 's/<[^>]*>//g' g.svg | tr -s ' \\t\\n' ' ' >said; ! grep 'in this range' said && cat said",
+		0, " 1 [1, 1]");
+}
+
+/* The means 10, 20 and 50 miss a line through the logarithms by about 10 %. */
+TEST(the_noise_of_the_replications_decides_whether_a_power_law_fits)
+{
+	static const char *const cases[][2] = {
+		{"1,9.9\n1,10\n1,10.1\n2,19.9\n2,20\n2,20.1\n4,49.9\n4,50\n4,50.1\n", "\"rejected\""},
+		{"1,8\n1,10\n1,12\n2,18\n2,20\n2,22\n4,48\n4,50\n4,52\n", "\"fits\""}, {"1,10\n2,20\n4,50\n", "\"untested\""}};
+	for (size_t i = 0; i < sizeof(cases) / sizeof(cases[0]); i++) {
+		char table[200];
+		snprintf(table, sizeof(table), "n,y\n%s", cases[i][0]);
+		write_file("t.csv", table);
+		expect("$SYNOD stats t.csv --kpi y --by n --fit power --json", 0, cases[i][1]);
+	}
+}
+
 ALL_TESTS_WITH(make_folder, remove_folder);

@@ -128,7 +128,7 @@ exchange)
 	exec sh tests/soak/exchange.sh build/synod "$@"
 	;;
 latex)
-	need texlive-latex-base texlive-latex-recommended
+	need texlive-latex-base texlive-latex-recommended texlive-lang-cyrillic cm-super-minimal poppler-utils
 	build
 	shift
 	exec sh tools/latex_tables.sh build/synod build/latex "$@"

@@ -9,8 +9,9 @@ struct given_names;
 
 /* Prints the table and releases it. All its texts are plain text. The float fits the page: it shrinks to the width of a
  * line, and rows that exceed a page continue under the same number. A number such as "1.2 ±0.3" is aligned at its first
- * blank. */
-void paper_table_print(struct text_table *table, const char *caption, const char *notes, FILE *out);
+ * blank. The label depends on `subject`, a text that tells the table from others and stays the same with further runs. */
+void paper_table_print(
+	struct text_table *table, const char *caption, const char *subject, const char *notes, FILE *out);
 
 #define PAPER_WORDS_BYTES 256
 
@@ -20,8 +21,10 @@ const char *paper_key_heading(const struct frame *frame, const char *key);
 /* Writes the value of a key with a heading in a row of the frame, in that unit. */
 void paper_key_value(const struct frame *frame, const char *key, size_t row, char out[PAPER_WORDS_BYTES]);
 
-/* Renames the frame by the file of `--names`. The names must outlive its use. NULL: see `error`. */
-struct given_names *paper_names_open(struct frame *frame, const char *path, char error[256]);
+/* Reads the file of `--names`. NULL: see `error`. */
+struct given_names *paper_names_open(const char *path, char error[256]);
+/* Renames the frame. The names must outlive its use. False: see `error`. */
+bool paper_names_apply(struct frame *frame, struct given_names *names, char error[256]);
 /* Releases the names, and tells `log` which have renamed nothing. Both may be NULL. */
 void paper_names_close(struct given_names *names, FILE *log);
 /* The name that the file gives a KPI; NULL: none. */

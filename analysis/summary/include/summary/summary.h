@@ -4,6 +4,7 @@
 
 #include "lab/run.h"
 
+struct given_names;
 struct summary;
 
 /* `file` and `schemas` must outlive the summary. */
@@ -40,6 +41,8 @@ struct summary_request {
 /* Finds the requested KPIs. False: see the request's error. */
 bool summary_columns_read(
 	struct summary_columns *columns, const struct kpi_list *kpis, struct summary_request *request);
+/* Applies the names of `--names` after the last run. They must outlive the summary. False: see `error`. */
+bool summary_rename(const struct summary *summary, struct given_names *names, char error[256]);
 void summary_print(const struct summary *summary, enum summary_form form, FILE *out);
 /* Prints the table and the notes from a result file alone, or sets the request's error. False: the file is older,
  * unfinished or damaged. */

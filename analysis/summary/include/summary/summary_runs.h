@@ -110,6 +110,11 @@ struct paper_title {
 	char text[404];
 };
 struct paper_title summary_title(const struct summary *summary);
+/* The title, the swept keys and the chosen KPIs, which tell a table from the others of a study. */
+struct paper_subject {
+	char text[2000];
+};
+struct paper_subject summary_subject(const struct summary *summary);
 /* Prints a table of points for LaTeX, and releases it. `remarks` are sentences for its notes. */
 void summary_print_paper(const struct summary *summary, struct text_table *table, const struct summary_columns *columns,
 	const char *remarks, FILE *out);
