@@ -72,6 +72,7 @@ if __name__ == "__main__":
         # A restarted validator answers no client. It lags far behind, and catches up when its messages arrive.
         check(scenario(4, 0.1, {}, faults=[{"kind": "crash", "nodes": [3], "from": "1 ms", "lasts": "1 ms"},
                                            {"kind": "pause", "nodes": [3], "from": "200 ms", "lasts": "1 s"}]))
+        check(draw(random.Random(1979)))  # A paused client settles a round that a two-faced liar has long left.
         for case in range(first, first + n_cases):
             check(draw(random.Random(case)))
     print(f"All {n_cases} scenarios have the same numbers with and without the reuse of memory.")

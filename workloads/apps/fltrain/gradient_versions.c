@@ -96,14 +96,15 @@ void gradient_versions_adopt_lies(struct fl_nodes *training)
 	}
 }
 
-/* A round counts no gradient that is more than `age_max` rounds old. */
+/* A round counts no gradient that is more than `age_max` rounds old. A client may settle a round long after the liar has left it. */
 static void recycle(struct outside *outside, const struct fl_nodes *training, uint32_t node)
 {
 	const struct session *session = session_of(outside, node);
+	const uint32_t own = session->version->number, oldest = own < training->n_settled ? own : training->n_settled;
 	struct told **at = &training->versions->liars[node].told;
 	while (*at != NULL && training->recycles && session->deferred == NULL) {
 		struct told *told = *at;
-		if (told->round + (uint64_t)training->shared->settings->age_max < session->version->number) {
+		if (told->round + (uint64_t)training->shared->settings->age_max < oldest) {
 			*at = told->next;
 			recycling_give(training->versions->blocks, outside, told);
 		} else {
