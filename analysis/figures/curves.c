@@ -404,8 +404,9 @@ void curves_caption(struct curves *curves, const char *start, const char *interv
 		curves_caption_add(curves, "%s %s, which %s show.", start, replications_text(curves->replications, count),
 			curves->all[0].every > 0 ? "thin lines" : "small dots");
 	} else {
+		const char *bars = curves->all[0].every > 1 ? "error bars at some points" : "error bars";
 		curves_caption_add(curves, "%s %s, and %s are %s.", start, replications_text(curves->replications, count),
-			curves->spread == SPREAD_BARS ? "error bars" : "bands", interval != NULL ? interval : own);
+			curves->spread == SPREAD_BARS ? bars : "bands", interval != NULL ? interval : own);
 	}
 	curves_caption_add(curves, "%s", curves->skips_counts ? SKIPPED_COUNTS : "");
 	theories_describe(&curves->theories, curves->caption, sizeof(curves->caption));

@@ -96,6 +96,10 @@ size_t default_panels(
 	if (has_converging_runs(frame) && pivot_has_values(&points, "changed_rate", false)) {
 		names[n++] = "changed_rate"; /* the price of their latency */
 	}
+	if (points.counts.n_overloaded > 0 && pivot_is_too_short_for(&points, "throughput_per_s") &&
+		pivot_has_values(&points, "steady_throughput_per_s", false)) {
+		names[n++] = "steady_throughput_per_s"; /* shows the saturation, where the latencies are hidden */
+	}
 	n = add_kpis(&points, request, true, names, n);
 	if (n < 2) {
 		n = add_kpis(&points, request, false, names, n);

@@ -29,6 +29,17 @@ static struct replications count_replications(const struct panels *panels)
 	return replications;
 }
 
+/* Would a reader take the throughput of clients that wait for their answers for the capacity? */
+static bool shows_closed_loop(const struct panels *panels, const struct frame *frame)
+{
+	bool shows = false;
+	for (size_t i = 0; i < panels->n; i++) {
+		shows |= strcmp(panels->list[i].stated->kpis.texts[0], "throughput_per_s") == 0;
+	}
+	return shows && strcmp(common_setting(frame, "workload.arrivals.kind"), "none") == 0 &&
+		common_setting(frame, "workload.clients")[0] != '\0';
+}
+
 /* "All runs have 10 validators and the workload dimweight. Points are means over 10 replications, with 95 % intervals." */
 static void describe_setting(const struct panels *panels, const struct frame *frame, char *out, size_t size)
 {
@@ -50,6 +61,9 @@ static void describe_setting(const struct panels *panels, const struct frame *fr
 	text_append(out, size,
 		replications.most > 1 ? "%sPoints are means over %s, with 95 %% intervals." : "%sEach point is from %s.",
 		n > 0 ? ". " : "", replications_text(replications, count));
+	if (shows_closed_loop(panels, frame)) {
+		text_append(out, size, " Clients wait for their answers, so the throughput is not the capacity.");
+	}
 }
 
 /* "The runs have no scorer and the attack gradient." Keys on an axis or in the legend need no words. */

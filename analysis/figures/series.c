@@ -243,7 +243,7 @@ static enum figure_outcome draw_curves(struct series *series, struct results_err
 		}
 	}
 	if (has_gaps(series)) {
-		curves_caption_add(curves, " Dots enclose windows without a value, as in an outage.");
+		curves_caption_add(curves, " Dots enclose windows in which a run has no value, as in an outage.");
 	}
 	char title[LABEL_MAX + 16], shaded[LABEL_MAX];
 	snprintf(title, sizeof(title), "%s over time", series->n_kpis == 1 ? series->quantities[0].name : "service");

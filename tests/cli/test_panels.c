@@ -332,3 +332,14 @@ TEST(slips_in_the_words_for_validators_are_named)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(a_default_figure_tells_throughput_from_capacity)
+{
+	expect_of(
+		"protocol: raft\nvalidators: 3\nworkload: requests\nstop: {items: 20}\nsweep: {network.latency: [1 ms, 9 ms]}\n",
+		"where=; " RUN DRAW CAPTION, 0, "Clients wait for their answers, so the throughput is not the capacity.");
+	expect_of(
+		"protocol: raft\nvalidators: 4\nnetwork: {latency: 80 ms, bandwidth: 10 Mbit/s}\nstop: {time: 4 s}\nwarmup: 1 s\n"
+		"workload: {kind: requests, size: 4 KiB, arrivals: regular}\nsweep: {workload.arrivals.rate: [20 /s, 200 /s]}\n",
+		"where=; " RUN DRAW "cat f.dat", 0, "# throughput after the warm-up");
+}

@@ -164,7 +164,7 @@ TEST(tables_sentences_and_captions_use_the_words_of_a_paper)
 	expect("$SYNOD show n.h5 --latex --names absent.txt", 2, "absent.txt");
 	expect("$SYNOD show n.h5 --names names.txt", 2, "--names needs --latex");
 	expect("$SYNOD stats n.h5 --kpi messages --names names.txt", 2, "--names needs --words");
-	expect("$SYNOD plot n.h5 --kind cost --note none -o n.svg 2>&1 | tr '\\n' ' '", 0, "a crash fault at the leader");
+	expect("$SYNOD plot n.h5 --kind cost --note none -o n.svg 2>&1 | tr '\\n' ' '", 0, "planned for 9 s never began");
 }
 
 TEST(cases_of_shipped_studies_have_the_terms_of_the_field_and_keep_their_stored_names)
