@@ -6,6 +6,7 @@
 #include "base/text_wrap.h"
 
 #include "analysis/pivot.h"
+#include "lab/point_settings.h"
 #include "lab/repetitions.h"
 #include "lab/run.h"
 #include "scenarios/bundles.h"
@@ -441,11 +442,12 @@ static bool answer(struct effect *effect, const char *scenario)
 		.later = memory_zeroed(effect->n_pairs * (size_t)point->n_validators, sizeof(double))};
 	bool good = run_pairs(effect);
 	struct frame *frames[2];
-	struct point_settings *meanings = settings_create();
-	kpi_meanings_store(meanings, effect->arms[0].schemas.kpis.kpis, effect->arms[0].schemas.kpis.n);
+	/* The second arm has no settings, or its caveats would say that the disabled part never began. */
+	struct point_settings *settings[] = {settings_of_scenario(file, SETTINGS_FOR_SUMMARY), settings_create()};
 	effect->pivots = memory_zeroed(2, sizeof(*effect->pivots));
 	for (int i = 0; i < 2; i++) {
-		frames[i] = frame_create(&effect->arms[i].schemas.tables[TABLE_RUNS], &effect->arms[i].runs, meanings);
+		kpi_meanings_store(settings[i], effect->arms[0].schemas.kpis.kpis, effect->arms[0].schemas.kpis.n);
+		frames[i] = frame_create(&effect->arms[i].schemas.tables[TABLE_RUNS], &effect->arms[i].runs, settings[i]);
 		pivot_open(&effect->pivots[i], &(struct pivot_request){frames[i]});
 	}
 	if (good) {
@@ -468,8 +470,8 @@ static bool answer(struct effect *effect, const char *scenario)
 		pivot_close(&effect->pivots[i]);
 		frame_destroy(frames[i]);
 		block_finish(&effect->arms[i].runs);
+		settings_destroy(settings[i]);
 	}
-	settings_destroy(meanings);
 	free(effect->pivots);
 	free(effect->changes.later);
 	return good;

@@ -130,6 +130,20 @@ static void draw_interval(
 		block, every, curve->first < curve->n ? curve->first : 0, curve->step / 2, low, low, style);
 }
 
+/* The band of a staircase has a foot and a top for each step. */
+static void draw_step_band(const struct curve *curve, size_t style, struct plot *plot, bool *begun)
+{
+	const size_t block = plot_block(plot, "band of steps: x, low, high");
+	for (size_t i = 0; i + 1 < curve->n; i++) {
+		const struct point *point = &curve->points[i];
+		fprintf(plot->data, "%.10g %.10g %.10g\n%.10g %.10g %.10g\n", point->x, point->y.low, point->y.high, point[1].x,
+			point->y.low, point->y.high);
+	}
+	fprintf(next_part(plot, begun),
+		"data index %zu using 1:2:3 with filledcurves fc rgb colour(%zu) fs transparent solid %g noborder", block,
+		style, PLOT_BAND);
+}
+
 /* The number of notes that fit side by side above a panel. */
 static size_t notes_in_row(const struct curves *curves, const struct plot *plot, double *step_pt)
 {
@@ -221,6 +235,8 @@ void curves_draw_panel(const struct curves *curves, const struct curves_drawing 
 		const size_t style = plot_style(colours->styles[c]);
 		if (spread[c] && curves->spread == SPREAD_RUNS) {
 			draw_runs(&all[c], style, plot, &begun);
+		} else if (spread[c] && curves->spread == SPREAD_BAND && strcmp(drawing->style, "steps") == 0 && all[c].n > 1) {
+			draw_step_band(&all[c], style, plot, &begun);
 		} else if (spread[c]) {
 			draw_interval(curves->spread, &all[c], first + c, low, style, next_part(plot, &begun));
 		}

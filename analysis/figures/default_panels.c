@@ -62,6 +62,13 @@ static bool is_among(const char *name, const char *const *names, size_t n)
 	return n > 0 && (strcmp(names[n - 1], name) == 0 || is_among(name, names, n - 1));
 }
 
+/* Without attackers, a decision is corrupted only by chance. */
+static bool suits(const struct pivot *points, const char *kpi)
+{
+	const bool lacks_attackers = frame_highest(points->request.frame, "attackers") == 0;
+	return !(lacks_attackers && strcmp(kpi, "corruption_rate") == 0) && !pivot_is_too_short_for(points, kpi);
+}
+
 /* Adds the KPIs whose means differ between the points, or else the others. Returns the new number of names. */
 static size_t add_kpis(
 	struct pivot *points, const struct figures_request *request, bool differing, const char **names, size_t n)
@@ -70,9 +77,8 @@ static size_t add_kpis(
 		const size_t end = importance == KPI_OUTCOME ? n + OUTCOMES_MAX : PANELS;
 		for (size_t i = 0; i < request->n_kpis && n < end && n < PANELS; i++) {
 			const struct kpi *kpi = request->kpis[i];
-			if (kpi->importance == importance && !is_among(kpi->name, names, n) &&
-				!pivot_is_too_short_for(points, kpi->name) && pivot_has_values(points, kpi->name, true) &&
-				pivot_means_differ(points) == differing) {
+			if (kpi->importance == importance && !is_among(kpi->name, names, n) && suits(points, kpi->name) &&
+				pivot_has_values(points, kpi->name, true) && pivot_means_differ(points) == differing) {
 				names[n++] = kpi->name;
 			}
 		}

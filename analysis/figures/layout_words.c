@@ -306,12 +306,15 @@ void layout_find_marks(const struct layout *layout, bool intervals, struct marks
 
 void marks_describe(const struct marks *marks, char *out, size_t size)
 {
-	text_append(out, size, "%s", marks->omits ? " Shares of 0 % or 100 % are drawn without an interval." : "");
+	text_append(out, size, "%s", marks->omits ? " A share of 0 % or 100 % without a bar is not certain." : "");
 	text_append(out, size, "%s", marks->has_unsafe ? " " UNSAFE_MARK ": some runs were unsafe." : "");
 	if (marks->gaps != 0) {
 		text_append(out, size, " " TROUBLE_MARK ": some runs ");
 		gaps_list(marks->gaps, out, size);
 		text_append(out, size, ".");
+	}
+	if ((marks->gaps & 1U << GAP_OF_CONVERGENCE) != 0) {
+		text_append(out, size, " Their changed answers are only a lower bound.");
 	}
 }
 

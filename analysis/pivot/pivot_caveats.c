@@ -530,7 +530,8 @@ static void say_notes(const struct caveats *caveats)
 	const struct frame *frame = pivot->request.frame;
 	struct note_record note;
 	for (size_t row = 0; row < frame->n_rows && !caveats->brief; row++) {
-		if (pivot->counted[row] && find_note(&frame->outcomes[row], pivot_kpi(pivot), &note)) {
+		if (pivot->counted[row] && find_note(&frame->outcomes[row], pivot_kpi(pivot), &note) &&
+			!words_have(note.words, "not-converged")) { /* say_gaps has said this */
 			SAY(caveats, "%zu of %zu runs %s a note like this: %s.", pivot->counts.n_noted, pivot->counts.n_runs,
 				pivot->counts.n_noted == 1 ? "has" : "have", note.text);
 			return;

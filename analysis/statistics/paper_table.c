@@ -274,7 +274,7 @@ void paper_table_print(struct text_table *table, const char *caption, const char
 	fputs("% needs \\usepackage{booktabs,graphicx}\n", out);
 	if (text_n_characters(text) < n_bytes) {
 		fprintf(out,
-			"%% Some letters need \\usepackage[T1]{fontenc} (T2A for Cyrillic), or LuaLaTeX with a font that has them.\n"
+			"%% Some letters need \\usepackage[T1]{fontenc} (T2A last for Cyrillic), or LuaLaTeX with a font that has them.\n"
 			"%% pdfLaTeX prints a framed question mark for a letter that it does not know.\n"
 			"\\begingroup\\expandafter\\def\\csname UTFviii@undefined@err\\endcsname#1{\\fbox{?}}\n%s\\endgroup\n",
 			text);

@@ -516,8 +516,8 @@ static bool propose_predictions(struct study *study)
 	const struct name_index *marked = classes.n >= numbers.n ? &classes : &numbers;
 	if (marked->n == 1) {
 		study_refuse(study,
-			"%s: only `%s` seems to hold predictions, and aggregators need several sources. Name them with --sources, "
-			"or name a column to predict with --target",
+			"%s: only `%s` seems to hold predictions, and aggregators need several sources. Name at least two with "
+			"--sources, or name a column to predict with --target",
 			study->data, excerpt(marked->names[0]).text);
 		return false;
 	}

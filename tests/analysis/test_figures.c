@@ -109,6 +109,9 @@ TEST_WITH(test_cdf_numbers, folder_setup, folder_teardown)
 	expect_row(data, "# items answered (%):  none:", 20, ANY, 95, 80 + .075 * 20, 100);
 	data_row(data, "# items answered (%):  none:", 20, row);
 	assert_true(row[0] > 334);
+	/* A band stays level until the next step. */
+	expect_row(data, "# band of steps", 2, 100, 0, 18.5);
+	expect_row(data, "# band of steps", 3, 101, 0, 18.5);
 	free(data);
 	expect_text(caption_of(in_folder(state, "figures/deep"), "latency-cdf.gp"), "†: some runs were overloaded.");
 }

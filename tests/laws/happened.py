@@ -44,6 +44,7 @@ def outputs_of(synod: Program, scenario: dict[str, Any], rng: random.Random) -> 
     texts = {"claim": summary.partition("Safe.")[2].partition("tested:")[0],
              "stored claim": synod("show", "r.h5", "--claims").partition("tested:")[0],
              "sentence": synod("stats", "r.h5", *kpi, "--words"), "stats": synod("stats", "r.h5", *kpi),
+             "effect": synod("effect", "s.yaml", "--without", "attacks.0" if "attacks" in scenario else "faults.0"),
              "stats --latex": synod("stats", "r.h5", *kpi, "--latex"), "show --latex": synod("show", "r.h5", "--latex")}
     if rng.random() < .3:
         texts["run --latex"] = synod("run", "s.yaml", "-q", "-j", "1", "--latex", "--set", "claims=[]")
@@ -85,7 +86,8 @@ def law_of_happened(rng: random.Random, synod: Program, seen: Counter) -> list[s
             failures.append(f"{name} describes an end that never came: {text}")
         if name.endswith(".gp") and len(text.replace(" %", "%").split()) > 100:
             failures.append(f"{name} has more than 100 words: {text}")
-        if sort == "lasting" and "of its answers changed" in text and "at least" not in text:
+        if "of its answers changed" in text and "at least" not in text and sort == "lasting" or (
+                "had converged" in text and "lower bound" not in text):
             failures.append(f"{name} gives a lower bound as the value: {text}")
     is_supported = "supported: Stable." in synod("show", "r.h5", "--claims")
     if scenario["replications"] > 2 and is_supported != (sort != "lasting"):  # two runs support no such claim
