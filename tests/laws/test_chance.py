@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The law of chance: `effect --defaults` reports a change in at most a tenth of the studies in which no default matters.
+"""The law of chance: `effect --defaults` reports a change in at most a tenth of the studies where no default matters.
 
 The validators have equal sensors, and each item waits for its quorum. The protocols' timers then decide which reports
 arrive first after a loss, but not the distribution of the error. Each claim lies near its bound.

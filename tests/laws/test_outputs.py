@@ -328,7 +328,8 @@ class Outputs:
         lines = re.findall("^set label '(.*)' at screen .* left tc rgb grey_note", synod.read(f"{kind}.gp"), re.M)
         blocks = [block.split("\n") for block in synod.read(f"{kind}.dat").split("# ")[1:]]
         caption = " ".join(lines)
-        assert len(caption.replace(" %", "%").split()) <= 100 and not re.search(r"\d of \d+ runs|Of \d", caption), caption
+        assert len(caption.replace(" %", "%").split()) <= 100, caption
+        assert not re.search(r"\d of \d+ runs|Of \d", caption), caption
         return f"{caption}\n{said}", [(head, [[float(it) for it in row.split()] for row in rows if row])
                                       for head, *rows in blocks]
 
@@ -444,8 +445,8 @@ def law_of_spelling(sweep: Sweep, rng: random.Random, folder: Path, number: int)
         synod("report", "r.h5", "-o", "r.html")
         texts.append({"run": summary, "stats": synod("stats", "r.h5", "--kpi", sweep.kpi, *form, may_refuse=True),
                       "report": re.sub("<pre.*?</pre>|[0-9a-f]{32}", "", synod.read("r.html"), flags=re.S)})
-    texts = [{output: re.sub(r"\n+(note: |<p>).*(he default (`|<code>)|--defaults).*", "", text) for output, text in each.items()}
-             for each in texts]
+    on_defaults = re.compile(r"\n+(note: |<p>).*(he default (`|<code>)|--defaults).*")
+    texts = [{output: on_defaults.sub("", text) for output, text in each.items()} for each in texts]
     seen.update(texts[0].keys())
     return [f"{output}: " + "\n".join(line[:300] for line in list(difflib.unified_diff(
         texts[0][output].splitlines(), texts[1][output].splitlines(), n=0))[3:9])

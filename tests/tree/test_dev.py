@@ -17,7 +17,8 @@ def dev(*words):
 
 def laws_for(*paths):
     function = re.search(r"^laws_for\(\) \{.*?^\}", (root / "tools/dev/law.sh").read_text(), re.S | re.M)[0]
-    return subprocess.check_output(["sh", "-c", f'{function}; laws_for "$@"', "sh", *paths], cwd=root, text=True).split()
+    command = ["sh", "-c", f'{function}; laws_for "$@"', "sh", *paths]
+    return subprocess.check_output(command, cwd=root, text=True).split()
 
 
 assert 10 < len(dev("help").stdout.splitlines()) <= 24
