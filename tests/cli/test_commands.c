@@ -511,7 +511,7 @@ TEST(draws_no_figure_of_one_window)
 	expect("$SYNOD run small.yaml -q --set 'record=[series]' --set series.window='10 ms' -o windows.h5", 0, NULL);
 	expect("$SYNOD plot windows.h5 --kind series -o figures --format svg", 0, "figures/series.svg");
 	expect("$SYNOD plot windows.h5 -o one/figure.PDF && ls one && head -c 4 one/figure.pdf", 0,
-		"This is the figure of kind `box`; --kind selects another one.\n"
+		"This is the figure of kind `panels`; --kind selects another one.\n"
 		"figure.dat\nfigure.gp\nfigure.pdf\nstyle.gp\n%PDF");
 }
 
@@ -552,7 +552,7 @@ TEST(draws_what_does_not_vary)
 	expect("$SYNOD plot steady.h5 -o steady --format svg --kind line --kpi events", 0, "steady/line-events.svg");
 	expect("$SYNOD plot steady.h5 -o steady --format svg --kind box --kpi commit_mean_s", 0,
 		"steady/box-commit_mean_s.svg");
-	expect("grep -c '^40 ' steady/latency-cdf.dat", 0, "2\n");
+	expect("sed '/^# band/q' steady/latency-cdf.dat | grep -c '^40 '", 0, "2\n");
 	expect(
 		"$SYNOD plot steady.h5 -o steady --format svg --kind box --kpi decided --log y", 0, "steady/box-decided.svg");
 }
