@@ -45,12 +45,14 @@ TEST(the_attackers_of_a_ramp_serve_until_their_turn)
 	assert_int_equal(n_served(outcome, 2, 1.05, 5), 0);
 	assert_int_equal(n_served(outcome, 3, 1.05, 3.15), 7);
 	assert_int_equal(n_served(outcome, 3, 3.15, 5), 0);
+	outcome_close(outcome);
 }
 
 TEST(a_validator_that_may_crash_serves_while_it_is_up)
 {
 	struct outcome *outcome = run_text(FORTY "protocol: raft\nattacks: [{kind: crash-prone, nodes: [3], up: 100 h}]\n");
 	assert_int_equal(n_served(outcome, 3, 0, 5), 10);
+	outcome_close(outcome);
 }
 
 TEST(a_restarted_replica_of_eventual_serves_a_contract_again)
@@ -60,6 +62,7 @@ TEST(a_restarted_replica_of_eventual_serves_a_contract_again)
 		"workload: {kind: dimweight, per_kg: 1, arrivals: {kind: regular, rate: 10 /s}}\n"
 		"faults: [{kind: crash, nodes: [3], from: 1.05 s, until: 2.05 s}]\n");
 	assert_int_equal(n_served(outcome, 3, 2.05, 4.05), 5);
+	outcome_close(outcome);
 }
 
 /* Item 11 arrives at validator 3 at 1.2 s, and no protocol decides it within 5 ms. */
