@@ -176,6 +176,7 @@ size_t column_n_different(const struct csv_table *table, size_t column, const st
 /* --- Profiles --- */
 
 #define SAMPLE 1000
+#define ROWS_PAIRED 100  /* each with each */
 #define FEW_ROWS 10      /* fewer rows do not show the spread of a quantity */
 #define BIAS_MAX .1      /* between columns that are alike, as a share of their values */
 #define SPREAD_RATIO 5.0 /* between columns that are alike */
@@ -374,6 +375,32 @@ bool columns_alike(const struct csv_table *table, const struct name_list *spelli
 		}
 	}
 	return shared[0].low <= shared[0].high && shared[1].low <= shared[1].high && profiles_alike(&shared[0], &shared[1]);
+}
+
+/* Names differ by 0 or 1. NaN: a cell is empty. */
+static double cells_apart(const struct csv_table *table, const size_t rows[2], const size_t columns[2], bool names)
+{
+	if (!names) {
+		return fabs(cell_number(table, rows[0], columns[0]) - cell_number(table, rows[1], columns[1]));
+	}
+	char rooms[2][32];
+	const char *one = cell_name(table, rows[0], columns[0], rooms[0]);
+	const char *other = cell_name(table, rows[1], columns[1], rooms[1]);
+	return one[0] == '\0' || other[0] == '\0' ? NAN : (double)(strcmp(one, other) != 0);
+}
+
+bool column_follows(const struct csv_table *table, size_t column, size_t other, bool names)
+{
+	const size_t columns[2] = {column, other}, stride = table->n_rows / ROWS_PAIRED + 1;
+	double sums[2] = {0}, counts[2] = {0}; /* between rows, and within them */
+	for (size_t one = 0; one < table->n_rows; one += stride) {
+		for (size_t two = 0; two < table->n_rows; two += stride) {
+			const double apart = cells_apart(table, (size_t[]){one, two}, columns, names);
+			sums[one == two] += isnan(apart) ? 0 : apart;
+			counts[one == two] += !isnan(apart);
+		}
+	}
+	return sums[1] / counts[1] < .5 * sums[0] / counts[0];
 }
 
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n)

@@ -499,6 +499,19 @@ static bool numbers_folds(struct study *study, size_t column)
 		profile_of(study, column).whole;
 }
 
+/* A single model cannot be a study, so the others may have headings such as `rf` or `baseline`. */
+static void add_followers(struct study *study, struct name_index *marked)
+{
+	const struct csv_table *table = study->table;
+	const size_t first = column_called(table, marked->names[0]);
+	const bool has_names = profile_of(study, first).content == CONTENT_NAMES;
+	for (size_t i = 0; i < table->n_columns; i++) {
+		if (!study->used[i] && column_follows(table, i, first, has_names)) {
+			name_index_add(marked, table->column_names[i], &study->draft.arena);
+		}
+	}
+}
+
 /* Proposes the columns whose headings mark predictions, if there are any. Sources are all numbers or all classes. */
 static bool propose_predictions(struct study *study)
 {
@@ -513,7 +526,16 @@ static bool propose_predictions(struct study *study)
 			name_index_add(content == CONTENT_NAMES ? &classes : &numbers, table->column_names[i], &study->draft.arena);
 		}
 	}
-	const struct name_index *marked = classes.n >= numbers.n ? &classes : &numbers;
+	struct name_index *marked = classes.n >= numbers.n ? &classes : &numbers;
+	if (marked->n == 0) {
+		return true;
+	}
+	if (!study_has(study, DATA_TRUTH) && !study_has(study, DATA_TRUTH_FILE)) {
+		guess_also(study, DATA_TRUTH, WORDS_PROBABILITY_TRUTH);
+	}
+	if (marked->n == 1) {
+		add_followers(study, marked);
+	}
 	if (marked->n == 1) {
 		study_refuse(study,
 			"%s: only `%s` seems to hold predictions, and aggregators need several sources. Name at least two with "
@@ -521,12 +543,7 @@ static bool propose_predictions(struct study *study)
 			study->data, excerpt(marked->names[0]).text);
 		return false;
 	}
-	if (marked->n > 1) {
-		study_propose(study, DATA_SOURCES, draft_names(&study->draft, marked->names, marked->n));
-		if (!study_has(study, DATA_TRUTH) && !study_has(study, DATA_TRUTH_FILE)) {
-			guess_also(study, DATA_TRUTH, WORDS_PROBABILITY_TRUTH);
-		}
-	}
+	study_propose(study, DATA_SOURCES, draft_names(&study->draft, marked->names, marked->n));
 	return true;
 }
 

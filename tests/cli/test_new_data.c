@@ -353,10 +353,19 @@ TEST(only_marked_predictions_are_sources)
 		"i + .5, i + .25, (i % 2 ? \"cat,dog\" : \"dog,dog\"), i / 20, (i % 3 ? \"cat\" : \"dog\")");
 	expect(SOURCES_OF("pets"), 0, "  sources: [pred_a, pred_b]\n");
 	expect(SOURCES_OF("pets"), 0, "If `Actual_Pet` holds the true values, name it with --truth.");
-	table("lone.csv", "actual,forecast,wind", 20, "i + .5, i + .25, i + .75");
+	table("lone.csv", "actual,forecast,wind", 20, "i + .5, i + .25, i * 7 % 20 + .75");
 	expect(SOURCES_OF("lone"), 2, "only `forecast` seems to hold predictions");
 	table("lead.csv", "gfs,icon,forecast_hour,observed", 20, "i + 500.5, i + 500.25, i % 4, i + 500.75");
 	expect(SOURCES_OF("lead"), 0, "  sources: [gfs, icon]\n");
+}
+
+TEST(a_single_marked_prediction_is_joined_by_the_columns_that_follow_it)
+{
+	table("rival.csv", "truth,lstm_pred,wind,baseline", 20, "i + .5, i + .25, i * 7 % 20 + .75, i + i % 3 - .75");
+	expect(SOURCES_OF("rival"), 0, "  sources: [lstm_pred, baseline]\n");
+	table("kinds.csv", "truth,pred_a,rf,neighbour", 24,
+		"(i % 2 ? \"cat,cat\" : \"dog,dog\"), (i % 2 || i == 4 ? \"cat\" : \"dog\"), (i % 4 < 2 ? \"cat\" : \"dog\")");
+	expect(SOURCES_OF("kinds"), 0, "  sources: [pred_a, rf]\n");
 }
 
 TEST(folds_and_truths_are_no_sources_beside_unmarked_models)

@@ -85,6 +85,9 @@ void columns_share_names(const struct csv_table *table, const struct column_prof
 bool columns_alike(const struct csv_table *table, const struct name_list *spellings,
 	const struct column_profile *profiles, size_t one, size_t other);
 
+/* Are the cells of two columns less than half as far apart within a row as between rows? Two models of one quantity are. */
+bool column_follows(const struct csv_table *table, size_t column, size_t other, bool names);
+
 /* The column among these that is like the most others. */
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n);
 
