@@ -1,8 +1,6 @@
 /* Makes a claim undecided if its result rests on runs that have left work out (docs/topics/unfinished.md). */
 #include "claim_test.h"
 
-#include "base/memory.h"
-
 #include <stdlib.h>
 
 /* A share cannot be worse than 0 or 1, whatever its runs have left out. */
@@ -142,25 +140,6 @@ static void examine(
 	}
 }
 
-/* A copy of the cell without gaps. Each share whose gaps could flatter it has moved as far as they reach. The caller frees
- * the replications. */
-static struct pivot_cell at_worst(const struct claim_test *test, const struct pivot_cell *cell, bool is_lower)
-{
-	struct pivot_cell worst = *cell;
-	worst.gaps = worst.doubts = 0;
-	worst.replications = memory_zeroed(cell->n_replications, sizeof(*worst.replications));
-	for (size_t i = 0; i < cell->n_replications; i++) {
-		const struct replicate *run = &cell->replications[i];
-		double value = run->value;
-		if (gaps_flatter(test->pivot, gaps_for(test, run->gaps), is_lower)) {
-			value = is_lower ? fmin(value + run->reach, 1) : fmax(value - run->reach, 0); /* NaN becomes the end */
-			worst.constant = false;
-		}
-		worst.replications[i] = (struct replicate){run->replication, run->row, value};
-	}
-	return worst;
-}
-
 /* Only a share has a worst value. The work that a time or an error leaves out could change any result. */
 static bool holds_at_worst(const struct side *side, bool own_is_lower, enum claim_result result)
 {
@@ -170,9 +149,11 @@ static bool holds_at_worst(const struct side *side, bool own_is_lower, enum clai
 		return false;
 	}
 	struct claim_test again = *test;
-	const struct pivot_cell own = at_worst(test, test->cell, own_is_lower);
-	const struct pivot_cell other = test->other != NULL ? at_worst(test, test->other, !own_is_lower)
-														: (struct pivot_cell){0};
+	const unsigned counted = gaps_for(test, ~0U);
+	const struct pivot_cell own = cell_at_worst(test->pivot, test->cell, counted, own_is_lower);
+	const struct pivot_cell other = test->other != NULL
+		? cell_at_worst(test->pivot, test->other, counted, !own_is_lower)
+		: (struct pivot_cell){0};
 	again.cell = &own;
 	again.other = test->other != NULL ? &other : NULL;
 	const bool holds = claim_test_side(&again, side->sign).result == result;

@@ -62,11 +62,9 @@ static bool is_among(const char *name, const char *const *names, size_t n)
 	return n > 0 && (strcmp(names[n - 1], name) == 0 || is_among(name, names, n - 1));
 }
 
-/* Without attackers, a decision is corrupted only by chance. */
 static bool suits(const struct pivot *points, const char *kpi)
 {
-	const bool lacks_attackers = frame_highest(points->request.frame, "attackers") == 0;
-	return !(lacks_attackers && strcmp(kpi, "corruption_rate") == 0) && !pivot_is_too_short_for(points, kpi);
+	return kpi_suits_figure(points->request.frame, kpi) && !pivot_is_too_short_for(points, kpi);
 }
 
 /* Adds the KPIs whose means differ between the points, or else the others. Returns the new number of names. */

@@ -144,11 +144,15 @@ const char *job_speed_kpi(const struct figure_job *job)
 	return is_hidden ? "throughput_per_s" : "latency_mean_s";
 }
 
-/* Without attackers, a decision is corrupted only by chance. */
+bool kpi_suits_figure(const struct frame *frame, const char *kpi)
+{
+	return strcmp(kpi, "corruption_rate") != 0 || frame_highest(frame, "attackers") != 0;
+}
+
 const char *job_main_kpi(const struct figure_job *job)
 {
 	const char *const names[] = {"corruption_rate", "accuracy", "loss", job_speed_kpi(job)};
-	const size_t first = frame_highest(job->frame, "attackers") == 0 ? 1 : 0, n = sizeof(names) / sizeof(*names);
+	const size_t first = kpi_suits_figure(job->frame, names[0]) ? 0 : 1, n = sizeof(names) / sizeof(*names);
 	const char *chosen = job->request->kpi;
 	struct pivot points;
 	pivot_open(&points, &(struct pivot_request){job->frame, .keys = ALL_KEYS});

@@ -1,6 +1,7 @@
 /* Keeps outputs from calling a cell better that has left work out, and gives them the words for the reason. */
 #include "cell.h"
 
+#include "base/memory.h"
 #include "base/sort_order.h"
 #include "runs/labels.h"
 
@@ -11,6 +12,24 @@ bool gaps_flatter(const struct pivot *pivot, unsigned gaps, bool is_lower)
 		return true;
 	}
 	return gaps != 0 && kpi_is_praised(&pivot->meaning, pivot->column->more_is_better, is_lower);
+}
+
+struct pivot_cell cell_at_worst(
+	const struct pivot *pivot, const struct pivot_cell *cell, unsigned counted, bool is_lower)
+{
+	struct pivot_cell worst = *cell;
+	worst.gaps = worst.doubts = 0;
+	worst.replications = memory_zeroed(cell->n_replications, sizeof(*worst.replications));
+	for (size_t i = 0; i < cell->n_replications; i++) {
+		const struct replicate *run = &cell->replications[i];
+		double value = run->value;
+		if (gaps_flatter(pivot, run->gaps & counted, is_lower)) {
+			value = is_lower ? fmin(value + run->reach, 1) : fmax(value - run->reach, 0); /* NaN becomes the end */
+			worst.constant = false;
+		}
+		worst.replications[i] = (struct replicate){run->replication, run->row, value};
+	}
+	return worst;
 }
 
 bool cell_is_troubled(const struct pivot_cell *cell)

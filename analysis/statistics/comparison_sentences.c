@@ -1,7 +1,6 @@
 #include "table_parts.h"
 #include "tables.h"
 
-#include "base/memory.h"
 #include "runs/study_keys.h"
 
 #include <math.h>
@@ -231,22 +230,6 @@ static void print_never_reached(
 		pivot_instead(pivot));
 }
 
-/* A copy of a cell of shares, in which each run whose gaps could flatter it has its least favourable value. The caller
- * frees the replications. */
-static struct pivot_cell at_worst(const struct pivot *pivot, const struct pivot_cell *cell, bool is_lower)
-{
-	struct pivot_cell worst = *cell;
-	worst.replications = memory_zeroed(cell->n_replications, sizeof(*worst.replications));
-	for (size_t i = 0; i < cell->n_replications; i++) {
-		struct replicate run = cell->replications[i];
-		if (gaps_flatter(pivot, run.gaps, is_lower)) { /* NaN becomes the end */
-			run.value = is_lower ? fmin(run.value + run.reach, 1) : fmax(run.value - run.reach, 0);
-		}
-		worst.replications[i] = run;
-	}
-	return worst;
-}
-
 /* A share has a worst value, so its pairs get a second test, as those of a claim do. Bonferroni's correction bounds Holm's. */
 static bool holds_at_worst(const struct comparisons *all, const struct comparison *comparison)
 {
@@ -255,8 +238,8 @@ static bool holds_at_worst(const struct comparisons *all, const struct compariso
 		return false;
 	}
 	const double by = comparison->difference.mean;
-	const struct pivot_cell a = at_worst(&data->grouping.pivot, comparison->a->cell, by > 0);
-	const struct pivot_cell b = at_worst(&data->grouping.pivot, comparison->b->cell, by < 0);
+	const struct pivot_cell a = cell_at_worst(&data->grouping.pivot, comparison->a->cell, ~0U, by > 0);
+	const struct pivot_cell b = cell_at_worst(&data->grouping.pivot, comparison->b->cell, ~0U, by < 0);
 	const size_t n = cell_pairs(&a, &b, data->scratch[0], data->scratch[1], NULL);
 	free(a.replications);
 	free(b.replications);

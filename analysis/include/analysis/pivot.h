@@ -183,6 +183,10 @@ unsigned cell_troubles(const struct pivot_cell *cell);
 void gaps_list(unsigned gaps, char *out, size_t size);
 /* The guard of all outputs: would it praise a cell that has left work out, to call its value the lower or the higher one? */
 bool gaps_flatter(const struct pivot *pivot, unsigned gaps, bool is_lower);
+/* A copy of a cell of shares, without gaps. Each run whose `counted` gaps could flatter it has its least favourable value. The
+ * caller frees the replications. */
+struct pivot_cell cell_at_worst(
+	const struct pivot *pivot, const struct pivot_cell *cell, unsigned counted, bool is_lower);
 #define AT_LEAST_MARK "≥"
 #define UNBOUNDED_WORD "unbounded"
 /* What people read in place of a mean: "≥" before that of a search, or "unbounded". `number` is the mean as text, and may be
