@@ -190,6 +190,13 @@ bool kpi_is_worst_case(const char *kpi)
 	return words_have("mae_worst corruption_rate_worst worst_unbounded", kpi);
 }
 
+const char *worst_case_name(enum worst_case_kind kind)
+{
+	static const char *const names[] = {
+		[WORST_NONE] = "", [WORST_EXACT] = "exact", [WORST_AT_LEAST] = "at least", [WORST_UNBOUNDED] = "unbounded"};
+	return names[kind];
+}
+
 enum worst_case_kind outcome_worst(const struct run_outcome *run, const char *kpi, double value)
 {
 	if (run->worst == WORST_NONE || isnan(value) || !kpi_is_worst_case(kpi)) {

@@ -192,6 +192,10 @@ static void add_comparison(struct grid *rows, const struct comparisons *all, con
 	rows->blank = comparison->n == 0;
 	grid_number(rows, CELL_COUNT, NAMED(NULL, "n", comparison_counts(all)), (double)comparison->n);
 	comparison_cells(rows, all, comparison, 0);
+	if (kpi_is_worst_case(all->data->kpi)) {
+		grid_text(rows, CELL_WORDS, NAMED(.csv = "first_worst_case"), worst_case_name(comparison->a->cell->worst));
+		grid_text(rows, CELL_WORDS, NAMED(.csv = "second_worst_case"), worst_case_name(comparison->b->cell->worst));
+	}
 }
 
 void comparisons_print_csv(const struct comparisons *comparisons, FILE *out)

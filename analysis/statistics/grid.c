@@ -57,6 +57,9 @@ void grid_mean(struct grid *grid, const char *heading, const struct interval *in
 		char words[32];
 		cell_show(&grid->cells[at], worst_marked(worst, cell_words(&grid->cells[at], words), words, sizeof(words)));
 	}
+	if (worst != WORST_NONE) {
+		grid_text(grid, CELL_WORDS, NAMED(.json = "worst_case"), worst_case_name(worst));
+	}
 }
 
 void cell_show(struct grid_cell *cell, const char *words)

@@ -73,9 +73,7 @@ void summary_print_json(const struct summary *summary, FILE *out)
 			json_numbers(&json, {"n", (double)estimate.n}, {"mean", estimate.mean}, {"low", estimate.low},
 				{"high", estimate.high});
 			if (kinds[p * members.n + i] != WORST_NONE) {
-				static const char *const words[] = {
-					[WORST_EXACT] = "exact", [WORST_AT_LEAST] = "at least", [WORST_UNBOUNDED] = "unbounded"};
-				json_text(&json, "worst", words[kinds[p * members.n + i]]);
+				json_text(&json, "worst", worst_case_name(kinds[p * members.n + i]));
 			}
 			json_end(&json, '}');
 		}

@@ -130,6 +130,8 @@ unsigned outcome_doubts(const struct run_outcome *run, const struct column *kpi,
 bool kpi_is_worst_case(const char *kpi);
 /* The kind of this value of a KPI in the run. */
 enum worst_case_kind outcome_worst(const struct run_outcome *run, const char *kpi, double value);
+/* The kind in JSON and CSV: "exact", "at least" or "unbounded"; "" for WORST_NONE. */
+const char *worst_case_name(enum worst_case_kind kind);
 /* Is the KPI a total for which less is better, other than one that counts the unfinished work itself? */
 bool kpi_is_cost(const struct column *kpi, const struct kpi_meaning *meaning);
 /* Does the KPI count runs without asking for their evidence? */
