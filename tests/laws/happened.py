@@ -30,6 +30,9 @@ def draw(rng: random.Random, sort: str) -> dict[str, Any]:
                                 ("faults", {"kind": "crash", "nodes": [0, 1], "from": start}),
                                 ("faults", {"kind": "step", "node": [0], "action": "restart", "at": start}),
                                 ("attacks", {"kind": "silent", "nodes": [0], "from": start})])
+        if key == "attacks":  # `eventual` refuses attacks on the protocol
+            scenario["sweep"]["protocol"][0] = "hotstuff"
+            del scenario["claims"][1]
         return scenario | {key: [part]}
     return scenario | {"faults": [partition | {"until": "2.5 s" if sort == "healed" else "50 s"}]}
 
@@ -90,6 +93,7 @@ def law_of_happened(rng: random.Random, synod: Program, seen: Counter) -> list[s
                 "had converged" in text and "lower bound" not in text):
             failures.append(f"{name} gives a lower bound as the value: {text}")
     is_supported = "supported: Stable." in synod("show", "r.h5", "--claims")
-    if scenario["replications"] > 2 and is_supported != (sort != "lasting"):  # two runs support no such claim
+    can_support = scenario["replications"] > 2 and "attacks" not in scenario  # two runs support no such claim
+    if can_support and is_supported != (sort != "lasting"):
         failures.append(f"the claim on `changed_rate` is wrong about a {sort} fault")
     return failures + list(hidden_values(synod, seen))
