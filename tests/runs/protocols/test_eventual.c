@@ -143,6 +143,27 @@ TEST(gateways_react_once_to_a_command)
 		"completed", "instances <= 180");
 }
 
+static double commands_per_job(const char *protocol, const char *workload)
+{
+	struct outcome *outcome = run_text("validators: 7\nprotocol: %s\nstop: {items: 30, events: 300000}\n"
+									   "network: {latency: {kind: uniform, min: 10 ms, max: 1 s}}\n%s\n",
+		protocol, workload);
+	const double n = kpi(outcome, "transactions_per_item");
+	assert_run(outcome, "completed", "items = 30");
+	return n;
+}
+
+/* A job has the same steps under each protocol. Without consensus, more validators rate it and more workers claim it before
+ * they hear of each other, but a replay is no reason to take a step again. */
+TEST(a_replay_causes_no_commands_of_jobs)
+{
+	static const char *const workloads[] = {"workload: jobs", "workload: {kind: jobs, market: claim}",
+		"workload: jobs\nattacks: [{kind: re-rate, nodes: [0, 1]}]"};
+	for (size_t i = 0; i < sizeof(workloads) / sizeof(workloads[0]); i++) {
+		assert_true(commands_per_job("eventual", workloads[i]) < 2 * commands_per_job("raft", workloads[i]));
+	}
+}
+
 /* The run's bytes at its end. Samples of latencies and the replicas' bits of executed transactions remain. */
 static double bytes_of(const char *more, int n_items)
 {

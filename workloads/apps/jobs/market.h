@@ -48,8 +48,10 @@ struct progress {
 	uint32_t worker, account; /* the worker, or NODE_NONE, and the account with which it took the job */
 	sim_time done_at;         /* when its worker delivers */
 	bool started, delivered, shown_to_validators, over;
-	bool cheats;    /* its worker expects pay for a bad, late or missing result */
-	bool no_result; /* the worker will deliver nothing */
+	bool awaits_check;   /* its timer MARKET_TIMER_EXECUTED is running */
+	bool is_rated_again; /* by the attack `re-rate` */
+	bool cheats;         /* its worker expects pay for a bad, late or missing result */
+	bool no_result;      /* the worker will deliver nothing */
 	enum origin origin;
 	uint32_t answer;             /* of the possible results; 0: the right one */
 	sim_time recomputed_at;      /* when validators know the right result; 0: none computes it */
@@ -120,13 +122,14 @@ static inline uint32_t market_item(const struct market *market, uint64_t job)
 	return (uint32_t)job / jobs_copies(market->settings);
 }
 
-/* The subjects of the last three timers are observers, and those of the three before them jobs. */
+/* The subjects of the last three timers are observers, and those of the four before them jobs. */
 enum {
 	MARKET_TIMER_BEGIN,
 	MARKET_TIMER_EPOCH,
 	MARKET_TIMER_DONE,
 	MARKET_TIMER_DELIVERY,
 	MARKET_TIMER_RECOMPUTED,
+	MARKET_TIMER_EXECUTED,
 	MARKET_TIMER_POLL,
 	MARKET_TIMER_OUTAGE,
 	MARKET_TIMER_ANSWER,
@@ -200,8 +203,10 @@ void market_arrives(struct outside *outside, void *state, uint32_t item);
 void market_executed(struct outside *outside, void *state, uint32_t node, const struct command *command,
 	struct log_place place, const struct effect *effect);
 void market_judge(struct outside *outside, void *state);
-/* market_reorgs.c, for protocols that can revert executed commands. reorgs_handle: a validator has executed a
- * command. reorgs_retry: submits deferred commands again. */
+/* market_reorgs.c, for protocols that can revert executed commands. market_replays: does a replica execute its later
+ * commands again whenever an earlier one arrives? reorgs_handle: a validator has executed a command. reorgs_retry: submits
+ * deferred commands again. */
+bool market_replays(const struct outside *outside);
 void reorgs_handle(struct outside *outside, struct market *market, uint32_t node, const struct command *command,
 	const struct effect *effect);
 void reorgs_retry(struct outside *outside, struct market *market);

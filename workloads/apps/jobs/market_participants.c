@@ -519,12 +519,19 @@ static void on_recomputed(struct outside *outside, void *state, uint64_t job)
 	advance_job(outside, state, (uint32_t)job);
 }
 
+static void on_executed(struct outside *outside, void *state, uint64_t job)
+{
+	progress_of(state, (uint32_t)job)->awaits_check = false;
+	advance_job(outside, state, (uint32_t)job);
+}
+
 const struct app_timer market_timers[] = {
 	[MARKET_TIMER_BEGIN] = {{"registrations", NULL}, advance_all}, /* expires at once */
 	[MARKET_TIMER_EPOCH] = {{"epoch", "workload.epoch"}, on_epoch},
 	[MARKET_TIMER_DONE] = {{"work done", "workload.work"}, on_done, is_still_assigned},
 	[MARKET_TIMER_DELIVERY] = {{"retry of a delivery", "workload.epoch"}, on_done, is_still_assigned},
 	[MARKET_TIMER_RECOMPUTED] = {{"result recomputed", "workload.work"}, on_recomputed},
+	[MARKET_TIMER_EXECUTED] = {{"log executed", NULL}, on_executed}, /* expires at once */
 	[MARKET_TIMER_POLL] = {{"poll", "workload.poll"}, observer_requests},
 	[MARKET_TIMER_OUTAGE] = {{"end of the outage", "workload.outage"}, observer_requests},
 	[MARKET_TIMER_ANSWER] = {{"answer to a poll", "workload.request"}, observer_receives},
@@ -539,6 +546,19 @@ static void close_offer(const struct outside *outside, struct market *market, co
 	struct worker *worker = &market->workers[worker_of_account(market->settings, account)];
 	progress->offers.n -= n_pending_offers(outside, &progress->offers) > 0;
 	worker->offers.n -= n_pending_offers(outside, &worker->offers) > 0;
+}
+
+/* A requester reads the state only when the replica has reached the end of its log. Halfway through a replay, the job would
+ * seem to lack a step that the requester has already taken. */
+static void check_job(struct outside *outside, struct market *market, uint32_t job)
+{
+	struct progress *progress = progress_of(market, job);
+	if (!market_replays(outside)) {
+		advance_job(outside, market, job);
+	} else if (!progress->awaits_check) {
+		progress->awaits_check = true;
+		outside_after(outside, &market_timers[MARKET_TIMER_EXECUTED], 0, job);
+	}
 }
 
 /* The sender of a command, and the job's requester, react to its effect. */
@@ -558,7 +578,7 @@ static void react(struct outside *outside, struct market *market, uint32_t node,
 	if (of_job && node == gateway_of(outside, market, job) && effect->n_events > 0) {
 		uint32_t n = jobs_copies(market->settings), first = job / n * n;
 		for (uint32_t i = first; i < first + n; i++) {
-			advance_job(outside, market, i);
+			check_job(outside, market, i);
 		}
 	}
 	for (uint32_t i = 0; !of_job && node == command->sender && i < market->settings->workers; i++) {

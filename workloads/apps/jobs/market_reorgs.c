@@ -4,6 +4,13 @@
  * are reopened. */
 #include "market.h"
 
+#include "workloads/outside.h"
+
+bool market_replays(const struct outside *outside)
+{
+	return outside->replicas_differ && outside_may_revoke(outside);
+}
+
 /* Steps of a job in their order, in halves: a challenged result has been submitted and is not completed. */
 static int step_of(enum job_state state)
 {
@@ -26,8 +33,14 @@ static int present_step(const struct outside *outside, const struct command *com
 	return step_of(job == NULL ? JOB_NONE : (enum job_state)job[JOB_STATE]);
 }
 
+/* Each replay rejects the command again, and its sender repeats it only once. */
 static void defer(struct outside *outside, struct market *market, const struct command *command)
 {
+	for (size_t i = 0; i < market->n_deferred && market_replays(outside); i++) {
+		if (market->deferred[i].number == command->number) {
+			return;
+		}
+	}
 	size_t n = market->n_deferred++;
 	market->deferred = arena_grow(
 		outside_arena(outside), market->deferred, sizeof(*market->deferred), n, n + 1, &market->deferred_capacity);

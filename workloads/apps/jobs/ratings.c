@@ -48,6 +48,10 @@ void ratings_repeat(struct outside *outside, struct market *market, uint32_t nod
 	if (worker == NODE_NONE || market_home(outside, worker) != node || !outside_misbehaves(outside, node, "re-rate")) {
 		return;
 	}
+	if (market_replays(outside) && market->jobs[event->subject].is_rated_again) {
+		return;
+	}
+	market->jobs[event->subject].is_rated_again = true;
 	for (int i = 0; i < RATINGS_AGAIN; i++) {
 		const struct command again = {
 			COMMAND_BY(node, JOBS_RATE, event->subject, COMMAND_BYTES), .argument = {.real = {100, 1}}};
