@@ -69,6 +69,11 @@ static uint32_t current_leader(struct world *world)
 	return lab->protocol->leader_based ? lab->watch->leader : NODE_NONE;
 }
 
+static bool has_lied(const struct world *world, uint32_t validator)
+{
+	return conduct_has_lied(world->host, validator);
+}
+
 static void enters_view(struct node *node, uint64_t view, uint32_t leader)
 {
 	struct lab *lab = lab_of(node);
@@ -146,6 +151,7 @@ static const struct host_ops ops = {
 	.step = faults_step,
 	.forge = faults_forge,
 	.spares = assumptions_spare,
+	.has_lied = has_lied,
 };
 
 /* Does the application use validators' processors? */

@@ -163,6 +163,13 @@ static inline bool world_spares(struct world *world, uint32_t validator)
 	return world->ops->spares != NULL && world->ops->spares(world, validator);
 }
 
+/* Has the validator begun to attack the protocol? Faults ask this, since the flag `byzantine` tells them the future. */
+static inline bool world_has_lied(const struct world *world, uint32_t validator)
+{
+	return world->nodes[validator].byzantine &&
+		(world->ops->has_lied == NULL || world->ops->has_lied(world, validator));
+}
+
 /* In disk.c. */
 void disk_written(struct world *world, uint32_t whom, uint32_t index);
 void disk_crash(struct world *world, uint32_t whom);

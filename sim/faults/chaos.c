@@ -323,7 +323,7 @@ static uint64_t liars(const struct chaos *chaos)
 {
 	uint64_t nodes = 0;
 	for (uint32_t i = 0; i < chaos->world->n_validators; i++) {
-		nodes |= chaos->world->nodes[i].byzantine ? bit(i) : 0;
+		nodes |= world_has_lied(chaos->world, i) ? bit(i) : 0;
 	}
 	return nodes;
 }

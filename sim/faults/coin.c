@@ -42,7 +42,7 @@ double node_coin(struct node *node, uint64_t number)
 	struct world *world = node->world;
 	struct random_stream stream = node_beacon(node, number);
 	double coin = random_unit(&stream);
-	if (node_may_miss(node) && !node->byzantine && !node_coin_is_revealed(node, number)) {
+	if (node_may_miss(node) && !world_has_lied(world, node->id) && !node_coin_is_revealed(node, number)) {
 		struct coins *coins = coins_of(world);
 		coins->numbers[coins->n++ % COINS_KEPT] = number;
 		for (struct coin_watcher *watcher = coins->watchers; watcher != NULL; watcher = watcher->next) {

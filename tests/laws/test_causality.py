@@ -68,6 +68,7 @@ def draw_fault(rng: random.Random, n: int, nodes: list[int]) -> Part:
         {"kind": "skew", "nodes": nodes, "offset": "100 ms"}, {"kind": "loss", "probability": .1},
         {"kind": "duplicate", "probability": .1}, {"kind": "reorder", "probability": .1},
         {"kind": "corrupt", "probability": .1}, {"kind": "asynchrony"}, {"kind": "chaos"},
+        {"kind": "chaos", "steps": 0, "cuts": 0, "hides": .3, "timeout": "100 ms"},
         {"kind": "rule", "from_nodes": nodes, "action": "drop"},
         {"kind": "rule", "from_nodes": nodes, "action": "crash"},
         {"kind": "rule", "from_nodes": nodes, "message": "prepare", "action": "replace", "with": ["view = next"]},
@@ -138,8 +139,6 @@ def exception_of(scenario: Part, part: Part) -> str:
         return "decentralized learning"
     if protocol == "gasper" and part["kind"] in ON_PROTOCOL:
         return "Gasper"
-    if any(fault["kind"] == "chaos" for fault in scenario["faults"]):
-        return "chaos"
     return ""
 
 

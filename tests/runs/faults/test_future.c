@@ -126,6 +126,24 @@ TEST(the_state_before_a_disk_fault_counts_as_written)
 	}
 }
 
+/* `hides` lets attackers keep the news of a step to themselves. */
+TEST(chaos_does_not_know_a_later_attacker)
+{
+	struct study *study = study_open(FORTY
+		"protocol: pbft\nfaults: [{kind: chaos, steps: 0, cuts: 0, hides: 0.5, per: instance, timeout: 20 ms, late: 1}]\n"
+		"sweep: {attacks: [[], [{kind: silent, nodes: [3], from: 3 s}]]}\n");
+	struct outcome *without = study_run(study, 0, 0), *with = study_run(study, 1, 0);
+	size_t row = 0;
+	for (; real_at(without, TABLE_DECISIONS, row, "decided_s") < 3; row++) {
+		assert_true(
+			real_at(without, TABLE_DECISIONS, row, "decided_s") == real_at(with, TABLE_DECISIONS, row, "decided_s"));
+	}
+	assert_true(row >= 10);
+	outcome_destroy(without);
+	outcome_destroy(with);
+	study_close(study);
+}
+
 static bool loss_of_0_changes_the_messages(const char *protocol, const char *repetitions)
 {
 	struct study *study = study_open("validators: 4\nprotocol: %s\nstop: {items: 100}\n"

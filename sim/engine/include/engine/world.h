@@ -96,6 +96,8 @@ struct host_ops {
 	bool (*forge)(struct node *node, uint32_t to, struct message *copy);
 	/* Must a fault leave out a crash of this validator from which it would return? NULL: never. */
 	bool (*spares)(struct world *world, uint32_t validator);
+	/* Has the validator begun to attack the protocol? NULL: each attacker has. */
+	bool (*has_lied)(const struct world *world, uint32_t validator);
 };
 
 struct shaping;
