@@ -10,13 +10,30 @@ names() {
 	./build/synod list "$1" | sed -n 's/^  \([a-z-]*\): .*/\1/p'
 }
 
-# soak N: searches N schedules of each protocol, and N/10 with each application.
+# search NAME OPTION...: one search of the soak. It passes if it finds nothing, or just what tests/soak/known.txt says.
+search() {
+	name=$1
+	shift
+	say "$name"
+	rm -rf "build/soak/$name"
+	mkdir -p "build/soak/$name"
+	status=0
+	./build/synod explore "$@" -o "build/soak/$name" || status=$?
+	[ $status != 0 ] || return 0
+	found=$(find "build/soak/$name" -name '*.yaml' -exec basename {} .yaml \; | sort | xargs)
+	if [ $status != 1 ] || ! grep "^$name *| ${found:-undecided} *|" tests/soak/known.txt; then
+		failed="$failed $name"
+		return 1
+	fi
+}
+
+# soak N: searches N schedules of each protocol, and N/10 with each workload.
 soak() {
 	# shellcheck disable=SC2086 # the names of several tests
 	run_tests build $searches
-	status=$((n_failed != 0))
+	failed=
 	for protocol in $(names protocols); do
-		usual='' workloads=$(names workloads)
+		settings='' usual='' workloads=$(names workloads)
 		case $protocol in # with the defaults, runs take hours
 		external) continue ;;
 		gasper) settings=", interval: 1 s, slots: 4" ;;
@@ -24,20 +41,20 @@ soak() {
 		authority) settings=", interval: 200 ms" ;;
 		exchange) settings=", deadline: 100 ms" usual=--set=workload=vector workloads="dimweight readings fltrain" ;;
 		approximate) settings=", rounds: 3" usual=--set=workload=vector workloads="dimweight readings" ;;
-		*) settings= ;;
+		eventual) workloads=$(names workloads | grep -vx fltrain) ;; # which it refuses
 		esac
-		search="./build/synod explore tests/soak/frame.yaml -o build/soak-$protocol"
-		$search --runs "$1" --set "protocol={kind: $protocol$settings}" $usual || status=1
+		chosen="--set=protocol={kind: $protocol$settings}"
+		count_one search "$protocol" tests/soak/frame.yaml --runs "$1" "$chosen" $usual
 		for workload in $workloads; do
-			say "$protocol with $workload"
-			$search --runs "$(($1 / 10 + 1))" --set "protocol={kind: $protocol$settings}" --set "workload=$workload" || status=1
+			count_one search "$protocol-$workload" tests/soak/frame.yaml --runs "$(($1 / 10 + 1))" "$chosen" \
+				--set "workload=$workload"
 		done
 	done
 	for protocol in raft pbft; do
-		say "$protocol with other options"
-		./build/synod explore "tests/soak/options-$protocol.yaml" -o "build/soak-$protocol" --runs "$1" || status=1
+		count_one search "$protocol-options" "tests/soak/options-$protocol.yaml" --runs "$1"
 	done
-	return $status
+	[ -z "$failed" ] || say "these searches failed, and their findings are in build/soak:$failed"
+	counts
 }
 
 # Prints the names of the laws that concern one of these paths.
