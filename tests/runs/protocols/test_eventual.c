@@ -143,24 +143,25 @@ TEST(gateways_react_once_to_a_command)
 		"completed", "instances <= 180");
 }
 
-static double commands_per_job(const char *protocol, const char *workload)
+static double commands_per_item(const char *protocol, const char *workload)
 {
 	struct outcome *outcome = run_text("validators: 7\nprotocol: %s\nstop: {items: 30, events: 300000}\n"
-									   "network: {latency: {kind: uniform, min: 10 ms, max: 1 s}}\n%s\n",
+									   "network: {latency: {kind: uniform, min: 10 ms, max: 1 s}}\nworkload: %s\n",
 		protocol, workload);
 	const double n = kpi(outcome, "transactions_per_item");
 	assert_run(outcome, "completed", "items = 30");
 	return n;
 }
 
-/* A job has the same steps under each protocol. Without consensus, more validators rate it and more workers claim it before
- * they hear of each other, but a replay is no reason to take a step again. */
-TEST(a_replay_causes_no_commands_of_jobs)
+/* An item has the same steps under each protocol. Without consensus, some steps are rejected and repeated, and more workers
+ * claim a job before they hear of each other. But a replay is no reason to take a step again. */
+TEST(a_replay_causes_no_commands)
 {
-	static const char *const workloads[] = {"workload: jobs", "workload: {kind: jobs, market: claim}",
-		"workload: jobs\nattacks: [{kind: re-rate, nodes: [0, 1]}]"};
+	static const char *const workloads[] = {"jobs", "{kind: jobs, market: claim}",
+		"jobs\nattacks: [{kind: re-rate, nodes: [0, 1]}]", "{kind: uptime, websites: 5, interval: 4 s, lifetime: 5 s}",
+		"{kind: vector, reports: sealed}", "{kind: dimweight, per_kg: 1}", "readings\nrewards: proportional"};
 	for (size_t i = 0; i < sizeof(workloads) / sizeof(workloads[0]); i++) {
-		assert_true(commands_per_job("eventual", workloads[i]) < 2 * commands_per_job("raft", workloads[i]));
+		assert_true(commands_per_item("eventual", workloads[i]) < 2 * commands_per_item("raft", workloads[i]));
 	}
 }
 

@@ -23,6 +23,7 @@ struct site {
 	sim_time until;          /* time of its next change */
 	uint32_t owner;          /* the gateway that pays for it */
 	transaction_id creation; /* the first one */
+	transaction_id latest;   /* the latest creation or deletion that its sender has executed */
 	bool up;
 	bool created_early; /* its new owner's replica had not executed the deletion yet */
 };
@@ -363,16 +364,28 @@ static bool is_early(
 			is_coming(outside, own->registrations[sender], sender, false));
 }
 
-/* The check's deadline waits for an early tick. Each validator rejects the tick, but it is repeated only once. */
-static void defer_early_tick(struct outside *outside, struct uptime_outside *own, const struct command *tick)
+/* Each validator rejects the tick, and so does each replay of a log, but its sender repeats it only once. */
+static bool may_defer(struct outside *outside, struct uptime_outside *own, const struct command *tick)
 {
+	if (outside_is_settled(outside, (uint32_t)tick->subject)) {
+		return false;
+	}
 	struct overdue *overdue = &item_state(&own->items, (uint32_t)tick->subject)->details->overdue;
 	if (overdue->deferred_below == NULL) {
 		overdue->deferred_below = arena_array(outside_arena(outside), transaction_id, own->items.n_identities);
 	}
-	if (overdue->deferred_below[tick->identity] <= tick->number) {
-		overdue->deferred_below[tick->identity] = tick->number + 1;
-		overdue->n_deferred++;
+	if (overdue->deferred_below[tick->identity] > tick->number) {
+		return false;
+	}
+	overdue->deferred_below[tick->identity] = tick->number + 1;
+	return true;
+}
+
+/* The check's deadline waits for an early tick. */
+static void defer_early_tick(struct outside *outside, struct uptime_outside *own, const struct command *tick)
+{
+	if (may_defer(outside, own, tick)) {
+		item_state(&own->items, (uint32_t)tick->subject)->details->overdue.n_deferred++;
 		defer_tick(outside, own, tick, own->items.common->client_timeout_ns, TIMER_EARLY);
 	}
 }
@@ -435,7 +448,8 @@ static inline void handle_tick(struct outside *outside, struct uptime_outside *o
 		(effect->reject == UPTIME_NO_WEBSITE || effect->reject == UPTIME_UNREGISTERED);
 	if (lacks_setup && is_early(outside, own, node, command)) {
 		defer_early_tick(outside, own, command);
-	} else if (lacks_setup && node == command->identity && outside_may_revoke(outside)) {
+	} else if (lacks_setup && node == command->identity && outside_may_revoke(outside) &&
+		may_defer(outside, own, command)) {
 		defer_tick(outside, own, command, own->settings->interval_ns, TIMER_RETRY);
 	}
 	items_executed(outside, &own->items, node, command, place, effect);
@@ -453,16 +467,20 @@ static __attribute__((noinline)) void handle_batch(struct outside *outside, stru
 }
 
 /* A deleted website is created again. Without a log, a new owner can execute its own creation before it hears of the
- * deletion, and then repeats it. */
+ * deletion, and then repeats it. A replay of an earlier order begins no further life of the website. */
 static void handle_renewal(struct outside *outside, struct uptime_outside *own, uint32_t node,
 	const struct command *command, const struct effect *effect)
 {
 	const uint32_t website = (uint32_t)command->subject;
 	assert(website < own->settings->websites);
 	struct site *site = &own->sites[website];
+	const bool is_own = node == command->sender, is_new = is_own && command->number > site->latest;
+	if (is_new) {
+		site->latest = command->number;
+	}
 	if (command->kind == UPTIME_CREATE) {
-		site->created_early |= node == command->sender && effect->reject == UPTIME_EXISTS;
-	} else if (node == command->sender) {
+		site->created_early |= is_own && command->number == site->latest && effect->reject == UPTIME_EXISTS;
+	} else if (is_new) {
 		create(outside, own, website);
 	} else if (node == site->owner && site->created_early) {
 		site->created_early = false;
