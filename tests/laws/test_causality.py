@@ -27,6 +27,7 @@ OTHERS = ["central", "streamlet", "tendermint", "qbft", "hotstuff", "chained-hot
 PROTOCOLS = 3 * MAIN + OTHERS
 SETTINGS: dict[str, Part] = {"nakamoto": {"interval": "100 ms"}, "authority": {"interval": "300 ms"},
                              "gasper": {"interval": "300 ms", "confirmations": 2}, "approximate": {"rounds": 3}}
+IN_LUA = ["simplex", "minimmit", "votor", "kudzu", "sailfish", "mahi-mahi"]
 REGIONS = ["use1", "usw2", "euw1", "sae1", "apse2"]
 COLUMNS = ["item", "client", "arrived_s", "decided_s", "value", "predictions", "rejected", "disputed"]
 ON_PROTOCOL = ["silent", "slow-primary", "equivocate", "lying-leader", "collude", "double-vote", "withhold",
@@ -139,6 +140,8 @@ def exception_of(scenario: Part, part: Part) -> str:
         return "decentralized learning"
     if protocol == "gasper" and part["kind"] in ON_PROTOCOL:
         return "Gasper"
+    if protocol in IN_LUA and part["kind"] in ("disk", "slow-disk"):
+        return "disks in Lua"
     return ""
 
 
