@@ -38,7 +38,7 @@ static const struct option_spec options[] = {
 	{"--resume", NULL, NULL, "continue an interrupted run; this is the default if the run's files exist"},
 	{"--force", NULL, NULL, "replace an existing result, finished or not, even of another scenario"},
 	{"--strict", NULL, NULL,
-		"exit with status 1 if any run is unsafe or stalled, or leaves a validator behind (default: only if a run failed)"},
+		"exit with status 1 if any run is unsafe or stalled, or leaves behind a validator that has stopped advancing (default: only if a run failed)"},
 	{"--require-claims", NULL, NULL, REQUIRE_CLAIMS_HELP},
 	{"--quiet", "-q", NULL, "show no progress"},
 	{"--long", NULL, NULL, "print all usual KPIs, keys and points, in several tables if necessary"},

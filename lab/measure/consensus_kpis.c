@@ -164,7 +164,8 @@ const struct kpi_table safety_kpis = {
 			.since = 4, .unit = "nodes",
 			.help =
 				"honest validators that are up and connected, but do not execute what others have executed, not even "
-				"after 21 further requests; no value if the run has not completed, or if `totality` cannot be judged"},
+				"after 21 further requests, and have stopped advancing; a validator that is only too slow gets the note "
+				"`far-behind` instead; no value if the run has not completed, or if `totality` cannot be judged"},
 		{0}},
 	.view = VIEW_HONEST,
 };

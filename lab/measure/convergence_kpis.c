@@ -382,7 +382,7 @@ static const struct kpi kpis[] = {
 		.help =
 			"time from a fault's end until all honest validators that are up have executed the same of the "
 			"transactions from before that end; the longest such time of the run. If a partition or cut was still in force and ends before the agreement, the "
-			"time counts from its end. Only for `eventual` and protocols with certain finality"},
+			"time counts from its end. Only for `eventual`, and for protocols with certain finality in the same sweep"},
 	{KPI(SHARE, "weaker_guarantee", "runs with a weaker guarantee", weaker_guarantee), .since = 8,
 		.share_of = SHARE_OF_RUNS, .covers = COVERS_ALL, .view = VIEW_CLIENTS,
 		.help = "1 if the first answers break an invariant of the workload that `eventual` does not promise, such as "

@@ -71,8 +71,10 @@ void totality_note_far_behind(struct lab *lab)
 	if (n == 0) {
 		return;
 	}
+	/* A replica that converges may have new instances and lack older ones. */
+	const char *bound = lab->replicas->converges ? "at least " : "";
 	outside_add_note(lab->environment,
-		NOTE("far-behind", PHRASE("%u", farthest), PHRASE("%.3g s", longest_s),
+		NOTE("far-behind", PHRASE("%u", farthest), PHRASE("%s%.3g s", bound, longest_s),
 			PHRASE("%llu of %llu", (unsigned long long)n_executed(lab, farthest), (unsigned long long)last),
 			n > 1 ? PHRASE(", and %u validators are far behind in all", n) : ""));
 }

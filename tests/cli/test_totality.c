@@ -209,8 +209,9 @@ TEST(a_validator_far_behind_gets_a_note)
 	write_file("far.yaml",
 		"validators: 4\nstop: {time: 20 s}\nworkload: {kind: kv, clients: 2, arrivals: {kind: regular, rate: 10 /s}}\n"
 		"faults: [{kind: isolate, nodes: [2], from: 8 s}]\n");
-	expect("for p in raft pbft tendermint eventual '{kind: authority, interval: 50 ms}'; do "
-		   "$SYNOD run far.yaml --set \"protocol=$p\"; done | grep -c 'validator 2 is up and honest, but ends 1[12]'",
+	expect(
+		"for p in raft pbft tendermint eventual '{kind: authority, interval: 50 ms}'; do "
+		"$SYNOD run far.yaml --set \"protocol=$p\"; done | grep -Ec 'validator 2 is up and honest, but ends (at least )?1[12]'",
 		0, "5\n");
 	expect("$SYNOD run far.yaml --set protocol=raft", 0, "it has executed 78 of 199 instances");
 	expect("$SYNOD run far.yaml --set protocol=raft --set faults.0.from=19.7s | grep -c 'up and honest'", 1, "0\n");
