@@ -17,8 +17,8 @@ struct broadcast_settings {
 
 enum { TELL, READ, READ_AT }; /* the number to broadcast is the item's number */
 
-static const struct command_kind commands[] = {
-	{"broadcast", 0}, {"read", COMMAND_READS}, {"read", COMMAND_READS | COMMAND_ADDRESSED}, {NULL, 0}};
+static const struct command_kind commands[] = {{"broadcast", COMMAND_ACKNOWLEDGED}, {"read", COMMAND_READS},
+	{"read", COMMAND_READS | COMMAND_ADDRESSED}, {NULL, 0}};
 
 /* A set of numbers, represented by its size and the sum of the digests, so that the order does not matter. */
 struct numbers {
