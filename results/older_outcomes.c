@@ -55,6 +55,9 @@ static const struct {
 	{KPI_OF_OUTAGES, "availability served_in_time outage_max_s recovered_s recovery_s outage_from_s"},
 	{KPI_UNTIL_HARM, "first_violation_s"},
 	{KPI_OF_VERDICT, "completed stalled"},
+	{KPI_RATE, "throughput_per_s steady_throughput_per_s first_commit_per_s"},
+	{KPI_PER_ITEM, "messages_per_item bytes_per_item cpu_per_item_s cost_per_item"},
+	{KPI_UTILISATION, "processor_busy card_busy worker_processor_busy worker_card_busy connection_busy"},
 };
 static const struct {
 	const char *kpis;

@@ -140,7 +140,7 @@ const struct kpi_table first_commit_kpis = {
 				.help = "mean time from the proposal of a request until its first commit (see "
 						"`first_commit_latency_s`); the consensus latency of benchmarks"},
 			{KPI(VALUE, "first_commit_per_s", "throughput of first commits", first_commit_throughput),
-				.covers = COVERS_ALL, .unit = "1/s", .more_is_better = true, .since = 3,
+				.covers = COVERS_ALL, .traits = KPI_RATE, .unit = "1/s", .more_is_better = true, .since = 3,
 				.help = "requests that some honest validator has committed / time (see `first_commit_latency_s`), in "
 						"the same time as `steady_throughput_per_s`"},
 			{0}},

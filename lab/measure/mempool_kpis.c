@@ -44,10 +44,10 @@ const struct kpi_table mempool_kpis = {
 			.shown = {.heading = "fetched", .decimals = 1, .not_zero = true},
 			.help = "batches of the mempool that a validator lacked for an execution, and received on request"},
 		{KPI(SHARE, "worker_processor_busy", "time in which a worker's CPU is busy", worker_processor_busy),
-			.traits = KPI_OF_SYSTEM, .since = 3,
+			.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = 3,
 			.help = "largest share of the run for which the CPU of a mempool's worker was busy"},
 		{KPI(SHARE, "worker_card_busy", "time in which a worker's network interface is busy", worker_card_busy),
-			.traits = KPI_OF_SYSTEM, .since = 3,
+			.traits = KPI_OF_SYSTEM | KPI_UTILISATION, .since = 3,
 			.help = "largest share of the run for which the network interface of a mempool's worker was busy, in the "
 					"busier direction"},
 		{0}},

@@ -7,7 +7,7 @@ static const char waiting[] =
 	"faults: [{kind: crash, nodes: [6]}]\nsweep: {protocol: [none, pbft]}\n"
 	"claims:\n"
 	"  - {says: Cheap., that: latency_mean_s equal, margin: 5 %, where: [protocol=pbft], than: [protocol=none]}\n"
-	"  - {says: Chatty., that: messages_per_item higher, where: [protocol=pbft], than: [protocol=none]}\n";
+	"  - {says: Chatty., that: messages higher, in: every run, where: [protocol=pbft], than: [protocol=none]}\n";
 
 /* Expects exactly these keys in the notes on defaults, in alphabetical order. */
 static void expect_named(const char *options, const char *keys)
