@@ -1,10 +1,16 @@
-"""Runs scenarios in a temporary folder, for the laws of unfinished work. The variable SYNOD names the program."""
+"""Runs scenarios in a temporary folder, for the laws on whole studies. The variable SYNOD names the program."""
 import csv
 import json
+import math
 import os
+import random
 import subprocess
 import tempfile
 from pathlib import Path
+
+
+def draw_between(rng: random.Random, low: float, high: float) -> float:
+    return float(f"{math.exp(rng.uniform(math.log(low), math.log(high))):.3g}")
 
 
 def number(text):

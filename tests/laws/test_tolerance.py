@@ -22,6 +22,8 @@ import sys
 import tempfile
 from typing import Any
 
+from studies import draw_between
+
 Scenario = dict[str, Any]
 
 PROTOCOLS = ["raft", "pbft"]
@@ -32,10 +34,6 @@ ATTACKS = ["silent", "slow-primary", "equivocate", "double-vote", "withhold", "f
 FAULT_BEGINS_S = 1
 GRACE_S = 8
 AFTERWARDS_S = 4  # of load, after the further crashes
-
-
-def draw_between(rng: random.Random, low: float, high: float) -> float:
-    return float(f"{math.exp(rng.uniform(math.log(low), math.log(high))):.3g}")
 
 
 def make_workload(rng: random.Random, kind: str, rate: float) -> Scenario:

@@ -35,5 +35,10 @@ for group in ["law", "measure", "compare", "write", "package"]:
 for line in (root / "tests/laws/laws.txt").read_text().splitlines():
     assert line.startswith("#") or all((root / path).exists() for path in line.split("|")[1].split()), line
 assert laws_for("protocols/raft/election.c") == ["pairs", "invariance", "soak", "recovery", "tolerance"]
+assert laws_for() == []
+assert "tolerance" in laws_for("protocols/part_size.h")
+assert laws_for("tests/laws/test_why.py", "tests/laws/steps.h") == ["invariance", "why"]
+for script in (root / "tests/laws").glob("*.py"):
+    assert laws_for(f"tests/laws/{script.name}"), f"no line of laws.txt names {script.name}"
 assert laws_for("./tables/", "docs") == ["forms"]
 assert "tolerance" in laws_for("protocols") and laws_for("protocols_of_mine") == []
