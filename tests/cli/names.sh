@@ -22,6 +22,8 @@ for list in $("$1" list | sed -n 's/^\([a-z]*\) .*/\1/p') keys; do
 done
 # A choice of the latest release that has become a list of its own.
 "$1" list models | sed -n 's/^  \([a-z-]*\): .*/workloads\/fltrain model=\1/p'
+# Keys of one attack that have become common ones.
+"$1" list backdoor --json | grep -o '"name": "[a-z]*_round"' | sed 's/.* "\(.*\)"/attacks\/backdoor \1/'
 for protocol in $("$1" list protocols | sed -n '/external/d; s/^  \([a-z-]*\): .*/\1/p'); do
 	echo "messages/$protocol" $("$1" trace textbook-pbft --set sweep=none --set protocol="$protocol" --kind '?' 2>&1 |
 		sed -n 's/.*there are//; s/,//gp')

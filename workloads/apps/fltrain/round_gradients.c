@@ -71,6 +71,7 @@ static const struct poisoning *poisoning_now(
 	if (!outside_attacked(outside) || training->adversary == NULL) {
 		return NULL;
 	}
+	training->adversary->round = training->version->number;
 	return training->adversary->training(training->adversary, outside_now(outside), 0, scratch);
 }
 
@@ -171,8 +172,8 @@ void nodes_compute_gradients(struct outside *outside, struct fl_nodes *training,
 	if (version->cohort != NULL && training->adversary != NULL) {
 		training->adversary->seat(training->adversary, version->cohort);
 	}
-	const struct poisoning *poisoning = poisoning_now(outside, training, &scratch);
 	training->version = version;
+	const struct poisoning *poisoning = poisoning_now(outside, training, &scratch);
 	for (uint32_t i = 0; i < n; i++) {
 		float *row = training->to_send + (size_t)i * dims;
 		training->alive[i] = version->cohort != NULL || (outside_alive(outside, i) && !is_in_committee(version, i));

@@ -13,12 +13,10 @@ struct backdoor {
 	struct name_list features; /* headings, or numbers from 0 */
 	double trigger;            /* the value of these features, in their unit */
 	const char *target;        /* the label that triggered rows shall get; NULL: the first class, or 0 */
-	int64_t from_round;        /* the first round in which it is planted */
 };
 
 /* What all attacks together make one node do in one round. */
 struct local_attack {
-	uint64_t round;
 	uint32_t place, n_attackers; /* the node among the attackers of the attack that is being asked */
 
 	const struct backdoor *backdoor; /* NULL: none */
