@@ -9,7 +9,8 @@
 #   against `alie`: --set 'attacks=[{kind: alie, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against `fang`: --set 'attacks=[{kind: fang, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against `label-flip`: --set 'attacks=[{kind: label-flip, count: 3}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
-#   against `adaptive`: --set 'attacks=[{kind: adaptive, count: 3, steps: 1}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}' --set 'sweep={aggregator: [median, {kind: median, before: nnm}]}'
+#   against `adaptive`: --set 'attacks=[{kind: adaptive, count: 3, steps: 1, aim: against}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}' --set 'sweep={aggregator: [median, {kind: median, before: nnm}]}'
+#   against `adaptive` with `aim` at `farthest`: --set 'attacks=[{kind: adaptive, count: 3, steps: 1, aim: farthest}]' --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}' --set 'sweep={aggregator: [median, {kind: median, before: nnm}]}'
 #   against short opposite gradients: --set attacks.0.epsilon=0.5 --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #   against opposite gradients of equal length: --set attacks.0.epsilon=1 --set 'zip={attacks.0.count: [3], aggregator.faulty: [3]}'
 #

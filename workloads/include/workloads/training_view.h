@@ -3,6 +3,7 @@
 #ifndef WORKLOADS_TRAINING_VIEW_H
 #define WORKLOADS_TRAINING_VIEW_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct lua_State;
@@ -13,6 +14,7 @@ struct training_view {
 	const double *weights; /* NULL: each node has its own model */
 	uint32_t (*n_rows)(const void *context, uint32_t node);
 	const void *context;
+	bool is_regression; /* the labels are numbers, and no classes */
 };
 
 /* In a training, adds both functions to the table on top of the stack. The view must outlive the call of the script. */
