@@ -16,8 +16,9 @@ struct worst_problem {
 	struct random_stream random;
 };
 
-/* The largest error found, which is infinite if it has no limit; 0: no value gives a decision. There must be an attacker.
- * Three attackers take fewer than 10,000 decisions, and each further one up to the 32nd fewer than 3,200 more. */
+/* The largest error found, which is infinite if it has no limit; 0: no value gives a decision. There must be an attacker. */
 double worst_search(const struct worst_problem *problem);
+/* About so many decisions make a search that finds a limit. More than three attackers add none. */
+double worst_search_decisions(uint32_t n_attackers);
 
 #endif
