@@ -19,4 +19,15 @@ void cell_estimate(struct pivot_cell *cell, const struct column *column);
 /* Does one of the run's notes concern the KPI? `note` gets the first. */
 bool find_note(const struct run_outcome *run, const char *kpi, struct note_record *note);
 
+/* The cells of each kind, and why attackers may do more harm than the bounded ones say. */
+struct worst_cases {
+	size_t n[WORST_UNBOUNDED + 1];
+	bool is_searched; /* in a run in which all reports counted */
+	bool is_partial, has_history;
+};
+
+struct worst_cases worst_cases_of(const struct pivot *pivot);
+/* Completes "at least, since". */
+const char *worst_cases_reason(const struct worst_cases *cases);
+
 #endif

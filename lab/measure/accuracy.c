@@ -88,7 +88,19 @@ static double mae_worst(const struct measured *run)
 static double worst_exact(const struct measured *run)
 {
 	const struct worst_case *worst = run->lab->environment->worst;
-	return worst == NULL ? real_nan() : worst_case_is_exact(worst);
+	return worst == NULL ? real_nan() : !worst_case_limits(worst).has_searched && !worst_case_limits(worst).is_partial;
+}
+
+static double worst_partial(const struct measured *run)
+{
+	const struct worst_case *worst = run->lab->environment->worst;
+	return worst == NULL ? real_nan() : worst_case_limits(worst).is_partial;
+}
+
+static double worst_history(const struct measured *run)
+{
+	const struct worst_case *worst = run->lab->environment->worst;
+	return worst == NULL ? real_nan() : worst_case_limits(worst).has_history;
 }
 
 static double worst_unbounded(const struct measured *run)
@@ -112,10 +124,16 @@ const struct kpi_table worst_kpis = {
 					"with `kpi.worst`: share of the decisions that the attackers could have corrupted, as in `corruption_rate`. Unless `worst_exact` is 1, the share is at least this"},
 			{KPI(SHARE, "worst_exact", "runs with exact worst errors", worst_exact), .since = 9,
 				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
-				.help = "with `kpi.worst`: 1 if the run's worst errors are exact; 0 if a search has found them, so that other values may cause more"},
+				.help = "with `kpi.worst`: 1 if the run's worst errors are exact; 0 if a search has found them or some report did not count, so that attackers may cause more"},
 			{KPI(SHARE, "worst_unbounded", "runs with an unbounded error", worst_unbounded), .since = 9,
 				.share_of = SHARE_OF_RUNS,
 				.help = "with `kpi.worst`: 1 if attackers could have made some error arbitrarily large, so that `mae_worst` is infinite (`null` in JSON); otherwise 0"},
+			{KPI(SHARE, "worst_partial", "runs whose worst case lacks reports", worst_partial), .since = 10,
+				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+				.help = "with `kpi.worst`: 1 if an item closed without a report that was sent, or that an attacker could have sent; otherwise 0"},
+			{KPI(SHARE, "worst_history", "runs whose worst case has a history", worst_history), .since = 10,
+				.share_of = SHARE_OF_RUNS, .neither_is_better = true, .traits = KPI_OF_SYSTEM,
+				.help = "with `kpi.worst`: 1 if the scorer or the aggregator has a memory, so that the worst errors hold only for the history of this run; otherwise 0"},
 			{0}},
 	.view = VIEW_CLIENTS,
 };

@@ -1,4 +1,4 @@
-/* If validators report the sources of a table, result tables with a column for the validator end with the source's name.
+/* If validators report the sources of a table, result tables with a column for the validator also have the source's name.
  * measure_row fills this column, so that no writer of rows knows of it. */
 #ifndef LAB_MEASURE_SOURCE_COLUMN_H
 #define LAB_MEASURE_SOURCE_COLUMN_H
@@ -7,9 +7,15 @@
 
 extern const struct column source_column;
 
-static inline bool ends_with_source(const struct table_schema *schema)
+/* The place of this column, which is one of the last two; 0: the table lacks it. */
+static inline size_t source_place(const struct table_schema *schema)
 {
-	return schema->columns[schema->n_columns - 1].help == source_column.help;
+	for (size_t i = schema->n_columns - 1; i > 0 && i + 2 >= schema->n_columns; i--) {
+		if (schema->columns[i].help == source_column.help) {
+			return i;
+		}
+	}
+	return 0;
 }
 
 /* The column with the validator's number; -1: there is none. */

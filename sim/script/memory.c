@@ -71,6 +71,11 @@ void script_push_memory(lua_State *lua, const struct script_memory *memory)
 	}
 }
 
+bool script_memory_is_empty(const struct script_memory *memory)
+{
+	return memory->n <= sizeof((const unsigned char[]){TAG_TABLE, 0, TAG_END});
+}
+
 /* --- Writing --- */
 
 struct writer {

@@ -8,12 +8,16 @@ Usage: test_worst_case.py [N [FIRST]]. $SYNOD is the program. Each scenario runs
 3. For a monotone aggregator without a scorer, the worst error is that of the formulas below.
 4. A rule that ignores the values has its measured error as the worst one. It reads all else that a rule can know, so
    this holds only if tried decisions have the senders, the order, the memory and the random numbers of the real one.
+5. A run in which some report did not count is never exact, also with `pick-reports` and slow validators.
+6. With `quorum: n`, no other attack on the same attackers' values causes more than an exact worst error.
+7. The formulas below give the stored worst error for the stored worst values.
 """
 import collections
 import json
 import math
 import os
 import random
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -36,7 +40,10 @@ PROTOCOLS = ["none", "central", "raft", "pbft", "streamlet", "tendermint", "qbft
              "jolteon", "monadbft", "mysticeti", "bullshark", "tusk", "nakamoto", "authority", "sampled", "simplex",
              "eventual"]
 TABLES = ["decisions", "predictions", "validators", "transactions", "series", "roc"]
-NEW_KPIS = ["mae_worst", "corruption_rate_worst", "worst_exact", "worst_unbounded"]
+NEW_KPIS = ["mae_worst", "corruption_rate_worst", "worst_exact", "worst_unbounded", "worst_partial", "worst_history"]
+FORMS = ["monotone", "deaf", "monotone", "any", "any", "classes", "monotone", "textbook"]
+RIVALS = [{"kind": "sign-flip", "factor": 1000}, {"kind": "inflation"}, {"kind": "adaptive", "search": "quick"}]
+MAD_EDGE = 1.4826 * 2 * math.sqrt(7 / 3)  # in MADs; the score 1 / (1 + (z / 2)^2) is 0.3 there
 SCRIPTS = {
     "deaf.lua": """function aggregate(predictions, faulty, scores, context)
         local memory, sum = context.memory, context.age + context.time + #context.audits + #context.rejected + faulty
@@ -61,6 +68,7 @@ SCRIPTS = {
         context.memory.last = builtin("median", predictions)
         return scores
     end"""}
+COUNTS = collections.Counter()
 
 
 def some(rng, options, chance=0.3):
@@ -81,7 +89,7 @@ def write_table(rng, n, has_classes):
 
 def draw(case):
     rng = random.Random(case)
-    n, form = rng.randint(4, 11), ["monotone", "deaf", "monotone", "any", "any", "classes", "monotone", "any"][case % 8]
+    n, form = rng.randint(4, 11), FORMS[case % len(FORMS)]
     workload = {"kind": "readings", "data": "data.csv", "classes": form == "classes"}
     attacks = ["honest", "random", "targeted", "runner-up"] if form == "classes" else ATTACKS
     write_table(rng, n, form == "classes")
@@ -102,7 +110,17 @@ def draw(case):
                 **some(rng, {"stakes": [rng.randint(1, 4) for _ in range(n)], "audit": {"share": 0.5, "delay": "1 ms"},
                              "faults": [{"kind": "crash", "nodes": [rng.randrange(n)],
                                          "from": f"{rng.randint(10, 150)} ms"}]})}
-    if form == "monotone":
+    if workload["quorum"] != "n" and rng.random() < 0.5:
+        scenario["protocol"] = rng.choice(["pbft", "raft"])
+        scenario["attacks"].append({"kind": "pick-reports", "nodes": [0]})
+    if rng.random() < 0.3:
+        scenario["node"] = {"send": "1 ms"}
+        scenario.setdefault("faults", []).append({"kind": "slow-node", "nodes": rng.sample(range(n), 2), "factor": 10})
+    if form == "textbook":
+        scenario.update(rng.choice([{"aggregator": {"kind": "krum", "faulty": 1}},
+                                    {"aggregator": {"kind": "mean-around-median", "faulty": (n - 1) // 3}},
+                                    {"aggregator": {"kind": rng.choice(["mean", "median"])}, "scorer": "mad"}]))
+    elif form == "monotone":
         scenario["aggregator"] = {"kind": rng.choice(MONOTONE)}
         if scenario["aggregator"]["kind"] in ("trimmed-mean", "midpoint"):
             scenario["aggregator"]["faulty"] = rng.randint(0, (n - 1) // 3)
@@ -168,6 +186,53 @@ def formula(scenario, tables, item):
     return max(error(-math.inf), error(math.inf))
 
 
+def decisions(scenario, reports):
+    """All decisions that the textbook allows for pairs of a value and a stake, however it breaks ties."""
+    rule, values = scenario["aggregator"], sorted(value for value, _ in reports)
+    middle, n_kept = statistics.median(values), len(values) - rule.get("faulty", 0)
+    if "scorer" in scenario:
+        edge = MAD_EDGE * statistics.median(abs(value - middle) for value in values)
+        return [decide(rule, [report for report in reports if abs(report[0] - middle) <= edge * rounding])
+                for rounding in (1 - 1e-9, 1 + 1e-9)]
+    if rule["kind"] == "krum":
+        costs = [(sum(sorted((a - b) * (a - b) for b in values)[:n_kept - 1]), a) for a in values]
+    elif rule["kind"] == "mean-around-median":
+        windows = [values[i:i + n_kept] for i in range(rule["faulty"] + 1)]
+        costs = [(max(abs(value - middle) for value in window), sum(window) / n_kept) for window in windows]
+    else:
+        return [decide(rule, reports)]
+    return [decision for cost, decision in costs if cost <= min(costs)[0] * (1 + 1e-9)]
+
+
+def replay(scenario, tables, item, worst):
+    n, reports = scenario["validators"], []
+    for row in tables["predictions"]:
+        if row["item"] == item["item"] and row["score"] is not None:
+            attacks = row["node"] >= n or tables["validators"][row["node"]]["byzantine"] == 1
+            assert attacks == (row["worst_value"] is not None), row
+            stake = scenario.get("stakes", [1] * n)[row["node"]] if row["node"] < n else 0
+            reports.append((row["worst_value" if attacks else "sent"], stake))
+    errors = [abs(decision - item["truth"]) for decision in decisions(scenario, reports)]
+    assert any(error > 1e9 if worst == math.inf else math.isclose(error, worst, rel_tol=1e-9, abs_tol=1e-10)
+               for error in errors), f"{reports} give {errors}, and not {worst}"
+    COUNTS["items replayed"] += 1
+
+
+def check_exactness(form, scenario, tables, errors, kpis):
+    counted = collections.Counter(row["item"] for row in tables["predictions"] if row["score"] is not None)
+    attack = scenario["attacks"][0]
+    if sum(counted.values()) < len(tables["predictions"]):
+        assert (kpis["worst_exact"], kpis["worst_partial"]) == (0, 1), "exact, although a report did not count"
+        COUNTS["partial runs"] += 1
+    elif form == "monotone" and set(counted.values()) == {scenario["validators"]} and attack["kind"] != "sybil":
+        assert kpis["worst_exact"] == 1, "not exact, although all reports counted"
+        if scenario["workload"]["quorum"] == "n" and "faults" not in scenario:
+            rival = {**RIVALS[scenario["seed"] % len(RIVALS)], "count": attack["count"]}
+            for item, worst in zip(run({**scenario, "attacks": [attack, rival]})[0]["decisions"], errors):
+                assert not abs(number(item["value"]) - item["truth"]) > worst + 1e-9, f"{rival} beats {worst}"
+            COUNTS["exact runs attacked"] += 1
+
+
 def check_items(form, scenario, tables, errors, kpis):
     judged = []
     for item, worst in zip(tables["decisions"], errors):
@@ -180,12 +245,14 @@ def check_items(form, scenario, tables, errors, kpis):
         if form in ("monotone", "deaf"):
             wanted = measured if form == "deaf" else formula(scenario, tables, item)
             assert math.isclose(worst, wanted, rel_tol=1e-9, abs_tol=1e-10), f"{worst} is not {wanted}"
+        if form in ("monotone", "textbook"):
+            replay(scenario, tables, item, worst)
     if judged:
         mean = kpis["corruption_rate_worst" if form == "classes" else "mae_worst"]
         assert math.isclose(mean, sum(judged) / len(judged)), f"the mean of {judged} is not {mean}"
         assert kpis["corruption_rate_worst"] >= tables["runs"][0]["corruption_rate"]
         assert kpis["worst_unbounded"] == (math.inf in judged)
-        assert kpis["worst_exact"] == 1 or form != "monotone"
+        check_exactness(form, scenario, tables, errors, kpis)
     return len(judged)
 
 
@@ -199,9 +266,12 @@ def check(form, scenario):
     tables = worst[0]
     kpis = {name: number(tables["runs"][0].pop(name)) for name in NEW_KPIS}
     errors = [number(item.pop("worst_error")) for item in tables["decisions"]]
+    predictions = [dict(row) for row in tables["predictions"]]
+    for row in tables["predictions"]:
+        del row["worst_value"]
     changed = [name for name in tables if tables[name] != plain[0][name]]
     assert worst == plain, f"the key changes {changed or 'the printed lines or the status'}"
-    return check_items(form, scenario, tables, errors, kpis)
+    return check_items(form, scenario, {**tables, "predictions": predictions}, errors, kpis)
 
 
 def main():
@@ -228,6 +298,7 @@ def main():
     assert sum(n_items.values()) > 2 * n_cases, n_items
     print(f"All {n_cases} scenarios keep the law of the worst case, and {n_refused} more have parts that do not fit.")
     print("Judged items:", ", ".join(f"{n} {form}" for form, n in sorted(n_items.items())))
+    print("Checked:", ", ".join(f"{n} {what}" for what, n in sorted(COUNTS.items())))
 
 
 if __name__ == "__main__":
