@@ -1,0 +1,10 @@
+/* Rules of earlier releases that no parameter selects. Result files need them to verify. Modules do not see this header. */
+#ifndef PROTOCOLS_OLDER_RULES_H
+#define PROTOCOLS_OLDER_RULES_H
+
+#include "sim/param.h"
+
+/* Lets a built-in protocol behave as in release 0.9. Call it before its settings are shared with other points. */
+void protocol_use_rules_of_0_9(struct plugin_value *protocol);
+
+#endif
