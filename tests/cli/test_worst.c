@@ -75,6 +75,17 @@ TEST(a_backdoor_gets_other_triggers)
 		0, NULL);
 }
 
+TEST(the_search_includes_the_rounds_of_a_backdoor)
+{
+	write_file("rounds.yaml",
+		"validators: 5\nprotocol: none\nstop: {items: 8}\naggregator: median\n"
+		"workload: {kind: fltrain, quorum: n, evaluate_every: 8}\n"
+		"attacks: [{kind: backdoor, count: 2, share: 0.5, from_round: 1}]\n");
+	expect("$SYNOD explore rounds.yaml --worst backdoor_success --liars 2 --runs 20 --without adaptive -q -o rounds "
+		   ">/dev/null && cat rounds/worst.yaml",
+		0, "from_round: ");
+}
+
 /* Only validator 13 of 20 can move this median, and a few runs find it. */
 TEST(the_largest_stake_lies)
 {
