@@ -208,6 +208,17 @@ bool limits_init(struct limits *limits, const struct frame *frame, const char *c
 	return true;
 }
 
+const char *limits_quorum_caveat(const struct limits *limits)
+{
+	const bool is_worst = kpi_is_worst_case(limits->search.condition.name);
+	for (size_t row = 0; is_worst && row < limits->frame->n_rows; row++) {
+		if (limits->frame->outcomes[row].is_worst_partial) {
+			return " Some reports did not count, so attackers may do more harm than the limit suggests.";
+		}
+	}
+	return "";
+}
+
 const char *limit_nodes_words(const struct limit *limit, double value, char out[LABEL_MAX])
 {
 	const double n = value * limit->n_nodes;

@@ -42,6 +42,8 @@ struct limits {
 bool limits_init(struct limits *limits, const struct frame *frame, const char *const *where, size_t n_where,
 	struct results_error *error);
 void limits_finish(struct limits *limits);
+/* A sentence with a space before it, if the condition is about worst errors that lack some reports; otherwise "". */
+const char *limits_quorum_caveat(const struct limits *limits);
 /* " (4 of 10)" for a share of nodes at which all replications agree; otherwise "". */
 const char *limit_nodes_words(const struct limit *limit, double value, char out[LABEL_MAX]);
 

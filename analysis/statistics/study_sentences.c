@@ -68,6 +68,10 @@ void limit_sentences(const struct limits *limits, FILE *out)
 		}
 		print_causes(limit, out);
 	}
+	const char *caveat = limits_quorum_caveat(limits);
+	if (caveat[0] != '\0') {
+		fprintf(out, "%s\n", caveat + 1);
+	}
 	const double hidden = limits->hidden_overload;
 	if (hidden > 0) {
 		fprintf(

@@ -3,7 +3,6 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
-#include "workloads/workload.h"
 #include "workloads/worst_case.h"
 
 #include <stdlib.h>
@@ -141,11 +140,8 @@ static bool rests_on_found_errors(const struct scenario_file *file, const struct
 	for (size_t i = 0;
 		 i < file->n_points && is_one_of(condition->name, "mae_worst|corruption_rate_worst|worst_unbounded"); i++) {
 		const struct scenario *point = &file->points[i];
-		const struct workload_common *common = point->workload.settings;
 		rests |= point->worst &&
-			(common->quorum < point->n_validators ||
-				!worst_case_is_monotone(
-					items_of((const void *)point->workload.plugin), &point->scorer, &point->aggregator));
+			!worst_case_is_monotone(items_of((const void *)point->workload.plugin), &point->scorer, &point->aggregator);
 	}
 	return rests;
 }
@@ -169,8 +165,8 @@ void search_read(struct scenario_file *file, struct diagnostics *diagnostics)
 	}
 	if (rests_on_found_errors(file, &search->condition)) {
 		diagnostics_error(diagnostics, tree_get(map, "while")->place,
-			"search.while: with this defence and quorum, attackers cause at least `%s` and perhaps more, so no run can show a "
-			"limit: sweep the key instead, or use a monotone aggregator with `workload.quorum: n`",
+			"search.while: with this defence, attackers cause at least `%s` and perhaps more, so no run can show a limit: "
+			"sweep the key instead",
 			search->condition.name);
 		return;
 	}
