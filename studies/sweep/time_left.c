@@ -229,5 +229,8 @@ struct time_estimate time_left_estimate(struct time_left *left, const struct run
 	struct time_estimate estimate = estimate_once(left, now, true);
 	estimate.is_lower_bound |= high.is_lower_bound || high.left_s > SPREAD_MOST * estimate.left_s;
 	estimate.left_s = estimate.is_lower_bound ? estimate.left_s / MARGIN : sqrt(estimate.left_s * high.left_s);
+	if (estimate.is_lower_bound && estimate.left_s == 0) { /* no run has advanced enough to show its pace */
+		estimate.left_s = NAN;
+	}
 	return estimate;
 }

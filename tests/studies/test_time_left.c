@@ -81,7 +81,7 @@ static void judge(const struct model *model, struct tally *tally)
 	for (size_t look = 0; look < N_LOOKS; look++) {
 		const double now_s = model->total_s * (.1 + .85 * (double)look / (N_LOOKS - 1));
 		const struct time_estimate estimate = estimate_at(model, now_s);
-		const double ratio = estimate.left_s / (model->total_s - now_s);
+		const double ratio = fmax(estimate.left_s, 0) / (model->total_s - now_s);
 		tally->n_looks++;
 		tally->n_about += !estimate.is_lower_bound;
 		tally->n_wrong += !(estimate.is_lower_bound ? ratio <= 1 : ratio > 1. / 3 && ratio < 3);
@@ -177,6 +177,9 @@ TEST(runs_without_times_give_no_estimate)
 	struct study *study = open_sweep("none", 4);
 	struct time_left *left = time_left_create(study->file);
 	assert_true(isnan(time_left_estimate(left, &(struct run_all_progress){4, 1, .elapsed_s = 30}).left_s));
+	struct running_run slow = {.now = {.took_s = 20, .begun = .005, .done = .002}};
+	const struct run_all_progress now = {.n_runs = 4, .elapsed_s = 20, .running = &slow, .n_running = 1};
+	assert_true(isnan(time_left_estimate(left, &now).left_s));
 	time_left_destroy(left);
 	study_close(study);
 }
