@@ -56,7 +56,8 @@ bool node_have_signed(const struct node *node, const uint64_t *signers, uint64_t
 /* Uses the seed of the settings, since a beacon that is already known must stay the same when the run branches. */
 struct random_stream node_beacon(const struct node *node, uint64_t round)
 {
-	return random_stream_make(node->world->settings.seed, RANDOM_BEACON, round);
+	const uint64_t of_seating = node->seating != NULL ? mix(node->seating->index) : 0;
+	return random_stream_make(node->world->settings.seed ^ of_seating, RANDOM_BEACON, round);
 }
 
 void node_refuse(struct node *node, const char *phrase)

@@ -26,11 +26,20 @@ void fault_watch_coins(struct world *world, struct coin_watcher *watcher)
 	coins->watchers = watcher;
 }
 
+/* Each seating has coins of its own. */
+static uint64_t name_of(const struct node *node, uint64_t number)
+{
+	if (node->seating == NULL) {
+		return number;
+	}
+	return number ^ seating_view(node->seating, 0);
+}
+
 bool node_coin_is_revealed(const struct node *node, uint64_t number)
 {
 	const struct coins *coins = node->world->coins;
 	for (uint64_t age = 1; coins != NULL && age <= coins->n && age <= COINS_KEPT; age++) {
-		if (coins->numbers[(coins->n - age) % COINS_KEPT] == number) {
+		if (coins->numbers[(coins->n - age) % COINS_KEPT] == name_of(node, number)) {
 			return true;
 		}
 	}
@@ -42,9 +51,9 @@ double node_coin(struct node *node, uint64_t number)
 	struct world *world = node->world;
 	struct random_stream stream = node_beacon(node, number);
 	double coin = random_unit(&stream);
-	if (node_may_miss(node) && !world_has_lied(world, node->id) && !node_coin_is_revealed(node, number)) {
+	if (node_may_miss(node) && !world_has_lied(world, node_real(node)->id) && !node_coin_is_revealed(node, number)) {
 		struct coins *coins = coins_of(world);
-		coins->numbers[coins->n++ % COINS_KEPT] = number;
+		coins->numbers[coins->n++ % COINS_KEPT] = name_of(node, number);
 		for (struct coin_watcher *watcher = coins->watchers; watcher != NULL; watcher = watcher->next) {
 			watcher->drawn(watcher->context, coin);
 		}

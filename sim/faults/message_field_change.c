@@ -1,4 +1,5 @@
 #include "message_field_change.h"
+#include "engine/seats.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -45,6 +46,13 @@ static bool use_earlier(struct field_change *change, unsigned kind, uint64_t *va
 bool field_change_apply(
 	struct field_change *change, struct node *node, struct message *copy, const struct message_format *formats)
 {
+	if (node->world->seats != NULL && node->id < node->n_validators && node->world->seats[node->id] != NULL) {
+		node = node->world->seats[node->id]; /* the seat signs the copy */
+	}
+	if (change->seating != node->seating) { /* a signature holds only within its member set */
+		change->any = change->other = false;
+		change->seating = node->seating;
+	}
 	const struct message_format *format = message_format_for(formats, copy);
 	const struct message_field *field = format == NULL ? NULL : message_field_find(format, change->name);
 	if (field == NULL && format != NULL && format->name != NULL) {
@@ -82,5 +90,9 @@ bool field_change_apply(
 	if (is_pointer && value == 0) {
 		return false; /* receivers discard a proposal without a batch, as they do any text that is no message */
 	}
-	return message_set(node, copy, format, field, value);
+	const uint32_t sender = copy->from;
+	copy->from = node->seating != NULL ? node->id : sender;
+	const bool is_changed = message_set(node, copy, format, field, value);
+	copy->from = sender;
+	return is_changed;
 }

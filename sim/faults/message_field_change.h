@@ -20,6 +20,7 @@ struct field_change {
 	unsigned kind;
 	bool any, other;
 	uint64_t last, before;
+	const struct seating *seating; /* whose messages had the earlier values */
 };
 
 /* False: the text has another form. */

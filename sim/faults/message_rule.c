@@ -1,6 +1,7 @@
 /* Rules: actions on all messages that match a condition. Rules can reproduce any situation from a paper. A
  * rule checks each copy when it is sent, in order of receivers, and counts the matches. */
 #include "fault_common.h"
+#include "sim/handover.h"
 #include "sim/mempool.h"
 #include "message_field_change.h"
 
@@ -19,7 +20,8 @@ static const struct param params[] = {
 	{PARAM(NAMES, "message", struct fault_rule, message), .fallback = "all",
 		.help = "kinds of messages that match: the protocol's, or request, reply, hint, read; all: any. "
 				"A mempool adds submission, batch, batch-ack, batch-fetch, batch-copy, "
-				"primary-header, primary-vote and primary-certificate"},
+				"primary-header, primary-vote and primary-certificate. "
+				"`membership` adds handover, members, members-query, history-fetch and history"},
 	FAULT_NODES(struct fault_rule, from, "from_nodes", PARAM_CLIENTS,
 		"senders: validators and clients such as `client 0`, or leader: the leader at that time; "
 		"default: everyone, including clients"),
@@ -101,6 +103,18 @@ static bool refuse_name(
 	return false;
 }
 
+/* The kind of a message of the mempool or of `membership`; 0: neither has this name. */
+static unsigned kind_of_layer(const char *name)
+{
+	for (unsigned kind = MESSAGE_PROTOCOL; kind <= UINT8_MAX; kind++) {
+		if ((mempool_has_kind(kind) && strcmp(name, mempool_kind_name(kind)) == 0) ||
+			(handover_has_kind(kind) && strcmp(name, handover_kind_name(kind)) == 0)) {
+			return kind;
+		}
+	}
+	return 0;
+}
+
 static bool finish_messages(struct fault_rule *rule, const struct shape *shape, const char **param, char error[256])
 {
 	static const char *const client_names[] = {"request", "reply", "hint", "read"};
@@ -130,12 +144,8 @@ static bool finish_messages(struct fault_rule *rule, const struct shape *shape, 
 			add_open_kinds(rule, shape->messages);
 			continue;
 		}
-		unsigned of_mempool = MEMPOOL_SUBMISSION;
-		while (of_mempool < MEMPOOL_KINDS_END && strcmp(name, mempool_kind_name(of_mempool)) != 0) {
-			of_mempool++;
-		}
-		if (i == n && of_mempool < MEMPOOL_KINDS_END) {
-			add_kind(rule, of_mempool);
+		if (i == n && kind_of_layer(name) != 0) {
+			add_kind(rule, kind_of_layer(name));
 			continue;
 		}
 		if (i == n) {

@@ -13,7 +13,8 @@ static const struct param params[] = {
 				"over the lead; restart: crash and restart at once; change-membership: change the members"},
 	{PARAM(INT, "to", struct fault_step, to), .flags = PARAM_NONE, .fallback = "none", .unit = "validator",
 		.help = "transfer: the new leader; none: the leader chooses"},
-	FAULT_NODES(struct fault_step, members, "members", 0, "change-membership: the new voters"),
+	FAULT_NODES(struct fault_step, members, "members", PARAM_SEATS,
+		"change-membership: the new voters; with `membership`, in the order of their seats"),
 	FAULT_NODES(struct fault_step, learners, "learners", 0,
 		"change-membership: the new learners, which receive the log without a vote"),
 	{PARAM(BOOL, "joint", struct fault_step, joint), .fallback = "on",
@@ -36,8 +37,9 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 				n += (size_t)snprintf(known + n, sizeof(known) - n, "%s`%s`", n == 0 ? "" : ", ", action_names[i]);
 			}
 		}
-		return fault_refuse("action", param, error, "`%s` is not supported by this protocol, which supports only %s",
-			action_names[step->action], known);
+		return fault_refuse("action", param, error, "`%s` is not supported by this protocol, which supports only %s%s",
+			action_names[step->action], known,
+			step->action == STEP_CHANGE_MEMBERSHIP ? ": add `membership: steps`" : "");
 	}
 	if (step->to >= (int64_t)shape->n_validators) {
 		return fault_refuse("to", param, error, "must be a validator's number, 0 to %u, got %lld",
@@ -128,8 +130,9 @@ static void schedule(struct world *world, const void *settings, uint32_t index)
 static void draw(struct drawing *drawing)
 {
 	unsigned steps = drawing->shape->steps;
-	if (!drawing->has_clients) {
-		steps &= ~(1U << STEP_CHANGE_MEMBERSHIP); /* the gateway of a removed validator gets no answers */
+	/* The gateway of a removed validator gets no answers. The search draws the steps of `membership` itself. */
+	if (!drawing->has_clients || drawing->n_members_min > 0) {
+		steps &= ~(1U << STEP_CHANGE_MEMBERSHIP);
 	}
 	if (drawing->has_leases) {
 		steps &= ~(1U << STEP_CAMPAIGN);

@@ -62,6 +62,10 @@ bool protocol_lie(
 void protocol_keep_names(const struct node *node);
 bool protocol_name_number(const struct node *node, int64_t number, char *out, size_t size);
 
+/* The name of a parameter that is set, and that holds only for one list of validators or their disks; NULL: there is none.
+ * `auto` must not be resolved yet. */
+const char *protocol_param_for_fixed_members(const struct plugin_value *protocol);
+
 /* Whether a bug is switched on (planted.h). */
 bool protocol_is_planted(const struct plugin_value *protocol);
 /* Whether validators stop waiting for a leader that has caused a timeout. */

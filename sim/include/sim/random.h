@@ -41,6 +41,7 @@ enum random_purpose {
 	RANDOM_AUDIT,       /* item: whether its truth is revealed */
 	RANDOM_SPLITTING,   /* the runs that continue as copies of others (lab/rare_events.c) */
 	RANDOM_BEACON,      /* numbers common to all nodes: the `round` of node_beacon */
+	RANDOM_REVIEW,      /* the number of a review of the members */
 	RANDOM_SCORER = 64, /* the item; UINT64_MAX: the training data of a classifier */
 	RANDOM_PURPOSES
 };

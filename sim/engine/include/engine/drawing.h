@@ -70,6 +70,8 @@ struct drawing {
 	bool has_leases;    /* clocks may drift only a little, and no validator may begin an election early */
 	bool has_slots;     /* the protocol acts at fixed times of the clock */
 	bool counts_views;  /* views go on from one instance to the next */
+	/* With `membership`: the fewest members that a step may name; UINT32_MAX: reviews choose them. 0: without the key. */
+	uint32_t n_members_min;
 };
 
 /* The result is valid until the next part is added. */
