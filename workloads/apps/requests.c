@@ -82,7 +82,7 @@ static const struct command_kind commands[] = {{"request", 0}, {NULL, 0}};
 
 const struct app app_requests = {
 	.plugin = {PLUGIN("requests", params, struct workload_common), .summary = "opaque requests of a given size",
-		.facts = "has plain requests, takes further requests"},
+		.facts = "has plain requests, takes further requests, offers support for changing members"},
 	.value_unit = "",
 	.commands = commands,
 	.has_clients = true,

@@ -1,5 +1,6 @@
 /* See expected_memory.h. The reports of the latest items form a queue, which drops them when the replica has closed them. */
 #include "expected_memory.h"
+#include "members.h"
 
 #include "rule_memory.h"
 #include "workloads/outside.h"
@@ -98,7 +99,8 @@ void expected_memory_keep(
 	for (uint32_t i = 0; i < items->n_identities; i++) {
 		const uint32_t gateway = i < items->n_validators ? i : items->adversary->owners[i - items->n_validators];
 		const double *row = details->sent + i * dims;
-		if (i < self->application->settings.n_participants && all_finite(row, items->dims)) {
+		if (i < self->application->settings.n_participants && all_finite(row, items->dims) &&
+			item_has_member(self->application, item, i)) {
 			reports->senders[reports->n] = i;
 			reports->confidence[reports->n] = details->confidence[gateway];
 			memcpy(reports->rows + reports->n * dims, row, dims * sizeof(*row));

@@ -1,6 +1,7 @@
 /* Describes the reports of a closed item for the comparison with the honest range (workloads/honest_range.h). */
 #include "agents.h"
 #include "vector_gaps.h"
+#include "members.h"
 
 #include "base/facts.h"
 #include "base/memory.h"
@@ -66,6 +67,9 @@ static struct range_report report_of(const struct items_outside *items, uint64_t
 	if (identity < items->n_validators && has_crashed(items, identity, *honest)) {
 		report.ends_at = RANGE_CRASHES;
 	}
+	if (!item_has_member(outside_shared(items->range->outside), item, identity)) {
+		report.ends_at = RANGE_GAPS;
+	}
 	if (report.lies) {
 		return report;
 	}
@@ -105,8 +109,10 @@ static void describe_reports(const struct items_outside *items, const struct clo
 {
 	struct range_watch *watch = items->range;
 	watch->lacks_quorum = lacks_quorum(items, closing);
+	watch->gaps_are_seats = false;
 	for (uint32_t i = 0; i < items->n_identities; i++) {
 		watch->reports[i] = report_of(items, closing->item, i);
+		watch->gaps_are_seats |= !item_has_member(outside_shared(watch->outside), closing->item, i);
 	}
 	for (uint32_t i = 0; i < closing->n; i++) {
 		assert(closing->nodes[i] < items->n_identities);
@@ -151,6 +157,8 @@ void range_tell_closing(const struct items_outside *items, const struct closing_
 		if (report->lies && i >= outside->n_participants) {
 			report->ends_at = RANGE_GAPS;
 			told.fates[i] = "refused";
+		} else if (!item_has_member(outside_shared(outside), closing->item, i)) {
+			told.fates[i] = "non-member";
 		}
 	}
 	listener->tell(listener->context, &told);

@@ -47,7 +47,7 @@ struct range_watch {
 	bool classes;                /* a decision is inside if it equals an honest report */
 	bool faulty_follows_gaps;    /* `faulty` is a third of the validators that report */
 	bool gaps_mislead;           /* a gap can do as much harm as a lie */
-	bool gaps_are_seats;         /* only a committee's members have no report */
+	bool gaps_are_seats;         /* they are a committee's members, or the non-members of `membership` */
 	bool repeats_old_value;      /* the rule has too few reports for this decision, and so promises nothing */
 	bool lacks_quorum;           /* this decision has fewer reports than its quorum, since its deadline has passed */
 	bool is_single;              /* decisions have the rounding errors of floats */
@@ -118,7 +118,7 @@ enum range_shortage {
 };
 
 /* The note for one bit of `findings`. */
-struct note_record range_note(unsigned bit, enum range_shortage shortage);
+struct note_record range_note(unsigned bit, enum range_shortage shortage, bool has_membership);
 
 struct closing_view;
 struct items_outside;
