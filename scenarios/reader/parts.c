@@ -1,5 +1,6 @@
 /* The parts of a scenario, and the comparison of their needs and offers. */
 #include "scenarios/parts.h"
+#include "workloads/membership.h"
 
 #include "attacks/attack.h"
 #include "engine/fault.h"
@@ -22,6 +23,7 @@ const struct part_kind part_kinds[] = {
 	{"aggregator", &aggregator_registry, offsetof(struct scenario, aggregator)},
 	{"monitor", &monitor_registry, offsetof(struct scenario, monitoring.monitor)},
 	{"rewards", &reward_registry, offsetof(struct scenario, rewards)},
+	{"membership", &membership_registry, offsetof(struct scenario, membership)},
 	{"attacks", &attack_registry, offsetof(struct scenario, attacks), true},
 	{"faults", &fault_registry, offsetof(struct scenario, faults), true},
 	{NULL},

@@ -32,7 +32,7 @@ size_t scenario_registries(const struct registry **out, size_t max)
 	size_t n = find(scenario_params, out, 0, max);
 	/* In the order of the scenario's keys, except for a rarely used one, and for those that version 0.2 lacks. */
 	const char *const last[] = {precision_registry.plural, mempool_registry.plural, transport_registry.plural,
-		client_places_registry.plural, "committees"};
+		client_places_registry.plural, "committees", "memberships"};
 	for (size_t k = 0; k < sizeof(last) / sizeof(last[0]); k++) {
 		for (size_t i = 0; i + 1 < n; i++) {
 			const struct registry *registry = out[i];
