@@ -5,6 +5,12 @@
 #include "lab.h"
 
 void attackers_start(struct lab *lab);
+/* Divides the honest members into the attacks' groups anew. */
+void attackers_regroup(struct lab *lab);
+/* Gives the attacks on blocks to the instance of the protocol that this node belongs to. */
+void attackers_take_seat(struct lab *lab, const struct node *seat);
+/* The validator's attacks forget their messages and views, which the next member set would not accept. */
+void attackers_leave_set(struct lab *lab, uint32_t validator);
 /* Lets attackers change a command before it is submitted. Only called where lab->attacks.alter_commands. */
 void attackers_alter(struct lab *lab, struct command *command);
 /* A validator has begun to lead: an attack on `leader` may begin. */

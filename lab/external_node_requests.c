@@ -5,6 +5,7 @@
 #include "transaction_store.h"
 #include "protocols/questions.h"
 #include "watch/watch.h"
+#include "membership/membership.h"
 
 #include "protocols/external.h"
 
@@ -45,7 +46,7 @@ void external_answer(struct node *node, transaction_id transaction, uint64_t res
 
 void external_fail(struct node *node, const char *why)
 {
-	const char *invariant = protocol_broken_invariant(lab_of(node)->protocol, node);
+	const char *invariant = protocol_broken_invariant(own_protocol(lab_of(node)), node);
 	if (invariant != NULL) {
 		watch_violated(lab_of(node), invariant, node->id, node->id, 0, 0, 0, why);
 		return;

@@ -3,6 +3,7 @@
 #include "clients.h"
 #include "replicas.h"
 #include "watch/proposals.h"
+#include "membership/membership.h"
 
 #include "protocols/questions.h"
 
@@ -50,7 +51,7 @@ void proposer_replies_start(struct lab *lab, struct host_ops *ops)
 {
 	assert(ops->apply == replica_apply);
 	/* All validators of a script answer, also if its clients need only one reply. */
-	bool all_answer = protocol_is_script(lab->protocol) ||
+	bool all_answer = protocol_is_script(own_protocol(lab)) ||
 		!protocol_has_one_reply(lab->protocol, lab->scenario->protocol.settings);
 	if (lab->app->has_clients && all_answer) {
 		lab->replicas->answers_elsewhere = true;

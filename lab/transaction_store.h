@@ -9,6 +9,7 @@
 #define REQUEST_HEADER_BYTES 40
 #define REPLY_BYTES 64
 
+#define TRANSACTION_STEP (1 << 6)     /* a flag of transactions that change the members (membership/reviews.c) */
 #define TRANSACTION_TREASURY (1 << 7) /* a flag of transactions that belong to the application for rewards */
 
 struct transaction {
@@ -19,7 +20,7 @@ struct transaction {
 	uint32_t sent_to;       /* the validator to which the client sent it last */
 	uint32_t replies;       /* index into the client's reply counts (or sets), or NODE_NONE; for a COMMAND_OWN: index
 							 * into transactions.supporters plus 1, or 0 */
-	uint8_t flags;          /* enum command_flags, TRANSACTION_TREASURY */
+	uint8_t flags;          /* enum command_flags, and the two above */
 	bool unordered;         /* sent as a MESSAGE_READ */
 	bool answered;
 	bool confirmed;       /* a validator has confirmed that it received the request (request_receipts.c) */
@@ -47,6 +48,8 @@ struct transactions {
 	size_t n, capacity;
 	uint64_t first;                  /* those before are discarded (retention.h) */
 	bool tracked;                    /* transactions are recorded or traced */
+	bool has_other_apps;             /* there is a treasury, or `steps` */
+	struct outside *steps;           /* the application of the steps of `membership`; NULL: there has been none */
 	bool any_own;                    /* some transactions are a COMMAND_OWN */
 	bool any_recurs;                 /* some transactions are a COMMAND_RECURS */
 	bool marks_proposed;             /* the protocol may forget requests that were in a block */

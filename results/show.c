@@ -239,10 +239,11 @@ static size_t gather_endings(
 static void print_unfinished(const struct runs *runs, FILE *out)
 {
 	const struct outcome_columns columns = outcome_columns_of(runs->schema);
-	size_t n[CAUSES] = {0}, n_waiting = 0;
+	size_t n[CAUSES] = {0}, n_waiting = 0, n_over_bound = 0;
 	double first_s[CAUSES] = {0};
 	for (size_t row = 0; row < runs->block->n_rows; row++) {
 		const struct run_outcome run = outcome_of_row(&columns, runs->block, row);
+		n_over_bound += outcome_is_over_bound(&run);
 		if (run.verdict == VERDICT_COMPLETED && run.left.evidence == EVIDENCE_NONE) {
 			n_waiting++;
 		} else if (run.verdict == VERDICT_COMPLETED && n[run.left.cause]++ == 0) {
@@ -254,6 +255,10 @@ static void print_unfinished(const struct runs *runs, FILE *out)
 			fprintf(out, "Of the completed runs, %zu left work unfinished: %s", n[cause], cause_name(cause));
 			fprintf(out, isnan(first_s[cause]) ? ".\n" : " at %.3g s in the first of them.\n", first_s[cause]);
 		}
+	}
+	if (n_over_bound > 0) {
+		fprintf(
+			out, "Of all runs, %zu had too many attackers among the members: see `time_over_bound_s`.\n", n_over_bound);
 	}
 	if (n_waiting > 0) {
 		fprintf(out, "Of the completed runs, %zu ended in a long wait. Longer runs show whether it ends.\n", n_waiting);

@@ -25,7 +25,8 @@ bool kpi_has_sure_gap(const struct kpi_list *list, const struct run_summary *sum
 		.left = summary->left,
 		.items = summary->kpis[kpi_find(list, "items")],
 		.unanswered = summary->kpis[kpi_find(list, "unanswered")],
-		.missing = summary->missing};
+		.missing = summary->missing,
+		.note_records = summary->note_records};
 	return outcome_has_sure_gap(&outcome, declared->name, &meaning);
 }
 

@@ -4,6 +4,7 @@
 #include "environment.h"
 #include "measure.h"
 #include "transaction_store.h"
+#include "membership/membership.h"
 
 #include <string.h>
 
@@ -37,7 +38,7 @@ void transaction_executed(
 	struct transaction_record *record = &lab->transactions->records[transaction];
 	record->ordered = lab->world.now;
 	record->instance = place.instance;
-	record->view = place.view;
+	record->view = own_view(lab, place.view);
 	record->reject = reject;
 }
 
@@ -124,7 +125,7 @@ void transactions_table(struct lab *lab)
 			{.integer = ordered ? (int64_t)record->view : -1}, {.string = record->reject},
 			{.integer = record->answered_by == NODE_NONE ? -1 : (int64_t)record->answered_by}};
 		memcpy(cells, first, sizeof(first));
-		bool ours = (transaction->flags & TRANSACTION_TREASURY) == 0;
+		bool ours = (transaction->flags & (TRANSACTION_TREASURY | TRANSACTION_STEP)) == 0;
 		if (n_own > 0 && ours) {
 			app->command_cells(lab->environment, lab->environment->state, command, own);
 		}

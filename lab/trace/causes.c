@@ -5,6 +5,7 @@
 #include "measure/measure.h"
 #include "mempool/mempool.h"
 #include "critical_path.h"
+#include "sim/handover.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -114,7 +115,9 @@ static enum message_role role_of(const struct paths *paths, const struct message
 	if (is_of_worker(paths->lab, message)) {
 		return message->kind == MEMPOOL_ACK || message->kind == MEMPOOL_VOTE ? ROLE_VOTE : ROLE_OTHER;
 	}
-	return message->kind < MESSAGE_PROTOCOL ? ROLE_CLIENT : forgery == NULL ? ROLE_OTHER : forgery->role(message);
+	return message->kind < MESSAGE_PROTOCOL                   ? ROLE_CLIENT
+		: forgery == NULL || handover_has_kind(message->kind) ? ROLE_OTHER
+															  : forgery->role(message);
 }
 
 static void receive(struct paths *paths, const struct trace_event *event)

@@ -4,6 +4,8 @@
 #include "environment.h"
 #include "mempool/mempool.h"
 #include "transaction_store.h"
+#include "membership/membership.h"
+#include "sim/handover.h"
 
 #include "protocols/graph_events.h"
 #include "protocols/questions.h"
@@ -49,7 +51,7 @@ static bool has(const struct trace_kinds *kinds, const struct protocol *protocol
 	}
 	const struct protocol_words *words = protocol == NULL ? NULL : protocol->words;
 	bool phased = kinds->phases != 0 && words != NULL && words->phase != NULL && message->kind >= MESSAGE_PROTOCOL &&
-		!mempool_has_kind(message->kind);
+		!mempool_has_kind(message->kind) && !handover_has_kind(message->kind);
 	return (kinds->kinds[message->kind / 64] >> message->kind % 64 & 1) != 0 ||
 		(phased && (kinds->phases >> words->phase(message) & 1) != 0);
 }
@@ -101,6 +103,9 @@ const char *trace_message_name(const struct protocol *protocol, unsigned kind)
 			return protocol->message_names[i];
 		}
 	}
+	if (handover_has_kind(kind)) {
+		return handover_kind_name(kind);
+	}
 	return mempool_has_kind(kind) ? mempool_kind_name(kind) : "message";
 }
 
@@ -140,7 +145,7 @@ unsigned trace_kind(const struct protocol *protocol, const struct message *messa
 	}
 	const struct protocol_words *words = protocol->words;
 	const char *const *names = kind_names(protocol);
-	if (mempool_has_kind(message->kind)) {
+	if (mempool_has_kind(message->kind) || handover_has_kind(message->kind)) {
 		return TRACE_CLIENT_KINDS + count_names(names);
 	}
 	unsigned wanted = words != NULL && words->phase != NULL ? words->phase(message)
@@ -161,6 +166,9 @@ const char *trace_kind_name(const struct trace_run *run, unsigned kind)
 	const char *const *names = kind_names(protocol);
 	if (run->has_mempool && kind == TRACE_CLIENT_KINDS + count_names(names)) {
 		return "mempool";
+	}
+	if (run->has_membership && kind == TRACE_CLIENT_KINDS + count_names(names)) {
+		return "handover";
 	}
 	while (*names != NULL && kind-- > TRACE_CLIENT_KINDS) {
 		names++;
@@ -241,6 +249,7 @@ static void describe_client_message(const struct trace_run *run, const struct me
 {
 	char leader[TRACE_NODE_NAME];
 	unsigned long long transaction = message->instance;
+	const unsigned long long view = run->has_membership ? message->view & SEATING_VIEW_MAX : message->view;
 	char operation[64] = "";
 	char result[100];
 	describe_operation(run, (transaction_id)message->instance, operation);
@@ -254,12 +263,12 @@ static void describe_client_message(const struct trace_run *run, const struct me
 	case MESSAGE_REPLY:
 		describe_result(run, (transaction_id)message->instance, message->digest, result);
 		snprintf(out, size, "transaction %llu%s, %s %llu, %s", transaction, operation, trace_view_word(run->protocol),
-			(unsigned long long)message->view, result);
+			view, result);
 		break;
 	case MESSAGE_HINT:
 		trace_node_name(run, (uint32_t)message->extra, leader);
 		if (message->instance == TRANSACTION_NONE) {
-			snprintf(out, size, "%s %llu: %s", trace_view_word(run->protocol), (unsigned long long)message->view,
+			snprintf(out, size, "%s %llu: %s", trace_view_word(run->protocol), view,
 				message->extra == NODE_NONE ? "no longer leads" : "leads");
 		} else if (run->protocol->client == CLIENT_OWN_THEN_NEXT) {
 			snprintf(out, size, "transaction %llu received", transaction);
@@ -361,7 +370,9 @@ void trace_describe(const struct trace_run *run, const struct message *message, 
 	if (describe_batch(run, message, out, size)) {
 		return;
 	}
-	if (message->kind >= MESSAGE_GOSSIP && message->kind < MESSAGE_PROTOCOL) {
+	if (run->has_membership && handover_has_kind(message->kind)) {
+		membership_describe(message, out, size);
+	} else if (message->kind >= MESSAGE_GOSSIP && message->kind < MESSAGE_PROTOCOL) {
 		describe_gossip(run, message, out, size);
 	} else if (message->kind < MESSAGE_PROTOCOL || (run->has_mempool && message->kind == MEMPOOL_SUBMISSION)) {
 		describe_client_message(run, message, out, size);

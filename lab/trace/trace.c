@@ -9,6 +9,7 @@
 #include "measure/kpis.h"
 #include "watch/totality.h"
 #include "watch/watch.h"
+#include "membership/membership.h"
 
 #include "protocols/graph_events.h"
 #include "protocols/questions.h"
@@ -55,8 +56,9 @@ static void emit(struct trace *trace, struct trace_event event)
 {
 	const struct world *world = &trace->lab->world;
 	if (event.node < world->n_validators) {
-		event.node_view = trace->lab->protocol->view(&world->nodes[event.node]);
+		event.node_view = own_view(trace->lab, trace->lab->protocol->view(&world->nodes[event.node]));
 	}
+	event.view = own_view(trace->lab, event.view);
 	if (trace->sink != NULL) {
 		trace->sink->event(trace->sink->context, &event);
 	}
@@ -227,7 +229,7 @@ static void on_log(void *context, const struct node *node, const char *phrase)
 {
 	const struct trace *trace = context;
 	char named[TRACE_NAMED_BYTES];
-	if (protocol_is_script(trace->lab->protocol) && strlen(phrase) < sizeof(named) / 4) {
+	if (protocol_is_script(trace->run.protocol) && strlen(phrase) < sizeof(named) / 4) {
 		trace_name_digests(trace->lab, phrase, named, sizeof(named));
 		phrase = named;
 	}
@@ -373,6 +375,18 @@ void trace_accepted(struct lab *lab, uint32_t item)
 	emit_at_node(lab->trace, false, EVENT(TRACE_ACCEPTED, item_of(lab, item)->client, NODE_NONE, .item = item));
 }
 
+void trace_watch_protocol(struct lab *lab, const struct node *node)
+{
+	const struct protocol *protocol = own_protocol(lab);
+	if (lab->trace->sink != NULL && protocol_is_script(protocol)) {
+		protocol_keep_names(node);
+	}
+	/* The pictures and stories of a DAG number its authors and rounds once for the whole run. */
+	if (lab->trace->sink != NULL && protocol_has_graph(protocol) && node->seating == NULL) {
+		protocol_watch_graph(protocol, node, on_graph);
+	}
+}
+
 void trace_start(struct lab *lab, const struct trace_sink *sink, struct paths *paths, struct host_ops *ops)
 {
 	struct trace *trace = arena_new(&lab->world.arena, struct trace);
@@ -383,7 +397,7 @@ void trace_start(struct lab *lab, const struct trace_sink *sink, struct paths *p
 		.run =
 			{
 				.scenario = lab->scenario,
-				.protocol = lab->protocol,
+				.protocol = own_protocol(lab),
 				.n_validators = lab->world.n_validators,
 				.n_clients = lab->world.n_nodes - lab->world.n_validators,
 				.nodes = lab->world.nodes,
@@ -393,6 +407,7 @@ void trace_start(struct lab *lab, const struct trace_sink *sink, struct paths *p
 				.replication = lab->number.replication,
 				.seed = lab->seed,
 				.has_mempool = lab->scenario->mempool.plugin != NULL,
+				.has_membership = lab->membership != NULL,
 			},
 		.tracer = {trace, on_sent, on_arrived, on_dropped, on_shaped, on_timer, on_log, on_fault, on_own},
 		.inner = *ops,
@@ -411,12 +426,7 @@ void trace_start(struct lab *lab, const struct trace_sink *sink, struct paths *p
 	ops->candidate = on_candidate;
 	ops->appended = on_appended;
 	world_listen(&lab->world, &trace->tracer);
-	if (sink != NULL && protocol_is_script(lab->protocol)) {
-		protocol_keep_names(&lab->world.nodes[0]);
-	}
-	if (sink != NULL && protocol_has_graph(lab->protocol)) {
-		protocol_watch_graph(lab->protocol, &lab->world.nodes[0], on_graph);
-	}
+	trace_watch_protocol(lab, &lab->world.nodes[0]);
 	if (sink != NULL) {
 		sink->begin(sink->context, &trace->run);
 	}
@@ -463,7 +473,8 @@ void trace_resume(struct lab *lab)
 
 void trace_name_digests(const struct lab *lab, const char *text, char *out, size_t size)
 {
-	const struct node *node = &(lab->trace->second != NULL ? lab->trace->second : lab)->world.nodes[0];
+	lab = lab->trace->second != NULL ? lab->trace->second : lab;
+	const struct node *node = lab->membership != NULL ? membership_latest(lab)->seats : lab->world.nodes;
 	size_t n = 0;
 	out[0] = '\0';
 	while (*text != '\0' && n + 1 < size) {
@@ -507,4 +518,9 @@ double trace_truth(const struct trace_run *run, uint32_t item)
 bool trace_is_corrupted(const struct trace_run *run, uint32_t item, double value)
 {
 	return exceeds_tolerance(run->lab->common, value, trace_truth(run, item));
+}
+
+bool trace_is_member(const struct trace_run *run, uint32_t validator)
+{
+	return !run->has_membership || has_seat(run->lab, validator);
 }

@@ -131,6 +131,8 @@ uint64_t watch_reached(const struct lab *lab, uint32_t validator);
 void watch_proposed(struct node *, uint64_t instance, uint64_t view, const struct batch *);
 void watch_placed(struct node *, uint64_t instance, uint64_t view, uint32_t proposer, sim_time sent_ns);
 void watch_committed(struct node *, uint64_t instance, uint64_t view, const struct batch *);
+/* The same for a commit that has happened at an earlier time. */
+void watch_committed_at(struct node *node, uint64_t instance, const struct batch *batch, sim_time at_ns);
 void watch_applied(struct node *, uint64_t instance, const struct batch *);
 void watch_tentative(struct node *, uint64_t instance, const struct batch *);
 void watch_undone(struct node *, uint64_t instance, uint64_t view);

@@ -85,7 +85,7 @@ struct trace_run {
 	const struct node *nodes; /* valid until the run ends */
 	const struct lab *lab;    /* the same */
 	uint64_t run, point, replication, seed;
-	bool has_mempool;
+	bool has_mempool, has_membership;
 };
 
 /* The true value of an item that has arrived, or NaN. Only a running run can be asked. */
@@ -154,6 +154,8 @@ bool trace_concerns(const struct trace_run *run, const struct message *message, 
 void trace_node_name(const struct trace_run *run, uint32_t node, char out[TRACE_NODE_NAME]);
 /* The name of a script's file, or else that of the protocol. */
 const char *trace_protocol_name(const struct scenario *scenario);
+/* Is the validator one of the latest members? Call it during the run. Always true without `membership`. */
+bool trace_is_member(const struct trace_run *run, uint32_t validator);
 /* "view", "term". */
 const char *trace_view_word(const struct protocol *protocol);
 
