@@ -176,7 +176,7 @@ void branch_to_calm(struct writer *writer, sim_time at_ns)
 	}
 	writer->schedule->span_ns = at_ns > writer->schedule->span_ns ? at_ns : writer->schedule->span_ns;
 	uint64_t liars = schedule_liars(writer->schedule);
-	for (uint32_t i = writer->frame->n_faulty[writer->schedule->n_validators]; i > 0; i--) {
+	for (uint32_t i = writer->frame->fewest[writer->schedule->n_validators].f; i > 0; i--) {
 		uint64_t node = liars != 0 ? liars & -liars : draw_nodes(&writer->drawing, 1);
 		liars &= ~node;
 		if (frame_tolerates(writer->frame, writer->schedule, 0, node)) {

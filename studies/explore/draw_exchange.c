@@ -45,7 +45,7 @@ void draw_exchange_scene(struct writer *writer)
 	struct drawing *drawing = &writer->drawing;
 	const uint64_t honest = draw_everyone(drawing) & ~writer->liars;
 	const uint64_t low = honest & draw_some_nodes(drawing), high = honest & ~low;
-	const uint32_t n_faulty = writer->frame->n_faulty[drawing->n_validators];
+	const uint32_t n_faulty = writer->frame->fewest[drawing->n_validators].f;
 	assert(writer->liars != 0);
 	drawing->span_ns = writer->schedule->span_ns = drawing->pace_ns << draw_below(drawing, 3);
 	if (low == 0 || high == 0) {

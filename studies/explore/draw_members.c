@@ -12,6 +12,14 @@ static void draw_change(struct drawing *drawing, sim_time at_ns, uint64_t member
 	draw_fault_named(drawing, "step");
 	put_moment(drawing, "at", at_ns);
 	put_word(drawing, "action", "change-membership");
+	if (drawing->n_members_min > 0) {
+		while ((uint32_t)__builtin_popcountll(members) < drawing->n_members_min) {
+			members |= UINT64_C(1) << draw_below(drawing, drawing->n_validators);
+		}
+		put_nodes(drawing, "node", draw_nodes(drawing, 1));
+		put_nodes(drawing, "members", members);
+		return;
+	}
 	put_word(drawing, "node", "leader");
 	put_word(drawing, "joint", draw_coin(drawing) ? "on" : "off");
 	put_nodes(drawing, "members", members);
@@ -32,7 +40,11 @@ static void draw_fault_near(struct drawing *drawing, sim_time at_ns)
 		break;
 	case 1:
 		draw_fault_named(drawing, "isolate");
-		put_word(drawing, "nodes", "leader");
+		if (drawing->has_leader) {
+			put_word(drawing, "nodes", "leader");
+		} else {
+			put_whom(drawing, "nodes");
+		}
 		break;
 	default:
 		draw_fault_named(drawing, "crash");
@@ -41,7 +53,8 @@ static void draw_fault_near(struct drawing *drawing, sim_time at_ns)
 	}
 	put_moment(drawing, "from", from_ns);
 	put_moment(drawing, "until", from_ns + draw_time(drawing, (double)(drawing->span_ns >> draw_below(drawing, 4))));
-	if (!drawing->has_leases && draw_fitted(drawing, FITTED_ELECTION_NEAR_CHANGE)) {
+	const bool may_campaign = !drawing->has_leases && (drawing->shape->steps >> STEP_CAMPAIGN & 1) != 0;
+	if (may_campaign && draw_fitted(drawing, FITTED_ELECTION_NEAR_CHANGE)) {
 		draw_fault_named(drawing, "step");
 		put_moment(drawing, "at", from_ns + draw_delays(drawing, 40));
 		put_word(drawing, "action", "campaign");
@@ -51,6 +64,9 @@ static void draw_fault_near(struct drawing *drawing, sim_time at_ns)
 
 static bool may_change(const struct drawing *drawing)
 {
+	if (drawing->n_members_min > 0) {
+		return drawing->n_members_min <= drawing->n_validators;
+	}
 	return (drawing->shape->steps >> STEP_CHANGE_MEMBERSHIP & 1) != 0 && drawing->has_clients;
 }
 
@@ -67,7 +83,7 @@ bool draw_change_at(struct drawing *drawing, sim_time at_ns)
 void draw_changes(struct writer *writer)
 {
 	struct drawing *drawing = &writer->drawing;
-	if (!may_change(drawing) || !draw_fitted(drawing, FITTED_CHANGES_MEMBERS)) {
+	if (!may_change(drawing) || (drawing->n_members_min == 0 && !draw_fitted(drawing, FITTED_CHANGES_MEMBERS))) {
 		return;
 	}
 	sim_time at_ns = draw_time(drawing, (double)drawing->span_ns / 4);

@@ -20,7 +20,9 @@ struct frame {
 	const struct app *app;
 	struct protocol_traits traits;
 	uint32_t sizes[EXPLORE_VALIDATORS_MAX], n_sizes; /* the numbers of validators that fit, ascending */
-	uint32_t n_faulty[EXPLORE_VALIDATORS_MAX + 1];   /* f, by number of validators */
+	struct fewest_members {
+		uint32_t m, f;
+	} fewest[EXPLORE_VALIDATORS_MAX + 1]; /* by number of validators */
 	uint32_t n_clients, n_items;
 	uint64_t n_events;      /* the most of a run, until it is repeated */
 	struct drawing drawing; /* without its stream, parts, validators and span */
@@ -60,7 +62,7 @@ bool frame_may_stall(const struct frame *frame, const struct schedule *schedule)
 
 static inline uint32_t frame_n_liars(const struct frame *frame, uint32_t n_validators)
 {
-	return frame->protocol->byzantine ? frame->n_faulty[n_validators] : 0;
+	return frame->protocol->byzantine ? frame->fewest[n_validators].f : 0;
 }
 
 static inline bool frame_is_interrupted(const struct frame *frame)
