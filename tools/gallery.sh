@@ -74,3 +74,4 @@ draw readings crash gallery/readings --set='record=[readings]' --set='stop={time
 	--set='attacks=[{kind: targeted, nodes: [7, 8, 9], offset: 3, from: 20 s, until: 25 s}]'
 draw confusion soft-voting gallery/confusion --where attacks.0.count=3
 draw sources sensors.yaml gallery/sources --set='record=[readings]'
+draw seats new/members gallery/seats --set='attacks.0.nodes=[1, 2, 5]'
