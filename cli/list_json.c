@@ -215,12 +215,15 @@ bool list_json(const char *const *wanted, size_t n_wanted)
 	if (data != NULL) {
 		add_plugins(&lister, data);
 	}
-	for (; i < n; i++) {
+	for (; i < n && strcmp(registries[i]->plural, "memberships") != 0; i++) { /* the notes are older than this one */
 		add_plugins(&lister, registries[i]);
 	}
 	if (n_wanted == 0 || is_wanted(&lister, "notes") ||
 		!lister.begun) { /* a KPI or a key takes precedence over a code */
 		add_notes(&lister);
+	}
+	for (; i < n; i++) {
+		add_plugins(&lister, registries[i]);
 	}
 	end_list(&lister);
 	if (lister.begun) {

@@ -3,7 +3,8 @@
 
 #include <stdbool.h>
 
-#define NEW_SCRIPT_KINDS "protocol, graph, aggregator, scorer, attack, rewards, tariff or lie" /* in scenarios/new/ */
+/* The templates in scenarios/new/. */
+#define NEW_SCRIPT_KINDS "protocol, graph, aggregator, scorer, attack, membership, rewards, tariff or lie"
 
 /* Writes a script of this kind, with the new file's name in its commands, and prints the first of these commands. `name`
  * may be NULL. Returns an exit status. */

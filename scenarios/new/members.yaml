@@ -1,0 +1,19 @@
+# Does a rule of membership remove two attackers, and keep the honest validators?
+#
+#     synod plot FILE.h5 --kind seats
+#
+# `synod new mine.lua --kind membership` writes a rule of your own, which `membership: mine.lua` uses.
+title: A rule of membership against two attackers
+validators: 7
+protocol: pbft
+workload:
+  kind: readings
+  data: {kind: walk, every: 250 ms, sd: 1, noise: 0.3}
+  quorum: n          # an item waits for the reports of all members
+  max_error: 2       # a report beyond this distance from the decision is `far`
+scorer: mad
+aggregator: median
+attacks: [{kind: targeted, nodes: [2, 5], offset: 40}]
+membership: suspend
+stop: {items: 200}
+record: [membership]

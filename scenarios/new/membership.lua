@@ -1,0 +1,32 @@
+-- A rule of membership for you to change. It removes a member that misses many items in several reviews in a row.
+--
+--     synod run new/members --set membership=mine.lua
+--
+-- `synod new study --like new/members` writes this scenario for you to change.
+-- Each call runs this file anew: only `context.memory` keeps its values from one review to the next.
+
+-- Scenarios set and sweep parameters: `--set membership.strikes=1`.
+-- All rules also have `members`, `every` and `minimum`.
+local share = parameter("share", 0.5, "a member gets a strike if it misses more than this share of the items")
+local strikes = parameter("strikes", 2, "a member leaves after so many strikes in a row")
+
+-- `validators[node + 1]` has the facts about a validator since the last review: `node`, `member`, `stake`, `reports`,
+-- `counted`, `rejected`, `score` (nil without a counted report), `far` and `absent`.
+-- `context` has `review` (from 1), `items`, `members` and `memory`.
+-- The result lists the next members in the order of their seats, or is false to keep them.
+-- A list with fewer than `minimum` members changes nothing.
+function review(validators, context)
+  local memory, members = context.memory, {}
+  for _, node in ipairs(context.members) do
+    local facts = validators[node + 1]
+    if facts.far + facts.absent > share * context.items then
+      memory[node] = (memory[node] or 0) + 1
+    else
+      memory[node] = 0
+    end
+    if memory[node] < strikes then
+      members[#members + 1] = node
+    end
+  end
+  return members
+end
