@@ -30,10 +30,19 @@ static const char *protocol_name(const struct frame *frame, size_t row)
 	return name != NULL ? name : frame_setting(frame, row, "traits.name");
 }
 
-static void read_curves(const struct layout *layout, size_t panel, struct curve_f *curves)
+/* Under `membership`, f changes within a run, and bounds only the attackers that have a seat. */
+static bool has_fixed_members(const struct frame *frame, size_t row)
+{
+	const char *rule = frame_setting(frame, row, "membership.kind");
+	return rule[0] == '\0' || strcmp(rule, "none") == 0;
+}
+
+/* False: some curve has changing members. Readers would apply the line of another curve to it. */
+static bool read_curves(const struct layout *layout, size_t panel, struct curve_f *curves)
 {
 	const struct frame *frame = layout->frame;
 	const struct axis *axes = layout->axes;
+	bool has_changing_members = false;
 	struct pivot points;
 	pivot_open(&points, &(struct pivot_request){frame, layout->selected, ALL_KEYS, .kpi = "tolerated"});
 	const size_t n = frame_samples_clients(frame) ? 0 : points.n; /* f does not bound clients */
@@ -51,8 +60,10 @@ static void read_curves(const struct layout *layout, size_t panel, struct curve_
 		} else if (curve->f != f || strcmp(curve->protocol, protocol_name(frame, row)) != 0) {
 			curve->f = NAN;
 		}
+		has_changing_members |= !has_fixed_members(frame, row);
 	}
 	pivot_close(&points);
+	return !has_changing_members;
 }
 
 /* Makes the bound "raft: f = 4 crashes" of the first of n curves, and takes it from all curves that share it. */
@@ -87,9 +98,9 @@ void bounds_of_f(struct bounds *bounds, const struct layout *layout, size_t pane
 {
 	const size_t n = layout->axes[AXIS_PANEL].n * layout->axes[AXIS_COLOUR].n * layout->axes[AXIS_TINT].n;
 	struct curve_f *curves = memory_zeroed(n, sizeof(*curves));
-	read_curves(layout, panel, curves);
+	const bool has_bounds = read_curves(layout, panel, curves);
 	*bounds = (struct bounds){.n = 0};
-	for (size_t i = 0; i < n; i++) {
+	for (size_t i = 0; i < n && has_bounds; i++) {
 		if (!(curves[i].f > 0 && curves[i].f <= max) || (curves[i].counts_crashes && !of_crashes)) {
 			continue;
 		}

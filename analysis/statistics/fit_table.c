@@ -231,7 +231,7 @@ static struct line fit_part(const struct kpi_data *data, const double *numbers, 
 	struct power_point *points = memory_zeroed(grouping->n_levels, sizeof(*points));
 	for (; *at < grouping->n && grouping->groups[*at].part == line.part; ++*at) {
 		struct interval mean = grouping->groups[*at].cell->estimate;
-		line.n_cut_short += grouping->groups[*at].cell->gaps != 0;
+		line.n_cut_short += (grouping->groups[*at].cell->gaps & ~(1U << GAP_OF_MEMBERS)) != 0;
 		line.unanswered = fmax(line.unanswered, grouping->groups[*at].cell->unanswered);
 		if (mean.n > 0) {
 			x[line.n] = numbers[grouping->groups[*at].level];

@@ -77,6 +77,9 @@ void summary_print_json(const struct summary *summary, FILE *out)
 			}
 			json_end(&json, '}');
 		}
+		if (summary_cell(summary, p)->counts.n_over_bound > 0) {
+			json_number(&json, "runs_over_bound", (double)summary_cell(summary, p)->counts.n_over_bound);
+		}
 		json_end(&json, '}');
 	}
 	fputc('\n', out);
