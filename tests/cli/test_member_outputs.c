@@ -93,7 +93,9 @@ TEST(check_keeps_what_follows_the_members)
 		   "$SYNOD run one.yaml --set protocol=$p -q -o $p-1.h5 && $SYNOD run again.yaml -q -o $p-2.h5 && "
 		   "$SYNOD diff $p-1.h5 $p-2.h5 || exit 1; done",
 		0, NULL);
-	expect("$SYNOD check one.yaml --set 'sweep={aggregator.faulty: [auto, 3]}'", 0, NULL);
+	expect(
+		"$SYNOD check one.yaml --set membership=suspend --set membership.minimum=9 --set 'faults=[]' --set 'sweep={aggregator.faulty: [auto, 3]}'",
+		0, NULL);
 	expect("slow='check one.yaml --set network.bandwidth=10kbit/s' && "
 		   "all=$($SYNOD $slow | sed -n 's/.*view_timeout: auto .*members: //p') && test -n \"$all\" && "
 		   "$SYNOD $slow --set \"sweep={protocol.view_timeout: [auto, $all]}\"",

@@ -65,7 +65,7 @@ static int set_up_as(void **state, const char *workload)
 	watch_start(lab);
 	outages_start(lab);
 	transactions_start(lab);
-	environment_start(lab, NULL);
+	environment_start(lab, &(struct run_request){0});
 	replicas_start(lab);
 	clients_start(lab);
 	assert_true(environment_open(lab, NULL));

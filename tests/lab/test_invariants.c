@@ -83,7 +83,7 @@ static int set_up(void **state)
 	items_create(lab);
 	watch_start(lab);
 	transactions_start(lab);
-	environment_start(lab, NULL);
+	environment_start(lab, &(struct run_request){0});
 	replicas_start(lab);
 	lab->transactions->n = 100; /* submitted */
 	return 0;

@@ -85,8 +85,8 @@ if __name__ == "__main__":
     n_cases, first = (list(map(int, sys.argv[1:])) + [400, 0][len(sys.argv) - 1:])[:2]
     for number in range(first, first + n_cases):
         last = check(number)
-    # The axis of `survival` is a duration.
+    # The axis of `survival` is a duration. `seats` has no windows, and cli/member_outputs checks its exact times.
     over_time = re.findall(r"^  (\S+) .*(?:over time|time windows)", last.call("plot", "--list"), re.MULTILINE)
-    assert set(over_time) == {*SETTINGS, "survival"}, over_time
+    assert set(over_time) == {*SETTINGS, "survival", "seats"}, over_time
     print("curves that show the crash:", dict(seen))
     assert n_cases < 16 or all(seen[kind] for kind in SETTINGS)

@@ -45,7 +45,7 @@ static const struct form {
 } forms[] = {
 	{"{\"", "\": \"text\"}"},
 	{"parameter('",
-		"', 'mine')\nlocal function any() end\nlie, aggregate, score, weights, billed, request = any, any, any, any, any, any\n"},
+		"', 'mine')\nlocal function any() end\nlie, aggregate, score, weights, billed, request, review = any, any, any, any, any, any, any\n"},
 	{"parameter('",
 		"', 'mine')\nlocal disk = stored {}\nfunction request() return stake(0), leader_of(0), collect(), signed() end\n"},
 	{"parameter('", "', 'mine')\n", "sailfish.lua"},
