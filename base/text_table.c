@@ -21,6 +21,12 @@ void text_table_column(struct text_table *table, enum text_column kind, const ch
 	table->headings[table->n_columns++] = (struct text_heading){kind, memory_copy_text(heading)};
 }
 
+void text_table_column_under(struct text_table *table, const char *above, const char *heading)
+{
+	text_table_column(table, TEXT_NUMBER, heading);
+	table->headings[table->n_columns - 1].above = memory_copy_text(above);
+}
+
 void text_table_cell(struct text_table *table, const char *text)
 {
 	table->cells = memory_grow(table->cells, sizeof(*table->cells), table->n_cells + 1, &table->room_for_cells);
@@ -41,6 +47,7 @@ void text_table_finish(struct text_table *table)
 	}
 	for (size_t c = 0; c < table->n_columns; c++) {
 		free(table->headings[c].text);
+		free(table->headings[c].above);
 	}
 	free(table->cells);
 	free(table->headings);
@@ -257,6 +264,8 @@ static size_t column_width(const struct layout *layout, size_t column)
 {
 	size_t upper = upper_part(layout, column);
 	size_t widest = text_n_characters(layout->table->headings[column].text + upper);
+	const char *above = layout->table->headings[column].above;
+	upper = above != NULL ? text_n_characters(above) : upper;
 	widest = upper > widest ? upper : widest;
 	for (size_t row = 0; row < layout->n_rows; row++) {
 		size_t width = text_n_characters(cell(layout, row, column));
@@ -290,8 +299,10 @@ static void print_row(const struct layout *layout, const struct part *part, size
 		const struct text_heading *heading = &layout->table->headings[column];
 		const char *text = row == UPPER_HEADING || row == HEADING ? heading->text : cell(layout, row, column);
 		text += row == HEADING ? upper : 0;
-		int n_bytes = (int)(row == UPPER_HEADING ? upper : strlen(text));
-		int pad = (int)(part->widths[i] - (row == UPPER_HEADING ? upper : text_n_characters(text)));
+		const bool is_cut = row == UPPER_HEADING && heading->above == NULL;
+		text = row == UPPER_HEADING && !is_cut ? heading->above : text;
+		int n_bytes = (int)(is_cut ? upper : strlen(text));
+		int pad = (int)(part->widths[i] - (is_cut ? upper : text_n_characters(text)));
 		bool right = heading->kind == TEXT_NUMBER;
 		if (n_bytes > 0) {
 			fprintf(layout->out, "%*s%.*s", blanks + (right ? pad : 0), "", n_bytes, text);
@@ -306,7 +317,8 @@ static void print_part(const struct layout *layout, const struct part *part)
 {
 	bool any_upper = false;
 	for (size_t i = 0; i < part->n; i++) {
-		any_upper = any_upper || upper_part(layout, part->columns[i]) > 0;
+		any_upper = any_upper || upper_part(layout, part->columns[i]) > 0 ||
+			layout->table->headings[part->columns[i]].above != NULL;
 	}
 	if (any_upper) {
 		print_row(layout, part, UPPER_HEADING);

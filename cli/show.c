@@ -34,6 +34,7 @@ static const struct option_spec options[] = {
 		"print the summary of `synod run` again; a result from before 0.6 needs the files that its scenario names"},
 	{"--long", NULL, NULL, "with --summary: print the tables of `synod run --long`"},
 	{"--kpi", NULL, "KPI,...", "print the summary with only these KPIs"},
+	{"--across", NULL, "KEY", "turn the values of this swept key into columns, such as attacks.0.kind"},
 	{"--latex", NULL, NULL, "print the summary's table for a paper, with a caption, and notes to standard error"},
 	{"--names", NULL, "FILE", "with --latex: names for arms, swept keys and KPIs, as for `synod plot`"},
 	{"--claims", NULL, NULL, "print only the scenario's claims with their results; also with --json"},
@@ -59,6 +60,7 @@ enum {
 	OPTION_SUMMARY,
 	OPTION_LONG,
 	OPTION_KPI,
+	OPTION_ACROSS,
 	OPTION_LATEX,
 	OPTION_NAMES,
 	OPTION_CLAIMS,
@@ -155,7 +157,9 @@ static int show_summary(
 	const char *path, struct results_file *results, const struct option_values *values, struct results_error *error)
 {
 	struct summary_request request = {values[OPTION_LONG].n > 0 ? SUMMARY_LONG : SUMMARY_TABLE,
-		values[OPTION_KPI].values, .n_kpis = values[OPTION_KPI].n, .names = option_last(&values[OPTION_NAMES])};
+		values[OPTION_KPI].values, .n_kpis = values[OPTION_KPI].n, .names = option_last(&values[OPTION_NAMES]),
+		.across = option_last(&values[OPTION_ACROSS]), .where = values[OPTION_WHERE].values,
+		.n_where = values[OPTION_WHERE].n};
 	if (values[OPTION_LATEX].n > 0) {
 		request.form = SUMMARY_LATEX;
 	}
@@ -275,7 +279,7 @@ static int show_claims(const struct option_values *values, const char *path)
 	return status;
 }
 
-/* --kpi and --latex imply --summary. Prints an error and returns false if another option asks for another output. */
+/* --kpi, --across and --latex imply --summary. Prints an error and returns false if another option asks for another output. */
 static bool summary_options_fit(const struct option_values *values)
 {
 	const bool is_latex = values[OPTION_LATEX].n > 0;
@@ -283,12 +287,16 @@ static bool summary_options_fit(const struct option_values *values)
 		complain("--names needs --latex");
 		return false;
 	}
-	for (size_t i = 0; options[i].name != NULL && (is_latex || values[OPTION_KPI].n > 0); i++) {
+	for (size_t i = 0; options[i].name != NULL && (is_latex || values[OPTION_KPI].n + values[OPTION_ACROSS].n > 0);
+		 i++) {
 		const bool fits = i == OPTION_SUMMARY || i == OPTION_KPI || i == OPTION_LATEX || i == OPTION_NAMES ||
-			(i == OPTION_LONG && !is_latex);
+			i == OPTION_ACROSS || i == OPTION_WHERE || (i == OPTION_LONG && !is_latex);
 		if (values[i].n > 0 && !fits) {
 			complain("%s prints the table of `synod run`: leave out %s, or use `synod stats FILE.h5 --kpi KPI`",
-				is_latex ? "--latex" : "--kpi", options[i].name);
+				is_latex                       ? "--latex"
+					: values[OPTION_KPI].n > 0 ? "--kpi"
+											   : "--across",
+				options[i].name);
 			return false;
 		}
 	}
@@ -324,9 +332,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		return EXIT_USAGE;
 	}
 	if (values[OPTION_WHERE].n > 0 &&
-		values[OPTION_TRANSACTION].n + values[OPTION_SCENARIO].n + values[OPTION_HISTORY].n + values[OPTION_SUMMARY].n >
-			0) {
-		complain("--where can't be used with --scenario, --summary, --transaction or --history; --run N selects the "
+		values[OPTION_TRANSACTION].n + values[OPTION_SCENARIO].n + values[OPTION_HISTORY].n > 0) {
+		complain("--where can't be used with --scenario, --transaction or --history; --run N selects the "
 				 "run of a transaction or history");
 		return EXIT_USAGE;
 	}
@@ -341,7 +348,8 @@ static int run(const struct option_values *values, const char *const *arguments,
 		if (values[OPTION_SCENARIO].n > 0) {
 			print_scenario(results_header(file));
 			status = 0;
-		} else if (values[OPTION_SUMMARY].n + values[OPTION_KPI].n + values[OPTION_LATEX].n > 0) {
+		} else if (values[OPTION_SUMMARY].n + values[OPTION_KPI].n + values[OPTION_ACROSS].n + values[OPTION_LATEX].n >
+			0) {
 			status = show_summary(arguments[0], file, values, &error);
 		} else if (values[OPTION_NOTES].n > 0) {
 			status = show_notes(arguments[0], values[OPTION_JSON].n > 0, &error);
@@ -374,11 +382,12 @@ const struct command command_show = {
 	.usage =
 		"FILE.h5 [--csv | --json | --binary] [--table NAME] [--where KEY=VALUE]...\n"
 		"          [--scenario | --summary [--long] | --notes | --settings] [--kpi KPI,...] [--latex [--names FILE]]\n"
-		"          [--claims | --claims-from FILE.yaml] [--require-claims]\n"
+		"          [--across KEY] [--claims | --claims-from FILE.yaml] [--require-claims]\n"
 		"          [--transaction N [--run R]] [--history edn|json|porcupine [--key K] [--run R]]",
 	.example = "  synod show results/demo.h5\n"
 			   "  synod show results/demo.h5 --csv > runs.csv\n"
 			   "  synod show results/demo.h5 --latex --kpi latency_mean_s,latency_p99_s > table.tex\n"
+			   "  synod show results/demo.h5 --kpi mae --across attacks.0.kind --where protocol=pbft\n"
 			   "  synod show mine.h5 --transaction 12 --run 3\n"
 			   "      needs `record: [transactions]` in the scenario\n",
 	.rare = "--transaction|--history|--key|--binary",

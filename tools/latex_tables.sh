@@ -63,6 +63,9 @@ trap 'cat notes.txt >&2' EXIT
 {
 	"$synod" run names.yaml -q --set replications=3 --latex -o names.h5 --force
 	"$synod" run names.yaml -q --set replications=3 --latex --kpi latency_mean_s --names names.txt
+	"$synod" run awkward.yaml -q --set replications=3 --latex --kpi latency_mean_s,messages_per_item --across case
+	"$synod" run names.yaml -q --set replications=3 --set 'sweep={protocol: [raft, pbft]}' --latex --across case \
+		--set 'faults=[{kind: crash, nodes: [2, 3], from: 100 ms}]'
 	"$synod" run ranges.yaml -q --set replications=3 --latex --kpi latency_mean_s
 	printf '\\clearpage\n'
 	"$synod" stats names.h5 --kpi latency_mean_s --against 'PBFT 3' --latex | shrink

@@ -6,12 +6,12 @@
 
 static const char *const commands[][2] = {{"\\", "\\textbackslash{}"}, {"^", "\\textasciicircum{}"},
 	{"~", "\\textasciitilde{}"}, {"<=", "$\\leq$"}, {">=", "$\\geq$"}, {"<", "$<$"}, {">", "$>$"}, {"|", "$|$"},
-	{"`", "\\textasciigrave{}"}, {"\"", "''"}, {"±", "$\\pm$"}, {"×", "$\\times$"}, {"≤", "$\\leq$"}, {"≥", "$\\geq$"},
-	{"≈", "$\\approx$"}, {"∞", "$\\infty$"}, {"−", "$-$"}, {"–", "--"}, {"…", "\\dots{}"}, {"µ", "$\\mu$"},
-	{"Δ", "$\\Delta$"}, {"α", "$\\alpha$"}, {"β", "$\\beta$"}, {"γ", "$\\gamma$"}, {"δ", "$\\delta$"},
-	{"ε", "$\\varepsilon$"}, {"η", "$\\eta$"}, {"θ", "$\\theta$"}, {"κ", "$\\kappa$"}, {"λ", "$\\lambda$"},
-	{"μ", "$\\mu$"}, {"π", "$\\pi$"}, {"ρ", "$\\rho$"}, {"σ", "$\\sigma$"}, {"τ", "$\\tau$"}, {"φ", "$\\varphi$"},
-	{"ω", "$\\omega$"}};
+	{"`", "\\textasciigrave{}"}, {"\"", "''"}, {"±", "$\\pm$"}, {"†", "$\\dagger$"}, {"×", "$\\times$"},
+	{"≤", "$\\leq$"}, {"≥", "$\\geq$"}, {"≈", "$\\approx$"}, {"∞", "$\\infty$"}, {"−", "$-$"}, {"–", "--"},
+	{"…", "\\dots{}"}, {"µ", "$\\mu$"}, {"Δ", "$\\Delta$"}, {"α", "$\\alpha$"}, {"β", "$\\beta$"}, {"γ", "$\\gamma$"},
+	{"δ", "$\\delta$"}, {"ε", "$\\varepsilon$"}, {"η", "$\\eta$"}, {"θ", "$\\theta$"}, {"κ", "$\\kappa$"},
+	{"λ", "$\\lambda$"}, {"μ", "$\\mu$"}, {"π", "$\\pi$"}, {"ρ", "$\\rho$"}, {"σ", "$\\sigma$"}, {"τ", "$\\tau$"},
+	{"φ", "$\\varphi$"}, {"ω", "$\\omega$"}};
 #define N_COMMANDS (sizeof(commands) / sizeof(commands[0]))
 
 static size_t find_command(const char *text)

@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
-"""Five laws of the outputs about many runs: test_outputs.py [N [LAW [FIRST]]] tries N random sweeps of each.
+"""Six laws of the outputs about many runs: test_outputs.py [N [LAW [FIRST]]] tries N random sweeps of each.
 
 means: each output has the means, intervals and counts that means.py computes from the single runs.
 spelling: scenarios that differ only in spelling or in written defaults have the same tables, figures and report.
 diverged: `stats` has the same p-values in every unit, and prints no `nan` for extreme values.
 happened: no output states what did not happen, or draws what the table hides (happened.py).
 table: by default, `run` prints one table that fits the width, has each point once, and shows the means of the CSV.
+across: `--across` has the cells and the verdicts of the long table, and only best means are bold (across.py).
 
 The variable SYNOD names the program, and JOBS limits the processes. gnuplot draws every 50th sweep."""
 import copy
@@ -34,6 +35,7 @@ try:
 except ModuleNotFoundError:
     print("NOT TRIED, for want of pandas or SciPy")
     sys.exit(77)
+from across import law_of_across
 from diverged import law_of_diverged
 from happened import law_of_happened
 from sweeps import CASES, COUNT, DELAY, SHARES, Program, Sweep, draw_sweep, respell
@@ -508,6 +510,13 @@ def law_of_events(sweep: Sweep, rng: random.Random, folder: Path, number: int) -
     return law_of_happened(rng, Program(folder / "a", False), seen)
 
 
+def law_of_columns(sweep: Sweep, rng: random.Random, folder: Path, number: int) -> list[str]:
+    while sweep.other == DELAY:
+        sweep = draw_sweep(rng)
+    law_of_across(sweep, rng, Program(folder / "a", False), seen)
+    return []
+
+
 def try_sweep(name: str, verbose: bool, number: int) -> tuple[list[str], Counter]:
     rng = random.Random(number)
     seen.clear()
@@ -535,7 +544,7 @@ def try_law(name: str, first: int, n: int) -> bool:
 
 
 LAWS = {"means": law_of_means, "spelling": law_of_spelling, "diverged": law_of_extremes, "table": law_of_table,
-        "happened": law_of_events}
+        "happened": law_of_events, "across": law_of_columns}
 
 if __name__ == "__main__":
     size, start = int((sys.argv[1:] or ["2000"])[0]), int((sys.argv[3:] or ["0"])[0])

@@ -27,6 +27,7 @@ struct text_table {
 	struct text_heading {
 		enum text_column kind;
 		char *text;
+		char *above; /* a further line, which neighbours may share; NULL: none */
 	} * headings;
 	char **cells; /* by row */
 	size_t n_columns, n_cells, room_for_columns, room_for_cells;
@@ -39,6 +40,8 @@ struct text_table {
 
 /* An empty table is zeroed. */
 void text_table_column(struct text_table *table, enum text_column kind, const char *heading);
+/* Adds a column of numbers, whose heading stands below another one. */
+void text_table_column_under(struct text_table *table, const char *above, const char *heading);
 /* Adds a cell to the right of the last one, or in a new row. */
 void text_table_cell(struct text_table *table, const char *text);
 /* Fills the rest of the last row with empty cells. */

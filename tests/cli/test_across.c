@@ -1,0 +1,45 @@
+/* The options --across and --where of the summary. The law in tests/laws/across.py compares the cells. */
+#include "program.h"
+
+ALL_TESTS_WITH(make_folder, remove_folder);
+
+#define SENSORS \
+	"validators: 7\nprotocol: none\nworkload: {kind: readings, data: {kind: walk, noise: 0.2}, quorum: n}\n" \
+	"attacks: [{kind: honest, count: 2}]\nstop: {items: 4}\nreplications: 3\n"
+
+TEST(zipped_keys_go_with_the_columns)
+{
+	write_file("s.yaml",
+		SENSORS
+		"sweep: {aggregator: [mean, median]}\n"
+		"zip: {attacks.0.kind: [honest, random, random], attacks.0.count: [1, 1, 2], kpi.worst: [on, off, off]}\n");
+	expect("COLUMNS=200 $SYNOD run s.yaml -q --kpi mae,mae_worst --across attacks.0 | head -n 2 | xargs", 0,
+		"mae mae mae mae_worst aggregator honest random, attacks.0.count 1 random, attacks.0.count 2 honest\n");
+}
+
+TEST(neither_a_lower_bound_nor_a_bias_is_bold)
+{
+	write_file("s.yaml", SENSORS "kpi: {worst: on}\nsweep: {aggregator: [mean, median], scorer: [none, mad]}\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --latex --kpi mae_worst --across scorer >s.tex && grep ^median s.tex", 0,
+		"median & $\\mathbf{");
+	expect("grep -o mathbf s.tex | wc -l", 0, "1\n");
+	expect("$SYNOD show s.h5 --latex --kpi bias --across scorer >s.tex && ! grep -E 'mathbf|bold' s.tex", 0, NULL);
+}
+
+TEST(users_text_stays_text_in_the_headings)
+{
+	write_file("s.yaml", SENSORS "zip: {case: ['*a & b', '5 % †'], attacks.0.count: [1, 2]}\n");
+	expect("$SYNOD run s.yaml -q --latex --across case", 0, "a \\& b}");
+}
+
+TEST(wrong_requests_are_refused_before_any_run)
+{
+	write_file("s.yaml", SENSORS "sweep: {aggregator: [mean, median]}\n");
+	expect("$SYNOD run s.yaml --across scorer -o no.h5", 2, "the scenario sweeps aggregator");
+	expect("! ls no.h5*", 0, NULL);
+	expect("$SYNOD run s.yaml --across aggregator --json", 2, "leave out");
+	expect("$SYNOD run s.yaml --across stop.items --set 'sweep={stop.items: {from: 1, to: 2001, step: 1}}'", 2,
+		"at most 2000");
+	expect("$SYNOD run s.yaml -q -o yes.h5 && $SYNOD show yes.h5 --latex -w replication=1", 2, "only some runs");
+	expect("$SYNOD show yes.h5 --latex -w aggregator=mean", 0, "shows 1 of 2 points");
+}
