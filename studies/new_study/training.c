@@ -10,6 +10,7 @@
 #include "tables/csv.h"
 #include "tables/take_columns.h"
 #include "workloads/app.h"
+#include "workloads/prediction.h"
 #include "workloads/training_tables.h"
 
 #include <assert.h>
@@ -32,6 +33,54 @@
 #define CLASSIFIER_ROUNDS 600
 #define CLASSIFIER_RATE 0.5
 #define CLASSIFIER_RADIUS 0.1 /* of `clipped-gossip`; with a larger one, an attacker undoes the last small steps */
+
+/* The number of names under `shards_by` in the rows that a training uses; 0: there is no such column. */
+static uint32_t count_owners(struct study *study)
+{
+	const struct csv_table *table = study->table;
+	const struct name_list owner = study_names(study, "workload.shards_by"),
+						   inputs = study_names(study, "workload.inputs");
+	const size_t owners = owner.n == 0 ? NO_COLUMN : column_called(table, owner.names[0]);
+	if (owners == NO_COLUMN) {
+		return 0;
+	}
+	struct arena *arena = &study->draft.arena;
+	bool *has_gap = arena_array(arena, bool, table->n_rows);
+	for (size_t i = 0; i < table->n_columns; i++) {
+		bool is_needed = study->used[i];
+		for (size_t k = 0; k < inputs.n && !is_needed; k++) {
+			is_needed = strcmp(inputs.names[k], table->column_names[i]) == 0;
+		}
+		const bool has_names = is_needed && column_profile(study->table, i, &study->missing).content == CONTENT_NAMES;
+		for (size_t row = 0; row < table->n_rows && is_needed; row++) {
+			has_gap[row] |= cell_is_missing(table, row, i, &study->missing, has_names);
+		}
+	}
+	struct name_index names = {0};
+	for (size_t row = 0; row < table->n_rows; row++) {
+		if (!has_gap[row]) {
+			name_index_add(&names, row_owner(table, row, owners, arena), arena);
+		}
+	}
+	return names.n;
+}
+
+/* Has a training more features or classes than `inputs` allows? `label` is a column, or NO_COLUMN. */
+static bool inputs_exceed_limits(struct study *study, size_t label)
+{
+	const struct name_list inputs = study_names(study, "workload.inputs");
+	size_t n_features = 0;
+	for (size_t i = 0; i < inputs.n && n_features < FEATURES_MAX; i++) {
+		const size_t column = column_called(study->table, inputs.names[i]);
+		const bool has_names = column != NO_COLUMN &&
+			column_profile(study->table, column, &study->missing).content == CONTENT_NAMES;
+		n_features += has_names ? column_n_different(study->table, column, &study->missing, FEATURES_MAX) : 1;
+	}
+	const char *model = draft_setting(&study->draft, "workload.model")->value;
+	const bool has_classes = label != NO_COLUMN && (model == NULL || strcmp(model, "linear") != 0);
+	return n_features >= FEATURES_MAX ||
+		(has_classes && column_n_different(study->table, label, &study->missing, CLASSES_MAX) > CLASSES_MAX);
+}
 
 static bool suggests_classes(const struct csv_table *table, size_t column)
 {
@@ -70,11 +119,11 @@ static bool propose_reading(struct study *study, const char *label)
 	if (strcmp(inputs, "[]") != 0) {
 		draft_propose(draft, "workload.inputs", inputs, "they learn from these");
 	}
-	const uint32_t n_owners = study_count_owners(study);
+	const uint32_t n_owners = count_owners(study);
 	if (n_owners > 0 && !draft_is_set(draft, "workload.population")) {
 		draft_propose(draft, "validators", draft_format(draft, "%u", n_owners), "one for each name under `shards_by`");
 	}
-	if (may_omit && study_inputs_exceed_limits(study, column_called(study->table, label))) {
+	if (may_omit && inputs_exceed_limits(study, column_called(study->table, label))) {
 		draft_propose(draft, "workload.inputs", NULL, NULL);
 		if (study_accepted(study, TELL_NOTHING)) {
 			fputs(
