@@ -81,6 +81,12 @@ TEST(the_fields_words_lead_to_their_names)
 	expect("printf 'a;b\\n1;2\\n' >t.txt; $SYNOD check t.txt", 1, "synod new NAME --data");
 }
 
+TEST(the_baseline_and_the_leader_lead_to_their_spellings)
+{
+	expect("$SYNOD check b.yaml --set 'attacks=[{kind: none, count: 1}]'", 1, "write `honest`");
+	expect("$SYNOD check b.yaml --set 'faults=[{kind: crash, nodes: [leader]}]'", 1, "write `nodes: leader`");
+}
+
 TEST(one_mistake_gets_one_error)
 {
 	expect(
