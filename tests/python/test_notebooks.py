@@ -162,6 +162,7 @@ class Notebooks(Case):
             page = study._repr_html_()
         self.assertEqual(set(study.result.runs.query("case == 'median' and attackers < 2").mae), {.25})
         self.assertEqual(study.claims.result[1], "supported")
+        self.assertNotIn("--force", study.account)
         for part in "<svg", "Equivocation", "supported: A Byzantine leader breaks Raft.", "b, &lt;c&gt;":
             self.assertIn(part, page)
 
