@@ -100,7 +100,7 @@ shows cyrillic 4 Задержка
 for name in 'PBFT [3]' '[x] y' '[7]'; do
 	shows onecolumn 3 "$name"
 done
-for text in 'Castro & Liskov' 'time to commit' '[200 ms, 400 ms]' 'mean latency (s)' 'no power law'; do
+for text in 'Castro & Liskov' 'commit (ms)' '[200 ms, 400 ms]' 'mean latency (s)' 'no power law'; do
 	shows onecolumn 1 "$text"
 done
 echo "The tables of $# scenarios compile, fit both pages and show their names: see $PWD/onecolumn.pdf"
