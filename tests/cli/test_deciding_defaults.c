@@ -111,9 +111,29 @@ TEST(a_timeout_is_named_if_waits_are_about_as_long)
 		"validators: 5\nprotocol: raft\nnetwork: {latency: 250 us}\nstop: {time: 10 s}\n"
 		"workload: {kind: requests, arrivals: 50 /s, client_timeout: 20 ms}\n"
 		"faults: [{kind: pause, nodes: [0], from: 2 s, lasts: 900 ms}]\n");
-	expect_named("--kpi latency_mean_s", "protocol.election_timeout");
+	expect_named("--kpi latency_mean_s", ""); /* the leader stays */
+	expect_named(
+		"--kpi latency_mean_s --set faults.0.lasts=3s --set 'workload={kind: requests, client_timeout: 20 ms}' --set network.latency=5ms",
+		"protocol.election_timeout");
 	expect("cat said", 0, "100 % of the runs had an outage or a latency about as long as");
-	expect_named("--kpi latency_mean_s --set faults.0.lasts=700ms", "");
+}
+
+/* All validators of QBFT learn of a request at once. The backups of PBFT learn of it when the client repeats it. */
+TEST(a_timeout_of_clients_is_named_only_if_the_proposer_lacked_the_request)
+{
+	write_file("s.yaml",
+		"validators: 5\nworkload: {kind: requests, arrivals: 10 /s}\nstop: {time: 8 s}\n"
+		"faults: [{kind: crash, nodes: [0], from: 2 s}]\n");
+	expect("$SYNOD run s.yaml -q --set protocol=qbft >said 2>&1 && grep -c client_timeout said", 1, "0\n");
+	expect("$SYNOD run s.yaml -q --set protocol=pbft 2>&1", 0, "waited for the default `workload.client_timeout`");
+}
+
+TEST(the_computing_of_a_training_is_blamed_on_no_timer)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: pbft\nworkload: {kind: fltrain, rounds: 4, compute: 1.2 s}\n"
+		"faults: [{kind: crash, nodes: [3]}]\n");
+	expect_named("--kpi latency_mean_s", "");
 }
 
 TEST(shares_that_are_not_measured_name_no_default)
