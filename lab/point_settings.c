@@ -13,6 +13,7 @@
 #include "workloads/app.h"
 #include "workloads/workload.h"
 #include "measure/measure.h"
+#include "unstated_keys.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -262,6 +263,7 @@ struct point_settings *settings_of_scenario(const struct scenario_file *file, en
 			put_default_timeouts(&target, file);
 		}
 		put_summary(&target, scenario, &kpis);
+		unstated_keys_store(target.settings, file, target.point);
 		scenario_visit_labels(file, target.point, &visitor);
 		if (extent == SETTINGS_FOR_FILE) {
 			scenario_visit_point(file, target.point, &visitor);

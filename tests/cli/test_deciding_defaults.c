@@ -316,6 +316,22 @@ TEST(a_supported_claim_names_the_default_of_its_own_kpi)
 	expect("$SYNOD show s.h5 --summary | grep -c 'may rest'", 0, "1");
 }
 
+/* With 3 attackers of 13, z is the normal quantile of 6/10. */
+TEST(the_legend_has_the_unstated_quorum_and_strengths)
+{
+	static const char line[] =
+		"\nby default: `workload.quorum` 9 of 13; alie `z` 0.253; pgd `epsilon` 0.1; targeted `factor` 1.5\n";
+	write_file("s.yaml",
+		"validators: 13\nprotocol: raft\nworkload: dimweight\nstop: {items: 2}\nattacks: [{kind: alie, count: 3}]\n"
+		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, line);
+	expect("$SYNOD show s.h5 --summary", 0, line);
+	expect("$SYNOD run s.yaml -q --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
+		"\nby default: `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...\n");
+	only_first_says("", "--set workload.quorum=9 --set 'sweep={attacks.0.z: [0, 1]}'", "by default:");
+	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
+}
+
 TEST(effect_prints_only_changed_conclusions)
 {
 	write_file("s.yaml", waiting);

@@ -1,0 +1,59 @@
+/* See unstated_line.h. Merges the entries that lab/unstated_keys.c has stored for each point. */
+#include "unstated_line.h"
+
+#include <string.h>
+
+#define KEYS_MAX 32
+#define VALUES_MAX 3 /* of one key; dots stand for further ones */
+#define WORDS_BYTES 80
+
+struct unstated_key {
+	char name[WORDS_BYTES], values[VALUES_MAX + 1][WORDS_BYTES];
+	size_t n_values;
+};
+
+static void add_value(struct unstated_key keys[KEYS_MAX], const char *name, const char *value)
+{
+	struct unstated_key *key = keys;
+	while (key < keys + KEYS_MAX && key->n_values > 0 && strcmp(key->name, name) != 0) {
+		key++;
+	}
+	if (key == keys + KEYS_MAX || key->n_values > VALUES_MAX) {
+		return;
+	}
+	for (size_t i = 0; i < key->n_values; i++) {
+		if (strcmp(key->values[i], value) == 0) {
+			return;
+		}
+	}
+	snprintf(key->name, WORDS_BYTES, "%s", name);
+	snprintf(key->values[key->n_values], WORDS_BYTES, "%s", key->n_values < VALUES_MAX ? value : "...");
+	key->n_values++;
+}
+
+void unstated_line_print(const struct summary *summary, FILE *out)
+{
+	struct unstated_key keys[KEYS_MAX] = {0};
+	for (size_t point = 0; point < summary->n_points; point++) {
+		const char *entry = settings_get(summary->settings, point, "summary.unstated");
+		char name[WORDS_BYTES], value[WORDS_BYTES];
+		for (const char *end; !summary_omits(summary, point) && (end = strchr(entry, ';')) != NULL; entry = end + 1) {
+			if (sscanf(entry, "%79[^=]=%79[^;]", name, value) == 2) {
+				add_value(keys, name, value);
+			}
+		}
+	}
+	if (keys[0].n_values == 0) {
+		return;
+	}
+	if (ftell(out) == 0) {
+		fputc('\n', out); /* the legend begins here */
+	}
+	for (size_t k = 0; k < KEYS_MAX && keys[k].n_values > 0; k++) {
+		fprintf(out, "%s %s", k == 0 ? "by default:" : ";", keys[k].name);
+		for (size_t i = 0; i < keys[k].n_values; i++) {
+			fprintf(out, "%s %s", i == 0 ? "" : ",", keys[k].values[i]);
+		}
+	}
+	fputc('\n', out);
+}

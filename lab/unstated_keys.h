@@ -1,0 +1,11 @@
+/* Finds the defaults that belong to the experiment itself, for the table's legend: the quorum and the attacks' strengths. */
+#ifndef LAB_UNSTATED_KEYS_H
+#define LAB_UNSTATED_KEYS_H
+
+#include "results/settings.h"
+#include "scenarios/scenario.h"
+
+/* Sets the point's `summary.unstated` to entries such as "`workload.quorum`=5 of 7;sign-flip `factor`=1;". */
+void unstated_keys_store(struct point_settings *settings, const struct scenario_file *file, size_t point);
+
+#endif
