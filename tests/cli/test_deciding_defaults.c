@@ -332,6 +332,14 @@ TEST(the_legend_has_the_unstated_quorum_and_strengths)
 	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
 }
 
+TEST(effect_tries_a_quorum_of_all)
+{
+	write_file("s.yaml",
+		"validators: 7\nprotocol: raft\nworkload: vector\nstop: {items: 5}\nfaults: [{kind: crash, nodes: [6]}]\n");
+	expect("$SYNOD effect s.yaml --defaults -q", 0, "`workload.quorum` at n instead of 5:");
+	expect("$SYNOD effect s.yaml --defaults -q --set 'sweep={validators: [7, 10]}'", 0, "at n instead of its default:");
+}
+
 TEST(effect_prints_only_changed_conclusions)
 {
 	write_file("s.yaml", waiting);
