@@ -7,13 +7,19 @@ network:                  # the delay of a message, one way
   latency: {kind: lognormal, median: 20 ms, sigma: 0.25}
 node: {like: server}      # CPUs and network interfaces, by `synod list machines`
 workload:                 # 100 requests per second
-  {kind: requests, clients: 10, arrivals: {kind: poisson, rate: 100 /s}}
+  kind: requests
+  clients: 10
+  arrivals: {kind: poisson, rate: 100 /s}
+  client_timeout: 200 ms  # a client then asks again, which starts PBFT's view timeout
 faults:                   # validator 0 is the first leader
   - {kind: crash, nodes: [0], from: 4 s, until: 8 s}
 stop: {time: 12 s}        # the simulated time of a run
 replications: 10          # runs with different random numbers, for confidence intervals
 sweep:                    # every combination of these values is run
-  protocol: [raft, pbft, hotstuff]
+  protocol:               # the timeouts decide how long a crashed leader goes unnoticed
+    - {kind: raft, election_timeout: [1 s, 2 s]}
+    - {kind: pbft, view_timeout: 1 s}
+    - {kind: hotstuff, view_timeout: 1 s}
 record: [series]          # for the figure of requests over time
 
 # `synod list keys` describes all settings, and `synod list pbft` those of PBFT.

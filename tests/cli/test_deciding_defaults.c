@@ -401,6 +401,12 @@ TEST(effect_ranks_the_limits_of_a_search)
 	expect("$SYNOD effect s.yaml --defaults -q --set protocol=pbft", 0, "`limit`: 64 ms instead of 8 ms.");
 }
 
+TEST(the_first_template_states_its_timeouts)
+{
+	expect("$SYNOD new s.yaml --force", 0, NULL);
+	expect_named("--set replications=2", "");
+}
+
 TEST(effect_refuses_what_has_no_answer)
 {
 	write_file("s.yaml", "validators: 4\nprotocol: raft\nworkload: requests\n");
