@@ -5,6 +5,7 @@
 #include "base/memory.h"
 #include "base/text_wrap.h"
 
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -77,6 +78,26 @@ static void name_column(const struct crossing *crossing, size_t column, char *ou
 	}
 }
 
+/* Keys below `kpi` only switch measurements on, and change no run. */
+static void describe_columns(const struct crossing *crossing)
+{
+	const struct long_table *from = crossing->from;
+	fprintf(crossing->remarks, "The columns differ in %s.\n", from->text.headings[from->n_row_keys].text);
+	for (size_t k = from->n_row_keys + 1; k < from->n_keys; k++) {
+		if (strncmp(crossing->summary->keys[from->keys[k]].name, "kpi.", strlen("kpi.")) == 0) {
+			continue;
+		}
+		fprintf(crossing->remarks, "Their values of %s are", from->text.headings[k].text);
+		for (size_t i = 0; i < crossing->n; i++) {
+			if (crossing->entries[i].column == i) {
+				fprintf(crossing->remarks, "%s %s for %s", i > 0 ? "," : "", text_of(crossing, i, k),
+					text_of(crossing, i, from->n_row_keys));
+			}
+		}
+		fputs(".\n", crossing->remarks);
+	}
+}
+
 /* Lower is better. NaN: the entry has no mean that could be the best one. */
 static double harm_of(const struct crossing *crossing, size_t entry)
 {
@@ -102,12 +123,31 @@ static bool is_best(const struct crossing *crossing, size_t entry)
 		}
 	}
 	return isfinite(own) && n_rows > 1 && n_better == 0 && cell->worst != WORST_AT_LEAST &&
+		cell->counts.n_ended[VERDICT_UNSAFE] == 0 &&
 		!gaps_flatter(pivot, cell->gaps | cell->doubts, !pivot->column->more_is_better);
 }
 
 struct wide_column {
 	size_t kpi, first; /* a column and a row of the long table */
 };
+
+/* A long heading stands below a table in the terminal. A paper says above bare numbers what they are. */
+static void add_column(const struct crossing *crossing, struct text_table *table, size_t kpi, const char *name)
+{
+	const struct text_heading *headings = crossing->from->text.headings;
+	const size_t key = crossing->from->n_row_keys, number = table->n_columns - key + 1;
+	char label[TEXT_LABEL_MAX];
+	if (crossing->summary->is_for_paper) {
+		const bool is_number = isdigit((unsigned char)text_of(crossing, 0, key)[0]);
+		text_table_column_under(
+			table, is_number ? PHRASE("%s by %s", headings[kpi].text, headings[key].text) : headings[kpi].text, name);
+		return;
+	}
+	if (text_table_label(label, name, number)) {
+		fprintf(crossing->remarks, "Column (%zu) is %s.\n", number, name);
+	}
+	text_table_column_under(table, headings[kpi].text, label);
+}
 
 /* Adds the columns that have a value, and names the troubled ones that have none. */
 static void add_columns(const struct crossing *crossing, struct text_table *table, struct wide_column *columns)
@@ -130,7 +170,7 @@ static void add_columns(const struct crossing *crossing, struct text_table *tabl
 			name_column(crossing, first, name, sizeof(name));
 			if (has_value) {
 				columns[table->n_columns] = (struct wide_column){kpi, first};
-				text_table_column_under(table, from->headings[kpi].text, name);
+				add_column(crossing, table, kpi, name);
 			} else if (mark > 0) {
 				fprintf(crossing->remarks,
 					"The column for %s has no value of %s, and is left out (" PAPER_DAGGER "%zu).\n", name,
@@ -171,6 +211,7 @@ struct text_table summary_across(const struct summary *summary, const struct lon
 			is_bold[(first_kpi + k) * n + i] = is_best(&crossing, i);
 		}
 	}
+	describe_columns(&crossing);
 	number_verdicts(&crossing);
 	struct text_table table = {.plain = true};
 	for (size_t k = 0; k < from->n_row_keys; k++) {

@@ -13,8 +13,10 @@ TEST(zipped_keys_go_with_the_columns)
 		SENSORS
 		"sweep: {aggregator: [mean, median]}\n"
 		"zip: {attacks.0.kind: [honest, random, random], attacks.0.count: [1, 1, 2], kpi.worst: [on, off, off]}\n");
-	expect("COLUMNS=200 $SYNOD run s.yaml -q --kpi mae,mae_worst --across attacks.0 | head -n 2 | xargs", 0,
-		"mae mae mae mae_worst aggregator honest random, attacks.0.count 1 random, attacks.0.count 2 honest\n");
+	expect("COLUMNS=200 $SYNOD run s.yaml -q --kpi mae,mae_worst --across attacks.0 >s.txt && head -n 2 s.txt | xargs",
+		0, "mae mae mae mae_worst aggregator honest (2) (3) honest\n");
+	expect("cat s.txt", 0, "Column (3) is random, attacks.0.count 2.");
+	expect("cat s.txt", 0, "are 1 for honest, 1 for random, 2 for random.");
 }
 
 TEST(neither_a_lower_bound_nor_a_bias_is_bold)
@@ -42,4 +44,5 @@ TEST(wrong_requests_are_refused_before_any_run)
 		"at most 2000");
 	expect("$SYNOD run s.yaml -q -o yes.h5 && $SYNOD show yes.h5 --latex -w replication=1", 2, "only some runs");
 	expect("$SYNOD show yes.h5 --latex -w aggregator=mean", 0, "shows 1 of 2 points");
+	expect("$SYNOD show yes.h5 --kpi mae -w aggregator=mean", 0, "1 of 2 points, chosen by --where");
 }

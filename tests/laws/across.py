@@ -73,6 +73,7 @@ def check_paper(synod, options, key, points, runs, seen):
         own = runs[runs.point == point]
         if "mathbf" in cell:
             assert is_best and not ("latency" in options[1] and own.surely_unfinished.all()), text
+            assert "unsafe" not in set(own.verdict), text
         elif is_best:
             assert "dagger" in cell or own.unfinished.any() or own.value.isna().any(), text
         seen.update(["bold means" if "mathbf" in cell else "flattered means"] * is_best)
