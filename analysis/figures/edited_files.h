@@ -5,10 +5,11 @@
 
 #include "analysis/figures.h"
 
-/* Call it before the file NAME.SUFFIX of the request's folder is replaced. Unless `plot` has written its contents, it saves a
- * copy NAME.SUFFIX.1, or with the next free number, and names it in a note. False: the copy cannot be made. */
-bool figure_save_edits(
-	const struct figures_request *request, const char *name, const char *suffix, struct results_error *error);
+/* Call it before the file at the path `replacement` replaces NAME.SUFFIX in the request's folder. Unless both are equal or `plot`
+ * has written the old contents, it saves a copy NAME.SUFFIX.1, or with the next free number, and names it in a note.
+ * False: the copy cannot be made. */
+bool figure_save_edits(const struct figures_request *request, const char *name, const char *suffix,
+	const char *replacement, struct results_error *error);
 /* Enters a file that `plot` has written. If that fails, the next `plot` only saves a needless copy. */
 void figure_record(const struct figures_request *request, const char *name, const char *suffix);
 

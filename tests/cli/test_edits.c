@@ -36,6 +36,13 @@ TEST(files_without_edits_get_no_copy)
 		1, "0");
 }
 
+TEST(a_folder_without_the_list_gets_copies_only_of_files_that_change)
+{
+	run_sweep();
+	expect(PLOT "-o f/a.svg && rm f/.synod-plot && " PLOT "-o f/a.svg && ls f | grep -c '[0-9]$'", 1, "0");
+	expect("rm f/.synod-plot && " PLOT "--kind box -o f/a.svg 2>&1", 0, "f/a.gp may have been edited");
+}
+
 TEST(a_copy_replaces_nothing)
 {
 	run_sweep();
