@@ -78,5 +78,5 @@ TEST_WITH(test_fonts_and_heat, folder_setup, folder_teardown)
 	sweep_write(in_folder(state, "r.h5"), &(struct sweep){.counts_open_item = true});
 	assert_false(figure_font_is_plain("a'b") || figure_font_is_plain("a,9") || figure_font_is_plain(""));
 	expect_text(SCRIPT(.kind = "heat", .font = "Some Serif"), "set colorbox", "set palette negative");
-	expect_text(file_text(figures, "f.svg"), "font-family=\"Some Serif,", ">81.5†<", ">0.0†<");
+	expect_text(file_text(figures, "f.svg"), "font-family=\"Some Serif,", ">81.5†<", ">0†<");
 }
