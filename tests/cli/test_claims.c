@@ -23,7 +23,7 @@ TEST(the_worst_setting_of_an_equal_ratio_has_the_largest_one)
 	write_file("r.yaml",
 		"stop: {items: 20}\nworkload: requests\nsweep: {protocol: [raft, pbft], validators: [4, 5]}\n"
 		"claims: [{says: Alike., that: messages_per_item equal, margin: 3x, where: [validators=5], than: [validators=4]}]\n");
-	expect("COLUMNS=999 $SYNOD run r.yaml -q", 0, "the worst of 2 settings: pbft");
+	expect("COLUMNS=999 $SYNOD run r.yaml -q", 0, "the least supported of 2 settings: pbft");
 }
 
 TEST(all_commands_agree)
