@@ -38,13 +38,9 @@ zip:
       - {kind: targeted, factor: 0.5, threshold: 0, nodes: same, heard_by: other-half}
       - {kind: equivocate, nodes: same}
 caption: >-
-  Consensus buys agreement, not accuracy. n = {validators} simulated validators predict the weights of {stop.items} parcels
-  (items), with a median delay of {network.latency.median}, and decide alone (none) or by consensus (Raft in a, b). Unless
-  stated, they take the median of all predictions. Attackers add about 37 % by FGSM (“gradient”); one of them leads, but obeys
-  the protocol except in (d). A scorer, trained on large attacks, filters predictions in (a, b, d, e); adaptive attackers
-  know it. (c) Range of honest decisions if attackers equivocate. (d) The leader sends conflicting proposals; unsafe: honest
-  logs differ; f: tolerated attackers. (e) Errors over 10 % with 4 attackers, if a decision takes all predictions or only the
-  first ones, which include the leader's. Points are means of {replications} runs with 95 % intervals (Student; Wilson in d).
+  {validators} validators predict the weights of parcels, and decide alone (none) or by consensus, on the median unless stated.
+  Attackers add about 37 % (gradient) or evade the scorer (adaptive). They equivocate in (c) and (d). In (e), the leader and
+  three others attack, and errors over 10 % count. Points are means of {replications} runs with 95 % intervals.
 panels:
   - {title: Defences limit the error, kpi: mae, x: attacks.0.nodes, by: [aggregator, scorer], log: y,
      where: [protocol=raft, case=mean, case=scored mean, case=median, case=scored median]}
