@@ -123,6 +123,10 @@ static void put_traits(struct target *target, const struct scenario *scenario)
 	if (drawn_attackers_share(scenario) > 0) {
 		put_number(target, "traits.drawn_attackers", drawn_attackers_share(scenario));
 	}
+	if (scenario_has_low_faulty(scenario) &&
+		2 * scenario_n_false_reporters(scenario) < scenario_n_reporters(scenario)) {
+		put(target, "traits.low_faulty", "1"); /* a larger value could tolerate the attackers */
+	}
 	put(target, "traits.converges", protocol_converges(&scenario->protocol) ? "1" : "");
 	if (batch != 0) {
 		put_number(target, "traits.batch", (double)batch);

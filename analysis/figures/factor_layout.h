@@ -108,7 +108,7 @@ size_t layout_row(const struct layout *layout, const size_t place[AXIS_N]);
 /* The number at the x-th place along x, as shown; NaN: it is no number. */
 double layout_x_number(const struct layout *layout, size_t x);
 
-/* Appends sentences about the attacks and faults, and about inert, aliased and averaged keys. */
+/* Appends sentences about the attacks and faults, and about inert and averaged keys. Aliased keys go to `frame->further`. */
 void layout_describe(const struct layout *layout, char *out, size_t size);
 
 /* Appends the facts, the marks and the main caveat, and tells the further ones. `intervals`: the figure draws some. */

@@ -19,6 +19,9 @@ void cell_estimate(struct pivot_cell *cell, const struct column *column);
 /* Does one of the run's notes concern the KPI? `note` gets the first. */
 bool find_note(const struct run_outcome *run, const char *kpi, struct note_record *note);
 
+/* Appends the sentences of CAVEATS_OF_CHANCE. */
+void pivot_say_chance(const struct pivot *pivot, char *out, size_t size);
+
 /* The cells of each kind, and why attackers may do more harm than the bounded ones say. */
 struct worst_cases {
 	size_t n[WORST_UNBOUNDED + 1];

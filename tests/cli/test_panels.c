@@ -49,14 +49,15 @@ TEST(the_caption_names_the_selection_of_the_command)
 		"Only runs with verdict=completed count. The runs have the aggregator median.");
 }
 
-TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
+TEST(the_terminal_names_zipped_keys_unless_cases_stand_for_them)
 {
 #define ZIPPED(by) \
 	"protocol: pbft\nworkload: requests\nstop: {items: 2}\nsweep: {validators: [4, 5]}\n" \
 	"zip: {case: [near, far], workload.size: [10 B, 900 B], network.latency.value: [1 ms, 9 ms]}\n" \
 	"panels: [{kpi: latency_mean_s, x: validators, by: " by "}]\n"
-#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION " | grep -c 'jointly varies .*delay'"
+#define SAYS RUN "$SYNOD plot r.h5 -o f.svg | grep -c 'jointly varies .*delay'"
 	expect_of(ZIPPED("workload.size"), SAYS, 0, NULL);
+	expect("grep -c jointly f.gp", 1, "0");
 	expect_of(ZIPPED("case"), SAYS, 1, "0");
 }
 
@@ -122,6 +123,44 @@ TEST(a_heat_map_knows_which_direction_is_worse)
 		"for kpi in decided messages; do where=\"--kind heat --kpi $kpi --x validators --by network.latency.value\"; " DRAW
 		"grep '^[0-9]' f.dat | cut -d ' ' -f 3; done | paste -s -d ,",
 		0, "2,2,2,2,72,252,72,252\n");
+}
+
+TEST(a_heat_map_tells_small_values_apart)
+{
+	expect_of("protocol: none\naggregator: mean\nworkload: {kind: readings, data: t.csv, quorum: n}\n"
+			  "attacks: [{kind: targeted, count: 1, offset: 1}]\n"
+			  "sweep: {attacks.0.count: [0, 1], attacks.0.offset: [0.1, 100], aggregator: [mean, median]}\n",
+		"where='--kind heat --kpi mae --x attacks.0.offset --by attacks.0.count'; " RUN DRAW
+		"grep '^[0-9]' f.dat | cut -d ' ' -f 5 | paste -s -d ,",
+		0, "0,0,0.0333,33.3\n");
+	expect("grep -q 'set logscale cb' f.gp && ! grep 'worst case' f.gp", 0, NULL);
+}
+
+TEST(a_caption_names_a_default_that_breaks_an_aggregator)
+{
+#define TRIMMED(rule) \
+	"protocol: none\nvalidators: 10\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 3}\n" \
+	"attacks: [{kind: targeted, count: 1}]\nsweep: {aggregator: [median, " rule "], attacks.0.count: [3, 4, 5]}\n"
+	expect_of(
+		TRIMMED("trimmed-mean"), RUN DRAW CAPTION, 0, "default of aggregator.faulty (trimmed-mean, 4 attackers).");
+	expect("where='--kind line --kpi latency_mean_s'; " DRAW "grep -c outnumber f.gp", 1, "0");
+	expect("where='--where aggregator=median'; " DRAW "grep -c outnumber f.gp", 1, "0");
+	expect_of(TRIMMED("{kind: trimmed-mean, faulty: 3}"), RUN DRAW "grep -c outnumber f.gp", 1, "0");
+}
+
+TEST(a_caption_names_the_points_at_which_an_attack_never_began)
+{
+	expect_of("validators: 4\nworkload: requests\nprotocol: pbft\nstop: {items: 5}\n"
+			  "attacks: [{kind: silent, nodes: [3], from: 0.1 s}]\nsweep: {network.latency.value: [1 ms, 50 ms]}\n",
+		RUN DRAW CAPTION " | grep 'never began at some points ([a-z ]*1 ms[a-z ]*)'", 0, NULL);
+}
+
+TEST(a_halt_without_a_stall_gets_a_panel)
+{
+	expect_of(
+		"validators: 4\nworkload: {kind: kv, arrivals: 20 /s}\nstop: {time: 10 s}\n"
+		"faults: [{kind: partition, groups: [[0, 1]], from: 2 s, until: 50 s}]\nsweep: {protocol: [raft, eventual]}\n",
+		RUN DRAW "grep '^#.*halted.*(a)' f.dat", 0, NULL);
 }
 
 /* The noise is far larger than the lies, and cancels only in pairs. */
@@ -296,6 +335,7 @@ TEST(the_demo_has_one_liar_and_all_its_panels)
 	expect("$SYNOD run consensus-demo -q --force --no-table --set replications=1 --set stop.items=2 -o r.h5", 0,
 		"supported: One attacker breaks Raft");
 	expect(DRAW "grep -c \"^set label '([a-f]) .*#000000\" f.gp", 0, "6");
+	expect("test $(grep -c 'left tc rgb grey_note' f.gp) -le 5", 0, NULL); /* lines of the caption */
 	expect("$SYNOD check consensus-demo --set validators=7 >/dev/null", 0, NULL);
 }
 

@@ -17,5 +17,7 @@ bool attack_is_by_clients(const struct scenario *scenario, size_t a);
 uint32_t attack_n_candidates(const struct scenario *scenario, size_t a);
 /* The most reporters of one item that attacks on predictions control. Of a cohort: their expected number, rounded up. */
 uint32_t scenario_n_false_reporters(const struct scenario *scenario);
+/* Does the aggregator rely on a default `faulty` that is below this number? */
+bool scenario_has_low_faulty(const struct scenario *scenario);
 
 #endif
