@@ -51,7 +51,7 @@ TEST(names_the_nearest)
 	expect("$SYNOD run small.yaml --resume", 2, "--resume needs the result file");
 	expect("$SYNOD show x.h5 --table runz", 2, "there is no table 'runz'");
 	expect("$SYNOD show x.h5 --transaction 3 --where run=1", 2,
-		"--where can't be used with --scenario, --summary, --transaction or --history");
+		"--where can't be used with --scenario, --transaction or --history");
 	expect("$SYNOD plot x.h5 --format gif", 2, "--format takes svg, png and pdf");
 }
 
