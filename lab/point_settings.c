@@ -206,12 +206,14 @@ static void put_summary(struct target *target, const struct scenario *scenario, 
 static void put_looks(struct target *target, const struct kpi *kpi)
 {
 	const bool has_unit = kpi->unit != NULL && strcmp(kpi->unit, UNIT_OF_VALUES) == 0;
-	char key[SETTING_KEY_BYTES], looks[256];
+	char key[SETTING_KEY_BYTES], looks[256] = "";
 	snprintf(key, sizeof(key), "summary.looks.%s", kpi->name);
-	snprintf(looks, sizeof(looks), "%.17g %d %d %d %d %d %d %s", kpi->shown.scale, kpi->shown.decimals,
-		kpi->shown.not_zero, kpi->shown.with_audiences, has_unit, kpi->shown.not_exchanged, kpi->shown.is_last,
-		kpi->shown.heading == NULL ? "" : kpi->shown.heading);
-	put(target, key, kpi->shown.heading != NULL || kpi->shown.not_zero || has_unit ? looks : "");
+	if (kpi->shown.heading != NULL || kpi->shown.not_zero || has_unit) {
+		snprintf(looks, sizeof(looks), "%.17g %d %d %d %d %d %d %s", kpi->shown.scale, kpi->shown.decimals,
+			kpi->shown.not_zero, kpi->shown.with_audiences, has_unit, kpi->shown.not_exchanged, kpi->shown.is_last,
+			kpi->shown.heading == NULL ? "" : kpi->shown.heading);
+	}
+	put(target, key, looks);
 	snprintf(key, sizeof(key), "summary.with.%s", kpi->name);
 	put(target, key, kpi->shown_with == NULL ? "" : kpi->shown_with);
 }
