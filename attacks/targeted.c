@@ -105,6 +105,7 @@ static const struct param params[] = {
 		.help =
 			"only predictions above this value are changed; in the workload's unit (dimweight: kg); by default all with `offset`, `readings`, `uptime` or gradients"},
 	{PARAM(REAL, "offset", struct attack_targeted, offset), RANGE(-1e300, 1e300), .fallback = "0", .when = FOR_NUMBERS,
+		.facts = "takes an offset as its strength",
 		.help = "constant that is added to the product, in the workload's unit"},
 	{PARAM(STRING, "target", struct attack_targeted, target), .flags = PARAM_NONE, .fallback = "none",
 		.when = "the workload offers classes or the workload offers statuses or the workload offers jobs",

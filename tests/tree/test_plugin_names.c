@@ -33,8 +33,6 @@ static struct {
 	{"scenarios/reader/exchange.c", "protocol.weights", "a member of struct exchange_settings, which a graph replaces"},
 	{"workloads/exchange/rounds.c", "protocol.deadline", "the key of the exchange's timer, which runs in this file"},
 	{"tables/include/tables/known_words.h", NULL, "words in headings"},
-	{"lab/unstated_keys.c", "targeted", "the legend omits a factor that an offset replaces"},
-	{"lab/unstated_keys.c", "alie", "the legend gives the number for its automatic strength"},
 };
 
 struct names {
