@@ -46,14 +46,19 @@ void unstated_line_print(const struct summary *summary, FILE *out)
 	if (keys[0].n_values == 0) {
 		return;
 	}
-	if (ftell(out) == 0) {
+	if (ftell(out) == 0 && !summary->is_for_paper) {
 		fputc('\n', out); /* the legend begins here */
 	}
 	for (size_t k = 0; k < KEYS_MAX && keys[k].n_values > 0; k++) {
-		fprintf(out, "%s %s", k == 0 ? "by default:" : ";", keys[k].name);
+		fputs(k == 0 ? "by default: " : "; ", out);
+		for (const char *at = keys[k].name; *at != '\0'; at++) {
+			if (*at != '`' || !summary->is_for_paper) {
+				fputc(*at, out);
+			}
+		}
 		for (size_t i = 0; i < keys[k].n_values; i++) {
 			fprintf(out, "%s %s", i == 0 ? "" : ",", keys[k].values[i]);
 		}
 	}
-	fputc('\n', out);
+	fputs(summary->is_for_paper ? ".\n" : "\n", out);
 }

@@ -326,6 +326,7 @@ TEST(the_legend_has_the_unstated_quorum_and_strengths)
 		"sweep: {attacks.0.kind: [alie, pgd, random, targeted]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, line);
 	expect("$SYNOD show s.h5 --summary", 0, line);
+	expect("$SYNOD show s.h5 --latex -w attacks.0.kind=alie", 0, "By default: workload.quorum 9 of 13; alie z 0.253.");
 	expect("$SYNOD run s.yaml -q --set attacks.0.count=0 --set 'sweep={validators: [4, 5, 6, 7, 8]}'", 0,
 		"\nby default: `workload.quorum` 3 of 4, 4 of 5, 5 of 6, ...\n");
 	only_first_says("", "--set workload.quorum=9 --set 'sweep={attacks.0.z: [0, 1]}'", "by default:");
