@@ -27,6 +27,7 @@ struct terms {
 	uint64_t n_discarded; /* older than those */
 	uint64_t n_called;
 	uint64_t n_led, n_changes; /* changes: terms that replaced a failed leader */
+	sim_time led_since;        /* when the latest leader began */
 	uint64_t n_elections;
 	uint64_t n_split; /* of those that are not kept */
 	/* The first leader that was elected during the lease of another server (leases.c). elected_at 0: none. */

@@ -201,6 +201,16 @@ static void only_first_says(const char *first, const char *second, const char *w
 	expect(command, 0, NULL);
 }
 
+/* Only the client's timeout recovers a lost request. After a crash, it expires long before there is a new leader. */
+TEST(the_election_of_raft_is_not_blamed_on_the_timeout_of_clients)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nnetwork: {latency: 10 ms}\nworkload: {kind: requests, arrivals: 20 /s}\n"
+		"stop: {time: 8 s}\nfaults: [{kind: crash, nodes: [0], from: 4 s}]\n");
+	only_first_says("--set 'faults=[{kind: loss, probability: 0.2, among: all}]'", "",
+		"waited for the default `workload.client_timeout`");
+}
+
 TEST(defaults_of_attacks_faults_and_sources_are_named_if_they_may_mislead)
 {
 	write_file("s.yaml",
