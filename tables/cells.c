@@ -403,6 +403,17 @@ bool column_follows(const struct csv_table *table, size_t column, size_t other, 
 	return sums[1] / counts[1] < .5 * sums[0] / counts[0];
 }
 
+bool columns_cross(const struct csv_table *table, size_t column, size_t other)
+{
+	bool is_below = false, is_above = false;
+	for (size_t row = 0; row < table->n_rows && !(is_below && is_above); row++) {
+		const double difference = cell_number(table, row, column) - cell_number(table, row, other);
+		is_below |= difference < 0;
+		is_above |= difference > 0;
+	}
+	return is_below && is_above;
+}
+
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n)
 {
 	assert(n > 0);

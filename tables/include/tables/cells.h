@@ -87,6 +87,8 @@ bool columns_alike(const struct csv_table *table, const struct name_list *spelli
 
 /* Are the cells of two columns less than half as far apart within a row as between rows? Two models of one quantity are. */
 bool column_follows(const struct csv_table *table, size_t column, size_t other, bool names);
+/* Is the column below the other one in some rows, and above it in others? */
+bool columns_cross(const struct csv_table *table, size_t column, size_t other);
 
 /* The column among these that is like the most others. */
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n);
