@@ -196,20 +196,29 @@ static const struct plugin *find_sibling(const struct param *table, const char *
 	return found;
 }
 
-/* Reports a swept key that another kind has. A sweep over kinds can give it only to that kind. False: no kind has it. */
-static bool refuse_key_of_sibling(struct reader *reader, const struct tree *key, const struct swept_cell *cell,
-	const char *kind, const struct key_path *path)
+/* Reports a key that another kind has. A sweep over kinds can give it only to that kind. False: no kind has it. */
+static bool refuse_key_of_sibling(
+	struct reader *reader, const struct tree *key, const char *value, const char *kind, const struct key_path *path)
 {
 	const struct plugin *sibling = kind && path ? find_sibling(reader->all_keys, kind, key->text, 1) : NULL;
 	if (!sibling) {
 		return false;
 	}
 	diagnostics_error(reader->diagnostics, key->place, "unknown key `%s` for %s: other kinds have it, such as %s",
-		excerpt(cell->key).text, kind, sibling->name);
+		excerpt(path_text(&(struct key_path){path, key->text, 0}).text).text, kind, sibling->name);
 	diagnostics_note(reader->diagnostics,
 		"to compare kinds with different keys, sweep whole values: `%s: [{kind: %s, ...}, {kind: %s, %s: %s, ...}]`",
-		path_text(path).text, kind, sibling->name, key->text, excerpt(cell->text).text);
+		path_text(path).text, kind, sibling->name, key->text, excerpt(value).text);
 	return true;
+}
+
+static bool sweeps_kind(const struct reader *reader, const struct key_path *path)
+{
+	bool sweeps = false;
+	for (size_t i = 0; i < reader->n_swept; i++) {
+		sweeps |= !strcmp(reader->swept[i]->key, path_text(&(struct key_path){path, "kind", 0}).text);
+	}
+	return sweeps;
 }
 
 bool refuse_key(struct reader *reader, const struct tree *key, const struct param *table, const char *section,
@@ -256,11 +265,14 @@ bool refuse_key(struct reader *reader, const struct tree *key, const struct para
 		bool swept = false;
 		for (size_t i = 0; i < reader->n_swept; i++) {
 			if (!strcmp(reader->swept[i]->key, path_text(&at).text)) {
-				if (refuse_key_of_sibling(reader, key, reader->swept[i], kind, path)) {
+				if (refuse_key_of_sibling(reader, key, reader->swept[i]->text, kind, path)) {
 					return false;
 				}
 				swept = true;
 			}
+		}
+		if (sweeps_kind(reader, path) && refuse_key_of_sibling(reader, key, "VALUE", kind, path)) {
+			return false;
 		}
 		suggest_place(reader->all_keys, key->text, !path && !*section, swept, suggestion, sizeof(suggestion));
 	}

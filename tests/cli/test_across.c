@@ -46,3 +46,9 @@ TEST(wrong_requests_are_refused_before_any_run)
 	expect("$SYNOD show yes.h5 --latex -w aggregator=mean", 0, "shows 1 of 2 points");
 	expect("$SYNOD show yes.h5 --kpi mae -w aggregator=mean", 0, "1 of 2 points, chosen by --where");
 }
+
+TEST(a_key_that_only_some_swept_attacks_have_leads_to_whole_entries)
+{
+	write_file("s.yaml", SENSORS "sweep: {attacks.0.kind: [honest, sign-flip]}\n");
+	expect("$SYNOD check s.yaml --set attacks.0.factor=4", 1, "sweep whole values: `attacks.0: [{kind: honest");
+}
