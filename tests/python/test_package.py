@@ -85,6 +85,13 @@ class Package(Case):
         Path("cut.h5").write_bytes(Path("a b.h5").read_bytes()[:-1])
         self.assertRaises(synod.Error, synod.open, "cut.h5")
 
+    def test_a_key_as_columns_has_the_means_of_pandas(self):
+        result = synod.run(SMALL, sweep={"protocol": ["raft", "pbft"], "validators": [4, 7]})
+        means = result.runs.pivot_table("messages", "protocol", "validators", observed=True)
+        table = result.latex("messages", across="validators", where={"protocol": "pbft"})
+        self.assertIn("\npbft & ${:.0f}$ & ${:.0f}$ ".format(*means.loc["pbft"]), table)
+        self.assertNotIn("\nraft", table)
+
     def test_long_and_old_tables_equal_their_csv(self):
         long = synod.run(SMALL, {"stop.items": 22000}, protocol="none", workload="kv", record=["transactions"],
                          replications=3, compress=True)
