@@ -83,7 +83,7 @@ static bool is_marked(const struct seats *seats, const struct seated_run *run, s
 	return n_attackers > entry(seats, list, TOLERATED);
 }
 
-/* The KPI leaves out a final wait in vain, so the band of the last members ends where it has that length. */
+/* The KPI omits the time that a run waits for answers that never come, so the band of the last members ends where it has that length. */
 static void fit_end(const struct seats *seats, struct seated_run *run, double beyond_s)
 {
 	const size_t n = run->n_validators, last = run->first + run->n_rows - n;
