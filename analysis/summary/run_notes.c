@@ -170,11 +170,19 @@ void stored_run_notes(const struct summary *summary, struct note_list *notes)
 	free(places);
 }
 
+/* Stored notes must not depend on the options that arrange the printed table. */
+static struct summary without_options(const struct summary *summary)
+{
+	struct summary usual = *summary;
+	usual.chosen.n = 0;
+	usual.across = NULL;
+	return usual;
+}
+
 void summary_usual_notes(const struct summary *summary, struct note_list *notes)
 {
 	summary_open_cells(summary, 0);
-	struct summary usual = *summary;
-	usual.chosen.n = 0;
+	const struct summary usual = without_options(summary);
 	if (scenario_search(usual.file) == NULL && !scenario_is_sampled(usual.file)) {
 		struct summary_columns columns;
 		summary_find_columns(&usual, &columns);
@@ -190,8 +198,7 @@ void summary_name_defaults(const struct summary *summary, struct claims *claims)
 		claims_name_defaults(claims, summary->cells->frame, summary->stored->note_records);
 	} else if (claims->n > 0) {
 		struct note_list notes = {0};
-		struct summary usual = *summary;
-		usual.chosen.n = 0;
+		const struct summary usual = without_options(summary);
 		advice_on_defaults(&usual, &notes);
 		char *records = note_list_lines(&notes, true);
 		claims_name_defaults(claims, summary->cells->frame, records);

@@ -52,3 +52,12 @@ TEST(a_key_that_only_some_swept_attacks_have_leads_to_whole_entries)
 	write_file("s.yaml", SENSORS "sweep: {attacks.0.kind: [honest, sign-flip]}\n");
 	expect("$SYNOD check s.yaml --set attacks.0.factor=4", 1, "sweep whole values: `attacks.0: [{kind: honest");
 }
+
+TEST(the_options_of_the_table_change_no_byte_of_the_file)
+{
+	write_file("s.yaml", SENSORS "sweep: {protocol: [raft, pbft], aggregator: [mean, median]}\n");
+	expect("$SYNOD run s.yaml -q -o plain.h5 && for options in '--across protocol' '--latex' "
+		   "'--latex --across aggregator --kpi latency_mean_s'; do "
+		   "$SYNOD run s.yaml -q --force -o other.h5 $options && cmp plain.h5 other.h5 || exit 1; done",
+		0, NULL);
+}
