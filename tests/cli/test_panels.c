@@ -49,15 +49,14 @@ TEST(the_caption_names_the_selection_of_the_command)
 		"Only runs with verdict=completed count. The runs have the aggregator median.");
 }
 
-TEST(the_terminal_names_zipped_keys_unless_cases_stand_for_them)
+TEST(the_caption_names_zipped_keys_unless_cases_stand_for_them)
 {
 #define ZIPPED(by) \
 	"protocol: pbft\nworkload: requests\nstop: {items: 2}\nsweep: {validators: [4, 5]}\n" \
 	"zip: {case: [near, far], workload.size: [10 B, 900 B], network.latency.value: [1 ms, 9 ms]}\n" \
 	"panels: [{kpi: latency_mean_s, x: validators, by: " by "}]\n"
-#define SAYS RUN "$SYNOD plot r.h5 -o f.svg | grep -c 'jointly varies .*delay'"
+#define SAYS RUN "$SYNOD plot r.h5 -o f.svg > /dev/null && " CAPTION " | grep -c 'jointly varies .*delay'"
 	expect_of(ZIPPED("workload.size"), SAYS, 0, NULL);
-	expect("grep -c jointly f.gp", 1, "0");
 	expect_of(ZIPPED("case"), SAYS, 1, "0");
 }
 
