@@ -61,3 +61,15 @@ TEST(the_options_of_the_table_change_no_byte_of_the_file)
 		   "$SYNOD run s.yaml -q --force -o other.h5 $options && cmp plain.h5 other.h5 || exit 1; done",
 		0, NULL);
 }
+
+TEST(a_table_for_a_paper_says_why_a_winner_may_be_unfair)
+{
+	write_file("s.yaml", SENSORS "sweep: {aggregator: [median, trimmed-mean], attacks.0.count: [2, 3]}\n");
+	expect("$SYNOD run s.yaml -q --set attacks.0.kind=random --latex --kpi mae --across attacks.0.count 2>/dev/null", 0,
+		"outnumber the default of aggregator.faulty");
+	write_file(
+		"s.yaml", "workload: requests\nstop: {items: 5}\nsweep: {protocol: [raft, eventual], validators: [3, 5]}\n");
+	expect("$SYNOD run s.yaml -q --latex --kpi latency_mean_s --across validators 2>/dev/null", 0,
+		"answers before its replicas agree");
+	expect("$SYNOD run s.yaml -q --across validators | head -n 1 | grep changed | grep -E 'items/s|latency'", 0, NULL);
+}
