@@ -5,6 +5,8 @@
 #include "lab.h"
 
 void attackers_start(struct lab *lab);
+/* The delay of a slow leader that just keeps its view. */
+sim_time attackers_auto_delay_ns(const struct scenario *scenario);
 /* Divides the honest members into the attacks' groups anew. */
 void attackers_regroup(struct lab *lab);
 /* Gives the attacks on blocks to the instance of the protocol that this node belongs to. */

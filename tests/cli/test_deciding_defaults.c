@@ -343,6 +343,15 @@ TEST(the_legend_has_the_unstated_quorum_and_strengths)
 	only_first_says("", "--set attacks.0.kind=targeted --set attacks.0.offset=1", "`factor`");
 }
 
+/* The delay is the timeout minus four one-way delays. */
+TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10 ms}\nworkload: requests\n"
+		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
+	only_first_says("", "--set attacks.0.delay=960ms", "by default: slow-primary `delay` 960 ms");
+}
+
 TEST(effect_tries_a_quorum_of_all)
 {
 	write_file("s.yaml",
