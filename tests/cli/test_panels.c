@@ -152,6 +152,11 @@ TEST(a_caption_names_the_points_at_which_an_attack_never_began)
 	expect_of("validators: 4\nworkload: requests\nprotocol: pbft\nstop: {items: 5}\n"
 			  "attacks: [{kind: silent, nodes: [3], from: 0.1 s}]\nsweep: {network.latency.value: [1 ms, 50 ms]}\n",
 		RUN DRAW CAPTION " | grep 'never began at some points ([a-z ]*1 ms[a-z ]*)'", 0, NULL);
+	expect_of("validators: 4\nworkload: requests\nprotocol: pbft\nstop: {items: 5}\n"
+			  "attacks: [{kind: silent, nodes: [3]}]\nsweep: {attacks.0.from: [0 s, 100 s, 200 s]}\n",
+		"where='--kind line --kpi latency_mean_s'; " RUN DRAW CAPTION
+		" | grep 'never began at some points (.*100 s.*200 s)'",
+		0, NULL);
 }
 
 TEST(a_halt_without_a_stall_gets_a_panel)
