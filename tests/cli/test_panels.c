@@ -128,11 +128,13 @@ TEST(a_heat_map_tells_small_values_apart)
 {
 	expect_of("protocol: none\naggregator: mean\nworkload: {kind: readings, data: t.csv, quorum: n}\n"
 			  "attacks: [{kind: targeted, count: 1, offset: 1}]\n"
-			  "sweep: {attacks.0.count: [0, 1], attacks.0.offset: [0.1, 100], aggregator: [mean, median]}\n",
+			  "sweep: {attacks.0.count: [0, 1], attacks.0.offset: [0.1, 7.21], aggregator: [mean, median]}\n",
 		"where='--kind heat --kpi mae --x attacks.0.offset --by attacks.0.count'; " RUN DRAW
 		"grep '^[0-9]' f.dat | cut -d ' ' -f 5 | paste -s -d ,",
-		0, "0,0,0.0333,33.3\n");
+		0, "0,0,0.0333,2.40\n");
 	expect("grep -q 'set logscale cb' f.gp && ! grep 'worst case' f.gp", 0, NULL);
+	expect("where='--kind heat --kpi bias --x attacks.0.offset --by attacks.0.count'; " DRAW CAPTION, 0,
+		"Darker is higher");
 }
 
 TEST(a_caption_names_a_default_that_breaks_an_aggregator)
