@@ -4,6 +4,8 @@
 #include "normalise_spelling.h"
 #include "scenario_file.h"
 
+#include "protocols/protocol.h"
+
 #include <ctype.h>
 #include <limits.h>
 #include <math.h>
@@ -91,6 +93,28 @@ bool scenario_number_or_range(const struct scenario *point, const char *path, st
 bool scenario_number_key(const struct scenario *point, const char *path, struct number_key *key)
 {
 	return scenario_number_or_range(point, path, key) && key->param->kind != PARAM_DURATION_RANGE;
+}
+
+const struct timer_kind *scenario_leader_timer(const struct scenario *point)
+{
+	const struct protocol *protocol = (const void *)point->protocol.plugin;
+	const double patience_ns = (double)protocol_patience_of(protocol, point->protocol.settings).least_ns;
+	const struct timer_kind *nearest = NULL, *timer;
+	double least_factor = 4;
+	for (unsigned i = 0; (timer = protocol_timer(protocol, i)) != NULL; i++) {
+		char path[100];
+		struct number_key key;
+		if (timer->key == NULL || sscanf(timer->key, "%99s", path) != 1 ||
+			!scenario_number_or_range(point, path, &key) || key.value <= 0) {
+			continue;
+		}
+		const double factor = fmax(key.value / patience_ns, patience_ns / key.value);
+		if (factor < least_factor) {
+			least_factor = factor;
+			nearest = timer;
+		}
+	}
+	return nearest;
 }
 
 bool scenario_has_parameters(const struct scenario_file *file, const char *path)

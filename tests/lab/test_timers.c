@@ -4,6 +4,7 @@
 
 #include "mempool/mempool.h"
 #include "items/agents.h"
+#include "scenarios/number_keys.h"
 #include "sim/exchange.h"
 #include "workloads/treasury.h"
 
@@ -110,6 +111,37 @@ TEST(timers_of_protocols)
 		study_close(study);
 	}
 	assert_true(n_expired > 100);
+}
+
+static sim_time patience_ns(const struct study *study)
+{
+	const struct plugin_value *protocol = &scenario_point(study->file, 0)->protocol;
+	return protocol_patience_of((const void *)protocol->plugin, protocol->settings).least_ns;
+}
+
+/* Notes name this key if an outage is about as long as the patience. */
+TEST(the_key_of_the_leaders_timer_sets_the_patience)
+{
+	size_t n_tried = 0;
+	for (const struct plugin *const *plugin = protocol_registry.plugins; *plugin != NULL; plugin++) {
+		struct study *study = ((const struct protocol *)*plugin)->external ? NULL : study_try(FAULTY, (*plugin)->name);
+		if (study == NULL) {
+			continue;
+		}
+		const struct timer_kind *timer = scenario_leader_timer(scenario_point(study->file, 0));
+		if (timer != NULL) {
+			char key[100], protocol[300];
+			assert_int_equal(sscanf(timer->key, "protocol.%99s", key), 1);
+			const char *value = strcmp(key, "election_timeout") == 0 ? "[900 s, 901 s]" : "900 s";
+			snprintf(protocol, sizeof(protocol), "{kind: %s, %s: %s}", (*plugin)->name, key, value);
+			struct study *longer = study_open(FAULTY, protocol);
+			assert_true(patience_ns(longer) > patience_ns(study));
+			study_close(longer);
+			n_tried++;
+		}
+		study_close(study);
+	}
+	assert_true(n_tried >= 15);
 }
 
 /* The names of a script's parameters tell which timers they set. */

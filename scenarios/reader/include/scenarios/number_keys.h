@@ -4,6 +4,8 @@
 
 #include "scenarios/scenario.h"
 
+struct timer_kind;
+
 struct number_key {
 	const struct param *param;
 	double value;                     /* in the unit of storage, such as ns; infinite: a word such as `unlimited` */
@@ -17,6 +19,10 @@ struct number_key {
 bool scenario_number_key(const struct scenario *point, const char *path, struct number_key *key);
 /* The same, which also finds a range of times. */
 bool scenario_number_or_range(const struct scenario *point, const char *path, struct number_key *key);
+
+/* The timer with which the protocol waits for a leader. Its main key is the nearest to the protocol's patience, and
+ * within a factor of four. NULL: there is none. */
+const struct timer_kind *scenario_leader_timer(const struct scenario *point);
 
 /* Does the file give a plugin with parameters at this path? */
 bool scenario_has_parameters(const struct scenario_file *file, const char *path);
