@@ -405,13 +405,13 @@ bool column_follows(const struct csv_table *table, size_t column, size_t other, 
 
 bool columns_cross(const struct csv_table *table, size_t column, size_t other)
 {
-	bool is_below = false, is_above = false;
-	for (size_t row = 0; row < table->n_rows && !(is_below && is_above); row++) {
+	size_t n_below = 0, n_above = 0;
+	for (size_t row = 0; row < table->n_rows; row++) {
 		const double difference = cell_number(table, row, column) - cell_number(table, row, other);
-		is_below |= difference < 0;
-		is_above |= difference > 0;
+		n_below += difference < 0;
+		n_above += difference > 0;
 	}
-	return is_below && is_above;
+	return 10 * (n_below < n_above ? n_below : n_above) > n_below + n_above;
 }
 
 size_t profiles_middle(const struct column_profile *profiles, const size_t *columns, size_t n)

@@ -87,7 +87,7 @@ bool columns_alike(const struct csv_table *table, const struct name_list *spelli
 
 /* Are the cells of two columns less than half as far apart within a row as between rows? Two models of one quantity are. */
 bool column_follows(const struct csv_table *table, size_t column, size_t other, bool names);
-/* Is the column below the other one in some rows, and above it in others? */
+/* Is each of two columns the larger one in more than a tenth of the rows in which they differ? */
 bool columns_cross(const struct csv_table *table, size_t column, size_t other);
 
 /* The column among these that is like the most others. */
