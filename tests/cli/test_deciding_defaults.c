@@ -347,7 +347,7 @@ TEST(the_legend_has_the_unstated_quorum_and_strengths)
 TEST(the_legend_has_the_automatic_delay_of_a_slow_leader)
 {
 	write_file("s.yaml",
-		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10 ms}\nworkload: requests\n"
+		"validators: 4\nprotocol: {kind: pbft, view_timeout: 1 s}\nnetwork: {latency: 10.01 ms}\nworkload: requests\n"
 		"stop: {items: 2}\nattacks: [{kind: slow-primary, nodes: [0]}]\n");
 	only_first_says("", "--set attacks.0.delay=960ms", "by default: slow-primary `delay` 960 ms");
 }
