@@ -57,8 +57,8 @@ same_figure() {
 
 for scenario in x86_64/share/synod/scenarios/*.yaml; do
 	name=$(basename "$scenario" .yaml)
-	n_runs=$(($(wc -l <"$source/tests/reference/$name.csv") - 1))
 	replications=$(on x86_64 check "$name" | sed -n 's/^replications: //p')
+	n_runs=$(($(grep -c ',0,' "$source/tests/reference/$name.csv") * replications))
 	n=$(awk -F, -v name="$name.yaml" -v times="$replications" -v most="$seconds" -v n_runs=$n_runs \
 		'$1 == name { n = int($2 * times / most) + 1; print n < n_runs ? n : n_runs }' x86_64/share/synod/scenarios/seconds.csv)
 	shard=

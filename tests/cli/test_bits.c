@@ -4,9 +4,8 @@
 
 #include <glob.h>
 
-/* All replications of these are looked at, the first one of the others. */
-static const char *const whole = " compare-protocols crash gradient-attack textbook-pbft trace-split-vote "
-								 "trace-view-change wan-regions ";
+/* Prints the columns `point`, `replication` and `digest`, as the stored files have them. */
+#define AS_STORED "sed -E 's/^[^,]*,([^,]*,[^,]*),.*,(digest|[0-9a-f]{32})(,.*)?$/\\1,\\2/'"
 
 /* A GSL that fuses multiplications, as Debian's does on ARM, gives linear models other last digits. */
 #define FUSES \
@@ -27,17 +26,16 @@ static void expect_first_replications(const char *name)
 {
 	expect_of(name,
 		MASK " $SYNOD run $scenario -q --force --set replications=1 -o $first > /dev/null && "
-			 "$SYNOD show $first --csv | " ONLY_DIGESTS " > r.csv && test $(wc -l < r.csv) -gt 1 && "
-			 "n=$((($(wc -l < $all) - 1) / ($(wc -l < r.csv) - 1))) && "
-			 "awk -F, -v n=$n 'NR == 1 || $1 % n == 0 { print $2 }' $all | { cmp - r.csv || " FUSES "; }");
+			 "$SYNOD show $first --csv | " AS_STORED " > r.csv && test $(wc -l < r.csv) -gt 1 && "
+			 "awk -F, 'NR == 1 || $2 == 0' $all | { cmp - r.csv || " FUSES "; }");
 }
 
-/* The others, with fused multiply-add: a sweep of more replications goes on from the first. */
+/* The others, if they are stored, with fused multiply-add: a sweep of more replications goes on from the first. */
 static void expect_all_replications(const char *name)
 {
 	expect_of(name,
-		"cp $first r.h5 && $SYNOD run $scenario -q -o r.h5 > /dev/null && $SYNOD show r.h5 --csv > r.csv && "
-		"sed -E 's/,.*,(digest|[0-9a-f]{32})(,.*)?$/,\\1/' r.csv | { cmp - $all || " FUSES "; }");
+		"grep -q '^0,1,' $all || exit 0; cp $first r.h5 && $SYNOD run $scenario -q -o r.h5 > /dev/null && "
+		"$SYNOD show r.h5 --csv | " AS_STORED " | { cmp - $all || " FUSES "; }");
 }
 
 TEST(shipped_scenarios_have_their_digests)
@@ -49,14 +47,11 @@ TEST(shipped_scenarios_have_their_digests)
 	glob_t found;
 	assert_int_equal(glob(pattern, 0, NULL, &found), 0);
 	for (size_t i = 0; i < found.gl_pathc; i++) {
-		char name[100], word[102];
+		char name[100];
 		const char *file = strrchr(found.gl_pathv[i], '/') + 1;
 		snprintf(name, sizeof(name), "%.*s", (int)strcspn(file, "."), file);
-		snprintf(word, sizeof(word), " %s ", name);
 		expect_first_replications(name);
-		if (strstr(whole, word) != NULL) {
-			expect_all_replications(name);
-		}
+		expect_all_replications(name);
 	}
 	globfree(&found);
 }

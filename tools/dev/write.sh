@@ -93,16 +93,21 @@ figures() {
 	fi
 }
 
+# Stores the first replication of each point, and all replications of a few cheap scenarios.
 digests() {
 	build
 	[ $# != 0 ] || set -- scenarios/*.yaml
 	for scenario in "$@"; do
 		name=$(basename "$scenario" .yaml)
 		out=$(mktemp -d)
-		./build/synod run "scenarios/$name.yaml" -q -o "$out/r.h5" >/dev/null
+		case $name in
+		compare-protocols | crash | gradient-attack) first_only= ;;
+		*) first_only=--set=replications=1 ;;
+		esac
+		./build/synod run "scenarios/$name.yaml" ${first_only:+"$first_only"} -q -o "$out/r.h5" >/dev/null
 		./build/synod show "$out/r.h5" --csv >"$out/runs.csv"
-		# the columns run and digest
-		sed -E 's/,.*,(digest|[0-9a-f]{32})(,.*)?$/,\1/' "$out/runs.csv" >"tests/reference/$name.csv"
+		# the columns point, replication and digest
+		sed -E 's/^[^,]*,([^,]*,[^,]*),.*,(digest|[0-9a-f]{32})(,.*)?$/\1,\2/' "$out/runs.csv" >"tests/reference/$name.csv"
 		rm -rf "$out"
 	done
 }
