@@ -44,7 +44,7 @@ uint32_t item_new(struct lab *lab, uint32_t client)
 		items->load_accepted = items->n_checks++ == 0 ? items->last_acceptance : items->load_accepted;
 	} else {
 		items->last_arrival = lab->world.now;
-		items->n_accepted_at_last_arrival = items->n_accepted;
+		items->at_last_arrival.n_accepted = items->n_accepted;
 	}
 	if (lab->items->n == 1) {
 		lab->items->first_arrival = lab->world.now;
@@ -141,6 +141,7 @@ static void schedule_arrival(struct lab *lab)
 	bool stopped = stop->arrivals_ns < stop->time_ns && at >= stop->arrivals_ns;
 	if (stopped || (so_far->over && stop->items != INT64_MAX)) {
 		lab->items->max = lab->items->n;
+		measure_end_of_arrivals(lab);
 		final_wait_may_begin(lab);
 	}
 	if (stopped || at >= stop->time_ns) {
@@ -171,6 +172,7 @@ static void on_arrival(struct world *world, void *context, uint64_t argument)
 	item_arrives(lab, lab->app->has_clients ? nth_client(lab, index) : viewpoint_next_client(lab));
 	if (lab->items->n >= lab->items->max) {
 		lab->items->arrivals_over = true;
+		measure_end_of_arrivals(lab);
 	} else {
 		schedule_arrival(lab);
 	}

@@ -29,6 +29,11 @@ struct turns {
 	bool is_current; /* no validator has changed since they were listed */
 };
 
+struct load_state {
+	uint64_t n_accepted;
+	bool is_saturated; /* a validator's CPU or network interface; only known once the arrivals have ended */
+};
+
 struct items {
 	struct lab_item *all; /* by number; a ring (ring.h) */
 	size_t n, capacity;
@@ -42,7 +47,7 @@ struct items {
 	bool clients_move;      /* validators crash or leave, and with them gateways */
 	sim_time waiting_since; /* the last acceptance, or the first arrival after none was outstanding */
 	sim_time first_arrival, last_arrival, next_arrival, last_acceptance;
-	uint64_t n_accepted_at_last_arrival;
+	struct load_state at_last_arrival;
 	/* The reads with which a workload checks its result after a planned wait are no part of the load. */
 	uint64_t n_checks;
 	sim_time load_accepted; /* the last acceptance before them */

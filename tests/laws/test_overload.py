@@ -1,11 +1,14 @@
 #!/usr/bin/env python3
 """The law of overload: a run that `stop.items` ends is called overloaded if its load clearly exceeds the capacity.
 
-The capacity of a setting is the throughput of a long run whose clients always have enough requests under way.
+The capacity of a setting is the throughput of a long run whose clients always have enough requests under way. It
+has the crashed follower or the losses too.
 
 1. At most 1 % of N ordinary runs below 80 % of the capacity are called overloaded. They have plain requests, bursts,
-   a chain, a leader's crash, or 20 to 200 items with predictions.
+   a chain, a leader's crash, a crashed follower, small losses, or 20 to 200 items with predictions.
 2. At least 80 % of N/5 runs with 1,000 items at 125 to 300 % of the capacity are.
+3. With a crashed follower, at least 70 % of such runs of Raft and PBFT above 140 % are. The shares with losses and
+   with rotating leaders are only printed.
 
 Usage: test_overload.py [N [FIRST]]. $SYNOD is the program."""
 import collections
@@ -16,11 +19,14 @@ import sys
 from studies import Study, draw_between
 
 PROTOCOLS = ["raft", "pbft", "hotstuff", "tendermint"]
-KINDS = ["plain", "bursts", "chain", "crash", "predictions"]
+KINDS = ["plain", "bursts", "chain", "crash", "predictions", "follower", "losses"]
+OVERLOADS = ["overload", "overload, crashed follower", "overload, losses"]
+LEAST_SHARES = {"overload": .8, "overload, crashed follower": .7}
 
 
 def draw(case, kind):
     rng = random.Random(f"{kind} {case}")
+    is_overload = kind.startswith("overload")
     network = {"latency": {"kind": "lognormal", "median": f"{draw_between(rng, 2, 50)} ms", "sigma": .25}}
     scenario = {"seed": case, "replications": 1, "validators": rng.choice([4, 7]), "protocol": rng.choice(PROTOCOLS),
                 "network": network}
@@ -31,9 +37,14 @@ def draw(case, kind):
         scenario["protocol"] = {"kind": rng.choice(["nakamoto", "authority"]), "interval": "2 s"}
     network["bandwidth"] = f"{draw_between(rng, 5, 50)} Mbit/s"
     workload = {"kind": "requests", "clients": 4, "size": f"{draw_between(rng, 1000, 10_000):.0f} B"}
+    if kind.endswith("follower"):
+        scenario["faults"] = [{"kind": "crash", "nodes": [rng.randrange(1, scenario["validators"])]}]
+    if kind.endswith("losses"):
+        network["loss"] = draw_between(rng, .001, .02)
     full, = Study(scenario | {"workload": workload | {"outstanding": 200}, "stop": {"items": 8000}}).table()
-    rate = full["throughput_per_s"] * (draw_between(rng, 1.25, 3) if kind == "overload" else rng.uniform(.05, .8))
-    items = 1000 if kind == "overload" else round(draw_between(rng, 60, 2000))
+    least = 1.25 if kind == "overload" else 1.4
+    rate = full["throughput_per_s"] * (draw_between(rng, least, 3) if is_overload else rng.uniform(.05, .8))
+    items = 1000 if is_overload else round(draw_between(rng, 60, 2000))
     workload["arrivals"] = f"{rate:.3f} /s"
     if kind == "bursts":
         size = rng.randint(5, 100)
@@ -46,16 +57,19 @@ def draw(case, kind):
 def main(n="500", first="0"):
     marks = collections.defaultdict(list)
     for case in range(int(first), int(first) + int(n)):
-        for kind in [KINDS[case % 5]] + ["overload"] * (case % 5 == 0):
+        for kind in [KINDS[case % len(KINDS)]] + OVERLOADS * (case % 5 == 0):
             scenario = draw(case, kind)
             row, = Study(scenario).table()
+            if kind in OVERLOADS[1:] and scenario["protocol"] not in ("raft", "pbft"):
+                kind += ", rotating leaders"
             marks[kind].append(row["overloaded"] == 1)
-            if marks[kind][-1] != (kind == "overload"):
+            if kind in (KINDS if marks[kind][-1] else LEAST_SHARES):
                 print(f"case {case}, {kind}: `overloaded` is {row['overloaded']:g}: {json.dumps(scenario)}", flush=True)
-    for kind, marked in marks.items():
+    for kind, marked in sorted(marks.items()):
         print(f"{kind}: {sum(marked)} of {len(marked)} runs are called overloaded")
-    overloaded = marks.pop("overload", [])
-    return sum(map(sum, marks.values())) > .01 * int(n) or sum(overloaded) < .8 * len(overloaded)
+    if sum(sum(marks[kind]) for kind in KINDS) > .01 * int(n):
+        return True
+    return any(sum(marks[kind]) < share * len(marks[kind]) for kind, share in LEAST_SHARES.items())
 
 
 if __name__ == "__main__":
