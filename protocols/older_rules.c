@@ -1,13 +1,27 @@
 #include "protocols/older_rules.h"
 
+#include "pbft/pbft.h"
+#include "raft/raft.h"
 #include "rounds/rounds.h"
 
-extern const struct protocol protocol_tendermint, protocol_qbft;
+extern const struct protocol protocol_tendermint, protocol_qbft, protocol_raft, protocol_pbft;
 
 void protocol_use_rules_of_0_9(struct plugin_value *protocol)
 {
 	if (protocol->plugin == &protocol_tendermint.plugin || protocol->plugin == &protocol_qbft.plugin) {
 		struct rounds_settings *settings = (void *)protocol->settings;
 		settings->repeats_blocks = true;
+	}
+}
+
+void protocol_use_rules_of_1_0(struct plugin_value *protocol)
+{
+	if (protocol->plugin == &protocol_raft.plugin) {
+		struct raft_settings *settings = (void *)protocol->settings;
+		settings->has_no_reserve = true;
+	}
+	if (protocol->plugin == &protocol_pbft.plugin) {
+		struct pbft_settings *settings = (void *)protocol->settings;
+		settings->has_no_reserve = true;
 	}
 }

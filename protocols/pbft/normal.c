@@ -333,6 +333,11 @@ void pbft_propose(struct node *node)
 		if (pbft->pace.on && pbft->requests.n < (uint32_t)settings->batch && is_early(node)) {
 			return;
 		}
+		const uint64_t n_free = pbft_high_watermark(node) + 1 - pbft->next_instance;
+		if (pbft->requests.n < (uint32_t)settings->batch &&
+			window_reserve_waits(node, &settings->reserve, &pbft->pace, n_free, PBFT_TIMER_BATCH)) {
+			return;
+		}
 		const struct batch *batch = next_batch(node);
 		if (batch == NULL) {
 			return;

@@ -11,8 +11,8 @@ static const struct param params[] = {
 	PLANTED_PARAM(struct pbft_settings) BATCH_PARAM(struct pbft_settings, BATCH_MAX, "an instance"),
 	{PARAM(INT, "window", struct pbft_settings, window), .flags = PARAM_AUTO, RANGE(1, 1e6), .fallback = "auto",
 		.unit = "instances",
-		.help = "maximum number of concurrent instances; auto: as many as the watermarks allow, or fewer if "
-				"CPUs or network interfaces are busy"},
+		.help = "maximum number of concurrent instances; auto: as many as the watermarks allow, and the primary "
+				"collects larger batches if the window is nearly full, or if CPUs or network interfaces are busy"},
 	{PARAM(DURATION, "batch_delay", struct pbft_settings, batch_delay_ns), .fallback = "0 s", .unit = "s",
 		.when = "batch > 1", .below = "view_timeout",
 		.help = "maximum time that an incomplete proposal waits for more transactions"},
@@ -96,6 +96,11 @@ static bool finish(void *settings, const struct shape *shape, const char **param
 	pbft->longest_pause_ns = backoff_base_ns(sim_time_add(round_trip_ns, round_trip_ns), shape);
 	pbft->part_times = part_times_of(round_trip_ns, pbft->view_timeout_ns);
 	pbft->paced = pbft->window == PARAM_AUTO_VALUE && pbft->batch_delay_ns == 0;
+	if (pbft->paced && !pbft->has_no_reserve) {
+		/* OSDI'99 4.3: the L - K instances after a checkpoint should last until it is stable. */
+		pbft->reserve.n_instances = (uint64_t)(pbft->watermark_window - pbft->checkpoint_interval) / 4;
+		pbft->reserve.instance_ns = sim_time_add(round_trip_ns, pbft->delay_ns);
+	}
 	bool all = pbft->window == PARAM_AUTO_VALUE || pbft->window > pbft->watermark_window;
 	pbft->n_in_flight = all ? pbft->watermark_window : pbft->window;
 	if (pbft->quorum == PARAM_AUTO_VALUE) {

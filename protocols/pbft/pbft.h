@@ -26,6 +26,7 @@
 #include "backoff.h"
 #include "bits.h"
 #include "pace.h"
+#include "window_reserve.h"
 #include "part_size.h"
 #include "planted.h"
 #include "numbered_ring.h"
@@ -43,6 +44,8 @@ struct pbft_settings {
 	int64_t window;      /* as in the scenario, including PARAM_AUTO_VALUE */
 	int64_t n_in_flight; /* maximum number of instances in flight */
 	bool paced;          /* `window: auto` without batch_delay */
+	bool has_no_reserve; /* as in release 1.0 */
+	struct window_reserve reserve;
 	sim_time batch_delay_ns;
 	sim_time view_timeout_ns; /* SIM_NEVER: off */
 	sim_time base_ns;         /* backoff.h */

@@ -371,6 +371,11 @@ void raft_propose(struct node *node)
 		if (raft->pace.on && raft->requests.n < (uint32_t)settings->batch && is_early(node)) {
 			return;
 		}
+		const uint64_t n_free = (uint64_t)settings->n_in_flight - (raft->last - raft->commit);
+		if (raft->requests.n < (uint32_t)settings->batch &&
+			window_reserve_waits(node, &settings->reserve, &raft->pace, n_free, RAFT_TIMER_BATCH)) {
+			return;
+		}
 		if (is_backlogged(node)) {
 			return;
 		}

@@ -153,13 +153,10 @@ static void early_grow(struct node *node)
  *
  * Departs from Raft fig. 2, AppendEntries 2, which refuses it: the paper's connections keep the order of messages,
  * while links in synod may not. The leader repeats a lost append when its answer is overdue (retransmit.c). Probes are
- * answered by the paper's rule. */
+ * answered by the paper's rule. The window does not limit the held appends, since a majority moves it without this server. */
 static void buffer_append(struct node *node, const struct message *message)
 {
 	struct raft *raft = raft_of(node);
-	if (raft->n_buffered >= (uint32_t)raft_settings_of(node)->n_in_flight) {
-		return;
-	}
 	if (2 * (size_t)raft->n_buffered >= raft->early_capacity) {
 		early_grow(node);
 	}
@@ -182,7 +179,9 @@ static void buffer_append(struct node *node, const struct message *message)
 	}
 }
 
-/* Handles the held appends whose predecessors have arrived, the lowest index first. */
+static bool accept_append(struct node *node, const struct message *message);
+
+/* Handles the held appends whose predecessors have arrived, the lowest index first, until one is refused. */
 static void release(struct node *node)
 {
 	struct raft *raft = raft_of(node);
@@ -195,14 +194,11 @@ static void release(struct node *node)
 		struct raft_buffered *buffered = *at;
 		*at = buffered->next;
 		raft->n_buffered--;
-		bool is_of_now = buffered->message.view == raft->term;
-		if (is_of_now) {
-			raft_on_append(node, &buffered->message);
-		}
+		const bool is_refused = buffered->message.view == raft->term && !accept_append(node, &buffered->message);
 		buffered->next = raft->buffered_free;
 		raft->buffered_free = buffered;
-		if (is_of_now) {
-			return; /* the append released its successors */
+		if (is_refused) {
+			return;
 		}
 	}
 }
@@ -254,14 +250,15 @@ static void acknowledge(struct node *node, const struct message *append, uint64_
 	raft_answer_append(node, append, true, index, 0);
 }
 
-void raft_on_append(struct node *node, const struct message *message)
+/* Returns whether the log contains the append's entries afterwards. */
+static bool accept_append(struct node *node, const struct message *message)
 {
 	struct raft *raft = raft_of(node);
 	/* Raft fig. 2, AppendEntries 1: reply false if term < currentTerm. */
 	if (!raft_follow(node, message)) {
 		node_log(node, "append of an old term -> refuse");
 		raft_answer_append(node, message, false, raft->last + 1, 0);
-		return;
+		return false;
 	}
 
 	uint64_t prev = message->instance;
@@ -270,12 +267,12 @@ void raft_on_append(struct node *node, const struct message *message)
 		if ((message->flags & RAFT_FLAG_PROBE) == 0 && body != NULL) {
 			node_log(node, "append arrived before an earlier one -> hold it");
 			buffer_append(node, message);
-			return;
+			return false;
 		}
 		/* Raft fig. 2, AppendEntries 2: no entry at prevLogIndex. */
 		node_log(node, "log is too short -> refuse");
 		raft_answer_append(node, message, false, raft->last + 1, 0);
-		return;
+		return false;
 	}
 	/* Raft 7: entries in the snapshot are committed, and thus equal in every leader's log. */
 	if (prev >= raft->base && raft_term_at(raft, prev) != message->digest) {
@@ -288,7 +285,7 @@ void raft_on_append(struct node *node, const struct message *message)
 			first--;
 		}
 		raft_answer_append(node, message, false, first, conflict_term);
-		return;
+		return false;
 	}
 	uint32_t n = body == NULL ? 0 : body->n;
 	for (uint32_t i = 0; i < n; i++) {
@@ -301,7 +298,7 @@ void raft_on_append(struct node *node, const struct message *message)
 				/* Raft 5.4.3: no correctly elected leader asks for this. Executed entries cannot be undone, and the
 				 * invariants report that the logs differ. */
 				node_log(node, "entry conflicts with a committed one -> keep it");
-				return;
+				return false;
 			}
 			/* Raft fig. 2, AppendEntries 3: remove a conflicting entry and all that follow it. */
 			node_log(node, "entry conflicts -> cut the log");
@@ -323,7 +320,12 @@ void raft_on_append(struct node *node, const struct message *message)
 	if (raft->applied < raft->commit) {
 		raft_apply_committed(node);
 	}
-	if (raft->n_buffered > 0) {
+	return true;
+}
+
+void raft_on_append(struct node *node, const struct message *message)
+{
+	if (accept_append(node, message) && raft_of(node)->n_buffered > 0) {
 		release(node);
 	}
 }

@@ -26,6 +26,7 @@
 
 #include "bits.h"
 #include "pace.h"
+#include "window_reserve.h"
 #include "part_size.h"
 #include "planted.h"
 #include "numbered_ring.h"
@@ -111,6 +112,8 @@ struct raft_settings {
 	int64_t window;      /* as in the scenario, including PARAM_AUTO_VALUE */
 	int64_t n_in_flight; /* maximum number of entries in flight */
 	bool paced;          /* `window: auto` without batch_delay */
+	bool has_no_reserve; /* as in release 1.0 */
+	struct window_reserve reserve;
 	sim_time batch_delay_ns;
 	sim_time election_timeout_ns[2]; /* SIM_NEVER: off */
 	sim_time heartbeat_ns;           /* SIM_NEVER: off */

@@ -267,7 +267,7 @@ static void repeat_append(struct node *node, uint32_t to)
 	} else {
 		uint64_t last = last_to_repeat(node, link, peer->match);
 		if (last < raft->last && raft->last - peer->match > (uint64_t)raft_settings_of(node)->n_in_flight + 1) {
-			/* The server holds at most a window of early appends, and drops further ones. */
+			/* A server so far behind may lack many entries, and repetitions would bring only a few at a time. */
 			node_log(node, "server lags by more than the window -> probe it");
 			raft_probe_from_match(node, to);
 			return;

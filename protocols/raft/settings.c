@@ -10,8 +10,8 @@ const struct param raft_params[] = {
 	BATCH_PARAM(struct raft_settings, BATCH_MAX, "a log entry"),
 	{PARAM(INT, "window", struct raft_settings, window), .flags = PARAM_AUTO, RANGE(1, 1e6), .fallback = "auto",
 		.unit = "entries",
-		.help = "maximum number of uncommitted entries in flight; auto: 256, or less if processing or bandwidth "
-				"costs limit the capacity"},
+		.help = "maximum number of uncommitted entries in flight; auto: 256, and the leader collects larger "
+				"batches if the window is nearly full, or if CPUs or network interfaces are busy"},
 	{PARAM(DURATION, "batch_delay", struct raft_settings, batch_delay_ns), .fallback = "0 s", .unit = "s",
 		.when = "batch > 1", .below = "workload.client_timeout",
 		.help = "maximum time that an incomplete entry waits for more transactions"},
@@ -138,6 +138,9 @@ bool raft_finish(void *settings, const struct shape *shape, const char **param, 
 	raft->round_trip_ns = sim_time_add(way_ns, way_ns);
 	sim_time write_ns = delay_p999_ns(&raft->write_delay); /* a write may wait for the previous one */
 	raft->answer_ns = sim_time_add(raft->round_trip_ns, sim_time_add(write_ns, write_ns));
+	if (raft->paced && !raft->has_no_reserve) {
+		raft->reserve = (struct window_reserve){RAFT_WINDOW / 8, raft->answer_ns};
+	}
 	raft->part_times = part_times_of(raft->answer_ns, raft->election_timeout_ns[0]);
 	raft->backlog_ns = backoff_base_ns(0, shape) / 8;
 	if (raft->election_timeout_ns[1] < raft->election_timeout_ns[0]) {

@@ -44,6 +44,19 @@ TEST(reordered)
 	cluster_end(cluster);
 }
 
+/* The majority moves the window without the third server, and nothing is sent again. */
+TEST(a_follower_holds_more_appends_than_the_window)
+{
+	struct cluster *cluster = create("raft batch=1 window=4 election_timeout=off heartbeat=off retransmit=off", 3);
+	cluster_rule(cluster, .kind = RAFT_APPEND, .to = NODE(2), .instance = 1, .delay_ns = 900 * MS);
+	cluster_submit_many(cluster, 0, 10 * MS, 0, 0, 50);
+	cluster_run(cluster, 800 * MS);
+	assert_int_equal(raft(cluster, 2)->last, 1);
+	cluster_run(cluster, 1000 * MS);
+	assert_int_equal(raft(cluster, 2)->last, 50);
+	cluster_end(cluster);
+}
+
 /* What is lost is sent again, and what overtook it waits meanwhile. */
 TEST(lost_append)
 {

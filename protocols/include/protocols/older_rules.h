@@ -6,5 +6,7 @@
 
 /* Lets a built-in protocol behave as in release 0.9. Call it before its settings are shared with other points. */
 void protocol_use_rules_of_0_9(struct plugin_value *protocol);
+/* The same for release 1.0. Call it before the settings are finished, so that each set of members inherits it. */
+void protocol_use_rules_of_1_0(struct plugin_value *protocol);
 
 #endif

@@ -1,0 +1,31 @@
+/* The automatic windows of Raft and PBFT cost no time on a free network. tests/laws/test_windows.py draws more settings. */
+#include "program.h"
+
+#define RUN "$SYNOD run s.yaml -q --force -o s.h5 "
+
+/* Raft takes four delays, and PBFT five. Single requests would need twice the window. */
+static void write_load(void)
+{
+	write_file("s.yaml",
+		"validators: 5\nreplications: 1\nnetwork: {latency: 50 ms}\nworkload: {kind: requests, arrivals: 6000 /s}\n"
+		"stop: {items: 3000}\nsweep: {protocol: [raft, pbft]}\nclaims:\n"
+		"- {says: Four., that: latency_mean_s < 206 ms, where: [protocol=raft], in: every run}\n"
+		"- {says: Five., that: latency_mean_s < 258 ms, where: [protocol=pbft], in: every run}\n");
+}
+
+TEST(a_leader_does_not_stall_at_the_end_of_its_window)
+{
+	write_load();
+	expect(RUN "| grep -c '^supported'", 0, "2\n");
+}
+
+TEST(the_defaults_of_1_0_repeat_its_stalls)
+{
+	write_load();
+	expect(RUN "--set defaults=1.0 | grep -c '^contradicted'", 0, "2\n");
+	expect("$SYNOD verify s.h5", 0, "reproduced");
+	expect(RUN "--set defaults=1.0 --set 'membership={kind: steps, members: [0, 1, 2, 3]}' | grep -c '^contradicted'",
+		0, "2\n");
+}
+
+ALL_TESTS_WITH(make_folder, remove_folder);
