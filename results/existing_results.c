@@ -86,6 +86,11 @@ const char *inputs_changed(const char *old, const char *new, int *n)
 	return NULL;
 }
 
+bool results_other_xgboost(const struct results_header *a, const struct results_header *b)
+{
+	return a->xgboost != NULL && b->xgboost != NULL && strcmp(a->xgboost, b->xgboost) != 0;
+}
+
 const char *results_other_program(
 	const struct results_header *header, const struct results_header *own, char words[PROGRAM_WORDS_BYTES])
 {
@@ -97,6 +102,11 @@ const char *results_other_program(
 	if (!same_text(header->modules, own->modules)) {
 		snprintf(words, PROGRAM_WORDS_BYTES, "a synod with other modules (%.120s)",
 			header->modules == NULL ? "none" : header->modules);
+		return words;
+	}
+	if (results_other_xgboost(header, own)) {
+		snprintf(
+			words, PROGRAM_WORDS_BYTES, "another version of XGBoost (%.40s, not %.40s)", header->xgboost, own->xgboost);
 		return words;
 	}
 	return NULL;

@@ -134,6 +134,9 @@ static struct journal_head head_make(const struct journal *journal, XXH3_state_t
 	head.hash_scenario = XXH3_64bits_digest(state);
 
 	head.hash_build = hash_build(state, journal->header.synod_version, journal->header.source, journal->header.modules);
+	if (journal->header.xgboost) {
+		head.hash_build ^= XXH3_64bits(journal->header.xgboost, strlen(journal->header.xgboost));
+	}
 
 	XXH3_64bits_reset(state);
 	for (int i = 0; i < TABLES_MAX; i++) {
@@ -314,7 +317,8 @@ static bool head_matches(const struct journal *journal, const struct journal_hea
 				"file, or discard that work with --force",
 				journal->path, release, journal->path_journal);
 		}
-		what = "another version of synod or of its modules";
+		what = journal->header.xgboost ? "another version of synod, of its modules or of XGBoost"
+									   : "another version of synod or of its modules";
 	} else if (found->hash_scenario != wanted->hash_scenario) {
 		what = other_scenario(journal, file_bytes, words);
 	} else if (found->n_runs != wanted->n_runs) {

@@ -48,6 +48,9 @@ char *description_write(
 	}
 	put_text(out, header->tables);
 	put_text(out, header->settings);
+	if (header->xgboost != NULL) {
+		put_text(out, header->xgboost);
+	}
 	fclose(out);
 	return must(bytes);
 }
@@ -114,5 +117,6 @@ bool description_read(const char *bytes, size_t n_bytes, struct arena *arena, st
 	}
 	header->tables = is_good && fields.at < fields.end ? take_text(&fields) : NULL;
 	header->settings = is_good && fields.at < fields.end ? take_text(&fields) : NULL;
+	header->xgboost = is_good && fields.at < fields.end ? take_text(&fields) : NULL;
 	return is_good;
 }

@@ -203,6 +203,7 @@ static bool read_header(struct results_file *file, struct results_error *error)
 		return lacks(file, "source", error);
 	}
 	header->modules = read_text(file->file, "modules");
+	header->xgboost = read_text(file->file, "xgboost");
 	header->inputs = read_long_text(file->file, "inputs");
 	header->settings = read_long_text(file->file, "settings");
 	header->notes = read_long_text(file->file, "notes");

@@ -56,6 +56,7 @@ struct results_header header_copy(const struct results_header *header)
 		.seed = header->seed,
 		.compress = header->compress,
 		.modules = header->modules ? memory_copy_text(header->modules) : NULL,
+		.xgboost = header->xgboost ? memory_copy_text(header->xgboost) : NULL,
 		.inputs = header->inputs ? memory_copy_text(header->inputs) : NULL,
 		.tables = header->tables ? memory_copy_text(header->tables) : NULL,
 		.settings = header->settings ? memory_copy_text(header->settings) : NULL,
@@ -71,6 +72,7 @@ void header_finish(struct results_header *header)
 	text_free(header->synod_version);
 	text_free(header->source);
 	text_free(header->modules);
+	text_free(header->xgboost);
 	text_free(header->inputs);
 	text_free(header->shard);
 	text_free(header->tables);

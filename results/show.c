@@ -53,6 +53,9 @@ static void print_header(struct results_file *file, FILE *out)
 	if (header->modules != NULL) {
 		fprintf(out, "modules  %s\n", header->modules);
 	}
+	if (header->xgboost != NULL) {
+		fprintf(out, "xgboost  %s\n", excerpt(header->xgboost).text);
+	}
 	for (const char *line = header->inputs ? header->inputs : ""; *line != '\0';) {
 		int bytes = (int)strcspn(line, "\n");
 		fprintf(out, "%s%.*s\n", line == header->inputs ? "inputs   " : "         ", bytes, line);

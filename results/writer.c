@@ -135,6 +135,7 @@ static bool write_header(struct writer *writer, const struct results_header *hea
 		write_text(writer->file, "source", header->source) &&
 		write_attribute(writer->file, "seed", H5T_STD_U64LE, &header->seed) &&
 		(!header->modules || write_text(writer->file, "modules", header->modules)) &&
+		(!header->xgboost || write_text(writer->file, "xgboost", header->xgboost)) &&
 		(!header->inputs || write_long_text(writer->file, "inputs", header->inputs)) &&
 		(!header->settings || write_long_text(writer->file, "settings", header->settings)) &&
 		(!header->notes || write_long_text(writer->file, "notes", header->notes)) &&

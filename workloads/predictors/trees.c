@@ -16,7 +16,9 @@
 #include "trees.h"
 #include "xgboost_library.h"
 
+#include "base/facts.h"
 #include "tables/take_columns.h"
+#include "workloads/xgboost_version.h"
 
 #include <math.h>
 #include <stdio.h>
@@ -353,6 +355,19 @@ static bool member_finish(void *settings, const struct shape *shape, const char 
 static bool trees_finish(void *settings, const struct shape *shape, const char **param, char error[256])
 {
 	return xgboost_check(error) && predictor_finish(settings, shape, param, error);
+}
+
+static void note_trees(void *has_trees, const struct plugin *owner, const struct fact *fact)
+{
+	*(bool *)has_trees |= owner->finish == trees_finish || owner->finish == member_finish;
+}
+
+/* All plugins of this file declare facts, so the visit reaches them at any depth. */
+bool xgboost_trains(const struct plugin_value *value)
+{
+	bool has_trees = false;
+	facts_visit(value, &(struct fact_visitor){note_trees, &has_trees, NULL});
+	return has_trees;
 }
 
 #define REAL_PARAM(NAME, FIELD, FLAGS, MIN, MAX, FALLBACK, HELP) \

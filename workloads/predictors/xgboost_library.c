@@ -1,5 +1,7 @@
 #include "xgboost_library.h"
 
+#include "workloads/xgboost_version.h"
+
 #include <stdio.h>
 
 #ifdef HAVE_XGBOOST
@@ -10,6 +12,7 @@
 bool xgboost_load(struct xgboost *out, char error[256])
 {
 	const struct library_symbol wanted[] = {
+		{"XGBoostVersion", &out->version},
 		{"XGBGetLastError", &out->last_error},
 		{"XGBSetGlobalConfig", &out->set_global_config},
 		{"XGDMatrixCreateFromMat_omp", &out->matrix_create},
@@ -43,7 +46,25 @@ bool xgboost_check(char error[256])
 	return xgboost_load(&xgboost, error);
 }
 
+const char *xgboost_version(char text[XGBOOST_VERSION_BYTES])
+{
+	struct xgboost xgboost;
+	char error[256];
+	if (!xgboost_load(&xgboost, error)) {
+		return NULL;
+	}
+	int major = 0, minor = 0, patch = 0;
+	xgboost.version(&major, &minor, &patch);
+	snprintf(text, XGBOOST_VERSION_BYTES, "%d.%d.%d", major, minor, patch);
+	return text;
+}
+
 #else
+
+const char *xgboost_version(char text[XGBOOST_VERSION_BYTES])
+{
+	return NULL;
+}
 
 bool xgboost_check(char error[256])
 {

@@ -11,6 +11,7 @@
 
 /* The functions in use, with the types of the header at build time. */
 struct xgboost {
+	__typeof__(&XGBoostVersion) version;
 	__typeof__(&XGBGetLastError) last_error;
 	__typeof__(&XGBSetGlobalConfig) set_global_config;
 	__typeof__(&XGDMatrixCreateFromMat_omp) matrix_create;

@@ -40,16 +40,21 @@ struct results_header {
 	const char *settings; /* the text of results/settings.h; NULL: the file is from before 0.6 */
 	const char *notes;    /* a line for each note on the runs together; NULL: they were not stored */
 	const char *note_records; /* a line for each of these notes (base/note_list.h); NULL: the file is from before 0.8 */
+	const char *xgboost;      /* the library's version; NULL: no point uses it, or the file is from before 1.1 */
 };
 
 /* The first file in `old` that has another digest in `new`, which are `inputs` of two headers. Returns the length of its
  * name in *n, or NULL if none has changed. Files that only one of them lists belong to different scenarios. */
 const char *inputs_changed(const char *old, const char *new, int *n);
 
+/* Do both headers store a version of XGBoost, and do these differ? */
+bool results_other_xgboost(const struct results_header *a, const struct results_header *b);
+
 #define PROGRAM_WORDS_BYTES 160
 
 /* Says in `words` how the program that wrote `header` differs from that of `own`, as in "another version of synod (0.5.0,
- * COMMIT)". Returns NULL if their versions, commits and modules are equal. */
+ * COMMIT)". Returns NULL if their versions, commits and modules are equal, and so are their versions of XGBoost if both
+ * have one. */
 const char *results_other_program(
 	const struct results_header *header, const struct results_header *own, char words[PROGRAM_WORDS_BYTES]);
 
