@@ -263,17 +263,12 @@ static struct test mann_whitney(const struct observations *a, const struct obser
 						: (struct test){u, NAN, NAN, 1};
 }
 
-struct two_groups groups_compare(const struct observations *a, const struct observations *b)
+struct two_groups groups_compare_means(const struct observations *a, const struct observations *b)
 {
 	double m = (double)a->n, n = (double)b->n, level = level_of(a, 1),
 		   mean = group_mean(b, level) - group_mean(a, level);
-	struct two_groups two = {.difference = {a->n + b->n, mean, NAN, NAN},
-		.welch = NO_TEST,
-		.mann_whitney = mann_whitney(a, b),
-		.shift = shift_of_groups(a, b, u_tail(a->n, b->n)),
-		.cohen_d = NAN,
-		.hedges_g = NAN};
-	two.cliff_delta = 2 * two.mann_whitney.statistic / (m * n) - 1;
+	struct two_groups two = {
+		.difference = {a->n + b->n, mean, NAN, NAN}, .welch = NO_TEST, .cohen_d = NAN, .hedges_g = NAN};
 	if (a->n < 2 || b->n < 2) {
 		return two;
 	}
@@ -291,6 +286,15 @@ struct two_groups groups_compare(const struct observations *a, const struct obse
 		two.cohen_d = mean / pooled;
 		two.hedges_g = two.cohen_d * (1 - 3 / (4 * (m + n - 2) - 1));
 	}
+	return two;
+}
+
+struct two_groups groups_compare(const struct observations *a, const struct observations *b)
+{
+	struct two_groups two = groups_compare_means(a, b);
+	two.mann_whitney = mann_whitney(a, b);
+	two.shift = shift_of_groups(a, b, u_tail(a->n, b->n));
+	two.cliff_delta = 2 * two.mann_whitney.statistic / ((double)a->n * (double)b->n) - 1;
 	return two;
 }
 

@@ -36,6 +36,8 @@ struct two_groups {
 	double cliff_delta;       /* P(b > a) - P(b < a) */
 };
 struct two_groups groups_compare(const struct observations *a, const struct observations *b);
+/* The same in linear time, without the members that need ranks. */
+struct two_groups groups_compare_means(const struct observations *a, const struct observations *b);
 
 /* Does any of the groups differ? */
 struct test groups_anova(const struct observations *groups, size_t n);          /* F; equal variances, normal errors */
