@@ -22,6 +22,11 @@ void restart_keep(char **arguments)
 	kept_arguments = arguments;
 }
 
+bool restart_is_pending(void)
+{
+	return getenv(VARIABLE) != NULL;
+}
+
 bool restart_found(struct restart *restart)
 {
 	const char *text = getenv(VARIABLE);

@@ -19,6 +19,8 @@ void restart_keep(char **arguments);
 /* Has this process replaced a crashed one? Returns true only once, so that child processes do not inherit the
  * answer. */
 bool restart_found(struct restart *restart);
+/* Would restart_found return true? */
+bool restart_is_pending(void);
 /* Enables restart_now. `descriptor` is that of the journal without a name, or -1. */
 void restart_arm(int descriptor);
 /* Replaces the process, from a signal handler. Returns only on failure. */

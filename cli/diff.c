@@ -1,26 +1,75 @@
+/* synod diff: compares two result files. */
 #include "command.h"
+#include "verify_changes.h"
 
-#include "results/results.h"
+static const struct option_spec options[] = {
+	{"--common", NULL, NULL,
+		"exit with status 0 if the common runs are equal, even if a file has further runs or another order"},
+	TOLERANCE_OPTION,
+	CHANGES_JSON_OPTION,
+	{0},
+};
 
-static const struct option_spec options[] = {{0}};
+enum { OPTION_COMMON, OPTION_TOLERANCE, OPTION_JSON };
+
+static bool has_equal_numbers(const struct diff *diff)
+{
+	if (!diff_passes(diff) || diff->n_pairs == 0 || diff->n_tolerated + diff_n_failed(diff) > 0) {
+		return false;
+	}
+	return diff->sides[0].runs->n_rows == diff->n_pairs && diff->sides[1].runs->n_rows == diff->n_pairs;
+}
+
+static int report(const struct changes *changes, const char *const *paths, bool as_json)
+{
+	const struct diff *diff = &changes->diff;
+	struct collected_output output;
+	if (as_json) {
+		changes_json_begin(&output);
+	}
+	changes_print(changes, !has_equal_numbers(diff));
+	if (has_equal_numbers(diff)) {
+		printf("%s and %s have equal numbers\n", paths[0], paths[1]);
+	} else if (!diff_passes(diff) && diff->n_differing == 0 && diff->n_pairs > diff_n_failed(diff)) {
+		puts("The sweeps differ in their runs or order: --common accepts this.");
+	}
+	if (as_json) {
+		changes_json_end(&output, changes, diff_passes(diff));
+	}
+	return diff_passes(diff) ? EXIT_DONE : EXIT_NO;
+}
 
 static int run(const struct option_values *values, const char *const *arguments, int n_arguments)
 {
+	struct diff_rules rules = {.only_common = values[OPTION_COMMON].n > 0};
+	if (!tolerance_read(option_last(&values[OPTION_TOLERANCE]), &rules)) {
+		return EXIT_USAGE;
+	}
 	struct results_error error = {0};
-	int status = results_diff(arguments[0], arguments[1], NULL, stdout, &error);
-	if (status < 0) {
+	struct results_file *a = results_open(arguments[0], &error);
+	struct results_file *b = a == NULL ? NULL : results_open(arguments[1], &error);
+	struct changes changes = {0};
+	int status = EXIT_ENVIRONMENT;
+	if (b == NULL) {
 		complain("%s", error.text);
-		return EXIT_ENVIRONMENT;
+	} else if (changes_init(&changes, a, b, rules)) {
+		status = report(&changes, arguments, values[OPTION_JSON].n > 0);
 	}
-	if (status == 0) {
-		printf("%s and %s have equal numbers\n", arguments[0], arguments[1]);
-	}
-	return status == 0 ? EXIT_DONE : EXIT_NO;
+	changes_finish(&changes);
+	results_close(a);
+	results_close(b);
+	return status;
 }
 
 const struct command command_diff = {
 	COMMAND("diff", 2, 2),
-	.summary = "compare the numbers of two result files and report the first difference",
-	.usage = "A.h5 B.h5",
-	.example = "  synod diff mine.h5 theirs.h5 && echo reproduced\n",
+	.summary = "compare two result files: which runs differ, why, and by how much",
+	.usage = "A.h5 B.h5 [--common] [--tolerance REL[,ABS]] [--json]",
+	.example =
+		"  synod diff old.h5 new.h5\n"
+		"      The first lines name the possible causes as `A -> B`: versions, input files, and the settings that the "
+		"scenarios state differently. Other settings follow after `also`, and `(not stated)` marks a default or an automatic value. "
+		"The table has each KPI's means at the point where they differ most.\n"
+		"  synod diff sweep.h5 part.h5 --common && echo reproduced\n"
+		"      Common runs have the same point and replication in both files.\n",
 };

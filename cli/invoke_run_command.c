@@ -7,6 +7,13 @@
 #include <string.h>
 #include <unistd.h>
 
+static struct run_file current;
+
+const struct run_file *run_file_request(void)
+{
+	return &current;
+}
+
 static void give(struct option_values *all, const char *name, const char *value)
 {
 	size_t i = 0;
@@ -37,7 +44,9 @@ int run_file(const struct run_file *request)
 	int kept = dup(STDOUT_FILENO), none = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	dup2(none, STDOUT_FILENO);
 	scenario_notes_hidden = true;
+	current = *request;
 	int status = command_run.run(all, &request->scenario, 1);
+	current = (struct run_file){0};
 	scenario_notes_hidden = false;
 	fflush(stdout);
 	dup2(kept, STDOUT_FILENO);

@@ -4,7 +4,7 @@
 
 #include "studies/extend.h"
 #include "studies/run_all.h"
-#include "results/other_scenario.h"
+#include "results/diff.h"
 #include "results/output.h"
 #include "results/show.h"
 #include "scenarios/scenario.h"
@@ -52,7 +52,7 @@ static bool fits(const struct merge *merge, const char *path, const struct resul
 	const char *what = results_other_program(header, first, program);
 	char scenario[OTHER_SCENARIO_BYTES];
 	if (what == NULL && (!same(header->scenario, first->scenario) || header->seed != first->seed)) {
-		what = results_other_scenario(header, first, scenario);
+		what = diff_other_scenario(header, first, scenario);
 	}
 	int n;
 	const char *changed = inputs_changed(first->inputs, header->inputs, &n);

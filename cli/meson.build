@@ -88,6 +88,8 @@ cli_sources = files(
   'trace.c',
   'verify.c',
   'verify_changes.c',
+  'verify_part.c',
+  'changes_json.c',
   'why.c',
   'explore_worst.c',
 ) + [version_h, text_lines_h, source_root_h]

@@ -1,221 +1,473 @@
+/* The text has the causes first, and then the sizes. It fits one screen, since the JSON has the complete lists. */
 #include "verify_changes.h"
 
-#include "analysis/claims.h"
+#include "base/memory.h"
 #include "base/text.h"
-#include "base/text_wrap.h"
-#include "results/changes.h"
-#include "results/settings.h"
+#include "command.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 
-#define KPIS_WITH_VALUES 5 /* further KPIs have only their names */
-#define DIGITS_LEAST 3
+#define NAMES_SHOWN 3
+#define SETTINGS_SHOWN 8
+#define KPIS_SHOWN 6
+#define EQUAL_START_MAX 32 /* bytes of two long values before their first difference */
+#define LAST_DIGITS 1e-6   /* smaller relative differences get no table */
+#define DIGITS_LEAST 4
 #define DIGITS_ALL 17
+#define NUMBER_BYTES 32
+#define USUAL_KPIS "mae,corruption_rate,throughput_per_s,latency_mean_s,commit_mean_s,messages_per_item"
 
-static const char *plural(size_t n)
+bool tolerance_read(const char *text, struct diff_rules *rules)
 {
-	return n == 1 ? "" : "s";
+	if (text == NULL) {
+		return true;
+	}
+	char *end;
+	rules->has_tolerance = true;
+	rules->relative = strtod(text, &end);
+	bool is_good = end != text && rules->relative >= 0 && rules->relative < 1;
+	if (is_good && *end == ',') {
+		const char *second = end + 1;
+		rules->absolute = strtod(second, &end);
+		is_good = end != second && rules->absolute >= 0 && isfinite(rules->absolute);
+	}
+	if (!is_good || *end != '\0') {
+		complain("--tolerance takes REL or REL,ABS with 0 <= REL < 1 and 0 <= ABS, such as 1e-9,1e-12, got '%s'",
+			excerpt(text).text);
+		return false;
+	}
+	return true;
 }
 
-static void print_runs(const char *path, const struct result_changes *changes, const char *shard, FILE *out)
+static bool can_test_claims(const struct diff *diff, const struct diff_side *side)
 {
-	fprintf(out, "%s: %zu of %zu run%s", path, changes->n_differing, changes->n_runs, plural(changes->n_runs));
-	if (shard != NULL) {
-		fprintf(out, " of the shard %s", excerpt(shard).text);
+	return side->n_points == diff->n_partners && side->header->shard == NULL && frame_fits(side->schema);
+}
+
+bool changes_init(struct changes *changes, struct results_file *a, struct results_file *b, struct diff_rules rules)
+{
+	*changes = (struct changes){0};
+	struct diff *diff = &changes->diff;
+	struct results_error error = {0};
+	if (!diff_init(diff, a, b, rules, &error)) {
+		complain("%s", error.text);
+		return false;
 	}
-	fputs(changes->n_differing == 1 ? " differs when it is repeated.\n" : " differ when they are repeated.\n", out);
-	if (changes->n_only_old > 0) {
-		fprintf(out, "The repetition lacks %zu further run%s of the file.\n", changes->n_only_old,
-			plural(changes->n_only_old));
+	changes->chance = diff_test_chance(diff);
+	if (diff->n_differing + diff->n_tolerated == 0 ||
+		settings_get(results_settings(a), 0, "claims.0.that")[0] == '\0') {
+		return true;
 	}
-	if (changes->n_only_new > 0) {
-		fprintf(out, "The file lacks %zu further run%s of the repetition.\n", changes->n_only_new,
-			plural(changes->n_only_new));
+	if (can_test_claims(diff, &diff->sides[0]) && can_test_claims(diff, &diff->sides[1])) {
+		for (size_t s = 0; s < 2; s++) {
+			const struct diff_side *side = &diff->sides[s];
+			struct frame *frame = frame_create(side->schema, side->runs, results_settings(side->file));
+			claims_check(&changes->claims[s], frame, results_settings(a));
+			frame_destroy(frame);
+		}
+		assert(changes->claims[0].n == changes->claims[1].n);
 	}
-	for (enum verdict from = 0; from < VERDICTS; from++) {
-		for (enum verdict to = 0; to < VERDICTS; to++) {
-			const size_t n = changes->n_verdicts[from][to];
-			if (n > 0) {
-				fprintf(out, "The verdict of %zu run%s changes from %s to %s.\n", n, plural(n), verdict_name(from),
-					verdict_name(to));
+	return true;
+}
+
+void changes_finish(struct changes *changes)
+{
+	claims_finish(&changes->claims[0]);
+	claims_finish(&changes->claims[1]);
+	diff_finish(&changes->diff);
+}
+
+/* --- Causes --- */
+
+static void print_text(const char *text)
+{
+	text_print_line(stdout, text, strlen(text));
+}
+
+void print_some(const char *const *names, size_t n)
+{
+	for (size_t i = 0; i < n && i < NAMES_SHOWN; i++) {
+		printf("%s%s", i == 0 ? "" : ", ", excerpt(names[i]).text);
+	}
+	if (n > NAMES_SHOWN) {
+		printf(" and %zu more", n - NAMES_SHOWN);
+	}
+}
+
+static void print_also(const char *const *names, size_t n)
+{
+	if (n > 0) {
+		fputs("also ", stdout);
+		print_some(names, n);
+		putchar('\n');
+	}
+}
+
+/* Long texts lose their equal beginning, so that their difference stays visible. */
+static void print_two_texts(const char *a, const char *b)
+{
+	size_t n = 0;
+	while (a[n] == b[n] && a[n] != '\0') {
+		n++;
+	}
+	n = n > EQUAL_START_MAX ? n - EQUAL_START_MAX / 2 : 0;
+	while (n > 0 && text_character(a + n, strlen(a + n)) == 0) {
+		n--;
+	}
+	const char *dots = n > 0 ? "..." : "";
+	printf("%s%s -> %s%s", dots, a[0] == '\0' ? "\"\"" : excerpt(a + n).text, dots,
+		b[0] == '\0' ? "\"\"" : excerpt(b + n).text);
+}
+
+static void print_setting(const struct diff_setting *setting)
+{
+	const struct diff_texts *values = setting->values;
+	printf("%s: ", excerpt(setting->key).text);
+	if (values[0].n == 1 && values[1].n == 1) {
+		print_two_texts(values[0].all[0], values[1].all[0]);
+	} else {
+		for (size_t s = 0; s < 2; s++) {
+			printf("%s%s", s == 0 ? "" : " -> ", values[s].n == 0 ? "not set" : "");
+			print_some(values[s].all, values[s].n);
+		}
+	}
+	puts(setting->is_stated ? "" : " (not stated)");
+}
+
+/* Unstated changes usually follow from the stated ones. Without these, they are changed defaults, and get their values. */
+static void print_settings(const struct diff *diff)
+{
+	size_t n = 0;
+	while (n < diff->n_settings && n < SETTINGS_SHOWN && diff->settings[n].is_stated == diff->settings[0].is_stated) {
+		print_setting(&diff->settings[n++]);
+	}
+	const char *others[NAMES_SHOWN] = {0};
+	for (size_t i = 0; i < NAMES_SHOWN && n + i < diff->n_settings; i++) {
+		others[i] = diff->settings[n + i].key;
+	}
+	print_also(others, diff->n_settings - n);
+}
+
+static void print_causes(const struct diff *diff)
+{
+	for (const struct diff_origin *origin = diff->origins; origin < diff->origins + diff->n_origins; origin++) {
+		printf("%s: ", origin->key);
+		for (size_t s = 0; s < 2; s++) {
+			print_text(origin->values[s] == NULL ? "none" : origin->values[s]);
+			fputs(s == 0 ? " -> " : "\n", stdout);
+		}
+	}
+	for (size_t i = 0; i < diff->inputs.n; i++) {
+		printf("%s has changed.\n", diff->inputs.all[i]);
+	}
+	print_settings(diff);
+	for (const struct diff_unit *unit = diff->units; unit < diff->units + diff->n_units; unit++) {
+		printf("%s, column %s: the attribute `unit` is \"%s\" in A and \"%s\" in B\n", unit->table,
+			unit->columns[0]->name, excerpt(unit->columns[0]->unit).text, excerpt(unit->columns[1]->unit).text);
+	}
+	for (size_t s = 0; s < 2; s++) {
+		if (diff->sides[s].uncompared.n > 0) {
+			printf("Only %c has ", "AB"[s]);
+			print_some(diff->sides[s].uncompared.all, diff->sides[s].uncompared.n);
+			puts(".");
+		}
+	}
+}
+
+/* --- Runs --- */
+
+static void print_count(size_t n, const char *of_one, const char *of_many, const char *rest)
+{
+	if (n > 0) {
+		printf("; %zu %s %s", n, n == 1 ? of_one : of_many, rest);
+	}
+}
+
+static void print_lone_points(const struct diff *diff, size_t s)
+{
+	const struct diff_side *side = &diff->sides[s];
+	const size_t n = side->n_points - diff->n_partners;
+	if (n == 0 || diff->n_partners == 0) {
+		return;
+	}
+	const struct diff_point *point = side->points;
+	while (point->partner != NULL) {
+		point++;
+	}
+	printf("only in %c: ", "AB"[s]);
+	diff_print_point(side, point, stdout);
+	if (n > 1) {
+		printf(" and %zu more", n - 1);
+	}
+	putchar('\n');
+}
+
+static void print_runs(const struct diff *diff)
+{
+	const bool repeats_part = diff->rules.is_repetition && diff->rules.only_common;
+	if (diff->n_pairs == 0) {
+		fputs("The files have no common run", stdout);
+	} else {
+		printf("%zu of %zu common runs differ", diff->n_differing, diff->n_pairs);
+	}
+	print_count(diff->n_tolerated, "agrees", "agree", "only within the tolerance");
+	print_count(diff_n_failed(diff), "failed", "failed", "in both files");
+	for (size_t s = repeats_part; s < 2; s++) {
+		print_count(diff->sides[s].runs->n_rows - diff->n_pairs, "is", "are", s == 0 ? "only in A" : "only in B");
+	}
+	puts(".");
+	for (size_t s = repeats_part; s < 2; s++) {
+		print_lone_points(diff, s);
+	}
+	for (enum verdict a = 0; a < VERDICTS; a++) {
+		for (enum verdict b = 0; b < VERDICTS; b++) {
+			const size_t n = diff->n_verdicts[a][b];
+			if (a != b && n > 0) {
+				printf("The verdict of %zu run%s changes from %s to %s.\n", n, n == 1 ? "" : "s", verdict_name(a),
+					verdict_name(b));
 			}
 		}
 	}
 }
 
-/* --- KPIs and tables --- */
+/* --- KPIs --- */
 
-static void write_value(char text[32], const struct column *column, double value, int digits)
+static double size_of(const struct diff_mean *mean)
 {
-	if (isnan(value)) {
-		snprintf(text, 32, "no value");
-	} else {
-		const bool is_whole = column->type == COLUMN_INT || (fabs(value) >= pow(10, digits) && fabs(value) < 1e15);
-		snprintf(text, 32, is_whole ? "%.*f" : "%.*g", is_whole ? 0 : digits, value);
-	}
+	return diff_relative(mean->values[0], mean->values[1]);
 }
 
-/* The two values get as many digits as they need to look different. */
-static void print_kpi(const struct column_change *change, FILE *out)
+const struct diff_mean *changes_main_mean(const struct diff_kpi *kpi)
 {
-	char old[32] = "", new[32] = "";
-	for (int digits = DIGITS_LEAST; digits <= DIGITS_ALL && strcmp(old, new) == 0; digits++) {
-		write_value(old, change->column, change->old, digits);
-		write_value(new, change->column, change->new, digits);
+	assert(kpi->n_means > 0);
+	const struct diff_mean *best = kpi->means;
+	for (const struct diff_mean *mean = best + 1; mean < kpi->means + kpi->n_means; mean++) {
+		const double p = fmin(mean->p, 2), best_p = fmin(best->p, 2); /* an untested mean comes last */
+		if (p < best_p || (p == best_p && size_of(mean) > size_of(best))) {
+			best = mean;
+		}
 	}
-	fprintf(out, "  %s", change->column->name);
-	if (change->n_runs > 1) {
-		fprintf(out, " in %zu runs, most", change->n_runs);
-	}
-	fprintf(out, " in run %" PRId64 ": from %s to %s\n", change->run, old, new);
+	return best;
 }
 
-static bool is_claimed(const struct claims *claims, const char *kpi)
+static bool has_word(const char *text, const char *word)
 {
-	const size_t n = strlen(kpi);
-	for (size_t i = 0; i < claims->n; i++) {
-		const char *that = claims->list[i].that;
-		if (strncmp(that, kpi, n) == 0 && strchr(" <>=!", that[n]) != NULL) {
+	static const char between[] = ", <>=!";
+	for (; *text != '\0'; text += strspn(text, between)) {
+		const size_t n = strcspn(text, between);
+		if (n == strlen(word) && strncmp(text, word, n) == 0) {
 			return true;
 		}
+		text += n;
 	}
 	return false;
 }
 
-/* The KPIs of claims come first. The others keep the file's order, which begins with the most common ones. */
-static void print_kpis(const struct result_changes *changes, const struct claims *claims, FILE *out)
+enum kpi_rank { RANK_CLAIMED, RANK_IN_SUMMARY, RANK_OTHER, RANK_EQUAL_MEANS, RANKS };
+
+static enum kpi_rank rank_of(const struct diff *diff, const struct diff_kpi *kpi)
 {
-	size_t n = 0, n_printed = 0;
-	for (size_t i = 0; i < changes->n_columns; i++) {
-		n += changes->columns[i].is_kpi;
+	const struct point_settings *settings = results_settings(diff->sides[0].file);
+	const struct diff_mean *mean = changes_main_mean(kpi);
+	if (size_of(mean) < CHANCE_ROUNDING) {
+		return RANK_EQUAL_MEANS;
 	}
-	if (n == 0) {
-		fputs("No KPI differs.\n", out);
-		return;
+	const char *key;
+	for (size_t i = settings_place(settings, "claims."); (key = settings_key(settings, i, "claims.")) != NULL; i++) {
+		if (strcmp(strrchr(key, '.'), ".that") == 0 && has_word(settings_get(settings, 0, key), kpi->name)) {
+			return RANK_CLAIMED;
+		}
 	}
-	fprintf(out, "%zu KPI%s:\n", n, n == 1 ? " differs" : "s differ");
-	for (int wants_claimed = 1; wants_claimed >= 0; wants_claimed--) {
-		for (const struct column_change *change = changes->columns; change < changes->columns + changes->n_columns;
-			 change++) {
-			if (!change->is_kpi || is_claimed(claims, change->column->name) != wants_claimed) {
+	const char *summary = settings_get(settings, mean->point->number, "summary.kpis");
+	return has_word(summary[0] == '\0' ? USUAL_KPIS : summary, kpi->name) ? RANK_IN_SUMMARY : RANK_OTHER;
+}
+
+enum { CELL_RUNS, CELL_A, CELL_B, CELL_CHANGE, CELLS };
+
+struct kpi_row {
+	char cells[CELLS][NUMBER_BYTES];
+	const struct diff_point *point;
+};
+
+static void write_mean(char text[NUMBER_BYTES], double value, int digits)
+{
+	if (isnan(value)) {
+		snprintf(text, NUMBER_BYTES, "none");
+	} else if (fabs(value) >= pow(10, digits) && fabs(value) < 1e9) {
+		snprintf(text, NUMBER_BYTES, "%.0f", value);
+	} else {
+		snprintf(text, NUMBER_BYTES, "%.*g", digits, value);
+	}
+}
+
+/* The two means get as many digits as they need to look different. */
+static struct kpi_row row_of(const struct diff_kpi *kpi)
+{
+	const struct diff_mean *mean = changes_main_mean(kpi);
+	const double a = mean->values[0], b = mean->values[1];
+	struct kpi_row row = {.point = mean->point};
+	snprintf(row.cells[CELL_RUNS], NUMBER_BYTES, "%zu", kpi->n_runs);
+	const int digits_max = a == b ? DIGITS_LEAST : DIGITS_ALL;
+	for (int digits = DIGITS_LEAST; digits <= digits_max && strcmp(row.cells[CELL_A], row.cells[CELL_B]) == 0;
+		 digits++) {
+		write_mean(row.cells[CELL_A], a, digits);
+		write_mean(row.cells[CELL_B], b, digits);
+	}
+	if (a == 0 || !isfinite(a - b)) {
+		return row;
+	}
+	if (fabs(b / a) > 2) {
+		snprintf(row.cells[CELL_CHANGE], NUMBER_BYTES, "x %.3g", b / a);
+	} else {
+		snprintf(row.cells[CELL_CHANGE], NUMBER_BYTES, "%+.3g %%", 100 * (b - a) / fabs(a));
+	}
+	return row;
+}
+
+/* The first row has the headings. */
+static void print_rows(const struct diff_side *side, const char *const *names, const struct kpi_row *rows, size_t n)
+{
+	const bool has_sweep = side->first_swept < side->verdict;
+	int name_width = 0, widths[CELLS] = {0};
+	for (size_t i = 0; i < n; i++) {
+		name_width = (int)fmax(name_width, (double)strlen(names[i]));
+		for (size_t k = 0; k < CELLS; k++) {
+			widths[k] = (int)fmax(widths[k], (double)strlen(rows[i].cells[k]));
+		}
+	}
+	for (size_t i = 0; i < n; i++) {
+		printf("%-*s", name_width, names[i]);
+		for (size_t k = 0; k < CELLS && (has_sweep || rows[i].cells[k][0] != '\0'); k++) {
+			printf("  %*s", widths[k], rows[i].cells[k]);
+		}
+		if (has_sweep && rows[i].point == NULL) {
+			fputs("  most at", stdout);
+		} else if (has_sweep) {
+			fputs("  ", stdout);
+			diff_print_point(side, rows[i].point, stdout);
+		}
+		putchar('\n');
+	}
+}
+
+static void print_kpi_table(const struct changes *changes)
+{
+	const struct diff *diff = &changes->diff;
+	const char **names = memory_zeroed(1 + diff->n_kpis, sizeof(*names));
+	struct kpi_row rows[1 + KPIS_SHOWN] = {{{"runs", "mean in A", "mean in B", "change"}}};
+	size_t n = 1, n_rows = 1;
+	names[0] = "KPI";
+	for (enum kpi_rank rank = 0; rank < RANKS; rank++) {
+		for (size_t i = 0; i < diff->n_kpis; i++) {
+			const struct diff_kpi *kpi = &diff->kpis[i];
+			const bool is_shown = changes->chance.n_tests == 0 || changes_main_mean(kpi)->p < CHANCE_LEVEL;
+			if (!is_shown || rank_of(diff, kpi) != rank) {
 				continue;
 			}
-			if (n_printed < KPIS_WITH_VALUES) {
-				print_kpi(change, out);
-			} else {
-				fprintf(out, "%s%s%s", n_printed == KPIS_WITH_VALUES ? "  also " : "", change->column->name,
-					n_printed + 1 < n ? ", " : "\n");
+			names[n++] = kpi->name;
+			if (n_rows <= KPIS_SHOWN) {
+				rows[n_rows++] = row_of(kpi);
 			}
-			n_printed++;
 		}
+	}
+	if (n_rows > 1) {
+		print_rows(&diff->sides[0], names, rows, n_rows);
+	}
+	print_also(names + n_rows, n - n_rows);
+	free(names);
+}
+
+static void print_kpis(const struct changes *changes)
+{
+	const struct diff *diff = &changes->diff;
+	if (changes->chance.n_tests > 0) {
+		printf(
+			"%zu of %zu means differ by more than chance explains (Welch, Holm, 5 %%). Small changes can go unnoticed.\n",
+			changes->chance.n_beyond, changes->chance.n_tests);
+	} else if (diff->has_other_seeds && diff->n_kpis > 0) {
+		printf("The seeds differ, and a test against chance needs %d replications.\n", CHANCE_RUNS_MIN);
+	}
+	double largest = 0;
+	for (size_t i = 0; i < diff->n_kpis; i++) {
+		largest = fmax(largest, diff->kpis[i].largest);
+	}
+	bool has_kpis = false;
+	for (size_t i = 0; i < diff->n_pairs; i++) {
+		has_kpis |= diff->pairs[i].has_kpis && diff->pairs[i].grade == DIFF_DIFFERENT;
+	}
+	if (largest >= LAST_DIGITS) {
+		print_kpi_table(changes);
+	} else if (diff->n_kpis > 0) {
+		printf("KPIs differ by a relative %.2g at most: see --tolerance.\n", largest);
+	} else if (has_kpis) {
+		puts(diff->rules.has_tolerance ? "No KPI differs by more than the tolerance." : "No KPI differs.");
 	}
 }
 
-static void print_other(size_t *n_printed, const char *sort, const char *name, size_t n_runs, FILE *out)
-{
-	fprintf(out, "%s the %s `%s` (%zu run%s)", (*n_printed)++ == 0 ? "There are differences in" : ",", sort, name,
-		n_runs, plural(n_runs));
-}
+/* --- Claims and tables --- */
 
-static void print_others(const struct result_changes *changes, const struct results_file *old, FILE *out)
+static void print_claims(const struct claims claims[2])
 {
-	size_t n = 0;
-	for (size_t i = 0; i < changes->n_columns; i++) {
-		if (!changes->columns[i].is_kpi) {
-			print_other(&n, "column", changes->columns[i].column->name, changes->columns[i].n_runs, out);
+	size_t n_changed = 0;
+	for (size_t i = 0; i < claims[0].n; i++) {
+		const struct claim *a = &claims[0].list[i], *b = &claims[1].list[i];
+		if (a->result != b->result) {
+			printf("A claim changes from %s to %s: ", claim_result_name(a->result), claim_result_name(b->result));
+			print_text(a->says);
+			putchar('\n');
+			n_changed++;
 		}
 	}
-	for (enum table_id table = 0; table < TABLES_MAX; table++) {
-		if (changes->n_in_table[table] > 0) {
-			print_other(&n, "table", schema_name(results_schema(old, table), table), changes->n_in_table[table], out);
-		}
-	}
-	fputs(n > 0 ? ".\n" : "", out);
-}
-
-/* --- Claims --- */
-
-/* Tests the claims that `stated` has against a file's runs. A file without the usual columns has no claims. */
-static struct claims claims_of(struct results_file *file, const struct point_settings *stated)
-{
-	struct results_error error = {0};
-	struct claims claims = {0};
-	const struct table_schema *schema;
-	const struct block *runs = results_table(file, TABLE_RUNS, &schema, &error);
-	if (runs != NULL && frame_fits(schema)) {
-		struct frame *frame = frame_create(schema, runs, results_settings(file));
-		claims_check(&claims, frame, stated);
-		frame_destroy(frame);
-	}
-	if (results_header(file)->shard != NULL) {
-		claims_withhold(&claims);
-	}
-	return claims;
-}
-
-static void print_results(const struct claims *claims, FILE *out)
-{
-	const char *before = "No claim has another result: ";
-	for (enum claim_result result = CLAIM_SUPPORTED; result <= CLAIM_CONTRADICTED; result++) {
-		size_t n = 0;
-		for (size_t i = 0; i < claims->n; i++) {
-			n += claims->list[i].result == result;
-		}
-		if (n > 0) {
-			fprintf(out, "%s%zu stay%s %s", before, n, n == 1 ? "s" : "", claim_result_name(result));
-			before = ", ";
-		}
-	}
-	fputs(".\n", out);
-}
-
-static void print_claims(const struct claims *old, const struct claims *new, bool is_shard, FILE *out)
-{
-	if (old->n == 0 || new->n != old->n) {
-		fputs("The file has no claims to compare.\n", out);
-		return;
-	}
-	size_t n = 0;
-	for (size_t i = 0; i < old->n; i++) {
-		n += old->list[i].result != new->list[i].result;
-	}
-	if (n == 0) {
-		print_results(old, out);
-	} else {
-		fprintf(out, "%zu of %zu claim%s %s another result:\n", n, old->n, plural(old->n), n == 1 ? "has" : "have");
-	}
-	for (size_t i = 0; i < old->n; i++) {
-		const struct claim *claim = &old->list[i];
-		if (claim->result != new->list[i].result) {
-			fprintf(out, "  from %s to %s: ", claim_result_name(claim->result), claim_result_name(new->list[i].result));
-			text_print_line(out, claim->says, strlen(claim->says));
-			fputc('\n', out);
-		}
-	}
-	if (is_shard) {
-		fputs("A shard cannot support a claim: merge all shards, and verify the whole result.\n", out);
+	if (claims[0].n > 0 && n_changed == 0) {
+		puts("No claim has another result.");
 	}
 }
 
-bool print_changes(const char *path, struct results_file *old, struct results_file *new, struct results_error *error)
+/* A real number gets only the digits that identify it. */
+static const char *text_of(enum column_type type, union cell cell, char text[NUMBER_BYTES])
 {
-	struct result_changes changes;
-	const bool is_read = result_changes_init(&changes, old, new, error);
-	if (is_read) {
-		struct claims old_claims = claims_of(old, results_settings(old));
-		struct claims new_claims = claims_of(new, results_settings(old));
-		struct text_wrapping wrapping;
-		FILE *out = text_wrap_begin(&wrapping, stdout);
-		print_runs(path, &changes, results_header(old)->shard, out);
-		print_kpis(&changes, &old_claims, out);
-		print_others(&changes, old, out);
-		print_claims(&old_claims, &new_claims, results_header(old)->shard != NULL, out);
-		fputc('\n', out);
-		text_wrap_end(&wrapping, 0);
-		claims_finish(&old_claims);
-		claims_finish(&new_claims);
+	if (type == COLUMN_STRING) {
+		return cell.string;
 	}
-	result_changes_finish(&changes);
-	return is_read;
+	if (type == COLUMN_INT) {
+		snprintf(text, NUMBER_BYTES, "%" PRId64, cell.integer);
+		return text;
+	}
+	for (int digits = DIGITS_ALL - 2; digits <= DIGITS_ALL; digits++) {
+		snprintf(text, NUMBER_BYTES, "%.*g", digits, cell.real);
+		if (strtod(text, NULL) == cell.real) {
+			return text;
+		}
+	}
+	return "NaN";
+}
+
+static void print_first_cell(const struct diff_table *table)
+{
+	char a[NUMBER_BYTES], b[NUMBER_BYTES];
+	printf("first in `%s`: run %" PRId64, table->name, table->runs[0]);
+	if (table->runs[0] != table->runs[1]) {
+		printf(" (%" PRId64 " in B)", table->runs[1]);
+	}
+	if (strcmp(table->name, "runs") != 0) {
+		printf(", row %" PRIu64, table->row);
+	}
+	printf(", %s: ", table->column == NULL ? "number of rows" : excerpt(table->column).text);
+	print_two_texts(text_of(table->types[0], table->cells[0], a), text_of(table->types[1], table->cells[1], b));
+	putchar('\n');
+}
+
+void changes_print(const struct changes *changes, bool with_counts)
+{
+	const struct diff *diff = &changes->diff;
+	print_causes(diff);
+	if (with_counts) {
+		print_runs(diff);
+	}
+	print_kpis(changes);
+	print_claims(changes->claims);
+	for (size_t i = 0; i < diff->n_tables && !diff->has_other_seeds; i++) {
+		print_first_cell(&diff->tables[i]);
+	}
 }

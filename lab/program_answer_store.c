@@ -176,6 +176,11 @@ bool kept_answers_use(struct results_file *file, struct results_error *error)
 	return kept.used;
 }
 
+bool kept_answers_are_used(void)
+{
+	return kept.used;
+}
+
 static int compare(const void *a, const void *b)
 {
 	const struct kept_answer *x = a, *y = b;

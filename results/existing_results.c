@@ -1,7 +1,7 @@
 /* Examines existing files under the name of a new result. */
 #include "h5_errors.h"
 #include "atomic_file.h"
-#include "results/other_scenario.h"
+#include "results/diff.h"
 #include "seal.h"
 
 #include <fcntl.h>
@@ -145,7 +145,7 @@ static enum results_found compare(const char *path, const struct results_header 
 			what == FOUND_OTHER_VERSION ? program
 				: same_text(found->scenario, header->scenario) && header->shard
 				? "another part of this sweep, or the whole sweep"
-				: results_other_scenario(found, header, scenario));
+				: diff_other_scenario(found, header, scenario));
 	}
 	results_close(file);
 	return what;

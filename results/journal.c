@@ -4,7 +4,7 @@
  * When a journal is resumed, all data after the last complete record is dropped, such as a truncated record
  * or zeros after a power failure. Memory holds one offset for each run and the information that the writer
  * needs in advance (numbers of rows, widths of strings). */
-#include "results/other_scenario.h"
+#include "results/diff.h"
 #include "results/show.h"
 
 #include "base/memory.h"
@@ -292,7 +292,7 @@ static const char *other_scenario(const struct journal *journal, uint64_t file_b
 	if (!bytes || !description_read(bytes, end - journal->end - sizeof(struct part_head), &arena, &found, schemas)) {
 		found.settings = NULL;
 	}
-	const char *what = results_other_scenario(&found, &journal->header, words);
+	const char *what = diff_other_scenario(&found, &journal->header, words);
 	arena_finish(&arena);
 	free(bytes);
 	return what;

@@ -1,8 +1,10 @@
-/* The settings of a file from before 0.6, which stores none. They come from the scenario's text and the swept columns, so they
- * lack the defaults. The only facts are those that outputs need of the plugins of these releases. */
+/* Reads the settings that a scenario's text and the swept columns write out. A comparison uses them to tell the user's
+ * changes from their consequences. They also stand for the settings of a file from before 0.6, which stores none. Such a file
+ * gets only the facts that outputs need of the plugins of these releases. */
 #include "reader.h"
 
 #include "base/memory.h"
+#include "base/spelling.h"
 #include "results/settings.h"
 #include "results/where.h"
 
@@ -27,7 +29,8 @@ struct reading {
 	const struct column *swept;
 	size_t n_swept;
 	size_t point;
-	const char *key; /* whose value is read; "": the whole scenario is */
+	const char *key;  /* whose value is read; "": the whole scenario is */
+	bool only_stated; /* for settings_stated_in */
 	yaml_parser_t parser;
 };
 
@@ -35,8 +38,8 @@ struct reading {
 static bool is_replaced(const struct reading *reading, const char *path)
 {
 	for (size_t i = 0; i < reading->n_swept; i++) {
-		const size_t n = strlen(reading->swept[i].name);
-		if (n > strlen(reading->key) && strncmp(path, reading->swept[i].name, n) == 0 && strchr(".", path[n]) != NULL) {
+		const char *swept = reading->swept[i].name;
+		if (strlen(swept) > strlen(reading->key) && key_is_in(path, swept)) {
 			return true;
 		}
 	}
@@ -49,6 +52,24 @@ static void put(const struct reading *reading, const char *path, const char *end
 	snprintf(key, sizeof(key), "%s%s", path, ending);
 	if (!is_replaced(reading, key)) {
 		settings_put(reading->settings, reading->point, key, value);
+	}
+}
+
+static void put_scalar(const struct reading *reading, const char *path, const char *value)
+{
+	static const char *const unstated[] = {"sweep", "zip", "defaults", NULL};
+	if (!reading->only_stated) {
+		put(reading, path, "", value);
+		put(reading, path, ".kind", value); /* a name alone is a kind */
+		return;
+	}
+	if (key_is_in_any(path, unstated) && !key_names_rules(path)) {
+		return;
+	}
+	char kind[SETTING_KEY_BYTES + 16];
+	snprintf(kind, sizeof(kind), "%s.kind", path);
+	if (!is_replaced(reading, kind)) {
+		settings_put(reading->settings, reading->point, key_spelled(path).text, value);
 	}
 }
 
@@ -71,8 +92,7 @@ static bool read_value(struct reading *reading, const char *path, unsigned depth
 	}
 	const yaml_event_type_t type = event.type;
 	if (type == YAML_SCALAR_EVENT) {
-		put(reading, path, "", (const char *)event.data.scalar.value);
-		put(reading, path, ".kind", (const char *)event.data.scalar.value); /* a name alone is a kind */
+		put_scalar(reading, path, (const char *)event.data.scalar.value);
 	}
 	yaml_event_delete(&event);
 	if (type == YAML_STREAM_START_EVENT || type == YAML_DOCUMENT_START_EVENT) {
@@ -81,7 +101,9 @@ static bool read_value(struct reading *reading, const char *path, unsigned depth
 	if (type != YAML_MAPPING_START_EVENT && type != YAML_SEQUENCE_START_EVENT) {
 		return type == YAML_SCALAR_EVENT;
 	}
-	put(reading, path, " form", type == YAML_MAPPING_START_EVENT ? "map" : "list");
+	if (!reading->only_stated) {
+		put(reading, path, " form", type == YAML_MAPPING_START_EVENT ? "map" : "list");
+	}
 	char inner[SETTING_KEY_BYTES];
 	const size_t length = (size_t)snprintf(inner, sizeof(inner), "%.200s%s", path, path[0] == '\0' ? "" : ".");
 	for (size_t i = 0;; i++) {
@@ -106,6 +128,10 @@ static void read_text(struct reading *reading, const char *key, const char *text
 
 static void read_swept(struct reading *reading, const struct column *column, union cell cell)
 {
+	if (column->type == COLUMN_STRING && strcmp(column->name, "case") == 0) { /* a name is no YAML */
+		settings_put(reading->settings, reading->point, column->name, cell.string);
+		return;
+	}
 	if (column->type == COLUMN_STRING) {
 		read_text(reading, column->name, cell.string);
 		return;
@@ -167,9 +193,9 @@ static void add_facts(struct point_settings *settings, size_t point)
 	}
 }
 
-struct point_settings *settings_of_older_file(struct results_file *file)
+static struct point_settings *read_file(struct results_file *file, bool only_stated)
 {
-	struct reading reading = {.settings = settings_create(), .point = ALL_POINTS};
+	struct reading reading = {.settings = settings_create(), .point = ALL_POINTS, .only_stated = only_stated};
 	struct results_error ignored; /* the caller reads the runs too, and reports the error */
 	const struct table_schema *schema;
 	const struct block *runs = results_table(file, TABLE_RUNS, &schema, &ignored);
@@ -180,8 +206,10 @@ struct point_settings *settings_of_older_file(struct results_file *file)
 	reading.swept = &schema->columns[first];
 	reading.n_swept = schema_find(schema, "verdict") > first ? (size_t)(schema_find(schema, "verdict") - first) : 0;
 	read_text(&reading, "", results_header(file)->scenario);
-	settings_put_comment(reading.settings, results_header(file)->scenario);
-	add_design(&reading);
+	if (!only_stated) {
+		settings_put_comment(reading.settings, results_header(file)->scenario);
+		add_design(&reading);
+	}
 	for (size_t row = 0; row < runs->n_rows; row++) {
 		const size_t next = point < 0 ? row : (size_t)block_get(runs, schema, row, (size_t)point).integer;
 		if (next == reading.point) {
@@ -191,7 +219,34 @@ struct point_settings *settings_of_older_file(struct results_file *file)
 		for (size_t i = 0; i < reading.n_swept; i++) {
 			read_swept(&reading, &reading.swept[i], block_get(runs, schema, row, (size_t)first + i));
 		}
-		add_facts(reading.settings, reading.point);
+		if (!only_stated) {
+			add_facts(reading.settings, reading.point);
+		}
 	}
+	return reading.settings;
+}
+
+struct point_settings *settings_of_older_file(struct results_file *file)
+{
+	return read_file(file, false);
+}
+
+struct point_settings *settings_stated_in(struct results_file *file)
+{
+	return read_file(file, true);
+}
+
+struct point_settings *settings_stated_without_runs(
+	const char *scenario, const struct point_settings *stored, size_t n_points)
+{
+	struct reading reading = {.settings = settings_create(), .only_stated = true};
+	const char *key;
+	for (size_t i = settings_place(stored, "label."); (key = settings_key(stored, i, "label.")) != NULL; i++) {
+		for (reading.point = 0; reading.point < n_points; reading.point++) {
+			put_scalar(&reading, key + strlen("label."), settings_get(stored, reading.point, key));
+		}
+	}
+	reading.point = ALL_POINTS;
+	read_text(&reading, "", scenario); /* a key keeps its first value, which is the swept one */
 	return reading.settings;
 }

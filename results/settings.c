@@ -2,6 +2,7 @@
 
 #include "base/memory.h"
 #include "base/sort_order.h"
+#include "base/spelling.h"
 #include "sim/arena.h"
 
 #include <assert.h>
@@ -46,17 +47,35 @@ void settings_destroy(struct point_settings *settings)
 	free(settings);
 }
 
-static int compare_key(const void *key, const void *setting)
+size_t settings_place(const struct point_settings *settings, const char *key)
 {
-	return strcmp(key, ((const struct setting *)setting)->key);
+	size_t low = 0, high = settings == NULL ? 0 : settings->n;
+	while (low < high) {
+		const size_t middle = low + (high - low) / 2;
+		if (strcmp(settings->all[middle].key, key) < 0) {
+			low = middle + 1;
+		} else {
+			high = middle;
+		}
+	}
+	return low;
+}
+
+const char *settings_key(const struct point_settings *settings, size_t place, const char *prefix)
+{
+	if (settings == NULL || place >= settings->n || strncmp(settings->all[place].key, prefix, strlen(prefix)) != 0) {
+		return NULL;
+	}
+	return settings->all[place].key;
 }
 
 static struct setting *find(const struct point_settings *settings, const char *key)
 {
-	if (settings == NULL || settings->n == 0) {
+	const size_t place = settings_place(settings, key);
+	if (settings == NULL || place >= settings->n || strcmp(settings->all[place].key, key) != 0) {
 		return NULL;
 	}
-	return bsearch(key, settings->all, settings->n, sizeof(*settings->all), compare_key);
+	return &settings->all[place];
 }
 
 static struct setting *find_or_add(struct point_settings *settings, const char *key)
@@ -132,15 +151,20 @@ static int compare_point(const void *point, const void *range)
 	return wanted < points->first ? -1 : wanted > points->last;
 }
 
-const char *settings_get(const struct point_settings *settings, size_t point, const char *key)
+const char *settings_common(const struct point_settings *settings, size_t first, size_t last, const char *key)
 {
 	const struct setting *setting = find(settings, key);
 	if (setting == NULL) {
 		return "";
 	}
 	const struct point_range *range = bsearch(
-		&point, setting->ranges, setting->n_ranges, sizeof(*range), compare_point);
-	return range == NULL ? "" : range->value;
+		&first, setting->ranges, setting->n_ranges, sizeof(*range), compare_point);
+	return range == NULL || range->last < last ? "" : range->value;
+}
+
+const char *settings_get(const struct point_settings *settings, size_t point, const char *key)
+{
+	return settings_common(settings, point, point, key);
 }
 
 const char *settings_below(const struct point_settings *settings, size_t point, const char *group, const char *name)
@@ -148,6 +172,19 @@ const char *settings_below(const struct point_settings *settings, size_t point, 
 	char key[SETTING_KEY_BYTES];
 	snprintf(key, sizeof(key), "%s.%s", group, name);
 	return settings_get(settings, point, key);
+}
+
+const char *settings_as_swept(const struct point_settings *settings, size_t point, const char *key)
+{
+	const char *value = settings_get(settings, point, key);
+	if (value[0] == '\0') {
+		value = settings_get(settings, point, key_spelled(key).text);
+	}
+	if (value[0] == '\0') {
+		value = settings_below(settings, point, key, "kind");
+	}
+	const char *delay = settings_below(settings, point, key, "value");
+	return strcmp(value, "constant") == 0 && delay[0] != '\0' ? delay : value;
 }
 
 bool settings_vary(const struct point_settings *settings, const char *key)
@@ -173,6 +210,25 @@ bool settings_have_fact(const struct point_settings *settings, size_t point, con
 		at += length;
 	}
 	return false;
+}
+
+bool key_is_in(const char *key, const char *group)
+{
+	const size_t n = strlen(group);
+	return strncmp(key, group, n) == 0 && (key[n] == '\0' || key[n] == '.');
+}
+
+bool key_is_in_any(const char *key, const char *const *groups)
+{
+	while (*groups != NULL && !key_is_in(key, *groups)) {
+		groups++;
+	}
+	return *groups != NULL;
+}
+
+bool key_names_rules(const char *key)
+{
+	return strncmp(key, "defaults.rules of ", strlen("defaults.rules of ")) == 0;
 }
 
 /* --- The text in a file --- */

@@ -10,6 +10,7 @@
 
 #include "base/cleanup.h"
 #include "base/clock.h"
+#include "base/memory.h"
 #include "base/system.h"
 #include "base/text.h"
 #include "results/results.h"
@@ -100,15 +101,18 @@ static bool build_modules(const struct unpacked *archive)
 	return true;
 }
 
-#define ARGUMENTS_MAX (2 * MODULES_MAX + FIGURE_OPTIONS_MAX + 8)
+#define OWN_ARGUMENTS_MAX (2 * MODULES_MAX + 4)
 
 /* Starts `synod COMMAND RESULT ARGUMENTS` in the archive's folder, with its modules. */
 static int run_there(const struct unpacked *archive, const char *command, const char *const *more, size_t n_more)
 {
 	char paths[MODULES_MAX][PATH_MAX], result[PATH_MAX];
 	snprintf(result, sizeof(result), "%s%s", archive->result[0] == '-' ? "./" : "", archive->result); /* no option */
-	const char *arguments[ARGUMENTS_MAX + 1] = {system_program(), command, result};
-	size_t n = 3;
+	const char **arguments = memory_zeroed(OWN_ARGUMENTS_MAX + n_more + 1, sizeof(*arguments));
+	size_t n = 0;
+	arguments[n++] = system_program();
+	arguments[n++] = command;
+	arguments[n++] = result;
 	for (size_t i = 0; i < archive->modules.n; i++) {
 		snprintf(paths[i], PATH_MAX, "%.4000s/%s.so", archive->temporary, archive->modules.names[i]);
 		arguments[n++] = MODULE_OPTION;
@@ -117,9 +121,12 @@ static int run_there(const struct unpacked *archive, const char *command, const 
 	if (archive->request->may_run_code) {
 		arguments[n++] = ALLOW_OPTION;
 	}
-	memcpy(arguments + n, more, n_more * sizeof(*more));
+	for (size_t i = 0; i < n_more; i++) {
+		arguments[n++] = more[i];
+	}
 	int status = run_program(
 		archive->folder, archive->temporary, arguments, strcmp(command, "plot") == 0, archive->deadline_s);
+	free(arguments);
 	if (status == PROGRAM_LATE) {
 		archive->program->complain(
 			"%s is not verified after %g s: --for allows more time", archive->request->path, archive->limit_s);
@@ -130,19 +137,7 @@ static int run_there(const struct unpacked *archive, const char *command, const 
 /* Repeats the runs. Returns the exit status. */
 static int verify_runs(const struct unpacked *archive)
 {
-	const char *more[4], *n_threads = archive->request->n_threads;
-	size_t n = 0;
-	if (archive->request->quiet) {
-		more[n++] = "--quiet";
-	}
-	if (archive->request->requires_claims) {
-		more[n++] = "--require-claims";
-	}
-	if (n_threads != NULL) {
-		more[n++] = "--jobs";
-		more[n++] = n_threads;
-	}
-	int status = run_there(archive, "verify", more, n);
+	int status = run_there(archive, "verify", archive->request->options, archive->request->n_options);
 	if (status < 0 && status != PROGRAM_LATE) {
 		archive->program->complain("the simulations of %s could not be repeated", archive->result);
 	}
@@ -240,7 +235,8 @@ static int verify_figures(const struct unpacked *archive)
 	}
 	free(scripts);
 	if (worst == ARCHIVE_DONE) {
-		printf("compared: the scenario, the numbers of the result%s; nothing else in the archive\n",
+		printf("compared: the scenario, the numbers of the %s%s; nothing else in the archive\n",
+			archive->request->is_part ? "chosen runs" : "result",
 			n_scripts > (int)n_unverified ? ", and the data of the reproduced figures" : "");
 	}
 	return worst;

@@ -1,5 +1,6 @@
 #include "base/clock.h"
 #include "base/memory.h"
+#include "base/sort_order.h"
 #include "dispatch_messages.h"
 #include "engine/topology.h"
 #include "studies/crash.h"
@@ -52,6 +53,9 @@ static uint64_t n_runs_of(const struct scenario_file *file)
 
 bool shard_has(struct shard shard, const struct scenario_file *file, uint64_t run)
 {
+	if (shard.listed != NULL) {
+		return bsearch(&run, shard.listed, shard.n_listed, sizeof(run), order_integers) != NULL;
+	}
 	if (shard.count == 0) {
 		return true;
 	}
@@ -76,7 +80,7 @@ uint64_t shard_count(struct shard shard, const struct scenario_file *file)
 {
 	uint64_t n_runs = n_runs_of(file);
 	struct shard next = {shard.index + 1, shard.count};
-	if (scenario_search(file) != NULL) {
+	if (shard.listed != NULL || scenario_search(file) != NULL) {
 		uint64_t n = 0;
 		for (uint64_t run = 0; run < n_runs; run++) {
 			n += shard_has(shard, file, run);
@@ -108,14 +112,20 @@ static uint64_t common_divisor(uint64_t a, uint64_t b)
 	return b == 0 ? a : common_divisor(b, a % b);
 }
 
+uint64_t spread_step(uint64_t n_points)
+{
+	uint64_t step = n_points * 618 / 1000 + 1;
+	while (common_divisor(step, n_points) != 1) {
+		step++;
+	}
+	return step;
+}
+
 /* The run at a place in the order of execution: a replication of all points, then the next one. Neighbouring points are
  * far apart in this order, so that the first runs show how long the others take. */
 static uint64_t spread_run_at(const struct sweep *sweep, uint64_t place)
 {
-	uint64_t n_points = sweep->n_runs / sweep->n_replications, step = n_points * 618 / 1000 + 1;
-	while (common_divisor(step, n_points) != 1) {
-		step++;
-	}
+	uint64_t n_points = sweep->n_runs / sweep->n_replications, step = spread_step(n_points);
 	return place % n_points * step % n_points * sweep->n_replications + place / n_points;
 }
 

@@ -228,7 +228,7 @@ TEST(runs_alike_on_any_number_of_threads)
 	expect("cmp a.h5 b.h5 && cmp a.h5 c.h5", 0, NULL);
 	expect("$SYNOD diff a.h5 b.h5", 0, "");
 	expect("$SYNOD run small.yaml -q -o d.h5 --set seed=2", 0, NULL);
-	expect("$SYNOD diff a.h5 d.h5", 1, "scenario");
+	expect("$SYNOD diff a.h5 d.h5", 1, "seed: 1 -> 2\n");
 	expect("$SYNOD show a.h5", 0, "completed");
 	expect("$SYNOD show a.h5 --csv", 0, "latency_mean_s");
 	expect("$SYNOD show d.h5 --scenario", 0, "seed: 2");

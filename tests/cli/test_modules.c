@@ -272,7 +272,7 @@ TEST(a_changed_module_is_another_build)
 		"echo 'extern const int more; const int more = 1;' >>example/example.c; " CC "example/*.c -o all2.so", 0, NULL);
 	expect("$INSTALLED run small.yaml -q --module all.so -o c.h5 && $INSTALLED verify c.h5 --module all.so", 0,
 		"reproduced");
-	expect("$INSTALLED verify c.h5 --module all2.so", 0, "modules: \"example ");
+	expect("$INSTALLED verify c.h5 --module all2.so", 0, "modules: example ");
 	expect("$INSTALLED verify c.h5", 2, "c.h5 was written by synod with the modules example ");
 	expect("$INSTALLED run small.yaml -q --module all.so -o c.h5", 0, "already complete");
 	expect("$INSTALLED run small.yaml -q --module all2.so -o c.h5", 2, "a synod with other modules (example ");

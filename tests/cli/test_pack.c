@@ -76,7 +76,7 @@ TEST(a_result_is_repeated_from_its_archive_alone)
 	expect("cd reviewer && python3 -m zipfile -e parcels.zip . && cd parcels && $SYNOD verify parcels.h5", 0,
 		"reproduced");
 	expect("cd reviewer && sed -i s/30,1/30,9/ parcels/here.csv && python3 -m zipfile -c changed.zip parcels", 0, NULL);
-	expect(REVIEW "changed.zip", 1, "here.csv has changed since the runs");
+	expect(REVIEW "changed.zip", 1, "here.csv has changed.\n");
 	expect(REVIEW "changed.zip", 1, "parcels.h5: not reproduced, since a number differs\n");
 	expect("cd reviewer && echo '# harmless' >parcels/scenario.yaml && python3 -m zipfile -c changed.zip parcels", 0,
 		NULL);

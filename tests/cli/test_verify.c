@@ -36,28 +36,59 @@ TEST(the_changed_claim_is_named)
 {
 	run_and_change("", "62");
 	expect("$SYNOD verify r.h5 -q >said", 1, NULL);
-	expect("head -n 1 said", 0, "r.h5: 6 of 6 runs differ");
-	expect("sed -n 3p said", 0, "  mae in 3 runs, most in run 3: from 0 to 5\n");
+	expect("head -n 2 said", 0, "t.csv has changed.\n6 of 6 common runs differ.\n");
+	expect("sed -n 4p said | tr -s ' '", 0, "mae 3 0 5 aggregator=mean\n");
 	expect("cat said", 0,
-		"the table `decisions` (6 runs).\n"
-		"1 of 2 claims has another result:\n  from supported to contradicted: The mean is exact.\n\n");
+		"\nA claim changes from supported to contradicted: The mean is exact.\nfirst in `runs`: run 0, ");
+	expect("cat said", 0, "\nfirst in `decisions`: run 0, row 0, ");
 	expect("cat said", 0, "r.h5: not reproduced, since a number differs\nRestore t.csv");
 }
 
 TEST(claims_may_stand)
 {
 	run_and_change("", "12.001");
-	expect("$SYNOD verify r.h5 -q", 1, "\nNo claim has another result: 2 stay supported.\n");
+	expect("$SYNOD verify r.h5 -q", 1, "\nNo claim has another result.\n");
 }
 
-TEST(a_file_may_have_no_claims_or_only_some_runs)
+TEST(a_part_has_no_claims_to_compare)
 {
-	run_and_change("--set claims=[]", "62");
-	expect("$SYNOD verify r.h5 -q", 1, "\nThe file has no claims to compare.\n");
-	run_and_change("--shard 0/2", "12.001");
+	run_and_change("--shard 0/2", "62");
 	expect("$SYNOD verify r.h5 -q >said", 1, NULL);
-	expect("head -n 1 said", 0, " of 3 runs of the shard 0/2 differ");
-	expect("cat said", 0, "2 stay undecided.\nA shard cannot support a claim");
+	expect("! grep claim said && cat said", 0, "\n3 of 3 common runs differ.\n");
+	run_and_change("", "62");
+	expect("$SYNOD verify r.h5 -q --sample 2 >said", 1, NULL);
+	expect("! grep claim said && cat said", 0, "\n2 of 2 common runs differ.\n");
+}
+
+TEST(last_digits_need_a_tolerance)
+{
+	run_and_change("", "12.0000000001");
+	expect("$SYNOD verify r.h5 -q --tolerance 1e-9", 1, "not reproduced"); /* an error of 0 has changed */
+	expect("$SYNOD verify r.h5 -q --tolerance 1e-9,1e-9", 0, "r.h5: reproduced within the tolerance\n");
+}
+
+/* Long runs have more rows than a portion of the comparison. */
+TEST(a_reversed_sweep_has_common_runs)
+{
+	write_file("a.yaml",
+		"{validators: 4, protocol: none, workload: kv, record: [transactions], sweep: {stop.items: [9000, 3, 5000]}}");
+	expect("$SYNOD run a.yaml -q -o a.h5 && $SYNOD run a.yaml -q -o b.h5 --set 'sweep={stop.items: [5000, 3, 9000]}'",
+		0, NULL);
+	expect(
+		"$SYNOD diff a.h5 b.h5", 1, "0 of 3 common runs differ.\nThe sweeps differ in their runs or order: --common");
+	expect("$SYNOD diff a.h5 b.h5 --common", 0, "a.h5 and b.h5 have equal numbers\n");
+	expect(
+		"$SYNOD run a.yaml -q -o c.h5 --set stop.items=3 --set seed=2 --set replications=10 && $SYNOD diff a.h5 c.h5 --json",
+		1,
+		"\"runs\": {\"common\": 1, \"differing\": 1, \"tolerated\": 0, \"failed\": 0, \"only_a\": 2, \"only_b\": 9}");
+}
+
+TEST(an_archive_passes_its_options_on)
+{
+	run_and_change("", "12");
+	expect("$SYNOD pack r.h5 && $SYNOD verify r.zip -w aggregator=mean --sample 5 --json >said", 0, NULL);
+	expect("cat said", 0, "\"text\": \"r.h5: reproduced in 3 of 6 runs");
+	expect("cat said", 0, "the chosen runs; nothing else in the archive\", \"passed\": true}\n");
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);

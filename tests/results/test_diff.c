@@ -1,5 +1,5 @@
 #include "fixture.h"
-#include "results/changes.h"
+#include "results/diff.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -52,35 +52,70 @@ static void write_content(const char *path, const struct content *content)
 	assert_true(journal_complete(journal, &error));
 }
 
-/* What diff says of the original and `changed`, the paths cut out of it. */
+static void describe_table(const struct diff_table *table, FILE *out)
+{
+	fprintf(out, "%s, row %d, %s:", table->name, (int)table->row, table->column == NULL ? "rows" : table->column);
+	for (size_t s = 0; s < 2; s++) {
+		if (table->types[s] == COLUMN_STRING) {
+			fprintf(out, " \"%s\"", table->cells[s].string);
+		} else if (table->types[s] == COLUMN_INT) {
+			fprintf(out, " %lld", (long long)table->cells[s].integer);
+		} else {
+			fprintf(out, " %.17g", table->cells[s].real);
+		}
+	}
+	fputc('\n', out);
+}
+
+static char findings[600];
+
+/* Returns 0 if the files pass, and otherwise 1. Describes the comparison in `findings`. */
+static int compare_by(const char *path_a, const char *path_b, struct diff_rules rules)
+{
+	struct results_error error;
+	struct results_file *a = results_open(path_a, &error), *b = results_open(path_b, &error);
+	struct diff diff;
+	assert_true(diff_init(&diff, a, b, rules, &error));
+	findings[0] = '\0';
+	FILE *out = fmemopen(findings, sizeof(findings), "w");
+	for (size_t i = 0; i < diff.n_origins; i++) {
+		fprintf(out, "%s: %s\n", diff.origins[i].key, diff.origins[i].values[1]);
+	}
+	for (size_t i = 0; i < diff.n_units; i++) {
+		fprintf(out, "%s in %s\n", diff.units[i].columns[1]->name, diff.units[i].columns[1]->unit);
+	}
+	for (size_t s = 0; s < 2; s++) {
+		for (size_t i = 0; i < diff.sides[s].uncompared.n; i++) {
+			fprintf(out, "%c has %s\n", "AB"[s], diff.sides[s].uncompared.all[i]);
+		}
+	}
+	for (size_t i = 0; i < diff.n_tables; i++) {
+		describe_table(&diff.tables[i], out);
+	}
+	fclose(out);
+	const int status = !diff_passes(&diff);
+	diff_finish(&diff);
+	results_close(a);
+	results_close(b);
+	return status;
+}
+
+static int compare(const char *a, const char *b)
+{
+	return compare_by(a, b, (struct diff_rules){0});
+}
+
 static void assert_compared(void **state, const struct content *changed, int expected_result, const char *expected)
 {
 	const char *a = in_folder(state, "a.h5"), *b = in_folder(state, "b.h5");
 	struct content content = original();
 	write_content(a, &content);
 	write_content(b, changed);
-	char *said;
-	size_t n_bytes;
-	FILE *out = open_memstream(&said, &n_bytes);
-	struct results_error error;
-	int result = results_diff(a, b, NULL, out, &error);
-	fclose(out);
-	char *text = calloc(n_bytes + 1, 1), *to = text;
-	for (const char *from = said; *from;) {
-		if (strncmp(from, a, strlen(a)) == 0 || strncmp(from, b, strlen(b)) == 0) {
-			*to++ = strncmp(from, a, strlen(a)) == 0 ? 'A' : 'B';
-			from += strlen(a);
-		} else {
-			*to++ = *from++;
-		}
-	}
-	assert_string_equal(text, expected);
-	assert_int_equal(result, expected_result);
-	free(text);
-	free(said);
+	assert_int_equal(compare(a, b), expected_result);
+	assert_string_equal(findings, expected);
 }
 
-/* The numbers differ, unless nothing is said. */
+/* The numbers differ, unless nothing is found. */
 static void assert_difference(void **state, const struct content *changed, const char *expected)
 {
 	assert_compared(state, changed, expected[0] != '\0', expected);
@@ -89,9 +124,7 @@ static void assert_difference(void **state, const struct content *changed, const
 /* Only other things than numbers differ. */
 static void assert_remark(void **state, const struct content *changed, const char *expected)
 {
-	char text[600];
-	snprintf(text, sizeof(text), "%sAll numbers that both files have are equal.\n", expected);
-	assert_compared(state, changed, 0, text);
+	assert_compared(state, changed, 0, expected);
 }
 
 TEST_WITH(equal_files_say_nothing, folder_setup, folder_teardown)
@@ -103,102 +136,82 @@ TEST_WITH(equal_files_say_nothing, folder_setup, folder_teardown)
 	write_content(a, &content);
 	content.rows[1][2].real = -(double)NAN;
 	write_content(b, &content);
-	struct results_error error;
-	assert_int_equal(results_diff(a, b, NULL, stdout, &error), 0);
+	assert_int_equal(compare(a, b), 0);
 }
 
 TEST_WITH(one_bit_of_a_real_is_found, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.rows[0][2].real = nextafter(0.1, 1);
-	assert_difference(state, &content,
-		"decisions, run 0, item 17, row 0, real: 0.10000000000000001 in A, 0.10000000000000002 in "
-		"B\n");
+	assert_difference(state, &content, "decisions, row 0, real: 0.10000000000000001 0.10000000000000002\n");
 }
 
 TEST_WITH(the_sign_of_zero_is_found, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.rows[1][2].real = -0.0;
-	assert_difference(state, &content, "decisions, run 1, item 18, row 1, real: 0 in A, -0 in B\n");
+	assert_difference(state, &content, "decisions, row 1, real: 0 -0\n");
 }
 
 TEST_WITH(undefined_is_not_zero, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.rows[1][2].real = -(double)NAN;
-	assert_difference(state, &content, "decisions, run 1, item 18, row 1, real: 0 in A, NaN in B\n");
+	assert_difference(state, &content, "decisions, row 1, real: 0 nan\n");
 }
 
 TEST_WITH(one_bit_of_an_integer_is_found, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.rows[1][1].integer ^= INT64_C(1) << 60;
-	assert_difference(state, &content, "decisions, run 1, item 18, row 1, item: 18 in A, 1152921504606846994 in B\n");
+	assert_difference(state, &content, "decisions, row 1, item: 18 1152921504606846994\n");
 }
 
 TEST_WITH(one_bit_of_a_string_is_found, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.rows[1][3].string = "c";
-	assert_difference(state, &content, "decisions, run 1, item 18, row 1, text: \"b\" in A, \"c\" in B\n");
+	assert_difference(state, &content, "decisions, row 1, text: \"b\" \"c\"\n");
 }
 
 TEST_WITH(missing_rows_are_counted, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.n_runs = 1;
-	assert_difference(state, &content, "decisions: 2 rows in A, 1 in B\n");
+	assert_difference(state, &content, "decisions, row 1, rows: 2 1\n");
 }
 
 TEST_WITH(headers_are_compared, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.header.source = "v0.1-4-g000000";
-	assert_remark(state, &content, "source: \"v0.1-3-gabcdef\" in A, \"v0.1-4-g000000\" in B\n");
-	content = original();
 	content.header.synod_version = "0.2.0";
-	assert_remark(state, &content, "synod_version: \"0.1.0\" in A, \"0.2.0\" in B\n");
-	content = original();
 	content.header.modules = "majority 0123";
-	assert_remark(state, &content, "modules: \"\" in A, \"majority 0123\" in B\n");
+	content.header.xgboost = "3.4.2";
+	assert_remark(
+		state, &content, "synod_version: 0.2.0\nsource: v0.1-4-g000000\nmodules: majority 0123\nxgboost: 3.4.2\n");
 	content = original();
-	content.header.seed = 8;
 	content.rows[0][0].integer = 5;
-	assert_difference(state, &content,
-		"seed: 18364758544493064720 in A, 8 in B\n"
-		"decisions, run 0, item 17, row 0, run: 0 in A, 5 in B\n");
-	content = original();
-	content.header.scenario = "# a scenario\ntitle: 'Largo'\nseed: 7\nvalidators: 4\n";
-	assert_remark(state, &content, "scenario, line 2: \"title: 'Largo al factotum'\" in A, \"title: 'Largo'\" in B\n");
+	assert_difference(state, &content, "decisions, row 0, run: 0 5\n");
 }
 
-/* Other help texts, columns and tables are reported, and are no differences between numbers. */
+/* Other units, columns and tables are reported, and are no differences between numbers. */
 TEST_WITH(schemas_are_compared, folder_setup, folder_teardown)
 {
 	struct content content = original();
 	content.columns[2].unit = "ms";
-	assert_remark(state, &content, "decisions, column real: the attribute `unit` is \"s\" in A and \"ms\" in B\n");
-	content = original();
-	content.columns[2].help = "another";
-	content.columns[3].help = "yet another";
-	assert_remark(
-		state, &content, "decisions, column real: the attribute `help` is \"a real\" in A and \"another\" in B\n");
+	content.columns[3].help = "another";
+	assert_remark(state, &content, "real in ms\n");
 	content = original();
 	content.columns[2].name = "other";
-	content.columns[3].name = "more";
-	assert_remark(
-		state, &content, "decisions: only A has the column real, text\ndecisions: only B has the column other, more\n");
+	assert_remark(state, &content, "A has decisions.real\nB has decisions.other\n");
 	content = original();
 	content.table = TABLE_SERIES;
-	assert_remark(state, &content, "decisions: only A has this table\nseries: only B has this table\n");
+	assert_remark(state, &content, "A has decisions\nB has series\n");
 	content = original();
-	content.columns[1].help = "another";
 	content.columns[2].type = COLUMN_INT;
 	content.rows[0][2].integer = 7;
-	assert_difference(state, &content,
-		"decisions, column item: the attribute `help` is \"number of the item\" in A and \"another\" in B\n"
-		"decisions, run 0, item 17, row 0, real: 0.10000000000000001 in A, 7 in B\n");
+	assert_difference(state, &content, "decisions, row 0, real: 0.10000000000000001 7\n");
 }
 
 /* Earlier versions stored some swept values as texts. */
@@ -210,8 +223,7 @@ TEST_WITH(numbers_equal_their_texts, folder_setup, folder_teardown)
 	content.rows[1][2].string = "0 s";
 	assert_difference(state, &content, "");
 	content.rows[0][2].string = "100 us";
-	assert_difference(
-		state, &content, "decisions, run 0, item 17, row 0, real: 0.10000000000000001 in A, \"100 us\" in B\n");
+	assert_difference(state, &content, "decisions, row 0, real: 0.10000000000000001 \"100 us\"\n");
 }
 
 /* Another version may give the same reason in other words. */
@@ -224,11 +236,10 @@ TEST_WITH(sentences_are_no_numbers, folder_setup, folder_teardown)
 	content.rows[0][3].string = "another a";
 	content.rows[1][3].string = "another b";
 	write_content(b, &content);
-	struct results_error error;
-	assert_int_equal(results_diff(a, b, NULL, stdout, &error), 0);
+	assert_int_equal(compare(a, b), 0);
 	content.rows[1][2].real = 1;
 	write_content(b, &content);
-	assert_int_equal(results_diff(a, b, NULL, stdout, &error), 1);
+	assert_int_equal(compare(a, b), 1);
 }
 
 /* Columns are compared by their names, wherever they stand. */
@@ -245,7 +256,7 @@ TEST_WITH(columns_may_change_places, folder_setup, folder_teardown)
 	}
 	assert_difference(state, &content, "");
 	content.rows[1][2].string = "c";
-	assert_difference(state, &content, "decisions, run 1, item 18, row 1, text: \"b\" in A, \"c\" in B\n");
+	assert_difference(state, &content, "decisions, row 1, text: \"b\" \"c\"\n");
 }
 
 /* By name: which number such a table has is each file's own. */
@@ -259,7 +270,7 @@ TEST_WITH(brought_tables_are_compared, folder_setup, folder_teardown)
 	write_content(a, &content);
 	content.table = TABLES_MAX - 1;
 	write_content(b, &content);
-	assert_int_equal(results_diff(a, b, NULL, stdout, &error), 0);
+	assert_int_equal(compare(a, b), 0);
 	struct results_file *file = results_open(b, &error);
 	assert_non_null(file);
 	enum table_id table = results_find_table(file, "accounts");
@@ -269,40 +280,52 @@ TEST_WITH(brought_tables_are_compared, folder_setup, folder_teardown)
 	results_close(file);
 	content.rows[1][1].integer = 3;
 	write_content(b, &content);
-	assert_int_equal(results_diff(a, b, NULL, stdout, &error), 1);
+	assert_int_equal(compare(a, b), 1);
 
 	struct content changed = original();
 	assert_difference(state, &changed, "");
 	changed.table = TABLE_N;
 	changed.brought = "events";
-	assert_remark(state, &changed, "decisions: only A has this table\nevents: only B has this table\n");
+	assert_remark(state, &changed, "A has decisions\nB has events\n");
 }
 
-TEST_WITH(what_cannot_be_read_is_an_error, folder_setup, folder_teardown)
+TEST_WITH(a_tolerance_applies_only_to_finite_reals, folder_setup, folder_teardown)
 {
-	const char *a = in_folder(state, "a.h5");
-	must_write(a);
-	struct results_error error;
-	assert_int_equal(results_diff(a, in_folder(state, "b.h5"), NULL, stdout, &error), -1);
-	assert_non_null(strstr(error.text, "b.h5: No such file"));
+	static const struct {
+		double a, b, relative, absolute;
+		int status;
+	} cases[] = {{3, 4, 0.25, 0, 0}, {4, 3, 0.25, 0, 0}, {3, 4, 0.24, 0.9, 1}, {3, 4, 0, 1, 0}, {0, 1e-15, 0.9, 0, 1},
+		{0, -0.0, 0, 0, 0}, {1, INFINITY, 0.9, 1e300, 1}, {1, NAN, 0.9, 1e300, 1}, {INFINITY, INFINITY, 0, 0, 0}};
+	const char *a = in_folder(state, "a.h5"), *b = in_folder(state, "b.h5");
+	struct content content = original();
+	for (size_t i = 0; i < sizeof(cases) / sizeof(*cases); i++) {
+		content.rows[1][2].real = cases[i].a;
+		write_content(a, &content);
+		content.rows[1][2].real = cases[i].b;
+		write_content(b, &content);
+		assert_int_equal(
+			compare_by(a, b, (struct diff_rules){true, cases[i].relative, cases[i].absolute}), cases[i].status);
+	}
+	content.rows[1][1].integer++;
+	write_content(b, &content);
+	assert_int_equal(compare_by(a, b, (struct diff_rules){true, 0.9, 100}), 1);
 }
 
 TEST_WITH(another_version_may_have_other_notes, folder_setup, folder_teardown)
 {
 	const char *a = in_folder(state, "a.h5"), *b = in_folder(state, "b.h5");
-	struct results_error error;
 	struct content content = original();
 	content.columns[3].name = "idle_causes";
 	write_content(a, &content);
 	content.rows[0][3].string = "other";
 	write_content(b, &content);
-	assert_int_equal(results_diff(a, b, "again", stdout, &error), 1);
+	assert_int_equal(compare(a, b), 1);
 	content.header.synod_version = "7.0.0";
 	write_content(b, &content);
-	assert_int_equal(results_diff(a, b, "again", stdout, &error), 0);
+	assert_int_equal(compare(a, b), 0);
 	content.rows[1][2].real = 2;
 	write_content(b, &content);
-	assert_int_equal(results_diff(a, b, "again", stdout, &error), 1);
+	assert_int_equal(compare(a, b), 1);
 }
 
 /* How the repetition of one run differs from it. */
@@ -311,9 +334,10 @@ enum planted { SAME, REWORDED, KPI, CELL, MORE_ROWS, FEWER_ROWS, STALLS, FAILS, 
 static struct results_file *write_planted(
 	const char *path, const enum planted *plan, size_t n, size_t n_rows, bool is_new)
 {
-	static const struct column of_runs[] = {{"run", COLUMN_INT, "", "run"}, {"verdict", COLUMN_STRING, "", "verdict"},
+	static const struct column of_runs[] = {{"run", COLUMN_INT, "", "run"},
+		{"replication", COLUMN_INT, "", "replication"}, {"verdict", COLUMN_STRING, "", "verdict"},
 		{"verdict_reason", COLUMN_STRING, "", "reason"}, {"speed", COLUMN_REAL, "", "a KPI"}};
-	const struct table_schema schemas[TABLES_MAX] = {[TABLE_RUNS] = {4, of_runs}, [TABLE_DECISIONS] = {2, columns}};
+	const struct table_schema schemas[TABLES_MAX] = {[TABLE_RUNS] = {5, of_runs}, [TABLE_DECISIONS] = {2, columns}};
 	struct results_error error;
 	struct journal *journal = journal_open(path, &fixture_header, schemas, n, false, &error);
 	assert_non_null(journal);
@@ -325,7 +349,8 @@ static struct results_file *write_planted(
 		struct run_blocks blocks = {0};
 		const char *verdict = what == STALLS ? "stalled" : what == FAILS ? "failed" : "completed";
 		block_append(&blocks.tables[TABLE_RUNS], &schemas[TABLE_RUNS],
-			(union cell[]){{.integer = run}, {.string = verdict}, {.string = what == REWORDED ? "new" : "old"},
+			(union cell[]){{.integer = run}, {.integer = run}, {.string = verdict},
+				{.string = what == REWORDED ? "new" : "old"},
 				{.real = what == KPI || what == FAILS ? 101 + (double)run : 100}});
 		for (size_t row = 0; what != FAILS && row < n_rows + (what == MORE_ROWS) - (what == FEWER_ROWS); row++) {
 			block_append(&blocks.tables[TABLE_DECISIONS], &schemas[TABLE_DECISIONS],
@@ -356,24 +381,21 @@ TEST_WITH(planted_changes_are_counted, folder_setup, folder_teardown)
 		}
 		struct results_file *old = write_planted(a, plan, 20, n_rows, false);
 		struct results_file *new = write_planted(b, plan, 20, n_rows, true);
-		struct result_changes changes;
+		struct diff diff;
 		struct results_error error;
-		assert_true(result_changes_init(&changes, old, new, &error));
-		assert_int_equal(changes.n_runs, 20 - n[ONLY_OLD] - n[ONLY_NEW]);
-		assert_int_equal(changes.n_differing, changes.n_runs - n[SAME] - n[REWORDED]);
-		assert_int_equal(changes.n_only_old, n[ONLY_OLD]);
-		assert_int_equal(changes.n_only_new, n[ONLY_NEW]);
-		assert_int_equal(changes.n_verdicts[VERDICT_COMPLETED][VERDICT_STALLED], n[STALLS]);
-		assert_int_equal(changes.n_verdicts[VERDICT_COMPLETED][VERDICT_FAILED], n[FAILS]);
-		assert_int_equal(changes.n_in_table[TABLE_DECISIONS], n[CELL] + n[MORE_ROWS] + n[FEWER_ROWS]);
-		assert_int_equal(changes.n_columns, n[KPI] > 0);
+		assert_true(diff_init(&diff, old, new, (struct diff_rules){0}, &error));
+		assert_int_equal(diff.n_pairs, 20 - n[ONLY_OLD] - n[ONLY_NEW]);
+		assert_int_equal(diff.n_differing, diff.n_pairs - n[SAME] - n[REWORDED]);
+		assert_int_equal(diff.n_verdicts[VERDICT_COMPLETED][VERDICT_STALLED], n[STALLS]);
+		assert_int_equal(diff.n_verdicts[VERDICT_COMPLETED][VERDICT_FAILED], n[FAILS]);
+		assert_int_equal(diff.n_tables, 2);
+		assert_int_equal(diff.tables[1].n_runs, n[CELL] + n[MORE_ROWS] + n[FEWER_ROWS] + n[FAILS]);
+		assert_int_equal(diff.n_kpis, n[KPI] > 0);
 		if (n[KPI] > 0) {
-			assert_true(changes.columns[0].is_kpi);
-			assert_int_equal(changes.columns[0].n_runs, n[KPI]);
-			assert_int_equal(changes.columns[0].run, last_kpi);
-			assert_true(changes.columns[0].new == 101 + (double)last_kpi);
+			assert_int_equal(diff.kpis[0].n_runs, n[KPI]);
+			assert_true(diff.kpis[0].largest == (1 + (double)last_kpi) / (101 + (double)last_kpi));
 		}
-		result_changes_finish(&changes);
+		diff_finish(&diff);
 		results_close(old);
 		results_close(new);
 	}

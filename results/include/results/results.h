@@ -1,4 +1,4 @@
-/* Result files (HDF5, format 2): journal, writer, reader, difference.
+/* Result files (HDF5, format 2): journal, writer and reader.
  *
  * 1. Each finished run is appended to a journal beside the result file (`OUT.h5.journal`), in any order.
  *    Reading drops a record that is incomplete because the program was killed.
@@ -162,12 +162,5 @@ int schema_find(const struct table_schema *schema, const char *name);
 #define YIELDED_PREFIX "synod_"
 /* The index of the column of texts with this name, with or without that prefix, or -1. */
 int schema_find_text(const struct table_schema *schema, const char *name);
-
-/* Compares the numbers and texts in the tables of two files. Returns 0 if those that both files have are equal, -1 on
- * error, and 1 if any differ, after printing the first difference (run, item, column, both values). Other differences
- * are only printed: version, scenario, help texts, and columns and tables that one file lacks. `again`: the name of the
- * second file in messages if it repeats the scenario of the first, so that their texts, and what only the second has, are
- * not compared; or NULL. */
-int results_diff(const char *path_a, const char *path_b, const char *again, FILE *out, struct results_error *error);
 
 #endif

@@ -31,10 +31,24 @@ void settings_put_comment(struct point_settings *settings, const char *scenario)
 const char *settings_get(const struct point_settings *settings, size_t point, const char *key);
 /* The same for the key GROUP.NAME. */
 const char *settings_below(const struct point_settings *settings, size_t point, const char *group, const char *name);
+/* The value that a sweep over this key would have at the point: the setting, its plugin's name, or a constant delay. */
+const char *settings_as_swept(const struct point_settings *settings, size_t point, const char *key);
+/* The value that all points from `first` to `last` share, or "". */
+const char *settings_common(const struct point_settings *settings, size_t first, size_t last, const char *key);
+/* The number of keys that precede this one in the order of strcmp. */
+size_t settings_place(const struct point_settings *settings, const char *key);
+/* The key at a place in that order. NULL: there is none that begins with `prefix`. */
+const char *settings_key(const struct point_settings *settings, size_t place, const char *prefix);
 /* Does the key have several values? */
 bool settings_vary(const struct point_settings *settings, const char *key);
 /* Does a part, such as "protocol" or "attacks.0", have this fact at the point? */
 bool settings_have_fact(const struct point_settings *settings, size_t point, const char *part, const char *fact);
+
+/* Is the key GROUP, or does it begin with GROUP and a dot? `groups` ends with NULL. */
+bool key_is_in(const char *key, const char *group);
+bool key_is_in_any(const char *key, const char *const *groups);
+/* Is it a key such as `defaults.rules of 0.9`? */
+bool key_names_rules(const char *key);
 
 /* The text for a result file, which the caller frees. It has a line for each key and value. Tabs separate the key, the value
  * and its points, such as "0-3,8" or "all". Backslashes, tabs and newlines are escaped as in C. */
@@ -44,5 +58,11 @@ struct point_settings *settings_read(const char *text);
 struct results_file;
 /* The settings of a result, which belong to the file. For a file from before 0.6 they are those that its scenario writes out. */
 const struct point_settings *results_settings(struct results_file *file);
+/* The values that a result's scenario and its swept columns write out, without the stored defaults. A plugin's name is under
+ * its key, without `kind`. The caller destroys them. */
+struct point_settings *settings_stated_in(struct results_file *file);
+/* The same before any run, with the stored labels in place of the swept columns. */
+struct point_settings *settings_stated_without_runs(
+	const char *scenario, const struct point_settings *stored, size_t n_points);
 
 #endif

@@ -41,10 +41,15 @@ struct run_all_crashed {
  * whole bisections, one for each line and replication. count 0: all runs. */
 struct shard {
 	uint64_t index, count;
+	const int64_t *listed; /* the part has exactly these runs, which ascend, and needs no stopping rule; or NULL */
+	size_t n_listed;
 };
 bool shard_has(struct shard shard, const struct scenario_file *file, uint64_t run);
 /* The number of runs in the shard, of which a stopping rule may need only some. */
 uint64_t shard_count(struct shard shard, const struct scenario_file *file);
+
+/* Multiples of this step visit each of n points once, modulo n, and neighbouring points far apart. */
+uint64_t spread_step(uint64_t n_points);
 
 /* The source of runs and the destination of their results, if these are in another process (studies/dispatch.h).
  * Both functions are called from any thread. */

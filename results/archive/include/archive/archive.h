@@ -35,8 +35,9 @@ bool is_archive(const char *path);
 
 struct verify_request {
 	const char *path;
-	const char *n_threads; /* the value of -j, or NULL */
-	bool quiet, requires_claims;
+	const char *const *options; /* of `synod verify`, for the result in the archive */
+	size_t n_options;
+	bool is_part;      /* these options choose some of the runs */
 	bool may_run_code; /* modules and external programs */
 	double limit_s;    /* of real time, for all runs and figures together; 0: the default */
 };
