@@ -92,6 +92,25 @@ static size_t all_keys(const struct frame *frames, size_t n, const char **keys)
 	return n_keys;
 }
 
+/* The setting of a key that only other files sweep, spelled as their level if it is one. */
+static const char *fixed_level(
+	const struct frame *frames, size_t n, const struct frame *own, size_t row, const char *key)
+{
+	const char *value = settings_as_swept(own->settings, frame_point_number(own, row), key);
+	if (value[0] == '\0') {
+		return "-";
+	}
+	for (const struct frame *frame = frames; frame < frames + n; frame++) {
+		const int factor = frame_factor(frame, key);
+		for (size_t level = 0; factor >= 0 && level < frame->factors[factor].n_levels; level++) {
+			if (factor_reads(&frame->factors[factor], level, value)) {
+				return frame->factors[factor].levels[level];
+			}
+		}
+	}
+	return value;
+}
+
 /* Fills the columns: file, swept keys, KPI. */
 static void fill(struct sheet *sheet, const char **cells, double *values, const struct frame *frames,
 	const char *const *paths, size_t n_paths, const char *kpi)
@@ -105,7 +124,8 @@ static void fill(struct sheet *sheet, const char **cells, double *values, const 
 			*out++ = paths[i];
 			for (size_t k = 1; k + 1 < sheet->n_columns; k++) {
 				int factor = frame_factor(frame, sheet->names[k]);
-				*out++ = factor < 0 ? "-" : frame->factors[factor].levels[frame->factors[factor].of_row[r]];
+				*out++ = factor < 0 ? fixed_level(frames, n_paths, frame, r, sheet->names[k])
+									: frame->factors[factor].levels[frame->factors[factor].of_row[r]];
 			}
 		}
 	}
