@@ -3,6 +3,7 @@ import('python').find_installation().install_sources(
   'synod/aggregation.py',
   'synod/calibration.py',
   'synod/commands.py',
+  'synod/comparison.py',
   'synod/estimators.py',
   'synod/figure.py',
   'synod/frames.py',

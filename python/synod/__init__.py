@@ -16,6 +16,8 @@ It has these functions. `help(synod.run)` shows all keywords of one::
     Result.plot(kind, kpi=...)    draws a figure
     Result.table(name)            returns a recorded table as a DataFrame
     Result.model(run)             returns the model that a run has trained
+    diff(a, b)                    says how two results differ, and why
+    verify(result, sample=...)    repeats runs, and compares their numbers
     study(data)                   asks what consensus buys on your table
     explore(scenario, worst=...)  searches for flaws, or the worst attack
     effect(scenario, defaults)    tests the conclusions against the defaults
@@ -33,6 +35,7 @@ The manual's page docs/guide/python.md has more examples.
 from .aggregation import aggregate
 from .calibration import Calibration, calibrate
 from .commands import Effect, Search, Trace, call, effect, explore, open, run, trace
+from .comparison import Comparison, diff, verify
 from .figure import Figure
 from .models import predictor, torch_model
 from .program import Error, Note
@@ -41,9 +44,9 @@ from .rules import rule
 from .studies import Study, study
 
 __all__ = [
-    "Calibration", "Effect", "Error", "Figure", "Note", "Result", "Search", "Statistics", "Study", "Trace",
-    "aggregate", "calibrate", "call", "effect", "explore", "open", "predictor", "rule", "run", "study", "torch_model",
-    "trace",
+    "Calibration", "Comparison", "Effect", "Error", "Figure", "Note", "Result", "Search", "Statistics", "Study",
+    "Trace", "aggregate", "calibrate", "call", "diff", "effect", "explore", "open", "predictor", "rule", "run", "study",
+    "torch_model", "trace", "verify",
 ]
 
 

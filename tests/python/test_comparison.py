@@ -1,0 +1,203 @@
+#!/usr/bin/env python3
+"""`diff` and `verify`, through their JSON. tests/laws/test_differences.py draws the ordinary cases."""
+import os
+import sys
+import warnings
+import zipfile
+from pathlib import Path
+
+from common import Case, main
+import numpy
+import synod
+from scipy import stats
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "laws"))
+from result_edits import altered, with_cell  # noqa: E402
+
+SMALL = {"validators": 4, "protocol": "pbft", "workload": {"kind": "vector", "quorum": "n"}, "stop": {"items": 5}}
+PROTOCOLS = {"protocol": ["pbft", "raft", "none"]}
+EARLIER = Path(os.environ["SOURCE"], "tests/cli/earlier")
+TABLE = "a,b,c,d\n1,2,3,4\n5,6,7,8\n"
+
+
+def run(changes=None, **keys):
+    return synod.run(SMALL, changes, jobs=1, **keys)
+
+
+def stated(found):
+    return [(setting["key"], setting["a"], setting["b"]) for setting in found.settings if setting["stated"]]
+
+
+class Checks(Case):
+    def refuses(self, status, words, function, *arguments, **keywords):
+        with self.assertRaisesRegex(synod.Error, words) as caught:
+            function(*arguments, **keywords)
+        self.assertEqual((caught.exception.status, str(caught.exception).count("\n")), (status, 0))
+
+
+class Diff(Checks):
+    def test_consequences_are_not_stated(self):
+        found = synod.diff(run(), run(validators=7))
+        self.assertFalse(found)
+        self.assertEqual(stated(found), [("validators", ["4"], ["7"])])
+        self.assertIn({"key": "workload.quorum", "a": ["4"], "b": ["7"], "stated": False}, found.settings)
+        self.assertRegex(str(found), "^validators: 4 -> 7\nalso .*\n1 of 1 common runs differ.\nKPI ")
+
+    def test_a_kind_hides_its_keys_unless_both_state_them(self):
+        found = synod.diff(run(protocol={"kind": "pbft", "batch": 2}), run(protocol={"kind": "raft", "batch": 3}))
+        self.assertEqual([setting["key"] for setting in found.settings if setting["key"].startswith("protocol")],
+                         ["protocol.batch", "protocol.kind"])
+
+    def test_defaults_get_their_values(self):
+        self.assertIn("defaults.rules of 0.9: off -> not set (not stated)", synod.diff(run(), run(defaults=0.9)).text)
+
+    def test_points_without_partners(self):
+        found = synod.diff(run(sweep={"validators": [4, 5]}), run(validators=6), common=True)
+        self.assertEqual((found.passed, stated(found)), (False, [("validators", ["4", "5"], ["6"])]))
+        two = run(sweep={"protocol": [{"kind": "pbft", "batch": 2}, {"kind": "pbft", "batch": 3}]})
+        self.assertEqual(synod.diff(two, run()).runs["common"], 0)
+
+    def test_a_fixed_key_meets_its_swept_value(self):
+        a, b = run(sweep={"network.latency": ["5 ms", "20 ms"]}), run({"network.latency": "0.02 s"}, validators=5)
+        self.assertEqual(synod.diff(a, b).tables[0]["run_a"], 1)
+        self.assertRegex(synod.call("stats", a, b, kpi="messages", csv=True), "latency = 0.02")
+
+    def test_cases_pair_by_name_and_stay_text(self):
+        name = 'x", "passed": \\ é'
+        a = run(zip={"case": ["1", name], "validators": [4, 5]})
+        found = synod.diff(a, run(zip={"case": [name, "1"], "validators": [6, 4]}))
+        self.assertEqual((stated(found), found.runs["differing"]), ([("validators", ["5"], ["6"])], 1))
+        found = synod.diff(a, run(zip={"case": ["null", "b"], "validators": [4, 5]}))
+        self.assertEqual(stated(found), [("case", ["1", name], ["null", "b"])])
+
+    def test_inputs_count_by_content_and_columns(self):
+        Path("t.csv").write_text(TABLE)
+        Path("u v.csv").write_text(TABLE)
+        a, b, c = (run(workload={"kind": "readings", "data": data})
+                   for data in ("t.csv", "u v.csv", {"file": "t.csv", "form": {"separator": ","}}))
+        self.assertEqual(synod.diff(a, b).text, f"{a.path} and {b.path} have equal numbers")
+        self.assertEqual(stated(synod.diff(a, c)), [("workload.data.form.separator", [], [","])])
+
+    def test_the_name_of_an_output_is_no_change(self):
+        rule = synod.rule(lambda values: values[0])
+        found = synod.diff(run(aggregator=rule, output="a.h5"), run(aggregator=rule, output="b.h5"))
+        self.assertEqual((found.passed, found.settings, found.inputs), (True, [], []))
+
+    def test_other_seeds_are_tested_as_by_scipy(self):
+        a, b = run(replications=10), run(replications=30, seed=2, validators=7)
+        found = synod.diff(a, b)
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore", RuntimeWarning)  # about constants
+            tests = sorted((stats.ttest_ind(a.runs[kpi["kpi"]], b.runs[kpi["kpi"]][:10], equal_var=False).pvalue,
+                            kpi["p"]) for kpi in found.kpis if kpi["p"] is not None)
+        right = numpy.maximum.accumulate([min(1, p * (len(tests) - i)) for i, (p, _) in enumerate(tests)])
+        numpy.testing.assert_allclose([told for _, told in tests], right, atol=1e-9)
+        self.assertEqual(found.noise, {"tests": len(tests), "beyond": sum(right < 0.05)})
+        self.assertTrue(0 < found.noise["beyond"] < len(tests))
+        self.assertIn("needs 10 replications", synod.diff(run(replications=9), b).text)
+
+    def test_failed_runs_have_no_equal_numbers(self):
+        Path("bad.lua").write_text("function aggregate() error('no') end")
+        with self.assertRaises(synod.Error):
+            run(aggregator="bad.lua", output="f.h5")
+        found = synod.diff("f.h5", "f.h5")
+        self.assertEqual((found.passed, found.text), (True, "0 of 1 common runs differ; 1 failed in both files."))
+        self.assertFalse(synod.diff("f.h5", "f.h5", common=True))
+        self.assertEqual(synod.diff(run(), "f.h5").verdicts, [{"a": "completed", "b": "failed", "runs": 1}])
+        self.assertEqual(synod.verify("f.h5").text, "f.h5: reproduced, but 1 run failed both times")
+        self.assertFalse(synod.verify("f.h5", sample=1))
+
+    def test_bad_input_gets_one_sentence(self):
+        result = run(sweep=PROTOCOLS)
+        for tolerance in 1, -0.1, "nan", "", "1%", "0.1,", (0.1, -1), (0.1, "inf"), (0, 0, 0):
+            self.refuses(2, "takes REL or REL,ABS", synod.diff, result, result, tolerance=tolerance)
+        self.refuses(2, "takes a whole number", synod.verify, result, sample=0)
+        self.refuses(2, "no run", synod.verify, result, where={"protocol": "qbft"})
+        Path("cut.h5").write_bytes(result.path.read_bytes()[:5000])
+        self.refuses(3, "cannot read cut.h5", synod.diff, result, "cut.h5")
+
+    def test_a_refusal_names_the_swept_key(self):
+        run(sweep={"validators": [4, 7]}, output="a.h5")
+        self.refuses(2, "another value of `validators`", run, sweep={"validators": [4, 10]}, output="a.h5")
+
+    def test_versions_of_xgboost_are_named_and_not_merged(self):
+        try:
+            run(workload="dimweight", predictor={"kind": "ensemble", "of": ["linear", {"kind": "trees", "rounds": 2}]},
+                replications=2, output="all.h5")
+        except synod.Error as error:
+            self.assertIn("trees need XGBoost", str(error))
+            self.skipTest("XGBoost is missing")
+        for i in 0, 1:
+            synod.call("run", "all.h5", shard=f"{i}/2", output=f"{i}.h5")
+        altered("1.h5", "other.h5", lambda file: file.attrs.create("xgboost", "0.9.9"))
+        altered("1.h5", "none.h5", lambda file: file.attrs.pop("xgboost"))
+        self.assertRegex(synod.verify("other.h5").text, r"^xgboost: 0.9.9 -> \d+\.\d+\.\d+\nother.h5: reproduced$")
+        self.refuses(2, "another version of XGBoost", synod.call, "merge", "0.h5", "other.h5", output="m.h5")
+        synod.call("merge", "0.h5", "none.h5", output="m.h5")
+        self.assertEqual(Path("m.h5").read_bytes(), Path("all.h5").read_bytes())
+        self.assertEqual(synod.diff(synod.run("all.h5"), "all.h5").origins, [])  # its file comes from a journal
+        self.assertNotIn(b"xgboost", run(output="plain.h5").path.read_bytes())
+
+
+class Verify(Checks):
+    def test_a_sample_simulates_only_its_runs(self):
+        log = os.path.abspath("calls")
+
+        def logged(values):
+            with open(log, "a") as file:
+                print(len(values), file=file)
+            return values[0]
+        result = run({"stop.items": 1}, aggregator=synod.rule(logged), sweep={"validators": list(range(4, 14))},
+                     replications=100, protocol="central")
+        n_calls = len(Path(log).read_text().split())
+        os.remove(log)
+        self.assertIn("reproduced in 10 of 1000 runs", synod.verify(result, sample=10).text)
+        calls = Path(log).read_text().split()
+        self.assertEqual((100 * len(calls), len(set(calls))), (n_calls, 10))
+
+    def test_a_selection_sees_only_its_runs(self):
+        with_cell(run(sweep=PROTOCOLS, replications=2), "c.h5", "runs", 3, "mae", 9)
+        self.assertTrue(synod.verify("c.h5", where={"protocol": ["pbft", "none"]}))
+        self.assertTrue(synod.verify("c.h5", sample=3))
+        found = synod.verify("c.h5", where={"protocol": "raft"}, sample=99)
+        self.assertEqual((found.passed, found.runs["only_a"], found.tables[0]["a"]), (False, 4, 9))
+
+    def test_parts_of_searches_and_stopping_rules(self):
+        for keys in ({"search": {"largest": "validators", "while": "messages_per_item < 300"}, "replications": 2},
+                     {"replications": {"min": 3, "max": 20, "until": {"kpi": "mae", "halfwidth": "30 %"}}}):
+            result = run(sweep={"validators": list(range(4, 10))}, **keys)
+            found = synod.verify(result, where=["replication=1"], sample=2)
+            self.assertEqual((found.passed, found.runs["common"], found.runs["only_b"]), (True, 2, 0))
+
+    def test_programs_are_tested_for_determinism(self):
+        result = run(aggregator=synod.rule(lambda values: values[0] + os.getpid(), keep=True), output="p.h5")
+        self.assertIs(synod.verify(result).deterministic, False)
+        self.assertEqual(synod.verify("p.h5").text, "p.h5: reproduced from stored answers")
+        with_cell(run(aggregator=synod.rule(lambda values: values[0]), output="q.h5"), "c.h5", "runs", 0, "mae", 9)
+        self.assertIs(synod.verify("c.h5", allow_external=True).deterministic, True)
+
+    def test_an_archive_gives_one_object(self):
+        result = run(sweep=PROTOCOLS, replications=2, output="r.h5")
+        os.mkdir("figures")
+        synod.call("plot", result, kind="box", kpi="mae", output="figures/box.svg")
+        synod.call("pack", result, figures="figures")
+        found = synod.verify("r.zip", sample=2)
+        self.assertEqual((found.passed, found.text + "\n"), (True, synod.call("verify", "r.zip", sample=2)))
+        self.assertFalse(synod.verify("r.zip", sample=2, require_claims=True))
+        with zipfile.ZipFile("r.zip") as old, zipfile.ZipFile("s.zip", "w") as new:
+            for name in old.namelist():
+                new.writestr(name, old.read(name) + b"1\n" * name.endswith("box.dat"))
+        found = synod.verify("s.zip")
+        self.assertEqual((found.passed, found.runs["differing"]), (False, 0))
+        self.assertIn("figure box: its data are not those of the result", found.text)
+
+    def test_files_of_earlier_releases(self):
+        for name in "format-1", "format-2", "fused", "training-0.8", "short-0.9", "adaptive-0.9":
+            path = EARLIER / f"{name}.h5"
+            for found in (synod.verify(path, sample=1, tolerance=(1e-9, 1e-12)),
+                          synod.diff(path, synod.run(path), tolerance=1e-9)):
+                self.assertEqual((found.passed, found.settings, found.origins[0]["key"]), (True, [], "synod_version"))
+            self.assertEqual([key for key, *_ in stated(synod.diff(path, synod.run(path, seed=99)))], ["seed"])
+
+
+main()
