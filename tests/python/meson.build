@@ -8,7 +8,7 @@ test('python/package', find_program('test_package.py'), suite: 'python', timeout
 test('python/clocks', find_program('test_clocks.py'), suite: 'python', timeout: 120, env: python_environment,
   depends: synod)
 test('python/rules', find_program('test_rules.py'), suite: 'python', timeout: 120, env: python_environment, depends: synod)
-foreach name : ['calibration', 'classes', 'committees', 'estimators', 'frames', 'graphs', 'joins', 'notebooks', 'own_code', 'own_models', 'trained']
+foreach name : ['calibration', 'classes', 'committees', 'comparison', 'estimators', 'frames', 'graphs', 'joins', 'notebooks', 'own_code', 'own_models', 'trained']
   test('python/' + name, find_program('test_' + name + '.py'), suite: 'python', timeout: 300, env: python_environment,
     depends: synod)
 endforeach
@@ -27,6 +27,9 @@ test('python/broken_twins', find_program('../laws/broken_twins.py'), args: '8', 
 test('python/halts', find_program('../laws/halts.py'), args: '27', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
 test('python/continued_runs', find_program('../laws/continued_runs.py'), args: '16', suite: 'python', timeout: 120,
+  env: python_environment, depends: synod)
+# `./dev law differences` tries 500 pairs.
+test('python/differences', find_program('../laws/test_differences.py'), args: '33', suite: 'python', timeout: 120,
   env: python_environment, depends: synod)
 # `./dev worst` tries 1,000 scenarios.
 test('python/worst_case', find_program('../laws/test_worst_case.py'), args: '24', suite: 'python', timeout: 120,
