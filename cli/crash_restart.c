@@ -10,12 +10,14 @@
 #include <unistd.h>
 
 #define VARIABLE "SYNOD_DIED"
+#define FOLDER_VARIABLE "SYNOD_DIED_IN"
 
 /* Data for the signal handler, which receives no arguments. */
 static char **kept_arguments;
 static char **environment;
 static char told[256];
-static int kept_descriptor = -1;
+static int kept_descriptor = -1, kept_output = -1;
+static char kept_folder[TEMPORARY_PATH], moved_folder[TEMPORARY_PATH + 8];
 
 void restart_keep(char **arguments)
 {
@@ -39,6 +41,22 @@ bool restart_found(struct restart *restart)
 	snprintf(restart->reason, sizeof(restart->reason), "%s", text + length);
 	unsetenv(VARIABLE);
 	return true;
+}
+
+void restart_keep_output(int descriptor)
+{
+	kept_output = descriptor;
+}
+
+void restart_keep_folder(const char *folder)
+{
+	const char *earlier = getenv(FOLDER_VARIABLE);
+	if (restart_is_pending() && earlier != NULL) {
+		rename(earlier, folder);
+	}
+	snprintf(kept_folder, sizeof(kept_folder), "%s", folder);
+	snprintf(moved_folder, sizeof(moved_folder), "%s.kept", folder);
+	setenv(FOLDER_VARIABLE, moved_folder, 1);
 }
 
 void restart_arm(int descriptor)
@@ -69,6 +87,12 @@ void restart_now(uint64_t run, const char *reason)
 	sigset_t none;
 	sigemptyset(&none);
 	pthread_sigmask(SIG_SETMASK, &none, NULL);
+	if (kept_output >= 0) {
+		dup2(kept_output, STDOUT_FILENO);
+	}
+	if (kept_folder[0] != '\0') {
+		rename(kept_folder, moved_folder); /* cleanup_now removes only the old name */
+	}
 	cleanup_now();
 	execve(system_program(), kept_arguments, environment);
 }

@@ -21,6 +21,11 @@ void restart_keep(char **arguments);
 bool restart_found(struct restart *restart);
 /* Would restart_found return true? */
 bool restart_is_pending(void);
+/* The next process gets this descriptor as its standard output; -1: the present one. */
+void restart_keep_output(int descriptor);
+/* The files of this new temporary folder outlive a crash: the next process's call moves them into its own folder. Call it
+ * before restart_found. */
+void restart_keep_folder(const char *folder);
 /* Enables restart_now. `descriptor` is that of the journal without a name, or -1. */
 void restart_arm(int descriptor);
 /* Replaces the process, from a signal handler. Returns only on failure. */

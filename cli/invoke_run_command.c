@@ -1,6 +1,7 @@
 #include "invoke_run_command.h"
 
 #include "command.h"
+#include "crash_restart.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -41,15 +42,17 @@ int run_file(const struct run_file *request)
 		give(all, "--jobs", request->jobs);
 	}
 	fflush(stdout);
-	int kept = dup(STDOUT_FILENO), none = open("/dev/null", O_WRONLY | O_CLOEXEC);
+	int kept = fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 0), none = open("/dev/null", O_WRONLY | O_CLOEXEC);
 	dup2(none, STDOUT_FILENO);
 	scenario_notes_hidden = true;
+	restart_keep_output(kept);
 	current = *request;
 	int status = command_run.run(all, &request->scenario, 1);
 	current = (struct run_file){0};
 	scenario_notes_hidden = false;
 	fflush(stdout);
 	dup2(kept, STDOUT_FILENO);
+	restart_keep_output(-1);
 	close(kept);
 	close(none);
 	return status;

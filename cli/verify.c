@@ -315,6 +315,7 @@ static int repeat_and_compare(struct verification *job)
 		complain("cannot create the folder %s: %s", job->folder, strerror(errno));
 		return EXIT_ENVIRONMENT;
 	}
+	restart_keep_folder(job->folder);
 	snprintf(job->needs, sizeof(job->needs), "%s/needs", job->folder);
 	setenv(NEEDS_VARIABLE, job->needs, 1);
 	int status;

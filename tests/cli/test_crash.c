@@ -17,6 +17,13 @@ static const char small[] = "validators: 4\n"
 #define DEATHS "PLANT=2=assert,5=assert,7=assert,8=error "
 #endif
 
+TEST(verify_goes_on_too)
+{
+	expect("mkdir temporary; " DEATHS "$PLANTED run small.yaml -q -o died.h5", 1, NULL);
+	expect(DEATHS "TMPDIR=temporary timeout 60 $PLANTED verify died.h5 -q && rmdir temporary", 0,
+		"died.h5: reproduced, but 4 runs failed both times\n");
+}
+
 TEST(the_others_go_on)
 {
 	expect("$SYNOD run small.yaml -q -o whole.h5 && $SYNOD show whole.h5 --csv > whole.csv", 0, NULL);
