@@ -68,3 +68,12 @@ TEST(options_without_an_effect_are_named)
 }
 
 ALL_TESTS_WITH(make_folder, remove_folder);
+
+TEST(the_table_shows_that_validators_without_consensus_differ)
+{
+	write_file("s.yaml",
+		"validators: 7\nworkload: dimweight\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
+		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
+	expect("COLUMNS=90 $SYNOD run s.yaml -q --set network.latency=2ms | head -1 | xargs", 0,
+		"latency ms diverged % msgs/item");
+}
