@@ -389,3 +389,23 @@ TEST(a_default_figure_tells_throughput_from_capacity)
 		"workload: {kind: requests, size: 4 KiB, arrivals: regular}\nsweep: {workload.arrivals.rate: [20 /s, 200 /s]}\n",
 		"where=; " RUN DRAW "cat f.dat", 0, "# throughput after the warm-up");
 }
+
+TEST(the_disagreement_replaces_the_throughput_but_not_the_messages)
+{
+	write_file("s.yaml",
+		"validators: 7\nworkload: dimweight\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
+		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
+	expect(
+		"$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && ! grep throughput s.svg && grep disagreement s.svg",
+		0, NULL);
+	expect(
+		"$SYNOD run s.yaml -q -o s.h5 --force --set stop.items=20 >said && $SYNOD plot s.h5 -o s.svg --force && grep 'messages per' s.svg && grep disagreement s.svg",
+		0, NULL);
+	expect(
+		"$SYNOD run s.yaml -q -o s.h5 --force --set 'sweep.protocol=[raft, pbft]' >said && $SYNOD plot s.h5 -o s.svg --force && ! grep disagreement s.svg",
+		0, NULL);
+	write_file("votes.csv", "truth,a,b,c,d\nx,x,x,y,y\ny,y,x,y,x\nx,y,x,x,y\n");
+	write_file("s.yaml", "workload: {kind: readings, data: votes.csv}\nsweep: {protocol: [raft, none]}\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && grep diverging s.svg", 0,
+		NULL);
+}
