@@ -128,7 +128,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	const double *sets[MAX_KPIS];
 	const char *chosen = job->request->kpi;
 	for (size_t k = 0; k < (chosen != NULL ? 1 : MAX_KPIS); k++) {
-		struct shown_kpi *kpi = job_kpi(job, chosen != NULL ? chosen : kpis[k]);
+		struct shown_kpi *kpi = job_kpi(job, chosen != NULL ? chosen : kpi_as_in_table(job->frame, kpis[k]));
 		if (kpi != NULL) {
 			sets[accuracy.n] = kpi->values;
 			accuracy.kpis[accuracy.n++] = kpi;

@@ -1,6 +1,8 @@
 #include "figure_job.h"
 
 #include "base/memory.h"
+#include "base/note_list.h"
+#include "runs/study_keys.h"
 #include "runs/grouping.h"
 #include "statistics/study_sentences.h"
 
@@ -147,6 +149,16 @@ const char *job_speed_kpi(const struct figure_job *job)
 bool kpi_suits_figure(const struct frame *frame, const char *kpi)
 {
 	return strcmp(kpi, "corruption_rate") != 0 || frame_highest(frame, "attackers") != 0;
+}
+
+const char *kpi_as_in_table(const struct frame *frame, const char *kpi)
+{
+	const struct note_phrase listed = note_phrase(",%s,", frame_setting(frame, 0, "summary.kpis"));
+	if (strcmp(kpi, "mae") != 0 || strstr(listed.text, ",mae,") != NULL ||
+		settings_vary(frame->settings, "workload.kind")) {
+		return kpi;
+	}
+	return strstr(listed.text, ",row_mae,") != NULL ? "row_mae" : kpi;
 }
 
 const char *job_main_kpi(const struct figure_job *job)

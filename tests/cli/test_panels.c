@@ -409,3 +409,13 @@ TEST(the_disagreement_replaces_the_throughput_but_not_the_messages)
 	expect("$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && grep diverging s.svg", 0,
 		NULL);
 }
+
+TEST(figures_of_vectors_show_the_error_of_their_table)
+{
+	write_file("s.yaml",
+		"validators: 5\nprotocol: raft\nworkload: vector\nstop: {items: 5}\nsweep: {aggregator: [mean, median]}\n");
+	expect(
+		"$SYNOD run s.yaml -q -o s.h5 --force >said && $SYNOD plot s.h5 -o s.svg --force && grep -c 'mean absolute' s.svg && grep coordinate s.svg",
+		0, "1");
+	expect("$SYNOD plot s.h5 -k accuracy -o bars.svg && grep coordinate bars.svg", 0, NULL);
+}
