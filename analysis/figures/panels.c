@@ -364,7 +364,8 @@ static bool set_axes(struct own_panel *panel, struct results_error *error)
 	}
 	panel->unbound = panel->stated->bound[0] != '\0' ? read_bound(panel, &x, &y) : NULL;
 	x.low = panel->x_is_kpi && !log_x ? fmin(0, x.low) : x.low;
-	const double room = .07 * (x.high > x.low ? x.high - x.low : fmax(1, fabs(x.high)));
+	const bool has_length = x.high - x.low > PLOT_EPSILON * fabs(x.high);
+	const double room = .07 * (has_length ? x.high - x.low : fmax(1, fabs(x.high)));
 	if (y.high <= 0) {
 		y.high = y.low < 0 ? -.06 * y.low : 1;
 	}
@@ -481,7 +482,7 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 	const bool chooses_scale = n == 0 && (request->logarithmic & FIGURE_LINEAR) == 0;
 	const char *none = "the scenario has no `panels`";
 	struct search_keys search;
-	const bool is_plain = request->name != NULL && job->frame->n_factors > 0; /* a single figure of a sweep */
+	const bool is_plain = job->frame->n_factors > 0 && request->by == NULL && request->x == NULL;
 	if (n == 0 && request->n_kpis > 0 && (request->kind != NULL || is_plain) && !frame_is_scattered(job->frame) &&
 		!frame_searches(job->frame, &search)) {
 		n = default_panels(job->frame, request, panels->stated);
@@ -516,5 +517,5 @@ static enum figure_outcome draw(struct figure_job *job, struct results_error *er
 const struct figure_kind figure_panels = {
 	FIGURE("panels", false),
 	.summary = "the scenario's own figure: several panels, each with its own runs and KPIs",
-	.needs = "the key `panels` in the scenario, or else --kind panels or a single output file for default ones",
+	.needs = "the key `panels` in the scenario, or else a sweep or --kind panels for default ones",
 };

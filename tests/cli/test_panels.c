@@ -419,3 +419,9 @@ TEST(figures_of_vectors_show_the_error_of_their_table)
 		0, "1");
 	expect("$SYNOD plot s.h5 -k accuracy -o bars.svg && grep coordinate bars.svg", 0, NULL);
 }
+
+TEST(a_folder_gets_the_default_panels)
+{
+	write_file("s.yaml", "protocol: raft\nworkload: requests\nstop: {items: 5}\nsweep: {validators: [3, 5]}\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force && $SYNOD plot s.h5 -f svg -o every", 0, "every/panels.svg");
+}
