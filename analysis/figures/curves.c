@@ -205,6 +205,8 @@ static struct point *add_estimate(struct curve *curve, double x, struct estimate
 void curves_fill(struct curves *curves, const struct shown_kpi *along)
 {
 	curves->replications.uneven = curves->layout.replications.uneven;
+	curves->layout.has_log_x = (curves->job->request->logarithmic & FIGURE_X) != 0 ||
+		curves->job->kind == &figure_scaling;
 	curves->theory = job_theory(curves->job, &curves->theories, curves->kpis[0]);
 	for (size_t c = 0; c < curves->n_rows * curves->n_curves; c++) {
 		struct curve *curve = &curves->all[c];

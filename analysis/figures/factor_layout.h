@@ -57,6 +57,7 @@ struct layout {
 	bool marks_all;                   /* set it: troubled points are marked even if they have no mean */
 	bool pools;                       /* set it: the figure pools the items or runs of averaged keys */
 	bool subtracts;                   /* set it: the figure shows differences of cells */
+	bool has_log_x;                   /* set it: the x axis cannot show 0 */
 	bool has_own_caption;             /* set it: the caveats follow an author's text, and are for a paper's readers */
 	const char *shades;               /* set it: the caption's sentence about shaded faults, or NULL */
 	char inert[256];                  /* labels of inert keys, "a, b and c" */
@@ -105,7 +106,7 @@ size_t layout_n_unassigned(const struct layout *layout);
 
 /* A selected row at a place; SIZE_MAX: there is none. O(log rows). */
 size_t layout_row(const struct layout *layout, const size_t place[AXIS_N]);
-/* The number at the x-th place along x, as shown; NaN: it is no number. */
+/* The number at the x-th place along x, as shown; NaN: it is no number. A share of attackers is the one that ran. */
 double layout_x_number(const struct layout *layout, size_t x);
 
 /* Appends sentences about the attacks and faults, and about inert and averaged keys. Aliased keys go to `frame->further`. */

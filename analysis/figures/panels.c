@@ -235,6 +235,7 @@ static bool read_curve(struct own_panel *panel, struct panel_curve *curve)
 {
 	const bool log_x = panel->axes.log_x, log_y = panel->axes.log_y;
 	bool has_runs = false;
+	panel->layout.has_log_x = log_x;
 	for (size_t i = 0; i < panel->layout.axes[AXIS_X].n; i++) {
 		curve->place[AXIS_X] = i;
 		has_runs |= layout_row(&panel->layout, curve->place) != SIZE_MAX;

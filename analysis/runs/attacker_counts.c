@@ -87,6 +87,27 @@ bool factor_counts_attackers(const struct factor *factor)
 		(strcmp(rest, ".count") == 0 || strcmp(rest, ".fraction") == 0 || strcmp(rest, ".nodes") == 0);
 }
 
+double frame_actual_share(const struct frame *frame, const struct factor *factor, const bool *selected, size_t row)
+{
+	size_t attack;
+	const char *rest = attack_of(factor->key, &attack);
+	if (rest == NULL || strcmp(rest, ".fraction") != 0) {
+		return NAN;
+	}
+	const double n = n_candidates(frame, row, attack);
+	bool has_attackers = false;
+	for (size_t other = 0; other < frame->n_rows; other++) {
+		if (!selected[other] || frame->point[other] != other) {
+			continue;
+		}
+		if (n_candidates(frame, other, attack) != n) {
+			return NAN;
+		}
+		has_attackers = has_attackers || n_own(frame, other, attack) > 0;
+	}
+	return has_attackers ? n_own(frame, row, attack) / n : NAN;
+}
+
 /* Is the attack's kind the same in all rows, and that of no other attack? */
 static bool kind_names_attack(const struct frame *frame, size_t attack)
 {

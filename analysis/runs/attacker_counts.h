@@ -8,6 +8,10 @@
 /* Is the key the `count`, `fraction` or `nodes` of an attack? */
 bool factor_counts_attackers(const struct factor *factor);
 
+/* The share of validators or clients that attack in a row, if the key is an attack's `fraction`. NaN: it is another key, the
+ * selected rows differ in their number of candidates, or none of them has an attacker. O(rows). */
+double frame_actual_share(const struct frame *frame, const struct factor *factor, const bool *selected, size_t row);
+
 /* Sets `whose` of each key of one attack that does not have all the attackers, and adds it to the key's labels. O(rows). */
 void frame_name_attackers(struct frame *frame);
 /* Turns "1 attacker" into "1 collude attacker" if the factor has such a word. */

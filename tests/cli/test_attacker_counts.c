@@ -91,3 +91,26 @@ TEST(survival_shows_false_alarms)
 		"% false alarms");
 	prints("sed 's/.*better than chance: \\([^%]*\\)%.*/\\1/' words | cut -d' ' -f1,2", "factor 1.0001");
 }
+
+/* Of eight validators, these shares are 0, 2 and 4. */
+TEST(a_curve_has_the_shares_that_ran)
+{
+	write_file("s.yaml",
+		"protocol: none\nworkload: dimweight\nstop: {items: 3}\nattacks: [{kind: random, fraction: 0.1}]\n"
+		"sweep: {validators: [8, 20], attacks.0.fraction: [0.05, 0.2, 0.45]}\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, NULL);
+	expect(
+		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force -w validators=8 >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
+		0, "0 25 50\n");
+	expect(
+		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force -w validators=8 --log x >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
+		0, "5 25 50\n");
+	expect(
+		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
+		0, "5 20 45 5 20 45\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force --set 'sweep={validators: [8], attacks.0.fraction: [0.01, 0.02]}'", 0,
+		NULL);
+	expect(
+		"$SYNOD plot s.h5 -k line --kpi mae --x attacks.0.fraction -o x.svg --force >said && awk '/^[0-9]/ {print 100 * $1}' x.dat | xargs",
+		0, "1 2\n");
+}
