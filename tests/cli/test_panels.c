@@ -425,3 +425,13 @@ TEST(a_folder_gets_the_default_panels)
 	write_file("s.yaml", "protocol: raft\nworkload: requests\nstop: {items: 5}\nsweep: {validators: [3, 5]}\n");
 	expect("$SYNOD run s.yaml -q -o s.h5 --force && $SYNOD plot s.h5 -f svg -o every", 0, "every/panels.svg");
 }
+
+TEST(plot_does_not_repeat_the_caveat_of_its_caption)
+{
+	write_file("s.yaml",
+		"validators: 4\nprotocol: none\nworkload: dimweight\nstop: {items: 1}\nreplications: 30\n"
+		"sweep: {aggregator: [mean, median]}\n");
+	expect(
+		"$SYNOD run s.yaml -q -o s.h5 --force && $SYNOD plot s.h5 -o s.svg --force >said && grep skewed s.svg && ! grep caveat said",
+		0, NULL);
+}
