@@ -556,7 +556,8 @@ bool text_table_print(struct text_table *table, size_t width, FILE *out)
 	leave_out_settings(&layout, &list);
 	number_settings(&layout, divide(&layout), &list);
 	for (size_t c = layout.n_settings; c < table->n_columns && layout.n_rows > 0; c++) {
-		if (layout.settings[c] == 0) {
+		const bool is_implied = table->implied != NULL && strcmp(cell(&layout, 0, c), table->implied) == 0;
+		if (layout.settings[c] == 0 && !is_implied) {
 			print_joined(&layout, 0);
 			break;
 		}

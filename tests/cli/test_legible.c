@@ -77,3 +77,14 @@ TEST(the_table_shows_that_validators_without_consensus_differ)
 	expect("COLUMNS=90 $SYNOD run s.yaml -q --set network.latency=2ms | head -1 | xargs", 0,
 		"latency ms diverged % msgs/item");
 }
+
+TEST(chosen_kpis_get_no_table_for_completed_runs)
+{
+	write_file("s.yaml",
+		"validators: 7\nworkload: dimweight\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
+		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
+	expect("$SYNOD run s.yaml -q --kpi mae | head -1 | xargs", 0, "protocol attacks.0 mae");
+	expect(
+		"$SYNOD run s.yaml -q --kpi mae --set 'faults=[{kind: crash, nodes: [0, 1, 2, 3]}]' 2>/dev/null | grep -A1 verdict",
+		0, "stalled");
+}

@@ -31,11 +31,12 @@ struct text_table {
 	} * headings;
 	char **cells; /* by row */
 	size_t n_columns, n_cells, room_for_columns, room_for_cells;
-	bool brief;       /* leaves out columns that do not fit */
-	const char *rows; /* such as "runs"; NULL: the settings name all rows together */
-	bool plain;       /* all columns stand in one table, whatever they depend on */
-	bool unbroken;    /* columns that do not fit stay in their line */
-	bool flat;        /* headings have one line, even if two would save room */
+	bool brief;          /* leaves out columns that do not fit */
+	const char *rows;    /* such as "runs"; NULL: the settings name all rows together */
+	bool plain;          /* all columns stand in one table, whatever they depend on */
+	bool unbroken;       /* columns that do not fit stay in their line */
+	bool flat;           /* headings have one line, even if two would save room */
+	const char *implied; /* a column with this text in all rows gets no table of its own; or NULL */
 };
 
 /* An empty table is zeroed. */
