@@ -235,13 +235,25 @@ size_t summary_select(const struct summary *summary, run_test *concerns, const v
 	return cells->n_noted;
 }
 
+void summary_say_text(const struct summary *summary, const char *record, const char *text, struct note_list *notes)
+{
+	char *words;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&words, &n_bytes));
+	fputs(record, out);
+	summary_record_points(summary, out);
+	fclose(out);
+	note_list_add(notes, words, text);
+	free(words);
+}
+
 void summary_say(const struct summary *summary, struct note_record note, struct note_list *notes)
 {
 	assert(summary->cells->n_noted > 0);
 	const size_t size = strlen(summary->cells->named) + sizeof(note.text);
 	char *text = memory_zeroed(size, 1);
 	snprintf(text, size, "%s%s", summary->cells->named, note.text);
-	note_list_add(notes, note.words, text);
+	summary_say_text(summary, note.words, text, notes);
 	free(text);
 }
 

@@ -113,9 +113,10 @@ static void print_count(const struct summary *summary, const struct note_record 
 
 static void add_place(const struct summary *summary, const struct place *place, struct note_list *notes)
 {
-	char *text;
-	size_t n_bytes;
-	FILE *out = must(open_memstream(&text, &n_bytes));
+	char *text, *words;
+	size_t n_bytes, n_record_bytes;
+	FILE *out = must(open_memstream(&text, &n_bytes)), *record = must(open_memstream(&words, &n_record_bytes));
+	fputs(place->variants[0].words, record);
 	for (size_t i = 0; i < place->n_variants; i++) {
 		const struct note_record *variant = &place->variants[i];
 		if (summary_select(summary, has_variant, variant) == 0) {
@@ -128,10 +129,15 @@ static void add_place(const struct summary *summary, const struct place *place, 
 			print_new_sentences(variant->text, place->variants[0].text, out);
 		}
 		print_count(summary, variant, out);
+		if (!place->has_more) { /* further variants may be at any point */
+			summary_record_points(summary, record);
+		}
 	}
 	fputs(place->has_more ? ". The column `notes` has further variants" : "", out);
 	fclose(out);
-	note_list_add(notes, place->variants[0].words, text);
+	fclose(record);
+	note_list_add(notes, words, text);
+	free(words);
 	free(text);
 }
 

@@ -5,9 +5,11 @@
 #include "base/spelling.h"
 #include "base/text_wrap.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
+#define POINTS_WORD " points="
 #define REFUSE(request, ...) (snprintf((request)->error, sizeof((request)->error), __VA_ARGS__), false)
 
 static bool select_points(struct summary *summary, struct summary_request *request)
@@ -72,4 +74,34 @@ bool summary_arrange(struct summary *summary, struct summary_request *request)
 	}
 	return (request->n_where == 0 || select_points(summary, request)) &&
 		(request->across == NULL || find_across(summary, request));
+}
+
+void summary_record_points(const struct summary *summary, FILE *record)
+{
+	const struct summary_cells *cells = summary->cells;
+	assert(cells->n_noted > 0);
+	for (size_t i = 0; i < cells->n_noted;) {
+		size_t last = cells->noted[i] / summary->n_replications;
+		fprintf(record, "%s%zu", i == 0 ? POINTS_WORD : ",", last);
+		while (i < cells->n_noted && cells->noted[i] / summary->n_replications <= last + 1) {
+			last = cells->noted[i++] / summary->n_replications;
+		}
+		fprintf(record, "-%zu", last);
+	}
+}
+
+bool summary_omits_note(const struct summary *summary, const char *record)
+{
+	for (char *at = strstr(record, POINTS_WORD); at != NULL; at = strstr(at, POINTS_WORD)) {
+		at = strchr(at, '=');
+		do {
+			const size_t first = strtoul(at + 1, &at, 10), last = *at == '-' ? strtoul(at + 1, &at, 10) : first;
+			for (size_t point = first; point <= last && point < summary->n_points; point++) {
+				if (!summary_omits(summary, point)) {
+					return false;
+				}
+			}
+		} while (*at == ',');
+	}
+	return strstr(record, POINTS_WORD) != NULL;
 }

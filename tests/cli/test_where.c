@@ -89,3 +89,26 @@ TEST(zero_does_not_support_every_ratio)
 }
 
 ALL_TESTS_WITH(prepare, remove_folder);
+
+/* Only Raft is unsafe, and only PBFT waits for a new leader. */
+TEST(the_summary_has_only_the_notes_and_violations_of_the_chosen_points)
+{
+	write_file("s.yaml",
+		"validators: 4\nworkload: dimweight\nstop: {items: 10}\nreplications: 2\n"
+		"attacks: [{kind: equivocate, nodes: [0]}]\n"
+		"sweep: {aggregator: [mean, median], protocol: [raft, pbft], attacks.0.nodes: [[0], []]}\n"
+		"claims: [{says: Safe., that: unsafe = 0}]\n");
+	expect("$SYNOD run s.yaml -q -o s.h5 --force", 0, NULL);
+	expect(
+		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=pbft -w aggregator=median >said && ! grep 'is unsafe' said && grep -e --defaults said && cat said",
+		0, "waited for the default");
+	expect(
+		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w protocol=raft >said && ! grep -e view_timeout -e Safe said && cat said",
+		0, "is unsafe");
+	expect(
+		"$SYNOD show s.h5 --kpi mae,latency_mean_s -w 'attacks.0.nodes=[]' >said && ! grep -e 'is unsafe' -e 'the default' -e --defaults said && cat said",
+		0, "note: only some points repeat");
+	expect("cat said", 0, "unsafe or unfinished runs occur at 2 of the others");
+	expect("cat said", 0, "0 supported, 0 undecided, 1 contradicted");
+	expect("! $SYNOD show s.h5 --notes --json | grep points=", 0, NULL);
+}
