@@ -314,3 +314,11 @@ TEST(names_of_files_are_quoted)
 }
 
 ALL_TESTS_WITH(prepare, NULL);
+
+TEST(a_report_names_the_unstated_defaults)
+{
+	write_file("s.yaml", "validators: 7\nprotocol: raft\nworkload: vector\naggregator: mean\nstop: {items: 2}\n");
+	expect(
+		"$SYNOD run s.yaml -q -o s.h5 --force && $SYNOD report s.h5 -o defaults.html && grep 'By default' defaults.html",
+		0, "By default: <code>workload.quorum</code> 5 of 7.");
+}

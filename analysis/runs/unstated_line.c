@@ -1,5 +1,8 @@
 /* See unstated_line.h. Merges the entries that lab/unstated_keys.c has stored for each point. */
-#include "unstated_line.h"
+#include "analysis/unstated_line.h"
+
+#include "base/memory.h"
+#include "study_keys.h"
 
 #include <string.h>
 
@@ -31,28 +34,28 @@ static void add_value(struct unstated_key keys[KEYS_MAX], const char *name, cons
 	key->n_values++;
 }
 
-void unstated_line_print(const struct summary *summary, FILE *out)
+char *unstated_line(const struct frame *frame, const bool *omitted, bool with_backticks)
 {
 	struct unstated_key keys[KEYS_MAX] = {0};
-	for (size_t point = 0; point < summary->n_points; point++) {
-		const char *entry = settings_get(summary->settings, point, "summary.unstated");
+	for (size_t row = 0; row < frame->n_rows; row++) {
+		if (frame->point[row] != row || (omitted != NULL && omitted[frame_point_number(frame, row)])) {
+			continue;
+		}
+		const char *entry = frame_setting(frame, row, "summary.unstated");
 		char name[WORDS_BYTES], value[WORDS_BYTES];
-		for (const char *end; !summary_omits(summary, point) && (end = strchr(entry, ';')) != NULL; entry = end + 1) {
+		for (const char *end; (end = strchr(entry, ';')) != NULL; entry = end + 1) {
 			if (sscanf(entry, "%79[^=]=%79[^;]", name, value) == 2) {
 				add_value(keys, name, value);
 			}
 		}
 	}
-	if (keys[0].n_values == 0) {
-		return;
-	}
-	if (ftell(out) == 0 && !summary->is_for_paper) {
-		fputc('\n', out); /* the legend begins here */
-	}
+	char *text;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&text, &n_bytes));
 	for (size_t k = 0; k < KEYS_MAX && keys[k].n_values > 0; k++) {
-		fputs(k == 0 ? "by default: " : "; ", out);
+		fputs(k == 0 ? "" : "; ", out);
 		for (const char *at = keys[k].name; *at != '\0'; at++) {
-			if (*at != '`' || !summary->is_for_paper) {
+			if (*at != '`' || with_backticks) {
 				fputc(*at, out);
 			}
 		}
@@ -60,5 +63,6 @@ void unstated_line_print(const struct summary *summary, FILE *out)
 			fprintf(out, "%s %s", i == 0 ? "" : ",", keys[k].values[i]);
 		}
 	}
-	fputs(summary->is_for_paper ? ".\n" : "\n", out);
+	fclose(out);
+	return text;
 }

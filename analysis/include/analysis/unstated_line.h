@@ -1,0 +1,10 @@
+/* The line of a legend that names the defaults which belong to the experiment itself, such as the quorum. */
+#ifndef ANALYSIS_UNSTATED_LINE_H
+#define ANALYSIS_UNSTATED_LINE_H
+
+#include "analysis/pivot.h"
+
+/* "`workload.quorum` 5 of 7; alie `z` 0.3", or "". `omitted` is by point, and may be NULL. The caller frees the text. */
+char *unstated_line(const struct frame *frame, const bool *omitted, bool with_backticks);
+
+#endif
