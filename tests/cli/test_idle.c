@@ -256,7 +256,7 @@ TEST(rules_that_assume_no_liar)
 		"validators: 7\nworkload: dimweight\naggregator: {kind: mda, faulty: 0}\nattacks: [{kind: random, count: @}]",
 		"1", "0", "because `aggregator.faulty` is 0");
 	write_file("three.csv", "truth,a,b,c\n1,1,1.1,0.9\n2,2.1,2,1.9\n3,3,2.9,3.1\n");
-	expect("$SYNOD new three --data three.csv >/dev/null && cat three.yaml", 0, "{kind: trimmed-mean, faulty: 1}");
+	expect("$SYNOD new three --data three.csv >/dev/null && cat three.yaml", 0, "aggregator: [mean, median]");
 	expect("cut -d, -f1-3 three.csv >two.csv && $SYNOD new two --data two.csv >/dev/null && cat two.yaml", 0,
 		"aggregator: [mean, median]");
 }
