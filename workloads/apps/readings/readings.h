@@ -22,7 +22,7 @@ struct table_keys {
 	const char *truth, *target, *item, *source, *value, *unit, *time_format;
 	int classes, probabilities; /* enum classes_choice */
 	bool in_order;              /* `shuffle` is off */
-	bool sort, raw, needs_truth;
+	bool sort, raw, needs_truth, guessed;
 	double training;
 	int64_t vector;                 /* INT64_MAX: all rows */
 	sim_time window_ns, max_age_ns; /* SIM_NEVER: off */

@@ -257,6 +257,10 @@ static bool take_reports(struct source_reader *own)
 		const bool has_times = table_column(table, i).type == TYPE_TIME;
 		reader->use.columns[i].reason = has_times ? "`time` does not name it" : "it is not among the chosen sources";
 	}
+	if (own->n_columns > 0 && keys->guessed) {
+		reader->chooses_columns = true;
+		note_truth_among_sources(own);
+	}
 	return own->n_columns > 0 || take_default_sources(own);
 }
 

@@ -274,6 +274,9 @@ void reader_tell(struct table_reader *reader)
 	}
 	reader_note_doubts(reader, table, matters);
 	note_unused_units(reader);
+	if (reader->keys->guessed) {
+		reader_note(reader, "the roles of the columns are guessed: check them, and then delete `guessed: on`");
+	}
 	reader->use.profiles = reader->profiles;
 	reader->use.missing = reader->keys->missing;
 	const char *account = table_account(table, &reader->use, reader->arena);
