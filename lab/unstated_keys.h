@@ -1,4 +1,4 @@
-/* Finds the defaults that belong to the experiment itself, for the table's legend: the quorum and the attacks' strengths. */
+/* Finds the defaults that belong to the experiment itself: the aggregator, the quorum and the attacks' strengths. */
 #ifndef LAB_UNSTATED_KEYS_H
 #define LAB_UNSTATED_KEYS_H
 
