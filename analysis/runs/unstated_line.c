@@ -1,4 +1,4 @@
-/* See unstated_line.h. Merges the entries that lab/unstated_keys.c has stored for each point. */
+/* See unstated_line.h. Merges the entries that lab/settings/unstated_keys.c has stored for each point. */
 #include "analysis/unstated_line.h"
 
 #include "base/memory.h"
