@@ -6,7 +6,7 @@ snapshots. Some validators of PBFT attack. Others crash, pause or are cut off, a
 its time to catch up has passed: twice what its backlog needs on the spare bandwidth, plus 8 s. Then further validators
 crash, as many as f allows.
 
-1. No run stalls, halts or is unsafe.
+1. No run stalls, halts or is unsafe. An attack may slow the service, as long as it answers everything.
 2. In at least 95 % of the cases, each returned validator lacks at most a second of the log when its time has passed.
 
 Usage: test_tolerance.py [N [FIRST [PROTOCOL]]]. $SYNOD is the program. The protocols take turns, and with PROTOCOL the
@@ -145,7 +145,7 @@ def judge(case: int) -> list[str]:
     row, validators = run(whole)
     shown = []
     interval = scenario["protocol"].get("snapshot_every") or scenario["protocol"]["checkpoint_interval"]
-    if row["verdict"] != "completed" or row["unfinished_cause"]:
+    if row["verdict"] != "completed" or float(row["unfinished"]) > 0:
         print(f"case {case}: {row['verdict']}, {row['verdict_reason']}: {json.dumps(whole)}", flush=True)
         shown.append("stalled")
     elif max(int(validator["committed"]) for validator in validators) < 5 * interval:

@@ -6,7 +6,8 @@ faults serves twice as much. Then up to f validators crash and return, or a part
 heals. Streamlet is left out, since its epochs have a fixed length.
 
 1. The service resumes within three times the fault's length, plus 10 s, plus the protocol's longest timeout.
-2. In the 30 s after this time, it serves the whole load. A tenth may lack, since this window cuts through batches.
+2. It serves the whole load in a window of 30 s, which begins at this time less the timeout. A tenth may lack, since
+   the window cuts through batches.
 
 Usage: tolerance_of_outages.py [N [FIRST [PROTOCOL]]]. $SYNOD is the program. Without PROTOCOL, they take turns."""
 import collections
@@ -57,8 +58,8 @@ def draw(case, protocol):
                         {"kind": "partition", "groups": [rng.sample(range(n), rng.choice([f, n // 2, n // 2]))]}])
     length_s = draw_between(rng, 2, 15)
     scenario["faults"] = [fault | {"from": f"{FAULT_BEGINS_S} s", "lasts": f"{length_s} s"}]
-    allowed_s = 3 * length_s + 10 + timeout_s(study)
-    return loaded(scenario, rate, FAULT_BEGINS_S + length_s + allowed_s, WINDOW_S), allowed_s
+    allowed_s = 3 * length_s + 10
+    return loaded(scenario, rate, FAULT_BEGINS_S + length_s + allowed_s, WINDOW_S), allowed_s + timeout_s(study)
 
 
 def main(n="360", first="0", only=""):
