@@ -1,0 +1,40 @@
+# Which defence has the smallest error, without an attack, under simple attacks, and against attackers who know it?
+title: Five defences against three attackers in ten
+validators: 10
+protocol: {kind: pbft, batch_delay: 50 ms}   # larger batches are quicker to simulate
+network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
+workload: {kind: dimweight, quorum: n}
+attacks: [{kind: honest, count: 3}]
+stop: {items: 200}
+replications: 30
+sweep:
+  attacks.0:
+    - {kind: honest, count: 3}
+    - {kind: random, count: 3}
+    - {kind: targeted, count: 3}
+    - {kind: adaptive, count: 3, search: quick, reach: 1000}   # the plain mean's error grows with `reach`
+zip:
+  aggregator: [mean, mean,       median, median,     krum]
+  scorer:     [none, classifier, none,   classifier, none]
+claims:
+  - says: Without an attack, the plain mean beats the median and Krum.
+    that: mae higher
+    where: [attacks.0=honest, aggregator!=mean]
+    than: [aggregator=mean, scorer=none]
+  - says: Under the simple attacks, the mean with the classifier beats the median and Krum.
+    that: mae higher
+    where: [attacks.0=random, attacks.0=targeted, aggregator!=mean]
+    than: [aggregator=mean, scorer=classifier]
+  - says: Under all attacks, the classifier reduces the error of the mean.
+    that: mae higher
+    in: every run
+    where: [attacks.0!=honest, aggregator=mean, scorer=none]
+    than: [scorer=classifier]
+  - says: Against `adaptive`, the plain median beats the mean and Krum.
+    that: mae higher
+    where: [attacks.0=adaptive, aggregator!=median]
+    than: [aggregator=median, scorer=none]
+  - says: Against `adaptive`, the classifier makes the median worse.
+    that: mae higher
+    where: [attacks.0=adaptive, aggregator=median, scorer=classifier]
+    than: [scorer=none]

@@ -1,0 +1,35 @@
+# What does consensus buy if the attackers of `three-attacks` tell different validators different things?
+title: Three protocols under equivocation
+validators: 10
+network: {latency: {kind: lognormal, median: 20 ms, sigma: 0.25}}
+workload: {kind: dimweight, quorum: n}
+aggregator: mean
+scorer: classifier
+attacks:
+  - {kind: gradient, nodes: [0, 1, 2], heard_by: half}   # only half of the validators get the false predictions
+  - {kind: equivocate, nodes: same}                      # the first leaders also send conflicting proposals
+stop: {items: 50}
+replications: 10
+sweep:
+  protocol: [none, raft, pbft]
+claims:
+  - says: Without consensus and under Raft, honest validators decide almost every parcel differently.
+    that: divergence > 90 %
+    in: every run
+    where: [protocol!=pbft]
+  - says: Raft is unsafe.
+    that: unsafe = 1
+    where: [protocol=raft]
+  - says: Under PBFT, honest validators always agree.
+    that: divergence = 0
+    where: [protocol=pbft]
+  - says: PBFT buys no accuracy, since its error is within 0.05 kg of that without consensus.
+    that: mae equal
+    margin: 0.05
+    where: [protocol=pbft]
+    than: [protocol=none]
+  - says: Under Byzantine leaders, PBFT is slower than Raft.
+    that: latency_mean_s higher
+    in: every run
+    where: [protocol=pbft]
+    than: [protocol=raft]
