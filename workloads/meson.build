@@ -135,6 +135,7 @@ workloads_sources = files(
   'items/shared_history.c',
   'items/model_training_cache.c',
   'items/members.c',
+  'items/periods.c',
   'items/monitors.c',
   'items/plugin_key.c',
   'items/item_lifecycle.c',

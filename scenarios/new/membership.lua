@@ -10,8 +10,8 @@
 local share = parameter("share", 0.5, "a member gets a strike if it misses more than this share of the items")
 local strikes = parameter("strikes", 2, "a member leaves after so many strikes in a row")
 
--- `validators[node + 1]` has the facts about a validator since the last review: `node`, `member`, `stake`, `reports`,
--- `counted`, `rejected`, `score` (nil without a counted report), `far` and `absent`.
+-- `validators[node + 1]` has the facts about a validator in the review's items: `node`, `member`, `stake`, `reports`,
+-- `counted`, `rejected`, `score` (nil without a counted report), `far`, `stray` and `absent`.
 -- `context` has `review` (from 1), `items`, `members` and `memory`.
 -- The result lists the next members in the order of their seats, or is false to keep them.
 -- A list with fewer than `minimum` members changes nothing.

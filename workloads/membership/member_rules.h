@@ -8,7 +8,7 @@
 	{PARAM(NODES, "members", struct membership_common, members), .flags = PARAM_SEATS, \
 		.help = "the first members, in the order of their seats; default: all validators"}, \
 		{PARAM(INT, "every", struct membership_common, every), RANGE(1, 1e9), .fallback = "50", .unit = "items", \
-			.help = "number of closed items between two reviews"}, \
+			.help = "number of closed items that a review judges"}, \
 	{ \
 		PARAM(INT, "minimum", struct membership_common, minimum), RANGE(1, SIM_NODES_MAX), \
 			.fallback = "4", .unit = "nodes", \
