@@ -12,6 +12,7 @@
 #include "scenarios/as_data.h"
 #include "scenarios/default_keys.h"
 #include "scenarios/population.h"
+#include "workloads/membership.h"
 #include "workloads/quorums.h"
 
 #include <stdlib.h>
@@ -24,6 +25,18 @@ static bool is_exchange(const struct scenario *scenario)
 	return plugin_declares(&scenario->protocol, "offers an exchange");
 }
 
+/* The default quorum of m members. */
+static uint32_t quorum_among(const struct scenario *scenario, unsigned awaits, uint32_t m)
+{
+	const struct workload_common *common = scenario->workload.settings;
+	const struct aggregator_common *rule = scenario->aggregator.settings;
+	const uint32_t usual = quorum_of_members(m, m);
+	if ((awaits & AWAITS_2F_PLUS_1) == 0 || common->auto_faulty) {
+		return usual;
+	}
+	return (uint32_t)fmin(fmax(usual, 2 * (double)rule->n_faulty + 1), m);
+}
+
 static void add_quorum(const struct scenario_file *file, size_t point, struct note_phrase *entries)
 {
 	const struct scenario *scenario = scenario_point(file, point);
@@ -34,9 +47,13 @@ static void add_quorum(const struct scenario_file *file, size_t point, struct no
 		return;
 	}
 	const unsigned awaits = quorum_awaits(common, &scenario->scorer, &scenario->aggregator, &scenario->rewards);
+	const uint32_t m = membership_first_size(&scenario->membership, (uint32_t)scenario->n_validators);
+	if (m < scenario->n_validators) {
+		snprintf(key.value, sizeof(key.value), "%u", quorum_among(scenario, awaits, m));
+	}
 	if ((awaits & AWAITS_ALL) == 0) {
-		text_append(entries->text, sizeof(entries->text), "`workload.quorum`=%s of %d%s;", key.value,
-			(int)scenario->n_validators, (awaits & AWAITS_STAKE) != 0 ? " with over 2/3 of the stake" : "");
+		text_append(entries->text, sizeof(entries->text), "`workload.quorum`=%s of %u%s;", key.value, m,
+			(awaits & AWAITS_STAKE) != 0 ? " with over 2/3 of the stake" : "");
 	}
 }
 
