@@ -99,8 +99,20 @@ def has_objects(values: Any) -> bool:
     return is_row and any(callable(one) or hasattr(one, "fit") or isinstance(one, (Rule, Model)) for one in values)
 
 
+def has_function(value: Any) -> bool:
+    """Is a function this plugin's kind, or that of one of these swept plugins?"""
+    if isinstance(value, (list, tuple)):
+        return any(map(has_function, value))
+    if isinstance(value, Mapping):
+        return has_function(value.get("kind"))
+    return is_function(value) or isinstance(value, Rule)
+
+
 def with_rules(value: Any, role: str = "", key: str = "") -> Any:
     """The value of a key, or a whole scenario, with its functions packed. `role` is the key that leads to it."""
+    if key in ("membership", "membership.kind") and has_function(value):
+        raise TypeError("`membership` takes no rule in Python: write it in Lua, beginning with "
+                        "`synod new mine.lua --kind membership`")
     if isinstance(value, Mapping) and role and is_function(value.get("kind")):
         value = Rule(value["kind"], None, {key: entry for key, entry in value.items() if key != "kind"})
     if str(key).endswith("topology"):  # the edges of a graph may be a Mapping
