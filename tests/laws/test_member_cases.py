@@ -8,7 +8,7 @@ import tempfile
 import unittest
 
 sys.dont_write_bytecode = True
-from members import list_of, rows_of, rulings_of, run, step, synod  # noqa: E402
+from members import REGIONS, list_of, rows_of, rulings_of, run, step, synod  # noqa: E402
 
 FOUR = ["pbft", "raft", "tendermint", "hotstuff"]
 FIRST_FOUR = {"kind": "steps", "members": [0, 1, 2, 3]}
@@ -129,7 +129,7 @@ class Reviews(WithFiles):
         attack = {"kind": "random", "nodes": [6], "heard_by": "half"}
         _, table = run(PARCELS | {"attacks": [attack], "membership": {"kind": "best", "size": 6, "every": 4}},
                        "membership")
-        self.assertIn(sum(row["reports"] for row in table if row["node"] == 6), (11, 12))
+        self.assertEqual(sum(row["reports"] for row in table if row["node"] == 6), 12)
 
     def test_removal_survives_crashes_in_waves(self):
         waves = [{"kind": "crash", "nodes": nodes, "from": f"{at} s"}
@@ -140,7 +140,80 @@ class Reviews(WithFiles):
         self.assertEqual([row["verdict"] for row in rows], ["stalled", "completed"])
 
 
+class LateReports(WithFiles):
+    def test_a_report_strays_beyond_twice_the_distance_of_the_accepted_ones(self):
+        """The quorum of five decides 100, with distances up to 2. The last two reports miss it."""
+        slow = {"kind": "rule", "message": "request", "from_nodes": [5, 6], "action": "delay", "delay": "15 ms"}
+        scenario = self.sensors([[100, 98, 99, 100, 101, 102, 104, 95.5]] * 4, quorum="auto", max_error=1, tolerance=0)
+        scenario |= {"faults": [slow], "membership": {"kind": "suspend", "every": 4}}
+        for scorer, last in (("mad", (0, 4, 4, -1)), ("none", (0, 4, 0, 6))):
+            _, table = run(scenario | {"scorer": scorer}, "membership")
+            self.assertEqual([(row["counted"], row["far"], row["stray"], row["seat"]) for row in table[-2:]],
+                             [(0, 4, 0, 5), last])
+
+    def test_a_review_waits_for_a_crashed_validator_only_for_the_grace(self):
+        """The grace is 40 ms, so the review needs the next item. Items that close at their deadline need none."""
+        for quorum, n_items, n_reviews in (("auto", 3, 0), ("auto", 4, 1), ("n", 3, 1)):
+            scenario = self.sensors([[5, 3, 4, 5, 6, 7]] * n_items, quorum=quorum)
+            _, table = run(scenario | {"faults": [{"kind": "crash", "nodes": [4]}],
+                                       "membership": {"kind": "suspend", "every": 3}}, "membership")
+            self.assertEqual([row["absent"] for row in table[5:]], [0, 0, 0, 0, 3] * n_reviews)
+
+    def test_a_gap_in_the_data_is_absent_without_a_wait(self):
+        scenario = self.sensors([[5, 3, 4, 5, 6, 7], [5, 3, "", 5, 6, 7]], quorum="auto")
+        _, table = run(scenario | {"membership": {"kind": "suspend", "every": 2}}, "membership")
+        self.assertEqual([row["absent"] for row in table[5:]], [0, 1, 0, 0, 0])
+
+    def test_best_keeps_faultless_members_in_a_run_of_several_graces(self):
+        workload = {"kind": "readings", "data": {"kind": "walk"}, "max_error": 100, "arrivals": "1000 /s"}
+        rows, table = run({"validators": 6, "network": {"latency": REGIONS}, "workload": workload,
+                           "membership": {"kind": "best", "size": 4, "every": 100, "members": [0, 1, 2, 3]},
+                           "stop": {"items": 1500}, "sweep": {"protocol": FOUR}}, "membership")
+        self.assertEqual([row["membership_changes"] for row in rows], [0] * 4)
+        self.assertEqual(sum(row["reports"] for row in table), 4 * 6 * 1500)
+
+
+class Notes(unittest.TestCase):
+    def test_false_reports_mark_only_a_larger_share_than_that_among_all_validators(self):
+        for kind, m, is_marked in (("random", 7, False), ("random", 6, True), ("honest", 6, False),
+                                   ("silent", 7, True)):
+            (row,), = run(PARCELS | {"attacks": [{"kind": kind, "nodes": [1, 2, 3]}],
+                                     "membership": {"kind": "steps", "members": list(range(m))}})
+            self.assertGreater(row["time_over_bound_s"], 0)
+            self.assertEqual("too many attackers" in row["notes"], is_marked, (kind, m))
+
+    def test_the_default_minimum_gets_a_warning_where_it_cancels_a_change(self):
+        for m in (3, 4):
+            for rule, keys in (({"kind": "best", "size": m}, {}), ({"kind": "suspend"}, {"validators": m + 1}),
+                               ({"kind": "suspend", "members": list(range(m + 1))}, {}),
+                               ({"kind": "steps"}, {"faults": [step(1, 0, list(range(m)))]})):
+                for stated in ({}, {"minimum": 4}):
+                    done = synod("check", "-", scenario=PARCELS | keys | {"membership": rule | stated})
+                    self.assertEqual((done.returncode, "cancels" in done.stderr), (0, m == 3 and not stated), rule)
+
+    def test_the_legend_and_the_estimate_follow_the_first_members(self):
+        scenario = PARCELS | {"workload": "dimweight", "membership": FIRST_FOUR}
+        self.assertIn("`workload.quorum` 3 of 4", synod("run", "-", scenario=scenario).stdout)
+        for rule, is_slow in ((FIRST_FOUR, False), ("steps", True)):
+            done = synod("check", "-", scenario=scenario | {"validators": 120, "membership": rule})
+            self.assertEqual("million messages" in done.stderr, is_slow)
+
+
 class Steps(unittest.TestCase):
+    def test_members_in_any_order_have_the_latency_of_as_many_validators(self):
+        scenario = PARCELS | {"protocol": "raft", "stop": {"items": 20},
+                              "workload": {"kind": "dimweight", "arrivals": {"kind": "regular", "rate": "1 /s"}}}
+        (twin,), = run(scenario | {"validators": 5})
+        for members in ([0, 1, 2, 3, 4], [9, 2, 1, 0, 3]):
+            (row,), = run(scenario | {"validators": 12, "membership": {"kind": "steps", "members": members}})
+            self.assertAlmostEqual(row["latency_mean_s"], twin["latency_mean_s"])
+
+    def test_a_step_to_members_without_a_quorum_stalls(self):
+        faults = [{"kind": "crash", "nodes": [5, 6]}, step(1, 0, [0, 1, 5, 6])]
+        for later in ([], [step(1.5, 0, [0, 1, 2, 3])]):
+            (row,), = run(REQUESTS | {"faults": faults + later, "stop": {"time": "2 s"}})
+            self.assertEqual(row["verdict"], "stalled")
+
     def test_an_instance_costs_the_messages_of_its_members(self):
         for m in (4, 5):
             scenario = REQUESTS | {"faults": [step(0, 0, [6, 1, 2, 5, 3][:m])],
@@ -239,7 +312,8 @@ class Scripts(WithFiles):
     def test_a_rule_has_facts_parameters_and_a_memory(self):
         scenario = self.ruled("""
             local last = validators[7]
-            assert(last.node == 6 and last.stake == 9 and context.items == 4 and last.absent <= 1)
+            assert(last.node == 6 and last.stake == 9 and context.items == 4 and last.absent == 0)
+            assert(last.stray == 0)
             assert(last.member == (context.review == 1) and (last.score ~= nil) == (last.counted > 0))
             context.memory.first = (context.memory.first or 0) + by
             if context.review == 3 then return false end
@@ -268,6 +342,15 @@ class Scripts(WithFiles):
 
 
 class Refusals(unittest.TestCase):
+    def test_best_needs_settings_only_for_its_size(self):
+        for size, status in ((7, 0), (4, 1)):
+            scenario = PARCELS | {"validators": 9, "aggregator": "krum", "membership": {"kind": "best", "size": size}}
+            self.assertEqual(synod("check", "-", scenario=scenario).returncode, status)
+
+    def test_a_training_and_a_rule_in_python_learn_what_to_use(self):
+        for keys, words in (({"workload": "fltrain"}, "`workload.committee`"), ({"membership": "own.py"}, "in Lua")):
+            self.assertIn(words, synod("check", "-", scenario=PARCELS | {"membership": "suspend"} | keys).stderr)
+
     def test_each_conflict_names_the_key(self):
         protocols = ["none", "nakamoto", "eventual", "monadbft", {"kind": "pbft", "quorum": 5},
                      {"kind": "qbft", "power": [1] * 7}, {"kind": "raft", "learners": [6]},

@@ -2,12 +2,13 @@
 """The law of membership: each protocol keeps its service while reviews or steps change its members.
 
 A case has crashes, pauses, losses and partitions that end. One validator may stay down if each set tolerates that, and
-steps then like to give it the first seat.
+steps then like to give it the first seat. Some cases with reviews have regions, or 1,000 items a second.
 
 1. The run completes, and decides each item once.
-2. The lists follow from the recorded facts, and the facts from the recorded reports and decisions.
+2. The lists follow from the recorded facts, and the facts and their times from the reports and decisions.
 3. In the trace, no non-member proposes or votes, and no set handles another's messages.
-4. In each fourth case, a rule that removes nobody changes no decision, time or count of messages.
+4. In each fourth case, the threshold 1 removes nobody, and changes no decision, time or count of messages.
+5. Without faults, no report is absent in at least 99 % of the reviews.
 
 Usage: test_membership.py [N [FIRST]]. $SYNOD is the program. The protocols take turns."""
 import collections
@@ -57,6 +58,18 @@ def draw_workload(rng, kind, n_items):
             "aggregator": rng.choice(["mean", "median"]), "attacks": [{"kind": "random", "count": rng.randint(0, 2)}]}
 
 
+def with_late_reports(rng, scenario):
+    """Distances and a high rate leave many reports in flight when their period ends."""
+    if rng.random() < .3:
+        scenario["network"]["latency"] = members.REGIONS
+    if rng.random() < .3:
+        scenario["workload"]["arrivals"] = "1000 /s"
+        scenario["membership"]["every"] *= 4
+        lasting = [fault | {"from": "20 ms"} for fault in scenario["faults"] if "until" not in fault]
+        scenario |= {"scorer": members.NUMBERING, "faults": lasting, "stop": {"items": rng.randint(60, 200)}}
+    return scenario
+
+
 def draw(case):
     rng = random.Random(case)
     protocol = list(PROTOCOLS)[case % len(PROTOCOLS)]
@@ -76,15 +89,20 @@ def draw(case):
                "bandwidth": rng.choice(["unlimited", "50 Mbit/s"])}
     with_clients = ["requests", "requests" if protocol == "central" else "kv"]  # `central` orders no reads
     workload = draw_workload(rng, rng.choice(["dimweight", "readings"] + with_clients * 2 * has_steps), n_items)
-    return {"seed": case + 1, "validators": n, "protocol": {"kind": protocol} | SETTINGS.get(protocol, {}),
-            "network": network, "membership": rule, "faults": faults, "stop": {"items": n_items}} | workload
+    scenario = {"seed": case + 1, "validators": n, "protocol": {"kind": protocol} | SETTINGS.get(protocol, {}),
+                "network": network, "membership": rule, "faults": faults, "stop": {"items": n_items}} | workload
+    return scenario if has_steps else with_late_reports(rng, scenario)
 
 
 def check_idle_rule(scenario):
-    rule = {"kind": "suspend", "every": 3, "threshold": 1} if "scorer" in scenario else "steps"
+    rule = "steps"
+    if "scorer" in scenario:
+        rule = {"kind": "suspend", "every": 3, "threshold": 1, "absence": True,
+                "evidence": scenario["membership"].get("evidence", "decision")}
     faults = [fault for fault in scenario["faults"] if fault["kind"] != "step"]
     (plain, ruled), decisions = members.run(scenario | {"faults": faults, "sweep": {"membership": ["none", rule]}},
                                             "decisions")
+    assert ruled["membership_changes"] == 0, "an idle rule changes the members"
     for kpi in ("verdict", "messages", "bytes", "latency_mean_s", "commit_mean_s", "leader_changes"):
         assert str(plain[kpi]) == str(ruled[kpi]), f"an idle rule changes {kpi} from {plain[kpi]} to {ruled[kpi]}"
     texts = [str(row | {"run": 0}) for row in decisions]
@@ -104,12 +122,16 @@ def check(case, scenario):
     assert row["members_min"] == min(map(len, lists))
     if reports:
         members.check_lists(rule, rulings)
-        members.check_facts(scenario, rulings, decisions, *reports)
+        log = members.Log(scenario, decisions, *reports)
+        members.check_times(log, rulings)
+        members.check_facts(log, rulings)
     else:
         assert all(named in [fault.get("members") for fault in scenario["faults"]] for named in lists[1:])
     if case % 4 == 0:
         check_idle_rule(scenario)
-    return {"changes": row["membership_changes"], "foreign": members.check_trace(scenario, rulings)}
+    calm = [] if scenario["faults"] else rulings[1:]
+    return {"changes": row["membership_changes"], "foreign": members.check_trace(scenario, rulings),
+            "calm": len(calm), "absent": sum(any(own["absent"] for own in rows) for rows in calm)}
 
 
 def main(n="1000", first="0"):
@@ -123,7 +145,8 @@ def main(n="1000", first="0"):
             counts["failed"] += 1
     print(f"{counts['failed']} of {n} cases failed; the others had {counts['changes']} changes, and "
           f"{counts['foreign']} messages that reached another set")
-    return counts["failed"] > 0
+    print(f"{counts['absent']} of {counts['calm']} reviews without faults had an absent report")
+    return counts["failed"] > 0 or counts["absent"] > .01 * counts["calm"]
 
 
 if __name__ == "__main__":
