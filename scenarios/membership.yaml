@@ -3,6 +3,7 @@
 # Ten validators weigh parcels under PBFT. After each 20 parcels, the members whose share of misses exceeds the threshold
 # leave. The threshold 1 removes nobody, so it shows the scorer alone. Framing attackers copy an honest prediction, and a
 # censoring leader ignores the reports of six validators. Both kinds equivocate from 32 s on.
+# These runs have only three reviews: `membership-long` shows what changes in longer ones.
 title: Scores decide who validates
 replications: 20
 validators: 10
@@ -85,9 +86,6 @@ claims:
     that: honest_removed higher
     where: [case=unequal sensors, membership.threshold<=0.2]
     than: [case=equal sensors]
-  - says: From the threshold 0.5 on, neither chance nor copies remove an honest validator.
-    that: honest_removed = 0
-    where: [case=equal sensors, case=unequal sensors, case=framing, membership.threshold>=0.5]
   - says: Up to the threshold 0.2, three attackers that copy an honest report break PBFT.
     that: unsafe
     where: [case=framing, membership.threshold<=0.2]

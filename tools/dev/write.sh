@@ -58,7 +58,7 @@ figures() {
 	./build/synod run ensembles -q --set 'predictor={kind: linear, train: 500}' -o "$figures/ensembles.h5" >/dev/null
 	figure rivals rivals --kind panels
 	figure committees committees --kind panels
-	figure membership membership --kind panels
+	figure membership-long membership --kind panels
 	figure ensembles ensembles --kind box --kpi mae --by aggregator
 	figure subtle-attacks subtle-attacks-detection --kind line --kpi detection_items --by scorer --x attacks.0.epsilon
 	figure subtle-attacks subtle-attacks-mae --kind line --kpi mae --by scorer --x attacks.0.epsilon

@@ -1,0 +1,52 @@
+# What does the removal of validators gain and risk as a run gets longer?
+#
+# As in the study `membership`, ten validators weigh parcels under PBFT, and a review follows each 20 parcels. The
+# threshold 1 removes nobody. Constant delays and one batch for each item make the runs quick.
+title: Removal in long runs
+replications: 30
+validators: 10
+protocol: {kind: pbft, batch_delay: 25 ms}
+network: {latency: 20 ms}
+workload: {kind: dimweight, quorum: n, arrivals: {kind: regular, rate: 2 /s}}
+aggregator: mean
+membership: {kind: suspend, every: 20}
+sweep:
+  stop.items: [75, 750, 3000]
+  membership.threshold: [0.1, 0.5, 1]
+zip:
+  case: [false reports, false reports with mad, unequal sensors, framing]
+  scorer: [reputation, mad, mad, mad]
+  workload.sensor_spread: [0, 0, 0.5, 0]
+  membership.minimum: [4, 4, 4, 5]
+  attacks: [[{kind: targeted, count: 3}], [{kind: targeted, count: 3}], [], [{kind: mimic, nodes: [0, 1, 2]}]]
+caption: >-
+  {validators} validators under PBFT suspend the members whose share of misses in 20 items exceeds the threshold. The
+  threshold 1 removes nobody. Points are means of {replications} runs with 95 % intervals.
+panels:
+  - {title: False reports against reputation, kpi: mae, x: stop.items, by: [membership.threshold], where: [case=false reports]}
+  - {title: False reports against mad, kpi: mae, x: stop.items, by: [membership.threshold], where: [case=false reports with mad]}
+  - {title: Unequal sensors without attackers, kpi: honest_removed, x: stop.items, by: [membership.threshold], where: [case=unequal sensors]}
+  - {title: Three attackers copy an honest report, kpi: seats_of_attackers, x: stop.items, by: [membership.threshold], where: [case=framing]}
+claims:
+  - says: In 750 items, removal at the threshold 0.1 takes away most of the error that `reputation` leaves.
+    that: mae lower
+    margin: 50 %
+    where: [case=false reports, stop.items=750, membership.threshold=0.1]
+    than: [membership.threshold=1]
+  - says: It also saves over a third of the messages.
+    that: messages_per_item lower
+    margin: 34 %
+    where: [case=false reports, stop.items=750, membership.threshold=0.1]
+    than: [membership.threshold=1]
+  - says: In these 750 items, the scorer `mad` reaches a still lower error without any removal.
+    that: mae lower
+    where: [case=false reports with mad, stop.items=750, membership.threshold=1]
+    than: [case=false reports, membership.threshold=0.1]
+  - says: At the threshold 0.1, a longer run loses more honest validators with unequal sensors.
+    that: honest_removed higher
+    where: [case=unequal sensors, stop.items=750, membership.threshold=0.1]
+    than: [stop.items=75]
+  - says: The threshold 0.5 only delays framing, so the attackers hold a larger share of the seats in a longer run.
+    that: seats_of_attackers higher
+    where: [case=framing, stop.items=3000, membership.threshold=0.5]
+    than: [stop.items=75]
