@@ -25,6 +25,8 @@
 #define SPANNED_ROWS_MAX 128
 /* The largest pull for each row that may be a rounding error. */
 #define PULL_ROUNDING 1e-14
+/* The same for the distance from a row, relative to its coordinates. */
+#define ROW_ROUNDING 1e-14
 
 struct geometric_settings {
 	struct aggregator_common common;
@@ -54,6 +56,15 @@ static double dot(const double *a, const double *b, uint32_t n)
 static void add(double *to, double factor, const double *from, uint32_t n)
 {
 	kernels()->add_then_dot(to, factor, from, NULL, n);
+}
+
+static double largest_of(const double *numbers, uint32_t n)
+{
+	double largest = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		largest = fmax(largest, fabs(numbers[i]));
+	}
+	return largest;
 }
 
 static void feel(struct search *search, const double *point)
@@ -146,7 +157,8 @@ static bool go(struct search *search, double *point)
 	uint32_t dims = search->dims;
 	double share = 1, low = 0, high = INFINITY;
 	double first = dot(search->pull, search->step, dims);
-	for (int i = 0; i < LINE_STEPS_MAX; i++) {
+	/* A step between almost equal rows may be too long by any factor, so halvings count only after a trial that falls short. */
+	for (int i = 0; i < LINE_STEPS_MAX && share > 0; i += low > 0) {
 		memcpy(search->trial, point, dims * sizeof(*point));
 		add(search->trial, share, search->step, dims);
 		feel(search, search->trial);
@@ -171,6 +183,7 @@ static bool go(struct search *search, double *point)
 static void find(struct search *search, double *point)
 {
 	double *row = search->image;
+	bool has_restarted = false;
 	feel(search, point);
 	for (int i = 0; i < NEWTON_STEPS_MAX && !is_answer(search); i++) {
 		uint32_t nearest = search->nearest;
@@ -188,21 +201,36 @@ static void find(struct search *search, double *point)
 		} else {
 			newton(search);
 		}
-		if (!go(search, point)) {
+		/* Near a row, the rounding of the point alone keeps the pull above its bound. */
+		const double size = largest_of(point, search->dims);
+		if (largest_of(search->step, search->dims) >= DBL_EPSILON * size && go(search, point)) {
+			continue;
+		}
+		if (has_restarted || search->distances[search->nearest] > ROW_ROUNDING * size) {
 			return;
 		}
+		/* Newton's steps can end at a row that is not the median. Only the step from the row itself leaves it. */
+		has_restarted = true;
+		memcpy(point, search->points + (size_t)search->nearest * search->dims, search->dims * sizeof(*point));
+		feel(search, point);
 	}
 }
 
 /* The rows in coordinates of the subspace that they span, at most n, by the Gram-Schmidt process in two passes.
- * The basis takes the place of the rows that are done. One pass over a row removes an axis and measures the next. */
-static void span(double *offsets, uint32_t n, uint32_t dims, double *out, struct arena *scratch)
+ * The basis takes the place of the rows that are done. One pass over a row removes an axis and measures the next.
+ * Equal rows, which are adjacent, get equal coordinates, so that they count together in the test of a row. */
+static void span(const struct rows *rows, double *offsets, double *out, struct arena *scratch)
 {
+	const uint32_t n = rows->n, dims = rows->dims;
 	double *basis = offsets;
 	const double *zero = arena_array(scratch, double, dims);
 	uint32_t n_basis = 0;
 	for (uint32_t i = 0; i < n; i++) {
 		double *row = offsets + (size_t)i * dims, *coordinates = out + (size_t)i * n;
+		if (i > 0 && memcmp(row_at(rows, i), row_at(rows, i - 1), dims * sizeof(*row)) == 0) {
+			memcpy(coordinates, coordinates - n, n * sizeof(*coordinates));
+			continue;
+		}
 		double part = n_basis > 0 ? dot(basis, row, dims) : 0;
 		for (uint32_t step = 0; step < 2 * n_basis; step++) {
 			uint32_t b = step % n_basis;
@@ -211,7 +239,8 @@ static void span(double *offsets, uint32_t n, uint32_t dims, double *out, struct
 			part = kernels()->add_then_dot(row, -part, basis + (size_t)b * dims, next, dims);
 		}
 		double left = row_direction(zero, row, dims, basis + (size_t)n_basis * dims);
-		if (left > 0) {
+		/* A smaller rest is a rounding error, which need not be orthogonal to the basis. */
+		if (left > DBL_EPSILON * largest_of(coordinates, n_basis)) {
 			coordinates[n_basis++] = left;
 		}
 	}
@@ -304,7 +333,7 @@ static void geometric_median_aggregate(
 	struct search search = {.n = n, .dims = rows->dims, .points = offsets};
 	if (n < rows->dims && n <= SPANNED_ROWS_MAX) {
 		double *coordinates = arena_array(scratch, double, (size_t)n *n);
-		span(offsets, n, rows->dims, coordinates, scratch);
+		span(rows, offsets, coordinates, scratch);
 		search.dims = n;
 		search.points = coordinates;
 	}
@@ -345,8 +374,7 @@ const struct aggregator aggregator_geometric_median = {
 		.summary =
 			"point with the smallest total distance to the predictions; for numbers, the median (Vardi, Zhang 2000)",
 		.finish = aggregator_finish,
-		.facts =
-			"has breakdown point 1/2, converges slowly near a report if iterations = none, is the median of single numbers if before = none and iterations = none"},
+		.facts = "has breakdown point 1/2, is the median of single numbers if before = none and iterations = none"},
 	.uses_faulty = true,
 	.n_min = n_min_one,
 	.aggregate_rows = geometric_median_aggregate,
