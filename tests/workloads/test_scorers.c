@@ -384,6 +384,7 @@ TEST(test_all_alike)
 	for (int trial = 0; trial < 100; trial++) {
 		for (int i = 0; i < 9; i++) {
 			values[i] = random_normal(&stream) * (i == 0 ? 1e307 : i == 1 ? 20 : 1);
+			values[i] = trial % 2 == 0 ? values[i] : floor(values[i] + .5);
 		}
 		random_permutation(&stream, order, 12);
 		for (int i = 0; i < 12; i++) {
@@ -399,6 +400,65 @@ TEST(test_all_alike)
 			}
 			score(names[k], (double[]){NAN, INFINITY}, 2, scores);
 			assert_true(scores[0] == 0 && scores[1] == 0);
+		}
+	}
+}
+
+/* The share of honest readings with a noise of 1 that the classifier rejects. `step` 0: they are not rounded. */
+static double rejected_share(uint32_t n, double step)
+{
+	SCOPED(arena, arena) = {0};
+	const struct plugin_value rule = rule_make(&arena, "classifier");
+	const struct scorer *scorer = scorer_of(rule);
+	struct random_stream stream = random_stream_make(4, RANDOM_ITEM, 0);
+	double values[25], scores[25], scratch[SCORER_SCRATCH(25)], n_rejected = 0;
+	const struct scoring given = {
+		.n = n, .predictions = values, .n_participants = n, .model = scorer->prepare(rule.settings, n, 1, &arena)};
+	for (int item = 0; item < 1000; item++) {
+		for (uint32_t i = 0; i < n; i++) {
+			const double reading = 20 + random_normal(&stream);
+			values[i] = step > 0 ? round(reading / step) * step : reading;
+		}
+		scorer->score(rule.settings, &given, scores, scratch);
+		for (uint32_t i = 0; i < n; i++) {
+			n_rejected += scores[i] < .3;
+		}
+	}
+	return n_rejected / n / 1000;
+}
+
+TEST(the_classifier_accepts_rounded_readings)
+{
+	assert_true(rejected_share(10, .25) <= rejected_share(10, 0) + .01);
+	assert_true(rejected_share(25, .25) <= rejected_share(25, 0) + .01);
+}
+
+/* The vectors are rounded, two of them are equal, and they have more columns than rows. */
+TEST(scores_do_not_depend_on_the_sign)
+{
+	static const char *const names[] = {"mad", "z-score", "iqr", "isolation", "classifier"};
+	SCOPED(arena, arena) = {0};
+	struct random_stream stream = random_stream_make(5, RANDOM_ITEM, 0);
+	double values[2][9 * 12], scores[2][9], scratch[SCORER_SCRATCH(9)];
+	for (size_t k = 0; k < sizeof(names) / sizeof(*names); k++) {
+		const struct plugin_value rule = rule_make(&arena, names[k]);
+		const struct scorer *scorer = scorer_of(rule);
+		struct scoring given = {.n = 9, .n_participants = 9};
+		given.model = scorer->prepare ? scorer->prepare(rule.settings, 9, 1, &arena) : NULL;
+		for (int trial = 0; trial < 100; trial++) {
+			given.dims = trial % 2 == 0 ? 1 : 12;
+			for (uint32_t i = 0; i < 9 * given.dims; i++) {
+				values[0][i] = i < 8 * given.dims ? round(20 + random_normal(&stream)) : values[0][i - given.dims];
+				values[1][i] = -values[0][i];
+			}
+			for (int side = 0; side < 2; side++) {
+				given.predictions = values[side];
+				scorer->score(rule.settings, &given, scores[side], scratch);
+			}
+			assert_true(scores[0][7] == scores[0][8]);
+			for (int i = 0; i < 9; i++) {
+				assert_near(scores[0][i], scores[1][i], 1e-9);
+			}
 		}
 	}
 }
