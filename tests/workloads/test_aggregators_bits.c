@@ -131,8 +131,9 @@ static uint32_t krum_choice(const struct rows *rows, const bool *gone, uint32_t 
 	uint32_t n_left = 0;
 	for (uint32_t i = 0; i < rows->n; i++) {
 		scores[n_left] = (struct near_row){0, rows->index[i], i};
-		for (uint32_t k = 0, n = gone[i] ? 0 : neighbours(rows, gone, i, near); k + f + 1 < n; k++) {
-			scores[n_left].distance2 += near[k].distance2;
+		for (uint32_t k = 0, n = gone[i] ? 0 : neighbours(rows, gone, i, near); k < n; k++) {
+			const bool counts = k <= 1 || k + f + 1 < n; /* the row itself, and at least one neighbour */
+			scores[n_left].distance2 += counts ? near[k].distance2 : 0;
 		}
 		n_left += !gone[i];
 	}

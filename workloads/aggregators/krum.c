@@ -27,10 +27,16 @@ static struct neighbourhood neighbourhood_make(const struct rows *rows, struct a
 }
 
 /* A row's score is the sum of the squared distances to its n - f - 2 nearest remaining neighbours, nearest first. The
- * row's own 0 comes before them. */
+ * row's own 0 comes before them. As in Flower, at least one neighbour counts, since Bulyan's last selection for f = 1
+ * would otherwise take any row. */
 static void krum_score(struct neighbourhood *hood, uint32_t n_faulty)
 {
-	uint32_t n = hood->rows->n, n_nearest = hood->n_left > n_faulty + 2 ? hood->n_left - n_faulty - 2 : 0;
+	uint32_t n = hood->rows->n, n_nearest = 0;
+	if (hood->n_left > n_faulty + 2) {
+		n_nearest = hood->n_left - n_faulty - 2;
+	} else if (hood->n_left > 1) {
+		n_nearest = 1;
+	}
 	for (uint32_t first = 0; first < n; first += STRIP_WIDTH) {
 		kernels()->sum_strip(strip_of(hood->sorted, n, first) + STRIP_WIDTH, n_nearest, hood->scores + first);
 	}
