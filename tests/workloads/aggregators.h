@@ -91,4 +91,15 @@ static inline void fill_normal(struct random_stream *stream, double *values, siz
 	}
 }
 
+/* Whole numbers, in rows of which about a third repeat an earlier one. */
+static inline void fill_rounded(struct random_stream *stream, double *values, size_t n, size_t dims)
+{
+	for (size_t i = 0; i < n; i++) {
+		const size_t from = random_below(stream, 3 * i + 1);
+		for (size_t k = 0; k < dims; k++) {
+			values[i * dims + k] = from < i ? values[from * dims + k] : floor(1.5 * random_normal(stream) + .5);
+		}
+	}
+}
+
 #endif

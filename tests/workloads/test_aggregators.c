@@ -298,8 +298,8 @@ TEST(test_mean_around_median)
 				mean_nearest_the_median(values, n, n_faulty, median), 1e-12);
 		}
 	}
-	/* Median 3; 1 and 5 are equally far from it: the lower one goes. */
-	assert_true(number("mean-around-median", (double[]){1, 3, 5, 4, 2}, 5, 1) == 3.5);
+	/* Median 3; 1 and 5 are equally far from it: the later one goes. */
+	assert_true(number("mean-around-median", (double[]){1, 3, 5, 4, 2}, 5, 1) == 2.5);
 	/* Where the trimmed mean cuts both ends, all that lie go, and the honest stay. */
 	assert_true(number("mean-around-median", (double[]){900, 1, 2, 900, 3}, 5, 2) == 2);
 }

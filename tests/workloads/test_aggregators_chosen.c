@@ -63,9 +63,130 @@ TEST(test_mda_is_the_narrowest_set)
 		}
 		assert_true(found);
 	}
-	/* Two pairs are as close: the first in ascending order stays. */
+	/* Two pairs are as close: the first stays. */
 	assert_true(number("mda", (double[]){10, 1, 0}, 3, 1) == .5);
-	assert_true(number("mda", (double[]){2, 1, 0}, 3, 1) == .5);
+	assert_true(number("mda", (double[]){2, 1, 0}, 3, 1) == 1.5);
+}
+
+/* The rule `mda` minimises the diameter. The others minimise the total squared distance from a centre. */
+static double cost_of_set(const double *values, uint32_t n, uint32_t dims, const double *centre, uint32_t set)
+{
+	if (centre == NULL) {
+		return diameter2(values, n, dims, set);
+	}
+	double sum = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		sum += (set >> i & 1) * apart2(values + i * dims, centre, dims);
+	}
+	return sum;
+}
+
+/* Of two equally good sets, the better one has the first row in which they differ. */
+static void expect_earliest_best_set(
+	const char *name, const double *values, uint32_t n, uint32_t dims, uint32_t n_faulty, const double *centre)
+{
+	double least = INFINITY, out[12], mean[12];
+	uint32_t best = 0;
+	for (uint32_t set = 1; set < 1u << n; set++) {
+		if (__builtin_popcount(set) != (int)(n - n_faulty)) {
+			continue;
+		}
+		const double cost = cost_of_set(values, n, dims, centre, set);
+		if (cost < least || (cost == least && (set >> __builtin_ctz(set ^ best) & 1) != 0)) {
+			least = cost;
+			best = set;
+		}
+	}
+	mean_of_set(values, n, dims, best, mean);
+	apply(rule_make(name), values, n, dims, n_faulty, out);
+	assert_true(apart2(out, mean, dims) < 1e-20);
+}
+
+TEST(ties_go_to_the_earlier_row)
+{
+	struct random_stream stream = random_stream_make(21, RANDOM_ITEM, 0);
+	double values[9 * 12];
+	for (uint32_t trial = 0; trial < 300; trial++) {
+		const uint32_t n = 3 + trial % 7, dims = trial % 3 == 0 ? 12 : trial % 3;
+		const uint32_t n_faulty = 1 + (uint32_t)random_below(&stream, (n - 1) / 2);
+		fill_rounded(&stream, values, n, dims);
+		expect_earliest_best_set("mda", values, n, dims, n_faulty, NULL);
+		expect_earliest_best_set("monna", values, n, dims, n_faulty, values);
+		const double median = number("median", values, n, 0);
+		expect_earliest_best_set("mean-around-median", values, n, 1, n_faulty, &median);
+	}
+	assert_true(number("dnc", (double[]){5, 7, 3}, 3, 1) == 6);
+	assert_true(number("dnc", (double[]){5, 3, 7}, 3, 1) == 4);
+}
+
+/* A row that ties with the farthest one loses all its weight, however the unit rounds it. */
+TEST(caf_does_not_depend_on_the_unit_of_rounded_readings)
+{
+	struct random_stream stream = random_stream_make(22, RANDOM_ITEM, 0);
+	double values[10], tenths[10];
+	for (int trial = 0; trial < 1000; trial++) {
+		fill_rounded(&stream, values, 10, 1);
+		for (int i = 0; i < 10; i++) {
+			tenths[i] = (values[i] + 20) / 10;
+		}
+		assert_near(10 * number("caf", tenths, 10, 3) - 20, number("caf", values, 10, 3), 1e-6);
+	}
+}
+
+TEST(the_place_of_an_outlier_does_not_change_bulyan)
+{
+	assert_true(number("bulyan", (double[]){500, 0, 1, 3, 7, 8, 10}, 7, 1) ==
+		number("bulyan", (double[]){0, 1, 3, 7, 8, 10, 500}, 7, 1));
+}
+
+/* Returns the total distance from the point, and then moves it by a step of Weiszfeld. */
+static double weiszfeld_step(const double *values, uint32_t n, uint32_t dims, double *point)
+{
+	double next[12] = {0}, total = 0, weights = 0;
+	for (uint32_t i = 0; i < n; i++) {
+		const double distance = sqrt(apart2(values + i * dims, point, dims)), weight = 1 / fmax(distance, 1e-13);
+		total += distance;
+		weights += weight;
+		for (uint32_t k = 0; k < dims; k++) {
+			next[k] += weight * values[i * dims + k];
+		}
+	}
+	for (uint32_t k = 0; k < dims; k++) {
+		point[k] = next[k] / weights;
+	}
+	return total;
+}
+
+/* Rows are equal, differ in their last digits, lie between others, or lie far away. */
+TEST(no_point_beats_the_geometric_median_of_dependent_rows)
+{
+	struct random_stream stream = random_stream_make(23, RANDOM_ITEM, 0);
+	double values[9 * 12], out[12], point[12];
+	const uint32_t with_huge_step = 19351, with_stop_at_a_row = 54882; /* two rare tables */
+	for (uint32_t trial = 0; trial <= with_stop_at_a_row; trial++) {
+		const uint32_t n = 3 + trial % 7, dims = 2 + trial % 11;
+		fill_rounded(&stream, values, n, dims);
+		for (uint32_t i = 0; i < n * dims; i++) {
+			if (trial % 5 == 1) {
+				values[i] *= 1 + 3e-16 * random_normal(&stream);
+			} else if (trial % 5 == 2 && i >= 3 * dims) {
+				values[i] = values[i - dims] / 3 + 2 * values[i - 3 * dims] / 3;
+			} else if (trial % 5 == 3) {
+				values[i] = 2 + values[i] / 10;
+			}
+		}
+		values[0] += trial % 3 == 0 ? 1000 : 0;
+		if (trial >= 2000 && trial != with_huge_step && trial != with_stop_at_a_row) {
+			continue;
+		}
+		apply(rule_make("geometric-median"), values, n, dims, 0, out);
+		mean_of_set(values, n, dims, (1u << n) - 1, point);
+		double least = INFINITY;
+		for (int step = 0; step < 100; step++) {
+			least = fmin(least, weiszfeld_step(values, n, dims, point));
+		}
+		assert_true(weiszfeld_step(values, n, dims, out) <= least * (1 + 1e-12) + 1e-12);
+	}
 }
 
 /* Of two columns the direction of the largest variance is known: that of the larger root of the characteristic

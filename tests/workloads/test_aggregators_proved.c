@@ -26,6 +26,10 @@ TEST(test_order_does_not_matter)
 				continue;
 			}
 			for (enum mixing before = MIXING_NONE; before <= MIXING_NNM; before++) {
+				if (strcmp(rule_name(r), "mda") == 0 ||
+					(before == MIXING_NNM && strcmp(rule_name(r), "mean-around-median") == 0)) {
+					continue; /* sets that share their widest pair are tied, and so are mixed rows */
+				}
 				struct plugin_value rule = mixed_make(rule_name(r), before);
 				apply(rule, values, 12, 3, 2, a);
 				apply(rule, shuffled, 12, 3, 2, b);
@@ -35,6 +39,28 @@ TEST(test_order_does_not_matter)
 	}
 	assert_true(
 		number("majority", (double[]){1.1, 3, .8, 1.3}, 4, 1) == number("majority", (double[]){1.3, .8, 1.1, 3}, 4, 1));
+}
+
+/* Also with ties and more columns than rows, a rule depends on the order only if it says so. */
+TEST(the_order_of_rounded_rows_matters_only_where_declared)
+{
+	struct random_stream stream = random_stream_make(10, RANDOM_ITEM, 0);
+	double values[9 * 20], reversed[9 * 20], a[20], b[20];
+	for (uint32_t trial = 0; trial < 60; trial++) {
+		const uint32_t dims = trial % 2 == 0 ? 1 : 20;
+		fill_rounded(&stream, values, 9, dims);
+		for (uint32_t i = 0; i < 9; i++) {
+			memcpy(reversed + i * dims, values + (8 - i) * dims, dims * sizeof(*values));
+		}
+		for (size_t r = 0; rule_name(r) != NULL; r++) {
+			const struct plugin_value rule = rule_make(rule_name(r));
+			if (rule.plugin->facts == NULL || strstr(rule.plugin->facts, "depends on the order of reports") == NULL) {
+				apply(rule, values, 9, dims, 2, a);
+				apply(rule, reversed, 9, dims, 2, b);
+				assert_memory_equal(a, b, dims * sizeof(*a));
+			}
+		}
+	}
 }
 
 TEST(test_moving_all_moves_the_answer)
@@ -132,32 +158,37 @@ static double robustness(const double *values, uint32_t n, uint32_t dims, uint32
 		}
 		distance2 += (out[k] - mean) * (out[k] - mean);
 	}
-	return distance2 / variance;
+	return distance2 < 1e-24 ? 0 : distance2 / variance; /* equal rows have no variance */
 }
 
 TEST(test_robust_over_all_honest_subsets)
 {
 	static const char *const names[] = {"median", "trimmed-mean", "krum", "geometric-median"};
 	struct random_stream stream = random_stream_make(6, RANDOM_ITEM, 0);
-	double values[10 * 2], out[2];
+	double values[10 * 12], out[12];
 	double worst_mean = 0;
 	for (uint32_t n = 5; n <= 10; n++) {
 		for (uint32_t liars = 1; 2 * liars + 3 <= n; liars++) {
-			for (int trial = 0; trial < 12; trial++) {
-				fill_normal(&stream, values, 2 * n);
-				for (uint32_t i = 0; i < 2 * liars; i++) {
+			for (int trial = 0; trial < 18; trial++) {
+				const uint32_t dims = trial < 12 ? 2 : 12;
+				if (dims == 2) {
+					fill_normal(&stream, values, 2 * n);
+				} else {
+					fill_rounded(&stream, values, n, dims);
+				}
+				for (uint32_t i = 0; i < dims * liars; i++) {
 					/* scattered, far and together, near and together */
 					values[i] = trial % 3 == 0 ? values[i] * 30 : trial % 3 == 1 ? 100 : 2;
 				}
 				for (int rule = 0; rule < 9; rule++) {
 					const char *name = rule == 4 ? "mean" : names[rule % 5 % 4];
 					bool mixes = rule > 4;
-					apply(mixed_make(name, mixes ? MIXING_NNM : MIXING_NONE), values, n, 2, liars, out);
+					apply(mixed_make(name, mixes ? MIXING_NNM : MIXING_NONE), values, n, dims, liars, out);
 					for (uint32_t set = 0; set < 1u << n; set++) {
 						if ((uint32_t)__builtin_popcount(set) != n - liars) {
 							continue;
 						}
-						double found = robustness(values, n, 2, set, out);
+						double found = robustness(values, n, dims, set, out);
 						if (rule == 4) {
 							worst_mean = fmax(worst_mean, found / robustness_bound("median", n, liars));
 						} else {

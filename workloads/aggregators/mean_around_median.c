@@ -1,21 +1,44 @@
 /* `mean-around-median`: by coordinate, the mean of the n - f values nearest the median.
  *
- * Source: [xie2018] (there MeaMed). If two values are equally far from the median, the lower one is removed, so that
- * the result depends only on the set. */
+ * Source: [xie2018] (there MeaMed). If two values are equally far from the median, the later one is removed. A choice
+ * by value would bias the result for rounded readings. */
 #include "synod/aggregator.h"
+
+#include <math.h>
 
 static uint32_t n_min(const void *settings, uint32_t n_faulty)
 {
 	return 2 * n_faulty + 1;
 }
 
-/* In sorted order, the values nearest to a point are adjacent. Removes the farther of the two ends, f times. */
-static double mean_around_median(const double *sorted, uint32_t n, uint32_t n_faulty)
+/* Replaces the last arrival of either value with NaN, and returns its value. */
+static double remove_latest(const struct rows *rows, double *column, double low, double high)
 {
-	double median = sorted_median(sorted, n);
-	uint32_t first = 0, end = n;
+	uint32_t latest = rows->n;
+	for (uint32_t i = 0; i < rows->n; i++) {
+		const bool is_tied = column[i] == low || column[i] == high;
+		if (is_tied && (latest == rows->n || rows->index[i] > rows->index[latest])) {
+			latest = i;
+		}
+	}
+	assert(latest < rows->n);
+	const double value = column[latest];
+	column[latest] = NAN;
+	return value;
+}
+
+/* In sorted order, the values nearest to a point are adjacent. Removes the farther of the two ends, f times. */
+static double mean_around_median(const struct rows *rows, double *column, const double *sorted, uint32_t n_faulty)
+{
+	double median = sorted_median(sorted, rows->n);
+	uint32_t first = 0, end = rows->n;
 	for (uint32_t i = 0; i < n_faulty; i++) {
-		if (median - sorted[first] >= sorted[end - 1] - median) {
+		const double low = sorted[first], high = sorted[end - 1];
+		bool removes_low = median - low >= high - median;
+		if (low < high && median - low == high - median) {
+			removes_low = remove_latest(rows, column, low, high) == low;
+		}
+		if (removes_low) {
 			first++;
 		} else {
 			end--;
@@ -33,7 +56,7 @@ static void aggregate_rows(
 			column[i] = row_at(rows, i)[k];
 		}
 		sorted_copy(column, rows->n, sorted);
-		out[k] = mean_around_median(sorted, rows->n, n_faulty);
+		out[k] = mean_around_median(rows, column, sorted, n_faulty);
 	}
 }
 
@@ -46,7 +69,7 @@ const struct aggregator aggregator_mean_around_median = {
 	.plugin = {PLUGIN("mean-around-median", params, struct aggregator_common),
 		.summary = "mean of the n - f predictions nearest to the median (Xie and others 2018)",
 		.facts =
-			"has breakdown point faulty, treats each number alone if before = none, removes nothing if faulty = 0, breaks ties by value",
+			"has breakdown point faulty, treats each number alone if before = none, removes nothing if faulty = 0, depends on the order of reports",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min,

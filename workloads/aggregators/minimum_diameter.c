@@ -4,7 +4,7 @@
  * n = 50. Instead the search tests distances as diameters: two rows further apart than the tested distance are in
  * conflict, and the distance is possible if the removal of at most f rows resolves all conflicts. This problem is a
  * vertex cover. Branching solves it in about 1.5^f steps. Of several sets with the smallest diameter, the rule takes
- * the one with the first rows in ascending order, so that the result depends only on the set of rows.
+ * the one with the rows that arrived first. A choice by value would bias the result for rounded readings.
  *
  * Source: [elmhamdi2020] (there MDA; by brute force in [elmhamdi2018]). */
 #include "row_kernels.h"
@@ -90,13 +90,14 @@ static double least_diameter(struct conflicts *all, const bool *nobody, uint32_t
 	return sorted[low];
 }
 
-/* Marks the first n - f rows in ascending order that have no conflict with each other. */
-static void keep_first(const struct conflicts *all, uint32_t n_faulty, bool *kept, struct arena *scratch)
+/* Marks the first n - f rows in the order of arrival that have no conflict with each other. */
+static void keep_first(
+	const struct conflicts *all, const struct near_row *order, uint32_t n_faulty, bool *kept, struct arena *scratch)
 {
 	uint32_t n = all->n, n_gone = 0, n_kept = 0;
 	bool *gone = arena_array(scratch, bool, n), *then = arena_array(scratch, bool, n);
-	for (uint32_t i = 0; i < n && n_kept < n - n_faulty; i++) {
-		uint32_t n_then = 0;
+	for (uint32_t at = 0; at < n && n_kept < n - n_faulty; at++) {
+		uint32_t i = order[at].row, n_then = 0;
 		if (gone[i]) {
 			continue;
 		}
@@ -123,14 +124,17 @@ static void aggregate_rows(
 	uint32_t n = rows->n;
 	double *distances = arena_array(scratch, double, (size_t)n *n);
 	bool *kept = arena_array(scratch, bool, n);
+	struct near_row *order = arena_array(scratch, struct near_row, n);
 	const struct distances padded = rows_distances(rows, scratch);
 	for (uint32_t i = 0; i < n; i++) {
 		memcpy(distances + (size_t)i * n, padded.at + i * padded.stride, n * sizeof(*distances));
+		order[i] = (struct near_row){0, rows->index[i], i};
 	}
+	near_rows_sort(order, n);
 	struct conflicts all = {
 		.n = n, .distances = distances, .room = arena_array(scratch, bool, (size_t)n *(n_faulty + 1))};
 	all.most = least_diameter(&all, kept, n_faulty, scratch);
-	keep_first(&all, n_faulty, kept, scratch);
+	keep_first(&all, order, n_faulty, kept, scratch);
 	rows_mean(rows, kept, out);
 }
 
@@ -142,7 +146,7 @@ static const struct param params[] = {
 const struct aggregator aggregator_mda = {
 	.plugin = {PLUGIN("mda", params, struct aggregator_common),
 		.summary = "mean of the n - f predictions that lie closest together (El Mhamdi and others 2020)",
-		.facts = "has breakdown point faulty, removes nothing if faulty = 0, breaks ties by value",
+		.facts = "has breakdown point faulty, removes nothing if faulty = 0, depends on the order of reports",
 		.finish = aggregator_finish},
 	.uses_faulty = true,
 	.n_min = n_min_majority,

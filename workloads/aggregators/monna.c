@@ -3,7 +3,7 @@
  * Source: [farhadkhani2023] (there MoNNA, with momentum at each participant). In the paper each participant trusts its
  * own row and computes a value of its own. Replicas must agree on one value, and therefore trust the same participant,
  * which the settings name. If its row is missing, the coordinate-wise median takes its place. In an exchange of values,
- * each validator trusts itself. */
+ * each validator trusts itself. Of equally distant rows, the later one is removed. */
 #include "row_kernels.h"
 
 #include <inttypes.h>
@@ -41,7 +41,7 @@ static void aggregate_rows(
 	double *distances = arena_array(scratch, double, rows->n);
 	kernels()->distances_from(centre, rows_starts(rows, scratch), rows->n, rows->dims, distances);
 	for (uint32_t i = 0; i < rows->n; i++) {
-		order[i] = (struct near_row){distances[i], i, i};
+		order[i] = (struct near_row){distances[i], rows->index[i], i};
 	}
 	near_rows_sort(order, rows->n);
 	for (uint32_t i = 0; i < rows->n - n_faulty; i++) {
