@@ -36,13 +36,17 @@ static struct cost cost_of(const struct scenario *scenario, const struct scenari
 		/* On the full topology, each honest node gets its own lie about the model, which is made from all models. */
 		rule_s *= scenario_n_reporters(scenario) - attack_number(part->value.settings, scenario_n_reporters(scenario));
 	}
+	double decision_s = rule_s;
+	if (scenario->aggregator.plugin->self != 0 && rule_program_of(&scenario->aggregator) == NULL) {
+		decision_s *= SCRIPT_FACTOR;
+	}
 	if (plugin_declares(&part->value, "tries hundreds of decisions")) {
 		const bool stalls = plugin_declares(&scenario->aggregator, "converges slowly near a report");
-		return (struct cost){700 * rule_s + (stalls ? SLOW_SEARCH_S : 0),
+		return (struct cost){700 * decision_s + (stalls ? SLOW_SEARCH_S : 0),
 			"`search: quick` is about 30 times as fast, but moves the aggregate up to 30 % less far"};
 	}
 	if (plugin_declares(&part->value, "tries some decisions")) {
-		return (struct cost){20 * rule_s, "`alie` needs no search"};
+		return (struct cost){20 * decision_s, "`alie` needs no search"};
 	}
 	if (registry == &reward_registry) {
 		return (struct cost){scenario_n_reporters(scenario) * rule_s,
@@ -59,8 +63,8 @@ static struct cost cost_of(const struct scenario *scenario, const struct scenari
 		return (struct cost){100 * rule_s, "the program gets the numbers as text, and `binary: on` is much faster"};
 	}
 	if (sees_gradients && part->value.plugin->self != 0) {
-		return (struct cost){
-			100 * rule_s, "a script reads the numbers one by one, so use a smaller `workload.model`, or a plugin in C"};
+		return (struct cost){SCRIPT_FACTOR * rule_s,
+			"a script reads the numbers one by one, so use a smaller `workload.model`, or a plugin in C"};
 	}
 	return (struct cost){0};
 }
