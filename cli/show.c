@@ -31,7 +31,7 @@ static const struct option_spec options[] = {
 	{"--run", NULL, "R", "number of the run for --transaction and --history (default: 0)"},
 	{"--binary", NULL, NULL, "write a whole table in the binary form that the Python package reads"},
 	{"--summary", NULL, NULL,
-		"print the summary of `synod run` again; a result from before 0.6 needs the files that its scenario names"},
+		"print the summary of `synod run` again, or with --csv or --json a row for each point and KPI; a result from before 0.6 needs the files that its scenario names"},
 	{"--long", NULL, NULL, "with --summary: print the tables of `synod run --long`"},
 	{"--kpi", NULL, "KPI,...", "print the summary with only these KPIs"},
 	{"--across", NULL, "KEY", "turn the values of this swept key into columns, such as attacks.0.kind"},
@@ -162,6 +162,10 @@ static int show_summary(
 		.n_where = values[OPTION_WHERE].n};
 	if (values[OPTION_LATEX].n > 0) {
 		request.form = SUMMARY_LATEX;
+	} else if (values[OPTION_JSON].n > 0) {
+		request.form = SUMMARY_MEANS_JSON;
+	} else if (values[OPTION_CSV].n > 0) {
+		request.form = SUMMARY_MEANS_CSV;
 	}
 	const int status = summary_print_stored(results, &request, stdout)
 		? 0
@@ -289,6 +293,14 @@ static bool summary_options_fit(const struct option_values *values)
 	}
 	for (size_t i = 0; options[i].name != NULL && (is_latex || values[OPTION_KPI].n + values[OPTION_ACROSS].n > 0);
 		 i++) {
+		const bool is_format = i == OPTION_CSV || i == OPTION_JSON;
+		if (is_format && values[i].n > 0 && !is_latex && values[OPTION_ACROSS].n == 0) {
+			if (values[OPTION_SUMMARY].n > 0) {
+				continue;
+			}
+			complain("--kpi selects means: add --summary to export them, or leave out %s", options[i].name);
+			return false;
+		}
 		const bool fits = i == OPTION_SUMMARY || i == OPTION_KPI || i == OPTION_LATEX || i == OPTION_NAMES ||
 			i == OPTION_ACROSS || i == OPTION_WHERE || (i == OPTION_LONG && !is_latex);
 		if (values[i].n > 0 && !fits) {

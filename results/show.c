@@ -434,6 +434,44 @@ static void print_json_row(const struct table_schema *schema, const struct block
 	json_end(json, '}');
 }
 
+struct table_printer table_printer_begin(const char *name, const struct table_schema *schema, bool as_json, FILE *out)
+{
+	for (size_t i = 0; i < schema->n_columns && !as_json; i++) {
+		fputs(i ? "," : "", out);
+		text_print_csv(out, schema->columns[i].name, false);
+	}
+	struct json json = {.out = out};
+	if (as_json) {
+		json_begin(&json, NULL, '{');
+		json_text(&json, "table", name);
+		json_begin(&json, "rows", '[');
+	} else {
+		putc('\n', out);
+	}
+	return (struct table_printer){schema, as_json, json};
+}
+
+void table_printer_row(struct table_printer *printer, const struct block *block, size_t row)
+{
+	if (printer->as_json) {
+		printer->json.gap = "\n";
+		print_json_row(printer->schema, block, row, &printer->json);
+	} else {
+		print_csv_row(printer->schema, block, row, printer->json.out);
+	}
+}
+
+void table_printer_end(struct table_printer *printer)
+{
+	struct json *json = &printer->json;
+	if (printer->as_json) {
+		json->gap = json->begun ? "\n" : "\n\n";
+		json_end(json, ']');
+		json_end(json, '}');
+		putc('\n', json->out);
+	}
+}
+
 int results_show_table(struct results_file *file, const char *name, const char *const *where, size_t n_where,
 	bool as_json, FILE *out, struct results_error *error)
 {
@@ -461,18 +499,7 @@ int results_show_table(struct results_file *file, const char *name, const char *
 		return error->other ? 1 : -1;
 	}
 	int run = schema_find(schema, "run");
-	for (size_t i = 0; i < schema->n_columns && !as_json; i++) {
-		fputs(i ? "," : "", out);
-		text_print_csv(out, schema->columns[i].name, false);
-	}
-	struct json json = {.out = out};
-	if (as_json) {
-		json_begin(&json, NULL, '{');
-		json_text(&json, "table", name);
-		json_begin(&json, "rows", '[');
-	} else {
-		putc('\n', out);
-	}
+	struct table_printer printer = table_printer_begin(name, schema, as_json, out);
 	struct block block = {0};
 	uint64_t n = results_n_rows(file, table);
 	bool read = true;
@@ -488,21 +515,11 @@ int results_show_table(struct results_file *file, const char *name, const char *
 					sizeof(*runs), order_integers) == NULL) {
 				continue;
 			}
-			if (as_json) {
-				json.gap = "\n";
-				print_json_row(schema, &block, row, &json);
-			} else {
-				print_csv_row(schema, &block, row, out);
-			}
+			table_printer_row(&printer, &block, row);
 		}
 		free(rows);
 	}
-	if (as_json) {
-		json.gap = json.begun ? "\n" : "\n\n";
-		json_end(&json, ']');
-		json_end(&json, '}');
-		putc('\n', out);
-	}
+	table_printer_end(&printer);
 	free(runs);
 	free(of_runs);
 	block_finish(&block);

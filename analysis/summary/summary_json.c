@@ -19,8 +19,8 @@ static void print_swept(const struct summary *summary, size_t point, struct json
 	}
 }
 
-/* The user's KPIs, or all. Those that every table may show come first, as in earlier releases. */
-static void find_members(const struct summary *summary, struct summary_columns *members)
+/* The KPIs that every table may show come first, as in earlier releases. */
+void summary_exported_columns(const struct summary *summary, struct summary_columns *members)
 {
 	const struct kpi_list *kpis = summary->kpis;
 	*members = summary->chosen;
@@ -37,7 +37,7 @@ void summary_print_json(const struct summary *summary, FILE *out)
 {
 	struct json json = {out, false};
 	struct summary_columns members;
-	find_members(summary, &members);
+	summary_exported_columns(summary, &members);
 	struct interval *estimates = memory_zeroed(summary->n_points * members.n, sizeof(*estimates));
 	enum worst_case_kind *kinds = memory_zeroed(summary->n_points * members.n, sizeof(*kinds));
 	for (size_t i = 0; i < members.n; i++) {

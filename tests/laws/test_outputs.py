@@ -139,6 +139,19 @@ class Outputs:
                         self.summary_cell("run", row.split("  ")[-1], cell, scale_of(f"({heading[1]})"))
                 agree_in_counts("run", " ".join(row for _, row in rows), cell.counts)
 
+    def exported(self) -> None:
+        words = ["show", "r.h5", "--summary", "--kpi", self.kpi]
+        rows = json.loads(self.synod(*words, "--json"))["rows"]
+        table = pd.read_csv(io.StringIO(self.synod(*words, "--csv")))
+        assert len(rows) == self.runs.point.nunique(), rows
+        for name in "point", "mean", "low", "high", "n", "runs":
+            agree("--summary --csv", [row[name] for row in rows], list(table[name]))
+        for row in rows:
+            cell = self.point(*(row[key] for key in self.keys))
+            self.estimate("--summary --json", row, cell)
+            assert row["runs"] == cell.counts["runs"], row
+            assert all(word in row["caveats"] for word in ("unsafe", "stalled") if cell.counts[word]), row
+
     def summary_cell(self, output: str, text: str, cell: Cell, scale: float) -> None:
         may_omit = output != "--latex" or len(cell.observations) < 2
         bare = may_omit and self.kpi in SHARES and cell.mean in (0, 1) and "[" not in text
@@ -424,7 +437,7 @@ def law_of_means(sweep: Sweep, rng: random.Random, folder: Path, number: int) ->
     outputs, failures = Outputs(sweep, Program(folder / "a", number % 50 == 0), rng), []
     checks = [outputs.terminal, outputs.stats, outputs.worst_case, outputs.panels, outputs.plot, outputs.report]
     rarer = {outputs.words: 2, outputs.paper: 2, outputs.effect: 7, outputs.search: 7, outputs.ranking: 25,
-             outputs.own_caption: 3}  # in one of so many sweeps
+             outputs.own_caption: 3, outputs.exported: 2}  # in one of so many sweeps
     for check in checks + [check for check, every in rarer.items() if number % every == 0]:
         try:
             check()

@@ -2,6 +2,7 @@
 #ifndef RESULTS_SHOW_H
 #define RESULTS_SHOW_H
 
+#include "base/json.h"
 #include "results/kpi.h"
 #include "results/results.h"
 
@@ -22,6 +23,16 @@ int results_show_endings(struct results_file *file, FILE *out, struct results_er
  * -1 with `error` set, also if the file has no such table. */
 int results_show_table(struct results_file *file, const char *table, const char *const *where, size_t n_where,
 	bool as_json, FILE *out, struct results_error *error);
+
+/* Prints any rows in the same two forms. The schema must outlive the printer. */
+struct table_printer {
+	const struct table_schema *schema;
+	bool as_json;
+	struct json json;
+};
+struct table_printer table_printer_begin(const char *name, const struct table_schema *schema, bool as_json, FILE *out);
+void table_printer_row(struct table_printer *printer, const struct block *block, size_t row);
+void table_printer_end(struct table_printer *printer);
 
 /* Writes a table as python/synod/result.py reads it. A line of JSON names the file's `tables` and describes the
  * `columns`. Then come parts: the numbers of their rows and of their bytes of text, the cells, and the text. Numbers and
