@@ -260,6 +260,19 @@ static void draw_source(struct example *example, struct dice *dice, size_t i, do
 	}
 }
 
+/* Coarse sensors, of which the last one repeats the first. */
+static void round_reports(struct example *example)
+{
+	for (size_t row = 0; row < example->n_rows; row++) {
+		for (size_t i = 0; i < example->n_sources; i++) {
+			example->sources[i].reports[row] = round(4 * example->sources[i].reports[row]) / 4;
+		}
+		if (!isnan(example->sources[0].reports[row])) {
+			example->sources[example->n_sources - 1].reports[row] = example->sources[0].reports[row];
+		}
+	}
+}
+
 static void draw_table(struct example *example, struct dice *dice, unsigned variety)
 {
 	example->n_rows = is_learned(example) ? 6 * example->n_sources + 4 : 2 * (2 + dice_below(dice, 3));
@@ -271,6 +284,10 @@ static void draw_table(struct example *example, struct dice *dice, unsigned vari
 	const double gaps = (variety & WITH_GAPS) != 0 && dice_chance(dice, 0.3) ? 0.2 : 0;
 	for (size_t i = 0; i < example->n_sources; i++) {
 		draw_source(example, dice, i, gaps);
+	}
+	example->is_rounded = !example_has_classes(example) && dice->seed % 3 == 0;
+	if (example->is_rounded) {
+		round_reports(example);
 	}
 	example->sources[dice_below(dice, example->n_sources)].lies = true;
 }

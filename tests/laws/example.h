@@ -62,6 +62,7 @@ struct example {
 	char class_names[CLASSES][NAME_MAX_BYTES];
 	bool has_times, has_sds, has_stakes;
 	bool has_probabilities; /* in the place of votes for classes */
+	bool is_rounded;        /* the reports have ties */
 	bool sds_vary;          /* a source claims another deviation in each row */
 	bool is_long;           /* the table has a row for each report */
 	double unit;            /* the factor on all numbers of the table, and on `scaled` */

@@ -189,6 +189,9 @@ enum ruling law_of_vectors(struct attempt *attempt)
 		attack_needs_more(attempt->before.scenario) || declares(attempt, "depends on chance")) {
 		return LAW_IRRELEVANT;
 	}
+	if (example->is_rounded && depends_on_order(attempt)) {
+		return discard(attempt, "the order of arrival settles ties");
+	}
 	draft_put(&example->draft, "workload.vector", dice_chance(&attempt->dice, 0.5) ? "2" : "all");
 	const enum ruling ran = run_both(attempt, true);
 	return ran != LAW_HOLDS ? ran : rows_agree(attempt, NULL, true);

@@ -5,6 +5,7 @@ An outlier moves from 10^9 to 10^15 times the honest values, beside up to two sm
 change by more than the range of the honest values. The variable SYNOD names the program."""
 import collections
 import json
+import math
 import os
 import random
 import subprocess
@@ -40,6 +41,11 @@ def try_case(case, rules):
         return [factor * size * rng.gauss(1, 0.05) for _ in range(dims)]
 
     honest = [row(1) for _ in range(3 * n_faulty + rng.randint(3, 6))]
+    if case % 3 == 2:  # rounded, with repeated rows
+        step = 2.0 ** round(math.log2(size / 40))
+        honest = [[round(x / step) * step for x in own] for own in honest]
+        honest += [rng.choice(honest)] * 2
+        rules = [rule for rule in rules if rule != "dawid-skene"]  # it takes these values for classes, without sizes
     rows = honest + [row(rng.choice([-1, 1]) * 10 ** rng.uniform(1, 5)) for _ in range(n_faulty - 1)]
     outlier, place = row(rng.choice([-1, 1])), rng.randint(1, len(rows))
     options = ["--faulty", str(n_faulty), *rng.choice([[], [], ["--set", "before=nnm"], ["--set", "before=arc"]])]

@@ -84,6 +84,8 @@ def write_table(rng, n, has_classes):
                 row = ["abc"[item % 3]] + [rng.choice(["abc"[item % 3], rng.choice("abc")]) for _ in range(n)]
             else:
                 row = [offset + item] + [round(offset + item + rng.gauss(0, spread), 4) for _ in range(n)]
+                if item == 1:  # coarse readings, of which two are equal
+                    row = [round(value) for value in row[:-1] + row[-2:-1]]
             print(*row, sep=",", file=file)
 
 
