@@ -136,11 +136,10 @@ int place_lock(const char *path, const char *output, const char *magic, bool *lo
 			return -1;
 		}
 		*locked = system_lock(fd, true);
-		int cause = *locked ? 0 : errno;
-		if (cause != 0 && cause != ENOLCK && cause != ENOSYS && cause != EOPNOTSUPP) {
+		/* File systems without locks answer with many errors, such as 524 on Cray's DVS. SMB has EACCES for a held lock. */
+		if (!*locked && (errno == EWOULDBLOCK || errno == EACCES)) {
 			close(fd);
-			results_fail(error, "cannot lock %s: %s", path, results_cause(cause));
-			return cause == EWOULDBLOCK ? refuse_second_writer(output, error) : -1;
+			return refuse_second_writer(output, error);
 		}
 		/* The last owner may have renamed or removed the file before it gave up the lock. */
 		struct stat opened, named;

@@ -389,9 +389,9 @@ TEST_WITH(a_foreign_file_is_never_replaced, folder_setup, folder_teardown)
 
 TEST_WITH(without_locks_it_goes_on, folder_setup, folder_teardown)
 {
-	static const int none[] = {ENOLCK, ENOSYS, EOPNOTSUPP};
+	static const int none[] = {ENOLCK, ENOSYS, EOPNOTSUPP, EIO, 524};
 	const char *expected = reference(state), *path = in_folder(state, "x.h5");
-	for (int i = 0; i < 3; i++) {
+	for (size_t i = 0; i < sizeof(none) / sizeof(*none); i++) {
 		flock_errno = none[i];
 		struct journal *journal = must_open(path, false);
 		assert_false(journal_is_locked(journal));
@@ -402,10 +402,10 @@ TEST_WITH(without_locks_it_goes_on, folder_setup, folder_teardown)
 		assert_non_null(file);
 		results_close(file);
 	}
-	flock_errno = EIO;
+	flock_errno = EACCES;
 	struct results_error error;
 	assert_null(journal_open(path, &fixture_header, fixture_schemas, FIXTURE_RUNS, false, &error));
-	assert_error(&error, "cannot lock");
+	assert_error(&error, "another synod process is writing it");
 	flock_errno = 0;
 	struct journal *journal = must_open(path, false);
 	assert_true(journal_is_locked(journal));
