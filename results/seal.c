@@ -137,8 +137,8 @@ enum seal_found seal_check(int fd, const char *path, struct results_error *error
 	}
 	if (n < SEAL_BYTES || memcmp(found, expected, SEAL_BYTES) != 0) {
 		return bad(error, path,
-			"it is damaged or incomplete, because its content does not match its digest; run the scenario again, or "
-			"use a copy");
+			"it is damaged or incomplete, or another program has changed it or holds it open for writing; close it "
+			"there, use a copy, or run the scenario again");
 	}
 	return SEAL_GOOD;
 }

@@ -427,7 +427,7 @@ TEST(refuses_damage)
 		snprintf(command, sizeof(command),
 			"cp good.h5 d.h5 && printf x | dd of=d.h5 bs=1 seek=%zu conv=notrunc 2> dd.txt; $SYNOD %s", 700 + 777 * i,
 			commands[i]);
-		expect(command, 3, "cannot read d.h5: it is damaged or incomplete");
+		expect(command, 3, "cannot read d.h5: it is damaged or incomplete, or another program has changed it");
 	}
 	expect("$SYNOD run small.yaml -q -o d.h5 --force", 0, "results: d.h5");
 }
