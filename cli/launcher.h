@@ -12,6 +12,8 @@ struct launched {
 	void (*send)(int rank, const void *bytes, size_t n_bytes);
 	/* Does not wait. False: no message has arrived. The caller frees the bytes. */
 	bool (*receive)(int *rank, void **bytes, size_t *n_bytes);
+	/* All ranks call it, and each gets the bitwise OR of the bytes of all. */
+	void (*unite)(void *bytes, size_t n_bytes);
 	void (*finish)(void);
 };
 

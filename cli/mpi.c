@@ -50,6 +50,11 @@ static bool fetch(int *rank, void **bytes, size_t *n_bytes)
 	return true;
 }
 
+static void unite(void *bytes, size_t n_bytes)
+{
+	MPI_Allreduce(MPI_IN_PLACE, bytes, (int)n_bytes, MPI_BYTE, MPI_BOR, MPI_COMM_WORLD);
+}
+
 static void finish(void)
 {
 	MPI_Finalize();
@@ -59,7 +64,7 @@ __attribute__((visibility("default"))) const struct launched *synod_join_ranks(v
 
 const struct launched *synod_join_ranks(void *processors, size_t n_bytes)
 {
-	static struct launched launched = {.send = post, .receive = fetch, .finish = finish};
+	static struct launched launched = {.send = post, .receive = fetch, .unite = unite, .finish = finish};
 	MPI_Comm machine;
 	int provided;
 	/* The program has several threads, but only the first calls MPI. */

@@ -6,6 +6,7 @@
 #include "base/process.h"
 #include "base/system.h"
 #include "protocols/protocol.h"
+#include "studies/shared_batches.h"
 #include "command.h"
 #include "launcher.h"
 #include "modules.h"
@@ -14,14 +15,17 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #define FIRST 0
+#define SILENT_WAIT_MS 5000
 #define MPI_MODULE SYSTEM_LIBRARY("synod-mpi", "")
 
 struct ranks {
@@ -82,6 +86,50 @@ static launched_begin find_module(void)
 	return NULL;
 }
 
+/* mpirun may bind a rank to fewer processors than its worker needs, or to those of other jobs. The worker then gets all
+ * those of its own job. */
+static void unbind(const struct system_processors *job, unsigned n_threads)
+{
+	struct system_processors own;
+	system_processors_of(0, &own);
+	for (size_t i = 0; i < SYSTEM_PROCESSORS_MAX / 64; i++) {
+		own.bits[i] &= job->bits[i];
+	}
+	if (system_processors_count(&own) < n_threads) {
+		system_processors_use(job);
+	}
+}
+
+/* A thread that explains a long wait, unless the other end of its pipe is closed in time. */
+static void *explain_wait(void *pipe_end)
+{
+	struct pollfd closed = {.fd = *(const int *)pipe_end, .events = POLLIN};
+	if (poll(&closed, 1, SILENT_WAIT_MS) == 0) {
+		fputs("synod: note: this MPI rank waits for all others to start synod; if they never do, " SEPARATE_TASKS_ADVICE
+			  "\n",
+			stderr);
+	}
+	return NULL;
+}
+
+/* MPI waits for all ranks, without a limit. */
+static const struct launched *wait_for_ranks(launched_begin begin, struct system_processors *processors)
+{
+	int ends[2];
+	pthread_t thread;
+	if (!system_pipe(ends)) {
+		return begin(processors, sizeof(*processors));
+	}
+	const bool has_thread = pthread_create(&thread, NULL, explain_wait, &ends[0]) == 0;
+	const struct launched *launched = begin(processors, sizeof(*processors));
+	close(ends[1]);
+	if (has_thread) {
+		pthread_join(thread, NULL);
+	}
+	close(ends[0]);
+	return launched;
+}
+
 struct ranks *ranks_join(unsigned n_threads)
 {
 	static const char *const ranks_by[] = {"OMPI_COMM_WORLD_RANK", "PMIX_RANK", "PMI_RANK", NULL};
@@ -99,20 +147,23 @@ struct ranks *ranks_join(unsigned n_threads)
 		by++;
 	}
 	unsigned n_ranks = number_of(sizes_by);
-	if (*by == NULL || n_ranks == 1) {
+	if (*by == NULL) {
 		return NULL;
 	}
-	launched_begin begin = find_module();
 	/* mpirun binds each rank to few processors, but not itself. Slurm gives each task its own. */
 	struct system_processors processors;
 	system_processors_of(getenv("OMPI_COMM_WORLD_RANK") == NULL ? 0 : getppid(), &processors);
-	const struct launched *launched = begin == NULL ? NULL : begin(&processors, sizeof(processors));
+	if (n_ranks == 1) {
+		unbind(&processors, n_threads > 0 ? n_threads : system_processors_count(&processors));
+		return NULL;
+	}
+	launched_begin begin = find_module();
+	const struct launched *launched = begin == NULL ? NULL : wait_for_ranks(begin, &processors);
 	if (launched == NULL || (launched->n_ranks == 1 && n_ranks > 1)) {
 		if (number_of(ranks_by) == FIRST) {
-			complain("an MPI launcher has started several copies of this program, %s",
+			complain("an MPI launcher has started several copies of this program, %s, or " SEPARATE_TASKS_ADVICE,
 				begin == NULL ? "but the MPI module " MPI_MODULE
-								" is missing: install libopenmpi-dev and build everything "
-								"(`ninja -C build`), or use --shard I/N and `synod merge`, which need no MPI"
+								" is missing: install libopenmpi-dev and build everything (`ninja -C build`)"
 							  : "but Open MPI cannot connect them; under Slurm use srun --mpi=pmix");
 		}
 		exit(EXIT_ENVIRONMENT);
@@ -129,27 +180,66 @@ struct ranks *ranks_join(unsigned n_threads)
 	return ranks;
 }
 
+static uint64_t sweep_identity(
+	const char *scenario, const struct option_values *sets, const char *output, const char *shard)
+{
+	char *text = NULL;
+	size_t n_bytes;
+	FILE *out = must(open_memstream(&text, &n_bytes));
+	fprintf(out, "%s\n%s\n%s", scenario, output == NULL ? "" : output, shard == NULL ? "" : shard);
+	for (size_t i = 0; i < sets->n; i++) {
+		fprintf(out, "\n%s", sets->values[i]);
+	}
+	fclose(out);
+	const uint64_t identity = sharing_identity(must(text));
+	free(text);
+	return identity;
+}
+
+/* A launcher chooses another folder on a machine that lacks this one, which does not count. */
+static bool works_outside(const char *folder)
+{
+	struct stat named, own;
+	if (stat(folder, &named) != 0 || stat(".", &own) != 0) {
+		return false;
+	}
+	return named.st_dev != own.st_dev || named.st_ino != own.st_ino;
+}
+
+void ranks_require_one_sweep(const struct ranks *ranks, const char *scenario, const struct option_values *sets,
+	const char *output, const char *shard)
+{
+	assert(!ranks->in_sweep);
+	const uint64_t identity = sweep_identity(scenario, sets, output, shard);
+	struct {
+		uint64_t identity;
+		char folder[PATH_MAX];
+	} first = {0};
+	if (ranks_is_dispatcher(ranks)) {
+		first.identity = identity;
+		(void)!getcwd(first.folder, sizeof(first.folder) - 1);
+	}
+	ranks->launched->unite(&first, sizeof(first));
+	const bool uses_folder = scenario[0] != '/' || (output != NULL && output[0] != '/');
+	bool differ = identity != first.identity || (uses_folder && works_outside(first.folder));
+	ranks->launched->unite(&differ, sizeof(differ));
+	if (!differ) {
+		return;
+	}
+	if (ranks_is_dispatcher(ranks)) {
+		complain("MPI ranks share one sweep, but these differ in the scenario, the result file, the folder, --set or "
+				 "--shard: give all the same command, or " SEPARATE_TASKS_ADVICE);
+	}
+	ranks->launched->finish();
+	exit(EXIT_ENVIRONMENT);
+}
+
 bool ranks_is_dispatcher(const struct ranks *ranks)
 {
 	return ranks->launched->rank == FIRST;
 }
 
 /* --- The worker of this rank --- */
-
-/* mpirun may bind a rank to fewer processors than its worker needs, or to those of other jobs. The worker then gets all
- * those of its own job. */
-static void unbind(const struct ranks *ranks)
-{
-	const struct system_processors *job = &ranks->processors;
-	struct system_processors own;
-	system_processors_of(0, &own);
-	for (size_t i = 0; i < SYSTEM_PROCESSORS_MAX / 64; i++) {
-		own.bits[i] &= job->bits[i];
-	}
-	if (system_processors_count(&own) < ranks->n_threads) {
-		system_processors_use(job);
-	}
-}
 
 static bool start_worker(struct ranks *ranks)
 {
@@ -181,7 +271,7 @@ static bool start_worker(struct ranks *ranks)
 	arguments[n] = protocols_programs_allowed() ? ALLOW_OPTION : NULL;
 	ranks->worker = child_fork();
 	if (ranks->worker == 0) {
-		unbind(ranks);
+		unbind(&ranks->processors, ranks->n_threads);
 		fcntl(messages[1], F_SETFD, 0);
 		fcntl(last_words[1], F_SETFD, 0);
 		execv(system_program(), arguments);
@@ -422,7 +512,7 @@ void ranks_leave(struct ranks *ranks)
 struct transport ranks_connect(struct ranks *ranks, unsigned *rank, unsigned *n_threads)
 {
 	searching = ranks;
-	unbind(ranks);
+	unbind(&ranks->processors, ranks->n_threads);
 	*rank = (unsigned)ranks->launched->rank;
 	*n_threads = ranks->n_threads;
 	return (struct transport){(unsigned)ranks->launched->n_ranks, post_send, post_receive, ranks};

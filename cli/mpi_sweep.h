@@ -11,11 +11,18 @@
 /* The processors that this process may use, as set by a batch system or taskset. */
 unsigned processors_allowed(void);
 
+#define SEPARATE_TASKS_ADVICE "start independent tasks without MPI, as with `srun --mpi=none`"
+
+struct option_values;
 struct ranks;
 
 /* Was this process started by a launcher as one of several? NULL: no. `n_threads`: threads of each worker; 0:
  * the job's processors on this machine, divided by its ranks there. Ends the program if it cannot communicate with the launcher. */
 struct ranks *ranks_join(unsigned n_threads);
+/* All ranks of a sweep call it after ranks_join. It ends the program unless all ask for the same runs and the same file, since
+ * only the command of rank 0 is executed. `output` and `shard` may be NULL. */
+void ranks_require_one_sweep(const struct ranks *ranks, const char *scenario, const struct option_values *sets,
+	const char *output, const char *shard);
 /* Is this rank 0, which assigns the runs? */
 bool ranks_is_dispatcher(const struct ranks *ranks);
 /* The main loop of all other ranks. Returns the exit status. */

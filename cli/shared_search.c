@@ -95,7 +95,8 @@ void shared_search_begin(
 	free(text);
 	const struct sharing *sharing = &search->sharing;
 	if (sharing->rank > 0 && identity != search->identity) {
-		complain("rank %u has another program, scenario or data file than rank 0: use the same ones on all machines",
+		complain(
+			"rank %u has another program, scenario, option or data file than rank 0: use the same ones on all machines, or " SEPARATE_TASKS_ADVICE,
 			sharing->rank);
 		exit(EXIT_ENVIRONMENT);
 	}
