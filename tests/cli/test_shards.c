@@ -150,6 +150,40 @@ TEST(ranks_give_the_same_bytes)
 	expect(MPIRUN "-n 3 $SYNOD run small.yaml -q -o r.csv 2>&1 | grep -c 'error:'", 0, "1\n");
 }
 
+TEST(ranks_with_different_commands_are_refused)
+{
+	static const char *const commands[] = {"$SYNOD run small.yaml -q -o own-$r.h5",
+		"$SYNOD run small.yaml -q -o own-0.h5 --shard $r/2", "$SYNOD run small.yaml -q -o own-0.h5 --set seed=$r",
+		"$SYNOD run task-$r/small.yaml -q -o own-0.h5", "cd task-$r && $SYNOD run small.yaml -q -o ../own-0.h5"};
+	want_ranks();
+	expect("for r in 0 1; do mkdir task-$r && cp small.yaml task-$r; done", 0, NULL);
+	for (size_t i = 0; i < sizeof(commands) / sizeof(*commands); i++) {
+		write_file("task.sh", commands[i]);
+		expect(MPIRUN "-n 2 sh -c 'r=$OMPI_COMM_WORLD_RANK sh task.sh; test $? = 3'", 0, "srun --mpi=none");
+		assert_false(exists("own-0.h5"));
+	}
+	expect(MPIRUN "-n 1 $SYNOD run small.yaml -q -j 1 -o j.h5 : -n 1 $SYNOD run small.yaml -o j.h5 -j 2 && "
+				  "cmp j.h5 whole.h5",
+		0, NULL);
+}
+
+/* The second rank starts only when the first has explained its wait. */
+TEST(a_rank_says_that_it_waits)
+{
+	want_ranks();
+	write_file("late.sh",
+		"test $OMPI_COMM_WORLD_RANK = 0 || for i in $(seq 300); do grep -qs waits waited && break; sleep .1; done\n"
+		"exec $SYNOD run small.yaml -q 2>>waited\n");
+	expect(MPIRUN "-n 2 sh late.sh >/dev/null && cat waited", 0, "waits for all others to start synod");
+}
+
+TEST(a_program_without_mpi_names_the_option_of_srun)
+{
+	expect("mkdir alone && cp $SYNOD alone/synod && "
+		   "PMIX_RANK=0 SLURM_NTASKS=2 alone/synod run small.yaml --shard 0/2 -o alone/0.h5",
+		3, "srun --mpi=none");
+}
+
 /* An external program notes how many threads synod has, and where they may run. Its run fails then. */
 TEST(threads_stay_within_the_job_s_processors)
 {
@@ -166,6 +200,11 @@ TEST(threads_stay_within_the_job_s_processors)
 	expect("sh bound.sh $SYNOD", 0, "2\n"); /* one waits, one runs */
 	want_ranks();
 	expect("sh bound.sh env " MPIRUN "-n 2 $SYNOD", 0, "3\n"); /* and one hears what there is to do */
+	/* mpirun binds a single rank to one core. */
+	expect("rm where; " MPIRUN "-n 1 --bind-to core $SYNOD run small.yaml --allow-external -q --set sweep=none "
+		   "--set protocol='{kind: external, command: exec sh note.sh}' >said 2>&1; "
+		   "test \"$(sort -u where)\" = $(sed -n 's/Cpus_allowed_list:.//p' /proc/$$/status)",
+		0, NULL);
 }
 
 /* A run that dies takes its worker with it, not its rank. */
