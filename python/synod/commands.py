@@ -79,7 +79,9 @@ def run(scenario: Scenario, set: Mapping[str, Any] | None = None, *, output: str
         else:
             summary.append(reworded(paragraph))
     result = result_of(path, common, output is None, "\n\n".join(summary))
-    assert result is not None
+    if result is None:
+        raise Error(f"{path} was not written here, since only the first MPI rank writes a result: start independent "
+                    "tasks without MPI, as with `srun --mpi=none`", 3)
     result._permits = permits
     if any(word.startswith("--allow-command") for word in words) and "scorer" in " ".join(key):
         note_reversed_scores(result.runs)
