@@ -75,7 +75,8 @@ TEST(the_table_shows_that_validators_without_consensus_differ)
 		"validators: 7\nworkload: dimweight\nattacks: [{kind: random, count: 2}]\nstop: {items: 150}\n"
 		"replications: 3\nsweep: {protocol: [raft, none], attacks.0.kind: [random, targeted]}\n");
 	expect("COLUMNS=90 $SYNOD run s.yaml -q --set network.latency=2ms | head -1 | xargs", 0,
-		"latency ms diverged % msgs/item");
+		"diverged % latency ms msgs/item");
+	expect("COLUMNS=78 $SYNOD run s.yaml -q --set network.latency=2ms | head -2", 0, "diverged");
 }
 
 TEST(chosen_kpis_get_no_table_for_completed_runs)
