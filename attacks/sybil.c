@@ -41,7 +41,7 @@ static const struct param params[] = {
 const struct attack attack_sybil = {
 	.plugin = {PLUGIN("sybil", params, struct attack_sybil),
 		.summary = "sends predictions under many invented identities", .when = "workload.identities = open",
-		.finish = attack_finish},
+		.facts = "depends on chance if jitter > 0", .finish = attack_finish},
 	.knows = "its own prediction. Workloads with `identities: validators` (the default) refuse invented "
 			 "identities. All identities send the attacker's prediction as changed by all other attacks",
 	.identities = sybil_identities,

@@ -4,6 +4,7 @@
 #include "attacks/attack.h"
 #include "attacks/builtin.h"
 #include "add_plugins.h"
+#include "base/facts.h"
 #include "workloads/builtin.h"
 
 ADD_PLUGINS(workload_registry, builtin_apps);
@@ -382,7 +383,9 @@ TEST(test_sybil)
 	set_int(rule, "identities", 6);
 	assert_int_equal(attack->identities(rule.settings), 6);
 	assert_true(attack->echo(rule.settings, 12.5, &stream) == 12.5);
+	assert_false(plugin_declares(&rule, "depends on chance"));
 	set_real(rule, "jitter", .02);
+	assert_true(plugin_declares(&rule, "depends on chance"));
 	for (int i = 0; i < n; i++) {
 		double off = attack->echo(rule.settings, 50, &stream) / 50 - 1;
 		sum += off;
