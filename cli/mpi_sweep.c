@@ -8,6 +8,7 @@
 #include "protocols/protocol.h"
 #include "studies/shared_batches.h"
 #include "command.h"
+#include "invoke_run_command.h"
 #include "launcher.h"
 #include "modules.h"
 
@@ -23,6 +24,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#include <xxhash.h>
 
 #define FIRST 0
 #define SILENT_WAIT_MS 5000
@@ -196,6 +198,19 @@ static uint64_t sweep_identity(
 	return identity;
 }
 
+/* Each rank of `verify` has its own temporary folders, so a result counts by its beginning, which has the seal's digest. */
+static uint64_t repetition_identity(const struct run_file *request)
+{
+	char beginning[4096] = "";
+	const int file = open(request->scenario, O_RDONLY | O_CLOEXEC);
+	if (file >= 0) {
+		(void)!read(file, beginning, sizeof(beginning));
+		close(file);
+	}
+	return XXH3_64bits(beginning, sizeof(beginning)) ^
+		XXH3_64bits(request->runs, request->n_runs * sizeof(*request->runs));
+}
+
 /* A launcher chooses another folder on a machine that lacks this one, which does not count. */
 static bool works_outside(const char *folder)
 {
@@ -209,8 +224,13 @@ static bool works_outside(const char *folder)
 void ranks_require_one_sweep(const struct ranks *ranks, const char *scenario, const struct option_values *sets,
 	const char *output, const char *shard)
 {
+	if (ranks == searching) { /* a search has compared its ranks */
+		return;
+	}
 	assert(!ranks->in_sweep);
-	const uint64_t identity = sweep_identity(scenario, sets, output, shard);
+	const bool repeats = run_file_request()->scenario != NULL;
+	const uint64_t identity = repeats ? repetition_identity(run_file_request())
+									  : sweep_identity(scenario, sets, output, shard);
 	struct {
 		uint64_t identity;
 		char folder[PATH_MAX];
@@ -221,14 +241,14 @@ void ranks_require_one_sweep(const struct ranks *ranks, const char *scenario, co
 	}
 	ranks->launched->unite(&first, sizeof(first));
 	const bool uses_folder = scenario[0] != '/' || (output != NULL && output[0] != '/');
-	bool differ = identity != first.identity || (uses_folder && works_outside(first.folder));
+	bool differ = identity != first.identity || (!repeats && uses_folder && works_outside(first.folder));
 	ranks->launched->unite(&differ, sizeof(differ));
 	if (!differ) {
 		return;
 	}
 	if (ranks_is_dispatcher(ranks)) {
-		complain("MPI ranks share one sweep, but these differ in the scenario, the result file, the folder, --set or "
-				 "--shard: give all the same command, or " SEPARATE_TASKS_ADVICE);
+		complain("MPI ranks share one sweep, but these differ in the scenario, the result file, the folder or the "
+				 "chosen runs: give all the same command, or " SEPARATE_TASKS_ADVICE);
 	}
 	ranks->launched->finish();
 	exit(EXIT_ENVIRONMENT);

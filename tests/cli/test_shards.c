@@ -167,6 +167,15 @@ TEST(ranks_with_different_commands_are_refused)
 		0, NULL);
 }
 
+TEST(ranks_verify_only_the_same_runs)
+{
+	want_ranks();
+	expect("cp whole.h5 copy.h5 && $SYNOD run small.yaml -q --set seed=99 -o seed-99.h5", 0, NULL);
+	expect(MPIRUN "-n 1 $SYNOD verify whole.h5 -q : -n 1 $SYNOD verify seed-99.h5 -q", 3, "srun --mpi=none");
+	expect(MPIRUN "-n 1 $SYNOD verify whole.h5 --sample 1 : -n 1 $SYNOD verify whole.h5", 3, "srun --mpi=none");
+	expect(MPIRUN "-n 1 $SYNOD verify whole.h5 -q : -n 1 $SYNOD verify copy.h5 -q", 0, "whole.h5: reproduced");
+}
+
 /* The second rank starts only when the first has explained its wait. */
 TEST(a_rank_says_that_it_waits)
 {
