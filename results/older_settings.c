@@ -5,6 +5,7 @@
 
 #include "base/memory.h"
 #include "base/spelling.h"
+#include "base/text_wrap.h"
 #include "results/settings.h"
 #include "results/where.h"
 
@@ -13,6 +14,8 @@
 #include <yaml.h>
 
 #define DEPTH_MAX 16
+#define ENTRY_DEPTH 3     /* of a value in a list of `sweep` or `zip` */
+#define LABELLED_MAX 1000 /* the column of a longer list spells its values out */
 
 static const char *const protocol_facts[][2] = {{"raft", FACT_ONLY_CRASHES}, {"none", FACT_NO_AGREEMENT},
 	{"exchange", FACT_NO_AGREEMENT}, {"approximate", FACT_NO_AGREEMENT},
@@ -31,6 +34,10 @@ struct reading {
 	size_t point;
 	const char *key;  /* whose value is read; "": the whole scenario is */
 	bool only_stated; /* for settings_stated_in */
+	/* A swept column may label a map or a list by its kinds alone. This has their scalars, and under "KEY=LABEL" their
+	 * paths. "KEY has LABEL" marks a swept scalar, which keeps its label even beside a map of this kind. */
+	struct point_settings *entries;
+	bool is_in_entry;
 	yaml_parser_t parser;
 };
 
@@ -63,6 +70,9 @@ static void put_scalar(const struct reading *reading, const char *path, const ch
 		put(reading, path, ".kind", value); /* a name alone is a kind */
 		return;
 	}
+	if (reading->is_in_entry) {
+		settings_put(reading->entries, ALL_POINTS, path, value);
+	}
 	if (key_is_in_any(path, unstated) && !key_names_rules(path)) {
 		return;
 	}
@@ -71,6 +81,56 @@ static void put_scalar(const struct reading *reading, const char *path, const ch
 	if (!is_replaced(reading, kind)) {
 		settings_put(reading->settings, reading->point, key_spelled(path).text, value);
 	}
+}
+
+/* The label of a map, as kind_label in scenarios/reader/sweep.c chooses it. */
+static const char *label_at(const struct point_settings *entries, const char *path)
+{
+	const char *name = settings_below(entries, 0, path, "name"), *kind = settings_below(entries, 0, path, "kind");
+	if (name[0] != '\0' && settings_below(entries, 0, path, "command")[0] != '\0') {
+		return name;
+	}
+	return kind[0] != '\0' ? kind : settings_below(entries, 0, path, "file");
+}
+
+/* `path` is such as "sweep.attacks.2". */
+static void put_label(struct point_settings *entries, const char *path, const char *joint, const char *label)
+{
+	char name[SETTING_KEY_BYTES] = "", prefix[SETTING_KEY_BYTES] = "";
+	const char *key = strchr(path, '.') + 1;
+	text_append(name, sizeof(name), "%.*s%s%s", (int)(strrchr(path, '.') - key), key, joint, label);
+	text_append(prefix, sizeof(prefix), "%s.", path);
+	settings_put(entries, ALL_POINTS, name, prefix);
+}
+
+/* A list joins the labels of its maps. */
+static void label_entry(struct point_settings *entries, const char *path, size_t n_listed)
+{
+	char joined[SETTING_KEY_BYTES] = "", inner[SETTING_KEY_BYTES];
+	for (size_t i = 0; i < n_listed; i++) {
+		snprintf(inner, sizeof(inner), "%.200s.%zu", path, i);
+		text_append(joined, sizeof(joined), "%s%s", i == 0 ? "" : "+", label_at(entries, inner));
+	}
+	put_label(entries, path, "=", n_listed > 0 ? joined : label_at(entries, path));
+}
+
+/* Stores the keys of the swept value with this label. False: there is none. */
+static bool put_entry(struct reading *reading, const char *key, const char *label)
+{
+	char path[SETTING_KEY_BYTES];
+	snprintf(path, sizeof(path), "%s=%s", key, label);
+	const char *entry = settings_get(reading->entries, 0, path), *inner;
+	snprintf(path, sizeof(path), "%s has %s", key, label);
+	if (entry[0] == '\0' || settings_get(reading->entries, 0, path)[0] != '\0') {
+		return false;
+	}
+	reading->key = key;
+	for (size_t i = settings_place(reading->entries, entry); (inner = settings_key(reading->entries, i, entry)) != NULL;
+		 i++) {
+		snprintf(path, sizeof(path), "%s.%s", key, inner + strlen(entry));
+		put_scalar(reading, path, settings_get(reading->entries, 0, inner));
+	}
+	return true;
 }
 
 /* Reads the key of a map's next entry. False: the map has ended. */
@@ -91,7 +151,12 @@ static bool read_value(struct reading *reading, const char *path, unsigned depth
 		return false;
 	}
 	const yaml_event_type_t type = event.type;
-	if (type == YAML_SCALAR_EVENT) {
+	const bool is_swept = reading->only_stated && (key_is_in(path, "sweep") || key_is_in(path, "zip"));
+	const char *dot = strrchr(path, '.');
+	const bool is_entry = is_swept && depth == ENTRY_DEPTH && dot != NULL && strtoul(dot + 1, NULL, 10) < LABELLED_MAX;
+	if (type == YAML_SCALAR_EVENT && is_entry) {
+		put_label(reading->entries, path, " has ", (const char *)event.data.scalar.value);
+	} else if (type == YAML_SCALAR_EVENT) {
 		put_scalar(reading, path, (const char *)event.data.scalar.value);
 	}
 	yaml_event_delete(&event);
@@ -104,6 +169,7 @@ static bool read_value(struct reading *reading, const char *path, unsigned depth
 	if (!reading->only_stated) {
 		put(reading, path, " form", type == YAML_MAPPING_START_EVENT ? "map" : "list");
 	}
+	reading->is_in_entry |= is_entry;
 	char inner[SETTING_KEY_BYTES];
 	const size_t length = (size_t)snprintf(inner, sizeof(inner), "%.200s%s", path, path[0] == '\0' ? "" : ".");
 	for (size_t i = 0;; i++) {
@@ -111,6 +177,10 @@ static bool read_value(struct reading *reading, const char *path, unsigned depth
 		const bool has_key = type == YAML_SEQUENCE_START_EVENT ||
 			read_key(reading, inner + length, sizeof(inner) - length);
 		if (!has_key || !read_value(reading, inner, depth + 1)) {
+			if (is_entry) {
+				label_entry(reading->entries, path, type == YAML_SEQUENCE_START_EVENT ? i : 0);
+				reading->is_in_entry = false;
+			}
 			return true;
 		}
 	}
@@ -133,7 +203,9 @@ static void read_swept(struct reading *reading, const struct column *column, uni
 		return;
 	}
 	if (column->type == COLUMN_STRING) {
-		read_text(reading, column->name, cell.string);
+		if (!put_entry(reading, column->name, cell.string)) {
+			read_text(reading, column->name, cell.string);
+		}
 		return;
 	}
 	char text[VALUE_MAX];
@@ -203,6 +275,7 @@ static struct point_settings *read_file(struct results_file *file, bool only_sta
 		return reading.settings;
 	}
 	const int point = schema_find(schema, "point"), first = schema_find(schema, "seed") + 1;
+	reading.entries = settings_create();
 	reading.swept = &schema->columns[first];
 	reading.n_swept = schema_find(schema, "verdict") > first ? (size_t)(schema_find(schema, "verdict") - first) : 0;
 	read_text(&reading, "", results_header(file)->scenario);
@@ -223,6 +296,7 @@ static struct point_settings *read_file(struct results_file *file, bool only_sta
 			add_facts(reading.settings, reading.point);
 		}
 	}
+	settings_destroy(reading.entries);
 	return reading.settings;
 }
 
@@ -239,14 +313,21 @@ struct point_settings *settings_stated_in(struct results_file *file)
 struct point_settings *settings_stated_without_runs(
 	const char *scenario, const struct point_settings *stored, size_t n_points)
 {
-	struct reading reading = {.settings = settings_create(), .only_stated = true};
+	struct reading reading = {.settings = settings_create(), .only_stated = true, .entries = settings_create()};
+	read_text(&reading, "", scenario); /* only for its entries */
+	settings_destroy(reading.settings);
+	reading.settings = settings_create();
 	const char *key;
 	for (size_t i = settings_place(stored, "label."); (key = settings_key(stored, i, "label.")) != NULL; i++) {
 		for (reading.point = 0; reading.point < n_points; reading.point++) {
-			put_scalar(&reading, key + strlen("label."), settings_get(stored, reading.point, key));
+			const char *swept = key + strlen("label."), *label = settings_get(stored, reading.point, key);
+			if (!put_entry(&reading, swept, label)) {
+				read_text(&reading, swept, label);
+			}
 		}
 	}
 	reading.point = ALL_POINTS;
 	read_text(&reading, "", scenario); /* a key keeps its first value, which is the swept one */
+	settings_destroy(reading.entries);
 	return reading.settings;
 }

@@ -48,6 +48,16 @@ class Diff(Checks):
         self.assertEqual([setting["key"] for setting in found.settings if setting["key"].startswith("protocol")],
                          ["protocol.batch", "protocol.kind"])
 
+    def test_keys_within_swept_values_are_stated(self):
+        def swept(n, output):
+            return run(sweep={"protocol": ["raft", {"kind": "pbft", "view_timeout": f"{n} s"}]}, output=output,
+                       zip={"faults": [[], [{"kind": "crash", "nodes": [1], "from": "1 s"},
+                                          {"kind": "partition", "groups": [[0]], "from": f"{n} s"}]]})
+        found = synod.diff(swept(2, "a.h5"), swept(3, "b.h5"))
+        self.assertEqual([key for key, *_ in stated(found)], ["faults.1.from", "protocol.view_timeout"])
+        run(sweep={"protocol": [{"kind": "pbft", "view_timeout": "20 s"}]}, output="c.h5")
+        self.refuses(2, "`protocol.view_timeout`", run, sweep={"protocol": ["pbft"]}, output="c.h5")
+
     def test_defaults_get_their_values(self):
         self.assertIn("defaults.rules of 0.9: off -> not set (not stated)", synod.diff(run(), run(defaults=0.9)).text)
 
@@ -77,6 +87,10 @@ class Diff(Checks):
                    for data in ("t.csv", "u v.csv", {"file": "t.csv", "form": {"separator": ","}}))
         self.assertEqual(synod.diff(a, b).text, f"{a.path} and {b.path} have equal numbers")
         self.assertEqual(stated(synod.diff(a, c)), [("workload.data.form.separator", [], [","])])
+        both = run(workload={"kind": "readings", "data": "t.csv"},
+                   sweep={"workload.data": ["t.csv", {"file": "t.csv", "form": {"separator": ","}}]})
+        found = synod.diff(a, both, common=True)
+        self.assertEqual((found.passed, found.settings), (True, []))
 
     def test_the_name_of_an_output_is_no_change(self):
         rule = synod.rule(lambda values: values[0])
