@@ -17,13 +17,13 @@ int choose_runs(struct results_file *file, const struct option_values *where, si
 	struct results_error error = {0};
 	size_t *rows = NULL;
 	const int64_t n_rows = results_where(file, where->values, where->n, &rows, &error);
-	if (n_rows < 0) {
+	if (n_rows < 0 && error.text[0] != '\0') {
 		complain("%s", error.text);
 		return error.other ? EXIT_USAGE : EXIT_ENVIRONMENT;
 	}
 	const struct table_schema *schema;
 	const struct block *runs = results_table(file, TABLE_RUNS, &schema, &error);
-	if (n_rows == 0 || schema_find(schema, "point") < 0) {
+	if (n_rows <= 0 || schema_find(schema, "point") < 0) {
 		complain("the selection has no runs to verify");
 		free(rows);
 		return EXIT_USAGE;

@@ -172,8 +172,10 @@ void diff_compare_table(struct diff *diff, const enum table_id ids[2], struct re
 	cursor_init(&cursors[0], &diff->sides[0], ids[0], error);
 	cursor_init(&cursors[1], &diff->sides[1], ids[1], error);
 	struct diff_table table = {schema_name(cursors[0].schema, ids[0])};
+	/* A repeated part keeps its places in the sweep, and nothing else checks the swept values of its runs. */
+	const bool with_places = diff->rules.is_repetition && diff->rules.only_common;
 	const struct column_pairs columns = diff_pair_columns(
-		diff, table.name, cursors[0].schema, cursors[1].schema, false);
+		diff, table.name, cursors[0].schema, cursors[1].schema, with_places);
 	for (size_t i = 0; i < columns.n && !diff->rules.is_repetition; i++) {
 		const struct column *a = columns.all[i].columns[0], *b = columns.all[i].columns[1];
 		if (strcmp(a->unit, b->unit) != 0) {

@@ -176,6 +176,14 @@ class Verify(Checks):
         found = synod.verify("c.h5", where={"protocol": "raft"}, sample=99)
         self.assertEqual((found.passed, found.runs["only_a"], found.tables[0]["a"]), (False, 4, 9))
 
+    def test_a_part_of_an_altered_file(self):
+        result = run(sweep={"validators": [4, 7]})
+        with_cell(result, "c.h5", "runs", 1, "validators", 70)
+        found = synod.verify("c.h5", sample=2)
+        self.assertEqual((found.passed, found.tables[0]["column"]), (False, "validators"))
+        altered(result, "d.h5", lambda file: file.pop("runs"))
+        self.refuses(2, "no runs to verify", synod.verify, "d.h5", sample=1)
+
     def test_parts_of_searches_and_stopping_rules(self):
         for keys in ({"search": {"largest": "validators", "while": "messages_per_item < 300"}, "replications": 2},
                      {"replications": {"min": 3, "max": 20, "until": {"kpi": "mae", "halfwidth": "30 %"}}}):
