@@ -2,7 +2,8 @@
 """Ties are no special case: test_ties.py [N [FIRST]] tries N tables (1,000) with rounded values and repeated rows.
 
 If all values change their sign, so does each aggregate. No row, and no point that Weiszfeld's method finds, has a
-smaller total distance than the geometric median. The variable SYNOD names the program."""
+smaller total distance than the geometric median. Some rules also break the ties of decimal fractions like those of whole
+numbers. The variable SYNOD names the program."""
 import collections
 import json
 import math
@@ -21,6 +22,7 @@ DIRECTED = {
 }
 # A bin of `majority` includes only its lower edge, so no value may lie on an edge.
 OPTIONS = {"fltrust": ["--set", "trusted=0"], "majority": ["--set", "bin=0.05"]}
+WITH_DECIMAL_TIES = ["mda", "mean-around-median", "monna"]
 DNC_SHARE = 0.05  # of the tables, in which rounding may settle a tie between projections
 
 
@@ -86,6 +88,10 @@ def main(n=1000, first=0):
                 continue
             tried[rule] += 1
             fault = fault_of(rule, rows, plain, mirrored)
+            if not fault and rule in WITH_DECIMAL_TIES:
+                tenths = aggregate(rule, [[round(x / 10 + 18.1, 3) for x in row] for row in rows], n_faulty)
+                if not all(abs(a / 10 + 18.1 - b) <= 1e-7 for a, b in zip(plain, tenths)):
+                    fault = f"gives {plain[:3]}, but {tenths[:3]} for a tenth of the rows plus 18.1"
             if fault:
                 failed[rule] += 1
                 print(f"case {case}: {rule} {fault}", flush=True)

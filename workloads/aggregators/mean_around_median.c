@@ -6,6 +6,9 @@
 
 #include <math.h>
 
+/* Distances that differ by less than this share are tied, such as those from 20.1 to 20.0 and to 20.2. */
+#define ROUNDING 1e-9
+
 static uint32_t n_min(const void *settings, uint32_t n_faulty)
 {
 	return 2 * n_faulty + 1;
@@ -35,7 +38,7 @@ static double mean_around_median(const struct rows *rows, double *column, const 
 	for (uint32_t i = 0; i < n_faulty; i++) {
 		const double low = sorted[first], high = sorted[end - 1];
 		bool removes_low = median - low >= high - median;
-		if (low < high && median - low == high - median) {
+		if (low < high && fabs((median - low) / (high - median) - 1) <= ROUNDING) {
 			removes_low = remove_latest(rows, column, low, high) == low;
 		}
 		if (removes_low) {

@@ -133,7 +133,7 @@ static void aggregate_rows(
 	near_rows_sort(order, n);
 	struct conflicts all = {
 		.n = n, .distances = distances, .room = arena_array(scratch, bool, (size_t)n *(n_faulty + 1))};
-	all.most = least_diameter(&all, kept, n_faulty, scratch);
+	all.most = least_diameter(&all, kept, n_faulty, scratch) * (1 + DISTANCE_ROUNDING);
 	keep_first(&all, order, n_faulty, kept, scratch);
 	rows_mean(rows, kept, out);
 }

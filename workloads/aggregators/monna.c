@@ -44,6 +44,13 @@ static void aggregate_rows(
 		order[i] = (struct near_row){distances[i], rows->index[i], i};
 	}
 	near_rows_sort(order, rows->n);
+	const double farthest = order[rows->n - n_faulty - 1].distance2;
+	for (uint32_t i = 0; i < rows->n; i++) {
+		if (distances_are_tied(order[i].distance2, farthest)) {
+			order[i].distance2 = farthest;
+		}
+	}
+	near_rows_sort(order, rows->n);
 	for (uint32_t i = 0; i < rows->n - n_faulty; i++) {
 		taken[order[i].row] = true;
 	}

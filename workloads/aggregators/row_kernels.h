@@ -65,4 +65,12 @@ uint32_t strip_sorted(const double *const *starts, uint32_t n, uint32_t dims, ui
 double column_median(const double *column, uint32_t n);
 double column_mean(const double *column, uint32_t n);
 
+/* Distances that differ by less than this share are tied. In binary, 20.1 is slightly nearer to 20.2 than to 20.0. */
+#define DISTANCE_ROUNDING 1e-9
+
+static inline bool distances_are_tied(double a, double b)
+{
+	return a <= b * (1 + DISTANCE_ROUNDING) && b <= a * (1 + DISTANCE_ROUNDING);
+}
+
 #endif
