@@ -424,6 +424,12 @@ size_t comparisons_same_part(const struct comparisons *all, size_t part)
 			return SIZE_MAX;
 		}
 	}
+	for (size_t i = 0; i < grouping->n && same != SIZE_MAX; i++) {
+		const struct group *other = &grouping->groups[i];
+		if (other->part == same && grouping_find(grouping, part, other->level) == NULL) {
+			return SIZE_MAX; /* the earlier part has further comparisons */
+		}
+	}
 	return same;
 }
 

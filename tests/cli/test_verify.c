@@ -91,4 +91,14 @@ TEST(an_archive_passes_its_options_on)
 	expect("cat said", 0, "the chosen runs; nothing else in the archive\", \"passed\": true}\n");
 }
 
+TEST(stats_does_not_call_a_missing_comparison_identical)
+{
+	write_file("errors.yaml",
+		"validators: 4\nreplications: 3\nworkload: {kind: dimweight, quorum: n}\nstop: {items: 9}\nsweep: {protocol: [pbft, raft]}\n");
+	expect(
+		"$SYNOD run errors.yaml -q -o both.h5 && $SYNOD run errors.yaml -q --set protocol=pbft --set aggregator=mean -o one.h5",
+		0, NULL);
+	expect("$SYNOD stats both.h5 one.h5 --kpi mae >said && ! grep 'identical to' said", 0, NULL);
+}
+
 ALL_TESTS_WITH(prepare, remove_folder);
