@@ -132,6 +132,10 @@ static void print_setting(const struct diff_setting *setting)
 			print_some(values[s].all, values[s].n);
 		}
 	}
+	if (key_names_rules(setting->key)) {
+		puts(" (off: later corrections apply; see docs/upgrading.md)");
+		return;
+	}
 	puts(setting->is_stated ? "" : " (not stated)");
 }
 

@@ -59,7 +59,7 @@ class Diff(Checks):
         self.refuses(2, "`protocol.view_timeout`", run, sweep={"protocol": ["pbft"]}, output="c.h5")
 
     def test_defaults_get_their_values(self):
-        self.assertIn("defaults.rules of 0.9: off -> not set (not stated)", synod.diff(run(), run(defaults=0.9)).text)
+        self.assertIn("defaults.rules of 0.9: off -> not set (off: later", synod.diff(run(), run(defaults=0.9)).text)
 
     def test_points_without_partners(self):
         found = synod.diff(run(sweep={"validators": [4, 5]}), run(validators=6), common=True)
