@@ -1,6 +1,4 @@
-"""synod simulates consensus protocols.
-
-This package calls the program `synod`, and reads its result files::
+"""This package calls `synod`, a simulator of consensus protocols, and reads its result files::
 
     delays = {"kind": "lognormal", "median": "10 ms", "sigma": 0.3}
     result = synod.run({"validators": 7, "workload": "requests", "network": {"latency": delays}},
