@@ -170,7 +170,7 @@ TEST(a_module_declares_facts)
 		"`first` needs single values, but `vector` has vectors");
 	expect("$INSTALLED list first --module facts.so", 0, "traits: stays within the honest range\n");
 	expect("$INSTALLED new t.yaml --data t.csv --sources a,b,c,d --module facts.so >&2 && cat t.yaml", 0,
-		"aggregator: [mean, median, trimmed-mean, first]");
+		"aggregator: [mean, median, first]");
 	expect(WITH_FACTS("needs luck") "list --module facts.so", 2, "`needs luck` is no known fact");
 }
 
