@@ -2,8 +2,8 @@
 """Ties are no special case: test_ties.py [N [FIRST]] tries N tables (1,000) with rounded values and repeated rows.
 
 If all values change their sign, so does each aggregate. No row, and no point that Weiszfeld's method finds, has a
-smaller total distance than the geometric median. Some rules also break the ties of decimal fractions like those of whole
-numbers. The variable SYNOD names the program."""
+smaller total distance than the geometric median. Some rules also break the ties of decimal fractions like those of
+whole numbers. The variable SYNOD names the program."""
 import collections
 import json
 import math
