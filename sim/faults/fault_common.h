@@ -11,7 +11,8 @@
 #include <stdio.h>
 
 #define FAULT_TIMES(type) \
-	{PARAM(DURATION, "from", type, common.from_ns), .fallback = "0 s", .unit = "s", .help = "beginning of the fault"}, \
+	{PARAM(DURATION, "from", type, common.from_ns), .flags = PARAM_BEGINS, .fallback = "0 s", .unit = "s", \
+		.help = "beginning of the fault"}, \
 	{ \
 		PARAM(DURATION, "until", type, common.until_ns), .no_limit = {"off", SIM_NEVER}, .fallback = "off", \
 														 .unit = "s", \

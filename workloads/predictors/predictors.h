@@ -22,11 +22,11 @@ extern const struct registry predictor_member_registry;
 				"standard deviation of the normal noise on training labels, relative to that of the labels; with classes, the share of labels that are wrong"}, \
 		{PARAM(PLUGIN, "drift", type, common.drift), .registry = &drift_registry, .fallback = "none", \
 			.help = "change of the observed features over time (`synod list drifts`)"}, \
-		{PARAM(DURATION, "retrain", type, common.retrain_ns), .no_limit = {"off", SIM_NEVER}, .min = SIM_MS, \
-			.fallback = "off", \
+		{PARAM(DURATION, "retrain", type, common.retrain_ns), .flags = PARAM_BEGINS, .no_limit = {"off", SIM_NEVER}, \
+			.min = SIM_MS, .fallback = "off", \
 			.help = "interval at which all validators train anew on new data; off: they train once, before " \
 					"the run"}, \
-		{PARAM(DURATIONS, "retrain_at", type, common.retrain_at), .min = 1, .unit = "s", \
+		{PARAM(DURATIONS, "retrain_at", type, common.retrain_at), .flags = PARAM_BEGINS, .min = 1, .unit = "s", \
 			.help = "times at which all validators train anew, such as [5 s, 20 s]; use this or `retrain`, " \
 					"not both"}, \
 	{ \

@@ -39,8 +39,8 @@
 			.when = "outliers != none", .help = "share of an outlier's stake that goes to the operator"}, \
 		{PARAM(INT, "claim_epochs", struct treasury_settings, claim_epochs), RANGE(1, 1e9), .fallback = "100", \
 			.help = "time for claims after the calculation; then the operator may withdraw the rest"}, \
-		{PARAM(DURATION_RANGE, "pause", struct treasury_settings, pause_ns), .no_limit = {"off", SIM_NEVER}, \
-			.fallback = "off", .unit = "s", \
+		{PARAM(DURATION_RANGE, "pause", struct treasury_settings, pause_ns), .flags = PARAM_BEGINS, \
+			.no_limit = {"off", SIM_NEVER}, .fallback = "off", .unit = "s", \
 			.help = "beginning and end of a pause in which the operator stops all payments"}, \
 		{PARAM(INT, "claims", struct treasury_settings, claims), RANGE(1, 1000), .fallback = "1", \
 			.help = "number of shares that a validator claims in one transaction; at the end it claims the rest"}, \
