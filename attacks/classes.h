@@ -4,6 +4,8 @@
 
 #include "workloads/items.h"
 
+#pragma GCC visibility push(default)
+
 /* 0: the values are numbers, or `workload` is NULL. */
 static inline uint32_t classes_count(const struct items_app *workload)
 {
@@ -12,5 +14,7 @@ static inline uint32_t classes_count(const struct items_app *workload)
 
 /* Finds a class by its name. False, with a sentence: there is none. */
 bool class_named(const struct items_app *workload, const char *name, uint32_t *class, char error[256]);
+
+#pragma GCC visibility pop
 
 #endif

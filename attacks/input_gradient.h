@@ -5,6 +5,8 @@
 
 #include "attacks/attack.h"
 
+#pragma GCC visibility push(default)
+
 enum norm { NORM_LINF, NORM_L2 };
 
 /* The gradient of prediction_height at x. Models without a gradient (trees) use central differences with steps of
@@ -26,5 +28,7 @@ void gradient_project(const struct attack_view *view, enum norm norm, double eps
 			.help = "what epsilon limits. linf: the shift of each feature; l2: the Euclidean length of the shift of " \
 					"all features" \
 	}
+
+#pragma GCC visibility pop
 
 #endif

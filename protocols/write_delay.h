@@ -2,8 +2,7 @@
 #ifndef PROTOCOLS_WRITE_DELAY_H
 #define PROTOCOLS_WRITE_DELAY_H
 
-#include "base/facts.h"
-#include "sim/param.h"
+#include "sim/delay.h"
 
 /* False for `none` and for a constant delay of 0. */
 static inline bool write_takes_time(const struct plugin_value *delay)
@@ -11,7 +10,7 @@ static inline bool write_takes_time(const struct plugin_value *delay)
 	if (delay->plugin == NULL || delay->plugin == latency_extra_registry.plugins[0]) {
 		return false;
 	}
-	const sim_time *constant_ns = plugin_setting(delay, "is a constant delay");
+	const sim_time *constant_ns = delay_constant_ns(delay);
 	return constant_ns == NULL || *constant_ns != 0;
 }
 

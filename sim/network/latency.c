@@ -1,6 +1,7 @@
 #include "engine/latency.h"
 #include "engine/builtin.h"
 
+#include "base/facts.h"
 #include "latency_vector.h"
 #include "sim/delay.h"
 #include "sim/real.h"
@@ -284,6 +285,11 @@ sim_time delay_p999_ns(const struct plugin_value *delay)
 {
 	const struct latency_model *model = (const void *)delay->plugin;
 	return model == NULL ? 0 : model->p999_ns(delay->settings, 1);
+}
+
+const sim_time *delay_constant_ns(const struct plugin_value *delay)
+{
+	return plugin_setting(delay, "is a constant delay");
 }
 
 const struct plugin *const builtin_latencies[] = {MODELS, &latency_model_regions.plugin, NULL};

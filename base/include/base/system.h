@@ -34,6 +34,9 @@ const char *system_failed_assertion(void);
 #endif
 /* Is the file a truncated library, on which the loader would crash? */
 bool system_library_is_cut(const char *path);
+/* A digest of the global and static variables of the loaded library that contains this address. It is always 0 on a system
+ * that does not tell where they are. */
+uint64_t system_library_variables(const void *inside);
 
 /* --- Other processes --- */
 

@@ -5,9 +5,15 @@
 #include "sim/param.h"
 #include "sim/random.h"
 
+#pragma GCC visibility push(default)
+
 /* The duration of (key, number), which is the same in each call. Both functions return 0 for `none`. */
 sim_time delay_draw(const struct plugin_value *delay, struct random_key key, uint64_t number);
 /* The 99.9 % quantile. */
 sim_time delay_p999_ns(const struct plugin_value *delay);
+/* The duration of a constant delay. NULL: it is of another kind, or `none`. */
+const sim_time *delay_constant_ns(const struct plugin_value *delay);
+
+#pragma GCC visibility pop
 
 #endif

@@ -4,8 +4,12 @@
 
 #include "sim/node.h"
 
+#pragma GCC visibility push(default)
+
 /* The time until the interface has sent all waiting messages; 0 if bandwidth is unlimited. Unlike node_ahead_ns, it leaves
  * out the received messages that wait for the processor. */
 sim_time node_sending_ns(const struct node *node);
+
+#pragma GCC visibility pop
 
 #endif

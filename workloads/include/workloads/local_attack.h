@@ -7,6 +7,8 @@
 #include "sim/random.h"
 #include "workloads/prediction.h"
 
+#pragma GCC visibility push(default)
+
 /* A backdoor as a scenario names it. */
 struct backdoor {
 	const char *feature;       /* NULL: not given */
@@ -41,5 +43,7 @@ bool backdoor_fits_training(const struct backdoor *backdoor, const void *setting
 bool training_class_named(const void *settings, const char *name, uint32_t *class, char error[256]);
 /* The number of features of the data in these settings of `fltrain`; 0: only the user's program knows it. */
 uint32_t training_n_features(const void *settings);
+
+#pragma GCC visibility pop
 
 #endif

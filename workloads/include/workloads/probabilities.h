@@ -4,6 +4,8 @@
 
 #include "workloads/prediction.h"
 
+#pragma GCC visibility push(default)
+
 #define PROBABILITIES_EXACT 1e-9 /* a sum so near to 1 stays as it is */
 
 /* The class with the largest entry, or the first of several. NaN: an entry is not finite. */
@@ -18,5 +20,7 @@ bool probabilities_accept(double *row, uint32_t n);
 void probabilities_project(double *row, uint32_t n);
 /* Writes a classifier's probabilities for an observation. */
 void probabilities_predict(const struct prediction_model *model, const double *seen, double *row);
+
+#pragma GCC visibility pop
 
 #endif
