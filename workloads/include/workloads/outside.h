@@ -60,6 +60,8 @@ struct outside_ops {
 	sim_time (*longest_timeout)(const struct outside *outside); /* of a client that backs off */
 	/* Does the validator attack the protocol at any time of the run? Only checks and measurements may ask. */
 	bool (*ever_lies)(const struct outside *outside, uint32_t validator);
+	/* Is the validator down, suspended, or cut off from most others? Only measurements may ask. */
+	bool (*is_out)(const struct outside *outside, uint32_t validator);
 };
 
 /* For a workload that reuses large data before the run discards their commands (lab/retention.h). */
