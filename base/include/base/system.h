@@ -37,6 +37,8 @@ bool system_library_is_cut(const char *path);
 /* A digest of the global and static variables of the loaded library that contains this address. It is always 0 on a system
  * that does not tell where they are. */
 uint64_t system_library_variables(const void *inside);
+/* Does the library in this file take a function of this name from another one? False if its format is not ELF. */
+bool system_library_imports(const char *path, const char *function);
 
 /* --- Other processes --- */
 
@@ -72,6 +74,8 @@ ssize_t system_write_at(int fd, const struct iovec *parts, int n_parts, off_t of
 bool system_lock(int fd, bool exclusive);
 /* Removes the folder and all that is in it, without following symbolic links. Signal handlers may call it. */
 void system_remove_folder(const char *path);
+/* The time of the file's last change, in ns since 1970; 0: there is no such file. */
+int64_t system_changed_ns(const char *path);
 /* The number of columns of the terminal; 0: it is no terminal. */
 size_t system_terminal_width(int fd);
 
