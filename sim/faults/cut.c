@@ -413,42 +413,37 @@ static bool isolate_finish(void *settings, const struct shape *shape, const char
 
 /* An isolation that follows the leader. */
 struct isolation {
-	struct isolation *next; /* of the isolations in force */
+	struct follower follower;
 	struct cut *cut;
 	uint32_t node; /* NODE_NONE: there is no leader yet */
 };
 
-void fault_follow(struct world *world)
+static void isolate_leader(struct world *world, void *context)
 {
+	struct isolation *isolation = context;
 	uint32_t leader = world->ops->leader(world);
-	for (struct isolation *isolation = world->followers; isolation != NULL; isolation = isolation->next) {
-		if (leader == NODE_NONE || leader == isolation->node) {
-			continue;
-		}
-		if (isolation->node != NODE_NONE) {
-			isolation->cut->marks[isolation->node] = 0;
-		}
-		isolation->cut->marks[leader] = MARK_FROM;
-		isolation->node = leader;
-		world_links_change(world);
-		fault_tell(world, leader, "isolate follows the leader");
+	if (leader == NODE_NONE || leader == isolation->node) {
+		return;
 	}
+	if (isolation->node != NODE_NONE) {
+		isolation->cut->marks[isolation->node] = 0;
+	}
+	isolation->cut->marks[leader] = MARK_FROM;
+	isolation->node = leader;
+	world_links_change(world);
+	fault_tell(world, leader, "isolate follows the leader");
 }
 
 static void isolate_change(struct world *world, void *state, bool begins)
 {
 	struct isolation *isolation = state;
 	if (begins) {
-		isolation->next = world->followers;
-		world->followers = isolation;
+		isolation->follower = (struct follower){.leads = isolate_leader, .context = isolation};
 		isolation->node = NODE_NONE;
-		fault_follow(world);
+		fault_add_follower(world, &isolation->follower);
+		isolate_leader(world, isolation);
 	} else {
-		struct isolation **at = &world->followers;
-		while (*at != isolation) {
-			at = &(*at)->next;
-		}
-		*at = isolation->next;
+		fault_remove_follower(world, &isolation->follower);
 	}
 	force(world, isolation->cut, begins);
 }

@@ -61,6 +61,28 @@ void fault_tell(struct world *world, uint32_t node, const char *what)
 	}
 }
 
+void fault_add_follower(struct world *world, struct follower *follower)
+{
+	follower->next = world->followers;
+	world->followers = follower;
+}
+
+void fault_remove_follower(struct world *world, const struct follower *follower)
+{
+	struct follower **at = &world->followers;
+	while (*at != follower) {
+		at = &(*at)->next;
+	}
+	*at = follower->next;
+}
+
+void fault_follow(struct world *world)
+{
+	for (const struct follower *follower = world->followers; follower != NULL; follower = follower->next) {
+		follower->leads(world, follower->context);
+	}
+}
+
 static void tell(struct world *world, const struct fault_window *window, const char *what)
 {
 	if (window->nodes == NULL || window->nodes->n == 0) {

@@ -58,6 +58,15 @@ bool fault_finish_nodes(const struct node_list *nodes, const char *name, const c
 bool fault_refuse(const char *name, const char **param, char error[256], const char *format, ...)
 	__attribute__((format(printf, 4, 5)));
 
+/* An entry of world->followers. `leads` is called within the handler of a validator that has begun to lead. */
+struct follower {
+	struct follower *next;
+	void (*leads)(struct world *world, void *context);
+	void *context;
+};
+void fault_add_follower(struct world *world, struct follower *follower);
+void fault_remove_follower(struct world *world, const struct follower *follower);
+
 /* A fault with a beginning and an end. */
 struct fault_window {
 	const struct fault_common *common;
