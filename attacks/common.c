@@ -1,7 +1,7 @@
 /* The choice of attackers, and the times of attacks. */
 #include "on_nodes.h"
 #include "attacks/client_ranks.h"
-#include "craft.h"
+#include "call_craft.h"
 
 #include <inttypes.h>
 #include <math.h>
@@ -271,7 +271,7 @@ bool attack_rows(const struct plugin_value *value, const struct craft_view *view
 	if (attack->identities != NULL) {
 		craft_own(view, out); /* under their own names; further identities repeat it */
 	} else if (attack->craft != NULL) {
-		attack->craft(value->settings, view, out);
+		call_craft(value, view, out);
 	} else {
 		rewrite_rows(attack, value->settings, view, out);
 	}

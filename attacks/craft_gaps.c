@@ -1,5 +1,7 @@
 #include "craft_gaps.h"
 
+#include "call_craft.h"
+
 static bool has_number(const bool *gaps, uint32_t k)
 {
 	return gaps == NULL || !gaps[k];
@@ -44,7 +46,7 @@ void craft_around_gaps(const struct plugin_value *attack, const struct craft_vie
 		}
 		column.n = view->n - n_missing;
 		if (column.n_honest > 0) {
-			((const struct attack *)(const void *)attack->plugin)->craft(attack->settings, &column, lies);
+			call_craft(attack, &column, lies);
 		}
 		const double *sent = column.n_honest > 0 ? lies : own; /* as for an item without honest reports */
 		for (uint32_t i = 0; i < view->n_faulty; i++) {
